@@ -7,8 +7,8 @@ import java.security.cert.CertificateFactory;
 import java.util.Collections;
 
 /**
- * Makes a key store of the authorities that the JDK trusts and of those in a PEM file:
- * {@code java tools/TrustStore.java PEM-FILE KEY-STORE}.
+ * Makes a key store of the authorities that the JDK trusts and of those in a PEM file: {@code java
+ * tools/TrustStore.java PEM-FILE KEY-STORE}.
  */
 final class TrustStore {
 

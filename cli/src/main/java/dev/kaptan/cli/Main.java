@@ -34,7 +34,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Entry of the {@code kaptan} launcher; users call the launcher, which finds the JDK and builds.
+ * The entry point of the {@code kaptan} CLI. Users run the launcher script, which finds the JDK and
+ * builds the project.
  */
 @Command(
         name = "kaptan",
@@ -69,7 +70,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        JvmDnsCache.shorten();
+        JvmDnsCache.shortenTtl();
         int code =
                 new CommandLine(new Main())
                         .setCaseInsensitiveEnumValuesAllowed(true)
@@ -83,7 +84,7 @@ public final class Main {
         System.exit(code);
     }
 
-    /** No command may misread a data directory of a newer format. */
+    /** Rejects a data directory of a newer format before any command can misread it. */
     private static int execute(ParseResult parsed) {
         for (var command : parsed.asCommandLineList()) {
             Path directory = command.getParseResult().matchedOptionValue("--data-dir", null);

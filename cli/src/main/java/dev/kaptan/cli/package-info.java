@@ -1,6 +1,6 @@
 /**
- * The five services, unchanged, in one JVM. It gives them their certificates and properties and
- * starts them; it never reaches into one.
+ * Runs the five services, unmodified, in one JVM. This package provides their certificates and
+ * properties and starts them; it never accesses their internals.
  */
 @NullMarked
 package dev.kaptan.cli;

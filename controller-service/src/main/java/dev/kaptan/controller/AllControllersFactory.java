@@ -44,13 +44,13 @@ import dev.kaptan.controller.volumeprotection.VolumeProtectionController;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The list of all controllers. */
+/** Creates all controllers. */
 final class AllControllersFactory implements ControlLoopFactory {
     private final ControllerSettings settings;
     private final NodeHeartbeatTracker heartbeats;
 
     /**
-     * @param heartbeats outlive the controllers of a term
+     * @param heartbeats the observed node heartbeats, which are kept across leadership terms
      */
     AllControllersFactory(ControllerSettings settings, NodeHeartbeatTracker heartbeats) {
         this.settings = settings;
@@ -110,7 +110,8 @@ final class AllControllersFactory implements ControlLoopFactory {
         }
         if (settings.clusterDns() != null) {
             loops.add(new DnsServiceController(settings.clusterDns(), context));
-            // The same hosts serve all; a cluster without them gets no definitions of such kinds.
+            // The same hosts serve all of these kinds; a cluster without them does not get their
+            // CRDs.
             loops.add(new GatewayController(context));
             loops.add(new SnapshotController(context));
         }

@@ -8,24 +8,24 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** Starts the controllers as a service. */
 public final class ControllerApplication {
-    /** Upstream's port of the controller manager. */
+    /** The default port of kube-controller-manager. */
     private static final int PORT = 10257;
 
     private ControllerApplication() {}
 
     /**
-     * Starts the service and returns when it stands for election.
+     * Starts the service and returns once it has joined leader election.
      *
-     * @param args properties as {@code --kaptan.client.kubeconfig=PATH}
+     * @param args properties such as {@code --kaptan.client.kubeconfig=PATH}
      */
     public static ConfigurableApplicationContext start(String... args) {
         return ServiceDefaults.application(ControllerConfiguration.class, "controller", PORT)
                 .run(args);
     }
 
-    /** The service alone in its process; ended by a signal. */
+    /** Runs the service in its own process until it receives a termination signal. */
     public static void main(String... args) {
-        JvmDnsCache.shorten();
+        JvmDnsCache.shortenTtl();
         start(args).registerShutdownHook();
         HeapShrinker.start();
     }

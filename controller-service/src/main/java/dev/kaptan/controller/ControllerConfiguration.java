@@ -21,7 +21,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.UUID;
 
-/** Wires the service. */
+/** The Spring configuration of the controller service. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @Import({ActuatorConfiguration.class, ClientConfiguration.class, MetricsAuthConfiguration.class})
 @EnableConfigurationProperties(ControllerProperties.class)

@@ -14,18 +14,22 @@ import org.jspecify.annotations.Nullable;
 import java.time.InstantSource;
 import java.util.List;
 
-/** All controllers of a cluster as a plain object: upstream's kube-controller-manager. */
+/**
+ * Runs all controllers of a cluster, without Spring. The counterpart of kube-controller-manager.
+ */
 public final class ControllerManager implements AutoCloseable {
     private final LeaderElectionRunner leadership;
 
-    /** What a candidate follows, too; null for a process that is the only one. */
-    private final @Nullable SharedInformers followed;
+    /**
+     * The informers that also run while this process is on standby; null without leader election.
+     */
+    private final @Nullable SharedInformers standbyInformers;
 
     /**
-     * Makes the controllers; none asks the server anything before {@link #start}.
+     * Creates the controllers; they make no API requests before {@link #start}.
      *
-     * @param election null for a process that is the only one
-     * @param client stays the caller's, as {@code controllers} and {@code events} do
+     * @param election null to disable leader election
+     * @param client remains owned by the caller, as do {@code controllers} and {@code events}
      */
     public ControllerManager(
             ControllerSettings settings,
@@ -35,9 +39,9 @@ public final class ControllerManager implements AutoCloseable {
             EventRecorder events,
             InstantSource clock) {
         var heartbeats = new NodeHeartbeatTracker(settings.nodeMonitorGracePeriod());
-        followed = election == null ? null : new SharedInformers(client, events.skips());
-        if (followed != null) {
-            heartbeats.follow(followed, controllers.steadyClock());
+        standbyInformers = election == null ? null : new SharedInformers(client, events.skips());
+        if (standbyInformers != null) {
+            heartbeats.watchLeases(standbyInformers, controllers.monotonicClock());
         }
         leadership =
                 new LeaderElectionRunner(
@@ -46,34 +50,37 @@ public final class ControllerManager implements AutoCloseable {
                         controllers,
                         events,
                         clock,
-                        settings.writesAtOnce(),
+                        settings.maxConcurrentWrites(),
                         new AllControllersFactory(settings, heartbeats));
     }
 
-    /** Stands for election, or leads at once without one; returns before the controllers work. */
+    /**
+     * Joins leader election, or leads immediately if it is disabled. Returns before the controllers
+     * are running.
+     */
     public void start() {
-        if (followed != null) {
-            followed.start();
+        if (standbyInformers != null) {
+            standbyInformers.start();
         }
         leadership.start();
     }
 
-    /** Whether this process leads. */
-    public boolean leading() {
-        return leadership.leading();
+    /** Returns whether this process is the leader. */
+    public boolean isLeader() {
+        return leadership.isLeader();
     }
 
-    /** The lists that the controllers still wait for; empty for a candidate. */
+    /** Returns the informers that have not synced yet; empty while on standby. */
     public List<String> unsynced() {
         return leadership.unsynced();
     }
 
-    /** Ends all controllers; they write nothing afterwards. */
+    /** Stops all controllers; they make no writes afterwards. */
     @Override
     public void close() {
         leadership.close();
-        if (followed != null) {
-            followed.close();
+        if (standbyInformers != null) {
+            standbyInformers.close();
         }
     }
 }

@@ -15,26 +15,28 @@ import java.security.SecureRandom;
 import java.time.Duration;
 
 /**
- * What an operator may set.
+ * The configuration properties of the controller service.
  *
- * @param clusterCidr the range that Nodes get their Pod ranges from
- * @param loadBalancerCidr the range that Services of type LoadBalancer get an address from; null
- *     leaves them to somebody else's controller
- * @param clusterDns address of the Service {@code kube-system/kube-dns}, which is made if there is
- *     none; null makes none
- * @param rootCa PEM file published in every namespace as {@code kube-root-ca.crt}; null publishes
- *     none
- * @param clusterSigning the CA that signs CertificateSigningRequests; null leaves them to somebody
- *     else
- * @param writesAtOnce how many writes may be in flight over all controllers
- * @param nodeMonitorGracePeriod how long a Node may be silent before it counts as lost
- * @param nodeEvictionRate how many Nodes of a healthy zone lose their Pods in a second
- * @param secondaryNodeEvictionRate how many of an unhealthy one do
- * @param unhealthyZoneThreshold the part of a zone's Nodes that makes it unhealthy when it is lost
- * @param largeClusterSizeThreshold in an unhealthy zone of no more Nodes all keep their Pods
- * @param terminatedPodThreshold how many finished Pods are kept before the oldest are deleted
- * @param leaderElect whether to wait for the Lease {@code kube-system/kube-controller-manager};
- *     false only where no second process of this service can run
+ * @param clusterCidr the range from which Nodes get their Pod CIDRs
+ * @param loadBalancerCidr the range from which Services of type LoadBalancer get an IP; null leaves
+ *     them to an external controller
+ * @param clusterDns the cluster IP of the Service {@code kube-system/kube-dns}, which is created if
+ *     missing; null creates none
+ * @param rootCa the PEM file published in every namespace as {@code kube-root-ca.crt}; null
+ *     publishes none
+ * @param clusterSigning the CA that signs CertificateSigningRequests; null leaves them to an
+ *     external signer
+ * @param writesAtOnce the maximum number of concurrent writes across all controllers
+ * @param nodeMonitorGracePeriod how long a Node may go without a heartbeat before it is considered
+ *     unreachable
+ * @param nodeEvictionRate the number of Nodes per second whose Pods are evicted in a healthy zone
+ * @param secondaryNodeEvictionRate the same rate in an unhealthy zone
+ * @param unhealthyZoneThreshold the fraction of NotReady Nodes at which a zone is unhealthy
+ * @param largeClusterSizeThreshold no Pods are evicted in an unhealthy zone with at most this many
+ *     Nodes
+ * @param terminatedPodThreshold how many terminated Pods are kept before the oldest are deleted
+ * @param leaderElect whether to acquire the Lease {@code kube-system/kube-controller-manager};
+ *     false only if no second instance of this service can run
  */
 @ConfigurationProperties("kaptan.controller")
 public record ControllerProperties(
@@ -65,14 +67,16 @@ public record ControllerProperties(
             throw new IllegalArgumentException(
                     "kaptan.controller.node-monitor-grace-period: "
                             + nodeMonitorGracePeriod.toSeconds()
-                            + " s is too short, give at least 5s");
+                            + " s is too short, use at least 5s");
         }
     }
 
     /**
-     * @param certificate PEM file of the CA
-     * @param key PEM file of its private key
-     * @param duration how long certificates last that ask for no shorter time
+     * The CA that signs CertificateSigningRequests.
+     *
+     * @param certificate the PEM file of the CA
+     * @param key the PEM file of its private key
+     * @param duration the validity of certificates that do not request a shorter one
      */
     public record ClusterSigning(
             Path certificate, Path key, @DefaultValue("365d") Duration duration) {
@@ -86,22 +90,22 @@ public record ControllerProperties(
         }
     }
 
-    private static void requireFile(String property, @Nullable Path file, String wanted) {
+    private static void requireFile(String property, @Nullable Path file, String desired) {
         if (file == null || !Files.isReadable(file)) {
             throw new IllegalArgumentException(
                     "kaptan.controller."
                             + property
                             + ": "
                             + (file == null ? "it is missing" : file + " cannot be read")
-                            + "; give "
-                            + wanted);
+                            + "; specify "
+                            + desired);
         }
     }
 
     /**
-     * The settings of the controllers themselves.
+     * Converts the properties to controller settings.
      *
-     * @throws IOException if a file of certificates cannot be read
+     * @throws IOException if a certificate file cannot be read
      */
     ControllerSettings settings() throws IOException {
         return new ControllerSettings(

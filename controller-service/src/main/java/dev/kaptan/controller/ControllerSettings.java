@@ -9,19 +9,20 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 
 /**
- * How the controllers work, whoever runs them.
+ * The settings of the controllers, independent of Spring.
  *
- * @param clusterCidr the range that Nodes get their Pod ranges from
- * @param loadBalancerCidr the range that Services of type LoadBalancer get an address from; null
- *     runs neither their controller nor those of Ingresses and Gateways
- * @param clusterDns address of the Service {@code kube-system/kube-dns}; null makes none
- * @param rootCa PEM text published in every namespace as {@code kube-root-ca.crt}; null publishes
- *     none
+ * @param clusterCidr the range from which Nodes get their Pod CIDRs
+ * @param loadBalancerCidr the range from which Services of type LoadBalancer get an IP; null
+ *     disables the load balancer, Ingress and Gateway controllers
+ * @param clusterDns the cluster IP of the Service {@code kube-system/kube-dns}; null creates none
+ * @param rootCa the PEM text published in every namespace as {@code kube-root-ca.crt}; null
+ *     publishes none
  * @param authority signs CertificateSigningRequests; null leaves them unsigned
- * @param writesAtOnce how many writes may be in flight over all controllers
- * @param nodeMonitorGracePeriod how long a Node may be silent before it counts as lost
- * @param nodeEviction at which rates lost Nodes lose their Pods
- * @param terminatedPodThreshold how many finished Pods are kept before the oldest are deleted
+ * @param maxConcurrentWrites the maximum number of concurrent writes across all controllers
+ * @param nodeMonitorGracePeriod how long a Node may go without a heartbeat before it is considered
+ *     unreachable
+ * @param nodeEviction the rates at which Pods are evicted from unreachable Nodes
+ * @param terminatedPodThreshold how many terminated Pods are kept before the oldest are deleted
  */
 public record ControllerSettings(
         CidrBlock clusterCidr,
@@ -29,7 +30,7 @@ public record ControllerSettings(
         @Nullable String clusterDns,
         @Nullable String rootCa,
         @Nullable ClusterSigningCa authority,
-        int writesAtOnce,
+        int maxConcurrentWrites,
         Duration nodeMonitorGracePeriod,
         EvictionRates nodeEviction,
         int terminatedPodThreshold) {}

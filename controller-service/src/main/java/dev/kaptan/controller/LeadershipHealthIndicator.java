@@ -3,7 +3,7 @@ package dev.kaptan.controller;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** Healthy as a waiting candidate, and as a leader once its informers have synced. */
+/** Reports healthy while on standby, and as the leader once the informers have synced. */
 final class LeadershipHealthIndicator implements HealthIndicator {
     private final ControllerManager manager;
 
@@ -15,7 +15,7 @@ final class LeadershipHealthIndicator implements HealthIndicator {
     public Health health() {
         var unsynced = manager.unsynced();
         var health = unsynced.isEmpty() ? Health.up() : Health.down();
-        return health.withDetail("leading", manager.leading())
+        return health.withDetail("leading", manager.isLeader())
                 .withDetail("waitingFor", unsynced)
                 .build();
     }

@@ -1,6 +1,6 @@
 /**
- * All controllers together, as the plain {@link dev.kaptan.controller.ControllerManager} and in its
- * Spring shell; never holds a controller's logic.
+ * Assembles all controllers, as the plain {@link dev.kaptan.controller.ControllerManager} and as a
+ * Spring Boot application. It contains no controller logic.
  */
 @NullMarked
 package dev.kaptan.controller;

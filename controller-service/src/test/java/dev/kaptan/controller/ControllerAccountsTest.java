@@ -1,5 +1,7 @@
 package dev.kaptan.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.nodeipam.CidrBlock;
@@ -8,8 +10,6 @@ import dev.kaptan.controller.nodelifecycle.NodeHeartbeatTracker;
 import dev.kaptan.controller.podgc.PodGcController;
 import dev.kaptan.controller.replicas.ReplicaController;
 import dev.kaptan.controller.simulation.SimulatedCluster;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
@@ -25,14 +25,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Controllers act as ServiceAccounts; the server of these tests lets each do what its role says.
+ * Tests that controllers act as their own ServiceAccounts. The test server enforces their roles.
  */
 class ControllerAccountsTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final String ACCOUNT = "replicaset-controller";
 
     @Test
-    void aControllerGoesOnAfterTheEndOfItsAccountAndOfItsToken() throws Exception {
+    void aControllerRecoversFromADeletedAccountAndAnExpiredToken() throws Exception {
         try (var cluster = new SimulatedCluster(NOW, ReplicaController::ofReplicaSets)) {
             cluster.apply(replicaSet("first"));
             var pod = cluster.awaitActive(1).getFirst();
@@ -46,16 +46,15 @@ class ControllerAccountsTest {
             assertThat(account(cluster).getMetadata().getUid())
                     .isNotEqualTo(before.getMetadata().getUid());
 
-            cluster.clock.pass(Duration.ofHours(3));
+            cluster.clock.advance(Duration.ofHours(3));
             cluster.apply(replicaSet("third"));
             cluster.awaitActive(3);
         }
     }
 
     @Test
-    void podsOfANodeThatIsGoneAreRemovedWithTheRightsThatThereAre() throws Exception {
-        try (var cluster =
-                new SimulatedCluster(NOW, context -> new PodGcController(0, context))) {
+    void podsOfADeletedNodeAreRemovedWithTheDefaultPermissions() throws Exception {
+        try (var cluster = new SimulatedCluster(NOW, context -> new PodGcController(0, context))) {
             cluster.apply(
                     """
                     apiVersion: v1
@@ -66,7 +65,7 @@ class ControllerAccountsTest {
             cluster.eventually(
                     "the Pod is removed",
                     () -> {
-                        cluster.clock.pass(Duration.ofSeconds(10));
+                        cluster.clock.advance(Duration.ofSeconds(10));
                         return cluster.pods();
                     },
                     List::isEmpty);
@@ -94,7 +93,7 @@ class ControllerAccountsTest {
     }
 
     @Test
-    void everyAccountHasRolesFromTheStart() throws Exception {
+    void everyAccountHasDefaultRoles() throws Exception {
         var accounts = new TreeSet<String>();
         try (var cluster = new SimulatedCluster(NOW, context -> idle(context, accounts))) {
             var rbac = cluster.client.rbac();
@@ -112,7 +111,7 @@ class ControllerAccountsTest {
         }
     }
 
-    /** All controllers, none started. */
+    /** Creates all controllers without starting them. */
     private static ControlLoop idle(ControllerContext context, Set<String> accounts) {
         var noting =
                 new ControllerContext(
@@ -127,7 +126,8 @@ class ControllerAccountsTest {
                             return context.client();
                         });
         var loops =
-                new AllControllersFactory(settings(), new NodeHeartbeatTracker(Duration.ofSeconds(50)))
+                new AllControllersFactory(
+                                settings(), new NodeHeartbeatTracker(Duration.ofSeconds(50)))
                         .create(noting);
         return new ControlLoop() {
             @Override

@@ -18,7 +18,7 @@ class ControllerPropertiesTest {
     }
 
     @Test
-    void defaultsAreThese() {
+    void hasTheExpectedDefaults() {
         assertThat(bind(Map.of()))
                 .isEqualTo(
                         new ControllerProperties(
@@ -38,13 +38,14 @@ class ControllerPropertiesTest {
     }
 
     @Test
-    void aBadRangeIsNamed() {
+    void namesAnInvalidRangeInTheError() {
         assertThatThrownBy(() -> bind(Map.of("kaptan.controller.cluster-cidr", "ten")))
-                .hasStackTraceContaining("kaptan.controller.cluster-cidr: 'ten' is no IPv4 range");
+                .hasStackTraceContaining(
+                        "kaptan.controller.cluster-cidr: 'ten' is not a valid IPv4 CIDR");
     }
 
     @Test
-    void aMissingFileIsNamed() {
+    void namesAMissingFileInTheError() {
         assertThatThrownBy(() ->
                         new ControllerProperties(
                                 "10.0.0.0/16",

@@ -15,16 +15,17 @@ public final class SchedulerApplication {
 
     private SchedulerApplication() {}
 
-    /** Starts it inside this JVM; the caller closes the context. */
+    /** Starts the scheduler in this JVM. The caller closes the context. */
     public static ConfigurableApplicationContext start(String... args) {
         return application().run(args);
     }
 
     public static void main(String[] args) {
-        JvmDnsCache.shorten();
+        JvmDnsCache.shortenTtl();
         SpringApplication application = application();
         application.setRegisterShutdownHook(true);
-        // Its threads are daemons: without this the process would end at once.
+        // All scheduler threads are daemon threads: without this the process would exit
+        // immediately.
         application.setKeepAlive(true);
         application.run(args);
         HeapShrinker.start();

@@ -1,6 +1,6 @@
 /**
- * The scheduler: gives Pods their Nodes. This package holds the entry class only and never a
- * decision.
+ * The scheduler, which assigns Pods to Nodes. This package contains only the entry point, no
+ * scheduling logic.
  */
 @NullMarked
 package dev.kaptan.scheduler;

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.ScheduleResult;
@@ -9,8 +11,6 @@ import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.model.VolumeClaimReference;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 
@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Where Pods go whose volumes CSI drivers make: limits of Nodes and free storage. */
+/** Scheduling of Pods with CSI volumes: Node attach limits and storage capacity. */
 class CsiSchedulingTest {
     private static final String BOTH_FULL =
             "0/2 nodes are available: 2 node(s) exceed max volume count.";
@@ -75,19 +75,21 @@ class CsiSchedulingTest {
                         null,
                         List.of(),
                         List.of(),
-                        PodAffinityTerms.ANY,
-                        Stream.of(claims).map(claim -> new VolumeClaimReference(claim, false)).toList()));
+                        PodAffinityTerms.NONE,
+                        Stream.of(claims)
+                                .map(claim -> new VolumeClaimReference(claim, false))
+                                .toList()));
     }
 
     private String decide(PodInfo pod) throws Exception {
         try (var storage = new UpstreamStorage(Map.of("objects", objects))) {
-            var placement =
+            var schedulingAlgorithm =
                     new SchedulingAlgorithm(
                             StandardPlugins.filters(storage.volumes, storage.limits),
                             StandardPlugins.scores(),
                             NodeSampling.ADAPTIVE,
                             new SplittableRandom(1));
-            return switch (placement.decide(pod, cluster.snapshotFor(pod))) {
+            return switch (schedulingAlgorithm.schedulePod(pod, cluster.snapshotFor(pod))) {
                 case ScheduleResult.Scheduled place -> place.nodeName();
                 case ScheduleResult.Unschedulable nowhere -> nowhere.diagnosis().message();
             };
@@ -95,7 +97,7 @@ class CsiSchedulingTest {
     }
 
     @Test
-    void givesANodeNoMoreVolumesThanItsDriverCanAttach() throws Exception {
+    void respectsTheAttachLimitOfTheDriver() throws Exception {
         bound("one");
         bound("two");
         cluster.assume(using("first", "one"), "a");
@@ -112,7 +114,7 @@ class CsiSchedulingTest {
     }
 
     @Test
-    void countsVolumesThatAreYetToBeMade() throws Exception {
+    void countsVolumesThatAreNotProvisionedYet() throws Exception {
         late("c1", "1Gi");
         late("c2", "1Gi");
         assertThat(decide(using("p", "c1"))).isIn("a", "b");
@@ -130,7 +132,7 @@ class CsiSchedulingTest {
     }
 
     @Test
-    void looksForFreeStorageWhereTheDriverTellsIt() throws Exception {
+    void checksStorageCapacityWhenTheDriverPublishesIt() throws Exception {
         late("c", "5Gi");
         add("{kind: CSIDriver, metadata: {name: d.example}, spec: {storageCapacity: true}}");
         var nowhere = "0/2 nodes are available: 2 node(s) did not have enough free storage.";

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
 import dev.kaptan.scheduler.framework.NodeSampling;
@@ -10,8 +12,6 @@ import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 import dev.kaptan.scheduler.reader.NodeReader;
 import dev.kaptan.scheduler.reader.PodReader;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** Whatever lies in the cluster, ordinary Pods are decided on. */
+/** Malformed objects in the cluster do not prevent scheduling valid Pods. */
 class MalformedObjectsTest {
 
     private static final int ROUNDS = 1_000;
@@ -67,24 +67,27 @@ class MalformedObjectsTest {
             """;
 
     private final KubernetesSerialization json = new KubernetesSerialization();
-    private final ObjectFuzzer odd = new ObjectFuzzer(7);
+    private final ObjectFuzzer fuzzer = new ObjectFuzzer(7);
     private final SplittableRandom random = new SplittableRandom(8);
     private final SchedulerCache cluster = new SchedulerCache();
-    private final SchedulingAlgorithm placement =
+    private final SchedulingAlgorithm schedulingAlgorithm =
             new SchedulingAlgorithm(
-                    StandardPlugins.filters(), StandardPlugins.scores(), NodeSampling.ADAPTIVE, random);
+                    StandardPlugins.filters(),
+                    StandardPlugins.scores(),
+                    NodeSampling.ADAPTIVE,
+                    random);
     private final Preemption preemption =
             new Preemption(StandardPlugins.filters(), DisruptionBudgetLookup.NONE, random);
     private final List<PodInfo> bound = new ArrayList<>();
     private int read;
 
-    @SuppressWarnings("unchecked") // an object of JSON has names for keys
+    @SuppressWarnings("unchecked") // JSON object keys are strings
     private Map<String, Object> tree(String yaml) {
         return json.unmarshal(yaml, Map.class);
     }
 
-    /** As an informer does, which skips what its handler fails on. */
-    private <T extends HasMetadata> void see(
+    /** Delivers an object as an informer does: the object is skipped if the handler throws. */
+    private <T extends HasMetadata> void deliver(
             Map<String, Object> tree, Class<T> type, Consumer<T> handler) {
         try {
             handler.accept(json.convertValue(tree, type));
@@ -96,11 +99,11 @@ class MalformedObjectsTest {
 
     private ScheduleResult decide(PodInfo pod) {
         var snapshot = cluster.snapshotFor(pod);
-        var decision = placement.decide(pod, snapshot);
-        if (decision instanceof ScheduleResult.Unschedulable(var diagnosis)) {
+        var scheduleResult = schedulingAlgorithm.schedulePod(pod, snapshot);
+        if (scheduleResult instanceof ScheduleResult.Unschedulable(var diagnosis)) {
             preemption.plan(pod, snapshot, diagnosis);
         }
-        return decision;
+        return scheduleResult;
     }
 
     private void bind(Pod pod, int round) {
@@ -112,24 +115,24 @@ class MalformedObjectsTest {
     }
 
     @Test
-    void ordinaryPodsAreDecidedOnBesideOddObjects() {
+    void schedulesValidPodsDespiteMalformedObjects() {
         var ordinary = TestPods.pod("ordinary");
         var pod = tree(POD);
         var node = tree(NODE);
         cluster.putNode(TestNodes.node("good"));
         for (int round = 0; round < ROUNDS; round++) {
             int number = round;
-            see(odd.of(node), Node.class, each -> cluster.putNode(NodeReader.read(each)));
-            see(odd.of(pod), Pod.class, each -> bind(each, number));
+            deliver(fuzzer.fuzz(node), Node.class, each -> cluster.putNode(NodeReader.read(each)));
+            deliver(fuzzer.fuzz(pod), Pod.class, each -> bind(each, number));
             decide(ordinary);
             if (bound.size() > 20) {
-                bound.forEach(each -> cluster.podGone(each.uid()));
+                bound.forEach(each -> cluster.podRemoved(each.uid()));
                 bound.clear();
                 cluster.removeNode("odd");
             }
         }
         assertThat(read).as("objects that were read").isGreaterThan(ROUNDS / 2);
-        bound.forEach(each -> cluster.podGone(each.uid()));
+        bound.forEach(each -> cluster.podRemoved(each.uid()));
         assertThat(decide(ordinary)).isInstanceOf(ScheduleResult.Scheduled.class);
     }
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** A clock that moves when it is told to. */
+/** A clock that tests advance manually. */
 public final class ManualClock implements InstantSource {
 
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -14,7 +14,7 @@ public final class ManualClock implements InstantSource {
         return now;
     }
 
-    public void pass(Duration time) {
+    public void advance(Duration time) {
         now = now.plus(time);
     }
 }

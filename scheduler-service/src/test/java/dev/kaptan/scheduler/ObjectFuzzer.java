@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Makes odd objects of an ordinary one: parts are missing, null, empty, extreme or repeated. */
+/** Fuzzes a valid object by making fields missing, null, empty, extreme or repeated. */
 final class ObjectFuzzer {
 
-    private static final List<Object> ODD_VALUES =
+    private static final List<Object> FUZZ_VALUES =
             Arrays.asList(
                     null,
                     "",
@@ -33,30 +33,30 @@ final class ObjectFuzzer {
         random = new SplittableRandom(seed);
     }
 
-    /** A copy in which one to four values are odd. */
-    Map<String, Object> of(Map<String, Object> ordinary) {
+    /** Returns a copy with one to four mutated values. */
+    Map<String, Object> fuzz(Map<String, Object> ordinary) {
         Map<String, Object> copy = copy(ordinary);
         for (int i = random.nextInt(4); i >= 0; i--) {
-            spoil(copy);
+            mutate(copy);
         }
         return copy;
     }
 
-    /** Walks down from a map or list and spoils what it comes to. */
-    private void spoil(Object container) {
+    /** Descends into a map or list and mutates the value it reaches. */
+    private void mutate(Object container) {
         if (container instanceof Map<?, ?> map && !map.isEmpty()) {
-            @SuppressWarnings("unchecked") // trees of JSON have names for keys
+            @SuppressWarnings("unchecked") // JSON object keys are strings
             var fields = (Map<String, Object>) map;
             var name = List.copyOf(fields.keySet()).get(random.nextInt(fields.size()));
             if (!descend(fields.get(name))) {
                 if (random.nextInt(4) == 0) {
                     fields.remove(name);
                 } else {
-                    fields.put(name, oddValue());
+                    fields.put(name, fuzzValue());
                 }
             }
         } else if (container instanceof List<?> list && !list.isEmpty()) {
-            @SuppressWarnings("unchecked") // elements of JSON's lists are any values
+            @SuppressWarnings("unchecked") // JSON array elements can have any type
             var elements = (List<Object>) list;
             int index = random.nextInt(elements.size());
             if (!descend(elements.get(index))) {
@@ -68,13 +68,13 @@ final class ObjectFuzzer {
     private boolean descend(Object value) {
         boolean deeper = (value instanceof Map || value instanceof List) && random.nextInt(6) > 0;
         if (deeper) {
-            spoil(value);
+            mutate(value);
         }
         return deeper;
     }
 
-    private Object oddValue() {
-        return copyOf(ODD_VALUES.get(random.nextInt(ODD_VALUES.size())));
+    private Object fuzzValue() {
+        return copyOf(FUZZ_VALUES.get(random.nextInt(FUZZ_VALUES.size())));
     }
 
     private static Map<String, Object> copy(Map<String, Object> map) {
@@ -83,7 +83,7 @@ final class ObjectFuzzer {
         return copy;
     }
 
-    @SuppressWarnings("unchecked") // trees of JSON have names for keys
+    @SuppressWarnings("unchecked") // JSON object keys are strings
     private static Object copyOf(Object value) {
         return switch (value) {
             case Map<?, ?> map -> copy((Map<String, Object>) map);

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.ScheduleResult;
@@ -8,8 +10,6 @@ import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 import dev.kaptan.scheduler.reader.PodReader;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Pods wait for their ResourceClaims, and say so in upstream's words. */
+/** Pods wait for their ResourceClaims and report upstream's messages meanwhile. */
 class ResourceClaimSchedulingTest {
 
     private static final String ALL = "0/2 nodes are available: ";
@@ -61,7 +61,7 @@ class ResourceClaimSchedulingTest {
                             StandardPlugins.scores(),
                             NodeSampling.ADAPTIVE,
                             new SplittableRandom(1))
-                    .decide(pod, cluster.snapshotFor(pod));
+                    .schedulePod(pod, cluster.snapshotFor(pod));
         }
     }
 
@@ -73,10 +73,13 @@ class ResourceClaimSchedulingTest {
     }
 
     @Test
-    void waitsForAClaimThatIsNotThere() throws Exception {
+    void waitsForAMissingClaim() throws Exception {
         assertThat(decide(using("gpu-0")))
                 .isEqualTo(ALL + "could not find ResourceClaim \"default/gpu-0\".");
-        assertThat(((ScheduleResult.Unschedulable) decision(using("gpu-0"))).diagnosis().helpedBy())
+        assertThat(
+                        ((ScheduleResult.Unschedulable) decision(using("gpu-0")))
+                                .diagnosis()
+                                .requeueOn())
                 .contains(ClusterEvent.DEVICES_CHANGED);
     }
 
@@ -85,12 +88,12 @@ class ResourceClaimSchedulingTest {
         var templates = "[{name: gpu, resourceClaimTemplateName: t}]";
         assertThat(decide(pod(templates, "[]")))
                 .isEqualTo(ALL + "pod \"default/p\": ResourceClaim not created yet.");
-        var made = pod(templates, "[{name: gpu, resourceClaimName: p-gpu-x}]");
-        assertThat(made.asksTheSameAs(pod(templates, "[]"))).isFalse();
+        var created = pod(templates, "[{name: gpu, resourceClaimName: p-gpu-x}]");
+        assertThat(created.hasSameRequirements(pod(templates, "[]"))).isFalse();
         add(
                 "{kind: ResourceClaim, metadata: {namespace: default, name: p-gpu-x, uid: x,"
                         + " resourceVersion: '1'}, spec: {}}");
-        assertThat(decide(made))
+        assertThat(decide(created))
                 .isEqualTo(
                         ALL
                                 + "ResourceClaim default/p-gpu-x was not created for pod default/p"
@@ -99,7 +102,7 @@ class ResourceClaimSchedulingTest {
     }
 
     @Test
-    void waitsForDevicesAndFollowsThem() throws Exception {
+    void waitsForDevicesAndSchedulesToTheirNode() throws Exception {
         add("{kind: DeviceClass, metadata: {name: gpu}, spec: {}}");
         add(
                 """

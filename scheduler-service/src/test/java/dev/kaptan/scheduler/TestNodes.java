@@ -8,52 +8,60 @@ import dev.kaptan.scheduler.model.Taint;
 import java.util.List;
 import java.util.Map;
 
-/** Nodes for tests: ready, with 4 cores, 8 GiB and room for 110 Pods unless said otherwise. */
+/** Node fixtures. By default a Node is ready and has 4 cores, 8 GiB and capacity for 110 Pods. */
 public final class TestNodes {
 
-    private static final Resources ROOM = new Resources(4000, 8L << 30, 0, Map.of());
+    private static final Resources ALLOCATABLE = new Resources(4000, 8L << 30, 0, Map.of());
 
     private TestNodes() {}
 
     public static NodeDescription node(String name) {
-        return node(name, Map.of(), ROOM, Readiness.READY);
+        return node(name, Map.of(), ALLOCATABLE, Readiness.READY);
     }
 
     public static NodeDescription labelled(String name, Map<String, String> labels) {
-        return node(name, labels, ROOM, Readiness.READY);
+        return node(name, labels, ALLOCATABLE, Readiness.READY);
     }
 
-    public static NodeDescription holding(String name, long cpuMillis, long memoryBytes) {
-        var room = new Resources(cpuMillis, memoryBytes, 0, Map.of());
-        return node(name, Map.of(), room, Readiness.READY);
+    public static NodeDescription withCpuAndMemory(String name, long cpuMillis, long memoryBytes) {
+        var capacity = new Resources(cpuMillis, memoryBytes, 0, Map.of());
+        return node(name, Map.of(), capacity, Readiness.READY);
     }
 
-    public static NodeDescription being(String name, Readiness readiness) {
-        return node(name, Map.of(), ROOM, readiness);
+    public static NodeDescription withReadiness(String name, Readiness readiness) {
+        return node(name, Map.of(), ALLOCATABLE, readiness);
     }
 
     public static NodeDescription tainted(String name, Taint... taints) {
         return new NodeDescription(
-                name, Map.of(), List.of(taints), false, Readiness.READY, ROOM, 110, Map.of());
+                name,
+                Map.of(),
+                List.of(taints),
+                false,
+                Readiness.READY,
+                ALLOCATABLE,
+                110,
+                Map.of());
     }
 
     public static NodeDescription cordoned(String name) {
         return new NodeDescription(
-                name, Map.of(), List.of(), true, Readiness.READY, ROOM, 110, Map.of());
+                name, Map.of(), List.of(), true, Readiness.READY, ALLOCATABLE, 110, Map.of());
     }
 
     public static NodeDescription withImages(String name, Map<String, Long> images) {
         return new NodeDescription(
-                name, Map.of(), List.of(), false, Readiness.READY, ROOM, 110, images);
+                name, Map.of(), List.of(), false, Readiness.READY, ALLOCATABLE, 110, images);
     }
 
-    public static NodeDescription withRoom(String name, Resources room, int maxPods) {
+    public static NodeDescription withAllocatable(String name, Resources capacity, int maxPods) {
         return new NodeDescription(
-                name, Map.of(), List.of(), false, Readiness.READY, room, maxPods, Map.of());
+                name, Map.of(), List.of(), false, Readiness.READY, capacity, maxPods, Map.of());
     }
 
     private static NodeDescription node(
-            String name, Map<String, String> labels, Resources room, Readiness readiness) {
-        return new NodeDescription(name, labels, List.of(), false, readiness, room, 110, Map.of());
+            String name, Map<String, String> labels, Resources capacity, Readiness readiness) {
+        return new NodeDescription(
+                name, labels, List.of(), false, readiness, capacity, 110, Map.of());
     }
 }

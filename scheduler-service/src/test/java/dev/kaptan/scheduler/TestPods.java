@@ -10,7 +10,7 @@ import dev.kaptan.scheduler.model.SchedulingConstraints;
 import java.util.List;
 import java.util.Map;
 
-/** Pods for tests: each method changes one thing of a Pod that asks for nothing. */
+/** Pod fixtures. Each method changes one property of a Pod that has no requests. */
 public final class TestPods {
 
     private TestPods() {}
@@ -23,7 +23,7 @@ public final class TestPods {
                 0,
                 true,
                 "default-scheduler",
-                PodResourceDemand.NOTHING,
+                PodResourceDemand.NONE,
                 SchedulingConstraints.NONE,
                 PodSchedulingState.NEW);
     }
@@ -80,9 +80,10 @@ public final class TestPods {
                 pod.stage());
     }
 
-    public static PodInfo asking(PodInfo pod, long cpuMillis, long memoryBytes) {
+    public static PodInfo withRequests(PodInfo pod, long cpuMillis, long memoryBytes) {
         var requests = new Resources(cpuMillis, memoryBytes, 0, Map.of());
-        return demand(pod, new PodResourceDemand(requests, cpuMillis, memoryBytes, List.of(), List.of()));
+        return demand(
+                pod, new PodResourceDemand(requests, cpuMillis, memoryBytes, List.of(), List.of()));
     }
 
     public static PodInfo rules(PodInfo pod, SchedulingConstraints rules) {
@@ -115,7 +116,7 @@ public final class TestPods {
         return stage(pod, new PodSchedulingState(null, false, false, List.of(gates), null));
     }
 
-    public static PodInfo of(PodInfo pod, String schedulerName) {
+    public static PodInfo withSchedulerName(PodInfo pod, String schedulerName) {
         return new PodInfo(
                 pod.name(),
                 pod.labels(),

@@ -13,10 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The cluster that a row of upstream's scheduler describes in few words. */
+/** The cluster described by one test case recorded from upstream's scheduler. */
 final class UpstreamCluster {
 
-    private static final Map<String, Object> ROOM =
+    private static final Map<String, Object> ALLOCATABLE =
             Map.of("cpu", "4", "memory", "8Gi", "pods", "110", "ephemeral-storage", "100Gi");
 
     final SchedulerCache state = new SchedulerCache();
@@ -33,7 +33,7 @@ final class UpstreamCluster {
         pod = PodReader.read(pod("new", part(input, "pod")));
     }
 
-    @SuppressWarnings("unchecked") // objects of JSON have texts as keys
+    @SuppressWarnings("unchecked") // JSON object keys are strings
     static Map<String, Object> map(Object json) {
         return json == null ? Map.of() : (Map<String, Object>) json;
     }
@@ -45,7 +45,7 @@ final class UpstreamCluster {
     private static Node node(String name, Map<String, Object> given) {
         var labels = new HashMap<String, Object>(Map.of("kubernetes.io/hostname", name));
         labels.putAll(part(given, "labels"));
-        var allocatable = new HashMap<>(ROOM);
+        var allocatable = new HashMap<>(ALLOCATABLE);
         allocatable.putAll(part(given, "allocatable"));
         var taints = new ArrayList<Object>();
         boolean cordoned = Boolean.TRUE.equals(given.get("unschedulable"));

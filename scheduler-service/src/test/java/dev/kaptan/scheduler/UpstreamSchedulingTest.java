@@ -1,12 +1,12 @@
 package dev.kaptan.scheduler;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.ScheduleResult;
 import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 import dev.kaptan.scheduler.volume.VolumeLookup;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.DynamicTest;
@@ -16,30 +16,30 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Where upstream's scheduler puts Pods, and how it says that they fit nowhere. */
+/** Compares Node selection and FailedScheduling messages with upstream's scheduler. */
 class UpstreamSchedulingTest {
 
-    /** Said as if it were true of the cluster; ours counts the Nodes. */
+    /** Upstream reports this for the whole cluster, while Kaptan counts the Nodes. */
     private static final String CONFLICT =
             "node affinity by two metadata.name terms that exclude each other";
 
     @TestFactory
-    Stream<DynamicTest> saysWhyNothingFits() {
+    Stream<DynamicTest> reportsWhyNoNodeFits() {
         return UpstreamTable.cases("scheduler-failed.json")
                 .filter(row -> !row.get("title").equals(CONFLICT))
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 (String) row.get("title"),
                                 () -> {
-                                    var answer = UpstreamCluster.part(row, "answer");
+                                    var response = UpstreamCluster.part(row, "answer");
                                     String expected =
-                                            answer.containsKey("node")
-                                                    ? (String) answer.get("node")
-                                                    : newer(
-                                                            (String) answer.get("message"),
+                                            response.containsKey("node")
+                                                    ? (String) response.get("node")
+                                                    : normalizeMessage(
+                                                            (String) response.get("message"),
                                                             row.getOrDefault("later", "")
                                                                     .toString());
-                                    assertThat(answer(UpstreamCluster.part(row, "input")))
+                                    assertThat(outcome(UpstreamCluster.part(row, "input")))
                                             .isEqualTo(expected);
                                 }));
     }
@@ -52,19 +52,19 @@ class UpstreamSchedulingTest {
                         DynamicTest.dynamicTest(
                                 (String) row.get("title"),
                                 () -> {
-                                    var answer = UpstreamCluster.part(row, "answer");
-                                    assertThat((Object) answer.get("winners"))
-                                            .as("of %s", answer.get("scores"))
+                                    var response = UpstreamCluster.part(row, "answer");
+                                    assertThat((Object) response.get("winners"))
+                                            .as("of %s", response.get("scores"))
                                             .asInstanceOf(InstanceOfAssertFactories.LIST)
-                                            .contains(answer(UpstreamCluster.part(row, "input")));
+                                            .contains(outcome(UpstreamCluster.part(row, "input")));
                                 }));
     }
 
     /**
-     * The reasons without the part about preemption, which {@code PreemptionTest} looks at. Since
-     * 1.35 upstream no longer names taints; ours still does.
+     * Returns the reasons without the preemption part, which {@code PreemptionTest} covers. Since
+     * 1.35 upstream no longer names taints, but Kaptan still does.
      */
-    private static String newer(String message, String later) {
+    private static String normalizeMessage(String message, String later) {
         String reasons = message.replaceFirst(" preemption: .*", "");
         return later.contains("absent")
                 ? reasons.replaceFirst(
@@ -72,24 +72,25 @@ class UpstreamSchedulingTest {
                 : reasons;
     }
 
-    private static String answer(Map<String, Object> input) throws Exception {
+    private static String outcome(Map<String, Object> input) throws Exception {
         var cluster = new UpstreamCluster(input);
         if (cluster.pod.rules().claims().isEmpty()) {
-            return answer(cluster, VolumeLookup.NONE);
+            return outcome(cluster, VolumeLookup.NONE);
         }
         try (var storage = new UpstreamStorage(input)) {
-            return answer(cluster, storage.volumes);
+            return outcome(cluster, storage.volumes);
         }
     }
 
-    private static String answer(UpstreamCluster cluster, VolumeLookup volumes) {
-        var placement =
+    private static String outcome(UpstreamCluster cluster, VolumeLookup volumes) {
+        var schedulingAlgorithm =
                 new SchedulingAlgorithm(
                         StandardPlugins.filters(volumes),
                         StandardPlugins.scores(),
                         NodeSampling.ADAPTIVE,
                         new SplittableRandom(1));
-        return switch (placement.decide(cluster.pod, cluster.state.snapshotFor(cluster.pod))) {
+        return switch (schedulingAlgorithm.schedulePod(
+                cluster.pod, cluster.state.snapshotFor(cluster.pod))) {
             case ScheduleResult.Scheduled place -> place.nodeName();
             case ScheduleResult.Unschedulable nowhere -> nowhere.diagnosis().message();
         };

@@ -1,13 +1,13 @@
 package dev.kaptan.scheduler;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.scheduler.api.ScriptedServer;
 import dev.kaptan.scheduler.device.InformerDeviceLookup;
 import dev.kaptan.scheduler.volume.InformerCsiVolumeLimits;
 import dev.kaptan.scheduler.volume.InformerVolumeLookup;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -19,7 +19,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The claims, volumes and classes of such a cluster, mirrored from an API server. */
+/**
+ * The PersistentVolumeClaims, PersistentVolumes and classes of an upstream test case, in informer
+ * caches fed by a scripted API server.
+ */
 final class UpstreamStorage implements AutoCloseable {
 
     private static final Map<String, String> LISTS =
@@ -41,7 +44,8 @@ final class UpstreamStorage implements AutoCloseable {
 
     private final ScriptedServer api = new ScriptedServer();
     private final KubernetesClient client = api.client();
-    private final SharedInformers informers = new SharedInformers(client, SkippedObjectListener.toLog());
+    private final SharedInformers informers =
+            new SharedInformers(client, SkippedObjectListener.toLog());
 
     UpstreamStorage(Map<String, Object> input) throws IOException, InterruptedException {
         var objects = (List<?>) input.getOrDefault("objects", List.of());
@@ -50,9 +54,9 @@ final class UpstreamStorage implements AutoCloseable {
             objects.stream()
                     .map(UpstreamCluster::map)
                     .filter(object -> kind.equals(object.get("kind")))
-                    .forEach(object -> items.add(placed(object)));
+                    .forEach(object -> items.add(withNamespace(object)));
             var list = Map.of("metadata", Map.of("resourceVersion", "1"), "items", items);
-            api.answer("GET " + path + "?limit=1000", 200, Serialization.asJson(list));
+            api.respond("GET " + path + "?limit=1000", 200, Serialization.asJson(list));
         });
         volumes = new InformerVolumeLookup(informers);
         limits = new InformerCsiVolumeLimits(informers);
@@ -61,7 +65,7 @@ final class UpstreamStorage implements AutoCloseable {
         assertThat(informers.awaitSync(Duration.ofMinutes(1))).isTrue();
     }
 
-    private static Map<String, Object> placed(Map<String, Object> object) {
+    private static Map<String, Object> withNamespace(Map<String, Object> object) {
         var placed = new HashMap<>(object);
         if ("PersistentVolumeClaim".equals(object.get("kind"))) {
             var metadata = new HashMap<>(UpstreamCluster.part(object, "metadata"));

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Inputs and answers of upstream's own code: the beginning of each file says of which. */
+/** Inputs and results recorded from upstream's code. The header of each file names the code. */
 public final class UpstreamTable {
 
     private UpstreamTable() {}
 
-    /** The cells of a file of tab-separated values, without its two head lines. */
+    /** Returns the rows of a tab-separated file, without its two header lines. */
     public static Stream<String[]> cells(String file) {
         return text(file).lines().skip(2).map(line -> line.split("\t", -1));
     }
 
-    @SuppressWarnings("unchecked") // the files have this form
+    @SuppressWarnings("unchecked") // the files have this structure
     public static Stream<Map<String, Object>> cases(String file) {
         var table = Serialization.unmarshal(text(file), Map.class);
         return ((List<Map<String, Object>>) table.get("cases")).stream();
@@ -28,7 +28,7 @@ public final class UpstreamTable {
         return Serialization.unmarshal(text, Map.class);
     }
 
-    /** An object of JSON as an object of the API. */
+    /** Converts a JSON object to an API object. */
     public static <T> T as(Object json, Class<T> type) {
         return Serialization.unmarshal(Serialization.asJson(json), type);
     }

@@ -32,7 +32,10 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Who gets in and may do what, by files most of which hold without a restart when they change. */
+/**
+ * Spring configuration for TLS, authentication, authorization and encryption from files, most of
+ * which are reloaded without a restart.
+ */
 @Configuration(proxyBeanMethods = false)
 class ConfigFilesConfiguration {
 
@@ -41,20 +44,21 @@ class ConfigFilesConfiguration {
         return new ConfigFileWatcher();
     }
 
-    /** Sessions of the page end with the authorities that have signed for their users. */
+    /** Web UI sessions are ended when the client CAs that authenticated their users change. */
     @Bean
-    ServerTls serverTls(GatewayProperties properties, ConfigFileWatcher files, WebUiSessions sessions) {
+    ServerTls serverTls(
+            GatewayProperties properties, ConfigFileWatcher files, WebUiSessions sessions) {
         return ServerTls.of(
                 properties.tls(),
                 files,
                 usable -> {
                     if (usable) {
-                        sessions.endAll();
+                        sessions.revokeAll();
                     }
                 });
     }
 
-    /** Those besides service accounts. */
+    /** The token authenticators other than the one for service accounts. */
     @Bean
     AuthenticatorConfig tokens(
             GatewayProperties properties,
@@ -73,7 +77,7 @@ class ConfigFilesConfiguration {
                 all, tokenWebhooks(properties, files), () -> anonymous(properties, rules.get()));
     }
 
-    /** A changed server knows nothing of its predecessor's answers. */
+    /** A changed webhook server starts with an empty response cache. */
     private static List<TokenAuthenticator> tokenWebhooks(
             GatewayProperties properties, ConfigFileWatcher files) {
         var webhook = properties.authenticationTokenWebhook();
@@ -82,7 +86,7 @@ class ConfigFilesConfiguration {
         }
         var tokens =
                 new DerivedValue<>(
-                        KubeconfigWebhookClient.follow(webhook.configFile(), files),
+                        KubeconfigWebhookClient.watch(webhook.configFile(), files),
                         server ->
                                 WebhookTokenAuthenticator.of(
                                         server,
@@ -96,7 +100,7 @@ class ConfigFilesConfiguration {
             GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
         var file = properties.authenticationConfig();
         if (file != null) {
-            return files.follow(
+            return files.watch(
                     List.of(file),
                     before -> authenticationRules(file, before, properties),
                     new ConfigReloadMetrics("authentication", meters, Clock.systemUTC()));
@@ -120,10 +124,10 @@ class ConfigFilesConfiguration {
 
     private static AnonymousAccess anonymous(
             GatewayProperties properties, AuthenticationRules rules) {
-        var said = rules.anonymous();
-        return said == null
+        var configured = rules.anonymous();
+        return configured == null
                 ? AnonymousAccess.everywhere(!Boolean.FALSE.equals(properties.anonymous()))
-                : said;
+                : configured;
     }
 
     @Bean
@@ -131,13 +135,13 @@ class ConfigFilesConfiguration {
             GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
         var file = properties.authorizationConfig();
         if (file == null) {
-            return AuthorizerOrder.USUAL;
+            return AuthorizerOrder.NODE_RBAC;
         }
         var policy = properties.authorizationPolicyFile();
         Supplier<AuthorizationConfigFile.LoadedConfig> contents =
-                files.follow(
+                files.watch(
                         Stream.of(file, policy).filter(Objects::nonNull).toList(),
-                        AuthorizationConfigFile.LoadedConfig::further,
+                        AuthorizationConfigFile.LoadedConfig::referencedFiles,
                         _ -> AuthorizationConfigFile.read(file, policy),
                         new ConfigReloadMetrics("authorization", meters, Clock.systemUTC()));
         return new ReloadingAuthorizerOrder(() -> contents.get().order());
@@ -145,10 +149,10 @@ class ConfigFilesConfiguration {
 
     @Bean
     KmsPluginPool kmsPlugins() {
-        return KmsPluginPool.patient();
+        return KmsPluginPool.forServer();
     }
 
-    /** Its file is looked at whenever a key is needed. */
+    /** The encryption configuration file is checked whenever a key is needed. */
     @Bean
     ValueTransformer storedValues(
             GatewayProperties properties, KmsPluginPool plugins, MeterRegistry meters) {

@@ -30,7 +30,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 
-/** The engine over its store. */
+/** Spring configuration for the API engine and its store. */
 @Configuration(proxyBeanMethods = false)
 class EngineConfiguration {
 
@@ -45,7 +45,7 @@ class EngineConfiguration {
         return new WebhookClient();
     }
 
-    /** How an engine is made; tests put another one behind the gateway. */
+    /** Creates the engine. Tests replace it to put another engine behind the gateway. */
     @FunctionalInterface
     interface EngineFactory {
         ApiServer start(ApiServerConfig config);
@@ -62,7 +62,7 @@ class EngineConfiguration {
             EngineFactory factory,
             GatewayProperties properties,
             KeyValueStore store,
-            ValueTransformer storedValues,
+            ValueTransformer valueTransformer,
             AuthenticatorConfig tokens,
             AuthorizerOrder authorizers,
             WebhookClient webhooks,
@@ -72,13 +72,13 @@ class EngineConfiguration {
         var extensions =
                 new AggregationConfig(
                         new ExtensionServerClient(extensionTls),
-                        FrontProxyIdentity.published(properties));
+                        FrontProxyIdentity.authenticationConfigMapData(properties));
         return new EngineStarter(port ->
                 factory.start(
                         config(
                                 properties,
                                 store,
-                                storedValues,
+                                valueTransformer,
                                 keys,
                                 tokens,
                                 authorizers,
@@ -93,11 +93,10 @@ class EngineConfiguration {
         return new ExtensionTlsContexts(FrontProxyIdentity.of(properties));
     }
 
-    /** Only the listening server knows its port. */
+    /** Starts the engine once the web server is listening, because the port is known only then. */
     @Bean
-    ApplicationListener<WebServerInitializedEvent> engineBeginsWhenServerListens(
-            EngineStarter engine) {
-        return event -> engine.begin(event.getWebServer().getPort());
+    ApplicationListener<WebServerInitializedEvent> startEngineOnServerStart(EngineStarter engine) {
+        return event -> engine.start(event.getWebServer().getPort());
     }
 
     private static ApiServerConfig.ServiceAccountKeys keys(GatewayProperties.ServiceAccount files) {
@@ -110,7 +109,7 @@ class EngineConfiguration {
     private static ApiServerConfig config(
             GatewayProperties properties,
             KeyValueStore store,
-            ValueTransformer storedValues,
+            ValueTransformer valueTransformer,
             ApiServerConfig.ServiceAccountKeys keys,
             AuthenticatorConfig tokens,
             AuthorizerOrder authorizers,
@@ -121,7 +120,7 @@ class EngineConfiguration {
         var bridge = properties.bridgeAddress();
         return new ApiServerConfig(
                 store,
-                storedValues,
+                valueTransformer,
                 Clock.systemUTC(),
                 new SecureRandom(),
                 properties.serviceCidr(),

@@ -12,19 +12,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** By what extension servers know this one. */
+/**
+ * The front proxy client certificate with which this server authenticates to extension API servers.
+ */
 final class FrontProxyIdentity {
 
     private FrontProxyIdentity() {}
 
     static @Nullable SingleCertificateKeyManager of(GatewayProperties properties) {
         var files = properties.frontProxy();
-        return files == null ? null : SingleCertificateKeyManager.load(files.certificate(), files.key());
+        return files == null
+                ? null
+                : SingleCertificateKeyManager.load(files.certificate(), files.key());
     }
 
-    /** What extension servers read in {@code kube-system/extension-apiserver-authentication}. */
-    static Map<String, String> published(GatewayProperties properties) {
-        var clients = text(properties.tls().clientCa());
+    /**
+     * Returns the data that extension API servers read from {@code
+     * kube-system/extension-apiserver-authentication}.
+     */
+    static Map<String, String> authenticationConfigMapData(GatewayProperties properties) {
+        var clients = readFile(properties.tls().clientCa());
         var files = properties.frontProxy();
         if (files == null) {
             return Map.of("client-ca-file", clients);
@@ -33,7 +40,7 @@ final class FrontProxyIdentity {
                 "client-ca-file",
                 clients,
                 "requestheader-client-ca-file",
-                text(files.ca()),
+                readFile(files.ca()),
                 "requestheader-allowed-names",
                 "[\"" + commonName(files.certificate()) + "\"]",
                 "requestheader-username-headers",
@@ -56,7 +63,7 @@ final class FrontProxyIdentity {
         return name;
     }
 
-    private static String text(Path file) {
+    private static String readFile(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {

@@ -14,7 +14,10 @@ import org.springframework.context.annotation.Import;
 
 import java.util.Map;
 
-/** The API gateway: {@code --kaptan.gateway.*} properties in, an HTTPS API server out. */
+/**
+ * The API gateway application: an HTTPS API server configured by {@code --kaptan.gateway.*}
+ * properties.
+ */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @ImportAutoConfiguration(PropertyPlaceholderAutoConfiguration.class)
 @EnableConfigurationProperties(GatewayProperties.class)
@@ -28,7 +31,7 @@ import java.util.Map;
 })
 public class GatewayApplication {
 
-    /** Starts in this JVM; closing the context stops. */
+    /** Starts the gateway in this JVM. Closing the context stops it. */
     public static ConfigurableApplicationContext start(String... args) {
         return application().run(args);
     }
@@ -42,13 +45,14 @@ public class GatewayApplication {
     }
 
     public static void main(String[] args) {
-        JvmDnsCache.shorten();
+        JvmDnsCache.shortenTtl();
         try {
             var context = start(args);
             Runtime.getRuntime().addShutdownHook(new Thread(context::close, "shutdown"));
             HeapShrinker.start();
         } catch (RuntimeException e) {
-            System.err.println("the API gateway cannot start: " + StartupFailureDescriber.describe(e));
+            System.err.println(
+                    "the API gateway cannot start: " + StartupFailureDescriber.describe(e));
             System.exit(1);
         }
     }

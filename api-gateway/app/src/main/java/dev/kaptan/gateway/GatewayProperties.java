@@ -22,33 +22,35 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * All that can be set of the API gateway.
+ * The configuration properties of the API gateway.
  *
- * @param listen address of the HTTPS server; port 0 takes any free one
- * @param encryptionProviderConfig upstream's {@code EncryptionConfiguration}, a file that all
- *     gateways of a store share; changes are taken up while they run. Absent: objects are stored
- *     plainly
- * @param audit absent: nothing is written down
- * @param authenticationConfig upstream's {@code AuthenticationConfiguration} of identity providers
- * @param oidc one identity provider, in place of that file
- * @param authenticationTokenWebhook asked about tokens that nobody else knows; absent: nobody is
- * @param authorizationConfig upstream's {@code AuthorizationConfiguration}: who decides what users
- *     may do, in which order. Absent: {@code Node}, then {@code RBAC}
- * @param authorizationPolicyFile upstream's ABAC policy, for authorizers of the type {@code ABAC}
+ * @param listen the address of the HTTPS server; port 0 picks a free port
+ * @param encryptionProviderConfig upstream's {@code EncryptionConfiguration} file, shared by all
+ *     gateways of a store and reloaded at runtime. If absent, objects are stored unencrypted
+ * @param audit if absent, auditing is disabled
+ * @param authenticationConfig upstream's {@code AuthenticationConfiguration} file with identity
+ *     providers
+ * @param oidc a single identity provider, as an alternative to that file
+ * @param authenticationTokenWebhook the optional webhook for tokens that no other authenticator
+ *     recognizes
+ * @param authorizationConfig upstream's {@code AuthorizationConfiguration} file with the
+ *     authorizers and their order. The default is {@code Node}, then {@code RBAC}
+ * @param authorizationPolicyFile upstream's ABAC policy, for authorizers of type {@code ABAC}
  * @param tokenFile upstream's static token CSV: {@code token,user,uid,"group1,group2"}
- * @param serviceCidr addresses of Services
- * @param advertiseAddress where pods reach this server; absent: the listen address, or this
- *     machine's first own address where that is a loopback or wildcard one
+ * @param serviceCidr the IP range of Services
+ * @param advertiseAddress the address at which Pods reach this server. Defaults to the listen
+ *     address or, if that is a loopback or wildcard address, to the host's first address
  * @param bridgeAddress the host's address on the Pod bridge, for the only API server of a
- *     single-host cluster that listens on loopback. The server also listens there, as soon as the
+ *     single-host cluster that listens on loopback. The server also listens there as soon as the
  *     bridge exists, and publishes this address instead of {@code advertiseAddress}
- * @param anonymous whether requests without credentials go on as {@code system:anonymous}; absent:
- *     they do, unless {@code authenticationConfig} says otherwise
- * @param components URLs of the health of further components, by their names; what {@code kubectl
- *     get componentstatuses} shows beside the store
- * @param enabledAdmissionPlugins those that are off by default, by upstream's names: {@code
+ * @param anonymous whether requests without credentials proceed as {@code system:anonymous}. By
+ *     default they do, unless {@code authenticationConfig} specifies otherwise
+ * @param components the health URLs of other components by name, which {@code kubectl get
+ *     componentstatuses} shows in addition to the store
+ * @param enabledAdmissionPlugins upstream names of plugins that are off by default, such as {@code
  *     OwnerReferencesPermissionEnforcement}
- * @param disabledAdmissionPlugins upstream's names, for example {@code DefaultTolerationSeconds}
+ * @param disabledAdmissionPlugins upstream plugin names, for example {@code
+ *     DefaultTolerationSeconds}
  */
 @ConfigurationProperties("kaptan.gateway")
 public record GatewayProperties(
@@ -78,9 +80,11 @@ public record GatewayProperties(
         @DefaultValue PodSecurity podSecurity) {
 
     public GatewayProperties {
-        PropertyChecks.value("tls.certificate", tls, "the path of the server's certificate (PEM)");
-        PropertyChecks.value("store.endpoints", store, "https://host:port of the state service");
-        PropertyChecks.value(
+        PropertyChecks.requireValue(
+                "tls.certificate", tls, "the path of the server's certificate (PEM)");
+        PropertyChecks.requireValue(
+                "store.endpoints", store, "https://host:port of the state service");
+        PropertyChecks.requireValue(
                 "service-account.signing-key",
                 serviceAccount,
                 "the path of the key that signs service account tokens (PEM)");
@@ -92,10 +96,11 @@ public record GatewayProperties(
     }
 
     /**
-     * Upstream's {@code PodSecurityConfiguration}. Levels are written {@code baseline:latest} or
-     * {@code restricted:v1.30} and hold for Namespaces without labels.
+     * Upstream's {@code PodSecurityConfiguration}. Levels are written as {@code baseline:latest} or
+     * {@code restricted:v1.30} and apply to Namespaces without labels.
      *
-     * @param exemptNamespaces whose Pods may be as they like, as may those of {@code exemptUsers}
+     * @param exemptNamespaces namespaces whose Pods are not checked; the same applies to the Pods
+     *     of {@code exemptUsers}
      */
     public record PodSecurity(
             @DefaultValue(PRIVILEGED) String enforce,
@@ -132,20 +137,20 @@ public record GatewayProperties(
         }
     }
 
-    /** PEM files: the server's certificate chain with its key, and the clients' authority. */
+    /** PEM files: the server's certificate chain and key, and the client CA. */
     public record Tls(Path certificate, Path key, Path clientCa) {
         public Tls {
-            PropertyChecks.file("tls.certificate", certificate);
-            PropertyChecks.file("tls.key", key);
-            PropertyChecks.file("tls.client-ca", clientCa);
+            PropertyChecks.requireFile("tls.certificate", certificate);
+            PropertyChecks.requireFile("tls.key", key);
+            PropertyChecks.requireFile("tls.client-ca", clientCa);
         }
     }
 
     /**
-     * etcd v3 endpoints.
+     * The etcd v3 endpoints.
      *
-     * @param certificate with {@code key}, where the store demands certificates
-     * @param ca of the servers; for https alone
+     * @param certificate the client certificate, with {@code key}, if the store requires one
+     * @param ca the CA of the servers; only for https
      */
     public record Store(
             List<URI> endpoints,
@@ -153,15 +158,16 @@ public record GatewayProperties(
             @Nullable Path key,
             @Nullable Path ca) {
         public Store {
-            PropertyChecks.value("store.endpoints", endpoints, "https://host:port of the state service");
+            PropertyChecks.requireValue(
+                    "store.endpoints", endpoints, "https://host:port of the state service");
             endpoints = List.copyOf(endpoints);
             boolean identified = certificate != null || key != null;
             if (identified) {
-                PropertyChecks.file("store.certificate", certificate);
-                PropertyChecks.file("store.key", key);
+                PropertyChecks.requireFile("store.certificate", certificate);
+                PropertyChecks.requireFile("store.key", key);
             }
             if (identified || ca != null) {
-                PropertyChecks.file("store.ca", ca);
+                PropertyChecks.requireFile("store.ca", ca);
             }
         }
 
@@ -178,17 +184,18 @@ public record GatewayProperties(
     }
 
     /**
-     * Tokens of service accounts.
+     * The settings for service account tokens.
      *
-     * @param verificationKey absent: beside the signing key, with {@code .pub} for {@code .key}
+     * @param verificationKey defaults to the signing key's path with {@code .pub} instead of {@code
+     *     .key}
      */
     public record ServiceAccount(
             Path signingKey,
             @Nullable Path verificationKey,
             @DefaultValue("https://kubernetes.default.svc.cluster.local") String issuer) {
         public ServiceAccount {
-            PropertyChecks.file("service-account.signing-key", signingKey);
-            PropertyChecks.file(
+            PropertyChecks.requireFile("service-account.signing-key", signingKey);
+            PropertyChecks.requireFile(
                     "service-account.verification-key", publicKey(signingKey, verificationKey));
         }
 
@@ -208,9 +215,9 @@ public record GatewayProperties(
     /**
      * Upstream's {@code --audit-policy-file} and {@code --audit-log-*}.
      *
-     * @param logPath absent: only the webhook gets events
-     * @param logMaxsize megabytes of one file
-     * @param logMaxbackup how many full files are kept; 0 keeps all
+     * @param logPath if absent, events go only to the webhook
+     * @param logMaxsize the maximum size of one file in megabytes
+     * @param logMaxbackup the number of rotated files to keep; 0 keeps all
      */
     public record Audit(
             Path policyFile,
@@ -219,11 +226,12 @@ public record GatewayProperties(
             @DefaultValue("10") int logMaxbackup,
             @Nullable AuditWebhook webhook) {
         public Audit {
-            PropertyChecks.file("audit.policy-file", policyFile);
+            PropertyChecks.requireFile("audit.policy-file", policyFile);
             if (webhook == null) {
-                PropertyChecks.value("audit.log-path", logPath, "the file to write events to");
+                PropertyChecks.requireValue(
+                        "audit.log-path", logPath, "the file to write events to");
             }
-            PropertyChecks.positive("audit.log-maxsize", logMaxsize);
+            PropertyChecks.requirePositive("audit.log-maxsize", logMaxsize);
         }
 
         AuditSettings settings() {
@@ -237,14 +245,14 @@ public record GatewayProperties(
     }
 
     /**
-     * Upstream's {@code --audit-webhook-*} of the mode {@code batch}.
+     * Upstream's {@code --audit-webhook-*} flags in {@code batch} mode.
      *
-     * @param configFile in the format of kubeconfig files
-     * @param initialBackoff before a batch that failed is sent again
-     * @param batchBufferSize events that wait before further ones are dropped
-     * @param batchMaxSize events that are sent together
-     * @param batchMaxWait for a batch to be full
-     * @param batchThrottleQps batches a second, on average
+     * @param configFile a file in kubeconfig format
+     * @param initialBackoff the delay before a failed batch is retried
+     * @param batchBufferSize the number of events to buffer before dropping new ones
+     * @param batchMaxSize the maximum number of events per batch
+     * @param batchMaxWait how long to wait for a batch to fill
+     * @param batchThrottleQps the average number of batches per second
      */
     public record AuditWebhook(
             Path configFile,
@@ -256,14 +264,17 @@ public record GatewayProperties(
             @DefaultValue("10") double batchThrottleQps,
             @DefaultValue("15") int batchThrottleBurst) {
         public AuditWebhook {
-            PropertyChecks.file("audit.webhook.config-file", configFile);
-            PropertyChecks.positive("audit.webhook.initial-backoff", initialBackoff.toMillis());
-            PropertyChecks.positive("audit.webhook.batch-buffer-size", batchBufferSize);
-            PropertyChecks.positive("audit.webhook.batch-max-size", batchMaxSize);
-            PropertyChecks.positive("audit.webhook.batch-max-wait", batchMaxWait.toMillis());
+            PropertyChecks.requireFile("audit.webhook.config-file", configFile);
+            PropertyChecks.requirePositive(
+                    "audit.webhook.initial-backoff", initialBackoff.toMillis());
+            PropertyChecks.requirePositive("audit.webhook.batch-buffer-size", batchBufferSize);
+            PropertyChecks.requirePositive("audit.webhook.batch-max-size", batchMaxSize);
+            PropertyChecks.requirePositive("audit.webhook.batch-max-wait", batchMaxWait.toMillis());
             if (batchThrottleEnable) {
-                PropertyChecks.positive("audit.webhook.batch-throttle-qps", batchThrottleQps);
-                PropertyChecks.positive("audit.webhook.batch-throttle-burst", batchThrottleBurst);
+                PropertyChecks.requirePositive(
+                        "audit.webhook.batch-throttle-qps", batchThrottleQps);
+                PropertyChecks.requirePositive(
+                        "audit.webhook.batch-throttle-burst", batchThrottleBurst);
             }
         }
 
@@ -296,10 +307,10 @@ public record GatewayProperties(
             @DefaultValue List<String> requiredClaim,
             @Nullable Path caFile) {
         public Oidc {
-            PropertyChecks.value("oidc.issuer-url", issuerUrl, "the provider's https URL");
-            PropertyChecks.value("oidc.client-id", clientId, "the audience of its tokens");
+            PropertyChecks.requireValue("oidc.issuer-url", issuerUrl, "the provider's https URL");
+            PropertyChecks.requireValue("oidc.client-id", clientId, "the audience of its tokens");
             if (caFile != null) {
-                PropertyChecks.file("oidc.ca-file", caFile);
+                PropertyChecks.requireFile("oidc.ca-file", caFile);
             }
         }
 
@@ -333,16 +344,16 @@ public record GatewayProperties(
     /**
      * Upstream's {@code --authentication-token-webhook-*}.
      *
-     * @param configFile in the format of kubeconfig files
-     * @param cacheTtl how long an answer holds
-     * @param version of the TokenReviews: {@code v1} or {@code v1beta1}
+     * @param configFile a file in kubeconfig format
+     * @param cacheTtl how long a response is cached
+     * @param version the TokenReview version: {@code v1} or {@code v1beta1}
      */
     public record AuthenticationTokenWebhook(
             Path configFile,
             @DefaultValue("2m") Duration cacheTtl,
             @DefaultValue("v1") String version) {
         public AuthenticationTokenWebhook {
-            PropertyChecks.file("authentication-token-webhook.config-file", configFile);
+            PropertyChecks.requireFile("authentication-token-webhook.config-file", configFile);
             if (!version.equals("v1") && !version.equals("v1beta1")) {
                 throw new IllegalArgumentException(
                         "kaptan.gateway.authentication-token-webhook.version must be v1 or v1beta1,"
@@ -352,35 +363,39 @@ public record GatewayProperties(
         }
     }
 
-    /** What the node agents ask of us, and what we ask of them. Absent: no streams to nodes. */
+    /**
+     * The client certificate for kubelets and the CA that verifies them. If absent, streams to
+     * nodes are unavailable.
+     */
     public record Kubelet(Path certificate, Path key, Path ca) {
         public Kubelet {
-            PropertyChecks.file("kubelet.certificate", certificate);
-            PropertyChecks.file("kubelet.key", key);
-            PropertyChecks.file("kubelet.ca", ca);
+            PropertyChecks.requireFile("kubelet.certificate", certificate);
+            PropertyChecks.requireFile("kubelet.key", key);
+            PropertyChecks.requireFile("kubelet.ca", ca);
         }
     }
 
     /**
-     * How extension servers (APIServices) know this one, whose word on users they trust. Absent:
-     * they cannot.
+     * The credentials with which this server authenticates to extension API servers (APIServices),
+     * which then trust the user that it reports. If absent, they cannot authenticate it.
      *
-     * @param certificate with {@code key}, shown to them; signed by {@code ca} for nothing else
+     * @param certificate presented to them, with {@code key}; signed by {@code ca} for this purpose
+     *     only
      */
     public record FrontProxy(Path certificate, Path key, Path ca) {
         public FrontProxy {
-            PropertyChecks.file("front-proxy.certificate", certificate);
-            PropertyChecks.file("front-proxy.key", key);
-            PropertyChecks.file("front-proxy.ca", ca);
+            PropertyChecks.requireFile("front-proxy.certificate", certificate);
+            PropertyChecks.requireFile("front-proxy.key", key);
+            PropertyChecks.requireFile("front-proxy.ca", ca);
         }
     }
 
     /**
-     * How the server stops.
+     * The graceful shutdown settings.
      *
-     * @param delayDuration upstream's {@code --shutdown-delay-duration}: how long it goes on as
-     *     before once {@code /readyz} fails. Balancers that ask it need some time to notice
-     * @param timeout how long running requests may take after that; then they are cut off
+     * @param delayDuration upstream's {@code --shutdown-delay-duration}: how long the server keeps
+     *     serving after {@code /readyz} fails, so that load balancers can notice
+     * @param timeout how long in-flight requests may run after that before they are aborted
      */
     public record Shutdown(
             @DefaultValue("0s") Duration delayDuration, @DefaultValue("5s") Duration timeout) {
@@ -389,16 +404,17 @@ public record GatewayProperties(
                 throw new IllegalArgumentException(
                         "kaptan.gateway.shutdown.delay-duration must not be negative");
             }
-            PropertyChecks.positive("shutdown.timeout", timeout.toMillis());
+            PropertyChecks.requirePositive("shutdown.timeout", timeout.toMillis());
         }
     }
 
     /**
-     * Bounds of what is served at a time; upstream's defaults. Priority levels share the sum of
+     * Concurrency and resource limits, with upstream's defaults. Priority levels share the sum of
      * {@code max-requests-inflight} and {@code max-mutating-requests-inflight}.
      *
-     * @param requests longest time of a request that is no watch and no stream
-     * @param fullHeap part of the heap that live objects may fill before new ones are refused
+     * @param requests the timeout for requests other than watches and streams
+     * @param fullHeap the fraction of the heap that live objects may use before new objects are
+     *     rejected
      */
     public record Limits(
             @DefaultValue("400") @Name("max-requests-inflight") int reading,
@@ -406,9 +422,9 @@ public record GatewayProperties(
             @DefaultValue("60s") @Name("request-timeout") Duration requests,
             @DefaultValue("0.85") double fullHeap) {
         public Limits {
-            PropertyChecks.positive("limits.max-requests-inflight", reading);
-            PropertyChecks.positive("limits.max-mutating-requests-inflight", mutating);
-            PropertyChecks.positive("limits.request-timeout", requests.toMillis());
+            PropertyChecks.requirePositive("limits.max-requests-inflight", reading);
+            PropertyChecks.requirePositive("limits.max-mutating-requests-inflight", mutating);
+            PropertyChecks.requirePositive("limits.request-timeout", requests.toMillis());
         }
     }
 }

@@ -24,15 +24,15 @@ class MetricsConfiguration {
     @Bean
     PrometheusMeterRegistry meters() {
         var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        meters.getPrometheusRegistry().register(MetricsConfiguration::build);
+        meters.getPrometheusRegistry().register(MetricsConfiguration::buildInfo);
         return meters;
     }
 
-    /** Upstream's {@code kubernetes_build_info}, by which alerts find versions that differ. */
-    private static MetricSnapshot build() {
+    /** Upstream's {@code kubernetes_build_info}, which alerts use to detect version skew. */
+    private static MetricSnapshot buildInfo() {
         return InfoSnapshot.builder()
                 .name("kubernetes_build")
-                .help("The version of Kubernetes' API that is served")
+                .help("The Kubernetes API version that is served")
                 .dataPoint(
                         InfoSnapshot.InfoDataPointSnapshot.builder()
                                 .labels(Labels.of("git_version", ServerVersion.GIT_VERSION))

@@ -31,8 +31,8 @@ import java.util.ArrayList;
 @Configuration(proxyBeanMethods = false)
 class SecurityConfiguration {
 
-    /** A request waits for its turn for this part of its time at most; upstream's. */
-    private static final int PATIENCE_PART = 4;
+    /** As in upstream, a request may be queued for at most its timeout divided by this number. */
+    private static final int QUEUE_WAIT_DIVISOR = 4;
 
     @Bean
     FilterRegistrationBean<FilterChainProxy> securityFilter(
@@ -54,13 +54,13 @@ class SecurityConfiguration {
                         gate,
                         () -> engine.get().flowRules(),
                         UserAuthenticationToken::current,
-                        limits.requests().dividedBy(PATIENCE_PART),
+                        limits.requests().dividedBy(QUEUE_WAIT_DIVISOR),
                         new FlowControlMetrics(meters));
         var inside = new ArrayList<Filter>();
         tracing.ifAvailable(each -> inside.add(each.filter()));
         inside.add(new CertificateExpiryMetricsFilter(Clock.systemUTC(), meters));
         inside.add(flowControl);
-        inside.add(new FullHeapFilter(new HeapUsageMonitor(limits.fullHeap())::nearlyFull));
+        inside.add(new FullHeapFilter(new HeapUsageMonitor(limits.fullHeap())::isNearlyFull));
         var chain =
                 SecurityChainFactory.of(
                         engine,
@@ -74,7 +74,10 @@ class SecurityConfiguration {
         return registration;
     }
 
-    /** Ends after the server, so that the last requests are written down; null for no audit. */
+    /**
+     * Closed after the web server, so that the last requests are audited. The filter is null if
+     * auditing is disabled.
+     */
     record AuditFilterHolder(@Nullable AuditFilter filter) implements AutoCloseable {
         @Override
         public void close() {
@@ -85,7 +88,8 @@ class SecurityConfiguration {
     }
 
     @Bean
-    AuditFilterHolder audit(GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
+    AuditFilterHolder audit(
+            GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
         var audit = properties.audit();
         return new AuditFilterHolder(
                 audit == null

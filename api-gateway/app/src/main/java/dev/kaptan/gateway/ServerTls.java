@@ -10,25 +10,26 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What the server's certificate files say today.
+ * The current contents of the server's TLS files, reloaded on change.
  *
- * @param clientAuthorities who signs certificates of clients
+ * @param clientAuthorities the CAs that sign client certificates
  */
 record ServerTls(
-        Supplier<SingleCertificateKeyManager> identity, Supplier<List<X509Certificate>> clientAuthorities) {
+        Supplier<SingleCertificateKeyManager> identity,
+        Supplier<List<X509Certificate>> clientAuthorities) {
 
     /**
-     * @param authorities hears of other authorities of clients
-     * @throws IllegalArgumentException where a file cannot be used
+     * @param authorities notified when the client CAs change
+     * @throws IllegalArgumentException if a file is invalid
      */
     static ServerTls of(
             GatewayProperties.Tls tls, ConfigFileWatcher files, ReloadListener authorities) {
         return new ServerTls(
-                files.follow(
+                files.watch(
                         List.of(tls.certificate(), tls.key()),
                         _ -> SingleCertificateKeyManager.loadPair(tls.certificate(), tls.key()),
                         ReloadListener.NONE),
-                files.follow(
+                files.watch(
                         List.of(tls.clientCa()),
                         _ -> PemFiles.certificates(tls.clientCa()),
                         authorities));

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.web.server.PortInUseException;
 
-/** Says in one line why the start failed and what to do about it. */
+/** Describes in one line why startup failed and how to fix it. */
 final class StartupFailureDescriber {
 
     private StartupFailureDescriber() {}
@@ -14,7 +14,8 @@ final class StartupFailureDescriber {
         if (taken != null) {
             return "port "
                     + taken.getPort()
-                    + " is taken: stop what listens there, or set kaptan.gateway.listen";
+                    + " is in use: stop the process that listens on it, or set"
+                    + " kaptan.gateway.listen";
         }
         var ours = cause(failure, IllegalArgumentException.class);
         var message = String.valueOf((ours == null ? root(failure) : ours).getMessage());
@@ -34,7 +35,7 @@ final class StartupFailureDescriber {
         return null;
     }
 
-    /** The property that a value could not be bound to, unless the message names it itself. */
+    /** Returns the property that failed to bind, unless the message already names it. */
     private static String boundProperty(Throwable failure, String message) {
         var bind = cause(failure, BindException.class);
         return bind == null || message.startsWith("kaptan.") ? "" : bind.getName() + ": ";

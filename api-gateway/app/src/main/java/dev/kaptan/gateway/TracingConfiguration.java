@@ -16,8 +16,8 @@ import org.springframework.context.annotation.Configuration;
 import java.time.Clock;
 
 /**
- * Traces requests where Boot's property names a collector. Boot's own auto-configuration would load
- * the library in every process, as soon as it is on the class path.
+ * Enables request tracing if Spring Boot's property names a collector. Boot's own
+ * auto-configuration would load the library in every process that has it on the class path.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(TracingConfiguration.ENDPOINT)
@@ -25,7 +25,9 @@ class TracingConfiguration {
 
     static final String ENDPOINT = "management.opentelemetry.tracing.export.otlp.endpoint";
 
-    /** A filter that were a bean would stand before the security chain, too. */
+    /**
+     * Wraps the filter, because a filter bean would also be registered ahead of the security chain.
+     */
     record TracingFilterHolder(Filter filter) {}
 
     @Bean
@@ -35,15 +37,18 @@ class TracingConfiguration {
 
     @Bean
     TracingFilterHolder tracing(RequestTraceExporter export) {
-        return new TracingFilterHolder(export.filter(UserAuthenticationToken::current, Clock.systemUTC()));
+        return new TracingFilterHolder(
+                export.filter(UserAuthenticationToken::current, Clock.systemUTC()));
     }
 
     @Bean
-    static BeanPostProcessor podsAreSeen() {
+    static BeanPostProcessor podTracingPostProcessor() {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
-                return bean instanceof ValueTransformer values ? new PodCapturingStoredValues(values) : bean;
+                return bean instanceof ValueTransformer values
+                        ? new PodCapturingStoredValues(values)
+                        : bean;
             }
         };
     }

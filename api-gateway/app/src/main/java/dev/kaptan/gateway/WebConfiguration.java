@@ -44,16 +44,16 @@ import java.util.random.RandomGenerator;
 
 import javax.net.ssl.SSLContext;
 
-/** HTTPS server, dispatcher and the two handlers. */
+/** Spring configuration for the HTTPS server, the dispatcher servlet and its handlers. */
 @Configuration(proxyBeanMethods = false)
 class WebConfiguration {
 
     static final int ENTRY_ORDER = Ordered.HIGHEST_PRECEDENCE;
 
-    /** What bodies become when they are read takes several times their bytes. */
-    private static final int BODIES_PART_OF_HEAP = 16;
+    /** A decoded request body takes several times its size in memory. */
+    private static final int REQUEST_BODY_HEAP_DIVISOR = 16;
 
-    private static final int ANSWERS_PART_OF_HEAP = 8;
+    private static final int RESPONSE_HEAP_DIVISOR = 8;
 
     @Bean
     JettyServletWebServerFactory webServer(
@@ -126,8 +126,8 @@ class WebConfiguration {
                 proxies,
                 extensions,
                 metrics,
-                new FairShareLimiter(heap / BODIES_PART_OF_HEAP),
-                new FairShareLimiter(heap / ANSWERS_PART_OF_HEAP));
+                new FairShareLimiter(heap / REQUEST_BODY_HEAP_DIVISOR),
+                new FairShareLimiter(heap / RESPONSE_HEAP_DIVISOR));
     }
 
     @Bean
@@ -137,7 +137,7 @@ class WebConfiguration {
 
     @Bean
     ProxyConnector proxies(NodeCredentials nodes, RequestMetrics metrics) {
-        return new ProxyConnector(nodes.tls(), TlsContexts.anyServer(), metrics);
+        return new ProxyConnector(nodes.tls(), TlsContexts.insecure(), metrics);
     }
 
     @Bean
@@ -150,7 +150,10 @@ class WebConfiguration {
         return new ExtensionServerProxy(tls, metrics);
     }
 
-    /** TLS towards node agents; null where this server has no credentials for them. */
+    /**
+     * The TLS context for connections to kubelets, or null if this server has no credentials for
+     * them.
+     */
     record NodeCredentials(@Nullable SSLContext tls) {}
 
     @Bean
@@ -182,7 +185,7 @@ class WebConfiguration {
         return registration;
     }
 
-    /** Before the security chain: whoever has no token yet must be able to open the page. */
+    /** Runs before the security chain, so that users without a token can open Swagger UI. */
     @Bean
     FilterRegistrationBean<SwaggerUiFilter> swaggerUi() {
         var registration = new FilterRegistrationBean<>(new SwaggerUiFilter());
@@ -191,9 +194,9 @@ class WebConfiguration {
         return registration;
     }
 
-    /** Before the security chain, too. */
+    /** Also runs before the security chain. */
     @Bean
-    FilterRegistrationBean<WebUiFilter> clusterPage(WebUiSessions sessions) {
+    FilterRegistrationBean<WebUiFilter> webUi(WebUiSessions sessions) {
         var registration = new FilterRegistrationBean<>(new WebUiFilter(sessions));
         registration.addUrlPatterns(WebUiFilter.PATH + "/*");
         registration.setOrder(ENTRY_ORDER + 1);
@@ -201,11 +204,11 @@ class WebConfiguration {
     }
 
     @Bean
-    WebUiSessions pageSessions() {
+    WebUiSessions webUiSessions() {
         return new WebUiSessions(Clock.systemUTC(), new SecureRandom());
     }
 
-    /** Audit ids need to be unlike each other, not secret. */
+    /** Audit IDs must be unique but need not be secret. */
     private static RandomGenerator auditIds() {
         long seed = new SecureRandom().nextLong();
         var counter = new java.util.concurrent.atomic.AtomicLong(seed);

@@ -1,6 +1,6 @@
 /**
- * The Spring Boot shell of the API server: configuration and composition; it decides nothing about
- * objects.
+ * The Spring Boot application of the API server: configuration and wiring. It contains no logic
+ * about API objects.
  */
 @NullMarked
 package dev.kaptan.gateway;

@@ -1,7 +1,5 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -9,6 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsServer;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +27,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 
-/** Admission webhooks over HTTPS: behind a Service, at a URL, silent, and gone. */
+/**
+ * Tests admission webhooks over HTTPS: behind a Service, at a URL, unresponsive and unreachable.
+ */
 class AdmissionWebhooksTest {
 
     private static final String API = "/apis/admissionregistration.k8s.io/v1/";
@@ -36,12 +38,12 @@ class AdmissionWebhooksTest {
     private static final String SLICES = "/apis/discovery.k8s.io/v1/endpointslices";
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
-    /** The seconds that a slow machine may need; none may be given more. */
-    private static final int PATIENCE = 30;
+    /** Long enough for a slow host, and the maximum that a webhook may have. */
+    private static final int TIMEOUT_SECONDS = 30;
 
     @TempDir static Path folder;
-    private static final CountDownLatch over = new CountDownLatch(1);
-    private static final CountDownLatch silent = new CountDownLatch(5);
+    private static final CountDownLatch finished = new CountDownLatch(1);
+    private static final CountDownLatch hanging = new CountDownLatch(5);
     private static TestGateway gateway;
     private static HttpsServer webhooks;
     private static String authorities;
@@ -52,16 +54,16 @@ class AdmissionWebhooksTest {
         authorities = Base64.getEncoder().encodeToString(Files.readAllBytes(pki.authorityFile()));
         webhooks = pki.httpsServer("hooks", "hooks.default.svc");
         webhooks.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        webhooks.createContext("/", AdmissionWebhooksTest::answer);
+        webhooks.createContext("/", AdmissionWebhooksTest::respond);
         webhooks.start();
         gateway = TestGateway.start(folder, ApiServer::start);
         post(
                 "/api/v1/namespaces/default/services",
                 "{\"metadata\": {\"name\": \"hooks\"}, \"spec\": {\"ports\": [{\"port\": 443}]}}");
-        gateway.lead("hooks", port());
-        configure(MUTATING, "labels", service("/label"), "Fail", PATIENCE);
-        configure(VALIDATING, "words", service("/refuse"), "Fail", PATIENCE);
-        configure(VALIDATING, "silent", url(port(), "/silent"), "Fail", PATIENCE);
+        gateway.addLoopbackEndpoint("hooks", port());
+        configure(MUTATING, "labels", service("/label"), "Fail", TIMEOUT_SECONDS);
+        configure(VALIDATING, "words", service("/refuse"), "Fail", TIMEOUT_SECONDS);
+        configure(VALIDATING, "silent", url(port(), "/silent"), "Fail", TIMEOUT_SECONDS);
         configure(VALIDATING, "late", url(port(), "/late"), "Fail", 2);
         configure(VALIDATING, "gone", url(1, "/gone"), "Fail", 2);
         configure(VALIDATING, "lenient", url(1, "/gone"), "Ignore", 2);
@@ -72,7 +74,7 @@ class AdmissionWebhooksTest {
 
     @AfterAll
     static void stop() {
-        over.countDown();
+        finished.countDown();
         gateway.close();
         webhooks.stop(0);
     }
@@ -81,9 +83,9 @@ class AdmissionWebhooksTest {
         return webhooks.getAddress().getPort();
     }
 
-    private static void answer(HttpExchange exchange) throws IOException {
+    private static void respond(HttpExchange exchange) throws IOException {
         var request = Json.parse(exchange.getRequestBody().readAllBytes()).path("request");
-        String said =
+        String output =
                 switch (exchange.getRequestURI().getPath()) {
                     case "/label" -> {
                         String patch =
@@ -98,8 +100,8 @@ class AdmissionWebhooksTest {
                             "\"allowed\": false, \"status\": {\"code\": 403, \"message\": \"not"
                                     + " today\"}";
                     default -> {
-                        silent.countDown();
-                        await(over);
+                        hanging.countDown();
+                        await(finished);
                         yield "\"allowed\": true";
                     }
                 };
@@ -108,7 +110,7 @@ class AdmissionWebhooksTest {
                 {"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1",
                  "response": {"uid": "%s", %s}}
                 """
-                        .formatted(Json.text(request, "uid"), said)
+                        .formatted(Json.text(request, "uid"), output)
                         .getBytes(UTF_8);
         exchange.sendResponseHeaders(200, review.length);
         exchange.getResponseBody().write(review);
@@ -132,7 +134,7 @@ class AdmissionWebhooksTest {
         return "\"url\": \"https://127.0.0.1:" + port + path + "\"";
     }
 
-    /** Each webhook is asked about the ConfigMaps that have its name as a label. */
+    /** Each webhook matches the ConfigMaps that have its name as a label. */
     private static void configure(
             String kind, String name, String client, String policy, int seconds) throws Exception {
         post(
@@ -149,8 +151,8 @@ class AdmissionWebhooksTest {
     }
 
     private static void post(String path, String body) throws Exception {
-        var answer = send(path, body);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
+        var response = send(path, body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
     }
 
     private static HttpResponse<String> send(String path, String body) throws Exception {
@@ -169,34 +171,34 @@ class AdmissionWebhooksTest {
                         .formatted(name, label));
     }
 
-    private static String message(HttpResponse<String> answer) {
-        return Json.text(Json.parse(answer.body()), "message");
+    private static String message(HttpResponse<String> response) {
+        return Json.text(Json.parse(response.body()), "message");
     }
 
     @Test
-    void changesObjectsAndWarns() throws Exception {
-        var answer = map("changed", "labels");
+    void mutatesObjectsAndReturnsWarnings() throws Exception {
+        var response = map("changed", "labels");
 
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
-        assertThat(Json.text(Json.parse(answer.body()), "data", "by")).isEqualTo("webhook");
-        assertThat(answer.headers().allValues("Warning")).containsExactly("299 - \"changed\"");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+        assertThat(Json.text(Json.parse(response.body()), "data", "by")).isEqualTo("webhook");
+        assertThat(response.headers().allValues("Warning")).containsExactly("299 - \"changed\"");
     }
 
     @Test
-    void refuses() throws Exception {
-        var answer = map("refused", "words");
+    void rejectsObjects() throws Exception {
+        var response = map("refused", "words");
 
-        assertThat(answer.statusCode()).isEqualTo(403);
-        assertThat(message(answer))
+        assertThat(response.statusCode()).isEqualTo(403);
+        assertThat(message(response))
                 .isEqualTo("admission webhook \"words.example.com\" denied the request: not today");
     }
 
     @Test
-    void aWebhookThatIsGoneHarmsThoseWhoNeedIt() throws Exception {
-        var answer = map("lost", "gone");
+    void anUnreachableWebhookAffectsOnlyRequestsThatNeedIt() throws Exception {
+        var response = map("lost", "gone");
 
-        assertThat(answer.statusCode()).isEqualTo(500);
-        assertThat(message(answer))
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(message(response))
                 .startsWith(
                         "Internal error occurred: failed calling webhook \"gone.example.com\":"
                                 + " failed to call webhook: Post"
@@ -205,7 +207,7 @@ class AdmissionWebhooksTest {
     }
 
     @Test
-    void aWebhookThatHangsHoldsUpNobodyElse() throws Exception {
+    void aHangingWebhookDoesNotBlockOtherRequests() throws Exception {
         var waiting = new ArrayList<CompletableFuture<HttpResponse<String>>>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 5; i++) {
@@ -221,16 +223,16 @@ class AdmissionWebhooksTest {
                                 },
                                 threads));
             }
-            await(silent);
+            await(hanging);
             assertThat(map("quick", "none").statusCode()).isEqualTo(201);
             assertThat(waiting).noneMatch(CompletableFuture::isDone);
             var late = map("late", "late");
             assertThat(late.statusCode()).isEqualTo(500);
             assertThat(message(late)).endsWith("/late?timeout=2s\": context deadline exceeded");
-            over.countDown();
+            finished.countDown();
         }
-        for (var answer : waiting) {
-            assertThat(answer.get().statusCode()).isEqualTo(201);
+        for (var response : waiting) {
+            assertThat(response.get().statusCode()).isEqualTo(201);
         }
     }
 }

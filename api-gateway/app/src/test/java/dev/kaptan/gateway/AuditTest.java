@@ -1,7 +1,5 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -9,6 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsServer;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,7 +25,7 @@ import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** The audit log and the audit webhook of a gateway with its real engine. */
+/** Tests the audit log and audit webhook of a gateway with the real engine. */
 class AuditTest {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
@@ -105,7 +105,9 @@ class AuditTest {
         return gateway.withoutCertificate().send(request, HttpResponse.BodyHandlers.ofString());
     }
 
-    /** The event of the only request with this URI; it is written after the answer. */
+    /**
+     * Waits for the event of the only request with this URI, which is written after the response.
+     */
     private static ObjectNode event(String uri) throws IOException, InterruptedException {
         long end = System.nanoTime() + 60_000_000_000L;
         while (System.nanoTime() < end) {
@@ -123,8 +125,8 @@ class AuditTest {
     }
 
     @Test
-    void aWriteIsKeptWithItsUserAndBothObjects() throws Exception {
-        var answer =
+    void aWriteIsLoggedWithItsUserAndBothObjects() throws Exception {
+        var response =
                 send(
                         "POST",
                         MAPS + "?pretty=0",
@@ -132,7 +134,7 @@ class AuditTest {
                         """
                         {"metadata":{"name":"settings"},"data":{"a":"b"}}\
                         """);
-        assertThat(answer.statusCode()).isEqualTo(201);
+        assertThat(response.statusCode()).isEqualTo(201);
         ObjectNode event = event(MAPS + "?pretty=0");
         assertThat(Json.text(event, "user", "username")).isEqualTo("root");
         assertThat(Json.text(event, "objectRef", "name")).isEqualTo("settings");
@@ -140,13 +142,13 @@ class AuditTest {
         assertThat(Json.text(event, "responseObject", "metadata", "uid")).isNotEmpty();
         assertThat(event.path("responseStatus").path("code").asInt()).isEqualTo(201);
         assertThat(Json.text(event, "auditID"))
-                .isEqualTo(answer.headers().firstValue("Audit-Id").orElseThrow());
+                .isEqualTo(response.headers().firstValue("Audit-Id").orElseThrow());
         assertThat(Json.text(event, "annotations", "authorization.k8s.io/decision"))
                 .isEqualTo("allow");
     }
 
     @Test
-    void aServerGetsTheSameEvents() throws Exception {
+    void theWebhookReceivesTheSameEvents() throws Exception {
         String uri = MAPS + "?limit=7";
         assertThat(send("GET", uri, "root-token", "").statusCode()).isEqualTo(200);
         ObjectNode event = event(uri);
@@ -163,7 +165,7 @@ class AuditTest {
     }
 
     @Test
-    void aRefusalIsKeptWithItsReason() throws Exception {
+    void aRejectionIsLoggedWithItsReason() throws Exception {
         assertThat(send("GET", "/api/v1/nodes", "secret-1", "").statusCode()).isEqualTo(403);
         ObjectNode event = event("/api/v1/nodes");
         assertThat(Json.text(event, "user", "username")).isEqualTo("bob");
@@ -173,7 +175,7 @@ class AuditTest {
     }
 
     @Test
-    void wrongCredentialsAreKeptWithoutAUser() throws Exception {
+    void invalidCredentialsAreLoggedWithoutAUser() throws Exception {
         assertThat(send("GET", "/api/v1/pods", "guessed", "").statusCode()).isEqualTo(401);
         ObjectNode event = event("/api/v1/pods");
         assertThat(event.path("user")).isEmpty();

@@ -1,13 +1,13 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpsServer;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,21 +21,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/** A company's servers say whose a token is and what its user may do, over TLS. */
+/** Tests authentication and authorization through external webhooks over TLS. */
 class AuthWebhooksTest {
 
     private static final String PODS = "/api/v1/namespaces/default/pods";
 
     @TempDir Path folder;
 
-    private final Map<String, AtomicInteger> asked = new ConcurrentHashMap<>();
+    private final Map<String, AtomicInteger> callCounts = new ConcurrentHashMap<>();
 
-    private void answer(HttpsServer server, String path, Function<ObjectNode, String> status) {
+    private void respond(HttpsServer server, String path, Function<ObjectNode, String> status) {
         server.createContext(
                 path,
                 exchange -> {
                     ObjectNode review = Json.parseObject(exchange.getRequestBody().readAllBytes());
-                    asked.computeIfAbsent(path, _ -> new AtomicInteger()).incrementAndGet();
+                    callCounts.computeIfAbsent(path, _ -> new AtomicInteger()).incrementAndGet();
                     boolean known =
                             "Bearer gateway"
                                     .equals(exchange.getRequestHeaders().getFirst("Authorization"));
@@ -68,10 +68,10 @@ class AuthWebhooksTest {
     }
 
     @Test
-    void webhooksLetUsersInAndDecideInTheConfiguredOrder() throws Exception {
+    void webhooksAuthenticateAndAuthorizeInTheConfiguredOrder() throws Exception {
         var pki = TestPki.in(Files.createDirectory(folder.resolve("company")), "company-ca");
         var server = pki.httpsServer("company", "localhost");
-        answer(
+        respond(
                 server,
                 "/tokens",
                 review ->
@@ -79,7 +79,7 @@ class AuthWebhooksTest {
                                 ? "{\"authenticated\": true, \"user\": {\"username\": \"ann\","
                                         + " \"groups\": [\"dev\"]}}"
                                 : "{\"authenticated\": false}");
-        answer(
+        respond(
                 server,
                 "/access",
                 review ->
@@ -119,19 +119,19 @@ class AuthWebhooksTest {
             String[] ann = {"Authorization", "Bearer anns"};
             assertThat(gateway.get(nobody, PODS, ann).statusCode()).isEqualTo(200);
             assertThat(gateway.get(nobody, PODS, ann).statusCode()).isEqualTo(200);
-            var refused = gateway.get(nobody, "/api/v1/nodes", ann);
-            assertThat(refused.statusCode()).isEqualTo(403);
-            assertThat(refused.body()).contains("company policy");
+            var rejected = gateway.get(nobody, "/api/v1/nodes", ann);
+            assertThat(rejected.statusCode()).isEqualTo(403);
+            assertThat(rejected.body()).contains("company policy");
             String why = "/kaptan/why?user=ann&verb=list&resource=nodes";
             assertThat(gateway.get(gateway.admin(), why).body())
-                    .contains("company policy", "roles help only where they are asked before");
+                    .contains("company policy", "roles help only if RBAC runs before");
             assertThat(gateway.get(nobody, PODS, "Authorization", "Bearer x").statusCode())
                     .isEqualTo(401);
-            assertThat(asked.get("/tokens")).as("each token once").hasValue(2);
+            assertThat(callCounts.get("/tokens")).as("each token once").hasValue(2);
             assertThat(gateway.get(nobody, PODS, "Authorization", "Bearer root-token").statusCode())
                     .as("a token that the gateway knows itself")
                     .isEqualTo(200);
-            assertThat(asked.get("/tokens")).hasValue(2);
+            assertThat(callCounts.get("/tokens")).hasValue(2);
 
             server.stop(0);
             assertThat(gateway.get(nobody, "/api/v1/pods", ann).statusCode())

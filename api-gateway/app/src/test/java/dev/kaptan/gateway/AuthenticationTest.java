@@ -1,10 +1,10 @@
 package dev.kaptan.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,7 +16,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Who a request comes from, and whom it may act for. */
+/** Tests authentication and impersonation. */
 class AuthenticationTest {
 
     private static final String WHO = "/whoami";
@@ -48,52 +48,55 @@ class AuthenticationTest {
     }
 
     @Test
-    void readsTheUserOffTheClientCertificate() throws Exception {
+    void readsTheUserFromTheClientCertificate() throws Exception {
         var alice = gateway.clientOf("CN=alice,O=dev,O=ops");
         assertThat(gateway.get(alice, WHO).body())
                 .startsWith("alice  [dev, ops, system:authenticated]")
                 .contains("authentication.kubernetes.io/credential-id=[X509SHA256=");
     }
 
-    /** Programs differ on which of them counts, and whoever signed may have looked at the other. */
+    /**
+     * Implementations disagree on which name counts, and the signer may have checked the other one.
+     */
     @Test
-    void answersUnauthorizedToACertificateWithSeveralNames() throws Exception {
+    void returns401ForACertificateWithSeveralCommonNames() throws Exception {
         assertUnauthorized(gateway.get(gateway.clientOf("CN=admin,O=dev,CN=alice"), WHO));
         assertUnauthorized(gateway.get(gateway.clientOf("O=dev,CN=admin+CN=alice"), WHO));
     }
 
     @Test
-    void answersUnauthorizedToACertificateOfAnotherAuthority() throws Exception {
-        assertUnauthorized(gateway.get(gateway.stranger(), WHO));
+    void returns401ForACertificateFromAnotherCa() throws Exception {
+        assertUnauthorized(gateway.get(gateway.untrustedClient(), WHO));
     }
 
     @Test
-    void answersUnauthorizedToAnExpiredCertificate() throws Exception {
+    void returns401ForAnExpiredCertificate() throws Exception {
         var expired = gateway.pki.client("CN=alice", Duration.ofHours(-1));
         assertUnauthorized(gateway.get(gateway.client(expired), WHO));
     }
 
     @Test
-    void answersUnauthorizedToAServerCertificate() throws Exception {
+    void returns401ForAServerCertificate() throws Exception {
         var server = gateway.pki.server("alice", "alice");
         assertUnauthorized(gateway.get(gateway.client(server), WHO));
     }
 
     @Test
-    void prefersAGoodTokenToABadCertificate() throws Exception {
-        var answer = gateway.get(gateway.stranger(), WHO, "Authorization", "Bearer root-token");
-        assertThat(answer.body()).startsWith("root ");
+    void prefersAValidTokenToAnInvalidCertificate() throws Exception {
+        var response =
+                gateway.get(gateway.untrustedClient(), WHO, "Authorization", "Bearer root-token");
+        assertThat(response.body()).startsWith("root ");
     }
 
     @Test
-    void knowsTheTokensOfTheFile() throws Exception {
-        var answer =
+    void acceptsTokensFromTheTokenFile() throws Exception {
+        var response =
                 gateway.get(gateway.withoutCertificate(), WHO, "Authorization", "bearer secret-1");
-        assertThat(answer.body()).isEqualTo("bob uid-7 [dev, ops, system:authenticated] {}");
+        assertThat(response.body()).isEqualTo("bob uid-7 [dev, ops, system:authenticated] {}");
     }
 
     @Test
-    void answersUnauthorizedToAnUnknownToken() throws Exception {
+    void returns401ForAnUnknownToken() throws Exception {
         assertUnauthorized(
                 gateway.get(gateway.withoutCertificate(), WHO, "Authorization", "Bearer none"));
         assertUnauthorized(
@@ -101,29 +104,32 @@ class AuthenticationTest {
     }
 
     @Test
-    void takesAnEmptyTokenForNone() throws Exception {
-        var answer = gateway.get(gateway.withoutCertificate(), WHO, "Authorization", "Bearer ");
-        assertThat(answer.body()).startsWith("system:anonymous ");
+    void treatsAnEmptyTokenAsAbsent() throws Exception {
+        var response = gateway.get(gateway.withoutCertificate(), WHO, "Authorization", "Bearer ");
+        assertThat(response.body()).startsWith("system:anonymous ");
     }
 
-    /** Over HTTP/2 no value may end in a space, so that Jetty refuses what curl sends then. */
+    /**
+     * HTTP/2 forbids header values that end in a space, so Jetty rejects what curl sends for an
+     * empty token.
+     */
     @Test
-    void saysThatATokenIsEmpty() throws Exception {
+    void reportsAnEmptyToken() throws Exception {
         var client = new RawHttp2Client(gateway, "CN=alice");
         assertThat(client.get("Bearer "))
                 .contains("\"reason\":\"Unauthorized\"", "\"code\":401", "no token");
         assertThat(client.get("Bearer a\tb ")).contains("\"code\":400");
     }
 
-    private static void assertUnauthorized(HttpResponse<String> answer) {
-        assertThat(answer.statusCode()).isEqualTo(401);
-        var status = Json.parse(answer.body());
+    private static void assertUnauthorized(HttpResponse<String> response) {
+        assertThat(response.statusCode()).isEqualTo(401);
+        var status = Json.parse(response.body());
         assertThat(Json.text(status, "reason")).isEqualTo("Unauthorized");
         assertThat(Json.text(status, "message")).isEqualTo("Unauthorized");
     }
 
     @Test
-    void letsStrangersInAsAnonymous() throws Exception {
+    void treatsClientsWithoutCredentialsAsAnonymous() throws Exception {
         assertThat(gateway.get(gateway.withoutCertificate(), WHO).body())
                 .isEqualTo("system:anonymous  [system:unauthenticated] {}");
     }
@@ -131,21 +137,21 @@ class AuthenticationTest {
     @Test
     void namesTheMissingPermission() throws Exception {
         var alice = gateway.clientOf("CN=alice");
-        var answer = gateway.get(alice, PODS);
-        assertThat(answer.statusCode()).isEqualTo(403);
-        assertThat(Json.text(Json.parse(answer.body()), "message"))
+        var response = gateway.get(alice, PODS);
+        assertThat(response.statusCode()).isEqualTo(403);
+        assertThat(Json.text(Json.parse(response.body()), "message"))
                 .isEqualTo(
                         "pods is forbidden: User \"alice\" cannot list resource \"pods\" in API"
                                 + " group \"\" in the namespace \"default\"");
     }
 
     @Test
-    void actsAsAnotherUserWhereThatIsGranted() throws Exception {
+    void allowsImpersonationWithPermission() throws Exception {
         engine.grant("alice", "impersonate", "users", "carol");
         engine.grant("alice", "impersonate", "groups", "testers");
         engine.grant("alice", "impersonate", "userextras", "blue");
         engine.grant("alice", "impersonate", "uids", "u-1");
-        var answer =
+        var response =
                 gateway.get(
                         gateway.clientOf("CN=alice"),
                         WHO,
@@ -157,36 +163,37 @@ class AuthenticationTest {
                         "u-1",
                         "Impersonate-Extra-Team%2fcolour",
                         "blue");
-        assertThat(answer.body())
+        assertThat(response.body())
                 .isEqualTo("carol u-1 [testers, system:authenticated] {team/colour=[blue]}");
     }
 
     @Test
-    void refusesToActAsAnotherUser() throws Exception {
+    void rejectsImpersonationWithoutPermission() throws Exception {
         var bob = gateway.clientOf("CN=bob");
-        var answer = gateway.get(bob, WHO, "Impersonate-User", "root");
-        assertThat(answer.statusCode()).isEqualTo(403);
-        assertThat(Json.text(Json.parse(answer.body()), "message"))
+        var response = gateway.get(bob, WHO, "Impersonate-User", "root");
+        assertThat(response.statusCode()).isEqualTo(403);
+        assertThat(Json.text(Json.parse(response.body()), "message"))
                 .isEqualTo(
                         "users \"root\" is forbidden: User \"bob\" cannot impersonate resource"
                                 + " \"users\" in API group \"\" at the cluster scope");
     }
 
     @Test
-    void givesAServiceAccountItsGroups() throws Exception {
+    void anImpersonatedServiceAccountGetsItsGroups() throws Exception {
         var admin = gateway.admin();
         engine.grant("system:serviceaccount:web:shop", "get", "", "");
-        var answer = gateway.get(admin, WHO, "Impersonate-User", "system:serviceaccount:web:shop");
-        assertThat(answer.body())
+        var response =
+                gateway.get(admin, WHO, "Impersonate-User", "system:serviceaccount:web:shop");
+        assertThat(response.body())
                 .isEqualTo(
                         "system:serviceaccount:web:shop  [system:serviceaccounts,"
                                 + " system:serviceaccounts:web, system:authenticated] {}");
     }
 
     @Test
-    void refusesGroupsWithoutAUser() throws Exception {
-        var answer = gateway.get(gateway.admin(), WHO, "Impersonate-Group", "ops");
-        assertThat(answer.statusCode()).isEqualTo(500);
-        assertThat(answer.body()).contains("without impersonating a user");
+    void rejectsImpersonatingGroupsWithoutAUser() throws Exception {
+        var response = gateway.get(gateway.admin(), WHO, "Impersonate-Group", "ops");
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(response.body()).contains("without impersonating a user");
     }
 }

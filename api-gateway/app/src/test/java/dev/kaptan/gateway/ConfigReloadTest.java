@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
 
-/** Files that change while a gateway runs hold without a restart. */
+/** Tests that configuration files are reloaded while the gateway runs. */
 class ConfigReloadTest {
 
     private static final String NODES = "/api/v1/nodes";
@@ -29,10 +29,10 @@ class ConfigReloadTest {
     private static Path authorization;
     private static TestGateway gateway;
 
-    /** Something that is looked at until it is so. */
+    /** A condition that is polled until it is met. */
     @FunctionalInterface
     private interface AwaitedCondition {
-        boolean holds() throws IOException, InterruptedException;
+        boolean isMet() throws IOException, InterruptedException;
     }
 
     @BeforeAll
@@ -54,7 +54,7 @@ class ConfigReloadTest {
         gateway.close();
     }
 
-    private static void anonymous(String said) throws IOException {
+    private static void anonymous(String config) throws IOException {
         Files.writeString(
                 authentication,
                 """
@@ -62,7 +62,7 @@ class ConfigReloadTest {
                 kind: AuthenticationConfiguration
                 anonymous: %s
                 """
-                        .formatted(said));
+                        .formatted(config));
     }
 
     private static void authorizers(String named) throws IOException {
@@ -76,9 +76,9 @@ class ConfigReloadTest {
                         .formatted(named));
     }
 
-    private static void await(String what, AwaitedCondition check) throws Exception {
+    private static void await(String what, AwaitedCondition awaitedCondition) throws Exception {
         long end = System.nanoTime() + A_MINUTE;
-        while (!check.holds()) {
+        while (!awaitedCondition.isMet()) {
             assertThat(System.nanoTime()).as(what + " within a minute").isLessThan(end);
             Thread.sleep(100);
         }
@@ -98,7 +98,7 @@ class ConfigReloadTest {
     }
 
     private static int withToken(String token) throws IOException, InterruptedException {
-        return gateway.get(gateway.stranger(), NODES, "Authorization", "Bearer " + token)
+        return gateway.get(gateway.untrustedClient(), NODES, "Authorization", "Bearer " + token)
                 .statusCode();
     }
 
@@ -108,27 +108,27 @@ class ConfigReloadTest {
         if (bearer != null) {
             request.header("Authorization", "Bearer " + bearer);
         }
-        var answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return Json.text(Json.parse(answer.body()), field);
+        var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return Json.text(Json.parse(response.body()), field);
     }
 
-    /** What the server shows to a client that connects now. */
-    private static Certificate shown() throws IOException, InterruptedException {
-        var answer = gateway.get(gateway.admin(), "/livez");
-        assertThat(answer.statusCode()).isEqualTo(200);
-        return answer.sslSession().orElseThrow().getPeerCertificates()[0];
+    /** Returns the certificate that the server presents on a new connection. */
+    private static Certificate serverCertificate() throws IOException, InterruptedException {
+        var response = gateway.get(gateway.admin(), "/livez");
+        assertThat(response.statusCode()).isEqualTo(200);
+        return response.sslSession().orElseThrow().getPeerCertificates()[0];
     }
 
     @Test
-    void theServerShowsItsNewCertificate() throws Exception {
-        Certificate first = shown();
+    void presentsTheNewServerCertificate() throws Exception {
+        Certificate first = serverCertificate();
         gateway.pki.server("apiserver", "localhost");
-        await("the new certificate", () -> !shown().equals(first));
+        await("the new certificate", () -> !serverCertificate().equals(first));
     }
 
     @Test
-    void theNewAuthoritiesOfClientsCountAndTheOldOnesDoNot() throws Exception {
+    void trustsTheNewClientCasAndNotTheOldOnes() throws Exception {
         Path file = gateway.pki.authorityFile();
         String own = Files.readString(file);
         var others = TestPki.in(Files.createDirectory(folder.resolve("others")), "others-ca");
@@ -137,7 +137,7 @@ class ConfigReloadTest {
         Files.writeString(file, own + Files.readString(others.authorityFile()));
         await("the new authority", () -> gateway.get(client, NODES).statusCode() == 200);
         String code = posted(client, "/ui/codes", null, "code");
-        String token = posted(gateway.stranger(), "/ui/session", code, "token");
+        String token = posted(gateway.untrustedClient(), "/ui/session", code, "token");
         assertThat(withToken(token)).isEqualTo(200);
         Files.writeString(file, own);
         await("the old authorities", () -> gateway.get(client, NODES).statusCode() == 401);
@@ -145,7 +145,7 @@ class ConfigReloadTest {
     }
 
     @Test
-    void whoNeedsNoCredentialsChangesAndABrokenFileChangesNothing() throws Exception {
+    void reloadsAnonymousAccessAndIgnoresABrokenFile() throws Exception {
         assertThat(anonymously("/version")).isEqualTo(200);
         anonymous("{enabled: true, conditions: [{path: /livez}]}");
         await("the bound", () -> anonymously("/version") == 401);
@@ -161,7 +161,7 @@ class ConfigReloadTest {
     }
 
     @Test
-    void authorizersChange() throws Exception {
+    void reloadsTheAuthorizers() throws Exception {
         assertThat(bob()).isEqualTo(403);
         authorizers("{type: AlwaysAllow, name: all}");
         await("permission", () -> bob() == 200);

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 
 /**
- * A few tests of Kubernetes' conformance list; {@code testing/e2e/run} runs all that are written.
+ * Runs a few Kubernetes conformance tests. {@code testing/e2e/run} runs all that are implemented.
  */
 class ConformanceTest {
 

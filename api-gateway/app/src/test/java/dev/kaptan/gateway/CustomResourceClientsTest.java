@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kaptan.api.engine.ApiServer;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -28,11 +28,11 @@ import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Custom resources as kubectl, helm and a Java operator use them, unmodified. */
+/** Tests custom resources with unmodified kubectl, Helm and a Java operator. */
 class CustomResourceClientsTest {
 
     private static final Path CHART = Path.of("src/test/resources/custom/chart").toAbsolutePath();
-    private static final Path DEFINITION = CHART.resolve("crds/crontabs.yaml");
+    private static final Path CRD = CHART.resolve("crds/crontabs.yaml");
     private static final String NAME = "crontabs.stable.example.com";
     private static final String TAB =
             """
@@ -70,7 +70,7 @@ class CustomResourceClientsTest {
         gateway.close();
     }
 
-    /** Exit code, then what the program said. */
+    /** Returns the exit code followed by the program's output. */
     private String run(String input, String... command) throws Exception {
         var output = folder.resolve("output");
         var builder =
@@ -88,17 +88,20 @@ class CustomResourceClientsTest {
         return process.exitValue() + " " + Files.readString(output);
     }
 
-    private String kubectl(String... words) throws Exception {
-        return typed("", words);
+    private String kubectl(String... args) throws Exception {
+        return kubectlWithInput("", args);
     }
 
-    private String typed(String input, String... words) throws Exception {
+    private String kubectlWithInput(String input, String... args) throws Exception {
         var command = new ArrayList<>(List.of("kubectl"));
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         return run(input, command.toArray(String[]::new));
     }
 
-    /** The Helm of {@code tools/install-test-tools} if it is installed, else that on the PATH. */
+    /**
+     * Returns the Helm from {@code tools/install-test-tools} if it is installed, otherwise the one
+     * on the PATH.
+     */
     private static String helm() {
         var folder =
                 System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
@@ -117,40 +120,41 @@ class CustomResourceClientsTest {
     }
 
     @Test
-    void kubectlDefinesUsesChangesAndDeletesAKind() throws Exception {
+    void kubectlCreatesUsesUpdatesAndDeletesACrd() throws Exception {
         requireInstalled("kubectl", "version", "--client");
-        assertThat(kubectl("create", "-f", DEFINITION.toString())).startsWith("0 ");
+        assertThat(kubectl("create", "-f", CRD.toString())).startsWith("0 ");
         assertThat(kubectl("wait", "--for=condition=established", "crd/" + NAME)).startsWith("0 ");
-        assertThat(typed(TAB.formatted(3), "apply", "-f", "-")).contains("created");
-        assertThat(typed(TAB.formatted(4), "apply", "-f", "-")).contains("configured");
-        assertThat(typed(TAB.formatted(11), "apply", "-f", "-")).contains("too many replicas");
-        assertThat(typed(TAB.formatted(5), "apply", "--server-side", "-f", "-"))
+        assertThat(kubectlWithInput(TAB.formatted(3), "apply", "-f", "-")).contains("created");
+        assertThat(kubectlWithInput(TAB.formatted(4), "apply", "-f", "-")).contains("configured");
+        assertThat(kubectlWithInput(TAB.formatted(11), "apply", "-f", "-"))
+                .contains("too many replicas");
+        assertThat(kubectlWithInput(TAB.formatted(5), "apply", "--server-side", "-f", "-"))
                 .contains("serverside-applied");
         assertThat(kubectl("get", "ct").lines().map(String::strip))
                 .containsExactly("0 NAME   SPEC          REPLICAS", "my     * * * * */5   5");
         assertThat(kubectl("explain", "ct.spec.cronSpec")).contains("When it runs.");
         assertThat(kubectl("scale", "ct", "my", "--replicas=2")).contains("scaled");
-        var changed = Files.readString(DEFINITION).replace("name: Spec,", "name: Schedule,");
-        assertThat(typed(changed, "apply", "-f", "-")).contains("configured");
-        awaitSaid("SCHEDULE", "get", "all");
+        var changed = Files.readString(CRD).replace("name: Spec,", "name: Schedule,");
+        assertThat(kubectlWithInput(changed, "apply", "-f", "-")).contains("configured");
+        awaitOutput("SCHEDULE", "get", "all");
         assertThat(kubectl("get", "all")).contains("crontab.stable.example.com/my");
         assertThat(kubectl("delete", "crd", NAME)).contains("deleted");
-        awaitSaid("NotFound", "get", "--raw", "/apis/stable.example.com/v1");
+        awaitOutput("NotFound", "get", "--raw", "/apis/stable.example.com/v1");
     }
 
-    /** A changed definition is served a moment after it is written. */
-    private void awaitSaid(String text, String... words) throws Exception {
+    /** An updated CRD takes effect shortly after it is written. */
+    private void awaitOutput(String text, String... args) throws Exception {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        String said = kubectl(words);
-        while (!said.contains(text) && System.nanoTime() < end) {
+        String output = kubectl(args);
+        while (!output.contains(text) && System.nanoTime() < end) {
             Thread.sleep(100);
-            said = kubectl(words);
+            output = kubectl(args);
         }
-        assertThat(said).contains(text);
+        assertThat(output).contains(text);
     }
 
     @Test
-    void helmInstallsAChartThatBringsItsKinds() throws Exception {
+    void helmInstallsAChartWithCrds() throws Exception {
         requireInstalled(helm(), "version");
         assertThat(run("", helm(), "install", "tabs", CHART.toString(), "--wait"))
                 .contains("STATUS: deployed");
@@ -172,7 +176,7 @@ class CustomResourceClientsTest {
                         .build();
         var seen = new LinkedBlockingQueue<String>();
         try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
-            try (var yaml = Files.newInputStream(DEFINITION)) {
+            try (var yaml = Files.newInputStream(CRD)) {
                 client.resource(
                                 client.getKubernetesSerialization()
                                         .unmarshal(yaml, CustomResourceDefinition.class))

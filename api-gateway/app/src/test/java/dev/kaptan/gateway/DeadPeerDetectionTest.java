@@ -1,10 +1,10 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** Clients whose machine has lost its power or its network: none of their packets arrives. */
+/** Tests clients whose host has lost power or network, so that none of their packets arrive. */
 @Tag("proof")
 @EnabledIf(
         value = "mayDropPackets",
@@ -45,11 +45,11 @@ class DeadPeerDetectionTest {
         }
     }
 
-    /** A watch over HTTP/1.1, as the server sees it. */
+    /** The server side of a watch over HTTP/1.1. */
     private final class ServedWatch {
 
         final BlockingQueue<byte[]> events = new LinkedBlockingQueue<>();
-        final CountDownLatch over = new CountDownLatch(1);
+        final CountDownLatch ended = new CountDownLatch(1);
         final SSLSocket client;
 
         ServedWatch(String name, SSLContext tls, int port) throws IOException {
@@ -72,17 +72,17 @@ class DeadPeerDetectionTest {
                     sink.flush();
                 }
             } finally {
-                over.countDown();
+                ended.countDown();
             }
         }
 
         boolean endsWithin(long seconds) throws InterruptedException {
-            return over.await(seconds, TimeUnit.SECONDS);
+            return ended.await(seconds, TimeUnit.SECONDS);
         }
     }
 
     @Test
-    void aWatchEndsWithinAMinuteOfItsClientButNotOfOneThatReadsSlowly(@TempDir Path folder)
+    void endsADeadClientsWatchWithinAMinuteButKeepsASlowReaders(@TempDir Path folder)
             throws Exception {
         try (var gateway = TestGateway.start(folder, config -> engine)) {
             var tls = gateway.tls(gateway.pki.client("CN=admin,O=system:masters"));
@@ -91,7 +91,7 @@ class DeadPeerDetectionTest {
             var slow = new ServedWatch("slow", tls, gateway.port());
             slow.events.add(new byte[LARGE]);
             try {
-                vanish(quiet.client.getLocalPort(), bookmarked.client.getLocalPort());
+                dropPackets(quiet.client.getLocalPort(), bookmarked.client.getLocalPort());
                 var start = System.nanoTime();
                 bookmarked.events.add("{}".getBytes(US_ASCII));
 
@@ -108,7 +108,7 @@ class DeadPeerDetectionTest {
         return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
     }
 
-    private static void vanish(int... ports) throws IOException, InterruptedException {
+    private static void dropPackets(int... ports) throws IOException, InterruptedException {
         var script = new StringBuilder("add table " + TABLE + ";");
         script.append("add chain %s in { type filter hook input priority 0; };".formatted(TABLE));
         for (int port : ports) {

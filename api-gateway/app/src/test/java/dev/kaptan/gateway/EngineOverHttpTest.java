@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,7 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** The real engine over an in-memory store, behind TLS, authentication and RBAC. */
+/** Tests the real engine with an in-memory store, behind TLS, authentication and RBAC. */
 class EngineOverHttpTest {
 
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
@@ -68,11 +68,11 @@ class EngineOverHttpTest {
     }
 
     @Test
-    void refusesMalformedJsonWithAStatus() throws Exception {
-        var answer = post(CONFIG_MAPS, "application/json", "{\"kind\": ");
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(Json.text(Json.parse(answer.body()), "kind")).isEqualTo("Status");
-        assertThat(Json.text(Json.parse(answer.body()), "reason")).isEqualTo("BadRequest");
+    void rejectsMalformedJsonWithAStatus() throws Exception {
+        var response = post(CONFIG_MAPS, "application/json", "{\"kind\": ");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(Json.text(Json.parse(response.body()), "kind")).isEqualTo("Status");
+        assertThat(Json.text(Json.parse(response.body()), "reason")).isEqualTo("BadRequest");
     }
 
     @Test
@@ -93,18 +93,18 @@ class EngineOverHttpTest {
     }
 
     @Test
-    void answersInProtobufWithEachEventBehindItsLength() throws Exception {
+    void respondsInProtobufWithLengthPrefixedEvents() throws Exception {
         var protobuf = "application/vnd.kubernetes.protobuf";
         post(CONFIG_MAPS, "application/json", configMap("binary"));
         var watch =
                 gateway.request(CONFIG_MAPS + "?watch=true&timeoutSeconds=1")
                         .header("Accept", protobuf)
                         .build();
-        var answer = admin.send(watch, BodyHandlers.ofByteArray());
-        assertThat(answer.headers().firstValue("Content-Type"))
+        var response = admin.send(watch, BodyHandlers.ofByteArray());
+        assertThat(response.headers().firstValue("Content-Type"))
                 .contains(protobuf + ";stream=watch");
         int events = 0;
-        for (var rest = ByteBuffer.wrap(answer.body()); rest.hasRemaining(); events++) {
+        for (var rest = ByteBuffer.wrap(response.body()); rest.hasRemaining(); events++) {
             var event = new byte[rest.getInt()];
             rest.get(event);
             assertThat(new String(event, StandardCharsets.ISO_8859_1)).contains("ADDED", "k8s\0");
@@ -118,7 +118,7 @@ class EngineOverHttpTest {
     }
 
     @Test
-    void isReadyForAnybodyToSee() throws Exception {
+    void readinessIsPublic() throws Exception {
         var nobody = gateway.withoutCertificate();
         assertThat(gateway.get(nobody, "/readyz").body()).isEqualTo("ok");
         assertThat(gateway.get(nobody, "/livez").body()).isEqualTo("ok");
@@ -126,7 +126,7 @@ class EngineOverHttpTest {
     }
 
     @Test
-    void letsARoleDecide() throws Exception {
+    void enforcesRbacRoles() throws Exception {
         var alice = gateway.clientOf("CN=alice");
         assertThat(gateway.get(alice, CONFIG_MAPS).statusCode()).isEqualTo(403);
         var binding =

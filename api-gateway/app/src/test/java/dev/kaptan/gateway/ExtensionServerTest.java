@@ -1,7 +1,5 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -12,6 +10,8 @@ import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,14 +39,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An extension server of the test's own behind the real engine: HTTPS, and a Service to find it.
+ * Tests a fake extension API server, reached over HTTPS through a Service, behind the real engine.
  */
 class ExtensionServerTest {
 
     private static final String API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices";
     private static final String EXTENSION = "/apis/ext.io/v1";
 
-    private record ReceivedRequest(String method, String uri, Map<String, List<String>> headers, String who) {}
+    private record ReceivedRequest(
+            String method, String uri, Map<String, List<String>> headers, String who) {}
 
     @TempDir static Path folder;
     private static TestGateway gateway;
@@ -71,7 +72,7 @@ class ExtensionServerTest {
         post(
                 "/api/v1/namespaces/default/services",
                 "{\"metadata\": {\"name\": \"ext\"}, \"spec\": {\"ports\": [{\"port\": 443}]}}");
-        gateway.lead("ext", extension.getAddress().getPort());
+        gateway.addLoopbackEndpoint("ext", extension.getAddress().getPort());
         post(API_SERVICES, apiService(extensionPki));
         awaitReason("Passed");
     }
@@ -83,7 +84,7 @@ class ExtensionServerTest {
     }
 
     @BeforeEach
-    void forget() {
+    void clearRequests() {
         seen.clear();
     }
 
@@ -96,17 +97,17 @@ class ExtensionServerTest {
                 new HttpsConfigurator(tls) {
                     @Override
                     public void configure(HttpsParameters parameters) {
-                        var wanted = tls.getDefaultSSLParameters();
-                        wanted.setWantClientAuth(true);
-                        parameters.setSSLParameters(wanted);
+                        var desired = tls.getDefaultSSLParameters();
+                        desired.setWantClientAuth(true);
+                        parameters.setSSLParameters(desired);
                     }
                 });
         extension.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        extension.createContext("/", ExtensionServerTest::answer);
+        extension.createContext("/", ExtensionServerTest::handle);
         extension.start();
     }
 
-    private static void answer(HttpExchange exchange) throws IOException {
+    private static void handle(HttpExchange exchange) throws IOException {
         var session = ((HttpsExchange) exchange).getSSLSession();
         var path = exchange.getRequestURI().getPath();
         seen.add(
@@ -163,8 +164,8 @@ class ExtensionServerTest {
     }
 
     private static void post(String path, String body) throws Exception {
-        var answer = send("POST", path, "application/json", body);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
+        var response = send("POST", path, "application/json", body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
     }
 
     private static HttpResponse<String> send(
@@ -190,7 +191,7 @@ class ExtensionServerTest {
         }
     }
 
-    /** The first request to a path; the gateway itself asks for others at any time. */
+    /** Returns the first request for a path. The gateway may request other paths at any time. */
     private static ReceivedRequest request(String path) throws InterruptedException {
         while (true) {
             var next = seen.poll(30, TimeUnit.SECONDS);
@@ -202,8 +203,8 @@ class ExtensionServerTest {
     }
 
     @Test
-    void saysWhoTheUserIsAndLetsNobodyElseSay() throws Exception {
-        var answer =
+    void forwardsTheUserAndPreventsSpoofingIt() throws Exception {
+        var response =
                 send(
                         "PUT",
                         EXTENSION + "/echo?x=%20y",
@@ -220,9 +221,9 @@ class ExtensionServerTest {
                         "Impersonate-Extra-a%2Fb",
                         "c");
 
-        assertThat(answer.statusCode()).isEqualTo(201);
-        assertThat(answer.body()).isEqualTo("hello");
-        assertThat(answer.headers().firstValue("X-Extension")).contains("yes");
+        assertThat(response.statusCode()).isEqualTo(201);
+        assertThat(response.body()).isEqualTo("hello");
+        assertThat(response.headers().firstValue("X-Extension")).contains("yes");
         var request = request(EXTENSION + "/echo");
         assertThat(request.method()).isEqualTo("PUT");
         assertThat(request.uri()).isEqualTo(EXTENSION + "/echo?x=%20y");
@@ -236,17 +237,17 @@ class ExtensionServerTest {
     }
 
     @Test
-    void authorizesBeforeItPassesOn() throws Exception {
+    void authorizesBeforeProxying() throws Exception {
         var alice = gateway.clientOf("CN=alice");
         assertThat(gateway.get(alice, EXTENSION + "/echo").statusCode()).isEqualTo(403);
     }
 
     @Test
-    void streamsEventsAsTheyCome() throws Exception {
+    void streamsEventsAsTheyArrive() throws Exception {
         var request = gateway.request(EXTENSION + "/watched?watch=true").build();
         events.add("one");
-        var answer = gateway.admin().send(request, BodyHandlers.ofInputStream());
-        try (var lines = new BufferedReader(new InputStreamReader(answer.body(), UTF_8))) {
+        var response = gateway.admin().send(request, BodyHandlers.ofInputStream());
+        try (var lines = new BufferedReader(new InputStreamReader(response.body(), UTF_8))) {
             assertThat(lines.readLine()).isEqualTo("one");
             events.add("two");
             assertThat(lines.readLine()).isEqualTo("two");
@@ -256,7 +257,7 @@ class ExtensionServerTest {
     }
 
     @Test
-    void trustsTheNamedAuthorityAlone() throws Exception {
+    void trustsOnlyTheConfiguredCa() throws Exception {
         var merge = "application/merge-patch+json";
         var patch = "{\"spec\": {\"caBundle\": \"%s\"}}";
         send("PATCH", API_SERVICES + "/v1.ext.io", merge, patch.formatted(bundle(gateway.pki)));
@@ -267,7 +268,7 @@ class ExtensionServerTest {
     }
 
     @Test
-    void publishesWhomExtensionServersMayTrust() throws Exception {
+    void publishesTheAuthenticationConfigForExtensionServers() throws Exception {
         var map =
                 gateway.get(
                         gateway.admin(),

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -19,17 +19,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A WebSocket to an extension server that the test plays. */
+/** Tests a WebSocket connection to a fake extension API server. */
 class ExtensionUpgradeTest {
 
     private static final String PATH = "/apis/ext.io/v1/talk";
 
     @TempDir Path folder;
 
-    private final LinkedBlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<String> received = new LinkedBlockingQueue<>();
 
     @Test
-    void clientAndServerTalkThroughTheGateway() throws Exception {
+    void clientAndServerExchangeMessagesThroughTheGateway() throws Exception {
         var pki = TestPki.in(Files.createDirectory(folder.resolve("extension")), "ext-ca");
         var identity = pki.server("extension", "ext.default.svc");
         var tls = pki.serverTls(identity);
@@ -57,26 +57,26 @@ class ExtensionUpgradeTest {
                                     new TextListener())
                             .join();
 
-            assertThat(heard.poll(30, TimeUnit.SECONDS))
+            assertThat(received.poll(30, TimeUnit.SECONDS))
                     .contains("Upgrade: websocket", "X-Remote-User: admin");
-            assertThat(heard.poll(30, TimeUnit.SECONDS)).isEqualTo("hi");
+            assertThat(received.poll(30, TimeUnit.SECONDS)).isEqualTo("hi");
             socket.abort();
         }
     }
 
-    /** Accepts one WebSocket and says hi. */
+    /** Accepts one WebSocket connection and sends a greeting. */
     private void greet(ServerSocket server) {
         try (var socket = server.accept()) {
             var in = new BufferedInputStream(socket.getInputStream());
             var head = FakeKubelet.head(in);
-            heard.add(head);
+            received.add(head);
             var out = socket.getOutputStream();
             NodeStreamTest.handshake(head, out);
             out.write(new byte[] {(byte) 0x81, 2, 'h', 'i'});
             out.flush();
             in.read();
         } catch (Exception e) {
-            heard.add(e.toString());
+            received.add(e.toString());
         }
     }
 
@@ -84,7 +84,7 @@ class ExtensionUpgradeTest {
         @Override
         public @Nullable CompletionStage<?> onText(
                 WebSocket from, CharSequence text, boolean last) {
-            heard.add(text.toString());
+            received.add(text.toString());
             return null;
         }
     }

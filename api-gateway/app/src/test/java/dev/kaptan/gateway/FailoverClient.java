@@ -10,8 +10,8 @@ import java.net.http.HttpResponse;
 import java.util.List;
 
 /**
- * A client of several gateways that does what each client library or balancer does: it goes on to
- * the next gateway where one takes no connection. Nothing that was sent is sent again.
+ * A client that fails over to the next gateway if one refuses the connection, as client libraries
+ * and load balancers do. It never resends a request.
  */
 final class FailoverClient {
 
@@ -45,9 +45,9 @@ final class FailoverClient {
                             .build();
             try {
                 return clients.get(current).send(request, handler);
-            } catch (ConnectException refused) {
+            } catch (ConnectException rejected) {
                 if (++current == gateways.size()) {
-                    throw refused;
+                    throw rejected;
                 }
             }
         }

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import java.io.IOException;
 import java.net.http.HttpClient.Version;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
-/** Watches ConfigMaps, and goes on from the last event where a watch ends. */
+/** Watches ConfigMaps and resumes from the last event when a watch ends. */
 final class FailoverWatcher {
 
     static final String END = "end";
@@ -30,7 +30,7 @@ final class FailoverWatcher {
         begun.await();
     }
 
-    /** The names of all that were created before {@link #END}, as often as they were told. */
+    /** Returns the names of the ConfigMaps created before {@link #END}, once per event received. */
     List<String> watchToTheEnd() throws IOException, InterruptedException {
         var seen = new ArrayList<String>();
         try {
@@ -58,8 +58,8 @@ final class FailoverWatcher {
     }
 
     /**
-     * A server may end a connection while a request is on its way to it (RFC 9112, 9.3.1). A watch
-     * that has begun is never cut.
+     * A server may close a connection while a request is in transit (RFC 9112, 9.3.1). An
+     * established watch is never aborted.
      */
     private HttpResponse<Stream<String>> begin(String path)
             throws IOException, InterruptedException {

@@ -8,7 +8,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Creates one ConfigMap after the other, over whichever gateway serves. */
+/** Creates ConfigMaps one after another through whichever gateway is available. */
 final class FailoverWriter {
 
     static final String PATH = "/api/v1/namespaces/default/configmaps";
@@ -40,17 +40,17 @@ final class FailoverWriter {
     }
 
     /**
-     * A server may end a connection while a request is on its way to it, and clients have to live
-     * with that (RFC 9112, 9.3.1). So one that gets no answer asks again.
+     * Retries if there is no response, because a server may close a connection while a request is
+     * in transit (RFC 9112, 9.3.1).
      */
     private void create(String object) throws IOException, InterruptedException {
         var body = "{\"metadata\":{\"name\":\"%s\"}}".formatted(object);
         try {
-            var answer = client.send("POST", PATH, body, BodyHandlers.ofString());
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
+            var response = client.send("POST", PATH, body, BodyHandlers.ofString());
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
         } catch (IOException unanswered) {
-            var answer = client.send("POST", PATH, body, BodyHandlers.ofString());
-            assertThat(answer.statusCode()).as(answer.body()).isIn(201, 409);
+            var response = client.send("POST", PATH, body, BodyHandlers.ofString());
+            assertThat(response.statusCode()).as(response.body()).isIn(201, 409);
         }
         synchronized (this) {
             written.add(object);
@@ -71,7 +71,7 @@ final class FailoverWriter {
         notifyAll();
     }
 
-    /** Returns when so many are written, or one could not be. */
+    /** Waits until this many objects are written or a write fails. */
     synchronized void await(int count) throws InterruptedException {
         while (written.size() < count && !finished) {
             wait();

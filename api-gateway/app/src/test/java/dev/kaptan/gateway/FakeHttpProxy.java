@@ -12,8 +12,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A proxy on loopback that asks for a password, and leads to one server whatever name it is asked
- * for.
+ * An HTTP proxy on loopback that requires a password and connects to one fixed server, whatever
+ * host is requested.
  */
 public final class FakeHttpProxy implements AutoCloseable {
 
@@ -22,11 +22,11 @@ public final class FakeHttpProxy implements AutoCloseable {
     private final ServerSocket socket;
     private final int server;
 
-    /** Where it was asked to connect, as {@code host:port}. */
+    /** The requested targets, as {@code host:port}. */
     public final Queue<String> connections = new ConcurrentLinkedQueue<>();
 
     /**
-     * @param server port on loopback
+     * @param server the target's port on loopback
      */
     public FakeHttpProxy(int server) throws IOException {
         this.server = server;
@@ -34,7 +34,7 @@ public final class FakeHttpProxy implements AutoCloseable {
         Thread.startVirtualThread(this::accept);
     }
 
-    /** As its users find it, by the environment. */
+    /** Returns the proxy as clients would find it in the environment. */
     public ProxyEnvironment proxies() {
         String url = "http://me:secret@127.0.0.1:" + socket.getLocalPort();
         return new ProxyEnvironment(Map.of("HTTPS_PROXY", url));
@@ -55,19 +55,19 @@ public final class FakeHttpProxy implements AutoCloseable {
         try (client;
                 var there = new Socket(InetAddress.getLoopbackAddress(), server)) {
             String request = FakeKubelet.head(client.getInputStream());
-            OutputStream answer = client.getOutputStream();
+            OutputStream response = client.getOutputStream();
             // me:secret
             if (!request.contains("Proxy-Authorization: Basic bWU6c2VjcmV0\r\n")) {
-                FakeKubelet.write(answer, "HTTP/1.1 407 Proxy Authentication Required" + END);
+                FakeKubelet.write(response, "HTTP/1.1 407 Proxy Authentication Required" + END);
                 return;
             }
             connections.add(request.split(" ", 3)[1]);
-            FakeKubelet.write(answer, "HTTP/1.1 200 Connection established" + END);
+            FakeKubelet.write(response, "HTTP/1.1 200 Connection established" + END);
             var back = Thread.startVirtualThread(() -> copy(there, client));
             copy(client, there);
             back.join();
         } catch (IOException ended) {
-            // by either side
+            // closed by either side
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -78,7 +78,7 @@ public final class FakeHttpProxy implements AutoCloseable {
             from.getInputStream().transferTo(to.getOutputStream());
             to.shutdownOutput();
         } catch (IOException ended) {
-            // by either side
+            // closed by either side
         }
     }
 

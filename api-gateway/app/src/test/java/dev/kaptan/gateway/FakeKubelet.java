@@ -13,26 +13,30 @@ import java.util.concurrent.CountDownLatch;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 
-/** A node agent on loopback that asks for a client certificate and plays one conversation. */
+/**
+ * A fake kubelet on loopback that requires a client certificate and runs a script on each
+ * connection.
+ */
 final class FakeKubelet implements AutoCloseable {
 
     final List<String> requestHeads = new CopyOnWriteArrayList<>();
 
-    /** Counted down when a conversation is over, for whatever reason. */
+    /** Counted down when a script ends for any reason. */
     final CountDownLatch ended = new CountDownLatch(1);
 
     private final SSLServerSocket server;
-    private final ConnectionScript conversation;
+    private final ConnectionScript connectionScript;
 
     @FunctionalInterface
     interface ConnectionScript {
-        void hold(String head, InputStream in, OutputStream out) throws Exception;
+        void run(String head, InputStream in, OutputStream out) throws Exception;
     }
 
-    FakeKubelet(TestPki pki, String nodeName, ConnectionScript conversation) throws IOException {
+    FakeKubelet(TestPki pki, String nodeName, ConnectionScript connectionScript)
+            throws IOException {
         var identity = pki.server(nodeName + "-" + System.nanoTime(), nodeName);
         var tls = pki.serverTls(identity);
-        this.conversation = conversation;
+        this.connectionScript = connectionScript;
         server = (SSLServerSocket) tls.getServerSocketFactory().createServerSocket(0);
         server.setNeedClientAuth(true);
         Thread.ofVirtual().start(this::accept);
@@ -58,15 +62,15 @@ final class FakeKubelet implements AutoCloseable {
             var in = new BufferedInputStream(socket.getInputStream());
             var head = head(in);
             requestHeads.add(head);
-            conversation.hold(head, in, socket.getOutputStream());
+            connectionScript.run(head, in, socket.getOutputStream());
         } catch (Exception e) {
-            // The conversation ended, which is what the latch says.
+            // The latch reports that the script ended.
         } finally {
             ended.countDown();
         }
     }
 
-    /** Up to the empty line, which does not come from a client that has left. */
+    /** Reads the request head up to the empty line, which a disconnected client never sends. */
     static String head(InputStream in) throws IOException {
         var head = new StringBuilder();
         while (!head.toString().endsWith("\r\n\r\n")) {

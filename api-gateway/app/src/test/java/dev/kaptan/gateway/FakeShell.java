@@ -11,24 +11,24 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * A command with a terminal, as a node agent serves it over {@code v5.channel.k8s.io}. The test
- * writes what the command writes, and reads what it is sent.
+ * A fake terminal command, served as a kubelet would over {@code v5.channel.k8s.io}. The test
+ * supplies its output and reads its input.
  */
 final class FakeShell implements FakeKubelet.ConnectionScript {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int FINAL_BINARY = 0x82;
     private static final int CLOSE = 8;
     private static final int STDOUT = 1;
 
-    /** Received when the client has left. */
+    /** Recorded when the client disconnects. */
     static final String END = "end";
 
     private final StringBuffer received = new StringBuffer();
     private volatile OutputStream out = OutputStream.nullOutputStream();
 
     @Override
-    public void hold(String head, InputStream in, OutputStream client) throws Exception {
+    public void run(String head, InputStream in, OutputStream client) throws Exception {
         NodeStreamTest.handshake(head, client);
         received.setLength(0);
         out = client;
@@ -48,7 +48,7 @@ final class FakeShell implements FakeKubelet.ConnectionScript {
         }
     }
 
-    /** Clients mask what they send (RFC 6455, section 5.3). */
+    /** Client frames are masked (RFC 6455, section 5.3). */
     private static byte[] payload(DataInputStream in) throws IOException {
         int length = in.readByte() & 0x7f;
         if (length == 126) {
@@ -62,7 +62,7 @@ final class FakeShell implements FakeKubelet.ConnectionScript {
         return payload;
     }
 
-    /** Less than 64 KiB. Waits while the client does not read. */
+    /** Writes less than 64 KiB. Blocks while the client is not reading. */
     synchronized void write(String text) throws IOException {
         var bytes = text.getBytes(StandardCharsets.UTF_8);
         var frame = ByteBuffer.allocate(bytes.length + 11);
@@ -77,13 +77,13 @@ final class FakeShell implements FakeKubelet.ConnectionScript {
         out.flush();
     }
 
-    /** Messages as their channel, a colon and their text. */
+    /** Returns the received messages, each as channel, colon and text. */
     String received() {
         return received.toString();
     }
 
     void awaitReceived(String text) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!received().contains(text) && System.nanoTime() < end) {
             Thread.sleep(20);
         }

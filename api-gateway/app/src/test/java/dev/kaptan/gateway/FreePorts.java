@@ -6,22 +6,22 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** For processes that are started and want to be told their port. */
+/** Finds free ports for processes that need their port before they start. */
 public final class FreePorts {
 
-    /** Below those that Linux gives to connections, and to whoever asks for any. */
+    /** Below Linux's ephemeral port range. */
     private static final int FIRST = 22_000;
 
     private static final int COUNT = 8_000;
 
-    /** Begins elsewhere in each JVM. */
+    /** Starts at a random offset in each JVM. */
     private static final AtomicInteger NEXT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
 
     private FreePorts() {}
 
-    /** A port that is free right now, and that the next calls do not return. */
-    public static int any() {
+    /** Returns a port that is currently free and that subsequent calls do not return. */
+    public static int next() {
         for (int tried = 0; tried < COUNT; tried++) {
             int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
             try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {

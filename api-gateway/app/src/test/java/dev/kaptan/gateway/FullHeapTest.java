@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.ApiServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,7 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 
-/** A gateway for which any heap is full. */
+/** Tests a gateway that is configured to always consider its heap full. */
 class FullHeapTest {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
@@ -32,14 +32,14 @@ class FullHeapTest {
     }
 
     @Test
-    void refusesNewObjectsAndServesAllElse() throws Exception {
+    void rejectsNewObjectsAndServesEverythingElse() throws Exception {
         try (var gateway =
                 TestGateway.start(
                         folder, ApiServer::start, "--kaptan.gateway.limits.full-heap=0")) {
-            var refused = create(gateway, MAPS, "{\"metadata\":{\"name\":\"a\"}}");
-            assertThat(refused.statusCode()).isEqualTo(429);
-            assertThat(refused.headers().firstValue("Retry-After")).isPresent();
-            assertThat(refused.body()).contains("memory is nearly full of objects", "--memory");
+            var rejected = create(gateway, MAPS, "{\"metadata\":{\"name\":\"a\"}}");
+            assertThat(rejected.statusCode()).isEqualTo(429);
+            assertThat(rejected.headers().firstValue("Retry-After")).isPresent();
+            assertThat(rejected.body()).contains("memory is nearly full of objects", "--memory");
             assertThat(create(gateway, LEASES, "{\"metadata\":{\"name\":\"a\"}}").statusCode())
                     .isEqualTo(201);
             assertThat(gateway.get(gateway.admin(), MAPS).statusCode()).isEqualTo(200);

@@ -1,10 +1,10 @@
 package dev.kaptan.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,17 +46,17 @@ class GatewayHttpTest {
     }
 
     @Test
-    void speaksHttp2AndHttp11() throws Exception {
+    void supportsHttp2AndHttp11() throws Exception {
         engine.on("/version", request -> ScriptedEngine.text("v1"));
         assertThat(gateway.get(admin, "/version").version()).isEqualTo(HttpClient.Version.HTTP_2);
         var older = gateway.request("/version").version(HttpClient.Version.HTTP_1_1).build();
-        var answer = admin.send(older, BodyHandlers.ofString());
-        assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_1_1);
-        assertThat(answer.body()).isEqualTo("v1");
+        var response = admin.send(older, BodyHandlers.ofString());
+        assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_1_1);
+        assertThat(response.body()).isEqualTo("v1");
     }
 
     @Test
-    void marksEveryAnswerForAuditAndAgainstCaching() throws Exception {
+    void everyResponseHasAnAuditIdAndDisablesCaching() throws Exception {
         engine.on("/version", request -> ScriptedEngine.text("v1"));
         var headers = gateway.get(admin, "/version").headers();
         assertThat(headers.firstValue("Audit-Id")).get().asString().hasSize(36);
@@ -66,9 +66,9 @@ class GatewayHttpTest {
         assertThat(given.firstValue("Audit-Id")).hasValue("mine");
     }
 
-    /** Before anybody has signed in. */
+    /** The limit applies before authentication. */
     @Test
-    void refusesEndlessHeaders() throws Exception {
+    void rejectsOversizedHeaders() throws Exception {
         String request =
                 "GET /version HTTP/1.1\r\nHost: a\r\nX: " + "x".repeat(40_000) + "\r\n\r\n";
         assertThat(new RawHttpsClient(gateway, "CN=alice").exchange(request))
@@ -77,7 +77,7 @@ class GatewayHttpTest {
     }
 
     @Test
-    void passesTheRequestOnDecoded() throws Exception {
+    void passesTheDecodedRequestToTheEngine() throws Exception {
         engine.on(
                 "/apis/rbac.authorization.k8s.io/v1/clusterroles/system:kube-scheduler",
                 request ->
@@ -87,31 +87,31 @@ class GatewayHttpTest {
                                         + request.query().first("labelSelector")
                                         + "|"
                                         + request.user().name()));
-        var answer =
+        var response =
                 gateway.get(
                         admin,
                         "/apis/rbac.authorization.k8s.io/v1/clusterroles/system%3Akube-scheduler"
                                 + "?labelSelector=a%3Db+c");
-        assertThat(answer.body()).isEqualTo("system:kube-scheduler|a=b c|admin");
+        assertThat(response.body()).isEqualTo("system:kube-scheduler|a=b c|admin");
     }
 
     @Test
-    void takesAnEncodedSlashAsASeparatorLikeGo() throws Exception {
+    void treatsAnEncodedSlashAsASeparatorLikeGo() throws Exception {
         engine.on(PODS + "/x", request -> ScriptedEngine.text(request.info().name()));
-        var answer = gateway.get(admin, "/api/v1/namespaces/default%2Fpods/x");
-        assertThat(answer.body()).isEqualTo("x");
+        var response = gateway.get(admin, "/api/v1/namespaces/default%2Fpods/x");
+        assertThat(response.body()).isEqualTo("x");
     }
 
     @Test
-    void refusesABrokenEscape() throws Exception {
+    void rejectsAMalformedEscape() throws Exception {
         var client = new RawHttpsClient(gateway, "CN=admin,O=system:masters");
         assertThat(client.exchange("GET /api/%zz HTTP/1.1\r\nHost: x\r\n\r\n"))
                 .startsWith("HTTP/1.1 400");
     }
 
-    /** Jetty refuses it before anything of ours sees it. */
+    /** Jetty rejects the request before our code sees it. */
     @Test
-    void answersWhatIsNoHttpWithAStatus() throws Exception {
+    void returnsAStatusForMalformedHttp() throws Exception {
         var client = new RawHttpsClient(gateway, "CN=admin,O=system:masters");
         assertThat(client.exchange("GET /api HTTP/1.1\r\nHost: x\r\nContent-Length: x\r\n\r\n"))
                 .startsWith("HTTP/1.1 400")
@@ -119,24 +119,24 @@ class GatewayHttpTest {
     }
 
     @Test
-    void answersAnUnknownPathWithAStatus() throws Exception {
-        var answer = gateway.get(admin, "/nowhere");
-        assertThat(answer.statusCode()).isEqualTo(404);
-        assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/json");
-        var status = Json.parse(answer.body());
+    void returnsAStatusForAnUnknownPath() throws Exception {
+        var response = gateway.get(admin, "/nowhere");
+        assertThat(response.statusCode()).isEqualTo(404);
+        assertThat(response.headers().firstValue("Content-Type")).hasValue("application/json");
+        var status = Json.parse(response.body());
         assertThat(Json.text(status, "kind")).isEqualTo("Status");
         assertThat(Json.text(status, "reason")).isEqualTo("NotFound");
     }
 
     @Test
-    void writesTheStatusAsYamlWhereThatIsAskedFor() throws Exception {
-        var answer = gateway.get(admin, "/nowhere", "Accept", "application/yaml");
-        assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/yaml");
-        assertThat(answer.body()).contains("kind: Status").contains("code: 404");
+    void writesTheStatusAsYamlIfRequested() throws Exception {
+        var response = gateway.get(admin, "/nowhere", "Accept", "application/yaml");
+        assertThat(response.headers().firstValue("Content-Type")).hasValue("application/yaml");
+        assertThat(response.body()).contains("kind: Status").contains("code: 404");
     }
 
     @Test
-    void refusesABodyOverThreeMebibytes() throws Exception {
+    void rejectsABodyOverThreeMebibytes() throws Exception {
         engine.on(
                 PODS, request -> ScriptedEngine.text(String.valueOf(request.body().read().length)));
         var limit = new byte[3 * 1024 * 1024];
@@ -147,15 +147,15 @@ class GatewayHttpTest {
     }
 
     @Test
-    void refusesABodyOfUnknownLengthOverThreeMebibytes() throws Exception {
+    void rejectsABodyOfUnknownLengthOverThreeMebibytes() throws Exception {
         engine.on(
                 PODS, request -> ScriptedEngine.text(String.valueOf(request.body().read().length)));
         var over = new byte[3 * 1024 * 1024 + 1];
         var request =
                 gateway.request(PODS)
                         .POST(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(over)));
-        var answer = admin.send(request.build(), BodyHandlers.ofString());
-        assertThat(answer.statusCode()).isEqualTo(413);
+        var response = admin.send(request.build(), BodyHandlers.ofString());
+        assertThat(response.statusCode()).isEqualTo(413);
     }
 
     private static java.net.http.HttpResponse<String> post(byte[] body) throws Exception {
@@ -164,13 +164,13 @@ class GatewayHttpTest {
     }
 
     @Test
-    void compressesBigAnswersOnly() throws Exception {
+    void compressesOnlyLargeResponses() throws Exception {
         var big = "x".repeat(200 * 1024);
         engine.on(PODS, request -> ScriptedEngine.text(big));
         var request = gateway.request(PODS).header("Accept-Encoding", "gzip").build();
-        var answer = admin.send(request, BodyHandlers.ofByteArray());
-        assertThat(answer.headers().firstValue("Content-Encoding")).hasValue("gzip");
-        var plain = new GZIPInputStream(new ByteArrayInputStream(answer.body())).readAllBytes();
+        var response = admin.send(request, BodyHandlers.ofByteArray());
+        assertThat(response.headers().firstValue("Content-Encoding")).hasValue("gzip");
+        var plain = new GZIPInputStream(new ByteArrayInputStream(response.body())).readAllBytes();
         assertThat(new String(plain, StandardCharsets.UTF_8)).isEqualTo(big);
         engine.on(PODS, any -> ScriptedEngine.text("small"));
         var small = admin.send(request, BodyHandlers.ofString());
@@ -189,15 +189,15 @@ class GatewayHttpTest {
                                 ApiResponse.Content.of("{}".getBytes(StandardCharsets.UTF_8)),
                                 List.of("unknown field \"spec.foo\""),
                                 Map.of("ETag", "\"7\"")));
-        var answer = gateway.get(admin, PODS);
-        assertThat(answer.statusCode()).isEqualTo(201);
-        assertThat(answer.headers().firstValue("Warning"))
+        var response = gateway.get(admin, PODS);
+        assertThat(response.statusCode()).isEqualTo(201);
+        assertThat(response.headers().firstValue("Warning"))
                 .hasValue("299 - \"unknown field \\\"spec.foo\\\"\"");
-        assertThat(answer.headers().firstValue("ETag")).hasValue("\"7\"");
+        assertThat(response.headers().firstValue("ETag")).hasValue("\"7\"");
     }
 
     @Test
-    void sendsADocumentThatTheClientHasNoSecondTime() throws Exception {
+    void doesNotResendADocumentThatTheClientHasCached() throws Exception {
         engine.on(
                 "/version",
                 request ->
@@ -210,16 +210,16 @@ class GatewayHttpTest {
         for (var known : Map.of("\"7\"", 304, "W/\"6\", W/\"7\"", 304, "\"8\"", 200).entrySet()) {
             var request =
                     gateway.request("/version").header("If-None-Match", known.getKey()).build();
-            var answer = admin.send(request, BodyHandlers.ofString());
-            assertThat(answer.statusCode()).as(known.getKey()).isEqualTo(known.getValue());
-            assertThat(answer.body()).isEqualTo(known.getValue() == 304 ? "" : "{}");
-            assertThat(answer.headers().firstValue("ETag")).hasValue("\"7\"");
-            assertThat(answer.headers().allValues("Cache-Control")).containsExactly("public");
+            var response = admin.send(request, BodyHandlers.ofString());
+            assertThat(response.statusCode()).as(known.getKey()).isEqualTo(known.getValue());
+            assertThat(response.body()).isEqualTo(known.getValue() == 304 ? "" : "{}");
+            assertThat(response.headers().firstValue("ETag")).hasValue("\"7\"");
+            assertThat(response.headers().allValues("Cache-Control")).containsExactly("public");
         }
     }
 
     @Test
-    void indentsJsonForPeople() throws Exception {
+    void prettyPrintsJsonForHumans() throws Exception {
         var json = "{\"a\":{},\"b\":[1,{\"c\":\"{\\\",\"}],\"d\":[]}";
         engine.on(
                 "/version",
@@ -246,17 +246,17 @@ class GatewayHttpTest {
     }
 
     @Test
-    void answersHeadWithoutABody() throws Exception {
+    void respondsToHeadWithoutABody() throws Exception {
         engine.on("/version", request -> ScriptedEngine.text("12345"));
         var head = gateway.request("/version").method("HEAD", BodyPublishers.noBody()).build();
-        var answer = admin.send(head, BodyHandlers.ofString());
-        assertThat(answer.headers().firstValue("Content-Length")).hasValue("5");
-        assertThat(answer.body()).isEmpty();
+        var response = admin.send(head, BodyHandlers.ofString());
+        assertThat(response.headers().firstValue("Content-Length")).hasValue("5");
+        assertThat(response.body()).isEmpty();
     }
 
-    /** Over HTTP/2 some clients show a reset of the stream in place of an early answer. */
+    /** Over HTTP/2, some clients report a stream reset instead of an early response. */
     @Test
-    void refusesARequestWhoseBodyComesLater() throws Exception {
+    void rejectsARequestWhoseBodyArrivesLater() throws Exception {
         engine.on(
                 "/version",
                 request -> {
@@ -269,14 +269,14 @@ class GatewayHttpTest {
                                 late.execute(
                                         () -> BodyPublishers.ofString("{}").subscribe(subscriber)),
                         2);
-        var answer =
+        var response =
                 admin.send(gateway.request("/version").POST(body).build(), BodyHandlers.ofString());
-        assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);
-        assertThat(answer.statusCode()).isEqualTo(404);
+        assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+        assertThat(response.statusCode()).isEqualTo(404);
     }
 
     @Test
-    void handsOptionsToTheEngine() throws Exception {
+    void passesOptionsRequestsToTheEngine() throws Exception {
         engine.on("/version", request -> ScriptedEngine.text(request.method()));
         var options =
                 gateway.request("/version").method("OPTIONS", BodyPublishers.noBody()).build();
@@ -284,15 +284,15 @@ class GatewayHttpTest {
     }
 
     @Test
-    void turnsADefectIntoAnInternalError() throws Exception {
+    void turnsABugIntoAnInternalError() throws Exception {
         engine.on(
                 "/version",
                 request -> {
                     throw new IllegalStateException("broken on purpose");
                 });
-        var answer = gateway.get(admin, "/version");
-        assertThat(answer.statusCode()).isEqualTo(500);
-        assertThat(answer.body()).contains("Internal error occurred: broken on purpose");
+        var response = gateway.get(admin, "/version");
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(response.body()).contains("Internal error occurred: broken on purpose");
     }
 
     @Test

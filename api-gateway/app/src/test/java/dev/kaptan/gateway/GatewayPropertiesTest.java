@@ -1,11 +1,11 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
-import dev.kaptan.gateway.etcd.EtcdEndpoints;
-import dev.kaptan.gateway.server.ListenAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
+import dev.kaptan.gateway.etcd.EtcdEndpoints;
+import dev.kaptan.gateway.server.ListenAddress;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +58,7 @@ class GatewayPropertiesTest {
     }
 
     @Test
-    void theCaOfAStoreThatDemandsNoCertificateIsEnough() {
+    void aStoreCaWithoutAClientCertificateIsEnough() {
         var pki = TestPki.in(folder, "ca");
         var identity = pki.client("CN=gateway");
         var uris = List.of(URI.create("https://a:1"));
@@ -77,13 +77,13 @@ class GatewayPropertiesTest {
     }
 
     @Test
-    void saysHowLevelsOfPodSecurityAreWritten() {
+    void explainsThePodSecurityLevelSyntax() {
         var none = Set.<String>of();
         assertThatThrownBy(() ->
                         new GatewayProperties.PodSecurity(
                                 "strict", "baseline:latest", "baseline:v1.30", none, none, none))
                 .hasMessage(
-                        "kaptan.gateway.pod-security.enforce: 'strict' is no level: write"
+                        "kaptan.gateway.pod-security.enforce: 'strict' is not a valid level: write"
                                 + " privileged, baseline or restricted with a version, for example"
                                 + " baseline:latest or baseline:v1.30");
     }

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,15 +26,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** What clients notice of a gateway that stops. */
+/** Tests how clients experience a gateway's shutdown. */
 @Timeout(600)
 class GracefulShutdownTest {
 
     private static final String SLOW = "/api/v1/namespaces/default/pods/slow";
     private static final int WRITES = 30;
 
-    /** Running requests get more time than any test has. */
-    private static final String PATIENT = "--kaptan.gateway.shutdown.timeout=1h";
+    /** Gives in-flight requests more time than any test takes. */
+    private static final String LONG_TIMEOUT = "--kaptan.gateway.shutdown.timeout=1h";
 
     @TempDir Path folder;
 
@@ -42,23 +42,23 @@ class GracefulShutdownTest {
         return Files.createDirectory(folder.resolve(name));
     }
 
-    /** Writers and watchers of both protocols, while one of two gateways stops. */
+    /** Runs writers and watchers over both HTTP versions while one of two gateways stops. */
     @Test
-    void clientsMoveOnToAnotherGateway() throws Exception {
+    void clientsFailOverToAnotherGateway() throws Exception {
         try (var store = new InMemoryKeyValueStore(Clock.systemUTC());
-                var going = TestGateway.on(store, folder("going"), PATIENT);
+                var stopping = TestGateway.on(store, folder("going"), LONG_TIMEOUT);
                 var staying = TestGateway.on(store, folder("staying"));
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
-                clientsMove(going, List.of(going, staying), threads);
+                checkFailover(stopping, List.of(stopping, staying), threads);
             } finally {
                 threads.shutdownNow();
             }
         }
     }
 
-    private static void clientsMove(
-            TestGateway going, List<TestGateway> gateways, ExecutorService threads)
+    private static void checkFailover(
+            TestGateway stopping, List<TestGateway> gateways, ExecutorService threads)
             throws Exception {
         var writers =
                 List.of(
@@ -76,7 +76,7 @@ class GracefulShutdownTest {
             written.add(threads.submit(writer::write));
             writer.await(WRITES);
         }
-        going.close();
+        stopping.close();
         var names = new ArrayList<String>();
         for (int i = 0; i < writers.size(); i++) {
             writers.get(i).await(writers.get(i).count() + WRITES);
@@ -89,15 +89,15 @@ class GracefulShutdownTest {
         }
     }
 
-    private TestGateway slow(CountDownLatch asked, CountDownLatch answer, String... more)
+    private TestGateway slowGateway(CountDownLatch received, CountDownLatch release, String... more)
             throws IOException {
         var engine = new ScriptedEngine();
         engine.on(
                 SLOW,
                 request -> {
-                    asked.countDown();
+                    received.countDown();
                     try {
-                        answer.await();
+                        release.await();
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }
@@ -106,24 +106,24 @@ class GracefulShutdownTest {
         return TestGateway.start(folder("slow"), config -> engine, more);
     }
 
-    private static CompletableFuture<HttpResponse<String>> ask(
+    private static CompletableFuture<HttpResponse<String>> send(
             TestGateway gateway, Version version) {
         var request = gateway.request(SLOW).version(version).build();
         return gateway.admin().sendAsync(request, BodyHandlers.ofString());
     }
 
     @Test
-    void aRunningRequestIsAnsweredWhileNobodyElseGetsIn() throws Exception {
-        var asked = new CountDownLatch(2);
-        var answer = new CountDownLatch(1);
-        try (var gateway = slow(asked, answer, PATIENT)) {
-            var old = ask(gateway, Version.HTTP_1_1);
-            var current = ask(gateway, Version.HTTP_2);
-            asked.await();
+    void anInFlightRequestCompletesWhileNewConnectionsAreRefused() throws Exception {
+        var received = new CountDownLatch(2);
+        var release = new CountDownLatch(1);
+        try (var gateway = slowGateway(received, release, LONG_TIMEOUT)) {
+            var old = send(gateway, Version.HTTP_1_1);
+            var current = send(gateway, Version.HTTP_2);
+            received.await();
             var stopped = CompletableFuture.runAsync(gateway::close);
-            awaitRefusal(gateway);
+            awaitConnectionRefused(gateway);
             assertThat(stopped).isNotDone();
-            answer.countDown();
+            release.countDown();
             assertThat(old.get().body()).isEqualTo("late");
             assertThat(old.get().headers().allValues("Connection")).containsExactly("close");
             assertThat(current.get().body()).isEqualTo("late");
@@ -131,33 +131,33 @@ class GracefulShutdownTest {
         }
     }
 
-    private static void awaitRefusal(TestGateway gateway) throws Exception {
+    private static void awaitConnectionRefused(TestGateway gateway) throws Exception {
         while (true) {
             try (var client = gateway.admin()) {
                 gateway.get(client, "/readyz");
-            } catch (ConnectException refused) {
+            } catch (ConnectException rejected) {
                 return;
             } catch (IOException tooLate) {
-                // The kernel had taken the connection, the gateway had not.
+                // The kernel accepted the connection, but the gateway did not.
             }
             Thread.sleep(10);
         }
     }
 
     @Test
-    void aRequestThatTakesTooLongIsCutOff() throws Exception {
-        var asked = new CountDownLatch(1);
+    void aRequestThatTakesTooLongIsAborted() throws Exception {
+        var received = new CountDownLatch(1);
         var never = new CountDownLatch(1);
-        var gateway = slow(asked, never, "--kaptan.gateway.shutdown.timeout=100ms");
-        var request = ask(gateway, Version.HTTP_2);
-        asked.await();
+        var gateway = slowGateway(received, never, "--kaptan.gateway.shutdown.timeout=100ms");
+        var request = send(gateway, Version.HTTP_2);
+        received.await();
         gateway.close();
         assertThatThrownBy(request::get).hasCauseInstanceOf(IOException.class);
     }
 
-    /** The delay would take an hour; the test ends it. */
+    /** The delay is one hour, so the test interrupts it. */
     @Test
-    void balancersHearOfItBeforeAnythingElseChanges() throws Exception {
+    void readinessFailsBeforeAnythingElseChanges() throws Exception {
         try (var store = new InMemoryKeyValueStore(Clock.systemUTC());
                 var gateway =
                         TestGateway.on(
@@ -180,10 +180,12 @@ class GracefulShutdownTest {
         }
     }
 
-    /** Their connections are as long open as they like, and so would be the gateway. */
+    /**
+     * Idle clients may keep their connections open indefinitely, which would block the shutdown.
+     */
     @Test
-    void nobodyWaitsForIdleClients() throws Exception {
-        var gateway = slow(new CountDownLatch(1), new CountDownLatch(1), PATIENT);
+    void shutdownDoesNotWaitForIdleClients() throws Exception {
+        var gateway = slowGateway(new CountDownLatch(1), new CountDownLatch(1), LONG_TIMEOUT);
         var clients = new ArrayList<HttpClient>();
         for (var version : Version.values()) {
             var client = gateway.admin();

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 final class HeadlessBrowser implements AutoCloseable {
 
     private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Process driver;
@@ -35,7 +35,7 @@ final class HeadlessBrowser implements AutoCloseable {
     private final String session;
     private final List<String> log = new ArrayList<>();
 
-    static boolean installed() {
+    static boolean isInstalled() {
         try {
             var version = new ProcessBuilder("chromedriver", "--version").start();
             return version.waitFor(30, TimeUnit.SECONDS) && version.exitValue() == 0;
@@ -47,10 +47,10 @@ final class HeadlessBrowser implements AutoCloseable {
     }
 
     /**
-     * @param folder takes the log of chromedriver
+     * @param folder the directory for chromedriver's log
      */
     HeadlessBrowser(Path folder) throws IOException, InterruptedException {
-        int port = FreePorts.any();
+        int port = FreePorts.next();
         driver =
                 new ProcessBuilder("chromedriver", "--port=" + port)
                         .redirectErrorStream(true)
@@ -67,7 +67,7 @@ final class HeadlessBrowser implements AutoCloseable {
     }
 
     private void awaitDriver() throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 call(HttpRequest.newBuilder(base.resolve("status")).GET());
@@ -82,7 +82,10 @@ final class HeadlessBrowser implements AutoCloseable {
         }
     }
 
-    /** Root may not use Chromium's sandbox; a container's /dev/shm is too small for it. */
+    /**
+     * Disables Chromium's sandbox, which root cannot use, and /dev/shm, which is too small in a
+     * container.
+     */
     private static ObjectNode capabilities() {
         return (ObjectNode)
                 Json.parse(
@@ -97,9 +100,9 @@ final class HeadlessBrowser implements AutoCloseable {
     }
 
     private JsonNode call(HttpRequest.Builder request) throws IOException, InterruptedException {
-        var answer = http.send(request.timeout(PATIENCE).build(), BodyHandlers.ofString());
-        var value = Json.parse(answer.body()).path("value");
-        if (answer.statusCode() != 200) {
+        var response = http.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofString());
+        var value = Json.parse(response.body()).path("value");
+        if (response.statusCode() != 200) {
             throw new WebDriverException(Json.text(value, "error"), Json.text(value, "message"));
         }
         return value;
@@ -124,7 +127,10 @@ final class HeadlessBrowser implements AutoCloseable {
         return post("session/" + session + "/" + command, body);
     }
 
-    /** Chromium gives requests up when an interface comes or goes, as with each new container. */
+    /**
+     * Thrown when Chromium aborts requests because a network interface changed, which happens with
+     * every new container.
+     */
     static final class NetworkChangedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -136,24 +142,24 @@ final class HeadlessBrowser implements AutoCloseable {
         requireConnection(text("body"));
     }
 
-    private static void requireConnection(String said) {
-        if (said.contains(NETWORK_CHANGED)) {
+    private static void requireConnection(String output) {
+        if (output.contains(NETWORK_CHANGED)) {
             throw new NetworkChangedException();
         }
     }
 
-    /** Waits until the element is there and can be clicked. */
+    /** Waits until the element exists and is clickable, then clicks it. */
     void click(String selector) throws IOException, InterruptedException {
-        patiently(selector, element -> inSession(element + "/click", Json.object()));
+        withRetries(selector, element -> inSession(element + "/click", Json.object()));
     }
 
     void type(String selector, String text) throws IOException, InterruptedException {
-        patiently(selector, element -> inSession(element + "/value", text("text", text)));
+        withRetries(selector, element -> inSession(element + "/value", text("text", text)));
     }
 
-    /** Waits for an element with this text in it. */
+    /** Waits for an element that contains the text. */
     void awaitText(String selector, String text) throws IOException, InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         String found = text(selector);
         while (!found.contains(text) && System.nanoTime() < end) {
             pause();
@@ -162,26 +168,26 @@ final class HeadlessBrowser implements AutoCloseable {
         assertThat(found).as(selector).contains(text);
     }
 
-    /** The value of an expression of the page. */
-    String value(String expression) throws IOException, InterruptedException {
+    /** Evaluates a JavaScript expression in the page. */
+    String evaluate(String expression) throws IOException, InterruptedException {
         var body = text("script", "return String(" + expression + ")");
         body.putArray("args");
         return inSession("execute/sync", body).asString();
     }
 
-    /** Waits until an expression of the page has this value. */
+    /** Waits until a JavaScript expression has the expected value. */
     void awaitValue(String expression, String expected) throws IOException, InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        String found = value(expression);
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        String found = evaluate(expression);
         while (!found.equals(expected) && System.nanoTime() < end) {
             pause();
-            found = value(expression);
+            found = evaluate(expression);
         }
         assertThat(found).as(expression).isEqualTo(expected);
     }
 
-    /** What a promise of the page becomes. */
-    String settled(String promise) throws IOException, InterruptedException {
+    /** Returns the result of a JavaScript promise. */
+    String awaitPromise(String promise) throws IOException, InterruptedException {
         var script =
                 "const tell = arguments[0]; (%s).then(v => tell(String(v)), e => tell(String(e)))";
         var body = text("script", script.formatted(promise));
@@ -189,8 +195,8 @@ final class HeadlessBrowser implements AutoCloseable {
         return inSession("execute/async", body).asString();
     }
 
-    /** What a window of this size shows, as PNG. */
-    byte[] picture(int width, int height) throws IOException, InterruptedException {
+    /** Takes a PNG screenshot at the given window size. */
+    byte[] screenshot(int width, int height) throws IOException, InterruptedException {
         inSession("window/rect", Json.object().put("width", width).put("height", height));
         var picture = call(HttpRequest.newBuilder(command("screenshot")).GET());
         return Base64.getDecoder().decode(picture.asString());
@@ -220,13 +226,14 @@ final class HeadlessBrowser implements AutoCloseable {
         void on(String element) throws IOException, InterruptedException;
     }
 
-    private void patiently(String selector, ElementAction step) throws IOException, InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    private void withRetries(String selector, ElementAction elementAction)
+            throws IOException, InterruptedException {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 var found =
                         inSession("element", text("using", "css selector").put("value", selector));
-                step.on("element/" + Json.text(found, ELEMENT));
+                elementAction.on("element/" + Json.text(found, ELEMENT));
                 return;
             } catch (WebDriverException e) {
                 if (System.nanoTime() > end) {
@@ -237,7 +244,7 @@ final class HeadlessBrowser implements AutoCloseable {
         }
     }
 
-    /** What the console says so far, violations of the content security policy among it. */
+    /** Returns the console log so far, including Content Security Policy violations. */
     List<String> log() throws IOException, InterruptedException {
         for (var line : inSession("se/log", text("type", "browser"))) {
             log.add(Json.text(line, "message"));
@@ -245,7 +252,7 @@ final class HeadlessBrowser implements AutoCloseable {
         return log;
     }
 
-    /** What the browser's processes have used so far. */
+    /** Returns the CPU time that the browser's processes have used. */
     Duration cpu() {
         return driver.descendants()
                 .flatMap(process -> process.info().totalCpuDuration().stream())

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLSocket;
 
-/** Logs and interactive streams between clients and a node agent played by the test. */
+/** Tests logs and interactive streams between clients and a fake kubelet. */
 class NodeStreamTest {
 
     private static final String EXEC = "/api/v1/namespaces/default/pods/web/exec";
@@ -105,7 +105,7 @@ class NodeStreamTest {
     }
 
     @Test
-    void streamsLogsAsTheyCome() throws Exception {
+    void streamsLogsAsTheyArrive() throws Exception {
         var second = new CountDownLatch(1);
         try (var agent =
                 agent(
@@ -130,7 +130,7 @@ class NodeStreamTest {
     }
 
     @Test
-    void sendsLogsInMessagesOfAWebSocket() throws Exception {
+    void sendsLogsAsWebSocketMessages() throws Exception {
         try (var agent =
                 agent(
                         "node-1",
@@ -166,7 +166,7 @@ class NodeStreamTest {
     }
 
     @Test
-    void endsTheAgentsStreamWhenTheClientIsGone() throws Exception {
+    void closesTheKubeletStreamWhenTheClientDisconnects() throws Exception {
         try (var agent =
                 agent(
                         "node-1",
@@ -183,7 +183,7 @@ class NodeStreamTest {
     }
 
     @Test
-    void passesTheAgentsRefusalOnAsAStatus() throws Exception {
+    void returnsTheKubeletsRejectionAsAStatus() throws Exception {
         var text = "container \"app\" in pod \"web\" is waiting to start: ContainerCreating";
         try (var agent =
                 agent(
@@ -195,32 +195,32 @@ class NodeStreamTest {
                                                 + text.length()
                                                 + "\r\n\r\n"
                                                 + text))) {
-            var answer = gateway.get(gateway.admin(), LOG);
-            assertThat(answer.statusCode()).isEqualTo(400);
-            assertThat(Json.text(Json.parse(answer.body()), "message")).isEqualTo(text);
-            assertThat(Json.text(Json.parse(answer.body()), "reason")).isEqualTo("BadRequest");
+            var response = gateway.get(gateway.admin(), LOG);
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(Json.text(Json.parse(response.body()), "message")).isEqualTo(text);
+            assertThat(Json.text(Json.parse(response.body()), "reason")).isEqualTo("BadRequest");
         }
     }
 
     @Test
-    void refusesAnAgentWithAnotherNodesCertificate() throws Exception {
+    void rejectsAKubeletWithAnotherNodesCertificate() throws Exception {
         try (var agent = agent("node-2", (head, in, out) -> {})) {
-            var answer = gateway.get(gateway.admin(), LOG);
-            assertThat(answer.statusCode()).isEqualTo(500);
-            assertThat(answer.body()).contains("is not valid for node node-1");
+            var response = gateway.get(gateway.admin(), LOG);
+            assertThat(response.statusCode()).isEqualTo(500);
+            assertThat(response.body()).contains("is not valid for node node-1");
             assertThat(agent.requestHeads).isEmpty();
         }
     }
 
     @Test
-    void saysThatTheAgentIsNotThere() throws Exception {
+    void reportsAnUnreachableKubelet() throws Exception {
         int port;
         try (var agent = agent("node-1", (head, in, out) -> {})) {
             port = agent.port();
         }
-        var answer = gateway.get(gateway.admin(), LOG);
-        assertThat(answer.statusCode()).isEqualTo(500);
-        assertThat(answer.body()).contains("https://127.0.0.1:" + port).contains("refused");
+        var response = gateway.get(gateway.admin(), LOG);
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(response.body()).contains("https://127.0.0.1:" + port).contains("refused");
     }
 
     @Test
@@ -253,7 +253,7 @@ class NodeStreamTest {
     }
 
     @Test
-    void endsBothSidesWhenTheClientHangsUp() throws Exception {
+    void closesBothSidesWhenTheClientDisconnects() throws Exception {
         try (var agent = agent("node-1", NodeStreamTest::echo)) {
             var socket = exec(new FrameSizeListener());
             socket.abort();
@@ -331,7 +331,7 @@ class NodeStreamTest {
     }
 
     @Test
-    void tellsAClientOfSpdyWhyTheNodeRefuses() throws Exception {
+    void reportsTheKubeletsRejectionToASpdyClient() throws Exception {
         try (var agent =
                         agent(
                                 "node-1",
@@ -348,18 +348,19 @@ class NodeStreamTest {
                             + EXEC
                             + " HTTP/1.1\r\nHost: x\r\nConnection: Upgrade, close\r\n"
                             + "Upgrade: SPDY/3.1\r\nContent-Length: 0\r\n\r\n");
-            var answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(answer).startsWith("HTTP/1.1 403").contains("none of them");
+            var response =
+                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(response).startsWith("HTTP/1.1 403").contains("none of them");
             assertThat(agent.requestHeads).hasSize(1);
         }
     }
 
     @Test
-    void asksForAnUpgrade() throws Exception {
+    void requiresAnUpgrade() throws Exception {
         try (var agent = agent("node-1", (head, in, out) -> {})) {
-            var answer = gateway.get(gateway.admin(), EXEC);
-            assertThat(answer.statusCode()).isEqualTo(400);
-            assertThat(answer.body()).contains("Upgrade request required");
+            var response = gateway.get(gateway.admin(), EXEC);
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("Upgrade request required");
             assertThat(agent.requestHeads).isEmpty();
         }
     }

@@ -1,7 +1,5 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -16,6 +14,8 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpsServer;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,22 +29,22 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 
-/** A user signs in at a provider that runs beside the gateway, over TLS. */
+/** Tests authentication with an OIDC provider that runs next to the gateway over TLS. */
 class OidcAuthenticationTest {
 
     @TempDir Path folder;
 
     @Test
-    void theProvidersTokenOpensTheApi() throws Exception {
+    void theProvidersTokenGrantsApiAccess() throws Exception {
         RSAKey key = new RSAKeyGenerator(2048).keyID("k").generate();
         var pki = TestPki.in(Files.createDirectory(folder.resolve("provider")), "provider-ca");
         var provider = pki.httpsServer("provider", "localhost");
         String url = "https://localhost:" + provider.getAddress().getPort();
-        answer(
+        respond(
                 provider,
                 "/.well-known/openid-configuration",
                 "{\"issuer\":\"%s\",\"jwks_uri\":\"%s/keys\"}".formatted(url, url));
-        answer(provider, "/keys", new JWKSet(key).toString());
+        respond(provider, "/keys", new JWKSet(key).toString());
         provider.start();
         var file = folder.resolve("authentication.yaml");
         Files.writeString(
@@ -84,7 +84,7 @@ class OidcAuthenticationTest {
         }
     }
 
-    private static void answer(HttpsServer provider, String path, String json) {
+    private static void respond(HttpsServer provider, String path, String json) {
         provider.createContext(
                 path,
                 exchange -> {

@@ -1,12 +1,12 @@
 package dev.kaptan.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Priority and fairness over HTTP, on a server with two seats. */
+/** Tests API Priority and Fairness over HTTP on a server with two seats. */
 class PriorityAndFairnessTest {
 
     private static final String MAPS = "/api/v1/configmaps";
@@ -52,7 +52,7 @@ class PriorityAndFairnessTest {
 
     private final ScriptedEngine engine = new ScriptedEngine();
 
-    /** Requests are served while it has permits; the user {@code quiet} needs none. */
+    /** Each request needs a permit to complete, except those of the user {@code quiet}. */
     private final Semaphore served = new Semaphore(0);
 
     private final Semaphore arrived = new Semaphore(0);
@@ -82,22 +82,22 @@ class PriorityAndFairnessTest {
         return TestGateway.start(folder, config -> engine, TWO_SEATS);
     }
 
-    private static CompletableFuture<HttpResponse<String>> ask(
+    private static CompletableFuture<HttpResponse<String>> send(
             TestGateway gateway, HttpClient client) {
         return client.sendAsync(gateway.request(MAPS).build(), BodyHandlers.ofString());
     }
 
     @Test
-    void tellsClientsOverTheLimitToComeBack() throws Exception {
+    void tellsClientsOverTheLimitToRetry() throws Exception {
         try (var gateway = gateway("{type: Reject}")) {
             var client = gateway.admin();
-            var first = ask(gateway, client);
-            var second = ask(gateway, client);
+            var first = send(gateway, client);
+            var second = send(gateway, client);
             arrived.acquire(2);
-            var refused = ask(gateway, client).join();
-            assertThat(refused.statusCode()).isEqualTo(429);
-            assertThat(refused.headers().firstValue("Retry-After")).hasValue("1");
-            assertThat(refused.headers().map())
+            var rejected = send(gateway, client).join();
+            assertThat(rejected.statusCode()).isEqualTo(429);
+            assertThat(rejected.headers().firstValue("Retry-After")).hasValue("1");
+            assertThat(rejected.headers().map())
                     .containsEntry("x-kubernetes-pf-flowschema-uid", List.of("schema-1"))
                     .containsEntry("x-kubernetes-pf-prioritylevel-uid", List.of("level-1"));
             served.release(2);
@@ -109,19 +109,20 @@ class PriorityAndFairnessTest {
     }
 
     @Test
-    void aClientWithOneRequestIsServedBeforeThoseOfALoudOne() throws Exception {
+    void aLightClientIsServedBeforeTheBacklogOfAHeavyOne() throws Exception {
         try (var gateway = gateway(QUEUE)) {
             var loud = gateway.clientOf("CN=loud,O=system:masters");
             var quiet = gateway.clientOf("CN=quiet,O=system:masters");
             var many = new ArrayList<CompletableFuture<HttpResponse<String>>>();
             for (int i = 0; i < 40; i++) {
-                many.add(ask(gateway, loud));
+                many.add(send(gateway, loud));
             }
             arrived.acquire(2);
             awaitWaiting(gateway, 38);
-            var one = ask(gateway, quiet);
+            var one = send(gateway, quiet);
             awaitWaiting(gateway, 39);
-            // The loud one has six queues at most, and the quiet one's takes its turn among them.
+            // The heavy client uses at most six queues, and the light client's queue is served in
+            // turn with them.
             served.release(7);
             assertThat(one.get(30, TimeUnit.SECONDS).body()).isEqualTo("served");
             served.release(40);
@@ -143,7 +144,7 @@ class PriorityAndFairnessTest {
     }
 
     @Test
-    void aWatchThatHasBegunTakesNoSeat() throws Exception {
+    void anEstablishedWatchTakesNoSeat() throws Exception {
         try (var gateway = gateway("{type: Reject}")) {
             served.release(1);
             var client = gateway.admin();
@@ -159,16 +160,16 @@ class PriorityAndFairnessTest {
                                     }));
             for (int i = 0; i < 3; i++) {
                 var watch = gateway.request("/api/v1/secrets?watch=true").build();
-                var answer = client.send(watch, BodyHandlers.ofInputStream());
-                assertThat(answer.statusCode()).isEqualTo(200);
+                var response = client.send(watch, BodyHandlers.ofInputStream());
+                assertThat(response.statusCode()).isEqualTo(200);
             }
-            assertThat(ask(gateway, client).join().statusCode()).isEqualTo(200);
+            assertThat(send(gateway, client).join().statusCode()).isEqualTo(200);
             open.release(3);
         }
     }
 
     @Test
-    void theEnginesOwnRulesExemptAdministratorsAndLimitOthers() throws Exception {
+    void theDefaultRulesExemptAdministratorsAndLimitOthers() throws Exception {
         try (var gateway = TestGateway.start(folder, ApiServer::start)) {
             assertThat(level(gateway, gateway.admin())).isEqualTo("exempt");
             assertThat(level(gateway, gateway.clientOf("CN=alice"))).isEqualTo("global-default");

@@ -1,11 +1,11 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -40,7 +40,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 
-/** Requests through the gateway to a server that the test plays. */
+/** Tests proxying requests through the gateway to a fake backend. */
 class ProxyTest {
 
     private static final String PROXY = "/api/v1/namespaces/default/pods/web/proxy";
@@ -73,10 +73,10 @@ class ProxyTest {
     }
 
     private interface ConnectionScript {
-        void hold(InputStream in, OutputStream out) throws Exception;
+        void run(InputStream in, OutputStream out) throws Exception;
     }
 
-    /** Leads a path below the proxy to the port of {@link #server}. */
+    /** Routes a path below the proxy to the port of {@link #server}. */
     private void route(String path) {
         engine.on(
                 PROXY + path,
@@ -85,14 +85,14 @@ class ProxyTest {
                                 false, "127.0.0.1", server.getLocalPort(), null, PROXY, path));
     }
 
-    /** Answers one request to a path below the proxy. */
-    private void serve(String path, ConnectionScript conversation) {
+    /** Serves one request for a path below the proxy. */
+    private void serve(String path, ConnectionScript connectionScript) {
         route(path);
         Thread.startVirtualThread(() -> {
             try (var socket = server.accept()) {
                 var in = new BufferedInputStream(socket.getInputStream());
                 heads.add(FakeKubelet.head(in));
-                conversation.hold(in, socket.getOutputStream());
+                connectionScript.run(in, socket.getOutputStream());
             } catch (Exception e) {
                 heads.add("the client left: " + e.getMessage());
             }
@@ -109,7 +109,7 @@ class ProxyTest {
     }
 
     @Test
-    void passesARequestOnWithoutItsCredentials() throws Exception {
+    void forwardsARequestWithoutItsCredentials() throws Exception {
         serve(
                 "/a/b",
                 (in, out) ->
@@ -124,16 +124,16 @@ class ProxyTest {
                         .header("Authorization", "Basic c2VjcmV0")
                         .DELETE()
                         .build();
-        var answer = gateway.admin().send(request, BodyHandlers.ofString());
+        var response = gateway.admin().send(request, BodyHandlers.ofString());
         assertThat(head())
                 .startsWith("DELETE /a/b?x=1&y=%20 HTTP/1.1\r\n")
                 .containsIgnoringCase("x-mine: yes")
                 .contains("X-Forwarded-Uri: " + PROXY + "/a/b")
                 .doesNotContainIgnoringCase("authorization");
-        assertThat(answer.statusCode()).isEqualTo(418);
-        assertThat(answer.body()).isEqualTo("no");
-        assertThat(answer.headers().allValues("Set-Cookie")).containsExactly("a=1", "b=2");
-        assertThat(answer.headers().firstValue("X-Hop")).isEmpty();
+        assertThat(response.statusCode()).isEqualTo(418);
+        assertThat(response.body()).isEqualTo("no");
+        assertThat(response.headers().allValues("Set-Cookie")).containsExactly("a=1", "b=2");
+        assertThat(response.headers().firstValue("X-Hop")).isEmpty();
     }
 
     @Test
@@ -148,12 +148,12 @@ class ProxyTest {
                     out.flush();
                 });
         var request = gateway.request(PROXY + "/echo").POST(BodyPublishers.ofByteArray(sent));
-        var answer = gateway.admin().send(request.build(), BodyHandlers.ofByteArray());
-        assertThat(answer.body()).isEqualTo(sent);
+        var response = gateway.admin().send(request.build(), BodyHandlers.ofByteArray());
+        assertThat(response.body()).isEqualTo(sent);
     }
 
     @Test
-    void passesBodiesOfUnknownLengthInChunks() throws Exception {
+    void forwardsBodiesOfUnknownLengthInChunks() throws Exception {
         serve(
                 "/chunks",
                 (in, out) -> {
@@ -169,24 +169,25 @@ class ProxyTest {
                 gateway.request(PROXY + "/chunks")
                         .version(java.net.http.HttpClient.Version.HTTP_1_1)
                         .PUT(body);
-        var answer = gateway.admin().send(request.build(), BodyHandlers.ofString());
-        assertThat(answer.statusCode()).isEqualTo(204);
+        var response = gateway.admin().send(request.build(), BodyHandlers.ofString());
+        assertThat(response.statusCode()).isEqualTo(204);
         assertThat(head()).contains("Transfer-Encoding: chunked");
         assertThat(head()).isEqualTo("2\r\nab\r\n0\r\n\r\n");
     }
 
     @Test
-    void answersWhileTheClientStillSends() throws Exception {
+    void respondsWhileTheClientIsStillSending() throws Exception {
         serve("/no", (in, out) -> write(out, "HTTP/1.1 413 Too Large\r\n\r\nenough"));
         var request =
                 gateway.request(PROXY + "/no")
                         .POST(BodyPublishers.ofByteArray(new byte[20 << 20]))
                         .build();
         try {
-            var answer = gateway.admin().send(request, BodyHandlers.ofString());
-            assertThat(answer.statusCode()).isEqualTo(413);
+            var response = gateway.admin().send(request, BodyHandlers.ofString());
+            assertThat(response.statusCode()).isEqualTo(413);
         } catch (IOException reset) {
-            // HTTP allows the server to close; the client may see that before the answer.
+            // HTTP allows the server to close, and the client may notice that before it reads the
+            // response.
             assertThat(head()).startsWith("POST /no");
         }
     }
@@ -196,45 +197,46 @@ class ProxyTest {
         serve(
                 "/old",
                 (in, out) -> write(out, "HTTP/1.1 302 Found\r\nLocation: /new?a=b#c\r\n\r\n"));
-        var answer = gateway.get(gateway.admin(), PROXY + "/old");
-        assertThat(answer.headers().firstValue("Location")).contains(PROXY + "/new?a=b#c");
+        var response = gateway.get(gateway.admin(), PROXY + "/old");
+        assertThat(response.headers().firstValue("Location")).contains(PROXY + "/new?a=b#c");
         serve(
                 "/out",
                 (in, out) ->
                         write(out, "HTTP/1.1 302 Found\r\nLocation: https://else.where/\r\n\r\n"));
-        answer = gateway.get(gateway.admin(), PROXY + "/out");
-        assertThat(answer.headers().firstValue("Location")).contains("https://else.where/");
+        response = gateway.get(gateway.admin(), PROXY + "/out");
+        assertThat(response.headers().firstValue("Location")).contains("https://else.where/");
     }
 
     /** Upstream's conformance test "should proxy through a service and a pod" expects this. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void keepsTheLinksOfAPageWithinTheProxy(boolean compressed) throws Exception {
+    void rewritesHtmlLinksToStayWithinTheProxy(boolean compressed) throws Exception {
         var page = new ByteArrayOutputStream();
         try (var text = compressed ? new GZIPOutputStream(page) : page) {
             write(text, "<a href=\"/rewriteme\">test</a>");
         }
         servePage("text/html; charset=utf-8", compressed ? "gzip" : "identity", page.toByteArray());
 
-        var answer = gateway.get(gateway.admin(), PROXY + "/page");
+        var response = gateway.get(gateway.admin(), PROXY + "/page");
 
-        assertThat(answer.body()).isEqualTo("<a href=\"" + PROXY + "/rewriteme\">test</a>");
-        assertThat(answer.headers().firstValue("Content-Encoding")).isEmpty();
+        assertThat(response.body()).isEqualTo("<a href=\"" + PROXY + "/rewriteme\">test</a>");
+        assertThat(response.headers().firstValue("Content-Encoding")).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"text/plain, identity", "text/html, br"})
-    void changesNothingThatItCannotReadAsAPage(String type, String encoding) throws Exception {
+    void doesNotRewriteContentThatItCannotParseAsHtml(String type, String encoding)
+            throws Exception {
         servePage(type, encoding, "<a href=/b>".getBytes(ISO_8859_1));
 
-        var answer = gateway.get(gateway.admin(), PROXY + "/page");
+        var response = gateway.get(gateway.admin(), PROXY + "/page");
 
-        assertThat(answer.body()).isEqualTo("<a href=/b>");
-        assertThat(answer.headers().firstValue("Content-Encoding")).contains(encoding);
+        assertThat(response.body()).isEqualTo("<a href=/b>");
+        assertThat(response.headers().firstValue("Content-Encoding")).contains(encoding);
     }
 
     @Test
-    void passesOnTheHeadOfACompressedPage() throws Exception {
+    void forwardsTheHeadOfACompressedPage() throws Exception {
         servePage("text/html", "gzip", new byte[0]);
         var request = gateway.request(PROXY + "/page").HEAD().build();
 
@@ -258,20 +260,20 @@ class ProxyTest {
     }
 
     @Test
-    void leadsToTheRootOfTheServer() throws Exception {
+    void proxiesToTheBackendsRoot() throws Exception {
         engine.on(PROXY, request -> new ApiResponse.Proxy(false, "127.0.0.1", 1, null, PROXY, ""));
-        var answer = gateway.get(gateway.admin(), PROXY + "?q=1");
-        assertThat(answer.statusCode()).isEqualTo(301);
-        assertThat(answer.headers().firstValue("Location")).contains(PROXY + "/?q=1");
+        var response = gateway.get(gateway.admin(), PROXY + "?q=1");
+        assertThat(response.statusCode()).isEqualTo(301);
+        assertThat(response.headers().firstValue("Location")).contains(PROXY + "/?q=1");
     }
 
     @Test
-    void saysThatNothingListens() throws Exception {
+    void reportsAnUnreachableBackend() throws Exception {
         route("/"); // a thread in accept() would keep the closed port open for a moment
         server.close();
-        var answer = gateway.get(gateway.admin(), PROXY + "/");
-        assertThat(answer.statusCode()).isEqualTo(503);
-        assertThat(answer.body()).contains("error trying to reach service: dial tcp 127.0.0.1:");
+        var response = gateway.get(gateway.admin(), PROXY + "/");
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(response.body()).contains("error trying to reach service: dial tcp 127.0.0.1:");
     }
 
     @Test
@@ -301,7 +303,7 @@ class ProxyTest {
     }
 
     @Test
-    void passesOnThatAServerWantsNoWebSocket() {
+    void forwardsTheBackendsRejectionOfAWebSocket() {
         serve("/ws", (in, out) -> write(out, "HTTP/1.1 403 Forbidden\r\n\r\n"));
         assertThatThrownBy(() -> webSocket(new WebSocket.Listener() {}))
                 .isInstanceOf(CompletionException.class)

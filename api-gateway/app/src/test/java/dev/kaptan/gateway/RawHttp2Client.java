@@ -10,7 +10,10 @@ import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** Sends a request over HTTP/2 whose headers Java's own client would mend (RFC 9113, RFC 7541). */
+/**
+ * Sends HTTP/2 requests with malformed headers that Java's client would normalize (RFC 9113, RFC
+ * 7541).
+ */
 final class RawHttp2Client {
 
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
@@ -28,7 +31,7 @@ final class RawHttp2Client {
         port = gateway.port();
     }
 
-    /** The body of the answer to a GET of {@code /}. */
+    /** Sends a GET for {@code /} and returns the response body. */
     String get(String authorization) throws IOException {
         try (var socket = (SSLSocket) tls.getSocketFactory().createSocket("127.0.0.1", port)) {
             var parameters = socket.getSSLParameters();
@@ -51,17 +54,17 @@ final class RawHttp2Client {
         out.write(payload);
     }
 
-    /** Method, scheme and path stand in the static table of HPACK, as 2, 7 and 4. */
+    /** The method, scheme and path are entries 2, 7 and 4 of HPACK's static table. */
     private static byte[] headers(String authorization) {
         var block = new ByteArrayOutputStream();
         block.writeBytes(new byte[] {(byte) 0x82, (byte) 0x87, (byte) 0x84});
-        // The authority is the first name of the table, the authorization its 23rd.
+        // The authority is name 1 in the table, and authorization is name 23.
         value(block, "localhost", 0x01);
         value(block, authorization, 0x0f, 23 - 15);
         return block.toByteArray();
     }
 
-    /** A field that is not to be remembered, whose name stands in the table. */
+    /** Writes a header field without indexing, using a name from the table. */
     private static void value(ByteArrayOutputStream block, String value, int... name) {
         for (int octet : name) {
             block.write(octet);

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** Writes request lines that no well-behaved client writes. */
+/** Sends raw HTTP requests that no well-behaved client would send. */
 final class RawHttpsClient {
 
     private final SSLContext tls;
@@ -17,15 +17,15 @@ final class RawHttpsClient {
         port = gateway.port();
     }
 
-    /** Sends bytes and reads what comes back at once. */
+    /** Sends the request and returns the first bytes of the response. */
     String exchange(String request) throws IOException {
         try (var socket = (SSLSocket) tls.getSocketFactory().createSocket("127.0.0.1", port)) {
             socket.setSoTimeout(60_000);
             try {
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
                 socket.getOutputStream().flush();
-            } catch (IOException refused) {
-                // The answer came before all was sent.
+            } catch (IOException rejected) {
+                // The server responded before the whole request was sent.
             }
             var buffer = new byte[8192];
             int read = socket.getInputStream().read(buffer);

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,8 +23,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * What today's clients ask in 187 everyday operations gets upstream's code, and an answer of the
- * same shape. Each different request is sent once, to objects in the state that it needs.
+ * Tests that the requests of current clients in 187 everyday operations get upstream's status code
+ * and a response of the same shape. Each distinct request is sent once, against objects in the
+ * required state.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RecordedClientRequestsTest {
@@ -44,7 +45,7 @@ class RecordedClientRequestsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> answersAsUpstream() throws IOException {
+    Stream<DynamicTest> respondsLikeUpstream() throws IOException {
         return distinct().entrySet().stream()
                 .map(row -> DynamicTest.dynamicTest(row.getKey(), () -> check(row.getValue())));
     }
@@ -57,17 +58,17 @@ class RecordedClientRequestsTest {
                     .filter(JsonNode::isObject)
                     .flatMap(JsonNode::valueStream)
                     .flatMap(JsonNode::valueStream)
-                    .filter(row -> !isLeftOut(row))
+                    .filter(row -> !isExcluded(row))
                     .forEach(row -> rows.putIfAbsent(title(row), row));
             return rows;
         }
     }
 
     /**
-     * Left out: streams of nodes and upgrades, which have tests of their own; a user who may not
-     * list; {@code If-Modified-Since}, for which ours has ETags.
+     * Excludes node streams and upgrades, which have their own tests, a user without list
+     * permission, and {@code If-Modified-Since}, for which we use ETags.
      */
-    private static boolean isLeftOut(JsonNode row) {
+    private static boolean isExcluded(JsonNode row) {
         String path = row.path("path").asString();
         return row.has("Upgrade")
                 || path.matches(".*/(log|exec|attach|portforward)")
@@ -89,12 +90,12 @@ class RecordedClientRequestsTest {
 
     private void check(JsonNode row) throws Exception {
         int code = RecordedRequestReplayer.code(row);
-        var answer = requests.send(row);
-        assertThat(answer.code()).as(answer.body()).isEqualTo(code);
+        var response = requests.send(row);
+        assertThat(response.code()).as(response.body()).isEqualTo(code);
         String type = row.path("answerType").asString("").replaceFirst(";.*", "");
-        if (type.equals("application/json") && !answer.body().isEmpty()) {
-            assertThat(answer.contentType()).startsWith(type);
-            var kind = Json.parse(answer.body().getBytes(StandardCharsets.UTF_8)).path("kind");
+        if (type.equals("application/json") && !response.body().isEmpty()) {
+            assertThat(response.contentType()).startsWith(type);
+            var kind = Json.parse(response.body().getBytes(StandardCharsets.UTF_8)).path("kind");
             assertThat(kind.asString("")).matches(shape(row, code));
         }
     }

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.Yaml;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,14 +14,20 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
-/** Sends recorded requests, whose names and values are placeholders, to objects of its own. */
+/**
+ * Replays recorded client requests, replacing their placeholder names and values with objects that
+ * it creates.
+ */
 final class RecordedRequestReplayer {
 
     private static final String JSON = "application/json";
     private static final String APPLY = "application/apply-patch+yaml";
     private static final String NAMESPACE = "t";
 
-    /** An object for each resource that the clients write; NAME stands for its name. */
+    /**
+     * A sample object for each resource that the clients write. NAME is the placeholder for its
+     * name.
+     */
     private static final String SAMPLES =
             """
             configmaps: {data: {a: '1', b: '2'}}
@@ -69,7 +75,7 @@ final class RecordedRequestReplayer {
     private final TestGateway gateway;
     private final HttpClient admin;
     private final ObjectNode samples = Yaml.parseObject(SAMPLES.getBytes(UTF_8));
-    private int made;
+    private int created;
 
     RecordedRequestReplayer(TestGateway gateway) throws Exception {
         this.gateway = gateway;
@@ -84,14 +90,17 @@ final class RecordedRequestReplayer {
         }
     }
 
-    /** The last one seen; 1.28 did not know initial events of watches, which newer servers do. */
+    /**
+     * Returns the last recorded status code. Unlike newer servers, 1.28 did not support initial
+     * events for watches.
+     */
     static int code(JsonNode row) {
         JsonNode codes = row.path("codes");
         boolean unknownToOld = row.path("query").asString("").contains("sendInitialEvents=true");
         return unknownToOld ? 200 : codes.path(codes.size() - 1).asInt();
     }
 
-    /** Of a watch only its beginning. */
+    /** A response. For a watch, it holds only the beginning. */
     record ReplayResponse(int code, String contentType, String body) {}
 
     ReplayResponse send(JsonNode row) throws Exception {
@@ -101,7 +110,7 @@ final class RecordedRequestReplayer {
         String name =
                 template.endsWith("customresourcedefinitions/{name}")
                         ? "widgets.other.example.com"
-                        : "o" + made++;
+                        : "o" + created++;
         String path = template.replace("{namespace}", NAMESPACE).replace("{name}", name);
         String collection = collection(path, name);
         boolean exists =
@@ -136,10 +145,10 @@ final class RecordedRequestReplayer {
             watch.body().close();
             return new ReplayResponse(watch.statusCode(), contentType(watch), "");
         }
-        return answer(admin.send(request.build(), BodyHandlers.ofString()));
+        return toResponse(admin.send(request.build(), BodyHandlers.ofString()));
     }
 
-    private static ReplayResponse answer(HttpResponse<String> response) {
+    private static ReplayResponse toResponse(HttpResponse<String> response) {
         return new ReplayResponse(response.statusCode(), contentType(response), response.body());
     }
 
@@ -147,7 +156,7 @@ final class RecordedRequestReplayer {
         return response.headers().firstValue("Content-Type").orElse("");
     }
 
-    /** The path of the list that a path is in. */
+    /** Returns the path of the collection that contains the named object. */
     private static String collection(String path, String name) {
         int end = path.indexOf("/" + name);
         return end < 0 ? path : path.substring(0, end);
@@ -167,7 +176,7 @@ final class RecordedRequestReplayer {
         return object;
     }
 
-    /** As another manager, where the request is to be refused for that. */
+    /** Creates the object, as another field manager if the request is expected to conflict. */
     private void create(String collection, String name, JsonNode row) throws Exception {
         ObjectNode sample = sample(collection, name);
         boolean conflict = code(row) == 409;
@@ -190,7 +199,7 @@ final class RecordedRequestReplayer {
                 .replace("continue={token}&", "");
     }
 
-    /** The index of the documents tells each one's hash. */
+    /** Looks up a document's hash in the OpenAPI index. */
     private String documentHash(String path) throws Exception {
         String document = path.replaceFirst("^/openapi/v3/", "");
         var index = Json.parse(gateway.get(admin, "/openapi/v3").body());
@@ -202,7 +211,7 @@ final class RecordedRequestReplayer {
         return Json.text(list, "metadata", "resourceVersion");
     }
 
-    /** The recorded body where it is whole, else one that does the same. */
+    /** Returns the recorded body if it is complete, otherwise an equivalent one. */
     private String body(JsonNode row, String collection, String name, String path)
             throws Exception {
         String recorded = row.path("body").asString("");
@@ -275,9 +284,9 @@ final class RecordedRequestReplayer {
                 gateway.request(path)
                         .header("Content-Type", type)
                         .method(method, BodyPublishers.ofString(body));
-        var answer = admin.send(request.build(), BodyHandlers.ofString());
-        if (answer.statusCode() != 201) {
-            throw new AssertionError("not created: " + answer.body());
+        var replayResponse = admin.send(request.build(), BodyHandlers.ofString());
+        if (replayResponse.statusCode() != 201) {
+            throw new AssertionError("not created: " + replayResponse.body());
         }
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,21 +17,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
-/** A gateway of its own: a busy machine takes longer over other tests than its limit allows. */
+/**
+ * Tests request timeouts on a separate gateway, because other tests could exceed its short timeout
+ * on a busy host.
+ */
 class RequestTimeoutTest {
 
     @TempDir Path folder;
     private final ScriptedEngine engine = new ScriptedEngine();
 
     @Test
-    void endsARequestThatTakesTooLong() throws Exception {
+    void timesOutASlowRequest() throws Exception {
         var interrupted = new CountDownLatch(1);
         engine.on("/version", request -> late(interrupted));
         var limit = "--kaptan.gateway.limits.request-timeout=1s";
         try (var gateway = TestGateway.start(folder, config -> engine, limit)) {
-            var answer = gateway.get(gateway.admin(), "/version");
-            assertThat(answer.statusCode()).isEqualTo(504);
-            assertThat(message(answer))
+            var response = gateway.get(gateway.admin(), "/version");
+            assertThat(response.statusCode()).isEqualTo(504);
+            assertThat(message(response))
                     .isEqualTo("Timeout: request did not complete within the allotted timeout");
             assertThat(interrupted.getCount()).isZero();
         }
@@ -47,12 +50,12 @@ class RequestTimeoutTest {
         }
     }
 
-    private static String message(HttpResponse<String> answer) {
-        return Json.text(Json.parse(answer.body()), "message");
+    private static String message(HttpResponse<String> response) {
+        return Json.text(Json.parse(response.body()), "message");
     }
 
     @Test
-    void endsARequestThatTakesLongerThanItsClientAllows() throws Exception {
+    void honorsTheClientsShorterTimeout() throws Exception {
         var interrupted = new CountDownLatch(1);
         engine.on("/version", request -> late(interrupted));
         engine.on("/healthz", request -> ScriptedEngine.text("ok"));
@@ -73,9 +76,9 @@ class RequestTimeoutTest {
                             "32", "missing unit in duration \"32\"",
                             "3x", "unknown unit \"x\" in duration \"3x\"");
             for (var bad : reasons.entrySet()) {
-                var answer = gateway.get(admin, "/healthz?timeout=" + bad.getKey());
-                assertThat(answer.statusCode()).isEqualTo(400);
-                assertThat(message(answer))
+                var response = gateway.get(admin, "/healthz?timeout=" + bad.getKey());
+                assertThat(response.statusCode()).isEqualTo(400);
+                assertThat(message(response))
                         .isEqualTo(
                                 "invalid timeout specified in the request URL - time: "
                                         + bad.getValue());
@@ -84,7 +87,7 @@ class RequestTimeoutTest {
     }
 
     @Test
-    void endsARequestWhoseBodyStopsInTheMiddle() throws Exception {
+    void timesOutARequestWhoseBodyStalls() throws Exception {
         engine.on(
                 "/version",
                 request -> ScriptedEngine.text(new String(request.body().read(), US_ASCII)));

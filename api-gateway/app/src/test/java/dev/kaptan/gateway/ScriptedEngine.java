@@ -17,23 +17,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * An engine that answers by path, for what the real one cannot be made to do on demand. It grants
- * everything to {@code system:masters} and what was {@link #grant}ed to others.
+ * A fake engine with a handler per path, for behavior that the real one cannot produce on demand.
+ * It allows everything for {@code system:masters}, and for other users what {@link #grant} allowed.
  */
 final class ScriptedEngine implements ApiServer {
 
-    private final Map<String, Function<ApiRequest, ApiResponse>> answers =
+    private final Map<String, Function<ApiRequest, ApiResponse>> handlers =
             new ConcurrentHashMap<>();
     private final Map<String, Boolean> granted = new ConcurrentHashMap<>();
 
-    /** How requests share the server; nothing limits them before. */
+    /** The priority and fairness rules. By default there are no limits. */
     volatile FlowControlRules flowRules = FlowControlRules.NONE;
 
-    void on(String path, Function<ApiRequest, ApiResponse> answer) {
-        answers.put(path, answer);
+    void on(String path, Function<ApiRequest, ApiResponse> handler) {
+        handlers.put(path, handler);
     }
 
-    /** For example {@code alice get pods web}; names may be empty. */
+    /** Grants a permission, for example {@code alice get pods web}. Names may be empty. */
     void grant(String user, String verb, String resource, String name) {
         granted.put(String.join(" ", user, verb, resource, name), true);
     }
@@ -49,11 +49,11 @@ final class ScriptedEngine implements ApiServer {
 
     @Override
     public ApiResponse serve(ApiRequest request) {
-        var answer = answers.get(request.info().path());
-        if (answer == null) {
+        var handler = handlers.get(request.info().path());
+        if (handler == null) {
             throw ApiException.unknownPath();
         }
-        return answer.apply(request);
+        return handler.apply(request);
     }
 
     @Override

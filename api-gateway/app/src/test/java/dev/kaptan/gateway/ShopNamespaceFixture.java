@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.model.json.Json;
 import static java.util.stream.Collectors.joining;
 
+import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.JsonNode;
 
@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A namespace {@code shop} as controllers and nodes would have made it: workloads with their Pods,
- * Services, an Ingress and claims, two workloads of which are broken.
+ * Creates a {@code shop} namespace as controllers and nodes would have populated it: workloads with
+ * their Pods, Services, an Ingress and claims. Two of the workloads are broken.
  */
 final class ShopNamespaceFixture {
 
@@ -34,14 +34,14 @@ final class ShopNamespaceFixture {
                "lastState": {"terminated": {"exitCode": 3, "reason": "Error"}}}]}
             """;
 
-    private static final String LACKS_SETTINGS =
+    private static final String MISSING_CONFIG =
             """
             {"phase": "Pending", "containerStatuses": [
               {"name": "main", "image": "shop/app:1", "imageID": "", "ready": false, "restartCount": 0,
                "state": {"waiting": {"reason": "CreateContainerConfigError", "message": "%s"}}}]}
             """;
 
-    /** Follows the value of the label {@code app}, within its quotes. */
+    /** Appended to the value of the {@code app} label, inside its quotes. */
     private static final String HASH = "\", \"pod-template-hash\": \"7c9d8b6f4";
 
     private final WebUiTestCluster cluster;
@@ -51,11 +51,11 @@ final class ShopNamespaceFixture {
     }
 
     /**
-     * Creates all of it.
+     * Creates all objects.
      *
-     * @param message why the Pod {@code mailer} does not start, in a JSON string
+     * @param message why the {@code mailer} Pod does not start, escaped for a JSON string
      */
-    void open(String message) throws IOException, InterruptedException {
+    void create(String message) throws IOException, InterruptedException {
         cluster.create("/api/v1/namespaces", "{\"metadata\": {\"name\": \"shop\"}}");
         cluster.create(
                 "/api/v1/nodes",
@@ -67,7 +67,7 @@ final class ShopNamespaceFixture {
         deployment("checkout", 2, CRASHING);
         database();
         report();
-        pod("mailer", "mailer", "", "", LACKS_SETTINGS.formatted(message));
+        pod("mailer", "mailer", "", "", MISSING_CONFIG.formatted(message));
         cluster.create(
                 "/apis/networking.k8s.io/v1/namespaces/shop/ingresses",
                 """
@@ -170,7 +170,7 @@ final class ShopNamespaceFixture {
                         .formatted(name, app, owner, more, status));
     }
 
-    /** With the EndpointSlice that names its Pods. */
+    /** Creates a Service and the EndpointSlice that lists its Pods. */
     private void service(String name, List<JsonNode> pods, boolean ready)
             throws IOException, InterruptedException {
         cluster.create(
@@ -196,7 +196,7 @@ final class ShopNamespaceFixture {
                         .formatted(name, endpoints));
     }
 
-    /** A part of metadata that follows another one. */
+    /** Returns an owner reference as a JSON fragment to append to other metadata. */
     private static String owner(JsonNode object) {
         return """
         , "ownerReferences": [{"apiVersion": "%s", "kind": "%s", "name": "%s", "uid": "%s", "controller": true}]

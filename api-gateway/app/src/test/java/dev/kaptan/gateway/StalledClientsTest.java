@@ -1,11 +1,11 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.endpoints.request.ApiRequest;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,12 +32,12 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** Clients that ask for something and then say nothing, or vanish. */
+/** Tests clients that send a request and then stall or disconnect. */
 class StalledClientsTest {
 
     private static final String PODS = "/api/v1/namespaces/default/pods";
 
-    /** More than any default of Jetty or Boot for its number of threads. */
+    /** More than any default thread count of Jetty or Spring Boot. */
     private static final int MANY = 260;
 
     @TempDir static Path folder;
@@ -46,8 +46,8 @@ class StalledClientsTest {
     private static SSLContext admin;
 
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
-    private final CountDownLatch begun = new CountDownLatch(1);
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch started = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
 
     @BeforeAll
     static void start() throws IOException {
@@ -74,7 +74,7 @@ class StalledClientsTest {
         return new ApiResponse.Watch(
                 "application/json",
                 sink -> {
-                    begun.countDown();
+                    started.countDown();
                     try {
                         sink.flush();
                         while (true) {
@@ -82,13 +82,13 @@ class StalledClientsTest {
                             sink.flush();
                         }
                     } finally {
-                        over.countDown();
+                        ended.countDown();
                     }
                 });
     }
 
     /** Sends its request as soon as the handshake allows. */
-    private static SSLSocket ask(String request) throws IOException {
+    private static SSLSocket send(String request) throws IOException {
         var socket = (SSLSocket) admin.getSocketFactory().createSocket("127.0.0.1", gateway.port());
         var parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"http/1.1"});
@@ -99,25 +99,25 @@ class StalledClientsTest {
     }
 
     private static SSLSocket watchOverHttp1() throws IOException {
-        return ask("GET " + PODS + "?watch=true HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        return send("GET " + PODS + "?watch=true HTTP/1.1\r\nHost: localhost\r\n\r\n");
     }
 
     private static SSLSocket unfinishedBody() throws IOException {
-        return ask("POST " + PODS + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n{");
+        return send("POST " + PODS + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n{");
     }
 
-    private static void awaitAnswer(InputStream in) throws IOException {
+    private static void awaitResponse(InputStream in) throws IOException {
         assertThat(in.read()).isEqualTo('H');
     }
 
     @Test
-    void manyOfThemLeaveTheServerToOthers() throws Exception {
+    void manyStalledClientsDoNotBlockOthers() throws Exception {
         var silent = new ArrayList<SSLSocket>();
         try {
             for (int i = 0; i < MANY / 2; i++) {
                 silent.add(unfinishedBody());
                 silent.add(watchOverHttp1());
-                awaitAnswer(silent.getLast().getInputStream());
+                awaitResponse(silent.getLast().getInputStream());
             }
             assertThat(gateway.get(gateway.admin(), "/version").body()).isEqualTo("v1");
         } finally {
@@ -127,13 +127,13 @@ class StalledClientsTest {
         }
     }
 
-    /** Ways to watch, and to leave. */
+    /** The combinations of watch protocol and way of disconnecting. */
     enum DisconnectMode {
         CLOSES_HTTP_1 {
             @Override
             AutoCloseable watch() throws IOException {
                 var socket = watchOverHttp1();
-                awaitAnswer(socket.getInputStream());
+                awaitResponse(socket.getInputStream());
                 return socket;
             }
         },
@@ -141,7 +141,7 @@ class StalledClientsTest {
             @Override
             AutoCloseable watch() throws IOException {
                 var socket = watchOverHttp1();
-                awaitAnswer(socket.getInputStream());
+                awaitResponse(socket.getInputStream());
                 socket.setSoLinger(true, 0);
                 return socket;
             }
@@ -166,33 +166,33 @@ class StalledClientsTest {
             }
         };
 
-        /** Closing it leaves. */
+        /** Starts a watch. Closing the result disconnects the client. */
         abstract AutoCloseable watch() throws IOException, InterruptedException;
     }
 
     @ParameterizedTest
     @EnumSource
-    void aQuietWatchEndsWithItsClient(DisconnectMode client) throws Exception {
-        try (var watch = client.watch()) {
-            // One whose client leaves before that never begins, and so never ends.
-            assertThat(begun.await(30, TimeUnit.SECONDS)).isTrue();
+    void anIdleWatchEndsWhenItsClientDisconnects(DisconnectMode disconnectMode) throws Exception {
+        try (var watch = disconnectMode.watch()) {
+            // If the client disconnects earlier, the watch never starts and therefore never ends.
+            assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
         }
-        assertThat(over.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(ended.await(30, TimeUnit.SECONDS)).isTrue();
     }
 
     @ParameterizedTest
     @EnumSource
-    void aQuietWatchOutlivesTheIdleTimeout(DisconnectMode client) throws Exception {
+    void anIdleWatchOutlivesTheIdleTimeout(DisconnectMode disconnectMode) throws Exception {
         gateway.setIdleTimeout(Duration.ofSeconds(1));
-        try (var watch = client.watch()) {
-            assertThat(over.await(3, TimeUnit.SECONDS)).isFalse();
+        try (var watch = disconnectMode.watch()) {
+            assertThat(ended.await(3, TimeUnit.SECONDS)).isFalse();
         } finally {
             gateway.setIdleTimeout(Duration.ofMinutes(3));
         }
     }
 
     @Test
-    void aConnectionServesOnAfterItsWatch() throws Exception {
+    void aConnectionIsReusableAfterItsWatchEnds() throws Exception {
         engine.on(
                 PODS,
                 request ->

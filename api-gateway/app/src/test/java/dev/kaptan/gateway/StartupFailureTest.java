@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What an operator reads when the gateway cannot start: one line that says what to do. */
+/** Tests that a gateway that cannot start prints one line that says how to fix it. */
 class StartupFailureTest {
 
     @TempDir Path folder;
@@ -41,25 +41,25 @@ class StartupFailureTest {
     }
 
     @Test
-    void startsWithAStoreThatIsNotThere() {
+    void startsWhileTheStoreIsUnreachable() {
         assertThat(failure()).isEmpty();
     }
 
     @Test
-    void namesATakenPort() throws Exception {
+    void reportsAPortInUse() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             properties.put("listen", "127.0.0.1:" + taken.getLocalPort());
             assertThat(failure())
                     .isEqualTo(
                             "port "
                                     + taken.getLocalPort()
-                                    + " is taken: stop what listens there, or set"
+                                    + " is in use: stop the process that listens on it, or set"
                                     + " kaptan.gateway.listen");
         }
     }
 
     @Test
-    void namesAFileThatIsNotThere() {
+    void reportsAMissingFile() {
         properties.put("tls.key", "/nowhere/key.pem");
         assertThat(failure())
                 .isEqualTo(
@@ -68,14 +68,14 @@ class StartupFailureTest {
     }
 
     @Test
-    void namesAFileThatIsNoCertificate() {
+    void reportsAFileThatIsNotACertificate() {
         properties.put("tls.certificate", properties.get("tls.key"));
         assertThat(failure())
                 .isEqualTo("cannot read the certificates in " + properties.get("tls.key"));
     }
 
     @Test
-    void namesWhatIsMissing() {
+    void reportsAMissingProperty() {
         properties.remove("store.endpoints");
         assertThat(failure())
                 .isEqualTo(
@@ -84,14 +84,14 @@ class StartupFailureTest {
     }
 
     @Test
-    void namesABadListenAddress() {
+    void reportsAnInvalidListenAddress() {
         properties.put("listen", "nonsense");
         assertThat(failure())
                 .isEqualTo("kaptan.gateway.listen: 'nonsense' is not of the form host:port");
     }
 
     @Test
-    void namesABadLimit() {
+    void reportsAnInvalidLimit() {
         properties.put("limits.max-requests-inflight", "0");
         assertThat(failure())
                 .isEqualTo(
@@ -100,14 +100,14 @@ class StartupFailureTest {
     }
 
     @Test
-    void namesHalfATlsConfigurationOfTheStore() {
+    void reportsAnIncompleteStoreTlsConfiguration() {
         properties.put("store.certificate", properties.get("tls.certificate"));
         assertThat(failure())
                 .isEqualTo("kaptan.gateway.store.key is missing: set it to the path of a PEM file");
     }
 
     @Test
-    void namesACertificateForAStoreWithoutItsCa() {
+    void reportsAStoreCertificateWithoutACa() {
         properties.put("store.certificate", properties.get("tls.certificate"));
         properties.put("store.key", properties.get("tls.key"));
         assertThat(failure())
@@ -115,14 +115,16 @@ class StartupFailureTest {
     }
 
     @Test
-    void namesAnEndpointThatDoesNotFitTheCa() {
+    void reportsAnEndpointSchemeThatDoesNotMatchTheCa() {
         properties.put("store.ca", properties.get("tls.client-ca"));
         assertThat(failure())
-                .contains("etcd endpoint 'http://127.0.0.1:1' does not fit: https needs the CA");
+                .contains(
+                        "etcd endpoint 'http://127.0.0.1:1' does not match the TLS settings: https"
+                                + " needs the servers' CA");
     }
 
     @Test
-    void namesABrokenLineOfTheTokenFile() throws Exception {
+    void reportsAMalformedLineInTheTokenFile() throws Exception {
         var tokens = java.nio.file.Files.writeString(folder.resolve("tokens"), "only-a-token\n");
         properties.put("token-file", tokens.toString());
         assertThat(failure())

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kaptan.api.engine.ApiServer;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,11 +36,11 @@ class SwaggerUiTest {
     }
 
     @Test
-    void aUserSignsInAndListsNamespacesThroughThePage() throws Exception {
-        assumeTrue(HeadlessBrowser.installed(), "chromedriver is not installed");
+    void aUserAuthenticatesAndListsNamespacesInSwaggerUi() throws Exception {
+        assumeTrue(HeadlessBrowser.isInstalled(), "chromedriver is not installed");
         try (var browser = new HeadlessBrowser(folder)) {
             while (!listsNamespaces(browser)) {
-                // Chromium drops its requests where other tests start containers meanwhile.
+                // Chromium aborts its requests when other tests start containers.
             }
             assertThat(browser.log())
                     .as("violations of the page's own policy")
@@ -70,12 +70,12 @@ class SwaggerUiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "page.js", "page.css", "swagger-ui-bundle.js", "favicon.png"})
-    void everybodyMayReadTheFilesOfThePage(String file) throws Exception {
+    void staticFilesArePublic(String file) throws Exception {
         var client = gateway.withoutCertificate();
         var path = "/swagger-ui/" + file;
-        var answer = client.send(gateway.request(path).build(), BodyHandlers.ofByteArray());
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.headers().firstValue("Content-Security-Policy"))
+        var response = client.send(gateway.request(path).build(), BodyHandlers.ofByteArray());
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.headers().firstValue("Content-Security-Policy"))
                 .get()
                 .asString()
                 .contains("script-src 'self';");
@@ -84,8 +84,8 @@ class SwaggerUiTest {
                         gateway.request(path).header("Accept-Encoding", "gzip").build(),
                         BodyHandlers.ofByteArray());
         assertThat(new GZIPInputStream(new ByteArrayInputStream(compressed.body())))
-                .hasBinaryContent(answer.body());
-        var tag = answer.headers().firstValue("ETag").orElseThrow();
+                .hasBinaryContent(response.body());
+        var tag = response.headers().firstValue("ETag").orElseThrow();
         assertThat(gateway.get(client, path, "If-None-Match", tag).statusCode()).isEqualTo(304);
     }
 

@@ -31,13 +31,13 @@ import java.util.function.Function;
 
 import javax.net.ssl.SSLContext;
 
-/** A gateway on a free port over TLS, with an engine of the test's choice. */
+/** Runs a gateway for tests on a free port over TLS, with an engine that the test chooses. */
 final class TestGateway implements AutoCloseable {
 
     final TestPki pki;
     private final ConfigurableApplicationContext context;
     private final int port;
-    private final SSLContext nobody;
+    private final SSLContext untrustedTls;
 
     static TestGateway start(
             Path folder,
@@ -54,7 +54,7 @@ final class TestGateway implements AutoCloseable {
                 more);
     }
 
-    /** One of several on a store, which the test closes. */
+    /** Starts one of several gateways on a shared store, which the test must close. */
     static TestGateway on(KeyValueStore store, Path folder, String... more) throws IOException {
         return new TestGateway(
                 folder,
@@ -91,22 +91,22 @@ final class TestGateway implements AutoCloseable {
                                 "--kaptan.gateway.token-file=" + tokens));
         args.addAll(List.of(more));
         var application = GatewayApplication.application();
-        application.addInitializers(made -> {
-            var beans = (GenericApplicationContext) made;
+        application.addInitializers(created -> {
+            var beans = (GenericApplicationContext) created;
             store.accept(beans);
             beans.registerBean(EngineConfiguration.EngineFactory.class, () -> engine::apply);
         });
         context = application.run(args.toArray(String[]::new));
         port = ((WebServerApplicationContext) context).getWebServer().getPort();
-        var stranger = TestPki.in(Files.createDirectory(folder.resolve("stranger")), "other-ca");
-        var unused = stranger.client("CN=nobody");
-        nobody = TlsContexts.client(unused.certificate(), unused.key(), pki.authorityFile());
+        var anonymous = TestPki.in(Files.createDirectory(folder.resolve("stranger")), "other-ca");
+        var unused = anonymous.client("CN=nobody");
+        untrustedTls = TlsContexts.client(unused.certificate(), unused.key(), pki.authorityFile());
         awaitEngine(context.getBean(dev.kaptan.gateway.engine.EngineStarter.class));
     }
 
     private static void awaitEngine(dev.kaptan.gateway.engine.EngineStarter engine) {
         long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-        while (!engine.running()) {
+        while (!engine.isRunning()) {
             if (System.nanoTime() > end) {
                 throw new IllegalStateException("the engine did not start within 2 minutes");
             }
@@ -122,15 +122,15 @@ final class TestGateway implements AutoCloseable {
         return port;
     }
 
-    /** Of connections that are made from now on. */
+    /** Applies to new connections only. */
     void setIdleTimeout(Duration timeout) {
         for (var connector : connectors()) {
             ((AbstractConnector) connector).setIdleTimeout(timeout.toMillis());
         }
     }
 
-    /** Breaks every connection that clients have at the moment. */
-    void cutConnections() {
+    /** Closes all current client connections. */
+    void dropConnections() {
         for (var connector : connectors()) {
             connector.getConnectedEndPoints().forEach(EndPoint::close);
         }
@@ -142,10 +142,10 @@ final class TestGateway implements AutoCloseable {
     }
 
     /**
-     * Makes a server on the loopback address the endpoint of a Service in the namespace {@code
-     * default}, past the rules, which refuse such addresses.
+     * Makes a loopback server the endpoint of a Service in the {@code default} namespace, bypassing
+     * the validation that rejects such addresses.
      */
-    void lead(String service, int port) {
+    void addLoopbackEndpoint(String service, int port) {
         var slice =
                 """
                 {"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice",
@@ -166,7 +166,7 @@ final class TestGateway implements AutoCloseable {
         return context.getBean(type);
     }
 
-    /** A client that shows a certificate with this subject. */
+    /** Returns a client that presents a certificate with this subject. */
     HttpClient clientOf(String subject) {
         return client(pki.client(subject));
     }
@@ -183,12 +183,12 @@ final class TestGateway implements AutoCloseable {
         return TlsContexts.client(identity.certificate(), identity.key(), pki.authorityFile());
     }
 
-    /** A client whose certificate no authority of the gateway has signed. */
-    HttpClient stranger() {
-        return client(nobody);
+    /** Returns a client whose certificate is not signed by any CA that the gateway trusts. */
+    HttpClient untrustedClient() {
+        return client(untrustedTls);
     }
 
-    /** A client without a certificate. */
+    /** Returns a client without a certificate. */
     HttpClient withoutCertificate() {
         try {
             var tls = SSLContext.getInstance("TLS");

@@ -1,11 +1,11 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.gateway.tls.PemFiles;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
-import dev.kaptan.gateway.tls.TlsContexts;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 
+import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
+import dev.kaptan.gateway.tls.TlsContexts;
 
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import javax.net.ssl.SSLContext;
 
-/** A certificate authority for tests, writing PEM files into a folder. */
+/** A certificate authority for tests that writes PEM files to a directory. */
 public final class TestPki {
 
     private static final AtomicLong SERIAL = new AtomicLong(1);
@@ -85,7 +85,7 @@ public final class TestPki {
                 new GeneralNames(names));
     }
 
-    /** An HTTPS server on a free port of this host, without handlers and not yet started. */
+    /** Creates an HTTPS server on a free local port, without handlers and not yet started. */
     public HttpsServer httpsServer(String name, String... dnsNames) throws IOException {
         var identity = server(name, dnsNames);
         var server =
@@ -94,7 +94,7 @@ public final class TestPki {
         return server;
     }
 
-    /** For a server that names this authority to its clients. */
+    /** Returns the TLS context of a server that advertises this CA to its clients. */
     SSLContext serverTls(Identity identity) {
         var shown = SingleCertificateKeyManager.load(identity.certificate(), identity.key());
         var authorities = PemFiles.certificates(authorityFile());
@@ -105,13 +105,13 @@ public final class TestPki {
         return client(subject, Duration.ofDays(1));
     }
 
-    /** With a negative validity the certificate has expired. */
+    /** A negative validity produces an expired certificate. */
     Identity client(String subject, Duration validity) {
         var file = "client-" + SERIAL.getAndIncrement();
         return issue(file, subject, KeyPurposeId.id_kp_clientAuth, validity, null);
     }
 
-    /** A key pair for service account tokens; returns the private one's file. */
+    /** Writes a key pair for service account tokens and returns the private key's file. */
     Path signingKey() {
         try {
             var pair = newKey();

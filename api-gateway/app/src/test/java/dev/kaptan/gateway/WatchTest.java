@@ -1,10 +1,10 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.endpoints.request.ApiRequest;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A watch over HTTP and over WebSocket, fed by the test. */
+/** Tests watches over HTTP and WebSocket with events that the test supplies. */
 class WatchTest {
 
     private static final String PATH = "/api/v1/namespaces/default/pods";
@@ -38,7 +38,7 @@ class WatchTest {
     private static TestGateway gateway;
 
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
 
     @BeforeAll
     static void start() throws IOException {
@@ -68,7 +68,7 @@ class WatchTest {
                             }
                         }
                     } finally {
-                        over.countDown();
+                        ended.countDown();
                     }
                 });
     }
@@ -76,9 +76,9 @@ class WatchTest {
     @Test
     void sendsALineForEachEventOverHttp() throws Exception {
         var request = gateway.request(PATH + "?watch=true").build();
-        var answer = gateway.admin().send(request, BodyHandlers.ofLines());
+        var response = gateway.admin().send(request, BodyHandlers.ofLines());
         events.add("{\"type\":\"ADDED\"}");
-        var lines = answer.body().iterator();
+        var lines = response.body().iterator();
         assertThat(lines.next()).isEqualTo("{\"type\":\"ADDED\"}");
         events.add("{\"type\":\"DELETED\"}");
         assertThat(lines.next()).isEqualTo("{\"type\":\"DELETED\"}");
@@ -87,17 +87,17 @@ class WatchTest {
     }
 
     @Test
-    void endsTheWatchWhenTheHttpClientIsGone() throws Exception {
+    void endsTheWatchWhenTheHttpClientDisconnects() throws Exception {
         var request = gateway.request(PATH + "?watch=true").build();
-        var answer = gateway.admin().send(request, BodyHandlers.ofInputStream());
+        var response = gateway.admin().send(request, BodyHandlers.ofInputStream());
         events.add("{}");
-        assertThat(answer.body().read()).isEqualTo('{');
-        answer.body().close();
-        for (int i = 0; i < 600 && over.getCount() > 0; i++) {
+        assertThat(response.body().read()).isEqualTo('{');
+        response.body().close();
+        for (int i = 0; i < 600 && ended.getCount() > 0; i++) {
             events.add("{}");
-            over.await(50, TimeUnit.MILLISECONDS);
+            ended.await(50, TimeUnit.MILLISECONDS);
         }
-        assertThat(over.getCount()).isZero();
+        assertThat(ended.getCount()).isZero();
     }
 
     @Test
@@ -118,11 +118,11 @@ class WatchTest {
     void endsTheWatchWhenTheWebSocketClientCloses() throws Exception {
         var socket = connect(new MessageCollector(), "any");
         socket.sendClose(1000, "bye").join();
-        assertThat(over.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(ended.await(30, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
-    void takesABrowsersTokenFromTheSubprotocol() throws Exception {
+    void readsABrowsersTokenFromTheSubprotocol() throws Exception {
         var token =
                 "base64url.bearer.authorization.k8s.io."
                         + Base64.getUrlEncoder()
@@ -139,7 +139,7 @@ class WatchTest {
     }
 
     @Test
-    void refusesAWebSocketOfAStrangerWithAStatus() {
+    void rejectsAnUnauthenticatedWebSocketWithAStatus() {
         var connecting =
                 gateway.withoutCertificate()
                         .newWebSocketBuilder()

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,7 +17,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The buttons of one object, its log, and an object as large as one can be. */
+/**
+ * Tests the web UI's actions on a single object, its log view, and an object of the maximum size.
+ */
 @Tag("proof")
 class WebUiActionsTest {
 
@@ -58,7 +60,7 @@ class WebUiActionsTest {
         agent.close();
     }
 
-    /** Each container has written one line, at a time of its own. */
+    /** Serves one log line per container, each with a different timestamp. */
     private static void log(String head, InputStream in, OutputStream out) throws Exception {
         var container = head.split("[ ?]")[1].replaceFirst(".*/", "");
         var second = container.equals("proxy") ? 1 : 2;
@@ -79,7 +81,7 @@ class WebUiActionsTest {
     }
 
     @Test
-    void logsOfAllContainersAreShownInOrderOfTime() throws Exception {
+    void logsOfAllContainersAreShownInTimeOrder() throws Exception {
         cluster.create(
                 CORE + "pods",
                 """
@@ -87,9 +89,9 @@ class WebUiActionsTest {
                   {"name": "app", "image": "app:1"}, {"name": "proxy", "image": "proxy:1"}]}}
                 """);
         cluster.visit((browser, attempt) -> {
-            browser.open(cluster.invitation());
+            browser.open(cluster.loginLink());
             browser.awaitText(".overview", "Overview");
-            browser.open(cluster.page("/object/core/pods/default/two/logs"));
+            browser.open(cluster.uiUri("/object/core/pods/default/two/logs"));
             browser.awaitText(".log", "written by app");
             browser.click("select option[value='*']");
             browser.awaitText(".log", "proxy | written by proxy\napp | written by app");
@@ -100,17 +102,17 @@ class WebUiActionsTest {
     void aDeploymentIsScaledRestartedAndRolledBackToAnyRevision() throws Exception {
         cluster.visit((browser, attempt) -> {
             var name = "web-" + attempt;
-            var made = cluster.create(APPS + "deployments", workload(name, "app:3", 3));
+            var created = cluster.create(APPS + "deployments", workload(name, "app:3", 3));
             for (int revision = 1; revision <= 3; revision++) {
                 var set = workload(name + "-" + revision, "app:" + revision, revision);
-                cluster.create(APPS + "replicasets", owned(set, "Deployment", made, name));
+                cluster.create(APPS + "replicasets", owned(set, "Deployment", created, name));
             }
-            browser.open(cluster.invitation());
+            browser.open(cluster.loginLink());
             browser.awaitText(".overview", "Overview");
-            browser.open(cluster.page("/object/apps/deployments/default/" + name));
+            browser.open(cluster.uiUri("/object/apps/deployments/default/" + name));
 
             press(browser, 1);
-            browser.type("dialog input", "2"); // behind the 1 that is there
+            browser.type("dialog input", "2"); // appended to the existing 1
             confirm(browser);
             assertThat(read(APPS + "deployments/" + name).at("/spec/replicas").asInt())
                     .isEqualTo(12);
@@ -133,7 +135,7 @@ class WebUiActionsTest {
     void aStatefulSetIsRolledBack() throws Exception {
         cluster.visit((browser, attempt) -> {
             var name = "db-" + attempt;
-            var made = cluster.create(APPS + "statefulsets", workload(name, "db:2", 1));
+            var created = cluster.create(APPS + "statefulsets", workload(name, "db:2", 1));
             for (int revision = 1; revision <= 2; revision++) {
                 var template = Json.parse(workload(name, "db:" + revision, 1)).at("/spec/template");
                 var kept =
@@ -147,11 +149,11 @@ class WebUiActionsTest {
                                         template.toString()
                                                 .replaceFirst("\\{", "{\"\\$patch\":\"replace\","));
                 cluster.create(
-                        APPS + "controllerrevisions", owned(kept, "StatefulSet", made, name));
+                        APPS + "controllerrevisions", owned(kept, "StatefulSet", created, name));
             }
-            browser.open(cluster.invitation());
+            browser.open(cluster.loginLink());
             browser.awaitText(".overview", "Overview");
-            browser.open(cluster.page("/object/apps/statefulsets/default/" + name));
+            browser.open(cluster.uiUri("/object/apps/statefulsets/default/" + name));
             press(browser, 3);
             browser.awaitText("dialog", "1: db:1");
             confirm(browser);
@@ -160,7 +162,7 @@ class WebUiActionsTest {
     }
 
     @Test
-    void aCronJobRunsNow() throws Exception {
+    void aCronJobCanBeTriggeredManually() throws Exception {
         cluster.create(
                 BATCH + "cronjobs",
                 """
@@ -168,9 +170,9 @@ class WebUiActionsTest {
                   "spec": {"restartPolicy": "Never", "containers": [{"name": "main", "image": "app:1"}]}}}}}}
                 """);
         cluster.visit((browser, attempt) -> {
-            browser.open(cluster.invitation());
+            browser.open(cluster.loginLink());
             browser.awaitText(".overview", "Overview");
-            browser.open(cluster.page("/object/batch/cronjobs/default/tick"));
+            browser.open(cluster.uiUri("/object/batch/cronjobs/default/tick"));
             press(browser, 1);
             confirm(browser);
             assertThat(cluster.read(BATCH + "jobs")).contains("\"name\":\"tick-manual-");
@@ -178,22 +180,22 @@ class WebUiActionsTest {
     }
 
     @Test
-    void anObjectOfAMegabyteIsShownAndEditedWhole() throws Exception {
+    void aOneMegabyteObjectIsShownAndEditedInFull() throws Exception {
         var line = "x".repeat(98) + "\\n";
         cluster.create(
                 CORE + "configmaps",
                 "{\"metadata\": {\"name\": \"large\"}, \"data\": {\"text\": \"%s\"}}"
                         .formatted(line.repeat(LINES)));
         cluster.visit((browser, attempt) -> {
-            browser.open(cluster.invitation());
+            browser.open(cluster.loginLink());
             browser.awaitText(".overview", "Overview");
-            browser.open(cluster.page("/object/core/configmaps/default/large/yaml"));
+            browser.open(cluster.uiUri("/object/core/configmaps/default/large/yaml"));
             browser.awaitValue(
                     "(document.querySelector('.yaml pre')?.textContent.match(/x{98}/g) ??"
                             + " []).length",
                     String.valueOf(LINES));
             browser.click(".yaml .bar button"); // edits it
-            browser.click(".yaml .bar button.main"); // shows what has changed
+            browser.click(".yaml .bar button.main"); // shows the diff
             browser.awaitText(".yaml", "The server would change nothing.");
         });
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Changes of several objects at once through the page, and a node that it drains. */
+/** Tests bulk changes and node draining through the web UI. */
 class WebUiBulkChangesTest {
 
     private static final String SETTINGS = "/api/v1/namespaces/default/configmaps";
@@ -32,14 +32,14 @@ class WebUiBulkChangesTest {
     }
 
     @Test
-    void chosenRowsAreChangedAndOthersAreNot() throws Exception {
+    void changesOnlyTheSelectedRows() throws Exception {
         cluster.visit((browser, attempt) -> {
             for (var name : new String[] {"one", "two", "three"}) {
                 cluster.create(
                         SETTINGS, "{\"metadata\": {\"name\": \"%s-%d\"}}".formatted(name, attempt));
             }
-            browser.open(cluster.invitation());
-            browser.open(cluster.page("/list/core/configmaps"));
+            browser.open(cluster.loginLink());
+            browser.open(cluster.uiUri("/list/core/configmaps"));
             browser.type("#filter", "-" + attempt);
             browser.click("td [aria-label=one-%d]".formatted(attempt));
             browser.click("td [aria-label=two-%d]".formatted(attempt));
@@ -55,7 +55,7 @@ class WebUiBulkChangesTest {
             browser.click("dialog .danger");
             browser.awaitText(".list", "Nothing matches.");
             assertThat(cluster.read(SETTINGS)).doesNotContain("one-" + attempt, "two-" + attempt);
-            // The list may have labelled objects of an attempt that was given up.
+            // The list may contain labeled objects from an aborted attempt.
             assertThat(cluster.read(SETTINGS + "/three-" + attempt))
                     .contains("\"uid\"", "three-" + attempt)
                     .doesNotContain("tier");
@@ -63,7 +63,7 @@ class WebUiBulkChangesTest {
     }
 
     @Test
-    void onlyWhatTheUserMayDoIsOffered() throws Exception {
+    void offersOnlyPermittedActions() throws Exception {
         var roles = "/apis/rbac.authorization.k8s.io/v1/";
         cluster.create(SETTINGS, "{\"metadata\": {\"name\": \"shared\"}}");
         cluster.create(
@@ -79,12 +79,12 @@ class WebUiBulkChangesTest {
                  "roleRef": {"kind": "ClusterRole", "name": "labels", "apiGroup": "rbac.authorization.k8s.io"}}
                 """);
         cluster.visit((browser, attempt) -> {
-            browser.open(cluster.page("/list/core/configmaps"));
+            browser.open(cluster.uiUri("/list/core/configmaps"));
             browser.type("#token", "secret-1");
             browser.click(".sign-in button");
             browser.click("td [aria-label=shared]");
             browser.awaitText("[aria-label=Chosen]", "Label");
-            assertThat(browser.value("document.querySelector('[aria-label=Chosen]').innerText"))
+            assertThat(browser.evaluate("document.querySelector('[aria-label=Chosen]').innerText"))
                     .doesNotContain("Delete");
         });
     }
@@ -103,8 +103,8 @@ class WebUiBulkChangesTest {
                      "status": {"observedGeneration": 1, "disruptionsAllowed": 0, "currentHealthy": 1, "desiredHealthy": 1, "expectedPods": 1}}
                     """
                             .formatted(node));
-            browser.open(cluster.invitation());
-            browser.open(cluster.page("/object/core/nodes/-/" + node));
+            browser.open(cluster.loginLink());
+            browser.open(cluster.uiUri("/object/core/nodes/-/" + node));
             browser.click(".actions button:nth-of-type(2)");
             browser.awaitText("dialog", "and 2 are moved away");
             browser.click("dialog button.main");
@@ -118,7 +118,7 @@ class WebUiBulkChangesTest {
         });
     }
 
-    /** A Pod that something would bring back elsewhere. */
+    /** Creates a Pod that a controller would recreate elsewhere. */
     private static void createPod(String name, String node) throws Exception {
         cluster.create(
                 "/api/v1/namespaces/default/pods",
@@ -132,13 +132,13 @@ class WebUiBulkChangesTest {
     }
 
     @Test
-    void portsComeWithCommandsAndAnswersAreText() throws Exception {
+    void portsShowCommandsAndResponsesAreRenderedAsText() throws Exception {
         cluster.create(
                 "/api/v1/namespaces/default/services",
                 "{\"metadata\": {\"name\": \"web\"}, \"spec\": {\"ports\": [{\"port\": 80}]}}");
         cluster.visit((browser, attempt) -> {
-            browser.open(cluster.invitation());
-            browser.open(cluster.page("/object/core/services/default/web"));
+            browser.open(cluster.loginLink());
+            browser.open(cluster.uiUri("/object/core/services/default/web"));
             browser.awaitText(".ports", "kubectl port-forward -n default service/web 8080:80");
             browser.click(".ports dd > button");
             browser.awaitText(".answer", "no endpoints available");

@@ -13,8 +13,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The page on more Pods than it asks for at first. {@code -Dkaptan.page.openings=N} also prints how
- * long N openings take, {@code -Dkaptan.page.pods=N} with how many Pods.
+ * Tests the web UI with more Pods than fit in its first list request. {@code
+ * -Dkaptan.page.openings=N} also times N page loads, and {@code -Dkaptan.page.pods=N} sets the
+ * number of Pods.
  */
 class WebUiManyPodsTest {
 
@@ -22,7 +23,9 @@ class WebUiManyPodsTest {
     private static final int OPENINGS = Integer.getInteger("kaptan.page.openings", 0);
     private static final String PATH = "/api/v1/namespaces/default/pods";
 
-    /** Remembers what the page asks for, and holds the second page of the first long list back. */
+    /**
+     * A script that records the UI's requests and delays the second page of the first long list.
+     */
     private static final String HOLD =
             """
             (() => {
@@ -37,7 +40,7 @@ class WebUiManyPodsTest {
             })()
             """;
 
-    /** Lets the next request fail. */
+    /** A script that makes the next request fail. */
     private static final String CUT =
             """
             (() => {
@@ -49,7 +52,10 @@ class WebUiManyPodsTest {
             })()
             """;
 
-    /** Answers requests for further pages with these errors first, and remembers all lists. */
+    /**
+     * A script that first returns the given errors for follow-up pages, and records all list
+     * requests.
+     */
     private static final String TROUBLE =
             """
             (() => {
@@ -106,99 +112,101 @@ class WebUiManyPodsTest {
     }
 
     @Test
-    void whatIsBrokenShowsBeforeAllPodsAreThereAndABrokenListGoesOn() throws Exception {
+    void showsProblemsBeforeAllPodsAreLoadedAndResumesAFailedList() throws Exception {
         cluster.visit((browser, attempt) -> {
-            forgetNamespace(browser);
-            browser.open(cluster.invitation());
+            clearSelectedNamespace(browser);
+            browser.open(cluster.loginLink());
             browser.awaitText(".troubles", "cannot be pulled");
             browser.awaitText(".tiles", PODS - 1 + " running");
             measure(browser);
 
-            browser.value(HOLD);
+            browser.evaluate(HOLD);
             browser.type("#namespace", "default");
             browser.awaitText(".tiles", "Pods in default\n" + PODS + "\nLoading…");
             browser.awaitText(".troubles", "cannot be pulled");
 
-            browser.value("cut()");
+            browser.evaluate("cut()");
             browser.awaitText(".tiles", PODS - 1 + " running");
             assertThat(
-                            browser.value(
+                            browser.evaluate(
                                     "asked.filter(path =>"
                                             + " /default.pods\\?limit=\\d+$/.test(path)).length"))
                     .as("lists of Pods that were begun")
                     .isEqualTo("1");
 
-            browser.open(cluster.page("/list/core/pods"));
+            browser.open(cluster.uiUri("/list/core/pods"));
             browser.awaitText(".list h1", "Pods " + PODS);
-            assertThat(Integer.parseInt(browser.value("document.querySelectorAll('tr').length")))
+            assertThat(Integer.parseInt(browser.evaluate("document.querySelectorAll('tr').length")))
                     .as("rows of the document")
                     .isBetween(10, 100);
         });
     }
 
     @Test
-    void aBusyServerIsAskedForTheSamePageWhenItSaid() throws Exception {
+    void retriesTheSamePageAfterTheDelayThatABusyServerGives() throws Exception {
         cluster.visit((browser, attempt) -> {
             listDuring("[[429, 3], [500]]", browser);
-            assertThat(browser.value("new Set(asked.slice(1).map(({ path }) => path)).size"))
+            assertThat(browser.evaluate("new Set(asked.slice(1).map(({ path }) => path)).size"))
                     .as("pages after the first")
                     .isEqualTo("1");
-            assertThat(browser.value("asked.length")).isEqualTo("4");
-            assertThat(browser.value("asked[2].at - asked[1].at > 2900"))
+            assertThat(browser.evaluate("asked.length")).isEqualTo("4");
+            assertThat(browser.evaluate("asked[2].at - asked[1].at > 2900"))
                     .as("waits for the three seconds of Retry-After")
                     .isEqualTo("true");
         });
     }
 
     @Test
-    void aListWhoseNextPageHasExpiredIsAskedForAsAWhole() throws Exception {
+    void relistsInFullWhenTheContinueTokenHasExpired() throws Exception {
         cluster.visit((browser, attempt) -> {
             listDuring("[[410]]", browser);
-            assertThat(browser.value("asked.map(({ path }) => path.split('?')[1]?.split('=')[0])"))
+            assertThat(
+                            browser.evaluate(
+                                    "asked.map(({ path }) => path.split('?')[1]?.split('=')[0])"))
                     .isEqualTo("limit,limit,");
         });
     }
 
     private static void listDuring(String errors, HeadlessBrowser browser) throws Exception {
-        forgetNamespace(browser);
-        browser.open(cluster.invitation());
+        clearSelectedNamespace(browser);
+        browser.open(cluster.loginLink());
         browser.awaitText(".tiles", PODS - 1 + " running");
-        browser.value(TROUBLE.formatted(errors));
+        browser.evaluate(TROUBLE.formatted(errors));
         browser.type("#namespace", "default");
         browser.awaitText(".tiles", "Pods in default\n" + PODS);
         browser.awaitText(".tiles", PODS - 1 + " running");
     }
 
-    /** An earlier attempt may have chosen one. */
-    private static void forgetNamespace(HeadlessBrowser browser) throws Exception {
-        browser.open(cluster.page("/"));
-        browser.value("localStorage.clear()");
+    /** An earlier attempt may have selected a namespace. */
+    private static void clearSelectedNamespace(HeadlessBrowser browser) throws Exception {
+        browser.open(cluster.uiUri("/"));
+        browser.evaluate("localStorage.clear()");
         browser.open(URI.create("about:blank"));
     }
 
-    /** A server that does not answer says nothing about the user's token. */
+    /** An unreachable server does not mean that the user's token is invalid. */
     @Test
-    void aMomentWithoutConnectionSignsNobodyOut() throws Exception {
+    void aBriefConnectionLossDoesNotEndTheSession() throws Exception {
         cluster.visit((browser, attempt) -> {
-            browser.open(cluster.invitation());
+            browser.open(cluster.loginLink());
             browser.awaitText(".tiles", "Pods");
-            var token = browser.value("sessionStorage.getItem('kaptan.token')");
-            browser.value(CUT);
-            browser.settled("import('/ui/sign-in.js').then(({ begin }) => begin())");
+            var token = browser.evaluate("sessionStorage.getItem('kaptan.token')");
+            browser.evaluate(CUT);
+            browser.awaitPromise("import('/ui/sign-in.js').then(({ begin }) => begin())");
             browser.awaitText(".tiles", "Pods");
-            assertThat(browser.value("sessionStorage.getItem('kaptan.token')")).isEqualTo(token);
+            assertThat(browser.evaluate("sessionStorage.getItem('kaptan.token')")).isEqualTo(token);
         });
     }
 
-    /** Until the first numbers are there, and until the page knows all Pods. */
+    /** Measures the time until the first counts appear and until all Pods are loaded. */
     private static void measure(HeadlessBrowser browser) throws Exception {
         for (int i = 0; i < OPENINGS; i++) {
             browser.open(URI.create("about:blank"));
             var server = cpu(ProcessHandle.current());
             var chromium = browser.cpu();
-            browser.open(cluster.page("/"));
+            browser.open(cluster.uiUri("/"));
             var shown =
-                    browser.settled(
+                    browser.awaitPromise(
                             """
                             new Promise(done => {
                               let first;

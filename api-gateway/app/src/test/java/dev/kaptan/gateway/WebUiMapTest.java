@@ -11,7 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The map of {@link ShopNamespaceFixture}. {@code -Dkaptan.rewrite=pictures} renews the pictures in {@code docs/} on the way.
+ * Tests the web UI's map of {@link ShopNamespaceFixture}. {@code -Dkaptan.rewrite=pictures} also
+ * regenerates the screenshots in {@code docs/}.
  */
 class WebUiMapTest {
 
@@ -29,7 +30,8 @@ class WebUiMapTest {
         cluster =
                 new WebUiTestCluster(
                         folder, "--kaptan.gateway.disabled-admission-plugins=ServiceAccount");
-        new ShopNamespaceFixture(cluster).open(pictures() ? "configmap \\\"mail\\\" not found" : MARKUP);
+        new ShopNamespaceFixture(cluster)
+                .create(shouldRewriteScreenshots() ? "configmap \\\"mail\\\" not found" : MARKUP);
     }
 
     @AfterAll
@@ -37,28 +39,28 @@ class WebUiMapTest {
         cluster.close();
     }
 
-    private static boolean pictures() {
+    private static boolean shouldRewriteScreenshots() {
         return "pictures".equals(System.getProperty("kaptan.rewrite"));
     }
 
-    /** A card of the map, by its kind and the beginning of its title. */
+    /** Returns the selector for a map card by its kind and title prefix. */
     private static String card(String kind, String title) {
         return "[data-card^='%s %s']".formatted(kind, title);
     }
 
-    private static void picture(HeadlessBrowser browser, String name) throws Exception {
-        if (pictures()) {
-            Files.write(DOCS.resolve(name), browser.picture(1200, 750));
+    private static void saveScreenshot(HeadlessBrowser browser, String name) throws Exception {
+        if (shouldRewriteScreenshots()) {
+            Files.write(DOCS.resolve(name), browser.screenshot(1200, 750));
         }
     }
 
     @Test
-    void theMapShowsWhatBelongsTogetherAndWhatIsBroken() throws Exception {
+    void theMapShowsRelatedAndBrokenObjects() throws Exception {
         cluster.visit((browser, attempt) -> {
-            browser.open(cluster.invitation());
+            browser.open(cluster.loginLink());
             browser.awaitText(".troubles", "CrashLoopBackOff");
-            picture(browser, "ui.png");
-            browser.open(cluster.page("/map"));
+            saveScreenshot(browser, "ui.png");
+            browser.open(cluster.uiUri("/map"));
             browser.awaitText(".tiles", "shop");
             browser.click(".tiles button");
 
@@ -69,7 +71,7 @@ class WebUiMapTest {
             browser.awaitText(card("Ingress", "shop"), "It leads to web, checkout");
             browser.awaitText(card("PersistentVolumeClaim", "3 × data-db"), "used by 3 × db");
             browser.awaitText(card("Pod", "mailer"), "CreateContainerConfigError");
-            picture(browser, "map.png");
+            saveScreenshot(browser, "map.png");
             cluster.create(
                     ShopNamespaceFixture.CORE + "pods",
                     """
@@ -81,21 +83,21 @@ class WebUiMapTest {
             browser.type(card("Deployment", "web"), RIGHT);
             browser.type(":focus", ENTER);
             browser.awaitText(".object h1", "web-7c9d8b6f4");
-            browser.open(cluster.page("/object/core/services/shop/web/map"));
+            browser.open(cluster.uiUri("/object/core/services/shop/web/map"));
             browser.awaitText(card("Deployment", "web"), "3/3");
-            assertThat(browser.value(COUNT.formatted(card("Deployment", "checkout"))))
+            assertThat(browser.evaluate(COUNT.formatted(card("Deployment", "checkout"))))
                     .as("what has nothing to do with the Service")
                     .isEqualTo("0");
         });
     }
 
-    /** On the clusters that {@code map-check.js} makes up. */
+    /** Uses the clusters that {@code map-check.js} generates. */
     @Test
-    void noCardCoversAnotherAndEveryPodIsOnOne() throws Exception {
+    void cardsDoNotOverlapAndEveryPodIsOnOne() throws Exception {
         var check = Files.readString(Path.of("src/test/resources/ui/map-check.js"));
         cluster.visit((browser, attempt) -> {
-            browser.open(cluster.page("/"));
-            assertThat(browser.settled(check)).isEqualTo("");
+            browser.open(cluster.uiUri("/"));
+            assertThat(browser.awaitPromise(check)).isEqualTo("");
         });
     }
 }

@@ -57,23 +57,23 @@ class WebUiTerminalTest {
         agent.close();
     }
 
-    /** By the cases of {@code terminal-check.js}. */
+    /** Runs the cases in {@code terminal-check.js}. */
     @Test
-    void theScreenShowsWhatTerminalsShow() throws Exception {
+    void rendersOutputLikeARealTerminal() throws Exception {
         var check = Files.readString(Path.of("src/test/resources/ui/terminal-check.js"));
         cluster.visit((browser, attempt) -> {
-            browser.open(cluster.page("/"));
-            var faults = browser.settled(check);
-            assertThat(faults).as("%s", browser.log()).isEqualTo("");
+            browser.open(cluster.uiUri("/"));
+            var errors = browser.awaitPromise(check);
+            assertThat(errors).as("%s", browser.log()).isEqualTo("");
         });
     }
 
     @Test
     void programsInContainersHaveATerminal() throws Exception {
         cluster.visit((browser, attempt) -> {
-            browser.open(cluster.invitation());
+            browser.open(cluster.loginLink());
             browser.awaitText(".overview", "Overview");
-            browser.open(cluster.page("/object/core/pods/default/web/shell"));
+            browser.open(cluster.uiUri("/object/core/pods/default/web/shell"));
             browser.awaitText(".terminal", "$");
             shell.awaitReceived("4:{\"Width\":");
             assertThat(agent.requestHeads)
@@ -87,26 +87,27 @@ class WebUiTerminalTest {
             browser.type(TERMINAL, UP);
             shell.awaitReceived("0:\u001bOA");
 
-            var size = browser.value("document.querySelectorAll('.terminal .now .row').length");
+            var size = browser.evaluate("document.querySelectorAll('.terminal .now .row').length");
             shell.awaitReceived("\"Height\":" + size + "}");
-            browser.picture(900, 700);
+            browser.screenshot(900, 700);
             browser.awaitValue(
                     "document.querySelectorAll('.terminal .now .row').length < " + size, "true");
-            var smaller = browser.value("document.querySelectorAll('.terminal .now .row').length");
+            var smaller =
+                    browser.evaluate("document.querySelectorAll('.terminal .now .row').length");
             shell.awaitReceived("\"Height\":" + smaller + "}");
-            browser.picture(1200, 1600);
+            browser.screenshot(1200, 1600);
 
-            keepsLittleOfALongOutput(browser);
+            boundsTheScrollback(browser);
 
             browser.type(TERMINAL, CONTROL + ENTER);
-            assertThat(browser.value("document.activeElement.tagName")).isEqualTo("BUTTON");
-            browser.open(cluster.page("/list/core/pods"));
+            assertThat(browser.evaluate("document.activeElement.tagName")).isEqualTo("BUTTON");
+            browser.open(cluster.uiUri("/list/core/pods"));
             shell.awaitReceived(FakeShell.END);
         });
     }
 
-    /** The program asks what the terminal is in each of its lines, and reads no answer. */
-    private static void keepsLittleOfALongOutput(HeadlessBrowser browser) throws Exception {
+    /** The program queries the terminal's identity on every line and never reads the replies. */
+    private static void boundsTheScrollback(HeadlessBrowser browser) throws Exception {
         shell.write("\u001b[?1049l\u001b[0m");
         for (int i = 0; i < 20; i++) {
             shell.write("\u001b[32mgreen\u001b[m line\u001b[c\r\n".repeat(1000));

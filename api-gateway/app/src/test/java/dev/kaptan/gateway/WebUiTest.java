@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +30,7 @@ class WebUiTest {
     @TempDir static Path folder;
     private static WebUiTestCluster cluster;
     private static TestGateway gateway;
-    private static HttpClient stranger;
+    private static HttpClient anonymous;
 
     @BeforeAll
     static void start() throws IOException {
@@ -38,7 +38,7 @@ class WebUiTest {
                 new WebUiTestCluster(
                         folder, "--kaptan.gateway.disabled-admission-plugins=ServiceAccount");
         gateway = cluster.gateway;
-        stranger = cluster.stranger;
+        anonymous = cluster.anonymous;
     }
 
     @AfterAll
@@ -47,44 +47,47 @@ class WebUiTest {
     }
 
     @Test
-    void everybodyMayReadTheFilesOfThePageAndNoSiteMayFrameIt() throws Exception {
+    void staticFilesArePublicAndFramingIsForbidden() throws Exception {
         var files = new ArrayDeque<>(List.of("", "main.js", "style.css", "icon.svg", "hooks.js"));
         files.addAll(List.of("preact.js", "htm.js"));
         var seen = new TreeSet<String>();
         while (!files.isEmpty()) {
             var file = files.pop();
             if (seen.add(file)) {
-                var answer = gateway.get(stranger, "/ui/" + file);
-                assertThat(answer.statusCode()).as(file).isEqualTo(200);
-                assertThat(answer.headers().firstValue("Content-Security-Policy"))
+                var response = gateway.get(anonymous, "/ui/" + file);
+                assertThat(response.statusCode()).as(file).isEqualTo(200);
+                assertThat(response.headers().firstValue("Content-Security-Policy"))
                         .get()
                         .asString()
                         .contains("frame-ancestors 'none'")
                         .doesNotContain("unsafe");
-                IMPORT.matcher(answer.body()).results().forEach(found -> files.add(found.group(1)));
+                IMPORT.matcher(response.body())
+                        .results()
+                        .forEach(found -> files.add(found.group(1)));
             }
         }
         assertThat(seen).contains("overview.js", "turkish.js");
-        var page = gateway.get(stranger, "/ui/").body();
+        var page = gateway.get(anonymous, "/ui/").body();
         assertThat(PRELOADED.matcher(page).results().map(found -> found.group(1)))
                 .as("scripts that the browser reads at once, not one after the other")
                 .containsExactlyInAnyOrderElementsOf(
                         seen.stream().filter(file -> file.endsWith(".js")).toList());
-        assertThat(gateway.get(stranger, "/ui/page.html").statusCode()).isEqualTo(404);
-        assertThat(gateway.get(stranger, "/ui/..%2Fswagger%2Fpage.js").statusCode()).isEqualTo(404);
+        assertThat(gateway.get(anonymous, "/ui/page.html").statusCode()).isEqualTo(404);
+        assertThat(gateway.get(anonymous, "/ui/..%2Fswagger%2Fpage.js").statusCode())
+                .isEqualTo(404);
     }
 
     @Test
-    void aCodeIsForUsersWithACertificateAndTheRight() throws Exception {
+    void aLoginCodeRequiresAClientCertificateAndPermission() throws Exception {
         var token =
                 WebUiTestCluster.secret(
-                        "token", cluster.post(stranger, "/ui/session", cluster.newCode()));
-        var withToken = cluster.post(stranger, "/ui/codes", token);
+                        "token", cluster.post(anonymous, "/ui/session", cluster.newCode()));
+        var withToken = cluster.post(anonymous, "/ui/codes", token);
         assertThat(withToken.statusCode()).isEqualTo(400);
-        assertThat(withToken.body()).contains("sign in with your token");
+        assertThat(withToken.body()).contains("log in with your token");
         assertThat(cluster.post(gateway.clientOf("CN=bob"), "/ui/codes", null).statusCode())
                 .isEqualTo(403);
-        assertThat(cluster.post(stranger, "/ui/codes", null).statusCode()).isEqualTo(403);
+        assertThat(cluster.post(anonymous, "/ui/codes", null).statusCode()).isEqualTo(403);
         var inAnothersName =
                 gateway.request("/ui/codes")
                         .header("Impersonate-User", "ada")
@@ -96,11 +99,11 @@ class WebUiTest {
     }
 
     @Test
-    void aCodeSignsInOnceAndUntilSignOut() throws Exception {
+    void aLoginCodeWorksOnceAndItsSessionLastsUntilLogout() throws Exception {
         var code = cluster.newCode();
-        var begun = cluster.post(stranger, "/ui/session", code);
+        var begun = cluster.post(anonymous, "/ui/session", code);
         assertThat(begun.headers().firstValue("Cache-Control")).hasValue("no-store");
-        assertThat(cluster.post(stranger, "/ui/session", code).statusCode()).isEqualTo(410);
+        assertThat(cluster.post(anonymous, "/ui/session", code).statusCode()).isEqualTo(410);
         var bearer = "Bearer " + WebUiTestCluster.secret("token", begun);
         assertThat(namespaces(bearer)).isEqualTo(200);
         endSession(bearer);
@@ -108,16 +111,16 @@ class WebUiTest {
     }
 
     private static int namespaces(String bearer) throws Exception {
-        return gateway.get(stranger, "/api/v1/namespaces", "Authorization", bearer).statusCode();
+        return gateway.get(anonymous, "/api/v1/namespaces", "Authorization", bearer).statusCode();
     }
 
     private static void endSession(String bearer) throws Exception {
         var end = gateway.request("/ui/session").header("Authorization", bearer).DELETE().build();
-        assertThat(stranger.send(end, BodyHandlers.discarding()).statusCode()).isEqualTo(204);
+        assertThat(anonymous.send(end, BodyHandlers.discarding()).statusCode()).isEqualTo(204);
     }
 
     @Test
-    void thePageSaysWhatIsBrokenCatchesUpAndSignsOut() throws Exception {
+    void showsProblemsCatchesUpAndLogsOut() throws Exception {
         createPod("shop", MARKUP);
         cluster.create(
                 "/apis/rbac.authorization.k8s.io/v1/clusterroles",
@@ -127,11 +130,11 @@ class WebUiTest {
                 """
                 {"metadata": {"name": "odd"}, "type": "Warning", "reason": "Odd", "message": "about nothing"}
                 """);
-        cluster.visit(WebUiTest::lookAtTheCluster);
+        cluster.visit(WebUiTest::browseCluster);
     }
 
-    private static void lookAtTheCluster(HeadlessBrowser browser, int attempt) throws Exception {
-        browser.open(cluster.invitation());
+    private static void browseCluster(HeadlessBrowser browser, int attempt) throws Exception {
+        browser.open(cluster.loginLink());
         browser.awaitText(".troubles", "The image registry.example/shop:1 cannot be pulled");
         browser.awaitText(".troubles", MARKUP);
         browser.awaitText(".warnings", "about nothing");
@@ -140,7 +143,7 @@ class WebUiTest {
         createPod("late-" + attempt, "no such host");
         browser.awaitText(".troubles", "late-" + attempt);
 
-        browser.open(cluster.page("/list/rbac.authorization.k8s.io/clusterroles"));
+        browser.open(cluster.uiUri("/list/rbac.authorization.k8s.io/clusterroles"));
         browser.type("#filter", "onerror");
         browser.awaitText(".grid td a", MARKUP);
 
@@ -149,17 +152,17 @@ class WebUiTest {
 
         changeSettings(browser, "settings-" + attempt);
 
-        endSession("Bearer " + browser.value("sessionStorage.getItem('kaptan.token')"));
-        browser.open(cluster.page("/list/core/services"));
+        endSession("Bearer " + browser.evaluate("sessionStorage.getItem('kaptan.token')"));
+        browser.open(cluster.uiUri("/list/core/services"));
         browser.awaitText(".notice", "Your sign-in has expired.");
 
-        explainsTroubles(browser);
+        explainsProblems(browser);
         findsKindsBesideOddResources(browser);
     }
 
     private static void findsKindsBesideOddResources(HeadlessBrowser browser) throws Exception {
         var found =
-                browser.settled(
+                browser.awaitPromise(
                         """
                         import("/ui/kinds.js").then(({ kindsOf }) => [...kindsOf([{ items: [{
                           metadata: { name: "a.example" },
@@ -172,11 +175,11 @@ class WebUiTest {
         assertThat(found).isEqualTo("a.example/boats");
     }
 
-    /** In the words of {@code troubles.json}. */
-    private static void explainsTroubles(HeadlessBrowser browser) throws Exception {
+    /** The expected messages are in {@code troubles.json}. */
+    private static void explainsProblems(HeadlessBrowser browser) throws Exception {
         var cases = Files.readString(Path.of("src/test/resources/ui/troubles.json"));
         var wrong =
-                browser.settled(
+                browser.awaitPromise(
                         """
                         import("/ui/trouble.js").then(({ explain }) => JSON.stringify(%s
                           .map(({ kind, object, events = [], says }) => {
@@ -189,11 +192,11 @@ class WebUiTest {
         assertThat(wrong).isEqualTo("[]");
     }
 
-    /** The page shows what the server would change before it changes anything. */
+    /** The UI previews the server's changes before it applies them. */
     private static void changeSettings(HeadlessBrowser browser, String name) throws Exception {
         var path = "/api/v1/namespaces/default/configmaps";
         cluster.create(path, "{\"metadata\": {\"name\": \"%s\"}}".formatted(name));
-        browser.open(cluster.page("/object/core/configmaps/default/" + name + "/yaml"));
+        browser.open(cluster.uiUri("/object/core/configmaps/default/" + name + "/yaml"));
         browser.awaitText(".yaml .code", "kind: ConfigMap");
         browser.click(".yaml button");
         browser.type(".yaml textarea", "\ndata: {colour: blue}\n");

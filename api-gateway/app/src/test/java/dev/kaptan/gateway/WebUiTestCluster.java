@@ -1,10 +1,10 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.JsonNode;
 
@@ -16,11 +16,11 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 
-/** A gateway with objects but without controllers, and browsers that look at its page. */
+/** A gateway with objects but no controllers, and browsers that open its web UI. */
 final class WebUiTestCluster implements AutoCloseable {
 
     final TestGateway gateway;
-    final HttpClient stranger;
+    final HttpClient anonymous;
     private final Path folder;
     private HttpClient admin;
 
@@ -28,7 +28,7 @@ final class WebUiTestCluster implements AutoCloseable {
         this.folder = folder;
         gateway = TestGateway.start(folder, ApiServer::start, settings);
         admin = gateway.admin();
-        stranger = gateway.withoutCertificate();
+        anonymous = gateway.withoutCertificate();
     }
 
     HttpClient admin() {
@@ -36,18 +36,18 @@ final class WebUiTestCluster implements AutoCloseable {
     }
 
     void cutConnections() {
-        gateway.cutConnections();
+        gateway.dropConnections();
         admin = gateway.admin();
     }
 
     /** Creates an object, with its status if it has one. */
     JsonNode create(String path, String object) throws IOException, InterruptedException {
-        var made = send("POST", path, "application/json", object, 201);
+        var created = send("POST", path, "application/json", object, 201);
         var status = Json.parse(object).path("status");
         if (status.isMissingNode()) {
-            return made;
+            return created;
         }
-        var name = Json.text(made.path("metadata"), "name");
+        var name = Json.text(created.path("metadata"), "name");
         return patch(path + "/" + name + "/status", Json.object().set("status", status).toString());
     }
 
@@ -62,20 +62,20 @@ final class WebUiTestCluster implements AutoCloseable {
     private JsonNode send(String method, String path, String type, String body, int code)
             throws IOException, InterruptedException {
         var request = gateway.request(path).header("Content-Type", type);
-        var answer =
+        var response =
                 admin.send(
                         request.method(method, BodyPublishers.ofString(body)).build(),
                         BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(code);
-        return Json.parse(answer.body());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(code);
+        return Json.parse(response.body());
     }
 
-    /** A link that signs its reader in as the administrator. */
-    URI invitation() throws IOException, InterruptedException {
-        return page("code=" + newCode());
+    /** Returns a link that logs the user in as the administrator. */
+    URI loginLink() throws IOException, InterruptedException {
+        return uiUri("code=" + newCode());
     }
 
-    URI page(String fragment) {
+    URI uiUri(String fragment) {
         return gateway.uri("/ui/#" + fragment);
     }
 
@@ -83,9 +83,9 @@ final class WebUiTestCluster implements AutoCloseable {
         return secret("code", post(admin, "/ui/codes", null));
     }
 
-    static String secret(String field, HttpResponse<String> answer) {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return Json.text(Json.parse(answer.body()), field);
+    static String secret(String field, HttpResponse<String> response) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return Json.text(Json.parse(response.body()), field);
     }
 
     HttpResponse<String> post(HttpClient client, String path, String bearer)
@@ -97,29 +97,29 @@ final class WebUiTestCluster implements AutoCloseable {
         return client.send(request.build(), BodyHandlers.ofString());
     }
 
-    /** What is done in a browser; {@code attempt} counts from 0. */
+    /** The steps to run in a browser. {@code attempt} counts from 0. */
     @FunctionalInterface
     interface BrowserScenario {
-        void with(HeadlessBrowser browser, int attempt) throws Exception;
+        void run(HeadlessBrowser browser, int attempt) throws Exception;
     }
 
     /**
-     * Does it in a browser, and once more when Chromium drops its requests, as it does where other
-     * tests start containers meanwhile. The page may violate none of its own policies.
+     * Runs a scenario in a browser and retries if Chromium aborts its requests, which happens when
+     * other tests start containers. Fails if the UI violates its own security policies.
      */
-    void visit(BrowserScenario visit) throws Exception {
-        assumeTrue(HeadlessBrowser.installed(), "chromedriver is not installed");
+    void visit(BrowserScenario browserScenario) throws Exception {
+        assumeTrue(HeadlessBrowser.isInstalled(), "chromedriver is not installed");
         int attempt = 0;
-        while (!succeeds(visit, attempt)) {
+        while (!succeeds(browserScenario, attempt)) {
             attempt++;
         }
     }
 
-    /** Each attempt has a new browser, which remembers no sign-in and no chosen namespace. */
-    private boolean succeeds(BrowserScenario visit, int attempt) throws Exception {
+    /** Each attempt uses a new browser, without a session or a selected namespace. */
+    private boolean succeeds(BrowserScenario browserScenario, int attempt) throws Exception {
         try (var browser = new HeadlessBrowser(folder)) {
-            visit.with(browser, attempt);
-            assertThat(browser.value("document.title")).isEqualTo("Kaptan");
+            browserScenario.run(browser, attempt);
+            assertThat(browser.evaluate("document.title")).isEqualTo("Kaptan");
             assertThat(browser.log())
                     .as("violations of the page's own policy")
                     .noneMatch(line -> line.contains("Content Security Policy"));

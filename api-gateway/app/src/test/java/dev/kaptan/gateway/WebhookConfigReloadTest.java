@@ -1,13 +1,13 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpsServer;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,13 +22,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Where webhooks are, and what the audit log has, changes while a gateway runs. */
+/** Tests that webhook addresses and the audit policy are reloaded while the gateway runs. */
 class WebhookConfigReloadTest {
 
     private static final String PODS = "/api/v1/namespaces/default/pods";
     private static final String ANN =
             "{\"authenticated\": true, \"user\": {\"username\": \"ann\"}}";
-    private static final Map<String, String> ANSWERS =
+    private static final Map<String, String> RESPONSES =
             Map.of(
                     "/known", ANN,
                     "/unknown", "{\"authenticated\": false}",
@@ -44,7 +44,7 @@ class WebhookConfigReloadTest {
     void start() throws IOException {
         company = TestPki.in(Files.createDirectory(folder.resolve("company")), "company-ca");
         server = company.httpsServer("company", "localhost");
-        ANSWERS.forEach(this::answer);
+        RESPONSES.forEach(this::respond);
         server.start();
         var others = TestPki.in(Files.createDirectory(folder.resolve("others")), "others-ca");
         Files.copy(others.authorityFile(), folder.resolve("company.crt"));
@@ -83,7 +83,7 @@ class WebhookConfigReloadTest {
         server.stop(0);
     }
 
-    private void answer(String path, String status) {
+    private void respond(String path, String status) {
         server.createContext(
                 path,
                 exchange -> {
@@ -133,7 +133,7 @@ class WebhookConfigReloadTest {
     }
 
     @Test
-    void newServersAreAskedAndNewRulesWritten() throws Exception {
+    void callsTheNewWebhooksAndAppliesTheNewAuditPolicy() throws Exception {
         assertThat(ann()).as("the server has a certificate of others").isEqualTo(401);
         Files.copy(
                 company.authorityFile(),

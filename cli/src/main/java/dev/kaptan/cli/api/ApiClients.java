@@ -8,18 +8,22 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import java.nio.file.Path;
 
-/** Clients of the cluster's API for the commands of the launcher. */
+/** Creates Kubernetes API clients for the CLI commands. */
 public final class ApiClients {
 
-    /** Without a plug-in that keeps keys all is served but what is encrypted by it. */
-    public static final String READY = "/readyz?exclude=kms-providers";
+    /**
+     * Excludes the KMS check: without the KMS plugin, the API still serves everything that it does
+     * not encrypt.
+     */
+    public static final String READYZ_PATH = "/readyz?exclude=kms-providers";
 
     private ApiClients() {}
 
     public static KubernetesClient client(Path kubeconfig) {
         var config = Config.fromKubeconfig(kubeconfig.toFile());
         config.setRequestRetryBackoffLimit(0);
-        config.setConnectionTimeout(20_000); // with the handshake; a dead server refuses at once
+        // includes the handshake; a stopped server refuses the connection immediately
+        config.setConnectionTimeout(20_000);
         config.setRequestTimeout(20_000);
         return NameValidatingClient.of(new KubernetesClientBuilder().withConfig(config).build());
     }

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks that the API server handles a request. It leaves the store out: a restart does not repair
- * an etcd or a quorum, and would interrupt DNS and Ingress.
+ * Checks that the API server handles requests. The store is not checked: a restart does not repair
+ * etcd or restore a quorum, and would interrupt DNS and Ingress.
  */
 public final class ApiServerLivenessCheck implements BooleanSupplier, AutoCloseable {
 
@@ -18,7 +18,9 @@ public final class ApiServerLivenessCheck implements BooleanSupplier, AutoClosea
         this.client = ApiClients.client(kubeconfig);
     }
 
-    /** Any HTTP status is a response; an administrator's policy may refuse the request. */
+    /**
+     * Any HTTP status counts as alive, because an administrator's policy may reject the request.
+     */
     @Override
     public boolean getAsBoolean() {
         try {

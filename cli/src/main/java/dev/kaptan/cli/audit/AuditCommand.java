@@ -1,12 +1,12 @@
 package dev.kaptan.cli.audit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.cli.permissions.RbacSnapshot;
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +24,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Answers questions from the audit log. */
+/** Queries the audit log. */
 @Command(
         name = "audit",
-        description = "Tells from the audit log who changed an object, and what rights nobody used")
+        description = "Query the audit log for who changed an object and for unused permissions")
 public final class AuditCommand implements Callable<Integer> {
 
     @Parameters(index = "0", paramLabel = "who-changed|unused-rights")
-    private String question = "";
+    private String subcommand = "";
 
     @Parameters(index = "1", paramLabel = "KIND/NAME or USER")
     private String object = "";
@@ -39,7 +39,9 @@ public final class AuditCommand implements Callable<Integer> {
     @Option(names = "--data-dir")
     private @Nullable Path dataDirectory;
 
-    @Option(names = "--log", description = "By default that of the data directory")
+    @Option(
+            names = "--log",
+            description = "Audit log file; defaults to the one in the data directory")
     private @Nullable Path log;
 
     @Option(
@@ -47,61 +49,67 @@ public final class AuditCommand implements Callable<Integer> {
             defaultValue = "default")
     private String namespace = "";
 
-    @Option(names = "--status", description = "Also show what controllers report")
+    @Option(names = "--status", description = "Also show status updates by controllers")
     private boolean status;
 
     @Override
     public Integer call() throws IOException {
-        return switch (question) {
-            case "who-changed" -> changes();
-            case "unused-rights" -> unusedRights();
+        return switch (subcommand) {
+            case "who-changed" -> whoChanged();
+            case "unused-rights" -> unusedPermissions();
             default ->
                     throw new IllegalArgumentException(
-                            "audit knows no '"
-                                    + question
-                                    + "': ask who-changed KIND/NAME or unused-rights USER");
+                            "unknown audit command '"
+                                    + subcommand
+                                    + "': use who-changed KIND/NAME or unused-rights USER");
         };
     }
 
-    /** Refused requests come first: a role may lack what they needed. */
-    private int unusedRights() throws IOException {
-        var rights = new PermissionUsage(object);
-        read(object, rights::add);
-        if (!rights.isKnown() || dataDirectory == null) {
-            System.err.println("The log has no request of " + object + ".");
+    /**
+     * Prints forbidden requests first, because a role may lack the permissions that they needed.
+     */
+    private int unusedPermissions() throws IOException {
+        var permissions = new PermissionUsage(object);
+        read(object, permissions::add);
+        if (!permissions.hasRequests() || dataDirectory == null) {
+            System.err.println("The audit log has no requests by " + object + ".");
             return 1;
         }
-        rights.refused().forEach(each -> System.out.println("refused: " + each));
+        permissions.forbidden().forEach(each -> System.out.println("refused: " + each));
         var kubeconfig = new Credentials.Kubeconfig(dataDirectory.resolve("kubeconfig"));
         try (var client = ApiConnection.open(kubeconfig, "audit")) {
-            rights.unused(RbacSnapshot.read(client).all()).forEach(System.out::println);
+            permissions.unused(RbacSnapshot.read(client).all()).forEach(System.out::println);
         }
         return 0;
     }
 
-    private int changes() throws IOException {
+    private int whoChanged() throws IOException {
         AuditTarget target = AuditTarget.of(object, namespace);
         var changes = new AtomicInteger();
         read(
                 target.name(),
                 event -> {
-                    AuditedWrite change = AuditedWrite.of(event, target, status);
-                    if (change != null) {
+                    AuditedWrite auditedWrite = AuditedWrite.of(event, target, status);
+                    if (auditedWrite != null) {
                         System.out.printf(
                                 "%s  %s  %s  (%s)%n",
-                                change.time(), change.user(), change.what(), change.client());
+                                auditedWrite.time(),
+                                auditedWrite.user(),
+                                auditedWrite.summary(),
+                                auditedWrite.client());
                         changes.incrementAndGet();
                     }
                 });
         if (changes.get() == 0) {
-            System.err.println("The log has no change of " + object + " in " + namespace + ".");
+            System.err.println(
+                    "The audit log has no changes to " + object + " in " + namespace + ".");
         }
         return changes.get() == 0 ? 1 : 0;
     }
 
-    /** Hands over the events that name something. The last line may be half written. */
+    /** Passes the events that mention a name to the consumer. The last line may be incomplete. */
     private void read(String name, Consumer<ObjectNode> reader) throws IOException {
-        for (Path file : files(current())) {
+        for (Path file : files(currentLog())) {
             try (var lines = Files.lines(file)) {
                 for (String line : (Iterable<String>) lines::iterator) {
                     ObjectNode event = line.contains("\"" + name + "\"") ? event(line) : null;
@@ -121,34 +129,39 @@ public final class AuditCommand implements Callable<Integer> {
         }
     }
 
-    private Path current() {
+    private Path currentLog() {
         Path file =
                 log == null && dataDirectory != null
                         ? dataDirectory.resolve("logs/audit.log")
                         : log;
         if (file == null) {
-            throw new IllegalArgumentException("which log? Give --data-dir or --log");
+            throw new IllegalArgumentException("specify --data-dir or --log");
         }
         if (!Files.exists(file)) {
             throw new IllegalArgumentException(
                     "there is no audit log "
                             + file
-                            + ": put a policy into audit-policy.yaml of the data directory and"
-                            + " start again (docs/runbooks/audit.md)");
+                            + ": put a policy in audit-policy.yaml in the data directory and"
+                            + " restart the cluster (docs/runbooks/audit.md)");
         }
         return file;
     }
 
-    /** Full files, whose names begin as its own, then the current one. */
+    /**
+     * Returns the rotated log files, which share the current file's prefix, followed by the current
+     * file.
+     */
     private static List<Path> files(Path current) throws IOException {
         String name = current.getFileName().toString().replaceFirst("\\.log$", "");
         try (var all = Files.list(current.toAbsolutePath().getParent())) {
-            return all.filter(each -> isOf(name, each.getFileName().toString())).sorted().toList();
+            return all.filter(each -> isLogFile(name, each.getFileName().toString()))
+                    .sorted()
+                    .toList();
         }
     }
 
-    /** A hyphen sorts before a dot: the current file is the last. */
-    private static boolean isOf(String name, String file) {
+    /** A hyphen sorts before a dot, so the current file comes last. */
+    private static boolean isLogFile(String name, String file) {
         return file.startsWith(name)
                 && file.substring(name.length()).matches("(-\\d{4}-.*)?\\.log");
     }

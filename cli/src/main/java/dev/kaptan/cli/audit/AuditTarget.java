@@ -10,25 +10,26 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * An object as kubectl names it, {@code deployment/web}.
+ * An object reference in kubectl's form, such as {@code deployment/web}.
  *
- * @param resources the plural names that it may have: those of custom kinds are not known here
- * @param namespace where it is, if it is in one
+ * @param resources the possible plural resource names, because those of custom kinds are not known
+ *     here
+ * @param namespace the object's namespace, if it is namespaced
  */
 record AuditTarget(Set<String> resources, String namespace, String name) {
 
     /**
-     * @throws IllegalArgumentException where the text is not of the form kind/name
+     * @throws IllegalArgumentException if the text is not of the form kind/name
      */
     static AuditTarget of(String text, String namespace) {
         String[] parts = text.split("/", 2);
         if (parts.length != 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no object: name it as in deployment/web");
+                    "'" + text + "' is not a valid object: use the form deployment/web");
         }
         String type = parts[0].toLowerCase(Locale.ROOT).split("\\.", 2)[0];
         for (Kind kind : BuiltInKinds.kinds().all()) {
-            if (!kind.plural().isEmpty() && isCalled(kind, type)) {
+            if (!kind.plural().isEmpty() && matchesKind(kind, type)) {
                 return new AuditTarget(Set.of(kind.plural()), namespace, parts[1]);
             }
         }
@@ -36,15 +37,15 @@ record AuditTarget(Set<String> resources, String namespace, String name) {
         return new AuditTarget(Set.of(type, type + "s", type + "es", ies), namespace, parts[1]);
     }
 
-    private static boolean isCalled(Kind kind, String type) {
+    private static boolean matchesKind(Kind kind, String type) {
         return type.equals(kind.plural())
                 || type.equals(kind.singular())
                 || type.equals(kind.kind().toLowerCase(Locale.ROOT))
                 || kind.shortNames().contains(type);
     }
 
-    /** Whether it is the object that an event is about. */
-    boolean is(JsonNode objectRef) {
+    /** Returns whether an event's objectRef refers to this object. */
+    boolean matches(JsonNode objectRef) {
         String resource = Json.text(objectRef, "resource");
         String place = Json.text(objectRef, "namespace");
         return resources.contains(resource)

@@ -15,23 +15,23 @@ import java.util.Set;
 /**
  * One successful write to an object.
  *
- * @param client what the user wrote with, for example {@code kubectl/v1.35.0}
- * @param what the verb, with what a patch set where the log has it
+ * @param client the user agent, for example {@code kubectl/v1.35.0}
+ * @param summary the verb, plus the fields that a patch set if the log has them
  */
-record AuditedWrite(String time, String user, String client, String what) {
+record AuditedWrite(String time, String user, String client, String summary) {
 
     private static final Set<String> WRITES =
             Set.of("create", "update", "patch", "delete", "deletecollection");
     private static final Set<String> IDENTITY =
             Set.of("apiVersion", "kind", "metadata.name", "metadata.namespace", "metadata.uid");
-    private static final int MOST_FIELDS = 5;
-    private static final int LONGEST_VALUE = 60;
+    private static final int MAX_FIELDS = 5;
+    private static final int MAX_VALUE_LENGTH = 60;
 
     /**
-     * @param statusToo whether reports of controllers count
-     * @return null for an event that changed nothing of the target
+     * @param includeStatus whether to include status updates by controllers
+     * @return null if the event did not change the target
      */
-    static @Nullable AuditedWrite of(ObjectNode event, AuditTarget target, boolean statusToo) {
+    static @Nullable AuditedWrite of(ObjectNode event, AuditTarget target, boolean includeStatus) {
         JsonNode about = event.path("objectRef");
         String subresource = Json.text(about, "subresource");
         int code = event.path("responseStatus").path("code").asInt(0);
@@ -39,9 +39,9 @@ record AuditedWrite(String time, String user, String client, String what) {
                 || !WRITES.contains(Json.text(event, "verb"))
                 || code < 200
                 || code >= 300
-                || subresource.equals("status") && !statusToo
+                || subresource.equals("status") && !includeStatus
                 || Json.text(event, "requestURI").matches(".*[?&]dryRun=.*")
-                || !target.is(about)) {
+                || !target.matches(about)) {
             return null;
         }
         String user = Json.text(event, "user", "username");
@@ -68,23 +68,26 @@ record AuditedWrite(String time, String user, String client, String what) {
         return set.isEmpty() ? "" : ": " + String.join(", ", set);
     }
 
-    /** An operation of a JSON patch (RFC 6902), in the same notation as the others. */
+    /** Collects a JSON Patch (RFC 6902) operation, in the same notation as other patch types. */
     private static void collect(JsonNode operation, List<String> set) {
         String path = Json.text(operation, "path").replaceFirst("^/", "").replace('/', '.');
         path = path.replace("~1", "/").replace("~0", "~");
         switch (Json.text(operation, "op")) {
             case "add", "replace" -> collect(operation.path("value"), path, set);
             case "remove" -> collect(NullNode.getInstance(), path, set);
-            default -> {} // a test changes nothing, copies and moves are rare
+            default -> {} // test changes nothing; copy and move are rare
         }
     }
 
-    /** Leaves of a patch, without what says which object it is or is meant for programs. */
+    /**
+     * Collects the leaf fields of a patch, except those that identify the object or are only meant
+     * for tools.
+     */
     private static void collect(JsonNode patch, String path, List<String> set) {
         if (path.startsWith("metadata.annotations.kubectl.kubernetes.io/")
                 || IDENTITY.contains(path)
                 || path.contains("$setElementOrder/")
-                || set.size() >= MOST_FIELDS) {
+                || set.size() >= MAX_FIELDS) {
             return;
         }
         if (patch instanceof ObjectNode object && !object.isEmpty()) {
@@ -97,8 +100,8 @@ record AuditedWrite(String time, String user, String client, String what) {
             set.add(
                     path
                             + "="
-                            + (value.length() > LONGEST_VALUE
-                                    ? value.substring(0, LONGEST_VALUE) + "…"
+                            + (value.length() > MAX_VALUE_LENGTH
+                                    ? value.substring(0, MAX_VALUE_LENGTH) + "…"
                                     : value));
         }
     }

@@ -16,25 +16,25 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a user has asked for, by the audit log. Rights that the API server looks for beside those of
- * a request, such as {@code sign} and {@code escalate}, are not in it.
+ * The permissions that a user has used, according to the audit log. Additional checks that the API
+ * server makes during a request, such as {@code sign} and {@code escalate}, are not in the log.
  */
 public final class PermissionUsage {
 
-    /** What these may do is nobody's own. */
-    private static final Set<String> EVERYBODY =
+    /** Permissions of these groups do not belong to any one user. */
+    private static final Set<String> ALL_USER_GROUPS =
             Set.of("system:authenticated", "system:unauthenticated");
 
     private final String user;
-    private final Set<RequestInfo> asked = new HashSet<>();
+    private final Set<RequestInfo> requests = new HashSet<>();
     private final Set<String> groups = new HashSet<>();
-    private final Set<String> refused = new LinkedHashSet<>();
+    private final Set<String> forbidden = new LinkedHashSet<>();
 
     public PermissionUsage(String user) {
         this.user = user;
     }
 
-    /** Takes an event of the log, whatever it is about. */
+    /** Adds an audit event; events of other users are ignored. */
     public void add(ObjectNode event) {
         JsonNode impersonated = event.path("impersonatedUser");
         JsonNode who = impersonated.isMissingNode() ? event.path("user") : impersonated;
@@ -43,11 +43,11 @@ public final class PermissionUsage {
             return;
         }
         who.path("groups").forEach(group -> groups.add(group.asString("")));
-        groups.removeAll(EVERYBODY);
+        groups.removeAll(ALL_USER_GROUPS);
         RequestInfo request = request(event);
-        asked.add(request);
+        requests.add(request);
         if (event.path("responseStatus").path("code").asInt(0) == 403) {
-            refused.add(
+            forbidden.add(
                     TerminalSanitizer.of(
                             request.verb()
                                     + " "
@@ -83,33 +83,33 @@ public final class PermissionUsage {
                         Json.text(about, "name"));
     }
 
-    /** Whether the log has any request of the user. */
-    public boolean isKnown() {
-        return !asked.isEmpty();
+    /** Returns whether the log contains any request by the user. */
+    public boolean hasRequests() {
+        return !requests.isEmpty();
     }
 
-    /** Requests that were forbidden, each with the reason. */
-    public List<String> refused() {
-        return List.copyOf(refused);
+    /** Returns the forbidden requests, each with the reason. */
+    public List<String> forbidden() {
+        return List.copyOf(forbidden);
     }
 
     /**
-     * What the user has and never asked for, a line a right with the binding that gives it: {@code
-     * RoleBinding shop/ops, ClusterRole edit: delete pods}.
+     * Returns the permissions that the user has but never used, one per line with the binding that
+     * grants it: {@code RoleBinding shop/ops, ClusterRole edit: delete pods}.
      */
     public List<String> unused(List<ResolvedBinding> grants) {
         var unused = new ArrayList<String>();
-        for (ResolvedBinding grant : grants) {
-            if (grant.isOf(user, groups)) {
-                grant.rules().stream()
+        for (ResolvedBinding resolvedBinding : grants) {
+            if (resolvedBinding.appliesTo(user, groups)) {
+                resolvedBinding.rules().stream()
                         .flatMap(rule -> unused(rule).stream())
                         .distinct()
                         .forEach(each ->
                                 unused.add(
                                         TerminalSanitizer.of(
-                                                grant.name()
+                                                resolvedBinding.name()
                                                         + ", role "
-                                                        + grant.role()
+                                                        + resolvedBinding.role()
                                                         + ": "
                                                         + each)));
             }
@@ -143,6 +143,6 @@ public final class PermissionUsage {
             PolicyRule rule,
             List<String> paths) {
         var part = new PolicyRule(List.of(verb), groups, resources, rule.resourceNames(), paths);
-        return asked.stream().noneMatch(part::allows);
+        return requests.stream().noneMatch(part::allows);
     }
 }

@@ -1,4 +1,4 @@
-/** Reads the audit log for people; it never writes it. */
+/** Commands that read and summarize the audit log. They never write to it. */
 @NullMarked
 package dev.kaptan.cli.audit;
 

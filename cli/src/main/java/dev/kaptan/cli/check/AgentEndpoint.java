@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The agent of a node that is ready. */
+/** The agent endpoint of a ready node. */
 record AgentEndpoint(String node, URI address) {
 
-    /** Those that say where they are: anybody who may create Nodes can make up others. */
+    /**
+     * Returns only the agents that publish an endpoint, because any user who may create Nodes can
+     * create fake ones.
+     */
     static List<AgentEndpoint> of(List<Node> nodes) {
         var agents = new ArrayList<AgentEndpoint>();
         for (Node node : nodes) {
@@ -27,19 +30,21 @@ record AgentEndpoint(String node, URI address) {
             }
             int port = status.getDaemonEndpoints().getKubeletEndpoint().getPort();
             Stream.concat(
-                            Stream.ofNullable(ownAddress(node)),
+                            Stream.ofNullable(annotatedAddress(node)),
                             status.getAddresses().stream()
                                     .filter(each -> each.getType().equals("InternalIP"))
                                     .map(each -> each.getAddress()))
                     .map(address -> "https://" + host(address) + ":" + port)
                     .findFirst()
                     .ifPresent(url ->
-                            agents.add(new AgentEndpoint(node.getMetadata().getName(), URI.create(url))));
+                            agents.add(
+                                    new AgentEndpoint(
+                                            node.getMetadata().getName(), URI.create(url))));
         }
         return agents;
     }
 
-    private static @Nullable String ownAddress(Node node) {
+    private static @Nullable String annotatedAddress(Node node) {
         var annotations = node.getMetadata().getAnnotations();
         return annotations == null ? null : annotations.get("kaptan.dev/agent-address");
     }

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.check;
 
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
-import dev.kaptan.gateway.tls.TlsContexts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
+import dev.kaptan.gateway.tls.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +18,12 @@ import java.time.Duration;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** Knocks at servers as somebody who has no business there. */
+/** Probes endpoints without credentials, or with an identity that should not be authorized. */
 final class AnonymousProbe implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** How a client of HTTP/2 begins (RFC 9113, 3.4), with empty settings. */
+    /** The HTTP/2 client connection preface (RFC 9113, 3.4), with an empty SETTINGS frame. */
     private static final byte[] PREFACE =
             ("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + "\0\0\0\4\0\0\0\0\0").getBytes(ISO_8859_1);
 
@@ -31,19 +31,19 @@ final class AnonymousProbe implements AutoCloseable {
     private final HttpClient client;
 
     /**
-     * @param identity null for nobody
+     * @param identity the client certificate; null for an anonymous client
      */
     AnonymousProbe(@Nullable SingleCertificateKeyManager identity) {
-        tls = TlsContexts.anyServer(identity);
-        client = HttpClient.newBuilder().sslContext(tls).connectTimeout(PATIENCE).build();
+        tls = TlsContexts.insecure(identity);
+        client = HttpClient.newBuilder().sslContext(tls).connectTimeout(TIMEOUT).build();
     }
 
-    /** Whether a server shows something. One that does not answer shows nothing. */
-    boolean see(URI address) {
-        var request = HttpRequest.newBuilder(address).timeout(PATIENCE).build();
+    /** Returns whether a GET request succeeds; false if the server does not respond. */
+    boolean canGet(URI address) {
+        var request = HttpRequest.newBuilder(address).timeout(TIMEOUT).build();
         try {
             return client.send(request, BodyHandlers.discarding()).statusCode() / 100 == 2;
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -52,10 +52,10 @@ final class AnonymousProbe implements AutoCloseable {
     }
 
     /**
-     * Whether a server of gRPC talks. With TLS 1.3 it refuses a client without a certificate only
-     * after the handshake.
+     * Returns whether a gRPC server accepts the connection. With TLS 1.3, a client without a
+     * certificate is rejected only after the handshake.
      */
-    boolean talkTo(InetSocketAddress server) {
+    boolean canConnectGrpc(InetSocketAddress server) {
         try (var socket =
                 (SSLSocket)
                         tls.getSocketFactory()
@@ -63,10 +63,10 @@ final class AnonymousProbe implements AutoCloseable {
             var parameters = socket.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {"h2"});
             socket.setSSLParameters(parameters);
-            socket.setSoTimeout((int) PATIENCE.toMillis());
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
             socket.getOutputStream().write(PREFACE);
             return socket.getInputStream().read() >= 0;
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             return false;
         }
     }

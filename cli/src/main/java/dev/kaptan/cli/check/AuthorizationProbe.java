@@ -10,10 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks the API server what it would allow, and what its admission would do. */
+/** Queries the API server for what it would authorize and which admission plugins would run. */
 record AuthorizationProbe(KubernetesClient client) {
 
-    private static final String NOBODY = "kaptan:nobody";
+    private static final String USER_WITHOUT_ROLES = "kaptan:nobody";
     private static final String NODE = "system:node:kaptan-none";
     private static final String AUTHENTICATED = "system:authenticated";
 
@@ -25,12 +25,12 @@ record AuthorizationProbe(KubernetesClient client) {
     private static final String OTHER_NODE =
             "{apiVersion: v1, kind: Node, metadata: {name: kaptan-other}}";
 
-    /** What a user without any role may do. */
-    List<String> lax() {
+    /** Returns what a user without any role is allowed to do. */
+    List<String> allowedWithoutRoles() {
         var allowed = new ArrayList<String>();
         for (String resource : List.of("secrets", "pods", "nodes")) {
             for (String verb : List.of("get", "delete")) {
-                if (allows(NOBODY, List.of(AUTHENTICATED), verb, "", resource, "")) {
+                if (allows(USER_WITHOUT_ROLES, List.of(AUTHENTICATED), verb, "", resource, "")) {
                     allowed.add(verb + " " + resource);
                 }
             }
@@ -38,10 +38,10 @@ record AuthorizationProbe(KubernetesClient client) {
         return allowed;
     }
 
-    /** Every user may ask about himself by a role that all clusters have. */
-    boolean rolesDecide() {
+    /** A default role allows every user to create a SelfSubjectAccessReview. */
+    boolean isRbacEnabled() {
         return allows(
-                NOBODY,
+                USER_WITHOUT_ROLES,
                 List.of(AUTHENTICATED),
                 "create",
                 "authorization.k8s.io",
@@ -49,8 +49,11 @@ record AuthorizationProbe(KubernetesClient client) {
                 "");
     }
 
-    /** A node may read its own Node, which no role says, and no Secrets that it does not need. */
-    boolean nodesAreKnown() {
+    /**
+     * The Node authorizer lets a node read its own Node, which no role grants, but not Secrets that
+     * it does not need.
+     */
+    boolean isNodeAuthorizerEnabled() {
         var groups = List.of("system:nodes", AUTHENTICATED);
         return allows(NODE, groups, "get", "", "nodes", "kaptan-none")
                 && !allows(NODE, groups, "list", "", "secrets", "");
@@ -63,7 +66,7 @@ record AuthorizationProbe(KubernetesClient client) {
             String group,
             String resource,
             String name) {
-        var asked =
+        var requested =
                 new ResourceAttributesBuilder()
                         .withVerb(verb)
                         .withGroup(group)
@@ -75,7 +78,7 @@ record AuthorizationProbe(KubernetesClient client) {
                         .withNewSpec()
                         .withUser(user)
                         .withGroups(groups)
-                        .withResourceAttributes(asked)
+                        .withResourceAttributes(requested)
                         .endSpec()
                         .build();
         return Boolean.TRUE.equals(
@@ -87,17 +90,17 @@ record AuthorizationProbe(KubernetesClient client) {
                         .getAllowed());
     }
 
-    boolean admitsWith(String plugin) {
+    boolean isAdmissionPluginEnabled(String plugin) {
         return switch (plugin) {
-            case "ServiceAccount" -> takesPart(plugin, "", POD);
-            case "NamespaceLifecycle" -> takesPart(plugin, "", IN_NO_NAMESPACE);
-            default -> takesPart(plugin, "&user=" + NODE + "&group=system:nodes", OTHER_NODE);
+            case "ServiceAccount" -> pluginRuns(plugin, "", POD);
+            case "NamespaceLifecycle" -> pluginRuns(plugin, "", IN_NO_NAMESPACE);
+            default -> pluginRuns(plugin, "&user=" + NODE + "&group=system:nodes", OTHER_NODE);
         };
     }
 
-    private boolean takesPart(String plugin, String who, String manifest) {
-        String answer = client.raw("/kaptan/why?verb=create&output=json" + who, "POST", manifest);
-        return Json.parse(answer.getBytes(StandardCharsets.UTF_8))
+    private boolean pluginRuns(String plugin, String who, String manifest) {
+        String response = client.raw("/kaptan/why?verb=create&output=json" + who, "POST", manifest);
+        return Json.parse(response.getBytes(StandardCharsets.UTF_8))
                 .at("/admission/steps")
                 .valueStream()
                 .anyMatch(step -> Json.text(step, "plugin").equals(plugin));

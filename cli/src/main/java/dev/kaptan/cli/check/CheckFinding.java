@@ -1,16 +1,16 @@
 package dev.kaptan.cli.check;
 
 /**
- * What a check found.
+ * The result of a check.
  *
- * @param number of the check in the CIS Kubernetes Benchmark 1.12
- * @param advice what to do about it, in one line; empty where the check passed
+ * @param number the check's number in the CIS Kubernetes Benchmark 1.12
+ * @param advice a one-line remediation; empty if the check passed
  */
 public record CheckFinding(String number, String title, Result result, String advice) {
 
     public enum Result {
         PASS,
-        /** Worth a look: there are good reasons for it in some clusters. */
+        /** Should be reviewed, but is legitimate in some clusters. */
         WARN,
         FAIL
     }

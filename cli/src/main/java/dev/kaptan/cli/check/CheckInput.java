@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that the checks look at.
+ * The input of the security checks.
  *
- * @param directory the data directory of the cluster
- * @param owner of the data directory
- * @param answers what did not refuse as it should, by the number of its check
+ * @param directory the cluster's data directory
+ * @param owner the owner of the data directory
+ * @param probeViolations the probes that were not rejected as expected, by check number
  */
 public record CheckInput(
         Path directory,
         String owner,
         Instant now,
-        Map<String, List<String>> answers,
+        Map<String, List<String>> probeViolations,
         ClusterObjects objects) {
 
     public CheckInput {
-        answers = Map.copyOf(answers);
+        probeViolations = Map.copyOf(probeViolations);
     }
 
-    List<String> answered(String number) {
-        return answers.getOrDefault(number, List.of());
+    List<String> violationsOf(String number) {
+        return probeViolations.getOrDefault(number, List.of());
     }
 }

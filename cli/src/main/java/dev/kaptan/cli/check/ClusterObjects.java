@@ -9,9 +9,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import java.util.List;
 
-/** The objects of a cluster that say who may do what, and what runs. */
+/** The RBAC objects, Namespaces, Pods and NetworkPolicies that the security checks inspect. */
 public record ClusterObjects(
-        RbacSnapshot grants,
+        RbacSnapshot rbacSnapshot,
         List<Namespace> namespaces,
         List<Pod> pods,
         List<NetworkPolicy> networkPolicies) {

@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks the parts of a running cluster for what they should refuse.
+ * Sends the components of a running cluster requests that they should reject.
  *
- * @param directory the data directory of the cluster
- * @param client the administrator's
- * @param members of the store
- * @param internalPorts of controllers and scheduler
+ * @param directory the cluster's data directory
+ * @param client an admin client
+ * @param members the store members
+ * @param internalPorts the ports of the controllers and the scheduler
  */
 public record ClusterProbes(
         Path directory,
@@ -36,11 +36,11 @@ public record ClusterProbes(
         List<Integer> internalPorts) {
 
     private static final String SECRETS = "/registry/secrets/";
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
     private static final int CONNECT_MILLIS = 500;
 
-    /** What only users with a role may see. */
-    private static final List<String> PRIVATE =
+    /** Paths that require a role. */
+    private static final List<String> PROTECTED_PATHS =
             List.of(
                     "/api/v1/secrets",
                     "/api/v1/pods",
@@ -48,48 +48,53 @@ public record ClusterProbes(
                     "/metrics",
                     "/kaptan/why?verb=get&resource=pods");
 
-    private static final Map<String, String> PLUG_INS =
+    private static final Map<String, String> ADMISSION_PLUGINS =
             Map.of(
                     "1.2.12", "ServiceAccount",
                     "1.2.13", "NamespaceLifecycle",
                     "1.2.14", "NodeRestriction");
 
-    /** What did not refuse, by the number of its check. */
+    /** Runs all probes and returns the violations by check number. */
     public Map<String, List<String>> all() throws IOException {
-        var answers = new HashMap<String, List<String>>();
-        var rights = new AuthorizationProbe(client);
-        answers.put("1.2.6", rights.lax());
-        answers.put("1.2.7", rights.nodesAreKnown() ? List.of() : List.of("Node"));
-        answers.put("1.2.8", rights.rolesDecide() ? List.of() : List.of("RBAC"));
-        PLUG_INS.forEach((number, name) ->
-                answers.put(number, rights.admitsWith(name) ? List.of() : List.of(name)));
-        answers.put("1.2.16", unaudited());
-        answers.put("1.2.27", unencrypted());
-        answers.put("1.2.28", plainSecrets());
-        answers.put("1.3.7", exposedPorts());
+        var violations = new HashMap<String, List<String>>();
+        var permissions = new AuthorizationProbe(client);
+        violations.put("1.2.6", permissions.allowedWithoutRoles());
+        violations.put(
+                "1.2.7", permissions.isNodeAuthorizerEnabled() ? List.of() : List.of("Node"));
+        violations.put("1.2.8", permissions.isRbacEnabled() ? List.of() : List.of("RBAC"));
+        ADMISSION_PLUGINS.forEach((number, name) ->
+                violations.put(
+                        number,
+                        permissions.isAdmissionPluginEnabled(name) ? List.of() : List.of(name)));
+        violations.put("1.2.16", unaudited());
+        violations.put("1.2.27", unencrypted());
+        violations.put("1.2.28", plainSecrets());
+        violations.put("1.3.7", exposedPorts());
         List<AgentEndpoint> agents = AgentEndpoint.of(client.nodes().list().getItems());
-        answers.put("1.2.29", outdated(agents));
+        violations.put("1.2.29", outdatedTlsServers(agents));
         try (var nobody = new AnonymousProbe(null);
                 var scheduler = new AnonymousProbe(schedulersIdentity())) {
             URI server = URI.create(client.getMasterUrl().toString());
-            answers.put(
+            violations.put(
                     "1.2.1",
-                    PRIVATE.stream().filter(path -> nobody.see(server.resolve(path))).toList());
-            answers.put(
+                    PROTECTED_PATHS.stream()
+                            .filter(path -> nobody.canGet(server.resolve(path)))
+                            .toList());
+            violations.put(
                     "2.2",
                     members.stream()
                             .filter(each ->
                                     !each.getScheme().equals("https")
-                                            || nobody.talkTo(address(each)))
+                                            || nobody.canConnectGrpc(address(each)))
                             .map(URI::toString)
                             .toList());
-            answers.put("4.2.1", answering(agents, nobody));
-            answers.put("4.2.2", answering(agents, scheduler));
+            violations.put("4.2.1", agentsAllowing(agents, nobody));
+            violations.put("4.2.2", agentsAllowing(agents, scheduler));
         }
-        return answers;
+        return violations;
     }
 
-    /** A sound certificate of this cluster, whose user has no right to nodes. */
+    /** Returns a valid certificate of this cluster whose user has no permissions on nodes. */
     private SingleCertificateKeyManager schedulersIdentity() {
         Path clients = directory.resolve("pki/clients");
         return SingleCertificateKeyManager.load(
@@ -105,7 +110,9 @@ public record ClusterProbes(
 
     private List<String> unencrypted() {
         Path file = directory.resolve("pki/encryption.yaml");
-        return ReloadingEncryptionConfig.read(file).encrypts("secrets") ? List.of() : List.of(file.toString());
+        return ReloadingEncryptionConfig.read(file).encrypts("secrets")
+                ? List.of()
+                : List.of(file.toString());
     }
 
     private List<String> plainSecrets() {
@@ -113,9 +120,9 @@ public record ClusterProbes(
         String last = null;
         KeyValueStore.RangeResult page;
         do {
-            page = store.list(SECRETS, last, PAGE, 0);
+            page = store.list(SECRETS, last, PAGE_SIZE, 0);
             for (var entry : page.entries()) {
-                if (EncryptionConfigEditor.of(entry.value()) == null) {
+                if (EncryptionConfigEditor.keyNameOf(entry.value()) == null) {
                     plain.add(entry.key().substring(SECRETS.length()));
                 }
                 last = entry.key();
@@ -124,7 +131,7 @@ public record ClusterProbes(
         return plain;
     }
 
-    /** Tries them at an address of this machine that other machines may know. */
+    /** Tries the ports on an address of this host that other hosts may reach. */
     private List<String> exposedPorts() throws IOException {
         var exposed = new ArrayList<String>();
         for (var network : Collections.list(NetworkInterface.getNetworkInterfaces())) {
@@ -134,7 +141,7 @@ public record ClusterProbes(
                 }
                 for (int port : internalPorts) {
                     var place = new InetSocketAddress(address, port);
-                    if (isReached(place)) {
+                    if (isReachable(place)) {
                         exposed.add("port " + port);
                     }
                 }
@@ -143,21 +150,21 @@ public record ClusterProbes(
         return exposed.stream().distinct().toList();
     }
 
-    private static boolean isReached(InetSocketAddress place) {
+    private static boolean isReachable(InetSocketAddress place) {
         try (var socket = new Socket()) {
             socket.connect(place, CONNECT_MILLIS);
             return true;
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             return false;
         }
     }
 
-    private List<String> outdated(List<AgentEndpoint> agents) {
+    private List<String> outdatedTlsServers(List<AgentEndpoint> agents) {
         var servers = new ArrayList<URI>(members);
         servers.add(URI.create(client.getMasterUrl().toString()));
         agents.forEach(agent -> servers.add(agent.address()));
         return servers.stream()
-                .filter(each -> TlsProbe.takesOutdated(address(each)))
+                .filter(each -> TlsProbe.acceptsOutdatedTls(address(each)))
                 .map(URI::getAuthority)
                 .toList();
     }
@@ -166,9 +173,9 @@ public record ClusterProbes(
         return new InetSocketAddress(server.getHost(), server.getPort());
     }
 
-    private static List<String> answering(List<AgentEndpoint> agents, AnonymousProbe strangers) {
+    private static List<String> agentsAllowing(List<AgentEndpoint> agents, AnonymousProbe probe) {
         return agents.stream()
-                .filter(agent -> strangers.see(agent.address().resolve("/pods")))
+                .filter(agent -> probe.canGet(agent.address().resolve("/pods")))
                 .map(AgentEndpoint::node)
                 .toList();
     }

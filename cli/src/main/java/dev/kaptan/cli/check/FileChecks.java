@@ -20,10 +20,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Who may read and change what lies in the data directory. */
+/** Checks the ownership and permissions of the files in the data directory. */
 final class FileChecks {
 
-    private static final Set<PosixFilePermission> OF_OTHERS =
+    private static final Set<PosixFilePermission> GROUP_AND_OTHER_ACCESS =
             EnumSet.of(
                     PosixFilePermission.GROUP_READ,
                     PosixFilePermission.GROUP_WRITE,
@@ -31,18 +31,18 @@ final class FileChecks {
                     PosixFilePermission.OTHERS_READ,
                     PosixFilePermission.OTHERS_WRITE,
                     PosixFilePermission.OTHERS_EXECUTE);
-    private static final Set<PosixFilePermission> CHANGES =
+    private static final Set<PosixFilePermission> GROUP_AND_OTHER_WRITE =
             EnumSet.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
 
     private static final Pattern STORE = Pattern.compile("state(-\\d)?");
-    private static final Pattern OF_NODES = Pattern.compile("(kubelet-.+|network)\\.conf");
+    private static final Pattern NODE_KUBECONFIGS = Pattern.compile("(kubelet-.+|network)\\.conf");
     private static final Pattern CERTIFICATE = Pattern.compile(".+\\.crt");
     private static final Pattern KEY = Pattern.compile(".+\\.key|encryption\\.yaml");
 
-    /** Starts renew certificates that end within 30 days. */
+    /** A start renews certificates that expire within 30 days. */
     private static final Duration RENEWAL = Duration.ofDays(29);
 
-    private static final String CLOSE_FILE = "chmod 600 %s";
+    private static final String CHMOD_ADVICE = "chmod 600 %s";
 
     private FileChecks() {}
 
@@ -50,96 +50,109 @@ final class FileChecks {
         return List.of(
                 new SecurityCheck(
                         "1.1.11",
-                        "the store's files are closed to other users",
+                        "the store's files are not accessible to other users",
                         Result.FAIL,
                         "chmod 700 %s",
-                        FileChecks::openStores),
+                        FileChecks::accessibleStores),
                 new SecurityCheck(
                         "1.1.12",
-                        "the store's files belong to the user of the cluster",
+                        "the store's files are owned by the cluster's user",
                         Result.FAIL,
                         "chown %s to the owner of the data directory",
-                        evidence -> foreign(evidence, evidence.directory(), STORE)),
+                        checkInput -> ownedByOthers(checkInput, checkInput.directory(), STORE)),
                 new SecurityCheck(
                         "1.1.13",
-                        "only its owner reads the administrator's kubeconfig",
+                        "the admin kubeconfig is readable only by its owner",
                         Result.FAIL,
-                        CLOSE_FILE,
-                        evidence -> open(evidence.directory(), Pattern.compile("kubeconfig"))),
+                        CHMOD_ADVICE,
+                        checkInput ->
+                                accessibleToOthers(
+                                        checkInput.directory(), Pattern.compile("kubeconfig"))),
                 new SecurityCheck(
                         "1.1.15",
-                        "only its owner reads the scheduler's kubeconfig",
+                        "the scheduler's kubeconfig is readable only by its owner",
                         Result.FAIL,
-                        CLOSE_FILE,
-                        evidence -> open(evidence.directory(), Pattern.compile("scheduler.conf"))),
+                        CHMOD_ADVICE,
+                        checkInput ->
+                                accessibleToOthers(
+                                        checkInput.directory(), Pattern.compile("scheduler.conf"))),
                 new SecurityCheck(
                         "1.1.17",
-                        "only its owner reads the controllers' kubeconfig",
+                        "the controllers' kubeconfig is readable only by its owner",
                         Result.FAIL,
-                        CLOSE_FILE,
-                        evidence ->
-                                open(
-                                        evidence.directory(),
+                        CHMOD_ADVICE,
+                        checkInput ->
+                                accessibleToOthers(
+                                        checkInput.directory(),
                                         Pattern.compile("controller-manager.conf"))),
                 new SecurityCheck(
                         "1.1.19",
-                        "keys and certificates belong to the user of the cluster",
+                        "keys and certificates are owned by the cluster's user",
                         Result.FAIL,
                         "chown %s to the owner of the data directory",
-                        evidence -> foreign(evidence, pki(evidence), Pattern.compile(".+"))),
+                        checkInput ->
+                                ownedByOthers(checkInput, pki(checkInput), Pattern.compile(".+"))),
                 new SecurityCheck(
                         "1.1.20",
-                        "no other user changes certificates",
+                        "certificates are not writable by other users",
                         Result.FAIL,
                         "chmod 644 %s",
-                        evidence ->
-                                matching(pki(evidence), CERTIFICATE, file -> has(file, CHANGES))),
+                        checkInput ->
+                                matching(
+                                        pki(checkInput),
+                                        CERTIFICATE,
+                                        file -> hasAnyPermission(file, GROUP_AND_OTHER_WRITE))),
                 new SecurityCheck(
                         "1.1.21",
-                        "only their owner reads private keys",
+                        "private keys are readable only by their owner",
                         Result.FAIL,
-                        CLOSE_FILE,
-                        evidence -> open(pki(evidence), KEY)),
+                        CHMOD_ADVICE,
+                        checkInput -> accessibleToOthers(pki(checkInput), KEY)),
                 new SecurityCheck(
                         "2.7",
-                        "the store has a certificate authority of its own",
+                        "the store has its own certificate authority",
                         Result.FAIL,
-                        "whoever has a certificate of the cluster may write into the store: replace"
-                                + " %s",
-                        FileChecks::sharedAuthority),
+                        "any holder of a cluster certificate can write to the store: replace %s",
+                        FileChecks::sharedCa),
                 new SecurityCheck(
                         "4.2.10",
-                        "certificates hold for another month",
+                        "certificates are valid for another month",
                         Result.WARN,
-                        "run ./kaptan down and ./kaptan up, which renew %s",
-                        evidence ->
+                        "run ./kaptan down and ./kaptan up to renew %s",
+                        checkInput ->
                                 matching(
-                                        pki(evidence),
+                                        pki(checkInput),
                                         CERTIFICATE,
-                                        file -> endsBefore(file, evidence.now().plus(RENEWAL)))),
+                                        file ->
+                                                expiresBefore(
+                                                        file, checkInput.now().plus(RENEWAL)))),
                 new SecurityCheck(
                         "4.1.5",
-                        "only their owner reads the kubeconfigs of nodes",
+                        "node kubeconfigs are readable only by their owner",
                         Result.FAIL,
-                        CLOSE_FILE,
-                        evidence -> open(evidence.directory(), OF_NODES)));
+                        CHMOD_ADVICE,
+                        checkInput ->
+                                accessibleToOthers(checkInput.directory(), NODE_KUBECONFIGS)));
     }
 
-    private static Path pki(CheckInput evidence) {
-        return evidence.directory().resolve("pki");
+    private static Path pki(CheckInput checkInput) {
+        return checkInput.directory().resolve("pki");
     }
 
-    /** A closed directory around them keeps others out as well. */
-    private static List<String> openStores(CheckInput evidence) {
-        return has(evidence.directory(), OF_OTHERS)
-                ? matching(evidence.directory(), STORE, file -> has(file, OF_OTHERS))
+    /** A parent directory that others cannot access is also sufficient. */
+    private static List<String> accessibleStores(CheckInput checkInput) {
+        return hasAnyPermission(checkInput.directory(), GROUP_AND_OTHER_ACCESS)
+                ? matching(
+                        checkInput.directory(),
+                        STORE,
+                        file -> hasAnyPermission(file, GROUP_AND_OTHER_ACCESS))
                 : List.of();
     }
 
-    private static List<String> sharedAuthority(CheckInput evidence) {
-        Path own = pki(evidence).resolve("etcd/ca.crt");
+    private static List<String> sharedCa(CheckInput checkInput) {
+        Path own = pki(checkInput).resolve("etcd/ca.crt");
         try {
-            return Files.exists(own) && Files.mismatch(own, pki(evidence).resolve("ca.crt")) < 0
+            return Files.exists(own) && Files.mismatch(own, pki(checkInput).resolve("ca.crt")) < 0
                     ? List.of(own.toString())
                     : List.of();
         } catch (IOException e) {
@@ -147,7 +160,7 @@ final class FileChecks {
         }
     }
 
-    private static boolean endsBefore(Path file, Instant time) {
+    private static boolean expiresBefore(Path file, Instant time) {
         try (var text = Files.newInputStream(file)) {
             var certificate =
                     (X509Certificate)
@@ -160,15 +173,17 @@ final class FileChecks {
         }
     }
 
-    private static List<String> open(Path directory, Pattern name) {
-        return matching(directory, name, file -> has(file, OF_OTHERS));
+    private static List<String> accessibleToOthers(Path directory, Pattern name) {
+        return matching(directory, name, file -> hasAnyPermission(file, GROUP_AND_OTHER_ACCESS));
     }
 
-    private static List<String> foreign(CheckInput evidence, Path directory, Pattern name) {
-        return matching(directory, name, file -> !owner(file).equals(evidence.owner()));
+    private static List<String> ownedByOthers(CheckInput checkInput, Path directory, Pattern name) {
+        return matching(directory, name, file -> !owner(file).equals(checkInput.owner()));
     }
 
-    /** Files and directories below a directory, those of the store's members at its top only. */
+    /**
+     * Returns the matching files and directories; store member directories are not descended into.
+     */
     private static List<String> matching(Path directory, Pattern name, Predicate<Path> wrong) {
         int depth = directory.endsWith("pki") ? Integer.MAX_VALUE : 1;
         var found = new ArrayList<String>();
@@ -183,7 +198,7 @@ final class FileChecks {
         return found;
     }
 
-    private static boolean has(Path file, Set<PosixFilePermission> any) {
+    private static boolean hasAnyPermission(Path file, Set<PosixFilePermission> any) {
         try {
             return Files.getPosixFilePermissions(file).stream().anyMatch(any::contains);
         } catch (IOException e) {

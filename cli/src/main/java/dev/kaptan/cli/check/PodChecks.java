@@ -13,15 +13,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Pods that reach out of their containers. A Namespace that is labelled {@code privileged} says
- * that this is wanted there.
- */
+/** Checks for Pods with access to their node. Namespaces labeled {@code privileged} are exempt. */
 final class PodChecks {
 
     private static final String ENFORCE = "pod-security.kubernetes.io/enforce";
 
-    private static final String LESS =
+    private static final String ADVICE =
             "change %s, or label its namespace " + ENFORCE + "=privileged";
 
     private PodChecks() {}
@@ -30,48 +27,48 @@ final class PodChecks {
         return List.of(
                 new SecurityCheck(
                         "5.2.1",
-                        "namespaces with Pods have a security level",
+                        "namespaces with Pods enforce a Pod Security level",
                         Result.WARN,
                         "kubectl label namespace %s " + ENFORCE + "=baseline",
                         PodChecks::withoutLevel),
                 check("5.2.2", "no container is privileged", PodChecks::isPrivileged),
                 check(
                         "5.2.3",
-                        "no Pod sees the processes of its node",
+                        "no Pod uses the host PID namespace",
                         pod -> isTrue(pod.getSpec().getHostPID())),
                 check(
                         "5.2.4",
-                        "no Pod shares memory with its node",
+                        "no Pod uses the host IPC namespace",
                         pod -> isTrue(pod.getSpec().getHostIPC())),
                 check(
                         "5.2.5",
-                        "no Pod uses the network of its node",
+                        "no Pod uses the host network",
                         pod -> isTrue(pod.getSpec().getHostNetwork())),
-                check("5.2.12", "no Pod mounts files of its node", PodChecks::mountsHost),
-                check("5.2.13", "no Pod takes ports of its node", PodChecks::takesPorts),
+                check("5.2.12", "no Pod uses hostPath volumes", PodChecks::usesHostPath),
+                check("5.2.13", "no Pod uses host ports", PodChecks::usesHostPorts),
                 new SecurityCheck(
                         "5.3.2",
                         "namespaces with Pods have a NetworkPolicy",
                         Result.WARN,
-                        "say who may reach the Pods of %s",
+                        "add a NetworkPolicy for the Pods in %s",
                         PodChecks::withoutPolicy));
     }
 
-    private static SecurityCheck check(String number, String title, Predicate<Pod> reachesOut) {
+    private static SecurityCheck check(String number, String title, Predicate<Pod> violates) {
         return new SecurityCheck(
                 number,
                 title,
                 Result.FAIL,
-                LESS,
-                evidence -> {
-                    Set<String> wanted =
-                            evidence.objects().namespaces().stream()
+                ADVICE,
+                checkInput -> {
+                    Set<String> desired =
+                            checkInput.objects().namespaces().stream()
                                     .filter(each -> level(each).equals("privileged"))
                                     .map(each -> each.getMetadata().getName())
                                     .collect(Collectors.toSet());
-                    return evidence.objects().pods().stream()
-                            .filter(pod -> !wanted.contains(pod.getMetadata().getNamespace()))
-                            .filter(reachesOut)
+                    return checkInput.objects().pods().stream()
+                            .filter(pod -> !desired.contains(pod.getMetadata().getNamespace()))
+                            .filter(violates)
                             .map(pod ->
                                     pod.getMetadata().getNamespace()
                                             + "/"
@@ -96,11 +93,11 @@ final class PodChecks {
                                 && isTrue(each.getSecurityContext().getPrivileged()));
     }
 
-    private static boolean mountsHost(Pod pod) {
+    private static boolean usesHostPath(Pod pod) {
         return pod.getSpec().getVolumes().stream().anyMatch(each -> each.getHostPath() != null);
     }
 
-    private static boolean takesPorts(Pod pod) {
+    private static boolean usesHostPorts(Pod pod) {
         return !isTrue(pod.getSpec().getHostNetwork())
                 && containers(pod)
                         .flatMap(each -> each.getPorts().stream())
@@ -112,28 +109,28 @@ final class PodChecks {
         return labels == null ? "" : labels.getOrDefault(ENFORCE, "");
     }
 
-    private static Stream<Namespace> used(CheckInput evidence) {
+    private static Stream<Namespace> namespacesWithPods(CheckInput checkInput) {
         Set<String> names =
-                evidence.objects().pods().stream()
+                checkInput.objects().pods().stream()
                         .map(pod -> pod.getMetadata().getNamespace())
                         .collect(Collectors.toSet());
-        return evidence.objects().namespaces().stream()
+        return checkInput.objects().namespaces().stream()
                 .filter(each -> names.contains(each.getMetadata().getName()));
     }
 
-    private static List<String> withoutLevel(CheckInput evidence) {
-        return used(evidence)
+    private static List<String> withoutLevel(CheckInput checkInput) {
+        return namespacesWithPods(checkInput)
                 .filter(each -> level(each).isEmpty())
                 .map(each -> each.getMetadata().getName())
                 .toList();
     }
 
-    private static List<String> withoutPolicy(CheckInput evidence) {
+    private static List<String> withoutPolicy(CheckInput checkInput) {
         Set<String> covered =
-                evidence.objects().networkPolicies().stream()
+                checkInput.objects().networkPolicies().stream()
                         .map(each -> each.getMetadata().getNamespace())
                         .collect(Collectors.toSet());
-        return used(evidence)
+        return namespacesWithPods(checkInput)
                 .map(each -> each.getMetadata().getName())
                 .filter(name -> !covered.contains(name))
                 .toList();

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Who has more rights than anybody needs. What every cluster has from its start is left out. */
+/** Checks for excessive RBAC permissions. Built-in roles and bindings are ignored. */
 final class RbacChecks {
 
-    private static final String REVIEW = "remove what nobody needs: %s";
+    private static final String REVIEW_ADVICE = "remove the bindings that are not needed: %s";
 
-    /** Groups of users that nobody has chosen one by one. */
-    private static final Set<String> EVERYBODY =
+    /** Groups that users belong to automatically. */
+    private static final Set<String> BROAD_GROUPS =
             Set.of("system:authenticated", "system:unauthenticated", "system:serviceaccounts");
 
-    /** Whoever runs all controllers as this user has to give it their rights. */
-    private static final String CONTROLLERS = "system:kube-controller-manager";
+    /** If all controllers run as this user, it needs the permissions of all of them. */
+    private static final String CONTROLLER_MANAGER_USER = "system:kube-controller-manager";
 
     private RbacChecks() {}
 
@@ -28,122 +28,139 @@ final class RbacChecks {
         return List.of(
                 new SecurityCheck(
                         "1.3.3",
-                        "controllers act as accounts of their own",
+                        "controllers use their own service accounts",
                         Result.FAIL,
-                        "take the user " + CONTROLLERS + " out of %s",
-                        RbacChecks::ofAllControllers),
+                        "remove the user " + CONTROLLER_MANAGER_USER + " from %s",
+                        RbacChecks::controllerManagerBindings),
                 new SecurityCheck(
                         "5.1.1",
-                        "few have the role cluster-admin",
+                        "use of the cluster-admin role is limited",
                         Result.WARN,
-                        REVIEW,
-                        evidence -> names(evidence, grant -> grant.role().equals("cluster-admin"))),
+                        REVIEW_ADVICE,
+                        checkInput ->
+                                bindingNames(
+                                        checkInput,
+                                        resolvedBinding ->
+                                                resolvedBinding.role().equals("cluster-admin"))),
                 new SecurityCheck(
                         "5.1.2",
-                        "no role lets everybody read Secrets",
+                        "no role allows all users to read Secrets",
                         Result.FAIL,
-                        REVIEW,
-                        evidence -> toEverybody(evidence, asked("get", "", "secrets", ""))),
+                        REVIEW_ADVICE,
+                        checkInput ->
+                                grantedToBroadGroups(
+                                        checkInput, resourceRequest("get", "", "secrets", ""))),
                 new SecurityCheck(
                         "5.1.3",
-                        "roles name what they allow",
+                        "roles do not use wildcards",
                         Result.WARN,
-                        "name verbs and resources instead of * in %s",
-                        evidence -> evidence.objects().grants().unbounded()),
+                        "list verbs and resources instead of * in %s",
+                        checkInput -> checkInput.objects().rbacSnapshot().wildcardRoles()),
                 new SecurityCheck(
                         "5.1.4",
-                        "no role lets everybody create Pods",
+                        "no role allows all users to create Pods",
                         Result.FAIL,
-                        REVIEW,
-                        evidence -> toEverybody(evidence, asked("create", "", "pods", ""))),
+                        REVIEW_ADVICE,
+                        checkInput ->
+                                grantedToBroadGroups(
+                                        checkInput, resourceRequest("create", "", "pods", ""))),
                 new SecurityCheck(
                         "5.1.5",
                         "default service accounts have no roles",
                         Result.FAIL,
-                        "give the Pods that need it a service account of their own instead of %s",
-                        evidence ->
-                                names(
-                                        evidence,
-                                        grant ->
-                                                grant.subjects().stream()
-                                                        .anyMatch(RbacChecks::isDefault))),
+                        "give the Pods that need permissions their own service account instead of"
+                                + " %s",
+                        checkInput ->
+                                bindingNames(
+                                        checkInput,
+                                        resolvedBinding ->
+                                                resolvedBinding.subjects().stream()
+                                                        .anyMatch(
+                                                                RbacChecks
+                                                                        ::isDefaultServiceAccount))),
                 allowing(
                         "5.1.8",
-                        "few may act as others or hand on rights they lack",
-                        asked("impersonate", "", "users", ""),
-                        asked("bind", "rbac.authorization.k8s.io", "clusterroles", ""),
-                        asked("escalate", "rbac.authorization.k8s.io", "clusterroles", "")),
+                        "use of impersonate, bind and escalate is limited",
+                        resourceRequest("impersonate", "", "users", ""),
+                        resourceRequest("bind", "rbac.authorization.k8s.io", "clusterroles", ""),
+                        resourceRequest(
+                                "escalate", "rbac.authorization.k8s.io", "clusterroles", "")),
                 allowing(
                         "5.1.10",
-                        "few reach the agents of nodes",
-                        asked("get", "", "nodes", "proxy"),
-                        asked("create", "", "nodes", "proxy")),
+                        "access to the proxy subresource of nodes is limited",
+                        resourceRequest("get", "", "nodes", "proxy"),
+                        resourceRequest("create", "", "nodes", "proxy")),
                 allowing(
                         "5.1.11",
-                        "few approve certificates",
-                        asked(
+                        "access to certificate approval is limited",
+                        resourceRequest(
                                 "update",
                                 "certificates.k8s.io",
                                 "certificatesigningrequests",
                                 "approval")),
                 allowing(
                         "5.1.12",
-                        "few may change webhooks of admission",
-                        asked(
+                        "access to admission webhook configurations is limited",
+                        resourceRequest(
                                 "create",
                                 "admissionregistration.k8s.io",
                                 "mutatingwebhookconfigurations",
                                 "")));
     }
 
-    private static List<String> ofAllControllers(CheckInput evidence) {
-        var request = asked("create", "", "pods", "");
-        return evidence.objects().grants().all().stream()
-                .filter(grant -> grant.isOf(CONTROLLERS, List.of()) && grant.allows(request))
+    private static List<String> controllerManagerBindings(CheckInput checkInput) {
+        var request = resourceRequest("create", "", "pods", "");
+        return checkInput.objects().rbacSnapshot().all().stream()
+                .filter(resolvedBinding ->
+                        resolvedBinding.appliesTo(CONTROLLER_MANAGER_USER, List.of())
+                                && resolvedBinding.allows(request))
                 .map(ResolvedBinding::name)
                 .toList();
     }
 
-    /** Administrators, whom another check names, may do all of it. */
+    /** Ignores cluster-admin bindings, which allow everything and are reported by another check. */
     private static SecurityCheck allowing(String number, String title, RequestInfo... requests) {
         return new SecurityCheck(
                 number,
                 title,
                 Result.WARN,
-                REVIEW,
-                evidence ->
-                        names(
-                                evidence,
-                                grant ->
-                                        !grant.role().equals("cluster-admin")
+                REVIEW_ADVICE,
+                checkInput ->
+                        bindingNames(
+                                checkInput,
+                                resolvedBinding ->
+                                        !resolvedBinding.role().equals("cluster-admin")
                                                 && List.of(requests).stream()
-                                                        .anyMatch(grant::allows)));
+                                                        .anyMatch(resolvedBinding::allows)));
     }
 
-    private static RequestInfo asked(String verb, String group, String plural, String part) {
+    private static RequestInfo resourceRequest(
+            String verb, String group, String plural, String part) {
         return new RequestInfo(true, verb, "", group, "*", "", plural, part, "");
     }
 
-    private static List<String> toEverybody(CheckInput evidence, RequestInfo request) {
-        return names(
-                evidence,
-                grant ->
-                        grant.subjects().stream().anyMatch(RbacChecks::isEverybody)
-                                && grant.allows(request));
+    private static List<String> grantedToBroadGroups(CheckInput checkInput, RequestInfo request) {
+        return bindingNames(
+                checkInput,
+                resolvedBinding ->
+                        resolvedBinding.subjects().stream().anyMatch(RbacChecks::isBroadGroup)
+                                && resolvedBinding.allows(request));
     }
 
-    private static boolean isEverybody(Subject subject) {
-        return subject.getKind().equals("Group") && EVERYBODY.contains(subject.getName());
+    private static boolean isBroadGroup(Subject subject) {
+        return subject.getKind().equals("Group") && BROAD_GROUPS.contains(subject.getName());
     }
 
-    private static boolean isDefault(Subject subject) {
+    private static boolean isDefaultServiceAccount(Subject subject) {
         return subject.getKind().equals("ServiceAccount") && subject.getName().equals("default");
     }
 
-    /** The bindings that people made. */
-    private static List<String> names(CheckInput evidence, Predicate<ResolvedBinding> wanted) {
-        return evidence.objects().grants().all().stream()
-                .filter(grant -> !grant.builtIn() && wanted.test(grant))
+    /** Returns the names of the matching user-created bindings. */
+    private static List<String> bindingNames(
+            CheckInput checkInput, Predicate<ResolvedBinding> filter) {
+        return checkInput.objects().rbacSnapshot().all().stream()
+                .filter(resolvedBinding ->
+                        !resolvedBinding.builtIn() && filter.test(resolvedBinding))
                 .map(ResolvedBinding::name)
                 .toList();
     }

@@ -6,30 +6,30 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Looks for what should not be.
+ * One check of the CIS Kubernetes Benchmark.
  *
- * @param otherwise the result where anything is found
- * @param advice with {@code %s} for what was found
+ * @param severity the result if any offenders are found
+ * @param advice the remediation, with {@code %s} for the offenders
  */
 record SecurityCheck(
         String number,
         String title,
-        Result otherwise,
+        Result severity,
         String advice,
         Function<CheckInput, List<String>> offenders) {
 
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_LISTED = 3;
 
-    CheckFinding on(CheckInput evidence) {
-        List<String> found = offenders.apply(evidence);
+    CheckFinding run(CheckInput checkInput) {
+        List<String> found = offenders.apply(checkInput);
         return found.isEmpty()
                 ? new CheckFinding(number, title, Result.PASS, "")
-                : new CheckFinding(number, title, otherwise, advice.formatted(named(found)));
+                : new CheckFinding(number, title, severity, advice.formatted(summarize(found)));
     }
 
-    private static String named(List<String> found) {
-        String first = String.join(", ", found.subList(0, Math.min(found.size(), MOST_NAMED)));
-        int others = found.size() - MOST_NAMED;
+    private static String summarize(List<String> found) {
+        String first = String.join(", ", found.subList(0, Math.min(found.size(), MAX_LISTED)));
+        int others = found.size() - MAX_LISTED;
         return others > 0 ? first + " and " + others + " more" : first;
     }
 }

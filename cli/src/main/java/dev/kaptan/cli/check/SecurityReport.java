@@ -7,15 +7,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All findings, by their numbers. */
+/** The findings of all security checks, sorted by check number. */
 public record SecurityReport(List<CheckFinding> findings) {
 
     public SecurityReport {
         findings = List.copyOf(findings);
     }
 
-    public static SecurityReport of(CheckInput evidence) {
-        return new SecurityReport(checks().map(check -> check.on(evidence)).toList());
+    public static SecurityReport of(CheckInput checkInput) {
+        return new SecurityReport(checks().map(check -> check.run(checkInput)).toList());
     }
 
     static Stream<SecurityCheck> checks() {
@@ -24,7 +24,7 @@ public record SecurityReport(List<CheckFinding> findings) {
                 .sorted(Comparator.comparing(SecurityCheck::number, SecurityReport::compare));
     }
 
-    /** By each part's value: 1.1.9 before 1.1.10. */
+    /** Compares each part numerically, so that 1.1.9 comes before 1.1.10. */
     private static int compare(String one, String other) {
         return Arrays.compare(parts(one), parts(other));
     }
@@ -33,7 +33,7 @@ public record SecurityReport(List<CheckFinding> findings) {
         return Stream.of(number.split("\\.")).mapToInt(Integer::parseInt).toArray();
     }
 
-    /** Whether no check failed; warnings are allowed. */
+    /** Returns whether no check failed; warnings are allowed. */
     public boolean passed() {
         return findings.stream().noneMatch(each -> each.result() == Result.FAIL);
     }

@@ -7,19 +7,22 @@ import java.net.Socket;
 import java.security.SecureRandom;
 
 /**
- * Offers a server an outdated version of TLS. Java's own client refuses to do so, which is why the
- * first message (RFC 4346, 7.4.1.2) is written by hand.
+ * Tests whether a server accepts an outdated TLS version. Java's client cannot offer one, so the
+ * ClientHello (RFC 4346, 7.4.1.2) is built by hand.
  */
 final class TlsProbe {
 
-    /** The minor numbers on the wire of TLS 1.0 and 1.1. */
+    /** The minor version numbers of TLS 1.0 and 1.1 on the wire. */
     private static final int[] OUTDATED = {1, 2};
 
     private static final int HANDSHAKE = 0x16;
     private static final int MAJOR = 3;
     private static final int TIMEOUT_MILLIS = 5000;
 
-    /** With ECDSA and RSA certificates, and none at all in case nothing else is left. */
+    /**
+     * Cipher suites for ECDSA and RSA certificates, followed by a signaling value that is not a
+     * real suite.
+     */
     private static final int[] SUITES = {
         0xc009, 0xc00a, 0xc013, 0xc014, 0x002f, 0x0035, 0x000a, 0x00ff
     };
@@ -31,28 +34,28 @@ final class TlsProbe {
 
     private TlsProbe() {}
 
-    /** Whether the server goes on with such a handshake. One that cannot be reached does not. */
-    static boolean takesOutdated(InetSocketAddress server) {
+    /** Returns whether the server continues such a handshake; false if it is unreachable. */
+    static boolean acceptsOutdatedTls(InetSocketAddress server) {
         for (int minor : OUTDATED) {
-            if (takes(server, minor)) {
+            if (accepts(server, minor)) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean takes(InetSocketAddress server, int minor) {
+    private static boolean accepts(InetSocketAddress server, int minor) {
         try (var socket = new Socket()) {
             socket.connect(server, TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.getOutputStream().write(hello(minor));
+            socket.getOutputStream().write(clientHello(minor));
             return socket.getInputStream().read() == HANDSHAKE;
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             return false;
         }
     }
 
-    private static byte[] hello(int minor) {
+    private static byte[] clientHello(int minor) {
         var random = new byte[32];
         new SecureRandom().nextBytes(random);
         var body = new ByteArrayOutputStream();
@@ -60,28 +63,28 @@ final class TlsProbe {
         body.write(minor);
         body.writeBytes(random);
         body.write(0); // no session
-        number(body, SUITES.length * 2);
+        writeUint16(body, SUITES.length * 2);
         for (int suite : SUITES) {
-            number(body, suite);
+            writeUint16(body, suite);
         }
         body.write(1);
         body.write(0); // no compression
-        number(body, EXTENSIONS.length);
+        writeUint16(body, EXTENSIONS.length);
         body.writeBytes(EXTENSIONS);
 
         var message = new ByteArrayOutputStream();
         message.write(HANDSHAKE);
         message.write(MAJOR);
         message.write(1);
-        number(message, body.size() + 4);
+        writeUint16(message, body.size() + 4);
         message.write(1); // ClientHello
         message.write(0);
-        number(message, body.size());
+        writeUint16(message, body.size());
         message.writeBytes(body.toByteArray());
         return message.toByteArray();
     }
 
-    private static void number(ByteArrayOutputStream out, int value) {
+    private static void writeUint16(ByteArrayOutputStream out, int value) {
         out.write(value >> 8);
         out.write(value);
     }

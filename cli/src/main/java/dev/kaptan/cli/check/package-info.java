@@ -1,6 +1,6 @@
 /**
- * Compares a running cluster with the checks of the CIS Kubernetes Benchmark that apply to it. It
- * looks at files, objects and answers, and changes nothing.
+ * Runs the applicable checks of the CIS Kubernetes Benchmark against a running cluster. The checks
+ * inspect files, objects and responses, and change nothing.
  */
 @NullMarked
 package dev.kaptan.cli.check;

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells a joined machine of all API servers of its cluster, and remembers them in the file {@code
- * api-servers}: the one that it joined by may be gone at its next start.
+ * Discovers all API servers of the cluster for a joined node and saves them in the file {@code
+ * api-servers}, because the server used for the join may be gone at the next start.
  */
 public final class ApiServerDiscovery implements AutoCloseable {
 
@@ -38,7 +38,7 @@ public final class ApiServerDiscovery implements AutoCloseable {
         this.file = file(dataDirectory);
         this.relay = relay;
         this.client = ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "api-servers");
-        this.thread = Thread.ofVirtual().name("api-servers").start(this::follow);
+        this.thread = Thread.ofVirtual().name("api-servers").start(this::poll);
     }
 
     private static Path file(Path dataDirectory) {
@@ -46,24 +46,27 @@ public final class ApiServerDiscovery implements AutoCloseable {
     }
 
     /**
-     * @param joined the server that the machine joined by
+     * Returns the saved API servers, or the join server if none are saved.
+     *
+     * @param joinServer the server that the node used to join
      */
-    public static List<URI> remembered(Path dataDirectory, String joined) throws IOException {
+    public static List<URI> readSaved(Path dataDirectory, String joinServer) throws IOException {
         var file = file(dataDirectory);
         return Files.exists(file)
                 ? Files.readAllLines(file).stream().map(URI::create).toList()
-                : List.of(URI.create(joined));
+                : List.of(URI.create(joinServer));
     }
 
-    /** Keeps the relay's servers those of the cluster until it is closed. */
-    public static ApiServerDiscovery follow(Path dataDirectory, ApiServerRelay relay, Path kubeconfig) {
+    /** Keeps the relay's server list in sync with the cluster's API servers until closed. */
+    public static ApiServerDiscovery poll(
+            Path dataDirectory, ApiServerRelay relay, Path kubeconfig) {
         return new ApiServerDiscovery(dataDirectory, relay, kubeconfig);
     }
 
-    private void follow() {
+    private void poll() {
         try {
             while (true) {
-                look();
+                refresh();
                 Thread.sleep(PERIOD);
             }
         } catch (InterruptedException ended) {
@@ -71,32 +74,34 @@ public final class ApiServerDiscovery implements AutoCloseable {
         }
     }
 
-    private void look() {
+    private void refresh() {
         try {
             var found = find(client);
             if (!found.isEmpty() && !Set.copyOf(found).equals(Set.copyOf(relay.servers()))) {
-                relay.use(found);
+                relay.setServers(found);
                 write(file, found);
             }
         } catch (KubernetesClientException | IOException e) {
-            LOG.debug("the API servers stay those of before: {}", e.getMessage());
+            LOG.debug(
+                    "Failed to refresh the list of API servers, keeping the previous one: {}",
+                    e.getMessage());
         }
     }
 
     /**
-     * Remembers the servers of a cluster that the machine has just joined. If they cannot be asked,
-     * the machine has joined all the same, and asks again when it runs.
+     * Saves the API servers of a cluster that this node has just joined. If the request fails, the
+     * join still succeeds and the node retries when it runs.
      *
-     * @param kubeconfig of the machine's node
+     * @param kubeconfig the node's kubeconfig
      */
-    public static void remember(Path dataDirectory, Path kubeconfig) {
+    public static void discoverAndSave(Path dataDirectory, Path kubeconfig) {
         try (var client = ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "join")) {
             var found = find(client);
             if (!found.isEmpty()) {
                 write(file(dataDirectory), found);
             }
         } catch (KubernetesClientException | IOException e) {
-            LOG.warn("the cluster's other API servers are not known yet: {}", e.getMessage());
+            LOG.warn("Failed to discover the cluster's other API servers: {}", e.getMessage());
         }
     }
 
@@ -123,7 +128,7 @@ public final class ApiServerDiscovery implements AutoCloseable {
                 .toList();
     }
 
-    /** The file appears whole. */
+    /** Writes the file atomically. */
     private static void write(Path file, List<URI> servers) throws IOException {
         var scratch = file.resolveSibling("api-servers.new");
         Files.write(scratch, servers.stream().map(URI::toString).toList());

@@ -30,11 +30,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A standalone cluster from its data directory to its end; one a process. */
+/**
+ * Runs a standalone cluster, from locking its data directory to shutdown. There is one per process.
+ */
 public final class ClusterProcess {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterProcess.class);
-    private static final Duration LOOKS = Duration.ofHours(12);
+    private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofHours(12);
 
     private ClusterOptions options;
     private final StopSignal stop = new StopSignal();
@@ -43,39 +45,41 @@ public final class ClusterProcess {
         this.options = options;
     }
 
-    /** What to do once the API answers and the nodes have reported. */
+    /** Called once the API server responds and the nodes have reported their status. */
     public interface ReadyCallback {
-        void ready(ClusterPki pki, ClusterReadiness readiness) throws IOException, InterruptedException;
+        void onReady(ClusterPki pki, ClusterReadiness readiness)
+                throws IOException, InterruptedException;
     }
 
     /**
-     * Runs until {@link #stop} is called or the process is told to end (TERM, INT).
+     * Runs until {@link #stop} is called or the process receives SIGTERM or SIGINT.
+     *
      * @throws dev.kaptan.cli.startup.StartupException if the cluster does not become ready
      */
-    public void run(ReadyCallback whenReady) throws IOException, InterruptedException {
+    public void run(ReadyCallback readyCallback) throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(options.dataDirectory());
                 var heartbeat = Heartbeat.start()) {
             ListenPorts.requireFree(options);
             var pki = prepare(directory);
             try (var engine = EngineStarter.of(options);
                     var requests = LauncherRequests.of(directory.path())) {
-                var next = serve(pki, engine, requests, heartbeat, whenReady);
-                while (next != null) {
-                    var answer = carryOut(next, requests);
-                    next =
+                var restartReason = serve(pki, engine, requests, heartbeat, readyCallback);
+                while (restartReason != null) {
+                    var response = execute(restartReason, requests);
+                    restartReason =
                             serve(
                                     pki,
                                     engine,
                                     requests,
                                     heartbeat,
                                     (keys, readiness) -> {
-                                        whenReady.ready(keys, readiness);
-                                        answer.run();
+                                        readyCallback.onReady(keys, readiness);
+                                        response.run();
                                     });
                 }
             }
         } finally {
-            stop.stopped();
+            stop.markStopped();
         }
     }
 
@@ -83,157 +87,167 @@ public final class ClusterProcess {
         return new Snapshots(options.dataDirectory());
     }
 
-    /** A request for which the services have to start again. */
+    /** The reason why the services must restart. */
     private sealed interface RestartReason {
 
         /**
-         * For another state.
+         * Restart to load a snapshot.
          *
-         * @param revision that the store had reached by then
+         * @param revision the store's revision at the time of the request
          */
-        record LoadSnapshot(LauncherRequests.Request request, long revision) implements RestartReason {}
+        record LoadSnapshot(LauncherRequests.Request request, long revision)
+                implements RestartReason {}
 
-        /** For a store and an API that other machines can join. */
-        record EnableJoin(LauncherRequests.Request request, ControlPlaneConfig plane) implements RestartReason {}
+        /** Restart with a store and an API server that other control plane nodes can join. */
+        record EnableJoin(LauncherRequests.Request request, ControlPlaneConfig plane)
+                implements RestartReason {}
 
-        /** With new certificates. */
+        /** Restart with renewed certificates. */
         record CertificatesRenewed() implements RestartReason {}
     }
 
     /**
-     * Carries out a request while the services are stopped.
+     * Executes a request while the services are stopped.
      *
-     * @return the answer, for when they run again
+     * @return an action that sends the response once they run again
      */
-    private Runnable carryOut(RestartReason next, LauncherRequests requests) throws IOException {
-        return switch (next) {
-            case RestartReason.LoadSnapshot load -> replace(load, requests);
+    private Runnable execute(RestartReason restartReason, LauncherRequests requests)
+            throws IOException {
+        return switch (restartReason) {
+            case RestartReason.LoadSnapshot load -> replaceStore(load, requests);
             case RestartReason.CertificatesRenewed _ -> () -> {};
             case RestartReason.EnableJoin(var request, var plane) -> {
                 plane.write(options.dataDirectory());
                 options = options.with(plane);
-                yield () -> requests.succeeded(request, "");
+                yield () -> requests.succeed(request, "");
             }
         };
     }
 
     /**
-     * Replaces the store. If that fails, as on a full disk, the cluster goes on with the state of
-     * before.
+     * Replaces the store with a snapshot. If that fails, for example on a full disk, the cluster
+     * keeps its previous state.
      */
-    private Runnable replace(RestartReason.LoadSnapshot load, LauncherRequests requests) throws IOException {
+    private Runnable replaceStore(RestartReason.LoadSnapshot load, LauncherRequests requests)
+            throws IOException {
         var request = load.request();
         try {
             var loaded = snapshots().load(request.name(), load.revision());
-            return () -> requests.succeeded(request, loaded);
+            return () -> requests.succeed(request, loaded);
         } catch (IOException | RuntimeException e) {
             new StagedDirectories(options.dataDirectory(), DataDirectoryLayout.STORES).finish();
-            return () -> requests.refused(request, e);
+            return () -> requests.reject(request, e);
         }
     }
 
-    /** Runs the services until they are to end, or to go on with another state. */
+    /** Runs the services until shutdown, or until they must restart with another state. */
     private @Nullable RestartReason serve(
             ClusterPki pki,
             EngineStarter engine,
             LauncherRequests requests,
             Heartbeat heartbeat,
-            ReadyCallback whenReady)
+            ReadyCallback readyCallback)
             throws IOException, InterruptedException {
         var start = Instant.now();
-        var next = new AtomicReference<@Nullable RestartReason>();
+        var restartReason = new AtomicReference<@Nullable RestartReason>();
         try (var cluster = StandaloneCluster.start(options, pki)) {
-            stop.allow(cluster.stopTime());
-            expectOthers();
-            stop.orUntil(() -> {
+            stop.extendTimeout(cluster.stopTime());
+            recordPeersExpected();
+            stop.runUntilStopped(() -> {
                 engine.await();
-                whenReady.ready(pki, ClusterReadiness.await(pki, options, start));
+                readyCallback.onReady(pki, ClusterReadiness.await(pki, options, start));
             });
             try (var keeper =
                             options.controlPlane() == null
                                     ? HeapShrinker.startWithoutPeers()
                                     : HeapShrinker.start();
                     var liveness = new ApiServerLivenessCheck(pki.kubeconfig("kubeconfig"));
-                    var probe = heartbeat.require(liveness)) {
-                stop.orUntil(() -> next.set(answer(pki, requests, cluster)));
+                    var probe = heartbeat.registerProbe(liveness)) {
+                stop.runUntilStopped(
+                        () -> restartReason.set(handleRequests(pki, requests, cluster)));
             }
-            rememberOthers(cluster);
+            savePeers(cluster);
         }
-        return next.get();
+        return restartReason.get();
     }
 
-    private void expectOthers() throws IOException {
+    private void recordPeersExpected() throws IOException {
         var plane = ControlPlaneConfig.read(options.dataDirectory());
         if (plane != null) {
             plane.expectingOthers(options.statePort()).write(options.dataDirectory());
         }
     }
 
-    /** Without them this machine could not leave them once it has stopped. */
-    private void rememberOthers(StandaloneCluster cluster) throws IOException {
+    /**
+     * Saves the other store members, which this node needs in order to leave the cluster while
+     * stopped.
+     */
+    private void savePeers(StandaloneCluster cluster) throws IOException {
         var plane = ControlPlaneConfig.read(options.dataDirectory());
         if (plane != null && !plane.joining()) {
             plane.joined(cluster.otherMembers()).write(options.dataDirectory());
         }
     }
 
-    /** Answers requests until one needs a new start, or new certificates do. */
-    private RestartReason answer(ClusterPki pki, LauncherRequests requests, StandaloneCluster cluster)
+    /** Handles requests until a request or a certificate renewal requires a restart. */
+    private RestartReason handleRequests(
+            ClusterPki pki, LauncherRequests requests, StandaloneCluster cluster)
             throws InterruptedException {
-        while (!renewed(pki, cluster)) {
-            var request = requests.await(LOOKS);
+        while (!renewCertificates(pki, cluster)) {
+            var request = requests.await(CERTIFICATE_CHECK_INTERVAL);
             if (request == null) {
                 continue;
             }
             try {
-                var next = answer(request, pki, requests);
-                if (next != null) {
-                    return next;
+                var restartReason = handleRequests(request, pki, requests);
+                if (restartReason != null) {
+                    return restartReason;
                 }
             } catch (IOException | RuntimeException e) {
-                requests.refused(request, e);
+                requests.reject(request, e);
             }
         }
         return new RestartReason.CertificatesRenewed();
     }
 
-    private @Nullable RestartReason answer(
+    private @Nullable RestartReason handleRequests(
             LauncherRequests.Request request, ClusterPki pki, LauncherRequests requests)
             throws IOException {
         if (request.action().equals("open")) {
             if (options.controlPlane() == null) {
                 return new RestartReason.EnableJoin(request, ControlPlaneExpansion.of(options));
             }
-            requests.succeeded(request, "");
+            requests.succeed(request, "");
             return null;
         }
         if (options.etcd() != null) {
             throw new IllegalArgumentException(
-                    "the store of this cluster is an etcd of yours: etcdctl snapshot saves it");
+                    "this cluster uses an external etcd: save it with etcdctl snapshot");
         }
         try (var store = StoreClient.of(options.store(pki))) {
             if (request.action().equals("load")) {
-                ControlPlaneConfig.refuse(options.dataDirectory(), "no snapshot can be loaded");
+                ControlPlaneConfig.requireSingleNode(
+                        options.dataDirectory(), "cannot load a snapshot");
                 snapshots().verify(request.name());
                 return new RestartReason.LoadSnapshot(request, revision(store));
             }
-            requests.succeeded(request, snapshots().save(request.name(), store));
+            requests.succeed(request, snapshots().save(request.name(), store));
             return null;
         }
     }
 
-    /** Whether certificates that ended within a month have been replaced. */
-    private boolean renewed(ClusterPki pki, StandaloneCluster cluster) {
+    /** Renews certificates that expire within a month, and returns whether any were renewed. */
+    private boolean renewCertificates(ClusterPki pki, StandaloneCluster cluster) {
         try {
             if (pki.isCurrent(subjects())) {
                 return false;
             }
             pki.ensure(subjects());
-            LOG.info("certificates are renewed, and the services start again with them");
+            LOG.info("Certificates renewed, restarting the services");
             return true;
         } catch (IOException e) {
-            LOG.warn("certificates that end soon cannot be renewed: {}", e.getMessage());
-            cluster.notRenewed();
+            LOG.warn("Failed to renew certificates that expire soon: {}", e.getMessage());
+            cluster.recordRenewalFailure();
             return false;
         }
     }
@@ -245,33 +259,35 @@ public final class ClusterProcess {
                 .orElse(0);
     }
 
-    /** What to do once the store serves. */
+    /** Called once the store is serving. */
     public interface StoreReadyCallback {
-        void serves(StoreEndpoints store) throws IOException;
+        void onReady(StoreEndpoints store) throws IOException;
     }
 
     /**
-     * Runs the store alone until the process is told to end.
+     * Runs only the store until the process is signalled to stop.
+     *
      * @throws dev.kaptan.cli.startup.StartupException if it does not start
      */
-    public void runStore(StoreReadyCallback whenServes) throws IOException, InterruptedException {
+    public void runStore(StoreReadyCallback readyCallback)
+            throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(options.dataDirectory());
                 var heartbeat = Heartbeat.start()) {
             var pki = prepare(directory);
             try (var store = StandaloneCluster.startStore(options, pki)) {
-                whenServes.serves(options.store(pki));
+                readyCallback.onReady(options.store(pki));
                 stop.await();
             }
         } finally {
-            stop.stopped();
+            stop.markStopped();
         }
     }
 
-    /** A restore that was interrupted is brought to its end before anything looks at the store. */
+    /** Completes an interrupted restore before the store is read, then ensures the certificates. */
     private ClusterPki prepare(DataDirectory directory) throws IOException {
         new StagedDirectories(directory.path(), DataDirectoryLayout.STORES).finish();
         var pki = certificates(directory);
-        stop.sendAtExit();
+        stop.installShutdownHook();
         return pki;
     }
 
@@ -292,7 +308,7 @@ public final class ClusterProcess {
                 Stream.of(ClusterOptions.LOOPBACK, "localhost", options.apiEndpoint())
                         .distinct()
                         .toList(),
-                options.services().api(),
+                options.services().apiIp(),
                 nodes());
     }
 
@@ -301,7 +317,7 @@ public final class ClusterProcess {
                 .mapToObj(i ->
                         new CertificateSubjects.Node(
                                 options.nodeNames().get(i),
-                                List.of(options.nodeAddress(i), options.machineAddress(i))))
+                                List.of(options.nodeAddress(i), options.hostAddress(i))))
                 .toList();
     }
 }

@@ -28,28 +28,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the cluster says of itself once it is up.
+ * The readiness of a cluster's nodes after startup.
  *
- * @param nodes every node that has reported, ready or not
+ * @param nodes every node that has reported its status, ready or not
  */
 public record ClusterReadiness(List<NodeReport> nodes) {
 
-    /** On a machine at rest. */
-    private static final Duration LONGEST = Duration.ofSeconds(90);
+    /** The timeout on an idle host. */
+    private static final Duration BASE_TIMEOUT = Duration.ofSeconds(90);
 
-    private static final String SILENT = "it has not reported since the start, see ./kaptan logs";
-    private static final int MOST_TIMES_LONGER = 10;
+    private static final String NO_STATUS_REASON =
+            "it has not reported its status since startup, see ./kaptan logs";
+    private static final int MAX_TIMEOUT_FACTOR = 10;
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(20);
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** The kubelet's words. */
+    /** The kubelet's message. */
     private static final String NO_NETWORK = "container runtime network not ready";
 
     /**
      * A node's Ready condition.
      *
-     * @param reason why it is not ready, in the agent's words; empty if it is
-     * @param simulated whether its containers only seem to run
+     * @param reason the agent's message on why the node is not ready; empty if it is ready
+     * @param simulated whether its containers are simulated
      * @param warning why its Services and NetworkPolicies do not work; empty if they do
      */
     public record NodeReport(
@@ -57,7 +58,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
 
         private static final String SIMULATED = "simulated://";
 
-        /** Empty while the agent has not reported yet. */
+        /** Returns empty if the agent has not reported its status yet. */
         static Optional<NodeReport> of(Node node) {
             return readyCondition(node).map(condition -> of(node, condition));
         }
@@ -75,16 +76,21 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                             NetworkRulesCondition.message(node.getStatus().getConditions()), ""));
         }
 
-        /** For the output of a start; empty without a warning. */
+        /** Formats the warning for the startup output; empty if there is none. */
         public String warningLine() {
             return warning.isEmpty() ? "" : "  Warning: on %s, %s%n".formatted(name, warning);
         }
     }
 
     /**
-     * Waits until the API is ready and every node has reported; a node that says why it is not ready has reported, but for a moment where its engine has only just started. Where the API is ready and nodes keep silent for 90 s, or longer where others keep the machine busy, it says so: whatever silences them, such as a webhook that refuses all writes, can be removed only while the cluster runs.
-     * @param start of the cluster; what stands in the store from an earlier run is no report
-     * @throws StartupException if the API is not ready after that time
+     * Waits until the API server is ready and every node has reported its status. A NotReady status
+     * counts, after a short grace period for an engine that has just started. If the API server is
+     * ready but nodes do not report within 90 s (longer on a loaded host), they are returned as not
+     * ready instead of failing the start, because the cause, such as a webhook that rejects all
+     * writes, can only be removed while the cluster runs.
+     *
+     * @param start the cluster's start time; status stored by an earlier run is ignored
+     * @throws StartupException if the API server is not ready within the timeout
      */
     static ClusterReadiness await(ClusterPki pki, ClusterOptions options, Instant start)
             throws InterruptedException {
@@ -92,16 +98,23 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         var loading = new StoreMembersFile(options.dataDirectory()).loadTime();
         Supplier<Duration> timeout =
                 () ->
-                        longest(system.getSystemLoadAverage(), system.getAvailableProcessors())
+                        timeoutForLoad(
+                                        system.getSystemLoadAverage(),
+                                        system.getAvailableProcessors())
                                 .plus(loading);
         try (var client = ApiClients.client(pki.kubeconfig("kubeconfig"))) {
             return await(
-                    client, options, start, timeout, new StartupProgress(options.dataDirectory())::tell);
+                    client,
+                    options,
+                    start,
+                    timeout,
+                    new StartupProgress(options.dataDirectory())::report);
         }
     }
 
     /**
-     * @param timeout without progress, which is the API becoming ready or another node reporting
+     * @param timeout the maximum time without progress, which is the API server becoming ready or
+     *     another node reporting
      */
     static ClusterReadiness await(
             KubernetesClient client,
@@ -112,13 +125,13 @@ public record ClusterReadiness(List<NodeReport> nodes) {
             throws InterruptedException {
         var names = options.nodeNames();
         var begin = System.nanoTime();
-        var patience = patience(options).toNanos();
+        var maxWait = settleTimeout(options).toNanos();
         var last = Optional.<ClusterReadiness>empty();
         var deadline = new ProgressDeadline(System::nanoTime);
         int reported = -1;
         long messages = 0;
         while (!deadline.isExceeded(reported, timeout.get())) {
-            last = look(client, start);
+            last = poll(client, start);
             reported = Math.max(reported, last.map(found -> found.nodes().size()).orElse(-1));
             if ((System.nanoTime() - begin) / REPORT_INTERVAL.toNanos() > messages) {
                 messages++;
@@ -128,12 +141,12 @@ public record ClusterReadiness(List<NodeReport> nodes) {
             if (last.isPresent()
                     && last.get().names().containsAll(names)
                     && (last.get().allReady()
-                            || last.get().isSettled() && System.nanoTime() - begin > patience)) {
+                            || last.get().isSettled() && System.nanoTime() - begin > maxWait)) {
                 return last.get();
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
-        return last.map(found -> found.withSilent(names))
+        return last.map(found -> found.withUnreported(names))
                 .orElseThrow(() ->
                         new StartupException(
                                 "the cluster was not ready after %d s: see the log"
@@ -142,26 +155,26 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     }
 
     /**
-     * A start needs the processors: among others that want them it takes as many times longer.
+     * Scales the timeout by the load per processor, because startup is CPU-bound.
      *
-     * @param load the machine's load average; negative where it is unknown
+     * @param load the host's load average; negative if unknown
      */
-    static Duration longest(double load, int processors) {
+    static Duration timeoutForLoad(double load, int processors) {
         long times = Math.round(load / processors);
-        return LONGEST.multipliedBy(Math.clamp(times, 1, MOST_TIMES_LONGER));
+        return BASE_TIMEOUT.multipliedBy(Math.clamp(times, 1, MAX_TIMEOUT_FACTOR));
     }
 
-    private static Duration patience(ClusterOptions options) {
+    private static Duration settleTimeout(ClusterOptions options) {
         return switch (options.engine()) {
             case NodeEngine.Docker _, NodeEngine.Simulated _ -> Duration.ZERO;
             case NodeEngine.Embedded embedded -> Duration.ofSeconds(5);
         };
     }
 
-    /** Empty while the API is not ready. */
-    private static Optional<ClusterReadiness> look(KubernetesClient client, Instant start) {
+    /** Returns empty while the API server is not ready. */
+    private static Optional<ClusterReadiness> poll(KubernetesClient client, Instant start) {
         try {
-            return client.raw(ApiClients.READY) == null || !hasDefaultAccount(client)
+            return client.raw(ApiClients.READYZ_PATH) == null || !hasDefaultServiceAccount(client)
                     ? Optional.empty()
                     : Optional.of(since(start, client.nodes().list().getItems()));
         } catch (KubernetesClientException e) {
@@ -169,28 +182,35 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         }
     }
 
-    /** Waits for the default ServiceAccount, without which Pods are refused. */
-    private static boolean hasDefaultAccount(KubernetesClient client) {
+    /** Returns whether the default ServiceAccount exists; without it, Pods are rejected. */
+    private static boolean hasDefaultServiceAccount(KubernetesClient client) {
         return client.serviceAccounts().inNamespace("default").withName("default").get() != null;
     }
 
     public static ClusterReadiness of(List<Node> nodes) {
-        return new ClusterReadiness(nodes.stream().map(NodeReport::of).flatMap(Optional::stream).toList());
+        return new ClusterReadiness(
+                nodes.stream().map(NodeReport::of).flatMap(Optional::stream).toList());
     }
 
-    /** What nodes have said since the start; their heartbeats tell whole seconds only. */
+    /**
+     * Keeps the nodes that have reported since the start. Heartbeats have a resolution of one
+     * second.
+     */
     public static ClusterReadiness since(Instant start, List<Node> nodes) {
         var second = start.truncatedTo(ChronoUnit.SECONDS);
         return of(
                 nodes.stream()
-                        .filter(node -> !heartbeat(node).isBefore(second) && !isLost(node))
+                        .filter(node -> !heartbeat(node).isBefore(second) && !isStatusUnknown(node))
                         .filter(node ->
                                 !NetworkRulesCondition.isPending(node.getStatus().getConditions()))
                         .toList());
     }
 
-    /** Of such a node the controllers speak, which another machine may run. */
-    private static boolean isLost(Node node) {
+    /**
+     * Such a status was written by the controllers, which may run on another host, and not by the
+     * node.
+     */
+    private static boolean isStatusUnknown(Node node) {
         return readyCondition(node)
                 .filter(condition -> "Unknown".equals(condition.getStatus()))
                 .isPresent();
@@ -203,7 +223,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                 .orElse(Instant.MIN);
     }
 
-    /** Anybody may create a Node, which has no status then. */
+    /** A Node that a user has created has no status. */
     private static Optional<NodeCondition> readyCondition(Node node) {
         return Stream.ofNullable(node.getStatus())
                 .flatMap(status -> status.getConditions().stream())
@@ -216,15 +236,15 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                 nodes.stream().filter(node -> !removed.contains(node.name())).toList());
     }
 
-    private ClusterReadiness withSilent(List<String> expected) {
+    private ClusterReadiness withUnreported(List<String> expected) {
         var silent =
                 expected.stream()
                         .filter(name -> !names().contains(name))
-                        .map(name -> new NodeReport(name, false, SILENT, false, ""));
+                        .map(name -> new NodeReport(name, false, NO_STATUS_REASON, false, ""));
         return new ClusterReadiness(Stream.concat(nodes.stream(), silent).toList());
     }
 
-    /** False in the moment between a node's registration and the range of its Pods. */
+    /** Returns false between a node's registration and the allocation of its Pod CIDR. */
     boolean isSettled() {
         return nodes.stream().noneMatch(node -> node.reason().startsWith(NO_NETWORK));
     }
@@ -244,7 +264,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                         .formatted(options.server(), ready, nodes.size());
         if (options.engine() instanceof NodeEngine.Simulated) {
             head +=
-                    "Containers are simulated: Pods get ready, but nothing runs in them.%n"
+                    "Containers are simulated: Pods become ready, but nothing runs in them.%n"
                             .formatted();
         }
         return nodes.stream()

@@ -8,7 +8,7 @@ import dev.kaptan.state.ratis.ClusterToken;
 import java.io.IOException;
 import java.util.List;
 
-/** Decides whether other machines can serve a cluster, too, that one machine has served alone. */
+/** Checks that a single-node control plane can be expanded with further control plane nodes. */
 public final class ControlPlaneExpansion {
 
     private static final String STORE_TOKEN = "kaptan";
@@ -16,32 +16,31 @@ public final class ControlPlaneExpansion {
     private ControlPlaneExpansion() {}
 
     /**
-     * The control plane that begins on this machine.
+     * Returns the control plane that has this host as its first node.
      *
-     * @throws IllegalArgumentException that says what to do, if others cannot join the cluster
+     * @throws IllegalArgumentException with a suggested fix, if other nodes cannot join the cluster
      */
     public static ControlPlaneConfig of(ClusterOptions options) throws IOException {
         var address = options.advertiseAddress();
         if (address == null) {
             throw new IllegalArgumentException(
-                    "no other machine reaches this cluster: start it again with ./kaptan up"
-                            + " --apiserver-advertise-address and this machine's address in your"
-                            + " network");
+                    "this cluster is not reachable from other hosts: restart it with ./kaptan up"
+                        + " --apiserver-advertise-address and this host's address on your network");
         }
         if (options.etcd() != null) {
             throw new IllegalArgumentException(
-                    "the store of this cluster is an etcd of yours: a control plane on several"
-                            + " machines needs a store of Kaptan's own");
+                    "this cluster uses an external etcd: a multi-node control plane requires the"
+                            + " built-in store");
         }
         if (options.stateMembers() > 1) {
             throw new IllegalArgumentException(
-                    "the store has %d members on this machine: a control plane on several machines has one on each, and begins with a cluster without --state-members"
+                    "the store has %d members on this host: a multi-node control plane runs one member per node, and must start from a cluster without --state-members"
                             .formatted(options.stateMembers()));
         }
         var member = options.storeMembers().getFirst();
-        if (ListenPorts.isTaken(member.peerPort())) {
+        if (ListenPorts.isInUse(member.peerPort())) {
             throw new IllegalArgumentException(
-                    "port %d is taken, by which the other machines reach the store: stop what listens there"
+                    "port %d, which other nodes use to reach the store, is in use: stop the process that listens on it"
                             .formatted(member.peerPort()));
         }
         var state = options.dataDirectory().resolve(member.directory());

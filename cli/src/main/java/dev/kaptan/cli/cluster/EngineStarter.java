@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Brings the container engine beside the services, if it is one of Kaptan's own. */
+/** Starts the embedded container engine, if the cluster uses it, in parallel with the services. */
 public final class EngineStarter implements AutoCloseable {
 
     private final @Nullable EngineSupervisor keeper;
@@ -26,12 +26,12 @@ public final class EngineStarter implements AutoCloseable {
         this.upkeep = upkeep;
     }
 
-    /** Returns at once, unless network tools have to be fetched first. */
+    /** Returns immediately, unless network tools must be downloaded first. */
     static EngineStarter of(ClusterOptions options) throws IOException, InterruptedException {
         return of(options.dataDirectory(), options.engine(), options.nodeNames());
     }
 
-    /** Returns at once, unless network tools have to be fetched first. */
+    /** Returns immediately, unless network tools must be downloaded first. */
     public static EngineStarter of(Path dataDirectory, NodeEngine engine, List<String> nodes)
             throws IOException, InterruptedException {
         var keeper = keeper(dataDirectory, engine, nodes);
@@ -57,22 +57,22 @@ public final class EngineStarter implements AutoCloseable {
                 yield null;
             }
             case NodeEngine.Embedded(var directory, var range) -> {
-                last.forget();
+                last.delete();
                 var own = new EmbeddedEngine(EngineSettings.of(directory, nodes));
                 var progress = new StartupProgress(dataDirectory);
-                yield EngineSupervisor.start(own, progress::tell);
+                yield EngineSupervisor.start(own, progress::report);
             }
         };
     }
 
-    /** Returns when the engine runs or the first attempt to start it has failed. */
+    /** Blocks until the engine is running or the first attempt to start it has failed. */
     public void await() throws InterruptedException {
         if (keeper != null) {
             keeper.awaitFirstAttempt();
         }
     }
 
-    /** Leaves the engine to the containers that run on it. */
+    /** Leaves the engine running for its containers. */
     @Override
     public void close() {
         upkeep.close();

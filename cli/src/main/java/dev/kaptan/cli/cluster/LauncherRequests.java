@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * What the launcher asks of a running cluster: it writes {@code run/request-ID}, sends the signal
- * {@value #SIGNAL}, and waits for {@code run/answer-ID}. So a cluster at rest costs nothing, and a
- * command no start of a JVM.
+ * Receives requests from the launcher script in a running cluster. The launcher writes {@code
+ * run/request-ID}, sends the signal {@value #SIGNAL}, and waits for {@code run/answer-ID}. This way
+ * an idle cluster does not poll, and a command does not have to start a JVM.
  */
 final class LauncherRequests implements AutoCloseable {
 
@@ -27,22 +27,22 @@ final class LauncherRequests implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LauncherRequests.class);
     private static final String REQUEST = "request-";
-    private static final String ANSWER = "answer-";
+    private static final String RESPONSE = "answer-";
     private static final Pattern LINE_END = Pattern.compile("\\n\\z");
 
     private final Path run;
     private final Semaphore signals = new Semaphore(0);
-    private final SignalHandler before;
+    private final SignalHandler previousHandler;
 
     private LauncherRequests(Path run) {
         this.run = run;
-        this.before = Signal.handle(new Signal(SIGNAL), signal -> signals.release());
+        this.previousHandler = Signal.handle(new Signal(SIGNAL), signal -> signals.release());
     }
 
-    /** Hears requests from now on; what an earlier process was asked for is forgotten. */
+    /** Starts listening for requests, and deletes those left over from an earlier process. */
     static LauncherRequests of(Path dataDirectory) throws IOException {
         var run = Files.createDirectories(dataDirectory.resolve("run"));
-        try (var left = Files.newDirectoryStream(run, "{" + REQUEST + "," + ANSWER + "}*")) {
+        try (var left = Files.newDirectoryStream(run, "{" + REQUEST + "," + RESPONSE + "}*")) {
             for (var file : left) {
                 Files.delete(file);
             }
@@ -51,16 +51,18 @@ final class LauncherRequests implements AutoCloseable {
     }
 
     /**
-     * @param id tells apart those who ask at the same time
+     * A request from the launcher.
+     *
+     * @param id distinguishes concurrent requests
      * @param action {@code save} or {@code load}
-     * @param name of a snapshot
+     * @param name the snapshot name
      */
     record Request(String id, String action, String name) {}
 
-    /** The next request; null if none comes in time. Signals that come together may be one. */
-    @Nullable Request await(Duration longest) throws InterruptedException {
+    /** Returns the next request, or null on timeout. Concurrent signals may be coalesced. */
+    @Nullable Request await(Duration timeout) throws InterruptedException {
         var request = take();
-        return request == null && signals.tryAcquire(longest.toMillis(), TimeUnit.MILLISECONDS)
+        return request == null && signals.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 ? take()
                 : request;
     }
@@ -68,46 +70,49 @@ final class LauncherRequests implements AutoCloseable {
     private @Nullable Request take() {
         try (var files = Files.newDirectoryStream(run, REQUEST + "*")) {
             for (var file : files) {
-                var words = LINE_END.matcher(Files.readString(file)).replaceFirst("").split(" ", 2);
+                var args = LINE_END.matcher(Files.readString(file)).replaceFirst("").split(" ", 2);
                 Files.delete(file);
                 return new Request(
                         file.getFileName().toString().substring(REQUEST.length()),
-                        words[0],
-                        words.length == 1 ? "" : words[1]);
+                        args[0],
+                        args.length == 1 ? "" : args[1]);
             }
         } catch (IOException e) {
-            LOG.warn("a request cannot be read: {}", e.toString());
+            LOG.warn("Failed to read a launcher request: {}", e.toString());
         }
         return null;
     }
 
     /**
-     * The file appears whole: a first line with 0 or 1, and what users read. A full disk costs the
-     * answer, not the cluster.
+     * Writes the response file atomically: a line with 0 or 1, then the message for the user. On a
+     * full disk the response is lost, but the cluster keeps running.
      */
-    private void answer(Request request, int code, String text) {
-        var scratch = run.resolve(ANSWER + request.id() + ".new");
+    private void respond(Request request, int code, String text) {
+        var scratch = run.resolve(RESPONSE + request.id() + ".new");
         try {
             Files.writeString(scratch, code + "\n" + text + "\n");
             Files.move(
                     scratch,
-                    run.resolve(ANSWER + request.id()),
+                    run.resolve(RESPONSE + request.id()),
                     StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            LOG.warn("a request cannot be answered ({}): {}", text, e.toString());
+            LOG.warn(
+                    "Failed to write the response to a launcher request ({}): {}",
+                    text,
+                    e.toString());
         }
     }
 
-    void succeeded(Request request, String text) {
-        answer(request, 0, text);
+    void succeed(Request request, String text) {
+        respond(request, 0, text);
     }
 
-    void refused(Request request, Exception reason) {
-        answer(request, 1, "kaptan: " + reason.getMessage());
+    void reject(Request request, Exception reason) {
+        respond(request, 1, "kaptan: " + reason.getMessage());
     }
 
     @Override
     public void close() {
-        Signal.handle(new Signal(SIGNAL), before);
+        Signal.handle(new Signal(SIGNAL), previousHandler);
     }
 }

@@ -19,34 +19,39 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The rules and routes of Services that a stopped cluster has left on the machine.
+ * The Service rules and routes that a stopped cluster has left on the host.
  *
- * @param serviceNetworks ranges that no other cluster has
+ * @param serviceNetworks the Service CIDRs that no other cluster uses
  */
 public record LeftoverServiceRules(Path dataDirectory, List<String> serviceNetworks) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeftoverServiceRules.class);
 
-    /** Idempotent; where it cannot be done there are usually none. */
+    /**
+     * Removes the rules. Idempotent; failures are ignored, because there are usually no rules where
+     * removal is impossible.
+     */
     public void remove(NodeEngine engine) throws InterruptedException {
         try {
             switch (engine) {
-                case NodeEngine.Simulated _ -> LOG.debug("simulated nodes have no rules");
-                case NodeEngine.Docker docker when !HostRulesCleaner.isRoot() -> through(docker);
+                case NodeEngine.Simulated _ -> LOG.debug("Simulated nodes have no Service rules");
+                case NodeEngine.Docker docker when !HostRulesCleaner.isRoot() ->
+                        removeViaDocker(docker);
                 case NodeEngine.Docker _, NodeEngine.Embedded _ -> remove(engine, null);
             }
         } catch (IOException | ContainerRuntimeException e) {
-            LOG.debug("no rules of Services are removed: {}", e.getMessage());
+            LOG.debug("Failed to remove the Service rules: {}", e.getMessage());
         }
     }
 
-    /** A machine that joined has the range of its cluster. */
+    /** A joined host uses the Pod CIDR of the cluster that it joined. */
     private String podRange(NodeEngine engine) {
         var member = JoinedNodeConfig.read(dataDirectory);
         return member == null ? engine.podRange().toString() : member.podRange();
     }
 
-    private void through(NodeEngine.Docker docker) throws IOException, InterruptedException {
+    private void removeViaDocker(NodeEngine.Docker docker)
+            throws IOException, InterruptedException {
         var range = podRange(docker);
         var settings = DockerSettings.of("reset", docker.host(), "kaptan", range);
         try (var runtime = DockerRuntime.of(settings)) {

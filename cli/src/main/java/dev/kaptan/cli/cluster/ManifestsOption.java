@@ -14,7 +14,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Keeps a cluster in sync with a folder of manifests, and reports in {@code run/manifests}. */
+/**
+ * Implements the manifests option: keeps a cluster in sync with a directory of manifests and
+ * reports the result in {@code run/manifests}.
+ */
 public record ManifestsOption(Path dataDirectory) {
 
     private Path reportFile() {
@@ -22,25 +25,27 @@ public record ManifestsOption(Path dataDirectory) {
     }
 
     /**
-     * Checks the value of the flag. A stored folder may be missing: its objects stay then.
+     * Validates the flag's value. A saved directory may be missing, in which case its objects are
+     * kept.
      *
-     * @throws IllegalArgumentException if it is no folder
+     * @throws IllegalArgumentException if it is not a directory
      */
-    public static void requireFolder(@Nullable String flag) {
+    public static void requireDirectory(@Nullable String flag) {
         if (flag != null && !flag.equals(ClusterConfig.NONE) && !Files.isDirectory(Path.of(flag))) {
             throw new IllegalArgumentException(
-                    "--manifests must be a folder with YAML or JSON files, or none, not " + flag);
+                    "--manifests must be a directory with YAML or JSON files, or none, not "
+                            + flag);
         }
     }
 
-    /** Null if the cluster has no folder. */
-    public @Nullable ManifestReconciler keeper(@Nullable Path folder) throws IOException {
+    /** Returns null if the cluster has no manifest directory. */
+    public @Nullable ManifestReconciler keeper(@Nullable Path directory) throws IOException {
         Files.deleteIfExists(reportFile());
-        return folder == null
+        return directory == null
                 ? null
                 : new ManifestReconciler(
                         () -> ApiClients.client(dataDirectory.resolve("kubeconfig")),
-                        folder,
+                        directory,
                         this::report,
                         InstantSource.system());
     }
@@ -54,19 +59,22 @@ public record ManifestsOption(Path dataDirectory) {
         }
     }
 
-    /** What was told last; nothing for a cluster without a folder. */
-    public List<String> reported() throws IOException {
+    /** Returns the last report; empty if the cluster has no manifest directory. */
+    public List<String> lastReport() throws IOException {
         return Files.exists(reportFile()) ? Files.readAllLines(reportFile()) : List.of();
     }
 
-    /** For the launcher, which shows it when the cluster is up; empty without a folder. */
+    /**
+     * Formats the report for the launcher's startup output; empty if there is no manifest
+     * directory.
+     */
     public String describe() throws IOException {
-        return reported().stream()
+        return lastReport().stream()
                 .map(line -> "  manifests: %s%n".formatted(line))
                 .collect(Collectors.joining());
     }
 
-    /** The file appears whole. */
+    /** Writes the file atomically. */
     private static void write(Path file, String text) throws IOException {
         var scratch = file.resolveSibling(file.getFileName() + ".new");
         Files.writeString(scratch, text);

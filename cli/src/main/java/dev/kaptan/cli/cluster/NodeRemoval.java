@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes the nodes that a data directory has beyond the wanted number. Their agents have to run
- * for the drain, and must have stopped before their Node objects are deleted. Their credentials go
- * last, so that the next start resumes an interrupted removal.
+ * Removes the nodes of a data directory that exceed the requested count. Their agents must run
+ * during the drain, and must be stopped before their Node objects are deleted. Their credentials
+ * are deleted last, so that the next start resumes an interrupted removal.
  *
- * @param options of the cluster without those nodes
+ * @param options the options of the cluster without those nodes
  */
 public record NodeRemoval(ClusterOptions options, List<String> nodes) {
 
@@ -33,15 +33,20 @@ public record NodeRemoval(ClusterOptions options, List<String> nodes) {
         return new NodeRemoval(options, all.subList(options.nodes(), all.size()));
     }
 
-    /** The options of the cluster that still has those nodes. */
-    public ClusterOptions before() {
+    /** Returns the options of the cluster including the nodes to remove. */
+    public ClusterOptions optionsBeforeRemoval() {
         return options.withNodes(options.nodes() + nodes.size());
     }
 
-    /** Returns a line for the user if the nodes cannot be drained, and have to stay. */
+    /**
+     * Drains the nodes. Returns a message for the user if they cannot be drained and must be kept.
+     */
     public Optional<String> drain(ClusterPki pki) throws InterruptedException {
         try (var client = ApiClients.client(pki.kubeconfig("kubeconfig"))) {
-            return new NodeDrain(client, DRAIN_TIMEOUT, new StartupProgress(options.dataDirectory())::tell)
+            return new NodeDrain(
+                            client,
+                            DRAIN_TIMEOUT,
+                            new StartupProgress(options.dataDirectory())::report)
                     .drain(nodes)
                     .map(reason ->
                             "kaptan: cannot remove %s: %s%n"
@@ -58,7 +63,7 @@ public record NodeRemoval(ClusterOptions options, List<String> nodes) {
         }
     }
 
-    /** Deletes the Node objects and the credentials, and returns lines for the user. */
+    /** Deletes the Node objects and the credentials, and returns the output for the user. */
     public String finish(ClusterPki pki) throws IOException {
         if (nodes.isEmpty()) {
             return "";
@@ -66,7 +71,7 @@ public record NodeRemoval(ClusterOptions options, List<String> nodes) {
         try (var client = ApiClients.client(pki.kubeconfig("kubeconfig"))) {
             for (var node : nodes.reversed()) {
                 client.nodes().withName(node).delete();
-                // Those of DaemonSets, whose containers are gone already.
+                // DaemonSet Pods, whose containers are already removed.
                 client.pods()
                         .inAnyNamespace()
                         .withField("spec.nodeName", node)
@@ -77,8 +82,7 @@ public record NodeRemoval(ClusterOptions options, List<String> nodes) {
             }
             return "  drained and removed: %s%n".formatted(String.join(", ", nodes));
         } catch (KubernetesClientException e) {
-            return "kaptan: a drained node cannot be deleted yet: %s%n"
-                    .formatted(FailureMessage.of(e));
+            return "kaptan: cannot delete a drained node yet: %s%n".formatted(FailureMessage.of(e));
         }
     }
 }

@@ -10,18 +10,18 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 
-/** Tells all machines of a cluster how they reach each other's Pods. */
+/** Publishes the Pod network mode, which determines how nodes reach each other's Pods. */
 public final class PodNetworkModePublisher {
 
     private PodNetworkModePublisher() {}
 
     /**
-     * Writes the mode where every machine reads it, also those that join later.
+     * Writes the mode to an annotation that all nodes read, including those that join later.
      *
-     * @param mode null leaves the cluster's as it is
-     * @return a line for the user where the API refuses; else empty
+     * @param mode the mode; null keeps the current one
+     * @return a message for the user if the API request fails; otherwise empty
      */
-    public static String tell(ClusterPki pki, @Nullable PodNetworkMode mode) {
+    public static String publish(ClusterPki pki, @Nullable PodNetworkMode mode) {
         if (mode == null) {
             return "";
         }
@@ -29,15 +29,15 @@ public final class PodNetworkModePublisher {
             client.namespaces().withName("kube-system").edit(found -> with(found, mode));
             return "";
         } catch (KubernetesClientException e) {
-            return "  --pod-network %s does not hold yet: %s%n"
-                    .formatted(mode.word(), FailureMessage.of(e));
+            return "  --pod-network %s is not applied yet: %s%n"
+                    .formatted(mode.value(), FailureMessage.of(e));
         }
     }
 
     private static Namespace with(Namespace found, PodNetworkMode mode) {
         return found.edit()
                 .editMetadata()
-                .addToAnnotations(PodNetworkMode.ANNOTATION, mode.word())
+                .addToAnnotations(PodNetworkMode.ANNOTATION, mode.value())
                 .endMetadata()
                 .build();
     }

@@ -30,8 +30,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The running services. They are started side by side, each waits by itself for those it needs;
- * they are stopped from the agents back to the store.
+ * The running services. They start concurrently, and each waits for its own dependencies. They stop
+ * in reverse order, from the agents to the store.
  */
 final class StandaloneCluster implements AutoCloseable {
 
@@ -40,8 +40,10 @@ final class StandaloneCluster implements AutoCloseable {
     private StandaloneCluster() {}
 
     /**
-     * Starts everything and returns when every service has started; readiness is the API's to tell.
-     * @throws StartupException naming the service; those that had started are stopped again
+     * Starts all services and returns once they have started; the API server reports readiness
+     * separately.
+     *
+     * @throws StartupException naming the failed service; services that had started are stopped
      */
     static StandaloneCluster start(ClusterOptions options, ClusterPki pki) {
         var arguments = new ServiceArguments(options, pki);
@@ -50,20 +52,21 @@ final class StandaloneCluster implements AutoCloseable {
                 : start(null, services(options, arguments));
     }
 
-    /** Starts only the store, for tools that need it without writers. */
+    /** Starts only the store, for tools that require it to have no writers. */
     static StandaloneCluster startStore(ClusterOptions options, ClusterPki pki) {
         var store = new StoreStarter(options, new ServiceArguments(options, pki));
         return start(store, List.of());
     }
 
-    private static StandaloneCluster start(@Nullable StoreStarter store, List<ServiceStarter> others) {
+    private static StandaloneCluster start(
+            @Nullable StoreStarter store, List<ServiceStarter> others) {
         var cluster = new StandaloneCluster();
         try {
             var services = new ArrayList<ServiceStarter>();
-            var plane = store == null ? null : store.joining();
+            var plane = store == null ? null : store.pendingJoin();
             if (store != null && plane != null) {
                 cluster.join(store, plane);
-            } else if (store != null && store.grows()) {
+            } else if (store != null && store.needsScaleUp()) {
                 cluster.grow(store);
             } else if (store != null) {
                 services.addAll(members(store));
@@ -79,10 +82,12 @@ final class StandaloneCluster implements AutoCloseable {
 
     private record ServiceStarter(String name, Callable<ConfigurableApplicationContext> start) {}
 
-    private static List<ServiceStarter> services(ClusterOptions options, ServiceArguments arguments) {
+    private static List<ServiceStarter> services(
+            ClusterOptions options, ServiceArguments arguments) {
         var services = new ArrayList<ServiceStarter>();
         services.add(
-                new ServiceStarter("api-gateway", () -> GatewayApplication.start(arguments.gateway())));
+                new ServiceStarter(
+                        "api-gateway", () -> GatewayApplication.start(arguments.gateway())));
         services.add(
                 new ServiceStarter(
                         "controller-service",
@@ -121,7 +126,7 @@ final class StandaloneCluster implements AutoCloseable {
         }
     }
 
-    /** Client URLs of the store's members that are not on this machine. */
+    /** Returns the client URLs of the store members on other hosts. */
     List<URI> otherMembers() {
         return running.stream()
                 .flatMap(each -> each.getBeanProvider(StateNode.class).stream())
@@ -136,7 +141,7 @@ final class StandaloneCluster implements AutoCloseable {
 
     private void grow(StoreStarter store) {
         try {
-            store.grow(running::push);
+            store.scaleUp(running::push);
         } catch (IllegalStateException e) {
             throw StartupException.of("state-service", e);
         }
@@ -169,18 +174,21 @@ final class StandaloneCluster implements AutoCloseable {
         }
     }
 
-    /** Counts that the certificates of the nodes could not be renewed. */
-    void notRenewed() {
+    /** Records in the metrics that the node certificates could not be renewed. */
+    void recordRenewalFailure() {
         for (var service : running) {
-            AgentApplication.notRenewed(service, false);
-            AgentApplication.notRenewed(service, true);
+            AgentApplication.recordRenewalFailure(service, false);
+            AgentApplication.recordRenewalFailure(service, true);
         }
     }
 
-    /** How much longer than usual it may take to stop: each node may end its Pods first. */
+    /**
+     * Returns the extra time that shutdown may take, because each node may terminate its Pods
+     * first.
+     */
     Duration stopTime() {
         return running.stream()
-                .map(AgentApplication::stopTime)
+                .map(AgentApplication::extraShutdownTimeout)
                 .reduce(Duration.ZERO, Duration::plus);
     }
 

@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.api.ApiClients;
 import dev.kaptan.cli.startup.StartupException;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -16,13 +17,13 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
- * Ends when an API server is ready, and so many of its nodes as asked for. Other containers of a
- * Compose project start after this one; a Helm release is tested by it.
+ * Waits until an API server and the requested number of nodes are ready. Used as a startup
+ * dependency in a Compose project and as the test of a Helm release.
  */
 @Command(name = "await", hidden = true)
 public final class AwaitCommand implements Callable<Integer> {
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @Option(names = "--kubeconfig", required = true)
     private @Nullable Path kubeconfig;
@@ -40,21 +41,21 @@ public final class AwaitCommand implements Callable<Integer> {
         }
         var deadline = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
         try (var client = ApiClients.client(kubeconfig)) {
-            while (!ready(client)) {
+            while (!isReady(client)) {
                 if (System.nanoTime() > deadline) {
                     throw new StartupException(
                             "%s is not ready after %d s".formatted(client.getMasterUrl(), seconds),
                             null);
                 }
-                Thread.sleep(PAUSE);
+                Thread.sleep(POLL_INTERVAL);
             }
         }
         return 0;
     }
 
-    private boolean ready(KubernetesClient client) {
+    private boolean isReady(KubernetesClient client) {
         try {
-            return client.raw(ApiClients.READY) != null
+            return client.raw(ApiClients.READYZ_PATH) != null
                     && (nodes == 0
                             || client.nodes().list().getItems().stream()
                                             .filter(Readiness::isNodeReady)

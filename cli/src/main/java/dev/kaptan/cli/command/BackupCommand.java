@@ -19,8 +19,8 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/** Writes the state of a store, consistent at one revision, into a file. */
-@Command(name = "backup", description = "Writes the state of the store into a file")
+/** Writes a backup of a store, consistent at one revision, to a file. */
+@Command(name = "backup", description = "Back up the store to a file")
 public final class BackupCommand implements Callable<Integer> {
 
     @Mixin private StoreOptions store = new StoreOptions();
@@ -30,45 +30,48 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Option(
             names = "--member-dir",
-            description =
-                    "Data directory of a member that does not run, to be read in place of a running"
-                            + " store")
+            description = "Data directory of a stopped member to read instead of a running store")
     private @Nullable Path memberDirectory;
 
     @Override
     public Integer call() throws IOException {
-        print(memberDirectory == null ? ofRunningStore() : ofMember(memberDirectory));
+        print(memberDirectory == null ? backUpRunningStore() : backUpMember(memberDirectory));
         return 0;
     }
 
-    private BackupFile.Summary ofRunningStore() throws IOException {
+    private BackupFile.Summary backUpRunningStore() throws IOException {
         try (var client = StoreClient.of(store.endpoints())) {
             return StoreBackup.take(client, file.toAbsolutePath());
         }
     }
 
-    private BackupFile.Summary ofMember(Path directory) throws IOException {
-        if (store.named()) {
-            throw new IllegalArgumentException("give --endpoints or --member-dir, not both");
+    private BackupFile.Summary backUpMember(Path directory) throws IOException {
+        if (store.hasEndpoints()) {
+            throw new IllegalArgumentException(
+                    "--endpoints and --member-dir are mutually exclusive");
         }
         return StoreBackup.take(
-                new MemberDataDirectory(directory.toAbsolutePath().normalize()), file.toAbsolutePath());
+                new MemberDataDirectory(directory.toAbsolutePath().normalize()),
+                file.toAbsolutePath());
     }
 
     private void print(BackupFile.Summary summary) throws IOException {
         System.out.println(
-                summary.ours()
+                summary.kaptanFormat()
                         ? "Backup of %d keys at revision %d in %s (%d bytes), verified."
                                 .formatted(
                                         summary.keys(), summary.revision(), file, summary.bytes())
-                        : ("Snapshot of a real etcd in %s (%d bytes), checksum verified;"
-                                        + " restore it with: etcdutl snapshot restore")
+                        : ("Snapshot of etcd in %s (%d bytes), checksum verified; restore it with:"
+                                        + " etcdutl snapshot restore")
                                 .formatted(file, summary.bytes()));
-        var keys = summary.ours() ? BackupEncryptionKeys.of(new BackupFile(file).read().view()) : Set.of();
+        var keys =
+                summary.kaptanFormat()
+                        ? BackupEncryptionKeys.of(new BackupFile(file).read().view())
+                        : Set.of();
         if (!keys.isEmpty()) {
             System.out.printf(
-                    "Its Secrets need the keys %s of pki/encryption.yaml: keep a copy of that file"
-                            + " apart from the backup.%n",
+                    "Its Secrets are encrypted with the keys %s in pki/encryption.yaml: keep a copy"
+                            + " of that file separate from the backup.%n",
                     keys);
         }
     }

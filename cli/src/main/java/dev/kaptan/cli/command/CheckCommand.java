@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/** Compares a running cluster with the checks of the CIS Kubernetes Benchmark. */
-@Command(name = "check", description = "Says whether a cluster is as safe as it should be")
+/** Runs the checks of the CIS Kubernetes Benchmark against a running cluster. */
+@Command(name = "check", description = "Check the security configuration of a cluster")
 public final class CheckCommand implements Callable<Integer> {
 
     enum Subject {
@@ -51,7 +51,7 @@ public final class CheckCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         var report =
                 switch (subject) {
-                    case SECURITY -> SecurityReport.of(evidence(directory));
+                    case SECURITY -> SecurityReport.of(collectEvidence(directory));
                 };
         System.out.println(
                 switch (output) {
@@ -61,14 +61,14 @@ public final class CheckCommand implements Callable<Integer> {
         return report.passed() ? 0 : 1;
     }
 
-    public static CheckInput evidence(Path directory) throws IOException {
+    public static CheckInput collectEvidence(Path directory) throws IOException {
         var endpoints = new StoreEndpointsFile(directory).read();
         try (var client = ApiClients.client(directory.resolve("kubeconfig"));
                 var store = EtcdStoreFactory.open(endpoints)) {
             int shift =
                     URI.create(client.getMasterUrl().toString()).getPort()
                             - ClusterOptions.DEFAULT_PORT;
-            var answers =
+            var clusterProbes =
                     new ClusterProbes(
                             directory,
                             client,
@@ -81,7 +81,7 @@ public final class CheckCommand implements Callable<Integer> {
                     directory,
                     Files.getOwner(directory).getName(),
                     Instant.now(),
-                    answers.all(),
+                    clusterProbes.all(),
                     ClusterObjects.read(client));
         }
     }

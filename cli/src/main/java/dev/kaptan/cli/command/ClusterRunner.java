@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Runs a cluster, and on its first readiness stores its options and reports to the launcher. */
+/** Runs a cluster. When it first becomes ready, saves its options and notifies the launcher. */
 final class ClusterRunner implements AutoCloseable {
 
     private final ClusterConfig config;
@@ -41,7 +41,7 @@ final class ClusterRunner implements AutoCloseable {
         this.keeper = manifests.keeper(config.path(ClusterSetting.MANIFESTS));
     }
 
-    /** Returns when the process is told to end. */
+    /** Blocks until the process is signalled to stop. */
     void run(NodeRemoval removal) throws IOException, InterruptedException {
         if (removal.nodes().isEmpty() || drain(removal)) {
             removal.removeFromHost();
@@ -49,7 +49,7 @@ final class ClusterRunner implements AutoCloseable {
             new ClusterProcess(options)
                     .run((pki, readiness) -> {
                         var removed = announced ? "" : removal.finish(pki);
-                        ready(options, pki, readiness.without(removal.nodes()), removed);
+                        onReady(options, pki, readiness.without(removal.nodes()), removed);
                     });
         }
     }
@@ -62,11 +62,11 @@ final class ClusterRunner implements AutoCloseable {
      */
     private boolean drain(NodeRemoval removal) throws IOException, InterruptedException {
         var drained = new AtomicBoolean();
-        var process = new ClusterProcess(removal.before());
+        var process = new ClusterProcess(removal.optionsBeforeRemoval());
         process.run((pki, readiness) -> {
-            var refusal = announced ? Optional.of("") : removal.drain(pki);
-            if (refusal.isPresent()) {
-                ready(removal.before(), pki, readiness, refusal.get());
+            var rejection = announced ? Optional.of("") : removal.drain(pki);
+            if (rejection.isPresent()) {
+                onReady(removal.optionsBeforeRemoval(), pki, readiness, rejection.get());
             } else {
                 configFile.write(config);
                 drained.set(true);
@@ -77,7 +77,8 @@ final class ClusterRunner implements AutoCloseable {
     }
 
     /** Called again whenever the services restart within the process, as after a snapshot. */
-    private void ready(ClusterOptions options, ClusterPki pki, ClusterReadiness readiness, String note)
+    private void onReady(
+            ClusterOptions options, ClusterPki pki, ClusterReadiness readiness, String note)
             throws IOException, InterruptedException {
         if (keeper != null) {
             keeper.start();
@@ -89,7 +90,7 @@ final class ClusterRunner implements AutoCloseable {
                     options,
                     options.store(pki),
                     readiness.describe(options)
-                            + PodNetworkModePublisher.tell(pki, mode)
+                            + PodNetworkModePublisher.publish(pki, mode)
                             + EngineCommand.notice(options.dataDirectory())
                             + manifests.describe()
                             + UiLoginLink.describe(pki.kubeconfig("kubeconfig"))

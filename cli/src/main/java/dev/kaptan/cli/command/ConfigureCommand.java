@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.concurrent.Callable;
 
-/** Stores options for the next start, as {@code kaptan autostart on} needs it. */
+/** Saves options for the next start. Used by {@code kaptan autostart on}. */
 @Command(name = "configure", hidden = true, modelTransformer = ConfigFlags.class)
 public final class ConfigureCommand implements Callable<Integer> {
 
@@ -26,9 +26,12 @@ public final class ConfigureCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ManifestsOption.requireFolder(ConfigFlags.given(spec).get(ClusterSetting.MANIFESTS));
+        ManifestsOption.requireDirectory(
+                ConfigFlags.specifiedFlags(spec).get(ClusterSetting.MANIFESTS));
         new ConfigFile(dataDirectory)
-                .write(ConfigFlags.resolve(spec, dataDirectory, EnumSet.allOf(ClusterSetting.class)));
+                .write(
+                        ConfigFlags.resolve(
+                                spec, dataDirectory, EnumSet.allOf(ClusterSetting.class)));
         return 0;
     }
 }

@@ -10,29 +10,34 @@ import picocli.CommandLine.ScopeType;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Checks and updates the packages that Kaptan has fetched for a cluster. */
+/** Checks and updates the packages that Kaptan has downloaded for a cluster. */
 @Command(
         name = "engine",
-        description = "Checks and updates the fetched container engine and network tools")
+        description = "Check and update the downloaded container engine and network tools")
 public final class EngineCommand {
 
     private static final String NOTHING_FETCHED =
-            "Kaptan has fetched no packages for this cluster: the host's package manager updates"
-                    + " its engine.";
+            "Kaptan has not downloaded any packages for this cluster: update its engine with the"
+                    + " host's package manager.";
 
     @Option(names = "--data-dir", scope = ScopeType.INHERIT)
     private Path dataDirectory = Path.of(".kaptan");
 
-    /** A line for the output of a start, from the last check; empty if all packages are current. */
+    /**
+     * Returns a notice for the startup output, based on the last check; empty if all packages are
+     * up to date.
+     */
     static String notice(Path dataDirectory) throws IOException {
         var newer = new EngineUpdater(EngineSelector.directory(dataDirectory)).available();
         return newer.isEmpty()
                 ? ""
-                : "Newer engine packages exist (%s): ./kaptan engine update installs them while containers keep running.%n"
+                : "Newer engine packages are available (%s): run ./kaptan engine update to install them without stopping containers.%n"
                         .formatted(String.join(", ", newer));
     }
 
-    @Command(name = "check", description = "Compares them with the host's package lists, offline")
+    @Command(
+            name = "check",
+            description = "Compare the packages with the host's package lists, offline")
     void check() throws IOException {
         var updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
         if (!updates.hasPackages()) {
@@ -47,12 +52,12 @@ public final class EngineCommand {
             System.out.println("The host's package lists have no newer engine packages.");
         } else {
             System.out.println(
-                    "The host has no package lists to compare the engine with: ./kaptan engine"
-                            + " update asks the mirror.");
+                    "The host has no package lists to compare the engine with: run ./kaptan engine"
+                            + " update to query the package mirror.");
         }
     }
 
-    @Command(name = "update", description = "Installs newer packages; containers keep running")
+    @Command(name = "update", description = "Install newer packages without stopping containers")
     void update() throws IOException, InterruptedException {
         var updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
         if (!updates.hasPackages()) {

@@ -26,14 +26,14 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/** Makes this machine a member of a cluster; {@link NodeCommand} runs its agent. */
-@Command(name = "join", description = "Makes this machine a node of a cluster")
+/** Joins this host to a cluster; {@link NodeCommand} runs its node agent. */
+@Command(name = "join", description = "Join this host to a cluster as a node")
 public final class JoinCommand implements Callable<Integer> {
 
     @Option(names = "--data-dir", required = true)
     private Path dataDirectory = Path.of("");
 
-    @Parameters(paramLabel = "SERVER", description = "Host and port of the cluster's API")
+    @Parameters(paramLabel = "SERVER", description = "Host and port of the cluster's API server")
     private String server = "";
 
     @Option(names = "--token", required = true)
@@ -42,15 +42,16 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(names = "--discovery-token-ca-cert-hash", required = true)
     private String hash = "";
 
-    @Option(names = "--node-name", description = "By default the machine's own name")
+    @Option(names = "--node-name", description = "Node name; defaults to the hostname")
     private @Nullable String nodeName;
 
-    @Option(names = "--control-plane", description = "This machine serves the cluster, too")
+    @Option(names = "--control-plane", description = "Join as a control plane node")
     private boolean controlPlane;
 
     @Option(
             names = "--certificate-key",
-            description = "Decrypts the cluster's keys, for --control-plane")
+            description =
+                    "Key that decrypts the cluster's certificates and keys, for --control-plane")
     private @Nullable String certificateKey;
 
     @Override
@@ -58,62 +59,66 @@ public final class JoinCommand implements Callable<Integer> {
         var known = BootstrapToken.parse(token);
         if (known == null) {
             throw new IllegalArgumentException(
-                    "--token must have the form abcdef.0123456789abcdef, as ./kaptan token create"
-                            + " prints it");
+                    "--token must have the form abcdef.0123456789abcdef, as printed by ./kaptan"
+                            + " token create");
         }
         try (var directory = DataDirectory.open(dataDirectory.toAbsolutePath().normalize())) {
-            requireFree(directory.path());
-            var joining = new NodeJoiner(directory.path(), address(server), name());
+            requireNotJoined(directory.path());
+            var nodeJoiner = new NodeJoiner(directory.path(), address(server), name());
             if (controlPlane) {
-                serve(directory.path(), joining.invitation(known, new CaCertHash(hash), key()));
+                joinControlPlane(
+                        directory.path(),
+                        nodeJoiner.fetchControlPlaneData(
+                                known, new CaCertHash(hash), requireCertificateKey()));
             } else {
-                var member = joining.join(known, new CaCertHash(hash));
-                ApiServerDiscovery.remember(
+                var member = nodeJoiner.join(known, new CaCertHash(hash));
+                ApiServerDiscovery.discoverAndSave(
                         directory.path(),
                         new NodeCredentials(directory.path(), member.node()).kubeconfig());
                 System.out.printf(
-                        "This machine has joined %s as node %s.%n", member.server(), member.node());
+                        "This host has joined %s as node %s.%n", member.server(), member.node());
             }
         }
         return 0;
     }
 
-    private String key() {
+    private String requireCertificateKey() {
         if (certificateKey == null) {
             throw new IllegalArgumentException(
-                    "--control-plane needs the --certificate-key that ./kaptan token create"
-                            + " --control-plane prints");
+                    "--control-plane requires the --certificate-key printed by ./kaptan token"
+                            + " create --control-plane");
         }
         return certificateKey;
     }
 
-    /** Keeps what the machine needs; {@link RunCommand} starts it. */
-    private static void serve(Path directory, ControlPlaneJoinData invitation) throws IOException {
-        JoinedNodeArguments.keepServices(directory, invitation.serviceRange());
-        invitation.keep(directory);
+    /** Saves the files that a control plane node needs; {@link RunCommand} starts it. */
+    private static void joinControlPlane(Path directory, ControlPlaneJoinData joinData)
+            throws IOException {
+        JoinedNodeArguments.reserveServiceNetwork(directory, joinData.serviceRange());
+        joinData.save(directory);
         System.out.printf(
-                "This machine joins the control plane as node %s.%n", invitation.plane().node());
+                "This host is joining the control plane as node %s.%n", joinData.plane().node());
     }
 
-    private static void requireFree(Path directory) {
+    private static void requireNotJoined(Path directory) {
         var member = JoinedNodeConfig.read(directory);
         if (member != null) {
             throw new IllegalArgumentException(
-                    "this machine is node %s of %s already: ./kaptan join without more starts it, ./kaptan reset leaves the cluster"
+                    "this host is already node %s of %s: run ./kaptan join without arguments to start it, or ./kaptan reset to leave the cluster"
                             .formatted(member.node(), member.server()));
         }
-        if (ControlPlaneJoinData.isHalfKept(directory)) {
-            return; // a join was interrupted, and this one does all of it again
+        if (ControlPlaneJoinData.isPartiallySaved(directory)) {
+            return; // an earlier join was interrupted; this one repeats every step
         }
         if (ControlPlaneConfig.read(directory) != null) {
             throw new IllegalArgumentException(
-                    "this machine is part of a control plane already: ./kaptan up starts it,"
-                            + " ./kaptan reset leaves the cluster");
+                    "this host is already part of a control plane: run ./kaptan up to start it, or"
+                            + " ./kaptan reset to leave the cluster");
         }
         if (Files.exists(directory.resolve("kubeconfig"))) {
             throw new IllegalArgumentException(
                     directory
-                            + " has a cluster of its own: choose another --data-dir, or remove it"
+                            + " already contains a cluster: choose another --data-dir, or remove it"
                             + " with ./kaptan reset");
         }
     }
@@ -134,7 +139,7 @@ public final class JoinCommand implements Callable<Integer> {
         var name = nodeName == null ? HostName.get().toLowerCase(Locale.ROOT) : nodeName;
         if (!name.matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")) {
             throw new IllegalArgumentException(
-                    "'%s' cannot be the name of a node: give one of a-z, 0-9, '-' and '.' with --node-name"
+                    "'%s' is not a valid node name: specify one made of a-z, 0-9, '-' and '.' with --node-name"
                             .formatted(name));
         }
         return name;

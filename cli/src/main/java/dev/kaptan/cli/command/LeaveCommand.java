@@ -22,27 +22,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.Callable;
 
-/** Takes this machine's member out of a store that has others; the launcher's reset needs it. */
-@Command(name = "leave", description = "Takes this machine out of the cluster's store")
+/** Removes this host's member from a multi-member store. Used by the launcher's reset command. */
+@Command(name = "leave", description = "Remove this host's member from the cluster's store")
 public final class LeaveCommand implements Callable<Integer> {
 
     @Option(names = "--data-dir", required = true)
     private Path dataDirectory = Path.of("");
 
-    @Option(names = "--state-port", description = "By default the stored one")
+    @Option(names = "--state-port", description = "Defaults to the saved value")
     private @Nullable Integer statePort;
 
-    private final Duration patience;
+    private final Duration timeout;
 
     public LeaveCommand() {
         this(Duration.ofMinutes(1));
     }
 
     /**
-     * @param patience with a store that refuses
+     * @param timeout how long to retry while the store rejects the removal
      */
-    public LeaveCommand(Duration patience) {
-        this.patience = patience;
+    public LeaveCommand(Duration timeout) {
+        this.timeout = timeout;
     }
 
     @Override
@@ -51,31 +51,32 @@ public final class LeaveCommand implements Callable<Integer> {
         if (plane == null) {
             return 0;
         }
-        // The own member knows those that came after the last start.
+        // Only the local member knows about members that joined after the last start.
         int port =
                 statePort != null
                         ? statePort
-                        : new ConfigFile(dataDirectory).readAnyFormat().number(ClusterSetting.STATE_PORT);
+                        : new ConfigFile(dataDirectory)
+                                .readAnyFormat()
+                                .number(ClusterSetting.STATE_PORT);
         var uris = new ArrayList<URI>();
         uris.add(URI.create("https://" + ClusterOptions.LOOPBACK + ":" + port));
         uris.addAll(plane.others());
         var pki = new ClusterPki(dataDirectory, Clock.systemUTC());
         try (var store = new StoreMembershipClient(ClusterOptions.store(uris, pki))) {
-            if (plane.others().isEmpty() && !answers(store)) {
-                return 0; // nobody ever joined
+            if (plane.others().isEmpty() && !isReachable(store)) {
+                return 0; // no other member ever joined
             }
-            new MemberRemoval(store).from(plane.address(), patience);
+            new MemberRemoval(store).remove(plane.address(), timeout);
             return 0;
         } catch (MembershipRequestException e) {
             throw new IllegalArgumentException(
-                    "the other machines cannot let this one go without its vote: start it with"
-                            + " ./kaptan up and reset it then, or say ./kaptan reset --force where"
-                            + " they are gone for good (%s)".formatted(e.getMessage()),
+                    "the other members have no quorum to remove this one: start it with ./kaptan up and then reset it, or use ./kaptan reset --force if they are permanently gone (%s)"
+                            .formatted(e.getMessage()),
                     e);
         }
     }
 
-    private static boolean answers(StoreMembershipClient store) {
+    private static boolean isReachable(StoreMembershipClient store) {
         try {
             store.list();
             return true;

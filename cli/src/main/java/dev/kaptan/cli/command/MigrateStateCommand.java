@@ -14,8 +14,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** Copies a store into another one, ours or a real etcd. Every gateway must be stopped. */
-@Command(name = "migrate-state", description = "Copies a store into another one")
+/**
+ * Copies one store into another; each may be Kaptan's store or etcd. All API gateways must be
+ * stopped.
+ */
+@Command(name = "migrate-state", description = "Copy one store into another")
 public final class MigrateStateCommand implements Callable<Integer> {
 
     @Option(names = "--from", required = true, split = ",", paramLabel = "ENDPOINTS")
@@ -44,11 +47,11 @@ public final class MigrateStateCommand implements Callable<Integer> {
 
     @Option(
             names = "--most-writes",
-            defaultValue = "" + StoreMigration.USUAL_MOST_WRITES,
-            description = "How many writes may be spent on raising the target's revision")
-    private long mostWrites;
+            defaultValue = "" + StoreMigration.DEFAULT_MAX_WRITES,
+            description = "Maximum number of writes used to raise the target's revision")
+    private long maxWrites;
 
-    @Option(names = "--overwrite", description = "Delete what the target holds first")
+    @Option(names = "--overwrite", description = "Delete the target's contents first")
     private boolean overwrite;
 
     @Override
@@ -58,10 +61,11 @@ public final class MigrateStateCommand implements Callable<Integer> {
         try (var read = StoreClient.of(source);
                 var written = StoreClient.of(target)) {
             var outcome =
-                    new StoreMigration(read, written, mostWrites, overwrite, System.out::println).run();
+                    new StoreMigration(read, written, maxWrites, overwrite, System.out::println)
+                            .run();
             System.out.printf(
-                    "Copied %d keys and %d leases, compared one by one. The source stands at"
-                            + " revision %d, the target at %d.%n",
+                    "Copied and verified %d keys and %d leases. The source is at revision %d, the"
+                            + " target at %d.%n",
                     outcome.keys(), outcome.leases(), outcome.fromRevision(), outcome.toRevision());
             return 0;
         }

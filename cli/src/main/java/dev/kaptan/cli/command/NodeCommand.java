@@ -41,21 +41,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/** Runs the agent of a machine that has joined a cluster. */
+/** Runs the node agent of a host that has joined a cluster. */
 @Command(
         name = "node",
-        description = "Runs the agent of a joined machine until TERM or INT",
+        description = "Run the node agent of a joined host until SIGTERM or SIGINT",
         modelTransformer = ConfigFlags.class)
 public final class NodeCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
 
-    /** Between two looks whether certificates end soon. */
-    private static final Duration LOOKS = Duration.ofHours(12);
+    /** The interval between checks for expiring certificates. */
+    private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofHours(12);
 
-    private static final Duration LONGEST = Duration.ofSeconds(90);
-    private static final Duration PROBES = Duration.ofSeconds(10);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     @Option(names = "--data-dir", required = true)
     private Path dataDirectory = Path.of("");
@@ -72,24 +72,27 @@ public final class NodeCommand implements Callable<Integer> {
             var member = JoinedNodeConfig.read(directory.path());
             if (member == null) {
                 throw new IllegalArgumentException(
-                        "this machine has not joined a cluster: ./kaptan token create on the"
-                                + " cluster's machine prints the command");
+                        "this host has not joined a cluster: run ./kaptan token create on the"
+                                + " control plane node to print the join command");
             }
             config =
                     ConfigFlags.resolve(
                             spec,
                             directory.path(),
-                            Set.of(ClusterSetting.ENGINE, ClusterSetting.MEMORY, ClusterSetting.LOGGING_FORMAT));
-            stop.sendAtExit();
+                            Set.of(
+                                    ClusterSetting.ENGINE,
+                                    ClusterSetting.MEMORY,
+                                    ClusterSetting.LOGGING_FORMAT));
+            stop.installShutdownHook();
             var files = new NodeCredentials(directory.path(), member.node());
-            var servers = ApiServerDiscovery.remembered(directory.path(), member.server());
-            try (var relay = ApiServerRelay.start(servers, PROBES)) {
+            var servers = ApiServerDiscovery.readSaved(directory.path(), member.server());
+            try (var relay = ApiServerRelay.start(servers, PROBE_INTERVAL)) {
                 files.writeKubeconfig(relay.address().toString());
                 var renewed = renew(directory.path(), member, relay);
                 run(directory.path(), member, files, relay);
             }
         } finally {
-            stop.stopped();
+            stop.markStopped();
         }
         return 0;
     }
@@ -99,11 +102,14 @@ public final class NodeCommand implements Callable<Integer> {
         return NodeJoiner.renew(directory, member, relay.address(), Instant.now());
     }
 
-    private void run(Path directory, JoinedNodeConfig member, NodeCredentials files, ApiServerRelay relay)
+    private void run(
+            Path directory, JoinedNodeConfig member, NodeCredentials files, ApiServerRelay relay)
             throws IOException, InterruptedException {
-        var arguments = JoinedNodeArguments.of(directory, member, config.get(ClusterSetting.ENGINE), files);
+        var arguments =
+                JoinedNodeArguments.of(directory, member, config.get(ClusterSetting.ENGINE), files);
         new ConfigFile(directory).write(config);
-        try (var started = EngineStarter.of(directory, arguments.engine(), List.of(member.node()))) {
+        try (var started =
+                EngineStarter.of(directory, arguments.engine(), List.of(member.node()))) {
             boolean again = true;
             while (again) {
                 again = serve(directory, member, files, relay, arguments, started);
@@ -111,7 +117,7 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns true when the agent has to start again, as it has new certificates. */
+    /** Returns true if the agent must restart because its certificates were renewed. */
     private boolean serve(
             Path directory,
             JoinedNodeConfig member,
@@ -121,10 +127,10 @@ public final class NodeCommand implements Callable<Integer> {
             EngineStarter started)
             throws IOException, InterruptedException {
         var start = Instant.now();
-        try (var servers = ApiServerDiscovery.follow(directory, relay, files.kubeconfig());
+        try (var servers = ApiServerDiscovery.poll(directory, relay, files.kubeconfig());
                 var agent = AgentApplication.start(arguments.toArray())) {
-            stop.allow(AgentApplication.stopTime(agent));
-            stop.orUntil(() -> {
+            stop.extendTimeout(AgentApplication.extraShutdownTimeout(agent));
+            stop.runUntilStopped(() -> {
                 started.await();
                 RunCommand.announce(
                         directory,
@@ -136,7 +142,7 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns false when the process is to end. */
+    /** Waits for a certificate renewal. Returns false if the process is shutting down. */
     private boolean awaitRenewal(
             Path directory,
             JoinedNodeConfig member,
@@ -144,35 +150,39 @@ public final class NodeCommand implements Callable<Integer> {
             ApiServerRelay relay,
             ApplicationContext agent)
             throws InterruptedException {
-        while (!stop.await(LOOKS)) {
+        while (!stop.await(CERTIFICATE_CHECK_INTERVAL)) {
             try {
                 if (renew(directory, member, relay)) {
-                    LOG.info("the node has new certificates, and its agent starts again with them");
+                    LOG.info("Node certificates renewed, restarting the node agent");
                     return true;
                 }
-                countOld(files, agent);
+                recordOverdueRenewals(files, agent);
             } catch (JoinException | IOException e) {
-                LOG.warn("the node's certificates are not renewed: {}", e.getMessage());
-                AgentApplication.notRenewed(agent, false);
+                LOG.warn("Failed to renew the node's certificates: {}", e.getMessage());
+                AgentApplication.recordRenewalFailure(agent, false);
             }
         }
         return false;
     }
 
-    /** Those that should have been renewed by now, and are still good for a while. */
-    private static void countOld(NodeCredentials files, ApplicationContext agent) throws IOException {
-        for (var purpose : CertificateUsage.values()) {
-            if (!files.isCurrent(purpose, Instant.now())) {
-                AgentApplication.notRenewed(agent, purpose == CertificateUsage.SERVING);
+    /** Counts certificates that are overdue for renewal but still valid. */
+    private static void recordOverdueRenewals(NodeCredentials files, ApplicationContext agent)
+            throws IOException {
+        for (var certificateUsage : CertificateUsage.values()) {
+            if (!files.isCurrent(certificateUsage, Instant.now())) {
+                AgentApplication.recordRenewalFailure(
+                        agent, certificateUsage == CertificateUsage.SERVING);
             }
         }
     }
 
-    /** What the launcher prints; a node that is not ready after a while says why. */
+    /**
+     * Returns the text that the launcher prints, with the reason if the node is not ready in time.
+     */
     private static String awaitReady(NodeCredentials files, JoinedNodeConfig member, Instant start)
             throws InterruptedException {
-        long end = System.nanoTime() + LONGEST.toNanos();
-        var reason = "it has not reported yet";
+        long end = System.nanoTime() + READY_TIMEOUT.toNanos();
+        var reason = "it has not reported its status yet";
         try (var client =
                 ApiConnection.open(new Credentials.Kubeconfig(files.kubeconfig()), "node")) {
             while (System.nanoTime() < end) {
@@ -190,10 +200,10 @@ public final class NodeCommand implements Callable<Integer> {
                 } catch (KubernetesClientException e) {
                     reason = String.valueOf(e.getMessage());
                 }
-                Thread.sleep(PAUSE);
+                Thread.sleep(POLL_INTERVAL);
             }
         }
-        return "Node %s of %s runs, but is not ready: %s%n"
+        return "Node %s of %s is running but not ready: %s%n"
                 .formatted(member.node(), member.server(), reason);
     }
 }

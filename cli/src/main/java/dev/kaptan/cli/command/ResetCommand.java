@@ -25,8 +25,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** Removes a stopped cluster: its containers, its rules and its files, and nothing else. */
-@Command(name = "reset", description = "Removes the containers and the data of a stopped cluster")
+/** Removes a stopped cluster's containers, network rules and files, and nothing else. */
+@Command(name = "reset", description = "Remove the containers and data of a stopped cluster")
 public final class ResetCommand implements Callable<Integer> {
 
     @Option(names = "--data-dir", required = true)
@@ -46,8 +46,8 @@ public final class ResetCommand implements Callable<Integer> {
             var kept = new DataDirectoryLayout(dataDirectory).delete(FileTrees::delete);
             System.out.println(
                     kept.isEmpty()
-                            ? "Everything in %s is removed.".formatted(dataDirectory)
-                            : "The cluster in %s is removed. Kept, as you put it there: %s"
+                            ? "Removed everything in %s.".formatted(dataDirectory)
+                            : "Removed the cluster in %s. Kept your own files: %s"
                                     .formatted(dataDirectory, String.join(" ", kept)));
         } catch (AccessDeniedException e) {
             throw new IOException(
@@ -57,7 +57,7 @@ public final class ResetCommand implements Callable<Integer> {
     }
 
     private void removeFromHost() throws IOException, InterruptedException {
-        var chosen = EngineSelector.toRemove(dataDirectory, engine);
+        var chosen = EngineSelector.forRemoval(dataDirectory, engine);
         var nodes =
                 DataDirectoryLayout.children(dataDirectory.resolve("nodes")).stream()
                         .map(node -> new NodeCleanup(dataDirectory, node))
@@ -75,21 +75,21 @@ public final class ResetCommand implements Callable<Integer> {
         new LeftoverServiceRules(dataDirectory, ranges).remove(chosen);
         var own = EngineSelector.directory(dataDirectory);
         if (chosen instanceof NodeEngine.Embedded || Files.exists(own)) {
-            EmbeddedEngine.remove(own); // one that never ran has taken addresses, too
+            EmbeddedEngine.remove(own); // an engine that never ran has also reserved a Pod CIDR
         }
         for (var node : nodes) {
             node.deleteFiles();
         }
     }
 
-    /** Clusters of one engine share the network, so that the last one removes it. */
+    /** Clusters on one engine share the network, so only the last one removes it. */
     private static void removeNetwork(NodeEngine.Docker engine) {
         var range = engine.podRange().toString();
         var settings = DockerSettings.of("reset", engine.host(), NodeCleanup.NETWORK, range);
         try (var runtime = DockerRuntime.of(settings)) {
             runtime.removeNetwork();
         } catch (ContainerRuntimeException e) {
-            System.err.println("kaptan: the Pods' network is left behind: " + e.getMessage());
+            System.err.println("kaptan: failed to remove the Pod network: " + e.getMessage());
         }
     }
 }

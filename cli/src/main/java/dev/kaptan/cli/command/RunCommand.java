@@ -35,10 +35,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.EnumSet;
 import java.util.concurrent.Callable;
 
-/** Runs the cluster in the foreground until it is told to stop. */
+/** Runs the cluster in the foreground until it is signalled to stop. */
 @Command(
         name = "run",
-        description = "Runs the whole cluster until TERM or INT",
+        description = "Run the whole cluster until SIGTERM or SIGINT",
         modelTransformer = ConfigFlags.class)
 public final class RunCommand implements Callable<Integer> {
 
@@ -49,12 +49,13 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (ControlPlaneJoinData.isHalfKept(dataDirectory)) {
+        if (ControlPlaneJoinData.isPartiallySaved(dataDirectory)) {
             throw new IllegalArgumentException(
-                    "joining the control plane was interrupted: say ./kaptan join once more, or"
+                    "joining the control plane was interrupted: run ./kaptan join again, or"
                             + " ./kaptan reset");
         }
-        ManifestsOption.requireFolder(ConfigFlags.given(spec).get(ClusterSetting.MANIFESTS));
+        ManifestsOption.requireDirectory(
+                ConfigFlags.specifiedFlags(spec).get(ClusterSetting.MANIFESTS));
         var config = config();
         var mode = podNetwork(config);
         var removal = NodeRemoval.of(options(config));
@@ -64,23 +65,29 @@ public final class RunCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** A store that has grown or was restored keeps its members, whatever is stored. */
+    /**
+     * A store that was scaled up or restored keeps its member count, regardless of the saved
+     * setting.
+     */
     private ClusterConfig config() throws IOException {
         var config = ConfigFlags.resolve(spec, dataDirectory, EnumSet.allOf(ClusterSetting.class));
         int members = new StoreMembersFile(dataDirectory).recorded();
-        return members > config.number(ClusterSetting.STATE_MEMBERS) && !isGiven(ClusterSetting.STATE_MEMBERS)
+        return members > config.number(ClusterSetting.STATE_MEMBERS)
+                        && !isSpecified(ClusterSetting.STATE_MEMBERS)
                 ? config.with(ClusterSetting.STATE_MEMBERS, members)
                 : config;
     }
 
-    private boolean isGiven(ClusterSetting setting) {
-        return ConfigFlags.given(spec).containsKey(setting);
+    private boolean isSpecified(ClusterSetting setting) {
+        return ConfigFlags.specifiedFlags(spec).containsKey(setting);
     }
 
-    /** In a control plane of several hosts, another host may have changed the mode since. */
+    /** In a multi-node control plane, another node may have changed the mode since it was saved. */
     private @Nullable PodNetworkMode podNetwork(ClusterConfig config) {
         var mode = config.get(ClusterSetting.POD_NETWORK);
-        boolean applies = isGiven(ClusterSetting.POD_NETWORK) || ControlPlaneConfig.read(dataDirectory) == null;
+        boolean applies =
+                isSpecified(ClusterSetting.POD_NETWORK)
+                        || ControlPlaneConfig.read(dataDirectory) == null;
         return mode == null || !applies ? null : PodNetworkMode.parse(mode);
     }
 
@@ -100,11 +107,14 @@ public final class RunCommand implements Callable<Integer> {
                         address(config.get(ClusterSetting.APISERVER_ADVERTISE_ADDRESS), plane),
                         plane,
                         Boolean.parseBoolean(config.get(ClusterSetting.ALLOW_EXTERNAL_TRAFFIC)));
-        requireOwn(options.advertiseAddress());
+        requireLocalAddress(options.advertiseAddress());
         return options;
     }
 
-    /** The other machines know this one by its address, so that no start has to name it again. */
+    /**
+     * Defaults to the address that the other control plane nodes know, so that it need not be
+     * repeated on every start.
+     */
     private static @Nullable String address(
             @Nullable String advertiseAddress, @Nullable ControlPlaneConfig plane) {
         if (plane == null) {
@@ -112,13 +122,13 @@ public final class RunCommand implements Callable<Integer> {
         }
         if (advertiseAddress != null && !advertiseAddress.equals(plane.address())) {
             throw new IllegalArgumentException(
-                    "the other machines of the control plane know this one by the address %s, not %s: say --apiserver-advertise-address none"
+                    "the other control plane nodes know this node by the address %s, not %s: use --apiserver-advertise-address none"
                             .formatted(plane.address(), advertiseAddress));
         }
         return plane.address();
     }
 
-    /** All machines of a control plane give nodes their Pods' addresses, from the same range. */
+    /** All control plane nodes must allocate Pod CIDRs from the same range. */
     private NodeEngine engine(@Nullable String engine, @Nullable ControlPlaneConfig plane) {
         if (plane == null) {
             return EngineSelector.of(dataDirectory, engine);
@@ -134,26 +144,26 @@ public final class RunCommand implements Callable<Integer> {
                         });
         if (!chosen.podRange().equals(pods)) {
             throw new IllegalArgumentException(
-                    "Docker's Pods have addresses in %s, those of the cluster in %s: say --engine embedded"
+                    "Docker's Pod CIDR is %s, but the cluster's is %s: use --engine embedded"
                             .formatted(chosen.podRange(), pods));
         }
         return chosen;
     }
 
-    private static void requireOwn(@Nullable String address) throws IOException {
+    private static void requireLocalAddress(@Nullable String address) throws IOException {
         if (address != null
                 && NetworkInterface.getByInetAddress(InetAddress.getByName(address)) == null) {
             throw new IllegalArgumentException(
-                    "--apiserver-advertise-address: this machine does not have the address "
+                    "--apiserver-advertise-address: this host does not have the address "
                             + address
-                            + "; the command ip address lists those that it has, and"
-                            + " --apiserver-advertise-address none goes back to loopback");
+                            + "; run ip address to list its addresses, or use"
+                            + " --apiserver-advertise-address none to return to loopback");
         }
     }
 
     /**
-     * Tells the launcher, which waits for {@code run/ready}, and later commands where the store
-     * listens. The file appears whole.
+     * Records the store's endpoints for later commands, and notifies the launcher by atomically
+     * writing {@code run/ready}.
      */
     public static void announce(ClusterOptions options, StoreEndpoints store, String text)
             throws IOException {
@@ -162,7 +172,7 @@ public final class RunCommand implements Callable<Integer> {
         announce(options.dataDirectory(), text);
     }
 
-    /** Tells the launcher alone. */
+    /** Only notifies the launcher. */
     static void announce(Path dataDirectory, String text) throws IOException {
         var run = Files.createDirectories(dataDirectory.resolve("run"));
         var scratch = run.resolve("ready.new");

@@ -22,16 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Works on the keys of what lies encrypted in the store, while everything runs. */
-@Command(name = "secrets", description = "Lists and replaces the keys that encrypt Secrets")
+/** Manages the keys for encryption at rest while the cluster is running. */
+@Command(name = "secrets", description = "List and rotate the keys that encrypt Secrets")
 public final class SecretsCommand implements Callable<Integer> {
 
     enum Action {
-        /** Which keys there are, and how many objects need each. */
+        /** Lists the keys and how many objects use each. */
         KEYS,
-        /** A new key, and everything encrypted with it. */
+        /** Adds a new key and re-encrypts all objects with it. */
         ROTATE,
-        /** Drops keys that no object needs. */
+        /** Removes keys that no object uses. */
         FORGET
     }
 
@@ -44,32 +44,35 @@ public final class SecretsCommand implements Callable<Integer> {
             names = "--encryption-provider-config",
             split = ",",
             description =
-                    "The gateways' file, then copies of it that shall say the same; by default that"
-                            + " of the data directory")
+                    "Encryption configuration of the API gateways, followed by copies to keep in"
+                            + " sync; defaults to the one in the data directory")
     private List<Path> configs = List.of();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         var directory = store.dataDirectory();
         if (action != Action.KEYS && configs.isEmpty() && directory != null) {
-            ControlPlaneConfig.refuse(directory, "the keys cannot be changed here alone");
+            ControlPlaneConfig.requireSingleNode(
+                    directory, "cannot change the keys on this node alone");
         }
         var keys = new EncryptionKeyFile(config());
-        ReloadingEncryptionConfig.read(keys.path()); // names the file where it cannot be used
-        try (var plugins = KmsPluginPool.impatient();
+        ReloadingEncryptionConfig.read(
+                keys.path()); // fails with the file name if the file is unusable
+        try (var plugins = KmsPluginPool.forCommand();
                 var opened = EtcdStoreFactory.open(store.endpoints())) {
             return switch (action) {
                 case KEYS -> list(keys, objects(keys, opened, plugins));
                 case ROTATE -> rotate(keys, opened, plugins);
-                case FORGET -> forget(keys, objects(keys, opened, plugins));
+                case FORGET -> removeUnusedKeys(keys, objects(keys, opened, plugins));
             };
         }
     }
 
-    /** By the keys that the file has now. */
+    /** Uses the keys that are currently in the file. */
     private static StorageReencryptor objects(
             EncryptionKeyFile keys, EtcdStore opened, KmsPluginPool plugins) {
-        return new StorageReencryptor(opened, ReloadingEncryptionConfig.read(keys.path(), plugins, usable -> {}));
+        return new StorageReencryptor(
+                opened, ReloadingEncryptionConfig.read(keys.path(), plugins, usable -> {}));
     }
 
     private Path config() {
@@ -79,7 +82,7 @@ public final class SecretsCommand implements Callable<Integer> {
         var directory = store.dataDirectory();
         if (directory == null) {
             throw new IllegalArgumentException(
-                    "which keys? Give --data-dir or --encryption-provider-config");
+                    "specify --data-dir or --encryption-provider-config");
         }
         return directory.resolve("pki/encryption.yaml");
     }
@@ -89,54 +92,59 @@ public final class SecretsCommand implements Callable<Integer> {
     }
 
     private static int list(EncryptionKeyFile file, StorageReencryptor objects) throws IOException {
-        Map<String, Integer> used = objects.keys();
-        var known = EncryptionConfigEditor.in(file.text());
+        Map<String, Integer> used = objects.keyUsage();
+        var known = EncryptionConfigEditor.keyNamesIn(file.text());
         known.forEach(
                 key -> System.out.printf("%-45s needed by %d%n", key, used.getOrDefault(key, 0)));
         used.keySet().removeAll(known);
         used.forEach(
                 (key, count) -> System.out.printf("%-45s needed by %d, BUT MISSING%n", key, count));
-        int plain = objects.plain();
+        int plain = objects.countUnencrypted();
         if (plain > 0) {
             System.out.printf(
-                    "not encrypted yet: %d; ./kaptan secrets rotate encrypts them%n", plain);
+                    "not encrypted yet: %d; run ./kaptan secrets rotate to encrypt them%n", plain);
         }
         return used.isEmpty() ? 0 : 1;
     }
 
-    /** Gateways may write with the keys of before for a moment; what they write is found after. */
+    /**
+     * Gateways may briefly still write with the previous key, so re-encryption starts after a
+     * delay.
+     */
     private int rotate(EncryptionKeyFile file, EtcdStore opened, KmsPluginPool plugins)
             throws IOException, InterruptedException {
-        boolean elsewhere = EncryptionConfigEditor.areElsewhere(file.text());
-        if (!elsewhere) {
+        boolean usesKms = EncryptionConfigEditor.usesOnlyKms(file.text());
+        if (!usesKms) {
             file.change(text -> EncryptionConfigEditor.withNewKey(text, Instant.now()), copies());
-            Thread.sleep(ReloadingEncryptionConfig.TAKEN_UP_WITHIN.multipliedBy(2));
+            Thread.sleep(ReloadingEncryptionConfig.RELOAD_INTERVAL.multipliedBy(2));
         }
         var result = objects(file, opened, plugins).run();
-        if (elsewhere) {
+        if (usesKms) {
             System.out.printf(
-                    "Encrypted with the newest key of the KMS plug-in: %d. Gateways may write with"
-                            + " its old key for three minutes: before you disable that, wait so"
-                            + " long and run this again until it says 0.%n",
+                    "Encrypted with the newest key of the KMS plugin: %d. Gateways may still write"
+                        + " with the old key for three minutes: before disabling it, wait that long"
+                        + " and rerun this command until it reports 0.%n",
                     result.rewritten());
         } else {
             System.out.printf(
-                    "Encrypted with a new key: %d. The keys of before stay in %s for"
-                            + " backups; ./kaptan secrets forget removes them.%n",
+                    "Encrypted with a new key: %d. The previous keys remain in %s for backups; run"
+                            + " ./kaptan secrets forget to remove them.%n",
                     result.rewritten(), file.path());
         }
         result.unreadable().forEach(each -> System.err.println("kaptan: " + each));
         return result.unreadable().isEmpty() ? 0 : 1;
     }
 
-    private int forget(EncryptionKeyFile file, StorageReencryptor objects) throws IOException {
-        var used = objects.keys();
-        var before = EncryptionConfigEditor.in(file.text());
-        file.change(text -> EncryptionConfigEditor.without(text, used.keySet()), copies());
-        before.removeAll(EncryptionConfigEditor.in(file.text()));
+    private int removeUnusedKeys(EncryptionKeyFile file, StorageReencryptor objects)
+            throws IOException {
+        var used = objects.keyUsage();
+        var before = EncryptionConfigEditor.keyNamesIn(file.text());
+        file.change(
+                text -> EncryptionConfigEditor.withoutUnusedKeys(text, used.keySet()), copies());
+        before.removeAll(EncryptionConfigEditor.keyNamesIn(file.text()));
         System.out.println(
                 before.isEmpty()
-                        ? "Every key is needed."
+                        ? "All keys are in use."
                         : "Removed " + String.join(", ", before) + ": older backups need them.");
         return 0;
     }

@@ -15,8 +15,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** Works on the snapshots of a cluster that does not run; a running one saves and loads itself. */
-@Command(name = "snapshot", description = "Saves and loads states of a stopped cluster by name")
+/**
+ * Manages the snapshots of a stopped cluster. A running cluster saves and loads snapshots itself.
+ */
+@Command(name = "snapshot", description = "Save and load named snapshots of a stopped cluster")
 public final class SnapshotCommand implements Callable<Integer> {
 
     enum Action {
@@ -39,7 +41,7 @@ public final class SnapshotCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (!DataDirectoryMarker.claimExisting(dataDirectory)) {
             throw new IllegalArgumentException(
-                    "there is no cluster in " + dataDirectory + ": ./kaptan up creates one");
+                    "there is no cluster in " + dataDirectory + ": run ./kaptan up to create one");
         }
         var snapshots = new Snapshots(dataDirectory.toAbsolutePath().normalize());
         System.out.println(
@@ -53,15 +55,15 @@ public final class SnapshotCommand implements Callable<Integer> {
     }
 
     private String load(Snapshots snapshots) throws IOException {
-        ControlPlaneConfig.refuse(dataDirectory, "no snapshot can be loaded");
+        ControlPlaneConfig.requireSingleNode(dataDirectory, "cannot load a snapshot");
         try (var held = DataDirectory.open(dataDirectory)) {
-            return snapshots.load(name(), snapshots.stoppedAt());
+            return snapshots.load(name(), snapshots.stoppedStoreRevision());
         }
     }
 
     private String name() {
         if (name == null) {
-            throw new IllegalArgumentException("which snapshot? Give its name");
+            throw new IllegalArgumentException("specify a snapshot name");
         }
         return name;
     }

@@ -19,8 +19,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** Tells how the API, the nodes and the store of a running cluster are. */
-@Command(name = "status", description = "Tells how the API, the nodes and the store are")
+/** Prints the status of the API server, the nodes and the store of a running cluster. */
+@Command(
+        name = "status",
+        description = "Show the status of the API server, the nodes and the store")
 public final class StatusCommand implements Callable<Integer> {
 
     @Mixin private StoreOptions store = new StoreOptions();
@@ -37,20 +39,22 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        return store.named() ? ofStore() : ofCluster(store.dataDirectory());
+        return store.hasEndpoints()
+                ? printStoreStatus()
+                : printClusterStatus(store.dataDirectory());
     }
 
-    private int ofCluster(@Nullable Path directory) throws IOException {
+    private int printClusterStatus(@Nullable Path directory) throws IOException {
         if (directory == null || !Files.exists(directory.resolve("kubeconfig"))) {
             throw new IllegalArgumentException(
-                    "there is no cluster in " + directory + ": ./kaptan up makes one");
+                    "there is no cluster in " + directory + ": run ./kaptan up to create one");
         }
         var report = StatusReport.of(directory);
         print(report, report.table());
         return report.healthy() ? 0 : 1;
     }
 
-    private int ofStore() throws IOException {
+    private int printStoreStatus() throws IOException {
         try (var client = StoreClient.of(store.endpoints())) {
             var report = StoreReport.of(client);
             print(report, MemberTable.of(report.members()));

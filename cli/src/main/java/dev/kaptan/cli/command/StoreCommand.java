@@ -22,10 +22,10 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
-/** Runs the store of a stopped cluster without anything that writes to it. */
+/** Runs only the store of a stopped cluster, without any service that writes to it. */
 @Command(
         name = "store",
-        description = "Runs only the store, until TERM or INT",
+        description = "Run only the store, until SIGTERM or SIGINT",
         modelTransformer = ConfigFlags.class)
 public final class StoreCommand implements Callable<Integer> {
 
@@ -45,7 +45,7 @@ public final class StoreCommand implements Callable<Integer> {
                                 ClusterSetting.STATE_PORT,
                                 ClusterSetting.MEMORY,
                                 ClusterSetting.LOGGING_FORMAT));
-        ControlPlaneConfig.refuse(dataDirectory, "the store cannot run alone");
+        ControlPlaneConfig.requireSingleNode(dataDirectory, "cannot run the store on its own");
         int members = new StoreMembersFile(dataDirectory).members();
         var options =
                 new ClusterOptions(
@@ -63,7 +63,7 @@ public final class StoreCommand implements Callable<Integer> {
                     RunCommand.announce(
                             options,
                             store,
-                            "Only the store runs, at "
+                            "Only the store is running, at "
                                     + store.uris().stream()
                                             .map(URI::toString)
                                             .collect(Collectors.joining(","))

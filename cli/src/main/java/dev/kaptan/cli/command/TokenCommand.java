@@ -28,47 +28,50 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Makes tokens by which other machines join a running cluster. */
-@Command(name = "token", description = "Makes tokens by which other machines join")
+/** Creates bootstrap tokens with which other hosts join a running cluster. */
+@Command(name = "token", description = "Manage bootstrap tokens for joining other hosts")
 public final class TokenCommand {
 
-    /** Where the machine of the leading controllers has died, others take over first. */
-    private static final Duration SIGNATURE = Duration.ofSeconds(60);
+    /** Allows for a failover, in case the node that ran the leading controllers has failed. */
+    private static final Duration SIGNATURE_TIMEOUT = Duration.ofSeconds(60);
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    @Command(name = "create", description = "Prints the command that joins another machine")
+    @Command(name = "create", description = "Create a token and print the join command")
     int create(
             @Option(names = "--data-dir", required = true) Path dataDirectory,
             @Option(
                             names = "--ttl",
                             description =
-                                    "How long the token holds, such as 30m; by default 24h, and 2h"
-                                            + " for a control plane")
-                    @Nullable String life,
+                                    "Lifetime of the token, such as 30m; defaults to 24h, or 2h"
+                                            + " with --control-plane")
+                    @Nullable String ttlFlag,
             @Option(
                             names = "--control-plane",
-                            description = "The other machine serves the cluster, too")
+                            description = "Print a command that joins a control plane node")
                     boolean controlPlane)
             throws IOException, InterruptedException {
-        var lasting = life == null ? life(controlPlane) : GoDuration.parse(life);
-        if (lasting.isZero()) {
-            throw new IllegalArgumentException("--ttl must be longer than nothing, such as 24h");
+        var ttl = ttlFlag == null ? defaultTtl(controlPlane) : GoDuration.parse(ttlFlag);
+        if (ttl.isZero()) {
+            throw new IllegalArgumentException("--ttl must be greater than zero, such as 24h");
         }
         try (var client = ApiClients.client(dataDirectory.resolve("kubeconfig"))) {
             var plane = ControlPlaneConfig.read(dataDirectory);
-            var server = plane == null ? advertised(client) : plane.address() + ":" + plane.port();
+            var server =
+                    plane == null
+                            ? advertisedEndpoint(client)
+                            : plane.address() + ":" + plane.port();
             var ca = Files.readString(dataDirectory.resolve("pki/ca.crt"));
             var objects = new BootstrapResources(client);
-            objects.open(
+            objects.enableJoin(
                     "https://" + server,
                     ca,
                     plane == null
-                            ? EngineSelector.toRemove(dataDirectory, null).podRange().toString()
+                            ? EngineSelector.forRemoval(dataDirectory, null).podRange().toString()
                             : plane.podRange(),
                     services(dataDirectory).services().toString());
-            var token = objects.create(lasting, Instant.now(), new SecureRandom());
-            var more = controlPlane ? share(dataDirectory, objects, token) : "";
+            var token = objects.create(ttl, Instant.now(), new SecureRandom());
+            var more = controlPlane ? uploadKeys(dataDirectory, objects, token) : "";
             awaitSignature(client, token);
             System.out.printf(
                     "./kaptan join %s --token %s --discovery-token-ca-cert-hash %s%s%n",
@@ -77,30 +80,33 @@ public final class TokenCommand {
         return 0;
     }
 
-    /** As kubeadm has them: keys of the whole cluster are not on offer for a day. */
-    private static Duration life(boolean controlPlane) {
+    /**
+     * The same defaults as kubeadm: the cluster's keys should not be downloadable for a whole day.
+     */
+    private static Duration defaultTtl(boolean controlPlane) {
         return Duration.ofHours(controlPlane ? 2 : 24);
     }
 
     /**
-     * Puts the cluster's keys, encrypted, where the token can read them.
+     * Uploads the cluster's keys, encrypted, so that the token can read them.
      *
-     * @return what the command for the other machine says more
+     * @return the additional flags for the join command
      */
-    private static String share(Path dataDirectory, BootstrapResources objects, BootstrapToken token)
+    private static String uploadKeys(
+            Path dataDirectory, BootstrapResources objects, BootstrapToken token)
             throws IOException {
         var plane = ControlPlaneConfig.read(dataDirectory);
         if (plane == null) {
             throw new IllegalArgumentException(
-                    "this machine serves the cluster alone: ./kaptan token create --control-plane"
-                            + " needs it to run");
+                    "this cluster has a single control plane node: it must be running for ./kaptan"
+                            + " token create --control-plane");
         }
         var random = new SecureRandom();
         var key = ControlPlaneKeys.newKey(random);
         try (var store = new StoreMembershipClient(new StoreEndpointsFile(dataDirectory).read())) {
             var members =
                     store.list().stream().flatMap(each -> each.clientUrls().stream()).toList();
-            objects.share(
+            objects.uploadKeys(
                     token,
                     ControlPlaneKeys.read(dataDirectory).seal(key, random),
                     plane.storeToken(),
@@ -111,37 +117,40 @@ public final class TokenCommand {
     }
 
     private static ServiceNetwork services(Path dataDirectory) throws IOException {
-        @Nullable ServiceNetwork written = ServiceCidrAllocator.of(dataDirectory).written();
-        return written == null ? ServiceNetwork.USUAL : written;
+        @Nullable ServiceNetwork written = ServiceCidrAllocator.of(dataDirectory).saved();
+        return written == null ? ServiceNetwork.DEFAULT : written;
     }
 
-    /** Host and port at which the Service {@code kubernetes} leads to the API server. */
-    private static String advertised(KubernetesClient client) {
+    /**
+     * Returns the API server's host and port from the Endpoints of the Service {@code kubernetes}.
+     */
+    private static String advertisedEndpoint(KubernetesClient client) {
         var endpoints = client.endpoints().inNamespace("default").withName("kubernetes").get();
         var subset = endpoints.getSubsets().getFirst();
         var address = subset.getAddresses().getFirst().getIp();
         if (address.startsWith("127.")) {
             throw new IllegalArgumentException(
-                    "no other machine reaches this cluster: start it again with ./kaptan up"
-                            + " --apiserver-advertise-address and this machine's address in your"
-                            + " network");
+                    "this cluster is not reachable from other hosts: restart it with ./kaptan up"
+                        + " --apiserver-advertise-address and this host's address on your network");
         }
         return address + ":" + subset.getPorts().getFirst().getPort();
     }
 
-    /** The command is to work at once. */
+    /**
+     * Waits until cluster-info is signed for the token, so that the join command works immediately.
+     */
     private static void awaitSignature(KubernetesClient client, BootstrapToken token)
             throws InterruptedException {
-        long end = System.nanoTime() + SIGNATURE.toNanos();
+        long end = System.nanoTime() + SIGNATURE_TIMEOUT.toNanos();
         while (System.nanoTime() < end) {
             var info =
                     client.configMaps().inNamespace("kube-public").withName("cluster-info").get();
             if (info.getData().containsKey(BootstrapToken.SIGNATURE_PREFIX + token.id())) {
                 return;
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
         throw new IllegalStateException(
-                "the cluster's controllers do not sign the new token: ./kaptan logs says why");
+                "the cluster's controllers did not sign the new token: see ./kaptan logs");
     }
 }

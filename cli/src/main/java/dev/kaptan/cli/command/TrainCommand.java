@@ -22,20 +22,22 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Starts a throw-away cluster, or its store alone, uses it a little and stops it, so that the JDK
- * can record which classes a start needs (JEP 514). It has no container engine, so that it never
- * touches one.
+ * Performs the training run for the JDK's ahead-of-time cache (JEP 514): starts a temporary cluster
+ * or only its store, sends a few requests and stops it. It never connects to a container engine.
  */
 @Command(name = "train", hidden = true)
 public final class TrainCommand implements Callable<Integer> {
 
     private static final int CALLS = 20;
 
-    /** Of networks for tests (RFC 2544): its rules and routes are in no other cluster's way. */
+    /**
+     * A range reserved for benchmarking (RFC 2544), so that its rules and routes do not conflict
+     * with another cluster's.
+     */
     private static final ServiceNetwork SERVICES = ServiceNetwork.from(Ipv4.parse("198.18.0.0"));
 
-    @Option(names = "--store", description = "Only the store")
-    private boolean storeAlone;
+    @Option(names = "--store", description = "Run only the store")
+    private boolean storeOnly;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -54,10 +56,10 @@ public final class TrainCommand implements Callable<Integer> {
                             null);
             var process =
                     new ClusterProcess(
-                            ListenPorts.onSparePorts(options, ThreadLocalRandom.current()));
-            if (storeAlone) {
+                            ListenPorts.withRandomFreePorts(options, ThreadLocalRandom.current()));
+            if (storeOnly) {
                 process.runStore(store -> {
-                    StoreWarmup.of(store, CALLS);
+                    StoreWarmup.run(store, CALLS);
                     process.stop();
                 });
             } else {

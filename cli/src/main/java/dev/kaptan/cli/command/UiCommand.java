@@ -1,14 +1,15 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.api.UiLoginLink;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** Prints a link to the page that shows the cluster. */
-@Command(name = "ui", description = "Prints a link that shows the cluster in a browser")
+/** Prints a link to the cluster's web UI. */
+@Command(name = "ui", description = "Print a link to the cluster's web UI")
 public final class UiCommand implements Callable<Integer> {
 
     @Option(names = "--data-dir", required = true)

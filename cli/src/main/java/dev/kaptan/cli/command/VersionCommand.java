@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 
 import java.util.concurrent.Callable;
 
-/** Prints which Kaptan this is and which API it serves. */
-@Command(name = "version", description = "Prints the version of Kaptan and of the API")
+/** Prints the Kaptan version and the Kubernetes API version that it serves. */
+@Command(name = "version", description = "Print the Kaptan and Kubernetes API versions")
 public final class VersionCommand implements Callable<Integer> {
 
     @Override

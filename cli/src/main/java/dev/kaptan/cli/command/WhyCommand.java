@@ -1,9 +1,9 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.api.ApiClients;
-import dev.kaptan.client.meta.FailureMessage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.client.meta.FailureMessage;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
@@ -22,16 +22,16 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
 /**
- * Says which rule lets a user do something, or what would have to be granted, and what admission
- * makes of a write.
+ * Explains which RBAC rule allows a user's request, or which permission is missing, and how
+ * admission handles a write.
  */
-@Command(name = "why", description = "Says why a user may do something, or may not")
+@Command(name = "why", description = "Explain why a user's request is allowed or denied")
 public final class WhyCommand implements Callable<Integer> {
 
-    /** The body of a question without a manifest. */
-    private static final String NOTHING = "{}";
+    /** The request body if no manifest is given. */
+    private static final String EMPTY_BODY = "{}";
 
-    private static final Pattern BETWEEN_DOCUMENTS = Pattern.compile("(?m)^---(?=\\s|$)");
+    private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^---(?=\\s|$)");
 
     @Option(names = "--data-dir", required = true)
     private Path dataDirectory = Path.of("");
@@ -47,13 +47,13 @@ public final class WhyCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--filename"},
-            description = "A manifest to write; - reads it from the standard input")
+            description = "Manifest to check; use - to read from standard input")
     private @Nullable Path manifest;
 
     @Option(names = {"-n", "--namespace"})
     private String namespace = "";
 
-    @Option(names = "--group", description = "A group of the user; may be given several times")
+    @Option(names = "--group", description = "Group of the user; can be repeated")
     private List<String> groups = List.of();
 
     @Option(names = "--subresource")
@@ -61,17 +61,17 @@ public final class WhyCommand implements Callable<Integer> {
 
     @Option(
             names = {"-o", "--output"},
-            description = "json for programs")
+            description = "Output format: json")
     private String output = "";
 
     @Override
     public Integer call() throws IOException {
         if (object.isEmpty() == (manifest == null)) {
             throw new IllegalArgumentException(
-                    "say what it is about: RESOURCE, RESOURCE/NAME, /PATH, or -f FILE");
+                    "specify one of RESOURCE, RESOURCE/NAME, /PATH or -f FILE");
         }
         try (var client = ApiClients.client(dataDirectory.resolve("kubeconfig"))) {
-            for (String body : manifest == null ? List.of(NOTHING) : documents(manifest)) {
+            for (String body : manifest == null ? List.of(EMPTY_BODY) : documents(manifest)) {
                 System.out.println(
                         client.raw("/kaptan/why?" + query(), "POST", body).stripTrailing());
             }
@@ -81,19 +81,19 @@ public final class WhyCommand implements Callable<Integer> {
         }
     }
 
-    /** Those of a YAML file, without empty ones. */
+    /** Returns the non-empty documents of a YAML file. */
     private static List<String> documents(Path file) throws IOException {
         String text =
                 file.toString().equals("-")
                         ? new String(System.in.readAllBytes(), UTF_8)
                         : Files.readString(file);
         List<String> documents =
-                BETWEEN_DOCUMENTS
+                DOCUMENT_SEPARATOR
                         .splitAsStream(text)
                         .filter(each -> !each.lines().allMatch(WhyCommand::isEmpty))
                         .toList();
         if (documents.isEmpty()) {
-            throw new IllegalArgumentException("there is no object in " + file);
+            throw new IllegalArgumentException("no objects found in " + file);
         }
         return documents;
     }

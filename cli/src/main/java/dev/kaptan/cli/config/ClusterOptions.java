@@ -15,20 +15,20 @@ import java.util.stream.IntStream;
 /**
  * The options of a standalone cluster.
  *
- * @param dataDirectory everything the cluster keeps
- * @param port port of the API on loopback
- * @param statePort port of the state service's first member on loopback
- * @param stateMembers how many members the state service has: 1, 3 or 5
- * @param nodes how many node agents run on the local container engine
- * @param engine that runs the nodes' containers
- * @param services addresses of the cluster's Services
- * @param etcd an external store; null to run one
- * @param advertiseAddress of this machine, at which others reach the API and the nodes; null keeps
+ * @param dataDirectory holds all persistent data of the cluster
+ * @param port the API server's port on loopback
+ * @param statePort the loopback port of the state service's first member
+ * @param stateMembers the number of state service members: 1, 3 or 5
+ * @param nodes the number of node agents on the local container engine
+ * @param engine the container engine of the nodes
+ * @param services the Service address ranges
+ * @param etcd an external etcd; null to run the built-in store
+ * @param advertiseAddress the address at which other hosts reach the API and the nodes; null keeps
  *     everything on loopback
- * @param controlPlane what this machine knows of others that serve the cluster, too; null where it
- *     serves alone
- * @param allowExternalTraffic whether other hosts reach node ports, host ports and the addresses of
- *     Pods and Services; always the case with an {@code advertiseAddress}
+ * @param controlPlane this host's view of a multi-node control plane; null for a single control
+ *     plane node
+ * @param allowExternalTraffic whether other hosts can reach node ports, host ports, Pod IPs and
+ *     Service IPs; always the case with an {@code advertiseAddress}
  */
 public record ClusterOptions(
         Path dataDirectory,
@@ -48,7 +48,7 @@ public record ClusterOptions(
     public static final int DEFAULT_PORT = 6443;
     public static final int DEFAULT_STATE_PORT = 2379;
 
-    private static final int MOST_NODES = 50;
+    private static final int MAX_NODES = 50;
     private static final boolean LINUX = "Linux".equals(System.getProperty("os.name"));
 
     public ClusterOptions {
@@ -58,13 +58,13 @@ public record ClusterOptions(
             throw new IllegalArgumentException(
                     "--state-members must be 1, 3 or 5, not " + stateMembers);
         }
-        if (nodes < 1 || nodes > MOST_NODES) {
+        if (nodes < 1 || nodes > MAX_NODES) {
             throw new IllegalArgumentException(
-                    "--nodes must be between 1 and " + MOST_NODES + ", not " + nodes);
+                    "--nodes must be between 1 and " + MAX_NODES + ", not " + nodes);
         }
         if (advertiseAddress != null && !isReachable(advertiseAddress)) {
             throw new IllegalArgumentException(
-                    "--apiserver-advertise-address must be the IPv4 address of this machine in your"
+                    "--apiserver-advertise-address must be the IPv4 address of this host on your"
                             + " network, such as 192.168.1.5, not "
                             + advertiseAddress);
         }
@@ -74,7 +74,7 @@ public record ClusterOptions(
         dataDirectory = dataDirectory.toAbsolutePath().normalize();
     }
 
-    /** A cluster that no other machine reaches. */
+    /** Creates options for a cluster that other hosts cannot reach. */
     public ClusterOptions(
             Path dataDirectory,
             int port,
@@ -102,17 +102,15 @@ public record ClusterOptions(
             ControlPlaneConfig plane, int port, int stateMembers, int nodes) {
         if (port != plane.port()) {
             throw new IllegalArgumentException(
-                    "the machines of this control plane find each other by ports that follow from"
-                            + " --port %1$d: say --port %1$d".formatted(plane.port()));
+                    "the nodes of this control plane connect to each other on ports derived from --port %1$d: use --port %1$d"
+                            .formatted(plane.port()));
         }
         if (stateMembers > 1) {
             throw new IllegalArgumentException(
-                    "each machine of a control plane has one member of the store: leave"
-                            + " --state-members away");
+                    "each control plane node runs exactly one store member: omit --state-members");
         }
         if (nodes > 1 && plane.node() != null) {
-            throw new IllegalArgumentException(
-                    "a machine that joined is one node: leave --nodes away");
+            throw new IllegalArgumentException("a joined host runs exactly one node: omit --nodes");
         }
     }
 
@@ -144,7 +142,7 @@ public record ClusterOptions(
         }
     }
 
-    ClusterOptions onPorts(int port, int statePort) {
+    ClusterOptions withPorts(int port, int statePort) {
         return new ClusterOptions(
                 dataDirectory,
                 port,
@@ -182,54 +180,60 @@ public record ClusterOptions(
     }
 
     /**
-     * Of several nodes each has one of its own, where its agent and the host ports of its Pods
-     * listen. Other systems than Linux have no further loopback addresses.
+     * Returns the loopback address on which a node's agent and host ports listen. With several
+     * nodes each has its own, except on systems other than Linux, which have only one loopback
+     * address.
      */
     public String nodeAddress(int index) {
         return nodes == 1 || !LINUX ? LOOPBACK : "127.0.0." + (index + 1);
     }
 
-    /** Where the agent of a node is reached. */
+    /** Returns the address at which a node's agent is reachable. */
     String agentAddress(int index) {
         return advertiseAddress == null ? nodeAddress(index) : advertiseAddress;
     }
 
     /**
-     * Where Pods find a node: at the machine's end of their bridge, which is there without any
-     * network, and which no other machine reaches. Loopback is another place for each Pod.
+     * Returns the address at which Pods reach a node: the host side of the Pod bridge, which exists
+     * even offline and is unreachable from other hosts. Loopback would not work, because each Pod
+     * has its own.
      */
-    public String machineAddress(int index) {
+    public String hostAddress(int index) {
         return advertiseAddress != null || !LINUX || engine instanceof NodeEngine.Simulated
                 ? agentAddress(index)
                 : engine.podRange().gateway().toString();
     }
 
-    /** Where clients and Pods of other machines find the API; of a cluster without, loopback. */
+    /**
+     * Returns the API address for clients and Pods on other hosts; loopback for a single-host
+     * cluster.
+     */
     String apiAddress() {
         return advertiseAddress == null ? LOOPBACK : advertiseAddress;
     }
 
     /** The address in the {@code kubernetes} EndpointSlice, at which Pods reach the API. */
     public String apiEndpoint() {
-        return machineAddress(0);
+        return hostAddress(0);
     }
 
     /**
-     * The first agent listens where a kubelet does, further ones behind the ports of the others.
+     * Returns a node agent's port. The first agent uses the kubelet port; further agents use ports
+     * above those of the other components.
      */
     public int agentPort(int index) {
-        return shifted(index == 0 ? 10250 : 10259 + index);
+        return offsetPort(index == 0 ? 10250 : 10259 + index);
     }
 
     /**
-     * A port that users do not choose: upstream's own number, moved as far as the API's port was
-     * moved from 6443, so that clusters beside each other do not meet.
+     * Returns upstream's default port plus the offset of the API port from 6443, so that clusters
+     * on one host do not conflict. Used for ports that are not configurable.
      */
-    public int shifted(int upstreamPort) {
+    public int offsetPort(int upstreamPort) {
         return upstreamPort + port - DEFAULT_PORT;
     }
 
-    /** The table of the machine's rules that belongs to the cluster of a data directory. */
+    /** Returns the name of the host's nftables table for the cluster in a data directory. */
     public static String ruleTable(Path dataDirectory) {
         return "kaptan_%08x".formatted(dataDirectory.toString().hashCode());
     }
@@ -238,12 +242,12 @@ public record ClusterOptions(
         return ruleTable(dataDirectory);
     }
 
-    /** The members of the store that runs here. */
+    /** Returns the store members that run on this host. */
     public List<StoreMember> storeMembers() {
         return IntStream.range(0, stateMembers).mapToObj(i -> StoreMember.of(this, i)).toList();
     }
 
-    /** Where the API finds its store. */
+    /** Returns the store endpoints that the API server uses. */
     public StoreEndpoints store(ClusterPki pki) {
         if (etcd != null) {
             return etcd;
@@ -252,7 +256,7 @@ public record ClusterOptions(
                 storeMembers().stream().map(StoreMember::clientUrl).map(URI::create).toList(), pki);
     }
 
-    /** Members of the cluster's store, wherever they are. */
+    /** Returns endpoints, with TLS settings, for the given local or remote store members. */
     public static StoreEndpoints store(List<URI> members, ClusterPki pki) {
         return new StoreEndpoints(
                 members,

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Adds a flag for each {@link ClusterSetting} to a command, and applies those given to a directory.
+ * Adds a flag for each {@link ClusterSetting} to a command, and applies the specified flags to the
+ * configuration of a data directory.
  */
 public final class ConfigFlags implements IModelTransformer {
 
@@ -34,12 +35,12 @@ public final class ConfigFlags implements IModelTransformer {
         return spec.addOption(
                 OptionSpec.builder(NAME)
                         .type(String.class)
-                        .description("Name of one of several clusters")
+                        .description("Name of the cluster, when running several")
                         .build());
     }
 
-    /** The flags on the command line that the spec has parsed. */
-    public static Map<ClusterSetting, String> given(CommandSpec spec) {
+    /** Returns the flags that were specified on the parsed command line. */
+    public static Map<ClusterSetting, String> specifiedFlags(CommandSpec spec) {
         var flags = new EnumMap<ClusterSetting, String>(ClusterSetting.class);
         for (var setting : ClusterSetting.values()) {
             String value = spec.findOption(setting.flag()).getValue();
@@ -52,13 +53,13 @@ public final class ConfigFlags implements IModelTransformer {
 
     /**
      * Claims the directory and returns its options with the command's flags applied. The caller
-     * stores them once they have proved to work.
+     * saves them once they are known to work.
      *
      * @param used the settings that the command uses; other flags are ignored
      */
-    public static ClusterConfig resolve(CommandSpec spec, Path dataDirectory, Set<ClusterSetting> used)
-            throws IOException {
-        var flags = given(spec);
+    public static ClusterConfig resolve(
+            CommandSpec spec, Path dataDirectory, Set<ClusterSetting> used) throws IOException {
+        var flags = specifiedFlags(spec);
         flags.keySet().retainAll(used);
         DataDirectoryMarker.claim(dataDirectory);
         String name = spec.findOption(NAME).getValue();

@@ -9,12 +9,15 @@ import org.jspecify.annotations.Nullable;
 import java.net.URI;
 import java.util.stream.Stream;
 
-/** Options for an external etcd, named as kube-apiserver names them. */
+/** Options for an external etcd, with kube-apiserver's flag names. */
 public final class EtcdOptions {
 
     private EtcdOptions() {}
 
-    /** Null without {@code --etcd-servers}: the cluster runs a store of its own. */
+    /**
+     * Returns the etcd endpoints, or null without {@code --etcd-servers}, when the cluster runs the
+     * built-in store.
+     */
     public static @Nullable StoreEndpoints endpoints(ClusterConfig config) {
         var servers = config.get(ClusterSetting.ETCD_SERVERS);
         var ca = config.path(ClusterSetting.ETCD_CAFILE);
@@ -23,7 +26,7 @@ public final class EtcdOptions {
         if (servers == null) {
             if (ca != null || certificate != null || key != null) {
                 throw new IllegalArgumentException(
-                        "--etcd-cafile, --etcd-certfile and --etcd-keyfile need --etcd-servers");
+                        "--etcd-cafile, --etcd-certfile and --etcd-keyfile require --etcd-servers");
             }
             return null;
         }

@@ -16,24 +16,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The properties of the agent of a joined machine, as {@code --name=value} arguments. */
+/** The node agent properties of a joined host, as {@code --name=value} arguments. */
 public record JoinedNodeArguments(NodeEngine engine, List<String> properties) {
 
     private static final int KUBELET_PORT = 10250;
 
     /**
-     * @param wanted engine; null lets the machine decide, as for a cluster of its own
-     * @throws dev.kaptan.runtime.ContainerRuntimeException if another cluster of this machine has the same addresses of Pods
+     * Builds the arguments.
+     *
+     * @param requestedEngine the requested engine; null selects one as for a standalone cluster
+     * @throws dev.kaptan.runtime.ContainerRuntimeException if another cluster on this host uses the
+     *     same Pod CIDR
      */
     public static JoinedNodeArguments of(
-            Path directory, JoinedNodeConfig member, @Nullable String wanted, NodeCredentials files)
+            Path directory,
+            JoinedNodeConfig member,
+            @Nullable String requestedEngine,
+            NodeCredentials files)
             throws IOException {
         var pods = Cidr.parse(member.podRange());
-        var services = keepServices(directory, member.serviceRange());
+        var services = reserveServiceNetwork(directory, member.serviceRange());
         var engine =
                 EngineSelector.of(
                         directory,
-                        wanted,
+                        requestedEngine,
                         place -> {
                             EmbeddedEngine.usePodRange(place, pods);
                             return pods;
@@ -50,21 +56,24 @@ public record JoinedNodeArguments(NodeEngine engine, List<String> properties) {
     }
 
     /**
-     * Takes the addresses of the joined cluster's Services.
-     * @throws StartupException if another cluster of this machine has them
+     * Reserves the joined cluster's Service CIDR.
+     *
+     * @throws StartupException if another cluster on this host uses it
      */
-    public static ServiceNetwork keepServices(Path directory, String range) throws IOException {
+    public static ServiceNetwork reserveServiceNetwork(Path directory, String range)
+            throws IOException {
         var services = new ServiceNetwork(Cidr.parse(range));
-        if (!ServiceCidrAllocator.of(directory).keep(services)) {
+        if (!ServiceCidrAllocator.of(directory).reserve(services)) {
             throw new StartupException(
-                    "another cluster of this machine has the addresses of Services (%s) that the joined one has: remove it first"
+                    "another cluster on this host uses the Service CIDR (%s) of the joined cluster: remove it first"
                             .formatted(services.services()),
                     null);
         }
         return services;
     }
 
-    private static List<String> agent(Path directory, JoinedNodeConfig member, NodeCredentials files) {
+    private static List<String> agent(
+            Path directory, JoinedNodeConfig member, NodeCredentials files) {
         return List.of(
                 "--kaptan.client.kubeconfig=" + files.kubeconfig(),
                 property("node-name", member.node()),
@@ -81,8 +90,9 @@ public record JoinedNodeArguments(NodeEngine engine, List<String> properties) {
                 property("tls.client-ca", files.ca()));
     }
 
-    /** The node reads Pods for NetworkPolicies, but no Secrets for Ingresses. */
-    private static List<String> network(Path directory, ServiceNetwork services, NodeCredentials files) {
+    /** The node may read Pods for NetworkPolicies, but not Secrets for Ingresses. */
+    private static List<String> network(
+            Path directory, ServiceNetwork services, NodeCredentials files) {
         return List.of(
                 property("service-proxy.enabled", true),
                 property("service-proxy.table", ClusterOptions.ruleTable(directory)),
@@ -90,8 +100,8 @@ public record JoinedNodeArguments(NodeEngine engine, List<String> properties) {
                 property("service-proxy.other-machines", true),
                 property("service-proxy.reads-secrets", false),
                 property("service-proxy.service-cidr", services.services()),
-                property("service-proxy.load-balancer-cidr", services.balancers()),
-                property("service-proxy.dns-address", services.dns()));
+                property("service-proxy.load-balancer-cidr", services.loadBalancerRange()),
+                property("service-proxy.dns-address", services.dnsIp()));
     }
 
     private static String property(String name, Object value) {

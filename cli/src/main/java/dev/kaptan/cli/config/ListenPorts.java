@@ -1,6 +1,7 @@
 package dev.kaptan.cli.config;
 
 import dev.kaptan.cli.startup.StartupException;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,14 +16,16 @@ import java.util.random.RandomGenerator;
 /** The ports a standalone cluster listens on, checked before anything starts. */
 public final class ListenPorts {
 
-    /** Internal ports of a cluster, below the range that systems use for outgoing connections. */
+    /** The range for a cluster's internal ports, below the ephemeral port range. */
     private static final int FIRST_SPARE = 12_000;
 
     private static final int LAST_SPARE = 28_000;
-    private static final int MOST_TRIES = 100;
+    private static final int MAX_ATTEMPTS = 100;
 
     /**
-     * @param option what moves its port
+     * A port that a component listens on.
+     *
+     * @param option the flag that changes the port
      */
     private record Listener(int port, String owner, String option) {}
 
@@ -33,14 +36,14 @@ public final class ListenPorts {
         if (options.etcd() == null) {
             for (var member : options.storeMembers()) {
                 add(member.port(), "the state service", "--state-port");
-                add(member.metricsPort(), "metrics of the state service", "--port");
+                add(member.metricsPort(), "the state service metrics", "--port");
                 if (options.stateMembers() > 1 || options.controlPlane() != null) {
-                    add(member.peerPort(), "peers of the state service", "--port");
+                    add(member.peerPort(), "the state service peer port", "--port");
                 }
             }
         }
-        add(options.shifted(10257), "health of the controllers", "--port");
-        add(options.shifted(10259), "health of the scheduler", "--port");
+        add(options.offsetPort(10257), "the controller health endpoint", "--port");
+        add(options.offsetPort(10259), "the scheduler health endpoint", "--port");
         for (int i = 0; i < options.nodes(); i++) {
             add(options.agentPort(i), "the agent of " + options.nodeNames().get(i), "--port");
         }
@@ -51,23 +54,28 @@ public final class ListenPorts {
     }
 
     /**
-     * @throws StartupException naming the first port that is none, that is taken, or that two would listen on, and the option that moves it
+     * Checks that all ports are free.
+     *
+     * @throws StartupException naming the first port that is out of range, in use or assigned
+     *     twice, and the flag that changes it
      */
     public static void requireFree(ClusterOptions options) {
-        var problem = new ListenPorts(options).problem();
+        var problem = new ListenPorts(options).findProblem();
         if (problem.isPresent()) {
             throw new StartupException(problem.get(), null);
         }
     }
 
     /**
-     * These options with ports drawn at random, such that everything of the cluster finds its port free.
-     * @throws StartupException if a hundred draws found none
+     * Returns the options with random ports, chosen so that every port of the cluster is free.
+     *
+     * @throws StartupException if 100 attempts fail
      */
-    public static ClusterOptions onSparePorts(ClusterOptions options, RandomGenerator random) {
-        for (int i = 0; i < MOST_TRIES; i++) {
+    public static ClusterOptions withRandomFreePorts(
+            ClusterOptions options, RandomGenerator random) {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
             var moved =
-                    options.onPorts(
+                    options.withPorts(
                             random.nextInt(FIRST_SPARE, LAST_SPARE),
                             random.nextInt(FIRST_SPARE, LAST_SPARE));
             if (areFree(moved)) {
@@ -79,11 +87,11 @@ public final class ListenPorts {
     }
 
     static boolean areFree(ClusterOptions options) {
-        return new ListenPorts(options).problem().isEmpty();
+        return new ListenPorts(options).findProblem().isEmpty();
     }
 
-    private Optional<String> problem() {
-        return outOfRange().or(this::shared).or(this::taken);
+    private Optional<String> findProblem() {
+        return outOfRange().or(this::duplicate).or(this::inUse);
     }
 
     private Optional<String> outOfRange() {
@@ -91,17 +99,17 @@ public final class ListenPorts {
                 .filter(each -> each.port() < 1 || each.port() > 65535)
                 .findFirst()
                 .map(each ->
-                        "%s would listen on port %d, which does not exist: choose another %s"
+                        "%s would listen on port %d, which is out of range: choose another %s"
                                 .formatted(each.owner(), each.port(), each.option()));
     }
 
-    private Optional<String> shared() {
+    private Optional<String> duplicate() {
         Map<Integer, Listener> seen = new HashMap<>();
         for (var each : listeners) {
             var other = seen.putIfAbsent(each.port(), each);
             if (other != null) {
                 return Optional.of(
-                        "port %d would be both for %s (moved by %s) and for %s (moved by %s): choose others"
+                        "port %d would be used by both %s (set by %s) and %s (set by %s): choose different ports"
                                 .formatted(
                                         each.port(),
                                         other.owner(),
@@ -113,16 +121,16 @@ public final class ListenPorts {
         return Optional.empty();
     }
 
-    private Optional<String> taken() {
+    private Optional<String> inUse() {
         return listeners.stream()
-                .filter(each -> isTaken(each.port()))
+                .filter(each -> isInUse(each.port()))
                 .findFirst()
                 .map(each ->
-                        "port %d is taken (%s): stop what listens there, or choose another one with %s"
+                        "port %d is in use (%s): stop the process that listens on it, or choose another port with %s"
                                 .formatted(each.port(), each.owner(), each.option()));
     }
 
-    public static boolean isTaken(int port) {
+    public static boolean isInUse(int port) {
         try (var socket = new ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(

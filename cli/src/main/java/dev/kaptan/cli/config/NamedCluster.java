@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One of several clusters whose data directories lie side by side as {@code .kaptan-NAME}. */
+/**
+ * One of several clusters on a host, whose data directories are siblings named {@code
+ * .kaptan-NAME}.
+ */
 record NamedCluster(Path dataDirectory) {
 
     private static final String PREFIX = ".kaptan-";
@@ -26,8 +29,9 @@ record NamedCluster(Path dataDirectory) {
     private static final int MAX_OFFSET = 3000;
 
     /**
-     * Records the name. A new cluster also gets ports that are free and that no other cluster has stored.
-     * @param flags ports among them are used as they are
+     * Saves the name. A new cluster is also assigned free ports that no other cluster has reserved.
+     *
+     * @param flags the command's flags; ports specified there are used unchanged
      * @throws StartupException if no ports are free
      */
     void prepare(String name, Map<ClusterSetting, String> flags) throws IOException {
@@ -39,7 +43,7 @@ record NamedCluster(Path dataDirectory) {
         }
         var ports = new HashMap<>(flags);
         ports.keySet().retainAll(Set.of(ClusterSetting.PORT, ClusterSetting.STATE_PORT));
-        // Held until the choice is stored, so that two starts choose different ports.
+        // Held until the ports are saved, so that concurrent starts choose different ports.
         var lock = dataDirectory.resolveSibling(PREFIX + "ports.lock");
         try (var channel =
                         FileChannel.open(
@@ -62,16 +66,17 @@ record NamedCluster(Path dataDirectory) {
                             1,
                             1,
                             new NodeEngine.Simulated(),
-                            ServiceNetwork.USUAL,
+                            ServiceNetwork.DEFAULT,
                             null);
             if (!reserved.contains(port)
                     && !reserved.contains(statePort)
                     && ListenPorts.areFree(options)) {
-                return config.with(ClusterSetting.PORT, port).with(ClusterSetting.STATE_PORT, statePort);
+                return config.with(ClusterSetting.PORT, port)
+                        .with(ClusterSetting.STATE_PORT, statePort);
             }
         }
         throw new StartupException(
-                "no ports are free for another cluster: remove one with ./kaptan reset", null);
+                "no free ports for another cluster: remove one with ./kaptan reset", null);
     }
 
     private Set<Integer> reservedPorts() throws IOException {
@@ -84,11 +89,15 @@ record NamedCluster(Path dataDirectory) {
         return ports;
     }
 
-    /** Another user's or a damaged directory must not stop this cluster. */
+    /**
+     * Ignores a corrupt directory or another user's, which must not prevent this cluster from
+     * starting.
+     */
     private static List<Integer> portsOf(Path directory) {
         try {
             var config = new ConfigFile(directory).readAnyFormat();
-            return List.of(config.number(ClusterSetting.PORT), config.number(ClusterSetting.STATE_PORT));
+            return List.of(
+                    config.number(ClusterSetting.PORT), config.number(ClusterSetting.STATE_PORT));
         } catch (IOException | IllegalArgumentException unreadable) {
             return List.of();
         }

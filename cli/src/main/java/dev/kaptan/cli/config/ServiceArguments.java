@@ -1,5 +1,7 @@
 package dev.kaptan.cli.config;
 
+import static dev.kaptan.cli.config.ClusterOptions.LOOPBACK;
+
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.ControlPlaneConfig;
@@ -7,8 +9,6 @@ import dev.kaptan.cli.pki.CertificateSubjects;
 import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.state.client.StoreEndpoints;
-import static dev.kaptan.cli.config.ClusterOptions.LOOPBACK;
-
 
 import java.net.URI;
 import java.nio.file.Files;
@@ -23,11 +23,11 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
     public static final int SCHEDULER_PORT = 10259;
     public static final int CONTROLLERS_PORT = 10257;
 
-    /** The entries of up to two log files lie in the heap, which the services share. */
-    private static final String SEGMENT = "8MB";
+    /** The entries of up to two log segments are held in the heap, which all services share. */
+    private static final String SEGMENT_SIZE = "8MB";
 
-    /** Files of upstream's formats by their names in the data directory. */
-    private static final Map<String, String> OWN_FILES =
+    /** Maps upstream-format configuration files in the data directory to their properties. */
+    private static final Map<String, String> USER_CONFIG_FILES =
             Map.of(
                     "authentication.yaml",
                     "kaptan.gateway.authentication-config",
@@ -39,10 +39,10 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                     "kaptan.gateway.authorization-policy-file");
 
     /**
-     * A member of the store.
+     * Returns the arguments of a store member.
      *
-     * @param cluster the members that it is told of; empty for one that is alone, or still alone
-     * @param joins whether it was added to the others
+     * @param cluster the initial members; empty for a member that is the only one so far
+     * @param joins whether the member was added to an existing store
      */
     public String[] state(StoreMember member, List<StoreMember> cluster, boolean joins) {
         var initial =
@@ -53,12 +53,12 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
     }
 
     /**
-     * @param initialCluster as {@code etcdctl member add} prints it; empty for a member that is
-     *     told of no others
+     * @param initialCluster the value that {@code etcdctl member add} prints; empty for a single
+     *     member
      */
     public String[] state(StoreMember member, String initialCluster, boolean joins) {
         var plane = options.controlPlane();
-        var arguments = new ArrayList<>(List.of(stateItself(member)));
+        var arguments = new ArrayList<>(List.of(stateBase(member)));
         if (options.stateMembers() > 1 || plane != null) {
             arguments.addAll(peers(member));
         }
@@ -68,7 +68,7 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
         if (plane == null) {
             arguments.add(property("kaptan.state.listen", LOOPBACK + ":" + member.port()));
         } else {
-            arguments.addAll(reachable(member, plane));
+            arguments.addAll(advertiseMember(member, plane));
         }
         if (!initialCluster.isEmpty()) {
             arguments.add(property("kaptan.state.initial-cluster", initialCluster));
@@ -78,8 +78,8 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
         return arguments.toArray(String[]::new);
     }
 
-    /** Other machines ask this member for its place when they join or leave. */
-    private static List<String> reachable(StoreMember member, ControlPlaneConfig plane) {
+    /** Other nodes connect to this member when they join or leave the store. */
+    private static List<String> advertiseMember(StoreMember member, ControlPlaneConfig plane) {
         return List.of(
                 property("kaptan.state.listen", "0.0.0.0:" + member.port()),
                 property(
@@ -88,14 +88,14 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                 property("kaptan.state.cluster-token", plane.storeToken()));
     }
 
-    private String[] stateItself(StoreMember member) {
+    private String[] stateBase(StoreMember member) {
         return arguments(
                 property("kaptan.state.name", member.name()),
                 property(
                         "kaptan.state.data-dir",
                         options.dataDirectory().resolve(member.directory())),
                 property("kaptan.state.quota", quota() + "B"),
-                property("kaptan.state.segment-size", SEGMENT),
+                property("kaptan.state.segment-size", SEGMENT_SIZE),
                 property("kaptan.state.tls.certificate", pki.file("etcd/server.crt")),
                 property("kaptan.state.tls.key", pki.file("etcd/server.key")),
                 property("kaptan.state.tls.client-ca", pki.file("etcd/ca.crt")),
@@ -116,16 +116,19 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
 
     public String[] gateway() {
         var arguments = new ArrayList<>(store());
-        arguments.addAll(List.of(gatewayItself()));
+        arguments.addAll(List.of(gatewayBase()));
         if (!options.apiEndpoint().equals(options.apiAddress())) {
             arguments.add(property("kaptan.gateway.bridge-address", options.apiEndpoint()));
         }
-        arguments.addAll(ownFiles());
+        arguments.addAll(userConfigFiles());
         return arguments.toArray(String[]::new);
     }
 
-    /** What an administrator puts into the data directory holds from the next start on. */
-    private List<String> ownFiles() {
+    /**
+     * Configuration files that an administrator puts in the data directory take effect on the next
+     * start.
+     */
+    private List<String> userConfigFiles() {
         var directory = options.dataDirectory();
         var arguments = new ArrayList<String>();
         var policy = directory.resolve("audit-policy.yaml");
@@ -133,12 +136,13 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
         if (Files.exists(webhook)) {
             arguments.add(property("kaptan.gateway.audit.webhook.config-file", webhook));
         }
-        if (Files.exists(policy) || Files.exists(webhook)) { // which is nothing without a policy
+        if (Files.exists(policy)
+                || Files.exists(webhook)) { // the webhook has no effect without a policy
             arguments.add(property("kaptan.gateway.audit.policy-file", policy));
             arguments.add(
                     property("kaptan.gateway.audit.log-path", directory.resolve("logs/audit.log")));
         }
-        OWN_FILES.forEach((name, setting) -> {
+        USER_CONFIG_FILES.forEach((name, setting) -> {
             var file = directory.resolve(name);
             if (Files.exists(file)) {
                 arguments.add(property(setting, file));
@@ -148,8 +152,8 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
     }
 
     /**
-     * A store of one member is reached without a network: it and the gateway keep each object's
-     * bytes once. Of several members one may stop while the others go on.
+     * A single-member store is accessed in-process, so that it shares each object's bytes with the
+     * gateway. With several members, one may stop while the others continue.
      */
     private List<String> store() {
         return options.etcd() == null && options.stateMembers() == 1
@@ -160,7 +164,7 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                 : store(options.store(pki));
     }
 
-    /** Of its own for each cluster of this JVM. */
+    /** Unique for each cluster in this JVM. */
     private static String inProcessName(StoreMember member) {
         return "store-" + member.port();
     }
@@ -181,12 +185,12 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
         return arguments;
     }
 
-    /** Services of this machine use loopback whether others join or not. */
+    /** Services on this host connect through loopback, whether or not other nodes join. */
     private String listenHost() {
         return options.advertiseAddress() == null ? LOOPBACK : "0.0.0.0";
     }
 
-    private String[] gatewayItself() {
+    private String[] gatewayBase() {
         return arguments(
                 property("kaptan.gateway.listen", listenHost() + ":" + options.port()),
                 property("kaptan.gateway.advertise-address", options.apiAddress()),
@@ -211,40 +215,42 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
     }
 
     private String health(int port) {
-        return "http://" + LOOPBACK + ":" + options.shifted(port) + "/healthz";
+        return "http://" + LOOPBACK + ":" + options.offsetPort(port) + "/healthz";
     }
 
     public String[] scheduler() {
         return arguments(
                 property("kaptan.client.kubeconfig", pki.kubeconfig("scheduler.conf")),
                 property("kaptan.scheduler.leader-elect", leaderElect()),
-                property("server.port", options.shifted(SCHEDULER_PORT)));
+                property("server.port", options.offsetPort(SCHEDULER_PORT)));
     }
 
     public String[] controllers() {
         return arguments(
                 property("kaptan.client.kubeconfig", pki.kubeconfig("controller-manager.conf")),
                 property("kaptan.controller.cluster-cidr", options.engine().podRange()),
-                property("kaptan.controller.load-balancer-cidr", options.services().balancers()),
-                property("kaptan.controller.cluster-dns", options.services().dns()),
+                property(
+                        "kaptan.controller.load-balancer-cidr",
+                        options.services().loadBalancerRange()),
+                property("kaptan.controller.cluster-dns", options.services().dnsIp()),
                 property("kaptan.controller.leader-elect", leaderElect()),
                 property("kaptan.controller.root-ca", pki.file("ca.crt")),
                 property("kaptan.controller.cluster-signing.certificate", pki.file("ca.crt")),
                 property("kaptan.controller.cluster-signing.key", pki.file("ca.key")),
-                property("server.port", options.shifted(CONTROLLERS_PORT)));
+                property("server.port", options.offsetPort(CONTROLLERS_PORT)));
     }
 
     /**
-     * This process alone uses its store, so its scheduler and controllers have no rivals. An
-     * election would only cost writes, and a wait for the Lease after a crash. An external store
-     * may have other schedulers, and so have other machines of a control plane.
+     * Leader election is needed only with an external store or a multi-node control plane, where
+     * other schedulers may run. Otherwise it would only cost writes and a wait for the Lease after
+     * a crash.
      */
     private boolean leaderElect() {
         return options.etcd() != null || options.controlPlane() != null;
     }
 
     public String[] agent(int index) {
-        var arguments = new ArrayList<>(List.of(agentItself(index)));
+        var arguments = new ArrayList<>(List.of(agentBase(index)));
         if (options.nodes() > 1) {
             arguments.add(property("kaptan.agent.host-port-address", options.nodeAddress(index)));
         }
@@ -261,7 +267,8 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                     property("kaptan.agent.pull-records-dir", EmbeddedEngine.pullRecords(engine)));
             arguments.add(
                     property(
-                            "kaptan.agent.tools-dir", EngineSelector.tools(options.dataDirectory())));
+                            "kaptan.agent.tools-dir",
+                            EngineSelector.tools(options.dataDirectory())));
         }
         if (index == 0 && !(options.engine() instanceof NodeEngine.Simulated)) {
             arguments.addAll(serviceProxy());
@@ -269,17 +276,19 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
         return arguments.toArray(String[]::new);
     }
 
-    /** One for the machine, whose nodes share its rules. */
+    /** There is one service proxy per host, because its nodes share the host's rules. */
     private List<String> serviceProxy() {
         return List.of(
                 property("kaptan.agent.service-proxy.enabled", true),
                 property("kaptan.agent.service-proxy.table", options.ruleTable()),
-                property("kaptan.agent.service-proxy.kubeconfig", pki.kubeconfig(CertificateSubjects.NETWORK)),
+                property(
+                        "kaptan.agent.service-proxy.kubeconfig",
+                        pki.kubeconfig(CertificateSubjects.NETWORK)),
                 property("kaptan.agent.service-proxy.service-cidr", options.services().services()),
                 property(
                         "kaptan.agent.service-proxy.load-balancer-cidr",
-                        options.services().balancers()),
-                property("kaptan.agent.service-proxy.dns-address", options.services().dns()),
+                        options.services().loadBalancerRange()),
+                property("kaptan.agent.service-proxy.dns-address", options.services().dnsIp()),
                 property(
                         "kaptan.agent.service-proxy.other-machines",
                         options.advertiseAddress() != null),
@@ -290,7 +299,7 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                         "kaptan.agent.service-proxy.nodes", String.join(",", options.nodeNames())));
     }
 
-    private String[] agentItself(int index) {
+    private String[] agentBase(int index) {
         var node = options.nodeNames().get(index);
         return arguments(
                 property("kaptan.client.kubeconfig", pki.kubeconfig("kubelet-" + node + ".conf")),
@@ -303,7 +312,7 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                 property(
                         "kaptan.agent.listen",
                         options.agentAddress(index) + ":" + options.agentPort(index)),
-                property("kaptan.agent.node-address", options.machineAddress(index)),
+                property("kaptan.agent.node-address", options.hostAddress(index)),
                 property("kaptan.agent.room.eviction-hard", WorkstationThresholds.EVICTION_HARD),
                 property(
                         "kaptan.agent.room.image-gc-high-threshold-percent",

@@ -18,30 +18,32 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Decides which addresses a cluster's Services have: those that it was made with, for a new cluster
- * some that nothing else on the machine uses. The data directory remembers them in {@code
- * service-cidr}.
+ * Allocates a cluster's Service CIDR. An existing cluster keeps its range; a new cluster gets one
+ * that is unused on the host. The range is saved in the file {@code service-cidr} of the data
+ * directory.
  *
- * @param claims of the clusters of this machine; an ordinary user's clusters see only each other's,
- *     and the routes of those that have run since the machine started
+ * @param claims the ranges reserved on this host; a non-root user's clusters see only each other's,
+ *     plus the routes of clusters that have run since boot
  */
 public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
 
-    /** Upstream's usual range and those behind it, each with room for load balancers. */
+    /**
+     * Upstream's customary range and the ranges after it, each including space for load balancers.
+     */
     private static final List<Cidr> CANDIDATES =
             IntStream.iterate(96, i -> i < 128, i -> i + 2)
                     .mapToObj(i -> Cidr.parse("10." + i + ".0.0/15"))
                     .toList();
 
-    private static final String SHARED =
-            "Another cluster of this machine has the same addresses of Services (%s), and may"
-                    + " answer for them: start one of the two over with ./kaptan reset";
+    private static final String CONFLICT_WARNING =
+            "Another cluster on this host uses the same Service CIDR (%s) and may receive this"
+                    + " cluster's traffic: recreate one of them with ./kaptan reset";
 
     public static ServiceCidrAllocator of(Path dataDirectory) {
-        var machine = Path.of("/var/lib");
+        var host = Path.of("/var/lib");
         var shared =
-                Files.isWritable(machine)
-                        ? machine.resolve("kaptan")
+                Files.isWritable(host)
+                        ? host.resolve("kaptan")
                         : Path.of(System.getProperty("user.home"), ".local/state/kaptan");
         return new ServiceCidrAllocator(
                 dataDirectory.toAbsolutePath().normalize(),
@@ -49,90 +51,96 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
     }
 
     /**
-     * @param etcd an external store, which may have a cluster already
-     * @throws StartupException if no range is free, or the store or the directory cannot be used
+     * Returns the cluster's range, allocating one if necessary.
+     *
+     * @param etcd an external store, which may already contain a cluster
+     * @throws StartupException if no range is free, or the store or the directory is unusable
      */
     public ServiceNetwork choose(@Nullable StoreEndpoints etcd) {
         try {
-            var known = known();
+            var known = existing();
             if (known == null) {
-                known = etcd == null ? null : stored(etcd);
+                known = etcd == null ? null : readFromStore(etcd);
             }
             if (known == null) {
-                known = free();
+                known = allocate();
             }
-            if (!keep(known)) {
-                new StartupProgress(dataDirectory).tell(SHARED.formatted(known.services()));
+            if (!reserve(known)) {
+                new StartupProgress(dataDirectory)
+                        .report(CONFLICT_WARNING.formatted(known.services()));
             }
             return known;
         } catch (IOException e) {
             throw new StartupException(
-                    "%s cannot be used: %s".formatted(dataDirectory, e.getMessage()), e);
+                    "cannot use %s: %s".formatted(dataDirectory, e.getMessage()), e);
         }
     }
 
-    /** Null for a new cluster. Those of before there was a choice have the usual network. */
-    private @Nullable ServiceNetwork known() throws IOException {
-        var written = written();
+    /**
+     * Returns null for a new cluster. Clusters created before ranges were allocated use the default
+     * range.
+     */
+    private @Nullable ServiceNetwork existing() throws IOException {
+        var written = saved();
         if (written != null) {
             return written;
         }
         boolean old =
                 Files.exists(dataDirectory.resolve("pki/ca.crt"))
                         || new StoreMembersFile(dataDirectory).recorded() > 0;
-        return old ? ServiceNetwork.USUAL : null;
+        return old ? ServiceNetwork.DEFAULT : null;
     }
 
-    public @Nullable ServiceNetwork written() throws IOException {
+    public @Nullable ServiceNetwork saved() throws IOException {
         var text = Files.exists(file()) ? Files.readString(file()).strip() : "";
         return text.isEmpty() ? null : new ServiceNetwork(Cidr.parse(text));
     }
 
-    private static @Nullable ServiceNetwork stored(StoreEndpoints etcd) throws IOException {
+    private static @Nullable ServiceNetwork readFromStore(StoreEndpoints etcd) throws IOException {
         try (var client = StoreClient.of(etcd)) {
-            return ServiceNetwork.of(client.value(ServiceNetwork.API_KEY));
+            return ServiceNetwork.of(client.value(ServiceNetwork.KUBERNETES_SERVICE_KEY));
         }
     }
 
-    private ServiceNetwork free() throws IOException {
-        var range = claims.takeFirst(CANDIDATES, KernelRoutes.read(), dataDirectory);
+    private ServiceNetwork allocate() throws IOException {
+        var range = claims.claimFirst(CANDIDATES, KernelRoutes.read(), dataDirectory);
         if (range == null) {
             throw new StartupException(
-                    "no range of addresses from 10.96.0.0 to 10.127.255.255 is free for Services:"
-                            + " remove a cluster or a network that has one",
+                    "no free Service CIDR between 10.96.0.0 and 10.127.255.255: remove a cluster or"
+                            + " network that uses one",
                     null);
         }
         return ServiceNetwork.from(range.first());
     }
 
     /**
-     * Remembers the network of the cluster's store.
+     * Saves and reserves the network of the cluster's store.
      *
-     * @return false if another cluster of this machine has it as well
+     * @return false if another cluster on this host also uses it
      */
-    public boolean keep(ServiceNetwork network) throws IOException {
-        if (!network.equals(written())) {
+    public boolean reserve(ServiceNetwork network) throws IOException {
+        if (!network.equals(saved())) {
             Files.createDirectories(dataDirectory);
             var scratch = dataDirectory.resolve("service-cidr.new");
             Files.writeString(scratch, network.services() + "\n");
             Files.move(scratch, file(), StandardCopyOption.REPLACE_EXISTING);
         }
-        return claims.take(network.services(), dataDirectory);
+        return claims.tryClaim(network.services(), dataDirectory);
     }
 
     /**
-     * Gives the network to other clusters.
+     * Releases the network for other clusters.
      *
-     * @return its ranges; none if another cluster has them as well, or there is nothing to give
+     * @return its ranges; empty if another cluster also uses them, or none were reserved
      */
     public List<String> release() throws IOException {
-        var network = written();
+        var network = saved();
         return network != null && claims.release(network.services(), dataDirectory)
                 ? network.ranges()
                 : List.of();
     }
 
-    /** Whether no cluster that is known on this machine has a network. */
+    /** Returns whether no cluster on this host has a network reserved. */
     public boolean isLast() {
         return claims.isEmpty();
     }

@@ -13,58 +13,59 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The addresses of a cluster's Services.
+ * The Service address ranges of a cluster.
  *
- * @param services the range of their own addresses; that of load balancers lies behind it
+ * @param services the cluster IP range; the load balancer range follows it
  */
 public record ServiceNetwork(Cidr services) {
 
-    /** Upstream's usual one. */
-    public static final ServiceNetwork USUAL = new ServiceNetwork(Cidr.parse("10.96.0.0/16"));
+    /** Upstream's customary range. */
+    public static final ServiceNetwork DEFAULT = new ServiceNetwork(Cidr.parse("10.96.0.0/16"));
 
-    /** Where a store has the Service whose address is the first of the range. */
-    public static final byte[] API_KEY =
+    /** The store key of the {@code kubernetes} Service, which has the first IP of the range. */
+    public static final byte[] KUBERNETES_SERVICE_KEY =
             "/registry/services/specs/default/kubernetes".getBytes(StandardCharsets.UTF_8);
 
     private static final int PREFIX = 16;
-    private static final int DNS_PLACE = 10;
+    private static final int DNS_OFFSET = 10;
 
     public static ServiceNetwork from(Ipv4 first) {
         return new ServiceNetwork(new Cidr(first, PREFIX));
     }
 
     /**
-     * The network that a stored {@code kubernetes} Service belongs to; null for no such Service.
+     * Returns the network of a stored {@code kubernetes} Service, or null if the value is not such
+     * a Service.
      */
     public static @Nullable ServiceNetwork of(byte @Nullable [] kubernetes) {
         if (kubernetes == null || kubernetes.length == 0 || kubernetes[0] != '{') {
-            return null; // upstream's server writes protobuf
+            return null; // kube-apiserver writes protobuf
         }
         try {
             var text = new String(kubernetes, StandardCharsets.UTF_8);
             var service = new KubernetesSerialization().unmarshal(text, Service.class);
             return from(Ipv4.parse(service.getSpec().getClusterIP()).plus(-1));
         } catch (KubernetesClientException | IllegalArgumentException e) {
-            return null; // of a network that is smaller than ours
+            return null; // the IP belongs to a smaller network than ours
         }
     }
 
-    /** Where Pods find the API: the Service {@code default/kubernetes}. */
-    public String api() {
+    /** Returns the cluster IP of the Service {@code default/kubernetes}. */
+    public String apiIp() {
         return services.first().plus(1).toString();
     }
 
-    /** The Service {@code kube-system/kube-dns}. */
-    String dns() {
-        return services.first().plus(DNS_PLACE).toString();
+    /** Returns the cluster IP of the Service {@code kube-system/kube-dns}. */
+    String dnsIp() {
+        return services.first().plus(DNS_OFFSET).toString();
     }
 
-    /** What Services of type LoadBalancer get. */
-    Cidr balancers() {
+    /** Returns the range for Services of type LoadBalancer. */
+    Cidr loadBalancerRange() {
         return new Cidr(services.first().plus(services.size()), services.prefix());
     }
 
     public List<String> ranges() {
-        return List.of(services.toString(), balancers().toString());
+        return List.of(services.toString(), loadBalancerRange().toString());
     }
 }

@@ -6,23 +6,24 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A member of the store of a standalone cluster.
+ * A store member of a standalone cluster.
  *
- * @param name the first one's is that of a store with one member, which may have become this one
- * @param directory below the data directory
- * @param peerHost where the other members reach it
- * @param port for clients
- * @param peerPort for the other members
- * @param metricsPort for health and metrics
+ * @param name the member name; the first member keeps the name of a single-member store, from which
+ *     the store may have grown
+ * @param directory relative to the data directory
+ * @param peerHost the host that other members connect to
+ * @param port the client port
+ * @param peerPort the peer port
+ * @param metricsPort the port for health checks and metrics
  */
 public record StoreMember(
         String name, String directory, String peerHost, int port, int peerPort, int metricsPort) {
 
-    /** Members are so far apart that each has etcd's neighbouring ports for itself. */
-    private static final int STRIDE = 10;
+    /** The distance between members' ports, so that each has etcd's adjacent ports to itself. */
+    private static final int PORT_STRIDE = 10;
 
     static StoreMember of(ClusterOptions options, int index) {
-        int offset = STRIDE * index;
+        int offset = PORT_STRIDE * index;
         var plane = options.controlPlane();
         return new StoreMember(
                 index > 0
@@ -31,8 +32,8 @@ public record StoreMember(
                 directory(index),
                 plane == null ? LOOPBACK : plane.address(),
                 options.statePort() + offset,
-                options.shifted(2380) + offset,
-                options.shifted(2381) + offset);
+                options.offsetPort(2380) + offset,
+                options.offsetPort(2381) + offset);
     }
 
     public static List<String> directories(int members) {

@@ -10,35 +10,37 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 
 /**
- * How many members the store in a data directory has, and the API's port that theirs followed from:
- * they find each other by their ports. The directory remembers both.
+ * Records, in the data directory, the store's member count and the API port from which the members'
+ * ports were derived. Members connect to each other on those ports.
  */
 public record StoreMembersFile(Path dataDirectory) {
 
-    /** 0 where there is no store yet; one that says nothing has one member. */
+    /**
+     * Returns the member count: 0 if there is no store yet, and 1 for a store without this file.
+     */
     public int recorded() {
         try {
             if (Files.exists(file())) {
-                return Integer.parseInt(words()[0]);
+                return Integer.parseInt(readFields()[0]);
             }
-            return isFilled(dataDirectory.resolve(StoreMember.directory(0))) ? 1 : 0;
+            return hasFiles(dataDirectory.resolve(StoreMember.directory(0))) ? 1 : 0;
         } catch (IOException | NumberFormatException e) {
             throw unreadable(e);
         }
     }
 
-    /** The API's port that the members' followed from, 0 where it is not known. */
+    /** Returns the API port from which the members' ports were derived, or 0 if unknown. */
     public int recordedPort() {
         try {
-            var words = Files.exists(file()) ? words() : new String[0];
-            return words.length > 1 ? Integer.parseInt(words[1]) : 0;
+            var fields = Files.exists(file()) ? readFields() : new String[0];
+            return fields.length > 1 ? Integer.parseInt(fields[1]) : 0;
         } catch (IOException | NumberFormatException e) {
             throw unreadable(e);
         }
     }
 
     /** An empty directory is not a store: it may be a new volume. */
-    private static boolean isFilled(Path directory) throws IOException {
+    private static boolean hasFiles(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return false;
         }
@@ -47,12 +49,12 @@ public record StoreMembersFile(Path dataDirectory) {
         }
     }
 
-    /** How many it has, or will have if it is made now without another word. */
+    /** Returns the member count, or the default count if there is no store yet. */
     public int members() {
         return Math.max(1, recorded());
     }
 
-    /** How long a slow host may take to read or copy the store: a second per MiB. */
+    /** Returns how long a slow host may take to read or copy the store: one second per MiB. */
     public Duration loadTime() {
         return Duration.ofSeconds(new DataDirectoryLayout(dataDirectory).storeBytes() >> 20);
     }
@@ -61,30 +63,30 @@ public record StoreMembersFile(Path dataDirectory) {
         write(members + " " + port);
     }
 
-    /** Of members that may find each other by any ports from now on. */
+    /** Records only the count, for members that are not tied to specific ports yet. */
     public void record(int members) {
         write(Integer.toString(members));
     }
 
-    private void write(String words) {
+    private void write(String fields) {
         try {
             var unfinished = file().resolveSibling("state-members.new");
-            Files.writeString(unfinished, words + "\n");
+            Files.writeString(unfinished, fields + "\n");
             Files.move(unfinished, file(), StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new StartupException(file() + " cannot be written: " + e.getMessage(), e);
         }
     }
 
-    private String[] words() throws IOException {
+    private String[] readFields() throws IOException {
         return Files.readString(file()).strip().split(" ");
     }
 
     private StartupException unreadable(Exception e) {
         return new StartupException(
-                "how many members the store in "
+                "cannot read the member count of the store in "
                         + dataDirectory
-                        + " has cannot be read: "
+                        + ": "
                         + e.getMessage(),
                 e);
     }

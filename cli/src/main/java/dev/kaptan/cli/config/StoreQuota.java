@@ -1,21 +1,21 @@
 package dev.kaptan.cli.config;
 
 /**
- * How much the store may hold where it shares its heap with the other services. What the API server
- * serves lies there once more, and once for each further member of the store.
+ * Computes the store's quota when it shares the heap with the other services. The heap holds one
+ * copy of the data per store member and one more for the API server.
  */
 final class StoreQuota {
 
-    /** What all services need beside the objects: at rest, and for the requests under way. */
-    private static final long SERVICES = 240L << 20;
+    /** The heap that all services need apart from objects, when idle and for in-flight requests. */
+    private static final long SERVICES_HEAP_BYTES = 240L << 20;
 
-    /** The least that the store takes as a quota. */
-    private static final long LEAST = 16L << 20;
+    /** The smallest quota that the store accepts. */
+    private static final long MIN_QUOTA_BYTES = 16L << 20;
 
     private StoreQuota() {}
 
-    /** The quota of each member in bytes. */
+    /** Returns the quota of each member in bytes. */
     static long bytes(long heapBytes, int members) {
-        return Math.max(LEAST, (heapBytes - SERVICES) / (members + 1));
+        return Math.max(MIN_QUOTA_BYTES, (heapBytes - SERVICES_HEAP_BYTES) / (members + 1));
     }
 }

@@ -1,16 +1,16 @@
 package dev.kaptan.cli.config;
 
 /**
- * When nodes make room on a machine that is somebody's own (ADR 30). A disk that is 90 % full is
- * nothing unusual there, and upstream's thresholds would leave such a cluster without Pods.
+ * Eviction and image garbage collection thresholds for a personal computer (ADR 30). A disk that is
+ * 90% full is common there, and upstream's thresholds would evict all Pods.
  */
 final class WorkstationThresholds {
 
-    /** Pods go when the last gibibyte is reached, not the last tenth of the disk. */
+    /** Evicts Pods when 1 GiB of disk is left, rather than 10%. */
     static final String EVICTION_HARD =
             "memory.available<100Mi,nodefs.available<1Gi,imagefs.available<1Gi";
 
-    /** Unused images go only when Pods would have to. */
+    /** Deletes unused images only when Pods would otherwise be evicted. */
     static final int IMAGE_GC_HIGH_THRESHOLD_PERCENT = 100;
 
     private WorkstationThresholds() {}

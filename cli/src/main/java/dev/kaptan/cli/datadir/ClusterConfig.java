@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * The options of a cluster.
  *
- * @param values of the settings that are set; all others have their default
+ * @param values the settings that are set; all others have their default
  */
 public record ClusterConfig(Map<ClusterSetting, String> values) {
 
@@ -21,17 +21,20 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
     public static final ClusterConfig DEFAULTS = new ClusterConfig(Map.of());
 
     private static final Set<ClusterSetting> ETCD_FILES =
-            Set.of(ClusterSetting.ETCD_CAFILE, ClusterSetting.ETCD_CERTFILE, ClusterSetting.ETCD_KEYFILE);
+            Set.of(
+                    ClusterSetting.ETCD_CAFILE,
+                    ClusterSetting.ETCD_CERTFILE,
+                    ClusterSetting.ETCD_KEYFILE);
 
     public ClusterConfig {
         values = Map.copyOf(values);
     }
 
     /**
-     * Returns this configuration with flags applied. The TLS files of an etcd belong to its URLs,
-     * so new URLs drop the stored files.
+     * Returns this configuration with the flags applied. The etcd TLS files belong to the etcd
+     * URLs, so changing the URLs clears the saved files.
      *
-     * @throws IllegalArgumentException if a value has the wrong form
+     * @throws IllegalArgumentException if a value is malformed
      */
     public ClusterConfig with(Map<ClusterSetting, String> flags) {
         return with(flags, Path.of(""));
@@ -61,18 +64,18 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
         return values.containsKey(setting);
     }
 
-    /** The value or the default; null if there is neither. */
+    /** Returns the value or its default; null if there is neither. */
     public @Nullable String get(ClusterSetting setting) {
         var value = values.get(setting);
         return value == null ? setting.defaultValue() : value;
     }
 
-    /** The value of a port or a count. */
+    /** Returns the value of a port or count setting. */
     public int number(ClusterSetting setting) {
         return Integer.parseInt(Objects.requireNonNull(get(setting)));
     }
 
-    /** The absolute path of a file or folder; null if it is not set. */
+    /** Returns the absolute path of a file or directory setting; null if it is not set. */
     public @Nullable Path path(ClusterSetting setting) {
         var value = get(setting);
         return value == null ? null : Path.of(value);

@@ -5,22 +5,22 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** An option of {@code kaptan up} that the data directory stores. */
+/** An option of {@code kaptan up} that is saved in the data directory. */
 public enum ClusterSetting {
     PORT("6443", "Port of the API server"),
     STATE_PORT("2379", "Port of the etcd-compatible store"),
-    STATE_MEMBERS("1", "Members of the store: 1, 3 or 5"),
-    NODES("1", "Nodes on this host. Lowering the number drains and removes the last ones"),
+    STATE_MEMBERS("1", "Number of store members: 1, 3 or 5"),
+    NODES("1", "Number of nodes on this host. Lowering it drains and removes the last nodes"),
     ENGINE(null, "docker, embedded, simulated or the address of a Docker engine"),
     MEMORY(null, "Heap limit, such as 2Gi. The default is a quarter of the host's memory"),
     APISERVER_ADVERTISE_ADDRESS(null, "Address at which other hosts reach this one"),
-    ALLOW_EXTERNAL_TRAFFIC(null, "true lets other hosts reach node ports, Pods and Services"),
+    ALLOW_EXTERNAL_TRAFFIC(null, "If true, other hosts can reach node ports, Pods and Services"),
     POD_NETWORK(null, "How hosts reach each other's Pods: auto, routes or vxlan"),
-    MANIFESTS(null, "Folder of manifests that the cluster is kept in sync with"),
-    ETCD_SERVERS(null, "URLs of an etcd to use instead of Kaptan's own store"),
-    ETCD_CAFILE(null, "CA certificate of that etcd"),
-    ETCD_CERTFILE(null, "Client certificate for that etcd"),
-    ETCD_KEYFILE(null, "Key of that client certificate"),
+    MANIFESTS(null, "Directory of manifests to keep the cluster in sync with"),
+    ETCD_SERVERS(null, "URLs of an external etcd to use instead of the built-in store"),
+    ETCD_CAFILE(null, "CA certificate of the external etcd"),
+    ETCD_CERTFILE(null, "Client certificate for the external etcd"),
+    ETCD_KEYFILE(null, "Client key for the external etcd"),
     LOGGING_FORMAT(null, "text, or json for one object per line");
 
     private final @Nullable String defaultValue;
@@ -50,10 +50,10 @@ public enum ClusterSetting {
     }
 
     /**
-     * Checks a value and makes it independent of the working directory.
+     * Validates a value and makes it independent of the working directory.
      *
-     * @param base against which a relative path is resolved
-     * @throws IllegalArgumentException if the value has the wrong form
+     * @param base the directory against which a relative path is resolved
+     * @throws IllegalArgumentException if the value is malformed
      */
     String normalize(String value, Path base) {
         switch (this) {

@@ -30,8 +30,8 @@ public record ConfigFile(Path dataDirectory) {
     }
 
     /**
-     * Returns the stored options, or the defaults if there is no file. Relative paths in it start
-     * at the data directory.
+     * Returns the saved options, or the defaults if there is no file. Relative paths are resolved
+     * against the data directory.
      *
      * @throws IllegalArgumentException naming the file, if it is not a map of known options
      */
@@ -50,7 +50,9 @@ public record ConfigFile(Path dataDirectory) {
         }
     }
 
-    /** As {@link #read}, also for a directory of an earlier build, which is not changed. */
+    /**
+     * Like {@link #read}, but also reads the directory of an earlier build without modifying it.
+     */
     public ClusterConfig readAnyFormat() throws IOException {
         return DataDirectoryMarker.isMarked(dataDirectory)
                 ? read()
@@ -80,19 +82,20 @@ public record ConfigFile(Path dataDirectory) {
     }
 
     /**
-     * Replaces the file atomically. Unchanged options leave it, and a user's comments, as it is.
+     * Replaces the file atomically. If no option changed, the file and the user's comments are left
+     * untouched.
      */
     public void write(ClusterConfig config) throws IOException {
         var text = render(config);
         if (Files.exists(path()) && render(read()).equals(text)) {
             return;
         }
-        var scratch = dataDirectory.resolve(NAME + DataDirectoryLayout.SCRATCH);
+        var scratch = dataDirectory.resolve(NAME + DataDirectoryLayout.TEMP_SUFFIX);
         DataDirectoryMarker.writeSynced(scratch, text);
         Files.move(scratch, path(), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** So that numbers and booleans are written without quotes. */
+    /** Converts numbers and booleans so that they are written without quotes. */
     private static Object typed(String value) {
         if (value.matches("true|false")) {
             return Boolean.valueOf(value);

@@ -11,7 +11,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A cluster's data directory, held by at most one process at a time. */
+/** A cluster's data directory, locked by at most one process at a time. */
 public final class DataDirectory implements AutoCloseable {
 
     private final Path path;
@@ -23,8 +23,11 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * @throws StartupException if it cannot be written or another process holds it
-     * @throws IllegalArgumentException if it is not Kaptan's, see {@link DataDirectoryMarker#claim}
+     * Opens and locks the directory.
+     *
+     * @throws StartupException if it is not writable or another process has locked it
+     * @throws IllegalArgumentException if it is not a Kaptan data directory, see {@link
+     *     DataDirectoryMarker#claim}
      */
     public static DataDirectory open(Path path) {
         try {
@@ -37,7 +40,7 @@ public final class DataDirectory implements AutoCloseable {
             if (tryLock(channel) == null) {
                 channel.close();
                 throw new StartupException(
-                        "another kaptan runs on "
+                        "another kaptan process is using "
                                 + path
                                 + ": stop it first, or choose another"
                                 + " --data-dir",
@@ -45,7 +48,7 @@ public final class DataDirectory implements AutoCloseable {
             }
             return new DataDirectory(path, channel);
         } catch (IOException e) {
-            throw new StartupException(DataDirectoryMarker.unwritable(path, e), e);
+            throw new StartupException(DataDirectoryMarker.unwritableMessage(path, e), e);
         }
     }
 

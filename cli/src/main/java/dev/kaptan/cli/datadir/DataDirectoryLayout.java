@@ -10,13 +10,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Names every entry that Kaptan creates at the top of a data directory. */
+/** Lists every top-level entry that Kaptan creates in a data directory. */
 public record DataDirectoryLayout(Path directory) {
 
-    /** Suffix of a file that is being written and will replace the one without it. */
-    static final String SCRATCH = ".new";
+    /** The suffix of a temporary file that will replace the file of the same name without it. */
+    static final String TEMP_SUFFIX = ".new";
 
-    /** Configuration that an administrator provides, and what a new file system holds. */
+    /**
+     * Configuration files that an administrator provides, and the contents of a new file system.
+     */
     static final Set<String> ALLOWED_BEFORE_FIRST_START =
             Set.of(
                     "abac.jsonl",
@@ -52,10 +54,10 @@ public record DataDirectoryLayout(Path directory) {
                     "simulated",
                     "state-members");
 
-    private static final List<String> FOLDERS =
+    private static final List<String> DIRECTORIES =
             List.of("engine", "nodes", "snapshots", "logs", "run", "pki");
 
-    /** How many numbered nodes have credentials here, counting up from {@code node-1}. */
+    /** Returns how many numbered nodes have credentials here, counting from {@code node-1}. */
     public int nodes() {
         int count = 0;
         while (Files.exists(directory.resolve(kubeconfigOf("node-" + (count + 1))))) {
@@ -66,7 +68,7 @@ public record DataDirectoryLayout(Path directory) {
 
     /** Deletes the credentials of a node that was removed. */
     public void deleteCredentials(String node) throws IOException {
-        // The kubeconfig goes first: reset finds it by its certificate.
+        // Delete the kubeconfig first, because reset finds it through its certificate.
         Files.deleteIfExists(directory.resolve(kubeconfigOf(node)));
         for (var stem : List.of("pki/kubelet-" + node, "pki/clients/" + kubeconfigOf(node))) {
             Files.deleteIfExists(directory.resolve(stem + ".crt"));
@@ -91,34 +93,35 @@ public record DataDirectoryLayout(Path directory) {
                 : Arrays.stream(children).mapToLong(DataDirectoryLayout::size).sum();
     }
 
-    /** Deletes a folder with its content. */
+    /** Deletes a directory recursively. */
     public interface DirectoryRemover {
-        void delete(Path folder) throws IOException;
+        void delete(Path path) throws IOException;
     }
 
     /**
-     * Deletes Kaptan's entries by their exact names. The marker stays while the user's files do, so
-     * that the next cluster can use them.
+     * Deletes Kaptan's entries by their exact names. The marker is kept as long as user files
+     * remain, so that the next cluster can use them.
      *
      * @return the names of the entries that were kept
      */
-    public List<String> delete(DirectoryRemover folders) throws IOException {
+    public List<String> delete(DirectoryRemover remover) throws IOException {
         for (var name : files()) {
             deleteFile(name);
-            deleteFile(name + SCRATCH);
+            deleteFile(name + TEMP_SUFFIX);
         }
-        for (var name : folders()) {
-            folders.delete(directory.resolve(name));
+        for (var name : directories()) {
+            remover.delete(directory.resolve(name));
         }
         var kept =
                 children(directory).stream()
                         .filter(name ->
-                                !name.equals(DataDirectoryMarker.MARKER) && !name.equals("lost+found"))
+                                !name.equals(DataDirectoryMarker.MARKER)
+                                        && !name.equals("lost+found"))
                         .toList();
         if (kept.isEmpty()) {
             Files.deleteIfExists(directory.resolve(DataDirectoryMarker.MARKER));
             if (!Files.isSymbolicLink(directory)) {
-                var _ = directory.toFile().delete(); // a mount point stays
+                var _ = directory.toFile().delete(); // a mount point cannot be deleted
             }
         }
         return kept;
@@ -139,14 +142,14 @@ public record DataDirectoryLayout(Path directory) {
         return Stream.concat(kubeconfigs, FILES.stream()).toList();
     }
 
-    private static List<String> folders() {
+    private static List<String> directories() {
         var stores =
                 STORES.stream()
                         .flatMap(name -> Stream.of(name, name + ".restoring", name + ".replaced"));
-        return Stream.concat(stores, FOLDERS.stream()).toList();
+        return Stream.concat(stores, DIRECTORIES.stream()).toList();
     }
 
-    /** The sorted names in a directory; none if it does not exist. */
+    /** Returns the sorted names in a directory; empty if it does not exist. */
     public static List<String> children(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();

@@ -7,8 +7,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * The marker file that makes a directory a data directory, and holds the version of its layout. No
- * command writes to or deletes from a directory without it (docs/adr/0046).
+ * The marker file that identifies a data directory and records its layout version. No command
+ * writes to or deletes from a directory without it (docs/adr/0046).
  */
 public final class DataDirectoryMarker {
 
@@ -19,12 +19,12 @@ public final class DataDirectoryMarker {
     private DataDirectoryMarker() {}
 
     /**
-     * Makes sure that the directory is Kaptan's and private to its owner. Creates a missing one,
-     * marks an empty one and migrates one of an earlier build.
+     * Ensures that the directory is a Kaptan data directory and private to its owner. Creates a
+     * missing one, marks an empty one and migrates one from an earlier build.
      *
-     * @throws IllegalArgumentException if it holds other files or has a newer format; nothing in it
-     *     is changed then
-     * @throws IOException if it cannot be written
+     * @throws IllegalArgumentException if it contains other files or has a newer format, in which
+     *     case it is not modified
+     * @throws IOException if it is not writable
      */
     public static void claim(Path directory) throws IOException {
         Files.createDirectories(directory);
@@ -43,7 +43,7 @@ public final class DataDirectoryMarker {
     }
 
     /**
-     * As {@link #claim}, for commands that never create a data directory.
+     * Like {@link #claim}, for commands that never create a data directory.
      *
      * @return false if the directory is missing or empty
      */
@@ -56,7 +56,7 @@ public final class DataDirectoryMarker {
         return true;
     }
 
-    /** As {@link #requireSupported}, and returns whether the directory has the marker. */
+    /** Like {@link #requireSupported}, and returns whether the directory has the marker. */
     static boolean isMarked(Path directory) throws IOException {
         requireSupported(directory);
         return Files.exists(directory.resolve(MARKER));
@@ -79,8 +79,8 @@ public final class DataDirectoryMarker {
         }
     }
 
-    /** The message for users about a data directory that cannot be written. */
-    public static String unwritable(Path directory, IOException cause) {
+    /** Returns the error message for a data directory that is not writable. */
+    public static String unwritableMessage(Path directory, IOException cause) {
         return "the data directory %s cannot be written (%s): make it writable, or choose another --data-dir"
                 .formatted(directory, cause.getMessage());
     }
@@ -88,12 +88,13 @@ public final class DataDirectoryMarker {
     private static void requireUnused(Path directory) throws IOException {
         var others =
                 DataDirectoryLayout.children(directory).stream()
-                        .filter(name -> !DataDirectoryLayout.ALLOWED_BEFORE_FIRST_START.contains(name))
+                        .filter(name ->
+                                !DataDirectoryLayout.ALLOWED_BEFORE_FIRST_START.contains(name))
                         .toList();
         if (!others.isEmpty()) {
             throw new IllegalArgumentException(
-                    ("%s is not a Kaptan data directory and is not empty (it holds %s), so nothing"
-                                    + " in it was changed: choose a new or empty --data-dir")
+                    ("%s is not a Kaptan data directory and is not empty (it contains %s), so"
+                         + " nothing in it was changed: choose a new or empty --data-dir")
                             .formatted(directory, others.getFirst()));
         }
     }

@@ -15,16 +15,19 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A data directory of a build from before the marker file. Those builds accepted any directory, so
- * one may hold a user's files under names that Kaptan now owns.
+ * A data directory of a build that predates the marker file. Those builds accepted any directory,
+ * so it may contain user files under names that Kaptan now owns.
  */
 record LegacyDataDirectory(Path directory) {
 
-    /** Beside {@code lock}, any of these shows that a cluster was started, joined or restored. */
+    /**
+     * Together with {@code lock}, any of these shows that a cluster was started, joined or
+     * restored.
+     */
     private static final List<String> SIGNATURES =
             List.of("service-cidr", "state-members", "joined", "pki/clients/kubeconfig.crt");
 
-    /** What a build, or a start that failed early, left behind. */
+    /** Entries left behind by a build or by a start that failed early. */
     private static final Set<String> LEFTOVERS =
             Set.of(
                     "engine",
@@ -37,7 +40,7 @@ record LegacyDataDirectory(Path directory) {
                     "service-cidr",
                     "simulated");
 
-    /** The names that those builds created in each folder. */
+    /** The names that those builds created in each subdirectory. */
     private static final Map<String, String> CONTENT =
             Map.of(
                     "logs",
@@ -45,7 +48,10 @@ record LegacyDataDirectory(Path directory) {
                     "run",
                     "kaptan\\.pid|progress|paused|(ready|store|manifests)(\\.new)?");
 
-    /** A folder of these names is Kaptan's if it is empty or has one of the given entries. */
+    /**
+     * A subdirectory with one of these names belongs to Kaptan if it is empty or has one of the
+     * given entries.
+     */
     private static final Map<String, List<String>> EVIDENCE =
             Map.of(
                     "engine", List.of("config.toml", "cluster-cidr", "named"),
@@ -66,16 +72,16 @@ record LegacyDataDirectory(Path directory) {
     }
 
     /**
-     * Stores the options that the directory's files show, and marks it.
+     * Saves the options inferred from the directory's files, and marks it.
      *
-     * @throws IllegalArgumentException if a later reset would delete a file of the user's
+     * @throws IllegalArgumentException if a later reset would delete a user's file
      */
     void migrate() throws IOException {
         var conflicts = conflicts();
         if (!conflicts.isEmpty()) {
             throw new IllegalArgumentException(
-                    ("%s holds a cluster of an earlier build, and also %s, which Kaptan did not"
-                                    + " create: move that out of the directory, then try again")
+                    ("%s contains a cluster from an earlier build, and also %s, which Kaptan did"
+                                    + " not create: move that out of the directory, then try again")
                             .formatted(directory, String.join(", ", conflicts)));
         }
         new ConfigFile(directory).write(config());
@@ -137,11 +143,14 @@ record LegacyDataDirectory(Path directory) {
         }
         find(flags, ClusterSetting.PORT, "ports", "^(\\d+) ");
         find(flags, ClusterSetting.STATE_PORT, "ports", " (\\d+)$");
-        flags.put(ClusterSetting.NODES, Integer.toString(Math.max(1, new DataDirectoryLayout(directory).nodes())));
+        flags.put(
+                ClusterSetting.NODES,
+                Integer.toString(Math.max(1, new DataDirectoryLayout(directory).nodes())));
         return ClusterConfig.DEFAULTS.with(flags);
     }
 
-    private void find(Map<ClusterSetting, String> flags, ClusterSetting setting, String file, String pattern)
+    private void find(
+            Map<ClusterSetting, String> flags, ClusterSetting setting, String file, String pattern)
             throws IOException {
         var found = Pattern.compile(pattern, Pattern.MULTILINE).matcher(text(file));
         if (found.find()) {

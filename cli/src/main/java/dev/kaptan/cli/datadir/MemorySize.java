@@ -2,7 +2,7 @@ package dev.kaptan.cli.datadir;
 
 import java.util.regex.Pattern;
 
-/** The value of {@code --memory}, in the JVM's or Kubernetes' spelling. All units are binary. */
+/** The value of {@code --memory}, in JVM or Kubernetes notation. All units are binary. */
 public record MemorySize(long bytes) {
 
     private static final Pattern FORM = Pattern.compile("(?i)(\\d{1,6})([mg])i?b?");
@@ -11,8 +11,8 @@ public record MemorySize(long bytes) {
     /**
      * Parses a size.
      *
-     * @param text such as {@code 2g}, {@code 2Gi} or {@code 768m}
-     * @throws IllegalArgumentException if it has another form, or is too small to run a cluster
+     * @param text for example {@code 2g}, {@code 2Gi} or {@code 768m}
+     * @throws IllegalArgumentException if it is malformed, or too small to run a cluster
      */
     public static MemorySize parse(String text) {
         var size = FORM.matcher(text);

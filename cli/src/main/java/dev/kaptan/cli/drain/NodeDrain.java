@@ -20,12 +20,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Cordons nodes and evicts their Pods, respecting PodDisruptionBudgets. Pods of DaemonSets and
- * static Pods stay, as with {@code kubectl drain --ignore-daemonsets --delete-emptydir-data}.
+ * Cordons nodes and evicts their Pods, respecting PodDisruptionBudgets. DaemonSet Pods and static
+ * Pods are left, as with {@code kubectl drain --ignore-daemonsets --delete-emptydir-data}.
  *
- * @param timeout after which a drain that removes no further Pod fails; the longest termination
- *     grace period of the remaining Pods is added
- * @param progress receives messages for users
+ * @param timeout how long a drain may go without removing a Pod, plus the longest termination grace
+ *     period of the remaining Pods
+ * @param progress receives messages for the user
  */
 public record NodeDrain(KubernetesClient client, Duration timeout, Consumer<String> progress) {
 
@@ -33,18 +33,18 @@ public record NodeDrain(KubernetesClient client, Duration timeout, Consumer<Stri
     private static final String MIRROR_POD = "kubernetes.io/config.mirror";
 
     /**
-     * Drains all of the nodes, or leaves them schedulable as they were.
+     * Drains all of the nodes, or restores their previous schedulability.
      *
-     * @return why they cannot be drained; empty if they are
+     * @return why they cannot be drained; empty on success
      */
     public Optional<String> drain(List<String> nodes) throws InterruptedException {
         var cordoned = new ArrayList<String>();
         Optional<String> failure;
         try {
-            failure = blocker(nodes);
+            failure = findBlocker(nodes);
             if (failure.isEmpty()) {
                 nodes.stream().filter(node -> setUnschedulable(node, true)).forEach(cordoned::add);
-                failure = evictAll(nodes).or(() -> blocker(nodes));
+                failure = evictAll(nodes).or(() -> findBlocker(nodes));
             }
         } catch (KubernetesClientException e) {
             failure = Optional.of(FailureMessage.of(e));
@@ -59,11 +59,11 @@ public record NodeDrain(KubernetesClient client, Duration timeout, Consumer<Stri
         try {
             setUnschedulable(node, false);
         } catch (KubernetesClientException e) {
-            progress.accept("%s stays cordoned: %s".formatted(node, FailureMessage.of(e)));
+            progress.accept("%s remains cordoned: %s".formatted(node, FailureMessage.of(e)));
         }
     }
 
-    /** Whether the node exists and was changed. */
+    /** Returns whether the node exists and was changed. */
     private boolean setUnschedulable(String name, boolean unschedulable) {
         var resource = client.nodes().withName(name);
         var node = resource.get();
@@ -77,8 +77,8 @@ public record NodeDrain(KubernetesClient client, Duration timeout, Consumer<Stri
         return true;
     }
 
-    /** What would be lost with the nodes. */
-    private Optional<String> blocker(List<String> nodes) {
+    /** Returns a message about any data or Pod that would be lost with the nodes. */
+    private Optional<String> findBlocker(List<String> nodes) {
         var volumes =
                 client.persistentVolumes().list().getItems().stream()
                         .filter(volume -> isOnlyOn(volume, nodes))
@@ -86,7 +86,7 @@ public record NodeDrain(KubernetesClient client, Duration timeout, Consumer<Stri
                                 "the data of PersistentVolume %s would be lost; delete its claim first"
                                         .formatted(volume.getMetadata().getName()));
         var pods =
-                podsOn(nodes).stream()
+                podsToEvict(nodes).stream()
                         .filter(pod ->
                                 controllerKind(pod).isEmpty()
                                         && pod.getMetadata().getDeletionTimestamp() == null)
@@ -111,18 +111,18 @@ public record NodeDrain(KubernetesClient client, Duration timeout, Consumer<Stri
     private Optional<String> evictAll(List<String> nodes) throws InterruptedException {
         var deadline = new ProgressDeadline(System::nanoTime);
         int fewest = Integer.MAX_VALUE;
-        for (var pods = podsOn(nodes); !pods.isEmpty(); pods = podsOn(nodes)) {
+        for (var pods = podsToEvict(nodes); !pods.isEmpty(); pods = podsToEvict(nodes)) {
             if (fewest == Integer.MAX_VALUE) {
                 progress.accept(
                         "Draining %s: %d Pods".formatted(String.join(", ", nodes), pods.size()));
             }
             fewest = Math.min(fewest, pods.size());
-            var refusals = pods.stream().map(this::evict).flatMap(Optional::stream).toList();
+            var rejections = pods.stream().map(this::evict).flatMap(Optional::stream).toList();
             if (deadline.isExceeded(fewest, timeout.plusSeconds(longestGracePeriod(pods)))) {
                 return Optional.of(
-                        refusals.isEmpty()
-                                ? "Pod %s does not terminate".formatted(name(pods.getFirst()))
-                                : refusals.getFirst());
+                        rejections.isEmpty()
+                                ? "Pod %s did not terminate".formatted(name(pods.getFirst()))
+                                : rejections.getFirst());
             }
             Thread.sleep(POLL_INTERVAL);
         }
@@ -138,11 +138,12 @@ public record NodeDrain(KubernetesClient client, Duration timeout, Consumer<Stri
                 .orElse(0);
     }
 
-    /** Returns why the eviction was refused. */
+    /** Evicts a Pod, and returns the reason if the eviction was rejected. */
     private Optional<String> evict(Pod pod) {
         boolean accepted =
                 pod.getMetadata().getDeletionTimestamp() != null
-                        || controllerKind(pod).isEmpty() // created meanwhile; reported afterwards
+                        || controllerKind(pod)
+                                .isEmpty() // created during the drain; reported afterwards
                         || client.pods()
                                 .inNamespace(pod.getMetadata().getNamespace())
                                 .withName(pod.getMetadata().getName())
@@ -153,8 +154,8 @@ public record NodeDrain(KubernetesClient client, Duration timeout, Consumer<Stri
                         "a PodDisruptionBudget does not allow the eviction of Pod " + name(pod));
     }
 
-    /** The Pods that have to leave. */
-    private List<Pod> podsOn(List<String> nodes) {
+    /** Returns the Pods that must be evicted. */
+    private List<Pod> podsToEvict(List<String> nodes) {
         return nodes.stream()
                 .flatMap(node ->
                         client

@@ -1,6 +1,6 @@
 /**
- * Drains a node through the API as kubectl drain does. It never deletes a Pod that nothing would
- * re-create.
+ * Drains a node through the API, as kubectl drain does. It never deletes a Pod that no controller
+ * would re-create.
  */
 @NullMarked
 package dev.kaptan.cli.drain;

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.engine;
 
 import dev.kaptan.cli.startup.StartupException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -9,8 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Remembers which Docker engine a cluster has used, in {@code docker-host} of its data directory:
- * the next start and a reset must find the containers that are there.
+ * Records which Docker engine a cluster used, in the file {@code docker-host} of its data
+ * directory, so that the next start and a reset find its containers.
  */
 public record DockerHostFile(Path dataDirectory) {
 
@@ -18,17 +19,17 @@ public record DockerHostFile(Path dataDirectory) {
         return dataDirectory.resolve("docker-host");
     }
 
-    /** Null if the cluster has used none. */
+    /** Returns the recorded engine, or null if the cluster has not used Docker. */
     NodeEngine.@Nullable Docker read() {
         try {
             var host = Files.exists(file()) ? Files.readString(file()).strip() : "";
             return host.isEmpty() ? null : new NodeEngine.Docker(host);
         } catch (IOException e) {
-            throw new StartupException("%s cannot be read: %s".formatted(file(), e.getMessage()), e);
+            throw new StartupException("cannot read %s: %s".formatted(file(), e.getMessage()), e);
         }
     }
 
-    /** The file appears whole. */
+    /** Writes the file atomically. */
     public void write(NodeEngine.Docker engine) throws IOException {
         if (!engine.equals(read())) {
             var scratch = dataDirectory.resolve("docker-host.new");
@@ -37,7 +38,7 @@ public record DockerHostFile(Path dataDirectory) {
         }
     }
 
-    public void forget() throws IOException {
+    public void delete() throws IOException {
         Files.deleteIfExists(file());
     }
 }

@@ -17,20 +17,20 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Decides which container engine a cluster uses: the one that has its Pods, the one that is asked
- * for, the one that it used last, a Docker engine that answers, one of Kaptan's own where it may
- * run one.
+ * Selects the container engine of a cluster, in this order: the engine that has its Pods, the
+ * requested one, the one last used, a running Docker engine, and the embedded engine where
+ * permissions allow it.
  *
- * @param wanted {@code docker}, {@code embedded}, {@code simulated} or the address of a Docker
- *     engine; null for none
- * @param dockerHost the variable {@code DOCKER_HOST}; null if it is not set
- * @param dockerSocket of the machine's Docker engine
- * @param root whether this process may run containers by itself
- * @param podRange finds the range of all Pods for the directory of an engine of Kaptan's own
+ * @param requested {@code docker}, {@code embedded}, {@code simulated} or the address of a Docker
+ *     engine; null if none was requested
+ * @param dockerHost the value of {@code DOCKER_HOST}; null if unset
+ * @param dockerSocket the socket of the host's Docker engine
+ * @param root whether this process may run containers itself
+ * @param podRange returns the cluster's Pod CIDR for the directory of an embedded engine
  */
 public record EngineSelector(
         Path dataDirectory,
-        @Nullable String wanted,
+        @Nullable String requested,
         @Nullable String dockerHost,
         Path dockerSocket,
         boolean root,
@@ -40,106 +40,124 @@ public record EngineSelector(
     private static final String SIMULATED = "simulated";
     private static final String UNIX = "unix://";
 
-    /** A file beside the engine. */
-    private static final String NAMED = "named";
+    /** A marker file in the engine's directory. */
+    private static final String REQUESTED_MARKER = "named";
 
-    /** By what this process knows. */
-    public static NodeEngine of(Path dataDirectory, @Nullable String wanted) {
-        return of(dataDirectory, wanted, EmbeddedEngine::podRange);
+    /** Selects the engine from this process's environment. */
+    public static NodeEngine of(Path dataDirectory, @Nullable String requested) {
+        return of(dataDirectory, requested, EmbeddedEngine::podRange);
     }
 
-    /** The same for a cluster that is removed: takes no addresses, which may all be taken. */
-    public static NodeEngine toRemove(Path dataDirectory, @Nullable String wanted) {
+    /**
+     * Selects the engine of a cluster that is being removed. Allocates no Pod CIDR, because none
+     * may be free.
+     */
+    public static NodeEngine forRemoval(Path dataDirectory, @Nullable String requested) {
         return of(
                 dataDirectory,
-                wanted,
+                requested,
                 engine ->
                         Objects.requireNonNullElse(
-                                EmbeddedEngine.takenPodRange(engine), NodeEngine.Docker.POD_RANGE));
+                                EmbeddedEngine.claimedPodRange(engine),
+                                NodeEngine.Docker.POD_RANGE));
     }
 
-    /** By what this process knows, with Pods in a range that the caller has. */
+    /**
+     * Selects the engine from this process's environment, with a Pod CIDR supplied by the caller.
+     */
     public static NodeEngine of(
-            Path dataDirectory, @Nullable String wanted, Function<Path, Cidr> podRange) {
+            Path dataDirectory, @Nullable String requested, Function<Path, Cidr> podRange) {
         boolean root =
                 "Linux".equals(System.getProperty("os.name"))
                         && "root".equals(System.getProperty("user.name"));
         var socket = Path.of(NodeEngine.Docker.DEFAULT_HOST.substring(UNIX.length()));
         return new EngineSelector(
-                        dataDirectory, wanted, System.getenv("DOCKER_HOST"), socket, root, podRange)
+                        dataDirectory,
+                        requested,
+                        System.getenv("DOCKER_HOST"),
+                        socket,
+                        root,
+                        podRange)
                 .choose();
     }
 
     /**
-     * @throws StartupException if the cluster's Pods are on another engine than the one asked for
+     * Selects the engine.
+     *
+     * @throws StartupException if the cluster's Pods run on an engine other than the requested one
      */
     NodeEngine choose() {
-        boolean own = EmbeddedEngine.isSetUp(directory());
-        if (isSimulated(own)) {
+        boolean embeddedSetUp = EmbeddedEngine.isSetUp(directory());
+        if (isSimulated(embeddedSetUp)) {
             return new NodeEngine.Simulated();
         }
-        if (wanted == null) {
-            return own || ownWasNamed() || isFree() ? embedded() : docker();
+        if (requested == null) {
+            return embeddedSetUp || wasEmbeddedRequested() || canUseEmbedded()
+                    ? embedded()
+                    : docker();
         }
-        if (wanted.equals(EMBEDDED)) {
-            if (!own && !ownWasNamed() && hasPods()) {
-                throw podsAreOn("Docker");
+        if (requested.equals(EMBEDDED)) {
+            if (!embeddedSetUp && !wasEmbeddedRequested() && hasPods()) {
+                throw engineMismatch("Docker");
             }
-            var engine = embedded(); // refuses paths that are too long before anything is written
-            noteThatOwnIsNamed();
+            var engine = embedded(); // rejects paths that are too long before anything is written
+            markEmbeddedRequested();
             return engine;
         }
-        if (own) {
-            throw podsAreOn("an embedded engine");
+        if (embeddedSetUp) {
+            throw engineMismatch("an embedded engine");
         }
-        return wanted.equals("docker") ? docker() : dockerAt(wanted);
+        return requested.equals("docker") ? docker() : dockerAt(requested);
     }
 
-    /** A cluster stays simulated until it is reset, or has no Pods and gets another engine. */
-    private boolean isSimulated(boolean own) {
+    /**
+     * A cluster stays simulated until it is reset, or until another engine is requested while it
+     * has no Pods.
+     */
+    private boolean isSimulated(boolean embeddedSetUp) {
         var marker = dataDirectory.resolve(SIMULATED);
         boolean before = Files.exists(marker);
-        boolean asked = wanted == null ? before : wanted.equals(SIMULATED);
-        if (asked && !before && (own || hasPods())) {
-            throw podsAreOn(own ? "an embedded engine" : "Docker");
+        boolean request = requested == null ? before : requested.equals(SIMULATED);
+        if (request && !before && (embeddedSetUp || hasPods())) {
+            throw engineMismatch(embeddedSetUp ? "an embedded engine" : "Docker");
         }
-        if (!asked && before && hasPods()) {
-            throw podsAreOn("simulated nodes");
+        if (!request && before && hasPods()) {
+            throw engineMismatch("simulated nodes");
         }
         try {
-            if (asked && !before) {
+            if (request && !before) {
                 Files.createDirectories(dataDirectory);
                 Files.writeString(marker, "");
-            } else if (!asked) {
+            } else if (!request) {
                 Files.deleteIfExists(marker);
             }
         } catch (IOException e) {
-            throw new StartupException("%s cannot be written: %s".formatted(marker, e.getMessage()), e);
+            throw new StartupException("cannot write %s: %s".formatted(marker, e.getMessage()), e);
         }
-        return asked;
+        return request;
     }
 
-    /** Whether an engine of Kaptan's own was asked for last, although none may have started yet. */
-    private boolean ownWasNamed() {
-        return Files.exists(directory().resolve(NAMED))
+    /** Returns whether the embedded engine was requested last, even if it has not started yet. */
+    private boolean wasEmbeddedRequested() {
+        return Files.exists(directory().resolve(REQUESTED_MARKER))
                 && new DockerHostFile(dataDirectory).read() == null;
     }
 
-    private void noteThatOwnIsNamed() {
+    private void markEmbeddedRequested() {
         try {
             Files.createDirectories(directory());
-            Files.writeString(directory().resolve(NAMED), "");
+            Files.writeString(directory().resolve(REQUESTED_MARKER), "");
         } catch (IOException e) {
             throw new StartupException(
-                    "%s cannot be written: %s".formatted(directory(), e.getMessage()), e);
+                    "cannot write %s: %s".formatted(directory(), e.getMessage()), e);
         }
     }
 
-    private static StartupException podsAreOn(String engine) {
+    private static StartupException engineMismatch(String engine) {
         return new StartupException(
                 "the Pods of this cluster are on "
                         + engine
-                        + ": leave --engine away, or start over with ./kaptan reset",
+                        + ": omit --engine, or start over with ./kaptan reset",
                 null);
     }
 
@@ -153,21 +171,24 @@ public record EngineSelector(
         var engine = new NodeEngine.Docker(address);
         var last = new DockerHostFile(dataDirectory).read();
         if (last != null && !last.equals(engine) && hasPods()) {
-            throw podsAreOn("the Docker engine at " + last.host());
+            throw engineMismatch("the Docker engine at " + last.host());
         }
         return engine;
     }
 
-    /** Whether nothing speaks against an engine of our own. */
-    private boolean isFree() {
+    /** Returns whether the embedded engine can be used by default. */
+    private boolean canUseEmbedded() {
         return root
                 && dockerHost == null
                 && new DockerHostFile(dataDirectory).read() == null
                 && !hasPods()
-                && !answers(dockerSocket);
+                && !acceptsConnections(dockerSocket);
     }
 
-    /** The one that has the Pods; without any the variable may name another. */
+    /**
+     * Returns the Docker engine that has the Pods; if there are none, DOCKER_HOST may select
+     * another.
+     */
     private NodeEngine docker() {
         var last = new DockerHostFile(dataDirectory).read();
         if (last != null && (dockerHost == null || hasPods())) {
@@ -184,17 +205,20 @@ public record EngineSelector(
         return directory(dataDirectory);
     }
 
-    /** Of an engine of Kaptan's own, whether the cluster has one or not. */
+    /** Returns the embedded engine's directory, whether or not the cluster uses that engine. */
     public static Path directory(Path dataDirectory) {
         return dataDirectory.toAbsolutePath().normalize().resolve("engine");
     }
 
-    /** Where the network tools are kept that the host lacks. */
+    /** Returns the directory of the downloaded network tools that the host lacks. */
     public static Path tools(Path dataDirectory) {
         return NetworkTools.directory(directory(dataDirectory));
     }
 
-    /** A Docker engine that has Pods may only be late: a second one would run them twice. */
+    /**
+     * Returns whether the cluster has Pods. Their Docker engine may just be slow to start, and a
+     * second engine would run them twice.
+     */
     private boolean hasPods() {
         try (var files = Files.walk(dataDirectory, 4)) {
             return files.map(dataDirectory::relativize)
@@ -204,7 +228,7 @@ public record EngineSelector(
         }
     }
 
-    static boolean answers(Path socket) {
+    static boolean acceptsConnections(Path socket) {
         try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             return channel.connect(UnixDomainSocketAddress.of(socket));
         } catch (IOException e) {

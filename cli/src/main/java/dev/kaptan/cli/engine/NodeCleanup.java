@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 
-/** Removes what the Pods of a stopped node have left on the container engine and on disk. */
+/** Removes the containers and files that the Pods of a stopped node left behind. */
 public record NodeCleanup(Path dataDirectory, String node) {
 
     public static final String NETWORK = "kaptan";
@@ -28,22 +28,24 @@ public record NodeCleanup(Path dataDirectory, String node) {
         return dataDirectory.resolve("nodes").resolve(node);
     }
 
-    /** Containers of an engine that does not respond are left behind, with a message. */
+    /** Removes the containers. If the engine does not respond, prints a warning and leaves them. */
     public void removeFrom(NodeEngine engine) throws IOException {
         try (var runtime = connect(engine)) {
             if (runtime != null) {
                 // Other clusters may have a node of this name on the same engine.
-                removeAll(runtime, Set.copyOf(DataDirectoryLayout.children(directory().resolve("pods"))));
+                removeAll(
+                        runtime,
+                        Set.copyOf(DataDirectoryLayout.children(directory().resolve("pods"))));
             }
         } catch (ContainerRuntimeException e) {
             System.err.println(
-                    "kaptan: containers of " + node + " are left behind: " + e.getMessage());
+                    "kaptan: failed to remove the containers of " + node + ": " + e.getMessage());
         }
     }
 
-    /** Unmounts first: what is mounted there may be files of the host. */
+    /** Unmounts first, because the mounts may expose host files. */
     public void deleteFiles() throws IOException {
-        HostMounts.removeBelow(directory());
+        HostMounts.unmountBelow(directory());
         SafeTreeRemover.remove(dataDirectory.resolve("nodes"), node);
     }
 

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 /** The container engine that all nodes of a standalone cluster use. */
 public sealed interface NodeEngine {
 
-    /** The range of all Pods. */
+    /** Returns the cluster's Pod CIDR. */
     Cidr podRange();
 
     /**
-     * A Docker engine of the machine; clusters on it share a network.
+     * A Docker engine on the host; clusters on it share a network.
      *
      * @param host for example {@code unix:///var/run/docker.sock}
      */
@@ -20,16 +20,21 @@ public sealed interface NodeEngine {
         static final String DEFAULT_HOST = "unix:///var/run/docker.sock";
         static final Cidr POD_RANGE = Cidr.parse("10.244.0.0/16");
 
-        /** Whether it is only what is left where nothing was named and no engine answers. */
+        /**
+         * Returns whether this is only the fallback: the default socket, on which no engine is
+         * listening.
+         */
         public boolean isMissing() {
             return host.equals(DEFAULT_HOST)
-                    && !EngineSelector.answers(Path.of(host.substring("unix://".length())));
+                    && !EngineSelector.acceptsConnections(
+                            Path.of(host.substring("unix://".length())));
         }
 
-        /** Whether it runs on this host now. */
+        /** Returns whether the engine is currently running on this host. */
         boolean isLocal() {
             return host.startsWith("unix://")
-                    && EngineSelector.answers(Path.of(host.substring("unix://".length())));
+                    && EngineSelector.acceptsConnections(
+                            Path.of(host.substring("unix://".length())));
         }
 
         @Override
@@ -38,7 +43,7 @@ public sealed interface NodeEngine {
         }
     }
 
-    /** None: containers only seem to run. */
+    /** No engine: containers are only reported as running. */
     record Simulated() implements NodeEngine {
 
         @Override
@@ -47,6 +52,6 @@ public sealed interface NodeEngine {
         }
     }
 
-    /** One that Kaptan brings and runs below a directory. */
+    /** The engine that Kaptan installs and runs in a directory. */
     record Embedded(Path directory, Cidr podRange) implements NodeEngine {}
 }

@@ -11,13 +11,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Fetches missing network tools, and checks in the background whether newer packages exist. */
+/** Downloads missing network tools, and checks for newer packages in the background. */
 public final class PackageUpdateChecker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PackageUpdateChecker.class);
 
-    private static final Duration RETRY = Duration.ofMinutes(1);
-    private static final Duration CHECK = Duration.ofHours(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofHours(1);
 
     private final NodeEngine engine;
     private final NetworkTools tools;
@@ -31,19 +31,19 @@ public final class PackageUpdateChecker implements AutoCloseable {
     }
 
     /**
-     * Waits for the first attempt to fetch the tools, so that the first Pods have their Services.
+     * Waits for the first attempt to download the tools, so that Services work for the first Pods.
      */
     public static PackageUpdateChecker start(Path dataDirectory, NodeEngine engine)
             throws IOException, InterruptedException {
         var upkeep = new PackageUpdateChecker(dataDirectory, engine);
         if (upkeep.tools.failure() == null && upkeep.needsTools()) {
-            upkeep.tools.fetch(new StartupProgress(dataDirectory)::tell);
+            upkeep.tools.fetch(new StartupProgress(dataDirectory)::report);
         }
         upkeep.thread.start();
         return upkeep;
     }
 
-    /** Only if the Pods run on this host. */
+    /** The tools are needed only if the Pods run on this host. */
     private boolean needsTools() {
         return switch (engine) {
             case NodeEngine.Simulated _ -> false;
@@ -72,10 +72,10 @@ public final class PackageUpdateChecker implements AutoCloseable {
                 updates.check();
             }
         } catch (IOException e) {
-            LOG.debug("the fetched packages were not checked", e);
+            LOG.debug("Failed to check the downloaded packages", e);
         }
         boolean mayNeedTools = engine instanceof NodeEngine.Docker docker && !docker.isLocal();
-        return mayNeedTools || needsTools() ? RETRY : CHECK;
+        return mayNeedTools || needsTools() ? RETRY_INTERVAL : CHECK_INTERVAL;
     }
 
     @Override

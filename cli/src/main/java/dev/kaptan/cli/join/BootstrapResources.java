@@ -22,15 +22,16 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * What a cluster has for machines that join: tokens, what a token may do, and what everybody may
- * read. Nothing of it exists before the first token. Names are kubeadm's where it has them.
+ * Creates the API objects that joining nodes need: bootstrap tokens, their RBAC roles and the
+ * public cluster-info. None exist before the first token is created. They use kubeadm's names where
+ * it has them.
  */
 public final class BootstrapResources {
 
-    /** Of the ConfigMap in {@code kube-system} with what a node has to know. */
+    /** The name of the ConfigMap in {@code kube-system} with the settings that a node needs. */
     static final String SETTINGS = "kaptan-node-settings";
 
-    private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
+    private static final String TOKEN_ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
     private static final String KUBECONFIG =
             """
             apiVersion: v1
@@ -45,19 +46,19 @@ public final class BootstrapResources {
     private final KubernetesClient client;
 
     /**
-     * @param client of an administrator
+     * @param client an admin client
      */
     public BootstrapResources(KubernetesClient client) {
         this.client = client;
     }
 
     /**
-     * Lets machines join that have a token.
+     * Allows hosts with a token to join.
      *
-     * @param server URL of the API server as they reach it
-     * @param ca PEM
+     * @param server the API server URL that they use
+     * @param ca the CA certificate as PEM
      */
-    public void open(String server, String ca, String podRange, String serviceRange) {
+    public void enableJoin(String server, String ca, String podRange, String serviceRange) {
         for (var object : roles()) {
             apply(object);
         }
@@ -77,7 +78,7 @@ public final class BootstrapResources {
     private List<HasMetadata> roles() {
         try (var in = BootstrapResources.class.getResourceAsStream("roles.yaml")) {
             if (in == null) {
-                throw new IllegalStateException("roles.yaml is missing in the build");
+                throw new IllegalStateException("roles.yaml is missing from the build");
             }
             return client.load(in).items();
         } catch (IOException e) {
@@ -95,40 +96,41 @@ public final class BootstrapResources {
                 .build();
     }
 
-    /** Leaves alone what others have added, such as signatures. */
+    /** Uses server-side apply to preserve fields that others have added, such as signatures. */
     private void apply(HasMetadata object) {
         client.resource(object).fieldManager("kaptan").forceConflicts().serverSideApply();
     }
 
     /**
-     * Makes a token.
+     * Creates a bootstrap token.
      *
-     * @param life after which it expires
+     * @param ttl the time until it expires
      */
-    public BootstrapToken create(Duration life, Instant now, RandomGenerator random) {
-        var token = new BootstrapToken(letters(6, random), letters(16, random));
-        client.resource(secret(token, now.plus(life).truncatedTo(ChronoUnit.SECONDS))).create();
+    public BootstrapToken create(Duration ttl, Instant now, RandomGenerator random) {
+        var token = new BootstrapToken(randomString(6, random), randomString(16, random));
+        client.resource(secret(token, now.plus(ttl).truncatedTo(ChronoUnit.SECONDS))).create();
         return token;
     }
 
     /**
-     * Lets the token join the control plane, too, as long as it holds.
-     * @param sealed the cluster's keys as {@link dev.kaptan.cli.pki.ControlPlaneKeys} encrypts them
-     * @param storeToken distinguishes the cluster's store from others
-     * @param members client URLs of the store's members
+     * Allows the token to join control plane nodes until it expires.
+     *
+     * @param sealed the cluster's keys, encrypted by {@link dev.kaptan.cli.pki.ControlPlaneKeys}
+     * @param storeToken the cluster token that identifies the store
+     * @param members the client URLs of the store members
      */
-    public void share(
+    public void uploadKeys(
             BootstrapToken token,
             Map<String, String> sealed,
             String storeToken,
             List<URI> members) {
-        new ControlPlaneSecret(sealed, storeToken, members).share(token, client);
+        new ControlPlaneSecret(sealed, storeToken, members).upload(token, client);
     }
 
-    private static String letters(int count, RandomGenerator random) {
+    private static String randomString(int count, RandomGenerator random) {
         var text = new StringBuilder();
         for (int i = 0; i < count; i++) {
-            text.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
+            text.append(TOKEN_ALPHABET.charAt(random.nextInt(TOKEN_ALPHABET.length())));
         }
         return text.toString();
     }

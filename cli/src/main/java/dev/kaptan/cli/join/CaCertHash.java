@@ -17,21 +17,23 @@ import java.util.regex.Pattern;
  */
 public record CaCertHash(String text) {
 
-    private static final Pattern FORM = Pattern.compile("sha256:[0-9a-f]{64}");
+    private static final Pattern FORMAT = Pattern.compile("sha256:[0-9a-f]{64}");
 
     public CaCertHash {
-        if (!FORM.matcher(text).matches()) {
+        if (!FORMAT.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    "--discovery-token-ca-cert-hash must be sha256: and 64 digits, as ./kaptan"
-                            + " token create prints it, not '"
+                    "--discovery-token-ca-cert-hash must be sha256: followed by 64 hex digits, as"
+                            + " printed by ./kaptan token create, not '"
                             + text
                             + "'");
         }
     }
 
     /**
-     * @param pem a certificate
-     * @throws IllegalArgumentException where it is none
+     * Computes the hash of a certificate.
+     *
+     * @param pem the certificate
+     * @throws IllegalArgumentException if it is not a certificate
      */
     public static CaCertHash of(String pem) {
         try {
@@ -41,7 +43,7 @@ public record CaCertHash(String text) {
                             .digest(certificate.getPublicKey().getEncoded());
             return new CaCertHash("sha256:" + HexFormat.of().formatHex(digest));
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("this is no certificate", e);
+            throw new IllegalArgumentException("not a valid certificate", e);
         }
     }
 

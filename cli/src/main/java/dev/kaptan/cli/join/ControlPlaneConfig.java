@@ -15,17 +15,16 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * What a machine knows of the control plane that it is a part of; the file {@code control-plane} of
- * its data directory. A cluster that no second machine serves has none.
+ * This node's view of a multi-node control plane, saved in the file {@code control-plane} of its
+ * data directory. A cluster with a single control plane node has none.
  *
- * @param address of this machine, at which the others reach its API and its member of the store
- * @param port of the API; the other ports follow from it
- * @param node name of the machine's node; null on the machine that the cluster began on, whose
- *     nodes are numbered
- * @param podRange of all Pods of the cluster
- * @param storeToken distinguishes the cluster's store from others
- * @param others client URLs of the members of the store on other machines, when they were last seen
- * @param joining whether this machine's member of the store has yet to join them
+ * @param address the address at which other nodes reach this node's API server and store member
+ * @param port the API port, from which the other ports are derived
+ * @param node this node's name; null on the first host of the cluster, whose nodes are numbered
+ * @param podRange the cluster's Pod CIDR
+ * @param storeToken the cluster token that identifies the store
+ * @param others the last known client URLs of the store members on other nodes
+ * @param joining whether this node's store member has yet to join them
  */
 public record ControlPlaneConfig(
         String address,
@@ -42,7 +41,7 @@ public record ControlPlaneConfig(
         others = List.copyOf(others);
     }
 
-    /** Null for a cluster that one machine serves. */
+    /** Returns null for a cluster with a single control plane node. */
     public static @Nullable ControlPlaneConfig read(Path dataDirectory) {
         var file = dataDirectory.resolve(FILE);
         if (!Files.exists(file)) {
@@ -63,7 +62,7 @@ public record ControlPlaneConfig(
             throw new UncheckedIOException(file + " cannot be read", e);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "%s is damaged (%s): leave with ./kaptan reset and join again"
+                    "%s is corrupt (%s): leave with ./kaptan reset and join again"
                             .formatted(file, e.getMessage()),
                     e);
         }
@@ -72,7 +71,7 @@ public record ControlPlaneConfig(
     private static String value(Properties values, String key) {
         var value = values.getProperty(key);
         if (value == null) {
-            throw new IllegalArgumentException("it has no line for '" + key + "'");
+            throw new IllegalArgumentException("it has no entry for '" + key + "'");
         }
         return value;
     }
@@ -88,7 +87,7 @@ public record ControlPlaneConfig(
         return uris.stream().map(URI::toString).collect(Collectors.joining(","));
     }
 
-    /** The file appears whole. */
+    /** Writes the file atomically. */
     public void write(Path dataDirectory) throws IOException {
         var lines =
                 "address=%s\nport=%d\npods=%s\nstore-token=%s\n"
@@ -101,21 +100,23 @@ public record ControlPlaneConfig(
         Files.move(scratch, dataDirectory.resolve(FILE), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** The same once the store has this machine's member. */
+    /** Returns a copy for when this node's member has joined the store. */
     public ControlPlaneConfig joined(List<URI> others) {
         return new ControlPlaneConfig(address, port, node, podRange, storeToken, others, false);
     }
 
-    /** The same where this machine's member begins another store alone. */
+    /** Returns a copy for when this node's member starts a new store on its own. */
     public ControlPlaneConfig alone(String newStoreToken) {
-        return new ControlPlaneConfig(address, port, node, podRange, newStoreToken, List.of(), false);
+        return new ControlPlaneConfig(
+                address, port, node, podRange, newStoreToken, List.of(), false);
     }
 
     /**
-     * The same while this machine serves: others may join, and after a crash it must not leave them
-     * as if there were none.
+     * Returns a copy for a running node. Other nodes may join at any time, so after a crash it must
+     * not leave as if there were none.
      *
-     * @param statePort of its own member, which stands for them until it knows them
+     * @param statePort the local member's port, used as a placeholder until the other members are
+     *     known
      */
     public ControlPlaneConfig expectingOthers(int statePort) {
         return others.isEmpty()
@@ -124,13 +125,15 @@ public record ControlPlaneConfig(
     }
 
     /**
-     * @param what would change this machine's member of the store alone
-     * @throws IllegalArgumentException if the store has members on other machines
+     * Rejects an operation in a multi-node control plane.
+     *
+     * @param operation describes the operation, which would change only the local store member
+     * @throws IllegalArgumentException if the store has members on other nodes
      */
-    public static void refuse(Path dataDirectory, String what) {
+    public static void requireSingleNode(Path dataDirectory, String operation) {
         if (read(dataDirectory) != null) {
             throw new IllegalArgumentException(
-                    what + ": other machines have members of this cluster's store");
+                    operation + ": this cluster's store has members on other nodes");
         }
     }
 }

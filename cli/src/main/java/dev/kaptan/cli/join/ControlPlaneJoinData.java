@@ -7,25 +7,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a cluster gives to a machine that is to serve it, too.
+ * The configuration and keys that a cluster gives to a new control plane node.
  *
- * @param serviceRange of the Services' own addresses
+ * @param serviceRange the Service CIDR
  */
-public record ControlPlaneJoinData(ControlPlaneConfig plane, ControlPlaneKeys keys, String serviceRange) {
+public record ControlPlaneJoinData(
+        ControlPlaneConfig plane, ControlPlaneKeys keys, String serviceRange) {
 
-    private static final String UNFINISHED = "joining-control-plane";
+    private static final String IN_PROGRESS_MARKER = "joining-control-plane";
 
-    /** Keeps what the machine needs to serve; what a crash leaves of it is refused by the start. */
-    public void keep(Path dataDirectory) throws IOException {
-        var mark = dataDirectory.resolve(UNFINISHED);
+    /**
+     * Saves the configuration and keys. If a crash interrupts this, the next start rejects the
+     * partial result.
+     */
+    public void save(Path dataDirectory) throws IOException {
+        var mark = dataDirectory.resolve(IN_PROGRESS_MARKER);
         Files.writeString(mark, "");
         keys.write(dataDirectory);
         plane.write(dataDirectory);
         Files.delete(mark);
     }
 
-    /** Whether a machine keeps a part only: with keys alone it would start a cluster apart. */
-    public static boolean isHalfKept(Path dataDirectory) {
-        return Files.exists(dataDirectory.resolve(UNFINISHED));
+    /**
+     * Returns whether saving was interrupted. With only the keys, the node would start a separate
+     * cluster.
+     */
+    public static boolean isPartiallySaved(Path dataDirectory) {
+        return Files.exists(dataDirectory.resolve(IN_PROGRESS_MARKER));
     }
 }

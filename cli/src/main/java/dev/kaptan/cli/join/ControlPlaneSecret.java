@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a machine needs to join the control plane, in a Secret that one token alone may read. It
- * ends with the token, which owns it.
+ * The data that a node needs to join the control plane, stored in a Secret that only one token may
+ * read. The token owns the Secret, so they are deleted together.
  *
- * @param keys of the cluster, encrypted with a key that is in no store
- * @param storeToken distinguishes the cluster's store from others
- * @param members client URLs of the store's members
+ * @param keys the cluster's keys, encrypted with a key that is not stored anywhere in the cluster
+ * @param storeToken the cluster token that identifies the store
+ * @param members the client URLs of the store members
  */
 record ControlPlaneSecret(Map<String, String> keys, String storeToken, List<URI> members) {
 
@@ -37,9 +37,9 @@ record ControlPlaneSecret(Map<String, String> keys, String storeToken, List<URI>
     private static final String MEMBERS = "store-members";
 
     /**
-     * @param client of an administrator
+     * @param client an admin client
      */
-    void share(BootstrapToken token, KubernetesClient client) {
+    void upload(BootstrapToken token, KubernetesClient client) {
         var owner =
                 client.secrets()
                         .inNamespace(NAMESPACE)
@@ -96,15 +96,15 @@ record ControlPlaneSecret(Map<String, String> keys, String storeToken, List<URI>
     }
 
     /**
-     * @param client of the token
-     * @throws JoinException if the token was not made for a control plane
+     * @param client a client authenticated with the token
+     * @throws JoinException if the token was not created for a control plane node
      */
     static ControlPlaneSecret read(BootstrapToken token, KubernetesClient client) {
         Secret found;
         try {
             found = client.secrets().inNamespace(NAMESPACE).withName(NAME + token.id()).get();
-        } catch (KubernetesClientException refused) {
-            throw notForControlPlanes(token, refused);
+        } catch (KubernetesClientException rejected) {
+            throw notForControlPlanes(token, rejected);
         }
         if (found == null || found.getData() == null) {
             throw notForControlPlanes(token, null);
@@ -118,7 +118,7 @@ record ControlPlaneSecret(Map<String, String> keys, String storeToken, List<URI>
     private static JoinException notForControlPlanes(
             BootstrapToken token, @Nullable Exception cause) {
         return new JoinException(
-                "the token '%s' lets a machine join as a node alone: ./kaptan token create --control-plane makes one for a control plane"
+                "the token '%s' can only join a worker node: run ./kaptan token create --control-plane to create one for a control plane node"
                         .formatted(token.id()),
                 cause);
     }

@@ -2,7 +2,7 @@ package dev.kaptan.cli.join;
 
 import org.jspecify.annotations.Nullable;
 
-/** A machine cannot join; the message is one line that says why and what to do. */
+/** Thrown when a node cannot join. The message is one line with the cause and the fix. */
 public final class JoinException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

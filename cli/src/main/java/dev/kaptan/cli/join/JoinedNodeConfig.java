@@ -11,21 +11,21 @@ import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 
 /**
- * What a machine knows of the cluster that it joined; the file {@code joined} of its data
+ * A node's record of the cluster that it joined, saved in the file {@code joined} of its data
  * directory.
  *
- * @param server URL of the API server
- * @param node name of the machine's node
- * @param address where the API server reaches the node
- * @param podRange of all Pods of the cluster
- * @param serviceRange of the Services' own addresses
+ * @param server the API server's URL
+ * @param node the node name
+ * @param address the address at which the API server reaches the node
+ * @param podRange the cluster's Pod CIDR
+ * @param serviceRange the Service CIDR
  */
 public record JoinedNodeConfig(
         String server, String node, String address, String podRange, String serviceRange) {
 
     private static final String FILE = "joined";
 
-    /** Null where the machine has not joined by this directory. */
+    /** Returns null if this data directory has not joined a cluster. */
     public static @Nullable JoinedNodeConfig read(Path dataDirectory) {
         var file = dataDirectory.resolve(FILE);
         if (!Files.exists(file)) {
@@ -49,12 +49,12 @@ public record JoinedNodeConfig(
         var value = values.getProperty(key);
         if (value == null) {
             throw new IllegalArgumentException(
-                    file + " has no line for '" + key + "': join again after ./kaptan reset");
+                    file + " has no entry for '" + key + "': join again after ./kaptan reset");
         }
         return value;
     }
 
-    /** The file appears whole. */
+    /** Writes the file atomically. */
     void write(Path dataDirectory) throws IOException {
         var scratch = dataDirectory.resolve(FILE + ".new");
         Files.writeString(

@@ -15,18 +15,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 
-/** Gets the certificates of a node from the cluster, by CertificateSigningRequests. */
+/** Obtains a node's certificates from the cluster through CertificateSigningRequests. */
 final class NodeCertificateRequester {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final NodeCredentials files;
     private final String server;
     private final String address;
 
     /**
-     * @param address where the API server reaches the node
+     * @param address the address at which the API server reaches the node
      */
     NodeCertificateRequester(NodeCredentials files, String server, String address) {
         this.files = files;
@@ -35,26 +35,28 @@ final class NodeCertificateRequester {
     }
 
     /**
-     * Orders a certificate and keeps it.
-     * @param client of a user who may ask for it
-     * @throws JoinException where the cluster refuses or nobody signs
+     * Requests a certificate and saves it.
+     *
+     * @param client a client whose user may request it
+     * @throws JoinException if the request is rejected or not signed in time
      */
-    void get(CertificateUsage purpose, KubernetesClient client) throws IOException, InterruptedException {
-        var order = files.order(purpose, address);
+    void obtain(CertificateUsage certificateUsage, KubernetesClient client)
+            throws IOException, InterruptedException {
+        var pendingCertificate = files.createRequest(certificateUsage, address);
         try {
-            var created = client.resource(request(order)).create();
-            files.keep(order, await(created.getMetadata().getName(), client), server);
-        } catch (KubernetesClientException refused) {
+            var created = client.resource(request(pendingCertificate)).create();
+            files.save(pendingCertificate, await(created.getMetadata().getName(), client), server);
+        } catch (KubernetesClientException rejected) {
             throw new JoinException(
-                    "the cluster takes no request for a certificate of %s: %s"
-                            .formatted(files.node(), FailureMessage.of(refused)),
-                    refused);
+                    "the cluster rejected the certificate signing request of %s: %s"
+                            .formatted(files.node(), FailureMessage.of(rejected)),
+                    rejected);
         }
     }
 
-    private static CertificateSigningRequest request(PendingCertificate order) {
-        var client = order.purpose() == CertificateUsage.CLIENT;
-        var pem = order.request().getBytes(StandardCharsets.US_ASCII);
+    private static CertificateSigningRequest request(PendingCertificate pendingCertificate) {
+        var client = pendingCertificate.certificateUsage() == CertificateUsage.CLIENT;
+        var pem = pendingCertificate.request().getBytes(StandardCharsets.US_ASCII);
         return new CertificateSigningRequestBuilder()
                 .withNewMetadata()
                 .withGenerateName("node-csr-")
@@ -71,7 +73,7 @@ final class NodeCertificateRequester {
     }
 
     private static String await(String name, KubernetesClient client) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < end) {
             var status =
                     client.certificates()
@@ -89,15 +91,15 @@ final class NodeCertificateRequester {
                 for (var condition : status.getConditions()) {
                     if (!condition.getType().equals("Approved")) {
                         throw new JoinException(
-                                "the cluster signs no certificate for this machine (%s): %s"
+                                "the cluster did not sign the certificate of this node (%s): %s"
                                         .formatted(condition.getType(), condition.getMessage()));
                     }
                 }
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
         throw new JoinException(
-                "nobody has approved the request %1$s within a minute: look at kubectl get csr, allow"
+                "the request %1$s was not approved within a minute: check kubectl get csr, approve"
                                 .formatted(name)
                         + " it with kubectl certificate approve "
                         + name

@@ -26,11 +26,11 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * One machine on its way into a cluster.
+ * Joins one host to a cluster.
  *
- * @param dataDirectory where its keys are kept
- * @param server URL of the API server
- * @param node name that the machine shall have
+ * @param dataDirectory the directory for its keys
+ * @param server the API server's URL
+ * @param node the node name to register
  */
 public record NodeJoiner(Path dataDirectory, URI server, String node) {
 
@@ -38,80 +38,87 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
     private static final int CONNECT_MS = 10_000;
 
     /**
-     * Makes the machine a member. Its agent does not run yet.
-     * @throws JoinException with one line that says why not, and what to do
+     * Joins the host as a node, without starting its agent.
+     *
+     * @throws JoinException with the cause and the fix in one line
      */
     public JoinedNodeConfig join(BootstrapToken token, CaCertHash hash)
             throws IOException, InterruptedException {
-        var files = trust(token, hash);
+        var files = discoverCa(token, hash);
         try {
             return join(token, files);
         } finally {
             if (JoinedNodeConfig.read(dataDirectory) == null) {
-                forget(files);
+                deleteCa(files);
             }
         }
     }
 
     private JoinedNodeConfig join(BootstrapToken token, NodeCredentials files)
             throws IOException, InterruptedException {
-        var address = ownAddress();
+        var address = localAddress();
         var orders = new NodeCertificateRequester(files, server.toString(), address);
         Map<String, String> settings;
         try (var client = asToken(token, files)) {
             settings = settings(client);
-            refuseTwins(client);
-            orders.get(CertificateUsage.CLIENT, client);
+            requireUniqueNodeName(client);
+            orders.obtain(CertificateUsage.CLIENT, client);
         }
         try (var client = asNode(files)) {
-            orders.get(CertificateUsage.SERVING, client);
+            orders.obtain(CertificateUsage.SERVING, client);
         }
-        var membership =
+        var nodeConfig =
                 new JoinedNodeConfig(
                         server.toString(),
                         node,
                         address,
                         settings.getOrDefault("podSubnet", ""),
                         settings.getOrDefault("serviceSubnet", ""));
-        membership.write(dataDirectory);
-        return membership;
+        nodeConfig.write(dataDirectory);
+        return nodeConfig;
     }
 
     /**
-     * Asks for what this machine needs to serve the cluster, too. Keeps none of it.
-     * @param certificateKey by which the cluster's keys are decrypted
-     * @throws JoinException with one line that says why not, and what to do
+     * Fetches the data that this host needs to become a control plane node, without saving it.
+     *
+     * @param certificateKey the key that decrypts the cluster's keys
+     * @throws JoinException with the cause and the fix in one line
      */
-    public ControlPlaneJoinData invitation(BootstrapToken token, CaCertHash hash, String certificateKey)
+    public ControlPlaneJoinData fetchControlPlaneData(
+            BootstrapToken token, CaCertHash hash, String certificateKey)
             throws IOException, InterruptedException {
-        var files = trust(token, hash);
+        var files = discoverCa(token, hash);
         try (var client = asToken(token, files)) {
             var shared = ControlPlaneSecret.read(token, client);
-            var keys = ControlPlaneKeys.open(shared.keys(), certificateKey);
+            var keys = ControlPlaneKeys.unseal(shared.keys(), certificateKey);
             var settings = settings(client);
-            refuseTwins(client);
+            requireUniqueNodeName(client);
             var plane =
                     new ControlPlaneConfig(
-                            ownAddress(),
+                            localAddress(),
                             server.getPort(),
                             node,
                             settings.getOrDefault("podSubnet", ""),
                             shared.storeToken(),
                             shared.members(),
                             true);
-            return new ControlPlaneJoinData(plane, keys, settings.getOrDefault("serviceSubnet", ""));
+            return new ControlPlaneJoinData(
+                    plane, keys, settings.getOrDefault("serviceSubnet", ""));
         } finally {
-            forget(files);
+            deleteCa(files);
         }
     }
 
-    /** Alone it would look like half an authority to a cluster that begins here. */
-    private static void forget(NodeCredentials files) throws IOException {
+    /**
+     * A cluster created in this directory later would mistake the lone certificate for an
+     * incomplete CA.
+     */
+    private static void deleteCa(NodeCredentials files) throws IOException {
         Files.deleteIfExists(files.ca());
     }
 
-    /** Keeps the CA of a cluster that has proven to be the one. */
-    private NodeCredentials trust(BootstrapToken token, CaCertHash hash)
+    /** Verifies the cluster and saves its CA certificate. */
+    private NodeCredentials discoverCa(BootstrapToken token, CaCertHash hash)
             throws IOException, InterruptedException {
         var files = new NodeCredentials(dataDirectory, node);
         files.writeCa(new TokenDiscovery(server, token, hash).certificateAuthority());
@@ -125,28 +132,31 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
     }
 
     /**
-     * Orders new certificates where the old ones end within a month. While these are valid, a cluster that does not answer or sign keeps no machine from its work.
-     * @param server URL of an API server, which the kubeconfig names, too
-     * @return whether there are new ones
-     * @throws JoinException if a certificate has ended and there is no new one
+     * Requests new certificates if the current ones expire within a month. While they are still
+     * valid, a cluster that does not respond or sign is not an error.
+     *
+     * @param server the URL of an API server, which is also written to the kubeconfig
+     * @return whether any certificate was renewed
+     * @throws JoinException if a certificate has expired and could not be renewed
      */
-    public static boolean renew(Path dataDirectory, JoinedNodeConfig membership, URI server, Instant now)
+    public static boolean renew(
+            Path dataDirectory, JoinedNodeConfig nodeConfig, URI server, Instant now)
             throws IOException, InterruptedException {
-        var files = new NodeCredentials(dataDirectory, membership.node());
-        var orders = new NodeCertificateRequester(files, server.toString(), membership.address());
+        var files = new NodeCredentials(dataDirectory, nodeConfig.node());
+        var orders = new NodeCertificateRequester(files, server.toString(), nodeConfig.address());
         boolean renewed = false;
-        for (var purpose : CertificateUsage.values()) {
-            if (!files.isCurrent(purpose, now)) {
+        for (var certificateUsage : CertificateUsage.values()) {
+            if (!files.isCurrent(certificateUsage, now)) {
                 try (var client = asNode(files)) {
-                    orders.get(purpose, client);
+                    orders.obtain(certificateUsage, client);
                     renewed = true;
-                } catch (JoinException refused) {
-                    if (!files.isValid(purpose, now)) {
-                        throw refused;
+                } catch (JoinException rejected) {
+                    if (!files.isValid(certificateUsage, now)) {
+                        throw rejected;
                     }
                     LOG.warn(
-                            "a certificate that ends soon is not renewed: {}",
-                            refused.getMessage());
+                            "Failed to renew a certificate that expires soon: {}",
+                            rejected.getMessage());
                 }
             }
         }
@@ -157,8 +167,8 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
         return ApiConnection.open(new Credentials.Kubeconfig(files.kubeconfig()), "join");
     }
 
-    /** The address by which this machine reaches the server is the one that it is reached at. */
-    private String ownAddress() throws IOException {
+    /** The node advertises the local address that it uses to reach the server. */
+    private String localAddress() throws IOException {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(server.getHost(), server.getPort()), CONNECT_MS);
             return socket.getLocalAddress().getHostAddress();
@@ -175,22 +185,23 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
             if (found != null && found.getData() != null) {
                 return found.getData();
             }
-        } catch (KubernetesClientException refused) {
+        } catch (KubernetesClientException rejected) {
             throw new JoinException(
-                    "the cluster does not let this token read its settings: "
-                            + FailureMessage.of(refused),
-                    refused);
+                    "the cluster does not allow this token to read its settings: "
+                            + FailureMessage.of(rejected),
+                    rejected);
         }
-        throw new JoinException(server + " is no cluster of Kaptan, or no ./kaptan token create ran");
+        throw new JoinException(
+                server + " is not a Kaptan cluster, or ./kaptan token create has not been run");
     }
 
-    private void refuseTwins(KubernetesClient client) {
-        var twin = client.nodes().withName(node).get();
-        if (twin != null && Readiness.isNodeReady(twin)) {
+    private void requireUniqueNodeName(KubernetesClient client) {
+        var existing = client.nodes().withName(node).get();
+        if (existing != null && Readiness.isNodeReady(existing)) {
             throw new JoinException(
-                    "the cluster has a node named %1$s that is Ready: choose another --node-name, or"
+                    "the cluster already has a Ready node named %1$s: choose another --node-name, or"
                                     .formatted(node)
-                            + " remove that one with kubectl delete node "
+                            + " remove it with kubectl delete node "
                             + node);
         }
     }

@@ -22,22 +22,24 @@ import java.util.Objects;
 import javax.net.ssl.SSLContext;
 
 /**
- * Finds out whether a server belongs to the cluster that a token is of, by kubeadm's <a
+ * Verifies that a server belongs to the cluster that issued a token, using kubeadm's <a
  * href="https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-join/#token-based-discovery-with-ca-pinning">token-based
- * discovery with CA pinning</a>. Nothing secret is sent before that is proven.
+ * discovery with CA pinning</a>. No secret is sent until the server is verified.
  *
- * @param server URL of the API server
+ * @param server the API server's URL
  */
 public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) {
 
     private static final String PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final int MOST_BYTES = 1 << 20;
-    private static final String NEW_TOKEN = "./kaptan token create on the cluster's machine";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
+    private static final String TOKEN_CREATE_HINT =
+            "./kaptan token create on the control plane node";
 
     /**
      * Returns the cluster's CA as PEM.
-     * @throws JoinException where the server does not answer or proves to be another one
+     *
+     * @throws JoinException if the server does not respond or fails verification
      */
     public String certificateAuthority() throws InterruptedException {
         var data = read(InsecureTrustManager.context());
@@ -45,12 +47,12 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
         var signature = data.get(BootstrapToken.SIGNATURE_PREFIX + token.id());
         if (kubeconfig == null || signature == null) {
             throw new JoinException(
-                    "the cluster does not know the token '%s', or it has expired: %s makes a new one"
-                            .formatted(token.id(), NEW_TOKEN));
+                    "the token '%s' is unknown to the cluster or has expired: run %s to create a new one"
+                            .formatted(token.id(), TOKEN_CREATE_HINT));
         }
         if (!signature.equals(token.sign(kubeconfig))) {
             throw new JoinException(
-                    "the token '%s' is wrong behind its dot, or %s is not the cluster that made it"
+                    "the secret part of the token '%s' is wrong, or %s is not the cluster that issued it"
                             .formatted(token.id(), server));
         }
         var ca = authority(kubeconfig);
@@ -62,7 +64,8 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
         }
         if (!kubeconfig.equals(
                 read(CaBundleSslContexts.forServer(server.getHost(), ca)).get("kubeconfig"))) {
-            throw new JoinException("%s gives different answers: do not join it".formatted(server));
+            throw new JoinException(
+                    "%s returned inconsistent responses: do not join it".formatted(server));
         }
         return ca;
     }
@@ -76,31 +79,30 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
     }
 
     private Map<String, String> read(SSLContext tls) throws InterruptedException {
-        try (var client =
-                HttpClient.newBuilder().sslContext(tls).connectTimeout(PATIENCE).build()) {
+        try (var client = HttpClient.newBuilder().sslContext(tls).connectTimeout(TIMEOUT).build()) {
             var request = HttpRequest.newBuilder(server.resolve(PATH)).build();
-            var answer = BoundedHttpCall.send(client, request, MOST_BYTES, PATIENCE);
-            if (answer.statusCode() != 200) {
+            var response = BoundedHttpCall.send(client, request, MAX_RESPONSE_BYTES, TIMEOUT);
+            if (response.statusCode() != 200) {
                 throw new JoinException(
-                        "%s lets nobody join (HTTP %d): %s opens it"
-                                .formatted(server, answer.statusCode(), NEW_TOKEN));
+                        "%s does not allow nodes to join (HTTP %d): run %s to enable it"
+                                .formatted(server, response.statusCode(), TOKEN_CREATE_HINT));
             }
             var info =
                     new KubernetesSerialization()
                             .unmarshal(
-                                    new String(answer.body(), StandardCharsets.UTF_8),
+                                    new String(response.body(), StandardCharsets.UTF_8),
                                     ConfigMap.class);
             return Objects.requireNonNullElse(info.getData(), Map.of());
         } catch (IOException e) {
             throw new JoinException(
-                    "%s does not answer (%s): check the address, and whether the cluster was started"
-                                    .formatted(server, words(e))
+                    "%s does not respond (%s): check the address, and whether the cluster was started"
+                                    .formatted(server, rootCauseMessage(e))
                             + " with --apiserver-advertise-address",
                     e);
         }
     }
 
-    private static String words(Throwable failure) {
+    private static String rootCauseMessage(Throwable failure) {
         var cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();

@@ -1,6 +1,7 @@
 /**
- * Brings a second machine into a cluster, as kubeadm does: a token and the hash of the cluster's CA
- * let both sides know each other, and the machine gets certificates of its own. It runs nothing.
+ * Joins another host to a cluster, as kubeadm does: a bootstrap token and the hash of the cluster's
+ * CA authenticate both sides, and the host gets its own certificates. This package starts no
+ * services.
  */
 @NullMarked
 package dev.kaptan.cli.join;

@@ -10,13 +10,13 @@ import ch.qos.logback.core.encoder.EncoderBase;
 import org.springframework.boot.json.JsonWriter;
 
 /**
- * Writes each event as one line of JSON, with names of the <a
- * href="https://www.elastic.co/docs/reference/ecs">Elastic Common Schema</a>, which collectors of
- * logs know.
+ * Writes each log event as one line of JSON, with field names from the <a
+ * href="https://www.elastic.co/docs/reference/ecs">Elastic Common Schema</a>, which log collectors
+ * support.
  */
 final class EcsJsonEncoder extends EncoderBase<ILoggingEvent> {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
     private static final JsonWriter<ILoggingEvent> WRITER =
             JsonWriter.<ILoggingEvent>of(EcsJsonEncoder::members).withNewLineAtEnd();
 
@@ -39,7 +39,7 @@ final class EcsJsonEncoder extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] headerBytes() {
-        return NOTHING;
+        return EMPTY;
     }
 
     @Override
@@ -49,6 +49,6 @@ final class EcsJsonEncoder extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] footerBytes() {
-        return NOTHING;
+        return EMPTY;
     }
 }

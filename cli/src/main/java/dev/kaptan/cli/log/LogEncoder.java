@@ -6,24 +6,25 @@ import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.EncoderBase;
 
 /**
- * Writes log events as text or as JSON, as {@code KAPTAN_LOGGING_FORMAT} says: logback itself
- * cannot choose between encoders. Logback sets the properties, then starts it.
+ * Writes log events as text or JSON, depending on {@code KAPTAN_LOGGING_FORMAT}, because Logback
+ * itself cannot choose between encoders. Logback sets the properties and then starts the encoder.
  */
 public final class LogEncoder extends EncoderBase<ILoggingEvent> {
 
     private final PatternLayoutEncoder text = new PatternLayoutEncoder();
     private String format = "text";
-    private Encoder<ILoggingEvent> chosen = text;
+    private Encoder<ILoggingEvent> delegate = text;
 
     /**
-     * @param format {@code text} or {@code json}; anything else is an error, and text
+     * @param format {@code text} or {@code json}; any other value reports an error and falls back
+     *     to text
      */
     public void setFormat(String format) {
         this.format = format;
     }
 
     /**
-     * @param pattern of text
+     * @param pattern the pattern for the text format
      */
     public void setPattern(String pattern) {
         text.setPattern(pattern);
@@ -32,27 +33,27 @@ public final class LogEncoder extends EncoderBase<ILoggingEvent> {
     @Override
     public void start() {
         if (format.equals("json")) {
-            chosen = new EcsJsonEncoder();
+            delegate = new EcsJsonEncoder();
         } else if (!format.equals("text")) {
-            addError("set KAPTAN_LOGGING_FORMAT to text or json, not to '" + format + "'");
+            addError("KAPTAN_LOGGING_FORMAT must be text or json, not '" + format + "'");
         }
-        chosen.setContext(getContext());
-        chosen.start();
+        delegate.setContext(getContext());
+        delegate.start();
         super.start();
     }
 
     @Override
     public byte[] headerBytes() {
-        return chosen.headerBytes();
+        return delegate.headerBytes();
     }
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-        return chosen.encode(event);
+        return delegate.encode(event);
     }
 
     @Override
     public byte[] footerBytes() {
-        return chosen.footerBytes();
+        return delegate.footerBytes();
     }
 }

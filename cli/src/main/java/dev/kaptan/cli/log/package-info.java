@@ -1,4 +1,4 @@
-/** How the services' log lines look. What is logged is decided elsewhere. */
+/** Formats the services' log lines. It does not decide what is logged. */
 @NullMarked
 package dev.kaptan.cli.log;
 

@@ -10,12 +10,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * An object that was applied, by a line of text.
+ * A reference to an applied object, stored as one line of text.
  *
- * @param file where it stood
- * @param namespace also given for objects that have none
+ * @param file the manifest that contained it
+ * @param namespace also set for cluster-scoped objects
  */
-record AppliedObjectRef(String apiVersion, String kind, String namespace, String name, String file) {
+record AppliedObjectRef(
+        String apiVersion, String kind, String namespace, String name, String file) {
 
     private static final String DEFAULT_NAMESPACE = "default";
 
@@ -33,19 +34,19 @@ record AppliedObjectRef(String apiVersion, String kind, String namespace, String
         return namespace == null ? DEFAULT_NAMESPACE : namespace;
     }
 
-    /** Null for a line that names no object, such as one whose kind had a line break in it. */
+    /** Returns null for a malformed line, for example one whose kind contained a line break. */
     static @Nullable AppliedObjectRef parse(String line) {
-        var words = line.split(" ", 5);
-        return words.length < 5
+        var args = line.split(" ", 5);
+        return args.length < 5
                 ? null
-                : new AppliedObjectRef(words[0], words[1], words[2], words[3], words[4]);
+                : new AppliedObjectRef(args[0], args[1], args[2], args[3], args[4]);
     }
 
     String line() {
         return String.join(" ", apiVersion, kind, namespace, name, file);
     }
 
-    /** Without the version, which a file may change. */
+    /** Omits the API version, which a manifest may change. */
     String identity() {
         int slash = apiVersion.indexOf('/');
         var group = slash < 0 ? "" : apiVersion.substring(0, slash);
@@ -53,14 +54,16 @@ record AppliedObjectRef(String apiVersion, String kind, String namespace, String
     }
 
     /**
-     * What is to be deleted, the last applied first.
+     * Returns the objects to prune, most recently applied first.
      *
-     * @param wanted what the files hold now
-     * @param unreadable files that may hold more than is known
+     * @param desired the objects now in the files
+     * @param unreadable the files that could not be read, whose objects are kept
      */
     static List<AppliedObjectRef> obsolete(
-            List<AppliedObjectRef> before, Collection<AppliedObjectRef> wanted, Set<String> unreadable) {
-        var kept = wanted.stream().map(AppliedObjectRef::identity).collect(Collectors.toSet());
+            List<AppliedObjectRef> before,
+            Collection<AppliedObjectRef> desired,
+            Set<String> unreadable) {
+        var kept = desired.stream().map(AppliedObjectRef::identity).collect(Collectors.toSet());
         return before.reversed().stream()
                 .filter(each -> !kept.contains(each.identity()))
                 .filter(each -> !unreadable.contains(each.file()))

@@ -30,73 +30,77 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One pass over the files of a folder. A mistake in one object or file does not stop the others.
+ * Applies the files of a manifest directory in one pass. An error in one object or file does not
+ * block the others.
  */
 final class ManifestApplier {
 
-    static final String MANAGER = "kaptan-manifests";
+    static final String FIELD_MANAGER = "kaptan-manifests";
 
-    /** Names the file of an object; one without a field would have no field manager. */
-    private static final String FILE = "kaptan.dev/manifest";
+    /**
+     * Records an object's source file. It also ensures a field manager entry for an object with no
+     * other fields.
+     */
+    private static final String FILE_ANNOTATION = "kaptan.dev/manifest";
 
     private final KubernetesClient client;
-    private final ManifestDirectory folder;
-    private final Map<AppliedObjectRef, ManifestObject> wanted = new LinkedHashMap<>();
+    private final ManifestDirectory manifestDirectory;
+    private final Map<AppliedObjectRef, ManifestObject> desired = new LinkedHashMap<>();
 
-    /** The file of each object, which may stand in one only. */
-    private final Map<String, String> places = new HashMap<>();
+    /** The file of each object; an object may appear in only one file. */
+    private final Map<String, String> fileByObject = new HashMap<>();
 
     private final Map<String, List<String>> problems = new TreeMap<>();
     private final Set<String> unreadable = new LinkedHashSet<>();
 
-    private ManifestApplier(KubernetesClient client, ManifestDirectory folder) {
+    private ManifestApplier(KubernetesClient client, ManifestDirectory manifestDirectory) {
         this.client = client;
-        this.folder = folder;
+        this.manifestDirectory = manifestDirectory;
     }
 
     /**
-     * What came of it.
+     * The result of a pass.
      *
-     * @param objects how many the files hold
-     * @param problems by file, each beginning with file and line
+     * @param objects the number of objects in the files
+     * @param problems the errors by file, each prefixed with file and line
      */
     record Result(int objects, Map<String, List<String>> problems) {}
 
     /**
-     * Applies the objects of some files, and deletes those that no file has any more.
+     * Applies the objects of the changed files, and prunes objects that are no longer in any file.
      *
-     * @param files all that there are
-     * @param changed those to apply
-     * @throws KubernetesClientException if the API does not answer
+     * @param files all manifest files
+     * @param changed the files to apply
+     * @throws KubernetesClientException if the API server does not respond
      */
     static Result of(
             KubernetesClient client,
-            ManifestDirectory folder,
+            ManifestDirectory manifestDirectory,
             Collection<String> files,
             Collection<String> changed) {
-        var rollout = new ManifestApplier(client, folder);
-        files.forEach(rollout::read);
-        rollout.run(changed);
-        return new Result(rollout.wanted.size(), rollout.problems);
+        var manifestApplier = new ManifestApplier(client, manifestDirectory);
+        files.forEach(manifestApplier::read);
+        manifestApplier.run(changed);
+        return new Result(manifestApplier.desired.size(), manifestApplier.problems);
     }
 
     private void read(String file) {
         try {
-            for (var object : ManifestParser.parse(file, folder.text(file))) {
+            for (var object : ManifestParser.parse(file, manifestDirectory.text(file))) {
                 var applied = AppliedObjectRef.of(object.object(), file);
-                var first = places.putIfAbsent(applied.identity(), file);
+                var first = fileByObject.putIfAbsent(applied.identity(), file);
                 if (first == null) {
-                    wanted.put(applied, object);
+                    desired.put(applied, object);
                 } else {
                     var twice =
-                            "%s %s is in %s already, and that one counts"
+                            "%s %s is already defined in %s, which takes precedence"
                                     .formatted(applied.kind(), applied.name(), first);
-                    problem(file, object.wrong("metadata.name", twice).getMessage());
+                    problem(file, object.invalidField("metadata.name", twice).getMessage());
                 }
             }
         } catch (MalformedInputException e) {
             unreadable.add(file);
-            problem(file, file + ": is no text in UTF-8");
+            problem(file, file + ": is not UTF-8 text");
         } catch (ManifestException | IOException e) {
             unreadable.add(file);
             problem(file, e instanceof IOException ? file + ": " + e : e.getMessage());
@@ -107,19 +111,22 @@ final class ManifestApplier {
         problems.computeIfAbsent(file, each -> new ArrayList<>()).add(String.valueOf(message));
     }
 
-    /** What will be applied is noted before, so that it is found after a crash. */
+    /**
+     * Objects are added to the inventory before they are applied, so that they are found after a
+     * crash.
+     */
     private void run(Collection<String> changed) {
         var inventory = new ManifestInventory(client);
         var before = inventory.read();
-        var obsolete = AppliedObjectRef.obsolete(before, wanted.keySet(), unreadable);
+        var obsolete = AppliedObjectRef.obsolete(before, desired.keySet(), unreadable);
         var all = new LinkedHashSet<>(before);
-        if (all.addAll(wanted.keySet())) {
+        if (all.addAll(desired.keySet())) {
             inventory.write(all);
         }
-        var pending = new LinkedHashMap<>(wanted);
+        var pending = new LinkedHashMap<>(desired);
         pending.keySet().removeIf(object -> !changed.contains(object.file()));
         applyAll(pending);
-        var after = new LinkedHashSet<>(wanted.keySet());
+        var after = new LinkedHashSet<>(desired.keySet());
         obsolete.stream().filter(each -> !delete(each)).forEach(after::add);
         before.stream().filter(each -> unreadable.contains(each.file())).forEach(after::add);
         if (!after.equals(all)) {
@@ -127,7 +134,7 @@ final class ManifestApplier {
         }
     }
 
-    /** An object may need one that comes later, such as its namespace. */
+    /** Retries failures, because an object may depend on a later one, such as its namespace. */
     private void applyAll(Map<AppliedObjectRef, ManifestObject> pending) {
         var failures = new LinkedHashMap<AppliedObjectRef, String>();
         int left;
@@ -151,25 +158,32 @@ final class ManifestApplier {
     private void apply(ManifestObject manifest, String file) {
         var object = manifest.object();
         if (object.getMetadata().getName() == null) {
-            throw manifest.wrong(
-                    "metadata", "an object of a folder needs a name, so that it is found again");
+            throw manifest.invalidField(
+                    "metadata",
+                    "an object in a manifest directory must have a name, so that it can be"
+                            + " tracked");
         }
         object.setMetadata(
-                new ObjectMetaBuilder(object.getMetadata()).addToAnnotations(FILE, file).build());
+                new ObjectMetaBuilder(object.getMetadata())
+                        .addToAnnotations(FILE_ANNOTATION, file)
+                        .build());
         try {
             client.resource(object)
                     .inNamespace(AppliedObjectRef.namespace(object))
                     .fieldValidation(Validation.STRICT)
-                    .fieldManager(MANAGER)
+                    .fieldManager(FIELD_MANAGER)
                     .forceConflicts()
                     .serverSideApply();
-            CrdReadiness.awaitServed(client, object);
-        } catch (KubernetesClientException refusal) {
-            throw manifest.refused(refusal);
+            CrdReadiness.awaitEstablished(client, object);
+        } catch (KubernetesClientException rejection) {
+            throw manifest.rejected(rejection);
         }
     }
 
-    /** Null if its kind is not served any more: its definition is gone, and all objects with it. */
+    /**
+     * Returns null if the kind is no longer served, which means that its CRD and all its objects
+     * were deleted.
+     */
     private @Nullable Resource<GenericKubernetesResource> find(AppliedObjectRef applied) {
         var version = applied.apiVersion();
         var served = client.getApiResources(version);
@@ -193,9 +207,9 @@ final class ManifestApplier {
     }
 
     /**
-     * Somebody may have replaced it by one of their own, which stays.
+     * Deletes the object, unless a user has replaced it with their own.
      *
-     * @return false if the server refuses
+     * @return false if the server rejects the deletion
      */
     private boolean delete(AppliedObjectRef applied) {
         try {
@@ -204,20 +218,20 @@ final class ManifestApplier {
             boolean ours =
                     now != null
                             && now.getMetadata().getManagedFields().stream()
-                                    .anyMatch(each -> MANAGER.equals(each.getManager()));
+                                    .anyMatch(each -> FIELD_MANAGER.equals(each.getManager()));
             if (target != null && ours) {
                 target.withPropagationPolicy(DeletionPropagation.BACKGROUND).delete();
             }
             return true;
-        } catch (KubernetesClientException refusal) {
+        } catch (KubernetesClientException rejection) {
             problem(
                     applied.file(),
-                    "%s: %s %s is not deleted: %s"
+                    "%s: failed to delete %s %s: %s"
                             .formatted(
                                     applied.file(),
                                     applied.kind(),
                                     applied.name(),
-                                    FailureMessage.of(refusal)));
+                                    FailureMessage.of(rejection)));
             return false;
         }
     }

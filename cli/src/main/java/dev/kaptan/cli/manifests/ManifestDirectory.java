@@ -13,18 +13,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The manifests below a folder; hidden files and those of other types are left out. */
+/** The manifest files in a directory tree. Hidden files and other file types are ignored. */
 record ManifestDirectory(Path root) {
 
-    private static final Pattern TYPES = Pattern.compile(".+\\.(yaml|yml|json)");
+    private static final Pattern MANIFEST_FILE = Pattern.compile(".+\\.(yaml|yml|json)");
 
-    /** Tells whether a file has been written since. */
+    /** A file's modification time and size, used to detect changes. */
     record FileVersion(FileTime modified, long size) {}
 
     /**
-     * The files by their paths below the folder, in the order in which they are applied.
+     * Returns the files by relative path, in the order in which they are applied.
      *
-     * @throws IOException if the folder is not there or cannot be read
+     * @throws IOException if the directory is missing or unreadable
      */
     SortedMap<String, FileVersion> files() throws IOException {
         var files = new TreeMap<String, FileVersion>();
@@ -42,7 +42,7 @@ record ManifestDirectory(Path root) {
                         var name = root.relativize(path).toString();
                         if (now.isRegularFile()
                                 && !isHidden(path)
-                                && TYPES.matcher(name).matches()) {
+                                && MANIFEST_FILE.matcher(name).matches()) {
                             files.put(name, new FileVersion(now.lastModifiedTime(), now.size()));
                         }
                         return FileVisitResult.CONTINUE;
@@ -52,7 +52,7 @@ record ManifestDirectory(Path root) {
         return files;
     }
 
-    /** Such as {@code .git}, which may hold thousands of files. */
+    /** For example {@code .git}, which may contain thousands of files. */
     private boolean isHidden(Path path) {
         return ("/" + root.relativize(path)).contains("/.");
     }

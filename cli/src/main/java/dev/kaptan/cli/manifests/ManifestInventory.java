@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * What was applied from manifests. It is kept in the cluster, so that it is as old as the objects
- * when an older state of the store is loaded.
+ * The list of objects applied from manifests. It is stored in the cluster, so that it stays
+ * consistent with the objects when an older snapshot is loaded.
  */
 record ManifestInventory(KubernetesClient client) {
 
@@ -36,7 +36,7 @@ record ManifestInventory(KubernetesClient client) {
                                 .endMetadata()
                                 .addToData(OBJECTS, lines)
                                 .build())
-                .fieldManager(ManifestApplier.MANAGER)
+                .fieldManager(ManifestApplier.FIELD_MANAGER)
                 .forceConflicts()
                 .serverSideApply();
     }

@@ -23,33 +23,33 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Looks at a folder of manifests each second, and brings the cluster to what its files say. */
+/** Polls a directory of manifests every second and reconciles the cluster with its files. */
 public final class ManifestReconciler implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManifestReconciler.class);
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Backoff RETRIES =
             Backoff.exponential(Duration.ofSeconds(5), Duration.ofMinutes(5));
 
     private final Supplier<KubernetesClient> clients;
-    private final ManifestDirectory folder;
+    private final ManifestDirectory manifestDirectory;
     private final Consumer<List<String>> report;
     private final InstantSource clock;
 
-    /** Those that the last look found; files that are being written look different each time. */
+    /** The files found by the last poll; a file that is being written differs on each poll. */
     private Map<String, FileVersion> seen = Map.of();
 
     private Map<String, FileVersion> applied = Map.of();
-    private Set<String> troubled = Set.of();
-    private List<String> told = List.of();
+    private Set<String> failedFiles = Set.of();
+    private List<String> lastReport = List.of();
     private int failures;
-    private Instant due = Instant.MAX;
+    private Instant nextRetry = Instant.MAX;
     private @Nullable KubernetesClient client;
     private volatile @Nullable Thread thread;
 
     /**
-     * @param clients of an administrator, asked for one at the start
-     * @param report gets a line on what is applied and one for each mistake, whenever they change
+     * @param clients supplies an admin client at startup
+     * @param report receives a summary line and one line per error, whenever they change
      */
     public ManifestReconciler(
             Supplier<KubernetesClient> clients,
@@ -57,14 +57,14 @@ public final class ManifestReconciler implements AutoCloseable {
             Consumer<List<String>> report,
             InstantSource clock) {
         this.clients = clients;
-        this.folder = new ManifestDirectory(folder);
+        this.manifestDirectory = new ManifestDirectory(folder);
         this.report = report;
         this.clock = clock;
     }
 
     /**
-     * Applies all files, and goes on in the background until it is closed. To be called again when
-     * the cluster has got another state.
+     * Applies all files, then keeps polling in the background until closed. Call it again after the
+     * cluster's state was replaced.
      */
     public void start() throws InterruptedException {
         var before = thread;
@@ -77,17 +77,17 @@ public final class ManifestReconciler implements AutoCloseable {
             client = clients.get();
         }
         applied = Map.of();
-        look(true);
-        var follower = Thread.ofVirtual().name("manifests").unstarted(this::follow);
+        sync(true);
+        var follower = Thread.ofVirtual().name("manifests").unstarted(this::poll);
         thread = follower;
         follower.start();
     }
 
-    private void follow() {
+    private void poll() {
         try {
             while (Thread.currentThread().equals(thread)) {
-                Thread.sleep(LOOK);
-                look(false);
+                Thread.sleep(POLL_INTERVAL);
+                sync(false);
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -95,47 +95,53 @@ public final class ManifestReconciler implements AutoCloseable {
     }
 
     /**
-     * One look at the folder.
+     * Syncs the directory once.
      *
-     * @param first whether files are taken as they are; else they must have been so at the last
-     *     look, since editors replace a file by removing it first
+     * @param first whether to apply files immediately; otherwise they must be unchanged since the
+     *     last poll, because editors replace a file by deleting it first
      */
-    void look(boolean first) {
+    void sync(boolean first) {
         var api = client;
         if (api == null) {
             return;
         }
         try {
-            Map<String, FileVersion> files = folder.files();
+            Map<String, FileVersion> files = manifestDirectory.files();
             boolean settled = first || files.equals(seen);
             seen = files;
-            boolean again = !clock.instant().isBefore(due);
+            boolean again = !clock.instant().isBefore(nextRetry);
             if (settled && files.isEmpty()) {
                 keepObjects("has no manifests");
             } else if (settled && (first || again || !files.equals(applied))) {
-                roll(api, files);
+                applyChanged(api, files);
             }
         } catch (IOException e) {
             keepObjects("cannot be read (%s)".formatted(e));
         } catch (KubernetesClientException e) {
-            LOG.debug("the API does not take manifests: {}", e.getMessage());
+            LOG.debug("Failed to apply manifests: {}", e.getMessage());
             retryLater();
-        } catch (RuntimeException e) { // of the client, about an object that nobody thought of
-            tell(List.of("%s cannot be applied: %s".formatted(folder.root(), e)));
+        } catch (RuntimeException e) { // thrown by the client for an unexpected object
+            publishReport(
+                    List.of("%s cannot be applied: %s".formatted(manifestDirectory.root(), e)));
             retryLater();
         }
     }
 
-    /** The folder may be on a volume that is not mounted. All files are applied when it is back. */
+    /**
+     * The directory may be on an unmounted volume. All files are applied again when it reappears.
+     */
     private void keepObjects(String reason) {
         applied = Map.of();
-        tell(List.of("%s %s: its objects stay as they are".formatted(folder.root(), reason)));
+        publishReport(
+                List.of(
+                        "%s %s: its objects are left unchanged"
+                                .formatted(manifestDirectory.root(), reason)));
     }
 
-    private void roll(KubernetesClient api, Map<String, FileVersion> files) {
-        var changed = new HashSet<>(troubled);
-        files.forEach((name, stamp) -> {
-            if (!stamp.equals(applied.get(name))) {
+    private void applyChanged(KubernetesClient api, Map<String, FileVersion> files) {
+        var changed = new HashSet<>(failedFiles);
+        files.forEach((name, fileVersion) -> {
+            if (!fileVersion.equals(applied.get(name))) {
                 changed.add(name);
             }
         });
@@ -143,30 +149,30 @@ public final class ManifestReconciler implements AutoCloseable {
             failures = 0;
         }
         applied = files;
-        troubled = Set.copyOf(changed); // so they are if this ends with an exception
-        var result = ManifestApplier.of(api, folder, files.keySet(), changed);
-        troubled = Set.copyOf(result.problems().keySet());
-        if (troubled.isEmpty()) {
-            due = Instant.MAX;
+        failedFiles = Set.copyOf(changed); // they count as failed if the pass throws
+        var result = ManifestApplier.of(api, manifestDirectory, files.keySet(), changed);
+        failedFiles = Set.copyOf(result.problems().keySet());
+        if (failedFiles.isEmpty()) {
+            nextRetry = Instant.MAX;
         } else {
             retryLater();
         }
         var lines = new ArrayList<String>();
-        lines.add("%d objects of %s".formatted(result.objects(), folder.root()));
+        lines.add("%d objects from %s".formatted(result.objects(), manifestDirectory.root()));
         result.problems().values().forEach(lines::addAll);
-        tell(lines);
+        publishReport(lines);
     }
 
     private void retryLater() {
-        due = clock.instant().plus(RETRIES.after(failures));
+        nextRetry = clock.instant().plus(RETRIES.after(failures));
         failures++;
     }
 
-    private void tell(List<String> lines) {
-        if (!lines.equals(told)) {
+    private void publishReport(List<String> lines) {
+        if (!lines.equals(lastReport)) {
             lines.forEach(line -> LOG.info("manifests: {}", line));
-            told = List.copyOf(lines);
-            report.accept(told);
+            lastReport = List.copyOf(lines);
+            report.accept(lastReport);
         }
     }
 

@@ -1,6 +1,7 @@
 /**
- * Keeps a cluster's objects as a folder of manifests says: applies them at the start and when files
- * change, and deletes what is no longer in them. It never touches objects that it did not apply.
+ * Keeps a cluster in sync with a directory of manifests: applies them at startup and when files
+ * change, and prunes objects that were removed from them. It never modifies objects that it did not
+ * apply.
  */
 @NullMarked
 package dev.kaptan.cli.manifests;

@@ -9,42 +9,44 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Takes the member of a machine out of a store. The store is asked again where it refuses: a leader
- * that is to go hands over first, another change may be under way, and an answer may get lost.
+ * Removes a host's member from a store. Rejected requests are retried, because a departing leader
+ * transfers leadership first, another membership change may be in progress, and a response may be
+ * lost.
  */
 public final class MemberRemoval {
 
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
     private final Supplier<List<Member>> list;
-    private final LongConsumer remove;
+    private final LongConsumer removeMember;
 
     public MemberRemoval(StoreMembershipClient store) {
         this(store::list, store::remove);
     }
 
-    MemberRemoval(Supplier<List<Member>> list, LongConsumer remove) {
+    MemberRemoval(Supplier<List<Member>> list, LongConsumer removeMember) {
         this.list = list;
-        this.remove = remove;
+        this.removeMember = removeMember;
     }
 
     /**
-     * Returns when the store has no member on a host, or no other member.
-     * @param host as in the member's peer URL
-     * @param patience after which no further attempt begins
-     * @throws MembershipRequestException with the last refusal
+     * Blocks until the store has no member on the host, or no other member.
+     *
+     * @param host the host in the member's peer URL
+     * @param timeout the time after which no new attempt starts
+     * @throws MembershipRequestException with the last rejection
      */
-    public void from(String host, Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+    public void remove(String host, Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
                 removeFrom(host);
                 return;
-            } catch (MembershipRequestException refused) {
+            } catch (MembershipRequestException rejected) {
                 if (System.nanoTime() - end >= 0) {
-                    throw refused;
+                    throw rejected;
                 }
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_INTERVAL);
             }
         }
     }
@@ -53,7 +55,7 @@ public final class MemberRemoval {
         var members = list.get();
         for (var member : members) {
             if (members.size() > 1 && host.equals(URI.create(member.peerUrl()).getHost())) {
-                remove.accept(member.id());
+                removeMember.accept(member.id());
             }
         }
     }

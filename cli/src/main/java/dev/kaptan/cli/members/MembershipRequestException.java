@@ -1,6 +1,9 @@
 package dev.kaptan.cli.members;
 
-/** No member of a store did what it was asked for; the message has what each said. */
+/**
+ * Thrown when a membership request fails on every endpoint. The message lists each endpoint's
+ * error.
+ */
 public final class MembershipRequestException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** A client of the members of a store for changes of its membership. */
+/** A client for the store's cluster membership API. */
 public final class StoreMembershipClient implements AutoCloseable {
 
-    private static final long SECONDS = 15;
+    private static final long DEADLINE_SECONDS = 15;
 
     private final StoreClient store;
 
     /**
-     * A member.
+     * A store member.
      *
-     * @param name empty until it has started for the first time
+     * @param name empty until the member has started for the first time
      */
     public record Member(long id, String name, String peerUrl, List<URI> clientUrls) {
 
@@ -48,23 +48,24 @@ public final class StoreMembershipClient implements AutoCloseable {
     }
 
     /**
-     * Opens no connection yet.
+     * Creates a client without connecting yet.
      *
-     * @param endpoints with TLS and a certificate of ours; members that do not answer are passed
-     *     over
-     * @throws IOException naming a PEM file that cannot be used
+     * @param endpoints must have TLS and a client certificate; members that do not respond are
+     *     skipped
+     * @throws IOException naming an unusable PEM file
      */
     public StoreMembershipClient(StoreEndpoints endpoints) throws IOException {
         var tls = endpoints.tls();
         if (tls == null || tls.identity() == null) {
-            throw new IllegalArgumentException("members of a store are changed over TLS alone");
+            throw new IllegalArgumentException("store membership can only be changed over TLS");
         }
         store = StoreClient.of(endpoints);
     }
 
     /**
-     * All members, as a majority of them knows.
-     * @throws MembershipRequestException with what each endpoint said
+     * Lists all members with a linearizable read.
+     *
+     * @throws MembershipRequestException with each endpoint's error
      */
     public List<Member> list() {
         var request = MemberListRequest.newBuilder().setLinearizable(true).build();
@@ -74,8 +75,9 @@ public final class StoreMembershipClient implements AutoCloseable {
     }
 
     /**
-     * Announces a member, which has no vote before it has caught up.
-     * @throws MembershipRequestException with what each endpoint said
+     * Adds a member, which does not vote until it has caught up.
+     *
+     * @throws MembershipRequestException with each endpoint's error
      */
     public void add(String peerUrl) {
         var request = MemberAddRequest.newBuilder().addPeerURLs(peerUrl).build();
@@ -83,8 +85,9 @@ public final class StoreMembershipClient implements AutoCloseable {
     }
 
     /**
-     * Removes a member for ever.
-     * @throws MembershipRequestException with what each endpoint said
+     * Removes a member permanently.
+     *
+     * @throws MembershipRequestException with each endpoint's error
      */
     public void remove(long id) {
         var request = MemberRemoveRequest.newBuilder().setID(id).build();
@@ -96,8 +99,8 @@ public final class StoreMembershipClient implements AutoCloseable {
         for (var uri : store.uris()) {
             try {
                 return call.apply(
-                        ClusterGrpc.newBlockingStub(store.to(uri))
-                                .withDeadlineAfter(SECONDS, TimeUnit.SECONDS));
+                        ClusterGrpc.newBlockingStub(store.channelTo(uri))
+                                .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS));
             } catch (StatusRuntimeException e) {
                 var text = e.getStatus().getDescription();
                 reasons.add(uri + ": " + (text == null ? e.getStatus().getCode() : text));

@@ -1,6 +1,6 @@
 /**
- * Lists, adds and removes the members of a store that runs on several machines. It never starts
- * one.
+ * Lists, adds and removes the members of a store that runs on several hosts. It never starts a
+ * member.
  */
 @NullMarked
 package dev.kaptan.cli.members;

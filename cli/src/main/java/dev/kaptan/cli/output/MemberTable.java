@@ -5,7 +5,7 @@ import dev.kaptan.state.client.StoreReport.MemberReport;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The members of a store as a table. */
+/** Formats the members of a store as a table. */
 public final class MemberTable {
 
     private MemberTable() {}

@@ -4,14 +4,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Columns as kubectl prints them: as wide as their widest cell, three blanks between. */
+/**
+ * Formats a table as kubectl does: each column is as wide as its widest cell, with three spaces
+ * between columns.
+ */
 public final class TextTable {
 
     private static final int GAP = 3;
 
     private TextTable() {}
 
-    /** All rows have as many cells as the first, the header. */
+    /** Every row must have as many cells as the first row, which is the header. */
     public static List<String> of(List<List<String>> rows) {
         var widths =
                 IntStream.range(0, rows.getFirst().size())

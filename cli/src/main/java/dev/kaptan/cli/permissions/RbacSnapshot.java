@@ -35,10 +35,10 @@ public record RbacSnapshot(
     }
 
     public List<ResolvedBinding> all() {
-        var grants = new ArrayList<ResolvedBinding>();
+        var rbacSnapshot = new ArrayList<ResolvedBinding>();
         for (var binding : clusterBindings) {
             String name = "ClusterRoleBinding " + binding.getMetadata().getName();
-            grants.add(
+            rbacSnapshot.add(
                     grant(
                             name,
                             binding.getMetadata(),
@@ -46,18 +46,19 @@ public record RbacSnapshot(
                             binding.getRoleRef()));
         }
         for (var binding : bindings) {
-            String name = "RoleBinding " + placed(binding.getMetadata());
-            grants.add(
+            String name = "RoleBinding " + namespacedName(binding.getMetadata());
+            rbacSnapshot.add(
                     grant(
                             name,
                             binding.getMetadata(),
                             binding.getSubjects(),
                             binding.getRoleRef()));
         }
-        return grants;
+        return rbacSnapshot;
     }
 
-    private ResolvedBinding grant(String name, ObjectMeta metadata, List<Subject> subjects, RoleRef role) {
+    private ResolvedBinding grant(
+            String name, ObjectMeta metadata, List<Subject> subjects, RoleRef role) {
         return new ResolvedBinding(
                 TerminalSanitizer.of(name),
                 role.getName(),
@@ -95,29 +96,29 @@ public record RbacSnapshot(
                 .toList();
     }
 
-    /** Roles of people that allow every verb, or something on every resource. */
-    public List<String> unbounded() {
+    /** Returns the user-created roles that have a wildcard verb or resource. */
+    public List<String> wildcardRoles() {
         var found = new ArrayList<String>();
         for (var role : clusterRoles) {
             if (!isBuiltIn(role.getMetadata())
                     && role.getAggregationRule() == null
-                    && rules(role.getRules()).stream().anyMatch(RbacSnapshot::isUnbounded)) {
+                    && rules(role.getRules()).stream().anyMatch(RbacSnapshot::hasWildcard)) {
                 found.add(TerminalSanitizer.of("ClusterRole " + role.getMetadata().getName()));
             }
         }
         for (var role : roles) {
-            if (rules(role.getRules()).stream().anyMatch(RbacSnapshot::isUnbounded)) {
-                found.add(TerminalSanitizer.of("Role " + placed(role.getMetadata())));
+            if (rules(role.getRules()).stream().anyMatch(RbacSnapshot::hasWildcard)) {
+                found.add(TerminalSanitizer.of("Role " + namespacedName(role.getMetadata())));
             }
         }
         return found;
     }
 
-    private static boolean isUnbounded(PolicyRule rule) {
+    private static boolean hasWildcard(PolicyRule rule) {
         return rule.verbs().contains("*") || rule.resources().contains("*");
     }
 
-    private static String placed(ObjectMeta metadata) {
+    private static String namespacedName(ObjectMeta metadata) {
         return metadata.getNamespace() + "/" + metadata.getName();
     }
 

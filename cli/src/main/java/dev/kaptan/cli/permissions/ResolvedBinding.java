@@ -9,16 +9,16 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * A binding with what it allows.
+ * A role binding with the rules of its role.
  *
- * @param name with its kind: {@code RoleBinding shop/readers}
- * @param role the name of the role
- * @param builtIn whether every cluster has it from its start
+ * @param name the kind and name, such as {@code RoleBinding shop/readers}
+ * @param role the role name
+ * @param builtIn whether it is one of the default bindings of every cluster
  */
 public record ResolvedBinding(
         String name, String role, boolean builtIn, List<Subject> subjects, List<PolicyRule> rules) {
 
-    private static final String ACCOUNT = "system:serviceaccount:";
+    private static final String SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
 
     public ResolvedBinding {
         subjects = List.copyOf(subjects);
@@ -29,15 +29,15 @@ public record ResolvedBinding(
         return rules.stream().anyMatch(rule -> rule.allows(request));
     }
 
-    /** Whether a user has it, by name or by a group. */
-    public boolean isOf(String user, Collection<String> groups) {
+    /** Returns whether the binding applies to a user, by name or through a group. */
+    public boolean appliesTo(String user, Collection<String> groups) {
         return subjects.stream()
                 .anyMatch(subject ->
                         switch (subject.getKind()) {
                             case "Group" -> groups.contains(subject.getName());
                             case "ServiceAccount" ->
                                     user.equals(
-                                            ACCOUNT
+                                            SERVICE_ACCOUNT_PREFIX
                                                     + subject.getNamespace()
                                                     + ":"
                                                     + subject.getName());

@@ -1,4 +1,4 @@
-/** What users have by roles, read through the API; it decides nothing. */
+/** Reads RBAC roles and bindings through the API. It makes no authorization decisions. */
 @NullMarked
 package dev.kaptan.cli.permissions;
 

@@ -35,15 +35,13 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 
-/**
- * A certificate authority: its certificate and the key that signs for it. Its own key is EC P-256.
- */
+/** A certificate authority: its certificate and its EC P-256 signing key. */
 record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
 
-    static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
-    static final Duration LEAF_LIFE = Duration.ofDays(365);
+    static final Duration CA_VALIDITY = Duration.ofDays(3650);
+    static final Duration LEAF_VALIDITY = Duration.ofDays(365);
 
-    /** Clocks of clients may be a little behind ours. */
+    /** Allows for client clocks that are slightly behind. */
     private static final Duration BACKDATE = Duration.ofMinutes(5);
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -57,7 +55,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
         try {
             var extensions = new JcaX509ExtensionUtils();
             var builder =
-                    builder(subject, subject, pair, now, AUTHORITY_LIFE)
+                    builder(subject, subject, pair, now, CA_VALIDITY)
                             .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                             .addExtension(
                                     Extension.keyUsage,
@@ -72,7 +70,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
                                     extensions.createSubjectKeyIdentifier(pair.getPublic()));
             return new CertificateAuthority(sign(builder, pair.getPrivate()), pair.getPrivate());
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw new IllegalStateException("cannot make the authority " + commonName, e);
+            throw new IllegalStateException("cannot create the CA " + commonName, e);
         }
     }
 
@@ -81,7 +79,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
         try {
             var extensions = new JcaX509ExtensionUtils();
             var builder =
-                    builder(issuerName(), subject(profile), pair, now, LEAF_LIFE)
+                    builder(issuerName(), subject(profile), pair, now, LEAF_VALIDITY)
                             .addExtension(
                                     Extension.basicConstraints, true, new BasicConstraints(false))
                             .addExtension(
@@ -111,12 +109,12 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
     }
 
     private static X509v3CertificateBuilder builder(
-            X500Name issuer, X500Name subject, KeyPair pair, Instant now, Duration life) {
+            X500Name issuer, X500Name subject, KeyPair pair, Instant now, Duration validity) {
         return new JcaX509v3CertificateBuilder(
                 issuer,
                 new BigInteger(127, RANDOM).setBit(126),
                 Date.from(now.minus(BACKDATE)),
-                Date.from(now.plus(life)),
+                Date.from(now.plus(validity)),
                 subject,
                 pair.getPublic());
     }
@@ -160,11 +158,11 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
             }
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK cannot make " + type + " keys", e);
+            throw new IllegalStateException("this JDK cannot generate " + type + " keys", e);
         }
     }
 
-    /** A key pair of its own, not certified by anybody: it signs service account tokens. */
+    /** Generates the uncertified key pair that signs service account tokens. */
     static KeyPair signingKey() {
         return newKeyPair(KeyType.EC);
     }

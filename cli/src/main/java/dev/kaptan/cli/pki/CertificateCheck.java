@@ -8,20 +8,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Whether a certificate on disk still says what it should. */
+/** Checks whether a certificate on disk is still usable for its profile. */
 final class CertificateCheck {
 
     private CertificateCheck() {}
 
-    /** Signed by the authority, good beyond {@code until}, and for every name of the profile. */
-    static boolean stillServes(
+    /**
+     * Returns whether it is signed by the CA, is valid beyond {@code until}, and covers every name
+     * of the profile.
+     */
+    static boolean isUsable(
             X509Certificate certificate,
             CertificateAuthority issuer,
             CertificateProfile profile,
             Instant until) {
         return isSignedBy(certificate, issuer)
                 && certificate.getNotAfter().toInstant().isAfter(until)
-                && alternativeNames(certificate).containsAll(wanted(profile));
+                && alternativeNames(certificate).containsAll(requiredNames(profile));
     }
 
     private static boolean isSignedBy(X509Certificate certificate, CertificateAuthority issuer) {
@@ -33,10 +36,10 @@ final class CertificateCheck {
         }
     }
 
-    private static Set<String> wanted(CertificateProfile profile) {
-        var wanted = new HashSet<>(profile.dnsNames());
-        wanted.addAll(profile.addresses());
-        return wanted;
+    private static Set<String> requiredNames(CertificateProfile profile) {
+        var desired = new HashSet<>(profile.dnsNames());
+        desired.addAll(profile.addresses());
+        return desired;
     }
 
     private static Set<String> alternativeNames(X509Certificate certificate) {

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a certificate shall say; see <a
+ * The subject, names and usages of a certificate; see <a
  * href="https://kubernetes.io/docs/setup/best-practices/certificates/">PKI certificates and
  * requirements</a>.
  *
- * @param commonName the user name of a client, the host's name of a server
+ * @param commonName the user name of a client, or the hostname of a server
  * @param organizations the groups of a client
- * @param dnsNames subject alternative names
- * @param addresses subject alternative names that are IP addresses
+ * @param dnsNames the DNS subject alternative names
+ * @param addresses the IP subject alternative names
  */
 record CertificateProfile(
         String commonName,
@@ -27,8 +27,8 @@ record CertificateProfile(
     }
 
     /**
-     * EC keys are made at once; RSA keys in kubeconfigs are read by every client library, which is
-     * not so of EC keys in PKCS#8 form.
+     * EC keys are fast to generate. RSA keys in kubeconfigs work with every client library, unlike
+     * EC keys in PKCS#8 form.
      */
     enum KeyType {
         EC,
@@ -45,13 +45,18 @@ record CertificateProfile(
         usages = Set.copyOf(usages);
     }
 
-    /** A client whose key users may give to any library, as with a kubeconfig. */
+    /**
+     * Returns the profile of a client whose key may be used with any library, as in a kubeconfig.
+     */
     static CertificateProfile client(String user, String... groups) {
         return new CertificateProfile(
                 user, List.of(groups), List.of(), List.of(), Set.of(Usage.CLIENT), KeyType.RSA);
     }
 
-    /** The API server where it calls other servers; nothing else reads its key. */
+    /**
+     * Returns the profile of the API server as a client of other servers; nothing else reads its
+     * key.
+     */
     static CertificateProfile apiServerAsClient(String user) {
         return new CertificateProfile(
                 user, List.of(), List.of(), List.of(), Set.of(Usage.CLIENT), KeyType.EC);

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The certificates to create and their names.
+ * The certificates to create and the names in them.
  *
- * @param server URL in the administrator's kubeconfig
- * @param internalServer URL in the kubeconfigs of the services
- * @param hosts names and addresses of the servers
- * @param serviceAddress first address of the service range, where Pods find the API
- * @param nodes the nodes with an agent on this machine
+ * @param server the URL in the admin kubeconfig
+ * @param internalServer the URL in the services' kubeconfigs
+ * @param hosts the hostnames and addresses of the servers
+ * @param serviceAddress the first IP of the Service CIDR, at which Pods reach the API
+ * @param nodes the nodes with an agent on this host
  */
 public record CertificateSubjects(
         String server,
@@ -20,7 +20,7 @@ public record CertificateSubjects(
         String serviceAddress,
         List<Node> nodes) {
 
-    /** The kubeconfig of the hosts' networks, which read Pods of all nodes. */
+    /** The kubeconfig of the node network components, which read the Pods of all nodes. */
     public static final String NETWORK = "network.conf";
 
     static final CertificateProfile KUBELET_CLIENT =
@@ -36,7 +36,9 @@ public record CertificateSubjects(
     }
 
     /**
-     * @param addresses of its own, beside those of all servers
+     * A node.
+     *
+     * @param addresses its own addresses, in addition to those of all servers
      */
     public record Node(String name, List<String> addresses) {
         public Node {
@@ -44,7 +46,7 @@ public record CertificateSubjects(
         }
     }
 
-    /** A user of the API with a kubeconfig of its own. */
+    /** An API user with its own kubeconfig. */
     record Client(String file, String server, CertificateProfile profile) {}
 
     List<Client> clients() {
@@ -95,10 +97,11 @@ public record CertificateSubjects(
     }
 
     CertificateProfile etcdServer() {
-        return CertificateProfile.server("kube-etcd", SubjectAltNames.names(hosts), SubjectAltNames.addresses(hosts));
+        return CertificateProfile.server(
+                "kube-etcd", SubjectAltNames.names(hosts), SubjectAltNames.addresses(hosts));
     }
 
-    /** Members of the store connect to each other in both directions. */
+    /** Store members act as both client and server for each other. */
     CertificateProfile etcdPeer() {
         return new CertificateProfile(
                 "kube-etcd-peer",

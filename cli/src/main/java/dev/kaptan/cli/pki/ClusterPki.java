@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The certificates of one cluster below a directory, named as <a
+ * The certificates of one cluster in a directory, named as <a
  * href="https://kubernetes.io/docs/setup/best-practices/certificates/">kubeadm names them</a>.
  *
- * <p>What is there is kept: authorities and the service account key for ever, certificates until a
- * month before they end or until the addresses they must carry change.
+ * <p>Existing files are kept: CAs and the service account key indefinitely, and certificates until
+ * a month before they expire or until their required addresses change.
  */
 public final class ClusterPki {
 
@@ -31,10 +31,9 @@ public final class ClusterPki {
     }
 
     /**
-     * Makes what is missing.
+     * Creates the missing or outdated files.
      *
-     * @throws IOException if the directory cannot be written or a file in it is damaged; the
-     *     message names it
+     * @throws IOException naming the file, if the directory is not writable or a file is corrupt
      */
     public void ensure(CertificateSubjects subjects) throws IOException {
         for (var leaf : leaves(subjects)) {
@@ -50,9 +49,9 @@ public final class ClusterPki {
     }
 
     /**
-     * Whether {@link #ensure} would replace no certificate.
+     * Returns whether {@link #ensure} would replace no certificate.
      *
-     * @throws IOException as there
+     * @throws IOException in the same cases as that method
      */
     public boolean isCurrent(CertificateSubjects subjects) throws IOException {
         for (var leaf : leaves(subjects)) {
@@ -63,7 +62,8 @@ public final class ClusterPki {
         return true;
     }
 
-    private record LeafCertificate(CertificateAuthority issuer, String name, CertificateProfile profile) {}
+    private record LeafCertificate(
+            CertificateAuthority issuer, String name, CertificateProfile profile) {}
 
     private List<LeafCertificate> leaves(CertificateSubjects subjects) throws IOException {
         var cluster = authority(CLUSTER, "kubernetes");
@@ -71,13 +71,21 @@ public final class ClusterPki {
         var frontProxy = authority("front-proxy-ca", "front-proxy-ca");
         var all = new ArrayList<LeafCertificate>();
         all.add(new LeafCertificate(cluster, "apiserver", subjects.apiServer()));
-        all.add(new LeafCertificate(cluster, "apiserver-kubelet-client", CertificateSubjects.KUBELET_CLIENT));
-        all.add(new LeafCertificate(frontProxy, "front-proxy-client", CertificateSubjects.FRONT_PROXY_CLIENT));
+        all.add(
+                new LeafCertificate(
+                        cluster, "apiserver-kubelet-client", CertificateSubjects.KUBELET_CLIENT));
+        all.add(
+                new LeafCertificate(
+                        frontProxy, "front-proxy-client", CertificateSubjects.FRONT_PROXY_CLIENT));
         all.add(new LeafCertificate(etcd, "etcd/server", subjects.etcdServer()));
         all.add(new LeafCertificate(etcd, "etcd/peer", subjects.etcdPeer()));
-        all.add(new LeafCertificate(etcd, "apiserver-etcd-client", CertificateSubjects.ETCD_CLIENT));
+        all.add(
+                new LeafCertificate(
+                        etcd, "apiserver-etcd-client", CertificateSubjects.ETCD_CLIENT));
         for (var node : subjects.nodes()) {
-            all.add(new LeafCertificate(cluster, "kubelet-" + node.name(), subjects.kubeletServer(node)));
+            all.add(
+                    new LeafCertificate(
+                            cluster, "kubelet-" + node.name(), subjects.kubeletServer(node)));
         }
         for (var client : subjects.clients()) {
             all.add(new LeafCertificate(cluster, name(client), client.profile()));
@@ -89,7 +97,9 @@ public final class ClusterPki {
         return "clients/" + client.file();
     }
 
-    /** Upstream's {@code EncryptionConfiguration}: with what Secrets are encrypted in the store. */
+    /**
+     * Returns the path of the {@code EncryptionConfiguration} that encrypts Secrets in the store.
+     */
     public Path encryptionKeys() {
         return file("encryption.yaml");
     }
@@ -106,7 +116,8 @@ public final class ClusterPki {
         var certificate = file(name + ".crt");
         var key = file(name + ".key");
         if (Files.exists(certificate) && Files.exists(key)) {
-            return new CertificateAuthority(PemFiles.readCertificate(certificate), PemFiles.readKey(key));
+            return new CertificateAuthority(
+                    PemFiles.readCertificate(certificate), PemFiles.readKey(key));
         }
         if (Files.exists(certificate) || Files.exists(key)) {
             throw new IOException(
@@ -114,11 +125,12 @@ public final class ClusterPki {
                             + certificate
                             + " and "
                             + key
-                            + " one is missing: restore it, or remove both to start with a new"
-                            + " authority");
+                            + " one is missing: restore it, or remove both to create a new CA");
         }
         var created = CertificateAuthority.create(commonName, clock.instant());
-        write(name, new CertificateAuthority.IssuedCertificate(created.certificate(), created.key()));
+        write(
+                name,
+                new CertificateAuthority.IssuedCertificate(created.certificate(), created.key()));
         return created;
     }
 
@@ -126,14 +138,15 @@ public final class ClusterPki {
         var certificate = file(leaf.name() + ".crt");
         return Files.exists(certificate)
                 && Files.exists(file(leaf.name() + ".key"))
-                && CertificateCheck.stillServes(
+                && CertificateCheck.isUsable(
                         PemFiles.readCertificate(certificate),
                         leaf.issuer(),
                         leaf.profile(),
                         clock.instant().plus(RENEW_BEFORE));
     }
 
-    private void write(String name, CertificateAuthority.IssuedCertificate issued) throws IOException {
+    private void write(String name, CertificateAuthority.IssuedCertificate issued)
+            throws IOException {
         PemFiles.write(file(name + ".key"), PemEncoder.of(issued.key()));
         PemFiles.write(file(name + ".crt"), PemEncoder.of(issued.certificate()));
     }
@@ -148,8 +161,8 @@ public final class ClusterPki {
     }
 
     /**
-     * Of one of several clusters, as the launcher has noted it: their kubeconfigs can be merged.
-     * Null for a cluster without a name.
+     * Returns the cluster name that the launcher recorded, which lets the kubeconfigs of several
+     * clusters be merged; null for an unnamed cluster.
      */
     private @Nullable String name() throws IOException {
         var file = directory.resolve("name");

@@ -18,11 +18,11 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The keys that all machines of a control plane have. They travel encrypted, in the manner of <a
+ * The keys that all control plane nodes share. They are transferred encrypted, as with <a
  * href="https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init/#uploading-control-plane-certificates-to-the-cluster">kubeadm's
- * certificate key</a>: AES-256-GCM, with the nonce in front.
+ * certificate key</a>: AES-256-GCM, with the nonce prepended.
  *
- * @param files PEM and YAML by their place below {@code pki}
+ * @param files the PEM and YAML contents by path relative to {@code pki}
  */
 public record ControlPlaneKeys(Map<String, String> files) {
 
@@ -47,7 +47,7 @@ public record ControlPlaneKeys(Map<String, String> files) {
         files = Map.copyOf(files);
     }
 
-    /** Those of a cluster. */
+    /** Reads the keys from a cluster's data directory. */
     public static ControlPlaneKeys read(Path dataDirectory) throws IOException {
         var files = new LinkedHashMap<String, String>();
         for (var name : NAMES) {
@@ -60,11 +60,12 @@ public record ControlPlaneKeys(Map<String, String> files) {
         for (var name : NAMES) {
             PemFiles.write(
                     dataDirectory.resolve("pki").resolve(name),
-                    files.getOrDefault(name, "")); // {@link #open} has found it there
+                    files.getOrDefault(
+                            name, "")); // always present, because decryption has checked it
         }
     }
 
-    /** A new certificate key: 64 hexadecimal digits. */
+    /** Generates a certificate key of 64 hexadecimal digits. */
     public static String newKey(SecureRandom random) {
         var key = new byte[KEY_BYTES];
         random.nextBytes(key);
@@ -74,8 +75,8 @@ public record ControlPlaneKeys(Map<String, String> files) {
     /**
      * Encrypts the files.
      *
-     * @param key as {@link #newKey} makes it
-     * @return data of a Secret, in base64
+     * @param key a key from {@link #newKey}
+     * @return the data of a Secret, in base64
      */
     public Map<String, String> seal(String key, SecureRandom random) {
         var sealed = new LinkedHashMap<String, String>();
@@ -83,7 +84,7 @@ public record ControlPlaneKeys(Map<String, String> files) {
         return sealed;
     }
 
-    /** Names in a Secret have no slash; kubeadm writes {@code etcd-ca.crt}, too. */
+    /** Secret keys cannot contain a slash; kubeadm also uses {@code etcd-ca.crt}. */
     private static String entry(String name) {
         return name.replace('/', '-');
     }
@@ -104,22 +105,22 @@ public record ControlPlaneKeys(Map<String, String> files) {
     }
 
     /**
-     * Decrypts what {@link #seal} made.
+     * Decrypts the result of {@link #seal}.
      *
-     * @throws IllegalArgumentException if the key is not the one, or a file is missing
+     * @throws IllegalArgumentException if the key is wrong or a file is missing
      */
-    public static ControlPlaneKeys open(Map<String, String> sealed, String key) {
+    public static ControlPlaneKeys unseal(Map<String, String> sealed, String key) {
         if (!key.matches("[0-9a-f]{64}")) {
             throw new IllegalArgumentException(
-                    "--certificate-key must be 64 hexadecimal digits, as ./kaptan token create"
-                            + " --control-plane prints it");
+                    "--certificate-key must be 64 hexadecimal digits, as printed by ./kaptan token"
+                            + " create --control-plane");
         }
         var files = new LinkedHashMap<String, String>();
         for (var name : NAMES) {
             var text = sealed.get(entry(name));
             if (text == null) {
                 throw new IllegalArgumentException(
-                        "the cluster does not hand out its %s: ./kaptan token create --control-plane prints a new command"
+                        "the cluster did not provide its %s: run ./kaptan token create --control-plane for a new join command"
                                 .formatted(name));
             }
             files.put(name, decrypt(text, key));
@@ -137,8 +138,8 @@ public record ControlPlaneKeys(Map<String, String> files) {
             return new String(clear, StandardCharsets.UTF_8);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "the --certificate-key does not belong to this --token: copy both from the same"
-                            + " line of ./kaptan token create --control-plane",
+                    "the --certificate-key does not match this --token: copy both from the same"
+                            + " output of ./kaptan token create --control-plane",
                     e);
         }
     }

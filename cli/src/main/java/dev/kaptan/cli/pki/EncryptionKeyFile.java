@@ -10,16 +10,15 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Upstream's {@code EncryptionConfiguration} with the keys of a cluster, 0600. Readers see the old
- * or the new file, never half of one, and no object is encrypted with a key that is not on the disk
- * yet.
+ * The {@code EncryptionConfiguration} file with a cluster's keys, mode 0600. Writes are atomic and
+ * durable, so no object is encrypted with a key that is not on disk yet.
  */
 public record EncryptionKeyFile(Path path) {
 
-    /** Makes the file with a first key, if there is none. */
+    /** Creates the file with an initial key if it does not exist. */
     void ensure(Instant now) throws IOException {
         if (!Files.exists(path)) {
-            PemFiles.writeThrough(path, EncryptionConfigEditor.first(now));
+            PemFiles.writeDurably(path, EncryptionConfigEditor.initialConfig(now));
         }
     }
 
@@ -28,15 +27,15 @@ public record EncryptionKeyFile(Path path) {
     }
 
     /**
-     * Changes the file; comments in it are lost.
+     * Rewrites the file; comments in it are lost.
      *
-     * @param copies files that shall say the same afterwards
+     * @param copies files that receive the same content
      */
     public void change(UnaryOperator<String> change, List<Path> copies) throws IOException {
         String changed = change.apply(text());
-        PemFiles.writeThrough(path.toAbsolutePath(), changed);
+        PemFiles.writeDurably(path.toAbsolutePath(), changed);
         for (Path copy : copies) {
-            PemFiles.writeThrough(copy.toAbsolutePath(), changed);
+            PemFiles.writeDurably(copy.toAbsolutePath(), changed);
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.Base64;
 /**
  * A <a
  * href="https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/">kubeconfig</a>
- * with one cluster and one user, everything embedded.
+ * with one cluster, one user and embedded credentials.
  */
 record Kubeconfig(
         String cluster,

@@ -21,51 +21,52 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Keys and certificates of a machine that joined a cluster. Keys are made here and never leave the
- * machine; the cluster signs requests for them.
+ * The keys and certificates of a joined node. Keys are generated locally and never leave the host;
+ * the cluster signs certificate requests for them.
  *
- * @param node name of the machine's node
+ * @param node the node name
  */
 public record NodeCredentials(Path directory, String node) {
 
     private static final Duration RENEW_BEFORE = Duration.ofDays(30);
 
-    /** What a certificate is for. */
+    /** The usage of a node certificate. */
     public enum CertificateUsage {
-        /** To call the API server. */
+        /** Authenticates the node to the API server. */
         CLIENT,
-        /** To be called by it. */
+        /** Serves requests from the API server. */
         SERVING
     }
 
     /**
-     * A new key that waits for its certificate.
+     * A new key pair whose certificate is not issued yet.
      *
-     * @param request PKCS #10 as PEM
+     * @param request the PKCS #10 request as PEM
      */
-    public record PendingCertificate(CertificateUsage purpose, KeyPair keys, String request) {}
+    public record PendingCertificate(
+            CertificateUsage certificateUsage, KeyPair keys, String request) {}
 
-    /** The cluster's CA. */
+    /** Returns the path of the cluster's CA certificate. */
     public Path ca() {
         return directory.resolve("pki/ca.crt");
     }
 
-    public Path certificate(CertificateUsage purpose) {
-        return directory.resolve("pki/" + name(purpose) + ".crt");
+    public Path certificate(CertificateUsage certificateUsage) {
+        return directory.resolve("pki/" + name(certificateUsage) + ".crt");
     }
 
-    public Path key(CertificateUsage purpose) {
-        return directory.resolve("pki/" + name(purpose) + ".key");
+    public Path key(CertificateUsage certificateUsage) {
+        return directory.resolve("pki/" + name(certificateUsage) + ".key");
     }
 
-    private static String name(CertificateUsage purpose) {
-        return switch (purpose) {
+    private static String name(CertificateUsage certificateUsage) {
+        return switch (certificateUsage) {
             case CLIENT -> "kubelet-client";
             case SERVING -> "kubelet";
         };
     }
 
-    /** By which the agent calls the API server. */
+    /** Returns the path of the agent's kubeconfig. */
     public Path kubeconfig() {
         return directory.resolve("kubelet.conf");
     }
@@ -74,26 +75,26 @@ public record NodeCredentials(Path directory, String node) {
         PemFiles.write(ca(), pem);
     }
 
-    /** Whether there is a certificate that lasts for a month more. */
-    public boolean isCurrent(CertificateUsage purpose, Instant now) throws IOException {
-        return isValid(purpose, now.plus(RENEW_BEFORE));
+    /** Returns whether the certificate exists and is valid for at least another month. */
+    public boolean isCurrent(CertificateUsage certificateUsage, Instant now) throws IOException {
+        return isValid(certificateUsage, now.plus(RENEW_BEFORE));
     }
 
-    public boolean isValid(CertificateUsage purpose, Instant then) throws IOException {
-        return Files.exists(certificate(purpose))
-                && Files.exists(key(purpose))
-                && PemFiles.readCertificate(certificate(purpose))
+    public boolean isValid(CertificateUsage certificateUsage, Instant then) throws IOException {
+        return Files.exists(certificate(certificateUsage))
+                && Files.exists(key(certificateUsage))
+                && PemFiles.readCertificate(certificate(certificateUsage))
                         .getNotAfter()
                         .toInstant()
                         .isAfter(then);
     }
 
     /**
-     * Makes a key and a request for it.
+     * Generates a key and a certificate request.
      *
-     * @param address where the API server reaches the node
+     * @param address the address at which the API server reaches the node
      */
-    public PendingCertificate order(CertificateUsage purpose, String address) {
+    public PendingCertificate createRequest(CertificateUsage certificateUsage, String address) {
         var keys = CertificateAuthority.newKeyPair(KeyType.EC);
         var subject =
                 new X500NameBuilder(BCStyle.INSTANCE)
@@ -102,7 +103,7 @@ public record NodeCredentials(Path directory, String node) {
                         .build();
         var builder = new JcaPKCS10CertificationRequestBuilder(subject, keys.getPublic());
         try {
-            if (purpose == CertificateUsage.SERVING) {
+            if (certificateUsage == CertificateUsage.SERVING) {
                 var names =
                         new GeneralNames(
                                 new GeneralName[] {
@@ -116,30 +117,32 @@ public record NodeCredentials(Path directory, String node) {
             }
             var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate());
             var der = builder.build(signer).getEncoded();
-            return new PendingCertificate(purpose, keys, PemFiles.encode("CERTIFICATE REQUEST", der));
+            return new PendingCertificate(
+                    certificateUsage, keys, PemFiles.encode("CERTIFICATE REQUEST", der));
         } catch (IOException | OperatorCreationException e) {
-            throw new IllegalStateException("cannot ask for a certificate of " + node, e);
+            throw new IllegalStateException("cannot create a certificate request for " + node, e);
         }
     }
 
     /**
-     * Keeps a key with the certificate that the cluster signed for it.
+     * Saves a key with the certificate that the cluster issued for it.
      *
-     * @param server URL of the API server
+     * @param server the API server's URL
      */
-    public void keep(PendingCertificate order, String certificate, String server) throws IOException {
-        var key = PemEncoder.of(order.keys().getPrivate());
-        PemFiles.write(key(order.purpose()), key);
-        PemFiles.write(certificate(order.purpose()), certificate);
-        if (order.purpose() == CertificateUsage.CLIENT) {
+    public void save(PendingCertificate pendingCertificate, String certificate, String server)
+            throws IOException {
+        var key = PemEncoder.of(pendingCertificate.keys().getPrivate());
+        PemFiles.write(key(pendingCertificate.certificateUsage()), key);
+        PemFiles.write(certificate(pendingCertificate.certificateUsage()), certificate);
+        if (pendingCertificate.certificateUsage() == CertificateUsage.CLIENT) {
             writeKubeconfig(server);
         }
     }
 
     /**
-     * Writes the kubeconfig with the certificate that is kept.
+     * Writes the kubeconfig with the saved certificate.
      *
-     * @param server URL of the API server
+     * @param server the API server's URL
      */
     public void writeKubeconfig(String server) throws IOException {
         var text =

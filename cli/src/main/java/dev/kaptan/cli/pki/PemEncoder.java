@@ -5,7 +5,7 @@ import java.security.PublicKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 
-/** PEM texts of keys and certificates. */
+/** Encodes keys and certificates as PEM. */
 final class PemEncoder {
 
     private PemEncoder() {}
@@ -14,7 +14,7 @@ final class PemEncoder {
         try {
             return PemFiles.encode("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a certificate that was just made does not encode", e);
+            throw new IllegalStateException("cannot encode a newly created certificate", e);
         }
     }
 

@@ -20,7 +20,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Set;
 
-/** Reads and writes PEM files (RFC 7468). Files are written whole or not at all, and are 0600. */
+/** Reads and writes PEM files (RFC 7468). Files are written atomically with mode 0600. */
 final class PemFiles {
 
     private static final Base64.Encoder LINES =
@@ -45,7 +45,7 @@ final class PemFiles {
                             .generateCertificate(
                                     new ByteArrayInputStream(Files.readAllBytes(file)));
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + " holds no X.509 certificate in PEM form", e);
+            throw new IOException(file + " contains no X.509 certificate in PEM form", e);
         }
     }
 
@@ -55,7 +55,7 @@ final class PemFiles {
             var der = Base64.getMimeDecoder().decode(base64);
             return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new IOException(file + " holds no EC private key in PKCS#8 PEM form", e);
+            throw new IOException(file + " contains no EC private key in PKCS#8 PEM form", e);
         }
     }
 
@@ -63,8 +63,8 @@ final class PemFiles {
         write(file, text, false);
     }
 
-    /** Returns when the file is on the disk: without it what follows is of no use. */
-    static void writeThrough(Path file, String text) throws IOException {
+    /** Returns once the file is synced to disk, because later writes are useless without it. */
+    static void writeDurably(Path file, String text) throws IOException {
         write(file, text, true);
         Fsync.sync(file.resolveSibling("."));
     }

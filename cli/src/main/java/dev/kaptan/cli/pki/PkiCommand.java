@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Creates certificates and kubeconfigs for a cluster of separate processes. */
-@Command(name = "pki", description = "Makes certificates and kubeconfigs in a directory")
+@Command(name = "pki", description = "Generate certificates and kubeconfigs in a directory")
 public final class PkiCommand implements Callable<Integer> {
 
     @Option(names = "--out", required = true, description = "Directory to write to")
@@ -25,20 +25,20 @@ public final class PkiCommand implements Callable<Integer> {
     @Option(
             names = "--server",
             required = true,
-            description = "URL of the API in the admin kubeconfig")
+            description = "API server URL for the admin kubeconfig")
     String server = "";
 
     @Option(
             names = "--internal-server",
             required = true,
-            description = "URL of the API in the services' kubeconfigs")
+            description = "API server URL for the services' kubeconfigs")
     String internalServer = "";
 
     @Option(
             names = "--host",
             required = true,
             split = ",",
-            description = "Names and addresses under which the servers are reached")
+            description = "Hostnames and IP addresses of the servers")
     List<String> hosts = List.of();
 
     @Option(names = "--service-address", defaultValue = "10.96.0.1")
@@ -50,41 +50,44 @@ public final class PkiCommand implements Callable<Integer> {
     @Option(
             names = "--keys",
             description =
-                    "Directory in which each service gets a directory with the files that it reads")
+                    "Directory in which to create one subdirectory per service, with the files that"
+                            + " it reads")
     @Nullable Path keys;
 
     @Option(
             names = "--secrets",
             description =
-                    "Keeps all of it in Secrets of the Kubernetes cluster around this Pod, whose"
-                            + " names begin so: NAME-pki, and NAME-SERVICE-keys for each service")
+                    "Store everything in Secrets of the cluster that runs this Pod, with this name"
+                            + " prefix: NAME-pki, and NAME-SERVICE-keys for each service")
     @Nullable String secrets;
 
     @Override
     public Integer call() throws IOException {
-        var agents = nodes.stream().map(name -> new CertificateSubjects.Node(name, List.of())).toList();
-        var subjects = new CertificateSubjects(server, internalServer, hosts, serviceAddress, agents);
+        var agents =
+                nodes.stream().map(name -> new CertificateSubjects.Node(name, List.of())).toList();
+        var subjects =
+                new CertificateSubjects(server, internalServer, hosts, serviceAddress, agents);
         if (secrets == null) {
-            make(subjects);
+            generate(subjects);
             return 0;
         }
         if (keys == null) {
-            throw new IllegalArgumentException("--secrets needs --keys, too");
+            throw new IllegalArgumentException("--secrets requires --keys");
         }
         try (var client = NameValidatingClient.of(new KubernetesClientBuilder().build())) {
             var stored = new PkiSecretStore(client, secrets);
             stored.restore(out);
-            make(subjects);
-            stored.keep(out, keys);
+            generate(subjects);
+            stored.save(out, keys);
         }
         return 0;
     }
 
-    private void make(CertificateSubjects subjects) throws IOException {
+    private void generate(CertificateSubjects subjects) throws IOException {
         var pki = new ClusterPki(out, Clock.systemUTC());
         pki.ensure(subjects);
         if (keys != null) {
-            new ServiceKeyDirectories(pki).share(keys, nodes);
+            new ServiceKeyDirectories(pki).distribute(keys, nodes);
         }
     }
 }

@@ -14,12 +14,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps the keys of a cluster that runs in another one, in Secrets of that one. One Secret has all
- * of them, so that authorities outlive the Pod that made them; each service has its own.
+ * Stores the keys of a cluster that runs inside another cluster in Secrets of the outer one. One
+ * Secret has all keys, so that the CAs outlive the Pod that created them; each service also has its
+ * own Secret.
  */
 final class PkiSecretStore {
 
-    /** Takes the place of the slash, which names in a Secret cannot have. */
+    /** Replaces the slash, which Secret keys cannot contain. */
     private static final String SEPARATOR = "_";
 
     private final KubernetesClient client;
@@ -30,7 +31,7 @@ final class PkiSecretStore {
         this.prefix = prefix;
     }
 
-    /** Writes what was kept before into the directory; nothing at the first time. */
+    /** Writes the previously saved files to the directory; does nothing on the first run. */
     void restore(Path directory) throws IOException {
         var kept = client.secrets().withName(prefix + "-pki").get();
         if (kept == null || kept.getData() == null) {
@@ -45,9 +46,9 @@ final class PkiSecretStore {
     }
 
     /**
-     * @param keys has a directory for each service
+     * @param keys a directory with one subdirectory per service
      */
-    void keep(Path directory, Path keys) throws IOException {
+    void save(Path directory, Path keys) throws IOException {
         write(prefix + "-pki", files(directory));
         try (var services = Files.list(keys)) {
             for (var service : services.toList()) {

@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives each service a directory with the files that it reads and no others. Keys of authorities
- * stay where they are. A file's name is its path with {@code -} between the parts, such as {@code
- * etcd-server.crt}.
+ * Gives each service a directory with only the files that it reads. CA keys are not copied. A
+ * file's name is its path with {@code -} as the separator, such as {@code etcd-server.crt}.
  */
 final class ServiceKeyDirectories {
 
@@ -45,10 +44,11 @@ final class ServiceKeyDirectories {
     }
 
     /**
-     * @param directory gets {@code state}, {@code gateway}, {@code scheduler}, {@code controller},
-     *     {@code admin}, and where there are nodes {@code network} and one for each, by its name
+     * @param directory receives {@code state}, {@code gateway}, {@code scheduler}, {@code
+     *     controller} and {@code admin}; if there are nodes, also {@code network} and one
+     *     subdirectory per node name
      */
-    void share(Path directory, List<String> nodes) throws IOException {
+    void distribute(Path directory, List<String> nodes) throws IOException {
         for (var service : files(nodes).entrySet()) {
             for (var file : service.getValue()) {
                 var name = file.startsWith("../") ? file.substring(3) : file.replace('/', '-');
@@ -59,7 +59,9 @@ final class ServiceKeyDirectories {
         }
     }
 
-    /** Files by service; kubeconfigs lie above the certificates. */
+    /**
+     * Returns the files by service. Kubeconfigs are in the parent directory of the certificates.
+     */
     private static Map<String, List<String>> files(List<String> nodes) {
         var files = new LinkedHashMap<String, List<String>>();
         files.put("state", STATE);

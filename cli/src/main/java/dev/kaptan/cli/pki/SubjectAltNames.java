@@ -3,7 +3,7 @@ package dev.kaptan.cli.pki;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Tells host names from IP addresses without asking a resolver. */
+/** Separates hostnames from IP addresses without a DNS lookup. */
 final class SubjectAltNames {
 
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");

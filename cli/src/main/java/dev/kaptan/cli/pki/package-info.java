@@ -1,6 +1,6 @@
 /**
- * The cluster's certificates and kubeconfigs on disk, in kubeadm's layout. It never overwrites an
- * authority and never logs a key.
+ * The cluster's certificates and kubeconfigs on disk, in kubeadm's layout. This package never
+ * overwrites a CA and never logs a key.
  */
 @NullMarked
 package dev.kaptan.cli.pki;

@@ -16,22 +16,22 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Forwards connections from loopback to an API server that lives. TLS ends at the server, whose
- * certificate is for loopback, too.
+ * Forwards connections from loopback to a reachable API server. TLS terminates at the server, whose
+ * certificate is also valid for loopback.
  */
 public final class ApiServerRelay implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiServerRelay.class);
     private static final int CONNECT_MS = 3000;
     private static final int BACKLOG = 100;
-    private static final Duration REST = Duration.ofMillis(100);
+    private static final Duration ACCEPT_RETRY_DELAY = Duration.ofMillis(100);
 
     private final ServerSocket listening;
     private final Set<RelayedConnection> links = ConcurrentHashMap.newKeySet();
     private final Thread accepting;
     private final Thread probing;
 
-    /** The one that answered last is the first. */
+    /** The server that most recently accepted a connection comes first. */
     private volatile List<URI> servers;
 
     private ApiServerRelay(List<URI> servers, ServerSocket listening, Duration period) {
@@ -42,16 +42,18 @@ public final class ApiServerRelay implements AutoCloseable {
     }
 
     /**
-     * @param servers {@code https://host:port}, at least one
-     * @param period between two looks whether a server in use still answers: a machine that
-     *     vanished closes no connections
+     * Starts the relay.
+     *
+     * @param servers at least one {@code https://host:port}
+     * @param period the interval between probes of the servers in use, because a host that
+     *     disappears does not close its connections
      */
     public static ApiServerRelay start(List<URI> servers, Duration period) throws IOException {
         var listening = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
         return new ApiServerRelay(servers, listening, period);
     }
 
-    /** Where clients of this machine find the API. */
+    /** Returns the API address for clients on this host. */
     public URI address() {
         return URI.create("https://127.0.0.1:" + listening.getLocalPort());
     }
@@ -60,8 +62,8 @@ public final class ApiServerRelay implements AutoCloseable {
         return servers;
     }
 
-    /** Replaces the servers to choose from; connections stay. */
-    public synchronized void use(List<URI> now) {
+    /** Replaces the list of servers; existing connections stay open. */
+    public synchronized void setServers(List<URI> now) {
         var ordered = new ArrayList<>(servers);
         ordered.retainAll(now);
         now.stream().filter(each -> !ordered.contains(each)).forEach(ordered::add);
@@ -83,16 +85,16 @@ public final class ApiServerRelay implements AutoCloseable {
                 var client = listening.accept();
                 Thread.ofVirtual().name("relay-connect").start(() -> forward(client));
             } catch (IOException e) {
-                LOG.debug("no connection was accepted: {}", e.getMessage());
-                rest();
+                LOG.debug("Failed to accept a connection: {}", e.getMessage());
+                backOff();
             }
         }
     }
 
-    /** A process without free file descriptors fails at once, again and again. */
-    private static void rest() {
+    /** Avoids a busy loop when the process is out of file descriptors. */
+    private static void backOff() {
         try {
-            Thread.sleep(REST);
+            Thread.sleep(ACCEPT_RETRY_DELAY);
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
@@ -101,16 +103,16 @@ public final class ApiServerRelay implements AutoCloseable {
     private void forward(Socket client) {
         for (var server : servers) {
             try {
-                var link = new RelayedConnection(server, client, connect(server));
+                var relayedConnection = new RelayedConnection(server, client, connect(server));
                 prefer(server);
-                links.add(link);
-                link.run(() -> links.remove(link));
+                links.add(relayedConnection);
+                relayedConnection.run(() -> links.remove(relayedConnection));
                 if (listening.isClosed()) {
-                    link.close(); // it came too late for close()
+                    relayedConnection.close(); // added after close() had run
                 }
                 return;
             } catch (IOException e) {
-                LOG.debug("{} does not answer: {}", server, e.getMessage());
+                LOG.debug("{} is not reachable: {}", server, e.getMessage());
             }
         }
         RelayedConnection.close(client);
@@ -133,7 +135,11 @@ public final class ApiServerRelay implements AutoCloseable {
             while (!listening.isClosed()) {
                 Thread.sleep(period);
                 if (servers.size() > 1) {
-                    links.stream().map(RelayedConnection::server).distinct().toList().forEach(this::probe);
+                    links.stream()
+                            .map(RelayedConnection::server)
+                            .distinct()
+                            .toList()
+                            .forEach(this::probe);
                 }
             }
         } catch (InterruptedException ended) {
@@ -145,18 +151,21 @@ public final class ApiServerRelay implements AutoCloseable {
         try {
             connect(server).close();
         } catch (IOException e) {
-            LOG.info("{} does not answer any more: its connections go to another one", server);
-            links.stream().filter(each -> each.server().equals(server)).forEach(RelayedConnection::close);
+            LOG.info("{} is no longer reachable, moving its connections to another server", server);
+            links.stream()
+                    .filter(each -> each.server().equals(server))
+                    .forEach(RelayedConnection::close);
         }
     }
 
-    /** Ends all connections. The port refuses new ones when this returns. */
+    /** Closes all connections. The port refuses new connections once this returns. */
     @Override
     public void close() throws IOException {
         listening.close();
         probing.interrupt();
         accepting.interrupt();
-        RelayedConnection.join(accepting); // a closed socket listens until the thread in accept() has left it
+        // a closed socket keeps listening until the thread has returned from accept()
+        RelayedConnection.join(accepting);
         links.forEach(RelayedConnection::close);
     }
 }

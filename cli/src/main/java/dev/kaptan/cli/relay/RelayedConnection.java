@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 
-/** A client's connection and the one to the server that it continues in. */
+/** A client connection and the server connection that it is forwarded to. */
 record RelayedConnection(URI server, Socket client, Socket upstream) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RelayedConnection.class);
 
-    /** Returns at once; {@code end} is called when both directions have ended. */
+    /**
+     * Starts forwarding and returns immediately; {@code end} is called once both directions are
+     * closed.
+     */
     void run(Runnable end) {
         var back = Thread.ofVirtual().name("relay-back").start(() -> copy(upstream, client));
         Thread.ofVirtual()
@@ -25,13 +28,13 @@ record RelayedConnection(URI server, Socket client, Socket upstream) {
                 });
     }
 
-    /** One side may have said all while the other still speaks. */
+    /** Supports half-close: one side may finish sending while the other continues. */
     private void copy(Socket from, Socket to) {
         try {
             from.getInputStream().transferTo(to.getOutputStream());
             to.shutdownOutput();
         } catch (IOException e) {
-            LOG.debug("a connection to {} ended: {}", server, e.getMessage());
+            LOG.debug("Connection to {} ended: {}", server, e.getMessage());
             close();
         }
     }
@@ -53,7 +56,7 @@ record RelayedConnection(URI server, Socket client, Socket upstream) {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("a connection could not be closed: {}", e.getMessage());
+            LOG.debug("Failed to close a connection: {}", e.getMessage());
         }
     }
 }

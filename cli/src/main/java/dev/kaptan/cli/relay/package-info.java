@@ -1,6 +1,6 @@
 /**
- * Lets a joined machine reach the API at one address of its own, whichever of the cluster's servers
- * die. It forwards bytes and sees nothing of what they say.
+ * Gives a joined node one local address for the API that fails over between the cluster's API
+ * servers. It forwards TCP bytes without inspecting them.
  */
 @NullMarked
 package dev.kaptan.cli.relay;

@@ -2,7 +2,7 @@ package dev.kaptan.cli.startup;
 
 import org.jspecify.annotations.Nullable;
 
-/** The cluster could not start; the message is one line that says why and what to do. */
+/** Thrown when the cluster fails to start. The message is one line with the cause and the fix. */
 public final class StartupException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -12,8 +12,8 @@ public final class StartupException extends RuntimeException {
     }
 
     /**
-     * Says which service failed, in the words of the innermost cause. Where others have only put
-     * the name of a file before these, it says that, too.
+     * Names the failed service and uses the root cause's message, including a file name that a
+     * wrapping exception has prepended.
      */
     public static StartupException of(String service, @Nullable Throwable cause) {
         return new StartupException(service + " did not start: " + reason(cause), cause);

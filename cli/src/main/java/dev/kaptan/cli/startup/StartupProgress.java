@@ -5,10 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** What the launcher shows while it waits for a cluster to be ready: one line a step. */
+/**
+ * Writes startup progress, one line per step, for the launcher to show while it waits for the
+ * cluster to become ready.
+ */
 public record StartupProgress(Path dataDirectory) {
 
-    public void tell(String step) {
+    public void report(String step) {
         var file = dataDirectory.resolve("run/progress");
         try {
             Files.createDirectories(file.resolveSibling(""));

@@ -7,17 +7,20 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Tells a process to end, whatever it waits for. */
+/** Signals the process to shut down, interrupting any wait in progress. */
 public final class StopSignal {
 
-    private static final Duration STOP = Duration.ofSeconds(20);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
-    /** The store writes a snapshot of its part of the heap when it stops; this is a slow disk. */
+    /**
+     * The assumed speed of a slow disk; the store writes a snapshot of its in-memory data when it
+     * stops.
+     */
     private static final long SNAPSHOT_BYTES_PER_SECOND = 10L << 20;
 
     private final CountDownLatch sent = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile Duration patience = STOP;
+    private volatile Duration timeout = STOP_TIMEOUT;
     private @Nullable Thread waiting;
 
     /** Idempotent. */
@@ -32,16 +35,16 @@ public final class StopSignal {
         sent.await();
     }
 
-    /** Whether it was sent within this time. */
-    public boolean await(Duration longest) throws InterruptedException {
-        return sent.await(longest.toMillis(), TimeUnit.MILLISECONDS);
+    /** Returns whether the signal was sent within the given time. */
+    public boolean await(Duration duration) throws InterruptedException {
+        return sent.await(duration.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**
-     * Sends it when the process is told to end (TERM, INT). The JVM ends when its shutdown hooks
-     * have, so this one waits for {@link #stopped}.
+     * Sends the signal on SIGTERM or SIGINT. The JVM exits once its shutdown hooks finish, so the
+     * hook waits for {@link #stopped}.
      */
-    public void sendAtExit() {
+    public void installShutdownHook() {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(
@@ -52,19 +55,19 @@ public final class StopSignal {
                                 "kaptan-stop"));
     }
 
-    /** Gives whatever stops more time than usual. */
-    public void allow(Duration more) {
-        patience = STOP.plus(more);
+    /** Extends the shutdown timeout. */
+    public void extendTimeout(Duration more) {
+        timeout = STOP_TIMEOUT.plus(more);
     }
 
-    /** Says that nothing is left to stop. */
-    public void stopped() {
+    /** Signals that shutdown is complete. */
+    public void markStopped() {
         stopped.countDown();
     }
 
     private void awaitStopped() {
         long seconds =
-                patience.toSeconds()
+                timeout.toSeconds()
                         + Runtime.getRuntime().totalMemory() / SNAPSHOT_BYTES_PER_SECOND;
         try {
             if (!stopped.await(seconds, TimeUnit.SECONDS)) {
@@ -75,18 +78,18 @@ public final class StopSignal {
         }
     }
 
-    /** Something that may take minutes and ends when its thread is interrupted. */
+    /** A task that may take minutes and ends when its thread is interrupted. */
     public interface InterruptibleTask {
         void run() throws IOException, InterruptedException;
     }
 
-    /** Returns when the wait is over or the signal is sent. */
-    public void orUntil(InterruptibleTask wait) throws IOException, InterruptedException {
+    /** Runs the task until it completes or the signal is sent. */
+    public void runUntilStopped(InterruptibleTask task) throws IOException, InterruptedException {
         if (!begin()) {
             return;
         }
         try {
-            wait.run();
+            task.run();
         } catch (IOException | InterruptedException | RuntimeException e) {
             if (sent.getCount() > 0) {
                 throw e;
@@ -101,7 +104,7 @@ public final class StopSignal {
         return waiting != null;
     }
 
-    /** What follows is to be carried out in full: no interrupt is left over. */
+    /** Clears a pending interrupt, so that the following shutdown steps run to completion. */
     private synchronized void end() {
         waiting = null;
         if (sent.getCount() == 0) {

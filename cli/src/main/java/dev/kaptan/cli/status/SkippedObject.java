@@ -12,14 +12,17 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * An object that a component cannot handle and skips until it changes.
+ * An object that a component cannot process and skips until it changes.
  *
- * @param component such as {@code default-scheduler}
+ * @param component for example {@code default-scheduler}
  * @param object kind, namespace and name
  */
 record SkippedObject(String component, String object, String message) {
 
-    /** What the Events of the last hour say is skipped; components repeat them until it ends. */
+    /**
+     * Returns the skipped objects according to the Events of the last hour. Components repeat the
+     * Event while an object is skipped.
+     */
     static List<SkippedObject> of(KubernetesClient client) {
         var events =
                 Stream.of(SkippedObjectReporter.SKIPPED, SkippedObjectReporter.HANDLED)
@@ -35,7 +38,7 @@ record SkippedObject(String component, String object, String message) {
         return of(events);
     }
 
-    /** Of each component and object the newest Event counts. */
+    /** Only the newest Event per component and object counts. */
     static List<SkippedObject> of(List<Event> events) {
         Map<String, Event> newest = new HashMap<>();
         for (var event : events) {

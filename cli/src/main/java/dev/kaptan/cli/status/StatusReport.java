@@ -19,14 +19,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a running cluster is.
+ * The status of a running cluster.
  *
- * @param api where the API listens
- * @param apiState {@code ok}, or why it does not answer
- * @param manifests what was applied from a folder of manifests, then each mistake in them
- * @param skipped what components cannot handle; everything else is served
- * @param storeProblem why no member of the store answers; empty if one does
- * @param restarts by the supervisor since the cluster was started
+ * @param api the API server's URL
+ * @param apiState {@code ok}, or why it does not respond
+ * @param manifests what was applied from the manifest directory, followed by each error in the
+ *     manifests
+ * @param skipped the objects that components cannot process; all others are processed
+ * @param storeProblem why no store member responds; empty if one does
+ * @param restarts restarts by the supervisor since the cluster was started
  */
 public record StatusReport(
         String api,
@@ -51,7 +52,7 @@ public record StatusReport(
     private static StatusReport withApi(
             Path dataDirectory, List<MemberReport> members, String storeProblem)
             throws IOException {
-        var manifests = new ManifestsOption(dataDirectory).reported();
+        var manifests = new ManifestsOption(dataDirectory).lastReport();
         var restarts = RestartHistory.read(dataDirectory);
         try (var client = ApiClients.client(dataDirectory.resolve("kubeconfig"))) {
             var url = client.getMasterUrl().toString();
@@ -68,7 +69,7 @@ public record StatusReport(
                         storeProblem,
                         restarts);
             } catch (KubernetesClientException e) {
-                var state = "does not answer: " + e.getMessage();
+                var state = "does not respond: " + e.getMessage();
                 return new StatusReport(
                         url,
                         state,
@@ -82,7 +83,7 @@ public record StatusReport(
         }
     }
 
-    /** A node that is not ready is the node's trouble; the cluster answers. */
+    /** A NotReady node does not make the cluster unhealthy. */
     public boolean healthy() {
         return apiState.equals(OK) && storeProblem.isEmpty() && new StoreReport(members).healthy();
     }

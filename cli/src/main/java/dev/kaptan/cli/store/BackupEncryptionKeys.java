@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** With which keys the objects of a store are encrypted, for the one who keeps its backup. */
+/**
+ * Lists the encryption keys used by the objects in a store, which must be kept to restore its
+ * backup.
+ */
 public final class BackupEncryptionKeys {
 
     private static final KeyRange OBJECTS =
@@ -23,9 +26,15 @@ public final class BackupEncryptionKeys {
     public static Set<String> of(ReadView store) {
         var all =
                 new KvOperation.Range(
-                        OBJECTS, 0, 0, RangeSort.NONE, false, false, new KvOperation.RevisionBounds(0, 0, 0, 0));
+                        OBJECTS,
+                        0,
+                        0,
+                        RangeSort.NONE,
+                        false,
+                        false,
+                        new KvOperation.RevisionBounds(0, 0, 0, 0));
         return store.range(all).entries().stream()
-                .map(entry -> EncryptionConfigEditor.of(entry.value()))
+                .map(entry -> EncryptionConfigEditor.keyNameOf(entry.value()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

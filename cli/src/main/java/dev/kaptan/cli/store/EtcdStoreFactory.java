@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import java.time.Clock;
 
-/** The store of a running cluster for commands that look at what objects become in it. */
+/** Opens the store of a running cluster, for commands that inspect how objects are stored. */
 public final class EtcdStoreFactory {
 
     private EtcdStoreFactory() {}

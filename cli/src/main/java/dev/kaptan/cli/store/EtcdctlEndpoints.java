@@ -9,23 +9,26 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Endpoints as etcdctl takes them: {@code host:port} is https where something to prove it with is
- * given, and else http.
+ * Parses endpoints as etcdctl does: {@code host:port} means https if a CA or client certificate is
+ * given, and http otherwise.
  */
 public final class EtcdctlEndpoints {
 
     private EtcdctlEndpoints() {}
 
-    /** With the PEM files of {@link StoreEndpoints#of}. */
+    /** Parses endpoints, with the PEM files described in {@link StoreEndpoints#of}. */
     public static StoreEndpoints of(
-            List<String> words, @Nullable Path ca, @Nullable Path certificate, @Nullable Path key) {
+            List<String> endpoints,
+            @Nullable Path ca,
+            @Nullable Path certificate,
+            @Nullable Path key) {
         return StoreEndpoints.of(
-                of(words, ca != null || certificate != null), ca, certificate, key);
+                of(endpoints, ca != null || certificate != null), ca, certificate, key);
     }
 
-    static List<URI> of(List<String> words, boolean secure) {
+    static List<URI> of(List<String> endpoints, boolean secure) {
         var scheme = secure ? "https://" : "http://";
-        return words.stream()
+        return endpoints.stream()
                 .map(word -> URI.create(word.contains("://") ? word : scheme + word))
                 .toList();
     }

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The alarm that a full store has raised. Services cannot start while it stands, as each of them
- * writes; a start may have brought a larger heap.
+ * Disarms the NOSPACE alarm of a full store at startup, when the heap may have grown. Services
+ * cannot start while the alarm is active, because they all write.
  */
 final class NoSpaceAlarm {
 
@@ -17,15 +17,18 @@ final class NoSpaceAlarm {
 
     private NoSpaceAlarm() {}
 
-    /** Disarms the alarm, once the store has a leader, if a tenth of the quota is free. */
-    static void disarmWhereThereIsRoom(StateNode node) {
+    /** Disarms the alarm once the store has a leader, if at least 10% of the quota is free. */
+    static void disarmIfBelowQuota(StateNode node) {
         var _ =
                 node.store()
-                        .readLater()
+                        .readAsync()
                         .thenAccept(view -> disarm(node, view.alarms()))
                         .whenComplete((_, failure) -> {
                             if (failure != null) {
-                                LOG.warn("a full store's alarm may still stand", failure);
+                                LOG.warn(
+                                        "Failed to check the store's NOSPACE alarm, which may still"
+                                                + " be active",
+                                        failure);
                             }
                         });
     }
@@ -37,7 +40,7 @@ final class NoSpaceAlarm {
         }
         for (var alarm : alarms.sorted()) {
             if (alarm.kind() == Alarms.AlarmKind.NO_SPACE) {
-                LOG.info("the store has room again: its alarm is disarmed");
+                LOG.info("The store is below its quota again, disarming the NOSPACE alarm");
                 var _ = node.store().submit(new StoreCommand.SetAlarm(alarm, false));
             }
         }

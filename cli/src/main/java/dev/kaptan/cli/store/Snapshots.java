@@ -28,8 +28,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * States of a cluster's store by name, in {@code snapshots} of its data directory. Beside each lie
- * the keys that its Secrets are encrypted with, so that it can be loaded after these were dropped.
+ * Named snapshots of a cluster's store, kept in {@code snapshots} in the data directory. Each
+ * includes the keys that encrypt its Secrets, so that it can be loaded after those keys were
+ * removed.
  */
 public record Snapshots(Path dataDirectory) {
 
@@ -37,23 +38,23 @@ public record Snapshots(Path dataDirectory) {
     private static final String STATE = "state";
     private static final String KEYS = "encryption.yaml";
 
-    /** Room for what is written between the look at the revision and the stop of the store. */
-    private static final long MARGIN = 1_000_000;
+    /** Headroom for writes between reading the revision and stopping the store. */
+    private static final long REVISION_MARGIN = 1_000_000;
 
-    /** A snapshot up to this size fits into every heap. */
-    private static final long SMALL = 76L << 20;
+    /** A snapshot up to this size fits in any heap. */
+    private static final long ALWAYS_FITS_BYTES = 76L << 20;
 
     private Path root() {
         return dataDirectory.resolve("snapshots");
     }
 
     /**
-     * @throws IllegalArgumentException for a name that no snapshot can have
+     * @throws IllegalArgumentException if the name is invalid
      */
-    private Path place(String name) {
+    private Path directory(String name) {
         if (!name.matches(NAME)) {
             throw new IllegalArgumentException(
-                    "'%s' is no name for a snapshot: use letters, digits, '-', '_' and '.'"
+                    "'%s' is not a valid snapshot name: use letters, digits, '-', '_' and '.'"
                             .formatted(name));
         }
         return root().resolve(name);
@@ -63,30 +64,32 @@ public record Snapshots(Path dataDirectory) {
         return new EncryptionKeyFile(dataDirectory.resolve("pki").resolve(KEYS));
     }
 
-    /** Takes a state. */
+    /** Writes a backup of the store to a file. */
     interface BackupSource {
         BackupFile.Summary take(Path file) throws IOException;
     }
 
-    /** Saves the state of a running store; a snapshot of that name is replaced. */
+    /** Saves a snapshot of a running store, replacing any snapshot of that name. */
     public String save(String name, StoreClient store) throws IOException {
         return save(name, file -> StoreBackup.take(store, file));
     }
 
-    /** Saves that of a stopped cluster. */
+    /** Saves a snapshot of a stopped cluster. */
     public String save(String name) throws IOException {
         var member = new MemberDataDirectory(dataDirectory.resolve(StoreMember.directory(0)));
         return save(name, file -> StoreBackup.take(member, file));
     }
 
     private String save(String name, BackupSource source) throws IOException {
-        var place = place(name);
+        var place = directory(name);
         var unfinished = root().resolve("." + name + ".new");
         var replaced = root().resolve("." + name + ".old");
         FileTrees.delete(unfinished);
         Files.createDirectories(unfinished);
         var summary = source.take(unfinished.resolve(STATE));
-        if (Files.exists(keys().path())) { // after the state, which may need a key of just now
+        if (Files.exists(
+                keys().path())) { // copy the keys after the state, which may use a key that was
+            // just added
             Files.copy(keys().path(), unfinished.resolve(KEYS), StandardCopyOption.COPY_ATTRIBUTES);
         }
         if (Files.exists(place)) {
@@ -102,7 +105,7 @@ public record Snapshots(Path dataDirectory) {
      * @throws IllegalArgumentException if there is no snapshot of that name
      */
     private Path state(String name) throws IOException {
-        var state = place(name).resolve(STATE);
+        var state = directory(name).resolve(STATE);
         if (!Files.exists(state)) {
             var names = names();
             throw new IllegalArgumentException(
@@ -117,19 +120,20 @@ public record Snapshots(Path dataDirectory) {
     }
 
     /**
-     * Checks that a running cluster can load a snapshot, before it stops for it.
+     * Checks that a running cluster can load a snapshot, before the cluster stops to load it.
      *
-     * @throws IOException if the snapshot is damaged
-     * @throws IllegalArgumentException if there is none of that name, or the process has too little
-     *     memory for it
+     * @throws IOException if the snapshot is corrupt
+     * @throws IllegalArgumentException if it does not exist, or the process has too little memory
+     *     for it
      */
     public void verify(String name) throws IOException {
         var state = state(name);
         long size = Files.size(state);
-        if (size > SMALL && HeapLimit.neededFor(size) > Runtime.getRuntime().maxMemory()) {
+        if (size > ALWAYS_FITS_BYTES
+                && HeapLimit.neededFor(size) > Runtime.getRuntime().maxMemory()) {
             throw new IllegalArgumentException(
-                    ("%s is larger than what this cluster has memory for: ./kaptan down, load it,"
-                                    + " and ./kaptan up, which takes more")
+                    ("%s is too large for this cluster's memory: run ./kaptan down, load it, and"
+                                    + " run ./kaptan up, which allocates more")
                             .formatted(name));
         }
         new BackupFile(state).verify();
@@ -138,29 +142,29 @@ public record Snapshots(Path dataDirectory) {
     private MvccStore read(String name) throws IOException {
         var state = state(name);
         var store = new BackupFile(state).read();
-        var network = ServiceNetwork.of(store.view().value(ServiceNetwork.API_KEY));
-        var now = ServiceCidrAllocator.of(dataDirectory).written();
+        var network = ServiceNetwork.of(store.view().value(ServiceNetwork.KUBERNETES_SERVICE_KEY));
+        var now = ServiceCidrAllocator.of(dataDirectory).saved();
         if (network != null && now != null && !network.equals(now)) {
             throw new IllegalArgumentException(
-                    "%s is of a time when Services had other addresses: ./kaptan restore %s --force"
+                    "%s was saved with a different Service CIDR: run ./kaptan restore %s --force"
                             .formatted(name, state));
         }
         return store;
     }
 
     /**
-     * Puts a snapshot in the place of the store, whose members must not run. What was there stays
-     * beside until the next time.
+     * Replaces the store with a snapshot; the members must be stopped. The previous store is kept
+     * until the next load.
      *
-     * @param revision that the store of before has reached: the new one goes on behind it, however
-     *     often the same snapshot is loaded, so that no version of an object is ever used twice
+     * @param revision the previous store's revision; the new store continues above it, so that no
+     *     resourceVersion is reused however often a snapshot is loaded
      */
     public String load(String name, long revision) throws IOException {
         var snapshot = read(name);
         var staged = new StagedDirectories(dataDirectory, DataDirectoryLayout.STORES);
         staged.finish();
-        bringKeys(name, snapshot);
-        var leap = Math.max(0, revision - snapshot.revision()) + MARGIN;
+        restoreKeys(name, snapshot);
+        var leap = Math.max(0, revision - snapshot.revision()) + REVISION_MARGIN;
         var member = RestoredMember.of(snapshot, leap, "kaptan-" + UUID.randomUUID());
         var size = new StoreMembersFile(dataDirectory);
         var directories = StoreMember.directories(size.members());
@@ -172,10 +176,11 @@ public record Snapshots(Path dataDirectory) {
     }
 
     /**
-     * Keys that were dropped since come back; those of now stay, for the state that is replaced.
+     * Restores keys that were removed since the snapshot. Current keys are kept for the replaced
+     * store.
      */
-    private void bringKeys(String name, MvccStore snapshot) throws IOException {
-        var saved = place(name).resolve(KEYS);
+    private void restoreKeys(String name, MvccStore snapshot) throws IOException {
+        var saved = directory(name).resolve(KEYS);
         if (Files.exists(saved)) {
             var then = Files.readString(saved);
             var needed = BackupEncryptionKeys.of(snapshot.view());
@@ -183,8 +188,8 @@ public record Snapshots(Path dataDirectory) {
         }
     }
 
-    /** The revision of a stopped cluster's store; 0 where there is none. */
-    public long stoppedAt() throws IOException {
+    /** Returns the revision of a stopped cluster's store, or 0 if there is no store. */
+    public long stoppedStoreRevision() throws IOException {
         var directory = dataDirectory.resolve(StoreMember.directory(0));
         return new StoreMembersFile(dataDirectory).recorded() == 0 || !Files.exists(directory)
                 ? 0
@@ -204,12 +209,12 @@ public record Snapshots(Path dataDirectory) {
         }
     }
 
-    /** A table for people. */
+    /** Formats the snapshots as a table. */
     public String list() throws IOException {
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("NAME", "SAVED", "SIZE"));
         for (var name : names()) {
-            var state = place(name).resolve(STATE);
+            var state = directory(name).resolve(STATE);
             var saved =
                     Files.getLastModifiedTime(state).toInstant().truncatedTo(ChronoUnit.SECONDS);
             rows.add(List.of(name, saved.toString(), Files.size(state) / 1024 + " KiB"));
@@ -218,10 +223,10 @@ public record Snapshots(Path dataDirectory) {
     }
 
     public String delete(String name) throws IOException {
-        if (!Files.exists(place(name))) {
+        if (!Files.exists(directory(name))) {
             throw new IllegalArgumentException("there is no snapshot " + name);
         }
-        FileTrees.delete(place(name));
+        FileTrees.delete(directory(name));
         return "Deleted " + name + ".";
     }
 }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Tells the launcher and later commands where the store of a cluster listens: {@code run/store},
- * {@code name=value} lines.
+ * The file {@code run/store}, which records a cluster's store endpoints as {@code name=value} lines
+ * for the launcher and later commands.
  */
 public record StoreEndpointsFile(Path dataDirectory) {
 
@@ -46,12 +46,12 @@ public record StoreEndpointsFile(Path dataDirectory) {
     }
 
     /**
-     * @throws IllegalArgumentException if no cluster has been up in this data directory
+     * @throws IllegalArgumentException if no cluster has run in this data directory
      */
     public StoreEndpoints read() throws IOException {
         if (!Files.exists(path())) {
             throw new IllegalArgumentException(
-                    "there is no cluster in " + dataDirectory + ": ./kaptan up makes one");
+                    "there is no cluster in " + dataDirectory + ": run ./kaptan up to create one");
         }
         var values =
                 Files.readAllLines(path()).stream()

@@ -17,51 +17,53 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Brings this machine's member into a store whose other members are on other machines. */
+/** Joins this host's member to a store whose other members run on other hosts. */
 final class StoreMemberJoin {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
     private final ControlPlaneConfig plane;
-    private final StoreMember own;
+    private final StoreMember localMember;
 
-    StoreMemberJoin(ControlPlaneConfig plane, StoreMember own) {
+    StoreMemberJoin(ControlPlaneConfig plane, StoreMember localMember) {
         this.plane = plane;
-        this.own = own;
+        this.localMember = localMember;
     }
 
     /**
-     * Announces the member to the others. The store is asked again where it refuses: it may have no leader for a moment, or another change of members under way.
-     * @param hasData whether the member has begun to join before
-     * @return the members as a starting one is told of them
-     * @throws StartupException with the last refusal
+     * Adds the member to the store. Rejected requests are retried, because the store may briefly
+     * have no leader or have another membership change in progress.
+     *
+     * @param hasData whether the member has data from an earlier join attempt
+     * @return the initial cluster setting for the member
+     * @throws StartupException on timeout, with the last rejection
      */
-    String announce(StoreMembershipClient store, boolean hasData) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    String addMember(StoreMembershipClient store, boolean hasData) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 var known = find(store.list());
                 if (known != null && known.hasStarted() && !hasData) {
-                    // It was on this machine before a reset, and has forgotten its votes.
+                    // The member ran on this host before a reset and has lost its Raft state.
                     store.remove(known.id());
                     known = null;
                 }
                 if (known == null) {
-                    store.add(own.peerUrl());
+                    store.add(localMember.peerUrl());
                 }
                 return initialCluster(store.list());
-            } catch (MembershipRequestException refused) {
+            } catch (MembershipRequestException rejected) {
                 if (hasData) {
-                    // It may vote already, so that the others need it to answer. Its data says who
-                    // they are.
+                    // The member may already be a voter that the others need for a quorum. Its data
+                    // lists the other members.
                     return initialCluster(List.of());
                 }
                 if (System.nanoTime() > end) {
                     throw new StartupException(
-                            "the other machines do not take this one into the store: "
-                                    + refused.getMessage(),
-                            refused);
+                            "the other members did not add this node to the store: "
+                                    + rejected.getMessage(),
+                            rejected);
                 }
                 pause();
             }
@@ -70,42 +72,47 @@ final class StoreMemberJoin {
 
     private @Nullable Member find(List<Member> members) {
         return members.stream()
-                .filter(each -> each.peerUrl().equals(own.peerUrl()))
+                .filter(each -> each.peerUrl().equals(localMember.peerUrl()))
                 .findFirst()
                 .orElse(null);
     }
 
     private String initialCluster(List<Member> members) {
         return members.stream()
-                        .filter(each -> each.hasStarted() && !each.peerUrl().equals(own.peerUrl()))
+                        .filter(each ->
+                                each.hasStarted() && !each.peerUrl().equals(localMember.peerUrl()))
                         .map(each -> each.name() + "=" + each.peerUrl() + ",")
                         .collect(Collectors.joining())
-                + own.name()
+                + localMember.name()
                 + "="
-                + own.peerUrl();
+                + localMember.peerUrl();
     }
 
     /**
-     * Returns when the started member has caught up and votes.
-     * @param storeBytes size of the member's files, which grows while it receives a snapshot
-     * @throws StartupException if the others do not reach it
+     * Waits until the started member has caught up and is a voter.
+     *
+     * @param storeBytes the size of the member's files, which grows while it receives a snapshot
+     * @throws StartupException if the other members cannot reach it
      */
-    void awaitVote(Supplier<LogStatus> status, LongSupplier storeBytes) {
+    void awaitPromotion(Supplier<LogStatus> status, LongSupplier storeBytes) {
         var deadline = new ProgressDeadline(System::nanoTime);
-        while (!votes(status.get())) {
+        while (!isVoter(status.get())) {
             if (deadline.isExceeded(
-                    List.of(status.get().appliedIndex(), storeBytes.getAsLong()), PATIENCE)) {
+                    List.of(status.get().appliedIndex(), storeBytes.getAsLong()), TIMEOUT)) {
                 throw new StartupException(
-                        "the other machines do not reach this one at %s: open its ports %d, %d and %d for them, then ./kaptan up"
+                        "the other nodes cannot reach this node at %s: open ports %d, %d and %d to them, then run ./kaptan up"
                                 .formatted(
-                                        plane.address(), plane.port(), own.port(), own.peerPort()),
+                                        plane.address(),
+                                        plane.port(),
+                                        localMember.port(),
+                                        localMember.peerPort()),
                         null);
             }
             pause();
         }
     }
 
-    private static boolean votes(LogStatus status) {
+    private static boolean isVoter(LogStatus status) {
         return status.leader() != 0
                 && status.members().stream()
                         .anyMatch(each ->
@@ -116,7 +123,7 @@ final class StoreMemberJoin {
 
     private static void pause() {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(RETRY_INTERVAL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartupException("interrupted while joining the store", e);

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Which store a command means: the one of a data directory, or any, in the words of etcdctl. */
+/** Options that select a store, either by data directory or with etcdctl's flags. */
 public final class StoreOptions {
 
     @Option(names = "--data-dir")
@@ -28,13 +28,16 @@ public final class StoreOptions {
     @Option(names = "--key")
     private @Nullable Path key;
 
-    /** Null without {@code --data-dir}. */
+    /** Returns null without {@code --data-dir}. */
     public @Nullable Path dataDirectory() {
         return dataDirectory;
     }
 
-    /** Whether the store is named by itself, whatever runs on it. */
-    public boolean named() {
+    /**
+     * Returns whether the store is specified directly by its endpoints, rather than through a
+     * cluster.
+     */
+    public boolean hasEndpoints() {
         return !endpoints.isEmpty();
     }
 
@@ -43,7 +46,7 @@ public final class StoreOptions {
             return EtcdctlEndpoints.of(endpoints, ca, certificate, key);
         }
         if (dataDirectory == null) {
-            throw new IllegalArgumentException("which store? Give --data-dir or --endpoints");
+            throw new IllegalArgumentException("specify --data-dir or --endpoints");
         }
         return new StoreEndpointsFile(dataDirectory).read();
     }

@@ -14,47 +14,48 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Adds members to a running store and waits until it shows them. The store is asked again where it
- * refuses: it may have no leader for a moment, or have another change of members under way.
+ * Adds members to a running store and waits until it lists them. Rejected requests are retried,
+ * because the store may briefly have no leader or have another membership change in progress.
  */
 final class StoreScaleUp {
 
     private final Supplier<LogStatus> status;
-    private final Consumer<String> announce;
-    private final Duration patience;
+    private final Consumer<String> addMember;
+    private final Duration timeout;
 
     /**
-     * @param announce tells the store a new member's peer URL
-     * @param patience how long each step may take
+     * @param addMember sends a new member's peer URL to the store
+     * @param timeout the timeout of each step
      */
-    StoreScaleUp(Supplier<LogStatus> status, Consumer<String> announce, Duration patience) {
+    StoreScaleUp(Supplier<LogStatus> status, Consumer<String> addMember, Duration timeout) {
         this.status = status;
-        this.announce = announce;
-        this.patience = patience;
+        this.addMember = addMember;
+        this.timeout = timeout;
     }
 
     /**
-     * Returns once the store knows the member's address.
-     * @throws StartupException with the last refusal, if there was one
+     * Waits until the store knows the member's address.
+     *
+     * @throws StartupException on timeout, with the last rejection if there was one
      */
     void awaitKnown(StoreMember member) {
-        await(member.name() + " tells its address", () -> isKnown(member));
+        await(member.name() + " publishes its address", () -> isKnown(member));
     }
 
-    /** As {@link #awaitKnown}, of a member that the store need not know yet. */
+    /** Adds a member unless the store already knows it. Fails like {@link #awaitKnown}. */
     void add(StoreMember member) {
         await(
                 member.name() + " is added",
                 () -> {
-                    // An earlier attempt without an answer may have added the member.
+                    // An earlier attempt that got no response may have added the member.
                     if (!isKnown(member)) {
-                        announce.accept(member.peerUrl());
+                        addMember.accept(member.peerUrl());
                     }
                     return true;
                 });
     }
 
-    /** Returns once that many members have caught up. */
+    /** Waits until that many members have caught up. */
     void awaitVoters(int voters) {
         await(voters + " members have caught up", () -> voters() == voters);
     }
@@ -71,30 +72,30 @@ final class StoreScaleUp {
     }
 
     private void await(String what, BooleanSupplier attempt) {
-        long end = System.nanoTime() + patience.toNanos();
-        RuntimeException refusal = null;
+        long end = System.nanoTime() + timeout.toNanos();
+        RuntimeException rejection = null;
         while (true) {
             try {
                 if (attempt.getAsBoolean()) {
                     return;
                 }
-                refusal = null;
+                rejection = null;
             } catch (MembershipException | ReplicatedLogException e) {
-                refusal = e;
+                rejection = e;
             }
             if (System.nanoTime() - end > 0) {
-                throw failure(what, refusal);
+                throw failure(what, rejection);
             }
             pause();
         }
     }
 
-    private static StartupException failure(String what, @Nullable RuntimeException refusal) {
+    private static StartupException failure(String what, @Nullable RuntimeException rejection) {
         return new StartupException(
-                "the store did not grow: in vain waited until "
+                "failed to scale up the store: timed out waiting until "
                         + what
-                        + (refusal == null ? "" : ": " + refusal.getMessage()),
-                refusal);
+                        + (rejection == null ? "" : ": " + rejection.getMessage()),
+                rejection);
     }
 
     private static void pause() {

@@ -25,11 +25,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Decides how the members of the store start: as they were, as new ones, or one grown to more. */
+/**
+ * Starts the store members: as an existing store, as a new one, or by scaling a single member up to
+ * several.
+ */
 public final class StoreStarter {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreStarter.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ClusterOptions options;
     private final ServiceArguments arguments;
@@ -41,16 +44,19 @@ public final class StoreStarter {
         this.size = new StoreMembersFile(options.dataDirectory());
     }
 
-    /** The members that it shall have. */
+    /** Returns the desired members. */
     public List<StoreMember> members() {
         return options.storeMembers();
     }
 
     /**
-     * Whether the store has to grow first. How many members a new one has is recorded here, before any of them starts.
-     * @throws StartupException if it has another number of members than it shall have, and not one alone that can grow; or if several would not find each other
+     * Returns whether the store must be scaled up first. For a new store, records the member count
+     * before any member starts.
+     *
+     * @throws StartupException if the store has several members but not the desired number, or if
+     *     the members' ports would change
      */
-    public boolean grows() {
+    public boolean needsScaleUp() {
         int recorded = size.recorded();
         if (recorded == 0) {
             size.record(options.stateMembers(), options.port());
@@ -75,7 +81,10 @@ public final class StoreStarter {
         return false;
     }
 
-    /** As with etcd: where members are is known to the members, not only to their settings. */
+    /**
+     * As in etcd, member addresses are stored in the members' data, not only in their
+     * configuration.
+     */
     private void requireSamePorts(int members) {
         int recorded = size.recordedPort();
         if (recorded == 0) {
@@ -84,10 +93,10 @@ public final class StoreStarter {
             throw new StartupException(
                     "the members of the store in "
                             + options.dataDirectory()
-                            + " find each other at ports that follow from --port "
+                            + " connect to each other on ports derived from --port "
                             + recorded
-                            + ": start it with that, or back it up, restore the backup (which"
-                            + " begins a new store) and start that with --port "
+                            + ": start it with that port, or back it up, restore the backup (which"
+                            + " creates a new store) and start that with --port "
                             + options.port(),
                     null);
         }
@@ -95,12 +104,15 @@ public final class StoreStarter {
 
     public ConfigurableApplicationContext start(StoreMember member) {
         var started = startMember(arguments.state(member, members(), false));
-        NoSpaceAlarm.disarmWhereThereIsRoom(started.getBean(StateNode.class));
+        NoSpaceAlarm.disarmIfBelowQuota(started.getBean(StateNode.class));
         return started;
     }
 
-    /** After an interrupted growth, the first member alone may have no quorum. */
-    private void storeMemberCount() {
+    /**
+     * Saves the count first, because the first member alone may have no quorum after an interrupted
+     * scale-up.
+     */
+    private void saveMemberCount() {
         var file = new ConfigFile(options.dataDirectory());
         try {
             file.write(
@@ -108,48 +120,55 @@ public final class StoreStarter {
                             .with(ClusterSetting.STATE_MEMBERS, options.stateMembers())
                             .with(ClusterSetting.PORT, options.port()));
         } catch (IOException e) {
-            throw new StartupException(DataDirectoryMarker.unwritable(options.dataDirectory(), e), e);
+            throw new StartupException(
+                    DataDirectoryMarker.unwritableMessage(options.dataDirectory(), e), e);
         }
     }
 
     private ConfigurableApplicationContext startMember(String... properties) {
-        return StateApplication.start(new StartupProgress(options.dataDirectory())::tell, properties);
+        return StateApplication.start(
+                new StartupProgress(options.dataDirectory())::report, properties);
     }
 
-    /** The control plane whose store this machine's member has yet to join; null for none. */
-    public @Nullable ControlPlaneConfig joining() {
+    /** Returns the control plane whose store this host's member has yet to join, or null. */
+    public @Nullable ControlPlaneConfig pendingJoin() {
         var plane = options.controlPlane();
         return plane != null && plane.joining() ? plane : null;
     }
 
-    /** Starts the member and brings it into the store; it is handed to {@code running} at once. */
+    /**
+     * Starts the member and joins it to the store. The member is passed to {@code running} as soon
+     * as it starts.
+     */
     public void join(ControlPlaneConfig plane, Consumer<ConfigurableApplicationContext> running)
             throws IOException {
         var own = members().getFirst();
         var join = new StoreMemberJoin(plane, own);
         String cluster;
-        try (var others = new StoreMembershipClient(ClusterOptions.store(plane.others(), arguments.pki()))) {
-            cluster = join.announce(others, size.recorded() > 0);
+        try (var others =
+                new StoreMembershipClient(ClusterOptions.store(plane.others(), arguments.pki()))) {
+            cluster = join.addMember(others, size.recorded() > 0);
         }
         var started = startMember(arguments.state(own, cluster, true));
         running.accept(started);
         var store = started.getBean(StateNode.class).store();
-        join.awaitVote(store::status, new DataDirectoryLayout(options.dataDirectory())::storeBytes);
+        join.awaitPromotion(
+                store::status, new DataDirectoryLayout(options.dataDirectory())::storeBytes);
         size.record(1, options.port());
         plane.joined(plane.others()).write(options.dataDirectory());
     }
 
     /**
-     * Starts the single member and adds one after the other, as one would by hand; what has started
-     * is handed to {@code running} at once.
+     * Starts the single member and adds the others one at a time, as an operator would. Each is
+     * passed to {@code running} as soon as it starts.
      */
-    public void grow(Consumer<ConfigurableApplicationContext> running) {
+    public void scaleUp(Consumer<ConfigurableApplicationContext> running) {
         var members = members();
         LOG.info(
-                "the store in {} grows from one member to {}",
+                "Scaling up the store in {} from one member to {}",
                 options.dataDirectory(),
                 members.size());
-        storeMemberCount();
+        saveMemberCount();
         var first = startMember(arguments.state(members.getFirst(), List.of(), false));
         running.accept(first);
         var store = first.getBean(StateNode.class).store();
@@ -157,7 +176,7 @@ public final class StoreStarter {
                 new StoreScaleUp(
                         store::status,
                         url -> store.membership().add(url, false),
-                        PATIENCE.plus(size.loadTime()));
+                        TIMEOUT.plus(size.loadTime()));
         growth.awaitKnown(members.getFirst());
         for (int i = 1; i < members.size(); i++) {
             var member = members.get(i);

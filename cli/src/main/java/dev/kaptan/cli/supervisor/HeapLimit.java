@@ -1,11 +1,13 @@
 package dev.kaptan.cli.supervisor;
 
-/** The default heap limit of a cluster. The heap only grows to it when the objects need it. */
+/** Computes the default heap limit of a cluster. The heap grows to this limit only when needed. */
 public final class HeapLimit {
 
     private static final long MINIMUM = 512L << 20;
 
-    /** Beyond this, a full collection of the serial collector outlasts clients' timeouts. */
+    /**
+     * Above this, a full collection with the serial collector takes longer than client timeouts.
+     */
     private static final long MAXIMUM = 8L << 30;
 
     private static final long SERVICES = 320L << 20;
@@ -13,16 +15,16 @@ public final class HeapLimit {
     private HeapLimit() {}
 
     /**
-     * A quarter of the memory, within bounds, and at least what the existing store needs.
+     * Returns a quarter of the memory, within bounds, and at least what the existing store needs.
      *
-     * @param memoryBytes of the host, or the limit of the container that Kaptan runs in
-     * @return bytes
+     * @param memoryBytes the host's memory, or the limit of the container that Kaptan runs in
+     * @return the limit in bytes
      */
     static long of(long memoryBytes, long storeBytes) {
         return Math.max(Math.clamp(memoryBytes / 4, MINIMUM, MAXIMUM), neededFor(storeBytes));
     }
 
-    /** The heap, in bytes, that a store of this size on disk needs beside the services. */
+    /** Returns the heap, in bytes, needed by the services and a store of this size on disk. */
     public static long neededFor(long storeBytes) {
         return SERVICES + storeBytes * 5 / 2;
     }

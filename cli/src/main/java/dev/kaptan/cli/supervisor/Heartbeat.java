@@ -17,17 +17,17 @@ import java.util.function.LongSupplier;
 
 /**
  * The cluster's side of the liveness check: updates the modification time of {@code run/heartbeat}
- * after each period in which the process was healthy. That needs no free disk space. Does nothing
- * in a process that has no supervisor.
+ * after each healthy period, which needs no free disk space. Does nothing in an unsupervised
+ * process.
  */
 public final class Heartbeat implements AutoCloseable {
 
-    /** The system property by which the supervisor names the file. */
+    /** The system property through which the supervisor passes the file's path. */
     static final String PROPERTY = "kaptan.heartbeat";
 
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeat.class);
 
-    /** A process that spends more of its time collecting garbage is thrashing. */
+    /** A process that spends a larger share of its time in garbage collection is thrashing. */
     private static final double MAX_GC_SHARE = 0.9;
 
     private final LongSupplier gcMillis;
@@ -55,14 +55,14 @@ public final class Heartbeat implements AutoCloseable {
                 Heartbeat::gcMillis);
     }
 
-    /** Ends a probe. */
+    /** Unregisters a probe when closed. */
     public interface Registration extends AutoCloseable {
         @Override
         void close();
     }
 
     /** Until the result is closed, the process is healthy only while the probe returns true. */
-    public Registration require(BooleanSupplier check) {
+    public Registration registerProbe(BooleanSupplier check) {
         probe = check;
         return () -> probe = () -> true;
     }
@@ -95,7 +95,7 @@ public final class Heartbeat implements AutoCloseable {
             }
             Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
         } catch (IOException e) {
-            LOG.warn("the heartbeat cannot be written: {}", e.toString());
+            LOG.warn("Failed to write the heartbeat: {}", e.toString());
         }
     }
 

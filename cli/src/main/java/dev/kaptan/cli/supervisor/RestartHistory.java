@@ -7,25 +7,25 @@ import java.nio.file.Path;
 /**
  * How often the supervisor has restarted the cluster since {@code kaptan up}.
  *
- * @param lastTime of the last restart, in RFC 3339 form
- * @param lastReason of the last restart, for users
+ * @param lastTime the time of the last restart, in RFC 3339 format
+ * @param lastReason the human-readable reason for the last restart
  */
 public record RestartHistory(int count, String lastTime, String lastReason) {
 
     private static final RestartHistory NONE = new RestartHistory(0, "", "");
 
-    /** One line, which the launcher reads too. */
+    /** The file has one line, and the launcher also reads it. */
     static Path file(Path dataDirectory) {
         return dataDirectory.resolve("run/restarts");
     }
 
     public static RestartHistory read(Path dataDirectory) throws IOException {
         var file = file(dataDirectory);
-        var words =
+        var args =
                 Files.exists(file) ? Files.readString(file).strip().split(" ", 3) : new String[0];
-        return words.length < 3
+        return args.length < 3
                 ? NONE
-                : new RestartHistory(Integer.parseInt(words[0]), words[1], words[2]);
+                : new RestartHistory(Integer.parseInt(args[0]), args[1], args[2]);
     }
 
     void write(Path dataDirectory) throws IOException {

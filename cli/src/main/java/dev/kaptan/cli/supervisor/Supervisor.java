@@ -14,17 +14,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Keeps one child process running. A child that fails before it has been ready once is not
- * restarted: the user who started it gets the error instead.
+ * Keeps one child process running. A child that fails before it first becomes ready is not
+ * restarted; the error is reported to the user instead.
  */
 final class Supervisor {
 
     /**
-     * @param period between two liveness checks
-     * @param failureThreshold consecutive periods without a heartbeat after which the child is
-     *     killed
-     * @param firstBackoff before a restart; it doubles up to {@code maxBackoff}
-     * @param stableAfter a child that ran this long resets the back-off
+     * The liveness and restart timing.
+     *
+     * @param period the interval between liveness checks
+     * @param failureThreshold the number of consecutive periods without a heartbeat after which the
+     *     child is killed
+     * @param firstBackoff the initial delay before a restart; it doubles up to {@code maxBackoff}
+     * @param stableAfter the uptime after which the backoff is reset
      */
     record Timing(
             Duration period,
@@ -33,7 +35,7 @@ final class Supervisor {
             Duration maxBackoff,
             Duration stableAfter) {
 
-        /** Period and threshold are those of kubeadm's liveness probes. */
+        /** The period and threshold match kubeadm's liveness probes. */
         static final Timing DEFAULT =
                 new Timing(
                         Duration.ofSeconds(10),
@@ -58,10 +60,10 @@ final class Supervisor {
         Process start(boolean restart) throws IOException;
     }
 
-    /** A JVM's exit codes after a normal end, SIGINT and SIGTERM. */
-    private static final Set<Integer> STOPPED = Set.of(0, 130, 143);
+    /** A JVM's exit codes after a normal exit, SIGINT and SIGTERM. */
+    private static final Set<Integer> CLEAN_EXIT_CODES = Set.of(0, 130, 143);
 
-    /** Of {@code -XX:+ExitOnOutOfMemoryError}. */
+    /** The exit code of {@code -XX:+ExitOnOutOfMemoryError}. */
     private static final int OUT_OF_MEMORY = 3;
 
     private static final int SIGNALLED = 128;
@@ -80,14 +82,16 @@ final class Supervisor {
         this.log = log;
     }
 
-    /** Returns the last child's exit code once it has stopped for good. */
+    /** Runs until the child has stopped permanently, and returns its last exit code. */
     int run() throws IOException, InterruptedException {
         var backoff = Duration.ZERO;
         for (int restarts = 0; ; restarts++) {
             long begin = System.nanoTime();
             var exit = runChild(restarts > 0);
             boolean wasReady = Files.deleteIfExists(file("ready"));
-            if (isStopping() || STOPPED.contains(exit.code()) || !(wasReady || restarts > 0)) {
+            if (isStopping()
+                    || CLEAN_EXIT_CODES.contains(exit.code())
+                    || !(wasReady || restarts > 0)) {
                 return exit.code();
             }
             backoff = timing.backoffAfter(backoff, Duration.ofNanos(System.nanoTime() - begin));
@@ -98,7 +102,7 @@ final class Supervisor {
         }
     }
 
-    /** Asks the child to stop, and starts no other. The liveness check still applies to it. */
+    /** Signals the child to stop and prevents restarts. The liveness check still applies to it. */
     synchronized void stop() {
         stopRequested.countDown();
         if (child != null) {
@@ -129,7 +133,7 @@ final class Supervisor {
             var process = start(restart);
             return process == null ? ChildExit.of(0) : watch(process);
         } catch (IOException e) {
-            log.accept("the cluster's process cannot be started: " + e.getMessage());
+            log.accept("failed to start the cluster's process: " + e.getMessage());
             return new ChildExit(1, String.valueOf(e.getMessage()));
         }
     }
@@ -144,18 +148,21 @@ final class Supervisor {
         try {
             Files.writeString(file("kaptan.pid"), process.pid() + "\n");
         } catch (IOException e) {
-            process.destroyForcibly(); // no command could find it
+            process.destroyForcibly(); // without a PID file, no command could find it
             throw e;
         }
         return process;
     }
 
-    /** Counts periods instead of comparing clocks, so that a suspended host is no failure. */
+    /**
+     * Counts periods instead of comparing clocks, so that a suspended host does not count as a
+     * failure.
+     */
     private ChildExit watch(Process process) throws InterruptedException {
         long lastBeat = 0;
         int failures = 0;
         while (!process.waitFor(timing.period())) {
-            long beat = file("heartbeat").toFile().lastModified(); // 0 before the first one
+            long beat = file("heartbeat").toFile().lastModified(); // 0 before the first heartbeat
             boolean alive = beat == 0 || beat != lastBeat || Files.exists(file("paused"));
             lastBeat = beat;
             failures = alive ? 0 : failures + 1;
@@ -170,10 +177,11 @@ final class Supervisor {
     private void record(int count, String reason, Duration backoff) {
         log.accept("restart %d in %d s: %s".formatted(count, backoff.toSeconds(), reason));
         try {
-            new RestartHistory(count, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), reason)
+            new RestartHistory(
+                            count, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), reason)
                     .write(dataDirectory);
         } catch (IOException e) {
-            log.accept("the restart cannot be recorded: " + e.getMessage());
+            log.accept("failed to record the restart: " + e.getMessage());
         }
     }
 

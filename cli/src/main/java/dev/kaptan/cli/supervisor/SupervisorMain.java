@@ -1,13 +1,13 @@
 package dev.kaptan.cli.supervisor;
 
+import com.sun.management.OperatingSystemMXBean;
+
 import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.datadir.MemorySize;
-import com.sun.management.OperatingSystemMXBean;
-
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -26,8 +26,8 @@ import java.util.concurrent.CompletableFuture;
  * The process that {@code kaptan up}, {@code join} and {@code store} start. It claims the data
  * directory, then runs the cluster's JVM under a {@link Supervisor}.
  *
- * @param command of the cluster's main class: {@code run}, {@code node} or {@code store}
- * @param flags pairs of name and value. Only the first start gets them, and stores them.
+ * @param command the subcommand to run: {@code run}, {@code node} or {@code store}
+ * @param flags name and value pairs; they are passed only to the first start, which saves them
  * @param jvm the cluster's command line up to and including its main class
  */
 public record SupervisorMain(
@@ -42,21 +42,22 @@ public record SupervisorMain(
      * @param args {@code DATA-DIR COMMAND [FLAG VALUE]... -- JAVA [OPTION]... MAIN-CLASS}
      */
     public static void main(String[] args) throws InterruptedException {
-        var words = List.of(args);
-        int end = words.lastIndexOf("--");
+        var arguments = List.of(args);
+        int end = arguments.lastIndexOf("--");
         var main =
                 new SupervisorMain(
                         Path.of(args[0]),
                         args[1],
-                        words.subList(2, end),
-                        words.subList(end + 1, args.length));
+                        arguments.subList(2, end),
+                        arguments.subList(end + 1, args.length));
         int code = 1;
         try {
             code = main.run();
         } catch (IllegalArgumentException e) {
             System.err.println("kaptan: " + e.getMessage());
         } catch (IOException e) {
-            System.err.println("kaptan: " + DataDirectoryMarker.unwritable(main.dataDirectory(), e));
+            System.err.println(
+                    "kaptan: " + DataDirectoryMarker.unwritableMessage(main.dataDirectory(), e));
         }
         System.exit(code);
     }
@@ -72,21 +73,22 @@ public record SupervisorMain(
                         StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
                 throw new IllegalArgumentException(
-                        "another kaptan runs on %s: stop it first, or choose another --data-dir"
+                        "another kaptan process is using %s: stop it first, or choose another --data-dir"
                                 .formatted(dataDirectory));
             }
-            var first = child(false); // refuses bad options before anything is changed
+            var first = child(false); // rejects invalid options before anything is changed
             Files.deleteIfExists(run.resolve("ready"));
             Files.deleteIfExists(RestartHistory.file(dataDirectory));
             Files.writeString(run.resolve("progress"), "");
             Files.writeString(output(), "");
             // The launcher waits for this file before it reads the others.
             Files.writeString(run.resolve("supervisor.pid"), ProcessHandle.current().pid() + "\n");
-            return supervise(restart -> (restart ? restarted() : first).start());
+            return supervise(restart -> (restart ? childForRestart() : first).start());
         }
     }
 
-    private int supervise(Supervisor.ChildLauncher launch) throws IOException, InterruptedException {
+    private int supervise(Supervisor.ChildLauncher launch)
+            throws IOException, InterruptedException {
         var supervisor =
                 new Supervisor(dataDirectory, Supervisor.Timing.DEFAULT, launch, this::log);
         var ended = new CompletableFuture<Boolean>();
@@ -103,8 +105,8 @@ public record SupervisorMain(
         }
     }
 
-    /** A mistake that was edited into the stored options fails this restart, not the supervisor. */
-    private ProcessBuilder restarted() throws IOException {
+    /** An invalid edit of the saved options fails this restart, not the supervisor. */
+    private ProcessBuilder childForRestart() throws IOException {
         try {
             return child(true);
         } catch (IllegalArgumentException e) {
@@ -119,12 +121,12 @@ public record SupervisorMain(
             int at = given.lastIndexOf(setting.flag());
             config = at < 0 ? config : config.with(setting, given.get(at + 1));
         }
-        var words = new ArrayList<>(jvm);
-        words.add(1, "-Xmx" + (heapBytes(config) >> 20) + "m");
-        words.add(2, "-D" + Heartbeat.PROPERTY + "=" + dataDirectory.resolve("run/heartbeat"));
-        words.addAll(List.of(command, "--data-dir", dataDirectory.toString()));
-        words.addAll(given);
-        var builder = new ProcessBuilder(words).inheritIO();
+        var args = new ArrayList<>(jvm);
+        args.add(1, "-Xmx" + (heapBytes(config) >> 20) + "m");
+        args.add(2, "-D" + Heartbeat.PROPERTY + "=" + dataDirectory.resolve("run/heartbeat"));
+        args.addAll(List.of(command, "--data-dir", dataDirectory.toString()));
+        args.addAll(given);
+        var builder = new ProcessBuilder(args).inheritIO();
         var format = config.get(ClusterSetting.LOGGING_FORMAT);
         if (format != null) {
             builder.environment().put("KAPTAN_LOGGING_FORMAT", format);

@@ -1,6 +1,6 @@
 /**
  * Runs the cluster's JVM as a child process and restarts it after a crash or a failed liveness
- * check. The supervising process loads nothing but the JDK and a YAML parser.
+ * check. The supervisor process loads only the JDK and a YAML parser.
  */
 @NullMarked
 package dev.kaptan.cli.supervisor;

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.audit;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ class AuditedWriteTest {
 
     @ParameterizedTest
     @CsvSource({"deployment/web", "deploy/web", "deployments/web", "Deployment/web"})
-    void theObjectIsNamedAsForKubectl(String text) {
+    void acceptsKubectlStyleObjectNames(String text) {
         assertThat(AuditedWrite.of(event("patch", "", 200), AuditTarget.of(text, "shop"), false))
                 .isEqualTo(
                         new AuditedWrite(
@@ -42,17 +42,19 @@ class AuditedWriteTest {
 
     @ParameterizedTest
     @CsvSource({"get, '', 200", "patch, '', 409", "update, status, 200"})
-    void whatChangedNothingIsLeftOut(String verb, String subresource, int code) {
+    void ignoresRequestsThatChangedNothing(String verb, String subresource, int code) {
         var target = AuditTarget.of("deployment/web", "shop");
         assertThat(AuditedWrite.of(event(verb, subresource, code), target, false)).isNull();
     }
 
     @Test
-    void otherObjectsAreLeftOut() {
+    void ignoresOtherObjects() {
         var event = event("delete", "", 200);
-        assertThat(AuditedWrite.of(event, AuditTarget.of("deployment/web", "default"), false)).isNull();
+        assertThat(AuditedWrite.of(event, AuditTarget.of("deployment/web", "default"), false))
+                .isNull();
         assertThat(AuditedWrite.of(event, AuditTarget.of("service/web", "shop"), false)).isNull();
-        assertThatThrownBy(() -> AuditTarget.of("web", "shop")).hasMessageContaining("deployment/web");
+        assertThatThrownBy(() -> AuditTarget.of("web", "shop"))
+                .hasMessageContaining("deployment/web");
     }
 
     @ParameterizedTest
@@ -69,19 +71,20 @@ class AuditedWriteTest {
                         + "'metadata':{'name':'web','namespace':'shop'},'spec':{'replicas':2}}"
                         + "| patch: spec.replicas=2",
             })
-    void aPatchOfAnyFormTellsWhatItSets(String patch, String what) {
+    void showsTheFieldsSetByEveryPatchType(String patch, String what) {
         var event = event("patch", "", 200);
         event.set("requestObject", Json.parse(patch.replace('\'', '"')));
         assertThat(AuditedWrite.of(event, AuditTarget.of("deployment/web", "shop"), false))
-                .extracting(AuditedWrite::what)
+                .extracting(AuditedWrite::summary)
                 .isEqualTo(what);
     }
 
     @Test
-    void aRehearsalChangesNothing() {
+    void ignoresDryRuns() {
         var event = event("patch", "", 200);
         event.put("requestURI", "/apis/apps/v1/namespaces/shop/deployments/web?dryRun=All&force=1");
-        assertThat(AuditedWrite.of(event, AuditTarget.of("deployment/web", "shop"), false)).isNull();
+        assertThat(AuditedWrite.of(event, AuditTarget.of("deployment/web", "shop"), false))
+                .isNull();
     }
 
     @ParameterizedTest
@@ -92,7 +95,7 @@ class AuditedWriteTest {
         "switch/ada, switches, shop",
         "namespace/ada, namespaces, ada",
     })
-    void customKindsAndThoseOfTheClusterAreFound(String text, String resource, String namespace) {
+    void findsCustomAndClusterScopedKinds(String text, String resource, String namespace) {
         var event = event("create", "", 201);
         var about = event.putObject("objectRef");
         about.put("resource", resource).put("namespace", namespace).put("name", "ada");

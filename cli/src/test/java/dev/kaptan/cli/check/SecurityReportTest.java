@@ -1,11 +1,11 @@
 package dev.kaptan.cli.check;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.cli.check.CheckFinding.Result;
 import dev.kaptan.cli.permissions.RbacSnapshot;
 import dev.kaptan.cli.pki.CertificateSubjects;
 import dev.kaptan.cli.pki.ClusterPki;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -43,16 +43,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Each check passes on a sound cluster, and finds the one state that it is for. */
+/**
+ * Tests that each check passes on a secure cluster and detects the misconfiguration that it is for.
+ */
 class SecurityReportTest {
 
-    /** Makes something wrong with a cluster. */
+    /** Introduces one misconfiguration into a cluster. */
     private interface Misconfiguration {
-        CheckInput in(CheckInput sound) throws IOException;
+        CheckInput applyTo(CheckInput sound) throws IOException;
     }
 
-    /** What people keep in a cluster that has no fault. */
-    private static final List<String> SOUND =
+    /** Typical objects of a secure cluster. */
+    private static final List<String> SECURE_OBJECTS =
             List.of(
                     role("cluster-admin", "*", "*", "*")
                             .replace(
@@ -75,7 +77,7 @@ class SecurityReportTest {
                             "hostNetwork: true, containers: [{name: c, securityContext:"
                                     + " {privileged: true}}]"));
 
-    private static final Map<String, Misconfiguration> FAULTS = faults();
+    private static final Map<String, Misconfiguration> MISCONFIGURATIONS = misconfigurations();
 
     @TempDir static Path directory;
     private static Instant now;
@@ -90,7 +92,9 @@ class SecurityReportTest {
                                 "https://127.0.0.1:1",
                                 List.of("127.0.0.1"),
                                 "10.96.0.1",
-                                List.of(new CertificateSubjects.Node("node-1", List.of("127.0.0.1")))));
+                                List.of(
+                                        new CertificateSubjects.Node(
+                                                "node-1", List.of("127.0.0.1")))));
         Files.createDirectory(directory.resolve("state"));
     }
 
@@ -107,14 +111,16 @@ class SecurityReportTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
     }
 
-    private static CheckInput sound() {
-        return evidence(Map.of(), SOUND);
+    private static CheckInput secure() {
+        return evidence(Map.of(), SECURE_OBJECTS);
     }
 
-    private static CheckInput evidence(Map<String, List<String>> answers, List<String> manifests) {
+    private static CheckInput evidence(
+            Map<String, List<String>> responses, List<String> manifests) {
         List<HasMetadata> objects = new ArrayList<>();
         manifests.forEach(each -> objects.add(Serialization.unmarshal("---\n" + each)));
-        return new CheckInput(directory, FileChecks.owner(directory), now, answers, objects(objects));
+        return new CheckInput(
+                directory, FileChecks.owner(directory), now, responses, objects(objects));
     }
 
     private static ClusterObjects objects(List<HasMetadata> all) {
@@ -154,106 +160,106 @@ class SecurityReportTest {
                 .formatted(namespace, spec);
     }
 
-    private static Map<String, Misconfiguration> faults() {
-        var faults = new TreeMap<String, Misconfiguration>();
-        faults.put(
+    private static Map<String, Misconfiguration> misconfigurations() {
+        var errors = new TreeMap<String, Misconfiguration>();
+        errors.put(
                 "1.1.11",
                 sound -> {
                     mode(directory, "rwxr-xr-x");
                     return open("state", "rwxr-x---");
                 });
         for (String number : List.of("1.1.12", "1.1.19")) {
-            faults.put(
+            errors.put(
                     number,
                     sound ->
                             new CheckInput(
                                     directory,
                                     "somebody else",
                                     now,
-                                    sound.answers(),
+                                    sound.probeViolations(),
                                     sound.objects()));
         }
-        faults.put("1.1.13", sound -> open("kubeconfig", "rw-r-----"));
-        faults.put("1.1.15", sound -> open("scheduler.conf", "rw----r--"));
-        faults.put("1.1.17", sound -> open("controller-manager.conf", "rw-rw----"));
-        faults.put("1.1.20", sound -> open("pki/apiserver.crt", "rw-rw-r--"));
-        faults.put("1.1.21", sound -> open("pki/etcd/ca.key", "rw-r--r--"));
-        faults.put("4.1.5", sound -> open("kubelet-node-1.conf", "rw-r--r--"));
-        faults.put("2.7", SecurityReportTest::withSharedAuthority);
-        faults.put(
+        errors.put("1.1.13", sound -> open("kubeconfig", "rw-r-----"));
+        errors.put("1.1.15", sound -> open("scheduler.conf", "rw----r--"));
+        errors.put("1.1.17", sound -> open("controller-manager.conf", "rw-rw----"));
+        errors.put("1.1.20", sound -> open("pki/apiserver.crt", "rw-rw-r--"));
+        errors.put("1.1.21", sound -> open("pki/etcd/ca.key", "rw-r--r--"));
+        errors.put("4.1.5", sound -> open("kubelet-node-1.conf", "rw-r--r--"));
+        errors.put("2.7", SecurityReportTest::withSharedAuthority);
+        errors.put(
                 "4.2.10",
                 sound ->
                         new CheckInput(
                                 directory,
                                 sound.owner(),
                                 now.plus(Duration.ofDays(340)),
-                                sound.answers(),
+                                sound.probeViolations(),
                                 sound.objects()));
         for (String number :
                 List.of(
                         "1.2.1", "1.2.6", "1.2.7", "1.2.8", "1.2.12", "1.2.13", "1.2.14", "1.2.16",
                         "1.2.27", "1.2.28", "1.2.29", "1.3.7", "2.2", "4.2.1", "4.2.2")) {
-            faults.put(number, sound -> evidence(Map.of(number, List.of("it")), SOUND));
+            errors.put(number, sound -> evidence(Map.of(number, List.of("it")), SECURE_OBJECTS));
         }
-        faults.put(
+        errors.put(
                 "1.3.3",
                 with(
                         role("pods", "", "pods", "create"),
                         binding("b", "pods", "User", "system:kube-controller-manager")));
-        faults.put("5.1.1", with(binding("b", "cluster-admin", "User", "ann")));
-        faults.put(
+        errors.put("5.1.1", with(binding("b", "cluster-admin", "User", "ann")));
+        errors.put(
                 "5.1.2",
                 with(
                         role("r", "", "secrets", "get"),
                         binding("b", "r", "Group", "system:authenticated")));
-        faults.put("5.1.3", with(role("r", "apps", "*", "get")));
-        faults.put(
+        errors.put("5.1.3", with(role("r", "apps", "*", "get")));
+        errors.put(
                 "5.1.4",
                 with(
                         role("r", "", "pods", "create"),
                         binding("b", "r", "Group", "system:serviceaccounts")));
-        faults.put("5.1.5", with(binding("b", "reader", "ServiceAccount", "default")));
-        faults.put("5.1.8", allowing("rbac.authorization.k8s.io", "clusterroles", "bind"));
-        faults.put("5.1.10", allowing("", "nodes/proxy", "get"));
-        faults.put(
+        errors.put("5.1.5", with(binding("b", "reader", "ServiceAccount", "default")));
+        errors.put("5.1.8", allowing("rbac.authorization.k8s.io", "clusterroles", "bind"));
+        errors.put("5.1.10", allowing("", "nodes/proxy", "get"));
+        errors.put(
                 "5.1.11",
                 allowing("certificates.k8s.io", "certificatesigningrequests/approval", "update"));
-        faults.put(
+        errors.put(
                 "5.1.12",
                 allowing(
                         "admissionregistration.k8s.io", "mutatingwebhookconfigurations", "create"));
-        faults.put("5.2.1", with(pod("empty", "containers: [{name: c}]")));
-        faults.put(
+        errors.put("5.2.1", with(pod("empty", "containers: [{name: c}]")));
+        errors.put(
                 "5.2.2",
                 with(
                         pod(
                                 "shop",
                                 "containers: [{name: c}], initContainers: [{name: i,"
                                         + " securityContext: {privileged: true}}]")));
-        faults.put("5.2.3", with(pod("shop", "hostPID: true, containers: [{name: c}]")));
-        faults.put("5.2.4", with(pod("shop", "hostIPC: true, containers: [{name: c}]")));
-        faults.put("5.2.5", with(pod("shop", "hostNetwork: true, containers: [{name: c}]")));
-        faults.put(
+        errors.put("5.2.3", with(pod("shop", "hostPID: true, containers: [{name: c}]")));
+        errors.put("5.2.4", with(pod("shop", "hostIPC: true, containers: [{name: c}]")));
+        errors.put("5.2.5", with(pod("shop", "hostNetwork: true, containers: [{name: c}]")));
+        errors.put(
                 "5.2.12",
                 with(
                         pod(
                                 "shop",
                                 "containers: [{name: c}], volumes: [{name: v, hostPath: {path:"
                                         + " /}}]")));
-        faults.put(
+        errors.put(
                 "5.2.13",
                 with(
                         pod(
                                 "shop",
                                 "containers: [{name: c, ports: [{containerPort: 80, hostPort:"
                                         + " 80}]}]")));
-        faults.put("5.3.2", with(pod("empty", "containers: [{name: c}]")));
-        return faults;
+        errors.put("5.3.2", with(pod("empty", "containers: [{name: c}]")));
+        return errors;
     }
 
     private static CheckInput open(String file, String mode) throws IOException {
         mode(directory.resolve(file), mode);
-        return sound();
+        return secure();
     }
 
     private static CheckInput withSharedAuthority(CheckInput sound) throws IOException {
@@ -266,7 +272,9 @@ class SecurityReportTest {
 
     private static Misconfiguration with(String... manifests) {
         return sound ->
-                evidence(Map.of(), Stream.concat(SOUND.stream(), Stream.of(manifests)).toList());
+                evidence(
+                        Map.of(),
+                        Stream.concat(SECURE_OBJECTS.stream(), Stream.of(manifests)).toList());
     }
 
     private static Misconfiguration allowing(String group, String resource, String verb) {
@@ -274,8 +282,8 @@ class SecurityReportTest {
     }
 
     @Test
-    void aSoundClusterPassesEveryCheck() {
-        var report = SecurityReport.of(sound());
+    void aSecureClusterPassesEveryCheck() {
+        var report = SecurityReport.of(secure());
 
         assertThat(report.findings()).allMatch(each -> each.result() == Result.PASS);
         assertThat(report.findings())
@@ -287,13 +295,13 @@ class SecurityReportTest {
     }
 
     static Set<String> numbers() {
-        return FAULTS.keySet();
+        return MISCONFIGURATIONS.keySet();
     }
 
     @ParameterizedTest
     @MethodSource("numbers")
-    void findsItsFault(String number) throws IOException {
-        var report = SecurityReport.of(FAULTS.get(number).in(sound()));
+    void detectsItsMisconfiguration(String number) throws IOException {
+        var report = SecurityReport.of(MISCONFIGURATIONS.get(number).applyTo(secure()));
 
         var finding =
                 report.findings().stream()
@@ -306,14 +314,14 @@ class SecurityReportTest {
     }
 
     @Test
-    void everyCheckHasAFault() {
+    void everyCheckHasATestedMisconfiguration() {
         assertThat(SecurityReport.checks().map(SecurityCheck::number))
-                .containsExactlyInAnyOrderElementsOf(FAULTS.keySet());
+                .containsExactlyInAnyOrderElementsOf(MISCONFIGURATIONS.keySet());
     }
 
-    /** Nodes may be odd, and must not keep anybody from checking the others. */
+    /** A malformed Node must not prevent the other nodes from being checked. */
     @Test
-    void knocksAtNodesThatAreThere() {
+    void probesOnlyRealNodes() {
         String ready =
                 """
                 ---
@@ -336,15 +344,15 @@ class SecurityReportTest {
                 .containsExactly(new AgentEndpoint("n", URI.create("https://10.0.0.1:10250")));
     }
 
-    /** A server that goes on with the handshake is outdated; one that refuses it is not. */
+    /** A server is outdated if it continues the handshake, and not if it rejects it. */
     @Test
-    void knowsServersThatSpeakOutdatedTls() throws Exception {
+    void detectsServersThatAcceptOutdatedTls() throws Exception {
         assertThat(outdated(new byte[] {0x16, 3, 2, 0, 0})).isTrue();
         assertThat(outdated(new byte[] {0x15, 3, 1, 0, 2, 2, 70})).isFalse();
         assertThat(outdated(new byte[0])).isFalse();
     }
 
-    private static boolean outdated(byte[] answer) throws Exception {
+    private static boolean outdated(byte[] response) throws Exception {
         try (var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             var answering =
                     Thread.ofVirtual()
@@ -353,7 +361,7 @@ class SecurityReportTest {
                                     while (true) {
                                         try (var client = server.accept()) {
                                             client.getInputStream().read(new byte[512]);
-                                            client.getOutputStream().write(answer);
+                                            client.getOutputStream().write(response);
                                         }
                                     }
                                 } catch (IOException closed) {
@@ -361,7 +369,7 @@ class SecurityReportTest {
                                 }
                             });
             boolean takes =
-                    TlsProbe.takesOutdated((InetSocketAddress) server.getLocalSocketAddress());
+                    TlsProbe.acceptsOutdatedTls((InetSocketAddress) server.getLocalSocketAddress());
             server.close();
             answering.join();
             return takes;

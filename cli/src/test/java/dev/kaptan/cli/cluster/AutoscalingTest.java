@@ -1,11 +1,11 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.pki.TestCredentials;
-import dev.kaptan.runtime.memory.ContainerScript;
 import static dev.kaptan.cli.cluster.InMemoryCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.pki.TestCredentials;
+import dev.kaptan.runtime.memory.ContainerScript;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -21,11 +21,11 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** From the usage of containers to the size of their Deployment, through all services. */
+/** Tests autoscaling end to end, from container CPU usage to the Deployment's replica count. */
 @Tag("proof")
 class AutoscalingTest {
 
-    /** A Deployment whose Pods ask for so much CPU, and its autoscaler. */
+    /** A Deployment whose Pods request the given CPU, and its HorizontalPodAutoscaler. */
     private static final String SCALED =
             """
             apiVersion: apps/v1
@@ -81,9 +81,9 @@ class AutoscalingTest {
                 .getReplicas();
     }
 
-    /** A container that only seems to run uses a hundredth of a CPU: twice what it asks for. */
+    /** A simulated container uses 10m CPU, which is twice its request. */
     @Test
-    void aDeploymentGrowsWithItsLoadAndShrinksAgain() {
+    void scalesADeploymentUpAndDownWithItsLoad() {
         create(SCALED.formatted("default", "5m"));
         await("it has grown as far as it may", () -> replicas("default"), size -> size == 3);
         assertThat(client.raw("/apis/metrics.k8s.io/v1beta1/nodes")).contains("\"node-1\"");
@@ -117,7 +117,7 @@ class AutoscalingTest {
     }
 
     @Test
-    void aMetricsServerOfTheUsersDecidesWhileItIsRegistered() throws Exception {
+    void usesAnExternalMetricsServerWhileItIsRegistered() throws Exception {
         client.resource(
                         new NamespaceBuilder()
                                 .withNewMetadata()

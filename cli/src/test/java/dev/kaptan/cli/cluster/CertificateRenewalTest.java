@@ -1,8 +1,8 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.pki.TestCredentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.pki.TestCredentials;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,13 +14,13 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A cluster that runs for longer than its certificates are valid. */
+/** Tests a cluster that runs for longer than its certificates are valid. */
 class CertificateRenewalTest {
 
     @TempDir static Path directory;
 
     @Test
-    void aRunningClusterReplacesCertificatesThatEndSoon() throws Exception {
+    void aRunningClusterRenewsCertificatesThatExpireSoon() throws Exception {
         try (var cluster = LocalCluster.start(directory.resolve("data"), 1)) {
             var server = URI.create(cluster.options().server());
             var data = cluster.options().dataDirectory();
@@ -36,8 +36,10 @@ class CertificateRenewalTest {
             }
             var before = credentials.servedAt(server);
 
-            assertThat(cluster.ask("save any")).as("wakes the cluster up").startsWith("0\n");
-            assertThat(cluster.ask("save another"))
+            assertThat(cluster.sendRequest("save any"))
+                    .as("wakes the cluster up")
+                    .startsWith("0\n");
+            assertThat(cluster.sendRequest("save another"))
                     .as("after its services have started again")
                     .startsWith("0\n");
             var now = credentials.servedAt(server);

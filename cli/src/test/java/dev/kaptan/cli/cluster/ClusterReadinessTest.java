@@ -1,10 +1,10 @@
 package dev.kaptan.cli.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.cli.cluster.ClusterReadiness.NodeReport;
 import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.cli.supervisor.RestartHistory;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -39,28 +39,28 @@ class ClusterReadinessTest {
     }
 
     @Test
-    void aStartMayTakeLongerWhereOthersWantTheProcessors() {
+    void theTimeoutGrowsWithTheCpuLoad() {
         var usual = Duration.ofSeconds(90);
-        assertThat(ClusterReadiness.longest(-1, 2)).as("unknown").isEqualTo(usual);
-        assertThat(ClusterReadiness.longest(1.5, 2)).isEqualTo(usual);
-        assertThat(ClusterReadiness.longest(8, 2)).isEqualTo(usual.multipliedBy(4));
-        assertThat(ClusterReadiness.longest(400, 2)).isEqualTo(usual.multipliedBy(10));
+        assertThat(ClusterReadiness.timeoutForLoad(-1, 2)).as("unknown").isEqualTo(usual);
+        assertThat(ClusterReadiness.timeoutForLoad(1.5, 2)).isEqualTo(usual);
+        assertThat(ClusterReadiness.timeoutForLoad(8, 2)).isEqualTo(usual.multipliedBy(4));
+        assertThat(ClusterReadiness.timeoutForLoad(400, 2)).isEqualTo(usual.multipliedBy(10));
     }
 
     @Test
-    void whatAnEarlierRunHasSaidIsNoReport() {
+    void ignoresStatusFromAnEarlierRun() {
         assertThat(since(node("old", "True", "2025-12-31T23:59:59Z"))).isEmpty();
     }
 
-    /** Heartbeats have whole seconds, the start has not. */
+    /** Heartbeats have a resolution of one second, unlike the start time. */
     @Test
-    void aHeartbeatOfTheSameSecondIsOne() {
+    void aHeartbeatInTheSameSecondCounts() {
         assertThat(since(node("a", "True", "2026-01-01T00:00:00Z")))
                 .containsExactly(new NodeReport("a", true, "", false, ""));
     }
 
     @Test
-    void aNodeThatSaysWhyItIsNotReadyHasReported() {
+    void aNotReadyNodeWithAReasonHasReported() {
         assertThat(since(node("a", "False", "2026-01-01T00:00:05Z")))
                 .containsExactly(new NodeReport("a", false, "because", false, ""));
     }
@@ -95,15 +95,18 @@ class ClusterReadinessTest {
         assertThat(since(node)).as("up waits for the first attempt").isEmpty();
     }
 
-    /** Controllers on another machine write that a node is lost. */
+    /** Controllers on another host mark a lost node as Unknown. */
     @Test
-    void aNodeThatOthersSpeakOfHasNotReported() {
+    void aNodeMarkedUnknownHasNotReported() {
         assertThat(since(node("a", "Unknown", "2026-01-01T00:00:05Z"))).isEmpty();
     }
 
-    /** {@code up} ended with "0 of 1 nodes ready" while the node still got its range. */
+    /**
+     * Regression test: {@code up} printed "0 of 1 nodes ready" while the node's Pod CIDR was still
+     * being allocated.
+     */
     @Test
-    void aNodeWhosePodsHaveNoAddressesYetIsWaitedFor() {
+    void waitsForANodeWithoutAPodCidr() {
         var registered = node("a", "False", "2026-01-01T00:00:05Z");
         assertThat(ClusterReadiness.of(List.of(registered)).isSettled()).isTrue();
         registered
@@ -121,11 +124,11 @@ class ClusterReadinessTest {
         assertThat(since(registered.endStatus().build())).isEmpty();
     }
 
-    /** Or else somebody's Node would end every later start. */
+    /** Otherwise a Node created by a user would make every later start fail. */
     @Test
     void aNodeWithoutAStatusHasNotReported() {
-        var made = new NodeBuilder().withNewMetadata().withName("mine").endMetadata().build();
-        assertThat(since(made, node("a", "True", "2026-01-01T00:00:05Z")))
+        var created = new NodeBuilder().withNewMetadata().withName("mine").endMetadata().build();
+        assertThat(since(created, node("a", "True", "2026-01-01T00:00:05Z")))
                 .containsExactly(new NodeReport("a", true, "", false, ""));
     }
 }

@@ -12,32 +12,32 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Conformance tests on one cluster, several at a time, whose results are told one by one. */
+/** Runs conformance tests concurrently on one cluster, and reports each result separately. */
 public final class ConformanceRun {
 
     private final Map<String, Future<?>> results;
 
-    /** Begins with the first sentences. */
-    public ConformanceRun(KubernetesClient client, List<String> sentences, int atATime) {
+    /** Starts the tests in the given order. */
+    public ConformanceRun(KubernetesClient client, List<String> testNames, int parallelism) {
         var suite = new ConformanceSuite(client, "conformance");
-        var executor = Executors.newFixedThreadPool(atATime);
+        var executor = Executors.newFixedThreadPool(parallelism);
         results =
-                sentences.stream()
+                testNames.stream()
                         .collect(
                                 Collectors.toMap(
                                         Function.identity(),
-                                        sentence ->
+                                        testName ->
                                                 executor.submit(() -> {
-                                                    suite.run(sentence);
-                                                    return sentence;
+                                                    suite.run(testName);
+                                                    return testName;
                                                 })));
         executor.shutdown();
     }
 
-    /** Waits for a test, and fails as it has failed. */
-    public void require(String sentence) throws Throwable {
+    /** Waits for a test to finish and rethrows its failure. */
+    public void require(String testName) throws Throwable {
         try {
-            results.get(sentence).get();
+            results.get(testName).get();
         } catch (ExecutionException e) {
             throw e.getCause();
         }

@@ -16,19 +16,22 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Tests of Kubernetes' conformance list on all services in one JVM, several at a time. {@code
- * -Dkaptan.conformance=PATTERN} runs those whose names have a match, slow ones, too.
+ * Runs Kubernetes conformance tests concurrently against all services in one JVM. {@code
+ * -Dkaptan.conformance=PATTERN} runs the tests whose names match, including slow ones.
  */
 @Tag("proof")
 class ConformanceTest {
 
     /** Needs a second node. */
-    private static final Set<String> ELSEWHERE =
+    private static final Set<String> MULTI_NODE_TESTS =
             Set.of(
                     "[sig-architecture] Conformance Tests should have at least two untainted nodes"
                             + " [Conformance]");
 
-    /** Their mounts stay when the cluster stops while Pods still end: named ones run only. */
+    /**
+     * These tests run only when selected by name, because their mounts leak if the cluster stops
+     * while Pods are terminating.
+     */
     private static final Pattern MOUNTS =
             Pattern.compile(
                     "sig-storage] (ConfigMap|Secrets|Projected|Downward|EmptyDir|Subpath)|volume"
@@ -41,7 +44,7 @@ class ConformanceTest {
     @BeforeAll
     static void start() throws Exception {
         cluster = new InMemoryCluster(directory, new ShellScript());
-        run = new InMemoryConformanceRun(cluster, sentences());
+        run = new InMemoryConformanceRun(cluster, testNames());
     }
 
     @AfterAll
@@ -50,26 +53,30 @@ class ConformanceTest {
         cluster.close();
     }
 
-    /** Those that wait for the end of a namespace come before hundreds of others end. */
-    static List<String> sentences() {
-        String wanted = System.getProperty("kaptan.conformance", "");
-        var match = Pattern.compile(wanted);
+    /**
+     * Tests that wait for a namespace deletion run first, before hundreds of other namespaces are
+     * terminating.
+     */
+    static List<String> testNames() {
+        String desired = System.getProperty("kaptan.conformance", "");
+        var match = Pattern.compile(desired);
         var all =
-                wanted.isEmpty()
-                        ? ConformanceSuite.quickSentences().stream()
+                desired.isEmpty()
+                        ? ConformanceSuite.quickTestNames().stream()
                                 .filter(each -> !MOUNTS.matcher(each).find())
                                 .toList()
-                        : ConformanceSuite.sentences().stream()
-                                .filter(each -> !ConformanceSuite.containerSentences().contains(each))
+                        : ConformanceSuite.testNames().stream()
+                                .filter(each ->
+                                        !ConformanceSuite.containerTestNames().contains(each))
                                 .toList();
         return all.stream()
-                .filter(each -> match.matcher(each).find() && !ELSEWHERE.contains(each))
+                .filter(each -> match.matcher(each).find() && !MULTI_NODE_TESTS.contains(each))
                 .sorted(Comparator.comparing(each -> !each.contains("namespace is deleted")))
                 .toList();
     }
 
     @ParameterizedTest
-    @MethodSource("sentences")
+    @MethodSource("testNames")
     void passes(String sentence) throws Throwable {
         run.requirePassed(sentence);
     }

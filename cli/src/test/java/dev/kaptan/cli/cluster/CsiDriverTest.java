@@ -1,14 +1,14 @@
 package dev.kaptan.cli.cluster;
 
+import static dev.kaptan.cli.cluster.InMemoryCluster.await;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.csi.api.Csi.NodeExpandVolumeRequest;
 import dev.kaptan.csi.api.Csi.NodeStageVolumeRequest;
 import dev.kaptan.csi.driver.FakeCsiDriver;
 import dev.kaptan.csi.driver.FakeCsiNodeService;
 import dev.kaptan.runtime.memory.ContainerScript;
-import static dev.kaptan.cli.cluster.InMemoryCluster.await;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -32,7 +32,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** A CSI driver in a whole cluster. The test does the work of the driver's sidecars. */
+/** Tests a CSI driver end to end. The test acts as the driver's sidecars. */
 @Tag("proof")
 class CsiDriverTest {
     private static final String NAME = "directory.example";
@@ -50,7 +50,7 @@ class CsiDriverTest {
         var kubelet = directory.resolve("nodes/node-1/kubelet");
         volumes = new FakeCsiNodeService("id-1", kubelet, directory.resolve("disks"), false);
         driver = new FakeCsiDriver(NAME, kubelet, volumes.limitedTo(1)).start();
-        assertThat(driver.registered().getPluginRegistered()).isTrue();
+        assertThat(driver.awaitRegistrationStatus().getPluginRegistered()).isTrue();
         apply(
                 """
                 apiVersion: storage.k8s.io/v1
@@ -128,7 +128,7 @@ class CsiDriverTest {
                 .toList();
     }
 
-    /** As external-provisioner does it, which waits for these two annotations. */
+    /** Acts as external-provisioner, which waits for these two annotations. */
     private static void provision(String name) {
         var claim =
                 await(
@@ -168,13 +168,13 @@ class CsiDriverTest {
                 .orElse(null);
     }
 
-    /** As external-attacher does it. */
+    /** Acts as external-attacher. */
     private static void attach(String volume) {
-        var wanted = await("it is to be attached", () -> attachment(volume), Objects::nonNull);
-        assertThat(wanted.getSpec().getAttacher()).isEqualTo(NAME);
+        var desired = await("it is to be attached", () -> attachment(volume), Objects::nonNull);
+        assertThat(desired.getSpec().getAttacher()).isEqualTo(NAME);
         var done =
                 client.resource(
-                                new VolumeAttachmentBuilder(wanted)
+                                new VolumeAttachmentBuilder(desired)
                                         .withNewStatus()
                                         .withAttached(true)
                                         .addToAttachmentMetadata("device", "sdx")
@@ -192,7 +192,7 @@ class CsiDriverTest {
     }
 
     @Test
-    void aClaimGetsItsVolumeFromADriverAndKeepsItOverPods() throws Exception {
+    void aDriverProvisionsAVolumeThatOutlivesItsPods() throws Exception {
         claim("c");
         pod("first", "c");
         provision("c");
@@ -206,7 +206,7 @@ class CsiDriverTest {
                 "its user hears of it",
                 () -> events("first"),
                 all -> all.contains("SuccessfulAttachVolume"));
-        assertThat(volumes.asked(NodeStageVolumeRequest.class).getFirst().getPublishContextMap())
+        assertThat(volumes.requests(NodeStageVolumeRequest.class).getFirst().getPublishContextMap())
                 .containsEntry("device", "sdx");
         Files.writeString(volumes.directory("h-c").resolve("f"), "kept");
 
@@ -230,14 +230,14 @@ class CsiDriverTest {
         pod("third", "c");
         attach("pv-c");
         found("third", "Running");
-        assertThat(volumes.asked(NodeExpandVolumeRequest.class)).hasSize(1);
+        assertThat(volumes.requests(NodeExpandVolumeRequest.class)).hasSize(1);
         assertThat(found("c").getStatus().getCapacity())
                 .containsEntry("storage", new Quantity("2Gi"));
         assertThat(volumes.directory("h-c").resolve("f")).hasContent("kept");
         delete("third");
     }
 
-    /** The user asks for more, and external-resizer has done its part. */
+    /** Requests more storage and acts as external-resizer. */
     private static void expand(String name) {
         client.persistentVolumeClaims()
                 .inNamespace("default")

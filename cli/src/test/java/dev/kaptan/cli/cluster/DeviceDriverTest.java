@@ -1,13 +1,13 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.dra.driver.FakeDraDriver;
-import dev.kaptan.dra.driver.FakeDraService;
-import dev.kaptan.runtime.EnvironmentVariable;
-import dev.kaptan.runtime.memory.SimulatedBehavior;
 import static dev.kaptan.cli.cluster.InMemoryCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.dra.driver.FakeDraDriver;
+import dev.kaptan.dra.driver.FakeDraService;
+import dev.kaptan.runtime.EnvironmentVariable;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A driver of devices in a whole cluster, from a template to what a container sees. */
+/** Tests a DRA driver end to end, from a ResourceClaimTemplate to the container's environment. */
 @Tag("proof")
 class DeviceDriverTest {
     private static final String NAME = "variable.example";
@@ -56,7 +56,7 @@ class DeviceDriverTest {
         devices = new FakeDraService(cdi);
         var kubelet = directory.resolve("nodes/node-1/kubelet");
         driver = new FakeDraDriver(NAME, "v1.DRAPlugin", kubelet, devices).start();
-        assertThat(driver.registered().getPluginRegistered()).isTrue();
+        assertThat(driver.awaitRegistrationStatus().getPluginRegistered()).isTrue();
     }
 
     @AfterEach
@@ -90,15 +90,15 @@ class DeviceDriverTest {
                 spec: {spec: {devices: {requests: [{name: r, exactly: {deviceClassName: variables}}]}}}
                 """);
         pod("first");
-        var claim = runs("first");
+        var claim = awaitRunning("first");
         pod("second");
         client.pods().inNamespace("default").withName("first").delete();
-        var other = runs("second");
+        var other = awaitRunning("second");
         assertThat(devices.calls())
                 .containsSubsequence("prepare " + claim, "unprepare " + claim, "prepare " + other);
         client.pods().inNamespace("default").withName("second").delete();
         await("nothing is left", this::claims, List::isEmpty);
-        assertThat(devices.ready()).isEmpty();
+        assertThat(devices.preparedSpecs()).isEmpty();
     }
 
     private void apply(String yaml) {
@@ -119,8 +119,8 @@ class DeviceDriverTest {
                         .replace("NAME", name));
     }
 
-    /** Waits until it does, and returns the name of its claim. */
-    private String runs(String pod) {
+    /** Waits until the Pod is running, and returns the name of its ResourceClaim. */
+    private String awaitRunning(String pod) {
         var running =
                 await(
                         pod + " runs",

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 import javax.net.ssl.SSLContext;
 
-/** A metrics server of the test's own, for which all Pods use the same. */
+/** A fake metrics server that reports the same usage for all Pods. */
 final class FakeMetricsServer implements AutoCloseable {
     private static final String BASE = "/apis/metrics.k8s.io/v1beta1";
 
@@ -34,11 +34,14 @@ final class FakeMetricsServer implements AutoCloseable {
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", exchange -> respond(exchange, 404, "{}"));
-        server.createContext(BASE, this::answer);
+        server.createContext(BASE, this::handle);
         server.start();
     }
 
-    /** The APIService of metrics-server's manifest; its Service leads to this server. */
+    /**
+     * Returns the APIService from metrics-server's manifest, with a Service that points to this
+     * server.
+     */
     String registration() {
         return """
         apiVersion: v1
@@ -60,7 +63,7 @@ final class FakeMetricsServer implements AutoCloseable {
                 .formatted(server.getAddress().getPort());
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         var parts = exchange.getRequestURI().getPath().substring(BASE.length()).split("/");
         respond(exchange, 200, parts.length == 4 ? pods(parts[2]) : resources());
     }

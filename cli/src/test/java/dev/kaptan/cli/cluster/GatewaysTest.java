@@ -1,10 +1,10 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.runtime.memory.ContainerScript;
 import static dev.kaptan.cli.cluster.InMemoryCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.memory.ContainerScript;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -28,20 +28,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** What Gateways get from controllers, through the API. */
+/** Tests, through the API, how the controllers handle Gateways. */
 @Tag("proof")
 class GatewaysTest {
 
     @Test
-    void aGatewayGetsAnAddressAndItsRoutesAreToldWhatBecomesOfThem(@TempDir Path directory)
-            throws Exception {
+    void aGatewayGetsAnAddressAndItsRoutesGetAStatus(@TempDir Path directory) throws Exception {
         try (var cluster = new InMemoryCluster(directory, ContainerScript.runningForever())) {
             var client = cluster.client();
             await(
                     "the class",
                     () -> classOf(client),
                     each -> each != null && each.getStatus() != null);
-            replaceDefinition(client);
+            replaceCrd(client);
 
             create(
                     client,
@@ -69,7 +68,7 @@ class GatewaysTest {
                             "an address and a route",
                             gateways::get,
                             each ->
-                                    holds(each.getStatus().getConditions(), "Programmed")
+                                    hasCondition(each.getStatus().getConditions(), "Programmed")
                                             && each.getStatus()
                                                             .getListeners()
                                                             .getFirst()
@@ -86,10 +85,10 @@ class GatewaysTest {
                                     .getIp());
             var routes = client.resources(HTTPRoute.class).inNamespace("default").withName("r");
             var parent = routes.get().getStatus().getParents().getFirst();
-            assertThat(holds(parent.getConditions(), "Accepted")).isTrue();
-            assertThat(holds(parent.getConditions(), "ResolvedRefs")).isFalse();
+            assertThat(hasCondition(parent.getConditions(), "Accepted")).isTrue();
+            assertThat(hasCondition(parent.getConditions(), "ResolvedRefs")).isFalse();
 
-            assertThat(whatIsSaidOfAMissingCertificate(client)).containsOnly("False");
+            assertThat(resolvedRefsForMissingCertificate(client)).containsOnly("False");
 
             var gone = gateways.delete();
             await("the end of the Service", services::get, Objects::isNull);
@@ -97,11 +96,14 @@ class GatewaysTest {
         }
     }
 
-    /** The first listener's {@code ResolvedRefs}, until the Gateway has an address. */
-    private static List<String> whatIsSaidOfAMissingCertificate(KubernetesClient client)
+    /**
+     * Collects the first listener's {@code ResolvedRefs} condition until the Gateway has an
+     * address.
+     */
+    private static List<String> resolvedRefsForMissingCertificate(KubernetesClient client)
             throws Exception {
-        var said = new CopyOnWriteArrayList<String>();
-        var told = new CountDownLatch(1);
+        var output = new CopyOnWriteArrayList<String>();
+        var reported = new CountDownLatch(1);
         try (var watch =
                 client.resources(Gateway.class)
                         .inNamespace("default")
@@ -119,10 +121,10 @@ class GatewaysTest {
                                                     .stream()
                                                     .filter(each ->
                                                             each.getType().equals("ResolvedRefs"))
-                                                    .forEach(each -> said.add(each.getStatus()));
+                                                    .forEach(each -> output.add(each.getStatus()));
                                         }
                                         if (status != null && !status.getAddresses().isEmpty()) {
-                                            told.countDown();
+                                            reported.countDown();
                                         }
                                     }
 
@@ -143,9 +145,9 @@ class GatewaysTest {
                           protocol: HTTPS
                           tls: {certificateRefs: [{name: none}]}
                     """);
-            assertThat(told.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(reported.await(1, TimeUnit.MINUTES)).isTrue();
         }
-        return said;
+        return output;
     }
 
     private static GatewayClass classOf(KubernetesClient client) {
@@ -159,8 +161,11 @@ class GatewaysTest {
                 : client.resources(GatewayClass.class).withName("kaptan").get();
     }
 
-    /** As {@code kubectl apply --server-side} does with the file of another release. */
-    private static void replaceDefinition(KubernetesClient client) {
+    /**
+     * Replaces the CRD as {@code kubectl apply --server-side} does with the manifest of another
+     * release.
+     */
+    private static void replaceCrd(KubernetesClient client) {
         var there =
                 client.apiextensions()
                         .v1()
@@ -185,10 +190,10 @@ class GatewaysTest {
 
     private static void create(KubernetesClient client, String yaml) {
         HasMetadata object = Serialization.unmarshal(yaml);
-        var made = client.resource(object).create();
+        var created = client.resource(object).create();
     }
 
-    private static boolean holds(List<Condition> conditions, String type) {
+    private static boolean hasCondition(List<Condition> conditions, String type) {
         return conditions.stream()
                 .anyMatch(each -> each.getType().equals(type) && each.getStatus().equals("True"));
     }

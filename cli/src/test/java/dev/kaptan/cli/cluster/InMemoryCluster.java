@@ -34,9 +34,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** All services of a cluster in the test's own JVM, with containers that only seem to run. */
+/** Runs all services of a cluster in the test's JVM, with simulated containers. */
 public final class InMemoryCluster implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final ServiceArguments arguments;
     private final InMemoryContainerRuntime runtime;
@@ -45,47 +45,52 @@ public final class InMemoryCluster implements AutoCloseable {
     private ConfigurableApplicationContext agent;
 
     /**
-     * Starts a cluster, and returns when it takes Pods.
+     * Starts a cluster, and returns once it accepts Pods.
      *
-     * @param script what containers do
+     * @param script the behavior of the containers
      */
     public InMemoryCluster(Path directory, ContainerScript script) throws Exception {
         this(directory, script, (server, kubeconfig) -> {});
     }
 
-    /** Writes what controllers, scheduler and node find when they start. */
+    /** Creates objects before the controllers, the scheduler and the node start. */
     public interface DataSeeder {
 
         /**
-         * @param kubeconfig the administrator's
+         * @param kubeconfig the admin kubeconfig
          */
-        void fill(URI server, Path kubeconfig) throws Exception;
+        void seed(URI server, Path kubeconfig) throws Exception;
     }
 
-    /** Starts what decides on an API server that answers: controllers and a scheduler. */
+    /** Starts the controllers and a scheduler once the API server responds. */
     interface ControllersAndScheduler {
         List<AutoCloseable> start(ServiceArguments arguments) throws Exception;
     }
 
     /** Starts a cluster whose API server has objects before the other services start. */
-    public InMemoryCluster(Path directory, ContainerScript script, DataSeeder filling) throws Exception {
-        this(directory, script, filling, InMemoryCluster::deciders);
+    public InMemoryCluster(Path directory, ContainerScript script, DataSeeder seeder)
+            throws Exception {
+        this(directory, script, seeder, InMemoryCluster::startControllersAndScheduler);
     }
 
-    /** Kaptan's own. */
-    static List<AutoCloseable> deciders(ServiceArguments arguments) {
+    /** Starts Kaptan's controllers and scheduler. */
+    static List<AutoCloseable> startControllersAndScheduler(ServiceArguments arguments) {
         return List.of(
                 ControllerApplication.start(arguments.controllers()),
                 SchedulerApplication.start(arguments.scheduler()));
     }
 
-    InMemoryCluster(Path directory, ContainerScript script, DataSeeder filling, ControllersAndScheduler deciders)
+    InMemoryCluster(
+            Path directory,
+            ContainerScript script,
+            DataSeeder seeder,
+            ControllersAndScheduler controllersAndScheduler)
             throws Exception {
         this(
                 directory,
                 script,
-                filling,
-                deciders,
+                seeder,
+                controllersAndScheduler,
                 arguments -> GatewayApplication.start(arguments.gateway()));
     }
 
@@ -95,7 +100,11 @@ public final class InMemoryCluster implements AutoCloseable {
     }
 
     InMemoryCluster(
-            Path directory, ContainerScript script, DataSeeder filling, ControllersAndScheduler deciders, ApiServerStarter apiServer)
+            Path directory,
+            ContainerScript script,
+            DataSeeder seeder,
+            ControllersAndScheduler controllersAndScheduler,
+            ApiServerStarter apiServer)
             throws Exception {
         var ports = FreePorts.find(1);
         var options =
@@ -106,7 +115,7 @@ public final class InMemoryCluster implements AutoCloseable {
                         1,
                         1,
                         new NodeEngine.Docker("unix:///unused.sock"),
-                        ServiceNetwork.USUAL,
+                        ServiceNetwork.DEFAULT,
                         null);
         var pki = new ClusterPki(options.dataDirectory(), Clock.systemUTC());
         pki.ensure(
@@ -114,21 +123,23 @@ public final class InMemoryCluster implements AutoCloseable {
                         options.server(),
                         options.server(),
                         List.of(ClusterOptions.LOOPBACK, "localhost"),
-                        ServiceNetwork.USUAL.api(),
-                        List.of(new CertificateSubjects.Node("node-1", List.of(ClusterOptions.LOOPBACK)))));
+                        ServiceNetwork.DEFAULT.apiIp(),
+                        List.of(
+                                new CertificateSubjects.Node(
+                                        "node-1", List.of(ClusterOptions.LOOPBACK)))));
         arguments = new ServiceArguments(options, pki);
         runtime = new InMemoryContainerRuntime(Clock.systemUTC(), script);
         running.push(StandaloneCluster.startStore(options, pki));
         running.push(apiServer.start(arguments));
         client = ApiClients.client(pki.kubeconfig("kubeconfig"));
-        await("an API server", this::answers, ready -> ready);
-        filling.fill(server(), kubeconfig());
-        deciders.start(arguments).forEach(running::push);
+        await("an API server", this::isApiReady, ready -> ready);
+        seeder.seed(server(), kubeconfig());
+        controllersAndScheduler.start(arguments).forEach(running::push);
         agent = startAgent();
-        await("a node and an account for Pods", this::takesPods, ready -> ready);
+        await("a node and an account for Pods", this::acceptsPods, ready -> ready);
     }
 
-    private boolean answers() {
+    private boolean isApiReady() {
         try {
             return client.raw("/readyz") != null;
         } catch (KubernetesClientException notYet) {
@@ -136,8 +147,8 @@ public final class InMemoryCluster implements AutoCloseable {
         }
     }
 
-    /** A busy machine may answer too late; the next look decides. */
-    private boolean takesPods() {
+    /** A request may time out on a busy host; the next poll retries. */
+    private boolean acceptsPods() {
         try {
             return client.nodes().withName("node-1").get() != null
                     && client.serviceAccounts().inNamespace("default").withName("default").get()
@@ -147,7 +158,7 @@ public final class InMemoryCluster implements AutoCloseable {
         }
     }
 
-    /** Without the service proxy, which would write rules for the whole machine. */
+    /** Starts the agent without the service proxy, which would write host-wide rules. */
     private ConfigurableApplicationContext startAgent() {
         var application = ServiceDefaults.application(AgentConfiguration.class, "agent", 0);
         application.addInitializers(context ->
@@ -182,19 +193,19 @@ public final class InMemoryCluster implements AutoCloseable {
         return URI.create(arguments.options().server());
     }
 
-    /** The administrator's. */
+    /** Returns the admin kubeconfig. */
     public Path kubeconfig() {
         return arguments.pki().kubeconfig("kubeconfig");
     }
 
-    /** Looks until it sees what it waits for; where an answer is too late the next look decides. */
-    public static <T> T await(String what, Supplier<T> look, Predicate<T> wanted) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    /** Polls until the value satisfies the condition. A request that times out is retried. */
+    public static <T> T await(String what, Supplier<T> probe, Predicate<T> condition) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             Object seen;
             try {
-                T found = look.get();
-                if (wanted.test(found)) {
+                T found = probe.get();
+                if (condition.test(found)) {
                     return found;
                 }
                 seen = found;

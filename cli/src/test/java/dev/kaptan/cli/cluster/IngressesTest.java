@@ -1,10 +1,10 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.runtime.memory.ContainerScript;
 import static dev.kaptan.cli.cluster.InMemoryCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.memory.ContainerScript;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
@@ -16,12 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** What an Ingress gets from admission and controllers, through the API. */
+/** Tests, through the API, how admission and the controllers handle an Ingress. */
 @Tag("proof")
 class IngressesTest {
 
     @Test
-    void anIngressGetsItsClassAndTheAddressThatAllShare(@TempDir Path directory) throws Exception {
+    void anIngressGetsItsClassAndTheSharedAddress(@TempDir Path directory) throws Exception {
         try (var cluster = new InMemoryCluster(directory, ContainerScript.runningForever())) {
             var client = cluster.client();
             await(

@@ -1,5 +1,8 @@
 package dev.kaptan.cli.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.cli.join.BootstrapResources;
 import dev.kaptan.cli.join.CaCertHash;
 import dev.kaptan.cli.join.JoinException;
@@ -10,9 +13,6 @@ import dev.kaptan.cli.pki.NodeCredentials;
 import dev.kaptan.cli.pki.NodeCredentials.CertificateUsage;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.service.bootstrap.BootstrapToken;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestConditionBuilder;
 
@@ -30,7 +30,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** How a joining machine and its cluster prove themselves, and what is refused. */
+/**
+ * Tests mutual authentication between a joining node and its cluster, and the cases that are
+ * rejected.
+ */
 @Tag("proof")
 class JoinTest {
 
@@ -41,10 +44,11 @@ class JoinTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new InMemoryCluster(directory.resolve("cluster"), ContainerScript.runningForever());
+        cluster =
+                new InMemoryCluster(directory.resolve("cluster"), ContainerScript.runningForever());
         ca = Files.readString(directory.resolve("cluster/pki/ca.crt"));
         objects = new BootstrapResources(cluster.client());
-        objects.open(cluster.server().toString(), ca, "10.244.0.0/16", "10.96.0.0/16");
+        objects.enableJoin(cluster.server().toString(), ca, "10.244.0.0/16", "10.96.0.0/16");
     }
 
     @AfterAll
@@ -52,9 +56,9 @@ class JoinTest {
         cluster.close();
     }
 
-    /** Returns once the cluster has signed for it. */
-    private static BootstrapToken token(Duration life) {
-        var token = objects.create(life, Instant.now(), new SecureRandom());
+    /** Creates a token and waits until cluster-info is signed for it. */
+    private static BootstrapToken token(Duration ttl) {
+        var token = objects.create(ttl, Instant.now(), new SecureRandom());
         InMemoryCluster.await(
                 "a signature by " + token,
                 () ->
@@ -73,7 +77,7 @@ class JoinTest {
     }
 
     @Test
-    void aTokenAndAHashProveTheCluster() throws InterruptedException {
+    void aTokenAndACaHashAuthenticateTheCluster() throws InterruptedException {
         var token = token(Duration.ofHours(1));
         assertThat(discovery(token, CaCertHash.of(ca).text()).certificateAuthority()).isEqualTo(ca);
         assertThatThrownBy(
@@ -82,7 +86,7 @@ class JoinTest {
                 .hasMessageContaining("do not join it");
         var forged = new BootstrapToken(token.id(), "0123456789abcdef");
         assertThatThrownBy(() -> discovery(forged, CaCertHash.of(ca).text()).certificateAuthority())
-                .hasMessageContaining("is wrong behind its dot");
+                .hasMessageContaining("the secret part of the token");
     }
 
     @Test
@@ -104,41 +108,47 @@ class JoinTest {
                 () -> {
                     try {
                         return late.certificateAuthority();
-                    } catch (JoinException refused) {
-                        return refused.getMessage();
+                    } catch (JoinException rejected) {
+                        return rejected.getMessage();
                     } catch (InterruptedException e) {
                         throw new AssertionError(e);
                     }
                 },
-                answer -> answer.contains("or it has expired: ./kaptan token create"));
+                response -> response.contains("or has expired: run ./kaptan token create"));
     }
 
-    /** Whoever may run Pods on a machine of his own must not get the keys of all. */
+    /** A user who may join a worker node must not get the keys of the whole cluster. */
     @Test
-    void onlyATokenForItGetsTheKeysOfTheControlPlane() throws Exception {
+    void onlyAControlPlaneTokenGetsTheControlPlaneKeys() throws Exception {
         var random = new SecureRandom();
         var key = ControlPlaneKeys.newKey(random);
         var keys = ControlPlaneKeys.read(directory.resolve("cluster"));
         var members = List.of(URI.create("https://192.0.2.1:2379"));
         var invited = token(Duration.ofHours(1));
-        objects.share(invited, keys.seal(key, random), "kaptan", members);
+        objects.uploadKeys(invited, keys.seal(key, random), "kaptan", members);
         var hash = CaCertHash.of(ca);
-        var joining = new NodeJoiner(directory.resolve("plane"), cluster.server(), "second");
+        var nodeJoiner = new NodeJoiner(directory.resolve("plane"), cluster.server(), "second");
 
-        var invitation = joining.invitation(invited, hash, key);
+        var invitation = nodeJoiner.fetchControlPlaneData(invited, hash, key);
         assertThat(invitation.keys()).isEqualTo(keys);
         assertThat(invitation.plane().others()).isEqualTo(members);
         assertThat(invitation.plane().joining()).isTrue();
 
-        assertThatThrownBy(() -> joining.invitation(invited, hash, ControlPlaneKeys.newKey(random)))
-                .hasMessageContaining("does not belong to this --token");
-        assertThatThrownBy(() -> joining.invitation(token(Duration.ofHours(1)), hash, key))
+        assertThatThrownBy(() ->
+                        nodeJoiner.fetchControlPlaneData(
+                                invited, hash, ControlPlaneKeys.newKey(random)))
+                .hasMessageContaining("does not match this --token");
+        assertThatThrownBy(() ->
+                        nodeJoiner.fetchControlPlaneData(token(Duration.ofHours(1)), hash, key))
                 .isInstanceOf(JoinException.class)
-                .hasMessageContaining("as a node alone");
+                .hasMessageContaining("can only join a worker node");
         assertThat(directory.resolve("plane/pki/ca.crt")).doesNotExist();
     }
 
-    /** As people do: the cluster does not by itself, as another node has the same address. */
+    /**
+     * Approves the request manually; it is not auto-approved, because another node has the same
+     * address.
+     */
     private static void approveServing() {
         var requests = cluster.client().certificates().v1().certificateSigningRequests();
         try {
@@ -163,7 +173,7 @@ class JoinTest {
     }
 
     @Test
-    void aNodeGetsNewCertificatesInTheLastMonthAndWorksOnWithoutThem() throws Exception {
+    void aNodeRenewsCertificatesInTheLastMonthAndKeepsWorkingIfThatFails() throws Exception {
         var person = Thread.ofVirtual().start(JoinTest::approveServing);
         try {
             renewsAndWorksOn();
@@ -195,7 +205,7 @@ class JoinTest {
     }
 
     @Test
-    void aNameThatIsTakenIsRefused() {
+    void rejectsANodeNameThatIsInUse() {
         var token = token(Duration.ofHours(1));
         InMemoryCluster.await(
                 "node-1 is ready",
@@ -212,10 +222,11 @@ class JoinTest {
     }
 
     @Test
-    void aServerThatDoesNotAnswerIsNamed() {
+    void namesAnUnreachableServerInTheError() {
         var token = new BootstrapToken("abcdef", "0123456789abcdef");
-        var nobody = new TokenDiscovery(URI.create("https://127.0.0.1:1"), token, CaCertHash.of(ca));
+        var nobody =
+                new TokenDiscovery(URI.create("https://127.0.0.1:1"), token, CaCertHash.of(ca));
         assertThatThrownBy(nobody::certificateAuthority)
-                .hasMessageContaining("https://127.0.0.1:1 does not answer");
+                .hasMessageContaining("https://127.0.0.1:1 does not respond");
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.cli.command.LeaveCommand;
 import dev.kaptan.cli.command.RestoreCommand;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
@@ -9,8 +11,6 @@ import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.mvcc.StoreSnapshot;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,24 +25,27 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** No machine acts as the last one of a control plane while others may live. */
+/**
+ * Tests that a node does not act as the last control plane node while others may still be running.
+ */
 class LastControlPlaneNodeTest {
 
     private static final ControlPlaneConfig ALONE =
-            new ControlPlaneConfig("127.0.0.1", 6443, null, "10.244.0.0/16", "old", List.of(), false);
+            new ControlPlaneConfig(
+                    "127.0.0.1", 6443, null, "10.244.0.0/16", "old", List.of(), false);
 
     @TempDir Path directory;
 
-    private int run(Object command, String... words) {
+    private int run(Object command, String... args) {
         var line = new CommandLine(command);
         return line.execute(
-                Stream.concat(Stream.of("--data-dir", directory.toString()), Stream.of(words))
+                Stream.concat(Stream.of("--data-dir", directory.toString()), Stream.of(args))
                         .toArray(String[]::new));
     }
 
-    /** It was killed, and others may have joined since its last look. */
+    /** The node was killed, and others may have joined since it last saved the member list. */
     @Test
-    void aMachineLeavesWithoutAWordOnlyWhereItKnowsThatNobodyIsThere() throws IOException {
+    void skipsMemberRemovalOnlyWhenNoOtherMemberCanExist() throws IOException {
         new ClusterPki(directory, Clock.systemUTC())
                 .ensure(
                         new CertificateSubjects(
@@ -59,9 +62,9 @@ class LastControlPlaneNodeTest {
         assertThat(run(new LeaveCommand(), "--state-port", "" + free)).isZero();
     }
 
-    /** The others would go on, and there would be two clusters of one name. */
+    /** The other nodes would keep running, leaving two clusters with the same name. */
     @Test
-    void aBackupIsRestoredOnlyWhereNoOtherMachineIsLeft() throws IOException {
+    void restoresABackupOnlyWhenNoOtherNodeIsLeft() throws IOException {
         DataDirectoryMarker.claim(directory);
         var backup = directory.resolve("backup");
         try (var out = Files.newOutputStream(backup)) {

@@ -19,12 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What {@code ./kaptan up --engine simulated} starts, within the test's JVM. It can be stopped and
- * started again on its data directory.
+ * Runs the equivalent of {@code ./kaptan up --engine simulated} in the test's JVM. It can be
+ * stopped and restarted on the same data directory.
  */
 public final class LocalCluster implements AutoCloseable {
 
-    private static final long PATIENCE_SECONDS = 900;
+    private static final long TIMEOUT_SECONDS = 900;
 
     private final ClusterOptions options;
     private ClusterProcess process;
@@ -47,7 +47,7 @@ public final class LocalCluster implements AutoCloseable {
                         1,
                         nodes,
                         EngineSelector.of(directory, "simulated"),
-                        ServiceNetwork.USUAL,
+                        ServiceNetwork.DEFAULT,
                         null));
     }
 
@@ -67,12 +67,12 @@ public final class LocalCluster implements AutoCloseable {
                             }
                         },
                         task -> Thread.ofPlatform().name("local-cluster").start(task));
-        ready.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        ready.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         client = ApiClients.client(options.dataDirectory().resolve("kubeconfig"));
         InMemoryCluster.await("ready nodes", this::readyNodes, count -> count == options.nodes());
     }
 
-    /** A busy machine may answer too late; the next look decides. */
+    /** A request may time out on a busy host; the next poll retries. */
     private int readyNodes() {
         try {
             return (int)
@@ -89,19 +89,19 @@ public final class LocalCluster implements AutoCloseable {
     public void stop() throws Exception {
         client.close();
         process.stop();
-        ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Hands over a request as the launcher does; returns the answer. */
-    public String ask(String request) throws IOException {
+    /** Sends a request as the launcher does, and returns the response. */
+    public String sendRequest(String request) throws IOException {
         var run = options.dataDirectory().resolve("run");
         var id = request.replaceAll("\\W", "-") + "-" + System.nanoTime();
-        var answer = run.resolve("answer-" + id);
+        var response = run.resolve("answer-" + id);
         Files.writeString(run.resolve("new-" + id), request + "\n");
         Files.move(run.resolve("new-" + id), run.resolve("request-" + id));
         Signal.raise(new Signal(LauncherRequests.SIGNAL));
-        InMemoryCluster.await(request, () -> Files.exists(answer), there -> there);
-        return Files.readString(answer);
+        InMemoryCluster.await(request, () -> Files.exists(response), there -> there);
+        return Files.readString(response);
     }
 
     public KubernetesClient client() {

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.manifests.ManifestReconciler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cli.manifests.ManifestReconciler;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** A cluster that follows a folder of manifests, and what people do to such folders. */
+/** Tests that a cluster stays in sync with a manifest directory as users change it. */
 class ManifestDirectoryTest {
 
     @TempDir static Path directory;
@@ -43,8 +43,8 @@ class ManifestDirectoryTest {
         return new ManifestsOption(cluster.options().dataDirectory());
     }
 
-    private ManifestReconciler keeper(Path wanted) throws Exception {
-        var keeper = Objects.requireNonNull(choice().keeper(wanted));
+    private ManifestReconciler keeper(Path desired) throws Exception {
+        var keeper = Objects.requireNonNull(choice().keeper(desired));
         keeper.start();
         return keeper;
     }
@@ -79,11 +79,11 @@ class ManifestDirectoryTest {
     }
 
     @Test
-    void filesAreAppliedFollowedAndPrunedAcrossStarts() throws Exception {
+    void filesAreAppliedUpdatedAndPrunedAcrossRestarts() throws Exception {
         write("a.yaml", map("team", "one", "1") + map("team", "two", "1"));
         write("b.yaml", "{apiVersion: v1, kind: Namespace, metadata: {name: team}}");
         try (var keeper = keeper(folder)) {
-            assertThat(choice().reported()).containsExactly("3 objects of " + folder);
+            assertThat(choice().lastReport()).containsExactly("3 objects from " + folder);
             assertThat(value("team", "two")).isEqualTo("1");
 
             write("a.yaml", map("team", "one", "2"));
@@ -101,7 +101,7 @@ class ManifestDirectoryTest {
     }
 
     @Test
-    void mistakesAreNamedByFileAndLineAndStopNothingElse() throws Exception {
+    void errorsAreReportedByFileAndLineAndBlockNothingElse() throws Exception {
         write("a.yaml", map("default", "kept", "1"));
         try (var first = keeper(folder)) {
             assertThat(value("default", "kept")).isEqualTo("1");
@@ -132,9 +132,11 @@ class ManifestDirectoryTest {
         try (var keeper = keeper(folder)) {
             assertThat(value("default", "after")).isEqualTo("1");
             assertThat(value("default", "kept")).as("of a file that cannot be read").isEqualTo("1");
-            assertThat(choice().reported())
+            assertThat(choice().lastReport())
                     .hasSize(7)
-                    .anyMatch(line -> line.startsWith("b.yaml:15: an object of a folder needs"))
+                    .anyMatch(line ->
+                            line.startsWith(
+                                    "b.yaml:15: an object in a manifest directory must have"))
                     .anyMatch(line -> line.startsWith("a.yaml:7: "))
                     .anyMatch(line -> line.startsWith("b.yaml:7: ") && line.contains("tragetPort"))
                     .contains(
@@ -148,16 +150,17 @@ class ManifestDirectoryTest {
         }
     }
 
-    /** Else the last file that changed would decide, and its end would change nothing. */
+    /** Otherwise the most recently changed file would win, and deleting it would have no effect. */
     @Test
-    void anObjectOfTwoFilesIsNamedAndFollowsTheFirstOneUntilItEnds() throws Exception {
+    void aDuplicateObjectIsReportedAndTheFirstFileWinsUntilDeleted() throws Exception {
         write("a.yaml", map("default", "shared", "a"));
         write("b.yaml", map("default", "shared", "b") + map("default", "own", "b"));
         try (var keeper = keeper(folder)) {
-            assertThat(choice().reported())
+            assertThat(choice().lastReport())
                     .containsExactly(
-                            "2 objects of " + folder,
-                            "b.yaml:3: ConfigMap shared is in a.yaml already, and that one counts");
+                            "2 objects from " + folder,
+                            "b.yaml:3: ConfigMap shared is already defined in a.yaml, which takes"
+                                    + " precedence");
             assertThat(value("default", "shared")).isEqualTo("a");
             assertThat(value("default", "own")).isEqualTo("b");
             Files.delete(folder.resolve("a.yaml"));
@@ -169,14 +172,14 @@ class ManifestDirectoryTest {
 
     private List<String> reported() {
         try {
-            return choice().reported();
+            return choice().lastReport();
         } catch (IOException e) {
             throw new AssertionError(e);
         }
     }
 
     @Test
-    void definitionsServeTheirObjectsAndClusterWideOnesArePruned() throws Exception {
+    void crdsServeTheirObjectsAndClusterScopedObjectsArePruned() throws Exception {
         write(
                 "crd.yaml",
                 """
@@ -205,9 +208,9 @@ class ManifestDirectoryTest {
                 {apiVersion: v1, kind: Namespace, metadata: {name: taken-over}}
                 """);
         try (var keeper = keeper(folder)) {
-            assertThat(choice().reported()).containsExactly("5 objects of " + folder);
+            assertThat(choice().lastReport()).containsExactly("5 objects from " + folder);
             assertThat(client().rbac().clusterRoles().withName("rower").get()).isNotNull();
-            replaceByOneOfTheirOwn("taken-over");
+            replaceWithUnmanagedNamespace("taken-over");
             write("none.yaml", "");
             Files.delete(folder.resolve("role.yaml"));
             Files.delete(folder.resolve("crd.yaml"));
@@ -231,13 +234,13 @@ class ManifestDirectoryTest {
         }
     }
 
-    /** Terminating ones do not count. */
+    /** A terminating namespace does not count. */
     private static boolean exists(String namespace) {
         var found = client().namespaces().withName(namespace).get();
         return found != null && found.getMetadata().getDeletionTimestamp() == null;
     }
 
-    private static void replaceByOneOfTheirOwn(String namespace) {
+    private static void replaceWithUnmanagedNamespace(String namespace) {
         client().namespaces().withName(namespace).delete();
         InMemoryCluster.await(
                 "the end of " + namespace,
@@ -252,9 +255,9 @@ class ManifestDirectoryTest {
                 .create();
     }
 
-    /** As a volume that is not mounted: its place may be empty, or not there. */
+    /** As with an unmounted volume, whose mount point may be empty or missing. */
     @Test
-    void aFolderThatIsNotThereRemovesNothing() throws Exception {
+    void aMissingDirectoryPrunesNothing() throws Exception {
         var place = Files.createDirectory(folder.resolve("mounted"));
         Files.writeString(place.resolve("a.yaml"), map("default", "mounted", "1"));
         try (var keeper = keeper(place)) {
@@ -276,10 +279,10 @@ class ManifestDirectoryTest {
         Files.delete(place.resolve("a.yaml"));
         Files.delete(place);
         try (var keeper = keeper(place)) {
-            assertThat(reported().getFirst()).contains("its objects stay as they are");
+            assertThat(reported().getFirst()).contains("its objects are left unchanged");
             assertThat(value("default", "mounted")).isEqualTo("1");
         }
-        assertThatThrownBy(() -> ManifestsOption.requireFolder(place.toString()))
-                .hasMessageContaining("--manifests must be a folder");
+        assertThatThrownBy(() -> ManifestsOption.requireDirectory(place.toString()))
+                .hasMessageContaining("--manifests must be a directory");
     }
 }

@@ -1,7 +1,8 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.config.ServiceArguments;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.cli.config.ServiceArguments;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.client.Config;
@@ -25,7 +26,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prometheus finds what the dashboards and alerts for Kubernetes ask for, by a bearer token. */
+/**
+ * Tests that Prometheus can scrape, with a bearer token, the metrics that the Kubernetes dashboards
+ * and alerts use.
+ */
 class MetricsTest {
 
     private static final String OBJECTS =
@@ -102,11 +106,11 @@ class MetricsTest {
     }
 
     private static String component(int port) {
-        return "http://127.0.0.1:" + cluster.options().shifted(port);
+        return "http://127.0.0.1:" + cluster.options().offsetPort(port);
     }
 
-    /** Series come with their first event, and whoever scrapes asks again. */
-    private static void shows(String server, String path, String... series) {
+    /** A series appears only after its first event, so this scrapes repeatedly. */
+    private static void awaitSeries(String server, String path, String... series) {
         InMemoryCluster.await(
                 server + path + " shows all series; missing",
                 () -> {
@@ -116,8 +120,8 @@ class MetricsTest {
                 List::isEmpty);
     }
 
-    /** What the list of the mixin has for a server. */
-    private static List<String> wanted(String server) throws IOException {
+    /** Returns the metrics that the kubernetes-mixin needs from a server. */
+    private static List<String> expectedMetrics(String server) throws IOException {
         try (var list = MetricsTest.class.getResourceAsStream("/mixin-metrics.tsv")) {
             return new String(list.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
@@ -137,9 +141,9 @@ class MetricsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"apiserver", "controllers", "scheduler", "kubelet", "cadvisor"})
-    void theKubernetesMixinFindsWhatItAsksFor(String server) throws IOException {
-        var wanted = wanted(server);
-        assertThat(wanted).isNotEmpty();
+    void exposesTheMetricsThatTheKubernetesMixinUses(String server) throws IOException {
+        var desired = expectedMetrics(server);
+        assertThat(desired).isNotEmpty();
         var place =
                 switch (server) {
                     case "apiserver" -> cluster.options().server() + "/metrics";
@@ -152,35 +156,36 @@ class MetricsTest {
                 place + " shows all metrics; missing",
                 () -> {
                     var there = names(get("scraper", place, "").body());
-                    return wanted.stream().filter(each -> !there.contains(each)).toList();
+                    return desired.stream().filter(each -> !there.contains(each)).toList();
                 },
                 List::isEmpty);
     }
 
-    /** Dashboards choose and group by them. */
+    /** Dashboards filter and group by these labels. */
     @Test
     void seriesHaveUpstreamsLabels() {
-        shows(
+        awaitSeries(
                 cluster.options().server(),
                 "/metrics",
                 "apiserver_request_total{code=",
                 "apiserver_current_inflight_requests{request_kind=",
                 "etcd_request_duration_seconds_bucket{");
-        shows(
+        awaitSeries(
                 component(ServiceArguments.CONTROLLERS_PORT),
                 "/metrics",
                 "process_open_fds",
                 "process_start_time_seconds",
                 "rest_client_requests_total{code=",
                 "workqueue_depth{name=");
-        shows(component(ServiceArguments.SCHEDULER_PORT), "/metrics", "scheduler_pending_pods{");
-        shows(
+        awaitSeries(
+                component(ServiceArguments.SCHEDULER_PORT), "/metrics", "scheduler_pending_pods{");
+        awaitSeries(
                 agent(),
                 "/metrics",
                 "kubelet_node_name{node=\"node-1\"} 1",
                 "kubelet_runtime_operations_total{operation_type=\"run_podsandbox\"} ",
                 "volume_manager_total_volumes{plugin_name=\"kubernetes.io/projected\",state=\"actual");
-        shows(
+        awaitSeries(
                 agent(),
                 "/metrics/cadvisor",
                 "container_cpu_usage_seconds_total{container=\"main\"",
@@ -190,16 +195,16 @@ class MetricsTest {
     }
 
     @Test
-    void tokensReadFiguresOfNodesAndNothingElse() {
-        answers(403, "stranger", "/metrics");
-        answers(200, "scraper", "/metrics/resource");
-        answers(403, "scraper", "/stats/summary");
-        answers(401, "scraper", "/pods");
-        answers(401, "scraper", "/containerLogs/default/web/main");
+    void tokensCanReadNodeMetricsAndNothingElse() {
+        awaitStatusCode(403, "stranger", "/metrics");
+        awaitStatusCode(200, "scraper", "/metrics/resource");
+        awaitStatusCode(403, "scraper", "/stats/summary");
+        awaitStatusCode(401, "scraper", "/pods");
+        awaitStatusCode(401, "scraper", "/containerLogs/default/web/main");
     }
 
-    /** A busy API server has a 503 as the first answer. */
-    private static void answers(int code, String account, String path) {
+    /** A busy API server may respond with 503 at first. */
+    private static void awaitStatusCode(int code, String account, String path) {
         InMemoryCluster.await(
                 "the answer to " + account + " for " + path,
                 () -> get(account, agent(), path).code(),

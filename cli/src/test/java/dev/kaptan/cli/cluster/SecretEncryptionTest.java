@@ -1,5 +1,7 @@
 package dev.kaptan.cli.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cli.api.ApiClients;
 import dev.kaptan.cli.command.BackupCommand;
@@ -15,8 +17,6 @@ import dev.kaptan.cli.store.StoreEndpointsFile;
 import dev.kaptan.gateway.GatewayApplication;
 import dev.kaptan.state.StateApplication;
 import dev.kaptan.state.node.StateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -46,7 +46,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/** A cluster as everybody starts it, and what a thief of its disk or its backups would read. */
+/** Tests that, with default settings, Secrets cannot be read from a stolen disk or backup. */
 class SecretEncryptionTest {
 
     private static final String PASSWORD = "correct horse battery staple";
@@ -69,7 +69,7 @@ class SecretEncryptionTest {
                         1,
                         1,
                         new NodeEngine.Docker("unix:///unused.sock"),
-                        ServiceNetwork.USUAL,
+                        ServiceNetwork.DEFAULT,
                         null);
         pki = new ClusterPki(directory, Clock.systemUTC());
         pki.ensure(
@@ -77,7 +77,7 @@ class SecretEncryptionTest {
                         options.server(),
                         options.server(),
                         List.of(ClusterOptions.LOOPBACK),
-                        ServiceNetwork.USUAL.api(),
+                        ServiceNetwork.DEFAULT.apiIp(),
                         List.of()));
         var arguments = new ServiceArguments(options, pki);
         var settings =
@@ -92,12 +92,12 @@ class SecretEncryptionTest {
         RUNNING.push(GatewayApplication.start(arguments.gateway()));
         client = ApiClients.client(pki.kubeconfig("kubeconfig"));
         RUNNING.push(client);
-        InMemoryCluster.await("the API", SecretEncryptionTest::answers, yes -> yes);
+        InMemoryCluster.await("the API", SecretEncryptionTest::isApiReady, yes -> yes);
         Files.createDirectories(directory.resolve("run"));
         new StoreEndpointsFile(directory).write(options.store(pki));
     }
 
-    private static boolean answers() {
+    private static boolean isApiReady() {
         try {
             return client.namespaces().withName("default").get() != null;
         } catch (KubernetesClientException e) {
@@ -141,7 +141,7 @@ class SecretEncryptionTest {
                 .execute(arguments);
     }
 
-    /** The store's log and a snapshot of it, and a backup. */
+    /** Returns the store's log, its snapshot and a backup. */
     private static List<Path> storedFiles() {
         while (true) {
             try (Stream<Path> files = Files.walk(directory)) {
@@ -149,7 +149,7 @@ class SecretEncryptionTest {
                         .filter(file -> !file.startsWith(directory.resolve("pki")))
                         .toList();
             } catch (UncheckedIOException e) {
-                // The store may rename and delete files meanwhile.
+                // The store may rename and delete files concurrently.
                 if (!(e.getCause() instanceof NoSuchFileException)) {
                     throw e;
                 }
@@ -165,7 +165,7 @@ class SecretEncryptionTest {
                 .toList();
     }
 
-    /** Nothing of a file that the store has deleted meanwhile. */
+    /** Returns an empty string if the store has deleted the file in the meantime. */
     private static String text(Path file) {
         try {
             return Files.readString(file, StandardCharsets.ISO_8859_1);
@@ -177,7 +177,7 @@ class SecretEncryptionTest {
     }
 
     @Test
-    void noFileOfTheStoreAndNoBackupShowsASecret() throws IOException {
+    void noStoreFileOrBackupContainsAPlaintextSecret() throws IOException {
         create("login");
         client.resource(
                         new ConfigMapBuilder()
@@ -221,14 +221,14 @@ class SecretEncryptionTest {
     }
 
     @Test
-    void aNewKeyTakesOverWhileTheClusterRuns() throws IOException {
+    void rotatesTheKeyWhileTheClusterRuns() throws IOException {
         create("old");
-        var before = EncryptionConfigEditor.in(Files.readString(pki.encryptionKeys()));
+        var before = EncryptionConfigEditor.keyNamesIn(Files.readString(pki.encryptionKeys()));
         assertThat(kaptan(new SecretsCommand(), "rotate", "--data-dir", directory.toString()))
                 .isZero();
         assertThat(kaptan(new SecretsCommand(), "forget", "--data-dir", directory.toString()))
                 .isZero();
-        var after = EncryptionConfigEditor.in(Files.readString(pki.encryptionKeys()));
+        var after = EncryptionConfigEditor.keyNamesIn(Files.readString(pki.encryptionKeys()));
 
         assertThat(after).hasSize(1).doesNotContainAnyElementsOf(before);
         assertThat(BackupEncryptionKeys.of(store.store().local().view())).isEqualTo(after);

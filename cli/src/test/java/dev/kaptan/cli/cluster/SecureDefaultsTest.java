@@ -1,10 +1,10 @@
 package dev.kaptan.cli.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.cli.check.CheckFinding;
 import dev.kaptan.cli.check.SecurityReport;
 import dev.kaptan.cli.command.CheckCommand;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,10 +20,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** A cluster as everybody starts it has no fault that {@code ./kaptan check security} knows. */
+/** Tests that a cluster with default settings passes {@code ./kaptan check security}. */
 class SecureDefaultsTest {
 
-    private static final String FAULTS =
+    private static final String INSECURE_OBJECTS =
             """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRoleBinding
@@ -40,21 +40,23 @@ class SecureDefaultsTest {
     @TempDir Path directory;
 
     @Test
-    void passesUntilSomebodyOpensIt() throws Exception {
-        // As the launcher makes it.
+    void passesUntilItIsMadeInsecure() throws Exception {
+        // The mode that the launcher sets.
         Path data = Files.createDirectory(directory.resolve("data"));
         mode(data, "rwx------");
         try (var cluster = LocalCluster.start(data, 1)) {
-            assertThat(faults(data)).containsExactly("1.2.16");
+            assertThat(failedChecks(data)).containsExactly("1.2.16");
             assertThat(check(data)).isZero();
 
             cluster.client()
-                    .load(new ByteArrayInputStream(FAULTS.getBytes(StandardCharsets.UTF_8)))
+                    .load(
+                            new ByteArrayInputStream(
+                                    INSECURE_OBJECTS.getBytes(StandardCharsets.UTF_8)))
                     .create();
             mode(data.resolve("pki/ca.key"), "rw-r--r--");
             InMemoryCluster.await(
                     "findings",
-                    () -> faults(data),
+                    () -> failedChecks(data),
                     found -> found.containsAll(List.of("1.1.21", "1.2.1", "5.1.4", "5.2.3")));
             assertThat(check(data)).isEqualTo(1);
         }
@@ -70,10 +72,10 @@ class SecureDefaultsTest {
                 .execute("security", "--data-dir", data.toString(), "-o", "json");
     }
 
-    /** The numbers of checks that did not pass. */
-    private static List<String> faults(Path data) {
+    /** Returns the numbers of the checks that did not pass. */
+    private static List<String> failedChecks(Path data) {
         try {
-            return SecurityReport.of(CheckCommand.evidence(data)).findings().stream()
+            return SecurityReport.of(CheckCommand.collectEvidence(data)).findings().stream()
                     .filter(each -> each.result() != CheckFinding.Result.PASS)
                     .map(CheckFinding::number)
                     .toList();

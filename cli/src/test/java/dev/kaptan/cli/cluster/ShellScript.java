@@ -22,20 +22,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Runs the commands of simulated containers as processes of this machine, with the container's
- * environment. Paths of its mounts are replaced by those of the host. {@code sleep 1000} is not
- * carried out, but leaves the container running.
+ * Runs the commands of simulated containers as host processes, with the container's environment.
+ * Mount paths are replaced with their host paths. {@code sleep 1000} is not executed, but leaves
+ * the container running.
  */
 final class ShellScript implements ContainerScript {
 
     private static final String FOREVER = "sleep 1000";
-    private static final int STAYS = 222;
+    private static final int KEEP_RUNNING_EXIT_CODE = 222;
     private static final Duration LIFETIME = Duration.ofMillis(200);
 
     private final Map<String, ContainerSpec> specs = new ConcurrentHashMap<>();
 
     @Override
-    public SimulatedBehavior behaviour(ContainerSpec spec) {
+    public SimulatedBehavior behavior(ContainerSpec spec) {
         specs.put(key(spec.pod().uid(), spec.name()), spec);
         var command = new ArrayList<String>();
         if (spec.command() != null) {
@@ -49,7 +49,7 @@ final class ShellScript implements ContainerScript {
         }
         ExecResult result = run(spec, command, new byte[0]);
         var behaviour =
-                result.exitCode() == STAYS
+                result.exitCode() == KEEP_RUNNING_EXIT_CODE
                         ? SimulatedBehavior.runsForever()
                         : SimulatedBehavior.exits(result.exitCode(), LIFETIME);
         return behaviour.writing(result.text().lines().toArray(String[]::new));
@@ -83,17 +83,17 @@ final class ShellScript implements ContainerScript {
             byte[] output = running.getInputStream().readAllBytes();
             return new ExecResult(running.waitFor(), output, new byte[0]);
         } catch (IOException e) {
-            byte[] words = String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8);
-            return new ExecResult(127, words, new byte[0]);
+            byte[] args = String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8);
+            return new ExecResult(127, args, new byte[0]);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UncheckedIOException(new IOException("interrupted", e));
         }
     }
 
-    /** Longer paths first: a mount may lie below another. */
+    /** Replaces longer paths first, because mounts may be nested. */
     private static String onHost(ContainerSpec spec, String word) {
-        String text = word.replace(FOREVER, "exit " + STAYS);
+        String text = word.replace(FOREVER, "exit " + KEEP_RUNNING_EXIT_CODE);
         if (spec.mounts().isEmpty()) {
             return text;
         }

@@ -1,7 +1,8 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.status.StatusReport;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.cli.status.StatusReport;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -18,7 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What manifests made for real clusters do on nodes without containers. */
+/** Tests how manifests written for real clusters behave on simulated nodes. */
 class SimulatedNodesTest {
 
     @TempDir static Path directory;
@@ -41,7 +42,7 @@ class SimulatedNodesTest {
                 .create();
     }
 
-    private static List<Pod> awaitPods(String app, int count, Predicate<Pod> wanted) {
+    private static List<Pod> awaitPods(String app, int count, Predicate<Pod> desired) {
         return InMemoryCluster.await(
                 "Pods of " + app,
                 () ->
@@ -51,7 +52,7 @@ class SimulatedNodesTest {
                                 .withLabel("app", app)
                                 .list()
                                 .getItems(),
-                pods -> pods.size() == count && pods.stream().allMatch(wanted));
+                pods -> pods.size() == count && pods.stream().allMatch(desired));
     }
 
     private static boolean ready(Pod pod) {
@@ -60,9 +61,12 @@ class SimulatedNodesTest {
                         each -> each.getType().equals("Ready") && each.getStatus().equals("True"));
     }
 
-    /** Init containers, probes, users, groups, files of the host: all that a chart may ask for. */
+    /**
+     * Uses everything that a chart may require: init containers, probes, users, groups and hostPath
+     * volumes.
+     */
     @Test
-    void aDemandingDeploymentGetsReadyAndLeavesTheMachineAlone() throws IOException {
+    void aComplexDeploymentBecomesReadyWithoutChangingTheHost() throws IOException {
         var untouched = directory.resolve("of-the-host");
         apply(
                 """
@@ -105,7 +109,7 @@ class SimulatedNodesTest {
     }
 
     @Test
-    void aJobCompletesAndAnnotationsDecideOtherwise() {
+    void aJobCompletesUnlessAnnotationsOverrideIt() {
         apply(
                 """
                 apiVersion: batch/v1
@@ -145,7 +149,7 @@ class SimulatedNodesTest {
                                 .contains("'flies' is none of ready, never-starts"));
     }
 
-    /** What a Pod refers to is looked for as on a real node. */
+    /** Objects that a Pod references are resolved as on a real node. */
     @Test
     void aPodWaitsForItsConfigMapAndGetsAVolumeForItsClaim() {
         apply(
@@ -179,7 +183,7 @@ class SimulatedNodesTest {
         return running == null ? Instant.MIN : Instant.parse(running.getStartedAt());
     }
 
-    /** As after a reboot: no container is left, and all of them start again. */
+    /** As after a reboot: no containers are left, and all of them are restarted. */
     @Test
     void podsAreReadyAgainAfterARestart() throws Exception {
         apply(

@@ -23,7 +23,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/** A collector gets what all services do for a Pod, in one trace. */
+/** Tests that a collector receives the spans of all services for a Pod in one trace. */
 class TracesTest {
 
     private static final String ENDPOINT = "management.opentelemetry.tracing.export.otlp.endpoint";
@@ -31,7 +31,7 @@ class TracesTest {
     private static final String POST = "POST /api/v1/namespaces/{:namespace}/pods";
     private static final String ENGINE = "kaptan-agent runtime.v1.";
 
-    /** Of OTLP, by the numbers of its fields. */
+    /** An OTLP span, decoded by protobuf field number. */
     private record Span(String service, String trace, String id, String parent, String name) {}
 
     @TempDir static Path folder;
@@ -105,7 +105,7 @@ class TracesTest {
         return values.isEmpty() ? "" : HexFormat.of().formatHex(values.getFirst().toByteArray());
     }
 
-    /** What the request says, with the uid of the object in the answer. */
+    /** Sends a create request with the given headers, and returns the UID of the created object. */
     private static String create(String name, String... headers) throws Exception {
         var http = cluster.client().getHttpClient();
         var request =
@@ -121,8 +121,8 @@ class TracesTest {
         for (int i = 0; i < headers.length; i += 2) {
             request.header(headers[i], headers[i + 1]);
         }
-        String answer = http.sendAsync(request.build(), String.class).get().body();
-        return new ObjectMapper().readTree(answer).path("metadata").path("uid").asString("");
+        String response = http.sendAsync(request.build(), String.class).get().body();
+        return new ObjectMapper().readTree(response).path("metadata").path("uid").asString("");
     }
 
     private static List<Span> of(String trace) {
@@ -168,9 +168,9 @@ class TracesTest {
                 .containsExactly(POST);
     }
 
-    /** Upstream's rule: whoever is trusted may decide what is traced. */
+    /** As upstream, only trusted clients may decide what is traced. */
     @Test
-    void aTraceOfTheAdministratorGoesOnAndThatOfOthersDoesNot() throws Exception {
+    void continuesOnlyTheAdministratorsTraces() throws Exception {
         var others = "0af7651916cd43dd8448eb211c80319c";
         create(
                 "no",

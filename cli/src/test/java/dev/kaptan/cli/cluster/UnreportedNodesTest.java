@@ -1,15 +1,16 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ServiceNetwork;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.startup.StartupException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
+
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ServiceNetwork;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.startup.StartupException;
 
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -30,7 +31,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * What becomes of a start whose nodes may not report, as with a webhook that refuses all writes.
+ * Tests startup when nodes cannot report their status, for example because a webhook rejects all
+ * writes.
  */
 @Timeout(60)
 class UnreportedNodesTest {
@@ -43,10 +45,10 @@ class UnreportedNodesTest {
                     1,
                     1,
                     new NodeEngine.Docker("unix:///docker.sock"),
-                    ServiceNetwork.USUAL,
+                    ServiceNetwork.DEFAULT,
                     null);
 
-    private final Queue<String> asked = new ConcurrentLinkedQueue<>();
+    private final Queue<String> requests = new ConcurrentLinkedQueue<>();
     private HttpServer server;
     private KubernetesClient client;
 
@@ -73,7 +75,7 @@ class UnreportedNodesTest {
                 path,
                 exchange -> {
                     try (exchange) {
-                        asked.add(exchange.getRequestURI().toString());
+                        requests.add(exchange.getRequestURI().toString());
                         exchange.getResponseHeaders().set("Content-Type", "application/json");
                         exchange.sendResponseHeaders(200, body.length());
                         exchange.getResponseBody().write(body.getBytes(UTF_8));
@@ -82,11 +84,12 @@ class UnreportedNodesTest {
     }
 
     private ClusterReadiness await() throws InterruptedException {
-        return ClusterReadiness.await(client, OPTIONS, START, () -> Duration.ofSeconds(2), message -> {});
+        return ClusterReadiness.await(
+                client, OPTIONS, START, () -> Duration.ofSeconds(2), message -> {});
     }
 
     @Test
-    void theClusterStaysUpAndNamesThem() throws Exception {
+    void theClusterStaysUpAndListsTheNodes() throws Exception {
         serve("/readyz", "ok");
         serve(
                 "/api/v1/namespaces/default/serviceaccounts/default",
@@ -100,14 +103,14 @@ class UnreportedNodesTest {
                 """);
         assertThat(await().describe(OPTIONS))
                 .contains("0 of 1 nodes ready")
-                .contains("node-1 is NotReady: it has not reported since the start");
-        assertThat(asked)
+                .contains("node-1 is NotReady: it has not reported its status since startup");
+        assertThat(requests)
                 .as("a cluster whose KMS plug-in is gone comes up")
                 .contains("/readyz?exclude=kms-providers");
     }
 
     @Test
-    void anApiThatIsNotReadyEndsTheStart() {
+    void startupFailsIfTheApiIsNotReady() {
         assertThatThrownBy(this::await)
                 .isInstanceOf(StartupException.class)
                 .hasMessageContaining("the cluster was not ready after 2 s");

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.cluster;
 
 import dev.kaptan.cli.config.ServiceArguments;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -13,8 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Upstream's own controller manager, with an account for each controller, and its scheduler work on
- * Kaptan's API server as Kaptan's do.
+ * Tests that upstream's kube-controller-manager, with one ServiceAccount per controller, and
+ * kube-scheduler work against Kaptan's API server.
  */
 @Tag("proof")
 @EnabledIf(
@@ -35,11 +36,12 @@ class UpstreamControllersTest {
                         directory,
                         new ShellScript(),
                         (server, kubeconfig) -> {},
-                        UpstreamControllersTest::deciders);
-        run = new InMemoryConformanceRun(cluster, sentences());
+                        UpstreamControllersTest::startControllersAndScheduler);
+        run = new InMemoryConformanceRun(cluster, testNames());
     }
 
-    private static List<AutoCloseable> deciders(ServiceArguments arguments) throws Exception {
+    private static List<AutoCloseable> startControllersAndScheduler(ServiceArguments arguments)
+            throws Exception {
         var pki = arguments.pki();
         var ports = FreePorts.find(1);
         return List.of(
@@ -73,8 +75,8 @@ class UpstreamControllersTest {
         cluster.close();
     }
 
-    static List<String> sentences() {
-        return ConformanceTest.sentences().stream()
+    static List<String> testNames() {
+        return ConformanceTest.testNames().stream()
                 .filter(each ->
                         each.startsWith("[sig-apps]")
                                 || each.startsWith("[sig-scheduling]")
@@ -85,7 +87,7 @@ class UpstreamControllersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("sentences")
+    @MethodSource("testNames")
     void passes(String sentence) throws Throwable {
         run.requirePassed(sentence);
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** One of Kubernetes' own programs, as {@code tools/install-test-tools} leaves them. */
+/** A running upstream Kubernetes binary, installed by {@code tools/install-test-tools}. */
 final class UpstreamProcess implements AutoCloseable {
 
     private final Process process;
@@ -29,14 +29,14 @@ final class UpstreamProcess implements AutoCloseable {
     }
 
     /**
-     * @param directory gets its log
+     * @param directory the directory for its log
      */
     static UpstreamProcess start(Path directory, String name, List<String> arguments)
             throws IOException {
-        var words = new ArrayList<>(List.of(binary(name).toString()));
-        words.addAll(arguments);
+        var args = new ArrayList<>(List.of(binary(name).toString()));
+        args.addAll(arguments);
         return new UpstreamProcess(
-                new ProcessBuilder(words)
+                new ProcessBuilder(args)
                         .redirectErrorStream(true)
                         .redirectOutput(
                                 ProcessBuilder.Redirect.appendTo(

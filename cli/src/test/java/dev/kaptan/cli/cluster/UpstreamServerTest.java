@@ -1,6 +1,7 @@
 package dev.kaptan.cli.cluster;
 
 import dev.kaptan.cli.config.ServiceArguments;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -13,8 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Kaptan's controllers, scheduler and node agent work on upstream's own API server, with the rights
- * that upstream's default roles give them. Its store is Kaptan's.
+ * Tests that Kaptan's controllers, scheduler and node agent work against upstream's kube-apiserver,
+ * with the permissions of upstream's default roles. The store is Kaptan's.
  */
 @Tag("proof")
 @EnabledIf(
@@ -33,9 +34,9 @@ class UpstreamServerTest {
                         directory,
                         new ShellScript(),
                         (server, kubeconfig) -> {},
-                        InMemoryCluster::deciders,
+                        InMemoryCluster::startControllersAndScheduler,
                         UpstreamServerTest::server);
-        run = new InMemoryConformanceRun(cluster, sentences());
+        run = new InMemoryConformanceRun(cluster, testNames());
     }
 
     private static AutoCloseable server(ServiceArguments arguments) throws Exception {
@@ -74,12 +75,12 @@ class UpstreamServerTest {
         cluster.close();
     }
 
-    static List<String> sentences() {
-        return UpstreamControllersTest.sentences();
+    static List<String> testNames() {
+        return UpstreamControllersTest.testNames();
     }
 
     @ParameterizedTest
-    @MethodSource("sentences")
+    @MethodSource("testNames")
     void passes(String sentence) throws Throwable {
         run.requirePassed(sentence);
     }

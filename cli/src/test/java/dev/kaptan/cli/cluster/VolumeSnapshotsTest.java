@@ -1,11 +1,11 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.runtime.memory.ContainerScript;
 import static dev.kaptan.cli.cluster.InMemoryCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.runtime.memory.ContainerScript;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** Snapshots and copies of claims as users make them, through all services. */
+/** Tests VolumeSnapshots and PersistentVolumeClaim clones end to end. */
 @Tag("proof")
 class VolumeSnapshotsTest {
     private static final String CLAIM =
@@ -117,8 +117,8 @@ class VolumeSnapshotsTest {
                 each -> Boolean.TRUE.equals(each.get("status", "readyToUse")));
     }
 
-    /** Starts a Pod with the claim, and returns where its data lies. */
-    private static Path used(String claim) {
+    /** Starts a Pod with the claim, and returns the volume's data directory. */
+    private static Path mountInPod(String claim) {
         apply(POD.replace("NAME", claim));
         await(
                 claim + " runs",
@@ -129,7 +129,7 @@ class VolumeSnapshotsTest {
         return Path.of(volume.getSpec().getLocal().getPath());
     }
 
-    private static List<String> told(String object) {
+    private static List<String> events(String object) {
         return client.v1().events().inNamespace("default").list().getItems().stream()
                 .filter(event -> event.getInvolvedObject().getName().equals(object))
                 .map(Event::getMessage)
@@ -137,9 +137,9 @@ class VolumeSnapshotsTest {
     }
 
     @Test
-    void aSnapshotFillsANewClaimAfterTheOldOneIsGone() throws Exception {
+    void aSnapshotPopulatesANewClaimAfterTheSourceIsDeleted() throws Exception {
         claim("rows", "2Gi", "");
-        var place = used("rows");
+        var place = mountInPod("rows");
         Files.writeString(place.resolve("f"), "then");
         snapshot("nightly", "default", "persistentVolumeClaimName: rows");
         var taken = ready("nightly");
@@ -152,7 +152,7 @@ class VolumeSnapshotsTest {
         claim("small", "1Gi", snapshot);
         await(
                 "a claim that is too small is told so",
-                () -> told("small"),
+                () -> events("small"),
                 all ->
                         all.stream()
                                 .anyMatch(each ->
@@ -167,7 +167,7 @@ class VolumeSnapshotsTest {
         cluster.restartAgent();
 
         claim("restored", "2Gi", snapshot);
-        assertThat(used("restored").resolve("f")).hasContent("then");
+        assertThat(mountInPod("restored").resolve("f")).hasContent("then");
         String content = taken.get("status", "boundVolumeSnapshotContentName");
         client.genericKubernetesResources("snapshot.storage.k8s.io/v1", "VolumeSnapshot")
                 .inNamespace("default")
@@ -181,27 +181,27 @@ class VolumeSnapshotsTest {
     }
 
     @Test
-    void aClaimIsCopiedToAnother() throws Exception {
+    void clonesAClaim() throws Exception {
         claim("original", "1Gi", "");
-        Files.writeString(used("original").resolve("f"), "same");
+        Files.writeString(mountInPod("original").resolve("f"), "same");
         claim("copy", "1Gi", "dataSource: {kind: PersistentVolumeClaim, name: original}");
-        assertThat(used("copy").resolve("f")).hasContent("same");
+        assertThat(mountInPod("copy").resolve("f")).hasContent("same");
     }
 
     @Test
-    void nobodyGetsASnapshotOfAnotherNamespace() throws Exception {
+    void aSnapshotInAnotherNamespaceIsNotAccessible() throws Exception {
         claim("theirs", "1Gi", "");
-        var place = used("theirs");
+        var place = mountInPod("theirs");
         snapshot("theirs", "default", "persistentVolumeClaimName: theirs");
         String content = ready("theirs").get("status", "boundVolumeSnapshotContentName");
         assertThat(place).exists();
         snapshot("stolen", "kube-public", "volumeSnapshotContentName: " + content);
-        var refused =
+        var rejected =
                 await(
                         "the snapshot is refused",
                         () -> found("VolumeSnapshot", "kube-public", "stolen"),
                         each -> each.get("status", "error", "message") != null);
-        assertThat(refused.<Boolean>get("status", "readyToUse")).isFalse();
+        assertThat(rejected.<Boolean>get("status", "readyToUse")).isFalse();
         claim(
                 "reaching",
                 "1Gi",
@@ -209,7 +209,7 @@ class VolumeSnapshotsTest {
                         + " namespace: kube-public}");
         await(
                 "the claim is refused",
-                () -> told("reaching"),
+                () -> events("reaching"),
                 all -> all.stream().anyMatch(each -> each.contains("another namespace")));
         assertThatThrownBy(() ->
                         snapshot(

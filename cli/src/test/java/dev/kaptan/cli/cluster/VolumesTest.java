@@ -1,10 +1,10 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.runtime.memory.ContainerScript;
 import static dev.kaptan.cli.cluster.InMemoryCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.memory.ContainerScript;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -26,7 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** Claims from their creation to the removal of their data, through all services. */
+/** Tests PersistentVolumeClaims end to end, from creation to the deletion of their data. */
 @Tag("proof")
 class VolumesTest {
     private static final String CLAIM =
@@ -117,7 +117,7 @@ class VolumesTest {
     }
 
     @Test
-    void aClaimKeepsItsDataOverPodsAndAgentsUntilItIsDeleted() throws Exception {
+    void aClaimKeepsItsDataAcrossPodAndAgentRestartsUntilDeleted() throws Exception {
         claim("kept");
         await("the claim waits", () -> events("kept"), all -> all.contains("WaitForFirstConsumer"));
         assertThat(found("kept").getSpec().getStorageClassName()).isEqualTo("standard");
@@ -154,7 +154,7 @@ class VolumesTest {
     }
 
     @Test
-    void aPodWaitsForAClaimThatIsNotThere() {
+    void aPodWaitsForAMissingClaim() {
         pod("early", of("late"));
         var why = "0/1 nodes are available: persistentvolumeclaim \"late\" not found. preemption: ";
         await(
@@ -170,7 +170,7 @@ class VolumesTest {
     }
 
     @Test
-    void anEphemeralClaimGoesWithItsPod() {
+    void anEphemeralClaimIsDeletedWithItsPod() {
         pod(
                 "short",
                 """

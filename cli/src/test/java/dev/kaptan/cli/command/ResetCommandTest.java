@@ -1,13 +1,13 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.datadir.DataDirectoryMarker;
-import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.cli.datadir.DataDirectoryMarker;
+import dev.kaptan.cli.engine.EngineSelector;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,9 +21,9 @@ class ResetCommandTest {
 
     @TempDir Path directory;
 
-    /** Deleting the data directory would delete what is still mounted there. */
+    /** Deleting the data directory would also delete whatever is still mounted in it. */
     @Test
-    void unmountsPartsOfTheHostsDirectoriesEvenWithoutItsEngine() throws Exception {
+    void unmountsHostDirectoriesEvenWithoutTheEngine() throws Exception {
         var users = Files.createDirectory(directory.resolve("users"));
         Files.writeString(users.resolve("file"), "precious");
         var data = directory.resolve("data");
@@ -41,7 +41,7 @@ class ResetCommandTest {
     }
 
     @Test
-    void leavesTheDiskMountedThatTheClusterLiesOn() throws Exception {
+    void keepsTheDataDirectorysOwnDiskMounted() throws Exception {
         var data = Files.createDirectory(directory.resolve("data"));
         assumeThat(run("mount", "-t", "tmpfs", "tmpfs", data.toString())).isZero();
         try {
@@ -55,9 +55,9 @@ class ResetCommandTest {
         }
     }
 
-    /** As where an embedded engine was asked for, but could not be fetched. */
+    /** As when the embedded engine was requested but could not be downloaded. */
     @Test
-    void givesTheAddressesBackOfAnEngineThatNeverRan() throws Exception {
+    void releasesThePodCidrOfAnEngineThatNeverRan() throws Exception {
         var data = directory.resolve("data");
         DataDirectoryMarker.claim(data);
         var range = EmbeddedEngine.podRange(data.resolve("engine"));

@@ -1,8 +1,9 @@
 package dev.kaptan.cli.config;
 
-import dev.kaptan.cli.engine.NodeEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kaptan.cli.engine.NodeEngine;
 
 import org.junit.jupiter.api.Test;
 
@@ -21,15 +22,19 @@ class ClusterOptionsTest {
                 1,
                 nodes,
                 new NodeEngine.Docker("unix:///docker.sock"),
-                ServiceNetwork.USUAL,
+                ServiceNetwork.DEFAULT,
                 null);
     }
 
     @Test
-    void theUsualPortsAreUpstreams() {
+    void defaultPortsMatchUpstream() {
         var options = options(6443, 2379, 1);
 
-        assertThat(List.of(options.agentPort(0), options.shifted(10257), options.shifted(10259)))
+        assertThat(
+                        List.of(
+                                options.agentPort(0),
+                                options.offsetPort(10257),
+                                options.offsetPort(10259)))
                 .containsExactly(10250, 10257, 10259);
         assertThat(options.nodeNames()).containsExactly("node-1");
     }
@@ -44,7 +49,7 @@ class ClusterOptionsTest {
     }
 
     @Test
-    void badValuesAreNamedWithTheirOption() {
+    void invalidValuesAreReportedWithTheirFlag() {
         assertThatThrownBy(() -> options(0, 2379, 1)).hasMessageContaining("--port");
         assertThatThrownBy(() -> options(6443, 70000, 1)).hasMessageContaining("--state-port");
         assertThatThrownBy(() -> options(6443, 2379, 0)).hasMessageContaining("--nodes");

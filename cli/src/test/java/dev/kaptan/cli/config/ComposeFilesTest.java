@@ -15,17 +15,17 @@ import java.util.TreeMap;
 
 class ComposeFilesTest {
 
-    private static final Set<String> ENDS_BY_ITSELF = Set.of("pki", "ready", "kubeconfig");
+    private static final Set<String> ONE_SHOT_SERVICES = Set.of("pki", "ready", "kubeconfig");
 
     @ParameterizedTest
     @ValueSource(strings = {"docker-compose.yml", "cli/compose/postgres.yml"})
-    void everyServerComesBackWithTheMachine(String file) throws IOException {
+    void everyServerRestartsAfterAHostReboot(String file) throws IOException {
         Map<String, Map<String, Map<String, Object>>> compose =
                 new Yaml().load(Files.readString(Path.of("..", file)));
         var restarts = new TreeMap<String, String>();
         compose.getOrDefault("services", Map.of())
                 .forEach((name, service) -> {
-                    if (service.containsKey("image") && !ENDS_BY_ITSELF.contains(name)) {
+                    if (service.containsKey("image") && !ONE_SHOT_SERVICES.contains(name)) {
                         restarts.put(name, String.valueOf(service.get("restart")));
                     }
                 });

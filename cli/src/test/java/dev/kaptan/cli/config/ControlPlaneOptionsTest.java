@@ -1,5 +1,8 @@
 package dev.kaptan.cli.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.cli.cluster.ControlPlaneExpansion;
 import dev.kaptan.cli.command.RunCommand;
 import dev.kaptan.cli.engine.NodeEngine;
@@ -8,9 +11,6 @@ import dev.kaptan.cli.join.ControlPlaneJoinData;
 import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.cli.pki.ControlPlaneKeys;
 import dev.kaptan.state.client.StoreEndpoints;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 
-/** How a machine's services differ where other machines serve the cluster, too. */
+/** Tests how the service configuration differs in a multi-node control plane. */
 class ControlPlaneOptionsTest {
 
     private static final ControlPlaneConfig SECOND =
@@ -50,7 +50,7 @@ class ControlPlaneOptionsTest {
                 members,
                 1,
                 new NodeEngine.Simulated(),
-                ServiceNetwork.USUAL,
+                ServiceNetwork.DEFAULT,
                 etcd,
                 address,
                 null,
@@ -58,22 +58,27 @@ class ControlPlaneOptionsTest {
     }
 
     @Test
-    void theMachineRemembersItsControlPlane() throws IOException {
+    void savesAndReadsTheControlPlane() throws IOException {
         assertThat(ControlPlaneConfig.read(directory)).isNull();
         SECOND.write(directory);
         assertThat(ControlPlaneConfig.read(directory)).isEqualTo(SECOND);
         SECOND.joined(List.of()).write(directory);
         assertThat(ControlPlaneConfig.read(directory)).isEqualTo(SECOND.joined(List.of()));
-        assertThatThrownBy(() -> ControlPlaneConfig.refuse(directory, "the store cannot run alone"))
-                .hasMessageStartingWith("the store cannot run alone: other machines");
+        assertThatThrownBy(() ->
+                        ControlPlaneConfig.requireSingleNode(
+                                directory, "cannot run the store on its own"))
+                .hasMessageStartingWith(
+                        "cannot run the store on its own: this cluster's store has members on other"
+                                + " nodes");
     }
 
-    /** Its keys alone would start a cluster apart, with the CA of the other one. */
+    /** With only its keys, the node would start a separate cluster with the other cluster's CA. */
     @Test
-    void aMachineThatDiedWhileItJoinedDoesNotStart() throws IOException {
+    void aNodeThatCrashedWhileJoiningDoesNotStart() throws IOException {
         var blocked = Files.createDirectories(directory.resolve("control-plane.new/full"));
-        var invitation = new ControlPlaneJoinData(SECOND, new ControlPlaneKeys(Map.of()), "10.96.0.0/16");
-        assertThatThrownBy(() -> invitation.keep(directory)).isInstanceOf(IOException.class);
+        var joinData =
+                new ControlPlaneJoinData(SECOND, new ControlPlaneKeys(Map.of()), "10.96.0.0/16");
+        assertThatThrownBy(() -> joinData.save(directory)).isInstanceOf(IOException.class);
         assertThat(directory.resolve("pki/ca.key")).exists();
         var run = new RunCommand();
         new CommandLine(run).parseArgs("--data-dir", directory.toString());
@@ -81,12 +86,12 @@ class ControlPlaneOptionsTest {
 
         Files.delete(blocked);
         Files.delete(blocked.getParent());
-        invitation.keep(directory);
+        joinData.save(directory);
         assertThat(ControlPlaneConfig.read(directory)).isEqualTo(SECOND);
     }
 
     @Test
-    void theMemberOfTheStoreIsReachedByOtherMachines() {
+    void theStoreMemberIsReachableFromOtherNodes() {
         var options = options(1, null, "192.0.2.2").with(SECOND);
         var arguments = new ServiceArguments(options, new ClusterPki(directory, Clock.systemUTC()));
         var member = options.storeMembers().getFirst();
@@ -104,20 +109,20 @@ class ControlPlaneOptionsTest {
     }
 
     @Test
-    void whatCannotBeSharedSaysWhatToDo() {
+    void explainsWhyAControlPlaneCannotBeExpanded() {
         assertThatThrownBy(() -> ControlPlaneExpansion.of(options(1, null, null)))
                 .hasMessageContaining("--apiserver-advertise-address");
         assertThatThrownBy(() -> ControlPlaneExpansion.of(options(3, null, "192.0.2.1")))
                 .hasMessageContaining("without --state-members");
         var etcd = new StoreEndpoints(List.of(URI.create("http://192.0.2.9:2379")), null);
         assertThatThrownBy(() -> ControlPlaneExpansion.of(options(1, etcd, "192.0.2.1")))
-                .hasMessageContaining("an etcd of yours");
+                .hasMessageContaining("an external etcd");
         assertThatThrownBy(() -> options(3, null, "192.0.2.2").with(SECOND))
-                .hasMessageContaining("leave --state-members away");
+                .hasMessageContaining("omit --state-members");
     }
 
     @Test
-    void theClusterOfOneMachineCanBeShared() throws IOException {
+    void aSingleNodeControlPlaneCanBeExpanded() throws IOException {
         assertThat(ControlPlaneExpansion.of(options(1, null, "192.0.2.1")))
                 .isEqualTo(
                         new ControlPlaneConfig(

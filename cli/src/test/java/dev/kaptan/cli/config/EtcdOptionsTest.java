@@ -1,10 +1,10 @@
 package dev.kaptan.cli.config;
 
-import dev.kaptan.cli.datadir.ClusterConfig;
-import dev.kaptan.state.client.StoreEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.kaptan.cli.datadir.ClusterConfig;
+import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ import java.util.List;
 class EtcdOptionsTest {
 
     @Test
-    void anEtcdThatDemandsNoCertificateTakesTheCaAlone() {
+    void acceptsACaWithoutAClientCertificate() {
         assertThat(endpoints("--etcd-servers=https://a:1,https://b:2 --etcd-cafile=/ca"))
                 .isEqualTo(
                         new StoreEndpoints(
@@ -33,24 +33,25 @@ class EtcdOptionsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--etcd-cafile=/ca|--etcd-cafile, --etcd-certfile and --etcd-keyfile need"
+                "--etcd-cafile=/ca|--etcd-cafile, --etcd-certfile and --etcd-keyfile require"
                         + " --etcd-servers",
                 "--etcd-servers=https://a:1 --etcd-cafile=/ca --etcd-certfile=/crt|the client's"
-                    + " certificate has no key: give both, or neither if the store demands none",
-                "--etcd-servers=https://a:1 --etcd-certfile=/crt --etcd-keyfile=/key|a client's"
-                        + " certificate is for TLS, which needs the CA of the servers as well: give"
-                        + " it too, or none of them for plain HTTP",
+                    + " certificate has no key: specify both, or neither if the store requires no"
+                    + " certificate",
+                "--etcd-servers=https://a:1 --etcd-certfile=/crt --etcd-keyfile=/key|a client"
+                    + " certificate requires TLS, which also needs the CA of the servers: specify"
+                    + " it too, or no files for plain HTTP",
             })
-    void saysWhatDoesNotBelongTogether(String options, String message) {
+    void rejectsInconsistentFlags(String options, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> endpoints(options))
                 .withMessage(message);
     }
 
     private static @Nullable StoreEndpoints endpoints(String options) {
-        var words = options.isEmpty() ? new String[0] : options.split(" ");
+        var args = options.isEmpty() ? new String[0] : options.split(" ");
         var spec = new ConfigFlags().transform(CommandLine.Model.CommandSpec.create());
-        new CommandLine(spec).parseArgs(words);
-        return EtcdOptions.endpoints(ClusterConfig.DEFAULTS.with(ConfigFlags.given(spec)));
+        new CommandLine(spec).parseArgs(args);
+        return EtcdOptions.endpoints(ClusterConfig.DEFAULTS.with(ConfigFlags.specifiedFlags(spec)));
     }
 }

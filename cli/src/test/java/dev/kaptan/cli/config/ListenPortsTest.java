@@ -1,9 +1,10 @@
 package dev.kaptan.cli.config;
 
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.startup.StartupException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.startup.StartupException;
 
 import org.junit.jupiter.api.Test;
 
@@ -23,36 +24,39 @@ class ListenPortsTest {
                 stateMembers,
                 1,
                 new NodeEngine.Docker("unix:///docker.sock"),
-                ServiceNetwork.USUAL,
+                ServiceNetwork.DEFAULT,
                 null);
     }
 
-    /** Peers follow the API's port, clients that of the store: nine apart, they meet. */
+    /**
+     * Peer ports derive from the API port and client ports from the store port, so they collide
+     * when those are nine apart.
+     */
     @Test
-    void aPortThatTwoWouldListenOnIsNamedWithBoth() {
+    void aPortConflictNamesBothListeners() {
         var options = options(6452, 3);
 
         assertThatThrownBy(() -> ListenPorts.requireFree(options))
                 .isInstanceOf(StartupException.class)
                 .hasMessageContainingAll(
                         "port 2389",
-                        "peers of the state service (moved by --port)",
-                        "the state service (moved by --state-port)");
+                        "the state service peer port (set by --port)",
+                        "the state service (set by --state-port)");
     }
 
-    /** A low port of the API moves the ports derived from it below zero. */
+    /** A low API port moves the derived ports below zero. */
     @Test
-    void aPortThatDoesNotExistIsNamed() {
+    void reportsAPortThatIsOutOfRange() {
         var options = options(3000, 1);
 
         assertThatThrownBy(() -> ListenPorts.requireFree(options))
                 .isInstanceOf(StartupException.class)
-                .hasMessageContainingAll("metrics of the state service", "-1062", "another --port");
+                .hasMessageContainingAll("the state service metrics", "-1062", "another --port");
     }
 
-    /** As where another cluster of the machine runs on the usual ports. */
+    /** As when another cluster on the host uses the default ports. */
     @Test
-    void aPortOfAnotherClusterIsNamedWithTheOptionThatMovesIt() throws Exception {
+    void reportsAPortInUseWithTheFlagThatChangesIt() throws Exception {
         try (var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var options = options(other.getLocalPort(), 1);
 
@@ -62,9 +66,9 @@ class ListenPortsTest {
         }
     }
 
-    /** The first draw would have the scheduler listen where the state service does. */
+    /** The first random choice would give the scheduler the port of the state service. */
     @Test
-    void sparePortsAreDrawnUntilNoTwoMeet() {
+    void retriesRandomPortsUntilNoneCollide() {
         var draws = List.of(20_000, 23_816, 21_000, 26_000).iterator();
         RandomGenerator drawn =
                 new RandomGenerator() {
@@ -80,7 +84,7 @@ class ListenPortsTest {
                 };
         var options = options(6443, 1);
 
-        var spare = ListenPorts.onSparePorts(options, drawn);
+        var spare = ListenPorts.withRandomFreePorts(options, drawn);
 
         assertThat(List.of(spare.port(), spare.statePort())).containsExactly(21_000, 26_000);
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.cli.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,11 +24,12 @@ class NamedClusterTest {
         DataDirectoryMarker.claim(directory);
         new NamedCluster(directory).prepare(name, flags);
         var config = new ConfigFile(directory).read();
-        return List.of(config.number(ClusterSetting.PORT), config.number(ClusterSetting.STATE_PORT));
+        return List.of(
+                config.number(ClusterSetting.PORT), config.number(ClusterSetting.STATE_PORT));
     }
 
     @Test
-    void eachClusterGetsPortsOfItsOwnAndKeepsThem() throws IOException {
+    void eachClusterGetsItsOwnPortsAndKeepsThem() throws IOException {
         Files.writeString(
                 Files.createDirectory(checkout.resolve(".kaptan-earlier")).resolve("ports"),
                 "6543 2479\n");

@@ -1,11 +1,11 @@
 package dev.kaptan.cli.config;
 
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.pki.ClusterPki;
-import dev.kaptan.state.client.StoreEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class ServiceArgumentsTest {
                         members,
                         nodes,
                         new NodeEngine.Docker("unix:///docker.sock"),
-                        ServiceNetwork.USUAL,
+                        ServiceNetwork.DEFAULT,
                         etcd);
         return new ServiceArguments(options, new ClusterPki(directory, Clock.systemUTC()));
     }
@@ -62,7 +62,7 @@ class ServiceArgumentsTest {
     }
 
     @Test
-    void disablesLeaderElectionWithAStoreOfItsOwn() {
+    void disablesLeaderElectionWithTheBuiltInStore() {
         assertThat(arguments(null).scheduler()).contains("--kaptan.scheduler.leader-elect=false");
         assertThat(arguments(null).controllers())
                 .contains("--kaptan.controller.leader-elect=false");
@@ -70,16 +70,16 @@ class ServiceArgumentsTest {
 
     /** Another cluster process may be started on the same etcd, from another data directory. */
     @Test
-    void oneIsElectedWhereOthersMayUseTheStore() {
+    void enablesLeaderElectionWithAnExternalStore() {
         var shared =
                 arguments(new StoreEndpoints(List.of(URI.create("http://10.0.0.1:2379")), null));
         assertThat(shared.scheduler()).contains("--kaptan.scheduler.leader-elect=true");
         assertThat(shared.controllers()).contains("--kaptan.controller.leader-elect=true");
     }
 
-    /** Pods of two nodes may want the same port of their host. */
+    /** Pods on two nodes may use the same host port. */
     @Test
-    void eachOfSeveralNodesHasAnAddressOfItsOwn() {
+    void eachOfSeveralNodesHasItsOwnAddress() {
         assertThat(arguments(null).agent(0))
                 .contains("--kaptan.agent.listen=127.0.0.1:10250")
                 .noneMatch(each -> each.startsWith("--kaptan.agent.host-port-address"));
@@ -91,7 +91,7 @@ class ServiceArgumentsTest {
     }
 
     @Test
-    void theGatewayShowsItsStoreACertificateOnlyWhereItWasGivenOne() {
+    void theGatewayUsesAStoreClientCertificateOnlyIfGiven() {
         var uris = List.of(URI.create("https://10.0.0.1:2379"));
         var trusting = arguments(StoreEndpoints.of(uris, Path.of("/ca.crt"), null, null));
         assertThat(trusting.gateway())
@@ -106,7 +106,7 @@ class ServiceArgumentsTest {
     }
 
     @Test
-    void filesOfTheAdministratorHoldWhereTheyAre(@TempDir Path directory) throws IOException {
+    void usesTheAdministratorsConfigFilesIfPresent(@TempDir Path directory) throws IOException {
         var arguments = arguments(directory, null, 1, 1);
         assertThat(arguments.gateway())
                 .noneMatch(each -> each.startsWith("--kaptan.gateway.audit"));
@@ -121,7 +121,7 @@ class ServiceArgumentsTest {
     }
 
     @Test
-    void theGatewayMeetsAStoreOfOneMemberWithoutANetwork() {
+    void theGatewayConnectsToASingleMemberStoreInProcess() {
         var arguments = arguments(null);
         var member = arguments.options().storeMembers().getFirst();
         assertThat(arguments.state(member, List.of(), false))

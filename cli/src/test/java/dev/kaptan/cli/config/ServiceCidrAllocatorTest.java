@@ -1,9 +1,9 @@
 package dev.kaptan.cli.config;
 
-import dev.kaptan.runtime.address.Ipv4;
-import dev.kaptan.runtime.host.CidrClaims;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.runtime.host.CidrClaims;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,7 @@ class ServiceCidrAllocatorTest {
     }
 
     @Test
-    void everyNewClusterHasANetworkOfItsOwnAndKeepsIt() {
+    void everyNewClusterGetsItsOwnNetworkAndKeepsIt() {
         var first = of("a").choose(null);
         var second = of("b").choose(null);
         assertThat(second.ranges()).doesNotContainAnyElementsOf(first.ranges());
@@ -31,7 +31,7 @@ class ServiceCidrAllocatorTest {
     }
 
     @Test
-    void aRemovedClusterGivesItsNetworkToTheNext() throws Exception {
+    void aRemovedClusterReleasesItsNetwork() throws Exception {
         var first = of("a").choose(null);
         assertThat(of("a").release()).isEqualTo(first.ranges());
         assertThat(of("a").release()).isEmpty();
@@ -39,15 +39,15 @@ class ServiceCidrAllocatorTest {
         assertThat(of("b").choose(null)).isEqualTo(first);
     }
 
-    /** Its certificates, its Services and the environment of its Pods have the addresses. */
+    /** The addresses are in its certificates, its Services and the environment of its Pods. */
     @Test
-    void clustersOfBeforeThereWasAChoiceStayWhereTheyWere() throws Exception {
+    void clustersFromBeforeAllocationKeepTheDefaultRange() throws Exception {
         Files.createDirectories(directory.resolve("a/state/log"));
         Files.createDirectories(directory.resolve("b/pki"));
         Files.createFile(directory.resolve("b/pki/ca.crt"));
-        assertThat(of("a").choose(null)).isEqualTo(ServiceNetwork.USUAL);
+        assertThat(of("a").choose(null)).isEqualTo(ServiceNetwork.DEFAULT);
         assertThat(directory.resolve("a/run/progress")).doesNotExist();
-        assertThat(of("b").choose(null)).isEqualTo(ServiceNetwork.USUAL);
+        assertThat(of("b").choose(null)).isEqualTo(ServiceNetwork.DEFAULT);
         assertThat(directory.resolve("b/run/progress"))
                 .content()
                 .contains("10.96.0.0/16")
@@ -60,7 +60,7 @@ class ServiceCidrAllocatorTest {
         var before = of("a").choose(null);
         var backup = ServiceNetwork.from(Ipv4.parse("10.120.0.0"));
         assertThat(of("a").release()).isEqualTo(before.ranges());
-        assertThat(of("a").keep(backup)).isTrue();
+        assertThat(of("a").reserve(backup)).isTrue();
         assertThat(of("a").choose(null)).isEqualTo(backup);
     }
 }

@@ -18,17 +18,17 @@ class ServiceNetworkTest {
     }
 
     @Test
-    void everyAddressFollowsFromTheRange() {
+    void everyAddressIsDerivedFromTheRange() {
         var network = ServiceNetwork.of(service("10.98.0.1"));
         assertThat(network).isNotNull();
-        assertThat(network.api()).isEqualTo("10.98.0.1");
-        assertThat(network.dns()).isEqualTo("10.98.0.10");
+        assertThat(network.apiIp()).isEqualTo("10.98.0.1");
+        assertThat(network.dnsIp()).isEqualTo("10.98.0.10");
         assertThat(network.ranges()).containsExactly("10.98.0.0/16", "10.99.0.0/16");
-        assertThat(ServiceNetwork.USUAL.ranges()).containsExactly("10.96.0.0/16", "10.97.0.0/16");
+        assertThat(ServiceNetwork.DEFAULT.ranges()).containsExactly("10.96.0.0/16", "10.97.0.0/16");
     }
 
     @Test
-    void isUnknownWhereTheServiceIsMissingOrNotKaptans() {
+    void isUnknownWhenTheServiceIsMissingOrNotWrittenByKaptan() {
         assertThat(ServiceNetwork.of(null)).isNull();
         assertThat(ServiceNetwork.of("k8s\0\n\f".getBytes(StandardCharsets.UTF_8))).isNull();
         assertThat(ServiceNetwork.of(service("34.118.224.1"))).isNull();

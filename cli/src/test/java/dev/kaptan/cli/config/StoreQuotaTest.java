@@ -9,13 +9,13 @@ class StoreQuotaTest {
     private static final long MIB = 1 << 20;
 
     @Test
-    void theHeapHoldsEachMemberAndWhatTheApiServerServes() {
+    void dividesTheHeapAmongTheMembersAndTheApiServer() {
         assertThat(StoreQuota.bytes(512 * MIB, 1)).isEqualTo(136 * MIB);
         assertThat(StoreQuota.bytes(512 * MIB, 3)).isEqualTo(68 * MIB);
     }
 
     @Test
-    void theStoreTakesNoSmallerQuota() {
+    void neverGoesBelowTheMinimumQuota() {
         assertThat(StoreQuota.bytes(64 * MIB, 5)).isEqualTo(16 * MIB);
     }
 }

@@ -58,14 +58,16 @@ class ConfigFileTest {
                                 ClusterSetting.ETCD_CAFILE,
                                 "/ca"));
 
-        var changed = stored.with(Map.of(ClusterSetting.NODES, "2", ClusterSetting.ETCD_SERVERS, "none"));
+        var changed =
+                stored.with(Map.of(ClusterSetting.NODES, "2", ClusterSetting.ETCD_SERVERS, "none"));
 
-        assertThat(changed.values()).isEqualTo(Map.of(ClusterSetting.NODES, "2", ClusterSetting.PORT, "7443"));
+        assertThat(changed.values())
+                .isEqualTo(Map.of(ClusterSetting.NODES, "2", ClusterSetting.PORT, "7443"));
         assertThat(stored.with(ClusterSetting.ETCD_SERVERS, "https://a:1")).isEqualTo(stored);
     }
 
     @Test
-    void aUsersCommentsStayWhileNoOptionChanges() throws IOException {
+    void keepsUserCommentsWhileNoOptionChanges() throws IOException {
         var edited =
                 Files.writeString(
                         directory.resolve("config.yaml"),
@@ -74,7 +76,8 @@ class ConfigFileTest {
         file().write(file().read());
 
         assertThat(edited).content().contains("for the demo");
-        assertThat(file().read().path(ClusterSetting.MANIFESTS)).isEqualTo(directory.resolve("apps"));
+        assertThat(file().read().path(ClusterSetting.MANIFESTS))
+                .isEqualTo(directory.resolve("apps"));
     }
 
     @ParameterizedTest
@@ -89,7 +92,7 @@ class ConfigFileTest {
                 "- a|expected lines",
                 "a: b: c|mapping values"
             })
-    void aMistakeIsReportedInOneLine(String text, String message) throws IOException {
+    void reportsAnErrorInOneLine(String text, String message) throws IOException {
         Files.writeString(directory.resolve("config.yaml"), text);
 
         assertThatThrownBy(file()::read)

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.datadir;
 
-import dev.kaptan.runtime.host.FileTrees;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.kaptan.runtime.host.FileTrees;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,7 +79,7 @@ class DataDirectoryMarkerTest {
                 // kubeadm's /etc/kubernetes
                 "pki/ca.crt pki/sa.key scheduler.conf kubelet.conf manifests/etcd.yaml"
             })
-    void anyOtherContentIsRefused(String files) throws IOException {
+    void rejectsAnyOtherContent(String files) throws IOException {
         for (var name : files.split(" ")) {
             write(name, "");
         }
@@ -112,7 +112,7 @@ class DataDirectoryMarkerTest {
     }
 
     @Test
-    void anEarlierClusterOnAnEtcdStaysOnIt() throws IOException {
+    void anEarlierClusterKeepsItsExternalEtcd() throws IOException {
         writeEarlierCluster();
         write("run/store", "endpoints=https://a:1,https://b:2\nca=/etc/ca.crt\n");
 
@@ -124,14 +124,15 @@ class DataDirectoryMarkerTest {
     }
 
     @Test
-    void whatAnEarlierBuildLeftWithoutAClusterIsAccepted() throws IOException {
+    void acceptsLeftoversOfAnEarlierBuildWithoutACluster() throws IOException {
         write("logs/build.log", "");
         write("run/progress", "");
         write("ports", "6543 2479\n");
 
         DataDirectoryMarker.claim(directory);
 
-        assertThat(new ConfigFile(directory).read().number(ClusterSetting.STATE_PORT)).isEqualTo(2479);
+        assertThat(new ConfigFile(directory).read().number(ClusterSetting.STATE_PORT))
+                .isEqualTo(2479);
     }
 
     @ParameterizedTest
@@ -142,8 +143,8 @@ class DataDirectoryMarkerTest {
         "nodes/list.txt,nodes/list.txt",
         "snapshots/ui.png,snapshots/ui.png"
     })
-    void anEarlierClusterAmongAUsersFilesIsNotMigratedWhileAResetWouldDeleteThem(
-            String file, String named) throws IOException {
+    void doesNotMigrateAnEarlierClusterIfAResetWouldDeleteUserFiles(String file, String named)
+            throws IOException {
         writeEarlierCluster();
         write(file, "precious");
 

@@ -1,8 +1,9 @@
 package dev.kaptan.cli.datadir;
 
-import dev.kaptan.cli.startup.StartupException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kaptan.cli.startup.StartupException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,12 +16,12 @@ class DataDirectoryTest {
     @TempDir Path directory;
 
     @Test
-    void belongsToOneClusterAtATime() throws Exception {
+    void isLockedByOneClusterAtATime() throws Exception {
         try (var first = DataDirectory.open(directory)) {
             assertThatThrownBy(() -> DataDirectory.open(first.path()))
                     .isInstanceOf(StartupException.class)
                     .hasMessage(
-                            "another kaptan runs on %s: stop it first, or choose another"
+                            "another kaptan process is using %s: stop it first, or choose another"
                                     + " --data-dir",
                             directory);
         }
@@ -30,7 +31,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void saysWhatToDoWhereItCannotBeWritten() throws Exception {
+    void suggestsAFixWhenItIsNotWritable() throws Exception {
         var file = Files.createFile(directory.resolve("file"));
         assertThatThrownBy(() -> DataDirectory.open(file.resolve("data")))
                 .isInstanceOf(StartupException.class)

@@ -1,10 +1,10 @@
 package dev.kaptan.cli.engine;
 
-import dev.kaptan.cli.startup.StartupException;
-import dev.kaptan.runtime.address.Cidr;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cli.startup.StartupException;
+import dev.kaptan.runtime.address.Cidr;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -21,23 +21,23 @@ class EngineSelectorTest {
 
     @TempDir private Path directory;
 
-    private NodeEngine choose(@Nullable String wanted, @Nullable String host, boolean root) {
+    private NodeEngine choose(@Nullable String desired, @Nullable String host, boolean root) {
         var socket = directory.resolve("docker.sock");
-        return choice(directory.resolve("data"), wanted, host, socket, root).choose();
+        return choice(directory.resolve("data"), desired, host, socket, root).choose();
     }
 
-    /** Takes no range of the machine that runs the test. */
+    /** Does not reserve a Pod CIDR on the test host. */
     private static EngineSelector choice(
-            Path data, @Nullable String wanted, @Nullable String host, Path socket, boolean root) {
+            Path data, @Nullable String desired, @Nullable String host, Path socket, boolean root) {
         var range = Cidr.parse("10.244.0.0/16");
-        return new EngineSelector(data, wanted, host, socket, root, engine -> range);
+        return new EngineSelector(data, desired, host, socket, root, engine -> range);
     }
 
     private NodeEngine docker() {
         return new NodeEngine.Docker("unix://" + directory.resolve("docker.sock"));
     }
 
-    private ServerSocketChannel dockerAnswers() throws IOException {
+    private ServerSocketChannel listenAsDocker() throws IOException {
         return ServerSocketChannel.open(StandardProtocolFamily.UNIX)
                 .bind(UnixDomainSocketAddress.of(directory.resolve("docker.sock")));
     }
@@ -50,15 +50,15 @@ class EngineSelectorTest {
     }
 
     @Test
-    void dockerComesFirstWhereItAnswers() throws IOException {
-        try (var engine = dockerAnswers()) {
+    void prefersDockerWhenItIsRunning() throws IOException {
+        try (var engine = listenAsDocker()) {
             assertThat(choose(null, null, true)).isEqualTo(docker());
         }
         assertThat(choose(null, null, true)).isInstanceOf(NodeEngine.Embedded.class);
     }
 
     @Test
-    void aNewClusterHasNoPodsWhateverItsDirectoryIsCalled() throws IOException {
+    void aNewClusterHasNoPodsRegardlessOfItsDirectoryName() throws IOException {
         var data = Files.createDirectories(directory.resolve("pods/data"));
         var socket = directory.resolve("docker.sock");
         assertThat(choice(data, null, null, socket, true).choose())
@@ -66,12 +66,12 @@ class EngineSelectorTest {
     }
 
     @Test
-    void onlyRootHasAnEngineOfItsOwn() {
+    void onlyRootCanUseTheEmbeddedEngine() {
         assertThat(choose(null, null, false)).isEqualTo(docker());
     }
 
     @Test
-    void whatIsAskedForIsTaken() {
+    void usesTheRequestedEngine() {
         assertThat(choose(null, "tcp://h:1", true)).isEqualTo(new NodeEngine.Docker("tcp://h:1"));
         assertThat(choose("unix:///x", "tcp://h:1", true))
                 .isEqualTo(new NodeEngine.Docker("unix:///x"));
@@ -81,10 +81,10 @@ class EngineSelectorTest {
                 .hasMessageContaining("--engine must be docker, embedded, simulated or an address");
     }
 
-    /** Its programs could not be fetched, for example. */
+    /** For example, because its binaries could not be downloaded. */
     @Test
-    void anEngineThatWasNamedStaysAlthoughItNeverStarted() throws IOException {
-        try (var engine = dockerAnswers()) {
+    void keepsARequestedEngineThatNeverStarted() throws IOException {
+        try (var engine = listenAsDocker()) {
             choose("embedded", null, true);
             assertThat(choose(null, null, true)).isInstanceOf(NodeEngine.Embedded.class);
             assertThat(choose(null, "tcp://h:1", true)).isInstanceOf(NodeEngine.Embedded.class);
@@ -96,10 +96,10 @@ class EngineSelectorTest {
     }
 
     @Test
-    void aSimulatedClusterStaysOneWhileItHasPods() throws IOException {
+    void aSimulatedClusterStaysSimulatedWhileItHasPods() throws IOException {
         assertThat(choose("simulated", null, true)).isInstanceOf(NodeEngine.Simulated.class);
         runPodOn("lock");
-        try (var engine = dockerAnswers()) {
+        try (var engine = listenAsDocker()) {
             assertThat(choose(null, "tcp://h:1", true)).isInstanceOf(NodeEngine.Simulated.class);
             assertThatThrownBy(() -> choose("docker", null, true))
                     .isInstanceOf(StartupException.class)
@@ -112,7 +112,7 @@ class EngineSelectorTest {
     }
 
     @Test
-    void podsOnDockerWaitForIt() throws IOException {
+    void waitsForDockerWhenItHasThePods() throws IOException {
         runPodOn("lock");
         assertThat(choose(null, null, true)).isEqualTo(docker());
         assertThatThrownBy(() -> choose("simulated", null, true))
@@ -123,13 +123,13 @@ class EngineSelectorTest {
                 .hasMessageContaining("on Docker");
     }
 
-    /** Else they would run twice, and a reset would leave them. */
+    /** Otherwise they would run twice, and a reset would not remove them. */
     @Test
-    void podsStayOnTheDockerEngineThatWasNamedOnce() throws IOException {
+    void podsStayOnThePreviouslyRequestedDockerEngine() throws IOException {
         var named = new NodeEngine.Docker("unix:///rootless.sock");
         runPodOn("lock");
         new DockerHostFile(directory.resolve("data")).write(named);
-        try (var engine = dockerAnswers()) {
+        try (var engine = listenAsDocker()) {
             assertThat(choose(null, null, true)).isEqualTo(named);
             assertThat(choose("docker", "tcp://h:1", true)).isEqualTo(named);
             assertThat(choose(named.host(), null, true)).isEqualTo(named);
@@ -139,9 +139,9 @@ class EngineSelectorTest {
         }
     }
 
-    /** As after a restart of the machine, when both are started at a time. */
+    /** As after a host reboot, when Kaptan and Docker start concurrently. */
     @Test
-    void aClusterWithoutPodsWaitsForTheDockerThatItHadToo() throws IOException {
+    void aClusterWithoutPodsAlsoWaitsForItsPreviousDockerEngine() throws IOException {
         var data = Files.createDirectories(directory.resolve("data"));
         new DockerHostFile(data).write((NodeEngine.Docker) docker());
         assertThat(choose(null, null, true)).isEqualTo(docker());
@@ -150,9 +150,9 @@ class EngineSelectorTest {
     }
 
     @Test
-    void podsOnAnEmbeddedEngineStayThereWhenDockerComes() throws IOException {
+    void podsStayOnTheEmbeddedEngineWhenDockerAppears() throws IOException {
         runPodOn("engine/config.toml");
-        try (var engine = dockerAnswers()) {
+        try (var engine = listenAsDocker()) {
             assertThat(choose(null, "tcp://h:1", true)).isInstanceOf(NodeEngine.Embedded.class);
             assertThatThrownBy(() -> choose("docker", null, true))
                     .isInstanceOf(StartupException.class)

@@ -12,15 +12,19 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.Map;
 
-/** {@code kubectl autoscale} follows the CPU that real containers use for real requests. */
+/**
+ * Tests that {@code kubectl autoscale} tracks the CPU that real containers use to serve real
+ * requests.
+ */
 @Tag("proof")
 @NeedsEngine
 class AutoscalingIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
-     * Each request costs the server some CPU; a user asks again as soon as there is an answer. On a
-     * busy machine that is far less than the Pod asks for, which is why the target is low.
+     * Each request costs the server some CPU, and each client sends the next request as soon as it
+     * has a response. On a busy host, usage is far below the Pod's CPU request, so the target is
+     * low.
      */
     private static final String WEB =
             """
@@ -78,7 +82,7 @@ class AutoscalingIT {
     }
 
     @Test
-    void loadAddsPodsAndItsEndTakesThemAway() {
+    void scalesUpUnderLoadAndDownAfterwards() {
         cluster.apply(WEB).orThrow();
         cluster.get("rollout", "status", "deployment/web", "--timeout=120s");
         cluster.get("autoscale", "deployment", "web", "--cpu=5%", "--min=1", "--max=3");
@@ -90,10 +94,10 @@ class AutoscalingIT {
                 "{\"spec\":{\"behavior\":{\"scaleDown\":{\"stabilizationWindowSeconds\":15}}}}");
         eventually(
                 "usage is known",
-                PATIENCE,
-                () -> ofScaler("{.status.currentMetrics[*].resource.current.averageUtilization}"),
+                TIMEOUT,
+                () -> hpaField("{.status.currentMetrics[*].resource.current.averageUtilization}"),
                 usage -> !usage.isEmpty());
-        assertThat(ofScaler("{.status.currentReplicas}")).isEqualTo("1");
+        assertThat(hpaField("{.status.currentReplicas}")).isEqualTo("1");
 
         cluster.apply(USERS).orThrow();
         awaitReady("3");
@@ -104,22 +108,22 @@ class AutoscalingIT {
         awaitEvent("New size: 1; reason: All metrics below target");
     }
 
-    private static String ofScaler(String path) {
+    private static String hpaField(String path) {
         return cluster.get("get", "hpa", "web", "-o", "jsonpath=" + path);
     }
 
-    private static void awaitEvent(String words) {
+    private static void awaitEvent(String args) {
         eventually(
-                "an event says: " + words,
-                PATIENCE,
+                "an event says: " + args,
+                TIMEOUT,
                 () -> cluster.get("get", "events", "--field-selector", "involvedObject.name=web"),
-                events -> events.contains(words));
+                events -> events.contains(args));
     }
 
     private static void awaitReady(String pods) {
         eventually(
                 pods + " Pods are ready",
-                PATIENCE,
+                TIMEOUT,
                 () ->
                         cluster.get(
                                 "get",

@@ -12,7 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Backup, wipe, restore as the runbook has it: the same objects, and no revision twice. */
+/**
+ * Tests backup, wipe and restore as in the runbook: the objects are the same, and no revision is
+ * reused.
+ */
 @Tag("proof")
 @EnabledIf(
         value = "dev.kaptan.cli.it.ExternalTools#kubectlInstalled",
@@ -22,7 +25,7 @@ class BackupIT {
     private @TempDir Path directory;
 
     @Test
-    void whatWasBackedUpIsBackAndRevisionsNeverGoBackwards() throws Exception {
+    void restoresTheBackedUpObjectsAndRevisionsNeverGoBackwards() throws Exception {
         try (var cluster = TestCluster.up(1)) {
             cluster.get("create", "configmap", "kept", "--from-literal=n=1");
             cluster.get("create", "secret", "generic", "login", "--from-literal=password=s3cret");
@@ -31,7 +34,7 @@ class BackupIT {
             assertThat(cluster.launcher("backup", file).orThrow()).contains("verified");
             cluster.get("create", "configmap", "later", "--from-literal=n=2");
             long before = revision(cluster);
-            refusals(cluster, file);
+            assertInvalidRestoresFail(cluster, file);
 
             cluster.killHard();
             var dead = directory.resolve("dead").toString();
@@ -41,7 +44,7 @@ class BackupIT {
             var restored = cluster.launcher("restore", file).orThrow();
             cluster.start();
 
-            assertThat(restored).contains("the store goes on at revision");
+            assertThat(restored).contains("the store continues at revision");
             assertThat(cluster.identity("kept")).isEqualTo(identity);
             assertThat(cluster.get("get", "secret", "login", "-o", "jsonpath={.data.password}"))
                     .isEqualTo("czNjcmV0");
@@ -60,16 +63,16 @@ class BackupIT {
         }
     }
 
-    /** Nothing is changed by what cannot be done. */
-    private void refusals(TestCluster cluster, String file) throws IOException {
+    /** Rejected commands change nothing. */
+    private void assertInvalidRestoresFail(TestCluster cluster, String file) throws IOException {
         assertThat(cluster.launcher("restore", file, "--force").all()).contains("./kaptan down");
         cluster.launcher("down").orThrow();
-        assertThat(cluster.launcher("restore", file).all()).contains("--force replaces it");
+        assertThat(cluster.launcher("restore", file).all()).contains("use --force to replace it");
         var content = Files.readAllBytes(Path.of(file));
         var damaged = directory.resolve("damaged");
         Files.write(damaged, Arrays.copyOf(content, content.length - 100));
         assertThat(cluster.launcher("restore", damaged.toString(), "--force").all())
-                .contains("is damaged or cut off");
+                .contains("is damaged or truncated");
         cluster.start();
         assertThat(cluster.get("get", "configmap", "later", "-o", "jsonpath={.data.n}"))
                 .isEqualTo("2");

@@ -29,13 +29,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Streams and answers as kubectl and fabric8, unmodified, show them to their users. */
+/** Tests streams and responses as seen through unmodified kubectl and fabric8. */
 @NeedsEngine
 class ClientsIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Of a container's log three files of 16 KiB are kept. */
+    /** Keeps three 16 KiB files per container log. */
     private static final Map<String, String> SMALL_LOGS =
             Map.of(
                     "KAPTAN_AGENT_CONTAINERLOGMAXSIZE", "16k",
@@ -76,7 +76,7 @@ class ClientsIT {
                         """)
                 .orThrow();
         cluster.get("wait", "--for=condition=Ready", "pod/echo", "--timeout=90s");
-        var attached = cluster.type("one\ntwo\n", "attach", "-i", "echo");
+        var attached = cluster.kubectlWithInput("one\ntwo\n", "attach", "-i", "echo");
         assertThat(attached.orThrow()).contains("got one\ngot two\nended");
         cluster.get(
                 "wait", "--for=jsonpath={.status.phase}=Succeeded", "pod/echo", "--timeout=60s");
@@ -87,7 +87,7 @@ class ClientsIT {
     @Test
     void runAttachesToItsPodAndRemovesItAfterwards() {
         var run =
-                cluster.type(
+                cluster.kubectlWithInput(
                         "typed\n",
                         "run",
                         "once",
@@ -115,7 +115,7 @@ class ClientsIT {
 
     @Test
     void execCarriesInputErrorsAndTheExitCode() {
-        assertThat(cluster.type("through", "exec", "-i", "box", "--", "cat").orThrow())
+        assertThat(cluster.kubectlWithInput("through", "exec", "-i", "box", "--", "cat").orThrow())
                 .isEqualTo("through");
         var failed = cluster.kubectl("exec", "box", "--", "sh", "-c", "echo no >&2; exit 3");
         assertThat(failed.exitCode()).isEqualTo(3);
@@ -132,42 +132,42 @@ class ClientsIT {
     }
 
     @Test
-    void clientsThatSpeakSpdyAloneRunCommandsAndCopyFiles() throws Exception {
+    void spdyOnlyClientsRunCommandsAndCopyFiles() throws Exception {
         var text = "0123456789".repeat(50_000);
         var both =
                 cluster.kubectlOverSpdy("exec", "-i", "box", "--", "sh", "-c", "cat; exit 3")
                         .withInput(text)
-                        .run(PATIENCE);
+                        .run(TIMEOUT);
         assertThat(both.exitCode()).as(both.errors()).isEqualTo(3);
         assertThat(both.output()).isEqualTo(text);
         var folder = Files.createTempDirectory("kaptan-cp");
         var in = Files.writeString(folder.resolve("in"), text).toString();
         var out = folder.resolve("out");
-        cluster.kubectlOverSpdy("cp", in, "box:/tmp/over").run(PATIENCE).orThrow();
-        cluster.kubectlOverSpdy("cp", "box:/tmp/over", out.toString()).run(PATIENCE).orThrow();
+        cluster.kubectlOverSpdy("cp", in, "box:/tmp/over").run(TIMEOUT).orThrow();
+        cluster.kubectlOverSpdy("cp", "box:/tmp/over", out.toString()).run(TIMEOUT).orThrow();
         assertThat(out).hasContent(text);
     }
 
     @Test
-    void clientsThatSpeakSpdyAloneForwardPorts() throws Exception {
+    void spdyOnlyClientsForwardPorts() throws Exception {
         cluster.get("exec", "box", "--", "sh", "-c", "echo hi > /tmp/hi; httpd -p 8080 -h /tmp");
-        try (var forward = cluster.kubectlOverSpdy("port-forward", "pod/box", ":8080").begin();
+        try (var forward = cluster.kubectlOverSpdy("port-forward", "pod/box", ":8080").start();
                 var client = HttpClient.newHttpClient()) {
-            forward.awaitOutput(" -> 8080", PATIENCE);
+            forward.awaitOutput(" -> 8080", TIMEOUT);
             var address = forward.output().replaceFirst("(?s)Forwarding from (\\S+) .*", "$1");
             var request = HttpRequest.newBuilder(URI.create("http://" + address + "/hi")).build();
-            var answers =
+            var responses =
                     Stream.generate(() -> client.sendAsync(request, BodyHandlers.ofString()))
                             .limit(4)
                             .toList();
-            for (var answer : answers) {
-                assertThat(answer.get(60, TimeUnit.SECONDS).body()).isEqualTo("hi\n");
+            for (var response : responses) {
+                assertThat(response.get(60, TimeUnit.SECONDS).body()).isEqualTo("hi\n");
             }
         }
     }
 
     @Test
-    void logOptionsChooseWhatIsShown() {
+    void logOptionsFilterTheOutput() {
         cluster.get(
                 "run", "counter", "--restart=Never", "--image=busybox:1.36", "--", "seq", "1", "9");
         cluster.get(
@@ -182,9 +182,9 @@ class ClientsIT {
         cluster.get("delete", "pod", "counter");
     }
 
-    /** A hundred lines are some 10 KB in the engine's files, so that all of these fill seven. */
+    /** A hundred lines take about 10 KB in the engine's files, so these lines fill seven files. */
     @Test
-    void aRotatedLogKeepsItsEndAndIsFollowedAcrossItsRotations() {
+    void aRotatedLogKeepsItsTailAndIsFollowedAcrossRotations() {
         cluster.get(
                 "run",
                 "chatty",
@@ -196,8 +196,8 @@ class ClientsIT {
                 "echo begun; while [ ! -e /end ]; do sleep 0.1; done; echo ended");
         cluster.get("wait", "--for=condition=Ready", "pod/chatty", "--timeout=90s");
         var lines = IntStream.rangeClosed(1, 1200).mapToObj(i -> "line " + i + " of many").toList();
-        try (var log = cluster.begin("logs", "-f", "chatty")) {
-            log.awaitOutput("begun", PATIENCE);
+        try (var log = cluster.kubectlInBackground("logs", "-f", "chatty")) {
+            log.awaitOutput("begun", TIMEOUT);
             for (int first = 1; first < 1200; first += 100) {
                 int last = first + 99;
                 cluster.get(
@@ -208,10 +208,10 @@ class ClientsIT {
                         "-c",
                         "for i in $(seq %d %d); do echo line $i of many; done > /proc/1/fd/1"
                                 .formatted(first, last));
-                log.awaitOutput("line " + last + " of many", PATIENCE);
+                log.awaitOutput("line " + last + " of many", TIMEOUT);
             }
             cluster.get("exec", "chatty", "--", "touch", "/end");
-            log.awaitOutput("ended", PATIENCE);
+            log.awaitOutput("ended", TIMEOUT);
             assertThat(log.output().lines())
                     .startsWith("begun")
                     .endsWith("ended")
@@ -288,7 +288,7 @@ class ClientsIT {
     }
 
     @Test
-    void kubectlsQuestionsAboutTheApiAreAnswered() {
+    void servesKubectlsQueriesAboutTheApi() {
         assertThat(cluster.get("api-resources", "--no-headers"))
                 .contains("deployments", "endpointslices", "priorityclasses");
         assertThat(cluster.get("explain", "pod.spec.containers.livenessProbe.httpGet"))

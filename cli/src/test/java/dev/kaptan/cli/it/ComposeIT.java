@@ -1,8 +1,8 @@
 package dev.kaptan.cli.it;
 
-import dev.kaptan.cli.cluster.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.FreePorts;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,8 +27,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * The same five services as processes of their own, from the Dockerfile, on the jars just built;
- * two controllers and two schedulers, of which one each leads. Any of them may be killed.
+ * Tests the five services as separate processes, built from the Dockerfile with the current jars.
+ * There are two controller and two scheduler processes, each pair with one leader. Any process may
+ * be killed.
  */
 @Tag("proof")
 @NeedsEngine
@@ -37,15 +38,17 @@ class ComposeIT {
 
     private static final Duration LONG = Duration.ofMinutes(4);
 
-    /** Classes are loaded once to train the image, which takes minutes on a busy machine. */
+    /**
+     * The image build includes a class-loading training run, which takes minutes on a busy host.
+     */
     private static final Duration BUILD = Duration.ofMinutes(15);
 
-    /** Seven JVMs start at once. */
+    /** Seven JVMs start concurrently. */
     private static final Duration START = Duration.ofMinutes(6);
 
     private static final int PORT = FreePorts.find(1).api();
 
-    private static final String LEAVES_AT_ONCE =
+    private static final String EVICT_IMMEDIATELY_PATCH =
             "{\"spec\":{\"template\":{\"spec\":{\"terminationGracePeriodSeconds\":1,\"tolerations\":"
                 + "[{\"key\":\"node.kubernetes.io/unreachable\",\"operator\":\"Exists\","
                 + "\"effect\":\"NoExecute\",\"tolerationSeconds\":0}]}}}}";
@@ -60,7 +63,7 @@ class ComposeIT {
 
     @BeforeAll
     static void start() throws IOException {
-        // A run that was interrupted may have left its store, whose leaders are gone.
+        // An interrupted run may have left its store behind, with leaders that no longer exist.
         compose("down", "-v").orThrow();
         compose(BUILD, "build", "pki").orThrow();
         compose(START, "up", "-d", "--wait", "--scale", "controller=2", "--scale", "scheduler=2")
@@ -98,7 +101,7 @@ class ComposeIT {
 
     @Test
     @Order(2)
-    void servicesHaveNamesAndAnswerPodsAndTheMachine() {
+    void servicesResolveAndAreReachableFromPodsAndTheHost() {
         kubectl("create", "deployment", "web", "--image=kaptan.dev/hello:1").orThrow();
         kubectl("expose", "deployment", "web", "--port=80", "--type=LoadBalancer").orThrow();
         kubectl("rollout", "status", "deployment/web", "--timeout=200s").orThrow();
@@ -144,8 +147,8 @@ class ComposeIT {
     void anotherProcessTakesOverFromLeadersThatWereKilled() {
         var controller = leader("kube-controller-manager");
         var scheduler = leader("kube-scheduler");
-        killed(controller);
-        killed(scheduler);
+        kill(controller);
+        kill(scheduler);
 
         kubectl("create", "deployment", "led", "--image=busybox:1.36", "--", "sleep", "3600")
                 .orThrow();
@@ -172,7 +175,7 @@ class ComposeIT {
         try {
             for (var service : List.of("state", "gateway")) {
                 awaitMore(acknowledged);
-                killed(container(service));
+                kill(container(service));
                 TestCluster.docker("start", container(service));
                 awaitMore(acknowledged);
             }
@@ -189,20 +192,20 @@ class ComposeIT {
 
     @Test
     @Order(5)
-    void aKilledAgentFindsItsContainersAgainAndTheOnlyNodeLosesNoPods() {
+    void aKilledAgentRecoversItsContainersAndTheOnlyNodeLosesNoPods() {
         var box = containers("box");
         var led = names("app=led");
-        killed(container("agent"));
+        kill(container("agent"));
         TestCluster.docker("start", container("agent"));
         eventually("the agent answers", () -> kubectl("exec", "box", "--", "true").exitCode() == 0);
         assertThat(containers("box")).isEqualTo(box);
 
-        // Those of the Deployment would leave at once, if there were another node.
-        kubectl("patch", "deployment", "led", "-p", LEAVES_AT_ONCE).orThrow();
+        // The Deployment's Pods would be evicted immediately if there were another node.
+        kubectl("patch", "deployment", "led", "-p", EVICT_IMMEDIATELY_PATCH).orThrow();
         kubectl("rollout", "status", "deployment/led", "--timeout=200s").orThrow();
         eventually("the Pods before are gone", () -> Collections.disjoint(names("app=led"), led));
         var staying = names("app=led");
-        killed(container("agent"));
+        kill(container("agent"));
         TestCluster.eventually(
                 "the lost node is marked",
                 Duration.ofMinutes(3),
@@ -222,8 +225,8 @@ class ComposeIT {
         assertThat(containers("box")).isEqualTo(box);
     }
 
-    /** Ends a container as a crash would; Compose then does not start it by itself. */
-    private static void killed(String container) {
+    /** Kills a container to simulate a crash; Compose does not restart it automatically. */
+    private static void kill(String container) {
         TestCluster.docker("kill", "--signal=KILL", container);
     }
 
@@ -231,7 +234,10 @@ class ComposeIT {
         return compose("ps", "-a", "-q", service).orThrow().strip();
     }
 
-    /** A container's host name, which a holder's identity starts with, is the start of its id. */
+    /**
+     * The holder identity starts with the container's hostname, which is a prefix of the container
+     * ID.
+     */
     private static String leader(String lease) {
         var holder =
                 kubectl(
@@ -251,8 +257,8 @@ class ComposeIT {
         eventually("writes are acknowledged", () -> acknowledged.size() >= before + 5);
     }
 
-    private static void eventually(String what, BooleanSupplier holds) {
-        TestCluster.eventually(what, LONG, holds);
+    private static void eventually(String what, BooleanSupplier condition) {
+        TestCluster.eventually(what, LONG, condition);
     }
 
     private static List<String> names(String selector) {
@@ -270,22 +276,22 @@ class ComposeIT {
                 .orThrow();
     }
 
-    private static ExternalCommand.Result compose(String... words) {
-        return compose(LONG, words);
+    private static ExternalCommand.Result compose(String... args) {
+        return compose(LONG, args);
     }
 
-    private static ExternalCommand.Result compose(Duration longest, String... words) {
+    private static ExternalCommand.Result compose(Duration timeout, String... args) {
         var all = new ArrayList<>(List.of("docker", "compose", "-p", "kaptan-it"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         return ExternalCommand.of(all.toArray(String[]::new))
                 .in(TestCluster.ROOT)
                 .with(Map.of("KAPTAN_SOURCE", "prebuilt", "KAPTAN_PORT", String.valueOf(PORT)))
-                .run(longest);
+                .run(timeout);
     }
 
-    private static ExternalCommand.Result kubectl(String... words) {
+    private static ExternalCommand.Result kubectl(String... args) {
         var all = new ArrayList<>(List.of("kubectl"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         return ExternalCommand.of(all.toArray(String[]::new))
                 .with(Map.of("KUBECONFIG", directory.resolve("kubeconfig").toString()))
                 .run(LONG);

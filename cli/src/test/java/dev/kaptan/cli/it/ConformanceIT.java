@@ -16,14 +16,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import java.nio.file.Files;
 
 /**
- * Tests of Kubernetes' conformance list whose containers need users, files and networks of their
- * own, on two nodes.
+ * Runs, on two nodes, the Kubernetes conformance tests whose containers need their own users, files
+ * and networks.
  */
 @Tag("proof")
 @NeedsEngine
 class ConformanceIT {
 
-    private static final int AT_A_TIME = 4;
+    private static final int PARALLELISM = 4;
 
     @AutoClose private static TestCluster cluster;
     @AutoClose private static KubernetesClient client;
@@ -34,11 +34,11 @@ class ConformanceIT {
         cluster = TestCluster.up(2);
         var config = Config.fromKubeconfig(Files.readString(cluster.kubeconfig()));
         client = new KubernetesClientBuilder().withConfig(config).build();
-        run = new ConformanceRun(client, ConformanceSuite.containerSentences(), AT_A_TIME);
+        run = new ConformanceRun(client, ConformanceSuite.containerTestNames(), PARALLELISM);
     }
 
     @ParameterizedTest
-    @MethodSource("dev.kaptan.conformance.ConformanceSuite#containerSentences")
+    @MethodSource("dev.kaptan.conformance.ConformanceSuite#containerTestNames")
     void passes(String sentence) throws Throwable {
         run.require(sentence);
     }

@@ -17,12 +17,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 
 /**
- * Creates one ConfigMap after the other, whatever happens to the servers, and remembers those that
- * a server has acknowledged. What fails may have been written or not.
+ * Creates ConfigMaps continuously, even while servers fail, and records those that were
+ * acknowledged. A failed write may or may not have been applied.
  */
 final class ContinuousWriter implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MORE = 10;
     private static final int PAUSE_MS = 100;
 
@@ -38,7 +38,7 @@ final class ContinuousWriter implements AutoCloseable {
     }
 
     /**
-     * @param server address of all servers together, which their certificates may lack
+     * @param server the shared address of all servers, which their certificates may not list
      */
     static ContinuousWriter start(Path kubeconfig, String server) {
         var config = Config.fromKubeconfig(kubeconfig.toFile());
@@ -84,12 +84,12 @@ final class ContinuousWriter implements AutoCloseable {
         return new ConfigMapBuilder().withNewMetadata().withName(name).endMetadata().build();
     }
 
-    /** Waits for acknowledgements of writes that begin from now on. */
+    /** Waits until writes that start after this call are acknowledged. */
     void awaitMore() {
         int before = acknowledged.size();
         TestCluster.eventually(
                 "writes are acknowledged",
-                PATIENCE,
+                TIMEOUT,
                 acknowledged::size,
                 now -> now >= before + MORE);
     }
@@ -99,7 +99,7 @@ final class ContinuousWriter implements AutoCloseable {
         thread.join();
     }
 
-    /** What this client has noticed, for whoever reads the test's output. */
+    /** Summarizes what this client observed, for the test output. */
     String report() {
         return "%d writes were acknowledged, at most %s apart; %d failed %s"
                 .formatted(
@@ -109,7 +109,7 @@ final class ContinuousWriter implements AutoCloseable {
                         failures);
     }
 
-    /** What is not there although a server has said so. */
+    /** Returns the acknowledged ConfigMaps that do not exist. */
     List<String> lost() {
         var there =
                 client.configMaps().inNamespace("default").list().getItems().stream()

@@ -14,27 +14,30 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The lines of the runbook on three machines, of which any one may die. */
+/** Follows the runbook for a control plane on three hosts, any one of which may fail. */
 @Tag("proof")
-@EnabledIf("machinesCanBeMade")
+@EnabledIf("canSimulateHosts")
 class ControlPlaneIT {
 
     private static final Duration LONG = Duration.ofMinutes(5);
 
-    /** How long a Node may be silent; upstream's default. */
-    private static final Duration GRACE = Duration.ofSeconds(50);
+    /** How long a Node may go without a heartbeat; upstream's default. */
+    private static final Duration NODE_MONITOR_GRACE_PERIOD = Duration.ofSeconds(50);
 
-    /** From then on, on a machine at rest, until no request is led to it any more. */
-    private static final Duration REACTION = Duration.ofSeconds(5);
+    /**
+     * The time, on an idle host, from the end of the grace period until no request is routed to the
+     * node.
+     */
+    private static final Duration REACTION_TIME = Duration.ofSeconds(5);
 
     @TempDir Path scratch;
 
-    static boolean machinesCanBeMade() {
-        return SimulatedHost.canBeMade() && ExternalTools.kubectlInstalled();
+    static boolean canSimulateHosts() {
+        return SimulatedHost.isSupported() && ExternalTools.kubectlInstalled();
     }
 
     @Test
-    void anyOfThreeMachinesMayDie() {
+    void survivesTheLossOfAnyOfThreeNodes() {
         try (var network = new SimulatedRouter();
                 var first = new SimulatedHost("first", "192.0.2.1", scratch.resolve("1"));
                 var second = new SimulatedHost("second", "192.0.2.2", scratch.resolve("2"));
@@ -42,20 +45,20 @@ class ControlPlaneIT {
             List.of(first, second, third).forEach(each -> each.plugInto(network));
             first.kaptan(
                     "up", "--engine", "embedded", "--apiserver-advertise-address", first.address());
-            var line = invitation(first);
+            var line = joinCommand(first);
             join(second, line);
             join(third, line);
             awaitServers(third, "192.0.2.1 192.0.2.2 192.0.2.3");
 
-            serve(first);
-            requestsGoOnWithout(first, second, third);
+            deployService(first);
+            assertRequestsContinueWithout(first, second, third);
             awaitServers(third, "192.0.2.2 192.0.2.3");
             awaitStatus(third, "node", "node-1", "Ready", "Unknown");
             third.kubectl(
                     "create", "deployment", "later", "--image=kaptan.dev/hello:1", "--replicas=2");
             awaitStatus(second, "deployment", "later", "Available", "True");
 
-            first.connectAgain();
+            first.reconnect();
             awaitServers(first, "192.0.2.1 192.0.2.2 192.0.2.3");
             awaitStatus(first, "deployment", "later", "Available", "True");
 
@@ -67,81 +70,90 @@ class ControlPlaneIT {
             second.kaptan("reset");
             third.kaptan("reset");
             awaitServers(first, "192.0.2.1");
-            // A write needs a majority of the members that the store still counts.
+            // A write needs a majority of the store's current members.
             first.kubectl("delete", "node", second.name(), third.name());
             first.kubectl("rollout", "status", "deployment", "hello", "--timeout=4m");
         }
     }
 
-    /** Pods on several machines, behind one Service. */
-    private static void serve(SimulatedHost machine) {
-        machine.kubectl(
+    /** Runs Pods on several hosts behind one Service. */
+    private static void deployService(SimulatedHost simulatedHost) {
+        simulatedHost.kubectl(
                 "create", "deployment", "hello", "--image=kaptan.dev/hello:1", "--replicas=3");
-        machine.kubectl("expose", "deployment", "hello", "--port=80");
-        machine.kubectl("rollout", "status", "deployment", "hello", "--timeout=4m");
+        simulatedHost.kubectl("expose", "deployment", "hello", "--port=80");
+        simulatedHost.kubectl("rollout", "status", "deployment", "hello", "--timeout=4m");
         var nodes =
-                machine.kubectl(
+                simulatedHost.kubectl(
                         "get", "pods", "-l", "app=hello", "-o", "jsonpath={..spec.nodeName}");
         assertThat(nodes).contains("node-1").contains("second");
     }
 
     /**
-     * The first machine usually has the leader of the controllers, which notice that Nodes are
-     * silent. The next leader has to know how long the first one's has been.
+     * The first host usually runs the leading controllers, which detect missing Node heartbeats.
+     * The next leader must know how long the first host's Node has been without one.
      */
-    private static void requestsGoOnWithout(SimulatedHost first, SimulatedHost... others) {
+    private static void assertRequestsContinueWithout(
+            SimulatedHost first, SimulatedHost... others) {
         var server = others[0];
         var address = server.kubectl("get", "service", "hello", "-o", "jsonpath={.spec.clusterIP}");
         try (var load = ServiceLoadGenerator.on(address, others)) {
-            load.awaitAnswers(LONG);
+            load.awaitOnlySuccesses(LONG);
             long death = System.currentTimeMillis();
-            first.cutOff();
-            TestCluster.eventually("losses everywhere", LONG, () -> load.hasLostSince(death));
-            load.awaitAnswers(LONG);
-            var lost = Duration.ofMillis(load.lastLoss() - death);
+            first.disconnect();
+            TestCluster.eventually("losses everywhere", LONG, () -> load.hasFailedSince(death));
+            load.awaitOnlySuccesses(LONG);
+            var lost = Duration.ofMillis(load.lastFailure() - death);
             System.out.printf("requests failed for %s after the death of a machine%n", lost);
-            assertThat(lost).isLessThan(GRACE.plus(REACTION.multipliedBy(busy())));
+            assertThat(lost)
+                    .isLessThan(
+                            NODE_MONITOR_GRACE_PERIOD.plus(
+                                    REACTION_TIME.multipliedBy(loadFactor())));
         }
     }
 
-    /** How many times longer everything takes because of what else this machine does. */
-    private static long busy() {
+    /** Returns the factor by which other load on this host slows everything down. */
+    private static long loadFactor() {
         var system = ManagementFactory.getOperatingSystemMXBean();
         return Math.clamp(
                 Math.round(system.getSystemLoadAverage() / system.getAvailableProcessors()), 1, 10);
     }
 
-    private static List<String> invitation(SimulatedHost first) {
+    private static List<String> joinCommand(SimulatedHost first) {
         var printed = first.kaptan("token", "create", "--control-plane");
         var line = printed.lines().filter(each -> each.startsWith("./kaptan join ")).findFirst();
-        var words = new ArrayList<>(Arrays.asList(line.orElseThrow().strip().split(" ")));
-        // Docker's containers are in this machine's network.
-        words.addAll(List.of("--engine", "embedded"));
-        return words.subList(2, words.size());
+        var args = new ArrayList<>(Arrays.asList(line.orElseThrow().strip().split(" ")));
+        // Docker's containers would run in the outer host's network.
+        args.addAll(List.of("--engine", "embedded"));
+        return args.subList(2, args.size());
     }
 
-    private static void join(SimulatedHost machine, List<String> line) {
-        machine.kaptan("join", line.toArray(String[]::new));
-        awaitStatus(machine, "node", machine.name(), "Ready", "True");
+    private static void join(SimulatedHost simulatedHost, List<String> line) {
+        simulatedHost.kaptan("join", line.toArray(String[]::new));
+        awaitStatus(simulatedHost, "node", simulatedHost.name(), "Ready", "True");
     }
 
-    /** Waits until the API that a machine serves names these servers. */
-    private static void awaitServers(SimulatedHost machine, String addresses) {
+    /** Waits until a host's API server lists these API server addresses. */
+    private static void awaitServers(SimulatedHost simulatedHost, String addresses) {
         var path = "jsonpath={.subsets[*].addresses[*].ip}";
         TestCluster.eventually(
-                "the servers on " + machine.name(),
+                "the servers on " + simulatedHost.name(),
                 LONG,
-                () -> machine.ask("get", "endpoints", "kubernetes", "-o", path),
+                () -> simulatedHost.tryKubectl("get", "endpoints", "kubernetes", "-o", path),
                 addresses::equals);
     }
 
     private static void awaitStatus(
-            SimulatedHost machine, String kind, String name, String condition, String status) {
+            SimulatedHost simulatedHost,
+            String kind,
+            String name,
+            String condition,
+            String status) {
         var path = "jsonpath={.status.conditions[?(@.type==\"%s\")].status}".formatted(condition);
         TestCluster.eventually(
-                "%s %s on %s is %s: %s".formatted(kind, name, machine.name(), condition, status),
+                "%s %s on %s is %s: %s"
+                        .formatted(kind, name, simulatedHost.name(), condition, status),
                 LONG,
-                () -> machine.ask("get", kind, name, "-o", path),
+                () -> simulatedHost.tryKubectl("get", kind, name, "-o", path),
                 status::equals);
     }
 }

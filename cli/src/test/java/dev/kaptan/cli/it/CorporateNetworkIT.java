@@ -22,12 +22,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 
-/** The build and a cluster, where everything comes through a proxy and is signed by the company. */
+/** Tests the build and a cluster behind a proxy, with certificates from a corporate CA. */
 @Tag("proof")
 @NeedsEngine
 class CorporateNetworkIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String IMAGE = "registry.company.test/hello:1";
 
     @TempDir Path directory;
@@ -43,7 +43,7 @@ class CorporateNetworkIT {
         network.close();
     }
 
-    /** A parent is the first thing that Maven fetches, and needs no plug-in. */
+    /** A parent POM is the first thing that Maven downloads, and needs no plugin. */
     @Test
     void mavenFetchesThroughTheProxy() throws Exception {
         var parent =
@@ -66,7 +66,7 @@ class CorporateNetworkIT {
                         """);
         var variables = new HashMap<>(network.variables());
         variables.put("XDG_CACHE_HOME", directory.resolve("cache").toString());
-        variables.put("MAVEN_OPTS", ""); // the build that runs this test may name other authorities
+        variables.put("MAVEN_OPTS", ""); // the build that runs this test may configure other CAs
         ExternalCommand.of(
                         "tools/maven",
                         "-B",
@@ -77,13 +77,13 @@ class CorporateNetworkIT {
                         "validate")
                 .in(TestCluster.ROOT)
                 .with(variables)
-                .run(PATIENCE)
+                .run(TIMEOUT)
                 .orThrow();
         assertThat(network.connections).contains("maven.company.test:443");
     }
 
     @Test
-    void aClusterPullsImagesThroughTheProxyAndReachesItselfWithoutIt() throws Exception {
+    void aClusterPullsImagesThroughTheProxyAndBypassesItInternally() throws Exception {
         publish();
         try (var cluster = TestCluster.up(network.variables(), 1, "--engine", "embedded")) {
             cluster.get("run", "hello", "--image=" + IMAGE);
@@ -92,11 +92,14 @@ class CorporateNetworkIT {
         }
     }
 
-    /** The image that every engine here has, in a registry (OCI distribution specification 1.1). */
+    /**
+     * Publishes the locally available test image in a registry (OCI distribution specification
+     * 1.1).
+     */
     private void publish() throws IOException, GeneralSecurityException {
         var archive = directory.resolve("hello.tar");
         TestCluster.docker("save", "-o", archive.toString(), "kaptan.dev/hello:1");
-        ExternalCommand.of("tar", "-xf", archive.toString()).in(directory).run(PATIENCE).orThrow();
+        ExternalCommand.of("tar", "-xf", archive.toString()).in(directory).run(TIMEOUT).orThrow();
         JsonNode saved =
                 JsonMapper.shared()
                         .readTree(Files.readString(directory.resolve("manifest.json")))

@@ -1,12 +1,12 @@
 package dev.kaptan.cli.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.agent.host.EngineHostAccess;
 import dev.kaptan.network.proxy.LocalHostAccess;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,7 +15,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The way of an ordinary user's agent to its host; the test looks from the host itself. */
+/**
+ * Tests how a non-root user's agent changes its host through the container engine; the test
+ * verifies from the host itself.
+ */
 @NeedsEngine
 class EngineHostIT {
 
@@ -31,15 +34,15 @@ class EngineHostIT {
         var local = new LocalHostAccess();
         try (var runtime = DockerRuntime.of(settings)) {
             try (var host = new EngineHostAccess(runtime, TABLE, scratch)) {
-                host.changeRules("add table ip " + TABLE + "\n");
+                host.runNft("add table ip " + TABLE + "\n");
                 assertThat(local.run(List.of("nft", "list", "table", "ip", TABLE))).isTrue();
                 assertThat(host.run(List.of("iptables", "-S"))).isTrue();
                 assertThat(host.run(List.of("no-such-program"))).isFalse();
-                assertThatThrownBy(() -> host.changeRules("add nonsense\n"))
+                assertThatThrownBy(() -> host.runNft("add nonsense\n"))
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining("syntax error");
 
-                host.changeRules("delete table ip " + TABLE + "\n");
+                host.runNft("delete table ip " + TABLE + "\n");
                 assertThat(local.run(List.of("nft", "list", "table", "ip", TABLE))).isFalse();
             }
             assertThat(runtime.sandboxes()).isEmpty();

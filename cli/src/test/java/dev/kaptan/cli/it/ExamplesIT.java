@@ -26,14 +26,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Manifests with the fields of the examples in Kubernetes' documentation become what it promises.
- * Each file of {@code examples} ends with parts of the objects that there will be.
+ * Tests that manifests using the fields of the Kubernetes documentation's examples behave as
+ * documented. Each file in {@code examples} ends with fragments of the expected objects.
  */
 @Tag("proof")
 class ExamplesIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Path EXAMPLES = Path.of("src/test/resources/examples");
-    private static final String PROMISED = "--- # promised\n";
+    private static final String EXPECTED_SEPARATOR = "--- # promised\n";
     private static final List<String> ZONES = List.of("a", "a", "b", "b");
 
     @AutoClose private static TestCluster cluster;
@@ -65,10 +65,11 @@ class ExamplesIT {
         }
     }
 
-    /** The manifest, and what becomes of it. */
+    /** Returns the manifest and the expected objects. */
     private static String[] text(String example) {
         try {
-            return Files.readString(EXAMPLES.resolve(example + ".yaml")).split(PROMISED, 2);
+            return Files.readString(EXAMPLES.resolve(example + ".yaml"))
+                    .split(EXPECTED_SEPARATOR, 2);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -76,35 +77,35 @@ class ExamplesIT {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void becomesWhatTheDocumentationPromises(String example) {
+    void behavesAsDocumented(String example) {
         var promises = new Load(LoadSettings.builder().build()).loadFromString(text(example)[1]);
         ArrayNode all = JsonMapper.shared().valueToTree(promises);
         assertThat(all).isNotEmpty();
-        all.forEach(promise -> awaitKept(example, promise));
+        all.forEach(expected -> awaitExpected(example, expected));
     }
 
-    private static void awaitKept(String example, JsonNode promise) {
+    private static void awaitExpected(String example, JsonNode expected) {
         eventually(
-                promise.toString(),
-                PATIENCE,
-                () -> objects(example, promise),
-                objects -> isKept(promise, objects));
+                expected.toString(),
+                TIMEOUT,
+                () -> objects(example, expected),
+                objects -> matchesExpected(expected, objects));
     }
 
-    private static JsonNode objects(String example, JsonNode promise) {
-        var kind = promise.path("kind").asString();
-        var namespace = promise.at("/metadata/namespace").asString(example);
+    private static JsonNode objects(String example, JsonNode expected) {
+        var kind = expected.path("kind").asString();
+        var namespace = expected.at("/metadata/namespace").asString(example);
         var text = cluster.get("get", kind, "-n", namespace, "-o", "json");
         return JsonMapper.shared().readTree(text).path("items");
     }
 
-    private static boolean isKept(JsonNode promise, JsonNode objects) {
-        var part = (ObjectNode) promise.deepCopy();
+    private static boolean matchesExpected(JsonNode expected, JsonNode objects) {
+        var part = (ObjectNode) expected.deepCopy();
         boolean absent = part.remove("absent") != null;
         return objects.valueStream().anyMatch(each -> contains(each, part)) != absent;
     }
 
-    /** Whether an object has these fields among others, and a list these items. */
+    /** Returns whether an object contains at least these fields, or a list these items. */
     private static boolean contains(JsonNode whole, JsonNode part) {
         if (part.isObject()) {
             return part.properties().stream()

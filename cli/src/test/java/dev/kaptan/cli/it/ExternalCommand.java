@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** One run of a program, bounded in time. */
+/** A command line that runs as a subprocess with a timeout. */
 public record ExternalCommand(
-        List<String> words, Map<String, String> environment, Path directory, String input) {
+        List<String> args, Map<String, String> environment, Path directory, String input) {
 
-    /** What a program left behind. */
+    /** The exit code and output of a command. */
     public record Result(int exitCode, String output, String errors) {
 
-        /** The output of a run that was expected to succeed. */
+        /** Returns the output, or fails the test if the exit code is not zero. */
         public String orThrow() {
             if (exitCode != 0) {
                 throw new AssertionError("exit code " + exitCode + "\n" + output + errors);
@@ -32,28 +32,28 @@ public record ExternalCommand(
         }
     }
 
-    static ExternalCommand of(String... words) {
-        return new ExternalCommand(List.of(words), Map.of(), Path.of(""), "");
+    static ExternalCommand of(String... args) {
+        return new ExternalCommand(List.of(args), Map.of(), Path.of(""), "");
     }
 
     ExternalCommand with(Map<String, String> more) {
-        return new ExternalCommand(words, more, directory, input);
+        return new ExternalCommand(args, more, directory, input);
     }
 
     ExternalCommand in(Path folder) {
-        return new ExternalCommand(words, environment, folder, input);
+        return new ExternalCommand(args, environment, folder, input);
     }
 
     ExternalCommand withInput(String text) {
-        return new ExternalCommand(words, environment, directory, text);
+        return new ExternalCommand(args, environment, directory, text);
     }
 
-    Result run(Duration longest) {
-        var builder = new ProcessBuilder(words).directory(directory.toAbsolutePath().toFile());
+    Result run(Duration timeout) {
+        var builder = new ProcessBuilder(args).directory(directory.toAbsolutePath().toFile());
         builder.environment().putAll(environment);
         try {
             var process = builder.start();
-            // The common pool has one thread on two processors, and HTTP clients need it, too.
+            // The common pool has only one thread on two processors, and HTTP clients also need it.
             var output =
                     CompletableFuture.supplyAsync(
                             () -> text(process.inputReader()), ExternalCommand::onThread);
@@ -63,24 +63,24 @@ public record ExternalCommand(
             try (var stdin = process.getOutputStream()) {
                 stdin.write(input.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
-                // The program ended without reading what it was given; its exit code tells.
+                // The program exited without reading its input; the exit code shows why.
             }
-            if (!process.waitFor(longest.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
                 throw new AssertionError(
-                        words
+                        args
                                 + " ran longer than "
-                                + longest
+                                + timeout
                                 + ": "
                                 + output.join()
                                 + errors.join());
             }
             return new Result(process.exitValue(), output.join(), errors.join());
         } catch (IOException e) {
-            throw new UncheckedIOException(words.getFirst() + " cannot be started", e);
+            throw new UncheckedIOException(args.getFirst() + " cannot be started", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while waiting for " + words, e);
+            throw new AssertionError("interrupted while waiting for " + args, e);
         }
     }
 
@@ -88,18 +88,18 @@ public record ExternalCommand(
         Thread.ofPlatform().daemon().start(reading);
     }
 
-    /** Starts it and goes on. */
-    BackgroundProcess begin() {
-        var builder = new ProcessBuilder(words).directory(directory.toAbsolutePath().toFile());
+    /** Starts the command in the background. */
+    BackgroundProcess start() {
+        var builder = new ProcessBuilder(args).directory(directory.toAbsolutePath().toFile());
         builder.redirectErrorStream(true).environment().putAll(environment);
         try {
             return new BackgroundProcess(builder.start());
         } catch (IOException e) {
-            throw new UncheckedIOException(words.getFirst() + " cannot be started", e);
+            throw new UncheckedIOException(args.getFirst() + " cannot be started", e);
         }
     }
 
-    /** A program that runs beside the test; closing ends it. */
+    /** A process that runs in the background of a test; closing kills it. */
     public static final class BackgroundProcess implements AutoCloseable {
 
         private final Process process;
@@ -120,14 +120,14 @@ public record ExternalCommand(
             }
         }
 
-        /** What it has written so far. */
+        /** Returns the output so far. */
         String output() {
             return output.toString();
         }
 
-        public void awaitOutput(String text, Duration longest) {
+        public void awaitOutput(String text, Duration timeout) {
             TestCluster.eventually(
-                    "output of " + text, longest, output::toString, all -> all.contains(text));
+                    "output of " + text, timeout, output::toString, all -> all.contains(text));
         }
 
         @Override
@@ -136,7 +136,7 @@ public record ExternalCommand(
         }
     }
 
-    /** All that it wrote; of a program that was ended what came until then. */
+    /** Reads all output; for a killed process, the output up to that point. */
     private static String text(Reader reader) {
         var all = new StringWriter();
         try (reader) {

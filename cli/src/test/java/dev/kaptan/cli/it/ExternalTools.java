@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The programs that the tests drive the cluster with. */
+/** Locates the command-line tools that the tests use to drive the cluster. */
 final class ExternalTools {
 
-    private static final Duration QUICK = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private ExternalTools() {}
 
@@ -20,7 +20,9 @@ final class ExternalTools {
         return missing.isEmpty();
     }
 
-    /** The Helm of {@code tools/install-test-tools} if it is installed, else that on the PATH. */
+    /**
+     * Returns the Helm installed by {@code tools/install-test-tools}, or else the one on the PATH.
+     */
     static String helm() {
         var folder =
                 System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
@@ -52,7 +54,7 @@ final class ExternalTools {
 
     private static void require(List<String> missing, String what, String... command) {
         try {
-            if (ExternalCommand.of(command).run(QUICK).exitCode() != 0) {
+            if (ExternalCommand.of(command).run(TIMEOUT).exitCode() != 0) {
                 missing.add(what);
             }
         } catch (UncheckedIOException e) {

@@ -30,20 +30,20 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * A company's network on loopback: servers of the domain {@code company.test}, which no DNS knows,
- * behind a proxy, with certificates of an authority of the company's own.
+ * Simulates a corporate network on loopback: servers in the domain {@code company.test}, which DNS
+ * cannot resolve, behind a proxy and with certificates from a private CA.
  */
 final class FakeCorporateNetwork implements AutoCloseable {
 
     private static final char[] PASSWORD = "changeit".toCharArray();
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final HttpsServer server;
     private final ServerSocket proxy;
     private final Path authority;
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
 
-    /** Where the proxy was asked to connect, as {@code host:port}. */
+    /** The targets of the proxy's CONNECT requests, as {@code host:port}. */
     final Queue<String> connections = new ConcurrentLinkedQueue<>();
 
     FakeCorporateNetwork(Path directory) throws IOException, GeneralSecurityException {
@@ -67,14 +67,14 @@ final class FakeCorporateNetwork implements AutoCloseable {
         server = HttpsServer.create(new InetSocketAddress(loopback, 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/", this::answer);
+        server.createContext("/", this::handle);
         server.start();
         proxy = new ServerSocket(0, 0, loopback);
         Thread.startVirtualThread(this::accept);
     }
 
     private static void key(Path store, String alias, String name, String... more) {
-        var words =
+        var args =
                 new String[] {
                     Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                     "-genkeypair",
@@ -91,12 +91,12 @@ final class FakeCorporateNetwork implements AutoCloseable {
                     "-dname",
                     name
                 };
-        var all = new ArrayList<>(List.of(words));
+        var all = new ArrayList<>(List.of(args));
         all.addAll(List.of(more));
-        ExternalCommand.of(all.toArray(String[]::new)).run(PATIENCE).orThrow();
+        ExternalCommand.of(all.toArray(String[]::new)).run(TIMEOUT).orThrow();
     }
 
-    /** What a user of this network sets. */
+    /** Returns the environment variables that a user of this network sets. */
     Map<String, String> variables() {
         return Map.of(
                 "HTTPS_PROXY",
@@ -106,16 +106,16 @@ final class FakeCorporateNetwork implements AutoCloseable {
     }
 
     /**
-     * Has all servers answer a path.
+     * Serves content at a path on all servers.
      *
-     * @param type of the content
+     * @param type the content type
      */
     void serve(String path, String type, byte[] content) {
         files.put(path, content);
         files.put("type of " + path, type.getBytes(StandardCharsets.UTF_8));
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             var path = exchange.getRequestURI().getPath();
             var content = files.get(path);
@@ -147,7 +147,7 @@ final class FakeCorporateNetwork implements AutoCloseable {
         }
     }
 
-    /** Every name leads to the one server. */
+    /** Every host name is routed to the same server. */
     private void connect(Socket client) {
         try (client;
                 var target =
@@ -160,7 +160,7 @@ final class FakeCorporateNetwork implements AutoCloseable {
             copy(client, target);
             back.join();
         } catch (IOException | InterruptedException gone) {
-            // the client asks again where it matters
+            // the client retries if it needs to
         }
     }
 
@@ -183,7 +183,7 @@ final class FakeCorporateNetwork implements AutoCloseable {
             in.transferTo(out);
             to.shutdownOutput();
         } catch (IOException ended) {
-            // so does the other direction
+            // the other direction ends too
         }
     }
 

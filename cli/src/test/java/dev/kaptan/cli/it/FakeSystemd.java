@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Takes {@code systemctl}'s place for the launcher, and starts a unit as systemd would: without the
- * environment of any user.
+ * Replaces {@code systemctl} for the launcher, and starts a unit as systemd would, without any
+ * user's environment.
  */
 record FakeSystemd(Path directory) {
 
@@ -28,7 +28,7 @@ record FakeSystemd(Path directory) {
         }
     }
 
-    /** For the launcher. */
+    /** Returns the environment for the launcher. */
     Map<String, String> environment() {
         return Map.of(
                 "KAPTAN_UNITS",
@@ -37,12 +37,12 @@ record FakeSystemd(Path directory) {
                 directory + ":" + System.getenv("PATH"));
     }
 
-    /** What was asked of it so far. */
+    /** Returns the systemctl calls so far. */
     String calls() throws IOException {
         return Files.readString(directory.resolve("systemctl.calls"));
     }
 
-    /** The only unit that there is. */
+    /** Returns the content of the only unit file. */
     String unit() throws IOException {
         return Files.readString(file());
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** No command changes a directory that is not a data directory of this build. */
+/** Tests that no command modifies a directory that is not a data directory of this build. */
 class ForeignDirectoryIT {
 
     private static final List<String> PROJECT =
@@ -48,7 +48,7 @@ class ForeignDirectoryIT {
                 "join 192.0.2.1:6443 --token abcdef.0123456789abcdef --discovery-token-ca-cert-hash"
                         + " sha256:0"
             })
-    void aProjectFolderIsRefusedAndUnchanged(String command) throws IOException {
+    void aProjectDirectoryIsRejectedAndUnchanged(String command) throws IOException {
         writeProject();
         var before = content();
 
@@ -63,7 +63,7 @@ class ForeignDirectoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"reset", "up", "backup out"})
-    void aNewerFormatIsRefusedAndUnchanged(String command) throws IOException {
+    void aNewerFormatIsRejectedAndUnchanged(String command) throws IOException {
         writeProject();
         Files.writeString(directory.resolve("kaptan-format"), "2\n");
         var before = content();
@@ -84,12 +84,12 @@ class ForeignDirectoryIT {
     }
 
     private ExternalCommand.Result launcher(String command) {
-        var words =
+        var args =
                 Stream.of(
                         List.of("./kaptan"),
                         List.of(command.split(" ")),
                         List.of("--data-dir", directory.toString()));
-        return ExternalCommand.of(words.flatMap(List::stream).toArray(String[]::new))
+        return ExternalCommand.of(args.flatMap(List::stream).toArray(String[]::new))
                 .in(TestCluster.ROOT)
                 .with(LauncherIT.BUILT)
                 .run(Duration.ofMinutes(2));

@@ -1,11 +1,11 @@
 package dev.kaptan.cli.it;
 
-import dev.kaptan.cli.cluster.InMemoryCluster;
-import dev.kaptan.runtime.ContainerSpec;
-import dev.kaptan.runtime.memory.SimulatedBehavior;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kaptan.cli.cluster.InMemoryCluster;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -20,7 +20,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-/** {@code helm} and {@code kubectl} with their defaults, where controllers and a node answer. */
+/**
+ * Tests {@code helm} and {@code kubectl} with default settings against an in-memory cluster with
+ * controllers and a node.
+ */
 @Tag("proof")
 class HelmAndKubectlTest {
 
@@ -50,9 +53,9 @@ class HelmAndKubectlTest {
                 : SimulatedBehavior.runsForever();
     }
 
-    private static String run(String... words) {
+    private static String run(String... args) {
         var home = directory.toString();
-        return ExternalCommand.of(words)
+        return ExternalCommand.of(args)
                 .with(Map.of("KUBECONFIG", cluster.kubeconfig().toString(), "HOME", home))
                 .run(LONG)
                 .orThrow();
@@ -72,7 +75,7 @@ class HelmAndKubectlTest {
                 .get();
     }
 
-    /** What {@code --wait} has waited for. */
+    /** Asserts the state that {@code --wait} should have waited for. */
     private static void assertServed(int replicas, String image) {
         assertThat(web().getStatus().getReadyReplicas()).isEqualTo(replicas);
         assertThat(web().getStatus().getUpdatedReplicas()).isEqualTo(replicas);
@@ -82,14 +85,22 @@ class HelmAndKubectlTest {
     }
 
     @Test
-    void helmTakesAChartThroughItsWholeLife() {
-        assertThat(run(ExternalTools.helm(), "install", "a", CHART, "--wait")).contains("STATUS: deployed");
+    void helmManagesAChartThroughItsWholeLifecycle() {
+        assertThat(run(ExternalTools.helm(), "install", "a", CHART, "--wait"))
+                .contains("STATUS: deployed");
         assertServed(2, "example.org/shop:1");
         assertThat(run("kubectl", "get", "tariffs", "-o", "jsonpath={.items[*].spec.percent}"))
                 .isEqualTo("19");
         var first = migration().getMetadata().getUid();
 
-        assertThat(run(ExternalTools.helm(), "upgrade", "a", CHART, "--wait", "--set=replicas=3,tag=2"))
+        assertThat(
+                        run(
+                                ExternalTools.helm(),
+                                "upgrade",
+                                "a",
+                                CHART,
+                                "--wait",
+                                "--set=replicas=3,tag=2"))
                 .contains("REVISION: 2");
         assertServed(3, "example.org/shop:2");
         assertThat(migration().getMetadata().getUid()).as("the job ran again").isNotEqualTo(first);

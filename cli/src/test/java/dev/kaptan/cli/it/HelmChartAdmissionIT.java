@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * What a cluster says of the Helm chart's objects, with the chart's own numbers of everything. Its
- * nodes are simulated, so none of the services runs: {@link HelmIT} does that.
+ * Tests that a cluster admits the Helm chart's objects, with the chart's default replica counts.
+ * The nodes are simulated, so no service runs; {@link HelmIT} covers that.
  */
 @Tag("proof")
 @NeedsEngine
@@ -20,7 +20,7 @@ import java.util.Map;
         disabledReason = "needs helm 3 or newer; tools/install-test-tools installs it")
 class HelmChartAdmissionIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final String NAMESPACE =
             """
@@ -34,16 +34,17 @@ class HelmChartAdmissionIT {
             """;
 
     @Test
-    void aNamespaceThatEnforcesTheRestrictedLevelTakesAllPods() {
+    void aNamespaceThatEnforcesTheRestrictedLevelAdmitsAllPods() {
         try (var cluster = TestCluster.up(1, "--engine", "simulated")) {
             cluster.apply(NAMESPACE).orThrow();
             var installed = helm(cluster, "install", "inner", "helm/kaptan");
             installed.orThrow();
             assertThat(installed.all()).doesNotContain("would violate PodSecurity");
-            // three members, two API servers, schedulers and controllers each, a node and the Job
+            // three store members; two each of API servers, schedulers and controllers; a node; and
+            // the Job
             TestCluster.eventually(
                     "all Pods are there",
-                    PATIENCE,
+                    TIMEOUT,
                     () ->
                             cluster.get(
                                     "get",
@@ -56,12 +57,12 @@ class HelmChartAdmissionIT {
         }
     }
 
-    private static ExternalCommand.Result helm(TestCluster cluster, String... words) {
-        var all = new String[words.length + 1];
+    private static ExternalCommand.Result helm(TestCluster cluster, String... args) {
+        var all = new String[args.length + 1];
         all[0] = ExternalTools.helm();
-        System.arraycopy(words, 0, all, 1, words.length);
+        System.arraycopy(args, 0, all, 1, args.length);
         var settings =
                 Map.of("KUBECONFIG", cluster.kubeconfig().toString(), "HELM_NAMESPACE", "inside");
-        return ExternalCommand.of(all).in(TestCluster.ROOT).with(settings).run(PATIENCE);
+        return ExternalCommand.of(all).in(TestCluster.ROOT).with(settings).run(TIMEOUT);
     }
 }

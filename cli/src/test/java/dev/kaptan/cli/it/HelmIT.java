@@ -1,8 +1,8 @@
 package dev.kaptan.cli.it;
 
-import dev.kaptan.cli.cluster.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.FreePorts;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The Helm chart, installed as users install it: a cluster inside a cluster of our own, with the
- * chart's own numbers of everything, in a namespace that enforces the {@code restricted} level.
+ * Installs the Helm chart as users do: a cluster inside a Kaptan cluster, with the chart's default
+ * replica counts, in a namespace that enforces the {@code restricted} level.
  */
 @Tag("proof")
 @NeedsEngine
@@ -118,10 +118,10 @@ class HelmIT {
         return Files.write(directory.resolve("kubeconfig"), Base64.getDecoder().decode(encoded));
     }
 
-    /** By the way that the chart's notes name. */
+    /** Connects as the chart's notes describe. */
     private static void runsADeployment(TestCluster outer, Path kubeconfig, int port) {
         try (var forward =
-                outer.begin(
+                outer.kubectlInBackground(
                         "port-forward",
                         "--namespace=inside",
                         "service/inner-gateway",
@@ -153,19 +153,23 @@ class HelmIT {
         return List.of(images.split(" "));
     }
 
-    private static ExternalCommand.Result inner(Path kubeconfig, String... words) {
-        return run("kubectl", Map.of("KUBECONFIG", kubeconfig.toString()), words);
+    private static ExternalCommand.Result inner(Path kubeconfig, String... args) {
+        return run("kubectl", Map.of("KUBECONFIG", kubeconfig.toString()), args);
     }
 
-    private static void helm(TestCluster cluster, String... words) {
+    private static void helm(TestCluster cluster, String... args) {
         var settings =
                 Map.of("KUBECONFIG", cluster.kubeconfig().toString(), "HELM_NAMESPACE", "inside");
-        run(ExternalTools.helm(), settings, words).orThrow();
+        run(ExternalTools.helm(), settings, args).orThrow();
     }
 
-    private static ExternalCommand.Result run(String tool, Map<String, String> settings, String... words) {
+    private static ExternalCommand.Result run(
+            String tool, Map<String, String> settings, String... args) {
         var all = new ArrayList<>(List.of(tool));
-        all.addAll(List.of(words));
-        return ExternalCommand.of(all.toArray(String[]::new)).in(TestCluster.ROOT).with(settings).run(LONG);
+        all.addAll(List.of(args));
+        return ExternalCommand.of(all.toArray(String[]::new))
+                .in(TestCluster.ROOT)
+                .with(settings)
+                .run(LONG);
     }
 }

@@ -3,7 +3,9 @@ package dev.kaptan.cli.it;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/** The gateway notices no difference: the same scenario on a real etcd 3.5 over mutual TLS. */
+/**
+ * Runs the same scenario on etcd 3.5 over mutual TLS, to show that the gateway behaves the same.
+ */
 @Tag("proof")
 @NeedsEngine
 @EnabledIf(

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the README's first five minutes promise, in that order, on real containers. */
+/** Follows the README's first five minutes, in order, with real containers. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class KubectlScenario extends SingleNodeScenario {
 
@@ -28,7 +28,7 @@ abstract class KubectlScenario extends SingleNodeScenario {
 
     @Test
     @Order(1)
-    void aDeploymentRollsOutAndItsPodsAnswerHttp() {
+    void aDeploymentRollsOutAndItsPodsServeHttp() {
         cluster.get("create", "deployment", "web", "--image=nginx:1.27", "--replicas=3");
         assertThat(cluster.get("rollout", "status", "deployment/web", "--timeout=120s"))
                 .contains("successfully rolled out");
@@ -48,7 +48,7 @@ abstract class KubectlScenario extends SingleNodeScenario {
 
     @Test
     @Order(2)
-    void podsAreShownAsUsersKnowThem() {
+    void podsArePrintedInTheStandardFormat() {
         assertThat(cluster.get("get", "pods", "-o", "wide").lines().toList())
                 .first()
                 .asString()
@@ -108,7 +108,7 @@ abstract class KubectlScenario extends SingleNodeScenario {
                     return cluster.kubectl("rollout", "status", "deployment/web", "--watch=false");
                 },
                 status -> status.output().contains("successfully rolled out"));
-        // Two replicas with 25 % rounded down: not one may be missing at any moment.
+        // With two replicas, 25% rounds down to zero, so none may be unavailable at any time.
         assertThat(capacity).allMatch(ready -> ready >= 2);
         TestCluster.eventually(
                 "only the new image runs",
@@ -141,7 +141,7 @@ abstract class KubectlScenario extends SingleNodeScenario {
 
     @Test
     @Order(7)
-    void aKilledContainerIsStartedAgainInItsPod() {
+    void aKilledContainerIsRestartedInItsPod() {
         var pod = onePod();
         var container = containerOf(pod);
         TestCluster.docker("kill", container);
@@ -174,7 +174,7 @@ abstract class KubectlScenario extends SingleNodeScenario {
 
     @Test
     @Order(9)
-    void secretsAndConfigMapsReachThePodThatNamesThem() {
+    void secretsAndConfigMapsReachThePodThatReferencesThem() {
         cluster.get("create", "secret", "generic", "login", "--from-literal=password=s3cret");
         cluster.get("create", "configmap", "settings", "--from-literal=colour=blue");
         cluster.apply(
@@ -203,7 +203,7 @@ abstract class KubectlScenario extends SingleNodeScenario {
 
     @Test
     @Order(10)
-    void deletingTheDeploymentRemovesEverythingItMade() {
+    void deletingTheDeploymentRemovesEverythingItCreated() {
         cluster.get("delete", "deployment", "web", "--wait=true");
         cluster.get("wait", "--for=delete", "pod", "-l", "app=web", "--timeout=90s");
         TestCluster.eventually(
@@ -213,7 +213,10 @@ abstract class KubectlScenario extends SingleNodeScenario {
                 String::isEmpty);
     }
 
-    /** 0 while nobody listens: Pods without a probe are ready before their server is. */
+    /**
+     * Returns 0 while nothing listens, because Pods without a probe are ready before their server
+     * is.
+     */
     private static int statusOf(String address) {
         try (var http = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build()) {
             var request =
@@ -229,7 +232,7 @@ abstract class KubectlScenario extends SingleNodeScenario {
     }
 
     private List<String> podNames() {
-        return words(
+        return args(
                 cluster.get(
                         "get",
                         "pods",
@@ -247,7 +250,7 @@ abstract class KubectlScenario extends SingleNodeScenario {
     }
 
     private List<String> images() {
-        return words(
+        return args(
                 cluster.get(
                         "get",
                         "pods",
@@ -257,7 +260,7 @@ abstract class KubectlScenario extends SingleNodeScenario {
                         "jsonpath={.items[*].spec.containers[*].image}"));
     }
 
-    private static List<String> words(String text) {
+    private static List<String> args(String text) {
         return text.isEmpty() ? List.of() : List.of(text.split(" "));
     }
 

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.it;
 
-import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.cli.datadir.DataDirectoryMarker;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -25,14 +25,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/** What {@code ./kaptan up} does by itself, with a build that has no classes and ends at once. */
+/**
+ * Tests the launcher's own logic in {@code ./kaptan up}, using a stub build that has no classes and
+ * exits immediately.
+ */
 class LauncherIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final String TRAINS = "Preparing a fast start";
 
-    /** The real build, for what the launcher leaves to Java. */
+    /** The real build, for the commands that the launcher delegates to Java. */
     static final Map<String, String> BUILT =
             Map.of(
                     "KAPTAN_DIST",
@@ -47,21 +50,22 @@ class LauncherIT {
     }
 
     private String up(String data) {
-        return ExternalCommand.of("./kaptan", "up", "--data-dir", directory.resolve(data).toString())
+        return ExternalCommand.of(
+                        "./kaptan", "up", "--data-dir", directory.resolve(data).toString())
                 .in(TestCluster.ROOT)
                 .with(
                         Map.of(
                                 "KAPTAN_DIST",
                                 directory.resolve("dist").toString(),
                                 "KAPTAN_NO_AOT",
-                                "")) // whatever the caller has set
-                .run(PATIENCE)
+                                "")) // overrides the caller's setting
+                .run(TIMEOUT)
                 .all();
     }
 
-    /** As on a machine where a start takes longer than the cache is worth. */
+    /** As on a host where the training run takes longer than the cache is worth. */
     @Test
-    void aCacheThatCannotBeMadeIsTriedOnceABuild() throws Exception {
+    void aFailedAotCacheIsAttemptedOncePerBuild() throws Exception {
         var library = Files.createDirectories(directory.resolve("dist/lib")).resolve("new.jar");
         assertThat(up()).contains(TRAINS, "there is no cache").contains("kaptan: it did not start");
         assertThat(up()).doesNotContain(TRAINS, "cache").contains("kaptan: it did not start");
@@ -72,7 +76,7 @@ class LauncherIT {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "flock is on Linux only")
-    void clustersThatStartTogetherMakeOneCache() throws Exception {
+    void clustersThatStartConcurrentlyBuildOneCache() throws Exception {
         Files.createDirectories(directory.resolve("dist/lib"));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var starts =
@@ -80,24 +84,25 @@ class LauncherIT {
                             .map(data -> CompletableFuture.supplyAsync(() -> up(data), threads))
                             .toList();
             assertThat(starts.stream().map(CompletableFuture::join))
-                    .allMatch(words -> words.contains("kaptan: it did not start"))
-                    .filteredOn(words -> words.contains(TRAINS))
+                    .allMatch(args -> args.contains("kaptan: it did not start"))
+                    .filteredOn(args -> args.contains(TRAINS))
                     .hasSize(1);
         }
     }
 
-    private static ExternalCommand.Result launcher(Map<String, String> environment, String... words) {
+    private static ExternalCommand.Result launcher(
+            Map<String, String> environment, String... args) {
         return ExternalCommand.of(
-                        Stream.concat(Stream.of("./kaptan"), Arrays.stream(words))
+                        Stream.concat(Stream.of("./kaptan"), Arrays.stream(args))
                                 .toArray(String[]::new))
                 .in(TestCluster.ROOT)
                 .with(environment)
-                .run(PATIENCE);
+                .run(TIMEOUT);
     }
 
-    /** Debian's images have such names, and a machine that starts Kaptan may have no locale. */
+    /** Debian images contain such names, and the host that starts Kaptan may have no locale. */
     @Test
-    void javaCanNameFilesInAllLetters() throws Exception {
+    void javaSupportsNonAsciiFileNames() throws Exception {
         var programs = Files.createDirectories(directory.resolve("jdk/bin"));
         Files.writeString(programs.resolveSibling("release"), "JAVA_VERSION=\"25\"\n");
         for (var name : List.of("java", "javac")) {
@@ -124,7 +129,7 @@ class LauncherIT {
     }
 
     @Test
-    void theDoctorNamesWhatIsWrongAndWhatToDo() throws Exception {
+    void doctorReportsProblemsAndFixes() throws Exception {
         var kernel = Files.createDirectories(directory.resolve("proc/sys/fs/inotify"));
         Files.writeString(kernel.resolve("max_user_instances"), "128\n");
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -154,7 +159,7 @@ class LauncherIT {
     }
 
     @Test
-    void aShellCompletesCommandsAndTheirWords() {
+    void shellCompletionCoversCommandsAndArguments() {
         var script =
                 """
                 source <(./kaptan completion bash)
@@ -162,13 +167,13 @@ class LauncherIT {
                 COMP_WORDS=(./kaptan snapshot l) COMP_CWORD=2; _kaptan; echo "${COMPREPLY[@]}"
                 COMP_WORDS=(./kaptan up --man) COMP_CWORD=2; _kaptan; echo "${COMPREPLY[@]}"
                 """;
-        var words = ExternalCommand.of("bash", "-c", script).in(TestCluster.ROOT).run(PATIENCE);
-        assertThat(words.orThrow().lines()).containsExactly("snapshot", "load list", "--manifests");
+        var args = ExternalCommand.of("bash", "-c", script).in(TestCluster.ROOT).run(TIMEOUT);
+        assertThat(args.orThrow().lines()).containsExactly("snapshot", "load list", "--manifests");
         assertThat(launcher(Map.of(), "completion", "tcsh").exitCode()).isEqualTo(1);
     }
 
     @Test
-    void clustersWithNamesHaveADirectoryOfTheirOwn() throws Exception {
+    void namedClustersHaveTheirOwnDirectory() throws Exception {
         var environment = Map.<String, String>of();
         var named = TestCluster.ROOT.resolve(".kaptan-launcher-it");
         try {
@@ -212,9 +217,10 @@ class LauncherIT {
                                 Files.getPosixFilePermissions(data.resolve("autostart"))))
                 .isEqualTo("rw-------");
         assertThat(systemd.calls()).contains("daemon-reload\n", "enable -q kaptan-");
-        if (ExternalCommand.of("sh", "-c", "command -v systemd-analyze").run(PATIENCE).exitCode() == 0) {
+        if (ExternalCommand.of("sh", "-c", "command -v systemd-analyze").run(TIMEOUT).exitCode()
+                == 0) {
             var file = systemd.file().toString();
-            ExternalCommand.of("systemd-analyze", "verify", file).run(PATIENCE).orThrow();
+            ExternalCommand.of("systemd-analyze", "verify", file).run(TIMEOUT).orThrow();
         }
         assertThat(launcher(environment, "autostart", at[0], at[1]).output())
                 .startsWith("This cluster starts with the machine");
@@ -240,9 +246,9 @@ class LauncherIT {
         return environment;
     }
 
-    /** It would start the cluster again: a process that is killed has failed. */
+    /** Otherwise systemd would treat the killed process as failed and restart the cluster. */
     @Test
-    void systemdHearsBeforeAClusterIsKilledThatDoesNotEnd() throws Exception {
+    void systemdIsNotifiedBeforeAHungClusterIsKilled() throws Exception {
         var systemd = FakeSystemd.in(directory.resolve("systemd"));
         var data = cluster(directory.resolve("stuck"));
         launcher(environment(systemd), "autostart", "on", "--data-dir", data.toString()).orThrow();
@@ -251,14 +257,14 @@ class LauncherIT {
         environment.put("data", data.toString());
         ExternalCommand.of("bash", "-euc", ". \"$root/tools/autostart\"; expect_end")
                 .with(environment)
-                .run(PATIENCE)
+                .run(TIMEOUT)
                 .orThrow();
         assertThat(systemd.calls())
                 .endsWith("--no-block stop " + systemd.file().getFileName() + "\n");
     }
 
     @Test
-    void rootHearsWhoMayReplaceWhatItStarts() throws Exception {
+    void rootIsWarnedAboutFilesThatOtherUsersCanReplace() throws Exception {
         assumeThat(System.getProperty("user.name")).isEqualTo("root");
         var systemd = FakeSystemd.in(directory.resolve("systemd"));
         var data = cluster(directory.resolve("shared/data"));
@@ -270,7 +276,7 @@ class LauncherIT {
     }
 
     @Test
-    void aFormatOfLogsThatNobodyKnowsIsRefused() {
+    void rejectsAnUnknownLogFormat() {
         assertThat(
                         launcher(
                                         BUILT,
@@ -283,7 +289,7 @@ class LauncherIT {
     }
 
     @Test
-    void commandsForARunningClusterSayThatThereIsNone() throws Exception {
+    void commandsReportThatNoClusterIsRunning() throws Exception {
         var data = Files.createDirectories(directory.resolve("data/pki")).getParent().toString();
         for (var command : List.of("pause", "resume")) {
             assertThat(launcher(Map.of(), command, "--data-dir", data).errors())

@@ -11,15 +11,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Skips a test, with the reason, where no container engine, image or kubectl is. CI fails on any
- * skipped test ({@code tools/none-skipped}).
+ * Skips a test, with a reason, if the container engine, an image or kubectl is missing. CI fails on
+ * any skipped test ({@code tools/none-skipped}).
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(NeedsEngine.EngineAvailableCondition.class)
 public @interface NeedsEngine {
 
-    /** Asks the programs themselves. */
+    /** Checks availability by running the tools. */
     final class EngineAvailableCondition implements ExecutionCondition {
 
         @Override

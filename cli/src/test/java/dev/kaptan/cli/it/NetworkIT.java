@@ -1,10 +1,10 @@
 package dev.kaptan.cli.it;
 
-import dev.kaptan.cli.cluster.FreePorts;
 import static dev.kaptan.cli.it.TestCluster.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.FreePorts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.Map;
 
-/** Services, Ingresses and policies between the machine and real Pods. */
+/** Tests Services, Ingresses and NetworkPolicies between the host and real Pods. */
 @NeedsEngine
 class NetworkIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @AutoClose private static TestCluster cluster;
 
@@ -33,26 +33,30 @@ class NetworkIT {
     }
 
     @Test
-    void aServiceAnswersOnTheMachineAndByItsNameInPods() {
+    void aServiceIsReachableFromTheHostAndByNameFromPods() {
         cluster.get("create", "deployment", "web", "--image=kaptan.dev/hello:1", "--replicas=2");
         cluster.get("expose", "deployment", "web", "--port=80", "--type=LoadBalancer");
         try {
-            var balancer = balancerOf("service");
+            var balancer = loadBalancerIp("service");
             eventually(
                     "the page is shown",
-                    PATIENCE,
-                    () -> ExternalCommand.of("curl", "-s", "-m", "2", "http://" + balancer).run(PATIENCE),
+                    TIMEOUT,
+                    () ->
+                            ExternalCommand.of("curl", "-s", "-m", "2", "http://" + balancer)
+                                    .run(TIMEOUT),
                     page -> page.output().contains("Hello from web-"));
 
-            ask("client", "nslookup web.default.svc.cluster.local && nc -w 5 web 80 </dev/null");
+            runInPod(
+                    "client",
+                    "nslookup web.default.svc.cluster.local && nc -w 5 web 80 </dev/null");
         } finally {
             cluster.get("delete", "service", "web");
         }
     }
 
-    /** So listen node exporters, and ingress controllers without a load balancer. */
+    /** Node exporters, and ingress controllers without a load balancer, listen this way. */
     @Test
-    void podsReachWhatListensOnTheNetworkOfTheirMachine() throws Exception {
+    void podsReachListenersOnTheHostNetwork() throws Exception {
         int port = FreePorts.find(1).api();
         apply(
                 """
@@ -76,7 +80,7 @@ class NetworkIT {
                         .formatted(port));
         try {
             cluster.get("wait", "--for=condition=Ready", "pod/web", "--timeout=60s");
-            var machine = cluster.get("get", "pod", "web", "-o", "jsonpath={.status.hostIP}");
+            var host = cluster.get("get", "pod", "web", "-o", "jsonpath={.status.hostIP}");
             var nodePort =
                     cluster.get(
                             "get", "service", "web", "-o", "jsonpath={.spec.ports[0].nodePort}");
@@ -87,11 +91,11 @@ class NetworkIT {
                             "node-1",
                             "-o",
                             "jsonpath={.status.daemonEndpoints.kubeletEndpoint.Port}");
-            ask(
+            runInPod(
                     "client",
                     "nc -w 10 web 80 </dev/null && for p in %2$s %3$s %4$s; do nc -w 10 %1$s $p"
                             + " </dev/null || exit; done",
-                    machine,
+                    host,
                     nodePort,
                     port,
                     agent);
@@ -102,7 +106,7 @@ class NetworkIT {
 
     /** Prometheus and Patroni connect to the endpoint, not to the Service. */
     @Test
-    void theEndpointOfTheApiIsAnAddressThatPodsReachAndThatItsCertificateNames() {
+    void theApiEndpointIsReachableFromPodsAndListedInItsCertificate() {
         var address =
                 cluster.get(
                         "get",
@@ -114,22 +118,22 @@ class NetworkIT {
                 cluster.get(
                         "get", "endpointslice", "kubernetes", "-o", "jsonpath={.ports[0].port}");
 
-        ask("direct", "nc -w 10 %s %s </dev/null", address, port);
+        runInPod("direct", "nc -w 10 %s %s </dev/null", address, port);
         assertThat(cluster.get("get", "--raw=/readyz", "--server=https://" + address + ":" + port))
                 .isEqualTo("ok");
     }
 
-    /** One of the nodes has the DNS server of the machine. */
+    /** Only one of the nodes runs the host's DNS server. */
     @Test
-    void podsOfEveryNodeFindServicesByTheirNames() {
+    void podsOnEveryNodeResolveServiceNames() {
         for (int node = 1; node <= 2; node++) {
-            askOn(node, "client-" + node, "nc -w 10 kubernetes.default 443 </dev/null");
+            runInPodOn(node, "client-" + node, "nc -w 10 kubernetes.default 443 </dev/null");
         }
     }
 
-    /** A Pod is tried from its first moment on: its rules must be there before it is. */
+    /** The Pod is probed from the moment it starts, so its rules must exist before it does. */
     @Test
-    void policiesHoldFromAPodsFirstPacketOn() {
+    void policiesAreEnforcedFromAPodsFirstPacket() {
         cluster.get("run", "web", "--image=kaptan.dev/hello:1");
         cluster.get("wait", "--for=condition=Ready", "pod/web", "--timeout=60s");
         var web = cluster.get("get", "pod", "web", "-o", "jsonpath={.status.podIP}");
@@ -152,34 +156,34 @@ class NetworkIT {
                   policyTypes: [Egress]
                 """);
         try {
-            ask("stranger", "! nc -w 2 %s 80 </dev/null", web);
-            ask("friend", "nc -w 10 %s 80 </dev/null", web);
+            runInPod("stranger", "! nc -w 2 %s 80 </dev/null", web);
+            runInPod("friend", "nc -w 10 %s 80 </dev/null", web);
             cluster.get("delete", "networkpolicy", "friends");
             for (int node = 1; node <= 2; node++) {
-                askOn(
+                runInPodOn(
                         node,
                         "mute-" + node,
                         "for i in 1 2 3 4 5; do nc -w 1 %s 80 </dev/null && exit 1; done; true",
                         web);
             }
-            ask("stranger-again", "nc -w 10 %s 80 </dev/null", web);
+            runInPod("stranger-again", "nc -w 10 %s 80 </dev/null", web);
         } finally {
             cluster.get("delete", "networkpolicy", "--all");
         }
     }
 
     @Test
-    void anIngressLeadsToPodsByHostUntilAPolicyClosesThem() {
+    void anIngressRoutesToPodsByHostUntilAPolicyBlocksThem() {
         cluster.get("run", "web", "--image=kaptan.dev/hello:1", "--port=80", "--expose");
         cluster.get("create", "ingress", "web", "--rule=web.localhost/*=web:80");
         try {
-            var balancer = balancerOf("ingress");
+            var balancer = loadBalancerIp("ingress");
             eventually(
                     "the page is shown",
-                    PATIENCE,
-                    () -> page(balancer, "web.localhost"),
+                    TIMEOUT,
+                    () -> httpGet(balancer, "web.localhost"),
                     page -> page.contains("Hello from web"));
-            assertThat(page(balancer, "other.localhost")).contains("404");
+            assertThat(httpGet(balancer, "other.localhost")).contains("404");
 
             apply(
                     """
@@ -190,8 +194,8 @@ class NetworkIT {
                     """);
             eventually(
                     "the policy closes the Pod",
-                    PATIENCE,
-                    () -> page(balancer, "web.localhost"),
+                    TIMEOUT,
+                    () -> httpGet(balancer, "web.localhost"),
                     page -> page.contains("503"));
         } finally {
             cluster.get("delete", "networkpolicy,ingress", "--all");
@@ -199,28 +203,29 @@ class NetworkIT {
         }
     }
 
-    /** The address that {@code web}, a Service or an Ingress, gets from its load balancer. */
-    private static String balancerOf(String kind) {
+    /** Returns the load balancer IP of the Service or Ingress named {@code web}. */
+    private static String loadBalancerIp(String kind) {
         var address = "jsonpath={.status.loadBalancer.ingress[0].ip}";
         return eventually(
                 "the " + kind + " has an address",
-                PATIENCE,
+                TIMEOUT,
                 () -> cluster.get("get", kind, "web", "-o", address),
                 text -> !text.isEmpty());
     }
 
-    private static String page(String address, String host) {
-        return ExternalCommand.of("curl", "-s", "-m", "3", "-H", "Host: " + host, "http://" + address)
-                .run(PATIENCE)
+    private static String httpGet(String address, String host) {
+        return ExternalCommand.of(
+                        "curl", "-s", "-m", "3", "-H", "Host: " + host, "http://" + address)
+                .run(TIMEOUT)
                 .output();
     }
 
-    /** Runs a script in a Pod of its own, which must succeed. */
-    private static void ask(String name, String script, Object... arguments) {
-        askOn(1, name, script, arguments);
+    /** Runs a script in a new Pod, which must succeed. */
+    private static void runInPod(String name, String script, Object... arguments) {
+        runInPodOn(1, name, script, arguments);
     }
 
-    private static void askOn(int node, String name, String script, Object... arguments) {
+    private static void runInPodOn(int node, String name, String script, Object... arguments) {
         var command = script.formatted(arguments);
         cluster.get(
                 "run",
@@ -236,7 +241,7 @@ class NetworkIT {
         assertThat(
                         eventually(
                                 name + " has ended",
-                                PATIENCE,
+                                TIMEOUT,
                                 () ->
                                         cluster.get(
                                                 "get",

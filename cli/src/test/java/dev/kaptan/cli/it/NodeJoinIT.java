@@ -15,25 +15,26 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The lines of the runbook on two machines, from the token to the farewell, in one network or two.
+ * Follows the runbook for two hosts, from creating the token to leaving the cluster, on one network
+ * or two.
  */
 @Tag("proof")
-@EnabledIf("machinesCanBeMade")
+@EnabledIf("canSimulateHosts")
 class NodeJoinIT {
 
-    /** A node's grace period is 50 seconds; the rest is for machines that are busy. */
+    /** A node's grace period is 50 seconds; the rest is a margin for busy hosts. */
     private static final Duration LONG = Duration.ofMinutes(4);
 
     private static final Pattern GREETING = Pattern.compile("Hello from ([a-z0-9-]+)");
 
     @TempDir Path scratch;
 
-    static boolean machinesCanBeMade() {
-        return SimulatedHost.canBeMade() && ExternalTools.kubectlInstalled();
+    static boolean canSimulateHosts() {
+        return SimulatedHost.isSupported() && ExternalTools.kubectlInstalled();
     }
 
     @Test
-    void twoMachinesServeOneCluster() {
+    void twoHostsFormOneCluster() {
         try (var first = new SimulatedHost("first", "192.0.2.1", scratch.resolve("1"));
                 var second = new SimulatedHost("second", "192.0.2.2", scratch.resolve("2"))) {
             first.wireTo(second);
@@ -47,8 +48,8 @@ class NodeJoinIT {
             first.kubectl("rollout", "status", "deployment", "hello", "--timeout=4m");
             assertThat(pods(first, "node-1")).hasSize(2);
             assertThat(pods(first, second.name())).hasSize(2);
-            awaitAnswers(first, first, pods(first, ""));
-            awaitAnswers(first, second, pods(first, ""));
+            awaitResponsesFrom(first, first, pods(first, ""));
+            awaitResponsesFrom(first, second, pods(first, ""));
             assertThat(first.kubectl("logs", pods(first, second.name()).iterator().next()))
                     .contains("GET /");
 
@@ -58,10 +59,10 @@ class NodeJoinIT {
             awaitReady(first, second, "True");
             assertThat(pods(first, "")).isEqualTo(before);
 
-            second.cutOff();
+            second.disconnect();
             awaitReady(first, second, "Unknown");
-            awaitAnswers(first, first, pods(first, "node-1"));
-            second.connectAgain(first);
+            awaitResponsesFrom(first, first, pods(first, "node-1"));
+            second.reconnect(first);
             awaitReady(first, second, "True");
 
             first.kubectl("drain", second.name(), "--ignore-daemonsets");
@@ -71,9 +72,9 @@ class NodeJoinIT {
         }
     }
 
-    /** VXLAN leads through the router, which knows of no Pods, as soon as the cluster wants it. */
+    /** Once enabled, VXLAN carries Pod traffic through the router, which has no routes to Pods. */
     @Test
-    void aRouterMayBeBetweenMachines() {
+    void worksWithARouterBetweenTheHosts() {
         try (var network = new SimulatedRouter();
                 var first = new SimulatedHost("first", "192.0.2.1", scratch.resolve("1"));
                 var second = new SimulatedHost("second", "198.51.100.1", scratch.resolve("2"))) {
@@ -100,21 +101,21 @@ class NodeJoinIT {
 
             first.kubectl(
                     "annotate", "--overwrite", "ns", "kube-system", "kaptan.dev/pod-network=auto");
-            awaitAnswers(first, first, pods(first, ""));
-            awaitAnswers(first, second, pods(first, ""));
+            awaitResponsesFrom(first, first, pods(first, ""));
+            awaitResponsesFrom(first, second, pods(first, ""));
 
             second.kaptan("down");
             second.kaptan("join");
-            awaitAnswers(first, second, pods(first, ""));
+            awaitResponsesFrom(first, second, pods(first, ""));
 
             var address = podAddress(first, second);
-            assertThat(first.reachesBy("kaptan_", address)).isTrue();
+            assertThat(first.routesVia("kaptan_", address)).isTrue();
             second.kaptan("reset");
             first.kubectl("delete", "node", second.name());
             TestCluster.eventually(
                     "the way to a node that is gone",
                     LONG,
-                    () -> first.reachesBy("kaptan_", address),
+                    () -> first.routesVia("kaptan_", address),
                     way -> !way);
         }
     }
@@ -128,13 +129,13 @@ class NodeJoinIT {
                 "jsonpath={.items[0].status.podIP}");
     }
 
-    /** Runs the line that the first machine prints on the second. */
+    /** Runs, on the second host, the join command that the first host prints. */
     private static void join(SimulatedHost first, SimulatedHost second) {
         var printed = first.kaptan("token", "create");
         var line = printed.lines().filter(each -> each.startsWith("./kaptan join ")).findFirst();
-        // Docker's containers are in this machine's network.
-        var words = (line.orElseThrow().strip() + " --engine embedded").split(" ");
-        second.kaptan("join", Arrays.copyOfRange(words, 2, words.length));
+        // Docker's containers would run in the outer host's network.
+        var args = (line.orElseThrow().strip() + " --engine embedded").split(" ");
+        second.kaptan("join", Arrays.copyOfRange(args, 2, args.length));
         awaitReady(first, second, "True");
     }
 
@@ -147,24 +148,28 @@ class NodeJoinIT {
                 status::equals);
     }
 
-    /** Waits until these Pods answer at the Service's address on a machine, and nobody else. */
-    private static void awaitAnswers(SimulatedHost server, SimulatedHost client, Set<String> pods) {
+    /** Waits until exactly these Pods respond at the Service's IP, as seen from a host. */
+    private static void awaitResponsesFrom(
+            SimulatedHost server, SimulatedHost client, Set<String> pods) {
         var address = server.kubectl("get", "service", "hello", "-o", "jsonpath={.spec.clusterIP}");
         TestCluster.eventually(
-                "answers on " + client.name(), LONG, () -> answers(client, address), pods::equals);
+                "answers on " + client.name(),
+                LONG,
+                () -> respondingPods(client, address),
+                pods::equals);
     }
 
-    private static Set<String> answers(SimulatedHost client, String address) {
+    private static Set<String> respondingPods(SimulatedHost client, String address) {
         var names = new TreeSet<String>();
         for (int i = 0; i < 30; i++) {
-            var greeting = GREETING.matcher(client.page(address));
+            var greeting = GREETING.matcher(client.httpGet(address));
             names.add(greeting.find() ? greeting.group(1) : "nobody");
         }
         return names;
     }
 
     /**
-     * @param node empty for all
+     * @param node the node name; empty for all nodes
      */
     private static Set<String> pods(SimulatedHost server, String node) {
         var selector = node.isEmpty() ? "" : ",spec.nodeName=" + node;

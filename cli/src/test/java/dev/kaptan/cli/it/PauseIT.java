@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 
-/** A cluster with real containers that rests, and what ends or wakes it. */
+/** Tests pausing a cluster with real containers, and resuming or stopping it. */
 @Tag("proof")
 @NeedsEngine
 class PauseIT {
@@ -31,7 +31,7 @@ class PauseIT {
         cluster.close();
     }
 
-    /** How many containers of the Pod are paused, of the two that it has. */
+    /** Returns how many of the Pod's two containers are paused. */
     private static long paused() {
         return TestCluster.docker("ps", "--filter", "status=paused", "--format", "{{.Names}}")
                 .lines()
@@ -65,21 +65,21 @@ class PauseIT {
     }
 
     @Test
-    void containersRestAndGoOnAsTheyWere() {
+    void containersPauseAndResumeUnchanged() {
         var before = pod();
         assertThat(before).contains(RUNNING);
 
         cluster.launcher("pause").orThrow();
         assertThat(paused()).isEqualTo(2);
         for (var command : new String[] {"snapshot", "backup", "secrets", "ui"}) {
-            var words =
+            var args =
                     switch (command) {
                         case "snapshot" -> cluster.launcher("snapshot", "save", "x");
                         case "backup" -> cluster.launcher("backup", "/dev/null");
                         case "secrets" -> cluster.launcher("secrets", "keys");
                         default -> cluster.launcher(command);
                     };
-            assertThat(words.errors()).as(command).contains("Kaptan is paused: ./kaptan resume");
+            assertThat(args.errors()).as(command).contains("Kaptan is paused: ./kaptan resume");
         }
         cluster.launcher("resume").orThrow();
         assertThat(paused()).isZero();

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.Map;
 
-/** A database keeps its rows whatever happens to its Pod and its cluster. */
+/** Tests that a database keeps its rows across failures of its Pod and its cluster. */
 @Tag("proof")
 @NeedsEngine
 class PersistentDataIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final String DATABASE =
             """
@@ -61,7 +61,7 @@ class PersistentDataIT {
         cluster.get("rollout", "status", "statefulset/db", "--timeout=170s");
         return eventually(
                         "the database answers",
-                        PATIENCE,
+                        TIMEOUT,
                         () ->
                                 cluster.kubectl(
                                         "exec",
@@ -78,7 +78,7 @@ class PersistentDataIT {
     }
 
     @Test
-    void rowsOutliveThePodAPowerCutAndTheStatefulSetItself() throws Exception {
+    void rowsSurvivePodDeletionPowerLossAndStatefulSetDeletion() throws Exception {
         cluster.apply(DATABASE).orThrow();
         sql("create table if not exists t (n int)");
         sql("insert into t values (42)");
@@ -95,7 +95,7 @@ class PersistentDataIT {
         assertThat(sql("select n from t")).isEqualTo("42");
         eventually(
                 "usage is shown",
-                PATIENCE,
+                TIMEOUT,
                 () -> cluster.kubectl("top", "pods").output(),
                 text -> text.contains("db-0"));
         assertThat(cluster.get("top", "nodes")).contains("node-1");
@@ -107,7 +107,7 @@ class PersistentDataIT {
         cluster.get("delete", "statefulset/db", "pvc/data-db-0", "--timeout=120s");
         eventually(
                 "the volume goes with its claim",
-                PATIENCE,
+                TIMEOUT,
                 () -> cluster.get("get", "pv", "--no-headers"),
                 String::isEmpty);
     }

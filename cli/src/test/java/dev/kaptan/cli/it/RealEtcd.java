@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A real etcd 3.5 on loopback that demands certificates, as an operator would run it. */
+/** Runs etcd 3.5 on loopback with client certificates required, as an operator would. */
 final class RealEtcd implements AutoCloseable {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -30,7 +30,10 @@ final class RealEtcd implements AutoCloseable {
         return Files.isExecutable(binary("etcd"));
     }
 
-    /** etcd, etcdctl or etcdutl as {@code tools/install-test-tools} leaves them. */
+    /**
+     * Returns the path of etcd, etcdctl or etcdutl as installed by {@code
+     * tools/install-test-tools}.
+     */
     static Path binary(String name) {
         var folder =
                 Optional.ofNullable(System.getenv("KAPTAN_ETCD_BIN"))
@@ -51,7 +54,7 @@ final class RealEtcd implements AutoCloseable {
         var ports = FreePorts.find(1);
         var endpoint = "https://127.0.0.1:" + ports.state();
         var peer = "http://127.0.0.1:" + ports.api();
-        var words =
+        var args =
                 List.of(
                         binary("etcd").toString(),
                         "--name=real",
@@ -67,7 +70,7 @@ final class RealEtcd implements AutoCloseable {
                         "--key-file=" + directory.resolve("pki/etcd/server.key"),
                         "--log-level=error");
         var process =
-                new ProcessBuilder(words)
+                new ProcessBuilder(args)
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve("etcd.log").toFile())
                         .start();
@@ -95,7 +98,7 @@ final class RealEtcd implements AutoCloseable {
                 .orThrow();
     }
 
-    /** What {@code ./kaptan up} is told about it. */
+    /** Returns the flags that point {@code ./kaptan up} at this etcd. */
     String[] options() {
         return new String[] {
             "--etcd-servers",
@@ -109,7 +112,7 @@ final class RealEtcd implements AutoCloseable {
         };
     }
 
-    /** As the target of {@code ./kaptan migrate-state}. */
+    /** Returns the flags that make this etcd the target of {@code ./kaptan migrate-state}. */
     List<String> target() {
         return List.of(
                 "--to",
@@ -122,7 +125,7 @@ final class RealEtcd implements AutoCloseable {
                 pki("apiserver-etcd-client.key"));
     }
 
-    ExternalCommand.Result ctl(String... words) {
+    ExternalCommand.Result ctl(String... args) {
         var all = new java.util.ArrayList<>(List.of(binary("etcdctl").toString()));
         all.addAll(
                 List.of(
@@ -130,7 +133,7 @@ final class RealEtcd implements AutoCloseable {
                         "--cacert=" + pki("etcd/ca.crt"),
                         "--cert=" + pki("apiserver-etcd-client.crt"),
                         "--key=" + pki("apiserver-etcd-client.key")));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         return ExternalCommand.of(all.toArray(String[]::new)).run(MINUTE);
     }
 

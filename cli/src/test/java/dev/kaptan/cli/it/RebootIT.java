@@ -10,17 +10,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The machine loses its power, and starts again with nothing but its disk. */
+/** Tests recovery from a power loss, after which only the host's disk remains. */
 @Tag("proof")
 @NeedsEngine
 class RebootIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir Path directory;
 
     @Test
-    void aClusterComesBackByItselfFromItsDataDirectoryAlone() throws Exception {
+    void aClusterRecoversAutomaticallyFromItsDataDirectoryAlone() throws Exception {
         var systemd = FakeSystemd.in(directory);
         try (var cluster = TestCluster.up(systemd.environment(), 1)) {
             cluster.launcher("autostart", "on").orThrow();
@@ -31,18 +31,18 @@ class RebootIT {
             var pods = pods(cluster);
 
             cluster.killHard();
-            loseWhatIsNotOnTheDisk(cluster);
+            dropVolatileState(cluster);
             systemd.start().orThrow();
 
             TestCluster.eventually(
                     "the Service answers",
-                    PATIENCE,
+                    TIMEOUT,
                     () ->
                             cluster.kubectl(
                                     "get",
                                     "--raw",
                                     "/api/v1/namespaces/default/services/web:80/proxy/"),
-                    answer -> answer.output().contains("Hello from web-"));
+                    response -> response.output().contains("Hello from web-"));
             cluster.get("rollout", "status", "deployment/web", "--timeout=150s");
             assertThat(pods(cluster)).as("the same Pods in new containers").isEqualTo(pods);
             cluster.launcher("autostart", "off").orThrow();
@@ -54,14 +54,14 @@ class RebootIT {
         return cluster.get("get", "pods", "-o", "jsonpath={.items[*].metadata.uid}");
     }
 
-    /** Containers, rules of Services, and what a program keeps for as long as it runs. */
-    private static void loseWhatIsNotOnTheDisk(TestCluster cluster) throws IOException {
+    /** Removes the containers, the Service rules and the runtime state of processes. */
+    private static void dropVolatileState(TestCluster cluster) throws IOException {
         for (var container : cluster.containers(false)) {
             TestCluster.docker("rm", "-f", container);
         }
         var table = "kaptan_%08x".formatted(cluster.dataDirectory().toString().hashCode());
         for (var family : new String[] {"ip", "inet", "bridge"}) {
-            ExternalCommand.of("nft", "delete", "table", family, table).run(PATIENCE);
+            ExternalCommand.of("nft", "delete", "table", family, table).run(TIMEOUT);
         }
         TestCluster.delete(cluster.dataDirectory().resolve("run"));
     }

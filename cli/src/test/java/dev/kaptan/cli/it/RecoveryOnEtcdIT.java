@@ -3,7 +3,7 @@ package dev.kaptan.cli.it;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/** What must survive crashes, on a real etcd 3.5 over mutual TLS. */
+/** Runs the crash recovery scenario on etcd 3.5 over mutual TLS. */
 @Tag("proof")
 @NeedsEngine
 @EnabledIf(

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 
-/** What must survive crashes: everything acknowledged, and every running container. */
+/** Tests that every acknowledged write and every running container survives a crash. */
 abstract class RecoveryScenario extends SingleNodeScenario {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -55,7 +55,7 @@ abstract class RecoveryScenario extends SingleNodeScenario {
     }
 
     @Test
-    void aSecondUpSaysThatItRunsAlready() {
+    void aSecondUpReportsThatTheClusterIsAlreadyRunning() {
         assertThat(cluster.launcher("up").orThrow()).contains("runs already");
         assertThat(cluster.launcher("status").orThrow()).contains("Kaptan runs", "Ready");
     }
@@ -68,7 +68,7 @@ abstract class RecoveryScenario extends SingleNodeScenario {
     }
 
     @Test
-    void aMissingImageIsReportedAsUsersKnowIt() {
+    void aMissingImageIsReportedAsUpstreamDoes() {
         cluster.get("run", "imageless", "--image=busybox:none-such", "--image-pull-policy=Never");
         TestCluster.eventually(
                 "the reason shows",

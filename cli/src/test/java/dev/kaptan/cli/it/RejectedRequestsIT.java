@@ -1,8 +1,8 @@
 package dev.kaptan.cli.it;
 
-import dev.kaptan.cli.pki.TestCredentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.pki.TestCredentials;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -24,12 +24,15 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Bad input and bad credentials: what kubectl's users are told, and that nothing is written. */
+/**
+ * Tests the errors that kubectl shows for invalid input and invalid credentials, and that nothing
+ * is written.
+ */
 @NeedsEngine
 class RejectedRequestsIT {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final String NO_DNS_NAME =
+    private static final String INVALID_NAME_MESSAGE =
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-'"
                     + " or '.', and must start and end with an alphanumeric character (e.g."
                     + " 'example.com', regex used for validation is"
@@ -44,7 +47,7 @@ class RejectedRequestsIT {
     }
 
     @AfterEach
-    void nothingOfWhatWasRefusedIsThere() {
+    void assertNothingWasCreated() {
         assertThat(cluster.get("get", "configmaps", "-A", "-o", "name"))
                 .doesNotContainIgnoringCase("bad");
     }
@@ -53,20 +56,20 @@ class RejectedRequestsIT {
         return "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name + "}\n" + more + "\n";
     }
 
-    /** What kubectl says to YAML that it is to create. */
-    private static String refused(String yaml, String... options) {
-        var result = cluster.type(yaml, words(options));
+    /** Creates invalid YAML with kubectl and returns the error. */
+    private static String createExpectingError(String yaml, String... options) {
+        var result = cluster.kubectlWithInput(yaml, createArgs(options));
         assertThat(result.exitCode()).isEqualTo(1);
         return result.errors();
     }
 
-    private static String[] words(String... options) {
+    private static String[] createArgs(String... options) {
         return Stream.concat(Stream.of("create", "-f", "-"), Arrays.stream(options))
                 .toArray(String[]::new);
     }
 
-    /** What the API says to bytes that kubectl hands over as they are. */
-    private static String refusedRaw(String path, String body) throws IOException {
+    /** Sends raw bytes through kubectl and returns the API server's error. */
+    private static String postExpectingError(String path, String body) throws IOException {
         var file = Files.writeString(folder.resolve("body"), body);
         var result = cluster.kubectl("create", "--raw", path, "-f", file.toString());
         assertThat(result.exitCode()).isEqualTo(1);
@@ -74,10 +77,10 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void textThatIsNoObject() throws IOException {
-        assertThat(refused("apiVersion: v1\nkind: ConfigMap\n  metadata: x"))
+    void rejectsTextThatIsNotAnObject() throws IOException {
+        assertThat(createExpectingError("apiVersion: v1\nkind: ConfigMap\n  metadata: x"))
                 .contains("error converting YAML to JSON");
-        assertThat(refusedRaw(MAPS, "{\"metadata\":"))
+        assertThat(postExpectingError(MAPS, "{\"metadata\":"))
                 .isEqualTo(
                         "Error from server (BadRequest): the object provided is unrecognized (must"
                                 + " be of type ConfigMap): couldn't get version/kind; json parse"
@@ -85,29 +88,31 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void unknownFieldsAreRefusedWarnedOfOrIgnored() {
+    void unknownFieldsAreRejectedWarnedAboutOrIgnored() {
         var unknown =
                 "Error from server (BadRequest): error when creating \"STDIN\": ConfigMap in"
                         + " version \"v1\" cannot be handled as a ConfigMap: strict decoding error:"
                         + " unknown field \"colour\"\n";
-        assertThat(refused(map("bad", "colour: blue"))).isEqualTo(unknown);
-        assertThat(refused(map("bad", "colour: blue"), "--validate=strict")).isEqualTo(unknown);
-        assertThat(created("warned", "--validate=warn"))
+        assertThat(createExpectingError(map("bad", "colour: blue"))).isEqualTo(unknown);
+        assertThat(createExpectingError(map("bad", "colour: blue"), "--validate=strict"))
+                .isEqualTo(unknown);
+        assertThat(createWithUnknownField("warned", "--validate=warn"))
                 .isEqualTo("Warning: unknown field \"colour\"\n");
-        assertThat(created("quiet", "--validate=ignore")).isEmpty();
+        assertThat(createWithUnknownField("quiet", "--validate=ignore")).isEmpty();
     }
 
-    /** What kubectl warned of when it created a map with an unknown field. */
-    private static String created(String name, String validate) {
-        var result = cluster.type(map(name, "colour: blue"), "create", "-f", "-", validate);
+    /** Creates a ConfigMap with an unknown field and returns kubectl's warnings. */
+    private static String createWithUnknownField(String name, String validate) {
+        var result =
+                cluster.kubectlWithInput(map(name, "colour: blue"), "create", "-f", "-", validate);
         result.orThrow();
         assertThat(cluster.get("get", "configmap", name, "-o", "yaml")).doesNotContain("colour");
         return result.errors();
     }
 
     @Test
-    void valuesOfAnotherType() {
-        assertThat(refused(map("bad", "data: {a: 1}")))
+    void rejectsValuesOfTheWrongType() {
+        assertThat(createExpectingError(map("bad", "data: {a: 1}")))
                 .isEqualTo(
                         "Error from server (BadRequest): error when creating \"STDIN\": ConfigMap"
                             + " in version \"v1\" cannot be handled as a ConfigMap: json: cannot"
@@ -116,35 +121,37 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void namesThatAreNoDnsNames() {
-        assertThat(refused(map("Bad_Name", "")))
+    void rejectsNamesThatAreNotDnsNames() {
+        assertThat(createExpectingError(map("Bad_Name", "")))
                 .isEqualTo(
                         "The ConfigMap \"Bad_Name\" is invalid: metadata.name: Invalid value:"
                                 + " \"Bad_Name\": "
-                                + NO_DNS_NAME
+                                + INVALID_NAME_MESSAGE
                                 + "\n");
     }
 
     @Test
-    void bodiesOverThreeMebibytes() throws IOException {
+    void rejectsBodiesOverThreeMebibytes() throws IOException {
         var big =
                 "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"bad\"},"
                         + "\"data\":{\"a\":\""
                         + "x".repeat(3 << 20)
                         + "\"}}";
-        assertThat(refusedRaw(MAPS, big))
+        assertThat(postExpectingError(MAPS, big))
                 .isEqualTo(
                         "Error from server (RequestEntityTooLarge): Request entity too large: limit"
                                 + " is 3145728\n");
     }
 
     @Test
-    void kindsThatAreNotServed() throws IOException {
-        assertThat(refused("apiVersion: example.com/v1\nkind: Bad\nmetadata: {name: bad}"))
+    void rejectsKindsThatAreNotServed() throws IOException {
+        assertThat(
+                        createExpectingError(
+                                "apiVersion: example.com/v1\nkind: Bad\nmetadata: {name: bad}"))
                 .contains("no matches for kind \"Bad\" in version \"example.com/v1\"");
-        assertThat(refused("apiVersion: apps/v1\nkind: Bad\nmetadata: {name: bad}"))
+        assertThat(createExpectingError("apiVersion: apps/v1\nkind: Bad\nmetadata: {name: bad}"))
                 .contains("no matches for kind \"Bad\" in version \"apps/v1\"");
-        assertThat(refusedRaw("/api/v1/namespaces/default/bads", "{}"))
+        assertThat(postExpectingError("/api/v1/namespaces/default/bads", "{}"))
                 .isEqualTo(
                         "Error from server (NotFound): the server could not find the requested"
                                 + " resource\n");
@@ -153,18 +160,18 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void anotherNamespaceThanTheRequests() throws IOException {
+    void rejectsANamespaceThatDiffersFromTheRequest() throws IOException {
         var elsewhere = map("bad, namespace: elsewhere", "");
-        assertThat(refused(elsewhere, "-n", "default"))
+        assertThat(createExpectingError(elsewhere, "-n", "default"))
                 .contains("the namespace from the provided object \"elsewhere\" does not match");
         assertThat(
-                        refusedRaw(
+                        postExpectingError(
                                 MAPS,
                                 "{\"metadata\":{\"name\":\"bad\",\"namespace\":\"kube-system\"}}"))
                 .isEqualTo(
                         "Error from server (BadRequest): the namespace of the provided object does"
                                 + " not match the namespace sent on the request\n");
-        assertThat(refused(elsewhere))
+        assertThat(createExpectingError(elsewhere))
                 .isEqualTo(
                         "Error from server (NotFound): error when creating \"STDIN\": namespaces"
                                 + " \"elsewhere\" not found\n");
@@ -175,7 +182,7 @@ class RejectedRequestsIT {
         cluster.get("create", "configmap", "raced", "--from-literal=a=1");
         var stale = cluster.get("get", "configmap", "raced", "-o", "yaml");
         cluster.get("patch", "configmap", "raced", "-p", "{\"data\":{\"a\":\"2\"}}");
-        var replaced = cluster.type(stale, "replace", "-f", "-");
+        var replaced = cluster.kubectlWithInput(stale, "replace", "-f", "-");
         assertThat(replaced.exitCode()).isEqualTo(1);
         assertThat(replaced.errors())
                 .isEqualTo(
@@ -188,14 +195,14 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void missingAndUnknownCredentials() {
-        var unauthorized = refusal("not-a-token");
+    void rejectsMissingAndUnknownCredentials() {
+        var unauthorized = rejection("not-a-token");
         assertThat(unauthorized.getCode()).isEqualTo(401);
         assertThat(unauthorized.getStatus().getReason()).isEqualTo("Unauthorized");
         assertThat(unauthorized.getStatus().getMessage()).isEqualTo("Unauthorized");
         assertThat(withToken("not-a-token")).isEqualTo(LOGGED_OUT);
 
-        var forbidden = refusal(null);
+        var forbidden = rejection(null);
         assertThat(forbidden.getCode()).isEqualTo(403);
         assertThat(forbidden.getStatus().getMessage())
                 .isEqualTo(
@@ -212,32 +219,33 @@ class RejectedRequestsIT {
             "error: You must be logged in to the server (Unauthorized)\n";
 
     @Test
-    void aServiceAccountTokenThatHasExpired() throws Exception {
+    void rejectsAnExpiredServiceAccountToken() throws Exception {
         var token = cluster.get("create", "token", "default");
         var credentials = new TestCredentials(cluster.dataDirectory());
-        assertThat(withToken(credentials.resigned(token, Instant.now().plusSeconds(600))))
+        assertThat(withToken(credentials.withExpiry(token, Instant.now().plusSeconds(600))))
                 .contains("User \"system:serviceaccount:default:default\" cannot list");
-        var expired = credentials.resigned(token, Instant.now().minusSeconds(60));
+        var expired = credentials.withExpiry(token, Instant.now().minusSeconds(60));
         assertThat(withToken(expired)).isEqualTo(LOGGED_OUT);
-        assertThat(refusal(expired).getStatus().getMessage()).isEqualTo("Unauthorized");
+        assertThat(rejection(expired).getStatus().getMessage()).isEqualTo("Unauthorized");
     }
 
     @Test
-    void aClientCertificateThatHasExpired() throws Exception {
+    void rejectsAnExpiredClientCertificate() throws Exception {
         assertThat(asAdminUntil("tomorrow", Instant.now().plus(Duration.ofDays(1))).exitCode())
                 .isZero();
         assertThat(asAdminUntil("yesterday", Instant.now().minus(Duration.ofDays(1))).errors())
                 .isEqualTo(LOGGED_OUT);
     }
 
-    private static ExternalCommand.Result asAdminUntil(String name, Instant expiry) throws IOException {
+    private static ExternalCommand.Result asAdminUntil(String name, Instant expiry)
+            throws IOException {
         var kubeconfig =
                 new TestCredentials(cluster.dataDirectory())
                         .admin(folder.resolve(name), cluster.server(), expiry);
         return cluster.kubectl("--kubeconfig=" + kubeconfig, "get", "pods");
     }
 
-    /** What kubectl says with no other credentials than a token. */
+    /** Runs kubectl with a token as its only credential and returns the output. */
     private static String withToken(String token) {
         return cluster.kubectl(
                         "--kubeconfig=/dev/null",
@@ -249,12 +257,12 @@ class RejectedRequestsIT {
                 .errors();
     }
 
-    private static KubernetesClientException refusal(String token) {
+    private static KubernetesClientException rejection(String token) {
         try (var client = new KubernetesClientBuilder().withConfig(config(token)).build()) {
             client.pods().inNamespace("default").list();
             throw new AssertionError("not refused");
-        } catch (KubernetesClientException refused) {
-            return refused;
+        } catch (KubernetesClientException rejected) {
+            return rejected;
         }
     }
 

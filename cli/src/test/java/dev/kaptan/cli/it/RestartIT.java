@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 
-/** A cluster comes back as it was, whether a user or its supervisor starts it. */
+/** Tests that a cluster restarts unchanged, whether a user or its supervisor starts it. */
 class RestartIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -24,7 +24,7 @@ class RestartIT {
             """;
 
     @Test
-    void optionsSurviveACrashAndAPlainUpAndANodeIsRemovedOnlyWhenAsked() {
+    void optionsSurviveRestartsAndANodeIsRemovedOnlyOnRequest() {
         try (var cluster = TestCluster.up(2, "--engine", "simulated", "--memory", "700Mi")) {
             cluster.get("create", "deployment", "web", "--image=nginx:1.27", "--replicas=4");
             cluster.get(
@@ -65,11 +65,11 @@ class RestartIT {
     private static void keepsANodeWithABarePod(TestCluster cluster) {
         cluster.plainLauncher("down").orThrow();
 
-        var refused = cluster.plainLauncher("up", "--nodes", "1");
+        var rejected = cluster.plainLauncher("up", "--nodes", "1");
 
-        assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.output()).contains(cluster.server(), "2 of 2 nodes ready");
-        assertThat(refused.errors()).contains("cannot remove node-2", "Pod default/bare");
+        assertThat(rejected.exitCode()).isEqualTo(1);
+        assertThat(rejected.output()).contains(cluster.server(), "2 of 2 nodes ready");
+        assertThat(rejected.errors()).contains("cannot remove node-2", "Pod default/bare");
         assertThat(cluster.dataDirectory().resolve("config.yaml"))
                 .content()
                 .contains("\nnodes: 2\n", "\nmemory: 700Mi\n");
@@ -94,7 +94,7 @@ class RestartIT {
                 .isEmpty();
         assertThat(cluster.get("get", "nodes", "-o", "name")).isEqualTo("node/node-1");
         assertThat(cluster.dataDirectory().resolve("kubelet-node-2.conf")).doesNotExist();
-        assertThat(cluster.plainLauncher("reset").orThrow()).contains("Everything in");
+        assertThat(cluster.plainLauncher("reset").orThrow()).contains("Removed everything in");
         assertThat(cluster.dataDirectory()).doesNotExist();
     }
 

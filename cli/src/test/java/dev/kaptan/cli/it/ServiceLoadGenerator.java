@@ -4,41 +4,50 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Requests to a Service that never pause, from several machines. */
-record ServiceLoadGenerator(List<ExternalCommand.BackgroundProcess> clients) implements AutoCloseable {
+/** Sends continuous requests to a Service from several hosts. */
+record ServiceLoadGenerator(List<ExternalCommand.BackgroundProcess> clients)
+        implements AutoCloseable {
 
-    /** If one of three endpoints answers nobody, so many answers in a row are no chance. */
-    private static final int MANY = 40;
+    /** If one of three endpoints is down, this many consecutive successes cannot be chance. */
+    private static final int CONSECUTIVE_SUCCESSES = 40;
 
-    static ServiceLoadGenerator on(String address, SimulatedHost... machines) {
-        return new ServiceLoadGenerator(Stream.of(machines).map(each -> each.askAgainAndAgain(address)).toList());
+    static ServiceLoadGenerator on(String address, SimulatedHost... hosts) {
+        return new ServiceLoadGenerator(
+                Stream.of(hosts).map(each -> each.requestContinuously(address)).toList());
     }
 
-    /** Waits until all clients get answers alone. */
-    void awaitAnswers(Duration longest) {
+    /** Waits until all clients' requests succeed. */
+    void awaitOnlySuccesses(Duration timeout) {
         for (var client : clients) {
             TestCluster.eventually(
                     "requests go on",
-                    longest,
+                    timeout,
                     () -> lines(client),
                     lines ->
-                            lines.size() >= MANY
-                                    && lines.subList(lines.size() - MANY, lines.size()).stream()
+                            lines.size() >= CONSECUTIVE_SUCCESSES
+                                    && lines
+                                            .subList(
+                                                    lines.size() - CONSECUTIVE_SUCCESSES,
+                                                    lines.size())
+                                            .stream()
                                             .allMatch(line -> line.endsWith(" yes")));
         }
     }
 
-    /** Whether each client has asked in vain since a moment, in milliseconds of the clock. */
-    boolean hasLostSince(long moment) {
-        return clients.stream().allMatch(client -> lastLoss(client) > moment);
+    /**
+     * Returns whether every client has had a failed request since the given time, in epoch
+     * milliseconds.
+     */
+    boolean hasFailedSince(long epochMillis) {
+        return clients.stream().allMatch(client -> lastFailure(client) > epochMillis);
     }
 
-    /** When the last request began that got no answer, in milliseconds of the clock. */
-    long lastLoss() {
-        return clients.stream().mapToLong(ServiceLoadGenerator::lastLoss).max().orElse(0);
+    /** Returns the start time of the last failed request, in epoch milliseconds. */
+    long lastFailure() {
+        return clients.stream().mapToLong(ServiceLoadGenerator::lastFailure).max().orElse(0);
     }
 
-    private static long lastLoss(ExternalCommand.BackgroundProcess client) {
+    private static long lastFailure(ExternalCommand.BackgroundProcess client) {
         return lines(client).stream()
                 .filter(line -> line.endsWith(" no"))
                 .mapToLong(line -> Long.parseLong(line.substring(0, line.indexOf(' '))))
@@ -46,7 +55,7 @@ record ServiceLoadGenerator(List<ExternalCommand.BackgroundProcess> clients) imp
                 .orElse(0);
     }
 
-    /** Without the one that is being written. */
+    /** Returns the complete lines of the output. */
     private static List<String> lines(ExternalCommand.BackgroundProcess client) {
         var output = client.output();
         return output.substring(0, output.lastIndexOf('\n') + 1).lines().toList();

@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A machine with a name, a network and a container engine of its own: namespaces of this one, in
- * which {@code ./kaptan} runs as it is. It reaches only the machine that it is wired to.
+ * A simulated host with its own hostname, network and container engine, built from Linux
+ * namespaces, in which {@code ./kaptan} runs unmodified. It can reach only the hosts that it is
+ * connected to.
  */
 final class SimulatedHost implements AutoCloseable {
 
-    private static final Duration LONGEST = Duration.ofMinutes(8);
+    private static final Duration TIMEOUT = Duration.ofMinutes(8);
     private static final Path PLUGINS =
             Path.of(
                     System.getenv()
@@ -26,15 +27,15 @@ final class SimulatedHost implements AutoCloseable {
     private final String pid;
 
     /**
-     * @param address within a network of 24 bits
+     * @param address an address in a /24 network
      */
     SimulatedHost(String name, String address, Path dataDirectory) {
         this.name = name;
         this.address = address;
         this.dataDirectory = dataDirectory;
-        // What the clusters of a machine share, in /var/lib/kaptan, is this machine's own. A mount
-        // there would vanish with the directory, which the last cluster outside removes. Only a
-        // /sys of its own shows the machine's network devices.
+        // Each host gets its own /var/lib/kaptan, which the clusters of a host share. A mount at
+        // that path would disappear when the last outer cluster removes the directory. The host
+        // also needs its own /sys to see its network devices.
         var begin =
                 """
                 hostname %s
@@ -50,23 +51,25 @@ final class SimulatedHost implements AutoCloseable {
                 exec sleep 3600
                 """
                         .formatted(name, PLUGINS);
-        namespaces = ExternalCommand.of("unshare", "--net", "--mount", "--uts", "sh", "-ec", begin).begin();
-        namespaces.awaitOutput(" made", LONGEST);
+        namespaces =
+                ExternalCommand.of("unshare", "--net", "--mount", "--uts", "sh", "-ec", begin)
+                        .start();
+        namespaces.awaitOutput(" made", TIMEOUT);
         pid = namespaces.output().split(" ")[0];
     }
 
-    static boolean canBeMade() {
+    static boolean isSupported() {
         return Files.isExecutable(PLUGINS.resolve("bridge"))
                 && ExternalCommand.of("unshare", "--net", "--mount", "--uts", "hostname", "trial")
-                                .run(LONGEST)
+                                .run(TIMEOUT)
                                 .exitCode()
                         == 0;
     }
 
-    /** Lays a cable between two machines. */
+    /** Connects two hosts with a veth pair. */
     void wireTo(SimulatedHost other) {
         var link = "ip link add lan netns %s type veth peer name lan netns %s";
-        ExternalCommand.of(link.formatted(pid, other.pid).split(" ")).run(LONGEST).orThrow();
+        ExternalCommand.of(link.formatted(pid, other.pid).split(" ")).run(TIMEOUT).orThrow();
         address(other);
         other.address(this);
     }
@@ -81,23 +84,23 @@ final class SimulatedHost implements AutoCloseable {
                         .formatted(address, other.address));
     }
 
-    /** As {@link #wireTo}, with room for more than two. */
+    /** Like {@link #wireTo}, for more than two hosts. */
     void plugInto(SimulatedRouter network) {
         network.plug(pid, gateway());
         shell("ip address add %s/24 dev lan\nip link set lan up".formatted(address));
-        connectAgain();
+        reconnect();
     }
 
-    void cutOff() {
+    void disconnect() {
         shell("ip link set lan down");
     }
 
-    /** A link that was down has lost the routes over it. */
-    void connectAgain(SimulatedHost other) {
+    /** Restores the routes too, which are lost when a link goes down. */
+    void reconnect(SimulatedHost other) {
         shell("ip link set lan up\nip route replace default via " + other.address);
     }
 
-    void connectAgain() {
+    void reconnect() {
         shell("ip link set lan up\nip route replace default via " + gateway());
     }
 
@@ -105,8 +108,8 @@ final class SimulatedHost implements AutoCloseable {
         return address.substring(0, address.lastIndexOf('.')) + ".254";
     }
 
-    /** Whether the machine leads packets to an address by a device of this name. */
-    boolean reachesBy(String device, String other) {
+    /** Returns whether the host routes packets to an address through the given device. */
+    boolean routesVia(String device, String other) {
         return run(List.of("ip", "route", "get", other)).output().contains(" dev " + device);
     }
 
@@ -118,33 +121,36 @@ final class SimulatedHost implements AutoCloseable {
         return address;
     }
 
-    /** What {@code ./kaptan} prints; it must succeed. */
+    /** Runs {@code ./kaptan}, which must succeed, and returns its output. */
     String kaptan(String command, String... more) {
-        var words = new ArrayList<>(List.of("./kaptan", command));
-        words.addAll(List.of("--data-dir", dataDirectory.toString()));
-        words.addAll(List.of(more));
-        return run(words).orThrow();
+        var args = new ArrayList<>(List.of("./kaptan", command));
+        args.addAll(List.of("--data-dir", dataDirectory.toString()));
+        args.addAll(List.of(more));
+        return run(args).orThrow();
     }
 
-    String kubectl(String... words) {
-        return kaptan("kubectl", words).strip();
+    String kubectl(String... args) {
+        return kaptan("kubectl", args).strip();
     }
 
-    /** What kubectl prints, be it an error. */
-    String ask(String... words) {
+    /** Runs kubectl and returns its output, including errors. */
+    String tryKubectl(String... args) {
         var all = new ArrayList<>(List.of("./kaptan", "kubectl"));
         all.addAll(List.of("--data-dir", dataDirectory.toString(), "--request-timeout=20s"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         return run(all).output().strip();
     }
 
-    /** Empty where nobody answers. */
-    String page(String host) {
+    /** Returns the response body; empty if the server does not respond. */
+    String httpGet(String host) {
         return run(List.of("curl", "-sS", "--max-time", "5", "http://" + host + "/")).output();
     }
 
-    /** Asks a page again and again. Each line is the time in milliseconds and whether it came. */
-    ExternalCommand.BackgroundProcess askAgainAndAgain(String host) {
+    /**
+     * Requests a URL in a loop. Each output line has the time in milliseconds and whether the
+     * request succeeded.
+     */
+    ExternalCommand.BackgroundProcess requestContinuously(String host) {
         var script =
                 """
                 while :; do
@@ -152,7 +158,7 @@ final class SimulatedHost implements AutoCloseable {
                   if curl -sf -o /dev/null --max-time 1 http://%s/; then echo $begin yes; else echo $begin no; fi
                 done
                 """;
-        return ExternalCommand.of(inside(List.of("sh", "-c", script.formatted(host)))).begin();
+        return ExternalCommand.of(inside(List.of("sh", "-c", script.formatted(host)))).start();
     }
 
     private void shell(String script) {
@@ -160,22 +166,22 @@ final class SimulatedHost implements AutoCloseable {
     }
 
     private String[] inside(List<String> command) {
-        var words = new ArrayList<>(List.of("nsenter", "--net", "--mount", "--uts"));
-        words.addAll(List.of("--target", pid, "--wd=" + TestCluster.ROOT));
-        words.addAll(command);
-        return words.toArray(String[]::new);
+        var args = new ArrayList<>(List.of("nsenter", "--net", "--mount", "--uts"));
+        args.addAll(List.of("--target", pid, "--wd=" + TestCluster.ROOT));
+        args.addAll(command);
+        return args.toArray(String[]::new);
     }
 
     private ExternalCommand.Result run(List<String> command) {
         return ExternalCommand.of(inside(command))
                 .with(Map.of("KAPTAN_DIST", TestCluster.ROOT + "/standalone/target/kaptan"))
-                .run(LONGEST);
+                .run(TIMEOUT);
     }
 
     @Override
     public void close() {
         try (namespaces) {
-            kaptan("reset", "--force"); // the others may be gone
+            kaptan("reset", "--force"); // the other hosts may be gone
         }
     }
 }

@@ -5,13 +5,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Connects machines: a network namespace with a bridge for each of their networks, between which it
- * is the router.
+ * Connects simulated hosts: a network namespace with one bridge per network, which routes between
+ * the networks.
  */
 final class SimulatedRouter implements AutoCloseable {
 
-    private static final Duration LONGEST = Duration.ofMinutes(2);
-    private static final String BEGIN =
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String SETUP_SCRIPT =
             """
             sysctl -qw net.ipv4.ip_forward=1
             echo $$ made
@@ -19,22 +19,22 @@ final class SimulatedRouter implements AutoCloseable {
             """;
 
     private final ExternalCommand.BackgroundProcess namespace =
-            ExternalCommand.of("unshare", "--net", "sh", "-ec", BEGIN).begin();
+            ExternalCommand.of("unshare", "--net", "sh", "-ec", SETUP_SCRIPT).start();
     private final String pid;
     private final Set<String> networks = new HashSet<>();
     private int ports;
 
     SimulatedRouter() {
-        namespace.awaitOutput(" made", LONGEST);
+        namespace.awaitOutput(" made", TIMEOUT);
         pid = namespace.output().split(" ")[0];
     }
 
     /**
-     * The end of a new cable, whose other end is {@code lan} in a machine's namespace.
+     * Connects a host with a veth pair, whose other end is {@code lan} in the host's namespace.
      *
-     * @param gateway address of the router in that machine's network
+     * @param gateway the router's address in that host's network
      */
-    void plug(String machine, String gateway) {
+    void plug(String host, String gateway) {
         var port = "port" + ++ports;
         var bridge = "lan" + gateway.split("\\.", -1)[0];
         if (networks.add(bridge)) {
@@ -42,13 +42,13 @@ final class SimulatedRouter implements AutoCloseable {
             run("ip address add %s/24 dev %s".formatted(gateway, bridge));
             run("ip link set %s up".formatted(bridge));
         }
-        run("ip link add %s type veth peer name lan netns %s".formatted(port, machine));
+        run("ip link add %s type veth peer name lan netns %s".formatted(port, host));
         run("ip link set %s master %s up".formatted(port, bridge));
     }
 
     private void run(String command) {
-        var words = ("nsenter --net --target " + pid + " " + command).split(" ");
-        ExternalCommand.of(words).run(LONGEST).orThrow();
+        var args = ("nsenter --net --target " + pid + " " + command).split(" ");
+        ExternalCommand.of(args).run(TIMEOUT).orThrow();
     }
 
     @Override

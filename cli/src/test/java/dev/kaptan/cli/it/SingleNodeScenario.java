@@ -6,7 +6,10 @@ import org.junit.jupiter.api.TestInstance;
 
 import java.util.Map;
 
-/** Plays on a cluster of one node of its own, whose store is the subclass's choice. */
+/**
+ * The base class of tests that run on their own single-node cluster, with the store that the
+ * subclass chooses.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class SingleNodeScenario {
 

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The store through the launcher: three members in one JVM, and the store without the cluster. */
+/**
+ * Tests the store through the launcher: three members in one JVM, and the store running without the
+ * cluster.
+ */
 @Tag("proof")
 @EnabledIf(
         value = "dev.kaptan.cli.it.ExternalTools#clientsInstalled",
@@ -28,15 +31,17 @@ import java.util.stream.Stream;
 class StateMembersIT {
 
     private static final String THREE = "follower follower leader";
-    private static final String GROWS = "grows from one member to 3";
+    private static final String SCALE_UP_LOG = "from one member to 3";
 
     private @TempDir Path directory;
 
     @Test
-    void aNewStoreOfThreeStartsWithAllOfThemAndIsRestoredAsThree() throws IOException {
+    void aNewThreeMemberStoreStartsAndIsRestoredWithAllMembers() throws IOException {
         try (var cluster = TestCluster.up(1, "--state-members", "3")) {
             assertThat(roles(cluster.launcher("status"))).isEqualTo(THREE);
-            assertThat(cluster.launcher("logs").orThrow()).isNotEmpty().doesNotContain(GROWS);
+            assertThat(cluster.launcher("logs").orThrow())
+                    .isNotEmpty()
+                    .doesNotContain(SCALE_UP_LOG);
             for (var member : List.of("state", "state-2", "state-3")) {
                 assertThat(Files.getPosixFilePermissions(cluster.dataDirectory().resolve(member)))
                         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
@@ -44,22 +49,22 @@ class StateMembersIT {
             cluster.get("create", "configmap", "kept", "--from-literal=n=1");
             var identity = cluster.identity("kept");
             var file = directory.resolve("backup").toString();
-            isNamedByItsEndpoints(cluster, file);
-            tellsMachines(cluster);
+            assertAddressableByEndpoints(cluster, file);
+            assertJsonStatus(cluster);
 
             cluster.launcher("down").orThrow();
             assertThat(cluster.launcher("restore", file, "--force").orThrow())
-                    .contains("./kaptan up starts");
+                    .contains("Run ./kaptan up to start");
             cluster.start();
 
             assertThat(roles(cluster.launcher("status"))).isEqualTo(THREE);
             assertThat(cluster.identity("kept")).isEqualTo(identity);
-            isRestoredToTheDirectoryOfAMember(cluster, file);
+            assertRestoresMemberDirectory(cluster, file);
         }
     }
 
-    /** As etcdctl takes them: without a scheme as well. */
-    private static void isNamedByItsEndpoints(TestCluster cluster, String file) {
+    /** Endpoints are accepted as etcdctl accepts them, including without a scheme. */
+    private static void assertAddressableByEndpoints(TestCluster cluster, String file) {
         var environment = cluster.environment();
         var named =
                 List.of(
@@ -71,15 +76,15 @@ class StateMembersIT {
                         environment.get("ETCDCTL_CERT"),
                         "--key",
                         environment.get("ETCDCTL_KEY"));
-        assertThat(roles(cluster.launcher(words(named, "status")))).isEqualTo(THREE);
-        assertThat(cluster.launcher(words(named, "backup", file)).orThrow()).contains("verified");
+        assertThat(roles(cluster.launcher(args(named, "status")))).isEqualTo(THREE);
+        assertThat(cluster.launcher(args(named, "backup", file)).orThrow()).contains("verified");
     }
 
-    private static String[] words(List<String> last, String... first) {
+    private static String[] args(List<String> last, String... first) {
         return Stream.concat(Arrays.stream(first), last.stream()).toArray(String[]::new);
     }
 
-    private static void tellsMachines(TestCluster cluster) {
+    private static void assertJsonStatus(TestCluster cluster) {
         var text = cluster.launcher("status", "-o", "json").orThrow();
         var status = new KubernetesSerialization().unmarshal(text, Map.class);
         assertThat(status.get("apiState")).isEqualTo("ok");
@@ -90,8 +95,11 @@ class StateMembersIT {
                 .containsExactlyInAnyOrder("leader", "follower", "follower");
     }
 
-    /** Of a member that runs as a process; that this cluster runs is no obstacle. */
-    private void isRestoredToTheDirectoryOfAMember(TestCluster cluster, String file) {
+    /**
+     * Restores the directory of a member that runs as a separate process, which works while this
+     * cluster is running.
+     */
+    private void assertRestoresMemberDirectory(TestCluster cluster, String file) {
         var member = directory.resolve("member").toString();
         var restored =
                 cluster.launcher(
@@ -109,14 +117,14 @@ class StateMembersIT {
                                         "--cluster-token",
                                         "another")
                                 .all())
-                .contains("--force replaces it");
+                .contains("use --force to replace it");
     }
 
     @Test
     @EnabledIf(
             value = "dev.kaptan.cli.it.RealEtcd#installed",
             disabledReason = "needs etcd 3.5; tools/install-test-tools installs it")
-    void aStoreOfOneServesAloneMovesToEtcdAndGrowsToThree() throws IOException {
+    void aSingleMemberStoreRunsAloneMigratesToEtcdAndScalesToThree() throws IOException {
         try (var cluster = TestCluster.up(1);
                 var etcd = RealEtcd.start()) {
             cluster.get("create", "configmap", "kept", "--from-literal=n=1");
@@ -124,23 +132,24 @@ class StateMembersIT {
             assertThat(roles(cluster.launcher("status"))).isEqualTo("leader");
 
             cluster.launcher("down").orThrow();
-            movesTo(etcd, cluster);
+            migrateTo(etcd, cluster);
             cluster.launcher("down").orThrow();
             cluster.launcher("up", "--state-members", "3").orThrow();
 
-            assertThat(cluster.launcher("logs").orThrow()).contains(GROWS);
+            assertThat(cluster.launcher("logs").orThrow()).contains(SCALE_UP_LOG);
             assertThat(roles(cluster.launcher("status"))).isEqualTo(THREE);
             assertThat(cluster.identity("kept")).isEqualTo(identity);
             cluster.get("create", "configmap", "grown", "--from-literal=n=2");
         }
     }
 
-    /** The runbook's way: both stores run, and no gateway. */
-    private static void movesTo(RealEtcd target, TestCluster source) {
-        assertThat(source.launcher("store").orThrow()).contains("Only the store runs, at https://");
+    /** Follows the runbook: both stores are running, and no gateway is. */
+    private static void migrateTo(RealEtcd target, TestCluster source) {
+        assertThat(source.launcher("store").orThrow())
+                .contains("Only the store is running, at https://");
         assertThat(source.launcher("up").all()).contains("only the store runs", "./kaptan down");
         assertThat(source.launcher("status").all())
-                .contains("Only the store runs", "does not answer", "leader");
+                .contains("Only the store runs", "does not respond", "leader");
         var environment = source.environment();
         var from =
                 List.of(
@@ -152,15 +161,15 @@ class StateMembersIT {
                         environment.get("ETCDCTL_CERT"),
                         "--from-key",
                         environment.get("ETCDCTL_KEY"));
-        var moved = source.launcher(words(target.target(), words(from, "migrate-state")));
-        assertThat(moved.orThrow()).contains("compared one by one");
+        var moved = source.launcher(args(target.target(), args(from, "migrate-state")));
+        assertThat(moved.orThrow()).contains("Copied and verified");
         var key = "/registry/configmaps/default/kept";
         assertThat(target.ctl("get", key).orThrow())
                 .startsWith(key + "\n")
                 .isEqualTo(source.etcdctl("get", key).orThrow());
     }
 
-    /** What the members of the store are, in alphabetical order. */
+    /** Returns the roles of the store members in alphabetical order. */
     private static String roles(ExternalCommand.Result status) {
         return String.join(
                 " ",

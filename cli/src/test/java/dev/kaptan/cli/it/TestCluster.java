@@ -17,79 +17,80 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A cluster of its own, started as users start it: by {@code ./kaptan up}. */
+/** A dedicated test cluster, started as users start one, with {@code ./kaptan up}. */
 public final class TestCluster implements AutoCloseable {
 
     static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 
     private static final Duration LONG = Duration.ofMinutes(3);
 
-    /** The first start after a build trains the JVM before. */
+    /** The first start after a build includes the JVM training run. */
     private static final Duration START = Duration.ofMinutes(10);
 
     private final Path dataDirectory;
     private final FreePorts ports;
     private final int nodes;
-    private final List<String> more;
+    private final List<String> extraFlags;
     private final Map<String, String> settings;
 
-    /** What it stands on and nobody else does; it goes after the cluster. */
-    private AutoCloseable ground = () -> {};
+    /** A resource that only this cluster uses; it is closed after the cluster. */
+    private AutoCloseable backingStore = () -> {};
 
     private TestCluster(
             Path dataDirectory,
             FreePorts ports,
             int nodes,
-            List<String> more,
+            List<String> extraFlags,
             Map<String, String> settings) {
         this.dataDirectory = dataDirectory;
         this.ports = ports;
         this.nodes = nodes;
-        this.more = more;
+        this.extraFlags = extraFlags;
         this.settings = settings;
     }
 
     /**
-     * @param more options of {@code ./kaptan}
+     * @param extraFlags additional flags for {@code ./kaptan}
      */
-    public static TestCluster up(int nodes, String... more) {
-        return up(Map.of(), nodes, more);
+    public static TestCluster up(int nodes, String... extraFlags) {
+        return up(Map.of(), nodes, extraFlags);
     }
 
     /**
-     * @param settings of the services, as environment
+     * @param settings service properties, as environment variables
      */
-    static TestCluster up(Map<String, String> settings, int nodes, String... more) {
-        return create(settings, nodes, more).started();
+    static TestCluster up(Map<String, String> settings, int nodes, String... extraFlags) {
+        return create(settings, nodes, extraFlags).started();
     }
 
-    /** As {@link #up}, on a store of its own or on an etcd of its own. */
+    /** Like {@link #up}, on the built-in store or on a dedicated etcd. */
     static TestCluster on(StoreBackend store, Map<String, String> settings, int nodes) {
         return switch (store) {
             case OURS -> up(settings, nodes);
             case ETCD -> {
                 var etcd = RealEtcd.start();
                 var cluster = create(settings, nodes, etcd.options());
-                cluster.ground = etcd;
+                cluster.backingStore = etcd;
                 yield cluster.started();
             }
         };
     }
 
-    private static TestCluster create(Map<String, String> settings, int nodes, String... more) {
+    private static TestCluster create(
+            Map<String, String> settings, int nodes, String... extraFlags) {
         try {
             return new TestCluster(
                     Files.createTempDirectory("kaptan-it"),
                     FreePorts.find(nodes),
                     nodes,
-                    List.of(more),
+                    List.of(extraFlags),
                     settings);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Nothing is left of one that does not start. */
+    /** Starts the cluster, and removes it if it fails to start. */
     private TestCluster started() {
         try {
             start();
@@ -105,27 +106,27 @@ public final class TestCluster implements AutoCloseable {
     }
 
     ExternalCommand.Result launcher(String... command) {
-        var words = new ArrayList<>(List.of("./kaptan"));
-        words.addAll(List.of(command));
-        words.addAll(List.of("--data-dir", dataDirectory.toString()));
-        words.addAll(List.of("--port", String.valueOf(ports.api())));
-        words.addAll(List.of("--state-port", String.valueOf(ports.state())));
-        words.addAll(List.of("--nodes", String.valueOf(nodes)));
-        words.addAll(more);
-        return ExternalCommand.of(words.toArray(String[]::new))
+        var args = new ArrayList<>(List.of("./kaptan"));
+        args.addAll(List.of(command));
+        args.addAll(List.of("--data-dir", dataDirectory.toString()));
+        args.addAll(List.of("--port", String.valueOf(ports.api())));
+        args.addAll(List.of("--state-port", String.valueOf(ports.state())));
+        args.addAll(List.of("--nodes", String.valueOf(nodes)));
+        args.addAll(extraFlags);
+        return ExternalCommand.of(args.toArray(String[]::new))
                 .in(ROOT)
                 .with(launcherEnvironment())
                 .run(START);
     }
 
-    /** As {@link #launcher}, without the options that the cluster was started with. */
+    /** Like {@link #launcher}, without the flags that the cluster was started with. */
     ExternalCommand.Result plainLauncher(String... command) {
-        var words =
+        var args =
                 Stream.of(
                         List.of("./kaptan"),
                         List.of(command),
                         List.of("--data-dir", dataDirectory.toString()));
-        return ExternalCommand.of(words.flatMap(List::stream).toArray(String[]::new))
+        return ExternalCommand.of(args.flatMap(List::stream).toArray(String[]::new))
                 .in(ROOT)
                 .with(launcherEnvironment())
                 .run(START);
@@ -137,12 +138,12 @@ public final class TestCluster implements AutoCloseable {
         return environment;
     }
 
-    /** Where the store keeps its data. */
+    /** Returns the store's data directory. */
     String store() {
         return dataDirectory.resolve("state").toString();
     }
 
-    /** Removes what the store of a stopped cluster has kept. */
+    /** Deletes the store data of a stopped cluster. */
     void wipeStore() throws IOException {
         delete(Path.of(store()));
     }
@@ -155,13 +156,13 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Ends the process as a power cut would. */
+    /** Kills the process and its supervisor, as a power loss would. */
     void killHard() {
         kill("run/supervisor.pid");
         crash();
     }
 
-    /** Ends the cluster's process and leaves its supervisor. */
+    /** Kills the cluster's process but not its supervisor. */
     void crash() {
         kill("run/kaptan.pid");
     }
@@ -174,9 +175,9 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * The engine's ids of the containers of its Pods.
+     * Returns the engine's IDs of the Pods' containers.
      *
-     * @param running only those that run, else also those that have ended
+     * @param running whether to omit terminated containers
      */
     List<String> containers(boolean running) throws IOException {
         try (var pods = Files.list(dataDirectory.resolve("nodes/node-1/pods"))) {
@@ -187,22 +188,22 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    public ExternalCommand.Result kubectl(String... words) {
-        return kubectlCommand(words).run(LONG);
+    public ExternalCommand.Result kubectl(String... args) {
+        return kubectlCommand(args).run(LONG);
     }
 
     public ExternalCommand.Result apply(String yaml) {
         return kubectlCommand("apply", "-f", "-").withInput(yaml).run(LONG);
     }
 
-    /** kubectl with something typed into it. */
-    ExternalCommand.Result type(String input, String... words) {
-        return kubectlCommand(words).withInput(input).run(LONG);
+    /** Runs kubectl with the given standard input. */
+    ExternalCommand.Result kubectlWithInput(String input, String... args) {
+        return kubectlCommand(args).withInput(input).run(LONG);
     }
 
-    /** kubectl that runs on beside the test. */
-    public ExternalCommand.BackgroundProcess begin(String... words) {
-        return kubectlCommand(words).begin();
+    /** Runs kubectl in the background. */
+    public ExternalCommand.BackgroundProcess kubectlInBackground(String... args) {
+        return kubectlCommand(args).start();
     }
 
     public Path kubeconfig() {
@@ -217,12 +218,12 @@ public final class TestCluster implements AutoCloseable {
         return "https://127.0.0.1:" + ports.api();
     }
 
-    /** Output of a kubectl command that must succeed. */
-    public String get(String... words) {
-        return kubectl(words).orThrow().strip();
+    /** Runs a kubectl command that must succeed, and returns its output. */
+    public String get(String... args) {
+        return kubectl(args).orThrow().strip();
     }
 
-    /** What tells a ConfigMap of a test from any other, and its versions from each other. */
+    /** Returns the fields that identify a ConfigMap and its version. */
     String identity(String configMap) {
         return get(
                 "get",
@@ -232,31 +233,34 @@ public final class TestCluster implements AutoCloseable {
                 "jsonpath={.metadata.uid} {.metadata.resourceVersion} {.data.n}");
     }
 
-    private ExternalCommand kubectlCommand(String... words) {
-        return kubectlWith(Map.of(), words);
+    private ExternalCommand kubectlCommand(String... args) {
+        return kubectlWith(Map.of(), args);
     }
 
-    /** kubectl as before it took to WebSockets, and as most tools built on client-go still are. */
-    ExternalCommand kubectlOverSpdy(String... words) {
+    /**
+     * Returns a kubectl command that uses SPDY instead of WebSockets, as older versions and most
+     * client-go tools do.
+     */
+    ExternalCommand kubectlOverSpdy(String... args) {
         return kubectlWith(
                 Map.of(
                         "KUBECTL_REMOTE_COMMAND_WEBSOCKETS", "false",
                         "KUBECTL_PORT_FORWARD_WEBSOCKETS", "false"),
-                words);
+                args);
     }
 
-    private ExternalCommand kubectlWith(Map<String, String> settings, String... words) {
+    private ExternalCommand kubectlWith(Map<String, String> settings, String... args) {
         var all = new ArrayList<>(List.of("kubectl"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         var environment = new HashMap<>(settings);
         environment.put("KUBECONFIG", kubeconfig().toString());
         return ExternalCommand.of(all.toArray(String[]::new)).with(environment);
     }
 
-    /** etcdctl with what {@code ./kaptan env} says. */
-    ExternalCommand.Result etcdctl(String... words) {
+    /** Runs etcdctl with the environment that {@code ./kaptan env} prints. */
+    ExternalCommand.Result etcdctl(String... args) {
         var all = new ArrayList<>(List.of("etcdctl"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         return ExternalCommand.of(all.toArray(String[]::new)).with(environment()).run(LONG);
     }
 
@@ -268,26 +272,26 @@ public final class TestCluster implements AutoCloseable {
                 .collect(Collectors.toMap(each -> each[0], each -> each[1]));
     }
 
-    /** Looks again until the condition holds; fails with what was last seen after the time. */
+    /** Polls until the condition is true; on timeout, fails with the last value seen. */
     static <T> T eventually(
             String what,
-            Duration longest,
-            java.util.function.Supplier<T> look,
-            Predicate<T> holds) {
-        var deadline = System.nanoTime() + longest.toNanos();
+            Duration timeout,
+            java.util.function.Supplier<T> probe,
+            Predicate<T> condition) {
+        var deadline = System.nanoTime() + timeout.toNanos();
         T seen;
         do {
-            seen = look.get();
-            if (holds.test(seen)) {
+            seen = probe.get();
+            if (condition.test(seen)) {
                 return seen;
             }
             pause();
         } while (System.nanoTime() < deadline);
-        throw new AssertionError(what + " did not happen within " + longest + "; seen: " + seen);
+        throw new AssertionError(what + " did not happen within " + timeout + "; seen: " + seen);
     }
 
-    public static void eventually(String what, Duration longest, BooleanSupplier holds) {
-        eventually(what, longest, holds::getAsBoolean, Boolean::booleanValue);
+    public static void eventually(String what, Duration timeout, BooleanSupplier condition) {
+        eventually(what, timeout, condition::getAsBoolean, Boolean::booleanValue);
     }
 
     private static void pause() {
@@ -299,9 +303,9 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    static String docker(String... words) {
+    static String docker(String... args) {
         var all = new ArrayList<>(List.of("docker"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         return ExternalCommand.of(all.toArray(String[]::new)).run(LONG).orThrow().strip();
     }
 
@@ -317,7 +321,7 @@ public final class TestCluster implements AutoCloseable {
     public void close() {
         launcher("reset");
         try {
-            ground.close();
+            backingStore.close();
         } catch (Exception e) {
             throw new AssertionError("what the cluster stood on cannot be ended", e);
         }

@@ -9,24 +9,27 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 
-/** Two clusters on one machine: each answers for itself, and a reset leaves the other alone. */
+/**
+ * Tests two clusters on one host: each serves its own addresses, and resetting one does not affect
+ * the other.
+ */
 @Tag("proof")
 @NeedsEngine
 class TwoClustersIT {
 
     @Test
-    void eachAnswersAtAddressesOfItsOwn() throws Exception {
+    void eachClusterServesItsOwnAddresses() throws Exception {
         try (var first = TestCluster.up(1)) {
             try (var second = TestCluster.up(1)) {
                 var clusters = List.of(first, second);
                 for (var cluster : clusters) {
-                    assertThat(authority(cluster)).isEqualTo(ownAuthority(cluster));
+                    assertThat(publishedCa(cluster)).isEqualTo(localCa(cluster));
                     assertThat(cluster.get("get", "service", "-n", "kube-system", "kube-dns"))
                             .contains(api(cluster) + "0");
                 }
                 assertThat(api(second)).isNotEqualTo(api(first));
             }
-            assertThat(authority(first)).isEqualTo(ownAuthority(first));
+            assertThat(publishedCa(first)).isEqualTo(localCa(first));
         }
     }
 
@@ -34,8 +37,11 @@ class TwoClustersIT {
         return cluster.get("get", "service", "kubernetes", "-o", "jsonpath={.spec.clusterIP}");
     }
 
-    /** What the API publishes at its Service's address, which its certificate must name. */
-    private static String authority(TestCluster cluster) {
+    /**
+     * Returns the CA that the API server publishes at its Service IP, which its certificate must
+     * list.
+     */
+    private static String publishedCa(TestCluster cluster) {
         var server = "--server=https://" + api(cluster);
         return TestCluster.eventually(
                         "an answer of " + server,
@@ -53,7 +59,7 @@ class TwoClustersIT {
                 .strip();
     }
 
-    private static String ownAuthority(TestCluster cluster) throws Exception {
+    private static String localCa(TestCluster cluster) throws Exception {
         return Files.readString(cluster.dataDirectory().resolve("pki/ca.crt")).strip();
     }
 }

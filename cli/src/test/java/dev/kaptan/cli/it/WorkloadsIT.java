@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the kubelet and the controllers do with Pods, on two nodes and real containers. */
+/** Tests how the kubelet and the controllers handle Pods, on two nodes with real containers. */
 @NeedsEngine
 class WorkloadsIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String READY =
             "jsonpath={.status.conditions[?(@.type==\"Ready\")].status}"
                     + "/{.status.containerStatuses[0].restartCount}";
@@ -38,7 +38,7 @@ class WorkloadsIT {
     }
 
     @Test
-    void httpProbesDecideWhenAPodIsReadyAndWhenItsContainerStartsAnew() {
+    void httpProbesControlReadinessAndContainerRestarts() {
         apply(
                 """
                 apiVersion: v1
@@ -57,7 +57,7 @@ class WorkloadsIT {
                 """);
         eventually(
                 "the readiness probe is heard of",
-                PATIENCE,
+                TIMEOUT,
                 () -> events("probed"),
                 text ->
                         text.contains(
@@ -76,7 +76,7 @@ class WorkloadsIT {
     }
 
     @Test
-    void tcpProbesDecideWhenAPodIsReadyAndWhenItsContainerStartsAnew() {
+    void tcpProbesControlReadinessAndContainerRestarts() {
         apply(
                 """
                 apiVersion: v1
@@ -109,7 +109,7 @@ class WorkloadsIT {
 
         eventually(
                 "a container that never listens is started anew",
-                PATIENCE,
+                TIMEOUT,
                 () -> cluster.get("get", "pod", "deaf", "-o", READY),
                 state -> state.startsWith("False/") && !state.endsWith("/0"));
         assertThat(events("deaf"))
@@ -118,7 +118,7 @@ class WorkloadsIT {
     }
 
     @Test
-    void recreateNeverRunsTwoVersionsBesideEachOther() {
+    void recreateNeverRunsTwoVersionsConcurrently() {
         apply(
                 """
                 apiVersion: apps/v1
@@ -141,7 +141,7 @@ class WorkloadsIT {
         cluster.get("set", "env", "deployment/single", "VERSION=2");
         eventually(
                 "the new version has been rolled out",
-                PATIENCE,
+                TIMEOUT,
                 () -> {
                     assertThat(versions()).hasSizeLessThan(2);
                     return cluster.get("rollout", "status", "deployment/single", "--watch=false");
@@ -151,7 +151,7 @@ class WorkloadsIT {
     }
 
     @Test
-    void aTaintThatPodsDoNotTolerateDrivesThemToAnotherNode() {
+    void anUntoleratedTaintEvictsPodsToAnotherNode() {
         cluster.get("create", "deployment", "moved", "--image=nginx:1.27", "--replicas=2");
         cluster.get("rollout", "status", "deployment/moved", "--timeout=120s");
         assertThat(nodesOf("app=moved")).containsExactlyInAnyOrder("node-1", "node-2");
@@ -159,7 +159,7 @@ class WorkloadsIT {
             cluster.get("taint", "node", "node-2", "broken=yes:NoExecute");
             eventually(
                     "both Pods run on the other node",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> nodesOf("app=moved"),
                     List.of("node-1", "node-1")::equals);
             cluster.get("rollout", "status", "deployment/moved", "--timeout=120s");
@@ -255,7 +255,7 @@ class WorkloadsIT {
     }
 
     @Test
-    void aContainerThatCannotRunSaysWhyInTheKubeletsWords() {
+    void aContainerThatCannotRunReportsTheKubeletsReason() {
         apply(
                 pod("unconfigured", "busybox:1.36", "envFrom: [{configMapRef: {name: none-such}}]")
                         + pod("unpullable", "127.0.0.1:1/none:1", "command: [\"true\"]")
@@ -274,10 +274,11 @@ class WorkloadsIT {
         assertThat(events("unconfigured")).contains("Error: configmap \"none-such\" not found");
         assertThat(events("unpullable")).contains("Back-off pulling image");
         assertThat(events("greedy")).contains("0/2 nodes are available: 2 Insufficient cpu.");
-        // The engine may announce an end before the kernel's word about memory: a later end tells.
+        // The engine may report the exit before the kernel reports the OOM kill; a later exit shows
+        // the reason.
         eventually(
                 "an end of the hungry container is put down to memory",
-                PATIENCE,
+                TIMEOUT,
                 () -> field("hungry", "{.status.containerStatuses[0]}"),
                 status -> status.contains("\"reason\":\"OOMKilled\""));
     }
@@ -297,10 +298,10 @@ class WorkloadsIT {
                                                 + " 0.1; done\"]")
                                 .replace("spec:", "spec:\n  terminationGracePeriodSeconds: 600"));
         cluster.get("wait", "--for=condition=Ready", "pod/polite", "pod/stubborn", "--timeout=90s");
-        try (var log = cluster.begin("logs", "-f", "polite")) {
-            log.awaitOutput("here", PATIENCE);
+        try (var log = cluster.kubectlInBackground("logs", "-f", "polite")) {
+            log.awaitOutput("here", TIMEOUT);
             cluster.get("delete", "pod", "polite", "--grace-period=60", "--timeout=50s");
-            log.awaitOutput("bye", PATIENCE);
+            log.awaitOutput("bye", TIMEOUT);
         }
         cluster.get("delete", "pod", "stubborn", "--grace-period=2", "--timeout=90s");
     }
@@ -335,7 +336,7 @@ class WorkloadsIT {
     private static void awaitState(String pod, String state) {
         eventually(
                 pod + " is " + state,
-                PATIENCE,
+                TIMEOUT,
                 () -> cluster.get("get", "pod", pod, "-o", READY),
                 state::equals);
     }
@@ -343,7 +344,7 @@ class WorkloadsIT {
     private static void awaitShown(String pod, String... reasons) {
         eventually(
                 pod + " shows one of " + List.of(reasons),
-                PATIENCE,
+                TIMEOUT,
                 () -> cluster.get("get", "pod", pod, "--no-headers"),
                 line -> Arrays.stream(reasons).anyMatch(line::contains));
     }
@@ -353,7 +354,7 @@ class WorkloadsIT {
                 "get", "events", "--field-selector", "involvedObject.name=" + pod, "--no-headers");
     }
 
-    /** The versions of which there are Pods, also such as are being deleted. */
+    /** Returns the versions that have Pods, including terminating Pods. */
     private static Set<String> versions() {
         var names =
                 cluster.get(
@@ -366,7 +367,7 @@ class WorkloadsIT {
         return names.isEmpty() ? Set.of() : new HashSet<>(List.of(names.split(" ")));
     }
 
-    /** Where the Pods run that are not being deleted. */
+    /** Returns the nodes of the Pods that are not terminating. */
     private static List<String> nodesOf(String selector) {
         var template =
                 "go-template={{range .items}}{{if not .metadata.deletionTimestamp}}"

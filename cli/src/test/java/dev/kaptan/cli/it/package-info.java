@@ -1,2 +1,5 @@
-/** Whole clusters driven by the clients that users have. They never look inside a service. */
+/**
+ * End-to-end tests that drive whole clusters with standard clients. They never access a service's
+ * internals.
+ */
 package dev.kaptan.cli.it;

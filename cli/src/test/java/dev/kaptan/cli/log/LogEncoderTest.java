@@ -20,7 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** By the configurations that clusters have. */
+/** Tests the encoder with the Logback configurations that clusters use. */
 class LogEncoderTest {
 
     @TempDir Path directory;
@@ -41,7 +41,7 @@ class LogEncoderTest {
     }
 
     @Test
-    void writesAnObjectALineWhateverWasLogged() throws Exception {
+    void writesOneJsonObjectPerLineForAnyMessage() throws Exception {
         var lines = log("json", new LoggerContext());
         assertThat(lines).hasSize(2);
         JsonNode first = JsonMapper.shared().readTree(lines.getFirst());
@@ -57,25 +57,25 @@ class LogEncoderTest {
     }
 
     @Test
-    void writesTextForPeople() throws Exception {
+    void writesHumanReadableText() throws Exception {
         assertThat(log("text", new LoggerContext()).getFirst())
                 .endsWith("INFO  dev.kaptan.Example - a \"name\" of two");
     }
 
-    /** Boot ends the start for it; the launcher says it before. */
+    /** Spring Boot aborts startup on this error; the launcher reports it earlier. */
     @Test
-    void aFormatThatNobodyKnowsIsAnErrorAndLogsGoOn() throws Exception {
+    void anUnknownFormatIsAnErrorAndLoggingContinues() throws Exception {
         var context = new LoggerContext();
         assertThat(log("xml", context)).isNotEmpty();
         assertThat(context.getStatusManager().getCopyOfStatusList())
                 .filteredOn(status -> status.getLevel() == Status.ERROR)
                 .extracting(Status::getMessage)
-                .containsExactly("set KAPTAN_LOGGING_FORMAT to text or json, not to 'xml'");
+                .containsExactly("KAPTAN_LOGGING_FORMAT must be text or json, not 'xml'");
     }
 
-    /** What a service logs to its container's output follows the same setting. */
+    /** A service's console output in a container follows the same setting. */
     @Test
-    void theOutputOfServicesHasTheSameChoice() throws IOException {
+    void consoleOutputUsesTheSameFormatSetting() throws IOException {
         for (var name : List.of("/logback.xml", "/logback-file.xml")) {
             try (var configuration = getClass().getResourceAsStream(name)) {
                 assertThat(new String(configuration.readAllBytes(), UTF_8))

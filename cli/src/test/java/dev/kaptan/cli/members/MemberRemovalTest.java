@@ -1,9 +1,9 @@
 package dev.kaptan.cli.members;
 
-import dev.kaptan.cli.members.StoreMembershipClient.Member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cli.members.StoreMembershipClient.Member;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,11 +16,11 @@ import java.util.List;
 class MemberRemovalTest {
 
     private static final Duration LONG = Duration.ofMinutes(5);
-    private static final Member STAYS = new Member(1, "a", "https://192.0.2.1:2380", List.of());
-    private static final Member GOES = new Member(2, "b", "https://192.0.2.2:2380", List.of());
+    private static final Member REMAINING = new Member(1, "a", "https://192.0.2.1:2380", List.of());
+    private static final Member LEAVING = new Member(2, "b", "https://192.0.2.2:2380", List.of());
 
-    private final List<Member> members = new ArrayList<>(List.of(STAYS, GOES));
-    private int refusals = 1;
+    private final List<Member> members = new ArrayList<>(List.of(REMAINING, LEAVING));
+    private int rejections = 1;
 
     private List<Member> list() {
         return List.copyOf(members);
@@ -32,57 +32,58 @@ class MemberRemovalTest {
         }
     }
 
-    private void refuse() {
-        if (refusals-- > 0) {
+    private void maybeReject() {
+        if (rejections-- > 0) {
             throw new MembershipRequestException("no leader");
         }
     }
 
     private List<Member> listAfterAnElection() {
-        refuse();
+        maybeReject();
         return list();
     }
 
-    private void removeAfterAHandOver(long id) {
-        refuse();
+    private void removeAfterLeadershipTransfer(long id) {
+        maybeReject();
         remove(id);
     }
 
-    private void removeAndLoseTheAnswer(long id) {
+    private void removeAndLoseTheResponse(long id) {
         remove(id);
-        refuse();
+        maybeReject();
     }
 
     @Test
-    void anElectionIsWaitedFor() throws InterruptedException {
-        new MemberRemoval(this::listAfterAnElection, this::remove).from("192.0.2.2", LONG);
-        assertThat(members).containsExactly(STAYS);
+    void waitsForAnElection() throws InterruptedException {
+        new MemberRemoval(this::listAfterAnElection, this::remove).remove("192.0.2.2", LONG);
+        assertThat(members).containsExactly(REMAINING);
     }
 
     @Test
-    void aLeaderGoesWhenItHasHandedOver() throws InterruptedException {
-        new MemberRemoval(this::list, this::removeAfterAHandOver).from("192.0.2.2", LONG);
-        assertThat(members).containsExactly(STAYS);
+    void removesALeaderAfterLeadershipTransfer() throws InterruptedException {
+        new MemberRemoval(this::list, this::removeAfterLeadershipTransfer)
+                .remove("192.0.2.2", LONG);
+        assertThat(members).containsExactly(REMAINING);
     }
 
     @Test
-    void aRemovalWhoseAnswerWasLostCounts() throws InterruptedException {
-        new MemberRemoval(this::list, this::removeAndLoseTheAnswer).from("192.0.2.2", LONG);
-        assertThat(members).containsExactly(STAYS);
+    void succeedsWhenTheRemovalResponseIsLost() throws InterruptedException {
+        new MemberRemoval(this::list, this::removeAndLoseTheResponse).remove("192.0.2.2", LONG);
+        assertThat(members).containsExactly(REMAINING);
     }
 
     @Test
-    void theLastMemberStays() throws InterruptedException {
-        members.remove(STAYS);
-        new MemberRemoval(this::list, this::remove).from("192.0.2.2", LONG);
-        assertThat(members).containsExactly(GOES);
+    void keepsTheLastMember() throws InterruptedException {
+        members.remove(REMAINING);
+        new MemberRemoval(this::list, this::remove).remove("192.0.2.2", LONG);
+        assertThat(members).containsExactly(LEAVING);
     }
 
     @Test
-    void aRefusalThatLastsIsTold() {
-        refusals = Integer.MAX_VALUE;
-        var departure = new MemberRemoval(this::list, this::removeAfterAHandOver);
-        assertThatThrownBy(() -> departure.from("192.0.2.2", Duration.ofMillis(100)))
+    void reportsAPersistentRejection() {
+        rejections = Integer.MAX_VALUE;
+        var memberRemoval = new MemberRemoval(this::list, this::removeAfterLeadershipTransfer);
+        assertThatThrownBy(() -> memberRemoval.remove("192.0.2.2", Duration.ofMillis(100)))
                 .isInstanceOf(MembershipRequestException.class)
                 .hasMessage("no leader");
     }

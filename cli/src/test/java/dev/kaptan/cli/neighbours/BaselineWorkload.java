@@ -1,10 +1,10 @@
 package dev.kaptan.cli.neighbours;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -17,8 +17,9 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * Something to do for every controller, the scheduler and a node agent, each within its time. Pods
- * ask for Linux: odd Nodes, which say that they are ready, have no agent and do not say that.
+ * A workload that exercises every controller, the scheduler and a node agent, each within a
+ * timeout. Its Pods select Linux nodes, which excludes fuzzed Nodes that report Ready but have no
+ * agent.
  */
 final class BaselineWorkload implements AutoCloseable {
 
@@ -107,23 +108,24 @@ final class BaselineWorkload implements AutoCloseable {
               - {apiVersion: v1, kind: Node, metadata: {name: NAME}, spec: {unschedulable: true}}
             """;
 
-    private final Duration longest;
+    private final Duration timeout;
     private final KubernetesClient client;
 
-    BaselineWorkload(MultiTenantCluster neighbourhood) {
-        longest = neighbourhood.pod();
+    BaselineWorkload(MultiTenantCluster tenantCluster) {
+        timeout = tenantCluster.podTimeout();
         client =
                 ApiConnection.open(
-                        new Credentials.Kubeconfig(neighbourhood.kubeconfig()), "ordinary");
+                        new Credentials.Kubeconfig(tenantCluster.kubeconfig()), "ordinary");
     }
 
-    /** Returns when everything was done and cleared away. */
-    void isDone(String name) throws InterruptedException {
-        isDone(name, null);
+    /** Runs the workload, and returns once it has completed and been cleaned up. */
+    void runToCompletion(String name) throws InterruptedException {
+        runToCompletion(name, null);
     }
 
-    /** The same on a host that serves the Pods' network. */
-    void isDone(String name, @Nullable NodeNetworkFixture network) throws InterruptedException {
+    /** Runs the workload and also checks the host's Pod network. */
+    void runToCompletion(String name, @Nullable NodeNetworkFixture network)
+            throws InterruptedException {
         var work = WORK.replace("NAME", name).getBytes(UTF_8);
         client.load(new ByteArrayInputStream(work)).create();
         String core = "/api/v1/namespaces/" + name;
@@ -175,11 +177,11 @@ final class BaselineWorkload implements AutoCloseable {
     }
 
     private void await(String path, Predicate<JsonNode> done) throws InterruptedException {
-        long end = System.nanoTime() + longest.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         JsonNode seen = read(path);
         while (!done.test(seen)) {
             if (System.nanoTime() > end) {
-                throw new AssertionError(path + " after " + longest + " is still " + seen);
+                throw new AssertionError(path + " after " + timeout + " is still " + seen);
             }
             Thread.sleep(20);
             seen = read(path);

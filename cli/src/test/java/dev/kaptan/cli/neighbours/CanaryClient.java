@@ -1,9 +1,9 @@
 package dev.kaptan.cli.neighbours;
 
-import dev.kaptan.client.connect.ApiConnection;
-import dev.kaptan.client.connect.Credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.Credentials;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -21,27 +21,27 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * A well-behaved user who goes on and on: writes, lists, has a Pod scheduled, reads its log and
- * cleans up. A wrong answer or a late one ends the song.
+ * A well-behaved client that loops continuously: it writes, lists, has a Pod scheduled, reads its
+ * log and cleans up. A wrong or late response fails the test.
  */
 final class CanaryClient implements AutoCloseable {
 
     private static final String NAMESPACE = "canary";
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    private final MultiTenantCluster neighbourhood;
+    private final MultiTenantCluster tenantCluster;
     private final KubernetesClient client;
     private final AtomicInteger rounds = new AtomicInteger();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final Thread thread;
     private volatile boolean closed;
 
-    CanaryClient(MultiTenantCluster neighbourhood) {
-        this.neighbourhood = neighbourhood;
+    CanaryClient(MultiTenantCluster tenantCluster) {
+        this.tenantCluster = tenantCluster;
         client =
-                patient(
+                withLongConnectTimeout(
                         ApiConnection.open(
-                                new Credentials.Kubeconfig(neighbourhood.kubeconfig()), NAMESPACE));
+                                new Credentials.Kubeconfig(tenantCluster.kubeconfig()), NAMESPACE));
         client.namespaces()
                 .resource(
                         new NamespaceBuilder()
@@ -52,12 +52,17 @@ final class CanaryClient implements AutoCloseable {
                 .create();
         var accounts = client.serviceAccounts().inNamespace(NAMESPACE).withName("default");
         accounts.waitUntilCondition(
-                account -> account != null, neighbourhood.pod().toSeconds(), TimeUnit.SECONDS);
-        thread = Thread.ofVirtual().name(NAMESPACE).start(this::live);
+                account -> account != null,
+                tenantCluster.podTimeout().toSeconds(),
+                TimeUnit.SECONDS);
+        thread = Thread.ofVirtual().name(NAMESPACE).start(this::runLoop);
     }
 
-    /** The time of whole requests decides, not that of connections while all services start. */
-    private static KubernetesClient patient(KubernetesClient client) {
+    /**
+     * Only the duration of whole requests is asserted, not the connection time while all services
+     * start.
+     */
+    private static KubernetesClient withLongConnectTimeout(KubernetesClient client) {
         try (client) {
             var config = client.getConfiguration();
             config.setConnectionTimeout(config.getRequestTimeout());
@@ -65,7 +70,7 @@ final class CanaryClient implements AutoCloseable {
         }
     }
 
-    private void live() {
+    private void runLoop() {
         try {
             while (!closed) {
                 round("n" + rounds.get());
@@ -84,12 +89,12 @@ final class CanaryClient implements AutoCloseable {
         assertThat(listed).extracting(each -> each.getMetadata().getName()).contains(name);
         request("create a Pod", () -> pods.resource(pod(name)).create());
         within(
-                neighbourhood.pod(),
+                tenantCluster.podTimeout(),
                 "run a Pod",
                 () -> {
-                    long end = System.nanoTime() + neighbourhood.pod().toNanos();
+                    long end = System.nanoTime() + tenantCluster.podTimeout().toNanos();
                     while (!succeeded(pods.withName(name).get()) && System.nanoTime() < end) {
-                        LockSupport.parkNanos(LOOK.toNanos());
+                        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
                     }
                     return name;
                 });
@@ -132,20 +137,20 @@ final class CanaryClient implements AutoCloseable {
     }
 
     private <T> T request(String what, Supplier<T> request) {
-        return within(neighbourhood.request(), what, request);
+        return within(tenantCluster.requestTimeout(), what, request);
     }
 
-    private static <T> T within(Duration longest, String what, Supplier<T> work) {
+    private static <T> T within(Duration limit, String what, Supplier<T> work) {
         long start = System.nanoTime();
         T result = work.get();
         assertThat(Duration.ofNanos(System.nanoTime() - start))
                 .as("time to " + what)
-                .isLessThan(longest);
+                .isLessThan(limit);
         return result;
     }
 
-    /** Returns when a whole round, from its first to its last request, was served from now on. */
-    void sings() throws InterruptedException {
+    /** Waits until a complete round that started after this call has succeeded. */
+    void awaitHealthyRound() throws InterruptedException {
         int whole = rounds.get() + 2;
         while (failure.get() == null && rounds.get() < whole) {
             Thread.sleep(5);

@@ -1,13 +1,13 @@
 package dev.kaptan.cli.neighbours;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.cli.audit.PermissionUsage;
-import dev.kaptan.cli.permissions.RbacSnapshot;
-import dev.kaptan.cli.permissions.ResolvedBinding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.cli.audit.PermissionUsage;
+import dev.kaptan.cli.permissions.RbacSnapshot;
+import dev.kaptan.cli.permissions.ResolvedBinding;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What the parts of a cluster ask for while there is something to do for each of them. */
+/** Tests the permissions that the cluster's components use while each of them has work to do. */
 class ComponentPermissionsTest {
 
     private static final String POLICY =
@@ -33,12 +33,12 @@ class ComponentPermissionsTest {
             omitStages: [RequestReceived]
             rules: [{level: Metadata}]
             """;
-    private static final String PLUG_INS = "kaptan.gateway.enabled-admission-plugins";
+    private static final String PLUGINS_PROPERTY = "kaptan.gateway.enabled-admission-plugins";
 
     private static final String ACCOUNT = "system:serviceaccount:kube-system:";
 
-    /** Work for controllers that ordinary workloads have none for. */
-    private static final String MORE =
+    /** Objects for the controllers that ordinary workloads do not exercise. */
+    private static final String EXTRA_OBJECTS =
             """
             apiVersion: v1
             kind: List
@@ -99,65 +99,69 @@ class ComponentPermissionsTest {
                     ACCOUNT + "statefulset-controller",
                     ACCOUNT + "ttl-after-finished-controller");
 
-    /** Upstream's roles stay as upstream has them. */
-    private static final Set<String> ROLES_OF_OUR_OWN =
+    /** Upstream's roles are kept identical to upstream, so only these are checked. */
+    private static final Set<String> KAPTAN_ROLES =
             Set.of(
                     "system:controller:kaptan-dns-service-controller",
                     "system:controller:kaptan-ingress-controller");
 
-    /** With the plug-in that also asks who may keep owners from being deleted. */
+    /** Enables the admission plugin that also checks permission to block an owner's deletion. */
     @Test
-    void noComponentAsksForWhatItMayNot() throws Exception {
+    void noComponentMakesAForbiddenRequest() throws Exception {
         Path directory = Files.createTempDirectory("kaptan-rights");
         Files.writeString(directory.resolve("audit-policy.yaml"), POLICY);
-        System.setProperty(PLUG_INS, "OwnerReferencesPermissionEnforcement");
-        try (var neighbourhood =
-                        MultiTenantCluster.of(new EchoContainerCluster(directory, (server, kubeconfig) -> {}));
-                var work = new BaselineWorkload(neighbourhood)) {
-            addWork(neighbourhood.kubeconfig());
-            work.isDone("rights");
+        System.setProperty(PLUGINS_PROPERTY, "OwnerReferencesPermissionEnforcement");
+        try (var tenantCluster =
+                        MultiTenantCluster.of(
+                                new EchoContainerCluster(directory, (server, kubeconfig) -> {}));
+                var work = new BaselineWorkload(tenantCluster)) {
+            addWork(tenantCluster.kubeconfig());
+            work.runToCompletion("rights");
 
             Path log = directory.resolve("logs/audit.log");
             for (String component : COMPONENTS) {
-                var rights = awaitUse(component, log);
-                assertThat(rights.refused().stream().filter(each -> !isOfEnd(each)))
+                var permissions = awaitUse(component, log);
+                assertThat(
+                                permissions.forbidden().stream()
+                                        .filter(each -> !isNamespaceTerminating(each)))
                         .as("what %s may not do", component)
                         .isEmpty();
             }
-            awaitUse(directory, neighbourhood.kubeconfig());
+            awaitUse(directory, tenantCluster.kubeconfig());
         } finally {
-            System.clearProperty(PLUG_INS);
+            System.clearProperty(PLUGINS_PROPERTY);
         }
     }
 
     private static void addWork(Path kubeconfig) {
         var config = Config.fromKubeconfig(kubeconfig.toFile());
         try (var client = new KubernetesClientBuilder().withConfig(config).build()) {
-            client.load(new ByteArrayInputStream(MORE.getBytes(UTF_8))).create();
+            client.load(new ByteArrayInputStream(EXTRA_OBJECTS.getBytes(UTF_8))).create();
         }
     }
 
     /** Waits for the first request of a component. */
     private static PermissionUsage awaitUse(String component, Path log) throws Exception {
         long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        var rights = rights(component, log);
-        while (!rights.isKnown()) {
+        var permissions = permissions(component, log);
+        while (!permissions.hasRequests()) {
             assertThat(System.nanoTime()).as("%s asks for nothing", component).isLessThan(end);
             Thread.sleep(200);
-            rights = rights(component, log);
+            permissions = permissions(component, log);
         }
-        return rights;
+        return permissions;
     }
 
-    /** The last rights are used when what needed them has gone. */
+    /** The last permissions are used only once the objects are deleted. */
     private static void awaitUse(Path directory, Path kubeconfig) throws Exception {
         var config = Config.fromKubeconfig(kubeconfig.toFile());
         try (var client = new KubernetesClientBuilder().withConfig(config).build()) {
             var own =
                     RbacSnapshot.read(client).all().stream()
-                            .filter(grant -> ROLES_OF_OUR_OWN.contains(grant.role()))
+                            .filter(resolvedBinding ->
+                                    KAPTAN_ROLES.contains(resolvedBinding.role()))
                             .toList();
-            assertThat(own).hasSameSizeAs(ROLES_OF_OUR_OWN);
+            assertThat(own).hasSameSizeAs(KAPTAN_ROLES);
             Path log = directory.resolve("logs/audit.log");
             long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
             List<String> unused = unused(log, own);
@@ -169,27 +173,27 @@ class ComponentPermissionsTest {
         }
     }
 
-    /** Every controller may write Events, which few have a reason for. */
+    /** Ignores Events, which every controller may write but few need to. */
     private static List<String> unused(Path log, List<ResolvedBinding> grants) throws IOException {
         var unused = new ArrayList<String>();
-        for (String role : ROLES_OF_OUR_OWN) {
+        for (String role : KAPTAN_ROLES) {
             var user = ACCOUNT + role.substring(role.lastIndexOf(':') + 1);
-            unused.addAll(rights(user, log).unused(grants));
+            unused.addAll(permissions(user, log).unused(grants));
         }
         return unused.stream().filter(each -> !each.contains(" events")).toList();
     }
 
-    /** A controller may be a moment late to hear that a namespace ends. */
-    private static boolean isOfEnd(String refusal) {
-        return refusal.contains("because it is being terminated");
+    /** A controller may learn slightly late that a namespace is terminating. */
+    private static boolean isNamespaceTerminating(String rejection) {
+        return rejection.contains("because it is being terminated");
     }
 
-    private static PermissionUsage rights(String user, Path log) throws IOException {
-        var rights = new PermissionUsage(user);
+    private static PermissionUsage permissions(String user, Path log) throws IOException {
+        var permissions = new PermissionUsage(user);
         try (var lines = Files.lines(log)) {
             lines.filter(line -> line.endsWith("}"))
-                    .forEach(line -> rights.add(Json.parseObject(line.getBytes(UTF_8))));
+                    .forEach(line -> permissions.add(Json.parseObject(line.getBytes(UTF_8))));
         }
-        return rights;
+        return permissions;
     }
 }

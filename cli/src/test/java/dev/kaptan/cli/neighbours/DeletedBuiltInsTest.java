@@ -1,8 +1,8 @@
 package dev.kaptan.cli.neighbours;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.HashMap;
 import java.util.List;
 
-/** An administrator deletes what came with the cluster. */
+/** Tests what happens when an administrator deletes the cluster's built-in objects. */
 class DeletedBuiltInsTest {
 
     private static final String STORAGE = "/apis/storage.k8s.io/v1/storageclasses";
@@ -31,7 +31,7 @@ class DeletedBuiltInsTest {
 
     @Test
     @Timeout(300)
-    void theyComeBackAndLeaveTheDefaultToTheUsersClass() throws Exception {
+    void areRecreatedWithoutOverridingTheUsersDefaultClass() throws Exception {
         try (var cluster = MultiTenantCluster.simulated();
                 var user = new NoisyTenant(cluster.server(), cluster.kubeconfig())) {
             for (String path : DELETED) {

@@ -13,12 +13,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A cluster in this JVM whose containers end by themselves: one whose first argument is {@code
- * echo} writes the others and ends, all others run until they are stopped.
+ * An in-memory cluster in which a container whose first argument is {@code echo} prints the
+ * remaining arguments and exits. All other containers run until they are stopped.
  */
 final class EchoContainerCluster implements AutoCloseable {
 
-    /** How often containers that have ended are reported. */
+    /** The interval at which exited containers are reported. */
     private static final long SETTLE_MILLIS = 20;
 
     private final Path directory;
@@ -30,7 +30,7 @@ final class EchoContainerCluster implements AutoCloseable {
     }
 
     /**
-     * @param directory the data directory, which goes at the end
+     * @param directory the data directory, which is deleted on close
      */
     EchoContainerCluster(Path directory, InMemoryCluster.DataSeeder filling) throws Exception {
         this.directory = directory;

@@ -7,8 +7,8 @@ import java.net.URI;
 import java.nio.file.Path;
 
 /**
- * Every controller, the scheduler, the node agent and the network of a host start on a cluster that
- * has thousands of odd objects: generated from the schemas, accepted by the API server.
+ * Starts every controller, the scheduler, the node agent and the node network on a cluster with
+ * thousands of fuzzed objects, generated from the schemas and accepted by the API server.
  */
 @Tag("proof")
 class FuzzedClusterTest {
@@ -16,21 +16,22 @@ class FuzzedClusterTest {
     private static final int OBJECTS = Integer.getInteger("kaptan.neighbours.odd", 3_000);
 
     @Test
-    void ordinaryWorkIsDoneInTimeAmongThousandsOfOddObjects() throws Exception {
-        try (var complaints = LoggedErrorCollector.collect();
-                var neighbourhood = MultiTenantCluster.simulated(FuzzedClusterTest::fill);
-                var network = new NodeNetworkFixture(neighbourhood.kubeconfig());
-                var work = new BaselineWorkload(neighbourhood);
-                var canary = new CanaryClient(neighbourhood)) {
-            work.isDone("ordinary", network);
-            canary.sings();
-            complaints.areNone();
+    void ordinaryWorkloadsFinishInTimeAmongThousandsOfFuzzedObjects() throws Exception {
+        try (var errorCollector = LoggedErrorCollector.collect();
+                var tenantCluster = MultiTenantCluster.simulated(FuzzedClusterTest::fill);
+                var network = new NodeNetworkFixture(tenantCluster.kubeconfig());
+                var work = new BaselineWorkload(tenantCluster);
+                var canary = new CanaryClient(tenantCluster)) {
+            work.runToCompletion("ordinary", network);
+            canary.awaitHealthyRound();
+            errorCollector.assertNone();
         }
     }
 
     private static void fill(URI server, Path kubeconfig) throws Exception {
         try (var loud = new NoisyTenant(server, kubeconfig)) {
-            // Its controller has not started yet, and no Pod is accepted without it.
+            // The ServiceAccount controller has not started yet, and Pods are rejected without this
+            // account.
             loud.create(
                     "/api/v1/namespaces/loud/serviceaccounts",
                     "{\"metadata\": {\"name\": \"default\"}}");

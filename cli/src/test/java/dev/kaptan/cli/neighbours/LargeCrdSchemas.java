@@ -36,7 +36,7 @@ final class LargeCrdSchemas {
     }
 
     /** Adds a CRD of about 200 KB. */
-    void define() throws Exception {
+    void addCrd() throws Exception {
         String fields =
                 IntStream.range(0, FIELDS)
                         .mapToObj(i ->
@@ -59,20 +59,25 @@ final class LargeCrdSchemas {
 
     /** Requests each document and never reads the responses. */
     void leaveUnread() throws IOException {
-        loud.leave("GET /openapi/v3", "\r\n");
+        loud.openAndAbandon("GET /openapi/v3", "\r\n");
         for (Document document : DOCUMENTS) {
-            loud.leave("GET " + document.path(), "Accept: " + document.accept() + "\r\n\r\n");
+            loud.openAndAbandon(
+                    "GET " + document.path(), "Accept: " + document.accept() + "\r\n\r\n");
         }
     }
 
-    /** Reads each document as a browser does; it must be complete, and sent as it is cached. */
+    /**
+     * Reads each document as a browser does; it must be complete and be sent in its cached form.
+     */
     void assertComplete() throws IOException {
         for (Document document : DOCUMENTS) {
             String headers =
                     "Accept: %s\r\nAccept-Encoding: gzip\r\nUser-Agent: Mozilla/5.0\r\nConnection: close\r\n\r\n"
                             .formatted(document.accept());
             byte[] response =
-                    loud.leave("GET " + document.path(), headers).getInputStream().readAllBytes();
+                    loud.openAndAbandon("GET " + document.path(), headers)
+                            .getInputStream()
+                            .readAllBytes();
             String text = new String(response, ISO_8859_1);
             int body = text.indexOf("\r\n\r\n") + 4;
             assertThat(text.substring(0, body))

@@ -16,43 +16,43 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Collects the faults that services of this JVM write into their log. What the API server refuses
- * is no fault: a controller may ask for what an odd object says.
+ * Collects unexpected exceptions that the services in this JVM log. API server rejections do not
+ * count, because a controller may pass on what an unusual object specifies.
  */
 final class LoggedErrorCollector extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
     private static final int FRAMES = 6;
 
-    /** One message for each place in the code. */
-    private final Map<String, String> faults = new ConcurrentSkipListMap<>();
+    /** One message per code location. */
+    private final Map<String, String> errors = new ConcurrentSkipListMap<>();
 
     private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
 
     static LoggedErrorCollector collect() {
-        var complaints = new LoggedErrorCollector();
-        complaints.start();
-        complaints.root.addAppender(complaints);
-        return complaints;
+        var errorCollector = new LoggedErrorCollector();
+        errorCollector.start();
+        errorCollector.root.addAppender(errorCollector);
+        return errorCollector;
     }
 
     @Override
     protected void append(ILoggingEvent event) {
         if (event.getThrowableProxy() instanceof ThrowableProxy proxy
-                && isFault(proxy.getThrowable())) {
+                && isBug(proxy.getThrowable())) {
             var fault = proxy.getThrowable();
             var place = Arrays.stream(fault.getStackTrace()).limit(FRAMES).toList();
-            faults.putIfAbsent(place.toString(), event.getFormattedMessage() + ": " + fault);
+            errors.putIfAbsent(place.toString(), event.getFormattedMessage() + ": " + fault);
         }
     }
 
-    private static boolean isFault(Throwable thrown) {
+    private static boolean isBug(Throwable thrown) {
         return thrown instanceof Error
                 || thrown instanceof RuntimeException
                         && !(thrown instanceof KubernetesClientException);
     }
 
-    void areNone() {
-        assertThat(faults).as("faults of the services").isEmpty();
+    void assertNone() {
+        assertThat(errors).as("faults of the services").isEmpty();
     }
 
     @Override

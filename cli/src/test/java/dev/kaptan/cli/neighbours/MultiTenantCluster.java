@@ -8,43 +8,45 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The cluster that everybody shares.
+ * The cluster that the canary shares with the noisy tenants.
  *
- * @param kubeconfig the administrator's
- * @param request how long an ordinary request may take
- * @param pod how long an ordinary Pod may take from its creation to its end
- * @param crowd how many bad neighbours there are for each one that the cases name
+ * @param kubeconfig the admin kubeconfig
+ * @param requestTimeout how long an ordinary request may take
+ * @param podTimeout how long an ordinary Pod may take from creation to completion
+ * @param scaleFactor the factor by which each test case multiplies its noisy clients
  */
 record MultiTenantCluster(
         URI server,
         Path kubeconfig,
-        Duration request,
-        Duration pod,
-        int crowd,
+        Duration requestTimeout,
+        Duration podTimeout,
+        int scaleFactor,
         AutoCloseable cluster)
         implements AutoCloseable {
 
-    /** Whole in this JVM, within seconds; bounds leave room for a busy machine. */
+    /**
+     * Starts a simulated cluster in this JVM, within seconds. The timeouts allow for a busy host.
+     */
     static MultiTenantCluster simulated() throws Exception {
         return simulated((server, kubeconfig) -> {});
     }
 
-    /** The same among objects that are there when its services start. */
+    /** Starts a simulated cluster with objects that already exist when its services start. */
     static MultiTenantCluster simulated(InMemoryCluster.DataSeeder filling) throws Exception {
         return of(new EchoContainerCluster(filling));
     }
 
-    static MultiTenantCluster of(EchoContainerCluster simulation) {
+    static MultiTenantCluster of(EchoContainerCluster containerCluster) {
         return new MultiTenantCluster(
-                simulation.cluster().server(),
-                simulation.cluster().kubeconfig(),
+                containerCluster.cluster().server(),
+                containerCluster.cluster().kubeconfig(),
                 Duration.ofSeconds(20),
                 Duration.ofMinutes(2),
                 Integer.getInteger("kaptan.neighbours.crowd", 1),
-                simulation);
+                containerCluster);
     }
 
-    /** As users start it, with real containers. */
+    /** Starts a cluster as users do, with real containers. */
     static MultiTenantCluster real() {
         var cluster = TestCluster.up(1);
         return new MultiTenantCluster(

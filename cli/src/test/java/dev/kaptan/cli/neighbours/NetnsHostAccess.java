@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A network namespace with nothing in it, whose kernel judges the rules. Where none can be made
- * every rule is taken.
+ * Applies rules in an empty network namespace, so that the kernel validates them. If no namespace
+ * can be created, every rule is accepted.
  */
 final class NetnsHostAccess implements HostAccess, AutoCloseable {
 
@@ -22,14 +22,14 @@ final class NetnsHostAccess implements HostAccess, AutoCloseable {
     private final boolean real =
             commands.run(List.of("nft", "--version"))
                     && commands.run(List.of("ip", "netns", "add", name));
-    private final ConcurrentLinkedQueue<String> taken = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<String> accepted = new ConcurrentLinkedQueue<>();
 
     NetnsHostAccess() throws InterruptedException {
         run(List.of("ip", "link", "set", "lo", "up"));
     }
 
     @Override
-    public String changeRules(String script) throws IOException, InterruptedException {
+    public String runNft(String script) throws IOException, InterruptedException {
         if (real) {
             var file = Files.createTempFile("kaptan-odd", ".nft");
             try {
@@ -39,7 +39,7 @@ final class NetnsHostAccess implements HostAccess, AutoCloseable {
                 Files.delete(file);
             }
         }
-        taken.add(script);
+        accepted.add(script);
         return "";
     }
 
@@ -55,9 +55,9 @@ final class NetnsHostAccess implements HostAccess, AutoCloseable {
     }
 
     private List<String> inside(List<String> command) {
-        var words = new ArrayList<>(List.of("ip", "netns", "exec", name));
-        words.addAll(command);
-        return words;
+        var args = new ArrayList<>(List.of("ip", "netns", "exec", name));
+        args.addAll(command);
+        return args;
     }
 
     @Override
@@ -65,17 +65,17 @@ final class NetnsHostAccess implements HostAccess, AutoCloseable {
         return !real || commands.run(inside(command));
     }
 
-    /** The switches of this machine are not the test's. */
+    /** The test must not change this host's kernel settings. */
     @Override
-    public void setSwitch(Path file, boolean on) {}
+    public void setKernelFlag(Path file, boolean on) {}
 
-    /** The transactions that the kernel has accepted. */
+    /** Returns the transactions that the kernel has accepted. */
     List<String> scripts() {
-        return List.copyOf(taken);
+        return List.copyOf(accepted);
     }
 
     boolean hasRuleFor(String address) {
-        return taken.stream().anyMatch(script -> script.contains(address + " . tcp . 80 "));
+        return accepted.stream().anyMatch(script -> script.contains(address + " . tcp . 80 "));
     }
 
     @Override

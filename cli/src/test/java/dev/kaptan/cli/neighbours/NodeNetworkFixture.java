@@ -30,7 +30,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 
-/** What a node's agent does for the network of Pods, on a host that exists for the test alone. */
+/** Runs the node agent's network components on a host that exists only for the test. */
 final class NodeNetworkFixture implements AutoCloseable {
 
     private static final String TABLE = "odd";
@@ -45,7 +45,7 @@ final class NodeNetworkFixture implements AutoCloseable {
     private final NetnsHostAccess host = new NetnsHostAccess();
 
     /**
-     * @param kubeconfig the administrator's
+     * @param kubeconfig the admin kubeconfig
      */
     NodeNetworkFixture(Path kubeconfig) throws IOException, InterruptedException {
         var clock = Clock.systemUTC();
@@ -65,7 +65,8 @@ final class NodeNetworkFixture implements AutoCloseable {
                         new ProxySettings.HostDns("10.96.0.10", dns.port()),
                         true);
         var policies =
-                new NetworkPolicyRuleSource(informers, () -> informers, settings, events::warning, clock);
+                new NetworkPolicyRuleSource(
+                        informers, () -> informers, settings, events::warning, clock);
         proxy =
                 ServiceProxy.on(
                         host,
@@ -84,12 +85,12 @@ final class NodeNetworkFixture implements AutoCloseable {
                         controllers,
                         events,
                         proxy,
-                        policies::lets);
+                        policies::allows);
         ingresses.start();
         informers.start();
     }
 
-    /** Whether packets to an address of a Service are led and its name is answered. */
+    /** Returns whether a Service's IP is routed and its name resolves. */
     boolean serves(String name, String namespace, String address) {
         var resolver = new SimpleResolver(InetAddress.getLoopbackAddress());
         resolver.setPort(dns.port());
@@ -97,14 +98,14 @@ final class NodeNetworkFixture implements AutoCloseable {
                 new Lookup(Name.fromConstantString(name + "." + namespace + ".svc.cluster.local."));
         lookup.setResolver(resolver);
         lookup.setCache(null);
-        var answers = lookup.run();
-        return answers != null
-                && answers[0] instanceof ARecord found
+        var responses = lookup.run();
+        return responses != null
+                && responses[0] instanceof ARecord found
                 && found.getAddress().getHostAddress().equals(address)
                 && host.hasRuleFor(address);
     }
 
-    /** The transactions that the host's kernel has accepted. */
+    /** Returns the transactions that the host's kernel has accepted. */
     List<String> scripts() {
         return host.scripts();
     }

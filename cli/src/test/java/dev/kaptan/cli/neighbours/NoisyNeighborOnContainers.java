@@ -5,8 +5,8 @@ import dev.kaptan.cli.it.NeedsEngine;
 import org.junit.jupiter.api.Test;
 
 /**
- * On a cluster of real containers and with ten times as many bad neighbours; runs only where it is
- * named.
+ * Runs the noisy neighbor scenario on real containers, with ten times as many noisy clients. Runs
+ * only when selected by name.
  */
 @NeedsEngine
 class NoisyNeighborOnContainers extends NoisyNeighborScenario {
@@ -16,7 +16,7 @@ class NoisyNeighborOnContainers extends NoisyNeighborScenario {
         return MultiTenantCluster.real();
     }
 
-    /** More than the heap of the cluster holds: it refuses further ones and lives on. */
+    /** More Pods than fit in the cluster's heap: it rejects further ones and keeps running. */
     @Test
     void thousandsOfPodsThatNeverRun() throws Exception {
         String crowd =
@@ -28,9 +28,9 @@ class NoisyNeighborOnContainers extends NoisyNeighborScenario {
                     "containers": [{"name": "c", "image": "busybox:1.36"}]}}}}
                 """;
         String sets = "/apis/apps/v1/namespaces/loud/replicasets";
-        loud().create(sets, crowd);
-        canary().sings();
-        loud().send("DELETE", sets + "/crowd", JSON, "");
-        canary().sings();
+        noisy().create(sets, crowd);
+        canary().awaitHealthyRound();
+        noisy().send("DELETE", sets + "/crowd", JSON, "");
+        canary().awaitHealthyRound();
     }
 }

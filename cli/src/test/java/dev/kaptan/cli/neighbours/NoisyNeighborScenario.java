@@ -11,7 +11,7 @@ import org.junit.jupiter.api.TestInstance;
 import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The canary is served beside every one of them. */
+/** Tests that the canary is still served alongside each kind of noisy neighbor. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class NoisyNeighborScenario {
 
@@ -24,17 +24,17 @@ abstract class NoisyNeighborScenario {
 
     static final long SEED = Long.getLong("kaptan.neighbours.seed", 13);
 
-    /** Objects that are there at once, beside each other. */
-    private static final int ODD_AT_A_TIME = 200;
+    /** The number of fuzzed objects that exist at the same time. */
+    private static final int FUZZED_BATCH_SIZE = 200;
 
-    private MultiTenantCluster neighbourhood;
-    private NoisyTenant loud;
+    private MultiTenantCluster tenantCluster;
+    private NoisyTenant noisy;
     private CanaryClient canary;
 
     abstract MultiTenantCluster start() throws Exception;
 
-    final NoisyTenant loud() {
-        return loud;
+    final NoisyTenant noisy() {
+        return noisy;
     }
 
     final CanaryClient canary() {
@@ -43,76 +43,79 @@ abstract class NoisyNeighborScenario {
 
     @BeforeAll
     final void startAll() throws Exception {
-        neighbourhood = start();
-        loud = new NoisyTenant(neighbourhood.server(), neighbourhood.kubeconfig());
-        canary = new CanaryClient(neighbourhood);
-        canary.sings();
+        tenantCluster = start();
+        noisy = new NoisyTenant(tenantCluster.server(), tenantCluster.kubeconfig());
+        canary = new CanaryClient(tenantCluster);
+        canary.awaitHealthyRound();
     }
 
     @AfterAll
     final void stopAll() throws Exception {
-        try (var last = neighbourhood;
-                var third = loud;
+        try (var last = tenantCluster;
+                var third = noisy;
                 var second = canary) {
             assertThat(last).isNotNull();
         }
     }
 
     @AfterEach
-    final void leaveNothing() throws Exception {
-        loud.leaveNothing();
-        loud.send("DELETE", MAPS, JSON, "");
+    final void cleanUp() throws Exception {
+        noisy.closeAbandoned();
+        noisy.send("DELETE", MAPS, JSON, "");
     }
 
     private static String map(String name, String data) {
         return "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"d\":\"" + data + "\"}}";
     }
 
-    /** Does something for each member of the crowd, several at once. */
-    private <T> java.util.List<T> crowd(int each, NoisyTenant.IndexedTask<T> work) throws Exception {
-        return NoisyTenant.many(each * neighbourhood.crowd(), work);
+    /** Runs a task concurrently, with the count multiplied by the scale factor. */
+    private <T> java.util.List<T> runScaled(int each, NoisyTenant.IndexedTask<T> work)
+            throws Exception {
+        return NoisyTenant.runConcurrently(each * tenantCluster.scaleFactor(), work);
     }
 
     @Test
     void idleWatches() throws Exception {
-        crowd(200, i -> loud.leave("GET " + MAPS + "?watch=1", "\r\n"));
-        canary.sings();
+        runScaled(200, i -> noisy.openAndAbandon("GET " + MAPS + "?watch=1", "\r\n"));
+        canary.awaitHealthyRound();
     }
 
     @Test
     void bodiesThatNeverEnd() throws Exception {
         String begun = "Content-Type: application/json\r\nContent-Length: 1000000\r\n\r\n{";
-        crowd(100, i -> loud.leave("POST " + MAPS, begun + " ".repeat(10_000)));
-        canary.sings();
+        runScaled(100, i -> noisy.openAndAbandon("POST " + MAPS, begun + " ".repeat(10_000)));
+        canary.awaitHealthyRound();
     }
 
     @Test
     void readersThatNeverRead() throws Exception {
-        NoisyTenant.many(10, i -> loud.create(MAPS, map("unread-" + i, LARGE)));
-        crowd(5, i -> loud.leave("GET " + MAPS, "\r\n"));
-        crowd(5, i -> loud.leave("GET " + MAPS, "Accept: application/yaml\r\n\r\n"));
-        canary.sings();
+        NoisyTenant.runConcurrently(10, i -> noisy.create(MAPS, map("unread-" + i, LARGE)));
+        runScaled(5, i -> noisy.openAndAbandon("GET " + MAPS, "\r\n"));
+        runScaled(5, i -> noisy.openAndAbandon("GET " + MAPS, "Accept: application/yaml\r\n\r\n"));
+        canary.awaitHealthyRound();
     }
 
     @Test
     void watchersThatStopReadingWhileLargeObjectsChange() throws Exception {
-        loud.create(MAPS, map("changing", ""));
-        NoisyTenant.many(10, i -> loud.leave("GET " + MAPS + "?watch=1", "\r\n"));
+        noisy.create(MAPS, map("changing", ""));
+        NoisyTenant.runConcurrently(
+                10, i -> noisy.openAndAbandon("GET " + MAPS + "?watch=1", "\r\n"));
         var codes =
-                crowd(
+                runScaled(
                         15,
                         i -> {
                             String patch = "{\"data\":{\"d\":\"" + i + LARGE + "\"}}";
-                            return loud.send("PATCH", MAPS + "/changing", MERGE, patch).code();
+                            return noisy.send("PATCH", MAPS + "/changing", MERGE, patch).code();
                         });
-        // Who never comes in between the others within a minute is told so, as upstream does.
+        // A request that cannot win against the concurrent writers within a minute gets an error,
+        // as upstream.
         assertThat(codes).contains(200).allMatch(code -> code < 500 || code == 504);
-        canary.sings();
+        canary.awaitHealthyRound();
     }
 
     @Test
     void patchesAndBodiesThatGrowOrNest() throws Exception {
-        loud.create(MAPS, map("patched", "x".repeat(1_000)));
+        noisy.create(MAPS, map("patched", "x".repeat(1_000)));
         var copies = new ArrayList<String>();
         copies.add("{\"op\":\"add\",\"path\":\"/data/a\",\"value\":\"" + "x".repeat(999) + "\"}");
         for (int i = 0; i < 60; i++) {
@@ -120,23 +123,24 @@ abstract class NoisyNeighborScenario {
         }
         String json = "[" + String.join(",", copies) + "]";
         String nested = "{\"metadata\":" + "[".repeat(1_000_000) + "]".repeat(1_000_000) + "}";
-        var answers = new ArrayList<NoisyTenant.Response>();
-        for (int i = 0; i < 2 * neighbourhood.crowd(); i++) {
-            answers.add(loud.send("PATCH", MAPS + "/patched", "application/json-patch+json", json));
-            answers.add(loud.create(MAPS, nested));
-            answers.add(loud.send("PATCH", MAPS + "/patched", MERGE, nested));
-            answers.add(loud.create(MAPS, map("large", "x".repeat(3_200_000))));
+        var responses = new ArrayList<NoisyTenant.Response>();
+        for (int i = 0; i < 2 * tenantCluster.scaleFactor(); i++) {
+            responses.add(
+                    noisy.send("PATCH", MAPS + "/patched", "application/json-patch+json", json));
+            responses.add(noisy.create(MAPS, nested));
+            responses.add(noisy.send("PATCH", MAPS + "/patched", MERGE, nested));
+            responses.add(noisy.create(MAPS, map("large", "x".repeat(3_200_000))));
         }
-        assertThat(answers).allMatch(each -> each.code() >= 400 && each.code() < 500);
-        canary.sings();
+        assertThat(responses).allMatch(each -> each.code() >= 400 && each.code() < 500);
+        canary.awaitHealthyRound();
     }
 
     @Test
     void namesInPaths() throws Exception {
-        var objects = new PathInjectionObjects(loud);
+        var objects = new PathInjectionObjects(noisy);
         try {
             objects.create();
-            canary.sings();
+            canary.awaitHealthyRound();
             objects.assertReported();
         } finally {
             objects.delete();
@@ -145,13 +149,13 @@ abstract class NoisyNeighborScenario {
 
     @Test
     void largeGeneratedDocuments() throws Exception {
-        var documents = new LargeCrdSchemas(loud);
+        var documents = new LargeCrdSchemas(noisy);
         try {
-            for (int i = 0; i < 4 * neighbourhood.crowd(); i++) {
-                documents.define();
+            for (int i = 0; i < 4 * tenantCluster.scaleFactor(); i++) {
+                documents.addCrd();
                 documents.leaveUnread();
             }
-            canary.sings();
+            canary.awaitHealthyRound();
             documents.assertComplete();
         } finally {
             documents.delete();
@@ -160,33 +164,35 @@ abstract class NoisyNeighborScenario {
 
     @Test
     void clientsThatBreakTls() throws Exception {
-        crowd(100, i -> loud.leavePlain(i % 2 == 0 ? "GET / HTTP/1.1\r\n\r\n" : "\26"));
-        canary.sings();
+        runScaled(
+                100, i -> noisy.openPlainAndAbandon(i % 2 == 0 ? "GET / HTTP/1.1\r\n\r\n" : "\26"));
+        canary.awaitHealthyRound();
     }
 
     @Test
-    void aFloodOfEventsAndAStormOfLabels() throws Exception {
+    void anEventFloodAndALabelStorm() throws Exception {
         String event =
                 "{\"metadata\":{\"generateName\":\"e\"},\"reason\":\"R\",\"type\":\"Normal\","
                         + "\"involvedObject\":{\"namespace\":\"loud\",\"name\":\"x\"}}";
-        var codes = crowd(100, i -> loud.create("/api/v1/namespaces/loud/events", event).code());
+        var codes =
+                runScaled(100, i -> noisy.create("/api/v1/namespaces/loud/events", event).code());
         assertThat(codes).allMatch(code -> code == 201 || code == 429);
-        loud.create(MAPS, map("stormy", ""));
+        noisy.create(MAPS, map("stormy", ""));
         var patched =
-                crowd(
+                runScaled(
                         50,
                         i -> {
                             String patch = "{\"metadata\":{\"labels\":{\"l\":\"" + i + "\"}}}";
-                            return loud.send("PATCH", MAPS + "/stormy", MERGE, patch).code();
+                            return noisy.send("PATCH", MAPS + "/stormy", MERGE, patch).code();
                         });
         assertThat(patched).contains(200).allMatch(code -> code < 500);
-        canary.sings();
+        canary.awaitHealthyRound();
     }
 
     @Test
     void aControllerInAHotLoop() throws Exception {
         String deployments = "/apis/apps/v1/namespaces/loud/deployments";
-        loud.create(
+        noisy.create(
                 deployments,
                 """
                 {"metadata": {"name": "hot"}, "spec": {"replicas": 0,
@@ -200,14 +206,14 @@ abstract class NoisyNeighborScenario {
                     for (int i = 0; !ended.get(); i++) {
                         String patch = "{\"metadata\":{\"annotations\":{\"i\":\"" + i + "\"}}}";
                         try {
-                            loud.send("PATCH", deployments + "/hot", MERGE, patch);
+                            noisy.send("PATCH", deployments + "/hot", MERGE, patch);
                         } catch (Exception e) {
                             return;
                         }
                     }
                 });
         try {
-            canary.sings();
+            canary.awaitHealthyRound();
         } finally {
             ended.set(true);
             loop.join();
@@ -221,34 +227,37 @@ abstract class NoisyNeighborScenario {
                 {"metadata": {"name": "box"}, "spec": {"terminationGracePeriodSeconds": 0,
                   "containers": [{"name": "c", "image": "busybox:1.36", "args": ["sleep", "9999"]}]}}
                 """;
-        assertThat(loud.create(PODS, box).code()).isEqualTo(201);
-        loud.await(PODS + "/box", "\"phase\":\"Running\"");
+        assertThat(noisy.create(PODS, box).code()).isEqualTo(201);
+        noisy.await(PODS + "/box", "\"phase\":\"Running\"");
         String upgrade =
                 "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
                         + "Sec-WebSocket-Key: MDEyMzQ1Njc4OWFiY2RlZg==\r\n"
                         + "Sec-WebSocket-Protocol: v5.channel.k8s.io\r\n\r\n";
         String command = "/box/exec?command=sleep&command=999&stdin=1&stdout=1";
         for (int i = 0; i < 10; i++) {
-            loud.leave("GET " + PODS + command, upgrade);
-            loud.leave("GET " + PODS + "/box/log?follow=1", "\r\n");
+            noisy.openAndAbandon("GET " + PODS + command, upgrade);
+            noisy.openAndAbandon("GET " + PODS + "/box/log?follow=1", "\r\n");
         }
-        canary.sings();
-        loud.leaveNothing();
-        loud.send("DELETE", PODS + "/box", JSON, "");
+        canary.awaitHealthyRound();
+        noisy.closeAbandoned();
+        noisy.send("DELETE", PODS + "/box", JSON, "");
     }
 
-    /** Accepted or refused, but never a fault of the server; and nothing stops for the others. */
+    /**
+     * Each object is accepted or rejected, never causes a server error, and does not block other
+     * tenants.
+     */
     @Test
-    void oddObjects() throws Exception {
-        var odd = new ObjectFuzzer(SEED, loud);
-        try (var work = new BaselineWorkload(neighbourhood)) {
-            work.isDone("before");
-            for (int round = 0; round < neighbourhood.crowd(); round++) {
-                var paths = odd.create(loud, ODD_AT_A_TIME);
-                work.isDone("beside-" + round);
-                canary.sings();
+    void fuzzedObjects() throws Exception {
+        var odd = new ObjectFuzzer(SEED, noisy);
+        try (var work = new BaselineWorkload(tenantCluster)) {
+            work.runToCompletion("before");
+            for (int round = 0; round < tenantCluster.scaleFactor(); round++) {
+                var paths = odd.create(noisy, FUZZED_BATCH_SIZE);
+                work.runToCompletion("beside-" + round);
+                canary.awaitHealthyRound();
                 for (var path : paths) {
-                    loud.send("DELETE", path, JSON, "");
+                    noisy.send("DELETE", path, JSON, "");
                 }
             }
         }

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.neighbours;
 
-/** In every build, on simulated containers. */
+/** Runs the noisy neighbor scenario on simulated containers, in every build. */
 class NoisyNeighborTest extends NoisyNeighborScenario {
 
     @Override

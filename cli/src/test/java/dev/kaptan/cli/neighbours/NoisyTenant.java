@@ -1,10 +1,10 @@
 package dev.kaptan.cli.neighbours;
 
-import dev.kaptan.client.connect.ApiConnection;
-import dev.kaptan.client.connect.Credentials;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.Credentials;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -30,12 +30,15 @@ import java.util.concurrent.Executors;
 
 import javax.net.ssl.SSLContext;
 
-/** A ServiceAccount that may do everything in the cluster and takes no care of anybody. */
+/**
+ * A client for a ServiceAccount with full permissions, which makes requests without regard for
+ * other tenants.
+ */
 final class NoisyTenant implements AutoCloseable {
 
     static final String NAME = "loud";
 
-    private static final int AT_ONCE = 16;
+    private static final int CONCURRENCY = 16;
 
     private static final String ACCOUNT =
             """
@@ -58,7 +61,7 @@ final class NoisyTenant implements AutoCloseable {
     private final List<Socket> open = new ArrayList<>();
 
     /**
-     * @param kubeconfig of an administrator
+     * @param kubeconfig an admin kubeconfig
      */
     NoisyTenant(URI server, Path kubeconfig) throws IOException, GeneralSecurityException {
         this.server = server;
@@ -89,7 +92,7 @@ final class NoisyTenant implements AutoCloseable {
         client = HttpClient.newBuilder().sslContext(tls).build();
     }
 
-    /** The status of an answer and its text. */
+    /** The status code and body of a response. */
     record Response(int code, String text) {}
 
     Response send(String method, String path, String type, String body)
@@ -100,15 +103,15 @@ final class NoisyTenant implements AutoCloseable {
                         .header("Authorization", "Bearer " + token)
                         .header("Content-Type", type)
                         .method(method, BodyPublishers.ofString(body));
-        var answer = client.send(request.build(), BodyHandlers.ofString());
-        return new Response(answer.statusCode(), answer.body());
+        var response = client.send(request.build(), BodyHandlers.ofString());
+        return new Response(response.statusCode(), response.body());
     }
 
     Response create(String path, String json) throws IOException, InterruptedException {
         return send("POST", path, "application/json", json);
     }
 
-    /** Waits until an object says something. */
+    /** Waits until an object contains the given text. */
     void await(String path, String text) throws IOException, InterruptedException {
         long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
         Response seen = send("GET", path, "application/json", "");
@@ -121,13 +124,13 @@ final class NoisyTenant implements AutoCloseable {
         }
     }
 
-    /** Does something many times, several at once. */
-    static <T> List<T> many(int times, IndexedTask<T> work) throws InterruptedException {
-        try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
+    /** Runs a task many times, several of them concurrently. */
+    static <T> List<T> runConcurrently(int times, IndexedTask<T> work) throws InterruptedException {
+        try (var threads = Executors.newFixedThreadPool(CONCURRENCY)) {
             var calls = new ArrayList<Callable<T>>();
             for (int i = 0; i < times; i++) {
                 int number = i;
-                calls.add(() -> work.with(number));
+                calls.add(() -> work.run(number));
             }
             var results = new ArrayList<T>();
             for (var future : threads.invokeAll(calls)) {
@@ -139,13 +142,13 @@ final class NoisyTenant implements AutoCloseable {
         }
     }
 
-    /** One of many. */
+    /** A task that receives its index. */
     interface IndexedTask<T> {
-        T with(int number) throws Exception;
+        T run(int number) throws Exception;
     }
 
-    /** Opens a connection, writes a request or its beginning, and leaves it there. */
-    Socket leave(String head, String body) throws IOException {
+    /** Opens a connection, writes all or part of a request, and leaves the connection open. */
+    Socket openAndAbandon(String head, String body) throws IOException {
         var socket = tls.getSocketFactory().createSocket(server.getHost(), server.getPort());
         synchronized (open) {
             open.add(socket);
@@ -157,8 +160,8 @@ final class NoisyTenant implements AutoCloseable {
         return socket;
     }
 
-    /** Opens a connection without TLS, writes something and leaves it there. */
-    Socket leavePlain(String text) throws IOException {
+    /** Opens a connection without TLS, writes some text, and leaves the connection open. */
+    Socket openPlainAndAbandon(String text) throws IOException {
         var socket = new Socket(server.getHost(), server.getPort());
         synchronized (open) {
             open.add(socket);
@@ -167,14 +170,14 @@ final class NoisyTenant implements AutoCloseable {
         return socket;
     }
 
-    /** Ends what was left open. */
-    void leaveNothing() {
+    /** Closes the connections that were left open. */
+    void closeAbandoned() {
         synchronized (open) {
             for (var socket : open) {
                 try {
                     socket.close();
                 } catch (IOException gone) {
-                    // That is what it is for.
+                    // already closed, which is the goal
                 }
             }
             open.clear();
@@ -183,7 +186,7 @@ final class NoisyTenant implements AutoCloseable {
 
     @Override
     public void close() {
-        leaveNothing();
+        closeAbandoned();
         client.shutdownNow();
     }
 }

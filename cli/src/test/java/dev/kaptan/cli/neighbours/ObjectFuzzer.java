@@ -1,11 +1,11 @@
 package dev.kaptan.cli.neighbours;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.Yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -18,19 +18,19 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * Ordinary objects of many kinds in which one to three parts are missing, null, empty, extreme or
- * repeated. What a part may be, and which there are besides those that are set, the published
- * schemas say.
+ * Generates objects of many kinds by making one to three fields of a valid object missing, null,
+ * empty, extreme or duplicated. The published OpenAPI schemas define the available fields and their
+ * types.
  */
 final class ObjectFuzzer {
 
-    /** How many Pods a template may ask for; crowds are a case of their own. */
-    private static final int MOST_PODS = 3;
+    /** The most Pods that a template may request; large numbers have their own test case. */
+    private static final int MAX_PODS = 3;
 
-    private static final List<String> NUMBERS_OF_PODS =
+    private static final List<String> POD_COUNT_FIELDS =
             List.of("replicas", "minReplicas", "maxReplicas", "parallelism");
 
-    /** An object and where it is created. */
+    /** An object and the path at which it is created. */
     private record FuzzedObject(String path, String name, String json) {}
 
     private record SeedObject(String path, ObjectNode object) {
@@ -43,11 +43,11 @@ final class ObjectFuzzer {
     private final long seed;
     private final SplittableRandom random;
     private final SchemaValueGenerator schemas;
-    private final List<SeedObject> ordinary;
-    private int made;
+    private final List<SeedObject> seeds;
+    private int created;
 
     /**
-     * @param loud asks the server for its schemas
+     * @param loud the client that fetches the server's schemas
      */
     ObjectFuzzer(long seed, NoisyTenant loud) throws IOException, InterruptedException {
         this.seed = seed;
@@ -58,7 +58,7 @@ final class ObjectFuzzer {
             var documents = new String(file.readAllBytes(), UTF_8).split("---\n");
             var template = documents[0].strip().replaceFirst("# template\n", "");
             var once = template.replaceFirst("restartPolicy: Always", "restartPolicy: Never");
-            ordinary =
+            seeds =
                     Stream.of(documents)
                             .skip(1)
                             .map(each -> each.replace("TEMPLATE", template).replace("ONCE", once))
@@ -68,38 +68,38 @@ final class ObjectFuzzer {
     }
 
     /**
-     * Creates objects of all kinds in turn. Each may be refused, but is no fault of the server, and
-     * most are accepted.
+     * Creates objects of each kind in rotation. Each may be rejected but must not cause a server
+     * error, and most must be accepted.
      *
-     * @return the paths of those that are there now
+     * @return the paths of the created objects
      */
     List<String> create(NoisyTenant loud, int count) throws InterruptedException {
         var objects = Stream.generate(this::next).limit(count).toList();
-        var answers =
-                NoisyTenant.many(
+        var responses =
+                NoisyTenant.runConcurrently(
                         count, i -> loud.create(objects.get(i).path(), objects.get(i).json()));
         var accepted = new ArrayList<String>();
-        var faults = new ArrayList<String>();
+        var errors = new ArrayList<String>();
         for (int i = 0; i < count; i++) {
             var object = objects.get(i);
-            if (answers.get(i).code() == 201) {
+            if (responses.get(i).code() == 201) {
                 accepted.add(object.path() + "/" + object.name());
-            } else if (answers.get(i).code() >= 500) {
-                faults.add(answers.get(i).text() + "\n  for " + object.json());
+            } else if (responses.get(i).code() >= 500) {
+                errors.add(responses.get(i).text() + "\n  for " + object.json());
             }
         }
-        assertThat(faults).as("seed " + seed).isEmpty();
+        assertThat(errors).as("seed " + seed).isEmpty();
         assertThat(accepted).hasSizeGreaterThan(count / 2);
         return accepted;
     }
 
     private FuzzedObject next() {
-        var name = "odd-" + made;
-        var kind = ordinary.get(made++ % ordinary.size());
+        var name = "odd-" + created;
+        var kind = seeds.get(created++ % seeds.size());
         var object = kind.object().deepCopy();
         JsonNode schema = schemas.of(object);
         for (int i = random.nextInt(3); i >= 0; i--) {
-            spoil(object, schema);
+            mutate(object, schema);
         }
         object.set("apiVersion", kind.object().get("apiVersion"));
         object.set("kind", kind.object().get("kind"));
@@ -109,16 +109,16 @@ final class ObjectFuzzer {
         ((ObjectNode) object.get("metadata"))
                 .put("name", name)
                 .remove(List.of("namespace", "resourceVersion", "managedFields"));
-        bound(object);
+        limitPodCounts(object);
         return new FuzzedObject(kind.path(), name, new String(Json.bytes(object), UTF_8));
     }
 
-    /** A DaemonSet asks for a Pod on each Node that suits its template. */
-    private static void bound(JsonNode container) {
+    /** A DaemonSet creates a Pod on every Node that matches its template. */
+    private static void limitPodCounts(JsonNode container) {
         if (container instanceof ObjectNode object) {
-            for (String name : NUMBERS_OF_PODS) {
-                if (object.path(name).isNumber() && object.path(name).asLong() > MOST_PODS) {
-                    object.put(name, MOST_PODS);
+            for (String name : POD_COUNT_FIELDS) {
+                if (object.path(name).isNumber() && object.path(name).asLong() > MAX_PODS) {
+                    object.put(name, MAX_PODS);
                 }
             }
             if ("DaemonSet".equals(object.path("kind").asString(""))
@@ -126,15 +126,15 @@ final class ObjectFuzzer {
                 pod.putObject("nodeSelector").put("kubernetes.io/hostname", "node-1");
             }
         }
-        container.values().forEach(ObjectFuzzer::bound);
+        container.values().forEach(ObjectFuzzer::limitPodCounts);
     }
 
-    /** Walks down from an object or array and spoils what it comes to. */
-    private void spoil(JsonNode container, JsonNode schema) {
+    /** Descends into an object or array and mutates the value that it reaches. */
+    private void mutate(JsonNode container, JsonNode schema) {
         if (container instanceof ObjectNode object) {
             var names = schemas.fields(object, schema);
             if (!names.isEmpty()) {
-                spoilField(object, names.get(random.nextInt(names.size())), schema);
+                mutateField(object, names.get(random.nextInt(names.size())), schema);
             }
         } else if (container instanceof ArrayNode array) {
             JsonNode items = schemas.items(schema);
@@ -142,13 +142,13 @@ final class ObjectFuzzer {
             if (element == null || !descend(element, items)) {
                 array.add(
                         element == null || random.nextBoolean()
-                                ? schemas.oddValue(items)
+                                ? schemas.edgeValue(items)
                                 : element.deepCopy());
             }
         }
     }
 
-    private void spoilField(ObjectNode object, String name, JsonNode schema) {
+    private void mutateField(ObjectNode object, String name, JsonNode schema) {
         JsonNode field = schemas.field(schema, name);
         if (object.has(name) && descend(object.get(name), field)) {
             return;
@@ -156,14 +156,14 @@ final class ObjectFuzzer {
         if (object.has(name) && random.nextInt(4) == 0) {
             object.remove(name);
         } else {
-            object.set(name, schemas.oddValue(field));
+            object.set(name, schemas.edgeValue(field));
         }
     }
 
     private boolean descend(JsonNode value, JsonNode schema) {
         boolean deeper = value.isContainer() && !value.isEmpty() && random.nextInt(8) > 0;
         if (deeper) {
-            spoil(value, schema);
+            mutate(value, schema);
         }
         return deeper;
     }

@@ -1,15 +1,15 @@
 package dev.kaptan.cli.neighbours;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Objects whose references would lead a component to another URL than that of the named object. The
- * components must report them and go on, and none may be garbage collected.
+ * Objects whose references would direct a component to a URL other than that of the named object.
+ * The components must report them and continue, and none may be garbage collected.
  */
 final class PathInjectionObjects {
 

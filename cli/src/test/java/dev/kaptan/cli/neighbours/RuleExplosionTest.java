@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Objects whose cost is a product of their lists cost a node no more than their limits. */
+/** Tests that objects whose cost is the product of their list sizes stay within a node's limits. */
 @Timeout(600)
 class RuleExplosionTest {
 
@@ -19,16 +19,16 @@ class RuleExplosionTest {
     private static final String POLICIES =
             "/apis/networking.k8s.io/v1/namespaces/loud/networkpolicies";
 
-    /** Each of the products would be more than 100 MB of rules. */
+    /** Expanded in full, each product would be more than 100 MB of rules. */
     private static final int MAX_TRANSACTION_BYTES = 8 << 20;
 
     @Test
-    void ordinaryWorkIsDoneBesideLargePoliciesAndServices() throws Exception {
-        try (var complaints = LoggedErrorCollector.collect();
-                var neighbourhood = MultiTenantCluster.simulated();
-                var network = new NodeNetworkFixture(neighbourhood.kubeconfig());
-                var work = new BaselineWorkload(neighbourhood);
-                var loud = new NoisyTenant(neighbourhood.server(), neighbourhood.kubeconfig())) {
+    void ordinaryWorkloadsRunAlongsideLargePoliciesAndServices() throws Exception {
+        try (var errorCollector = LoggedErrorCollector.collect();
+                var tenantCluster = MultiTenantCluster.simulated();
+                var network = new NodeNetworkFixture(tenantCluster.kubeconfig());
+                var work = new BaselineWorkload(tenantCluster);
+                var loud = new NoisyTenant(tenantCluster.server(), tenantCluster.kubeconfig())) {
             runPod(loud);
             createPolicy(loud, "enforced", 2_000);
             createPolicy(loud, "rejected", 6_000);
@@ -40,7 +40,7 @@ class RuleExplosionTest {
             loud.await(
                     CORE + "/events?fieldSelector=involvedObject.name=wide",
                     "only 200 of its endpoints");
-            work.isDone("ordinary", network);
+            work.runToCompletion("ordinary", network);
 
             var scripts = network.scripts();
             assertThat(scripts.stream().mapToInt(String::length).max().orElseThrow())
@@ -53,7 +53,7 @@ class RuleExplosionTest {
             assertThat(all.contains("198.51.100.1 . tcp . 100 "))
                     .as("the Service's last port")
                     .isTrue();
-            complaints.areNone();
+            errorCollector.assertNone();
         }
     }
 
@@ -73,7 +73,7 @@ class RuleExplosionTest {
         return "172.20.%d.%d".formatted(number / 100, number % 100 * 2 + 10);
     }
 
-    /** One rule of peers times ports. */
+    /** Creates a policy with one rule of {@code size} peers times {@code size} ports. */
     private static void createPolicy(NoisyTenant loud, String name, int size)
             throws IOException, InterruptedException {
         create(

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.neighbours;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.Yaml;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -16,13 +16,16 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The definitions of a Swagger 2.0 document, and odd values that have the type of a schema. */
+/**
+ * Looks up the definitions of a Swagger 2.0 document, and generates edge-case values of a schema's
+ * type.
+ */
 final class SchemaValueGenerator {
 
     private static final String REFERENCE = "#/definitions/";
 
-    /** How deep a generated object may be, since some schemas contain themselves. */
-    private static final int DEEPEST = 4;
+    /** The maximum depth of a generated object, because some schemas are recursive. */
+    private static final int MAX_DEPTH = 4;
 
     private static final List<JsonNode> STRINGS =
             values(
@@ -76,7 +79,7 @@ final class SchemaValueGenerator {
         return node.path(field).asString("");
     }
 
-    /** The schema of an object's kind. */
+    /** Returns the schema of an object's kind. */
     JsonNode of(ObjectNode object) {
         String key = text(object, "apiVersion") + " " + text(object, "kind");
         JsonNode schema = byKind.get(key);
@@ -86,7 +89,7 @@ final class SchemaValueGenerator {
         return schema;
     }
 
-    /** The fields that an object has or may have. */
+    /** Returns the fields that an object has or may have. */
     List<String> fields(ObjectNode object, JsonNode schema) {
         var names = new TreeSet<>(object.propertyNames());
         names.addAll(resolved(schema).path("properties").propertyNames());
@@ -110,12 +113,12 @@ final class SchemaValueGenerator {
                 : definitions.path(reference.substring(REFERENCE.length()));
     }
 
-    /** Null, empty, extreme, or a container of such values. */
-    JsonNode oddValue(JsonNode schema) {
-        return oddValue(resolved(schema), DEEPEST);
+    /** Returns a null, empty or extreme value, or a container of such values. */
+    JsonNode edgeValue(JsonNode schema) {
+        return edgeValue(resolved(schema), MAX_DEPTH);
     }
 
-    private JsonNode oddValue(JsonNode schema, int depth) {
+    private JsonNode edgeValue(JsonNode schema, int depth) {
         if (depth == 0) {
             return Json.parse("null".getBytes(UTF_8));
         }
@@ -123,8 +126,8 @@ final class SchemaValueGenerator {
             case "string" -> any(text(schema, "format").equals("date-time") ? TIMES : STRINGS);
             case "integer", "number" -> any(NUMBERS);
             case "boolean" -> any(BOOLEANS);
-            case "array" -> oddArray(items(schema), depth);
-            default -> oddObject(schema, depth);
+            case "array" -> edgeArray(items(schema), depth);
+            default -> edgeObject(schema, depth);
         };
     }
 
@@ -132,15 +135,15 @@ final class SchemaValueGenerator {
         return values.get(random.nextInt(values.size()));
     }
 
-    private JsonNode oddArray(JsonNode items, int depth) {
+    private JsonNode edgeArray(JsonNode items, int depth) {
         var array = Json.object().putArray("a");
         for (int i = random.nextInt(3); i > 0; i--) {
-            array.add(oddValue(items, depth - 1));
+            array.add(edgeValue(items, depth - 1));
         }
         return array;
     }
 
-    private JsonNode oddObject(JsonNode schema, int depth) {
+    private JsonNode edgeObject(JsonNode schema, int depth) {
         var object = Json.object();
         if (schema instanceof MissingNode || random.nextInt(3) == 0) {
             return object;
@@ -149,11 +152,11 @@ final class SchemaValueGenerator {
         var required = schema.path("required").values().stream().map(JsonNode::asString).toList();
         for (String name : names) {
             if (required.contains(name) || random.nextInt(names.size()) < 2) {
-                object.set(name, oddValue(field(schema, name), depth - 1));
+                object.set(name, edgeValue(field(schema, name), depth - 1));
             }
         }
         if (names.isEmpty() && schema.has("additionalProperties")) {
-            object.set("a", oddValue(field(schema, "a"), depth - 1));
+            object.set("a", edgeValue(field(schema, "a"), depth - 1));
         }
         return object;
     }

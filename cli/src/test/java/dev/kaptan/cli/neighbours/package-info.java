@@ -1,6 +1,6 @@
 /**
- * The suite {@code neighbours}: one bad or merely odd client, object or tenant at a time, beside a
- * well-behaved canary. The canary's answers and times decide. It never tests what the bad neighbour
- * itself is told in detail; those tests lie beside the code.
+ * The noisy neighbor suite: runs one misbehaving or unusual client, object or tenant at a time next
+ * to a well-behaved canary, and asserts on the canary's responses and latency. The exact errors
+ * that the misbehaving client receives are tested in the modules that produce them.
  */
 package dev.kaptan.cli.neighbours;

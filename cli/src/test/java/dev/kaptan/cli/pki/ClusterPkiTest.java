@@ -34,7 +34,7 @@ class ClusterPkiTest {
     }
 
     @Test
-    void everyCertificateIsSignedByItsAuthorityAndNamesItsHosts() throws Exception {
+    void everyCertificateIsSignedByItsCaAndListsItsHosts() throws Exception {
         var pki = pkiAt(START);
         pki.ensure(SUBJECTS);
 
@@ -66,7 +66,7 @@ class ClusterPkiTest {
     }
 
     @Test
-    void filesAreForTheirOwnerAlone() throws IOException {
+    void filesAreAccessibleOnlyToTheirOwner() throws IOException {
         pkiAt(START).ensure(SUBJECTS);
 
         try (var files = Files.walk(directory)) {
@@ -88,7 +88,7 @@ class ClusterPkiTest {
     }
 
     @Test
-    void aCertificateThatEndsWithinAMonthIsRenewedByTheSameAuthority() throws IOException {
+    void aCertificateThatExpiresWithinAMonthIsRenewedByTheSameCa() throws IOException {
         var pki = pkiAt(START);
         pki.ensure(SUBJECTS);
         var authority = Files.readString(pki.file("ca.crt"));
@@ -103,7 +103,7 @@ class ClusterPkiTest {
     }
 
     @Test
-    void anAuthorityWithoutItsKeyIsNeverReplacedSilently() throws IOException {
+    void aCaWithoutItsKeyIsNeverReplacedSilently() throws IOException {
         var pki = pkiAt(START);
         pki.ensure(SUBJECTS);
         Files.delete(pki.file("ca.key"));
@@ -115,7 +115,7 @@ class ClusterPkiTest {
     }
 
     @Test
-    void aDamagedFileIsNamed() throws IOException {
+    void namesACorruptFileInTheError() throws IOException {
         var pki = pkiAt(START);
         pki.ensure(SUBJECTS);
         Files.writeString(pki.file("apiserver.crt"), "no certificate");

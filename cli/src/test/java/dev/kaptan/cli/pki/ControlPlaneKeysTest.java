@@ -18,7 +18,8 @@ class ControlPlaneKeysTest {
 
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final CertificateSubjects SUBJECTS =
-            new CertificateSubjects("https://a:1", "https://a:1", List.of("a"), "10.96.0.1", List.of());
+            new CertificateSubjects(
+                    "https://a:1", "https://a:1", List.of("a"), "10.96.0.1", List.of());
 
     @TempDir Path first;
     @TempDir Path second;
@@ -29,9 +30,9 @@ class ControlPlaneKeysTest {
     }
 
     @Test
-    void aSecondMachineSignsForTheSameAuthorities() throws Exception {
+    void aSecondNodeSignsWithTheSameCas() throws Exception {
         var key = ControlPlaneKeys.newKey(RANDOM);
-        ControlPlaneKeys.open(keys().seal(key, RANDOM), key).write(second);
+        ControlPlaneKeys.unseal(keys().seal(key, RANDOM), key).write(second);
         var pki = new ClusterPki(second, Clock.systemUTC());
         pki.ensure(SUBJECTS);
 
@@ -46,7 +47,7 @@ class ControlPlaneKeysTest {
     }
 
     @Test
-    void noKeyTravelsInTheClear() throws Exception {
+    void noKeyIsTransferredInPlaintext() throws Exception {
         var sealed = keys().seal(ControlPlaneKeys.newKey(RANDOM), RANDOM);
         assertThat(sealed).hasSize(9).containsKey("etcd-ca.key");
         for (var entry : sealed.values()) {
@@ -57,15 +58,15 @@ class ControlPlaneKeysTest {
     }
 
     @Test
-    void aWrongKeyAndADamagedSecretAreRefused() throws Exception {
+    void rejectsAWrongKeyAndACorruptSecret() throws Exception {
         var key = ControlPlaneKeys.newKey(RANDOM);
         var sealed = keys().seal(key, RANDOM);
-        assertThatThrownBy(() -> ControlPlaneKeys.open(sealed, ControlPlaneKeys.newKey(RANDOM)))
-                .hasMessageContaining("does not belong to this --token");
-        assertThatThrownBy(() -> ControlPlaneKeys.open(sealed, "abc"))
+        assertThatThrownBy(() -> ControlPlaneKeys.unseal(sealed, ControlPlaneKeys.newKey(RANDOM)))
+                .hasMessageContaining("does not match this --token");
+        assertThatThrownBy(() -> ControlPlaneKeys.unseal(sealed, "abc"))
                 .hasMessageContaining("64 hexadecimal digits");
         var less = new HashMap<>(sealed);
         less.remove("ca.key");
-        assertThatThrownBy(() -> ControlPlaneKeys.open(less, key)).hasMessageContaining("ca.key");
+        assertThatThrownBy(() -> ControlPlaneKeys.unseal(less, key)).hasMessageContaining("ca.key");
     }
 }

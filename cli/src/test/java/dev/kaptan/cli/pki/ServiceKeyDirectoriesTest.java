@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The compose cluster mounts these directories. */
+/** Tests the key directories that the Compose cluster mounts. */
 class ServiceKeyDirectoriesTest {
 
     private static final Pattern KEYS = Pattern.compile("([\\w-]+)-keys:/keys:ro");
@@ -35,7 +35,7 @@ class ServiceKeyDirectoriesTest {
     }
 
     @Test
-    void noServiceHasTheKeyOfAnAuthority() throws IOException {
+    void noServiceHasACaKey() throws IOException {
         var pki = directory.resolve("pki/pki");
         for (var authority : List.of("ca", "etcd/ca", "front-proxy-ca")) {
             var key = Files.readString(pki.resolve(authority + ".key"));
@@ -73,9 +73,9 @@ class ServiceKeyDirectoriesTest {
                         "kubeconfig");
     }
 
-    /** Each upgrade writes the Secrets anew that the installation made. */
+    /** Each upgrade rewrites the Secrets that the installation created. */
     @Test
-    void theHelmChartMayChangeEverySecretThatItMakes() throws IOException {
+    void theHelmChartMayUpdateEverySecretThatItCreates() throws IOException {
         var chart = Files.readString(Path.of("..", "helm", "kaptan", "templates", "pki.yaml"));
         try (var services = Files.list(directory.resolve("keys"))) {
             assertThat(services.map(service -> service.getFileName().toString()))

@@ -22,11 +22,13 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Credentials that a cluster's own authority and key vouch for, of other times. */
+/**
+ * Creates credentials with a chosen expiry, signed by a cluster's own CA or service account key.
+ */
 public record TestCredentials(Path dataDirectory) {
 
-    /** A service account token that ends at another time. */
-    public String resigned(String token, Instant expiry) throws Exception {
+    /** Re-signs a service account token with another expiry. */
+    public String withExpiry(String token, Instant expiry) throws Exception {
         var parts = token.split("\\.");
         var claims =
                 new String(Base64.getUrlDecoder().decode(parts[1]), UTF_8)
@@ -47,7 +49,7 @@ public record TestCredentials(Path dataDirectory) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** What a server needs that shows the API server's certificate. */
+    /** Returns a TLS context that presents the API server's certificate. */
     public SSLContext serverTls() throws IOException, GeneralSecurityException {
         var keys = KeyStore.getInstance(KeyStore.getDefaultType());
         keys.load(null, null);
@@ -65,7 +67,7 @@ public record TestCredentials(Path dataDirectory) {
         return context;
     }
 
-    /** The certificate that a server shows, by the cluster's authority. */
+    /** Returns the certificate that a server presents, verified with the cluster's CA. */
     public X509Certificate servedAt(URI server) throws IOException, GeneralSecurityException {
         var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
@@ -83,13 +85,13 @@ public record TestCredentials(Path dataDirectory) {
         }
     }
 
-    /** The kubeconfig of an administrator whose certificate ends at another time. */
+    /** Writes an admin kubeconfig whose certificate has the given expiry. */
     public Path admin(Path folder, String server, Instant expiry) throws IOException {
         Files.createDirectories(folder.resolve("pki"));
         for (var name : List.of("pki/ca.crt", "pki/ca.key")) {
             Files.copy(dataDirectory.resolve(name), folder.resolve(name));
         }
-        var begin = Clock.fixed(expiry.minus(CertificateAuthority.LEAF_LIFE), ZoneOffset.UTC);
+        var begin = Clock.fixed(expiry.minus(CertificateAuthority.LEAF_VALIDITY), ZoneOffset.UTC);
         var pki = new ClusterPki(folder, begin);
         pki.ensure(new CertificateSubjects(server, server, List.of(), "10.96.0.1", List.of()));
         return pki.kubeconfig("kubeconfig");

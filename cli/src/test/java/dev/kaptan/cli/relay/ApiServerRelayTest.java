@@ -33,7 +33,7 @@ class ApiServerRelayTest {
         }
     }
 
-    /** Greets everybody with its name, and leaves connections open. */
+    /** A server that sends its name to each client and leaves the connection open. */
     private final class GreetingServer {
         private final ServerSocket socket;
         private final Thread greeting;
@@ -44,7 +44,7 @@ class ApiServerRelayTest {
             greeting = Thread.ofVirtual().start(() -> greet(name));
         }
 
-        /** A closed socket listens until the thread in {@code accept()} has left it. */
+        /** A closed socket keeps listening until the thread has returned from {@code accept()}. */
         void stop() throws IOException, InterruptedException {
             socket.close();
             greeting.join();
@@ -69,7 +69,8 @@ class ApiServerRelayTest {
 
     private ApiServerRelay relay(Duration period, GreetingServer... servers) throws IOException {
         var relay =
-                ApiServerRelay.start(List.of(servers).stream().map(GreetingServer::address).toList(), period);
+                ApiServerRelay.start(
+                        List.of(servers).stream().map(GreetingServer::address).toList(), period);
         open.add(relay);
         return relay;
     }
@@ -85,7 +86,7 @@ class ApiServerRelayTest {
     }
 
     @Test
-    void aDeadServerIsPassedOver() throws Exception {
+    void skipsADeadServer() throws Exception {
         var first = new GreetingServer("1");
         var second = new GreetingServer("2");
         var relay = relay(NEVER, first, second);
@@ -95,7 +96,7 @@ class ApiServerRelayTest {
         assertThat(relay.servers()).containsExactly(second.address(), first.address());
     }
 
-    /** A machine without power says nothing to those who wait for it. */
+    /** A host that loses power does not close its connections. */
     @Test
     void connectionsToAServerThatVanishedAreClosed() throws Exception {
         var first = new GreetingServer("1");
@@ -109,18 +110,18 @@ class ApiServerRelayTest {
     }
 
     @Test
-    void serversComeAndGo() throws IOException {
+    void serversCanBeAddedAndRemoved() throws IOException {
         var first = new GreetingServer("1");
         var relay = relay(NEVER, first);
         var second = new GreetingServer("2");
-        relay.use(List.of(second.address(), first.address()));
+        relay.setServers(List.of(second.address(), first.address()));
         assertThat(relay.servers()).containsExactly(first.address(), second.address());
-        relay.use(List.of(second.address()));
+        relay.setServers(List.of(second.address()));
         assertThat(greeting(connect(relay))).isEqualTo("2");
     }
 
     @Test
-    void whereNobodyAnswersTheConnectionEnds() throws Exception {
+    void closesTheConnectionIfNoServerIsReachable() throws Exception {
         var only = new GreetingServer("1");
         var relay = relay(NEVER, only);
         only.stop();
@@ -128,7 +129,7 @@ class ApiServerRelayTest {
     }
 
     @Test
-    void aClosedRelayHasGivenItsPortBack() throws IOException {
+    void aClosedRelayReleasesItsPort() throws IOException {
         var only = new GreetingServer("1");
         for (int round = 0; round < 300; round++) {
             var relay = relay(NEVER, only);

@@ -1,5 +1,9 @@
 package dev.kaptan.cli.share;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore.Event;
 import dev.kaptan.api.engine.storage.KeyValueStore.Listener;
@@ -17,10 +21,6 @@ import dev.kaptan.state.node.HistoryRetention;
 import dev.kaptan.state.node.RatisEngine;
 import dev.kaptan.state.node.StateNode;
 import dev.kaptan.state.ratis.RatisSettings;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -38,7 +38,10 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The gateway's side of the store in one JVM with the store: the same contract, and one copy. */
+/**
+ * Tests the gateway's in-process store client: it meets the same contract and shares one copy of
+ * the data with the store.
+ */
 class InProcessStoreTest extends KeyValueStoreContract {
 
     private static final String NAME = "shared-store-test";
@@ -62,7 +65,7 @@ class InProcessStoreTest extends KeyValueStoreContract {
                         new InetSocketAddress("127.0.0.1", 0),
                         null,
                         Duration.ofMinutes(10),
-                        GrpcSettings.usualQuota(),
+                        GrpcSettings.defaultQuota(),
                         NAME);
         node =
                 new StateNode(
@@ -117,9 +120,9 @@ class InProcessStoreTest extends KeyValueStoreContract {
         };
     }
 
-    /** The process that holds the store cannot be kept out of it, and must not lock itself out. */
+    /** The process that hosts the store has full access anyway, and must not lock itself out. */
     @Test
-    void usersAndRolesOfTheStoreDoNotShutTheGatewayOut() throws InterruptedException {
+    void storeUsersAndRolesDoNotLockOutTheGateway() throws InterruptedException {
         var channel = InProcessChannelBuilder.forName(NAME).build();
         try (var store = client()) {
             var auth = AuthGrpc.newBlockingStub(channel);

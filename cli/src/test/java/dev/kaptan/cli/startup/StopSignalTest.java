@@ -13,10 +13,10 @@ class StopSignalTest {
 
     private final StopSignal stop = new StopSignal();
 
-    /** A first start may fetch an engine for minutes. */
+    /** The first start may spend minutes downloading an engine. */
     @Test
-    void endsAWaitThatHasNoEnd() throws Exception {
-        stop.orUntil(() -> {
+    void interruptsAnEndlessWait() throws Exception {
+        stop.runUntilStopped(() -> {
             Thread.startVirtualThread(stop::send);
             new CountDownLatch(1).await();
         });
@@ -25,17 +25,17 @@ class StopSignalTest {
     }
 
     @Test
-    void letsNothingBeginAfterIt() throws Exception {
+    void startsNoTaskAfterItIsSent() throws Exception {
         stop.send();
-        stop.orUntil(() -> {
+        stop.runUntilStopped(() -> {
             throw new AssertionError("it has begun");
         });
     }
 
     @Test
-    void keepsNoFailureToItselfThatItDidNotCause() {
+    void rethrowsFailuresThatItDidNotCause() {
         assertThatThrownBy(() ->
-                        stop.orUntil(() -> {
+                        stop.runUntilStopped(() -> {
                             throw new StartupException("the cluster was not ready", null);
                         }))
                 .hasMessage("the cluster was not ready");

@@ -29,7 +29,7 @@ class SkippedObjectTest {
     }
 
     @Test
-    void theNewestEventOfAComponentSaysWhetherItSkipsAnObject() {
+    void theNewestEventDeterminesWhetherAnObjectIsSkipped() {
         var events =
                 List.of(
                         event(10, "scheduler", "a", "ObjectSkipped"),

@@ -9,16 +9,16 @@ import java.util.List;
 class EtcdctlEndpointsTest {
 
     @Test
-    void whatComesWithoutASchemeIsSecureWhereItCanBe() {
-        var words = List.of("10.0.0.1:2379", "store:2379", "[::1]:2379");
-        assertThat(EtcdctlEndpoints.of(words, true))
+    void defaultsToHttpsWhenTlsFilesAreGiven() {
+        var args = List.of("10.0.0.1:2379", "store:2379", "[::1]:2379");
+        assertThat(EtcdctlEndpoints.of(args, true))
                 .hasToString("[https://10.0.0.1:2379, https://store:2379, https://[::1]:2379]");
-        assertThat(EtcdctlEndpoints.of(words, false))
+        assertThat(EtcdctlEndpoints.of(args, false))
                 .hasToString("[http://10.0.0.1:2379, http://store:2379, http://[::1]:2379]");
     }
 
     @Test
-    void aSchemeCountsAsItStands() {
+    void keepsAnExplicitScheme() {
         assertThat(EtcdctlEndpoints.of(List.of("http://a:1"), true)).hasToString("[http://a:1]");
     }
 }

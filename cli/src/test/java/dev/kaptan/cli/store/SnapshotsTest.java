@@ -1,5 +1,7 @@
 package dev.kaptan.cli.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cli.cluster.InMemoryCluster;
 import dev.kaptan.cli.cluster.LocalCluster;
@@ -7,8 +9,6 @@ import dev.kaptan.cli.command.RestoreCommand;
 import dev.kaptan.cli.command.SecretsCommand;
 import dev.kaptan.cli.command.SnapshotCommand;
 import dev.kaptan.cli.pki.EncryptionKeyFile;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** States of a cluster that are saved and loaded while it runs, and what its clients see of it. */
+/** Tests saving and loading snapshots of a running cluster, and the effect on its clients. */
 class SnapshotsTest {
 
     @TempDir static Path directory;
@@ -52,8 +52,8 @@ class SnapshotsTest {
         cluster.close();
     }
 
-    private static String ask(String request) throws IOException {
-        return cluster.ask(request);
+    private static String sendRequest(String request) throws IOException {
+        return cluster.sendRequest(request);
     }
 
     private static long write(String value) {
@@ -94,14 +94,14 @@ class SnapshotsTest {
     }
 
     @Test
-    void theSameStateIsLoadedAgainAndAgainAndNoVersionIsUsedTwice() throws Exception {
+    void loadingASnapshotRepeatedlyNeverReusesAResourceVersion() throws Exception {
         write("before");
         cluster.client()
                 .load(getClass().getResourceAsStream("worker.yaml"))
                 .inNamespace("default")
                 .create();
         var pod = InMemoryCluster.await("a Pod", SnapshotsTest::readyPod, there -> there != null);
-        assertThat(ask("save clean")).startsWith("0\nSaved clean: ");
+        assertThat(sendRequest("save clean")).startsWith("0\nSaved clean: ");
 
         long written = 0;
         for (int i = 0; i < 2; i++) {
@@ -112,19 +112,20 @@ class SnapshotsTest {
             written = now;
             cluster.client().pods().inNamespace("default").withName("worker").delete();
 
-            assertThat(ask("load clean")).startsWith("0\nLoaded clean: ");
+            assertThat(sendRequest("load clean")).startsWith("0\nLoaded clean: ");
             assertThat(value()).isEqualTo("before");
             var back =
-                    InMemoryCluster.await("the Pod", SnapshotsTest::readyPod, there -> there != null);
+                    InMemoryCluster.await(
+                            "the Pod", SnapshotsTest::readyPod, there -> there != null);
             assertThat(back.getMetadata().getUid()).isEqualTo(pod.getMetadata().getUid());
-            assertThat(endOfWatchFrom(written))
+            assertThat(watchCloseCode(written))
                     .as("a client's cache is out of date")
                     .isEqualTo(410);
         }
     }
 
-    /** The code with which the server ends it. */
-    private static int endOfWatchFrom(long revision) throws Exception {
+    /** Returns the status code with which the server closes the watch. */
+    private static int watchCloseCode(long revision) throws Exception {
         var end = new CompletableFuture<Integer>();
         var options =
                 new ListOptionsBuilder().withResourceVersion(String.valueOf(revision)).build();
@@ -147,59 +148,63 @@ class SnapshotsTest {
     }
 
     @Test
-    void aWrongNameIsRefusedAndTheClusterGoesOn() throws IOException {
+    void rejectsAnInvalidNameAndKeepsRunning() throws IOException {
         write("kept");
-        assertThat(ask("load nothing")).startsWith("1\nkaptan: there is no snapshot nothing");
-        assertThat(ask("save ../x")).startsWith("1\nkaptan: '../x' is no name for a snapshot");
-        assertThat(ask("save clean ")).startsWith("1\nkaptan: 'clean ' is no name for a snapshot");
+        assertThat(sendRequest("load nothing"))
+                .startsWith("1\nkaptan: there is no snapshot nothing");
+        assertThat(sendRequest("save ../x"))
+                .startsWith("1\nkaptan: '../x' is not a valid snapshot name");
+        assertThat(sendRequest("save clean "))
+                .startsWith("1\nkaptan: 'clean ' is not a valid snapshot name");
         assertThat(value()).isEqualTo("kept");
     }
 
     /** The cluster does not stop for a snapshot that it cannot load. */
     @Test
-    void aDamagedOrHugeSnapshotIsRefusedAndTheClusterGoesOn() throws IOException {
+    void rejectsACorruptOrOversizedSnapshotAndKeepsRunning() throws IOException {
         write("kept");
-        assertThat(ask("save damaged")).startsWith("0\n");
+        assertThat(sendRequest("save damaged")).startsWith("0\n");
         var state = cluster.options().dataDirectory().resolve("snapshots/damaged/state");
         try (var file = new RandomAccessFile(state.toFile(), "rw")) {
             file.setLength(file.length() - 1);
-            assertThat(ask("load damaged")).startsWith("1\nkaptan: ");
+            assertThat(sendRequest("load damaged")).startsWith("1\nkaptan: ");
             file.setLength(1L << 40); // sparse
-            assertThat(ask("load damaged")).startsWith("1\nkaptan: damaged is larger than");
+            assertThat(sendRequest("load damaged"))
+                    .startsWith("1\nkaptan: damaged is too large for");
         }
         assertThat(value()).isEqualTo("kept");
         assertThat(new Snapshots(cluster.options().dataDirectory()).delete("damaged"))
                 .isEqualTo("Deleted damaged.");
     }
 
-    /** Found out when the services have stopped for it, as a full disk is. */
+    /** Detected only after the services have stopped for the load, like a full disk. */
     @Test
-    void aSnapshotThatDoesNotFitCostsARestartOnly() throws IOException {
+    void anIncompatibleSnapshotOnlyCausesARestart() throws IOException {
         write("kept");
-        assertThat(ask("save fits")).startsWith("0\n");
+        assertThat(sendRequest("save fits")).startsWith("0\n");
         var other = cluster.options().dataDirectory().resolve("service-cidr");
         Files.writeString(other, "10.98.0.0/16\n");
         try {
-            assertThat(ask("load fits"))
-                    .startsWith("1\nkaptan: fits is of a time when Services had other addresses");
+            assertThat(sendRequest("load fits"))
+                    .startsWith("1\nkaptan: fits was saved with a different Service CIDR");
         } finally {
             Files.delete(other);
         }
         assertThat(value()).isEqualTo("kept");
     }
 
-    /** As {@code Main} does; returns the exit code. */
-    private static int run(Object command, String... words) {
-        var all = new ArrayList<>(List.of(words));
+    /** Runs a command as {@code Main} does, and returns the exit code. */
+    private static int run(Object command, String... args) {
+        var all = new ArrayList<>(List.of(args));
         all.addAll(List.of("--data-dir", cluster.options().dataDirectory().toString()));
         return new CommandLine(command)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .execute(all.toArray(String[]::new));
     }
 
-    /** {@code secrets rotate} and {@code forget} leave a key that only the snapshot needs. */
+    /** {@code secrets rotate} and {@code forget} remove a key that only the snapshot needs. */
     @Test
-    void aStoppedClusterLoadsASnapshotWithTheKeysOfThen() throws Exception {
+    void aStoppedClusterLoadsASnapshotWithItsSavedKeys() throws Exception {
         var data = cluster.options().dataDirectory();
         var secret =
                 new SecretBuilder()
@@ -210,7 +215,7 @@ class SnapshotsTest {
                         .addToStringData("it", "is")
                         .build();
         cluster.client().resource(secret).create();
-        assertThat(ask("save keys")).startsWith("0\n");
+        assertThat(sendRequest("save keys")).startsWith("0\n");
         for (var file : List.of("state", "encryption.yaml")) {
             assertThat(Files.getPosixFilePermissions(data.resolve("snapshots/keys").resolve(file)))
                     .as("who may use " + file)
@@ -221,10 +226,10 @@ class SnapshotsTest {
             assertThat(run(new SecretsCommand(), action)).isZero();
         }
         var keys = new EncryptionKeyFile(data.resolve("pki/encryption.yaml"));
-        var later = EncryptionConfigEditor.in(keys.text());
+        var later = EncryptionConfigEditor.keyNamesIn(keys.text());
         cluster.stop();
         assertThat(run(new SnapshotCommand(), "load", "keys")).isZero();
-        assertThat(EncryptionConfigEditor.in(keys.text()))
+        assertThat(EncryptionConfigEditor.keyNamesIn(keys.text()))
                 .as("the state that was replaced stays readable")
                 .containsAll(later)
                 .hasSize(later.size() + 1);
@@ -245,8 +250,10 @@ class SnapshotsTest {
         long reached = 0;
         for (int i = 0; i < 2; i++) {
             assertThat(run(new RestoreCommand(), file, "--force")).isZero();
-            assertThat(snapshots.stoppedAt()).as("restored twice").isGreaterThan(reached);
-            reached = snapshots.stoppedAt();
+            assertThat(snapshots.stoppedStoreRevision())
+                    .as("restored twice")
+                    .isGreaterThan(reached);
+            reached = snapshots.stoppedStoreRevision();
         }
         cluster.start();
         snapshots.delete("keys");

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.store;
 
-import dev.kaptan.state.client.StoreEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.client.StoreEndpoints;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,7 +15,7 @@ import java.util.List;
 class StoreEndpointsFileTest {
 
     @Test
-    void isReadAsItWasWritten(@TempDir Path directory) throws Exception {
+    void roundTrips(@TempDir Path directory) throws Exception {
         Files.createDirectory(directory.resolve("run"));
         var file = new StoreEndpointsFile(directory);
         var plain = List.of(URI.create("http://a:1"), URI.create("http://b:2"));

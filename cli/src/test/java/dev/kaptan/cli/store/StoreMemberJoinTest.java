@@ -1,13 +1,13 @@
 package dev.kaptan.cli.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.StoreMember;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.members.StoreMembershipClient;
 import dev.kaptan.cli.pki.CertificateSubjects;
 import dev.kaptan.cli.pki.ClusterPki;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,15 +26,17 @@ class StoreMemberJoinTest {
             new StoreMember("second", "state", "192.0.2.2", 2379, 2380, 2381);
 
     /**
-     * The machine lost its power when it had just got its vote, and did not know yet. Of two
-     * members the other cannot answer without it.
+     * The host lost power just after its member became a voter, before the member learned of it.
+     * With two members, the other has no quorum without it.
      */
     @Test
     @Timeout(60)
-    void aMemberWithDataStartsThoughTheOthersDoNotAnswer(@TempDir Path directory) throws Exception {
+    void aMemberWithDataStartsEvenIfTheOthersDoNotRespond(@TempDir Path directory)
+            throws Exception {
         var pki = new ClusterPki(directory, Clock.systemUTC());
         pki.ensure(
-                new CertificateSubjects("https://a:1", "https://a:1", List.of("a"), "10.96.0.1", List.of()));
+                new CertificateSubjects(
+                        "https://a:1", "https://a:1", List.of("a"), "10.96.0.1", List.of()));
         URI nobody;
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             nobody = URI.create("https://127.0.0.1:" + socket.getLocalPort());
@@ -49,7 +51,7 @@ class StoreMemberJoinTest {
                         List.of(nobody),
                         true);
         try (var store = new StoreMembershipClient(ClusterOptions.store(plane.others(), pki))) {
-            assertThat(new StoreMemberJoin(plane, OWN).announce(store, true))
+            assertThat(new StoreMemberJoin(plane, OWN).addMember(store, true))
                     .isEqualTo("second=https://192.0.2.2:2380");
         }
     }

@@ -1,13 +1,13 @@
 package dev.kaptan.cli.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.cli.config.StoreMember;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.MembershipException;
 import dev.kaptan.state.log.ReplicatedLogException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class StoreScaleUpTest {
     private final List<LogStatus.Member> members = new ArrayList<>();
     private int announced;
 
-    /** Knows addresses alone, and refuses one that it knows, as the store does. */
+    /** Tracks only peer URLs, and rejects a duplicate as the store does. */
     private void announce(String peerUrl) {
         announced++;
         if (members.stream().anyMatch(each -> each.peerUrl().equals(peerUrl))) {
@@ -34,15 +34,15 @@ class StoreScaleUpTest {
         members.add(new LogStatus.Member(members.size() + 1, null, peerUrl, List.of(), false));
     }
 
-    private StoreScaleUp growth(Consumer<String> announce, Duration patience) {
+    private StoreScaleUp growth(Consumer<String> announce, Duration timeout) {
         announce("https://127.0.0.1:2380");
         announced = 0;
         return new StoreScaleUp(
-                () -> new LogStatus(1, members.getFirst(), 1, 1, 1, members), announce, patience);
+                () -> new LogStatus(1, members.getFirst(), 1, 1, 1, members), announce, timeout);
     }
 
     @Test
-    void aStoreWithoutALeaderIsAskedAgain() {
+    void retriesWhileTheStoreHasNoLeader() {
         var growth =
                 growth(
                         url -> {
@@ -59,7 +59,7 @@ class StoreScaleUpTest {
     }
 
     @Test
-    void aMemberWhoseAddingWasNotAnsweredIsNotAddedAgain() {
+    void doesNotAddAMemberAgainAfterALostResponse() {
         var growth =
                 growth(
                         url -> {
@@ -75,7 +75,7 @@ class StoreScaleUpTest {
     }
 
     @Test
-    void aStoreThatDoesNotGrowSaysWhy() {
+    void reportsWhyScalingUpFailed() {
         var growth =
                 growth(
                         url -> {
@@ -85,7 +85,7 @@ class StoreScaleUpTest {
 
         assertThatThrownBy(() -> growth.add(SECOND))
                 .isInstanceOf(StartupException.class)
-                .hasMessageContainingAll("until member-2 is added", "no member leads")
+                .hasMessageContainingAll("until member-2 is added", "no leader is elected")
                 .hasCauseInstanceOf(ReplicatedLogException.class);
     }
 }

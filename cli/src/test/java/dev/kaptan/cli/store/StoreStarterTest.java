@@ -1,5 +1,8 @@
 package dev.kaptan.cli.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ServiceArguments;
 import dev.kaptan.cli.config.ServiceNetwork;
@@ -7,9 +10,6 @@ import dev.kaptan.cli.config.StoreMembersFile;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.cli.startup.StartupException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,83 +36,85 @@ class StoreStarterTest {
                         members,
                         1,
                         new NodeEngine.Docker("unused"),
-                        ServiceNetwork.USUAL,
+                        ServiceNetwork.DEFAULT,
                         null);
         return new StoreStarter(
                 options,
                 new ServiceArguments(options, new ClusterPki(directory, Clock.systemUTC())));
     }
 
-    private void storeOfBefore() throws IOException {
+    private void createExistingStore() throws IOException {
         Files.createFile(Files.createDirectory(directory.resolve("state")).resolve("lock"));
     }
 
     @Test
-    void aNewStoreHasAllItsMembersFromTheBeginning() {
-        assertThat(start(3).grows()).isFalse();
+    void aNewStoreStartsWithAllItsMembers() {
+        assertThat(start(3).needsScaleUp()).isFalse();
         assertThat(new StoreMembersFile(directory).recorded()).isEqualTo(3);
     }
 
     @Test
-    void anEmptyDirectoryIsNoStore() throws IOException {
+    void anEmptyDirectoryIsNotAStore() throws IOException {
         Files.createDirectory(directory.resolve("state"));
-        assertThat(start(3).grows()).isFalse();
+        assertThat(start(3).needsScaleUp()).isFalse();
     }
 
-    /** Whichever members had made something of theirs. */
+    /** Regardless of which members had already written data. */
     @Test
-    void aFirstStartThatWasInterruptedGoesOnWithAllMembers() throws IOException {
-        start(3).grows();
-        storeOfBefore();
-        assertThat(start(3).grows()).isFalse();
+    void anInterruptedFirstStartResumesWithAllMembers() throws IOException {
+        start(3).needsScaleUp();
+        createExistingStore();
+        assertThat(start(3).needsScaleUp()).isFalse();
     }
 
     @Test
-    void aStoreThatSaysNothingHasOneMemberAndGrows() throws IOException {
-        storeOfBefore();
-        assertThat(start(1).grows()).isFalse();
-        assertThat(start(3).grows()).isTrue();
+    void aStoreWithoutAMemberCountHasOneMemberAndScalesUp() throws IOException {
+        createExistingStore();
+        assertThat(start(1).needsScaleUp()).isFalse();
+        assertThat(start(3).needsScaleUp()).isTrue();
     }
 
-    /** Until every member is there it has one: a growth that was interrupted goes on. */
+    /**
+     * The count stays one until every member has joined, so that an interrupted scale-up resumes.
+     */
     @Test
-    void aStoreThatGrowsHasOneMemberUntilItHasGrown() {
-        start(1).grows();
-        assertThat(start(3).grows()).isTrue();
-        assertThat(start(3).grows()).isTrue();
+    void theMemberCountStaysOneUntilTheScaleUpCompletes() {
+        start(1).needsScaleUp();
+        assertThat(start(3).needsScaleUp()).isTrue();
+        assertThat(start(3).needsScaleUp()).isTrue();
     }
 
-    /** Each knows where the others are from their log, not only from its settings. */
+    /** Members learn each other's addresses from the log, not only from their configuration. */
     @Test
-    void aStoreOfSeveralStartsAtItsPortsOnly() {
-        start(3).grows();
-        assertThatThrownBy(() -> start(3, 7443).grows())
+    void aMultiMemberStoreStartsOnlyOnItsOriginalPorts() {
+        start(3).needsScaleUp();
+        assertThatThrownBy(() -> start(3, 7443).needsScaleUp())
                 .isInstanceOf(StartupException.class)
-                .hasMessageContaining("at ports that follow from --port 6443: start it with that");
-        assertThat(start(3).grows()).isFalse();
+                .hasMessageContaining("on ports derived from --port 6443: start it with that");
+        assertThat(start(3).needsScaleUp()).isFalse();
     }
 
     @Test
-    void aStoreOfOneStartsAtAnyPortUntilItHasGrown() {
-        start(1).grows();
-        assertThat(start(1, 7443).grows()).isFalse();
-        assertThat(start(3, 8443).grows()).isTrue();
+    void aSingleMemberStoreStartsOnAnyPortUntilScaledUp() {
+        start(1).needsScaleUp();
+        assertThat(start(1, 7443).needsScaleUp()).isFalse();
+        assertThat(start(3, 8443).needsScaleUp()).isTrue();
     }
 
     @Test
-    void aStoreThatWasRestoredStartsAtAnyPortOnce() {
-        start(3).grows();
+    void aRestoredStoreStartsOnAnyPortOnce() {
+        start(3).needsScaleUp();
         new StoreMembersFile(directory).record(3);
-        assertThat(start(3, 7443).grows()).isFalse();
-        assertThatThrownBy(() -> start(3).grows()).isInstanceOf(StartupException.class);
+        assertThat(start(3, 7443).needsScaleUp()).isFalse();
+        assertThatThrownBy(() -> start(3).needsScaleUp()).isInstanceOf(StartupException.class);
     }
 
     @Test
-    void aStoreOfSeveralNeverStartsWithAnotherNumber() {
-        start(3).grows();
-        assertThatThrownBy(() -> start(1).grows())
+    void aMultiMemberStoreRejectsAnotherMemberCount() {
+        start(3).needsScaleUp();
+        assertThatThrownBy(() -> start(1).needsScaleUp())
                 .isInstanceOf(StartupException.class)
                 .hasMessageEndingWith("has 3 members: start it with --state-members 3");
-        assertThatThrownBy(() -> start(5).grows()).isInstanceOf(StartupException.class);
+        assertThatThrownBy(() -> start(5).needsScaleUp()).isInstanceOf(StartupException.class);
     }
 }

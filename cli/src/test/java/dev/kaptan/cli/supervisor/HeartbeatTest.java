@@ -52,7 +52,7 @@ class HeartbeatTest {
     @Test
     void stopsWhileTheProbeFails() throws Exception {
         try (var heartbeat = start()) {
-            try (var probe = heartbeat.require(() -> false)) {
+            try (var probe = heartbeat.registerProbe(() -> false)) {
                 assertThat(beats()).isFalse();
             }
             assertThat(beats()).isTrue();

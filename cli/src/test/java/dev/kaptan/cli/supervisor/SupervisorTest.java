@@ -1,10 +1,10 @@
 package dev.kaptan.cli.supervisor;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,7 +38,7 @@ class SupervisorTest {
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final List<Boolean> starts = new CopyOnWriteArrayList<>();
 
-    /** Each start runs the next script, in the folder {@code run}. */
+    /** Each start runs the next script, in the directory {@code run}. */
     private Supervisor supervisor(String... scripts) throws IOException {
         var run = Files.createDirectories(directory.resolve("run")).toFile();
         return new Supervisor(
@@ -61,11 +61,12 @@ class SupervisorTest {
         assertThat(starts).containsExactly(false, true, true, true);
         assertThat(log.getFirst()).endsWith("killed by signal 9");
         assertThat(RestartHistory.read(directory).count()).isEqualTo(3);
-        assertThat(RestartHistory.read(directory).lastReason()).contains("out of memory", "--memory");
+        assertThat(RestartHistory.read(directory).lastReason())
+                .contains("out of memory", "--memory");
     }
 
     @Test
-    void aFirstStartThatFailsIsNotRepeated() throws Exception {
+    void aFailedFirstStartIsNotRetried() throws Exception {
         assertThat(supervisor("exit 1").run()).isOne();
 
         assertThat(RestartHistory.read(directory).count()).isZero();
@@ -87,7 +88,7 @@ class SupervisorTest {
     }
 
     @Test
-    void aStopReachesTheClusterAndStartsNoOtherWhateverItsExitCode() throws Exception {
+    void stopSignalsTheClusterAndPreventsRestartsForAnyExitCode() throws Exception {
         var supervisor =
                 supervisor("trap 'exit 1' TERM; touch ready; while :; do sleep 0.05; done");
         var result = new FutureTask<>(supervisor::run);
@@ -113,7 +114,7 @@ class SupervisorTest {
 
     @ParameterizedTest
     @CsvSource({"1024,0,512", "24576,0,6144", "262144,0,8192", "2048,400,1320"})
-    void theHeapLimitFollowsTheHostAndTheStore(long memoryMib, long storeMib, long heapMib) {
+    void theHeapLimitDependsOnTheHostAndTheStore(long memoryMib, long storeMib, long heapMib) {
         assertThat(HeapLimit.of(memoryMib << 20, storeMib << 20)).isEqualTo(heapMib << 20);
     }
 
@@ -122,7 +123,11 @@ class SupervisorTest {
         new ConfigFile(directory)
                 .write(
                         ClusterConfig.DEFAULTS.with(
-                                Map.of(ClusterSetting.MEMORY, "2Gi", ClusterSetting.LOGGING_FORMAT, "json")));
+                                Map.of(
+                                        ClusterSetting.MEMORY,
+                                        "2Gi",
+                                        ClusterSetting.LOGGING_FORMAT,
+                                        "json")));
         var main =
                 new SupervisorMain(
                         directory, "run", List.of("--memory", "1g"), List.of("java", "Main"));

@@ -12,14 +12,14 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** What an aggregated ClusterRole adds up to. Pure. */
+/** Computes the rules of an aggregated ClusterRole. Has no side effects. */
 final class AggregatedRules {
     private AggregatedRules() {}
 
     /**
-     * The rules to write, or null where the role has them or aggregates nothing.
+     * Returns the rules to write, or null if the role already has them or is not aggregated.
      *
-     * @param all every ClusterRole, the aggregated one included
+     * @param all every ClusterRole, including the aggregated one
      */
     static @Nullable List<PolicyRule> of(ClusterRole role, Collection<ClusterRole> all) {
         if (role.getAggregationRule() == null) {
@@ -34,10 +34,11 @@ final class AggregatedRules {
         var rules = new LinkedHashSet<PolicyRule>();
         for (var selector : role.getAggregationRule().getClusterRoleSelectors()) {
             others.stream()
-                    .filter(other -> LabelSelectors.matches(selector, other.getMetadata().getLabels()))
+                    .filter(other ->
+                            LabelSelectors.matches(selector, other.getMetadata().getLabels()))
                     .forEach(other -> rules.addAll(other.getRules()));
         }
-        var wanted = List.copyOf(rules);
-        return wanted.equals(role.getRules()) ? null : wanted;
+        var desired = List.copyOf(rules);
+        return desired.equals(role.getRules()) ? null : desired;
     }
 }

@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 
 import java.util.Map;
 
-/** The loop over aggregated ClusterRoles; a change of any role may concern each of them. */
+/** Reconciles aggregated ClusterRoles. A change to any ClusterRole enqueues all of them. */
 public final class ClusterRoleAggregationController implements ControlLoop {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
@@ -25,9 +25,9 @@ public final class ClusterRoleAggregationController implements ControlLoop {
     public ClusterRoleAggregationController(ControllerContext shared) {
         var context = shared.of("clusterrole-aggregation-controller");
         this.context = context;
-        controller = context.controllers().controller("cluster_role_aggregation", 1, this::write);
+        controller = context.controllers().controller("cluster_role_aggregation", 1, this::sync);
         roles = context.informers().of(ClusterRole.class);
-        roles.handle(InformerEventHandler.onAny(changed -> wake()));
+        roles.handle(InformerEventHandler.onAny(changed -> enqueueAll()));
     }
 
     @Override
@@ -40,13 +40,13 @@ public final class ClusterRoleAggregationController implements ControlLoop {
         controller.close();
     }
 
-    private void wake() {
+    private void enqueueAll() {
         roles.store().list().stream()
                 .filter(role -> role.getAggregationRule() != null)
                 .forEach(role -> controller.queue().add(role.getMetadata().getName()));
     }
 
-    private ReconcileResult write(String name) {
+    private ReconcileResult sync(String name) {
         var role = roles.store().get(null, name);
         var rules = role == null ? null : AggregatedRules.of(role, roles.store().list());
         if (role != null && rules != null) {

@@ -1,4 +1,6 @@
-/** Writes the rules of aggregated ClusterRoles back into them; it never decides who may do what. */
+/**
+ * Computes and writes the rules of aggregated ClusterRoles. It makes no authorization decisions.
+ */
 @NullMarked
 package dev.kaptan.controller.aggregation;
 

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The loop over volumes of CSI drivers. */
+/** Reconciles the VolumeAttachments of CSI volumes. */
 public final class AttachDetachController implements ControlLoop {
     private static final int WORKERS = 5;
 
@@ -30,8 +30,8 @@ public final class AttachDetachController implements ControlLoop {
     private final AttachmentExecutor executor;
     private final Controller<String> controller;
 
-    /** Since when nobody has needed an attachment, by its name. */
-    private final Map<String, Instant> idle = new ConcurrentHashMap<>();
+    /** The time since which each attachment has been unneeded, by name. */
+    private final Map<String, Instant> unneededSince = new ConcurrentHashMap<>();
 
     public AttachDetachController(ControllerContext shared) {
         var context = shared.of("attachdetach-controller");
@@ -39,17 +39,23 @@ public final class AttachDetachController implements ControlLoop {
         view = new AttachmentLister(context.informers());
         executor = new AttachmentExecutor(context.client(), context.events());
         controller = context.controllers().controller("attachdetach", WORKERS, this::reconcile);
-        follow(context.informers());
+        addEventHandlers(context.informers());
     }
 
-    private void follow(SharedInformers informers) {
+    private void addEventHandlers(SharedInformers informers) {
         informers
                 .of(Pod.class)
-                .handle(InformerEventHandler.onAny(pod -> view.volumesOf(pod).forEach(this::enqueue)));
-        informers.of(PersistentVolume.class).handle(InformerEventHandler.onAny(this::volumeChanged));
+                .handle(
+                        InformerEventHandler.onAny(
+                                pod -> view.volumesOf(pod).forEach(this::enqueue)));
+        informers
+                .of(PersistentVolume.class)
+                .handle(InformerEventHandler.onAny(this::volumeChanged));
         informers
                 .of(PersistentVolumeClaim.class)
-                .handle(InformerEventHandler.onAny(claim -> enqueue(claim.getSpec().getVolumeName())));
+                .handle(
+                        InformerEventHandler.onAny(
+                                claim -> enqueue(claim.getSpec().getVolumeName())));
         informers.of(VolumeAttachment.class).handle(new AttachmentHandler());
         informers.of(CSIDriver.class).handle(InformerEventHandler.onAny(this::driverChanged));
         informers.of(Node.class).handle(new NodeHandler());
@@ -61,7 +67,7 @@ public final class AttachDetachController implements ControlLoop {
         }
     }
 
-    @SuppressWarnings("NullAway") // the client's model is not annotated: absent strings are null
+    @SuppressWarnings("NullAway") // the fabric8 model is not annotated: absent strings are null
     private void enqueue(String volume) {
         if (volume != null && !volume.isEmpty()) {
             controller.queue().add(volume);
@@ -95,22 +101,24 @@ public final class AttachDetachController implements ControlLoop {
         }
         found.attachments().stream()
                 .map(each -> each.getMetadata().getName())
-                .filter(each -> !found.idle().containsKey(each))
-                .forEach(idle::remove);
+                .filter(each -> !found.unneededFor().containsKey(each))
+                .forEach(unneededSince::remove);
         var plan = AttachmentPlanner.plan(found);
         boolean waits = false;
         for (var step : plan.steps()) {
-            waits |= !executor.carryOut(found.volume(), step);
+            waits |= !executor.execute(found.volume(), step);
         }
         if (waits) {
             return ReconcileResult.retry();
         }
-        return plan.again() == null ? ReconcileResult.done() : ReconcileResult.again(plan.again());
+        return plan.requeueAfter() == null
+                ? ReconcileResult.done()
+                : ReconcileResult.requeueAfter(plan.requeueAfter());
     }
 
     private Duration idleFor(String attachment) {
         var now = context.clock().instant();
-        return Duration.between(idle.computeIfAbsent(attachment, absent -> now), now);
+        return Duration.between(unneededSince.computeIfAbsent(attachment, absent -> now), now);
     }
 
     private final class AttachmentHandler implements InformerEventHandler<VolumeAttachment> {
@@ -126,12 +134,12 @@ public final class AttachDetachController implements ControlLoop {
 
         @Override
         public void deleted(VolumeAttachment last) {
-            idle.remove(last.getMetadata().getName());
+            unneededSince.remove(last.getMetadata().getName());
             added(last);
         }
     }
 
-    /** Most changes of Nodes have nothing to do with volumes. */
+    /** Ignores Node changes that do not affect volumes. */
     private final class NodeHandler implements InformerEventHandler<Node> {
         @Override
         public void added(Node node) {
@@ -141,12 +149,12 @@ public final class AttachDetachController implements ControlLoop {
 
         @Override
         public void updated(Node before, Node after) {
-            if (!facts(before).equals(facts(after))) {
+            if (!relevantFields(before).equals(relevantFields(after))) {
                 added(after);
             }
         }
 
-        private List<Object> facts(Node node) {
+        private List<Object> relevantFields(Node node) {
             var annotations = node.getMetadata().getAnnotations();
             return List.of(
                     VolumeAttachState.status(node).getVolumesInUse(),

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Carries out the steps of a volume's plan.
+ * Executes the steps of a volume's plan.
  *
- * <p>Node and controller never look at the same moment: a node writes that it uses a volume before
- * it reads whether that is attached, and this one writes that it is not before it reads whether the
- * node uses it. One of both always sees the other.
+ * <p>The write order prevents a race with the node: a node marks a volume in use before it checks
+ * that the volume is attached, and the controller marks it detached before it checks whether the
+ * node uses it. At least one always sees the other's write.
  */
 final class AttachmentExecutor {
     private final KubernetesClient client;
@@ -35,11 +35,11 @@ final class AttachmentExecutor {
         this.events = events;
     }
 
-    /** Returns false where the step has to wait. */
-    boolean carryOut(PersistentVolume volume, AttachmentStep step) throws InterruptedException {
+    /** Returns false if the step must be retried later. */
+    boolean execute(PersistentVolume volume, AttachmentStep step) throws InterruptedException {
         switch (step) {
             case AttachmentStep.Attach(var node) -> attach(volume, node);
-            case AttachmentStep.MarkAttached announce -> announce(volume, announce);
+            case AttachmentStep.MarkAttached announce -> markAttached(volume, announce);
             case AttachmentStep.Detach detach -> {
                 return detach(volume, detach);
             }
@@ -67,16 +67,17 @@ final class AttachmentExecutor {
                         .endSpec()
                         .build();
         try {
-            var made = client.resource(attachment).create();
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) { // there already
-                throw refused;
+            var created = client.resource(attachment).create();
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT) { // already exists
+                throw rejected;
             }
         }
     }
 
-    private void announce(PersistentVolume volume, AttachmentStep.MarkAttached step) throws InterruptedException {
-        if (announced(step.node(), VolumeAttachState.nameOf(volume), true) != null) {
+    private void markAttached(PersistentVolume volume, AttachmentStep.MarkAttached step)
+            throws InterruptedException {
+        if (updateVolumesAttached(step.node(), VolumeAttachState.nameOf(volume), true) != null) {
             var message =
                     "AttachVolume.Attach succeeded for volume \"%s\" "
                             .formatted(volume.getMetadata().getName());
@@ -84,14 +85,15 @@ final class AttachmentExecutor {
         }
     }
 
-    private boolean detach(PersistentVolume volume, AttachmentStep.Detach step) throws InterruptedException {
+    private boolean detach(PersistentVolume volume, AttachmentStep.Detach step)
+            throws InterruptedException {
         var name = VolumeAttachState.nameOf(volume);
         var spec = step.attachment().getSpec();
-        var node = announced(spec.getNodeName(), name, false);
+        var node = updateVolumesAttached(spec.getNodeName(), name, false);
         if (!step.forced()
                 && node != null
                 && VolumeAttachState.status(node).getVolumesInUse().contains(name)) {
-            var back = announced(spec.getNodeName(), name, true);
+            var back = updateVolumesAttached(spec.getNodeName(), name, true);
             return false;
         }
         var deleted =
@@ -104,12 +106,12 @@ final class AttachmentExecutor {
     }
 
     /**
-     * Says in the status of a Node whether a volume is attached to it. Returns the Node as it is
-     * after that, or null if it is gone.
+     * Updates {@code volumesAttached} in a Node's status. Returns the updated Node, or null if it
+     * was deleted.
      *
-     * @throws KubernetesClientException also where somebody else wrote meanwhile
+     * @throws KubernetesClientException on failure, including a conflict
      */
-    private @Nullable Node announced(String node, String volume, boolean attached)
+    private @Nullable Node updateVolumesAttached(String node, String volume, boolean attached)
             throws InterruptedException {
         var now = client.nodes().withName(node).get();
         if (now == null) {

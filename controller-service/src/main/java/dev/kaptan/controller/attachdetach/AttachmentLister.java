@@ -27,7 +27,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Volumes with all that their attachment depends on, found by indexes. */
+/**
+ * Looks up volumes, and the objects that their attachment depends on, in indexed informer caches.
+ */
 final class AttachmentLister {
     private static final String OF_VOLUME = "volume";
     private static final String ON_NODE = "node";
@@ -40,7 +42,12 @@ final class AttachmentLister {
     private final Store<VolumeAttachment> attachments;
 
     AttachmentLister(SharedInformers informers) {
-        pods = informers.of(Pod.class).index(PodVolumeClaims.index()).index(CacheIndex.podsByNode()).store();
+        pods =
+                informers
+                        .of(Pod.class)
+                        .index(PodVolumeClaims.index())
+                        .index(CacheIndex.podsByNode())
+                        .store();
         nodes = informers.of(Node.class).store();
         volumes = informers.of(PersistentVolume.class).store();
         claims = informers.of(PersistentVolumeClaim.class).store();
@@ -49,17 +56,19 @@ final class AttachmentLister {
                 informers
                         .of(VolumeAttachment.class)
                         .index(new CacheIndex<>(OF_VOLUME, each -> List.of(volumeOf(each))))
-                        .index(new CacheIndex<>(ON_NODE, each -> List.of(each.getSpec().getNodeName())))
+                        .index(
+                                new CacheIndex<>(
+                                        ON_NODE, each -> List.of(each.getSpec().getNodeName())))
                         .store();
     }
 
-    /** "" for an attachment that names no PersistentVolume. */
+    /** Returns an empty string if the attachment does not reference a PersistentVolume. */
     static String volumeOf(VolumeAttachment attachment) {
         var name = attachment.getSpec().getSource().getPersistentVolumeName();
         return Objects.requireNonNullElse(name, "");
     }
 
-    /** The names of the volumes that a Pod's claims are bound to. */
+    /** Returns the names of the volumes that a Pod's claims are bound to. */
     List<String> volumesOf(Pod pod) {
         return PodVolumeClaims.of(pod).stream()
                 .map(name -> claims.get(pod.getMetadata().getNamespace(), name))
@@ -69,11 +78,12 @@ final class AttachmentLister {
                 .toList();
     }
 
-    /** The names of the volumes that a node has, or that its Pods need. */
+    /** Returns the names of the volumes that are attached to a node or needed by its Pods. */
     Stream<String> volumesOn(String node) {
         return Stream.concat(
-                attachments.by(ON_NODE, node).stream().map(AttachmentLister::volumeOf),
-                pods.by(CacheIndex.NODE, node).stream().flatMap(pod -> volumesOf(pod).stream()));
+                attachments.byIndex(ON_NODE, node).stream().map(AttachmentLister::volumeOf),
+                pods.byIndex(CacheIndex.NODE, node).stream()
+                        .flatMap(pod -> volumesOf(pod).stream()));
     }
 
     Collection<PersistentVolume> volumes() {
@@ -81,9 +91,9 @@ final class AttachmentLister {
     }
 
     /**
-     * Null for a volume that is gone or of no CSI driver.
+     * Returns null if the volume was deleted or is not a CSI volume.
      *
-     * @param idle tells for how long nobody has needed an attachment
+     * @param idle returns how long an attachment has been unneeded
      */
     @Nullable VolumeAttachState of(String name, Function<String, Duration> idle) {
         var volume = volumes.get(null, name);
@@ -91,7 +101,7 @@ final class AttachmentLister {
             return null;
         }
         var users = users(volume);
-        var own = attachments.by(OF_VOLUME, name);
+        var own = attachments.byIndex(OF_VOLUME, name);
         var found = new HashMap<String, Node>();
         Stream.concat(
                         users.keySet().stream(),
@@ -104,10 +114,10 @@ final class AttachmentLister {
                 .filter(each -> !users.containsKey(each.getSpec().getNodeName()))
                 .map(each -> each.getMetadata().getName())
                 .forEach(each -> unneeded.put(each, idle.apply(each)));
-        return new VolumeAttachState(volume, attaches(volume), own, users, found, unneeded);
+        return new VolumeAttachState(volume, isAttachRequired(volume), own, users, found, unneeded);
     }
 
-    private boolean attaches(PersistentVolume volume) {
+    private boolean isAttachRequired(PersistentVolume volume) {
         var driver = drivers.get(null, volume.getSpec().getCsi().getDriver());
         return driver == null || !Boolean.FALSE.equals(driver.getSpec().getAttachRequired());
     }
@@ -123,9 +133,9 @@ final class AttachmentLister {
         if (claim == null || !claim.getMetadata().getUid().equals(holder.getUid())) {
             return users;
         }
-        for (var pod : pods.by(PodVolumeClaims.INDEX, key.toString())) {
+        for (var pod : pods.byIndex(PodVolumeClaims.INDEX, key.toString())) {
             var node = pod.getSpec().getNodeName();
-            if (node != null && !node.isEmpty() && !hasEnded(pod)) {
+            if (node != null && !node.isEmpty() && !isPodTerminated(pod)) {
                 users.merge(
                         node,
                         List.of(pod),
@@ -136,9 +146,9 @@ final class AttachmentLister {
     }
 
     /** Upstream's {@code IsPodTerminated}. */
-    private static boolean hasEnded(Pod pod) {
-        return PodState.finished(pod)
-                || OwnerReferences.terminating(pod)
+    private static boolean isPodTerminated(Pod pod) {
+        return PodState.isFinished(pod)
+                || OwnerReferences.isTerminating(pod)
                         && (pod.getStatus() == null
                                 || pod.getStatus().getContainerStatuses().stream()
                                         .noneMatch(AttachmentLister::isRunning));

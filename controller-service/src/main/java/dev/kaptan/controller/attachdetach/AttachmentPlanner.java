@@ -16,49 +16,54 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Brings a volume to the nodes of its Pods, by the rules and with the words of upstream's
- * attachdetach controller. Pure.
+ * Plans attaching a volume to the nodes of its Pods, with the rules and messages of upstream's
+ * attach/detach controller. Has no side effects.
  */
 final class AttachmentPlanner {
 
-    /** After which a volume is taken from a node that is not ready and still claims to use it. */
-    static final Duration PATIENCE = Duration.ofMinutes(6);
+    /**
+     * The time after which a volume is force-detached from a NotReady node that still reports it in
+     * use.
+     */
+    static final Duration FORCE_DETACH_TIMEOUT = Duration.ofMinutes(6);
 
     private final VolumeAttachState view;
     private final List<AttachmentStep> steps = new ArrayList<>();
-    private final Set<String> holders = new HashSet<>();
-    private @Nullable Duration again;
+    private final Set<String> attachedNodes = new HashSet<>();
+    private @Nullable Duration requeueAfter;
 
     /**
-     * @param again when to plan anew, though nothing may have changed; null for never
+     * The steps for one volume.
+     *
+     * @param requeueAfter the delay before the next sync even if nothing changes; null for none
      */
-    record Plan(List<AttachmentStep> steps, @Nullable Duration again) {}
+    record Plan(List<AttachmentStep> steps, @Nullable Duration requeueAfter) {}
 
     private AttachmentPlanner(VolumeAttachState view) {
         this.view = view;
-        view.attachments().forEach(each -> holders.add(each.getSpec().getNodeName()));
+        view.attachments().forEach(each -> attachedNodes.add(each.getSpec().getNodeName()));
     }
 
     static Plan plan(VolumeAttachState view) {
         var planner = new AttachmentPlanner(view);
-        view.attachments().forEach(planner::look);
+        view.attachments().forEach(planner::planExisting);
         view.users().keySet().forEach(planner::attach);
-        return new Plan(List.copyOf(planner.steps), planner.again);
+        return new Plan(List.copyOf(planner.steps), planner.requeueAfter);
     }
 
-    private void look(VolumeAttachment attachment) {
+    private void planExisting(VolumeAttachment attachment) {
         var node = attachment.getSpec().getNodeName();
-        if (OwnerReferences.terminating(attachment)) {
-            return; // its attacher is at work
+        if (OwnerReferences.isTerminating(attachment)) {
+            return; // the attacher is already detaching it
         }
-        if (!view.wantedOn(node)) {
+        if (!view.isNeededOn(node)) {
             detach(attachment, view.nodes().get(node));
         } else if (VolumeAttachState.isAttached(attachment)) {
-            if (!view.isAnnouncedTo(node)) {
+            if (!view.isReportedAttachedTo(node)) {
                 steps.add(new AttachmentStep.MarkAttached(node, usersOn(node)));
             }
         } else if (VolumeAttachState.error(attachment) != null) {
-            tell(
+            warnPods(
                     node,
                     "AttachVolume.Attach failed for volume \"%s\" : %s"
                             .formatted(volumeName(), VolumeAttachState.error(attachment)));
@@ -72,11 +77,11 @@ final class AttachmentPlanner {
             steps.add(new AttachmentStep.Detach(attachment, true));
         } else if (!Readiness.isNodeReady(node)) {
             var name = attachment.getMetadata().getName();
-            var idle = view.idle().getOrDefault(name, Duration.ZERO);
-            if (idle.compareTo(PATIENCE) >= 0) {
+            var idle = view.unneededFor().getOrDefault(name, Duration.ZERO);
+            if (idle.compareTo(FORCE_DETACH_TIMEOUT) >= 0) {
                 steps.add(new AttachmentStep.Detach(attachment, true));
             } else {
-                again = PATIENCE.minus(idle);
+                requeueAfter = FORCE_DETACH_TIMEOUT.minus(idle);
             }
         }
     }
@@ -91,19 +96,24 @@ final class AttachmentPlanner {
     }
 
     private void attach(String node) {
-        if (!view.wantedOn(node) || holders.contains(node)) {
+        if (!view.isNeededOn(node) || attachedNodes.contains(node)) {
             return;
         }
-        if (view.isExclusive() && !holders.isEmpty()) {
-            tell(node, "Multi-Attach error for volume \"" + volumeName() + "\" " + obstacle(node));
+        if (view.isExclusive() && !attachedNodes.isEmpty()) {
+            warnPods(
+                    node,
+                    "Multi-Attach error for volume \""
+                            + volumeName()
+                            + "\" "
+                            + multiAttachReason(node));
         } else {
-            holders.add(node);
+            attachedNodes.add(node);
             steps.add(new AttachmentStep.Attach(node));
         }
     }
 
-    /** The Pods that share a claim are of one namespace, so that their names are no secret. */
-    private String obstacle(String node) {
+    /** Pods that share a claim are in the same namespace, so the message may list their names. */
+    private String multiAttachReason(String node) {
         var others =
                 view.users().entrySet().stream()
                         .filter(each -> !each.getKey().equals(node))
@@ -117,7 +127,7 @@ final class AttachmentPlanner {
                 : "Volume is already used by pod(s) " + String.join(", ", others);
     }
 
-    private void tell(String node, String message) {
+    private void warnPods(String node, String message) {
         usersOn(node).forEach(pod -> steps.add(new AttachmentStep.WarnPod(pod, message)));
     }
 

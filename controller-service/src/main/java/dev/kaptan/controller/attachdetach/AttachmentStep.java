@@ -5,22 +5,23 @@ import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 
 import java.util.List;
 
-/** One thing that a plan asks for. */
+/** One action of an attachment plan. */
 sealed interface AttachmentStep {
 
-    /** Asks the driver's attacher to attach the volume. */
+    /** Creates a VolumeAttachment for the driver's attacher. */
     record Attach(String node) implements AttachmentStep {}
 
-    /** Tells the node that the volume is attached, and users of its Pods. */
+    /** Marks the volume attached in the Node's status, and records an Event on its Pods. */
     record MarkAttached(String node, List<Pod> users) implements AttachmentStep {}
 
     /**
-     * Asks the attacher to detach the volume.
+     * Requests that the attacher detach the volume.
      *
-     * @param forced whether the node is not asked, as it is out of service or silent
+     * @param forced whether to ignore that the node reports it in use, because the node is out of
+     *     service or not ready
      */
     record Detach(VolumeAttachment attachment, boolean forced) implements AttachmentStep {}
 
-    /** Says on a Pod why it has to wait. */
+    /** Records a warning Event on a Pod that explains why it is waiting. */
     record WarnPod(Pod pod, String message) implements AttachmentStep {}
 }

@@ -18,30 +18,30 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the plan of a volume depends on.
+ * The state from which a volume's attachments are planned.
  *
- * @param volume of a CSI driver
- * @param attaches whether the driver attaches its volumes at all
- * @param users the Pods that need the volume, by the nodes that they are bound to
- * @param nodes those of users and attachments, by name; without those that are gone
- * @param idle for how long nobody has needed an attachment, by its name; absent while somebody does
+ * @param volume a CSI volume
+ * @param attachRequired whether the driver requires attachment
+ * @param users the Pods that need the volume, by node name
+ * @param nodes the existing Nodes of those Pods and of the attachments, by name
+ * @param unneededFor how long each attachment has been unneeded, by name; absent while it is needed
  */
 record VolumeAttachState(
         PersistentVolume volume,
-        boolean attaches,
+        boolean attachRequired,
         List<VolumeAttachment> attachments,
         SortedMap<String, List<Pod>> users,
         Map<String, Node> nodes,
-        Map<String, Duration> idle) {
+        Map<String, Duration> unneededFor) {
 
     VolumeAttachState {
         attachments = List.copyOf(attachments);
         users = new TreeMap<>(users);
         nodes = Map.copyOf(nodes);
-        idle = Map.copyOf(idle);
+        unneededFor = Map.copyOf(unneededFor);
     }
 
-    /** As the status of a Node names it. */
+    /** Returns the volume's unique name, as used in a Node's status. */
     String name() {
         return nameOf(volume);
     }
@@ -51,26 +51,26 @@ record VolumeAttachState(
         return CsiVolumeNames.inStatus(source.getDriver(), source.getVolumeHandle());
     }
 
-    /** Whether Pods of that node need the volume attached. */
-    boolean wantedOn(String node) {
+    /** Returns whether Pods on that node need the volume attached. */
+    boolean isNeededOn(String node) {
         var found = nodes.get(node);
-        return attaches && users.containsKey(node) && found != null && isManaged(found);
+        return attachRequired && users.containsKey(node) && found != null && isManaged(found);
     }
 
-    /** Some agents attach volumes themselves, or have none that could be attached. */
+    /** Some node agents attach volumes themselves, or support no attachable volumes. */
     private static boolean isManaged(Node node) {
         Map<String, String> annotations = node.getMetadata().getAnnotations();
         return annotations != null && "true".equals(annotations.get(CsiVolumeNames.MANAGED));
     }
 
-    boolean isAnnouncedTo(String node) {
+    boolean isReportedAttachedTo(String node) {
         var found = nodes.get(node);
         return found != null
                 && status(found).getVolumesAttached().stream()
                         .anyMatch(each -> each.getName().equals(name()));
     }
 
-    /** Nodes that somebody made by hand may have none. */
+    /** A manually created Node may have no status. */
     static NodeStatus status(Node node) {
         return node.getStatus() == null ? new NodeStatus() : node.getStatus();
     }
@@ -79,7 +79,7 @@ record VolumeAttachState(
         return node.getSpec() == null ? List.of() : node.getSpec().getTaints();
     }
 
-    /** Whether only one node at a time may have it. */
+    /** Returns whether the volume may be attached to only one node at a time. */
     boolean isExclusive() {
         var modes = volume.getSpec().getAccessModes();
         return !modes.isEmpty()

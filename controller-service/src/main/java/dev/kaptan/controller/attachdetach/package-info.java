@@ -1,6 +1,6 @@
 /**
- * Attaches volumes of CSI drivers to the nodes of their Pods, and detaches them when no node uses
- * them any more. Asks by VolumeAttachments; each driver's external-attacher does the work.
+ * Attaches CSI volumes to the nodes of their Pods, and detaches them when they are no longer used.
+ * It only manages VolumeAttachments; each driver's external-attacher performs the operation.
  */
 @NullMarked
 package dev.kaptan.controller.attachdetach;

@@ -11,34 +11,35 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** Finds autoscalers that would undo each other's changes, or measure each other's Pods. */
+/** Finds autoscalers that scale the same workload or select the same Pods. */
 final class AmbiguousSelectors {
     private final Store<HorizontalPodAutoscaler> autoscalers;
 
-    /** The selector that each autoscaler found at its last look, by its uid. */
+    /** The selector that each autoscaler saw in its last sync, by UID. */
     private final Map<String, ScaleSelector> selectors = new ConcurrentHashMap<>();
 
     AmbiguousSelectors(Store<HorizontalPodAutoscaler> autoscalers) {
         this.autoscalers = autoscalers;
     }
 
-    void remember(HorizontalPodAutoscaler autoscaler, ScaleSelector selector) {
+    void put(HorizontalPodAutoscaler autoscaler, ScaleSelector selector) {
         selectors.put(autoscaler.getMetadata().getUid(), selector);
     }
 
-    void forget(HorizontalPodAutoscaler autoscaler) {
+    void remove(HorizontalPodAutoscaler autoscaler) {
         selectors.remove(autoscaler.getMetadata().getUid());
     }
 
-    /** The names of all autoscalers of the same workload, this one among them. */
-    List<String> ofWorkload(HorizontalPodAutoscaler autoscaler) {
+    /** Returns the names of all autoscalers with the same target, including this one. */
+    List<String> sharingTarget(HorizontalPodAutoscaler autoscaler) {
         var target = autoscaler.getSpec().getScaleTargetRef();
-        return beside(autoscaler, each -> each.getSpec().getScaleTargetRef().equals(target));
+        return matchingInNamespace(
+                autoscaler, each -> each.getSpec().getScaleTargetRef().equals(target));
     }
 
-    /** The names of all autoscalers that select one of this one's Pods, this one among them. */
-    List<String> ofPods(HorizontalPodAutoscaler autoscaler, List<Pod> pods) {
-        return beside(
+    /** Returns the names of all autoscalers that select any of these Pods, including this one. */
+    List<String> sharingPods(HorizontalPodAutoscaler autoscaler, List<Pod> pods) {
+        return matchingInNamespace(
                 autoscaler,
                 each -> {
                     var selector = selectors.get(each.getMetadata().getUid());
@@ -46,10 +47,10 @@ final class AmbiguousSelectors {
                 });
     }
 
-    private List<String> beside(
-            HorizontalPodAutoscaler autoscaler, Predicate<HorizontalPodAutoscaler> rival) {
+    private List<String> matchingInNamespace(
+            HorizontalPodAutoscaler autoscaler, Predicate<HorizontalPodAutoscaler> filter) {
         return autoscalers.inNamespace(autoscaler.getMetadata().getNamespace()).stream()
-                .filter(rival)
+                .filter(filter)
                 .map(each -> ObjectKey.of(each).toString())
                 .sorted()
                 .toList();

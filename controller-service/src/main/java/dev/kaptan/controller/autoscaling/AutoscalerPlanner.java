@@ -17,26 +17,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides the size of a workload as upstream's {@code reconcileAutoscaler}. Only the source of
- * metrics, an argument, does I/O.
+ * Computes a workload's desired replicas, like upstream's {@code reconcileAutoscaler}. Only the
+ * metric source, which is an argument, does I/O.
  */
 final class AutoscalerPlanner {
     private static final String ABLE = "AbleToScale";
     private static final String ACTIVE = "ScalingActive";
-    private static final int USUAL_PERCENT = 80;
+    private static final int DEFAULT_CPU_UTILIZATION = 80;
 
     private final HorizontalPodAutoscalerSpec spec;
     private final ScaleTarget target;
     private final SyncTime now;
 
-    /** By type, in upstream's order: that of their first mention. */
+    /** By type, in upstream's order, which is the order in which they are first set. */
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
     private final List<WarningEvent> warnings = new ArrayList<>();
     private ScalingHistory history;
 
     private AutoscalerPlanner(
-            HorizontalPodAutoscalerSpec spec, ScaleTarget target, ScalingHistory history, SyncTime now) {
+            HorizontalPodAutoscalerSpec spec,
+            ScaleTarget target,
+            ScalingHistory history,
+            SyncTime now) {
         this.spec = spec;
         this.target = target;
         this.history = history;
@@ -44,7 +47,7 @@ final class AutoscalerPlanner {
     }
 
     /**
-     * @param history null at the first look
+     * @param history null on the first sync
      */
     static ScalingDecision plan(
             HorizontalPodAutoscalerSpec spec,
@@ -54,48 +57,53 @@ final class AutoscalerPlanner {
             @Nullable ScalingHistory history,
             SyncTime now) {
         var known =
-                history == null ? ScalingHistory.begin(target.replicas(), now.steady()) : history;
+                history == null
+                        ? ScalingHistory.initial(target.replicas(), now.monotonic())
+                        : history;
         return new AutoscalerPlanner(spec, target, known, now).plan(namespace, source);
     }
 
-    /** Whether a size is within the limits, where the metrics alone decide. */
+    /**
+     * Returns whether a replica count is between the minimum and maximum, where only the metrics
+     * decide.
+     */
     static boolean isWithinLimits(HorizontalPodAutoscalerSpec spec, int replicas) {
-        return least(spec) <= replicas && replicas <= spec.getMaxReplicas();
+        return minReplicas(spec) <= replicas && replicas <= spec.getMaxReplicas();
     }
 
-    private static int least(HorizontalPodAutoscalerSpec spec) {
+    private static int minReplicas(HorizontalPodAutoscalerSpec spec) {
         return spec.getMinReplicas() == null ? 1 : spec.getMinReplicas();
     }
 
     private ScalingDecision plan(String namespace, MetricsClient source) {
-        int least = least(spec);
-        int most = spec.getMaxReplicas();
-        set(
+        int min = minReplicas(spec);
+        int max = spec.getMaxReplicas();
+        setCondition(
                 ABLE,
                 true,
                 "SucceededGetScale",
                 "the HPA controller was able to get the target's current scale");
-        if (target.replicas() == 0 && least != 0) {
-            set(
+        if (target.replicas() == 0 && min != 0) {
+            setCondition(
                     ACTIVE,
                     false,
                     "ScalingDisabled",
                     "scaling is disabled since the replica count of the target is zero");
             return keep(List.of());
         }
-        if (target.replicas() > most) {
-            return resize(most, "Current number of replicas above Spec.MaxReplicas", List.of());
+        if (target.replicas() > max) {
+            return rescale(max, "Current number of replicas above Spec.MaxReplicas", List.of());
         }
-        if (target.replicas() < least) {
-            return resize(least, "Current number of replicas below Spec.MinReplicas", List.of());
+        if (target.replicas() < min) {
+            return rescale(min, "Current number of replicas below Spec.MinReplicas", List.of());
         }
         var calculator =
                 new ReplicaCalculator(target, ScalingTolerance.of(spec.getBehavior()), now.wall());
-        return measured(new MetricEvaluator(source, namespace, calculator), least, most);
+        return planFromMetrics(new MetricEvaluator(source, namespace, calculator), min, max);
     }
 
-    private ScalingDecision measured(MetricEvaluator reader, int least, int most) {
-        var metrics = spec.getMetrics().isEmpty() ? List.of(usual()) : spec.getMetrics();
+    private ScalingDecision planFromMetrics(MetricEvaluator reader, int min, int max) {
+        var metrics = spec.getMetrics().isEmpty() ? List.of(defaultMetric()) : spec.getMetrics();
         var statuses = new ArrayList<MetricStatus>();
         ReplicaProposal.@Nullable Replicas largest = null;
         ReplicaProposal.@Nullable Failed failure = null;
@@ -107,7 +115,7 @@ final class AutoscalerPlanner {
                     largest = larger(largest, size);
                 }
                 case ReplicaProposal.Failed failed -> {
-                    statuses.add(MetricEvaluator.none());
+                    statuses.add(MetricEvaluator.emptyStatus());
                     warnings.add(new WarningEvent(failed.reason(), failed.message()));
                     failure = failure == null ? failed : failure;
                     failures++;
@@ -115,38 +123,41 @@ final class AutoscalerPlanner {
             }
         }
         if (largest == null || failure != null && largest.replicas() < target.replicas()) {
-            return unknown(failure, failures, metrics.size());
+            return metricsFailed(failure, failures, metrics.size());
         }
-        set(
+        setCondition(
                 ACTIVE,
                 true,
                 "ValidMetricFound",
                 "the HPA was able to successfully calculate a replica count from "
                         + largest.name());
-        return paced(largest, new ScalingBehavior.ReplicaBounds(target.replicas(), least, most), statuses);
+        return applyBehavior(
+                largest, new ScalingBehavior.ReplicaBounds(target.replicas(), min, max), statuses);
     }
 
-    /** What upstream's API fills in: 80 % of the requested CPU. */
-    private static MetricSpec usual() {
+    /** The metric that upstream's API defaults to: 80% of the requested CPU. */
+    private static MetricSpec defaultMetric() {
         return new MetricSpecBuilder()
                 .withType("Resource")
                 .withNewResource()
                 .withName("cpu")
-                .withTarget(new MetricTarget(USUAL_PERCENT, null, "Utilization", null))
+                .withTarget(new MetricTarget(DEFAULT_CPU_UTILIZATION, null, "Utilization", null))
                 .endResource()
                 .build();
     }
 
-    private static ReplicaProposal.Replicas larger(ReplicaProposal.@Nullable Replicas known, ReplicaProposal.Replicas other) {
+    private static ReplicaProposal.Replicas larger(
+            ReplicaProposal.@Nullable Replicas known, ReplicaProposal.Replicas other) {
         return known == null || known.replicas() == 0 || other.replicas() > known.replicas()
                 ? other
                 : known;
     }
 
-    /** Some metrics are enough to scale up, only all of them to scale down. */
-    private ScalingDecision unknown(ReplicaProposal.@Nullable Failed first, int failures, int metrics) {
+    /** Some valid metrics are enough to scale up, but all must be valid to scale down. */
+    private ScalingDecision metricsFailed(
+            ReplicaProposal.@Nullable Failed first, int failures, int metrics) {
         if (first != null) {
-            set(
+            setCondition(
                     ACTIVE,
                     false,
                     first.reason(),
@@ -158,21 +169,27 @@ final class AutoscalerPlanner {
                                     .formatted(
                                             failures, metrics, first.context(), first.message())));
         }
-        return new ScalingDecision(target.replicas(), null, conditions(), null, warnings, history, true);
+        return new ScalingDecision(
+                target.replicas(), null, conditions(), null, warnings, history, true);
     }
 
-    private ScalingDecision paced(ReplicaProposal.Replicas size, ScalingBehavior.ReplicaBounds range, List<MetricStatus> statuses) {
-        var pace = ScalingRules.of(spec.getBehavior());
-        var stable = pace.stabilize(size.replicas(), range.current(), history, now.steady());
-        history = history.recommended(size.replicas(), now.steady());
-        var limited = pace.restrict(stable.replicas(), range, history, now.steady());
-        set(ABLE, true, stable.reason(), stable.message());
-        set("ScalingLimited", limited.applied(), limited.reason(), limited.message());
+    private ScalingDecision applyBehavior(
+            ReplicaProposal.Replicas size,
+            ScalingBehavior.ReplicaBounds range,
+            List<MetricStatus> statuses) {
+        var scalingBehavior = ScalingRules.of(spec.getBehavior());
+        var stable =
+                scalingBehavior.stabilize(
+                        size.replicas(), range.current(), history, now.monotonic());
+        history = history.recommended(size.replicas(), now.monotonic());
+        var limited = scalingBehavior.limit(stable.replicas(), range, history, now.monotonic());
+        setCondition(ABLE, true, stable.reason(), stable.message());
+        setCondition("ScalingLimited", limited.applied(), limited.reason(), limited.message());
         if (limited.replicas() == range.current()) {
             return new ScalingDecision(
                     range.current(), null, conditions(), statuses, warnings, history, false);
         }
-        return resize(
+        return rescale(
                 limited.replicas(),
                 size.replicas() > range.current()
                         ? size.name() + " above target"
@@ -180,16 +197,17 @@ final class AutoscalerPlanner {
                 statuses);
     }
 
-    private ScalingDecision resize(int replicas, String reason, List<MetricStatus> statuses) {
-        set(
+    private ScalingDecision rescale(int replicas, String reason, List<MetricStatus> statuses) {
+        setCondition(
                 ABLE,
                 true,
                 "SucceededRescale",
                 "the HPA controller was able to update the target scale to " + replicas);
         if (spec.getBehavior() != null) {
-            history = history.changed(replicas - target.replicas(), now.steady());
+            history = history.changed(replicas - target.replicas(), now.monotonic());
         }
-        return new ScalingDecision(replicas, reason, conditions(), statuses, warnings, history, false);
+        return new ScalingDecision(
+                replicas, reason, conditions(), statuses, warnings, history, false);
     }
 
     private ScalingDecision keep(List<MetricStatus> statuses) {
@@ -201,7 +219,7 @@ final class AutoscalerPlanner {
         return List.copyOf(conditions.values());
     }
 
-    private void set(String type, boolean holds, String reason, String message) {
-        conditions.put(type, new Condition(type, holds, reason, message));
+    private void setCondition(String type, boolean status, String reason, String message) {
+        conditions.put(type, new Condition(type, status, reason, message));
     }
 }

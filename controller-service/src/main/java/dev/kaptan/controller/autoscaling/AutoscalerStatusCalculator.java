@@ -12,16 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The status of an autoscaler after a look. Pure. */
+/** Computes the status of an autoscaler after a sync. Has no side effects. */
 final class AutoscalerStatusCalculator {
 
     private AutoscalerStatusCalculator() {}
 
     /**
-     * @param current the size that the look found
+     * @param current the replica count that the sync observed
      */
     static HorizontalPodAutoscalerStatus after(
-            HorizontalPodAutoscaler autoscaler, int current, ScalingDecision decision, Instant now) {
+            HorizontalPodAutoscaler autoscaler,
+            int current,
+            ScalingDecision decision,
+            Instant now) {
         var status = new HorizontalPodAutoscalerStatusBuilder(before(autoscaler));
         status.withObservedGeneration(autoscaler.getMetadata().getGeneration());
         status.withCurrentReplicas(current);
@@ -43,14 +46,16 @@ final class AutoscalerStatusCalculator {
         return status == null ? new HorizontalPodAutoscalerStatus() : status;
     }
 
-    /** Conditions that the look says nothing of stay. */
+    /** Keeps the conditions that this sync did not set. */
     static List<HorizontalPodAutoscalerCondition> conditions(
-            HorizontalPodAutoscaler autoscaler, List<ScalingDecision.Condition> wanted, Instant now) {
+            HorizontalPodAutoscaler autoscaler,
+            List<ScalingDecision.Condition> desired,
+            Instant now) {
         var conditions = new ArrayList<>(before(autoscaler).getConditions());
-        for (var each : wanted) {
+        for (var each : desired) {
             var next = new HorizontalPodAutoscalerCondition();
             next.setType(each.type());
-            next.setStatus(each.holds() ? "True" : "False");
+            next.setStatus(each.status() ? "True" : "False");
             next.setReason(each.reason());
             next.setMessage(each.message());
             next.setLastTransitionTime(ApiTimestamps.seconds(now));

@@ -22,11 +22,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
-/** Looks at each autoscaler every 15 s. Without autoscalers nothing is looked at. */
+/** Syncs each HorizontalPodAutoscaler every 15 s. Does no work if there are none. */
 public final class HorizontalPodAutoscalerController implements ControlLoop {
 
     /** Upstream's {@code --horizontal-pod-autoscaler-sync-period}. */
-    private static final Duration PERIOD = Duration.ofSeconds(15);
+    private static final Duration SYNC_PERIOD = Duration.ofSeconds(15);
 
     private static final int WORKERS = 5;
 
@@ -36,10 +36,10 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
     private final MetricsClient metrics;
     private final Store<HorizontalPodAutoscaler> autoscalers;
     private final Store<Pod> pods;
-    private final AmbiguousSelectors rivals;
+    private final AmbiguousSelectors overlaps;
     private final Controller<ObjectKey> controller;
 
-    /** By uid, so that a namesake begins anew. */
+    /** Keyed by UID, so that a recreated autoscaler starts with an empty history. */
     private final Map<String, ScalingHistory> histories = new ConcurrentHashMap<>();
 
     public HorizontalPodAutoscalerController(ControllerContext shared) {
@@ -47,8 +47,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
     }
 
     HorizontalPodAutoscalerController(
-            ControllerContext shared,
-            BiFunction<DynamicClient, RestMapper, MetricsClient> source) {
+            ControllerContext shared, BiFunction<DynamicClient, RestMapper, MetricsClient> source) {
         var context = shared.of("horizontal-pod-autoscaler");
         this.context = context;
         client = new DynamicClient(context.client());
@@ -60,7 +59,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                         .controller("horizontal_pod_autoscaler", WORKERS, this::reconcile);
         pods = context.informers().of(Pod.class).store();
         autoscalers = context.informers().of(HorizontalPodAutoscaler.class).store();
-        rivals = new AmbiguousSelectors(autoscalers);
+        overlaps = new AmbiguousSelectors(autoscalers);
         context.informers().of(HorizontalPodAutoscaler.class).handle(new SpecChangeHandler());
     }
 
@@ -84,8 +83,8 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
         try {
             scale = scales.get(namespace, autoscaler.getSpec().getScaleTargetRef());
         } catch (RuntimeException failure) {
-            rivals.forget(autoscaler);
-            return unscalable(
+            overlaps.remove(autoscaler);
+            return reportUnscalable(
                     autoscaler,
                     new ScalingDecision.Condition(
                             "AbleToScale",
@@ -97,7 +96,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
         }
         var text = scale.getStatus() == null ? null : scale.getStatus().getSelector();
         if (text == null || text.isEmpty()) {
-            return withoutSelector(
+            return reportInvalidSelector(
                     autoscaler,
                     "the HPA target's scale is missing a selector",
                     new ScalingDecision.WarningEvent("SelectorRequired", "selector is required"));
@@ -109,44 +108,48 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
             var why =
                     "couldn't convert selector into a corresponding internal selector object: "
                             + malformed.getMessage();
-            return withoutSelector(autoscaler, why, new ScalingDecision.WarningEvent("InvalidSelector", why));
+            return reportInvalidSelector(
+                    autoscaler, why, new ScalingDecision.WarningEvent("InvalidSelector", why));
         }
-        rivals.remember(autoscaler, selector);
+        overlaps.put(autoscaler, selector);
         var selected = pods.inNamespace(namespace).stream().filter(selector::selects).toList();
-        return unlessAmbiguous(autoscaler, scale, target(scale, text, selected));
+        return reconcileUnlessAmbiguous(autoscaler, scale, target(scale, text, selected));
     }
 
-    private ReconcileResult withoutSelector(
+    private ReconcileResult reportInvalidSelector(
             HorizontalPodAutoscaler autoscaler, String why, ScalingDecision.WarningEvent warning)
             throws InterruptedException {
-        rivals.forget(autoscaler);
-        return unscalable(
+        overlaps.remove(autoscaler);
+        return reportUnscalable(
                 autoscaler,
                 new ScalingDecision.Condition("ScalingActive", false, "InvalidSelector", why),
                 warning);
     }
 
-    /** Shared Pods spoil the metrics only: the limits of the size still hold, as upstream. */
-    private ReconcileResult unlessAmbiguous(HorizontalPodAutoscaler autoscaler, Scale scale, ScaleTarget target)
+    /**
+     * Shared Pods only invalidate the metrics; as upstream, the replica limits are still enforced.
+     */
+    private ReconcileResult reconcileUnlessAmbiguous(
+            HorizontalPodAutoscaler autoscaler, Scale scale, ScaleTarget target)
             throws InterruptedException {
-        var names = rivals.ofWorkload(autoscaler);
+        var names = overlaps.sharingTarget(autoscaler);
         if (names.size() < 2
                 && AutoscalerPlanner.isWithinLimits(autoscaler.getSpec(), target.replicas())) {
-            names = rivals.ofPods(autoscaler, target.pods());
+            names = overlaps.sharingPods(autoscaler, target.pods());
         }
         if (names.size() < 2) {
-            return look(autoscaler, scale, target);
+            return reconcileAutoscaler(autoscaler, scale, target);
         }
         var why =
                 "pods by selector %s are controlled by multiple HPAs: %s"
                         .formatted(target.selector(), names);
-        return unscalable(
+        return reportUnscalable(
                 autoscaler,
                 new ScalingDecision.Condition("ScalingActive", false, "AmbiguousSelector", why),
                 new ScalingDecision.WarningEvent("AmbiguousSelector", why));
     }
 
-    private ReconcileResult unscalable(
+    private ReconcileResult reportUnscalable(
             HorizontalPodAutoscaler autoscaler,
             ScalingDecision.Condition condition,
             ScalingDecision.WarningEvent warning)
@@ -160,10 +163,11 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                 AutoscalerStatusCalculator.conditions(
                         autoscaler, List.of(condition), context.clock().instant()));
         write(autoscaler, status);
-        return ReconcileResult.again(PERIOD);
+        return ReconcileResult.requeueAfter(SYNC_PERIOD);
     }
 
-    private ReconcileResult look(HorizontalPodAutoscaler autoscaler, Scale scale, ScaleTarget target)
+    private ReconcileResult reconcileAutoscaler(
+            HorizontalPodAutoscaler autoscaler, Scale scale, ScaleTarget target)
             throws InterruptedException {
         var uid = autoscaler.getMetadata().getUid();
         var now = context.clock().instant();
@@ -174,16 +178,18 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                         target,
                         metrics,
                         histories.get(uid),
-                        new SyncTime(now, context.controllers().steadyClock().instant()));
+                        new SyncTime(now, context.controllers().monotonicClock().instant()));
         decision.failures()
                 .forEach(each ->
                         context.events().warning(autoscaler, each.reason(), each.message()));
         if (decision.reason() != null) {
-            resize(autoscaler, scale, decision);
+            rescale(autoscaler, scale, decision);
         }
         histories.put(uid, decision.history());
-        write(autoscaler, AutoscalerStatusCalculator.after(autoscaler, target.replicas(), decision, now));
-        return ReconcileResult.again(PERIOD);
+        write(
+                autoscaler,
+                AutoscalerStatusCalculator.after(autoscaler, target.replicas(), decision, now));
+        return ReconcileResult.requeueAfter(SYNC_PERIOD);
     }
 
     private static ScaleTarget target(Scale scale, String selector, List<Pod> selected) {
@@ -194,9 +200,9 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
     }
 
     /**
-     * @throws RuntimeException if the workload refuses; nothing is remembered then
+     * @throws RuntimeException if the scale update fails, in which case the history is not updated
      */
-    private void resize(HorizontalPodAutoscaler autoscaler, Scale scale, ScalingDecision decision)
+    private void rescale(HorizontalPodAutoscaler autoscaler, Scale scale, ScalingDecision decision)
             throws InterruptedException {
         scale.getSpec().setReplicas(decision.replicas());
         var text = "New size: %d; reason: %s".formatted(decision.replicas(), decision.reason());
@@ -207,7 +213,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                     scale);
         } catch (RuntimeException failure) {
             var why = FailureMessage.of(failure);
-            unscalable(
+            reportUnscalable(
                     autoscaler,
                     new ScalingDecision.Condition(
                             "AbleToScale",
@@ -232,7 +238,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
         }
     }
 
-    /** Its own status is no news to an autoscaler. */
+    /** Ignores status updates, which the controller writes itself. */
     private final class SpecChangeHandler implements InformerEventHandler<HorizontalPodAutoscaler> {
         @Override
         public void added(HorizontalPodAutoscaler autoscaler) {
@@ -249,7 +255,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
         @Override
         public void deleted(HorizontalPodAutoscaler last) {
             histories.remove(last.getMetadata().getUid());
-            rivals.forget(last);
+            overlaps.remove(last);
         }
     }
 }

@@ -1,9 +1,10 @@
 package dev.kaptan.controller.autoscaling;
 
 /**
- * A number of replicas after a rule, with the rule's reason and message for the user.
+ * A replica count after a limit or stabilization rule, with the reason and message for its
+ * condition.
  *
- * @param applied whether the rule changed the number
+ * @param applied whether the rule changed the count
  */
 record LimitedReplicas(int replicas, boolean applied, String reason, String message) {
 
@@ -31,7 +32,7 @@ record LimitedReplicas(int replicas, boolean applied, String reason, String mess
                 "the desired replica count is more than the maximum replica count");
     }
 
-    static LimitedReplicas upTooFast(int replicas) {
+    static LimitedReplicas scaleUpLimit(int replicas) {
         return new LimitedReplicas(
                 replicas,
                 true,
@@ -39,7 +40,7 @@ record LimitedReplicas(int replicas, boolean applied, String reason, String mess
                 "the desired replica count is increasing faster than the maximum scale rate");
     }
 
-    static LimitedReplicas downTooFast(int replicas) {
+    static LimitedReplicas scaleDownLimit(int replicas) {
         return new LimitedReplicas(
                 replicas,
                 true,
@@ -52,7 +53,7 @@ record LimitedReplicas(int replicas, boolean applied, String reason, String mess
                 replicas, false, "ReadyForNewScale", "recommended size matches current size");
     }
 
-    static LimitedReplicas heldDown(int replicas) {
+    static LimitedReplicas scaleUpStabilized(int replicas) {
         return new LimitedReplicas(
                 replicas,
                 true,
@@ -61,7 +62,7 @@ record LimitedReplicas(int replicas, boolean applied, String reason, String mess
                         + " recommendation");
     }
 
-    static LimitedReplicas heldUp(int replicas) {
+    static LimitedReplicas scaleDownStabilized(int replicas) {
         return new LimitedReplicas(
                 replicas,
                 true,

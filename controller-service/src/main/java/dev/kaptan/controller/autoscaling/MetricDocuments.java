@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/** Lists of the three metrics APIs, as far as an autoscaler reads them. */
+/** The list responses of the three metrics APIs, with only the fields that the autoscaler reads. */
 final class MetricDocuments {
     private MetricDocuments() {}
 
@@ -27,9 +27,7 @@ final class MetricDocuments {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ContainerUsage(String name, Map<String, Quantity> usage) {}
 
-    /**
-     * {@code custom.metrics.k8s.io} MetricValueList and that of {@code external.metrics.k8s.io}.
-     */
+    /** The value list of {@code custom.metrics.k8s.io} and of {@code external.metrics.k8s.io}. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ValueList(@Nullable List<Value> items) {}
 

@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.ResourceMetricSource;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads each type of metric and has it turned into a number of replicas. */
+/** Reads a metric of any type and converts it to a replica proposal. */
 record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator calculator) {
 
     ReplicaProposal propose(MetricSpec metric) {
@@ -81,28 +81,31 @@ record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator
     }
 
     private ReplicaRecommendation ofResource(
-            String resource, @Nullable String container, MetricTarget target) throws MetricException {
-        var wanted = target.getAverageValue();
+            String resource, @Nullable String container, MetricTarget target)
+            throws MetricException {
+        var desired = target.getAverageValue();
         try {
             var samples =
                     read(
                             "unable to get metrics for resource " + resource + ": ",
                             () ->
-                                    source.ofPods(
+                                    source.resourceMetric(
                                             namespace,
                                             calculator.target().selector(),
                                             resource,
                                             container));
-            if (wanted != null) {
-                return calculator.byAverage(samples, MilliQuantities.milli(wanted), resource.equals("cpu"));
+            if (desired != null) {
+                return calculator.byAverage(
+                        samples, MilliQuantities.milli(desired), resource.equals("cpu"));
             }
             if (target.getAverageUtilization() == null) {
-                throw new MetricException("neither a utilization target nor a value target was set");
+                throw new MetricException(
+                        "neither a utilization target nor a value target was set");
             }
             return calculator.byUtilization(
                     samples, target.getAverageUtilization(), resource, container);
         } catch (MetricException failure) {
-            var what = wanted == null ? "utilization" : "usage";
+            var what = desired == null ? "utilization" : "usage";
             throw new MetricException(
                     "failed to get %s %s: %s".formatted(resource, what, failure.text()), failure);
         }
@@ -122,13 +125,13 @@ record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator
                     read(
                             "unable to get metric " + name + ": ",
                             () ->
-                                    source.customOfPods(
+                                    source.podsMetric(
                                             namespace,
                                             calculator.target().selector(),
                                             name,
                                             metric.getMetric().getSelector()));
-            var wanted = milli(metric.getTarget().getAverageValue());
-            var found = calculator.byAverage(samples, wanted, false);
+            var desired = milli(metric.getTarget().getAverageValue());
+            var found = calculator.byAverage(samples, desired, false);
             return new ReplicaProposal.Replicas(
                     found.replicas(),
                     "pods metric " + name,
@@ -153,13 +156,13 @@ record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator
                             "unable to get metric %s: %s on %s %s/"
                                     .formatted(name, about.getKind(), namespace, about.getName()),
                             () ->
-                                    source.ofObject(
+                                    source.objectMetric(
                                             namespace,
                                             about,
                                             name,
                                             metric.getMetric().getSelector()));
             boolean shared = metric.getTarget().getValue() == null;
-            var found = whole(usage, metric.getTarget());
+            var found = forWholeWorkload(usage, metric.getTarget());
             return new ReplicaProposal.Replicas(
                     found.replicas(),
                     shared
@@ -186,12 +189,14 @@ record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator
                     read(
                                     "unable to get external metric %s/%s/%s: "
                                             .formatted(
-                                                    namespace, name, MetricSelectorFormat.shown(selector)),
-                                    () -> source.external(namespace, name, selector))
+                                                    namespace,
+                                                    name,
+                                                    MetricSelectorFormat.toGoString(selector)),
+                                    () -> source.externalMetric(namespace, name, selector))
                             .stream()
                             .mapToLong(Long::longValue)
                             .sum();
-            var found = whole(usage, metric.getTarget());
+            var found = forWholeWorkload(usage, metric.getTarget());
             return new ReplicaProposal.Replicas(
                     found.replicas(),
                     external(name, selector),
@@ -211,13 +216,14 @@ record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator
     }
 
     private static String external(String name, @Nullable LabelSelector selector) {
-        return "external metric " + name + "(" + MetricSelectorFormat.shown(selector) + ")";
+        return "external metric " + name + "(" + MetricSelectorFormat.toGoString(selector) + ")";
     }
 
-    /** A value of the whole workload against a target for all of it, or for each Pod. */
-    private ReplicaRecommendation whole(long usage, MetricTarget target) throws MetricException {
+    /** Compares a workload-wide value with a total target or a per-Pod target. */
+    private ReplicaRecommendation forWholeWorkload(long usage, MetricTarget target)
+            throws MetricException {
         return target.getValue() == null
-                ? calculator.byShare(usage, milli(target.getAverageValue()))
+                ? calculator.byAverageValue(usage, milli(target.getAverageValue()))
                 : calculator.byValue(usage, milli(target.getValue()));
     }
 
@@ -237,11 +243,11 @@ record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator
         T get() throws MetricException;
     }
 
-    private static <T> T read(String otherwise, MetricCall<T> reading) throws MetricException {
+    private static <T> T read(String errorPrefix, MetricCall<T> metricCall) throws MetricException {
         try {
-            return reading.get();
+            return metricCall.get();
         } catch (MetricException failure) {
-            throw new MetricException(otherwise + failure.text(), failure);
+            throw new MetricException(errorPrefix + failure.text(), failure);
         }
     }
 
@@ -249,8 +255,8 @@ record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator
         return new MetricStatusBuilder().withType(type);
     }
 
-    /** What the status shows in place of a metric that failed. */
-    static MetricStatus none() {
+    /** Returns the placeholder that the status shows for a failed metric. */
+    static MetricStatus emptyStatus() {
         return status("").build();
     }
 }

@@ -1,6 +1,9 @@
 package dev.kaptan.controller.autoscaling;
 
-/** A metric cannot be had or makes no sense. The message is for the user, in upstream's words. */
+/**
+ * Thrown when a metric is unavailable or invalid. The message is shown to the user and matches
+ * upstream's.
+ */
 final class MetricException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -12,7 +15,7 @@ final class MetricException extends Exception {
         super(message, cause);
     }
 
-    /** The message, which is never null. */
+    /** Returns the message, which is never null. */
     String text() {
         return String.valueOf(getMessage());
     }

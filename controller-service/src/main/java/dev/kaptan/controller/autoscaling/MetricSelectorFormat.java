@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Selectors of metrics, for users in upstream's form and for queries. */
+/** Formats metric selectors for messages, in upstream's form, and for queries. */
 final class MetricSelectorFormat {
 
     private MetricSelectorFormat() {}
 
-    /** As Go prints it, which is how upstream names a metric. */
-    static String shown(@Nullable LabelSelector selector) {
+    /** Formats the selector as Go prints it, which upstream uses in metric names. */
+    static String toGoString(@Nullable LabelSelector selector) {
         if (selector == null) {
             return "nil";
         }
@@ -36,8 +36,8 @@ final class MetricSelectorFormat {
                 .formatted(labels, expressions);
     }
 
-    /** As a {@code labelSelector} parameter. */
-    static String query(@Nullable LabelSelector selector) {
+    /** Formats the selector as a {@code labelSelector} parameter. */
+    static String toQueryParameter(@Nullable LabelSelector selector) {
         if (selector == null) {
             return "";
         }

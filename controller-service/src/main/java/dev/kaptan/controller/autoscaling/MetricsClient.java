@@ -8,32 +8,36 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/** The port to the three metrics APIs. Values are in thousandths. Calls block. */
+/** A blocking client for the three metrics APIs. Values are in milli-units. */
 interface MetricsClient {
 
     /**
-     * CPU or memory by name of the Pod.
+     * Returns CPU or memory usage by Pod name.
      *
-     * @param container that alone counts; null for all of a Pod
+     * @param container the only container to count; null for the whole Pod
      */
-    Map<String, PodMetric> ofPods(
+    Map<String, PodMetric> resourceMetric(
             String namespace, String selector, String resource, @Nullable String container)
             throws MetricException;
 
-    /** A custom metric by name of the Pod. */
-    Map<String, PodMetric> customOfPods(
-            String namespace, String selector, String metric, @Nullable LabelSelector which)
+    /** Returns a custom metric by Pod name. */
+    Map<String, PodMetric> podsMetric(
+            String namespace,
+            String selector,
+            String metric,
+            @Nullable LabelSelector metricSelector)
             throws MetricException;
 
-    /** A custom metric of any other object. */
-    long ofObject(
+    /** Returns a custom metric of any other object. */
+    long objectMetric(
             String namespace,
             CrossVersionObjectReference object,
             String metric,
-            @Nullable LabelSelector which)
+            @Nullable LabelSelector metricSelector)
             throws MetricException;
 
-    /** All series of a metric from outside of the cluster. */
-    List<Long> external(String namespace, String metric, @Nullable LabelSelector which)
+    /** Returns all series of an external metric. */
+    List<Long> externalMetric(
+            String namespace, String metric, @Nullable LabelSelector metricSelector)
             throws MetricException;
 }

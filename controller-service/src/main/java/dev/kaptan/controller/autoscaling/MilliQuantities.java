@@ -5,13 +5,13 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/** Quantities as whole thousandths, in which upstream's autoscaler calculates. */
+/** Converts quantities to and from whole milli-units, in which upstream's autoscaler calculates. */
 final class MilliQuantities {
     private static final String[] UNITS = {"m", "", "k", "M", "G", "T", "P", "E"};
 
     private MilliQuantities() {}
 
-    /** Rounded up, as upstream's {@code MilliValue}. */
+    /** Rounds up, like upstream's {@code MilliValue}. */
     static long milli(Quantity quantity) {
         return quantity.getNumericalAmount()
                 .multiply(BigDecimal.valueOf(1000))
@@ -19,7 +19,7 @@ final class MilliQuantities {
                 .longValue();
     }
 
-    /** In the largest unit that leaves no fraction. */
+    /** Uses the largest unit that leaves no fraction. */
     static Quantity ofMilli(long milli) {
         int unit = 0;
         while (milli != 0 && milli % 1000 == 0 && unit < UNITS.length - 1) {

@@ -14,22 +14,23 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Pods by what their metrics are worth (upstream's {@code groupPods}).
+ * Pods grouped by how their metrics are used (upstream's {@code groupPods}).
  *
- * @param ready how many count as they are
- * @param unready that may still warm up
- * @param missing without a metric
- * @param ignored that fail or go
+ * @param ready the number of Pods whose metrics count unchanged
+ * @param unready Pods that may still be warming up
+ * @param missing Pods without a metric
+ * @param ignored failed or terminating Pods
  */
 record PodGroups(int ready, Set<String> unready, Set<String> missing, Set<String> ignored) {
 
-    /** For so long after its start a Pod's CPU may be that of its start. */
+    /** For this long after a Pod starts, its CPU usage may reflect initialization. */
     private static final Duration CPU_INITIALIZATION = Duration.ofMinutes(5);
 
-    /** A Pod that turned unready so soon after its start was never ready. */
+    /** A Pod that became unready this soon after starting is treated as never ready. */
     private static final Duration INITIAL_READINESS = Duration.ofSeconds(30);
 
-    static PodGroups of(List<Pod> pods, Map<String, PodMetric> metrics, boolean ofCpu, Instant now) {
+    static PodGroups of(
+            List<Pod> pods, Map<String, PodMetric> metrics, boolean isCpu, Instant now) {
         var unready = new HashSet<String>();
         var missing = new HashSet<String>();
         var ignored = new HashSet<String>();
@@ -38,13 +39,13 @@ record PodGroups(int ready, Set<String> unready, Set<String> missing, Set<String
             var name = pod.getMetadata().getName();
             var phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
             var metric = metrics.get(name);
-            if (OwnerReferences.terminating(pod) || "Failed".equals(phase)) {
+            if (OwnerReferences.isTerminating(pod) || "Failed".equals(phase)) {
                 ignored.add(name);
             } else if ("Pending".equals(phase)) {
                 unready.add(name);
             } else if (metric == null) {
                 missing.add(name);
-            } else if (ofCpu && isWarmingUp(pod, metric, now)) {
+            } else if (isCpu && isWarmingUp(pod, metric, now)) {
                 unready.add(name);
             } else {
                 ready++;
@@ -56,7 +57,8 @@ record PodGroups(int ready, Set<String> unready, Set<String> missing, Set<String
     private static boolean isWarmingUp(Pod pod, PodMetric metric, Instant now) {
         var condition = PodState.condition(pod, "Ready");
         var start = ApiTimestamps.parse(pod.getStatus().getStartTime());
-        var changed = condition == null ? null : ApiTimestamps.parse(condition.getLastTransitionTime());
+        var changed =
+                condition == null ? null : ApiTimestamps.parse(condition.getLastTransitionTime());
         if (condition == null || start == null) {
             return true;
         }
@@ -67,8 +69,8 @@ record PodGroups(int ready, Set<String> unready, Set<String> missing, Set<String
                 : notReady && start.plus(INITIAL_READINESS).isAfter(since);
     }
 
-    /** Takes the metrics away that do not count. */
-    void clean(Map<String, PodMetric> metrics) {
+    /** Removes the metrics of ignored and unready Pods. */
+    void removeExcluded(Map<String, PodMetric> metrics) {
         metrics.keySet().removeAll(ignored);
         metrics.keySet().removeAll(unready);
     }

@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A metric of one Pod.
+ * A metric sample of one Pod.
  *
- * @param milli its value in thousandths
- * @param at the end of the interval that was measured
+ * @param milli the value in milli-units
+ * @param at the end of the measured interval
  * @param window the length of the interval
  */
 record PodMetric(long milli, Instant at, Duration window) {
 
-    /** Stands in for a Pod that has no sample. */
+    /** Creates a substitute for a Pod that has no sample. */
     static PodMetric assumed(long milli) {
         return new PodMetric(milli, Instant.EPOCH, Duration.ZERO);
     }

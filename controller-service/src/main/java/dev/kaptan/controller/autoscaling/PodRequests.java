@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What Pods request of a resource, which their utilisation is measured by. */
+/** Computes the resource requests of Pods, against which utilization is measured. */
 final class PodRequests {
 
     private PodRequests() {}
 
     /**
-     * In thousandths by name of the Pod.
-     * @param container that alone counts; null for all of a Pod
-     * @throws MetricException for a container without a request
+     * Returns milli-units by Pod name.
+     *
+     * @param container the only container to count; null for the whole Pod
+     * @throws MetricException if a container has no request
      */
     static Map<String, Long> of(List<Pod> pods, String resource, @Nullable String container)
             throws MetricException {

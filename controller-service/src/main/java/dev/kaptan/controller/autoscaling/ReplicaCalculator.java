@@ -13,28 +13,35 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
- * How many replicas bring a metric to its target: upstream's {@code ReplicaCalculator}. Pods that
- * say nothing count so that they damp a change and never turn its direction. Pure.
+ * Computes the replica count that brings a metric to its target, like upstream's {@code
+ * ReplicaCalculator}. Pods without metrics dampen a change but never reverse its direction. Has no
+ * side effects.
  */
 record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant now) {
 
     private static final int PERCENT = 100;
 
-    /** The part of a target that is used, with what the status shows of it. */
+    /** The ratio of usage to target, with the values for the status. */
     private record Usage(double ratio, long average, int utilization) {}
 
     private interface UsageFunction {
         Usage of(Map<String, PodMetric> metrics) throws MetricException;
     }
 
-    /** By the utilisation of requests; a whole number of percents, as upstream cuts it first. */
+    /**
+     * Calculates by utilization of requests, truncated to a whole percentage first, as upstream
+     * does.
+     */
     ReplicaRecommendation byUtilization(
-            Map<String, PodMetric> metrics, int percent, String resource, @Nullable String container)
+            Map<String, PodMetric> metrics,
+            int percent,
+            String resource,
+            @Nullable String container)
             throws MetricException {
         var left = new HashMap<>(metrics);
         var groups = groups(left, resource.equals("cpu"));
         var requests = PodRequests.of(target.pods(), resource, container);
-        return balanced(
+        return withMissingPods(
                 left,
                 groups,
                 counted -> utilization(counted, requests, percent),
@@ -62,24 +69,24 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
         return new Usage((double) utilization / percent, used / known, utilization);
     }
 
-    /** By the average of a value over Pods. */
-    ReplicaRecommendation byAverage(Map<String, PodMetric> metrics, long wanted, boolean ofCpu)
+    /** Calculates by the average of a value across Pods. */
+    ReplicaRecommendation byAverage(Map<String, PodMetric> metrics, long desired, boolean isCpu)
             throws MetricException {
         var left = new HashMap<>(metrics);
-        var groups = groups(left, ofCpu);
-        return balanced(left, groups, counted -> average(counted, wanted), pod -> wanted);
+        var groups = groups(left, isCpu);
+        return withMissingPods(left, groups, counted -> average(counted, desired), pod -> desired);
     }
 
-    private static Usage average(Map<String, PodMetric> metrics, long wanted) {
+    private static Usage average(Map<String, PodMetric> metrics, long desired) {
         long sum = metrics.values().stream().mapToLong(PodMetric::milli).sum();
         long average = sum / metrics.size();
-        return new Usage((double) average / wanted, average, 0);
+        return new Usage((double) average / desired, average, 0);
     }
 
-    private PodGroups groups(Map<String, PodMetric> metrics, boolean ofCpu) throws MetricException {
+    private PodGroups groups(Map<String, PodMetric> metrics, boolean isCpu) throws MetricException {
         requirePods();
-        var groups = PodGroups.of(target.pods(), metrics, ofCpu, now);
-        groups.clean(metrics);
+        var groups = PodGroups.of(target.pods(), metrics, isCpu, now);
+        groups.removeExcluded(metrics);
         if (metrics.isEmpty()) {
             throw new MetricException(
                     "did not receive metrics for targeted pods (pods might be unready)");
@@ -89,44 +96,45 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
 
     private void requirePods() throws MetricException {
         if (target.pods().isEmpty()) {
-            throw new MetricException("no pods returned by selector while calculating replica count");
+            throw new MetricException(
+                    "no pods returned by selector while calculating replica count");
         }
     }
 
     /**
-     * @param high what a Pod without a metric is taken to use on the way down
+     * @param fallbackUsage the usage assumed for a Pod without a metric when scaling down
      */
-    private ReplicaRecommendation balanced(
+    private ReplicaRecommendation withMissingPods(
             Map<String, PodMetric> metrics,
             PodGroups groups,
-            UsageFunction measure,
-            ToLongFunction<String> high)
+            UsageFunction usageFunction,
+            ToLongFunction<String> fallbackUsage)
             throws MetricException {
-        var first = measure.of(metrics);
+        var first = usageFunction.of(metrics);
         boolean up = first.ratio() > 1;
         boolean unreadyCount = up && !groups.unready().isEmpty();
         if (!unreadyCount && groups.missing().isEmpty()) {
-            return tolerance.covers(first.ratio())
-                    ? stay(first)
+            return tolerance.isWithin(first.ratio())
+                    ? unchanged(first)
                     : of(ceil(first.ratio() * groups.ready()), first);
         }
         if (first.ratio() < 1) {
-            assume(metrics, groups.missing(), high);
+            assume(metrics, groups.missing(), fallbackUsage);
         } else if (up) {
             assume(metrics, groups.missing(), pod -> 0);
         }
         if (unreadyCount) {
             assume(metrics, groups.unready(), pod -> 0);
         }
-        double ratio = measure.of(metrics).ratio();
-        if (tolerance.covers(ratio) || (up ? ratio < 1 : first.ratio() < 1 && ratio > 1)) {
-            return stay(first);
+        double ratio = usageFunction.of(metrics).ratio();
+        if (tolerance.isWithin(ratio) || (up ? ratio < 1 : first.ratio() < 1 && ratio > 1)) {
+            return unchanged(first);
         }
         int replicas = ceil(ratio * metrics.size());
         boolean turned =
                 ratio < 1 && replicas > target.replicas()
                         || ratio > 1 && replicas < target.replicas();
-        return turned ? stay(first) : of(replicas, first);
+        return turned ? unchanged(first) : of(replicas, first);
     }
 
     private static void assume(
@@ -134,7 +142,7 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
         pods.forEach(pod -> metrics.put(pod, PodMetric.assumed(milli.applyAsLong(pod))));
     }
 
-    private ReplicaRecommendation stay(Usage usage) {
+    private ReplicaRecommendation unchanged(Usage usage) {
         return of(target.replicas(), usage);
     }
 
@@ -142,13 +150,13 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
         return new ReplicaRecommendation(replicas, usage.average(), usage.utilization());
     }
 
-    /** By a value that ready Pods share out among themselves. */
-    ReplicaRecommendation byValue(long usage, long wanted) throws MetricException {
-        double ratio = (double) usage / wanted;
+    /** Calculates by a total value that is spread across the ready Pods. */
+    ReplicaRecommendation byValue(long usage, long desired) throws MetricException {
+        double ratio = (double) usage / desired;
         if (target.replicas() == 0) {
             return new ReplicaRecommendation(ceil(ratio), usage, 0);
         }
-        if (tolerance.covers(ratio)) {
+        if (tolerance.isWithin(ratio)) {
             return new ReplicaRecommendation(target.replicas(), usage, 0);
         }
         requirePods();
@@ -160,14 +168,14 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
     }
 
     private static boolean isReady(Pod pod) {
-        return PodState.ready(pod) && PodState.phase(pod).equals("Running");
+        return PodState.isReady(pod) && PodState.phase(pod).equals("Running");
     }
 
-    /** By a value of which each Pod should have a part. */
-    ReplicaRecommendation byShare(long usage, long share) {
-        int present = target.present();
+    /** Calculates by a total value with a target per Pod. */
+    ReplicaRecommendation byAverageValue(long usage, long share) {
+        int present = target.statusReplicas();
         double ratio = usage / ((double) share * present);
-        int replicas = tolerance.covers(ratio) ? present : ceil((double) usage / share);
+        int replicas = tolerance.isWithin(ratio) ? present : ceil((double) usage / share);
         long each = present == 0 ? 0 : (long) Math.ceil((double) usage / present);
         return new ReplicaRecommendation(replicas, each, 0);
     }

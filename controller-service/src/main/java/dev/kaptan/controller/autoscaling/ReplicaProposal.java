@@ -2,23 +2,23 @@ package dev.kaptan.controller.autoscaling;
 
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatus;
 
-/** What comes of one metric of an autoscaler. */
+/** The result of evaluating one metric of an autoscaler. */
 sealed interface ReplicaProposal {
 
     /**
-     * A size.
+     * A proposed replica count.
      *
-     * @param name of the metric as users read it
-     * @param status what the autoscaler shows of it
+     * @param name the metric's display name
+     * @param status the metric's entry in the autoscaler status
      */
     record Replicas(int replicas, String name, MetricStatus status) implements ReplicaProposal {}
 
     /**
-     * None.
+     * A metric that could not be evaluated.
      *
-     * @param reason of the condition and the Event
-     * @param message likewise
-     * @param context what the summary of all metrics puts before the message
+     * @param reason the reason of the condition and the Event
+     * @param message their message
+     * @param context the prefix of the message in the summary of all metrics
      */
     record Failed(String reason, String message, String context) implements ReplicaProposal {}
 }

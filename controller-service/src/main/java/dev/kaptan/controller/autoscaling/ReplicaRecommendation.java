@@ -1,10 +1,10 @@
 package dev.kaptan.controller.autoscaling;
 
 /**
- * What a metric asks for.
+ * The replica count that a metric recommends.
  *
- * @param replicas how many
- * @param usage in thousandths, for the status: of one Pod where the target is an average
- * @param utilization in percents of the requests; 0 where it is not by them
+ * @param replicas the replica count
+ * @param usage the usage in milli-units for the status; per Pod if the target is an average
+ * @param utilization the percentage of the requests; 0 if the target is not a utilization
  */
 record ReplicaRecommendation(int replicas, long usage, int utilization) {}

@@ -11,43 +11,44 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the paths of kinds. The server is asked for those that are unknown, once a minute. */
+/** Maps kinds to API resources. An unknown kind triggers discovery, at most once a minute. */
 final class RestMapper {
-    private static final Duration OLDEST = Duration.ofMinutes(1);
+    private static final Duration MIN_REFRESH_INTERVAL = Duration.ofMinutes(1);
 
-    private static final List<ApiResource> USUAL =
+    private static final List<ApiResource> BUILT_IN =
             List.of(
-                    usual("apps/v1", "deployments", "Deployment"),
-                    usual("apps/v1", "replicasets", "ReplicaSet"),
-                    usual("apps/v1", "statefulsets", "StatefulSet"),
-                    usual("v1", "replicationcontrollers", "ReplicationController"));
+                    builtIn("apps/v1", "deployments", "Deployment"),
+                    builtIn("apps/v1", "replicasets", "ReplicaSet"),
+                    builtIn("apps/v1", "statefulsets", "StatefulSet"),
+                    builtIn("v1", "replicationcontrollers", "ReplicationController"));
 
     private record DiscoverySnapshot(Instant at, List<ApiResource> resources) {}
 
     private final DiscoveryClient discovery;
     private final InstantSource clock;
-    private volatile DiscoverySnapshot known = new DiscoverySnapshot(Instant.EPOCH, USUAL);
+    private volatile DiscoverySnapshot discoverySnapshot =
+            new DiscoverySnapshot(Instant.EPOCH, BUILT_IN);
 
     RestMapper(DiscoveryClient discovery, InstantSource clock) {
         this.discovery = discovery;
         this.clock = clock;
     }
 
-    private static ApiResource usual(String apiVersion, String plural, String kind) {
+    private static ApiResource builtIn(String apiVersion, String plural, String kind) {
         return new ApiResource(apiVersion, plural, kind, true, Set.of("get"));
     }
 
-    /** The resource of a kind in any version of its group, or null if none is served. */
+    /** Returns the resource of a kind in any version of its group, or null if none is served. */
     @Nullable ApiResource find(@Nullable String apiVersion, String kind)
             throws InterruptedException {
         var version = apiVersion == null ? "" : apiVersion;
-        var found = find(known.resources(), version, kind);
+        var found = find(discoverySnapshot.resources(), version, kind);
         var now = clock.instant();
-        if (found != null || known.at().plus(OLDEST).isAfter(now)) {
+        if (found != null || discoverySnapshot.at().plus(MIN_REFRESH_INTERVAL).isAfter(now)) {
             return found;
         }
-        known = new DiscoverySnapshot(now, discovery.resources().resources());
-        return find(known.resources(), version, kind);
+        discoverySnapshot = new DiscoverySnapshot(now, discovery.resources().resources());
+        return find(discoverySnapshot.resources(), version, kind);
     }
 
     private static @Nullable ApiResource find(

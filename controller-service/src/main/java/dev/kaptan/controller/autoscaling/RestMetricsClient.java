@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Metrics of the cluster's own API, whoever serves it. */
+/** Reads metrics from the cluster's resource, custom and external metrics APIs. */
 final class RestMetricsClient implements MetricsClient {
     private static final String RESOURCES = "/apis/metrics.k8s.io/v1beta1";
     private static final List<String> CUSTOM =
@@ -43,7 +43,7 @@ final class RestMetricsClient implements MetricsClient {
     }
 
     @Override
-    public Map<String, PodMetric> ofPods(
+    public Map<String, PodMetric> resourceMetric(
             String namespace, String selector, String resource, @Nullable String container)
             throws MetricException {
         var path =
@@ -55,7 +55,7 @@ final class RestMetricsClient implements MetricsClient {
         }
         var samples = new HashMap<String, PodMetric>();
         for (var pod : items) {
-            var used = used(namespace, pod, resource, container);
+            var used = podUsage(namespace, pod, resource, container);
             if (used != null) {
                 samples.put(
                         pod.metadata().name(),
@@ -68,8 +68,8 @@ final class RestMetricsClient implements MetricsClient {
         return samples;
     }
 
-    /** Null for a Pod of which a part is unknown. */
-    private static @Nullable Long used(
+    /** Returns null if the usage of any of the Pod's containers is unknown. */
+    private static @Nullable Long podUsage(
             String namespace, PodUsage pod, String resource, @Nullable String container)
             throws MetricException {
         long sum = 0;
@@ -94,12 +94,19 @@ final class RestMetricsClient implements MetricsClient {
     }
 
     @Override
-    public Map<String, PodMetric> customOfPods(
-            String namespace, String selector, String metric, @Nullable LabelSelector which)
+    public Map<String, PodMetric> podsMetric(
+            String namespace,
+            String selector,
+            String metric,
+            @Nullable LabelSelector metricSelector)
             throws MetricException {
         var path =
                 "/namespaces/%s/pods/*/%s?labelSelector=%s&metricLabelSelector=%s"
-                        .formatted(namespace, segment(metric), encoded(selector), encoded(which));
+                        .formatted(
+                                namespace,
+                                segment(metric),
+                                encoded(selector),
+                                encoded(metricSelector));
         var samples = new HashMap<String, PodMetric>();
         for (var value : custom(path)) {
             var pod = Objects.requireNonNull(value.describedObject(), "describedObject").name();
@@ -119,18 +126,20 @@ final class RestMetricsClient implements MetricsClient {
     }
 
     @Override
-    public long ofObject(
+    public long objectMetric(
             String namespace,
             CrossVersionObjectReference object,
             String metric,
-            @Nullable LabelSelector which)
+            @Nullable LabelSelector metricSelector)
             throws MetricException {
         var path =
                 object.getKind().equals("Namespace")
                         ? "/namespaces/" + segment(object.getName()) + "/metrics/" + segment(metric)
                         : objectPath(namespace, object) + "/" + segment(metric);
         return MilliQuantities.milli(
-                custom(path + "?metricLabelSelector=" + encoded(which)).getFirst().value());
+                custom(path + "?metricLabelSelector=" + encoded(metricSelector))
+                        .getFirst()
+                        .value());
     }
 
     private String objectPath(String namespace, CrossVersionObjectReference object)
@@ -151,11 +160,11 @@ final class RestMetricsClient implements MetricsClient {
                     + segment(object.getName());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new MetricException("the controller stops", stopping);
+            throw new MetricException("the controller is shutting down", stopping);
         }
     }
 
-    /** In the newest version that is served. */
+    /** Uses the newest API version that is served. */
     private List<MetricDocuments.Value> custom(String path) throws MetricException {
         MetricException newest = null;
         for (var base : CUSTOM) {
@@ -163,8 +172,8 @@ final class RestMetricsClient implements MetricsClient {
                 return values(base + path, "custom");
             } catch (MetricException failure) {
                 boolean absent =
-                        failure.getCause() instanceof KubernetesClientException refused
-                                && refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
+                        failure.getCause() instanceof KubernetesClientException rejected
+                                && rejected.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
                 if (!absent) {
                     throw failure;
                 }
@@ -175,11 +184,12 @@ final class RestMetricsClient implements MetricsClient {
     }
 
     @Override
-    public List<Long> external(String namespace, String metric, @Nullable LabelSelector which)
+    public List<Long> externalMetric(
+            String namespace, String metric, @Nullable LabelSelector metricSelector)
             throws MetricException {
         var path =
                 "%s/namespaces/%s/%s?labelSelector=%s"
-                        .formatted(EXTERNAL, namespace, segment(metric), encoded(which));
+                        .formatted(EXTERNAL, namespace, segment(metric), encoded(metricSelector));
         return values(path, "external").stream()
                 .map(value -> MilliQuantities.milli(value.value()))
                 .toList();
@@ -196,14 +206,14 @@ final class RestMetricsClient implements MetricsClient {
     private <T> T read(String path, Class<T> type, String api) throws MetricException {
         try {
             return client.read(path, "application/json", type);
-        } catch (KubernetesClientException | IllegalArgumentException refused) {
+        } catch (KubernetesClientException | IllegalArgumentException rejected) {
             throw new MetricException(
                     "unable to fetch metrics from %s metrics API: %s"
-                            .formatted(api, FailureMessage.of(refused)),
-                    refused);
+                            .formatted(api, FailureMessage.of(rejected)),
+                    rejected);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new MetricException("the controller stops", stopping);
+            throw new MetricException("the controller is shutting down", stopping);
         }
     }
 
@@ -216,7 +226,7 @@ final class RestMetricsClient implements MetricsClient {
     }
 
     private static String encoded(@Nullable LabelSelector selector) {
-        return encoded(MetricSelectorFormat.query(selector));
+        return encoded(MetricSelectorFormat.toQueryParameter(selector));
     }
 
     private static String encoded(String text) {

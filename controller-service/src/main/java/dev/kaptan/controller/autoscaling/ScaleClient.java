@@ -5,7 +5,7 @@ import dev.kaptan.controller.dynamic.DynamicClient;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.Scale;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 
-/** Reads and writes {@code /scale} of any workload. */
+/** Reads and writes the {@code /scale} subresource of any workload. */
 final class ScaleClient {
     private final DynamicClient client;
     private final RestMapper kinds;
@@ -16,7 +16,7 @@ final class ScaleClient {
     }
 
     /**
-     * @throws RuntimeException saying why there is none
+     * @throws RuntimeException with the reason, if the scale cannot be read
      */
     Scale get(String namespace, CrossVersionObjectReference target) throws InterruptedException {
         return client.read(path(namespace, target), "application/json", Scale.class);

@@ -12,32 +12,34 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A label selector as the text of a scale's status, such as {@code app=web,tier in (a,b)}. */
+/**
+ * A label selector parsed from the text in a Scale's status, such as {@code app=web,tier in (a,b)}.
+ */
 final class ScaleSelector implements Predicate<Map<String, String>> {
     private static final Pattern REQUIREMENT =
             Pattern.compile(
                     "\\s*(?:(!?)\\s*([^\\s=!,()]+)\\s*"
                         + "(?:(==?|!=)\\s*([^\\s,()]*)|\\s(in|notin)\\s*\\(([^()]*)\\))?)\\s*(,|$)");
 
-    private record Requirement(String key, boolean wanted, @Nullable Set<String> values) {
+    private record Requirement(String key, boolean expected, @Nullable Set<String> values) {
         boolean matches(Map<String, String> labels) {
             var value = labels.get(key);
             boolean found = value != null && (values == null || values.contains(value));
-            return found == wanted;
+            return found == expected;
         }
     }
 
     private final List<Requirement> requirements = new ArrayList<>();
 
     /**
-     * @throws IllegalArgumentException if it is no selector
+     * @throws IllegalArgumentException if the text is not a valid selector
      */
     ScaleSelector(String text) {
         var matcher = REQUIREMENT.matcher(text);
         int end = 0;
         while (end < text.length()) {
             if (!matcher.find(end) || matcher.start() != end) {
-                throw new IllegalArgumentException("'" + text + "' is no label selector");
+                throw new IllegalArgumentException("'" + text + "' is not a valid label selector");
             }
             requirements.add(requirement(matcher));
             end = matcher.end();

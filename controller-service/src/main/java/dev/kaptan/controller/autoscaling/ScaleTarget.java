@@ -5,14 +5,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 
 /**
- * The workload that is scaled.
+ * The workload that an autoscaler scales.
  *
- * @param replicas that its spec asks for
- * @param present that its status counts
- * @param selector of its Pods, as text
- * @param pods all that the selector finds
+ * @param replicas the replicas in its spec
+ * @param statusReplicas the replicas in its status
+ * @param selector its Pod selector, as text
+ * @param pods the Pods that match the selector
  */
-record ScaleTarget(int replicas, int present, String selector, List<Pod> pods) {
+record ScaleTarget(int replicas, int statusReplicas, String selector, List<Pod> pods) {
     ScaleTarget {
         pods = List.copyOf(pods);
     }

@@ -4,97 +4,115 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 
-/**
- * How fast an autoscaler may change the size, and how long it waits for the usage to settle. Pure.
- */
+/** The rate limits and stabilization windows of an autoscaler. Has no side effects. */
 sealed interface ScalingBehavior {
 
-    /** How long the highest recommendation holds where nothing else is asked for. */
-    Duration DOWN_WINDOW = Duration.ofMinutes(5);
+    /**
+     * The default downscale stabilization window, during which the highest recommendation applies.
+     */
+    Duration DEFAULT_DOWNSCALE_WINDOW = Duration.ofMinutes(5);
 
     /**
-     * The sizes that an autoscaler may choose.
+     * The replica counts that an autoscaler may choose.
      *
-     * @param current the size now
+     * @param current the current replica count
      */
-    record ReplicaBounds(int current, int least, int most) {}
+    record ReplicaBounds(int current, int min, int max) {}
 
-    /** Holds a recommendation back until newer ones agree with it. */
-    LimitedReplicas stabilize(int wanted, int current, ScalingHistory history, Instant now);
+    /** Applies the stabilization window to a recommendation. */
+    LimitedReplicas stabilize(int desired, int current, ScalingHistory history, Instant now);
 
-    /** Keeps a size within the range, and near the present one. */
-    LimitedReplicas restrict(int wanted, ReplicaBounds range, ScalingHistory history, Instant now);
+    /** Applies the replica bounds and the rate limits. */
+    LimitedReplicas limit(
+            int desired, ReplicaBounds replicaBounds, ScalingHistory history, Instant now);
 
-    /** Of an autoscaler without {@code behavior}, which differs from an empty one. */
+    /** The behavior of an autoscaler without {@code behavior}, which differs from an empty one. */
     record LegacyBehavior() implements ScalingBehavior {
-        private static final int SMALL = 4;
+        private static final int SCALE_UP_LIMIT_MINIMUM = 4;
 
         @Override
-        public LimitedReplicas stabilize(int wanted, int current, ScalingHistory history, Instant now) {
+        public LimitedReplicas stabilize(
+                int desired, int current, ScalingHistory history, Instant now) {
             // Unlike with a behavior, a recommendation exactly as old as the window still counts.
-            var begin = now.minus(DOWN_WINDOW).minusNanos(1);
+            var begin = now.minus(DEFAULT_DOWNSCALE_WINDOW).minusNanos(1);
             int highest =
-                    Stream.concat(Stream.of(wanted), history.recommendedAfter(begin))
+                    Stream.concat(Stream.of(desired), history.recommendedAfter(begin))
                             .max(Integer::compare)
-                            .orElse(wanted);
-            return highest == wanted ? LimitedReplicas.ready(wanted) : LimitedReplicas.heldUp(highest);
+                            .orElse(desired);
+            return highest == desired
+                    ? LimitedReplicas.ready(desired)
+                    : LimitedReplicas.scaleDownStabilized(highest);
         }
 
         @Override
-        public LimitedReplicas restrict(int wanted, ReplicaBounds range, ScalingHistory history, Instant now) {
-            int fastest = Math.max(2 * range.current(), SMALL);
-            if (wanted < range.least()) {
-                return LimitedReplicas.tooFew(range.least());
+        public LimitedReplicas limit(
+                int desired, ReplicaBounds replicaBounds, ScalingHistory history, Instant now) {
+            int fastest = Math.max(2 * replicaBounds.current(), SCALE_UP_LIMIT_MINIMUM);
+            if (desired < replicaBounds.min()) {
+                return LimitedReplicas.tooFew(replicaBounds.min());
             }
-            if (wanted <= Math.min(fastest, range.most())) {
-                return LimitedReplicas.within(wanted);
+            if (desired <= Math.min(fastest, replicaBounds.max())) {
+                return LimitedReplicas.within(desired);
             }
-            return range.most() > fastest ? LimitedReplicas.upTooFast(fastest) : LimitedReplicas.tooMany(range.most());
+            return replicaBounds.max() > fastest
+                    ? LimitedReplicas.scaleUpLimit(fastest)
+                    : LimitedReplicas.tooMany(replicaBounds.max());
         }
     }
 
-    /** By the rules of {@code behavior}. */
+    /** The behavior that the rules in {@code behavior} define. */
     record ConfiguredBehavior(ScalingRules up, ScalingRules down) implements ScalingBehavior {
 
         @Override
-        public LimitedReplicas stabilize(int wanted, int current, ScalingHistory history, Instant now) {
+        public LimitedReplicas stabilize(
+                int desired, int current, ScalingHistory history, Instant now) {
             int lowest =
                     Stream.concat(
-                                    Stream.of(wanted),
+                                    Stream.of(desired),
                                     history.recommendedAfter(now.minus(up.window())))
                             .min(Integer::compare)
-                            .orElse(wanted);
+                            .orElse(desired);
             int highest =
                     Stream.concat(
-                                    Stream.of(wanted),
+                                    Stream.of(desired),
                                     history.recommendedAfter(now.minus(down.window())))
                             .max(Integer::compare)
-                            .orElse(wanted);
+                            .orElse(desired);
             int stable = Math.min(Math.max(current, lowest), highest);
-            if (stable == wanted) {
-                return LimitedReplicas.ready(wanted);
+            if (stable == desired) {
+                return LimitedReplicas.ready(desired);
             }
-            return wanted >= current ? LimitedReplicas.heldDown(stable) : LimitedReplicas.heldUp(stable);
+            return desired >= current
+                    ? LimitedReplicas.scaleUpStabilized(stable)
+                    : LimitedReplicas.scaleDownStabilized(stable);
         }
 
         @Override
-        public LimitedReplicas restrict(int wanted, ReplicaBounds range, ScalingHistory history, Instant now) {
-            if (wanted > range.current()) {
-                int fastest = Math.max(up.highest(range.current(), history, now), range.current());
-                if (wanted <= Math.min(fastest, range.most())) {
-                    return LimitedReplicas.within(wanted);
+        public LimitedReplicas limit(
+                int desired, ReplicaBounds replicaBounds, ScalingHistory history, Instant now) {
+            if (desired > replicaBounds.current()) {
+                int fastest =
+                        Math.max(
+                                up.highest(replicaBounds.current(), history, now),
+                                replicaBounds.current());
+                if (desired <= Math.min(fastest, replicaBounds.max())) {
+                    return LimitedReplicas.within(desired);
                 }
-                return range.most() > fastest
-                        ? LimitedReplicas.upTooFast(fastest)
-                        : LimitedReplicas.tooMany(range.most());
+                return replicaBounds.max() > fastest
+                        ? LimitedReplicas.scaleUpLimit(fastest)
+                        : LimitedReplicas.tooMany(replicaBounds.max());
             }
-            int fastest = Math.min(down.lowest(range.current(), history, now), range.current());
-            if (wanted == range.current() || wanted >= Math.max(fastest, range.least())) {
-                return LimitedReplicas.within(wanted);
+            int fastest =
+                    Math.min(
+                            down.lowest(replicaBounds.current(), history, now),
+                            replicaBounds.current());
+            if (desired == replicaBounds.current()
+                    || desired >= Math.max(fastest, replicaBounds.min())) {
+                return LimitedReplicas.within(desired);
             }
-            return range.least() < fastest
-                    ? LimitedReplicas.downTooFast(fastest)
-                    : LimitedReplicas.tooFew(range.least());
+            return replicaBounds.min() < fastest
+                    ? LimitedReplicas.scaleDownLimit(fastest)
+                    : LimitedReplicas.tooFew(replicaBounds.min());
         }
     }
 }

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * What an autoscaler does after a look.
+ * The result of one autoscaler sync.
  *
- * @param replicas the size that the workload gets, or keeps
- * @param reason why it changes; null if it does not
- * @param metrics for the status; null to leave those of the last look
- * @param failures Events that warn of metrics
- * @param retry whether nothing could be decided
+ * @param replicas the desired replica count
+ * @param reason why the count changes; null if it does not
+ * @param metrics the metrics for the status; null to keep those of the last sync
+ * @param failures warning Events about metrics
+ * @param retry whether no decision could be made
  */
 record ScalingDecision(
         int replicas,
@@ -30,9 +30,9 @@ record ScalingDecision(
         failures = List.copyOf(failures);
     }
 
-    /** A condition of the autoscaler. */
-    record Condition(String type, boolean holds, String reason, String message) {}
+    /** A status condition of the autoscaler. */
+    record Condition(String type, boolean status, String reason, String message) {}
 
-    /** An Event. */
+    /** A warning Event to record. */
     record WarningEvent(String reason, String message) {}
 }

@@ -7,16 +7,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What an autoscaler remembers: its recommendations and its changes. Both are forgotten when no
- * window reaches back to them.
+ * An autoscaler's past recommendations and scale events. Entries are dropped once they are older
+ * than any window.
  */
-record ScalingHistory(List<TimestampedReplicas> recommendations, List<TimestampedReplicas> changes) {
+record ScalingHistory(
+        List<TimestampedReplicas> recommendations, List<TimestampedReplicas> changes) {
 
-    /** The longest window and the longest period that the API allows. */
-    private static final Duration LONGEST = Duration.ofHours(1);
+    /** The longest stabilization window or policy period that the API allows. */
+    private static final Duration RETENTION = Duration.ofHours(1);
 
     /**
-     * @param replicas recommended, or by how many the size changed
+     * A history entry.
+     *
+     * @param replicas the recommended count, or the change in the count
      */
     record TimestampedReplicas(Instant at, int replicas) {}
 
@@ -25,8 +28,11 @@ record ScalingHistory(List<TimestampedReplicas> recommendations, List<Timestampe
         changes = List.copyOf(changes);
     }
 
-    /** Of an autoscaler that begins: the present size is its first recommendation. */
-    static ScalingHistory begin(int replicas, Instant now) {
+    /**
+     * Creates the history of a new autoscaler, with the current replica count as its first
+     * recommendation.
+     */
+    static ScalingHistory initial(int replicas, Instant now) {
         return new ScalingHistory(List.of(new TimestampedReplicas(now, replicas)), List.of());
     }
 
@@ -38,24 +44,27 @@ record ScalingHistory(List<TimestampedReplicas> recommendations, List<Timestampe
         return new ScalingHistory(recommendations, with(changes, by, now));
     }
 
-    private static List<TimestampedReplicas> with(List<TimestampedReplicas> moments, int replicas, Instant now) {
+    private static List<TimestampedReplicas> with(
+            List<TimestampedReplicas> moments, int replicas, Instant now) {
         var kept = new ArrayList<TimestampedReplicas>();
-        moments.stream().filter(each -> !each.at().isBefore(now.minus(LONGEST))).forEach(kept::add);
+        moments.stream()
+                .filter(each -> !each.at().isBefore(now.minus(RETENTION)))
+                .forEach(kept::add);
         kept.add(new TimestampedReplicas(now, replicas));
         return kept;
     }
 
-    /** What was recommended after a moment. */
-    Stream<Integer> recommendedAfter(Instant moment) {
+    /** Returns the recommendations made after the given time. */
+    Stream<Integer> recommendedAfter(Instant since) {
         return recommendations.stream()
-                .filter(each -> each.at().isAfter(moment))
+                .filter(each -> each.at().isAfter(since))
                 .map(TimestampedReplicas::replicas);
     }
 
-    /** By how many the size has changed after a moment. */
-    int changeAfter(Instant moment) {
+    /** Returns the net change in replicas after the given time. */
+    int changeAfter(Instant since) {
         return changes.stream()
-                .filter(each -> each.at().isAfter(moment))
+                .filter(each -> each.at().isAfter(since))
                 .mapToInt(TimestampedReplicas::replicas)
                 .sum();
     }

@@ -13,20 +13,20 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * The rules of {@code behavior} for one direction, with the API's defaults.
+ * The {@code behavior} rules for one scaling direction, with the API's defaults.
  *
- * @param window how long a recommendation has to hold
- * @param select {@code Max} for the policy that changes most, {@code Min} for the one that changes
- *     least, {@code Disabled} for no change at all
+ * @param window the stabilization window
+ * @param selectPolicy {@code Max} for the policy with the largest change, {@code Min} for the
+ *     smallest, {@code Disabled} for no change
  */
-record ScalingRules(Duration window, String select, List<HPAScalingPolicy> policies) {
-    private static final int QUARTER = 15;
+record ScalingRules(Duration window, String selectPolicy, List<HPAScalingPolicy> policies) {
+    private static final int DEFAULT_PERIOD_SECONDS = 15;
     private static final List<HPAScalingPolicy> UP =
             List.of(
-                    new HPAScalingPolicy(QUARTER, "Pods", 4),
-                    new HPAScalingPolicy(QUARTER, "Percent", 100));
+                    new HPAScalingPolicy(DEFAULT_PERIOD_SECONDS, "Pods", 4),
+                    new HPAScalingPolicy(DEFAULT_PERIOD_SECONDS, "Percent", 100));
     private static final List<HPAScalingPolicy> DOWN =
-            List.of(new HPAScalingPolicy(QUARTER, "Percent", 100));
+            List.of(new HPAScalingPolicy(DEFAULT_PERIOD_SECONDS, "Percent", 100));
 
     ScalingRules {
         policies = List.copyOf(policies);
@@ -37,7 +37,10 @@ record ScalingRules(Duration window, String select, List<HPAScalingPolicy> polic
                 ? new ScalingBehavior.LegacyBehavior()
                 : new ScalingBehavior.ConfiguredBehavior(
                         of(behavior.getScaleUp(), Duration.ZERO, UP),
-                        of(behavior.getScaleDown(), ScalingBehavior.DOWN_WINDOW, DOWN));
+                        of(
+                                behavior.getScaleDown(),
+                                ScalingBehavior.DEFAULT_DOWNSCALE_WINDOW,
+                                DOWN));
     }
 
     private static ScalingRules of(
@@ -52,16 +55,16 @@ record ScalingRules(Duration window, String select, List<HPAScalingPolicy> polic
                 stated.getPolicies().isEmpty() ? policies : stated.getPolicies());
     }
 
-    /** The largest size that the policies allow now. */
+    /** Returns the highest replica count that the policies currently allow. */
     int highest(int current, ScalingHistory history, Instant now) {
         var sizes = sizes(current, history, now, ScalingRules::raised);
-        return (select.equals("Min") ? sizes.min() : sizes.max()).orElse(current);
+        return (selectPolicy.equals("Min") ? sizes.min() : sizes.max()).orElse(current);
     }
 
-    /** The smallest size that the policies allow now. */
+    /** Returns the lowest replica count that the policies currently allow. */
     int lowest(int current, ScalingHistory history, Instant now) {
         var sizes = sizes(current, history, now, ScalingRules::lowered);
-        return (select.equals("Min") ? sizes.max() : sizes.min()).orElse(current);
+        return (selectPolicy.equals("Min") ? sizes.max() : sizes.min()).orElse(current);
     }
 
     private interface PolicyFunction {
@@ -80,15 +83,17 @@ record ScalingRules(Duration window, String select, List<HPAScalingPolicy> polic
                 : start - policy.getValue();
     }
 
-    /** Each policy counts from the size at the beginning of its period. */
-    private IntStream sizes(int current, ScalingHistory history, Instant now, PolicyFunction step) {
-        if (select.equals("Disabled")) {
+    /** Each policy is relative to the replica count at the start of its period. */
+    private IntStream sizes(
+            int current, ScalingHistory history, Instant now, PolicyFunction policyFunction) {
+        if (selectPolicy.equals("Disabled")) {
             return IntStream.empty();
         }
         ToIntFunction<HPAScalingPolicy> start =
                 policy ->
                         current - history.changeAfter(now.minusSeconds(policy.getPeriodSeconds()));
-        return policies.stream().mapToInt(policy -> step.from(start.applyAsInt(policy), policy));
+        return policies.stream()
+                .mapToInt(policy -> policyFunction.from(start.applyAsInt(policy), policy));
     }
 
     private static boolean isPercent(HPAScalingPolicy policy) {

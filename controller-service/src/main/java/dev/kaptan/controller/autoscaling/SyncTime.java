@@ -3,9 +3,10 @@ package dev.kaptan.controller.autoscaling;
 import java.time.Instant;
 
 /**
- * When an autoscaler looks, by two clocks.
+ * The time of an autoscaler sync, on two clocks.
  *
- * @param wall to compare with the times of Pods and metrics
- * @param steady for windows and periods, which a clock that is set must not shorten or stretch
+ * @param wall for comparison with Pod and metric timestamps
+ * @param monotonic for stabilization windows and policy periods, which must not be affected by
+ *     clock adjustments
  */
-record SyncTime(Instant wall, Instant steady) {}
+record SyncTime(Instant wall, Instant monotonic) {}

@@ -1,6 +1,6 @@
 /**
- * Scales workloads by their metrics, as a HorizontalPodAutoscaler asks. The decisions are pure and
- * upstream's; nothing here measures anything itself.
+ * The HorizontalPodAutoscaler controller, which scales workloads by their metrics. Its decisions
+ * are side-effect free and match upstream's. It does not collect metrics itself.
  */
 @NullMarked
 package dev.kaptan.controller.autoscaling;

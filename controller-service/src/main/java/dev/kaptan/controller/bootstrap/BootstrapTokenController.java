@@ -20,12 +20,12 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 
-/** Upstream's {@code bootstrapsigner} and {@code tokencleaner}. */
+/** The counterpart of upstream's {@code bootstrapsigner} and {@code tokencleaner}. */
 public final class BootstrapTokenController implements ControlLoop {
 
     private static final String INFO = "cluster-info";
 
-    /** Only what these loops need is mirrored, not all Secrets and ConfigMaps. */
+    /** The informers cache only what these controllers need, not all Secrets and ConfigMaps. */
     private static final WatchedResource<Secret> TOKENS =
             new WatchedResource<>(
                     Secret.class,
@@ -84,7 +84,7 @@ public final class BootstrapTokenController implements ControlLoop {
         var now = clock.instant();
         var usable =
                 tokens.store().list().stream()
-                        .map(secret -> new BootstrapTokenSecret(secret).signing(now))
+                        .map(secret -> new BootstrapTokenSecret(secret).signingToken(now))
                         .filter(Objects::nonNull)
                         .toList();
         Map<String, String> data = Objects.requireNonNullElse(info.getData(), Map.of());
@@ -97,13 +97,13 @@ public final class BootstrapTokenController implements ControlLoop {
 
     private ReconcileResult clean(ObjectKey key) {
         var secret = tokens.store().get(key);
-        var end = secret == null ? null : new BootstrapTokenSecret(secret).end();
+        var end = secret == null ? null : new BootstrapTokenSecret(secret).expiry();
         if (secret == null || end == null) {
             return ReconcileResult.done();
         }
         var now = clock.instant();
         if (end.isAfter(now)) {
-            return ReconcileResult.again(Duration.between(now, end));
+            return ReconcileResult.requeueAfter(Duration.between(now, end));
         }
         cleaning.resource(secret).delete();
         return ReconcileResult.done();

@@ -12,13 +12,13 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Base64;
 
-/** A Secret that holds a bootstrap token. */
+/** A Secret that contains a bootstrap token. */
 record BootstrapTokenSecret(Secret secret) {
 
-    /** The token, where it may sign {@code cluster-info}; else null. */
-    @Nullable BootstrapToken signing(Instant now) {
+    /** Returns the token if it may sign {@code cluster-info}; otherwise null. */
+    @Nullable BootstrapToken signingToken(Instant now) {
         var token = BootstrapToken.parse(data("token-id") + "." + data("token-secret"));
-        var end = end();
+        var end = expiry();
         boolean usable =
                 token != null
                         && secret.getMetadata()
@@ -29,8 +29,11 @@ record BootstrapTokenSecret(Secret secret) {
         return usable ? token : null;
     }
 
-    /** When it expires; null for never. A time that cannot be read has passed, as upstream's. */
-    @Nullable Instant end() {
+    /**
+     * Returns the expiry time, or null if there is none. As upstream, a malformed time counts as
+     * expired.
+     */
+    @Nullable Instant expiry() {
         var expiration = data("expiration");
         if (expiration.isEmpty()) {
             return null;

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The data of the ConfigMap {@code cluster-info}. */
+/** Signs the data of the ConfigMap {@code cluster-info}. */
 final class ClusterInfoSigner {
 
     private static final String KUBECONFIG = "kubeconfig";
@@ -14,8 +14,8 @@ final class ClusterInfoSigner {
     private ClusterInfoSigner() {}
 
     /**
-     * The data with one signature for each token and no others; the same data where there is
-     * nothing to sign. Pure.
+     * Returns the data with exactly one signature per token, or unchanged if there is nothing to
+     * sign. Has no side effects.
      */
     static Map<String, String> signed(Map<String, String> data, Collection<BootstrapToken> tokens) {
         var content = data.get(KUBECONFIG);

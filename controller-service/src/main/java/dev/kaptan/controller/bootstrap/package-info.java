@@ -1,6 +1,6 @@
 /**
- * Bootstrap tokens: signs the ConfigMap {@code cluster-info} with each of them, by which joining
- * machines know the cluster, and deletes tokens that have expired. It never makes a token.
+ * Signs the ConfigMap {@code cluster-info} with each bootstrap token, so that joining nodes can
+ * verify the cluster, and deletes expired tokens. It never creates a token.
  */
 @NullMarked
 package dev.kaptan.controller.bootstrap;

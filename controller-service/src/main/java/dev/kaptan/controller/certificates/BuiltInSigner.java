@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The <a
+ * The built-in <a
  * href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/#kubernetes-signers">signers</a>
- * of a cluster, and what each of them signs. Objections are upstream's.
+ * and the requests that each accepts. The validation messages match upstream's.
  */
 enum BuiltInSigner {
 
     /** Client certificates of users. */
     API_CLIENT("kubernetes.io/kube-apiserver-client") {
         @Override
-        String objection(CertificateRequest request, List<String> usages) {
-            if (request.named().commonNames().size() > 1) {
+        String validate(CertificateRequest request, List<String> usages) {
+            if (request.identity().commonNames().size() > 1) {
                 return "subject has several common names";
             }
             for (String usage : usages) {
@@ -38,8 +38,8 @@ enum BuiltInSigner {
     /** Client certificates of node agents. */
     KUBELET_CLIENT("kubernetes.io/kube-apiserver-client-kubelet") {
         @Override
-        String objection(CertificateRequest request, List<String> usages) {
-            if (!request.named().organizations().equals(NODES)) {
+        String validate(CertificateRequest request, List<String> usages) {
+            if (!request.identity().organizations().equals(NODES)) {
                 return NOT_NODES;
             }
             for (var kind : SanType.values()) {
@@ -47,18 +47,18 @@ enum BuiltInSigner {
                     return kind + NOT_ALLOWED;
                 }
             }
-            if (!isOfANode(request)) {
+            if (!hasNodeUser(request)) {
                 return NOT_A_NODE;
             }
-            return wrongUsages(usages, CLIENT_AUTH);
+            return validateUsages(usages, CLIENT_AUTH);
         }
     },
 
-    /** Certificates by which the API server knows node agents. */
+    /** Serving certificates of node agents, which the API server verifies. */
     KUBELET_SERVING("kubernetes.io/kubelet-serving") {
         @Override
-        String objection(CertificateRequest request, List<String> usages) {
-            if (!request.named().organizations().equals(NODES)) {
+        String validate(CertificateRequest request, List<String> usages) {
+            if (!request.identity().organizations().equals(NODES)) {
                 return NOT_NODES;
             }
             if (request.names(SanType.DNS.tag).isEmpty()
@@ -70,15 +70,15 @@ enum BuiltInSigner {
                     return kind + NOT_ALLOWED;
                 }
             }
-            String wrong = wrongUsages(usages, "server auth");
+            String wrong = validateUsages(usages, "server auth");
             if (!wrong.isEmpty()) {
                 return wrong;
             }
-            return isOfANode(request) ? "" : NOT_A_NODE;
+            return hasNodeUser(request) ? "" : NOT_A_NODE;
         }
     };
 
-    /** What the user names of node agents begin with. */
+    /** The prefix of node user names. */
     static final String NODE_USER = "system:node:";
 
     private static final String CLIENT_AUTH = "client auth";
@@ -88,7 +88,7 @@ enum BuiltInSigner {
     private static final String NOT_A_NODE = "subject common name does not begin with " + NODE_USER;
     private static final String NOT_ALLOWED = " subjectAltNames are not allowed";
 
-    /** Subject alternative names, in the order in which upstream looks at them. */
+    /** The types of subject alternative name, in the order in which upstream checks them. */
     private enum SanType {
         DNS(GeneralName.dNSName),
         Email(GeneralName.rfc822Name),
@@ -108,7 +108,7 @@ enum BuiltInSigner {
         this.signerName = signerName;
     }
 
-    /** The signer of a {@code spec.signerName}; null for those that are somebody else's. */
+    /** Returns the signer for a {@code spec.signerName}; null for an external signer. */
     static @Nullable BuiltInSigner named(String name) {
         return Arrays.stream(values())
                 .filter(signer -> signer.signerName.equals(name))
@@ -116,16 +116,16 @@ enum BuiltInSigner {
                 .orElse(null);
     }
 
-    /** Why it does not sign a request; empty where it does. */
-    abstract String objection(CertificateRequest request, List<String> usages);
+    /** Returns why the signer rejects a request; empty if it accepts it. */
+    abstract String validate(CertificateRequest request, List<String> usages);
 
-    private static boolean isOfANode(CertificateRequest request) {
-        String user = request.named().user();
+    private static boolean hasNodeUser(CertificateRequest request) {
+        String user = request.identity().user();
         return user != null && user.startsWith(NODE_USER);
     }
 
-    /** Keys that are no RSA keys encipher nothing, so that usage may be missing. */
-    private static String wrongUsages(List<String> usages, String purpose) {
+    /** The key encipherment usage is optional, because only RSA keys support it. */
+    private static String validateUsages(List<String> usages, String purpose) {
         Set<String> given = new HashSet<>(usages);
         boolean right =
                 given.equals(Set.of("digital signature", "key encipherment", purpose))

@@ -38,18 +38,18 @@ import java.util.List;
 /**
  * The cluster's certificate authority, which signs requests as upstream's signers do.
  *
- * @param longest how long certificates last that ask for no shorter time
+ * @param maxDuration the validity of certificates that do not request a shorter one
  */
 public record ClusterSigningCa(
-        X509Certificate certificate, PrivateKey key, Duration longest, SecureRandom random) {
+        X509Certificate certificate, PrivateKey key, Duration maxDuration, SecureRandom random) {
 
-    /** Clocks of clients may be a little behind ours. */
+    /** Allows for client clocks that are slightly behind. */
     private static final Duration BACKDATE = Duration.ofMinutes(5);
 
-    /** Of shorter certificates the end is not moved with the begin. */
-    private static final Duration SHORT = Duration.ofHours(8);
+    /** For certificates shorter than this, backdating the start does not move the expiry. */
+    private static final Duration SHORT_LIVED = Duration.ofHours(8);
 
-    private static final Duration SHORTEST = Duration.ofMinutes(10);
+    private static final Duration MIN_DURATION = Duration.ofMinutes(10);
 
     private static final List<Integer> NAMES =
             List.of(
@@ -61,14 +61,16 @@ public record ClusterSigningCa(
     /**
      * Reads a CA.
      *
-     * @param certificate a PEM file
-     * @param key a PEM file with its private key
-     * @throws IOException naming the file that cannot be used
+     * @param certificate the PEM file of the certificate
+     * @param key the PEM file of its private key
+     * @throws IOException naming the unusable file
      */
     public static ClusterSigningCa read(
-            Path certificate, Path key, Duration longest, SecureRandom random) throws IOException {
-        var authority = new ClusterSigningCa(certificate(certificate), key(key), longest, random);
-        if (!authority.belongTogether()) {
+            Path certificate, Path key, Duration maxDuration, SecureRandom random)
+            throws IOException {
+        var authority =
+                new ClusterSigningCa(certificate(certificate), key(key), maxDuration, random);
+        if (!authority.keyMatchesCertificate()) {
             throw new IOException(key + " is not the key of " + certificate);
         }
         return authority;
@@ -79,7 +81,7 @@ public record ClusterSigningCa(
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(in);
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + " holds no certificate in PEM form", e);
+            throw new IOException(file + " contains no certificate in PEM form", e);
         }
     }
 
@@ -91,12 +93,12 @@ public record ClusterSigningCa(
                 case PEMKeyPair pair -> converter.getKeyPair(pair).getPrivate();
                 case PrivateKeyInfo info -> converter.getPrivateKey(info);
                 case null, default ->
-                        throw new IOException(file + " holds no private key in PEM form");
+                        throw new IOException(file + " contains no private key in PEM form");
             };
         }
     }
 
-    private boolean belongTogether() {
+    private boolean keyMatchesCertificate() {
         try {
             var signature = Signature.getInstance(algorithm());
             signature.initSign(key);
@@ -119,12 +121,12 @@ public record ClusterSigningCa(
     }
 
     /**
-     * Signs a request whatever it asks for; the caller has checked that.
+     * Signs a request without validating it, which is the caller's responsibility.
      *
-     * @param wanted how long the certificate shall last; the authority's own time bounds it
+     * @param requested the requested validity, capped by the CA's maximum
      * @return the certificate as PEM
      */
-    String sign(CertificateRequest request, List<String> usages, Duration wanted, Instant now) {
+    String sign(CertificateRequest request, List<String> usages, Duration requested, Instant now) {
         try {
             var builder =
                     new X509v3CertificateBuilder(
@@ -132,10 +134,10 @@ public record ClusterSigningCa(
                                     certificate.getSubjectX500Principal().getEncoded()),
                             new BigInteger(Long.SIZE * 2 - 1, random),
                             Date.from(now.minus(BACKDATE)),
-                            Date.from(end(wanted, now)),
+                            Date.from(notAfter(requested, now)),
                             request.subject(),
                             request.publicKey());
-            extend(builder, request, X509Usages.of(usages));
+            addExtensions(builder, request, X509Usages.of(usages));
             var signer = new JcaContentSignerBuilder(algorithm()).build(key);
             return pem(builder.build(signer).getEncoded());
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
@@ -143,17 +145,18 @@ public record ClusterSigningCa(
         }
     }
 
-    private Instant end(Duration wanted, Instant now) {
-        Duration life = wanted.compareTo(longest) > 0 ? longest : wanted;
-        life = life.compareTo(SHORTEST) < 0 ? SHORTEST : life;
-        Instant end = now.plus(life.compareTo(SHORT) < 0 ? life : life.minus(BACKDATE));
+    private Instant notAfter(Duration requested, Instant now) {
+        Duration life = requested.compareTo(maxDuration) > 0 ? maxDuration : requested;
+        life = life.compareTo(MIN_DURATION) < 0 ? MIN_DURATION : life;
+        Instant end = now.plus(life.compareTo(SHORT_LIVED) < 0 ? life : life.minus(BACKDATE));
         Instant own = certificate.getNotAfter().toInstant();
         return end.isBefore(own) ? end : own;
     }
 
-    private void extend(X509v3CertificateBuilder builder, CertificateRequest request, X509Usages usages)
+    private void addExtensions(
+            X509v3CertificateBuilder builder, CertificateRequest request, X509Usages usages)
             throws IOException, GeneralSecurityException {
-        if (usages.ofKey() != 0) {
+        if (usages.keyUsageBits() != 0) {
             builder.addExtension(Extension.keyUsage, true, usages.keyUsage());
         }
         if (!usages.purposes().isEmpty()) {

@@ -8,17 +8,20 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** Deletes each request when its time has come; until then it costs nothing. */
+/**
+ * Deletes each CertificateSigningRequest when it expires, using a delayed requeue instead of
+ * polling.
+ */
 record CsrCleaner(KubernetesClient client, InstantSource clock) {
 
     ReconcileResult take(CertificateSigningRequest request) {
-        var end = new CsrState(request).end();
+        var end = new CsrState(request).cleanupTime();
         if (end == null) {
             return ReconcileResult.done();
         }
         var now = clock.instant();
         if (end.isAfter(now)) {
-            return ReconcileResult.again(Duration.between(now, end));
+            return ReconcileResult.requeueAfter(Duration.between(now, end));
         }
         client.resource(request).delete();
         return ReconcileResult.done();

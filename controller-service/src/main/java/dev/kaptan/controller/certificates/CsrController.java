@@ -11,30 +11,33 @@ import dev.kaptan.controller.loop.ControllerContext;
 
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 
-/** A loop over CertificateSigningRequests, one at a time. */
+/** A controller that passes CertificateSigningRequests to a handler, one at a time. */
 final class CsrController implements ControlLoop {
 
-    /** What is done with a request that is not being deleted. */
+    /** Handles a request that is not being deleted. */
     @FunctionalInterface
     interface CsrHandler {
-        ReconcileResult take(CertificateSigningRequest request);
+        ReconcileResult handle(CertificateSigningRequest request);
     }
 
     private final Informer<CertificateSigningRequest> requests;
     private final Controller<String> controller;
-    private final CsrHandler step;
+    private final CsrHandler csrHandler;
 
-    CsrController(String name, ControllerContext context, CsrHandler step) {
-        this.step = step;
+    CsrController(String name, ControllerContext context, CsrHandler csrHandler) {
+        this.csrHandler = csrHandler;
         controller = context.controllers().controller(name, 1, this::reconcile);
         requests = context.informers().of(CertificateSigningRequest.class);
         requests.handle(
-                InformerEventHandler.onAny(each -> controller.queue().add(each.getMetadata().getName())));
+                InformerEventHandler.onAny(
+                        each -> controller.queue().add(each.getMetadata().getName())));
     }
 
     private ReconcileResult reconcile(String name) {
         var request = requests.store().get(new ObjectKey(null, name));
-        return request == null || OwnerReferences.terminating(request) ? ReconcileResult.done() : step.take(request);
+        return request == null || OwnerReferences.isTerminating(request)
+                ? ReconcileResult.done()
+                : csrHandler.handle(request);
     }
 
     @Override

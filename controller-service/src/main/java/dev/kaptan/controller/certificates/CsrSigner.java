@@ -12,35 +12,38 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 
-/** Signs approved requests, or says in their status why not. */
+/** Signs approved requests, or sets a Failed condition with the reason. */
 record CsrSigner(ClusterSigningCa authority, KubernetesClient client, InstantSource clock) {
 
     ReconcileResult take(CertificateSigningRequest request) {
         var state = new CsrState(request);
         var spec = request.getSpec();
         var signer = BuiltInSigner.named(spec.getSignerName());
-        if (signer == null || !state.toBeSigned()) {
+        if (signer == null || !state.needsSigning()) {
             return ReconcileResult.done();
         }
-        var signed = state.signedRequest();
-        var objection = signer.objection(signed, spec.getUsages());
-        var answer =
-                objection.isEmpty()
-                        ? certified(
+        var signed = state.parsedRequest();
+        var reason = signer.validate(signed, spec.getUsages());
+        var response =
+                reason.isEmpty()
+                        ? withCertificate(
                                 request,
                                 authority.sign(
-                                        signed, spec.getUsages(), wanted(request), clock.instant()))
-                        : failed(request, objection);
-        client.resource(answer).updateStatus();
+                                        signed,
+                                        spec.getUsages(),
+                                        requestedDuration(request),
+                                        clock.instant()))
+                        : failed(request, reason);
+        client.resource(response).updateStatus();
         return ReconcileResult.done();
     }
 
-    private Duration wanted(CertificateSigningRequest request) {
+    private Duration requestedDuration(CertificateSigningRequest request) {
         Integer seconds = request.getSpec().getExpirationSeconds();
-        return seconds == null ? authority.longest() : Duration.ofSeconds(seconds);
+        return seconds == null ? authority.maxDuration() : Duration.ofSeconds(seconds);
     }
 
-    private static CertificateSigningRequest certified(
+    private static CertificateSigningRequest withCertificate(
             CertificateSigningRequest request, String pem) {
         var base64 = Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
         return new CertificateSigningRequestBuilder(request)
@@ -50,14 +53,14 @@ record CsrSigner(ClusterSigningCa authority, KubernetesClient client, InstantSou
                 .build();
     }
 
-    private CertificateSigningRequest failed(CertificateSigningRequest request, String objection) {
+    private CertificateSigningRequest failed(CertificateSigningRequest request, String reason) {
         return new CertificateSigningRequestBuilder(request)
                 .editOrNewStatus()
                 .addNewCondition()
                 .withType("Failed")
                 .withStatus("True")
                 .withReason("SignerValidationFailure")
-                .withMessage(objection)
+                .withMessage(reason)
                 .withLastUpdateTime(ApiTimestamps.seconds(clock.instant()))
                 .endCondition()
                 .endStatus()

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What has become of a CertificateSigningRequest. */
+/** The approval and signing state of a CertificateSigningRequest. */
 record CsrState(CertificateSigningRequest request) {
 
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration DAY = Duration.ofDays(1);
 
-    boolean has(String condition) {
+    boolean hasCondition(String condition) {
         return condition(condition) != null;
     }
 
@@ -43,32 +43,35 @@ record CsrState(CertificateSigningRequest request) {
                 : status.getConditions();
     }
 
-    boolean decided() {
-        return has("Approved") || has("Denied");
+    boolean isDecided() {
+        return hasCondition("Approved") || hasCondition("Denied");
     }
 
-    boolean toBeSigned() {
-        return has("Approved") && !has("Denied") && !has("Failed") && certificate().isEmpty();
+    boolean needsSigning() {
+        return hasCondition("Approved")
+                && !hasCondition("Denied")
+                && !hasCondition("Failed")
+                && certificate().isEmpty();
     }
 
-    /** Base64 of PEM; empty before it is signed. */
+    /** Returns the base64-encoded PEM; empty until the request is signed. */
     private String certificate() {
         var status = request.getStatus();
         return status == null ? "" : Objects.requireNonNullElse(status.getCertificate(), "");
     }
 
-    /** The PKCS #10 request; the API server has checked it. */
-    CertificateRequest signedRequest() {
+    /** Returns the PKCS #10 request, which the API server has validated. */
+    CertificateRequest parsedRequest() {
         return CertificateRequest.parse(
                 Base64.getMimeDecoder().decode(request.getSpec().getRequest()));
     }
 
     /**
-     * When the object has served its purpose, by upstream's times: an hour after a decision or
-     * failure, a day after requests and approvals that nobody followed up, and with the
-     * certificate.
+     * Returns when the request may be deleted, using upstream's deadlines: an hour after it was
+     * issued, denied or failed, a day after it was created or approved without progress, or when
+     * the certificate expires.
      */
-    @Nullable Instant end() {
+    @Nullable Instant cleanupTime() {
         boolean issued = !certificate().isEmpty();
         return Stream.of(
                         conditions().isEmpty()
@@ -77,7 +80,7 @@ record CsrState(CertificateSigningRequest request) {
                         after("Approved", issued ? HOUR : DAY, conditions()),
                         after("Denied", HOUR, conditions()),
                         after("Failed", HOUR, conditions()),
-                        issued && has("Approved") ? expiry() : null)
+                        issued && hasCondition("Approved") ? expiry() : null)
                 .filter(Objects::nonNull)
                 .min(Instant::compareTo)
                 .orElse(null);
@@ -98,7 +101,10 @@ record CsrState(CertificateSigningRequest request) {
         return begin == null ? null : begin.plus(time);
     }
 
-    /** When the certificate ends; null where a foreign signer wrote something that has no end. */
+    /**
+     * Returns the certificate's expiry; null if an external signer wrote something that is not a
+     * certificate.
+     */
     private @Nullable Instant expiry() {
         try {
             var pem = new ByteArrayInputStream(Base64.getMimeDecoder().decode(certificate()));

@@ -19,23 +19,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides on certificates by which the API server knows a node's agent. Upstream leaves them to
- * people, as a node could ask for another server's name or address. Here a node gets one for its
- * own name and for addresses, where none of them leads to another node, a Service or the API
- * server.
+ * Decides whether to approve a kubelet serving certificate. Upstream leaves this to administrators,
+ * because a node could request another server's name or address. Kaptan approves a certificate for
+ * the node's own name and for addresses that belong to no other node, Service or API server.
  */
 record KubeletServingCsrPolicy(KubernetesClient client) {
 
     static final String MESSAGE =
             "Auto approving kubelet serving certificate of a node for its own name and addresses.";
 
-    /** Names that Pods resolve to Services, whether there is such a Service yet or not. */
+    /** Names that Pods resolve to Services, whether or not the Service exists yet. */
     private static final Pattern SERVICE = Pattern.compile("localhost|.+\\.svc(\\..+)?");
 
     boolean isForItself(CertificateSigningRequest request, CertificateRequest signed) {
         var spec = request.getSpec();
         var user = spec.getUsername();
-        if (!user.equals(signed.named().user()) || !spec.getGroups().contains("system:nodes")) {
+        if (!user.equals(signed.identity().user()) || !spec.getGroups().contains("system:nodes")) {
             return false;
         }
         var node = user.substring(BuiltInSigner.NODE_USER.length());
@@ -43,8 +42,9 @@ record KubeletServingCsrPolicy(KubernetesClient client) {
         return signed.names(GeneralName.dNSName).stream()
                         .allMatch(name -> name.getName().toString().equals(node))
                 && !SERVICE.matcher(node).matches()
-                && addresses.stream().allMatch(KubeletServingCsrPolicy::isOfAMachine)
-                && taken(node).noneMatch(taken -> taken.equals(node) || isAmong(taken, addresses));
+                && addresses.stream().allMatch(KubeletServingCsrPolicy::isNodeAddress)
+                && namesInUse(node)
+                        .noneMatch(taken -> taken.equals(node) || isAmong(taken, addresses));
     }
 
     private InetAddress address(GeneralName name) {
@@ -52,11 +52,11 @@ record KubeletServingCsrPolicy(KubernetesClient client) {
             return InetAddress.getByAddress(
                     ASN1OctetString.getInstance(name.getName()).getOctets());
         } catch (UnknownHostException wrongLength) {
-            return InetAddress.getLoopbackAddress(); // which no other machine may have
+            return InetAddress.getLoopbackAddress(); // loopback is never approved
         }
     }
 
-    private static boolean isOfAMachine(InetAddress address) {
+    private static boolean isNodeAddress(InetAddress address) {
         return !address.isLoopbackAddress()
                 && !address.isAnyLocalAddress()
                 && !address.isLinkLocalAddress()
@@ -64,11 +64,14 @@ record KubeletServingCsrPolicy(KubernetesClient client) {
     }
 
     private static boolean isAmong(String taken, List<InetAddress> addresses) {
-        return IpLiterals.valid(taken) && addresses.contains(IpLiterals.parse(taken));
+        return IpLiterals.isValid(taken) && addresses.contains(IpLiterals.parse(taken));
     }
 
-    /** Names and addresses of others. Asked when a node joins or renews, which is rare. */
-    private Stream<String> taken(String node) {
+    /**
+     * Lists the names and addresses that others use. Called only when a node joins or renews, which
+     * is rare.
+     */
+    private Stream<String> namesInUse(String node) {
         var nodes =
                 ListPager.list(options -> client.nodes().list(options)).stream()
                         .filter(each -> !each.getMetadata().getName().equals(node))
@@ -78,12 +81,12 @@ record KubeletServingCsrPolicy(KubernetesClient client) {
                         .filter(Objects::nonNull);
         var services =
                 ListPager.list(options -> client.services().inAnyNamespace().list(options)).stream()
-                        .flatMap(KubeletServingCsrPolicy::places);
+                        .flatMap(KubeletServingCsrPolicy::serviceNames);
         return Stream.of(nodes, services, apiServer()).flatMap(each -> each);
     }
 
-    /** Pods find a Service by its name alone, too. */
-    private static Stream<String> places(Service service) {
+    /** Pods can also resolve a Service by its short name. */
+    private static Stream<String> serviceNames(Service service) {
         var name = service.getMetadata().getName();
         return Stream.concat(
                 Stream.of(name, name + "." + service.getMetadata().getNamespace()),

@@ -9,19 +9,22 @@ import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /**
- * Approves client certificates of nodes for users whom a role lets ask for them: upstream's {@code sarapprove}. Serving certificates are {@link KubeletServingCsrPolicy}'s.
- * @param serving acts as an account of its own: upstream leaves serving certificates to people
+ * Approves node client certificates if a SubjectAccessReview allows the requester, like upstream's
+ * {@code sarapprove}. {@link KubeletServingCsrPolicy} decides on serving certificates.
+ *
+ * @param serving a client with a separate account, because upstream does not auto-approve serving
+ *     certificates
  */
 record NodeCsrApprover(KubernetesClient client, KubernetesClient serving) {
 
-    private static final String RENEWAL =
+    private static final String SELF_CLIENT_MESSAGE =
             "Auto approving self kubelet client certificate after SubjectAccessReview.";
-    private static final String FIRST =
+    private static final String CLIENT_MESSAGE =
             "Auto approving kubelet client certificate after SubjectAccessReview.";
 
     ReconcileResult take(CertificateSigningRequest request) {
         var state = new CsrState(request);
-        if (state.decided()) {
+        if (state.isDecided()) {
             return ReconcileResult.done();
         }
         var spec = request.getSpec();
@@ -29,20 +32,24 @@ record NodeCsrApprover(KubernetesClient client, KubernetesClient serving) {
         if (signer == null || signer == BuiltInSigner.API_CLIENT) {
             return ReconcileResult.done();
         }
-        var signed = state.signedRequest();
-        if (!signer.objection(signed, spec.getUsages()).isEmpty()) {
+        var signed = state.parsedRequest();
+        if (!signer.validate(signed, spec.getUsages()).isEmpty()) {
             return ReconcileResult.done();
         }
-        return signer == BuiltInSigner.KUBELET_CLIENT ? client(request, signed) : serving(request, signed);
+        return signer == BuiltInSigner.KUBELET_CLIENT
+                ? client(request, signed)
+                : serving(request, signed);
     }
 
     private ReconcileResult client(CertificateSigningRequest request, CertificateRequest signed) {
-        boolean own = request.getSpec().getUsername().equals(signed.named().user());
-        if (own && may(request, "selfnodeclient")) {
-            return approve(client, request, RENEWAL);
+        boolean own = request.getSpec().getUsername().equals(signed.identity().user());
+        if (own && isAuthorized(request, "selfnodeclient")) {
+            return approve(client, request, SELF_CLIENT_MESSAGE);
         }
-        // The role may come later.
-        return may(request, "nodeclient") ? approve(client, request, FIRST) : ReconcileResult.retry();
+        // The permission may be granted later.
+        return isAuthorized(request, "nodeclient")
+                ? approve(client, request, CLIENT_MESSAGE)
+                : ReconcileResult.retry();
     }
 
     private ReconcileResult serving(CertificateSigningRequest request, CertificateRequest signed) {
@@ -51,7 +58,7 @@ record NodeCsrApprover(KubernetesClient client, KubernetesClient serving) {
                 : ReconcileResult.done();
     }
 
-    private boolean may(CertificateSigningRequest request, String subresource) {
+    private boolean isAuthorized(CertificateSigningRequest request, String subresource) {
         var spec = request.getSpec();
         var review =
                 new SubjectAccessReviewBuilder()
@@ -68,8 +75,8 @@ record NodeCsrApprover(KubernetesClient client, KubernetesClient serving) {
                         .endResourceAttributes()
                         .endSpec()
                         .build();
-        var answer = client.authorization().v1().subjectAccessReview().create(review);
-        return Boolean.TRUE.equals(answer.getStatus().getAllowed());
+        var response = client.authorization().v1().subjectAccessReview().create(review);
+        return Boolean.TRUE.equals(response.getStatus().getAllowed());
     }
 
     private static ReconcileResult approve(

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the key of a certificate is for, in the terms of X.509.
+ * A certificate's key usages and extended key usages, in X.509 terms.
  *
- * @param ofKey bits of {@link KeyUsage}
+ * @param keyUsageBits the bits of {@link KeyUsage}
  */
-record X509Usages(int ofKey, List<KeyPurposeId> purposes) {
+record X509Usages(int keyUsageBits, List<KeyPurposeId> purposes) {
 
     private static final Map<String, Integer> BITS =
             Map.of(
@@ -54,8 +54,8 @@ record X509Usages(int ofKey, List<KeyPurposeId> purposes) {
     }
 
     /**
-     * @param names as {@code spec.usages} has them
-     * @throws IllegalArgumentException naming the unknown ones
+     * @param names the values of {@code spec.usages}
+     * @throws IllegalArgumentException naming the unknown values
      */
     static X509Usages of(List<String> names) {
         int bits = 0;
@@ -78,7 +78,7 @@ record X509Usages(int ofKey, List<KeyPurposeId> purposes) {
     }
 
     KeyUsage keyUsage() {
-        return new KeyUsage(ofKey);
+        return new KeyUsage(keyUsageBits);
     }
 
     ExtendedKeyUsage extendedKeyUsage() {

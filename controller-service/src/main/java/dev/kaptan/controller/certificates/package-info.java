@@ -1,7 +1,7 @@
 /**
- * CertificateSigningRequests: approves those of nodes, signs what is approved, deletes what is old.
- * Upstream's {@code csrapproving}, {@code csrsigning} and {@code csrcleaner}. It never approves a
- * request for a user.
+ * Controllers for CertificateSigningRequests: they approve requests from nodes, sign approved
+ * requests and delete old ones, like upstream's {@code csrapproving}, {@code csrsigning} and {@code
+ * csrcleaner}. They never approve a user's request.
  */
 @NullMarked
 package dev.kaptan.controller.certificates;

@@ -19,48 +19,48 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Kinds of one group that come with the cluster. One that it has already, in whatever release, is
- * left alone.
+ * The CRDs of one API group that ship with the cluster. An existing CRD, of any release, is left
+ * unchanged.
  */
 public final class BundledCrds {
 
     /**
-     * Later applications of a project's own files by {@code kubectl apply --server-side} count as
-     * changes of the same manager, and so meet no conflict.
+     * With this field manager, a later {@code kubectl apply --server-side} of the upstream
+     * project's manifests causes no conflict.
      */
-    private static final String MANAGER = "kubectl";
+    private static final String FIELD_MANAGER = "kubectl";
 
     private final KubernetesClient client;
     private final String group;
     private final List<String> versions;
     private final List<String> kinds;
-    private final Function<String, CustomResourceDefinition> definition;
+    private final Function<String, CustomResourceDefinition> crdLoader;
 
     /**
-     * @param versions in which any of the kinds may be served
+     * @param versions the versions in which the kinds may be served
      * @param kinds their plural names
-     * @param definition of a kind, by that name
+     * @param crdLoader loads the CRD for a plural name
      */
     public BundledCrds(
             KubernetesClient client,
             String group,
             List<String> versions,
             List<String> kinds,
-            Function<String, CustomResourceDefinition> definition) {
+            Function<String, CustomResourceDefinition> crdLoader) {
         this.client = client;
         this.group = group;
         this.versions = List.copyOf(versions);
         this.kinds = List.copyOf(kinds);
-        this.definition = definition;
+        this.crdLoader = crdLoader;
     }
 
     /**
-     * Makes those that are missing.
+     * Creates the missing CRDs.
      *
      * @return whether all kinds are served
      */
     public boolean ensure() {
-        var served = served();
+        var served = servedKinds();
         var missing = kinds.stream().filter(kind -> !served.contains(kind)).toList();
         for (var kind : missing) {
             var known =
@@ -69,9 +69,9 @@ public final class BundledCrds {
                             .customResourceDefinitions()
                             .withName(kind + "." + group);
             if (known.get() == null) {
-                var made =
-                        client.resource(definition.apply(kind))
-                                .fieldManager(MANAGER)
+                var created =
+                        client.resource(crdLoader.apply(kind))
+                                .fieldManager(FIELD_MANAGER)
                                 .serverSideApply();
             }
         }
@@ -79,19 +79,21 @@ public final class BundledCrds {
     }
 
     /**
-     * Queues a key some seconds after each deletion of one of the CRDs, to call {@link #ensure}.
+     * Enqueues a key a few seconds after any of the CRDs is deleted, so that {@link #ensure} is
+     * called again.
      */
     public <K> void afterDeletion(SharedInformers informers, WorkQueue<K> queue, K key) {
         var names = kinds.stream().map(kind -> kind + "." + group).toList();
         BuiltInObjects.afterDeletion(
                 informers.of(
-                        WatchedResource.metadata("apiextensions.k8s.io/v1", "customresourcedefinitions")),
+                        WatchedResource.metadata(
+                                "apiextensions.k8s.io/v1", "customresourcedefinitions")),
                 names::contains,
                 queue,
                 key);
     }
 
-    private Set<String> served() {
+    private Set<String> servedKinds() {
         return versions.stream()
                 .map(version -> client.getApiResources(group + "/" + version))
                 .filter(list -> list != null)
@@ -100,10 +102,10 @@ public final class BundledCrds {
                 .collect(Collectors.toSet());
     }
 
-    /** Reads the definition {@code KIND.yaml} beside a class. */
+    /** Reads the CRD {@code KIND.yaml} from the package of a class. */
     public static CustomResourceDefinition read(
-            Class<?> beside, String kind, KubernetesSerialization serialization) {
-        try (InputStream in = beside.getResourceAsStream(kind + ".yaml")) {
+            Class<?> owner, String kind, KubernetesSerialization serialization) {
+        try (InputStream in = owner.getResourceAsStream(kind + ".yaml")) {
             return serialization.unmarshal(in, CustomResourceDefinition.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

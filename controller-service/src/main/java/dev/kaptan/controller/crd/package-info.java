@@ -1,6 +1,6 @@
 /**
- * Gives a cluster the custom kinds that its controllers serve. Never touches a definition that the
- * cluster has already.
+ * Installs the CRDs that the built-in controllers implement. It never modifies a CRD that already
+ * exists.
  */
 @NullMarked
 package dev.kaptan.controller.crd;

@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 
 /**
- * Notices that the clock was set or the machine slept: timers count the time that passes, but runs
- * are due at times of the clock. Costs one look a minute for all CronJobs.
+ * Detects that the system clock was changed or the host was suspended, because timers measure
+ * elapsed time while runs are due at wall-clock times. Checks once a minute for all CronJobs.
  */
 final class ClockJumpDetector implements AutoCloseable {
-    private static final Duration EVERY = Duration.ofMinutes(1);
-    private static final Duration TOLERATED = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
     private final InstantSource clock;
     private final DelayScheduler delayer;
@@ -25,16 +25,16 @@ final class ClockJumpDetector implements AutoCloseable {
     }
 
     void start() {
-        var expected = clock.instant().plus(EVERY);
+        var expected = clock.instant().plus(CHECK_INTERVAL);
         delayer.after(
-                EVERY,
+                CHECK_INTERVAL,
                 () -> {
                     if (closed) {
                         return;
                     }
                     var off = Duration.between(expected, clock.instant()).abs();
                     start();
-                    if (off.compareTo(TOLERATED) > 0) {
+                    if (off.compareTo(TOLERANCE) > 0) {
                         onJump.run();
                     }
                 });

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The five fields of cron. A run is every minute whose local time matches: one that the clocks
- * leave out is left out, and one that they repeat comes twice.
+ * A five-field cron expression. It fires at every minute whose local time matches, so a time
+ * skipped by a daylight saving change does not fire, and a repeated time fires twice.
  */
 record CronExpression(
         CronField minutes,
@@ -22,8 +22,8 @@ record CronExpression(
         CronField weekdays,
         ZoneId zone)
         implements CronSchedule {
-    /** Upstream gives up after so long, as for the 30th of February. */
-    private static final int YEARS = 5;
+    /** Upstream stops searching after this many years, for example for February 30. */
+    private static final int SEARCH_LIMIT_YEARS = 5;
 
     private static final List<String> MONTHS =
             List.of(
@@ -59,13 +59,13 @@ record CronExpression(
     @Override
     public @Nullable Instant next(Instant after) {
         var time = after.atZone(zone).truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
-        int lastYear = time.getYear() + YEARS;
+        int lastYear = time.getYear() + SEARCH_LIMIT_YEARS;
         while (time.getYear() <= lastYear) {
             var date = time.toLocalDate();
             if (!matches(date)) {
                 time = following(date).atStartOfDay(zone);
             } else if (!hours.contains(time.getHour())) {
-                // Minutes are added to the instant, which is right on days of 23 and 25 hours.
+                // Minutes are added to the instant, which is correct on days with 23 or 25 hours.
                 time = time.plusMinutes(60L - time.getMinute());
             } else if (!minutes.contains(time.getMinute())) {
                 time = time.plusMinutes(1);
@@ -82,7 +82,7 @@ record CronExpression(
                 : date.withDayOfMonth(1).plusMonths(1);
     }
 
-    /** Where both kinds of day are restricted, one is enough. */
+    /** If both day of month and day of week are restricted, either may match. */
     private boolean matches(LocalDate date) {
         boolean day = days.contains(date.getDayOfMonth());
         boolean weekday = weekdays.contains(date.getDayOfWeek().getValue() % 7);
@@ -93,7 +93,8 @@ record CronExpression(
 
     @Override
     public @Nullable Instant last(Instant start, Instant now) {
-        // Looks back twice as far each time, so that a long outage costs no walk over all its runs.
+        // Doubles the lookback each time, so that a long outage does not require iterating over all
+        // missed runs.
         for (var back = Duration.ofMinutes(1); ; back = back.multipliedBy(2)) {
             var from = now.minus(back);
             boolean whole = !from.isAfter(start);

@@ -6,8 +6,8 @@ import java.util.Locale;
 /**
  * One field of a cron expression.
  *
- * @param bits the values that match
- * @param any whether the field says nothing, as {@code *} does and {@code *}{@code /2} does not
+ * @param bits the matching values
+ * @param any whether the field is unrestricted, as {@code *} is and {@code *}{@code /2} is not
  */
 record CronField(long bits, boolean any) {
 

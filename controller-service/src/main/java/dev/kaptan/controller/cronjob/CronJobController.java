@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The loop over CronJobs. Between two runs a CronJob is one entry of a timer. */
+/** Reconciles CronJobs. Between runs, a CronJob costs only one timer entry. */
 public final class CronJobController implements ControlLoop {
     private static final int WORKERS = 4;
 
@@ -44,16 +44,16 @@ public final class CronJobController implements ControlLoop {
         controller = context.controllers().controller("cronjob", WORKERS, this::reconcile);
         cronJobs = context.informers().of(CronJob.class);
         jobs = context.informers().of(Job.class).index(CacheIndex.byController());
-        cronJobs.handle(InformerEventHandler.onAny(this::wake));
+        cronJobs.handle(InformerEventHandler.onAny(this::enqueue));
         jobs.handle(new JobHandler());
         watch =
                 new ClockJumpDetector(
                         context.clock(),
                         context.controllers().delayer(),
-                        () -> cronJobs.store().list().forEach(this::wake));
+                        () -> cronJobs.store().list().forEach(this::enqueue));
     }
 
-    private void wake(CronJob cronJob) {
+    private void enqueue(CronJob cronJob) {
         controller.queue().add(ObjectKey.of(cronJob));
     }
 
@@ -75,7 +75,7 @@ public final class CronJobController implements ControlLoop {
             return ReconcileResult.done();
         }
         var plan = CronJobPlanner.plan(cronJob, jobsOf(cronJob), context.clock().instant());
-        for (var remark : plan.remarks()) {
+        for (var remark : plan.events()) {
             if (remark.normal()) {
                 context.events().normal(cronJob, remark.reason(), remark.message());
             } else {
@@ -85,20 +85,27 @@ public final class CronJobController implements ControlLoop {
         plan.delete().forEach(job -> delete(cronJob, job));
         var status = plan.status();
         if (plan.run() != null) {
-            begin(cronJob, plan.run(), status);
+            startRun(cronJob, plan.run(), status);
         }
         if (!status.equals(cronJob.getStatus())) {
             context.client()
                     .resource(new CronJobBuilder(cronJob).withStatus(status).build())
                     .updateStatus();
         }
-        return plan.lookAgain() == null ? ReconcileResult.done() : ReconcileResult.again(plan.lookAgain());
+        return plan.requeueAfter() == null
+                ? ReconcileResult.done()
+                : ReconcileResult.requeueAfter(plan.requeueAfter());
     }
 
-    /** The mirror may lag behind the Job that was made last; the server knows. */
+    /**
+     * The informer cache may not have the most recently created Job yet, so missing Jobs are read
+     * from the API server.
+     */
     private List<Job> jobsOf(CronJob cronJob) {
         var known =
-                new ArrayList<>(jobs.store().by(CacheIndex.CONTROLLER, cronJob.getMetadata().getUid()));
+                new ArrayList<>(
+                        jobs.store()
+                                .byIndex(CacheIndex.CONTROLLER, cronJob.getMetadata().getUid()));
         if (cronJob.getStatus() != null) {
             for (var reference : cronJob.getStatus().getActive()) {
                 boolean mirrored =
@@ -134,16 +141,16 @@ public final class CronJobController implements ControlLoop {
                 .normal(cronJob, "SuccessfulDelete", "Deleted job " + job.getMetadata().getName());
     }
 
-    /** Makes the Job of a run and notes it in the status. */
-    private void begin(CronJob cronJob, Instant run, CronJobStatus status) {
-        var job = create(cronJob, ScheduledJobs.make(cronJob, run, CronJobPlanner.zone(cronJob)));
+    /** Creates the Job for a run and records it in the status. */
+    private void startRun(CronJob cronJob, Instant run, CronJobStatus status) {
+        var job = create(cronJob, ScheduledJobs.build(cronJob, run, CronJobPlanner.zone(cronJob)));
         status.setLastScheduleTime(ApiTimestamps.seconds(run));
-        if (job != null && ScheduledJobs.end(job) == null) {
+        if (job != null && ScheduledJobs.finishedCondition(job) == null) {
             status.getActive().add(ObjectReferences.toVersion(job));
         }
     }
 
-    /** Returns null where the name is taken by a Job of somebody else. */
+    /** Returns null if a Job with another owner already has the name. */
     private @Nullable Job create(CronJob cronJob, Job job) {
         try {
             var created = context.client().resource(job).create();
@@ -153,40 +160,44 @@ public final class CronJobController implements ControlLoop {
                             "SuccessfulCreate",
                             "Created job " + job.getMetadata().getName());
             return created;
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 var existing = read(cronJob, job.getMetadata().getName());
-                return existing != null && OwnerReferences.controls(cronJob, existing) ? existing : null;
+                return existing != null && OwnerReferences.controls(cronJob, existing)
+                        ? existing
+                        : null;
             }
             context.events()
                     .warning(
                             cronJob,
                             "FailedCreate",
-                            "Error creating job: " + FailureMessage.of(refused));
-            throw refused;
+                            "Error creating job: " + FailureMessage.of(rejected));
+            throw rejected;
         }
     }
 
-    /** Only the beginning and the end of a Job matter here. */
+    /** Enqueues the owner only when a Job is created, finishes or is deleted. */
     private final class JobHandler implements InformerEventHandler<Job> {
         @Override
         public void added(Job job) {
-            wakeOwner(job);
+            enqueueOwner(job);
         }
 
         @Override
         public void updated(Job before, Job after) {
-            if (!Objects.equals(ScheduledJobs.end(before), ScheduledJobs.end(after))) {
-                wakeOwner(after);
+            if (!Objects.equals(
+                    ScheduledJobs.finishedCondition(before),
+                    ScheduledJobs.finishedCondition(after))) {
+                enqueueOwner(after);
             }
         }
 
         @Override
         public void deleted(Job last) {
-            wakeOwner(last);
+            enqueueOwner(last);
         }
 
-        private void wakeOwner(Job job) {
+        private void enqueueOwner(Job job) {
             var owner = OwnerReferences.controllerOf(job);
             if (owner != null && owner.getKind().equals("CronJob")) {
                 controller

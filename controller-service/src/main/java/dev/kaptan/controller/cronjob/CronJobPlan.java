@@ -10,25 +10,25 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What a CronJob needs at one instant.
+ * The actions for one sync of a CronJob.
  *
- * @param delete Jobs that are replaced or too old
- * @param run the time for which a Job is made after that, or null
- * @param status without the new Job
- * @param remarks Events
- * @param lookAgain the time until the next run, or null where none comes
+ * @param delete the Jobs that are replaced or exceed the history limits
+ * @param run the scheduled time for which a Job is then created, or null
+ * @param status the status, without the new Job
+ * @param events the Events to record
+ * @param requeueAfter the time until the next run, or null if there is none
  */
 record CronJobPlan(
         List<Job> delete,
         @Nullable Instant run,
         CronJobStatus status,
-        List<PlannedEvent> remarks,
-        @Nullable Duration lookAgain) {
+        List<PlannedEvent> events,
+        @Nullable Duration requeueAfter) {
     CronJobPlan {
         delete = List.copyOf(delete);
-        remarks = List.copyOf(remarks);
+        events = List.copyOf(events);
     }
 
-    /** An Event about the CronJob. */
+    /** An Event to record on the CronJob. */
     record PlannedEvent(boolean normal, String reason, String message) {}
 }

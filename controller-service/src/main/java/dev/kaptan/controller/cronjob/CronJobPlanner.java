@@ -22,22 +22,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** Decides which Jobs a CronJob starts and deletes. Pure: reads the snapshot, never the API. */
+/** Decides which Jobs a CronJob creates and deletes. Reads only a snapshot, never the API. */
 final class CronJobPlanner {
-    /** Upstream's form of a missed time (RFC 1123 with a numeric zone). */
-    private static final DateTimeFormatter MISSED =
+    /** Upstream's format for a missed time (RFC 1123 with a numeric zone). */
+    private static final DateTimeFormatter MISSED_TIME_FORMAT =
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss Z", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
 
-    /** So many missed runs are worth a warning: the clock may be wrong. */
-    private static final int MANY = 100;
+    /** This many missed runs cause a warning, because the clock may be wrong. */
+    private static final int MAX_MISSED_RUNS = 100;
 
     private final CronJob cronJob;
     private final CronJobSpec spec;
     private final Instant now;
     private final CronJobStatus status;
     private final List<Job> delete = new ArrayList<>();
-    private final List<PlannedEvent> remarks = new ArrayList<>();
+    private final List<PlannedEvent> events = new ArrayList<>();
 
     private CronJobPlanner(CronJob cronJob, Instant now) {
         this.cronJob = cronJob;
@@ -51,26 +51,26 @@ final class CronJobPlanner {
     }
 
     /**
-     * Plans once.
+     * Plans one sync.
      *
-     * @param jobs all that the CronJob controls, and all that its status names and that exist
+     * @param jobs the Jobs that the CronJob controls, and the existing Jobs that its status lists
      */
     static CronJobPlan plan(CronJob cronJob, List<Job> jobs, Instant now) {
         return new CronJobPlanner(cronJob, now).plan(jobs);
     }
 
     private CronJobPlan plan(List<Job> jobs) {
-        jobs.forEach(this::follow);
-        forgetMissing(jobs);
+        jobs.forEach(this::observe);
+        removeMissingJobs(jobs);
         delete.addAll(JobHistoryLimits.surplus(spec, jobs));
-        if (OwnerReferences.terminating(cronJob) || Boolean.TRUE.equals(spec.getSuspend())) {
+        if (OwnerReferences.isTerminating(cronJob) || Boolean.TRUE.equals(spec.getSuspend())) {
             return plan(null, null);
         }
         CronSchedule schedule;
         try {
             schedule = CronSchedule.parse(spec.getSchedule(), zone(cronJob));
         } catch (RuntimeException malformed) {
-            remark(
+            addEvent(
                     false,
                     "UnparseableSchedule",
                     "unparseable schedule: \"%s\" : %s"
@@ -81,16 +81,16 @@ final class CronJobPlanner {
         var last = schedule.last(start, now);
         var next = schedule.next(last == null ? start : last);
         if (last == null && next == null) {
-            tellThatItIsNeverDue();
+            warnNeverDue();
         }
         return plan(
-                last != null && starts(schedule, start, last, jobs) ? last : null,
+                last != null && shouldStart(schedule, start, last, jobs) ? last : null,
                 next == null ? null : Duration.between(now, next));
     }
 
-    /** As on the 31st of February. The words are upstream's. */
-    private void tellThatItIsNeverDue() {
-        remark(
+    /** For example February 31. The message matches upstream's. */
+    private void warnNeverDue() {
+        addEvent(
                 false,
                 "InvalidSchedule",
                 "invalid schedule: "
@@ -98,42 +98,42 @@ final class CronJobPlanner {
                         + " : time difference between two schedules is less than 1 second");
     }
 
-    private CronJobPlan plan(@Nullable Instant run, @Nullable Duration lookAgain) {
-        return new CronJobPlan(delete, run, status, remarks, lookAgain);
+    private CronJobPlan plan(@Nullable Instant run, @Nullable Duration requeueAfter) {
+        return new CronJobPlan(delete, run, status, events, requeueAfter);
     }
 
-    /** The zone of {@code timeZone}, or that of this process. */
+    /** Returns the zone of {@code timeZone}, or the system default. */
     static ZoneId zone(CronJob cronJob) {
         var zone = cronJob.getSpec().getTimeZone();
         return zone == null ? ZoneId.systemDefault() : ZoneId.of(zone);
     }
 
-    private void remark(boolean normal, String reason, String message) {
-        remarks.add(new PlannedEvent(normal, reason, message));
+    private void addEvent(boolean normal, String reason, String message) {
+        events.add(new PlannedEvent(normal, reason, message));
     }
 
     private static String name(Job job) {
         return job.getMetadata().getName();
     }
 
-    private void follow(Job job) {
-        var end = ScheduledJobs.end(job);
+    private void observe(Job job) {
+        var end = ScheduledJobs.finishedCondition(job);
         boolean listed =
                 status.getActive().stream()
                         .anyMatch(each -> job.getMetadata().getUid().equals(each.getUid()));
         if (end != null && listed) {
-            strike(job);
-            remark(
+            removeFromActive(job);
+            addEvent(
                     true,
                     "SawCompletedJob",
                     "Saw completed job: " + name(job) + ", condition: " + end);
         }
         if ("Complete".equals(end)) {
-            succeeded(job.getStatus().getCompletionTime());
+            recordSuccess(job.getStatus().getCompletionTime());
         }
     }
 
-    private void succeeded(@Nullable String completion) {
+    private void recordSuccess(@Nullable String completion) {
         var time = ApiTimestamps.parse(completion);
         var before = ApiTimestamps.parse(status.getLastSuccessfulTime());
         if (time != null && (before == null || time.isAfter(before))) {
@@ -141,32 +141,32 @@ final class CronJobPlanner {
         }
     }
 
-    private void strike(Job job) {
+    private void removeFromActive(Job job) {
         status.getActive().removeIf(each -> job.getMetadata().getUid().equals(each.getUid()));
     }
 
-    private void forgetMissing(List<Job> jobs) {
+    private void removeMissingJobs(List<Job> jobs) {
         var uids = jobs.stream().map(job -> job.getMetadata().getUid()).toList();
         for (var reference : List.copyOf(status.getActive())) {
             if (!uids.contains(reference.getUid())) {
                 status.getActive().remove(reference);
-                remark(true, "MissingJob", "Active job went missing: " + reference.getName());
+                addEvent(true, "MissingJob", "Active job went missing: " + reference.getName());
             }
         }
     }
 
-    /** Whether a run starts now. Of several missed runs only the last does. */
-    private boolean starts(CronSchedule schedule, Instant start, Instant run, List<Job> jobs) {
+    /** Returns whether a run starts now. Of several missed runs, only the last one starts. */
+    private boolean shouldStart(CronSchedule schedule, Instant start, Instant run, List<Job> jobs) {
         Long deadline = spec.getStartingDeadlineSeconds();
-        if (deadline != null && ApiTimestamps.later(run, deadline).isBefore(now)) {
-            remark(
+        if (deadline != null && ApiTimestamps.plusSecondsCapped(run, deadline).isBefore(now)) {
+            addEvent(
                     false,
                     "MissSchedule",
-                    "Missed scheduled time to start a job: " + MISSED.format(run));
+                    "Missed scheduled time to start a job: " + MISSED_TIME_FORMAT.format(run));
             return false;
         }
-        if (deadline == null && missedMany(schedule, start, run)) {
-            remark(
+        if (deadline == null && missedTooMany(schedule, start, run)) {
+            addEvent(
                     false,
                     "TooManyMissedTimes",
                     "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or"
@@ -177,7 +177,7 @@ final class CronJobPlanner {
         }
         var policy = Objects.requireNonNullElse(spec.getConcurrencyPolicy(), "Allow");
         if (policy.equals("Forbid")) {
-            remark(
+            addEvent(
                     true,
                     "JobAlreadyActive",
                     "Not starting job because prior execution is running and concurrency policy is"
@@ -193,17 +193,17 @@ final class CronJobPlanner {
     private void replace(List<Job> jobs) {
         for (var job : jobs) {
             int before = status.getActive().size();
-            strike(job);
+            removeFromActive(job);
             if (status.getActive().size() < before) {
                 delete.add(job);
             }
         }
     }
 
-    private static boolean missedMany(CronSchedule schedule, Instant start, Instant last) {
+    private static boolean missedTooMany(CronSchedule schedule, Instant start, Instant last) {
         var run = schedule.next(start);
         for (int missed = 0; run != null && run.isBefore(last); missed++) {
-            if (missed == MANY) {
+            if (missed == MAX_MISSED_RUNS) {
                 return true;
             }
             run = schedule.next(run);
@@ -214,7 +214,9 @@ final class CronJobPlanner {
     private Instant lastOrCreation() {
         var last = ApiTimestamps.parse(status.getLastScheduleTime());
         return Objects.requireNonNullElse(
-                last == null ? ApiTimestamps.parse(cronJob.getMetadata().getCreationTimestamp()) : last,
+                last == null
+                        ? ApiTimestamps.parse(cronJob.getMetadata().getCreationTimestamp())
+                        : last,
                 now);
     }
 }

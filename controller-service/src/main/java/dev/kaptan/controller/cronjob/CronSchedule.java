@@ -5,19 +5,22 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 import java.time.ZoneId;
 
-/** When a CronJob is due. Reads what upstream's parser (robfig/cron, ParseStandard) reads. */
+/**
+ * The schedule of a CronJob. Accepts the same syntax as upstream's parser (robfig/cron,
+ * ParseStandard).
+ */
 interface CronSchedule {
 
-    /** The first run after a time, or null where none comes within years. */
+    /** Returns the first run after a time, or null if there is none within several years. */
     @Nullable Instant next(Instant after);
 
-    /** The last run after {@code start} that is not after {@code now}, or null. */
+    /** Returns the last run after {@code start} and not after {@code now}, or null. */
     @Nullable Instant last(Instant start, Instant now);
 
     /**
-     * Reads an expression; {@code CRON_TZ=} in it wins over the zone.
+     * Parses an expression; {@code CRON_TZ=} in it overrides the zone.
      *
-     * @throws IllegalArgumentException where it is none, with the reason
+     * @throws IllegalArgumentException with the reason, if it is invalid
      */
     static CronSchedule parse(String expression, ZoneId zone) {
         if (expression.startsWith("TZ=") || expression.startsWith("CRON_TZ=")) {

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** {@code @every 90m}: counts from the last run, in whole seconds. */
+/** A schedule such as {@code @every 90m}, measured from the last run in whole seconds. */
 record IntervalSchedule(Duration length) implements CronSchedule {
     static final String PREFIX = "@every ";
 
@@ -16,7 +16,7 @@ record IntervalSchedule(Duration length) implements CronSchedule {
         var text = expression.substring(PREFIX.length());
         boolean negative = text.startsWith("-");
         var length = GoDuration.parse(negative ? text.substring(1) : text);
-        // Upstream takes whatever is shorter than a second, and negative ones too, for a second.
+        // Upstream treats intervals shorter than a second, including negative ones, as one second.
         var seconds = negative ? Duration.ZERO : length.truncatedTo(ChronoUnit.SECONDS);
         return new IntervalSchedule(seconds.isZero() ? Duration.ofSeconds(1) : seconds);
     }

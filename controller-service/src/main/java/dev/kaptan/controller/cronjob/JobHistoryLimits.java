@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** Selects the finished Jobs beyond the two history limits. */
+/** Selects the finished Jobs that exceed the successful and failed history limits. */
 final class JobHistoryLimits {
     private static final Comparator<Job> OLDEST_FIRST =
             Comparator.comparing((Job job) ->
@@ -31,7 +31,9 @@ final class JobHistoryLimits {
     private static List<Job> surplus(List<Job> jobs, String end, @Nullable Integer limit) {
         var ended =
                 jobs.stream()
-                        .filter(job -> end.equals(ScheduledJobs.end(job)) && !OwnerReferences.terminating(job))
+                        .filter(job ->
+                                end.equals(ScheduledJobs.finishedCondition(job))
+                                        && !OwnerReferences.isTerminating(job))
                         .sorted(OLDEST_FIRST)
                         .toList();
         return limit == null ? List.of() : ended.subList(0, Math.max(0, ended.size() - limit));

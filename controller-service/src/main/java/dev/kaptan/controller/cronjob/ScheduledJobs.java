@@ -14,14 +14,17 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
-/** Makes and reads the Jobs of a CronJob. */
+/** Builds and inspects the Jobs of a CronJob. */
 final class ScheduledJobs {
     private static final String SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
     private ScheduledJobs() {}
 
-    /** The Job of a run: its name follows from the time, so that no run has two. */
-    static Job make(CronJob cronJob, Instant run, ZoneId zone) {
+    /**
+     * Builds the Job for a run. Its name is derived from the scheduled time, so that no run gets
+     * two Jobs.
+     */
+    static Job build(CronJob cronJob, Instant run, ZoneId zone) {
         var template = cronJob.getSpec().getJobTemplate();
         var metadata = template.getMetadata();
         var time = run.truncatedTo(ChronoUnit.SECONDS).atZone(zone).toOffsetDateTime();
@@ -44,9 +47,9 @@ final class ScheduledJobs {
         return cronJob.getMetadata().getName() + "-" + run.getEpochSecond() / 60;
     }
 
-    /** {@code Complete}, {@code Failed}, or null while the Job is not finished. */
-    static @Nullable String end(Job job) {
-        var last = JobConditions.last(job);
+    /** Returns {@code Complete}, {@code Failed}, or null if the Job has not finished. */
+    static @Nullable String finishedCondition(Job job) {
+        var last = JobConditions.terminalCondition(job);
         return last == null ? null : last.getType();
     }
 }

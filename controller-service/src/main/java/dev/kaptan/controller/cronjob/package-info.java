@@ -1,4 +1,4 @@
-/** Makes Jobs at the times of a CronJob's schedule; never runs a Pod itself. */
+/** The CronJob controller, which creates Jobs on a schedule. It never creates Pods itself. */
 @NullMarked
 package dev.kaptan.controller.cronjob;
 

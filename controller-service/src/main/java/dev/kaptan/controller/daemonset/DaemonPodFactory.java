@@ -20,10 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes the Pods of a DaemonSet, each pinned to its Node by affinity, for the scheduler to bind.
+ * Builds the Pods of a DaemonSet. Each is pinned to its Node by node affinity, and the scheduler
+ * binds it.
  */
 final class DaemonPodFactory {
-    /** Carries the hash of the revision that a Pod was made of. */
+    /** The label with the hash of the revision that a Pod was created from. */
     static final String HASH = "controller-revision-hash";
 
     private static final String NAME = "metadata.name";
@@ -31,7 +32,7 @@ final class DaemonPodFactory {
 
     private DaemonPodFactory() {}
 
-    static Pod make(DaemonSet set, String node, String hash) {
+    static Pod build(DaemonSet set, String node, String hash) {
         var template = set.getSpec().getTemplate();
         return new PodBuilder(PodControl.podOf(set, template))
                 .editMetadata()
@@ -44,7 +45,7 @@ final class DaemonPodFactory {
                 .build();
     }
 
-    /** The Node that a Pod is on, or is meant for, or null. */
+    /** Returns the Node that a Pod is bound or pinned to, or null. */
     static @Nullable String nodeOf(Pod pod) {
         var name = pod.getSpec().getNodeName();
         if (name != null && !name.isEmpty()) {
@@ -65,7 +66,7 @@ final class DaemonPodFactory {
                 .orElse(null);
     }
 
-    /** Every alternative of the template is kept, on this Node alone. */
+    /** Keeps every node selector term of the template, restricted to this Node. */
     private static Affinity pinned(@Nullable Affinity affinity, String node) {
         var field = new NodeSelectorRequirement(NAME, "In", List.of(node));
         var terms = new ArrayList<NodeSelectorTerm>();
@@ -90,7 +91,7 @@ final class DaemonPodFactory {
                 .build();
     }
 
-    /** A daemon stays on a Node in trouble, and starts on one that is cordoned. */
+    /** Daemon Pods tolerate Node conditions, and start on cordoned Nodes. */
     static List<Toleration> tolerations(PodSpec template) {
         var tolerations = new ArrayList<>(template.getTolerations());
         add(tolerations, "not-ready", "NoExecute");

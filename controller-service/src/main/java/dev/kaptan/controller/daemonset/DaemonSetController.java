@@ -30,7 +30,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** The loop over DaemonSets: claims Pods and revisions, plans, carries the plan out. */
+/**
+ * Reconciles DaemonSets: claims Pods and ControllerRevisions, then computes and executes a plan.
+ */
 public final class DaemonSetController implements ControlLoop {
     private static final int WORKERS = 4;
 
@@ -55,7 +57,8 @@ public final class DaemonSetController implements ControlLoop {
         pods =
                 new OwnedPods<>(
                         context,
-                        OwnedPods.OwnerKind.usual(DaemonSet.class, set -> set.getSpec().getSelector()),
+                        OwnedPods.OwnerKind.withDefaults(
+                                DaemonSet.class, set -> set.getSpec().getSelector()),
                         controller.queue());
         sets.handle(InformerEventHandler.onAny(set -> controller.queue().add(ObjectKey.of(set))));
         nodes.handle(new NodeHandler());
@@ -74,11 +77,11 @@ public final class DaemonSetController implements ControlLoop {
     private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
         var set = sets.store().get(key);
         if (set == null) {
-            pods.forget(key);
+            pods.removeExpectations(key);
             return ReconcileResult.done();
         }
-        if (OwnerReferences.terminating(set)) {
-            return ReconcileResult.done(); // it must not replace the revision that it leaves behind
+        if (OwnerReferences.isTerminating(set)) {
+            return ReconcileResult.done(); // must not recreate a revision that it has orphaned
         }
         if (LabelSelectors.isEmpty(set.getSpec().getSelector())) {
             context.events()
@@ -89,11 +92,12 @@ public final class DaemonSetController implements ControlLoop {
                                     + " required.");
             return ReconcileResult.done();
         }
-        boolean settled = pods.settled(key);
+        boolean settled = pods.expectationsSatisfied(key);
         var owned = pods.claim(set);
         var known = history.claim(set, set.getSpec().getSelector());
         var collisions = set.getStatus() == null ? null : set.getStatus().getCollisionCount();
-        var newest = history.newest(set, set.getSpec().getTemplate(), known, collisions);
+        var newest =
+                history.ensureUpdateRevision(set, set.getSpec().getTemplate(), known, collisions);
         var state =
                 DaemonSetSnapshot.of(
                         set,
@@ -101,17 +105,17 @@ public final class DaemonSetController implements ControlLoop {
                         owned,
                         hash(newest.revision()),
                         context.clock().instant());
-        var attempt = settled ? carryOut(state) : new SyncResult(PodWriteResult.nothing(), null);
-        report(state, newest.collisions());
-        truncate(set, known, owned, newest.revision());
-        if (attempt.written.failure() != null) {
-            throw attempt.written.failure();
+        var syncResult = settled ? execute(state) : new SyncResult(PodWriteResult.empty(), null);
+        updateStatus(state, newest.collisions());
+        truncateHistory(set, known, owned, newest.revision());
+        if (syncResult.writeResult.failure() != null) {
+            throw syncResult.writeResult.failure();
         }
         var wait =
                 shortest(
-                        attempt.left,
+                        syncResult.left,
                         PodState.untilAvailable(owned, state.minReadySeconds(), state.now()));
-        return wait == null ? ReconcileResult.done() : ReconcileResult.again(wait);
+        return wait == null ? ReconcileResult.done() : ReconcileResult.requeueAfter(wait);
     }
 
     private static String hash(ControllerRevision revision) {
@@ -119,15 +123,15 @@ public final class DaemonSetController implements ControlLoop {
                 revision.getMetadata().getLabels().get(ControllerRevisions.HASH), "");
     }
 
-    private record SyncResult(PodWriteResult written, @Nullable Duration left) {}
+    private record SyncResult(PodWriteResult writeResult, @Nullable Duration left) {}
 
-    private SyncResult carryOut(DaemonSetSnapshot state) throws InterruptedException {
+    private SyncResult execute(DaemonSetSnapshot state) throws InterruptedException {
         var set = state.set();
         var plan = DaemonSetPlanner.plan(state);
         Duration wait = null;
         var delete = new ArrayList<Pod>();
         for (var pod : plan.delete()) {
-            var left = PodState.finished(pod) ? mourn(state, pod) : Duration.ZERO;
+            var left = PodState.isFinished(pod) ? backOffFailedPod(state, pod) : Duration.ZERO;
             if (left.isZero()) {
                 delete.add(pod);
             } else {
@@ -140,13 +144,15 @@ public final class DaemonSetController implements ControlLoop {
         var create =
                 plan.createOn().stream()
                         .limit(BURST)
-                        .map(node -> DaemonPodFactory.make(set, node, state.hash()))
+                        .map(node -> DaemonPodFactory.build(set, node, state.hash()))
                         .toList();
         return new SyncResult(pods.writer().create(set, create), wait);
     }
 
-    private Duration mourn(DaemonSetSnapshot state, Pod pod) {
-        var left = failed.left(state.set(), String.valueOf(DaemonPodFactory.nodeOf(pod)), state.now());
+    private Duration backOffFailedPod(DaemonSetSnapshot state, Pod pod) {
+        var left =
+                failed.remaining(
+                        state.set(), String.valueOf(DaemonPodFactory.nodeOf(pod)), state.now());
         if (left.isZero()) {
             boolean succeeded = PodState.phase(pod).equals("Succeeded");
             context.events()
@@ -171,7 +177,7 @@ public final class DaemonSetController implements ControlLoop {
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    private void report(DaemonSetSnapshot state, int collisions) {
+    private void updateStatus(DaemonSetSnapshot state, int collisions) {
         var status = DaemonSetStatusCalculator.of(state, collisions);
         if (!status.equals(state.set().getStatus())) {
             context.client()
@@ -180,7 +186,7 @@ public final class DaemonSetController implements ControlLoop {
         }
     }
 
-    private void truncate(
+    private void truncateHistory(
             DaemonSet set,
             List<ControllerRevision> known,
             List<Pod> owned,
@@ -199,11 +205,11 @@ public final class DaemonSetController implements ControlLoop {
         history.truncate(known, live, limit == null ? 10 : limit);
     }
 
-    /** Heartbeats change a Node all the time; what DaemonSets look at changes rarely. */
+    /** Heartbeats update Nodes constantly, but the fields that affect DaemonSets rarely change. */
     private final class NodeHandler implements InformerEventHandler<Node> {
         @Override
         public void added(Node node) {
-            wakeAll();
+            enqueueAll();
         }
 
         @Override
@@ -214,16 +220,16 @@ public final class DaemonSetController implements ControlLoop {
                                     after.getMetadata().getLabels())
                             && Objects.equals(before.getSpec(), after.getSpec());
             if (!same) {
-                wakeAll();
+                enqueueAll();
             }
         }
 
         @Override
         public void deleted(Node last) {
-            wakeAll();
+            enqueueAll();
         }
 
-        private void wakeAll() {
+        private void enqueueAll() {
             sets.store().list().forEach(set -> controller.queue().add(ObjectKey.of(set)));
         }
     }

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a DaemonSet needs on one snapshot.
+ * The actions for one sync of a DaemonSet.
  *
- * @param createOn names of the Nodes that get a Pod
+ * @param createOn the names of the Nodes that get a Pod
  */
 record DaemonSetPlan(List<Pod> delete, List<String> createOn) {
     DaemonSetPlan {
@@ -20,12 +20,12 @@ record DaemonSetPlan(List<Pod> delete, List<String> createOn) {
         return delete.isEmpty() && createOn.isEmpty();
     }
 
-    /** Collects a plan. */
+    /** Builds a plan. */
     static final class Builder {
         final List<Pod> delete = new ArrayList<>();
         final List<String> createOn = new ArrayList<>();
 
-        DaemonSetPlan plan() {
+        DaemonSetPlan build() {
             return new DaemonSetPlan(delete, createOn);
         }
     }

@@ -5,7 +5,7 @@ import dev.kaptan.controller.pods.PodState;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** Decides which Nodes get and lose a Pod. Pure: reads the snapshot, never the API. */
+/** Decides on which Nodes to create and delete Pods. Reads only a snapshot, never the API. */
 final class DaemonSetPlanner {
     private final DaemonSetSnapshot state;
     private final DaemonSetPlan.Builder draft = new DaemonSetPlan.Builder();
@@ -14,10 +14,10 @@ final class DaemonSetPlanner {
         this.state = state;
     }
 
-    /** One Pod for each Node first; a roll-out goes on only where nothing else is to be done. */
+    /** Ensures one Pod per Node first; a rollout proceeds only if that needs no changes. */
     static DaemonSetPlan plan(DaemonSetSnapshot state) {
-        if (OwnerReferences.terminating(state.set())) {
-            return new DaemonSetPlan.Builder().plan();
+        if (OwnerReferences.isTerminating(state.set())) {
+            return new DaemonSetPlan.Builder().build();
         }
         var placed = new DaemonSetPlanner(state).place();
         return placed.isEmpty() && !state.onDelete() ? DaemonSetRollingUpdate.plan(state) : placed;
@@ -27,28 +27,28 @@ final class DaemonSetPlanner {
         state.nodes()
                 .forEach((node, eligibility) -> {
                     switch (eligibility) {
-                        case RUNS -> {
-                            if (state.on(node).isEmpty()) {
+                        case SHOULD_RUN -> {
+                            if (state.podsOn(node).isEmpty()) {
                                 draft.createOn.add(node);
                             } else {
-                                tidy(node);
+                                deleteExcess(node);
                             }
                         }
-                        case STAYS -> tidy(node);
-                        case GOES -> draft.delete.addAll(state.staying(node));
+                        case SHOULD_CONTINUE_RUNNING -> deleteExcess(node);
+                        case SHOULD_NOT_RUN -> draft.delete.addAll(state.notTerminating(node));
                     }
                 });
         state.pods().keySet().stream()
                 .filter(node -> !state.nodes().containsKey(node))
-                .flatMap(node -> state.staying(node).stream())
+                .flatMap(node -> state.notTerminating(node).stream())
                 .filter(pod -> pod.getSpec().getNodeName() == null)
                 .forEach(draft.delete::add);
-        return draft.plan();
+        return draft.build();
     }
 
-    /** Deletes ended Pods, and those that are too many. */
-    private void tidy(String node) {
-        state.staying(node).stream().filter(PodState::finished).forEach(draft.delete::add);
+    /** Deletes terminated and surplus Pods. */
+    private void deleteExcess(String node) {
+        state.notTerminating(node).stream().filter(PodState::isFinished).forEach(draft.delete::add);
         var running = state.running(node);
         if (running.size() < 2) {
             return;
@@ -60,21 +60,24 @@ final class DaemonSetPlanner {
         Pod newest = null;
         Pod old = null;
         for (var pod : running) {
-            if (state.updated(pod) && newest == null) {
+            if (state.isUpdated(pod) && newest == null) {
                 newest = pod;
-            } else if (!state.updated(pod) && old == null) {
+            } else if (!state.isUpdated(pod) && old == null) {
                 old = pod;
             } else {
                 draft.delete.add(pod);
             }
         }
-        if (newest != null && old != null && mayGo(old, newest)) {
+        if (newest != null && old != null && canDeleteOld(old, newest)) {
             draft.delete.add(old);
         }
     }
 
-    /** The old one beside the new one goes as soon as it is of no use. */
-    private boolean mayGo(Pod old, Pod successor) {
-        return !PodState.ready(old) || state.available(successor);
+    /**
+     * An old Pod next to its replacement is deleted once it is unready or the replacement is
+     * available.
+     */
+    private boolean canDeleteOld(Pod old, Pod successor) {
+        return !PodState.isReady(old) || state.isAvailable(successor);
     }
 }

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Replaces Pods of earlier revisions: one by one within {@code maxUnavailable}, or with {@code
- * maxSurge} beside the old ones.
+ * Replaces Pods of older revisions, either in place within {@code maxUnavailable}, or next to the
+ * old Pods within {@code maxSurge}.
  */
 final class DaemonSetRollingUpdate {
     private final DaemonSetSnapshot state;
@@ -18,21 +18,23 @@ final class DaemonSetRollingUpdate {
     }
 
     static DaemonSetPlan plan(DaemonSetSnapshot state) {
-        var rollOut = new DaemonSetRollingUpdate(state);
+        var rollingUpdate = new DaemonSetRollingUpdate(state);
         if (state.maxSurge() == 0) {
-            rollOut.replace();
+            rollingUpdate.replace();
         } else {
-            rollOut.surge();
-            rollOut.retire();
+            rollingUpdate.surge();
+            rollingUpdate.deleteOldOnTaintedNodes();
         }
-        return rollOut.draft.plan();
+        return rollingUpdate.draft.build();
     }
 
     private List<Pod> ofRevision(String node, boolean updated) {
-        return state.staying(node).stream().filter(pod -> state.updated(pod) == updated).toList();
+        return state.notTerminating(node).stream()
+                .filter(pod -> state.isUpdated(pod) == updated)
+                .toList();
     }
 
-    /** An unavailable old Pod goes at once, and counts against the limit. */
+    /** An unavailable old Pod is deleted immediately, and counts against the limit. */
     private void replace() {
         int unavailable = 0;
         var candidates = new ArrayList<Pod>();
@@ -42,8 +44,8 @@ final class DaemonSetRollingUpdate {
             if (old.size() + updated.size() != 1) {
                 unavailable++;
             } else if (old.isEmpty()) {
-                unavailable += state.available(updated.getFirst()) ? 0 : 1;
-            } else if (state.available(old.getFirst())) {
+                unavailable += state.isAvailable(updated.getFirst()) ? 0 : 1;
+            } else if (state.isAvailable(old.getFirst())) {
                 candidates.add(old.getFirst());
             } else {
                 draft.delete.add(old.getFirst());
@@ -55,18 +57,18 @@ final class DaemonSetRollingUpdate {
                 .forEach(draft.delete::add);
     }
 
-    /** An unavailable old Pod gets its successor at once, beyond the surge. */
+    /** An unavailable old Pod gets its replacement immediately, beyond the surge limit. */
     private void surge() {
         int surging = 0;
         var candidates = new ArrayList<String>();
-        for (var node : nodes(NodeEligibility.RUNS)) {
+        for (var node : nodes(NodeEligibility.SHOULD_RUN)) {
             var old = ofRevision(node, false);
             var updated = ofRevision(node, true);
             if (old.size() > 1 || updated.size() > 1) {
                 surging++;
             } else if (!old.isEmpty() && updated.isEmpty()) {
-                (state.available(old.getFirst()) ? candidates : draft.createOn).add(node);
-            } else if (!old.isEmpty() && state.available(updated.getFirst())) {
+                (state.isAvailable(old.getFirst()) ? candidates : draft.createOn).add(node);
+            } else if (!old.isEmpty() && state.isAvailable(updated.getFirst())) {
                 draft.delete.add(old.getFirst());
             } else if (!old.isEmpty()) {
                 surging++;
@@ -78,27 +80,28 @@ final class DaemonSetRollingUpdate {
     }
 
     /**
-     * No successor can start on a Node whose taint keeps new Pods away. The old Pod there goes when
-     * it is unavailable, or when enough others are available, as upstream.
+     * No replacement can start on a Node whose taint blocks new Pods. As upstream, the old Pod
+     * there is deleted when it is unavailable, or when enough other Pods are available.
      */
-    private void retire() {
+    private void deleteOldOnTaintedNodes() {
         var old =
-                nodes(NodeEligibility.STAYS).stream()
+                nodes(NodeEligibility.SHOULD_CONTINUE_RUNNING).stream()
                         .flatMap(node -> ofRevision(node, false).stream())
                         .toList();
         long served =
                 state.pods().keySet().stream()
                         .filter(state.nodes()::containsKey)
-                        .filter(node -> state.staying(node).stream().anyMatch(state::available))
+                        .filter(node ->
+                                state.notTerminating(node).stream().anyMatch(state::isAvailable))
                         .count();
-        old.stream().filter(pod -> !state.available(pod)).forEach(draft.delete::add);
+        old.stream().filter(pod -> !state.isAvailable(pod)).forEach(draft.delete::add);
         old.stream()
-                .filter(state::available)
+                .filter(state::isAvailable)
                 .limit(Math.max(0, served - state.desired()))
                 .forEach(draft.delete::add);
     }
 
-    /** The Nodes of that kind that have Pods. */
+    /** Returns the Nodes with this eligibility that have Pods. */
     private List<String> nodes(NodeEligibility kind) {
         return state.pods().keySet().stream()
                 .filter(node -> state.nodes().get(node) == kind)

@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A DaemonSet, the Nodes and its Pods at one instant.
+ * A snapshot of a DaemonSet, the Nodes and its Pods.
  *
- * @param nodes whether each Node gets a Pod, by name
- * @param pods its Pods by the Node that they are meant for, the oldest first
- * @param hash of the revision of the template
+ * @param nodes the eligibility of each Node, by name
+ * @param pods its Pods by target Node, oldest first
+ * @param hash the revision hash of the current template
  */
 record DaemonSetSnapshot(
         DaemonSet set,
@@ -50,20 +50,20 @@ record DaemonSetSnapshot(
         return new DaemonSetSnapshot(set, eligible, byNode, hash, now);
     }
 
-    List<Pod> on(String node) {
+    List<Pod> podsOn(String node) {
         return pods.getOrDefault(node, List.of());
     }
 
-    /** Those that are neither finished nor on their way out. */
+    /** Returns the Pods that are neither terminated nor terminating. */
     List<Pod> running(String node) {
-        return on(node).stream().filter(PodState::active).toList();
+        return podsOn(node).stream().filter(PodState::isActive).toList();
     }
 
-    List<Pod> staying(String node) {
-        return on(node).stream().filter(pod -> !OwnerReferences.terminating(pod)).toList();
+    List<Pod> notTerminating(String node) {
+        return podsOn(node).stream().filter(pod -> !OwnerReferences.isTerminating(pod)).toList();
     }
 
-    boolean updated(Pod pod) {
+    boolean isUpdated(Pod pod) {
         var labels = pod.getMetadata().getLabels();
         return labels != null && hash.equals(labels.get(DaemonPodFactory.HASH));
     }
@@ -73,12 +73,12 @@ record DaemonSetSnapshot(
         return seconds == null ? 0 : seconds;
     }
 
-    boolean available(Pod pod) {
-        return PodState.available(pod, minReadySeconds(), now);
+    boolean isAvailable(Pod pod) {
+        return PodState.isAvailable(pod, minReadySeconds(), now);
     }
 
     int desired() {
-        return (int) nodes.values().stream().filter(NodeEligibility.RUNS::equals).count();
+        return (int) nodes.values().stream().filter(NodeEligibility.SHOULD_RUN::equals).count();
     }
 
     boolean onDelete() {
@@ -91,13 +91,13 @@ record DaemonSetSnapshot(
         return strategy == null || onDelete() ? null : strategy.getRollingUpdate();
     }
 
-    /** How many Nodes may have a second Pod during a roll-out. */
+    /** Returns how many Nodes may have a second Pod during a rollout. */
     int maxSurge() {
         var rolling = rolling();
         return rolling == null ? 0 : count(rolling.getMaxSurge(), 0);
     }
 
-    /** How many Nodes may be without an available Pod during a roll-out. */
+    /** Returns how many Nodes may have no available Pod during a rollout. */
     int maxUnavailable() {
         var rolling = rolling();
         int most = rolling == null ? 1 : count(rolling.getMaxUnavailable(), 1);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Counts the Nodes of a DaemonSet. */
+/** Computes the Node counts in a DaemonSet's status. */
 final class DaemonSetStatusCalculator {
     private DaemonSetStatusCalculator() {}
 
@@ -21,8 +21,8 @@ final class DaemonSetStatusCalculator {
         int available = 0;
         int updated = 0;
         for (var node : state.nodes().entrySet()) {
-            var pods = state.on(node.getKey());
-            if (node.getValue() != NodeEligibility.RUNS) {
+            var pods = state.podsOn(node.getKey());
+            if (node.getValue() != NodeEligibility.SHOULD_RUN) {
                 misplaced += pods.isEmpty() ? 0 : 1;
                 continue;
             }
@@ -30,9 +30,9 @@ final class DaemonSetStatusCalculator {
             if (!pods.isEmpty()) {
                 var oldest = pods.getFirst();
                 current++;
-                ready += PodState.ready(oldest) ? 1 : 0;
-                available += state.available(oldest) ? 1 : 0;
-                updated += state.updated(oldest) ? 1 : 0;
+                ready += PodState.isReady(oldest) ? 1 : 0;
+                available += state.isAvailable(oldest) ? 1 : 0;
+                updated += state.isUpdated(oldest) ? 1 : 0;
             }
         }
         var before = state.set().getStatus();
@@ -50,7 +50,7 @@ final class DaemonSetStatusCalculator {
                 .build();
     }
 
-    /** Upstream's status leaves these out while they are 0. */
+    /** Upstream omits these fields when they are 0. */
     private static @Nullable Integer nonZero(int count) {
         return count == 0 ? null : count;
     }

@@ -9,14 +9,14 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 
 import java.util.List;
 
-/** Whether a Node gets a Pod of a DaemonSet, and whether it keeps one. */
+/** Whether a DaemonSet's Pod should be created on a Node, and whether an existing one is kept. */
 enum NodeEligibility {
-    /** One is made there. */
-    RUNS,
-    /** None is made, but one that is there stays. */
-    STAYS,
-    /** One that is there goes. */
-    GOES;
+    /** A Pod is created on the Node. */
+    SHOULD_RUN,
+    /** No Pod is created, but an existing one is kept. */
+    SHOULD_CONTINUE_RUNNING,
+    /** An existing Pod is deleted. */
+    SHOULD_NOT_RUN;
 
     static NodeEligibility of(DaemonSet set, Node node) {
         var template = set.getSpec().getTemplate().getSpec();
@@ -24,20 +24,20 @@ enum NodeEligibility {
         boolean elsewhere =
                 name != null && !name.isEmpty() && !name.equals(node.getMetadata().getName());
         if (elsewhere || !NodeSelectors.match(template, node)) {
-            return GOES;
+            return SHOULD_NOT_RUN;
         }
         List<Taint> taints = node.getSpec() == null ? List.of() : node.getSpec().getTaints();
         var tolerations = DaemonPodFactory.tolerations(template);
-        var result = RUNS;
+        var result = SHOULD_RUN;
         for (var taint : taints) {
             if ("PreferNoSchedule".equals(taint.getEffect())
-                    || Tolerations.cover(tolerations, taint)) {
+                    || Tolerations.anyTolerates(tolerations, taint)) {
                 continue;
             }
             if ("NoExecute".equals(taint.getEffect())) {
-                return GOES;
+                return SHOULD_NOT_RUN;
             }
-            result = STAYS;
+            result = SHOULD_CONTINUE_RUNNING;
         }
         return result;
     }

@@ -1,4 +1,6 @@
-/** Keeps one Pod of every DaemonSet on each Node that suits it; never binds a Pod itself. */
+/**
+ * The DaemonSet controller, which keeps one Pod on each eligible Node. It never binds a Pod itself.
+ */
 @NullMarked
 package dev.kaptan.controller.daemonset;
 

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-/** The ServiceAccount {@code default}, used by Pods that name no other. */
+/** The ServiceAccount {@code default}, used by Pods that do not specify one. */
 final class DefaultServiceAccount implements NamespaceDefault<ServiceAccount> {
 
     @Override
@@ -14,7 +14,7 @@ final class DefaultServiceAccount implements NamespaceDefault<ServiceAccount> {
     }
 
     @Override
-    public ServiceAccount in(String namespace, @Nullable ServiceAccount present) {
+    public ServiceAccount desired(String namespace, @Nullable ServiceAccount present) {
         if (present != null) {
             return present;
         }

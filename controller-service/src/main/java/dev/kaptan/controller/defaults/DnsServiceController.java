@@ -14,8 +14,8 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.util.List;
 
 /**
- * Keeps the Service {@code kube-system/kube-dns}, whose address Pods ask for names. It selects
- * nothing: the DNS server of each host answers there, until a user's own DNS Pods do.
+ * Maintains the Service {@code kube-system/kube-dns}, to which Pods send DNS queries. It has no
+ * selector: each host's DNS server responds at its IP, unless the user runs their own DNS Pods.
  */
 public final class DnsServiceController implements ControlLoop {
 
@@ -27,7 +27,7 @@ public final class DnsServiceController implements ControlLoop {
     private final Controller<ObjectKey> controller;
 
     /**
-     * @param address within the range of Services
+     * @param address an IP within the Service CIDR
      */
     public DnsServiceController(String address, ControllerContext shared) {
         var context = shared.of("kaptan-dns-service-controller");
@@ -59,7 +59,7 @@ public final class DnsServiceController implements ControlLoop {
             return ReconcileResult.retry();
         }
         if (services.store().get(name) == null) {
-            var made = context.client().resource(service()).create();
+            var created = context.client().resource(service()).create();
         }
         return ReconcileResult.done();
     }

@@ -9,9 +9,9 @@ interface NamespaceDefault<T extends HasMetadata> {
     String name();
 
     /**
-     * How the piece should look.
+     * Returns the desired object.
      *
-     * @param present how it looks now, or null; returned itself when it is right
+     * @param present the current object, or null; returned unchanged if it is correct
      */
-    T in(String namespace, @Nullable T present);
+    T desired(String namespace, @Nullable T present);
 }

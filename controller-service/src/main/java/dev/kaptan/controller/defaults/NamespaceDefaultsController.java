@@ -26,10 +26,10 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
     private final KubernetesClient client;
     private final NamespaceDefault<T> defaults;
     private final Informer<Namespace> namespaces;
-    private final Informer<T> pieces;
+    private final Informer<T> objects;
     private final Controller<String> controller;
 
-    /** The ServiceAccount {@code default}. */
+    /** Creates the controller for the ServiceAccount {@code default}. */
     public static ControlLoop ofServiceAccounts(ControllerContext context) {
         return new NamespaceDefaultsController<>(
                 "serviceaccount",
@@ -39,9 +39,9 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
     }
 
     /**
-     * The ConfigMap {@code kube-root-ca.crt}.
+     * Creates the controller for the ConfigMap {@code kube-root-ca.crt}.
      *
-     * @param certificates PEM
+     * @param certificates the CA bundle as PEM
      */
     public static ControlLoop ofRootCa(String certificates, ControllerContext context) {
         return new NamespaceDefaultsController<>(
@@ -57,12 +57,16 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
         this.defaults = defaults;
         controller = context.controllers().controller(name, WORKERS, this::reconcile);
         namespaces = context.informers().of(Namespace.class);
-        // The selector keeps the mirror to one object a namespace.
-        pieces = context.informers().of(WatchedResource.of(type, "metadata.name=" + defaults.name()));
+        // The selector limits the informer cache to one object per namespace.
+        objects =
+                context.informers()
+                        .of(WatchedResource.of(type, "metadata.name=" + defaults.name()));
         namespaces.handle(
-                InformerEventHandler.onAny(each -> controller.queue().add(each.getMetadata().getName())));
-        pieces.handle(
-                InformerEventHandler.onAny(each -> controller.queue().add(each.getMetadata().getNamespace())));
+                InformerEventHandler.onAny(
+                        each -> controller.queue().add(each.getMetadata().getName())));
+        objects.handle(
+                InformerEventHandler.onAny(
+                        each -> controller.queue().add(each.getMetadata().getNamespace())));
     }
 
     @Override
@@ -77,26 +81,26 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
 
     private ReconcileResult reconcile(String namespace) {
         var home = namespaces.store().get(new ObjectKey(null, namespace));
-        if (home == null || OwnerReferences.terminating(home)) {
+        if (home == null || OwnerReferences.isTerminating(home)) {
             return ReconcileResult.done();
         }
-        var present = pieces.store().get(namespace, defaults.name());
-        var wanted = defaults.in(namespace, present);
+        var present = objects.store().get(namespace, defaults.name());
+        var desired = defaults.desired(namespace, present);
         if (present == null) {
-            create(wanted);
-        } else if (!wanted.equals(present)) {
-            client.resource(wanted).update();
+            create(desired);
+        } else if (!desired.equals(present)) {
+            client.resource(desired).update();
         }
         return ReconcileResult.done();
     }
 
-    private void create(T piece) {
+    private void create(T object) {
         try {
-            client.resource(piece).create();
-        } catch (KubernetesClientException refused) {
-            // There already, and the mirror lags.
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw refused;
+            client.resource(object).create();
+        } catch (KubernetesClientException rejected) {
+            // It already exists, and the informer cache is behind.
+            if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw rejected;
             }
         }
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 
-/** The certificates by which Pods verify the API server. */
+/** The ConfigMap with the CA bundle that Pods use to verify the API server. */
 final class RootCaConfigMap implements NamespaceDefault<ConfigMap> {
     private static final String DESCRIPTION =
             "Contains a CA bundle that can be used to verify the kube-apiserver when using internal"
@@ -26,7 +26,7 @@ final class RootCaConfigMap implements NamespaceDefault<ConfigMap> {
     }
 
     @Override
-    public ConfigMap in(String namespace, @Nullable ConfigMap present) {
+    public ConfigMap desired(String namespace, @Nullable ConfigMap present) {
         if (present != null && data.equals(present.getData())) {
             return present;
         }

@@ -1,4 +1,7 @@
-/** Creates the default objects of every namespace: ServiceAccount and root CA. Deletes nothing. */
+/**
+ * Creates the default objects of every namespace: the ServiceAccount and the root CA ConfigMap. It
+ * deletes nothing.
+ */
 @NullMarked
 package dev.kaptan.controller.defaults;
 

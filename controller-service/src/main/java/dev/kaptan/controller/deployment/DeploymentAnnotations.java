@@ -8,15 +8,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** The annotations by which {@code kubectl rollout} and the controller understand each other. */
+/** The annotations that {@code kubectl rollout} and the Deployment controller share. */
 final class DeploymentAnnotations {
     static final String REVISION = "deployment.kubernetes.io/revision";
     static final String REVISION_HISTORY = "deployment.kubernetes.io/revision-history";
     static final String DESIRED_REPLICAS = "deployment.kubernetes.io/desired-replicas";
     static final String MAX_REPLICAS = "deployment.kubernetes.io/max-replicas";
 
-    /** Upstream's bound on the history annotation, in characters. */
-    private static final int LONGEST_HISTORY = 2000;
+    /** Upstream's limit on the length of the history annotation, in characters. */
+    private static final int MAX_HISTORY_LENGTH = 2000;
 
     private static final Set<String> NOT_COPIED =
             Set.of(
@@ -52,8 +52,10 @@ final class DeploymentAnnotations {
         }
     }
 
-    /** Those of a ReplicaSet once it is the newest: the Deployment's, and its revision. */
-    static Map<String, String> ofNewest(
+    /**
+     * Returns the annotations of the newest ReplicaSet: those of the Deployment, plus its revision.
+     */
+    static Map<String, String> forNewReplicaSet(
             HasMetadata deployment, Map<String, String> before, long revision) {
         var result = new HashMap<>(before);
         of(deployment)
@@ -82,7 +84,7 @@ final class DeploymentAnnotations {
 
     private static String history(@Nullable String before, String revision) {
         var history = before == null || before.isEmpty() ? revision : before + "," + revision;
-        while (history.length() > LONGEST_HISTORY && history.contains(",")) {
+        while (history.length() > MAX_HISTORY_LENGTH && history.contains(",")) {
             history = history.substring(history.indexOf(',') + 1);
         }
         return history;

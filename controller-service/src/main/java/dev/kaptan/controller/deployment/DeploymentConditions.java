@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 import java.util.ArrayList;
 
-/** Edits the conditions of a status that is being made. */
+/** Edits the conditions of a Deployment status that is being built. */
 final class DeploymentConditions {
     private final DeploymentStatus status;
     private final String now;
@@ -39,7 +39,10 @@ final class DeploymentConditions {
         status.setConditions(kept);
     }
 
-    /** Sets a condition; one of the same status and reason stays as it is, times included. */
+    /**
+     * Sets a condition. One with the same status and reason is left unchanged, including its
+     * timestamps.
+     */
     void set(String type, String value, @Nullable String reason, @Nullable String message) {
         var current = find(type);
         boolean same =
@@ -52,7 +55,7 @@ final class DeploymentConditions {
         }
     }
 
-    /** Sets a condition with a new update time in any case: there was progress. */
+    /** Sets a condition and always refreshes its update time, to record progress. */
     void renew(String type, String value, @Nullable String reason, @Nullable String message) {
         var current = find(type);
         var since =

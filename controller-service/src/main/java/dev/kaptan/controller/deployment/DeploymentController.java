@@ -18,7 +18,7 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 
 import java.util.List;
 
-/** The loop: claims ReplicaSets, plans, carries the steps out. */
+/** Reconciles Deployments: claims ReplicaSets, then computes and executes a plan. */
 public final class DeploymentController implements ControlLoop {
     private static final int WORKERS = 8;
 
@@ -26,7 +26,7 @@ public final class DeploymentController implements ControlLoop {
     private final Informer<Deployment> deployments;
     private final Informer<ReplicaSet> sets;
     private final Informer<Pod> pods;
-    private final ControllerRefManager<ReplicaSet> claimer;
+    private final ControllerRefManager<ReplicaSet> refManager;
     private final Controller<ObjectKey> controller;
 
     public DeploymentController(ControllerContext shared) {
@@ -35,11 +35,12 @@ public final class DeploymentController implements ControlLoop {
         controller = context.controllers().controller("deployment", WORKERS, this::reconcile);
         deployments = context.informers().of(Deployment.class);
         sets = context.informers().of(ReplicaSet.class);
-        claimer = new ControllerRefManager<>(context.client(), sets);
+        refManager = new ControllerRefManager<>(context.client(), sets);
         pods = context.informers().of(Pod.class).index(CacheIndex.byController());
-        deployments.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        deployments.handle(
+                InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
         sets.handle(new ReplicaSetHandler());
-        pods.handle(InformerEventHandler.onDeleted(this::podGone));
+        pods.handle(InformerEventHandler.onDeleted(this::onPodDeleted));
     }
 
     @Override
@@ -67,38 +68,45 @@ public final class DeploymentController implements ControlLoop {
                                     + " required.");
             return ReconcileResult.done();
         }
-        var owned = claimer.claim(deployment, selector);
-        var rollout = DeploymentSnapshot.of(deployment, owned, podsOf(owned), context.clock().instant());
-        var plan = DeploymentPlanner.plan(rollout);
-        new DeploymentStepExecutor(context.client(), context.events(), rollout).carryOut(plan.steps());
-        return plan.lookAgain() == null ? ReconcileResult.done() : ReconcileResult.again(plan.lookAgain());
+        var owned = refManager.claim(deployment, selector);
+        var deploymentSnapshot =
+                DeploymentSnapshot.of(deployment, owned, podsOf(owned), context.clock().instant());
+        var plan = DeploymentPlanner.plan(deploymentSnapshot);
+        new DeploymentStepExecutor(context.client(), context.events(), deploymentSnapshot)
+                .execute(plan.steps());
+        return plan.requeueAfter() == null
+                ? ReconcileResult.done()
+                : ReconcileResult.requeueAfter(plan.requeueAfter());
     }
 
     private List<Pod> podsOf(List<ReplicaSet> owned) {
         return owned.stream()
                 .flatMap(set ->
-                        pods.store().by(CacheIndex.CONTROLLER, set.getMetadata().getUid()).stream())
+                        pods
+                                .store()
+                                .byIndex(CacheIndex.CONTROLLER, set.getMetadata().getUid())
+                                .stream())
                 .toList();
     }
 
     private final class ReplicaSetHandler implements InformerEventHandler<ReplicaSet> {
         @Override
         public void added(ReplicaSet set) {
-            wakeOwner(set);
+            enqueueOwner(set);
         }
 
         @Override
         public void updated(ReplicaSet before, ReplicaSet after) {
-            wakeOwner(before);
-            wakeOwner(after);
+            enqueueOwner(before);
+            enqueueOwner(after);
         }
 
         @Override
         public void deleted(ReplicaSet last) {
-            wakeOwner(last);
+            enqueueOwner(last);
         }
 
-        private void wakeOwner(ReplicaSet set) {
+        private void enqueueOwner(ReplicaSet set) {
             var namespace = set.getMetadata().getNamespace();
             var owner = OwnerReferences.controllerOf(set);
             if (owner != null) {
@@ -116,8 +124,8 @@ public final class DeploymentController implements ControlLoop {
         }
     }
 
-    /** Only Recreate waits for single Pods, and only for their end. */
-    private void podGone(Pod last) {
+    /** Only the Recreate strategy waits for individual Pods, and only for their deletion. */
+    private void onPodDeleted(Pod last) {
         var namespace = last.getMetadata().getNamespace();
         var owner = OwnerReferences.controllerOf(last);
         if (owner == null || !owner.getKind().equals("ReplicaSet")) {

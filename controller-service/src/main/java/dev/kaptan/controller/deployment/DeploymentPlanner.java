@@ -12,100 +12,111 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides what a Deployment needs next. Pure: reads the snapshot, never the API.
+ * Decides the next steps for a Deployment. Reads only a snapshot, never the API.
  *
- * <p>A plan holds what may be done on one snapshot; the changes it causes lead to the next one.
+ * <p>A plan contains only what is safe on one snapshot; the resulting changes trigger the next
+ * sync.
  */
 final class DeploymentPlanner {
-    private final DeploymentSnapshot rollout;
+    private final DeploymentSnapshot deploymentSnapshot;
 
-    private DeploymentPlanner(DeploymentSnapshot rollout) {
-        this.rollout = rollout;
+    private DeploymentPlanner(DeploymentSnapshot deploymentSnapshot) {
+        this.deploymentSnapshot = deploymentSnapshot;
     }
 
     /**
-     * What to do now.
+     * The actions for one sync.
      *
-     * @param steps in order; empty when the Deployment is as it should be
-     * @param lookAgain when the passing of time alone changes the plan, or null
+     * @param steps the steps in order; empty if the Deployment is in its desired state
+     * @param requeueAfter the delay after which the plan changes through time alone, or null
      */
-    record DeploymentPlan(List<DeploymentStep> steps, @Nullable Duration lookAgain) {
+    record DeploymentPlan(List<DeploymentStep> steps, @Nullable Duration requeueAfter) {
         DeploymentPlan {
             steps = List.copyOf(steps);
         }
     }
 
-    static DeploymentPlan plan(DeploymentSnapshot rollout) {
-        return new DeploymentPlanner(rollout).plan();
+    static DeploymentPlan plan(DeploymentSnapshot deploymentSnapshot) {
+        return new DeploymentPlanner(deploymentSnapshot).plan();
     }
 
     private DeploymentPlan plan() {
-        if (OwnerReferences.terminating(rollout.deployment())) {
+        if (OwnerReferences.isTerminating(deploymentSnapshot.deployment())) {
             return finish(new ArrayList<>(), false);
         }
-        var steps = new ArrayList<>(revise());
+        var steps = new ArrayList<>(syncRevision());
         if (steps.isEmpty()) {
-            steps.addAll(size());
+            steps.addAll(scale());
         }
-        if (steps.isEmpty() && (rollout.paused() || complete())) {
-            steps.addAll(ReplicaSetHistoryCleanup.plan(rollout));
+        if (steps.isEmpty() && (deploymentSnapshot.paused() || isComplete())) {
+            steps.addAll(ReplicaSetHistoryCleanup.plan(deploymentSnapshot));
         }
         return finish(steps, true);
     }
 
-    /** What the newest revision needs before sizes are looked at. */
-    private List<DeploymentStep> revise() {
-        var newest = rollout.newest();
+    /** Creates or updates the newest ReplicaSet before any scaling. */
+    private List<DeploymentStep> syncRevision() {
+        var newest = deploymentSnapshot.newest();
         if (newest != null) {
-            var refreshed = NewReplicaSets.refresh(rollout, newest);
+            var refreshed = NewReplicaSets.refresh(deploymentSnapshot, newest);
             return refreshed == null ? List.of() : List.of(new DeploymentStep.Update(refreshed));
         }
-        // Recreate makes the new revision itself, when the last old Pod is gone.
-        return rollout.paused() || !RolloutBounds.isRolling(rollout.deployment().getSpec())
+        // Recreate creates the new ReplicaSet itself, once the last old Pod is gone.
+        return deploymentSnapshot.paused()
+                        || !RolloutBounds.isRolling(deploymentSnapshot.deployment().getSpec())
                 ? List.of()
                 : List.of(
                         new DeploymentStep.Create(
-                                NewReplicaSets.create(rollout, new ReplicaSetScaler(rollout).newestAllowed())));
+                                NewReplicaSets.create(
+                                        deploymentSnapshot,
+                                        new ReplicaSetScaler(deploymentSnapshot)
+                                                .maxNewReplicas())));
     }
 
-    private List<DeploymentStep> size() {
-        if (rollout.paused() || ProportionalScaling.due(rollout)) {
-            return new ProportionalScaling(rollout).plan();
+    private List<DeploymentStep> scale() {
+        if (deploymentSnapshot.paused() || ProportionalScaling.isScalingEvent(deploymentSnapshot)) {
+            return new ProportionalScaling(deploymentSnapshot).plan();
         }
-        var newest = rollout.newest();
-        return newest != null && RolloutBounds.isRolling(rollout.deployment().getSpec())
-                ? new RollingUpdateStrategy(rollout, newest).plan()
-                : new RecreateStrategy(rollout).plan();
+        var newest = deploymentSnapshot.newest();
+        return newest != null && RolloutBounds.isRolling(deploymentSnapshot.deployment().getSpec())
+                ? new RollingUpdateStrategy(deploymentSnapshot, newest).plan()
+                : new RecreateStrategy(deploymentSnapshot).plan();
     }
 
-    private boolean complete() {
-        return RolloutProgress.complete(rollout, DeploymentStatusCalculator.counts(rollout));
+    private boolean isComplete() {
+        return RolloutProgress.isComplete(
+                deploymentSnapshot, DeploymentStatusCalculator.counts(deploymentSnapshot));
     }
 
-    /** Adds the revision and the status, which tell of what is, not of what the steps will do. */
+    /**
+     * Adds the revision and status updates, which describe the observed state rather than the
+     * effect of the steps.
+     */
     private DeploymentPlan finish(List<DeploymentStep> steps, boolean conditions) {
-        var before = DeploymentStatusCalculator.before(rollout);
-        var after = DeploymentStatusCalculator.counts(rollout);
-        var progress = new RolloutProgress(rollout, before, after);
+        var before = DeploymentStatusCalculator.currentStatus(deploymentSnapshot);
+        var after = DeploymentStatusCalculator.counts(deploymentSnapshot);
+        var progress = new RolloutProgress(deploymentSnapshot, before, after);
         if (conditions) {
-            RolloutTransitionConditions.add(rollout, after, steps);
-            if (!rollout.paused()) {
-                progress.describe();
+            RolloutTransitionConditions.add(deploymentSnapshot, after, steps);
+            if (!deploymentSnapshot.paused()) {
+                progress.updateConditions();
             }
         }
         addRevision(steps);
         if (DeploymentStatusCalculator.differ(before, after)) {
             steps.add(new DeploymentStep.SetStatus(after));
         }
-        return new DeploymentPlan(steps, conditions && !rollout.paused() ? progress.untilTimeout() : null);
+        return new DeploymentPlan(
+                steps, conditions && !deploymentSnapshot.paused() ? progress.untilTimeout() : null);
     }
 
     private void addRevision(List<DeploymentStep> steps) {
-        var revision = revisionAfter(steps);
-        if (revision != null
-                && !revision.equals(
-                        DeploymentAnnotations.of(rollout.deployment()).get(DeploymentAnnotations.REVISION))) {
-            steps.add(new DeploymentStep.SetRevision(revision));
+        var replicaSets = revisionAfter(steps);
+        if (replicaSets != null
+                && !replicaSets.equals(
+                        DeploymentAnnotations.of(deploymentSnapshot.deployment())
+                                .get(DeploymentAnnotations.REVISION))) {
+            steps.add(new DeploymentStep.SetRevision(replicaSets));
         }
     }
 
@@ -115,17 +126,21 @@ final class DeploymentPlanner {
                 return DeploymentAnnotations.of(set).get(DeploymentAnnotations.REVISION);
             }
         }
-        var newest = rollout.newest();
+        var newest = deploymentSnapshot.newest();
         if (newest == null) {
             return null;
         }
-        var refreshed = NewReplicaSets.refresh(rollout, newest);
-        return DeploymentAnnotations.of(refreshed == null ? newest : refreshed).get(DeploymentAnnotations.REVISION);
+        var refreshed = NewReplicaSets.refresh(deploymentSnapshot, newest);
+        return DeploymentAnnotations.of(refreshed == null ? newest : refreshed)
+                .get(DeploymentAnnotations.REVISION);
     }
 
-    /** The status that counts a collision of names, so that the next hash differs. */
-    static DeploymentStatus collided(DeploymentSnapshot rollout) {
-        var status = DeploymentStatusCalculator.counts(rollout);
+    /**
+     * Returns the status with the collision count incremented, so that the next template hash
+     * differs.
+     */
+    static DeploymentStatus withCollision(DeploymentSnapshot deploymentSnapshot) {
+        var status = DeploymentStatusCalculator.counts(deploymentSnapshot);
         status.setCollisionCount(DeploymentConditions.count(status.getCollisionCount()) + 1);
         return status;
     }

@@ -15,11 +15,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A Deployment with what it owns, as the mirror showed it at one time.
+ * A snapshot of a Deployment and the objects that it owns, from the informer cache.
  *
  * @param newest the ReplicaSet of the current template, or null
- * @param older all others, by age
- * @param pods of all ReplicaSets
+ * @param older all other ReplicaSets, oldest first
+ * @param pods the Pods of all ReplicaSets
  */
 record DeploymentSnapshot(
         Deployment deployment,
@@ -36,13 +36,17 @@ record DeploymentSnapshot(
         pods = List.copyOf(pods);
     }
 
-    /** Finds the newest among the owned: the oldest that has the Deployment's template. */
-    static DeploymentSnapshot of(Deployment deployment, List<ReplicaSet> owned, List<Pod> pods, Instant now) {
+    /**
+     * Builds a snapshot. The current ReplicaSet is the oldest owned one whose template matches the
+     * Deployment's.
+     */
+    static DeploymentSnapshot of(
+            Deployment deployment, List<ReplicaSet> owned, List<Pod> pods, Instant now) {
         var sorted = owned.stream().sorted(BY_AGE).toList();
         var newest =
                 sorted.stream()
                         .filter(set ->
-                                PodTemplateHash.same(
+                                PodTemplateHash.equalIgnoringHash(
                                         set.getSpec().getTemplate(),
                                         deployment.getSpec().getTemplate()))
                         .findFirst()
@@ -80,17 +84,17 @@ record DeploymentSnapshot(
         return all;
     }
 
-    /** The revision that the newest ReplicaSet has or gets. */
+    /** Returns the revision that the newest ReplicaSet has or will get. */
     long nextRevision() {
         return older.stream().mapToLong(DeploymentAnnotations::revision).max().orElse(0) + 1;
     }
 
-    static int size(ReplicaSet set) {
+    static int replicas(ReplicaSet set) {
         return set.getSpec().getReplicas() == null ? 1 : set.getSpec().getReplicas();
     }
 
-    static int size(List<ReplicaSet> sets) {
-        return sets.stream().mapToInt(DeploymentSnapshot::size).sum();
+    static int replicas(List<ReplicaSet> sets) {
+        return sets.stream().mapToInt(DeploymentSnapshot::replicas).sum();
     }
 
     static int available(ReplicaSet set) {
@@ -104,12 +108,12 @@ record DeploymentSnapshot(
         return sets.stream().mapToInt(DeploymentSnapshot::available).sum();
     }
 
-    static int observed(ReplicaSet set) {
+    static int statusReplicas(ReplicaSet set) {
         var status = set.getStatus();
         return status == null || status.getReplicas() == null ? 0 : status.getReplicas();
     }
 
-    /** Whether the status of the ReplicaSet is of its current specification. */
+    /** Returns whether the ReplicaSet's status reflects its current generation. */
     static boolean isObserved(ReplicaSet set) {
         Long generation = set.getMetadata().getGeneration();
         Long observed = set.getStatus() == null ? null : set.getStatus().getObservedGeneration();

@@ -10,38 +10,49 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Computes the status of a Deployment out of those of its ReplicaSets. */
+/** Computes a Deployment's status from the statuses of its ReplicaSets. */
 final class DeploymentStatusCalculator {
     private DeploymentStatusCalculator() {}
 
-    /** A status with counts and {@code Available}; the other conditions as they were. */
-    static DeploymentStatus counts(DeploymentSnapshot rollout) {
-        var before = before(rollout);
+    /**
+     * Returns a status with updated counts and {@code Available} condition; other conditions are
+     * unchanged.
+     */
+    static DeploymentStatus counts(DeploymentSnapshot deploymentSnapshot) {
+        var before = currentStatus(deploymentSnapshot);
         var status = new DeploymentStatus();
-        int available = DeploymentSnapshot.available(rollout.all());
-        int total = rollout.all().stream().mapToInt(DeploymentSnapshot::observed).sum();
-        status.setObservedGeneration(rollout.deployment().getMetadata().getGeneration());
+        int available = DeploymentSnapshot.available(deploymentSnapshot.all());
+        int total =
+                deploymentSnapshot.all().stream()
+                        .mapToInt(DeploymentSnapshot::statusReplicas)
+                        .sum();
+        status.setObservedGeneration(deploymentSnapshot.deployment().getMetadata().getGeneration());
         status.setReplicas(total);
         status.setUpdatedReplicas(
-                rollout.newest() == null ? 0 : DeploymentSnapshot.observed(rollout.newest()));
-        status.setReadyReplicas(sum(rollout.all(), ReplicaSetStatus::getReadyReplicas));
+                deploymentSnapshot.newest() == null
+                        ? 0
+                        : DeploymentSnapshot.statusReplicas(deploymentSnapshot.newest()));
+        status.setReadyReplicas(sum(deploymentSnapshot.all(), ReplicaSetStatus::getReadyReplicas));
         status.setAvailableReplicas(available);
-        status.setUnavailableReplicas(Math.max(0, DeploymentSnapshot.size(rollout.all()) - available));
-        status.setTerminatingReplicas(sum(rollout.all(), ReplicaSetStatus::getTerminatingReplicas));
+        status.setUnavailableReplicas(
+                Math.max(0, DeploymentSnapshot.replicas(deploymentSnapshot.all()) - available));
+        status.setTerminatingReplicas(
+                sum(deploymentSnapshot.all(), ReplicaSetStatus::getTerminatingReplicas));
         status.setCollisionCount(before.getCollisionCount());
         status.setConditions(new ArrayList<>(before.getConditions()));
-        availability(rollout, status, available);
+        availability(deploymentSnapshot, status, available);
         return status;
     }
 
-    static DeploymentStatus before(DeploymentSnapshot rollout) {
-        var status = rollout.deployment().getStatus();
+    static DeploymentStatus currentStatus(DeploymentSnapshot deploymentSnapshot) {
+        var status = deploymentSnapshot.deployment().getStatus();
         return status == null ? new DeploymentStatus() : status;
     }
 
-    private static void availability(DeploymentSnapshot rollout, DeploymentStatus status, int available) {
-        var conditions = new DeploymentConditions(status, rollout.now());
-        if (available >= rollout.desired() - rollout.bounds().unavailable()) {
+    private static void availability(
+            DeploymentSnapshot deploymentSnapshot, DeploymentStatus status, int available) {
+        var conditions = new DeploymentConditions(status, deploymentSnapshot.now());
+        if (available >= deploymentSnapshot.desired() - deploymentSnapshot.bounds().unavailable()) {
             conditions.set(
                     "Available",
                     "True",
@@ -65,12 +76,12 @@ final class DeploymentStatusCalculator {
                 .sum();
     }
 
-    /** Whether writing the second over the first would change anything. */
+    /** Returns whether writing the second status would change the first. */
     static boolean differ(DeploymentStatus before, DeploymentStatus after) {
         return !normalized(before).equals(normalized(after));
     }
 
-    /** Zero and absent are the same on the wire. */
+    /** Zero and absent are equivalent on the wire. */
     private static List<Object> normalized(DeploymentStatus status) {
         return List.of(
                 status.getObservedGeneration() == null ? 0L : status.getObservedGeneration(),

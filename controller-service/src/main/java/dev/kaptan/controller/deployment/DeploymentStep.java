@@ -3,23 +3,23 @@ package dev.kaptan.controller.deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 
-/** One write of a rollout. */
+/** One API write in a Deployment's plan. */
 sealed interface DeploymentStep {
-    /** Makes the ReplicaSet of a new revision. */
+    /** Creates the ReplicaSet of a new revision. */
     record Create(ReplicaSet set) implements DeploymentStep {}
 
-    /** Replaces annotations or {@code minReadySeconds} of a ReplicaSet. */
+    /** Updates the annotations or {@code minReadySeconds} of a ReplicaSet. */
     record Update(ReplicaSet set) implements DeploymentStep {}
 
     /**
-     * Changes the size of a ReplicaSet.
+     * Scales a ReplicaSet.
      *
-     * @param set with the new size
-     * @param from the size before
+     * @param set the ReplicaSet with its new replica count
+     * @param from the previous replica count
      */
     record Scale(ReplicaSet set, int from) implements DeploymentStep {}
 
-    /** Deletes a ReplicaSet that history no longer needs. */
+    /** Deletes a ReplicaSet beyond the history limit. */
     record Delete(ReplicaSet set) implements DeploymentStep {}
 
     /** Writes the revision annotation of the Deployment. */

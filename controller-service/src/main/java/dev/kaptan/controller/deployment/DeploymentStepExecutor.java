@@ -18,23 +18,24 @@ import org.slf4j.LoggerFactory;
 import java.net.HttpURLConnection;
 import java.util.List;
 
-/** Carries out the steps of one Deployment's plan. */
+/** Executes the steps of one Deployment's plan. */
 final class DeploymentStepExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(DeploymentStepExecutor.class);
 
     private final KubernetesClient client;
     private final EventRecorder events;
-    private final DeploymentSnapshot rollout;
+    private final DeploymentSnapshot deploymentSnapshot;
     private Deployment deployment;
 
-    DeploymentStepExecutor(KubernetesClient client, EventRecorder events, DeploymentSnapshot rollout) {
+    DeploymentStepExecutor(
+            KubernetesClient client, EventRecorder events, DeploymentSnapshot deploymentSnapshot) {
         this.client = client;
         this.events = events;
-        this.rollout = rollout;
-        deployment = rollout.deployment();
+        this.deploymentSnapshot = deploymentSnapshot;
+        deployment = deploymentSnapshot.deployment();
     }
 
-    void carryOut(List<DeploymentStep> steps) {
+    void execute(List<DeploymentStep> steps) {
         for (var step : steps) {
             switch (step) {
                 case DeploymentStep.Create(ReplicaSet set) -> create(set);
@@ -50,63 +51,67 @@ final class DeploymentStepExecutor {
     private void create(ReplicaSet set) {
         try {
             client.resource(set).create();
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT || !made(set)) {
-                reportRefusal(refused);
-                throw refused;
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT || !alreadyCreated(set)) {
+                reportRejection(rejected);
+                throw rejected;
             }
             return;
         }
-        if (DeploymentSnapshot.size(set) > 0) {
-            scaled(set, 0);
+        if (DeploymentSnapshot.replicas(set) > 0) {
+            recordScaled(set, 0);
         }
     }
 
-    /** Whether the mirror only lags, and the set is there; otherwise its name is another's. */
-    private boolean made(ReplicaSet set) {
+    /**
+     * Returns true if the ReplicaSet already exists and the informer cache is only behind; false
+     * for a name collision.
+     */
+    private boolean alreadyCreated(ReplicaSet set) {
         var existing = client.resource(set).get();
         if (existing == null) {
             return false;
         }
         boolean ours =
                 OwnerReferences.controls(deployment, existing)
-                        && PodTemplateHash.same(
+                        && PodTemplateHash.equalIgnoringHash(
                                 existing.getSpec().getTemplate(), set.getSpec().getTemplate());
         if (!ours) {
-            setStatus(DeploymentPlanner.collided(rollout));
+            setStatus(DeploymentPlanner.withCollision(deploymentSnapshot));
             LOG.debug("{}: hash collision", set.getMetadata().getName());
         }
         return ours;
     }
 
-    private void reportRefusal(KubernetesClientException refused) {
-        if (RolloutProgress.deadline(rollout) == null
-                || refused.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+    private void reportRejection(KubernetesClientException rejected) {
+        if (RolloutProgress.deadline(deploymentSnapshot) == null
+                || rejected.getCode() == HttpURLConnection.HTTP_CONFLICT) {
             return;
         }
-        var status = DeploymentStatusCalculator.counts(rollout);
-        new DeploymentConditions(status, rollout.now())
+        var status = DeploymentStatusCalculator.counts(deploymentSnapshot);
+        new DeploymentConditions(status, deploymentSnapshot.now())
                 .set(
                         RolloutProgress.PROGRESSING,
                         "False",
                         "ReplicaSetCreateError",
-                        FailureMessage.of(refused));
-        if (DeploymentStatusCalculator.differ(DeploymentStatusCalculator.before(rollout), status)) {
+                        FailureMessage.of(rejected));
+        if (DeploymentStatusCalculator.differ(
+                DeploymentStatusCalculator.currentStatus(deploymentSnapshot), status)) {
             setStatus(status);
         }
         events.warning(
                 deployment,
                 "ReplicaSetCreateError",
-                "Failed to create new replica set: " + FailureMessage.of(refused));
+                "Failed to create new replica set: " + FailureMessage.of(rejected));
     }
 
     private void scale(ReplicaSet set, int from) {
         client.resource(set).update();
-        scaled(set, from);
+        recordScaled(set, from);
     }
 
-    private void scaled(ReplicaSet set, int from) {
-        int to = DeploymentSnapshot.size(set);
+    private void recordScaled(ReplicaSet set, int from) {
+        int to = DeploymentSnapshot.replicas(set);
         events.normal(
                 deployment,
                 "ScalingReplicaSet",

@@ -15,13 +15,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Makes the ReplicaSet of a revision, and keeps it up with its Deployment. */
+/**
+ * Builds the ReplicaSet for a Deployment's current template, and keeps it in sync with the
+ * Deployment.
+ */
 final class NewReplicaSets {
     private NewReplicaSets() {}
 
-    /** The ReplicaSet of the current template with a first size. */
-    static ReplicaSet create(DeploymentSnapshot rollout, int size) {
-        var deployment = rollout.deployment();
+    /** Builds the ReplicaSet for the current template with an initial replica count. */
+    static ReplicaSet create(DeploymentSnapshot deploymentSnapshot, int size) {
+        var deployment = deploymentSnapshot.deployment();
         var spec = deployment.getSpec();
         var collisions =
                 deployment.getStatus() == null ? null : deployment.getStatus().getCollisionCount();
@@ -29,13 +32,14 @@ final class NewReplicaSets {
         var template = labelled(spec.getTemplate(), hash);
         var annotations =
                 DeploymentAnnotations.withSizes(
-                        DeploymentAnnotations.ofNewest(deployment, Map.of(), rollout.nextRevision()),
-                        rollout.desired(),
-                        rollout.desired() + rollout.bounds().surge());
+                        DeploymentAnnotations.forNewReplicaSet(
+                                deployment, Map.of(), deploymentSnapshot.nextRevision()),
+                        deploymentSnapshot.desired(),
+                        deploymentSnapshot.desired() + deploymentSnapshot.bounds().surge());
         return new ReplicaSetBuilder()
                 .withNewMetadata()
                 .withNamespace(deployment.getMetadata().getNamespace())
-                .withName(rollout.name() + "-" + hash)
+                .withName(deploymentSnapshot.name() + "-" + hash)
                 .withLabels(template.getMetadata().getLabels())
                 .withAnnotations(annotations)
                 .withOwnerReferences(OwnerReferences.controllerReference(deployment))
@@ -60,11 +64,16 @@ final class NewReplicaSets {
                 .build();
     }
 
-    /** The newest ReplicaSet with what changed on the Deployment, or null when nothing did. */
-    static @Nullable ReplicaSet refresh(DeploymentSnapshot rollout, ReplicaSet newest) {
+    /**
+     * Returns the newest ReplicaSet with the Deployment's changes applied, or null if nothing
+     * changed.
+     */
+    static @Nullable ReplicaSet refresh(DeploymentSnapshot deploymentSnapshot, ReplicaSet newest) {
         var before = DeploymentAnnotations.of(newest);
-        var after = DeploymentAnnotations.ofNewest(rollout.deployment(), before, rollout.nextRevision());
-        var minReady = rollout.deployment().getSpec().getMinReadySeconds();
+        var after =
+                DeploymentAnnotations.forNewReplicaSet(
+                        deploymentSnapshot.deployment(), before, deploymentSnapshot.nextRevision());
+        var minReady = deploymentSnapshot.deployment().getSpec().getMinReadySeconds();
         boolean sameWait = orZero(minReady) == orZero(newest.getSpec().getMinReadySeconds());
         if (after.equals(before) && sameWait) {
             return null;

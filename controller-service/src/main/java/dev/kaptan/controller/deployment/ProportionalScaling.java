@@ -9,95 +9,104 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Brings a Deployment to another size without rolling it on: what runs keeps its proportions, so
- * that a rollout that was half done, or is paused, stays half done.
+ * Scales a Deployment without advancing its rollout. ReplicaSets keep their proportions, so that a
+ * partial or paused rollout stays at the same stage.
  */
 final class ProportionalScaling {
-    private final DeploymentSnapshot rollout;
-    private final ReplicaSetScaler sizes;
+    private final DeploymentSnapshot deploymentSnapshot;
+    private final ReplicaSetScaler setScaler;
 
-    ProportionalScaling(DeploymentSnapshot rollout) {
-        this.rollout = rollout;
-        sizes = new ReplicaSetScaler(rollout);
+    ProportionalScaling(DeploymentSnapshot deploymentSnapshot) {
+        this.deploymentSnapshot = deploymentSnapshot;
+        setScaler = new ReplicaSetScaler(deploymentSnapshot);
     }
 
-    /** Whether the size was changed since the ReplicaSets were last scaled. */
-    static boolean due(DeploymentSnapshot rollout) {
-        return active(rollout.all()).stream()
-                .map(set -> DeploymentAnnotations.number(set, DeploymentAnnotations.DESIRED_REPLICAS))
-                .anyMatch(noted -> noted != null && noted != rollout.desired());
+    /** Returns whether the replica count has changed since the ReplicaSets were last scaled. */
+    static boolean isScalingEvent(DeploymentSnapshot deploymentSnapshot) {
+        return active(deploymentSnapshot.all()).stream()
+                .map(set ->
+                        DeploymentAnnotations.number(set, DeploymentAnnotations.DESIRED_REPLICAS))
+                .anyMatch(noted -> noted != null && noted != deploymentSnapshot.desired());
     }
 
     List<DeploymentStep> plan() {
         var only = activeOrLatest();
         if (only != null) {
-            return sizes.scale(only, rollout.desired());
+            return setScaler.scale(only, deploymentSnapshot.desired());
         }
-        if (saturated()) {
-            return active(rollout.older()).stream()
-                    .flatMap(set -> sizes.scale(set, 0).stream())
+        if (isSaturated()) {
+            return active(deploymentSnapshot.older()).stream()
+                    .flatMap(set -> setScaler.scale(set, 0).stream())
                     .toList();
         }
-        return RolloutBounds.isRolling(rollout.deployment().getSpec()) ? proportional() : List.of();
+        return RolloutBounds.isRolling(deploymentSnapshot.deployment().getSpec())
+                ? proportional()
+                : List.of();
     }
 
     private @Nullable ReplicaSet activeOrLatest() {
-        var active = active(rollout.all());
+        var active = active(deploymentSnapshot.all());
         return switch (active.size()) {
             case 0 ->
-                    rollout.newest() != null || rollout.older().isEmpty()
-                            ? rollout.newest()
-                            : rollout.older().getLast();
+                    deploymentSnapshot.newest() != null || deploymentSnapshot.older().isEmpty()
+                            ? deploymentSnapshot.newest()
+                            : deploymentSnapshot.older().getLast();
             case 1 -> active.getFirst();
             default -> null;
         };
     }
 
-    private boolean saturated() {
-        var newest = rollout.newest();
+    private boolean isSaturated() {
+        var newest = deploymentSnapshot.newest();
         if (newest == null) {
             return false;
         }
         var noted = DeploymentAnnotations.number(newest, DeploymentAnnotations.DESIRED_REPLICAS);
         return noted != null
-                && noted == rollout.desired()
-                && DeploymentSnapshot.size(newest) == rollout.desired()
-                && DeploymentSnapshot.available(newest) == rollout.desired();
+                && noted == deploymentSnapshot.desired()
+                && DeploymentSnapshot.replicas(newest) == deploymentSnapshot.desired()
+                && DeploymentSnapshot.available(newest) == deploymentSnapshot.desired();
     }
 
     private List<DeploymentStep> proportional() {
-        var active = active(rollout.all());
-        int max = rollout.desired() > 0 ? rollout.desired() + rollout.bounds().surge() : 0;
-        int toAdd = max - DeploymentSnapshot.size(active);
+        var active = active(deploymentSnapshot.all());
+        int max =
+                deploymentSnapshot.desired() > 0
+                        ? deploymentSnapshot.desired() + deploymentSnapshot.bounds().surge()
+                        : 0;
+        int toAdd = max - DeploymentSnapshot.replicas(active);
         var sorted = active.stream().sorted(largestFirst(toAdd)).toList();
-        var wanted = new ArrayList<Integer>();
+        var desired = new ArrayList<Integer>();
         int added = 0;
         for (var set : sorted) {
-            int share = share(set, toAdd, added);
-            wanted.add(DeploymentSnapshot.size(set) + share);
+            int share = proportion(set, toAdd, added);
+            desired.add(DeploymentSnapshot.replicas(set) + share);
             added += share;
         }
         var steps = new ArrayList<DeploymentStep>();
         for (int i = 0; i < sorted.size(); i++) {
             int leftover = i == 0 ? toAdd - added : 0;
-            steps.addAll(sizes.scale(sorted.get(i), Math.max(0, wanted.get(i) + leftover)));
+            steps.addAll(setScaler.scale(sorted.get(i), Math.max(0, desired.get(i) + leftover)));
         }
         return steps;
     }
 
-    /** Rounding favours the largest; among equals the newer grows and the older shrinks first. */
+    /**
+     * Rounding favors the largest ReplicaSet. Among equals, the newer one grows first and the older
+     * one shrinks first.
+     */
     private static Comparator<ReplicaSet> largestFirst(int toAdd) {
         var byAge =
                 Comparator.<ReplicaSet, String>comparing(
                         set -> String.valueOf(set.getMetadata().getCreationTimestamp()));
-        return Comparator.<ReplicaSet>comparingInt(DeploymentSnapshot::size)
+        return Comparator.<ReplicaSet>comparingInt(DeploymentSnapshot::replicas)
                 .reversed()
                 .thenComparing(toAdd > 0 ? byAge.reversed() : byAge)
                 .thenComparing(set -> set.getMetadata().getName());
     }
 
-    private int share(ReplicaSet set, int toAdd, int added) {
-        if (DeploymentSnapshot.size(set) == 0 || toAdd == added) {
+    private int proportion(ReplicaSet set, int toAdd, int added) {
+        if (DeploymentSnapshot.replicas(set) == 0 || toAdd == added) {
             return 0;
         }
         int fraction = fraction(set);
@@ -106,12 +115,12 @@ final class ProportionalScaling {
     }
 
     private int fraction(ReplicaSet set) {
-        int size = DeploymentSnapshot.size(set);
-        if (rollout.desired() == 0) {
+        int size = DeploymentSnapshot.replicas(set);
+        if (deploymentSnapshot.desired() == 0) {
             return -size;
         }
         int before = maxBefore(set);
-        int max = rollout.desired() + rollout.bounds().surge();
+        int max = deploymentSnapshot.desired() + deploymentSnapshot.bounds().surge();
         return before == 0 ? 0 : (int) Math.round((double) size * max / before) - size;
     }
 
@@ -120,11 +129,11 @@ final class ProportionalScaling {
         if (noted != null && noted > 0) {
             return noted;
         }
-        var status = rollout.deployment().getStatus();
+        var status = deploymentSnapshot.deployment().getStatus();
         return status == null || status.getReplicas() == null ? 0 : status.getReplicas();
     }
 
     private static List<ReplicaSet> active(List<ReplicaSet> sets) {
-        return sets.stream().filter(set -> DeploymentSnapshot.size(set) > 0).toList();
+        return sets.stream().filter(set -> DeploymentSnapshot.replicas(set) > 0).toList();
     }
 }

@@ -8,41 +8,48 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 
 import java.util.List;
 
-/** Ends all Pods of older revisions before the first one of the new. */
+/**
+ * The Recreate strategy: terminates all Pods of old revisions before creating any of the new one.
+ */
 final class RecreateStrategy {
-    private final DeploymentSnapshot rollout;
-    private final ReplicaSetScaler sizes;
+    private final DeploymentSnapshot deploymentSnapshot;
+    private final ReplicaSetScaler setScaler;
 
-    RecreateStrategy(DeploymentSnapshot rollout) {
-        this.rollout = rollout;
-        sizes = new ReplicaSetScaler(rollout);
+    RecreateStrategy(DeploymentSnapshot deploymentSnapshot) {
+        this.deploymentSnapshot = deploymentSnapshot;
+        setScaler = new ReplicaSetScaler(deploymentSnapshot);
     }
 
     List<DeploymentStep> plan() {
         var down =
-                rollout.older().stream()
-                        .filter(set -> DeploymentSnapshot.size(set) > 0)
-                        .flatMap(set -> sizes.scale(set, 0).stream())
+                deploymentSnapshot.older().stream()
+                        .filter(set -> DeploymentSnapshot.replicas(set) > 0)
+                        .flatMap(set -> setScaler.scale(set, 0).stream())
                         .toList();
-        if (!down.isEmpty() || olderPodsRun()) {
+        if (!down.isEmpty() || hasOldPodsRunning()) {
             return down;
         }
-        var newest = rollout.newest();
+        var newest = deploymentSnapshot.newest();
         if (newest == null) {
-            return List.of(new DeploymentStep.Create(NewReplicaSets.create(rollout, rollout.desired())));
+            return List.of(
+                    new DeploymentStep.Create(
+                            NewReplicaSets.create(
+                                    deploymentSnapshot, deploymentSnapshot.desired())));
         }
-        return DeploymentSnapshot.size(newest) == rollout.desired()
+        return DeploymentSnapshot.replicas(newest) == deploymentSnapshot.desired()
                 ? List.of()
-                : sizes.scale(newest, rollout.desired());
+                : setScaler.scale(newest, deploymentSnapshot.desired());
     }
 
-    private boolean olderPodsRun() {
-        return rollout.older().stream().anyMatch(set -> DeploymentSnapshot.observed(set) > 0)
-                || rollout.pods().stream().anyMatch(this::isOlderAndRuns);
+    private boolean hasOldPodsRunning() {
+        return deploymentSnapshot.older().stream()
+                        .anyMatch(set -> DeploymentSnapshot.statusReplicas(set) > 0)
+                || deploymentSnapshot.pods().stream().anyMatch(this::isOldAndRunning);
     }
 
-    private boolean isOlderAndRuns(Pod pod) {
-        ReplicaSet newest = rollout.newest();
-        return (newest == null || !OwnerReferences.controls(newest, pod)) && !PodState.finished(pod);
+    private boolean isOldAndRunning(Pod pod) {
+        ReplicaSet newest = deploymentSnapshot.newest();
+        return (newest == null || !OwnerReferences.controls(newest, pod))
+                && !PodState.isFinished(pod);
     }
 }

@@ -7,16 +7,19 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import java.util.Comparator;
 import java.util.List;
 
-/** Drops the oldest empty revisions beyond {@code revisionHistoryLimit}. */
+/** Deletes the oldest empty ReplicaSets beyond {@code revisionHistoryLimit}. */
 final class ReplicaSetHistoryCleanup {
     private ReplicaSetHistoryCleanup() {}
 
-    static List<DeploymentStep> plan(DeploymentSnapshot rollout) {
-        Integer limit = rollout.deployment().getSpec().getRevisionHistoryLimit();
+    static List<DeploymentStep> plan(DeploymentSnapshot deploymentSnapshot) {
+        Integer limit = deploymentSnapshot.deployment().getSpec().getRevisionHistoryLimit();
         if (limit == null || limit == Integer.MAX_VALUE) {
             return List.of();
         }
-        var kept = rollout.older().stream().filter(set -> !OwnerReferences.terminating(set)).toList();
+        var kept =
+                deploymentSnapshot.older().stream()
+                        .filter(set -> !OwnerReferences.isTerminating(set))
+                        .toList();
         return kept.stream()
                 .sorted(Comparator.comparingLong(DeploymentAnnotations::revision))
                 .limit(Math.max(0, kept.size() - limit))
@@ -26,6 +29,8 @@ final class ReplicaSetHistoryCleanup {
     }
 
     private static boolean isEmpty(ReplicaSet set) {
-        return DeploymentSnapshot.size(set) == 0 && DeploymentSnapshot.observed(set) == 0 && DeploymentSnapshot.isObserved(set);
+        return DeploymentSnapshot.replicas(set) == 0
+                && DeploymentSnapshot.statusReplicas(set) == 0
+                && DeploymentSnapshot.isObserved(set);
     }
 }

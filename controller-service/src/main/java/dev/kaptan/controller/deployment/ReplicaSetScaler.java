@@ -7,22 +7,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
-/** Turns a wanted size of a ReplicaSet into a step. */
+/** Creates the steps that scale a ReplicaSet to a desired replica count. */
 final class ReplicaSetScaler {
-    private final DeploymentSnapshot rollout;
+    private final DeploymentSnapshot deploymentSnapshot;
 
-    ReplicaSetScaler(DeploymentSnapshot rollout) {
-        this.rollout = rollout;
+    ReplicaSetScaler(DeploymentSnapshot deploymentSnapshot) {
+        this.deploymentSnapshot = deploymentSnapshot;
     }
 
     /**
-     * The step that gives the set that size and notes what the Deployment wanted; none if it has.
+     * Returns the step that scales the ReplicaSet and annotates it with the Deployment's replica
+     * counts; empty if nothing changes.
      */
     List<DeploymentStep> scale(ReplicaSet set, int size) {
-        int desired = rollout.desired();
-        int max = desired + rollout.bounds().surge();
-        var annotations = DeploymentAnnotations.withSizes(DeploymentAnnotations.of(set), desired, max);
-        boolean resize = DeploymentSnapshot.size(set) != size;
+        int desired = deploymentSnapshot.desired();
+        int max = desired + deploymentSnapshot.bounds().surge();
+        var annotations =
+                DeploymentAnnotations.withSizes(DeploymentAnnotations.of(set), desired, max);
+        boolean resize = DeploymentSnapshot.replicas(set) != size;
         if (!resize && annotations.equals(DeploymentAnnotations.of(set))) {
             return List.of();
         }
@@ -36,17 +38,25 @@ final class ReplicaSetScaler {
                         .endSpec()
                         .build();
         return List.of(
-                resize ? new DeploymentStep.Scale(changed, DeploymentSnapshot.size(set)) : new DeploymentStep.Update(changed));
+                resize
+                        ? new DeploymentStep.Scale(changed, DeploymentSnapshot.replicas(set))
+                        : new DeploymentStep.Update(changed));
     }
 
-    /** How large the newest set may be now. */
-    int newestAllowed() {
-        int current = Optional.ofNullable(rollout.newest()).map(DeploymentSnapshot::size).orElse(0);
-        int desired = rollout.desired();
-        if (!RolloutBounds.isRolling(rollout.deployment().getSpec())) {
+    /** Returns the highest replica count that the newest ReplicaSet may currently have. */
+    int maxNewReplicas() {
+        int current =
+                Optional.ofNullable(deploymentSnapshot.newest())
+                        .map(DeploymentSnapshot::replicas)
+                        .orElse(0);
+        int desired = deploymentSnapshot.desired();
+        if (!RolloutBounds.isRolling(deploymentSnapshot.deployment().getSpec())) {
             return desired;
         }
-        int room = desired + rollout.bounds().surge() - DeploymentSnapshot.size(rollout.all());
-        return room <= 0 ? current : current + Math.min(room, desired - current);
+        int capacity =
+                desired
+                        + deploymentSnapshot.bounds().surge()
+                        - DeploymentSnapshot.replicas(deploymentSnapshot.all());
+        return capacity <= 0 ? current : current + Math.min(capacity, desired - current);
     }
 }

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Replaces Pods of older revisions by new ones within the bounds: one growing or shrinking step at
- * a time, the next after the mirror shows this one.
+ * The RollingUpdate strategy: replaces old Pods with new ones within maxSurge and maxUnavailable.
+ * Each sync scales either up or down, and the next step waits until the informer cache shows it.
  */
 final class RollingUpdateStrategy {
-    private final DeploymentSnapshot rollout;
+    private final DeploymentSnapshot deploymentSnapshot;
     private final ReplicaSet newest;
-    private final ReplicaSetScaler sizes;
+    private final ReplicaSetScaler setScaler;
 
-    RollingUpdateStrategy(DeploymentSnapshot rollout, ReplicaSet newest) {
-        this.rollout = rollout;
+    RollingUpdateStrategy(DeploymentSnapshot deploymentSnapshot, ReplicaSet newest) {
+        this.deploymentSnapshot = deploymentSnapshot;
         this.newest = newest;
-        sizes = new ReplicaSetScaler(rollout);
+        setScaler = new ReplicaSetScaler(deploymentSnapshot);
     }
 
     List<DeploymentStep> plan() {
@@ -28,60 +28,70 @@ final class RollingUpdateStrategy {
     }
 
     private List<DeploymentStep> scaleNewest() {
-        int size = DeploymentSnapshot.size(newest);
-        if (size == rollout.desired()) {
+        int size = DeploymentSnapshot.replicas(newest);
+        if (size == deploymentSnapshot.desired()) {
             return List.of();
         }
-        int wanted = size > rollout.desired() ? rollout.desired() : sizes.newestAllowed();
-        return wanted == size ? List.of() : sizes.scale(newest, wanted);
+        int desired =
+                size > deploymentSnapshot.desired()
+                        ? deploymentSnapshot.desired()
+                        : setScaler.maxNewReplicas();
+        return desired == size ? List.of() : setScaler.scale(newest, desired);
     }
 
     /**
-     * Waits while a ReplicaSet has not seen its last size: its count of available Pods is then of
-     * another time, and could cost more Pods than allowed.
+     * Waits until every ReplicaSet has observed its latest spec. Otherwise a stale available count
+     * could cause more Pods to be removed than allowed.
      */
     private List<DeploymentStep> scaleOlder() {
-        if (!rollout.all().stream().allMatch(DeploymentSnapshot::isObserved)) {
+        if (!deploymentSnapshot.all().stream().allMatch(DeploymentSnapshot::isObserved)) {
             return List.of();
         }
-        int minAvailable = rollout.desired() - rollout.bounds().unavailable();
-        int newestUnavailable = DeploymentSnapshot.size(newest) - DeploymentSnapshot.available(newest);
-        int removable = DeploymentSnapshot.size(rollout.all()) - minAvailable - newestUnavailable;
+        int minAvailable = deploymentSnapshot.desired() - deploymentSnapshot.bounds().unavailable();
+        int newestUnavailable =
+                DeploymentSnapshot.replicas(newest) - DeploymentSnapshot.available(newest);
+        int removable =
+                DeploymentSnapshot.replicas(deploymentSnapshot.all())
+                        - minAvailable
+                        - newestUnavailable;
         if (removable <= 0) {
             return List.of();
         }
-        var wanted = new HashMap<String, Integer>();
-        dropUnhealthy(wanted, removable);
-        dropAvailable(wanted, minAvailable);
-        return steps(wanted);
+        var desired = new HashMap<String, Integer>();
+        scaleDownUnhealthy(desired, removable);
+        scaleDownAvailable(desired, minAvailable);
+        return steps(desired);
     }
 
-    /** Pods that do not work are replaced first: losing them costs no availability. */
-    private void dropUnhealthy(Map<String, Integer> wanted, int removable) {
+    /** Unhealthy Pods are replaced first, because removing them does not reduce availability. */
+    private void scaleDownUnhealthy(Map<String, Integer> desired, int removable) {
         int left = removable;
-        for (var set : rollout.older()) {
-            int unhealthy = Math.max(0, DeploymentSnapshot.size(set) - DeploymentSnapshot.available(set));
+        for (var set : deploymentSnapshot.older()) {
+            int unhealthy =
+                    Math.max(
+                            0,
+                            DeploymentSnapshot.replicas(set) - DeploymentSnapshot.available(set));
             int dropped = Math.min(unhealthy, left);
-            wanted.put(name(set), DeploymentSnapshot.size(set) - dropped);
+            desired.put(name(set), DeploymentSnapshot.replicas(set) - dropped);
             left -= dropped;
         }
     }
 
-    private void dropAvailable(Map<String, Integer> wanted, int minAvailable) {
-        int left = DeploymentSnapshot.available(rollout.all()) - minAvailable;
-        for (var set : rollout.older()) {
-            int dropped = Math.clamp(left, 0, wanted.getOrDefault(name(set), 0));
-            wanted.merge(name(set), -dropped, Integer::sum);
+    private void scaleDownAvailable(Map<String, Integer> desired, int minAvailable) {
+        int left = DeploymentSnapshot.available(deploymentSnapshot.all()) - minAvailable;
+        for (var set : deploymentSnapshot.older()) {
+            int dropped = Math.clamp(left, 0, desired.getOrDefault(name(set), 0));
+            desired.merge(name(set), -dropped, Integer::sum);
             left -= dropped;
         }
     }
 
-    private List<DeploymentStep> steps(Map<String, Integer> wanted) {
+    private List<DeploymentStep> steps(Map<String, Integer> desired) {
         var steps = new ArrayList<DeploymentStep>();
-        for (var set : rollout.older()) {
-            int size = wanted.getOrDefault(name(set), DeploymentSnapshot.size(set));
-            if (size != DeploymentSnapshot.size(set)) {
-                steps.addAll(sizes.scale(set, size));
+        for (var set : deploymentSnapshot.older()) {
+            int size = desired.getOrDefault(name(set), DeploymentSnapshot.replicas(set));
+            if (size != DeploymentSnapshot.replicas(set)) {
+                steps.addAll(setScaler.scale(set, size));
             }
         }
         return steps;

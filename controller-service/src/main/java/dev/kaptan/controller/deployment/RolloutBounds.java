@@ -8,10 +8,10 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a rollout may go above and below the desired size, in Pods.
+ * How far a rollout may go above and below the desired replica count, in Pods.
  *
- * @param surge how many Pods more
- * @param unavailable how many available Pods fewer
+ * @param surge the resolved maxSurge
+ * @param unavailable the resolved maxUnavailable
  */
 record RolloutBounds(int surge, int unavailable) {
     static final String ROLLING = "RollingUpdate";
@@ -27,7 +27,8 @@ record RolloutBounds(int surge, int unavailable) {
         int unavailable =
                 scaled(rolling == null ? null : rolling.getMaxUnavailable(), replicas, false);
         if (surge == 0 && unavailable == 0) {
-            // Percentages of a small size may both round to nothing, which could never progress.
+            // For a small replica count both percentages may round to zero, which would block the
+            // rollout.
             unavailable = 1;
         }
         return new RolloutBounds(surge, Math.min(unavailable, replicas));
@@ -42,7 +43,10 @@ record RolloutBounds(int surge, int unavailable) {
         return spec.getReplicas() == null ? 1 : spec.getReplicas();
     }
 
-    /** Surge rounds up and unavailability down: percentages never cost more than they say. */
+    /**
+     * Surge rounds up and unavailability rounds down, so availability never drops more than
+     * specified.
+     */
     static int scaled(@Nullable IntOrString value, int of, boolean up) {
         return IntOrPercent.of(value == null ? new IntOrString("25%") : value, of, up);
     }

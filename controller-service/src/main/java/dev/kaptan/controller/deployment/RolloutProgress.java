@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Says in the {@code Progressing} and {@code ReplicaFailure} conditions how a rollout goes. */
+/**
+ * Reports the progress of a rollout in the {@code Progressing} and {@code ReplicaFailure}
+ * conditions.
+ */
 final class RolloutProgress {
     static final String PROGRESSING = "Progressing";
     static final String REPLICA_FAILURE = "ReplicaFailure";
@@ -19,63 +22,71 @@ final class RolloutProgress {
     static final String TIMED_OUT = "ProgressDeadlineExceeded";
     static final String PAUSED = "DeploymentPaused";
 
-    private final DeploymentSnapshot rollout;
+    private final DeploymentSnapshot deploymentSnapshot;
     private final DeploymentStatus before;
     private final DeploymentStatus after;
     private final DeploymentConditions conditions;
 
-    RolloutProgress(DeploymentSnapshot rollout, DeploymentStatus before, DeploymentStatus after) {
-        this.rollout = rollout;
+    RolloutProgress(
+            DeploymentSnapshot deploymentSnapshot,
+            DeploymentStatus before,
+            DeploymentStatus after) {
+        this.deploymentSnapshot = deploymentSnapshot;
         this.before = before;
         this.after = after;
-        conditions = new DeploymentConditions(after, rollout.now());
+        conditions = new DeploymentConditions(after, deploymentSnapshot.now());
     }
 
-    /** Sets the conditions of a rollout that is under way or done. */
-    void describe() {
+    /** Sets the conditions of a rollout that is in progress or complete. */
+    void updateConditions() {
         if (deadline() == null) {
             conditions.remove(PROGRESSING);
-        } else if (!known()) {
-            judge(conditions.find(PROGRESSING));
+        } else if (!isAlreadyComplete()) {
+            updateProgressing(conditions.find(PROGRESSING));
         }
-        failures();
+        updateReplicaFailure();
     }
 
-    private boolean known() {
+    private boolean isAlreadyComplete() {
         var current = conditions.find(PROGRESSING);
         return after.getReplicas().equals(after.getUpdatedReplicas())
                 && current != null
                 && COMPLETE.equals(current.getReason());
     }
 
-    private void judge(@Nullable DeploymentCondition current) {
-        if (complete(rollout, after)) {
-            conditions.set(PROGRESSING, "True", COMPLETE, subject("has successfully progressed."));
-        } else if (moved()) {
-            conditions.renew(PROGRESSING, "True", "ReplicaSetUpdated", subject("is progressing."));
-        } else if (timedOut(current)) {
-            conditions.set(PROGRESSING, "False", TIMED_OUT, subject("has timed out progressing."));
+    private void updateProgressing(@Nullable DeploymentCondition current) {
+        if (isComplete(deploymentSnapshot, after)) {
+            conditions.set(PROGRESSING, "True", COMPLETE, message("has successfully progressed."));
+        } else if (hasProgressed()) {
+            conditions.renew(PROGRESSING, "True", "ReplicaSetUpdated", message("is progressing."));
+        } else if (hasTimedOut(current)) {
+            conditions.set(PROGRESSING, "False", TIMED_OUT, message("has timed out progressing."));
         }
     }
 
-    private String subject(String what) {
-        var newest = rollout.newest();
+    private String message(String what) {
+        var newest = deploymentSnapshot.newest();
         return newest == null
-                ? "Deployment \"" + rollout.name() + "\" " + what
+                ? "Deployment \"" + deploymentSnapshot.name() + "\" " + what
                 : "ReplicaSet \"" + newest.getMetadata().getName() + "\" " + what;
     }
 
-    /** Whether all Pods are of the newest revision and available, and the controller knows it. */
-    static boolean complete(DeploymentSnapshot rollout, DeploymentStatus status) {
-        Long generation = rollout.deployment().getMetadata().getGeneration();
-        return DeploymentConditions.count(status.getUpdatedReplicas()) == rollout.desired()
-                && DeploymentConditions.count(status.getReplicas()) == rollout.desired()
-                && DeploymentConditions.count(status.getAvailableReplicas()) == rollout.desired()
+    /**
+     * Returns whether all Pods are updated and available, and the current generation has been
+     * observed.
+     */
+    static boolean isComplete(DeploymentSnapshot deploymentSnapshot, DeploymentStatus status) {
+        Long generation = deploymentSnapshot.deployment().getMetadata().getGeneration();
+        return DeploymentConditions.count(status.getUpdatedReplicas())
+                        == deploymentSnapshot.desired()
+                && DeploymentConditions.count(status.getReplicas()) == deploymentSnapshot.desired()
+                && DeploymentConditions.count(status.getAvailableReplicas())
+                        == deploymentSnapshot.desired()
                 && status.getObservedGeneration() != null
                 && status.getObservedGeneration() >= (generation == null ? 0 : generation);
     }
 
-    private boolean moved() {
+    private boolean hasProgressed() {
         int oldBefore = count(before.getReplicas()) - count(before.getUpdatedReplicas());
         int oldAfter = count(after.getReplicas()) - count(after.getUpdatedReplicas());
         return count(after.getUpdatedReplicas()) > count(before.getUpdatedReplicas())
@@ -88,7 +99,7 @@ final class RolloutProgress {
         return DeploymentConditions.count(number);
     }
 
-    private boolean timedOut(@Nullable DeploymentCondition current) {
+    private boolean hasTimedOut(@Nullable DeploymentCondition current) {
         if (current == null || COMPLETE.equals(current.getReason())) {
             return false;
         }
@@ -96,7 +107,7 @@ final class RolloutProgress {
             return true;
         }
         var at = deadlineAt(current);
-        return at != null && at.isBefore(rollout.now());
+        return at != null && at.isBefore(deploymentSnapshot.now());
     }
 
     private @Nullable Instant deadlineAt(DeploymentCondition current) {
@@ -105,31 +116,31 @@ final class RolloutProgress {
         return since == null || deadline == null ? null : since.plus(deadline);
     }
 
-    /** How long until a rollout that does not move has timed out, or null. */
+    /** Returns the time until the progress deadline is exceeded, or null. */
     @Nullable Duration untilTimeout() {
         var current = conditions.find(PROGRESSING);
         if (current == null
-                || complete(rollout, after)
+                || isComplete(deploymentSnapshot, after)
                 || TIMED_OUT.equals(current.getReason())
                 || COMPLETE.equals(current.getReason())
                 || PAUSED.equals(current.getReason())) {
             return null;
         }
         var at = deadlineAt(current);
-        // A second more: the deadline is past only after the whole second it falls into.
-        return at == null ? null : Duration.between(rollout.now(), at).plusSeconds(1);
+        // Add a second, because timestamps have a resolution of one second.
+        return at == null ? null : Duration.between(deploymentSnapshot.now(), at).plusSeconds(1);
     }
 
     private @Nullable Duration deadline() {
-        return deadline(rollout);
+        return deadline(deploymentSnapshot);
     }
 
-    static @Nullable Duration deadline(DeploymentSnapshot rollout) {
-        var seconds = rollout.deployment().getSpec().getProgressDeadlineSeconds();
+    static @Nullable Duration deadline(DeploymentSnapshot deploymentSnapshot) {
+        var seconds = deploymentSnapshot.deployment().getSpec().getProgressDeadlineSeconds();
         return seconds == null || seconds == Integer.MAX_VALUE ? null : Duration.ofSeconds(seconds);
     }
 
-    private void failures() {
+    private void updateReplicaFailure() {
         var failure = failure();
         if (failure == null) {
             conditions.remove(REPLICA_FAILURE);
@@ -142,9 +153,9 @@ final class RolloutProgress {
         }
     }
 
-    /** The newest revision's failure counts more than that of those which go away. */
+    /** A failure of the newest ReplicaSet takes precedence over those of old ones. */
     private @Nullable ReplicaSetCondition failure() {
-        for (var set : rollout.all().reversed()) {
+        for (var set : deploymentSnapshot.all().reversed()) {
             if (set.getStatus() == null) {
                 continue;
             }

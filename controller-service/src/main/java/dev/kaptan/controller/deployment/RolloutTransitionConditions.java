@@ -5,16 +5,19 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 
 import java.util.List;
 
-/** The {@code Progressing} condition at the turns of a rollout: begun, paused, resumed. */
+/** Sets the {@code Progressing} condition when a rollout starts, is paused or is resumed. */
 final class RolloutTransitionConditions {
     private RolloutTransitionConditions() {}
 
-    static void add(DeploymentSnapshot rollout, DeploymentStatus status, List<DeploymentStep> steps) {
-        if (RolloutProgress.deadline(rollout) == null) {
+    static void add(
+            DeploymentSnapshot deploymentSnapshot,
+            DeploymentStatus status,
+            List<DeploymentStep> steps) {
+        if (RolloutProgress.deadline(deploymentSnapshot) == null) {
             return;
         }
-        var conditions = new DeploymentConditions(status, rollout.now());
-        pauses(rollout, conditions);
+        var conditions = new DeploymentConditions(status, deploymentSnapshot.now());
+        checkPaused(deploymentSnapshot, conditions);
         for (var step : steps) {
             if (step instanceof DeploymentStep.Create(ReplicaSet set)) {
                 conditions.set(
@@ -24,26 +27,34 @@ final class RolloutTransitionConditions {
                         "Created new replica set \"" + set.getMetadata().getName() + "\"");
             }
         }
-        found(rollout, conditions);
+        checkFoundReplicaSet(deploymentSnapshot, conditions);
     }
 
-    private static void pauses(DeploymentSnapshot rollout, DeploymentConditions conditions) {
+    private static void checkPaused(
+            DeploymentSnapshot deploymentSnapshot, DeploymentConditions conditions) {
         var current = conditions.find(RolloutProgress.PROGRESSING);
         if (current != null && RolloutProgress.TIMED_OUT.equals(current.getReason())) {
             return;
         }
         boolean noted = current != null && RolloutProgress.PAUSED.equals(current.getReason());
-        if (rollout.paused() && !noted) {
+        if (deploymentSnapshot.paused() && !noted) {
             conditions.set(
-                    RolloutProgress.PROGRESSING, "Unknown", RolloutProgress.PAUSED, "Deployment is paused");
-        } else if (!rollout.paused() && noted) {
+                    RolloutProgress.PROGRESSING,
+                    "Unknown",
+                    RolloutProgress.PAUSED,
+                    "Deployment is paused");
+        } else if (!deploymentSnapshot.paused() && noted) {
             conditions.set(
-                    RolloutProgress.PROGRESSING, "Unknown", "DeploymentResumed", "Deployment is resumed");
+                    RolloutProgress.PROGRESSING,
+                    "Unknown",
+                    "DeploymentResumed",
+                    "Deployment is resumed");
         }
     }
 
-    private static void found(DeploymentSnapshot rollout, DeploymentConditions conditions) {
-        var newest = rollout.newest();
+    private static void checkFoundReplicaSet(
+            DeploymentSnapshot deploymentSnapshot, DeploymentConditions conditions) {
+        var newest = deploymentSnapshot.newest();
         if (newest != null && conditions.find(RolloutProgress.PROGRESSING) == null) {
             conditions.set(
                     RolloutProgress.PROGRESSING,

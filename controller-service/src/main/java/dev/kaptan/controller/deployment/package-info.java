@@ -1,4 +1,6 @@
-/** Rolls Deployments out over ReplicaSets; never touches a Pod. */
+/**
+ * The Deployment controller, which performs rollouts through ReplicaSets. It never modifies a Pod.
+ */
 @NullMarked
 package dev.kaptan.controller.deployment;
 

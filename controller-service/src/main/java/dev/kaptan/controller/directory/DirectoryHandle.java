@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.regex.Pattern;
 
 /**
- * A directory that a node keeps, written {@code NODE/NAME} where objects name it. Neither part can
- * lead to anything else of the node.
+ * Identifies a directory on a node, written as {@code NODE/NAME} in API objects. Both parts are
+ * validated so that they cannot refer to any other path on the node.
  */
 public record DirectoryHandle(String node, String name) {
     private static final String PART = "[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?";
@@ -15,18 +15,18 @@ public record DirectoryHandle(String node, String name) {
     public DirectoryHandle {
         if (!WHOLE.matcher(node + "/" + name).matches()) {
             throw new IllegalArgumentException(
-                    "'%s/%s' names no directory of a node".formatted(node, name));
+                    "'%s/%s' is not a valid node directory".formatted(node, name));
         }
     }
 
     /**
-     * @throws IllegalArgumentException saying what is wrong with it
+     * @throws IllegalArgumentException if the text is not a valid handle
      */
     public static DirectoryHandle parse(@Nullable String text) {
         var parts = WHOLE.matcher(text == null ? "" : text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "'%s' is no handle: expected NODE/DIRECTORY".formatted(text));
+                    "'%s' is not a valid handle: expected NODE/DIRECTORY".formatted(text));
         }
         return new DirectoryHandle(parts.group(1), parts.group(2));
     }

@@ -11,13 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * The directories that nodes keep for volumes and snapshots. Their agents are asked through {@code
- * nodes/proxy}, so that controllers need no way to the nodes of their own. All calls may be
- * repeated.
+ * A client for the volume and snapshot directories on nodes. It calls the node agents through
+ * {@code nodes/proxy}, so that controllers need no direct connection to nodes. All calls are
+ * idempotent.
  */
 public final class NodeDirectoryClient {
 
-    /** Provisioner of the volumes, and driver of the snapshots. */
+    /** The name of the volume provisioner and of the snapshot driver. */
     public static final String DRIVER = "kaptan.dev/directory";
 
     private static final String VOLUMES = "volumes";
@@ -30,42 +30,48 @@ public final class NodeDirectoryClient {
     }
 
     /**
-     * What a new volume is filled with, on the same node.
+     * The source of a new volume's data, on the same node.
      *
-     * @param snapshot whether it is a snapshot, or else another volume
+     * @param snapshot true for a snapshot, false for another volume
      */
     public record DataSource(DirectoryHandle directory, boolean snapshot) {}
 
-    /** Makes the directory of a volume unless it is there, and returns its path on the node. */
-    public String make(DirectoryHandle volume) throws InterruptedException {
-        var answer = send("PUT", VOLUMES, volume, "");
-        var path = answer.get("path");
+    /** Creates a volume's directory if it does not exist, and returns its path on the node. */
+    public String create(DirectoryHandle volume) throws InterruptedException {
+        var response = send("PUT", VOLUMES, volume, "");
+        var path = response.get("path");
         if (path == null) {
             throw new IllegalStateException(
-                    "node " + volume.node() + " did not say where the directory is: " + answer);
+                    "node " + volume.node() + " did not return the directory's path: " + response);
         }
         return path.toString();
     }
 
     /**
-     * As {@link #make}, with content.
+     * Like {@link #create}, populated from a source.
      *
-     * @return null while it is being filled: ask again
+     * @return null while copying is in progress; call again
      */
-    public @Nullable String fill(DirectoryHandle volume, DataSource content) throws InterruptedException {
-        // Older agents would make an empty directory at the volume's own path.
-        var from = content.snapshot() ? "/content?snapshot=" : "/content?volume=";
-        var answer = send("PUT", VOLUMES, volume, from + content.directory().name());
-        return isReady(answer, volume) ? String.valueOf(answer.get("path")) : null;
+    public @Nullable String populate(DirectoryHandle volume, DataSource dataSource)
+            throws InterruptedException {
+        // Uses a separate path, because older agents would create an empty directory for the
+        // volume's own path.
+        var from = dataSource.snapshot() ? "/content?snapshot=" : "/content?volume=";
+        var response = send("PUT", VOLUMES, volume, from + dataSource.directory().name());
+        return isReady(response, volume) ? String.valueOf(response.get("path")) : null;
     }
 
-    /** Removes the directory of a volume with all that it holds. */
+    /** Deletes a volume's directory and its contents. */
     public void remove(DirectoryHandle volume) throws InterruptedException {
-        var answer = send("DELETE", VOLUMES, volume, "");
+        var response = send("DELETE", VOLUMES, volume, "");
     }
 
-    /** Whether the snapshot is whole. It is begun if there is none: ask again. */
-    public boolean take(DirectoryHandle snapshot, String volume) throws InterruptedException {
+    /**
+     * Starts the snapshot if it does not exist, and returns whether it is complete. Call again
+     * until it is.
+     */
+    public boolean createSnapshot(DirectoryHandle snapshot, String volume)
+            throws InterruptedException {
         return isReady(
                 send(
                         "PUT",
@@ -76,25 +82,25 @@ public final class NodeDirectoryClient {
     }
 
     /**
-     * Whether a whole snapshot is there. Not by a GET: whoever may send that to a node may run
-     * commands in its containers.
+     * Returns whether a complete snapshot exists. Does not use GET, because permission to GET a
+     * node's proxy also allows running commands in its containers.
      */
-    public boolean has(DirectoryHandle snapshot) throws InterruptedException {
+    public boolean hasSnapshot(DirectoryHandle snapshot) throws InterruptedException {
         return isReady(send("PUT", SNAPSHOTS, snapshot, ""), snapshot);
     }
 
-    /** Removes a snapshot, or what there is of it. */
+    /** Deletes a snapshot, even an incomplete one. */
     public void removeSnapshot(DirectoryHandle snapshot) throws InterruptedException {
-        var answer = send("DELETE", SNAPSHOTS, snapshot, "");
+        var response = send("DELETE", SNAPSHOTS, snapshot, "");
     }
 
-    /** An agent that knows no copies makes an empty directory, and says nothing of this. */
-    private static boolean isReady(Map<?, ?> answer, DirectoryHandle directory) {
-        if (answer.get("ready") instanceof Boolean ready) {
+    /** An agent without copy support creates an empty directory and omits this field. */
+    private static boolean isReady(Map<?, ?> response, DirectoryHandle directory) {
+        if (response.get("ready") instanceof Boolean ready) {
             return ready;
         }
         throw new IllegalStateException(
-                "node " + directory.node() + " runs an older agent, which copies no volumes");
+                "node " + directory.node() + " runs an older agent that cannot copy volumes");
     }
 
     private Map<?, ?> send(String method, String kind, DirectoryHandle directory, String query)

@@ -4,27 +4,30 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
-/** Keeps a node that does not answer from holding all workers. */
+/** Limits concurrent calls per node, so that an unresponsive node cannot block all workers. */
 public final class PerNodeLimiter {
-    private final int each;
+    private final int maxPerNode;
     private final Map<String, Semaphore> nodes = new ConcurrentHashMap<>();
 
     /**
-     * @param each how many may wait for one node
+     * @param maxPerNode the maximum number of concurrent calls to one node
      */
-    public PerNodeLimiter(int each) {
-        this.each = each;
+    public PerNodeLimiter(int maxPerNode) {
+        this.maxPerNode = maxPerNode;
     }
 
-    /** False if enough wait for that node already; else {@link #leave} must follow. */
-    public boolean enter(String node) {
-        return nodes.computeIfAbsent(node, absent -> new Semaphore(each)).tryAcquire();
+    /**
+     * Returns false if the node's limit is reached; otherwise the caller must call {@link
+     * #release}.
+     */
+    public boolean tryAcquire(String node) {
+        return nodes.computeIfAbsent(node, absent -> new Semaphore(maxPerNode)).tryAcquire();
     }
 
-    public void leave(String node) {
-        var turns = nodes.get(node);
-        if (turns != null) {
-            turns.release();
+    public void release(String node) {
+        var permits = nodes.get(node);
+        if (permits != null) {
+            permits.release();
         }
     }
 }

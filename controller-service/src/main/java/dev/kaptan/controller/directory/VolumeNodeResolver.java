@@ -7,19 +7,22 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 
 import org.jspecify.annotations.Nullable;
 
-/** Finds the Node of a volume by the affinity that its provisioner wrote. */
+/** Finds a volume's Node from the node affinity that its provisioner set. */
 public record VolumeNodeResolver(Store<Node> nodes) {
 
-    /** The label that affinities of volumes name. */
+    /** The label that volume node affinities use. */
     public static final String HOSTNAME = "kubernetes.io/hostname";
 
-    /** By which volumes know their Node. */
+    /** Returns the hostname by which volumes refer to the Node. */
     public static String hostname(Node node) {
         var label = node.getMetadata().getLabels().get(HOSTNAME);
         return label == null ? node.getMetadata().getName() : label;
     }
 
-    /** Null for a volume that is not tied to one. The Node may be gone. */
+    /**
+     * Returns the Node's name, or null if the volume is not tied to one. The Node may have been
+     * deleted.
+     */
     public @Nullable String of(PersistentVolume volume) {
         var affinity = volume.getSpec().getNodeAffinity();
         if (affinity == null) {

@@ -1,6 +1,6 @@
 /**
- * Asks nodes for the directories that they keep for volumes of the built-in class and for snapshots
- * of them. Never decides which volume or snapshot there should be.
+ * Manages, through the node agents, the directories behind volumes of the built-in StorageClass and
+ * their snapshots. It does not decide which volumes or snapshots should exist.
  */
 @NullMarked
 package dev.kaptan.controller.directory;

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Reads scales off the mirrors of the usual kinds, and asks the server for those of others. */
+/**
+ * Reads the scale of built-in kinds from informer caches, and of other kinds from the API server.
+ */
 final class ApiScaleFinder implements ScaleFinder {
     private final KubernetesClient client;
     private final Informer<Deployment> deployments;
@@ -44,7 +46,7 @@ final class ApiScaleFinder implements ScaleFinder {
                     of(statefulSets, namespace, controller, set -> set.getSpec().getReplicas());
             case "v1/ReplicationController" ->
                     of(controllers, namespace, controller, each -> each.getSpec().getReplicas());
-            default -> ask(namespace, controller);
+            default -> fetch(namespace, controller);
         };
     }
 
@@ -57,8 +59,8 @@ final class ApiScaleFinder implements ScaleFinder {
         if (owner == null || !owner.getMetadata().getUid().equals(reference.getUid())) {
             return null;
         }
-        Integer wanted = replicas.apply(owner);
-        return new ControllerScale(reference.getUid(), wanted == null ? 1 : wanted);
+        Integer desired = replicas.apply(owner);
+        return new ControllerScale(reference.getUid(), desired == null ? 1 : desired);
     }
 
     private @Nullable ControllerScale ofReplicaSet(String namespace, OwnerReference reference) {
@@ -69,11 +71,11 @@ final class ApiScaleFinder implements ScaleFinder {
                 : of(replicaSets, namespace, reference, each -> each.getSpec().getReplicas());
     }
 
-    private @Nullable ControllerScale ask(String namespace, OwnerReference controller) {
+    private @Nullable ControllerScale fetch(String namespace, OwnerReference controller) {
         try {
             return request(namespace, controller);
         } catch (InvalidNameException invalid) {
-            return null; // no controller has that name or API version
+            return null; // no controller can have that name or API version
         }
     }
 

@@ -17,7 +17,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 
 import java.util.Objects;
 
-/** The loop over PodDisruptionBudgets, woken by the Pods that they select. */
+/** Reconciles PodDisruptionBudgets when they or the Pods that they select change. */
 public final class DisruptionController implements ControlLoop {
     private static final int WORKERS = 2;
 
@@ -34,7 +34,9 @@ public final class DisruptionController implements ControlLoop {
         budgets = context.informers().of(PodDisruptionBudget.class);
         pods = context.informers().of(Pod.class);
         scales = new ApiScaleFinder(context);
-        budgets.handle(InformerEventHandler.onAny(budget -> controller.queue().add(ObjectKey.of(budget))));
+        budgets.handle(
+                InformerEventHandler.onAny(statusCalculator ->
+                        controller.queue().add(ObjectKey.of(statusCalculator))));
         pods.handle(new PodHandler());
     }
 
@@ -49,25 +51,29 @@ public final class DisruptionController implements ControlLoop {
     }
 
     private ReconcileResult reconcile(ObjectKey key) {
-        var budget = budgets.store().get(key);
-        if (budget == null) {
+        var statusCalculator = budgets.store().get(key);
+        if (statusCalculator == null) {
             return ReconcileResult.done();
         }
         var selected =
                 pods.store().inNamespace(key.requiredNamespace()).stream()
-                        .filter(pod -> selects(budget, pod))
+                        .filter(pod -> selects(statusCalculator, pod))
                         .toList();
-        var result = PdbStatusCalculator.compute(budget, selected, scales, context.clock().instant());
-        if (!result.status().equals(budget.getStatus())) {
+        var result =
+                PdbStatusCalculator.compute(
+                        statusCalculator, selected, scales, context.clock().instant());
+        if (!result.status().equals(statusCalculator.getStatus())) {
             context.client()
                     .resource(
-                            new PodDisruptionBudgetBuilder(budget)
+                            new PodDisruptionBudgetBuilder(statusCalculator)
                                     .withStatus(result.status())
                                     .build())
                     .updateStatus();
-            result.remarks().forEach(remark -> record(budget, remark));
+            result.events().forEach(remark -> record(statusCalculator, remark));
         }
-        return result.lookAgain() == null ? ReconcileResult.done() : ReconcileResult.again(result.lookAgain());
+        return result.requeueAfter() == null
+                ? ReconcileResult.done()
+                : ReconcileResult.requeueAfter(result.requeueAfter());
     }
 
     private void record(PodDisruptionBudget budget, PdbStatusCalculator.PlannedEvent remark) {
@@ -81,14 +87,15 @@ public final class DisruptionController implements ControlLoop {
 
     private static boolean selects(PodDisruptionBudget budget, Pod pod) {
         var spec = budget.getSpec();
-        return spec != null && LabelSelectors.matches(spec.getSelector(), pod.getMetadata().getLabels());
+        return spec != null
+                && LabelSelectors.matches(spec.getSelector(), pod.getMetadata().getLabels());
     }
 
-    /** Of a Pod's many changes only a few matter to a budget. */
+    /** Filters Pod changes down to those that affect a budget. */
     private final class PodHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {
-            wake(pod);
+            enqueueBudgets(pod);
         }
 
         @Override
@@ -97,24 +104,26 @@ public final class DisruptionController implements ControlLoop {
                     !Objects.equals(
                             before.getMetadata().getLabels(), after.getMetadata().getLabels());
             if (relabelled) {
-                wake(before);
+                enqueueBudgets(before);
             }
             if (relabelled
-                    || PodState.ready(before) != PodState.ready(after)
-                    || OwnerReferences.terminating(before) != OwnerReferences.terminating(after)) {
-                wake(after);
+                    || PodState.isReady(before) != PodState.isReady(after)
+                    || OwnerReferences.isTerminating(before)
+                            != OwnerReferences.isTerminating(after)) {
+                enqueueBudgets(after);
             }
         }
 
         @Override
         public void deleted(Pod last) {
-            wake(last);
+            enqueueBudgets(last);
         }
 
-        private void wake(Pod pod) {
-            for (var budget : budgets.store().inNamespace(pod.getMetadata().getNamespace())) {
-                if (selects(budget, pod)) {
-                    controller.queue().add(ObjectKey.of(budget));
+        private void enqueueBudgets(Pod pod) {
+            for (var statusCalculator :
+                    budgets.store().inNamespace(pod.getMetadata().getNamespace())) {
+                if (selects(statusCalculator, pod)) {
+                    controller.queue().add(ObjectKey.of(statusCalculator));
                 }
             }
         }

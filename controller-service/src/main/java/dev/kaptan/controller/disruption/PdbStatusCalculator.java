@@ -24,21 +24,25 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Computes the status of a PodDisruptionBudget. Pure but for its {@link ScaleFinder}.
+ * Computes the status of a PodDisruptionBudget. Does no I/O except through its {@link ScaleFinder}.
  */
 final class PdbStatusCalculator {
-    /** So long an evicted Pod may take to get its deletion time before it counts again. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /**
+     * How long an evicted Pod may take to get its deletion timestamp before it counts as healthy
+     * again.
+     */
+    private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
 
     private final PodDisruptionBudget budget;
     private final List<Pod> pods;
     private final ScaleFinder scales;
     private final Instant now;
-    private final List<PlannedEvent> remarks = new ArrayList<>();
+    private final List<PlannedEvent> events = new ArrayList<>();
     private final Map<String, String> disrupted = new HashMap<>();
     private @Nullable Instant recheck;
 
-    private PdbStatusCalculator(PodDisruptionBudget budget, List<Pod> pods, ScaleFinder scales, Instant now) {
+    private PdbStatusCalculator(
+            PodDisruptionBudget budget, List<Pod> pods, ScaleFinder scales, Instant now) {
         this.budget = budget;
         this.pods = pods;
         this.scales = scales;
@@ -46,61 +50,66 @@ final class PdbStatusCalculator {
     }
 
     /**
-     * An Event.
+     * An Event to record.
      *
-     * @param pod what it is about; null for the budget
+     * @param pod the Pod that it is about; null for the budget
      */
     record PlannedEvent(@Nullable Pod pod, boolean normal, String reason, String message) {}
 
     /**
-     * The answer.
+     * The computed status.
      *
-     * @param lookAgain when an evicted Pod that stayed counts again, or null
+     * @param requeueAfter the delay until an evicted Pod that was not deleted counts again, or null
      */
     record Result(
-            PodDisruptionBudgetStatus status, List<PlannedEvent> remarks, @Nullable Duration lookAgain) {}
+            PodDisruptionBudgetStatus status,
+            List<PlannedEvent> events,
+            @Nullable Duration requeueAfter) {}
 
     /**
-     * Computes once.
+     * Computes the status.
      *
-     * @param pods those that the budget selects
+     * @param pods the Pods that the budget selects
      */
-    static Result compute(PodDisruptionBudget budget, List<Pod> pods, ScaleFinder scales, Instant now) {
+    static Result compute(
+            PodDisruptionBudget budget, List<Pod> pods, ScaleFinder scales, Instant now) {
         return new PdbStatusCalculator(budget, pods, scales, now).compute();
     }
 
-    /** How many Pods there should be, and how many of them must be healthy. */
+    /** The expected number of Pods, and how many of them must be healthy. */
     private record ExpectedPods(int expected, int healthy) {}
 
     private Result compute() {
         if (pods.isEmpty()) {
-            remarks.add(new PlannedEvent(null, true, "NoPods", "No matching pods found"));
+            events.add(new PlannedEvent(null, true, "NoPods", "No matching pods found"));
         }
         try {
-            var demand = demand();
-            followEvictions();
-            return result(status(demand));
+            var expectedPods = expectedPods();
+            updateDisruptedPods();
+            return result(status(expectedPods));
         } catch (ScaleFinder.NoScaleException failure) {
-            remark(
+            addWarning(
                     "CalculateExpectedPodCountFailed",
                     "Failed to calculate the number of expected pods: " + failure.getMessage());
             var status = before().withDisruptionsAllowed(0).build();
-            return result(with(status, false, "SyncFailed", String.valueOf(failure.getMessage())));
+            return result(
+                    withCondition(
+                            status, false, "SyncFailed", String.valueOf(failure.getMessage())));
         }
     }
 
     private Result result(PodDisruptionBudgetStatus status) {
         return new Result(
                 status,
-                List.copyOf(remarks),
+                List.copyOf(events),
                 recheck == null ? null : Duration.between(now, recheck));
     }
 
-    private void remark(String reason, String message) {
-        remarks.add(new PlannedEvent(null, false, reason, message));
+    private void addWarning(String reason, String message) {
+        events.add(new PlannedEvent(null, false, reason, message));
     }
 
-    private ExpectedPods demand() {
+    private ExpectedPods expectedPods() {
         var spec = budget.getSpec();
         if (spec.getMaxUnavailable() != null) {
             int expected = expectedScale();
@@ -131,7 +140,7 @@ final class PdbStatusCalculator {
             }
         }
         if (unmanaged) {
-            remark(
+            addWarning(
                     "UnmanagedPods",
                     "Pods selected by this PodDisruptionBudget were found to be unmanaged. As a"
                             + " result, the status of the PDB cannot be calculated correctly, which"
@@ -141,8 +150,8 @@ final class PdbStatusCalculator {
         return byController.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** Keeps the evicted Pods whose deletion is still to come. */
-    private void followEvictions() {
+    /** Keeps the evicted Pods whose deletion is still pending. */
+    private void updateDisruptedPods() {
         var status = budget.getStatus();
         Map<String, String> before =
                 status == null || status.getDisruptedPods() == null
@@ -151,12 +160,12 @@ final class PdbStatusCalculator {
         for (var pod : pods) {
             var since = before.get(pod.getMetadata().getName());
             var time = ApiTimestamps.parse(since);
-            if (since == null || time == null || OwnerReferences.terminating(pod)) {
+            if (since == null || time == null || OwnerReferences.isTerminating(pod)) {
                 continue;
             }
-            var end = time.plus(PATIENCE);
+            var end = time.plus(DELETION_TIMEOUT);
             if (end.isBefore(now)) {
-                remarks.add(new PlannedEvent(pod, false, "NotDeleted", notDeleted()));
+                events.add(new PlannedEvent(pod, false, "NotDeleted", notDeleted()));
             } else {
                 disrupted.put(pod.getMetadata().getName(), since);
                 recheck = recheck == null || end.isBefore(recheck) ? end : recheck;
@@ -169,23 +178,24 @@ final class PdbStatusCalculator {
                 .formatted(budget.getMetadata().getNamespace(), budget.getMetadata().getName());
     }
 
-    private PodDisruptionBudgetStatus status(ExpectedPods demand) {
+    private PodDisruptionBudgetStatus status(ExpectedPods expectedPods) {
         int healthy =
                 (int)
                         pods.stream()
-                                .filter(pod -> !OwnerReferences.terminating(pod))
+                                .filter(pod -> !OwnerReferences.isTerminating(pod))
                                 .filter(pod -> !disrupted.containsKey(pod.getMetadata().getName()))
-                                .filter(PodState::ready)
+                                .filter(PodState::isReady)
                                 .count();
-        int allowed = demand.expected <= 0 ? 0 : Math.max(0, healthy - demand.healthy);
+        int allowed = expectedPods.expected <= 0 ? 0 : Math.max(0, healthy - expectedPods.healthy);
         var status =
                 before().withCurrentHealthy(healthy)
-                        .withDesiredHealthy(demand.healthy)
-                        .withExpectedPods(demand.expected)
+                        .withDesiredHealthy(expectedPods.healthy)
+                        .withExpectedPods(expectedPods.expected)
                         .withDisruptionsAllowed(allowed)
                         .withDisruptedPods(disrupted)
                         .build();
-        return with(status, allowed > 0, allowed > 0 ? "SufficientPods" : "InsufficientPods", "");
+        return withCondition(
+                status, allowed > 0, allowed > 0 ? "SufficientPods" : "InsufficientPods", "");
     }
 
     private PodDisruptionBudgetStatusBuilder before() {
@@ -199,7 +209,7 @@ final class PdbStatusCalculator {
                 .withObservedGeneration(budget.getMetadata().getGeneration());
     }
 
-    private PodDisruptionBudgetStatus with(
+    private PodDisruptionBudgetStatus withCondition(
             PodDisruptionBudgetStatus status, boolean allowed, String reason, String message) {
         var text = allowed ? "True" : "False";
         var conditions = new ArrayList<Condition>(status.getConditions());

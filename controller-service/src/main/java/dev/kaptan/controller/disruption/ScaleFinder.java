@@ -4,28 +4,29 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 
 import org.jspecify.annotations.Nullable;
 
-/** Tells how many Pods a controller wants. */
+/** Looks up the desired replica count of a Pod's controller. */
 interface ScaleFinder {
     /**
      * The scale of a controller.
      *
-     * @param uid of the object that has the scale: for a ReplicaSet of a Deployment, the latter's
+     * @param uid the UID of the scaled object; for a ReplicaSet owned by a Deployment, the
+     *     Deployment's
      */
     record ControllerScale(String uid, int replicas) {}
 
     /**
-     * The scale of the controller of a Pod, or null where it is gone.
+     * Returns the scale of a Pod's controller, or null if it was deleted.
      *
-     * @throws NoScaleException where its kind has none
+     * @throws NoScaleException if its kind has no scale subresource
      */
     @Nullable ControllerScale of(String namespace, OwnerReference controller);
 
-    /** A kind whose objects have no number of replicas. */
+    /** Thrown for a kind that has no scale subresource. */
     final class NoScaleException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         /**
-         * @param resource such as {@code jobs.batch}
+         * @param resource for example {@code jobs.batch}
          */
         NoScaleException(String resource) {
             super(resource + " does not implement the scale subresource");

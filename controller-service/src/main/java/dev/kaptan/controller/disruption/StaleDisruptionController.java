@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 
 /**
- * Resets the condition {@code DisruptionTarget} of a Pod whose deletion never followed (KEP-3329).
- * Otherwise the failure policy of a Job would take a later failure of the Pod for a disruption.
+ * Resets the {@code DisruptionTarget} condition of a Pod that was never deleted (KEP-3329).
+ * Otherwise a Job's failure policy would treat a later failure of the Pod as a disruption.
  */
 public final class StaleDisruptionController implements ControlLoop {
 
@@ -49,33 +49,36 @@ public final class StaleDisruptionController implements ControlLoop {
     }
 
     private void changed(Pod pod) {
-        if (announced(pod) != null) {
+        if (pendingDisruption(pod) != null) {
             controller.queue().add(ObjectKey.of(pod));
         }
     }
 
     private ReconcileResult reconcile(ObjectKey key) {
         var pod = pods.store().get(key);
-        var condition = pod == null ? null : announced(pod);
+        var condition = pod == null ? null : pendingDisruption(pod);
         if (pod == null || condition == null) {
             return ReconcileResult.done();
         }
         var now = context.clock().instant();
         var since = ApiTimestamps.parse(condition.getLastTransitionTime());
         if (since != null && now.isBefore(since.plus(STALE_AFTER))) {
-            return ReconcileResult.again(Duration.between(now, since.plus(STALE_AFTER)));
+            return ReconcileResult.requeueAfter(Duration.between(now, since.plus(STALE_AFTER)));
         }
         DisruptionTargetCondition.reset(context.client(), pod, ApiTimestamps.seconds(now));
         return ReconcileResult.done();
     }
 
-    /** The condition of a Pod that goes on. A node ends Pods without deleting them. */
-    private static @Nullable PodCondition announced(Pod pod) {
+    /**
+     * Returns the condition if the Pod is still active. Ignores the kubelet's, because it
+     * terminates Pods without deleting them.
+     */
+    private static @Nullable PodCondition pendingDisruption(Pod pod) {
         var condition = PodState.condition(pod, DisruptionTargetCondition.TYPE);
         return condition != null
                         && "True".equals(condition.getStatus())
                         && !"TerminationByKubelet".equals(condition.getReason())
-                        && PodState.active(pod)
+                        && PodState.isActive(pod)
                 ? condition
                 : null;
     }

@@ -1,6 +1,6 @@
 /**
- * Computes how many Pods of a PodDisruptionBudget may be evicted now; the eviction subresource
- * takes it from there. Never evicts.
+ * The disruption controller, which computes how many Pods of a PodDisruptionBudget may currently be
+ * evicted. The eviction subresource enforces the result; this package never evicts.
  */
 @NullMarked
 package dev.kaptan.controller.disruption;

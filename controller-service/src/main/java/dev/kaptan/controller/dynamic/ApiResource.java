@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A resource that the server discovers.
+ * A resource from API discovery.
  *
- * @param apiVersion such as {@code v1} or {@code apps/v1}
- * @param plural its name in paths
+ * @param apiVersion for example {@code v1} or {@code apps/v1}
+ * @param plural its name in URL paths
  */
 public record ApiResource(
         String apiVersion, String plural, String kind, boolean namespaced, Set<String> verbs) {
@@ -22,13 +22,13 @@ public record ApiResource(
         verbs = Set.copyOf(verbs);
     }
 
-    /** Its group, "" for the core one. */
+    /** Returns the API group; empty for the core group. */
     public String group() {
         int slash = apiVersion.indexOf('/');
         return slash < 0 ? "" : apiVersion.substring(0, slash);
     }
 
-    /** The path of its list, over all namespaces or in one. */
+    /** Returns the collection path, in one namespace or across all. */
     public String path(@Nullable String namespace) {
         return (group().isEmpty() ? "/api/" : "/apis/")
                 + apiVersion
@@ -38,16 +38,17 @@ public record ApiResource(
     }
 
     /**
-     * The path of one object.
+     * Returns the path of one object.
      *
-     * @throws dev.kaptan.client.connect.InvalidNameException if the name is no path segment
+     * @throws dev.kaptan.client.connect.InvalidNameException if the name is not a valid path
+     *     segment
      */
     public String path(@Nullable String namespace, String name) {
         return path(namespace) + "/" + PathSegments.encode(name);
     }
 
-    /** Whether it can be kept in a graph and cleaned up. */
-    public boolean collectable() {
+    /** Returns whether the garbage collector can list, watch and delete it. */
+    public boolean isCollectable() {
         return verbs.containsAll(Set.of("list", "watch", "delete"));
     }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/** Asks the server what it serves: each resource in the version that its group prefers. */
+/** Discovers the resources that the API server serves, each in its group's preferred version. */
 public final class DiscoveryClient {
     private final DynamicClient client;
 
@@ -17,8 +17,8 @@ public final class DiscoveryClient {
     /**
      * The discovered resources.
      *
-     * @param failed versions whose resources could not be read, as with an aggregated API that is
-     *     down; do not treat their objects as absent
+     * @param failed the group versions that could not be discovered, for example an aggregated API
+     *     that is down; do not treat their objects as absent
      */
     public record DiscoveredResources(List<ApiResource> resources, List<String> failed) {
         public DiscoveredResources {
@@ -28,9 +28,9 @@ public final class DiscoveryClient {
     }
 
     /**
-     * All top-level resources, in two requests.
+     * Returns all top-level resources, using two requests.
      *
-     * @throws KubernetesClientException when the server's documents cannot be read
+     * @throws KubernetesClientException if the discovery documents cannot be read
      */
     public DiscoveredResources resources() throws InterruptedException {
         var resources = new ArrayList<ApiResource>();
@@ -43,7 +43,10 @@ public final class DiscoveryClient {
         return new DiscoveredResources(resources, failed);
     }
 
-    /** Another document must not be taken for a server that serves nothing. */
+    /**
+     * Checks the kind, so that an unexpected document is not mistaken for an empty list of
+     * resources.
+     */
     private DiscoveryDocument document(String path) throws InterruptedException {
         var document = client.read(path, DiscoveryDocument.ACCEPT, DiscoveryDocument.class);
         if (!DiscoveryDocument.KIND.equals(document.kind())) {

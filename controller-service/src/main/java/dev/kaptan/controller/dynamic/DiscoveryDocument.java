@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The aggregated form of discovery (KEP-3352): groups and versions in the order of the server's
+ * An aggregated discovery document (KEP-3352), with groups and versions in the server's order of
  * preference.
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -27,7 +27,7 @@ record DiscoveryDocument(String kind, List<Group> items) {
             versions = listed(versions);
         }
 
-        /** "" for the core group. */
+        /** Returns the group name; empty for the core group. */
         String name() {
             return metadata == null || metadata.name == null ? "" : metadata.name;
         }
@@ -37,8 +37,9 @@ record DiscoveryDocument(String kind, List<Group> items) {
     record Metadata(@Nullable String name) {}
 
     /**
-     * @param freshness {@code Stale} if the server could not reach the API server behind the
-     *     version
+     * A group version.
+     *
+     * @param freshness {@code Stale} if the aggregated API server for this version was unreachable
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Version(String version, List<ResourceEntry> resources, @Nullable String freshness) {
@@ -52,7 +53,8 @@ record DiscoveryDocument(String kind, List<Group> items) {
     }
 
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record ResourceEntry(String resource, ResponseKind responseKind, String scope, List<String> verbs) {
+    record ResourceEntry(
+            String resource, ResponseKind responseKind, String scope, List<String> verbs) {
         ResourceEntry {
             verbs = listed(verbs);
         }
@@ -70,7 +72,7 @@ record DiscoveryDocument(String kind, List<Group> items) {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ResponseKind(String kind) {}
 
-    /** Empty lists are left out of documents. */
+    /** Empty lists are omitted from the document. */
     private static <T> List<T> listed(@Nullable List<T> list) {
         return list == null ? List.of() : List.copyOf(list);
     }

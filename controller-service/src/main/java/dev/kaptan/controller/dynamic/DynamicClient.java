@@ -27,16 +27,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Objects of any kind by path; a name from an object goes into it through {@link
- * PathSegments#encode}. What the server refuses becomes a {@link KubernetesClientException}.
+ * A client for objects of any kind, addressed by path. Names taken from objects must be encoded
+ * with {@link PathSegments#encode}. An error response throws a {@link KubernetesClientException}.
  */
 public final class DynamicClient {
-    private static final String ONE =
+    private static final String ACCEPT_METADATA =
             "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
-    private static final String LIST =
+    private static final String ACCEPT_METADATA_LIST =
             "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
-    private static final long ANSWER_WITHIN_SECONDS = 30;
-    private static final int ATTEMPTS = 5;
+    private static final long TIMEOUT_SECONDS = 30;
+    private static final int MAX_ATTEMPTS = 5;
 
     private final KubernetesClient client;
 
@@ -44,19 +44,22 @@ public final class DynamicClient {
         this.client = client;
     }
 
-    /** The metadata of an object, or null when it is not there. */
+    /** Returns an object's metadata, or null if it does not exist. */
     public @Nullable PartialObjectMetadata get(String path) throws InterruptedException {
-        var response = send(request(path, ONE));
+        var response = send(request(path, ACCEPT_METADATA));
         if (response.code() == HttpURLConnection.HTTP_NOT_FOUND) {
             return null;
         }
         return read(response, PartialObjectMetadata.class);
     }
 
-    /** The metadata of all objects of a list, whose path may have a query. */
+    /** Lists the metadata of all objects at a path, which may include a query. */
     public List<PartialObjectMetadata> list(String path) throws InterruptedException {
-        return ListPager.list(
-                options -> read(withPage(path, options), LIST, PartialObjectMetadataList.class));
+        return ListPager.list(options ->
+                read(
+                        withPage(path, options),
+                        ACCEPT_METADATA_LIST,
+                        PartialObjectMetadataList.class));
     }
 
     private static String withPage(String path, ListOptions options) {
@@ -70,24 +73,24 @@ public final class DynamicClient {
                         : "&continue=" + URLEncoder.encode(token, StandardCharsets.UTF_8));
     }
 
-    /** Any document, such as one of discovery. */
+    /** Reads any document, such as a discovery document. */
     public <T> T read(String path, String accept, Class<T> type) throws InterruptedException {
         return read(send(request(path, accept)), type);
     }
 
-    /** Deletes an object or a whole list; what is not there is deleted already. */
+    /** Deletes an object or a collection; ignores NotFound. */
     public void delete(String path, String options) throws InterruptedException {
         var request = http().uri(url(path)).delete("application/json", options);
-        var response = send(request.timeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS).build());
+        var response = send(request.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).build());
         if (response.code() != HttpURLConnection.HTTP_NOT_FOUND) {
             check(response);
         }
     }
 
-    /** Merge-patches an object; false when it is not there. */
+    /** Merge-patches an object; returns false if it does not exist. */
     public boolean mergePatch(String path, String patch) throws InterruptedException {
         var request = http().uri(url(path)).patch("application/merge-patch+json", patch);
-        var response = send(request.timeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS).build());
+        var response = send(request.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).build());
         if (response.code() == HttpURLConnection.HTTP_NOT_FOUND) {
             return false;
         }
@@ -96,19 +99,19 @@ public final class DynamicClient {
     }
 
     /**
-     * Does what a merge patch does to an object, by replacing it: upstream's roles let few
-     * controllers patch. What is not there needs no change.
+     * Applies a merge patch through a read and an update, because upstream's roles allow few
+     * controllers to patch. Ignores NotFound.
      *
-     * @param subresource such as {@code /status}, or "" for the object itself
-     * @param patch fails if it has a resourceVersion that has passed
+     * @param subresource for example {@code /status}, or "" for the object itself
+     * @param patch causes a conflict if it has a stale resourceVersion
      */
     public void update(String path, String subresource, String patch) throws InterruptedException {
         var change = Json.parse(patch);
         boolean versioned = !Json.text(change, "metadata", "resourceVersion").isEmpty();
         for (int attempt = 1; ; attempt++) {
-            var response = replaced(path, subresource, change);
+            var response = getAndReplace(path, subresource, change);
             boolean overtaken = response.code() == HttpURLConnection.HTTP_CONFLICT && !versioned;
-            if (!overtaken || attempt == ATTEMPTS) {
+            if (!overtaken || attempt == MAX_ATTEMPTS) {
                 if (response.code() != HttpURLConnection.HTTP_NOT_FOUND) {
                     check(response);
                 }
@@ -117,7 +120,7 @@ public final class DynamicClient {
         }
     }
 
-    private HttpResponse<String> replaced(String path, String subresource, JsonNode change)
+    private HttpResponse<String> getAndReplace(String path, String subresource, JsonNode change)
             throws InterruptedException {
         var before = send(request(path, "application/json"));
         if (!before.isSuccessful()) {
@@ -125,24 +128,26 @@ public final class DynamicClient {
         }
         var body = MergePatch.apply(Json.parse(before.body()), change).toString();
         var request = http().uri(url(path + subresource)).put("application/json", body);
-        return send(request.timeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS).build());
+        return send(request.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).build());
     }
 
-    /** Replaces an object, or a subresource; one that is not there needs no replacing. */
+    /** Replaces an object or a subresource; ignores NotFound. */
     public void put(String path, String body) throws InterruptedException {
         var request = http().uri(url(path)).put("application/json", body);
-        var response = send(request.timeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS).build());
+        var response = send(request.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).build());
         if (response.code() != HttpURLConnection.HTTP_NOT_FOUND) {
             check(response);
         }
     }
 
-    /** Sends something to what is no object, such as a node's proxy, and returns the answer. */
+    /**
+     * Sends a request to any other endpoint, such as a node's proxy, and returns the response body.
+     */
     public String exchange(String method, String path, String body) throws InterruptedException {
         var request =
                 http().uri(url(path))
                         .method(method, "application/json", body)
-                        .timeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS)
+                        .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .build();
         var response = send(request);
         check(response);
@@ -150,16 +155,16 @@ public final class DynamicClient {
     }
 
     /**
-     * Whether the API server refused a write since somebody else was first. What a node refuses
-     * comes without a {@code Status}.
+     * Returns whether the API server rejected a write with a conflict. An error from a node has no
+     * {@code Status}.
      */
     public static boolean isConflict(RuntimeException failure) {
-        return failure instanceof KubernetesClientException answer
-                && answer.getCode() == HttpURLConnection.HTTP_CONFLICT
-                && answer.getStatus() != null;
+        return failure instanceof KubernetesClientException response
+                && response.getCode() == HttpURLConnection.HTTP_CONFLICT
+                && response.getStatus() != null;
     }
 
-    /** Writes a value as JSON, as the client writes its models. */
+    /** Serializes a value as JSON with the client's settings. */
     public String json(Object value) {
         return client.getKubernetesSerialization().asJson(value);
     }
@@ -167,7 +172,7 @@ public final class DynamicClient {
     private HttpRequest request(String path, String accept) {
         return http().uri(url(path))
                 .setHeader("Accept", accept)
-                .timeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS)
+                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .build();
     }
 
@@ -182,11 +187,12 @@ public final class DynamicClient {
     private HttpResponse<String> send(HttpRequest request) throws InterruptedException {
         var pending = client.getHttpClient().sendAsync(request, String.class);
         try {
-            return pending.get(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS);
+            return pending.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
             throw new KubernetesClientException(request.uri() + ": " + failed.getCause(), failed);
         } catch (TimeoutException late) {
-            throw new KubernetesClientException(request.uri() + ": no answer in time", late);
+            throw new KubernetesClientException(
+                    request.uri() + ": timed out waiting for a response", late);
         }
     }
 
@@ -206,7 +212,7 @@ public final class DynamicClient {
         try {
             return client.getKubernetesSerialization().unmarshal(body, Status.class);
         } catch (RuntimeException noStatus) {
-            return null; // a node's proxy, for one, answers in plain text
+            return null; // a node's proxy, for example, responds with plain text
         }
     }
 }

@@ -1,7 +1,4 @@
-/**
- * Reads and deletes objects of any kind that the server discovers; never knows a kind's fields
- * beyond its metadata.
- */
+/** Reads and deletes objects of any discovered kind. It knows only their metadata. */
 @NullMarked
 package dev.kaptan.controller.dynamic;
 

@@ -23,7 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The loop over Services; an Endpoints object goes with its Service. */
+/** Reconciles the Endpoints of each Service, and deletes them with the Service. */
 public final class EndpointsController implements ControlLoop {
     private static final int WORKERS = 5;
     private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
@@ -43,9 +43,11 @@ public final class EndpointsController implements ControlLoop {
         services = context.informers().of(Service.class);
         pods = context.informers().of(Pod.class);
         endpoints = context.informers().of(Endpoints.class);
-        services.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        services.handle(
+                InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
         pods.handle(new ServicePodHandler(services.store(), controller.queue()));
-        endpoints.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        endpoints.handle(
+                InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
     }
 
     @Override
@@ -62,32 +64,32 @@ public final class EndpointsController implements ControlLoop {
         var service = services.store().get(key);
         var present = endpoints.store().get(key);
         if (service == null) {
-            if (present != null && managed(present)) {
+            if (present != null && isManaged(present)) {
                 context.client().resource(present).delete();
             }
             return ReconcileResult.done();
         }
-        if (!ServiceEndpointRules.selectsPods(service) || OwnerReferences.terminating(service)) {
+        if (!ServiceEndpointRules.selectsPods(service) || OwnerReferences.isTerminating(service)) {
             return ReconcileResult.done();
         }
-        write(present, wanted(service, present));
+        write(present, desiredEndpoints(service, present));
         return ReconcileResult.done();
     }
 
-    private static boolean managed(Endpoints endpoints) {
+    private static boolean isManaged(Endpoints endpoints) {
         var labels = endpoints.getMetadata().getLabels();
         return labels != null && MANAGER.equals(labels.get(MANAGED_BY));
     }
 
-    private void write(@Nullable Endpoints present, Endpoints wanted) {
+    private void write(@Nullable Endpoints present, Endpoints desired) {
         if (present == null) {
-            context.client().resource(wanted).create();
-        } else if (!wanted.equals(present)) {
-            context.client().resource(wanted).update();
+            context.client().resource(desired).create();
+        } else if (!desired.equals(present)) {
+            context.client().resource(desired).update();
         }
     }
 
-    private Endpoints wanted(Service service, @Nullable Endpoints present) {
+    private Endpoints desiredEndpoints(Service service, @Nullable Endpoints present) {
         var selected = selected(service);
         var builder = present == null ? new EndpointsBuilder() : new EndpointsBuilder(present);
         return builder.editOrNewMetadata()
@@ -95,7 +97,7 @@ public final class EndpointsController implements ControlLoop {
                 .withName(service.getMetadata().getName())
                 .withLabels(labels(service))
                 .withAnnotations(
-                        annotations(present, EndpointsPlanner.overCapacity(service, selected)))
+                        annotations(present, EndpointsPlanner.isOverCapacity(service, selected)))
                 .endMetadata()
                 .withSubsets(EndpointsPlanner.subsets(service, selected))
                 .build();
@@ -105,7 +107,7 @@ public final class EndpointsController implements ControlLoop {
         var own = service.getMetadata().getLabels();
         var labels = new HashMap<String, String>(own == null ? Map.of() : own);
         labels.put(MANAGED_BY, MANAGER);
-        if (ServiceEndpointRules.headless(service)) {
+        if (ServiceEndpointRules.isHeadless(service)) {
             labels.put(ServiceEndpointRules.HEADLESS_LABEL, "");
         } else {
             labels.remove(ServiceEndpointRules.HEADLESS_LABEL);

@@ -19,45 +19,46 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Computes the subsets of a Service. Pure: reads the snapshot, never the API. */
+/** Computes the endpoint subsets of a Service. Reads only a snapshot, never the API. */
 final class EndpointsPlanner {
-    /** Upstream's maxCapacity: larger objects would hurt every watcher. */
-    static final int CAPACITY = 1000;
+    /** Upstream's maxCapacity; larger objects would burden every watcher. */
+    static final int MAX_CAPACITY = 1000;
 
     private EndpointsPlanner() {}
 
     /**
-     * Addresses by their ports, sorted, so that equal Services give equal objects. Over the
-     * capacity, those that are not ready are dropped before any that is.
+     * Groups addresses by ports and sorts them, so that equal Services yield equal objects. Over
+     * capacity, not-ready addresses are dropped first.
      */
     static List<EndpointSubset> subsets(Service service, List<Pod> pods) {
         Map<String, Subset> byPorts = new TreeMap<>();
         pods.stream()
-                .filter(pod -> publishable(service, pod))
+                .filter(pod -> isPublishable(service, pod))
                 .sorted(
-                        Comparator.<Pod, Boolean>comparing(pod -> !usable(service, pod))
+                        Comparator.<Pod, Boolean>comparing(pod -> !isReady(service, pod))
                                 .thenComparing(pod -> pod.getMetadata().getName()))
-                .limit(CAPACITY)
+                .limit(MAX_CAPACITY)
                 .forEach(pod -> {
-                    var ports = ServicePorts.on(pod, service);
+                    var ports = ServicePorts.resolve(pod, service);
                     byPorts.computeIfAbsent(ports.toString(), text -> new Subset(ports))
                             .add(service, pod);
                 });
         return byPorts.values().stream().map(Subset::build).toList();
     }
 
-    static boolean overCapacity(Service service, List<Pod> pods) {
-        return pods.stream().filter(pod -> publishable(service, pod)).count() > CAPACITY;
+    static boolean isOverCapacity(Service service, List<Pod> pods) {
+        return pods.stream().filter(pod -> isPublishable(service, pod)).count() > MAX_CAPACITY;
     }
 
-    private static boolean publishable(Service service, Pod pod) {
-        return ServiceEndpointRules.address(pod) != null
-                && !PodState.finished(pod)
-                && (!OwnerReferences.terminating(pod) || ServiceEndpointRules.publishesNotReady(service));
+    private static boolean isPublishable(Service service, Pod pod) {
+        return ServiceEndpointRules.endpointIp(pod) != null
+                && !PodState.isFinished(pod)
+                && (!OwnerReferences.isTerminating(pod)
+                        || ServiceEndpointRules.publishesNotReady(service));
     }
 
-    private static boolean usable(Service service, Pod pod) {
-        return ServiceEndpointRules.publishesNotReady(service) || PodState.ready(pod);
+    private static boolean isReady(Service service, Pod pod) {
+        return ServiceEndpointRules.publishesNotReady(service) || PodState.isReady(pod);
     }
 
     private static final class Subset {
@@ -70,12 +71,12 @@ final class EndpointsPlanner {
         }
 
         void add(Service service, Pod pod) {
-            (usable(service, pod) ? ready : notReady).add(address(service, pod));
+            (isReady(service, pod) ? ready : notReady).add(address(service, pod));
         }
 
         private static EndpointAddress address(Service service, Pod pod) {
             return new EndpointAddressBuilder()
-                    .withIp(Objects.requireNonNull(ServiceEndpointRules.address(pod)))
+                    .withIp(Objects.requireNonNull(ServiceEndpointRules.endpointIp(pod)))
                     .withHostname(ServiceEndpointRules.hostname(pod, service))
                     .withNodeName(pod.getSpec().getNodeName())
                     .withNewTargetRef()

@@ -1,6 +1,6 @@
 /**
- * Publishes the Pods of Services as Endpoints for older clients; never touches those of Services
- * without a selector.
+ * The Endpoints controller, which publishes the Pods of Services for older clients. It never
+ * modifies the Endpoints of a Service without a selector.
  */
 @NullMarked
 package dev.kaptan.controller.endpoints;

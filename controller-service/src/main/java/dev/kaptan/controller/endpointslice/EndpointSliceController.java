@@ -18,7 +18,7 @@ import io.fabric8.kubernetes.api.model.Service;
 
 import java.util.List;
 
-/** The loop over Services. */
+/** Reconciles the EndpointSlices of each Service that has a selector. */
 public final class EndpointSliceController implements ControlLoop {
     private static final int WORKERS = 5;
 
@@ -34,8 +34,11 @@ public final class EndpointSliceController implements ControlLoop {
         services = context.informers().of(Service.class);
         pods = context.informers().of(Pod.class);
         nodes = context.informers().of(Node.class);
-        slices = new ManagedEndpointSlices(EndpointSliceTemplate.MANAGER, context, controller.queue());
-        services.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        slices =
+                new ManagedEndpointSlices(
+                        EndpointSliceTemplate.MANAGER, context, controller.queue());
+        services.handle(
+                InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
         pods.handle(new ServicePodHandler(services.store(), controller.queue()));
     }
 
@@ -51,11 +54,13 @@ public final class EndpointSliceController implements ControlLoop {
 
     private ReconcileResult reconcile(ObjectKey key) {
         var service = services.store().get(key);
-        // The slices of a Service that is gone go with it, by their owner reference.
-        if (service == null || OwnerReferences.terminating(service) || !ServiceEndpointRules.selectsPods(service)) {
+        // The slices of a deleted Service are garbage collected through their owner reference.
+        if (service == null
+                || OwnerReferences.isTerminating(service)
+                || !ServiceEndpointRules.selectsPods(service)) {
             return ReconcileResult.done();
         }
-        if (!slices.current(key)) {
+        if (!slices.isCacheCurrent(key)) {
             return ReconcileResult.retry();
         }
         var steps =
@@ -64,7 +69,7 @@ public final class EndpointSliceController implements ControlLoop {
                         selected(service),
                         name -> nodes.store().get(null, name),
                         slices.of(key));
-        steps.forEach(slices::carryOut);
+        steps.forEach(slices::execute);
         return ReconcileResult.done();
     }
 

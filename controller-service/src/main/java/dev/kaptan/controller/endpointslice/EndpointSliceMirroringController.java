@@ -15,8 +15,8 @@ import io.fabric8.kubernetes.api.model.Service;
 import java.util.Map;
 
 /**
- * The loop over Endpoints that users write for Services without a selector. Service proxies read
- * slices only.
+ * Mirrors the user-managed Endpoints of Services without a selector to EndpointSlices, because
+ * service proxies read only slices.
  */
 public final class EndpointSliceMirroringController implements ControlLoop {
     private static final int WORKERS = 5;
@@ -35,9 +35,13 @@ public final class EndpointSliceMirroringController implements ControlLoop {
                         .controller("endpoint_slice_mirroring", WORKERS, this::reconcile);
         services = context.informers().of(Service.class);
         endpoints = context.informers().of(Endpoints.class);
-        slices = new ManagedEndpointSlices(EndpointSliceMirroringPlanner.MANAGER, context, controller.queue());
-        services.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
-        endpoints.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        slices =
+                new ManagedEndpointSlices(
+                        EndpointSliceMirroringPlanner.MANAGER, context, controller.queue());
+        services.handle(
+                InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        endpoints.handle(
+                InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
     }
 
     @Override
@@ -51,27 +55,31 @@ public final class EndpointSliceMirroringController implements ControlLoop {
     }
 
     private ReconcileResult reconcile(ObjectKey key) {
-        if (!slices.current(key)) {
+        if (!slices.isCacheCurrent(key)) {
             return ReconcileResult.retry();
         }
         var present = endpoints.store().get(key);
         var service = services.store().get(key);
         boolean mirrored =
-                present != null && isMirrored(present) && service != null && isManual(service);
-        EndpointSliceMirroringPlanner.plan(mirrored ? present : null, slices.of(key)).forEach(slices::carryOut);
+                present != null
+                        && shouldMirror(present)
+                        && service != null
+                        && hasNoSelector(service);
+        EndpointSliceMirroringPlanner.plan(mirrored ? present : null, slices.of(key))
+                .forEach(slices::execute);
         return ReconcileResult.done();
     }
 
-    private static boolean isManual(Service service) {
+    private static boolean hasNoSelector(Service service) {
         Map<String, String> selector = service.getSpec().getSelector();
         return selector == null || selector.isEmpty();
     }
 
-    /** Records of old leader elections are no endpoints. */
-    private static boolean isMirrored(Endpoints endpoints) {
+    /** Legacy leader election records are not real endpoints. */
+    private static boolean shouldMirror(Endpoints endpoints) {
         var labels = endpoints.getMetadata().getLabels();
         var annotations = endpoints.getMetadata().getAnnotations();
-        return !OwnerReferences.terminating(endpoints)
+        return !OwnerReferences.isTerminating(endpoints)
                 && (labels == null || !"true".equals(labels.get(SKIP)))
                 && (annotations == null || !annotations.containsKey(LEADER));
     }

@@ -23,14 +23,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Copies an Endpoints object that a user wrote into slices. Pure: reads the snapshot, never the
- * API.
+ * Plans the EndpointSlices that mirror a user-managed Endpoints object. Reads only a snapshot,
+ * never the API.
  */
 final class EndpointSliceMirroringPlanner {
     static final String MANAGER = "endpointslicemirroring-controller.k8s.io";
 
-    /** Upstream's mirroring-max-endpoints-per-subset; what is beyond is left out. */
-    static final int PER_SUBSET = 1000;
+    /** Upstream's mirroring-max-endpoints-per-subset; further endpoints are omitted. */
+    static final int MAX_ENDPOINTS_PER_SUBSET = 1000;
 
     private static final List<String> NOT_COPIED =
             List.of(
@@ -40,46 +40,48 @@ final class EndpointSliceMirroringPlanner {
     private EndpointSliceMirroringPlanner() {}
 
     /**
-     * The writes to make.
+     * Returns the writes to make.
      *
-     * @param endpoints null where nothing is to be mirrored
-     * @param existing the slices of the same Service that this controller manages
+     * @param endpoints null if nothing should be mirrored
+     * @param existing the Service's slices that this controller manages
      */
-    static List<EndpointSliceStep> plan(@Nullable Endpoints endpoints, List<EndpointSlice> existing) {
+    static List<EndpointSliceStep> plan(
+            @Nullable Endpoints endpoints, List<EndpointSlice> existing) {
         var left = new ArrayList<>(existing);
         var missing = new ArrayList<EndpointSlice>();
-        for (var wanted : endpoints == null ? Set.<EndpointSlice>of() : slices(endpoints)) {
-            if (take(left, slice -> same(slice, wanted)) == null) {
-                missing.add(wanted);
+        for (var desired : endpoints == null ? Set.<EndpointSlice>of() : slices(endpoints)) {
+            if (removeFirstMatch(left, slice -> same(slice, desired)) == null) {
+                missing.add(desired);
             }
         }
         var steps = new ArrayList<EndpointSliceStep>();
-        for (var wanted : missing) {
+        for (var desired : missing) {
             var reused =
-                    take(left, slice -> slice.getAddressType().equals(wanted.getAddressType()));
+                    removeFirstMatch(
+                            left, slice -> slice.getAddressType().equals(desired.getAddressType()));
             steps.add(
                     reused == null
-                            ? new EndpointSliceStep.Create(wanted)
-                            : new EndpointSliceStep.Update(with(reused, wanted)));
+                            ? new EndpointSliceStep.Create(desired)
+                            : new EndpointSliceStep.Update(withContentOf(reused, desired)));
         }
         left.forEach(slice -> steps.add(new EndpointSliceStep.Delete(slice)));
         return steps;
     }
 
-    /** Takes the first slice out that fits; null where none does. */
-    private static @Nullable EndpointSlice take(
+    /** Removes and returns the first matching slice; null if none matches. */
+    private static @Nullable EndpointSlice removeFirstMatch(
             List<EndpointSlice> slices, Predicate<EndpointSlice> fits) {
         var found = slices.stream().filter(fits).findFirst().orElse(null);
         slices.remove(found);
         return found;
     }
 
-    private static boolean same(EndpointSlice slice, EndpointSlice wanted) {
-        return with(slice, wanted).equals(slice);
+    private static boolean same(EndpointSlice slice, EndpointSlice desired) {
+        return withContentOf(slice, desired).equals(slice);
     }
 
-    /** A slice with the content of another. */
-    private static EndpointSlice with(EndpointSlice slice, EndpointSlice content) {
+    /** Returns a copy of a slice with the content of another. */
+    private static EndpointSlice withContentOf(EndpointSlice slice, EndpointSlice content) {
         return new EndpointSliceBuilder(slice)
                 .editMetadata()
                 .withLabels(content.getMetadata().getLabels())
@@ -91,7 +93,7 @@ final class EndpointSliceMirroringPlanner {
                 .build();
     }
 
-    /** Equal subsets, which the API allows, have one slice. */
+    /** Identical subsets, which the API allows, share one slice. */
     private static Set<EndpointSlice> slices(Endpoints endpoints) {
         var slices = new LinkedHashSet<EndpointSlice>();
         for (var subset : endpoints.getSubsets()) {
@@ -113,7 +115,7 @@ final class EndpointSliceMirroringPlanner {
         subset.getNotReadyAddresses().stream()
                 .filter(address -> type(address).equals(type))
                 .forEach(address -> endpoints.add(endpoint(address, false)));
-        return endpoints.subList(0, Math.min(endpoints.size(), PER_SUBSET));
+        return endpoints.subList(0, Math.min(endpoints.size(), MAX_ENDPOINTS_PER_SUBSET));
     }
 
     private static String type(EndpointAddress address) {
@@ -149,7 +151,10 @@ final class EndpointSliceMirroringPlanner {
                 .withOwnerReferences(OwnerReferences.controllerReference(endpoints))
                 .endMetadata()
                 .withAddressType(type)
-                .withPorts(subset.getPorts().stream().map(EndpointSliceMirroringPlanner::port).toList())
+                .withPorts(
+                        subset.getPorts().stream()
+                                .map(EndpointSliceMirroringPlanner::port)
+                                .toList())
                 .withEndpoints(mirrored)
                 .build();
     }

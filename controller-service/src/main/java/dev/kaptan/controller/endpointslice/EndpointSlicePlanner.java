@@ -21,14 +21,15 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Brings the slices of a Service to hold its Pods. Pure: reads the snapshot, never the API.
+ * Plans the EndpointSlices that publish a Service's Pods. Reads only a snapshot, never the API.
  *
- * <p>An endpoint stays in its slice while it can: every slice that changes is sent to every node.
- * New ones go into slices that change anyway, then into the fullest that has room for all of them.
+ * <p>An endpoint stays in its slice if possible, because every changed slice is sent to every node.
+ * New endpoints go into slices that are changing anyway, then into the fullest slice that can fit
+ * them all.
  */
 final class EndpointSlicePlanner {
     /** Upstream's max-endpoints-per-slice. */
-    static final int PER_SLICE = 100;
+    static final int MAX_ENDPOINTS_PER_SLICE = 100;
 
     private final EndpointSliceTemplate template;
     private final Deque<EndpointSlice> created = new ArrayDeque<>();
@@ -40,9 +41,9 @@ final class EndpointSlicePlanner {
     }
 
     /**
-     * The writes to make.
+     * Returns the writes to make.
      *
-     * @param pods those that the Service selects
+     * @param pods the Pods that the Service selects
      * @param existing the Service's slices that this controller manages
      */
     static List<EndpointSliceStep> plan(
@@ -55,16 +56,19 @@ final class EndpointSlicePlanner {
         return planner.steps();
     }
 
-    /** Endpoints by their ports and then by Pod; those of one slice share their ports. */
+    /**
+     * Groups endpoints by ports and then by Pod, because the endpoints of a slice share their
+     * ports.
+     */
     private static Map<List<ServicePorts.ResolvedPort>, Map<String, Endpoint>> grouped(
             Service service, List<Pod> pods, Function<String, @Nullable Node> nodes) {
         Map<List<ServicePorts.ResolvedPort>, Map<String, Endpoint>> groups = new LinkedHashMap<>();
         for (var pod : pods) {
-            if (PodEndpoints.publishable(pod)) {
+            if (PodEndpoints.isPublishable(pod)) {
                 var nodeName = pod.getSpec().getNodeName();
                 var node = nodeName == null ? null : nodes.apply(nodeName);
                 groups.computeIfAbsent(
-                                ServicePorts.on(pod, service), ports -> new LinkedHashMap<>())
+                                ServicePorts.resolve(pod, service), ports -> new LinkedHashMap<>())
                         .put(pod.getMetadata().getUid(), PodEndpoints.of(pod, service, node));
             }
         }
@@ -79,9 +83,9 @@ final class EndpointSlicePlanner {
             byPorts.computeIfAbsent(EndpointSliceTemplate.ports(slice), ports -> new ArrayList<>())
                     .add(slice);
         }
-        groups.forEach((ports, wanted) -> {
+        groups.forEach((ports, desired) -> {
             var slices = byPorts.remove(ports);
-            fill(ports, wanted, slices == null ? List.of() : slices);
+            fill(ports, desired, slices == null ? List.of() : slices);
         });
         byPorts.values().forEach(deleted::addAll);
         if (deleted.size() == existing.size() && created.isEmpty()) {
@@ -89,7 +93,10 @@ final class EndpointSlicePlanner {
         }
     }
 
-    /** A Service without endpoints keeps one empty slice, which tells it from one unknown. */
+    /**
+     * A Service without endpoints keeps one empty slice, which distinguishes it from one that is
+     * not synced yet.
+     */
     private void keepPlaceholder() {
         if (deleted.size() == 1 && isPlaceholder(deleted.getFirst())) {
             deleted.clear();
@@ -101,10 +108,10 @@ final class EndpointSlicePlanner {
     private boolean isPlaceholder(EndpointSlice slice) {
         return slice.getEndpoints().isEmpty()
                 && slice.getPorts().isEmpty()
-                && template.labelled(slice);
+                && template.hasLabels(slice);
     }
 
-    /** A slice that would go takes the content of one that would come: one write, not two. */
+    /** Turns a deletion and a creation into one update, to save a write. */
     private List<EndpointSliceStep> steps() {
         while (!deleted.isEmpty() && !created.isEmpty()) {
             updated.add(template.replace(deleted.removeFirst(), created.removeLast()));
@@ -118,24 +125,25 @@ final class EndpointSlicePlanner {
 
     private void fill(
             List<ServicePorts.ResolvedPort> ports,
-            Map<String, Endpoint> wanted,
+            Map<String, Endpoint> desired,
             List<EndpointSlice> slices) {
-        var missing = new LinkedHashMap<>(wanted);
+        var missing = new LinkedHashMap<>(desired);
         Map<EndpointSlice, List<Endpoint>> changed = new LinkedHashMap<>();
         Map<EndpointSlice, List<Endpoint>> unchanged = new LinkedHashMap<>();
         for (var slice : slices) {
-            var kept = keep(slice, missing);
+            var kept = retainDesired(slice, missing);
             if (kept.isEmpty()) {
                 deleted.add(slice);
             } else {
-                boolean same = kept.equals(slice.getEndpoints()) && template.labelled(slice);
+                boolean same = kept.equals(slice.getEndpoints()) && template.hasLabels(slice);
                 (same ? unchanged : changed).put(slice, kept);
             }
         }
         var rest = new ArrayList<>(missing.values());
         changed.values().forEach(endpoints -> move(rest, endpoints));
         while (!rest.isEmpty()) {
-            var fullest = rest.size() < PER_SLICE ? fullest(unchanged, rest.size()) : null;
+            var fullest =
+                    rest.size() < MAX_ENDPOINTS_PER_SLICE ? fullest(unchanged, rest.size()) : null;
             var endpoints = fullest == null ? null : unchanged.remove(fullest);
             if (fullest == null || endpoints == null) {
                 var fresh = new ArrayList<Endpoint>();
@@ -149,10 +157,10 @@ final class EndpointSlicePlanner {
         changed.forEach((slice, endpoints) -> updated.add(template.update(slice, endpoints)));
     }
 
-    /** Takes as many as there is room for. */
+    /** Moves as many endpoints as fit. */
     private static void move(List<Endpoint> rest, List<Endpoint> endpoints) {
-        int room = Math.clamp(PER_SLICE - endpoints.size(), 0, rest.size());
-        var added = rest.subList(0, room);
+        int capacity = Math.clamp(MAX_ENDPOINTS_PER_SLICE - endpoints.size(), 0, rest.size());
+        var added = rest.subList(0, capacity);
         endpoints.addAll(added);
         added.clear();
     }
@@ -160,14 +168,18 @@ final class EndpointSlicePlanner {
     private static @Nullable EndpointSlice fullest(
             Map<EndpointSlice, List<Endpoint>> slices, int more) {
         return slices.entrySet().stream()
-                .filter(entry -> entry.getValue().size() + more <= PER_SLICE)
+                .filter(entry -> entry.getValue().size() + more <= MAX_ENDPOINTS_PER_SLICE)
                 .max(Comparator.comparingInt(entry -> entry.getValue().size()))
                 .map(Map.Entry::getKey)
                 .orElse(null);
     }
 
-    /** Those of the slice that are still wanted, as they are now; takes them off the missing. */
-    private static List<Endpoint> keep(EndpointSlice slice, Map<String, Endpoint> missing) {
+    /**
+     * Returns the current form of the slice's endpoints that are still desired, and removes them
+     * from the missing ones.
+     */
+    private static List<Endpoint> retainDesired(
+            EndpointSlice slice, Map<String, Endpoint> missing) {
         var kept = new ArrayList<Endpoint>();
         for (var endpoint : slice.getEndpoints()) {
             var target = endpoint.getTargetRef();

@@ -2,14 +2,14 @@ package dev.kaptan.controller.endpointslice;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 
-/** One write to the slices of a Service. */
+/** One API write to the EndpointSlices of a Service. */
 sealed interface EndpointSliceStep {
-    /** Creates a slice; the server names it. */
+    /** Creates a slice with a generated name. */
     record Create(EndpointSlice slice) implements EndpointSliceStep {}
 
-    /** Replaces one. */
+    /** Updates a slice. */
     record Update(EndpointSlice slice) implements EndpointSliceStep {}
 
-    /** Deletes one. */
+    /** Deletes a slice. */
     record Delete(EndpointSlice slice) implements EndpointSliceStep {}
 }

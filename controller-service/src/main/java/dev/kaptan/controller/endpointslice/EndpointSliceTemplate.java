@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What all slices of a Service look like. */
+/** Builds the EndpointSlices of a Service with their common metadata. */
 final class EndpointSliceTemplate {
     static final String SERVICE_NAME = "kubernetes.io/service-name";
     static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
@@ -32,7 +32,7 @@ final class EndpointSliceTemplate {
         var own = service.getMetadata().getLabels();
         var labels = new HashMap<String, String>(own == null ? Map.of() : own);
         labels.remove(ServiceEndpointRules.HEADLESS_LABEL);
-        if (ServiceEndpointRules.headless(service)) {
+        if (ServiceEndpointRules.isHeadless(service)) {
             labels.put(ServiceEndpointRules.HEADLESS_LABEL, "");
         }
         labels.put(SERVICE_NAME, service.getMetadata().getName());
@@ -64,14 +64,14 @@ final class EndpointSliceTemplate {
                 .build();
     }
 
-    /** The slice with the ports and endpoints of another. */
+    /** Returns the slice with the ports and endpoints of another. */
     EndpointSlice replace(EndpointSlice slice, EndpointSlice content) {
         return new EndpointSliceBuilder(update(slice, content.getEndpoints()))
                 .withPorts(content.getPorts())
                 .build();
     }
 
-    boolean labelled(EndpointSlice slice) {
+    boolean hasLabels(EndpointSlice slice) {
         return labels.equals(slice.getMetadata().getLabels());
     }
 
@@ -79,7 +79,7 @@ final class EndpointSliceTemplate {
         return new EndpointPort(port.appProtocol(), port.name(), port.port(), port.protocol());
     }
 
-    /** The ports of a slice in the form in which they are compared. */
+    /** Returns a slice's ports in normalized form for comparison. */
     static List<ServicePorts.ResolvedPort> ports(EndpointSlice slice) {
         return slice.getPorts().stream()
                 .map(port ->

@@ -11,32 +11,35 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers the versions of slices that this controller wrote last. A Service is not planned while
- * the informer lags behind them, because it would get a slice twice.
+ * Tracks the resourceVersions of the slices that this controller last wrote. A Service is not
+ * synced while the informer cache is behind them, because that would create duplicate slices.
  */
 final class EndpointSliceTracker {
     private static final long DELETED = -1;
 
     private final Map<ObjectKey, Long> versions = new ConcurrentHashMap<>();
 
-    void wrote(EndpointSlice slice) {
+    void recordWrite(EndpointSlice slice) {
         versions.put(ObjectKey.of(slice), version(slice));
     }
 
-    void deleted(EndpointSlice slice) {
+    void recordDeletion(EndpointSlice slice) {
         versions.put(ObjectKey.of(slice), DELETED);
     }
 
-    /** The mirror has seen it go. */
+    /** Called once the informer cache has observed the deletion. */
     void forget(EndpointSlice slice) {
         versions.remove(ObjectKey.of(slice));
     }
 
-    /** Whether the mirror shows all own writes to the slices of that Service. */
-    boolean shownIn(Store<EndpointSlice> mirror, ObjectKey service) {
+    /**
+     * Returns whether the informer cache reflects all of this controller's writes to the Service's
+     * slices.
+     */
+    boolean isObservedIn(Store<EndpointSlice> cache, ObjectKey service) {
         return versions.entrySet().stream()
                 .filter(entry -> belongs(entry.getKey(), service))
-                .allMatch(entry -> shown(entry.getValue(), mirror.get(entry.getKey())));
+                .allMatch(entry -> isObserved(entry.getValue(), cache.get(entry.getKey())));
     }
 
     private static boolean belongs(ObjectKey slice, ObjectKey service) {
@@ -44,19 +47,19 @@ final class EndpointSliceTracker {
                 && slice.name().startsWith(service.name() + "-");
     }
 
-    private static boolean shown(long written, @Nullable EndpointSlice mirrored) {
+    private static boolean isObserved(long written, @Nullable EndpointSlice mirrored) {
         return written == DELETED
                 ? mirrored == null
                 : mirrored != null && version(mirrored) >= written;
     }
 
-    /** Whether the change that the mirror shows is not one of this controller. */
-    boolean foreign(EndpointSlice slice) {
+    /** Returns whether the observed change was made by another client. */
+    boolean isExternalChange(EndpointSlice slice) {
         var written = versions.get(ObjectKey.of(slice));
         return written == null || version(slice) > written;
     }
 
-    /** Versions of one resource can be compared as numbers (KEP-5504). */
+    /** resourceVersions of one resource can be compared numerically (KEP-5504). */
     private static long version(EndpointSlice slice) {
         return Long.parseLong(slice.getMetadata().getResourceVersion());
     }

@@ -16,22 +16,23 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The slices that one controller manages. A Service is due again when somebody else changes its
- * slices or takes them away.
+ * The EndpointSlices that one controller manages. A Service is requeued when another client changes
+ * or deletes its slices.
  */
 final class ManagedEndpointSlices {
     private final String manager;
     private final KubernetesClient client;
     private final WorkQueue<ObjectKey> services;
     private final CacheIndex<EndpointSlice> byService;
-    private final Informer<EndpointSlice> mirror;
+    private final Informer<EndpointSlice> cache;
     private final EndpointSliceTracker writes = new EndpointSliceTracker();
 
     /**
      * @param manager the value of the label {@link EndpointSliceTemplate#MANAGED_BY}
-     * @param services takes the Services that are due
+     * @param services the queue of Services to sync
      */
-    ManagedEndpointSlices(String manager, ControllerContext context, WorkQueue<ObjectKey> services) {
+    ManagedEndpointSlices(
+            String manager, ControllerContext context, WorkQueue<ObjectKey> services) {
         this.manager = manager;
         this.client = context.client();
         this.services = services;
@@ -42,11 +43,11 @@ final class ManagedEndpointSlices {
                             var service = service(slice);
                             return service == null ? List.of() : List.of(service.toString());
                         });
-        mirror = context.informers().of(EndpointSlice.class).index(byService);
-        mirror.handle(new SliceHandler());
+        cache = context.informers().of(EndpointSlice.class).index(byService);
+        cache.handle(new SliceHandler());
     }
 
-    /** The Service that a slice is managed for; null for slices of others. */
+    /** Returns the Service that a slice belongs to; null if another controller manages it. */
     private @Nullable ObjectKey service(EndpointSlice slice) {
         var labels = slice.getMetadata().getLabels();
         if (labels == null || !manager.equals(labels.get(EndpointSliceTemplate.MANAGED_BY))) {
@@ -56,53 +57,58 @@ final class ManagedEndpointSlices {
         return name == null ? null : new ObjectKey(slice.getMetadata().getNamespace(), name);
     }
 
-    /** Whether {@link #of} shows all that was written for a Service. */
-    boolean current(ObjectKey service) {
-        return writes.shownIn(mirror.store(), service);
+    /** Returns whether {@link #of} reflects all writes made for a Service. */
+    boolean isCacheCurrent(ObjectKey service) {
+        return writes.isObservedIn(cache.store(), service);
     }
 
     List<EndpointSlice> of(ObjectKey service) {
-        return mirror.store().by(byService.name(), service.toString()).stream()
-                .filter(slice -> !OwnerReferences.terminating(slice))
+        return cache.store().byIndex(byService.name(), service.toString()).stream()
+                .filter(slice -> !OwnerReferences.isTerminating(slice))
                 .toList();
     }
 
-    void carryOut(EndpointSliceStep step) {
+    void execute(EndpointSliceStep step) {
         switch (step) {
-            case EndpointSliceStep.Create(EndpointSlice slice) -> writes.wrote(client.resource(slice).create());
-            case EndpointSliceStep.Update(EndpointSlice slice) -> writes.wrote(client.resource(slice).update());
+            case EndpointSliceStep.Create(EndpointSlice slice) ->
+                    writes.recordWrite(client.resource(slice).create());
+            case EndpointSliceStep.Update(EndpointSlice slice) ->
+                    writes.recordWrite(client.resource(slice).update());
             case EndpointSliceStep.Delete(EndpointSlice slice) -> {
                 client.resource(slice).delete();
-                writes.deleted(slice);
+                writes.recordDeletion(slice);
             }
         }
     }
 
-    /** Others' changes are undone; the echo of own ones is no work. */
+    /**
+     * Requeues on changes by other clients, and ignores the events caused by this controller's own
+     * writes.
+     */
     private final class SliceHandler implements InformerEventHandler<EndpointSlice> {
         @Override
         public void added(EndpointSlice slice) {
-            if (writes.foreign(slice)) {
-                wake(slice);
+            if (writes.isExternalChange(slice)) {
+                enqueueService(slice);
             }
         }
 
-        /** A changed label may have made it another Service's, or nobody's. */
+        /** A changed label may have moved the slice to another Service, or to none. */
         @Override
         public void updated(EndpointSlice before, EndpointSlice after) {
-            if (writes.foreign(after)) {
-                wake(before);
-                wake(after);
+            if (writes.isExternalChange(after)) {
+                enqueueService(before);
+                enqueueService(after);
             }
         }
 
         @Override
         public void deleted(EndpointSlice last) {
             writes.forget(last);
-            wake(last);
+            enqueueService(last);
         }
 
-        private void wake(EndpointSlice slice) {
+        private void enqueueService(EndpointSlice slice) {
             var service = service(slice);
             if (service != null) {
                 services.add(service);

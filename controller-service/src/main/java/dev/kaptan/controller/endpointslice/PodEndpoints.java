@@ -16,25 +16,30 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** A Pod as an endpoint of a Service. */
+/** Converts a Pod to an endpoint of a Service. */
 final class PodEndpoints {
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String SAME_NODE = "PreferSameNode";
-    private static final Set<String> CLOSE = Set.of("PreferClose", "PreferSameZone", SAME_NODE);
+    private static final Set<String> TOPOLOGY_DISTRIBUTIONS =
+            Set.of("PreferClose", "PreferSameZone", SAME_NODE);
 
     private PodEndpoints() {}
 
-    /** Whether the Pod has anything to publish. One on its way out has: it may still drain. */
-    static boolean publishable(Pod pod) {
-        return ServiceEndpointRules.address(pod) != null && !PodState.finished(pod);
+    /**
+     * Returns whether the Pod should be published. A terminating Pod is, because it may still be
+     * draining connections.
+     */
+    static boolean isPublishable(Pod pod) {
+        return ServiceEndpointRules.endpointIp(pod) != null && !PodState.isFinished(pod);
     }
 
     static Endpoint of(Pod pod, Service service, @Nullable Node node) {
-        boolean serving = PodState.ready(pod);
-        boolean terminating = OwnerReferences.terminating(pod);
-        boolean ready = ServiceEndpointRules.publishesNotReady(service) || (serving && !terminating);
+        boolean serving = PodState.isReady(pod);
+        boolean terminating = OwnerReferences.isTerminating(pod);
+        boolean ready =
+                ServiceEndpointRules.publishesNotReady(service) || (serving && !terminating);
         return new EndpointBuilder()
-                .withAddresses(ServiceEndpointRules.address(pod))
+                .withAddresses(ServiceEndpointRules.endpointIp(pod))
                 .withNewConditions()
                 .withReady(ready)
                 .withServing(serving)
@@ -53,14 +58,17 @@ final class PodEndpoints {
                 .build();
     }
 
-    /** Whom a ready endpoint is for, under {@code trafficDistribution} (KEP-4444, KEP-3015). */
+    /**
+     * Returns the topology hints of a ready endpoint for {@code trafficDistribution} (KEP-4444,
+     * KEP-3015).
+     */
     private static @Nullable EndpointHints hints(Pod pod, Service service, @Nullable String zone) {
-        var wanted = service.getSpec().getTrafficDistribution();
+        var desired = service.getSpec().getTrafficDistribution();
         var node = pod.getSpec().getNodeName();
-        if (wanted == null || !CLOSE.contains(wanted)) {
+        if (desired == null || !TOPOLOGY_DISTRIBUTIONS.contains(desired)) {
             return null;
         }
-        boolean forNode = wanted.equals(SAME_NODE) && node != null;
+        boolean forNode = desired.equals(SAME_NODE) && node != null;
         var hints = new EndpointHintsBuilder();
         if (zone != null) {
             hints.addNewForZone(zone);

@@ -1,4 +1,7 @@
-/** Publishes the Pods of Services as EndpointSlices; never touches slices that others manage. */
+/**
+ * The EndpointSlice controllers, which publish the Pods of Services. They never modify slices that
+ * other controllers manage.
+ */
 @NullMarked
 package dev.kaptan.controller.endpointslice;
 

@@ -17,7 +17,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 
 import java.util.Objects;
 
-/** The loop over Pods with {@code ephemeral} volumes. */
+/** Creates the claims for Pods with {@code ephemeral} volumes. */
 public final class EphemeralVolumeController implements ControlLoop {
     private final ControllerContext context;
     private final Store<Pod> pods;
@@ -51,7 +51,7 @@ public final class EphemeralVolumeController implements ControlLoop {
 
     private ReconcileResult reconcile(ObjectKey key) {
         var pod = pods.get(key);
-        if (pod == null || OwnerReferences.terminating(pod)) {
+        if (pod == null || OwnerReferences.isTerminating(pod)) {
             return ReconcileResult.done();
         }
         for (var volume : pod.getSpec().getVolumes()) {
@@ -66,7 +66,7 @@ public final class EphemeralVolumeController implements ControlLoop {
         var name = Objects.requireNonNull(PodVolumeClaims.name(pod, volume));
         var present = claims.get(pod.getMetadata().getNamespace(), name);
         if (present == null) {
-            var made = context.client().resource(claim(pod, volume, name)).create();
+            var created = context.client().resource(claim(pod, volume, name)).create();
         } else if (!OwnerReferences.controls(pod, present)) {
             var why =
                     "PVC %s was not created for pod %s (pod is not owner)"

@@ -1,4 +1,7 @@
-/** Makes the claims of generic ephemeral volumes; each goes with the Pod that it was made for. */
+/**
+ * Creates the PersistentVolumeClaims of generic ephemeral volumes. Each claim is deleted with its
+ * Pod.
+ */
 @NullMarked
 package dev.kaptan.controller.ephemeralvolume;
 

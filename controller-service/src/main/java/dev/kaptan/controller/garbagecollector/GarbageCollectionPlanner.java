@@ -6,22 +6,25 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.util.List;
 import java.util.Map;
 
-/** Decides about one object. Pure: reads what was gathered, never the API. */
+/**
+ * Decides what the garbage collector does with one object. Reads only its arguments, never the API.
+ */
 final class GarbageCollectionPlanner {
     private GarbageCollectionPlanner() {}
 
     /**
-     * What to do.
+     * Returns the next step.
      *
-     * @param live the object; writes are conditional on its version
-     * @param dependents as the mirrors show them
-     * @param owners the state of every owner that the object refers to, by uid
+     * @param live the object; writes are conditional on its resourceVersion
+     * @param dependents its dependents according to the informer caches
+     * @param owners the state of every owner that the object references, by UID
      */
-    static GarbageCollectionStep plan(OwnerGraphNode live, List<OwnerGraphNode> dependents, Map<String, OwnerState> owners) {
-        if (live.orphaningDependents()) {
+    static GarbageCollectionStep plan(
+            OwnerGraphNode live, List<OwnerGraphNode> dependents, Map<String, OwnerState> owners) {
+        if (live.isOrphaningDependents()) {
             return new GarbageCollectionStep.OrphanDependents(dependents);
         }
-        if (live.deletingDependents()) {
+        if (live.isDeletingDependents()) {
             return awaitDependents(live, dependents);
         }
         if (live.deleting() || live.owners().isEmpty()) {
@@ -30,47 +33,51 @@ final class GarbageCollectionPlanner {
         return byOwners(live, dependents, owners);
     }
 
-    private static GarbageCollectionStep awaitDependents(OwnerGraphNode live, List<OwnerGraphNode> dependents) {
+    private static GarbageCollectionStep awaitDependents(
+            OwnerGraphNode live, List<OwnerGraphNode> dependents) {
         var blocking = dependents.stream().filter(each -> each.blocks(live.id().uid())).toList();
         if (blocking.isEmpty()) {
-            return new GarbageCollectionStep.RemoveFinalizer(OwnerGraphNode.FOREGROUND);
+            return new GarbageCollectionStep.RemoveFinalizer(OwnerGraphNode.FOREGROUND_FINALIZER);
         }
         return new GarbageCollectionStep.AwaitDependents(
                 blocking.stream()
-                        .filter(each -> !each.deletingDependents())
+                        .filter(each -> !each.isDeletingDependents())
                         .map(each -> each.id().uid())
                         .toList());
     }
 
-    private static GarbageCollectionStep byOwners(OwnerGraphNode live, List<OwnerGraphNode> dependents, Map<String, OwnerState> owners) {
-        var solid = having(live, owners, OwnerState.SOLID);
+    private static GarbageCollectionStep byOwners(
+            OwnerGraphNode live, List<OwnerGraphNode> dependents, Map<String, OwnerState> owners) {
+        var solid = ownersInState(live, owners, OwnerState.SOLID);
         if (solid.size() == live.owners().size()) {
             return new GarbageCollectionStep.Keep();
         }
         if (!solid.isEmpty()) {
             return new GarbageCollectionStep.SetOwners(solid);
         }
-        boolean awaited = !having(live, owners, OwnerState.WAITING).isEmpty();
+        boolean awaited = !ownersInState(live, owners, OwnerState.WAITING).isEmpty();
         if (awaited && !dependents.isEmpty()) {
-            // A cycle of foreground deletions would wait for itself: its members stop blocking.
-            boolean cycle = dependents.stream().anyMatch(OwnerGraphNode::deletingDependents);
+            // A cycle of foreground deletions would deadlock, so its members stop blocking their
+            // owners.
+            boolean cycle = dependents.stream().anyMatch(OwnerGraphNode::isDeletingDependents);
             return new GarbageCollectionStep.Delete(
-                    GarbageCollectionStep.PropagationPolicy.FOREGROUND, cycle ? unblocked(live.owners()) : List.of());
+                    GarbageCollectionStep.PropagationPolicy.FOREGROUND,
+                    cycle ? unblocked(live.owners()) : List.of());
         }
         return new GarbageCollectionStep.Delete(policy(live), List.of());
     }
 
-    private static List<OwnerReference> having(
+    private static List<OwnerReference> ownersInState(
             OwnerGraphNode live, Map<String, OwnerState> owners, OwnerState state) {
         return live.owners().stream().filter(owner -> owners.get(owner.getUid()) == state).toList();
     }
 
-    /** What was asked for in a deletion before, as far as finalizers tell, is kept to. */
+    /** Preserves the propagation policy of an earlier deletion, as indicated by the finalizers. */
     private static GarbageCollectionStep.PropagationPolicy policy(OwnerGraphNode live) {
-        if (live.finalizers().contains(OwnerGraphNode.ORPHAN)) {
+        if (live.finalizers().contains(OwnerGraphNode.ORPHAN_FINALIZER)) {
             return GarbageCollectionStep.PropagationPolicy.ORPHAN;
         }
-        return live.finalizers().contains(OwnerGraphNode.FOREGROUND)
+        return live.finalizers().contains(OwnerGraphNode.FOREGROUND_FINALIZER)
                 ? GarbageCollectionStep.PropagationPolicy.FOREGROUND
                 : GarbageCollectionStep.PropagationPolicy.BACKGROUND;
     }

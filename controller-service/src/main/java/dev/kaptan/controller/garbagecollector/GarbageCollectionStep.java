@@ -4,19 +4,19 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 
 import java.util.List;
 
-/** What is done about an object. */
+/** The garbage collector's next action for an object. */
 sealed interface GarbageCollectionStep {
-    /** It stays as it is. */
+    /** Leaves the object unchanged. */
     record Keep() implements GarbageCollectionStep {}
 
-    /** These dependents are looked at; it goes when they are gone. */
+    /** Enqueues these dependents; the object is deleted once they are gone. */
     record AwaitDependents(List<String> uids) implements GarbageCollectionStep {
         public AwaitDependents {
             uids = List.copyOf(uids);
         }
     }
 
-    /** Its owner references become these. */
+    /** Replaces the object's owner references. */
     record SetOwners(List<OwnerReference> owners) implements GarbageCollectionStep {
         public SetOwners {
             owners = List.copyOf(owners);
@@ -24,28 +24,29 @@ sealed interface GarbageCollectionStep {
     }
 
     /**
-     * It is deleted.
+     * Deletes the object.
      *
-     * @param unblocked its owner references without any hold on their owners, to be written before,
-     *     or empty when they may stay
+     * @param unblocked its owner references with blockOwnerDeletion cleared, to be written first;
+     *     empty if they need no change
      */
-    record Delete(PropagationPolicy policy, List<OwnerReference> unblocked) implements GarbageCollectionStep {
+    record Delete(PropagationPolicy policy, List<OwnerReference> unblocked)
+            implements GarbageCollectionStep {
         public Delete {
             unblocked = List.copyOf(unblocked);
         }
     }
 
-    /** It loses a finalizer that garbage collection set. */
+    /** Removes a garbage collection finalizer. */
     record RemoveFinalizer(String finalizer) implements GarbageCollectionStep {}
 
-    /** Its dependents lose their references to it, and then it the orphan finalizer. */
+    /** Removes the dependents' references to the object, and then its orphan finalizer. */
     record OrphanDependents(List<OwnerGraphNode> dependents) implements GarbageCollectionStep {
         public OrphanDependents {
             dependents = List.copyOf(dependents);
         }
     }
 
-    /** The propagation policies of the API. */
+    /** The API's deletion propagation policies. */
     enum PropagationPolicy {
         BACKGROUND("Background"),
         FOREGROUND("Foreground"),

@@ -35,43 +35,45 @@ final class GarbageCollector {
         this.events = events;
     }
 
-    ReconcileResult examine(String uid) throws InterruptedException {
+    ReconcileResult process(String uid) throws InterruptedException {
         var id = graph.identify(uid);
         if (id == null) {
             return ReconcileResult.done();
         }
         try {
-            examine(id);
+            process(id);
             return ReconcileResult.done();
         } catch (GarbageCollectorClient.UnknownKindException unknown) {
             return ReconcileResult.retry();
-        } catch (KubernetesClientException refused) {
-            // Changed since it was read: look at it anew.
-            if (refused.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+        } catch (KubernetesClientException rejected) {
+            // The object changed since it was read: process it again.
+            if (rejected.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 return ReconcileResult.retry();
             }
-            throw refused;
+            throw rejected;
         }
     }
 
-    private void examine(ObjectIdentity id) throws InterruptedException {
-        var item = mirroredOrLive(id);
-        if (item == null) {
-            graph.forget(id.uid()).forEach(queue.get()::add);
+    private void process(ObjectIdentity id) throws InterruptedException {
+        var graphNode = cachedOrLive(id);
+        if (graphNode == null) {
+            graph.remove(id.uid()).forEach(queue.get()::add);
             return;
         }
         var dependents = graph.dependents(id.uid());
-        carryOut(item, GarbageCollectionPlanner.plan(item, dependents, ownersOf(item)));
+        execute(
+                graphNode,
+                GarbageCollectionPlanner.plan(graphNode, dependents, ownersOf(graphNode)));
     }
 
     /**
-     * What the mirror shows is good enough to decide on, because writes are conditional on its
-     * version; only an owner that is merely presumed costs a request.
+     * The cached object is sufficient, because writes are conditional on its resourceVersion. Only
+     * an owner that is known just from a reference requires a request.
      */
-    private @Nullable OwnerGraphNode mirroredOrLive(ObjectIdentity id) throws InterruptedException {
-        var mirrored = graph.find(id.uid());
-        if (mirrored != null) {
-            return mirrored;
+    private @Nullable OwnerGraphNode cachedOrLive(ObjectIdentity id) throws InterruptedException {
+        var cached = graph.find(id.uid());
+        if (cached != null) {
+            return cached;
         }
         try {
             var metadata = live.get(id);
@@ -81,17 +83,17 @@ final class GarbageCollector {
         }
     }
 
-    private Map<String, OwnerState> ownersOf(OwnerGraphNode item) throws InterruptedException {
+    private Map<String, OwnerState> ownersOf(OwnerGraphNode graphNode) throws InterruptedException {
         var states = new HashMap<String, OwnerState>();
-        for (var owner : item.owners()) {
-            var id = OwnerGraph.idOf(owner, item.id().namespace());
+        for (var owner : graphNode.owners()) {
+            var id = OwnerGraph.idOf(owner, graphNode.id().namespace());
             try {
                 states.put(owner.getUid(), stateOf(id));
             } catch (InvalidNameException invalid) {
-                // As upstream, an owner that cannot be looked up is never taken for absent.
+                // As upstream, an owner that cannot be looked up is never treated as absent.
                 states.put(owner.getUid(), OwnerState.SOLID);
                 warn(
-                        item.id(),
+                        graphNode.id(),
                         "ownerRef of kind %s is ignored: %s"
                                 .formatted(id.kind(), invalid.getMessage()));
             }
@@ -111,17 +113,20 @@ final class GarbageCollector {
         events.record(regarding, EventType.WARNING, "OwnerRefInvalidName", message);
     }
 
-    /** Only an owner that the mirrors do not show in the right place costs a request. */
+    /**
+     * Sends a request only if the informer caches do not have the owner with the expected name,
+     * kind and namespace.
+     */
     private OwnerState stateOf(ObjectIdentity owner) throws InterruptedException {
         var known = graph.find(owner.uid());
         if (known != null && sameScope(known.id(), owner)) {
-            return known.deletingDependents() ? OwnerState.WAITING : OwnerState.SOLID;
+            return known.isDeletingDependents() ? OwnerState.WAITING : OwnerState.SOLID;
         }
         var metadata = live.get(owner);
         if (metadata == null) {
             return OwnerState.ABSENT;
         }
-        return OwnerGraphNode.of(owner, metadata).deletingDependents()
+        return OwnerGraphNode.of(owner, metadata).isDeletingDependents()
                 ? OwnerState.WAITING
                 : OwnerState.SOLID;
     }
@@ -132,37 +137,44 @@ final class GarbageCollector {
                 && (known.namespace() == null || known.namespace().equals(referred.namespace()));
     }
 
-    private void carryOut(OwnerGraphNode item, GarbageCollectionStep step) throws InterruptedException {
-        var id = item.id();
-        var version = item.resourceVersion();
+    private void execute(OwnerGraphNode graphNode, GarbageCollectionStep step)
+            throws InterruptedException {
+        var id = graphNode.id();
+        var version = graphNode.resourceVersion();
         switch (step) {
             case GarbageCollectionStep.Keep keep -> {}
-            case GarbageCollectionStep.AwaitDependents(List<String> uids) -> uids.forEach(queue.get()::add);
+            case GarbageCollectionStep.AwaitDependents(List<String> uids) ->
+                    uids.forEach(queue.get()::add);
             case GarbageCollectionStep.SetOwners(var owners) -> live.setOwners(id, version, owners);
-            case GarbageCollectionStep.Delete(GarbageCollectionStep.PropagationPolicy policy, var unblocked) -> {
+            case GarbageCollectionStep.Delete(
+                            GarbageCollectionStep.PropagationPolicy policy,
+                            var unblocked) -> {
                 if (!unblocked.isEmpty()) {
                     live.setOwners(id, version, unblocked);
                 }
                 live.delete(id, policy, unblocked.isEmpty() ? version : null);
             }
-            case GarbageCollectionStep.RemoveFinalizer(String finalizer) -> removeFinalizer(item, finalizer);
+            case GarbageCollectionStep.RemoveFinalizer(String finalizer) ->
+                    removeFinalizer(graphNode, finalizer);
             case GarbageCollectionStep.OrphanDependents(List<OwnerGraphNode> dependents) -> {
                 for (var dependent : dependents) {
-                    release(dependent.id(), id.uid());
+                    removeOwnerReference(dependent.id(), id.uid());
                 }
-                removeFinalizer(item, OwnerGraphNode.ORPHAN);
+                removeFinalizer(graphNode, OwnerGraphNode.ORPHAN_FINALIZER);
             }
         }
     }
 
-    private void removeFinalizer(OwnerGraphNode item, String finalizer) throws InterruptedException {
+    private void removeFinalizer(OwnerGraphNode graphNode, String finalizer)
+            throws InterruptedException {
         live.setFinalizers(
-                item.id(),
-                item.resourceVersion(),
-                item.finalizers().stream().filter(each -> !each.equals(finalizer)).toList());
+                graphNode.id(),
+                graphNode.resourceVersion(),
+                graphNode.finalizers().stream().filter(each -> !each.equals(finalizer)).toList());
     }
 
-    private void release(ObjectIdentity dependent, String owner) throws InterruptedException {
+    private void removeOwnerReference(ObjectIdentity dependent, String owner)
+            throws InterruptedException {
         var metadata = live.get(dependent);
         if (metadata != null) {
             live.setOwners(

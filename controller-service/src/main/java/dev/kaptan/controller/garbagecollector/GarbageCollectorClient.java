@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 
-/** Objects as the server has them now, and the writes that garbage collection makes to them. */
+/** Reads objects directly from the API server, and performs the garbage collector's writes. */
 final class GarbageCollectorClient {
-    /** As upstream's cache of absent owners. */
-    private static final int REMEMBERED = 500;
+    /** The size of upstream's absent owner cache. */
+    private static final int ABSENT_OWNER_CACHE_SIZE = 500;
 
     private final DynamicClient client;
     private final OwnerKindMapper resources;
 
-    /** A uid never comes back, so one request serves all dependents of a deleted owner. */
+    /** UIDs are never reused, so one request serves all dependents of a deleted owner. */
     private final SequencedSet<ObjectIdentity> absent = new LinkedHashSet<>();
 
     GarbageCollectorClient(DynamicClient client, OwnerKindMapper resources) {
@@ -31,24 +31,26 @@ final class GarbageCollectorClient {
         this.resources = resources;
     }
 
-    /** The kind of an owner that the server does not serve, perhaps only for now. */
+    /** Thrown if the API server does not serve an owner's kind, possibly only temporarily. */
     static final class UnknownKindException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         UnknownKindException(ObjectIdentity id) {
-            super("the server serves no " + id.kind() + " of " + id.apiVersion());
+            super("the server does not serve " + id.kind() + " of " + id.apiVersion());
         }
     }
 
     /**
-     * The object with exactly that uid, or null.
+     * Returns the metadata of the object with exactly that UID, or null.
+     *
      * @throws UnknownKindException if the kind is not served
-     * @throws dev.kaptan.client.connect.InvalidNameException if the name is no path segment
+     * @throws dev.kaptan.client.connect.InvalidNameException if the name is not a valid path
+     *     segment
      */
     @Nullable ObjectMeta get(ObjectIdentity id) throws InterruptedException {
         var resource = resource(id);
         if (resource.namespaced() && id.namespace() == null) {
-            // What belongs to the cluster cannot have an owner in a namespace.
+            // A cluster-scoped object cannot have a namespaced owner.
             return null;
         }
         if (isKnownAbsent(id)) {
@@ -67,7 +69,7 @@ final class GarbageCollectorClient {
     }
 
     private synchronized void rememberAbsent(ObjectIdentity id) {
-        if (absent.add(id) && absent.size() > REMEMBERED) {
+        if (absent.add(id) && absent.size() > ABSENT_OWNER_CACHE_SIZE) {
             absent.removeFirst();
         }
     }
@@ -88,8 +90,11 @@ final class GarbageCollectorClient {
         return resource.path(resource.namespaced() ? id.namespace() : null, id.name());
     }
 
-    /** Deletes it if it is still what was looked at. */
-    void delete(ObjectIdentity id, GarbageCollectionStep.PropagationPolicy policy, @Nullable String resourceVersion)
+    /** Deletes the object, with its UID and resourceVersion as preconditions. */
+    void delete(
+            ObjectIdentity id,
+            GarbageCollectionStep.PropagationPolicy policy,
+            @Nullable String resourceVersion)
             throws InterruptedException {
         var preconditions = new HashMap<String, String>();
         preconditions.put("uid", id.uid());

@@ -12,14 +12,17 @@ import dev.kaptan.controller.loop.ControllerContext;
 
 import java.time.Duration;
 
-/** The loop over objects, and a slower one that follows what the server serves. */
+/**
+ * Runs the garbage collector's work queue, and periodic discovery to keep its informers in sync
+ * with the served resources.
+ */
 public final class GarbageCollectorController implements ControlLoop {
     private static final int WORKERS = 20;
-    private static final Duration DISCOVERY_EVERY = Duration.ofSeconds(60);
+    private static final Duration DISCOVERY_PERIOD = Duration.ofSeconds(60);
     private static final String DISCOVER = "discover";
 
     private final DiscoveryClient discovery;
-    private final OwnerGraphBuilder monitors;
+    private final OwnerGraphBuilder graphBuilder;
     private final Controller<String> objects;
     private final Controller<String> discoverer;
 
@@ -30,17 +33,22 @@ public final class GarbageCollectorController implements ControlLoop {
         var resources = new OwnerKindMapper();
         var collector =
                 new GarbageCollector(
-                        graph, new GarbageCollectorClient(dynamic, resources), this::queue, context.events());
+                        graph,
+                        new GarbageCollectorClient(dynamic, resources),
+                        this::queue,
+                        context.events());
         discovery = new DiscoveryClient(dynamic);
-        monitors = new OwnerGraphBuilder(context.informers(), graph, resources, this::queue);
+        graphBuilder = new OwnerGraphBuilder(context.informers(), graph, resources, this::queue);
         objects =
                 context.controllers()
                         .controller(
-                                "garbage_collector_attempt_to_delete", WORKERS, collector::examine);
+                                "garbage_collector_attempt_to_delete", WORKERS, collector::process);
         discoverer =
                 context.controllers().controller("garbage_collector_discovery", 1, this::discover);
         context.informers()
-                .of(WatchedResource.metadata("apiextensions.k8s.io/v1", "customresourcedefinitions"))
+                .of(
+                        WatchedResource.metadata(
+                                "apiextensions.k8s.io/v1", "customresourcedefinitions"))
                 .handle(InformerEventHandler.onAny(each -> discoverer.queue().add(DISCOVER)));
     }
 
@@ -62,7 +70,7 @@ public final class GarbageCollectorController implements ControlLoop {
     }
 
     private ReconcileResult discover(String key) throws InterruptedException {
-        monitors.follow(discovery.resources());
-        return ReconcileResult.again(DISCOVERY_EVERY);
+        graphBuilder.syncMonitors(discovery.resources());
+        return ReconcileResult.requeueAfter(DISCOVERY_PERIOD);
     }
 }

@@ -5,9 +5,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 
 /**
- * What an owner reference says of an object, with the namespace that it is looked for in.
+ * The identity of an object as given by an owner reference, plus the namespace in which to look it
+ * up.
  *
- * @param namespace null for an object of the cluster
+ * @param namespace null for a cluster-scoped object
  */
 record ObjectIdentity(
         String apiVersion, String kind, @Nullable String namespace, String name, String uid) {
@@ -18,7 +19,10 @@ record ObjectIdentity(
         Objects.requireNonNull(uid, "uid");
     }
 
-    /** The group without its version: a reference may name another version than is watched. */
+    /**
+     * Returns the API group without the version, because a reference may use a version other than
+     * the watched one.
+     */
     String group() {
         int slash = apiVersion.indexOf('/');
         return slash < 0 ? "" : apiVersion.substring(0, slash);

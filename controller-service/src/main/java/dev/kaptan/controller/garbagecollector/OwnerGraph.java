@@ -13,33 +13,34 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The ownership graph by uid, as the informers show it. Every change returns the uids that must be
- * checked again.
+ * The ownership graph by UID, as seen by the informers. Every change returns the UIDs that must be
+ * processed again.
  *
- * <p>An owner that is referenced but not in the informers is <em>presumed</em>: only the server can
- * tell whether it exists.
+ * <p>An owner that is referenced but not in the informer caches is <em>virtual</em>: only the API
+ * server knows whether it exists.
  */
 final class OwnerGraph {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, OwnerGraphNode> items = new HashMap<>();
-    private final Map<String, ObjectIdentity> presumed = new HashMap<>();
+    private final Map<String, ObjectIdentity> virtual = new HashMap<>();
     private final Map<String, Set<String>> dependents = new HashMap<>();
 
-    /** Takes an object in as it is now. */
+    /** Adds or updates an object. */
     Set<String> observe(OwnerGraphNode now) {
         lock.lock();
         try {
             var uid = now.id().uid();
-            presumed.remove(uid);
+            virtual.remove(uid);
             var before = items.put(uid, now);
             var work = new LinkedHashSet<String>();
             unlink(before, now, work);
             link(now, work);
-            if (now.deletingDependents() && (before == null || !before.deletingDependents())) {
+            if (now.isDeletingDependents() && (before == null || !before.isDeletingDependents())) {
                 work.addAll(dependentsOf(uid));
                 work.add(uid);
             }
-            if (now.orphaningDependents() && (before == null || !before.orphaningDependents())) {
+            if (now.isOrphaningDependents()
+                    && (before == null || !before.isOrphaningDependents())) {
                 work.add(uid);
             }
             return work;
@@ -53,15 +54,16 @@ final class OwnerGraph {
             dependents
                     .computeIfAbsent(owner.getUid(), uid -> new LinkedHashSet<>())
                     .add(now.id().uid());
-            if (!items.containsKey(owner.getUid()) && !presumed.containsKey(owner.getUid())) {
-                presumed.put(owner.getUid(), idOf(owner, now.id().namespace()));
+            if (!items.containsKey(owner.getUid()) && !virtual.containsKey(owner.getUid())) {
+                virtual.put(owner.getUid(), idOf(owner, now.id().namespace()));
                 work.add(owner.getUid());
             }
         }
     }
 
-    /** Owners that wait in the foreground hear of every dependent that no longer blocks them. */
-    private void unlink(@Nullable OwnerGraphNode before, @Nullable OwnerGraphNode now, Set<String> work) {
+    /** Requeues an owner in foreground deletion whenever a dependent stops blocking it. */
+    private void unlink(
+            @Nullable OwnerGraphNode before, @Nullable OwnerGraphNode now, Set<String> work) {
         if (before == null) {
             return;
         }
@@ -73,9 +75,9 @@ final class OwnerGraph {
                     dependents.remove(uid);
                 }
             }
-            var item = items.get(uid);
-            if (item != null
-                    && item.deletingDependents()
+            var graphNode = items.get(uid);
+            if (graphNode != null
+                    && graphNode.isDeletingDependents()
                     && before.blocks(uid)
                     && (now == null || !now.blocks(uid))) {
                 work.add(uid);
@@ -88,12 +90,12 @@ final class OwnerGraph {
                 owner.getApiVersion(), owner.getKind(), namespace, owner.getName(), owner.getUid());
     }
 
-    /** Takes an object out that is gone; its dependents have to be looked at. */
-    Set<String> forget(String uid) {
+    /** Removes a deleted object, and returns the UIDs to process, including its dependents. */
+    Set<String> remove(String uid) {
         lock.lock();
         try {
             var work = new LinkedHashSet<>(dependentsOf(uid));
-            presumed.remove(uid);
+            virtual.remove(uid);
             unlink(items.remove(uid), null, work);
             return work;
         } finally {
@@ -105,18 +107,18 @@ final class OwnerGraph {
         return dependents.getOrDefault(uid, Set.of());
     }
 
-    /** The object of a uid, known or presumed; null if nothing refers to it. */
+    /** Returns the identity of a known or virtual object; null if nothing references the UID. */
     @Nullable ObjectIdentity identify(String uid) {
         lock.lock();
         try {
-            var item = items.get(uid);
-            return item == null ? presumed.get(uid) : item.id();
+            var graphNode = items.get(uid);
+            return graphNode == null ? virtual.get(uid) : graphNode.id();
         } finally {
             lock.unlock();
         }
     }
 
-    /** The object as the mirrors show it, or null. */
+    /** Returns the object as seen by the informers, or null. */
     @Nullable OwnerGraphNode find(String uid) {
         lock.lock();
         try {
@@ -126,15 +128,15 @@ final class OwnerGraph {
         }
     }
 
-    /** The dependents of the object. */
+    /** Returns the dependents of the object. */
     List<OwnerGraphNode> dependents(String uid) {
         lock.lock();
         try {
             var found = new ArrayList<OwnerGraphNode>();
             for (var dependent : dependentsOf(uid)) {
-                var item = items.get(dependent);
-                if (item != null) {
-                    found.add(item);
+                var graphNode = items.get(dependent);
+                if (graphNode != null) {
+                    found.add(graphNode);
                 }
             }
             return found;

@@ -26,13 +26,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Watches every resource that the server serves, and feeds the graph with what it sees. */
+/**
+ * Watches every resource that the API server serves, and updates the owner graph from the events.
+ * Upstream's {@code GraphBuilder}.
+ */
 final class OwnerGraphBuilder {
     /** Events are frequent and never own objects. */
     private static final Set<String> IGNORED = Set.of("events");
 
-    /** What other controllers mirror whole anyway is not mirrored again. */
-    private static final List<Class<? extends HasMetadata>> MIRRORED =
+    /** Types that other controllers already cache in full; their informers are reused. */
+    private static final List<Class<? extends HasMetadata>> SHARED_INFORMER_TYPES =
             List.of(
                     Pod.class,
                     ReplicaSet.class,
@@ -49,7 +52,7 @@ final class OwnerGraphBuilder {
     private final OwnerGraph graph;
     private final OwnerKindMapper resources;
     private final Supplier<WorkQueue<String>> queue;
-    private final Map<String, Class<? extends HasMetadata>> mirrored = new HashMap<>();
+    private final Map<String, Class<? extends HasMetadata>> sharedTypes = new HashMap<>();
     private final Map<ApiResource, WatchedResource<?>> watched = new HashMap<>();
 
     OwnerGraphBuilder(
@@ -61,26 +64,30 @@ final class OwnerGraphBuilder {
         this.graph = graph;
         this.resources = resources;
         this.queue = queue;
-        MIRRORED.forEach(type -> mirrored.put(WatchedResource.of(type).path(), type));
+        SHARED_INFORMER_TYPES.forEach(
+                type -> sharedTypes.put(WatchedResource.of(type).path(), type));
     }
 
-    /** Watches what is new and no longer what is gone; what could not be discovered stays. */
-    void follow(DiscoveryClient.DiscoveredResources found) {
+    /**
+     * Starts watching new resources and stops watching removed ones. Resources whose discovery
+     * failed are kept.
+     */
+    void syncMonitors(DiscoveryClient.DiscoveredResources found) {
         var gone = new HashSet<>(watched.keySet());
         gone.removeIf(resource -> found.failed().contains(resource.apiVersion()));
         for (var resource : found.resources()) {
             resources.put(resource);
             gone.remove(resource);
-            if (resource.collectable()
+            if (resource.isCollectable()
                     && !IGNORED.contains(resource.plural())
                     && !watched.containsKey(resource)) {
                 watched.put(resource, watch(resource));
             }
         }
-        gone.forEach(this::forget);
+        gone.forEach(this::stopWatching);
     }
 
-    private void forget(ApiResource resource) {
+    private void stopWatching(ApiResource resource) {
         var informer = watched.remove(resource);
         if (informer != null && informer.metadataOnly()) {
             informers.stop(informer);
@@ -88,18 +95,22 @@ final class OwnerGraphBuilder {
     }
 
     private WatchedResource<?> watch(ApiResource resource) {
-        var type = mirrored.get(resource.path(null));
+        var type = sharedTypes.get(resource.path(null));
         return type == null
-                ? watch(WatchedResource.metadata(resource.apiVersion(), resource.plural()), resource)
+                ? watch(
+                        WatchedResource.metadata(resource.apiVersion(), resource.plural()),
+                        resource)
                 : watch(WatchedResource.of(type), resource);
     }
 
-    private <T extends HasMetadata> WatchedResource<T> watch(WatchedResource<T> mirror, ApiResource resource) {
-        informers.of(mirror).handle(new GraphEventHandler<>(resource));
-        return mirror;
+    private <T extends HasMetadata> WatchedResource<T> watch(
+            WatchedResource<T> cache, ApiResource resource) {
+        informers.of(cache).handle(new GraphEventHandler<>(resource));
+        return cache;
     }
 
-    private final class GraphEventHandler<T extends HasMetadata> implements InformerEventHandler<T> {
+    private final class GraphEventHandler<T extends HasMetadata>
+            implements InformerEventHandler<T> {
         private final ApiResource resource;
 
         GraphEventHandler(ApiResource resource) {
@@ -121,7 +132,7 @@ final class OwnerGraphBuilder {
 
         @Override
         public void deleted(T last) {
-            graph.forget(last.getMetadata().getUid()).forEach(queue.get()::add);
+            graph.remove(last.getMetadata().getUid()).forEach(queue.get()::add);
         }
 
         private OwnerGraphNode item(T object) {

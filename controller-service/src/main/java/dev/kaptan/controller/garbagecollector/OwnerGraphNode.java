@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An object as far as garbage collection reads it.
+ * The metadata of an object that the garbage collector needs.
  *
- * @param resourceVersion every write is conditional on it, so that a mirror that lags does no harm
+ * @param resourceVersion the precondition of every write, so that a stale informer cache is
+ *     harmless
  * @param deleting whether it has a deletion timestamp
  */
 record OwnerGraphNode(
@@ -18,11 +19,11 @@ record OwnerGraphNode(
         List<OwnerReference> owners,
         Set<String> finalizers,
         boolean deleting) {
-    /** Set by a foreground deletion: it waits for its dependents. */
-    static final String FOREGROUND = "foregroundDeletion";
+    /** Set by a foreground deletion: the object waits for its dependents to be deleted. */
+    static final String FOREGROUND_FINALIZER = "foregroundDeletion";
 
-    /** Set by an orphan deletion: its dependents are released first. */
-    static final String ORPHAN = "orphan";
+    /** Set by an orphan deletion: the object's dependents are orphaned first. */
+    static final String ORPHAN_FINALIZER = "orphan";
 
     OwnerGraphNode {
         owners = List.copyOf(owners);
@@ -38,20 +39,20 @@ record OwnerGraphNode(
                 isSet(metadata.getDeletionTimestamp()));
     }
 
-    @SuppressWarnings("NullAway") // the client's model is not annotated
+    @SuppressWarnings("NullAway") // the fabric8 model is not annotated
     private static boolean isSet(String time) {
         return time != null;
     }
 
-    boolean deletingDependents() {
-        return deleting && finalizers.contains(FOREGROUND);
+    boolean isDeletingDependents() {
+        return deleting && finalizers.contains(FOREGROUND_FINALIZER);
     }
 
-    boolean orphaningDependents() {
-        return deleting && finalizers.contains(ORPHAN);
+    boolean isOrphaningDependents() {
+        return deleting && finalizers.contains(ORPHAN_FINALIZER);
     }
 
-    /** Whether it holds up the foreground deletion of that owner. */
+    /** Returns whether this object blocks the foreground deletion of that owner. */
     boolean blocks(String ownerUid) {
         return owners.stream()
                 .anyMatch(owner ->

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** From the kinds that owner references name to the paths that the server serves. */
+/** Maps the kinds in owner references to API resources. */
 final class OwnerKindMapper {
     private final Map<String, ApiResource> byGroupKind = new ConcurrentHashMap<>();
 

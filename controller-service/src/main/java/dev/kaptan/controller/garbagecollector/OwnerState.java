@@ -1,11 +1,11 @@
 package dev.kaptan.controller.garbagecollector;
 
-/** What is known of an owner that an object refers to. */
+/** The state of an owner that an object references. */
 enum OwnerState {
-    /** It is there. */
+    /** The owner exists. */
     SOLID,
-    /** It is there, is being deleted in the foreground and waits for its dependents. */
+    /** The owner is being deleted in the foreground and is waiting for its dependents. */
     WAITING,
-    /** It is not there, or another object has its name. */
+    /** The owner does not exist, or another object has its name. */
     ABSENT
 }

@@ -1,6 +1,6 @@
 /**
- * Deletes what has lost its owners, and carries out foreground and orphan deletion; never touches
- * what has no owner reference.
+ * The garbage collector: deletes objects whose owners no longer exist, and implements foreground
+ * and orphan deletion. It never deletes an object without an owner reference.
  */
 @NullMarked
 package dev.kaptan.controller.garbagecollector;

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Changes the conditions of one object. Those of others stay as they are. Not thread-safe. */
+/**
+ * Edits the conditions of one object, leaving those of other controllers unchanged. Not
+ * thread-safe.
+ */
 final class ConditionsEditor {
 
     private final List<Condition> all;
@@ -18,9 +21,9 @@ final class ConditionsEditor {
     private final String now;
 
     /**
-     * @param before as they are; null or empty for none
-     * @param generation of the object that they speak of
-     * @param now RFC 3339
+     * @param before the current conditions; null or empty for none
+     * @param generation the generation of the object that they describe
+     * @param now the current time in RFC 3339 format
      */
     ConditionsEditor(@Nullable List<Condition> before, Long generation, String now) {
         this.all = new ArrayList<>(before == null ? List.of() : before);
@@ -28,8 +31,9 @@ final class ConditionsEditor {
         this.now = now;
     }
 
-    /** True if there is no problem. */
-    ConditionsEditor set(String type, String reason, String message, @Nullable GatewayProblem problem) {
+    /** Sets the condition to True if there is no problem, and otherwise to False. */
+    ConditionsEditor set(
+            String type, String reason, String message, @Nullable GatewayProblem problem) {
         return problem == null
                 ? put(type, "True", reason, message)
                 : put(type, "False", problem.reason(), problem.message());

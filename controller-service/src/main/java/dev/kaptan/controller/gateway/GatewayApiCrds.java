@@ -11,12 +11,12 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 import java.util.List;
 
-/** The definitions of the kinds of the Gateway API that are served here. */
+/** The CRDs of the Gateway API kinds that Kaptan implements. */
 final class GatewayApiCrds {
 
     private static final String GROUP = "gateway.networking.k8s.io";
     private static final String STABLE = "v1";
-    private static final String OLDER = "v1beta1";
+    private static final String BETA = "v1beta1";
     private static final String GRANTS = "referencegrants";
     private static final List<String> KINDS =
             List.of("gatewayclasses", "gateways", "httproutes", GRANTS);
@@ -27,7 +27,7 @@ final class GatewayApiCrds {
         return new BundledCrds(
                 client,
                 GROUP,
-                List.of(STABLE, OLDER),
+                List.of(STABLE, BETA),
                 KINDS,
                 kind -> read(kind, client.getKubernetesSerialization()));
     }
@@ -42,8 +42,8 @@ final class GatewayApiCrds {
     }
 
     /**
-     * Older releases store grants in the older version, and know no other: they must be able to
-     * take the place of this definition.
+     * Older Gateway API releases store ReferenceGrants in v1beta1 and know no other version, and
+     * their CRD must be able to replace this one.
      */
     private static List<CustomResourceDefinitionVersion> versions(
             CustomResourceDefinitionVersion stable, String kind) {
@@ -51,7 +51,7 @@ final class GatewayApiCrds {
         return List.of(
                 new CustomResourceDefinitionVersionBuilder(stable).withStorage(!older).build(),
                 new CustomResourceDefinitionVersionBuilder(stable)
-                        .withName(OLDER)
+                        .withName(BETA)
                         .withStorage(older)
                         .build());
     }

@@ -17,7 +17,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** Looks at the certificates that Gateways name. Secrets are watched from the first one on. */
+/** Validates the TLS Secrets that Gateways reference. The Secret informer starts on first use. */
 final class GatewayCertificateChecker {
 
     private static final WatchedResource<Secret> SECRETS =
@@ -28,26 +28,31 @@ final class GatewayCertificateChecker {
     private @Nullable Informer<Secret> secrets;
 
     /**
-     * @param changed told of every change
+     * @param changed called on every change to a Secret
      */
     GatewayCertificateChecker(SharedInformers informers, Runnable changed) {
         this.informers = informers;
         this.changed = changed;
     }
 
-    /** Follows Secrets from the first call on. */
-    private Informer<Secret> follow() {
+    /** Starts the Secret informer on the first call. */
+    private Informer<Secret> ensureInformer() {
         var followed = secrets;
         if (followed == null) {
-            followed = informers.of(SECRETS).handle(InformerEventHandler.onAny(secret -> changed.run()));
+            followed =
+                    informers
+                            .of(SECRETS)
+                            .handle(InformerEventHandler.onAny(secret -> changed.run()));
             secrets = followed;
         }
         return followed;
     }
 
-    /** What is wrong with a Secret; null for nothing, and while Secrets are not known yet. */
+    /**
+     * Returns the problem with a Secret; null if it is valid or the informer has not synced yet.
+     */
     @Nullable GatewayProblem problem(ObjectKey key) {
-        var followed = follow();
+        var followed = ensureInformer();
         if (!followed.synced()) {
             return null;
         }
@@ -55,19 +60,19 @@ final class GatewayCertificateChecker {
         var message =
                 secret == null
                         ? "there is no Secret %s of type kubernetes.io/tls".formatted(key)
-                        : holds(secret, "tls.crt") && holds(secret, "tls.key")
+                        : hasPem(secret, "tls.crt") && hasPem(secret, "tls.key")
                                 ? null
                                 : "Secret %s has no certificate or no key in PEM form"
                                         .formatted(key);
         return message == null ? null : new GatewayProblem("InvalidCertificateRef", message);
     }
 
-    /** Whether Secrets are known. */
-    boolean known() {
-        return follow().synced();
+    /** Returns whether the Secret informer has synced. */
+    boolean isSynced() {
+        return ensureInformer().synced();
     }
 
-    private static boolean holds(Secret secret, String name) {
+    private static boolean hasPem(Secret secret, String name) {
         var text = secret.getData() == null ? null : secret.getData().get(name);
         if (text == null) {
             return false;

@@ -9,10 +9,10 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.SupportedFeature;
 
 import java.util.List;
 
-/** What users are told of a GatewayClass. */
+/** Computes the status of a GatewayClass. */
 final class GatewayClassStatusCalculator {
 
-    /** By their names in the conformance tests, in alphabetical order. */
+    /** The supported features, by their conformance test names, in alphabetical order. */
     private static final List<String> FEATURES =
             List.of(
                     "Gateway",
@@ -48,7 +48,8 @@ final class GatewayClassStatusCalculator {
         var problem =
                 gatewayClass.getSpec().getParametersRef() == null
                         ? null
-                        : new GatewayProblem("InvalidParameters", "spec.parametersRef is not supported");
+                        : new GatewayProblem(
+                                "InvalidParameters", "spec.parametersRef is not supported");
         return new GatewayClassStatusBuilder()
                 .withConditions(
                         new ConditionsEditor(

@@ -35,27 +35,29 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Makes the GatewayClass {@code kaptan}, gives its Gateways an address, and says in conditions what
- * becomes of them and their routes. Until there is a Gateway, only classes and Gateways are
- * watched.
+ * Creates the GatewayClass {@code kaptan}, assigns addresses to its Gateways, and reports their
+ * status and that of their routes. Until a Gateway exists, it watches only GatewayClasses and
+ * Gateways.
  */
 public final class GatewayController implements ControlLoop {
 
-    /** What classes name that are served here. */
-    static final String NAME = "kaptan.dev/gateway";
+    /** The controller name in the GatewayClasses that Kaptan implements. */
+    static final String CONTROLLER_NAME = "kaptan.dev/gateway";
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayController.class);
     private static final String CLASS = "kaptan";
-    private static final Duration FIRST_LISTS = Duration.ofMillis(100);
+    private static final Duration INITIAL_SYNC_RETRY = Duration.ofMillis(100);
 
-    /** All changes are one piece of work: a route concerns several Gateways, and the reverse. */
+    /**
+     * All changes share one queue key, because a route can affect several Gateways and vice versa.
+     */
     private enum SyncKey {
         ALL,
         /** Recreates the CRDs and the class after a deletion. */
         RESTORE
     }
 
-    /** What is followed once the kinds exist. */
+    /** The informers that start once the CRDs exist. */
     private record GatewayInformers(Informer<GatewayClass> classes, Informer<Gateway> gateways) {
         boolean synced() {
             return classes.synced() && gateways.synced();
@@ -63,31 +65,33 @@ public final class GatewayController implements ControlLoop {
     }
 
     private final ControllerContext context;
-    private final BundledCrds definitions;
+    private final BundledCrds crds;
     private final Informer<Service> services;
     private final GatewayCertificateChecker certificates;
     private final Controller<SyncKey> controller;
-    private @Nullable GatewayInformers watched;
+    private @Nullable GatewayInformers gatewayInformers;
     private @Nullable GatewayApiInformers objects;
-    private boolean classMade;
+    private boolean classCreated;
 
     public GatewayController(ControllerContext shared) {
         var context = shared.of("kaptan-gateway-controller", "gateway-controller");
         this.context = context;
-        this.definitions = GatewayApiCrds.of(context.client());
+        this.crds = GatewayApiCrds.of(context.client());
         this.services = context.informers().of(Service.class);
-        this.certificates = new GatewayCertificateChecker(context.informers(), this::wake);
+        this.certificates = new GatewayCertificateChecker(context.informers(), this::enqueue);
         this.controller =
                 context.controllers()
                         .controller(
-                                "gateway", 1, work -> work == SyncKey.ALL ? reconcile() : restore());
-        definitions.afterDeletion(context.informers(), controller.queue(), SyncKey.RESTORE);
+                                "gateway",
+                                1,
+                                syncKey -> syncKey == SyncKey.ALL ? reconcile() : restore());
+        crds.afterDeletion(context.informers(), controller.queue(), SyncKey.RESTORE);
     }
 
     @Override
     public void start() {
         controller.start();
-        wake();
+        enqueue();
     }
 
     @Override
@@ -95,15 +99,15 @@ public final class GatewayController implements ControlLoop {
         controller.close();
     }
 
-    private void wake() {
+    private void enqueue() {
         controller.queue().add(SyncKey.ALL);
     }
 
     private ReconcileResult restore() {
-        if (!definitions.ensure()) {
+        if (!crds.ensure()) {
             return ReconcileResult.retry();
         }
-        var known = watched;
+        var known = gatewayInformers;
         if (known != null && known.synced()) {
             ensureClass(known);
         }
@@ -111,27 +115,28 @@ public final class GatewayController implements ControlLoop {
     }
 
     private ReconcileResult reconcile() {
-        var known = watched;
+        var known = gatewayInformers;
         if (known == null) {
-            if (!definitions.ensure()) {
-                return ReconcileResult.retry(); // ever more rarely: somebody may have closed a definition
+            if (!crds.ensure()) {
+                // retry with backoff: a user may have stopped a CRD from being served
+                return ReconcileResult.retry();
             }
             known =
                     new GatewayInformers(
                             context.informers()
                                     .of(GatewayClass.class)
-                                    .handle(InformerEventHandler.onAny(any -> wake())),
+                                    .handle(InformerEventHandler.onAny(any -> enqueue())),
                             context.informers()
                                     .of(Gateway.class)
-                                    .handle(InformerEventHandler.onAny(any -> wake())));
-            watched = known;
+                                    .handle(InformerEventHandler.onAny(any -> enqueue())));
+            gatewayInformers = known;
             BuiltInObjects.afterDeletion(
                     known.classes(), CLASS::equals, controller.queue(), SyncKey.RESTORE);
         }
         if (!known.synced()) {
-            return ReconcileResult.again(FIRST_LISTS);
+            return ReconcileResult.requeueAfter(INITIAL_SYNC_RETRY);
         }
-        if (!classMade) {
+        if (!classCreated) {
             ensureClass(known);
         }
         boolean written = true;
@@ -151,24 +156,25 @@ public final class GatewayController implements ControlLoop {
         }
         var all = objects();
         if (!all.synced()) {
-            return ReconcileResult.again(FIRST_LISTS);
+            return ReconcileResult.requeueAfter(INITIAL_SYNC_RETRY);
         }
         boolean secure =
                 all.gateways().stream()
                         .filter(this::isOurs)
                         .flatMap(each -> each.getSpec().getListeners().stream())
                         .anyMatch(each -> each.getTls() != null);
-        if (secure && !certificates.known()) {
-            return ReconcileResult.again(FIRST_LISTS); // or a missing certificate would seem to be there
+        if (secure && !certificates.isSynced()) {
+            // otherwise a missing certificate would appear to exist
+            return ReconcileResult.requeueAfter(INITIAL_SYNC_RETRY);
         }
-        written &= serve(all, now);
+        written &= syncAll(all, now);
         return written ? ReconcileResult.done() : ReconcileResult.retry();
     }
 
     /** An existing class is never changed. */
     private void ensureClass(GatewayInformers known) {
         if (known.classes().store().get(null, CLASS) == null) {
-            var made =
+            var created =
                     context.client()
                             .resource(
                                     new GatewayClassBuilder()
@@ -176,40 +182,44 @@ public final class GatewayController implements ControlLoop {
                                             .withName(CLASS)
                                             .endMetadata()
                                             .withNewSpec()
-                                            .withControllerName(NAME)
+                                            .withControllerName(CONTROLLER_NAME)
                                             .endSpec()
                                             .build())
                             .create();
         }
-        classMade = true;
+        classCreated = true;
     }
 
     private static boolean isOurs(GatewayClass gatewayClass) {
-        return NAME.equals(gatewayClass.getSpec().getControllerName());
+        return CONTROLLER_NAME.equals(gatewayClass.getSpec().getControllerName());
     }
 
     private boolean isOurs(Gateway gateway) {
-        var known = watched;
+        var known = gatewayInformers;
         var gatewayClass =
                 known == null
                         ? null
                         : known.classes()
                                 .store()
                                 .get(null, gateway.getSpec().getGatewayClassName());
-        return gatewayClass != null && isOurs(gatewayClass) && !OwnerReferences.terminating(gateway);
+        return gatewayClass != null
+                && isOurs(gatewayClass)
+                && !OwnerReferences.isTerminating(gateway);
     }
 
     private GatewayApiInformers objects() {
         var known = objects;
         if (known == null) {
-            known = new GatewayApiInformers(context.informers(), context.informers(), this::wake);
+            known =
+                    new GatewayApiInformers(
+                            context.informers(), context.informers(), this::enqueue);
             objects = known;
         }
         return known;
     }
 
-    /** Whether everything that had to be written is written. */
-    private boolean serve(GatewayApiInformers all, String now) {
+    /** Returns whether all writes succeeded. */
+    private boolean syncAll(GatewayApiInformers all, String now) {
         var references = all.references();
         var plans = new HashMap<ObjectKey, ResolvedGateway>();
         boolean written = true;
@@ -217,7 +227,7 @@ public final class GatewayController implements ControlLoop {
             if (isOurs(gateway)) {
                 plans.put(ObjectKey.of(gateway), ResolvedGateway.of(gateway, references));
             } else {
-                written &= withdraw(gateway);
+                written &= deleteService(gateway);
             }
         }
         var attached = new HashMap<ObjectKey, Map<String, Integer>>();
@@ -228,12 +238,12 @@ public final class GatewayController implements ControlLoop {
                             names.forEach(name ->
                                     attached.computeIfAbsent(gateway, absent -> new HashMap<>())
                                             .merge(name, 1, Integer::sum)));
-            written &= !status.isNews() || write(route, status);
+            written &= !status.hasChanged() || write(route, status);
         }
         var statuses = new GatewayStatusCalculator(certificates::problem, now);
         for (var plan : plans.values()) {
             written &=
-                    tell(
+                    syncGateway(
                             plan,
                             statuses,
                             attached.getOrDefault(ObjectKey.of(plan.gateway()), Map.of()));
@@ -242,74 +252,77 @@ public final class GatewayController implements ControlLoop {
     }
 
     private boolean write(HTTPRoute route, RouteStatusUpdate status) {
-        return writeStatus(new HTTPRouteBuilder(route).withStatus(status.toBeWritten()).build());
+        return writeStatus(new HTTPRouteBuilder(route).withStatus(status.toStatus()).build());
     }
 
-    private boolean tell(ResolvedGateway plan, GatewayStatusCalculator statuses, Map<String, Integer> routes) {
+    private boolean syncGateway(
+            ResolvedGateway plan, GatewayStatusCalculator statuses, Map<String, Integer> routes) {
         var gateway = plan.gateway();
         var key = GatewayService.keyOf(gateway);
-        var there = services.store().get(key);
-        boolean foreign = there != null && !OwnerReferences.controls(gateway, there);
-        boolean written = foreign || provide(plan, there);
+        var existing = services.store().get(key);
+        boolean foreign = existing != null && !OwnerReferences.controls(gateway, existing);
+        boolean written = foreign || ensureService(plan, existing);
         var status =
                 statuses.of(
                         plan,
-                        foreign ? null : GatewayLoadBalancer.given(gateway, there),
+                        foreign ? null : GatewayLoadBalancer.assignedAddress(gateway, existing),
                         foreign
                                 ? new GatewayProblem(
                                         "NoResources",
-                                        "Service %s belongs to somebody else".formatted(key))
-                                : GatewayLoadBalancer.missing(gateway),
+                                        "Service %s has another owner".formatted(key))
+                                : GatewayLoadBalancer.missingAddressProblem(gateway),
                         routes);
         return written
                 & (status.equals(gateway.getStatus())
                         || writeStatus(new GatewayBuilder(gateway).withStatus(status).build()));
     }
 
-    /** Makes the Service of a Gateway as it should be. */
-    private boolean provide(ResolvedGateway plan, @Nullable Service there) {
-        var wanted = GatewayLoadBalancer.wanted(plan, there);
-        if (wanted == null) {
-            return withdraw(plan.gateway());
+    /** Creates or updates a Gateway's Service. */
+    private boolean ensureService(ResolvedGateway plan, @Nullable Service existing) {
+        var desired = GatewayLoadBalancer.desiredService(plan, existing);
+        if (desired == null) {
+            return deleteService(plan.gateway());
         }
-        return wanted.equals(there)
-                || attempt(
-                        wanted,
+        return desired.equals(existing)
+                || tryWrite(
+                        desired,
                         () -> {
-                            var resource = context.client().resource(wanted);
-                            var result = there == null ? resource.create() : resource.update();
+                            var resource = context.client().resource(desired);
+                            var result = existing == null ? resource.create() : resource.update();
                         });
     }
 
-    /** Removes the Service of a Gateway that is not served here, or not any more. */
-    private boolean withdraw(Gateway gateway) {
-        var there = services.store().get(GatewayService.keyOf(gateway));
-        return there == null
-                || !OwnerReferences.controls(gateway, there)
-                || GatewayService.ownerOf(there) == null
-                || attempt(
-                        there,
+    /**
+     * Deletes the Service of a Gateway that this controller does not serve, or no longer serves.
+     */
+    private boolean deleteService(Gateway gateway) {
+        var existing = services.store().get(GatewayService.keyOf(gateway));
+        return existing == null
+                || !OwnerReferences.controls(gateway, existing)
+                || GatewayService.ownerOf(existing) == null
+                || tryWrite(
+                        existing,
                         () -> {
-                            var removed = context.client().resource(there).delete();
+                            var removed = context.client().resource(existing).delete();
                         });
     }
 
     private boolean writeStatus(HasMetadata object) {
-        return attempt(
+        return tryWrite(
                 object,
                 () -> {
                     var updated = context.client().resource(object).updateStatus();
                 });
     }
 
-    /** An object that cannot be written holds up no other. */
-    private static boolean attempt(HasMetadata object, Runnable write) {
+    /** A failed write does not block other objects. */
+    private static boolean tryWrite(HasMetadata object, Runnable write) {
         try {
             write.run();
             return true;
         } catch (KubernetesClientException e) {
             LOG.debug(
-                    "{} {} is not written: {}",
+                    "Failed to write {} {}: {}",
                     object.getKind(),
                     ObjectKey.of(object),
                     e.getMessage());

@@ -20,30 +20,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The Service of type LoadBalancer that gives a Gateway its address. */
+/** Builds the Service of type LoadBalancer that gives a Gateway its address. */
 final class GatewayLoadBalancer {
 
     private GatewayLoadBalancer() {}
 
     /**
-     * The Service as it should be; null if no listener is served.
+     * Returns the desired Service; null if no listener is served.
      *
-     * @param there as it is; null if there is none
+     * @param existing the existing Service; null if there is none
      */
-    static @Nullable Service wanted(ResolvedGateway plan, @Nullable Service there) {
+    static @Nullable Service desiredService(ResolvedGateway plan, @Nullable Service existing) {
         var ports =
                 plan.served().stream()
                         .map(each -> each.listener().getPort())
                         .distinct()
                         .sorted()
-                        .map(port -> port(port, there))
+                        .map(port -> port(port, existing))
                         .toList();
         if (ports.isEmpty()) {
             return null;
         }
         var gateway = plan.gateway();
         var key = GatewayService.keyOf(gateway);
-        return (there == null ? new ServiceBuilder() : new ServiceBuilder(there))
+        return (existing == null ? new ServiceBuilder() : new ServiceBuilder(existing))
                 .editOrNewMetadata()
                 .withNamespace(key.namespace())
                 .withName(key.name())
@@ -53,18 +53,18 @@ final class GatewayLoadBalancer {
                 .endMetadata()
                 .editOrNewSpec()
                 .withType("LoadBalancer")
-                .withExternalTrafficPolicy("Local") // so that Pods see who asks
-                .withLoadBalancerIP(address(gateway))
+                .withExternalTrafficPolicy("Local") // preserves the client's source IP
+                .withLoadBalancerIP(requestedAddress(gateway))
                 .withPorts(ports)
                 .endSpec()
                 .build();
     }
 
-    /** What the API server has added to a port stays. */
-    private static ServicePort port(int number, @Nullable Service there) {
-        return there == null
+    /** Keeps the fields that the API server has set on an existing port. */
+    private static ServicePort port(int number, @Nullable Service existing) {
+        return existing == null
                 ? named(number)
-                : there.getSpec().getPorts().stream()
+                : existing.getSpec().getPorts().stream()
                         .filter(each -> each.getPort() == number)
                         .findFirst()
                         .orElseGet(() -> named(number));
@@ -91,8 +91,8 @@ final class GatewayLoadBalancer {
                 : infrastructure.getAnnotations();
     }
 
-    /** The one that the user asks for. */
-    private static @Nullable String address(Gateway gateway) {
+    /** Returns the address that the user requested, or null. */
+    private static @Nullable String requestedAddress(Gateway gateway) {
         return gateway.getSpec().getAddresses().stream()
                 .map(GatewaySpecAddress::getValue)
                 .filter(value -> value != null && !value.isEmpty())
@@ -101,32 +101,34 @@ final class GatewayLoadBalancer {
     }
 
     /**
-     * The address that a Service has got; null for none, and for one that nobody wants any more.
+     * Returns the address assigned to the Service; null if there is none or it is no longer the
+     * requested one.
      */
-    static @Nullable String given(Gateway gateway, @Nullable Service service) {
+    static @Nullable String assignedAddress(Gateway gateway, @Nullable Service service) {
         var status = service == null ? null : service.getStatus();
         List<LoadBalancerIngress> ingress =
                 status == null || status.getLoadBalancer() == null
                         ? List.of()
                         : status.getLoadBalancer().getIngress();
-        var wanted = address(gateway);
+        var desired = requestedAddress(gateway);
         return ingress.stream()
                 .map(LoadBalancerIngress::getIp)
                 .filter(Objects::nonNull)
-                .filter(ip -> wanted == null || wanted.equals(ip))
+                .filter(ip -> desired == null || desired.equals(ip))
                 .findFirst()
                 .orElse(null);
     }
 
-    /** Why a Gateway has no address. */
-    static GatewayProblem missing(Gateway gateway) {
-        var wanted = address(gateway);
+    /** Returns why a Gateway has no address. */
+    static GatewayProblem missingAddressProblem(Gateway gateway) {
+        var desired = requestedAddress(gateway);
         var key = GatewayService.keyOf(gateway);
-        return wanted == null
-                ? new GatewayProblem("AddressNotAssigned", "Service %s has no address yet".formatted(key))
+        return desired == null
+                ? new GatewayProblem(
+                        "AddressNotAssigned", "Service %s has no address yet".formatted(key))
                 : new GatewayProblem(
                         "AddressNotUsable",
-                        "Service %s did not get the address %s; its events say why"
-                                .formatted(key, wanted));
+                        "Service %s did not get the address %s; see its events"
+                                .formatted(key, desired));
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.controller.gateway;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedListener;
-import static java.util.Objects.requireNonNullElse;
-
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayStatus;
@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** What users are told of Gateways and their listeners. */
+/** Computes the status of Gateways and their listeners. */
 final class GatewayStatusCalculator {
 
     private static final String ACCEPTED = "Accepted";
@@ -32,18 +32,19 @@ final class GatewayStatusCalculator {
     private final String now;
 
     /**
-     * @param certificates says what is wrong with the Secret of a certificate
-     * @param now RFC 3339
+     * @param certificates returns the problem with a certificate's Secret, if any
+     * @param now the current time in RFC 3339 format
      */
-    GatewayStatusCalculator(Function<ObjectKey, @Nullable GatewayProblem> certificates, String now) {
+    GatewayStatusCalculator(
+            Function<ObjectKey, @Nullable GatewayProblem> certificates, String now) {
         this.certificates = certificates;
         this.now = now;
     }
 
     /**
-     * @param address of the Gateway's Service
-     * @param unreachable why it has none
-     * @param routes that listeners have accepted, by the listener's name
+     * @param address the address of the Gateway's Service
+     * @param unreachable why it has no address
+     * @param routes the number of attached routes, by listener name
      */
     GatewayStatus of(
             ResolvedGateway plan,
@@ -52,7 +53,7 @@ final class GatewayStatusCalculator {
             Map<String, Integer> routes) {
         var gateway = plan.gateway();
         var before = gateway.getStatus();
-        var refusal = refusal(plan);
+        var rejection = rejection(plan);
         boolean partly = plan.listeners().size() > plan.served().size();
         var conditions =
                 new ConditionsEditor(
@@ -64,18 +65,18 @@ final class GatewayStatusCalculator {
                                 partly ? "ListenersNotValid" : ACCEPTED,
                                 (partly ? "some listeners are not served" : "listeners are served")
                                         + ignored(plan),
-                                refusal)
+                                rejection)
                         .set(
                                 PROGRAMMED,
                                 PROGRAMMED,
                                 "the Gateway has an address",
-                                refusal != null
-                                        ? new GatewayProblem("Invalid", refusal.message())
+                                rejection != null
+                                        ? new GatewayProblem("Invalid", rejection.message())
                                         : address == null ? unreachable : null);
         return new GatewayStatusBuilder()
                 .withConditions(conditions.all())
                 .withAddresses(
-                        address == null || refusal != null
+                        address == null || rejection != null
                                 ? List.of()
                                 : List.of(new GatewayStatusAddress("IPAddress", address)))
                 .withListeners(
@@ -85,11 +86,12 @@ final class GatewayStatusCalculator {
                 .build();
     }
 
-    private static @Nullable GatewayProblem refusal(ResolvedGateway plan) {
-        if (plan.refusal() != null || !plan.served().isEmpty()) {
-            return plan.refusal();
+    private static @Nullable GatewayProblem rejection(ResolvedGateway plan) {
+        if (plan.rejection() != null || !plan.served().isEmpty()) {
+            return plan.rejection();
         }
-        return new GatewayProblem("ListenersNotValid", "no listener can be served; see their conditions");
+        return new GatewayProblem(
+                "ListenersNotValid", "no listener can be served; see their conditions");
     }
 
     private static String ignored(ResolvedGateway plan) {
@@ -97,7 +99,7 @@ final class GatewayStatusCalculator {
         var namespaces = allowed == null ? null : allowed.getNamespaces();
         return namespaces == null || requireNonNullElse(namespaces.getFrom(), "None").equals("None")
                 ? ""
-                : "; without effect, because not supported: spec.allowedListeners";
+                : "; ignored because not supported: spec.allowedListeners";
     }
 
     private ListenerStatus listener(
@@ -111,13 +113,13 @@ final class GatewayStatusCalculator {
         var bad = certificate == null ? null : certificates.apply(certificate);
         var unresolved = bad == null ? listener.unresolved() : bad;
         var conflict = listener.conflict();
-        var refusal = conflict != null ? conflict : ofGateway(listener, plan.refusal());
+        var rejection = conflict != null ? conflict : ofGateway(listener, plan.rejection());
         var conditions =
                 new ConditionsEditor(
                                 before(plan, name),
                                 plan.gateway().getMetadata().getGeneration(),
                                 now)
-                        .set(ACCEPTED, ACCEPTED, "the listener is valid", refusal)
+                        .set(ACCEPTED, ACCEPTED, "the listener is valid", rejection)
                         .set(
                                 "ResolvedRefs",
                                 "ResolvedRefs",
@@ -132,7 +134,7 @@ final class GatewayStatusCalculator {
                                 PROGRAMMED,
                                 PROGRAMMED,
                                 "the listener is served",
-                                programmed(listener, refusal, bad, address, unreachable));
+                                programmed(listener, rejection, bad, address, unreachable));
         var overlap = overlap(plan, listener);
         return new ListenerStatusBuilder()
                 .withName(name)
@@ -147,24 +149,26 @@ final class GatewayStatusCalculator {
                 .build();
     }
 
-    private static @Nullable GatewayProblem ofGateway(ResolvedListener listener, @Nullable GatewayProblem refusal) {
-        return listener.refusal() != null || refusal == null
-                ? listener.refusal()
-                : new GatewayProblem("Invalid", "the Gateway is not accepted: " + refusal.message());
+    private static @Nullable GatewayProblem ofGateway(
+            ResolvedListener listener, @Nullable GatewayProblem rejection) {
+        return listener.rejection() != null || rejection == null
+                ? listener.rejection()
+                : new GatewayProblem(
+                        "Invalid", "the Gateway is not accepted: " + rejection.message());
     }
 
     private static @Nullable GatewayProblem programmed(
             ResolvedListener listener,
-            @Nullable GatewayProblem refusal,
+            @Nullable GatewayProblem rejection,
             @Nullable GatewayProblem badCertificate,
             @Nullable String address,
             GatewayProblem unreachable) {
         var reason =
-                refusal != null
-                        ? refusal
+                rejection != null
+                        ? rejection
                         : badCertificate != null
                                 ? badCertificate
-                                : listener.served() ? null : listener.unresolved();
+                                : listener.isServed() ? null : listener.unresolved();
         if (reason != null) {
             return new GatewayProblem("Invalid", reason.message());
         }

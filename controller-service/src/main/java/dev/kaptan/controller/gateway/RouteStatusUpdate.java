@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What users are told of a route.
+ * The computed status of a route.
  *
- * @param others what other controllers say
- * @param before what was said here
- * @param parents what is to be said here: one for each reference to a Gateway of this controller
- * @param listeners that have accepted the route, by their Gateway
+ * @param others the entries of other controllers
+ * @param before this controller's current entries
+ * @param parents this controller's desired entries, one per reference to one of its Gateways
+ * @param listeners the listeners that accepted the route, by Gateway
  */
 record RouteStatusUpdate(
         List<RouteParentStatus> others,
@@ -45,7 +45,7 @@ record RouteStatusUpdate(
     }
 
     /**
-     * @param gateways those of this controller
+     * @param gateways the Gateways of this controller
      */
     static RouteStatusUpdate of(
             HTTPRoute route,
@@ -54,40 +54,41 @@ record RouteStatusUpdate(
             String now) {
         var plan = ResolvedRoute.of(route, references);
         var parents = new ArrayList<RouteParentStatus>();
-        var ours = said(route, true);
+        var ours = parentStatuses(route, true);
         var listeners = new LinkedHashMap<ObjectKey, List<String>>();
         for (var parent : route.getSpec().getParentRefs()) {
             var key = RouteAttachment.gatewayOf(route, parent);
             var gateway = key == null ? null : gateways.get(key);
             if (key != null && gateway != null) {
                 var attachment = RouteAttachment.of(route, parent, gateway, references);
-                var refusal = refusal(attachment, plan);
-                if (refusal == null && attachment instanceof RouteAttachment.Attached attached) {
+                var rejection = rejection(attachment, plan);
+                if (rejection == null && attachment instanceof RouteAttachment.Attached attached) {
                     attached.listeners()
                             .forEach(each ->
                                     add(listeners, key, each.listener().listener().getName()));
                 }
                 parents.add(
                         new RouteParentStatusBuilder()
-                                .withControllerName(GatewayController.NAME)
+                                .withControllerName(GatewayController.CONTROLLER_NAME)
                                 .withParentRef(parent)
                                 .withConditions(
-                                        conditions(plan, refusal, before(ours, parent), now))
+                                        conditions(plan, rejection, before(ours, parent), now))
                                 .build());
             }
         }
-        return new RouteStatusUpdate(said(route, false), ours, parents, listeners);
+        return new RouteStatusUpdate(parentStatuses(route, false), ours, parents, listeners);
     }
 
-    /** Other controllers may put the entries into another order: that is no reason to write. */
-    boolean isNews() {
+    /** Compares only this controller's entries, because other controllers may reorder the list. */
+    boolean hasChanged() {
         return !parents.equals(before);
     }
 
     /**
-     * Null if there is nothing to say: the client leaves out empty lists, but the API wants one.
+     * Returns null if there are no entries, because the client omits empty lists but the API
+     * requires one.
      */
-    @Nullable HTTPRouteStatus toBeWritten() {
+    @Nullable HTTPRouteStatus toStatus() {
         return others.isEmpty() && parents.isEmpty()
                 ? null
                 : new HTTPRouteStatus(Stream.concat(others.stream(), parents.stream()).toList());
@@ -100,12 +101,13 @@ record RouteStatusUpdate(
         }
     }
 
-    private static List<RouteParentStatus> said(HTTPRoute route, boolean byUs) {
+    private static List<RouteParentStatus> parentStatuses(HTTPRoute route, boolean ours) {
         return route.getStatus() == null
                 ? List.of()
                 : route.getStatus().getParents().stream()
                         .filter(each ->
-                                GatewayController.NAME.equals(each.getControllerName()) == byUs)
+                                GatewayController.CONTROLLER_NAME.equals(each.getControllerName())
+                                        == ours)
                         .toList();
     }
 
@@ -118,7 +120,8 @@ record RouteStatusUpdate(
                 .orElse(null);
     }
 
-    private static @Nullable GatewayProblem refusal(RouteAttachment attachment, ResolvedRoute plan) {
+    private static @Nullable GatewayProblem rejection(
+            RouteAttachment attachment, ResolvedRoute plan) {
         if (attachment instanceof RouteAttachment.Rejected(GatewayProblem problem)) {
             return problem;
         }
@@ -129,30 +132,29 @@ record RouteStatusUpdate(
 
     private static List<Condition> conditions(
             ResolvedRoute plan,
-            @Nullable GatewayProblem refusal,
+            @Nullable GatewayProblem rejection,
             @Nullable List<Condition> before,
             String now) {
         var ignored =
                 plan.ignored().isEmpty()
                         ? ""
-                        : "; without effect, because not supported: "
-                                + String.join(", ", plan.ignored());
+                        : "; ignored because not supported: " + String.join(", ", plan.ignored());
         var conditions =
                 new ConditionsEditor(before, plan.route().getMetadata().getGeneration(), now)
-                        .set("Accepted", "Accepted", "the route is served" + ignored, refusal)
+                        .set("Accepted", "Accepted", "the route is served" + ignored, rejection)
                         .set(
                                 "ResolvedRefs",
                                 "ResolvedRefs",
                                 "all backends exist",
                                 plan.unresolved().findFirst().orElse(null));
         var problems = plan.problems();
-        return refusal == null && !problems.isEmpty()
+        return rejection == null && !problems.isEmpty()
                 ? conditions
                         .put(
                                 "PartiallyInvalid",
                                 "True",
                                 problems.getFirst().reason(),
-                                "Dropped Rule(s), whose requests are answered with an error: "
+                                "Dropped Rule(s), whose requests get an error response: "
                                         + all(problems))
                         .all()
                 : conditions.remove("PartiallyInvalid").all();

@@ -1,6 +1,6 @@
 /**
- * Gives the cluster the kinds of the Gateway API, and Gateways an address; tells users in
- * conditions what is served and why the rest is not. It serves no requests: each host's agent does.
+ * Installs the Gateway API CRDs, assigns addresses to Gateways, and reports in conditions what is
+ * served and why the rest is not. It does not proxy requests; each host's node agent does.
  */
 @NullMarked
 package dev.kaptan.controller.gateway;

@@ -25,15 +25,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes the IngressClass {@code kaptan}, and with the first Ingress the Service whose address all
- * Ingresses share.
+ * Creates the IngressClass {@code kaptan} and, once there is an Ingress, the Service whose address
+ * all Ingresses share.
  */
 public final class IngressController implements ControlLoop {
 
     private static final String CLASS = "kaptan";
     private static final String DEFAULT_CLASS = "ingressclass.kubernetes.io/is-default-class";
 
-    /** The agents serve the classes that name it. */
+    /** The node agents serve the IngressClasses with this controller name. */
     private static final String CONTROLLER = "kaptan.dev/ingress";
 
     private static final ObjectKey SERVICE = new ObjectKey("kube-system", "kaptan-ingress");
@@ -57,17 +57,17 @@ public final class IngressController implements ControlLoop {
                     controller.queue().add(ObjectKey.of(ingress));
                     controller.queue().add(SERVICE);
                 }));
-        classes.handle(InformerEventHandler.onAny(any -> addAll()));
+        classes.handle(InformerEventHandler.onAny(any -> enqueueAll()));
         BuiltInObjects.afterDeletion(classes, CLASS::equals, controller.queue(), CLASS_KEY);
         services.handle(
                 InformerEventHandler.onAny(service -> {
                     if (ObjectKey.of(service).equals(SERVICE)) {
-                        addAll();
+                        enqueueAll();
                     }
                 }));
     }
 
-    private void addAll() {
+    private void enqueueAll() {
         controller.queue().add(SERVICE);
         ingresses.store().list().forEach(each -> controller.queue().add(ObjectKey.of(each)));
     }
@@ -94,16 +94,16 @@ public final class IngressController implements ControlLoop {
         } else {
             var ingress = ingresses.store().get(key);
             if (ingress != null) {
-                tellAddress(ingress);
+                updateStatus(ingress);
             }
         }
         return ReconcileResult.done();
     }
 
-    /** A user who changes it, or makes another class the default, has the last word. */
+    /** Does not override a user who edits the class or makes another one the default. */
     private void ensureClass() {
         if (classes.store().get(CLASS_KEY) == null) {
-            var made =
+            var created =
                     context.client()
                             .resource(
                                     new IngressClassBuilder()
@@ -130,12 +130,12 @@ public final class IngressController implements ControlLoop {
     }
 
     private void ensureService() {
-        boolean wanted = ingresses.store().list().stream().anyMatch(this::isServed);
-        var there = services.store().get(SERVICE);
-        if (wanted && there == null) {
-            var made = context.client().resource(service()).create();
-        } else if (!wanted && there != null) {
-            var removed = context.client().resource(there).delete();
+        boolean desired = ingresses.store().list().stream().anyMatch(this::isServed);
+        var existing = services.store().get(SERVICE);
+        if (desired && existing == null) {
+            var created = context.client().resource(service()).create();
+        } else if (!desired && existing != null) {
+            var removed = context.client().resource(existing).delete();
         }
     }
 
@@ -147,7 +147,7 @@ public final class IngressController implements ControlLoop {
                 .endMetadata()
                 .withNewSpec()
                 .withType("LoadBalancer")
-                .withExternalTrafficPolicy("Local") // so that Pods see who asks
+                .withExternalTrafficPolicy("Local") // preserves the client's source IP
                 .addNewPort()
                 .withName("http")
                 .withPort(80)
@@ -174,9 +174,9 @@ public final class IngressController implements ControlLoop {
                 : name;
     }
 
-    private void tellAddress(Ingress ingress) {
+    private void updateStatus(Ingress ingress) {
         var addresses = addresses();
-        if (isServed(ingress) && !addresses.equals(told(ingress))) {
+        if (isServed(ingress) && !addresses.equals(statusAddresses(ingress))) {
             var updated =
                     context.client()
                             .resource(
@@ -202,7 +202,7 @@ public final class IngressController implements ControlLoop {
                         .toList();
     }
 
-    private static List<IngressLoadBalancerIngress> told(Ingress ingress) {
+    private static List<IngressLoadBalancerIngress> statusAddresses(Ingress ingress) {
         var status = ingress.getStatus();
         return status == null || status.getLoadBalancer() == null
                 ? List.of()

@@ -1,4 +1,7 @@
-/** Gives Ingresses their class and their address. It serves no requests: each host's agent does. */
+/**
+ * Provides the IngressClass and assigns addresses to Ingresses. It does not proxy requests; each
+ * host's node agent does.
+ */
 @NullMarked
 package dev.kaptan.controller.ingress;
 

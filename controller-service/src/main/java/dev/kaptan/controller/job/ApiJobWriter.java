@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/** Writes to the API server. */
+/** Performs the Job controller's writes against the API server. */
 final class ApiJobWriter implements JobWriter {
     private static final PatchContext STRATEGIC = PatchContext.of(PatchType.STRATEGIC_MERGE);
 
-    /** The Pod of that name is another one now. */
+    /** Returned when the name now belongs to a Pod with another UID. */
     private static final int UNPROCESSABLE = 422;
 
     private final ControllerContext context;
@@ -33,8 +33,8 @@ final class ApiJobWriter implements JobWriter {
     }
 
     @Override
-    public PodWriteResult create(Job job, List<Pod> wanted) throws InterruptedException {
-        return pods.create(job, wanted);
+    public PodWriteResult create(Job job, List<Pod> desired) throws InterruptedException {
+        return pods.create(job, desired);
     }
 
     @Override
@@ -43,14 +43,14 @@ final class ApiJobWriter implements JobWriter {
     }
 
     @Override
-    public Set<String> release(List<Pod> held) throws InterruptedException {
+    public Set<String> removeFinalizers(List<Pod> held) throws InterruptedException {
         if (held.isEmpty()) {
             return Set.of();
         }
         var patches = held.stream().<Callable<String>>map(pod -> () -> release(pod)).toList();
         var released = new HashSet<String>();
         RuntimeException failure = null;
-        for (var result : context.writes().all(patches)) {
+        for (var result : context.writes().runAll(patches)) {
             switch (result) {
                 case Result.Succeeded<String>(String uid) -> released.add(uid);
                 case Result.Failed<String>(RuntimeException cause) -> failure = cause;
@@ -69,11 +69,11 @@ final class ApiJobWriter implements JobWriter {
                         .formatted(uid, JobSnapshot.FINALIZER);
         try {
             context.client().resource(pod).patch(STRATEGIC, patch);
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_NOT_FOUND
-                    && refused.getCode() != HttpURLConnection.HTTP_CONFLICT
-                    && refused.getCode() != UNPROCESSABLE) {
-                throw refused;
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() != HttpURLConnection.HTTP_NOT_FOUND
+                    && rejected.getCode() != HttpURLConnection.HTTP_CONFLICT
+                    && rejected.getCode() != UNPROCESSABLE) {
+                throw rejected;
             }
         }
         return uid;
@@ -85,7 +85,7 @@ final class ApiJobWriter implements JobWriter {
     }
 
     @Override
-    public void announce(Job job, boolean normal, String reason, String message) {
+    public void recordEvent(Job job, boolean normal, String reason, String message) {
         if (normal) {
             context.events().normal(job, reason, message);
         } else {

@@ -8,15 +8,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A set of completion indexes. Its text is upstream's: {@code 1,3-5}, where two neighbours are
- * written {@code 1,2}.
+ * A set of completion indexes, in upstream's text format: {@code 1,3-5}, with two consecutive
+ * indexes written as {@code 1,2}.
  */
 final class CompletionIndexes {
     static final CompletionIndexes NONE = new CompletionIndexes(List.of());
 
     private final List<IndexRange> ranges;
 
-    /** Both ends belong to it. */
+    /** An inclusive range of indexes. */
     private record IndexRange(int first, int last) {
         boolean contains(int index) {
             return first <= index && index <= last;
@@ -40,7 +40,8 @@ final class CompletionIndexes {
     }
 
     /**
-     * Reads ascending indexes; those from {@code completions} on, and malformed parts, are dropped.
+     * Parses ascending indexes, dropping malformed parts and indexes from {@code completions}
+     * upwards.
      */
     static CompletionIndexes parse(String text, int completions) {
         var ranges = new ArrayList<IndexRange>();
@@ -55,7 +56,10 @@ final class CompletionIndexes {
         return new CompletionIndexes(List.copyOf(ranges));
     }
 
-    /** -1 for what is none: only this controller writes the status that is read here. */
+    /**
+     * Returns -1 for a malformed number; only this controller writes the status that is parsed
+     * here.
+     */
     private static int number(String text) {
         try {
             return Integer.parseInt(text);
@@ -70,18 +74,23 @@ final class CompletionIndexes {
             return;
         }
         var before = ranges.removeLast();
-        ranges.add(new IndexRange(Math.min(before.first, next.first), Math.max(before.last, next.last)));
+        ranges.add(
+                new IndexRange(
+                        Math.min(before.first, next.first), Math.max(before.last, next.last)));
     }
 
     CompletionIndexes with(Collection<Integer> more) {
-        return merged(new TreeSet<>(more).stream().map(index -> new IndexRange(index, index)).toList());
+        return merged(
+                new TreeSet<>(more).stream().map(index -> new IndexRange(index, index)).toList());
     }
 
     CompletionIndexes with(CompletionIndexes other) {
         return merged(other.ranges);
     }
 
-    /** Costs by the number of ranges: both lists are sorted, and sorting only merges them. */
+    /**
+     * Linear in the number of ranges, because both lists are sorted and the sort only merges them.
+     */
     private CompletionIndexes merged(List<IndexRange> more) {
         var result = new ArrayList<IndexRange>(ranges.size() + more.size());
         Stream.concat(ranges.stream(), more.stream())
@@ -112,7 +121,7 @@ final class CompletionIndexes {
         return ranges.stream().mapToInt(IndexRange::size).sum();
     }
 
-    /** The lowest indexes below {@code completions} that are not in the set. */
+    /** Returns the lowest indexes below {@code completions} that are not in the set. */
     List<Integer> missing(int atMost, int completions) {
         var missing = new ArrayList<Integer>();
         int next = 0;

@@ -9,17 +9,17 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The failures since the last success, from which the wait before the next Pod follows.
+ * The Pod failures since the last success, which determine the backoff before the next Pod.
  *
- * @param last when the latest of them happened; null without failures
+ * @param last the time of the latest failure; null if there are none
  */
 record JobBackoffRecord(int failures, @Nullable Instant last) {
     static final JobBackoffRecord NONE = new JobBackoffRecord(0, null);
 
-    private static final Duration FIRST = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
 
-    /** The streak after more Pods have ended. */
+    /** Returns the record after more Pods have terminated. */
     JobBackoffRecord after(List<Pod> succeeded, List<Pod> failed) {
         var ends = failed.stream().map(PodFinishTime::of).sorted().toList();
         if (succeeded.isEmpty()) {
@@ -36,16 +36,19 @@ record JobBackoffRecord(int failures, @Nullable Instant last) {
         return later.isEmpty() ? NONE : new JobBackoffRecord(later.size(), later.getLast());
     }
 
-    /** How long no new Pod may be made: 10 s, doubled with every failure, at most 10 minutes. */
-    Duration left(Instant now) {
+    /**
+     * Returns the remaining backoff. It starts at 10 s and doubles with every failure, up to 10
+     * minutes.
+     */
+    Duration remainingBackoff(Instant now) {
         if (failures == 0 || last == null) {
             return Duration.ZERO;
         }
-        var wait = FIRST;
-        for (int i = 1; i < failures && wait.compareTo(LONGEST) < 0; i++) {
+        var wait = INITIAL_BACKOFF;
+        for (int i = 1; i < failures && wait.compareTo(MAX_BACKOFF) < 0; i++) {
             wait = wait.multipliedBy(2);
         }
-        var end = last.plus(wait.compareTo(LONGEST) > 0 ? LONGEST : wait);
+        var end = last.plus(wait.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : wait);
         return end.isAfter(now) ? Duration.between(now, end) : Duration.ZERO;
     }
 }

@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Reads and changes the conditions of a Job. */
+/** Reads and updates the conditions of a Job. */
 public final class JobConditions {
     private JobConditions() {}
 
-    /** The condition that made the Job finished, or null. */
-    public static @Nullable JobCondition last(Job job) {
+    /** Returns the Complete or Failed condition, or null if the Job has not finished. */
+    public static @Nullable JobCondition terminalCondition(Job job) {
         if (job.getStatus() == null) {
             return null;
         }
@@ -30,20 +30,20 @@ public final class JobConditions {
     }
 
     /**
-     * The conditions with one set, or the same list where nothing changes. One that is false is
-     * never added anew.
+     * Returns the conditions with one set, or the same list if nothing changes. A False condition
+     * is never added, only updated.
      */
     static List<JobCondition> with(
             List<JobCondition> conditions,
             String type,
-            boolean holds,
+            boolean status,
             @Nullable String reason,
             @Nullable String message,
             String now) {
         var next =
                 new JobConditionBuilder()
                         .withType(type)
-                        .withStatus(holds ? "True" : "False")
+                        .withStatus(status ? "True" : "False")
                         .withReason(reason)
                         .withMessage(message)
                         .withLastProbeTime(now)
@@ -59,7 +59,7 @@ public final class JobConditions {
                 return result;
             }
         }
-        if (!holds) {
+        if (!status) {
             return conditions;
         }
         result.add(next);

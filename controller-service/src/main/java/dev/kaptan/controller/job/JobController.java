@@ -19,20 +19,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The loop over Jobs. A finished Job costs nothing until it changes. */
+/** Reconciles Jobs. A finished Job causes no work until it changes. */
 public final class JobController implements ControlLoop {
     private static final int WORKERS = 8;
 
-    /** Who runs the Jobs that name nobody else in {@code managedBy} (KEP-4368). */
-    private static final String OWN_NAME = "kubernetes.io/job-controller";
+    /** The default value of {@code managedBy} (KEP-4368). */
+    private static final String CONTROLLER_NAME = "kubernetes.io/job-controller";
 
-    /** Pods that wait to be counted, by the key of the Job that they name, or of none. */
-    private static final CacheIndex<Pod> HELD =
+    /** Indexes Pods with the tracking finalizer by the key of their owning Job, if any. */
+    private static final CacheIndex<Pod> TRACKED_PODS_BY_JOB =
             new CacheIndex<>(
                     "held by a Job",
                     pod ->
                             JobSnapshot.hasFinalizer(pod)
-                                    ? List.of(holder(pod).toString())
+                                    ? List.of(jobKeyOf(pod).toString())
                                     : List.of());
 
     private final ControllerContext context;
@@ -41,14 +41,14 @@ public final class JobController implements ControlLoop {
     private final OwnedPods<Job> pods;
     private final ApiJobWriter writes;
     private final Controller<ObjectKey> controller;
-    private final Map<ObjectKey, JobSyncRecord> memories = new ConcurrentHashMap<>();
+    private final Map<ObjectKey, JobSyncRecord> syncRecords = new ConcurrentHashMap<>();
 
     public JobController(ControllerContext shared) {
         var context = shared.of("job-controller");
         this.context = context;
         controller = context.controllers().controller("job", WORKERS, this::reconcile);
         jobs = context.informers().of(Job.class);
-        allPods = context.informers().of(Pod.class).index(HELD);
+        allPods = context.informers().of(Pod.class).index(TRACKED_PODS_BY_JOB);
         pods =
                 new OwnedPods<>(
                         context,
@@ -56,20 +56,24 @@ public final class JobController implements ControlLoop {
                                 Job.class,
                                 job -> job.getSpec().getSelector(),
                                 JobSnapshot.FINALIZER,
-                                PodEventMessages.USUAL),
+                                PodEventMessages.DEFAULT),
                         controller.queue());
         writes = new ApiJobWriter(context, pods.writer());
         jobs.handle(InformerEventHandler.onAny(job -> controller.queue().add(ObjectKey.of(job))));
         allPods.handle(
                 InformerEventHandler.onAny(pod -> {
-                    if (JobSnapshot.hasFinalizer(pod) && OwnerReferences.controllerOf(pod) == null) {
-                        controller.queue().add(holder(pod));
+                    if (JobSnapshot.hasFinalizer(pod)
+                            && OwnerReferences.controllerOf(pod) == null) {
+                        controller.queue().add(jobKeyOf(pod));
                     }
                 }));
     }
 
-    /** The key of the Job that should count the Pod; its name is empty without an owner. */
-    private static ObjectKey holder(Pod pod) {
+    /**
+     * Returns the key of the Job that should count the Pod; the name is empty if the Pod has no
+     * owner.
+     */
+    private static ObjectKey jobKeyOf(Pod pod) {
         var owner = OwnerReferences.controllerOf(pod);
         return new ObjectKey(
                 pod.getMetadata().getNamespace(), owner == null ? "" : owner.getName());
@@ -87,53 +91,57 @@ public final class JobController implements ControlLoop {
 
     private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
         var job = jobs.store().get(key);
-        letStrangersGo(key, job == null ? "" : job.getMetadata().getUid());
+        releaseOrphanedPods(key, job == null ? "" : job.getMetadata().getUid());
         if (job == null) {
-            pods.forget(key);
-            memories.remove(key);
+            pods.removeExpectations(key);
+            syncRecords.remove(key);
             return ReconcileResult.done();
         }
-        if (JobConditions.last(job) != null || !ours(job)) {
-            memories.remove(key);
+        if (JobConditions.terminalCondition(job) != null || !isManagedHere(job)) {
+            syncRecords.remove(key);
             return ReconcileResult.done();
         }
-        return look(key, job);
+        return syncJob(key, job);
     }
 
-    private static boolean ours(Job job) {
+    private static boolean isManagedHere(Job job) {
         var manager = job.getSpec().getManagedBy();
-        return manager == null || manager.equals(OWN_NAME);
+        return manager == null || manager.equals(CONTROLLER_NAME);
     }
 
-    /** Pods of a Job that is gone would otherwise wait for ever to be counted. */
-    private void letStrangersGo(ObjectKey key, String uid) throws InterruptedException {
-        var strangers =
-                allPods.store().by(HELD.name(), key.toString()).stream()
+    /** Removes the finalizer from Pods of a deleted Job, which would otherwise never be counted. */
+    private void releaseOrphanedPods(ObjectKey key, String uid) throws InterruptedException {
+        var orphans =
+                allPods.store().byIndex(TRACKED_PODS_BY_JOB.name(), key.toString()).stream()
                         .filter(pod -> {
                             var owner = OwnerReferences.controllerOf(pod);
                             return owner == null || !owner.getUid().equals(uid);
                         })
                         .toList();
-        writes.release(strangers);
+        writes.removeFinalizers(orphans);
     }
 
-    private ReconcileResult look(ObjectKey key, Job job) throws InterruptedException {
-        var memory = JobSyncRecord.of(memories.get(key), job);
-        if (memory.isNewerThan(job)) {
-            // The mirror will show what was written last, and wake this key again.
+    private ReconcileResult syncJob(ObjectKey key, Job job) throws InterruptedException {
+        var syncRecord = JobSyncRecord.of(syncRecords.get(key), job);
+        if (syncRecord.isNewerThan(job)) {
+            // The informer cache is behind the last write; its update will enqueue this key again.
             return ReconcileResult.done();
         }
-        boolean settled = pods.settled(key);
+        boolean settled = pods.expectationsSatisfied(key);
         var owned = pods.claim(job);
         var state =
                 new JobSnapshot(
-                        job, owned, memory.stillShown(owned), settled, context.clock().instant());
-        var result = new JobSync(state, memory.streak(), writes).look();
-        memories.put(key, memory.after(result));
+                        job,
+                        owned,
+                        syncRecord.releasedButCached(owned),
+                        settled,
+                        context.clock().instant());
+        var result = new JobSync(state, syncRecord.backoff(), writes).sync();
+        syncRecords.put(key, syncRecord.after(result));
         if (result.failure() != null) {
             throw result.failure();
         }
-        var again = result.lookAgain();
-        return again == null ? ReconcileResult.done() : ReconcileResult.again(again);
+        var again = result.requeueAfter();
+        return again == null ? ReconcileResult.done() : ReconcileResult.requeueAfter(again);
     }
 }

@@ -13,19 +13,20 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * How a Job ends. It is written twice: at once, so that the reason outlives the Pods that gave it,
- * and under the last type when no Pod is left (KEP-3998).
+ * Whether and why a Job succeeds or fails. It is written twice: immediately as an interim
+ * condition, so that the reason outlives the Pods that caused it, and as the terminal condition
+ * once no Pod is left (KEP-3998).
  */
 record JobOutcome(boolean success, String reason, String message) {
-    private static final JobOutcome LIMIT =
+    private static final JobOutcome BACKOFF_LIMIT_EXCEEDED =
             failure("BackoffLimitExceeded", "Job has reached the specified backoff limit");
-    private static final JobOutcome DEADLINE =
+    private static final JobOutcome DEADLINE_EXCEEDED =
             failure("DeadlineExceeded", "Job was active longer than specified deadline");
-    private static final JobOutcome INDEXES =
+    private static final JobOutcome MAX_FAILED_INDEXES_EXCEEDED =
             failure(
                     "MaxFailedIndexesExceeded",
                     "Job has exceeded the specified maximal number of failed indexes");
-    private static final JobOutcome SOME_INDEXES =
+    private static final JobOutcome FAILED_INDEXES =
             failure("FailedIndexes", "Job has failed indexes");
 
     static final JobOutcome COMPLETED =
@@ -35,19 +36,22 @@ record JobOutcome(boolean success, String reason, String message) {
         return new JobOutcome(false, reason, message);
     }
 
-    /** The condition that stands from the decision on. */
-    String firstType() {
+    /** Returns the condition type that is set as soon as the outcome is decided. */
+    String interimConditionType() {
         return success ? "SuccessCriteriaMet" : "FailureTarget";
     }
 
-    /** The condition that makes the Job finished. */
-    String lastType() {
+    /** Returns the condition type that marks the Job as finished. */
+    String terminalConditionType() {
         return success ? "Complete" : "Failed";
     }
 
-    /** Why the Job must end now, or null. Reached completions are another matter. */
-    static @Nullable JobOutcome of(JobSnapshot state, JobPodCounts tally) {
-        var known = known(state);
+    /**
+     * Returns why the Job must terminate now, or null. Reaching the completions is checked
+     * separately.
+     */
+    static @Nullable JobOutcome of(JobSnapshot state, JobPodCounts podCounts) {
+        var known = fromStatus(state);
         if (known != null) {
             return known;
         }
@@ -55,18 +59,18 @@ record JobOutcome(boolean success, String reason, String message) {
         if (policy != null) {
             return policy;
         }
-        if (tally.failed() > state.backoffLimit() || restartedTooOften(state)) {
-            return LIMIT;
+        if (podCounts.failed() > state.backoffLimit() || restartedTooOften(state)) {
+            return BACKOFF_LIMIT_EXCEEDED;
         }
         var left = untilDeadline(state);
         if (left != null && !left.isPositive()) {
-            return DEADLINE;
+            return DEADLINE_EXCEEDED;
         }
-        return state.indexed() ? byIndexes(state, tally) : null;
+        return state.indexed() ? byIndexes(state, podCounts) : null;
     }
 
-    /** What an earlier look decided, or null. */
-    static @Nullable JobOutcome known(JobSnapshot state) {
+    /** Returns the outcome that an earlier sync recorded, or null. */
+    static @Nullable JobOutcome fromStatus(JobSnapshot state) {
         for (var condition : state.status().getConditions()) {
             boolean success = condition.getType().equals("SuccessCriteriaMet");
             if (condition.getStatus().equals("True")
@@ -97,7 +101,7 @@ record JobOutcome(boolean success, String reason, String message) {
         return null;
     }
 
-    /** With {@code restartPolicy: OnFailure} containers are retried in their Pod. */
+    /** With {@code restartPolicy: OnFailure}, containers are restarted within their Pod. */
     private static boolean restartedTooOften(JobSnapshot state) {
         if (!"OnFailure".equals(state.spec().getTemplate().getSpec().getRestartPolicy())) {
             return false;
@@ -114,31 +118,31 @@ record JobOutcome(boolean success, String reason, String message) {
                                 status.getInitContainerStatuses().stream(),
                                 status.getContainerStatuses().stream())
                         .map(ContainerStatus::getRestartCount)
-                        .mapToInt(count -> JobSnapshot.or(count, 0))
+                        .mapToInt(count -> JobSnapshot.orDefault(count, 0))
                         .sum();
     }
 
-    /** The time until {@code activeDeadlineSeconds}, or null where none runs. */
+    /** Returns the time until {@code activeDeadlineSeconds}, or null if no deadline is running. */
     static @Nullable Duration untilDeadline(JobSnapshot state) {
         Long limit = state.spec().getActiveDeadlineSeconds();
         var start = ApiTimestamps.parse(state.status().getStartTime());
         return limit == null || start == null || state.suspended() || state.resuming()
                 ? null
-                : Duration.between(state.now(), ApiTimestamps.later(start, limit));
+                : Duration.between(state.now(), ApiTimestamps.plusSecondsCapped(start, limit));
     }
 
-    private static @Nullable JobOutcome byIndexes(JobSnapshot state, JobPodCounts tally) {
-        var failed = tally.failedIndexes();
+    private static @Nullable JobOutcome byIndexes(JobSnapshot state, JobPodCounts podCounts) {
+        var failed = podCounts.failedIndexes();
         if (failed != null && failed.count() > 0) {
             Integer most = state.spec().getMaxFailedIndexes();
             if (most != null && failed.count() > most) {
-                return INDEXES;
+                return MAX_FAILED_INDEXES_EXCEEDED;
             }
-            if (failed.count() + tally.completed().count() >= state.requiredCompletions()) {
-                return SOME_INDEXES;
+            if (failed.count() + podCounts.completed().count() >= state.requiredCompletions()) {
+                return FAILED_INDEXES;
             }
         }
-        int rule = SuccessPolicyMatcher.met(state, tally.completed());
+        int rule = SuccessPolicyMatcher.match(state, podCounts.completed());
         return rule < 0
                 ? null
                 : new JobOutcome(true, "SuccessPolicy", "Matched rules at index " + rule);

@@ -17,36 +17,36 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Counts ended Pods exactly once, however often the controller dies in between (KEP-2307): their
- * uids go into the status, then their finalizers are taken away, then the uids become numbers.
- * Pure; each pass is written before the next.
+ * Counts terminated Pods exactly once, even if the controller crashes (KEP-2307): their UIDs are
+ * added to the status, their finalizers are removed, and then the UIDs are moved into the counters.
+ * Has no side effects; each pass is written before the next.
  */
 final class JobPodAccounting {
-    /** Upstream's MaxUncountedPods, which bounds the size of a status. */
-    static final int MOST = 500;
+    /** Upstream's MaxUncountedPods, which limits the size of the status. */
+    static final int MAX_UNCOUNTED_PODS = 500;
 
     private final JobSnapshot state;
-    private final JobPodCounts tally;
-    private final @Nullable JobOutcome conclusion;
+    private final JobPodCounts podCounts;
+    private final @Nullable JobOutcome jobOutcome;
     private final Set<String> succeeded;
     private final Set<String> failed;
     private final List<Integer> indexes = new ArrayList<>();
     private final List<Pod> release = new ArrayList<>();
 
-    private JobPodAccounting(JobSnapshot state, @Nullable JobOutcome conclusion) {
+    private JobPodAccounting(JobSnapshot state, @Nullable JobOutcome jobOutcome) {
         this.state = state;
-        this.conclusion = conclusion;
-        tally = JobPodCounts.of(state);
+        this.jobOutcome = jobOutcome;
+        podCounts = JobPodCounts.of(state);
         succeeded = new LinkedHashSet<>(state.uncounted().getSucceeded());
         failed = new LinkedHashSet<>(state.uncounted().getFailed());
     }
 
     /**
-     * What one pass does.
+     * The result of one pass.
      *
-     * @param status to be written first, without conditions
-     * @param release the Pods that lose their finalizer after that
-     * @param counted whether every Pod that has ended is a number now
+     * @param status the status to write first, without conditions
+     * @param release the Pods whose finalizer is then removed
+     * @param counted whether every terminated Pod is now in the counters
      */
     record AccountingPass(JobStatus status, List<Pod> release, boolean counted) {
         AccountingPass {
@@ -54,30 +54,33 @@ final class JobPodAccounting {
         }
     }
 
-    static AccountingPass pass(JobSnapshot state, @Nullable JobOutcome conclusion) {
-        return new JobPodAccounting(state, conclusion).pass();
+    static AccountingPass pass(JobSnapshot state, @Nullable JobOutcome jobOutcome) {
+        return new JobPodAccounting(state, jobOutcome).pass();
     }
 
     private AccountingPass pass() {
         var status = new JobStatusBuilder(state.status()).build();
         var held = new HashSet<String>();
         state.pods().stream()
-                .filter(state::held)
+                .filter(state::isTracked)
                 .forEach(pod -> held.add(pod.getMetadata().getUid()));
-        status.setSucceeded(JobSnapshot.or(status.getSucceeded(), 0) + settle(succeeded, held));
-        status.setFailed(JobSnapshot.or(status.getFailed(), 0) + settle(failed, held));
+        status.setSucceeded(
+                JobSnapshot.orDefault(status.getSucceeded(), 0) + countReleased(succeeded, held));
+        status.setFailed(
+                JobSnapshot.orDefault(status.getFailed(), 0) + countReleased(failed, held));
         state.pods().stream()
-                .filter(state::held)
-                .filter(this::mayGo)
+                .filter(state::isTracked)
+                .filter(this::canRemoveFinalizer)
                 .sorted(Comparator.comparingInt(PodCompletionIndex::of))
-                .takeWhile(pod -> succeeded.size() + failed.size() + indexes.size() < MOST)
+                .takeWhile(pod ->
+                        succeeded.size() + failed.size() + indexes.size() < MAX_UNCOUNTED_PODS)
                 .forEach(this::count);
         if (state.indexed()) {
             var before = JobPodCounts.before(state, status.getCompletedIndexes());
             var completed = before.with(indexes);
             status.setCompletedIndexes(completed.count() == 0 ? null : completed.toString());
             status.setSucceeded(completed.count());
-            var failedIndexes = tally.failedIndexes();
+            var failedIndexes = podCounts.failedIndexes();
             status.setFailedIndexes(failedIndexes == null ? null : failedIndexes.toString());
         }
         status.setSucceeded(nonZero(status.getSucceeded()));
@@ -88,44 +91,44 @@ final class JobPodAccounting {
                 status, release, release.isEmpty() && succeeded.size() + failed.size() == 0);
     }
 
-    /** Upstream's status leaves these two out while they are 0. */
+    /** Upstream omits these two fields when they are 0. */
     private static @Nullable Integer nonZero(Integer count) {
         return count == 0 ? null : count;
     }
 
-    /** Those whose finalizer is gone become a number. */
-    private static int settle(Set<String> uncounted, Set<String> held) {
+    /** Removes the UIDs whose finalizer is gone, and returns how many to add to the counter. */
+    private static int countReleased(Set<String> uncounted, Set<String> held) {
         int before = uncounted.size();
         uncounted.retainAll(held);
         return before - uncounted.size();
     }
 
-    private boolean mayGo(Pod pod) {
-        return conclusion != null
-                || OwnerReferences.terminating(state.job())
+    private boolean canRemoveFinalizer(Pod pod) {
+        return jobOutcome != null
+                || OwnerReferences.isTerminating(state.job())
                 || JobSnapshot.succeeded(pod)
                 || (state.failed(pod) && !awaitsReplacement(pod));
     }
 
     private boolean awaitsReplacement(Pod pod) {
-        var last = tally.toReplace().get(PodCompletionIndex.of(pod));
+        var last = podCounts.toReplace().get(PodCompletionIndex.of(pod));
         return last != null && last.getMetadata().getUid().equals(pod.getMetadata().getUid());
     }
 
     private void count(Pod pod) {
         release.add(pod);
         var uid = pod.getMetadata().getUid();
-        if (!state.counts(pod) || failed.contains(uid)) {
+        if (!state.hasValidIndex(pod) || failed.contains(uid)) {
             return;
         }
         if (JobSnapshot.succeeded(pod)) {
             if (state.indexed()) {
-                // The index says enough to count the Pod once.
+                // The index alone ensures that the Pod is counted once.
                 indexes.add(PodCompletionIndex.of(pod));
             } else {
                 succeeded.add(uid);
             }
-        } else if ((state.failed(pod) || (conclusion != null && !conclusion.success()))
+        } else if ((state.failed(pod) || (jobOutcome != null && !jobOutcome.success()))
                 && state.decide(pod).counts()) {
             failed.add(uid);
         }

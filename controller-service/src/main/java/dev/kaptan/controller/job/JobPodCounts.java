@@ -15,14 +15,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * How far a Job has come: what its status says and what its Pods add to that.
+ * A Job's progress: the counts in its status plus those of its uncounted Pods.
  *
- * @param newlySucceeded Pods that the status does not count yet
- * @param newlyFailed likewise
- * @param completed indexes that succeeded; empty unless indexed
- * @param failedIndexes indexes without further retries; null unless they are retried one by one
- * @param toReplace the last failed Pod of each index that waits for its next one; it stays until
- *     then, because it carries the number of failures (KEP-3850)
+ * @param newlySucceeded succeeded Pods that the status does not count yet
+ * @param newlyFailed failed Pods that the status does not count yet
+ * @param completed the succeeded indexes; empty unless the Job is indexed
+ * @param failedIndexes the indexes with no retries left; null without a per-index backoff limit
+ * @param toReplace the last failed Pod of each index that awaits a replacement; it is kept until
+ *     then because it carries the failure count (KEP-3850)
  */
 record JobPodCounts(
         int succeeded,
@@ -35,18 +35,18 @@ record JobPodCounts(
 
     static JobPodCounts of(JobSnapshot state) {
         var uncounted = state.uncounted();
-        var succeeded = fresh(state, uncounted.getSucceeded(), JobSnapshot::succeeded);
-        var failed = fresh(state, uncounted.getFailed(), state::failed);
+        var succeeded = newlyTerminated(state, uncounted.getSucceeded(), JobSnapshot::succeeded);
+        var failed = newlyTerminated(state, uncounted.getFailed(), state::failed);
         var completed = completed(state);
-        var failedIndexes = state.retriesByIndex() ? failedIndexes(state) : null;
+        var failedIndexes = state.hasBackoffLimitPerIndex() ? failedIndexes(state) : null;
         var status = state.status();
         return new JobPodCounts(
                 state.indexed()
                         ? completed.count()
-                        : JobSnapshot.or(status.getSucceeded(), 0)
+                        : JobSnapshot.orDefault(status.getSucceeded(), 0)
                                 + succeeded.size()
                                 + uncounted.getSucceeded().size(),
-                JobSnapshot.or(status.getFailed(), 0)
+                JobSnapshot.orDefault(status.getFailed(), 0)
                         + uncounted.getFailed().size()
                         + (int) failed.stream().filter(pod -> state.decide(pod).counts()).count(),
                 succeeded,
@@ -56,12 +56,13 @@ record JobPodCounts(
                 failedIndexes == null ? Map.of() : toReplace(state, completed, failedIndexes));
     }
 
-    private static List<Pod> fresh(JobSnapshot state, List<String> counted, Predicate<Pod> ended) {
+    private static List<Pod> newlyTerminated(
+            JobSnapshot state, List<String> counted, Predicate<Pod> ended) {
         var known = Set.copyOf(counted);
         return state.pods().stream()
-                .filter(state::held)
+                .filter(state::isTracked)
                 .filter(pod -> !known.contains(pod.getMetadata().getUid()))
-                .filter(state::counts)
+                .filter(state::hasValidIndex)
                 .filter(ended)
                 .toList();
     }
@@ -73,7 +74,7 @@ record JobPodCounts(
         var more =
                 state.pods().stream()
                         .filter(JobSnapshot::succeeded)
-                        .filter(state::counts)
+                        .filter(state::hasValidIndex)
                         .filter(JobSnapshot::hasFinalizer)
                         .map(PodCompletionIndex::of)
                         .toList();
@@ -81,31 +82,33 @@ record JobPodCounts(
     }
 
     static CompletionIndexes before(JobSnapshot state, @Nullable String text) {
-        return text == null ? CompletionIndexes.NONE : CompletionIndexes.parse(text, state.requiredCompletions());
+        return text == null
+                ? CompletionIndexes.NONE
+                : CompletionIndexes.parse(text, state.requiredCompletions());
     }
 
     private static CompletionIndexes failedIndexes(JobSnapshot state) {
         var before = before(state, state.status().getFailedIndexes());
-        if (JobOutcome.known(state) != null) {
-            // What fails from now on was ended with the Job.
+        if (JobOutcome.fromStatus(state) != null) {
+            // Later failures are caused by the Job's own termination.
             return before;
         }
         var more =
                 state.pods().stream()
-                        .filter(state::held)
-                        .filter(state::counts)
-                        .filter(pod -> endsIndex(state, pod))
+                        .filter(state::isTracked)
+                        .filter(state::hasValidIndex)
+                        .filter(pod -> failsIndex(state, pod))
                         .map(PodCompletionIndex::of)
                         .toList();
         return before.with(more);
     }
 
-    private static boolean endsIndex(JobSnapshot state, Pod pod) {
+    private static boolean failsIndex(JobSnapshot state, Pod pod) {
         if (!state.failed(pod)) {
             return false;
         }
         var decision = state.decide(pod);
-        int limit = JobSnapshot.or(state.spec().getBackoffLimitPerIndex(), 0);
+        int limit = JobSnapshot.orDefault(state.spec().getBackoffLimitPerIndex(), 0);
         return decision.action() == Action.FAIL_INDEX
                 || (decision.counts() && PodCompletionIndex.failuresBefore(pod) >= limit);
     }
@@ -116,8 +119,8 @@ record JobPodCounts(
         var last = new HashMap<Integer, Pod>();
         for (var pod : state.pods()) {
             int index = PodCompletionIndex.of(pod);
-            if (state.held(pod)
-                    && state.counts(pod)
+            if (state.isTracked(pod)
+                    && state.hasValidIndex(pod)
                     && state.failed(pod)
                     && !active.contains(index)
                     && !completed.contains(index)
@@ -146,8 +149,8 @@ record JobPodCounts(
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** The wait before an index gets its next Pod, as a streak of its own. */
-    JobBackoffRecord streakOf(int index) {
+    /** Returns the backoff record of a single index. */
+    JobBackoffRecord backoffOf(int index) {
         var before = toReplace.get(index);
         return before == null
                 ? JobBackoffRecord.NONE

@@ -10,12 +10,12 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 
 import java.util.List;
 
-/** Makes the Pods of a Job. */
+/** Builds the Pods of a Job. */
 final class JobPodFactory {
     private static final String INDEX_VARIABLE = "JOB_COMPLETION_INDEX";
 
-    /** So that the server can add its five random characters within 63. */
-    private static final int LONGEST_PREFIX = 58;
+    /** Leaves space for the server's five random characters within the limit of 63. */
+    private static final int MAX_GENERATE_NAME_LENGTH = 58;
 
     private final Job job;
     private final Pod pod;
@@ -34,11 +34,13 @@ final class JobPodFactory {
         return pod;
     }
 
-    /** A Pod that can find its index in its name, host name, labels and environment. */
+    /** Builds a Pod with its completion index in its name, hostname, labels and environment. */
     Pod withIndex(int index) {
         var name = job.getMetadata().getName();
         var suffix = "-" + index;
-        var prefix = name.substring(0, Math.min(name.length(), LONGEST_PREFIX - suffix.length()));
+        var prefix =
+                name.substring(
+                        0, Math.min(name.length(), MAX_GENERATE_NAME_LENGTH - suffix.length()));
         var text = Integer.toString(index);
         return new PodBuilder(pod)
                 .editMetadata()
@@ -54,7 +56,7 @@ final class JobPodFactory {
                 .build();
     }
 
-    /** Also tells how often the index failed before, which is counted nowhere else. */
+    /** Also records the index's previous failure counts, which are stored nowhere else. */
     Pod withIndex(int index, int failures, int ignored) {
         var indexed =
                 new PodBuilder(withIndex(index))

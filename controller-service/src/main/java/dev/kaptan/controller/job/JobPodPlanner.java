@@ -10,60 +10,67 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * Brings the running Pods of a Job to the wanted number. Pure: reads the snapshot, never the API.
+ * Plans the creations and deletions that bring a Job's active Pods to the desired number. Reads
+ * only a snapshot, never the API.
  */
 final class JobPodPlanner {
     /** Upstream's MaxPodCreateDeletePerSync. */
     static final int BURST = 500;
 
     private final JobSnapshot state;
-    private final JobPodCounts tally;
-    private final JobBackoffRecord streak;
+    private final JobPodCounts podCounts;
+    private final JobBackoffRecord backoff;
     private final List<Pod> active;
 
-    private JobPodPlanner(JobSnapshot state, JobPodCounts tally, JobBackoffRecord streak) {
+    private JobPodPlanner(JobSnapshot state, JobPodCounts podCounts, JobBackoffRecord backoff) {
         this.state = state;
-        this.tally = tally;
-        this.streak = streak;
+        this.podCounts = podCounts;
+        this.backoff = backoff;
         active = state.active();
     }
 
     /**
-     * The next step of a Job that goes on. In one look Pods are either created or deleted.
+     * Returns the next step for a running Job. One sync either creates or deletes Pods.
      *
-     * @param streak the failures over all indexes
+     * @param backoff the failures across all indexes
      */
-    static JobPodStep plan(JobSnapshot state, JobPodCounts tally, JobBackoffRecord streak) {
-        return new JobPodPlanner(state, tally, streak).plan();
+    static JobPodStep plan(JobSnapshot state, JobPodCounts podCounts, JobBackoffRecord backoff) {
+        return new JobPodPlanner(state, podCounts, backoff).plan();
     }
 
     private JobPodStep plan() {
-        int wanted = state.suspended() ? 0 : wanted();
-        var surplus = surplus(Math.max(0, active.size() - wanted));
+        int desired = state.suspended() ? 0 : desiredActive();
+        var surplus = surplus(Math.max(0, active.size() - desired));
         if (!surplus.isEmpty()) {
             return new JobPodStep.DeleteSurplus(surplus.stream().limit(BURST).toList());
         }
-        int ending = state.waitsForTheEnd() ? state.terminating().size() : 0;
-        int missing = Math.min(wanted - ending - active.size(), BURST);
+        int ending = state.replacesOnlyFailedPods() ? state.terminating().size() : 0;
+        int missing = Math.min(desired - ending - active.size(), BURST);
         return missing > 0 ? create(missing) : new JobPodStep.NoAction();
     }
 
-    private int wanted() {
+    private int desiredActive() {
         Integer completions = state.spec().getCompletions();
         if (completions == null) {
-            // A work queue is empty once a Pod has succeeded: the others finish what they have.
-            return tally.succeeded() > 0 ? active.size() : state.parallelism();
+            // In a work queue Job, one success means that the queue is empty; the other Pods finish
+            // their work.
+            return podCounts.succeeded() > 0 ? active.size() : state.parallelism();
         }
-        return Math.clamp(completions - tally.succeeded(), 0, state.parallelism());
+        return Math.clamp(completions - podCounts.succeeded(), 0, state.parallelism());
     }
 
     private List<Pod> surplus(int atLeast) {
-        var ranked = active.stream().sorted(PodDeletionOrder.among(List.of(), state.now())).toList();
+        var ranked =
+                active.stream()
+                        .sorted(PodDeletionOrder.comparator(List.of(), state.now()))
+                        .toList();
         var surplus = new ArrayList<Pod>();
         var rest = new ArrayList<Pod>();
         var taken = new HashSet<Integer>();
         for (var pod : ranked.reversed()) {
-            boolean useful = !state.indexed() || (state.counts(pod) && taken.add(PodCompletionIndex.of(pod)));
+            boolean useful =
+                    !state.indexed()
+                            || (state.hasValidIndex(pod) && taken.add(PodCompletionIndex.of(pod)));
             (useful ? rest : surplus).add(pod);
         }
         while (surplus.size() < atLeast) {
@@ -73,8 +80,8 @@ final class JobPodPlanner {
     }
 
     private JobPodStep create(int missing) {
-        if (!state.retriesByIndex()) {
-            var left = streak.left(state.now());
+        if (!state.hasBackoffLimitPerIndex()) {
+            var left = backoff.remainingBackoff(state.now());
             if (left.isPositive()) {
                 return new JobPodStep.BackOff(left);
             }
@@ -85,10 +92,10 @@ final class JobPodPlanner {
                     java.util.Collections.nCopies(missing, template.withoutIndex()));
         }
         var indexes = nextIndexes(missing);
-        var due = indexes.stream().filter(index -> left(index).isZero()).toList();
+        var due = indexes.stream().filter(index -> remainingBackoff(index).isZero()).toList();
         if (due.isEmpty()) {
             return indexes.stream()
-                    .map(this::left)
+                    .map(this::remainingBackoff)
                     .min(Duration::compareTo)
                     .<JobPodStep>map(JobPodStep.BackOff::new)
                     .orElseGet(JobPodStep.NoAction::new);
@@ -97,27 +104,29 @@ final class JobPodPlanner {
     }
 
     private List<Integer> nextIndexes(int missing) {
-        var taken = tally.completed().with(JobPodCounts.indexes(active));
-        if (state.waitsForTheEnd()) {
+        var taken = podCounts.completed().with(JobPodCounts.indexes(active));
+        if (state.replacesOnlyFailedPods()) {
             taken = taken.with(JobPodCounts.indexes(state.terminating()));
         }
-        var failed = tally.failedIndexes();
+        var failed = podCounts.failedIndexes();
         return (failed == null ? taken : taken.with(failed))
                 .missing(missing, state.requiredCompletions());
     }
 
-    private Duration left(int index) {
-        return tally.streakOf(index).left(state.now());
+    private Duration remainingBackoff(int index) {
+        return podCounts.backoffOf(index).remainingBackoff(state.now());
     }
 
     private Pod pod(JobPodFactory template, int index) {
-        if (!state.retriesByIndex()) {
+        if (!state.hasBackoffLimitPerIndex()) {
             return template.withIndex(index);
         }
-        var before = tally.toReplace().get(index);
+        var before = podCounts.toReplace().get(index);
         boolean counts = before != null && state.decide(before).counts();
-        int failures = before == null ? 0 : PodCompletionIndex.failuresBefore(before) + (counts ? 1 : 0);
-        int ignored = before == null ? 0 : PodCompletionIndex.ignoredBefore(before) + (counts ? 0 : 1);
+        int failures =
+                before == null ? 0 : PodCompletionIndex.failuresBefore(before) + (counts ? 1 : 0);
+        int ignored =
+                before == null ? 0 : PodCompletionIndex.ignoredBefore(before) + (counts ? 0 : 1);
         return template.withIndex(index, failures, ignored);
     }
 }

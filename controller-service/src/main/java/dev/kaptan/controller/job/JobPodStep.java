@@ -5,32 +5,32 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.List;
 
-/** What a Job does with its Pods next. */
+/** The next action on a Job's Pods. */
 sealed interface JobPodStep {
-    /** Creates these. */
+    /** Creates these Pods. */
     record Create(List<Pod> pods) implements JobPodStep {
         public Create {
             pods = List.copyOf(pods);
         }
     }
 
-    /** Deletes Pods that are no longer wanted: they are let go first, so that none counts. */
+    /** Deletes surplus Pods, after removing their finalizers so that they are not counted. */
     record DeleteSurplus(List<Pod> pods) implements JobPodStep {
         public DeleteSurplus {
             pods = List.copyOf(pods);
         }
     }
 
-    /** Deletes the Pods of a Job that ends; those of one that failed count as failed. */
+    /** Deletes the Pods of a Job that is finishing; for a failed Job they count as failed. */
     record Terminate(List<Pod> pods) implements JobPodStep {
         public Terminate {
             pods = List.copyOf(pods);
         }
     }
 
-    /** Creates nothing before the back-off is over. */
+    /** Creates no Pods until the backoff has elapsed. */
     record BackOff(Duration left) implements JobPodStep {}
 
-    /** Nothing to do. */
+    /** No action is needed. */
     record NoAction() implements JobPodStep {}
 }

@@ -21,13 +21,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A Job and its Pods at one instant.
+ * A snapshot of a Job and its Pods.
  *
- * @param released the uids of Pods whose finalizer was taken away, whatever the mirror still shows
- * @param settled whether the Pods are all there are: false while the mirror lags behind writes
+ * @param released the UIDs of Pods whose finalizer was removed, even if the informer cache still
+ *     shows it
+ * @param expectationsSatisfied whether the Pod list is complete; false while the informer cache is
+ *     behind this controller's writes
  */
-record JobSnapshot(Job job, List<Pod> pods, Set<String> released, boolean settled, Instant now) {
-    /** Holds a Pod until it is counted in the status (KEP-2307). */
+record JobSnapshot(
+        Job job, List<Pod> pods, Set<String> released, boolean expectationsSatisfied, Instant now) {
+    /** Keeps a Pod until it is counted in the Job's status (KEP-2307). */
     static final String FINALIZER = "batch.kubernetes.io/job-tracking";
 
     JobSnapshot {
@@ -47,8 +50,8 @@ record JobSnapshot(Job job, List<Pod> pods, Set<String> released, boolean settle
         return "Indexed".equals(spec().getCompletionMode());
     }
 
-    /** Whether every index has retries of its own (KEP-3850). */
-    boolean retriesByIndex() {
+    /** Returns whether each index has its own backoff limit (KEP-3850). */
+    boolean hasBackoffLimitPerIndex() {
         return indexed() && spec().getBackoffLimitPerIndex() != null;
     }
 
@@ -56,7 +59,7 @@ record JobSnapshot(Job job, List<Pod> pods, Set<String> released, boolean settle
         return Boolean.TRUE.equals(spec().getSuspend());
     }
 
-    /** Whether the Job was resumed and its status still has the start time from before. */
+    /** Returns whether the Job was resumed and its status still has the previous start time. */
     boolean resuming() {
         return !suspended()
                 && status().getConditions().stream()
@@ -66,24 +69,24 @@ record JobSnapshot(Job job, List<Pod> pods, Set<String> released, boolean settle
     }
 
     int parallelism() {
-        return or(spec().getParallelism(), 1);
+        return orDefault(spec().getParallelism(), 1);
     }
 
     int backoffLimit() {
-        return or(spec().getBackoffLimit(), 6);
+        return orDefault(spec().getBackoffLimit(), 6);
     }
 
-    /** Indexed Jobs have completions; others may do without. */
+    /** Indexed Jobs always have completions; other Jobs may not. */
     int requiredCompletions() {
-        return or(spec().getCompletions(), 0);
+        return orDefault(spec().getCompletions(), 0);
     }
 
-    static int or(@Nullable Integer value, int otherwise) {
+    static int orDefault(@Nullable Integer value, int otherwise) {
         return value == null ? otherwise : value;
     }
 
-    /** Whether a terminating Pod is replaced only when it has ended (KEP-3939). */
-    boolean waitsForTheEnd() {
+    /** Returns whether a terminating Pod is replaced only once it has terminated (KEP-3939). */
+    boolean replacesOnlyFailedPods() {
         return "Failed".equals(spec().getPodReplacementPolicy())
                 || spec().getPodFailurePolicy() != null;
     }
@@ -91,7 +94,9 @@ record JobSnapshot(Job job, List<Pod> pods, Set<String> released, boolean settle
     boolean failed(Pod pod) {
         var phase = PodState.phase(pod);
         return phase.equals("Failed")
-                || (!waitsForTheEnd() && OwnerReferences.terminating(pod) && !phase.equals("Succeeded"));
+                || (!replacesOnlyFailedPods()
+                        && OwnerReferences.isTerminating(pod)
+                        && !phase.equals("Succeeded"));
     }
 
     static boolean succeeded(Pod pod) {
@@ -105,8 +110,8 @@ record JobSnapshot(Job job, List<Pod> pods, Set<String> released, boolean settle
                 : new PodFailurePolicyMatcher(policy.getRules()).decide(pod);
     }
 
-    /** Whether the Pod is still to be counted, or at least to be let go. */
-    boolean held(Pod pod) {
+    /** Returns whether the Pod still has the tracking finalizer. */
+    boolean isTracked(Pod pod) {
         return hasFinalizer(pod) && !released.contains(pod.getMetadata().getUid());
     }
 
@@ -114,19 +119,22 @@ record JobSnapshot(Job job, List<Pod> pods, Set<String> released, boolean settle
         return pod.getMetadata().getFinalizers().contains(FINALIZER);
     }
 
-    /** Whether the Pod works for this Job: its index, if it needs one, is below the completions. */
-    boolean counts(Pod pod) {
+    /**
+     * Returns whether the Pod counts for this Job: the Job is not indexed, or the Pod's index is
+     * below the completions.
+     */
+    boolean hasValidIndex(Pod pod) {
         int index = PodCompletionIndex.of(pod);
         return !indexed() || (index >= 0 && index < requiredCompletions());
     }
 
     List<Pod> active() {
-        return pods.stream().filter(PodState::active).toList();
+        return pods.stream().filter(PodState::isActive).toList();
     }
 
     List<Pod> terminating() {
         return pods.stream()
-                .filter(pod -> OwnerReferences.terminating(pod) && !PodState.finished(pod))
+                .filter(pod -> OwnerReferences.isTerminating(pod) && !PodState.isFinished(pod))
                 .toList();
     }
 
@@ -135,25 +143,25 @@ record JobSnapshot(Job job, List<Pod> pods, Set<String> released, boolean settle
         return uncounted == null ? new UncountedTerminatedPods() : uncounted;
     }
 
-    /** The same with another version of the Job. */
+    /** Returns a copy with another version of the Job. */
     JobSnapshot with(Job next) {
-        return new JobSnapshot(next, pods, released, settled, now);
+        return new JobSnapshot(next, pods, released, expectationsSatisfied, now);
     }
 
     JobSnapshot withReleased(Set<String> more) {
         var all = new HashSet<>(released);
         all.addAll(more);
-        return new JobSnapshot(job, pods, all, settled, now);
+        return new JobSnapshot(job, pods, all, expectationsSatisfied, now);
     }
 
-    /** What the mirror will show after these Pods were created. */
+    /** Returns the state that the informer cache will show after these Pods are created. */
     JobSnapshot withCreated(List<Pod> created) {
         var all = new ArrayList<>(pods);
         all.addAll(created);
-        return new JobSnapshot(job, all, released, settled, now);
+        return new JobSnapshot(job, all, released, expectationsSatisfied, now);
     }
 
-    /** What the mirror will show after these Pods were deleted. */
+    /** Returns the state that the informer cache will show after these Pods are deleted. */
     JobSnapshot withDeleted(List<Pod> deleted) {
         var uids =
                 deleted.stream()
@@ -164,7 +172,7 @@ record JobSnapshot(Job job, List<Pod> pods, Set<String> released, boolean settle
                         .map(pod ->
                                 uids.contains(pod.getMetadata().getUid()) ? terminating(pod) : pod)
                         .toList();
-        return new JobSnapshot(job, after, released, settled, now);
+        return new JobSnapshot(job, after, released, expectationsSatisfied, now);
     }
 
     private Pod terminating(Pod pod) {

@@ -17,111 +17,117 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** One look at a Job: decides, changes its Pods, counts them, and writes its status. */
+/**
+ * One sync of a Job: decides its outcome, creates or deletes its Pods, counts them and writes its
+ * status.
+ */
 final class JobSync {
     private final JobWriter writes;
     private JobSnapshot state;
     private JobStatus stored;
-    private JobBackoffRecord streak;
-    private @Nullable JobOutcome conclusion;
-    private @Nullable Duration lookAgain;
+    private JobBackoffRecord backoff;
+    private @Nullable JobOutcome jobOutcome;
+    private @Nullable Duration requeueAfter;
     private @Nullable RuntimeException failure;
 
     /**
-     * @param streak what {@link Result} told of the last look
+     * @param backoff the backoff record from the previous sync's {@link Result}
      */
-    JobSync(JobSnapshot state, JobBackoffRecord streak, JobWriter writes) {
+    JobSync(JobSnapshot state, JobBackoffRecord backoff, JobWriter writes) {
         this.state = state;
         stored = state.status();
-        this.streak = streak;
+        this.backoff = backoff;
         this.writes = writes;
     }
 
     /**
-     * What the next look must know.
+     * The state carried to the next sync.
      *
-     * @param state the Job as it was written, and the Pods that the mirror may still show with
-     *     their finalizer
-     * @param lookAgain when the passing of time alone changes something, or null
-     * @param failure why Pods could not be written, or null
+     * @param state the Job as written, and the Pods whose finalizer the informer cache may still
+     *     show
+     * @param requeueAfter the delay before the next sync, or null
+     * @param failure why a Pod write failed, or null
      */
     record Result(
             JobSnapshot state,
-            JobBackoffRecord streak,
-            @Nullable Duration lookAgain,
+            JobBackoffRecord backoff,
+            @Nullable Duration requeueAfter,
             @Nullable RuntimeException failure) {}
 
-    Result look() throws InterruptedException {
+    Result sync() throws InterruptedException {
         if (state.status().getStartTime() == null && !state.suspended()) {
             edit(status -> status.setStartTime(ApiTimestamps.seconds(state.now())));
         }
-        var tally = JobPodCounts.of(state);
-        streak = streak.after(tally.newlySucceeded(), tally.newlyFailed());
-        conclusion = JobOutcome.of(state, tally);
-        if (conclusion == null) {
-            goOn(tally);
+        var podCounts = JobPodCounts.of(state);
+        backoff = backoff.after(podCounts.newlySucceeded(), podCounts.newlyFailed());
+        jobOutcome = JobOutcome.of(state, podCounts);
+        if (jobOutcome == null) {
+            manageJob(podCounts);
         } else {
-            var failedIndexes = tally.failedIndexes();
+            var failedIndexes = podCounts.failedIndexes();
             edit(status ->
                     status.setFailedIndexes(
                             failedIndexes == null ? null : failedIndexes.toString()));
-            condition(conclusion.firstType(), conclusion);
-            carryOut(new JobPodStep.Terminate(state.active()));
+            setCondition(jobOutcome.interimConditionType(), jobOutcome);
+            execute(new JobPodStep.Terminate(state.active()));
         }
-        account();
-        return new Result(state, streak, lookAgain, failure);
+        countTerminatedPods();
+        return new Result(state, backoff, requeueAfter, failure);
     }
 
-    private void goOn(JobPodCounts tally) throws InterruptedException {
-        lookAt(JobOutcome.untilDeadline(state));
-        boolean managed = state.settled() && !OwnerReferences.terminating(state.job());
+    private void manageJob(JobPodCounts podCounts) throws InterruptedException {
+        requeueWithin(JobOutcome.untilDeadline(state));
+        boolean managed =
+                state.expectationsSatisfied() && !OwnerReferences.isTerminating(state.job());
         if (managed) {
-            carryOut(JobPodPlanner.plan(state, tally, streak));
+            execute(JobPodPlanner.plan(state, podCounts, backoff));
         }
-        if (complete(tally)) {
-            conclusion = JobOutcome.COMPLETED;
+        if (isComplete(podCounts)) {
+            jobOutcome = JobOutcome.COMPLETED;
         } else if (managed) {
             suspendOrResume();
         }
     }
 
-    private boolean complete(JobPodCounts tally) {
+    private boolean isComplete(JobPodCounts podCounts) {
         Integer completions = state.spec().getCompletions();
         return state.active().isEmpty()
-                && (completions == null ? tally.succeeded() > 0 : tally.succeeded() >= completions);
+                && (completions == null
+                        ? podCounts.succeeded() > 0
+                        : podCounts.succeeded() >= completions);
     }
 
-    private void lookAt(@Nullable Duration after) {
-        if (after != null && (lookAgain == null || after.compareTo(lookAgain) < 0)) {
-            lookAgain = after;
+    private void requeueWithin(@Nullable Duration after) {
+        if (after != null && (requeueAfter == null || after.compareTo(requeueAfter) < 0)) {
+            requeueAfter = after;
         }
     }
 
-    private void carryOut(JobPodStep step) throws InterruptedException {
+    private void execute(JobPodStep step) throws InterruptedException {
         switch (step) {
             case JobPodStep.Create(List<Pod> pods) -> {
-                var written = noted(writes.create(state.job(), pods));
-                state = state.withCreated(written.pods());
+                var writeResult = recordFailure(writes.create(state.job(), pods));
+                state = state.withCreated(writeResult.pods());
             }
             case JobPodStep.DeleteSurplus(List<Pod> pods) -> {
-                state = state.withReleased(writes.release(pods));
+                state = state.withReleased(writes.removeFinalizers(pods));
                 delete(pods);
             }
             case JobPodStep.Terminate(List<Pod> pods) -> delete(pods);
-            case JobPodStep.BackOff(Duration left) -> lookAt(left);
+            case JobPodStep.BackOff(Duration left) -> requeueWithin(left);
             case JobPodStep.NoAction nothing -> {}
         }
     }
 
     private void delete(List<Pod> pods) throws InterruptedException {
-        state = state.withDeleted(noted(writes.delete(state.job(), pods)).pods());
+        state = state.withDeleted(recordFailure(writes.delete(state.job(), pods)).pods());
     }
 
-    private PodWriteResult noted(PodWriteResult written) {
-        if (written.failure() != null) {
-            failure = written.failure();
+    private PodWriteResult recordFailure(PodWriteResult writeResult) {
+        if (writeResult.failure() != null) {
+            failure = writeResult.failure();
         }
-        return written;
+        return writeResult;
     }
 
     private void suspendOrResume() {
@@ -143,63 +149,66 @@ final class JobSync {
                 status.setStartTime(now);
             }
         });
-        lookAt(JobOutcome.untilDeadline(state));
-        writes.announce(
+        requeueWithin(JobOutcome.untilDeadline(state));
+        writes.recordEvent(
                 state.job(),
                 true,
                 suspend ? "Suspended" : "Resumed",
                 suspend ? "Job suspended" : "Job resumed");
     }
 
-    /** Counts until nothing is left to count; every pass stands in the status before the next. */
-    private void account() throws InterruptedException {
+    /**
+     * Runs accounting passes until nothing is left to count; each pass is written to the status
+     * before the next.
+     */
+    private void countTerminatedPods() throws InterruptedException {
         boolean released = true;
         while (released) {
-            var pass = JobPodAccounting.pass(state, conclusion);
+            var pass = JobPodAccounting.pass(state, jobOutcome);
             var conditions = state.status().getConditions();
             state = state.with(withStatus(pass.status()));
             edit(status -> {
                 status.setConditions(conditions);
-                describePods(status);
+                setPodCounts(status);
             });
-            boolean ended = conclusion != null && conclude(conclusion, pass.counted());
+            boolean ended = jobOutcome != null && tryFinish(jobOutcome, pass.counted());
             if (!state.status().equals(stored)) {
                 state = state.with(writes.updateStatus(state.job()));
                 stored = state.status();
             }
             if (ended) {
-                announce(conclusion);
+                recordFinishedEvent(jobOutcome);
             }
-            var gone = writes.release(pass.release());
+            var gone = writes.removeFinalizers(pass.release());
             state = state.withReleased(gone);
             released = !gone.isEmpty();
         }
     }
 
-    private void describePods(JobStatus status) {
+    private void setPodCounts(JobStatus status) {
         var active = state.active();
         status.setActive(active.isEmpty() ? null : active.size());
-        status.setReady((int) active.stream().filter(PodState::ready).count());
+        status.setReady((int) active.stream().filter(PodState::isReady).count());
         status.setTerminating(state.terminating().size());
     }
 
-    /** Returns whether the Job is finished now: its reason is known and no Pod is left. */
-    private boolean conclude(JobOutcome why, boolean counted) {
-        condition(why.firstType(), why);
+    /** Returns whether the Job is now finished: its outcome is known and no Pod is left. */
+    private boolean tryFinish(JobOutcome outcome, boolean counted) {
+        setCondition(outcome.interimConditionType(), outcome);
         if (!counted
-                || !state.settled()
+                || !state.expectationsSatisfied()
                 || !state.active().isEmpty()
                 || !state.terminating().isEmpty()) {
             return false;
         }
-        condition(why.lastType(), why);
-        if (why.success()) {
+        setCondition(outcome.terminalConditionType(), outcome);
+        if (outcome.success()) {
             edit(status -> status.setCompletionTime(ApiTimestamps.seconds(state.now())));
         }
         return true;
     }
 
-    private void condition(String type, JobOutcome why) {
+    private void setCondition(String type, JobOutcome outcome) {
         var now = ApiTimestamps.seconds(state.now());
         edit(status ->
                 status.setConditions(
@@ -207,16 +216,16 @@ final class JobSync {
                                 status.getConditions(),
                                 type,
                                 true,
-                                why.reason(),
-                                why.message(),
+                                outcome.reason(),
+                                outcome.message(),
                                 now)));
     }
 
-    private void announce(@Nullable JobOutcome why) {
-        if (why == null || why.success()) {
-            writes.announce(state.job(), true, "Completed", "Job completed");
+    private void recordFinishedEvent(@Nullable JobOutcome outcome) {
+        if (outcome == null || outcome.success()) {
+            writes.recordEvent(state.job(), true, "Completed", "Job completed");
         } else {
-            writes.announce(state.job(), false, why.reason(), why.message());
+            writes.recordEvent(state.job(), false, outcome.reason(), outcome.message());
         }
     }
 

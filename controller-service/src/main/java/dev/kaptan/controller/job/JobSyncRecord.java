@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the controller knows of a running Job beyond the mirror. After a restart the streak is read
- * off the Pods that are still there.
+ * The controller's in-memory state for a running Job, beyond the informer cache. After a restart,
+ * the backoff is rebuilt from the remaining Pods.
  *
- * @param released uids of Pods that the mirror may still show with their finalizer
- * @param version the resource version of the Job that was written last, or 0
+ * @param released the UIDs of Pods whose removed finalizer the informer cache may still show
+ * @param version the resourceVersion of the last Job write, or 0
  */
-record JobSyncRecord(String uid, JobBackoffRecord streak, Set<String> released, long version) {
+record JobSyncRecord(String uid, JobBackoffRecord backoff, Set<String> released, long version) {
     JobSyncRecord {
         released = Set.copyOf(released);
     }
@@ -36,7 +36,7 @@ record JobSyncRecord(String uid, JobBackoffRecord streak, Set<String> released, 
         return Long.parseUnsignedLong(job.getMetadata().getResourceVersion());
     }
 
-    Set<String> stillShown(List<Pod> pods) {
+    Set<String> releasedButCached(List<Pod> pods) {
         return pods.stream()
                 .filter(JobSnapshot::hasFinalizer)
                 .map(pod -> pod.getMetadata().getUid())
@@ -46,6 +46,6 @@ record JobSyncRecord(String uid, JobBackoffRecord streak, Set<String> released, 
 
     JobSyncRecord after(JobSync.Result result) {
         var state = result.state();
-        return new JobSyncRecord(uid, result.streak(), state.released(), version(state.job()));
+        return new JobSyncRecord(uid, result.backoff(), state.released(), version(state.job()));
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.controller.job;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** The completion index that a Pod of an indexed Job carries, and how often it failed before. */
+/** Reads the completion index and the previous failure counts from a Pod of an indexed Job. */
 final class PodCompletionIndex {
     static final int NONE = -1;
     static final String KEY = "batch.kubernetes.io/job-completion-index";
@@ -11,17 +11,17 @@ final class PodCompletionIndex {
 
     private PodCompletionIndex() {}
 
-    /** The index, or {@link #NONE}. */
+    /** Returns the index, or {@link #NONE}. */
     static int of(Pod pod) {
         return number(pod, KEY, NONE);
     }
 
-    /** How many Pods of the index failed before this one, as far as they count. */
+    /** Returns the number of counted failures of the index before this Pod. */
     static int failuresBefore(Pod pod) {
         return number(pod, FAILURES, 0);
     }
 
-    /** How many Pods of the index failed before this one without being counted. */
+    /** Returns the number of ignored failures of the index before this Pod. */
     static int ignoredBefore(Pod pod) {
         return number(pod, IGNORED, 0);
     }

@@ -13,9 +13,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a {@code podFailurePolicy} (KEP-3329) says of a failed Pod: the first rule that hits. */
+/**
+ * Evaluates a {@code podFailurePolicy} (KEP-3329) for a failed Pod; the first matching rule
+ * applies.
+ */
 final class PodFailurePolicyMatcher {
-    /** The failure counts towards back-off limits, as it does without a policy. */
+    /** The failure counts towards the backoff limits, as it does without a policy. */
     static final Decision COUNTED = new Decision(Action.COUNT, null);
 
     private final List<PodFailurePolicyRule> rules;
@@ -41,9 +44,9 @@ final class PodFailurePolicyMatcher {
     }
 
     /**
-     * What happens for a failed Pod.
+     * The action for a failed Pod.
      *
-     * @param message why the Job fails; null for every other action
+     * @param message why the Job fails; null for all other actions
      */
     record Decision(Action action, @Nullable String message) {
         boolean counts() {
@@ -71,21 +74,25 @@ final class PodFailurePolicyMatcher {
         var name = pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
         var codes = rule.getOnExitCodes();
         if (codes != null) {
-            var container = ended(pod).filter(each -> hits(codes, each)).findFirst().orElse(null);
+            var container =
+                    terminatedContainers(pod)
+                            .filter(each -> matches(codes, each))
+                            .findFirst()
+                            .orElse(null);
             return container == null
                     ? null
                     : "Container %s for pod %s failed with exit code %d"
                             .formatted(container.getName(), name, exitCode(container));
         }
         for (var pattern : rule.getOnPodConditions()) {
-            if (hits(pattern, pod)) {
+            if (matches(pattern, pod)) {
                 return "Pod " + name + " has condition " + pattern.getType();
             }
         }
         return null;
     }
 
-    private static Stream<ContainerStatus> ended(Pod pod) {
+    private static Stream<ContainerStatus> terminatedContainers(Pod pod) {
         var status = pod.getStatus();
         return status == null
                 ? Stream.of()
@@ -101,7 +108,7 @@ final class PodFailurePolicyMatcher {
         return code == null ? 0 : code;
     }
 
-    private static boolean hits(
+    private static boolean matches(
             PodFailurePolicyOnExitCodesRequirement codes, ContainerStatus container) {
         int code = exitCode(container);
         if (code == 0
@@ -112,9 +119,9 @@ final class PodFailurePolicyMatcher {
         return codes.getValues().contains(code) == codes.getOperator().equals("In");
     }
 
-    private static boolean hits(PodFailurePolicyOnPodConditionsPattern pattern, Pod pod) {
+    private static boolean matches(PodFailurePolicyOnPodConditionsPattern pattern, Pod pod) {
         var condition = PodState.condition(pod, pattern.getType());
-        var wanted = pattern.getStatus() == null ? "True" : pattern.getStatus();
-        return condition != null && wanted.equals(condition.getStatus());
+        var desired = pattern.getStatus() == null ? "True" : pattern.getStatus();
+        return condition != null && desired.equals(condition.getStatus());
     }
 }

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 
-/** When a Pod ended, from which its back-off counts. */
+/** Determines when a Pod finished, which is when its backoff starts. */
 final class PodFinishTime {
     private PodFinishTime() {}
 
     /**
-     * The end of its last container; where not all have one, the time when it stopped being ready,
-     * was deleted or, at worst, was created.
+     * Returns when its last container finished. If not all have a finish time, falls back to when
+     * the Pod became unready, was deleted, or was created.
      */
     static Instant of(Pod pod) {
         var end = lastContainer(pod);

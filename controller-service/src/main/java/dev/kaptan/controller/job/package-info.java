@@ -1,6 +1,6 @@
 /**
- * Runs the Pods of Jobs until enough of them succeeded or too many failed; never restarts a
- * container and never deletes a finished Pod.
+ * The Job controller, which runs Pods until enough have succeeded or too many have failed. It never
+ * restarts a container and never deletes a finished Pod.
  */
 @NullMarked
 package dev.kaptan.controller.job;

@@ -21,26 +21,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The loop over Services of type LoadBalancer, as a cloud's controller has it. */
+/** Reconciles Services of type LoadBalancer, like the service controller of a cloud provider. */
 public final class LoadBalancerController implements ControlLoop {
 
     private final ControllerContext context;
     private final LoadBalancerIpAllocator addresses;
     private final Informer<Service> services;
     private final Controller<ObjectKey> controller;
-    private final Map<String, String> given = new HashMap<>();
+    private final Map<String, String> recentlyAssigned = new HashMap<>();
 
     /**
-     * @param range that the addresses come from; nothing else on the network may use it
+     * @param range the range to allocate from; nothing else on the network may use it
      */
     public LoadBalancerController(CidrBlock range, ControllerContext shared) {
         var context = shared.of("service-controller");
         this.context = context;
         addresses = new LoadBalancerIpAllocator(range);
-        // One worker: two would give the same address to two Services.
+        // One worker, because two could assign the same IP to two Services.
         controller = context.controllers().controller("service_lb", 1, this::reconcile);
         services = context.informers().of(Service.class);
-        services.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        services.handle(
+                InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
     }
 
     @Override
@@ -54,14 +55,14 @@ public final class LoadBalancerController implements ControlLoop {
     }
 
     private ReconcileResult reconcile(ObjectKey key) {
-        forget();
+        pruneAssignments();
         var service = services.store().get(key);
         if (service == null) {
             return ReconcileResult.done();
         }
-        return switch (addresses.plan(service, services.store().list(), given)) {
+        return switch (addresses.plan(service, services.store().list(), recentlyAssigned)) {
             case Allocation.NoChange nothing -> ReconcileResult.done();
-            case Allocation.Assign(String address) -> give(service, address);
+            case Allocation.Assign(String address) -> assign(service, address);
             case Allocation.Release withdraw -> write(service, List.of());
             case Allocation.Reject(String reason) -> {
                 context.events()
@@ -75,23 +76,25 @@ public final class LoadBalancerController implements ControlLoop {
         };
     }
 
-    /** What the mirror shows, or will never show, need not be remembered. */
-    private void forget() {
+    /** Drops the assignments that the informer cache already shows or will never show. */
+    private void pruneAssignments() {
         var shown = new HashMap<String, @Nullable String>();
-        if (!given.isEmpty()) {
+        if (!recentlyAssigned.isEmpty()) {
             services.store()
                     .list()
                     .forEach(each ->
-                            shown.put(each.getMetadata().getUid(), addresses.ownAddress(each)));
+                            shown.put(
+                                    each.getMetadata().getUid(), addresses.assignedAddress(each)));
         }
-        given.entrySet()
+        recentlyAssigned
+                .entrySet()
                 .removeIf(entry ->
                         !shown.containsKey(entry.getKey())
                                 || entry.getValue().equals(shown.get(entry.getKey())));
     }
 
-    private ReconcileResult give(Service service, String address) {
-        given.put(service.getMetadata().getUid(), address);
+    private ReconcileResult assign(Service service, String address) {
+        recentlyAssigned.put(service.getMetadata().getUid(), address);
         var ingress = new LoadBalancerIngressBuilder().withIp(address).withIpMode("VIP").build();
         write(service, List.of(ingress));
         context.events().normal(service, "EnsuredLoadBalancer", "Ensured load balancer");

@@ -15,22 +15,22 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Plans which Service has which address. Pure: reads the snapshot, never the API. */
+/** Decides which load balancer IP each Service gets. Reads only a snapshot, never the API. */
 final class LoadBalancerIpAllocator {
 
     private static final int HOST_BITS = 32;
 
-    /** What is to be done for one Service. */
+    /** The action for one Service. */
     sealed interface Allocation {
 
-        /** It is as it should be, or somebody else's business. */
+        /** The Service is up to date, or another controller manages it. */
         record NoChange() implements Allocation {}
 
         record Assign(String address) implements Allocation {}
 
         record Release() implements Allocation {}
 
-        /** An address is wanted that cannot be had; the reason is for the user. */
+        /** No suitable IP is available; the reason is shown to the user. */
         record Reject(String reason) implements Allocation {}
     }
 
@@ -41,52 +41,55 @@ final class LoadBalancerIpAllocator {
     }
 
     /**
-     * @param given addresses that Services got a moment ago, by uid: {@code all} may lag behind
+     * @param recentlyAssigned the recently assigned IPs by Service UID, which {@code all} may not
+     *     show yet
      */
-    Allocation plan(Service service, Collection<Service> all, Map<String, String> given) {
-        var current = ownAddress(service);
+    Allocation plan(
+            Service service, Collection<Service> all, Map<String, String> recentlyAssigned) {
+        var current = assignedAddress(service);
         if (!isOurs(service)) {
             return current == null ? new Allocation.NoChange() : new Allocation.Release();
         }
-        var wanted = service.getSpec().getLoadBalancerIP();
-        if (current != null && (wanted == null || wanted.isEmpty() || wanted.equals(current))) {
+        var desired = service.getSpec().getLoadBalancerIP();
+        if (current != null && (desired == null || desired.isEmpty() || desired.equals(current))) {
             return new Allocation.NoChange();
         }
-        return choose(wanted, taken(service, all, given));
+        return choose(desired, addressesInUse(service, all, recentlyAssigned));
     }
 
-    /** A class names another controller (KEP-1959). */
+    /** A Service with a load balancer class belongs to another controller (KEP-1959). */
     private static boolean isOurs(Service service) {
         return "LoadBalancer".equals(service.getSpec().getType())
                 && service.getSpec().getLoadBalancerClass() == null
                 && service.getMetadata().getDeletionTimestamp() == null;
     }
 
-    private Allocation choose(@Nullable String wanted, Set<String> taken) {
-        if (wanted == null || wanted.isEmpty()) {
+    private Allocation choose(@Nullable String desired, Set<String> taken) {
+        if (desired == null || desired.isEmpty()) {
             return addresses()
                     .filter(address -> !taken.contains(address))
                     .findFirst()
                     .<Allocation>map(Allocation.Assign::new)
-                    .orElseGet(() -> new Allocation.Reject("no address of " + range + " is free"));
+                    .orElseGet(() -> new Allocation.Reject("no address in " + range + " is free"));
         }
-        if (!contains(wanted)) {
-            return new Allocation.Reject(wanted + " is no address of " + range);
+        if (!contains(desired)) {
+            return new Allocation.Reject(desired + " is not in the range " + range);
         }
-        return taken.contains(wanted)
-                ? new Allocation.Reject(wanted + " belongs to another Service")
-                : new Allocation.Assign(wanted);
+        return taken.contains(desired)
+                ? new Allocation.Reject(desired + " belongs to another Service")
+                : new Allocation.Assign(desired);
     }
 
-    private Set<String> taken(Service besides, Collection<Service> all, Map<String, String> given) {
+    private Set<String> addressesInUse(
+            Service besides, Collection<Service> all, Map<String, String> recentlyAssigned) {
         var taken = new HashSet<String>();
-        given.forEach((uid, address) -> {
+        recentlyAssigned.forEach((uid, address) -> {
             if (!uid.equals(besides.getMetadata().getUid())) {
                 taken.add(address);
             }
         });
         for (var service : all) {
-            var address = ownAddress(service);
+            var address = assignedAddress(service);
             if (address != null
                     && !service.getMetadata().getUid().equals(besides.getMetadata().getUid())) {
                 taken.add(address);
@@ -95,8 +98,8 @@ final class LoadBalancerIpAllocator {
         return taken;
     }
 
-    /** An address of the range that the Service has; those of others are not touched. */
-    @Nullable String ownAddress(Service service) {
+    /** Returns the Service's IP from this range; IPs assigned by other controllers are ignored. */
+    @Nullable String assignedAddress(Service service) {
         var status = service.getStatus();
         List<LoadBalancerIngress> ingress =
                 status == null || status.getLoadBalancer() == null
@@ -118,7 +121,10 @@ final class LoadBalancerIpAllocator {
         }
     }
 
-    /** All but the first and the last, which some systems treat as the network's own. */
+    /**
+     * Returns all IPs except the first and the last, which some systems reserve as network and
+     * broadcast addresses.
+     */
     private Stream<String> addresses() {
         int size = 1 << (HOST_BITS - range.prefix());
         return IntStream.range(1, size - 1)

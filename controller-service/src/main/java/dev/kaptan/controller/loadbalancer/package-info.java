@@ -1,6 +1,6 @@
 /**
- * Gives Services of type LoadBalancer an address of the cluster's own range. The service proxy of
- * each host answers there; no packets pass through here.
+ * Assigns IPs from the cluster's own range to Services of type LoadBalancer. Each host's service
+ * proxy handles their traffic; this package handles none.
  */
 @NullMarked
 package dev.kaptan.controller.loadbalancer;

@@ -9,18 +9,18 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.function.Predicate;
 
-/** Recreation of the objects that come with the cluster, such as the default StorageClass. */
+/** Recreates the objects that ship with the cluster, such as the default StorageClass. */
 public final class BuiltInObjects {
 
     /**
-     * Leaves a user the time to replace an object, which takes a delete and a create where fields
-     * are immutable.
+     * Gives a user time to replace an object, which requires a delete and a create if fields are
+     * immutable.
      */
     private static final Duration RESTORE_DELAY = Duration.ofSeconds(5);
 
     private BuiltInObjects() {}
 
-    /** Queues a key five seconds after each deletion of an object whose name matches. */
+    /** Enqueues a key five seconds after each deletion of an object whose name matches. */
     public static <T extends HasMetadata, K> void afterDeletion(
             Informer<T> objects, Predicate<String> name, WorkQueue<K> queue, K key) {
         objects.handle(

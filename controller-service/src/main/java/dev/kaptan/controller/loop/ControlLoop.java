@@ -1,15 +1,16 @@
 package dev.kaptan.controller.loop;
 
 /**
- * A controller that runs for one term of leadership.
+ * A controller that runs for one leadership term.
  *
- * <p>Its constructor registers with the informers; {@link #start} comes after they have synced.
+ * <p>Its constructor registers with the informers, and {@link #start} is called after they have
+ * synced.
  */
 public interface ControlLoop extends AutoCloseable {
-    /** Starts working on what the informers have told of. */
+    /** Starts processing the work queue. */
     void start();
 
-    /** Ends the work; nothing is written after it returned. */
+    /** Stops the controller; it makes no writes after this returns. */
     @Override
     void close();
 }

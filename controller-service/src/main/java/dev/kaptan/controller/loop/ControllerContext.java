@@ -11,12 +11,13 @@ import java.time.InstantSource;
 import java.util.function.Function;
 
 /**
- * What every controller is built from.
+ * The dependencies that every controller is built from.
  *
- * @param client acts as the component, or as one controller's account after {@link #of}
- * @param informers shared by all controllers of a term; they act as the component
- * @param writes bounds the writes that controllers make in parallel
- * @param accounts gives a client that acts as a ServiceAccount of {@code kube-system}
+ * @param client authenticates as the controller manager, or as one controller's ServiceAccount
+ *     after {@link #of}
+ * @param informers shared by all controllers of a term; they authenticate as the controller manager
+ * @param writes limits the controllers' concurrent writes
+ * @param accounts returns a client for a ServiceAccount in {@code kube-system}
  */
 public record ControllerContext(
         KubernetesClient client,
@@ -27,20 +28,21 @@ public record ControllerContext(
         ParallelWrites writes,
         Function<String, KubernetesClient> accounts) {
 
-    /** The context of one controller, whose account has the name by which its Events know it. */
+    /** Returns the context of one controller, whose account name is also its Event source. */
     public ControllerContext of(String account) {
         return of(account, account);
     }
 
     /**
-     * The context of one controller.
+     * Returns the context of one controller.
      *
-     * @param account upstream's, which the ClusterRole {@code system:controller:ACCOUNT} is for
-     * @param source of its Events
+     * @param account upstream's ServiceAccount name, bound to the ClusterRole {@code
+     *     system:controller:ACCOUNT}
+     * @param source the source of its Events
      */
     public ControllerContext of(String account, String source) {
         var own = accounts.apply(account);
-        var sink = events.as(source, EventSink.over(own));
+        var sink = events.withSource(source, EventSink.over(own));
         return new ControllerContext(own, informers, controllers, sink, clock, writes, accounts);
     }
 }

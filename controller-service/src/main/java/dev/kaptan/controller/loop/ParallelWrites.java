@@ -8,17 +8,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 
-/** Runs writes at the same time, no more than a bound of them over all controllers. */
+/** Runs writes concurrently, with one limit shared by all controllers. */
 public final class ParallelWrites implements AutoCloseable {
     private final ExecutorService executor = BlockingIoThreads.perTask("write");
     private final Semaphore inFlight;
 
-    public ParallelWrites(int atOnce) {
-        inFlight = new Semaphore(atOnce);
+    public ParallelWrites(int maxConcurrent) {
+        inFlight = new Semaphore(maxConcurrent);
     }
 
-    /** Runs all and waits; the results are in order, a failure in the place of its result. */
-    public <T> List<Result<T>> all(List<? extends Callable<T>> writes) throws InterruptedException {
+    /** Runs all writes and waits for them. Returns each result or failure, in order. */
+    public <T> List<Result<T>> runAll(List<? extends Callable<T>> writes)
+            throws InterruptedException {
         if (writes.size() == 1) {
             return List.of(bounded(writes.getFirst()));
         }
@@ -62,12 +63,12 @@ public final class ParallelWrites implements AutoCloseable {
         executor.shutdownNow();
     }
 
-    /** What became of a write. */
+    /** The result of a write. */
     public sealed interface Result<T> {
-        /** It was done. */
+        /** The write succeeded. */
         record Succeeded<T>(T value) implements Result<T> {}
 
-        /** It was not. */
+        /** The write failed. */
         record Failed<T>(RuntimeException cause) implements Result<T> {}
     }
 }

@@ -1,5 +1,6 @@
 /**
- * Gives every controller what it runs on and bounds its writes; never knows what a controller does.
+ * The shared infrastructure of all controllers: their lifecycle, their context and the limit on
+ * concurrent writes. It contains no controller logic.
  */
 @NullMarked
 package dev.kaptan.controller.loop;

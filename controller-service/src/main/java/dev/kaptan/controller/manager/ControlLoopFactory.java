@@ -5,9 +5,9 @@ import dev.kaptan.controller.loop.ControllerContext;
 
 import java.util.List;
 
-/** Makes the controllers of a term; each term has new ones. */
+/** Creates new controllers for each leadership term. */
 @FunctionalInterface
 public interface ControlLoopFactory {
-    /** Makes all, none started. */
+    /** Creates all controllers without starting them. */
     List<ControlLoop> create(ControllerContext context);
 }

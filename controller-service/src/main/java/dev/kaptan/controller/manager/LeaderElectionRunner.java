@@ -17,23 +17,23 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Stands for election from start to close, and runs a term whenever it is won. Without an election
- * it leads all the time.
+ * Takes part in leader election from start to close, and runs a term each time it wins. Without
+ * leader election it always leads.
  */
 public final class LeaderElectionRunner implements AutoCloseable {
-    private static final Duration RELEASE_WITHIN = Duration.ofSeconds(5);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
 
     private final KubernetesClient client;
     private final ControllerFactory controllers;
     private final EventRecorder events;
     private final InstantSource clock;
-    private final int writesAtOnce;
+    private final int maxConcurrentWrites;
     private final ControlLoopFactory factory;
     private final AtomicReference<@Nullable LeaderTerm> term = new AtomicReference<>();
     private final @Nullable Thread candidate;
 
     /**
-     * @param settings of the election; null for a process that is the only one
+     * @param settings the leader election settings; null to disable leader election
      */
     public LeaderElectionRunner(
             @Nullable LeaderElectionSettings settings,
@@ -41,13 +41,13 @@ public final class LeaderElectionRunner implements AutoCloseable {
             ControllerFactory controllers,
             EventRecorder events,
             InstantSource clock,
-            int writesAtOnce,
+            int maxConcurrentWrites,
             ControlLoopFactory factory) {
         this.client = client;
         this.controllers = controllers;
         this.events = events;
         this.clock = clock;
-        this.writesAtOnce = writesAtOnce;
+        this.maxConcurrentWrites = maxConcurrentWrites;
         this.factory = factory;
         candidate = settings == null ? null : candidate(settings);
     }
@@ -59,12 +59,12 @@ public final class LeaderElectionRunner implements AutoCloseable {
                         LeaseClient.over(client, settings.namespace(), settings.name()),
                         new TermListener(),
                         clock,
-                        controllers.steadyClock(),
+                        controllers.monotonicClock(),
                         Thread::sleep);
         return BlockingIoThreads.builder().name(settings.name() + "-elector").unstarted(elector);
     }
 
-    /** Stands for election from now on, or leads. */
+    /** Joins leader election, or starts leading if it is disabled. */
     public void start() {
         if (candidate == null) {
             new TermListener().started();
@@ -73,12 +73,12 @@ public final class LeaderElectionRunner implements AutoCloseable {
         }
     }
 
-    /** Whether this process leads. */
-    public boolean leading() {
+    /** Returns whether this process is the leader. */
+    public boolean isLeader() {
         return term.get() != null;
     }
 
-    /** What the current term still waits to list; empty without one. */
+    /** Returns the current term's informers that have not synced; empty if there is no term. */
     public List<String> unsynced() {
         var current = term.get();
         return current == null ? List.of() : current.unsynced();
@@ -92,7 +92,7 @@ public final class LeaderElectionRunner implements AutoCloseable {
         }
         candidate.interrupt();
         try {
-            candidate.join(RELEASE_WITHIN);
+            candidate.join(RELEASE_TIMEOUT);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
@@ -101,7 +101,9 @@ public final class LeaderElectionRunner implements AutoCloseable {
     private final class TermListener implements LeaderElector.Listener {
         @Override
         public void started() {
-            var next = new LeaderTerm(client, controllers, events, clock, writesAtOnce, factory);
+            var next =
+                    new LeaderTerm(
+                            client, controllers, events, clock, maxConcurrentWrites, factory);
             term.set(next);
             next.start();
         }

@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/** One term of leadership: informers and controllers of its own, all gone when it ends. */
+/**
+ * One leadership term, with its own informers and controllers, which are all stopped when it ends.
+ */
 final class LeaderTerm implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTerm.class);
-    private static final Duration SYNC_LOG = Duration.ofSeconds(30);
+    private static final Duration SYNC_LOG_INTERVAL = Duration.ofSeconds(30);
 
     private final SharedInformers informers;
     private final ServiceAccountClients accounts;
@@ -34,11 +36,11 @@ final class LeaderTerm implements AutoCloseable {
             ControllerFactory controllers,
             EventRecorder events,
             InstantSource clock,
-            int writesAtOnce,
+            int maxConcurrentWrites,
             ControlLoopFactory factory) {
         informers = new SharedInformers(client, events.skips());
         accounts = ServiceAccountClients.open(client, "kube-system", clock);
-        writes = new ParallelWrites(writesAtOnce);
+        writes = new ParallelWrites(maxConcurrentWrites);
         loops =
                 factory.create(
                         new ControllerContext(
@@ -57,13 +59,14 @@ final class LeaderTerm implements AutoCloseable {
     }
 
     /**
-     * Controllers start on complete mirrors only: on half a list they would delete and recreate.
+     * Controllers start only after the informer caches have synced; with partial data they would
+     * delete and recreate objects.
      */
     private void run() {
         informers.start();
         try {
-            while (!informers.awaitSync(SYNC_LOG)) {
-                LOG.warn("still waiting for the API server to list {}", informers.unsynced());
+            while (!informers.awaitSync(SYNC_LOG_INTERVAL)) {
+                LOG.warn("Still waiting for the informer caches to sync: {}", informers.unsynced());
             }
             for (var loop : loops) {
                 loop.start();

@@ -1,6 +1,6 @@
 /**
- * Runs all controllers for as long as this process leads; knows their names and nothing else of
- * them.
+ * Runs all controllers while this process is the leader. It does not depend on any specific
+ * controller.
  */
 @NullMarked
 package dev.kaptan.controller.manager;

@@ -20,16 +20,18 @@ import io.fabric8.kubernetes.api.model.NamespaceCondition;
 import java.time.Duration;
 import java.util.List;
 
-/** The loop over Namespaces that are being deleted. */
+/** Reconciles terminating Namespaces. */
 public final class NamespaceController implements ControlLoop {
     private static final int WORKERS = 4;
     private static final String FINALIZER = "kubernetes";
 
-    /** What has no grace period is gone as soon as the server's lists show it. */
-    private static final Duration SHORTEST_WAIT = Duration.ofMillis(250);
+    /**
+     * Objects without a grace period are gone as soon as the server's lists reflect the deletion.
+     */
+    private static final Duration MIN_REQUEUE_DELAY = Duration.ofMillis(250);
 
-    /** Most Pods end long before their grace period does. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    /** Most Pods terminate long before their grace period ends. */
+    private static final Duration MAX_REQUEUE_DELAY = Duration.ofSeconds(2);
 
     private final ControllerContext context;
     private final DynamicClient dynamic;
@@ -46,7 +48,7 @@ public final class NamespaceController implements ControlLoop {
         namespaces = context.informers().of(Namespace.class);
         namespaces.handle(
                 InformerEventHandler.onAny(each -> {
-                    if (OwnerReferences.terminating(each)) {
+                    if (OwnerReferences.isTerminating(each)) {
                         controller.queue().add(each.getMetadata().getName());
                     }
                 }));
@@ -65,30 +67,34 @@ public final class NamespaceController implements ControlLoop {
     private ReconcileResult reconcile(String name) throws InterruptedException {
         var namespace = namespaces.store().get(new ObjectKey(null, name));
         if (namespace == null
-                || !OwnerReferences.terminating(namespace)
+                || !OwnerReferences.isTerminating(namespace)
                 || !namespace.getSpec().getFinalizers().contains(FINALIZER)) {
             return ReconcileResult.done();
         }
-        var content = new NamespacedResourcesDeleter(dynamic, name).remove(discovery.resources());
-        var current = report(namespace, content);
-        if (content.gone()) {
+        var deletionResult =
+                new NamespacedResourcesDeleter(dynamic, name).remove(discovery.resources());
+        var current = updateConditions(namespace, deletionResult);
+        if (deletionResult.isEmpty()) {
             finalizeNamespace(current);
             return ReconcileResult.done();
         }
-        return content.failures().isEmpty() ? ReconcileResult.again(pause(content)) : ReconcileResult.retry();
+        return deletionResult.failures().isEmpty()
+                ? ReconcileResult.requeueAfter(requeueDelay(deletionResult))
+                : ReconcileResult.retry();
     }
 
-    private static Duration pause(NamespaceDeletionResult content) {
-        return content.settling().isZero() ? SHORTEST_WAIT : LONGEST_WAIT;
+    private static Duration requeueDelay(NamespaceDeletionResult deletionResult) {
+        return deletionResult.estimatedWait().isZero() ? MIN_REQUEUE_DELAY : MAX_REQUEUE_DELAY;
     }
 
-    private Namespace report(Namespace namespace, NamespaceDeletionResult content) {
+    private Namespace updateConditions(
+            Namespace namespace, NamespaceDeletionResult deletionResult) {
         var before =
                 namespace.getStatus().getConditions().stream()
                         .map(NamespaceController::read)
                         .toList();
         var now = ApiTimestamps.seconds(context.clock().instant());
-        var after = NamespaceDeletionConditions.of(content, before, now);
+        var after = NamespaceDeletionConditions.of(deletionResult, before, now);
         if (after.equals(before)) {
             return namespace;
         }
@@ -120,7 +126,7 @@ public final class NamespaceController implements ControlLoop {
                 condition.type());
     }
 
-    /** The last finalizer can be taken off through its own subresource only. */
+    /** The last finalizer can only be removed through the finalize subresource. */
     private void finalizeNamespace(Namespace namespace) throws InterruptedException {
         List<String> others =
                 namespace.getSpec().getFinalizers().stream()

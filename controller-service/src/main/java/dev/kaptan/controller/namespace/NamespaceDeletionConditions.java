@@ -7,21 +7,24 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Says in the conditions of a Namespace why it is not gone yet. Pure. */
+/**
+ * Computes the conditions that explain why a Namespace is still terminating. Has no side effects.
+ */
 final class NamespaceDeletionConditions {
     private NamespaceDeletionConditions() {}
 
-    static List<Condition> of(NamespaceDeletionResult content, List<Condition> before, String now) {
+    static List<Condition> of(
+            NamespaceDeletionResult deletionResult, List<Condition> before, String now) {
         var conditions = before;
-        conditions = Condition.set(conditions, discovery(content, now));
+        conditions = Condition.set(conditions, discovery(deletionResult, now));
         conditions = Condition.set(conditions, parsing(now));
-        conditions = Condition.set(conditions, deletion(content, now));
-        conditions = Condition.set(conditions, remaining(content, now));
-        return Condition.set(conditions, finalizers(content, now));
+        conditions = Condition.set(conditions, deletion(deletionResult, now));
+        conditions = Condition.set(conditions, remaining(deletionResult, now));
+        return Condition.set(conditions, finalizers(deletionResult, now));
     }
 
-    private static Condition discovery(NamespaceDeletionResult content, String now) {
-        return content.undiscovered().isEmpty()
+    private static Condition discovery(NamespaceDeletionResult deletionResult, String now) {
+        return deletionResult.undiscovered().isEmpty()
                 ? new Condition(
                         "NamespaceDeletionDiscoveryFailure",
                         "False",
@@ -33,9 +36,9 @@ final class NamespaceDeletionConditions {
                         "True",
                         "DiscoveryFailed",
                         "Discovery failed for some groups, "
-                                + content.undiscovered().size()
+                                + deletionResult.undiscovered().size()
                                 + " failing: "
-                                + String.join(", ", content.undiscovered()),
+                                + String.join(", ", deletionResult.undiscovered()),
                         now);
     }
 
@@ -48,8 +51,8 @@ final class NamespaceDeletionConditions {
                 now);
     }
 
-    private static Condition deletion(NamespaceDeletionResult content, String now) {
-        return content.failures().isEmpty()
+    private static Condition deletion(NamespaceDeletionResult deletionResult, String now) {
+        return deletionResult.failures().isEmpty()
                 ? new Condition(
                         "NamespaceDeletionContentFailure",
                         "False",
@@ -61,14 +64,14 @@ final class NamespaceDeletionConditions {
                         "True",
                         "ContentDeletionFailed",
                         "Failed to delete all resource types, "
-                                + content.failures().size()
+                                + deletionResult.failures().size()
                                 + " remaining: "
-                                + String.join(", ", content.failures()),
+                                + String.join(", ", deletionResult.failures()),
                         now);
     }
 
-    private static Condition remaining(NamespaceDeletionResult content, String now) {
-        return content.remaining().isEmpty()
+    private static Condition remaining(NamespaceDeletionResult deletionResult, String now) {
+        return deletionResult.remaining().isEmpty()
                 ? new Condition(
                         "NamespaceContentRemaining",
                         "False",
@@ -80,12 +83,13 @@ final class NamespaceDeletionConditions {
                         "True",
                         "SomeResourcesRemain",
                         "Some resources are remaining: "
-                                + sentence(content.remaining(), "%s has %d resource instances"),
+                                + describeCounts(
+                                        deletionResult.remaining(), "%s has %d resource instances"),
                         now);
     }
 
-    private static Condition finalizers(NamespaceDeletionResult content, String now) {
-        return content.finalizers().isEmpty()
+    private static Condition finalizers(NamespaceDeletionResult deletionResult, String now) {
+        return deletionResult.finalizers().isEmpty()
                 ? new Condition(
                         "NamespaceFinalizersRemaining",
                         "False",
@@ -97,11 +101,12 @@ final class NamespaceDeletionConditions {
                         "True",
                         "SomeFinalizersRemain",
                         "Some content in the namespace has finalizers remaining: "
-                                + sentence(content.finalizers(), "%s in %d resource instances"),
+                                + describeCounts(
+                                        deletionResult.finalizers(), "%s in %d resource instances"),
                         now);
     }
 
-    private static String sentence(Map<String, Integer> counts, String each) {
+    private static String describeCounts(Map<String, Integer> counts, String each) {
         return new TreeMap<>(counts)
                 .entrySet().stream()
                         .map(entry -> each.formatted(entry.getKey(), entry.getValue()))

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What was found in a namespace, and what became of it.
+ * The result of one attempt to delete a namespace's contents.
  *
- * @param remaining how many objects are left, by resource as {@code pods.} or {@code
+ * @param remaining the number of remaining objects by resource, such as {@code pods.} or {@code
  *     deployments.apps}
- * @param finalizers how many of them wait for a finalizer, by its name
- * @param undiscovered versions whose resources are not known now
- * @param failures of single resources, as sentences
- * @param settling how long the remaining ones may take to go by themselves
+ * @param finalizers the number of objects waiting for each finalizer, by name
+ * @param undiscovered the group versions whose discovery failed
+ * @param failures the error messages of individual resources
+ * @param estimatedWait the estimated time until the remaining objects are gone
  */
 record NamespaceDeletionResult(
         Map<String, Integer> remaining,
         Map<String, Integer> finalizers,
         List<String> undiscovered,
         List<String> failures,
-        Duration settling) {
+        Duration estimatedWait) {
     NamespaceDeletionResult {
         remaining = Map.copyOf(remaining);
         finalizers = Map.copyOf(finalizers);
@@ -27,8 +27,8 @@ record NamespaceDeletionResult(
         failures = List.copyOf(failures);
     }
 
-    /** Whether the namespace is known to be empty. */
-    boolean gone() {
+    /** Returns whether the namespace is known to be empty. */
+    boolean isEmpty() {
         return remaining.isEmpty() && undiscovered.isEmpty() && failures.isEmpty();
     }
 }

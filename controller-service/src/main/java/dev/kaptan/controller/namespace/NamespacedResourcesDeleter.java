@@ -15,11 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Deletes all there is in one namespace, Pods before the rest, and counts what stays. */
+/** Deletes all objects in a namespace, Pods first, and counts those that remain. */
 final class NamespacedResourcesDeleter {
     private static final String BACKGROUND = "{\"propagationPolicy\":\"Background\"}";
 
-    /** Objects with finalizers wait for other controllers: upstream checks again after 15 s. */
+    /** Objects with finalizers depend on other controllers; upstream checks again after 15 s. */
     private static final Duration FINALIZERS_WAIT = Duration.ofSeconds(15);
 
     private final DynamicClient client;
@@ -34,13 +34,14 @@ final class NamespacedResourcesDeleter {
         this.namespace = namespace;
     }
 
-    NamespaceDeletionResult remove(DiscoveryClient.DiscoveredResources found) throws InterruptedException {
+    NamespaceDeletionResult remove(DiscoveryClient.DiscoveredResources found)
+            throws InterruptedException {
         for (var resource : found.resources()) {
             if (isPods(resource)) {
                 remove(resource);
             }
         }
-        // KEP-5080: while a Pod runs, what protects or feeds it must not go.
+        // KEP-5080: objects that protect or configure a Pod must not be deleted while it runs.
         if (remaining.isEmpty() && failures.isEmpty()) {
             for (var resource : found.resources()) {
                 if (resource.namespaced()
@@ -66,10 +67,10 @@ final class NamespacedResourcesDeleter {
             }
             delete(resource, path, objects);
             count(resource, client.list(path));
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_NOT_FOUND
-                    && refused.getCode() != HttpURLConnection.HTTP_BAD_METHOD) {
-                failures.add(name(resource) + ": " + FailureMessage.of(refused));
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() != HttpURLConnection.HTTP_NOT_FOUND
+                    && rejected.getCode() != HttpURLConnection.HTTP_BAD_METHOD) {
+                failures.add(name(resource) + ": " + FailureMessage.of(rejected));
             }
         }
     }

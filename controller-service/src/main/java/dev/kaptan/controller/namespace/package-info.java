@@ -1,6 +1,6 @@
 /**
- * Deletes the content of terminating Namespaces and then removes their finalizer; never starts a
- * deletion.
+ * The namespace controller, which deletes the contents of terminating Namespaces and then removes
+ * their finalizer. It never initiates a deletion.
  */
 @NullMarked
 package dev.kaptan.controller.namespace;

@@ -1,10 +1,10 @@
 package dev.kaptan.controller.nodeipam;
 
 /**
- * A block of IPv4 addresses.
+ * An IPv4 CIDR block.
  *
- * @param base the first address as a number, with no bits set after the prefix
- * @param prefix its length in bits
+ * @param base the first address as a number, with all host bits zero
+ * @param prefix the prefix length in bits
  */
 public record CidrBlock(int base, int prefix) {
     public CidrBlock {
@@ -15,9 +15,9 @@ public record CidrBlock(int base, int prefix) {
     }
 
     /**
-     * Reads {@code a.b.c.d/n}.
+     * Parses {@code a.b.c.d/n}.
      *
-     * @throws IllegalArgumentException saying what is wrong with the text
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static CidrBlock parse(String text) {
         var parts = text.split("/", -1);
@@ -42,10 +42,10 @@ public record CidrBlock(int base, int prefix) {
 
     private static IllegalArgumentException malformed(String text) {
         return new IllegalArgumentException(
-                "'" + text + "' is no IPv4 range such as 10.244.0.0/16");
+                "'" + text + "' is not a valid IPv4 CIDR such as 10.244.0.0/16");
     }
 
-    /** How many smaller blocks of that prefix it holds. */
+    /** Returns how many blocks with the given longer prefix it contains. */
     int blocks(int smaller) {
         return 1 << (smaller - prefix);
     }

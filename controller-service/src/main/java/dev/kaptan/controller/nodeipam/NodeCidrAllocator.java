@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Cuts the cluster's range into equal ones for Nodes. Pure. */
+/** Splits the cluster CIDR into equally sized Node CIDRs. Has no side effects. */
 final class NodeCidrAllocator {
-    /** Upstream's node-cidr-mask-size for IPv4: 254 Pods a Node. */
+    /** Upstream's node-cidr-mask-size for IPv4: 254 Pods per Node. */
     private static final int NODE_PREFIX = 24;
 
     private final CidrBlock cluster;
@@ -19,7 +19,7 @@ final class NodeCidrAllocator {
         this.cluster = cluster;
     }
 
-    /** The first range that is free, or null when all are taken. */
+    /** Returns the first free CIDR, or null if all are in use. */
     @Nullable String firstFree(Set<String> taken) {
         for (int i = 0; i < cluster.blocks(NODE_PREFIX); i++) {
             var range = cluster.block(NODE_PREFIX, i).toString();

@@ -17,7 +17,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** The loop: one worker, because two would hand out the same range. */
+/** Assigns Pod CIDRs to Nodes. Uses one worker, because two could assign the same CIDR. */
 public final class NodeIpamController implements ControlLoop {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
@@ -26,11 +26,14 @@ public final class NodeIpamController implements ControlLoop {
     private final Informer<Node> nodes;
     private final Controller<String> controller;
 
-    /** Handed out, but perhaps not in the mirror yet. Touched by the one worker only. */
+    /**
+     * CIDRs that are assigned but may not be in the informer cache yet. Accessed only by the single
+     * worker.
+     */
     private final Map<String, String> assigned = new HashMap<>();
 
     /**
-     * @param clusterCidr what the ranges are cut from
+     * @param clusterCidr the range from which Node CIDRs are allocated
      */
     public NodeIpamController(CidrBlock clusterCidr, ControllerContext shared) {
         var context = shared.of("node-controller", "cidrAllocator");
@@ -53,11 +56,12 @@ public final class NodeIpamController implements ControlLoop {
 
     private ReconcileResult reconcile(String name) {
         var node = nodes.store().get(new ObjectKey(null, name));
-        if (node == null || hasRange(node)) {
+        if (node == null || hasPodCidr(node)) {
             assigned.remove(name);
             return ReconcileResult.done();
         }
-        var range = assigned.containsKey(name) ? assigned.get(name) : ranges.firstFree(taken());
+        var range =
+                assigned.containsKey(name) ? assigned.get(name) : ranges.firstFree(cidrsInUse());
         if (range == null) {
             context.events()
                     .normal(
@@ -76,31 +80,31 @@ public final class NodeIpamController implements ControlLoop {
         return ReconcileResult.done();
     }
 
-    private Set<String> taken() {
+    private Set<String> cidrsInUse() {
         var taken = new HashSet<>(assigned.values());
         nodes.store().list().stream()
-                .filter(NodeIpamController::hasRange)
+                .filter(NodeIpamController::hasPodCidr)
                 .forEach(node -> taken.add(node.getSpec().getPodCIDR()));
         return taken;
     }
 
-    private static boolean hasRange(Node node) {
+    private static boolean hasPodCidr(Node node) {
         var range = node.getSpec() == null ? null : node.getSpec().getPodCIDR();
         return range != null && !range.isEmpty();
     }
 
-    /** Heartbeats change Nodes all the time; only those without a range are work. */
+    /** Heartbeats update Nodes constantly, so only Nodes without a Pod CIDR are enqueued. */
     private final class NodeHandler implements InformerEventHandler<Node> {
         @Override
         public void added(Node node) {
-            if (!hasRange(node)) {
+            if (!hasPodCidr(node)) {
                 controller.queue().add(node.getMetadata().getName());
             }
         }
 
         @Override
         public void updated(Node before, Node after) {
-            if (!hasRange(after) || !hasRange(before)) {
+            if (!hasPodCidr(after) || !hasPodCidr(before)) {
                 controller.queue().add(after.getMetadata().getName());
             }
         }

@@ -1,6 +1,4 @@
-/**
- * Gives every Node its own range of Pod addresses; never takes one back from a Node that has it.
- */
+/** Allocates a Pod CIDR to every Node. It never takes one away from an existing Node. */
 @NullMarked
 package dev.kaptan.controller.nodeipam;
 

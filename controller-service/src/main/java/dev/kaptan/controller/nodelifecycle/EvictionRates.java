@@ -3,13 +3,15 @@ package dev.kaptan.controller.nodelifecycle;
 import java.time.Duration;
 
 /**
- * How many lost Nodes lose their Pods, as upstream's options of these names say. A failing network
- * looks like many broken Nodes: the more of a zone seem lost, the less likely they are.
+ * The rates at which Pods are evicted from NotReady Nodes, named after upstream's options. A
+ * network failure looks like many failed Nodes, so eviction slows down as more of a zone appears
+ * down.
  *
- * @param nodeEvictionRate Nodes of a healthy zone for each second
- * @param secondaryNodeEvictionRate Nodes of an unhealthy zone for each second; none in a small one
- * @param unhealthyZoneThreshold part of a zone's Nodes, of three at least, that makes it unhealthy
- * @param largeClusterSizeThreshold the most Nodes that a small zone has
+ * @param nodeEvictionRate Nodes per second in a healthy zone
+ * @param secondaryNodeEvictionRate Nodes per second in an unhealthy zone; zero in a small one
+ * @param unhealthyZoneThreshold the fraction of NotReady Nodes, at least three, at which a zone is
+ *     unhealthy
+ * @param largeClusterSizeThreshold the maximum number of Nodes in a small zone
  */
 public record EvictionRates(
         double nodeEvictionRate,
@@ -35,13 +37,12 @@ public record EvictionRates(
             throw new IllegalArgumentException(
                     "kaptan.controller."
                             + property
-                            + ": give a number that is not negative, and for the threshold of a"
-                            + " zone one up to 1");
+                            + ": must not be negative, and the zone threshold must not exceed 1");
         }
     }
 
-    /** The rate for a zone in this state. */
-    private double of(ZoneHealth zone) {
+    /** Returns the eviction rate for a zone in this state. */
+    private double rateFor(ZoneHealth zone) {
         return switch (zone.state(unhealthyZoneThreshold)) {
             case NORMAL, FULL_DISRUPTION -> nodeEvictionRate;
             case PARTIAL_DISRUPTION ->
@@ -49,9 +50,9 @@ public record EvictionRates(
         };
     }
 
-    /** The time from one Node to the next; negative where no Node loses its Pods. */
-    Duration pause(ZoneHealth zone) {
-        double rate = of(zone);
+    /** Returns the interval between the evictions of two Nodes; negative if eviction is stopped. */
+    Duration interval(ZoneHealth zone) {
+        double rate = rateFor(zone);
         return rate == 0 ? Duration.ofNanos(-1) : Duration.ofNanos((long) (NANOS / rate));
     }
 }

@@ -15,110 +15,110 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * When each Node was last heard of, by a clock that nobody sets. What a Node writes into its lease
- * is compared for change only: clocks differ.
+ * Tracks each Node's last heartbeat on a monotonic clock. A Lease's renew time is only compared for
+ * changes, because clocks differ.
  *
- * <p>It outlives the terms of a leader. Upstream's controller knows nothing when it takes over, so
- * that a Node that died with the leader is missed a whole grace period later than others.
+ * <p>The tracker is kept across leadership terms. Upstream's controller starts without this state,
+ * so it detects a Node that failed together with the leader a whole grace period later.
  */
 public final class NodeHeartbeatTracker {
     static final String LEASES = "kube-node-lease";
 
-    /** Nodes renew their leases every ten seconds, and a little later when they are busy. */
-    private static final Duration LONGEST_BEAT = Duration.ofSeconds(15);
+    /** Nodes renew their Leases every ten seconds, or slightly later when busy. */
+    private static final Duration MAX_HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
 
     private record Heartbeat(@Nullable Object token, Instant seenAt) {}
 
-    private final Duration longestPause;
+    private final Duration maxGap;
     private final Map<String, Heartbeat> beats = new HashMap<>();
     private @Nullable Instant latest;
-    private Instant unbrokenSince = Instant.MIN;
+    private Instant lastOutageEnd = Instant.MIN;
 
     /**
-     * @param grace how long a Node may be silent
+     * @param grace how long a Node may go without a heartbeat
      */
     public NodeHeartbeatTracker(Duration grace) {
         var half = grace.dividedBy(2);
-        this.longestPause = half.compareTo(LONGEST_BEAT) < 0 ? LONGEST_BEAT : half;
+        this.maxGap = half.compareTo(MAX_HEARTBEAT_INTERVAL) < 0 ? MAX_HEARTBEAT_INTERVAL : half;
     }
 
-    /** Follows all Nodes, also while another process leads. */
-    public void follow(SharedInformers informers, InstantSource steadyClock) {
+    /** Watches the Leases of all Nodes, even while another process is the leader. */
+    public void watchLeases(SharedInformers informers, InstantSource steadyClock) {
         informers
                 .of(WatchedResource.in(LEASES, Lease.class))
                 .handle(
                         new InformerEventHandler<>() {
                             @Override
                             public void added(Lease lease) {
-                                saw(lease, steadyClock.instant());
+                                observeLease(lease, steadyClock.instant());
                             }
 
                             @Override
                             public void updated(Lease before, Lease after) {
-                                saw(after, steadyClock.instant());
+                                observeLease(after, steadyClock.instant());
                             }
 
                             @Override
                             public void deleted(Lease last) {
-                                forget(last.getMetadata().getName());
+                                remove(last.getMetadata().getName());
                             }
                         });
     }
 
-    void saw(Lease lease, Instant now) {
+    void observeLease(Lease lease, Instant now) {
         if (LEASES.equals(lease.getMetadata().getNamespace()) && lease.getSpec() != null) {
-            saw(lease.getMetadata().getName(), lease.getSpec().getRenewTime(), now);
+            observeLease(lease.getMetadata().getName(), lease.getSpec().getRenewTime(), now);
         }
     }
 
     /**
-     * Takes a lease, which is a sign of life if it was renewed.
+     * Records a Lease, which counts as a heartbeat if it was renewed.
      *
-     * @param token changes with every renewal
+     * @param token a value that changes with every renewal
      */
-    synchronized void saw(String node, @Nullable Object token, Instant now) {
+    synchronized void observeLease(String node, @Nullable Object token, Instant now) {
         var before = beats.get(node);
         if (before != null && (token == null || token.equals(before.token))) {
             return;
         }
-        heard(node, token, now);
+        recordHeartbeat(node, token, now);
     }
 
-    /** Takes a status that the Node has written just now. */
-    synchronized void reported(String node, Instant now) {
+    /** Records a status update that the Node has just written. */
+    synchronized void observeStatusUpdate(String node, Instant now) {
         var before = beats.get(node);
-        heard(node, before == null ? null : before.token, now);
+        recordHeartbeat(node, before == null ? null : before.token, now);
     }
 
     /**
-     * Takes a Node whose status is of unknown age. Candidates follow leases alone, so a Node
-     * without one counts from now on. For any other this is no news.
+     * Records a Node whose status is of unknown age. Standby processes watch only Leases, so a Node
+     * without a Lease counts from now; other Nodes are unaffected.
      */
-    synchronized void listed(String node, Instant now) {
+    synchronized void observeNode(String node, Instant now) {
         var before = beats.get(node);
         if (before == null || before.token == null) {
             beats.put(node, new Heartbeat(null, now));
         }
     }
 
-    private void heard(String node, @Nullable Object token, Instant now) {
-        if (latest != null && latest.plus(longestPause).isBefore(now)) {
-            unbrokenSince = now;
+    private void recordHeartbeat(String node, @Nullable Object token, Instant now) {
+        if (latest != null && latest.plus(maxGap).isBefore(now)) {
+            lastOutageEnd = now;
         }
         latest = now;
         beats.put(node, new Heartbeat(token, now));
     }
 
     /**
-     * When the Node was last heard of; one that never was counts from now on. If nobody was heard
-     * of for long, the API was away rather than every Node: all count from its return.
+     * Returns the time of the Node's last heartbeat, or now if there was none. A long gap in all
+     * heartbeats is treated as an API outage, and all Nodes then count from its end.
      */
     synchronized Instant lastSeen(String node, Instant now) {
         var seen = beats.computeIfAbsent(node, absent -> new Heartbeat(null, now)).seenAt;
-        return seen.isBefore(unbrokenSince) ? unbrokenSince : seen;
+        return seen.isBefore(lastOutageEnd) ? lastOutageEnd : seen;
     }
 
-    synchronized void forget(String node) {
+    synchronized void remove(String node) {
         beats.remove(node);
     }
 }

@@ -20,39 +20,42 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * The loop over Nodes. It sleeps until the earliest moment at which a Node would count as lost; a
- * heartbeat only notes the time.
+ * Reconciles the conditions and taints of Nodes. Each Node is requeued for the end of its grace
+ * period; a heartbeat only records the time.
  */
 public final class NodeLifecycleController implements ControlLoop {
     private static final int WORKERS = 4;
 
     private final ControllerContext context;
     private final Duration grace;
-    private final ZoneEvictionQueue turns;
+    private final ZoneEvictionQueue evictionQueue;
     private final NodeHeartbeatTracker heartbeats;
     private final Informer<Node> nodes;
-    private final PodNotReadyMarker unreadyPods;
+    private final PodNotReadyMarker readyMarker;
     private final Controller<String> controller;
 
     /**
-     * @param grace how long a Node may be silent
-     * @param rates at which lost Nodes lose their Pods
-     * @param heartbeats what is known of the Nodes already
+     * @param grace how long a Node may go without a heartbeat
+     * @param rates the rates at which Pods are evicted from NotReady Nodes
+     * @param heartbeats the heartbeats observed so far
      */
     public NodeLifecycleController(
-            Duration grace, EvictionRates rates, NodeHeartbeatTracker heartbeats, ControllerContext shared) {
+            Duration grace,
+            EvictionRates rates,
+            NodeHeartbeatTracker heartbeats,
+            ControllerContext shared) {
         var context = shared.of("node-controller");
         this.context = context;
-        this.turns = new ZoneEvictionQueue(rates);
+        this.evictionQueue = new ZoneEvictionQueue(rates);
         this.grace = grace;
         this.heartbeats = heartbeats;
         controller = context.controllers().controller("node_lifecycle", WORKERS, this::reconcile);
         nodes = context.informers().of(Node.class);
         var leases = context.informers().of(Lease.class);
         var pods = context.informers().of(Pod.class).index(CacheIndex.podsByNode());
-        unreadyPods = new PodNotReadyMarker(context, pods.store());
+        readyMarker = new PodNotReadyMarker(context, pods.store());
         nodes.handle(new NodeHandler());
-        leases.handle(InformerEventHandler.onAny(lease -> heartbeats.saw(lease, now())));
+        leases.handle(InformerEventHandler.onAny(lease -> heartbeats.observeLease(lease, now())));
     }
 
     @Override
@@ -65,30 +68,30 @@ public final class NodeLifecycleController implements ControlLoop {
         controller.close();
     }
 
-    /** By a clock that nobody sets: one that jumps ahead must not lose every Node. */
+    /** Uses a monotonic clock, so that a clock jump does not mark every Node as unreachable. */
     private Instant now() {
-        return context.controllers().steadyClock().instant();
+        return context.controllers().monotonicClock().instant();
     }
 
     private ReconcileResult reconcile(String name) throws InterruptedException {
         var node = nodes.store().get(new ObjectKey(null, name));
         if (node == null) {
-            heartbeats.forget(name);
+            heartbeats.remove(name);
             return ReconcileResult.done();
         }
         var left = Duration.between(now(), heartbeats.lastSeen(name, now()).plus(grace));
-        var current = left.isPositive() ? node : silence(node);
-        var turn = turns.of(current, nodes.store().list(), now());
+        var current = left.isPositive() ? node : markUnknown(node);
+        var turn = evictionQueue.decide(current, nodes.store().list(), now());
         taint(current, turn.evicts());
-        unreadyPods.follow(current);
-        if (turn.again().isZero()) {
-            return left.isPositive() ? ReconcileResult.again(left) : ReconcileResult.done();
+        readyMarker.markPodsOn(current);
+        if (turn.requeueAfter().isZero()) {
+            return left.isPositive() ? ReconcileResult.requeueAfter(left) : ReconcileResult.done();
         }
-        boolean sooner = left.isPositive() && left.compareTo(turn.again()) < 0;
-        return ReconcileResult.again(sooner ? left : turn.again());
+        boolean sooner = left.isPositive() && left.compareTo(turn.requeueAfter()) < 0;
+        return ReconcileResult.requeueAfter(sooner ? left : turn.requeueAfter());
     }
 
-    private Node silence(Node node) {
+    private Node markUnknown(Node node) {
         var unknown = UnknownNodeConditions.unknown(node, timestamp());
         if (unknown == null) {
             return node;
@@ -106,7 +109,7 @@ public final class NodeLifecycleController implements ControlLoop {
 
     private void taint(Node node, boolean evicts) {
         var taints = NodeTaints.of(node, timestamp(), evicts);
-        if (!taints.equals(NodeTaints.present(node))) {
+        if (!taints.equals(NodeTaints.currentTaints(node))) {
             context.client()
                     .resource(
                             new NodeBuilder(node)
@@ -122,7 +125,7 @@ public final class NodeLifecycleController implements ControlLoop {
         @Override
         public void added(Node node) {
             var name = node.getMetadata().getName();
-            heartbeats.listed(name, now());
+            heartbeats.observeNode(name, now());
             context.events()
                     .normal(
                             node,
@@ -135,8 +138,8 @@ public final class NodeLifecycleController implements ControlLoop {
         @Override
         public void updated(Node before, Node after) {
             var name = after.getMetadata().getName();
-            if (isReport(before, after)) {
-                heartbeats.reported(name, now());
+            if (isAgentReport(before, after)) {
+                heartbeats.observeStatusUpdate(name, now());
             }
             controller.queue().add(name);
         }
@@ -146,8 +149,11 @@ public final class NodeLifecycleController implements ControlLoop {
             controller.queue().add(last.getMetadata().getName());
         }
 
-        /** An agent's status report is a sign of life as well; this controller's own is not. */
-        private static boolean isReport(Node before, Node after) {
+        /**
+         * A status update from the agent also counts as a heartbeat; this controller's own updates
+         * do not.
+         */
+        private static boolean isAgentReport(Node before, Node after) {
             var old = NodeTaints.condition(before, "Ready");
             var ready = NodeTaints.condition(after, "Ready");
             return ready != null

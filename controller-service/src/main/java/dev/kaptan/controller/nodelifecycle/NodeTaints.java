@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Which taints follow from a Node's conditions. Pure. */
+/** Computes the taints that a Node's conditions imply. Has no side effects. */
 final class NodeTaints {
     static final String NOT_READY = "node.kubernetes.io/not-ready";
     static final String UNREACHABLE = "node.kubernetes.io/unreachable";
@@ -20,7 +20,7 @@ final class NodeTaints {
     private static final String NO_SCHEDULE = "NoSchedule";
     private static final String NO_EXECUTE = "NoExecute";
 
-    /** Conditions that are bad when true. */
+    /** The taints for conditions that indicate a problem when True. */
     private static final Map<String, String> BY_CONDITION =
             Map.of(
                     "MemoryPressure", "node.kubernetes.io/memory-pressure",
@@ -31,43 +31,45 @@ final class NodeTaints {
     private NodeTaints() {}
 
     /**
-     * The taints that the Node should have: others' as they are, and those of its conditions.
+     * Returns the taints that the Node should have: those of its conditions, plus unmanaged taints
+     * unchanged.
      *
-     * @param now becomes the time of NoExecute taints that are new, RFC 3339
-     * @param evicts whether Pods have to leave a Node that is not ready
+     * @param now the timeAdded of new NoExecute taints, in RFC 3339 format
+     * @param evicts whether to evict Pods from a Node that is not ready
      */
     static List<Taint> of(Node node, String now, boolean evicts) {
-        var before = present(node);
-        var wanted = wanted(node);
+        var before = currentTaints(node);
+        var desired = desiredTaints(node);
         if (!evicts) {
-            wanted.removeIf(taint -> NO_EXECUTE.equals(taint.getEffect()));
+            desired.removeIf(taint -> NO_EXECUTE.equals(taint.getEffect()));
         }
         var result = new ArrayList<Taint>();
         for (var taint : before) {
-            if (!managed(taint) || wanted.removeIf(each -> same(each, taint))) {
+            if (!isManaged(taint) || desired.removeIf(each -> same(each, taint))) {
                 result.add(taint);
             }
         }
-        for (var taint : wanted) {
+        for (var taint : desired) {
             boolean timed = NO_EXECUTE.equals(taint.getEffect());
             result.add(timed ? new TaintBuilder(taint).withTimeAdded(now).build() : taint);
         }
         return result;
     }
 
-    /** The taints that it has; a Node may have no spec. */
-    static List<Taint> present(Node node) {
+    /** Returns the Node's taints; a Node may have no spec. */
+    static List<Taint> currentTaints(Node node) {
         return node.getSpec() == null ? List.of() : node.getSpec().getTaints();
     }
 
-    /** Whether the Node has a taint for which Pods leave it, because it is not ready. */
-    static boolean evicts(Node node) {
+    /** Returns whether the Node has a not-ready or unreachable NoExecute taint. */
+    static boolean hasEvictionTaint(Node node) {
         return node.getSpec() != null
                 && node.getSpec().getTaints().stream()
-                        .anyMatch(taint -> managed(taint) && NO_EXECUTE.equals(taint.getEffect()));
+                        .anyMatch(
+                                taint -> isManaged(taint) && NO_EXECUTE.equals(taint.getEffect()));
     }
 
-    private static List<Taint> wanted(Node node) {
+    private static List<Taint> desiredTaints(Node node) {
         var taints = new ArrayList<Taint>();
         var ready = status(node, "Ready");
         if ("False".equals(ready)) {
@@ -92,7 +94,7 @@ final class NodeTaints {
         return new TaintBuilder().withKey(key).withEffect(effect).build();
     }
 
-    private static boolean managed(Taint taint) {
+    private static boolean isManaged(Taint taint) {
         boolean readiness = taint.getKey().equals(NOT_READY) || taint.getKey().equals(UNREACHABLE);
         return (NO_SCHEDULE.equals(taint.getEffect())
                         && (readiness

@@ -15,7 +15,10 @@ import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 
 import java.util.concurrent.Callable;
 
-/** Takes the Pods of a silent Node out of service: its agent can no longer say that they work. */
+/**
+ * Marks the Pods of an unreachable Node as not ready, because its agent can no longer report on
+ * them.
+ */
 final class PodNotReadyMarker {
     private final ControllerContext context;
     private final Store<Pod> pods;
@@ -25,17 +28,17 @@ final class PodNotReadyMarker {
         this.pods = pods;
     }
 
-    void follow(Node node) throws InterruptedException {
+    void markPodsOn(Node node) throws InterruptedException {
         var ready = NodeTaints.condition(node, "Ready");
         if (ready == null || !"Unknown".equals(ready.getStatus())) {
             return;
         }
         var writes =
-                pods.by(CacheIndex.NODE, node.getMetadata().getName()).stream()
-                        .filter(PodState::ready)
+                pods.byIndex(CacheIndex.NODE, node.getMetadata().getName()).stream()
+                        .filter(PodState::isReady)
                         .<Callable<Pod>>map(pod -> () -> markUnready(pod))
                         .toList();
-        for (var result : context.writes().all(writes)) {
+        for (var result : context.writes().runAll(writes)) {
             if (result instanceof Result.Failed<Pod>(RuntimeException cause)) {
                 throw cause;
             }

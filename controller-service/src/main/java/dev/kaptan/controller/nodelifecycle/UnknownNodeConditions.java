@@ -10,14 +10,17 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the conditions of a Node become when it has gone silent. Pure. */
+/** Sets a Node's conditions to Unknown after its heartbeats stop. Has no side effects. */
 final class UnknownNodeConditions {
     private static final List<String> CONDITIONS =
             List.of("Ready", "MemoryPressure", "DiskPressure", "PIDPressure");
 
     private UnknownNodeConditions() {}
 
-    /** The Node with all that its agent reports unknown, or null when it says so already. */
+    /**
+     * Returns the Node with all agent-reported conditions set to Unknown, or null if they already
+     * are.
+     */
     static @Nullable Node unknown(Node node, String now) {
         var conditions = new ArrayList<NodeCondition>();
         if (node.getStatus() != null) {

@@ -11,14 +11,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Has the Nodes that are not ready lose their Pods one after the other, zone by zone. */
+/** Rate-limits eviction from NotReady nodes per zone. */
 final class ZoneEvictionQueue {
-    /** How often a Node asks again whose zone gives up none; upstream's node-monitor-period. */
-    private static final Duration LOOK = Duration.ofSeconds(5);
+    /**
+     * The requeue interval for a Node whose zone currently allows no eviction; upstream's
+     * node-monitor-period.
+     */
+    private static final Duration NODE_MONITOR_PERIOD = Duration.ofSeconds(5);
 
     private final EvictionRates rates;
 
-    /** When each zone may give up the next Node. */
+    /** The earliest time of the next Node eviction, by zone. */
     private final Map<String, Instant> next = new HashMap<>();
 
     ZoneEvictionQueue(EvictionRates rates) {
@@ -26,39 +29,40 @@ final class ZoneEvictionQueue {
     }
 
     /**
-     * What becomes of the Pods of a Node.
+     * Whether to evict a Node's Pods.
      *
-     * @param evicts whether they have to leave, unless they tolerate it
-     * @param again when to ask again; zero for not before the Node changes
+     * @param evicts whether Pods that do not tolerate the taint are evicted
+     * @param requeueAfter the requeue delay; zero to wait until the Node changes
      */
-    record EvictionDecision(boolean evicts, Duration again) {}
+    record EvictionDecision(boolean evicts, Duration requeueAfter) {}
 
     /**
-     * @param node as it is now, which may be newer than the same one among all
+     * @param node the current Node, which may be newer than its copy in {@code all}
      */
-    synchronized EvictionDecision of(Node node, Collection<Node> all, Instant now) {
+    synchronized EvictionDecision decide(Node node, Collection<Node> all, Instant now) {
         if (Readiness.isNodeReady(node)) {
             return new EvictionDecision(false, Duration.ZERO);
         }
         var zones = ZoneHealth.of(with(node, all));
         if (ZoneHealth.allDown(zones)) {
-            return new EvictionDecision(false, LOOK);
+            return new EvictionDecision(false, NODE_MONITOR_PERIOD);
         }
-        if (NodeTaints.evicts(node)) {
-            return new EvictionDecision(true, LOOK);
+        if (NodeTaints.hasEvictionTaint(node)) {
+            return new EvictionDecision(true, NODE_MONITOR_PERIOD);
         }
-        var pause = rates.pause(ZoneHealth.in(zones, node));
+        var pause = rates.interval(ZoneHealth.in(zones, node));
         if (pause.isNegative()) {
-            return new EvictionDecision(false, LOOK);
+            return new EvictionDecision(false, NODE_MONITOR_PERIOD);
         }
         var zone = ZoneHealth.zone(node);
         var due = next.getOrDefault(zone, Instant.MIN);
         if (now.isBefore(due)) {
             var left = Duration.between(now, due);
-            return new EvictionDecision(false, left.compareTo(LOOK) < 0 ? left : LOOK);
+            return new EvictionDecision(
+                    false, left.compareTo(NODE_MONITOR_PERIOD) < 0 ? left : NODE_MONITOR_PERIOD);
         }
         next.put(zone, now.plus(pause));
-        return new EvictionDecision(true, LOOK);
+        return new EvictionDecision(true, NODE_MONITOR_PERIOD);
     }
 
     private static List<Node> with(Node node, Collection<Node> all) {

@@ -7,18 +7,18 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** How many Nodes of a zone work. */
+/** The number of ready and not-ready Nodes in a zone. */
 record ZoneHealth(int ready, int notReady) {
     private static final ZoneHealth EMPTY = new ZoneHealth(0, 0);
 
-    /** Upstream's names. */
+    /** The zone states, with upstream's names. */
     enum ZoneState {
         NORMAL,
         PARTIAL_DISRUPTION,
         FULL_DISRUPTION
     }
 
-    /** Counts the Nodes of each zone; those without labels are one zone together. */
+    /** Counts the Nodes of each zone; Nodes without topology labels form one zone. */
     static Map<String, ZoneHealth> of(Collection<Node> nodes) {
         var zones = new HashMap<String, ZoneHealth>();
         for (var node : nodes) {
@@ -46,7 +46,10 @@ record ZoneHealth(int ready, int notReady) {
                 + labels.getOrDefault("topology.kubernetes.io/zone", "");
     }
 
-    /** Whether no Node works at all: then it is the control plane that is cut off. */
+    /**
+     * Returns whether no Node is ready, which suggests that the control plane itself is
+     * partitioned.
+     */
     static boolean allDown(Map<String, ZoneHealth> zones) {
         return zones.values().stream().allMatch(zone -> zone.ready == 0);
     }

@@ -1,4 +1,7 @@
-/** Notices Nodes that have gone silent and taints those that are not ready; never deletes a Pod. */
+/**
+ * The node lifecycle controller, which detects missing Node heartbeats and taints Nodes that are
+ * not ready. It never deletes a Pod.
+ */
 @NullMarked
 package dev.kaptan.controller.nodelifecycle;
 

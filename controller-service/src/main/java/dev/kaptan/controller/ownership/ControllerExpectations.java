@@ -11,12 +11,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * What an owner's own writes will make the mirror show. Until it does, the owner is not planned
- * anew, so that a lagging mirror never leads to a second creation.
+ * Tracks the creations and deletions that an owner expects the informer cache to show. The owner is
+ * not planned again until they are observed, so that a stale cache never causes a duplicate
+ * creation. The counterpart of upstream's {@code ControllerExpectations}.
  */
 final class ControllerExpectations {
-    /** Upstream's ExpectationsTimeout: a lost watch event must not stop an owner for ever. */
-    private static final Duration VALID = Duration.ofMinutes(5);
+    /** Upstream's ExpectationsTimeout: a lost watch event must not block an owner forever. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Map<ObjectKey, Expectation> byOwner = new ConcurrentHashMap<>();
     private final InstantSource clock;
@@ -48,25 +49,25 @@ final class ControllerExpectations {
         byOwner.put(owner, new Expectation(0, Set.copyOf(podUids), clock.instant()));
     }
 
-    /** Creations were seen, or will never be because they failed. */
+    /** Records creations that were observed, or that failed and never will be. */
     void created(ObjectKey owner, int count) {
-        byOwner.computeIfPresent(owner, (key, awaited) -> awaited.created(count));
+        byOwner.computeIfPresent(owner, (key, expectation) -> expectation.created(count));
     }
 
-    /** A deletion was seen, or will never be because it failed. */
+    /** Records a deletion that was observed, or that failed and never will be. */
     void deleted(ObjectKey owner, String podUid) {
-        byOwner.computeIfPresent(owner, (key, awaited) -> awaited.deleted(podUid));
+        byOwner.computeIfPresent(owner, (key, expectation) -> expectation.deleted(podUid));
     }
 
-    /** Whether the mirror shows all that was written. */
-    boolean fulfilled(ObjectKey owner) {
-        var awaited = byOwner.get(owner);
-        return awaited == null
-                || (awaited.creations == 0 && awaited.deletions.isEmpty())
-                || awaited.since.plus(VALID).isBefore(clock.instant());
+    /** Returns whether the informer cache shows all of the owner's writes. */
+    boolean isSatisfied(ObjectKey owner) {
+        var expectation = byOwner.get(owner);
+        return expectation == null
+                || (expectation.creations == 0 && expectation.deletions.isEmpty())
+                || expectation.since.plus(TIMEOUT).isBefore(clock.instant());
     }
 
-    void forget(ObjectKey owner) {
+    void remove(ObjectKey owner) {
         byOwner.remove(owner);
     }
 }

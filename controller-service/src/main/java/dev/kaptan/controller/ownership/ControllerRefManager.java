@@ -20,16 +20,22 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Finds the objects of one kind that belong to an owner, and writes owner references, so that
- * objects come to and leave an owner with their labels.
+ * Finds the objects of one kind that an owner controls, and adopts or releases objects as their
+ * labels start or stop matching. The counterpart of upstream's {@code ControllerRefManager}.
  */
 public final class ControllerRefManager<T extends HasMetadata> {
-    /** Objects without a controller by namespace, so that adoption need not visit all objects. */
+    /**
+     * Indexes objects without a controller by namespace, so that adoption need not scan all
+     * objects.
+     */
     private static final String ORPHANS = "orphans";
 
     private static final PatchContext STRATEGIC = PatchContext.of(PatchType.STRATEGIC_MERGE);
 
-    /** A refused patch of an owner reference means that the object is not ours (any more). */
+    /**
+     * A rejected owner reference patch means that the object does not, or no longer, belong to this
+     * owner.
+     */
     private static final int UNPROCESSABLE = 422;
 
     private final KubernetesClient client;
@@ -41,8 +47,8 @@ public final class ControllerRefManager<T extends HasMetadata> {
     }
 
     /**
-     * @param adoptable whether an object may be adopted; a pure function of the object
-     * @param finalizer given to what is adopted, or null
+     * @param adoptable whether an object may be adopted; must depend only on the object
+     * @param finalizer added to adopted objects, or null
      */
     ControllerRefManager(
             KubernetesClient client,
@@ -52,41 +58,43 @@ public final class ControllerRefManager<T extends HasMetadata> {
         this.client = client;
         this.objects =
                 objects.index(CacheIndex.byController())
-                        .index(new CacheIndex<>(ORPHANS, object -> placeOfOrphan(object, adoptable)))
+                        .index(
+                                new CacheIndex<>(
+                                        ORPHANS, object -> orphanIndexKeys(object, adoptable)))
                         .store();
         this.finalizer = finalizer;
     }
 
-    private static <T extends HasMetadata> List<String> placeOfOrphan(
+    private static <T extends HasMetadata> List<String> orphanIndexKeys(
             T object, Predicate<T> adoptable) {
         return OwnerReferences.controllerOf(object) == null && adoptable.test(object)
                 ? List.of(object.getMetadata().getNamespace())
                 : List.of();
     }
 
-    /** The objects that refer to the owner as their controller. */
+    /** Returns the objects whose controller reference points to the owner. */
     List<T> of(HasMetadata owner) {
-        return objects.by(CacheIndex.CONTROLLER, owner.getMetadata().getUid());
+        return objects.byIndex(CacheIndex.CONTROLLER, owner.getMetadata().getUid());
     }
 
-    /** Adopts and releases objects, and returns those that the owner controls now. */
+    /** Adopts and releases objects, and returns those that the owner now controls. */
     public List<T> claim(HasMetadata owner, LabelSelector selector) {
         return claim(owner, selector, any -> true);
     }
 
-    /** Likewise, but adopts only objects that suit. */
-    List<T> claim(HasMetadata owner, LabelSelector selector, Predicate<T> suits) {
+    /** Claims objects, adopting only those that pass the filter. */
+    List<T> claim(HasMetadata owner, LabelSelector selector, Predicate<T> filter) {
         var candidates = new ArrayList<>(of(owner));
-        objects.by(ORPHANS, owner.getMetadata().getNamespace()).stream()
-                .filter(suits)
+        objects.byIndex(ORPHANS, owner.getMetadata().getNamespace()).stream()
+                .filter(filter)
                 .forEach(candidates::add);
-        var claims = OwnershipChanges.among(candidates, owner, selector);
-        claims.release().forEach(object -> release(owner, object));
-        if (claims.adopt().isEmpty() || !stillThere(owner)) {
-            return claims.owned();
+        var ownershipChanges = OwnershipChanges.classify(candidates, owner, selector);
+        ownershipChanges.release().forEach(object -> release(owner, object));
+        if (ownershipChanges.adopt().isEmpty() || !canAdopt(owner)) {
+            return ownershipChanges.owned();
         }
-        var owned = new ArrayList<>(claims.owned());
-        for (var object : claims.adopt()) {
+        var owned = new ArrayList<>(ownershipChanges.owned());
+        for (var object : ownershipChanges.adopt()) {
             var adopted = adopt(owner, object);
             if (adopted != null) {
                 owned.add(adopted);
@@ -96,14 +104,14 @@ public final class ControllerRefManager<T extends HasMetadata> {
     }
 
     /**
-     * Asks the server, past the mirror: an owner that was deleted and made anew under its name must
-     * not adopt for its predecessor.
+     * Reads the owner from the API server, bypassing the informer cache, so that an owner that was
+     * deleted and recreated under the same name does not adopt objects for its old UID.
      */
-    private boolean stillThere(HasMetadata owner) {
+    private boolean canAdopt(HasMetadata owner) {
         var fresh = client.resource(owner).get();
         return fresh != null
                 && fresh.getMetadata().getUid().equals(owner.getMetadata().getUid())
-                && !OwnerReferences.terminating(fresh);
+                && !OwnerReferences.isTerminating(fresh);
     }
 
     private @Nullable T adopt(HasMetadata owner, T object) {
@@ -130,12 +138,12 @@ public final class ControllerRefManager<T extends HasMetadata> {
                         + "}}";
         try {
             return client.resource(object).patch(STRATEGIC, patch);
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-                    || refused.getCode() == UNPROCESSABLE) {
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                    || rejected.getCode() == UNPROCESSABLE) {
                 return null;
             }
-            throw refused;
+            throw rejected;
         }
     }
 }

@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The Pods of all owners of one kind: wakes an owner when one of its Pods changes, adopts and
- * releases Pods, and knows whether the mirror shows what was last written.
+ * Manages the Pods of all owners of one kind: enqueues an owner when one of its Pods changes,
+ * adopts and releases Pods, and tracks expectations.
  */
 public final class OwnedPods<T extends HasMetadata> {
     private final Class<T> type;
@@ -30,80 +30,83 @@ public final class OwnedPods<T extends HasMetadata> {
     private final WorkQueue<ObjectKey> queue;
     private final ControllerExpectations expectations;
     private final PodControl writer;
-    private final ControllerRefManager<Pod> claimer;
+    private final ControllerRefManager<Pod> refManager;
 
     /**
-     * How one kind deals with its Pods.
+     * How one owner kind handles its Pods.
      *
-     * @param selector reads the selector of an owner
-     * @param finalizer given to Pods that are adopted, or null
+     * @param selector returns an owner's selector
+     * @param finalizer added to adopted Pods, or null
      */
     public record OwnerKind<T>(
             Class<T> type,
             Function<T, LabelSelector> selector,
             @Nullable String finalizer,
-            PodEventMessages wording) {
-        /** What most kinds do. */
-        public static <T> OwnerKind<T> usual(Class<T> type, Function<T, LabelSelector> selector) {
-            return new OwnerKind<>(type, selector, null, PodEventMessages.USUAL);
+            PodEventMessages eventMessages) {
+        /** Returns the settings that most kinds use. */
+        public static <T> OwnerKind<T> withDefaults(
+                Class<T> type, Function<T, LabelSelector> selector) {
+            return new OwnerKind<>(type, selector, null, PodEventMessages.DEFAULT);
         }
     }
 
     /**
-     * @param queue gets the keys of owners whose Pods changed
+     * @param queue receives the keys of owners whose Pods changed
      */
-    public OwnedPods(ControllerContext context, OwnerKind<T> custom, WorkQueue<ObjectKey> queue) {
-        type = custom.type();
-        selector = custom.selector();
+    public OwnedPods(ControllerContext context, OwnerKind<T> kind, WorkQueue<ObjectKey> queue) {
+        type = kind.type();
+        selector = kind.selector();
         this.queue = queue;
-        expectations = new ControllerExpectations(context.controllers().steadyClock());
+        expectations = new ControllerExpectations(context.controllers().monotonicClock());
         writer =
                 new PodControl(
                         context.client(),
                         context.writes(),
                         context.events(),
                         expectations,
-                        custom.wording());
+                        kind.eventMessages());
         owners = context.informers().of(type);
         var pods = context.informers().of(Pod.class);
-        claimer = new ControllerRefManager<>(context.client(), pods, PodState::active, custom.finalizer());
+        refManager =
+                new ControllerRefManager<>(
+                        context.client(), pods, PodState::isActive, kind.finalizer());
         pods.handle(new PodHandler());
     }
 
-    /** Writes Pods of these owners. */
+    /** Returns the writer for these owners' Pods. */
     public PodControl writer() {
         return writer;
     }
 
     /**
-     * Whether the mirror shows all that was written for an owner. Ask before {@link #claim}: a
-     * creation that is seen in between is then in the list.
+     * Returns whether the informer cache shows all writes for an owner. Call this before {@link
+     * #claim}, so that a creation observed in between is included in the list.
      */
-    public boolean settled(ObjectKey owner) {
-        return expectations.fulfilled(owner);
+    public boolean expectationsSatisfied(ObjectKey owner) {
+        return expectations.isSatisfied(owner);
     }
 
-    /** Ends the expectations of an owner that is gone. */
-    public void forget(ObjectKey owner) {
-        expectations.forget(owner);
+    /** Removes the expectations of a deleted owner. */
+    public void removeExpectations(ObjectKey owner) {
+        expectations.remove(owner);
     }
 
-    /** Adopts and releases Pods, and returns those that the owner controls now. */
+    /** Adopts and releases Pods, and returns those that the owner now controls. */
     public List<Pod> claim(T owner) {
         return claim(owner, pod -> true);
     }
 
-    /** Likewise, but adopts only Pods that suit. */
-    public List<Pod> claim(T owner, Predicate<Pod> suits) {
-        return claimer.claim(owner, selector.apply(owner), suits);
+    /** Claims Pods, adopting only those that pass the filter. */
+    public List<Pod> claim(T owner, Predicate<Pod> filter) {
+        return refManager.claim(owner, selector.apply(owner), filter);
     }
 
-    /** The Pods that refer to the owner as their controller. */
+    /** Returns the Pods whose controller reference points to the owner. */
     public List<Pod> of(HasMetadata owner) {
-        return claimer.of(owner);
+        return refManager.of(owner);
     }
 
-    /** Tells the owners of a Pod, old and new, and settles what they expect. */
+    /** Enqueues a Pod's old and new owners, and updates their expectations. */
     private final class PodHandler implements InformerEventHandler<Pod> {
 
         @Override
@@ -113,9 +116,9 @@ public final class OwnedPods<T extends HasMetadata> {
                 expectations.created(owner, 1);
                 queue.add(owner);
             } else if (OwnerReferences.controllerOf(pod) == null) {
-                wakeAdopters(pod);
+                enqueueAdopters(pod);
             }
-            if (OwnerReferences.terminating(pod)) {
+            if (OwnerReferences.isTerminating(pod)) {
                 deleted(pod);
             }
         }
@@ -123,7 +126,9 @@ public final class OwnedPods<T extends HasMetadata> {
         @Override
         public void updated(Pod before, Pod after) {
             var owner = ownerOf(after);
-            if (OwnerReferences.terminating(after) && !OwnerReferences.terminating(before) && owner != null) {
+            if (OwnerReferences.isTerminating(after)
+                    && !OwnerReferences.isTerminating(before)
+                    && owner != null) {
                 expectations.deleted(owner, after.getMetadata().getUid());
             }
             var former = ownerOf(before);
@@ -132,8 +137,8 @@ public final class OwnedPods<T extends HasMetadata> {
             }
             if (owner != null) {
                 queue.add(owner);
-            } else if (OwnerReferences.controllerOf(after) == null && PodState.active(after)) {
-                wakeAdopters(after);
+            } else if (OwnerReferences.controllerOf(after) == null && PodState.isActive(after)) {
+                enqueueAdopters(after);
             }
         }
 
@@ -146,9 +151,10 @@ public final class OwnedPods<T extends HasMetadata> {
             }
         }
 
-        private void wakeAdopters(Pod orphan) {
+        private void enqueueAdopters(Pod orphan) {
             for (var owner : owners.store().inNamespace(orphan.getMetadata().getNamespace())) {
-                if (LabelSelectors.matches(selector.apply(owner), orphan.getMetadata().getLabels())) {
+                if (LabelSelectors.matches(
+                        selector.apply(owner), orphan.getMetadata().getLabels())) {
                     queue.add(ObjectKey.of(owner));
                 }
             }

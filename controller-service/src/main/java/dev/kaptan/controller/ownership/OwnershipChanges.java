@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What belongs to an owner, what should, and what no longer does.
+ * The objects that an owner keeps, adopts and releases.
  *
  * @param owned controlled by the owner and matched by its selector
  * @param adopt orphans that its selector matches
- * @param release controlled by it but no longer matched
+ * @param release controlled by the owner but no longer matched
  */
 record OwnershipChanges<T extends HasMetadata>(List<T> owned, List<T> adopt, List<T> release) {
     OwnershipChanges {
@@ -24,21 +24,22 @@ record OwnershipChanges<T extends HasMetadata>(List<T> owned, List<T> adopt, Lis
     }
 
     /**
-     * Sorts candidates of the owner's namespace. A terminating owner neither adopts nor releases.
+     * Classifies candidates from the owner's namespace. A terminating owner neither adopts nor
+     * releases.
      *
-     * @param candidates at least those that the owner controls and those without a controller
+     * @param candidates at least the objects that the owner controls and those without a controller
      */
-    static <T extends HasMetadata> OwnershipChanges<T> among(
+    static <T extends HasMetadata> OwnershipChanges<T> classify(
             List<T> candidates, HasMetadata owner, LabelSelector selector) {
         var uid = owner.getMetadata().getUid();
-        boolean leaving = OwnerReferences.terminating(owner);
+        boolean leaving = OwnerReferences.isTerminating(owner);
         var owned = new ArrayList<T>();
         var adopt = new ArrayList<T>();
         var release = new ArrayList<T>();
         for (var candidate : candidates) {
             boolean matches = LabelSelectors.matches(selector, candidate.getMetadata().getLabels());
             var controller = OwnerReferences.controllerOf(candidate);
-            boolean fixed = leaving || OwnerReferences.terminating(candidate);
+            boolean fixed = leaving || OwnerReferences.isTerminating(candidate);
             if (controller == null) {
                 if (matches && !fixed) {
                     adopt.add(candidate);

@@ -23,30 +23,33 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 /**
- * Creates and deletes Pods of an owner: many writes at once, with Events about them and
- * expectations of what the mirror will show.
+ * Creates and deletes an owner's Pods concurrently, recording Events and expectations. The
+ * counterpart of upstream's {@code RealPodControl}.
  */
 public final class PodControl {
     private final KubernetesClient client;
     private final ParallelWrites writes;
     private final EventRecorder events;
     private final ControllerExpectations expectations;
-    private final PodEventMessages wording;
+    private final PodEventMessages eventMessages;
 
     PodControl(
             KubernetesClient client,
             ParallelWrites writes,
             EventRecorder events,
             ControllerExpectations expectations,
-            PodEventMessages wording) {
+            PodEventMessages eventMessages) {
         this.client = client;
         this.writes = writes;
         this.events = events;
         this.expectations = expectations;
-        this.wording = wording;
+        this.eventMessages = eventMessages;
     }
 
-    /** A Pod of the template, controlled by the owner and named after it by the server. */
+    /**
+     * Builds a Pod from the template, controlled by the owner and with a name generated from the
+     * owner's.
+     */
     public static Pod podOf(HasMetadata owner, PodTemplateSpec template) {
         var metadata = template.getMetadata();
         return new PodBuilder()
@@ -63,12 +66,12 @@ public final class PodControl {
     }
 
     /**
-     * Creates in batches of 1, 2, 4 and so on, each after the last succeeded, so that a template
-     * that the server refuses costs one request and not hundreds.
+     * Creates Pods in slow-start batches of 1, 2, 4 and so on, each after the previous one
+     * succeeded, so that a rejected template costs one request instead of hundreds.
      */
     public PodWriteResult create(HasMetadata owner, List<Pod> pods) throws InterruptedException {
         if (pods.isEmpty()) {
-            return PodWriteResult.nothing();
+            return PodWriteResult.empty();
         }
         var key = ObjectKey.of(owner);
         expectations.expectCreations(key, pods.size());
@@ -92,14 +95,14 @@ public final class PodControl {
                 pods.stream()
                         .<Callable<Pod>>map(pod -> () -> client.resource(pod).create())
                         .toList();
-        for (var result : writes.all(creations)) {
+        for (var result : writes.runAll(creations)) {
             switch (result) {
                 case Result.Succeeded<Pod>(Pod pod) -> {
                     created.add(pod);
                     events.normal(
                             owner,
                             "SuccessfulCreate",
-                            wording.created(owner, pod.getMetadata().getName()));
+                            eventMessages.created(owner, pod.getMetadata().getName()));
                 }
                 case Result.Failed<Pod>(RuntimeException cause) -> {
                     failure = cause;
@@ -111,7 +114,7 @@ public final class PodControl {
             events.warning(
                     owner,
                     "FailedCreate",
-                    wording.notCreated(
+                    eventMessages.createFailed(
                             owner,
                             pods.getFirst().getMetadata().getName(),
                             FailureMessage.of(failure)));
@@ -119,16 +122,17 @@ public final class PodControl {
         return failure;
     }
 
-    /** Deletes all at once. */
+    /** Deletes all Pods concurrently. */
     public PodWriteResult delete(HasMetadata owner, List<Pod> pods) throws InterruptedException {
         if (pods.isEmpty()) {
-            return PodWriteResult.nothing();
+            return PodWriteResult.empty();
         }
         expectations.expectDeletions(ObjectKey.of(owner), uids(pods));
-        var deletions = pods.stream().<Callable<Pod>>map(pod -> () -> deleted(owner, pod)).toList();
+        var deletions =
+                pods.stream().<Callable<Pod>>map(pod -> () -> deleteOne(owner, pod)).toList();
         var gone = new ArrayList<Pod>();
         RuntimeException failure = null;
-        for (var result : writes.all(deletions)) {
+        for (var result : writes.runAll(deletions)) {
             switch (result) {
                 case Result.Succeeded<Pod>(Pod pod) -> gone.add(pod);
                 case Result.Failed<Pod>(RuntimeException cause) -> failure = cause;
@@ -137,24 +141,26 @@ public final class PodControl {
         return new PodWriteResult(gone, failure);
     }
 
-    private Pod deleted(HasMetadata owner, Pod pod) {
+    private Pod deleteOne(HasMetadata owner, Pod pod) {
         var key = ObjectKey.of(owner);
         try {
-            // The client reports a Pod that is gone already as an empty answer, not as a failure.
+            // The client reports an already deleted Pod as an empty result, not as a failure.
             if (client.resource(pod).delete().isEmpty()) {
                 expectations.deleted(key, pod.getMetadata().getUid());
             }
-        } catch (KubernetesClientException refused) {
+        } catch (KubernetesClientException rejected) {
             expectations.deleted(key, pod.getMetadata().getUid());
             events.warning(
                     owner,
                     "FailedDelete",
-                    wording.notDeleted(
-                            owner, pod.getMetadata().getName(), FailureMessage.of(refused)));
-            throw refused;
+                    eventMessages.deleteFailed(
+                            owner, pod.getMetadata().getName(), FailureMessage.of(rejected)));
+            throw rejected;
         }
         events.normal(
-                owner, "SuccessfulDelete", wording.deleted(owner, pod.getMetadata().getName()));
+                owner,
+                "SuccessfulDelete",
+                eventMessages.deleted(owner, pod.getMetadata().getName()));
         return pod;
     }
 

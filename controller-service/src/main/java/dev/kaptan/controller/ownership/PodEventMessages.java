@@ -4,28 +4,31 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 
 import org.jspecify.annotations.Nullable;
 
-/** The texts of Events about the Pods of an owner, which tools of upstream's users search for. */
+/**
+ * The messages of Events about an owner's Pods. They match upstream's, because tools search for
+ * them.
+ */
 public interface PodEventMessages {
-    /** Upstream's for all kinds but StatefulSets. */
-    PodEventMessages USUAL = new PodEventMessages() {};
+    /** Upstream's messages for all kinds except StatefulSets. */
+    PodEventMessages DEFAULT = new PodEventMessages() {};
 
-    /** A Pod was made. */
+    /** Returns the message for a created Pod. */
     default String created(HasMetadata owner, String pod) {
         return "Created pod: " + pod;
     }
 
-    /** A Pod was not made. */
-    default String notCreated(HasMetadata owner, String pod, @Nullable String error) {
+    /** Returns the message for a failed creation. */
+    default String createFailed(HasMetadata owner, String pod, @Nullable String error) {
         return "Error creating: " + error;
     }
 
-    /** A Pod was deleted. */
+    /** Returns the message for a deleted Pod. */
     default String deleted(HasMetadata owner, String pod) {
         return "Deleted pod: " + pod;
     }
 
-    /** A Pod was not deleted. */
-    default String notDeleted(HasMetadata owner, String pod, @Nullable String error) {
+    /** Returns the message for a failed deletion. */
+    default String deleteFailed(HasMetadata owner, String pod, @Nullable String error) {
         return "Error deleting: " + error;
     }
 }

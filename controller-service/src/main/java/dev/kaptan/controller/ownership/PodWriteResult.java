@@ -7,18 +7,18 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * What became of a batch of writes.
+ * The result of a batch of Pod writes.
  *
- * @param pods those that were created or deleted
- * @param failure why others were not, or null
+ * @param pods the Pods that were created or deleted
+ * @param failure why the others failed, or null
  */
 public record PodWriteResult(List<Pod> pods, @Nullable RuntimeException failure) {
     public PodWriteResult {
         pods = List.copyOf(pods);
     }
 
-    /** Nothing was to be written. */
-    public static PodWriteResult nothing() {
+    /** Returns the result of an empty batch. */
+    public static PodWriteResult empty() {
         return new PodWriteResult(List.of(), null);
     }
 }

@@ -1,4 +1,7 @@
-/** Adopts and releases objects by their owner's selector; never creates or deletes them. */
+/**
+ * Adopts and releases objects according to their owner's selector, and tracks the writes that
+ * owners make to their Pods.
+ */
 @NullMarked
 package dev.kaptan.controller.ownership;
 

@@ -25,17 +25,17 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Finds what the volume of a claim is to be filled with, a snapshot or another claim of the same
- * namespace. Refuses with the words of upstream's external-provisioner.
+ * Resolves a claim's data source: a snapshot or another claim in the same namespace. The error
+ * messages match upstream's external-provisioner.
  */
 final class DataSourceResolver {
 
-    /** How long to wait for a source that is not ready. */
-    static final Duration WAIT = Duration.ofSeconds(10);
+    /** The delay before retrying a source that is not ready. */
+    static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private static final String SNAPSHOTS = "/apis/snapshot.storage.k8s.io/v1/";
 
-    /** The source will do later. */
+    /** Thrown if the source is not ready yet but may be later. */
     static final class NotReadyException extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
@@ -60,15 +60,17 @@ final class DataSourceResolver {
         this.nodes = new VolumeNodeResolver(nodes);
     }
 
-    /** Whether the claim wants a volume with content. */
-    static boolean isNamedBy(PersistentVolumeClaim claim) {
+    /** Returns whether the claim has a data source. */
+    static boolean hasDataSource(PersistentVolumeClaim claim) {
         return claim.getSpec().getDataSource() != null
                 || claim.getSpec().getDataSourceRef() != null;
     }
 
     /**
-     * @throws NotReadyException if the source is not ready yet
-     * @throws IllegalStateException if it cannot be used
+     * Resolves the data source.
+     *
+     * @throws NotReadyException if it is not ready yet
+     * @throws IllegalStateException if it is unusable
      */
     DataSource find(VolumeBindingStep.Provision step) throws InterruptedException {
         var claim = step.claim();
@@ -76,7 +78,7 @@ final class DataSourceResolver {
         if (source == null) {
             var elsewhere = claim.getSpec().getDataSourceRef();
             throw new IllegalStateException(
-                    "%s %s/%s cannot fill a claim of another namespace"
+                    "%s %s/%s cannot populate a claim in another namespace"
                             .formatted(
                                     elsewhere.getKind(),
                                     elsewhere.getNamespace(),
@@ -88,14 +90,14 @@ final class DataSourceResolver {
                 case "/PersistentVolumeClaim" -> volume(claim, source.getName());
                 default ->
                         throw new IllegalStateException(
-                                "only snapshots and claims can fill a volume of "
+                                "only snapshots and claims can populate a volume of "
                                         + DirectoryStorageClass.PROVISIONER);
             };
         } catch (NotReadyException waiting) {
             throw new NotReadyException(explained(source.getKind(), source.getName(), waiting));
-        } catch (RuntimeException refused) {
+        } catch (RuntimeException rejected) {
             throw new IllegalStateException(
-                    explained(source.getKind(), source.getName(), refused), refused);
+                    explained(source.getKind(), source.getName(), rejected), rejected);
         }
     }
 
@@ -104,34 +106,36 @@ final class DataSourceResolver {
                 .formatted(kind, name, FailureMessage.of(why));
     }
 
-    private DataSource snapshot(PersistentVolumeClaim claim, String name) throws InterruptedException {
+    private DataSource snapshot(PersistentVolumeClaim claim, String name)
+            throws InterruptedException {
         var namespace = claim.getMetadata().getNamespace();
         var snapshot =
-                new VolumeSnapshotView(read("namespaces/" + namespace + "/volumesnapshots/", name, name));
-        if (OwnerReferences.terminating(snapshot.object())) {
+                new VolumeSnapshotView(
+                        read("namespaces/" + namespace + "/volumesnapshots/", name, name));
+        if (OwnerReferences.isTerminating(snapshot.object())) {
             throw new IllegalStateException("snapshot " + name + " is currently being deleted");
         }
         if (snapshot.boundContent() == null) {
             throw new NotReadyException("snapshot " + name + " not bound");
         }
-        var content =
+        var dataSource =
                 new dev.kaptan.controller.snapshot.SnapshotContentView(
                         read("volumesnapshotcontents/", snapshot.boundContent(), name));
-        if (!content.isBoundTo(snapshot) || !content.isDirectory()) {
+        if (!dataSource.isBoundTo(snapshot) || !dataSource.isDirectory()) {
             throw new IllegalStateException("snapshot " + name + " not bound");
         }
-        if (!snapshot.isReady() || content.handle() == null) {
+        if (!snapshot.isReady() || dataSource.handle() == null) {
             throw new NotReadyException("snapshot " + name + " is not Ready");
         }
         var size = snapshot.restoreSize();
         if (size != null) {
-            requireRoom(
+            requireCapacity(
                     claim,
                     Quantity.getAmountInBytes(new Quantity(size)),
                     "requested volume size %s is less than the size %s for the source snapshot "
                             + name);
         }
-        return new DataSource(DirectoryHandle.parse(content.handle()), true);
+        return new DataSource(DirectoryHandle.parse(dataSource.handle()), true);
     }
 
     private GenericKubernetesResource read(String collection, String name, String snapshot)
@@ -141,11 +145,11 @@ final class DataSourceResolver {
                     SNAPSHOTS + collection + PathSegments.encode(name),
                     "application/json",
                     GenericKubernetesResource.class);
-        } catch (KubernetesClientException refused) {
+        } catch (KubernetesClientException rejected) {
             throw new IllegalStateException(
                     "error getting snapshot %s from api server: %s"
-                            .formatted(snapshot, FailureMessage.of(refused)),
-                    refused);
+                            .formatted(snapshot, FailureMessage.of(rejected)),
+                    rejected);
         }
     }
 
@@ -156,7 +160,7 @@ final class DataSourceResolver {
                     "error getting PVC %s (namespace \"%s\") from api server: persistentvolumeclaim \"%s\" not found"
                             .formatted(name, claim.getMetadata().getNamespace(), name));
         }
-        if (OwnerReferences.terminating(source)) {
+        if (OwnerReferences.isTerminating(source)) {
             throw new IllegalStateException(
                     "the PVC DataSource " + name + " is currently being deleted");
         }
@@ -165,9 +169,9 @@ final class DataSourceResolver {
                     "the PVC DataSource %s must have a status of Bound.  Got %s"
                             .formatted(name, PvcBindingPlanner.phase(source)));
         }
-        requireRoom(
+        requireCapacity(
                 claim,
-                PersistentVolumeMatcher.requested(source),
+                PersistentVolumeMatcher.requestedBytes(source),
                 "error, new PVC request must be greater than or equal in size to the specified PVC"
                         + " data source, requested %s but source is %s");
         var volume = volumes.get(null, source.getSpec().getVolumeName());
@@ -175,15 +179,15 @@ final class DataSourceResolver {
         if (volume == null
                 || node == null
                 || !PersistentVolumePlanner.isDirectory(volume)
-                || !PersistentVolumeMatcher.isHeldFor(volume, source)) {
+                || !PersistentVolumeMatcher.isReservedFor(volume, source)) {
             throw new IllegalStateException("claim in dataSource not bound or invalid");
         }
         return new DataSource(new DirectoryHandle(node, volume.getMetadata().getName()), false);
     }
 
-    private static void requireRoom(
+    private static void requireCapacity(
             PersistentVolumeClaim claim, BigDecimal least, String otherwise) {
-        var requested = PersistentVolumeMatcher.requested(claim);
+        var requested = PersistentVolumeMatcher.requestedBytes(claim);
         if (requested.compareTo(least) < 0) {
             throw new IllegalStateException(
                     otherwise.formatted(requested.toPlainString(), least.toPlainString()));
@@ -191,17 +195,17 @@ final class DataSourceResolver {
     }
 
     /**
-     * Has the scheduler send the claim's Pod where the content lies, and keeps the claim until what
-     * is copied for it has an owner.
+     * Selects the source's node for the claim, so that the scheduler places its Pod there, and adds
+     * a finalizer until the copied data belongs to a volume.
      */
-    void keepTo(Node node, PersistentVolumeClaim claim) throws InterruptedException {
+    void pinToNode(Node node, PersistentVolumeClaim claim) throws InterruptedException {
         var meta = claim.getMetadata();
         var chosen =
                 Map.of(
                         "resourceVersion",
                         meta.getResourceVersion(),
                         "finalizers",
-                        DirectoryStorageClass.marked(claim, true),
+                        DirectoryStorageClass.finalizersOf(claim, true),
                         "annotations",
                         Map.of(StorageAnnotations.SELECTED_NODE, node.getMetadata().getName()));
         boolean found =

@@ -11,8 +11,8 @@ import dev.kaptan.controller.loop.ControllerContext;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 
 /**
- * Creates the StorageClass {@code standard} whenever none of that name exists. It is the default
- * one unless the cluster has another. An existing class is never changed.
+ * Creates the StorageClass {@code standard} whenever it does not exist, as the default unless the
+ * cluster has another default. An existing class is never changed.
  */
 public final class DefaultStorageClassController implements ControlLoop {
     private static final String NAME = "standard";
@@ -25,7 +25,7 @@ public final class DefaultStorageClassController implements ControlLoop {
         var context = shared.of("kaptan-volume-provisioner");
         this.context = context;
         classes = context.informers().of(StorageClass.class).store();
-        controller = context.controllers().controller("standard_class", 1, this::make);
+        controller = context.controllers().controller("standard_class", 1, this::ensureExists);
         BuiltInObjects.afterDeletion(
                 context.informers().of(StorageClass.class), NAME::equals, controller.queue(), NAME);
     }
@@ -41,13 +41,13 @@ public final class DefaultStorageClassController implements ControlLoop {
         controller.close();
     }
 
-    private ReconcileResult make(String name) {
+    private ReconcileResult ensureExists(String name) {
         if (classes.get(null, name) == null) {
             var standard = DirectoryStorageClass.standard();
-            if (StorageClasses.standard(classes.list()) != null) {
+            if (StorageClasses.defaultClass(classes.list()) != null) {
                 standard.getMetadata().getAnnotations().clear();
             }
-            var made = context.client().resource(standard).create();
+            var created = context.client().resource(standard).create();
         }
         return ReconcileResult.done();
     }

@@ -25,11 +25,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Makes and deletes the volumes of {@link DirectoryStorageClass}, with upstream's Events.
- */
+/** Provisions and deletes the volumes of {@link DirectoryStorageClass}, with upstream's Events. */
 final class DirectoryProvisioner {
-    private static final Duration COPYING = Duration.ofSeconds(1);
+    private static final Duration COPY_POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
     private final NodeDirectoryClient directories;
@@ -52,29 +50,31 @@ final class DirectoryProvisioner {
         this.events = events;
     }
 
-    /** The node that a step waits for; "" for none. */
+    /** Returns the node that a step calls; empty if there is none. */
     String nodeOf(VolumeBindingStep step) {
         var node =
                 switch (step) {
                     case VolumeBindingStep.Provision provision -> provision.node();
                     case VolumeBindingStep.AbandonCopy abandoned -> abandoned.node();
-                    case VolumeBindingStep.DeleteVolume(PersistentVolume volume) -> names.of(volume);
+                    case VolumeBindingStep.DeleteVolume(PersistentVolume volume) ->
+                            names.of(volume);
                     default -> null;
                 };
         return node == null ? "" : node;
     }
 
-    /** Whether the Node that the scheduler chose has gone since. */
-    boolean lostNode(VolumeBindingStep.Provision step) {
+    /** Returns whether the Node that the scheduler selected has been deleted. */
+    boolean isSelectedNodeGone(VolumeBindingStep.Provision step) {
         return step.node() != null && nodes.get(null, step.node()) == null;
     }
 
     /**
-     * Makes directory and volume, both named by the claim. What is there already is used again; of
-     * a volume the server knows, since the mirror may not show yet what the last step made.
+     * Creates the directory and the volume, both named after the claim's UID, reusing any that
+     * exist. The volume is read from the API server, because the informer cache may not show the
+     * last step's write yet.
      *
-     * @return when to go on; null once the volume is there
-     * @throws RuntimeException if it failed; the claim's Events say why
+     * @return the delay before continuing; null once the volume exists
+     * @throws RuntimeException on failure, with the reason in the claim's Events
      */
     @Nullable Duration provision(VolumeBindingStep.Provision step) throws InterruptedException {
         var claim = step.claim();
@@ -83,12 +83,12 @@ final class DirectoryProvisioner {
             return null;
         }
         try {
-            refuseWhatCannotBe(claim);
-            var source = DataSourceResolver.isNamedBy(claim) ? sources.find(step) : null;
+            rejectUnsupported(claim);
+            var source = DataSourceResolver.hasDataSource(claim) ? sources.find(step) : null;
             var node = node(step, source);
             boolean begins =
                     source == null
-                            || !DirectoryStorageClass.isBeingFilled(claim)
+                            || !DirectoryStorageClass.isBeingPopulated(claim)
                             || !node.getMetadata().getName().equals(step.node());
             if (begins) {
                 events.normal(
@@ -100,18 +100,21 @@ final class DirectoryProvisioner {
                                         claim.getMetadata().getName()));
             }
             if (source != null && begins) {
-                sources.keepTo(node, claim);
-                return COPYING;
+                sources.pinToNode(node, claim);
+                return COPY_POLL_INTERVAL;
             }
             var handle = new DirectoryHandle(node.getMetadata().getName(), name);
-            var path = source == null ? directories.make(handle) : directories.fill(handle, source);
+            var path =
+                    source == null
+                            ? directories.create(handle)
+                            : directories.populate(handle, source);
             if (path == null) {
-                return COPYING;
+                return COPY_POLL_INTERVAL;
             }
             create(volume(step, name, node, path));
         } catch (RuntimeException failure) {
             if (DynamicClient.isConflict(failure)) {
-                throw failure; // the mirror lagged
+                throw failure; // the informer cache was stale
             }
             events.warning(
                     claim,
@@ -121,7 +124,7 @@ final class DirectoryProvisioner {
                                     step.storageClass().getMetadata().getName(),
                                     FailureMessage.of(failure)));
             if (failure instanceof DataSourceResolver.NotReadyException) {
-                return DataSourceResolver.WAIT;
+                return DataSourceResolver.RETRY_DELAY;
             }
             throw failure;
         }
@@ -129,7 +132,7 @@ final class DirectoryProvisioner {
         return null;
     }
 
-    /** The scheduler's choice, unless the content of the volume lies on another one. */
+    /** Returns the scheduler's selected node, unless the data source is on another node. */
     private Node node(VolumeBindingStep.Provision step, @Nullable DataSource source) {
         if (source == null) {
             return node(step);
@@ -138,7 +141,8 @@ final class DirectoryProvisioner {
         var node = nodes.get(null, name);
         if (node == null) {
             throw new IllegalStateException(
-                    "node %s is gone, and %s with it".formatted(name, source.directory().name()));
+                    "node %s, which stored %s, no longer exists"
+                            .formatted(name, source.directory().name()));
         }
         return node;
     }
@@ -147,17 +151,18 @@ final class DirectoryProvisioner {
         @Nullable Node node = step.node() == null ? null : nodes.get(null, step.node());
         if (node == null) {
             throw new IllegalStateException(
-                    "no node was chosen; set volumeBindingMode of the class to"
+                    "no node was selected; set the class's volumeBindingMode to"
                             + " WaitForFirstConsumer");
         }
         return node;
     }
 
-    private static void refuseWhatCannotBe(PersistentVolumeClaim claim) {
+    private static void rejectUnsupported(PersistentVolumeClaim claim) {
         var spec = claim.getSpec();
         if ("Block".equals(spec.getVolumeMode())) {
             throw new IllegalStateException(
-                    DirectoryStorageClass.PROVISIONER + " does not support block volume provisioning");
+                    DirectoryStorageClass.PROVISIONER
+                            + " does not support block volume provisioning");
         }
         if (spec.getSelector() != null) {
             throw new IllegalStateException("claim Selector is not supported");
@@ -166,10 +171,10 @@ final class DirectoryProvisioner {
 
     private void create(PersistentVolume volume) {
         try {
-            var made = client.resource(volume).create();
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw refused;
+            var created = client.resource(volume).create();
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw rejected;
             }
         }
     }
@@ -183,7 +188,8 @@ final class DirectoryProvisioner {
                         .withNewMetadata()
                         .withName(name)
                         .addToAnnotations(
-                                StorageAnnotations.PROVISIONED_BY, DirectoryStorageClass.PROVISIONER)
+                                StorageAnnotations.PROVISIONED_BY,
+                                DirectoryStorageClass.PROVISIONER)
                         .endMetadata()
                         .withNewSpec()
                         .withCapacity(
@@ -212,12 +218,12 @@ final class DirectoryProvisioner {
                         .endSpec()
                         .build();
         if (!"Retain".equals(policy)) {
-            volume.getMetadata().getFinalizers().add(DirectoryStorageClass.GUARD);
+            volume.getMetadata().getFinalizers().add(DirectoryStorageClass.PROVISIONER_FINALIZER);
         }
         return volume;
     }
 
-    /** Removes what was copied for a claim, unless a volume has it. */
+    /** Deletes the data copied for a claim, unless a volume references it. */
     void abandon(VolumeBindingStep.AbandonCopy step) throws InterruptedException {
         var name = "pvc-" + step.claim().getMetadata().getUid();
         if (step.node() != null
@@ -233,16 +239,16 @@ final class DirectoryProvisioner {
     }
 
     /**
-     * Deletes the data, then the volume. What lay on a Node that is gone went with it. Returns the
-     * volume if a finalizer still keeps it.
+     * Deletes the data and then the volume; data on a deleted Node counts as gone. Returns the
+     * volume if a finalizer still blocks its deletion.
      *
-     * @throws RuntimeException if the data is still there
+     * @throws RuntimeException if the data could not be deleted
      */
     @Nullable PersistentVolume delete(PersistentVolume volume) throws InterruptedException {
         var name = volume.getMetadata().getName();
         var current = client.persistentVolumes().withName(name).get();
-        if (current == null || !isReclaimedAlike(current, volume)) {
-            return null; // the mirror lagged, and will wake the volume again
+        if (current == null || !hasSameReclaimState(current, volume)) {
+            return null; // the informer cache was stale; its update will enqueue the volume again
         }
         var node = names.of(volume);
         if (node != null && client.nodes().withName(node).get() != null) {
@@ -252,8 +258,10 @@ final class DirectoryProvisioner {
         return client.persistentVolumes().withName(name).get();
     }
 
-    /** A user may have saved the data just now: by the policy Retain, or for another claim. */
-    private static boolean isReclaimedAlike(PersistentVolume one, PersistentVolume other) {
+    /**
+     * A user may have just saved the data, by setting the Retain policy or binding another claim.
+     */
+    private static boolean hasSameReclaimState(PersistentVolume one, PersistentVolume other) {
         return Objects.equals(
                         one.getSpec().getPersistentVolumeReclaimPolicy(),
                         other.getSpec().getPersistentVolumeReclaimPolicy())

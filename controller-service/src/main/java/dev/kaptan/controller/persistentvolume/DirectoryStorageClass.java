@@ -10,34 +10,38 @@ import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The class whose volumes are directories on the node of their first Pod. */
+/** The built-in StorageClass, whose volumes are directories on the node of their first Pod. */
 final class DirectoryStorageClass {
     static final String PROVISIONER = NodeDirectoryClient.DRIVER;
 
-    /** Upstream's, which keeps a volume until its provisioner has removed the data. */
-    static final String GUARD = "external-provisioner.volume.kubernetes.io/finalizer";
+    /** Upstream's finalizer, which keeps a volume until its provisioner has deleted the data. */
+    static final String PROVISIONER_FINALIZER =
+            "external-provisioner.volume.kubernetes.io/finalizer";
 
-    /** Keeps a claim until what was copied for it belongs to a volume, or is removed. */
-    private static final String FILLING = "kaptan.dev/volume-being-filled";
+    /** A finalizer that keeps a claim until its copied data belongs to a volume or is deleted. */
+    private static final String POPULATING_FINALIZER = "kaptan.dev/volume-being-filled";
 
     private DirectoryStorageClass() {}
 
-    /** Whether a directory may have been begun for the claim that no volume names. */
-    static boolean isBeingFilled(PersistentVolumeClaim claim) {
-        return claim.getMetadata().getFinalizers().contains(FILLING);
+    /**
+     * Returns whether the claim may have a partially copied directory that no volume references
+     * yet.
+     */
+    static boolean isBeingPopulated(PersistentVolumeClaim claim) {
+        return claim.getMetadata().getFinalizers().contains(POPULATING_FINALIZER);
     }
 
-    /** The finalizers of a claim with that mark, or without it. */
-    static List<String> marked(PersistentVolumeClaim claim, boolean filling) {
+    /** Returns the claim's finalizers with or without the populating finalizer. */
+    static List<String> finalizersOf(PersistentVolumeClaim claim, boolean populating) {
         var all = new ArrayList<>(claim.getMetadata().getFinalizers());
-        all.remove(FILLING);
-        if (filling) {
-            all.add(FILLING);
+        all.remove(POPULATING_FINALIZER);
+        if (populating) {
+            all.add(POPULATING_FINALIZER);
         }
         return all;
     }
 
-    /** {@code standard}, the class of claims that name none. */
+    /** Returns the default StorageClass, {@code standard}. */
     static StorageClass standard() {
         return new StorageClassBuilder()
                 .withNewMetadata()

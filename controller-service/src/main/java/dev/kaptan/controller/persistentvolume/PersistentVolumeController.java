@@ -25,23 +25,23 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The loop over claims and volumes. What has to wait for a node runs in a queue of its own, so that
- * a node that does not answer holds up no binding.
+ * Reconciles PersistentVolumeClaims and PersistentVolumes. Steps that call a node run in a separate
+ * queue, so that an unresponsive node does not delay binding.
  */
 public final class PersistentVolumeController implements ControlLoop {
     private static final int BINDERS = 5;
     private static final int PROVISIONERS = 16;
-    private static final int AT_ONE_NODE = 4;
-    private static final Duration BUSY = Duration.ofSeconds(1);
+    private static final int MAX_CALLS_PER_NODE = 4;
+    private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** A claim or a volume; one of the two is null. */
+    /** The key of a claim or of a volume; the other one is null. */
     private record SyncKey(@Nullable ObjectKey claim, @Nullable ObjectKey volume) {}
 
     private final ControllerContext context;
     private final VolumeBindingLister view;
     private final DirectoryProvisioner directories;
     private final VolumeBindingExecutor executor;
-    private final PerNodeLimiter turns = new PerNodeLimiter(AT_ONE_NODE);
+    private final PerNodeLimiter nodeLimiter = new PerNodeLimiter(MAX_CALLS_PER_NODE);
     private final Controller<SyncKey> binder;
     private final Controller<SyncKey> provisioner;
 
@@ -66,42 +66,47 @@ public final class PersistentVolumeController implements ControlLoop {
         executor = new VolumeBindingExecutor(client, directories, context.events());
         binder = context.controllers().controller("persistent_volume", BINDERS, this::bind);
         provisioner =
-                context.controllers().controller("volume_provisioner", PROVISIONERS, this::askNode);
-        follow(context.informers());
+                context.controllers()
+                        .controller("volume_provisioner", PROVISIONERS, this::runNodeSteps);
+        addEventHandlers(context.informers());
     }
 
-    private void follow(SharedInformers informers) {
-        informers.of(PersistentVolumeClaim.class).handle(InformerEventHandler.onAny(this::claimChanged));
-        informers.of(PersistentVolume.class).handle(InformerEventHandler.onAny(this::volumeChanged));
+    private void addEventHandlers(SharedInformers informers) {
+        informers
+                .of(PersistentVolumeClaim.class)
+                .handle(InformerEventHandler.onAny(this::claimChanged));
+        informers
+                .of(PersistentVolume.class)
+                .handle(InformerEventHandler.onAny(this::volumeChanged));
         informers.of(StorageClass.class).handle(InformerEventHandler.onAny(this::classChanged));
         informers.of(Pod.class).handle(new PodCreationHandler());
     }
 
     private void claimChanged(PersistentVolumeClaim claim) {
-        add(claim);
-        view.heldFor(ObjectKey.of(claim)).forEach(this::add);
+        enqueue(claim);
+        view.reservedFor(ObjectKey.of(claim)).forEach(this::enqueue);
     }
 
     private void volumeChanged(PersistentVolume volume) {
-        add(volume);
+        enqueue(volume);
         var holder = volume.getSpec().getClaimRef();
         if (holder != null) {
             binder.queue().add(new SyncKey(ObjectKey.of(holder), null));
         } else if (PersistentVolumePlanner.phase(volume).equals("Available")) {
-            view.waitingFor(StorageClasses.of(volume)).forEach(this::add);
+            view.waitingFor(StorageClasses.of(volume)).forEach(this::enqueue);
         }
     }
 
     private void classChanged(StorageClass storageClass) {
-        view.waitingFor(storageClass.getMetadata().getName()).forEach(this::add);
-        view.waitingFor("").forEach(this::add);
+        view.waitingFor(storageClass.getMetadata().getName()).forEach(this::enqueue);
+        view.waitingFor("").forEach(this::enqueue);
     }
 
-    private void add(PersistentVolumeClaim claim) {
+    private void enqueue(PersistentVolumeClaim claim) {
         binder.queue().add(new SyncKey(ObjectKey.of(claim), null));
     }
 
-    private void add(PersistentVolume volume) {
+    private void enqueue(PersistentVolume volume) {
         binder.queue().add(new SyncKey(null, ObjectKey.of(volume)));
     }
 
@@ -119,34 +124,35 @@ public final class PersistentVolumeController implements ControlLoop {
 
     private ReconcileResult bind(SyncKey key) throws InterruptedException {
         for (var step : plan(key)) {
-            if (step.asksNode()) {
+            if (step.callsNode()) {
                 provisioner.queue().add(key);
             } else {
-                var done = executor.carryOut(step);
+                var done = executor.execute(step);
             }
         }
         return ReconcileResult.done();
     }
 
-    private ReconcileResult askNode(SyncKey key) throws InterruptedException {
+    private ReconcileResult runNodeSteps(SyncKey key) throws InterruptedException {
         for (var step : plan(key)) {
-            var pause = step.asksNode() ? carryOutInTurn(step) : null;
+            var pause = step.callsNode() ? executeWithNodeLimit(step) : null;
             if (pause != null) {
-                return ReconcileResult.again(pause);
+                return ReconcileResult.requeueAfter(pause);
             }
         }
         return ReconcileResult.done();
     }
 
-    private @Nullable Duration carryOutInTurn(VolumeBindingStep step) throws InterruptedException {
+    private @Nullable Duration executeWithNodeLimit(VolumeBindingStep step)
+            throws InterruptedException {
         var node = directories.nodeOf(step);
-        if (!turns.enter(node)) {
-            return BUSY;
+        if (!nodeLimiter.tryAcquire(node)) {
+            return BUSY_RETRY_DELAY;
         }
         try {
-            return executor.carryOut(step);
+            return executor.execute(step);
         } finally {
-            turns.leave(node);
+            nodeLimiter.release(node);
         }
     }
 
@@ -156,18 +162,23 @@ public final class PersistentVolumeController implements ControlLoop {
             return claim == null ? List.of() : PvcBindingPlanner.plan(view.of(claim));
         }
         var volume = key.volume() == null ? null : view.volume(key.volume());
-        return volume == null ? List.of() : PersistentVolumePlanner.plan(volume, holder(volume));
+        return volume == null
+                ? List.of()
+                : PersistentVolumePlanner.plan(volume, boundClaim(volume));
     }
 
-    /** Asks the server before a claim counts as gone: the mirror may not have heard of it yet. */
-    private @Nullable PersistentVolumeClaim holder(PersistentVolume volume) {
+    /**
+     * Checks with the API server before treating a claim as deleted, because the informer cache may
+     * not have it yet.
+     */
+    private @Nullable PersistentVolumeClaim boundClaim(PersistentVolume volume) {
         var reference = volume.getSpec().getClaimRef();
         if (reference == null || reference.getUid() == null) {
             return null;
         }
         var key = ObjectKey.of(reference);
         if (key.namespace() == null || key.name().isEmpty()) {
-            return null; // no claim can be named like this
+            return null; // not a valid claim name
         }
         var known = view.claim(key);
         if (known != null && known.getMetadata().getUid().equals(reference.getUid())) {
@@ -184,7 +195,7 @@ public final class PersistentVolumeController implements ControlLoop {
                 : null;
     }
 
-    /** A new Pod changes what a waiting claim says of itself, and nothing else. */
+    /** A new Pod only changes the Event that a waiting claim reports. */
     private final class PodCreationHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {
@@ -192,7 +203,7 @@ public final class PersistentVolumeController implements ControlLoop {
                 var key = new ObjectKey(pod.getMetadata().getNamespace(), name);
                 var claim = view.claim(key);
                 if (claim != null && !PvcBindingPlanner.phase(claim).equals("Bound")) {
-                    add(claim);
+                    enqueue(claim);
                 }
             }
         }

@@ -1,10 +1,10 @@
 package dev.kaptan.controller.persistentvolume;
 
-import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.client.volume.StorageClasses;
 import static dev.kaptan.client.volume.StorageAnnotations.BOUND_BY_CONTROLLER;
 import static dev.kaptan.client.volume.StorageAnnotations.PROVISIONED_BY;
 
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.volume.StorageClasses;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -14,39 +14,47 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Follows a volume through its phases and reclaims it by its policy. Pure. */
+/**
+ * Plans a PersistentVolume's phase changes and its reclamation according to its policy. Has no side
+ * effects.
+ */
 final class PersistentVolumePlanner {
 
     private PersistentVolumePlanner() {}
 
     /**
-     * @param claim that the volume's {@code claimRef} names by its uid; null if it is really gone
+     * @param claim the claim whose UID the volume's {@code claimRef} has; null if it is confirmed
+     *     deleted
      */
-    static List<VolumeBindingStep> plan(PersistentVolume volume, @Nullable PersistentVolumeClaim claim) {
+    static List<VolumeBindingStep> plan(
+            PersistentVolume volume, @Nullable PersistentVolumeClaim claim) {
         var steps = new ArrayList<VolumeBindingStep>();
-        guard(volume, steps);
+        syncFinalizer(volume, steps);
         var holder = volume.getSpec().getClaimRef();
         if (holder == null || holder.getUid() == null || holder.getUid().isEmpty()) {
-            unclaimed(volume, steps);
+            syncUnclaimed(volume, steps);
         } else if (claim == null) {
-            released(volume, steps);
+            syncReleased(volume, steps);
         } else {
-            claimed(volume, claim, steps);
+            syncClaimed(volume, claim, steps);
         }
         return steps;
     }
 
-    private static void guard(PersistentVolume volume, List<VolumeBindingStep> steps) {
-        boolean wanted = deletes(volume);
-        boolean changes = isGuarded(volume) ? !wanted : wanted && !OwnerReferences.terminating(volume);
+    private static void syncFinalizer(PersistentVolume volume, List<VolumeBindingStep> steps) {
+        boolean desired = hasDeletePolicy(volume);
+        boolean changes =
+                hasProvisionerFinalizer(volume)
+                        ? !desired
+                        : desired && !OwnerReferences.isTerminating(volume);
         if (isDirectory(volume) && changes) {
-            steps.add(new VolumeBindingStep.SetProvisionerFinalizer(volume, wanted));
+            steps.add(new VolumeBindingStep.SetProvisionerFinalizer(volume, desired));
         }
     }
 
-    private static void unclaimed(PersistentVolume volume, List<VolumeBindingStep> steps) {
-        if (OwnerReferences.terminating(volume)) {
-            if (isDirectory(volume) && deletes(volume)) {
+    private static void syncUnclaimed(PersistentVolume volume, List<VolumeBindingStep> steps) {
+        if (OwnerReferences.isTerminating(volume)) {
+            if (isDirectory(volume) && hasDeletePolicy(volume)) {
                 steps.add(new VolumeBindingStep.DeleteVolume(volume));
             }
         } else if (!phase(volume).equals("Available")) {
@@ -54,39 +62,44 @@ final class PersistentVolumePlanner {
         }
     }
 
-    private static void claimed(
+    private static void syncClaimed(
             PersistentVolume volume, PersistentVolumeClaim claim, List<VolumeBindingStep> steps) {
         var name = claim.getSpec().getVolumeName();
         if (name == null || name.isEmpty()) {
-            return; // the claim's own plan binds it
+            return; // the claim's own sync completes the binding
         }
         if (name.equals(volume.getMetadata().getName())) {
             if (!phase(volume).equals("Bound")) {
                 steps.add(new VolumeBindingStep.SetVolumePhase(volume, "Bound", ""));
             }
-        } else if (isDirectory(volume) && deletes(volume)) {
-            released(volume, steps); // made for the claim, which took another one
+        } else if (isDirectory(volume) && hasDeletePolicy(volume)) {
+            syncReleased(
+                    volume, steps); // provisioned for the claim, which was bound to another volume
         } else {
             boolean chosen = StorageClasses.annotation(volume, BOUND_BY_CONTROLLER) != null;
             steps.add(new VolumeBindingStep.UnbindVolume(volume, chosen));
         }
     }
 
-    private static void released(PersistentVolume volume, List<VolumeBindingStep> steps) {
+    private static void syncReleased(PersistentVolume volume, List<VolumeBindingStep> steps) {
         var phase = phase(volume);
         if (!phase.equals("Released") && !phase.equals("Failed")) {
             steps.add(new VolumeBindingStep.SetVolumePhase(volume, "Released", ""));
         }
-        if (deletes(volume) && isDirectory(volume)) {
+        if (hasDeletePolicy(volume) && isDirectory(volume)) {
             steps.add(new VolumeBindingStep.DeleteVolume(volume));
         } else if (!phase.equals("Failed")) {
-            refuseReclaim(volume, steps);
+            failUnsupportedReclaim(volume, steps);
         }
     }
 
-    /** Volumes that somebody made by hand are left to them; other provisioners delete their own. */
-    private static void refuseReclaim(PersistentVolume volume, List<VolumeBindingStep> steps) {
-        if (deletes(volume)
+    /**
+     * Manually created volumes are left to the administrator; external provisioners delete their
+     * own.
+     */
+    private static void failUnsupportedReclaim(
+            PersistentVolume volume, List<VolumeBindingStep> steps) {
+        if (hasDeletePolicy(volume)
                 && StorageClasses.annotation(volume, PROVISIONED_BY) == null
                 && volume.getSpec().getCsi() == null) {
             var why =
@@ -102,14 +115,17 @@ final class PersistentVolumePlanner {
     }
 
     static boolean isDirectory(PersistentVolume volume) {
-        return DirectoryStorageClass.PROVISIONER.equals(StorageClasses.annotation(volume, PROVISIONED_BY));
+        return DirectoryStorageClass.PROVISIONER.equals(
+                StorageClasses.annotation(volume, PROVISIONED_BY));
     }
 
-    private static boolean isGuarded(PersistentVolume volume) {
-        return volume.getMetadata().getFinalizers().contains(DirectoryStorageClass.GUARD);
+    private static boolean hasProvisionerFinalizer(PersistentVolume volume) {
+        return volume.getMetadata()
+                .getFinalizers()
+                .contains(DirectoryStorageClass.PROVISIONER_FINALIZER);
     }
 
-    private static boolean deletes(PersistentVolume volume) {
+    private static boolean hasDeletePolicy(PersistentVolume volume) {
         return "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy());
     }
 

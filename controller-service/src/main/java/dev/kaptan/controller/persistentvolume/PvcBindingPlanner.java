@@ -1,12 +1,12 @@
 package dev.kaptan.controller.persistentvolume;
 
-import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.client.volume.PersistentVolumeMatcher;
-import dev.kaptan.client.volume.StorageClasses;
 import static dev.kaptan.client.volume.StorageAnnotations.BIND_COMPLETED;
 import static dev.kaptan.client.volume.StorageAnnotations.PROVISIONER;
 import static dev.kaptan.client.volume.StorageAnnotations.SELECTED_NODE;
 
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.volume.PersistentVolumeMatcher;
+import dev.kaptan.client.volume.StorageClasses;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -18,25 +18,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Brings a claim to its volume, by the rules and with the words of upstream's binder. Pure. */
+/**
+ * Plans the binding of a PersistentVolumeClaim, with the rules and messages of upstream's binder.
+ * Has no side effects.
+ */
 final class PvcBindingPlanner {
 
     private PvcBindingPlanner() {}
 
     static List<VolumeBindingStep> plan(PvcBindingState view) {
-        boolean filling = DirectoryStorageClass.isBeingFilled(view.claim());
+        boolean filling = DirectoryStorageClass.isBeingPopulated(view.claim());
         if (view.annotation(BIND_COMPLETED) != null) {
-            return filling ? List.of(new VolumeBindingStep.RemovePopulatingFinalizer(view.claim())) : bound(view);
-        }
-        if (OwnerReferences.terminating(view.claim())) {
             return filling
-                    ? List.of(new VolumeBindingStep.AbandonCopy(view.claim(), view.annotation(SELECTED_NODE)))
+                    ? List.of(new VolumeBindingStep.RemovePopulatingFinalizer(view.claim()))
+                    : syncBound(view);
+        }
+        if (OwnerReferences.isTerminating(view.claim())) {
+            return filling
+                    ? List.of(
+                            new VolumeBindingStep.AbandonCopy(
+                                    view.claim(), view.annotation(SELECTED_NODE)))
                     : List.of();
         }
-        return view.volumeName().isEmpty() ? anyVolume(view) : namedVolume(view);
+        return view.volumeName().isEmpty() ? findOrProvision(view) : bindToNamedVolume(view);
     }
 
-    private static List<VolumeBindingStep> bound(PvcBindingState view) {
+    private static List<VolumeBindingStep> syncBound(PvcBindingState view) {
         var volume = view.volume();
         if (view.volumeName().isEmpty()) {
             return lost(
@@ -51,7 +58,8 @@ final class PvcBindingPlanner {
                     "ClaimLost",
                     "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
         }
-        return volume.getSpec().getClaimRef() == null || PersistentVolumeMatcher.isHeldFor(volume, view.claim())
+        return volume.getSpec().getClaimRef() == null
+                        || PersistentVolumeMatcher.isReservedFor(volume, view.claim())
                 ? bind(view.claim(), volume)
                 : lost(
                         view.claim(),
@@ -59,7 +67,8 @@ final class PvcBindingPlanner {
                         "Two claims are bound to the same volume, this one is bound incorrectly");
     }
 
-    private static List<VolumeBindingStep> lost(PersistentVolumeClaim claim, String reason, String message) {
+    private static List<VolumeBindingStep> lost(
+            PersistentVolumeClaim claim, String reason, String message) {
         return phase(claim).equals("Lost")
                 ? List.of()
                 : List.of(
@@ -67,17 +76,20 @@ final class PvcBindingPlanner {
                         new VolumeBindingStep.RecordEvent(claim, true, reason, message));
     }
 
-    private static List<VolumeBindingStep> anyVolume(PvcBindingState view) {
-        if (StorageClasses.of(view.claim()) == null && view.standard() != null) {
+    private static List<VolumeBindingStep> findOrProvision(PvcBindingState view) {
+        if (StorageClasses.of(view.claim()) == null && view.defaultClass() != null) {
             return List.of(
-                    new VolumeBindingStep.SetClass(view.claim(), view.standard().getMetadata().getName()));
+                    new VolumeBindingStep.SetClass(
+                            view.claim(), view.defaultClass().getMetadata().getName()));
         }
         boolean delayed = StorageClasses.delaysBinding(view.storageClass());
-        var best = PersistentVolumeMatcher.best(view.claim(), view.candidates(), volume -> true, delayed);
+        var best =
+                PersistentVolumeMatcher.best(
+                        view.claim(), view.candidates(), volume -> true, delayed);
         if (best != null) {
             return bind(view.claim(), best);
         }
-        if (delayed && view.annotation(SELECTED_NODE) == null && !hasItsNode(view)) {
+        if (delayed && view.annotation(SELECTED_NODE) == null && !isNodeFixedBySource(view)) {
             return pending(view.claim(), waiting(view));
         }
         var name = StorageClasses.of(view.claim());
@@ -90,14 +102,16 @@ final class PvcBindingPlanner {
                                 "FailedBinding",
                                 "no persistent volumes available for this claim and no storage"
                                         + " class is set"))
-                : provisioned(view, name);
+                : provision(view, name);
     }
 
-    /** Where a directory's content lies it is made, whichever Pod comes first. */
-    private static boolean hasItsNode(PvcBindingState view) {
+    /**
+     * A directory with a data source is created on the source's node, regardless of the first Pod.
+     */
+    private static boolean isNodeFixedBySource(PvcBindingState view) {
         return view.storageClass() != null
                 && view.storageClass().getProvisioner().equals(DirectoryStorageClass.PROVISIONER)
-                && DataSourceResolver.isNamedBy(view.claim());
+                && DataSourceResolver.hasDataSource(view.claim());
     }
 
     private static VolumeBindingStep waiting(PvcBindingState view) {
@@ -117,7 +131,7 @@ final class PvcBindingPlanner {
                                         pods.size() == 1 ? "pod" : "pods", String.join(",", pods)));
     }
 
-    private static List<VolumeBindingStep> provisioned(PvcBindingState view, String name) {
+    private static List<VolumeBindingStep> provision(PvcBindingState view, String name) {
         var claim = view.claim();
         var storageClass = view.storageClass();
         if (storageClass == null) {
@@ -134,7 +148,8 @@ final class PvcBindingPlanner {
         }
         steps.add(
                 provisioner.equals(DirectoryStorageClass.PROVISIONER)
-                        ? new VolumeBindingStep.Provision(claim, storageClass, view.annotation(SELECTED_NODE))
+                        ? new VolumeBindingStep.Provision(
+                                claim, storageClass, view.annotation(SELECTED_NODE))
                         : new VolumeBindingStep.RecordEvent(
                                 claim, false, "ExternalProvisioning", external(provisioner)));
         return pending(claim, steps);
@@ -151,19 +166,21 @@ final class PvcBindingPlanner {
         return new VolumeBindingStep.RecordEvent(claim, true, "ProvisioningFailed", message);
     }
 
-    private static List<VolumeBindingStep> namedVolume(PvcBindingState view) {
+    private static List<VolumeBindingStep> bindToNamedVolume(PvcBindingState view) {
         var claim = view.claim();
         var volume = view.volume();
         if (volume == null) {
             return pending(claim, List.of());
         }
-        if (PersistentVolumeMatcher.isHeldFor(volume, claim)) {
+        if (PersistentVolumeMatcher.isReservedFor(volume, claim)) {
             return bind(claim, volume);
         }
         var name = volume.getMetadata().getName();
         if (volume.getSpec().getClaimRef() != null) {
             var message = "volume \"%s\" already bound to a different claim.".formatted(name);
-            return pending(claim, new VolumeBindingStep.RecordEvent(claim, true, "FailedBinding", message));
+            return pending(
+                    claim,
+                    new VolumeBindingStep.RecordEvent(claim, true, "FailedBinding", message));
         }
         var mismatch = PersistentVolumeMatcher.mismatch(volume, claim);
         return mismatch == null
@@ -178,11 +195,13 @@ final class PvcBindingPlanner {
                                         .formatted(name, mismatch)));
     }
 
-    private static List<VolumeBindingStep> pending(PersistentVolumeClaim claim, VolumeBindingStep step) {
+    private static List<VolumeBindingStep> pending(
+            PersistentVolumeClaim claim, VolumeBindingStep step) {
         return pending(claim, List.of(step));
     }
 
-    private static List<VolumeBindingStep> pending(PersistentVolumeClaim claim, List<VolumeBindingStep> steps) {
+    private static List<VolumeBindingStep> pending(
+            PersistentVolumeClaim claim, List<VolumeBindingStep> steps) {
         if (phase(claim).equals("Pending")) {
             return steps;
         }
@@ -191,8 +210,11 @@ final class PvcBindingPlanner {
         return all;
     }
 
-    /** The volume learns first whose it is: a claim that names a volume never gets another one. */
-    private static List<VolumeBindingStep> bind(PersistentVolumeClaim claim, PersistentVolume volume) {
+    /**
+     * Sets the volume's claimRef first, because a claim that names a volume never gets another one.
+     */
+    private static List<VolumeBindingStep> bind(
+            PersistentVolumeClaim claim, PersistentVolume volume) {
         var steps = new ArrayList<VolumeBindingStep>();
         var holder = volume.getSpec().getClaimRef();
         if (holder == null || !claim.getMetadata().getUid().equals(holder.getUid())) {
@@ -207,13 +229,17 @@ final class PvcBindingPlanner {
             steps.add(new VolumeBindingStep.BindClaim(claim, name));
         }
         if (PersistentVolumePlanner.isDirectory(volume)
-                && PersistentVolumeMatcher.requested(claim).compareTo(PersistentVolumeMatcher.capacity(volume)) > 0) {
+                && PersistentVolumeMatcher.requestedBytes(claim)
+                                .compareTo(PersistentVolumeMatcher.capacity(volume))
+                        > 0) {
             var requests = claim.getSpec().getResources().getRequests();
-            steps.add(new VolumeBindingStep.ExpandVolume(volume, Objects.requireNonNull(requests.get("storage"))));
+            steps.add(
+                    new VolumeBindingStep.ExpandVolume(
+                            volume, Objects.requireNonNull(requests.get("storage"))));
         } else if (!phase(claim).equals("Bound")
                 || PersistentVolumePlanner.isDirectory(volume) && !showsCapacity(claim, volume)) {
             steps.add(new VolumeBindingStep.SetClaimPhase(claim, "Bound", volume));
-        } else if (volume.getSpec().getCsi() != null && wantsMore(claim)) {
+        } else if (volume.getSpec().getCsi() != null && needsExpansion(claim)) {
             steps.add(
                     new VolumeBindingStep.RecordEvent(
                             claim,
@@ -224,12 +250,17 @@ final class PvcBindingPlanner {
         return steps;
     }
 
-    /** The claim shows its new size when the file system has grown, which others see to. */
-    private static boolean wantsMore(PersistentVolumeClaim claim) {
+    /**
+     * The claim's status shows the new size only once another component has expanded the file
+     * system.
+     */
+    private static boolean needsExpansion(PersistentVolumeClaim claim) {
         var capacity = claim.getStatus().getCapacity();
         var shown = capacity == null ? null : capacity.get("storage");
         return shown != null
-                && PersistentVolumeMatcher.requested(claim).compareTo(Quantity.getAmountInBytes(shown)) > 0;
+                && PersistentVolumeMatcher.requestedBytes(claim)
+                                .compareTo(Quantity.getAmountInBytes(shown))
+                        > 0;
     }
 
     private static boolean showsCapacity(PersistentVolumeClaim claim, PersistentVolume volume) {

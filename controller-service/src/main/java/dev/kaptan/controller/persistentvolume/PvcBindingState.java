@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * What the plan of a claim depends on.
+ * The state from which a claim's binding is planned.
  *
- * @param storageClass that the claim names; null if it names none, or one that is not there
- * @param standard the class of claims that name none, or null
- * @param volume that the claim names; null if it names none, or one that is not there
- * @param candidates volumes of the claim's class that nobody has, and those that are held for it
- * @param waitingPods names of the Pods that use the claim and have no Node yet
+ * @param storageClass the claim's StorageClass; null if it names none or it does not exist
+ * @param defaultClass the default StorageClass, or null
+ * @param volume the volume that the claim names; null if it names none or it does not exist
+ * @param candidates the unbound volumes of the claim's class, and those reserved for the claim
+ * @param waitingPods the names of unscheduled Pods that use the claim
  */
 record PvcBindingState(
         PersistentVolumeClaim claim,
         @Nullable StorageClass storageClass,
-        @Nullable StorageClass standard,
+        @Nullable StorageClass defaultClass,
         @Nullable PersistentVolume volume,
         List<PersistentVolume> candidates,
         List<String> waitingPods) {

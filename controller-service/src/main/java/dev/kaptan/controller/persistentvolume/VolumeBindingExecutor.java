@@ -1,15 +1,15 @@
 package dev.kaptan.controller.persistentvolume;
 
-import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.meta.FailureMessage;
-import dev.kaptan.client.meta.ObjectReferences;
-import dev.kaptan.controller.dynamic.DynamicClient;
 import static dev.kaptan.client.volume.StorageAnnotations.BETA_PROVISIONER;
 import static dev.kaptan.client.volume.StorageAnnotations.BIND_COMPLETED;
 import static dev.kaptan.client.volume.StorageAnnotations.BOUND_BY_CONTROLLER;
 import static dev.kaptan.client.volume.StorageAnnotations.PROVISIONER;
 import static dev.kaptan.client.volume.StorageAnnotations.SELECTED_NODE;
 
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.client.meta.ObjectReferences;
+import dev.kaptan.controller.dynamic.DynamicClient;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -23,8 +23,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Carries out steps. Those that decide whose a volume is name the version that the plan saw: of two
- * that want the same volume one is refused, and plans again.
+ * Executes binding steps. Steps that bind a volume are conditional on the resourceVersion that the
+ * plan saw, so that if two claims compete for a volume, one gets a conflict and is planned again.
  */
 final class VolumeBindingExecutor {
     private static final String STATUS = "/status";
@@ -33,14 +33,15 @@ final class VolumeBindingExecutor {
     private final DirectoryProvisioner provisioner;
     private final EventRecorder events;
 
-    VolumeBindingExecutor(DynamicClient client, DirectoryProvisioner provisioner, EventRecorder events) {
+    VolumeBindingExecutor(
+            DynamicClient client, DirectoryProvisioner provisioner, EventRecorder events) {
         this.client = client;
         this.provisioner = provisioner;
         this.events = events;
     }
 
-    /** Returns when to go on with the step; null once it is done. */
-    @Nullable Duration carryOut(VolumeBindingStep step) throws InterruptedException {
+    /** Returns the delay before the step should continue; null once it is done. */
+    @Nullable Duration execute(VolumeBindingStep step) throws InterruptedException {
         if (step instanceof VolumeBindingStep.Provision provision) {
             return provision(provision);
         }
@@ -52,17 +53,19 @@ final class VolumeBindingExecutor {
         switch (step) {
             case VolumeBindingStep.SetClass(var claim, var name) ->
                     patch(claim, Map.of(), Map.of("storageClassName", name));
-            case VolumeBindingStep.SetClaimRef(var volume, var claim) -> hold(volume, claim);
+            case VolumeBindingStep.SetClaimRef(var volume, var claim) -> setClaimRef(volume, claim);
             case VolumeBindingStep.BindClaim(var claim, var volume) -> bind(claim, volume);
-            case VolumeBindingStep.SetClaimPhase phase -> claimPhase(phase);
+            case VolumeBindingStep.SetClaimPhase phase -> setClaimPhase(phase);
             case VolumeBindingStep.AnnotateProvisioner(var claim, var name) ->
                     patch(claim, Map.of(PROVISIONER, name, BETA_PROVISIONER, name), Map.of());
-            case VolumeBindingStep.Provision provision -> throw new IllegalArgumentException("not a write");
+            case VolumeBindingStep.Provision provision ->
+                    throw new IllegalArgumentException("not a write");
             case VolumeBindingStep.AbandonCopy abandoned -> {
                 provisioner.abandon(abandoned);
-                unmark(abandoned.claim());
+                removePopulatingFinalizer(abandoned.claim());
             }
-            case VolumeBindingStep.RemovePopulatingFinalizer(var claim) -> unmark(claim);
+            case VolumeBindingStep.RemovePopulatingFinalizer(var claim) ->
+                    removePopulatingFinalizer(claim);
             case VolumeBindingStep.ExpandVolume(var volume, var size) ->
                     patch(volume, Map.of(), Map.of("capacity", Map.of("storage", size)));
             case VolumeBindingStep.SetVolumePhase(var volume, var phase, var message) ->
@@ -71,10 +74,16 @@ final class VolumeBindingExecutor {
                             STATUS,
                             client.json(
                                     Map.of("status", Map.of("phase", phase, "message", message))));
-            case VolumeBindingStep.UnbindVolume(var volume, var entirely) -> release(volume, entirely);
-            case VolumeBindingStep.SetProvisionerFinalizer(var volume, var guarded) -> guard(volume, guarded);
+            case VolumeBindingStep.UnbindVolume(var volume, var entirely) ->
+                    unbind(volume, entirely);
+            case VolumeBindingStep.SetProvisionerFinalizer(var volume, var guarded) ->
+                    setProvisionerFinalizer(volume, guarded);
             case VolumeBindingStep.DeleteVolume(var volume) -> delete(volume);
-            case VolumeBindingStep.RecordEvent(var object, var warning, var reason, var message) -> {
+            case VolumeBindingStep.RecordEvent(
+                            var object,
+                            var warning,
+                            var reason,
+                            var message) -> {
                 if (warning) {
                     events.warning(object, reason, message);
                 } else {
@@ -84,7 +93,7 @@ final class VolumeBindingExecutor {
         }
     }
 
-    private void hold(PersistentVolume volume, PersistentVolumeClaim claim)
+    private void setClaimRef(PersistentVolume volume, PersistentVolumeClaim claim)
             throws InterruptedException {
         boolean chosen = volume.getSpec().getClaimRef() == null;
         patch(
@@ -102,7 +111,7 @@ final class VolumeBindingExecutor {
         patch(claim, annotations, Map.of("volumeName", volume));
     }
 
-    private void claimPhase(VolumeBindingStep.SetClaimPhase step) throws InterruptedException {
+    private void setClaimPhase(VolumeBindingStep.SetClaimPhase step) throws InterruptedException {
         var status = new HashMap<String, Object>();
         status.put("phase", step.phase());
         if (step.volume() != null) {
@@ -112,8 +121,9 @@ final class VolumeBindingExecutor {
         client.update(path(step.claim()), STATUS, client.json(Map.of("status", status)));
     }
 
-    private @Nullable Duration provision(VolumeBindingStep.Provision step) throws InterruptedException {
-        if (provisioner.lostNode(step)) {
+    private @Nullable Duration provision(VolumeBindingStep.Provision step)
+            throws InterruptedException {
+        if (provisioner.isSelectedNodeGone(step)) {
             client.update(
                     path(step.claim()),
                     "",
@@ -123,17 +133,18 @@ final class VolumeBindingExecutor {
         return provisioner.provision(step);
     }
 
-    private void unmark(PersistentVolumeClaim claim) throws InterruptedException {
+    private void removePopulatingFinalizer(PersistentVolumeClaim claim)
+            throws InterruptedException {
         var metadata =
                 Map.of(
                         "resourceVersion",
                         claim.getMetadata().getResourceVersion(),
                         "finalizers",
-                        DirectoryStorageClass.marked(claim, false));
+                        DirectoryStorageClass.finalizersOf(claim, false));
         client.update(path(claim), "", client.json(Map.of("metadata", metadata)));
     }
 
-    private void release(PersistentVolume volume, boolean entirely) throws InterruptedException {
+    private void unbind(PersistentVolume volume, boolean entirely) throws InterruptedException {
         var version = volume.getMetadata().getResourceVersion();
         client.update(
                 path(volume),
@@ -147,11 +158,12 @@ final class VolumeBindingExecutor {
                                 .formatted(version));
     }
 
-    private void guard(PersistentVolume volume, boolean guarded) throws InterruptedException {
+    private void setProvisionerFinalizer(PersistentVolume volume, boolean guarded)
+            throws InterruptedException {
         var finalizers = new ArrayList<>(volume.getMetadata().getFinalizers());
-        finalizers.remove(DirectoryStorageClass.GUARD);
+        finalizers.remove(DirectoryStorageClass.PROVISIONER_FINALIZER);
         if (guarded) {
-            finalizers.add(DirectoryStorageClass.GUARD);
+            finalizers.add(DirectoryStorageClass.PROVISIONER_FINALIZER);
         }
         var metadata =
                 Map.of(
@@ -162,7 +174,7 @@ final class VolumeBindingExecutor {
         client.update(path(volume), "", client.json(Map.of("metadata", metadata)));
     }
 
-    /** The guard goes last: after a crash in between the volume is deleted again. */
+    /** The finalizer is removed last, so that the deletion is retried after a crash. */
     private void delete(PersistentVolume volume) throws InterruptedException {
         @Nullable PersistentVolume left;
         try {
@@ -174,7 +186,7 @@ final class VolumeBindingExecutor {
             throw failure;
         }
         if (left != null) {
-            guard(left, false);
+            setProvisionerFinalizer(left, false);
         }
     }
 

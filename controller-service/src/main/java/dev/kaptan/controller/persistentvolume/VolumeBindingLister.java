@@ -18,10 +18,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 
-/** Claims, volumes and classes, found by indexes: a look costs by what belongs together only. */
+/**
+ * Looks up claims, volumes and StorageClasses in indexed informer caches, so that a sync reads only
+ * related objects.
+ */
 final class VolumeBindingLister {
-    /** Claims without a volume by their class. */
-    private static final String WANTS = "wanted-class";
+    /** Indexes unbound claims by their StorageClass. */
+    private static final String UNBOUND_BY_CLASS = "wanted-class";
 
     private final Store<PersistentVolumeClaim> claims;
     private final Store<PersistentVolume> volumes;
@@ -33,7 +36,9 @@ final class VolumeBindingLister {
         claims =
                 informers
                         .of(PersistentVolumeClaim.class)
-                        .index(new CacheIndex<>(WANTS, VolumeBindingLister::wants))
+                        .index(
+                                new CacheIndex<>(
+                                        UNBOUND_BY_CLASS, VolumeBindingLister::unboundIndexKeys))
                         .store();
         volumes = informers.of(PersistentVolume.class).store();
         candidates = new VolumeCandidates(informers.of(PersistentVolume.class));
@@ -41,11 +46,16 @@ final class VolumeBindingLister {
         pods = informers.of(Pod.class).index(PodVolumeClaims.index()).store();
     }
 
-    private static List<String> wants(PersistentVolumeClaim claim) {
-        return PvcBindingPlanner.phase(claim).equals("Bound") ? List.of() : List.of(className(claim));
+    private static List<String> unboundIndexKeys(PersistentVolumeClaim claim) {
+        return PvcBindingPlanner.phase(claim).equals("Bound")
+                ? List.of()
+                : List.of(className(claim));
     }
 
-    /** "" for none: the default class, once there is one, or volumes without a class. */
+    /**
+     * Returns an empty string if the claim names no class; it then gets the default class, once
+     * there is one, or a volume without a class.
+     */
     private static String className(PersistentVolumeClaim claim) {
         return Objects.requireNonNullElse(StorageClasses.of(claim), "");
     }
@@ -58,21 +68,21 @@ final class VolumeBindingLister {
         return volumes.get(key);
     }
 
-    /** What the plan of a claim depends on. */
+    /** Returns the state from which a claim's binding is planned. */
     PvcBindingState of(PersistentVolumeClaim claim) {
         var className = className(claim);
         var name = claim.getSpec().getVolumeName();
         return new PvcBindingState(
                 claim,
                 className.isEmpty() ? null : classes.get(null, className),
-                StorageClasses.standard(classes.list()),
+                StorageClasses.defaultClass(classes.list()),
                 name == null || name.isEmpty() ? null : volumes.get(null, name),
                 candidates.of(claim),
                 waitingPods(ObjectKey.of(claim)));
     }
 
     private List<String> waitingPods(ObjectKey claim) {
-        return pods.by(PodVolumeClaims.INDEX, claim.toString()).stream()
+        return pods.byIndex(PodVolumeClaims.INDEX, claim.toString()).stream()
                 .filter(pod ->
                         pod.getSpec().getNodeName() == null
                                 || pod.getSpec().getNodeName().isEmpty())
@@ -81,13 +91,13 @@ final class VolumeBindingLister {
                 .toList();
     }
 
-    /** The volumes whose {@code claimRef} names the claim. */
-    List<PersistentVolume> heldFor(ObjectKey claim) {
-        return candidates.heldFor(claim);
+    /** Returns the volumes whose {@code claimRef} names the claim. */
+    List<PersistentVolume> reservedFor(ObjectKey claim) {
+        return candidates.reservedFor(claim);
     }
 
-    /** The claims without a volume that may get one of that class. */
+    /** Returns the unbound claims that may get a volume of that class. */
     List<PersistentVolumeClaim> waitingFor(String className) {
-        return claims.by(WANTS, className);
+        return claims.byIndex(UNBOUND_BY_CLASS, className);
     }
 }

@@ -8,73 +8,80 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 
 import org.jspecify.annotations.Nullable;
 
-/** One thing that a plan asks for. */
+/** One action in the plan for a claim or a volume. */
 sealed interface VolumeBindingStep {
 
-    /** The claim belongs to the default class from now on. */
+    /** Assigns the default StorageClass to the claim. */
     record SetClass(PersistentVolumeClaim claim, String name) implements VolumeBindingStep {}
 
-    /** The volume is this claim's and nobody else's. */
-    record SetClaimRef(PersistentVolume volume, PersistentVolumeClaim claim) implements VolumeBindingStep {}
+    /** Reserves the volume for this claim by setting its claimRef. */
+    record SetClaimRef(PersistentVolume volume, PersistentVolumeClaim claim)
+            implements VolumeBindingStep {}
 
-    /** The claim has this volume for good. */
+    /** Binds the claim to this volume permanently. */
     record BindClaim(PersistentVolumeClaim claim, String volume) implements VolumeBindingStep {}
 
     /**
-     * The claim shows another phase.
+     * Sets the claim's phase.
      *
-     * @param volume whose size and access modes it shows; null for none
+     * @param volume the volume whose capacity and access modes the status shows; null for none
      */
     record SetClaimPhase(
             PersistentVolumeClaim claim, String phase, @Nullable PersistentVolume volume)
             implements VolumeBindingStep {}
 
-    /** Says on the claim who makes its volume, for provisioners that wait for that. */
-    record AnnotateProvisioner(PersistentVolumeClaim claim, String provisioner) implements VolumeBindingStep {}
+    /** Annotates the claim with its provisioner, which external provisioners wait for. */
+    record AnnotateProvisioner(PersistentVolumeClaim claim, String provisioner)
+            implements VolumeBindingStep {}
 
     /**
-     * Makes a volume of the built-in class.
+     * Provisions a volume of the built-in class.
      *
-     * @param node where it shall lie; null if no Pod uses the claim yet
+     * @param node the node to create it on; null if no Pod uses the claim yet
      */
     record Provision(PersistentVolumeClaim claim, StorageClass storageClass, @Nullable String node)
             implements VolumeBindingStep {}
 
     /**
-     * Removes what was copied for a claim that is being deleted, then lets it go.
+     * Deletes the data copied for a terminating claim, then removes its finalizer.
      *
-     * @param node that copied it; null for none
+     * @param node the node that has the copy; null for none
      */
-    record AbandonCopy(PersistentVolumeClaim claim, @Nullable String node) implements VolumeBindingStep {}
+    record AbandonCopy(PersistentVolumeClaim claim, @Nullable String node)
+            implements VolumeBindingStep {}
 
-    /** The claim has its volume, and needs no mark of what was copied for it. */
+    /** Removes the populating finalizer once the claim has its volume. */
     record RemovePopulatingFinalizer(PersistentVolumeClaim claim) implements VolumeBindingStep {}
 
-    /** A volume of the built-in class becomes as large as its claim asks. */
+    /** Expands a volume of the built-in class to the size that its claim requests. */
     record ExpandVolume(PersistentVolume volume, Quantity size) implements VolumeBindingStep {}
 
-    /** The volume shows another phase. */
-    record SetVolumePhase(PersistentVolume volume, String phase, String message) implements VolumeBindingStep {}
+    /** Sets the volume's phase. */
+    record SetVolumePhase(PersistentVolume volume, String phase, String message)
+            implements VolumeBindingStep {}
 
     /**
-     * The volume is nobody's any more.
+     * Unbinds the volume from its claim.
      *
-     * @param entirely whether even the name of the claim goes, which a user may have set
+     * @param entirely whether to also remove the claim's name, which a user may have set
      */
     record UnbindVolume(PersistentVolume volume, boolean entirely) implements VolumeBindingStep {}
 
-    /** Whether a volume may only go after its directory. */
-    record SetProvisionerFinalizer(PersistentVolume volume, boolean guarded) implements VolumeBindingStep {}
+    /** Adds or removes the finalizer that keeps a volume until its directory is deleted. */
+    record SetProvisionerFinalizer(PersistentVolume volume, boolean present)
+            implements VolumeBindingStep {}
 
-    /** Deletes a volume of the built-in class with its data. */
+    /** Deletes a volume of the built-in class and its data. */
     record DeleteVolume(PersistentVolume volume) implements VolumeBindingStep {}
 
-    /** Tells users something, once in a while. */
+    /** Records an Event. */
     record RecordEvent(HasMetadata object, boolean warning, String reason, String message)
             implements VolumeBindingStep {}
 
-    /** Whether it waits for a node, which may take long. */
-    default boolean asksNode() {
-        return this instanceof Provision || this instanceof AbandonCopy || this instanceof DeleteVolume;
+    /** Returns whether the step calls a node, which may be slow. */
+    default boolean callsNode() {
+        return this instanceof Provision
+                || this instanceof AbandonCopy
+                || this instanceof DeleteVolume;
     }
 }

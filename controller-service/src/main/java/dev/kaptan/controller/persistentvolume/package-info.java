@@ -1,6 +1,7 @@
 /**
- * Binds claims and PersistentVolumes to each other, has volumes made for claims of the built-in
- * class, and reclaims them by their policy. Never deletes data whose claim may still exist.
+ * Binds PersistentVolumeClaims to PersistentVolumes, provisions volumes for the built-in
+ * StorageClass, and reclaims volumes according to their policy. It never deletes data whose claim
+ * may still exist.
  */
 @NullMarked
 package dev.kaptan.controller.persistentvolume;

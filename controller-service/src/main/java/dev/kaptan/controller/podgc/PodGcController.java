@@ -23,14 +23,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One sweep over all Pods, a while after something happened that may have left garbage; none while
- * nothing happens.
+ * Sweeps all Pods shortly after an event that may have left garbage. Does nothing while there are
+ * no such events.
  */
 public final class PodGcController implements ControlLoop {
     private static final String SWEEP = "sweep";
 
-    /** Upstream sweeps every 20 s; so many changes cost one sweep here as well. */
-    private static final Duration GATHER = Duration.ofSeconds(5);
+    /** Batches many changes into one sweep; upstream sweeps every 20 s. */
+    private static final Duration BATCH_DELAY = Duration.ofSeconds(5);
 
     private final ControllerContext context;
     private final PodGcPlanner garbage;
@@ -39,7 +39,7 @@ public final class PodGcController implements ControlLoop {
     private final Controller<String> controller;
 
     /**
-     * @param terminatedThreshold how many finished Pods are kept
+     * @param terminatedThreshold how many terminated Pods are kept
      */
     public PodGcController(int terminatedThreshold, ControllerContext shared) {
         var context = shared.of("pod-garbage-collector");
@@ -48,8 +48,10 @@ public final class PodGcController implements ControlLoop {
         controller = context.controllers().controller("pod_garbage_collector", 1, this::sweep);
         pods = context.informers().of(Pod.class);
         nodes = context.informers().of(Node.class);
-        pods.handle(InformerEventHandler.onAny(this::mayBeGarbage));
-        nodes.handle(InformerEventHandler.onDeleted(last -> controller.queue().addAfter(SWEEP, GATHER)));
+        pods.handle(InformerEventHandler.onAny(this::enqueueIfCollectable));
+        nodes.handle(
+                InformerEventHandler.onDeleted(
+                        last -> controller.queue().addAfter(SWEEP, BATCH_DELAY)));
     }
 
     @Override
@@ -62,13 +64,13 @@ public final class PodGcController implements ControlLoop {
         controller.close();
     }
 
-    private void mayBeGarbage(Pod pod) {
+    private void enqueueIfCollectable(Pod pod) {
         var node = PodGcPlanner.node(pod);
-        if (PodState.finished(pod)
+        if (PodState.isFinished(pod)
                 || (node.isEmpty()
-                        ? OwnerReferences.terminating(pod)
+                        ? OwnerReferences.isTerminating(pod)
                         : nodes.store().get(null, node) == null)) {
-            controller.queue().addAfter(SWEEP, GATHER);
+            controller.queue().addAfter(SWEEP, BATCH_DELAY);
         }
     }
 
@@ -81,28 +83,32 @@ public final class PodGcController implements ControlLoop {
                 garbage.find(
                         List.copyOf(pods.store().list()),
                         names,
-                        context.controllers().steadyClock().instant());
+                        context.controllers().monotonicClock().instant());
         var writes = new ArrayList<Callable<Pod>>();
         found.orphaned().stream()
-                .filter(this::nodeIsReallyGone)
+                .filter(this::isNodeDeleted)
                 .forEach(pod -> writes.add(() -> failAndDelete(pod)));
         Stream.concat(found.unscheduled().stream(), found.finished().stream())
                 .forEach(pod -> writes.add(() -> delete(pod)));
-        for (var result : context.writes().all(writes)) {
+        for (var result : context.writes().runAll(writes)) {
             if (result instanceof Result.Failed<Pod>(RuntimeException cause)) {
                 throw cause;
             }
         }
-        return found.nodesInQuarantine() ? ReconcileResult.again(PodGcPlanner.QUARANTINE) : ReconcileResult.done();
+        return found.nodesInQuarantine()
+                ? ReconcileResult.requeueAfter(PodGcPlanner.QUARANTINE)
+                : ReconcileResult.done();
     }
 
-    /** Asks the server: deleting the Pods of a Node that exists would lose work. */
-    private boolean nodeIsReallyGone(Pod pod) {
+    /**
+     * Checks with the API server, because deleting the Pods of an existing Node would lose work.
+     */
+    private boolean isNodeDeleted(Pod pod) {
         return context.client().nodes().withName(PodGcPlanner.node(pod)).get() == null;
     }
 
     private Pod failAndDelete(Pod pod) {
-        if (!PodState.finished(pod)) {
+        if (!PodState.isFinished(pod)) {
             DisruptionTargetCondition.fail(
                     context.client(),
                     pod,
@@ -113,7 +119,7 @@ public final class PodGcController implements ControlLoop {
         return delete(pod);
     }
 
-    /** Without grace: no agent is there to end it. */
+    /** Deletes without a grace period, because no node agent can terminate the Pod. */
     private Pod delete(Pod pod) {
         context.client().resource(pod).withGracePeriod(0).delete();
         return pod;

@@ -13,28 +13,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which Pods are garbage. Pure but for how long it remembers a Node to be missing. */
+/** Selects the Pods to garbage collect. Its only state is how long each Node has been missing. */
 final class PodGcPlanner {
-    /** Upstream's quarantine: a Node may only seem to be missing while mirrors catch up. */
+    /**
+     * Upstream's quarantine time: a Node may only appear to be missing while the informer caches
+     * catch up.
+     */
     static final Duration QUARANTINE = Duration.ofSeconds(40);
 
     private final int terminatedThreshold;
     private final Map<String, Instant> missingSince = new HashMap<>();
 
     /**
-     * @param terminatedThreshold how many finished Pods are kept
+     * @param terminatedThreshold how many terminated Pods are kept
      */
     PodGcPlanner(int terminatedThreshold) {
         this.terminatedThreshold = terminatedThreshold;
     }
 
     /**
-     * What was found.
+     * The Pods to delete.
      *
-     * @param orphaned Pods of Nodes that have been missing for long enough
-     * @param unscheduled Pods that are being deleted and that no Node will ever finish
-     * @param finished the oldest of the finished Pods beyond the threshold
-     * @param nodesInQuarantine whether to look again when the quarantine has passed
+     * @param orphaned Pods whose Node has been missing for the quarantine time
+     * @param unscheduled terminating Pods that are not bound to a Node
+     * @param finished the oldest terminated Pods beyond the threshold
+     * @param nodesInQuarantine whether to sync again after the quarantine time
      */
     record PodsToDelete(
             List<Pod> orphaned,
@@ -52,21 +55,21 @@ final class PodGcPlanner {
         missingSince.keySet().retainAll(missing);
         missing.forEach(node -> missingSince.putIfAbsent(node, now));
         return new PodsToDelete(
-                pods.stream().filter(pod -> isLost(node(pod), now)).toList(),
+                pods.stream().filter(pod -> isQuarantineOver(node(pod), now)).toList(),
                 pods.stream()
-                        .filter(pod -> OwnerReferences.terminating(pod) && node(pod).isEmpty())
+                        .filter(pod -> OwnerReferences.isTerminating(pod) && node(pod).isEmpty())
                         .toList(),
                 surplus(pods),
-                missing.stream().anyMatch(node -> !isLost(node, now)));
+                missing.stream().anyMatch(node -> !isQuarantineOver(node, now)));
     }
 
-    private boolean isLost(String node, Instant now) {
+    private boolean isQuarantineOver(String node, Instant now) {
         var since = missingSince.get(node);
         return since != null && !since.plus(QUARANTINE).isAfter(now);
     }
 
     private List<Pod> surplus(List<Pod> pods) {
-        var finished = pods.stream().filter(PodState::finished).toList();
+        var finished = pods.stream().filter(PodState::isFinished).toList();
         return finished.stream()
                 .sorted(
                         Comparator.comparing(

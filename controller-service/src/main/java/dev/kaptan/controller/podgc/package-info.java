@@ -1,6 +1,6 @@
 /**
- * Deletes Pods that can never finish: those of lost Nodes, unscheduled terminating ones, and too
- * many ended ones. Never deletes a running Pod.
+ * The Pod garbage collector. It deletes Pods of deleted Nodes, unscheduled terminating Pods, and
+ * terminated Pods beyond a threshold. It never deletes a running Pod.
  */
 @NullMarked
 package dev.kaptan.controller.podgc;

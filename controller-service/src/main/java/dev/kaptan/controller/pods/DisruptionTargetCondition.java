@@ -10,20 +10,23 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 
-/** Tells in a Pod's conditions that the cluster, and not its program, ends it (KEP-3329). */
+/**
+ * Writes the Pod condition that shows that the cluster, not the workload, is terminating the Pod
+ * (KEP-3329).
+ */
 public final class DisruptionTargetCondition {
-    /** The type of the condition. */
+    /** The condition type. */
     public static final String TYPE = "DisruptionTarget";
 
     private DisruptionTargetCondition() {}
 
-    /** Writes the condition. */
+    /** Sets the condition to True. */
     public static void mark(
             KubernetesClient client, Pod pod, String reason, String message, String now) {
         client.resource(with(pod, condition(reason, message, now), null)).patchStatus();
     }
 
-    /** Writes the condition and the phase Failed, because no node agent is left to do it. */
+    /** Sets the condition and the phase Failed, because no node agent is left to do so. */
     public static void fail(
             KubernetesClient client, Pod pod, String reason, String message, String now) {
         client.resource(with(pod, condition(reason, message, now), "Failed")).patchStatus();

@@ -8,34 +8,38 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Waits longer and longer before a failed Pod is deleted and made anew, because a node agent that
- * refuses a Pod refuses the next one too. Forgets a place after twice the longest wait.
+ * Applies exponential backoff before a failed Pod is deleted and recreated, because a node agent
+ * that rejects one Pod also rejects the next. An entry expires after twice the maximum backoff.
  */
 public final class FailedPodBackoff {
-    private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofMinutes(15);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(15);
 
     private record BackoffEntry(Duration length, Instant since) {}
 
     private final Map<String, BackoffEntry> waits = new ConcurrentHashMap<>();
 
     /**
-     * How long the Pod must stay; when nothing is left, the next wait begins.
+     * Returns how long the failed Pod must be kept. When that is zero, the next backoff period
+     * starts.
      *
-     * @param set the Pod's owner. A changed one may be a corrected one, so that its Pods do not
-     *     wait for what failed before, as upstream
-     * @param member what the Pod and its successors have in common in that set
+     * @param set the Pod's owner; as upstream, a new generation resets the backoff, because it may
+     *     contain a fix
+     * @param member the key that the Pod and its replacements share within the owner
      */
-    public Duration left(HasMetadata set, String member, Instant now) {
+    public Duration remaining(HasMetadata set, String member, Instant now) {
         var meta = set.getMetadata();
         var place = meta.getUid() + "/" + meta.getGeneration() + "/" + member;
-        waits.values().removeIf(wait -> wait.since.plus(LONGEST.multipliedBy(2)).isBefore(now));
-        var wait = waits.get(place);
-        if (wait != null && wait.since.plus(wait.length).isAfter(now)) {
-            return Duration.between(now, wait.since.plus(wait.length));
+        waits.values()
+                .removeIf(backoffEntry ->
+                        backoffEntry.since.plus(MAX_BACKOFF.multipliedBy(2)).isBefore(now));
+        var backoffEntry = waits.get(place);
+        if (backoffEntry != null && backoffEntry.since.plus(backoffEntry.length).isAfter(now)) {
+            return Duration.between(now, backoffEntry.since.plus(backoffEntry.length));
         }
-        var next = wait == null ? FIRST : wait.length.multipliedBy(2);
-        waits.put(place, new BackoffEntry(next.compareTo(LONGEST) > 0 ? LONGEST : next, now));
+        var next = backoffEntry == null ? INITIAL_BACKOFF : backoffEntry.length.multipliedBy(2);
+        waits.put(
+                place, new BackoffEntry(next.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : next, now));
         return Duration.ZERO;
     }
 }

@@ -2,18 +2,20 @@ package dev.kaptan.controller.pods;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 
-/** Reads fields such as {@code maxUnavailable}, which hold a number of Pods or a percentage. */
+/**
+ * Resolves fields such as {@code maxUnavailable}, which contain a number of Pods or a percentage.
+ */
 public final class IntOrPercent {
     private IntOrPercent() {}
 
     /**
-     * The number of Pods.
+     * Returns the number of Pods.
      *
-     * @param of what percentages are of
-     * @param up whether parts of a Pod are rounded up
-     * @throws IllegalArgumentException for any other text
+     * @param total the total that a percentage refers to
+     * @param roundUp whether to round a fraction up
+     * @throws IllegalArgumentException if the value is neither a number nor a percentage
      */
-    public static int of(IntOrString value, int of, boolean up) {
+    public static int of(IntOrString value, int total, boolean roundUp) {
         if (value.getIntVal() != null) {
             return value.getIntVal();
         }
@@ -23,6 +25,9 @@ public final class IntOrPercent {
                     "'" + text + "' is neither a number nor a percentage");
         }
         long percent = Long.parseLong(text.substring(0, text.length() - 1));
-        return (int) (up ? Math.ceilDiv(percent * of, 100L) : Math.floorDiv(percent * of, 100L));
+        return (int)
+                (roundUp
+                        ? Math.ceilDiv(percent * total, 100L)
+                        : Math.floorDiv(percent * total, 100L));
     }
 }

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Orders Pods as upstream's {@code ActivePodsWithRanks}: the first is the first to be deleted. */
+/**
+ * Orders Pods for deletion like upstream's {@code ActivePodsWithRanks}; the first Pod is deleted
+ * first.
+ */
 public final class PodDeletionOrder {
     private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
     private static final List<String> PHASES = List.of("Pending", "Unknown", "Running");
@@ -21,28 +24,28 @@ public final class PodDeletionOrder {
     private PodDeletionOrder() {}
 
     /**
-     * Unassigned, not running, not ready, low deletion cost, crowded node, ready for a short time,
-     * often restarted, young.
+     * Prefers, in order, Pods that are unassigned, not running, not ready, of lower deletion cost,
+     * on a node with more related Pods, ready for less time, restarted more often, and newer.
      *
-     * @param related the Pods that count for crowding
+     * @param related the Pods that are counted per node
      */
-    public static Comparator<Pod> among(List<Pod> related, Instant now) {
-        var perNode = crowding(related);
+    public static Comparator<Pod> comparator(List<Pod> related, Instant now) {
+        var perNode = podsPerNode(related);
         return Comparator.<Pod>comparingInt(pod -> node(pod).isEmpty() ? 0 : 1)
                 .thenComparingInt(pod -> PHASES.indexOf(PodState.phase(pod)))
-                .thenComparingInt(pod -> PodState.ready(pod) ? 1 : 0)
+                .thenComparingInt(pod -> PodState.isReady(pod) ? 1 : 0)
                 .thenComparingInt(PodDeletionOrder::cost)
                 .thenComparing(
                         pod -> perNode.getOrDefault(node(pod), 0L), Comparator.reverseOrder())
-                .thenComparingLong(pod -> magnitude(readyFor(pod, now)))
+                .thenComparingLong(pod -> log2Rank(readyFor(pod, now)))
                 .thenComparing(PodDeletionOrder::restarts, Comparator.reverseOrder())
-                .thenComparingLong(pod -> magnitude(age(pod, now)))
+                .thenComparingLong(pod -> log2Rank(age(pod, now)))
                 .thenComparing(pod -> String.valueOf(pod.getMetadata().getUid()));
     }
 
-    private static Map<String, Long> crowding(List<Pod> related) {
+    private static Map<String, Long> podsPerNode(List<Pod> related) {
         return related.stream()
-                .filter(PodState::active)
+                .filter(PodState::isActive)
                 .filter(pod -> !node(pod).isEmpty())
                 .collect(Collectors.groupingBy(PodDeletionOrder::node, Collectors.counting()));
     }
@@ -73,11 +76,11 @@ public final class PodDeletionOrder {
     }
 
     /**
-     * The binary order of magnitude (KEP-2185): among Pods of about one age the victim is random,
-     * so that not always the newest failure domain loses its Pods.
+     * Compares times on a logarithmic scale (KEP-2185), so that the choice among Pods of similar
+     * age is random and the newest failure domain does not always lose its Pods.
      */
-    private static long magnitude(Duration time) {
-        // Of more than 292 years, which a condition of the year 1 or 9999 makes, this makes 292.
+    private static long log2Rank(Duration time) {
+        // Saturates at 292 years, which a condition dated year 1 or 9999 exceeds.
         long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(time));
         return Long.SIZE - Long.numberOfLeadingZeros(nanos);
     }

@@ -13,33 +13,33 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
-/** What controllers ask of a Pod. */
+/** Queries on a Pod's status that controllers share. */
 public final class PodState {
     private PodState() {}
 
-    /** The phase, {@code Pending} while the node agent has not reported one. */
+    /** Returns the phase, or {@code Pending} if the node agent has not reported one. */
     public static String phase(Pod pod) {
         var phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         return phase == null || phase.isEmpty() ? "Pending" : phase;
     }
 
-    /** Whether all its containers have ended for good. */
-    public static boolean finished(Pod pod) {
+    /** Returns whether the Pod has succeeded or failed. */
+    public static boolean isFinished(Pod pod) {
         return phase(pod).equals("Succeeded") || phase(pod).equals("Failed");
     }
 
-    /** Whether it counts as a replica: neither finished nor on its way out. */
-    public static boolean active(Pod pod) {
-        return !finished(pod) && !OwnerReferences.terminating(pod);
+    /** Returns whether the Pod counts as a replica: neither finished nor terminating. */
+    public static boolean isActive(Pod pod) {
+        return !isFinished(pod) && !OwnerReferences.isTerminating(pod);
     }
 
-    /** Whether its {@code Ready} condition is true. */
-    public static boolean ready(Pod pod) {
+    /** Returns whether the Pod's {@code Ready} condition is True. */
+    public static boolean isReady(Pod pod) {
         var condition = condition(pod, "Ready");
         return condition != null && "True".equals(condition.getStatus());
     }
 
-    /** Since when it has been ready, or null. */
+    /** Returns when the Pod became ready, or null. */
     public static @Nullable Instant readySince(Pod pod) {
         var condition = condition(pod, "Ready");
         return condition != null && "True".equals(condition.getStatus())
@@ -47,9 +47,9 @@ public final class PodState {
                 : null;
     }
 
-    /** When it becomes available if it stays ready, or null while it is not ready. */
+    /** Returns when the Pod becomes available if it stays ready, or null if it is not ready. */
     public static @Nullable Instant availableAt(Pod pod, int minReadySeconds) {
-        if (!ready(pod)) {
+        if (!isReady(pod)) {
             return null;
         }
         var since = readySince(pod);
@@ -58,23 +58,23 @@ public final class PodState {
                 : since.plus(Duration.ofSeconds(minReadySeconds));
     }
 
-    /** Whether it has been ready for long enough. */
-    public static boolean available(Pod pod, int minReadySeconds, Instant now) {
+    /** Returns whether the Pod has been ready for {@code minReadySeconds}. */
+    public static boolean isAvailable(Pod pod, int minReadySeconds, Instant now) {
         if (minReadySeconds == 0) {
-            return ready(pod);
+            return isReady(pod);
         }
         var at = availableAt(pod, minReadySeconds);
         return at != null && !at.isAfter(now);
     }
 
-    /** How long until the next ready one of these Pods becomes available, or null. */
+    /** Returns the time until the next of these ready Pods becomes available, or null. */
     public static @Nullable Duration untilAvailable(
             List<Pod> pods, int minReadySeconds, Instant now) {
         if (minReadySeconds == 0) {
             return null;
         }
         return pods.stream()
-                .filter(PodState::active)
+                .filter(PodState::isActive)
                 .map(pod -> availableAt(pod, minReadySeconds))
                 .filter(Objects::nonNull)
                 .filter(at -> at.isAfter(now))
@@ -83,7 +83,7 @@ public final class PodState {
                 .orElse(null);
     }
 
-    /** The condition of a type, or null. */
+    /** Returns the condition of a type, or null. */
     public static @Nullable PodCondition condition(Pod pod, String type) {
         if (pod.getStatus() == null) {
             return null;

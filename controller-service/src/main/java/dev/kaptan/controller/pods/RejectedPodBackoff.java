@@ -13,23 +13,24 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Pods that their node would not take. Their successors wait: a scheduler that sees room where the
- * node has none would send them there as fast as they are made. Upstream has no such brake.
+ * Delays the replacement of Pods that their node rejected at admission. Otherwise a scheduler that
+ * sees capacity where the node has none would send replacements there as fast as they are created.
+ * Upstream has no such backoff.
  */
 public final class RejectedPodBackoff {
-    private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
     private RejectedPodBackoff() {}
 
-    /** Whether a Pod failed before its node began with it. */
-    public static boolean isRefused(Pod pod) {
+    /** Returns whether a Pod failed before its node started it. */
+    public static boolean isRejected(Pod pod) {
         return PodState.phase(pod).equals("Failed")
                 && pod.getStatus().getStartTime() == null
                 && pod.getStatus().getReason() != null;
     }
 
-    private static boolean isTaken(Pod pod) {
+    private static boolean isAdmitted(Pod pod) {
         return pod.getStatus() != null && pod.getStatus().getStartTime() != null;
     }
 
@@ -41,14 +42,13 @@ public final class RejectedPodBackoff {
     }
 
     /**
-     * How long no new Pod may be made; zero for not at all. The wait doubles from one round of
-     * refused Pods to the next, and begins anew after a long time without, or with a Pod that a
-     * node took.
+     * Returns how long to wait before creating another Pod; zero for no wait. The backoff doubles
+     * with each round of rejected Pods, and resets after a long pause or once a node admits a Pod.
      */
-    public static Duration wait(Collection<Pod> owned, Instant now) {
-        var taken = created(owned, RejectedPodBackoff::isTaken).max(Comparator.naturalOrder());
+    public static Duration remaining(Collection<Pod> owned, Instant now) {
+        var taken = created(owned, RejectedPodBackoff::isAdmitted).max(Comparator.naturalOrder());
         var times =
-                created(owned, RejectedPodBackoff::isRefused)
+                created(owned, RejectedPodBackoff::isRejected)
                         .filter(time -> taken.isEmpty() || !time.isBefore(taken.get()))
                         .distinct()
                         .sorted(Comparator.reverseOrder())
@@ -58,19 +58,19 @@ public final class RejectedPodBackoff {
             return Duration.ZERO;
         }
         var newest = times.getFirst();
-        var left = Duration.between(now, newest.plus(after(newest, times.getLast())));
+        var left = Duration.between(now, newest.plus(nextBackoff(newest, times.getLast())));
         return left.isNegative() ? Duration.ZERO : left;
     }
 
-    private static Duration after(Instant newest, Instant before) {
+    private static Duration nextBackoff(Instant newest, Instant before) {
         var gap = Duration.between(before, newest);
-        if (gap.compareTo(LONGEST.multipliedBy(2)) > 0) {
-            return FIRST;
+        if (gap.compareTo(MAX_BACKOFF.multipliedBy(2)) > 0) {
+            return INITIAL_BACKOFF;
         }
         var doubled = gap.multipliedBy(2);
-        if (doubled.compareTo(FIRST) < 0) {
-            return FIRST;
+        if (doubled.compareTo(INITIAL_BACKOFF) < 0) {
+            return INITIAL_BACKOFF;
         }
-        return doubled.compareTo(LONGEST) > 0 ? LONGEST : doubled;
+        return doubled.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : doubled;
     }
 }

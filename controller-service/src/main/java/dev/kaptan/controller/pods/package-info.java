@@ -1,4 +1,7 @@
-/** Reads a Pod's state as controllers see it; never does I/O. */
+/**
+ * Pod state utilities that the controllers share: readiness, deletion order, backoff and disruption
+ * conditions.
+ */
 @NullMarked
 package dev.kaptan.controller.pods;
 

@@ -23,7 +23,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The loop over one of the two kinds: claims Pods, plans, carries the step out, writes status. */
+/**
+ * Reconciles ReplicaSets or ReplicationControllers: claims Pods, plans and executes a step, and
+ * writes the status.
+ */
 public final class ReplicaController<T extends HasMetadata> implements ControlLoop {
     private static final int WORKERS = 8;
 
@@ -34,13 +37,13 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
     private final OwnedPods<T> pods;
     private final Controller<ObjectKey> controller;
 
-    /** The controller of ReplicaSets. */
+    /** Creates the ReplicaSet controller. */
     public static ControlLoop ofReplicaSets(ControllerContext context) {
         return new ReplicaController<>(
                 new ReplicaSetAdapter(), "replicaset", context.of("replicaset-controller"));
     }
 
-    /** The controller of ReplicationControllers. */
+    /** Creates the ReplicationController controller. */
     public static ControlLoop ofReplicationControllers(ControllerContext context) {
         return new ReplicaController<>(
                 new ReplicationControllerAdapter(),
@@ -57,9 +60,10 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
         pods =
                 new OwnedPods<>(
                         context,
-                        OwnerKind.usual(kind.type(), owner -> kind.view(owner).selector()),
+                        OwnerKind.withDefaults(kind.type(), owner -> kind.view(owner).selector()),
                         controller.queue());
-        owners.handle(InformerEventHandler.onAny(owner -> controller.queue().add(ObjectKey.of(owner))));
+        owners.handle(
+                InformerEventHandler.onAny(owner -> controller.queue().add(ObjectKey.of(owner))));
     }
 
     @Override
@@ -75,30 +79,35 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
     private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
         var object = owners.store().get(key);
         if (object == null) {
-            pods.forget(key);
+            pods.removeExpectations(key);
             return ReconcileResult.done();
         }
         var owner = kind.view(object);
-        // Asked before the Pods are read: a creation seen in between is then in the list.
-        boolean settled = pods.settled(key);
+        // Checked before the Pods are read, so that a creation observed in between is included in
+        // the list.
+        boolean settled = pods.expectationsSatisfied(key);
         var owned = pods.claim(object);
         if (!settled) {
             var status = ReplicaPlanner.status(owner, owned, null, clock.instant());
-            return report(object, owner, owned, status.asOf(owner.status().observedGeneration()));
+            return updateStatus(
+                    object, owner, owned, status.asOf(owner.status().observedGeneration()));
         }
         var step = ReplicaPlanner.plan(owner, owned, related(owner, owned), clock.instant());
-        var failure = carryOut(owner, step);
-        var left = withoutVictims(owned, step);
+        var failure = execute(owner, step);
+        var left = withoutDeletedPods(owned, step);
         var status = ReplicaPlanner.status(owner, left, failure, clock.instant());
-        var outcome = report(object, owner, left, status);
+        var reconcileResult = updateStatus(object, owner, left, status);
         if (failure != null) {
             throw failure.cause();
         }
-        return outcome;
+        return reconcileResult;
     }
 
-    /** The status is of the size that it says it has observed, however late the mirror is. */
-    private static List<Pod> withoutVictims(List<Pod> owned, ReplicaStep step) {
+    /**
+     * Omits the Pods being deleted, so that the status matches its observed generation even if the
+     * informer cache is behind.
+     */
+    private static List<Pod> withoutDeletedPods(List<Pod> owned, ReplicaStep step) {
         if (!(step instanceof ReplicaStep.DeletePods(List<Pod> victims))) {
             return owned;
         }
@@ -107,7 +116,7 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
         return left;
     }
 
-    private @Nullable ReplicaFailure carryOut(ReplicaOwner owner, ReplicaStep step)
+    private @Nullable ReplicaFailure execute(ReplicaOwner owner, ReplicaStep step)
             throws InterruptedException {
         return switch (step) {
             case ReplicaStep.CreatePods(int count) -> {
@@ -128,16 +137,17 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
         if (controller == null) {
             return owned;
         }
-        return owners.store().by(CacheIndex.CONTROLLER, controller.getUid()).stream()
+        return owners.store().byIndex(CacheIndex.CONTROLLER, controller.getUid()).stream()
                 .flatMap(sibling -> pods.of(sibling).stream())
                 .toList();
     }
 
-    private ReconcileResult report(T object, ReplicaOwner owner, List<Pod> owned, ReplicaStatus status) {
+    private ReconcileResult updateStatus(
+            T object, ReplicaOwner owner, List<Pod> owned, ReplicaStatus status) {
         if (!status.equals(owner.status())) {
             kind.updateStatus(context.client(), object, status);
         }
-        var wait = ReplicaPlanner.lookAgain(owner, owned, clock.instant());
-        return wait == null ? ReconcileResult.done() : ReconcileResult.again(wait);
+        var wait = ReplicaPlanner.requeueAfter(owner, owned, clock.instant());
+        return wait == null ? ReconcileResult.done() : ReconcileResult.requeueAfter(wait);
     }
 }

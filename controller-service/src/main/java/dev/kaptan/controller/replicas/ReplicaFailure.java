@@ -6,7 +6,7 @@ import dev.kaptan.client.meta.FailureMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step that did not succeed as a whole.
+ * A step that failed at least in part.
  *
  * @param reason {@code FailedCreate} or {@code FailedDelete}
  */

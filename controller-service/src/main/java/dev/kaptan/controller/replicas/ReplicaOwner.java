@@ -10,9 +10,9 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Objects;
 
 /**
- * What a ReplicaSet and a ReplicationController have in common.
+ * The fields that a ReplicaSet and a ReplicationController have in common.
  *
- * @param object the thing itself
+ * @param object the underlying API object
  */
 record ReplicaOwner(
         HasMetadata object,
@@ -36,7 +36,7 @@ record ReplicaOwner(
     }
 
     boolean terminating() {
-        return OwnerReferences.terminating(object);
+        return OwnerReferences.isTerminating(object);
     }
 
     long generation() {

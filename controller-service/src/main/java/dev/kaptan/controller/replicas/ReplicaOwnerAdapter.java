@@ -3,12 +3,12 @@ package dev.kaptan.controller.replicas;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/** How one of the two kinds is read and written. */
+/** Adapts ReplicaSets or ReplicationControllers to the shared controller. */
 interface ReplicaOwnerAdapter<T extends HasMetadata> {
     Class<T> type();
 
     ReplicaOwner view(T object);
 
-    /** Writes a status onto the object as it was read. */
+    /** Writes a status, conditional on the version of the object that was read. */
     void updateStatus(KubernetesClient client, T object, ReplicaStatus status);
 }

@@ -16,46 +16,50 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Brings the Pods of an owner to the desired count. Pure: reads the snapshot, never the API. */
+/**
+ * Plans the creations and deletions that bring an owner's Pods to the desired count. Reads only a
+ * snapshot, never the API.
+ */
 final class ReplicaPlanner {
-    /** Upstream's BurstReplicas: a wrong template must not flood the server at once. */
+    /** Upstream's BurstReplicas, which keeps a bad template from flooding the API server. */
     static final int BURST = 500;
 
     private ReplicaPlanner() {}
 
     /**
-     * The next step.
+     * Returns the next step.
      *
      * @param owned the owner's Pods
-     * @param related the Pods of its sibling owners too: those of one Deployment spread together
+     * @param related also includes the Pods of sibling owners, so that all Pods of a Deployment are
+     *     spread together
      */
     static ReplicaStep plan(ReplicaOwner owner, List<Pod> owned, List<Pod> related, Instant now) {
         if (owner.terminating()) {
             return new ReplicaStep.NoAction();
         }
-        var active = owned.stream().filter(PodState::active).toList();
+        var active = owned.stream().filter(PodState::isActive).toList();
         int missing = owner.replicas() - active.size();
         if (missing == 0) {
             return new ReplicaStep.NoAction();
         }
         if (missing > 0) {
-            return RejectedPodBackoff.wait(owned, now).isZero()
+            return RejectedPodBackoff.remaining(owned, now).isZero()
                     ? new ReplicaStep.CreatePods(Math.min(missing, BURST))
                     : new ReplicaStep.NoAction();
         }
-        var ranking = PodDeletionOrder.among(related, now);
+        var ranking = PodDeletionOrder.comparator(related, now);
         return new ReplicaStep.DeletePods(
                 active.stream().sorted(ranking).limit(Math.min(-missing, BURST)).toList());
     }
 
     /**
-     * The status of the owner.
+     * Computes the owner's status.
      *
      * @param failure why the last step failed, or null
      */
     static ReplicaStatus status(
             ReplicaOwner owner, List<Pod> owned, @Nullable ReplicaFailure failure, Instant now) {
-        var active = owned.stream().filter(PodState::active).toList();
+        var active = owned.stream().filter(PodState::isActive).toList();
         var labels =
                 new LabelSelectorBuilder()
                         .withMatchLabels(owner.template().getMetadata().getLabels())
@@ -63,9 +67,9 @@ final class ReplicaPlanner {
         return new ReplicaStatus(
                 active.size(),
                 count(active, pod -> LabelSelectors.matches(labels, pod.getMetadata().getLabels())),
-                count(active, PodState::ready),
-                count(active, pod -> PodState.available(pod, owner.minReadySeconds(), now)),
-                count(owned, pod -> !PodState.active(pod) && !PodState.finished(pod)),
+                count(active, PodState::isReady),
+                count(active, pod -> PodState.isAvailable(pod, owner.minReadySeconds(), now)),
+                count(owned, pod -> !PodState.isActive(pod) && !PodState.isFinished(pod)),
                 owner.generation(),
                 conditions(owner.status().conditions(), failure, now));
     }
@@ -77,7 +81,8 @@ final class ReplicaPlanner {
     private static List<Condition> conditions(
             List<Condition> before, @Nullable ReplicaFailure failure, Instant now) {
         if (failure != null) {
-            // The first failure's time and text stay, or every retry would write the status anew.
+            // Keep the first failure's time and message; otherwise every retry would rewrite the
+            // status.
             return Condition.find(before, ReplicaStatus.FAILURE) != null
                     ? before
                     : Condition.set(before, failure.condition(ApiTimestamps.seconds(now)));
@@ -85,9 +90,9 @@ final class ReplicaPlanner {
         return before.stream().filter(each -> !each.type().equals(ReplicaStatus.FAILURE)).toList();
     }
 
-    /** When the passing of time alone changes the plan or the status, or null. */
-    static @Nullable Duration lookAgain(ReplicaOwner owner, List<Pod> owned, Instant now) {
-        var held = RejectedPodBackoff.wait(owned, now);
+    /** Returns the delay after which the plan or the status changes through time alone, or null. */
+    static @Nullable Duration requeueAfter(ReplicaOwner owner, List<Pod> owned, Instant now) {
+        var held = RejectedPodBackoff.remaining(owned, now);
         var available = untilAvailable(owner, owned, now);
         if (held.isZero()) {
             return available;
@@ -95,7 +100,7 @@ final class ReplicaPlanner {
         return available == null || held.compareTo(available) < 0 ? held : available;
     }
 
-    /** How long until the next ready Pod becomes available, or null when none is waiting. */
+    /** Returns the time until the next ready Pod becomes available, or null if none is waiting. */
     static @Nullable Duration untilAvailable(ReplicaOwner owner, List<Pod> owned, Instant now) {
         return PodState.untilAvailable(owned, owner.minReadySeconds(), now);
     }

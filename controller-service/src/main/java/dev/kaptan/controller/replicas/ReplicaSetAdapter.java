@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code apps/v1} ReplicaSet. */
+/** The adapter for {@code apps/v1} ReplicaSets. */
 final class ReplicaSetAdapter implements ReplicaOwnerAdapter<ReplicaSet> {
 
     @Override

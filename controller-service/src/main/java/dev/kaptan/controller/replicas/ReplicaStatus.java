@@ -19,7 +19,7 @@ record ReplicaStatus(
         conditions = List.copyOf(conditions);
     }
 
-    /** The same counts, not yet acted on for a newer generation. */
+    /** Returns the same counts with another observed generation. */
     ReplicaStatus asOf(long generation) {
         return new ReplicaStatus(
                 replicas, fullyLabeled, ready, available, terminating, generation, conditions);

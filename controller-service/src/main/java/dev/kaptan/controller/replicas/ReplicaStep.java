@@ -4,9 +4,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import java.util.List;
 
-/** What brings the number of replicas closer to the desired one. */
+/** An action that moves the replica count towards the desired one. */
 sealed interface ReplicaStep {
-    /** Creates so many Pods from the template. */
+    /** Creates this many Pods from the template. */
     record CreatePods(int count) implements ReplicaStep {
         public CreatePods {
             if (count <= 0) {
@@ -15,13 +15,13 @@ sealed interface ReplicaStep {
         }
     }
 
-    /** Deletes these. */
+    /** Deletes these Pods. */
     record DeletePods(List<Pod> pods) implements ReplicaStep {
         public DeletePods {
             pods = List.copyOf(pods);
         }
     }
 
-    /** Nothing to do. */
+    /** No action is needed. */
     record NoAction() implements ReplicaStep {}
 }

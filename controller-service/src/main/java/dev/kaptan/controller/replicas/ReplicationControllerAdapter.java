@@ -13,7 +13,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code v1} ReplicationController; its selector is a plain map and it counts no terminating Pods.
+ * The adapter for {@code v1} ReplicationControllers, whose selector is a plain map and whose status
+ * does not count terminating Pods.
  */
 final class ReplicationControllerAdapter implements ReplicaOwnerAdapter<ReplicationController> {
 

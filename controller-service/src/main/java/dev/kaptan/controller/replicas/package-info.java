@@ -1,5 +1,6 @@
 /**
- * Keeps the number of Pods of ReplicaSets and ReplicationControllers; never looks at Deployments.
+ * Maintains the replica count of ReplicaSets and ReplicationControllers. It never reads
+ * Deployments.
  */
 @NullMarked
 package dev.kaptan.controller.replicas;

@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** ResourceClaims as they are made from templates. */
+/** Builds ResourceClaims from templates. */
 final class GeneratedResourceClaims {
 
-    /** Its value is the name of the Pod's entry that the claim is made for. */
-    static final String ENTRY = "resource.kubernetes.io/pod-claim-name";
+    /** The annotation with the name of the Pod's entry that the claim was generated for. */
+    static final String POD_CLAIM_NAME_ANNOTATION = "resource.kubernetes.io/pod-claim-name";
 
-    /** Leaves room for a hyphen and five random characters in a name of 63. */
-    private static final int LONGEST_BASE = 57;
+    /** Leaves space for a hyphen and five random characters within the limit of 63. */
+    private static final int MAX_BASE_NAME_LENGTH = 57;
 
     private GeneratedResourceClaims() {}
 
-    /** The claim for an entry of a Pod, whose name the server completes. */
+    /** Builds the claim for a Pod's entry, with a generated name. */
     static ResourceClaim of(Pod pod, String entry, ResourceClaimTemplate template) {
         @Nullable ObjectMeta meta = template.getSpec().getMetadata();
         var annotations = new HashMap<String, String>();
         if (meta != null && meta.getAnnotations() != null) {
             annotations.putAll(meta.getAnnotations());
         }
-        annotations.put(ENTRY, entry);
+        annotations.put(POD_CLAIM_NAME_ANNOTATION, entry);
         return new ResourceClaimBuilder()
                 .withNewMetadata()
                 .withNamespace(pod.getMetadata().getNamespace())
@@ -44,20 +44,20 @@ final class GeneratedResourceClaims {
                 .build();
     }
 
-    /** Shortens both names by the same part, so that neither vanishes behind the other. */
+    /** Truncates both names proportionally, so that both remain recognizable. */
     static String baseName(String pod, String entry) {
         String whole = pod + "-" + entry + "-";
         int length = whole.length();
-        return length <= LONGEST_BASE
+        return length <= MAX_BASE_NAME_LENGTH
                 ? whole
-                : pod.substring(0, pod.length() * LONGEST_BASE / length)
+                : pod.substring(0, pod.length() * MAX_BASE_NAME_LENGTH / length)
                         + "-"
-                        + entry.substring(0, entry.length() * LONGEST_BASE / length);
+                        + entry.substring(0, entry.length() * MAX_BASE_NAME_LENGTH / length);
     }
 
-    /** Whether the claim was made for that entry of its Pod. */
+    /** Returns whether the claim was generated for that entry of its Pod. */
     static boolean isFor(String entry, ResourceClaim claim) {
         Map<String, String> annotations = claim.getMetadata().getAnnotations();
-        return annotations != null && entry.equals(annotations.get(ENTRY));
+        return annotations != null && entry.equals(annotations.get(POD_CLAIM_NAME_ANNOTATION));
     }
 }

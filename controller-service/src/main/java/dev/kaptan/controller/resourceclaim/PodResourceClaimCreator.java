@@ -26,8 +26,8 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Gives Pods the claims that they ask for by templates, and tells their names in {@code
- * status.resourceClaimStatuses}.
+ * Creates the ResourceClaims that a Pod requests through templates, and records their names in
+ * {@code status.resourceClaimStatuses}.
  */
 final class PodResourceClaimCreator {
 
@@ -39,13 +39,13 @@ final class PodResourceClaimCreator {
     private final ResourceClaimWriter writer;
 
     /**
-     * Names of claims made, by uid and entry of their Pods: the mirror may lag behind when the
-     * Pod's status could not be written, and a second claim would take devices for nothing.
+     * The names of created claims, by Pod UID and entry. If the Pod's status write fails while the
+     * informer cache is behind, this prevents a duplicate claim that would waste devices.
      */
-    private final Map<String, String> made = new ConcurrentHashMap<>();
+    private final Map<String, String> created = new ConcurrentHashMap<>();
 
     /**
-     * @param claims with the index {@link CacheIndex#CONTROLLER}
+     * @param claims must have the index {@link CacheIndex#CONTROLLER}
      */
     PodResourceClaimCreator(
             ControllerContext context,
@@ -58,12 +58,15 @@ final class PodResourceClaimCreator {
         this.writer = writer;
     }
 
-    /** Makes what is missing. A Pod that runs already is entered into claims that it needs. */
+    /**
+     * Creates the missing claims. A Pod that is already running is also added as a consumer of the
+     * claims that it needs.
+     */
     ReconcileResult ensure(Pod pod) {
         var named = new ArrayList<Map<String, String>>();
         for (PodResourceClaimEntry entry : PodResourceClaimEntry.of(pod)) {
-            if (entry.generated() && !isThere(pod, entry)) {
-                String name = nameOf(pod, entry);
+            if (entry.generated() && !hasClaim(pod, entry)) {
+                String name = findOrCreate(pod, entry);
                 if (name == null) {
                     return ReconcileResult.retry();
                 }
@@ -73,17 +76,17 @@ final class PodResourceClaimCreator {
             }
         }
         if (!named.isEmpty()) {
-            tell(pod, named);
+            patchPodStatus(pod, named);
         } else if (pod.getSpec().getNodeName() != null && !pod.getSpec().getNodeName().isEmpty()) {
             reserve(pod);
         }
         return ReconcileResult.done();
     }
 
-    /** The Pod is gone, and so is what is known of it. */
+    /** Discards the state of a deleted Pod. */
     void forget(Pod pod) {
         for (PodResourceClaim entry : pod.getSpec().getResourceClaims()) {
-            made.remove(key(pod, entry.getName()));
+            created.remove(key(pod, entry.getName()));
         }
     }
 
@@ -91,10 +94,10 @@ final class PodResourceClaimCreator {
         return pod.getMetadata().getUid() + "/" + entry;
     }
 
-    private boolean isThere(Pod pod, PodResourceClaimEntry entry) {
+    private boolean hasClaim(Pod pod, PodResourceClaimEntry entry) {
         var claim = claim(pod, entry.claim());
         if (claim != null) {
-            made.remove(key(pod, entry.name()));
+            created.remove(key(pod, entry.name()));
         }
         return claim != null && OwnerReferences.controls(pod, claim);
     }
@@ -103,24 +106,24 @@ final class PodResourceClaimCreator {
         return name == null ? null : claims.get(pod.getMetadata().getNamespace(), name);
     }
 
-    /** The name of a claim that was made before, or of a new one; null if none can be made. */
-    private @Nullable String nameOf(Pod pod, PodResourceClaimEntry entry) {
+    /** Returns the name of an existing or newly created claim; null if none can be created. */
+    private @Nullable String findOrCreate(Pod pod, PodResourceClaimEntry entry) {
         var before =
-                claims.by(CacheIndex.CONTROLLER, pod.getMetadata().getUid()).stream()
+                claims.byIndex(CacheIndex.CONTROLLER, pod.getMetadata().getUid()).stream()
                         .filter(claim -> GeneratedResourceClaims.isFor(entry.name(), claim))
-                        .filter(claim -> !OwnerReferences.terminating(claim))
+                        .filter(claim -> !OwnerReferences.isTerminating(claim))
                         .findFirst();
         if (before.isPresent()) {
             return before.get().getMetadata().getName();
         }
         String key = key(pod, entry.name());
-        String unseen = made.get(key);
+        String unseen = created.get(key);
         if (unseen != null && exists(pod, unseen)) {
             return unseen;
         }
-        String name = make(pod, entry.name());
+        String name = createClaim(pod, entry.name());
         if (name != null) {
-            made.put(key, name);
+            created.put(key, name);
         }
         return name;
     }
@@ -134,22 +137,22 @@ final class PodResourceClaimCreator {
                 != null;
     }
 
-    private @Nullable String make(Pod pod, String entry) {
-        String wanted = templateOf(pod, entry);
-        var template = templates.get(pod.getMetadata().getNamespace(), wanted);
+    private @Nullable String createClaim(Pod pod, String entry) {
+        String desired = templateOf(pod, entry);
+        var template = templates.get(pod.getMetadata().getNamespace(), desired);
         if (template == null) {
             fail(
                     pod,
                     entry,
                     "resource claim template \"%1$s\": resourceclaimtemplate.resource.k8s.io \"%1$s\" not found"
-                            .formatted(wanted));
+                            .formatted(desired));
             return null;
         }
         try {
             var claim = GeneratedResourceClaims.of(pod, entry, template);
             return context.client().resource(claim).create().getMetadata().getName();
-        } catch (KubernetesClientException refused) {
-            fail(pod, entry, "create ResourceClaim : " + FailureMessage.of(refused));
+        } catch (KubernetesClientException rejected) {
+            fail(pod, entry, "create ResourceClaim : " + FailureMessage.of(rejected));
             return null;
         }
     }
@@ -171,7 +174,7 @@ final class PodResourceClaimCreator {
                         "PodResourceClaim %s: %s".formatted(entry, why));
     }
 
-    private void tell(Pod pod, List<Map<String, String>> named) {
+    private void patchPodStatus(Pod pod, List<Map<String, String>> named) {
         var body =
                 Map.of(
                         "metadata",
@@ -179,15 +182,15 @@ final class PodResourceClaimCreator {
                         "status",
                         Map.of("resourceClaimStatuses", named));
         String patch = context.client().getKubernetesSerialization().asJson(body);
-        var told = context.client().resource(pod).status().patch(STRATEGIC, patch);
+        var reported = context.client().resource(pod).status().patch(STRATEGIC, patch);
     }
 
-    /** Needed for Pods that no scheduler placed; it enters all others itself. */
+    /** Needed for Pods that bypassed the scheduler, which reserves claims for all other Pods. */
     private void reserve(Pod pod) {
         for (PodResourceClaimEntry entry : PodResourceClaimEntry.of(pod)) {
             var claim = claim(pod, entry.claim());
             if (claim != null
-                    && !OwnerReferences.terminating(claim)
+                    && !OwnerReferences.isTerminating(claim)
                     && (!entry.generated() || OwnerReferences.controls(pod, claim))
                     && ResourceClaimPlan.isAllocated(claim)
                     && ClaimReservations.mayAdd(claim, pod.getMetadata().getUid())) {

@@ -16,7 +16,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells which Pods use a ResourceClaim, and which of them still need it. */
+/** Finds the Pods that use a ResourceClaim, and those that still need it. */
 final class ResourceClaimConsumers {
 
     private static final String INDEX = "devices";
@@ -25,15 +25,15 @@ final class ResourceClaimConsumers {
     private final KubernetesClient client;
 
     /**
-     * @param pods with the {@link #index}
-     * @param client asked about Pods that the mirror does not hold
+     * @param pods must have the {@link #index}
+     * @param client used to read Pods that are not in the informer cache
      */
     ResourceClaimConsumers(Store<Pod> pods, KubernetesClient client) {
         this.pods = pods;
         this.client = client;
     }
 
-    /** Pods by the claims that they use and the templates that these are made from. */
+    /** Indexes Pods by the claims that they use and by the templates of those claims. */
     static CacheIndex<Pod> index() {
         return new CacheIndex<>(
                 INDEX,
@@ -64,24 +64,29 @@ final class ResourceClaimConsumers {
     }
 
     List<Pod> ofClaim(String namespace, String name) {
-        return pods.by(INDEX, claim(namespace, name));
+        return pods.byIndex(INDEX, claim(namespace, name));
     }
 
     List<Pod> ofTemplate(String namespace, String name) {
-        return pods.by(INDEX, template(namespace, name));
-    }
-
-    /** The users of {@code status.reservedFor} that run or may run. Others than Pods stay. */
-    List<ResourceClaimConsumerReference> needing(ResourceClaim claim) {
-        String namespace = claim.getMetadata().getNamespace();
-        return ClaimReservations.of(claim).stream().filter(user -> needs(namespace, user)).toList();
+        return pods.byIndex(INDEX, template(namespace, name));
     }
 
     /**
-     * The mirror may not know a Pod yet that the scheduler reserved the claim for a moment ago, so
-     * the server has the last word.
+     * Returns the consumers in {@code status.reservedFor} that are running or may run. Consumers
+     * other than Pods are always kept.
      */
-    private boolean needs(String namespace, ResourceClaimConsumerReference user) {
+    List<ResourceClaimConsumerReference> activeConsumers(ResourceClaim claim) {
+        String namespace = claim.getMetadata().getNamespace();
+        return ClaimReservations.of(claim).stream()
+                .filter(user -> isActive(namespace, user))
+                .toList();
+    }
+
+    /**
+     * Checks with the API server, because the informer cache may not yet have a Pod for which the
+     * scheduler has just reserved the claim.
+     */
+    private boolean isActive(String namespace, ResourceClaimConsumerReference user) {
         boolean isPod =
                 "pods".equals(user.getResource())
                         && (user.getApiGroup() == null || user.getApiGroup().isEmpty());
@@ -89,31 +94,31 @@ final class ResourceClaimConsumers {
             return true;
         }
         Pod pod = pods.get(namespace, user.getName());
-        if (pod == null || !is(pod, user.getUid())) {
+        if (pod == null || !hasUid(pod, user.getUid())) {
             pod = client.pods().inNamespace(namespace).withName(user.getName()).get();
         }
-        return pod != null && is(pod, user.getUid()) && !hasEnded(pod);
+        return pod != null && hasUid(pod, user.getUid()) && !isPodDone(pod);
     }
 
-    private static boolean is(Pod pod, String uid) {
+    private static boolean hasUid(Pod pod, String uid) {
         return pod.getMetadata().getUid().equals(uid);
     }
 
-    /** Whether the claim was made for a Pod that will not run any more. */
-    boolean ownerEnded(ResourceClaim claim) {
+    /** Returns whether the claim was generated for a Pod that will never run again. */
+    boolean isOwnerFinished(ResourceClaim claim) {
         var owner = OwnerReferences.controllerOf(claim);
         if (owner == null || !"Pod".equals(owner.getKind())) {
             return false;
         }
-        // Where the Pod itself is gone its claims go with it, by garbage collection.
+        // If the Pod was deleted, the garbage collector deletes its claims.
         var pod = pods.get(claim.getMetadata().getNamespace(), owner.getName());
-        return pod != null && is(pod, owner.getUid()) && hasEnded(pod);
+        return pod != null && hasUid(pod, owner.getUid()) && isPodDone(pod);
     }
 
-    /** Whether no container of the Pod runs, nor ever will. */
-    static boolean hasEnded(Pod pod) {
+    /** Returns whether none of the Pod's containers is running or will ever run. */
+    static boolean isPodDone(Pod pod) {
         String node = pod.getSpec().getNodeName();
-        return PodState.finished(pod)
-                || (OwnerReferences.terminating(pod) && (node == null || node.isEmpty()));
+        return PodState.isFinished(pod)
+                || (OwnerReferences.isTerminating(pod) && (node == null || node.isEmpty()));
     }
 }

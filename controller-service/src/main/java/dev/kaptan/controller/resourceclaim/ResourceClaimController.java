@@ -18,11 +18,11 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimTemplate;
 
 import java.util.List;
 
-/** The loops over Pods that use ResourceClaims, and over the claims. */
+/** Reconciles Pods that use ResourceClaims, and the claims themselves. */
 public final class ResourceClaimController implements ControlLoop {
     private final Store<Pod> pods;
     private final Store<ResourceClaim> claims;
-    private final PodResourceClaimCreator ofPods;
+    private final PodResourceClaimCreator claimCreator;
     private final ResourceClaimConsumers users;
     private final ResourceClaimWriter writer;
     private final Controller<ObjectKey> podLoop;
@@ -30,15 +30,15 @@ public final class ResourceClaimController implements ControlLoop {
 
     public ResourceClaimController(ControllerContext shared) {
         var context = shared.of("resource-claim-controller", "resource_claim");
-        podLoop = context.controllers().controller("resource_claim", 4, this::pod);
-        claimLoop = context.controllers().controller("resource_claim_users", 4, this::claim);
+        podLoop = context.controllers().controller("resource_claim", 4, this::syncPod);
+        claimLoop = context.controllers().controller("resource_claim_users", 4, this::syncClaim);
         var informers = context.informers();
         pods = informers.of(Pod.class).index(ResourceClaimConsumers.index()).store();
         claims = informers.of(ResourceClaim.class).index(CacheIndex.byController()).store();
         var templates = informers.of(ResourceClaimTemplate.class);
         users = new ResourceClaimConsumers(pods, context.client());
         writer = new ResourceClaimWriter(context.client());
-        ofPods = new PodResourceClaimCreator(context, claims, templates.store(), writer);
+        claimCreator = new PodResourceClaimCreator(context, claims, templates.store(), writer);
         informers.of(Pod.class).handle(new PodHandler());
         informers.of(ResourceClaim.class).handle(InformerEventHandler.onAny(this::claimChanged));
         templates.handle(InformerEventHandler.onAny(this::templateChanged));
@@ -50,9 +50,9 @@ public final class ResourceClaimController implements ControlLoop {
             if (pod.getSpec().getResourceClaims().isEmpty()) {
                 return;
             }
-            if (ResourceClaimConsumers.hasEnded(pod)) {
-                lookAtClaims(pod);
-            } else if (!OwnerReferences.terminating(pod)) {
+            if (ResourceClaimConsumers.isPodDone(pod)) {
+                enqueueClaims(pod);
+            } else if (!OwnerReferences.isTerminating(pod)) {
                 podLoop.queue().add(ObjectKey.of(pod));
             }
         }
@@ -64,14 +64,17 @@ public final class ResourceClaimController implements ControlLoop {
 
         @Override
         public void deleted(Pod last) {
-            ofPods.forget(last);
-            lookAtClaims(last);
+            claimCreator.forget(last);
+            enqueueClaims(last);
         }
     }
 
-    /** Also at those that its status does not tell of, be it that somebody wrote it anew. */
-    private void lookAtClaims(Pod pod) {
-        claims.by(CacheIndex.CONTROLLER, pod.getMetadata().getUid())
+    /**
+     * Also enqueues owned claims that the Pod's status does not list, in case the status was
+     * overwritten.
+     */
+    private void enqueueClaims(Pod pod) {
+        claims.byIndex(CacheIndex.CONTROLLER, pod.getMetadata().getUid())
                 .forEach(claim -> claimLoop.queue().add(ObjectKey.of(claim)));
         for (PodResourceClaimEntry entry : PodResourceClaimEntry.of(pod)) {
             if (entry.claim() != null) {
@@ -82,21 +85,21 @@ public final class ResourceClaimController implements ControlLoop {
         }
     }
 
-    /** A claim that was deleted by mistake is made again for its Pod. */
+    /** A claim that was deleted by mistake is recreated for its Pod. */
     private void claimChanged(ResourceClaim claim) {
         var meta = claim.getMetadata();
         claimLoop.queue().add(ObjectKey.of(claim));
-        lookAtPods(users.ofClaim(meta.getNamespace(), meta.getName()));
+        enqueuePods(users.ofClaim(meta.getNamespace(), meta.getName()));
     }
 
     private void templateChanged(ResourceClaimTemplate template) {
         var meta = template.getMetadata();
-        lookAtPods(users.ofTemplate(meta.getNamespace(), meta.getName()));
+        enqueuePods(users.ofTemplate(meta.getNamespace(), meta.getName()));
     }
 
-    private void lookAtPods(List<Pod> using) {
+    private void enqueuePods(List<Pod> using) {
         using.stream()
-                .filter(PodState::active)
+                .filter(PodState::isActive)
                 .forEach(pod -> podLoop.queue().add(ObjectKey.of(pod)));
     }
 
@@ -112,16 +115,20 @@ public final class ResourceClaimController implements ControlLoop {
         claimLoop.close();
     }
 
-    private ReconcileResult pod(ObjectKey key) {
+    private ReconcileResult syncPod(ObjectKey key) {
         var pod = pods.get(key);
-        return pod == null || !PodState.active(pod) ? ReconcileResult.done() : ofPods.ensure(pod);
+        return pod == null || !PodState.isActive(pod)
+                ? ReconcileResult.done()
+                : claimCreator.ensure(pod);
     }
 
-    private ReconcileResult claim(ObjectKey key) {
+    private ReconcileResult syncClaim(ObjectKey key) {
         var claim = claims.get(key);
         if (claim != null) {
-            writer.carryOut(
-                    ResourceClaimPlan.of(claim, users.needing(claim), users.ownerEnded(claim)), claim);
+            writer.execute(
+                    ResourceClaimPlan.of(
+                            claim, users.activeConsumers(claim), users.isOwnerFinished(claim)),
+                    claim);
         }
         return ReconcileResult.done();
     }

@@ -10,19 +10,19 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimConsumerReferenc
 import java.util.List;
 
 /**
- * What a ResourceClaim needs now, in the order of the fields. Pure.
+ * The actions for one sync of a ResourceClaim, in field order.
  *
- * @param release whether its users are to be replaced by {@code users}
- * @param users those that still need it
- * @param deallocate whether it gives its devices back, too
- * @param unprotect whether the finalizer goes that kept it while it had devices
- * @param delete whether it was made for a Pod that has ended
+ * @param release whether to replace its consumers with {@code users}
+ * @param users the consumers that still need it
+ * @param deallocate whether to also deallocate its devices
+ * @param removeFinalizer whether to remove the finalizer that protected it while it was allocated
+ * @param delete whether to delete it because the Pod that it was generated for has finished
  */
 record ResourceClaimPlan(
         boolean release,
         List<ResourceClaimConsumerReference> users,
         boolean deallocate,
-        boolean unprotect,
+        boolean removeFinalizer,
         boolean delete) {
 
     ResourceClaimPlan {
@@ -30,17 +30,20 @@ record ResourceClaimPlan(
     }
 
     /**
-     * Devices are given back when the last user ends, not when there is none yet: an allocation may
-     * come before its first user.
+     * Devices are deallocated when the last consumer finishes, but not before the first one,
+     * because an allocation may precede it.
      *
-     * @param needing the users of {@code status.reservedFor} that still run, or will
-     * @param ownerEnded whether the claim was made for a Pod that will not run any more
+     * @param activeConsumers the consumers in {@code status.reservedFor} that are running or will
+     *     run
+     * @param ownerFinished whether the claim was generated for a Pod that will never run again
      */
     static ResourceClaimPlan of(
-            ResourceClaim claim, List<ResourceClaimConsumerReference> needing, boolean ownerEnded) {
-        boolean left = needing.size() < ClaimReservations.of(claim).size();
-        boolean unused = needing.isEmpty();
-        boolean terminating = OwnerReferences.terminating(claim);
+            ResourceClaim claim,
+            List<ResourceClaimConsumerReference> activeConsumers,
+            boolean ownerFinished) {
+        boolean left = activeConsumers.size() < ClaimReservations.of(claim).size();
+        boolean unused = activeConsumers.isEmpty();
+        boolean terminating = OwnerReferences.isTerminating(claim);
         boolean ends =
                 claim.getMetadata().getFinalizers().contains(ResourceClaimPatcher.FINALIZER)
                         && unused
@@ -48,10 +51,10 @@ record ResourceClaimPlan(
         boolean deallocate = ends && isAllocated(claim);
         return new ResourceClaimPlan(
                 left || deallocate,
-                needing,
+                activeConsumers,
                 deallocate,
                 ends,
-                unused && ownerEnded && !terminating);
+                unused && ownerFinished && !terminating);
     }
 
     static boolean isAllocated(ResourceClaim claim) {

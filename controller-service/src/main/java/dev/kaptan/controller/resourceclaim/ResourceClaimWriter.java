@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import java.util.ArrayList;
 
-/** Writes what the controller has decided on ResourceClaims. */
+/** Applies the controller's plans to ResourceClaims. */
 final class ResourceClaimWriter {
 
     private final KubernetesClient client;
@@ -19,10 +19,10 @@ final class ResourceClaimWriter {
         this.patches = new ResourceClaimPatcher(client);
     }
 
-    void carryOut(ResourceClaimPlan plan, ResourceClaim claim) {
+    void execute(ResourceClaimPlan plan, ResourceClaim claim) {
         var current =
                 plan.release() ? patches.release(claim, plan.users(), plan.deallocate()) : claim;
-        if (plan.unprotect()) {
+        if (plan.removeFinalizer()) {
             var finalizers = new ArrayList<>(current.getMetadata().getFinalizers());
             finalizers.remove(ResourceClaimPatcher.FINALIZER);
             var unprotected = patches.finalizers(current, finalizers);
@@ -32,7 +32,7 @@ final class ResourceClaimWriter {
         }
     }
 
-    /** Adds a Pod to those that use the claim. */
+    /** Adds a Pod to the claim's consumers. */
     void reserve(ResourceClaim claim, Pod pod) {
         var meta = pod.getMetadata();
         var reserved = patches.reserve(claim, meta.getName(), meta.getUid(), null);

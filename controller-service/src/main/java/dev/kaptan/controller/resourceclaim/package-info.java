@@ -1,6 +1,6 @@
 /**
- * Makes the ResourceClaims that Pods ask for by templates, and frees the devices of those that no
- * Pod needs any more (KEP-4381). Never allocates devices.
+ * Creates ResourceClaims from the templates that Pods reference, and deallocates claims that no Pod
+ * needs any more (KEP-4381). It never allocates devices.
  */
 @NullMarked
 package dev.kaptan.controller.resourceclaim;

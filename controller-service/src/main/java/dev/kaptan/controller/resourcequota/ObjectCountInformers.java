@@ -19,24 +19,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The resources of which quotas limit the number alone. Each is watched, by its metadata, from the
- * first quota on that names it.
+ * The informers for resources that quotas limit only by object count. Each starts, metadata-only,
+ * when a quota first names its resource.
  */
 final class ObjectCountInformers {
 
-    /** How often the server is asked again for a resource that it did not serve. */
-    static final Duration DISCOVERY_EVERY = Duration.ofSeconds(30);
+    /** How often discovery is repeated for a resource that the API server did not serve. */
+    static final Duration DISCOVERY_PERIOD = Duration.ofSeconds(30);
 
     private final DiscoveryClient discovery;
     private final SharedInformers informers;
     private final InstantSource clock;
     private final QuotaUsageHandler.UsageListener listener;
-    private final Map<WatchedResource<?>, Informer<PartialObjectMetadata>> watched = new HashMap<>();
+    private final Map<WatchedResource<?>, Informer<PartialObjectMetadata>> watched =
+            new HashMap<>();
     private List<ApiResource> served = List.of();
     private Instant discovered = Instant.MIN;
 
     /**
-     * @param listener hears of the objects of all watched resources
+     * @param listener receives the events of all watched resources
      */
     ObjectCountInformers(
             DiscoveryClient discovery,
@@ -50,14 +51,14 @@ final class ObjectCountInformers {
     }
 
     /**
-     * The mirror of what an amount such as {@code count/deployments.apps} counts; null where the
-     * server does not serve it.
+     * Returns the informer for a quota resource name such as {@code count/deployments.apps}; null
+     * if the API server does not serve it.
      */
     synchronized @Nullable Informer<PartialObjectMetadata> find(String amount)
             throws InterruptedException {
         ApiResource found = served(amount);
         Instant now = clock.instant();
-        if (found == null && !now.isBefore(discovered.plus(DISCOVERY_EVERY))) {
+        if (found == null && !now.isBefore(discovered.plus(DISCOVERY_PERIOD))) {
             served = discovery.resources().resources();
             discovered = now;
             found = served(amount);
@@ -69,12 +70,13 @@ final class ObjectCountInformers {
         return served.stream()
                 .filter(each -> each.namespaced() && each.verbs().contains("watch"))
                 .filter(each -> !each.plural().equals("events"))
-                .filter(each -> QuotaEvaluator.of(each.group(), each.plural()).measures(amount))
+                .filter(each ->
+                        QuotaEvaluator.of(each.group(), each.plural()).matchesResource(amount))
                 .findFirst()
                 .orElse(null);
     }
 
-    /** The garbage collector shares the mirror, and ends it when the resource goes. */
+    /** The garbage collector shares the informer, and stops it when the resource is removed. */
     private Informer<PartialObjectMetadata> watch(ApiResource resource) {
         var metadata = WatchedResource.metadata(resource.apiVersion(), resource.plural());
         var informer = informers.of(metadata);

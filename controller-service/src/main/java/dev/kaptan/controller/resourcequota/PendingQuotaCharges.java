@@ -11,55 +11,60 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * What the API server has charged one quota with for objects that this process has not seen yet. It
- * charges before it writes the object, so a count may miss objects that are charged already: taking
- * their charge for lost would let others exceed the quota.
+ * Tracks the usage that admission has charged to one quota for objects that this process has not
+ * seen yet. Admission charges before the object is written, so a recalculation may miss charged
+ * objects; dropping their charge would let others exceed the quota.
  */
 final class PendingQuotaCharges {
 
     /**
-     * When a charge counts as lost whose object never came. Far longer than a write takes: of an
-     * object that is written later still, others may have taken the place.
+     * The time after which a charge whose object never appeared is dropped. Much longer than a
+     * write takes; if the object is written even later, others may have used its share.
      */
-    static final Duration SETTLED_AFTER = Duration.ofSeconds(5);
+    static final Duration CHARGE_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * A charge, or an object that came.
+     * A charge or an observed object.
      *
-     * @param version of the quota or the object: the store numbers the writes of all kinds in one
-     *     order (KEP-5504), and events of different kinds arrive in any
+     * @param version the resourceVersion of the quota or the object; the store orders writes of all
+     *     kinds in one sequence (KEP-5504), while events of different kinds arrive in any order
      */
-    private record LedgerEntry(long version, Instant time, boolean charge, ResourceAmounts amounts) {}
+    private record LedgerEntry(
+            long version, Instant time, boolean charge, ResourceAmounts amounts) {}
 
     private final List<LedgerEntry> entries = new ArrayList<>();
 
-    /** The version of the quota that this process wrote last; its usage is no charge. */
-    private String own = "";
+    /**
+     * The resourceVersion of this process's last write to the quota, whose usage is not a charge.
+     */
+    private String lastWrittenVersion = "";
 
     /**
-     * @param version of the quota that shows the charge
+     * Records a charge.
+     *
+     * @param version the resourceVersion of the quota that shows it
      */
     synchronized void charged(String version, Instant time, ResourceAmounts amounts) {
-        if (!version.equals(own)) {
+        if (!version.equals(lastWrittenVersion)) {
             entries.add(new LedgerEntry(Long.parseLong(version), time, true, amounts));
         }
     }
 
-    /** Notes that this process wrote a version, which it may have seen already. */
-    synchronized void wrote(String version) {
-        own = version;
+    /** Records that this process wrote a version, which it may already have observed. */
+    synchronized void recordOwnWrite(String version) {
+        lastWrittenVersion = version;
         long number = Long.parseLong(version);
         entries.removeIf(entry -> entry.charge() && entry.version() == number);
     }
 
-    /** An object has come: what it uses is counted from now on. */
-    synchronized void arrived(String version, Instant time, ResourceAmounts usage) {
+    /** Records an observed object, whose usage is included in calculations from now on. */
+    synchronized void recordObject(String version, Instant time, ResourceAmounts usage) {
         entries.add(new LedgerEntry(Long.parseLong(version), time, false, usage));
     }
 
-    /** The sum of all charges whose object may be missing in a count. */
-    synchronized ResourceAmounts unsettled(Instant now) {
-        Instant oldest = now.minus(SETTLED_AFTER);
+    /** Returns the sum of all charges whose object a calculation may miss. */
+    synchronized ResourceAmounts pending(Instant now) {
+        Instant oldest = now.minus(CHARGE_TIMEOUT);
         entries.removeIf(entry -> !entry.time().isAfter(oldest));
         entries.sort(Comparator.comparingLong(LedgerEntry::version));
         ResourceAmounts open = ResourceAmounts.NONE;
@@ -70,13 +75,15 @@ final class PendingQuotaCharges {
     }
 
     /**
-     * The usage to tell the API server: what it has charged, unless that is less than there is or
-     * more than there can be.
+     * Returns the usage to write: the charged usage, but at least the calculated usage and at most
+     * that plus the pending charges.
      *
-     * @param counted what there is, of everything that is limited
-     * @param charged the usage that the API server goes by; what it lacks is taken as counted
+     * @param counted the calculated usage of every limited resource
+     * @param charged the usage in the quota's status; missing entries default to the calculated
+     *     usage
      */
-    static ResourceAmounts settle(ResourceAmounts counted, ResourceAmounts charged, ResourceAmounts unsettled) {
+    static ResourceAmounts reconcileUsage(
+            ResourceAmounts counted, ResourceAmounts charged, ResourceAmounts unsettled) {
         var usage = new TreeMap<String, Quantity>(counted.values());
         usage.replaceAll((name, least) -> {
             Quantity known = charged.get(name);

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Objects of the client's model as the JSON that quotas are counted by. Of Pods, of which there are
- * many, and of quotas, which change with each of them, only the fields that are looked at.
+ * Converts fabric8 objects to the JSON that quota evaluators read. For Pods, which are numerous,
+ * and quotas, which change with every Pod, it converts only the fields that are used.
  */
 final class QuotaJsonConverter {
 
@@ -33,25 +33,25 @@ final class QuotaJsonConverter {
         return switch (object) {
             case Pod pod -> ofPod(pod);
             case ResourceQuota quota -> ofQuota(quota);
-            default -> whole(object);
+            default -> convertFully(object);
         };
     }
 
-    private ObjectNode whole(Object object) {
+    private ObjectNode convertFully(Object object) {
         return (ObjectNode) Json.parse(serialization.asJson(object));
     }
 
     private ObjectNode ofQuota(ResourceQuota quota) {
         ObjectNode tree = Json.object();
         text(tree.putObject("metadata"), "name", quota.getMetadata().getName());
-        var wanted = quota.getSpec();
-        if (wanted != null) {
+        var desired = quota.getSpec();
+        if (desired != null) {
             ObjectNode spec = tree.putObject("spec");
-            amounts(spec, "hard", wanted.getHard());
+            amounts(spec, "hard", desired.getHard());
             var scopes = spec.putArray("scopes");
-            wanted.getScopes().forEach(scopes::add);
-            if (wanted.getScopeSelector() != null) {
-                spec.set("scopeSelector", whole(wanted.getScopeSelector()));
+            desired.getScopes().forEach(scopes::add);
+            if (desired.getScopeSelector() != null) {
+                spec.set("scopeSelector", convertFully(desired.getScopeSelector()));
             }
         }
         var enforced = quota.getStatus();
@@ -88,7 +88,7 @@ final class QuotaJsonConverter {
         }
         Affinity affinity = spec.getAffinity();
         if (affinity != null) {
-            fields.set("affinity", whole(affinity));
+            fields.set("affinity", convertFully(affinity));
         }
         return tree;
     }

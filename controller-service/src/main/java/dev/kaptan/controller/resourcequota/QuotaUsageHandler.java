@@ -5,48 +5,51 @@ import dev.kaptan.client.cache.InformerEventHandler;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
-/** Tells what the objects of one resource mean to quotas. */
+/** Translates the informer events of one resource into quota usage events. */
 final class QuotaUsageHandler<T extends HasMetadata> implements InformerEventHandler<T> {
 
-    /** Hears of objects in any namespace. */
+    /** Receives usage events for objects in any namespace. */
     interface UsageListener {
-        /** An object is there, which the API server has charged. */
-        void arrived(QuotaEvaluator evaluator, HasMetadata object);
+        /** Called for a new object, which admission has charged. */
+        void onAdded(QuotaEvaluator evaluator, HasMetadata object);
 
-        /** An object uses less than before, or something else. */
-        void changed(HasMetadata object);
+        /** Called when an object is deleted or its usage changes. */
+        void onUsageChanged(HasMetadata object);
     }
 
-    /** Whether an update can matter to a quota. */
+    /** Decides whether an update can affect a quota. */
     @FunctionalInterface
     interface UpdateFilter<T> {
-        boolean matters(T before, T after);
+        boolean affectsQuota(T before, T after);
     }
 
     private final QuotaEvaluator evaluator;
-    private final UpdateFilter<? super T> change;
+    private final UpdateFilter<? super T> updateFilter;
     private final UsageListener listener;
 
-    QuotaUsageHandler(QuotaEvaluator evaluator, UpdateFilter<? super T> change, UsageListener listener) {
+    QuotaUsageHandler(
+            QuotaEvaluator evaluator,
+            UpdateFilter<? super T> updateFilter,
+            UsageListener listener) {
         this.evaluator = evaluator;
-        this.change = change;
+        this.updateFilter = updateFilter;
         this.listener = listener;
     }
 
     @Override
     public void added(T object) {
-        listener.arrived(evaluator, object);
+        listener.onAdded(evaluator, object);
     }
 
     @Override
     public void updated(T before, T after) {
-        if (change.matters(before, after)) {
-            listener.changed(after);
+        if (updateFilter.affectsQuota(before, after)) {
+            listener.onUsageChanged(after);
         }
     }
 
     @Override
     public void deleted(T last) {
-        listener.changed(last);
+        listener.onUsageChanged(last);
     }
 }

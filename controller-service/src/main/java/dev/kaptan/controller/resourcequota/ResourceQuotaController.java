@@ -31,21 +31,21 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The loop over ResourceQuotas. The API server raises their usage itself; this one counts it when a
- * quota is new or changed and when objects use less than before.
+ * Reconciles ResourceQuotas. Admission increases their usage; this controller recalculates it when
+ * a quota is created or changed, and when objects use less than before.
  */
 public final class ResourceQuotaController implements ControlLoop {
     private static final int WORKERS = 5;
 
-    /** So many deletions cost one count. */
-    private static final Duration GATHER = Duration.ofMillis(200);
+    /** Batches many deletions into one recalculation. */
+    private static final Duration BATCH_DELAY = Duration.ofMillis(200);
 
     /** Upstream's {@code --resource-quota-sync-period}. */
-    private static final Duration RESYNC = Duration.ofMinutes(5);
+    private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
 
     private final ControllerContext context;
-    private final QuotaJsonConverter trees;
-    private final UsageCalculator census;
+    private final QuotaJsonConverter jsonConverter;
+    private final UsageCalculator calculator;
     private final Informer<ResourceQuota> quotas;
     private final Controller<ObjectKey> controller;
     private final Map<ObjectKey, PendingQuotaCharges> charges = new ConcurrentHashMap<>();
@@ -53,12 +53,12 @@ public final class ResourceQuotaController implements ControlLoop {
     public ResourceQuotaController(ControllerContext shared) {
         var context = shared.of("resourcequota-controller");
         this.context = context;
-        trees = new QuotaJsonConverter(context.client().getKubernetesSerialization());
+        jsonConverter = new QuotaJsonConverter(context.client().getKubernetesSerialization());
         controller = context.controllers().controller("resource_quota", WORKERS, this::reconcile);
         quotas = context.informers().of(ResourceQuota.class);
-        census =
+        calculator =
                 new UsageCalculator(
-                        trees,
+                        jsonConverter,
                         new ObjectCountInformers(
                                 new DiscoveryClient(new DynamicClient(context.client())),
                                 context.informers(),
@@ -86,11 +86,11 @@ public final class ResourceQuotaController implements ControlLoop {
         var informer = context.informers().of(type);
         var evaluator = QuotaEvaluator.of(group, plural);
         informer.handle(new QuotaUsageHandler<>(evaluator, change, new ObjectListener()));
-        census.measure(evaluator, informer);
+        calculator.register(evaluator, informer);
     }
 
     private static boolean changed(Pod before, Pod after) {
-        return PodState.finished(before) != PodState.finished(after)
+        return PodState.isFinished(before) != PodState.isFinished(after)
                 || !Objects.equals(
                         before.getSpec().getActiveDeadlineSeconds(),
                         after.getSpec().getActiveDeadlineSeconds())
@@ -115,27 +115,32 @@ public final class ResourceQuotaController implements ControlLoop {
             return ReconcileResult.done();
         }
         var now = context.clock().instant();
-        var tree = trees.of(object);
-        var wanted = QuotaState.wanted(tree);
-        var counted = census.count(wanted, key.requiredNamespace(), now);
+        var tree = jsonConverter.of(object);
+        var desired = QuotaState.fromSpec(tree);
+        var counted = calculator.calculate(desired, key.requiredNamespace(), now);
         if (counted == null) {
-            return ReconcileResult.again(GATHER);
+            return ReconcileResult.requeueAfter(BATCH_DELAY);
         }
-        var known = QuotaState.enforced(tree);
-        var used = PendingQuotaCharges.settle(counted, known.used(), charges(key).unsettled(now));
-        if (!known.hard().equals(wanted.hard()) || !known.used().equals(used)) {
-            write(object, wanted.hard(), used);
+        var known = QuotaState.fromStatus(tree);
+        var used =
+                PendingQuotaCharges.reconcileUsage(
+                        counted, known.used(), charges(key).pending(now));
+        if (!known.hard().equals(desired.hard()) || !known.used().equals(used)) {
+            write(object, desired.hard(), used);
         }
         if (!used.equals(counted)) {
-            return ReconcileResult.again(PendingQuotaCharges.SETTLED_AFTER);
+            return ReconcileResult.requeueAfter(PendingQuotaCharges.CHARGE_TIMEOUT);
         }
-        return ReconcileResult.again(
-                counted.names().containsAll(wanted.hard().names())
-                        ? RESYNC
-                        : ObjectCountInformers.DISCOVERY_EVERY);
+        return ReconcileResult.requeueAfter(
+                counted.names().containsAll(desired.hard().names())
+                        ? RESYNC_PERIOD
+                        : ObjectCountInformers.DISCOVERY_PERIOD);
     }
 
-    /** Refused where the API server has charged the quota since: the new state is another event. */
+    /**
+     * Fails with a conflict if admission has charged the quota since; that change triggers another
+     * sync.
+     */
     private void write(ResourceQuota quota, ResourceAmounts hard, ResourceAmounts used) {
         var written =
                 context.client()
@@ -147,7 +152,7 @@ public final class ResourceQuotaController implements ControlLoop {
                                         .endStatus()
                                         .build())
                         .updateStatus();
-        charges(ObjectKey.of(quota)).wrote(written.getMetadata().getResourceVersion());
+        charges(ObjectKey.of(quota)).recordOwnWrite(written.getMetadata().getResourceVersion());
     }
 
     private static Map<String, Quantity> quantities(ResourceAmounts amounts) {
@@ -164,36 +169,38 @@ public final class ResourceQuotaController implements ControlLoop {
     private final class ObjectListener implements QuotaUsageHandler.UsageListener {
 
         @Override
-        public void arrived(QuotaEvaluator evaluator, HasMetadata object) {
+        public void onAdded(QuotaEvaluator evaluator, HasMetadata object) {
             var limiting = quotas(object);
             if (limiting.isEmpty()) {
                 return;
             }
-            var tree = trees.of(object);
+            var tree = jsonConverter.of(object);
             var now = context.clock().instant();
             var usage = evaluator.usage(tree, now);
             for (var each : limiting) {
-                var quotaTree = trees.of(each);
-                var quota = QuotaState.enforced(quotaTree);
-                if (quota.counts(evaluator, tree)) {
+                var quotaTree = jsonConverter.of(each);
+                var quota = QuotaState.fromStatus(quotaTree);
+                if (quota.matches(evaluator, tree)) {
                     charges(ObjectKey.of(each))
-                            .arrived(
+                            .recordObject(
                                     object.getMetadata().getResourceVersion(),
                                     now,
-                                    usage.only(quota.hard().names()::contains));
-                    // Its charge may have been taken for lost, if it comes late.
-                    controller.queue().addAfter(ObjectKey.of(each), PendingQuotaCharges.SETTLED_AFTER);
-                } else if (QuotaState.wanted(quotaTree).counts(evaluator, tree)) {
-                    // Nobody has charged it, and the first count may miss it.
-                    controller.queue().addAfter(ObjectKey.of(each), GATHER);
+                                    usage.filter(quota.hard().names()::contains));
+                    // If the object arrives late, its charge may already have been dropped.
+                    controller
+                            .queue()
+                            .addAfter(ObjectKey.of(each), PendingQuotaCharges.CHARGE_TIMEOUT);
+                } else if (QuotaState.fromSpec(quotaTree).matches(evaluator, tree)) {
+                    // Admission did not charge it, and the first calculation may miss it.
+                    controller.queue().addAfter(ObjectKey.of(each), BATCH_DELAY);
                 }
             }
         }
 
         @Override
-        public void changed(HasMetadata object) {
+        public void onUsageChanged(HasMetadata object) {
             for (var quota : quotas(object)) {
-                controller.queue().addAfter(ObjectKey.of(quota), GATHER);
+                controller.queue().addAfter(ObjectKey.of(quota), BATCH_DELAY);
             }
         }
 
@@ -203,11 +210,14 @@ public final class ResourceQuotaController implements ControlLoop {
         }
     }
 
-    /** Notes what the API server charges, and has it counted once the objects must be there. */
+    /**
+     * Records the charges that admission makes, and recalculates once their objects should exist.
+     */
     private final class QuotaHandler implements InformerEventHandler<ResourceQuota> {
 
         /**
-         * What was charged before this process looked may be for objects that are still to come.
+         * Usage charged before this process started watching may be for objects that are still
+         * being created.
          */
         @Override
         public void added(ResourceQuota quota) {
@@ -230,12 +240,14 @@ public final class ResourceQuotaController implements ControlLoop {
                                 quota.getMetadata().getResourceVersion(),
                                 context.clock().instant(),
                                 amounts);
-                controller.queue().addAfter(ObjectKey.of(quota), PendingQuotaCharges.SETTLED_AFTER);
+                controller
+                        .queue()
+                        .addAfter(ObjectKey.of(quota), PendingQuotaCharges.CHARGE_TIMEOUT);
             }
         }
 
         private ResourceAmounts used(ResourceQuota quota) {
-            return QuotaState.enforced(trees.of(quota)).used();
+            return QuotaState.fromStatus(jsonConverter.of(quota)).used();
         }
 
         @Override

@@ -14,33 +14,34 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Counts the objects of a namespace for a quota. */
+/** Calculates a namespace's usage for a quota. */
 final class UsageCalculator {
 
-    private final QuotaJsonConverter trees;
+    private final QuotaJsonConverter jsonConverter;
     private final ObjectCountInformers others;
 
-    /** The resources that are measured by more than their number. */
-    private final Map<QuotaEvaluator, Informer<? extends HasMetadata>> measured = new LinkedHashMap<>();
+    /** The resources whose usage is more than an object count. */
+    private final Map<QuotaEvaluator, Informer<? extends HasMetadata>> measured =
+            new LinkedHashMap<>();
 
-    UsageCalculator(QuotaJsonConverter trees, ObjectCountInformers others) {
-        this.trees = trees;
+    UsageCalculator(QuotaJsonConverter jsonConverter, ObjectCountInformers others) {
+        this.jsonConverter = jsonConverter;
         this.others = others;
     }
 
-    void measure(QuotaEvaluator evaluator, Informer<? extends HasMetadata> informer) {
+    void register(QuotaEvaluator evaluator, Informer<? extends HasMetadata> informer) {
         measured.put(evaluator, informer);
     }
 
     /**
-     * What there is of everything that the quota limits; null while a list is still on its way.
-     * What the server does not serve is left out.
+     * Returns the usage of everything that the quota limits; null while an informer has not synced.
+     * Resources that the API server does not serve are omitted.
      */
-    @Nullable ResourceAmounts count(QuotaState quota, String namespace, Instant now)
+    @Nullable ResourceAmounts calculate(QuotaState quota, String namespace, Instant now)
             throws InterruptedException {
         ResourceAmounts counted = ResourceAmounts.NONE;
         for (String limited : quota.hard().names()) {
-            if (measured.keySet().stream().anyMatch(each -> each.measures(limited))) {
+            if (measured.keySet().stream().anyMatch(each -> each.matchesResource(limited))) {
                 counted = counted.plus(ResourceAmounts.each(Quantity.ZERO, limited));
                 continue;
             }
@@ -49,7 +50,7 @@ final class UsageCalculator {
                 return null;
             }
             if (informer != null) {
-                // Scopes ask for traits that only Pods and claims have.
+                // Scopes match only Pods and PersistentVolumeClaims.
                 int number =
                         quota.scopes().isEmpty()
                                 ? informer.store().inNamespace(namespace).size()
@@ -58,7 +59,7 @@ final class UsageCalculator {
             }
         }
         for (var each : measured.entrySet()) {
-            if (quota.hard().names().stream().anyMatch(each.getKey()::measures)) {
+            if (quota.hard().names().stream().anyMatch(each.getKey()::matchesResource)) {
                 counted = counted.plus(sum(quota, each.getKey(), each.getValue(), namespace, now));
             }
         }
@@ -73,9 +74,9 @@ final class UsageCalculator {
             Instant now) {
         ResourceAmounts sum = ResourceAmounts.NONE;
         for (HasMetadata object : informer.store().inNamespace(namespace)) {
-            var tree = trees.of(object);
-            if (quota.counts(evaluator, tree)) {
-                sum = sum.plus(evaluator.usage(tree, now).only(quota.hard().names()::contains));
+            var tree = jsonConverter.of(object);
+            if (quota.matches(evaluator, tree)) {
+                sum = sum.plus(evaluator.usage(tree, now).filter(quota.hard().names()::contains));
             }
         }
         return sum;

@@ -1,6 +1,6 @@
 /**
- * Counts what namespaces use of their ResourceQuotas; never refuses anything, which the API server
- * does by what is counted here.
+ * The ResourceQuota controller, which calculates each namespace's usage. It rejects nothing; the
+ * API server's admission plugin enforces quotas based on this usage.
  */
 @NullMarked
 package dev.kaptan.controller.resourcequota;

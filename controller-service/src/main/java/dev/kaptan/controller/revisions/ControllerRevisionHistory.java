@@ -18,37 +18,39 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Set;
 
-/** The revisions of all owners of one kind, in the API. */
+/** Reads and writes the ControllerRevisions of all owners of one kind. */
 public final class ControllerRevisionHistory {
     private final KubernetesClient client;
-    private final ControllerRefManager<ControllerRevision> claimer;
+    private final ControllerRefManager<ControllerRevision> refManager;
     private final ControllerRevisions revisions;
 
     public ControllerRevisionHistory(ControllerContext context) {
         client = context.client();
-        claimer = new ControllerRefManager<>(client, context.informers().of(ControllerRevision.class));
+        refManager =
+                new ControllerRefManager<>(
+                        client, context.informers().of(ControllerRevision.class));
         revisions = new ControllerRevisions(client.getKubernetesSerialization());
     }
 
     /**
      * The revision of the current template.
      *
-     * @param collisions how often the name of another revision was hit, to be kept in the status
+     * @param collisions the number of name collisions, to be stored in the status
      */
     public record UpdateRevision(ControllerRevision revision, int collisions) {}
 
-    /** Adopts and releases revisions, and returns those that the owner controls now. */
+    /** Adopts and releases revisions, and returns those that the owner now controls. */
     public List<ControllerRevision> claim(HasMetadata owner, LabelSelector selector) {
-        return ControllerRevisions.sorted(claimer.claim(owner, selector));
+        return ControllerRevisions.sorted(refManager.claim(owner, selector));
     }
 
-    /** The template that a revision keeps. */
+    /** Returns the template stored in a revision. */
     public PodTemplateSpec template(ControllerRevision revision) {
         return revisions.template(revision);
     }
 
-    /** Finds the revision of a template, gives it the highest number, or makes it. */
-    public UpdateRevision newest(
+    /** Finds the revision of a template and gives it the highest number, or creates it. */
+    public UpdateRevision ensureUpdateRevision(
             HasMetadata owner,
             PodTemplateSpec template,
             List<ControllerRevision> known,
@@ -60,7 +62,8 @@ public final class ControllerRevisionHistory {
             return create(owner, template, highest + 1, count);
         }
         return new UpdateRevision(
-                ControllerRevisions.number(found) == highest ? found : renumber(found, highest + 1), count);
+                ControllerRevisions.number(found) == highest ? found : renumber(found, highest + 1),
+                count);
     }
 
     private ControllerRevision renumber(ControllerRevision revision, long number) {
@@ -71,24 +74,24 @@ public final class ControllerRevisionHistory {
     private UpdateRevision create(
             HasMetadata owner, PodTemplateSpec template, long number, int collisions) {
         for (int count = collisions; ; count++) {
-            var wanted = revisions.make(owner, template, number, count);
+            var desired = revisions.build(owner, template, number, count);
             try {
-                return new UpdateRevision(client.resource(wanted).create(), count);
-            } catch (KubernetesClientException refused) {
-                if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                    throw refused;
+                return new UpdateRevision(client.resource(desired).create(), count);
+            } catch (KubernetesClientException rejected) {
+                if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                    throw rejected;
                 }
             }
-            var existing = client.resource(wanted).get();
+            var existing = client.resource(desired).get();
             if (existing != null
                     && OwnerReferences.controls(owner, existing)
-                    && PodTemplateHash.same(revisions.template(existing), template)) {
+                    && PodTemplateHash.equalIgnoringHash(revisions.template(existing), template)) {
                 return new UpdateRevision(existing, count);
             }
         }
     }
 
-    /** Deletes the oldest revisions beyond the limit that nothing refers to. */
+    /** Deletes the oldest unreferenced revisions beyond the limit. */
     public void truncate(List<ControllerRevision> known, Set<String> live, int limit) {
         ControllerRevisions.surplus(known, live, limit)
                 .forEach(revision -> client.resource(revision).delete());

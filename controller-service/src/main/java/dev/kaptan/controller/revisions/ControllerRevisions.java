@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads, makes and selects ControllerRevisions. Pure. */
+/** Reads, builds and selects ControllerRevisions. Has no side effects. */
 public final class ControllerRevisions {
-    /** Carries the hash of the template, as upstream's history package writes it. */
+    /** The label with the template hash, as upstream's history package writes it. */
     public static final String HASH = "controller.kubernetes.io/hash";
 
     private static final Comparator<ControllerRevision> OLDEST_FIRST =
@@ -35,28 +35,28 @@ public final class ControllerRevisions {
         this.json = json;
     }
 
-    /** The number that {@code kubectl rollout history} shows. */
+    /** Returns the revision number that {@code kubectl rollout history} shows. */
     public static long number(ControllerRevision revision) {
         return revision.getRevision() == null ? 0 : revision.getRevision();
     }
 
-    /** In the order of their numbers. */
+    /** Sorts by revision number. */
     static List<ControllerRevision> sorted(List<ControllerRevision> revisions) {
         return revisions.stream().sorted(OLDEST_FIRST).toList();
     }
 
-    /** The last revision with the template, or null. */
+    /** Returns the latest revision with the template, or null. */
     @Nullable ControllerRevision find(
             PodTemplateSpec template, List<ControllerRevision> revisions) {
         for (var revision : sorted(revisions).reversed()) {
-            if (PodTemplateHash.same(template(revision), template)) {
+            if (PodTemplateHash.equalIgnoringHash(template(revision), template)) {
                 return revision;
             }
         }
         return null;
     }
 
-    /** The template that a revision keeps; an empty one where others put something else into it. */
+    /** Returns the template stored in a revision; an empty one if its data is something else. */
     public PodTemplateSpec template(ControllerRevision revision) {
         if (json.convertValue(revision.getData(), Map.class).get("spec") instanceof Map<?, ?> spec
                 && spec.get("template") instanceof Map<?, ?> kept) {
@@ -72,10 +72,10 @@ public final class ControllerRevisions {
     }
 
     /**
-     * A revision whose data is the strategic merge patch that brings the template back, which is
-     * what {@code kubectl rollout undo} sends.
+     * Builds a revision whose data is the strategic merge patch that restores the template, which
+     * {@code kubectl rollout undo} sends.
      */
-    ControllerRevision make(
+    ControllerRevision build(
             HasMetadata owner, PodTemplateSpec template, long number, int collisions) {
         var hash = PodTemplateHash.of(template, collisions == 0 ? null : collisions);
         var patch = new LinkedHashMap<Object, Object>(json.convertValue(template, Map.class));
@@ -97,10 +97,12 @@ public final class ControllerRevisions {
     }
 
     /**
-     * The oldest revisions beyond the limit.
+     * Returns the oldest revisions beyond the limit.
      *
-     * @param live names of revisions that Pods or the status still refer to; they do not count
-     * @param limit a negative one, which the API accepts for StatefulSets, keeps all
+     * @param live the names of revisions that Pods or the status still reference; they are not
+     *     counted
+     * @param limit the history limit; a negative one, which the API accepts for StatefulSets, keeps
+     *     all
      */
     static List<ControllerRevision> surplus(
             List<ControllerRevision> revisions, Set<String> live, int limit) {

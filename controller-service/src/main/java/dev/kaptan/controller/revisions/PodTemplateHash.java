@@ -14,12 +14,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Names pod templates by their content. */
+/** Computes the content hash of a Pod template. */
 public final class PodTemplateHash {
-    /** Without vowels and look-alikes, as upstream, so that no hash spells a word. */
-    private static final String SAFE = "bcdfghjklmnpqrstvwxz2456789";
+    /** As upstream, omits vowels and look-alike characters, so that no hash spells a word. */
+    private static final String SAFE_ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
-    /** Carries the hash on the Pods of a ReplicaSet; never part of a template. */
+    /** The label with the hash on the Pods of a ReplicaSet; ignored when templates are compared. */
     public static final String LABEL = "pod-template-hash";
 
     private static final JsonMapper CANONICAL =
@@ -31,21 +31,23 @@ public final class PodTemplateHash {
     private PodTemplateHash() {}
 
     /**
-     * A short hash that is the same for equal templates.
+     * Returns a short hash that is equal for equal templates.
      *
-     * @param collisions how often the name of another template was hit before, or null
+     * @param collisions the number of earlier name collisions, or null
      */
     public static String of(PodTemplateSpec template, @Nullable Integer collisions) {
         var json = CANONICAL.writeValueAsString(withoutHash(template));
         int hash = fnv1a(json + (collisions == null ? "" : "#" + collisions));
         var digits = Integer.toUnsignedString(hash);
         var safe = new StringBuilder();
-        digits.chars().forEach(digit -> safe.append(SAFE.charAt(digit % SAFE.length())));
+        digits.chars()
+                .forEach(
+                        digit -> safe.append(SAFE_ALPHABET.charAt(digit % SAFE_ALPHABET.length())));
         return safe.toString();
     }
 
-    /** Whether two templates make the same Pods, whatever hash label they carry. */
-    public static boolean same(PodTemplateSpec one, PodTemplateSpec other) {
+    /** Returns whether two templates are equal apart from the hash label. */
+    public static boolean equalIgnoringHash(PodTemplateSpec one, PodTemplateSpec other) {
         return Objects.equals(withoutHash(one), withoutHash(other));
     }
 

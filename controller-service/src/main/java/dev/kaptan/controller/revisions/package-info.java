@@ -1,6 +1,6 @@
 /**
- * Keeps the earlier versions of a Pod template as ControllerRevisions, which {@code kubectl
- * rollout} reads; never writes the objects that have the template.
+ * Stores the versions of a Pod template as ControllerRevisions, which {@code kubectl rollout}
+ * reads. It never writes the owners of the template.
  */
 @NullMarked
 package dev.kaptan.controller.revisions;

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The loop over ServiceCIDRs. IPAddresses, of which there are as many as Services, are read only
- * while a ServiceCIDR waits for its deletion.
+ * Reconciles ServiceCIDRs. IPAddresses, of which there is one per Service, are listed only while a
+ * ServiceCIDR is terminating.
  */
 public final class ServiceCidrController implements ControlLoop {
 
@@ -32,10 +32,13 @@ public final class ServiceCidrController implements ControlLoop {
             "/apis/networking.k8s.io/v1/ipaddresses"
                     + "?labelSelector=ipaddress.kubernetes.io%2Fmanaged-by%3Dipallocator";
 
-    /** An API server may give addresses until it knows of the deletion; upstream waits as long. */
-    private static final Duration GRACE = Duration.ofSeconds(10);
+    /**
+     * An API server may keep allocating IPs until it sees the deletion; upstream waits equally
+     * long.
+     */
+    private static final Duration DELETION_GRACE_PERIOD = Duration.ofSeconds(10);
 
-    private static final Duration NEXT_LOOK = Duration.ofSeconds(10);
+    private static final Duration REQUEUE_DELAY = Duration.ofSeconds(10);
 
     private final DynamicClient client;
     private final Store<ServiceCIDR> ranges;
@@ -49,7 +52,8 @@ public final class ServiceCidrController implements ControlLoop {
         var informer = context.informers().of(ServiceCIDR.class);
         ranges = informer.store();
         informer.handle(
-                InformerEventHandler.onAny(range -> controller.queue().add(range.getMetadata().getName())));
+                InformerEventHandler.onAny(
+                        range -> controller.queue().add(range.getMetadata().getName())));
     }
 
     @Override
@@ -68,38 +72,41 @@ public final class ServiceCidrController implements ControlLoop {
             return ReconcileResult.done();
         }
         var finalizers = new ArrayList<>(range.getMetadata().getFinalizers());
-        if (!OwnerReferences.terminating(range)) {
+        if (!OwnerReferences.isTerminating(range)) {
             if (!finalizers.contains(FINALIZER)) {
                 finalizers.add(FINALIZER);
                 write(range, "", Map.of(), finalizers);
-                return ReconcileResult.done(); // its change brings it back
+                return ReconcileResult.done(); // the update enqueues it again
             }
-            say(range, true);
+            setReady(range, true);
             return ReconcileResult.done();
         }
-        return finalizers.remove(FINALIZER) ? end(range, finalizers) : ReconcileResult.done();
+        return finalizers.remove(FINALIZER)
+                ? syncTerminating(range, finalizers)
+                : ReconcileResult.done();
     }
 
-    private ReconcileResult end(ServiceCIDR range, List<String> finalizers) throws InterruptedException {
+    private ReconcileResult syncTerminating(ServiceCIDR range, List<String> finalizers)
+            throws InterruptedException {
         var addresses =
                 client.list(ADDRESSES).stream().map(each -> each.getMetadata().getName()).toList();
         if (ServiceCidrUsage.isNeeded(range, ranges.list(), addresses)) {
-            say(range, false);
-            return ReconcileResult.again(NEXT_LOOK);
+            setReady(range, false);
+            return ReconcileResult.requeueAfter(REQUEUE_DELAY);
         }
         var deleted = ApiTimestamps.parse(range.getMetadata().getDeletionTimestamp());
         var left =
                 deleted == null
                         ? Duration.ZERO
-                        : Duration.between(clock.instant(), deleted.plus(GRACE));
+                        : Duration.between(clock.instant(), deleted.plus(DELETION_GRACE_PERIOD));
         if (left.isPositive()) {
-            return ReconcileResult.again(left);
+            return ReconcileResult.requeueAfter(left);
         }
         write(range, "", Map.of(), finalizers);
         return ReconcileResult.done();
     }
 
-    private void say(ServiceCIDR range, boolean ready) throws InterruptedException {
+    private void setReady(ServiceCIDR range, boolean ready) throws InterruptedException {
         var conditions = ServiceCidrUsage.conditions(range, ready, clock.instant());
         if (conditions != null) {
             write(

@@ -16,20 +16,23 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a ServiceCIDR is told about its use. Pure; texts are upstream's. */
+/**
+ * Computes whether a ServiceCIDR is in use, and its Ready condition. Has no side effects; the
+ * messages match upstream's.
+ */
 final class ServiceCidrUsage {
 
     private static final String READY = "Ready";
 
     private ServiceCidrUsage() {}
 
-    /** Whether a Service has an address that no other ServiceCIDR that stays has, too. */
+    /** Returns whether a Service has an IP that no other remaining ServiceCIDR contains. */
     static boolean isNeeded(
             ServiceCIDR cidr, Collection<ServiceCIDR> all, Collection<String> addresses) {
         var own = blocks(cidr).toList();
         var others =
                 all.stream()
-                        .filter(other -> !OwnerReferences.terminating(other))
+                        .filter(other -> !OwnerReferences.isTerminating(other))
                         .filter(other ->
                                 !other.getMetadata().getName().equals(cidr.getMetadata().getName()))
                         .flatMap(ServiceCidrUsage::blocks)
@@ -44,17 +47,20 @@ final class ServiceCidrUsage {
                 .flatMap(text -> Stream.ofNullable(Cidr.parse(text)));
     }
 
-    /** The conditions as they should be, those of others among them; null if they are so. */
+    /**
+     * Returns the desired conditions, including those of other controllers; null if they are up to
+     * date.
+     */
     static @Nullable List<Condition> conditions(ServiceCIDR cidr, boolean ready, Instant now) {
         var conditions =
                 new ArrayList<Condition>(
                         cidr.getStatus() == null ? List.of() : cidr.getStatus().getConditions());
         var status = ready ? "True" : "False";
-        boolean said =
+        boolean output =
                 conditions.stream()
                         .anyMatch(each ->
                                 READY.equals(each.getType()) && status.equals(each.getStatus()));
-        if (said) {
+        if (output) {
             return null;
         }
         conditions.removeIf(each -> READY.equals(each.getType()));

@@ -1,6 +1,6 @@
 /**
- * Keeps ServiceCIDRs while Services have addresses of theirs (KEP-1880). Never gives an address or
- * takes one.
+ * Protects ServiceCIDRs from deletion while Services use their IPs (KEP-1880). It never allocates
+ * or releases an IP.
  */
 @NullMarked
 package dev.kaptan.controller.servicecidr;

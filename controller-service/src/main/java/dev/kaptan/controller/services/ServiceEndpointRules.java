@@ -5,16 +5,16 @@ import io.fabric8.kubernetes.api.model.Service;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the controllers of Services ask of a Service. */
+/** Queries on Services and Pods that the Endpoints and EndpointSlice controllers share. */
 public final class ServiceEndpointRules {
-    /** Marks what belongs to a Service without a cluster address. */
+    /** The label on the endpoints of a headless Service. */
     public static final String HEADLESS_LABEL = "service.kubernetes.io/headless";
 
     private ServiceEndpointRules() {}
 
     /**
-     * Whether a selector finds its Pods. Otherwise endpoints are managed by the user, or the
-     * Service is an external name.
+     * Returns whether the Service selects Pods. Otherwise the user manages its endpoints, or it is
+     * of type ExternalName.
      */
     public static boolean selectsPods(Service service) {
         var selector = service.getSpec().getSelector();
@@ -23,27 +23,27 @@ public final class ServiceEndpointRules {
                 && !"ExternalName".equals(service.getSpec().getType());
     }
 
-    /** Whether it has no cluster address. */
-    public static boolean headless(Service service) {
+    /** Returns whether the Service has no cluster IP. */
+    public static boolean isHeadless(Service service) {
         return "None".equals(service.getSpec().getClusterIP());
     }
 
-    /** Whether Pods that are not ready are to be reached too. */
+    /** Returns whether not-ready Pods are also published. */
     public static boolean publishesNotReady(Service service) {
         return Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
     }
 
     /**
-     * The address by which a Pod can be an endpoint, or null while it has none. On the host's
-     * network of a machine that has no address for others a Pod has a loopback address, which no
-     * endpoint may have: the API would refuse all endpoints of the Service.
+     * Returns the IP under which a Pod can be an endpoint, or null if it has none. A host-network
+     * Pod on a host without an external address has a loopback IP, which would make the API reject
+     * all of the Service's endpoints.
      */
-    public static @Nullable String address(Pod pod) {
+    public static @Nullable String endpointIp(Pod pod) {
         var ip = pod.getStatus() == null ? null : pod.getStatus().getPodIP();
         return ip == null || ip.isEmpty() || ip.startsWith("127.") ? null : ip;
     }
 
-    /** The host name that the Service gives a Pod in DNS, or null. */
+    /** Returns the Pod's DNS hostname under the Service, or null. */
     public static @Nullable String hostname(Pod pod, Service service) {
         var hostname = pod.getSpec().getHostname();
         return hostname != null

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 import java.util.List;
 
-/** Tells which Services a change of a Pod concerns. */
+/** Enqueues the Services that a Pod change affects. */
 public final class ServicePodHandler implements InformerEventHandler<Pod> {
     private final Store<Service> services;
     private final WorkQueue<ObjectKey> queue;
@@ -28,36 +28,36 @@ public final class ServicePodHandler implements InformerEventHandler<Pod> {
 
     @Override
     public void added(Pod pod) {
-        if (ServiceEndpointRules.address(pod) != null) {
-            wake(pod);
+        if (ServiceEndpointRules.endpointIp(pod) != null) {
+            enqueueServices(pod);
         }
     }
 
     @Override
     public void updated(Pod before, Pod after) {
-        if (!visible(before).equals(visible(after))) {
-            wake(before);
-            wake(after);
+        if (!endpointFields(before).equals(endpointFields(after))) {
+            enqueueServices(before);
+            enqueueServices(after);
         }
     }
 
     @Override
     public void deleted(Pod last) {
-        wake(last);
+        enqueueServices(last);
     }
 
-    /** All that an endpoint shows of a Pod; most of its updates change none of it. */
-    private static List<@Nullable Object> visible(Pod pod) {
+    /** Returns the Pod fields that an endpoint reflects; most Pod updates change none of them. */
+    private static List<@Nullable Object> endpointFields(Pod pod) {
         return Arrays.<@Nullable Object>asList(
                 pod.getMetadata().getLabels(),
-                ServiceEndpointRules.address(pod),
+                ServiceEndpointRules.endpointIp(pod),
                 pod.getSpec().getNodeName(),
-                PodState.ready(pod),
-                PodState.finished(pod),
-                OwnerReferences.terminating(pod));
+                PodState.isReady(pod),
+                PodState.isFinished(pod),
+                OwnerReferences.isTerminating(pod));
     }
 
-    private void wake(Pod pod) {
+    private void enqueueServices(Pod pod) {
         for (var service : services.inNamespace(pod.getMetadata().getNamespace())) {
             if (ServiceEndpointRules.selectsPods(service)
                     && LabelSelectors.matchesAll(

@@ -12,19 +12,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Resolves the ports of a Service on a Pod: named target ports may differ from Pod to Pod. */
+/** Resolves a Service's ports for a Pod, because named target ports may differ between Pods. */
 public final class ServicePorts {
     private ServicePorts() {}
 
     /**
-     * A port as it is reached on a Pod.
+     * A Service port resolved for a Pod.
      *
-     * @param name of the Service's port, "" for the only one
+     * @param name the Service port's name; empty if it is the only one
      */
-    public record ResolvedPort(String name, String protocol, int port, @Nullable String appProtocol) {}
+    public record ResolvedPort(
+            String name, String protocol, int port, @Nullable String appProtocol) {}
 
-    /** The ports that the Pod has; a named one that it lacks is left out. */
-    public static List<ResolvedPort> on(Pod pod, Service service) {
+    /** Returns the ports that the Pod serves; a named port that it lacks is omitted. */
+    public static List<ResolvedPort> resolve(Pod pod, Service service) {
         var resolved = new ArrayList<ResolvedPort>();
         for (var port : service.getSpec().getPorts()) {
             var number = number(pod, port);
@@ -59,7 +60,7 @@ public final class ServicePorts {
                 .orElse(null);
     }
 
-    /** Ports of side-cars count too: init containers that are restarted. */
+    /** Includes sidecars, which are restartable init containers. */
     private static Stream<Container> containers(Pod pod) {
         return Stream.concat(
                 pod.getSpec().getContainers().stream(),

@@ -1,4 +1,4 @@
-/** Finds the Pods and ports behind a Service; never writes. */
+/** Resolves the Pods and ports behind a Service. It makes no writes. */
 @NullMarked
 package dev.kaptan.controller.services;
 

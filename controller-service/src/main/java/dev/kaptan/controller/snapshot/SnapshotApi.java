@@ -8,7 +8,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import java.util.List;
 
-/** The kinds of {@code snapshot.storage.k8s.io}, and the marks that controllers leave on them. */
+/**
+ * The resources of {@code snapshot.storage.k8s.io}, and the annotations and finalizers that
+ * controllers set on them.
+ */
 final class SnapshotApi {
     static final String GROUP = "snapshot.storage.k8s.io";
     static final String VERSION = "v1";
@@ -18,29 +21,30 @@ final class SnapshotApi {
     static final String CONTENTS = "volumesnapshotcontents";
     static final String CLASSES = "volumesnapshotclasses";
 
-    private static final String MARK = "snapshot.storage.kubernetes.io/";
+    private static final String PREFIX = "snapshot.storage.kubernetes.io/";
 
-    /** On a VolumeSnapshotClass: the one of its driver for snapshots that name none. */
-    static final String DEFAULT_CLASS = MARK + "is-default-class";
+    /** Marks a VolumeSnapshotClass as its driver's default. */
+    static final String DEFAULT_CLASS = PREFIX + "is-default-class";
 
-    /** On a content: its snapshot is being deleted, and so may its data. */
-    static final String BEING_DELETED = MARK + "volumesnapshot-being-deleted";
+    /** Marks a content whose snapshot is being deleted, so that its data may be deleted too. */
+    static final String BEING_DELETED = PREFIX + "volumesnapshot-being-deleted";
 
-    /** Finalizer of a snapshot that a claim may be filled from. */
-    static final String AS_SOURCE = MARK + "volumesnapshot-as-source-protection";
+    /** Protects a snapshot while a claim may be restored from it. */
+    static final String SNAPSHOT_AS_SOURCE_FINALIZER =
+            PREFIX + "volumesnapshot-as-source-protection";
 
-    /** Finalizer of a snapshot whose content goes first. */
-    static final String BOUND = MARK + "volumesnapshot-bound-protection";
+    /** Protects a snapshot until its content is deleted. */
+    static final String SNAPSHOT_BOUND_FINALIZER = PREFIX + "volumesnapshot-bound-protection";
 
-    /** Finalizer of a content whose data goes first. */
-    static final String CONTENT = MARK + "volumesnapshotcontent-bound-protection";
+    /** Protects a content until its data is deleted. */
+    static final String CONTENT_FINALIZER = PREFIX + "volumesnapshotcontent-bound-protection";
 
-    /** Finalizer of a claim that a snapshot is being taken of. */
-    static final String CLAIM = MARK + "pvc-as-source-protection";
+    /** Protects a claim while a snapshot of it is being taken. */
+    static final String PVC_FINALIZER = PREFIX + "pvc-as-source-protection";
 
     private SnapshotApi() {}
 
-    static BundledCrds definitions(KubernetesClient client) {
+    static BundledCrds crds(KubernetesClient client) {
         return new BundledCrds(
                 client,
                 GROUP,
@@ -52,6 +56,7 @@ final class SnapshotApi {
     }
 
     static WatchedResource<GenericKubernetesResource> resource(String plural) {
-        return new WatchedResource<>(GenericKubernetesResource.class, API + "/" + plural, null, false);
+        return new WatchedResource<>(
+                GenericKubernetesResource.class, API + "/" + plural, null, false);
     }
 }

@@ -5,7 +5,10 @@ import dev.kaptan.client.meta.OwnerReferences;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Brings the data of a snapshot about, and removes it, as upstream's sidecar does. Pure. */
+/**
+ * Plans the creation and deletion of a snapshot's data, like upstream's csi-snapshotter sidecar.
+ * Has no side effects.
+ */
 final class SnapshotContentPlanner {
 
     private SnapshotContentPlanner() {}
@@ -14,41 +17,51 @@ final class SnapshotContentPlanner {
         if (!content.isDirectory()) {
             return List.of();
         }
-        if (OwnerReferences.terminating(content.object())) {
-            return mayGo(content) ? removal(content) : List.of();
+        if (OwnerReferences.isTerminating(content.object())) {
+            return shouldDelete(content) ? removal(content) : List.of();
         }
         var finalizers = content.object().getMetadata().getFinalizers();
-        if (!content.snapshotUid().isEmpty() && !finalizers.contains(SnapshotApi.CONTENT)) {
+        if (!content.snapshotUid().isEmpty()
+                && !finalizers.contains(SnapshotApi.CONTENT_FINALIZER)) {
             var all = new ArrayList<>(finalizers);
-            all.add(SnapshotApi.CONTENT);
+            all.add(SnapshotApi.CONTENT_FINALIZER);
             return List.of(SnapshotStep.Patch.ofFinalizers(content.object(), all));
         }
         if (content.isReady()) {
             return List.of();
         }
-        return List.of(content.volume() == null ? new SnapshotStep.CheckOnNode(content) : new SnapshotStep.CreateOnNode(content));
+        return List.of(
+                content.volume() == null
+                        ? new SnapshotStep.CheckOnNode(content)
+                        : new SnapshotStep.CreateOnNode(content));
     }
 
     /**
-     * A content whose snapshot nobody deletes may have come from another cluster's backup, where
-     * the data is still wanted.
+     * A content whose snapshot is not being deleted may come from another cluster's backup, which
+     * still needs the data.
      */
-    private static boolean mayGo(SnapshotContentView content) {
+    private static boolean shouldDelete(SnapshotContentView content) {
         return content.isMarkedForDeletion()
-                || content.preparedHandle() != null && content.snapshotUid().isEmpty();
+                || content.preProvisionedHandle() != null && content.snapshotUid().isEmpty();
     }
 
     private static List<SnapshotStep> removal(SnapshotContentView content) {
-        if (!content.object().getMetadata().getFinalizers().contains(SnapshotApi.CONTENT)) {
+        if (!content.object()
+                .getMetadata()
+                .getFinalizers()
+                .contains(SnapshotApi.CONTENT_FINALIZER)) {
             return List.of();
         }
-        return List.of(content.deletesData() ? new SnapshotStep.DeleteOnNode(content) : release(content));
+        return List.of(
+                content.deletesData()
+                        ? new SnapshotStep.DeleteOnNode(content)
+                        : removeFinalizer(content));
     }
 
-    /** Lets a content go whose data has gone, or stays. */
-    static SnapshotStep.Patch release(SnapshotContentView content) {
+    /** Removes the finalizer of a content whose data has been deleted or is retained. */
+    static SnapshotStep.Patch removeFinalizer(SnapshotContentView content) {
         var left = new ArrayList<>(content.object().getMetadata().getFinalizers());
-        left.remove(SnapshotApi.CONTENT);
+        left.remove(SnapshotApi.CONTENT_FINALIZER);
         return SnapshotStep.Patch.ofFinalizers(content.object(), left);
     }
 }

@@ -10,29 +10,29 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.Objects;
 
-/** A VolumeSnapshotContent as controllers read it. */
+/** A typed read-only view of a VolumeSnapshotContent. */
 public record SnapshotContentView(GenericKubernetesResource object) {
 
     String name() {
         return object.getMetadata().getName();
     }
 
-    /** Whether the snapshot is, or shall be, a directory of a node. */
+    /** Returns whether the content belongs to the built-in directory driver. */
     public boolean isDirectory() {
         return NodeDirectoryClient.DRIVER.equals(object.get("spec", "driver"));
     }
 
-    /** The volume that the snapshot is taken of; null where the snapshot was there before. */
+    /** Returns the source volume's handle; null for a pre-provisioned snapshot. */
     @Nullable String volume() {
         return object.get("spec", "source", "volumeHandle");
     }
 
-    /** The snapshot that was there before, or null. */
-    @Nullable String preparedHandle() {
+    /** Returns the handle of a pre-provisioned snapshot, or null. */
+    @Nullable String preProvisionedHandle() {
         return object.get("spec", "source", "snapshotHandle");
     }
 
-    /** The snapshot once it is taken, or null. */
+    /** Returns the snapshot handle once the snapshot is taken, or null. */
     public @Nullable String handle() {
         return object.get("status", "snapshotHandle");
     }
@@ -49,13 +49,13 @@ public record SnapshotContentView(GenericKubernetesResource object) {
         return StorageClasses.annotation(object, SnapshotApi.BEING_DELETED) != null;
     }
 
-    /** In nanoseconds since 1970, or null. */
+    /** Returns the creation time in nanoseconds since the epoch, or null. */
     @Nullable Long creationTime() {
         Number time = object.get("status", "creationTime");
         return time == null ? null : time.longValue();
     }
 
-    /** In bytes, or null. */
+    /** Returns the restore size in bytes, or null. */
     @Nullable Long restoreSize() {
         Number size = object.get("status", "restoreSize");
         return size == null ? null : size.longValue();
@@ -65,7 +65,10 @@ public record SnapshotContentView(GenericKubernetesResource object) {
         return object.get("status", "error");
     }
 
-    /** Of the snapshot that it belongs to; "" for whichever of that name comes first. */
+    /**
+     * Returns the UID of the bound snapshot; empty if any snapshot with the referenced name may
+     * bind.
+     */
     String snapshotUid() {
         return Objects.requireNonNullElse(object.get("spec", "volumeSnapshotRef", "uid"), "");
     }
@@ -78,14 +81,14 @@ public record SnapshotContentView(GenericKubernetesResource object) {
         return Objects.requireNonNullElse(object.get("spec", "volumeSnapshotRef", "name"), "");
     }
 
-    /** Whether it is for that snapshot, be it by name alone. */
+    /** Returns whether the content references that snapshot, by UID or only by name. */
     boolean isFor(VolumeSnapshotView snapshot) {
         return snapshotName().equals(snapshot.key().name())
                 && snapshotNamespace().equals(snapshot.key().namespace())
                 && (snapshotUid().isEmpty() || snapshotUid().equals(snapshot.uid()));
     }
 
-    /** Whether it belongs to that snapshot for good. */
+    /** Returns whether the content is bound to that snapshot by UID. */
     public boolean isBoundTo(VolumeSnapshotView snapshot) {
         return isFor(snapshot) && snapshotUid().equals(snapshot.uid());
     }

@@ -24,17 +24,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives the cluster upstream's kinds of snapshots, with a class {@code standard} for volumes of the
- * built-in StorageClass, and takes those snapshots. What has to wait for a node runs in a queue of
- * its own.
+ * Installs upstream's snapshot CRDs and a VolumeSnapshotClass {@code standard} for the built-in
+ * StorageClass, and takes its snapshots. Steps that call a node run in a separate queue.
  */
 public final class SnapshotController implements ControlLoop {
     private static final String CLASS = "standard";
-    private static final int AT_NODES = 8;
-    private static final Duration FIRST_LISTS = Duration.ofMillis(100);
+    private static final int NODE_WORKERS = 8;
+    private static final Duration INITIAL_SYNC_RETRY = Duration.ofMillis(100);
 
     private sealed interface SyncKey {
-        /** The CRDs and the class: before anything else, and again after a deletion. */
+        /** Syncs the CRDs and the class: at startup, and again after a deletion. */
         record CrdsKey() implements SyncKey {}
 
         record SnapshotKey(ObjectKey key) implements SyncKey {}
@@ -43,10 +42,10 @@ public final class SnapshotController implements ControlLoop {
     }
 
     private final ControllerContext context;
-    private final BundledCrds definitions;
+    private final BundledCrds crds;
     private final DynamicClient client;
     private final SnapshotWriter writer;
-    private final SnapshotNodeExecutor work;
+    private final SnapshotNodeExecutor nodeExecutor;
     private final Controller<SyncKey> planner;
     private final Controller<ObjectKey> nodes;
     private volatile @Nullable SnapshotInformers objects;
@@ -54,10 +53,10 @@ public final class SnapshotController implements ControlLoop {
     public SnapshotController(ControllerContext shared) {
         var context = shared.of("kaptan-snapshot-controller", "snapshot-controller");
         this.context = context;
-        definitions = SnapshotApi.definitions(context.client());
+        crds = SnapshotApi.crds(context.client());
         client = new DynamicClient(context.client());
         writer = new SnapshotWriter(client, context.events());
-        work =
+        nodeExecutor =
                 new SnapshotNodeExecutor(
                         new NodeDirectoryClient(client),
                         writer,
@@ -65,8 +64,8 @@ public final class SnapshotController implements ControlLoop {
                         context.informers().of(PersistentVolume.class).store(),
                         context.clock());
         planner = context.controllers().controller("volume_snapshot", 1, this::reconcile);
-        nodes = context.controllers().controller("snapshot_node", AT_NODES, this::askNode);
-        definitions.afterDeletion(context.informers(), planner.queue(), new SyncKey.CrdsKey());
+        nodes = context.controllers().controller("snapshot_node", NODE_WORKERS, this::runNodeSteps);
+        crds.afterDeletion(context.informers(), planner.queue(), new SyncKey.CrdsKey());
     }
 
     @Override
@@ -84,19 +83,21 @@ public final class SnapshotController implements ControlLoop {
 
     private ReconcileResult reconcile(SyncKey key) throws InterruptedException {
         return switch (key) {
-            case SyncKey.CrdsKey kinds -> begin();
-            case SyncKey.SnapshotKey(var snapshot) -> snapshot(snapshot);
-            case SyncKey.ContentKey(var content) -> content(content);
+            case SyncKey.CrdsKey crdsKey -> ensureCrds();
+            case SyncKey.SnapshotKey(var snapshot) -> syncSnapshot(snapshot);
+            case SyncKey.ContentKey(var content) -> syncContent(content);
         };
     }
 
-    private ReconcileResult begin() throws InterruptedException {
-        if (!definitions.ensure()) {
-            return ReconcileResult.retry(); // ever more rarely: somebody may have closed a definition
+    private ReconcileResult ensureCrds() throws InterruptedException {
+        if (!crds.ensure()) {
+            // retry with backoff: a user may have stopped a CRD from being served
+            return ReconcileResult.retry();
         }
         var classes = context.informers().of(SnapshotApi.resource(SnapshotApi.CLASSES));
         if (objects == null) {
-            BuiltInObjects.afterDeletion(classes, CLASS::equals, planner.queue(), new SyncKey.CrdsKey());
+            BuiltInObjects.afterDeletion(
+                    classes, CLASS::equals, planner.queue(), new SyncKey.CrdsKey());
             objects =
                     new SnapshotInformers(
                             context.informers(),
@@ -104,13 +105,13 @@ public final class SnapshotController implements ControlLoop {
                             key -> planner.queue().add(new SyncKey.ContentKey(key)));
         }
         if (!classes.synced()) {
-            return ReconcileResult.again(FIRST_LISTS);
+            return ReconcileResult.requeueAfter(INITIAL_SYNC_RETRY);
         }
         ensureClass(classes.store().list().stream().noneMatch(SnapshotController::isDefault));
         return ReconcileResult.done();
     }
 
-    /** Each driver has a default class of its own. */
+    /** Each driver has its own default class. */
     private static boolean isDefault(GenericKubernetesResource snapshotClass) {
         return NodeDirectoryClient.DRIVER.equals(snapshotClass.get("driver"))
                 && "true"
@@ -125,7 +126,7 @@ public final class SnapshotController implements ControlLoop {
         if (client.get(classes + "/" + CLASS) != null) {
             return;
         }
-        var made =
+        var created =
                 Map.of(
                         "apiVersion",
                         SnapshotApi.GROUP + "/" + SnapshotApi.VERSION,
@@ -141,36 +142,39 @@ public final class SnapshotController implements ControlLoop {
                         NodeDirectoryClient.DRIVER,
                         "deletionPolicy",
                         "Delete");
-        writer.create(SnapshotApi.CLASSES, made);
+        writer.create(SnapshotApi.CLASSES, created);
     }
 
-    private ReconcileResult snapshot(ObjectKey key) throws InterruptedException {
+    private ReconcileResult syncSnapshot(ObjectKey key) throws InterruptedException {
         var known = objects;
         if (known == null || !known.synced()) {
-            return ReconcileResult.again(FIRST_LISTS);
+            return ReconcileResult.requeueAfter(INITIAL_SYNC_RETRY);
         }
         var view = known.view(key, context.clock().instant());
         if (view == null) {
             return ReconcileResult.done();
         }
-        return hidesContent(view)
-                ? ReconcileResult.again(FIRST_LISTS)
-                : carryOut(SnapshotPlanner.plan(view));
+        return isContentMissingFromCache(view)
+                ? ReconcileResult.requeueAfter(INITIAL_SYNC_RETRY)
+                : execute(SnapshotPlanner.plan(view));
     }
 
-    /** The mirror may not show yet what the last step made, which must not be left behind. */
-    private boolean hidesContent(SnapshotSyncState view) throws InterruptedException {
+    /**
+     * The informer cache may not yet show the content that the last step created, which must not be
+     * leaked.
+     */
+    private boolean isContentMissingFromCache(SnapshotSyncState view) throws InterruptedException {
         var snapshot = view.snapshot();
         var contents = SnapshotApi.API + "/" + SnapshotApi.CONTENTS + "/";
         return view.content() == null
-                && snapshot.preparedContent() == null
-                && snapshot.isGuarded()
-                && OwnerReferences.terminating(snapshot.object())
+                && snapshot.preProvisionedContent() == null
+                && snapshot.hasProtectionFinalizer()
+                && OwnerReferences.isTerminating(snapshot.object())
                 && client.get(contents + PathSegments.encode(snapshot.contentName())) != null;
     }
 
-    private ReconcileResult content(ObjectKey key) throws InterruptedException {
-        return carryOut(plan(key));
+    private ReconcileResult syncContent(ObjectKey key) throws InterruptedException {
+        return execute(plan(key));
     }
 
     private List<SnapshotStep> plan(ObjectKey key) {
@@ -179,26 +183,27 @@ public final class SnapshotController implements ControlLoop {
         return content == null ? List.of() : SnapshotContentPlanner.plan(content);
     }
 
-    private ReconcileResult carryOut(List<SnapshotStep> steps) throws InterruptedException {
-        var outcome = ReconcileResult.done();
+    private ReconcileResult execute(List<SnapshotStep> steps) throws InterruptedException {
+        var reconcileResult = ReconcileResult.done();
         for (var step : steps) {
             switch (step) {
                 case SnapshotStep.Patch patch -> writer.patch(patch);
-                case SnapshotStep.Create(var made) -> writer.create(SnapshotApi.CONTENTS, made);
+                case SnapshotStep.Create(var created) ->
+                        writer.create(SnapshotApi.CONTENTS, created);
                 case SnapshotStep.Delete delete -> writer.delete(delete);
-                case SnapshotStep.RecordEvent tell -> writer.tell(tell);
-                case SnapshotStep.Retry retry -> outcome = ReconcileResult.retry();
+                case SnapshotStep.RecordEvent tell -> writer.recordEvent(tell);
+                case SnapshotStep.Retry retry -> reconcileResult = ReconcileResult.retry();
                 case SnapshotStep.NodeStep waiting ->
                         nodes.queue().add(ObjectKey.of(waiting.content().object()));
             }
         }
-        return outcome;
+        return reconcileResult;
     }
 
-    private ReconcileResult askNode(ObjectKey key) throws InterruptedException {
+    private ReconcileResult runNodeSteps(ObjectKey key) throws InterruptedException {
         for (var step : plan(key)) {
             if (step instanceof SnapshotStep.NodeStep waiting) {
-                return work.carryOut(waiting);
+                return nodeExecutor.execute(waiting);
             }
         }
         return ReconcileResult.done();

@@ -6,14 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Lets a snapshot go once its data may, and its claim once nobody copies it. Pure. */
+/**
+ * Plans the removal of a deleted snapshot's finalizers once its data may be deleted, and of its
+ * claim's finalizer once no snapshot is in progress. Has no side effects.
+ */
 final class SnapshotDeletionPlanner {
 
     private SnapshotDeletionPlanner() {}
 
     static List<SnapshotStep> plan(SnapshotSyncState view) {
         var snapshot = view.snapshot();
-        if (!snapshot.isGuarded()) {
+        if (!snapshot.hasProtectionFinalizer()) {
             return List.of();
         }
         var found = view.content();
@@ -29,17 +32,18 @@ final class SnapshotDeletionPlanner {
             }
             if (!content.isMarkedForDeletion()) {
                 var mark = Map.of("annotations", Map.of(SnapshotApi.BEING_DELETED, "yes"));
-                return List.of(new SnapshotStep.Patch(content.object(), false, Map.of("metadata", mark)));
+                return List.of(
+                        new SnapshotStep.Patch(content.object(), false, Map.of("metadata", mark)));
             }
-            if (content.deletesData() && !OwnerReferences.terminating(content.object())) {
+            if (content.deletesData() && !OwnerReferences.isTerminating(content.object())) {
                 return List.of(new SnapshotStep.Delete(content));
             }
         }
         var steps = new ArrayList<>(releaseClaim(view));
         var left = new ArrayList<>(snapshot.object().getMetadata().getFinalizers());
-        boolean changed = left.remove(SnapshotApi.AS_SOURCE);
+        boolean changed = left.remove(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER);
         if (content == null || !content.deletesData()) {
-            changed |= left.remove(SnapshotApi.BOUND);
+            changed |= left.remove(SnapshotApi.SNAPSHOT_BOUND_FINALIZER);
         }
         if (changed) {
             steps.add(SnapshotStep.Patch.ofFinalizers(snapshot.object(), left));
@@ -47,16 +51,16 @@ final class SnapshotDeletionPlanner {
         return steps;
     }
 
-    /** Unless other snapshots are being taken of the claim. */
+    /** Removes the claim's finalizer, unless other snapshots of it are being taken. */
     static List<SnapshotStep> releaseClaim(SnapshotSyncState view) {
         var claim = view.claim();
         if (claim == null
-                || view.claimWanted()
-                || !claim.getMetadata().getFinalizers().contains(SnapshotApi.CLAIM)) {
+                || view.claimHasOtherSnapshot()
+                || !claim.getMetadata().getFinalizers().contains(SnapshotApi.PVC_FINALIZER)) {
             return List.of();
         }
         var left = new ArrayList<>(claim.getMetadata().getFinalizers());
-        left.remove(SnapshotApi.CLAIM);
+        left.remove(SnapshotApi.PVC_FINALIZER);
         return List.of(SnapshotStep.Patch.ofFinalizers(claim, left));
     }
 }

@@ -15,19 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Says on a snapshot why there is none yet, in upstream's words. */
+/** Reports in a snapshot's status why it cannot be taken yet, with upstream's messages. */
 final class SnapshotErrors {
 
     /**
-     * Upstream's controller may run as well and see things otherwise, and each change of an object
-     * has it looked at again: nobody may write on and on.
+     * The minimum age of an error before it is replaced. Upstream's controller may also be running
+     * and disagree, and each write triggers a sync, so the two must not overwrite each other in a
+     * loop.
      */
-    private static final Duration LAST_WORD = Duration.ofSeconds(30);
+    private static final Duration MIN_ERROR_AGE = Duration.ofSeconds(30);
 
     private SnapshotErrors() {}
 
     static List<SnapshotStep> of(SnapshotSyncState view, String reason, String message) {
-        if (!isNews(message, view.snapshot().error(), view.now())) {
+        if (!shouldReplace(message, view.snapshot().error(), view.now())) {
             return List.of(new SnapshotStep.Retry());
         }
         var object = view.snapshot().object();
@@ -41,17 +42,17 @@ final class SnapshotErrors {
                 new SnapshotStep.Retry());
     }
 
-    /** Whether a failure takes the place of what an object says already. */
-    static boolean isNews(String message, @Nullable Map<String, Object> shown, Instant now) {
+    /** Returns whether a new error should replace the one in an object's status. */
+    static boolean shouldReplace(String message, @Nullable Map<String, Object> shown, Instant now) {
         if (shown == null) {
             return true;
         }
         var since = ApiTimestamps.parse(Objects.toString(shown.get("time"), null));
         return !message.equals(shown.get("message"))
-                && (since == null || !now.isBefore(since.plus(LAST_WORD)));
+                && (since == null || !now.isBefore(since.plus(MIN_ERROR_AGE)));
     }
 
-    /** Why the claim has no volume that a snapshot could be taken of; null if it has. */
+    /** Returns why the claim has no volume to snapshot; null if it has one. */
     static @Nullable String ofClaim(SnapshotSyncState view) {
         var claim = view.claim();
         if (claim == null) {
@@ -70,15 +71,15 @@ final class SnapshotErrors {
             return "failed to retrieve PV %s from the API server: %s"
                     .formatted(missing, quoted("persistentvolumes \"" + missing + "\" not found"));
         }
-        return holds(volume, claim) ? null : "claim in dataSource not bound or invalid";
+        return isBoundTo(volume, claim) ? null : "claim in dataSource not bound or invalid";
     }
 
-    private static boolean holds(PersistentVolume volume, PersistentVolumeClaim claim) {
+    private static boolean isBoundTo(PersistentVolume volume, PersistentVolumeClaim claim) {
         var holder = volume.getSpec().getClaimRef();
         return holder != null && claim.getMetadata().getUid().equals(holder.getUid());
     }
 
-    /** Why no content can be made for the snapshot; null if one can. */
+    /** Returns why no content can be created for the snapshot; null if one can. */
     static @Nullable String ofCreation(SnapshotSyncState view) {
         var claim = view.claim();
         var snapshot = view.snapshot().key().name();
@@ -86,8 +87,8 @@ final class SnapshotErrors {
             return "snapshot controller failed to update %s on API server: cannot get claim from snapshot"
                     .formatted(snapshot);
         }
-        if (OwnerReferences.terminating(claim)
-                && !claim.getMetadata().getFinalizers().contains(SnapshotApi.CLAIM)) {
+        if (OwnerReferences.isTerminating(claim)
+                && !claim.getMetadata().getFinalizers().contains(SnapshotApi.PVC_FINALIZER)) {
             return ("snapshot controller failed to update %s on API server: cannot add finalizer on"
                             + " claim because it is being deleted")
                     .formatted(claim.getMetadata().getName());
@@ -99,11 +100,11 @@ final class SnapshotErrors {
         }
         return view.hasDirectory() && view.node() != null
                 ? null
-                : "volume %s was not made by %s"
+                : "volume %s was not provisioned by %s"
                         .formatted(claim.getSpec().getVolumeName(), NodeDirectoryClient.DRIVER);
     }
 
-    /** As Go's {@code %q} does. */
+    /** Quotes like Go's {@code %q}. */
     static String quoted(String text) {
         return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }

@@ -20,8 +20,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Snapshots and what belongs to them, followed from when their kinds exist. Classes and claims are
- * followed from the first snapshot on.
+ * The informers for snapshots and related objects, started once the CRDs exist. Classes and claims
+ * are watched only from the first snapshot on.
  */
 final class SnapshotInformers {
     private final SharedInformers informers;
@@ -30,58 +30,64 @@ final class SnapshotInformers {
     private final Store<PersistentVolumeClaim> claims;
     private final Store<PersistentVolume> volumes;
     private final VolumeNodeResolver nodes;
-    private final Consumer<ObjectKey> wake;
+    private final Consumer<ObjectKey> enqueueSnapshot;
     private @Nullable Informer<GenericKubernetesResource> classes;
 
     /**
-     * @param wake hears of snapshots whose plan may have changed
-     * @param wakeContent hears of contents
+     * @param enqueueSnapshot receives the snapshots whose plan may have changed
+     * @param enqueueContent receives the changed contents
      */
     SnapshotInformers(
-            SharedInformers informers, Consumer<ObjectKey> wake, Consumer<ObjectKey> wakeContent) {
+            SharedInformers informers,
+            Consumer<ObjectKey> enqueueSnapshot,
+            Consumer<ObjectKey> enqueueContent) {
         this.informers = informers;
-        this.wake = wake;
+        this.enqueueSnapshot = enqueueSnapshot;
         claims = informers.of(PersistentVolumeClaim.class).store();
         volumes = informers.of(PersistentVolume.class).store();
         nodes = new VolumeNodeResolver(informers.of(Node.class).store());
         snapshots =
                 informers
                         .of(SnapshotApi.resource(SnapshotApi.SNAPSHOTS))
-                        .handle(InformerEventHandler.onAny(each -> wake.accept(ObjectKey.of(each))));
+                        .handle(
+                                InformerEventHandler.onAny(
+                                        each -> enqueueSnapshot.accept(ObjectKey.of(each))));
         contents =
                 informers
                         .of(SnapshotApi.resource(SnapshotApi.CONTENTS))
                         .handle(
                                 InformerEventHandler.onAny(each -> {
-                                    wakeContent.accept(ObjectKey.of(each));
+                                    enqueueContent.accept(ObjectKey.of(each));
                                     var content = new SnapshotContentView(each);
-                                    wake.accept(
+                                    enqueueSnapshot.accept(
                                             new ObjectKey(
                                                     content.snapshotNamespace(),
                                                     content.snapshotName()));
                                 }));
     }
 
-    /** Whether the mirrors tell the truth; classes are asked for by this. */
+    /** Returns whether all informers have synced. The first call starts watching classes. */
     boolean synced() {
         var known = classes;
         if (known == null) {
             known =
                     informers
                             .of(SnapshotApi.resource(SnapshotApi.CLASSES))
-                            .handle(InformerEventHandler.onAny(each -> wakeAll()));
+                            .handle(InformerEventHandler.onAny(each -> enqueueAll()));
             classes = known;
             var claimed =
-                    informers.of(PersistentVolumeClaim.class).handle(InformerEventHandler.onAny(this::changed));
+                    informers
+                            .of(PersistentVolumeClaim.class)
+                            .handle(InformerEventHandler.onAny(this::changed));
         }
         return known.synced() && snapshots.synced() && contents.synced();
     }
 
-    private void wakeAll() {
-        snapshots.store().list().forEach(each -> wake.accept(ObjectKey.of(each)));
+    private void enqueueAll() {
+        snapshots.store().list().forEach(each -> enqueueSnapshot.accept(ObjectKey.of(each)));
     }
 
-    /** A snapshot may be taken of the claim, or fill it. */
+    /** The claim may be the source of a snapshot, or be restored from one. */
     private void changed(PersistentVolumeClaim claim) {
         var meta = claim.getMetadata();
         var source = claim.getSpec().getDataSource();
@@ -89,7 +95,7 @@ final class SnapshotInformers {
             if (meta.getName().equals(new VolumeSnapshotView(snapshot).claim())
                     || source != null
                             && source.getName().equals(snapshot.getMetadata().getName())) {
-                wake.accept(ObjectKey.of(snapshot));
+                enqueueSnapshot.accept(ObjectKey.of(snapshot));
             }
         }
     }
@@ -99,7 +105,7 @@ final class SnapshotInformers {
         return found == null ? null : new SnapshotContentView(found);
     }
 
-    /** Null if the snapshot is gone. */
+    /** Returns null if the snapshot was deleted. */
     @Nullable SnapshotSyncState view(ObjectKey key, Instant now) {
         var found = snapshots.store().get(key);
         if (found == null || classes == null) {
@@ -117,12 +123,12 @@ final class SnapshotInformers {
                 claim,
                 volume,
                 volume == null ? null : nodes.of(volume),
-                isRestored(key),
-                name != null && isWanted(snapshot, name),
+                isBeingRestored(key),
+                name != null && hasOtherPendingSnapshot(snapshot, name),
                 now);
     }
 
-    private boolean isRestored(ObjectKey snapshot) {
+    private boolean isBeingRestored(ObjectKey snapshot) {
         return claims.inNamespace(snapshot.requiredNamespace()).stream()
                 .filter(claim ->
                         claim.getStatus() != null && "Pending".equals(claim.getStatus().getPhase()))
@@ -133,8 +139,8 @@ final class SnapshotInformers {
                                 && source.getName().equals(snapshot.name()));
     }
 
-    /** Whether another snapshot is being taken of the claim. */
-    private boolean isWanted(VolumeSnapshotView own, String claim) {
+    /** Returns whether another snapshot of the claim is being taken. */
+    private boolean hasOtherPendingSnapshot(VolumeSnapshotView own, String claim) {
         return snapshots.store().inNamespace(own.key().requiredNamespace()).stream()
                 .map(VolumeSnapshotView::new)
                 .filter(other -> !other.uid().equals(own.uid()))

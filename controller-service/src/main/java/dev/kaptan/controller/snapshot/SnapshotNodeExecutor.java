@@ -26,23 +26,23 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has nodes take, find and remove snapshots, and says on contents what came of it. A node that does
- * not answer is asked again every half minute, and holds up no other.
+ * Creates, checks and deletes snapshots on nodes, and writes the results to the contents' status.
+ * An unreachable node is retried every 30 seconds and does not block other nodes.
  */
 final class SnapshotNodeExecutor {
-    private static final int AT_ONE_NODE = 4;
-    private static final Duration BUSY = Duration.ofSeconds(1);
-    private static final Duration AWAY = Duration.ofSeconds(30);
+    private static final int MAX_CALLS_PER_NODE = 4;
+    private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration UNREACHABLE_RETRY_DELAY = Duration.ofSeconds(30);
 
-    /** Of a proxy that does not reach a node; 0 where nothing answered at all. */
-    private static final Set<Integer> NO_ANSWER = Set.of(0, 502, 503, 504);
+    /** The status codes of a proxy that cannot reach a node; 0 if there was no response at all. */
+    private static final Set<Integer> UNREACHABLE_CODES = Set.of(0, 502, 503, 504);
 
     private final NodeDirectoryClient directories;
     private final SnapshotWriter writer;
     private final Store<Node> nodes;
     private final Store<PersistentVolume> volumes;
     private final InstantSource clock;
-    private final PerNodeLimiter turns = new PerNodeLimiter(AT_ONE_NODE);
+    private final PerNodeLimiter nodeLimiter = new PerNodeLimiter(MAX_CALLS_PER_NODE);
 
     SnapshotNodeExecutor(
             NodeDirectoryClient directories,
@@ -61,7 +61,7 @@ final class SnapshotNodeExecutor {
         ReconcileResult run() throws InterruptedException;
     }
 
-    ReconcileResult carryOut(SnapshotStep.NodeStep step) throws InterruptedException {
+    ReconcileResult execute(SnapshotStep.NodeStep step) throws InterruptedException {
         return switch (step) {
             case SnapshotStep.CreateOnNode(var content) ->
                     attempt(
@@ -80,72 +80,79 @@ final class SnapshotNodeExecutor {
         };
     }
 
-    private ReconcileResult attempt(SnapshotContentView content, String reason, String what, NodeCall work)
+    private ReconcileResult attempt(
+            SnapshotContentView content, String reason, String what, NodeCall nodeCall)
             throws InterruptedException {
         try {
-            return work.run();
+            return nodeCall.run();
         } catch (RuntimeException failure) {
             if (DynamicClient.isConflict(failure)) {
-                throw failure; // the mirror lagged
+                throw failure; // the informer cache was stale
             }
             var message = what + ": " + SnapshotErrors.quoted(reason(failure));
             var now = clock.instant();
-            if (SnapshotErrors.isNews(message, content.error(), now)) {
+            if (SnapshotErrors.shouldReplace(message, content.error(), now)) {
                 var shown = Map.of("message", message, "time", ApiTimestamps.seconds(now));
                 status(content, Map.of("readyToUse", false, "error", shown));
-                writer.tell(new SnapshotStep.RecordEvent(content.object(), true, reason, message));
+                writer.recordEvent(
+                        new SnapshotStep.RecordEvent(content.object(), true, reason, message));
             }
-            return isAway(failure) ? ReconcileResult.again(AWAY) : ReconcileResult.retry();
+            return isUnreachable(failure)
+                    ? ReconcileResult.requeueAfter(UNREACHABLE_RETRY_DELAY)
+                    : ReconcileResult.retry();
         }
     }
 
-    private static boolean isAway(RuntimeException failure) {
-        return failure instanceof KubernetesClientException answer
-                && NO_ANSWER.contains(answer.getCode());
+    private static boolean isUnreachable(RuntimeException failure) {
+        return failure instanceof KubernetesClientException response
+                && UNREACHABLE_CODES.contains(response.getCode());
     }
 
     private static String reason(RuntimeException failure) {
         var why = FailureMessage.of(failure);
-        return isAway(failure) ? "the node with the data does not answer: " + why : why;
+        return isUnreachable(failure) ? "the node with the data does not respond: " + why : why;
     }
 
     private ReconcileResult take(SnapshotContentView content) throws InterruptedException {
         var volume = DirectoryHandle.parse(content.volume());
         requireNode(volume);
-        return inTurn(
+        return withNodeLimit(
                 volume.node(),
                 () -> {
-                    var snapshot = taken(content, volume);
-                    if (!directories.take(snapshot, volume.name())) {
+                    var snapshot = snapshotHandle(content, volume);
+                    if (!directories.createSnapshot(snapshot, volume.name())) {
                         if (content.object().get("status", "readyToUse") == null) {
                             status(content, Map.of("readyToUse", false));
                         }
-                        return ReconcileResult.again(BUSY);
+                        return ReconcileResult.requeueAfter(BUSY_RETRY_DELAY);
                     }
                     var source = volumes.get(null, volume.name());
-                    ready(
+                    markReady(
                             content,
                             snapshot,
-                            source == null ? null : PersistentVolumeMatcher.capacity(source).longValue());
+                            source == null
+                                    ? null
+                                    : PersistentVolumeMatcher.capacity(source).longValue());
                     return ReconcileResult.done();
                 });
     }
 
-    /** By upstream's names of snapshots. */
-    private static DirectoryHandle taken(SnapshotContentView content, DirectoryHandle volume) {
+    /** Uses upstream's naming scheme for snapshots. */
+    private static DirectoryHandle snapshotHandle(
+            SnapshotContentView content, DirectoryHandle volume) {
         return new DirectoryHandle(volume.node(), "snapshot-" + content.snapshotUid());
     }
 
     private ReconcileResult find(SnapshotContentView content) throws InterruptedException {
-        var snapshot = DirectoryHandle.parse(content.preparedHandle());
+        var snapshot = DirectoryHandle.parse(content.preProvisionedHandle());
         requireNode(snapshot);
-        return inTurn(
+        return withNodeLimit(
                 snapshot.node(),
                 () -> {
-                    if (!directories.has(snapshot)) {
+                    if (!directories.hasSnapshot(snapshot)) {
                         throw new IllegalStateException("there is no snapshot " + snapshot);
                     }
-                    ready(content, snapshot, null);
+                    markReady(content, snapshot, null);
                     return ReconcileResult.done();
                 });
     }
@@ -153,12 +160,13 @@ final class SnapshotNodeExecutor {
     private void requireNode(DirectoryHandle directory) {
         if (nodes.get(null, directory.node()) == null) {
             throw new IllegalStateException(
-                    "node %s is gone, and %s with it"
+                    "node %s, which stored %s, no longer exists"
                             .formatted(directory.node(), directory.name()));
         }
     }
 
-    private void ready(SnapshotContentView content, DirectoryHandle snapshot, @Nullable Long size)
+    private void markReady(
+            SnapshotContentView content, DirectoryHandle snapshot, @Nullable Long size)
             throws InterruptedException {
         var now = clock.instant();
         var status = new LinkedHashMap<String, @Nullable Object>();
@@ -181,51 +189,55 @@ final class SnapshotNodeExecutor {
         writer.patch(new SnapshotStep.Patch(content.object(), true, Map.of("status", status)));
     }
 
-    /** What lay on a Node that is gone went with it. */
+    /** Data on a deleted Node counts as deleted. */
     private ReconcileResult erase(SnapshotContentView content) throws InterruptedException {
         var snapshot = directory(content);
         if (snapshot == null || nodes.get(null, snapshot.node()) == null) {
-            writer.patch(SnapshotContentPlanner.release(content));
+            writer.patch(SnapshotContentPlanner.removeFinalizer(content));
             return ReconcileResult.done();
         }
-        return inTurn(
+        return withNodeLimit(
                 snapshot.node(),
                 () -> {
                     try {
                         directories.removeSnapshot(snapshot);
                     } catch (RuntimeException failure) {
-                        writer.tell(
+                        writer.recordEvent(
                                 new SnapshotStep.RecordEvent(
                                         content.object(),
                                         true,
                                         "SnapshotDeleteError",
                                         "Failed to delete snapshot: " + reason(failure)));
-                        return isAway(failure) ? ReconcileResult.again(AWAY) : ReconcileResult.retry();
+                        return isUnreachable(failure)
+                                ? ReconcileResult.requeueAfter(UNREACHABLE_RETRY_DELAY)
+                                : ReconcileResult.retry();
                     }
-                    writer.patch(SnapshotContentPlanner.release(content));
+                    writer.patch(SnapshotContentPlanner.removeFinalizer(content));
                     return ReconcileResult.done();
                 });
     }
 
-    /** Null for a content that never had any data, since it names none. */
+    /** Returns null if the content has no valid handle, and so never had any data. */
     private static @Nullable DirectoryHandle directory(SnapshotContentView content) {
         try {
             return content.volume() == null
-                    ? DirectoryHandle.parse(Objects.requireNonNullElse(content.preparedHandle(), ""))
-                    : taken(content, DirectoryHandle.parse(content.volume()));
+                    ? DirectoryHandle.parse(
+                            Objects.requireNonNullElse(content.preProvisionedHandle(), ""))
+                    : snapshotHandle(content, DirectoryHandle.parse(content.volume()));
         } catch (IllegalArgumentException malformed) {
             return null;
         }
     }
 
-    private ReconcileResult inTurn(String node, NodeCall work) throws InterruptedException {
-        if (!turns.enter(node)) {
-            return ReconcileResult.again(BUSY);
+    private ReconcileResult withNodeLimit(String node, NodeCall nodeCall)
+            throws InterruptedException {
+        if (!nodeLimiter.tryAcquire(node)) {
+            return ReconcileResult.requeueAfter(BUSY_RETRY_DELAY);
         }
         try {
-            return work.run();
+            return nodeCall.run();
         } finally {
-            turns.leave(node);
+            nodeLimiter.release(node);
         }
     }
 }

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Brings a VolumeSnapshot to its content, by the rules and with the words of upstream's snapshot
- * controller: where both run, each finds nothing left to do. Pure.
+ * Plans the binding of a VolumeSnapshot to its content. It uses the rules and messages of
+ * upstream's snapshot controller, so that both can run without conflict. Has no side effects.
  */
 final class SnapshotPlanner {
     private static final List<String> UNITS = List.of("", "Ki", "Mi", "Gi", "Ti", "Pi");
@@ -31,12 +31,12 @@ final class SnapshotPlanner {
         if (!view.isOurs()) {
             return List.of();
         }
-        if (OwnerReferences.terminating(view.snapshot().object())) {
+        if (OwnerReferences.isTerminating(view.snapshot().object())) {
             return SnapshotDeletionPlanner.plan(view);
         }
         var content = view.content();
         if (content == null && view.snapshot().boundContent() != null) {
-            // Another one would show what the volume holds by now.
+            // A new content would capture the volume's current data, not the original.
             return SnapshotErrors.of(
                     view, "SnapshotContentMissing", "VolumeSnapshotContent is missing");
         }
@@ -48,40 +48,42 @@ final class SnapshotPlanner {
                             "SnapshotMisbound",
                             "VolumeSnapshotContent is not bound to the VolumeSnapshot correctly");
         }
-        var guards = guards(view);
+        var guards = addFinalizers(view);
         if (!guards.isEmpty()) {
             return guards;
         }
-        return view.snapshot().preparedContent() == null ? taken(view) : prepared(view);
+        return view.snapshot().preProvisionedContent() == null
+                ? syncDynamic(view)
+                : bindPreProvisioned(view);
     }
 
-    private static List<SnapshotStep> guards(SnapshotSyncState view) {
+    private static List<SnapshotStep> addFinalizers(SnapshotSyncState view) {
         var object = view.snapshot().object();
         var finalizers = new ArrayList<>(object.getMetadata().getFinalizers());
-        if (!finalizers.contains(SnapshotApi.AS_SOURCE)) {
-            finalizers.add(SnapshotApi.AS_SOURCE);
+        if (!finalizers.contains(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER)) {
+            finalizers.add(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER);
         }
         var content = view.content();
         if (content != null
                 && content.deletesData()
                 && content.isFor(view.snapshot())
-                && !finalizers.contains(SnapshotApi.BOUND)) {
-            finalizers.add(SnapshotApi.BOUND);
+                && !finalizers.contains(SnapshotApi.SNAPSHOT_BOUND_FINALIZER)) {
+            finalizers.add(SnapshotApi.SNAPSHOT_BOUND_FINALIZER);
         }
         return finalizers.size() == object.getMetadata().getFinalizers().size()
                 ? List.of()
                 : List.of(SnapshotStep.Patch.ofFinalizers(object, finalizers));
     }
 
-    /** Binds the content that somebody has prepared, if it is meant for this snapshot. */
-    private static List<SnapshotStep> prepared(SnapshotSyncState view) {
+    /** Binds a pre-provisioned content if it references this snapshot. */
+    private static List<SnapshotStep> bindPreProvisioned(SnapshotSyncState view) {
         var snapshot = view.snapshot();
         var content = view.content();
         if (content == null) {
             return SnapshotErrors.of(
                     view, "SnapshotContentMissing", "VolumeSnapshotContent is missing");
         }
-        if (content.preparedHandle() == null) {
+        if (content.preProvisionedHandle() == null) {
             return SnapshotErrors.of(
                     view,
                     "SnapshotContentMismatch",
@@ -99,10 +101,11 @@ final class SnapshotPlanner {
             }
             return List.of(new SnapshotStep.Patch(content.object(), false, Map.of("spec", spec)));
         }
-        return shown(snapshot, content);
+        return updateStatus(snapshot, content);
     }
 
-    private static List<SnapshotStep> misbound(SnapshotSyncState view, SnapshotContentView content) {
+    private static List<SnapshotStep> misbound(
+            SnapshotSyncState view, SnapshotContentView content) {
         return SnapshotErrors.of(
                 view,
                 "SnapshotContentMisbound",
@@ -121,11 +124,11 @@ final class SnapshotPlanner {
                 "resourceVersion", to.getResourceVersion());
     }
 
-    private static List<SnapshotStep> taken(SnapshotSyncState view) {
+    private static List<SnapshotStep> syncDynamic(SnapshotSyncState view) {
         var content = view.content();
         if (content != null) {
             return content.volume() != null && content.isBoundTo(view.snapshot())
-                    ? shown(view.snapshot(), content)
+                    ? updateStatus(view.snapshot(), content)
                     : misbound(view, content);
         }
         if (view.snapshot().className() == null) {
@@ -139,7 +142,7 @@ final class SnapshotPlanner {
                     "Failed to get snapshot class with error volumesnapshotclass.%s \"%s\" not found"
                             .formatted(SnapshotApi.GROUP, view.snapshot().className()));
         }
-        return begun(view, named);
+        return createContent(view, named);
     }
 
     private static List<SnapshotStep> defaultClass(SnapshotSyncState view) {
@@ -165,8 +168,9 @@ final class SnapshotPlanner {
                         Map.of("spec", Map.of("volumeSnapshotClassName", name))));
     }
 
-    /** The claim must stay until its copy is whole. */
-    private static List<SnapshotStep> begun(SnapshotSyncState view, GenericKubernetesResource snapshotClass) {
+    /** The claim must be protected until its copy is complete. */
+    private static List<SnapshotStep> createContent(
+            SnapshotSyncState view, GenericKubernetesResource snapshotClass) {
         var problem = SnapshotErrors.ofCreation(view);
         var claim = view.claim();
         var volume = view.volume();
@@ -177,9 +181,9 @@ final class SnapshotPlanner {
                     "SnapshotContentCreationFailed",
                     "Failed to create snapshot content with error " + problem);
         }
-        if (!claim.getMetadata().getFinalizers().contains(SnapshotApi.CLAIM)) {
+        if (!claim.getMetadata().getFinalizers().contains(SnapshotApi.PVC_FINALIZER)) {
             var finalizers = new ArrayList<>(claim.getMetadata().getFinalizers());
-            finalizers.add(SnapshotApi.CLAIM);
+            finalizers.add(SnapshotApi.PVC_FINALIZER);
             return List.of(SnapshotStep.Patch.ofFinalizers(claim, finalizers));
         }
         var handle = new DirectoryHandle(node, volume.getMetadata().getName());
@@ -194,7 +198,9 @@ final class SnapshotPlanner {
     }
 
     private static Map<String, Object> content(
-            VolumeSnapshotView snapshot, GenericKubernetesResource snapshotClass, DirectoryHandle volume) {
+            VolumeSnapshotView snapshot,
+            GenericKubernetesResource snapshotClass,
+            DirectoryHandle volume) {
         return Map.of(
                 "apiVersion",
                 SnapshotApi.GROUP + "/" + SnapshotApi.VERSION,
@@ -205,7 +211,7 @@ final class SnapshotPlanner {
                         "name",
                         snapshot.contentName(),
                         "finalizers",
-                        List.of(SnapshotApi.CONTENT)),
+                        List.of(SnapshotApi.CONTENT_FINALIZER)),
                 "spec",
                 Map.of(
                         "deletionPolicy",
@@ -222,8 +228,9 @@ final class SnapshotPlanner {
                         reference(snapshot)));
     }
 
-    /** Has the snapshot say what its content says. */
-    private static List<SnapshotStep> shown(VolumeSnapshotView snapshot, SnapshotContentView content) {
+    /** Copies the content's status to the snapshot. */
+    private static List<SnapshotStep> updateStatus(
+            VolumeSnapshotView snapshot, SnapshotContentView content) {
         var status = new LinkedHashMap<String, @Nullable Object>();
         var steps = new ArrayList<SnapshotStep>();
         if (snapshot.boundContent() == null) {
@@ -233,7 +240,7 @@ final class SnapshotPlanner {
         if (time != null && snapshot.object().get("status", "creationTime") == null) {
             status.put("creationTime", ApiTimestamps.seconds(Instant.ofEpochSecond(0, time)));
             steps.add(
-                    told(
+                    event(
                             snapshot,
                             "SnapshotCreated",
                             "was successfully created by the CSI driver"));
@@ -245,19 +252,20 @@ final class SnapshotPlanner {
         if (!Objects.equals(snapshot.object().get("status", "readyToUse"), content.isReady())) {
             status.put("readyToUse", content.isReady());
             if (content.isReady()) {
-                steps.add(told(snapshot, "SnapshotReady", "is ready to use"));
+                steps.add(event(snapshot, "SnapshotReady", "is ready to use"));
             }
         }
         if (!Objects.equals(snapshot.error(), content.error())) {
             status.put("error", content.error());
         }
         if (!status.isEmpty()) {
-            steps.addFirst(new SnapshotStep.Patch(snapshot.object(), true, Map.of("status", status)));
+            steps.addFirst(
+                    new SnapshotStep.Patch(snapshot.object(), true, Map.of("status", status)));
         }
         return steps;
     }
 
-    private static SnapshotStep told(VolumeSnapshotView snapshot, String reason, String what) {
+    private static SnapshotStep event(VolumeSnapshotView snapshot, String reason, String what) {
         return new SnapshotStep.RecordEvent(
                 snapshot.object(),
                 false,
@@ -265,7 +273,7 @@ final class SnapshotPlanner {
                 "Snapshot %s %s.".formatted(snapshot.key(), what));
     }
 
-    /** As upstream writes a quantity of bytes: 1073741824 is 1Gi. */
+    /** Formats a byte count as upstream does: 1073741824 is 1Gi. */
     static String quantity(long bytes) {
         int unit = 0;
         long count = bytes;

@@ -5,47 +5,48 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Map;
 
-/** One thing that a plan asks for. */
+/** One action in the plan for a snapshot or its content. */
 sealed interface SnapshotStep {
 
     /**
-     * Changes an object that is as the plan saw it.
+     * Patches an object, if it is unchanged since the plan saw it.
      *
-     * @param status whether its status changes, or else the rest of it
-     * @param change a merge patch (RFC 7396): null removes a field
+     * @param status whether to patch the status subresource
+     * @param change a merge patch (RFC 7396), in which null removes a field
      */
-    record Patch(HasMetadata object, boolean status, Map<String, ?> change) implements SnapshotStep {
+    record Patch(HasMetadata object, boolean status, Map<String, ?> change)
+            implements SnapshotStep {
 
-        /** Gives an object these finalizers in place of those that it has. */
+        /** Replaces an object's finalizers. */
         static Patch ofFinalizers(HasMetadata object, List<String> all) {
             return new Patch(object, false, Map.of("metadata", Map.of("finalizers", all)));
         }
     }
 
-    /** Makes a VolumeSnapshotContent unless it is there. */
+    /** Creates a VolumeSnapshotContent, unless it already exists. */
     record Create(Map<String, ?> content) implements SnapshotStep {}
 
-    /** Deletes a content, whose finalizer keeps it until its data is gone. */
+    /** Deletes a content; its finalizer keeps it until its data is deleted. */
     record Delete(SnapshotContentView content) implements SnapshotStep {}
 
-    /** Tells users something. */
+    /** Records an Event. */
     record RecordEvent(HasMetadata object, boolean warning, String reason, String message)
             implements SnapshotStep {}
 
-    /** Looks again after a while, even if nothing changes. */
+    /** Requeues the snapshot, even if nothing changes. */
     record Retry() implements SnapshotStep {}
 
-    /** What waits for a node, which may take long. */
+    /** A step that calls a node, which may be slow. */
     sealed interface NodeStep extends SnapshotStep {
         SnapshotContentView content();
     }
 
-    /** Has a node copy a volume, or go on with that. */
+    /** Starts or continues copying a volume on its node. */
     record CreateOnNode(SnapshotContentView content) implements NodeStep {}
 
-    /** Looks whether a node has the snapshot that a content names. */
+    /** Checks that a node has the snapshot that a content names. */
     record CheckOnNode(SnapshotContentView content) implements NodeStep {}
 
-    /** Has a node remove the data, then lets the content go. */
+    /** Deletes the data on the node, then removes the content's finalizer. */
     record DeleteOnNode(SnapshotContentView content) implements NodeStep {}
 }

@@ -14,15 +14,15 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What the plan of a snapshot depends on.
+ * The state from which a snapshot is planned.
  *
- * @param content of the name that its content has, or null
+ * @param content the content with the expected name, or null
  * @param classes all VolumeSnapshotClasses
- * @param claim that it is taken of; null if there is none
- * @param volume of that claim, or null
- * @param node that has the volume, or null
- * @param restoring whether a claim waits to be filled from it
- * @param claimWanted whether another snapshot is being taken of the claim
+ * @param claim the source claim, or null
+ * @param volume that claim's volume, or null
+ * @param node the node that has the volume, or null
+ * @param restoring whether a claim is waiting to be restored from the snapshot
+ * @param claimHasOtherSnapshot whether another snapshot of the claim is being taken
  */
 record SnapshotSyncState(
         VolumeSnapshotView snapshot,
@@ -32,14 +32,14 @@ record SnapshotSyncState(
         @Nullable PersistentVolume volume,
         @Nullable String node,
         boolean restoring,
-        boolean claimWanted,
+        boolean claimHasOtherSnapshot,
         Instant now) {
 
     SnapshotSyncState {
         classes = List.copyOf(classes);
     }
 
-    /** The class that the snapshot names, or null. */
+    /** Returns the class that the snapshot names, or null. */
     @Nullable GenericKubernetesResource namedClass() {
         return classes.stream()
                 .filter(each -> each.getMetadata().getName().equals(snapshot.className()))
@@ -47,7 +47,7 @@ record SnapshotSyncState(
                 .orElse(null);
     }
 
-    /** The classes of this driver for snapshots that name none. */
+    /** Returns this driver's default classes. */
     List<GenericKubernetesResource> defaultClasses() {
         return classes.stream()
                 .filter(SnapshotSyncState::isOurs)
@@ -60,7 +60,7 @@ record SnapshotSyncState(
         return NodeDirectoryClient.DRIVER.equals(snapshotClass.get("driver"));
     }
 
-    /** Whether the claim's volume is a directory that a node keeps. */
+    /** Returns whether the claim's volume belongs to the built-in directory driver. */
     boolean hasDirectory() {
         return volume != null
                 && NodeDirectoryClient.DRIVER.equals(
@@ -68,8 +68,9 @@ record SnapshotSyncState(
     }
 
     /**
-     * Whether the snapshot is one of directories. Where nothing tells yet, it counts as one only in
-     * a cluster without other drivers of snapshots, whose controller would say something else.
+     * Returns whether the snapshot belongs to the directory driver. If that cannot be determined
+     * yet, it does only in a cluster without other snapshot drivers, whose controller might report
+     * something else.
      */
     boolean isOurs() {
         if (content != null) {
@@ -79,6 +80,7 @@ record SnapshotSyncState(
         if (named != null) {
             return isOurs(named);
         }
-        return hasDirectory() || volume == null && classes.stream().allMatch(SnapshotSyncState::isOurs);
+        return hasDirectory()
+                || volume == null && classes.stream().allMatch(SnapshotSyncState::isOurs);
     }
 }

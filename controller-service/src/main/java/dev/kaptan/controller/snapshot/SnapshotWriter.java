@@ -12,7 +12,10 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Carries out what a plan asks of the API. A change names the version that the plan saw. */
+/**
+ * Executes the API writes of a plan. Each change is conditional on the resourceVersion that the
+ * plan saw.
+ */
 final class SnapshotWriter {
     private final DynamicClient client;
     private final EventRecorder events;
@@ -36,19 +39,19 @@ final class SnapshotWriter {
                         client.json(body));
     }
 
-    /** Makes an object that has no namespace, unless it is there. */
+    /** Creates a cluster-scoped object, unless it already exists. */
     void create(String plural, Map<String, ?> object) throws InterruptedException {
         try {
-            var made =
+            var created =
                     client.exchange("POST", SnapshotApi.API + "/" + plural, client.json(object));
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw refused;
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw rejected;
             }
         }
     }
 
-    /** Of that uid alone: another one may have its name by now. */
+    /** Uses a UID precondition, because another object may have the name by now. */
     void delete(SnapshotStep.Delete step) throws InterruptedException {
         var object = step.content().object();
         client.delete(
@@ -63,7 +66,7 @@ final class SnapshotWriter {
                                 Map.of("uid", object.getMetadata().getUid()))));
     }
 
-    void tell(SnapshotStep.RecordEvent step) {
+    void recordEvent(SnapshotStep.RecordEvent step) {
         if (step.warning()) {
             events.warning(step.object(), step.reason(), step.message());
         } else {

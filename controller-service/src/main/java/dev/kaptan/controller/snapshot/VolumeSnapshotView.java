@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 
-/** A VolumeSnapshot as controllers read it. */
+/** A typed read-only view of a VolumeSnapshot. */
 public record VolumeSnapshotView(GenericKubernetesResource object) {
 
-    /** {@code NAMESPACE/NAME}, as Events call it. */
+    /** Returns the key, which Events show as {@code NAMESPACE/NAME}. */
     public ObjectKey key() {
         return ObjectKey.of(object);
     }
@@ -20,13 +20,13 @@ public record VolumeSnapshotView(GenericKubernetesResource object) {
         return object.getMetadata().getUid();
     }
 
-    /** The claim that it is taken of; null where its content is there already. */
+    /** Returns the source claim's name; null for a pre-provisioned snapshot. */
     @Nullable String claim() {
         return object.get("spec", "source", "persistentVolumeClaimName");
     }
 
-    /** The content that somebody has prepared for it, or null. */
-    @Nullable String preparedContent() {
+    /** Returns the name of the pre-provisioned content, or null. */
+    @Nullable String preProvisionedContent() {
         return object.get("spec", "source", "volumeSnapshotContentName");
     }
 
@@ -34,13 +34,15 @@ public record VolumeSnapshotView(GenericKubernetesResource object) {
         return object.get("spec", "volumeSnapshotClassName");
     }
 
-    /** The name of its content, be that there or not; upstream's. */
+    /**
+     * Returns the name of its content, whether or not that exists, using upstream's naming scheme.
+     */
     public String contentName() {
-        var prepared = preparedContent();
+        var prepared = preProvisionedContent();
         return prepared == null ? "snapcontent-" + uid() : prepared;
     }
 
-    /** The content that it shows, or null. */
+    /** Returns the bound content's name from the status, or null. */
     public @Nullable String boundContent() {
         return object.get("status", "boundVolumeSnapshotContentName");
     }
@@ -49,21 +51,21 @@ public record VolumeSnapshotView(GenericKubernetesResource object) {
         return Boolean.TRUE.equals(object.get("status", "readyToUse"));
     }
 
-    /** The least size of a volume that is filled from it, or null. */
+    /** Returns the minimum size of a volume restored from it, or null. */
     public @Nullable String restoreSize() {
         Object size = object.get("status", "restoreSize");
         return size == null ? null : size.toString();
     }
 
-    /** What was wrong last: {@code message} and {@code time}. */
+    /** Returns the last error, with {@code message} and {@code time}. */
     @Nullable Map<String, Object> error() {
         return object.get("status", "error");
     }
 
-    /** Whether it has a finalizer that its plan must remove. */
-    boolean isGuarded() {
+    /** Returns whether it has a finalizer that this controller must remove. */
+    boolean hasProtectionFinalizer() {
         var finalizers = object.getMetadata().getFinalizers();
-        return finalizers.contains(SnapshotApi.AS_SOURCE)
-                || finalizers.contains(SnapshotApi.BOUND);
+        return finalizers.contains(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER)
+                || finalizers.contains(SnapshotApi.SNAPSHOT_BOUND_FINALIZER);
     }
 }

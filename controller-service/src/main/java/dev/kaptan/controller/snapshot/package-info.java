@@ -1,6 +1,7 @@
 /**
- * Takes snapshots of volumes of the built-in class, by the rules and in the words of upstream's
- * snapshot controller and sidecar. Never touches a snapshot of another driver.
+ * Takes snapshots of volumes of the built-in StorageClass, with the rules and messages of
+ * upstream's snapshot controller and csi-snapshotter sidecar. It never modifies another driver's
+ * snapshot.
  */
 @NullMarked
 package dev.kaptan.controller.snapshot;

@@ -2,13 +2,15 @@ package dev.kaptan.controller.statefulset;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
-/** The number at the end of the name of a StatefulSet's Pod. */
+/** Parses the ordinal at the end of a StatefulSet Pod's name. */
 final class PodOrdinal {
     static final int NONE = -1;
 
     private PodOrdinal() {}
 
-    /** The ordinal of a Pod of the set, or {@link #NONE} for a Pod of another name. */
+    /**
+     * Returns the ordinal of one of the set's Pods, or {@link #NONE} if the name does not match.
+     */
     static int of(HasMetadata set, HasMetadata pod) {
         var prefix = set.getMetadata().getName() + "-";
         var name = pod.getMetadata().getName();
@@ -18,7 +20,7 @@ final class PodOrdinal {
         var digits = name.substring(prefix.length());
         try {
             int ordinal = Integer.parseInt(digits);
-            // Neither +1 nor 01 is the name of a Pod of the set.
+            // Suffixes such as +1 or 01 are not ordinals.
             return digits.equals(Integer.toString(ordinal)) && ordinal >= 0 ? ordinal : NONE;
         } catch (NumberFormatException otherName) {
             return NONE;

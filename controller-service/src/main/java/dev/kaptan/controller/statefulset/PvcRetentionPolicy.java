@@ -14,13 +14,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * With whom a claim is deleted (KEP-1847): with its set, with a Pod that is scaled away, or never.
+ * Decides which owner a claim is deleted with (KEP-1847): its StatefulSet, a Pod that is scaled
+ * down, or none.
  */
 final class PvcRetentionPolicy {
     private PvcRetentionPolicy() {}
 
-    /** The owner references that a claim of a Pod should have; those of others are kept. */
-    static List<OwnerReference> references(StatefulSetSnapshot state, Pod pod, PersistentVolumeClaim claim) {
+    /**
+     * Returns the owner references that a Pod's claim should have; unrelated references are kept.
+     */
+    static List<OwnerReference> references(
+            StatefulSetSnapshot state, Pod pod, PersistentVolumeClaim claim) {
         var references = new ArrayList<OwnerReference>();
         for (var reference : claim.getMetadata().getOwnerReferences()) {
             var uid = reference.getUid();
@@ -40,7 +44,7 @@ final class PvcRetentionPolicy {
 
     private static @Nullable HasMetadata owner(StatefulSetSnapshot state, Pod pod) {
         var policy = state.spec().getPersistentVolumeClaimRetentionPolicy();
-        boolean scaledAway = !state.wants(PodOrdinal.of(state.set(), pod));
+        boolean scaledAway = !state.isInRange(PodOrdinal.of(state.set(), pod));
         if (scaledAway && deletes(policy, true)) {
             return pod;
         }
@@ -53,9 +57,12 @@ final class PvcRetentionPolicy {
                 && "Delete".equals(scaled ? policy.getWhenScaled() : policy.getWhenDeleted());
     }
 
-    /** Whether a claim goes with an earlier Pod of the name, so that no new one may use it. */
-    static boolean leaves(String pod, PersistentVolumeClaim claim) {
-        return OwnerReferences.terminating(claim)
+    /**
+     * Returns whether a claim is being deleted with an earlier Pod of that name, so that a new Pod
+     * must not use it.
+     */
+    static boolean isStale(String pod, PersistentVolumeClaim claim) {
+        return OwnerReferences.isTerminating(claim)
                 || claim.getMetadata().getOwnerReferences().stream()
                         .anyMatch(
                                 each -> each.getKind().equals("Pod") && each.getName().equals(pod));

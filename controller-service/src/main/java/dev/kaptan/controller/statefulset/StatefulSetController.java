@@ -29,7 +29,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The loop over StatefulSets: claims Pods and revisions, plans, carries the plan out. */
+/**
+ * Reconciles StatefulSets: claims Pods and ControllerRevisions, then computes and executes a plan.
+ */
 public final class StatefulSetController implements ControlLoop {
     private static final int WORKERS = 8;
 
@@ -38,7 +40,7 @@ public final class StatefulSetController implements ControlLoop {
     private final OwnedPods<StatefulSet> pods;
     private final ControllerRevisionHistory history;
     private final StatefulSetPvcControl claims;
-    private final FailedPodBackoff refused = new FailedPodBackoff();
+    private final FailedPodBackoff rejectedPodBackoff = new FailedPodBackoff();
     private final Controller<ObjectKey> controller;
 
     public StatefulSetController(ControllerContext shared) {
@@ -60,7 +62,7 @@ public final class StatefulSetController implements ControlLoop {
         sets.handle(InformerEventHandler.onAny(set -> controller.queue().add(ObjectKey.of(set))));
         context.informers()
                 .of(PersistentVolumeClaim.class)
-                .handle(InformerEventHandler.onDeleted(this::claimGone));
+                .handle(InformerEventHandler.onDeleted(this::onClaimDeleted));
     }
 
     @Override
@@ -76,16 +78,16 @@ public final class StatefulSetController implements ControlLoop {
     private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
         var set = sets.store().get(key);
         if (set == null) {
-            pods.forget(key);
+            pods.removeExpectations(key);
             return ReconcileResult.done();
         }
         var selector = set.getSpec().getSelector();
-        // A set that is deleted without its dependents must not take its claims back, nor replace
-        // its revision: the first would delete data, the second would restart Pods later.
-        if (LabelSelectors.isEmpty(selector) || OwnerReferences.terminating(set)) {
+        // A set that is deleted with orphaning must not re-adopt its claims, which would delete
+        // data, or recreate its revision, which would restart Pods later.
+        if (LabelSelectors.isEmpty(selector) || OwnerReferences.isTerminating(set)) {
             return ReconcileResult.done();
         }
-        boolean settled = pods.settled(key);
+        boolean settled = pods.expectationsSatisfied(key);
         var owned =
                 pods.claim(set, pod -> PodOrdinal.of(set, pod) != PodOrdinal.NONE).stream()
                         .filter(pod -> PodOrdinal.of(set, pod) != PodOrdinal.NONE)
@@ -93,7 +95,8 @@ public final class StatefulSetController implements ControlLoop {
         var known = history.claim(set, selector);
         var before = set.getStatus() == null ? new StatefulSetStatus() : set.getStatus();
         var newest =
-                history.newest(set, set.getSpec().getTemplate(), known, before.getCollisionCount());
+                history.ensureUpdateRevision(
+                        set, set.getSpec().getTemplate(), known, before.getCollisionCount());
         var update = newest.revision();
         var current =
                 known.stream()
@@ -101,34 +104,40 @@ public final class StatefulSetController implements ControlLoop {
                         .findFirst()
                         .orElse(update);
         var state =
-                new StatefulSetSnapshot(set, owned, name(current), name(update), context.clock().instant());
-        var plan = patient(StatefulSetPlanner.plan(state), state);
+                new StatefulSetSnapshot(
+                        set, owned, name(current), name(update), context.clock().instant());
+        var plan = withBackoff(StatefulSetPlanner.plan(state), state);
         var status = plan.status();
         if (newest.collisions() > 0) {
             status.setCollisionCount(newest.collisions());
         }
-        var written = settled ? carryOut(state, plan, current) : PodWriteResult.nothing();
+        var writeResult = settled ? execute(state, plan, current) : PodWriteResult.empty();
         if (!status.equals(before)) {
             context.client()
                     .resource(new StatefulSetBuilder(set).withStatus(status).build())
                     .updateStatus();
         }
         history.truncate(
-                known, live(state), StatefulSetSnapshot.or(set.getSpec().getRevisionHistoryLimit(), 10));
-        if (written.failure() != null) {
-            throw written.failure();
+                known,
+                liveRevisions(state),
+                StatefulSetSnapshot.orDefault(set.getSpec().getRevisionHistoryLimit(), 10));
+        if (writeResult.failure() != null) {
+            throw writeResult.failure();
         }
-        return plan.lookAgain() == null ? ReconcileResult.done() : ReconcileResult.again(plan.lookAgain());
+        return plan.requeueAfter() == null
+                ? ReconcileResult.done()
+                : ReconcileResult.requeueAfter(plan.requeueAfter());
     }
 
-    /** The successor of a Pod that its node refused waits longer from one to the next. */
-    private StatefulSetPlan patient(StatefulSetPlan plan, StatefulSetSnapshot state) {
+    /** Applies exponential backoff to the replacement of Pods that their node rejected. */
+    private StatefulSetPlan withBackoff(StatefulSetPlan plan, StatefulSetSnapshot state) {
         var delete = new ArrayList<Pod>();
-        var wait = plan.lookAgain();
+        var wait = plan.requeueAfter();
         for (var pod : plan.delete()) {
             var left =
-                    RejectedPodBackoff.isRefused(pod)
-                            ? refused.left(state.set(), pod.getMetadata().getName(), state.now())
+                    RejectedPodBackoff.isRejected(pod)
+                            ? rejectedPodBackoff.remaining(
+                                    state.set(), pod.getMetadata().getName(), state.now())
                             : Duration.ZERO;
             if (left.isZero()) {
                 delete.add(pod);
@@ -143,54 +152,57 @@ public final class StatefulSetController implements ControlLoop {
         return revision.getMetadata().getName();
     }
 
-    private static Set<String> live(StatefulSetSnapshot state) {
+    private static Set<String> liveRevisions(StatefulSetSnapshot state) {
         var live = new HashSet<String>(List.of(state.current(), state.update()));
         state.pods().forEach(pod -> live.add(StatefulSetSnapshot.revision(pod)));
         return live;
     }
 
-    private PodWriteResult carryOut(StatefulSetSnapshot state, StatefulSetPlan plan, ControllerRevision current)
+    private PodWriteResult execute(
+            StatefulSetSnapshot state, StatefulSetPlan plan, ControllerRevision current)
             throws InterruptedException {
         var set = state.set();
-        claims.retain(state);
-        state.pods().forEach(pod -> identify(set, pod));
+        claims.applyRetentionPolicy(state);
+        state.pods().forEach(pod -> ensureIdentityLabels(set, pod));
         if (!plan.delete().isEmpty()) {
             return pods.writer().delete(set, plan.delete());
         }
-        claims.restore(state);
-        var wanted =
+        claims.recreateMissingClaims(state);
+        var desired =
                 plan.create().stream()
-                        .filter(ordinal -> claims.provide(set, ordinal))
+                        .filter(ordinal -> claims.ensureClaims(set, ordinal))
                         .map(ordinal -> {
                             var name = state.revisionFor(ordinal);
                             var template =
                                     name.equals(state.update())
                                             ? set.getSpec().getTemplate()
                                             : history.template(current);
-                            return StatefulSetPodFactory.make(set, template, name, ordinal);
+                            return StatefulSetPodFactory.build(set, template, name, ordinal);
                         })
                         .toList();
-        return pods.writer().create(set, wanted);
+        return pods.writer().create(set, desired);
     }
 
-    /** Gives an adopted Pod the labels that it would have been made with. */
-    private void identify(StatefulSet set, Pod pod) {
-        var wanted = StatefulSetPodFactory.identity(pod.getMetadata().getName(), PodOrdinal.of(set, pod));
+    /** Adds the identity labels to an adopted Pod. */
+    private void ensureIdentityLabels(StatefulSet set, Pod pod) {
+        var desired =
+                StatefulSetPodFactory.identity(
+                        pod.getMetadata().getName(), PodOrdinal.of(set, pod));
         var labels = pod.getMetadata().getLabels();
-        if (labels == null || !labels.entrySet().containsAll(wanted.entrySet())) {
+        if (labels == null || !labels.entrySet().containsAll(desired.entrySet())) {
             context.client()
                     .resource(
                             new PodBuilder(pod)
                                     .editMetadata()
-                                    .addToLabels(wanted)
+                                    .addToLabels(desired)
                                     .endMetadata()
                                     .build())
                     .update();
         }
     }
 
-    /** A Pod may wait for a claim of its predecessor to go. */
-    private void claimGone(PersistentVolumeClaim last) {
+    /** A Pod may be waiting for its predecessor's claim to be deleted. */
+    private void onClaimDeleted(PersistentVolumeClaim last) {
         for (var set : sets.store().inNamespace(last.getMetadata().getNamespace())) {
             if (!set.getSpec().getVolumeClaimTemplates().isEmpty()
                     && last.getMetadata()

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 
 import org.jspecify.annotations.Nullable;
 
-/** Events about the Pods of StatefulSets. */
+/** The messages of Events about StatefulSet Pods. */
 final class StatefulSetEventMessages implements PodEventMessages {
     private static String text(String verb, HasMetadata owner, String pod) {
         return verb + " Pod " + pod + " in StatefulSet " + owner.getMetadata().getName();
@@ -18,7 +18,7 @@ final class StatefulSetEventMessages implements PodEventMessages {
     }
 
     @Override
-    public String notCreated(HasMetadata owner, String pod, @Nullable String error) {
+    public String createFailed(HasMetadata owner, String pod, @Nullable String error) {
         return text("create", owner, pod) + " failed error: " + error;
     }
 
@@ -28,7 +28,7 @@ final class StatefulSetEventMessages implements PodEventMessages {
     }
 
     @Override
-    public String notDeleted(HasMetadata owner, String pod, @Nullable String error) {
+    public String deleteFailed(HasMetadata owner, String pod, @Nullable String error) {
         return text("delete", owner, pod) + " failed error: " + error;
     }
 }

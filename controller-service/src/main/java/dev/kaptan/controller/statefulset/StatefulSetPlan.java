@@ -9,17 +9,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a StatefulSet needs on one snapshot.
+ * The actions for one sync of a StatefulSet.
  *
- * @param delete Pods to be deleted, in this order
- * @param create ordinals of Pods to be made after that
- * @param lookAgain when the passing of time alone changes the plan, or null
+ * @param delete the Pods to delete, in order
+ * @param create the ordinals of the Pods to create afterwards
+ * @param requeueAfter the delay after which the plan changes through time alone, or null
  */
 record StatefulSetPlan(
         List<Pod> delete,
         List<Integer> create,
         StatefulSetStatus status,
-        @Nullable Duration lookAgain) {
+        @Nullable Duration requeueAfter) {
     StatefulSetPlan {
         delete = List.copyOf(delete);
         create = List.copyOf(create);

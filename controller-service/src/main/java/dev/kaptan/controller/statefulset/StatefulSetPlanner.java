@@ -14,104 +14,111 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Decides which Pods come and go next. Pure: reads the snapshot, never the API. */
+/**
+ * Decides which of a StatefulSet's Pods to create and delete next. Reads only a snapshot, never the
+ * API.
+ */
 final class StatefulSetPlanner {
-    /** The API takes any number of replicas; so many Pods at most are made in one look. */
+    /** The maximum number of Pods created in one sync; the API accepts any replica count. */
     static final int BURST = 500;
 
     private final StatefulSetSnapshot state;
 
-    /** The wanted Pods that are there, by their place in the set. */
+    /** The existing Pods with desired ordinals, by position in the set. */
     private final Map<Integer, Pod> replicas = new HashMap<>();
 
-    /** Pods whose ordinal is not wanted, the highest first. */
-    private final List<Pod> surplus;
+    /** The Pods whose ordinal is out of range, highest first. */
+    private final List<Pod> condemned;
 
     private final List<Pod> delete = new ArrayList<>();
     private final List<Integer> create = new ArrayList<>();
-    private int rolledBack;
+    private int currentDeleted;
 
     private StatefulSetPlanner(StatefulSetSnapshot state) {
         this.state = state;
-        surplus = new ArrayList<>();
+        condemned = new ArrayList<>();
         for (var pod : state.pods()) {
             int ordinal = PodOrdinal.of(state.set(), pod);
-            if (state.wants(ordinal)) {
-                replicas.put(ordinal - state.first(), pod);
+            if (state.isInRange(ordinal)) {
+                replicas.put(ordinal - state.startOrdinal(), pod);
             } else if (ordinal != PodOrdinal.NONE) {
-                surplus.add(pod);
+                condemned.add(pod);
             }
         }
-        surplus.sort(Comparator.comparingInt((Pod pod) -> PodOrdinal.of(state.set(), pod)).reversed());
+        condemned.sort(
+                Comparator.comparingInt((Pod pod) -> PodOrdinal.of(state.set(), pod)).reversed());
     }
 
     static StatefulSetPlan plan(StatefulSetSnapshot state) {
         var planner = new StatefulSetPlanner(state);
-        if (!OwnerReferences.terminating(state.set())
-                && planner.fill()
-                && planner.shrink()
+        if (!OwnerReferences.isTerminating(state.set())
+                && planner.createMissing()
+                && planner.scaleDown()
                 && !state.onDelete()) {
             planner.rollOut();
         }
         return new StatefulSetPlan(
                 planner.delete,
                 planner.create,
-                StatefulSetStatusCalculator.of(state, planner.rolledBack),
+                StatefulSetStatusCalculator.of(state, planner.currentDeleted),
                 PodState.untilAvailable(
                         state.pods(),
-                        StatefulSetSnapshot.or(state.spec().getMinReadySeconds(), 0),
+                        StatefulSetSnapshot.orDefault(state.spec().getMinReadySeconds(), 0),
                         state.now()));
     }
 
     /**
-     * Replaces missing and ended Pods. Returns whether what comes after may begin, for which an
-     * ordered set waits until all are available.
+     * Replaces missing and terminated Pods. Returns whether the next phase may start; an ordered
+     * set waits until all Pods are available.
      */
-    private boolean fill() {
+    private boolean createMissing() {
         for (int i = 0; i < state.replicas() && create.size() < BURST; i++) {
             var pod = replicas.get(i);
             if (pod == null) {
-                create.add(state.first() + i);
-            } else if (PodState.finished(pod) && !OwnerReferences.terminating(pod)) {
-                // Its successor comes when it is gone: there is never a second Pod of its name.
+                create.add(state.startOrdinal() + i);
+            } else if (PodState.isFinished(pod) && !OwnerReferences.isTerminating(pod)) {
+                // The replacement is created once it is gone, so that two Pods never have the same
+                // name.
                 delete.add(pod);
             }
-            if (state.ordered() && unavailable(pod)) {
+            if (state.isOrdered() && isUnavailable(pod)) {
                 return false;
             }
         }
         return create.size() < BURST;
     }
 
-    private boolean unavailable(@Nullable Pod pod) {
-        return pod == null || OwnerReferences.terminating(pod) || !state.available(pod);
+    private boolean isUnavailable(@Nullable Pod pod) {
+        return pod == null || OwnerReferences.isTerminating(pod) || !state.isAvailable(pod);
     }
 
-    /** Deletes what is no longer wanted. Returns whether a roll-out may go on. */
-    private boolean shrink() {
-        if (!state.ordered()) {
-            surplus.stream().filter(pod -> !OwnerReferences.terminating(pod)).forEach(delete::add);
+    /** Deletes the Pods that are out of range. Returns whether a rollout may proceed. */
+    private boolean scaleDown() {
+        if (!state.isOrdered()) {
+            condemned.stream()
+                    .filter(pod -> !OwnerReferences.isTerminating(pod))
+                    .forEach(delete::add);
             return true;
         }
-        if (surplus.isEmpty()) {
+        if (condemned.isEmpty()) {
             return true;
         }
-        var highest = surplus.getFirst();
-        // Unlike upstream, which waits for ever for a failed Pod to become healthy.
+        var highest = condemned.getFirst();
+        // Unlike upstream, which waits forever for a failed Pod to become healthy.
         boolean mayGo =
-                PodState.finished(highest)
-                        || state.available(highest)
+                PodState.isFinished(highest)
+                        || state.isAvailable(highest)
                         || highest.equals(firstUnhealthy());
-        if (!OwnerReferences.terminating(highest) && mayGo) {
+        if (!OwnerReferences.isTerminating(highest) && mayGo) {
             delete.add(highest);
         }
         return false;
     }
 
-    /** All wanted Pods are healthy when this is asked. */
+    /** Called only when all desired Pods are healthy. */
     private @Nullable Pod firstUnhealthy() {
-        for (var pod : surplus.reversed()) {
-            if (!state.healthy(pod)) {
+        for (var pod : condemned.reversed()) {
+            if (!state.isHealthy(pod)) {
                 return pod;
             }
         }
@@ -124,42 +131,47 @@ final class StatefulSetPlanner {
             replaceOne();
         } else {
             replaceWithin(
-                    Math.max(1, IntOrPercent.of(rolling.getMaxUnavailable(), state.replicas(), false)));
+                    Math.max(
+                            1,
+                            IntOrPercent.of(rolling.getMaxUnavailable(), state.replicas(), false)));
         }
     }
 
-    /** The highest ordinal with another revision goes, once all above it are available. */
+    /** Deletes the outdated Pod with the highest ordinal, once all Pods above it are available. */
     private void replaceOne() {
         for (int i = state.replicas() - 1; i >= state.partition(); i--) {
             var pod = replicas.get(i);
-            if (pod != null && outdated(pod)) {
+            if (pod != null && isOutdated(pod)) {
                 replace(pod);
                 return;
             }
-            if (unavailable(pod)) {
+            if (isUnavailable(pod)) {
                 return;
             }
         }
     }
 
     /**
-     * Outdated Pods that are not ready go first. They count against the limit already, so a
-     * template that was changed back would otherwise wait for the Pods that it is meant to mend.
+     * Outdated Pods that are not ready are deleted first. They already count against the limit, so
+     * a reverted template would otherwise wait for the Pods that it is meant to fix.
      */
     private void replaceWithin(int maxUnavailable) {
         var outdated =
                 replicas.entrySet().stream()
                         .filter(each ->
-                                each.getKey() >= state.partition() && outdated(each.getValue()))
+                                each.getKey() >= state.partition() && isOutdated(each.getValue()))
                         .sorted(Map.Entry.<Integer, Pod>comparingByKey().reversed())
                         .map(Map.Entry::getValue)
                         .toList();
-        var broken = outdated.stream().filter(pod -> !StatefulSetSnapshot.running(pod)).toList();
-        long available = replicas.values().stream().filter(pod -> !unavailable(pod)).count();
+        var broken =
+                outdated.stream()
+                        .filter(pod -> !StatefulSetSnapshot.isRunningAndReady(pod))
+                        .toList();
+        long available = replicas.values().stream().filter(pod -> !isUnavailable(pod)).count();
         long spare = maxUnavailable - (state.replicas() - available);
         broken.stream().limit(Math.max(0, spare + broken.size())).forEach(this::replace);
         outdated.stream()
-                .filter(StatefulSetSnapshot::running)
+                .filter(StatefulSetSnapshot::isRunningAndReady)
                 .limit(Math.max(0, spare))
                 .forEach(this::replace);
     }
@@ -167,13 +179,13 @@ final class StatefulSetPlanner {
     private void replace(Pod pod) {
         delete.add(pod);
         if (StatefulSetSnapshot.revision(pod).equals(state.current())) {
-            rolledBack++;
+            currentDeleted++;
         }
     }
 
-    private boolean outdated(Pod pod) {
+    private boolean isOutdated(Pod pod) {
         return !StatefulSetSnapshot.revision(pod).equals(state.update())
-                && !OwnerReferences.terminating(pod)
-                && !PodState.finished(pod);
+                && !OwnerReferences.isTerminating(pod)
+                && !PodState.isFinished(pod);
     }
 }

@@ -14,14 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Makes the Pods of a StatefulSet: each has a name, a DNS name and claims of its own. */
+/** Builds the Pods of a StatefulSet, each with its own name, DNS name and claims. */
 final class StatefulSetPodFactory {
     static final String NAME = "statefulset.kubernetes.io/pod-name";
     static final String INDEX = "apps.kubernetes.io/pod-index";
 
     private StatefulSetPodFactory() {}
 
-    static Pod make(StatefulSet set, PodTemplateSpec template, String revision, int ordinal) {
+    static Pod build(StatefulSet set, PodTemplateSpec template, String revision, int ordinal) {
         var name = set.getMetadata().getName() + "-" + ordinal;
         return new PodBuilder(PodControl.podOf(set, template))
                 .editMetadata()
@@ -38,7 +38,7 @@ final class StatefulSetPodFactory {
                 .build();
     }
 
-    /** The labels by which Services and people find one Pod. */
+    /** Returns the labels that identify a single Pod. */
     static Map<String, String> identity(String name, int ordinal) {
         return Map.of(NAME, name, INDEX, Integer.toString(ordinal));
     }
@@ -47,7 +47,7 @@ final class StatefulSetPodFactory {
         return template.getMetadata().getName() + "-" + set.getMetadata().getName() + "-" + ordinal;
     }
 
-    /** A claim replaces a volume of the same name in the template. */
+    /** A claim template replaces a volume of the same name in the Pod template. */
     private static List<Volume> volumes(StatefulSet set, PodTemplateSpec template, int ordinal) {
         var volumes = new ArrayList<Volume>();
         for (var claim : set.getSpec().getVolumeClaimTemplates()) {

@@ -15,7 +15,10 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
 
-/** Makes the claims of Pods from their templates and decides how long they live. */
+/**
+ * Creates the PersistentVolumeClaims of a StatefulSet's Pods from its templates, and applies the
+ * retention policy.
+ */
 final class StatefulSetPvcControl {
     private final ControllerContext context;
     private final Informer<PersistentVolumeClaim> claims;
@@ -25,29 +28,35 @@ final class StatefulSetPvcControl {
         claims = context.informers().of(PersistentVolumeClaim.class);
     }
 
-    /** Makes the missing claims of a Pod; false while one of an earlier Pod must go first. */
-    boolean provide(StatefulSet set, int ordinal) {
+    /**
+     * Creates a Pod's missing claims; returns false while a claim of an earlier Pod is still being
+     * deleted.
+     */
+    boolean ensureClaims(StatefulSet set, int ordinal) {
         var pod = set.getMetadata().getName() + "-" + ordinal;
         for (var template : set.getSpec().getVolumeClaimTemplates()) {
             var name = StatefulSetPodFactory.claimName(set, template, ordinal);
             var claim = claims.store().get(set.getMetadata().getNamespace(), name);
             if (claim == null) {
                 create(set, template, name, pod);
-            } else if (PvcRetentionPolicy.leaves(pod, claim)) {
+            } else if (PvcRetentionPolicy.isStale(pod, claim)) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Makes claims anew that were deleted while their Pod waits: it would wait for ever. */
-    void restore(StatefulSetSnapshot state) {
+    /**
+     * Recreates claims that were deleted while their Pod is pending, which would otherwise wait
+     * forever.
+     */
+    void recreateMissingClaims(StatefulSetSnapshot state) {
         for (var pod : state.pods()) {
             int ordinal = PodOrdinal.of(state.set(), pod);
-            if (state.wants(ordinal)
+            if (state.isInRange(ordinal)
                     && PodState.phase(pod).equals("Pending")
-                    && !OwnerReferences.terminating(pod)) {
-                provide(state.set(), ordinal);
+                    && !OwnerReferences.isTerminating(pod)) {
+                ensureClaims(state.set(), ordinal);
             }
         }
     }
@@ -74,42 +83,45 @@ final class StatefulSetPvcControl {
         var owner = set.getMetadata().getName();
         try {
             context.client().resource(claim).create();
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 return;
             }
             context.events()
                     .warning(
                             set,
                             "FailedCreate",
-                            what + owner + " failed error: " + FailureMessage.of(refused));
-            throw refused;
+                            what + owner + " failed error: " + FailureMessage.of(rejected));
+            throw rejected;
         }
         context.events().normal(set, "SuccessfulCreate", what + owner + " success");
     }
 
-    /** Brings the owners of the claims of all Pods into line with the retention policy. */
-    void retain(StatefulSetSnapshot state) {
+    /** Updates the owner references of all Pods' claims to match the retention policy. */
+    void applyRetentionPolicy(StatefulSetSnapshot state) {
         for (var pod : state.pods()) {
             for (var template : state.spec().getVolumeClaimTemplates()) {
-                retain(state, pod, template);
+                applyRetentionPolicy(state, pod, template);
             }
         }
     }
 
-    private void retain(StatefulSetSnapshot state, Pod pod, PersistentVolumeClaim template) {
-        var name = StatefulSetPodFactory.claimName(state.set(), template, PodOrdinal.of(state.set(), pod));
+    private void applyRetentionPolicy(
+            StatefulSetSnapshot state, Pod pod, PersistentVolumeClaim template) {
+        var name =
+                StatefulSetPodFactory.claimName(
+                        state.set(), template, PodOrdinal.of(state.set(), pod));
         var claim = claims.store().get(pod.getMetadata().getNamespace(), name);
         if (claim == null) {
             return;
         }
-        var wanted = PvcRetentionPolicy.references(state, pod, claim);
-        if (!wanted.equals(claim.getMetadata().getOwnerReferences())) {
+        var desired = PvcRetentionPolicy.references(state, pod, claim);
+        if (!desired.equals(claim.getMetadata().getOwnerReferences())) {
             context.client()
                     .resource(
                             new PersistentVolumeClaimBuilder(claim)
                                     .editMetadata()
-                                    .withOwnerReferences(wanted)
+                                    .withOwnerReferences(desired)
                                     .endMetadata()
                                     .build())
                     .update();

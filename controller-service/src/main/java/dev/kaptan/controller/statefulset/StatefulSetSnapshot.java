@@ -14,13 +14,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A StatefulSet and its Pods at one instant.
+ * A snapshot of a StatefulSet and its Pods.
  *
- * @param current name of the revision that Pods have before the roll-out
- * @param update name of the revision of the template
+ * @param current the name of the revision from before the rollout
+ * @param update the name of the current template's revision
  */
-record StatefulSetSnapshot(StatefulSet set, List<Pod> pods, String current, String update, Instant now) {
-    /** Carries the name of the revision that a Pod was made of. */
+record StatefulSetSnapshot(
+        StatefulSet set, List<Pod> pods, String current, String update, Instant now) {
+    /** The label with the name of the revision that a Pod was created from. */
     static final String REVISION = "controller-revision-hash";
 
     StatefulSetSnapshot {
@@ -32,20 +33,20 @@ record StatefulSetSnapshot(StatefulSet set, List<Pod> pods, String current, Stri
     }
 
     int replicas() {
-        return or(spec().getReplicas(), 1);
+        return orDefault(spec().getReplicas(), 1);
     }
 
-    int first() {
-        return spec().getOrdinals() == null ? 0 : or(spec().getOrdinals().getStart(), 0);
+    int startOrdinal() {
+        return spec().getOrdinals() == null ? 0 : orDefault(spec().getOrdinals().getStart(), 0);
     }
 
-    /** Compares differences: the first ordinal may be the greatest number that there is. */
-    boolean wants(int ordinal) {
-        return first() <= ordinal && ordinal - first() < replicas();
+    /** Compares differences to avoid overflow, because the start ordinal may be the largest int. */
+    boolean isInRange(int ordinal) {
+        return startOrdinal() <= ordinal && ordinal - startOrdinal() < replicas();
     }
 
-    /** Whether one Pod waits for the other. */
-    boolean ordered() {
+    /** Returns whether the Pod management policy is OrderedReady. */
+    boolean isOrdered() {
         return !"Parallel".equals(spec().getPodManagementPolicy());
     }
 
@@ -61,23 +62,24 @@ record StatefulSetSnapshot(StatefulSet set, List<Pod> pods, String current, Stri
 
     int partition() {
         var rolling = rolling();
-        return rolling == null ? 0 : or(rolling.getPartition(), 0);
+        return rolling == null ? 0 : orDefault(rolling.getPartition(), 0);
     }
 
-    static int or(@Nullable Integer value, int otherwise) {
+    static int orDefault(@Nullable Integer value, int otherwise) {
         return value == null ? otherwise : value;
     }
 
-    static boolean running(Pod pod) {
-        return PodState.phase(pod).equals("Running") && PodState.ready(pod);
+    static boolean isRunningAndReady(Pod pod) {
+        return PodState.phase(pod).equals("Running") && PodState.isReady(pod);
     }
 
-    boolean available(Pod pod) {
-        return running(pod) && PodState.available(pod, or(spec().getMinReadySeconds(), 0), now);
+    boolean isAvailable(Pod pod) {
+        return isRunningAndReady(pod)
+                && PodState.isAvailable(pod, orDefault(spec().getMinReadySeconds(), 0), now);
     }
 
-    boolean healthy(@Nullable Pod pod) {
-        return pod != null && running(pod) && !OwnerReferences.terminating(pod);
+    boolean isHealthy(@Nullable Pod pod) {
+        return pod != null && isRunningAndReady(pod) && !OwnerReferences.isTerminating(pod);
     }
 
     static String revision(Pod pod) {
@@ -85,8 +87,8 @@ record StatefulSetSnapshot(StatefulSet set, List<Pod> pods, String current, Stri
         return labels == null ? "" : labels.getOrDefault(REVISION, "");
     }
 
-    /** The revision of a Pod that is made for an ordinal now. */
+    /** Returns the revision that a new Pod with this ordinal gets. */
     String revisionFor(int ordinal) {
-        return !onDelete() && ordinal - first() < partition() ? current : update;
+        return !onDelete() && ordinal - startOrdinal() < partition() ? current : update;
     }
 }

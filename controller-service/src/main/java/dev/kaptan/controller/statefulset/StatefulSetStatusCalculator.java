@@ -11,22 +11,24 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Counts the Pods of a StatefulSet. */
+/** Computes the Pod counts in a StatefulSet's status. */
 final class StatefulSetStatusCalculator {
     private StatefulSetStatusCalculator() {}
 
     /**
-     * The status after a look.
+     * Returns the status after a sync.
      *
-     * @param rolledBack how many Pods of the current revision the roll-out deletes now
+     * @param currentDeleted how many Pods of the current revision this sync deletes for the rollout
      */
-    static StatefulSetStatus of(StatefulSetSnapshot state, int rolledBack) {
+    static StatefulSetStatus of(StatefulSetSnapshot state, int currentDeleted) {
         var before = state.set().getStatus();
         var pods = state.pods();
-        var staying = pods.stream().filter(pod -> !OwnerReferences.terminating(pod)).toList();
-        int current = count(staying, pod -> StatefulSetSnapshot.revision(pod).equals(state.current()));
-        int updated = count(staying, pod -> StatefulSetSnapshot.revision(pod).equals(state.update()));
-        int ready = count(pods, StatefulSetSnapshot::running);
+        var staying = pods.stream().filter(pod -> !OwnerReferences.isTerminating(pod)).toList();
+        int current =
+                count(staying, pod -> StatefulSetSnapshot.revision(pod).equals(state.current()));
+        int updated =
+                count(staying, pod -> StatefulSetSnapshot.revision(pod).equals(state.update()));
+        int ready = count(pods, StatefulSetSnapshot::isRunningAndReady);
         boolean done =
                 !state.onDelete()
                         && updated == state.replicas()
@@ -36,8 +38,8 @@ final class StatefulSetStatusCalculator {
                 .withObservedGeneration(state.set().getMetadata().getGeneration())
                 .withReplicas(pods.size())
                 .withReadyReplicas(nonZero(ready))
-                .withAvailableReplicas(count(pods, state::available))
-                .withCurrentReplicas(nonZero(done ? updated : current - rolledBack))
+                .withAvailableReplicas(count(pods, state::isAvailable))
+                .withCurrentReplicas(nonZero(done ? updated : current - currentDeleted))
                 .withUpdatedReplicas(nonZero(updated))
                 .withCurrentRevision(done ? state.update() : state.current())
                 .withUpdateRevision(state.update())
@@ -50,7 +52,7 @@ final class StatefulSetStatusCalculator {
         return (int) pods.stream().filter(matching).count();
     }
 
-    /** Upstream's status leaves these out while they are 0. */
+    /** Upstream omits these fields when they are 0. */
     private static @Nullable Integer nonZero(int count) {
         return count == 0 ? null : count;
     }

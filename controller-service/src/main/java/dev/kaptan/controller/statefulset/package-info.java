@@ -1,6 +1,6 @@
 /**
- * Keeps the numbered Pods of StatefulSets and their claims; never gives one number to two Pods at a
- * time.
+ * The StatefulSet controller, which manages Pods with ordinals and their claims. It never gives one
+ * ordinal to two Pods at the same time.
  */
 @NullMarked
 package dev.kaptan.controller.statefulset;

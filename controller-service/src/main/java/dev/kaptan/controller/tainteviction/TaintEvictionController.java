@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The loop over Pods on Nodes that have NoExecute taints. */
+/** Evicts Pods from Nodes that have NoExecute taints. */
 public final class TaintEvictionController implements ControlLoop {
     private static final int WORKERS = 8;
 
@@ -32,8 +32,8 @@ public final class TaintEvictionController implements ControlLoop {
     private final Informer<Pod> pods;
     private final Controller<ObjectKey> controller;
 
-    /** Pods beside taints that they tolerate for a while. */
-    private final Map<ObjectKey, FirstSeen> beside = new ConcurrentHashMap<>();
+    /** The Pods that tolerate their Node's taints for a limited time. */
+    private final Map<ObjectKey, FirstSeen> tolerating = new ConcurrentHashMap<>();
 
     private record FirstSeen(String uid, Instant since) {}
 
@@ -60,14 +60,18 @@ public final class TaintEvictionController implements ControlLoop {
     private ReconcileResult reconcile(ObjectKey key) {
         var pod = pods.store().get(key);
         var node = pod == null ? null : nodes.store().get(null, nodeName(pod));
-        if (pod == null || node == null || OwnerReferences.terminating(pod) || noExecute(node).isEmpty()) {
-            beside.remove(key);
+        if (pod == null
+                || node == null
+                || OwnerReferences.isTerminating(pod)
+                || noExecute(node).isEmpty()) {
+            tolerating.remove(key);
             return ReconcileResult.done();
         }
-        var now = context.controllers().steadyClock().instant();
+        var now = context.controllers().monotonicClock().instant();
         var uid = pod.getMetadata().getUid();
         var since =
-                beside.compute(
+                tolerating
+                        .compute(
                                 key,
                                 (same, known) ->
                                         known != null && known.uid().equals(uid)
@@ -76,11 +80,11 @@ public final class TaintEvictionController implements ControlLoop {
                         .since();
         var due = TaintEvictionDeadline.dueAt(pod, noExecute(node), since);
         if (due == null) {
-            beside.remove(key);
+            tolerating.remove(key);
             return ReconcileResult.done();
         }
         if (due.isAfter(now)) {
-            return ReconcileResult.again(Duration.between(now, due));
+            return ReconcileResult.requeueAfter(Duration.between(now, due));
         }
         evict(pod);
         return ReconcileResult.done();
@@ -117,23 +121,23 @@ public final class TaintEvictionController implements ControlLoop {
         @Override
         public void added(Node node) {
             if (!noExecute(node).isEmpty()) {
-                wake(node);
+                enqueue(node);
             }
         }
 
         @Override
         public void updated(Node before, Node after) {
             if (!noExecute(before).equals(noExecute(after))) {
-                wake(after);
+                enqueue(after);
             }
         }
 
         @Override
         public void deleted(Node last) {}
 
-        private void wake(Node node) {
+        private void enqueue(Node node) {
             pods.store()
-                    .by(CacheIndex.NODE, node.getMetadata().getName())
+                    .byIndex(CacheIndex.NODE, node.getMetadata().getName())
                     .forEach(pod -> controller.queue().add(ObjectKey.of(pod)));
         }
     }
@@ -142,7 +146,7 @@ public final class TaintEvictionController implements ControlLoop {
         @Override
         public void added(Pod pod) {
             if (!nodeName(pod).isEmpty()) {
-                wake(pod);
+                enqueue(pod);
             }
         }
 
@@ -153,14 +157,14 @@ public final class TaintEvictionController implements ControlLoop {
                     || !before.getSpec()
                             .getTolerations()
                             .equals(after.getSpec().getTolerations())) {
-                wake(after);
+                enqueue(after);
             }
         }
 
         @Override
         public void deleted(Pod last) {}
 
-        private void wake(Pod pod) {
+        private void enqueue(Pod pod) {
             var node = nodes.store().get(null, nodeName(pod));
             if (node != null && !noExecute(node).isEmpty()) {
                 controller.queue().add(ObjectKey.of(pod));

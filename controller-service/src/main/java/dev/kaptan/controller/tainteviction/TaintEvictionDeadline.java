@@ -11,15 +11,16 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 import java.util.List;
 
-/** When a Pod has to leave its Node because of taints. Pure. */
+/** Computes when a Pod must be evicted because of its Node's taints. Has no side effects. */
 final class TaintEvictionDeadline {
     private TaintEvictionDeadline() {}
 
     /**
-     * The moment, which may be past, or null when it may stay for ever.
+     * Returns the eviction time, which may be in the past, or null if the Pod may stay
+     * indefinitely.
      *
-     * @param since when the Pod was first seen beside the taints: tolerated time counts from there,
-     *     so that a Pod that comes to a Node long after its taint has all of it
+     * @param since when the Pod was first seen with the taints; tolerationSeconds count from then,
+     *     so that a Pod scheduled long after the taint was added gets the full time
      */
     static @Nullable Instant dueAt(Pod pod, List<Taint> taints, Instant since) {
         Long shortest = null;
@@ -29,7 +30,7 @@ final class TaintEvictionDeadline {
             }
             var toleration =
                     pod.getSpec().getTolerations().stream()
-                            .filter(each -> Tolerations.covers(each, taint))
+                            .filter(each -> Tolerations.tolerates(each, taint))
                             .findFirst();
             if (toleration.isEmpty()) {
                 return since;
@@ -39,6 +40,8 @@ final class TaintEvictionDeadline {
                 shortest = seconds;
             }
         }
-        return shortest == null ? null : ApiTimestamps.later(since, Math.max(0, shortest));
+        return shortest == null
+                ? null
+                : ApiTimestamps.plusSecondsCapped(since, Math.max(0, shortest));
     }
 }

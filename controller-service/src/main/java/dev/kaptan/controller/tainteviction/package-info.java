@@ -1,4 +1,4 @@
-/** Deletes Pods that do not tolerate the NoExecute taints of their Node; never sets a taint. */
+/** Deletes Pods that do not tolerate their Node's NoExecute taints. It never sets a taint. */
 @NullMarked
 package dev.kaptan.controller.tainteviction;
 

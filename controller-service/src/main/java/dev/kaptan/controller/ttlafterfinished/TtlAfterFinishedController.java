@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 
-/** The loop: a finished Job with a time to live waits in the queue's timer until it is over. */
+/** Requeues each finished Job that has a TTL until the TTL expires, and then deletes it. */
 public final class TtlAfterFinishedController implements ControlLoop {
     private static final int WORKERS = 2;
 
@@ -33,11 +33,11 @@ public final class TtlAfterFinishedController implements ControlLoop {
         this.context = context;
         controller = context.controllers().controller("ttlafterfinished", WORKERS, this::reconcile);
         jobs = context.informers().of(Job.class);
-        jobs.handle(InformerEventHandler.onAny(this::watch));
+        jobs.handle(InformerEventHandler.onAny(this::enqueueIfExpiring));
     }
 
-    private void watch(Job job) {
-        if (end(job) != null) {
+    private void enqueueIfExpiring(Job job) {
+        if (expiry(job) != null) {
             controller.queue().add(ObjectKey.of(job));
         }
     }
@@ -54,19 +54,19 @@ public final class TtlAfterFinishedController implements ControlLoop {
 
     private ReconcileResult reconcile(ObjectKey key) {
         var job = jobs.store().get(key);
-        var end = job == null ? null : end(job);
+        var end = job == null ? null : expiry(job);
         if (job == null || end == null) {
             return ReconcileResult.done();
         }
         var now = context.clock().instant();
         if (end.isAfter(now)) {
-            return ReconcileResult.again(Duration.between(now, end));
+            return ReconcileResult.requeueAfter(Duration.between(now, end));
         }
-        // Asked past the mirror: a person may just have given the Job more time.
+        // Bypass the informer cache, because a user may have just extended the TTL.
         var fresh = context.client().resource(job).get();
         if (fresh != null
                 && fresh.getMetadata().getUid().equals(job.getMetadata().getUid())
-                && Objects.equals(end(fresh), end)) {
+                && Objects.equals(expiry(fresh), end)) {
             context.client()
                     .resource(fresh)
                     .withPropagationPolicy(DeletionPropagation.FOREGROUND)
@@ -75,11 +75,11 @@ public final class TtlAfterFinishedController implements ControlLoop {
         return ReconcileResult.done();
     }
 
-    /** When the Job is to be deleted, or null. */
-    static @Nullable Instant end(Job job) {
+    /** Returns when the Job should be deleted, or null. */
+    static @Nullable Instant expiry(Job job) {
         Integer seconds = job.getSpec().getTtlSecondsAfterFinished();
-        var last = JobConditions.last(job);
-        if (seconds == null || last == null || OwnerReferences.terminating(job)) {
+        var last = JobConditions.terminalCondition(job);
+        if (seconds == null || last == null || OwnerReferences.isTerminating(job)) {
             return null;
         }
         var finished = ApiTimestamps.parse(last.getLastTransitionTime());

@@ -1,5 +1,6 @@
 /**
- * Deletes finished Jobs after their {@code ttlSecondsAfterFinished}; never touches one that runs.
+ * Deletes finished Jobs after their {@code ttlSecondsAfterFinished}. It never deletes a running
+ * Job.
  */
 @NullMarked
 package dev.kaptan.controller.ttlafterfinished;

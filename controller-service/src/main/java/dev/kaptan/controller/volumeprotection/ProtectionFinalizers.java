@@ -14,31 +14,32 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Which finalizers a claim or volume should have. Pure. */
+/** Computes the protection finalizers that a claim or volume should have. Has no side effects. */
 final class ProtectionFinalizers {
-    static final String OF_CLAIMS = "kubernetes.io/pvc-protection";
-    static final String OF_VOLUMES = "kubernetes.io/pv-protection";
+    static final String PVC_PROTECTION = "kubernetes.io/pvc-protection";
+    static final String PV_PROTECTION = "kubernetes.io/pv-protection";
 
     private ProtectionFinalizers() {}
 
-    /** Whether an object that is to be deleted still waits for its protection to end. */
-    static boolean holds(HasMetadata object, String finalizer) {
-        return OwnerReferences.terminating(object)
+    /** Returns whether an object is terminating and still has its protection finalizer. */
+    static boolean isDeletionCandidate(HasMetadata object, String finalizer) {
+        return OwnerReferences.isTerminating(object)
                 && object.getMetadata().getFinalizers().contains(finalizer);
     }
 
-    /** The finalizers as they should be, or null if they are so. */
-    static @Nullable List<String> wanted(HasMetadata object, String finalizer, boolean used) {
+    /** Returns the desired finalizers, or null if they are up to date. */
+    static @Nullable List<String> desiredFinalizers(
+            HasMetadata object, String finalizer, boolean used) {
         var finalizers = new ArrayList<>(object.getMetadata().getFinalizers());
-        // An object that is being deleted takes no new finalizers.
+        // Finalizers cannot be added to a terminating object.
         boolean changes =
-                OwnerReferences.terminating(object)
+                OwnerReferences.isTerminating(object)
                         ? !used && finalizers.remove(finalizer)
                         : !finalizers.contains(finalizer) && finalizers.add(finalizer);
         return changes ? finalizers : null;
     }
 
-    /** A Pod that no Node has yet starts with no claim that is being deleted: it does not count. */
+    /** Unscheduled Pods do not count, because they cannot start with a terminating claim. */
     static boolean isUsed(PersistentVolumeClaim claim, Collection<Pod> pods) {
         return pods.stream()
                 .filter(pod ->

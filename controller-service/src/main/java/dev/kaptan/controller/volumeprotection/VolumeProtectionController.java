@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The loop over claims, a namespace at a time, and over volumes. Before a claim goes the server is
- * asked for the namespace's Pods, once for all claims that go together.
+ * Reconciles the protection finalizers of claims, one namespace at a time, and of volumes. Before
+ * releasing claims, it lists the namespace's Pods from the API server, once for all of them.
  */
 public final class VolumeProtectionController implements ControlLoop {
     private final KubernetesClient claimsClient;
@@ -42,32 +42,37 @@ public final class VolumeProtectionController implements ControlLoop {
         claimsClient = context.of("pvc-protection-controller").client();
         claimsWriter = new DynamicClient(claimsClient);
         volumesWriter = new DynamicClient(context.of("pv-protection-controller").client());
-        ofClaims = context.controllers().controller("pvc_protection", 2, this::claimsOf);
-        ofVolumes = context.controllers().controller("pv_protection", 2, this::volume);
+        ofClaims = context.controllers().controller("pvc_protection", 2, this::syncClaims);
+        ofVolumes = context.controllers().controller("pv_protection", 2, this::syncVolume);
         var informers = context.informers();
         claims = informers.of(PersistentVolumeClaim.class).store();
         volumes = informers.of(PersistentVolume.class).store();
         pods = informers.of(Pod.class).index(PodVolumeClaims.index()).store();
-        informers.of(PersistentVolumeClaim.class).handle(InformerEventHandler.onAny(this::claimChanged));
-        informers.of(PersistentVolume.class).handle(InformerEventHandler.onAny(this::volumeChanged));
-        informers.of(Pod.class).handle(InformerEventHandler.onDeleted(this::podGone));
+        informers
+                .of(PersistentVolumeClaim.class)
+                .handle(InformerEventHandler.onAny(this::claimChanged));
+        informers
+                .of(PersistentVolume.class)
+                .handle(InformerEventHandler.onAny(this::volumeChanged));
+        informers.of(Pod.class).handle(InformerEventHandler.onDeleted(this::onPodDeleted));
     }
 
     private void claimChanged(PersistentVolumeClaim claim) {
-        if (ProtectionFinalizers.holds(claim, ProtectionFinalizers.OF_CLAIMS) || lacks(claim, ProtectionFinalizers.OF_CLAIMS)) {
+        if (ProtectionFinalizers.isDeletionCandidate(claim, ProtectionFinalizers.PVC_PROTECTION)
+                || needsFinalizer(claim, ProtectionFinalizers.PVC_PROTECTION)) {
             ofClaims.queue().add(claim.getMetadata().getNamespace());
         }
     }
 
     private void volumeChanged(PersistentVolume volume) {
-        if (ProtectionFinalizers.holds(volume, ProtectionFinalizers.OF_VOLUMES)
-                || lacks(volume, ProtectionFinalizers.OF_VOLUMES)) {
+        if (ProtectionFinalizers.isDeletionCandidate(volume, ProtectionFinalizers.PV_PROTECTION)
+                || needsFinalizer(volume, ProtectionFinalizers.PV_PROTECTION)) {
             ofVolumes.queue().add(volume.getMetadata().getName());
         }
     }
 
-    private static boolean lacks(HasMetadata object, String finalizer) {
-        return !OwnerReferences.terminating(object)
+    private static boolean needsFinalizer(HasMetadata object, String finalizer) {
+        return !OwnerReferences.isTerminating(object)
                 && !object.getMetadata().getFinalizers().contains(finalizer);
     }
 
@@ -83,22 +88,28 @@ public final class VolumeProtectionController implements ControlLoop {
         ofVolumes.close();
     }
 
-    private ReconcileResult claimsOf(String namespace) throws InterruptedException {
+    private ReconcileResult syncClaims(String namespace) throws InterruptedException {
         @Nullable List<Pod> current = null;
         @Nullable KubernetesClientException failure = null;
         for (var claim : claims.inNamespace(namespace)) {
             boolean used = false;
-            if (ProtectionFinalizers.holds(claim, ProtectionFinalizers.OF_CLAIMS)) {
-                used = ProtectionFinalizers.isUsed(claim, mirrored(claim));
+            if (ProtectionFinalizers.isDeletionCandidate(
+                    claim, ProtectionFinalizers.PVC_PROTECTION)) {
+                used = ProtectionFinalizers.isUsed(claim, cachedPods(claim));
                 if (!used) {
                     current = current == null ? pods(namespace) : current;
                     used = ProtectionFinalizers.isUsed(claim, current);
                 }
             }
             try {
-                write(claimsWriter, claim, ProtectionFinalizers.OF_CLAIMS, used, claimPath(claim));
-            } catch (KubernetesClientException refused) {
-                failure = refused; // the other claims need not wait for this one
+                write(
+                        claimsWriter,
+                        claim,
+                        ProtectionFinalizers.PVC_PROTECTION,
+                        used,
+                        claimPath(claim));
+            } catch (KubernetesClientException rejected) {
+                failure = rejected; // do not let this claim block the others
             }
         }
         if (failure != null) {
@@ -107,8 +118,8 @@ public final class VolumeProtectionController implements ControlLoop {
         return ReconcileResult.done();
     }
 
-    private List<Pod> mirrored(PersistentVolumeClaim claim) {
-        return pods.by(PodVolumeClaims.INDEX, ObjectKey.of(claim).toString());
+    private List<Pod> cachedPods(PersistentVolumeClaim claim) {
+        return pods.byIndex(PodVolumeClaims.INDEX, ObjectKey.of(claim).toString());
     }
 
     private List<Pod> pods(String namespace) {
@@ -121,13 +132,13 @@ public final class VolumeProtectionController implements ControlLoop {
                 .formatted(meta.getNamespace(), meta.getName());
     }
 
-    private ReconcileResult volume(String name) throws InterruptedException {
+    private ReconcileResult syncVolume(String name) throws InterruptedException {
         var volume = volumes.get(null, name);
         if (volume != null) {
             write(
                     volumesWriter,
                     volume,
-                    ProtectionFinalizers.OF_VOLUMES,
+                    ProtectionFinalizers.PV_PROTECTION,
                     ProtectionFinalizers.isUsed(volume),
                     "/api/v1/persistentvolumes/" + name);
         }
@@ -137,20 +148,22 @@ public final class VolumeProtectionController implements ControlLoop {
     private static void write(
             DynamicClient client, HasMetadata object, String finalizer, boolean used, String path)
             throws InterruptedException {
-        var wanted = ProtectionFinalizers.wanted(object, finalizer, used);
-        if (wanted != null) {
+        var desired = ProtectionFinalizers.desiredFinalizers(object, finalizer, used);
+        if (desired != null) {
             var version = object.getMetadata().getResourceVersion();
-            var metadata = Map.of("resourceVersion", version, "finalizers", wanted);
+            var metadata = Map.of("resourceVersion", version, "finalizers", desired);
             client.update(path, "", client.json(Map.of("metadata", metadata)));
         }
     }
 
-    /** A Pod that is gone may have been the last one to use a claim. */
-    private void podGone(Pod last) {
+    /** A deleted Pod may have been the last user of a claim. */
+    private void onPodDeleted(Pod last) {
         var namespace = last.getMetadata().getNamespace();
         for (var name : PodVolumeClaims.of(last)) {
             var claim = claims.get(namespace, name);
-            if (claim != null && ProtectionFinalizers.holds(claim, ProtectionFinalizers.OF_CLAIMS)) {
+            if (claim != null
+                    && ProtectionFinalizers.isDeletionCandidate(
+                            claim, ProtectionFinalizers.PVC_PROTECTION)) {
                 ofClaims.queue().add(namespace);
             }
         }

@@ -1,6 +1,6 @@
 /**
- * Keeps claims while Pods use them, and volumes while claims have them, by finalizers. Never
- * deletes anything itself.
+ * Uses finalizers to protect PersistentVolumeClaims while Pods use them, and PersistentVolumes
+ * while they are bound. It never deletes anything itself.
  */
 @NullMarked
 package dev.kaptan.controller.volumeprotection;

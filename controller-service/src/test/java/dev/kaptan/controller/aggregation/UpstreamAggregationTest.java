@@ -1,8 +1,8 @@
 package dev.kaptan.controller.aggregation;
 
-import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.pods.UpstreamTestData;
 
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 
@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What upstream's controller writes into an aggregated ClusterRole. */
+/** Tests that aggregated ClusterRoles get the same rules as with upstream's controller. */
 class UpstreamAggregationTest {
 
-    /** The API refuses such a selector. */
+    /** The API server rejects such a selector. */
     private static final String INVALID = "invalid selector";
 
     @TestFactory
-    Stream<DynamicTest> addsRulesUp() {
+    Stream<DynamicTest> aggregatesRules() {
         return UpstreamTestData.cases("rbac-aggregation.json")
                 .filter(row -> !row.get("title").equals(INVALID))
                 .map(row ->
@@ -36,11 +36,11 @@ class UpstreamAggregationTest {
                                                                             ClusterRole.class))
                                                             .toList();
                                     var rules = AggregatedRules.of(roles.getFirst(), roles);
-                                    if (row.get("answer") instanceof Map<?, ?> answer) {
+                                    if (row.get("answer") instanceof Map<?, ?> response) {
                                         var expected =
-                                                answer.get("rules") == null
+                                                response.get("rules") == null
                                                         ? List.of()
-                                                        : answer.get("rules");
+                                                        : response.get("rules");
                                         var role =
                                                 UpstreamTestData.as(
                                                         Map.of("rules", expected),

@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** A volume with its nodes and Pods, and an attacher that does at once what it is asked for. */
+/**
+ * A model of a volume with its nodes and Pods, and an attacher that completes every request
+ * immediately.
+ */
 final class AttachmentModel {
     private static final String NAME = CsiVolumeNames.inStatus("d", "h");
 
@@ -75,7 +78,7 @@ final class AttachmentModel {
         return this;
     }
 
-    /** Without specification and status. */
+    /** Adds a Node without spec and status. */
     AttachmentModel bare(String name) {
         node(name);
         nodes.get(name).setSpec(null);
@@ -83,7 +86,7 @@ final class AttachmentModel {
         return this;
     }
 
-    AttachmentModel forget(String node) {
+    AttachmentModel deleteNode(String node) {
         nodes.remove(node);
         return this;
     }
@@ -128,11 +131,11 @@ final class AttachmentModel {
         return this;
     }
 
-    void pass(Duration time) {
+    void advanceTime(Duration time) {
         idle.replaceAll((name, before) -> before.plus(time));
     }
 
-    /** A Pod comes or goes, or a node begins or ends to use what it has. */
+    /** Makes a random change: adds or removes a Pod, or toggles whether a node uses its volume. */
     void change(SplittableRandom random) {
         var node = List.copyOf(nodes.keySet()).get(random.nextInt(nodes.size()));
         switch (random.nextInt(4)) {
@@ -162,12 +165,12 @@ final class AttachmentModel {
                         volume, attaches, List.copyOf(attachments.values()), users, nodes, idle));
     }
 
-    /** Carries plans out until nothing is left but to tell users something. */
+    /** Executes plans until only warning steps remain. */
     List<String> settle() {
         var done = new ArrayList<String>();
         for (int round = 0; round < 10; round++) {
             var steps = plan().steps();
-            steps.forEach(step -> done.add(carryOut(step)));
+            steps.forEach(step -> done.add(execute(step)));
             if (steps.stream().allMatch(AttachmentStep.WarnPod.class::isInstance)) {
                 return done.stream().distinct().toList();
             }
@@ -175,14 +178,14 @@ final class AttachmentModel {
         throw new AssertionError("no end of " + done);
     }
 
-    private String carryOut(AttachmentStep step) {
+    private String execute(AttachmentStep step) {
         return switch (step) {
             case AttachmentStep.Attach(var node) -> {
                 attachments.put(node, attachment(node));
                 yield "attach " + node;
             }
             case AttachmentStep.MarkAttached(var node, var users) -> {
-                announce(node, List.of(new AttachedVolume("", NAME)));
+                setVolumesAttached(node, List.of(new AttachedVolume("", NAME)));
                 yield "announce %s to %s"
                         .formatted(
                                 node,
@@ -196,7 +199,7 @@ final class AttachmentModel {
                 var node = attachment.getSpec().getNodeName();
                 attachments.remove(node);
                 if (nodes.containsKey(node)) {
-                    announce(node, List.of());
+                    setVolumesAttached(node, List.of());
                 }
                 yield "detach " + node + (forced ? " by force" : "");
             }
@@ -205,7 +208,7 @@ final class AttachmentModel {
         };
     }
 
-    private void announce(String node, List<AttachedVolume> attached) {
+    private void setVolumesAttached(String node, List<AttachedVolume> attached) {
         var status = VolumeAttachState.status(nodes.get(node));
         status.setVolumesAttached(attached);
         nodes.get(node).setStatus(status);

@@ -21,7 +21,7 @@ class AttachmentPlannerTest {
     }
 
     @Test
-    void movesAVolumeOnlyOnceItsOldNodeLetItGo() {
+    void movesAVolumeOnlyAfterItsOldNodeReleasesIt() {
         model.node("a").node("b").pod("p", "a").settle();
         model.use("a", true).pod("q", "b");
         assertThat(model.settle())
@@ -45,29 +45,29 @@ class AttachmentPlannerTest {
     }
 
     @Test
-    void takesAVolumeFromASilentNodeAfterSixMinutes() {
+    void forceDetachesFromANotReadyNodeAfterSixMinutes() {
         model.node("a").pod("p", "a").settle();
         model.use("a", true).remove("p").ready("a", false);
         assertThat(model.settle()).isEmpty();
-        assertThat(model.plan().again()).isEqualTo(Duration.ofMinutes(6));
-        model.pass(Duration.ofMinutes(5));
+        assertThat(model.plan().requeueAfter()).isEqualTo(Duration.ofMinutes(6));
+        model.advanceTime(Duration.ofMinutes(5));
         assertThat(model.settle()).isEmpty();
-        model.pass(Duration.ofMinutes(1));
+        model.advanceTime(Duration.ofMinutes(1));
         assertThat(model.settle()).containsExactly("detach a by force");
     }
 
     @Test
-    void takesAVolumeAtOnceFromANodeThatIsGoneOrOutOfService() {
+    void detachesImmediatelyFromADeletedOrOutOfServiceNode() {
         model.node("a").node("b").pod("p", "a").settle();
         model.use("a", true).remove("p").outOfService("a");
         assertThat(model.settle()).containsExactly("detach a by force");
         model.pod("q", "b").settle();
-        model.use("b", true).remove("q").forget("b");
+        model.use("b", true).remove("q").deleteNode("b");
         assertThat(model.settle()).containsExactly("detach b");
     }
 
     @Test
-    void leavesNodesAloneThatAreNotManagedAndDriversThatAttachNothing() {
+    void ignoresUnmanagedNodesAndDriversWithoutAttach() {
         model.unmanaged("a").pod("p", "a");
         assertThat(model.settle()).isEmpty();
         model.node("b").pod("q", "b").attaches = false;
@@ -75,14 +75,16 @@ class AttachmentPlannerTest {
     }
 
     @Test
-    void copesWithANodeThatSomebodyMadeByHand() {
+    void handlesAManuallyCreatedNode() {
         model.bare("a").pod("p", "a");
         assertThat(model.settle()).contains("attach a");
         model.remove("p");
         assertThat(model.settle()).containsExactly("detach a");
     }
 
-    /** Whatever happens in between, a volume never is where two Pods could write to it. */
+    /**
+     * For any sequence of changes, the volume is never attached where two Pods could write to it.
+     */
     @Test
     void anExclusiveVolumeIsNeverOnTwoNodes() {
         for (long seed = 0; seed < 2000; seed++) {

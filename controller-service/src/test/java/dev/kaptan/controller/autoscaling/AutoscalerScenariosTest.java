@@ -20,14 +20,14 @@ class AutoscalerScenariosTest {
     private int replicas = 10;
 
     @Test
-    void aWorkloadShrinksOnceItHasNeededLessForFiveMinutes() {
+    void scalesDownAfterFiveMinutesOfLowerDemand() {
         assertThat(sizeAfter(0, "10")).isEqualTo(10);
         assertThat(sizeAfter(60, "2")).isEqualTo(10);
         assertThat(sizeAfter(240, "2")).isEqualTo(10);
         assertThat(sizeAfter(360, "2")).isEqualTo(2);
     }
 
-    /** Each Pod takes one of what waits in a queue. */
+    /** The target is one queued item per Pod. */
     private int sizeAfter(int seconds, String queued) {
         var metric =
                 new MetricSpecBuilder()
@@ -45,7 +45,8 @@ class AutoscalerScenariosTest {
                         .withMetrics(metric)
                         .build();
         var now = START.plusSeconds(seconds);
-        var source = new FakeMetricsClient(Map.of("externalMetrics", Map.of("q", List.of(queued))), now);
+        var source =
+                new FakeMetricsClient(Map.of("externalMetrics", Map.of("q", List.of(queued))), now);
         var target = new ScaleTarget(replicas, replicas, "", List.of());
         var decision =
                 AutoscalerPlanner.plan(spec, "n", target, source, history, new SyncTime(now, now));

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The Pods and metrics of one step of upstream's cases. */
+/** The Pods and metrics of one step of an upstream test case. */
 final class FakeMetricsClient implements MetricsClient {
     final List<Pod> pods = new ArrayList<>();
     private final Map<String, Map<String, Long>> uses = new HashMap<>();
@@ -21,7 +21,7 @@ final class FakeMetricsClient implements MetricsClient {
     private final Map<String, Object> step;
     private final Instant now;
 
-    @SuppressWarnings("unchecked") // the files have this form
+    @SuppressWarnings("unchecked") // the test data has this structure
     FakeMetricsClient(Map<String, Object> step, Instant now) {
         this.step = step;
         this.now = now;
@@ -115,21 +115,21 @@ final class FakeMetricsClient implements MetricsClient {
     }
 
     @Override
-    public Map<String, PodMetric> ofPods(
+    public Map<String, PodMetric> resourceMetric(
             String namespace, String selector, String resource, String container)
             throws MetricException {
         return samples(container, "resource");
     }
 
     @Override
-    public Map<String, PodMetric> customOfPods(
+    public Map<String, PodMetric> podsMetric(
             String namespace, String selector, String metric, LabelSelector which)
             throws MetricException {
         return samples(null, "custom");
     }
 
     @Override
-    public long ofObject(
+    public long objectMetric(
             String namespace,
             CrossVersionObjectReference object,
             String metric,
@@ -143,7 +143,7 @@ final class FakeMetricsClient implements MetricsClient {
     }
 
     @Override
-    public List<Long> external(String namespace, String metric, LabelSelector which)
+    public List<Long> externalMetric(String namespace, String metric, LabelSelector which)
             throws MetricException {
         var found = ((Map<?, ?>) step.getOrDefault("externalMetrics", Map.of())).get(metric);
         if (found == null) {

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.autoscaling;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -17,7 +17,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Autoscalers on the real API server. Each wants one Pod for each of the 2 items in a queue. */
+/**
+ * Tests autoscalers against the real API server. Each targets one Pod per item in a queue of 2
+ * items.
+ */
 class HorizontalPodAutoscalerControllerTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final Duration PERIOD = Duration.ofSeconds(15);
@@ -26,11 +29,14 @@ class HorizontalPodAutoscalerControllerTest {
 
     @BeforeEach
     void start() throws IOException, InterruptedException {
-        var queue = new FakeMetricsClient(Map.of("externalMetrics", Map.of("q", List.of("2"))), START);
+        var queue =
+                new FakeMetricsClient(Map.of("externalMetrics", Map.of("q", List.of("2"))), START);
         cluster =
                 new SimulatedCluster(
                         START,
-                        context -> new HorizontalPodAutoscalerController(context, (client, kinds) -> queue));
+                        context ->
+                                new HorizontalPodAutoscalerController(
+                                        context, (client, kinds) -> queue));
     }
 
     @AfterEach
@@ -87,19 +93,19 @@ class HorizontalPodAutoscalerControllerTest {
                         .toList();
     }
 
-    /** Lets autoscalers look again and again, until one has a condition that begins so. */
+    /** Triggers syncs until the autoscaler has a condition with the given prefix. */
     private void awaitCondition(String name, String beginning) {
         cluster.eventually(
                 name + " has " + beginning,
                 () -> {
-                    cluster.clock.pass(PERIOD);
+                    cluster.clock.advance(PERIOD);
                     return conditions(name);
                 },
                 all -> all.stream().anyMatch(each -> each.startsWith(beginning)));
     }
 
     @Test
-    void autoscalersThatSelectTheSamePodSaySoAndKeepOnlyToTheirLimits() {
+    void autoscalersThatSelectTheSamePodReportItAndOnlyEnforceLimits() {
         cluster.apply(
                 """
                 apiVersion: v1
@@ -124,7 +130,7 @@ class HorizontalPodAutoscalerControllerTest {
     }
 
     @Test
-    void aRefusedChangeOfTheSizeStandsInAConditionUntilOneSucceeds() {
+    void aRejectedRescaleStaysInAConditionUntilOneSucceeds() {
         cluster.failNext("PUT", "/apis/apps/v1/namespaces/default/deployments/web/scale", 403);
         autoscaled("web", "app: web", 1);
         cluster.eventually(
@@ -138,20 +144,20 @@ class HorizontalPodAutoscalerControllerTest {
     }
 
     @Test
-    void aClockThatJumpsAnHourChangesNothingOfTheFiveMinutesBeforeAWorkloadShrinks() {
+    void aClockJumpDoesNotAffectTheDownscaleStabilizationWindow() {
         autoscaled("web", "app: web", 10);
         cluster.eventually("a first look", () -> conditions("web"), all -> !all.isEmpty());
         cluster.setClockAhead(Duration.ofHours(1));
-        cluster.clock.pass(PERIOD);
-        cluster.clock.pass(PERIOD);
+        cluster.clock.advance(PERIOD);
+        cluster.clock.advance(PERIOD);
         assertThat(replicas("web")).isEqualTo(10);
 
         cluster.setClockAhead(Duration.ofHours(-1));
-        cluster.clock.pass(Duration.ofMinutes(5));
+        cluster.clock.advance(Duration.ofMinutes(5));
         cluster.eventually(
                 "two replicas",
                 () -> {
-                    cluster.clock.pass(Duration.ofSeconds(1));
+                    cluster.clock.advance(Duration.ofSeconds(1));
                     return replicas("web");
                 },
                 replicas -> replicas == 2);

@@ -25,6 +25,7 @@ class ScaleSelectorTest {
         for (var text : new String[] {"app=db", "tier in (a)", "!app", "app,tier notin (b)"}) {
             assertThat(new ScaleSelector(text).test(labels)).as(text).isFalse();
         }
-        assertThatThrownBy(() -> new ScaleSelector("app=(")).hasMessageContaining("no label");
+        assertThatThrownBy(() -> new ScaleSelector("app=("))
+                .hasMessageContaining("not a valid label");
     }
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.autoscaling;
 
-import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.pods.UpstreamTestData;
 
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -17,17 +17,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Sizes, conditions, Events and statuses of upstream's own autoscaler. */
+/** Tests that replica counts, conditions, Events and statuses match upstream's autoscaler. */
 class UpstreamAutoscalerTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     @TestFactory
-    Stream<DynamicTest> choosesTheSizeForEveryKindOfMetric() {
+    Stream<DynamicTest> computesReplicasForEveryMetricType() {
         return cases("hpa-replicas.json");
     }
 
     @TestFactory
-    Stream<DynamicTest> keepsTheBehaviourOverTime() {
+    Stream<DynamicTest> appliesTheBehaviorOverTime() {
         return cases("hpa-behavior.json");
     }
 
@@ -36,7 +36,7 @@ class UpstreamAutoscalerTest {
                 .map(each -> DynamicTest.dynamicTest((String) each.get("title"), () -> run(each)));
     }
 
-    @SuppressWarnings("unchecked") // the files have this form
+    @SuppressWarnings("unchecked") // the test data has this structure
     private static void run(Map<String, Object> row) {
         var spec = UpstreamTestData.as(row.get("spec"), HorizontalPodAutoscalerSpec.class);
         int replicas = (Integer) row.get("replicas");
@@ -56,29 +56,29 @@ class UpstreamAutoscalerTest {
         }
     }
 
-    private static void check(ScalingDecision decision, Map<String, Object> wanted, String step) {
-        assertThat(decision.replicas()).as(step).isEqualTo(wanted.get("replicas"));
+    private static void check(ScalingDecision decision, Map<String, Object> desired, String step) {
+        assertThat(decision.replicas()).as(step).isEqualTo(desired.get("replicas"));
         var conditions = new TreeMap<String, List<String>>();
         for (var each : decision.conditions()) {
-            var texts = List.of(each.holds() ? "True" : "False", each.reason(), each.message());
+            var texts = List.of(each.status() ? "True" : "False", each.reason(), each.message());
             conditions.put(each.type(), texts);
         }
         assertThat(decision.conditions().getFirst().type()).as(step).isEqualTo("AbleToScale");
-        var wantedConditions = (Map<?, ?>) wanted.get("conditions");
-        assertThat(conditions.keySet()).as(step).isEqualTo(wantedConditions.keySet());
+        var desiredConditions = (Map<?, ?>) desired.get("conditions");
+        assertThat(conditions.keySet()).as(step).isEqualTo(desiredConditions.keySet());
         conditions.forEach((type, texts) -> {
-            var asked = (List<?>) wantedConditions.get(type);
-            assertThat(texts.subList(0, asked.size())).as(step).isEqualTo(asked);
+            var requested = (List<?>) desiredConditions.get(type);
+            assertThat(texts.subList(0, requested.size())).as(step).isEqualTo(requested);
         });
-        if (wanted.containsKey("events")) {
-            assertThat(events(decision)).as(step).isEqualTo(wanted.get("events"));
+        if (desired.containsKey("events")) {
+            assertThat(events(decision)).as(step).isEqualTo(desired.get("events"));
         }
-        if (wanted.containsKey("currentMetrics")) {
+        if (desired.containsKey("currentMetrics")) {
             assertThat(metrics(decision))
                     .as(step)
                     .isEqualTo(
-                            ((List<?>) wanted.get("currentMetrics"))
-                                    .stream().map(UpstreamAutoscalerTest::told).toList());
+                            ((List<?>) desired.get("currentMetrics"))
+                                    .stream().map(UpstreamAutoscalerTest::normalize).toList());
         }
     }
 
@@ -97,12 +97,12 @@ class UpstreamAutoscalerTest {
 
     private static List<Object> metrics(ScalingDecision decision) {
         return decision.metrics().stream()
-                .map(each -> told(UpstreamTestData.json(Serialization.asJson(each))))
+                .map(each -> normalize(UpstreamTestData.json(Serialization.asJson(each))))
                 .toList();
     }
 
-    /** Upstream forgets to name the object where the target is an average; we do not. */
-    private static Object told(Object metric) {
+    /** Upstream omits the described object if the target is an average; Kaptan includes it. */
+    private static Object normalize(Object metric) {
         if (((Map<?, ?>) metric).get("object") instanceof Map<?, ?> object) {
             object.remove("describedObject");
         }

@@ -45,7 +45,7 @@ class BootstrapTokenControllerTest {
     }
 
     @Test
-    void clusterInfoIsSignedByTheTokensThatHold() throws Exception {
+    void clusterInfoIsSignedByTheValidTokens() throws Exception {
         try (var cluster = new SimulatedCluster(NOW, BootstrapTokenController::new)) {
             cluster.client
                     .resource(
@@ -71,7 +71,7 @@ class BootstrapTokenControllerTest {
                     "both sign",
                     () -> info(cluster),
                     Set.of("kubeconfig", "jws-kubeconfig-aaaaaa", "jws-kubeconfig-bbbbbb")::equals);
-            cluster.clock.pass(Duration.ofHours(2));
+            cluster.clock.advance(Duration.ofHours(2));
             cluster.eventually(
                     "the expired one has gone with its signature",
                     () -> info(cluster),

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.certificates;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -24,7 +24,10 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 
-/** From a request to its certificate and its end, on the real API server. */
+/**
+ * Tests a CertificateSigningRequest from creation to signing and cleanup, against the real API
+ * server.
+ */
 class CsrControllersTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
@@ -51,7 +54,8 @@ class CsrControllersTest {
         cluster.close();
     }
 
-    private void ask(String name, String signer, String request, Integer seconds, String... uses) {
+    private void createCsr(
+            String name, String signer, String request, Integer seconds, String... uses) {
         cluster.client
                 .resource(
                         new CertificateSigningRequestBuilder()
@@ -92,8 +96,8 @@ class CsrControllersTest {
     }
 
     @Test
-    void aUserGetsACertificateOnceSomebodyApproves() throws Exception {
-        ask("ann", USERS, requests.request("O=team,CN=ann"), 3600, "client auth");
+    void aUserGetsACertificateAfterApproval() throws Exception {
+        createCsr("ann", USERS, requests.request("O=team,CN=ann"), 3600, "client auth");
         assertThat(find("ann").getStatus().getConditions()).isEmpty();
         approve("ann");
         var certificate = certificate("ann");
@@ -106,8 +110,8 @@ class CsrControllersTest {
     }
 
     @Test
-    void aRequestThatItsSignerDoesNotSignFailsAndSaysWhy() throws Exception {
-        ask("server", USERS, requests.request("CN=server"), null, "server auth");
+    void aRequestThatItsSignerRejectsFailsWithAReason() throws Exception {
+        createCsr("server", USERS, requests.request("CN=server"), null, "server auth");
         approve("server");
         var failed =
                 cluster.eventually(
@@ -120,10 +124,10 @@ class CsrControllersTest {
     }
 
     @Test
-    void nodesGetCertificatesOfTheirOwnByThemselves() throws Exception {
+    void nodesGetTheirOwnCertificatesAutomatically() throws Exception {
         var node = requests.request("O=system:nodes,CN=system:node:n1");
-        // Whoever may do everything may ask for a node's certificate.
-        ask("n1", NODES, node, null, "digital signature", "client auth");
+        // A cluster admin may request a node's certificate.
+        createCsr("n1", NODES, node, null, "digital signature", "client auth");
         assertThat(certificate("n1").getNotAfter().toInstant())
                 .isEqualTo(NOW.plus(Duration.ofDays(365)).minus(Duration.ofMinutes(5)));
         assertThat(find("n1").getStatus().getConditions())
@@ -139,21 +143,24 @@ class CsrControllersTest {
     }
 
     @Test
-    void nobodyElseGetsTheServingCertificateOfANode() throws Exception {
+    void onlyTheNodeItselfGetsItsServingCertificate() throws Exception {
         var address = new GeneralName(GeneralName.iPAddress, "192.0.2.9");
-        ask(
+        createCsr(
                 "fake",
                 "kubernetes.io/kubelet-serving",
                 requests.request("O=system:nodes,CN=system:node:n1", address),
                 null,
                 "digital signature",
                 "server auth");
-        ask("n1", NODES, nodeRequest(), null, "digital signature", "client auth");
-        certificate("n1"); // the approver looks at one after the other
+        createCsr("n1", NODES, nodeRequest(), null, "digital signature", "client auth");
+        certificate("n1"); // the approver processes requests in order
         assertThat(find("fake").getStatus().getConditions()).isEmpty();
     }
 
-    /** Programs differ on which of several names counts: the certificate would be anybody's. */
+    /**
+     * Clients disagree on which of several common names counts, so the certificate could identify
+     * anyone.
+     */
     @Test
     void aNodeGetsNoCertificateWithASecondName() throws Exception {
         var names =
@@ -162,19 +169,19 @@ class CsrControllersTest {
                         "O=system:nodes,CN=admin+CN=system:node:n1");
         for (int i = 0; i < names.size(); i++) {
             var request = requests.request(names.get(i));
-            ask("double-" + i, NODES, request, null, "digital signature", "client auth");
+            createCsr("double-" + i, NODES, request, null, "digital signature", "client auth");
         }
-        ask("n1", NODES, nodeRequest(), null, "digital signature", "client auth");
-        certificate("n1"); // the approver looks at one after the other
+        createCsr("n1", NODES, nodeRequest(), null, "digital signature", "client auth");
+        certificate("n1"); // the approver processes requests in order
         assertThat(find("double-0").getStatus().getConditions()).isEmpty();
         assertThat(find("double-1").getStatus().getConditions()).isEmpty();
     }
 
     /**
-     * Clients of the cluster trust its CA: such a node could pose as the API server or a webhook.
+     * Clients trust the cluster's CA, so such a node could impersonate the API server or a webhook.
      */
     @Test
-    void aNodeServesUnderNoNameOrAddressOfOthers() throws Exception {
+    void aNodeGetsNoServingCertificateForAnotherServersNameOrAddress() throws Exception {
         service("kubernetes", "10.96.0.1");
         service("hook", "10.96.0.77");
         node("other", "2001:db8::7");
@@ -245,7 +252,7 @@ class CsrControllersTest {
                         .endSpec()
                         .build();
         return new KubeletServingCsrPolicy(cluster.client)
-                .isForItself(request, new CsrState(request).signedRequest());
+                .isForItself(request, new CsrState(request).parsedRequest());
     }
 
     private String nodeRequest() throws Exception {
@@ -253,24 +260,24 @@ class CsrControllersTest {
     }
 
     @Test
-    void oldRequestsGo() throws Exception {
-        ask("signed", USERS, requests.request("CN=a"), null, "client auth");
-        ask("denied", USERS, requests.request("CN=b"), null, "client auth");
-        ask("forgotten", USERS, requests.request("CN=c"), null, "client auth");
+    void deletesOldRequests() throws Exception {
+        createCsr("signed", USERS, requests.request("CN=a"), null, "client auth");
+        createCsr("denied", USERS, requests.request("CN=b"), null, "client auth");
+        createCsr("forgotten", USERS, requests.request("CN=c"), null, "client auth");
         approve("signed");
         cluster.client.certificates().v1().certificateSigningRequests().withName("denied").deny();
         certificate("signed");
-        awaitLeft(Duration.ofMinutes(90), List.of("forgotten"));
-        awaitLeft(Duration.ofHours(24), List.of());
+        awaitRemaining(Duration.ofMinutes(90), List.of("forgotten"));
+        awaitRemaining(Duration.ofHours(24), List.of());
     }
 
-    private void awaitLeft(Duration later, List<String> names) {
+    private void awaitRemaining(Duration later, List<String> names) {
         var end = cluster.clock.instant().plus(later);
         cluster.eventually(
                 "left are " + names,
                 () -> {
                     if (cluster.clock.instant().isBefore(end)) {
-                        cluster.clock.pass(Duration.ofMinutes(30));
+                        cluster.clock.advance(Duration.ofMinutes(30));
                     }
                     return SimulatedCluster.names(
                             cluster.client

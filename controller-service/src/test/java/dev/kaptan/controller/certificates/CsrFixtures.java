@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
 
-/** Keys, requests and a CA for tests. */
+/** Keys, certificate requests and a CA for tests. */
 final class CsrFixtures {
 
     private final KeyPair keys = keys();
@@ -58,7 +58,7 @@ final class CsrFixtures {
                 new SecureRandom());
     }
 
-    /** Base64 of the PEM, as {@code spec.request} has it. */
+    /** Returns the base64-encoded PEM, as in {@code spec.request}. */
     String request(String subject, GeneralName... names) throws Exception {
         var builder =
                 new JcaPKCS10CertificationRequestBuilder(new X500Name(subject), keys.getPublic());

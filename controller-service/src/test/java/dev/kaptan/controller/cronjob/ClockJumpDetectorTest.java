@@ -26,14 +26,14 @@ class ClockJumpDetectorTest {
                     },
                     () -> jumps++);
 
-    /** Goes on by a minute, while the clock shows something else. */
+    /** Advances the timers by a minute, and the clock by a minute plus an offset. */
     private void minute(Duration off) {
         now = now.plus(MINUTE).plus(off);
         timers.remove().run();
     }
 
     @Test
-    void aClockThatGoesAsTimersDoIsNoNews() {
+    void reportsNothingWhileTheClockMatchesTheTimers() {
         watch.start();
         for (int i = 0; i < 100; i++) {
             minute(Duration.ofMillis(i % 2 == 0 ? 900 : -900));
@@ -43,7 +43,7 @@ class ClockJumpDetectorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PT1H", "-PT1H", "PT5S", "-PT5S"})
-    void everyJumpIsToldOnce(String by) {
+    void reportsEveryJumpOnce(String by) {
         watch.start();
         for (int i = 1; i <= 3; i++) {
             minute(Duration.parse(by));
@@ -53,7 +53,7 @@ class ClockJumpDetectorTest {
     }
 
     @Test
-    void nothingIsWatchedAfterTheEnd() {
+    void stopsCheckingAfterClose() {
         watch.start();
         watch.close();
         minute(Duration.ofHours(1));

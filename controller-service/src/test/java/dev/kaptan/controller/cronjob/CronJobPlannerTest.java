@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 class CronJobPlannerTest {
     private static final Instant CREATED = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** The API takes any number of seconds. */
+    /** The API accepts any number of seconds. */
     @Test
     void aDeadlineMayBeAsLongAsTheApiAllows() {
         var cronJob =
@@ -42,12 +42,12 @@ class CronJobPlannerTest {
         assertThat(plan.run()).isEqualTo(CREATED.plusSeconds(60));
     }
 
-    /** Users may write a status, too; upstream drops such a reference as that of a missing Job. */
+    /** Users can also write the status; upstream drops such a reference as a missing Job. */
     @Test
     void aReferenceWithoutAUidIsDropped() {
         var cronJob = cronJob("* * * * *", "Allow", CREATED);
         var jobs = new ArrayList<Job>();
-        carryOut(CronJobPlanner.plan(cronJob, jobs, CREATED.plusSeconds(60)), cronJob, jobs);
+        execute(CronJobPlanner.plan(cronJob, jobs, CREATED.plusSeconds(60)), cronJob, jobs);
         var known = List.copyOf(cronJob.getStatus().getActive());
         cronJob.getStatus().getActive().add(new ObjectReferenceBuilder().withName("x").build());
         jobs.replaceAll(CronJobPlannerTest::ended);
@@ -58,7 +58,7 @@ class CronJobPlannerTest {
 
     @ParameterizedTest
     @CsvSource({"@every -1h, 1", "@every -0.5s, 1", "@every 90s, 90"})
-    void anIntervalLastsASecondAtLeast(String schedule, long seconds) {
+    void anIntervalIsAtLeastOneSecond(String schedule, long seconds) {
         assertThat(CronSchedule.parse(schedule, ZoneId.of("UTC")).next(CREATED))
                 .isEqualTo(CREATED.plusSeconds(seconds));
     }
@@ -69,24 +69,25 @@ class CronJobPlannerTest {
     }
 
     @Test
-    void aScheduleThatIsNeverDueIsToldOf() {
-        var plan = CronJobPlanner.plan(cronJob("59 23 31 2 *", "Allow", CREATED), List.of(), CREATED);
-        assertThat(plan.remarks())
+    void warnsAboutAScheduleThatIsNeverDue() {
+        var plan =
+                CronJobPlanner.plan(cronJob("59 23 31 2 *", "Allow", CREATED), List.of(), CREATED);
+        assertThat(plan.events())
                 .extracting(CronJobPlan.PlannedEvent::reason)
                 .containsExactly("InvalidSchedule");
-        assertThat(plan.lookAgain()).isNull();
+        assertThat(plan.requeueAfter()).isNull();
     }
 
     @ParameterizedTest
     @CsvSource({"2026-03-29,23,0", "2026-10-25,25,2", "2026-10-26,24,1"})
-    void aDayOnWhichClocksChangeHasItsOwnRuns(LocalDate day, int hourly, int nightly) {
+    void countsRunsCorrectlyOnDaylightSavingDays(LocalDate day, int hourly, int nightly) {
         assertThat(runs("0 * * * *", day)).isEqualTo(hourly);
         assertThat(runs("30 2 * * *", day)).isEqualTo(nightly);
     }
 
-    /** Whatever clocks show and Jobs do, no run starts twice. */
+    /** No run starts twice, for any sequence of clock changes and Job outcomes. */
     @Test
-    void noRunStartsTwiceAndNothingIsLeftToPlan() {
+    void noRunStartsTwiceAndThePlanConverges() {
         var schedules = List.of("* * * * *", "*/7 * * * *", "30 2 * * *", "@every 90m");
         var policies = List.of("Allow", "Forbid", "Replace");
         for (int seed = 0; seed < 2_000; seed++) {
@@ -100,7 +101,7 @@ class CronJobPlannerTest {
                 jobs.replaceAll(job -> random.nextBoolean() ? ended(job) : job);
                 jobs.removeIf(job -> random.nextInt(10) == 0);
                 var plan = CronJobPlanner.plan(cronJob, jobs, now);
-                carryOut(plan, cronJob, jobs);
+                execute(plan, cronJob, jobs);
                 if (plan.run() != null) {
                     assertThat(runs.add(plan.run())).as("seed %d", seed).isTrue();
                 }
@@ -119,7 +120,7 @@ class CronJobPlannerTest {
         var cronJob = cronJob(schedule, "Allow", begin.minusSeconds(1));
         var jobs = new ArrayList<Job>();
         for (var now = begin; now.isBefore(end); now = now.plusSeconds(60)) {
-            carryOut(CronJobPlanner.plan(cronJob, jobs, now), cronJob, jobs);
+            execute(CronJobPlanner.plan(cronJob, jobs, now), cronJob, jobs);
         }
         return jobs.size();
     }
@@ -154,7 +155,7 @@ class CronJobPlannerTest {
                 .build();
     }
 
-    private static void carryOut(CronJobPlan plan, CronJob cronJob, List<Job> jobs) {
+    private static void execute(CronJobPlan plan, CronJob cronJob, List<Job> jobs) {
         jobs.removeAll(plan.delete());
         var status = plan.status();
         if (plan.run() != null) {

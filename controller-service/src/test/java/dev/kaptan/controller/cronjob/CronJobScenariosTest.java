@@ -1,9 +1,9 @@
 package dev.kaptan.controller.cronjob;
 
-import dev.kaptan.controller.job.JobController;
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.job.JobController;
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -73,17 +73,18 @@ class CronJobScenariosTest {
 
     private void awaitNextInTimer(int before) {
         cluster.eventually(
-                "the next run is in the timer", () -> cluster.clock.waiting(), n -> n > before);
+                "the next run is in the timer",
+                () -> cluster.clock.pendingTasks(),
+                n -> n > before);
     }
 
     @Test
-    void onTheDayOnWhichTheClocksGoBackTheRepeatedHourRunsTwice()
-            throws IOException, InterruptedException {
+    void theRepeatedHourRunsTwiceWhenDaylightSavingEnds() throws IOException, InterruptedException {
         start("2026-10-24T23:59:00Z");
-        int before = cluster.clock.waiting();
+        int before = cluster.clock.pendingTasks();
         cluster.apply(cronJob("30 2 * * *", "Allow"));
         awaitNextInTimer(before);
-        cluster.clock.pass(Duration.ofMinutes(31));
+        cluster.clock.advance(Duration.ofMinutes(31));
         awaitRun("2026-10-25T00:30:00Z");
         cluster.eventually("one Job", this::jobs, jobs -> jobs.size() == 1);
         assertThat(jobs().getFirst().getMetadata().getName())
@@ -93,7 +94,7 @@ class CronJobScenariosTest {
                 .containsEntry(
                         "batch.kubernetes.io/cronjob-scheduled-timestamp",
                         "2026-10-25T02:30:00+02:00");
-        cluster.clock.pass(Duration.ofHours(1));
+        cluster.clock.advance(Duration.ofHours(1));
         awaitRun("2026-10-25T01:30:00Z");
         cluster.eventually("two Jobs", this::jobs, jobs -> jobs.size() == 2);
         assertThat(read().getStatus().getActive()).hasSize(2);
@@ -102,13 +103,13 @@ class CronJobScenariosTest {
     @Test
     void forbidWaitsForTheRunningJobAndHistoryKeepsOne() throws IOException, InterruptedException {
         start("2026-01-01T00:00:30Z");
-        int before = cluster.clock.waiting();
+        int before = cluster.clock.pendingTasks();
         cluster.apply(cronJob("* * * * *", "Forbid"));
         awaitNextInTimer(before);
-        cluster.clock.pass(Duration.ofSeconds(30));
+        cluster.clock.advance(Duration.ofSeconds(30));
         awaitRun("2026-01-01T00:01:00Z");
         var first = cluster.awaitActive(1).getFirst();
-        cluster.clock.pass(Duration.ofMinutes(2));
+        cluster.clock.advance(Duration.ofMinutes(2));
         cluster.eventually(
                 "the skipped run is told of",
                 () -> cluster.client.v1().events().inNamespace("default").list().getItems(),
@@ -135,23 +136,23 @@ class CronJobScenariosTest {
     void aClockThatJumpsAnHourStartsTheLastMissedRunAndNoneTwice()
             throws IOException, InterruptedException {
         start("2026-01-01T00:00:30Z");
-        int before = cluster.clock.waiting();
+        int before = cluster.clock.pendingTasks();
         cluster.apply(cronJob("*/10 * * * *", "Allow"));
         awaitNextInTimer(before);
         cluster.setClockAhead(Duration.ofHours(1));
-        cluster.clock.pass(Duration.ofMinutes(1));
+        cluster.clock.advance(Duration.ofMinutes(1));
         awaitRun("2026-01-01T01:00:00Z");
         assertThat(jobs()).hasSize(1);
 
         cluster.setClockAhead(Duration.ZERO);
         for (int step = 0; step < 6; step++) {
-            cluster.clock.pass(Duration.ofMinutes(10));
+            cluster.clock.advance(Duration.ofMinutes(10));
         }
         assertThat(jobs()).hasSize(1);
         cluster.eventually(
                 "a run after the one that was made",
                 () -> {
-                    cluster.clock.pass(Duration.ofMinutes(1));
+                    cluster.clock.advance(Duration.ofMinutes(1));
                     return read().getStatus().getLastScheduleTime();
                 },
                 time -> time.compareTo("2026-01-01T01:00:00Z") > 0);

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.cronjob;
 
-import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.controller.pods.UpstreamTestData;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The next runs that upstream's parser (robfig/cron) computes. */
+/** Tests that the next runs match those of upstream's parser (robfig/cron). */
 class UpstreamScheduleTest {
 
     @TestFactory
@@ -50,14 +50,14 @@ class UpstreamScheduleTest {
         assertThat(runs).isEqualTo(expected(cells[3]));
     }
 
-    /** Taken modulo 2^64 it would be a time in the past, and the CronJob would never rest. */
+    /** Modulo 2^64 it would be a time in the past, and the CronJob would be requeued endlessly. */
     @Test
-    void refusesAnIntervalThatIsTooLongForGo() {
+    void rejectsAnIntervalThatIsTooLongForGo() {
         assertThatThrownBy(() -> CronSchedule.parse("@every 3000000h", ZoneOffset.UTC))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Of runs a second apart the next one counts, too. */
+    /** If runs are one second apart, the next one also counts. */
     private static Instant lastUntil(CronSchedule schedule, Instant run) {
         var next = schedule.next(run);
         return next != null && !next.isAfter(run.plusSeconds(1)) ? next : run;

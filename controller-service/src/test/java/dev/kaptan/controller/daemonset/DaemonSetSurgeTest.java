@@ -1,10 +1,10 @@
 package dev.kaptan.controller.daemonset;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Roll-outs with a surge of one. Node "a" got a taint that keeps new Pods away; "b" has none. */
+/** Tests rollouts with a surge of one. Node "a" has a taint that blocks new Pods; "b" has none. */
 class DaemonSetSurgeTest {
     private static DaemonSetPlan plan(String... pods) {
         var tainted =
@@ -35,14 +35,14 @@ class DaemonSetSurgeTest {
     }
 
     @Test
-    void aNodeThatTakesNoNewPodHoldsUpNoOther() {
+    void aTaintedNodeDoesNotBlockOtherNodes() {
         assertThat(plan("a old ready", "b old ready").createOn()).containsExactly("b");
         assertThat(plan("a old ready", "a new unready", "b old ready").createOn())
                 .containsExactly("b");
     }
 
     @Test
-    void theOldPodOfSuchANodeGoesOnceOthersAreAvailable() {
+    void theOldPodOnATaintedNodeIsDeletedOnceOthersAreAvailable() {
         assertThat(plan("a old ready", "b new unready").isEmpty()).isTrue();
         assertThat(SimulatedCluster.names(plan("a old ready", "b new ready").delete()))
                 .containsExactly("a-old");
@@ -51,7 +51,7 @@ class DaemonSetSurgeTest {
     }
 
     @Test
-    void aNodeThatIsGoneGetsNoSuccessor() {
+    void aDeletedNodeGetsNoReplacementPod() {
         assertThat(plan("gone old unready", "b new ready").isEmpty()).isTrue();
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** A thousand DaemonSets in random states, of which each comes to rest. */
+/** Tests that a thousand DaemonSets in random states all converge. */
 class RandomDaemonSetsTest {
     private static final List<String> NODES = List.of("a", "b", "c", "d", "e");
     private static final List<String> STATES =

@@ -1,12 +1,12 @@
 package dev.kaptan.controller.daemonset;
 
-import dev.kaptan.client.meta.ApiTimestamps;
-import dev.kaptan.controller.pods.PodFixtures;
-import dev.kaptan.controller.pods.UpstreamTestData;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.controller.pods.PodFixtures;
+import dev.kaptan.controller.pods.UpstreamTestData;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Node;
@@ -29,12 +29,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What upstream's DaemonSet controller did in the same cases. */
-@SuppressWarnings("unchecked") // the files have this form
+/** Compares the plans with those recorded from upstream's DaemonSet controller. */
+@SuppressWarnings("unchecked") // the test data has this structure
 class UpstreamDaemonSetTest {
 
     @TestFactory
-    Stream<DynamicTest> nodes() {
+    Stream<DynamicTest> nodeEligibilityMatchesUpstream() {
         return UpstreamTestData.cells("daemonset-nodes.tsv")
                 .map(cells ->
                         DynamicTest.dynamicTest(
@@ -61,27 +61,29 @@ class UpstreamDaemonSetTest {
                                                     .endSpec()
                                                     .build();
                                     var eligibility = NodeEligibility.of(set, node);
-                                    assertThat(eligibility == NodeEligibility.RUNS)
+                                    assertThat(eligibility == NodeEligibility.SHOULD_RUN)
                                             .isEqualTo(cells[3].equals("true"));
-                                    assertThat(eligibility != NodeEligibility.GOES)
+                                    assertThat(eligibility != NodeEligibility.SHOULD_NOT_RUN)
                                             .isEqualTo(cells[4].equals("true"));
                                 }));
     }
 
     @TestFactory
-    Stream<DynamicTest> looks() {
+    Stream<DynamicTest> syncsMatchUpstream() {
         return UpstreamTestData.cases("daemonset-next.json")
-                .map(row -> DynamicTest.dynamicTest(row.get("title").toString(), () -> look(row)));
+                .map(row ->
+                        DynamicTest.dynamicTest(row.get("title").toString(), () -> checkSync(row)));
     }
 
-    private static void look(Map<String, Object> row) {
+    private static void checkSync(Map<String, Object> row) {
         var set = set((String) row.get("maxUnavailable"), (String) row.get("maxSurge"));
         set.getSpec().setMinReadySeconds((Integer) row.get("minReadySeconds"));
         var nodes =
                 Arrays.stream(row.get("nodes").toString().split(" "))
                         .map(UpstreamDaemonSetTest::node)
                         .toList();
-        var pods = ((List<String>) row.get("pods")).stream().map(UpstreamDaemonSetTest::pod).toList();
+        var pods =
+                ((List<String>) row.get("pods")).stream().map(UpstreamDaemonSetTest::pod).toList();
         var plan = DaemonSetPlanner.plan(DaemonSetSnapshot.of(set, nodes, pods, "new", NOW));
         check(
                 plan.delete().stream().map(pod -> pod.getMetadata().getName()).toList(),
@@ -93,18 +95,20 @@ class UpstreamDaemonSetTest {
                 (String) row.get("createsFurther"));
     }
 
-    /** Where versions differ the later one counts: it keeps to {@code maxUnavailable}. */
+    /**
+     * Where upstream versions differ, the later one applies: it respects {@code maxUnavailable}.
+     */
     private static @Nullable String deletesFurther(Map<String, Object> row) {
         return "none".equals(row.get("deletesFurtherIn137"))
                 ? null
                 : (String) row.get("deletesFurther");
     }
 
-    /** Of {@code 2 of a b c} any two may be taken. */
-    private static void check(List<String> done, List<String> wanted, @Nullable String further) {
-        assertThat(done).containsAll(wanted);
+    /** For {@code 2 of a b c}, any two are accepted. */
+    private static void check(List<String> done, List<String> desired, @Nullable String further) {
+        assertThat(done).containsAll(desired);
         var more = new HashSet<>(done);
-        wanted.forEach(more::remove);
+        desired.forEach(more::remove);
         if (further == null) {
             assertThat(more).isEmpty();
             return;
@@ -117,7 +121,7 @@ class UpstreamDaemonSetTest {
         return new NodeBuilder().withNewMetadata().withName(name).endMetadata().build();
     }
 
-    /** Reads {@code a old ready young}. */
+    /** Parses a description such as {@code a old ready young}. */
     static Pod pod(String text) {
         var words = new ArrayList<>(List.of(text.split(" ")));
         boolean young = words.remove("young");
@@ -135,7 +139,8 @@ class UpstreamDaemonSetTest {
         pod =
                 new PodBuilder(pod)
                         .editMetadata()
-                        .withCreationTimestamp(ApiTimestamps.seconds(young ? NOW : NOW.minusSeconds(9)))
+                        .withCreationTimestamp(
+                                ApiTimestamps.seconds(young ? NOW : NOW.minusSeconds(9)))
                         .addToLabels(DaemonPodFactory.HASH, words.get(1))
                         .endMetadata()
                         .build();

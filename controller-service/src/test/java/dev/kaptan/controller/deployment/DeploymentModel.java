@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** A Deployment with ReplicaSets whose Pods become ready and fail at random; executes steps. */
+/**
+ * A model of a Deployment and its ReplicaSets, whose Pods become ready and fail at random. It
+ * executes the planned steps.
+ */
 final class DeploymentModel {
     private final Map<String, ReplicaSet> sets = new LinkedHashMap<>();
     private final SplittableRandom random;
@@ -96,23 +99,23 @@ final class DeploymentModel {
         return DeploymentSnapshot.of(deployment, sets(), List.of(), now);
     }
 
-    void pass(Duration time) {
+    void advanceTime(Duration time) {
         now = now.plus(time);
     }
 
-    /** Plans and carries out once; false when there was nothing to do. */
+    /** Plans and executes once; returns false if there was nothing to do. */
     boolean reconcile() {
         var steps = DeploymentPlanner.plan(rollout()).steps();
-        steps.forEach(this::carryOut);
+        steps.forEach(this::execute);
         return !steps.isEmpty();
     }
 
-    /** Until the Deployment is complete and nothing is planned any more. */
+    /** Reconciles until the Deployment is complete and the plan is empty. */
     int settle() {
         for (int round = 0; round < 3000; round++) {
             boolean planned = reconcile();
-            boolean moved = moveAllPods();
-            pass(Duration.ofMillis(100));
+            boolean moved = advancePods();
+            advanceTime(Duration.ofMillis(100));
             if (!planned && !moved) {
                 return round;
             }
@@ -125,7 +128,7 @@ final class DeploymentModel {
         for (var set : sets.values()) {
             text.append(set.getMetadata().getName())
                     .append(' ')
-                    .append(DeploymentSnapshot.size(set))
+                    .append(DeploymentSnapshot.replicas(set))
                     .append('/')
                     .append(DeploymentSnapshot.available(set))
                     .append(' ');
@@ -133,7 +136,7 @@ final class DeploymentModel {
         return text.toString();
     }
 
-    private void carryOut(DeploymentStep step) {
+    private void execute(DeploymentStep step) {
         switch (step) {
             case DeploymentStep.Create(ReplicaSet set) -> create(set);
             case DeploymentStep.Update(ReplicaSet set) -> put(set);
@@ -169,8 +172,8 @@ final class DeploymentModel {
                         .withObservedGeneration(0L)
                         .endStatus()
                         .build());
-        // The next one is younger, in whole seconds as the API counts.
-        pass(Duration.ofSeconds(1));
+        // Make the next ReplicaSet younger; API timestamps have a resolution of one second.
+        advanceTime(Duration.ofSeconds(1));
     }
 
     private void put(ReplicaSet set) {
@@ -183,11 +186,11 @@ final class DeploymentModel {
                         .build());
     }
 
-    /** All sizes become real and some Pods more available. */
-    boolean moveAllPods() {
+    /** Brings all ReplicaSets to their desired size and makes some more Pods available. */
+    boolean advancePods() {
         boolean moved = false;
         for (var set : sets()) {
-            int size = DeploymentSnapshot.size(set);
+            int size = DeploymentSnapshot.replicas(set);
             int available = Math.min(size, DeploymentSnapshot.available(set));
             int starting = size - available;
             moved |= report(set, available + (starting > 0 ? random.nextInt(1, starting + 1) : 0));
@@ -195,13 +198,18 @@ final class DeploymentModel {
         return moved;
     }
 
-    /** All sizes become real, and no new Pod available. */
+    /** Brings all ReplicaSets to their desired size without making new Pods available. */
     void observe() {
-        sets().forEach(set -> report(set, Math.min(DeploymentSnapshot.size(set), DeploymentSnapshot.available(set))));
+        sets().forEach(set ->
+                report(
+                        set,
+                        Math.min(
+                                DeploymentSnapshot.replicas(set),
+                                DeploymentSnapshot.available(set))));
     }
 
     private boolean report(ReplicaSet set, int available) {
-        int size = DeploymentSnapshot.size(set);
+        int size = DeploymentSnapshot.replicas(set);
         var status = set.getStatus();
         Long generation = set.getMetadata().getGeneration();
         boolean same =
@@ -222,12 +230,15 @@ final class DeploymentModel {
     }
 
     int total() {
-        return DeploymentSnapshot.size(sets());
+        return DeploymentSnapshot.replicas(sets());
     }
 
     int available() {
         return sets.values().stream()
-                .mapToInt(set -> Math.min(DeploymentSnapshot.size(set), DeploymentSnapshot.available(set)))
+                .mapToInt(set ->
+                        Math.min(
+                                DeploymentSnapshot.replicas(set),
+                                DeploymentSnapshot.available(set)))
                 .sum();
     }
 }

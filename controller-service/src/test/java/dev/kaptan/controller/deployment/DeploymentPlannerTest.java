@@ -25,7 +25,8 @@ class DeploymentPlannerTest {
                 .orElse(null);
     }
 
-    private static void strategy(DeploymentModel cluster, IntOrString surge, IntOrString unavailable) {
+    private static void strategy(
+            DeploymentModel cluster, IntOrString surge, IntOrString unavailable) {
         cluster.edit(
                 new DeploymentBuilder(cluster.deployment())
                         .editSpec()
@@ -76,13 +77,14 @@ class DeploymentPlannerTest {
         assertThat(DeploymentAnnotations.revision(cluster.deployment())).isEqualTo(3);
         var current = cluster.rollout().newest();
         assertThat(DeploymentAnnotations.revision(current)).isEqualTo(3);
-        assertThat(DeploymentAnnotations.of(current)).containsEntry(DeploymentAnnotations.REVISION_HISTORY, "1");
-        assertThat(DeploymentSnapshot.size(current)).isEqualTo(3);
+        assertThat(DeploymentAnnotations.of(current))
+                .containsEntry(DeploymentAnnotations.REVISION_HISTORY, "1");
+        assertThat(DeploymentSnapshot.replicas(current)).isEqualTo(3);
         assertThat(cluster.sets()).hasSize(2);
     }
 
     @Test
-    void onlySoManyOldRevisionsAreKept() {
+    void keepsOnlyTheHistoryLimitOfOldRevisions() {
         var cluster = cluster(2);
         for (int i = 1; i <= 6; i++) {
             cluster.image("image:" + i);
@@ -95,7 +97,7 @@ class DeploymentPlannerTest {
     }
 
     @Test
-    void recreateEndsTheOldBeforeTheNew() {
+    void recreateTerminatesOldPodsBeforeCreatingNewOnes() {
         var cluster = cluster(3);
         cluster.edit(
                 new DeploymentBuilder(cluster.deployment())
@@ -111,7 +113,7 @@ class DeploymentPlannerTest {
         assertThat(cluster.sets()).as("the new waits for their end").hasSize(1);
         cluster.settle();
         assertThat(cluster.sets()).hasSize(2);
-        assertThat(DeploymentSnapshot.size(cluster.rollout().newest())).isEqualTo(3);
+        assertThat(DeploymentSnapshot.replicas(cluster.rollout().newest())).isEqualTo(3);
     }
 
     @Test
@@ -128,7 +130,7 @@ class DeploymentPlannerTest {
 
         cluster.pause(false);
         cluster.settle();
-        assertThat(DeploymentSnapshot.size(cluster.rollout().newest())).isEqualTo(6);
+        assertThat(DeploymentSnapshot.replicas(cluster.rollout().newest())).isEqualTo(6);
         assertThat(condition(cluster, "Progressing").getReason())
                 .isEqualTo("NewReplicaSetAvailable");
     }
@@ -139,7 +141,7 @@ class DeploymentPlannerTest {
         strategy(cluster, new IntOrString(3), new IntOrString(2));
         cluster.settle();
         cluster.image("image:2");
-        // Until the new one has 5 and the old one 8, as in upstream's documentation.
+        // Run until the new ReplicaSet has 5 and the old one 8, as in upstream's documentation.
         for (int i = 0; i < 10; i++) {
             cluster.reconcile();
             cluster.observe();
@@ -155,18 +157,18 @@ class DeploymentPlannerTest {
     }
 
     @Test
-    void aRolloutThatDoesNotMoveTimesOut() {
+    void aStalledRolloutTimesOut() {
         var cluster = cluster(3);
         cluster.reconcile();
         cluster.reconcile();
         var plan = DeploymentPlanner.plan(cluster.rollout());
-        assertThat(plan.lookAgain()).isBetween(Duration.ofSeconds(599), Duration.ofSeconds(602));
-        cluster.pass(plan.lookAgain());
+        assertThat(plan.requeueAfter()).isBetween(Duration.ofSeconds(599), Duration.ofSeconds(602));
+        cluster.advanceTime(plan.requeueAfter());
         cluster.reconcile();
         assertThat(condition(cluster, "Progressing").getReason())
                 .isEqualTo("ProgressDeadlineExceeded");
         assertThat(condition(cluster, "Progressing").getStatus()).isEqualTo("False");
-        assertThat(DeploymentPlanner.plan(cluster.rollout()).lookAgain()).isNull();
+        assertThat(DeploymentPlanner.plan(cluster.rollout()).requeueAfter()).isNull();
         assertThat(DeploymentPlanner.plan(cluster.rollout()).steps()).isEmpty();
     }
 
@@ -179,9 +181,12 @@ class DeploymentPlannerTest {
         assertThat(cluster.rollout().bounds()).isEqualTo(new RolloutBounds(0, 1));
     }
 
-    /** Over random edits in random moments: always within bounds, and settled in the end. */
+    /**
+     * Applies random edits at random times: the rollout always stays within bounds and finally
+     * converges.
+     */
     @Test
-    void staysWithinItsBoundsAndSettlesWhateverIsEdited() {
+    void staysWithinItsBoundsAndConvergesForAnyEdits() {
         for (int round = 0; round < 150; round++) {
             long seed = System.nanoTime() + round;
             var random = new SplittableRandom(seed);
@@ -218,12 +223,12 @@ class DeploymentPlannerTest {
         for (int i = 0; i < steps; i++) {
             cluster.reconcile();
             if (random.nextBoolean()) {
-                cluster.moveAllPods();
+                cluster.advancePods();
             }
         }
     }
 
-    /** From a settled state on, a template change never costs or takes more than was allowed. */
+    /** Starting from a stable state, a template change never exceeds maxUnavailable or maxSurge. */
     private static void assertRollsWithinBounds(DeploymentModel cluster, SplittableRandom random) {
         int desired = RolloutBounds.replicas(cluster.deployment().getSpec());
         var bounds = cluster.rollout().bounds();
@@ -234,14 +239,14 @@ class DeploymentPlannerTest {
             assertThat(cluster.total()).isLessThanOrEqualTo(desired + bounds.surge());
             assertThat(cluster.available()).isGreaterThanOrEqualTo(desired - bounds.unavailable());
             if (random.nextBoolean()) {
-                cluster.moveAllPods();
+                cluster.advancePods();
             }
         }
     }
 
     private static void assertSettled(DeploymentModel cluster) {
         int desired = RolloutBounds.replicas(cluster.deployment().getSpec());
-        assertThat(DeploymentSnapshot.size(cluster.rollout().newest())).isEqualTo(desired);
+        assertThat(DeploymentSnapshot.replicas(cluster.rollout().newest())).isEqualTo(desired);
         assertThat(cluster.total()).isEqualTo(desired);
         assertThat(condition(cluster, "Progressing").getReason())
                 .isEqualTo("NewReplicaSetAvailable");

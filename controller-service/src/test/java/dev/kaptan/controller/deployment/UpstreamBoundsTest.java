@@ -1,8 +1,8 @@
 package dev.kaptan.controller.deployment;
 
-import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.pods.UpstreamTestData;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpecBuilder;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestFactory;
 
 import java.util.stream.Stream;
 
-/** How many Pods upstream lets a rollout go above and below the desired number. */
+/** Tests that maxSurge and maxUnavailable resolve to the same numbers as upstream. */
 class UpstreamBoundsTest {
 
     @TestFactory
@@ -23,7 +23,8 @@ class UpstreamBoundsTest {
                                 String.join(" ", row),
                                 () -> {
                                     int replicas = Integer.parseInt(row[0]);
-                                    // More than all cannot be missing; upstream compares later.
+                                    // Unavailable Pods are capped at the replica count here;
+                                    // upstream caps them later.
                                     int unavailable = Math.min(Integer.parseInt(row[4]), replicas);
                                     assertThat(bounds(replicas, row[1], row[2]))
                                             .isEqualTo(
@@ -44,7 +45,10 @@ class UpstreamBoundsTest {
                                 }));
     }
 
-    /** Of an error only that it is one. The table has 10 as a text, other numbers as numbers. */
+    /**
+     * Errors are compared only by their presence. The table has 10 as a string and other numbers as
+     * integers.
+     */
     private static String scaled(String[] row, boolean up) {
         try {
             var value =

@@ -1,10 +1,10 @@
 package dev.kaptan.controller.disruption;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
 import dev.kaptan.controller.pods.PodState;
 import dev.kaptan.controller.simulation.SimulatedCluster;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -17,7 +17,7 @@ class StaleDisruptionControllerTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     @Test
-    void aPodThatStaysIsNoTargetAfterTwoMinutesUnlessItsNodeEndsItOrItIsDeleted() throws Exception {
+    void resetsTheConditionAfterTwoMinutesUnlessThePodIsTerminating() throws Exception {
         try (var cluster = new SimulatedCluster(START, StaleDisruptionController::new)) {
             marked(cluster, "deleted", "EvictionByEvictionAPI");
             cluster.client.resource(pod(cluster, "deleted")).delete();
@@ -27,7 +27,7 @@ class StaleDisruptionControllerTest {
             cluster.eventually(
                     "the condition is reset",
                     () -> {
-                        cluster.clock.pass(Duration.ofSeconds(10));
+                        cluster.clock.advance(Duration.ofSeconds(10));
                         return status(cluster, "stays");
                     },
                     "False"::equals);
@@ -50,7 +50,8 @@ class StaleDisruptionControllerTest {
                   containers: [{name: c, image: busybox}]
                 """
                         .formatted(name));
-        DisruptionTargetCondition.mark(cluster.client, pod(cluster, name), reason, "why", START.toString());
+        DisruptionTargetCondition.mark(
+                cluster.client, pod(cluster, name), reason, "why", START.toString());
     }
 
     private static Pod pod(SimulatedCluster cluster, String name) {

@@ -1,12 +1,12 @@
 package dev.kaptan.controller.disruption;
 
-import dev.kaptan.client.meta.ApiTimestamps;
-import dev.kaptan.controller.pods.PodFixtures;
-import dev.kaptan.controller.pods.UpstreamTestData;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.controller.pods.PodFixtures;
+import dev.kaptan.controller.pods.UpstreamTestData;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -28,12 +28,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The statuses that upstream's disruption controller computes. */
-@SuppressWarnings("unchecked") // the file has this form
+/** Compares PodDisruptionBudget statuses with those of upstream's disruption controller. */
+@SuppressWarnings("unchecked") // the test data has this structure
 class UpstreamPdbStatusTest {
 
     @TestFactory
-    Stream<DynamicTest> statuses() {
+    Stream<DynamicTest> statusesMatchUpstream() {
         return UpstreamTestData.cases("pdb-status.json")
                 .map(row -> DynamicTest.dynamicTest(row.get("title").toString(), () -> check(row)));
     }
@@ -59,21 +59,21 @@ class UpstreamPdbStatusTest {
         var gone = (List<String>) expected.getOrDefault("disruptedPods", List.of());
         var counts = new HashMap<>(expected);
         counts.remove("disruptedPods");
-        var wanted = UpstreamTestData.as(counts, PodDisruptionBudgetStatus.class);
+        var desired = UpstreamTestData.as(counts, PodDisruptionBudgetStatus.class);
         var status = result.status();
-        assertThat(status.getDisruptionsAllowed()).isEqualTo(wanted.getDisruptionsAllowed());
-        assertThat(status.getCurrentHealthy()).isEqualTo(wanted.getCurrentHealthy());
-        assertThat(status.getDesiredHealthy()).isEqualTo(wanted.getDesiredHealthy());
-        assertThat(status.getExpectedPods()).isEqualTo(wanted.getExpectedPods());
+        assertThat(status.getDisruptionsAllowed()).isEqualTo(desired.getDisruptionsAllowed());
+        assertThat(status.getCurrentHealthy()).isEqualTo(desired.getCurrentHealthy());
+        assertThat(status.getDesiredHealthy()).isEqualTo(desired.getDesiredHealthy());
+        assertThat(status.getExpectedPods()).isEqualTo(desired.getExpectedPods());
         assertThat(status.getDisruptedPods().keySet()).containsExactlyInAnyOrderElementsOf(gone);
         var condition = status.getConditions().getFirst();
         assertThat(List.of(condition.getStatus(), condition.getReason(), condition.getMessage()))
                 .isEqualTo(
                         List.of(
-                                wanted.getConditions().getFirst().getStatus(),
-                                wanted.getConditions().getFirst().getReason(),
-                                wanted.getConditions().getFirst().getMessage()));
-        assertThat(result.remarks())
+                                desired.getConditions().getFirst().getStatus(),
+                                desired.getConditions().getFirst().getReason(),
+                                desired.getConditions().getFirst().getMessage()));
+        assertThat(result.events())
                 .extracting(each -> (each.normal() ? "Normal " : "Warning ") + each.reason())
                 .isEqualTo(row.getOrDefault("events", List.of()));
     }
@@ -136,12 +136,14 @@ class UpstreamPdbStatusTest {
                 .build();
     }
 
-    private static ScaleFinder.@Nullable ControllerScale scale(Map<String, Integer> scales, OwnerReference owner) {
+    private static ScaleFinder.@Nullable ControllerScale scale(
+            Map<String, Integer> scales, OwnerReference owner) {
         var replicas = scales.get(owner.getUid());
         if (replicas != null) {
             return new ScaleFinder.ControllerScale(owner.getUid(), replicas);
         }
         var group = owner.getKind().equals("Job") ? "batch" : "apps";
-        throw new ScaleFinder.NoScaleException(owner.getKind().toLowerCase(Locale.ROOT) + "s." + group);
+        throw new ScaleFinder.NoScaleException(
+                owner.getKind().toLowerCase(Locale.ROOT) + "s." + group);
     }
 }

@@ -53,7 +53,7 @@ class DiscoveryClientTest {
             """;
 
     private final Map<String, String> documents = new ConcurrentHashMap<>();
-    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
     private HttpServer server;
     private KubernetesClient client;
 
@@ -63,7 +63,7 @@ class DiscoveryClientTest {
         server.createContext(
                 "/",
                 exchange -> {
-                    asked.add(exchange.getRequestURI().getPath());
+                    requests.add(exchange.getRequestURI().getPath());
                     var document = documents.get(exchange.getRequestURI().getPath());
                     var bytes = (document == null ? "" : document).getBytes(StandardCharsets.UTF_8);
                     exchange.getResponseHeaders().set("Content-Type", "application/json");
@@ -103,18 +103,18 @@ class DiscoveryClientTest {
                         new ApiResource(
                                 "apps/v1", "deployments", "Deployment", true, Set.of("list")),
                         new ApiResource("apps/v1beta1", "old", "Old", true, Set.of("list")));
-        assertThat(asked).containsExactly("/api", "/apis");
+        assertThat(requests).containsExactly("/api", "/apis");
     }
 
     @Test
-    void whatTheServerCouldNotAskIsNamedAndNotTakenForAbsent() throws Exception {
+    void reportsStaleVersionsInsteadOfTreatingThemAsAbsent() throws Exception {
         documents.put("/api", CORE);
         documents.put("/apis", GROUPS);
         assertThat(discover().failed()).containsExactly("metrics.k8s.io/v1");
     }
 
     @Test
-    void anotherDocumentIsNotTakenForAServerThatServesNothing() {
+    void rejectsADocumentOfAnotherKind() {
         documents.put("/api", "{\"kind\":\"APIVersions\",\"versions\":[\"v1\"]}");
         assertThatThrownBy(this::discover)
                 .isInstanceOf(KubernetesClientException.class)
@@ -122,7 +122,7 @@ class DiscoveryClientTest {
     }
 
     @Test
-    void aServerThatDoesNotAnswerIsAFailure() {
+    void failsIfTheServerDoesNotRespond() {
         documents.put("/api", CORE);
         assertThatThrownBy(this::discover).isInstanceOf(KubernetesClientException.class);
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.controller.endpoints;
 
-import dev.kaptan.controller.pods.PodFixtures;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.pods.PodFixtures;
 
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.EndpointSubset;
@@ -69,7 +69,7 @@ class EndpointsPlannerTest {
     }
 
     @Test
-    void podsOfTheSamePortsShareASubset() {
+    void podsWithTheSamePortsShareASubset() {
         var subsets =
                 subsets(
                         List.of(
@@ -87,20 +87,20 @@ class EndpointsPlannerTest {
         assertThat(address.getTargetRef().getUid()).isEqualTo("uid-a");
     }
 
-    /** Upstream drops addresses that are not ready before it drops one that is. */
+    /** Upstream drops not-ready addresses before ready ones. */
     @Test
-    void overItsCapacityAServiceKeepsTheReadyOnes() {
+    void keepsReadyAddressesWhenOverCapacity() {
         var pods = new ArrayList<Pod>();
-        IntStream.range(0, EndpointsPlanner.CAPACITY).forEach(i -> pods.add(starting("a" + i)));
-        assertThat(EndpointsPlanner.overCapacity(service, pods)).isFalse();
+        IntStream.range(0, EndpointsPlanner.MAX_CAPACITY).forEach(i -> pods.add(starting("a" + i)));
+        assertThat(EndpointsPlanner.isOverCapacity(service, pods)).isFalse();
         pods.add(ready("z"));
-        assertThat(EndpointsPlanner.overCapacity(service, pods)).isTrue();
+        assertThat(EndpointsPlanner.isOverCapacity(service, pods)).isTrue();
         assertThat(ready(subsets(pods))).containsExactly("z");
-        assertThat(notReady(subsets(pods))).hasSize(EndpointsPlanner.CAPACITY - 1);
+        assertThat(notReady(subsets(pods))).hasSize(EndpointsPlanner.MAX_CAPACITY - 1);
     }
 
     @Test
-    void everyPodThatCanBeReachedIsThereOnceWhateverTheOrder() {
+    void everyReachablePodAppearsOnceInAnyOrder() {
         for (int round = 0; round < 200; round++) {
             long seed = System.nanoTime();
             var random = new Random(seed);

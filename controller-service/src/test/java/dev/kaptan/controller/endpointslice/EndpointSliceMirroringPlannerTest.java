@@ -41,7 +41,8 @@ class EndpointSliceMirroringPlannerTest {
         return builder;
     }
 
-    private static List<EndpointSlice> carryOut(List<EndpointSlice> before, List<EndpointSliceStep> steps) {
+    private static List<EndpointSlice> execute(
+            List<EndpointSlice> before, List<EndpointSliceStep> steps) {
         var after = new ArrayList<>(before);
         for (EndpointSliceStep step : steps) {
             switch (step) {
@@ -64,7 +65,7 @@ class EndpointSliceMirroringPlannerTest {
     }
 
     @Test
-    void aSliceHasTheAddressesAndBelongsToTheEndpoints() {
+    void aSliceHasTheAddressesAndIsOwnedByTheEndpoints() {
         var steps =
                 EndpointSliceMirroringPlanner.plan(
                         endpoints(List.of("10.1.2.3"), List.of("10.1.2.4"), 80), List.of());
@@ -83,20 +84,20 @@ class EndpointSliceMirroringPlannerTest {
     }
 
     @Test
-    void equalSubsetsShareASliceAndOneTooManyGoes() {
+    void identicalSubsetsShareASliceAndASurplusOneIsDeleted() {
         var twice = endpoints(List.of("10.1.2.3"), List.of(), 80);
         twice.getSubsets().add(twice.getSubsets().getFirst());
-        var slices = carryOut(List.of(), EndpointSliceMirroringPlanner.plan(twice, List.of()));
+        var slices = execute(List.of(), EndpointSliceMirroringPlanner.plan(twice, List.of()));
         assertThat(slices).hasSize(1);
         assertThat(EndpointSliceMirroringPlanner.plan(twice, slices)).isEmpty();
 
-        var another = carryOut(slices, EndpointSliceMirroringPlanner.plan(twice, List.of()));
+        var another = execute(slices, EndpointSliceMirroringPlanner.plan(twice, List.of()));
         assertThat(another).hasSize(2);
-        assertThat(carryOut(another, EndpointSliceMirroringPlanner.plan(twice, another))).hasSize(1);
+        assertThat(execute(another, EndpointSliceMirroringPlanner.plan(twice, another))).hasSize(1);
     }
 
     @Test
-    void carryingAPlanOutLeavesNothingToPlan() {
+    void executingAPlanLeavesNothingToPlan() {
         long seed = 1;
         var random = new SplittableRandom(seed);
         List<EndpointSlice> slices = List.of();
@@ -105,10 +106,12 @@ class EndpointSliceMirroringPlannerTest {
             for (int i = random.nextInt(4); i > 0; i--) {
                 ready.add((random.nextBoolean() ? "10.0.0." : "fd00::") + i);
             }
-            var wanted = endpoints(ready, List.of(), random.nextInt(80, 82));
-            slices = carryOut(slices, EndpointSliceMirroringPlanner.plan(wanted, slices));
-            assertThat(EndpointSliceMirroringPlanner.plan(wanted, slices)).as("seed %d", seed).isEmpty();
+            var desired = endpoints(ready, List.of(), random.nextInt(80, 82));
+            slices = execute(slices, EndpointSliceMirroringPlanner.plan(desired, slices));
+            assertThat(EndpointSliceMirroringPlanner.plan(desired, slices))
+                    .as("seed %d", seed)
+                    .isEmpty();
         }
-        assertThat(carryOut(slices, EndpointSliceMirroringPlanner.plan(null, slices))).isEmpty();
+        assertThat(execute(slices, EndpointSliceMirroringPlanner.plan(null, slices))).isEmpty();
     }
 }

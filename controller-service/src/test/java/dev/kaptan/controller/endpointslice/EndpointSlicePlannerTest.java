@@ -1,10 +1,10 @@
 package dev.kaptan.controller.endpointslice;
 
-import dev.kaptan.controller.pods.PodFixtures;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.pods.PodFixtures;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -66,7 +66,7 @@ class EndpointSlicePlannerTest {
     }
 
     @Test
-    void readyEndpointsSayWhomTheyAreFor() {
+    void readyEndpointsHaveTopologyHints() {
         var node =
                 new NodeBuilder()
                         .withNewMetadata()
@@ -76,27 +76,34 @@ class EndpointSlicePlannerTest {
                         .build();
         var expected =
                 Map.of("PreferClose", "z1 ", "PreferSameZone", "z1 ", "PreferSameNode", "z1 node");
-        expected.forEach((wanted, hints) -> {
-            service.getSpec().setTrafficDistribution(wanted);
+        expected.forEach((desired, hints) -> {
+            service.getSpec().setTrafficDistribution(desired);
             var steps =
-                    EndpointSlicePlanner.plan(service, List.of(pod("a", 8080)), name -> node, List.of());
-            var endpoint = ((EndpointSliceStep.Create) steps.getFirst()).slice().getEndpoints().getFirst();
+                    EndpointSlicePlanner.plan(
+                            service, List.of(pod("a", 8080)), name -> node, List.of());
+            var endpoint =
+                    ((EndpointSliceStep.Create) steps.getFirst()).slice().getEndpoints().getFirst();
             var nodes = endpoint.getHints().getForNodes();
             assertThat(
                             endpoint.getHints().getForZones().getFirst().getName()
                                     + " "
                                     + (nodes.isEmpty() ? "" : nodes.getFirst().getName()))
-                    .as(wanted)
+                    .as(desired)
                     .isEqualTo(hints);
         });
         service.getSpec().setTrafficDistribution(null);
         var steps = plan(List.of(pod("a", 8080)), List.of());
-        assertThat(((EndpointSliceStep.Create) steps.getFirst()).slice().getEndpoints().getFirst().getHints())
+        assertThat(
+                        ((EndpointSliceStep.Create) steps.getFirst())
+                                .slice()
+                                .getEndpoints()
+                                .getFirst()
+                                .getHints())
                 .isNull();
     }
 
     @Test
-    void namedPortsThatDifferMakeSlicesOfTheirOwn() {
+    void differingNamedPortsGetSeparateSlices() {
         var steps = plan(List.of(pod("a", 8080), pod("b", 9090), pod("c", 8080)), List.of());
         assertThat(steps)
                 .extracting(step -> ((EndpointSliceStep.Create) step).slice())
@@ -105,9 +112,10 @@ class EndpointSlicePlannerTest {
     }
 
     @Test
-    void conditionsTellServingFromReady() {
+    void conditionsDistinguishServingFromReady() {
         var leaving = PodFixtures.terminating(pod("leaving", 80));
-        var slice = ((EndpointSliceStep.Create) plan(List.of(leaving), List.of()).getFirst()).slice();
+        var slice =
+                ((EndpointSliceStep.Create) plan(List.of(leaving), List.of()).getFirst()).slice();
         var conditions = slice.getEndpoints().getFirst().getConditions();
         assertThat(conditions.getReady()).isFalse();
         assertThat(conditions.getServing()).isTrue();
@@ -115,29 +123,31 @@ class EndpointSlicePlannerTest {
     }
 
     @Test
-    void notReadyOnesArePublishedWhenTheServiceSaysSo() {
+    void honorsPublishNotReadyAddresses() {
         service.getSpec().setPublishNotReadyAddresses(true);
         var starting = PodFixtures.running("starting", "node");
-        var slice = ((EndpointSliceStep.Create) plan(List.of(starting), List.of()).getFirst()).slice();
+        var slice =
+                ((EndpointSliceStep.Create) plan(List.of(starting), List.of()).getFirst()).slice();
         assertThat(slice.getEndpoints().getFirst().getConditions().getReady()).isTrue();
     }
 
     /**
-     * Carrying a plan out leaves nothing to plan; every Pod is in exactly one slice of at most 100.
+     * After a plan is executed, nothing is left to plan, and every Pod is in exactly one slice of
+     * at most 100 endpoints.
      */
     @Test
-    void onePlanLeadsFromAnySlicesToTheRightOnes() {
+    void onePlanConvergesFromAnySlices() {
         for (int round = 0; round < 60; round++) {
             long seed = System.nanoTime() + round;
             var random = new SplittableRandom(seed);
             var slices = new LinkedHashMap<String, EndpointSlice>();
             for (int step = 0; step < 5; step++) {
                 var pods = randomPods(random);
-                carryOut(plan(pods, List.copyOf(slices.values())), slices);
+                execute(plan(pods, List.copyOf(slices.values())), slices);
 
                 var left = plan(pods, List.copyOf(slices.values()));
                 assertThat(left).as("seed %d", seed).isEmpty();
-                assertHolds(slices, pods, "seed " + seed);
+                assertPublishes(slices, pods, "seed " + seed);
             }
         }
     }
@@ -153,7 +163,7 @@ class EndpointSlicePlannerTest {
         return pods;
     }
 
-    private static void carryOut(List<EndpointSliceStep> steps, Map<String, EndpointSlice> slices) {
+    private static void execute(List<EndpointSliceStep> steps, Map<String, EndpointSlice> slices) {
         for (var step : steps) {
             switch (step) {
                 case EndpointSliceStep.Create(EndpointSlice slice) -> {
@@ -174,7 +184,7 @@ class EndpointSlicePlannerTest {
         }
     }
 
-    private static void assertHolds(
+    private static void assertPublishes(
             Map<String, EndpointSlice> slices, List<Pod> pods, String seed) {
         var uids =
                 slices.values().stream()
@@ -187,6 +197,8 @@ class EndpointSlicePlannerTest {
                         pods.stream().map(pod -> pod.getMetadata().getUid()).toList());
         assertThat(slices.values())
                 .as(seed)
-                .allMatch(slice -> slice.getEndpoints().size() <= EndpointSlicePlanner.PER_SLICE);
+                .allMatch(slice ->
+                        slice.getEndpoints().size()
+                                <= EndpointSlicePlanner.MAX_ENDPOINTS_PER_SLICE);
     }
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.endpointslice;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 
@@ -15,7 +15,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Slices of Services with a selector and of Endpoints that a user wrote, on the real API server.
+ * Tests the slices of Services with a selector and of user-managed Endpoints, against the real API
+ * server.
  */
 class ManagedEndpointSlicesTest {
 
@@ -79,9 +80,9 @@ class ManagedEndpointSlicesTest {
                 });
     }
 
-    /** The server fills in defaults; a difference would be written at every look. */
+    /** The server applies defaults; any difference would cause a write on every sync. */
     @Test
-    void aMirrorThatTheServerGivesBackNeedsNoWrite() {
+    void aMirroredSliceReadFromTheServerNeedsNoWrite() {
         var slice = awaitSlice("manual", EndpointSliceMirroringPlanner.MANAGER);
         var endpoints = cluster.client.endpoints().inNamespace("default").withName("manual").get();
         assertThat(slice.getEndpoints()).hasSize(1);
@@ -89,15 +90,19 @@ class ManagedEndpointSlicesTest {
     }
 
     @Test
-    void aServiceWhoseSliceIsTakenAwayGetsAnother() {
-        for (var label : List.of(EndpointSliceTemplate.MANAGED_BY, EndpointSliceTemplate.SERVICE_NAME)) {
-            var made = awaitSlice("web", EndpointSliceTemplate.MANAGER);
+    void aDeletedSliceIsReplaced() {
+        for (var label :
+                List.of(EndpointSliceTemplate.MANAGED_BY, EndpointSliceTemplate.SERVICE_NAME)) {
+            var created = awaitSlice("web", EndpointSliceTemplate.MANAGER);
             var mirrored = awaitSlice("manual", EndpointSliceMirroringPlanner.MANAGER);
-            relabel(made, label, "other");
+            relabel(created, label, "other");
             relabel(mirrored, label, "other");
             assertThat(awaitSlice("web", EndpointSliceTemplate.MANAGER).getMetadata().getName())
-                    .isNotEqualTo(made.getMetadata().getName());
-            assertThat(awaitSlice("manual", EndpointSliceMirroringPlanner.MANAGER).getMetadata().getName())
+                    .isNotEqualTo(created.getMetadata().getName());
+            assertThat(
+                            awaitSlice("manual", EndpointSliceMirroringPlanner.MANAGER)
+                                    .getMetadata()
+                                    .getName())
                     .isNotEqualTo(mirrored.getMetadata().getName());
         }
     }

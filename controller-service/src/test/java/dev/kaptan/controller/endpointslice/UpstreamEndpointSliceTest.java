@@ -1,8 +1,8 @@
 package dev.kaptan.controller.endpointslice;
 
-import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.pods.UpstreamTestData;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -30,7 +30,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** What upstream's controller makes of Pods: their conditions, and how it spreads them. */
+/**
+ * Compares endpoint conditions and the distribution of Pods over slices with upstream's controller.
+ */
 class UpstreamEndpointSliceTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -50,7 +52,7 @@ class UpstreamEndpointSliceTest {
                     .build();
 
     @TestFactory
-    Stream<DynamicTest> tellsHowAPodIs() {
+    Stream<DynamicTest> endpointConditionsMatchUpstream() {
         return UpstreamTestData.cells("endpointslice-conditions.tsv")
                 .map(row ->
                         DynamicTest.dynamicTest(
@@ -80,11 +82,11 @@ class UpstreamEndpointSliceTest {
     }
 
     /**
-     * Left out: IPv6, which is missing, and a Pod on a node that is not known: ours is published
-     * without a zone, as the controller may only not have heard of the node yet.
+     * Skips IPv6, which is not supported, and a Pod on an unknown node, which Kaptan publishes
+     * without a zone because the informer cache may only be behind.
      */
     @TestFactory
-    Stream<DynamicTest> makesWholeSlices() throws IOException {
+    Stream<DynamicTest> completeSlicesMatchUpstream() throws IOException {
         try (var table = getClass().getResourceAsStream("/upstream/endpointslice-whole.json")) {
             return StreamSupport.stream(
                             new ObjectMapper().readTree(table).path("cases").spliterator(), false)
@@ -127,7 +129,7 @@ class UpstreamEndpointSliceTest {
         return slices;
     }
 
-    /** Without what the API adds, and what is empty. */
+    /** Removes empty fields and those that the API server adds. */
     private static JsonNode content(JsonNode slice) {
         var content = (ObjectNode) slice.deepCopy();
         content.remove(List.of("apiVersion", "kind"));
@@ -183,7 +185,10 @@ class UpstreamEndpointSliceTest {
                 .toList();
     }
 
-    /** Upstream's limit of 3 endpoints a slice, in the last row, is none of our settings. */
+    /**
+     * The last row uses upstream's configurable limit of 3 endpoints per slice, which Kaptan does
+     * not offer.
+     */
     @TestFactory
     Stream<DynamicTest> spreadsPodsOverSlices() {
         return UpstreamTestData.cells("endpointslice-packing.tsv")
@@ -205,11 +210,11 @@ class UpstreamEndpointSliceTest {
                                 }));
     }
 
-    /** Pods that come and go, and the slices that follow. */
+    /** A model of Pods being added and removed, and of the resulting slices. */
     private static final class SlicePackingModel {
         private final Map<String, Pod> pods = new LinkedHashMap<>();
         private final Map<String, EndpointSlice> slices = new LinkedHashMap<>();
-        private int made;
+        private int built;
 
         void change(String[] operation) {
             int count = Integer.parseInt(operation[operation.length - 1]);
@@ -234,7 +239,7 @@ class UpstreamEndpointSliceTest {
 
         private void add(int count) {
             for (int i = 0; i < count; i++) {
-                var name = "p" + made++;
+                var name = "p" + built++;
                 pods.put(name, running(name, "True"));
             }
         }

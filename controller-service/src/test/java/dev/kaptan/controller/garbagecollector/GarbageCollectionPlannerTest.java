@@ -42,7 +42,8 @@ class GarbageCollectionPlannerTest {
 
     @Test
     void anObjectWithoutOwnersIsKept() {
-        assertThat(GarbageCollectionPlanner.plan(item("a"), List.of(), Map.of())).isEqualTo(new GarbageCollectionStep.Keep());
+        assertThat(GarbageCollectionPlanner.plan(item("a"), List.of(), Map.of()))
+                .isEqualTo(new GarbageCollectionStep.Keep());
     }
 
     @Test
@@ -52,11 +53,13 @@ class GarbageCollectionPlannerTest {
                                 item("a", ref("x", true)),
                                 List.of(),
                                 Map.of("x", OwnerState.ABSENT)))
-                .isEqualTo(new GarbageCollectionStep.Delete(GarbageCollectionStep.PropagationPolicy.BACKGROUND, List.of()));
+                .isEqualTo(
+                        new GarbageCollectionStep.Delete(
+                                GarbageCollectionStep.PropagationPolicy.BACKGROUND, List.of()));
     }
 
     @Test
-    void oneOwnerThatIsLeftKeepsItAndTheOthersAreStruckOut() {
+    void aRemainingOwnerKeepsItAndDanglingReferencesAreRemoved() {
         assertThat(
                         GarbageCollectionPlanner.plan(
                                 item("a", ref("x", true), ref("y", true)),
@@ -66,49 +69,66 @@ class GarbageCollectionPlannerTest {
     }
 
     @Test
-    void aForegroundDeletionGoesDownTheTree() {
+    void aForegroundDeletionPropagatesDownTheTree() {
         var child = item("c", ref("a", true));
         assertThat(
                         GarbageCollectionPlanner.plan(
                                 item("a", ref("x", true)),
                                 List.of(child),
                                 Map.of("x", OwnerState.WAITING)))
-                .isEqualTo(new GarbageCollectionStep.Delete(GarbageCollectionStep.PropagationPolicy.FOREGROUND, List.of()));
+                .isEqualTo(
+                        new GarbageCollectionStep.Delete(
+                                GarbageCollectionStep.PropagationPolicy.FOREGROUND, List.of()));
     }
 
     @Test
-    void aWaitingOwnerGoesWhenNothingBlocksIt() {
-        var waiting = deleting("a", OwnerGraphNode.FOREGROUND);
-        assertThat(GarbageCollectionPlanner.plan(waiting, List.of(item("c", ref("a", true))), Map.of()))
+    void aWaitingOwnerIsDeletedWhenNothingBlocksIt() {
+        var waiting = deleting("a", OwnerGraphNode.FOREGROUND_FINALIZER);
+        assertThat(
+                        GarbageCollectionPlanner.plan(
+                                waiting, List.of(item("c", ref("a", true))), Map.of()))
                 .isEqualTo(new GarbageCollectionStep.AwaitDependents(List.of("c")));
-        assertThat(GarbageCollectionPlanner.plan(waiting, List.of(item("c", ref("a", false))), Map.of()))
-                .isEqualTo(new GarbageCollectionStep.RemoveFinalizer(OwnerGraphNode.FOREGROUND));
+        assertThat(
+                        GarbageCollectionPlanner.plan(
+                                waiting, List.of(item("c", ref("a", false))), Map.of()))
+                .isEqualTo(
+                        new GarbageCollectionStep.RemoveFinalizer(
+                                OwnerGraphNode.FOREGROUND_FINALIZER));
     }
 
     @Test
     void aCycleOfForegroundDeletionsIsBroken() {
-        var child = new OwnerGraphNode(id("c"), "1", List.of(ref("a", true)), Set.of(OwnerGraphNode.FOREGROUND), true);
+        var child =
+                new OwnerGraphNode(
+                        id("c"),
+                        "1",
+                        List.of(ref("a", true)),
+                        Set.of(OwnerGraphNode.FOREGROUND_FINALIZER),
+                        true);
         assertThat(
                         GarbageCollectionPlanner.plan(
                                 item("a", ref("c", true)),
                                 List.of(child),
                                 Map.of("c", OwnerState.WAITING)))
-                .isEqualTo(new GarbageCollectionStep.Delete(GarbageCollectionStep.PropagationPolicy.FOREGROUND, List.of(ref("c", false))));
+                .isEqualTo(
+                        new GarbageCollectionStep.Delete(
+                                GarbageCollectionStep.PropagationPolicy.FOREGROUND,
+                                List.of(ref("c", false))));
     }
 
     /**
-     * Random forests, random deletions of every policy, events in random order: in the end exactly
-     * those are left that a walk over the owners says.
+     * With random ownership forests, deletions of every policy and events in random order, exactly
+     * the objects that a walk over the owners predicts must remain.
      */
     @Test
-    void whatIsLeftIsWhatTheOwnersSay() {
+    void exactlyTheObjectsWithLiveOwnersRemain() {
         for (int round = 0; round < 300; round++) {
             long seed = System.nanoTime() + round;
             new RandomScenario(new SplittableRandom(seed), "seed " + seed).run();
         }
     }
 
-    /** A server, its mirror as a graph, and a collector that works on both. */
+    /** A fake server, the owner graph built from it, and a collector that works on both. */
     private static final class RandomScenario {
         private final SplittableRandom random;
         private final String seed;
@@ -125,13 +145,13 @@ class GarbageCollectionPlannerTest {
         void run() {
             int count = random.nextInt(2, 25);
             for (int i = 0; i < count; i++) {
-                plant(i);
+                addObject(i);
             }
             var shuffled = new ArrayList<>(server.values());
             for (int i = shuffled.size(); i > 1; i--) {
                 java.util.Collections.swap(shuffled, i - 1, random.nextInt(i));
             }
-            shuffled.forEach(item -> queue.addAll(graph.observe(item)));
+            shuffled.forEach(graphNode -> queue.addAll(graph.observe(graphNode)));
             for (int i = 0; i < 3; i++) {
                 deleteRandom();
                 work(random.nextInt(10));
@@ -139,23 +159,23 @@ class GarbageCollectionPlannerTest {
             work(10_000);
             assertThat(queue).as(seed).isEmpty();
             assertThat(server.keySet()).as(seed).doesNotContainAnyElementsOf(expectedGone);
-            for (var item : server.values()) {
-                assertThat(item.deleting()).as("%s: %s is stuck", seed, item).isFalse();
+            for (var graphNode : server.values()) {
+                assertThat(graphNode.deleting()).as("%s: %s is stuck", seed, graphNode).isFalse();
                 var owners =
-                        item.owners().stream()
+                        graphNode.owners().stream()
                                 .map(OwnerReference::getUid)
                                 .collect(Collectors.toSet());
                 assertThat(server.keySet())
-                        .as("%s: owners of %s", seed, item.id().uid())
+                        .as("%s: owners of %s", seed, graphNode.id().uid())
                         .containsAll(owners);
             }
         }
 
-        /** Owners come before; some were never there. */
-        private void plant(int i) {
+        /** Owners are earlier objects; some never existed. */
+        private void addObject(int i) {
             var owners = new ArrayList<OwnerReference>();
-            int wanted = random.nextInt(3);
-            for (int o = 0; o < wanted && i > 0; o++) {
+            int desired = random.nextInt(3);
+            for (int o = 0; o < desired && i > 0; o++) {
                 var uid = random.nextInt(12) == 0 ? "never-" + i : "u" + random.nextInt(i);
                 if (owners.stream().noneMatch(each -> each.getUid().equals(uid))) {
                     owners.add(ref(uid, random.nextBoolean()));
@@ -185,9 +205,12 @@ class GarbageCollectionPlannerTest {
                 }
                 var live = server.get(uid);
                 if (live == null) {
-                    queue.addAll(graph.forget(uid));
+                    queue.addAll(graph.remove(uid));
                 } else {
-                    carryOut(live, GarbageCollectionPlanner.plan(live, graph.dependents(uid), owners(live)));
+                    execute(
+                            live,
+                            GarbageCollectionPlanner.plan(
+                                    live, graph.dependents(uid), owners(live)));
                 }
             }
         }
@@ -195,31 +218,35 @@ class GarbageCollectionPlannerTest {
         private Map<String, OwnerState> owners(OwnerGraphNode live) {
             var states = new HashMap<String, OwnerState>();
             for (var owner : live.owners()) {
-                var item = server.get(owner.getUid());
+                var graphNode = server.get(owner.getUid());
                 states.put(
                         owner.getUid(),
-                        item == null
+                        graphNode == null
                                 ? OwnerState.ABSENT
-                                : item.deletingDependents()
+                                : graphNode.isDeletingDependents()
                                         ? OwnerState.WAITING
                                         : OwnerState.SOLID);
             }
             return states;
         }
 
-        private void carryOut(OwnerGraphNode live, GarbageCollectionStep step) {
+        private void execute(OwnerGraphNode live, GarbageCollectionStep step) {
             var uid = live.id().uid();
             switch (step) {
                 case GarbageCollectionStep.Keep keep -> {}
                 case GarbageCollectionStep.AwaitDependents(List<String> uids) -> queue.addAll(uids);
-                case GarbageCollectionStep.SetOwners(var owners) -> put(with(live, owners, live.finalizers()));
-                case GarbageCollectionStep.Delete(GarbageCollectionStep.PropagationPolicy policy, var unblocked) -> {
+                case GarbageCollectionStep.SetOwners(var owners) ->
+                        put(with(live, owners, live.finalizers()));
+                case GarbageCollectionStep.Delete(
+                                GarbageCollectionStep.PropagationPolicy policy,
+                                var unblocked) -> {
                     if (!unblocked.isEmpty()) {
                         put(with(live, unblocked, live.finalizers()));
                     }
                     delete(uid, policy);
                 }
-                case GarbageCollectionStep.RemoveFinalizer(String finalizer) -> removeFinalizer(live, finalizer);
+                case GarbageCollectionStep.RemoveFinalizer(String finalizer) ->
+                        removeFinalizer(live, finalizer);
                 case GarbageCollectionStep.OrphanDependents(List<OwnerGraphNode> dependents) -> {
                     for (var dependent : dependents) {
                         var current = server.get(dependent.id().uid());
@@ -227,48 +254,53 @@ class GarbageCollectionPlannerTest {
                             put(with(current, without(current, uid), current.finalizers()));
                         }
                     }
-                    removeFinalizer(live, OwnerGraphNode.ORPHAN);
+                    removeFinalizer(live, OwnerGraphNode.ORPHAN_FINALIZER);
                 }
             }
         }
 
-        private static List<OwnerReference> without(OwnerGraphNode item, String uid) {
-            return item.owners().stream().filter(each -> !each.getUid().equals(uid)).toList();
+        private static List<OwnerReference> without(OwnerGraphNode graphNode, String uid) {
+            return graphNode.owners().stream().filter(each -> !each.getUid().equals(uid)).toList();
         }
 
-        private static OwnerGraphNode with(OwnerGraphNode item, List<OwnerReference> owners, Set<String> finalizers) {
-            return new OwnerGraphNode(item.id(), "1", owners, finalizers, item.deleting());
+        private static OwnerGraphNode with(
+                OwnerGraphNode graphNode, List<OwnerReference> owners, Set<String> finalizers) {
+            return new OwnerGraphNode(
+                    graphNode.id(), "1", owners, finalizers, graphNode.deleting());
         }
 
-        private void put(OwnerGraphNode item) {
-            server.put(item.id().uid(), item);
-            queue.addAll(graph.observe(item));
+        private void put(OwnerGraphNode graphNode) {
+            server.put(graphNode.id().uid(), graphNode);
+            queue.addAll(graph.observe(graphNode));
         }
 
-        /** As the server does it: a policy becomes a finalizer, no finalizer means gone. */
+        /**
+         * Mimics the server: a policy becomes a finalizer, and an object without finalizers is
+         * removed.
+         */
         private void delete(String uid, GarbageCollectionStep.PropagationPolicy policy) {
-            var item = server.get(uid);
+            var graphNode = server.get(uid);
             var finalizers =
                     switch (policy) {
                         case BACKGROUND -> Set.<String>of();
-                        case FOREGROUND -> Set.of(OwnerGraphNode.FOREGROUND);
-                        case ORPHAN -> Set.of(OwnerGraphNode.ORPHAN);
+                        case FOREGROUND -> Set.of(OwnerGraphNode.FOREGROUND_FINALIZER);
+                        case ORPHAN -> Set.of(OwnerGraphNode.ORPHAN_FINALIZER);
                     };
             if (finalizers.isEmpty()) {
-                gone(uid);
+                remove(uid);
             } else {
-                put(new OwnerGraphNode(item.id(), "1", item.owners(), finalizers, true));
+                put(new OwnerGraphNode(graphNode.id(), "1", graphNode.owners(), finalizers, true));
             }
         }
 
-        private void removeFinalizer(OwnerGraphNode item, String finalizer) {
-            assertThat(item.finalizers()).as(seed).contains(finalizer);
-            gone(item.id().uid());
+        private void removeFinalizer(OwnerGraphNode graphNode, String finalizer) {
+            assertThat(graphNode.finalizers()).as(seed).contains(finalizer);
+            remove(graphNode.id().uid());
         }
 
-        private void gone(String uid) {
+        private void remove(String uid) {
             server.remove(uid);
-            queue.addAll(graph.forget(uid));
+            queue.addAll(graph.remove(uid));
         }
     }
 }

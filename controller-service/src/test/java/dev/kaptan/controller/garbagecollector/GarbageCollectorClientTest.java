@@ -1,10 +1,10 @@
 package dev.kaptan.controller.garbagecollector;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.controller.dynamic.ApiResource;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.simulation.SimulatedCluster;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ import java.util.Set;
 class GarbageCollectorClientTest {
 
     @Test
-    void anOwnerWhoseNameNoObjectCanHaveIsNotThere() throws Exception {
+    void anOwnerWithAnImpossibleNameIsAbsent() throws Exception {
         var resources = new OwnerKindMapper();
         resources.put(new ApiResource("v1", "configmaps", "ConfigMap", true, Set.of("get")));
         try (var cluster = new SimulatedCluster(Instant.parse("2026-01-01T12:00:00Z"))) {
@@ -28,7 +28,7 @@ class GarbageCollectorClientTest {
     }
 
     @Test
-    void asksOnceForAnOwnerThatIsGoneAndStillFindsItsNamesakes() throws Exception {
+    void cachesAnAbsentOwnerButStillFindsOthersWithItsName() throws Exception {
         var resources = new OwnerKindMapper();
         resources.put(new ApiResource("v1", "configmaps", "ConfigMap", true, Set.of("get")));
         try (var cluster = new SimulatedCluster(Instant.parse("2026-01-01T12:00:00Z"))) {
@@ -41,8 +41,9 @@ class GarbageCollectorClientTest {
             assertThat(cluster.requests() - before).isOne();
 
             cluster.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: owner}");
-            var made = cluster.client.configMaps().inNamespace("default").withName("owner").get();
-            var uid = made.getMetadata().getUid();
+            var created =
+                    cluster.client.configMaps().inNamespace("default").withName("owner").get();
+            var uid = created.getMetadata().getUid();
             assertThat(objects.get(new ObjectIdentity("v1", "ConfigMap", "other", "owner", uid)))
                     .isNull();
             assertThat(objects.get(new ObjectIdentity("v1", "ConfigMap", "default", "owner", uid)))

@@ -1,11 +1,11 @@
 package dev.kaptan.controller.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.ResolvedGateway;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What users read of Gateways and routes, and that it is written once. */
+/** Tests the status of Gateways and routes, and that it is written only once. */
 class GatewayApiStatusTest {
 
     private static final String NOW = "2026-01-01T00:00:00Z";
@@ -56,7 +56,7 @@ class GatewayApiStatusTest {
                 .of(ResolvedGateway.of(gateway, REFERENCES), address, PENDING, Map.of("a", 2));
     }
 
-    private static String told(List<Condition> conditions) {
+    private static String summarize(List<Condition> conditions) {
         return conditions.stream()
                 .map(each ->
                         "%s=%s/%s".formatted(each.getType(), each.getStatus(), each.getReason()))
@@ -87,19 +87,20 @@ class GatewayApiStatusTest {
                 + " Accepted=False/ProtocolConflict ResolvedRefs=True/ResolvedRefs"
                 + " Conflicted=True/ProtocolConflict Programmed=False/Invalid"
     })
-    void aGatewayAndItsFirstListenerSayWhatBecomesOfThem(
+    void reportsTheConditionsOfAGatewayAndItsFirstListener(
             String listeners, String address, String ofGateway, String ofListener) {
         var status = status(gateway(listeners), address, NOW);
-        assertThat(told(status.getConditions())).isEqualTo(ofGateway);
-        assertThat(told(status.getListeners().getFirst().getConditions())).isEqualTo(ofListener);
+        assertThat(summarize(status.getConditions())).isEqualTo(ofGateway);
+        assertThat(summarize(status.getListeners().getFirst().getConditions()))
+                .isEqualTo(ofListener);
         assertThat(status.getListeners().getFirst().getAttachedRoutes()).isEqualTo(2);
         assertThat(status.getConditions())
                 .allSatisfy(each -> assertThat(each.getObservedGeneration()).isEqualTo(3));
     }
 
-    /** Else each write would cause the next one. */
+    /** Otherwise each write would trigger the next. */
     @Test
-    void aStatusThatIsWrittenLeavesNothingToWrite() {
+    void aWrittenStatusNeedsNoFurtherWrite() {
         var gateway = gateway("{name: a, port: 80, protocol: HTTP}");
         var written = status(gateway, "10.0.0.1", NOW);
         var stored = new GatewayBuilder(gateway).withStatus(written).build();
@@ -149,46 +150,46 @@ class GatewayApiStatusTest {
                 + " Accepted=True/Accepted ResolvedRefs=True/ResolvedRefs"
                 + " PartiallyInvalid=True/UnsupportedValue, 1"
     })
-    void aRouteSaysWhatBecomesOfEachReference(String spec, String expected, int listeners) {
+    void aRouteHasAStatusForEachParentReference(String spec, String expected, int listeners) {
         var status = status(route(spec), NOW);
-        assertThat(told(status.parents().getFirst().getConditions())).isEqualTo(expected);
+        assertThat(summarize(status.parents().getFirst().getConditions())).isEqualTo(expected);
         assertThat(status.listeners().values().stream().mapToInt(List::size).sum())
                 .isEqualTo(listeners);
     }
 
     @Test
-    void whatOtherControllersSayOfARouteStays() {
+    void keepsRouteStatusesOfOtherControllers() {
         var route = route("{parentRefs: [{name: g}, {name: theirs}], rules: [{}]}");
         var status = status(route, NOW);
-        assertThat(status.isNews()).isTrue();
-        assertThat(status.toBeWritten().getParents())
+        assertThat(status.hasChanged()).isTrue();
+        assertThat(status.toStatus().getParents())
                 .extracting(each -> each.getParentRef().getName())
                 .containsExactly("theirs", "g");
 
         var stored =
                 new HTTPRouteBuilder(route)
                         .editStatus()
-                        .withParents(status.toBeWritten().getParents().reversed())
+                        .withParents(status.toStatus().getParents().reversed())
                         .endStatus()
                         .build();
-        assertThat(status(stored, LATER).isNews()).isFalse();
+        assertThat(status(stored, LATER).hasChanged()).isFalse();
 
         stored.getSpec().setParentRefs(List.of());
-        assertThat(status(stored, LATER).isNews()).isTrue();
-        assertThat(status(stored, LATER).toBeWritten().getParents())
+        assertThat(status(stored, LATER).hasChanged()).isTrue();
+        assertThat(status(stored, LATER).toStatus().getParents())
                 .extracting(each -> each.getParentRef().getName())
                 .containsExactly("theirs");
 
         stored.getStatus()
                 .getParents()
                 .removeIf(each -> each.getParentRef().getName().equals("theirs"));
-        assertThat(status(stored, LATER).toBeWritten()).isNull();
+        assertThat(status(stored, LATER).toStatus()).isNull();
     }
 
-    /** Expressions in a schema cost every start of the API server their compiler. */
+    /** CEL rules in a schema would make every API server start load the CEL compiler. */
     @ParameterizedTest
     @ValueSource(strings = {"gatewayclasses", "gateways", "httproutes", "referencegrants"})
-    void definitionsHaveBothVersionsAndNoExpressions(String kind) {
+    void crdsHaveBothVersionsAndNoCelRules(String kind) {
         var definition = GatewayApiCrds.read(kind, new KubernetesSerialization());
         assertThat(definition.getMetadata().getName())
                 .isEqualTo(kind + ".gateway.networking.k8s.io");

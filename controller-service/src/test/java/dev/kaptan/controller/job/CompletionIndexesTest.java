@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 class CompletionIndexesTest {
-    private static final int MOST = 100_000;
+    private static final int MAX_INDEXES = 100_000;
 
     private static List<Integer> contents(CompletionIndexes indexes, int completions) {
         return IntStream.range(0, completions).filter(indexes::contains).boxed().toList();
@@ -23,7 +23,7 @@ class CompletionIndexesTest {
     }
 
     @Test
-    void holdsWhatEitherSetHolds() {
+    void theUnionContainsTheIndexesOfBothSets() {
         for (long seed = 0; seed < 2000; seed++) {
             var random = new SplittableRandom(seed);
             var one = some(random);
@@ -34,16 +34,23 @@ class CompletionIndexesTest {
             assertThat(contents(union, 20))
                     .as("seed %d", seed)
                     .isEqualTo(new ArrayList<>(together));
-            assertThat(union).as("seed %d", seed).hasToString(CompletionIndexes.NONE.with(together) + "");
+            assertThat(union)
+                    .as("seed %d", seed)
+                    .hasToString(CompletionIndexes.NONE.with(together) + "");
         }
     }
 
-    /** The API allows 100,000 indexes, of which every second may be missing. */
+    /** The API allows 100,000 indexes, and every other one may be missing. */
     @Test
     @Timeout(60)
-    void mergesTheLargestSetsWithoutWalkingOneForEachRangeOfTheOther() {
-        var third = IntStream.range(0, MOST).filter(index -> index % 3 == 0).boxed().toList();
-        var next = third.stream().map(index -> index + 1).filter(index -> index < MOST).toList();
+    void mergesTheLargestSetsInLinearTime() {
+        var third =
+                IntStream.range(0, MAX_INDEXES).filter(index -> index % 3 == 0).boxed().toList();
+        var next =
+                third.stream()
+                        .map(index -> index + 1)
+                        .filter(index -> index < MAX_INDEXES)
+                        .toList();
         var union = CompletionIndexes.NONE.with(third).with(CompletionIndexes.NONE.with(next));
         assertThat(union.count()).isEqualTo(third.size() + next.size());
     }

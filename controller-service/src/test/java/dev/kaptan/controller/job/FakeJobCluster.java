@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** A Job whose Pods do as they are told. Pods have upstream's names of the same runs. */
+/**
+ * A model of a Job whose Pods the test controls. Pods have the same names as in the corresponding
+ * upstream runs.
+ */
 final class FakeJobCluster implements JobWriter {
     private final Map<String, Pod> pods = new LinkedHashMap<>();
     private final Map<Integer, Integer> attempts = new HashMap<>();
@@ -55,64 +58,67 @@ final class FakeJobCluster implements JobWriter {
     }
 
     boolean finished() {
-        return JobConditions.last(job) != null;
+        return JobConditions.terminalCondition(job) != null;
     }
 
-    /** Looks until nothing is written any more; returns when to look again. */
+    /** Syncs until nothing more is written, and returns the requeue delay. */
     @Nullable Duration settle() throws InterruptedException {
         created.clear();
         deleted.clear();
-        for (int looks = 0; looks < 10; looks++) {
-            var result = look();
+        for (int syncs = 0; syncs < 10; syncs++) {
+            var result = sync();
             if (writes == 0 || finished()) {
-                return result.lookAgain();
+                return result.requeueAfter();
             }
         }
         throw new AssertionError("never settles: " + job.getStatus());
     }
 
-    /** One look, after which the mirror shows what it wrote. */
-    private JobSync.Result look() throws InterruptedException {
+    /** Syncs once; the simulated informer cache then shows the writes. */
+    private JobSync.Result sync() throws InterruptedException {
         writes = 0;
         var state = new JobSnapshot(job, pods(), released, true, now);
-        var result = new JobSync(state, streak, this).look();
-        streak = result.streak();
+        var result = new JobSync(state, streak, this).sync();
+        streak = result.backoff();
         return result;
     }
 
-    /** Forgets what only the memory of a controller holds. */
+    /** Discards the controller's in-memory state. */
     void restartController() {
         streak = JobBackoffRecord.NONE;
     }
 
-    void pass(Duration time) {
+    void advanceTime(Duration time) {
         now = now.plus(time);
     }
 
-    /** What was deleted has ended. */
-    void endDeleted() {
+    /** Terminates the Pods that were deleted. */
+    void terminateDeleted() {
         for (var pod : pods()) {
-            if (OwnerReferences.terminating(pod) && !PodState.finished(pod)) {
+            if (OwnerReferences.isTerminating(pod) && !PodState.isFinished(pod)) {
                 exit(pod.getMetadata().getName(), 143);
             }
         }
-        pods.values().removeIf(pod -> OwnerReferences.terminating(pod) && !JobSnapshot.hasFinalizer(pod));
+        pods.values()
+                .removeIf(pod ->
+                        OwnerReferences.isTerminating(pod) && !JobSnapshot.hasFinalizer(pod));
     }
 
     List<String> running() {
         return pods().stream()
-                .filter(PodState::active)
+                .filter(PodState::isActive)
                 .map(pod -> pod.getMetadata().getName())
                 .toList();
     }
 
-    /** How many Pods ended well while the Job still counted them. */
+    /** Returns how many Pods succeeded while the Job was still tracking them. */
     int succeededEver() {
         return succeeded.size();
     }
 
     void run(String pod) {
-        pods.computeIfPresent(pod, (name, old) -> PodFixtures.ready(PodFixtures.phase(old, "Running"), now));
+        pods.computeIfPresent(
+                pod, (name, old) -> PodFixtures.ready(PodFixtures.phase(old, "Running"), now));
     }
 
     void exit(String pod, int code) {
@@ -180,19 +186,19 @@ final class FakeJobCluster implements JobWriter {
     }
 
     @Override
-    public PodWriteResult create(Job owner, List<Pod> wanted) {
-        var made = wanted.stream().map(this::made).toList();
-        made.forEach(pod -> pods.put(pod.getMetadata().getName(), pod));
-        made.forEach(pod -> created.add(pod.getMetadata().getName()));
-        writes += made.size();
-        return new PodWriteResult(made, null);
+    public PodWriteResult create(Job owner, List<Pod> desired) {
+        var built = desired.stream().map(this::asCreated).toList();
+        built.forEach(pod -> pods.put(pod.getMetadata().getName(), pod));
+        built.forEach(pod -> created.add(pod.getMetadata().getName()));
+        writes += built.size();
+        return new PodWriteResult(built, null);
     }
 
-    private Pod made(Pod wanted) {
-        int index = PodCompletionIndex.of(wanted);
+    private Pod asCreated(Pod desired) {
+        int index = PodCompletionIndex.of(desired);
         int attempt = attempts.merge(index, 1, Integer::sum);
         var name = index == PodCompletionIndex.NONE ? "p" + attempt : "i" + index + "-" + attempt;
-        return new PodBuilder(wanted)
+        return new PodBuilder(desired)
                 .editMetadata()
                 .withName(name)
                 .withUid(name)
@@ -215,7 +221,7 @@ final class FakeJobCluster implements JobWriter {
     }
 
     @Override
-    public Set<String> release(List<Pod> held) {
+    public Set<String> removeFinalizers(List<Pod> held) {
         var uids = new HashSet<String>();
         for (var pod : held) {
             uids.add(pod.getMetadata().getUid());
@@ -233,14 +239,14 @@ final class FakeJobCluster implements JobWriter {
     }
 
     @Override
-    public Job updateStatus(Job wanted) {
+    public Job updateStatus(Job desired) {
         writes++;
-        job = wanted;
+        job = desired;
         return job;
     }
 
     @Override
-    public void announce(Job owner, boolean normal, String reason, String message) {
+    public void recordEvent(Job owner, boolean normal, String reason, String message) {
         events.add((normal ? "Normal " : "Warning ") + reason + ": " + message);
     }
 }

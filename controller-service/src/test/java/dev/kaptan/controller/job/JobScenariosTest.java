@@ -1,9 +1,9 @@
 package dev.kaptan.controller.job;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
-import dev.kaptan.controller.ttlafterfinished.TtlAfterFinishedController;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
+import dev.kaptan.controller.ttlafterfinished.TtlAfterFinishedController;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
@@ -67,14 +67,14 @@ class JobScenariosTest {
     }
 
     @Test
-    void aFailedPodIsReplacedAfterTheBackOffAndTheJobIsDeletedWhenItsTimeIsOver() {
+    void aFailedPodIsReplacedAfterBackoffAndTheJobIsDeletedAfterItsTtl() {
         cluster.apply(job("pi", "ttlSecondsAfterFinished: 100"));
         cluster.exit(cluster.awaitActive(1).getFirst(), 1);
         cluster.eventually(
                 "the failure is counted", () -> read("pi").getStatus().getFailed(), f -> f != null);
-        cluster.clock.pass(Duration.ofSeconds(9));
+        cluster.clock.advance(Duration.ofSeconds(9));
         assertThat(cluster.pods()).hasSize(1);
-        cluster.clock.pass(Duration.ofSeconds(1));
+        cluster.clock.advance(Duration.ofSeconds(1));
 
         cluster.exit(cluster.awaitActive(1).getFirst(), 0);
         var done = awaitConditions("pi", "SuccessCriteriaMet", "Complete");
@@ -83,9 +83,9 @@ class JobScenariosTest {
         assertThat(done.getStatus().getCompletionTime()).isEqualTo("2026-01-01T00:00:10Z");
         assertThat(cluster.pods()).noneMatch(JobSnapshot::hasFinalizer);
 
-        cluster.clock.pass(Duration.ofSeconds(99));
+        cluster.clock.advance(Duration.ofSeconds(99));
         assertThat(read("pi").getMetadata().getDeletionTimestamp()).isNull();
-        cluster.clock.pass(Duration.ofSeconds(1));
+        cluster.clock.advance(Duration.ofSeconds(1));
         cluster.eventually(
                 "the Job is being deleted",
                 () -> read("pi"),
@@ -93,7 +93,7 @@ class JobScenariosTest {
     }
 
     @Test
-    void indexedPodsFindTheirIndexAndAFailedIndexFailsTheJobInTheEnd() {
+    void indexedPodsGetTheirIndexAndAFailedIndexEventuallyFailsTheJob() {
         cluster.apply(
                 job(
                         "parts",
@@ -115,7 +115,7 @@ class JobScenariosTest {
     }
 
     @Test
-    void podsOfADeletedJobAreLetGo() {
+    void podsOfADeletedJobLoseTheirFinalizer() {
         cluster.apply(job("gone", "parallelism: 3"));
         var pods = cluster.awaitActive(3);
         cluster.client.resource(read("gone")).delete();
@@ -124,12 +124,12 @@ class JobScenariosTest {
     }
 
     @Test
-    void theDeadlineOfAJobBeginsAnewWhenItIsResumed() {
+    void theDeadlineOfAJobRestartsWhenItIsResumed() {
         cluster.apply(job("paused", "activeDeadlineSeconds: 100"));
         cluster.awaitActive(1);
         suspend("paused", true);
         awaitConditions("paused", "Suspended");
-        cluster.clock.pass(Duration.ofHours(1));
+        cluster.clock.advance(Duration.ofHours(1));
 
         suspend("paused", false);
         cluster.awaitActive(1);
@@ -143,7 +143,7 @@ class JobScenariosTest {
                 cluster.eventually(
                         "the new deadline ends the Job",
                         () -> {
-                            cluster.clock.pass(Duration.ofSeconds(100));
+                            cluster.clock.advance(Duration.ofSeconds(100));
                             return read("paused");
                         },
                         job -> types(job).contains("Failed"));
@@ -160,7 +160,7 @@ class JobScenariosTest {
     }
 
     @Test
-    void aPodThatIsDeletedByHandCountsAsOneFailureAndFinishedWorkIsNotRepeated() {
+    void aManuallyDeletedPodCountsAsOneFailureAndFinishedWorkIsNotRepeated() {
         cluster.apply(job("twice", "completions: 2"));
         var done = cluster.awaitActive(1).getFirst();
         cluster.exit(done, 0);
@@ -170,7 +170,7 @@ class JobScenariosTest {
                 "the failure is counted",
                 () -> read("twice").getStatus().getFailed(),
                 failed -> failed != null);
-        cluster.clock.pass(Duration.ofSeconds(10));
+        cluster.clock.advance(Duration.ofSeconds(10));
 
         cluster.exit(cluster.awaitActive(1).getFirst(), 0);
         var job = awaitConditions("twice", "SuccessCriteriaMet", "Complete");

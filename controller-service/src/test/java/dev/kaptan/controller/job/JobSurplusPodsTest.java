@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An index fails with its Pods, but not with those that the Job itself takes away. */
+/** Tests that an index fails when its Pods fail, but not when the Job itself deletes them. */
 class JobSurplusPodsTest {
     private FakeJobCluster cluster;
 
@@ -41,7 +41,7 @@ class JobSurplusPodsTest {
     }
 
     private void finish() throws InterruptedException {
-        cluster.endDeleted();
+        cluster.terminateDeleted();
         for (int round = 0; round < 3; round++) {
             cluster.settle();
             cluster.running().forEach(pod -> cluster.exit(pod, 0));
@@ -52,7 +52,7 @@ class JobSurplusPodsTest {
     }
 
     @Test
-    void aJobWithLessParallelismStillCompletes() throws InterruptedException {
+    void aJobStillCompletesAfterParallelismIsLowered() throws InterruptedException {
         cluster.edit(job -> job.editSpec().withParallelism(1).endSpec());
         cluster.settle();
         assertThat(cluster.running()).hasSize(1);
@@ -60,7 +60,7 @@ class JobSurplusPodsTest {
     }
 
     @Test
-    void aSuspendedJobGoesOnWhenItIsResumed() throws InterruptedException {
+    void aSuspendedJobContinuesWhenResumed() throws InterruptedException {
         cluster.edit(job -> job.editSpec().withSuspend(true).endSpec());
         cluster.settle();
         assertThat(cluster.running()).isEmpty();

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-/** Thousands of Jobs whose Pods succeed, fail, are evicted and deleted at random. */
+/** Runs thousands of Jobs whose Pods succeed, fail, are evicted and are deleted at random. */
 class RandomJobsTest {
     private static final int JOBS = 2000;
 
     @Test
-    void everyJobEndsCountsEachPodOnceAndLeavesNothingToDo() throws InterruptedException {
+    void everyJobFinishesAndCountsEachPodOnce() throws InterruptedException {
         for (int seed = 0; seed < JOBS; seed++) {
             var random = new SplittableRandom(seed);
             var cluster = new FakeJobCluster(randomJob(random));
@@ -27,7 +27,7 @@ class RandomJobsTest {
         }
     }
 
-    /** The API takes any number of seconds. */
+    /** The API accepts any number of seconds. */
     @Test
     void aDeadlineMayBeAsLongAsTheApiAllows() throws InterruptedException {
         var job = randomJob(new SplittableRandom(0));
@@ -81,9 +81,9 @@ class RandomJobsTest {
         int parallelism = cluster.job().getSpec().getParallelism();
         cluster.settle();
         assertThat(cluster.running()).as("seed %d", seed).hasSizeLessThanOrEqualTo(parallelism);
-        cluster.pass(Duration.ofSeconds(random.nextInt(200)));
+        cluster.advanceTime(Duration.ofSeconds(random.nextInt(200)));
         if (random.nextBoolean()) {
-            cluster.endDeleted();
+            cluster.terminateDeleted();
         }
         if (random.nextInt(10) == 0) {
             cluster.restartController();
@@ -102,7 +102,7 @@ class RandomJobsTest {
     private static void check(FakeJobCluster cluster, int seed) {
         var job = cluster.job();
         var status = job.getStatus();
-        int succeeded = JobSnapshot.or(status.getSucceeded(), 0);
+        int succeeded = JobSnapshot.orDefault(status.getSucceeded(), 0);
         assertThat(cluster.running()).as("seed %d", seed).isEmpty();
         assertThat(cluster.pods()).as("seed %d", seed).noneMatch(JobSnapshot::hasFinalizer);
         assertThat(status.getUncountedTerminatedPods().getFailed()).as("seed %d", seed).isEmpty();

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.job;
 
-import dev.kaptan.controller.pods.PodFixtures;
-import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.pods.PodFixtures;
+import dev.kaptan.controller.pods.UpstreamTestData;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -27,19 +27,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What upstream's Job controller answered in the same cases. */
-@SuppressWarnings("unchecked") // the files have this form
+/** Compares the results with those recorded from upstream's Job controller. */
+@SuppressWarnings("unchecked") // the test data has this structure
 class UpstreamJobsTest {
 
     @Test
-    void indexesAreWrittenAndChosenAsUpstreamDoes() {
+    void indexesAreFormattedAndChosenAsUpstreamDoes() {
         assertThat(UpstreamTestData.cells("job-indexes.tsv"))
                 .isNotEmpty()
                 .allSatisfy(cells -> {
                     int completions = Integer.parseInt(cells[1]);
                     var before = CompletionIndexes.parse(cells[2], completions);
                     var more = numbers(cells[3]);
-                    var answer =
+                    var response =
                             switch (cells[0]) {
                                 case "text" -> before.with(more).toString();
                                 case "count" -> Integer.toString(before.count());
@@ -55,7 +55,7 @@ class UpstreamJobsTest {
                                                         .map(String::valueOf)
                                                         .toList());
                             };
-                    assertThat(answer).as(String.join(" | ", cells)).isEqualTo(cells[5]);
+                    assertThat(response).as(String.join(" | ", cells)).isEqualTo(cells[5]);
                 });
     }
 
@@ -66,7 +66,7 @@ class UpstreamJobsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> failurePolicies() {
+    Stream<DynamicTest> failurePoliciesMatchUpstream() {
         return UpstreamTestData.cases("job-failure-policy.json")
                 .map(row ->
                         DynamicTest.dynamicTest(
@@ -91,7 +91,7 @@ class UpstreamJobsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> runs() {
+    Stream<DynamicTest> jobRunsMatchUpstream() {
         return UpstreamTestData.cases("job-runs.json")
                 .map(row -> DynamicTest.dynamicTest(row.get("title").toString(), () -> run(row)));
     }
@@ -102,15 +102,15 @@ class UpstreamJobsTest {
         for (var step : (List<Map<String, Object>>) row.get("steps")) {
             var at = "at " + step.get("atSeconds") + " s";
             cluster.now = start.plusSeconds(((Number) step.get("atSeconds")).longValue());
-            cluster.endDeleted();
-            texts(step, "events").forEach(event -> happen(cluster, event));
+            cluster.terminateDeleted();
+            texts(step, "events").forEach(event -> applyEvent(cluster, event));
             if (step.get("specChange") instanceof Map<?, ?> change) {
                 cluster.edit(job -> job.withSpec(changed(job.buildSpec(), change)));
             }
             if (cluster.finished()) {
                 continue;
             }
-            var lookAgain = cluster.settle();
+            var syncAgain = cluster.settle();
             assertThat(cluster.created).as(at).containsExactlyElementsOf(texts(step, "created"));
             assertThat(cluster.deleted)
                     .as(at)
@@ -118,7 +118,7 @@ class UpstreamJobsTest {
             texts(step, "looksAgainAfter").stream()
                     .map(text -> Duration.parse("PT" + text))
                     .min(Duration::compareTo)
-                    .ifPresent(wait -> assertThat(lookAgain).as(at).isEqualTo(wait));
+                    .ifPresent(wait -> assertThat(syncAgain).as(at).isEqualTo(wait));
             compare(at, cluster.job().getStatus(), (Map<String, Object>) step.get("status"));
         }
     }
@@ -157,7 +157,7 @@ class UpstreamJobsTest {
         return UpstreamTestData.as(all, JobSpec.class);
     }
 
-    private static void happen(FakeJobCluster cluster, String event) {
+    private static void applyEvent(FakeJobCluster cluster, String event) {
         var words = event.split(" ");
         var pods = words[0].equals("all") ? cluster.running() : List.of(words[0]);
         for (var pod : pods) {
@@ -178,19 +178,22 @@ class UpstreamJobsTest {
         }
     }
 
-    /** Since 1.31 a condition with the reason comes first, and the last one with the last Pod. */
+    /**
+     * Since 1.31, an interim condition with the reason is set first, and the terminal one after the
+     * last Pod has terminated.
+     */
     private static void compare(String at, JobStatus status, Map<String, Object> expected) {
-        var wanted = UpstreamTestData.as(expected, JobStatus.class);
-        assertThat(status.getActive()).as(at).isEqualTo(wanted.getActive());
-        assertThat(status.getSucceeded()).as(at).isEqualTo(wanted.getSucceeded());
-        assertThat(status.getFailed()).as(at).isEqualTo(wanted.getFailed());
-        assertThat(JobSnapshot.or(status.getReady(), 0))
+        var desired = UpstreamTestData.as(expected, JobStatus.class);
+        assertThat(status.getActive()).as(at).isEqualTo(desired.getActive());
+        assertThat(status.getSucceeded()).as(at).isEqualTo(desired.getSucceeded());
+        assertThat(status.getFailed()).as(at).isEqualTo(desired.getFailed());
+        assertThat(JobSnapshot.orDefault(status.getReady(), 0))
                 .as(at)
-                .isEqualTo(JobSnapshot.or(wanted.getReady(), 0));
-        assertThat(status.getCompletedIndexes()).as(at).isEqualTo(wanted.getCompletedIndexes());
-        assertThat(status.getFailedIndexes()).as(at).isEqualTo(wanted.getFailedIndexes());
+                .isEqualTo(JobSnapshot.orDefault(desired.getReady(), 0));
+        assertThat(status.getCompletedIndexes()).as(at).isEqualTo(desired.getCompletedIndexes());
+        assertThat(status.getFailedIndexes()).as(at).isEqualTo(desired.getFailedIndexes());
         assertThat(status.getUncountedTerminatedPods().getFailed()).as(at).isEmpty();
-        assertThat(reasons(status)).as(at).isEqualTo(reasons(wanted));
+        assertThat(reasons(status)).as(at).isEqualTo(reasons(desired));
     }
 
     private static List<String> reasons(JobStatus status) {

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.loadbalancer;
 
-import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
-import dev.kaptan.controller.nodeipam.CidrBlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
+import dev.kaptan.controller.nodeipam.CidrBlock;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -49,7 +49,8 @@ class LoadBalancerIpAllocatorTest {
 
     @Test
     void assignsTheFirstFreeAddress() {
-        assertThat(plan(service("a", "LoadBalancer", null))).isEqualTo(new Allocation.Assign("10.97.0.1"));
+        assertThat(plan(service("a", "LoadBalancer", null)))
+                .isEqualTo(new Allocation.Assign("10.97.0.1"));
         assertThat(
                         addresses.plan(
                                 service("a", "LoadBalancer", null),
@@ -59,20 +60,21 @@ class LoadBalancerIpAllocatorTest {
     }
 
     @Test
-    void takesTheAddressBackFromAServiceThatIsBalancedNoMore() {
-        assertThat(plan(service("a", "ClusterIP", "10.97.0.1"))).isEqualTo(new Allocation.Release());
+    void releasesTheAddressOfAServiceThatIsNoLongerALoadBalancer() {
+        assertThat(plan(service("a", "ClusterIP", "10.97.0.1")))
+                .isEqualTo(new Allocation.Release());
         assertThat(plan(service("a", "ClusterIP", null))).isEqualTo(new Allocation.NoChange());
     }
 
     @Test
-    void leavesServicesOfOtherControllersAlone() {
+    void ignoresServicesOfOtherControllers() {
         var foreign = service("a", "LoadBalancer", null);
         foreign.getSpec().setLoadBalancerClass("example.com/metal");
         assertThat(plan(foreign)).isEqualTo(new Allocation.NoChange());
     }
 
     @Test
-    void givesTheAddressThatIsAskedForOrSaysWhyNot() {
+    void assignsTheRequestedAddressOrReportsWhyNot() {
         var service = service("a", "LoadBalancer", "10.97.0.1");
         service.getSpec().setLoadBalancerIP("10.97.0.4");
         assertThat(plan(service)).isEqualTo(new Allocation.Assign("10.97.0.4"));
@@ -80,11 +82,11 @@ class LoadBalancerIpAllocatorTest {
                 .isEqualTo(new Allocation.Reject("10.97.0.4 belongs to another Service"));
         service.getSpec().setLoadBalancerIP("192.0.2.1");
         assertThat(plan(service))
-                .isEqualTo(new Allocation.Reject("192.0.2.1 is no address of 10.97.0.0/29"));
+                .isEqualTo(new Allocation.Reject("192.0.2.1 is not in the range 10.97.0.0/29"));
     }
 
     @Test
-    void aPlanThatIsCarriedOutLeavesNothingToPlan() {
+    void executingAPlanLeavesNothingToPlan() {
         for (long seed = 0; seed < 500; seed++) {
             var random = new SplittableRandom(seed);
             var all = new ArrayList<Service>();
@@ -110,7 +112,7 @@ class LoadBalancerIpAllocatorTest {
                         .isEqualTo(new Allocation.NoChange());
                 var given =
                         all.stream()
-                                .map(addresses::ownAddress)
+                                .map(addresses::assignedAddress)
                                 .filter(address -> address != null)
                                 .toList();
                 assertThat(new HashSet<>(given)).as("seed " + seed).hasSameSizeAs(given);

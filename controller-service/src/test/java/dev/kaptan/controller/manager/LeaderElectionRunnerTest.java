@@ -1,13 +1,13 @@
 package dev.kaptan.controller.manager;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.controller.loop.ControlLoop;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -24,7 +24,7 @@ import java.util.concurrent.CountDownLatch;
 class LeaderElectionRunnerTest {
     private static final InstantSource CLOCK = InstantSource.system();
 
-    /** An address without a server: without leader election no request is sent. */
+    /** Points to no server, because no request is sent without leader election. */
     private final KubernetesClient client =
             ApiConnection.open(
                     new Credentials.Explicit("http://127.0.0.1:1", null, null, null, null), "test");
@@ -47,12 +47,12 @@ class LeaderElectionRunnerTest {
         var leadership =
                 new LeaderElectionRunner(
                         null, client, controllers, events, CLOCK, 1, context -> List.of(loop));
-        assertThat(leadership.leading()).isFalse();
+        assertThat(leadership.isLeader()).isFalse();
         leadership.start();
         loop.started.await();
-        assertThat(leadership.leading()).isTrue();
+        assertThat(leadership.isLeader()).isTrue();
         leadership.close();
-        assertThat(leadership.leading()).isFalse();
+        assertThat(leadership.isLeader()).isFalse();
         assertThat(loop.closed).isTrue();
     }
 

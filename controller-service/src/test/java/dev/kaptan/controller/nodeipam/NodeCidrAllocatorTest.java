@@ -10,7 +10,7 @@ import java.util.HashSet;
 class NodeCidrAllocatorTest {
 
     @Test
-    void everyNodeGetsARangeOfItsOwnUntilAllAreTaken() {
+    void everyNodeGetsItsOwnCidrUntilAllAreInUse() {
         var ranges = new NodeCidrAllocator(CidrBlock.parse("10.244.0.0/22"));
         var taken = new HashSet<String>();
         for (var range = ranges.firstFree(taken); range != null; range = ranges.firstFree(taken)) {
@@ -22,12 +22,12 @@ class NodeCidrAllocatorTest {
     }
 
     @Test
-    void aRangeIsReadAndWrittenAlike() {
+    void aCidrRoundTripsThroughText() {
         assertThat(CidrBlock.parse("192.168.255.7/20")).hasToString("192.168.240.0/20");
     }
 
     @Test
-    void whatIsNoRangeIsNamed() {
+    void namesAMalformedCidrInTheError() {
         for (var text :
                 new String[] {"10.0.0.0", "10.0.0/8", "10.0.0.256/8", "a.b.c.d/8", "::/0"}) {
             assertThatThrownBy(() -> CidrBlock.parse(text)).hasMessageContaining("'" + text + "'");
@@ -35,7 +35,7 @@ class NodeCidrAllocatorTest {
     }
 
     @Test
-    void aClusterSmallerThanANodeIsRefused() {
+    void rejectsAClusterCidrSmallerThanANodeCidr() {
         assertThatThrownBy(() -> new NodeCidrAllocator(CidrBlock.parse("10.0.0.0/25")))
                 .hasMessageContaining("smaller than a node's /24");
     }

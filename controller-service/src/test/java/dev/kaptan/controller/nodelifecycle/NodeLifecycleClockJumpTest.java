@@ -1,8 +1,8 @@
 package dev.kaptan.controller.nodelifecycle;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -14,13 +14,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Somebody sets the clock of the machine that the controllers run on. */
+/** Tests the node lifecycle controller when its host's clock is changed. */
 class NodeLifecycleClockJumpTest {
     private static final Duration GRACE = Duration.ofSeconds(40);
 
     @ParameterizedTest
     @ValueSource(strings = {"PT1H", "-PT1H"})
-    void aNodeIsLostWhenItIsSilentAndOnlyThen(String ahead) throws Exception {
+    void aNodeIsUnreachableOnlyWhenItsHeartbeatsStop(String ahead) throws Exception {
         try (var cluster =
                 new SimulatedCluster(
                         Instant.parse("2026-01-01T00:00:00Z"),
@@ -36,13 +36,13 @@ class NodeLifecycleClockJumpTest {
                     "a Node that is ready", () -> node(cluster), node -> !isTainted(node, ""));
 
             cluster.setClockAhead(Duration.parse(ahead));
-            report(cluster, "True"); // makes the controller look at the Node
+            report(cluster, "True"); // triggers a sync of the Node
             var looked =
                     cluster.eventually(
                             "a look", () -> node(cluster), node -> isTainted(node, "memory"));
             assertThat(isTainted(looked, "unreachable")).isFalse();
 
-            cluster.clock.pass(GRACE.plusSeconds(1));
+            cluster.clock.advance(GRACE.plusSeconds(1));
             cluster.eventually(
                     "a Node that is lost",
                     () -> node(cluster),
@@ -60,12 +60,12 @@ class NodeLifecycleClockJumpTest {
                 .anyMatch(key -> key.startsWith("node.kubernetes.io/" + what));
     }
 
-    /** With the same heartbeat each time. */
+    /** Reports a status with the same heartbeat time on each call. */
     private static void report(SimulatedCluster cluster, String memoryPressure) {
         cluster.client
                 .nodes()
                 .withName("n")
-                .unlock() // the controller writes taints meanwhile
+                .unlock() // the controller writes taints concurrently
                 .editStatus(node ->
                         new NodeBuilder(node)
                                 .withNewStatus()

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.nodelifecycle;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,7 +15,10 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
 
-/** A candidate has followed the Leases, and learns of Nodes and Leases anew when it leads. */
+/**
+ * Tests a standby process that has watched the Leases, and relists Nodes and Leases when it becomes
+ * the leader.
+ */
 class NodeLifecycleFailoverTest {
     private static final Duration GRACE = Duration.ofSeconds(50);
     private static final Instant RENEWED = Instant.parse("2026-01-01T00:00:00Z");
@@ -41,8 +44,8 @@ class NodeLifecycleFailoverTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aNodeIsSilentSinceItsLastRenewalWhicheverListComesFirst(boolean leasesFirst) {
-        heartbeats.saw("n", ZonedDateTime.parse(RENEWED.toString()), RENEWED);
+    void theLastRenewalCountsWhicheverListArrivesFirst(boolean leasesFirst) {
+        heartbeats.observeLease("n", ZonedDateTime.parse(RENEWED.toString()), RENEWED);
         if (leasesFirst) {
             listLease();
             listNode();
@@ -52,23 +55,23 @@ class NodeLifecycleFailoverTest {
         }
         assertThat(lastSeen()).isEqualTo(RENEWED);
 
-        cluster.clock.pass(Duration.between(LEADS, RENEWED.plus(GRACE)));
+        cluster.clock.advance(Duration.between(LEADS, RENEWED.plus(GRACE)));
         cluster.eventually("a Node that is lost", this::readiness, "Unknown"::equals);
     }
 
-    /** Nobody has followed its reports since the term in which this process led before. */
+    /** Its status updates have not been watched since this process was last the leader. */
     @Test
-    void aNodeWithoutALeaseHasItsWholeGracePeriod() {
-        heartbeats.reported("n", RENEWED);
+    void aNodeWithoutALeaseGetsAFullGracePeriod() {
+        heartbeats.observeStatusUpdate("n", RENEWED);
         listNode();
         assertThat(lastSeen()).isEqualTo(LEADS);
     }
 
     @Test
-    void aNewStatusIsASignOfLifeBesideALease() {
+    void aStatusUpdateAlsoCountsAsAHeartbeat() {
         listLease();
         listNode();
-        cluster.clock.pass(Duration.ofSeconds(10));
+        cluster.clock.advance(Duration.ofSeconds(10));
         var now = cluster.clock.instant();
         cluster.client
                 .nodes()
@@ -84,9 +87,9 @@ class NodeLifecycleFailoverTest {
         cluster.eventually("a sign of life", this::lastSeen, now::equals);
     }
 
-    /** The controller has seen the Lease when it has seen that of another Node, which is later. */
+    /** The controller has seen the Lease once it has seen a later Lease of another Node. */
     private void listLease() {
-        heartbeats.saw("other", "earlier", RENEWED);
+        heartbeats.observeLease("other", "earlier", RENEWED);
         for (var name : List.of("n", "other")) {
             var lease =
                     """
@@ -100,7 +103,7 @@ class NodeLifecycleFailoverTest {
         cluster.eventually("a renewal", () -> heartbeats.lastSeen("other", LEADS), LEADS::equals);
     }
 
-    /** The controller has looked at the Node when its pressure has become a taint. */
+    /** The controller has synced the Node once its pressure condition has become a taint. */
     private void listNode() {
         cluster.apply(
                 """
@@ -116,7 +119,7 @@ class NodeLifecycleFailoverTest {
                 "a look",
                 () -> cluster.client.nodes().withName("n").get(),
                 node ->
-                        NodeTaints.present(node).stream()
+                        NodeTaints.currentTaints(node).stream()
                                 .anyMatch(taint -> taint.getKey().endsWith("memory-pressure")));
     }
 

@@ -38,14 +38,14 @@ class NodeTaintsTest {
     }
 
     @Test
-    void aReadyNodeLosesItsTaintsAndKeepsThoseOfOthers() {
+    void aReadyNodeLosesItsManagedTaintsAndKeepsOthers() {
         var own = taint("dedicated", "NoSchedule", null);
         var node = node("True", taint(NodeTaints.NOT_READY, "NoSchedule", null), own);
         assertThat(NodeTaints.of(node, NOW, true)).containsExactly(own);
     }
 
     @Test
-    void aSilentNodeIsUnreachableAndPodsLeave() {
+    void anUnknownNodeIsTaintedUnreachableWithNoExecute() {
         assertThat(NodeTaints.of(node("Unknown"), NOW, true))
                 .containsExactly(
                         taint("node.kubernetes.io/unreachable", "NoSchedule", null),
@@ -53,20 +53,20 @@ class NodeTaintsTest {
     }
 
     @Test
-    void aNodeWithoutASpecHasNone() {
+    void aNodeWithoutASpecHasNoTaints() {
         var bare = new NodeBuilder(node("Unknown")).withSpec(null).build();
-        assertThat(NodeTaints.present(bare)).isEmpty();
+        assertThat(NodeTaints.currentTaints(bare)).isEmpty();
         assertThat(NodeTaints.of(bare, NOW, true)).hasSize(2);
     }
 
     @Test
-    void theTimeOfATaintThatStaysIsKept() {
+    void anExistingTaintKeepsItsTimeAdded() {
         var earlier = taint(NodeTaints.NOT_READY, "NoExecute", "2025-01-01T00:00:00Z");
         assertThat(NodeTaints.of(node("False", earlier), NOW, true)).contains(earlier);
     }
 
     @Test
-    void carryingThePlanOutLeavesNothingToPlan() {
+    void executingThePlanLeavesNothingToPlan() {
         for (int round = 0; round < 500; round++) {
             long seed = System.nanoTime() + round;
             var random = new SplittableRandom(seed);
@@ -90,7 +90,7 @@ class NodeTaintsTest {
     }
 
     @Test
-    void aNodeThatNeverReportedSaysSo() {
+    void aNodeThatNeverReportedIsMarkedNeverUpdated() {
         var silent =
                 new NodeBuilder(node("True")).editStatus().withConditions().endStatus().build();
         var unknown = UnknownNodeConditions.unknown(silent, NOW);
@@ -100,7 +100,7 @@ class NodeTaintsTest {
     }
 
     @Test
-    void aNodeThatStoppedReportingSaysSoOnce() {
+    void aNodeThatStoppedReportingIsMarkedUnknownOnce() {
         var unknown = UnknownNodeConditions.unknown(node("True"), NOW);
         var ready = NodeTaints.condition(unknown, "Ready");
         assertThat(ready.getStatus()).isEqualTo("Unknown");

@@ -12,12 +12,12 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Which of the lost Nodes lose their Pods, and when. */
+/** Tests which NotReady Nodes are evicted, and when. */
 class ZoneEvictionQueueTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
     private final Map<String, Node> nodes = new LinkedHashMap<>();
-    private final ZoneEvictionQueue turns = new ZoneEvictionQueue(EvictionRates.DEFAULT);
+    private final ZoneEvictionQueue queue = new ZoneEvictionQueue(EvictionRates.DEFAULT);
 
     private void zone(String zone, int ready, int lost) {
         for (int i = 0; i < ready + lost; i++) {
@@ -44,14 +44,14 @@ class ZoneEvictionQueueTest {
                         .build());
     }
 
-    /** All Nodes ask every second; their taints are written at once. */
+    /** Syncs all Nodes every second, and applies their taints immediately. */
     private int evictedWithin(int seconds) {
         int evicted = 0;
         for (int second = 0; second < seconds; second++) {
             var now = NOW.plusSeconds(second);
             for (var node : nodes.values()) {
-                var turn = turns.of(node, nodes.values(), now);
-                if (turn.evicts() && !NodeTaints.evicts(node)) {
+                var turn = queue.decide(node, nodes.values(), now);
+                if (turn.evicts() && !NodeTaints.hasEvictionTaint(node)) {
                     evicted++;
                 }
                 node.getSpec().setTaints(NodeTaints.of(node, now.toString(), turn.evicts()));
@@ -61,45 +61,45 @@ class ZoneEvictionQueueTest {
     }
 
     @Test
-    void aHealthyZoneGivesUpANodeEveryTenSeconds() {
+    void aHealthyZoneEvictsOneNodeEveryTenSeconds() {
         zone("a", 5, 4);
         assertThat(evictedWithin(1)).as("the first at once").isEqualTo(1);
         assertThat(evictedWithin(25)).isEqualTo(2);
     }
 
     @Test
-    void aSmallZoneOfWhichMostIsLostGivesUpNone() {
+    void aSmallUnhealthyZoneEvictsNone() {
         zone("a", 2, 3);
         assertThat(evictedWithin(1000)).isZero();
     }
 
     @Test
-    void aLargeOneGivesThemUpSlowly() {
+    void aLargeUnhealthyZoneEvictsSlowly() {
         zone("a", 20, 40);
         assertThat(evictedWithin(1000)).isEqualTo(10);
     }
 
     @Test
-    void aZoneThatIsLostAsAWholeIsGivenUpWhileOthersWork() {
+    void aFullyDisruptedZoneIsEvictedWhileOtherZonesAreHealthy() {
         zone("a", 0, 3);
         zone("b", 1, 0);
         assertThat(evictedWithin(25)).isEqualTo(3);
     }
 
     @Test
-    void whereNoNodeWorksAllKeepTheirPods() {
+    void nothingIsEvictedWhenNoNodeIsReady() {
         zone("a", 1, 1);
         assertThat(evictedWithin(1)).isEqualTo(1);
         zone("a", 0, 2);
         zone("b", 0, 2);
         assertThat(evictedWithin(100)).isZero();
-        assertThat(nodes.values()).noneMatch(NodeTaints::evicts);
+        assertThat(nodes.values()).noneMatch(NodeTaints::hasEvictionTaint);
         put("b", "b0", "True");
         assertThat(evictedWithin(100)).isEqualTo(3);
     }
 
     @Test
-    void refusesRatesThatMakeNoSense() {
+    void rejectsInvalidRates() {
         assertThatThrownBy(() -> new EvictionRates(-1, 0, 0.5, 50))
                 .hasMessageContaining("kaptan.controller.node-eviction-rate");
         assertThatThrownBy(() -> new EvictionRates(1, 0, 1.5, 50))

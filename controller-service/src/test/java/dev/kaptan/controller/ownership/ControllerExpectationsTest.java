@@ -1,8 +1,8 @@
 package dev.kaptan.controller.ownership;
 
-import dev.kaptan.client.cache.ObjectKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,35 +16,35 @@ class ControllerExpectationsTest {
     private final ControllerExpectations expectations = new ControllerExpectations(() -> now);
 
     @Test
-    void nothingExpectedIsFulfilled() {
-        assertThat(expectations.fulfilled(owner)).isTrue();
+    void noExpectationsAreSatisfied() {
+        assertThat(expectations.isSatisfied(owner)).isTrue();
     }
 
     @Test
-    void everyCreationHasToBeSeen() {
+    void everyCreationMustBeObserved() {
         expectations.expectCreations(owner, 2);
         expectations.created(owner, 1);
-        assertThat(expectations.fulfilled(owner)).isFalse();
+        assertThat(expectations.isSatisfied(owner)).isFalse();
         expectations.created(owner, 1);
-        assertThat(expectations.fulfilled(owner)).isTrue();
+        assertThat(expectations.isSatisfied(owner)).isTrue();
     }
 
     @Test
-    void aDeletionSeenTwiceCountsOnce() {
+    void aDeletionObservedTwiceCountsOnce() {
         expectations.expectDeletions(owner, Set.of("a", "b"));
         expectations.deleted(owner, "a");
         expectations.deleted(owner, "a");
-        assertThat(expectations.fulfilled(owner)).isFalse();
+        assertThat(expectations.isSatisfied(owner)).isFalse();
         expectations.deleted(owner, "b");
-        assertThat(expectations.fulfilled(owner)).isTrue();
+        assertThat(expectations.isSatisfied(owner)).isTrue();
     }
 
     @Test
-    void aLostEventHoldsAnOwnerUpForFiveMinutesOnly() {
+    void aLostEventBlocksAnOwnerForOnlyFiveMinutes() {
         expectations.expectCreations(owner, 1);
         now = now.plus(Duration.ofMinutes(5));
-        assertThat(expectations.fulfilled(owner)).isFalse();
+        assertThat(expectations.isSatisfied(owner)).isFalse();
         now = now.plusMillis(1);
-        assertThat(expectations.fulfilled(owner)).isTrue();
+        assertThat(expectations.isSatisfied(owner)).isTrue();
     }
 }

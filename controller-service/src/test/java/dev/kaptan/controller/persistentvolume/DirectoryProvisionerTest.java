@@ -1,17 +1,17 @@
 package dev.kaptan.controller.persistentvolume;
 
-import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.cache.Store;
-import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.event.EventSink;
-import dev.kaptan.controller.directory.NodeDirectoryClient;
-import dev.kaptan.controller.dynamic.DynamicClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.event.EventSink;
+import dev.kaptan.controller.directory.NodeDirectoryClient;
+import dev.kaptan.controller.dynamic.DynamicClient;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -52,7 +52,7 @@ class DirectoryProvisionerTest {
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::handle);
         server.start();
         client =
                 new KubernetesClientBuilder()
@@ -77,8 +77,8 @@ class DirectoryProvisionerTest {
         server.stop(0);
     }
 
-    /** Keeps one volume, and a directory for it on every node. */
-    private void answer(HttpExchange exchange) throws IOException {
+    /** Simulates an API server with one volume, and a directory for it on every node. */
+    private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             var path = exchange.getRequestURI().getPath();
             var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
@@ -88,8 +88,8 @@ class DirectoryProvisionerTest {
             if (path.equals(VOLUMES)) {
                 volume = body;
             }
-            var answer = path.startsWith(VOLUMES) ? volume : "{\"path\":\"/volumes/v\"}";
-            var bytes = answer.getBytes(StandardCharsets.UTF_8);
+            var response = path.startsWith(VOLUMES) ? volume : "{\"path\":\"/volumes/v\"}";
+            var bytes = response.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(
                     bytes.length == 0 ? 404 : 200, bytes.length == 0 ? -1 : bytes.length);
@@ -109,7 +109,7 @@ class DirectoryProvisionerTest {
         }
     }
 
-    /** A mirror that finds the same objects by whatever is asked. */
+    /** An informer cache that returns the same objects for every query. */
     private record FixedStore<T extends HasMetadata>(List<T> all) implements Store<T> {
         @Override
         public T get(ObjectKey key) {
@@ -122,7 +122,7 @@ class DirectoryProvisionerTest {
         }
 
         @Override
-        public List<T> by(String index, String value) {
+        public List<T> byIndex(String index, String value) {
             return all;
         }
 
@@ -145,9 +145,9 @@ class DirectoryProvisionerTest {
                 recorder);
     }
 
-    /** A claim may have the name of what some populator reads. */
+    /** A claim may have the same name as the data source of a volume populator. */
     @Test
-    void fillsVolumesFromNothingButSnapshotsAndClaims() {
+    void populatesVolumesOnlyFromSnapshotsAndClaims() {
         var node = new NodeBuilder().withNewMetadata().withName("n").endMetadata().build();
         var claim =
                 StorageModel.claim("c", "1Gi")
@@ -157,13 +157,13 @@ class DirectoryProvisionerTest {
                         .build();
         var step = new VolumeBindingStep.Provision(claim, DirectoryStorageClass.standard(), "n");
         assertThatThrownBy(() -> provisioner(node).provision(step))
-                .hasMessageContaining("only snapshots and claims can fill");
+                .hasMessageContaining("only snapshots and claims can populate");
         assertThat(changes).isEmpty();
     }
 
-    /** The change of the claim that calls for a provisioner wakes its key a second time. */
+    /** Annotating the claim with its provisioner enqueues its key a second time. */
     @Test
-    void makesAVolumeOnceThoughTheMirrorLags() throws InterruptedException {
+    void provisionsAVolumeOnceEvenIfTheCacheIsStale() throws InterruptedException {
         var node = new NodeBuilder().withNewMetadata().withName("n").endMetadata().build();
         var provisioner = provisioner(node);
         var claim = StorageModel.claim("c", "1Gi").build();
@@ -176,9 +176,12 @@ class DirectoryProvisionerTest {
         assertThat(recorded()).containsExactly("Provisioning", "ProvisioningSucceeded", LAST);
     }
 
-    /** Claims and volumes have a watch each, so the claim's end may be known before the change. */
+    /**
+     * Claims and volumes have separate watches, so the claim's deletion may be seen before the
+     * volume's change.
+     */
     @Test
-    void keepsTheDataOfAVolumeThatWasSetToRetainThoughTheMirrorLags() throws InterruptedException {
+    void keepsTheDataOfAVolumeSetToRetainEvenIfTheCacheIsStale() throws InterruptedException {
         var node =
                 new NodeBuilder()
                         .withNewMetadata()
@@ -188,7 +191,8 @@ class DirectoryProvisionerTest {
                         .build();
         var provisioner = provisioner(node);
         var claim = StorageModel.claim("c", "1Gi").build();
-        provisioner.provision(new VolumeBindingStep.Provision(claim, DirectoryStorageClass.standard(), "n"));
+        provisioner.provision(
+                new VolumeBindingStep.Provision(claim, DirectoryStorageClass.standard(), "n"));
         var mirrored = client.persistentVolumes().withName("pvc-uid-c").get();
         volume = volume.replace("\"Delete\"", "\"Retain\"");
         changes.clear();

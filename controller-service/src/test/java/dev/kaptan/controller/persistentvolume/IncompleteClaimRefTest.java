@@ -1,18 +1,18 @@
 package dev.kaptan.controller.persistentvolume;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import org.junit.jupiter.api.Test;
 
 import java.time.Instant;
 import java.util.Map;
 
-/** The API server accepts every part of a volume's {@code claimRef} as missing. */
+/** The API server accepts a volume's {@code claimRef} with any of its fields missing. */
 class IncompleteClaimRefTest {
     @Test
-    void volumesWhoseClaimHasNoWholeNameComeToRest() throws Exception {
+    void volumesWithAnIncompleteClaimRefConverge() throws Exception {
         var references =
                 Map.of(
                         "{}", "Available",
@@ -24,7 +24,7 @@ class IncompleteClaimRefTest {
         try (var cluster =
                 new SimulatedCluster(
                         Instant.parse("2026-01-01T00:00:00Z"), PersistentVolumeController::new)) {
-            int made = 0;
+            int created = 0;
             for (var reference : references.keySet()) {
                 cluster.apply(
                         """
@@ -37,8 +37,8 @@ class IncompleteClaimRefTest {
                           hostPath: {path: /data}
                           claimRef: %s
                         """
-                                .formatted(made, reference));
-                var volume = cluster.client.persistentVolumes().withName("v" + made++);
+                                .formatted(created, reference));
+                var volume = cluster.client.persistentVolumes().withName("v" + created++);
                 var settled =
                         cluster.eventually(
                                 "a phase of a volume for " + reference,

@@ -1,13 +1,13 @@
 package dev.kaptan.controller.persistentvolume;
 
-import dev.kaptan.client.volume.PersistentVolumeMatcher;
-import dev.kaptan.client.volume.StorageAnnotations;
-import dev.kaptan.client.volume.StorageClasses;
 import static dev.kaptan.controller.persistentvolume.StorageModel.claim;
 import static dev.kaptan.controller.persistentvolume.StorageModel.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.volume.PersistentVolumeMatcher;
+import dev.kaptan.client.volume.StorageAnnotations;
+import dev.kaptan.client.volume.StorageClasses;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 
@@ -17,14 +17,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Whatever happens to claims and volumes, plans end, and no volume has two claims. */
+/**
+ * Tests that, for any changes to claims and volumes, planning converges and no volume is bound to
+ * two claims.
+ */
 class RandomVolumeBindingTest {
     private static final List<String> MODES =
             List.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany");
     private static final int STATES = 2_000;
 
     @Test
-    void endsInNothingLeftToPlan() {
+    void convergesToAnEmptyPlan() {
         for (long seed = 0; seed < STATES; seed++) {
             var random = new SplittableRandom(seed);
             var model = new StorageModel();
@@ -95,12 +98,14 @@ class RandomVolumeBindingTest {
             if (PvcBindingPlanner.phase(claim).equals("Bound")) {
                 var volume = model.volumes.get(claim.getSpec().getVolumeName());
                 assertThat(volume).as("seed %d, %s", seed, claim).isNotNull();
-                assertThat(PersistentVolumeMatcher.isHeldFor(volume, claim)).as("seed %d", seed).isTrue();
+                assertThat(PersistentVolumeMatcher.isReservedFor(volume, claim))
+                        .as("seed %d", seed)
+                        .isTrue();
                 if (StorageClasses.annotation(claim, StorageAnnotations.BOUND_BY_CONTROLLER)
                         != null) {
                     assertThat(PersistentVolumeMatcher.capacity(volume))
                             .as("seed %d", seed)
-                            .isGreaterThanOrEqualTo(PersistentVolumeMatcher.requested(claim));
+                            .isGreaterThanOrEqualTo(PersistentVolumeMatcher.requestedBytes(claim));
                 }
                 assertThat(taken.add(volume.getMetadata().getName())).as("seed %d", seed).isTrue();
             }

@@ -19,14 +19,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Claims, volumes and classes of a cluster, changed by steps as the API would be. */
+/**
+ * A model of a cluster's claims, volumes and classes, to which steps are applied as the API server
+ * would apply them.
+ */
 final class StorageModel {
     final Map<String, PersistentVolumeClaim> claims = new LinkedHashMap<>();
     final Map<String, PersistentVolume> volumes = new LinkedHashMap<>();
     final Map<String, StorageClass> classes = new HashMap<>();
-    final List<String> told = new ArrayList<>();
+    final List<String> events = new ArrayList<>();
 
-    /** The data of deleted volumes. */
+    /** The volumes whose data was deleted. */
     final List<String> erased = new ArrayList<>();
 
     static PersistentVolumeClaimBuilder claim(String name, String size, String... modes) {
@@ -76,7 +79,7 @@ final class StorageModel {
                 new PvcBindingState(
                         claim,
                         classes.get(Objects.requireNonNullElse(StorageClasses.of(claim), "")),
-                        StorageClasses.standard(classes.values()),
+                        StorageClasses.defaultClass(classes.values()),
                         name == null ? null : volumes.get(name),
                         List.copyOf(volumes.values()),
                         List.of()));
@@ -92,15 +95,15 @@ final class StorageModel {
                         : null);
     }
 
-    /** Plans and carries out until only words are left; returns how many rounds that took. */
+    /** Plans and executes until only Event steps remain, and returns the number of rounds. */
     int settle() {
         for (int round = 0; round < 50; round++) {
             boolean changed = false;
             for (var claim : List.copyOf(claims.values())) {
-                changed |= carryOut(plan(claim));
+                changed |= execute(plan(claim));
             }
             for (var volume : List.copyOf(volumes.values())) {
-                changed |= carryOut(plan(volume));
+                changed |= execute(plan(volume));
             }
             if (!changed) {
                 return round;
@@ -109,16 +112,16 @@ final class StorageModel {
         throw new AssertionError("plans never end: " + claims + volumes);
     }
 
-    private boolean carryOut(List<VolumeBindingStep> steps) {
+    private boolean execute(List<VolumeBindingStep> steps) {
         boolean changed = false;
         for (var step : steps) {
             changed |= !(step instanceof VolumeBindingStep.RecordEvent);
-            carryOut(step);
+            execute(step);
         }
         return changed;
     }
 
-    private void carryOut(VolumeBindingStep step) {
+    private void execute(VolumeBindingStep step) {
         switch (step) {
             case VolumeBindingStep.SetClass(var claim, var name) ->
                     claim(claim).getSpec().setStorageClassName(name);
@@ -153,7 +156,9 @@ final class StorageModel {
                 claims.remove(claim.getMetadata().getName());
             }
             case VolumeBindingStep.RemovePopulatingFinalizer(var claim) ->
-                    claim(claim).getMetadata().setFinalizers(DirectoryStorageClass.marked(claim, false));
+                    claim(claim)
+                            .getMetadata()
+                            .setFinalizers(DirectoryStorageClass.finalizersOf(claim, false));
             case VolumeBindingStep.ExpandVolume(var volume, var size) ->
                     volume(volume).getSpec().setCapacity(Map.of("storage", size));
             case VolumeBindingStep.SetVolumePhase(var volume, var phase, var message) ->
@@ -172,9 +177,15 @@ final class StorageModel {
                 }
             }
             case VolumeBindingStep.SetProvisionerFinalizer(var volume, var guarded) -> {
-                volume(volume).getMetadata().getFinalizers().remove(DirectoryStorageClass.GUARD);
+                volume(volume)
+                        .getMetadata()
+                        .getFinalizers()
+                        .remove(DirectoryStorageClass.PROVISIONER_FINALIZER);
                 if (guarded) {
-                    volume(volume).getMetadata().getFinalizers().add(DirectoryStorageClass.GUARD);
+                    volume(volume)
+                            .getMetadata()
+                            .getFinalizers()
+                            .add(DirectoryStorageClass.PROVISIONER_FINALIZER);
                 }
             }
             case VolumeBindingStep.DeleteVolume(var volume) -> {
@@ -182,7 +193,7 @@ final class StorageModel {
                 volumes.remove(volume.getMetadata().getName());
             }
             case VolumeBindingStep.RecordEvent(var object, var warning, var reason, var message) ->
-                    told.add(reason + ": " + message);
+                    events.add(reason + ": " + message);
         }
     }
 
@@ -191,7 +202,8 @@ final class StorageModel {
                 volume("pvc-" + claim.getMetadata().getUid(), "1Gi")
                         .editMetadata()
                         .addToAnnotations(
-                                StorageAnnotations.PROVISIONED_BY, DirectoryStorageClass.PROVISIONER)
+                                StorageAnnotations.PROVISIONED_BY,
+                                DirectoryStorageClass.PROVISIONER)
                         .endMetadata()
                         .editSpec()
                         .withCapacity(claim.getSpec().getResources().getRequests())

@@ -1,11 +1,11 @@
 package dev.kaptan.controller.persistentvolume;
 
-import dev.kaptan.client.volume.StorageAnnotations;
 import static dev.kaptan.controller.persistentvolume.StorageModel.claim;
 import static dev.kaptan.controller.persistentvolume.StorageModel.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.volume.StorageAnnotations;
 
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -25,7 +25,7 @@ class VolumeBindingTest {
     }
 
     @Test
-    void givesAClaimTheSmallestVolumeThatFits() {
+    void bindsAClaimToTheSmallestVolumeThatFits() {
         model.add(volume("large", "10Gi").build())
                 .add(volume("small", "1Gi").build())
                 .add(volume("right", "5Gi").build())
@@ -34,11 +34,12 @@ class VolumeBindingTest {
         assertThat(model.volumeOf("c")).isEqualTo("right");
         assertThat(model.phaseOf("c")).isEqualTo("Bound");
         assertThat(PersistentVolumePlanner.phase(model.volumes.get("right"))).isEqualTo("Bound");
-        assertThat(PersistentVolumePlanner.phase(model.volumes.get("large"))).isEqualTo("Available");
+        assertThat(PersistentVolumePlanner.phase(model.volumes.get("large")))
+                .isEqualTo("Available");
     }
 
     @Test
-    void looksAtClassModesAndLabels() {
+    void matchesClassAccessModesAndLabels() {
         var labelled =
                 volume("labelled", "1Gi", "ReadWriteMany", "ReadWriteOnce")
                         .editMetadata()
@@ -61,14 +62,14 @@ class VolumeBindingTest {
                 .settle();
         assertThat(model.volumeOf("many")).isEqualTo("labelled");
         assertThat(model.phaseOf("ssd")).isEqualTo("Pending");
-        assertThat(model.told)
+        assertThat(model.events)
                 .contains(
                         "FailedBinding: no persistent volumes available for this claim and no"
                                 + " storage class is set");
     }
 
     @Test
-    void keepsAVolumeForTheClaimThatAUserNamedInIt() {
+    void reservesAPreBoundVolumeForItsClaim() {
         var held =
                 volume("held", "1Gi")
                         .editSpec()
@@ -85,25 +86,25 @@ class VolumeBindingTest {
     }
 
     @Test
-    void saysWhyAClaimCannotHaveTheVolumeThatItNames() {
+    void reportsWhyAClaimCannotBindToTheVolumeThatItNames() {
         model.add(volume("v", "1Gi").build())
                 .add(claim("c", "2Gi").editSpec().withVolumeName("v").endSpec().build())
                 .settle();
-        assertThat(model.told)
+        assertThat(model.events)
                 .contains(
                         "VolumeMismatch: Cannot bind to requested volume \"v\": requested PV is too"
                                 + " small");
     }
 
     @Test
-    void waitsForTheFirstPodAndThenMakesAVolume() {
+    void waitsForTheFirstPodAndThenProvisionsAVolume() {
         standardClass();
         var bare = claim("c", "1Gi").editSpec().withStorageClassName(null).endSpec().build();
         model.add(bare).settle();
         assertThat(bare.getSpec().getStorageClassName()).isEqualTo("standard");
         assertThat(model.phaseOf("c")).isEqualTo("Pending");
         assertThat(model.volumes).isEmpty();
-        assertThat(model.told)
+        assertThat(model.events)
                 .contains(
                         "WaitForFirstConsumer: waiting for first consumer to be created before"
                                 + " binding");
@@ -114,7 +115,7 @@ class VolumeBindingTest {
     }
 
     @Test
-    void makesAVolumeWithContentWithoutWaitingForAPodAndLeavesNoHalfOfIt() {
+    void populatesAVolumeWithoutAPodAndLeavesNoPartialCopy() {
         standardClass();
         var copy =
                 claim("copy", "1Gi")
@@ -123,14 +124,15 @@ class VolumeBindingTest {
                         .withNewDataSource(null, "PersistentVolumeClaim", "c")
                         .endSpec()
                         .build();
-        assertThat(model.add(copy).plan(copy)).anyMatch(step -> step instanceof VolumeBindingStep.Provision);
-        copy.getMetadata().setFinalizers(DirectoryStorageClass.marked(copy, true));
+        assertThat(model.add(copy).plan(copy))
+                .anyMatch(step -> step instanceof VolumeBindingStep.Provision);
+        copy.getMetadata().setFinalizers(DirectoryStorageClass.finalizersOf(copy, true));
         model.settle();
         assertThat(model.phaseOf("copy")).isEqualTo("Bound");
         assertThat(copy.getMetadata().getFinalizers()).isEmpty();
 
         var unwanted = claim("unwanted", "1Gi").build();
-        unwanted.getMetadata().setFinalizers(DirectoryStorageClass.marked(unwanted, true));
+        unwanted.getMetadata().setFinalizers(DirectoryStorageClass.finalizersOf(unwanted, true));
         unwanted.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z");
         model.add(unwanted).settle();
         assertThat(model.erased).containsExactly("pvc-uid-unwanted");
@@ -138,10 +140,10 @@ class VolumeBindingTest {
     }
 
     @Test
-    void deletesTheDataWithItsClaimOnlyWhereThePolicySaysSo() {
+    void deletesTheDataWithItsClaimOnlyUnderTheDeletePolicy() {
         standardClass();
         for (var policy : new String[] {"Delete", "Retain"}) {
-            var made =
+            var created =
                     claim(policy, "1Gi")
                             .editMetadata()
                             .addToAnnotations(StorageAnnotations.SELECTED_NODE, "n1")
@@ -150,7 +152,7 @@ class VolumeBindingTest {
                             .withStorageClassName("standard")
                             .endSpec()
                             .build();
-            model.add(made).settle();
+            model.add(created).settle();
             model.volumes
                     .get("pvc-uid-" + policy)
                     .getSpec()
@@ -160,7 +162,8 @@ class VolumeBindingTest {
             model.settle();
         }
         assertThat(model.erased).containsExactly("pvc-uid-Delete");
-        assertThat(PersistentVolumePlanner.phase(model.volumes.get("pvc-uid-Retain"))).isEqualTo("Released");
+        assertThat(PersistentVolumePlanner.phase(model.volumes.get("pvc-uid-Retain")))
+                .isEqualTo("Released");
         model.add(
                         claim("next", "1Gi")
                                 .editSpec()
@@ -172,9 +175,9 @@ class VolumeBindingTest {
     }
 
     @Test
-    void letsAVolumeGrowWithItsClaim() {
+    void expandsAVolumeWithItsClaim() {
         standardClass();
-        var made =
+        var created =
                 claim("c", "1Gi")
                         .editMetadata()
                         .addToAnnotations(StorageAnnotations.SELECTED_NODE, "n1")
@@ -183,16 +186,16 @@ class VolumeBindingTest {
                         .withStorageClassName("standard")
                         .endSpec()
                         .build();
-        model.add(made).settle();
-        made.getSpec().getResources().setRequests(Map.of("storage", new Quantity("3Gi")));
+        model.add(created).settle();
+        created.getSpec().getResources().setRequests(Map.of("storage", new Quantity("3Gi")));
         model.settle();
         assertThat(model.volumes.get("pvc-uid-c").getSpec().getCapacity())
-                .isEqualTo(made.getStatus().getCapacity())
+                .isEqualTo(created.getStatus().getCapacity())
                 .containsEntry("storage", new Quantity("3Gi"));
     }
 
     @Test
-    void leavesAVolumeAloneThatSomebodyMadeByHand() {
+    void leavesAManuallyCreatedVolumeAlone() {
         var mine =
                 volume("mine", "1Gi")
                         .editSpec()
@@ -203,26 +206,26 @@ class VolumeBindingTest {
         model.delete("c");
         model.settle();
         assertThat(PersistentVolumePlanner.phase(model.volumes.get("mine"))).isEqualTo("Failed");
-        assertThat(model.told)
+        assertThat(model.events)
                 .containsOnlyOnce(
                         "VolumeFailedDelete: error getting deleter volume plugin for volume"
                                 + " \"mine\": no deletable volume plugin matched");
     }
 
     @Test
-    void tellsThatTheDataOfAClaimIsLost() {
+    void reportsThatAClaimsDataIsLost() {
         model.add(volume("v", "1Gi").build()).add(claim("c", "1Gi").build()).settle();
         model.volumes.clear();
         model.settle();
         assertThat(model.phaseOf("c")).isEqualTo("Lost");
-        assertThat(model.told)
+        assertThat(model.events)
                 .containsOnlyOnce(
                         "ClaimLost: Bound claim has lost its PersistentVolume. Data on the volume"
                                 + " is lost!");
     }
 
     @Test
-    void namesAClassThatIsNotThereAndOneThatNobodyServes() {
+    void reportsAMissingClassAndOneWithoutAProvisioner() {
         model.classes.put(
                 "old",
                 new StorageClassBuilder()
@@ -243,7 +246,7 @@ class VolumeBindingTest {
             model.add(claim(name, "1Gi").editSpec().withStorageClassName(name).endSpec().build());
         }
         model.settle();
-        assertThat(model.told)
+        assertThat(model.events)
                 .contains(
                         "ProvisioningFailed: storageclass.storage.k8s.io \"none\" not found",
                         "ProvisioningFailed: no volume plugin matched name:"

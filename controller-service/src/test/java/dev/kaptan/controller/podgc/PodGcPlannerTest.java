@@ -1,10 +1,10 @@
 package dev.kaptan.controller.podgc;
 
-import dev.kaptan.controller.pods.PodFixtures;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.pods.PodFixtures;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class PodGcPlannerTest {
     private final PodGcPlanner garbage = new PodGcPlanner(1);
 
     @Test
-    void podsOfALostNodeGoAfterTheQuarantineOnly() {
+    void podsOfAMissingNodeAreDeletedOnlyAfterTheQuarantine() {
         var pods = List.of(PodFixtures.running("a", "lost"), PodFixtures.running("b", "there"));
         var nodes = Set.of("there");
         var first = garbage.find(pods, nodes, NOW);
@@ -27,7 +27,7 @@ class PodGcPlannerTest {
     }
 
     @Test
-    void aNodeThatComesBackStartsTheQuarantineAnew() {
+    void aNodeThatReappearsRestartsTheQuarantine() {
         var pods = List.of(PodFixtures.running("a", "node"));
         garbage.find(pods, Set.of(), NOW);
         garbage.find(pods, Set.of("node"), NOW.plusSeconds(30));
@@ -35,14 +35,16 @@ class PodGcPlannerTest {
     }
 
     @Test
-    void leavingPodsWithoutANodeGo() {
+    void unscheduledTerminatingPodsAreDeleted() {
         var leaving = PodFixtures.terminating(PodFixtures.pending("a"));
-        assertThat(garbage.find(List.of(leaving, PodFixtures.pending("b")), Set.of(), NOW).unscheduled())
+        assertThat(
+                        garbage.find(List.of(leaving, PodFixtures.pending("b")), Set.of(), NOW)
+                                .unscheduled())
                 .containsExactly(leaving);
     }
 
     @Test
-    void theOldestFinishedGoBeyondTheThreshold() {
+    void theOldestTerminatedPodsBeyondTheThresholdAreDeleted() {
         var older = PodFixtures.phase(PodFixtures.running("older", "n"), "Succeeded");
         older.getMetadata().setCreationTimestamp("2025-01-01T00:00:00Z");
         var newer = PodFixtures.phase(PodFixtures.running("newer", "n"), "Failed");

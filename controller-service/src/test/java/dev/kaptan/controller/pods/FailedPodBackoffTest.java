@@ -25,19 +25,19 @@ class FailedPodBackoffTest {
     }
 
     @Test
-    void waitsLongerFromOneFailureToTheNext() {
-        assertThat(failed.left(set(1), "web-0", START)).isZero();
-        assertThat(failed.left(set(1), "web-0", START)).isEqualTo(Duration.ofSeconds(1));
-        assertThat(failed.left(set(1), "web-1", START)).isZero();
+    void theBackoffGrowsWithEachFailure() {
+        assertThat(failed.remaining(set(1), "web-0", START)).isZero();
+        assertThat(failed.remaining(set(1), "web-0", START)).isEqualTo(Duration.ofSeconds(1));
+        assertThat(failed.remaining(set(1), "web-1", START)).isZero();
         var next = START.plusSeconds(1);
-        assertThat(failed.left(set(1), "web-0", next)).isZero();
-        assertThat(failed.left(set(1), "web-0", next)).isEqualTo(Duration.ofSeconds(2));
+        assertThat(failed.remaining(set(1), "web-0", next)).isZero();
+        assertThat(failed.remaining(set(1), "web-0", next)).isEqualTo(Duration.ofSeconds(2));
     }
 
     @Test
-    void aCorrectedSetDoesNotWaitForWhatFailedBefore() {
-        assertThat(failed.left(set(1), "web-0", START)).isZero();
-        assertThat(failed.left(set(1), "web-0", START)).isPositive();
-        assertThat(failed.left(set(2), "web-0", START)).isZero();
+    void aNewGenerationResetsTheBackoff() {
+        assertThat(failed.remaining(set(1), "web-0", START)).isZero();
+        assertThat(failed.remaining(set(1), "web-0", START)).isPositive();
+        assertThat(failed.remaining(set(2), "web-0", START)).isZero();
     }
 }

@@ -12,13 +12,17 @@ import java.util.stream.Stream;
 
 class PodDeletionOrderTest {
 
-    /** The API takes any time of four digits, and 0001 is what some languages write for none. */
+    /**
+     * The API accepts any four-digit year, and some languages write year 0001 for an unset time.
+     */
     @Test
-    void comparesPodsThatHaveBeenReadyForAges() {
+    void comparesPodsThatHaveBeenReadyForCenturies() {
         var ancient = PodFixtures.ready("a", "n", Instant.parse("0001-01-01T00:00:00Z"));
         var recent = PodFixtures.ready("b", "n", NOW.minusSeconds(60));
         var future = PodFixtures.ready("c", "n", Instant.parse("9999-12-31T23:59:59Z"));
-        assertThat(Stream.of(ancient, recent, future).sorted(PodDeletionOrder.among(List.of(), NOW)))
+        assertThat(
+                        Stream.of(ancient, recent, future)
+                                .sorted(PodDeletionOrder.comparator(List.of(), NOW)))
                 .containsExactly(future, recent, ancient);
     }
 }

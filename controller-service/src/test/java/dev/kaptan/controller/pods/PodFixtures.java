@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.time.Instant;
 import java.util.Map;
 
-/** Pods for tests; every method returns a changed copy's builder-free Pod. */
+/** Builds Pods for tests. Every method returns a new Pod and leaves its argument unchanged. */
 public final class PodFixtures {
     public static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 

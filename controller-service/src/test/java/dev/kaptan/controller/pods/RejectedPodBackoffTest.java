@@ -16,7 +16,7 @@ import java.util.List;
 class RejectedPodBackoffTest {
     private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
 
-    private static Pod refused(Instant created) {
+    private static Pod rejected(Instant created) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withName("a")
@@ -32,7 +32,7 @@ class RejectedPodBackoffTest {
     }
 
     private static Pod ran(Instant created) {
-        return new PodBuilder(refused(created))
+        return new PodBuilder(rejected(created))
                 .editStatus()
                 .withStartTime(created.toString())
                 .endStatus()
@@ -41,36 +41,38 @@ class RejectedPodBackoffTest {
 
     @Test
     void neverWaitsForPodsThatRan() {
-        assertThat(RejectedPodBackoff.wait(List.of(ran(START)), START)).isZero();
+        assertThat(RejectedPodBackoff.remaining(List.of(ran(START)), START)).isZero();
     }
 
-    /** A node that took a Pod in between is none that refuses all. */
+    /** A node that has admitted a Pod since then is not rejecting all Pods. */
     @Test
-    void forgetsRefusalsFromBeforeAPodThatWasTaken() {
+    void ignoresRejectionsBeforeAnAdmittedPod() {
         var later = START.plusSeconds(100);
-        var owned = List.of(refused(START), ran(START.plusSeconds(50)), refused(later));
-        assertThat(RejectedPodBackoff.wait(owned, later)).isEqualTo(Duration.ofSeconds(1));
-        var round = List.of(ran(START), refused(START));
-        assertThat(RejectedPodBackoff.wait(round, START)).isEqualTo(Duration.ofSeconds(1));
+        var owned = List.of(rejected(START), ran(START.plusSeconds(50)), rejected(later));
+        assertThat(RejectedPodBackoff.remaining(owned, later)).isEqualTo(Duration.ofSeconds(1));
+        var round = List.of(ran(START), rejected(START));
+        assertThat(RejectedPodBackoff.remaining(round, START)).isEqualTo(Duration.ofSeconds(1));
     }
 
-    /** A node that refuses all for an hour gets some twenty Pods, not thousands. */
+    /** A node that rejects all Pods for an hour gets about twenty Pods, not thousands. */
     @Test
-    void makesFewerAndFewerPodsForANodeThatRefusesAll() {
+    void slowsDownForANodeThatRejectsAllPods() {
         var owned = new ArrayList<Pod>();
         var rounds = new ArrayList<Instant>();
         for (var now = START; now.isBefore(START.plusSeconds(3600)); now = now.plusMillis(250)) {
-            if (RejectedPodBackoff.wait(owned, now).isZero()) {
+            if (RejectedPodBackoff.remaining(owned, now).isZero()) {
                 rounds.add(now);
-                owned.add(refused(now));
-                owned.add(refused(now));
+                owned.add(rejected(now));
+                owned.add(rejected(now));
             }
         }
         assertThat(rounds).hasSizeBetween(15, 25);
         assertThat(Duration.between(rounds.get(0), rounds.get(1)))
                 .isLessThan(Duration.ofSeconds(2));
         var later = START.plusSeconds(7200);
-        owned.add(refused(later));
-        assertThat(RejectedPodBackoff.wait(owned, later)).as("forgiven").isEqualTo(Duration.ofSeconds(1));
+        owned.add(rejected(later));
+        assertThat(RejectedPodBackoff.remaining(owned, later))
+                .as("forgiven")
+                .isEqualTo(Duration.ofSeconds(1));
     }
 }

@@ -8,17 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Inputs and answers of upstream's own code: the beginning of each file says of which. */
+/**
+ * Reads inputs and results recorded from upstream's code. The header of each file names its source.
+ */
 public final class UpstreamTestData {
 
     private UpstreamTestData() {}
 
-    /** The cells of a file of tab-separated values, without its two head lines. */
+    /** Returns the rows of a tab-separated file, without its two header lines. */
     public static Stream<String[]> cells(String file) {
         return text(file).lines().skip(2).map(line -> line.split("\t", -1));
     }
 
-    @SuppressWarnings("unchecked") // the files have this form
+    @SuppressWarnings("unchecked") // the test data has this structure
     public static Stream<Map<String, Object>> cases(String file) {
         var table = Serialization.unmarshal(text(file), Map.class);
         return ((List<Map<String, Object>>) table.get("cases")).stream();
@@ -28,7 +30,7 @@ public final class UpstreamTestData {
         return Serialization.unmarshal(text, Map.class);
     }
 
-    /** An object of JSON as an object of the API. */
+    /** Converts a JSON value to an API type. */
     public static <T> T as(Object json, Class<T> type) {
         return Serialization.unmarshal(Serialization.asJson(json), type);
     }

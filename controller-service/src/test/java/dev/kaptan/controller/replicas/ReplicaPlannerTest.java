@@ -1,13 +1,13 @@
 package dev.kaptan.controller.replicas;
 
-import dev.kaptan.client.meta.Condition;
-import dev.kaptan.controller.pods.PodDeletionOrder;
-import dev.kaptan.controller.pods.PodFixtures;
-import dev.kaptan.controller.pods.PodState;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.meta.Condition;
+import dev.kaptan.controller.pods.PodDeletionOrder;
+import dev.kaptan.controller.pods.PodFixtures;
+import dev.kaptan.controller.pods.PodState;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -56,8 +56,9 @@ class ReplicaPlannerTest {
     }
 
     @Test
-    void createsWhatIsMissing() {
-        assertThat(plan(owner(3, 0), List.of(PodFixtures.pending("a")))).isEqualTo(new ReplicaStep.CreatePods(2));
+    void createsMissingPods() {
+        assertThat(plan(owner(3, 0), List.of(PodFixtures.pending("a"))))
+                .isEqualTo(new ReplicaStep.CreatePods(2));
     }
 
     @Test
@@ -66,7 +67,7 @@ class ReplicaPlannerTest {
     }
 
     @Test
-    void aFinishedOrLeavingPodIsReplaced() {
+    void aFinishedOrTerminatingPodIsReplaced() {
         var owned =
                 List.of(
                         PodFixtures.phase(PodFixtures.running("failed", "n"), "Failed"),
@@ -75,14 +76,14 @@ class ReplicaPlannerTest {
     }
 
     @Test
-    void aPodThatItsNodeRefusedIsNotReplacedAtOnce() {
-        var refused = PodFixtures.phase(PodFixtures.running("refused", "n"), "Failed");
-        refused.getMetadata().setCreationTimestamp(NOW.toString());
-        refused.getStatus().setReason("OutOfcpu");
-        refused.getStatus().setStartTime(null);
-        var owned = List.of(refused);
+    void aPodThatItsNodeRejectedIsNotReplacedImmediately() {
+        var rejected = PodFixtures.phase(PodFixtures.running("refused", "n"), "Failed");
+        rejected.getMetadata().setCreationTimestamp(NOW.toString());
+        rejected.getStatus().setReason("OutOfcpu");
+        rejected.getStatus().setStartTime(null);
+        var owned = List.of(rejected);
         assertThat(plan(owner(1, 0), owned)).isEqualTo(new ReplicaStep.NoAction());
-        assertThat(ReplicaPlanner.lookAgain(owner(1, 0), owned, NOW))
+        assertThat(ReplicaPlanner.requeueAfter(owner(1, 0), owned, NOW))
                 .isEqualTo(Duration.ofSeconds(1));
         assertThat(ReplicaPlanner.plan(owner(1, 0), owned, owned, NOW.plusSeconds(1)))
                 .isEqualTo(new ReplicaStep.CreatePods(1));
@@ -101,7 +102,7 @@ class ReplicaPlannerTest {
     }
 
     @Test
-    void losesTheCheapestFirst() {
+    void deletesPodsInDeletionOrder() {
         var veteran = PodFixtures.ready("veteran", "n1", NOW.minus(Duration.ofDays(30)));
         var crowded = PodFixtures.ready("crowded", "n2", NOW.minus(Duration.ofDays(30)));
         var neighbour = PodFixtures.ready("neighbour", "n2", NOW.minus(Duration.ofDays(60)));
@@ -110,7 +111,7 @@ class ReplicaPlannerTest {
         var assigned = PodFixtures.phase(PodFixtures.running("assigned", "n5"), "Pending");
         var unassigned = PodFixtures.pending("unassigned");
         var all = List.of(veteran, crowded, neighbour, fresh, starting, assigned, unassigned);
-        var order = all.stream().sorted(PodDeletionOrder.among(all, NOW)).toList();
+        var order = all.stream().sorted(PodDeletionOrder.comparator(all, NOW)).toList();
         assertThat(order)
                 .extracting(pod -> pod.getMetadata().getName())
                 .startsWith("unassigned", "assigned", "starting")
@@ -119,18 +120,18 @@ class ReplicaPlannerTest {
     }
 
     @Test
-    void deletionCostGoesBeforeCrowding() {
+    void deletionCostTakesPrecedenceOverPodsPerNode() {
         var cheap = PodFixtures.ready("cheap", "n1", NOW);
         cheap.getMetadata()
                 .setAnnotations(Map.of("controller.kubernetes.io/pod-deletion-cost", "-5"));
         var crowded1 = PodFixtures.ready("crowded1", "n2", NOW);
         var crowded2 = PodFixtures.ready("crowded2", "n2", NOW);
         var all = List.of(crowded1, crowded2, cheap);
-        assertThat(all.stream().min(PodDeletionOrder.among(all, NOW))).contains(cheap);
+        assertThat(all.stream().min(PodDeletionOrder.comparator(all, NOW))).contains(cheap);
     }
 
     @Test
-    void theStatusCountsWhatIsThere() {
+    void theStatusCountsTheExistingPods() {
         var owned =
                 List.of(
                         PodFixtures.ready("new", "n", NOW.minusSeconds(5)),
@@ -146,7 +147,7 @@ class ReplicaPlannerTest {
     }
 
     @Test
-    void aFailureStandsInTheConditionsUntilItIsOver() {
+    void aFailureStaysInTheConditionsUntilResolved() {
         var failure = new ReplicaFailure("FailedCreate", new IllegalStateException("quota"));
         var status = ReplicaPlanner.status(owner(3, 0), List.of(), failure, NOW);
         assertThat(status.conditions())
@@ -159,18 +160,18 @@ class ReplicaPlannerTest {
                                 "2026-01-01T00:00:00Z"));
     }
 
-    /** Carrying a plan out leaves nothing to plan, whatever there was. */
+    /** From any state, executing the plans leaves nothing to plan. */
     @Test
-    void fewStepsLeadFromAnyStateToTheDesiredOne() {
+    void convergesFromAnyStateInFewSteps() {
         for (int round = 0; round < 300; round++) {
             long seed = System.nanoTime() + round;
             var random = new SplittableRandom(seed);
             var owner = owner(random.nextInt(0, 1200), 0);
             var pods = randomPods(random);
-            for (int steps = 0; carryOut(plan(owner, pods), pods); steps++) {
+            for (int steps = 0; execute(plan(owner, pods), pods); steps++) {
                 assertThat(steps).as("seed %d", seed).isLessThan(5);
             }
-            assertThat(pods.stream().filter(PodState::active).count())
+            assertThat(pods.stream().filter(PodState::isActive).count())
                     .as("seed %d", seed)
                     .isEqualTo(owner.replicas());
         }
@@ -184,16 +185,19 @@ class ReplicaPlannerTest {
             pods.add(
                     switch (random.nextInt(5)) {
                         case 0 -> PodFixtures.pending("pod" + i);
-                        case 1 -> PodFixtures.ready(pod, NOW.minusSeconds(random.nextInt(1, 10_000)));
+                        case 1 ->
+                                PodFixtures.ready(pod, NOW.minusSeconds(random.nextInt(1, 10_000)));
                         case 2 -> PodFixtures.terminating(pod);
-                        case 3 -> PodFixtures.phase(pod, random.nextBoolean() ? "Failed" : "Succeeded");
+                        case 3 ->
+                                PodFixtures.phase(
+                                        pod, random.nextBoolean() ? "Failed" : "Succeeded");
                         default -> pod;
                     });
         }
         return pods;
     }
 
-    private static boolean carryOut(ReplicaStep step, List<Pod> pods) {
+    private static boolean execute(ReplicaStep step, List<Pod> pods) {
         switch (step) {
             case ReplicaStep.CreatePods(int count) -> {
                 for (int i = 0; i < count; i++) {

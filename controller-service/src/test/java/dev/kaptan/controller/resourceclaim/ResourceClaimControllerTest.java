@@ -1,8 +1,8 @@
 package dev.kaptan.controller.resourceclaim;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The controller on the real API server, with upstream's rights. */
+/** Tests the controller against the real API server, with upstream's permissions. */
 class ResourceClaimControllerTest {
 
     private static final String TEMPLATE =
@@ -76,7 +76,7 @@ class ResourceClaimControllerTest {
                 .getItems();
     }
 
-    /** Does a scheduler's part. */
+    /** Allocates the claim as the scheduler would. */
     private void allocate(ResourceClaim claim) {
         var status =
                 """
@@ -95,7 +95,7 @@ class ResourceClaimControllerTest {
     }
 
     @Test
-    void aPodHasAClaimOfItsOwnForAsLongAsItRuns() {
+    void aPodHasItsOwnClaimForAsLongAsItRuns() {
         cluster.apply(pod("p", "resourceClaimTemplateName: one-gpu"));
         cluster.eventually(
                 "the Pod learns that there is no template",
@@ -106,7 +106,8 @@ class ResourceClaimControllerTest {
         var meta = claim.getMetadata();
         assertThat(meta.getName()).startsWith("p-gpu-");
         assertThat(meta.getLabels()).containsEntry("team", "a");
-        assertThat(meta.getAnnotations()).containsEntry(GeneratedResourceClaims.ENTRY, "gpu");
+        assertThat(meta.getAnnotations())
+                .containsEntry(GeneratedResourceClaims.POD_CLAIM_NAME_ANNOTATION, "gpu");
         assertThat(meta.getOwnerReferences().getFirst().getName()).isEqualTo("p");
         cluster.eventually(
                 "the Pod knows it",
@@ -137,7 +138,7 @@ class ResourceClaimControllerTest {
     }
 
     @Test
-    void aSharedClaimIsFreeWhenItsLastPodHasEnded() {
+    void aSharedClaimIsDeallocatedWhenItsLastPodFinishes() {
         cluster.apply(CLAIM);
         cluster.apply(pod("a", "resourceClaimName: shared"));
         cluster.apply(pod("b", "resourceClaimName: shared"));
@@ -157,7 +158,7 @@ class ResourceClaimControllerTest {
     }
 
     private boolean users(int count) {
-        cluster.clock.pass(Duration.ofSeconds(10)); // for writes that met another one
+        cluster.clock.advance(Duration.ofSeconds(10)); // lets writes that hit a conflict be retried
         return claims().getFirst().getStatus().getReservedFor().size() == count;
     }
 }

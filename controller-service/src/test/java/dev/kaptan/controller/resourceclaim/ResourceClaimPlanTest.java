@@ -1,9 +1,9 @@
 package dev.kaptan.controller.resourceclaim;
 
-import dev.kaptan.client.device.ClaimReservations;
-import dev.kaptan.client.device.ResourceClaimPatcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.device.ClaimReservations;
+import dev.kaptan.client.device.ResourceClaimPatcher;
 
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
@@ -43,7 +43,7 @@ class ResourceClaimPlanTest {
                 .build();
     }
 
-    private static ResourceClaim carriedOut(ResourceClaimPlan plan, ResourceClaim claim) {
+    private static ResourceClaim afterExecuting(ResourceClaimPlan plan, ResourceClaim claim) {
         var changed = new ResourceClaimBuilder(claim);
         if (plan.release()) {
             changed.editStatus().withReservedFor(plan.users()).endStatus();
@@ -51,14 +51,14 @@ class ResourceClaimPlanTest {
         if (plan.deallocate()) {
             changed.editStatus().withAllocation(null).endStatus();
         }
-        if (plan.unprotect()) {
+        if (plan.removeFinalizer()) {
             changed.editMetadata().withFinalizers(List.of()).endMetadata();
         }
         return changed.build();
     }
 
     @Test
-    void freesNoDeviceInUseAndIsDoneAfterOneRound() {
+    void deallocatesNoDeviceInUseAndConvergesInOneRound() {
         for (int seed = 0; seed < 5_000; seed++) {
             var random = new SplittableRandom(seed);
             var claim =
@@ -68,38 +68,43 @@ class ResourceClaimPlanTest {
                             random.nextBoolean(),
                             random.nextInt(4));
             var needing =
-                    ClaimReservations.of(claim).stream().filter(user -> random.nextBoolean()).toList();
+                    ClaimReservations.of(claim).stream()
+                            .filter(user -> random.nextBoolean())
+                            .toList();
             var plan = ResourceClaimPlan.of(claim, needing, random.nextBoolean());
-            var after = carriedOut(plan, claim);
+            var after = afterExecuting(plan, claim);
             assertThat(ClaimReservations.of(after)).as("seed %d", seed).isEqualTo(needing);
             if (!needing.isEmpty()) {
-                assertThat(plan.deallocate() || plan.unprotect() || plan.delete())
+                assertThat(plan.deallocate() || plan.removeFinalizer() || plan.delete())
                         .as("seed %d", seed)
                         .isFalse();
             }
             var next = ResourceClaimPlan.of(after, needing, false);
-            assertThat(next.release() || next.deallocate() || next.unprotect())
+            assertThat(next.release() || next.deallocate() || next.removeFinalizer())
                     .as("seed %d leaves nothing to plan", seed)
                     .isFalse();
         }
     }
 
     @Test
-    void keepsDevicesThatWaitForTheirFirstUser() {
+    void keepsDevicesThatWaitForTheirFirstConsumer() {
         var plan = ResourceClaimPlan.of(claim(false, true, true, 0), List.of(), false);
-        assertThat(plan.deallocate() || plan.unprotect() || plan.release()).isFalse();
+        assertThat(plan.deallocate() || plan.removeFinalizer() || plan.release()).isFalse();
     }
 
     @Test
-    void freesTheDevicesOfADeletedClaimOnceNobodyUsesIt() {
+    void deallocatesADeletedClaimOnceItIsUnused() {
         var claim = claim(true, true, true, 1);
-        assertThat(ResourceClaimPlan.of(claim, ClaimReservations.of(claim), false).unprotect()).isFalse();
+        assertThat(
+                        ResourceClaimPlan.of(claim, ClaimReservations.of(claim), false)
+                                .removeFinalizer())
+                .isFalse();
         var plan = ResourceClaimPlan.of(claim, List.of(), false);
-        assertThat(plan.deallocate() && plan.unprotect()).isTrue();
+        assertThat(plan.deallocate() && plan.removeFinalizer()).isTrue();
     }
 
     @Test
-    void namesOfGeneratedClaimsKeepAPartOfBothNames() {
+    void generatedClaimNamesKeepPartOfBothNames() {
         assertThat(GeneratedResourceClaims.baseName("web-0", "gpu")).isEqualTo("web-0-gpu-");
         assertThat(GeneratedResourceClaims.baseName("p".repeat(60), "e".repeat(60)))
                 .isEqualTo("p".repeat(28) + "-" + "e".repeat(28));

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.resourcequota;
 
-import dev.kaptan.api.model.quantity.Quantity;
-import dev.kaptan.api.model.quota.ResourceAmounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.quantity.Quantity;
+import dev.kaptan.api.model.quota.ResourceAmounts;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,59 +20,65 @@ class PendingQuotaChargesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "2, 2, 0, 2", // nothing happens
+        "2, 2, 0, 2", // nothing changes
         "2, 3, 0, 2", // one was deleted
-        "2, 3, 1, 3", // one is charged and may still come
-        "2, 5, 1, 3", // so may one, and two were deleted
-        "3, 2, 0, 3", // one came without a charge
+        "2, 3, 1, 3", // one is charged and may still be created
+        "2, 5, 1, 3", // one may still be created, and two were deleted
+        "3, 2, 0, 3", // one was created without a charge
         "3, 2, 1, 3"
     })
-    void usageIsWhatIsThereAndWhatMayCome(long counted, long charged, long unsettled, long usage) {
-        assertThat(PendingQuotaCharges.settle(pods(counted), pods(charged), pods(unsettled)))
+    void usageIncludesExistingAndPendingObjects(
+            long counted, long charged, long unsettled, long usage) {
+        assertThat(
+                        PendingQuotaCharges.reconcileUsage(
+                                pods(counted), pods(charged), pods(unsettled)))
                 .isEqualTo(pods(usage));
     }
 
     @Test
-    void whatWasNeverChargedIsCounted() {
-        assertThat(PendingQuotaCharges.settle(pods(4), ResourceAmounts.NONE, ResourceAmounts.NONE)).isEqualTo(pods(4));
+    void unchargedUsageIsCounted() {
+        assertThat(
+                        PendingQuotaCharges.reconcileUsage(
+                                pods(4), ResourceAmounts.NONE, ResourceAmounts.NONE))
+                .isEqualTo(pods(4));
     }
 
     @Test
-    void aChargeIsOpenUntilItsObjectComes() {
+    void aChargeIsPendingUntilItsObjectAppears() {
         var charges = new PendingQuotaCharges();
         charges.charged("7", NOW, pods(3));
-        charges.arrived("8", NOW, pods(1));
-        assertThat(charges.unsettled(NOW)).isEqualTo(pods(2));
-        charges.arrived("12", NOW, pods(1));
+        charges.recordObject("8", NOW, pods(1));
+        assertThat(charges.pending(NOW)).isEqualTo(pods(2));
+        charges.recordObject("12", NOW, pods(1));
         charges.charged("11", NOW, pods(1));
-        assertThat(charges.unsettled(NOW)).isEqualTo(pods(2));
+        assertThat(charges.pending(NOW)).isEqualTo(pods(2));
     }
 
     @Test
-    void anObjectDoesNotStandForALaterCharge() {
+    void anObjectDoesNotSettleALaterCharge() {
         var charges = new PendingQuotaCharges();
-        charges.arrived("7", NOW, pods(1));
+        charges.recordObject("7", NOW, pods(1));
         charges.charged("9", NOW, pods(1));
-        assertThat(charges.unsettled(NOW)).isEqualTo(pods(1));
+        assertThat(charges.pending(NOW)).isEqualTo(pods(1));
     }
 
     @Test
-    void aChargeWhoseObjectNeverComesIsLost() {
+    void aChargeWhoseObjectNeverAppearsExpires() {
         var charges = new PendingQuotaCharges();
         charges.charged("7", NOW, pods(1));
         charges.charged("8", NOW.plusSeconds(2), pods(2));
-        assertThat(charges.unsettled(NOW.plusSeconds(4))).isEqualTo(pods(3));
-        assertThat(charges.unsettled(NOW.plusSeconds(5))).isEqualTo(pods(2));
-        assertThat(charges.unsettled(NOW.plusSeconds(7)).isEmpty()).isTrue();
+        assertThat(charges.pending(NOW.plusSeconds(4))).isEqualTo(pods(3));
+        assertThat(charges.pending(NOW.plusSeconds(5))).isEqualTo(pods(2));
+        assertThat(charges.pending(NOW.plusSeconds(7)).isEmpty()).isTrue();
     }
 
     @Test
-    void whatTheControllerWroteItselfIsNoCharge() {
+    void theControllersOwnWriteIsNotACharge() {
         var charges = new PendingQuotaCharges();
         charges.charged("7", NOW, pods(1));
-        charges.wrote("7");
-        charges.wrote("8");
+        charges.recordOwnWrite("7");
+        charges.recordOwnWrite("8");
         charges.charged("8", NOW, pods(1));
-        assertThat(charges.unsettled(NOW).isEmpty()).isTrue();
+        assertThat(charges.pending(NOW).isEmpty()).isTrue();
     }
 }

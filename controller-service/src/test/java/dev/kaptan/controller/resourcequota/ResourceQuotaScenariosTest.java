@@ -1,9 +1,9 @@
 package dev.kaptan.controller.resourcequota;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -24,7 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The API server and the controller together. */
+/** Tests the API server's quota admission together with the controller. */
 class ResourceQuotaScenariosTest {
     private static final Duration STEP = Duration.ofMillis(100);
 
@@ -85,7 +85,7 @@ class ResourceQuotaScenariosTest {
         cluster.eventually(
                 "used is " + used,
                 () -> {
-                    cluster.clock.pass(STEP);
+                    cluster.clock.advance(STEP);
                     var status = read().getStatus();
                     return status == null ? Map.of() : text(status.getUsed());
                 },
@@ -93,7 +93,7 @@ class ResourceQuotaScenariosTest {
     }
 
     @Test
-    void aQuotaCountsWhatIsThereAndIsFreedByWhatEnds() {
+    void aQuotaCountsExistingObjectsAndIsFreedWhenTheyEnd() {
         pod("first");
         quota("pods: 2, requests.cpu: 1, count/pods: 5");
         awaitUsed(Map.of("pods", "1", "requests.cpu", "300m", "count/pods", "1"));
@@ -123,7 +123,7 @@ class ResourceQuotaScenariosTest {
     }
 
     @Test
-    void devicesAreBoundedByTheirClass() {
+    void devicesAreLimitedByTheirClass() {
         String gpus = "gpu.deviceclass.resource.k8s.io/devices";
         claim("first", 2);
         quota(gpus + ": 3");
@@ -134,9 +134,9 @@ class ResourceQuotaScenariosTest {
         assertThat(text(read().getStatus().getUsed())).containsEntry(gpus, "3");
     }
 
-    /** The API server charges nothing to a quota that nobody has counted yet. */
+    /** Admission charges nothing to a quota whose usage has not been calculated yet. */
     @Test
-    void aQuotaCountsWhatComesWhileItIsCountedFirst() {
+    void aQuotaCountsObjectsCreatedDuringItsFirstCalculation() {
         for (int i = 1; i <= 20; i++) {
             quota("count/resourceclaims.resource.k8s.io: 100");
             claim("c" + i, 1);
@@ -146,7 +146,7 @@ class ResourceQuotaScenariosTest {
     }
 
     @Test
-    void aChangedQuotaIsCountedAnew() {
+    void aChangedQuotaIsRecalculated() {
         cluster.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: m}");
         quota("configmaps: 3");
         awaitUsed(Map.of("configmaps", "1"));
@@ -168,22 +168,25 @@ class ResourceQuotaScenariosTest {
         awaitUsed(Map.of("count/replicasets.apps", "0", "services.nodeports", "0"));
     }
 
-    /** Time passes as it really does, or the controller would not wait for writes in flight. */
+    /**
+     * The clock advances in real time; otherwise the controller would not wait for in-flight
+     * writes.
+     */
     @Test
-    void aQuotaIsNeverExceededWhileObjectsComeAndGo() throws Exception {
+    void aQuotaIsNeverExceededWhileObjectsAreCreatedAndDeleted() throws Exception {
         quota("count/configmaps: 5");
         awaitUsed(Map.of("count/configmaps", "0"));
         var most = new AtomicInteger();
         var writers = new ArrayList<Callable<String>>();
         for (int i = 0; i < 8; i++) {
             String name = "m" + i;
-            writers.add(() -> comeAndGo(name, most));
+            writers.add(() -> createAndDelete(name, most));
         }
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var running = writers.stream().map(threads::submit).toList();
             while (running.stream().anyMatch(each -> !each.isDone())) {
                 Thread.sleep(STEP);
-                cluster.clock.pass(STEP);
+                cluster.clock.advance(STEP);
             }
             for (var each : running) {
                 each.get();
@@ -193,7 +196,7 @@ class ResourceQuotaScenariosTest {
         awaitUsed(Map.of("count/configmaps", "0"));
     }
 
-    private String comeAndGo(String name, AtomicInteger most) throws InterruptedException {
+    private String createAndDelete(String name, AtomicInteger most) throws InterruptedException {
         var map =
                 new ConfigMapBuilder()
                         .withNewMetadata()
@@ -208,8 +211,8 @@ class ResourceQuotaScenariosTest {
                 var there = cluster.client.configMaps().inNamespace("default").list().getItems();
                 most.accumulateAndGet(there.size(), Math::max);
                 cluster.client.resource(map).delete();
-            } catch (KubernetesClientException refusal) {
-                assertThat(refusal).hasMessageContaining("exceeded quota");
+            } catch (KubernetesClientException rejection) {
+                assertThat(rejection).hasMessageContaining("exceeded quota");
                 Thread.sleep(20);
             }
         }

@@ -17,20 +17,26 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 class ControllerRevisionsTest {
-    /** The API server accepts a negative limit of a StatefulSet, as upstream's does. */
+    /** As upstream, the API server accepts a negative limit for a StatefulSet. */
     @ParameterizedTest
     @CsvSource({"3, -1, 0", "0, -1, 0", "3, -2147483648, 0", "3, 0, 2", "3, 1, 1", "3, 2, 0"})
     void theOldestRevisionsBeyondTheLimitAreSurplus(int count, int limit, int surplus) {
-        var known = LongStream.rangeClosed(1, count).mapToObj(ControllerRevisionsTest::revision).toList();
+        var known =
+                LongStream.rangeClosed(1, count)
+                        .mapToObj(ControllerRevisionsTest::revision)
+                        .toList();
         var live = Set.of("db-" + count);
 
         assertThat(ControllerRevisions.surplus(known.reversed(), live, limit))
                 .isEqualTo(known.subList(0, surplus));
     }
 
-    /** The API takes any object for data, and a set adopts whatever its selector selects. */
+    /**
+     * The API accepts any object as data, and a set adopts every revision that its selector
+     * matches.
+     */
     @Test
-    void aRevisionWithoutATemplateIsNoneOfTheSet() {
+    void aRevisionWithoutATemplateMatchesNoTemplate() {
         var stray =
                 new ControllerRevisionBuilder(revision(1))
                         .withData(Map.of("spec", Map.of("template", Map.of("spec", "none"))))
@@ -43,7 +49,9 @@ class ControllerRevisionsTest {
                         .endContainer()
                         .endSpec()
                         .build();
-        assertThat(new ControllerRevisions(new KubernetesSerialization()).find(template, List.of(stray)))
+        assertThat(
+                        new ControllerRevisions(new KubernetesSerialization())
+                                .find(template, List.of(stray)))
                 .isNull();
     }
 

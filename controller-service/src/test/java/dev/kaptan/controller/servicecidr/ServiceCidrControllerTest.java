@@ -1,9 +1,9 @@
 package dev.kaptan.controller.servicecidr;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.networking.v1.ServiceCIDR;
 
@@ -34,9 +34,9 @@ class ServiceCidrControllerTest {
         return cluster.client.resources(ServiceCIDR.class).withName(name).get();
     }
 
-    private static void awaitReady(SimulatedCluster cluster, String name, String wanted) {
+    private static void awaitReady(SimulatedCluster cluster, String name, String desired) {
         cluster.eventually(
-                name + " says " + wanted,
+                name + " says " + desired,
                 () -> range(cluster, name),
                 range ->
                         range != null
@@ -48,21 +48,21 @@ class ServiceCidrControllerTest {
                                         .anyMatch(each ->
                                                 (each.getStatus() + " " + each.getReason())
                                                         .strip()
-                                                        .equals(wanted)));
+                                                        .equals(desired)));
     }
 
-    private static void awaitEnd(SimulatedCluster cluster, String name) {
+    private static void awaitDeleted(SimulatedCluster cluster, String name) {
         cluster.eventually(
                 name + " is gone",
                 () -> {
-                    cluster.clock.pass(Duration.ofSeconds(11));
+                    cluster.clock.advance(Duration.ofSeconds(11));
                     return range(cluster, name) == null;
                 },
                 gone -> gone);
     }
 
     @Test
-    void aRangeStaysWhileServicesHaveAddressesOfIt() throws Exception {
+    void aServiceCidrIsKeptWhileServicesUseItsIps() throws Exception {
         try (var cluster =
                 new SimulatedCluster(
                         Instant.parse("2026-01-01T00:00:00Z"), ServiceCidrController::new)) {
@@ -77,13 +77,13 @@ class ServiceCidrControllerTest {
                     .hasMessageContaining("not in the valid range");
 
             cluster.client.services().inNamespace("default").withName("web").delete();
-            awaitEnd(cluster, "more");
+            awaitDeleted(cluster, "more");
         }
     }
 
-    /** As upstream says: remove the addresses, or create a new ServiceCIDR. */
+    /** As upstream's message says: remove the addresses, or create a new ServiceCIDR. */
     @Test
-    void aRangeGoesWhenAnotherOneHasItsAddresses() throws Exception {
+    void aServiceCidrIsDeletedOnceAnotherOneCoversItsIps() throws Exception {
         try (var cluster =
                 new SimulatedCluster(
                         Instant.parse("2026-01-01T00:00:00Z"), ServiceCidrController::new)) {
@@ -94,7 +94,7 @@ class ServiceCidrControllerTest {
             awaitReady(cluster, "small", "False Terminating");
 
             cluster.apply(RANGE.formatted("large", "172.20.0.0/16"));
-            awaitEnd(cluster, "small");
+            awaitDeleted(cluster, "small");
             assertThat(range(cluster, "large").getSpec().getCidrs()).hasSize(1);
         }
     }

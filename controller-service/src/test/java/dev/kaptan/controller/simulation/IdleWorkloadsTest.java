@@ -1,10 +1,10 @@
 package dev.kaptan.controller.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.controller.cronjob.CronJobController;
 import dev.kaptan.controller.job.JobController;
 import dev.kaptan.controller.ttlafterfinished.TtlAfterFinishedController;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,15 +19,14 @@ class IdleWorkloadsTest {
     private static final long QUIET_MILLIS = 200;
 
     @Test
-    void aThousandCronJobsBetweenTheirRunsAskTheServerForNothing()
-            throws IOException, InterruptedException {
+    void aThousandIdleCronJobsMakeNoApiRequests() throws IOException, InterruptedException {
         try (var cluster =
                 new SimulatedCluster(
                         Instant.parse("2026-01-01T12:00:00Z"),
                         CronJobController::new,
                         JobController::new,
                         TtlAfterFinishedController::new)) {
-            int timers = cluster.clock.waiting();
+            int timers = cluster.clock.pendingTasks();
             for (int i = 0; i < CRON_JOBS; i++) {
                 cluster.apply(
                         """
@@ -48,11 +47,11 @@ class IdleWorkloadsTest {
             }
             cluster.eventually(
                     "every CronJob waits in the timer",
-                    cluster.clock::waiting,
+                    cluster.clock::pendingTasks,
                     waiting -> waiting >= timers + CRON_JOBS);
             long before = cluster.requests();
             long least = Long.MAX_VALUE;
-            // The JVM may still compile what the start has used.
+            // The JIT may still be compiling the startup code.
             for (int i = 0; i < 10 && least >= QUIET_MILLIS; i++) {
                 var cpu = cpu();
                 Thread.sleep(2000);

@@ -1,13 +1,13 @@
 package dev.kaptan.controller.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.controller.cronjob.CronJobController;
 import dev.kaptan.controller.daemonset.DaemonSetController;
 import dev.kaptan.controller.job.JobController;
 import dev.kaptan.controller.pods.PodState;
 import dev.kaptan.controller.resourcequota.ResourceQuotaController;
 import dev.kaptan.controller.statefulset.StatefulSetController;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What people type about workloads, with the real kubectl. */
+/** Tests common workload commands with the real kubectl. */
 @Tag("proof")
 @EnabledIf(
         value = "kubectlInstalled",
@@ -87,16 +87,16 @@ class KubectlWorkloadsTest {
                 .formatted(kind, name, more, name, TEMPLATE.formatted(name));
     }
 
-    /** Makes Pods ready until those of the image are all that there are. */
+    /** Marks Pods ready until only Pods with the given image remain. */
     private void rollOut(String image, int pods) {
         cluster.eventually(
                 pods + " Pods of " + image,
                 () -> {
                     cluster.pods().stream()
                             .filter(pod -> "Pending".equals(pod.getStatus().getPhase()))
-                            .forEach(cluster::ready);
+                            .forEach(cluster::markReady);
                     return cluster.pods().stream()
-                            .map(pod -> PodState.ready(pod) ? image(pod) : "not ready")
+                            .map(pod -> PodState.isReady(pod) ? image(pod) : "not ready")
                             .toList();
                 },
                 images -> images.size() == pods && images.stream().allMatch(image::equals));
@@ -141,7 +141,7 @@ class KubectlWorkloadsTest {
     }
 
     @Test
-    void aJobIsMadeFromACronJob() throws IOException, InterruptedException {
+    void aJobIsCreatedFromACronJob() throws IOException, InterruptedException {
         kubectl("create", "cronjob", "nightly", "--image=busybox", "--schedule=0 3 * * *");
         kubectl("create", "job", "now", "--from=cronjob/nightly");
         cluster.exit(cluster.awaitActive(1).getFirst(), 0);
@@ -151,7 +151,7 @@ class KubectlWorkloadsTest {
     }
 
     @Test
-    void aNamespaceShowsWhatItMayUseAndUses() throws IOException, InterruptedException {
+    void aNamespaceShowsItsQuotaAndUsage() throws IOException, InterruptedException {
         kubectl("create", "quota", "q", "--hard=pods=3,requests.cpu=1");
         cluster.apply(
                 """

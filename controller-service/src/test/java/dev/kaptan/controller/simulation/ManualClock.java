@@ -14,15 +14,16 @@ import java.util.PriorityQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Time that passes when a test says so; everything that is due runs then. */
+/** A clock that advances only when a test moves it, and then runs all tasks that are due. */
 public final class ManualClock extends Clock implements DelayScheduler {
     private record ScheduledTask(Instant due, Runnable run) {}
 
-    /** Time passes at last where somebody always works. */
-    private static final Duration QUIET_WITHIN = Duration.ofSeconds(1);
+    /** If the controllers never become idle, the clock advances anyway after this time. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(1);
 
-    private final PriorityQueue<ScheduledTask> tasks = new PriorityQueue<>(Comparator.comparing(ScheduledTask::due));
-    private volatile BooleanSupplier quiet = () -> true;
+    private final PriorityQueue<ScheduledTask> tasks =
+            new PriorityQueue<>(Comparator.comparing(ScheduledTask::due));
+    private volatile BooleanSupplier idle = () -> true;
     private Instant now;
 
     ManualClock(Instant now) {
@@ -39,20 +40,23 @@ public final class ManualClock extends Clock implements DelayScheduler {
         tasks.add(new ScheduledTask(now.plus(delay), task));
     }
 
-    /** How many tasks wait. */
-    public synchronized int waiting() {
+    /** Returns the number of scheduled tasks. */
+    public synchronized int pendingTasks() {
         return tasks.size();
     }
 
-    /** Who has just read this clock sets a timer by it, late if time passes in between. */
-    void passWhen(BooleanSupplier isQuiet) {
-        quiet = isQuiet;
+    /**
+     * Sets the idle condition. A controller that has just read the clock would otherwise schedule
+     * its timer too late.
+     */
+    void advanceOnlyWhen(BooleanSupplier isQuiet) {
+        idle = isQuiet;
     }
 
-    /** Moves time; the tasks run after, as if the machine had slept. */
-    public void pass(Duration time) {
-        long end = System.nanoTime() + QUIET_WITHIN.toNanos();
-        while (!quiet.getAsBoolean() && System.nanoTime() < end) {
+    /** Advances the clock and then runs the due tasks, as if the host had been suspended. */
+    public void advance(Duration time) {
+        long end = System.nanoTime() + IDLE_TIMEOUT.toNanos();
+        while (!idle.getAsBoolean() && System.nanoTime() < end) {
             LockSupport.parkNanos(100_000);
         }
         due(time).forEach(task -> task.run.run());

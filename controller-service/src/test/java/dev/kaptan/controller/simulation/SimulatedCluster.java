@@ -36,12 +36,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The real API server in this process, controllers on a clock that the test moves, and Pods that do
- * what the test says.
+ * A test cluster with the real API server in-process, controllers on a manual clock, and Pods whose
+ * status the test sets.
  */
 public final class SimulatedCluster implements AutoCloseable {
-    /** Far more than any step takes, for busy machines. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    /** Much longer than any step takes, to allow for busy hosts. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     public final ManualClock clock;
     public final KubernetesClient client;
@@ -55,9 +55,9 @@ public final class SimulatedCluster implements AutoCloseable {
     private final List<ControlLoop> loops = new ArrayList<>();
     private volatile Duration ahead = Duration.ZERO;
 
-    /** Starts the controllers that the functions make. */
+    /** Starts the controllers that the factories create. */
     @SafeVarargs
-    public SimulatedCluster(Instant now, Function<ControllerContext, ControlLoop>... makers)
+    public SimulatedCluster(Instant now, Function<ControllerContext, ControlLoop>... factories)
             throws IOException, InterruptedException {
         clock = new ManualClock(now);
         server = new LoopbackServer(clock);
@@ -78,18 +78,18 @@ public final class SimulatedCluster implements AutoCloseable {
                         () -> clock.instant().plus(ahead),
                         writes,
                         accounts::of);
-        for (var maker : makers) {
+        for (var maker : factories) {
             loops.add(maker.apply(context));
         }
         informers.start();
-        if (!informers.awaitSync(PATIENCE)) {
+        if (!informers.awaitSync(TIMEOUT)) {
             throw new IllegalStateException("not synced: " + informers.unsynced());
         }
         loops.forEach(ControlLoop::start);
-        clock.passWhen(() -> areIdle(meters));
+        clock.advanceOnlyWhen(() -> areIdle(meters));
     }
 
-    /** Whether the controllers have worked on every key that was added. */
+    /** Returns whether the controllers have processed every enqueued key. */
     private static boolean areIdle(SimpleMeterRegistry meters) {
         long worked =
                 meters.find("workqueue.work.duration").timers().stream()
@@ -105,22 +105,22 @@ public final class SimulatedCluster implements AutoCloseable {
                 new Credentials.Explicit(server.url(), null, null, null, null), component);
     }
 
-    /** Sets the clock of the controllers' machine; no time passes. */
+    /** Moves the wall clock of the controllers' host, without any time elapsing. */
     public void setClockAhead(Duration by) {
         ahead = by;
     }
 
-    /** For clients of other processes. */
+    /** Returns the API server's URL, for clients in other processes. */
     public String url() {
         return server.url();
     }
 
-    /** How many requests the server has had, of whomever. */
+    /** Returns the number of requests that the server has received from all clients. */
     public long requests() {
         return server.requests();
     }
 
-    /** Has the server refuse the next such request. */
+    /** Makes the server reject the next matching request. */
     public void failNext(String method, String path, int code) {
         server.failNext(method, path, code);
     }
@@ -132,14 +132,14 @@ public final class SimulatedCluster implements AutoCloseable {
                 .create();
     }
 
-    /** Waits for what the controllers bring about. */
-    public <T> T eventually(String what, Callable<T> look, Predicate<T> wanted) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    /** Polls until the value satisfies the condition. */
+    public <T> T eventually(String what, Callable<T> probe, Predicate<T> condition) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         T seen = null;
         while (System.nanoTime() < end) {
             try {
-                seen = look.call();
-                if (wanted.test(seen)) {
+                seen = probe.call();
+                if (condition.test(seen)) {
                     return seen;
                 }
                 Thread.sleep(20);
@@ -153,7 +153,9 @@ public final class SimulatedCluster implements AutoCloseable {
         throw new AssertionError(what + ", but there is " + seen);
     }
 
-    /** The Pods of the namespace by name, in the order of their creation in whole seconds. */
+    /**
+     * Returns the Pods of the default namespace, ordered by creation time in seconds and by name.
+     */
     public List<Pod> pods() {
         return client.pods().inNamespace("default").list().getItems().stream()
                 .sorted(
@@ -162,20 +164,20 @@ public final class SimulatedCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** The Pods that count, once there are so many. */
+    /** Waits until there are this many active Pods, and returns them. */
     public List<Pod> awaitActive(int count) {
         return eventually(
                 count + " active Pods",
-                () -> pods().stream().filter(PodState::active).toList(),
+                () -> pods().stream().filter(PodState::isActive).toList(),
                 pods -> pods.size() == count);
     }
 
-    /** The names of objects. */
+    /** Returns the names of the objects. */
     public static List<String> names(List<? extends HasMetadata> objects) {
         return objects.stream().map(each -> each.getMetadata().getName()).toList();
     }
 
-    /** Ends the only container of a Pod. */
+    /** Terminates a Pod's only container with an exit code. */
     public void exit(Pod pod, int code) {
         client.resource(
                         new PodBuilder(pod)
@@ -199,8 +201,8 @@ public final class SimulatedCluster implements AutoCloseable {
                 .updateStatus();
     }
 
-    /** Makes a Pod run and be ready. */
-    public void ready(Pod pod) {
+    /** Marks a Pod as running and ready. */
+    public void markReady(Pod pod) {
         client.resource(
                         new PodBuilder(pod)
                                 .withNewStatus()

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Snapshots of one namespace and one node, changed by steps as API server and node would. */
+/**
+ * A model of the snapshots of one namespace and one node, to which steps are applied as the API
+ * server and the node would apply them.
+ */
 final class SnapshotModel {
     private static final String NAMESPACE = "ns";
 
@@ -30,12 +33,12 @@ final class SnapshotModel {
     final Map<String, PersistentVolume> volumes = new LinkedHashMap<>();
     final Set<String> restored = new TreeSet<>();
 
-    /** The directories of snapshots that the node has. */
+    /** The snapshot directories on the node. */
     final Set<String> data = new TreeSet<>();
 
-    final List<String> told = new ArrayList<>();
+    final List<String> events = new ArrayList<>();
     Instant now = Instant.parse("2026-01-01T12:00:00Z");
-    boolean nodeAnswers = true;
+    boolean nodeResponds = true;
     private int uids;
 
     SnapshotModel() {
@@ -43,14 +46,14 @@ final class SnapshotModel {
     }
 
     void snapshotClass(String name, String driver, String policy, boolean standard) {
-        var made = object("VolumeSnapshotClass", name, null);
-        made.put("driver", driver);
-        made.put("deletionPolicy", policy);
+        var created = object("VolumeSnapshotClass", name, null);
+        created.put("driver", driver);
+        created.put("deletionPolicy", policy);
         if (standard) {
-            metadata(made)
+            metadata(created)
                     .put("annotations", new HashMap<>(Map.of(SnapshotApi.DEFAULT_CLASS, "true")));
         }
-        classes.put(name, made);
+        classes.put(name, created);
     }
 
     private Map<String, Object> object(String kind, String name, String namespace) {
@@ -61,11 +64,11 @@ final class SnapshotModel {
         if (namespace != null) {
             metadata.put("namespace", namespace);
         }
-        var made = new HashMap<String, Object>();
-        made.put("apiVersion", "snapshot.storage.k8s.io/v1");
-        made.put("kind", kind);
-        made.put("metadata", metadata);
-        return made;
+        var created = new HashMap<String, Object>();
+        created.put("apiVersion", "snapshot.storage.k8s.io/v1");
+        created.put("kind", kind);
+        created.put("metadata", metadata);
+        return created;
     }
 
     @SuppressWarnings("unchecked")
@@ -74,20 +77,21 @@ final class SnapshotModel {
     }
 
     /**
-     * @param source such as {@code persistentVolumeClaimName}, with its value
+     * @param source the source field, such as {@code persistentVolumeClaimName}, which is set to
+     *     the value
      */
     Map<String, Object> snapshot(String name, String className, String source, String value) {
-        var made = object("VolumeSnapshot", name, NAMESPACE);
+        var created = object("VolumeSnapshot", name, NAMESPACE);
         var spec = new HashMap<String, Object>(Map.of("source", Map.of(source, value)));
         if (className != null) {
             spec.put("volumeSnapshotClassName", className);
         }
-        made.put("spec", spec);
-        snapshots.put(name, made);
-        return made;
+        created.put("spec", spec);
+        snapshots.put(name, created);
+        return created;
     }
 
-    /** A claim with a volume of the built-in class, bound or not. */
+    /** Adds a claim, bound or not, with a volume of the built-in class. */
     void claim(String name, boolean bound) {
         claims.put(
                 name,
@@ -152,24 +156,27 @@ final class SnapshotModel {
                         now));
     }
 
-    /** Plans and carries out until only words are left. */
+    /** Plans and executes until only Event steps remain. */
     void settle() {
         for (int round = 0; round < 60; round++) {
             boolean changed = false;
             for (var name : List.copyOf(snapshots.keySet())) {
-                changed |= snapshots.containsKey(name) && carryOut(plan(name));
+                changed |= snapshots.containsKey(name) && execute(plan(name));
             }
             for (var name : List.copyOf(contents.keySet())) {
-                changed |= carryOut(SnapshotContentPlanner.plan(new SnapshotContentView(typed(contents.get(name)))));
+                changed |=
+                        execute(
+                                SnapshotContentPlanner.plan(
+                                        new SnapshotContentView(typed(contents.get(name)))));
             }
             if (!changed) {
                 return;
             }
         }
-        throw new AssertionError("plans never end: " + snapshots + contents + told);
+        throw new AssertionError("plans never end: " + snapshots + contents + events);
     }
 
-    private boolean carryOut(List<SnapshotStep> steps) {
+    private boolean execute(List<SnapshotStep> steps) {
         boolean changed = false;
         for (var step : steps) {
             switch (step) {
@@ -178,18 +185,19 @@ final class SnapshotModel {
                     changed = true;
                 }
                 case SnapshotStep.Create(var content) -> {
-                    var made = object("VolumeSnapshotContent", name(content), null);
-                    merge(made, content);
-                    contents.putIfAbsent(name(content), made);
+                    var created = object("VolumeSnapshotContent", name(content), null);
+                    merge(created, content);
+                    contents.putIfAbsent(name(content), created);
                     changed = true;
                 }
                 case SnapshotStep.Delete(var content) -> {
                     delete(contents, content.name());
                     changed = true;
                 }
-                case SnapshotStep.RecordEvent tell -> told.add(tell.reason() + ": " + tell.message());
+                case SnapshotStep.RecordEvent tell ->
+                        events.add(tell.reason() + ": " + tell.message());
                 case SnapshotStep.Retry retry -> {}
-                case SnapshotStep.NodeStep waiting -> changed |= askNode(waiting);
+                case SnapshotStep.NodeStep waiting -> changed |= executeOnNode(waiting);
             }
         }
         return changed;
@@ -199,8 +207,8 @@ final class SnapshotModel {
         return ((Map<?, ?>) content.get("metadata")).get("name").toString();
     }
 
-    private boolean askNode(SnapshotStep.NodeStep step) {
-        if (!nodeAnswers) {
+    private boolean executeOnNode(SnapshotStep.NodeStep step) {
+        if (!nodeResponds) {
             return false;
         }
         var content = step.content();
@@ -208,18 +216,19 @@ final class SnapshotModel {
         switch (step) {
             case SnapshotStep.CreateOnNode take -> {
                 data.add(directory);
-                show(content, "n1/" + directory);
+                markReady(content, "n1/" + directory);
             }
-            case SnapshotStep.CheckOnNode find -> show(content, content.preparedHandle());
+            case SnapshotStep.CheckOnNode find ->
+                    markReady(content, content.preProvisionedHandle());
             case SnapshotStep.DeleteOnNode erase -> {
                 data.remove(directory);
-                patch(SnapshotContentPlanner.release(content));
+                patch(SnapshotContentPlanner.removeFinalizer(content));
             }
         }
         return true;
     }
 
-    private void show(SnapshotContentView content, String handle) {
+    private void markReady(SnapshotContentView content, String handle) {
         var status =
                 Map.of(
                         "readyToUse",
@@ -246,7 +255,7 @@ final class SnapshotModel {
         }
         var all = patch.object().getKind().equals("VolumeSnapshot") ? snapshots : contents;
         merge(all.get(name), patch.change());
-        goIfFree(all, name);
+        removeIfFinalized(all, name);
     }
 
     @SuppressWarnings("unchecked")
@@ -254,7 +263,7 @@ final class SnapshotModel {
         return Serialization.unmarshal(Serialization.asJson(object), Map.class);
     }
 
-    /** RFC 7396. */
+    /** Applies a JSON merge patch (RFC 7396). */
     @SuppressWarnings("unchecked")
     private static void merge(Map<String, Object> target, Map<String, ?> patch) {
         patch.forEach((name, value) -> {
@@ -273,10 +282,10 @@ final class SnapshotModel {
 
     void delete(Map<String, Map<String, Object>> all, String name) {
         metadata(all.get(name)).put("deletionTimestamp", "2026-01-01T12:00:00Z");
-        goIfFree(all, name);
+        removeIfFinalized(all, name);
     }
 
-    private static void goIfFree(Map<String, Map<String, Object>> all, String name) {
+    private static void removeIfFinalized(Map<String, Map<String, Object>> all, String name) {
         var object = all.get(name);
         if (object != null
                 && metadata(object).containsKey("deletionTimestamp")
@@ -286,8 +295,8 @@ final class SnapshotModel {
         }
     }
 
-    /** A field of a snapshot's status. */
-    Object shown(String snapshot, String... path) {
+    /** Returns a field of a snapshot's status. */
+    Object field(String snapshot, String... path) {
         return typed(snapshots.get(snapshot)).get((Object[]) path);
     }
 }

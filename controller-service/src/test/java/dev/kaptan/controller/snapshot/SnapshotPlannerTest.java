@@ -1,9 +1,9 @@
 package dev.kaptan.controller.snapshot;
 
-import dev.kaptan.controller.crd.BundledCrds;
-import dev.kaptan.controller.directory.NodeDirectoryClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.crd.BundledCrds;
+import dev.kaptan.controller.directory.NodeDirectoryClient;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -28,25 +28,25 @@ class SnapshotPlannerTest {
     }
 
     private String message(String snapshot) {
-        return String.valueOf(model.shown(snapshot, "status", "error", "message"));
+        return String.valueOf(model.field(snapshot, "status", "error", "message"));
     }
 
     @Test
-    void takesASnapshotByTheDefaultClassAndShowsIt() {
+    void takesASnapshotWithTheDefaultClassAndReportsItsStatus() {
         model.claim("c", true);
         model.snapshot("s", null, CLAIM, "c");
-        model.nodeAnswers = false;
+        model.nodeResponds = false;
         model.settle();
-        assertThat(finalizersOf("c")).as("while it is copied").contains(SnapshotApi.CLAIM);
-        assertThat(model.shown("s", "status", "readyToUse")).isEqualTo(false);
-        model.nodeAnswers = true;
+        assertThat(finalizersOf("c")).as("while it is copied").contains(SnapshotApi.PVC_FINALIZER);
+        assertThat(model.field("s", "status", "readyToUse")).isEqualTo(false);
+        model.nodeResponds = true;
         model.settle();
-        assertThat(model.shown("s", "spec", "volumeSnapshotClassName")).isEqualTo("standard");
-        assertThat(model.shown("s", "status", "readyToUse")).isEqualTo(true);
-        assertThat(model.shown("s", "status", "restoreSize")).isEqualTo("1Gi");
-        assertThat(model.shown("s", "status", "creationTime")).isEqualTo("2026-01-01T12:00:00Z");
+        assertThat(model.field("s", "spec", "volumeSnapshotClassName")).isEqualTo("standard");
+        assertThat(model.field("s", "status", "readyToUse")).isEqualTo(true);
+        assertThat(model.field("s", "status", "restoreSize")).isEqualTo("1Gi");
+        assertThat(model.field("s", "status", "creationTime")).isEqualTo("2026-01-01T12:00:00Z");
         assertThat(finalizersOf("c")).containsExactly("kubernetes.io/pvc-protection");
-        assertThat(model.told)
+        assertThat(model.events)
                 .containsExactly(
                         "CreatingSnapshot: Waiting for a snapshot ns/s to be created by the CSI"
                                 + " driver.",
@@ -57,7 +57,7 @@ class SnapshotPlannerTest {
     }
 
     @Test
-    void saysWhatItWaitsForAndGoesOnOnceThatIsThere() {
+    void reportsWhatIsMissingAndContinuesOnceItExists() {
         model.snapshot("s", "standard", CLAIM, "c");
         model.settle();
         assertThat(message("s")).endsWith("on API server: cannot get claim from snapshot");
@@ -71,8 +71,8 @@ class SnapshotPlannerTest {
                             + " PV, will not attempt to take a snapshot\"");
         model.claim("c", true);
         model.settle();
-        assertThat(model.shown("s", "status", "readyToUse")).isEqualTo(true);
-        assertThat(model.shown("s", "status", "error")).isNull();
+        assertThat(model.field("s", "status", "readyToUse")).isEqualTo(true);
+        assertThat(model.field("s", "status", "error")).isNull();
 
         model.snapshot("lost", "missing", CLAIM, "c");
         model.settle();
@@ -87,7 +87,7 @@ class SnapshotPlannerTest {
     }
 
     @Test
-    void removesTheDataWithItsSnapshotOnlyWhereThePolicySaysSo() {
+    void deletesTheDataWithItsSnapshotOnlyUnderTheDeletePolicy() {
         model.snapshotClass("keep", NodeDirectoryClient.DRIVER, "Retain", false);
         model.claim("c", true);
         model.snapshot("goes", "standard", CLAIM, "c");
@@ -99,14 +99,14 @@ class SnapshotPlannerTest {
         model.delete(model.snapshots, "stays");
         model.settle();
         assertThat(model.snapshots).containsOnlyKeys("goes");
-        assertThat(model.told)
+        assertThat(model.events)
                 .contains("SnapshotDeletePending: Snapshot is being used to restore a PVC");
         assertThat(model.data).hasSize(2);
         model.restored.clear();
-        model.nodeAnswers = false;
+        model.nodeResponds = false;
         model.settle();
         assertThat(model.snapshots).as("while its data is there").containsOnlyKeys("goes");
-        model.nodeAnswers = true;
+        model.nodeResponds = true;
         model.settle();
         assertThat(model.snapshots).isEmpty();
         assertThat(model.contents).hasSize(1);
@@ -114,7 +114,7 @@ class SnapshotPlannerTest {
     }
 
     private void content(String name, String namespace) {
-        var made =
+        var created =
                 Map.of(
                         "metadata",
                         Map.of("name", name),
@@ -128,7 +128,7 @@ class SnapshotPlannerTest {
                                 Map.of("snapshotHandle", "n1/old"),
                                 "volumeSnapshotRef",
                                 Map.of("namespace", namespace, "name", "s")));
-        model.contents.put(name, new java.util.HashMap<>(made));
+        model.contents.put(name, new java.util.HashMap<>(created));
         model.contents.get(name).put("kind", "VolumeSnapshotContent");
         model.contents
                 .get(name)
@@ -137,20 +137,22 @@ class SnapshotPlannerTest {
                         new java.util.HashMap<>(Map.of("name", name, "resourceVersion", "1")));
     }
 
-    /** Whoever may create snapshots in one namespace must not read those of others. */
+    /**
+     * A user who may create snapshots in one namespace must not be able to read those of others.
+     */
     @Test
-    void givesAPreparedContentOnlyToTheSnapshotThatItNames() {
+    void bindsAPreProvisionedContentOnlyToTheSnapshotThatItNames() {
         content("theirs", "other");
         content("ours", "ns");
         model.snapshot("s", null, CONTENT, "theirs");
         model.settle();
         assertThat(message("s"))
                 .isEqualTo("VolumeSnapshotContent [theirs] is bound to a different snapshot");
-        assertThat(model.shown("s", "status", "boundVolumeSnapshotContentName")).isNull();
+        assertThat(model.field("s", "status", "boundVolumeSnapshotContentName")).isNull();
         model.snapshots.clear();
         model.snapshot("s", null, CONTENT, "ours");
         model.settle();
-        assertThat(model.shown("s", "status", "readyToUse")).isEqualTo(true);
+        assertThat(model.field("s", "status", "readyToUse")).isEqualTo(true);
         model.snapshots.clear();
         model.snapshot("s", null, CONTENT, "ours");
         model.settle();
@@ -165,7 +167,8 @@ class SnapshotPlannerTest {
         for (var name : new String[] {"csi", null, "missing"}) {
             var snapshot = model.snapshot("s", name, CLAIM, "c");
             assertThat(model.plan("s")).isEmpty();
-            SnapshotModel.metadata(snapshot).put("finalizers", List.of(SnapshotApi.AS_SOURCE));
+            SnapshotModel.metadata(snapshot)
+                    .put("finalizers", List.of(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER));
             SnapshotModel.metadata(snapshot).put("deletionTimestamp", "2026-01-01T12:00:00Z");
             assertThat(model.plan("s")).isEmpty();
         }
@@ -174,7 +177,7 @@ class SnapshotPlannerTest {
     }
 
     @Test
-    void neverTakesALostSnapshotAgain() {
+    void neverRetakesALostSnapshot() {
         model.claim("c", true);
         model.snapshot("s", null, CLAIM, "c");
         model.settle();
@@ -182,12 +185,12 @@ class SnapshotPlannerTest {
         model.settle();
         assertThat(model.contents).isEmpty();
         assertThat(message("s")).isEqualTo("VolumeSnapshotContent is missing");
-        assertThat(model.shown("s", "status", "readyToUse")).isEqualTo(false);
+        assertThat(model.field("s", "status", "readyToUse")).isEqualTo(false);
     }
 
-    /** Each would wake the other by its write. */
+    /** Otherwise each controller's write would trigger the other. */
     @Test
-    void leavesTheWordsOfAnotherControllerForAWhile() {
+    void keepsAnotherControllersErrorForAWhile() {
         var snapshot = model.snapshot("s", "standard", CLAIM, "c");
         var theirs = Map.of("message", "seen otherwise", "time", model.now.toString());
         snapshot.put("status", new java.util.HashMap<>(Map.of("error", theirs)));
@@ -200,37 +203,36 @@ class SnapshotPlannerTest {
     }
 
     @Test
-    void writesQuantitiesAsUpstreamDoes() {
+    void formatsQuantitiesAsUpstreamDoes() {
         assertThat(List.of(0L, 1L, 1000L, 1024L, 1536L, 1L << 30, 5L << 40))
                 .extracting(SnapshotPlanner::quantity)
                 .containsExactly("0", "1", "1000", "1Ki", "1536", "1Gi", "5Ti");
     }
 
-    /** Expressions in a schema cost every start of the API server their compiler. */
+    /** CEL rules in a schema would make every API server start load the CEL compiler. */
     @ParameterizedTest
     @ValueSource(strings = {"volumesnapshotclasses", "volumesnapshotcontents", "volumesnapshots"})
-    void definitionsHaveNoExpressions(String kind) {
-        var definition =
-                BundledCrds.read(SnapshotApi.class, kind, new KubernetesSerialization());
+    void crdsHaveNoCelRules(String kind) {
+        var definition = BundledCrds.read(SnapshotApi.class, kind, new KubernetesSerialization());
         assertThat(definition.getMetadata().getName()).isEqualTo(kind + ".snapshot.storage.k8s.io");
         assertThat(Serialization.asJson(definition)).doesNotContain("x-kubernetes-validations");
     }
 
-    /** Whatever happens in whatever order: plans end, and nothing is left over. */
+    /** For any changes in any order, planning converges and nothing is leaked. */
     @Test
-    void leavesNothingBehindWhateverHappens() {
+    void leaksNothingForAnySequenceOfChanges() {
         for (int seed = 0; seed < 300; seed++) {
             var random = new SplittableRandom(seed);
             var world = new SnapshotModel();
             world.snapshotClass("keep", NodeDirectoryClient.DRIVER, "Retain", false);
             var done = new ArrayList<String>();
             for (int i = 0; i < 8; i++) {
-                done.add(disturb(world, random));
+                done.add(randomChange(world, random));
                 if (random.nextInt(3) > 0) {
                     world.settle();
                 }
             }
-            world.nodeAnswers = true;
+            world.nodeResponds = true;
             world.restored.clear();
             world.settle();
             for (var name : List.copyOf(world.snapshots.keySet())) {
@@ -242,11 +244,13 @@ class SnapshotPlannerTest {
             assertThat(world.claims.values())
                     .as("seed %s: %s", seed, done)
                     .noneMatch(claim ->
-                            claim.getMetadata().getFinalizers().contains(SnapshotApi.CLAIM));
+                            claim.getMetadata()
+                                    .getFinalizers()
+                                    .contains(SnapshotApi.PVC_FINALIZER));
         }
     }
 
-    private static String disturb(SnapshotModel world, SplittableRandom random) {
+    private static String randomChange(SnapshotModel world, SplittableRandom random) {
         var claim = "c" + random.nextInt(2);
         var snapshot = "s" + random.nextInt(3);
         int what = random.nextInt(6);
@@ -267,7 +271,7 @@ class SnapshotPlannerTest {
                     world.delete(world.snapshots, snapshot);
                 }
             }
-            case 4 -> world.nodeAnswers = !world.nodeAnswers;
+            case 4 -> world.nodeResponds = !world.nodeResponds;
             default -> {
                 if (!world.restored.remove(snapshot)) {
                     world.restored.add(snapshot);

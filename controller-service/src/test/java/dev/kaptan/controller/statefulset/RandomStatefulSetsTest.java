@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** A thousand sets in random states, of which each comes to rest as its spec says. */
+/** Tests that a thousand StatefulSets in random states all converge to their spec. */
 class RandomStatefulSetsTest {
     private static final List<String> STATES =
             List.of(
@@ -28,7 +28,7 @@ class RandomStatefulSetsTest {
                     "ready terminating");
 
     @Test
-    void everySetReachesItsSizeAndRevisionAndThenRests() {
+    void everySetConvergesToItsReplicasAndRevision() {
         for (int seed = 0; seed < 1000; seed++) {
             var random = new SplittableRandom(seed);
             boolean parallel = random.nextBoolean();
@@ -41,36 +41,46 @@ class RandomStatefulSetsTest {
                 }
             }
             for (int round = 0; ; round++) {
-                var plan = StatefulSetPlanner.plan(new StatefulSetSnapshot(set, read(pods), "old", "new", NOW));
+                var plan =
+                        StatefulSetPlanner.plan(
+                                new StatefulSetSnapshot(set, read(pods), "old", "new", NOW));
                 if (plan.delete().isEmpty() && plan.create().isEmpty() && settled(pods)) {
                     break;
                 }
                 assertThat(round).as("seed %d rests: %s", seed, pods).isLessThan(200);
-                plan.delete().forEach(pod -> end(pods, pod));
+                plan.delete().forEach(pod -> terminate(pods, pod));
                 for (var ordinal : plan.create()) {
                     assertThat(pods.put(ordinal, "new pending")).as("seed %d", seed).isNull();
                 }
                 assertThat(plan.create().size() > 1 && !parallel).as("seed %d", seed).isFalse();
-                live(pods, random);
+                advance(pods, random);
             }
             assertThat(pods.keySet()).as("seed %d", seed).hasSize(replicas);
             assertThat(pods.values()).as("seed %d", seed).allMatch("new ready"::equals);
         }
     }
 
-    /** An array for all of them would take the whole heap, and the process with it. */
+    /** An array for all replicas would exhaust the heap and crash the process. */
     @Test
-    void aSetOfAnySizeIsMadeInBursts() {
+    void aSetOfAnySizeIsCreatedInBursts() {
         var parallel = StatefulSetFixtures.set(Integer.MAX_VALUE, "Parallel");
         var ordered = StatefulSetFixtures.set(Integer.MAX_VALUE, "OrderedReady");
-        assertThat(StatefulSetPlanner.plan(new StatefulSetSnapshot(parallel, List.of(), "old", "new", NOW)).create())
+        assertThat(
+                        StatefulSetPlanner.plan(
+                                        new StatefulSetSnapshot(
+                                                parallel, List.of(), "old", "new", NOW))
+                                .create())
                 .hasSize(StatefulSetPlanner.BURST);
-        assertThat(StatefulSetPlanner.plan(new StatefulSetSnapshot(ordered, List.of(), "old", "new", NOW)).create())
+        assertThat(
+                        StatefulSetPlanner.plan(
+                                        new StatefulSetSnapshot(
+                                                ordered, List.of(), "old", "new", NOW))
+                                .create())
                 .containsExactly(0);
     }
 
     @Test
-    void theGreatestOrdinalIsWantedAndKeptFromARollOut() {
+    void theLargestOrdinalIsInRangeAndRespectsThePartition() {
         var set =
                 new StatefulSetBuilder(StatefulSetFixtures.set(1, "Parallel"))
                         .editSpec()
@@ -85,8 +95,8 @@ class RandomStatefulSetsTest {
                         .endSpec()
                         .build();
         var state = new StatefulSetSnapshot(set, List.of(), "old", "new", NOW);
-        assertThat(state.wants(Integer.MAX_VALUE)).isTrue();
-        assertThat(state.wants(Integer.MAX_VALUE - 1)).isFalse();
+        assertThat(state.isInRange(Integer.MAX_VALUE)).isTrue();
+        assertThat(state.isInRange(Integer.MAX_VALUE - 1)).isFalse();
         assertThat(state.revisionFor(Integer.MAX_VALUE)).isEqualTo("old");
     }
 
@@ -104,14 +114,14 @@ class RandomStatefulSetsTest {
         return pods.values().stream().allMatch(state -> state.endsWith(" ready"));
     }
 
-    private static void end(TreeMap<Integer, String> pods, Pod pod) {
+    private static void terminate(TreeMap<Integer, String> pods, Pod pod) {
         pods.computeIfPresent(
                 Integer.parseInt(pod.getMetadata().getName().substring(2)),
                 (ordinal, state) -> state + " terminating");
     }
 
-    /** What is deleted goes, and what runs becomes ready, sooner or later. */
-    private static void live(TreeMap<Integer, String> pods, SplittableRandom random) {
+    /** Eventually removes terminating Pods and makes running Pods ready. */
+    private static void advance(TreeMap<Integer, String> pods, SplittableRandom random) {
         pods.values().removeIf(state -> state.endsWith("terminating") && random.nextBoolean());
         pods.replaceAll((ordinal, state) ->
                 state.endsWith("pending") || state.endsWith("unready")

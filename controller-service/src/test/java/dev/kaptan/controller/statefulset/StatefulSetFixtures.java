@@ -1,8 +1,8 @@
 package dev.kaptan.controller.statefulset;
 
-import dev.kaptan.controller.pods.PodFixtures;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
+import dev.kaptan.controller.pods.PodFixtures;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -11,7 +11,9 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 
 import java.time.Duration;
 
-/** The StatefulSet {@code s} and its Pods, as upstream's table describes them. */
+/**
+ * Builds the StatefulSet {@code s} and its Pods from the descriptions in the upstream test data.
+ */
 final class StatefulSetFixtures {
     private StatefulSetFixtures() {}
 
@@ -33,7 +35,7 @@ final class StatefulSetFixtures {
                 .build();
     }
 
-    /** Reads {@code 2 old ready terminating}. */
+    /** Parses a description such as {@code 2 old ready terminating}. */
     static Pod pod(String text) {
         var words = text.split(" ");
         var pod = PodFixtures.pending("s-" + words[0]);
@@ -42,8 +44,11 @@ final class StatefulSetFixtures {
                     case "pending" -> pod;
                     case "unready" -> PodFixtures.phase(pod, "Running");
                     case "ready" ->
-                            PodFixtures.ready(PodFixtures.phase(pod, "Running"), NOW.minus(Duration.ofHours(1)));
-                    case "ready-just-now" -> PodFixtures.ready(PodFixtures.phase(pod, "Running"), NOW);
+                            PodFixtures.ready(
+                                    PodFixtures.phase(pod, "Running"),
+                                    NOW.minus(Duration.ofHours(1)));
+                    case "ready-just-now" ->
+                            PodFixtures.ready(PodFixtures.phase(pod, "Running"), NOW);
                     case "failed" -> PodFixtures.phase(pod, "Failed");
                     case "succeeded" -> PodFixtures.phase(pod, "Succeeded");
                     default -> throw new IllegalArgumentException(text);

@@ -1,10 +1,10 @@
 package dev.kaptan.controller.statefulset;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateStatefulSetStrategy;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Roll-outs of three Pods that do not wait for each other, from "old" to "new". */
+/** Tests rollouts of three Pods with the Parallel policy, from revision "old" to "new". */
 class StatefulSetRolloutTest {
     private final StatefulSet set = StatefulSetFixtures.set(3, "Parallel");
 
@@ -37,7 +37,7 @@ class StatefulSetRolloutTest {
     }
 
     @Test
-    void aCorrectedTemplateReplacesTheBrokenPodThoughNoOtherMayGo() {
+    void aFixedTemplateReplacesTheBrokenPodEvenAtMaxUnavailable() {
         rolling(1, 0);
         assertThat(deleted("0 old ready", "1 old ready", "2 bad unready")).containsExactly("s-2");
         assertThat(deleted("0 bad unready", "1 bad unready", "2 old ready")).containsExactly("s-1");
@@ -45,7 +45,7 @@ class StatefulSetRolloutTest {
     }
 
     @Test
-    void aPodCountsAsUnavailableUntilMinReadySecondsAreOver() {
+    void aPodCountsAsUnavailableUntilMinReadySecondsHavePassed() {
         rolling(1, 0);
         set.getSpec().setMinReadySeconds(30);
         assertThat(deleted("0 old ready", "1 old ready", "2 new ready-just-now")).isEmpty();
@@ -63,7 +63,7 @@ class StatefulSetRolloutTest {
     }
 
     @Test
-    void aPodOfAThirdRevisionIsNotTakenFromTheCurrentOnes() {
+    void aPodOfAThirdRevisionIsNotSubtractedFromCurrentReplicas() {
         var plan = plan("0 old ready", "1 old ready", "2 bad unready");
         assertThat(plan.delete()).hasSize(1);
         assertThat(plan.status().getCurrentReplicas()).isEqualTo(2);

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.statefulset;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -91,7 +91,7 @@ class StatefulSetScenariosTest {
     }
 
     @Test
-    void podsStartInOrderWithDnsNamesAndClaimsOfTheirOwnAndAreReplacedFromTheTop() {
+    void podsStartInOrderWithOwnDnsNamesAndClaimsAndUpdateInReverse() {
         var first = awaitPod("db-0", "postgres:16");
         assertThat(first.getSpec().getHostname()).isEqualTo("db-0");
         assertThat(first.getSpec().getSubdomain()).isEqualTo("db");
@@ -104,8 +104,8 @@ class StatefulSetScenariosTest {
         assertThat(SimulatedCluster.names(claims())).containsExactly("data-db-0");
         assertThat(SimulatedCluster.names(cluster.pods())).containsExactly("db-0");
 
-        cluster.ready(first);
-        cluster.ready(awaitPod("db-1", "postgres:16"));
+        cluster.markReady(first);
+        cluster.markReady(awaitPod("db-1", "postgres:16"));
         cluster.eventually(
                 "both are ready",
                 this::read,
@@ -121,8 +121,8 @@ class StatefulSetScenariosTest {
                         .endSpec()
                         .endTemplate()
                         .endSpec());
-        cluster.ready(awaitPod("db-1", "postgres:17"));
-        cluster.ready(awaitPod("db-0", "postgres:17"));
+        cluster.markReady(awaitPod("db-1", "postgres:17"));
+        cluster.markReady(awaitPod("db-0", "postgres:17"));
         cluster.eventually(
                 "the roll-out is over",
                 this::read,
@@ -147,11 +147,11 @@ class StatefulSetScenariosTest {
     }
 
     @Test
-    void aClaimThatIsDeletedWhileItsPodWaitsIsMadeAnew() {
+    void aClaimDeletedWhileItsPodIsPendingIsRecreated() {
         awaitPod("db-0", "postgres:16");
         var first = claims().getFirst();
         cluster.client.resource(first).delete();
-        // No controller that protects claims runs here.
+        // The PVC protection controller does not run here.
         claims().stream()
                 .filter(claim -> uid(claim).equals(uid(first)))
                 .forEach(claim -> merge(claim, "{\"metadata\": {\"finalizers\": null}}"));
@@ -161,9 +161,9 @@ class StatefulSetScenariosTest {
                 claims -> claims.size() == 1 && !uid(claims.getFirst()).equals(uid(first)));
     }
 
-    /** The test does the work of the garbage collector. */
+    /** The test acts as the garbage collector. */
     @Test
-    void aSetThatIsDeletedWithoutItsDependentsLeavesClaimsAndRevisionsAlone() {
+    void aSetDeletedWithOrphaningLeavesClaimsAndRevisionsAlone() {
         var pod = awaitPod("db-0", "postgres:16");
         merge(
                 read(),
@@ -172,21 +172,21 @@ class StatefulSetScenariosTest {
                 """);
         cluster.eventually("the set owns its claim", this::ownersOfClaim, owners -> owners == 1);
         cluster.client.resource(read()).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-        awaitMirrorOfSets();
+        awaitSetsCached();
 
         var orphan = "{\"metadata\": {\"ownerReferences\": null}}";
         merge(claims().getFirst(), orphan);
         revisions().forEach(revision -> merge(revision, orphan));
-        for (int look = 0; look < 10; look++) {
-            merge(pod, "{\"metadata\": {\"annotations\": {\"look\": \"%d\"}}}".formatted(look));
-            cluster.clock.pass(Duration.ZERO);
+        for (int sync = 0; sync < 10; sync++) {
+            merge(pod, "{\"metadata\": {\"annotations\": {\"look\": \"%d\"}}}".formatted(sync));
+            cluster.clock.advance(Duration.ZERO);
         }
         assertThat(ownersOfClaim()).isZero();
         assertThat(revisions()).hasSize(1);
     }
 
-    /** The controller has seen all earlier changes of sets once it has seen a later one. */
-    private void awaitMirrorOfSets() {
+    /** The controller has seen all earlier changes to sets once it has seen a later one. */
+    private void awaitSetsCached() {
         cluster.apply(
                 """
                 apiVersion: apps/v1
@@ -200,7 +200,7 @@ class StatefulSetScenariosTest {
                       containers: [{name: c, image: busybox}]
                 """);
         awaitPod("later-0", "busybox");
-        cluster.clock.pass(Duration.ZERO);
+        cluster.clock.advance(Duration.ZERO);
     }
 
     private int ownersOfClaim() {

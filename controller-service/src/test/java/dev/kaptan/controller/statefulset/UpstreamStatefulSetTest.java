@@ -1,10 +1,10 @@
 package dev.kaptan.controller.statefulset;
 
-import dev.kaptan.controller.pods.UpstreamTestData;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.pods.UpstreamTestData;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -18,17 +18,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Which Pod upstream's StatefulSet controller creates and deletes next. */
-@SuppressWarnings("unchecked") // the file has this form
+/**
+ * Compares the next Pod creations and deletions with those of upstream's StatefulSet controller.
+ */
+@SuppressWarnings("unchecked") // the test data has this structure
 class UpstreamStatefulSetTest {
 
     @TestFactory
-    Stream<DynamicTest> looks() {
+    Stream<DynamicTest> syncsMatchUpstream() {
         return UpstreamTestData.cases("statefulset-next.json")
-                .map(row -> DynamicTest.dynamicTest(row.get("title").toString(), () -> look(row)));
+                .map(row ->
+                        DynamicTest.dynamicTest(row.get("title").toString(), () -> checkSync(row)));
     }
 
-    private static void look(Map<String, Object> row) {
+    private static void checkSync(Map<String, Object> row) {
         var expected = UpstreamTestData.as(row.get("status"), StatefulSetStatus.class);
         var pods = ((List<String>) row.get("pods")).stream().map(StatefulSetFixtures::pod).toList();
         boolean rollingOut =
@@ -41,18 +44,19 @@ class UpstreamStatefulSetTest {
                         .map(ordinal -> "s-" + ordinal + " " + state.revisionFor(ordinal))
                         .toList();
         var deleted = plan.delete().stream().map(pod -> pod.getMetadata().getName()).toList();
-        var wantedDeleted = (List<String>) row.get("deleted");
-        var wantedCreated = (List<String>) row.get("created");
+        var desiredDeleted = (List<String>) row.get("deleted");
+        var desiredCreated = (List<String>) row.get("created");
         boolean replaced =
-                wantedCreated.stream().anyMatch(pod -> wantedDeleted.contains(pod.substring(0, 3)));
+                desiredCreated.stream()
+                        .anyMatch(pod -> desiredDeleted.contains(pod.substring(0, 3)));
         if (replaced) {
-            // Since 1.31 an ended Pod is made anew only when it is gone.
+            // Since 1.31, a terminated Pod is recreated only once it is gone.
             assertThat(created).isEmpty();
-            assertThat(wantedDeleted).containsAll(deleted);
+            assertThat(desiredDeleted).containsAll(deleted);
             return;
         }
-        assertThat(created).containsExactlyElementsOf(wantedCreated);
-        assertThat(deleted).containsExactlyInAnyOrderElementsOf(wantedDeleted);
+        assertThat(created).containsExactlyElementsOf(desiredCreated);
+        assertThat(deleted).containsExactlyInAnyOrderElementsOf(desiredDeleted);
         compare(plan.status(), expected);
     }
 
@@ -68,7 +72,8 @@ class UpstreamStatefulSetTest {
     private static StatefulSet set(Map<String, Object> row) {
         var management = row.getOrDefault("podManagementPolicy", "OrderedReady").toString();
         var set =
-                new StatefulSetBuilder(StatefulSetFixtures.set((Integer) row.get("replicas"), management))
+                new StatefulSetBuilder(
+                                StatefulSetFixtures.set((Integer) row.get("replicas"), management))
                         .editSpec()
                         .withMinReadySeconds((Integer) row.get("minReadySeconds"))
                         .editUpdateStrategy()

@@ -1,11 +1,11 @@
 package dev.kaptan.controller.tainteviction;
 
-import dev.kaptan.client.meta.ApiTimestamps;
-import dev.kaptan.controller.pods.PodFixtures;
 import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.controller.pods.PodFixtures;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -40,26 +40,32 @@ class TaintEvictionDeadlineTest {
     }
 
     @Test
-    void aPodWithoutATolerationIsEvictedAtOnce() {
-        assertThat(TaintEvictionDeadline.dueAt(PodFixtures.running("pod", "node"), List.of(unreachable), NOW))
+    void aPodWithoutATolerationIsEvictedImmediately() {
+        assertThat(
+                        TaintEvictionDeadline.dueAt(
+                                PodFixtures.running("pod", "node"), List.of(unreachable), NOW))
                 .isEqualTo(NOW);
     }
 
     @Test
-    void theTimeCountsFromWhenThePodWasSeenThereAndNotFromTheTaint() {
+    void theTolerationCountsFromWhenThePodWasSeenNotFromTheTaint() {
         assertThat(TaintEvictionDeadline.dueAt(tolerating(300L), List.of(unreachable), NOW))
                 .isEqualTo(NOW.plusSeconds(300));
     }
 
     @Test
     void aPodThatToleratesForeverStays() {
-        assertThat(TaintEvictionDeadline.dueAt(tolerating(null), List.of(unreachable), NOW)).isNull();
+        assertThat(TaintEvictionDeadline.dueAt(tolerating(null), List.of(unreachable), NOW))
+                .isNull();
     }
 
     @Test
     void otherEffectsEvictNoPod() {
         var noSchedule = new TaintBuilder(unreachable).withEffect("NoSchedule").build();
-        assertThat(TaintEvictionDeadline.dueAt(PodFixtures.running("pod", "node"), List.of(noSchedule), NOW)).isNull();
+        assertThat(
+                        TaintEvictionDeadline.dueAt(
+                                PodFixtures.running("pod", "node"), List.of(noSchedule), NOW))
+                .isNull();
     }
 
     @Test

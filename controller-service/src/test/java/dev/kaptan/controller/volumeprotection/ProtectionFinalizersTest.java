@@ -41,24 +41,37 @@ class ProtectionFinalizersTest {
 
     @Test
     void protectsEveryClaimThatIsNotDeleted() {
-        assertThat(ProtectionFinalizers.wanted(claim(false, OTHER), ProtectionFinalizers.OF_CLAIMS, false))
-                .containsExactly(OTHER, ProtectionFinalizers.OF_CLAIMS);
         assertThat(
-                        ProtectionFinalizers.wanted(
-                                claim(false, ProtectionFinalizers.OF_CLAIMS), ProtectionFinalizers.OF_CLAIMS, false))
+                        ProtectionFinalizers.desiredFinalizers(
+                                claim(false, OTHER), ProtectionFinalizers.PVC_PROTECTION, false))
+                .containsExactly(OTHER, ProtectionFinalizers.PVC_PROTECTION);
+        assertThat(
+                        ProtectionFinalizers.desiredFinalizers(
+                                claim(false, ProtectionFinalizers.PVC_PROTECTION),
+                                ProtectionFinalizers.PVC_PROTECTION,
+                                false))
                 .isNull();
     }
 
     @Test
-    void letsADeletedClaimGoOnceNoPodUsesIt() {
-        var deleted = claim(true, ProtectionFinalizers.OF_CLAIMS, OTHER);
-        assertThat(ProtectionFinalizers.wanted(deleted, ProtectionFinalizers.OF_CLAIMS, true)).isNull();
-        assertThat(ProtectionFinalizers.wanted(deleted, ProtectionFinalizers.OF_CLAIMS, false)).containsExactly(OTHER);
-        assertThat(ProtectionFinalizers.wanted(claim(true, OTHER), ProtectionFinalizers.OF_CLAIMS, false)).isNull();
+    void releasesADeletedClaimOnceNoPodUsesIt() {
+        var deleted = claim(true, ProtectionFinalizers.PVC_PROTECTION, OTHER);
+        assertThat(
+                        ProtectionFinalizers.desiredFinalizers(
+                                deleted, ProtectionFinalizers.PVC_PROTECTION, true))
+                .isNull();
+        assertThat(
+                        ProtectionFinalizers.desiredFinalizers(
+                                deleted, ProtectionFinalizers.PVC_PROTECTION, false))
+                .containsExactly(OTHER);
+        assertThat(
+                        ProtectionFinalizers.desiredFinalizers(
+                                claim(true, OTHER), ProtectionFinalizers.PVC_PROTECTION, false))
+                .isNull();
     }
 
     @Test
-    void countsPodsThatHaveANode() {
+    void countsOnlyScheduledPods() {
         assertThat(ProtectionFinalizers.isUsed(claim(true), List.of(pod("n", "c")))).isTrue();
         assertThat(ProtectionFinalizers.isUsed(claim(true), List.of(pod(null, "c"), pod("n", "d"))))
                 .isFalse();

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 class VolumeProtectionControllerTest {
 
-    /** Every change of the claim {@code stuck} is refused, as a policy of a company may do. */
+    /** Rejects every update of the claim {@code stuck}, as a company's admission policy might. */
     private static final String POLICY =
             """
             apiVersion: admissionregistration.k8s.io/v1
@@ -49,7 +49,7 @@ class VolumeProtectionControllerTest {
     }
 
     @Test
-    void oneClaimThatCannotBeChangedKeepsNoOther() throws IOException, InterruptedException {
+    void aClaimThatCannotBeUpdatedDoesNotBlockOthers() throws IOException, InterruptedException {
         try (var cluster =
                 new SimulatedCluster(
                         Instant.parse("2026-01-01T00:00:00Z"), VolumeProtectionController::new)) {
@@ -60,7 +60,7 @@ class VolumeProtectionControllerTest {
             cluster.eventually(
                     "only the claim that cannot be changed is left",
                     () -> {
-                        cluster.clock.pass(Duration.ofMinutes(1)); // for those that are retried
+                        cluster.clock.advance(Duration.ofMinutes(1)); // lets the retries run
                         return SimulatedCluster.names(claims(cluster));
                     },
                     List.of("stuck")::equals);

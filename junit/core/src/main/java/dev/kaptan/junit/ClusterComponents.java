@@ -23,9 +23,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Everything of a cluster that is a client of its API server. */
+/** The cluster components that are API clients: controllers, scheduler and simulated nodes. */
 final class ClusterComponents implements AutoCloseable {
-    /** Simulated nodes send no heartbeats: only the test loses one. */
+    /** Simulated nodes send no heartbeats, so a node is lost only when the test says so. */
     private static final Duration NEVER = Duration.ofDays(100_000);
 
     private static final ControllerSettings SETTINGS =
@@ -47,13 +47,13 @@ final class ClusterComponents implements AutoCloseable {
     private final SchedulerProcess scheduler;
     private final SimulatedNodes nodes;
 
-    /** The connection of all of them. */
+    /** Opens the client that all components share. */
     static KubernetesClient connect(String url) {
         return ApiConnection.open(
                 new Credentials.Explicit(url, null, null, null, null), "components");
     }
 
-    /** Starts them; they work as soon as they have listed what there is. */
+    /** Starts the components. They begin work once their informers have synced. */
     ClusterComponents(KubernetesClient client, int nodeCount, ClusterClock clock) {
         this.client = client;
         var meters = new CompositeMeterRegistry();
@@ -68,7 +68,7 @@ final class ClusterComponents implements AutoCloseable {
                         null,
                         client,
                         informers,
-                        events.as(SchedulerSettings.STANDARD.schedulerName()),
+                        events.withSource(SchedulerSettings.STANDARD.schedulerName()),
                         PodTracer.OFF,
                         meters,
                         clock);

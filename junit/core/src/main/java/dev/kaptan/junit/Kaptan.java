@@ -27,34 +27,37 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A Kubernetes cluster in this JVM: API server, controllers and scheduler are Kaptan's own, the
- * nodes are simulated.
+ * A Kubernetes cluster in this JVM, with Kaptan's API server, controllers and scheduler, and
+ * simulated nodes. Use {@link KaptanTest} to let JUnit manage its lifecycle, or start it directly:
  *
  * <pre>{@code
  * try (var cluster = Kaptan.start()) {
- *     cluster.client().configMaps().inNamespace("default").resource(mine).create();
+ *     cluster.apply("web.yaml", "default");
+ *     var web = cluster.client().apps().deployments().withName("web");
+ *     web.waitUntilReady(1, TimeUnit.MINUTES);
  * }
  * }</pre>
  *
- * <p>It listens on a free port of the loopback address and trusts whoever reaches it, as {@code
- * kubectl proxy} does. Each cluster is alone: several may run side by side. All methods are safe
- * for many threads.
+ * <p>The API server listens for plain HTTP on a free loopback port and does not authenticate
+ * clients, like {@code kubectl proxy}. Pods have no containers, so logs, exec, attach and
+ * port-forward return 501. Clusters are independent and can run in parallel. This class is
+ * thread-safe.
  */
 public final class Kaptan implements AutoCloseable {
     /**
-     * What all other packages are compiled for. This one loads on Java 17 to say so, as long as it
-     * converts none of their classes to a superclass: the verifier would load them.
+     * The Java release that all other packages target. This package loads on Java 17 to report
+     * that, provided it never upcasts one of their classes, which would make the verifier load it.
      */
-    private static final int JAVA = 21;
+    private static final int MIN_JAVA_VERSION = 21;
 
-    private static final Duration QUIET = Duration.ofMillis(100);
-    private static final Duration QUIET_WITHIN = Duration.ofSeconds(2);
+    private static final Duration IDLE_INTERVAL = Duration.ofMillis(100);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(2);
 
     private final ClusterClock clock = new ClusterClock();
 
     /**
-     * Of all clients of this cluster: readers of objects are made at their first use. Other
-     * clusters have their own, since tests may have different classes for one kind.
+     * Shared by this cluster's clients, because object readers are created on first use. Each
+     * cluster has its own, because tests may map one kind to different classes.
      */
     private final KubernetesSerialization serialization = new KubernetesSerialization();
 
@@ -67,34 +70,45 @@ public final class Kaptan implements AutoCloseable {
 
     private Kaptan(KaptanOptions options) {
         var http = LoopbackServer.bind();
-        // The first client of a JVM takes as long as half the server. Its library looks for its
-        // parts with the class loader of the thread, so it gets one that has the caller's.
+        // Creating the JVM's first client takes half as long as starting the server. fabric8 loads
+        // its parts with the context class loader, so use a new thread, which inherits the
+        // caller's.
         var connection =
                 CompletableFuture.supplyAsync(
                         () -> ClusterComponents.connect(LoopbackServer.url(http)),
                         task -> new Thread(task, "kaptan-connection").start());
-        server = new LoopbackServer(http, clock.time(), options.rbac(), SimulatedNodeResponses.ANSWERS);
+        server =
+                new LoopbackServer(
+                        http, clock.time(), options.rbac(), SimulatedNodeResponses.HANDLER);
         components = new ClusterComponents(connection.join(), options.nodes(), clock);
         client = client("default");
     }
 
-    /** Starts a cluster of one node. */
+    /**
+     * Starts a cluster with {@link KaptanOptions#STANDARD}: one node and RBAC enabled.
+     *
+     * @return the running cluster, which the caller must close
+     * @throws IllegalStateException if the JVM is older than Java 21 or the fabric8 client on the
+     *     class path is older than version 8
+     */
     public static Kaptan start() {
         return start(KaptanOptions.STANDARD);
     }
 
     /**
-     * Starts a cluster and returns when its API server answers.
+     * Starts a cluster and returns when its API server accepts requests.
      *
-     * @throws IllegalStateException before Java 21, and where another library of the tests brings
-     *     an older fabric8 client
+     * @param options the node count and authorization mode
+     * @return the running cluster, which the caller must close
+     * @throws IllegalStateException if the JVM is older than Java 21 or the fabric8 client on the
+     *     class path is older than version 8
      */
     public static Kaptan start(KaptanOptions options) {
         int java = Runtime.version().feature();
-        if (java < JAVA) {
+        if (java < MIN_JAVA_VERSION) {
             throw new IllegalStateException(
                     "kaptan-junit needs Java %d or newer; these tests run on Java %d"
-                            .formatted(JAVA, java));
+                            .formatted(MIN_JAVA_VERSION, java));
         }
         requireClient(Version.clientVersion());
         return new Kaptan(options);
@@ -111,39 +125,57 @@ public final class Kaptan implements AutoCloseable {
     }
 
     /**
-     * The cluster on which the tests of a class run, for extensions that prepare something before
-     * these tests. It starts if it has not yet.
+     * Returns the cluster of a test class, starting it if necessary. Intended for extensions that
+     * need the cluster before the tests run.
      *
-     * @return null where neither the class nor, for {@code @Nested} ones, the class around it has
-     *     {@link KaptanTest}
+     * @param testClass the test class
+     * @return the cluster, or null if neither the class nor, for a {@code @Nested} class, an
+     *     enclosing class is annotated with {@link KaptanTest}
+     * @throws IllegalStateException if the cluster cannot start, as for {@link
+     *     #start(KaptanOptions)}
      */
-    public static @Nullable Kaptan behind(Class<?> testClass) {
-        var running = TestClassCluster.behind(testClass);
+    public static @Nullable Kaptan forTestClass(Class<?> testClass) {
+        var running = TestClassCluster.forTestClass(testClass);
         return running == null ? null : running.cluster();
     }
 
-    /** Has something end before the cluster does, so that it does not miss it. */
+    /**
+     * Registers an action to run before the cluster closes, such as stopping an application that
+     * uses it. Actions run in registration order.
+     *
+     * @param action the action to run
+     */
     public void beforeClose(Runnable action) {
         beforeClose.add(action);
     }
 
-    /** The administrator's client, which the cluster closes; its namespace is {@code default}. */
+    /**
+     * Returns the shared administrator client for the namespace {@code default}.
+     *
+     * @return the client, which is closed with the cluster
+     */
     public KubernetesClient client() {
         return client;
     }
 
     /**
-     * A further client of the administrator.
+     * Creates another administrator client.
      *
-     * @param namespace that requests without one go to
+     * @param namespace the default namespace for requests that specify none
+     * @return a new client, which is closed with the cluster at the latest
      */
     public KubernetesClient client(String namespace) {
         return open(config(namespace).build());
     }
 
     /**
-     * A client with the rights of a service account and no others: shows what an operator lacks in
-     * its roles.
+     * Creates a client that impersonates a service account and has only its permissions. Use it to
+     * check that an operator's RBAC roles are sufficient.
+     *
+     * @param namespace the service account's namespace, which is also the client's default
+     *     namespace
+     * @param serviceAccount the service account's name
+     * @return a new client, which is closed with the cluster at the latest
      */
     public KubernetesClient clientOf(String namespace, String serviceAccount) {
         return open(
@@ -171,12 +203,20 @@ public final class Kaptan implements AutoCloseable {
         return opened;
     }
 
-    /** The address of the API server, such as {@code http://127.0.0.1:40123}. */
+    /**
+     * Returns the URL of the API server.
+     *
+     * @return a URL such as {@code http://127.0.0.1:40123}
+     */
     public String url() {
         return server.url();
     }
 
-    /** A kubeconfig of the administrator, for clients that read one, {@code kubectl} too. */
+    /**
+     * Returns an administrator kubeconfig for {@code kubectl} and other clients.
+     *
+     * @return the kubeconfig as YAML text
+     */
     public String kubeconfig() {
         return """
         apiVersion: v1
@@ -190,18 +230,26 @@ public final class Kaptan implements AutoCloseable {
     }
 
     /**
-     * Creates or replaces the objects of a manifest on the class path. Returns when definitions
+     * Creates or replaces the objects in a manifest on the class path, and waits until any CRDs
      * among them are served.
      *
-     * @param resource such as {@code crds/greeting.yaml}
-     * @param namespace of the objects that name none
-     * @throws ManifestException with file and line of what is wrong
+     * @param resource the path from the class path root, such as {@code crds/greeting.yaml}
+     * @param namespace the namespace for objects that specify none
+     * @throws ManifestException if the file is missing or malformed, or the API server rejects an
+     *     object; the message names the file and line
      */
     public void apply(String resource, String namespace) {
         ManifestFile.read(resource).apply(client, namespace);
     }
 
-    /** Creates a namespace in which Pods can be made at once. */
+    /**
+     * Creates a namespace with its {@code default} ServiceAccount, so that Pods can be created in
+     * it immediately.
+     *
+     * @param name the namespace's name
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException if the name is invalid or the
+     *     namespace already exists
+     */
     public void createNamespace(String name) {
         client.resource(
                         new NamespaceBuilder()
@@ -221,30 +269,37 @@ public final class Kaptan implements AutoCloseable {
                 .serverSideApply();
     }
 
-    /** The cluster's time: the system's, and what {@link #advance} added. */
+    /**
+     * Returns the cluster's clock.
+     *
+     * @return a UTC clock that shows the system time plus everything added by {@link #advance}
+     */
     public Clock clock() {
         return clock.time();
     }
 
     /**
-     * Moves the cluster's time ahead: CronJobs, deadlines, time-outs and back-offs that fall due
-     * happen now.
+     * Advances the cluster's clock. CronJobs, deadlines, timeouts and backoffs that become due fire
+     * immediately.
      *
-     * <p>Waits before until the cluster has been quiet for a tenth of a second, but no longer than
-     * two: a controller counts from the moment at which it learns of something.
+     * <p>It first waits, for at most two seconds, until the cluster has been idle for 100 ms,
+     * because a controller starts a timer only when it observes a change.
+     *
+     * @param by the amount of time to add
+     * @throws IllegalArgumentException if the duration is negative
      */
     public void advance(Duration by) {
-        awaitQuiet();
+        awaitIdle();
         clock.advance(by);
     }
 
-    private void awaitQuiet() {
-        long end = System.nanoTime() + QUIET_WITHIN.toNanos();
+    private void awaitIdle() {
+        long end = System.nanoTime() + IDLE_TIMEOUT.toNanos();
         long before = -1;
         long now = activity();
         try {
             while (before != now && System.nanoTime() < end) {
-                Thread.sleep(QUIET.toMillis());
+                Thread.sleep(IDLE_INTERVAL.toMillis());
                 before = now;
                 now = activity();
             }
@@ -254,40 +309,58 @@ public final class Kaptan implements AutoCloseable {
     }
 
     private long activity() {
-        return server.requests() + clock.timersSet();
+        return server.requests() + clock.scheduledTimerCount();
     }
 
     /**
-     * Fails the next request of a method that comes from outside the cluster's own components: an
-     * operator must try again. Several calls fail as many requests.
+     * Makes the next request with the given method fail, for example to test an operator's retries.
+     * Requests from the cluster's own components are not affected. Each call fails one more
+     * request. The fabric8 client retries 429 and 5xx by itself.
      *
-     * @param method of HTTP, such as {@code PUT} or {@code PATCH}
-     * @param code such as 409 or 503
+     * @param method the HTTP method, such as {@code PUT} or {@code PATCH}
+     * @param code the HTTP status to return, such as 409 or 503
      */
     public void failNext(String method, int code) {
         server.failNext(method, "", code);
     }
 
-    /** Cuts a node off, as a broken network does; after five minutes its Pods are evicted. */
+    /**
+     * Simulates a network partition of a node. Its Pods are evicted after five minutes, which
+     * {@link #advance} can skip.
+     *
+     * @param name the node's name, such as {@code node-1}
+     * @throws IllegalArgumentException if the cluster has no such node
+     */
     public void loseNode(String name) {
         components.nodes().lose(name);
     }
 
-    /** Brings a lost node back. */
+    /**
+     * Reconnects a node after {@link #loseNode}.
+     *
+     * @param name the node's name, such as {@code node-1}
+     * @throws IllegalArgumentException if the cluster has no such node
+     */
     public void recoverNode(String name) {
         components.nodes().recover(name);
     }
 
     /**
-     * What a namespace holds, how it is, and what happened there: for people who look for a fault.
-     * Waits as {@link #advance} does, so that events that are under way are in it.
+     * Describes a namespace for troubleshooting. Like {@link #advance}, it first waits for the
+     * cluster to be idle, so that in-flight Events are included.
+     *
+     * @param namespace the namespace to describe
+     * @return text that lists the objects, their unhealthy conditions and the Events
      */
     public String report(String namespace) {
-        awaitQuiet();
+        awaitIdle();
         return ClusterReport.of(new StoredObjects(server.store()).of(namespace));
     }
 
-    /** Ends the cluster, with all clients that it gave away and the watches they left open. */
+    /**
+     * Stops the cluster. Runs the {@link #beforeClose(Runnable)} actions, then closes all clients
+     * that the cluster created and their watches. Further calls have no effect.
+     */
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) {

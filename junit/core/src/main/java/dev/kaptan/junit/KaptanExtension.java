@@ -17,8 +17,8 @@ import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 
 /**
- * Starts a cluster before the first test of a class and ends it after the last. Classes within the
- * class share it.
+ * The JUnit extension behind {@link KaptanTest}. It starts a cluster before a class's first test
+ * and closes it after the last. Nested classes share the cluster.
  */
 final class KaptanExtension
         implements BeforeAllCallback,
@@ -44,7 +44,7 @@ final class KaptanExtension
         store.put(ClusterOwner.class, new ClusterOwner(context.getUniqueId(), running));
     }
 
-    /** The class whose end is the cluster's. */
+    /** The test class whose completion closes the cluster. */
     private record ClusterOwner(String context, TestClassCluster running) {}
 
     private static void apply(Kaptan cluster, AnnotatedElement annotated, String namespace) {
@@ -60,7 +60,7 @@ final class KaptanExtension
         var store = context.getStore(STORE);
         var owner = store.get(ClusterOwner.class, ClusterOwner.class);
         if (owner != null && owner.context.equals(context.getUniqueId())) {
-            owner.running.end();
+            owner.running.close();
         }
     }
 
@@ -86,7 +86,8 @@ final class KaptanExtension
     private static Kaptan cluster(ExtensionContext context) {
         var cluster = context.getStore(STORE).get(Kaptan.class, Kaptan.class);
         if (cluster == null) {
-            throw new IllegalStateException("the cluster starts with the first test of the class");
+            throw new IllegalStateException(
+                    "the cluster is not available before the first test of the class");
         }
         return cluster;
     }

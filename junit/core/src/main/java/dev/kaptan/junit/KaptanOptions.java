@@ -1,20 +1,31 @@
 package dev.kaptan.junit;
 
 /**
- * What a cluster is made of.
+ * The options for starting a cluster with {@link Kaptan#start(KaptanOptions)}.
  *
- * @param nodes how many simulated nodes it has, {@code node-1} and so on; 0 leaves Pods pending
- * @param rbac whether roles decide what users may do; without, every user is an administrator
+ * <pre>{@code
+ * try (var cluster = Kaptan.start(new KaptanOptions(3, true))) {
+ *     cluster.loseNode("node-3");
+ * }
+ * }</pre>
+ *
+ * @param nodes the number of simulated nodes, from 0 to 1000, named {@code node-1} and so on; with
+ *     0, Pods stay pending
+ * @param rbac whether RBAC is enforced; if false, every user is an administrator
  */
 public record KaptanOptions(int nodes, boolean rbac) {
-    /** One node, roles that decide. */
+    /** The default options: one node, with RBAC enforced. */
     public static final KaptanOptions STANDARD = new KaptanOptions(1, true);
 
-    private static final int MOST_NODES = 1000;
+    private static final int MAX_NODES = 1000;
 
-    /** Refuses a number of nodes that is negative or over a thousand. */
+    /**
+     * Validates the options.
+     *
+     * @throws IllegalArgumentException if {@code nodes} is negative or greater than 1000
+     */
     public KaptanOptions {
-        if (nodes < 0 || nodes > MOST_NODES) {
+        if (nodes < 0 || nodes > MAX_NODES) {
             throw new IllegalArgumentException("nodes must be 0 to 1000, not " + nodes);
         }
     }

@@ -10,23 +10,28 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Gives a test class a Kubernetes cluster of its own, in the same JVM.
+ * Runs a test class against its own Kubernetes cluster in the same JVM. The cluster starts before
+ * the first test and closes after the last, and nested classes share it.
  *
- * <p>Every test has a namespace of its own. Methods take what they need as parameters: a {@code
- * KubernetesClient} of fabric8 or an {@code ApiClient} of the official library, both the
- * administrator's, or the {@link Kaptan} itself. When a test fails, its error shows the objects and
- * events of its namespace.
+ * <p>Each test gets its own namespace. Methods can declare these parameters: a fabric8 {@code
+ * KubernetesClient} for the test's namespace, an {@code ApiClient} of the official Java client, or
+ * the {@link Kaptan} cluster. Both clients have administrator permissions. When a test fails, its
+ * stack trace includes the objects and Events of its namespace.
  *
- * <pre>{@code
- * @KaptanTest
+ * <pre>
+ * &#64;KaptanTest
  * class WebTest {
- *     @Test
- *     void runs(KubernetesClient client) {
- *         client.resource(deployment).create();
- *         client.resource(deployment).waitUntilReady(1, TimeUnit.MINUTES);
+ *     &#64;Test
+ *     &#64;Manifests("web.yaml")
+ *     void runsThreePods(KubernetesClient client) {
+ *         var web = client.apps().deployments().withName("web");
+ *         web.waitUntilReady(1, TimeUnit.MINUTES);
  *     }
  * }
- * }</pre>
+ * </pre>
+ *
+ * <p>The tests fail with an {@link IllegalStateException} if the JVM is older than Java 21 or the
+ * fabric8 client is older than version 8.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -34,9 +39,18 @@ import java.lang.annotation.Target;
 @Documented
 @ExtendWith(KaptanExtension.class)
 public @interface KaptanTest {
-    /** How many simulated nodes there are; 0 leaves Pods pending. */
+    /**
+     * The number of simulated nodes, named {@code node-1} and so on. With 0, Pods stay pending. A
+     * value outside 0 to 1000 fails the tests with an {@link IllegalArgumentException}.
+     *
+     * @return the number of nodes
+     */
     int nodes() default 1;
 
-    /** Whether roles decide what users may do; without, every user is an administrator. */
+    /**
+     * Whether RBAC is enforced. If false, every user is an administrator.
+     *
+     * @return true to enforce RBAC
+     */
     boolean rbac() default true;
 }

@@ -8,27 +8,32 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Files of the class path that the cluster holds before a test begins.
+ * Applies YAML or JSON manifests from the class path to the cluster of a {@link KaptanTest}.
  *
- * <p>Those of a class are applied once, before its first test: definitions and other objects of the
- * whole cluster. Those of a test method go into the namespace of the test. A mistake fails the test
- * with file and line.
+ * <p>On a class, they are applied once before its first test, which suits CRDs and other
+ * cluster-scoped objects; objects without a namespace go to {@code default}. On a test method, they
+ * are applied to that test's namespace. A missing or invalid manifest fails the test with a message
+ * that names the file and line.
  *
- * <pre>{@code
- * @KaptanTest
- * @Manifests("greetings.example.com-v1.yml")
+ * <pre>
+ * &#64;KaptanTest
+ * &#64;Manifests("greetings.example.com-v1.yml")
  * class GreetingOperatorTest {
- *     @Test
- *     @Manifests("hello.yaml")
+ *     &#64;Test
+ *     &#64;Manifests("hello.yaml")
  *     void greets(KubernetesClient client) {}
  * }
- * }</pre>
+ * </pre>
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
 public @interface Manifests {
-    /** From the root of the class path, such as {@code crds/greeting.yaml}. */
+    /**
+     * The manifests to apply, in order.
+     *
+     * @return paths from the class path root, such as {@code crds/greeting.yaml}
+     */
     String[] value();
 }

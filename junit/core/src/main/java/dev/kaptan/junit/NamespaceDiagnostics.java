@@ -1,6 +1,9 @@
 package dev.kaptan.junit;
 
-/** No failure of its own: shows the state of the cluster below that of a test. */
+/**
+ * A suppressed exception that adds the state of the test's namespace to the stack trace of a failed
+ * test.
+ */
 final class NamespaceDiagnostics extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

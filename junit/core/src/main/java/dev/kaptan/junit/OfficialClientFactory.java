@@ -2,7 +2,10 @@ package dev.kaptan.junit;
 
 import io.kubernetes.client.openapi.ApiClient;
 
-/** Loaded only where tests have the official Java client. */
+/**
+ * Creates an {@code ApiClient} of the official Java client. Loaded only if that library is on the
+ * class path.
+ */
 final class OfficialClientFactory {
     private OfficialClientFactory() {}
 

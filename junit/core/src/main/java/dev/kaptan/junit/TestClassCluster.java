@@ -7,7 +7,7 @@ import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The cluster of a test class: whoever asks first, JUnit or Spring, starts it. */
+/** The lazily started cluster of a test class, shared by JUnit and Spring. */
 final class TestClassCluster {
     private static final Map<Class<?>, TestClassCluster> ALL = new ConcurrentHashMap<>();
 
@@ -18,16 +18,19 @@ final class TestClassCluster {
         this.testClass = testClass;
     }
 
-    /** Does not start it yet. */
+    /** Returns the entry for a class without starting its cluster. */
     static TestClassCluster of(Class<?> testClass) {
         return ALL.computeIfAbsent(testClass, TestClassCluster::new);
     }
 
-    /** The one that the tests of a class run on; null if they ask for none. */
-    static @Nullable TestClassCluster behind(Class<?> testClass) {
+    /**
+     * Returns the entry that a class's tests use, or null if they are not annotated with {@link
+     * KaptanTest}.
+     */
+    static @Nullable TestClassCluster forTestClass(Class<?> testClass) {
         boolean inner = !Modifier.isStatic(testClass.getModifiers());
         var outer = inner ? testClass.getEnclosingClass() : null;
-        var shared = outer == null ? null : behind(outer);
+        var shared = outer == null ? null : forTestClass(outer);
         return shared == null && AnnotationSupport.isAnnotated(testClass, KaptanTest.class)
                 ? of(testClass)
                 : shared;
@@ -39,15 +42,16 @@ final class TestClassCluster {
             running =
                     Kaptan.start(
                             AnnotationSupport.findAnnotation(testClass, KaptanTest.class)
-                                    .map(asked -> new KaptanOptions(asked.nodes(), asked.rbac()))
+                                    .map(requested ->
+                                            new KaptanOptions(requested.nodes(), requested.rbac()))
                                     .orElse(KaptanOptions.STANDARD));
             cluster = running;
         }
         return running;
     }
 
-    /** The class may run again, on another cluster. */
-    synchronized void end() {
+    /** Closes the cluster. If the class runs again, it gets a new one. */
+    synchronized void close() {
         ALL.remove(testClass, this);
         if (cluster != null) {
             cluster.close();

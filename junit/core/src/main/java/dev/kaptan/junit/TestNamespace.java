@@ -5,12 +5,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What a single test has of its cluster. */
+/** The namespace and client of a single test. */
 final class TestNamespace {
     private static final AtomicLong NUMBERS = new AtomicLong();
 
-    /** Leaves room for a number within the 63 characters of a label. */
-    private static final int LONGEST = 45;
+    /** Leaves space for a number within the 63 characters of a DNS label. */
+    private static final int MAX_PREFIX_LENGTH = 45;
 
     private final Kaptan cluster;
     private final String name;
@@ -22,21 +22,26 @@ final class TestNamespace {
         this.client = cluster.client(name);
     }
 
-    /** Makes one with a name that tells the test's. */
+    /** Creates a namespace named after the test method. */
     static TestNamespace create(Kaptan cluster, String method) {
         var name = label(method) + "-" + NUMBERS.incrementAndGet();
         cluster.createNamespace(name);
         return new TestNamespace(cluster, name);
     }
 
-    /** As RFC 1123 wants labels: {@code runsThreePods} becomes {@code runs-three-pods}. */
+    /**
+     * Converts a method name to an RFC 1123 label: {@code runsThreePods} becomes {@code
+     * runs-three-pods}.
+     */
     static String label(String method) {
         var words =
                 method.replaceAll("([a-z0-9])([A-Z])", "$1-$2")
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9]+", "-")
                         .replaceAll("^-|-$", "");
-        var label = words.substring(0, Math.min(words.length(), LONGEST)).replaceAll("-$", "");
+        var label =
+                words.substring(0, Math.min(words.length(), MAX_PREFIX_LENGTH))
+                        .replaceAll("-$", "");
         return label.isEmpty() ? "test" : label;
     }
 
@@ -48,13 +53,13 @@ final class TestNamespace {
         return client;
     }
 
-    /** What the cluster looks like, to stand below a test's failure. */
+    /** Returns the namespace's state, to attach to a test failure. */
     NamespaceDiagnostics report(String test) {
         return new NamespaceDiagnostics(
                 "namespace " + name + " after " + test + ":\n" + cluster.report(name));
     }
 
-    /** Deletes the namespace without waiting: its objects trouble no later test. */
+    /** Deletes the namespace without waiting, because its objects cannot affect later tests. */
     void close() {
         cluster.client().namespaces().withName(name).delete();
         client.close();

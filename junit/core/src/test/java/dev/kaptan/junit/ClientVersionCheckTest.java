@@ -10,13 +10,13 @@ class ClientVersionCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"8.0.0", "8.1-SNAPSHOT", "10.2.1"})
-    void newClientsDo(String version) {
+    void acceptsNewClientVersions(String version) {
         assertThatCode(() -> Kaptan.requireClient(version)).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"7.4.1", "6.13.4"})
-    void anOlderClientIsNamed(String version) {
+    void rejectsAnOlderClientAndNamesItsVersion(String version) {
         assertThatIllegalStateException()
                 .isThrownBy(() -> Kaptan.requireClient(version))
                 .withMessageContainingAll("needs version 8", "has " + version);

@@ -6,8 +6,9 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Prints what clusters cost that start one after the other in a JVM: until the first answer, until
- * a Deployment of three is ready, and the heap. Its argument is their number.
+ * Starts clusters one after another in one JVM and prints the time to the first response, the time
+ * until a three-replica Deployment is ready, and the heap use. The argument is the number of
+ * clusters.
  */
 final class ClusterStartupBenchmark {
     private static final int MEGABYTE = 1_000_000;
@@ -36,15 +37,15 @@ final class ClusterStartupBenchmark {
             var begin = TimeSample.now();
             try (var cluster = Kaptan.start()) {
                 cluster.client().namespaces().list();
-                var answered = TimeSample.now();
+                var responded = TimeSample.now();
                 deploy(cluster, "first");
                 var ready = TimeSample.now();
                 deploy(cluster, "second");
                 System.out.printf(
                         "| %d | %s | %s | %s | %d MB |%n",
                         number,
-                        answered.since(begin),
-                        ready.since(answered),
+                        responded.since(begin),
+                        ready.since(responded),
                         TimeSample.now().since(ready),
                         heap());
             }

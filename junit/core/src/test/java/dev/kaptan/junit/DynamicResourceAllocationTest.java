@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** The examples of upstream's guide to dynamic resource allocation. */
+/** The examples from the Kubernetes guide to Dynamic Resource Allocation. */
 @KaptanTest(nodes = 2)
 @Manifests("devices.yaml")
 class DynamicResourceAllocationTest {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     @Test
     @Manifests("shared-claim.yaml")
@@ -37,16 +37,16 @@ class DynamicResourceAllocationTest {
 
     @Test
     @Manifests("claim-template.yaml")
-    void eachPodOfADeploymentHasADeviceAndAnotherWaitsForOne(KubernetesClient client) {
+    void eachReplicaGetsADeviceAndAnExtraPodWaits(KubernetesClient client) {
         client.apps()
                 .deployments()
                 .withName("inference")
-                .waitUntilReady(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .waitUntilReady(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(devices(client.resources(ResourceClaim.class).list().getItems()))
                 .containsExactlyInAnyOrder("gpu-0", "gpu-1");
         client.resource(late()).create();
         var why = "0/2 nodes are available: 2 cannot allocate all claims.";
-        awaitPod(client, "late", pod -> isTold(pod, why));
+        awaitPod(client, "late", pod -> hasConditionMessage(pod, why));
         client.apps().deployments().withName("inference").scale(1);
         awaitPod(client, "late", DynamicResourceAllocationTest::runs);
         awaitClaims(client, claims -> claims.size() == 2 && devices(claims).size() == 2);
@@ -55,7 +55,7 @@ class DynamicResourceAllocationTest {
     @Test
     @Manifests("refused.yaml")
     void aPodThatCannotBeBoundKeepsNoDevices(KubernetesClient client) {
-        awaitPod(client, "refused", pod -> isTold(pod, "binding rejected"));
+        awaitPod(client, "refused", pod -> hasConditionMessage(pod, "binding rejected"));
         awaitClaims(client, claims -> !claims.isEmpty() && devices(claims).isEmpty());
         client.admissionRegistration()
                 .v1()
@@ -94,7 +94,7 @@ class DynamicResourceAllocationTest {
                 .toList();
     }
 
-    private static boolean isTold(Pod pod, String why) {
+    private static boolean hasConditionMessage(Pod pod, String why) {
         return pod != null
                 && pod.getStatus().getConditions().stream()
                         .map(PodCondition::getMessage)
@@ -107,16 +107,16 @@ class DynamicResourceAllocationTest {
                 && "Running".equals(pod.getStatus().getPhase());
     }
 
-    private static Pod awaitPod(KubernetesClient client, String name, Predicate<Pod> wanted) {
+    private static Pod awaitPod(KubernetesClient client, String name, Predicate<Pod> desired) {
         return client.pods()
                 .withName(name)
-                .waitUntilCondition(wanted, PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .waitUntilCondition(desired, TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private static void awaitClaims(KubernetesClient client, Predicate<List<ResourceClaim>> are) {
         client.resources(ResourceClaim.class)
                 .informOnCondition(are)
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 }

@@ -26,15 +26,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The tests of each of {@link ManyClassesTest}'s classes. All have a kind of the same name that
- * knows only the number of its own class; some move their clock or ask for errors.
+ * The base of the classes that {@link ManyClassesTest} generates. Each defines a CRD with the same
+ * name that accepts only its own class number. Some advance their clock or inject errors.
  */
 @KaptanTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class IsolatedClusterTestBase {
     static final Queue<WeakReference<Kaptan>> CLUSTERS = new ConcurrentLinkedQueue<>();
 
-    private static final String DEFINITION =
+    private static final String CRD =
             """
             apiVersion: apiextensions.k8s.io/v1
             kind: CustomResourceDefinition
@@ -63,7 +63,7 @@ public abstract class IsolatedClusterTestBase {
     @BeforeAll
     void define(Kaptan cluster) {
         CLUSTERS.add(new WeakReference<>(cluster));
-        var definition = DEFINITION.formatted(number).getBytes(StandardCharsets.UTF_8);
+        var definition = CRD.formatted(number).getBytes(StandardCharsets.UTF_8);
         var client = cluster.client();
         client.load(new ByteArrayInputStream(definition)).create();
         client.apiextensions()
@@ -83,7 +83,7 @@ public abstract class IsolatedClusterTestBase {
     }
 
     @Test
-    void itsKindKnowsItsNumber(KubernetesClient client) {
+    void itsCrdHasItsOwnSchema(KubernetesClient client) {
         assertThat(client.resource(mark(Map.of())).create().getAdditionalProperties())
                 .containsEntry("number", number);
         var foreign = client.resource(mark(Map.of("number", number + 1)));
@@ -113,9 +113,9 @@ public abstract class IsolatedClusterTestBase {
                 .allMatch(each -> each.getNamespace().equals(client.getNamespace()));
     }
 
-    /** A day for each third class and the number of it, none for the others. */
+    /** Every third class advances its clock, by an amount that depends on its number. */
     @Test
-    void itsTimeIsItsOwn(Kaptan cluster, KubernetesClient client) {
+    void itsClockIsIndependent(Kaptan cluster, KubernetesClient client) {
         int days = number % 3 == 0 ? number : 0;
         cluster.advance(Duration.ofDays(days));
         var created = client.resource(config()).create().getMetadata().getCreationTimestamp();
@@ -124,11 +124,11 @@ public abstract class IsolatedClusterTestBase {
     }
 
     @Test
-    void onlyWhoAsksForAnErrorGetsIt(Kaptan cluster, KubernetesClient client) {
+    void injectedErrorsAffectOnlyItsCluster(Kaptan cluster, KubernetesClient client) {
         if (number % 2 == 0) {
             cluster.failNext("POST", 409);
             assertThatThrownBy(() -> client.resource(config()).create())
-                    .hasMessageContaining("the test asked for this error");
+                    .hasMessageContaining("error injected by the test");
         }
         client.resource(config()).create();
         assertThat(client.configMaps().list().getItems())

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 
 class KaptanExtensionTest {
 
-    /** Run by hand: its name keeps it from the build's own tests. */
+    /** Launched explicitly by this test. Its name excludes it from the build's test discovery. */
     @KaptanTest(nodes = 0)
     static class Examples {
         static final List<String> NAMESPACES = new ArrayList<>();
@@ -36,8 +36,8 @@ class KaptanExtensionTest {
         @Manifests("web.yaml")
         void fails(KubernetesClient client) {
             client.pods()
-                    .informOnCondition(
-                            pods -> pods.size() == 3 && pods.stream().allMatch(Examples::refused))
+                    .informOnCondition(pods ->
+                            pods.size() == 3 && pods.stream().allMatch(Examples::isUnschedulable))
                     .orTimeout(60, TimeUnit.SECONDS)
                     .join();
             client.apps()
@@ -57,7 +57,7 @@ class KaptanExtensionTest {
             throw new AssertionError("on purpose");
         }
 
-        private static boolean refused(Pod pod) {
+        private static boolean isUnschedulable(Pod pod) {
             return pod.getStatus().getConditions().stream()
                     .anyMatch(each -> "Unschedulable".equals(each.getReason()));
         }
@@ -83,7 +83,7 @@ class KaptanExtensionTest {
         @Nested
         class NestedTests {
             @Test
-            void sharesTheClusterButNoNamespace(Kaptan cluster, KubernetesClient client) {
+            void sharesTheClusterButNotTheNamespace(Kaptan cluster, KubernetesClient client) {
                 assertThat(cluster.client().nodes().list().getItems()).isEmpty();
                 client.resource(config()).create();
                 NAMESPACES.add(client.getNamespace());
@@ -91,7 +91,7 @@ class KaptanExtensionTest {
         }
 
         @Test
-        void hasTheOfficialClient(ApiClient client) throws ApiException {
+        void receivesTheOfficialClient(ApiClient client) throws ApiException {
             var namespaces = new CoreV1Api(client).listNamespace().execute().getItems();
             assertThat(namespaces)
                     .extracting(each -> each.getMetadata().getName())
@@ -113,7 +113,7 @@ class KaptanExtensionTest {
     }
 
     @Test
-    void testsHaveNamespacesOfTheirOwnAndAFailureShowsWhatHappenedThere() {
+    void eachTestHasItsOwnNamespaceAndAFailureShowsItsState() {
         var failures = new FailureCollector();
         LauncherFactory.create()
                 .execute(
@@ -136,7 +136,7 @@ class KaptanExtensionTest {
                             .containsPattern("Warning FailedScheduling Pod web-");
                 });
         assertThat(Examples.NAMESPACES).hasSize(2).doesNotHaveDuplicates();
-        // They have been told to end; a busy machine lets them do so later.
+        // The threads have been asked to stop, which can take a while on a busy host.
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(each -> each.getName().startsWith("kaptan-timers"))
                 .allSatisfy(each -> {

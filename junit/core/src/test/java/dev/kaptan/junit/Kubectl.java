@@ -11,37 +11,37 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The machine's {@code kubectl}, talking to one namespace of a cluster. */
+/** Runs the host's {@code kubectl} against one namespace of a cluster. */
 final class Kubectl {
 
-    private final Path folder;
+    private final Path directory;
     private final String namespace;
 
     /**
-     * @param folder for the kubeconfig, caches and output
+     * @param directory the directory for the kubeconfig, caches and output
      */
-    Kubectl(Path folder, String namespace, Kaptan cluster) throws IOException {
-        this.folder = folder;
+    Kubectl(Path directory, String namespace, Kaptan cluster) throws IOException {
+        this.directory = directory;
         this.namespace = namespace;
-        Files.writeString(folder.resolve("kubeconfig"), cluster.kubeconfig());
+        Files.writeString(directory.resolve("kubeconfig"), cluster.kubeconfig());
     }
 
-    /** Skips the test on machines without it. */
+    /** Skips the test if kubectl is not installed. */
     static void assumeInstalled() {
         assumeThat(System.getenv("PATH").split(File.pathSeparator))
                 .as("kubectl is installed")
                 .anyMatch(each -> Files.isExecutable(Path.of(each, "kubectl")));
     }
 
-    /** The lines that a command prints, which must succeed. */
-    List<String> run(String... words) throws Exception {
+    /** Runs a command that must succeed and returns its output lines. */
+    List<String> run(String... args) throws Exception {
         var command = new ArrayList<>(List.of("kubectl", "--namespace=" + namespace));
-        command.addAll(List.of(words));
-        File output = folder.resolve("output").toFile();
-        File errors = folder.resolve("errors").toFile();
+        command.addAll(List.of(args));
+        File output = directory.resolve("output").toFile();
+        File errors = directory.resolve("errors").toFile();
         var builder = new ProcessBuilder(command).redirectOutput(output).redirectError(errors);
-        builder.environment().put("KUBECONFIG", folder.resolve("kubeconfig").toString());
-        builder.environment().put("HOME", folder.toString());
+        builder.environment().put("KUBECONFIG", directory.resolve("kubeconfig").toString());
+        builder.environment().put("HOME", directory.toString());
         Process process = builder.start();
         assertThat(process.waitFor(3, TimeUnit.MINUTES)).as("%s ends", command).isTrue();
         assertThat(process.exitValue())
@@ -50,8 +50,8 @@ final class Kubectl {
         return Files.readAllLines(output.toPath());
     }
 
-    /** What the last command said beside its output. */
+    /** Returns the standard error of the last command. */
     String warnings() throws IOException {
-        return Files.readString(folder.resolve("errors"));
+        return Files.readString(directory.resolve("errors"));
     }
 }

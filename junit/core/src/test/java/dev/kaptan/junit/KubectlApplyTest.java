@@ -15,7 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code kubectl apply} of a file that changes, from the client's side to the server's and back.
+ * Runs {@code kubectl apply} on a changing file, switching from client-side to server-side apply
+ * and back.
  */
 class KubectlApplyTest {
 
@@ -24,7 +25,7 @@ class KubectlApplyTest {
     private static final String LAST_APPLIED =
             "{.metadata.annotations.kubectl\\.kubernetes\\.io/last-applied-configuration}";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private Kaptan cluster;
     private Kubectl kubectl;
 
@@ -32,7 +33,7 @@ class KubectlApplyTest {
     void start() throws IOException {
         Kubectl.assumeInstalled();
         cluster = Kaptan.start();
-        kubectl = new Kubectl(folder, "default", cluster);
+        kubectl = new Kubectl(directory, "default", cluster);
     }
 
     @AfterEach
@@ -45,7 +46,7 @@ class KubectlApplyTest {
     private String apply(String data, String... options) throws Exception {
         Path file =
                 Files.writeString(
-                        folder.resolve("map.yaml"),
+                        directory.resolve("map.yaml"),
                         // kubectl 1.32 reads a file that starts with a brace as JSON.
                         "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {%s}"
                                 .formatted(data));
@@ -60,7 +61,7 @@ class KubectlApplyTest {
     }
 
     @Test
-    void aFileGoesFromClientSideToServerSideApplyAndBack() throws Exception {
+    void switchesFromClientSideToServerSideApplyAndBack() throws Exception {
         apply("changed: '1', dropped: '1', kept: '1'");
 
         assertThat(apply("changed: '2', kept: '1'", "--server-side"))
@@ -79,7 +80,7 @@ class KubectlApplyTest {
     }
 
     @Test
-    void whatOthersChangedSinceStaysAConflict() throws Exception {
+    void changesByOtherManagersStillConflict() throws Exception {
         apply("mine: '1', theirs: '1'");
         kubectl.run(
                 "patch", "configmap", "a", "--type=merge", "--patch={\"data\":{\"theirs\":\"2\"}}");

@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** Takes an object of every kind through its life, as people do: with {@code kubectl}. */
+/** Creates, reads, applies and deletes an object of every kind with {@code kubectl}. */
 class KubectlEveryKindTest {
 
     private static final String NAMESPACE = "every";
     private static final String KINDS = "{range .items[*]}{.apiVersion} {.kind}{\"\\n\"}{end}";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @BeforeEach
     void requireKubectl() {
@@ -31,19 +31,19 @@ class KubectlEveryKindTest {
     void createsReadsAppliesAndDeletesEveryKind() throws Exception {
         try (var cluster = Kaptan.start()) {
             cluster.createNamespace(NAMESPACE);
-            var kubectl = new Kubectl(folder, NAMESPACE, cluster);
+            var kubectl = new Kubectl(directory, NAMESPACE, cluster);
             String file = objects();
             List<String> kinds = kinds(kubectl);
             assertThat(kubectl.run("create", "-f", file)).hasSameSizeAs(kinds);
             assertThat(kubectl.run("get", "-f", file, "-o", "jsonpath=" + KINDS))
                     .as("every-kind.yaml has an object of each kind")
                     .containsExactlyInAnyOrderElementsOf(kinds);
-            // What is owned as a whole and has got defaults conflicts, as it does upstream.
+            // As upstream, an atomic field that received defaults conflicts.
             assertThat(kubectl.run("apply", "--server-side", "--force-conflicts", "-f", file))
                     .hasSameSizeAs(kinds)
                     .allMatch(line -> line.endsWith(" serverside-applied"));
             assertThat(kubectl.run("apply", "-f", file)).hasSameSizeAs(kinds);
-            // It watches each object until it is gone.
+            // kubectl watches each object until it is deleted.
             assertThat(kubectl.run("delete", "-f", file))
                     .hasSameSizeAs(kinds)
                     .allMatch(line -> line.contains(" deleted"));
@@ -54,12 +54,13 @@ class KubectlEveryKindTest {
         try (var file = getClass().getResourceAsStream("/every-kind.yaml")) {
             String text = new String(Objects.requireNonNull(file).readAllBytes(), UTF_8);
             return Files.writeString(
-                            folder.resolve("every-kind.yaml"), text.replace("NAMESPACE", NAMESPACE))
+                            directory.resolve("every-kind.yaml"),
+                            text.replace("NAMESPACE", NAMESPACE))
                     .toString();
         }
     }
 
-    /** Version and kind of all that clients can create and list. */
+    /** Returns the version and kind of every resource that supports create and list. */
     private static List<String> kinds(Kubectl kubectl) throws Exception {
         return kubectl.run("api-resources", "--verbs=create,list", "--no-headers").stream()
                 .map(line -> line.split(" +"))

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 
 class KubectlExplainTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void kubectlExplainsFieldsAsUpstreamDescribesThem() throws Exception {
         Kubectl.assumeInstalled();
         try (var cluster = Kaptan.start()) {
-            var kubectl = new Kubectl(folder, "default", cluster);
+            var kubectl = new Kubectl(directory, "default", cluster);
             assertThat(kubectl.run("explain", "deployment", "--recursive"))
                     .contains(
                             "GROUP:      apps",

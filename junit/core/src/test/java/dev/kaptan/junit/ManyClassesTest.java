@@ -25,20 +25,20 @@ import java.util.stream.IntStream;
 
 import javax.tools.ToolProvider;
 
-/** Many test classes side by side in one JVM, each on a cluster of its own. */
+/** Runs many test classes in parallel in one JVM, each with its own cluster. */
 @Tag("proof")
 class ManyClassesTest {
     private static final int CLASSES = Integer.getInteger("kaptan.junit.classes", 200);
-    private static final int AT_ONCE = Integer.getInteger("kaptan.junit.at-once", 16);
+    private static final int PARALLELISM = Integer.getInteger("kaptan.junit.at-once", 16);
 
     private static final String PARALLEL = "junit.jupiter.execution.parallel.";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
-    void eachSeesItsOwnClusterAndNoneStays() throws Exception {
+    void eachClassSeesItsOwnClusterAndNoneLeaks() throws Exception {
         var summary = new SummaryGeneratingListener();
-        try (var classes = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
+        try (var classes = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
             LauncherFactory.create()
                     .execute(
                             LauncherDiscoveryRequestBuilder.request()
@@ -55,22 +55,22 @@ class ManyClassesTest {
     }
 
     private static Map<String, String> parallel() {
-        var atOnce = Integer.toString(AT_ONCE);
+        var parallelism = Integer.toString(PARALLELISM);
         return Map.of(
                 PARALLEL + "enabled", "true",
                 PARALLEL + "mode.classes.default", "concurrent",
                 PARALLEL + "config.strategy", "fixed",
-                PARALLEL + "config.fixed.parallelism", atOnce,
-                PARALLEL + "config.fixed.max-pool-size", atOnce);
+                PARALLEL + "config.fixed.parallelism", parallelism,
+                PARALLEL + "config.fixed.max-pool-size", parallelism);
     }
 
     private List<ClassSelector> generated(ClassLoader loader)
             throws IOException, ClassNotFoundException {
-        var arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
+        var arguments = new ArrayList<>(List.of("-proc:none", "-d", directory.toString()));
         arguments.addAll(List.of("-classpath", System.getProperty("java.class.path")));
         var selectors = new ArrayList<ClassSelector>();
         for (int number : IntStream.range(0, CLASSES).toArray()) {
-            var source = folder.resolve("Neighbour" + number + ".java");
+            var source = directory.resolve("Neighbour" + number + ".java");
             Files.writeString(
                     source,
                     """
@@ -91,16 +91,16 @@ class ManyClassesTest {
         return selectors;
     }
 
-    /** A cluster that something still holds after its class would fill the heap of a long build. */
+    /** Clusters that stay reachable after their class would fill the heap in a long build. */
     private static void awaitCollection() throws InterruptedException {
-        for (int i = 0; i < 600 && held() > 0; i++) {
+        for (int i = 0; i < 600 && retainedClusters() > 0; i++) {
             System.gc();
             Thread.sleep(100);
         }
-        assertThat(held()).as("clusters that nothing lets go").isZero();
+        assertThat(retainedClusters()).as("clusters that nothing lets go").isZero();
     }
 
-    private static long held() {
+    private static long retainedClusters() {
         return IsolatedClusterTestBase.CLUSTERS.stream().filter(each -> each.get() != null).count();
     }
 }

@@ -18,12 +18,12 @@ import java.util.regex.Pattern;
 
 import javax.tools.ToolProvider;
 
-/** The first test of docs/junit.md, word for word, on the JVMs that projects have. */
+/** Runs the first example of docs/junit.md, verbatim, on older JVMs that projects use. */
 class OlderJavaTest {
 
     private static final Path GUIDE = Path.of("../../docs/junit.md");
 
-    /** Runs test classes as builds do, which end the JVM whatever threads a library leaves. */
+    /** Runs test classes as build tools do, exiting the JVM regardless of leftover threads. */
     private static final String RUN =
             """
             package com.example;
@@ -69,7 +69,9 @@ class OlderJavaTest {
                 .orElseThrow();
     }
 
-    /** A virtual thread that waits within {@code synchronized} takes a processor there. */
+    /**
+     * On Java 21, a virtual thread that blocks inside {@code synchronized} pins its carrier thread.
+     */
     @Test
     void aDeploymentAndOperatorsWorkOnJava21WithTwoProcessors() throws Exception {
         compileFor("21");
@@ -84,7 +86,7 @@ class OlderJavaTest {
     }
 
     @Test
-    void java17IsToldWhatTheTestsNeed() throws Exception {
+    void java17GetsAMessageWithTheRequiredVersion() throws Exception {
         compileFor("17");
         assertThat(run("17", "com.example.WebTest"))
                 .contains("kaptan-junit needs Java 21 or newer; these tests run on Java 17");
@@ -108,7 +110,7 @@ class OlderJavaTest {
         assertThat(code).as("the compiler's exit code").isZero();
     }
 
-    /** What the tests print. */
+    /** Returns the output of the tests. */
     private String run(String version, String... tests) throws Exception {
         Path java = java(version);
         assumeThat(java).as("Java " + version + " is installed").isExecutable();
@@ -138,10 +140,10 @@ class OlderJavaTest {
         return Files.readString(output.toPath());
     }
 
-    /** Where {@code tools/install-test-tools} puts it. */
+    /** Returns the JVM where {@code tools/install-test-tools} installs it. */
     private static Path java(String version) {
-        String folder =
+        String directory =
                 System.getenv().getOrDefault("KAPTAN_TEST_JAVA", "/usr/local/lib/kaptan-test/java");
-        return Path.of(folder, version, "bin", "java");
+        return Path.of(directory, version, "bin", "java");
     }
 }

@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** Plain clusters without an extension. */
+/** Clusters started directly, without the JUnit extension. */
 class PlainClustersTest {
 
     @Test
-    void clustersSideBySideShareNothing() {
+    void parallelClustersShareNothing() {
         var rounds =
                 IntStream.range(0, 4)
                         .mapToObj(number -> CompletableFuture.runAsync(() -> round(number)))
@@ -38,7 +38,7 @@ class PlainClustersTest {
     }
 
     @Test
-    void rolesDecideWhatAServiceAccountMayDo() {
+    void enforcesRbacForAServiceAccount() {
         try (var cluster = Kaptan.start()) {
             cluster.createNamespace("a");
             var client = cluster.clientOf("a", "default");
@@ -55,7 +55,7 @@ class PlainClustersTest {
     }
 
     @Test
-    void aRequestFailsWhenTheTestSaysSo() {
+    void failNextFailsARequest() {
         try (var cluster = Kaptan.start(new KaptanOptions(0, true))) {
             cluster.failNext("POST", 409);
             var mine = cluster.client().resource(config("mine"));
@@ -71,7 +71,7 @@ class PlainClustersTest {
     }
 
     @Test
-    void aClientThatTheTestClosedIsForgotten() throws InterruptedException {
+    void releasesAClientThatTheTestClosed() throws InterruptedException {
         try (var cluster = Kaptan.start(new KaptanOptions(0, true))) {
             var closed = closedClient(cluster);
             cluster.client("default");

@@ -28,17 +28,17 @@ import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** An operator's admission webhook, asked by a cluster within the test. */
+/** The in-test cluster calls an operator's admission webhook. */
 class WebhooksTest {
 
     private static final char[] PASSWORD = "secret".toCharArray();
     private static final Pattern UID = Pattern.compile("\"uid\":\"([^\"]+)\"");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
-    /** A key and a certificate of its own for 127.0.0.1. */
+    /** Creates a key and a self-signed certificate for 127.0.0.1. */
     private KeyStore identity() throws Exception {
-        Path file = folder.resolve("webhook.p12");
+        Path file = directory.resolve("webhook.p12");
         var keytool =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "keytool")
@@ -76,12 +76,12 @@ class WebhooksTest {
         var server =
                 HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.createContext("/", WebhooksTest::refuse);
+        server.createContext("/", WebhooksTest::deny);
         server.start();
         return server;
     }
 
-    private static void refuse(HttpExchange exchange) throws IOException {
+    private static void deny(HttpExchange exchange) throws IOException {
         var uid = UID.matcher(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
         assertThat(uid.find()).isTrue();
         byte[] review =
@@ -105,7 +105,7 @@ class WebhooksTest {
     }
 
     @Test
-    void refuseObjects() throws Exception {
+    void aWebhookRejectsObjects() throws Exception {
         KeyStore identity = identity();
         HttpsServer webhook = start(identity);
         try (var cluster = Kaptan.start()) {

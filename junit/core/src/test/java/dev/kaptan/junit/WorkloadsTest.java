@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
 
 @KaptanTest(nodes = 2)
 class WorkloadsTest {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     @Test
     @Manifests("web.yaml")
-    void aDeploymentOfThreeGetsReady(KubernetesClient client) {
+    void aDeploymentOfThreeBecomesReady(KubernetesClient client) {
         client.apps()
                 .deployments()
                 .withName("web")
-                .waitUntilReady(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .waitUntilReady(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(client.pods().list().getItems())
                 .hasSize(3)
                 .allSatisfy(pod -> assertThat(pod.getSpec().getNodeName()).startsWith("node-"))
@@ -34,7 +34,7 @@ class WorkloadsTest {
                 .doesNotHaveDuplicates();
     }
 
-    /** {@code kubectl describe} shows it under From, and alerts select events by it. */
+    /** {@code kubectl describe} shows the source under From, and alerts select Events by it. */
     @Test
     @Manifests("web.yaml")
     void eventsNameTheControllerThatSentThem(KubernetesClient client) {
@@ -62,7 +62,7 @@ class WorkloadsTest {
 
     @Test
     @Manifests("nightly.yaml")
-    void aCronJobRunsWhenTheTestMovesTheClock(Kaptan cluster, KubernetesClient client) {
+    void aCronJobRunsWhenTheTestAdvancesTheClock(Kaptan cluster, KubernetesClient client) {
         cluster.advance(Duration.ofDays(1));
         await(
                 client.batch().v1().jobs(),
@@ -78,20 +78,20 @@ class WorkloadsTest {
         client.apps()
                 .deployments()
                 .withName("web")
-                .waitUntilReady(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .waitUntilReady(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         cluster.loseNode("node-1");
         try {
             client.nodes()
                     .withName("node-1")
                     .waitUntilCondition(
                             node -> node.getSpec().getTaints().size() == 2,
-                            PATIENCE_SECONDS,
+                            TIMEOUT_SECONDS,
                             TimeUnit.SECONDS);
             var replaced =
                     client.pods()
                             .informOnCondition(pods ->
                                     pods.stream().filter(pod -> runsOn(pod, "node-2")).count() == 3)
-                            .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                            .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             while (!replaced.isDone()) {
                 cluster.advance(Duration.ofMinutes(6));
             }
@@ -103,7 +103,7 @@ class WorkloadsTest {
 
     @Test
     @Manifests("simulated.yaml")
-    void podsEndAsTheirAnnotationSays(KubernetesClient client) {
+    void podsFollowTheirSimulateAnnotation(KubernetesClient client) {
         awaitPod(client, "failing", pod -> pod.getStatus().getPhase().equals("Failed"));
         var slow = awaitPod(client, "slow", pod -> pod.getStatus().getPhase().equals("Running"));
         assertThat(slow.getStatus().getContainerStatuses().getFirst().getReady()).isFalse();
@@ -119,13 +119,13 @@ class WorkloadsTest {
                 && "Running".equals(pod.getStatus().getPhase());
     }
 
-    private static Pod awaitPod(KubernetesClient client, String name, Predicate<Pod> wanted) {
+    private static Pod awaitPod(KubernetesClient client, String name, Predicate<Pod> desired) {
         return client.pods()
                 .withName(name)
-                .waitUntilCondition(wanted, PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .waitUntilCondition(desired, TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    private static <T> void await(Informable<T> objects, Predicate<List<T>> wanted) {
-        objects.informOnCondition(wanted).orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+    private static <T> void await(Informable<T> objects, Predicate<List<T>> desired) {
+        objects.informOnCondition(desired).orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 }

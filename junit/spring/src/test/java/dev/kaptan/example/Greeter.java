@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** Greets with the words of its ConfigMap, and notes whom in another one. */
+/** Greets with the text from its ConfigMap and records the greeted name in another ConfigMap. */
 @SpringBootApplication
 public class Greeter {
     private final KubernetesClient client;

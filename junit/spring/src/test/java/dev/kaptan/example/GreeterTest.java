@@ -1,10 +1,10 @@
 package dev.kaptan.example;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.junit.Kaptan;
 import dev.kaptan.junit.KaptanTest;
 import dev.kaptan.junit.Manifests;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class GreeterTest {
     @Autowired private Greeter greeter;
 
     @Test
-    void greetsWithTheWordsOfItsConfigMap(Kaptan cluster) {
+    void greetsWithTheTextFromItsConfigMap(Kaptan cluster) {
         assertThat(greeter.greet("ada")).isEqualTo("Merhaba, ada");
         assertThat(cluster.client().configMaps().withName("greeted-ada").get()).isNotNull();
     }

@@ -1,2 +1,2 @@
-/** The worked example of docs/junit.md: an application of Spring Boot and its test. */
+/** The example from docs/junit.md: a Spring Boot application and its test. */
 package dev.kaptan.example;

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A rule with its programs.
+ * A validation rule with its compiled programs.
  *
- * @param program null where the rule does not compile
- * @param error why not; null if it does
- * @param message the program of {@code messageExpression}, where there is a good one
- * @param messageError why that one does not compile
+ * @param program null if the rule does not compile
+ * @param error the compile error, or null
+ * @param message the compiled {@code messageExpression}, if present and valid
+ * @param messageError the compile error of {@code messageExpression}, or null
  */
 record CompiledRule(
         ValidationRule declaration,
@@ -31,12 +31,12 @@ record CompiledRule(
     static final String OLD_SELF = "oldSelf";
 
     /** Compiles the rules of one schema. */
-    static List<CompiledRule> all(List<ValidationRule> rules, SchemaType type) {
+    static List<CompiledRule> compileAll(List<ValidationRule> rules, SchemaType type) {
         ExpressionEnvironment plain = null;
         ExpressionEnvironment optional = null;
         var compiled = new ArrayList<CompiledRule>();
         for (ValidationRule rule : rules) {
-            if (rule.oldSelfMayMiss()) {
+            if (rule.isOldSelfOptional()) {
                 optional = optional == null ? environment(type, true) : optional;
                 compiled.add(compile(rule, optional));
             } else {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A value and what stood in its place before. A broken rule about a value that did not change is
- * let pass (ratcheting, <a
+ * A value paired with its old value. A rule violation on an unchanged value is tolerated
+ * (validation ratcheting, <a
  * href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-api-machinery/4008-crd-ratcheting">KEP-4008</a>).
  */
 final class CorrelatedValue {
@@ -24,8 +24,8 @@ final class CorrelatedValue {
     private @Nullable Boolean same;
 
     /**
-     * @param old null where nothing stood there or where values cannot be matched
-     * @param parent what the value is in; null at the root
+     * @param old null if there is no old value or it cannot be correlated
+     * @param parent the enclosing value, or null at the root
      */
     CorrelatedValue(
             JsonNode value,
@@ -42,8 +42,8 @@ final class CorrelatedValue {
         return old;
     }
 
-    /** Whether the value is what it was, or is within one that is. */
-    boolean unchanged() {
+    /** Returns whether the value, or its nearest correlated ancestor, is unchanged. */
+    boolean isUnchanged() {
         CorrelatedValue nearest = this;
         while (nearest.old == null && nearest.parent != null) {
             nearest = nearest.parent;
@@ -58,7 +58,7 @@ final class CorrelatedValue {
         return same;
     }
 
-    /** Sets and maps of objects are the same in another order. */
+    /** Lists of type set and map are equal regardless of order. */
     private boolean sameByType(JsonNode before) {
         if (type == null) {
             return false;

@@ -11,31 +11,32 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Decides which rules a definition may have: they compile, and cannot cost too much. */
+/** Validates the rules in a CRD: they must compile and stay within the cost limits. */
 final class CrdRuleValidator {
 
-    private static final long LARGEST_REQUEST = 3 * 1024 * 1024;
+    private static final long MAX_REQUEST_BYTES = 3 * 1024 * 1024;
 
     /**
-     * Where a schema stands.
+     * The position of a schema within the CRD.
      *
-     * @param times how often it may occur in one object; -1 where nothing bounds it
-     * @param uncorrelatable the outermost place within which old and new values cannot be matched;
-     *     null if there is none
+     * @param cardinality its maximum number of occurrences in one object, or -1 if unbounded
+     * @param uncorrelatable the outermost path within which old and new values cannot be
+     *     correlated, or null
      */
     private record SchemaLocation(
-            String path, boolean resource, long times, @Nullable String uncorrelatable) {
+            String path, boolean resource, long cardinality, @Nullable String uncorrelatable) {
 
-        SchemaLocation below(String step, ObjectNode schema, boolean correlatable) {
+        SchemaLocation child(String step, ObjectNode schema, boolean correlatable) {
             boolean embedded = schema.path("x-kubernetes-embedded-resource").asBoolean(false);
             String lost = uncorrelatable == null && !correlatable ? path : uncorrelatable;
-            return new SchemaLocation(path + step, embedded, times, lost);
+            return new SchemaLocation(path + step, embedded, cardinality, lost);
         }
 
-        /** The same place in each of at most so many elements. */
-        SchemaLocation each(JsonNode most) {
-            boolean bounded = times >= 0 && most.isIntegralNumber();
-            long product = bounded ? times * Math.clamp(most.asLong(0), 0, Integer.MAX_VALUE) : -1;
+        /** Returns this location with its cardinality multiplied by the maximum element count. */
+        SchemaLocation perElement(JsonNode most) {
+            boolean bounded = cardinality >= 0 && most.isIntegralNumber();
+            long product =
+                    bounded ? cardinality * Math.clamp(most.asLong(0), 0, Integer.MAX_VALUE) : -1;
             return new SchemaLocation(path, resource, product < 0 ? -1 : product, uncorrelatable);
         }
     }
@@ -45,39 +46,46 @@ final class CrdRuleValidator {
 
     private CrdRuleValidator() {}
 
-    static List<Cause> objections(ObjectNode schema, String path) {
+    static List<Cause> validate(ObjectNode schema, String path) {
         var acceptance = new CrdRuleValidator();
         acceptance.visit(schema, new SchemaLocation(path, true, 1, null));
         acceptance.limits.checkTotal(path);
         return acceptance.errors.causes();
     }
 
-    private void visit(ObjectNode schema, SchemaLocation place) {
+    private void visit(ObjectNode schema, SchemaLocation schemaLocation) {
         if (schema.path("additionalProperties") instanceof ObjectNode values) {
             visit(
                     values,
-                    place.below(".additionalProperties", values, true)
-                            .each(schema.path("maxProperties")));
+                    schemaLocation
+                            .child(".additionalProperties", values, true)
+                            .perElement(schema.path("maxProperties")));
         }
         boolean atomic = schema.path("x-kubernetes-map-type").asString("").equals("atomic");
         for (var property : schema.path("properties").properties()) {
             if (property.getValue() instanceof ObjectNode part) {
-                visit(part, place.below(".properties[" + property.getKey() + "]", part, !atomic));
+                visit(
+                        part,
+                        schemaLocation.child(
+                                ".properties[" + property.getKey() + "]", part, !atomic));
             }
         }
         if (schema.path("items") instanceof ObjectNode items) {
             boolean map = schema.path("x-kubernetes-list-type").asString("").equals("map");
-            visit(items, place.below(".items", items, map).each(schema.path("maxItems")));
+            visit(
+                    items,
+                    schemaLocation.child(".items", items, map).perElement(schema.path("maxItems")));
         }
         List<ValidationRule> rules = ValidationRule.of(schema);
         if (!rules.isEmpty()) {
-            check(schema, rules, place);
+            check(schema, rules, schemaLocation);
         }
     }
 
-    private void check(ObjectNode schema, List<ValidationRule> rules, SchemaLocation place) {
-        String path = place.path() + "." + ValidationRule.FIELD;
-        SchemaType type = SchemaType.of(schema, SchemaType.SELF, place.resource());
+    private void check(
+            ObjectNode schema, List<ValidationRule> rules, SchemaLocation schemaLocation) {
+        String path = schemaLocation.path() + "." + ValidationRule.FIELD;
+        SchemaType type = SchemaType.of(schema, SchemaType.SELF, schemaLocation.resource());
         if (type == null) {
             String text =
                     "Internal error: internal error: failed to retrieve type information for "
@@ -85,41 +93,39 @@ final class CrdRuleValidator {
             errors.addAll(List.of(new Cause("InternalError", text, path)));
             return;
         }
-        long times =
-                place.times() >= 0
-                        ? place.times()
-                        : LARGEST_REQUEST / (type.declared().smallest() + 1);
+        long cardinality =
+                schemaLocation.cardinality() >= 0
+                        ? schemaLocation.cardinality()
+                        : MAX_REQUEST_BYTES / (type.declared().minSerializedSize() + 1);
         int index = 0;
-        for (CompiledRule rule : CompiledRule.all(rules, type)) {
-            check(rule, path + "[" + index++ + "]", times, place);
+        for (CompiledRule rule : CompiledRule.compileAll(rules, type)) {
+            check(rule, path + "[" + index++ + "]", cardinality, schemaLocation);
         }
     }
 
-    private void check(CompiledRule rule, String path, long times, SchemaLocation place) {
+    private void check(
+            CompiledRule rule, String path, long cardinality, SchemaLocation schemaLocation) {
         ValidationRule declaration = rule.declaration();
         if (rule.program() != null) {
-            limits.add(path + ".rule", "rule", rule.program().worstCost(), times);
+            limits.add(path + ".rule", "rule", rule.program().maxCost(), cardinality);
         }
         if (rule.error() != null) {
-            errors.invalidValue(path + ".rule", declaration.shown(), rule.error());
+            errors.invalidValue(path + ".rule", declaration.toGoJson(), rule.error());
         }
         if (rule.messageError() != null) {
             errors.invalidValue(
-                    path + ".messageExpression", declaration.shown(), rule.messageError());
+                    path + ".messageExpression", declaration.toGoJson(), rule.messageError());
         }
         if (rule.message() != null) {
             limits.add(
-                    path + ".messageExpression",
-                    "messageExpression",
-                    rule.message().worstCost(),
-                    1);
+                    path + ".messageExpression", "messageExpression", rule.message().maxCost(), 1);
         }
-        if (rule.usesOldSelf() && place.uncorrelatable() != null) {
+        if (rule.usesOldSelf() && schemaLocation.uncorrelatable() != null) {
             errors.invalid(
                     path + ".rule",
                     declaration.rule(),
                     "oldSelf cannot be used on the uncorrelatable portion of the schema within "
-                            + place.uncorrelatable());
+                            + schemaLocation.uncorrelatable());
         } else if (!rule.usesOldSelf() && declaration.optionalOldSelf() != null) {
             errors.invalidValue(
                     path + ".optionalOldSelf",

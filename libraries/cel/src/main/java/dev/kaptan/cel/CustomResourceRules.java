@@ -13,11 +13,13 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** Validation rules of custom resources in the Common Expression Language. */
+/**
+ * Compiles and evaluates the Common Expression Language (CEL) validation rules of custom resources.
+ */
 public final class CustomResourceRules implements ValidationRuleCompiler {
 
     @Override
-    public List<Cause> malformed(ObjectNode schema, String path) {
+    public List<Cause> validateDeclarations(ObjectNode schema, String path) {
         var errors = new FieldErrors();
         malformed(schema, path, errors);
         return errors.causes();
@@ -45,25 +47,26 @@ public final class CustomResourceRules implements ValidationRuleCompiler {
     }
 
     @Override
-    public List<Cause> objections(ObjectNode schema, String path, @Nullable ObjectNode stored) {
-        if (!mentionsRules(schema) || schema.equals(stored)) {
+    public List<Cause> validateExpressions(
+            ObjectNode schema, String path, @Nullable ObjectNode stored) {
+        if (!hasRules(schema) || schema.equals(stored)) {
             return List.of();
         }
-        List<Cause> objections = CrdRuleValidator.objections(schema, path);
+        List<Cause> objections = CrdRuleValidator.validate(schema, path);
         if (objections.isEmpty() || stored == null) {
             return objections;
         }
-        var accepted = new HashSet<>(CrdRuleValidator.objections(stored, path));
+        var accepted = new HashSet<>(CrdRuleValidator.validate(stored, path));
         return objections.stream().filter(each -> !accepted.contains(each)).toList();
     }
 
-    private static boolean mentionsRules(ObjectNode schema) {
+    private static boolean hasRules(ObjectNode schema) {
         return schema.findValue(ValidationRule.FIELD) != null;
     }
 
     @Override
-    public CelRuleValidator checker(ObjectNode schema) {
-        RuleTree rules = mentionsRules(schema) ? RuleTree.of(schema.deepCopy()) : null;
+    public CelRuleValidator compile(ObjectNode schema) {
+        RuleTree rules = hasRules(schema) ? RuleTree.of(schema.deepCopy()) : null;
         return rules == null
                 ? (object, old) -> ValidationResult.ACCEPTED
                 : (object, old) -> {

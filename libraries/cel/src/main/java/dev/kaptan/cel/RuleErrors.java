@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects what rules object to, in upstream's words, and what is let pass with a warning. */
+/** Collects rule violations with upstream's messages. Ratcheted violations become warnings. */
 final class RuleErrors {
 
     private final List<Cause> causes = new ArrayList<>();
@@ -22,17 +22,18 @@ final class RuleErrors {
         return warnings;
     }
 
-    /** An evaluation that went wrong; upstream shows the type in place of the value. */
-    void failed(String path, String type, String detail) {
+    /** Adds an evaluation error. As upstream, it shows the type instead of the value. */
+    void addEvaluationError(String path, String type, String detail) {
         var errors = new FieldErrors();
-        errors.invalid(shown(path), type, detail);
+        errors.invalid(formatPath(path), type, detail);
         causes.addAll(errors.causes());
     }
 
-    /** A value that breaks a rule. */
-    void broken(String path, JsonNode value, ValidationRule rule, String detail, boolean letPass) {
-        Cause cause = cause(shown(path), value, rule, detail);
-        if (letPass) {
+    /** Adds a rule violation. */
+    void addViolation(
+            String path, JsonNode value, ValidationRule rule, String detail, boolean ratcheted) {
+        Cause cause = cause(formatPath(path), value, rule, detail);
+        if (ratcheted) {
             warnings.add(cause.field() + ": " + cause.message());
         } else {
             causes.add(cause);
@@ -56,8 +57,8 @@ final class RuleErrors {
         };
     }
 
-    /** Go prints a path of no steps so. */
-    private static String shown(String path) {
+    /** Go prints an empty path as {@code <nil>}. */
+    private static String formatPath(String path) {
         return path.isEmpty() ? "<nil>" : path;
     }
 }

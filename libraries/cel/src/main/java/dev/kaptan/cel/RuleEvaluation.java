@@ -15,16 +15,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Applies the rules of a schema to one object. What all of them may cost together is limited. */
+/** Evaluates a schema's rules against one object, within a shared cost budget. */
 final class RuleEvaluation {
 
-    private static final long LIMIT_OF_CALL = 1_000_000;
-    private static final long LIMIT_OF_OBJECT = 10_000_000;
-    private static final int LONGEST_MESSAGE = 5 * 1024;
+    private static final long PER_CALL_LIMIT = 1_000_000;
+    private static final long PER_OBJECT_BUDGET = 10_000_000;
+    private static final int MAX_MESSAGE_LENGTH = 5 * 1024;
     private static final String OUT_OF_BUDGET =
             "failed due to running out of cost budget, no further validation rules will be run";
 
-    /** Ends the run: the budget is used up, and the error is noted. */
+    /** Aborts the evaluation when the budget is exhausted. The error is already recorded. */
     private static final class BudgetExhaustedException extends RuntimeException {
         BudgetExhaustedException() {
             super("stopped", null, false, false);
@@ -32,7 +32,7 @@ final class RuleEvaluation {
     }
 
     private final RuleErrors errors = new RuleErrors();
-    private long left = LIMIT_OF_OBJECT;
+    private long remainingBudget = PER_OBJECT_BUDGET;
 
     private RuleEvaluation() {}
 
@@ -40,8 +40,8 @@ final class RuleEvaluation {
         var run = new RuleEvaluation();
         try {
             run.visit(rules, "", new CorrelatedValue(object, old, rules.type(), null), object);
-        } catch (BudgetExhaustedException stopped) {
-            // The errors say why the rest was not checked.
+        } catch (BudgetExhaustedException exhaustedException) {
+            // The recorded errors explain why the remaining rules were skipped.
         }
         return run.errors;
     }
@@ -53,7 +53,7 @@ final class RuleEvaluation {
         if (!tree.rules().isEmpty()) {
             applyAll(tree, path, correlation, value);
         }
-        tree.sameValue().forEach(more -> visit(more, path, correlation, value));
+        tree.allOf().forEach(more -> visit(more, path, correlation, value));
         RuleTree elements = tree.elements();
         if (value.isArray() && elements != null) {
             visitList(tree, elements, path, correlation, value);
@@ -62,7 +62,8 @@ final class RuleEvaluation {
         }
     }
 
-    private void visitObject(RuleTree tree, String path, CorrelatedValue correlation, JsonNode value) {
+    private void visitObject(
+            RuleTree tree, String path, CorrelatedValue correlation, JsonNode value) {
         boolean atomic = tree.schema().path("x-kubernetes-map-type").asString("").equals("atomic");
         JsonNode old = atomic ? null : correlation.old();
         RuleTree elements = tree.elements();
@@ -87,7 +88,11 @@ final class RuleEvaluation {
     }
 
     private void visitList(
-            RuleTree tree, RuleTree elements, String path, CorrelatedValue correlation, JsonNode list) {
+            RuleTree tree,
+            RuleTree elements,
+            String path,
+            CorrelatedValue correlation,
+            JsonNode list) {
         Map<List<JsonNode>, JsonNode> before = new HashMap<>();
         List<String> keys = mapKeys(tree);
         JsonNode old = correlation.old();
@@ -105,7 +110,10 @@ final class RuleEvaluation {
         }
     }
 
-    /** The keys by which elements are matched with the old ones; none if they cannot be. */
+    /**
+     * Returns the keys that correlate list elements with old ones, or an empty list if there are
+     * none.
+     */
     private static List<String> mapKeys(RuleTree tree) {
         return tree.schema().path("x-kubernetes-list-type").asString("").equals("map")
                 ? tree.schema()
@@ -124,7 +132,7 @@ final class RuleEvaluation {
 
     private void applyAll(RuleTree tree, String path, CorrelatedValue correlation, JsonNode value) {
         String type = tree.schema().path("type").asString("");
-        if (left <= 0) {
+        if (remainingBudget <= 0) {
             stop(path, type, "validation " + OUT_OF_BUDGET);
         }
         JsonNode old = correlation.old();
@@ -134,24 +142,24 @@ final class RuleEvaluation {
             self = tree.type().valueOf(value);
             oldSelf = old == null || old.isNull() ? null : tree.type().valueOf(old);
         } catch (CelException e) {
-            errors.failed(path, type, String.valueOf(e.getMessage()));
+            errors.addEvaluationError(path, type, String.valueOf(e.getMessage()));
             return;
         }
         for (CompiledRule rule : tree.rules()) {
             if (rule.error() != null) {
-                errors.failed(path, type, "rule compile error: " + rule.error());
+                errors.addEvaluationError(path, type, "rule compile error: " + rule.error());
             } else if (oldSelf != null
                     || !rule.usesOldSelf()
-                    || rule.declaration().oldSelfMayMiss()) {
-                boolean letPass = !rule.usesOldSelf() && correlation.unchanged();
-                apply(tree, rule, path, value, variables(rule, self, oldSelf), letPass);
+                    || rule.declaration().isOldSelfOptional()) {
+                boolean ratcheted = !rule.usesOldSelf() && correlation.isUnchanged();
+                apply(tree, rule, path, value, variables(rule, self, oldSelf), ratcheted);
             }
         }
     }
 
     private static Map<String, Object> variables(
             CompiledRule rule, Object self, @Nullable Object oldSelf) {
-        if (rule.declaration().oldSelfMayMiss()) {
+        if (rule.declaration().isOldSelfOptional()) {
             return Map.of(
                     CompiledRule.SELF, self, CompiledRule.OLD_SELF, new OptionalValue(oldSelf));
         }
@@ -166,7 +174,7 @@ final class RuleEvaluation {
             String path,
             JsonNode value,
             Map<String, Object> variables,
-            boolean letPass) {
+            boolean ratcheted) {
         String type = tree.schema().path("type").asString("");
         String label = rule.declaration().label();
         try {
@@ -184,7 +192,7 @@ final class RuleEvaluation {
                             + label);
         } catch (CelException e) {
             String message = String.valueOf(e.getMessage());
-            errors.failed(
+            errors.addEvaluationError(
                     path,
                     type,
                     message.startsWith("no such overload")
@@ -201,8 +209,8 @@ final class RuleEvaluation {
                 field == null || field.isEmpty()
                         ? path
                         : path.isEmpty() ? field : path + "." + field;
-        errors.broken(
-                place, value, rule.declaration(), message(rule, variables, path, type), letPass);
+        errors.addViolation(
+                place, value, rule.declaration(), message(rule, variables, path, type), ratcheted);
     }
 
     private @Nullable Object evaluate(
@@ -210,33 +218,36 @@ final class RuleEvaluation {
         if (program == null) {
             return null;
         }
-        var budget = new CostBudget(Math.min(LIMIT_OF_CALL, left));
+        var budget = new CostBudget(Math.min(PER_CALL_LIMIT, remainingBudget));
         try {
             return program.evaluate(variables, budget);
         } catch (CostExceededException e) {
-            if (left < LIMIT_OF_CALL) {
+            if (remainingBudget < PER_CALL_LIMIT) {
                 stop(path, type, "validation " + OUT_OF_BUDGET);
             }
             throw e;
         } finally {
-            left -= budget.cost();
+            remainingBudget -= budget.cost();
         }
     }
 
-    /** What the message expression says, if it says something in one line; else the message. */
+    /**
+     * Returns the result of the message expression if it is a non-empty single line, otherwise the
+     * static message.
+     */
     private String message(
             CompiledRule rule, Map<String, Object> variables, String path, String type) {
         String plain = rule.declaration().messageOrDefault();
         try {
             Object message = evaluate(rule.message(), variables, path, type);
-            String text = message instanceof String said ? said.strip() : "";
+            String text = message instanceof String output ? output.strip() : "";
             boolean good =
-                    !text.isEmpty() && text.length() <= LONGEST_MESSAGE && !text.contains("\n");
+                    !text.isEmpty() && text.length() <= MAX_MESSAGE_LENGTH && !text.contains("\n");
             return good ? text : plain;
         } catch (CelException failed) {
             return plain;
         } catch (CostExceededException expensive) {
-            errors.failed(
+            errors.addEvaluationError(
                     path,
                     type,
                     "no further validation rules will be run due to call cost exceeds limit for"
@@ -248,7 +259,7 @@ final class RuleEvaluation {
     }
 
     private void stop(String path, String type, String detail) {
-        errors.failed(path, type, detail);
+        errors.addEvaluationError(path, type, detail);
         throw new BudgetExhaustedException();
     }
 }

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Paths such as {@code .spec['a.b']} that lead from a rule to the field that it is about. */
+/** Resolves a rule's {@code fieldPath}, such as {@code .spec['a.b']}, against the schema. */
 final class RuleFieldPath {
 
     private static final Pattern STEP =
@@ -17,7 +17,10 @@ final class RuleFieldPath {
 
     private RuleFieldPath() {}
 
-    /** The path as errors write it, {@code spec.a}; null if it leads to no field of the schema. */
+    /**
+     * Returns the path as errors print it, such as {@code spec.a}, or null if the schema has no
+     * such field.
+     */
     static @Nullable String resolve(String path, ObjectNode schema) {
         Matcher steps = STEP.matcher(path);
         var resolved = new StringBuilder();

@@ -6,7 +6,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What can be wrong with a rule before its expressions are read. */
+/** Validates the fields of a rule without compiling its expressions. */
 final class RuleFieldValidator {
 
     private static final List<String> REASONS =
@@ -22,15 +22,15 @@ final class RuleFieldValidator {
         int index = 0;
         for (ValidationRule rule : ValidationRule.of(schema)) {
             String place = path + "." + ValidationRule.FIELD + "[" + index++ + "]";
-            texts(rule, place, errors);
+            checkRuleAndMessage(rule, place, errors);
             if (rule.reason() != null && !REASONS.contains(rule.reason())) {
                 errors.notSupported(place + ".reason", rule.reason(), REASONS);
             }
-            fieldPath(rule.fieldPath(), schema, place + ".fieldPath", errors);
+            checkFieldPath(rule.fieldPath(), schema, place + ".fieldPath", errors);
         }
     }
 
-    private static void texts(ValidationRule rule, String place, FieldErrors errors) {
+    private static void checkRuleAndMessage(ValidationRule rule, String place, FieldErrors errors) {
         String message = rule.message();
         if (rule.rule().isBlank()) {
             errors.required(place + ".rule", "rule is not specified");
@@ -49,7 +49,7 @@ final class RuleFieldValidator {
         }
     }
 
-    private static void fieldPath(
+    private static void checkFieldPath(
             String path, ObjectNode schema, String place, FieldErrors errors) {
         if (path.isEmpty()) {
             return;

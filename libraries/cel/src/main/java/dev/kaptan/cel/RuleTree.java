@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The rules of a schema and of those within it, without the branches that have none. Expressions
- * are compiled when the first value comes by.
+ * The rules of a schema and its nested schemas, pruned of branches without rules. Expressions are
+ * compiled on first use.
  */
 final class RuleTree {
 
@@ -22,7 +22,7 @@ final class RuleTree {
     private final SchemaType type;
     private final List<ValidationRule> declarations;
     private final Map<String, RuleTree> properties = new LinkedHashMap<>();
-    private final List<RuleTree> sameValue = new ArrayList<>();
+    private final List<RuleTree> allOf = new ArrayList<>();
     private @Nullable RuleTree elements;
     private volatile @Nullable List<CompiledRule> compiled;
 
@@ -32,14 +32,15 @@ final class RuleTree {
         this.declarations = declarations;
     }
 
-    /** The rules of a whole resource; null if there are none. */
+    /** Returns the rules of a whole resource, or null if there are none. */
     static @Nullable RuleTree of(ObjectNode schema) {
         SchemaType type = SchemaType.of(schema, SchemaType.SELF, true);
         return type == null ? null : read(schema, schema, type);
     }
 
     /**
-     * @param rules where the rules stand: the schema itself or a part of its {@code allOf}
+     * @param rules the node that holds the rules: the schema itself or an entry of its {@code
+     *     allOf}
      */
     private static @Nullable RuleTree read(ObjectNode rules, ObjectNode schema, SchemaType type) {
         var tree = new RuleTree(schema, type, ValidationRule.of(rules));
@@ -61,7 +62,7 @@ final class RuleTree {
         for (JsonNode part : rules.path("allOf")) {
             RuleTree branch = branch(part, schema, type);
             if (branch != null) {
-                tree.sameValue.add(branch);
+                tree.allOf.add(branch);
             }
         }
         return tree.isEmpty() ? null : tree;
@@ -81,7 +82,7 @@ final class RuleTree {
     private boolean isEmpty() {
         return declarations.isEmpty()
                 && properties.isEmpty()
-                && sameValue.isEmpty()
+                && allOf.isEmpty()
                 && elements == null;
     }
 
@@ -97,21 +98,27 @@ final class RuleTree {
         return properties;
     }
 
-    /** The rules of a list's elements or a map's values. */
+    /** Returns the rules for a list's elements or a map's values. */
     @Nullable RuleTree elements() {
         return elements;
     }
 
-    /** Further rules about the same value, from {@code allOf}. */
-    List<RuleTree> sameValue() {
-        return sameValue;
+    /** Returns the additional rules for the same value, from {@code allOf}. */
+    List<RuleTree> allOf() {
+        return allOf;
     }
 
-    /** The rules about the value itself. Two threads may compile them at once, to the same end. */
+    /**
+     * Returns the rules for the value itself. Two threads may compile them concurrently, with the
+     * same result.
+     */
     List<CompiledRule> rules() {
         List<CompiledRule> known = compiled;
         if (known == null) {
-            known = declarations.isEmpty() ? List.of() : CompiledRule.all(declarations, type);
+            known =
+                    declarations.isEmpty()
+                            ? List.of()
+                            : CompiledRule.compileAll(declarations, type);
             compiled = known;
         }
         return known;

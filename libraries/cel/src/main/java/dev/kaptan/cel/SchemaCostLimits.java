@@ -8,18 +8,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Adds up what the rules of a schema may cost. Costs are unsigned numbers; the limits are
- * upstream's.
+ * Sums the estimated costs of a schema's rules and enforces upstream's limits. Costs are unsigned.
  */
 final class SchemaCostLimits {
 
-    private static final long OF_RULE = 10_000_000;
-    private static final long OF_SCHEMA = 100_000_000;
+    private static final long PER_RULE_LIMIT = 10_000_000;
+    private static final long PER_SCHEMA_LIMIT = 100_000_000;
 
-    /** Rules below a hundredth of the limit are not blamed for the sum. */
-    private static final long WORTH_NAMING = OF_SCHEMA / 100;
+    /** Rules below 1% of the limit are not reported as contributors to the total. */
+    private static final long MIN_REPORTED_COST = PER_SCHEMA_LIMIT / 100;
 
-    private static final int MOST_NAMED = 4;
+    private static final int MAX_REPORTED_RULES = 4;
 
     private record RuleCost(String path, long cost) {}
 
@@ -31,26 +30,26 @@ final class SchemaCostLimits {
         this.errors = errors;
     }
 
-    /** Counts an expression that may be evaluated {@code times} in one object. */
-    void add(String path, String name, long cost, long times) {
-        long all = Math.unsignedMultiplyHigh(cost, times) == 0 ? cost * times : -1;
-        if (Long.compareUnsigned(all, OF_RULE) > 0) {
-            errors.forbidden(path, exceeds("estimated " + name + " cost", all, OF_RULE));
+    /** Adds an expression that may be evaluated {@code cardinality} times per object. */
+    void add(String path, String name, long cost, long cardinality) {
+        long all = Math.unsignedMultiplyHigh(cost, cardinality) == 0 ? cost * cardinality : -1;
+        if (Long.compareUnsigned(all, PER_RULE_LIMIT) > 0) {
+            errors.forbidden(path, exceeds("estimated " + name + " cost", all, PER_RULE_LIMIT));
         }
         total = Long.compareUnsigned(total + all, total) < 0 ? -1 : total + all;
-        if (Long.compareUnsigned(all, WORTH_NAMING) >= 0) {
+        if (Long.compareUnsigned(all, MIN_REPORTED_COST) >= 0) {
             expensive.add(new RuleCost(path, all));
         }
     }
 
-    /** Refuses a schema whose rules cost too much together. */
+    /** Rejects a schema whose total rule cost exceeds the limit. */
     void checkTotal(String path) {
-        if (Long.compareUnsigned(total, OF_SCHEMA) <= 0) {
+        if (Long.compareUnsigned(total, PER_SCHEMA_LIMIT) <= 0) {
             return;
         }
         expensive.stream()
                 .sorted(Comparator.comparing(RuleCost::cost, (a, b) -> Long.compareUnsigned(b, a)))
-                .limit(MOST_NAMED)
+                .limit(MAX_REPORTED_RULES)
                 .forEach(each ->
                         errors.forbidden(
                                 each.path(),
@@ -58,7 +57,7 @@ final class SchemaCostLimits {
                                         + " limit for entire OpenAPIv3 schema"));
         String what =
                 ValidationRule.FIELD + " estimated rule cost total for entire OpenAPIv3 schema";
-        errors.forbidden(path, exceeds(what, total, OF_SCHEMA));
+        errors.forbidden(path, exceeds(what, total, PER_SCHEMA_LIMIT));
     }
 
     private static String exceeds(String what, long cost, long limit) {

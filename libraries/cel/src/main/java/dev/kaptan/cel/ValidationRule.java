@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One element of {@code x-kubernetes-validations}.
+ * One entry of {@code x-kubernetes-validations}.
  *
- * @param reason null where none is given
- * @param optionalOldSelf null where nothing is said
+ * @param reason null if unset
+ * @param optionalOldSelf null if unset
  */
 record ValidationRule(
         String rule,
@@ -41,22 +41,22 @@ record ValidationRule(
         return rules;
     }
 
-    boolean oldSelfMayMiss() {
+    boolean isOldSelfOptional() {
         return Boolean.TRUE.equals(optionalOldSelf);
     }
 
-    /** What an object is told that breaks the rule, if no expression says it. */
+    /** Returns the failure message to use if there is no message expression. */
     String messageOrDefault() {
         return message.isEmpty() ? "failed rule: " + rule.strip() : message.strip();
     }
 
-    /** What names the rule in errors. */
+    /** Returns the text that identifies the rule in errors. */
     String label() {
         return message.isEmpty() ? rule.strip() : message.strip();
     }
 
-    /** The rule as upstream's errors show it: Go's field names and its escapes for HTML. */
-    String shown() {
+    /** Formats the rule as upstream's errors do, with Go's field names and HTML escapes. */
+    String toGoJson() {
         return "{\"Rule\":%s,\"Message\":%s,\"MessageExpression\":%s,\"Reason\":%s,\"FieldPath\":%s,\"OptionalOldSelf\":%s}"
                 .formatted(
                         quoted(rule),

@@ -1,7 +1,7 @@
 /**
- * Validation rules of custom resources ({@code x-kubernetes-validations}): which of them a
- * definition may have, and what they say about objects. Nothing of the expression language is
- * loaded before the first rule is compiled.
+ * CEL validation rules for custom resources ({@code x-kubernetes-validations}): validates the rules
+ * in a CRD and evaluates them against objects. No CEL class is loaded until the first rule is
+ * compiled.
  */
 @NullMarked
 package dev.kaptan.cel;

@@ -1,8 +1,8 @@
 package dev.kaptan.cel;
 
-import dev.kaptan.api.model.status.Status.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class CustomResourceRulesTest {
         return (ObjectNode) JSON.readTree(text);
     }
 
-    /** Checks a value of {@code spec.v} by its schema. */
+    /** Validates a value of {@code spec.v} against its schema. */
     private static List<String> check(String schema, String value, @Nullable String old) {
         var whole =
                 json(
@@ -31,7 +31,7 @@ class CustomResourceRulesTest {
                                 .formatted(schema));
         var before = old == null ? null : json("{\"spec\": {\"v\": " + old + "}}");
         return RULES
-                .checker(whole)
+                .compile(whole)
                 .check(json("{\"spec\": {\"v\": " + value + "}}"), before)
                 .causes()
                 .stream()
@@ -44,7 +44,7 @@ class CustomResourceRulesTest {
     }
 
     @Test
-    void appliesTransitionRulesWhereThereIsAnOldValue() {
+    void appliesTransitionRulesOnlyWithAnOldValue() {
         String immutable = rule("\"type\": \"integer\"", "self == oldSelf");
 
         assertThat(check(immutable, "1", null)).isEmpty();
@@ -54,7 +54,7 @@ class CustomResourceRulesTest {
     }
 
     @Test
-    void appliesRulesWithAnOptionalOldValueToCreationsToo() {
+    void appliesOptionalOldSelfRulesOnCreate() {
         String growing =
                 """
                 {"type": "integer", "x-kubernetes-validations": [
@@ -87,7 +87,7 @@ class CustomResourceRulesTest {
     }
 
     @Test
-    void comparesAndAddsListsByTheirType() {
+    void comparesAndConcatenatesListsByListType() {
         String set =
                 "\"type\": \"array\", \"items\": {\"type\": \"string\"},"
                         + " \"x-kubernetes-list-type\": \"set\"";
@@ -102,7 +102,7 @@ class CustomResourceRulesTest {
     }
 
     @Test
-    void seesWhatTheSchemaSaysOfAValue() {
+    void typesValuesAccordingToTheSchema() {
         assertThat(
                         check(
                                 rule("\"x-kubernetes-int-or-string\": true", "type(self) == int"),
@@ -158,7 +158,7 @@ class CustomResourceRulesTest {
     }
 
     @Test
-    void letsAStoredSchemaKeepWhatItHas() {
+    void acceptsRulesThatTheStoredSchemaAlreadyHas() {
         String expensive =
                 rule(
                         "\"type\": \"array\", \"items\": {\"type\": \"string\"}",
@@ -168,12 +168,12 @@ class CustomResourceRulesTest {
         ObjectNode changed = stored.deepCopy();
         changed.withObject("properties").putObject("b").put("type", "string");
 
-        assertThat(RULES.objections(changed, "schema", null)).hasSize(3);
-        assertThat(RULES.objections(changed, "schema", stored)).isEmpty();
+        assertThat(RULES.validateExpressions(changed, "schema", null)).hasSize(3);
+        assertThat(RULES.validateExpressions(changed, "schema", stored)).isEmpty();
     }
 
     @Test
-    void saysWhichRuleMetAnUnexpectedType() {
+    void reportsWhichRuleHitAnUnexpectedType() {
         assertThat(
                         check(
                                 rule(
@@ -188,11 +188,11 @@ class CustomResourceRulesTest {
     }
 
     @Test
-    void hasNothingToSayWithoutRules() {
+    void acceptsEverythingWithoutRules() {
         ObjectNode schema = json("{\"type\": \"object\"}");
         List<Cause> none = List.of();
 
-        assertThat(RULES.objections(schema, "schema", null)).isEqualTo(none);
-        assertThat(RULES.checker(schema).check(json("{}"), null).causes()).isEqualTo(none);
+        assertThat(RULES.validateExpressions(schema, "schema", null)).isEqualTo(none);
+        assertThat(RULES.compile(schema).check(json("{}"), null).causes()).isEqualTo(none);
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.cel;
 
-import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ class LazyClassLoadingTest {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Loads the module's classes itself, and refuses those of cel-java. */
+    /** Loads this module's classes itself and fails for cel-java's. */
     private static final class CelJavaBlockingClassLoader extends ClassLoader {
 
         CelJavaBlockingClassLoader() {
@@ -42,7 +42,7 @@ class LazyClassLoadingTest {
     }
 
     @Test
-    void loadsCelJavaWhenTheFirstObjectMeetsARule() throws Exception {
+    void loadsCelJavaOnTheFirstRuleEvaluation() throws Exception {
         var schema =
                 (ObjectNode)
                         JSON.readTree(
@@ -56,8 +56,8 @@ class LazyClassLoadingTest {
                                 .getConstructor()
                                 .newInstance();
 
-        assertThat(rules.malformed(schema, "schema")).isEmpty();
-        var checker = rules.checker(schema);
+        assertThat(rules.validateDeclarations(schema, "schema")).isEmpty();
+        var checker = rules.compile(schema);
 
         assertThatThrownBy(() -> checker.check(JSON.createObjectNode(), null))
                 .isInstanceOf(NoClassDefFoundError.class)

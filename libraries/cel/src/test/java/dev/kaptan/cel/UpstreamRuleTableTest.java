@@ -1,9 +1,9 @@
 package dev.kaptan.cel;
 
-import dev.kaptan.api.model.patch.MergePatch;
-import dev.kaptan.api.model.status.Status.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.patch.MergePatch;
+import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What Kubernetes 1.36 answers to definitions with rules and to objects that break them. */
+/**
+ * Compares with the responses of Kubernetes 1.36 to CRDs with rules and to objects that violate
+ * them.
+ */
 class UpstreamRuleTableTest {
 
     private static final String PATH = "spec.validation.openAPIV3Schema";
@@ -27,7 +30,7 @@ class UpstreamRuleTableTest {
         return JSON.readTree(UpstreamRuleTableTest.class.getResourceAsStream("/truth/" + name));
     }
 
-    static Stream<JsonNode> definitions() {
+    static Stream<JsonNode> crds() {
         return table("rule-definition.json").path("cases").valueStream();
     }
 
@@ -51,14 +54,14 @@ class UpstreamRuleTableTest {
     }
 
     @ParameterizedTest
-    @MethodSource("definitions")
+    @MethodSource("crds")
     void acceptsTheRulesThatUpstreamAccepts(JsonNode row) {
         ObjectNode schema = JSON.createObjectNode().put("type", "object");
         schema.putObject("properties").set("spec", row.path("schema"));
 
-        List<Cause> causes = RULES.malformed(schema, PATH);
+        List<Cause> causes = RULES.validateDeclarations(schema, PATH);
         if (causes.isEmpty()) {
-            causes = RULES.objections(schema, PATH, null);
+            causes = RULES.validateExpressions(schema, PATH, null);
         }
 
         assertThat(causes).isEqualTo(causes(row));
@@ -66,17 +69,17 @@ class UpstreamRuleTableTest {
 
     @ParameterizedTest
     @MethodSource("objects")
-    void refusesObjectsInUpstreamsWords(JsonNode row) {
+    void rejectsObjectsWithUpstreamsMessages(JsonNode row) {
         var schema = (ObjectNode) table("rule-validation.json").path("schema");
         ObjectNode object = JSON.createObjectNode();
         object.set("spec", row.path("spec"));
 
-        assertThat(RULES.checker(schema).check(object, null).causes()).isEqualTo(causes(row));
+        assertThat(RULES.compile(schema).check(object, null).causes()).isEqualTo(causes(row));
     }
 
     @ParameterizedTest
     @MethodSource("changes")
-    void letsPassWhatWasWrongBeforeAndDidNotChange(JsonNode row) {
+    void ratchetsUnchangedInvalidValues(JsonNode row) {
         var schema =
                 (ObjectNode)
                         JSON.readTree(
@@ -91,7 +94,7 @@ class UpstreamRuleTableTest {
         stored.set("spec", row.path("stored"));
         var changed = (ObjectNode) MergePatch.apply(stored.deepCopy(), row.path("mergePatch"));
 
-        var verdict = RULES.checker(schema).check(changed, stored);
+        var verdict = RULES.compile(schema).check(changed, stored);
 
         assertThat(verdict.causes()).hasSize(row.path("code").asInt() == 200 ? 0 : 1);
         assertThat(message(row))

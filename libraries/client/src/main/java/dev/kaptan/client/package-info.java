@@ -1,17 +1,18 @@
 /**
- * What a controller needs around the fabric8 client; nothing lies in this package itself.
+ * Controller building blocks on top of the fabric8 client, comparable to client-go. All classes are
+ * in subpackages:
  *
  * <ul>
- *   <li>{@code connect}: from credentials to a {@code KubernetesClient} that never throttles itself
- *   <li>{@code account}: clients that act as ServiceAccounts
+ *   <li>{@code connect}: creates a {@code KubernetesClient} without client-side throttling
+ *   <li>{@code account}: clients that authenticate as ServiceAccounts
  *   <li>{@code cache}: {@code Informers} keep one {@code Store} per resource, fed by list and watch
- *   <li>{@code work}: {@code WorkQueue} of keys with back-off, {@code Controller} that reconciles
- *       them
- *   <li>{@code election}: {@code LeaderElector} by Lease
- *   <li>{@code event}: {@code EventRecorder}, which never blocks its caller
- *   <li>{@code gateway}: what Gateways and HTTPRoutes mean
+ *   <li>{@code work}: a {@code WorkQueue} of keys with backoff, and a {@code Controller} that
+ *       reconciles them
+ *   <li>{@code election}: Lease-based {@code LeaderElector}
+ *   <li>{@code event}: non-blocking {@code EventRecorder}
+ *   <li>{@code gateway}: Gateway and HTTPRoute semantics
  *   <li>{@code meta}: owner references, selectors, conditions, timestamps
- *   <li>{@code boot}: the same as Spring beans; the only package that knows Spring
+ *   <li>{@code boot}: Spring beans for the above; the only package that depends on Spring
  * </ul>
  */
 @NullMarked

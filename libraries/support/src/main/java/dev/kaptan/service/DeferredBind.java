@@ -19,7 +19,7 @@ public final class DeferredBind implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeferredBind.class);
 
-    /** Shorter than the start of the first container on a new bridge. */
+    /** Shorter than the startup time of the first container on a new bridge. */
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
     /** Five minutes. After that the host probably has no container engine. */
@@ -32,9 +32,9 @@ public final class DeferredBind implements AutoCloseable {
     public interface Binder {
 
         /**
-         * Starts to serve at the address and returns at once.
+         * Starts serving at the address and returns immediately.
          *
-         * @return what stops the server
+         * @return a handle that stops the server
          * @throws IOException if the address cannot be bound; nothing is left open
          */
         Closeable bind(InetSocketAddress address) throws IOException;

@@ -5,85 +5,91 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 
 /**
- * Decides when to return heap after a burst. The serial collector shrinks its heap only in full
- * collections, and an idle process never needs one.
+ * Decides when to shrink the heap after a load burst. The serial collector shrinks the heap only in
+ * a full GC, and an idle process never triggers one.
  *
- * <p>A collection is due once the process is idle, again after {@link #LATER}, and then only if the
- * heap has grown. It takes a fifth of a second. A process with peers leaves a heap above {@link
- * #LARGEST_BYTES} alone: during a longer pause, they could consider it dead.
+ * <p>A GC is due when the process becomes idle, again after {@link #FOLLOW_UP_DELAY}, and
+ * afterwards only if the heap has grown. It takes about 200 ms. A process with peers skips heaps
+ * above {@link #MAX_HEAP_BYTES}, because peers could consider it dead during a longer pause.
  */
 final class HeapShrinkPolicy {
 
-    /** Growth worth a collection. */
+    /** The minimum heap growth that justifies a GC. */
     static final long GROWTH_BYTES = 32L << 20;
 
-    static final long LARGEST_BYTES = 768L << 20;
+    static final long MAX_HEAP_BYTES = 768L << 20;
 
-    /** The store keeps what a burst has overwritten for five to ten minutes. */
-    static final Duration LATER = Duration.ofMinutes(12);
+    /** The store retains the values that a burst overwrote for five to ten minutes. */
+    static final Duration FOLLOW_UP_DELAY = Duration.ofMinutes(12);
 
-    /** Quiet is less than a twentieth of a core; at rest it is about a hundredth. */
-    private static final int QUIET_FRACTION = 20;
+    /** A process counts as idle below 1/20 of a core; without load it uses about 1/100. */
+    private static final int IDLE_CPU_DIVISOR = 20;
 
-    private final long largestBytes;
-    private final long bytesAtRest;
+    private final long maxHeapBytes;
+    private final long idleBytes;
     private final @Nullable UsageSample last;
 
-    /** On the clock of the samples; null if nothing is to follow. */
-    private final @Nullable Long againAt;
+    /** The time of the follow-up GC on the samples' clock; null if none is scheduled. */
+    private final @Nullable Long followUpAt;
 
     /**
-     * What the process has at a moment.
+     * The process's heap and CPU usage at one point in time.
      *
-     * @param committedBytes of the heap
-     * @param cpuNanos used since it started
-     * @param nanos as {@link System#nanoTime}
+     * @param committedBytes the committed heap size
+     * @param cpuNanos the CPU time used since startup
+     * @param nanos the value of {@link System#nanoTime}
      */
     record UsageSample(long committedBytes, long cpuNanos, long nanos) {}
 
     private HeapShrinkPolicy(
-            long largestBytes, long bytesAtRest, @Nullable UsageSample last, @Nullable Long againAt) {
-        this.largestBytes = largestBytes;
-        this.bytesAtRest = bytesAtRest;
+            long maxHeapBytes,
+            long idleBytes,
+            @Nullable UsageSample last,
+            @Nullable Long followUpAt) {
+        this.maxHeapBytes = maxHeapBytes;
+        this.idleBytes = idleBytes;
         this.last = last;
-        this.againAt = againAt;
+        this.followUpAt = followUpAt;
     }
 
-    /** Nothing was seen yet; what the start has left behind counts as grown. */
+    /**
+     * Returns the state before the first sample. Heap allocated during startup counts as growth.
+     */
     static HeapShrinkPolicy initial() {
-        return new HeapShrinkPolicy(LARGEST_BYTES, 0, null, null);
+        return new HeapShrinkPolicy(MAX_HEAP_BYTES, 0, null, null);
     }
 
-    /** As {@link #initial}, for a process whose pauses no peer notices. */
+    /** Like {@link #initial}, for a process that has no peers to notice its GC pauses. */
     static HeapShrinkPolicy withoutPeers() {
         return new HeapShrinkPolicy(Long.MAX_VALUE, 0, null, null);
     }
 
-    /** Whether to collect now. */
-    boolean due(UsageSample now) {
+    /** Returns whether a GC is due now. */
+    boolean isDue(UsageSample now) {
         return last != null
-                && now.cpuNanos() - last.cpuNanos() < (now.nanos() - last.nanos()) / QUIET_FRACTION
-                && now.committedBytes() <= largestBytes
-                && (hasGrown(now) || againAt != null && now.nanos() - againAt >= 0);
+                && now.cpuNanos() - last.cpuNanos()
+                        < (now.nanos() - last.nanos()) / IDLE_CPU_DIVISOR
+                && now.committedBytes() <= maxHeapBytes
+                && (hasGrown(now) || followUpAt != null && now.nanos() - followUpAt >= 0);
     }
 
-    /** After a look that found nothing due. */
-    HeapShrinkPolicy seen(UsageSample now) {
+    /** Returns the state after a check that found no GC due. */
+    HeapShrinkPolicy afterSample(UsageSample now) {
         return new HeapShrinkPolicy(
-                largestBytes, Math.min(bytesAtRest, now.committedBytes()), now, againAt);
+                maxHeapBytes, Math.min(idleBytes, now.committedBytes()), now, followUpAt);
     }
 
     /**
-     * After a collection.
+     * Returns the state after a GC.
      *
-     * @param before what was found due
+     * @param before the sample that triggered the GC
      */
-    HeapShrinkPolicy returned(UsageSample before, UsageSample after) {
-        Long later = hasGrown(before) ? after.nanos() + LATER.toNanos() : null;
-        return new HeapShrinkPolicy(largestBytes, after.committedBytes(), after, later);
+    HeapShrinkPolicy afterCollection(UsageSample before, UsageSample after) {
+        Long later = hasGrown(before) ? after.nanos() + FOLLOW_UP_DELAY.toNanos() : null;
+        return new HeapShrinkPolicy(maxHeapBytes, after.committedBytes(), after, later);
     }
 
     private boolean hasGrown(UsageSample now) {
-        return now.committedBytes() - bytesAtRest >= GROWTH_BYTES;
+        return now.committedBytes() - idleBytes >= GROWTH_BYTES;
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.service;
 
-import dev.kaptan.service.HeapShrinkPolicy.UsageSample;
-import dev.kaptan.service.concurrent.BlockingIoThreads;
 import com.sun.management.OperatingSystemMXBean;
 
+import dev.kaptan.service.HeapShrinkPolicy.UsageSample;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,32 +11,41 @@ import org.slf4j.LoggerFactory;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
-/** Looks once a minute whether heap can be given back, until it is closed or the process ends. */
+/**
+ * Checks once a minute whether unused heap can be returned to the operating system, until it is
+ * closed or the process exits.
+ */
 public final class HeapShrinker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeapShrinker.class);
-    private static final Duration EVERY = Duration.ofMinutes(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
 
     private final OperatingSystemMXBean system =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     private final Thread thread;
 
     private HeapShrinker(HeapShrinkPolicy initial) {
-        thread = BlockingIoThreads.builder().name("heap-keeper").start(() -> keep(initial));
+        thread =
+                BlockingIoThreads.builder()
+                        .name("heap-keeper")
+                        .start(() -> checkPeriodically(initial));
     }
 
     public static HeapShrinker start() {
         return new HeapShrinker(HeapShrinkPolicy.initial());
     }
 
-    /** For a process whose pauses no peer notices: returns memory from a heap of any size. */
+    /**
+     * Starts a shrinker without a heap size limit, for a process that has no peers to notice its GC
+     * pauses.
+     */
     public static HeapShrinker startWithoutPeers() {
         return new HeapShrinker(HeapShrinkPolicy.withoutPeers());
     }
 
-    private void keep(HeapShrinkPolicy initial) {
+    private void checkPeriodically(HeapShrinkPolicy initial) {
         try {
             for (var state = initial; ; state = check(state)) {
-                Thread.sleep(EVERY);
+                Thread.sleep(CHECK_INTERVAL);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -45,13 +54,13 @@ public final class HeapShrinker implements AutoCloseable {
 
     private HeapShrinkPolicy check(HeapShrinkPolicy state) {
         var now = sample();
-        if (!state.due(now)) {
-            return state.seen(now);
+        if (!state.isDue(now)) {
+            return state.afterSample(now);
         }
-        System.gc(); // nobody waits: see HeapShrinkPolicy
+        System.gc(); // the process is idle: see HeapShrinkPolicy
         var after = sample();
         LOG.debug("heap: {} -> {} bytes", now.committedBytes(), after.committedBytes());
-        return state.returned(now, after);
+        return state.afterCollection(now, after);
     }
 
     private UsageSample sample() {

@@ -7,26 +7,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * This machine's name as its kernel knows it. {@link InetAddress#getLocalHost} asks for an address
- * besides: it fails, or waits for DNS, where the name has none.
+ * Reads the host name from the kernel. {@link InetAddress#getLocalHost} also resolves the name, so
+ * it fails or blocks on DNS if the name has no address.
  */
 public final class HostName {
 
-    private static final Path KERNEL = Path.of("/proc/sys/kernel/hostname");
-    private static final String NAMELESS = "localhost";
+    private static final Path KERNEL_HOSTNAME_FILE = Path.of("/proc/sys/kernel/hostname");
+    private static final String FALLBACK_NAME = "localhost";
 
     private HostName() {}
 
-    /** Never empty; {@code localhost} for a machine without a name. */
+    /** Returns the host name, or {@code localhost} if the host has none. */
     public static String get() {
-        return read(KERNEL);
+        return read(KERNEL_HOSTNAME_FILE);
     }
 
-    /** Systems other than Linux have no such file. */
+    /** Falls back to the resolver on systems other than Linux, which lack this file. */
     static String read(Path kernel) {
         try {
             var name = Files.readString(kernel).strip();
-            return name.isEmpty() || name.equals("(none)") ? NAMELESS : name;
+            return name.isEmpty() || name.equals("(none)") ? FALLBACK_NAME : name;
         } catch (IOException otherSystem) {
             return resolved();
         }
@@ -36,7 +36,7 @@ public final class HostName {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException nameless) {
-            return NAMELESS;
+            return FALLBACK_NAME;
         }
     }
 }

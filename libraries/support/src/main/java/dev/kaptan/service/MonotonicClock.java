@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Tells how long something lasts, which the machine's clock does not once somebody sets it. Like
- * Go's monotonic time, which upstream measures with, it stands still while the machine sleeps.
+ * A clock for measuring durations that is unaffected by changes to the wall clock. Like Go's
+ * monotonic time, which upstream uses, it pauses while the host is suspended.
  *
- * <p>Its instants are near the time of day at first. They are for comparison with each other alone.
+ * <p>Its instants start near the wall-clock time but should only be compared with each other.
  */
 public final class MonotonicClock implements InstantSource {
 

@@ -6,7 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256, which every JDK has. */
+/** Computes SHA-256 digests without a checked exception; every JDK supports the algorithm. */
 public final class Sha256 {
 
     private Sha256() {}
@@ -23,7 +23,7 @@ public final class Sha256 {
         return of(text.getBytes(UTF_8));
     }
 
-    /** In lower-case hexadecimal digits. */
+    /** Returns the digest as lower-case hex. */
     public static String hex(String text) {
         return HexFormat.of().formatHex(of(text));
     }

@@ -1,4 +1,4 @@
-/** What the process of every service does alike, whatever it serves. */
+/** Process-level utilities shared by all services. */
 @NullMarked
 package dev.kaptan.service;
 

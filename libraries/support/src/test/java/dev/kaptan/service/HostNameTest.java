@@ -13,14 +13,14 @@ class HostNameTest {
 
     @TempDir Path scratch;
 
-    /** No resolver knows the name, as on many a machine in a home network. */
+    /** The name does not resolve, as on many hosts in a home network. */
     @Test
-    void needsNoAddress() throws IOException {
+    void doesNotResolveTheName() throws IOException {
         assertThat(name("no-address.invalid\n")).isEqualTo("no-address.invalid");
     }
 
     @Test
-    void namesMachinesWithoutName() throws IOException {
+    void fallsBackToLocalhostForAnUnnamedHost() throws IOException {
         assertThat(name("")).isEqualTo("localhost");
         assertThat(name("(none)\n")).isEqualTo("localhost");
         assertThat(HostName.read(scratch.resolve("missing"))).isNotEmpty();

@@ -25,9 +25,9 @@ public final class AgentApplication {
     }
 
     /**
-     * Starts one of several agents on one machine.
+     * Starts one of several agents on the same host.
      *
-     * @param host of all of them; one of them must have the service proxy
+     * @param host state shared by all of them; one agent must run the service proxy
      */
     public static ConfigurableApplicationContext start(SharedHost host, String... args) {
         var application = ServiceDefaults.application(AgentConfiguration.class, "agent", PORT);
@@ -36,24 +36,24 @@ public final class AgentApplication {
         return application.run(args);
     }
 
-    /** How much longer than others a service may take to stop: an agent may end its Pods first. */
-    public static Duration stopTime(ApplicationContext service) {
+    /** Returns the extra time a service may take to stop: an agent may terminate its Pods first. */
+    public static Duration extraShutdownTimeout(ApplicationContext service) {
         return service.getBeanProvider(NodeShutdownManager.class).stream()
-                .map(NodeShutdownManager::longest)
+                .map(NodeShutdownManager::maxDuration)
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** Counts that a certificate of an agent could not be renewed; others have none. */
-    public static void notRenewed(ApplicationContext service, boolean serving) {
+    /** Counts a failed certificate renewal. Does nothing for services that are not agents. */
+    public static void recordRenewalFailure(ApplicationContext service, boolean serving) {
         service.getBeanProvider(CertificateMetrics.class).stream()
                 .forEach(
                         serving
-                                ? CertificateMetrics::servingNotRenewed
-                                : CertificateMetrics::clientNotRenewed);
+                                ? CertificateMetrics::recordServingRenewalFailure
+                                : CertificateMetrics::recordClientRenewalFailure);
     }
 
     public static void main(String[] args) {
-        JvmDnsCache.shorten();
+        JvmDnsCache.shortenTtl();
         var context = start(args);
         Runtime.getRuntime().addShutdownHook(new Thread(context::close, "agent-shutdown"));
         HeapShrinker.start();

@@ -1,6 +1,6 @@
 /**
- * The node agent: starts the kubelet of one node. It composes its packages and never decides what
- * happens to a Pod itself.
+ * The node agent: starts the kubelet of one node. It only wires its subpackages together and
+ * contains no Pod logic.
  */
 @NullMarked
 package dev.kaptan.agent;

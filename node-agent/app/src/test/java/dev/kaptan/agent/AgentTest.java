@@ -1,5 +1,9 @@
 package dev.kaptan.agent;
 
+import static dev.kaptan.agent.testing.TestPods.bound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
@@ -9,10 +13,6 @@ import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static dev.kaptan.agent.testing.TestPods.bound;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.Node;
@@ -41,7 +41,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The whole agent over HTTP on both sides, with containers that only seem to run. */
+/** Tests the whole agent over HTTP, as API client and as server, with simulated containers. */
 class AgentTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -58,10 +58,11 @@ class AgentTest {
         pki = new TestPki(directory);
         runtime =
                 new InMemoryContainerRuntime(
-                        Clock.systemUTC(), spec -> SimulatedBehavior.runsForever().writing("hello"));
-        runtime.withImage("busybox:1.36").refusingImage("nowhere:1", "no such host");
+                        Clock.systemUTC(),
+                        spec -> SimulatedBehavior.runsForever().writing("hello"));
+        runtime.withImage("busybox:1.36").withFailingPull("nowhere:1", "no such host");
         agent = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime);
-        registered = AgentUnderTest.giveAddresses(api);
+        registered = AgentUnderTest.assignPodCidr(api);
     }
 
     private static NodeCondition ready(Node node) {
@@ -132,7 +133,7 @@ class AgentTest {
     }
 
     @Test
-    void takesPodsOnceTheyCanHaveAddresses() throws Exception {
+    void acceptsPodsOnceTheyCanGetIpAddresses() throws Exception {
         assertThat(ready(registered).getStatus()).isEqualTo("False");
         assertThat(ready(registered).getMessage())
                 .startsWith("container runtime network not ready: NetworkReady=false");
@@ -140,7 +141,7 @@ class AgentTest {
     }
 
     @Test
-    void runsABoundPodAndDeletesItsObjectWhenItHasEnded() throws Exception {
+    void runsABoundPodAndDeletesItsObjectAfterTermination() throws Exception {
         api.create(bound("one", "busybox:1.36"));
         var pod = await("one", AgentTest::isRunning);
         assertThat(pod.getStatus().getPodIP()).startsWith("10.244.7.");
@@ -156,24 +157,24 @@ class AgentTest {
 
     /** There may be thousands of finished Pods. */
     @Test
-    void leavesAPodAloneThatHasEndedUntilThereIsNews() throws Exception {
+    void doesNotSyncATerminatedPodUntilItChanges() throws Exception {
         var workers = agent.bean(PodWorkers.class);
         var job = bound("job", "busybox:1.36");
         job.getSpec().setRestartPolicy("Never");
         api.create(job);
         var uid = await("job", AgentTest::isRunning).getMetadata().getUid();
-        assertThat(workers.remind(uid)).isTrue();
+        assertThat(workers.resync(uid)).isTrue();
         runtime.containers().stream()
                 .filter(each -> each.pod().name().equals("job"))
                 .forEach(each -> runtime.end(each.id(), 0, ContainerState.ExitCause.ENDED));
         await("job", each -> "Succeeded".equals(each.getStatus().getPhase()));
-        Eventually.isTrue(SOON, () -> !workers.remind(uid));
+        Eventually.isTrue(SOON, () -> !workers.resync(uid));
         api.delete("job");
         Eventually.isTrue(SOON, () -> api.pod("job") == null);
     }
 
     @Test
-    void saysWhyAnImageCannotBePulled() throws Exception {
+    void reportsWhyAnImageCannotBePulled() throws Exception {
         api.create(bound("pull", "nowhere:1"));
         var pod =
                 await(
@@ -182,7 +183,7 @@ class AgentTest {
                                 waiting(each) != null
                                         && "ErrImagePull".equals(waiting(each).getReason()));
         assertThat(waiting(pod).getMessage()).contains("no such host");
-        api.remove("pull");
+        api.forceDelete("pull");
     }
 
     private static Pod sized(Pod pod, String cpu) {
@@ -215,7 +216,7 @@ class AgentTest {
     }
 
     @Test
-    void resizesARunningContainerOrSaysWhyNot() throws Exception {
+    void resizesARunningContainerOrReportsWhyNot() throws Exception {
         api.create(sized(bound("grows", "busybox:1.36"), "100m"));
         var pod = await("grows", AgentTest::isRunning);
         var container =
@@ -245,12 +246,12 @@ class AgentTest {
 
         resize("500m");
         await("grows", each -> resizing(each) == null);
-        api.remove("grows");
-        api.remove("holds");
+        api.forceDelete("grows");
+        api.forceDelete("holds");
     }
 
     @Test
-    void runsAStaticPodAndShowsItInTheApi() throws Exception {
+    void runsAStaticPodAndCreatesItsMirrorPod() throws Exception {
         var manifests = Files.createDirectories(directory.resolve("data/manifests"));
         Files.writeString(
                 manifests.resolve("web.yaml"),
@@ -275,7 +276,7 @@ class AgentTest {
                 .isEqualTo("hello\n");
 
         var container = containersOf(name).getFirst();
-        api.remove(name);
+        api.forceDelete(name);
         var again = await(name, AgentTest::isRunning);
         assertThat(again.getMetadata().getUid()).isNotEqualTo(mirror.getMetadata().getUid());
         assertThat(containersOf(name)).as("it went on").containsExactly(container);
@@ -293,9 +294,9 @@ class AgentTest {
                 .build();
     }
 
-    /** Anybody who may create a Pod can write the annotations of static ones. */
+    /** Any user who may create a Pod can set the annotations of static Pods. */
     @Test
-    void neverTakesTheAnnotationsOfAPodForItsOwn() throws Exception {
+    void doesNotTrustStaticPodAnnotationsOnAnApiPod() throws Exception {
         var foreign = Files.createDirectories(directory.resolve("foreign")).resolve("file");
         Files.writeString(foreign, "stays");
         api.create(bound("other", "busybox:1.36"));
@@ -307,15 +308,15 @@ class AgentTest {
 
         api.create(annotated("file", "kubernetes.io/config.source", "file"));
         await("file", AgentTest::isRunning);
-        api.remove("file");
-        api.remove("other");
+        api.forceDelete("file");
+        api.forceDelete("other");
     }
 
     private static List<Container> containersOf(String pod) {
         return runtime.containers().stream().filter(c -> c.pod().name().equals(pod)).toList();
     }
 
-    /** The agent looks every ten seconds. */
+    /** The agent checks the limits every ten seconds. */
     @Test
     void evictsAPodWhoseVolumeOutgrowsItsLimit() throws Exception {
         var pod =
@@ -338,11 +339,11 @@ class AgentTest {
         assertThat(evicted.getStatus().getReason()).isEqualTo("Evicted");
         assertThat(evicted.getStatus().getMessage())
                 .isEqualTo("Usage of EmptyDir volume \"cache\" exceeds the limit \"1Mi\". ");
-        api.remove("fills");
+        api.forceDelete("fills");
     }
 
     @Test
-    void tellsHowFullTheClaimsOfItsPodsAre() throws Exception {
+    void reportsVolumeStatsOfPersistentVolumeClaims() throws Exception {
         var disk = Files.createDirectories(directory.resolve("disk"));
         api.create(
                 """
@@ -401,7 +402,7 @@ class AgentTest {
         assertThat(summary)
                 .contains("\"name\":\"data\"", "\"pvcRef\":{")
                 .contains("\"capacityBytes\":" + disk.toFile().getTotalSpace());
-        api.remove("keeps");
+        api.forceDelete("keeps");
     }
 
     private static String body(String path) {
@@ -418,7 +419,7 @@ class AgentTest {
     }
 
     @Test
-    void refusesAPodThatWouldSetAnUnsafeKernelParameter() throws Exception {
+    void rejectsAPodWithAnUnsafeSysctl() throws Exception {
         var pod =
                 new PodBuilder(bound("unsafe", "busybox:1.36"))
                         .editSpec()
@@ -428,54 +429,55 @@ class AgentTest {
                         .endSpec()
                         .build();
         api.create(pod);
-        var refused = await("unsafe", each -> "Failed".equals(each.getStatus().getPhase()));
-        assertThat(refused.getStatus().getReason()).isEqualTo("SysctlForbidden");
-        assertThat(refused.getStatus().getMessage())
+        var rejected = await("unsafe", each -> "Failed".equals(each.getStatus().getPhase()));
+        assertThat(rejected.getStatus().getReason()).isEqualTo("SysctlForbidden");
+        assertThat(rejected.getStatus().getMessage())
                 .isEqualTo("Pod was rejected: forbidden sysctl: \"kernel.msgmax\" not allowlisted");
         assertThat(runtime.containers()).noneMatch(each -> each.pod().name().equals("unsafe"));
-        api.remove("unsafe");
+        api.forceDelete("unsafe");
     }
 
     @Test
-    void refusesAPodThatAsksForMoreThanTheNodeHas() throws Exception {
+    void rejectsAPodThatRequestsMoreThanTheNodeHas() throws Exception {
         api.create(sized(bound("large", "busybox:1.36"), "5"));
-        var refused = await("large", each -> "Failed".equals(each.getStatus().getPhase()));
-        assertThat(refused.getStatus().getReason()).isEqualTo("OutOfcpu");
-        assertThat(refused.getStatus().getMessage())
+        var rejected = await("large", each -> "Failed".equals(each.getStatus().getPhase()));
+        assertThat(rejected.getStatus().getReason()).isEqualTo("OutOfcpu");
+        assertThat(rejected.getStatus().getMessage())
                 .startsWith(
                         "Pod was rejected: Node didn't have enough resource: cpu, requested: 5000,")
                 .endsWith("capacity: 4000");
         assertThat(containersOf("large")).isEmpty();
-        api.remove("large");
+        api.forceDelete("large");
     }
 
     @Test
-    void letsInOnlyClientsThatMayUseItsApi() throws Exception {
+    void acceptsOnlyAuthorizedClients() throws Exception {
         assertThat(asGateway("/pods").statusCode()).isEqualTo(200);
         var node = get("kube-apiserver-kubelet-client,O=system:nodes,CN=system:node:n2", "/pods");
         assertThat(node.statusCode()).isEqualTo(401);
-        var stranger = get("somebody", "/pods");
-        assertThat(stranger.statusCode()).isEqualTo(403);
-        assertThat(stranger.body()).contains("user=somebody");
+        var anonymous = get("somebody", "/pods");
+        assertThat(anonymous.statusCode()).isEqualTo(403);
+        assertThat(anonymous.body()).contains("user=somebody");
         assertThat(get(null, "/pods").statusCode()).isEqualTo(401);
         assertThat(get(null, "/healthz").statusCode()).isIn(200, 503);
     }
 
-    /** Its certificate lists neither every address of the machine nor the names of balancers. */
+    /** The certificate lists neither all addresses of the host nor the names of load balancers. */
     @Test
-    void answersByWhateverNameItIsCalled() throws Exception {
+    void servesRequestsForAnyHostName() throws Exception {
         int port = URI.create(agent.url("/")).getPort();
         var sockets = pki.client("kube-apiserver-kubelet-client").getSocketFactory();
         try (var socket = sockets.createSocket("127.0.0.1", port)) {
             var request = "GET /pods HTTP/1.1\r\nHost: 127.0.0.2\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            var answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(answer).startsWith("HTTP/1.1 200");
+            var response =
+                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(response).startsWith("HTTP/1.1 200");
         }
     }
 
     @Test
-    void answersClearlyWhatItDoesNotKnowOrSupport() throws Exception {
+    void returnsClearErrorsForUnknownOrUnsupportedRequests() throws Exception {
         var missing = asGateway("/containerLogs/default/nobody/app");
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(missing.body()).isEqualTo("pod does not exist: default/nobody");

@@ -1,5 +1,9 @@
 package dev.kaptan.agent;
 
+import static dev.kaptan.agent.testing.TestPods.bound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.device.TestResourceClaims;
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
@@ -10,10 +14,6 @@ import dev.kaptan.dra.driver.FakeDraService;
 import dev.kaptan.runtime.EnvironmentVariable;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static dev.kaptan.agent.testing.TestPods.bound;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** A whole agent with a driver of devices, and agents that end in the middle of it. */
+/** Tests a whole agent with a DRA driver, including agent restarts during device preparation. */
 class DevicesTest {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final String DRIVER = "variable.example";
@@ -63,8 +63,8 @@ class DevicesTest {
                                 DRIVER, "v1.DRAPlugin", directory.resolve("data/kubelet"), devices)
                         .start();
         agent = startAgent();
-        AgentUnderTest.giveAddresses(api);
-        assertThat(driver.registered().getError()).isEmpty();
+        AgentUnderTest.assignPodCidr(api);
+        assertThat(driver.awaitRegistrationStatus().getError()).isEmpty();
     }
 
     private AgentUnderTest startAgent() throws Exception {
@@ -83,19 +83,22 @@ class DevicesTest {
         api.close();
     }
 
-    /** A Pod with a claim that is allocated and reserved for it, as the scheduler leaves both. */
+    /** Creates a Pod whose ResourceClaim is allocated and reserved for it, as after scheduling. */
     private void pod(String name) {
-        var pod = api.create(TestResourceClaims.using("claim-of-" + name, bound(name, "busybox:1.36")));
+        var pod =
+                api.create(
+                        TestResourceClaims.using("claim-of-" + name, bound(name, "busybox:1.36")));
         api.merge(
                 api.pods(name).subresource("status"),
                 """
                 {"status": {"resourceClaimStatuses": [
                   {"name": "device", "resourceClaimName": "made-for-it"}]}}
                 """);
-        var claim = TestResourceClaims.claim("claim-of-" + name, DRIVER, pod.getMetadata().getUid());
+        var claim =
+                TestResourceClaims.claim("claim-of-" + name, DRIVER, pod.getMetadata().getUid());
         var created = api.create(claim);
         created.setStatus(claim.getStatus());
-        api.report(created);
+        api.updateStatus(created);
     }
 
     private Pod await(String name, Predicate<Pod> condition) throws Exception {
@@ -117,7 +120,7 @@ class DevicesTest {
     }
 
     @Test
-    void aPodHasItsDeviceAlthoughTheAgentEndsWhileTheDriverIsAtWork() throws Exception {
+    void podGetsItsDeviceWhenTheAgentRestartsDuringPreparation() throws Exception {
         devices.hangOn("claim-of-slow");
         pod("slow");
         Eventually.isTrue(SOON, () -> devices.calls().contains("prepare claim-of-slow"));
@@ -140,12 +143,12 @@ class DevicesTest {
         assertThat(devices.calls())
                 .containsOnlyOnce("unprepare claim-of-quick")
                 .containsOnlyOnce("unprepare claim-of-slow");
-        assertThat(devices.ready()).isEmpty();
+        assertThat(devices.preparedSpecs()).isEmpty();
     }
 
     @Test
-    void theOwnerOfAPodHearsWhatTheDriverRefuses() throws Exception {
-        devices.refuse("it burns");
+    void reportsDriverErrorsOnThePod() throws Exception {
+        devices.failWith("it burns");
         pod("unlucky");
         Eventually.isTrue(
                 SOON,
@@ -155,7 +158,7 @@ class DevicesTest {
                                         "Failed to prepare dynamic resources: prepare dynamic"
                                                 + " resources: NodePrepareResources failed for"
                                                 + " ResourceClaim claim-of-unlucky: it burns"));
-        devices.refuse("");
+        devices.failWith("");
         awaitRunning("unlucky");
     }
 }

@@ -1,5 +1,9 @@
 package dev.kaptan.agent;
 
+import static dev.kaptan.agent.testing.TestPods.bound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.eviction.EvictionManager;
 import dev.kaptan.agent.eviction.PendingEvictions;
 import dev.kaptan.agent.testing.AgentUnderTest;
@@ -9,10 +13,6 @@ import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static dev.kaptan.agent.testing.TestPods.bound;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -28,7 +28,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 
-/** What users see when a volume vanishes, or the node's disk is full. */
+/** Tests what users see when a volume disappears or the node's disk is full. */
 class DiskFailuresTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String IMAGE = "busybox:1.36";
@@ -44,7 +44,7 @@ class DiskFailuresTest {
     private void startAgent(String... arguments) throws Exception {
         pki = pki == null ? new TestPki(directory) : pki;
         agent = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime, arguments);
-        AgentUnderTest.giveAddresses(api);
+        AgentUnderTest.assignPodCidr(api);
     }
 
     @AfterEach
@@ -93,13 +93,13 @@ class DiskFailuresTest {
                                 == 1);
     }
 
-    private Path folderOf(String pod) {
+    private Path directoryOf(String pod) {
         return directory.resolve("data/pods").resolve(api.pod(pod).getMetadata().getUid());
     }
 
     /** A database that started on a new, empty directory would seem to have lost all rows. */
     @Test
-    void noContainerStartsAgainWhileTheDirectoryOfItsClaimIsAway() throws Exception {
+    void doesNotRestartAContainerWhileItsVolumeDirectoryIsMissing() throws Exception {
         startAgent();
         var disk = Files.createDirectory(directory.resolve("disk"));
         bindClaim("rows", disk);
@@ -149,9 +149,9 @@ class DiskFailuresTest {
         api.merge(claim.subresource("status"), "{\"status\": {\"phase\": \"Bound\"}}");
     }
 
-    /** Something else lies in the place of each file, which fails as a full disk does. */
+    /** Each file's path is already occupied, so writing fails as it would on a full disk. */
     @Test
-    void aPodSaysWhyItsFilesCannotBeWrittenAndStartsOnceTheyCan() throws Exception {
+    void reportsWhyPodFilesCannotBeWrittenAndStartsOnceTheyCan() throws Exception {
         var pods = Files.createDirectory(directory.resolve("data")).resolve("pods");
         Files.createSymbolicLink(pods, directory.resolve("nowhere"));
         startAgent();
@@ -160,7 +160,7 @@ class DiskFailuresTest {
         Files.delete(pods);
         awaitPhase("web", "Running");
 
-        var hosts = folderOf("web").resolve("etc-hosts");
+        var hosts = directoryOf("web").resolve("etc-hosts");
         Files.delete(hosts);
         Files.createDirectory(hosts);
         endContainer();
@@ -170,7 +170,7 @@ class DiskFailuresTest {
                 () -> api.pod("web").getStatus().toString().contains("CreateContainerConfigError"));
     }
 
-    /** The second agent wants more free space than any disk has. */
+    /** The second agent requires more free space than any disk has. */
     @Test
     void aFullDiskEvictsThePodThatFillsItAndAdmitsNoOther() throws Exception {
         startAgent();
@@ -179,7 +179,7 @@ class DiskFailuresTest {
         awaitPhase("fills", "Running");
         awaitPhase("modest", "Running");
         Files.write(
-                folderOf("fills").resolve("volumes/kubernetes.io~empty-dir/v/file"),
+                directoryOf("fills").resolve("volumes/kubernetes.io~empty-dir/v/file"),
                 new byte[2 << 20]);
         agent.close();
         startAgent("--kaptan.agent.room.eviction-hard=nodefs.available<100%");
@@ -191,7 +191,7 @@ class DiskFailuresTest {
         api.create(bound("late", IMAGE));
         assertThat(awaitPhase("late", "Failed").getMessage())
                 .contains("The node had condition: [DiskPressure].");
-        agent.bean(EvictionManager.class).look();
+        agent.bean(EvictionManager.class).synchronize();
         assertThat(agent.bean(PendingEvictions.class).of(api.pod("modest").getMetadata().getUid()))
                 .isNull();
     }

@@ -1,13 +1,13 @@
 package dev.kaptan.agent;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -19,28 +19,29 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 
-/** What a node says of itself when an agent starts again. */
+/** Tests the node status that a restarted agent reports. */
 class NodeReportTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String LONG_AGO = "2020-01-01T00:00:00Z";
 
     /** {@code ./kaptan up} waits for it, and the next regular report is five minutes away. */
     @Test
-    void aReportThatWasRefusedIsRepeatedAtOnce(@TempDir Path directory) throws Exception {
+    void retriesARejectedStatusUpdateImmediately(@TempDir Path directory) throws Exception {
         var pki = new TestPki(directory);
         var runtime =
-                new InMemoryContainerRuntime(Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
+                new InMemoryContainerRuntime(
+                        Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
         try (var api = new TestApiServer()) {
             try (var first = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime)) {
                 Eventually.get(SOON, api::node);
                 assertThat(first.url("/")).isNotEmpty();
             }
-            api.report(reportedLongAgo(api.node()));
+            api.updateStatus(reportedLongAgo(api.node()));
             api.server.failNext("PUT", "/status", 500);
             api.server.failNext("PUT", "/status", 500);
             try (var second = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime)) {
                 Eventually.isTrue(SOON, () -> !heartbeat(api).equals(LONG_AGO));
-                assertThat(api.server.faultsLeft()).isZero();
+                assertThat(api.server.pendingInjectedErrors()).isZero();
                 assertThat(second.url("/")).isNotEmpty();
             }
         }

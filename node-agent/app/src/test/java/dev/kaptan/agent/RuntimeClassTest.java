@@ -1,15 +1,15 @@
 package dev.kaptan.agent;
 
+import static dev.kaptan.agent.testing.TestPods.bound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static dev.kaptan.agent.testing.TestPods.bound;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 
-/** What users see of a Pod whose RuntimeClass is missing, and then there. */
+/** Tests a Pod whose RuntimeClass is missing at first and is created later. */
 class RuntimeClassTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -34,20 +34,21 @@ class RuntimeClassTest {
             """;
 
     @Test
-    void tellsOfAMissingClassAndStartsThePodOnceItIsThere(@TempDir Path directory)
-            throws Exception {
+    void reportsAMissingClassAndStartsThePodOnceItExists(@TempDir Path directory) throws Exception {
         var runtime =
-                new InMemoryContainerRuntime(Clock.systemUTC(), spec -> SimulatedBehavior.runsForever())
+                new InMemoryContainerRuntime(
+                                Clock.systemUTC(), spec -> SimulatedBehavior.runsForever())
                         .withImage("busybox:1.36");
         try (var api = new TestApiServer();
                 var agent =
                         AgentUnderTest.start(
                                 api, directory.resolve("data"), new TestPki(directory), runtime)) {
             assertThat(agent.url("/")).isNotEmpty();
-            AgentUnderTest.giveAddresses(api);
-            // No Pod is admitted without its class, but the class may go before the Pod has a node.
+            AgentUnderTest.assignPodCidr(api);
+            // Admission requires the RuntimeClass, but it may be deleted before the Pod is
+            // scheduled.
             api.create(CLASS);
-            api.create(apart());
+            api.create(podWithRuntimeClass());
             api.client.runtimeClasses().withName("gvisor").delete();
             api.create(
                     """
@@ -72,7 +73,7 @@ class RuntimeClassTest {
         }
     }
 
-    private static Pod apart() {
+    private static Pod podWithRuntimeClass() {
         return new PodBuilder(bound("apart", "busybox:1.36"))
                 .editSpec()
                 .withNodeName(null)

@@ -1,5 +1,9 @@
 package dev.kaptan.agent;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.SpdyTestClient;
@@ -12,10 +16,6 @@ import dev.kaptan.runtime.ExecResult;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +27,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
-/** The whole agent as clients see it that speak SPDY/3.1. */
+/** Tests the whole agent with SPDY/3.1 clients. */
 class SpdyTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -41,10 +41,10 @@ class SpdyTest {
     private static TestPki pki;
     private static AgentUnderTest agent;
 
-    /** Commands repeat their input, complain, and end with the code that is their name. */
+    /** Commands echo their input, write to stderr, and exit with their name as the exit code. */
     private static final class EchoScript implements ContainerScript {
         @Override
-        public SimulatedBehavior behaviour(ContainerSpec spec) {
+        public SimulatedBehavior behavior(ContainerSpec spec) {
             return SimulatedBehavior.runsForever();
         }
 
@@ -62,7 +62,7 @@ class SpdyTest {
         var runtime = new InMemoryContainerRuntime(Clock.systemUTC(), new EchoScript());
         runtime.withImage("busybox:1.36");
         agent = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime);
-        AgentUnderTest.giveAddresses(api);
+        AgentUnderTest.assignPodCidr(api);
         api.create(TestPods.bound("box", "busybox:1.36"));
         Eventually.isTrue(SOON, SpdyTest::runs);
     }
@@ -95,24 +95,24 @@ class SpdyTest {
             int stdout = client.open("stdout");
             int stderr = client.open("stderr");
             var input = "0123456789".repeat(30_000);
-            client.say(stdin, input);
+            client.write(stdin, input);
             client.end(stdin);
-            assertThat(client.whole(stdout)).isEqualTo(input);
-            assertThat(client.whole(stderr)).isEqualTo("complaint");
-            assertThat(client.whole(error))
+            assertThat(client.readAll(stdout)).isEqualTo(input);
+            assertThat(client.readAll(stderr)).isEqualTo("complaint");
+            assertThat(client.readAll(error))
                     .contains("\"reason\":\"NonZeroExitCode\"")
                     .contains("\"message\":\"3\"");
         }
     }
 
     @Test
-    void tellsClientsOfOlderProtocolsTheWordsOfAFailureAlone() throws Exception {
+    void sendsOnlyTheErrorMessageToClientsOfOlderProtocols() throws Exception {
         for (var protocol : List.of("v3.channel.k8s.io", "v2.channel.k8s.io", "channel.k8s.io")) {
             try (var client = post(EXEC + "3&output=1", protocol)) {
                 int error = client.open("error");
                 int stdout = client.open("stdout");
-                assertThat(client.whole(stdout)).isEmpty();
-                assertThat(client.whole(error))
+                assertThat(client.readAll(stdout)).isEmpty();
+                assertThat(client.readAll(error))
                         .isEqualTo("command terminated with non-zero exit code: exit status 3");
             }
         }
@@ -122,35 +122,35 @@ class SpdyTest {
     void waitsForTheTerminalsSizeWhereTheProtocolHasOne() throws Exception {
         try (var old = post(EXEC + "0&output=1&tty=1", "v2.channel.k8s.io")) {
             old.open("error");
-            assertThat(old.whole(old.open("stdout"))).isEmpty();
+            assertThat(old.readAll(old.open("stdout"))).isEmpty();
         }
         try (var client = post(EXEC + "0&output=1&tty=1", OFFERED)) {
             int error = client.open("error");
             int stdout = client.open("stdout");
             int other = client.open("other");
-            assertThat(client.whole(other)).isEqualTo("reset");
+            assertThat(client.readAll(other)).isEqualTo("reset");
             int resize = client.open("resize");
-            client.say(resize, "{\"Width\":80,\"Height\":24}\n");
-            client.say(resize, "no size");
-            assertThat(client.whole(stdout)).isEmpty();
-            assertThat(client.whole(error)).contains("\"status\":\"Success\"");
+            client.write(resize, "{\"Width\":80,\"Height\":24}\n");
+            client.write(resize, "no size");
+            assertThat(client.readAll(stdout)).isEmpty();
+            assertThat(client.readAll(error)).contains("\"status\":\"Success\"");
         }
     }
 
     @Test
-    void tellsWhyACommandCannotRun() throws Exception {
+    void reportsWhyACommandCannotRun() throws Exception {
         try (var client = post("/exec/default/box/other?command=0&output=1", OFFERED)) {
             int error = client.open("error");
             int stdout = client.open("stdout");
-            assertThat(client.whole(stdout)).isEmpty();
-            assertThat(client.whole(error))
+            assertThat(client.readAll(stdout)).isEmpty();
+            assertThat(client.readAll(error))
                     .contains("\"status\":\"Failure\"")
                     .contains("container not found");
         }
     }
 
     @Test
-    void forwardsPortsUntilTheClientLeaves() throws Exception {
+    void forwardsPortsUntilTheClientDisconnects() throws Exception {
         try (var client = post("/portForward/default/box", "portforward.k8s.io")) {
             assertThat(client.head())
                     .startsWith("HTTP/1.1 101")
@@ -158,35 +158,35 @@ class SpdyTest {
             for (var request : List.of("0", "1")) {
                 int error = client.open("error", "port", "80", "requestid", request);
                 int data = client.open("data", "port", "80", "requestid", request);
-                assertThat(client.whole(error)).isEqualTo("the in-memory runtime has no network");
-                assertThat(client.whole(data)).isEmpty();
+                assertThat(client.readAll(error)).isEqualTo("the in-memory runtime has no network");
+                assertThat(client.readAll(data)).isEmpty();
             }
         }
     }
 
-    private static String refusal(String path, String protocols) throws Exception {
+    private static String rejection(String path, String protocols) throws Exception {
         try (var client = post(path, protocols)) {
             return client.head();
         }
     }
 
     @Test
-    void refusesWithAReasonBeforeItChangesTheProtocol() throws Exception {
-        assertThat(refusal(EXEC + "0&output=1", "")).startsWith("HTTP/1.1 400");
-        assertThat(refusal(EXEC + "0", OFFERED)).startsWith("HTTP/1.1 400");
-        assertThat(refusal(EXEC + "0&output=1", "v9.channel.k8s.io"))
+    void rejectsWithAReasonBeforeUpgradingTheConnection() throws Exception {
+        assertThat(rejection(EXEC + "0&output=1", "")).startsWith("HTTP/1.1 400");
+        assertThat(rejection(EXEC + "0", OFFERED)).startsWith("HTTP/1.1 400");
+        assertThat(rejection(EXEC + "0&output=1", "v9.channel.k8s.io"))
                 .startsWith("HTTP/1.1 403")
                 .containsIgnoringCase("X-Accepted-Stream-Protocol-Versions: v4.channel.k8s.io");
-        assertThat(refusal("/portForward/default/nobody", "portforward.k8s.io"))
+        assertThat(rejection("/portForward/default/nobody", "portforward.k8s.io"))
                 .startsWith("HTTP/1.1 404");
     }
 
     @Test
-    void endsTheConnectionOfAClientThatSpeaksSomethingElse() throws Exception {
+    void closesTheConnectionOfAClientWithAnotherProtocol() throws Exception {
         try (var client = post(EXEC + "0&output=1", OFFERED)) {
             client.open("error");
-            client.sayRaw("\u0080\11\0\1\0\0\0\0"); // version 9
-            assertThat(client.isCutOff()).isTrue();
+            client.writeRaw("\u0080\11\0\1\0\0\0\0"); // version 9
+            assertThat(client.isDisconnected()).isTrue();
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime;
 
-/** Checks of the values' compact constructors; the messages name field and value. */
+/** Argument checks for record constructors; the messages name the field and its value. */
 final class ArgumentChecks {
     private ArgumentChecks() {}
 
@@ -22,10 +22,10 @@ final class ArgumentChecks {
         }
     }
 
-    static void between(String field, long value, long least, long most) {
-        if (value < least || value > most) {
+    static void between(String field, long value, long min, long max) {
+        if (value < min || value > max) {
             throw new IllegalArgumentException(
-                    "%s must be %d to %d, is %d".formatted(field, least, most, value));
+                    "%s must be %d to %d, is %d".formatted(field, min, max, value));
         }
     }
 

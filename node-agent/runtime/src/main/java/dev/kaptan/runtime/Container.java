@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * A container as the runtime knows it.
+ * A container as reported by the runtime.
  *
- * @param labels those of its spec, without those of its identity
+ * @param labels the labels from its spec, without the identity labels
  */
 public record Container(
         String id,

@@ -3,13 +3,15 @@ package dev.kaptan.runtime;
 import java.util.Map;
 
 /**
- * What a container may use.
- * @param cpuShares weight among its siblings, at least 2 (cgroup v1 scale: 1024 a CPU)
- * @param cpuQuotaMicros CPU time for each period, 0 for no limit
- * @param cpuPeriodMicros length of the period, 0 with no limit
+ * The cgroup resources of a container.
+ *
+ * @param cpuShares its weight among its siblings, at least 2 (cgroup v1 scale: 1024 per CPU)
+ * @param cpuQuotaMicros CPU time per period; 0 for no limit
+ * @param cpuPeriodMicros the length of the period; 0 without a limit
  * @param memoryLimitBytes 0 for no limit; swap is never granted
  * @param oomScoreAdjust -1000 (killed last) to 1000 (killed first)
- * @param hugePageBytes limits on huge pages by the size of a page in bytes; 0 for sizes that are missing. Set once, and only where the engine has {@link RuntimeFeature#HUGE_PAGE_LIMIT}
+ * @param hugePageBytes huge page limits by page size in bytes; 0 for unlisted sizes. Set once, and
+ *     only if the engine has {@link RuntimeFeature#HUGE_PAGE_LIMIT}
  */
 public record ContainerResources(
         long cpuShares,
@@ -32,7 +34,7 @@ public record ContainerResources(
         hugePageBytes = Map.copyOf(hugePageBytes);
     }
 
-    /** Without huge pages. */
+    /** Creates resources without huge pages. */
     public ContainerResources(
             long cpuShares,
             long cpuQuotaMicros,
@@ -48,7 +50,7 @@ public record ContainerResources(
                 Map.of());
     }
 
-    /** No limits, least weight, killed first: what a best-effort container gets. */
+    /** Returns the resources of a BestEffort container: no limits, minimum weight, killed first. */
     public static ContainerResources bestEffort() {
         return new ContainerResources(2, 0, 0, 0, 1000);
     }

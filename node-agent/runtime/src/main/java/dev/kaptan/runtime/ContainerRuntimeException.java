@@ -4,31 +4,34 @@ import static java.util.Objects.requireNonNull;
 
 import org.jspecify.annotations.Nullable;
 
-/** The one failure of this port. The message is the engine's, fit for an event that users read. */
+/**
+ * The only exception that a container runtime throws. Its message comes from the engine and is
+ * suitable for events.
+ */
 public final class ContainerRuntimeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** What the caller may have to tell apart. */
+    /** The failure categories that callers may need to distinguish. */
     public enum Kind {
-        /** The engine does not answer; it may be back later. */
+        /** The engine is not responding; it may recover. */
         ENGINE_UNAVAILABLE,
         /** No such sandbox or container. */
         NOT_FOUND,
-        /** The registry did not give the image. */
+        /** The image could not be pulled from the registry. */
         IMAGE_PULL,
         /** The image is not on this node. */
         IMAGE_NOT_FOUND,
-        /** That is no image reference. */
+        /** The image reference is malformed. */
         INVALID_IMAGE_NAME,
-        /** The sandbox or container could not be made. */
+        /** The sandbox or container could not be created. */
         CREATE,
-        /** The container's first process, or the sandbox, could not be started. */
+        /** The container's main process, or the sandbox, could not be started. */
         START,
         /** The command could not be started in the container. */
         EXEC,
-        /** The command did not end in time. */
+        /** The command timed out. */
         EXEC_TIMEOUT,
-        /** The pod network cannot be used as it is configured. */
+        /** The Pod network is not usable as configured. */
         NETWORK,
         OTHER
     }

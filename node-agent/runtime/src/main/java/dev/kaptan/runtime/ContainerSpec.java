@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A container to be.
+ * The specification of a container to create.
  *
- * @param attempt 0 for the first of its name in the pod, one more for each restart
- * @param imageId what {@link Image#id()} said; the reference could move meanwhile
- * @param imageReference what the user wrote
- * @param command replaces the image's entry point, null keeps it
+ * @param attempt 0 for the first instance of this name in the Pod, incremented on each restart
+ * @param imageId the {@link Image#id()}, because the reference could change meanwhile
+ * @param imageReference the reference from the Pod spec
+ * @param command replaces the image's entrypoint; null keeps it
  * @param args replaces the image's command; null keeps it, unless {@code command} is given
  * @param workingDir null for the image's
- * @param stdinOnce stdin ends when the first client that attached to it goes away
+ * @param stdinOnce stdin closes when the first attached client disconnects
  * @param stopSignal null for the image's
- * @param labels kept with the container beside those of its identity
- * @param processesOf id of a container whose processes this one sees; null for its own alone, or
- *     those of the sandbox where that shares them
- * @param devices beside those that every container has
+ * @param labels stored with the container in addition to the identity labels
+ * @param targetContainerId ID of a container whose process namespace this one joins; null for its
+ *     own, or the sandbox's if that is shared
+ * @param devices devices in addition to the default ones
  */
 public record ContainerSpec(
         PodIdentity pod,
@@ -42,7 +42,7 @@ public record ContainerSpec(
         boolean tty,
         @Nullable String stopSignal,
         Map<String, String> labels,
-        @Nullable String processesOf,
+        @Nullable String targetContainerId,
         List<Device> devices) {
 
     public ContainerSpec {
@@ -61,7 +61,7 @@ public record ContainerSpec(
         devices = List.copyOf(devices);
     }
 
-    /** A container without devices that sees no other's processes, unless its sandbox says so. */
+    /** Creates a spec without devices or a target container. */
     public ContainerSpec(
             PodIdentity pod,
             String name,
@@ -103,15 +103,18 @@ public record ContainerSpec(
     }
 
     public ContainerSpec with(ContainerResources other) {
-        return with(env, mounts, other, processesOf, devices);
+        return with(env, mounts, other, targetContainerId, devices);
     }
 
     public ContainerSpec sharingProcessesOf(@Nullable String containerId) {
         return with(env, mounts, resources, containerId, devices);
     }
 
-    /** With devices, and what they bring: a variable replaces one of the same name. */
-    public ContainerSpec adding(
+    /**
+     * Returns a copy with added devices and their mounts and variables, which replace variables of
+     * the same name.
+     */
+    public ContainerSpec withDevices(
             List<EnvironmentVariable> variables, List<Mount> files, List<Device> more) {
         var names = variables.stream().map(EnvironmentVariable::name).toList();
         var kept = env.stream().filter(variable -> !names.contains(variable.name()));
@@ -119,7 +122,7 @@ public record ContainerSpec(
                 Stream.concat(kept, variables.stream()).toList(),
                 Stream.concat(mounts.stream(), files.stream()).toList(),
                 resources,
-                processesOf,
+                targetContainerId,
                 Stream.concat(devices.stream(), more.stream()).toList());
     }
 

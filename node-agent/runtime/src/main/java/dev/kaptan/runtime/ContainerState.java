@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 
-/** Where a container is in its life. It never goes back. */
+/** The lifecycle state of a container. It only moves forward. */
 public sealed interface ContainerState {
 
     /** Not started yet. */
@@ -19,10 +19,13 @@ public sealed interface ContainerState {
     }
 
     /**
+     * The container has exited.
+     *
      * @param startedAt equals {@code finishedAt} if it could not be started
-     * @param message the engine's words, empty when it has none
+     * @param message the engine's message, or empty
      */
-    record Exited(Instant startedAt, Instant finishedAt, int exitCode, ExitCause cause, String message)
+    record Exited(
+            Instant startedAt, Instant finishedAt, int exitCode, ExitCause cause, String message)
             implements ContainerState {
 
         public Exited {
@@ -33,8 +36,8 @@ public sealed interface ContainerState {
         }
 
         /**
-         * The signal that ended it, or null: by the shells' convention an exit code of 128 + n, so
-         * a program that exits so by itself cannot be told apart.
+         * Returns the terminating signal, or null. It is derived from an exit code of 128 + n, as
+         * in shells, so a program that exits with such a code looks the same.
          */
         public @Nullable Integer signal() {
             return exitCode > 128 && exitCode <= 192 ? exitCode - 128 : null;
@@ -43,11 +46,13 @@ public sealed interface ContainerState {
 
     /** Why a container is no longer running. */
     enum ExitCause {
-        /** Its first process ended, or was killed. */
+        /** Its main process exited or was killed. */
         ENDED,
-        /** It used more memory than it may. */
+        /** It exceeded its memory limit. */
         OUT_OF_MEMORY,
-        /** Its first process could not be started, say because there is no such program. */
+        /**
+         * Its main process could not be started, for example because the program does not exist.
+         */
         START_FAILED
     }
 }

@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import java.time.Instant;
 
 /**
- * What a container uses.
+ * The CPU and memory usage of a container.
  *
  * @param cpuNanos CPU time since it was started
- * @param memoryWorkingSetBytes used memory without the page cache that could be dropped at once
+ * @param memoryWorkingSetBytes used memory without the immediately reclaimable page cache
  * @param memoryRssBytes anonymous memory
  */
 public record ContainerUsage(

@@ -6,24 +6,27 @@ public sealed interface Device {
     /**
      * A device file of the host.
      *
-     * @param permissions of the device cgroup: {@code r}, {@code w} and {@code m} (mknod)
+     * @param permissions the device cgroup permissions: {@code r}, {@code w} and {@code m} (mknod)
      */
     record DeviceNode(String hostPath, String containerPath, String permissions) implements Device {
 
-        public static final String EVERYTHING = "rwm";
+        public static final String ALL_PERMISSIONS = "rwm";
 
         public DeviceNode {
             ArgumentChecks.absolute("hostPath", hostPath);
             ArgumentChecks.absolute("containerPath", containerPath);
             if (!permissions.matches("[rwm]{1,3}")) {
                 throw new IllegalArgumentException(
-                        "permissions of a device are some of rwm, not '" + permissions + "'");
+                        "device permissions must be a subset of rwm, not '" + permissions + "'");
             }
         }
     }
 
     /**
-     * What a <a href="https://github.com/cncf-tags/container-device-interface">CDI</a> specification on the host says under a name. Only for engines with {@link RuntimeFeature#CDI}.
+     * A device defined by a <a
+     * href="https://github.com/cncf-tags/container-device-interface">CDI</a> specification on the
+     * host. Only for engines with {@link RuntimeFeature#CDI}.
+     *
      * @param name for example {@code vendor.com/gpu=0}
      */
     record CdiDevice(String name) implements Device {

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import java.nio.charset.StandardCharsets;
 
-/** What a command wrote and how it ended. The arrays are the caller's. */
-@SuppressWarnings("ArrayRecordComponent") // compared by nobody; copies would only cost
+/** The output and exit code of a command. The caller owns the arrays. */
+@SuppressWarnings("ArrayRecordComponent") // never compared; copying would be wasteful
 public record ExecResult(int exitCode, byte[] stdout, byte[] stderr) {
 
     public ExecResult {
@@ -13,7 +13,7 @@ public record ExecResult(int exitCode, byte[] stdout, byte[] stderr) {
         requireNonNull(stderr, "stderr");
     }
 
-    /** Both streams as text, stdout first: what a failing probe's event shows. */
+    /** Returns both streams as text, stdout first, as shown in the event of a failed probe. */
     public String text() {
         return new String(stdout, StandardCharsets.UTF_8)
                 + new String(stderr, StandardCharsets.UTF_8);

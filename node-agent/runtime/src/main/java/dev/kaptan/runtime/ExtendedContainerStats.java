@@ -5,12 +5,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * What a container has done beside its {@link ContainerUsage}, as the kernel counts it.
+ * Kernel statistics of a container beyond its {@link ContainerUsage}.
  *
- * @param memoryCacheBytes files that are kept in memory
- * @param throttling null where no limit of CPU is set
- * @param disks one for each device; empty where the kernel does not count them
- * @param interfaces of the network that all containers of the Pod share, without loopback
+ * @param memoryCacheBytes the page cache
+ * @param throttling null if there is no CPU limit
+ * @param disks one entry per device; empty if the kernel does not count disk I/O
+ * @param interfaces the interfaces of the Pod's shared network, without loopback
  */
 public record ExtendedContainerStats(
         long memoryCacheBytes,
@@ -27,22 +27,23 @@ public record ExtendedContainerStats(
     }
 
     /**
-     * How the limit of CPU was felt.
+     * CPU throttling statistics.
      *
-     * @param periods in which the container had work
-     * @param throttledPeriods in which it had to wait for the next one
-     * @param throttledNanos time that it waited so
+     * @param periods periods in which the container was runnable
+     * @param throttledPeriods periods in which it was throttled
+     * @param throttledNanos total time that it was throttled
      */
     public record CpuThrottling(long periods, long throttledPeriods, long throttledNanos) {}
 
     /**
-     * What went to and from a device, without what the kernel had in memory.
+     * The I/O of a block device, excluding page cache hits.
      *
-     * @param device as a path, for example {@code /dev/sda}
+     * @param device the device path, for example {@code /dev/sda}
      */
-    public record DiskIoStats(String device, long reads, long writes, long readBytes, long writtenBytes) {}
+    public record DiskIoStats(
+            String device, long reads, long writes, long readBytes, long writtenBytes) {}
 
-    /** What a network interface received and sent. */
+    /** The traffic that a network interface received and sent. */
     public record InterfaceStats(String name, TrafficCounters received, TrafficCounters sent) {}
 
     /** Traffic in one direction. */

@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * An image on this node.
  *
- * @param id {@code sha256:...} of its configuration
- * @param tags references with a tag, as users write them
+ * @param id the {@code sha256:...} digest of its configuration
+ * @param tags tagged references in their familiar form
  * @param digests references with a digest
- * @param user what the image runs as: {@code user[:group]}, names or numbers; null for root
+ * @param user the image's {@code user[:group]}, as names or numbers; null for root
  * @param stopSignal null for TERM
  */
 public record Image(

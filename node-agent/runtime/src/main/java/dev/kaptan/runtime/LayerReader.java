@@ -3,12 +3,12 @@ package dev.kaptan.runtime;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Takes the layers of an image, one after the other. */
+/** Consumes the layers of an image in order. */
 @FunctionalInterface
 public interface LayerReader {
 
     /**
-     * @param layer a tar archive that is not compressed; need not be read to its end
+     * @param layer an uncompressed tar archive; need not be read to the end
      */
     void read(InputStream layer) throws IOException;
 }

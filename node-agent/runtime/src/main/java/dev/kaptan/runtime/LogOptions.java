@@ -5,13 +5,13 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 
 /**
- * What to read of a container's log.
+ * Selects the part of a container log to read.
  *
- * @param follow go on until the container ends
- * @param timestamps an RFC 3339 time with nanoseconds and a space before each line
- * @param since nothing older, null for everything
- * @param tailLines the last so many lines only, null for all
- * @param limitBytes stop after so many bytes, null for no limit
+ * @param follow whether to keep reading until the container exits
+ * @param timestamps whether to prefix each line with an RFC 3339 nanosecond timestamp and a space
+ * @param since the earliest time to include; null for all
+ * @param tailLines the number of lines from the end; null for all
+ * @param limitBytes the maximum number of bytes; null for no limit
  */
 public record LogOptions(
         boolean follow,
@@ -29,12 +29,12 @@ public record LogOptions(
         }
     }
 
-    /** Everything that is there, without waiting for more. */
+    /** Returns options that read the existing log without following it. */
     public static LogOptions all() {
         return new LogOptions(false, false, null, null, null);
     }
 
-    /** Everything that is there and all that comes. */
+    /** Returns options that read the existing log and follow it. */
     public static LogOptions following() {
         return new LogOptions(true, false, null, null, null);
     }

@@ -1,14 +1,14 @@
 package dev.kaptan.runtime;
 
 /**
- * How much of a container's log is kept.
+ * The rotation settings for container logs.
  *
- * @param maxSize of one file, as the engine writes it, for example {@code 10m}
- * @param maxFiles the oldest is dropped
+ * @param maxSize the maximum size of one file in the engine's notation, for example {@code 10m}
+ * @param maxFiles the number of files to keep; the oldest is dropped
  */
 public record LogRotation(String maxSize, int maxFiles) {
 
-    /** What a size looks like, as a regular expression. */
+    /** The regular expression for a size. */
     public static final String SIZE = "[1-9]\\d*[kmg]?";
 
     public LogRotation {
@@ -20,12 +20,12 @@ public record LogRotation(String maxSize, int maxFiles) {
         }
     }
 
-    /** The kubelet's: containerLogMaxSize 10Mi, containerLogMaxFiles 5. */
-    public static LogRotation kubelets() {
+    /** Returns the kubelet's defaults: containerLogMaxSize 10Mi, containerLogMaxFiles 5. */
+    public static LogRotation kubeletDefaults() {
         return new LogRotation("10m", 5);
     }
 
-    /** {@link #maxSize()} as a number. */
+    /** Returns {@link #maxSize()} in bytes. */
     public long maxBytes() {
         int last = maxSize.length() - 1;
         int shift = 10 * ("kmg".indexOf(maxSize.charAt(last)) + 1);

@@ -2,16 +2,16 @@ package dev.kaptan.runtime;
 
 import java.io.IOException;
 
-/** Where a log goes. */
+/** Receives the data of a container log. */
 @FunctionalInterface
 public interface LogSink {
 
-    /** Which of the container's streams a piece was written to; a tty writes to stdout only. */
+    /** The container stream that a chunk was written to; a TTY writes only to stdout. */
     enum LogStream {
         STDOUT,
         STDERR
     }
 
-    /** Takes a piece, not necessarily a whole line; throws when the reader is gone. */
+    /** Receives a chunk, not necessarily a whole line; throws if the reader has disconnected. */
     void write(byte[] bytes, LogStream stream) throws IOException;
 }

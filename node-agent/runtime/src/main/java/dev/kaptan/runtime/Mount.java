@@ -3,10 +3,10 @@ package dev.kaptan.runtime;
 import static java.util.Objects.requireNonNull;
 
 /**
- * A file or directory of the host, which must exist, seen inside a container.
+ * A bind mount of an existing host file or directory into a container.
  *
- * @param recursiveReadOnly whether what is mounted below it is read-only, too (KEP-3857); needs
- *     {@code readOnly} and no propagation. Engines that cannot do that refuse the container
+ * @param recursiveReadOnly whether submounts are also read-only (KEP-3857); requires {@code
+ *     readOnly} and no propagation. Engines without support reject the container
  */
 public record Mount(
         String hostPath,
@@ -15,13 +15,13 @@ public record Mount(
         Propagation propagation,
         boolean recursiveReadOnly) {
 
-    /** Which side sees mounts that the other side makes below it later. */
+    /** The mount propagation mode: which side sees the other's later submounts. */
     public enum Propagation {
-        /** Neither. */
+        /** Neither side sees the other's mounts. */
         NONE,
-        /** The container sees the host's. */
+        /** The container sees the host's mounts. */
         HOST_TO_CONTAINER,
-        /** Both see each other's. */
+        /** Both sides see each other's mounts. */
         BIDIRECTIONAL
     }
 

@@ -5,25 +5,29 @@ import org.jspecify.annotations.Nullable;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** A connection with a server in a sandbox. Its input must be read, lest the server blocks. */
+/** A connection to a server in a sandbox. Its input must be read, or the server blocks. */
 public interface PortConnection extends AutoCloseable {
 
-    /** What the server sends; ends with the connection, at once if nothing listens. */
+    /**
+     * Returns the data from the server; ends with the connection, immediately if nothing is
+     * listening.
+     */
     InputStream in();
 
     /**
-     * Closing it lets the server read end-of-file, and what it answers then still comes. Not so
-     * over the CRI: containerd gives the server another second and ends the connection.
+     * Returns the stream to the server. Closing it is a half-close: the server reads end-of-file
+     * and can still respond. Over the CRI, however, containerd closes the connection one second
+     * later.
      */
     OutputStream out();
 
     /**
-     * Why there was no connection, fit for users, or null. Waits for the end of the connection;
-     * read its input before.
+     * Returns a user-facing reason why the connection failed, or null. Blocks until the connection
+     * ends, so read its input first.
      */
     @Nullable String failure() throws InterruptedException;
 
-    /** Ends the connection, for the server too. Idempotent. */
+    /** Closes the connection on both sides. Idempotent. */
     @Override
     void close();
 }

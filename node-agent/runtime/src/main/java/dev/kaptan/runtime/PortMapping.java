@@ -3,14 +3,14 @@ package dev.kaptan.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A port of the host that leads into the sandbox.
+ * A host port that is forwarded to the sandbox.
  *
  * @param hostIp the address to listen on, or null for all
  */
 public record PortMapping(
         Protocol protocol, int hostPort, int containerPort, @Nullable String hostIp) {
 
-    /** Of the transport layer, as a container port's {@code protocol}. */
+    /** The transport protocol, as in a container port's {@code protocol}. */
     public enum Protocol {
         TCP,
         UDP,

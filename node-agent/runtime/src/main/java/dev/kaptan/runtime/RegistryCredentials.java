@@ -11,7 +11,7 @@ public record RegistryCredentials(String username, String password, String serve
         requireNonNull(serverAddress, "serverAddress");
     }
 
-    /** Without the password, so that logs stay clean. */
+    /** Omits the password, so that it never appears in logs. */
     @Override
     public String toString() {
         return username + " at " + serverAddress;

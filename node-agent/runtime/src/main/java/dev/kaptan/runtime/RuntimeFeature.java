@@ -1,22 +1,22 @@
 package dev.kaptan.runtime;
 
 /**
- * What not every engine and host can do. Elsewhere a limit or protection that is asked for is left
- * out with a warning, and a privileged container or a named device is refused.
+ * An optional feature of an engine or host. Without it, a requested limit or protection is skipped
+ * with a warning, and a privileged container or a named device is rejected.
  */
 public enum RuntimeFeature {
     /** Processes may be protected from the out-of-memory killer (needs CAP_SYS_RESOURCE). */
     NEGATIVE_OOM_SCORE,
-    /** Containers with every capability and device. */
+    /** Privileged containers, with all capabilities and devices, are supported. */
     PRIVILEGED,
-    /** Containers filtered by a seccomp profile. */
+    /** Seccomp profiles are enforced. */
     SECCOMP,
     /** Memory limits are enforced. */
     MEMORY_LIMIT,
     /** CPU quotas are enforced. */
     CPU_QUOTA,
-    /** Containers get no more huge pages than they ask for. */
+    /** Huge page limits are enforced. */
     HUGE_PAGE_LIMIT,
-    /** Devices by the names that CDI specifications on the host give them. */
+    /** Devices can be requested by their CDI names. */
     CDI
 }

@@ -3,10 +3,10 @@ package dev.kaptan.runtime;
 import static java.util.Objects.requireNonNull;
 
 /**
- * One of the runtimes that an engine can run sandboxes with, such as {@code runc} or gVisor.
+ * A runtime with which an engine can run sandboxes, such as {@code runc} or gVisor.
  *
- * @param name that a RuntimeClass calls it by; "" for the engine's default
- * @param recursiveReadOnlyMounts whether a read-only mount can extend to what is mounted below it
+ * @param name the handler name in a RuntimeClass; "" for the engine's default
+ * @param recursiveReadOnlyMounts whether it supports recursive read-only mounts
  */
 public record RuntimeHandler(String name, boolean recursiveReadOnlyMounts) {
 

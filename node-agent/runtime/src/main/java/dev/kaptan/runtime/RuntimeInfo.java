@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the engine says of itself and of its host; the words of a Node's {@code nodeInfo}.
+ * Describes the engine and its host, for a Node's {@code nodeInfo}.
  *
- * @param name of the engine, as in {@code containerRuntimeVersion}, for example {@code docker}
- * @param osImage name of the distribution, for people
- * @param operatingSystem as Go names it, for example {@code linux}
- * @param architecture as Go names it, for example {@code amd64}
- * @param abilities without those that are known to be missing; some become known later
- * @param handlers that sandboxes may name; none where the engine does not tell
+ * @param name the engine's name as in {@code containerRuntimeVersion}, for example {@code docker}
+ * @param osImage the human-readable distribution name
+ * @param operatingSystem the Go name, for example {@code linux}
+ * @param architecture the Go name, for example {@code amd64}
+ * @param features all features not known to be missing; some are detected later
+ * @param handlers the runtime handlers that sandboxes may use; empty if the engine does not report
+ *     them
  */
 public record RuntimeInfo(
         String name,
@@ -25,7 +26,7 @@ public record RuntimeInfo(
         String architecture,
         int cpus,
         long memoryBytes,
-        Set<RuntimeFeature> abilities,
+        Set<RuntimeFeature> features,
         List<RuntimeHandler> handlers) {
 
     public RuntimeInfo {
@@ -38,7 +39,7 @@ public record RuntimeInfo(
         requireNonNull(architecture, "architecture");
         ArgumentChecks.positive("cpus", cpus);
         ArgumentChecks.positive("memoryBytes", memoryBytes);
-        abilities = Set.copyOf(abilities);
+        features = Set.copyOf(features);
         handlers = List.copyOf(handlers);
     }
 }

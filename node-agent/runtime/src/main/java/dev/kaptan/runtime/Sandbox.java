@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * A sandbox as the runtime knows it.
+ * A sandbox as reported by the runtime.
  *
- * @param ip its address, or null when it has the host's network or does not run
+ * @param ip its address, or null if it uses the host network or is not running
  */
 public record Sandbox(
         String id,

@@ -8,16 +8,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A sandbox to be: the namespaces that the containers of a pod share.
+ * The specification of a sandbox to create: the namespaces that a Pod's containers share.
  *
- * @param attempt 0 for the pod's first sandbox, one more for each that replaces it
- * @param hostname null for the engine's choice; must be null with {@code hostNetwork}
- * @param shareProcessNamespace containers see each other's processes
- * @param privileged some of its containers may be
- * @param cgroupParent null for the engine's choice
- * @param labels kept with the sandbox beside those of its identity
- * @param runtimeHandler what runs its containers, as a RuntimeClass names it; null for the engine's
- *     default
+ * @param attempt 0 for the Pod's first sandbox, incremented for each replacement
+ * @param hostname null for the engine's default; must be null with {@code hostNetwork}
+ * @param shareProcessNamespace whether containers see each other's processes
+ * @param privileged whether any of its containers may be privileged
+ * @param cgroupParent null for the engine's default
+ * @param labels stored with the sandbox in addition to the identity labels
+ * @param runtimeHandler the handler from the RuntimeClass; null for the engine's default
  */
 public record SandboxSpec(
         PodIdentity pod,
@@ -42,7 +41,7 @@ public record SandboxSpec(
         labels = Map.copyOf(labels);
         if (hostPid && shareProcessNamespace) {
             throw new IllegalArgumentException(
-                    "hostPid and shareProcessNamespace exclude each other, pod " + pod);
+                    "hostPid and shareProcessNamespace are mutually exclusive, pod " + pod);
         }
         if (hostNetwork && hostname != null) {
             throw new IllegalArgumentException(
@@ -50,7 +49,7 @@ public record SandboxSpec(
         }
     }
 
-    /** A sandbox that the engine's default runtime runs. */
+    /** Creates a spec for the engine's default runtime. */
     public SandboxSpec(
             PodIdentity pod,
             int attempt,
@@ -80,7 +79,7 @@ public record SandboxSpec(
                 null);
     }
 
-    /** The same, run by another runtime. */
+    /** Returns a copy with another runtime handler. */
     public SandboxSpec withRuntimeHandler(@Nullable String other) {
         return new SandboxSpec(
                 pod,
@@ -98,7 +97,7 @@ public record SandboxSpec(
                 other);
     }
 
-    /** A sandbox with a network of its own and nothing special. */
+    /** Returns a default spec with its own network namespace. */
     public static SandboxSpec plain(PodIdentity pod, int attempt) {
         return new SandboxSpec(
                 pod, attempt, null, false, false, false, false, false, List.of(), null, Map.of(),

@@ -5,17 +5,19 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * What a container's processes may do.
+ * The security settings of a container's processes.
  *
  * @param runAsUser null for the image's user
- * @param runAsGroup null for the group of the image's user; needs {@code runAsUser} or {@code
+ * @param runAsGroup null for the group of the image's user; requires {@code runAsUser} or {@code
  *     runAsUsername}
- * @param capabilitiesAdd without the {@code CAP_} in front
- * @param capabilitiesDrop without the {@code CAP_} in front
+ * @param capabilitiesAdd without the {@code CAP_} prefix
+ * @param capabilitiesDrop without the {@code CAP_} prefix
  * @param seccompProfile {@code unconfined}, the JSON text of a profile, or null for the engine's
- * @param appArmorProfile {@code unconfined}, the name of a profile that the host's kernel has
- *     loaded, or null for the engine's
- * @param runAsUsername a user of the image's {@code /etc/passwd}, used without {@code runAsUser}
+ *     default
+ * @param appArmorProfile {@code unconfined}, the name of a profile loaded on the host, or null for
+ *     the engine's default
+ * @param runAsUsername a user from the image's {@code /etc/passwd}, used if {@code runAsUser} is
+ *     null
  */
 public record SecurityContext(
         @Nullable Long runAsUser,
@@ -40,7 +42,7 @@ public record SecurityContext(
         }
     }
 
-    /** Under the engine's own AppArmor profile, if it has one. */
+    /** Creates a context with the engine's default AppArmor profile, if it has one. */
     public SecurityContext(
             @Nullable Long runAsUser,
             @Nullable Long runAsGroup,

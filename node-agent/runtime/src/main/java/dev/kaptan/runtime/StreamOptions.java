@@ -1,18 +1,19 @@
 package dev.kaptan.runtime;
 
 /**
- * Which streams a client wants.
+ * The streams that a client requests.
  *
- * @param tty one terminal for all of them: stderr comes in stdout
+ * @param tty whether to allocate a terminal, which merges stderr into stdout
  */
 public record StreamOptions(boolean stdin, boolean stdout, boolean stderr, boolean tty) {
 
     public StreamOptions {
         if (!stdin && !stdout && !stderr) {
-            throw new IllegalArgumentException("one of stdin, stdout and stderr must be asked for");
+            throw new IllegalArgumentException(
+                    "at least one of stdin, stdout and stderr must be requested");
         }
         if (tty && stderr) {
-            throw new IllegalArgumentException("stderr must not be asked for with tty");
+            throw new IllegalArgumentException("stderr must not be requested with tty");
         }
     }
 }

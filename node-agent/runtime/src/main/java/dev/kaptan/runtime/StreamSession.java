@@ -4,9 +4,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * The streams of a running command. Both inputs must be read, each by a thread of its own, lest the
- * command blocks. A stream that was not asked for is empty, or swallows what is written. The
- * streams end with the command, even where its input is still open.
+ * The streams of a running command. Stdout and stderr must each be read on their own thread, or the
+ * command blocks. A stream that was not requested is empty or discards writes. The streams end when
+ * the command exits, even if its input is still open.
  */
 public interface StreamSession extends AutoCloseable {
 
@@ -16,18 +16,18 @@ public interface StreamSession extends AutoCloseable {
 
     InputStream stderr();
 
-    /** The command reads end-of-file; its output goes on. Idempotent. */
+    /** Sends end-of-file to the command; its output continues. Idempotent. */
     void closeStdin();
 
-    /** Size of the terminal in characters; ignored without one. */
+    /** Sets the terminal size in characters; ignored without a terminal. */
     void resize(int width, int height);
 
-    /** Waits until the command has ended and returns its exit code; read the streams before. */
+    /** Waits for the command to exit and returns its exit code; read the streams first. */
     int awaitExit() throws InterruptedException;
 
     /**
-     * Ends a command of {@code exec} as the loss of its terminal does: the kernel sends SIGHUP to
-     * the program that it runs. Does nothing where the engine gives no way to do it.
+     * Terminates an {@code exec} command as if its terminal were lost: the kernel sends SIGHUP to
+     * the running program. Does nothing if the engine does not support it.
      */
     default void hangUp() {}
 

@@ -1,6 +1,9 @@
 package dev.kaptan.runtime;
 
-/** Ends what was subscribed to; nothing is delivered after {@code close} returned. Idempotent. */
+/**
+ * A subscription to runtime events; nothing is delivered after {@code close} returns. Closing is
+ * idempotent.
+ */
 public interface Subscription extends AutoCloseable {
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * The port to the container runtime: sandboxes, containers, images, logs, streams. It never knows
- * Kubernetes objects.
+ * The container runtime abstraction: sandboxes, containers, images, logs and streams. It does not
+ * depend on Kubernetes objects.
  */
 @NullMarked
 package dev.kaptan.runtime;

@@ -3,7 +3,7 @@ package dev.kaptan.runtime;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Keeps what a log consists of. */
+/** Collects a log's stdout and stderr in memory. */
 public final class CollectingLogSink implements LogSink {
 
     private final ByteArrayOutputStream stdout = new ByteArrayOutputStream();

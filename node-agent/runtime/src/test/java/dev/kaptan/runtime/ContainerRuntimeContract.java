@@ -1,12 +1,12 @@
 package dev.kaptan.runtime;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerState.ExitCause;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.address.Ipv4;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.AfterEach;
@@ -24,21 +24,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What the node agent relies on, whichever runtime it has. */
+/** The behavior that the node agent requires of every container runtime. */
 public abstract class ContainerRuntimeContract {
 
     private static final String UNKNOWN = "f".repeat(64);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     protected ContainerRuntime runtime;
     private final PodIdentity pod = TestSpecs.pod("web");
 
-    /**
-     * A runtime without sandboxes that has the image of {@link TestSpecs#BUSYBOX} but no range yet.
-     */
+    /** Opens a runtime with the {@link TestSpecs#BUSYBOX} image, no sandboxes and no Pod CIDR. */
     protected abstract ContainerRuntime open() throws Exception;
 
-    /** Removes what is left of it. */
+    /** Cleans up the runtime's remaining state. */
     protected abstract void discard(ContainerRuntime runtime) throws Exception;
 
     /** A range for {@link ContainerRuntime#updatePodCidr}. */
@@ -64,19 +62,19 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void refusesASandboxBeforeTheNodeHasARange() {
+    void rejectsASandboxBeforeTheNodeHasAPodCidr() {
         assertFails(Kind.NETWORK, () -> runtime.runSandbox(SandboxSpec.plain(pod, 0)));
         assertThat(runtime.sandboxes()).isEmpty();
     }
 
     @Test
-    void refusesARangeThatIsNone() {
+    void rejectsAnInvalidPodCidr() {
         assertFails(Kind.NETWORK, () -> runtime.updatePodCidr("10.244.0.0"));
         assertFails(Kind.NETWORK, () -> runtime.updatePodCidr("10.244.0.7/24"));
     }
 
     @Test
-    void runsASandboxWithAnAddressOfTheNodesRange() {
+    void runsASandboxWithAnAddressFromThePodCidr() {
         String id = sandbox();
         assertThat(runtime.sandboxes())
                 .singleElement()
@@ -89,7 +87,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void givesNoAddressToTwoSandboxes() {
+    void neverGivesTwoSandboxesTheSameAddress() {
         runtime.updatePodCidr(podCidr());
         for (int i = 0; i < 4; i++) {
             runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("web-" + i), 0));
@@ -124,7 +122,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void stopsAndRemovesASandboxAsOftenAsAsked() {
+    void stoppingAndRemovingASandboxIsIdempotent() {
         String id = sandbox();
         runtime.stopSandbox(id);
         runtime.stopSandbox(id);
@@ -141,7 +139,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void takesAContainerThroughItsLife() throws InterruptedException {
+    void runsAContainerThroughItsLifecycle() throws InterruptedException {
         String id = create(TestCommands.EXITS_WITH_3);
         assertThat(state(id)).isEqualTo(new ContainerState.Created());
         runtime.startContainer(id);
@@ -156,7 +154,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void tellsWhatAContainerWasMadeOf() {
+    void reportsTheSpecAContainerWasCreatedFrom() {
         String sandbox = sandbox();
         var spec = TestSpecs.container(pod, "side", 4, busybox(), TestCommands.FOREVER);
         String id = runtime.createContainer(sandbox, spec);
@@ -175,7 +173,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void stopsAContainerThatHeedsTheSignalWithoutKillingIt() throws InterruptedException {
+    void stopsAContainerThatHandlesTheSignalWithoutKillingIt() throws InterruptedException {
         String id = running(TestCommands.GREETS_THEN_WAITS);
         awaitLog(id, "hello");
         runtime.stopContainer(id, Duration.ofSeconds(20));
@@ -184,8 +182,8 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void killsAContainerThatDoesNotHeedTheSignal() throws InterruptedException {
-        String id = running(TestCommands.STUBBORN);
+    void killsAContainerThatIgnoresTheSignal() throws InterruptedException {
+        String id = running(TestCommands.IGNORES_SIGTERM);
         runtime.stopContainer(id, Duration.ofSeconds(1));
         var exited = awaitExit(id);
         assertThat(exited.exitCode()).isEqualTo(137);
@@ -193,7 +191,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void saysWhyAContainerCannotBeStarted() throws InterruptedException {
+    void reportsWhyAContainerCannotBeStarted() throws InterruptedException {
         String id = create(TestCommands.MISSING);
         assertThatThrownBy(() -> runtime.startContainer(id))
                 .isInstanceOfSatisfying(
@@ -209,7 +207,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void refusesAContainerOfAnImageThatIsNotThere() {
+    void rejectsAContainerWithAMissingImage() {
         String sandbox = sandbox();
         var missing = new Image("sha256:" + "0".repeat(64), List.of(), List.of(), 0, null, null);
         assertFails(
@@ -220,14 +218,14 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void knowsNothingOfUnknownIds() {
+    void treatsUnknownIdsAsNotFound() {
         var spec = TestSpecs.container(pod, busybox(), TestCommands.FOREVER);
         assertThat(runtime.container(UNKNOWN)).isNull();
         assertThat(runtime.usage(UNKNOWN)).isNull();
         assertThat(runtime.details(UNKNOWN)).isNull();
         assertFails(Kind.NOT_FOUND, () -> runtime.createContainer(UNKNOWN, spec));
         assertFails(Kind.NOT_FOUND, () -> runtime.startContainer(UNKNOWN));
-        assertFails(Kind.NOT_FOUND, () -> runtime.exec(UNKNOWN, List.of("true"), PATIENCE));
+        assertFails(Kind.NOT_FOUND, () -> runtime.exec(UNKNOWN, List.of("true"), TIMEOUT));
         assertFails(
                 Kind.NOT_FOUND,
                 () -> runtime.readLogs(UNKNOWN, LogOptions.all(), new CollectingLogSink()));
@@ -244,25 +242,25 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void refusesWhatIsNoImageReference() {
+    void rejectsInvalidImageReferences() {
         assertFails(Kind.INVALID_IMAGE_NAME, () -> runtime.pullImage(" busybox", null));
     }
 
     @Test
-    void tellsWhatACommandWroteAndHowItEnded() {
+    void returnsTheOutputAndExitCodeOfACommand() {
         String id = running(TestCommands.FOREVER);
         ExecResult result =
-                runtime.exec(id, List.of("sh", "-c", "echo out; echo err >&2; exit 7"), PATIENCE);
+                runtime.exec(id, List.of("sh", "-c", "echo out; echo err >&2; exit 7"), TIMEOUT);
         assertThat(result.exitCode()).isEqualTo(7);
         assertThat(new String(result.stdout(), StandardCharsets.UTF_8)).isEqualTo("out\n");
         assertThat(new String(result.stderr(), StandardCharsets.UTF_8)).isEqualTo("err\n");
     }
 
     @Test
-    void runsNoCommandInAContainerThatHasEnded() throws InterruptedException {
+    void rejectsExecInAnExitedContainer() throws InterruptedException {
         String id = running(TestCommands.EXITS_WITH_3);
         awaitExit(id);
-        assertFails(Kind.EXEC, () -> runtime.exec(id, List.of("true"), PATIENCE));
+        assertFails(Kind.EXEC, () -> runtime.exec(id, List.of("true"), TIMEOUT));
     }
 
     @Test
@@ -282,7 +280,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void endsTheStreamsOfACommandWithItThoughItsInputIsOpen() throws Exception {
+    void closesTheStreamsWhenACommandExitsWithStdinOpen() throws Exception {
         String id = running(TestCommands.FOREVER);
         var options = new StreamOptions(true, false, false, false);
         var command = List.of("sh", "-c", "read line; echo out; echo err >&2; exit 7");
@@ -296,7 +294,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void readsTheLogOfAContainerThatHasEnded() throws InterruptedException {
+    void readsTheLogOfAnExitedContainer() throws InterruptedException {
         String id = running(TestCommands.COUNTS_TO_THREE);
         awaitExit(id);
         assertThat(log(id, LogOptions.all())).isEqualTo("one\ntwo\nthree\n");
@@ -307,7 +305,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void putsTimesBeforeTheLinesOfALog() throws InterruptedException {
+    void prefixesLogLinesWithTimestamps() throws InterruptedException {
         String id = running(TestCommands.COUNTS_TO_THREE);
         awaitExit(id);
         List<String> lines =
@@ -319,7 +317,7 @@ public abstract class ContainerRuntimeContract {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void keepsALongLineWholeHoweverItIsRead(boolean tty) throws InterruptedException {
+    void keepsALongLineIntactInEveryReadMode(boolean tty) throws InterruptedException {
         String id = runningOnTerminal(TestCommands.WRITES_A_LONG_LINE, tty);
         awaitExit(id);
         awaitLog(id, "last");
@@ -348,17 +346,18 @@ public abstract class ContainerRuntimeContract {
 
     private String runningOnTerminal(List<String> command, boolean tty) {
         var spec = TestSpecs.container(pod, busybox(), command);
-        String id = runtime.createContainer(sandbox(), tty ? TestSpecs.interactive(spec, true) : spec);
+        String id =
+                runtime.createContainer(sandbox(), tty ? TestSpecs.interactive(spec, true) : spec);
         runtime.startContainer(id);
         return id;
     }
 
     @Test
-    void leavesOutWhatIsOlderThanAsked() throws InterruptedException {
+    void omitsLinesOlderThanSince() throws InterruptedException {
         String id = running(TestCommands.COUNTS_TO_THREE);
         Instant end = awaitExit(id).finishedAt();
         awaitLog(id, "three");
-        // An engine notes when it reads a line, which may be after the end of who wrote it.
+        // An engine timestamps a line when it reads it, which may be after the writer has exited.
         Instant later = Instant.now().plusMillis(1);
         assertThat(log(id, new LogOptions(false, false, later, null, null))).isEmpty();
         Instant earlier = end.minusSeconds(60);
@@ -366,14 +365,14 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void followsALogUntilTheContainerEnds() throws Exception {
+    void followsALogUntilTheContainerExits() throws Exception {
         String id = running(TestCommands.GREETS_THEN_WAITS);
         var log = new CollectingLogSink();
         var follower = new LogFollower(runtime, id, log);
-        Eventually.within(PATIENCE, "first line", () -> log.stdout().equals("hello\n"));
+        Eventually.within(TIMEOUT, "first line", () -> log.stdout().equals("hello\n"));
         assertThat(follower.isDone()).isFalse();
         runtime.stopContainer(id, Duration.ofSeconds(10));
-        follower.awaitEnd(PATIENCE);
+        follower.awaitEnd(TIMEOUT);
     }
 
     @Test
@@ -390,9 +389,9 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void tellsUsageOfWhatRunsOnly() throws InterruptedException {
+    void reportsUsageOnlyForRunningContainers() throws InterruptedException {
         String id = running(TestCommands.FOREVER);
-        Eventually.within(PATIENCE, "usage", () -> runtime.usage(id) != null);
+        Eventually.within(TIMEOUT, "usage", () -> runtime.usage(id) != null);
         assertThat(runtime.usage(id).memoryWorkingSetBytes()).isPositive();
         runtime.stopContainer(id, Duration.ZERO);
         assertThat(runtime.usage(id)).isNull();
@@ -400,13 +399,13 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void hintsAtWhatChangesUntilClosed() throws InterruptedException {
+    void notifiesOfChangesUntilClosed() throws InterruptedException {
         Set<String> hints = ConcurrentHashMap.newKeySet();
         Subscription subscription = runtime.onChange(hints::add);
-        Eventually.within(PATIENCE, "hint to look at everything", () -> hints.contains(""));
+        Eventually.within(TIMEOUT, "hint to relist everything", () -> hints.contains(""));
         String id = running(TestCommands.EXITS_WITH_3);
-        Eventually.within(PATIENCE, "hint at the container", () -> hints.contains(id));
-        awaitExit(id); // no engine has to remove what still runs
+        Eventually.within(TIMEOUT, "hint at the container", () -> hints.contains(id));
+        awaitExit(id); // engines are not required to remove running containers
         subscription.close();
         hints.clear();
         runtime.removeContainer(id);
@@ -442,12 +441,12 @@ public abstract class ContainerRuntimeContract {
     }
 
     private ContainerState.Exited awaitExit(String id) throws InterruptedException {
-        Eventually.within(PATIENCE, "end", () -> state(id) instanceof ContainerState.Exited);
+        Eventually.within(TIMEOUT, "end", () -> state(id) instanceof ContainerState.Exited);
         return (ContainerState.Exited) state(id);
     }
 
     private void awaitLog(String id, String text) throws InterruptedException {
-        Eventually.within(PATIENCE, text, () -> logUnchecked(id).contains(text));
+        Eventually.within(TIMEOUT, text, () -> logUnchecked(id).contains(text));
     }
 
     private String logUnchecked(String id) {

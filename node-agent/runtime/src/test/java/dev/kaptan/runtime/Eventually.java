@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
-/** Waits for what happens by itself. */
+/** Polls until a condition is true or a timeout expires. */
 public final class Eventually {
     private Eventually() {}
 
-    public static void within(Duration patience, String what, BooleanSupplier condition)
+    public static void within(Duration timeout, String what, BooleanSupplier condition)
             throws InterruptedException {
-        Instant end = Instant.now().plus(patience);
+        Instant end = Instant.now().plus(timeout);
         while (!condition.getAsBoolean()) {
             if (Instant.now().isAfter(end)) {
-                fail("not within %s: %s", patience, what);
+                fail("not within %s: %s", timeout, what);
             }
             Thread.sleep(20);
         }

@@ -1,16 +1,16 @@
 package dev.kaptan.runtime;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerState.ExitCause;
 import dev.kaptan.runtime.ContainerState.Exited;
 import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.tar.TarReader;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,10 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** What containers get of limits, rights and files, on whichever engine. */
+/** Tests the limits, permissions and mounts of containers on every engine. */
 public abstract class IsolationContract {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private NodeUnderTest node;
     private ContainerRuntime runtime;
@@ -64,11 +64,12 @@ public abstract class IsolationContract {
     }
 
     @Test
-    void countsHowTheLimitOfCpuHoldsAContainerBack() throws InterruptedException {
+    void reportsCpuThrottling() throws InterruptedException {
         var busy = TestSpecs.container(pod, image, List.of("sh", "-c", "while :; do :; done"));
-        String id = running(TestSpecs.with(busy, new ContainerResources(100, 5_000, 100_000, 0, 300)));
+        String id =
+                running(TestSpecs.with(busy, new ContainerResources(100, 5_000, 100_000, 0, 300)));
         Eventually.within(
-                PATIENCE,
+                TIMEOUT,
                 "throttled periods, and the interface of the Pod",
                 () ->
                         runtime.details(id) instanceof ExtendedContainerStats details
@@ -81,7 +82,10 @@ public abstract class IsolationContract {
 
     @Test
     void changesLimitsWhileTheContainerRuns() {
-        String id = running(TestSpecs.with(forever(), new ContainerResources(100, 0, 0, 32 << 20, 300)));
+        String id =
+                running(
+                        TestSpecs.with(
+                                forever(), new ContainerResources(100, 0, 0, 32 << 20, 300)));
         var started = runtime.container(id);
         runtime.updateResources(id, new ContainerResources(512, 50_000, 100_000, 64 << 20, 300));
         assertThat(cgroup(id, "memory/memory.limit_in_bytes", "memory.max"))
@@ -92,19 +96,20 @@ public abstract class IsolationContract {
                 .isEqualTo(String.valueOf(24 << 20));
         assertThat(cgroup(id, "cpu/cpu.cfs_quota_us", "cpu.max")).startsWith("20000");
         assertThat(runtime.container(id)).isEqualTo(started);
-        assertThatThrownBy(() -> runtime.updateResources("f".repeat(64), ContainerResources.bestEffort()))
+        assertThatThrownBy(() ->
+                        runtime.updateResources("f".repeat(64), ContainerResources.bestEffort()))
                 .isInstanceOfSatisfying(
                         ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.NOT_FOUND));
     }
 
     @Test
-    void tellsWhatTakesRoomOnItsDisk() throws InterruptedException {
+    void reportsDiskUsage() throws InterruptedException {
         String id = running(forever());
         assertThat(runtime.imagesInUse()).contains(image.id());
         assertThat(runtime.imageDirectory()).isNotNull().isDirectory();
         sh(id, "dd if=/dev/zero of=/file bs=1M count=3");
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (runtime.diskUsage(id) < 3 << 20 && System.nanoTime() < deadline) {
             Thread.sleep(100); // some engines count every few seconds
         }
@@ -112,20 +117,23 @@ public abstract class IsolationContract {
         assertThat(runtime.diskUsage("f".repeat(64))).isNull();
         if (Files.isReadable(runtime.imageDirectory())) {
             sh(id, "mkdir /many && for i in $(seq 50); do touch /many/$i; done");
-            Eventually.within(PATIENCE, "its files", () -> runtime.diskFiles(id) > 50);
+            Eventually.within(TIMEOUT, "its files", () -> runtime.diskFiles(id) > 50);
         }
         assertThat(runtime.diskFiles("f".repeat(64))).isNull();
     }
 
-    /** By its name in cgroup v1 or in v2. */
+    /** Reads a cgroup file by its v1 or v2 name. */
     private String cgroup(String id, String first, String second) {
         return sh(id, "cd /sys/fs/cgroup; cat %s 2>/dev/null || cat %s".formatted(first, second))
                 .strip();
     }
 
-    /** An engine may announce an end before the kernel's word about memory: a later end tells. */
+    /**
+     * An engine may report an exit before the kernel's OOM notification, so a later exit is
+     * checked.
+     */
     @Test
-    void saysThatAContainerRanOutOfMemory() throws InterruptedException {
+    void reportsThatAContainerRanOutOfMemory() throws InterruptedException {
         var limit = new ContainerResources(100, 0, 0, 16 << 20, 900);
         ExitCause cause = ExitCause.ENDED;
         for (int i = 0; cause != ExitCause.OUT_OF_MEMORY && i < 20; i++) {
@@ -138,13 +146,13 @@ public abstract class IsolationContract {
     }
 
     @Test
-    void goesOnWhereNoProcessMayBeProtectedFromTheOutOfMemoryKiller() {
+    void continuesIfNegativeOomScoresAreNotAllowed() {
         String id = running(TestSpecs.with(forever(), new ContainerResources(100, 0, 0, 0, -997)));
         assertThat(sh(id, "cat /proc/1/oom_score_adj")).isIn("-997\n", "0\n");
     }
 
     @Test
-    void runsPrivilegedOrSaysThatTheHostDoesNotAllowIt() {
+    void runsPrivilegedOrReportsThatTheHostForbidsIt() {
         var security =
                 new SecurityContext(
                         null, null, List.of(), true, false, List.of(), List.of(), false, null);
@@ -165,7 +173,7 @@ public abstract class IsolationContract {
     }
 
     @Test
-    void runsAsTheUserAndGroupsAskedForWithNoMoreRightsThanLeft() {
+    void runsAsTheRequestedUserAndGroupsWithReducedPrivileges() {
         var security =
                 new SecurityContext(
                         1234L,
@@ -186,7 +194,7 @@ public abstract class IsolationContract {
     }
 
     @Test
-    void filtersSystemCallsByTheProfileGiven() {
+    void filtersSystemCallsByTheGivenProfile() {
         var profile =
                 """
                 {"defaultAction": "SCMP_ACT_ALLOW",
@@ -200,9 +208,11 @@ public abstract class IsolationContract {
         assertThat(sh(id, "touch /tmp/y && echo made")).isEqualTo("made\n");
     }
 
-    /** A kernel without AppArmor confines nobody, and an engine there takes the wish as met. */
+    /**
+     * A kernel without AppArmor confines nothing, so its engine treats the request as satisfied.
+     */
     @Test
-    void runsWithoutAppArmorWhereThatIsAskedFor() {
+    void runsWithoutAppArmorOnRequest() {
         var security =
                 new SecurityContext(
                         null,
@@ -221,7 +231,7 @@ public abstract class IsolationContract {
     }
 
     @Test
-    void addsCapabilitiesAndRefusesUnknownOnes() {
+    void addsCapabilitiesAndRejectsUnknownOnes() {
         String id = running(TestSpecs.with(forever(), adding("NET_ADMIN")));
         assertThat(capabilities(id) >> 12 & 1).as("CAP_NET_ADMIN").isEqualTo(1);
         assertThatThrownBy(() -> running(TestSpecs.with(named("other"), adding("WALK_ON_WATER"))))
@@ -247,8 +257,7 @@ public abstract class IsolationContract {
     }
 
     @Test
-    void mountsFilesOfTheHostAndFailsWhereTheyAreMissing(@TempDir Path directory)
-            throws IOException {
+    void mountsHostFilesAndFailsIfTheyAreMissing(@TempDir Path directory) throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "10.0.0.1 friend\n");
         var mounts =
                 List.of(
@@ -265,10 +274,9 @@ public abstract class IsolationContract {
                 .hasMessageContaining("/missing");
     }
 
-    /** An engine that cannot do it must say so: what is mounted below would stay open to writes. */
+    /** An engine without support must fail, or the submounts would stay writable. */
     @Test
-    void extendsReadOnlyMountsToWhatIsMountedBelowThemOrRefusesTo(@TempDir Path directory)
-            throws IOException {
+    void appliesRecursiveReadOnlyMountsOrRejectsThem(@TempDir Path directory) throws IOException {
         var flat = Mount.readOnly(directory.toString(), "/flat");
         var all = new Mount(directory.toString(), "/all", true, Mount.Propagation.NONE, true);
         boolean able =
@@ -293,7 +301,7 @@ public abstract class IsolationContract {
     }
 
     @Test
-    void givesTheFilesOfAnImage(@TempDir Path work) throws IOException {
+    void readsTheLayersOfAnImage(@TempDir Path work) throws IOException {
         var names = new TreeSet<String>();
         runtime.readLayers(
                 image.id(),
@@ -313,7 +321,7 @@ public abstract class IsolationContract {
     }
 
     @Test
-    void showsADeviceOfTheHostWithNoMoreRightsThanAskedFor(@TempDir Path directory)
+    void exposesAHostDeviceWithOnlyTheRequestedPermissions(@TempDir Path directory)
             throws Exception {
         var file = Files.writeString(directory.resolve("disk"), "on disk ".repeat(1024));
         try (var disk = LoopDevice.of(file)) {
@@ -321,32 +329,36 @@ public abstract class IsolationContract {
                     List.<Device>of(
                             new Device.DeviceNode(disk.path(), "/dev/data", "rwm"),
                             new Device.DeviceNode(disk.path(), "/dev/again", "rwm"));
-            String id = running(forever().adding(List.of(), List.of(), devices));
+            String id = running(forever().withDevices(List.of(), List.of(), devices));
             assertThat(sh(id, "head -c 7 /dev/data; test -b /dev/again && echo '!'"))
                     .isEqualTo("on disk!\n");
             sh(id, "printf changed | dd of=/dev/data conv=fsync");
             assertThat(sh(id, "head -c 7 /dev/again")).isEqualTo("changed");
             var readOnly = List.<Device>of(new Device.DeviceNode(disk.path(), "/dev/data", "r"));
-            String other = running(named("other").adding(List.of(), List.of(), readOnly));
+            String other = running(named("other").withDevices(List.of(), List.of(), readOnly));
             assertThat(sh(other, "head -c 7 /dev/data; echo x > /dev/data || echo refused"))
                     .startsWith("changed")
                     .contains("refused\n");
         }
     }
 
-    /** Containers may make device files in their volumes, which must stay closed to them. */
+    /**
+     * Containers may create device files in their volumes, which must stay inaccessible to them.
+     */
     @Test
-    void givesNoDirectoryAsADevice(@TempDir Path directory) {
-        var made = ProcessResult.of("mknod", directory.resolve("disk").toString(), "b", "7", "0");
-        assertThat(made.succeeded()).as(made.lines().toString()).isTrue();
-        var devices = List.<Device>of(new Device.DeviceNode(directory.toString(), "/dev/data", "rwm"));
-        assertThatThrownBy(() -> running(forever().adding(List.of(), List.of(), devices)))
+    void rejectsADirectoryAsADevice(@TempDir Path directory) {
+        var created =
+                ProcessResult.of("mknod", directory.resolve("disk").toString(), "b", "7", "0");
+        assertThat(created.succeeded()).as(created.lines().toString()).isTrue();
+        var devices =
+                List.<Device>of(new Device.DeviceNode(directory.toString(), "/dev/data", "rwm"));
+        assertThatThrownBy(() -> running(forever().withDevices(List.of(), List.of(), devices)))
                 .isInstanceOfSatisfying(
                         ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.CREATE));
     }
 
-    /** As {@code kubectl debug node} and collectors of logs do. */
+    /** {@code kubectl debug node} and log collectors do this. */
     @Test
     void mountsDirectoriesThatHoldTheEnginesOwnFiles() {
         var mounts = List.of(Mount.readOnly("/", "/host"), Mount.readWrite("/var/lib", "/lib-of"));
@@ -356,7 +368,7 @@ public abstract class IsolationContract {
     }
 
     @Test
-    void sharesNetworkAndHostnameInAPodButProcessesOnlyWhenAsked() {
+    void sharesNetworkAndHostnameInAPodButProcessesOnlyOnRequest() {
         String sandbox = run(false);
         String one = start(sandbox, named("one"));
         String two = start(sandbox, named("two"));
@@ -364,12 +376,13 @@ public abstract class IsolationContract {
         assertThat(sh(one, "ip -o -4 addr show eth0"))
                 .isEqualTo(sh(two, "ip -o -4 addr show eth0"));
         assertThat(sh(one, "ps")).doesNotContain("/pause");
-        String shared = start(run(true), TestSpecs.container(pod, "three", 1, image, TestCommands.FOREVER));
+        String shared =
+                start(run(true), TestSpecs.container(pod, "three", 1, image, TestCommands.FOREVER));
         assertThat(sh(shared, "ps")).contains("/pause");
     }
 
     @Test
-    void sharesTheHostsNamespacesWhenAsked() throws IOException {
+    void sharesTheHostsNamespacesOnRequest() throws IOException {
         var spec =
                 new SandboxSpec(
                         pod, 0, null, true, true, true, false, false, List.of(), null, Map.of(),
@@ -400,13 +413,14 @@ public abstract class IsolationContract {
                         Map.of()));
     }
 
-    /** Every engine of this contract has {@code runc}. */
+    /** Every engine under this contract has {@code runc}. */
     @Test
-    void runsASandboxWithTheRuntimeAskedForOrRefusesIt() {
+    void runsASandboxWithTheRequestedHandlerOrRejectsIt() {
         var plain = SandboxSpec.plain(pod, 0);
         String id = start(runtime.runSandbox(plain.withRuntimeHandler("runc")), forever());
         assertThat(sh(id, "echo here")).isEqualTo("here\n");
-        var other = SandboxSpec.plain(TestSpecs.pod("other"), 0).withRuntimeHandler("no-such-runtime");
+        var other =
+                SandboxSpec.plain(TestSpecs.pod("other"), 0).withRuntimeHandler("no-such-runtime");
         assertThatThrownBy(() -> runtime.runSandbox(other))
                 .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("no-such-runtime");
@@ -418,9 +432,9 @@ public abstract class IsolationContract {
         String id = start(run(true), named("orphans"));
         sh(id, "(sleep 0.2 &) ; true");
         Eventually.within(
-                PATIENCE, "the orphan's end", () -> !sh(id, "ps -o args").contains("sleep 0.2"));
-        // The shell of the container has one for a moment, again and again.
-        Eventually.within(PATIENCE, "no zombie", () -> !sh(id, "ps -o stat,comm").contains("Z"));
+                TIMEOUT, "the orphan's end", () -> !sh(id, "ps -o args").contains("sleep 0.2"));
+        // The container's own shell repeatedly has a short-lived zombie.
+        Eventually.within(TIMEOUT, "no zombie", () -> !sh(id, "ps -o stat,comm").contains("Z"));
     }
 
     @Test
@@ -444,12 +458,12 @@ public abstract class IsolationContract {
                         ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.EXEC_TIMEOUT))
                 .hasMessage("command [sleep, 1234] timed out after 300ms");
-        Eventually.within(PATIENCE, "its end", () -> !sh(id, "ps").contains("sleep 1234"));
+        Eventually.within(TIMEOUT, "its end", () -> !sh(id, "ps").contains("sleep 1234"));
     }
 
     @Test
-    void tellsOfACommandThatDoesNotExist() {
-        var result = runtime.exec(running(forever()), List.of("/none"), PATIENCE);
+    void reportsACommandThatDoesNotExist() {
+        var result = runtime.exec(running(forever()), List.of("/none"), TIMEOUT);
         assertThat(result.exitCode()).isIn(126, 127);
         assertThat(result.text()).contains("/none");
     }
@@ -460,7 +474,7 @@ public abstract class IsolationContract {
                 runtime.exec(
                         running(forever()),
                         List.of("sh", "-c", "dd if=/dev/zero bs=1k count=3000 2>/dev/null"),
-                        PATIENCE);
+                        TIMEOUT);
         assertThat(result.stdout()).hasSize(1 << 20);
         assertThat(result.exitCode()).isZero();
     }
@@ -490,11 +504,11 @@ public abstract class IsolationContract {
     }
 
     private String sh(String id, String script) {
-        return runtime.exec(id, List.of("sh", "-c", script), PATIENCE).text();
+        return runtime.exec(id, List.of("sh", "-c", script), TIMEOUT).text();
     }
 
     private Exited awaitExit(String id) throws InterruptedException {
-        Eventually.within(PATIENCE, "end", () -> runtime.container(id).state() instanceof Exited);
+        Eventually.within(TIMEOUT, "end", () -> runtime.container(id).state() instanceof Exited);
         return (Exited) runtime.container(id).state();
     }
 }

@@ -19,8 +19,8 @@ import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A registry with one image, {@code private/thing:1}, for those who know the password (Docker
- * Registry HTTP API v2). The image is another one every time.
+ * A password-protected registry with one image, {@code private/thing:1} (Docker Registry HTTP API
+ * v2). Each instance serves a different image.
  */
 public final class LocalRegistry implements AutoCloseable {
 
@@ -67,7 +67,7 @@ public final class LocalRegistry implements AutoCloseable {
         blobs.put(digest(config), config);
         blobs.put(digest(packed), packed);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::handle);
         server.start();
     }
 
@@ -75,7 +75,7 @@ public final class LocalRegistry implements AutoCloseable {
         return "127.0.0.1:" + server.getAddress().getPort() + "/" + image;
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         String expected =
                 "Basic "
                         + Base64.getEncoder()
@@ -133,7 +133,7 @@ public final class LocalRegistry implements AutoCloseable {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
             return "sha256:" + HexFormat.of().formatHex(hash);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

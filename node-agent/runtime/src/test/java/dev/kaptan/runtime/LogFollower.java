@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 
-/** Follows a log in a thread of its own. */
+/** Follows a log on its own thread. */
 public final class LogFollower {
 
     private final Thread thread;
@@ -29,7 +29,7 @@ public final class LogFollower {
         thread.interrupt();
     }
 
-    public void awaitEnd(Duration patience) throws InterruptedException {
-        assertThat(thread.join(patience)).as("the log ended").isTrue();
+    public void awaitEnd(Duration timeout) throws InterruptedException {
+        assertThat(thread.join(timeout)).as("the log ended").isTrue();
     }
 }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A block device whose blocks are a file's. */
+/** A loop device backed by a file. */
 record LoopDevice(String path) implements AutoCloseable {
 
     static LoopDevice of(Path file) throws IOException, InterruptedException {
@@ -14,15 +14,15 @@ record LoopDevice(String path) implements AutoCloseable {
 
     private static String run(String... command) throws IOException, InterruptedException {
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var said = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
         if (process.waitFor() != 0) {
-            throw new IOException(String.join(" ", command) + ": " + said);
+            throw new IOException(String.join(" ", command) + ": " + output);
         }
-        return said;
+        return output;
     }
 
     @Override
     public void close() throws IOException, InterruptedException {
-        var said = run("losetup", "--detach", path);
+        var output = run("losetup", "--detach", path);
     }
 }

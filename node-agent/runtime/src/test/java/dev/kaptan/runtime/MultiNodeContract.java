@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 
-/** Two nodes on one engine, and their network. */
+/** Tests two nodes on one engine, and their network. */
 public abstract class MultiNodeContract {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private NodeUnderTest node;
     private NodeUnderTest neighbour;
@@ -25,7 +25,7 @@ public abstract class MultiNodeContract {
 
     protected abstract NodeUnderTest node();
 
-    /** Another on the same engine. */
+    /** Returns another node on the same engine. */
     protected abstract NodeUnderTest neighbour();
 
     @BeforeEach
@@ -51,23 +51,28 @@ public abstract class MultiNodeContract {
             other.updatePodCidr(neighbour.podCidr());
             TestServers.start(runtime, SandboxSpec.plain(TestSpecs.pod("web"), 0), TestServers.WEB);
             String address = runtime.sandboxes().getFirst().ip();
-            Eventually.within(PATIENCE, "host reaches pod", () -> TestServers.connects(address, 8080));
+            Eventually.within(
+                    TIMEOUT, "host reaches pod", () -> TestServers.connects(address, 8080));
             String client =
                     TestServers.start(
-                            other, SandboxSpec.plain(TestSpecs.pod("client"), 0), TestCommands.FOREVER);
+                            other,
+                            SandboxSpec.plain(TestSpecs.pod("client"), 0),
+                            TestCommands.FOREVER);
             var fetch = List.of("wget", "-q", "-O", "-", "http://" + address + ":8080/passwd");
-            assertThat(other.exec(client, fetch, PATIENCE).text()).contains("root");
+            assertThat(other.exec(client, fetch, TIMEOUT).text()).contains("root");
         }
     }
 
     @Test
-    void keepsNodesOnOneEngineApart() {
+    void isolatesNodesOnOneEngine() {
         runtime.updatePodCidr(node.podCidr());
         try (var other = neighbour.open()) {
             other.updatePodCidr(neighbour.podCidr());
             String id =
                     TestServers.start(
-                            runtime, SandboxSpec.plain(TestSpecs.pod("mine"), 0), TestCommands.FOREVER);
+                            runtime,
+                            SandboxSpec.plain(TestSpecs.pod("mine"), 0),
+                            TestCommands.FOREVER);
             assertThat(other.sandboxes()).isEmpty();
             assertThat(other.containers()).isEmpty();
             assertThat(other.container(id)).isNull();
@@ -75,10 +80,11 @@ public abstract class MultiNodeContract {
     }
 
     @Test
-    void adoptsWhatRunsAndItsAddressesAfterARestart() {
+    void adoptsRunningSandboxesAndTheirAddressesAfterARestart() {
         runtime.updatePodCidr(node.podCidr());
         String id =
-                TestServers.start(runtime, SandboxSpec.plain(TestSpecs.pod("old"), 0), TestCommands.FOREVER);
+                TestServers.start(
+                        runtime, SandboxSpec.plain(TestSpecs.pod("old"), 0), TestCommands.FOREVER);
         Container before = runtime.container(id);
         Sandbox sandbox = runtime.sandboxes().getFirst();
         runtime.close();
@@ -107,11 +113,11 @@ public abstract class MultiNodeContract {
     }
 
     @Test
-    void publishesPortsOfTheHost() throws Exception {
+    void publishesHostPorts() throws Exception {
         runtime.updatePodCidr(node.podCidr());
         int port = TestServers.freePort();
         TestServers.start(runtime, publishing("ports", port), TestServers.WEB);
-        Eventually.within(PATIENCE, "host port", () -> TestServers.connects("127.0.0.1", port));
+        Eventually.within(TIMEOUT, "host port", () -> TestServers.connects("127.0.0.1", port));
         assertThatThrownBy(() -> runtime.runSandbox(publishing("clash", port)))
                 .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("port is already allocated");

@@ -1,11 +1,9 @@
 package dev.kaptan.runtime;
 
-/** A node of its own on an engine that is there; leaves nothing behind. */
+/** An isolated test node on an existing engine; closing it removes everything it created. */
 public interface NodeUnderTest extends AutoCloseable {
 
-    /**
-     * A runtime that has the image of {@link TestSpecs#BUSYBOX}.
-     */
+    /** Opens a runtime that has the {@link TestSpecs#BUSYBOX} image. */
     ContainerRuntime open();
 
     /** A range for {@link ContainerRuntime#updatePodCidr}. */

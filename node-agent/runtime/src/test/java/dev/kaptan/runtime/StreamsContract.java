@@ -18,13 +18,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Streams of commands and containers, and logs, on whichever engine. */
+/** Tests exec, attach, port-forward and log streams on every engine. */
 public abstract class StreamsContract {
     /** Busybox's stty succeeds before the terminal has a size, so the output decides. */
     private static final String AWAIT_SIZE =
             "read x; until stty size | grep '[1-9]'; do sleep 0.05; done";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private NodeUnderTest node;
     protected ContainerRuntime runtime;
@@ -48,7 +48,7 @@ public abstract class StreamsContract {
     }
 
     @Test
-    void keepsStdoutAndStderrOfACommandApart() throws Exception {
+    void separatesStdoutAndStderrOfACommand() throws Exception {
         String id = running(spec(TestCommands.FOREVER));
         var options = new StreamOptions(false, true, true, false);
         var command = List.of("sh", "-c", "echo out; echo err >&2; exit 5");
@@ -60,7 +60,7 @@ public abstract class StreamsContract {
     }
 
     @Test
-    void passesMoreThanAnyBufferHoldsThroughACommand() throws Exception {
+    void streamsDataLargerThanAnyBufferThroughACommand() throws Exception {
         String id = running(spec(TestCommands.FOREVER));
         byte[] much = "0123456789abcdef".repeat(128 * 1024).getBytes(UTF_8);
         var options = new StreamOptions(true, true, false, false);
@@ -94,7 +94,7 @@ public abstract class StreamsContract {
     }
 
     @Test
-    void attachesToTheFirstProcessAndTellsItsExitCode() throws Exception {
+    void attachesToTheMainProcessAndReportsItsExitCode() throws Exception {
         String id =
                 running(
                         TestSpecs.interactive(
@@ -109,10 +109,10 @@ public abstract class StreamsContract {
     }
 
     @Test
-    void refusesToAttachToAContainerThatHasEnded() throws Exception {
+    void rejectsAttachingToAnExitedContainer() throws Exception {
         String id = running(spec(List.of("true")));
         Eventually.within(
-                PATIENCE,
+                TIMEOUT,
                 "the end of a container",
                 () -> runtime.container(id).state() instanceof ContainerState.Exited);
         assertThatThrownBy(() -> runtime.openAttach(id, new StreamOptions(true, true, true, false)))
@@ -129,7 +129,7 @@ public abstract class StreamsContract {
             assertThat(text(session.stdout())).contains("22 99");
         }
         Eventually.within(
-                PATIENCE,
+                TIMEOUT,
                 "end",
                 () -> runtime.container(id).state() instanceof ContainerState.Exited);
         var log = new CollectingLogSink();
@@ -138,7 +138,7 @@ public abstract class StreamsContract {
     }
 
     @Test
-    void letsGoOfACommandWithoutWaitingForIt() throws Exception {
+    void closesASessionWithoutWaitingForTheCommand() throws Exception {
         String id = running(spec(TestCommands.FOREVER));
         var options = new StreamOptions(false, true, false, false);
         StreamSession session = runtime.openExec(id, List.of("sleep", "100"), options);
@@ -146,7 +146,7 @@ public abstract class StreamsContract {
         var reader = Thread.startVirtualThread(() -> drain(stdout));
         session.close();
         session.close();
-        assertThat(reader.join(PATIENCE)).as("the reader is woken").isTrue();
+        assertThat(reader.join(TIMEOUT)).as("the reader is woken").isTrue();
     }
 
     private static void drain(InputStream in) {
@@ -158,20 +158,20 @@ public abstract class StreamsContract {
     }
 
     @Test
-    void keepsTheStreamsOfALogApart() throws InterruptedException {
+    void separatesTheStreamsOfALog() throws InterruptedException {
         String id = running(spec(List.of("sh", "-c", "echo out; echo err >&2; sleep 100")));
         var log = new CollectingLogSink();
         var follower = new LogFollower(runtime, id, log);
         Eventually.within(
-                PATIENCE, "both", () -> log.stdout().length() + log.stderr().length() == 8);
+                TIMEOUT, "both", () -> log.stdout().length() + log.stderr().length() == 8);
         assertThat(log.stdout()).isEqualTo("out\n");
         assertThat(log.stderr()).isEqualTo("err\n");
         follower.interrupt();
-        follower.awaitEnd(PATIENCE);
+        follower.awaitEnd(TIMEOUT);
     }
 
     @Test
-    void startsALogAtAnInstantWithinASecond() throws InterruptedException {
+    void startsALogAtASubSecondInstant() throws InterruptedException {
         String id =
                 running(
                         spec(
@@ -180,7 +180,7 @@ public abstract class StreamsContract {
                                         "-c",
                                         "for i in 1 2 3 4 5; do echo $i; sleep 0.1; done")));
         Eventually.within(
-                PATIENCE,
+                TIMEOUT,
                 "end",
                 () -> runtime.container(id).state() instanceof ContainerState.Exited);
         var stamped = new CollectingLogSink();
@@ -192,11 +192,11 @@ public abstract class StreamsContract {
     }
 
     @Test
-    void readsWholeLogsOfContainersWithALot() throws InterruptedException {
+    void readsLargeLogsCompletely() throws InterruptedException {
         String id = running(spec(List.of("sh", "-c", "seq 1 20000")));
         var log = new CollectingLogSink();
         var follower = new LogFollower(runtime, id, log);
-        follower.awaitEnd(PATIENCE);
+        follower.awaitEnd(TIMEOUT);
         var later = new CollectingLogSink();
         runtime.readLogs(id, LogOptions.all(), later);
         assertThat(log.stdout()).isEqualTo(later.stdout()).startsWith("1\n2\n3\n");
@@ -205,21 +205,21 @@ public abstract class StreamsContract {
         }
     }
 
-    /** Whether the engine itself logs everything that a container writes before it ends. */
+    /** Returns whether the engine logs everything that a container writes before it exits. */
     protected boolean keepsAllOutput() {
         return true;
     }
 
-    /** Sends back what it gets, to one client after the other. */
+    /** Echoes its input to one client at a time. */
     private static final List<String> ECHO =
             List.of("sh", "-c", "while true; do nc -l -p 80 -e cat; done");
 
     @Test
-    void reachesAServerThatOnlyThePodItselfReaches() throws Exception {
+    void reachesAServerThatOnlyThePodCanReach() throws Exception {
         String id = running(spec(List.of("httpd", "-f", "-p", "127.0.0.1:80", "-h", "/etc")));
         String sandbox = runtime.container(id).sandboxId();
         Eventually.within(
-                PATIENCE,
+                TIMEOUT,
                 "the page of a server",
                 () -> {
                     try (PortConnection connection = runtime.openPort(sandbox, 80)) {
@@ -232,17 +232,17 @@ public abstract class StreamsContract {
     }
 
     @Test
-    void passesMoreThanAnyBufferHoldsThroughAPort() throws Exception {
+    void streamsDataLargerThanAnyBufferThroughAPort() throws Exception {
         String id = running(spec(ECHO));
         byte[] much = "0123456789abcdef".repeat(64 * 1024).getBytes(UTF_8);
-        Eventually.within(PATIENCE, "a server", () -> answersOn(id, 80, much));
+        Eventually.within(TIMEOUT, "a server", () -> respondsOn(id, 80, much));
     }
 
-    private boolean answersOn(String id, int port, byte[] question) {
+    private boolean respondsOn(String id, int port, byte[] request) {
         String sandbox = runtime.container(id).sandboxId();
         try (PortConnection connection = runtime.openPort(sandbox, port)) {
-            Thread.startVirtualThread(() -> send(connection, question));
-            return Arrays.equals(connection.in().readNBytes(question.length), question);
+            Thread.startVirtualThread(() -> send(connection, request));
+            return Arrays.equals(connection.in().readNBytes(request.length), request);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -252,24 +252,24 @@ public abstract class StreamsContract {
         try {
             connection.out().write(bytes);
         } catch (IOException e) {
-            // Nothing listens yet: the reader finds out and tries again.
+            // Nothing is listening yet: the reader notices and retries.
             return;
         }
     }
 
     @Test
-    void letsAServerAnswerAfterItsClientHasSentEverything() throws Exception {
+    void letsAServerRespondAfterAHalfClose() throws Exception {
         String id = running(spec(List.of("nc", "-l", "-p", "80", "-e", "wc", "-c")));
         String sandbox = runtime.container(id).sandboxId();
-        var answer = new AtomicReference<>("");
+        var response = new AtomicReference<>("");
         Eventually.within(
-                PATIENCE,
+                TIMEOUT,
                 "the answer of a server",
                 () -> {
                     try (PortConnection connection = runtime.openPort(sandbox, 80)) {
                         connection.out().write("12345".getBytes(UTF_8));
                         connection.out().close();
-                        answer.set(text(connection.in()));
+                        response.set(text(connection.in()));
                         return connection.failure() == null;
                     } catch (IOException e) {
                         return false; // nothing listens yet
@@ -278,17 +278,17 @@ public abstract class StreamsContract {
                     }
                 });
         if (passesHalfClose()) {
-            assertThat(answer.get().strip()).isEqualTo("5");
+            assertThat(response.get().strip()).isEqualTo("5");
         }
     }
 
-    /** Whether the engine tells a server that its client has sent everything. */
+    /** Returns whether the engine passes a client's half-close on to the server. */
     protected boolean passesHalfClose() {
         return true;
     }
 
     @Test
-    void tellsThatNothingListensOnAPort() throws Exception {
+    void reportsThatNothingListensOnAPort() throws Exception {
         String id = running(spec(TestCommands.FOREVER));
         String sandbox = runtime.container(id).sandboxId();
         try (PortConnection connection = runtime.openPort(sandbox, 81)) {
@@ -300,15 +300,15 @@ public abstract class StreamsContract {
     }
 
     @Test
-    void endsAConnectionForTheServerToo() throws Exception {
+    void closesTheConnectionOnTheServerSideToo() throws Exception {
         String id = running(spec(ECHO));
-        Eventually.within(PATIENCE, "a server", () -> answersOn(id, 80, "hello".getBytes(UTF_8)));
+        Eventually.within(TIMEOUT, "a server", () -> respondsOn(id, 80, "hello".getBytes(UTF_8)));
         Eventually.within(
-                PATIENCE,
+                TIMEOUT,
                 "the end of all connections",
                 () -> {
                     var served = List.of("sh", "-c", "ps | grep -c '[0-9] cat$'");
-                    var left = runtime.exec(id, served, PATIENCE);
+                    var left = runtime.exec(id, served, TIMEOUT);
                     return new String(left.stdout(), UTF_8).strip().equals("0");
                 });
     }
@@ -321,7 +321,7 @@ public abstract class StreamsContract {
         String sandbox = runtime.container(id).sandboxId();
         String debugger = runtime.createContainer(sandbox, spec.sharingProcessesOf(id));
         runtime.startContainer(debugger);
-        var processes = runtime.exec(debugger, List.of("ps"), PATIENCE);
+        var processes = runtime.exec(debugger, List.of("ps"), TIMEOUT);
         assertThat(new String(processes.stdout(), UTF_8)).contains("sleep 4321");
     }
 

@@ -2,21 +2,23 @@ package dev.kaptan.runtime;
 
 import java.util.List;
 
-/** What the contract's containers run; an implementation without a shell imitates them. */
+/**
+ * The commands that the contract's containers run; implementations without a shell simulate them.
+ */
 public final class TestCommands {
 
     public static final List<String> FOREVER =
             List.of("sh", "-c", "trap 'exit 0' TERM; while true; do sleep 0.05; done");
 
     /** The first process of a container ignores signals that it has no handler for. */
-    public static final List<String> STUBBORN = List.of("sleep", "3600");
+    public static final List<String> IGNORES_SIGTERM = List.of("sleep", "3600");
 
     public static final List<String> EXITS_WITH_3 = List.of("sh", "-c", "exit 3");
 
     public static final List<String> COUNTS_TO_THREE =
             List.of("sh", "-c", "echo one; echo two; echo three");
 
-    /** Its second line is longer than the 16 KiB that engines log in one piece. */
+    /** Its second line exceeds the 16 KiB that engines log as one message. */
     public static final List<String> WRITES_A_LONG_LINE =
             List.of(
                     "sh",

@@ -6,7 +6,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 
-/** Pods that serve, and connections to them. */
+/** Starts server Pods and connects to them. */
 public final class TestServers {
 
     /** Serves its {@code /etc} at port 8080. */
@@ -18,7 +18,7 @@ public final class TestServers {
 
     private TestServers() {}
 
-    /** A pod of one container, whose id it returns. */
+    /** Starts a Pod with one container and returns the container's ID. */
     public static String start(
             ContainerRuntime runtime, SandboxSpec sandbox, List<String> command) {
         var spec = TestSpecs.container(sandbox.pod(), runtime.image(TestSpecs.BUSYBOX), command);

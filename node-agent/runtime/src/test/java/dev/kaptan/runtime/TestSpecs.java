@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Specifications for tests. */
+/** Builds Pod identities and container specs for tests. */
 public final class TestSpecs {
 
     public static final String BUSYBOX = "busybox:1.36";

@@ -6,7 +6,7 @@ import dev.kaptan.scheduler.model.PodId;
 import io.fabric8.kubernetes.api.model.BindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/** Binds by {@code pods/binding}. */
+/** Binds Pods through the {@code pods/binding} subresource. */
 public final class ApiBinder implements Binder {
 
     private final KubernetesClient client;
@@ -22,9 +22,11 @@ public final class ApiBinder implements Binder {
         String path = "/api/v1/namespaces/" + pod.namespace() + "/pods/" + pod.name() + "/binding";
         try {
             requests.send("POST", path, "application/json", binding(pod, nodeName));
-        } catch (ApiRequestException refused) {
-            if (refused.notFound() || !isBound(pod, nodeName)) {
-                throw refused.isCertain() ? refused : new UnknownOutcomeException(refused);
+        } catch (ApiRequestException rejected) {
+            if (rejected.notFound() || !isBound(pod, nodeName)) {
+                throw rejected.isDefiniteRejection()
+                        ? rejected
+                        : new UnknownOutcomeException(rejected);
             }
         }
     }
@@ -46,7 +48,10 @@ public final class ApiBinder implements Binder {
         return client.getKubernetesSerialization().asJson(binding);
     }
 
-    /** A lost answer may hide a binding that took place: freeing its room would be wrong. */
+    /**
+     * The binding may have succeeded even if its response was lost, in which case the Pod's
+     * resources must not be freed.
+     */
     private boolean isBound(PodId pod, String nodeName) {
         try {
             var current = client.pods().inNamespace(pod.namespace()).withName(pod.name()).get();

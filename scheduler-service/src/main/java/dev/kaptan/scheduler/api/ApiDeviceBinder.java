@@ -21,21 +21,23 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Writes allocations and users of ResourceClaims. Two schedulers may choose one device for two
- * claims at the same moment: the one whose write the mirror shows later gives it back.
+ * Writes the allocation and {@code reservedFor} of ResourceClaims. If two schedulers allocate the
+ * same device concurrently, the one whose write reaches the informer cache later releases it.
  */
 public final class ApiDeviceBinder implements DeviceBinder {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiDeviceBinder.class);
-    private static final long SHOWN_WITHIN_MILLIS = 30_000;
-    private static final long LONGEST_SLEEP_MILLIS = 200;
+    private static final long CACHE_TIMEOUT_MILLIS = 30_000;
+    private static final long MAX_SLEEP_MILLIS = 200;
 
     private final ResourceClaimWriter requests;
     private final InformerDeviceLookup devices;
     private final Function<String, @Nullable NodeDescription> nodes;
 
     /**
-     * @param nodes finds a Node by its name
+     * Creates the binder.
+     *
+     * @param nodes looks up a Node by name
      */
     public ApiDeviceBinder(
             ResourceClaimWriter requests,
@@ -55,12 +57,12 @@ public final class ApiDeviceBinder implements DeviceBinder {
 
     @Override
     public void releaseIdle(PodInfo pod) {
-        for (ResourceClaim claim : devices.idle(pod)) {
+        for (ResourceClaim claim : devices.deallocatableClaims(pod)) {
             try {
-                var released = requests.free(claim);
-                return; // one may be enough
-            } catch (KubernetesClientException refused) {
-                LOG.debug("{} keeps its devices: {}", ObjectKey.of(claim), refused.getMessage());
+                var released = requests.deallocate(claim);
+                return; // deallocating one claim may be enough
+            } catch (KubernetesClientException rejected) {
+                LOG.debug("{} keeps its devices: {}", ObjectKey.of(claim), rejected.getMessage());
             }
         }
     }
@@ -84,50 +86,55 @@ public final class ApiDeviceBinder implements DeviceBinder {
                     var reserved = requests.write(each, pod.name());
                 }
             }
-            written.forEach(this::awaitShown);
+            written.forEach(this::awaitInCache);
             for (ResourceClaim claim : written) {
-                var device = devices.contested(claim);
+                var device = devices.conflictingDevice(claim);
                 if (device != null) {
                     throw new IllegalStateException(
                             "device %s of claim %s was allocated elsewhere in the meantime"
                                     .formatted(device, ObjectKey.of(claim)));
                 }
             }
-            allocations.forEach(each -> devices.settled(each.claim()));
+            allocations.forEach(each -> devices.release(each.claim()));
         }
 
-        /** Until then the devices are held, so that there is no moment at which they seem free. */
-        private void awaitShown(ResourceClaim written) {
+        /**
+         * The devices stay held until the informer cache has the write, so that they never appear
+         * free.
+         */
+        private void awaitInCache(ResourceClaim written) {
             long sleep = 1;
-            for (long slept = 0; !devices.shows(written); slept += sleep) {
-                if (slept > SHOWN_WITHIN_MILLIS) {
+            for (long slept = 0; !devices.hasObserved(written); slept += sleep) {
+                if (slept > CACHE_TIMEOUT_MILLIS) {
                     throw new IllegalStateException(
-                            "claim %s was written and not seen".formatted(ObjectKey.of(written)));
+                            "claim %s was written but did not appear in the informer cache"
+                                    .formatted(ObjectKey.of(written)));
                 }
-                sleep = Math.min(2 * sleep, LONGEST_SLEEP_MILLIS);
+                sleep = Math.min(2 * sleep, MAX_SLEEP_MILLIS);
                 try {
                     Thread.sleep(sleep);
                 } catch (InterruptedException stopping) {
                     Thread.currentThread().interrupt();
-                    throw new IllegalStateException("the scheduler stops", stopping);
+                    throw new IllegalStateException("the scheduler is shutting down", stopping);
                 }
             }
         }
 
         @Override
-        public void giveBack() {
+        public void unreserve() {
             for (ClaimAllocation each : allocations) {
                 try {
                     requests.withdraw(each, pod.uid());
-                } catch (RuntimeException refused) {
-                    // Found by the next attempt: such a claim is idle, or has devices for the Pod.
+                } catch (RuntimeException rejected) {
+                    // The next attempt handles this: the claim is then unused or allocated for the
+                    // Pod.
                     LOG.warn(
                             "{} stays reserved for {}: {}",
                             ObjectKey.of(each.claim()),
                             pod.name(),
-                            FailureMessage.of(refused));
+                            FailureMessage.of(rejected));
                 } finally {
-                    devices.settled(each.claim());
+                    devices.release(each.claim());
                 }
             }
         }

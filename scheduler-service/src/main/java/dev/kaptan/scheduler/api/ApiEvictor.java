@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Deletes the victims of a preemption. The condition {@code DisruptionTarget} tells their
- * controllers first that they do not end by themselves (KEP-3329); an Event names the preempting
- * Pod.
+ * Deletes preemption victims. It first sets the {@code DisruptionTarget} condition, so that
+ * controllers can tell preemption from failure (KEP-3329), and records an Event that names the
+ * preemptor.
  */
 public final class ApiEvictor implements Evictor {
 
@@ -40,7 +40,7 @@ public final class ApiEvictor implements Evictor {
                 "PATCH",
                 path + "/status",
                 "application/strategic-merge-patch+json",
-                client.getKubernetesSerialization().asJson(mark(name, preemptor)));
+                client.getKubernetesSerialization().asJson(disruptionPatch(name, preemptor)));
         var onlyThatOne = Map.of("preconditions", Map.of("uid", name.uid()));
         requests.send(
                 "DELETE",
@@ -51,7 +51,7 @@ public final class ApiEvictor implements Evictor {
         events.record(ApiReporter.reference(name), EventType.NORMAL, "Preempted", message);
     }
 
-    private Map<String, Object> mark(PodId name, PodInfo preemptor) {
+    private Map<String, Object> disruptionPatch(PodId name, PodInfo preemptor) {
         var condition =
                 Map.of(
                         "type",
@@ -65,7 +65,7 @@ public final class ApiEvictor implements Evictor {
                                 + ": preempting to accommodate a higher priority pod",
                         "lastTransitionTime",
                         ApiTimestamps.seconds(clock.instant()));
-        // The uid keeps the patch from a namesake that came after.
+        // The UID prevents patching a recreated Pod with the same name.
         return Map.of(
                 "metadata",
                 Map.of("uid", name.uid()),

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Reports by Events and by the {@code PodScheduled} condition, in upstream's words. */
+/**
+ * Reports scheduling results as Events and the {@code PodScheduled} condition, with upstream's
+ * messages.
+ */
 public final class ApiReporter implements SchedulingReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiReporter.class);
@@ -31,8 +34,8 @@ public final class ApiReporter implements SchedulingReporter {
     private final EventRecorder events;
     private final InstantSource clock;
 
-    /** Whether the log tells already that this scheduler may not report. */
-    private final AtomicBoolean mute = new AtomicBoolean();
+    /** Whether the missing permission to report has been logged. */
+    private final AtomicBoolean forbiddenLogged = new AtomicBoolean();
 
     public ApiReporter(KubernetesClient client, EventRecorder events, InstantSource clock) {
         this.client = client;
@@ -44,7 +47,7 @@ public final class ApiReporter implements SchedulingReporter {
     @Override
     public void scheduled(PodInfo pod, String nodeName) {
         String message = "Successfully assigned " + pod.name() + " to " + nodeName;
-        events.as(pod.schedulerName())
+        events.withSource(pod.schedulerName())
                 .record(reference(pod.name()), EventType.NORMAL, "Scheduled", message);
     }
 
@@ -60,19 +63,25 @@ public final class ApiReporter implements SchedulingReporter {
 
     private void report(
             PodInfo pod, String reason, String message, @Nullable String nominatedNode) {
-        events.as(pod.schedulerName())
+        events.withSource(pod.schedulerName())
                 .record(reference(pod.name()), EventType.WARNING, "FailedScheduling", message);
         if (message.equals(pod.stage().unschedulableMessage()) && nominatedNode == null) {
             return;
         }
         try {
             patch(pod.name(), status(condition(pod, reason, message), nominatedNode));
-            mute.set(false);
-        } catch (ApiRequestException refused) {
-            if (refused.forbidden() && !mute.getAndSet(true)) {
-                LOG.warn("Pods do not learn why they wait ({}): {}", message, refused.getMessage());
+            forbiddenLogged.set(false);
+        } catch (ApiRequestException rejected) {
+            if (rejected.forbidden() && !forbiddenLogged.getAndSet(true)) {
+                LOG.warn(
+                        "not permitted to report why Pods are pending ({}): {}",
+                        message,
+                        rejected.getMessage());
             } else {
-                LOG.debug("condition of {} not written: {}", pod.name(), refused.getMessage());
+                LOG.debug(
+                        "failed to write the condition of {}: {}",
+                        pod.name(),
+                        rejected.getMessage());
             }
         }
     }
@@ -100,7 +109,7 @@ public final class ApiReporter implements SchedulingReporter {
     }
 
     private void patch(PodId name, Map<String, Object> status) {
-        // The uid keeps the patch from a namesake that came after.
+        // The UID prevents patching a recreated Pod with the same name.
         var patch = Map.of("metadata", Map.of("uid", name.uid()), "status", status);
         requests.send(
                 "PATCH",

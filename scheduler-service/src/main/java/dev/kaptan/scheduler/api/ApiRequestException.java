@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.api;
 
-/** The API answered with something other than success, or (code 0) not at all. */
+/** Thrown when the API server returns an error, or does not respond (code 0). */
 final class ApiRequestException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -16,8 +16,8 @@ final class ApiRequestException extends RuntimeException {
         return code == 403;
     }
 
-    /** Whether a server has answered that it does nothing. */
-    boolean isCertain() {
+    /** Returns whether the response guarantees that the request had no effect. */
+    boolean isDefiniteRejection() {
         return code >= 400 && code < 500 && code != 408;
     }
 

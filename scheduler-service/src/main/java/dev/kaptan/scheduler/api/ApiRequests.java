@@ -8,10 +8,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Requests that the typed client has no method for, over its connection and credentials. */
+/** Sends requests that the typed client does not support, using its connection and credentials. */
 final class ApiRequests {
 
-    private static final long ANSWER_WITHIN_SECONDS = 30;
+    private static final long RESPONSE_TIMEOUT_SECONDS = 30;
 
     private final KubernetesClient client;
     private final String server;
@@ -21,7 +21,7 @@ final class ApiRequests {
         this.server = client.getMasterUrl().toString().replaceAll("/+$", "");
     }
 
-    /** Returns when the API has accepted the request. */
+    /** Sends a request and returns once the API server has accepted it. */
     void send(String method, String path, String contentType, String body) {
         var http = client.getHttpClient();
         var request =
@@ -30,20 +30,21 @@ final class ApiRequests {
                         .setHeader("Accept", "application/json")
                         .method(method, contentType, body)
                         .build();
-        var answer = await(http.sendAsync(request, String.class));
-        if (!answer.isSuccessful()) {
-            throw new ApiRequestException(answer.code(), StatusMessage.of(answer.body()));
+        var response = await(http.sendAsync(request, String.class));
+        if (!response.isSuccessful()) {
+            throw new ApiRequestException(response.code(), StatusMessage.of(response.body()));
         }
     }
 
     private static HttpResponse<String> await(CompletableFuture<HttpResponse<String>> pending) {
         try {
-            return pending.get(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS);
+            return pending.get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
             throw new ApiRequestException(0, String.valueOf(failed.getCause()));
         } catch (TimeoutException late) {
             pending.cancel(true);
-            throw new ApiRequestException(0, "no answer within " + ANSWER_WITHIN_SECONDS + " s");
+            throw new ApiRequestException(
+                    0, "no response within " + RESPONSE_TIMEOUT_SECONDS + " s");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new ApiRequestException(0, "interrupted");

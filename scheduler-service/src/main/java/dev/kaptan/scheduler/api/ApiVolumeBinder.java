@@ -25,17 +25,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Tells binder and provisioners which volume or Node a claim gets, and waits until they have bound
- * it. Writes name the version that the choice was made of, so that two Pods that share a claim
- * cannot send it to two Nodes.
+ * Pre-binds a volume or sets the selected Node for each claim, then waits until the claims are
+ * bound. Writes are conditional on the observed resourceVersion, so two Pods that share a claim
+ * cannot assign it to different Nodes.
  */
 public final class ApiVolumeBinder implements VolumeBinder {
 
     /** Upstream's {@code bindTimeoutSeconds}. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration BIND_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration FIRST_LOOK = Duration.ofMillis(20);
-    private static final Duration LONGEST = Duration.ofMillis(500);
+    private static final Duration INITIAL_POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(500);
     private static final String MERGE = "application/merge-patch+json";
 
     private final KubernetesClient client;
@@ -45,7 +45,9 @@ public final class ApiVolumeBinder implements VolumeBinder {
     private final InstantSource clock;
 
     /**
-     * @param nodes finds a Node by its name
+     * Creates the binder.
+     *
+     * @param nodes looks up a Node by name
      */
     public ApiVolumeBinder(
             KubernetesClient client,
@@ -60,28 +62,28 @@ public final class ApiVolumeBinder implements VolumeBinder {
     }
 
     @Override
-    public void bind(PodInfo pod, String nodeName, BooleanSupplier wanted) {
+    public void bind(PodInfo pod, String nodeName, BooleanSupplier stillNeeded) {
         assign(demand(pod), nodeName);
-        var deadline = clock.instant().plus(PATIENCE);
+        var deadline = clock.instant().plus(BIND_TIMEOUT);
         var sent = new HashSet<String>();
-        var wait = FIRST_LOOK;
+        var wait = INITIAL_POLL_INTERVAL;
         var demand = demand(pod);
         for (; !demand.delayed().isEmpty(); demand = demand(pod)) {
-            requireSent(demand, sent);
-            if (!wanted.getAsBoolean()) {
-                throw new IllegalStateException("the Pod is gone");
+            requireSelectedNodeKept(demand, sent);
+            if (!stillNeeded.getAsBoolean()) {
+                throw new IllegalStateException("the Pod no longer exists");
             }
             sleep(wait, deadline);
             var doubled = wait.multipliedBy(2);
-            wait = doubled.compareTo(LONGEST) < 0 ? doubled : LONGEST;
+            wait = doubled.compareTo(MAX_POLL_INTERVAL) < 0 ? doubled : MAX_POLL_INTERVAL;
         }
         requireReachable(demand, nodeName);
     }
 
-    /** A provisioner may have made a volume elsewhere, such as where its content lies. */
+    /** A provisioner may have created the volume elsewhere, for example next to its data source. */
     private void requireReachable(VolumeRequirements demand, String nodeName) {
         var node = nodes.apply(nodeName);
-        if (node == null || !demand.reachableFrom(node)) {
+        if (node == null || !demand.isAccessibleFrom(node)) {
             throw new IllegalStateException(
                     "pv node affinity doesn't match node \"" + nodeName + "\"");
         }
@@ -89,8 +91,8 @@ public final class ApiVolumeBinder implements VolumeBinder {
 
     private VolumeRequirements demand(PodInfo pod) {
         var demand = lookup.of(pod);
-        if (demand.refusal() != null) {
-            throw new IllegalStateException(demand.refusal());
+        if (demand.rejection() != null) {
+            throw new IllegalStateException(demand.rejection());
         }
         return demand;
     }
@@ -102,18 +104,18 @@ public final class ApiVolumeBinder implements VolumeBinder {
         var node = nodes.apply(nodeName);
         var choices = node == null ? null : demand.choose(node);
         if (choices == null) {
-            throw new IllegalStateException("no volumes are left on node " + nodeName);
+            throw new IllegalStateException("no volumes are available on node " + nodeName);
         }
         for (var choice : choices) {
             if (choice.volume() != null) {
-                hold(choice.volume(), choice.claim().claim());
+                preBind(choice.volume(), choice.claim().claim());
             } else if (choice.claim().selectedNode() == null) {
-                select(choice.claim().claim(), nodeName);
+                setSelectedNode(choice.claim().claim(), nodeName);
             }
         }
     }
 
-    private void hold(PersistentVolume volume, PersistentVolumeClaim claim) {
+    private void preBind(PersistentVolume volume, PersistentVolumeClaim claim) {
         patch(
                 "/api/v1/persistentvolumes/" + volume.getMetadata().getName(),
                 volume,
@@ -122,7 +124,7 @@ public final class ApiVolumeBinder implements VolumeBinder {
                 Map.of("claimRef", ObjectReferences.toVersion(claim)));
     }
 
-    private void select(PersistentVolumeClaim claim, String nodeName) {
+    private void setSelectedNode(PersistentVolumeClaim claim, String nodeName) {
         var meta = claim.getMetadata();
         patch(
                 "/api/v1/namespaces/%s/persistentvolumeclaims/%s"
@@ -145,8 +147,8 @@ public final class ApiVolumeBinder implements VolumeBinder {
         requests.send("PATCH", path, MERGE, client.getKubernetesSerialization().asJson(patch));
     }
 
-    /** A provisioner that cannot use the Node takes its name back, to have another one chosen. */
-    private static void requireSent(VolumeRequirements demand, Set<String> sent) {
+    /** A provisioner that cannot use the Node removes the annotation to request rescheduling. */
+    private static void requireSelectedNodeKept(VolumeRequirements demand, Set<String> sent) {
         for (var late : demand.delayed()) {
             var name = late.claim().getMetadata().getName();
             if (late.selectedNode() != null) {
@@ -161,13 +163,13 @@ public final class ApiVolumeBinder implements VolumeBinder {
     private void sleep(Duration wait, Instant deadline) {
         if (clock.instant().isAfter(deadline)) {
             throw new IllegalStateException(
-                    "volumes were not bound within " + PATIENCE.toMinutes() + " minutes");
+                    "volumes were not bound within " + BIND_TIMEOUT.toMinutes() + " minutes");
         }
         try {
             Thread.sleep(wait);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("the scheduler stops", stopping);
+            throw new IllegalStateException("the scheduler is shutting down", stopping);
         }
     }
 }

@@ -9,14 +9,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import java.util.List;
 
-/** Has extenders bind the Pods that they want to bind, and the API all others. */
+/** Delegates binding to an interested extender, or otherwise to the API server. */
 public final class ExtenderBinder implements Binder {
     private final List<HttpExtender> extenders;
     private final Store<Pod> pods;
     private final Binder api;
 
     public ExtenderBinder(List<HttpExtender> extenders, Store<Pod> pods, Binder api) {
-        this.extenders = extenders.stream().filter(HttpExtender::binds).toList();
+        this.extenders = extenders.stream().filter(HttpExtender::isBinder).toList();
         this.pods = pods;
         this.api = api;
     }
@@ -26,7 +26,7 @@ public final class ExtenderBinder implements Binder {
         for (HttpExtender extender : extenders) {
             Pod pod = pods.get(name.namespace(), name.name());
             if (pod != null
-                    && extender.concerns(PodReader.read(pod))
+                    && extender.isInterested(PodReader.read(pod))
                     && extender.bind(name, nodeName)) {
                 return;
             }

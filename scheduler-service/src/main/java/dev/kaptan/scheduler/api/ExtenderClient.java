@@ -25,18 +25,20 @@ import java.util.Map;
 
 import javax.net.ssl.SSLContext;
 
-/** Sends questions to one extender. It never gets credentials of the cluster. */
+/** The HTTP client for one extender. It never sends cluster credentials. */
 public final class ExtenderClient {
     private static final int OK = 200;
 
-    /** For the reasons that an answer adds to what it repeats of the question. */
-    private static final long REASONS = 4L << 20;
+    /** How much larger than the request a response may be, to allow for failure reasons. */
+    private static final long RESPONSE_ALLOWANCE_BYTES = 4L << 20;
 
     private final ExtenderSettings settings;
     private final HttpClient http;
 
     /**
-     * @throws IllegalArgumentException if the files of its certificates cannot be used
+     * Creates the client.
+     *
+     * @throws IllegalArgumentException if the certificate files are unusable
      */
     public ExtenderClient(ExtenderSettings settings) {
         this.settings = settings;
@@ -64,17 +66,19 @@ public final class ExtenderClient {
     }
 
     /**
-     * @throws ExtenderException if there is no good answer in time
+     * Calls the extender.
+     *
+     * @throws ExtenderException if there is no valid response within the timeout
      */
-    ExtenderResponse ask(String verb, Map<String, Object> question) {
+    ExtenderResponse send(String verb, Map<String, Object> args) {
         var url = settings.urlPrefix() + "/" + verb;
-        var body = Serialization.asJson(question);
+        var body = Serialization.asJson(args);
         var request =
                 HttpRequest.newBuilder(URI.create(url))
                         .header("Content-Type", "application/json")
                         .POST(BodyPublishers.ofString(body))
                         .build();
-        var response = await(url, request, REASONS + 2L * body.length());
+        var response = await(url, request, RESPONSE_ALLOWANCE_BYTES + 2L * body.length());
         if (response.statusCode() != OK) {
             throw new ExtenderException(
                     "failed %s with extender at URL %s, code %d"
@@ -84,23 +88,23 @@ public final class ExtenderClient {
         try {
             return new ExtenderResponse(Serialization.unmarshal(text, Object.class));
         } catch (RuntimeException noJson) {
-            throw new ExtenderException("the extender at %s does not answer JSON".formatted(url));
+            throw new ExtenderException("the extender at %s did not return JSON".formatted(url));
         }
     }
 
-    /** The whole exchange has so much time, however slowly its end trickles in. */
-    private HttpResponse<byte[]> await(String url, HttpRequest request, long most) {
+    /** The timeout covers the whole exchange, including a slow response body. */
+    private HttpResponse<byte[]> await(String url, HttpRequest request, long maxBytes) {
         try {
-            return BoundedHttpCall.send(http, request, most, settings.timeout());
+            return BoundedHttpCall.send(http, request, maxBytes, settings.timeout());
         } catch (HttpTimeoutException late) {
             throw new ExtenderException(
-                    "Post \"%s\": no answer within %d ms"
+                    "Post \"%s\": no response within %d ms"
                             .formatted(url, settings.timeout().toMillis()));
         } catch (IOException failed) {
             throw new ExtenderException("Post \"%s\": %s".formatted(url, failed));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new ExtenderException("the scheduler stops");
+            throw new ExtenderException("the scheduler is shutting down");
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What an extender said. Names count whatever their case, as for upstream's decoder.
+ * The response of an extender. Field names are case-insensitive, as in upstream's decoder.
  *
  * @param body the parsed JSON
  */
@@ -32,8 +32,8 @@ record ExtenderResponse(@Nullable Object body) {
         return String.valueOf(fields(body).getOrDefault(name, ""));
     }
 
-    /** A map of texts; names of Nodes keep their case. */
-    Map<String, String> texts(String name) {
+    /** Returns a map of strings. Node names keep their case. */
+    Map<String, String> stringMap(String name) {
         var texts = new HashMap<String, String>();
         if (fields(body).get(name) instanceof Map<?, ?> map) {
             map.forEach((key, value) -> texts.put(String.valueOf(key), String.valueOf(value)));
@@ -41,13 +41,13 @@ record ExtenderResponse(@Nullable Object body) {
         return texts;
     }
 
-    /** From {@code NodeNames} or from {@code Nodes}. */
+    /** Returns the Nodes that passed the filter, from {@code NodeNames} or {@code Nodes}. */
     Set<String> keptNodes() {
         var kept = new HashSet<String>();
-        var answer = fields(body);
-        if (answer.get("NodeNames") instanceof List<?> names) {
+        var response = fields(body);
+        if (response.get("NodeNames") instanceof List<?> names) {
             names.forEach(name -> kept.add(String.valueOf(name)));
-        } else if (fields(answer.get("Nodes")).get("items") instanceof List<?> items) {
+        } else if (fields(response.get("Nodes")).get("items") instanceof List<?> items) {
             items.forEach(item ->
                     kept.add(
                             String.valueOf(
@@ -57,7 +57,7 @@ record ExtenderResponse(@Nullable Object body) {
         return kept;
     }
 
-    /** From a list of {@code Host} and {@code Score}. */
+    /** Returns the scores from a list of {@code Host} and {@code Score} entries. */
     Map<String, Long> scores() {
         var scores = new HashMap<String, Long>();
         if (body instanceof List<?> list) {
@@ -72,13 +72,13 @@ record ExtenderResponse(@Nullable Object body) {
     }
 
     /**
-     * What an extender wants of one Node.
+     * The victims that an extender chose on one Node.
      *
-     * @param breaking how many of the Pods break a PodDisruptionBudget
+     * @param pdbViolations the number of PodDisruptionBudget violations
      */
-    record Victims(List<String> uids, int breaking) {}
+    record Victims(List<String> uids, int pdbViolations) {}
 
-    /** From {@code NodeNameToMetaVictims}, by the names of Nodes. */
+    /** Returns {@code NodeNameToMetaVictims}, keyed by Node name. */
     Map<String, Victims> victims() {
         var victims = new HashMap<String, Victims>();
         if (fields(body).get("NodeNameToMetaVictims") instanceof Map<?, ?> map) {

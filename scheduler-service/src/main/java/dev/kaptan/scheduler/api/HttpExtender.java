@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Asks an extender over HTTP, in upstream's messages ({@code extender/v1}). */
+/** Calls an extender over HTTP with upstream's {@code extender/v1} protocol. */
 public final class HttpExtender implements Extender {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExtender.class);
 
-    /** Extenders rate from 0 to 10. */
-    private static final long POINT = ScorePlugin.BEST / 10;
+    /** Extender scores range from 0 to 10. */
+    private static final long SCORE_SCALE = ScorePlugin.MAX_SCORE / 10;
 
     private final ExtenderSettings settings;
     private final ExtenderClient calls;
@@ -43,24 +43,24 @@ public final class HttpExtender implements Extender {
     }
 
     @Override
-    public boolean concerns(PodInfo pod) {
+    public boolean isInterested(PodInfo pod) {
         var managed = settings.managedResources();
         return managed.isEmpty()
                 || pod.demand().requests().extended().keySet().stream().anyMatch(managed::contains);
     }
 
     @Override
-    public Map<String, String> refusals(PodInfo pod, List<NodeInfo> feasible) {
+    public Map<String, String> filter(PodInfo pod, List<NodeInfo> feasible) {
         if (settings.filterVerb().isEmpty()) {
             return Map.of();
         }
         try {
-            var answer = calls.ask(settings.filterVerb(), question(pod, feasible));
-            var error = answer.text("Error");
+            var response = calls.send(settings.filterVerb(), extenderArgs(pod, feasible));
+            var error = response.text("Error");
             if (!error.isEmpty()) {
                 throw new ExtenderException(error);
             }
-            return refusals(answer, feasible);
+            return filter(response, feasible);
         } catch (ExtenderException failure) {
             if (!settings.ignorable()) {
                 throw failure;
@@ -70,54 +70,59 @@ public final class HttpExtender implements Extender {
         }
     }
 
-    /** A Node that is in none of the answer's lists is refused as well. */
-    private Map<String, String> refusals(ExtenderResponse answer, List<NodeInfo> feasible) {
-        var kept = answer.keptNodes();
+    /** A Node that appears in none of the response's lists is also rejected. */
+    private Map<String, String> filter(ExtenderResponse response, List<NodeInfo> feasible) {
+        var kept = response.keptNodes();
         var reasons = new HashMap<String, String>();
-        reasons.putAll(answer.texts("FailedNodes"));
-        reasons.putAll(answer.texts("FailedAndUnresolvableNodes"));
-        var refusals = new HashMap<String, String>();
+        reasons.putAll(response.stringMap("FailedNodes"));
+        reasons.putAll(response.stringMap("FailedAndUnresolvableNodes"));
+        var rejections = new HashMap<String, String>();
         for (NodeInfo node : feasible) {
             if (!kept.contains(node.name())) {
-                refusals.put(
+                rejections.put(
                         node.name(),
                         reasons.getOrDefault(
                                 node.name(),
                                 "node(s) didn't pass the extender " + settings.urlPrefix()));
             }
         }
-        return refusals;
+        return rejections;
     }
 
-    /** Who does not answer has no opinion, as upstream. */
+    /** Returns the scores. As upstream, a failed call is ignored. */
     @Override
-    public long @Nullable [] rate(PodInfo pod, List<NodeInfo> feasible) {
+    public long @Nullable [] prioritize(PodInfo pod, List<NodeInfo> feasible) {
         if (settings.prioritizeVerb().isEmpty()) {
             return null;
         }
         try {
-            var scores = calls.ask(settings.prioritizeVerb(), question(pod, feasible)).scores();
+            var scores =
+                    calls.send(settings.prioritizeVerb(), extenderArgs(pod, feasible)).scores();
             return feasible.stream()
                     .mapToLong(node -> scores.getOrDefault(node.name(), 0L))
-                    .map(score -> score * settings.weight() * POINT)
+                    .map(score -> score * settings.weight() * SCORE_SCALE)
                     .toArray();
         } catch (ExtenderException failure) {
-            LOG.warn("an extender does not rate {}: {}", pod.name(), failure.getMessage());
+            LOG.warn(
+                    "an extender failed to score Nodes for {}: {}",
+                    pod.name(),
+                    failure.getMessage());
             return null;
         }
     }
 
     @Override
-    public List<Candidate> evictions(
+    public List<Candidate> processPreemption(
             PodInfo pod, List<Candidate> candidates, Map<String, NodeInfo> byName) {
         if (settings.preemptVerb().isEmpty()) {
             return candidates;
         }
         try {
-            var wanted = calls.ask(settings.preemptVerb(), preemption(pod, candidates)).victims();
+            var desired =
+                    calls.send(settings.preemptVerb(), preemptionArgs(pod, candidates)).victims();
             var accepted = new ArrayList<Candidate>();
             for (Candidate candidate : candidates) {
-                var victims = wanted.get(candidate.nodeName());
+                var victims = desired.get(candidate.nodeName());
                 var node = byName.get(candidate.nodeName());
                 if (victims != null && node != null) {
                     accepted.add(eviction(node, victims));
@@ -133,80 +138,84 @@ public final class HttpExtender implements Extender {
         }
     }
 
-    /** An extender may name other Pods of the Node than the scheduler did, as upstream. */
-    private Candidate eviction(NodeInfo node, ExtenderResponse.Victims wanted) {
+    /** As upstream, an extender may choose other victims on the Node than the scheduler did. */
+    private Candidate eviction(NodeInfo node, ExtenderResponse.Victims desired) {
         var victims =
-                node.pods().stream().filter(pod -> wanted.uids().contains(pod.uid())).toList();
-        if (victims.isEmpty() || victims.size() < wanted.uids().size()) {
+                node.pods().stream().filter(pod -> desired.uids().contains(pod.uid())).toList();
+        if (victims.isEmpty() || victims.size() < desired.uids().size()) {
             throw new ExtenderException(
                     "the extender %s must name Pods of node %s as victims, but names %s"
-                            .formatted(settings.urlPrefix(), node.name(), wanted.uids()));
+                            .formatted(settings.urlPrefix(), node.name(), desired.uids()));
         }
-        return new Candidate(node.name(), victims, wanted.breaking());
+        return new Candidate(node.name(), victims, desired.pdbViolations());
     }
 
-    private Map<String, Object> preemption(PodInfo pod, List<Candidate> candidates) {
+    private Map<String, Object> preemptionArgs(PodInfo pod, List<Candidate> candidates) {
         var byNode = new HashMap<String, Object>();
         for (Candidate each : candidates) {
             var victims =
                     each.victims().stream().map(this::victim).filter(Objects::nonNull).toList();
             byNode.put(
-                    each.nodeName(), Map.of("Pods", victims, "NumPDBViolations", each.breaking()));
+                    each.nodeName(),
+                    Map.of("Pods", victims, "NumPDBViolations", each.pdbViolations()));
         }
-        var question = about(pod);
-        question.put(settings.knowsNodes() ? "NodeNameToMetaVictims" : "NodeNameToVictims", byNode);
-        return question;
+        var args = podArgs(pod);
+        args.put(
+                settings.nodeCacheCapable() ? "NodeNameToMetaVictims" : "NodeNameToVictims",
+                byNode);
+        return args;
     }
 
     private @Nullable Object victim(PodInfo pod) {
-        return settings.knowsNodes()
+        return settings.nodeCacheCapable()
                 ? Map.of("UID", pod.uid())
                 : pods.get(pod.name().namespace(), pod.name().name());
     }
 
-    private Map<String, Object> about(PodInfo pod) {
-        var question = new HashMap<String, Object>();
-        Pod asked = pods.get(pod.name().namespace(), pod.name().name());
-        if (asked == null) {
-            throw new ExtenderException("the Pod is gone");
+    private Map<String, Object> podArgs(PodInfo pod) {
+        var args = new HashMap<String, Object>();
+        Pod requested = pods.get(pod.name().namespace(), pod.name().name());
+        if (requested == null) {
+            throw new ExtenderException("the Pod no longer exists");
         }
-        question.put("Pod", asked);
-        return question;
+        args.put("Pod", requested);
+        return args;
     }
 
-    private Map<String, Object> question(PodInfo pod, List<NodeInfo> feasible) {
-        var question = about(pod);
-        if (settings.knowsNodes()) {
-            question.put("NodeNames", feasible.stream().map(NodeInfo::name).toList());
+    private Map<String, Object> extenderArgs(PodInfo pod, List<NodeInfo> feasible) {
+        var args = podArgs(pod);
+        if (settings.nodeCacheCapable()) {
+            args.put("NodeNames", feasible.stream().map(NodeInfo::name).toList());
         } else {
             var items =
                     feasible.stream()
                             .map(node -> nodes.get(null, node.name()))
                             .filter(node -> node != null)
                             .toList();
-            question.put("Nodes", Map.of("metadata", Map.of(), "items", items));
+            args.put("Nodes", Map.of("metadata", Map.of(), "items", items));
         }
-        return question;
+        return args;
     }
 
-    boolean binds() {
+    boolean isBinder() {
         return !settings.bindVerb().isEmpty();
     }
 
     /**
-     * Has the extender bind a Pod. Returns whether it has answered; if it need not, others may.
+     * Delegates a binding to the extender. Returns false if an ignorable extender is unavailable,
+     * so that another binder can try.
      *
-     * @throws ExtenderFailure if the Pod is not bound
+     * @throws ExtenderFailure if binding fails
      */
     boolean bind(PodId pod, String nodeName) {
-        var question =
+        var args =
                 Map.<String, Object>of(
                         "PodName", pod.name(),
                         "PodNamespace", pod.namespace(),
                         "PodUID", pod.uid(),
                         "Node", nodeName);
         try {
-            var error = calls.ask(settings.bindVerb(), question).text("Error");
+            var error = calls.send(settings.bindVerb(), args).text("Error");
             if (error.isEmpty()) {
                 return true;
             }

@@ -22,18 +22,16 @@ import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Leads the news of Nodes, Pods and namespaces into the {@link SchedulerEventHandlers}.
- */
+/** Forwards informer events for Nodes, Pods and namespaces to {@link SchedulerEventHandlers}. */
 public final class InformerBindings {
 
     private InformerBindings() {}
 
-    /** To be called before the informers start. */
-    public static void connect(SharedInformers informers, SchedulerEventHandlers intake) {
-        informers.of(Node.class).handle(new NodeHandler(intake));
-        informers.of(Pod.class).handle(new PodHandler(intake));
-        informers.of(Namespace.class).handle(new NamespaceHandler(intake));
+    /** Registers the handlers. Must be called before the informers start. */
+    public static void connect(SharedInformers informers, SchedulerEventHandlers eventHandlers) {
+        informers.of(Node.class).handle(new NodeHandler(eventHandlers));
+        informers.of(Pod.class).handle(new PodHandler(eventHandlers));
+        informers.of(Namespace.class).handle(new NamespaceHandler(eventHandlers));
         for (var type :
                 List.of(
                         PersistentVolumeClaim.class,
@@ -42,19 +40,24 @@ public final class InformerBindings {
                         CSINode.class,
                         CSIStorageCapacity.class,
                         VolumeAttachment.class)) {
-            informers.of(type).handle(InformerEventHandler.onAny(changed -> intake.storageChanged()));
+            informers
+                    .of(type)
+                    .handle(InformerEventHandler.onAny(changed -> eventHandlers.storageChanged()));
         }
         for (var type : List.of(ResourceClaim.class, ResourceSlice.class, DeviceClass.class)) {
-            informers.of(type).handle(InformerEventHandler.onAny(changed -> intake.devicesChanged()));
+            informers
+                    .of(type)
+                    .handle(InformerEventHandler.onAny(changed -> eventHandlers.devicesChanged()));
         }
     }
 
-    private record NamespaceHandler(SchedulerEventHandlers intake) implements InformerEventHandler<Namespace> {
+    private record NamespaceHandler(SchedulerEventHandlers eventHandlers)
+            implements InformerEventHandler<Namespace> {
 
         @Override
         public void added(Namespace namespace) {
             Map<String, String> labels = namespace.getMetadata().getLabels();
-            intake.namespaceSeen(
+            eventHandlers.namespaceUpdated(
                     namespace.getMetadata().getName(), labels == null ? Map.of() : labels);
         }
 
@@ -65,15 +68,16 @@ public final class InformerBindings {
 
         @Override
         public void deleted(Namespace last) {
-            intake.namespaceGone(last.getMetadata().getName());
+            eventHandlers.namespaceDeleted(last.getMetadata().getName());
         }
     }
 
-    private record NodeHandler(SchedulerEventHandlers intake) implements InformerEventHandler<Node> {
+    private record NodeHandler(SchedulerEventHandlers eventHandlers)
+            implements InformerEventHandler<Node> {
 
         @Override
         public void added(Node node) {
-            intake.nodeSeen(NodeReader.read(node));
+            eventHandlers.nodeUpdated(NodeReader.read(node));
         }
 
         @Override
@@ -83,18 +87,19 @@ public final class InformerBindings {
 
         @Override
         public void deleted(Node last) {
-            intake.nodeGone(last.getMetadata().getName());
+            eventHandlers.nodeDeleted(last.getMetadata().getName());
         }
     }
 
-    private record PodHandler(SchedulerEventHandlers intake) implements InformerEventHandler<Pod> {
+    private record PodHandler(SchedulerEventHandlers eventHandlers)
+            implements InformerEventHandler<Pod> {
 
         @Override
         public void added(Pod pod) {
-            intake.podSeen(PodReader.read(pod));
+            eventHandlers.podUpdated(PodReader.read(pod));
         }
 
-        /** A Pod that was replaced by a namesake while the connection was lost is gone. */
+        /** A changed UID means that the Pod was recreated while the watch was disconnected. */
         @Override
         public void updated(Pod before, Pod after) {
             if (!before.getMetadata().getUid().equals(after.getMetadata().getUid())) {
@@ -105,7 +110,7 @@ public final class InformerBindings {
 
         @Override
         public void deleted(Pod last) {
-            intake.podGone(last.getMetadata().getUid());
+            eventHandlers.podDeleted(last.getMetadata().getUid());
         }
     }
 }

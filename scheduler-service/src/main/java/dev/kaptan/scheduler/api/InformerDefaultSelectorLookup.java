@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The siblings of a Pod are selected by all of its Services and by its ReplicaSet, StatefulSet or
- * ReplicationController (upstream's {@code DefaultSelector}). Other owners, such as Jobs, do not
- * count.
+ * Combines the selectors of a Pod's Services and of its ReplicaSet, StatefulSet or
+ * ReplicationController (upstream's {@code DefaultSelector}). Other owners, such as Jobs, are
+ * ignored.
  */
 public final class InformerDefaultSelectorLookup implements DefaultSelectorLookup {
     private static final String UID = "uid";
@@ -35,7 +35,7 @@ public final class InformerDefaultSelectorLookup implements DefaultSelectorLooku
     private final Store<StatefulSet> statefulSets;
     private final Store<ReplicationController> controllers;
 
-    /** To be made before the informers start. */
+    /** Must be created before the informers start. */
     public InformerDefaultSelectorLookup(SharedInformers informers) {
         services = informers.of(Service.class).store();
         replicaSets = byUid(informers, ReplicaSet.class);
@@ -43,7 +43,8 @@ public final class InformerDefaultSelectorLookup implements DefaultSelectorLooku
         controllers = byUid(informers, ReplicationController.class);
     }
 
-    private static <T extends HasMetadata> Store<T> byUid(SharedInformers informers, Class<T> type) {
+    private static <T extends HasMetadata> Store<T> byUid(
+            SharedInformers informers, Class<T> type) {
         return informers
                 .of(type)
                 .index(new CacheIndex<T>(UID, owner -> List.of(owner.getMetadata().getUid())))
@@ -68,16 +69,19 @@ public final class InformerDefaultSelectorLookup implements DefaultSelectorLooku
         }
         var ofSets =
                 Stream.concat(
-                        replicaSets.by(UID, uid).stream().map(set -> set.getSpec().getSelector()),
-                        statefulSets.by(UID, uid).stream().map(set -> set.getSpec().getSelector()));
+                        replicaSets.byIndex(UID, uid).stream()
+                                .map(set -> set.getSpec().getSelector()),
+                        statefulSets.byIndex(UID, uid).stream()
+                                .map(set -> set.getSpec().getSelector()));
         return Stream.concat(
                 ofSets.map(LabelSelectorReader::selector),
-                controllers.by(UID, uid).stream()
+                controllers.byIndex(UID, uid).stream()
                         .map(each -> selector(each.getSpec().getSelector())));
     }
 
     /** A Service without a selector adds no requirement. */
     private static PodSelector selector(@Nullable Map<String, String> labels) {
-        return LabelSelectorReader.selector(new LabelSelector(List.of(), labels == null ? Map.of() : labels));
+        return LabelSelectorReader.selector(
+                new LabelSelector(List.of(), labels == null ? Map.of() : labels));
     }
 }

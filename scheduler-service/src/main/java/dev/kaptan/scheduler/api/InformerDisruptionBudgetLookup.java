@@ -12,21 +12,23 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** PodDisruptionBudgets as the informers mirror them. */
+/** Lists PodDisruptionBudgets from the informer cache. */
 public final class InformerDisruptionBudgetLookup implements DisruptionBudgetLookup {
     private final Store<PodDisruptionBudget> budgets;
 
-    /** To be made before the informers start. */
+    /** Must be created before the informers start. */
     public InformerDisruptionBudgetLookup(SharedInformers informers) {
         budgets = informers.of(PodDisruptionBudget.class).store();
     }
 
     @Override
-    public List<DisruptionBudget> in(String namespace) {
-        return budgets.inNamespace(namespace).stream().map(InformerDisruptionBudgetLookup::read).toList();
+    public List<DisruptionBudget> inNamespace(String namespace) {
+        return budgets.inNamespace(namespace).stream()
+                .map(InformerDisruptionBudgetLookup::read)
+                .toList();
     }
 
-    /** One that its controller has not seen yet allows nothing. */
+    /** A budget that its controller has not processed yet allows no disruptions. */
     private static DisruptionBudget read(PodDisruptionBudget budget) {
         var selector = LabelSelectorReader.selector(budget.getSpec().getSelector());
         var status = budget.getStatus();

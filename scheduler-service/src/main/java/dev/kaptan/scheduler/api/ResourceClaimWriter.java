@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Changes of ResourceClaims. Each names the version that it was decided on; where somebody else was
- * faster, it is decided again on the newer one.
+ * Updates ResourceClaims. Each write is conditional on the observed resourceVersion and is
+ * recomputed after a conflict.
  */
 public final class ResourceClaimWriter {
 
@@ -34,20 +34,20 @@ public final class ResourceClaimWriter {
     }
 
     /**
-     * Gives a claim its devices, if it has none, and enters the Pod as its user.
+     * Allocates the claim if necessary and adds the Pod to {@code reservedFor}.
      *
-     * @throws IllegalStateException if the claim is gone, or was allocated by others
+     * @throws IllegalStateException if the claim was deleted or allocated elsewhere
      */
-    ResourceClaim write(ClaimAllocation wanted, PodId pod) {
-        return decided(wanted.claim(), claim -> writeOnce(claim, wanted, pod));
+    ResourceClaim write(ClaimAllocation desired, PodId pod) {
+        return retryOnConflict(desired.claim(), claim -> writeOnce(claim, desired, pod));
     }
 
-    private ResourceClaim writeOnce(ResourceClaim claim, ClaimAllocation wanted, PodId pod) {
-        if (OwnerReferences.terminating(claim)) {
-            throw deleted(claim);
+    private ResourceClaim writeOnce(ResourceClaim claim, ClaimAllocation desired, PodId pod) {
+        if (OwnerReferences.isTerminating(claim)) {
+            throw deletedError(claim);
         }
         boolean allocated = claim.getStatus() != null && claim.getStatus().getAllocation() != null;
-        if (allocated == (wanted.allocation() != null)) {
+        if (allocated == (desired.allocation() != null)) {
             throw new IllegalStateException(
                     "claim %s/%s got %s in the meantime"
                             .formatted(
@@ -55,11 +55,11 @@ public final class ResourceClaimWriter {
                                     claim.getMetadata().getName(),
                                     allocated ? "allocated elsewhere" : "deallocated"));
         }
-        var current = wanted.allocation() == null ? claim : kept(claim);
-        return patches.reserve(current, pod.name(), pod.uid(), wanted.allocation());
+        var current = desired.allocation() == null ? claim : withFinalizer(claim);
+        return patches.reserve(current, pod.name(), pod.uid(), desired.allocation());
     }
 
-    private ResourceClaim kept(ResourceClaim claim) {
+    private ResourceClaim withFinalizer(ResourceClaim claim) {
         var finalizers = new ArrayList<>(claim.getMetadata().getFinalizers());
         if (finalizers.contains(ResourceClaimPatcher.FINALIZER)) {
             return claim;
@@ -68,12 +68,12 @@ public final class ResourceClaimWriter {
         return patches.finalizers(claim, finalizers);
     }
 
-    /** Takes back what {@link #write} wrote, as far as it did. */
+    /** Reverts whatever {@link #write} wrote. */
     void withdraw(ClaimAllocation written, String podUid) {
         var current = get(written.claim());
         if (current != null && ClaimReservations.contains(current, podUid)) {
             var released =
-                    decided(
+                    retryOnConflict(
                             current,
                             claim -> {
                                 var others =
@@ -88,36 +88,39 @@ public final class ResourceClaimWriter {
         }
     }
 
-    /** Takes the devices and the users of a claim. */
-    ResourceClaim free(ResourceClaim claim) {
+    /** Clears a claim's allocation and {@code reservedFor}. */
+    ResourceClaim deallocate(ResourceClaim claim) {
         return patches.release(claim, List.of(), true);
     }
 
-    private ResourceClaim decided(ResourceClaim seen, UnaryOperator<ResourceClaim> change) {
+    private ResourceClaim retryOnConflict(ResourceClaim seen, UnaryOperator<ResourceClaim> change) {
         var claim = seen;
         for (int attempt = 1; ; attempt++) {
             try {
                 return change.apply(claim);
-            } catch (KubernetesClientException refused) {
-                if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == ATTEMPTS) {
-                    throw refused;
+            } catch (KubernetesClientException rejected) {
+                if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == ATTEMPTS) {
+                    throw rejected;
                 }
             }
             claim = get(seen);
             if (claim == null) {
-                throw deleted(seen);
+                throw deletedError(seen);
             }
         }
     }
 
-    private static IllegalStateException deleted(ResourceClaim claim) {
+    private static IllegalStateException deletedError(ResourceClaim claim) {
         var meta = claim.getMetadata();
         return new IllegalStateException(
                 "claim %s/%s got deleted in the meantime"
                         .formatted(meta.getNamespace(), meta.getName()));
     }
 
-    /** The claim as it is now; null if it is gone, be it that a namesake came after. */
+    /**
+     * Fetches the claim. Returns null if it was deleted, even if it was recreated with the same
+     * name.
+     */
     private @Nullable ResourceClaim get(ResourceClaim seen) {
         var current =
                 client.resources(ResourceClaim.class)

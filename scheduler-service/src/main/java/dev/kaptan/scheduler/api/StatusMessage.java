@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 import org.jspecify.annotations.Nullable;
 
-/** The message of a {@code Status}, or the body itself where it is none. */
+/** Extracts the message from a {@code Status} body, falling back to the raw body. */
 final class StatusMessage {
 
     private static final KubernetesSerialization JSON = new KubernetesSerialization();

@@ -5,12 +5,12 @@ import dev.kaptan.client.trace.TracedPod;
 import dev.kaptan.scheduler.loop.Binder;
 import dev.kaptan.scheduler.model.PodId;
 
-/** Notes bindings in the traces of their Pods. */
+/** Records each binding in the Pod's trace. */
 public record TracedBinder(Binder binder, PodTracer trace) implements Binder {
 
     @Override
     public void bind(PodId pod, String nodeName) {
-        trace.of(
+        trace.trace(
                 new TracedPod(pod.namespace(), pod.name(), pod.uid(), false),
                 "Bind",
                 () -> {

@@ -1,4 +1,7 @@
-/** The scheduler's informers and requests on the Kubernetes API. Never decides anything. */
+/**
+ * Connects the scheduler to the Kubernetes API with informers and requests. Makes no scheduling
+ * decisions.
+ */
 @NullMarked
 package dev.kaptan.scheduler.api;
 

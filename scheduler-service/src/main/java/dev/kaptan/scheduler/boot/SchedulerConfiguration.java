@@ -55,7 +55,7 @@ public class SchedulerConfiguration {
     private static @Nullable LeaderElectionSettings election(SchedulerProperties properties) {
         return properties.leaderElect()
                 ? LeaderElectionSettings.upstream(
-                        "kube-system", "kube-scheduler", properties.signature())
+                        "kube-system", "kube-scheduler", properties.holderIdentity())
                 : null;
     }
 }

@@ -12,15 +12,16 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * The scheduler's settings.
+ * The scheduler's configuration properties.
  *
- * @param config upstream's {@code KubeSchedulerConfiguration}, with profiles and extenders; takes
- *     the place of the next two
- * @param schedulerName Pods with this {@code .spec.schedulerName} are ours
- * @param percentageOfNodesToScore 1 to 100, or 0 to adapt to the size of the cluster
- * @param parallelBindings how many bindings are under way at once
- * @param leaderElect whether to wait for the Lease {@code kube-system/kube-scheduler}
- * @param identity how this process signs the Lease; made up from the host's name by default
+ * @param config a {@code KubeSchedulerConfiguration} file with profiles and extenders; overrides
+ *     the next two properties
+ * @param schedulerName the {@code .spec.schedulerName} of the Pods to schedule
+ * @param percentageOfNodesToScore 1 to 100, or 0 to adapt to the cluster size
+ * @param parallelBindings the maximum number of concurrent bindings
+ * @param leaderElect whether to acquire the Lease {@code kube-system/kube-scheduler} before
+ *     scheduling
+ * @param identity the Lease holder identity; derived from the host name by default
  */
 @ConfigurationProperties("kaptan.scheduler")
 public record SchedulerProperties(
@@ -57,8 +58,8 @@ public record SchedulerProperties(
                 : new SchedulerSettings(SchedulerConfig.read(config), parallelBindings);
     }
 
-    /** The identity set, or one that no other process has. */
-    String signature() {
+    /** Returns the configured identity, or generates a unique one. */
+    String holderIdentity() {
         return identity == null || identity.isBlank()
                 ? HostName.get() + "_" + UUID.randomUUID()
                 : identity;

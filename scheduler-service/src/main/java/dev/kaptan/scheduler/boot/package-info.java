@@ -1,4 +1,4 @@
-/** The Spring Boot shell: properties, beans, start and stop. The only package that knows Spring. */
+/** Spring Boot wiring: properties, beans and lifecycle. The only package that depends on Spring. */
 @NullMarked
 package dev.kaptan.scheduler.boot;
 

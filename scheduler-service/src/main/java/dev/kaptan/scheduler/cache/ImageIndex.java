@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** On how many Nodes each image is; copied only after a change. */
+/** Counts the Nodes that have each image. The counts are copied only after a change. */
 final class ImageIndex {
 
     private final Map<String, Integer> counts = new HashMap<>();

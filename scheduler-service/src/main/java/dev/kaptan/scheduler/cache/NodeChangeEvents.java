@@ -6,7 +6,7 @@ import dev.kaptan.scheduler.model.NodeDescription;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Tells what about a Node changed. Heartbeats change nothing that is looked at here. */
+/** Derives cluster events from a Node update. Heartbeats produce no events. */
 final class NodeChangeEvents {
 
     private NodeChangeEvents() {}

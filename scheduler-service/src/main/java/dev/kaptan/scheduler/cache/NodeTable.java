@@ -5,8 +5,8 @@ import dev.kaptan.scheduler.model.NodeInfo;
 import java.util.List;
 
 /**
- * A persistent array of Nodes. Replacing one copies its chunk and the spine, some 150 references
- * for 5,000 Nodes, and leaves every earlier table as it was: a Pod costs no copy of the cluster.
+ * A persistent (immutable) array of Nodes. Replacing a Node copies only its chunk and the chunk
+ * index, about 150 references for 5,000 Nodes, so scheduling a Pod never copies the whole cluster.
  */
 public final class NodeTable {
 

@@ -3,7 +3,7 @@ package dev.kaptan.scheduler.cache;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts the Pods of each owner by zone, so that no Pod's scheduling has to count them. */
+/** Counts each owner's Pods per zone, so that scheduling cycles do not have to. */
 final class OwnerZoneCounts {
 
     private final Map<String, Map<String, Integer>> counts = new HashMap<>();

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Pods that Nodes are being cleared for. Their room is taken for Pods of no higher priority. */
+/**
+ * Tracks Pods nominated to a Node by preemption. Their resources are reserved against Pods of equal
+ * or lower priority.
+ */
 final class PodNominator {
 
     private final Map<String, PodInfo> pods = new LinkedHashMap<>();
@@ -24,8 +27,11 @@ final class PodNominator {
         return pods.get(uid);
     }
 
-    /** The table as the Pod is to see it. */
-    NodeTable before(PodInfo pod, NodeTable table, Map<String, Integer> slots) {
+    /**
+     * Returns the table with the nominated Pods that take precedence over this Pod added to their
+     * Nodes.
+     */
+    NodeTable withNominatedPods(PodInfo pod, NodeTable table, Map<String, Integer> slots) {
         NodeTable reserved = table;
         for (PodInfo other : pods.values()) {
             @Nullable Integer slot = slots.get(other.nodeName());

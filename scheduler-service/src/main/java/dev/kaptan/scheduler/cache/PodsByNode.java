@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Pods by the name of the Node that they are bound to. */
+/** Pods indexed by the name of their Node. */
 final class PodsByNode {
 
     private final Map<String, Map<String, PodInfo>> pods = new HashMap<>();

@@ -10,14 +10,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The few placed Pods that constrain others, so that a check need not visit all Pods. */
+/**
+ * The few scheduled Pods whose affinity terms affect other Pods. Affinity checks use it to avoid
+ * visiting all Pods.
+ */
 final class PodsWithAffinity {
 
     private final Map<String, PodInfo> pods = new LinkedHashMap<>();
     private @Nullable List<ClusterSnapshot.PodOnNode> copy = List.of();
 
     void add(PodInfo pod) {
-        if (pod.rules().neighbours().concernsOthers()) {
+        if (pod.rules().podAffinity().affectsOtherPods()) {
             pods.put(pod.uid(), pod);
             copy = null;
         }
@@ -35,7 +38,7 @@ final class PodsWithAffinity {
         }
     }
 
-    /** Pods on known Nodes. */
+    /** Returns the Pods whose Nodes are in the cache. */
     List<ClusterSnapshot.PodOnNode> on(Map<String, NodeInfo> nodes) {
         List<ClusterSnapshot.PodOnNode> current = copy;
         if (current == null) {

@@ -14,29 +14,30 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Nodes, the Pods bound to them and the Pods assumed to be bound soon.
+ * Caches Nodes, the Pods bound to them and assumed Pods (upstream's scheduler {@code Cache}).
  *
- * <p>An assumed Pod counts like a bound one until the API confirms it, shows it elsewhere, or its
- * binding fails. It never expires by time: a late confirmation would find its place given away.
+ * <p>An assumed Pod counts as bound until the API server confirms it, reports it on another Node,
+ * or its binding fails. Assumptions never expire, because a late confirmation would find the
+ * capacity given to another Pod.
  *
- * <p>Safe for use by several threads; every call takes microseconds.
+ * <p>Thread-safe. Every call takes microseconds.
  */
 public final class SchedulerCache {
 
     private final Map<String, NodeInfo> nodes = new LinkedHashMap<>();
     private final Map<String, Integer> slots = new HashMap<>();
 
-    /** Every Pod that takes room, by uid, in the form that was last counted. */
+    /** Every Pod that consumes Node resources, by UID, as last counted. */
     private final Map<String, PodInfo> placed = new HashMap<>();
 
     private final Set<String> assumed = new HashSet<>();
 
-    /** Pods on Nodes that are not, or not yet, known. */
+    /** Pods bound to Nodes that are not in the cache. */
     private final PodsByNode waitingForNode = new PodsByNode();
 
     private final OwnerZoneCounts ownerZones = new OwnerZoneCounts();
     private final ImageIndex images = new ImageIndex();
-    private final PodsWithAffinity residents = new PodsWithAffinity();
+    private final PodsWithAffinity withAffinity = new PodsWithAffinity();
 
     private final PodNominator nominations = new PodNominator();
 
@@ -46,7 +47,7 @@ public final class SchedulerCache {
 
     public synchronized Set<ClusterEvent> putNode(NodeDescription node) {
         @Nullable NodeInfo known = nodes.get(node.name());
-        residents.nodesChanged();
+        withAffinity.nodesChanged();
         if (known == null) {
             addNode(node);
             return Set.of(ClusterEvent.NODE_ADDED);
@@ -54,7 +55,7 @@ public final class SchedulerCache {
         Set<ClusterEvent> events = NodeChangeEvents.between(known.description(), node);
         if (known.description().zone().equals(node.zone())) {
             images.replace(known.description().images(), node.images());
-            replace(known.describedBy(node));
+            replace(known.withDescription(node));
         } else {
             removeNode(node.name());
             addNode(node);
@@ -73,7 +74,7 @@ public final class SchedulerCache {
         tableIsStale = true;
     }
 
-    /** Forgets a Node. Pods bound to it stay known, for the Node may come back. */
+    /** Removes a Node. Its Pods stay cached because the Node may return. */
     public synchronized void removeNode(String name) {
         @Nullable NodeInfo gone = nodes.remove(name);
         if (gone != null) {
@@ -83,7 +84,7 @@ public final class SchedulerCache {
                 waitingForNode.add(name, pod);
             }
             tableIsStale = true;
-            residents.nodesChanged();
+            withAffinity.nodesChanged();
         }
     }
 
@@ -99,7 +100,10 @@ public final class SchedulerCache {
         namespaceLabels = Map.copyOf(changed);
     }
 
-    /** The API shows the Pod on its Node: news, a confirmation or a correction of an assumption. */
+    /**
+     * Records that the API server reports the Pod on a Node. This adds the Pod, or confirms or
+     * corrects an assumption.
+     */
     public synchronized Set<ClusterEvent> podBound(PodInfo pod) {
         @Nullable PodInfo before = placed.get(pod.uid());
         assumed.remove(pod.uid());
@@ -111,23 +115,27 @@ public final class SchedulerCache {
         return before == null ? Set.of(ClusterEvent.POD_ASSIGNED) : Set.of();
     }
 
-    /** The Pod takes no room any more: it is deleted or finished. */
-    public synchronized Set<ClusterEvent> podGone(String uid) {
+    /** Releases the resources of a deleted or terminated Pod. */
+    public synchronized Set<ClusterEvent> podRemoved(String uid) {
         assumed.remove(uid);
         nominations.remove(uid);
         return remove(uid) ? Set.of(ClusterEvent.POD_FREED) : Set.of();
     }
 
-    /** Counts a Pod as bound before it is. */
+    /**
+     * Counts a Pod as bound before its binding completes.
+     *
+     * @throws IllegalStateException if the Pod is already bound or assumed
+     */
     public synchronized void assume(PodInfo pod, String nodeName) {
         if (placed.containsKey(pod.uid())) {
-            throw new IllegalStateException("Pod " + pod.name() + " has a place already");
+            throw new IllegalStateException("Pod " + pod.name() + " is already bound or assumed");
         }
         assumed.add(pod.uid());
         place(pod.boundTo(nodeName));
     }
 
-    /** Takes an assumption back, unless the API has confirmed it or removed the Pod meanwhile. */
+    /** Reverts an assumption, unless the API server has since confirmed it or deleted the Pod. */
     public synchronized Set<ClusterEvent> forget(String uid) {
         return assumed.remove(uid) && remove(uid) ? Set.of(ClusterEvent.POD_FREED) : Set.of();
     }
@@ -146,23 +154,23 @@ public final class SchedulerCache {
         }
         @Nullable String owner = pod.owner();
         return new ClusterSnapshot(
-                nominations.before(pod, table, slots),
+                nominations.withNominatedPods(pod, table, slots),
                 images.nodesByImage(),
                 owner == null ? Map.of() : ownerZones.of(owner),
-                residents.on(nodes),
+                withAffinity.on(nodes),
                 namespaceLabels);
     }
 
     /**
-     * Reserves a Node for a preempting Pod: Pods of the same or a lower priority may not take the
-     * room.
+     * Nominates a Node for a preempting Pod. Pods of equal or lower priority cannot use the
+     * reserved capacity.
      */
     public synchronized void nominate(PodInfo pod, String nodeName) {
         nominations.put(pod, nodeName);
     }
 
-    /** Whether Pods still have to leave the Node that is being cleared for this one. */
-    public synchronized boolean awaitsRoom(PodInfo pod) {
+    /** Returns whether lower-priority Pods are still terminating on the Pod's nominated Node. */
+    public synchronized boolean hasTerminatingVictims(PodInfo pod) {
         @Nullable PodInfo nomination = nominations.get(pod.uid());
         @Nullable NodeInfo node = nomination == null ? null : nodes.get(nomination.nodeName());
         return node != null
@@ -183,7 +191,7 @@ public final class SchedulerCache {
     private void place(PodInfo pod) {
         placed.put(pod.uid(), pod);
         nominations.remove(pod.uid());
-        residents.add(pod);
+        withAffinity.add(pod);
         @Nullable NodeInfo node = nodes.get(pod.nodeName());
         if (node == null) {
             waitingForNode.add(pod.nodeName(), pod);
@@ -198,7 +206,7 @@ public final class SchedulerCache {
         if (pod == null) {
             return false;
         }
-        residents.remove(pod);
+        withAffinity.remove(pod);
         @Nullable NodeInfo node = nodes.get(pod.nodeName());
         if (node == null) {
             waitingForNode.remove(pod.nodeName(), uid);

@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/** Orders Nodes by alternating zones, so that a sample of Nodes covers all zones alike. */
+/** Interleaves Nodes by zone, so that a sample of Nodes covers all zones evenly. */
 final class ZoneOrder {
 
     private ZoneOrder() {}

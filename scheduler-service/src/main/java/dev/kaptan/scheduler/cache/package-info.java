@@ -1,6 +1,4 @@
-/**
- * The scheduler's picture of Nodes and the Pods on them, kept by small steps. Never calls the API.
- */
+/** The scheduler cache: Nodes and their Pods, updated incrementally. Makes no API calls. */
 @NullMarked
 package dev.kaptan.scheduler.cache;
 

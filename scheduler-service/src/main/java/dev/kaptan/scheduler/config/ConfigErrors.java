@@ -3,7 +3,10 @@ package dev.kaptan.scheduler.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is wrong with a file, in upstream's words, so that one look at it mends all. */
+/**
+ * Collects all validation errors of a configuration file, with upstream's messages, to report them
+ * together.
+ */
 final class ConfigErrors {
     private final List<String> found = new ArrayList<>();
 
@@ -44,7 +47,9 @@ final class ConfigErrors {
     }
 
     /**
-     * @throws IllegalArgumentException with all of them, if there are any
+     * Throws if any error was collected.
+     *
+     * @throws IllegalArgumentException listing all errors
      */
     void throwIfAny() {
         if (found.size() == 1) {

@@ -10,41 +10,41 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * An object of a configuration file. Fields that nobody asks for are unknown, and a value of
- * another type is a problem: both may be meant to change what the scheduler does.
+ * Strict reader for one object of a configuration file. Unread fields and values of the wrong type
+ * are errors, because they may have been meant to change scheduling.
  */
 final class ConfigFields {
     private final String path;
     private final Map<?, ?> values;
-    private final ConfigErrors problems;
-    private final Set<String> asked = new HashSet<>();
+    private final ConfigErrors configErrors;
+    private final Set<String> accessed = new HashSet<>();
 
-    private ConfigFields(String path, Map<?, ?> values, ConfigErrors problems) {
+    private ConfigFields(String path, Map<?, ?> values, ConfigErrors configErrors) {
         this.path = path;
         this.values = values;
-        this.problems = problems;
+        this.configErrors = configErrors;
     }
 
-    static ConfigFields of(Map<?, ?> file, ConfigErrors problems) {
-        return new ConfigFields("", file, problems);
+    static ConfigFields of(Map<?, ?> file, ConfigErrors configErrors) {
+        return new ConfigFields("", file, configErrors);
     }
 
-    /** The path of a field from the beginning of the file. */
-    String at(String name) {
+    /** Returns the full path of a field. */
+    String pathOf(String name) {
         return path.isEmpty() ? name : path + "." + name;
     }
 
-    private <T> @Nullable T value(String name, Class<T> type, String wanted) {
-        asked.add(name);
+    private <T> @Nullable T value(String name, Class<T> type, String expected) {
+        accessed.add(name);
         var value = values.get(name);
         if (value != null && !type.isInstance(value)) {
-            problems.invalid(at(name), value, "must be " + wanted);
+            configErrors.invalid(pathOf(name), value, "must be " + expected);
             return null;
         }
         return type.cast(value);
     }
 
-    /** Null if there is none. */
+    /** Returns the string, or null if absent. */
     @Nullable String text(String name) {
         return value(name, String.class, "a string");
     }
@@ -63,66 +63,68 @@ final class ConfigFields {
         return Boolean.TRUE.equals(value(name, Boolean.class, "true or false"));
     }
 
-    /** Null if there is none. */
+    /** Returns the nested object, or null if absent. */
     @Nullable ConfigFields object(String name) {
         var object = value(name, Map.class, "an object");
-        return object == null ? null : new ConfigFields(at(name), object, problems);
+        return object == null ? null : new ConfigFields(pathOf(name), object, configErrors);
     }
 
-    /** As it stands in the file, for a part that has a type of the API; null if there is none. */
+    /** Returns the unparsed object, for a section that has an API type, or null if absent. */
     @Nullable Map<?, ?> raw(String name) {
         return value(name, Map.class, "an object");
     }
 
-    List<String> texts(String name) {
+    List<String> strings(String name) {
         return items(name, String.class, "a string", (place, text) -> text);
     }
 
-    /** Reads each object of a list, and complains of fields that were not read. */
+    /** Reads each object of a list and reports unread fields as unknown. */
     <T> List<T> objects(String name, Function<ConfigFields, T> read) {
         return items(
                 name,
                 Map.class,
                 "an object",
-                (place, object) -> new ConfigFields(place, object, problems).whole(read));
+                (place, object) ->
+                        new ConfigFields(place, object, configErrors).readStrictly(read));
     }
 
     private interface ItemReader<F, T> {
         T read(String place, F from);
     }
 
-    private <F, T> List<T> items(String name, Class<F> type, String wanted, ItemReader<F, T> read) {
+    private <F, T> List<T> items(
+            String name, Class<F> type, String expected, ItemReader<F, T> read) {
         var list = value(name, List.class, "a list");
         var items = new ArrayList<T>();
         for (int i = 0; list != null && i < list.size(); i++) {
-            var place = at(name) + "[" + i + "]";
+            var place = pathOf(name) + "[" + i + "]";
             var item = list.get(i);
             if (type.isInstance(item)) {
                 items.add(read.read(place, type.cast(item)));
             } else {
-                problems.invalid(place, String.valueOf(item), "must be " + wanted);
+                configErrors.invalid(place, String.valueOf(item), "must be " + expected);
             }
         }
         return items;
     }
 
-    /** Reads this object, and complains of fields that were not read. */
-    <T> T whole(Function<ConfigFields, T> read) {
+    /** Reads this object and reports unread fields as unknown. */
+    <T> T readStrictly(Function<ConfigFields, T> read) {
         var result = read.apply(this);
         for (var name : values.keySet()) {
-            if (!asked.contains(String.valueOf(name))) {
-                problems.add("unknown field \"" + at(String.valueOf(name)) + "\"");
+            if (!accessed.contains(String.valueOf(name))) {
+                configErrors.add("unknown field \"" + pathOf(String.valueOf(name)) + "\"");
             }
         }
         return result;
     }
 
-    /** Fields that say nothing here, as what they set is none of the scheduler's decisions. */
+    /** Accepts and ignores fields that do not affect scheduling decisions. */
     void ignore(String... names) {
-        asked.addAll(List.of(names));
+        accessed.addAll(List.of(names));
     }
 
-    String place() {
+    String path() {
         return path;
     }
 }

@@ -11,17 +11,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A program outside of the scheduler that has a say (upstream's {@code Extender}). A verb is the
- * last part of the URL that it is asked at; empty where it is not asked.
+ * The configuration of a scheduler extender (upstream's {@code Extender}). A verb is the last URL
+ * segment of a call; an empty verb disables that call.
  *
- * @param weight of its scores
- * @param timeout for each question, from its beginning to the end of the answer
- * @param knowsNodes whether it is told names of Nodes only ({@code nodeCacheCapable})
- * @param managedResources it is asked about Pods that want one of these; about all if there are
- *     none
- * @param ignoredResources the managed resources that the scheduler does not count ({@code
+ * @param weight the multiplier for its scores
+ * @param timeout the limit for each call, from the start of the request to the end of the response
+ * @param nodeCacheCapable whether requests contain only Node names
+ * @param managedResources it is called only for Pods that request one of these; if empty, for all
+ *     Pods
+ * @param ignoredResources the managed resources that the scheduler does not check ({@code
  *     ignoredByScheduler})
- * @param ignorable whether Pods are scheduled without it while it does not answer
+ * @param ignorable whether scheduling continues while the extender is unavailable
  */
 public record ExtenderSettings(
         String urlPrefix,
@@ -31,14 +31,16 @@ public record ExtenderSettings(
         String bindVerb,
         int weight,
         Duration timeout,
-        boolean knowsNodes,
+        boolean nodeCacheCapable,
         Set<String> managedResources,
         Set<String> ignoredResources,
         boolean ignorable,
         @Nullable Tls tls) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** PEM files; null for none. Without a CA any server is trusted, as upstream. */
+    /**
+     * Paths of PEM files, or null if unset. Without a CA any server is trusted, as upstream does.
+     */
     public record Tls(
             boolean insecure,
             @Nullable String caFile,
@@ -50,33 +52,34 @@ public record ExtenderSettings(
         ignoredResources = Set.copyOf(ignoredResources);
     }
 
-    static List<ExtenderSettings> read(ConfigFields file, ConfigErrors problems) {
+    static List<ExtenderSettings> read(ConfigFields file, ConfigErrors configErrors) {
         var managed = new HashSet<String>();
-        var extenders = file.objects("extenders", each -> read(each, managed, problems));
+        var extenders = file.objects("extenders", each -> read(each, managed, configErrors));
         long binders = extenders.stream().filter(each -> !each.bindVerb.isEmpty()).count();
         if (binders > 1) {
-            problems.invalid(
-                    file.at("extenders"),
+            configErrors.invalid(
+                    file.pathOf("extenders"),
                     "found %d extenders implementing bind".formatted(binders),
                     "only one extender can implement bind");
         }
         return extenders;
     }
 
-    private static ExtenderSettings read(ConfigFields fields, Set<String> managed, ConfigErrors problems) {
+    private static ExtenderSettings read(
+            ConfigFields fields, Set<String> managed, ConfigErrors configErrors) {
         int weight = fields.number("weight", 0);
         if (!fields.text("prioritizeVerb", "").isEmpty() && weight <= 0) {
-            problems.invalid(
-                    fields.at("weight"), weight, "must have a positive weight applied to it");
+            configErrors.invalid(
+                    fields.pathOf("weight"), weight, "must have a positive weight applied to it");
         }
         var url = fields.text("urlPrefix", "");
         if (!url.matches("https?://.+")) {
-            problems.invalid(fields.at("urlPrefix"), url, "must be an http or https URL");
+            configErrors.invalid(fields.pathOf("urlPrefix"), url, "must be an http or https URL");
         }
         var tls = fields.object("tlsConfig");
-        fields.flag("enableHTTPS"); // the URL says it
+        fields.flag("enableHTTPS"); // the URL scheme decides
         var resources =
-                fields.objects("managedResources", each -> managed(each, managed, problems));
+                fields.objects("managedResources", each -> managed(each, managed, configErrors));
         return new ExtenderSettings(
                 url.replaceAll("/+$", ""),
                 fields.text("filterVerb", ""),
@@ -84,7 +87,7 @@ public record ExtenderSettings(
                 fields.text("preemptVerb", ""),
                 fields.text("bindVerb", ""),
                 weight,
-                timeout(fields, problems),
+                timeout(fields, configErrors),
                 fields.flag("nodeCacheCapable"),
                 resources.stream().map(ManagedResource::name).collect(Collectors.toSet()),
                 resources.stream()
@@ -92,23 +95,26 @@ public record ExtenderSettings(
                         .map(ManagedResource::name)
                         .collect(Collectors.toSet()),
                 fields.flag("ignorable"),
-                tls == null ? null : tls.whole(ExtenderSettings::tls));
+                tls == null ? null : tls.readStrictly(ExtenderSettings::tls));
     }
 
     private record ManagedResource(String name, boolean ignored) {}
 
-    private static ManagedResource managed(ConfigFields fields, Set<String> seen, ConfigErrors problems) {
+    private static ManagedResource managed(
+            ConfigFields fields, Set<String> seen, ConfigErrors configErrors) {
         var name = fields.text("name", "");
         if (!name.contains("/") || name.contains("kubernetes.io/")) {
-            problems.invalid(fields.at("name"), name, "is an invalid extended resource name");
+            configErrors.invalid(
+                    fields.pathOf("name"), name, "is an invalid extended resource name");
         } else if (!seen.add(name)) {
-            problems.invalid(fields.at("name"), name, "duplicate extender managed resource name");
+            configErrors.invalid(
+                    fields.pathOf("name"), name, "duplicate extender managed resource name");
         }
         return new ManagedResource(name, fields.flag("ignoredByScheduler"));
     }
 
-    /** In Go's notation. */
-    private static Duration timeout(ConfigFields fields, ConfigErrors problems) {
+    /** Parses the timeout as a Go duration. */
+    private static Duration timeout(ConfigFields fields, ConfigErrors configErrors) {
         var text = fields.text("httpTimeout", "");
         if (text.isEmpty()) {
             return TIMEOUT;
@@ -119,9 +125,10 @@ public record ExtenderSettings(
                 return parsed;
             }
         } catch (IllegalArgumentException malformed) {
-            // told below
+            // reported below
         }
-        problems.invalid(fields.at("httpTimeout"), text, "must be a duration, such as 5s or 500ms");
+        configErrors.invalid(
+                fields.pathOf("httpTimeout"), text, "must be a duration, such as 5s or 500ms");
         return TIMEOUT;
     }
 

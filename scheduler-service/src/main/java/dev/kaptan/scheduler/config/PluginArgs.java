@@ -13,15 +13,17 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The settings of a profile's plug-ins ({@code pluginConfig}).
+ * The plugin arguments of a profile ({@code pluginConfig}).
  *
- * @param strategy of {@code NodeResourcesFit}
- * @param ignoredResources extended resources, and groups of them, that it leaves to others
- * @param balanced the resources that {@code NodeResourcesBalancedAllocation} looks at
- * @param spread default constraints; null for upstream's own
- * @param addedAffinity holds for every Pod of the profile, beside its own; null for none
- * @param neighbours of {@code InterPodAffinity}
- * @param candidates of {@code DefaultPreemption}
+ * @param strategy the scoring strategy of {@code NodeResourcesFit}
+ * @param ignoredResources the extended resources and resource groups that {@code NodeResourcesFit}
+ *     ignores
+ * @param balanced the resources that {@code NodeResourcesBalancedAllocation} considers
+ * @param spread the default constraints, or null for the system defaults
+ * @param addedAffinity applies to every Pod of the profile in addition to its own affinity; null
+ *     for none
+ * @param interPodAffinity the arguments of {@code InterPodAffinity}
+ * @param preemptionArgs the arguments of {@code DefaultPreemption}
  */
 public record PluginArgs(
         ScoringStrategy strategy,
@@ -29,16 +31,18 @@ public record PluginArgs(
         Set<String> balanced,
         @Nullable List<DefaultSpreadConstraint> spread,
         @Nullable NodeAffinity addedAffinity,
-        InterPodAffinityArgs neighbours,
-        DefaultPreemptionArgs candidates) {
+        InterPodAffinityArgs interPodAffinity,
+        DefaultPreemptionArgs preemptionArgs) {
 
     /**
-     * @param hardWeight how much a required affinity of a Pod that is there counts
-     * @param ignoresPreferences whether preferences of Pods that are there do not count
+     * The arguments of {@code InterPodAffinity}.
+     *
+     * @param hardWeight the score weight of an existing Pod's required affinity
+     * @param ignoresPreferences whether to ignore the preferred terms of existing Pods
      */
     public record InterPodAffinityArgs(int hardWeight, boolean ignoresPreferences) {}
 
-    /** Preemption looks at that part of the Nodes, but at no fewer than so many. */
+    /** Preemption considers this percentage of the Nodes, but at least the absolute number. */
     public record DefaultPreemptionArgs(int percentage, int absolute) {}
 
     private static final int BIND_SECONDS = 600;
@@ -55,7 +59,7 @@ public record PluginArgs(
     /** Upstream's defaults. */
     public static final PluginArgs DEFAULT = new ArgsReader(Map.of(), new ConfigErrors()).args();
 
-    static PluginArgs read(ConfigFields profile, ConfigErrors problems) {
+    static PluginArgs read(ConfigFields profile, ConfigErrors configErrors) {
         var given = new HashMap<String, ConfigFields>();
         profile.objects(
                 "pluginConfig",
@@ -63,23 +67,23 @@ public record PluginArgs(
                     var name = entry.text("name", "");
                     var args = entry.object("args");
                     if (!CONFIGURABLE.contains(name)) {
-                        problems.add(
-                                "%s: plugin \"%s\" takes no args".formatted(entry.place(), name));
+                        configErrors.add(
+                                "%s: plugin \"%s\" takes no args".formatted(entry.path(), name));
                     } else if (args != null && given.put(name, args) != null) {
-                        problems.duplicate(entry.place(), name);
+                        configErrors.duplicate(entry.path(), name);
                     }
                     return name;
                 });
-        return new ArgsReader(given, problems).args();
+        return new ArgsReader(given, configErrors).args();
     }
 
-    /** Reads the settings of each plug-in; those that are not given are upstream's. */
-    private record ArgsReader(Map<String, ConfigFields> given, ConfigErrors problems) {
+    /** Reads the arguments of each plugin. Missing arguments get upstream's defaults. */
+    private record ArgsReader(Map<String, ConfigFields> given, ConfigErrors configErrors) {
 
         private <T> T of(String plugin, Function<ConfigFields, T> read) {
-            var fields = given.getOrDefault(plugin, ConfigFields.of(Map.of(), problems));
+            var fields = given.getOrDefault(plugin, ConfigFields.of(Map.of(), configErrors));
             fields.ignore("apiVersion", "kind");
-            return fields.whole(read);
+            return fields.readStrictly(read);
         }
 
         PluginArgs args() {
@@ -88,16 +92,16 @@ public record PluginArgs(
                     of(
                             "NodeResourcesFit",
                             fit -> {
-                                ignored.addAll(fit.texts("ignoredResources"));
-                                fit.texts("ignoredResourceGroups")
+                                ignored.addAll(fit.strings("ignoredResources"));
+                                fit.strings("ignoredResourceGroups")
                                         .forEach(group -> ignored.add(group + "/"));
-                                return ScoringStrategy.read(fit, problems);
+                                return ScoringStrategy.read(fit, configErrors);
                             });
             var balanced =
                     of(
                             "NodeResourcesBalancedAllocation",
-                            each -> ScoringStrategy.resources(each, problems).keySet());
-            var neighbours =
+                            each -> ScoringStrategy.resources(each, configErrors).keySet());
+            var interPodAffinity =
                     of(
                             "InterPodAffinity",
                             each ->
@@ -109,17 +113,19 @@ public record PluginArgs(
                     strategy,
                     ignored,
                     balanced,
-                    of("PodTopologySpread", each -> DefaultSpreadConstraint.read(each, problems)),
+                    of(
+                            "PodTopologySpread",
+                            each -> DefaultSpreadConstraint.read(each, configErrors)),
                     of("NodeAffinity", this::affinity),
-                    neighbours,
+                    interPodAffinity,
                     of("DefaultPreemption", this::candidates));
         }
 
         private String volumes(ConfigFields fields) {
             int seconds = fields.number("bindTimeoutSeconds", BIND_SECONDS);
             if (seconds != BIND_SECONDS) {
-                problems.invalid(
-                        fields.at("bindTimeoutSeconds"),
+                configErrors.invalid(
+                        fields.pathOf("bindTimeoutSeconds"),
                         seconds,
                         "this scheduler always waits for " + BIND_SECONDS + " seconds");
             }
@@ -128,8 +134,12 @@ public record PluginArgs(
 
         private int number(ConfigFields fields, String name, int otherwise, int most) {
             int number = fields.number(name, otherwise);
-            problems.range(
-                    fields.at(name), number, 0, most, "not in valid range [0, %d]".formatted(most));
+            configErrors.range(
+                    fields.pathOf(name),
+                    number,
+                    0,
+                    most,
+                    "not in valid range [0, %d]".formatted(most));
             return number;
         }
 
@@ -137,8 +147,8 @@ public record PluginArgs(
             int percentage = number(fields, "minCandidateNodesPercentage", 10, 100);
             int absolute = number(fields, "minCandidateNodesAbsolute", 100, Integer.MAX_VALUE);
             if (percentage == 0 && absolute == 0) {
-                problems.invalid(
-                        fields.at("minCandidateNodesPercentage"),
+                configErrors.invalid(
+                        fields.pathOf("minCandidateNodesPercentage"),
                         0,
                         "cannot be zero at the same time as minCandidateNodesAbsolute");
             }
@@ -153,7 +163,8 @@ public record PluginArgs(
             try {
                 return Serialization.unmarshal(Serialization.asJson(added), NodeAffinity.class);
             } catch (RuntimeException e) {
-                problems.invalid(fields.at("addedAffinity"), added, String.valueOf(e.getMessage()));
+                configErrors.invalid(
+                        fields.pathOf("addedAffinity"), added, String.valueOf(e.getMessage()));
                 return null;
             }
         }

@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The plug-ins of a profile, by upstream's names.
+ * The enabled plugins of a profile, by their upstream names.
  *
- * @param filters that say on which Nodes a Pod may run
- * @param scores weights of those that say which Node is best
- * @param preemption whether Pods of lower priority have to make room
+ * @param filters the filter plugins
+ * @param scores the weight of each score plugin
+ * @param preemption whether lower-priority Pods can be preempted
  */
 public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, boolean preemption) {
     private static final String ALL = "*";
     private static final String PREEMPTION = "DefaultPreemption";
-    private static final List<String> POINTS =
+    private static final List<String> EXTENSION_POINTS =
             List.of(
                     "preEnqueue",
                     "queueSort",
@@ -32,7 +32,7 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
                     "postBind",
                     "multiPoint");
 
-    /** Those that are part of every profile, with their weights; 0 where that means nothing. */
+    /** The default plugins and their weights, 0 for plugins that do not score. */
     private static final Map<String, Integer> STANDARD = standard();
 
     private static final Set<String> SCORING =
@@ -45,7 +45,7 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
                     "NodeResourcesBalancedAllocation",
                     "ImageLocality");
 
-    private static final Set<String> NEITHER =
+    private static final Set<String> NON_FILTERING =
             Set.of(
                     "NodeResourcesBalancedAllocation",
                     "ImageLocality",
@@ -54,8 +54,9 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
                     "DefaultBinder",
                     PREEMPTION);
 
-    /** What a profile has that says nothing of its plug-ins. */
-    public static final ProfilePlugins DEFAULT = merge(PluginSet.NONE, PluginSet.NONE, PluginSet.NONE, PluginSet.NONE);
+    /** The plugins of a profile that configures none. */
+    public static final ProfilePlugins DEFAULT =
+            merge(PluginSet.NONE, PluginSet.NONE, PluginSet.NONE, PluginSet.NONE);
 
     public ProfilePlugins {
         filters = Set.copyOf(filters);
@@ -91,13 +92,13 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
     }
 
     private record Plugin(String name, int weight) {
-        /** Upstream's answer to a plug-in that is enabled by name alone. */
+        /** Returns the weight, or 1 if none is set, as upstream does. */
         int weightOrOne() {
             return Math.max(1, weight);
         }
     }
 
-    /** What a profile says of one extension point. */
+    /** The plugins that a profile enables and disables at one extension point. */
     private record PluginSet(List<Plugin> enabled, Set<String> disabled) {
         static final PluginSet NONE = new PluginSet(List.of(), Set.of());
 
@@ -106,21 +107,23 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
         }
     }
 
-    /**
-     * @param profile whose {@code plugins} are read
-     */
-    static ProfilePlugins read(ConfigFields profile, ConfigErrors problems) {
+    /** Reads the {@code plugins} field of a profile. */
+    static ProfilePlugins read(ConfigFields profile, ConfigErrors configErrors) {
         var plugins = profile.object("plugins");
-        return plugins == null ? DEFAULT : plugins.whole(points -> readPoints(points, problems));
+        return plugins == null
+                ? DEFAULT
+                : plugins.readStrictly(points -> readPoints(points, configErrors));
     }
 
-    private static ProfilePlugins readPoints(ConfigFields points, ConfigErrors problems) {
+    private static ProfilePlugins readPoints(ConfigFields points, ConfigErrors configErrors) {
         var choices = new LinkedHashMap<String, PluginSet>();
-        for (var point : POINTS) {
+        for (var point : EXTENSION_POINTS) {
             var set = points.object(point);
             choices.put(
                     point,
-                    set == null ? PluginSet.NONE : set.whole(fields -> choice(fields, problems)));
+                    set == null
+                            ? PluginSet.NONE
+                            : set.readStrictly(fields -> choice(fields, configErrors)));
         }
         return merge(
                 choices.getOrDefault("multiPoint", PluginSet.NONE),
@@ -129,8 +132,8 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
                 choices.getOrDefault("postFilter", PluginSet.NONE));
     }
 
-    private static PluginSet choice(ConfigFields set, ConfigErrors problems) {
-        var enabled = set.objects("enabled", plugin -> known(plugin, problems));
+    private static PluginSet choice(ConfigFields set, ConfigErrors configErrors) {
+        var enabled = set.objects("enabled", plugin -> knownPlugin(plugin, configErrors));
         var disabled = set.objects("disabled", ProfilePlugins::plugin);
         return new PluginSet(
                 enabled, Set.copyOf(disabled.stream().map(Plugin::name).distinct().toList()));
@@ -140,41 +143,46 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
         return new Plugin(fields.text("name", ""), fields.number("weight", 0));
     }
 
-    private static Plugin known(ConfigFields fields, ConfigErrors problems) {
+    private static Plugin knownPlugin(ConfigFields fields, ConfigErrors configErrors) {
         var plugin = plugin(fields);
         if (!STANDARD.containsKey(plugin.name())) {
-            problems.add(
-                    "%s: plugin \"%s\" does not exist".formatted(fields.place(), plugin.name()));
+            configErrors.add(
+                    "%s: plugin \"%s\" does not exist".formatted(fields.path(), plugin.name()));
         }
         return plugin;
     }
 
     /**
-     * An extension point's own choice counts before {@code multiPoint}, and that before defaults.
+     * Merges the plugin sets. An extension point overrides {@code multiPoint}, which overrides the
+     * defaults.
      */
-    private static ProfilePlugins merge(PluginSet all, PluginSet filter, PluginSet score, PluginSet postFilter) {
+    private static ProfilePlugins merge(
+            PluginSet all, PluginSet filter, PluginSet score, PluginSet postFilter) {
         var base = new LinkedHashMap<String, Integer>();
         if (!all.disabled().contains(ALL)) {
             base.putAll(STANDARD);
             base.keySet().removeAll(all.disabled());
         }
         all.enabled().forEach(plugin -> base.put(plugin.name(), plugin.weightOrOne()));
-        var filters = new ArrayList<>(at(base, filter).keySet());
-        filters.removeAll(NEITHER);
-        var scores = at(base, score);
+        var filters = new ArrayList<>(applyPluginSet(base, filter).keySet());
+        filters.removeAll(NON_FILTERING);
+        var scores = applyPluginSet(base, score);
         scores.keySet().retainAll(SCORING);
         return new ProfilePlugins(
-                Set.copyOf(filters), scores, at(base, postFilter).containsKey(PREEMPTION));
+                Set.copyOf(filters),
+                scores,
+                applyPluginSet(base, postFilter).containsKey(PREEMPTION));
     }
 
-    private static Map<String, Integer> at(Map<String, Integer> base, PluginSet choice) {
+    private static Map<String, Integer> applyPluginSet(
+            Map<String, Integer> base, PluginSet pluginSet) {
         var there = new LinkedHashMap<String, Integer>();
         base.forEach((name, weight) -> {
-            if (!choice.disables(name)) {
+            if (!pluginSet.disables(name)) {
                 there.put(name, weight);
             }
         });
-        choice.enabled().forEach(plugin -> there.put(plugin.name(), plugin.weightOrOne()));
+        pluginSet.enabled().forEach(plugin -> there.put(plugin.name(), plugin.weightOrOne()));
         return there;
     }
 }

@@ -13,48 +13,53 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What upstream's {@code KubeSchedulerConfiguration} ({@code kubescheduler.config.k8s.io/v1}) says
- * about scheduling.
+ * The scheduling settings of a {@code KubeSchedulerConfiguration} ({@code
+ * kubescheduler.config.k8s.io/v1}).
  *
- * @param firstBackOff before a Pod is tried a second time
- * @param longestBackOff that it grows to
+ * @param initialBackoff the backoff before a Pod's second attempt
+ * @param maxBackoff the maximum backoff
  */
 public record SchedulerConfig(
-        Duration firstBackOff,
-        Duration longestBackOff,
+        Duration initialBackoff,
+        Duration maxBackoff,
         List<Profile> profiles,
         List<ExtenderSettings> extenders) {
     private static final String VERSION = "kubescheduler.config.k8s.io/v1";
     private static final String KIND = "KubeSchedulerConfiguration";
 
     /**
-     * How Pods are scheduled that carry this name in {@code .spec.schedulerName}.
+     * The settings for Pods with this {@code .spec.schedulerName}.
      *
-     * @param percentageOfNodesToScore 1 to 100, or 0 to adapt to the cluster
+     * @param percentageOfNodesToScore 1 to 100, or 0 to adapt to the cluster size
      */
     public record Profile(
-            String schedulerName, int percentageOfNodesToScore, ProfilePlugins plugins, PluginArgs args) {}
+            String schedulerName,
+            int percentageOfNodesToScore,
+            ProfilePlugins plugins,
+            PluginArgs args) {}
 
     public SchedulerConfig {
         profiles = List.copyOf(profiles);
         extenders = List.copyOf(extenders);
     }
 
-    /** Whether a profile has a list of default constraints for the spread of Pods. */
+    /** Returns whether any profile lists default topology spread constraints. */
     public boolean listsDefaultSpreads() {
         return profiles.stream()
                 .map(profile -> profile.args().spread())
                 .anyMatch(spread -> spread != null && !spread.isEmpty());
     }
 
-    /** The extended resources that a profile leaves to others, extenders among them. */
+    /**
+     * Returns the extended resources that a profile ignores, including those ignored for extenders.
+     */
     public Set<String> ignoredResources(Profile profile) {
         var ignored = new HashSet<>(profile.args().ignoredResources());
         extenders.forEach(extender -> ignored.addAll(extender.ignoredResources()));
         return ignored;
     }
 
-    /** One profile with upstream's defaults. */
+    /** Creates a configuration with one profile and upstream's defaults. */
     public static SchedulerConfig of(String schedulerName, int percentageOfNodesToScore) {
         return new SchedulerConfig(
                 Duration.ofSeconds(1),
@@ -69,9 +74,9 @@ public record SchedulerConfig(
     }
 
     /**
-     * Reads a file.
+     * Reads a configuration file.
      *
-     * @throws IllegalArgumentException if it cannot be read, or says something that makes no sense
+     * @throws IllegalArgumentException if the file is unreadable or invalid
      */
     public static SchedulerConfig read(Path file) {
         try {
@@ -86,11 +91,11 @@ public record SchedulerConfig(
     static SchedulerConfig parse(String text) {
         Map<?, ?> file;
         try {
-            // The client takes a text that begins with a brace for JSON, which is stricter.
+            // The client parses text that starts with a brace as JSON, which is stricter than YAML.
             boolean braced = text.stripLeading().startsWith("{");
             file = Serialization.unmarshal(braced ? "---\n" + text : text, Map.class);
         } catch (RuntimeException e) {
-            throw new IllegalArgumentException("it is no YAML object: " + e.getMessage(), e);
+            throw new IllegalArgumentException("not a YAML object: " + e.getMessage(), e);
         }
         if (file == null
                 || !KIND.equals(file.get("kind"))
@@ -103,14 +108,16 @@ public record SchedulerConfig(
                                     KIND,
                                     VERSION));
         }
-        var problems = new ConfigErrors();
-        var config = ConfigFields.of(file, problems).whole(fields -> read(fields, problems));
-        problems.throwIfAny();
+        var configErrors = new ConfigErrors();
+        var config =
+                ConfigFields.of(file, configErrors)
+                        .readStrictly(fields -> read(fields, configErrors));
+        configErrors.throwIfAny();
         return config;
     }
 
-    private static SchedulerConfig read(ConfigFields file, ConfigErrors problems) {
-        // What is set by properties of this service, and what only upstream's process has.
+    private static SchedulerConfig read(ConfigFields file, ConfigErrors configErrors) {
+        // These fields are set by this service's properties or apply only to kube-scheduler.
         file.ignore(
                 "apiVersion",
                 "kind",
@@ -120,31 +127,32 @@ public record SchedulerConfig(
                 "enableProfiling",
                 "enableContentionProfiling",
                 "delayCacheUntilActive");
-        int percentage = percentage(file, 0, problems);
+        int percentage = percentage(file, 0, configErrors);
         int first = file.number("podInitialBackoffSeconds", 1);
         int longest = file.number("podMaxBackoffSeconds", 10);
         if (first <= 0) {
-            problems.invalid(file.at("podInitialBackoffSeconds"), first, "must be greater than 0");
+            configErrors.invalid(
+                    file.pathOf("podInitialBackoffSeconds"), first, "must be greater than 0");
         }
         if (longest < first) {
-            problems.invalid(
-                    file.at("podMaxBackoffSeconds"),
+            configErrors.invalid(
+                    file.pathOf("podMaxBackoffSeconds"),
                     longest,
                     "must be greater than or equal to PodInitialBackoffSeconds");
         }
-        var profiles = file.objects("profiles", each -> profile(each, percentage, problems));
-        requireNames(profiles, problems);
+        var profiles = file.objects("profiles", each -> profile(each, percentage, configErrors));
+        requireNames(profiles, configErrors);
         return new SchedulerConfig(
                 Duration.ofSeconds(first),
                 Duration.ofSeconds(longest),
                 profiles.isEmpty() ? of("default-scheduler", percentage).profiles() : profiles,
-                ExtenderSettings.read(file, problems));
+                ExtenderSettings.read(file, configErrors));
     }
 
-    private static int percentage(ConfigFields fields, int otherwise, ConfigErrors problems) {
+    private static int percentage(ConfigFields fields, int otherwise, ConfigErrors configErrors) {
         int percentage = fields.number("percentageOfNodesToScore", otherwise);
-        problems.range(
-                fields.at("percentageOfNodesToScore"),
+        configErrors.range(
+                fields.pathOf("percentageOfNodesToScore"),
                 percentage,
                 0,
                 100,
@@ -152,16 +160,16 @@ public record SchedulerConfig(
         return percentage;
     }
 
-    private static Profile profile(ConfigFields fields, int otherwise, ConfigErrors problems) {
+    private static Profile profile(ConfigFields fields, int otherwise, ConfigErrors configErrors) {
         return new Profile(
                 fields.text("schedulerName", ""),
-                percentage(fields, otherwise, problems),
-                ProfilePlugins.read(fields, problems),
-                PluginArgs.read(fields, problems));
+                percentage(fields, otherwise, configErrors),
+                ProfilePlugins.read(fields, configErrors),
+                PluginArgs.read(fields, configErrors));
     }
 
-    /** Only a single profile may go without. */
-    private static void requireNames(List<Profile> profiles, ConfigErrors problems) {
+    /** Requires profile names. The name is optional only if there is a single profile. */
+    private static void requireNames(List<Profile> profiles, ConfigErrors configErrors) {
         var seen = new HashMap<String, Integer>();
         for (int i = 0; i < profiles.size(); i++) {
             var profile = profiles.get(i);
@@ -175,11 +183,11 @@ public record SchedulerConfig(
                                 profile.plugins(),
                                 profile.args()));
             } else if (profile.schedulerName().isEmpty()) {
-                problems.required(place, "");
+                configErrors.required(place, "");
             }
             var before = seen.putIfAbsent(profile.schedulerName(), i);
             if (before != null) {
-                problems.duplicate(place, "profiles[" + before + "].schedulerName");
+                configErrors.duplicate(place, "profiles[" + before + "].schedulerName");
             }
         }
     }

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What {@code NodeResourcesFit} prefers.
+ * The scoring strategy of {@code NodeResourcesFit}.
  *
- * @param weights of the resources that count, by their names
- * @param shape of the function from the percentage in use to a score from 0 to 10, for {@code
+ * @param weights the weight of each scored resource, by name
+ * @param shape the function from utilization in percent to a score from 0 to 10, for {@code
  *     RequestedToCapacityRatio}
  */
-public record ScoringStrategy(Type type, Map<String, Integer> weights, List<UtilizationShapePoint> shape) {
+public record ScoringStrategy(
+        Type type, Map<String, Integer> weights, List<UtilizationShapePoint> shape) {
     private static final List<String> TYPES =
             List.of("LeastAllocated", "MostAllocated", "RequestedToCapacityRatio");
 
@@ -21,14 +22,14 @@ public record ScoringStrategy(Type type, Map<String, Integer> weights, List<Util
     public static final ScoringStrategy DEFAULT =
             new ScoringStrategy(Type.LEAST_ALLOCATED, DEFAULT_WEIGHTS, List.of());
 
-    /** Upstream's three. */
+    /** The strategy types that upstream defines. */
     public enum Type {
         LEAST_ALLOCATED,
         MOST_ALLOCATED,
         REQUESTED_TO_CAPACITY_RATIO
     }
 
-    /** A corner of the function. */
+    /** A point of the piecewise linear scoring function. */
     public record UtilizationShapePoint(int utilization, int score) {}
 
     public ScoringStrategy {
@@ -36,43 +37,51 @@ public record ScoringStrategy(Type type, Map<String, Integer> weights, List<Util
         shape = List.copyOf(shape);
     }
 
-    static ScoringStrategy read(ConfigFields args, ConfigErrors problems) {
+    static ScoringStrategy read(ConfigFields args, ConfigErrors configErrors) {
         var strategy = args.object("scoringStrategy");
-        return strategy == null ? DEFAULT : strategy.whole(fields -> strategy(fields, problems));
+        return strategy == null
+                ? DEFAULT
+                : strategy.readStrictly(fields -> strategy(fields, configErrors));
     }
 
-    private static ScoringStrategy strategy(ConfigFields fields, ConfigErrors problems) {
+    private static ScoringStrategy strategy(ConfigFields fields, ConfigErrors configErrors) {
         var name = fields.text("type", "");
         if (!TYPES.contains(name)) {
-            problems.notSupported(fields.at("type"), name, TYPES);
+            configErrors.notSupported(fields.pathOf("type"), name, TYPES);
         }
         var type = Type.values()[Math.max(0, TYPES.indexOf(name))];
-        var weights = resources(fields, problems);
+        var weights = resources(fields, configErrors);
         var ratio = fields.object("requestedToCapacityRatio");
         if (type != Type.REQUESTED_TO_CAPACITY_RATIO && ratio != null) {
-            problems.add(
-                    fields.at("requestedToCapacityRatio")
+            configErrors.add(
+                    fields.pathOf("requestedToCapacityRatio")
                             + ": Forbidden: must be nil when type is not RequestedToCapacityRatio");
         }
         if (type == Type.REQUESTED_TO_CAPACITY_RATIO && ratio == null) {
-            problems.required(
-                    fields.at("requestedToCapacityRatio"),
+            configErrors.required(
+                    fields.pathOf("requestedToCapacityRatio"),
                     "must be specified when type is RequestedToCapacityRatio");
         }
-        var shape = ratio == null ? List.<UtilizationShapePoint>of() : ratio.whole(each -> shape(each, problems));
+        var shape =
+                ratio == null
+                        ? List.<UtilizationShapePoint>of()
+                        : ratio.readStrictly(each -> shape(each, configErrors));
         return new ScoringStrategy(type, weights, shape);
     }
 
-    /** Those without a weight count once; without any, CPU and memory do. */
-    static Map<String, Integer> resources(ConfigFields fields, ConfigErrors problems) {
+    /**
+     * Reads the resource weights. A weight defaults to 1, and the resources default to CPU and
+     * memory.
+     */
+    static Map<String, Integer> resources(ConfigFields fields, ConfigErrors configErrors) {
         var weights = new LinkedHashMap<String, Integer>();
         fields.objects(
                 "resources",
                 each -> {
                     var name = each.text("name", "");
                     int weight = each.number("weight", 0);
-                    problems.range(
-                            each.at("weight"),
+                    configErrors.range(
+                            each.pathOf("weight"),
                             weight,
                             0,
                             100,
@@ -82,30 +91,35 @@ public record ScoringStrategy(Type type, Map<String, Integer> weights, List<Util
         return weights.isEmpty() ? DEFAULT_WEIGHTS : weights;
     }
 
-    private static List<UtilizationShapePoint> shape(ConfigFields ratio, ConfigErrors problems) {
+    private static List<UtilizationShapePoint> shape(
+            ConfigFields ratio, ConfigErrors configErrors) {
         var shape =
                 ratio.objects(
                         "shape",
                         each -> {
                             int utilization = each.number("utilization", 0);
                             int score = each.number("score", 0);
-                            problems.range(
-                                    each.at("utilization"),
+                            configErrors.range(
+                                    each.pathOf("utilization"),
                                     utilization,
                                     0,
                                     100,
                                     "not in valid range [0, 100]");
-                            problems.range(
-                                    each.at("score"), score, 0, 10, "not in valid range [0, 10]");
+                            configErrors.range(
+                                    each.pathOf("score"),
+                                    score,
+                                    0,
+                                    10,
+                                    "not in valid range [0, 10]");
                             return new UtilizationShapePoint(utilization, score);
                         });
         if (shape.isEmpty()) {
-            problems.required(ratio.at("shape"), "at least one point must be specified");
+            configErrors.required(ratio.pathOf("shape"), "at least one point must be specified");
         }
         for (int i = 1; i < shape.size(); i++) {
             if (shape.get(i - 1).utilization() >= shape.get(i).utilization()) {
-                problems.invalid(
-                        ratio.at("shape") + "[" + i + "].utilization",
+                configErrors.invalid(
+                        ratio.pathOf("shape") + "[" + i + "].utilization",
                         shape.get(i).utilization(),
                         "values must be sorted in increasing order");
                 break;

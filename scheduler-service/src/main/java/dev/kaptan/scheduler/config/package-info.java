@@ -1,6 +1,6 @@
 /**
- * Reads upstream's {@code KubeSchedulerConfiguration}: which profiles there are, what their
- * plug-ins do, and which programs outside of the scheduler have a say. It schedules nothing.
+ * Parses upstream's {@code KubeSchedulerConfiguration}: profiles, plugin configuration and
+ * extenders. Contains no scheduling logic.
  */
 @NullMarked
 package dev.kaptan.scheduler.config;

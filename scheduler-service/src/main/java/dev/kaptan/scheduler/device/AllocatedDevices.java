@@ -14,25 +14,24 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which devices are given away: those of allocated claims as the mirror shows them, and those that
- * this scheduler holds for claims that it has not, or has just, written. Safe for use by several
- * threads.
+ * Tracks devices in use: those of allocated claims in the informer cache, and those held for
+ * in-flight allocations of this scheduler. Thread-safe.
  */
 final class AllocatedDevices implements InformerEventHandler<ResourceClaim> {
 
-    /** A claim as it was last seen. */
+    /** The last observed state of a claim. */
     private record ObservedClaim(long version, Set<DeviceId> devices) {}
 
     private final Map<String, ObservedClaim> claims = new HashMap<>();
 
-    /** The uids of the claims that have a device, in the order in which they got it. */
+    /** The UIDs of the claims allocated each device, in allocation order. */
     private final Map<DeviceId, Set<String>> owners = new HashMap<>();
 
     private final Map<String, Set<DeviceId>> held = new HashMap<>();
     private final Set<DeviceId> heldDevices = new HashSet<>();
 
-    /** The devices that nobody else may have; administrators' access counts for nothing. */
-    static Set<DeviceId> exclusive(@Nullable AllocationResult allocation) {
+    /** Returns the exclusively allocated devices. Admin access is not exclusive. */
+    static Set<DeviceId> exclusiveDevices(@Nullable AllocationResult allocation) {
         var devices = new HashSet<DeviceId>();
         if (allocation != null && allocation.getDevices() != null) {
             for (var result : allocation.getDevices().getResults()) {
@@ -52,18 +51,18 @@ final class AllocatedDevices implements InformerEventHandler<ResourceClaim> {
     @Override
     public synchronized void added(ResourceClaim claim) {
         String uid = claim.getMetadata().getUid();
-        var devices = exclusive(allocation(claim));
+        var devices = exclusiveDevices(allocation(claim));
         var before = claims.put(uid, new ObservedClaim(version(claim), devices));
         if (before != null) {
             before.devices().stream()
                     .filter(device -> !devices.contains(device))
-                    .forEach(device -> disown(device, uid));
+                    .forEach(device -> removeOwner(device, uid));
         }
         devices.forEach(
                 device -> owners.computeIfAbsent(device, free -> new LinkedHashSet<>()).add(uid));
     }
 
-    /** A claim may have been replaced by a namesake while the connection was lost. */
+    /** The claim may have been recreated with the same name while the watch was disconnected. */
     @Override
     public synchronized void updated(ResourceClaim before, ResourceClaim after) {
         if (!before.getMetadata().getUid().equals(after.getMetadata().getUid())) {
@@ -77,11 +76,11 @@ final class AllocatedDevices implements InformerEventHandler<ResourceClaim> {
         String uid = claim.getMetadata().getUid();
         var last = claims.remove(uid);
         if (last != null) {
-            last.devices().forEach(device -> disown(device, uid));
+            last.devices().forEach(device -> removeOwner(device, uid));
         }
     }
 
-    private void disown(DeviceId device, String uid) {
+    private void removeOwner(DeviceId device, String uid) {
         owners.computeIfPresent(
                 device,
                 (same, uids) -> {
@@ -98,12 +97,15 @@ final class AllocatedDevices implements InformerEventHandler<ResourceClaim> {
         return owners.containsKey(device) || heldDevices.contains(device);
     }
 
-    /** Whether the claim of that uid gets devices at the moment. */
+    /** Returns whether an allocation is in flight for the claim with this UID. */
     synchronized boolean isHeldFor(String uid) {
         return held.containsKey(uid);
     }
 
-    /** Keeps devices for claims, by their uids; false if one of them is taken by now. */
+    /**
+     * Holds devices for claims, keyed by claim UID. Returns false if any device has been taken in
+     * the meantime.
+     */
     synchronized boolean hold(Map<String, Set<DeviceId>> devices) {
         boolean free = devices.values().stream().flatMap(Set::stream).noneMatch(this::isTaken);
         if (free && devices.keySet().stream().noneMatch(held::containsKey)) {
@@ -114,7 +116,7 @@ final class AllocatedDevices implements InformerEventHandler<ResourceClaim> {
         return false;
     }
 
-    /** The claim has its devices, or does not get them. */
+    /** Releases the hold after the allocation was written or abandoned. */
     synchronized void release(String uid) {
         var devices = held.remove(uid);
         if (devices != null) {
@@ -122,19 +124,19 @@ final class AllocatedDevices implements InformerEventHandler<ResourceClaim> {
         }
     }
 
-    /** Whether the mirror shows that version of a claim, or what came after it. */
-    synchronized boolean shows(ResourceClaim written) {
-        var seen = claims.get(written.getMetadata().getUid());
-        return seen != null && seen.version() >= version(written);
+    /** Returns whether the informer cache has this resourceVersion of the claim or a later one. */
+    synchronized boolean hasObserved(ResourceClaim written) {
+        var observedClaim = claims.get(written.getMetadata().getUid());
+        return observedClaim != null && observedClaim.version() >= version(written);
     }
 
     /**
-     * A device of the claim that another claim got before, from another scheduler; null where there
-     * is none.
+     * Returns a device of the claim that another scheduler allocated to another claim first, or
+     * null.
      */
-    synchronized @Nullable String contested(ResourceClaim claim) {
+    synchronized @Nullable String conflictingDevice(ResourceClaim claim) {
         String uid = claim.getMetadata().getUid();
-        for (DeviceId device : exclusive(allocation(claim))) {
+        for (DeviceId device : exclusiveDevices(allocation(claim))) {
             var uids = owners.get(device);
             if (uids != null && !uids.iterator().next().equals(uid)) {
                 return device.toString();

@@ -22,12 +22,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Writes down which devices a claim gets, as {@code status.allocation} has it. */
+/** Builds a ResourceClaim's {@code status.allocation} from the selected devices. */
 final class AllocationResults {
 
     private AllocationResults() {}
 
-    static AllocationResult of(UnallocatedClaim claim, List<DeviceChoice> choices, String nodeName) {
+    static AllocationResult of(
+            UnallocatedClaim claim, List<DeviceChoice> choices, String nodeName) {
         return new AllocationResultBuilder()
                 .withNodeSelector(nodeSelector(choices, nodeName))
                 .withNewDevices()
@@ -40,30 +41,34 @@ final class AllocationResults {
     private static DeviceRequestAllocationResult result(DeviceChoice choice) {
         var id = choice.device().id();
         return new DeviceRequestAllocationResultBuilder()
-                .withRequest(choice.wanted().name())
+                .withRequest(choice.requestedDevices().name())
                 .withDriver(id.driver())
                 .withPool(id.pool())
                 .withDevice(id.device())
-                .withAdminAccess(choice.wanted().admin() ? Boolean.TRUE : null)
-                .withTolerations(choice.wanted().tolerations())
+                .withAdminAccess(choice.requestedDevices().admin() ? Boolean.TRUE : null)
+                .withTolerations(choice.requestedDevices().tolerations())
                 .build();
     }
 
-    /** Those of the classes first, so that drivers let the claim's own override them. */
+    /**
+     * Lists the DeviceClass configurations first, so that drivers let the claim's configurations
+     * override them.
+     */
     private static List<DeviceAllocationConfiguration> configurations(
             UnallocatedClaim claim, List<DeviceChoice> choices) {
         var used = new LinkedHashSet<RequestedDevices>();
-        choices.forEach(choice -> used.add(choice.wanted()));
+        choices.forEach(choice -> used.add(choice.requestedDevices()));
         var all = new ArrayList<DeviceAllocationConfiguration>();
         var seen = new HashSet<String>();
-        for (RequestedDevices wanted : used) {
-            if (seen.add(wanted.className())) {
+        for (RequestedDevices requestedDevices : used) {
+            if (seen.add(requestedDevices.className())) {
                 List<String> requests =
                         used.stream()
-                                .filter(each -> each.className().equals(wanted.className()))
+                                .filter(each ->
+                                        each.className().equals(requestedDevices.className()))
                                 .map(RequestedDevices::name)
                                 .toList();
-                claim.classOf(wanted)
+                claim.classOf(requestedDevices)
                         .getSpec()
                         .getConfig()
                         .forEach(each ->
@@ -88,10 +93,11 @@ final class AllocationResults {
     }
 
     private static boolean concerns(List<String> requests, Set<RequestedDevices> used) {
-        return requests.isEmpty() || used.stream().anyMatch(wanted -> wanted.isAmong(requests));
+        return requests.isEmpty()
+                || used.stream().anyMatch(requestedDevices -> requestedDevices.isAmong(requests));
     }
 
-    /** One that is for every request names none of them. */
+    /** A configuration that applies to all requests lists none. */
     private static DeviceAllocationConfiguration configuration(
             UnallocatedClaim claim,
             String source,
@@ -108,10 +114,12 @@ final class AllocationResults {
     }
 
     /**
-     * Selects the Nodes on which all devices can be used; null for every Node. Several terms cannot
-     * be joined with those of other devices: such a claim stays on the Node that it is for.
+     * Returns a selector for the Nodes that can access all devices, or null for all Nodes. A
+     * selector with several terms cannot be merged with others, so such a claim is pinned to the
+     * chosen Node.
      */
-    private static @Nullable NodeSelector nodeSelector(List<DeviceChoice> choices, String nodeName) {
+    private static @Nullable NodeSelector nodeSelector(
+            List<DeviceChoice> choices, String nodeName) {
         var fields = new LinkedHashSet<NodeSelectorRequirement>();
         var expressions = new LinkedHashSet<NodeSelectorRequirement>();
         for (DeviceChoice choice : choices) {

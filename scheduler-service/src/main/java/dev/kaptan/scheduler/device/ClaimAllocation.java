@@ -6,9 +6,9 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A claim that a Pod is about to use.
+ * A ResourceClaim to reserve for a Pod.
  *
- * @param claim as it was when the Pod's Node was chosen
- * @param allocation the devices that it gets; null where it has some
+ * @param claim the claim as of Node selection
+ * @param allocation the devices to allocate, or null if the claim is already allocated
  */
 public record ClaimAllocation(ResourceClaim claim, @Nullable AllocationResult allocation) {}

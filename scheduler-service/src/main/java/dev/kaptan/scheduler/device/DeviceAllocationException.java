@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.device;
 
-/** No devices are allocated on a Node, for the reason in the message, which is upstream's. */
+/** Thrown when devices cannot be allocated on a Node. The message is upstream's. */
 final class DeviceAllocationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

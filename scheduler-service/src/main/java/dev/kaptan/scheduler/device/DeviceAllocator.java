@@ -13,20 +13,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Allocates the claims of one Pod, on one Node after the other. Pure; for one thread. */
+/**
+ * Computes allocations for one Pod's ResourceClaims, one Node at a time. Has no side effects and is
+ * not thread-safe.
+ */
 final class DeviceAllocator {
 
-    private static final String TOO_FEW = "cannot allocate all claims";
+    private static final String CANNOT_ALLOCATE = "cannot allocate all claims";
 
     private final List<UnallocatedClaim> claims;
     private final DeviceInventory inventory;
     private final Predicate<DeviceId> taken;
     private final DeviceSelectors selectors;
-    private final DeviceSearchBudget steps = new DeviceSearchBudget();
-    private final Map<NodeDescription, Optional<String>> lacks = new IdentityHashMap<>();
+    private final DeviceSearchBudget searchBudget = new DeviceSearchBudget();
+    private final Map<NodeDescription, Optional<String>> failureReasons = new IdentityHashMap<>();
 
     /**
-     * @param taken whether a claim has the device already
+     * @param taken tests whether a device is already allocated
      */
     DeviceAllocator(
             List<UnallocatedClaim> claims,
@@ -39,22 +42,26 @@ final class DeviceAllocator {
         this.selectors = selectors;
     }
 
-    /** Why the claims get no devices there; null if they can have them. Looks there once. */
-    @Nullable String lack(NodeDescription node) {
-        return lacks.computeIfAbsent(node, this::look).orElse(null);
+    /**
+     * Returns why the claims cannot be allocated on the Node, or null if they can. The result is
+     * cached per Node.
+     */
+    @Nullable String failureReason(NodeDescription node) {
+        return failureReasons.computeIfAbsent(node, this::tryAllocate).orElse(null);
     }
 
-    private Optional<String> look(NodeDescription node) {
+    private Optional<String> tryAllocate(NodeDescription node) {
         try {
             var found = choose(node);
             return Optional.empty();
-        } catch (DeviceAllocationException refusal) {
-            return Optional.of(String.valueOf(refusal.getMessage()));
+        } catch (DeviceAllocationException allocationException) {
+            return Optional.of(String.valueOf(allocationException.getMessage()));
         }
     }
 
     /**
-     * The allocation of each claim, in their order.
+     * Returns the allocation of each claim, in claim order.
+     *
      * @throws DeviceAllocationException if there are not enough devices
      */
     List<AllocationResult> allocate(NodeDescription node) {
@@ -67,10 +74,11 @@ final class DeviceAllocator {
     }
 
     private List<List<DeviceSearch.DeviceChoice>> choose(NodeDescription node) {
-        steps.nextNode();
-        var choices = new DeviceSearch(claims, inventory.on(node), taken, selectors, steps).run();
+        searchBudget.nextNode();
+        var choices =
+                new DeviceSearch(claims, inventory.on(node), taken, selectors, searchBudget).run();
         if (choices.size() < claims.size()) {
-            throw new DeviceAllocationException(TOO_FEW);
+            throw new DeviceAllocationException(CANNOT_ALLOCATE);
         }
         return choices;
     }

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.device;
 
-/** Which device: names are unique within a pool, and pools within a driver. */
+/** Identifies a device. Device names are unique within a pool, and pool names within a driver. */
 record DeviceId(String driver, String pool, String device) {
 
     @Override

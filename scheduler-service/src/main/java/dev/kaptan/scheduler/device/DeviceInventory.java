@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The devices of all ResourceSlices: those of a pool's newest generation. Looking for those of a
- * Node costs by their number, and by that of the devices which are not local to one Node.
+ * The devices of all ResourceSlices, from the newest generation of each pool. A lookup by Node is
+ * linear in the Node's devices plus the devices that are not local to one Node.
  */
 final class DeviceInventory {
 
@@ -32,40 +32,40 @@ final class DeviceInventory {
     static final DeviceInventory EMPTY = of(List.of());
 
     private final Map<String, List<PooledDevice>> byNode = new HashMap<>();
-    private final List<PooledDevice> wide = new ArrayList<>();
+    private final List<PooledDevice> multiNodeDevices = new ArrayList<>();
 
-    /** By driver and pool; read again only where its slices have changed. */
-    private final Map<String, ParsedPool> read = new HashMap<>();
+    /** Keyed by driver and pool. A pool is parsed again only when its slices change. */
+    private final Map<String, ParsedPool> parsedPools = new HashMap<>();
 
     private record ParsedPool(List<ResourceSliceSpec> slices, List<LocatedDevice> devices) {}
 
-    /** A device, and the Node that it is local to; null where several reach it. */
+    /** A device and its Node, which is null if several Nodes can access the device. */
     private record LocatedDevice(PooledDevice device, @Nullable String node) {}
 
     private DeviceInventory() {}
 
     static DeviceInventory of(Collection<ResourceSlice> slices) {
-        return new DeviceInventory().after(slices);
+        return new DeviceInventory().withSlices(slices);
     }
 
-    /** The inventory of these slices. Pools that are as before are not read again. */
-    DeviceInventory after(Collection<ResourceSlice> slices) {
+    /** Returns the inventory of these slices, reusing unchanged pools. */
+    DeviceInventory withSlices(Collection<ResourceSlice> slices) {
         var pools = new TreeMap<String, List<ResourceSlice>>();
         for (ResourceSlice slice : slices) {
             String pool = slice.getSpec().getDriver() + "/" + slice.getSpec().getPool().getName();
             pools.computeIfAbsent(pool, absent -> new ArrayList<>()).add(slice);
         }
         var inventory = new DeviceInventory();
-        pools.forEach((name, all) -> inventory.add(name, pool(read.get(name), newest(all))));
+        pools.forEach((name, all) -> inventory.add(name, pool(parsedPools.get(name), newest(all))));
         return inventory;
     }
 
     private void add(String name, ParsedPool pool) {
-        read.put(name, pool);
+        parsedPools.put(name, pool);
         for (LocatedDevice each : pool.devices()) {
             var node = each.node();
             if (node == null) {
-                wide.add(each.device());
+                multiNodeDevices.add(each.device());
             } else {
                 byNode.computeIfAbsent(node, absent -> new ArrayList<>()).add(each.device());
             }
@@ -132,27 +132,37 @@ final class DeviceInventory {
     }
 
     private static void place(
-            ResourcePool pool, ResourceSliceSpec slice, Device device, List<LocatedDevice> devices) {
+            ResourcePool pool,
+            ResourceSliceSpec slice,
+            Device device,
+            List<LocatedDevice> devices) {
         boolean each = Boolean.TRUE.equals(slice.getPerDeviceNodeSelection());
         var nodeName = each ? device.getNodeName() : slice.getNodeName();
         var selector = each ? device.getNodeSelector() : slice.getNodeSelector();
         var everywhere = each ? device.getAllNodes() : slice.getAllNodes();
         try {
             if (nodeName != null && !nodeName.isEmpty()) {
-                devices.add(new LocatedDevice(new PooledDevice(pool, device, nodeName, null), nodeName));
+                devices.add(
+                        new LocatedDevice(
+                                new PooledDevice(pool, device, nodeName, null), nodeName));
             } else if (Boolean.TRUE.equals(everywhere) || selector != null) {
-                devices.add(new LocatedDevice(new PooledDevice(pool, device, null, selector), null));
+                devices.add(
+                        new LocatedDevice(new PooledDevice(pool, device, null, selector), null));
             }
         } catch (IllegalArgumentException odd) {
-            // It keeps no other device from being used.
-            LOG.warn("device {} of {} is on no Node: {}", device.getName(), pool, odd.getMessage());
+            // Skip it, so that the other devices remain usable.
+            LOG.warn(
+                    "device {} of {} is not available on any Node: {}",
+                    device.getName(),
+                    pool,
+                    odd.getMessage());
         }
     }
 
-    /** The devices that a Pod on that Node can use, those of incomplete pools among them. */
+    /** Returns the devices that the Node can access, including those of incomplete pools. */
     List<PooledDevice> on(NodeDescription node) {
         var devices = new ArrayList<>(byNode.getOrDefault(node.name(), List.of()));
-        wide.stream().filter(device -> device.isOn(node)).forEach(devices::add);
+        multiNodeDevices.stream().filter(device -> device.isOn(node)).forEach(devices::add);
         return devices;
     }
 }

@@ -2,13 +2,13 @@ package dev.kaptan.scheduler.device;
 
 import dev.kaptan.scheduler.model.PodInfo;
 
-/** Tells what the ResourceClaims of a Pod ask for now. */
+/** Resolves the current requirements of a Pod's ResourceClaims. */
 @FunctionalInterface
 public interface DeviceLookup {
 
-    /** Of a cluster without ResourceClaims. */
-    DeviceLookup NONE = pod -> DeviceRequirements.NOTHING;
+    /** The lookup for a cluster without ResourceClaims. */
+    DeviceLookup NONE = pod -> DeviceRequirements.NONE;
 
-    /** To be asked of Pods with ResourceClaims. */
+    /** Returns the requirements of a Pod that has ResourceClaims. */
     DeviceRequirements of(PodInfo pod);
 }

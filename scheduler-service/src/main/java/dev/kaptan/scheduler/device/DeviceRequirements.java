@@ -9,34 +9,35 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What the ResourceClaims of a Pod ask of its Node.
+ * The requirements that a Pod's ResourceClaims place on its Node.
  *
- * @param refusal why no Node will do, in upstream's words; null where one may
- * @param reachedFrom for each allocated claim whose devices are not everywhere: the terms of which
- *     its Node must match one
- * @param lack why the claims without devices get none on a Node; null where they do
+ * @param rejection upstream's message if no Node can fit, otherwise null
+ * @param nodeSelectors for each allocated claim with a node selector, its terms, one of which must
+ *     match
+ * @param allocationFailure returns why the unallocated claims cannot be allocated on a Node, or
+ *     null if they can
  */
 public record DeviceRequirements(
-        @Nullable String refusal,
-        List<List<NodeTerm>> reachedFrom,
-        Function<NodeDescription, @Nullable String> lack) {
+        @Nullable String rejection,
+        List<List<NodeTerm>> nodeSelectors,
+        Function<NodeDescription, @Nullable String> allocationFailure) {
 
-    /** Upstream's reason where a claim has its devices on other Nodes. */
-    public static final String ELSEWHERE = "resourceclaim not available on the node";
+    /** Upstream's reason for a claim whose devices are allocated on other Nodes. */
+    public static final String NOT_AVAILABLE_ON_NODE = "resourceclaim not available on the node";
 
-    static final DeviceRequirements NOTHING = new DeviceRequirements(null, List.of(), node -> null);
+    static final DeviceRequirements NONE = new DeviceRequirements(null, List.of(), node -> null);
 
     public DeviceRequirements {
-        reachedFrom = List.copyOf(reachedFrom);
+        nodeSelectors = List.copyOf(nodeSelectors);
     }
 
-    static DeviceRequirements refused(String why) {
+    static DeviceRequirements rejected(String why) {
         return new DeviceRequirements(why, List.of(), node -> null);
     }
 
-    /** Whether the devices that the Pod has can be used there. */
-    public boolean reachableFrom(NodeDescription node) {
-        return reachedFrom.stream()
+    /** Returns whether the Node can access the devices already allocated for the Pod. */
+    public boolean isAvailableOn(NodeDescription node) {
+        return nodeSelectors.stream()
                 .allMatch(terms -> terms.stream().anyMatch(term -> term.matches(node)));
     }
 }

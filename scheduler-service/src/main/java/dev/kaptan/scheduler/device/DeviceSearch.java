@@ -11,77 +11,78 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Looks for devices of one Node that satisfy all requests of all claims together, and takes the
- * first solution: of the alternatives of a request the first that works, of devices the first in
- * their order. It goes back where a choice leaves too little for what follows. Pure.
+ * Backtracking search for devices on one Node that satisfy all requests of all claims. Returns the
+ * first solution, trying alternatives and devices in order. Has no side effects.
  */
 final class DeviceSearch {
 
     /** Upstream's AllocationResultsMaxSize. */
-    private static final int MOST_RESULTS = 32;
+    private static final int MAX_RESULTS = 32;
 
-    /** With devices chosen before, which take as long as a look at a device. */
-    private static final int COMPARISONS = 8;
+    /** This many comparisons with chosen devices cost as much as checking one device. */
+    private static final int COMPARISONS_PER_STEP = 8;
 
-    /** A device for a request. */
-    record DeviceChoice(RequestedDevices wanted, PooledDevice device) {}
+    /** A device chosen for a request. */
+    record DeviceChoice(RequestedDevices requestedDevices, PooledDevice device) {}
 
     private final List<UnallocatedClaim> claims;
     private final List<PooledDevice> devices;
     private final Predicate<DeviceId> taken;
     private final DeviceSelectors selectors;
-    private final DeviceSearchBudget steps;
+    private final DeviceSearchBudget searchBudget;
     private final List<List<DeviceChoice>> chosen = new ArrayList<>();
-    private final Map<RequestedDevices, Map<PooledDevice, Boolean>> selected = new IdentityHashMap<>();
+    private final Map<RequestedDevices, Map<PooledDevice, Boolean>> selected =
+            new IdentityHashMap<>();
 
-    /** What is left of the counters of each pool, before this search. */
+    /** The remaining counters of each pool before this search. */
     private final Map<ResourcePool, Map<String, Quantity>> counters = new IdentityHashMap<>();
 
     /**
-     * @param devices those that the Node has
-     * @param taken whether a claim has the device already
+     * @param devices the devices that the Node can access
+     * @param taken tests whether a device is already allocated
      */
     DeviceSearch(
             List<UnallocatedClaim> claims,
             List<PooledDevice> devices,
             Predicate<DeviceId> taken,
             DeviceSelectors selectors,
-            DeviceSearchBudget steps) {
+            DeviceSearchBudget searchBudget) {
         this.claims = claims;
         this.devices = devices;
         this.taken = taken;
         this.selectors = selectors;
-        this.steps = steps;
+        this.searchBudget = searchBudget;
         claims.forEach(claim -> chosen.add(new ArrayList<>()));
     }
 
     /**
-     * The devices for each claim; empty where there are not enough.
-     * @throws DeviceAllocationException if that cannot be told
+     * Returns the devices for each claim, or an empty list if there are not enough.
+     *
+     * @throws DeviceAllocationException if the search cannot be completed
      */
     List<List<DeviceChoice>> run() {
-        return claim(0) ? chosen : List.of();
+        return allocateClaim(0) ? chosen : List.of();
     }
 
-    private boolean claim(int claim) {
-        return claim == claims.size() || request(claim, 0);
+    private boolean allocateClaim(int claim) {
+        return claim == claims.size() || allocateRequest(claim, 0);
     }
 
-    private boolean request(int claim, int request) {
+    private boolean allocateRequest(int claim, int request) {
         var requests = claims.get(claim).requests();
         if (request == requests.size()) {
-            return claim(claim + 1);
+            return allocateClaim(claim + 1);
         }
-        for (RequestedDevices wanted : requests.get(request)) {
+        for (RequestedDevices requestedDevices : requests.get(request)) {
             boolean found =
-                    wanted.all()
-                            ? every(claim, request, wanted)
-                            : some(
+                    requestedDevices.all()
+                            ? allocateAll(claim, request, requestedDevices)
+                            : allocateExactCount(
                                     claim,
                                     request,
-                                    wanted,
-                                    wanted.count(),
-                                    start(claim, request, wanted));
+                                    requestedDevices,
+                                    requestedDevices.count(),
+                                    startIndex(claim, request, requestedDevices));
             if (found) {
                 return true;
             }
@@ -90,43 +91,42 @@ final class DeviceSearch {
     }
 
     /**
-     * Where requests are alike, each looks behind the devices of the one before it: which of them
-     * gets which device makes no difference, and there are too many orders to try.
+     * Returns the index to start searching from. An equivalent request starts after the devices of
+     * the previous one, which avoids trying equivalent permutations.
      */
-    private int start(int claim, int request, RequestedDevices wanted) {
-        var asked = claims.get(claim);
+    private int startIndex(int claim, int request, RequestedDevices requestedDevices) {
+        var requested = claims.get(claim);
         if (request == 0
-                || asked.requests().get(request).size() > 1
-                || asked.requests().get(request - 1).size() > 1) {
+                || requested.requests().get(request).size() > 1
+                || requested.requests().get(request - 1).size() > 1) {
             return 0;
         }
-        RequestedDevices before = asked.requests().get(request - 1).getFirst();
+        RequestedDevices before = requested.requests().get(request - 1).getFirst();
         boolean alike =
                 before.count() > 0
-                        && before.isLike(wanted)
-                        && asked.constraints().stream()
+                        && before.isEquivalentTo(requestedDevices)
+                        && requested.constraints().stream()
                                 .map(DeviceConstraint::getRequests)
-                                .allMatch(each -> before.isAmong(each) == wanted.isAmong(each));
+                                .allMatch(each ->
+                                        before.isAmong(each) == requestedDevices.isAmong(each));
         return alike ? devices.indexOf(chosen.get(claim).getLast().device()) + 1 : 0;
     }
 
-    /**
-     * Which of the devices comes first makes no difference within a request, so each set is tried
-     * once.
-     */
-    private boolean some(int claim, int request, RequestedDevices wanted, int missing, int from) {
+    /** Order within a request is irrelevant, so each set of devices is tried once. */
+    private boolean allocateExactCount(
+            int claim, int request, RequestedDevices requestedDevices, int missing, int from) {
         if (missing == 0) {
-            return request(claim, request + 1);
+            return allocateRequest(claim, request + 1);
         }
         var own = chosen.get(claim);
-        if (own.size() + missing > MOST_RESULTS) {
+        if (own.size() + missing > MAX_RESULTS) {
             return false;
         }
         for (int i = from; i <= devices.size() - missing; i++) {
             PooledDevice device = devices.get(i);
-            if (device.pool().problem() == null && isUsable(claim, wanted, device)) {
-                own.add(new DeviceChoice(wanted, device));
-                if (some(claim, request, wanted, missing - 1, i + 1)) {
+            if (device.pool().problem() == null && isUsable(claim, requestedDevices, device)) {
+                own.add(new DeviceChoice(requestedDevices, device));
+                if (allocateExactCount(claim, request, requestedDevices, missing - 1, i + 1)) {
                     return true;
                 }
                 own.removeLast();
@@ -135,54 +135,57 @@ final class DeviceSearch {
         return false;
     }
 
-    private boolean every(int claim, int request, RequestedDevices wanted) {
+    private boolean allocateAll(int claim, int request, RequestedDevices requestedDevices) {
         var own = chosen.get(claim);
         int before = own.size();
         boolean complete = true;
         for (PooledDevice device : devices) {
-            steps.take(1);
+            searchBudget.consume(1);
             if (device.pool().problem() != null) {
                 throw new DeviceAllocationException(
                         "claim %s, request %s: asks for all devices, but resource pool %s is currently %s"
                                 .formatted(
                                         claims.get(claim).name(),
-                                        wanted.name(),
+                                        requestedDevices.name(),
                                         device.pool(),
                                         device.pool().problem()));
             }
-            if (complete && isSelected(claim, wanted, device)) {
-                complete = own.size() < MOST_RESULTS && isUsable(claim, wanted, device);
-                own.add(new DeviceChoice(wanted, device));
+            if (complete && isSelected(claim, requestedDevices, device)) {
+                complete = own.size() < MAX_RESULTS && isUsable(claim, requestedDevices, device);
+                own.add(new DeviceChoice(requestedDevices, device));
             }
         }
-        if (complete && own.size() > before && request(claim, request + 1)) {
+        if (complete && own.size() > before && allocateRequest(claim, request + 1)) {
             return true;
         }
         own.subList(before, own.size()).clear();
         return false;
     }
 
-    private boolean isUsable(int claim, RequestedDevices wanted, PooledDevice device) {
-        steps.take(1);
-        return isFree(claim, wanted, device)
-                && isSelected(claim, wanted, device)
-                && wanted.toleratesAll(device.taints())
-                && suitsTheOthers(claim, wanted, device);
+    private boolean isUsable(int claim, RequestedDevices requestedDevices, PooledDevice device) {
+        searchBudget.consume(1);
+        return isFree(claim, requestedDevices, device)
+                && isSelected(claim, requestedDevices, device)
+                && requestedDevices.toleratesAll(device.taints())
+                && isCompatibleWithChosen(claim, requestedDevices, device);
     }
 
-    /** Each rule looks at all devices that are chosen so far. */
-    private boolean suitsTheOthers(int claim, RequestedDevices wanted, PooledDevice device) {
+    /** Checks constraints and counters against all devices chosen so far. */
+    private boolean isCompatibleWithChosen(
+            int claim, RequestedDevices requestedDevices, PooledDevice device) {
         var constraints = claims.get(claim).constraints();
         long rules = constraints.size() + device.consumed().size();
         int choices = chosen.stream().mapToInt(List::size).sum();
-        steps.take(rules * (choices + 1) / COMPARISONS);
-        return constraints.stream().allMatch(each -> holds(each, chosen.get(claim), wanted, device))
-                && (wanted.admin() || isWithinCounters(device));
+        searchBudget.consume(rules * (choices + 1) / COMPARISONS_PER_STEP);
+        return constraints.stream()
+                        .allMatch(each ->
+                                satisfies(each, chosen.get(claim), requestedDevices, device))
+                && (requestedDevices.admin() || isWithinCounters(device));
     }
 
-    /** Administrators look at devices in use, but at each of them once in a claim. */
-    private boolean isFree(int claim, RequestedDevices wanted, PooledDevice device) {
-        if (wanted.admin()) {
+    /** Admin access may select devices in use, but each only once per claim. */
+    private boolean isFree(int claim, RequestedDevices requestedDevices, PooledDevice device) {
+        if (requestedDevices.admin()) {
             return !has(chosen.get(claim), device);
         }
         return !taken.test(device.id()) && chosen.stream().noneMatch(own -> has(own, device));
@@ -197,51 +200,57 @@ final class DeviceSearch {
         return false;
     }
 
-    /** Whether the hardware that the device is a part of has so much left. */
+    /** Returns whether the pool's remaining counters cover the device's consumption. */
     private boolean isWithinCounters(PooledDevice device) {
         if (device.consumed().isEmpty()) {
             return true;
         }
-        var left = counters.computeIfAbsent(device.pool(), pool -> pool.left(taken));
+        var left = counters.computeIfAbsent(device.pool(), pool -> pool.remainingCounters(taken));
         return device.consumed().entrySet().stream()
                 .allMatch(each ->
                         left.getOrDefault(each.getKey(), Quantity.ZERO)
                                         .minus(each.getValue())
-                                        .compareTo(chosen(device.pool(), each.getKey()))
+                                        .compareTo(consumedByChosen(device.pool(), each.getKey()))
                                 >= 0);
     }
 
-    /** How much of a counter the devices consume that are chosen so far. */
-    private Quantity chosen(ResourcePool pool, String counter) {
+    /** Returns how much of a counter the devices chosen so far consume. */
+    private Quantity consumedByChosen(ResourcePool pool, String counter) {
         return chosen.stream()
                 .flatMap(List::stream)
-                .filter(choice -> !choice.wanted().admin() && choice.device().pool() == pool)
+                .filter(choice ->
+                        !choice.requestedDevices().admin() && choice.device().pool() == pool)
                 .map(choice -> choice.device().consumed().getOrDefault(counter, Quantity.ZERO))
                 .reduce(Quantity.ZERO, Quantity::plus);
     }
 
-    private boolean isSelected(int claim, RequestedDevices wanted, PooledDevice device) {
-        var answers = selected.computeIfAbsent(wanted, unseen -> new IdentityHashMap<>());
-        Boolean known = answers.get(device);
+    private boolean isSelected(int claim, RequestedDevices requestedDevices, PooledDevice device) {
+        var responses =
+                selected.computeIfAbsent(requestedDevices, unseen -> new IdentityHashMap<>());
+        Boolean known = responses.get(device);
         if (known == null) {
             known =
-                    !device.isBeyondUs()
+                    !device.hasBindingConditions()
                             && selectors.select(
                                     device,
-                                    claims.get(claim).classOf(wanted),
-                                    wanted,
+                                    claims.get(claim).classOf(requestedDevices),
+                                    requestedDevices,
                                     claims.get(claim).name(),
-                                    steps)
-                            && wanted.capacity().entrySet().stream()
-                                    .allMatch(each -> device.holds(each.getKey(), each.getValue()));
-            answers.put(device, known);
+                                    searchBudget)
+                            && requestedDevices.capacity().entrySet().stream()
+                                    .allMatch(each ->
+                                            device.hasCapacity(each.getKey(), each.getValue()));
+            responses.put(device, known);
         }
         return known;
     }
 
-    private static boolean holds(
-            DeviceConstraint constraint, List<DeviceChoice> own, RequestedDevices wanted, PooledDevice device) {
-        if (!wanted.isAmong(constraint.getRequests())) {
+    private static boolean satisfies(
+            DeviceConstraint constraint,
+            List<DeviceChoice> own,
+            RequestedDevices requestedDevices,
+            PooledDevice device) {
+        if (!requestedDevices.isAmong(constraint.getRequests())) {
             return true;
         }
         String name = RequestedDevices.attribute(constraint);
@@ -249,7 +258,8 @@ final class DeviceSearch {
         boolean same = constraint.getMatchAttribute() != null;
         return value != null
                 && own.stream()
-                        .filter(choice -> choice.wanted().isAmong(constraint.getRequests()))
+                        .filter(choice ->
+                                choice.requestedDevices().isAmong(constraint.getRequests()))
                         .allMatch(choice -> value.equals(choice.device().attribute(name)) == same);
     }
 }

@@ -1,39 +1,40 @@
 package dev.kaptan.scheduler.device;
 
 /**
- * Bounds how long one Pod may keep the scheduler looking for devices: some claims have more
- * combinations than can ever be tried. A step is a look at a device, some 100 ns.
+ * Limits the device search for one Pod, because some claims have too many combinations to try. One
+ * step checks one device, in about 100 ns.
  */
 final class DeviceSearchBudget {
 
-    private static final long MOST_OF_POD = 2_000_000;
-    private static final long MOST_ON_NODE = 200_000;
+    private static final long MAX_PER_POD = 2_000_000;
+    private static final long MAX_PER_NODE = 200_000;
 
-    /** Of an expression, by upstream's units of about 50 ns. */
-    private static final long COST_OF_STEP = 2;
+    /** The CEL cost units, of about 50 ns each, that equal one step. */
+    private static final long CEL_COST_PER_STEP = 2;
 
-    private long left = MOST_OF_POD;
+    private long left = MAX_PER_POD;
     private long leftOnNode;
 
     void nextNode() {
-        leftOnNode = Math.min(left, MOST_ON_NODE);
+        leftOnNode = Math.min(left, MAX_PER_NODE);
     }
 
     /**
-     * So many devices are looked at, or as much else is done.
-     * @throws DeviceAllocationException if there were too many before
+     * Consumes steps for device checks or equivalent work.
+     *
+     * @throws DeviceAllocationException if the budget was already exhausted
      */
-    void take(long looks) {
+    void consume(long count) {
         if (leftOnNode <= 0) {
             throw new DeviceAllocationException("timed out trying to allocate devices");
         }
-        left -= looks;
-        leftOnNode -= looks;
+        left -= count;
+        leftOnNode -= count;
     }
 
-    /** An expression was evaluated, at that cost. */
-    void spend(long cost) {
-        left -= cost / COST_OF_STEP;
-        leftOnNode -= cost / COST_OF_STEP;
+    /** Charges the cost of a CEL evaluation. */
+    void consumeCelCost(long cost) {
+        left -= cost / CEL_COST_PER_STEP;
+        leftOnNode -= cost / CEL_COST_PER_STEP;
     }
 }

@@ -9,10 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Evaluates selectors of classes and claims; each expression is compiled once. For one thread. */
+/**
+ * Evaluates the CEL selectors of DeviceClasses and claims, compiling each expression once. Not
+ * thread-safe.
+ */
 final class DeviceSelectors {
 
-    private static final int MOST = 1_000;
+    private static final int MAX_CACHED = 1_000;
 
     private final Map<String, DeviceSelector> compiled =
             new LinkedHashMap<>(16, 0.75f, true) {
@@ -20,35 +23,36 @@ final class DeviceSelectors {
 
                 @Override
                 protected boolean removeEldestEntry(Map.Entry<String, DeviceSelector> eldest) {
-                    return size() > MOST;
+                    return size() > MAX_CACHED;
                 }
             };
 
     /**
-     * Whether the class and the request both want the device.
-     * @param claim its name, for the reason of a refusal
-     * @param steps pays for what is evaluated
-     * @throws DeviceAllocationException if an expression cannot tell
+     * Returns whether both the class and the request select the device.
+     *
+     * @param claim the claim's name, for error messages
+     * @param searchBudget the budget charged for evaluation
+     * @throws DeviceAllocationException if an expression fails
      */
     boolean select(
             PooledDevice device,
             DeviceClass deviceClass,
-            RequestedDevices wanted,
+            RequestedDevices requestedDevices,
             String claim,
-            DeviceSearchBudget steps) {
+            DeviceSearchBudget searchBudget) {
         return all(
                         device,
                         deviceClass.getSpec().getSelectors(),
                         "class " + deviceClass.getMetadata().getName(),
-                        steps)
-                && all(device, wanted.selectors(), "claim " + claim, steps);
+                        searchBudget)
+                && all(device, requestedDevices.selectors(), "claim " + claim, searchBudget);
     }
 
     private boolean all(
             PooledDevice device,
             List<io.fabric8.kubernetes.api.model.resource.v1.DeviceSelector> selectors,
             String whose,
-            DeviceSearchBudget steps) {
+            DeviceSearchBudget searchBudget) {
         for (int i = 0; i < selectors.size(); i++) {
             var cel = selectors.get(i).getCel();
             if (cel == null) {
@@ -58,7 +62,7 @@ final class DeviceSelectors {
             }
             var selector = compile(cel.getExpression(), whose, i);
             try {
-                if (!device.isSelectedBy(cel.getExpression(), selector, steps)) {
+                if (!device.isSelectedBy(cel.getExpression(), selector, searchBudget)) {
                     return false;
                 }
             } catch (DeviceSelectorException failure) {

@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * ResourceClaims, slices and classes as the informers mirror them, and the devices that are held
- * for Pods on their way to a Node. The scheduling loop alone asks and reserves.
+ * Resolves ResourceClaims, ResourceSlices and DeviceClasses from informer caches and holds devices
+ * for Pods being bound. Only the scheduling loop looks up and reserves devices.
  */
 public final class InformerDeviceLookup implements DeviceLookup {
     private final Store<ResourceClaim> claims;
@@ -35,19 +35,21 @@ public final class InformerDeviceLookup implements DeviceLookup {
     private final AllocatedDevices ledger = new AllocatedDevices();
     private final DeviceSelectors selectors = new DeviceSelectors();
 
-    /** How often slices have changed, and how often they had for the inventory. */
-    private final AtomicLong changes = new AtomicLong();
+    /** The number of ResourceSlice changes so far, and the number when the inventory was built. */
+    private final AtomicLong sliceChanges = new AtomicLong();
 
-    private long known = -1;
+    private long inventoryVersion = -1;
     private DeviceInventory inventory = DeviceInventory.EMPTY;
 
-    /** To be made before the informers start, and before others hear of changes. */
+    /** Must be created before the informers start and before other event handlers are added. */
     public InformerDeviceLookup(SharedInformers informers) {
         claims = informers.of(ResourceClaim.class).handle(ledger).store();
         slices =
                 informers
                         .of(ResourceSlice.class)
-                        .handle(InformerEventHandler.onAny(changed -> changes.incrementAndGet()))
+                        .handle(
+                                InformerEventHandler.onAny(
+                                        changed -> sliceChanges.incrementAndGet()))
                         .store();
         classes = informers.of(DeviceClass.class).store();
     }
@@ -55,7 +57,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
     @Override
     public DeviceRequirements of(PodInfo pod) {
         try {
-            var used = used(pod);
+            var used = claimsOf(pod);
             var reachedFrom = new ArrayList<List<NodeTerm>>();
             for (ResourceClaim claim : used) {
                 var allocation = AllocatedDevices.allocation(claim);
@@ -67,23 +69,23 @@ public final class InformerDeviceLookup implements DeviceLookup {
                     reachedFrom.add(terms);
                 }
             }
-            return new DeviceRequirements(null, reachedFrom, allocator(used)::lack);
-        } catch (DeviceAllocationException refusal) {
-            return DeviceRequirements.refused(String.valueOf(refusal.getMessage()));
+            return new DeviceRequirements(null, reachedFrom, allocator(used)::failureReason);
+        } catch (DeviceAllocationException allocationException) {
+            return DeviceRequirements.rejected(String.valueOf(allocationException.getMessage()));
         }
     }
 
-    /** The claims of a Pod that has them all, each once. */
-    private List<ResourceClaim> used(PodInfo pod) {
+    /** Returns the distinct claims of a Pod, all of which must exist. */
+    private List<ResourceClaim> claimsOf(PodInfo pod) {
         var used = new LinkedHashSet<ResourceClaim>();
         for (PodResourceClaimEntry entry : pod.rules().devices()) {
             var claim = claim(pod, entry);
             if (claim == null) {
-                throw new DeviceAllocationException(missing(pod, entry));
+                throw new DeviceAllocationException(missingClaimMessage(pod, entry));
             }
-            var refusal = refusal(pod, entry, claim);
-            if (refusal != null) {
-                throw new DeviceAllocationException(refusal);
+            var allocationException = rejection(pod, entry, claim);
+            if (allocationException != null) {
+                throw new DeviceAllocationException(allocationException);
             }
             used.add(claim);
         }
@@ -95,34 +97,38 @@ public final class InformerDeviceLookup implements DeviceLookup {
     }
 
     private DeviceAllocator allocator(List<ResourceClaim> used) {
-        var asked =
+        var requested =
                 used.stream()
                         .filter(claim -> AllocatedDevices.allocation(claim) == null)
                         .map(claim -> UnallocatedClaim.of(claim, name -> classes.get(null, name)))
                         .toList();
         return new DeviceAllocator(
-                asked, asked.isEmpty() ? DeviceInventory.EMPTY : current(), ledger::isTaken, selectors);
+                requested,
+                requested.isEmpty() ? DeviceInventory.EMPTY : current(),
+                ledger::isTaken,
+                selectors);
     }
 
     private DeviceInventory current() {
-        long now = changes.get();
-        if (now != known) {
-            inventory = inventory.after(slices.list());
-            known = now;
+        long now = sliceChanges.get();
+        if (now != inventoryVersion) {
+            inventory = inventory.withSlices(slices.list());
+            inventoryVersion = now;
         }
         return inventory;
     }
 
-    private static String missing(PodInfo pod, PodResourceClaimEntry entry) {
+    private static String missingClaimMessage(PodInfo pod, PodResourceClaimEntry entry) {
         return entry.claim() == null
                 ? "pod \"%s\": ResourceClaim not created yet".formatted(pod.name())
                 : "could not find ResourceClaim \"%s/%s\""
                         .formatted(pod.name().namespace(), entry.claim());
     }
 
-    private @Nullable String refusal(PodInfo pod, PodResourceClaimEntry entry, ResourceClaim claim) {
+    private @Nullable String rejection(
+            PodInfo pod, PodResourceClaimEntry entry, ResourceClaim claim) {
         var meta = claim.getMetadata();
-        if (OwnerReferences.terminating(claim)) {
+        if (OwnerReferences.isTerminating(claim)) {
             return "resourceclaim \"%s\" is being deleted".formatted(meta.getName());
         }
         var owner = OwnerReferences.controllerOf(claim);
@@ -142,13 +148,14 @@ public final class InformerDeviceLookup implements DeviceLookup {
     }
 
     /**
-     * Chooses devices on a Node and holds them until {@link #settled}.
+     * Selects devices on a Node and holds them until {@link #release}.
      *
-     * @return what is to be written for each claim of the Pod; null if others were faster
+     * @return the update for each claim of the Pod, or null if the devices were taken in the
+     *     meantime
      */
     public @Nullable List<ClaimAllocation> reserve(PodInfo pod, NodeDescription node) {
         try {
-            var used = used(pod);
+            var used = claimsOf(pod);
             var results = allocator(used).allocate(node).iterator();
             var allocations = new ArrayList<ClaimAllocation>();
             var devices = new HashMap<String, Set<DeviceId>>();
@@ -156,44 +163,44 @@ public final class InformerDeviceLookup implements DeviceLookup {
                 var result = AllocatedDevices.allocation(claim) == null ? results.next() : null;
                 allocations.add(new ClaimAllocation(claim, result));
                 if (result != null) {
-                    devices.put(claim.getMetadata().getUid(), AllocatedDevices.exclusive(result));
+                    devices.put(
+                            claim.getMetadata().getUid(),
+                            AllocatedDevices.exclusiveDevices(result));
                 }
             }
             return ledger.hold(devices) ? allocations : null;
-        } catch (DeviceAllocationException refusal) {
+        } catch (DeviceAllocationException allocationException) {
             return null;
         }
     }
 
-    /** The claim has been written, or will not be: nothing more is held for it. */
-    public void settled(ResourceClaim claim) {
+    /** Releases the devices held for a claim, after it was written or abandoned. */
+    public void release(ResourceClaim claim) {
         ledger.release(claim.getMetadata().getUid());
     }
 
-    /** Whether the mirror shows a claim as it was written, or later. */
-    public boolean shows(ResourceClaim written) {
-        return ledger.shows(written);
+    /** Returns whether the informer cache has the written version of the claim or a later one. */
+    public boolean hasObserved(ResourceClaim written) {
+        return ledger.hasObserved(written);
+    }
+
+    /** Returns a device of a written claim that another scheduler allocated first, or null. */
+    public @Nullable String conflictingDevice(ResourceClaim written) {
+        return ledger.conflictingDevice(written);
     }
 
     /**
-     * A device of a written claim that another scheduler gave away before; null if there is none.
+     * Returns the Pod's claims that can be reallocated: those restricted to some Nodes and not
+     * reserved for any other consumer.
      */
-    public @Nullable String contested(ResourceClaim written) {
-        return ledger.contested(written);
-    }
-
-    /**
-     * Claims that have devices on some Nodes, and no user but perhaps this Pod: they may get
-     * others.
-     */
-    public List<ResourceClaim> idle(PodInfo pod) {
+    public List<ResourceClaim> deallocatableClaims(PodInfo pod) {
         return pod.rules().devices().stream()
                 .map(entry -> claim(pod, entry))
-                .filter(claim -> claim != null && isIdle(claim, pod.uid()))
+                .filter(claim -> claim != null && isDeallocatable(claim, pod.uid()))
                 .toList();
     }
 
-    private static boolean isIdle(ResourceClaim claim, String uid) {
+    private static boolean isDeallocatable(ResourceClaim claim, String uid) {
         var allocation = AllocatedDevices.allocation(claim);
         return allocation != null
                 && allocation.getNodeSelector() != null

@@ -21,39 +21,39 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A device of a ResourceSlice. It remembers what selectors say of it, which nothing but a new slice
- * can change. For one thread.
+ * A device of a ResourceSlice. Caches selector results, which only a new slice can change. Not
+ * thread-safe.
  */
 final class PooledDevice {
 
-    private static final int MOST_ANSWERS = 100;
+    private static final int MAX_CACHED_RESULTS = 100;
 
     private final DeviceId id;
     private final ResourcePool pool;
-    private final Device stated;
+    private final Device apiDevice;
     private final @Nullable String nodeName;
     private final @Nullable NodeSelector nodeSelector;
     private final @Nullable List<NodeTerm> terms;
     private final Map<String, Quantity> consumed;
-    private final Map<String, Boolean> answers = new HashMap<>();
+    private final Map<String, Boolean> selectorResults = new HashMap<>();
     private @Nullable SelectableDevice selectable;
 
     /**
-     * @param nodeName the only Node that has it; null where others may
-     * @param nodeSelector selects the Nodes that have it; null for all
+     * @param nodeName the Node that the device is local to, or null
+     * @param nodeSelector selects the Nodes that can access the device; null for all
      */
     PooledDevice(
             ResourcePool pool,
-            Device stated,
+            Device apiDevice,
             @Nullable String nodeName,
             @Nullable NodeSelector nodeSelector) {
-        this.id = new DeviceId(pool.driver(), pool.name(), stated.getName());
+        this.id = new DeviceId(pool.driver(), pool.name(), apiDevice.getName());
         this.pool = pool;
-        this.stated = stated;
+        this.apiDevice = apiDevice;
         this.nodeName = nodeName;
         this.nodeSelector = nodeSelector;
         this.terms = NodeSelectors.terms(nodeSelector);
-        this.consumed = consumed(stated);
+        this.consumed = consumed(apiDevice);
         if (!consumed.isEmpty()) {
             pool.addConsumer(this);
         }
@@ -82,15 +82,15 @@ final class PooledDevice {
     }
 
     List<DeviceTaint> taints() {
-        return stated.getTaints();
+        return apiDevice.getTaints();
     }
 
-    /** Whether it needs what this scheduler does not wait for. */
-    boolean isBeyondUs() {
-        return !stated.getBindingConditions().isEmpty();
+    /** Returns whether the device has binding conditions, which this scheduler does not support. */
+    boolean hasBindingConditions() {
+        return !apiDevice.getBindingConditions().isEmpty();
     }
 
-    /** What it takes of its pool's counters, by {@code SET/COUNTER}. */
+    /** Returns its consumption of the pool's counters, keyed by {@code SET/COUNTER}. */
     Map<String, Quantity> consumed() {
         return consumed;
     }
@@ -107,23 +107,23 @@ final class PooledDevice {
         return Map.copyOf(consumed);
     }
 
-    /** Whether its capacity of that name is at least so large. */
-    boolean holds(String name, Quantity wanted) {
-        @Nullable DeviceCapacity capacity = own(stated.getCapacity(), name);
-        return capacity != null && amount(capacity).compareTo(wanted) >= 0;
+    /** Returns whether the named capacity is at least the given amount. */
+    boolean hasCapacity(String name, Quantity desired) {
+        @Nullable DeviceCapacity capacity = lookup(apiDevice.getCapacity(), name);
+        return capacity != null && amount(capacity).compareTo(desired) >= 0;
     }
 
     /**
-     * The value of an attribute by its full name, comparable with {@code equals}; null where there
-     * is no single one.
+     * Returns an attribute by its fully qualified name, comparable with {@code equals}, or null if
+     * it has no single value.
      */
     @Nullable Object attribute(String name) {
-        @Nullable DeviceAttribute attribute = own(stated.getAttributes(), name);
+        @Nullable DeviceAttribute attribute = lookup(apiDevice.getAttributes(), name);
         return attribute == null ? null : value(attribute);
     }
 
-    /** Names without a domain have the driver's. */
-    private <T> @Nullable T own(@Nullable Map<String, T> entries, String name) {
+    /** Looks up an entry. Unqualified names belong to the driver's domain. */
+    private <T> @Nullable T lookup(@Nullable Map<String, T> entries, String name) {
         if (entries == null) {
             return null;
         }
@@ -134,34 +134,40 @@ final class PooledDevice {
     }
 
     /**
-     * Whether an expression selects it.
-     * @throws DeviceSelector.DeviceSelectorException if the expression cannot tell
+     * Returns whether the CEL expression selects this device.
+     *
+     * @throws DeviceSelector.DeviceSelectorException if evaluation fails
      */
-    boolean isSelectedBy(String expression, DeviceSelector selector, DeviceSearchBudget steps) {
-        Boolean known = answers.get(expression);
+    boolean isSelectedBy(
+            String expression, DeviceSelector selector, DeviceSearchBudget searchBudget) {
+        Boolean known = selectorResults.get(expression);
         if (known == null) {
-            if (answers.size() >= MOST_ANSWERS) {
-                answers.clear();
+            if (selectorResults.size() >= MAX_CACHED_RESULTS) {
+                selectorResults.clear();
             }
-            known = selector.selects(selectable(), steps::spend);
-            answers.put(expression, known);
+            known = selector.selects(selectable(), searchBudget::consumeCelCost);
+            selectorResults.put(expression, known);
         }
         return known;
     }
 
     private SelectableDevice selectable() {
         if (selectable == null) {
-            var made =
+            var created =
                     new SelectableDevice(
-                            id.driver(), Boolean.TRUE.equals(stated.getAllowMultipleAllocations()));
-            if (stated.getAttributes() != null) {
-                stated.getAttributes().forEach((name, attribute) -> add(made, name, attribute));
+                            id.driver(),
+                            Boolean.TRUE.equals(apiDevice.getAllowMultipleAllocations()));
+            if (apiDevice.getAttributes() != null) {
+                apiDevice
+                        .getAttributes()
+                        .forEach((name, attribute) -> add(created, name, attribute));
             }
-            if (stated.getCapacity() != null) {
-                stated.getCapacity()
-                        .forEach((name, capacity) -> made.capacity(name, amount(capacity)));
+            if (apiDevice.getCapacity() != null) {
+                apiDevice
+                        .getCapacity()
+                        .forEach((name, capacity) -> created.capacity(name, amount(capacity)));
             }
-            selectable = made;
+            selectable = created;
         }
         return selectable;
     }
@@ -199,7 +205,7 @@ final class PooledDevice {
                 : attribute.getString();
     }
 
-    /** The same text as a version and as a string are two values. */
+    /** Wraps a version so that it never equals a string with the same text. */
     private static @Nullable Object version(@Nullable String text) {
         return text == null ? null : List.of(text);
     }

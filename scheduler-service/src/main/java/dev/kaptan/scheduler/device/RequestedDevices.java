@@ -19,13 +19,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a request of a claim asks for, or one of its alternatives.
+ * One request of a ResourceClaim, or one of its subrequests.
  *
- * @param request name of the request
- * @param name by which the allocation refers to it: {@code REQUEST} or {@code REQUEST/ALTERNATIVE}
- * @param all whether it is for every device that is selected; {@code count} is 0 then
- * @param admin whether devices in use are given, too, to be looked at
- * @param capacity the least that each device must have, by name
+ * @param request the name of the request
+ * @param name the name used in the allocation: {@code REQUEST} or {@code REQUEST/ALTERNATIVE}
+ * @param all whether it requests every matching device, in which case {@code count} is 0
+ * @param admin whether it requests admin access, which includes devices in use
+ * @param capacity the minimum capacities of each device, by name
  */
 record RequestedDevices(
         String request,
@@ -46,7 +46,7 @@ record RequestedDevices(
         capacity = Map.copyOf(capacity);
     }
 
-    /** What satisfies a request, the best first. */
+    /** Returns the alternatives of a request in order of preference. */
     static List<RequestedDevices> alternatives(DeviceRequest request) {
         return request.getExactly() == null
                 ? request.getFirstAvailable().stream().map(each -> of(request, each)).toList()
@@ -94,13 +94,15 @@ record RequestedDevices(
         return amounts;
     }
 
-    /** Whether a constraint or configuration that names these requests concerns this one. */
+    /**
+     * Returns whether a constraint or configuration that lists these requests applies to this one.
+     */
     boolean isAmong(List<String> requests) {
         return requests.isEmpty() || requests.contains(request) || requests.contains(name);
     }
 
-    /** Whether every device that suits one of them suits the other. */
-    boolean isLike(RequestedDevices other) {
+    /** Returns whether both requests match the same devices. */
+    boolean isEquivalentTo(RequestedDevices other) {
         return className.equals(other.className)
                 && all == other.all
                 && admin == other.admin
@@ -109,13 +111,13 @@ record RequestedDevices(
                 && capacity.equals(other.capacity);
     }
 
-    /** The attribute that the devices of a constraint share, or do not share. */
+    /** Returns the constraint's {@code matchAttribute} or {@code distinctAttribute}. */
     static String attribute(DeviceConstraint constraint) {
         String match = constraint.getMatchAttribute();
         return match == null ? constraint.getDistinctAttribute() : match;
     }
 
-    /** Whether a device with these taints may be given for it. */
+    /** Returns whether the request tolerates these device taints. */
     boolean toleratesAll(List<DeviceTaint> taints) {
         return taints.stream()
                 .filter(taint ->
@@ -132,7 +134,7 @@ record RequestedDevices(
                                 .equals(Objects.requireNonNullElse(taint.getValue(), "")));
     }
 
-    private static boolean isEmptyOr(@Nullable String asked, @Nullable String there) {
-        return asked == null || asked.isEmpty() || asked.equals(there);
+    private static boolean isEmptyOr(@Nullable String requested, @Nullable String there) {
+        return requested == null || requested.isEmpty() || requested.equals(there);
     }
 }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The devices that a driver describes together. Some may be parts of one piece of hardware: they
- * consume counters, of which there are only so many (KEP-4815).
+ * A DRA resource pool: the devices that a driver publishes together. Partitions of one piece of
+ * hardware consume shared counters (KEP-4815).
  */
 final class ResourcePool {
 
@@ -23,11 +23,12 @@ final class ResourcePool {
     private final List<PooledDevice> consumers = new ArrayList<>();
 
     /**
-     * @param problem why nothing can be allocated from it now, to follow {@code is currently}; null
-     *     where something can
-     * @param counters by {@code SET/COUNTER}
+     * @param problem why the pool is unusable, worded to follow {@code is currently}, or null if it
+     *     is usable
+     * @param counters the shared counters, keyed by {@code SET/COUNTER}
      */
-    ResourcePool(String driver, String name, @Nullable String problem, Map<String, Quantity> counters) {
+    ResourcePool(
+            String driver, String name, @Nullable String problem, Map<String, Quantity> counters) {
         this.driver = driver;
         this.name = name;
         this.problem = problem;
@@ -46,13 +47,13 @@ final class ResourcePool {
         return problem;
     }
 
-    /** Adds a device that consumes counters, while the pool is made. */
+    /** Adds a device that consumes counters. Called only while the pool is built. */
     void addConsumer(PooledDevice device) {
         consumers.add(device);
     }
 
-    /** What the devices that are taken leave of the counters. */
-    Map<String, Quantity> left(Predicate<DeviceId> taken) {
+    /** Returns the counters minus the consumption of the allocated devices. */
+    Map<String, Quantity> remainingCounters(Predicate<DeviceId> taken) {
         var left = new HashMap<>(counters);
         for (PooledDevice device : consumers) {
             if (taken.test(device.id())) {

@@ -13,13 +13,15 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * A claim without devices.
+ * A ResourceClaim that has no allocation yet.
  *
- * @param requests each with its alternatives, of which one is to be satisfied
- * @param classes by name: all that the requests refer to
+ * @param requests the alternatives of each request, one of which must be satisfied
+ * @param classes the DeviceClasses that the requests reference, by name
  */
 record UnallocatedClaim(
-        ResourceClaim claim, List<List<RequestedDevices>> requests, Map<String, DeviceClass> classes) {
+        ResourceClaim claim,
+        List<List<RequestedDevices>> requests,
+        Map<String, DeviceClass> classes) {
 
     UnallocatedClaim {
         requests = List.copyOf(requests);
@@ -27,10 +29,12 @@ record UnallocatedClaim(
     }
 
     /**
-     * Reads a claim.
-     * @throws DeviceAllocationException if a class is missing
+     * Parses a ResourceClaim.
+     *
+     * @throws DeviceAllocationException if a DeviceClass does not exist
      */
-    static UnallocatedClaim of(ResourceClaim claim, Function<String, @Nullable DeviceClass> classes) {
+    static UnallocatedClaim of(
+            ResourceClaim claim, Function<String, @Nullable DeviceClass> classes) {
         var requests =
                 claim.getSpec().getDevices() == null
                         ? List.<List<RequestedDevices>>of()
@@ -39,14 +43,15 @@ record UnallocatedClaim(
                                 .toList();
         var known = new HashMap<String, DeviceClass>();
         for (List<RequestedDevices> alternatives : requests) {
-            for (RequestedDevices wanted : alternatives) {
-                DeviceClass found = classes.apply(wanted.className());
+            for (RequestedDevices requestedDevices : alternatives) {
+                DeviceClass found = classes.apply(requestedDevices.className());
                 if (found == null) {
                     throw new DeviceAllocationException(
                             "request %s: device class %s does not exist"
-                                    .formatted(wanted.name(), wanted.className()));
+                                    .formatted(
+                                            requestedDevices.name(), requestedDevices.className()));
                 }
-                known.put(wanted.className(), found);
+                known.put(requestedDevices.className(), found);
             }
         }
         return new UnallocatedClaim(claim, requests, known);
@@ -56,8 +61,8 @@ record UnallocatedClaim(
         return claim.getMetadata().getNamespace() + "/" + claim.getMetadata().getName();
     }
 
-    DeviceClass classOf(RequestedDevices wanted) {
-        return Objects.requireNonNull(classes.get(wanted.className()));
+    DeviceClass classOf(RequestedDevices requestedDevices) {
+        return Objects.requireNonNull(classes.get(requestedDevices.className()));
     }
 
     List<DeviceConstraint> constraints() {

@@ -1,6 +1,6 @@
 /**
- * Which devices the ResourceClaims of Pods get (KEP-4381, structured parameters). It reads mirrors
- * and writes nothing.
+ * Allocates devices to ResourceClaims (Dynamic Resource Allocation, KEP-4381). Reads informer
+ * caches and makes no API writes.
  */
 @NullMarked
 package dev.kaptan.scheduler.device;

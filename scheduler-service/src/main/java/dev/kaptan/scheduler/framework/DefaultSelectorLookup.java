@@ -5,12 +5,14 @@ import dev.kaptan.scheduler.model.SelectorRequirement;
 
 import java.util.List;
 
-/** Finds the Pods that default constraints keep apart from a Pod. */
+/** Derives the label selector that default topology spread constraints use for a Pod. */
 @FunctionalInterface
 public interface DefaultSelectorLookup {
 
     DefaultSelectorLookup NONE = pod -> List.of();
 
-    /** What the labels of its siblings fulfil; empty for a Pod that has none. */
+    /**
+     * Returns the label requirements that select related Pods, or an empty list if there are none.
+     */
     List<SelectorRequirement> of(PodInfo pod);
 }

@@ -13,72 +13,74 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Why a Pod fits nowhere.
+ * Explains why a Pod is unschedulable.
  *
- * @param podReason why no Node at all will do; null where each Node has its own reasons
- * @param nodes how many Nodes there are
- * @param reasons how many Nodes each reason holds for
- * @param crowded the indexes of the Nodes that the Pod might fit on if others left
- * @param helpedBy what may change that
+ * @param podReason the reason that rules out all Nodes, or null if the reasons are per Node
+ * @param nodes the total number of Nodes
+ * @param reasons the number of Nodes rejected for each reason
+ * @param preemptionCandidates the indexes of the Nodes where preemption might help
+ * @param requeueOn the events that may make the Pod schedulable
  */
 public record Diagnosis(
         @Nullable String podReason,
         int nodes,
         Map<String, Integer> reasons,
-        List<Integer> crowded,
-        Set<ClusterEvent> helpedBy) {
+        List<Integer> preemptionCandidates,
+        Set<ClusterEvent> requeueOn) {
 
     public Diagnosis {
         reasons = Map.copyOf(reasons);
-        crowded = List.copyOf(crowded);
-        helpedBy = Set.copyOf(helpedBy);
+        preemptionCandidates = List.copyOf(preemptionCandidates);
+        requeueOn = Set.copyOf(requeueOn);
     }
 
-    /** Upstream's sentence: reasons with their counts, sorted as text. */
+    /**
+     * Returns upstream's FailedScheduling message: the reasons with their counts, sorted as text.
+     */
     public String message() {
         if (nodes == 0) {
             return "no nodes available to schedule pods";
         }
         return podReason == null
-                ? sentence(nodes, reasons)
+                ? formatReasons(nodes, reasons)
                 : "0/%d nodes are available: %s.".formatted(nodes, podReason);
     }
 
-    static Diagnosis hopeless(int nodes, String reason, Set<ClusterEvent> helpedBy) {
-        return new Diagnosis(reason, nodes, Map.of(), List.of(), helpedBy);
+    static Diagnosis forAllNodes(int nodes, String reason, Set<ClusterEvent> requeueOn) {
+        return new Diagnosis(reason, nodes, Map.of(), List.of(), requeueOn);
     }
 
-    static String sentence(int nodes, Map<String, Integer> reasons) {
+    static String formatReasons(int nodes, Map<String, Integer> reasons) {
         return reasons.entrySet().stream()
                 .map(reason -> reason.getValue() + " " + reason.getKey())
                 .sorted()
                 .collect(Collectors.joining(", ", "0/" + nodes + " nodes are available: ", "."));
     }
 
-    /** Collects rejections Node by Node. */
+    /** Collects the rejection of each Node. */
     static final class Collector {
 
         private final Map<String, Integer> reasons = new TreeMap<>();
-        private final Set<ClusterEvent> helpedBy = EnumSet.of(ClusterEvent.NODE_ADDED);
+        private final Set<ClusterEvent> requeueOn = EnumSet.of(ClusterEvent.NODE_ADDED);
 
-        private final List<Integer> crowded = new ArrayList<>();
+        private final List<Integer> preemptionCandidates = new ArrayList<>();
 
         void add(int index, FilterPlugin filter, FilterResult.Rejected rejection) {
-            if (rejection.removalMayHelp()) {
-                crowded.add(index);
+            if (rejection.preemptionMayHelp()) {
+                preemptionCandidates.add(index);
             }
             rejection.reasons().forEach(reason -> reasons.merge(reason, 1, Integer::sum));
-            helpedBy.addAll(filter.requeueOn());
+            requeueOn.addAll(filter.requeueOn());
         }
 
-        /** A refusal by an extender: nobody knows what may change its mind. */
-        void addFromOutside(String reason) {
+        /** Adds a rejection by an extender. Its cause is unknown, so any event requeues the Pod. */
+        void addExtenderRejection(String reason) {
             reasons.merge(reason, 1, Integer::sum);
-            helpedBy.addAll(EnumSet.allOf(ClusterEvent.class));
+            requeueOn.addAll(EnumSet.allOf(ClusterEvent.class));
         }
 
         Diagnosis of(int nodes) {
-            return new Diagnosis(null, nodes, reasons, crowded, helpedBy);
+            return new Diagnosis(null, nodes, reasons, preemptionCandidates, requeueOn);
         }
     }
 }

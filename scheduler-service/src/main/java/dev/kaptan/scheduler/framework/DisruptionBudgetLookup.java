@@ -4,11 +4,11 @@ import dev.kaptan.scheduler.model.DisruptionBudget;
 
 import java.util.List;
 
-/** The PodDisruptionBudgets of a namespace, each with what is left of it. */
+/** Lists the PodDisruptionBudgets of a namespace with their allowed disruptions. */
 @FunctionalInterface
 public interface DisruptionBudgetLookup {
 
     DisruptionBudgetLookup NONE = namespace -> List.of();
 
-    List<DisruptionBudget> in(String namespace);
+    List<DisruptionBudget> inNamespace(String namespace);
 }

@@ -10,35 +10,37 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A program outside of the scheduler that has a say in where Pods go. Its methods block for as long
- * as its time-out allows, and the scheduler with them, as upstream's does.
+ * A scheduler extender: an external process that influences scheduling. As upstream, calls block
+ * the scheduling loop for up to the extender's timeout.
  */
 public interface Extender {
-    boolean concerns(PodInfo pod);
+    boolean isInterested(PodInfo pod);
 
     /**
-     * Why the Pod cannot run on some of the Nodes, by their names.
-     * @throws ExtenderException if there is no answer, and Pods must not be scheduled without it
+     * Returns the rejected Nodes by name, each with its reason.
+     *
+     * @throws ExtenderException if the call fails and the extender is not ignorable
      */
-    Map<String, String> refusals(PodInfo pod, List<NodeInfo> feasible);
+    Map<String, String> filter(PodInfo pod, List<NodeInfo> feasible);
 
     /**
-     * What to add to the scores of the Nodes, in their order; null if it has no opinion, or does
-     * not answer.
+     * Returns the amount to add to each Node's score, in Node order, or null if the extender does
+     * not score or the call fails.
      */
-    long @Nullable [] rate(PodInfo pod, List<NodeInfo> feasible);
+    long @Nullable [] prioritize(PodInfo pod, List<NodeInfo> feasible);
 
     /**
-     * The ways to make room for the Pod that it accepts, each with the victims that it wants.
-     * @param nodes those of the candidates, by their names
-     * @throws ExtenderException if there is no answer, and Pods must not be evicted without it
+     * Returns the preemption candidates that the extender accepts, with the victims it chose.
+     *
+     * @param nodes the candidates' Nodes, by name
+     * @throws ExtenderException if the call fails and the extender is not ignorable
      */
-    default List<Candidate> evictions(
+    default List<Candidate> processPreemption(
             PodInfo pod, List<Candidate> candidates, Map<String, NodeInfo> nodes) {
         return candidates;
     }
 
-    /** A Pod is not scheduled now, as an extender that it needs does not answer. */
+    /** Thrown when a call to a required extender fails, which fails the scheduling attempt. */
     final class ExtenderException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -8,26 +8,26 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Says on which Nodes a Pod may run. */
+/** A scheduler plugin that rules out Nodes that cannot run a Pod. */
 public interface FilterPlugin {
 
-    /** Upstream's name of the plugin. */
+    /** Returns upstream's name for the plugin. */
     String name();
 
     /**
-     * Computes once what is the same for all Nodes, so that the check of a Node is cheap. Null
-     * where this filter has nothing against any Node.
+     * Precomputes the state shared by all Nodes, like upstream's {@code PreFilter}. Returns null if
+     * every Node passes.
      */
     @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster);
 
     /**
-     * Whether the check depends on the Pods that there are. Preemption prepares it once where it
-     * does not.
+     * Returns whether the check depends on the existing Pods. If not, preemption prepares it only
+     * once.
      */
-    default boolean countsPods() {
+    default boolean dependsOnPods() {
         return true;
     }
 
-    /** What may make this filter change its mind. */
+    /** Returns the events that may make a Pod rejected by this filter schedulable. */
     Set<ClusterEvent> requeueOn();
 }

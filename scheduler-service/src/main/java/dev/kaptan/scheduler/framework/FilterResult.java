@@ -2,7 +2,7 @@ package dev.kaptan.scheduler.framework;
 
 import java.util.List;
 
-/** What a filter says of one Node. */
+/** The result of a filter plugin for one Node. */
 public sealed interface FilterResult {
 
     FilterResult FEASIBLE = new Feasible();
@@ -11,21 +11,24 @@ public sealed interface FilterResult {
         return new Rejected(List.of(reason), true);
     }
 
-    /** A rejection that stays whichever Pods leave the Node. */
+    /**
+     * Returns a rejection that preemption cannot resolve (upstream's {@code
+     * UnschedulableAndUnresolvable}).
+     */
     static FilterResult unresolvable(String reason) {
         return new Rejected(List.of(reason), false);
     }
 
-    /** The Pod may go there. */
+    /** The Node passes the filter. */
     record Feasible() implements FilterResult {}
 
     /**
-     * The Pod may not go there.
+     * The Node fails the filter.
      *
-     * @param reasons for the user, worded like upstream's, to follow a count of Nodes
-     * @param removalMayHelp whether the Pod might fit if other Pods left
+     * @param reasons user-facing messages, worded as upstream's to follow a Node count
+     * @param preemptionMayHelp whether evicting other Pods might make the Pod fit
      */
-    record Rejected(List<String> reasons, boolean removalMayHelp) implements FilterResult {
+    record Rejected(List<String> reasons, boolean preemptionMayHelp) implements FilterResult {
         public Rejected {
             if (reasons.isEmpty()) {
                 throw new IllegalArgumentException("a rejection needs a reason");

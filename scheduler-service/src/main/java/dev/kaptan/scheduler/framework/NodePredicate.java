@@ -2,20 +2,20 @@ package dev.kaptan.scheduler.framework;
 
 import dev.kaptan.scheduler.model.NodeInfo;
 
-/** A filter made ready for one Pod. */
+/** A filter plugin prepared for one Pod, applied to each Node. */
 @FunctionalInterface
 public interface NodePredicate {
-    FilterResult fits(NodeInfo node);
+    FilterResult check(NodeInfo node);
 
     /**
-     * Refuses every Node alike, for a reason that is the Pod's. Upstream's {@code PreFilter}
-     * plugins answer so; no other filter is asked then.
+     * Rejects all Nodes for a Pod-level reason, like a failed {@code PreFilter} upstream. No other
+     * filter runs.
      *
-     * @param reason for the user, worded like upstream's
+     * @param reason the user-facing message, worded as upstream's
      */
     record RejectAll(String reason) implements NodePredicate {
         @Override
-        public FilterResult fits(NodeInfo node) {
+        public FilterResult check(NodeInfo node) {
             return FilterResult.unresolvable(reason);
         }
     }

@@ -1,16 +1,16 @@
 package dev.kaptan.scheduler.framework;
 
 /**
- * How many feasible Nodes are enough to choose from. Large clusters look at a share that shrinks
- * from one half to 5 % (upstream's {@code percentageOfNodesToScore: 0}).
+ * Decides how many feasible Nodes to find before scoring. The adaptive share shrinks from 50% to 5%
+ * as the cluster grows (upstream's {@code percentageOfNodesToScore: 0}).
  *
- * @param percentage 1 to 100, or 0 to adapt to the size of the cluster
+ * @param percentage 1 to 100, or 0 to adapt to the cluster size
  */
 public record NodeSampling(int percentage) {
 
     public static final NodeSampling ADAPTIVE = new NodeSampling(0);
 
-    private static final int ALWAYS_ALL = 100;
+    private static final int MIN_FEASIBLE_NODES = 100;
     private static final int LOWEST_PERCENTAGE = 5;
 
     public NodeSampling {
@@ -20,11 +20,11 @@ public record NodeSampling(int percentage) {
         }
     }
 
-    int enoughOf(int nodes) {
-        if (nodes < ALWAYS_ALL || percentage == 100) {
+    int feasibleNodesToFind(int nodes) {
+        if (nodes < MIN_FEASIBLE_NODES || percentage == 100) {
             return nodes;
         }
         int share = percentage > 0 ? percentage : Math.max(LOWEST_PERCENTAGE, 50 - nodes / 125);
-        return Math.max(ALWAYS_ALL, (int) ((long) nodes * share / 100));
+        return Math.max(MIN_FEASIBLE_NODES, (int) ((long) nodes * share / 100));
     }
 }

@@ -11,23 +11,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells which Pods cannot be evicted together without breaking a PodDisruptionBudget. */
+/** Finds the Pods whose eviction would violate a PodDisruptionBudget. */
 final class PdbViolations {
 
     private PdbViolations() {}
 
     /**
-     * The uids of those for whom nothing is left, when all are evicted in the given order.
+     * Returns the UIDs of the Pods that exceed a budget when all are evicted in the given order.
      *
-     * @param pods the most important first
+     * @param pods highest priority first
      */
-    static Set<String> broken(Collection<PodInfo> pods, DisruptionBudgetLookup budgets) {
+    static Set<String> violatingPods(Collection<PodInfo> pods, DisruptionBudgetLookup budgets) {
         Map<String, List<DisruptionBudget>> known = new HashMap<>();
-        var used = new IdentityHashMap<DisruptionBudget, Integer>(); // two may say the same
+        // by identity, because two budgets may be equal
+        var used = new IdentityHashMap<DisruptionBudget, Integer>();
         var broken = new HashSet<String>();
         for (var pod : pods) {
-            for (var budget : known.computeIfAbsent(pod.name().namespace(), budgets::in)) {
-                if (budget.counts(pod) && used.merge(budget, 1, Integer::sum) > budget.allowed()) {
+            for (var budget : known.computeIfAbsent(pod.name().namespace(), budgets::inNamespace)) {
+                if (budget.covers(pod) && used.merge(budget, 1, Integer::sum) > budget.allowed()) {
                     broken.add(pod.uid());
                 }
             }

@@ -17,87 +17,92 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Finds a Node that a Pod fits on once Pods of lower priority have left, and as few and as
- * unimportant ones as possible. Looks at 100 Nodes or a tenth of all, whichever is more, as
- * upstream. PodDisruptionBudgets are broken only where nothing else makes room.
+ * Finds a Node where the Pod fits after evicting the fewest and lowest-priority Pods (upstream's
+ * {@code DefaultPreemption}). By default it considers 100 Nodes or 10% of all, whichever is more.
+ * It violates PodDisruptionBudgets only as a last resort.
  */
 public final class Preemption {
 
-    private static final int PERCENTAGE = 10;
-    private static final int ENOUGH = 100;
-    private static final String HOPELESS = "Preemption is not helpful for scheduling";
+    private static final int MIN_CANDIDATE_PERCENTAGE = 10;
+    private static final int MIN_CANDIDATE_NODES = 100;
+    private static final String NOT_HELPFUL = "Preemption is not helpful for scheduling";
     private static final String NO_VICTIMS = "No preemption victims found for incoming pod";
 
     private static final Comparator<PodInfo> MOST_IMPORTANT_FIRST =
             Comparator.comparingInt(PodInfo::priority).reversed();
 
     /**
-     * The least loss first: by broken budgets, then by the highest priority among the victims, then
-     * by their sum.
+     * Orders candidates by PodDisruptionBudget violations, then by highest victim priority, then by
+     * the sum of victim priorities.
      */
-    private static final Comparator<Outcome.Candidate> LEAST_LOSS =
-            Comparator.comparingInt(Outcome.Candidate::breaking)
-                    .thenComparingInt(evict -> highestPriority(evict.victims()))
-                    .thenComparingLong(evict -> sumOfPriorities(evict.victims()))
-                    .thenComparingInt(evict -> evict.victims().size());
+    private static final Comparator<Outcome.Candidate> LEAST_DISRUPTIVE_FIRST =
+            Comparator.comparingInt(Outcome.Candidate::pdbViolations)
+                    .thenComparingInt(candidate -> highestPriority(candidate.victims()))
+                    .thenComparingLong(candidate -> sumOfPriorities(candidate.victims()))
+                    .thenComparingInt(candidate -> candidate.victims().size());
 
     private final List<FilterPlugin> filters;
     private final List<Extender> extenders;
     private final DisruptionBudgetLookup budgets;
     private final int percentage;
-    private final int atLeast;
+    private final int minCandidates;
     private final RandomGenerator random;
 
-    public Preemption(List<FilterPlugin> filters, DisruptionBudgetLookup budgets, RandomGenerator random) {
-        this(filters, List.of(), budgets, PERCENTAGE, ENOUGH, random);
+    public Preemption(
+            List<FilterPlugin> filters, DisruptionBudgetLookup budgets, RandomGenerator random) {
+        this(filters, List.of(), budgets, MIN_CANDIDATE_PERCENTAGE, MIN_CANDIDATE_NODES, random);
     }
 
     /**
-     * @param extenders asked in their order, each about the candidates that those before it left
-     * @param percentage of the Nodes to look at
-     * @param atLeast so many of them in any case
+     * Creates an instance with extenders.
+     *
+     * @param extenders called in order, each with the candidates that the previous ones accepted
+     * @param percentage the percentage of Nodes to consider
+     * @param minCandidates the minimum number of Nodes to consider
      */
     public Preemption(
             List<FilterPlugin> filters,
             List<Extender> extenders,
             DisruptionBudgetLookup budgets,
             int percentage,
-            int atLeast,
+            int minCandidates,
             RandomGenerator random) {
         this.percentage = percentage;
-        this.atLeast = atLeast;
+        this.minCandidates = minCandidates;
         this.filters = List.copyOf(filters);
         this.extenders = List.copyOf(extenders);
         this.budgets = budgets;
         this.random = random;
     }
 
-    /** What comes of looking. */
+    /** The result of a preemption attempt. */
     public sealed interface Outcome {
 
         /**
-         * These Pods have to leave that Node.
+         * A Node and the victims to evict from it.
          *
-         * @param breaking how many of them break a PodDisruptionBudget
+         * @param pdbViolations the number of victims that violate a PodDisruptionBudget
          */
-        record Candidate(String nodeName, List<PodInfo> victims, int breaking) implements Outcome {
+        record Candidate(String nodeName, List<PodInfo> victims, int pdbViolations)
+                implements Outcome {
             public Candidate {
                 victims = List.copyOf(victims);
             }
         }
 
-        /** No preemption, for the reason in the message. */
+        /** Preemption is not possible, for the reason in the message. */
         record NoCandidate(String message) implements Outcome {}
     }
 
     public Outcome plan(PodInfo pod, ClusterSnapshot cluster, Diagnosis diagnosis) {
         if (!pod.mayPreempt()) {
-            return new Outcome.NoCandidate("preemption: not eligible due to preemptionPolicy=Never.");
+            return new Outcome.NoCandidate(
+                    "preemption: not eligible due to preemptionPolicy=Never.");
         }
         var reasons = new TreeMap<String, Integer>();
         var candidates = new ArrayList<Outcome.Candidate>();
         var nodes = new HashMap<String, NodeInfo>();
-        var rules = filters.stream().map(filter -> rule(filter, pod, cluster)).toList();
+        var rules = filters.stream().map(filter -> preemptionFilter(filter, pod, cluster)).toList();
         for (int index : sample(diagnosis)) {
             Outcome.@Nullable Candidate candidate = candidate(pod, rules, cluster, index, reasons);
             if (candidate != null) {
@@ -114,18 +119,18 @@ public final class Preemption {
             PodInfo pod, List<Outcome.Candidate> candidates, Map<String, NodeInfo> nodes) {
         var accepted = candidates;
         for (Extender extender : extenders) {
-            if (!accepted.isEmpty() && extender.concerns(pod)) {
-                accepted = extender.evictions(pod, accepted, nodes);
+            if (!accepted.isEmpty() && extender.isInterested(pod)) {
+                accepted = extender.processPreemption(pod, accepted, nodes);
             }
         }
         return accepted.isEmpty()
                 ? new Outcome.NoCandidate("preemption: no candidate node for preemption")
-                : Collections.min(accepted, LEAST_LOSS);
+                : Collections.min(accepted, LEAST_DISRUPTIVE_FIRST);
     }
 
     private List<Integer> sample(Diagnosis diagnosis) {
-        List<Integer> crowded = diagnosis.crowded();
-        int enough = Math.max(atLeast, (int) ((long) diagnosis.nodes() * percentage / 100));
+        List<Integer> crowded = diagnosis.preemptionCandidates();
+        int enough = Math.max(minCandidates, (int) ((long) diagnosis.nodes() * percentage / 100));
         if (crowded.size() <= enough) {
             return crowded;
         }
@@ -138,11 +143,11 @@ public final class Preemption {
         if (diagnosis.nodes() == 0) {
             return "";
         }
-        int hopeless = diagnosis.nodes() - diagnosis.crowded().size();
+        int hopeless = diagnosis.nodes() - diagnosis.preemptionCandidates().size();
         if (hopeless > 0) {
-            reasons.merge(HOPELESS, hopeless, Integer::sum);
+            reasons.merge(NOT_HELPFUL, hopeless, Integer::sum);
         }
-        return "preemption: " + Diagnosis.sentence(diagnosis.nodes(), reasons);
+        return "preemption: " + Diagnosis.formatReasons(diagnosis.nodes(), reasons);
     }
 
     private Outcome.@Nullable Candidate candidate(
@@ -152,62 +157,71 @@ public final class Preemption {
             int index,
             Map<String, Integer> reasons) {
         NodeInfo node = cluster.nodes().get(index);
-        List<PodInfo> lesser =
+        List<PodInfo> lowerPriority =
                 node.pods().stream()
                         .filter(other -> other.priority() < pod.priority())
                         .sorted(MOST_IMPORTANT_FIRST)
                         .toList();
-        if (lesser.isEmpty()) {
+        if (lowerPriority.isEmpty()) {
             reasons.merge(NO_VICTIMS, 1, Integer::sum);
             return null;
         }
-        if (judge(rules, cluster.without(index, lesser), index) instanceof FilterResult.Rejected why) {
+        if (runFilters(rules, cluster.without(index, lowerPriority), index)
+                instanceof FilterResult.Rejected why) {
             why.reasons().forEach(reason -> reasons.merge(reason, 1, Integer::sum));
             return null;
         }
-        var breaking = PdbViolations.broken(lesser, budgets);
-        var victims = victims(rules, cluster, index, protectedFirst(lesser, breaking));
-        int broken = (int) victims.stream().filter(one -> breaking.contains(one.uid())).count();
+        var pdbViolations = PdbViolations.violatingPods(lowerPriority, budgets);
+        var victims = victims(rules, cluster, index, protectedFirst(lowerPriority, pdbViolations));
+        int broken =
+                (int) victims.stream().filter(one -> pdbViolations.contains(one.uid())).count();
         return new Outcome.Candidate(node.name(), victims, broken);
     }
 
-    private static List<PodInfo> protectedFirst(List<PodInfo> pods, Set<String> breaking) {
+    private static List<PodInfo> protectedFirst(List<PodInfo> pods, Set<String> pdbViolations) {
         return pods.stream()
-                .sorted(Comparator.comparing(pod -> !breaking.contains(pod.uid())))
+                .sorted(Comparator.comparing(pod -> !pdbViolations.contains(pod.uid())))
                 .toList();
     }
 
-    /** Keeps every victim that need not leave, beginning with the first one. */
+    /** Minimizes the victims by reprieving, in order, each Pod that can stay. */
     private static List<PodInfo> victims(
-            List<PreemptionFilter> rules, ClusterSnapshot cluster, int index, List<PodInfo> lesser) {
-        var victims = new ArrayList<>(lesser);
-        for (PodInfo spared : lesser) {
+            List<PreemptionFilter> rules,
+            ClusterSnapshot cluster,
+            int index,
+            List<PodInfo> lowerPriority) {
+        var victims = new ArrayList<>(lowerPriority);
+        for (PodInfo spared : lowerPriority) {
             victims.remove(spared);
-            if (judge(rules, cluster.without(index, victims), index) instanceof FilterResult.Rejected) {
+            if (runFilters(rules, cluster.without(index, victims), index)
+                    instanceof FilterResult.Rejected) {
                 victims.add(spared);
             }
         }
         return victims;
     }
 
-    /** A filter made ready for the Pod, and for a cluster that some other Pods have left. */
+    /** A filter for one Pod that can be re-evaluated on a snapshot with victims removed. */
     private interface PreemptionFilter {
         @Nullable NodePredicate in(ClusterSnapshot cluster);
     }
 
-    private static PreemptionFilter rule(FilterPlugin filter, PodInfo pod, ClusterSnapshot cluster) {
-        if (filter.countsPods()) {
+    private static PreemptionFilter preemptionFilter(
+            FilterPlugin filter, PodInfo pod, ClusterSnapshot cluster) {
+        if (filter.dependsOnPods()) {
             return smaller -> filter.prepare(pod, smaller);
         }
         var check = filter.prepare(pod, cluster);
         return smaller -> check;
     }
 
-    private static FilterResult judge(List<PreemptionFilter> rules, ClusterSnapshot cluster, int index) {
-        for (PreemptionFilter rule : rules) {
-            var check = rule.in(cluster);
+    private static FilterResult runFilters(
+            List<PreemptionFilter> rules, ClusterSnapshot cluster, int index) {
+        for (PreemptionFilter preemptionFilter : rules) {
+            var check = preemptionFilter.in(cluster);
             if (check != null
-                    && check.fits(cluster.nodes().get(index)) instanceof FilterResult.Rejected why) {
+                    && check.check(cluster.nodes().get(index))
+                            instanceof FilterResult.Rejected why) {
                 return why;
             }
         }
@@ -219,7 +233,7 @@ public final class Preemption {
     }
 
     private static long sumOfPriorities(List<PodInfo> victims) {
-        // Upstream's offset: a Pod of negative priority must not make a set of victims cheaper.
+        // Upstream's offset, so that a Pod with negative priority does not lower the sum.
         return victims.stream().mapToLong(pod -> pod.priority() + (1L << 31)).sum();
     }
 }

@@ -1,16 +1,16 @@
 package dev.kaptan.scheduler.framework;
 
-/** What comes of looking for a Node. */
+/** The result of selecting a Node for a Pod. */
 public sealed interface ScheduleResult {
 
     /**
-     * The Pod goes there.
+     * A Node was selected.
      *
-     * @param evaluated how many Nodes were looked at
-     * @param feasible how many of them the Pod could have gone to
+     * @param evaluated the number of Nodes evaluated
+     * @param feasible the number of feasible Nodes among them
      */
     record Scheduled(String nodeName, int evaluated, int feasible) implements ScheduleResult {}
 
-    /** No Node takes the Pod. */
+    /** The Pod fits on no Node. */
     record Unschedulable(Diagnosis diagnosis) implements ScheduleResult {}
 }

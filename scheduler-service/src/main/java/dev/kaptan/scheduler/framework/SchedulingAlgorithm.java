@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Finds the Node for a Pod: the best of enough feasible ones. Each search starts where the last one
- * ended, so that all Nodes get their turn. For one thread.
+ * Selects the highest-scoring Node from a sample of feasible Nodes. Each search starts where the
+ * previous one ended, so that all Nodes are considered over time. Not thread-safe.
  */
 public final class SchedulingAlgorithm {
 
@@ -23,15 +23,20 @@ public final class SchedulingAlgorithm {
     private final List<Extender> extenders;
     private final NodeSampling sampling;
     private final RandomGenerator random;
-    private int start;
+    private int nextStartIndex;
 
     public SchedulingAlgorithm(
-            List<FilterPlugin> filters, List<ScorePlugin> scores, NodeSampling sampling, RandomGenerator random) {
+            List<FilterPlugin> filters,
+            List<ScorePlugin> scores,
+            NodeSampling sampling,
+            RandomGenerator random) {
         this(filters, scores, List.of(), sampling, random);
     }
 
     /**
-     * @param extenders asked in their order, each about the Nodes that those before it left
+     * Creates the algorithm with extenders.
+     *
+     * @param extenders called in order, each with the Nodes that passed the previous ones
      */
     public SchedulingAlgorithm(
             List<FilterPlugin> filters,
@@ -46,7 +51,7 @@ public final class SchedulingAlgorithm {
         this.random = random;
     }
 
-    public ScheduleResult decide(PodInfo pod, ClusterSnapshot cluster) {
+    public ScheduleResult schedulePod(PodInfo pod, ClusterSnapshot cluster) {
         int nodes = cluster.nodes().size();
         var rejections = new Diagnosis.Collector();
         var feasible = new ArrayList<NodeInfo>();
@@ -54,28 +59,29 @@ public final class SchedulingAlgorithm {
         for (PreparedFilter prepared : checks) {
             if (prepared.check() instanceof NodePredicate.RejectAll(String reason)) {
                 return new ScheduleResult.Unschedulable(
-                        Diagnosis.hopeless(nodes, reason, prepared.filter().requeueOn()));
+                        Diagnosis.forAllNodes(nodes, reason, prepared.filter().requeueOn()));
             }
         }
         int evaluated = collectFeasible(checks, cluster, feasible, rejections);
-        askExtenders(pod, feasible, rejections);
+        filterWithExtenders(pod, feasible, rejections);
         if (feasible.isEmpty()) {
             return new ScheduleResult.Unschedulable(rejections.of(nodes));
         }
-        start = (start + evaluated) % nodes;
-        NodeInfo best = feasible.size() == 1 ? feasible.getFirst() : best(pod, feasible, cluster);
+        nextStartIndex = (nextStartIndex + evaluated) % nodes;
+        NodeInfo best =
+                feasible.size() == 1 ? feasible.getFirst() : selectBest(pod, feasible, cluster);
         return new ScheduleResult.Scheduled(best.name(), evaluated, feasible.size());
     }
 
-    private void askExtenders(
+    private void filterWithExtenders(
             PodInfo pod, List<NodeInfo> feasible, Diagnosis.Collector rejections) {
         for (Extender extender : extenders) {
-            if (feasible.isEmpty() || !extender.concerns(pod)) {
+            if (feasible.isEmpty() || !extender.isInterested(pod)) {
                 continue;
             }
-            Map<String, String> refusals = extender.refusals(pod, List.copyOf(feasible));
+            Map<String, String> refusals = extender.filter(pod, List.copyOf(feasible));
             feasible.removeIf(node -> refusals.containsKey(node.name()));
-            refusals.values().forEach(rejections::addFromOutside);
+            refusals.values().forEach(rejections::addExtenderRejection);
         }
     }
 
@@ -85,10 +91,10 @@ public final class SchedulingAlgorithm {
             List<NodeInfo> feasible,
             Diagnosis.Collector rejections) {
         NodeTable nodes = cluster.nodes();
-        int enough = sampling.enoughOf(nodes.size());
+        int enough = sampling.feasibleNodesToFind(nodes.size());
         int evaluated = 0;
         while (evaluated < nodes.size() && feasible.size() < enough) {
-            int index = (start + evaluated) % nodes.size();
+            int index = (nextStartIndex + evaluated) % nodes.size();
             if (passes(index, nodes.get(index), checks, rejections)) {
                 feasible.add(nodes.get(index));
             }
@@ -108,12 +114,12 @@ public final class SchedulingAlgorithm {
         return prepared;
     }
 
-    /** The first filter that rejects a Node speaks for all, as upstream. */
+    /** Runs the filters. As upstream, only the first rejection is recorded. */
     private static boolean passes(
             int index, NodeInfo node, List<PreparedFilter> checks, Diagnosis.Collector rejections) {
         for (int i = 0; i < checks.size(); i++) {
             PreparedFilter prepared = checks.get(i);
-            if (prepared.check().fits(node) instanceof FilterResult.Rejected rejected) {
+            if (prepared.check().check(node) instanceof FilterResult.Rejected rejected) {
                 rejections.add(index, prepared.filter(), rejected);
                 return false;
             }
@@ -121,27 +127,28 @@ public final class SchedulingAlgorithm {
         return true;
     }
 
-    private NodeInfo best(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    private NodeInfo selectBest(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         long[] totals = new long[feasible.size()];
         for (ScorePlugin score : scores) {
-            if (score.concerns(pod, cluster)) {
-                long[] rated = score.rate(pod, feasible, cluster);
+            if (score.appliesTo(pod, cluster)) {
+                long[] rated = score.scoreNodes(pod, feasible, cluster);
                 for (int i = 0; i < totals.length; i++) {
                     totals[i] += score.weight() * rated[i];
                 }
             }
         }
         for (Extender extender : extenders) {
-            long @Nullable [] rated = extender.concerns(pod) ? extender.rate(pod, feasible) : null;
+            long @Nullable [] rated =
+                    extender.isInterested(pod) ? extender.prioritize(pod, feasible) : null;
             for (int i = 0; rated != null && i < totals.length; i++) {
                 totals[i] += rated[i];
             }
         }
-        return feasible.get(anyHighest(totals));
+        return feasible.get(indexOfHighest(totals));
     }
 
-    /** One of the highest, each with the same chance, found in one pass. */
-    private int anyHighest(long[] totals) {
+    /** Returns the index of the highest total in one pass, breaking ties uniformly at random. */
+    private int indexOfHighest(long[] totals) {
         int chosen = 0;
         int equals = 1;
         for (int i = 1; i < totals.length; i++) {

@@ -7,16 +7,18 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.UnaryOperator;
 
 /**
- * How the Pods of one {@code .spec.schedulerName} are placed.
+ * The scheduling behavior for one {@code .spec.schedulerName}.
  *
- * @param preemption null where no Pod has to make room for another
- * @param defaults completes Pods by what the profile asks of those that say nothing themselves
+ * @param preemption null if preemption is disabled
+ * @param defaults applies the profile's defaults to Pods that do not set their own
  */
 public record SchedulingProfile(
-        SchedulingAlgorithm placement, @Nullable Preemption preemption, UnaryOperator<PodInfo> defaults) {
+        SchedulingAlgorithm schedulingAlgorithm,
+        @Nullable Preemption preemption,
+        UnaryOperator<PodInfo> defaults) {
 
-    /** Upstream's defaults. */
-    public SchedulingProfile(SchedulingAlgorithm placement, Preemption preemption) {
-        this(placement, preemption, UnaryOperator.identity());
+    /** Creates a profile with upstream's defaults. */
+    public SchedulingProfile(SchedulingAlgorithm schedulingAlgorithm, Preemption preemption) {
+        this(schedulingAlgorithm, preemption, UnaryOperator.identity());
     }
 }

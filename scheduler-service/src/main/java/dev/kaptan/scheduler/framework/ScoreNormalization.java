@@ -1,26 +1,26 @@
 package dev.kaptan.scheduler.framework;
 
-/** Brings raw scores to 0..100. */
+/** Normalizes raw scores to the range 0 to 100. */
 public final class ScoreNormalization {
 
     private ScoreNormalization() {}
 
-    /** The highest becomes 100, the others in proportion. */
+    /** Scales the scores so that the highest becomes 100. */
     public static long[] highestIsBest(long[] raw) {
         long highest = highest(raw);
         if (highest > 0) {
             for (int i = 0; i < raw.length; i++) {
-                raw[i] = ScorePlugin.BEST * raw[i] / highest;
+                raw[i] = ScorePlugin.MAX_SCORE * raw[i] / highest;
             }
         }
         return raw;
     }
 
-    /** Zero becomes 100, the highest becomes 0. */
+    /** Scales and reverses the scores: zero becomes 100 and the highest becomes 0. */
     public static long[] lowestIsBest(long[] raw) {
         highestIsBest(raw);
         for (int i = 0; i < raw.length; i++) {
-            raw[i] = ScorePlugin.BEST - raw[i];
+            raw[i] = ScorePlugin.MAX_SCORE - raw[i];
         }
         return raw;
     }

@@ -6,20 +6,20 @@ import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.List;
 
-/** Says how good the feasible Nodes are for a Pod. */
+/** A scheduler plugin that ranks the feasible Nodes for a Pod. */
 public interface ScorePlugin {
 
-    long BEST = 100;
+    long MAX_SCORE = 100;
 
-    /** Upstream's name of the plugin. */
+    /** Returns upstream's name for the plugin. */
     String name();
 
-    /** How much this score counts beside the others. */
+    /** Returns the weight relative to other score plugins. */
     int weight();
 
-    /** Whether it tells Nodes apart for this Pod at all. */
-    boolean concerns(PodInfo pod, ClusterSnapshot cluster);
+    /** Returns whether the plugin can distinguish between Nodes for this Pod. */
+    boolean appliesTo(PodInfo pod, ClusterSnapshot cluster);
 
-    /** A score from 0 to {@link #BEST} for each Node, in their order. */
-    long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster);
+    /** Returns a score from 0 to {@link #MAX_SCORE} for each Node, in Node order. */
+    long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster);
 }

@@ -6,7 +6,7 @@ import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.List;
 
-/** A score that counts as much as a profile says. */
+/** A score plugin with the weight configured in a profile. */
 public record WeightedScorePlugin(ScorePlugin score, int weight) implements ScorePlugin {
     @Override
     public String name() {
@@ -14,12 +14,12 @@ public record WeightedScorePlugin(ScorePlugin score, int weight) implements Scor
     }
 
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
-        return score.concerns(pod, cluster);
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+        return score.appliesTo(pod, cluster);
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
-        return score.rate(pod, feasible, cluster);
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+        return score.scoreNodes(pod, feasible, cluster);
     }
 }

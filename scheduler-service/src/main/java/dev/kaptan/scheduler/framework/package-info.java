@@ -1,6 +1,6 @@
 /**
- * Picks a Node for one Pod from a snapshot by filters and scores. Pure: never changes the cluster,
- * never does I/O.
+ * The scheduling framework: selects a Node for one Pod from a snapshot with filter and score
+ * plugins. Never changes the cluster and does no I/O.
  */
 @NullMarked
 package dev.kaptan.scheduler.framework;

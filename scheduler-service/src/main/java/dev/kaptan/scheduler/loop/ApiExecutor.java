@@ -3,15 +3,16 @@ package dev.kaptan.scheduler.loop;
 import java.util.concurrent.Executor;
 
 /**
- * Where requests on the API run.
+ * The executor for the scheduler's API requests.
  *
- * @param atOnce how many of them are under way at the same time
+ * @param maxConcurrency the maximum number of concurrent requests
  */
-public record ApiExecutor(Executor executor, int atOnce) {
+public record ApiExecutor(Executor executor, int maxConcurrency) {
 
     public ApiExecutor {
-        if (atOnce < 1) {
-            throw new IllegalArgumentException("atOnce must be 1 or more, is " + atOnce);
+        if (maxConcurrency < 1) {
+            throw new IllegalArgumentException(
+                    "maxConcurrency must be at least 1, but is " + maxConcurrency);
         }
     }
 }

@@ -2,18 +2,19 @@ package dev.kaptan.scheduler.loop;
 
 import dev.kaptan.scheduler.model.PodId;
 
-/** The port through which Pods get their Node. */
+/** Binds Pods to Nodes. */
 @FunctionalInterface
 public interface Binder {
 
     /**
-     * Binds the Pod; blocks until the API has answered.
-     * @throws UnknownOutcomeException when nobody knows whether it is bound
-     * @throws RuntimeException when the Pod is not bound to that Node; its message says why
+     * Binds the Pod, blocking until the API server responds.
+     *
+     * @throws UnknownOutcomeException if it is unknown whether the Pod was bound
+     * @throws RuntimeException if the Pod was not bound to that Node; the message gives the reason
      */
     void bind(PodId pod, String nodeName);
 
-    /** The Pod may be bound, now or in a moment. */
+    /** Thrown when the binding may have succeeded or may still succeed. */
     final class UnknownOutcomeException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;

@@ -18,16 +18,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
 /**
- * Executes decisions in parallel to the scheduling loop, a limited number at a time. A failed Pod
- * returns to the queue only after its failure was reported, so that the report cannot overtake its
- * next attempt.
+ * Applies scheduling decisions asynchronously, with bounded concurrency. A failed Pod is requeued
+ * only after its failure is reported, so that a stale report cannot follow its next attempt.
  */
 final class BindingCycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(BindingCycle.class);
 
     private final SchedulerCache cluster;
-    private final BlockingSchedulingQueue pending;
+    private final BlockingSchedulingQueue schedulingQueue;
     private final SchedulerPorts ports;
     private final SchedulerMetrics metrics;
     private final Executor executor;
@@ -35,36 +34,36 @@ final class BindingCycle {
 
     BindingCycle(
             SchedulerCache cluster,
-            BlockingSchedulingQueue pending,
+            BlockingSchedulingQueue schedulingQueue,
             SchedulerPorts ports,
             SchedulerMetrics metrics,
-            ApiExecutor threads) {
+            ApiExecutor apiExecutor) {
         this.cluster = cluster;
-        this.pending = pending;
+        this.schedulingQueue = schedulingQueue;
         this.ports = ports;
         this.metrics = metrics;
-        this.executor = threads.executor();
-        this.permits = new Semaphore(threads.atOnce());
+        this.executor = apiExecutor.executor();
+        this.permits = new Semaphore(apiExecutor.maxConcurrency());
     }
 
-    /** Keeps devices for a Pod; null if others were faster. */
+    /** Reserves devices for a Pod. Returns null if they were taken in the meantime. */
     @Nullable Reservation reserve(PodInfo pod, String nodeName) {
         return pod.rules().devices().isEmpty()
-                ? Reservation.NOTHING
+                ? Reservation.EMPTY
                 : ports.devices().reserve(pod, nodeName);
     }
 
-    /** Binds a Pod that is assumed on that Node. */
+    /** Binds a Pod that is assumed on the Node. */
     void bind(QueuedPod queued, String nodeName, Reservation devices) {
         var rules = queued.pod().rules();
         if (rules.claims().isEmpty() && rules.devices().isEmpty()) {
-            beside(() -> bindNow(queued, nodeName, devices));
+            runAsync(() -> bindNow(queued, nodeName, devices));
         } else {
             executor.execute(() -> bindWithClaims(queued, nodeName, devices));
         }
     }
 
-    /** Provisioners may take minutes: other Pods need not wait for the permits of those that do. */
+    /** Provisioning can take minutes, so it does not hold a permit that other Pods need. */
     private void bindWithClaims(QueuedPod queued, String nodeName, Reservation devices) {
         PodInfo pod = queued.pod();
         String what = "volumes";
@@ -75,24 +74,24 @@ final class BindingCycle {
             what = "devices";
             devices.write();
             if (!pod.rules().devices().isEmpty()) {
-                // Others may have been refused because the claim was on its way.
-                pending.happened(Set.of(ClusterEvent.DEVICES_CHANGED));
+                // Other Pods may have been rejected while the claim was being allocated.
+                schedulingQueue.onEvents(Set.of(ClusterEvent.DEVICES_CHANGED));
             }
-        } catch (RuntimeException refused) {
-            String why = "binding " + what + ": " + refused.getMessage();
-            beside(() -> takeBack(pod, devices, why));
+        } catch (RuntimeException rejected) {
+            String why = "binding " + what + ": " + rejected.getMessage();
+            runAsync(() -> unreserve(pod, devices, why));
             return;
         }
-        beside(() -> bindNow(queued, nodeName, devices));
+        runAsync(() -> bindNow(queued, nodeName, devices));
     }
 
-    /** The room and the devices are free again, for others too. */
-    private void takeBack(PodInfo pod, Reservation devices, String why) {
+    /** Releases the Pod's assumed resources and devices, and reports the failure. */
+    private void unreserve(PodInfo pod, Reservation devices, String why) {
         if (!pod.rules().devices().isEmpty()) {
-            devices.giveBack();
-            pending.happened(Set.of(ClusterEvent.DEVICES_CHANGED));
+            devices.unreserve();
+            schedulingQueue.onEvents(Set.of(ClusterEvent.DEVICES_CHANGED));
         }
-        pending.happened(cluster.forget(pod.uid()));
+        schedulingQueue.onEvents(cluster.forget(pod.uid()));
         failNow(pod, why);
     }
 
@@ -101,23 +100,26 @@ final class BindingCycle {
         try {
             ports.binder().bind(pod.name(), nodeName);
         } catch (Binder.UnknownOutcomeException unknown) {
-            // The Pod may run with its devices. Its next attempt uses them, or gives them back.
-            pending.happened(cluster.forget(pod.uid()));
+            // The Pod may be running with its devices. Its next attempt uses or releases them.
+            schedulingQueue.onEvents(cluster.forget(pod.uid()));
             failNow(pod, "binding rejected: " + unknown.getMessage());
             return;
-        } catch (RuntimeException refused) {
-            takeBack(pod, devices, "binding rejected: " + refused.getMessage());
+        } catch (RuntimeException rejected) {
+            unreserve(pod, devices, "binding rejected: " + rejected.getMessage());
             return;
         }
-        pending.done(pod.uid());
+        schedulingQueue.done(pod.uid());
         metrics.scheduled(queued);
         ports.reporter().scheduled(pod, nodeName);
     }
 
-    /** The Pod waits until something happens that may help it, be it that others make room. */
-    void park(PodInfo pod, Diagnosis diagnosis, Preemption.Outcome preemption) {
+    /**
+     * Reports an unschedulable Pod, evicts any preemption victims, and holds the Pod until a
+     * relevant event occurs.
+     */
+    void handleUnschedulable(PodInfo pod, Diagnosis diagnosis, Preemption.Outcome preemption) {
         metrics.unschedulable(pod);
-        beside(() -> {
+        runAsync(() -> {
             switch (preemption) {
                 case Preemption.Outcome.NoCandidate(String why) ->
                         ports.reporter()
@@ -128,36 +130,36 @@ final class BindingCycle {
                     evict.victims().forEach(victim -> evict(victim, pod));
                 }
             }
-            if (diagnosis.reasons().containsKey(DeviceRequirements.ELSEWHERE)) {
+            if (diagnosis.reasons().containsKey(DeviceRequirements.NOT_AVAILABLE_ON_NODE)) {
                 ports.devices().releaseIdle(pod);
             }
-            pending.unschedulable(pod.uid(), diagnosis.helpedBy());
+            schedulingQueue.unschedulable(pod.uid(), diagnosis.requeueOn());
         });
     }
 
-    /** A victim that stays is tried again with the Pod's next attempt. */
+    /** A failed eviction is retried in the preemptor's next attempt. */
     private void evict(PodInfo victim, PodInfo preemptor) {
         try {
             ports.evictor().evict(victim, preemptor);
             metrics.preempted();
-        } catch (RuntimeException refused) {
-            LOG.warn("{} was not evicted: {}", victim.name(), refused.getMessage());
+        } catch (RuntimeException rejected) {
+            LOG.warn("{} was not evicted: {}", victim.name(), rejected.getMessage());
         }
     }
 
-    /** The Pod is tried again after its back-off. */
+    /** Reports a failure and requeues the Pod with backoff. */
     void fail(PodInfo pod, String message) {
-        beside(() -> failNow(pod, message));
+        runAsync(() -> failNow(pod, message));
     }
 
     private void failNow(PodInfo pod, String message) {
         metrics.failed(pod);
         ports.reporter().failed(pod, message);
-        pending.retry(pod.uid());
+        schedulingQueue.retry(pod.uid());
     }
 
-    /** Waits uninterruptibly, which the time-outs of the API requests bound. */
-    private void beside(Runnable work) {
+    /** Waits uninterruptibly for a permit. API request timeouts bound the wait. */
+    private void runAsync(Runnable work) {
         permits.acquireUninterruptibly();
         executor.execute(() -> {
             try {

@@ -17,8 +17,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The queue shared by informers, binders and the loop. {@link #take} sleeps until the next Pod is
- * due, so an idle scheduler never wakes.
+ * Thread-safe wrapper of the scheduling queue, shared by informers, binders and the loop. {@link
+ * #take} blocks until the next Pod is due, so an idle scheduler never wakes.
  */
 final class BlockingSchedulingQueue {
 
@@ -32,7 +32,7 @@ final class BlockingSchedulingQueue {
         this.clock = clock;
     }
 
-    /** Blocks until a Pod may be tried. */
+    /** Blocks until a Pod is ready to be scheduled. */
     QueuedPod take() throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -47,7 +47,10 @@ final class BlockingSchedulingQueue {
         }
     }
 
-    /** For ever where nothing is due. A millisecond more: the clock may be finer than the timer. */
+    /**
+     * Unbounded if nothing is due. Adds a millisecond because the clock may be more precise than
+     * the timer.
+     */
     private long nanosUntil(@Nullable Instant due) {
         return due == null
                 ? Long.MAX_VALUE
@@ -74,9 +77,9 @@ final class BlockingSchedulingQueue {
         change(() -> queue.retry(uid));
     }
 
-    void happened(Collection<ClusterEvent> events) {
+    void onEvents(Collection<ClusterEvent> events) {
         if (!events.isEmpty()) {
-            change(() -> events.forEach(queue::happened));
+            change(() -> events.forEach(queue::onEvent));
         }
     }
 

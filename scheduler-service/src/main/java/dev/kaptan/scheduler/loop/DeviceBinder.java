@@ -4,15 +4,15 @@ import dev.kaptan.scheduler.model.PodInfo;
 
 import org.jspecify.annotations.Nullable;
 
-/** The port through which the ResourceClaims of Pods get their devices. */
+/** Reserves devices for a Pod's ResourceClaims and writes the allocations. */
 public interface DeviceBinder {
 
-    /** Of a cluster without ResourceClaims. */
+    /** The no-op implementation for a cluster without ResourceClaims. */
     DeviceBinder NONE =
             new DeviceBinder() {
                 @Override
                 public Reservation reserve(PodInfo pod, String nodeName) {
-                    return Reservation.NOTHING;
+                    return Reservation.EMPTY;
                 }
 
                 @Override
@@ -20,39 +20,42 @@ public interface DeviceBinder {
             };
 
     /**
-     * Keeps devices of that Node for a Pod. The scheduling loop calls it, and it asks nobody.
+     * Reserves devices on the Node for a Pod. Runs in the scheduling loop and makes no API calls.
      *
-     * @return null if others were faster
+     * @return the reservation, or null if the devices were taken in the meantime
      */
     @Nullable Reservation reserve(PodInfo pod, String nodeName);
 
     /**
-     * Takes devices from claims that no other Pod uses, since they are where this Pod cannot go.
-     * Blocks until the API has answered, and never throws.
+     * Deallocates claims that no other Pod uses, because their devices are on Nodes where this Pod
+     * does not fit. Blocks until the API server responds and never throws.
      */
     void releaseIdle(PodInfo pod);
 
-    /** Devices on their way to a Pod. Its methods block until the API has answered. */
+    /**
+     * Devices reserved for a Pod that is being bound. The methods block until the API server
+     * responds.
+     */
     interface Reservation {
 
-        /** Of a Pod without ResourceClaims. */
-        Reservation NOTHING =
+        /** The reservation of a Pod without ResourceClaims. */
+        Reservation EMPTY =
                 new Reservation() {
                     @Override
                     public void write() {}
 
                     @Override
-                    public void giveBack() {}
+                    public void unreserve() {}
                 };
 
         /**
-         * Writes down that the Pod has them.
+         * Writes the allocations to the ResourceClaims.
          *
-         * @throws RuntimeException when it does not get them; its message says why
+         * @throws RuntimeException if the allocation fails; the message gives the reason
          */
         void write();
 
-        /** The Pod is not bound: others may have them, as far as they were written or not. */
-        void giveBack();
+        /** Releases the devices after a failed binding, whether or not they were written. */
+        void unreserve();
     }
 }

@@ -2,14 +2,14 @@ package dev.kaptan.scheduler.loop;
 
 import dev.kaptan.scheduler.model.PodInfo;
 
-/** The port through which Pods make room for a more important one. */
+/** Evicts preemption victims. */
 @FunctionalInterface
 public interface Evictor {
 
     /**
-     * Asks for the Pod's deletion with its own grace period; blocks until the API has answered.
+     * Deletes the Pod with its own grace period, blocking until the API server responds.
      *
-     * @throws RuntimeException when the API refuses; its message says why
+     * @throws RuntimeException if the API server rejects the request; the message gives the reason
      */
     void evict(PodInfo victim, PodInfo preemptor);
 }

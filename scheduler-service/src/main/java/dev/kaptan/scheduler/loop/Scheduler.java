@@ -24,77 +24,83 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Schedules one Pod after the other. Choosing a Node and assuming the Pod there happens in this
- * loop, binding beside it. News of the cluster may come in before, while and after it runs.
+ * Schedules Pods one at a time. The loop selects a Node and assumes the Pod; binding is
+ * asynchronous. Cluster events may arrive before, during and after the loop runs.
  */
 public final class Scheduler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
     private final SchedulerCache cluster = new SchedulerCache();
-    private final BlockingSchedulingQueue pending;
+    private final BlockingSchedulingQueue schedulingQueue;
     private final Map<String, SchedulingProfile> profiles;
-    private final BindingCycle dispatch;
-    private final SchedulerEventHandlers intake;
+    private final BindingCycle bindingCycle;
+    private final SchedulerEventHandlers eventHandlers;
     private final SchedulerMetrics metrics;
 
     /**
-     * @param name the Pods with this {@code .spec.schedulerName} are ours
+     * Creates a scheduler with one profile.
+     *
+     * @param name the {@code .spec.schedulerName} of the Pods to schedule
      */
     public Scheduler(
             String name,
-            SchedulingAlgorithm placement,
+            SchedulingAlgorithm schedulingAlgorithm,
             Preemption preemption,
             SchedulerPorts ports,
-            ApiExecutor threads,
+            ApiExecutor apiExecutor,
             SchedulerMetrics metrics,
             InstantSource clock) {
         this(
-                Map.of(name, new SchedulingProfile(placement, preemption)),
+                Map.of(name, new SchedulingProfile(schedulingAlgorithm, preemption)),
                 PodBackoff.STANDARD,
                 ports,
-                threads,
+                apiExecutor,
                 metrics,
                 clock);
     }
 
     /**
-     * @param profiles by the {@code .spec.schedulerName} of their Pods
+     * Creates a scheduler with several profiles.
+     *
+     * @param profiles the profiles by {@code .spec.schedulerName}
      */
     public Scheduler(
             Map<String, SchedulingProfile> profiles,
             PodBackoff backOff,
             SchedulerPorts ports,
-            ApiExecutor threads,
+            ApiExecutor apiExecutor,
             SchedulerMetrics metrics,
             InstantSource clock) {
         this.profiles = Map.copyOf(profiles);
         this.metrics = metrics;
-        this.pending = new BlockingSchedulingQueue(new SchedulingQueue(clock, backOff), clock);
-        this.dispatch = new BindingCycle(cluster, pending, ports, metrics, threads);
-        this.intake = new SchedulerEventHandlers(profiles.keySet(), cluster, pending);
-        metrics.watch(pending::sizes);
+        this.schedulingQueue =
+                new BlockingSchedulingQueue(new SchedulingQueue(clock, backOff), clock);
+        this.bindingCycle = new BindingCycle(cluster, schedulingQueue, ports, metrics, apiExecutor);
+        this.eventHandlers =
+                new SchedulerEventHandlers(profiles.keySet(), cluster, schedulingQueue);
+        metrics.watch(schedulingQueue::sizes);
     }
 
-    public SchedulerEventHandlers intake() {
-        return intake;
+    public SchedulerEventHandlers eventHandlers() {
+        return eventHandlers;
     }
 
-    /** Schedules until the thread is interrupted. */
+    /** Runs the scheduling loop until the thread is interrupted. */
     public void run() {
         try {
             while (true) {
-                attempt(pending.take());
+                scheduleOne(schedulingQueue.take());
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void attempt(QueuedPod queued) {
+    private void scheduleOne(QueuedPod queued) {
         PodInfo pod = queued.pod();
         if (cluster.isPlaced(pod.uid())) {
-            pending.done(pod.uid());
+            schedulingQueue.done(pod.uid());
             return;
         }
         try {
@@ -102,52 +108,55 @@ public final class Scheduler {
             PodInfo complete = profile.defaults().apply(pod);
             ClusterSnapshot snapshot = cluster.snapshotFor(pod);
             switch (decide(profile, complete, snapshot)) {
-                case ScheduleResult.Scheduled place -> place(queued, place.nodeName());
+                case ScheduleResult.Scheduled place -> assumeAndBind(queued, place.nodeName());
                 case ScheduleResult.Unschedulable(Diagnosis diagnosis) ->
-                        dispatch.park(
-                                pod, diagnosis, makeRoom(profile, complete, snapshot, diagnosis));
+                        bindingCycle.handleUnschedulable(
+                                pod, diagnosis, preempt(profile, complete, snapshot, diagnosis));
             }
         } catch (ExtenderException silent) {
-            dispatch.fail(pod, String.valueOf(silent.getMessage()));
-        } catch (RuntimeException | StackOverflowError bug) { // no Pod may end this loop
+            bindingCycle.fail(pod, String.valueOf(silent.getMessage()));
+        } catch (RuntimeException
+                | StackOverflowError bug) { // a failure for one Pod must not stop the loop
             LOG.error("scheduling {} failed", pod.name(), bug);
-            dispatch.fail(pod, bug.toString());
+            bindingCycle.fail(pod, bug.toString());
         }
     }
 
-    private void place(QueuedPod queued, String nodeName) {
+    private void assumeAndBind(QueuedPod queued, String nodeName) {
         PodInfo pod = queued.pod();
-        // First, as it fails for a Pod that others have bound: nothing would be given back.
+        // Assume first: it throws if another scheduler bound the Pod, and reserved devices would
+        // then leak.
         cluster.assume(pod, nodeName);
         @Nullable Reservation devices = null;
         try {
-            devices = dispatch.reserve(pod, nodeName);
+            devices = bindingCycle.reserve(pod, nodeName);
         } finally {
             if (devices == null) {
-                pending.happened(cluster.forget(pod.uid()));
+                schedulingQueue.onEvents(cluster.forget(pod.uid()));
             }
         }
         if (devices == null) {
-            dispatch.fail(pod, "devices were allocated elsewhere in the meantime");
+            bindingCycle.fail(pod, "devices were allocated elsewhere in the meantime");
         } else {
-            dispatch.bind(queued, nodeName, devices);
+            bindingCycle.bind(queued, nodeName, devices);
         }
     }
 
-    private ScheduleResult decide(SchedulingProfile profile, PodInfo pod, ClusterSnapshot snapshot) {
+    private ScheduleResult decide(
+            SchedulingProfile profile, PodInfo pod, ClusterSnapshot snapshot) {
         long start = System.nanoTime();
-        ScheduleResult decision = profile.placement().decide(pod, snapshot);
+        ScheduleResult scheduleResult = profile.schedulingAlgorithm().schedulePod(pod, snapshot);
         metrics.attempted(Duration.ofNanos(System.nanoTime() - start));
-        return decision;
+        return scheduleResult;
     }
 
-    private Preemption.Outcome makeRoom(
+    private Preemption.Outcome preempt(
             SchedulingProfile profile, PodInfo pod, ClusterSnapshot snapshot, Diagnosis diagnosis) {
         Preemption preemption = profile.preemption();
         if (preemption == null) {
             return new Preemption.Outcome.NoCandidate("");
         }
-        if (cluster.awaitsRoom(pod)) {
+        if (cluster.hasTerminatingVictims(pod)) {
             return new Preemption.Outcome.NoCandidate(
                     "preemption: not eligible due to a terminating pod on the nominated node.");
         }

@@ -9,63 +9,66 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Where news of the cluster come in: each object goes to the picture of the cluster or into the
- * queue. Every method takes microseconds, so that a burst of news does not hold up scheduling.
+ * Routes informer events to the scheduler cache or the scheduling queue. Every method takes
+ * microseconds, so a burst of events does not delay scheduling.
  */
 public final class SchedulerEventHandlers {
 
     private final Set<String> schedulerNames;
     private final SchedulerCache cluster;
-    private final BlockingSchedulingQueue pending;
+    private final BlockingSchedulingQueue schedulingQueue;
 
-    SchedulerEventHandlers(Set<String> schedulerNames, SchedulerCache cluster, BlockingSchedulingQueue pending) {
+    SchedulerEventHandlers(
+            Set<String> schedulerNames,
+            SchedulerCache cluster,
+            BlockingSchedulingQueue schedulingQueue) {
         this.schedulerNames = Set.copyOf(schedulerNames);
         this.cluster = cluster;
-        this.pending = pending;
+        this.schedulingQueue = schedulingQueue;
     }
 
-    public void nodeSeen(NodeDescription node) {
-        pending.happened(cluster.putNode(node));
+    public void nodeUpdated(NodeDescription node) {
+        schedulingQueue.onEvents(cluster.putNode(node));
     }
 
-    public void nodeGone(String name) {
+    public void nodeDeleted(String name) {
         cluster.removeNode(name);
     }
 
     /** Affinity terms can select namespaces by label. */
-    public void namespaceSeen(String name, Map<String, String> labels) {
+    public void namespaceUpdated(String name, Map<String, String> labels) {
         cluster.putNamespace(name, labels);
     }
 
-    public void namespaceGone(String name) {
+    public void namespaceDeleted(String name) {
         cluster.removeNamespace(name);
     }
 
-    /** A claim, a volume or a class of them has changed. */
+    /** Signals a change to a PersistentVolumeClaim, PersistentVolume or StorageClass. */
     public void storageChanged() {
-        pending.happened(Set.of(ClusterEvent.STORAGE_CHANGED));
+        schedulingQueue.onEvents(Set.of(ClusterEvent.STORAGE_CHANGED));
     }
 
-    /** A ResourceClaim, a ResourceSlice or a class of devices has changed. */
+    /** Signals a change to a ResourceClaim, ResourceSlice or DeviceClass. */
     public void devicesChanged() {
-        pending.happened(Set.of(ClusterEvent.DEVICES_CHANGED));
+        schedulingQueue.onEvents(Set.of(ClusterEvent.DEVICES_CHANGED));
     }
 
-    public void podSeen(PodInfo pod) {
+    public void podUpdated(PodInfo pod) {
         if (pod.stage().finished()) {
-            podGone(pod.uid());
+            podDeleted(pod.uid());
         } else if (pod.stage().nodeName() != null) {
-            pending.remove(pod.uid());
-            pending.happened(cluster.podBound(pod));
+            schedulingQueue.remove(pod.uid());
+            schedulingQueue.onEvents(cluster.podBound(pod));
         } else if (pod.stage().terminating() || !schedulerNames.contains(pod.schedulerName())) {
-            pending.remove(pod.uid());
+            schedulingQueue.remove(pod.uid());
         } else {
-            pending.put(pod);
+            schedulingQueue.put(pod);
         }
     }
 
-    public void podGone(String uid) {
-        pending.remove(uid);
-        pending.happened(cluster.podGone(uid));
+    public void podDeleted(String uid) {
+        schedulingQueue.remove(uid);
+        schedulingQueue.onEvents(cluster.podRemoved(uid));
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
-/** What is counted and timed, under upstream's names. */
+/** The scheduler's metrics, under kube-scheduler's names. */
 public final class SchedulerMetrics {
 
     private static final Duration[] BUCKETS =
@@ -36,7 +36,9 @@ public final class SchedulerMetrics {
     private final DistributionSummary attempts;
 
     /**
-     * @param profiles names of those whose counters begin at 0
+     * Registers the metrics.
+     *
+     * @param profiles the profiles whose counters are initialized to 0
      */
     public SchedulerMetrics(MeterRegistry registry, InstantSource clock, String... profiles) {
         this.registry = registry;
@@ -48,19 +50,21 @@ public final class SchedulerMetrics {
         }
         this.preempted =
                 Counter.builder("scheduler.preemption.victims")
-                        .description("Pods that had to make room for more important ones")
+                        .description("Pods evicted by preemption")
                         .register(registry);
         this.attempt =
                 timer("scheduler.scheduling.attempt.duration")
-                        .description("Time to choose a Node, binding not included")
+                        .description("Time to select a Node, excluding binding")
                         .register(registry);
         this.algorithm =
                 timer("scheduler.scheduling.algorithm.duration")
-                        .description("The same, as dashboards ask for it beside the attempts")
+                        .description(
+                                "Time to select a Node; equal to the attempt duration, provided for"
+                                        + " dashboards")
                         .register(registry);
         this.sinceQueued =
                 timer("scheduler.pod.scheduling.sli.duration")
-                        .description("Time from a Pod's first arrival until it is bound")
+                        .description("Time from first queueing a Pod until it is bound")
                         .register(registry);
         this.attempts =
                 DistributionSummary.builder("scheduler.pod.scheduling.attempts")
@@ -92,7 +96,7 @@ public final class SchedulerMetrics {
 
     private void gauge(String name, Supplier<QueueSizes> queue, ToIntFunction<QueueSizes> size) {
         Gauge.builder("scheduler.pending.pods", () -> size.applyAsInt(queue.get()))
-                .description("Pods that wait for a Node, by part of the queue")
+                .description("Pending Pods, by queue")
                 .tag("queue", name)
                 .register(registry);
     }

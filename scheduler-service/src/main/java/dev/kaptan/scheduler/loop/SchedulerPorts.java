@@ -1,11 +1,15 @@
 package dev.kaptan.scheduler.loop;
 
-/** Everything through which the scheduler changes the world. */
+/** The interfaces through which the scheduler writes to the cluster. */
 public record SchedulerPorts(
-        Binder binder, Evictor evictor, SchedulingReporter reporter, VolumeBinder volumes, DeviceBinder devices) {
+        Binder binder,
+        Evictor evictor,
+        SchedulingReporter reporter,
+        VolumeBinder volumes,
+        DeviceBinder devices) {
 
-    /** For a cluster without claims. */
+    /** Creates the ports for a cluster without PersistentVolumeClaims and ResourceClaims. */
     public SchedulerPorts(Binder binder, Evictor evictor, SchedulingReporter reporter) {
-        this(binder, evictor, reporter, (pod, nodeName, wanted) -> {}, DeviceBinder.NONE);
+        this(binder, evictor, reporter, (pod, nodeName, desired) -> {}, DeviceBinder.NONE);
     }
 }

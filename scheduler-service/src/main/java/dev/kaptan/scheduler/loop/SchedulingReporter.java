@@ -4,18 +4,18 @@ import dev.kaptan.scheduler.model.PodInfo;
 
 import org.jspecify.annotations.Nullable;
 
-/** The port through which users learn what became of a Pod. Its methods block and never throw. */
+/** Reports scheduling results to users. The methods block and never throw. */
 public interface SchedulingReporter {
 
     void scheduled(PodInfo pod, String nodeName);
 
     /**
-     * No Node takes the Pod, for the reasons in the message.
+     * Reports that the Pod fits on no Node.
      *
-     * @param nominatedNode the Node that is being cleared for it, or null
+     * @param nominatedNode the Node nominated by preemption, or null
      */
     void unschedulable(PodInfo pod, String message, @Nullable String nominatedNode);
 
-    /** Scheduling failed for a reason that is not the Pod's. */
+    /** Reports a scheduling error that is not caused by the Pod. */
     void failed(PodInfo pod, String message);
 }

@@ -4,15 +4,15 @@ import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.function.BooleanSupplier;
 
-/** The port through which the claims of a Pod get their volumes. */
+/** Binds a Pod's PersistentVolumeClaims. */
 @FunctionalInterface
 public interface VolumeBinder {
 
     /**
-     * Has the Pod's claims bound for that Node; blocks until they are, which may take minutes.
+     * Binds the Pod's claims for the Node and blocks until they are bound, which can take minutes.
      *
-     * @param wanted whether the Pod still needs them
-     * @throws RuntimeException when they are not bound; its message says why
+     * @param stillNeeded whether the Pod still needs them
+     * @throws RuntimeException if binding fails; the message gives the reason
      */
-    void bind(PodInfo pod, String nodeName, BooleanSupplier wanted);
+    void bind(PodInfo pod, String nodeName, BooleanSupplier stillNeeded);
 }

@@ -1,5 +1,6 @@
 /**
- * Takes Pods from the queue, has a Node chosen, assumes and binds. Talks to the API only through its ports {@link Binder} and {@link SchedulingReporter}.
+ * The scheduling loop: takes Pods from the queue, selects a Node, then assumes and binds. Calls the
+ * API only through ports such as {@link Binder} and {@link SchedulingReporter}.
  */
 @NullMarked
 package dev.kaptan.scheduler.loop;

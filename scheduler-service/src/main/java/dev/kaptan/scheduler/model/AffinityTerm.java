@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Selects other Pods and the distance to them: Nodes with the same value of the label {@code
- * topologyKey} are one place.
+ * A Pod affinity or anti-affinity term. Nodes with the same value of the {@code topologyKey} label
+ * form one topology domain.
  *
- * @param namespaces namespaces of the selected Pods
- * @param namespaceSelector selects further namespaces by label
+ * @param namespaces the namespaces of the selected Pods
+ * @param namespaceSelector selects additional namespaces by label
  */
 public record AffinityTerm(
         PodSelector pods,
@@ -31,6 +31,6 @@ public record AffinityTerm(
                 && pods.matches(other.labels());
     }
 
-    /** A term that counts by its weight; below zero where the Pod would rather stay away. */
+    /** A preferred term. The weight is negative for anti-affinity. */
     public record Weighted(int weight, AffinityTerm term) {}
 }

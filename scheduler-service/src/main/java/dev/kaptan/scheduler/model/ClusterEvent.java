@@ -1,18 +1,18 @@
 package dev.kaptan.scheduler.model;
 
-/** Changes of the cluster that may make an unschedulable Pod fit. */
+/** Cluster changes that may make an unschedulable Pod schedulable. */
 public enum ClusterEvent {
     NODE_ADDED,
     NODE_ALLOCATABLE_CHANGED,
     NODE_LABELS_CHANGED,
-    /** Taints, cordoning and readiness. */
+    /** A Node's taints, cordoning or readiness changed. */
     NODE_TAINTS_CHANGED,
-    /** A Pod has left its Node or has finished there. */
+    /** A Pod on a Node was deleted or terminated. */
     POD_FREED,
-    /** A Pod has been bound, which matters to Pods that want to be near it. */
+    /** A Pod was bound, which matters for Pod affinity. */
     POD_ASSIGNED,
-    /** A claim, a volume or a class of them. */
+    /** A PersistentVolumeClaim, PersistentVolume or StorageClass changed. */
     STORAGE_CHANGED,
-    /** A ResourceClaim, a ResourceSlice or a class of devices. */
+    /** A ResourceClaim, ResourceSlice or DeviceClass changed. */
     DEVICES_CHANGED
 }

@@ -3,20 +3,23 @@ package dev.kaptan.scheduler.model;
 import java.util.Set;
 
 /**
- * How many more Pods of a selection may be evicted.
+ * The selector and allowed disruptions of a PodDisruptionBudget.
  *
- * @param evicting names of the Pods that the budget has counted as gone already
+ * @param disruptedPods the names of the Pods already counted as disrupted
  */
-public record DisruptionBudget(PodSelector selector, int allowed, Set<String> evicting) {
+public record DisruptionBudget(PodSelector selector, int allowed, Set<String> disruptedPods) {
 
     public DisruptionBudget {
-        evicting = Set.copyOf(evicting);
+        disruptedPods = Set.copyOf(disruptedPods);
     }
 
-    /** Whether the Pod's eviction would use up some of it; an empty selector has no Pods here. */
-    public boolean counts(PodInfo pod) {
+    /**
+     * Returns whether evicting the Pod would consume the budget. An empty selector matches no Pods
+     * here.
+     */
+    public boolean covers(PodInfo pod) {
         return !selector.requirements().isEmpty()
                 && selector.matches(pod.labels())
-                && !evicting.contains(pod.name().name());
+                && !disruptedPods.contains(pod.name().name());
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.model;
 
-/** A port that a Pod takes on its Node's own address. */
+/** A host port that a Pod occupies on its Node. */
 public record HostPort(String protocol, String ip, int port) {
 
     private static final String ANY = "0.0.0.0";

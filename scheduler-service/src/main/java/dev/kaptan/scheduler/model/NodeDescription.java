@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a Node says of itself.
+ * The fields of a Node that matter for scheduling.
  *
- * @param images size in bytes by every name an image has there
- * @param maxPods how many Pods it takes
+ * @param images the size in bytes of each image, under each of its names
+ * @param maxPods the number of allocatable Pods
  */
 public record NodeDescription(
         String name,
@@ -19,7 +19,9 @@ public record NodeDescription(
         int maxPods,
         Map<String, Long> images) {
 
-    /** The Ready condition. A Node that has none yet counts as ready, as upstream's taints do. */
+    /**
+     * The Ready condition. A Node without one counts as ready, consistent with upstream's taints.
+     */
     public enum Readiness {
         READY,
         NOT_READY,

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A Node with the Pods on it and their sums. Immutable: a change makes a new one of one Node. */
+/** A Node with its Pods and their total requests. Immutable: a change copies only this Node. */
 public final class NodeInfo {
 
     private final NodeDescription description;
@@ -40,7 +40,7 @@ public final class NodeInfo {
         return new NodeInfo(description, new PodInfo[0], Resources.NONE, 0, 0, List.of(), Map.of());
     }
 
-    public NodeInfo describedBy(NodeDescription changed) {
+    public NodeInfo withDescription(NodeDescription changed) {
         return new NodeInfo(
                 changed,
                 pods,
@@ -57,7 +57,7 @@ public final class NodeInfo {
         return recounted(more, pod, 1);
     }
 
-    /** This Node without the Pod of that uid; itself when there is none. */
+    /** Returns this Node without the Pod with this UID, or itself if it has no such Pod. */
     public NodeInfo without(String uid) {
         for (int i = 0; i < pods.length; i++) {
             if (pods[i].uid().equals(uid)) {
@@ -132,7 +132,7 @@ public final class NodeInfo {
         return hostPorts;
     }
 
-    /** How many Pods of that owner run here. */
+    /** Returns the number of the owner's Pods on this Node. */
     public int podsOf(String owner) {
         return podsByOwner.getOrDefault(owner, 0);
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A {@code NodeSelectorTerm}: all of its conditions must hold. A term without conditions matches no
- * Node (documented upstream: "a null or empty node selector term matches no objects").
+ * A {@code NodeSelectorTerm}: all requirements must match. A term without requirements matches no
+ * Node (upstream: "a null or empty node selector term matches no objects").
  */
 public record NodeTerm(List<SelectorRequirement> expressions, List<SelectorRequirement> fields) {
 
@@ -18,15 +18,18 @@ public record NodeTerm(List<SelectorRequirement> expressions, List<SelectorRequi
         if (expressions.isEmpty() && fields.isEmpty()) {
             return false;
         }
-        return allHold(expressions, node.labels()) && names(node);
+        return allMatch(expressions, node.labels()) && matchesFields(node);
     }
 
-    /** Whether the conditions on fields hold, of which there is one: the Node's name. */
-    public boolean names(NodeDescription node) {
-        return allHold(fields, Map.of("metadata.name", node.name()));
+    /**
+     * Returns whether the field requirements match. The only supported field is the Node's name.
+     */
+    public boolean matchesFields(NodeDescription node) {
+        return allMatch(fields, Map.of("metadata.name", node.name()));
     }
 
-    private static boolean allHold(List<SelectorRequirement> requirements, Map<String, String> labels) {
+    private static boolean allMatch(
+            List<SelectorRequirement> requirements, Map<String, String> labels) {
         for (SelectorRequirement requirement : requirements) {
             if (!requirement.matches(labels)) {
                 return false;
@@ -35,6 +38,6 @@ public record NodeTerm(List<SelectorRequirement> expressions, List<SelectorRequi
         return true;
     }
 
-    /** A term that is worth {@code weight} (1 to 100) when it matches. */
+    /** A term that adds {@code weight} (1 to 100) to the score of a matching Node. */
     public record Preferred(int weight, NodeTerm term) {}
 }

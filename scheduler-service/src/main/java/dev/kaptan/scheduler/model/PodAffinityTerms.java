@@ -3,30 +3,34 @@ package dev.kaptan.scheduler.model;
 import java.util.List;
 
 /**
- * How a Pod wants to stand to other Pods.
+ * A Pod's affinity terms, anti-affinity terms and topology spread constraints.
  *
- * @param near must all have a match in the same place (required Pod affinity)
- * @param apart must have none there (required Pod anti-affinity)
- * @param preferred both kinds of preferences
- * @param spread topology spread constraints
+ * @param requiredAffinity the required affinity terms, which must all match in the same topology
+ *     domain
+ * @param requiredAntiAffinity the required anti-affinity terms, none of which may match there
+ * @param preferred the preferred affinity and anti-affinity terms
+ * @param spread the topology spread constraints
  */
 public record PodAffinityTerms(
-        List<AffinityTerm> near,
-        List<AffinityTerm> apart,
+        List<AffinityTerm> requiredAffinity,
+        List<AffinityTerm> requiredAntiAffinity,
         List<AffinityTerm.Weighted> preferred,
         List<SpreadConstraint> spread) {
 
-    public static final PodAffinityTerms ANY = new PodAffinityTerms(List.of(), List.of(), List.of(), List.of());
+    public static final PodAffinityTerms NONE =
+            new PodAffinityTerms(List.of(), List.of(), List.of(), List.of());
 
     public PodAffinityTerms {
-        near = List.copyOf(near);
-        apart = List.copyOf(apart);
+        requiredAffinity = List.copyOf(requiredAffinity);
+        requiredAntiAffinity = List.copyOf(requiredAntiAffinity);
         preferred = List.copyOf(preferred);
         spread = List.copyOf(spread);
     }
 
-    /** Whether Pods that come later must mind it. */
-    public boolean concernsOthers() {
-        return !near.isEmpty() || !apart.isEmpty() || !preferred.isEmpty();
+    /** Returns whether the terms affect Pods that are scheduled later. */
+    public boolean affectsOtherPods() {
+        return !requiredAffinity.isEmpty()
+                || !requiredAntiAffinity.isEmpty()
+                || !preferred.isEmpty();
     }
 }

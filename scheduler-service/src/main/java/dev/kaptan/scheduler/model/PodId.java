@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.model;
 
-/** Which Pod: two Pods of one name that lived one after the other differ by uid. */
+/** Identifies a Pod. The UID distinguishes successive Pods with the same name. */
 public record PodId(String namespace, String name, String uid) {
 
     @Override

@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 
 /**
- * A Pod as the scheduler sees it, with everything precomputed that does not depend on the Node.
+ * A Pod as the scheduler sees it, with all Node-independent values precomputed.
  *
- * @param owner uid of the controlling object, whose Pods are spread over Nodes; null for a bare Pod
- * @param mayPreempt whether it may evict Pods of lower priority
- * @param schedulerName the scheduler that must place it
+ * @param owner the UID of its controller, whose Pods are spread over Nodes; null for a bare Pod
+ * @param mayPreempt whether it may preempt lower-priority Pods
+ * @param schedulerName the scheduler responsible for it
  */
 public record PodInfo(
         PodId name,
@@ -30,7 +30,11 @@ public record PodInfo(
         return name.uid();
     }
 
-    /** The Node it is bound to; to be asked of bound Pods only. */
+    /**
+     * Returns the name of the Pod's Node.
+     *
+     * @throws IllegalStateException if the Pod is not bound
+     */
     public String nodeName() {
         if (stage.nodeName() == null) {
             throw new IllegalStateException("Pod " + name + " is not bound");
@@ -38,7 +42,7 @@ public record PodInfo(
         return stage.nodeName();
     }
 
-    /** The same Pod as it will be once its binding has reached us. */
+    /** Returns a copy that is bound to the given Node. */
     public PodInfo boundTo(String nodeName) {
         var bound =
                 new PodSchedulingState(
@@ -51,14 +55,14 @@ public record PodInfo(
                 name, labels, owner, priority, mayPreempt, schedulerName, demand, rules, bound);
     }
 
-    /** The same Pod with other rules. */
+    /** Returns a copy with other scheduling constraints. */
     public PodInfo with(SchedulingConstraints other) {
         return new PodInfo(
                 name, labels, owner, priority, mayPreempt, schedulerName, demand, other, stage);
     }
 
-    /** Whether the other one differs in anything that a scheduling decision may depend on. */
-    public boolean asksTheSameAs(PodInfo other) {
+    /** Returns whether both Pods are equal in everything that can affect a scheduling decision. */
+    public boolean hasSameRequirements(PodInfo other) {
         return labels.equals(other.labels)
                 && demand.equals(other.demand)
                 && rules.equals(other.rules)

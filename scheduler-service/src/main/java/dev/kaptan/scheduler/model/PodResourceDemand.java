@@ -3,8 +3,9 @@ package dev.kaptan.scheduler.model;
 import java.util.List;
 
 /**
- * What a Pod takes from its Node. {@code scored} counts containers without requests with a small
- * assumed need, so that Pods which ask for nothing still spread (upstream: 100m CPU, 200 MB).
+ * The resources, host ports and images that a Pod needs on its Node. The {@code scored} values
+ * count containers without requests as 100m CPU and 200 MB, as upstream does, so that such Pods
+ * still spread.
  */
 public record PodResourceDemand(
         Resources requests,
@@ -13,7 +14,7 @@ public record PodResourceDemand(
         List<HostPort> hostPorts,
         List<String> images) {
 
-    public static final PodResourceDemand NOTHING =
+    public static final PodResourceDemand NONE =
             new PodResourceDemand(Resources.NONE, 0, 0, List.of(), List.of());
 
     public PodResourceDemand {

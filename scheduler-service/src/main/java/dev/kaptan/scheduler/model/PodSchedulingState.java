@@ -5,12 +5,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * How far a Pod has come.
+ * A Pod's scheduling and lifecycle state.
  *
- * @param nodeName the Node it is bound to, null before
- * @param gates the names of its scheduling gates; it waits while there is one
- * @param unschedulableMessage the message of its {@code PodScheduled=False} condition, if it has
- *     one
+ * @param nodeName its Node, or null if unbound
+ * @param gates the names of its scheduling gates, which block scheduling
+ * @param unschedulableMessage the message of its {@code PodScheduled=False} condition, if any
  */
 public record PodSchedulingState(
         @Nullable String nodeName,
@@ -19,7 +18,8 @@ public record PodSchedulingState(
         List<String> gates,
         @Nullable String unschedulableMessage) {
 
-    public static final PodSchedulingState NEW = new PodSchedulingState(null, false, false, List.of(), null);
+    public static final PodSchedulingState NEW =
+            new PodSchedulingState(null, false, false, List.of(), null);
 
     public PodSchedulingState {
         gates = List.copyOf(gates);

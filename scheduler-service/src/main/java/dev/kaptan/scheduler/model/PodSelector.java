@@ -4,14 +4,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A label selector: all of its requirements must hold; without any it selects everything. */
+/** A label selector. All requirements must match, and an empty selector matches everything. */
 public record PodSelector(List<SelectorRequirement> requirements) {
 
     public static final PodSelector EVERYTHING = new PodSelector(List.of());
 
-    /** No value is in an empty set. */
+    /** Matches nothing, because no value is in an empty set. */
     public static final PodSelector NOTHING =
-            new PodSelector(List.of(new SelectorRequirement("", SelectorRequirement.Operator.IN, Set.of())));
+            new PodSelector(
+                    List.of(
+                            new SelectorRequirement(
+                                    "", SelectorRequirement.Operator.IN, Set.of())));
 
     public PodSelector {
         requirements = List.copyOf(requirements);

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * An amount of everything a Node can give. CPU in thousandths of a core, memory and ephemeral
- * storage in bytes, extended resources (huge pages, devices) in their own whole units.
+ * Amounts of Node resources: CPU in millicores, memory and ephemeral storage in bytes, and extended
+ * resources (huge pages, devices) in whole units.
  */
 public record Resources(
         long cpuMillis, long memoryBytes, long ephemeralBytes, Map<String, Long> extended) {
@@ -32,7 +32,7 @@ public record Resources(
                 merged(other.extended, -1));
     }
 
-    /** The larger amount of each resource: what two needs that never coincide take together. */
+    /** Returns the per-resource maximum, which covers two demands that never overlap in time. */
     public Resources max(Resources other) {
         var larger = new HashMap<>(extended);
         other.extended.forEach((name, amount) -> larger.merge(name, amount, Math::max));

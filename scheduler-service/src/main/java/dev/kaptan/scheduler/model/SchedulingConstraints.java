@@ -8,23 +8,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where a Pod may and would rather go.
+ * A Pod's required and preferred scheduling constraints.
  *
- * @param requiredTerms one of them must match; null where the Pod requires nothing
- * @param claims whose volumes must be where it runs
- * @param devices ResourceClaims whose devices must be there, too
+ * @param requiredTerms the required node affinity terms, one of which must match; null if there are
+ *     none
+ * @param claims the PersistentVolumeClaims whose volumes the Node must reach
+ * @param devices the ResourceClaims whose devices the Node must reach
  */
 public record SchedulingConstraints(
         Map<String, String> nodeSelector,
         @Nullable List<NodeTerm> requiredTerms,
         List<NodeTerm.Preferred> preferredTerms,
         List<Toleration> tolerations,
-        PodAffinityTerms neighbours,
+        PodAffinityTerms podAffinity,
         List<VolumeClaimReference> claims,
         List<PodResourceClaimEntry> devices) {
 
     public static final SchedulingConstraints NONE =
-            new SchedulingConstraints(Map.of(), null, List.of(), List.of(), PodAffinityTerms.ANY);
+            new SchedulingConstraints(Map.of(), null, List.of(), List.of(), PodAffinityTerms.NONE);
 
     public SchedulingConstraints {
         nodeSelector = Map.copyOf(nodeSelector);
@@ -35,32 +36,32 @@ public record SchedulingConstraints(
         devices = List.copyOf(devices);
     }
 
-    /** Of a Pod without devices. */
+    /** Creates the constraints of a Pod without ResourceClaims. */
     public SchedulingConstraints(
             Map<String, String> nodeSelector,
             @Nullable List<NodeTerm> requiredTerms,
             List<NodeTerm.Preferred> preferredTerms,
             List<Toleration> tolerations,
-            PodAffinityTerms neighbours,
+            PodAffinityTerms podAffinity,
             List<VolumeClaimReference> claims) {
         this(
                 nodeSelector,
                 requiredTerms,
                 preferredTerms,
                 tolerations,
-                neighbours,
+                podAffinity,
                 claims,
                 List.of());
     }
 
-    /** Of a Pod without claims and devices. */
+    /** Creates the constraints of a Pod without PersistentVolumeClaims and ResourceClaims. */
     public SchedulingConstraints(
             Map<String, String> nodeSelector,
             @Nullable List<NodeTerm> requiredTerms,
             List<NodeTerm.Preferred> preferredTerms,
             List<Toleration> tolerations,
-            PodAffinityTerms neighbours) {
-        this(nodeSelector, requiredTerms, preferredTerms, tolerations, neighbours, List.of());
+            PodAffinityTerms podAffinity) {
+        this(nodeSelector, requiredTerms, preferredTerms, tolerations, podAffinity, List.of());
     }
 
     public boolean tolerates(Taint taint) {

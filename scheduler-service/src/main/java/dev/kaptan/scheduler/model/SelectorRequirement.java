@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** One condition on labels (or on fields, which are looked up the same way). */
+/** One requirement of a label or field selector. */
 public record SelectorRequirement(String key, Operator operator, Set<String> values) {
 
     /** The operators of {@code NodeSelectorRequirement}; label selectors use the first four. */
@@ -36,7 +36,10 @@ public record SelectorRequirement(String key, Operator operator, Set<String> val
         };
     }
 
-    /** 0, which satisfies neither operator, when one of both is no integer, as upstream answers. */
+    /**
+     * Compares as integers. Returns 0, which satisfies neither Gt nor Lt, if either value is not an
+     * integer, as upstream does.
+     */
     private int compare(String actual) {
         if (values.size() != 1) {
             return 0;

@@ -3,12 +3,13 @@ package dev.kaptan.scheduler.model;
 import java.util.Objects;
 
 /**
- * Asks that the numbers of selected Pods in any two places differ by {@code maxSkew} at most.
+ * A topology spread constraint: the counts of selected Pods in any two domains may differ by at
+ * most {@code maxSkew}.
  *
- * @param required whether to wait rather than to violate it
- * @param minDomains with fewer places than that, the least number counts as 0
- * @param honorsAffinity whether places that the Pod's node affinity excludes do not count
- * @param honorsTaints whether places that the Pod's tolerations exclude do not count
+ * @param required whether it is a hard constraint ({@code DoNotSchedule})
+ * @param minDomains with fewer domains than this, the global minimum is 0
+ * @param honorsAffinity whether to exclude Nodes that fail the Pod's node affinity
+ * @param honorsTaints whether to exclude Nodes with untolerated taints
  */
 public record SpreadConstraint(
         int maxSkew,

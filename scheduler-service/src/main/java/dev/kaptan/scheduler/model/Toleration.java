@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.model;
 
 /**
- * What a Pod puts up with. An empty key tolerates every key and an empty effect every effect, as in
+ * A Pod's toleration. An empty key matches all keys and an empty effect matches all effects, as in
  * {@code core/v1 Toleration}.
  */
 public record Toleration(String key, Operator operator, String value, String effect) {

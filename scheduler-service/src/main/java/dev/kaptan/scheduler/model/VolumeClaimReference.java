@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.model;
 
 /**
- * A claim that a Pod uses.
+ * A PersistentVolumeClaim that a Pod references.
  *
- * @param ephemeral whether it is made for this Pod alone
+ * @param ephemeral whether it belongs to a generic ephemeral volume of this Pod
  */
 public record VolumeClaimReference(String name, boolean ephemeral) {}

@@ -1,6 +1,6 @@
 /**
- * What the scheduler knows of Pods and Nodes, parsed once into immutable values. Never holds an API
- * object, never does I/O.
+ * The scheduler's immutable model of Pods and Nodes, parsed once. Holds no API objects and does no
+ * I/O.
  */
 @NullMarked
 package dev.kaptan.scheduler.model;

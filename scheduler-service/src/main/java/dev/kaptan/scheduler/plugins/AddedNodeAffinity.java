@@ -11,7 +11,7 @@ import dev.kaptan.scheduler.model.PodInfo;
 import java.util.List;
 import java.util.Set;
 
-/** Holds all Pods of a profile to the Nodes that its {@code addedAffinity} requires. */
+/** Restricts all Pods of a profile to the Nodes that its {@code addedAffinity} requires. */
 public final class AddedNodeAffinity implements FilterPlugin {
     private static final FilterResult REJECTED =
             FilterResult.unresolvable("node(s) didn't match scheduler-enforced node affinity");
@@ -19,7 +19,9 @@ public final class AddedNodeAffinity implements FilterPlugin {
     private final List<NodeTerm> terms;
 
     /**
-     * @param terms of which one must match
+     * Creates the filter.
+     *
+     * @param terms the node selector terms, one of which must match
      */
     public AddedNodeAffinity(List<NodeTerm> terms) {
         this.terms = List.copyOf(terms);

@@ -9,8 +9,8 @@ import dev.kaptan.scheduler.model.Resources;
 import java.util.List;
 
 /**
- * Prefers Nodes whose CPU and memory would be used alike, so that neither runs out while the other
- * lies idle. Of two shares the standard deviation is half their distance.
+ * Prefers Nodes whose CPU and memory utilization would be similar, so that neither runs out while
+ * the other is idle. The standard deviation of two fractions is half their difference.
  */
 public final class BalancedAllocation implements ScorePlugin {
 
@@ -24,29 +24,29 @@ public final class BalancedAllocation implements ScorePlugin {
         return 1;
     }
 
-    /** Pods that ask for nothing balance nothing. */
+    /** Pods without requests do not affect the balance. */
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
-        Resources asked = pod.demand().requests();
-        return asked.cpuMillis() > 0 || asked.memoryBytes() > 0;
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+        Resources requested = pod.demand().requests();
+        return requested.cpuMillis() > 0 || requested.memoryBytes() > 0;
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
-        Resources asked = pod.demand().requests();
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+        Resources requested = pod.demand().requests();
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {
-            scores[i] = score(asked, feasible.get(i));
+            scores[i] = score(requested, feasible.get(i));
         }
         return scores;
     }
 
-    static long score(Resources asked, NodeInfo node) {
+    static long score(Resources requested, NodeInfo node) {
         Resources total = node.description().allocatable();
         Resources taken = node.requested();
-        double cpu = share(taken.cpuMillis() + asked.cpuMillis(), total.cpuMillis());
-        double memory = share(taken.memoryBytes() + asked.memoryBytes(), total.memoryBytes());
-        return (long) ((1 - Math.abs(cpu - memory) / 2) * BEST);
+        double cpu = share(taken.cpuMillis() + requested.cpuMillis(), total.cpuMillis());
+        double memory = share(taken.memoryBytes() + requested.memoryBytes(), total.memoryBytes());
+        return (long) ((1 - Math.abs(cpu - memory) / 2) * MAX_SCORE);
     }
 
     private static double share(long taken, long total) {

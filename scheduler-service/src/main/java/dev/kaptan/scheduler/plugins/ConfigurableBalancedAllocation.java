@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * {@link BalancedAllocation} of the resources that a profile names: the smaller the standard
- * deviation of the shares in use, the better.
+ * {@link BalancedAllocation} for the resources that a profile configures. A lower standard
+ * deviation of utilization scores higher.
  */
 public final class ConfigurableBalancedAllocation implements ScorePlugin {
     private final Set<String> resources;
@@ -30,12 +30,12 @@ public final class ConfigurableBalancedAllocation implements ScorePlugin {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
         return true;
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {
             scores[i] = score(pod, feasible.get(i));
@@ -59,6 +59,6 @@ public final class ConfigurableBalancedAllocation implements ScorePlugin {
         for (double share : shares) {
             variance += (share - mean) * (share - mean) / shares.length;
         }
-        return (long) ((1 - Math.sqrt(variance)) * BEST);
+        return (long) ((1 - Math.sqrt(variance)) * MAX_SCORE);
     }
 }

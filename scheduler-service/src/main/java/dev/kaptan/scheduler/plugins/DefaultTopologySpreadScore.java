@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Spreads the Pods of one owner over Nodes (skew 3) and zones (skew 5): upstream's default
- * constraints of {@code PodTopologySpread} with its weighting by the logarithm of the number of
- * domains, and with the owner in place of the selector that upstream derives from it.
+ * Spreads the Pods of one owner over Nodes (max skew 3) and zones (max skew 5). Implements the
+ * system default constraints of {@code PodTopologySpread}, weighted by the logarithm of the domain
+ * count, but matches Pods by owner instead of by a derived selector.
  */
 public final class DefaultTopologySpreadScore implements ScorePlugin {
 
@@ -31,12 +31,12 @@ public final class DefaultTopologySpreadScore implements ScorePlugin {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
-        return pod.owner() != null && pod.rules().neighbours().spread().isEmpty();
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+        return pod.owner() != null && pod.rules().podAffinity().spread().isEmpty();
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         String owner = Objects.requireNonNull(pod.owner());
         double nodeWeight = weightOf(feasible.size());
         double zoneWeight = weightOf(zones(feasible).size());
@@ -51,7 +51,7 @@ public final class DefaultTopologySpreadScore implements ScorePlugin {
             }
             crowding[i] = Math.round(crowd);
         }
-        return fromCrowding(crowding);
+        return normalize(crowding);
     }
 
     private static double weightOf(int domains) {
@@ -67,8 +67,10 @@ public final class DefaultTopologySpreadScore implements ScorePlugin {
         return zones;
     }
 
-    /** The least crowded Node gets 100, the others lose in proportion to the most crowded one. */
-    static long[] fromCrowding(long[] crowding) {
+    /**
+     * Gives the Node with the lowest raw score 100 and scales the others relative to the highest.
+     */
+    static long[] normalize(long[] crowding) {
         long least = Long.MAX_VALUE;
         long most = 0;
         for (long one : crowding) {
@@ -76,7 +78,7 @@ public final class DefaultTopologySpreadScore implements ScorePlugin {
             most = Math.max(most, one);
         }
         for (int i = 0; i < crowding.length; i++) {
-            crowding[i] = most == 0 ? BEST : BEST * (most + least - crowding[i]) / most;
+            crowding[i] = most == 0 ? MAX_SCORE : MAX_SCORE * (most + least - crowding[i]) / most;
         }
         return crowding;
     }

@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Wants a Node where the Pod's ResourceClaims have their devices, or can get them. */
+/** Filters for Nodes where the Pod's ResourceClaims are allocated or can be allocated. */
 public final class DynamicResources implements FilterPlugin {
 
-    private static final FilterResult ELSEWHERE = FilterResult.unresolvable(DeviceRequirements.ELSEWHERE);
+    private static final FilterResult NOT_AVAILABLE_ON_NODE =
+            FilterResult.unresolvable(DeviceRequirements.NOT_AVAILABLE_ON_NODE);
 
     private final DeviceLookup devices;
 
@@ -36,22 +37,22 @@ public final class DynamicResources implements FilterPlugin {
             return null;
         }
         var demand = devices.of(pod);
-        return demand.refusal() == null
+        return demand.rejection() == null
                 ? node -> fits(demand, node.description())
-                : new NodePredicate.RejectAll(demand.refusal());
+                : new NodePredicate.RejectAll(demand.rejection());
     }
 
-    /** Devices go with claims, which outlive the Pods that preemption would end. */
+    /** Devices belong to claims, which outlive preempted Pods. */
     @Override
-    public boolean countsPods() {
+    public boolean dependsOnPods() {
         return false;
     }
 
     private static FilterResult fits(DeviceRequirements demand, NodeDescription node) {
-        if (!demand.reachableFrom(node)) {
-            return ELSEWHERE;
+        if (!demand.isAvailableOn(node)) {
+            return NOT_AVAILABLE_ON_NODE;
         }
-        var lack = demand.lack().apply(node);
+        var lack = demand.allocationFailure().apply(node);
         return lack == null ? FilterResult.FEASIBLE : FilterResult.unresolvable(lack);
     }
 

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prefers Nodes that have the Pod's images, the larger the better. An image counts by the share of
- * Nodes that have it, so that a Pod with a rare image does not crowd the one Node which has it.
+ * Prefers Nodes that already have the Pod's images, weighted by size. Each image is scaled by the
+ * fraction of Nodes that have it, so that Pods with a rare image do not pile up on one Node.
  */
 public final class ImageLocality implements ScorePlugin {
 
     private static final long MEBIBYTE = 1L << 20;
-    private static final long WORTH_NOTHING = 23 * MEBIBYTE;
-    private static final long WORTH_MOST_EACH = 1000 * MEBIBYTE;
+    private static final long MIN_THRESHOLD = 23 * MEBIBYTE;
+    private static final long MAX_CONTAINER_THRESHOLD = 1000 * MEBIBYTE;
 
     @Override
     public String name() {
@@ -29,7 +29,7 @@ public final class ImageLocality implements ScorePlugin {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
         for (String image : pod.demand().images()) {
             if (cluster.nodesByImage().containsKey(normalized(image))) {
                 return true;
@@ -39,7 +39,7 @@ public final class ImageLocality implements ScorePlugin {
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         List<String> images =
                 pod.demand().images().stream().map(ImageLocality::normalized).toList();
         long[] scores = new long[feasible.size()];
@@ -59,12 +59,12 @@ public final class ImageLocality implements ScorePlugin {
                 worth += size * nodes / cluster.nodes().size();
             }
         }
-        long most = WORTH_MOST_EACH * images.size();
-        long bounded = Math.clamp(worth, WORTH_NOTHING, most);
-        return BEST * (bounded - WORTH_NOTHING) / (most - WORTH_NOTHING);
+        long most = MAX_CONTAINER_THRESHOLD * images.size();
+        long bounded = Math.clamp(worth, MIN_THRESHOLD, most);
+        return MAX_SCORE * (bounded - MIN_THRESHOLD) / (most - MIN_THRESHOLD);
     }
 
-    /** An image without tag and digest is its {@code latest}. */
+    /** Appends {@code :latest} to an image without a tag or digest. */
     private static String normalized(String image) {
         return image.lastIndexOf(':') <= image.lastIndexOf('/') ? image + ":latest" : image;
     }

@@ -18,14 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Keeps Pods near those they must be near, and apart from those either side must not be near. */
+/**
+ * Enforces required Pod affinity and anti-affinity, including the anti-affinity of existing Pods.
+ */
 public final class InterPodAffinity implements FilterPlugin {
 
-    private static final FilterResult NOT_NEAR =
+    private static final FilterResult AFFINITY_MISMATCH =
             FilterResult.unresolvable("node(s) didn't match pod affinity rules");
-    private static final FilterResult NOT_APART =
+    private static final FilterResult ANTI_AFFINITY_MISMATCH =
             FilterResult.rejected("node(s) didn't match pod anti-affinity rules");
-    private static final FilterResult UNWELCOME =
+    private static final FilterResult EXISTING_ANTI_AFFINITY_MISMATCH =
             FilterResult.rejected("node(s) didn't satisfy existing pods anti-affinity rules");
 
     @Override
@@ -35,77 +37,102 @@ public final class InterPodAffinity implements FilterPlugin {
 
     @Override
     public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
-        PodAffinityTerms wishes = pod.rules().neighbours();
-        TopologyScores unwelcome = unwelcome(pod, cluster);
-        if (wishes.near().isEmpty() && wishes.apart().isEmpty() && unwelcome.isEmpty()) {
+        PodAffinityTerms affinityTerms = pod.rules().podAffinity();
+        TopologyScores existingAntiAffinity = existingAntiAffinityCounts(pod, cluster);
+        if (affinityTerms.requiredAffinity().isEmpty()
+                && affinityTerms.requiredAntiAffinity().isEmpty()
+                && existingAntiAffinity.isEmpty()) {
             return null;
         }
-        TopologyScores near = new TopologyScores();
-        TopologyScores apart = new TopologyScores();
-        collect(wishes, cluster, near, apart);
-        boolean mayBeFirst = near.isEmpty() && matchesAll(wishes.near(), pod, cluster);
+        TopologyScores affinityCounts = new TopologyScores();
+        TopologyScores antiAffinityCounts = new TopologyScores();
+        collect(affinityTerms, cluster, affinityCounts, antiAffinityCounts);
+        boolean mayBeFirst =
+                affinityCounts.isEmpty()
+                        && matchesAll(affinityTerms.requiredAffinity(), pod, cluster);
         return node -> {
-            if (!isNear(wishes.near(), near, mayBeFirst, node)) {
-                return NOT_NEAR;
+            if (!satisfiesAffinity(
+                    affinityTerms.requiredAffinity(), affinityCounts, mayBeFirst, node)) {
+                return AFFINITY_MISMATCH;
             }
-            if (!isApart(wishes.apart(), apart, node)) {
-                return NOT_APART;
+            if (!satisfiesAntiAffinity(
+                    affinityTerms.requiredAntiAffinity(), antiAffinityCounts, node)) {
+                return ANTI_AFFINITY_MISMATCH;
             }
-            return unwelcome.of(node.description()) > 0 ? UNWELCOME : FilterResult.FEASIBLE;
+            return existingAntiAffinity.of(node.description()) > 0
+                    ? EXISTING_ANTI_AFFINITY_MISMATCH
+                    : FilterResult.FEASIBLE;
         };
     }
 
-    /** Places with a Pod that must not be near this one. */
-    private static TopologyScores unwelcome(PodInfo pod, ClusterSnapshot cluster) {
-        var unwelcome = new TopologyScores();
-        for (ClusterSnapshot.PodOnNode resident : cluster.residents()) {
-            for (AffinityTerm term : resident.pod().rules().neighbours().apart()) {
+    /** Returns the topology domains with an existing Pod whose anti-affinity matches this Pod. */
+    private static TopologyScores existingAntiAffinityCounts(PodInfo pod, ClusterSnapshot cluster) {
+        var existingAntiAffinity = new TopologyScores();
+        for (ClusterSnapshot.PodOnNode resident : cluster.podsWithAffinity()) {
+            for (AffinityTerm term : resident.pod().rules().podAffinity().requiredAntiAffinity()) {
                 if (term.matches(pod, cluster.namespaceLabels())) {
-                    unwelcome.add(term.topologyKey(), resident.node(), 1);
+                    existingAntiAffinity.add(term.topologyKey(), resident.node(), 1);
                 }
             }
         }
-        return unwelcome;
+        return existingAntiAffinity;
     }
 
-    private static void collect(PodAffinityTerms wishes, ClusterSnapshot cluster, TopologyScores near, TopologyScores apart) {
-        if (wishes.near().isEmpty() && wishes.apart().isEmpty()) {
+    private static void collect(
+            PodAffinityTerms affinityTerms,
+            ClusterSnapshot cluster,
+            TopologyScores affinityCounts,
+            TopologyScores antiAffinityCounts) {
+        if (affinityTerms.requiredAffinity().isEmpty()
+                && affinityTerms.requiredAntiAffinity().isEmpty()) {
             return;
         }
         NodeTable nodes = cluster.nodes();
         for (int i = 0; i < nodes.size(); i++) {
             NodeInfo node = nodes.get(i);
             for (PodInfo other : node.pods()) {
-                collect(wishes, cluster.namespaceLabels(), node, other, near, apart);
+                collect(
+                        affinityTerms,
+                        cluster.namespaceLabels(),
+                        node,
+                        other,
+                        affinityCounts,
+                        antiAffinityCounts);
             }
         }
     }
 
     private static void collect(
-            PodAffinityTerms wishes,
+            PodAffinityTerms affinityTerms,
             Map<String, Map<String, String>> namespaceLabels,
             NodeInfo node,
             PodInfo other,
-            TopologyScores near,
-            TopologyScores apart) {
-        boolean wanted =
-                wishes.near().stream().allMatch(term -> term.matches(other, namespaceLabels));
-        if (wanted) {
-            wishes.near().forEach(term -> near.add(term.topologyKey(), node.description(), 1));
+            TopologyScores affinityCounts,
+            TopologyScores antiAffinityCounts) {
+        boolean matchesAffinity =
+                affinityTerms.requiredAffinity().stream()
+                        .allMatch(term -> term.matches(other, namespaceLabels));
+        if (matchesAffinity) {
+            affinityTerms
+                    .requiredAffinity()
+                    .forEach(term -> affinityCounts.add(term.topologyKey(), node.description(), 1));
         }
-        for (AffinityTerm term : wishes.apart()) {
+        for (AffinityTerm term : affinityTerms.requiredAntiAffinity()) {
             if (term.matches(other, namespaceLabels)) {
-                apart.add(term.topologyKey(), node.description(), 1);
+                antiAffinityCounts.add(term.topologyKey(), node.description(), 1);
             }
         }
     }
 
-    /** The first Pod of a group that wants to stand together cannot wait for itself. */
-    private static boolean isNear(
-            List<AffinityTerm> terms, TopologyScores near, boolean mayBeFirst, NodeInfo node) {
+    /** The first Pod of a group with affinity to itself needs no existing match. */
+    private static boolean satisfiesAffinity(
+            List<AffinityTerm> terms,
+            TopologyScores affinityCounts,
+            boolean mayBeFirst,
+            NodeInfo node) {
         for (AffinityTerm term : terms) {
             boolean hasKey = node.description().labels().containsKey(term.topologyKey());
-            boolean hasMatch = near.of(term.topologyKey(), node.description()) > 0;
+            boolean hasMatch = affinityCounts.of(term.topologyKey(), node.description()) > 0;
             if (!hasKey || (!hasMatch && !mayBeFirst)) {
                 return false;
             }
@@ -113,16 +140,18 @@ public final class InterPodAffinity implements FilterPlugin {
         return true;
     }
 
-    private static boolean isApart(List<AffinityTerm> terms, TopologyScores apart, NodeInfo node) {
+    private static boolean satisfiesAntiAffinity(
+            List<AffinityTerm> terms, TopologyScores antiAffinityCounts, NodeInfo node) {
         for (AffinityTerm term : terms) {
-            if (apart.of(term.topologyKey(), node.description()) > 0) {
+            if (antiAffinityCounts.of(term.topologyKey(), node.description()) > 0) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean matchesAll(List<AffinityTerm> terms, PodInfo pod, ClusterSnapshot cluster) {
+    private static boolean matchesAll(
+            List<AffinityTerm> terms, PodInfo pod, ClusterSnapshot cluster) {
         return terms.stream().allMatch(term -> term.matches(pod, cluster.namespaceLabels()));
     }
 

@@ -11,8 +11,9 @@ import dev.kaptan.scheduler.model.PodInfo;
 import java.util.List;
 
 /**
- * Scores places by the preferred affinities of the Pod and of the Pods already there. A required
- * affinity of theirs counts as a preference of weight 1 (upstream's hardPodAffinityWeight).
+ * Scores topology domains by the preferred affinity terms of the Pod and of existing Pods. By
+ * default an existing Pod's required affinity counts with weight 1 (upstream's {@code
+ * hardPodAffinityWeight}).
  */
 public final class InterPodAffinityScore implements ScorePlugin {
     private static final List<AffinityTerm.Weighted> NONE = List.of();
@@ -25,8 +26,10 @@ public final class InterPodAffinityScore implements ScorePlugin {
     }
 
     /**
-     * @param hardWeight how much a required affinity of a Pod that is there counts
-     * @param ignoresPreferences whether the preferences of such Pods do not count
+     * Creates the plugin.
+     *
+     * @param hardWeight the weight of an existing Pod's required affinity
+     * @param ignoresPreferences whether to ignore the preferred terms of existing Pods
      */
     public InterPodAffinityScore(int hardWeight, boolean ignoresPreferences) {
         this.hardWeight = hardWeight;
@@ -44,63 +47,75 @@ public final class InterPodAffinityScore implements ScorePlugin {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
-        return !pod.rules().neighbours().preferred().isEmpty() || !cluster.residents().isEmpty();
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+        return !pod.rules().podAffinity().preferred().isEmpty()
+                || !cluster.podsWithAffinity().isEmpty();
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
-        var places = new TopologyScores();
-        addOwn(pod.rules().neighbours(), cluster, places);
-        addTheirs(pod, cluster, places);
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+        var topologyScores = new TopologyScores();
+        addIncomingPodTerms(pod.rules().podAffinity(), cluster, topologyScores);
+        addExistingPodTerms(pod, cluster, topologyScores);
         long[] sums = new long[feasible.size()];
         for (int i = 0; i < sums.length; i++) {
-            sums[i] = places.of(feasible.get(i).description());
+            sums[i] = topologyScores.of(feasible.get(i).description());
         }
-        return stretched(sums);
+        return normalize(sums);
     }
 
-    private static void addOwn(PodAffinityTerms wishes, ClusterSnapshot cluster, TopologyScores places) {
+    private static void addIncomingPodTerms(
+            PodAffinityTerms affinityTerms,
+            ClusterSnapshot cluster,
+            TopologyScores topologyScores) {
         NodeTable nodes = cluster.nodes();
-        for (int i = 0; i < nodes.size() && !wishes.preferred().isEmpty(); i++) {
+        for (int i = 0; i < nodes.size() && !affinityTerms.preferred().isEmpty(); i++) {
             NodeInfo node = nodes.get(i);
             for (PodInfo other : node.pods()) {
-                for (AffinityTerm.Weighted preferred : wishes.preferred()) {
+                for (AffinityTerm.Weighted preferred : affinityTerms.preferred()) {
                     AffinityTerm term = preferred.term();
                     if (term.matches(other, cluster.namespaceLabels())) {
-                        places.add(term.topologyKey(), node.description(), preferred.weight());
+                        topologyScores.add(
+                                term.topologyKey(), node.description(), preferred.weight());
                     }
                 }
             }
         }
     }
 
-    private void addTheirs(PodInfo pod, ClusterSnapshot cluster, TopologyScores places) {
-        for (ClusterSnapshot.PodOnNode resident : cluster.residents()) {
-            PodAffinityTerms theirs = resident.pod().rules().neighbours();
+    private void addExistingPodTerms(
+            PodInfo pod, ClusterSnapshot cluster, TopologyScores topologyScores) {
+        for (ClusterSnapshot.PodOnNode resident : cluster.podsWithAffinity()) {
+            PodAffinityTerms theirs = resident.pod().rules().podAffinity();
             for (AffinityTerm.Weighted preferred : ignoresPreferences ? NONE : theirs.preferred()) {
-                addIfMeant(preferred.term(), preferred.weight(), pod, resident, cluster, places);
+                addIfMatches(
+                        preferred.term(),
+                        preferred.weight(),
+                        pod,
+                        resident,
+                        cluster,
+                        topologyScores);
             }
-            for (AffinityTerm required : theirs.near()) {
-                addIfMeant(required, hardWeight, pod, resident, cluster, places);
+            for (AffinityTerm required : theirs.requiredAffinity()) {
+                addIfMatches(required, hardWeight, pod, resident, cluster, topologyScores);
             }
         }
     }
 
-    private static void addIfMeant(
+    private static void addIfMatches(
             AffinityTerm term,
             int weight,
             PodInfo pod,
             ClusterSnapshot.PodOnNode resident,
             ClusterSnapshot cluster,
-            TopologyScores places) {
+            TopologyScores topologyScores) {
         if (term.matches(pod, cluster.namespaceLabels())) {
-            places.add(term.topologyKey(), resident.node(), weight);
+            topologyScores.add(term.topologyKey(), resident.node(), weight);
         }
     }
 
-    /** The least becomes 0, the most 100; all 0 where they are equal, as upstream does. */
-    private static long[] stretched(long[] sums) {
+    /** Maps the minimum to 0 and the maximum to 100. Equal scores all become 0, as upstream. */
+    private static long[] normalize(long[] sums) {
         long least = Long.MAX_VALUE;
         long most = Long.MIN_VALUE;
         for (long sum : sums) {
@@ -108,7 +123,7 @@ public final class InterPodAffinityScore implements ScorePlugin {
             most = Math.max(most, sum);
         }
         for (int i = 0; i < sums.length; i++) {
-            sums[i] = most == least ? 0 : BEST * (sums[i] - least) / (most - least);
+            sums[i] = most == least ? 0 : MAX_SCORE * (sums[i] - least) / (most - least);
         }
         return sums;
     }

@@ -9,7 +9,7 @@ import dev.kaptan.scheduler.model.Resources;
 
 import java.util.List;
 
-/** Prefers Nodes with the largest share of CPU and memory left. */
+/** Prefers Nodes with the largest fraction of unrequested CPU and memory. */
 public final class LeastAllocated implements ScorePlugin {
 
     @Override
@@ -23,12 +23,12 @@ public final class LeastAllocated implements ScorePlugin {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
         return true;
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {
             scores[i] = score(pod.demand(), feasible.get(i));
@@ -45,6 +45,6 @@ public final class LeastAllocated implements ScorePlugin {
     }
 
     private static long left(long taken, long total) {
-        return total == 0 || taken > total ? 0 : (total - taken) * BEST / total;
+        return total == 0 || taken > total ? 0 : (total - taken) * MAX_SCORE / total;
     }
 }

@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Wants every label of the node selector, and one of the required node affinity terms. */
+/** Filters for Nodes that match the node selector and one of the required node affinity terms. */
 public final class NodeAffinity implements FilterPlugin {
 
     private static final FilterResult REJECTED =
             FilterResult.unresolvable("node(s) didn't match Pod's node affinity/selector");
 
-    /** What upstream says of Nodes that a Pod leaves out by their names, as those of DaemonSets. */
+    /** Upstream's reason for Nodes that a Pod excludes by name, as DaemonSet Pods do. */
     private static final FilterResult NOT_NAMED =
             FilterResult.unresolvable("node(s) didn't satisfy plugin(s) [NodeAffinity]");
 
@@ -54,7 +54,7 @@ public final class NodeAffinity implements FilterPlugin {
     private static boolean isNamed(@Nullable List<NodeTerm> terms, NodeDescription node) {
         return terms == null
                 || terms.isEmpty()
-                || terms.stream().anyMatch(term -> term.names(node));
+                || terms.stream().anyMatch(term -> term.matchesFields(node));
     }
 
     private static boolean selects(Map<String, String> selector, NodeDescription node) {

@@ -9,7 +9,7 @@ import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.List;
 
-/** Prefers Nodes that match the weightiest preferred node affinity terms. */
+/** Scores Nodes by the total weight of the preferred node affinity terms that they match. */
 public final class NodeAffinityScore implements ScorePlugin {
     private final List<NodeTerm.Preferred> added;
 
@@ -18,7 +18,9 @@ public final class NodeAffinityScore implements ScorePlugin {
     }
 
     /**
-     * @param added terms that hold for every Pod of the profile
+     * Creates the plugin.
+     *
+     * @param added the terms that apply to every Pod of the profile
      */
     public NodeAffinityScore(List<NodeTerm.Preferred> added) {
         this.added = List.copyOf(added);
@@ -35,12 +37,12 @@ public final class NodeAffinityScore implements ScorePlugin {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
         return !pod.rules().preferredTerms().isEmpty() || !added.isEmpty();
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         long[] matched = new long[feasible.size()];
         for (int i = 0; i < matched.length; i++) {
             matched[i] =

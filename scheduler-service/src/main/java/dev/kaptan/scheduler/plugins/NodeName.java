@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Holds a Pod that names its Node to that Node. */
+/** Restricts a Pod that sets {@code spec.nodeName} to that Node. */
 public final class NodeName implements FilterPlugin {
 
     private static final FilterResult REJECTED =

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Gives a host port to one Pod only. */
+/** Rejects Nodes where a requested host port is already in use. */
 public final class NodePorts implements FilterPlugin {
 
     private static final FilterResult REJECTED =
@@ -30,9 +30,9 @@ public final class NodePorts implements FilterPlugin {
     }
 
     static FilterResult fits(PodInfo pod, NodeInfo node) {
-        for (HostPort wanted : pod.demand().hostPorts()) {
+        for (HostPort desired : pod.demand().hostPorts()) {
             for (HostPort taken : node.hostPorts()) {
-                if (wanted.conflictsWith(taken)) {
+                if (desired.conflictsWith(taken)) {
                     return REJECTED;
                 }
             }

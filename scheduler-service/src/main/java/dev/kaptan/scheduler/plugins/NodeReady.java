@@ -12,8 +12,8 @@ import dev.kaptan.scheduler.model.Taint;
 import java.util.Set;
 
 /**
- * Keeps Pods off Nodes that are not ready, as the taints do that the node lifecycle controller puts
- * there for it a moment later; the same tolerations help against both.
+ * Rejects Nodes that are not ready, without waiting for the node lifecycle controller to taint
+ * them. Tolerations for those taints also apply here.
  */
 public final class NodeReady implements FilterPlugin {
 
@@ -35,13 +35,15 @@ public final class NodeReady implements FilterPlugin {
     static FilterResult fits(PodInfo pod, NodeInfo node) {
         return switch (node.description().readiness()) {
             case READY -> FilterResult.FEASIBLE;
-            case NOT_READY -> judge(pod, NOT_READY);
-            case UNKNOWN -> judge(pod, UNREACHABLE);
+            case NOT_READY -> checkTaint(pod, NOT_READY);
+            case UNKNOWN -> checkTaint(pod, UNREACHABLE);
         };
     }
 
-    private static FilterResult judge(PodInfo pod, Taint taint) {
-        return pod.rules().tolerates(taint) ? FilterResult.FEASIBLE : TaintToleration.rejection(taint);
+    private static FilterResult checkTaint(PodInfo pod, Taint taint) {
+        return pod.rules().tolerates(taint)
+                ? FilterResult.FEASIBLE
+                : TaintToleration.rejection(taint);
     }
 
     @Override

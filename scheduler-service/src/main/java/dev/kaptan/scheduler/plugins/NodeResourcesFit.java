@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 
-/** Rejects Nodes without enough free resources, and names every resource that is short. */
+/** Rejects Nodes without enough free resources and reports every insufficient resource. */
 public final class NodeResourcesFit implements FilterPlugin {
     private final Set<String> ignored;
 
@@ -23,8 +23,9 @@ public final class NodeResourcesFit implements FilterPlugin {
     }
 
     /**
-     * @param ignored extended resources that somebody else looks after, and groups of them, which
-     *     end with a slash
+     * Creates the filter.
+     *
+     * @param ignored the extended resources to ignore, and resource groups, which end with a slash
      */
     public NodeResourcesFit(Set<String> ignored) {
         this.ignored = Set.copyOf(ignored);
@@ -37,18 +38,21 @@ public final class NodeResourcesFit implements FilterPlugin {
 
     @Override
     public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
-        Resources asked = counted(pod.demand().requests());
-        return node -> fits(asked, node);
+        Resources requested = withoutIgnored(pod.demand().requests());
+        return node -> fits(requested, node);
     }
 
-    private Resources counted(Resources asked) {
-        if (ignored.isEmpty() || asked.extended().isEmpty()) {
-            return asked;
+    private Resources withoutIgnored(Resources requested) {
+        if (ignored.isEmpty() || requested.extended().isEmpty()) {
+            return requested;
         }
-        var extended = new HashMap<>(asked.extended());
+        var extended = new HashMap<>(requested.extended());
         extended.keySet().removeIf(this::isIgnored);
         return new Resources(
-                asked.cpuMillis(), asked.memoryBytes(), asked.ephemeralBytes(), extended);
+                requested.cpuMillis(),
+                requested.memoryBytes(),
+                requested.ephemeralBytes(),
+                extended);
     }
 
     private boolean isIgnored(String name) {
@@ -59,59 +63,67 @@ public final class NodeResourcesFit implements FilterPlugin {
         return fits(pod.demand().requests(), node);
     }
 
-    private static FilterResult fits(Resources asked, NodeInfo node) {
-        return hasRoom(asked, node) ? FilterResult.FEASIBLE : explain(asked, node);
+    private static FilterResult fits(Resources requested, NodeInfo node) {
+        return hasCapacity(requested, node) ? FilterResult.FEASIBLE : explain(requested, node);
     }
 
-    private static boolean hasRoom(Resources asked, NodeInfo node) {
+    private static boolean hasCapacity(Resources requested, NodeInfo node) {
         Resources total = node.description().allocatable();
         Resources taken = node.requested();
         return node.podCount() < node.description().maxPods()
-                && holds(asked.cpuMillis(), taken.cpuMillis(), total.cpuMillis())
-                && holds(asked.memoryBytes(), taken.memoryBytes(), total.memoryBytes())
-                && holds(asked.ephemeralBytes(), taken.ephemeralBytes(), total.ephemeralBytes())
-                && (asked.extended().isEmpty() || shortExtended(asked, taken, total).isEmpty());
+                && isSufficient(requested.cpuMillis(), taken.cpuMillis(), total.cpuMillis())
+                && isSufficient(requested.memoryBytes(), taken.memoryBytes(), total.memoryBytes())
+                && isSufficient(
+                        requested.ephemeralBytes(), taken.ephemeralBytes(), total.ephemeralBytes())
+                && (requested.extended().isEmpty()
+                        || insufficientExtended(requested, taken, total).isEmpty());
     }
 
     /** A Pod without requests fits on an overcommitted node. */
-    private static boolean holds(long asked, long taken, long total) {
-        return asked == 0 || asked <= total - taken;
+    private static boolean isSufficient(long requested, long taken, long total) {
+        return requested == 0 || requested <= total - taken;
     }
 
-    private static List<String> shortExtended(Resources asked, Resources taken, Resources total) {
-        return asked.extended().keySet().stream()
+    private static List<String> insufficientExtended(
+            Resources requested, Resources taken, Resources total) {
+        return requested.extended().keySet().stream()
                 .filter(name ->
-                        !holds(asked.extended(name), taken.extended(name), total.extended(name)))
+                        !isSufficient(
+                                requested.extended(name),
+                                taken.extended(name),
+                                total.extended(name)))
                 .toList();
     }
 
-    private static FilterResult explain(Resources asked, NodeInfo node) {
+    private static FilterResult explain(Resources requested, NodeInfo node) {
         Resources total = node.description().allocatable();
         Resources taken = node.requested();
         var reasons = new ArrayList<String>();
         if (node.podCount() >= node.description().maxPods()) {
             reasons.add("Too many pods");
         }
-        if (!holds(asked.cpuMillis(), taken.cpuMillis(), total.cpuMillis())) {
+        if (!isSufficient(requested.cpuMillis(), taken.cpuMillis(), total.cpuMillis())) {
             reasons.add("Insufficient cpu");
         }
-        if (!holds(asked.memoryBytes(), taken.memoryBytes(), total.memoryBytes())) {
+        if (!isSufficient(requested.memoryBytes(), taken.memoryBytes(), total.memoryBytes())) {
             reasons.add("Insufficient memory");
         }
-        if (!holds(asked.ephemeralBytes(), taken.ephemeralBytes(), total.ephemeralBytes())) {
+        if (!isSufficient(
+                requested.ephemeralBytes(), taken.ephemeralBytes(), total.ephemeralBytes())) {
             reasons.add("Insufficient ephemeral-storage");
         }
-        shortExtended(asked, taken, total).forEach(name -> reasons.add("Insufficient " + name));
-        return new FilterResult.Rejected(reasons, fitsAlone(asked, node));
+        insufficientExtended(requested, taken, total)
+                .forEach(name -> reasons.add("Insufficient " + name));
+        return new FilterResult.Rejected(reasons, fitsOnEmptyNode(requested, node));
     }
 
-    private static boolean fitsAlone(Resources asked, NodeInfo node) {
+    private static boolean fitsOnEmptyNode(Resources requested, NodeInfo node) {
         Resources total = node.description().allocatable();
         return node.description().maxPods() > 0
-                && holds(asked.cpuMillis(), 0, total.cpuMillis())
-                && holds(asked.memoryBytes(), 0, total.memoryBytes())
-                && holds(asked.ephemeralBytes(), 0, total.ephemeralBytes())
-                && shortExtended(asked, Resources.NONE, total).isEmpty();
+                && isSufficient(requested.cpuMillis(), 0, total.cpuMillis())
+                && isSufficient(requested.memoryBytes(), 0, total.memoryBytes())
+                && isSufficient(requested.ephemeralBytes(), 0, total.ephemeralBytes())
+                && insufficientExtended(requested, Resources.NONE, total).isEmpty();
     }
 
     @Override

@@ -13,12 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Keeps Pods off cordoned Nodes, unless they tolerate the taint that cordoning stands for. */
+/**
+ * Rejects cordoned Nodes unless the Pod tolerates the {@code node.kubernetes.io/unschedulable}
+ * taint.
+ */
 public final class NodeUnschedulable implements FilterPlugin {
 
     private static final Taint CORDONED =
             new Taint("node.kubernetes.io/unschedulable", "", Taint.NO_SCHEDULE);
-    private static final FilterResult REJECTED = FilterResult.unresolvable("node(s) were unschedulable");
+    private static final FilterResult REJECTED =
+            FilterResult.unresolvable("node(s) were unschedulable");
 
     @Override
     public String name() {

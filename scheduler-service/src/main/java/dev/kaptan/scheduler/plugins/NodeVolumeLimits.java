@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Gives a Node no more volumes of a CSI driver than the driver can attach to it. */
+/** Rejects Nodes where the Pod's volumes would exceed a CSI driver's attach limit. */
 public final class NodeVolumeLimits implements FilterPlugin {
 
-    private static final FilterResult FULL = FilterResult.rejected("node(s) exceed max volume count");
+    private static final FilterResult FULL =
+            FilterResult.rejected("node(s) exceed max volume count");
 
     private final CsiVolumeLimits limits;
 
@@ -33,20 +34,21 @@ public final class NodeVolumeLimits implements FilterPlugin {
 
     @Override
     public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
-        var wanted = pod.rules().claims().isEmpty() ? Set.<CsiVolumeId>of() : limits.of(pod);
-        return wanted.isEmpty() ? null : node -> fits(wanted, node);
+        var desired =
+                pod.rules().claims().isEmpty() ? Set.<CsiVolumeId>of() : limits.volumesOf(pod);
+        return desired.isEmpty() ? null : node -> fits(desired, node);
     }
 
-    private FilterResult fits(Set<CsiVolumeId> wanted, NodeInfo node) {
-        var room = limits.on(node.name());
-        if (wanted.stream().noneMatch(volume -> room.containsKey(volume.driver()))) {
+    private FilterResult fits(Set<CsiVolumeId> desired, NodeInfo node) {
+        var capacity = limits.limitsOn(node.name());
+        if (desired.stream().noneMatch(volume -> capacity.containsKey(volume.driver()))) {
             return FilterResult.FEASIBLE;
         }
         var present = new HashSet<>(limits.attachedTo(node.name()));
         node.pods().stream()
                 .filter(pod -> !pod.rules().claims().isEmpty())
-                .forEach(pod -> present.addAll(limits.of(pod)));
-        var more = new HashSet<>(wanted);
+                .forEach(pod -> present.addAll(limits.volumesOf(pod)));
+        var more = new HashSet<>(desired);
         more.removeAll(present);
         boolean fits =
                 more.stream()
@@ -54,7 +56,7 @@ public final class NodeVolumeLimits implements FilterPlugin {
                         .distinct()
                         .allMatch(driver ->
                                 count(driver, present) + count(driver, more)
-                                        <= room.getOrDefault(driver, Integer.MAX_VALUE));
+                                        <= capacity.getOrDefault(driver, Integer.MAX_VALUE));
         return fits ? FilterResult.FEASIBLE : FULL;
     }
 

@@ -15,7 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Keeps the skew of required topology spread constraints ({@code DoNotSchedule}). */
+/** Enforces the maximum skew of hard topology spread constraints ({@code DoNotSchedule}). */
 public final class PodTopologySpread implements FilterPlugin {
 
     private static final String MISMATCH = "node(s) didn't match pod topology spread constraints";
@@ -31,24 +31,25 @@ public final class PodTopologySpread implements FilterPlugin {
     @Override
     public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         List<SpreadConstraint> required =
-                pod.rules().neighbours().spread().stream()
+                pod.rules().podAffinity().spread().stream()
                         .filter(SpreadConstraint::required)
                         .toList();
         if (required.isEmpty()) {
             return null;
         }
-        var limits = required.stream().map(one -> DomainLimit.of(one, required, pod, cluster)).toList();
+        var limits =
+                required.stream().map(one -> DomainLimit.of(one, required, pod, cluster)).toList();
         return node -> fits(limits, node);
     }
 
     static FilterResult fits(List<DomainLimit> limits, NodeInfo node) {
         for (DomainLimit limit : limits) {
             SpreadConstraint constraint = limit.counts().constraint();
-            @Nullable String place = node.description().labels().get(constraint.topologyKey());
-            if (place == null) {
+            @Nullable String domain = node.description().labels().get(constraint.topologyKey());
+            if (domain == null) {
                 return NO_LABEL;
             }
-            if (limit.counts().in(place) > limit.most()) {
+            if (limit.counts().in(domain) > limit.maxPods()) {
                 return TOO_SKEWED;
             }
         }
@@ -65,9 +66,11 @@ public final class PodTopologySpread implements FilterPlugin {
     }
 
     /**
-     * @param most how many selected Pods a place may hold before this one joins it
+     * The Pod limit per domain for one constraint.
+     *
+     * @param maxPods the maximum number of selected Pods in a domain before this Pod is added
      */
-    record DomainLimit(TopologySpreadCounts counts, long most) {
+    record DomainLimit(TopologySpreadCounts counts, long maxPods) {
 
         static DomainLimit of(
                 SpreadConstraint constraint,
@@ -76,7 +79,8 @@ public final class PodTopologySpread implements FilterPlugin {
                 ClusterSnapshot cluster) {
             var counts = TopologySpreadCounts.of(constraint, all, pod, cluster);
             int self = constraint.pods().matches(pod.labels()) ? 1 : 0;
-            return new DomainLimit(counts, (long) counts.least() + constraint.maxSkew() - self);
+            return new DomainLimit(
+                    counts, (long) counts.globalMinimum() + constraint.maxSkew() - self);
         }
     }
 }

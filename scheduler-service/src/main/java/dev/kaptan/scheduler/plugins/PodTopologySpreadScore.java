@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Prefers the emptier places of the Pod's own soft constraints ({@code ScheduleAnyway}). */
+/**
+ * Prefers topology domains with fewer matching Pods, for the Pod's soft constraints ({@code
+ * ScheduleAnyway}).
+ */
 public final class PodTopologySpreadScore implements ScorePlugin {
 
     @Override
@@ -24,42 +27,43 @@ public final class PodTopologySpreadScore implements ScorePlugin {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
-        return pod.rules().neighbours().spread().stream().anyMatch(one -> !one.required());
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+        return pod.rules().podAffinity().spread().stream().anyMatch(one -> !one.required());
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         List<SpreadConstraint> soft =
-                pod.rules().neighbours().spread().stream().filter(one -> !one.required()).toList();
-        double[] crowds = new double[feasible.size()];
+                pod.rules().podAffinity().spread().stream().filter(one -> !one.required()).toList();
+        double[] rawScores = new double[feasible.size()];
         for (SpreadConstraint constraint : soft) {
-            add(crowds, TopologySpreadCounts.of(constraint, soft, pod, cluster), feasible);
+            add(rawScores, TopologySpreadCounts.of(constraint, soft, pod, cluster), feasible);
         }
-        long[] crowding = new long[crowds.length];
-        for (int i = 0; i < crowds.length; i++) {
-            crowding[i] = Math.round(crowds[i]);
+        long[] crowding = new long[rawScores.length];
+        for (int i = 0; i < rawScores.length; i++) {
+            crowding[i] = Math.round(rawScores[i]);
         }
-        return withoutUnlabelled(DefaultTopologySpreadScore.fromCrowding(crowding), soft, feasible);
+        return withoutUnlabelled(DefaultTopologySpreadScore.normalize(crowding), soft, feasible);
     }
 
-    private static void add(double[] crowds, TopologySpreadCounts counts, List<NodeInfo> feasible) {
+    private static void add(
+            double[] rawScores, TopologySpreadCounts counts, List<NodeInfo> feasible) {
         SpreadConstraint constraint = counts.constraint();
-        double weight = Math.log(counts.byPlace().size() + 2);
-        for (int i = 0; i < crowds.length; i++) {
-            @Nullable String place = placeOf(feasible.get(i), constraint);
-            if (place != null) {
-                crowds[i] += counts.in(place) * weight + (constraint.maxSkew() - 1);
+        double weight = Math.log(counts.byDomain().size() + 2);
+        for (int i = 0; i < rawScores.length; i++) {
+            @Nullable String domain = domainOf(feasible.get(i), constraint);
+            if (domain != null) {
+                rawScores[i] += counts.in(domain) * weight + (constraint.maxSkew() - 1);
             }
         }
     }
 
-    /** A Node that belongs to no place is the last choice. */
+    /** A Node without the topology label scores 0. */
     private static long[] withoutUnlabelled(
             long[] scores, List<SpreadConstraint> soft, List<NodeInfo> feasible) {
         for (int i = 0; i < scores.length; i++) {
             for (SpreadConstraint constraint : soft) {
-                if (placeOf(feasible.get(i), constraint) == null) {
+                if (domainOf(feasible.get(i), constraint) == null) {
                     scores[i] = 0;
                 }
             }
@@ -67,7 +71,7 @@ public final class PodTopologySpreadScore implements ScorePlugin {
         return scores;
     }
 
-    private static @Nullable String placeOf(NodeInfo node, SpreadConstraint constraint) {
+    private static @Nullable String domainOf(NodeInfo node, SpreadConstraint constraint) {
         return node.description().labels().get(constraint.topologyKey());
     }
 }

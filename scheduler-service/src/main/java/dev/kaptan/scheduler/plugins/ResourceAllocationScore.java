@@ -12,11 +12,12 @@ import dev.kaptan.scheduler.model.PodResourceDemand;
 import java.util.List;
 
 /**
- * Rates Nodes by what would be taken of the resources that a profile names, by upstream's formulas.
+ * Scores Nodes by the utilization of the resources that a profile configures, with upstream's
+ * formulas.
  */
 public final class ResourceAllocationScore implements ScorePlugin {
-    /** Points of a shape are given from 0 to 10. */
-    private static final long POINT = BEST / 10;
+    /** Shape scores range from 0 to 10. */
+    private static final long SHAPE_SCALE = MAX_SCORE / 10;
 
     private final ScoringStrategy strategy;
 
@@ -35,12 +36,12 @@ public final class ResourceAllocationScore implements ScorePlugin {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
         return true;
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {
             scores[i] = score(pod.demand(), feasible.get(i));
@@ -70,29 +71,29 @@ public final class ResourceAllocationScore implements ScorePlugin {
         long total = amounts.total();
         long taken = Math.min(amounts.taken(), total);
         return switch (strategy.type()) {
-            case LEAST_ALLOCATED -> (total - taken) * BEST / total;
-            case MOST_ALLOCATED -> taken * BEST / total;
-            case REQUESTED_TO_CAPACITY_RATIO -> at(taken * 100 / total);
+            case LEAST_ALLOCATED -> (total - taken) * MAX_SCORE / total;
+            case MOST_ALLOCATED -> taken * MAX_SCORE / total;
+            case REQUESTED_TO_CAPACITY_RATIO -> interpolate(taken * 100 / total);
         };
     }
 
-    /** The value of the broken line through the shape's points. */
-    private long at(long utilization) {
+    /** Evaluates the piecewise linear function through the shape's points. */
+    private long interpolate(long utilization) {
         List<UtilizationShapePoint> shape = strategy.shape();
         for (int i = 0; i < shape.size(); i++) {
             UtilizationShapePoint right = shape.get(i);
             if (utilization <= right.utilization()) {
                 if (i == 0) {
-                    return right.score() * POINT;
+                    return right.score() * SHAPE_SCALE;
                 }
                 UtilizationShapePoint left = shape.get(i - 1);
-                long rise = (right.score() - left.score()) * POINT;
-                return left.score() * POINT
+                long rise = (right.score() - left.score()) * SHAPE_SCALE;
+                return left.score() * SHAPE_SCALE
                         + rise
                                 * (utilization - left.utilization())
                                 / (right.utilization() - left.utilization());
             }
         }
-        return shape.getLast().score() * POINT;
+        return shape.getLast().score() * SHAPE_SCALE;
     }
 }

@@ -4,39 +4,42 @@ import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.Resources;
 
-/** What of one resource a Node has, and would have given away with the Pod on it. */
+/** A Node's allocatable amount of one resource, and the amount requested once the Pod is added. */
 record ResourceUtilization(long taken, long total) {
     private static final ResourceUtilization NOTHING = new ResourceUtilization(0, 0);
 
     /**
-     * @param assumes whether containers without requests count with a small assumed need
+     * @param useDefaultRequests whether containers without requests count with a small default
+     *     request
      */
-    static ResourceUtilization of(String name, PodResourceDemand demand, NodeInfo node, boolean assumes) {
+    static ResourceUtilization of(
+            String name, PodResourceDemand demand, NodeInfo node, boolean useDefaultRequests) {
         Resources total = node.description().allocatable();
         Resources taken = node.requested();
-        Resources asked = demand.requests();
+        Resources requested = demand.requests();
         return switch (name) {
             case "cpu" ->
                     new ResourceUtilization(
-                            assumes
+                            useDefaultRequests
                                     ? node.scoredCpuMillis() + demand.scoredCpuMillis()
-                                    : taken.cpuMillis() + asked.cpuMillis(),
+                                    : taken.cpuMillis() + requested.cpuMillis(),
                             total.cpuMillis());
             case "memory" ->
                     new ResourceUtilization(
-                            assumes
+                            useDefaultRequests
                                     ? node.scoredMemoryBytes() + demand.scoredMemoryBytes()
-                                    : taken.memoryBytes() + asked.memoryBytes(),
+                                    : taken.memoryBytes() + requested.memoryBytes(),
                             total.memoryBytes());
             case "ephemeral-storage" ->
                     new ResourceUtilization(
-                            taken.ephemeralBytes() + asked.ephemeralBytes(),
+                            taken.ephemeralBytes() + requested.ephemeralBytes(),
                             total.ephemeralBytes());
             default ->
-                    asked.extended(name) == 0
-                            ? NOTHING // as upstream: devices that the Pod does not use say nothing
+                    requested.extended(name) == 0
+                            ? NOTHING // as upstream, extended resources that the Pod does not
+                            // request are skipped
                             : new ResourceUtilization(
-                                    taken.extended(name) + asked.extended(name),
+                                    taken.extended(name) + requested.extended(name),
                                     total.extended(name));
         };
     }

@@ -11,19 +11,23 @@ import dev.kaptan.scheduler.model.SpreadConstraint;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Gives a profile's default constraints to Pods that have siblings and none of their own. */
+/**
+ * Applies a profile's default topology spread constraints to Pods that define none and have a
+ * default selector.
+ */
 public final class SpreadConstraintDefaulter implements UnaryOperator<PodInfo> {
     private final List<DefaultSpreadConstraint> constraints;
     private final DefaultSelectorLookup lookup;
 
-    public SpreadConstraintDefaulter(List<DefaultSpreadConstraint> constraints, DefaultSelectorLookup lookup) {
+    public SpreadConstraintDefaulter(
+            List<DefaultSpreadConstraint> constraints, DefaultSelectorLookup lookup) {
         this.constraints = List.copyOf(constraints);
         this.lookup = lookup;
     }
 
     @Override
     public PodInfo apply(PodInfo pod) {
-        if (!pod.rules().neighbours().spread().isEmpty()) {
+        if (!pod.rules().podAffinity().spread().isEmpty()) {
             return pod;
         }
         var siblings = new PodSelector(lookup.of(pod));
@@ -39,14 +43,19 @@ public final class SpreadConstraintDefaulter implements UnaryOperator<PodInfo> {
                 each.maxSkew(), each.topologyKey(), each.required(), siblings, 1, true, false);
     }
 
-    private static SchedulingConstraints with(SchedulingConstraints rules, List<SpreadConstraint> spread) {
-        PodAffinityTerms own = rules.neighbours();
+    private static SchedulingConstraints with(
+            SchedulingConstraints rules, List<SpreadConstraint> spread) {
+        PodAffinityTerms own = rules.podAffinity();
         return new SchedulingConstraints(
                 rules.nodeSelector(),
                 rules.requiredTerms(),
                 rules.preferredTerms(),
                 rules.tolerations(),
-                new PodAffinityTerms(own.near(), own.apart(), own.preferred(), spread),
+                new PodAffinityTerms(
+                        own.requiredAffinity(),
+                        own.requiredAntiAffinity(),
+                        own.preferred(),
+                        spread),
                 rules.claims(),
                 rules.devices());
     }

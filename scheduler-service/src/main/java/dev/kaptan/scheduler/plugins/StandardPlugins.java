@@ -8,22 +8,22 @@ import dev.kaptan.scheduler.volume.VolumeLookup;
 
 import java.util.List;
 
-/** The plugins that are used where nothing else is asked for, in upstream's order. */
+/** The default plugins, in upstream's order. */
 public final class StandardPlugins {
 
     private StandardPlugins() {}
 
-    /** For a cluster without claims. */
+    /** Returns the filters for a cluster without PersistentVolumeClaims. */
     public static List<FilterPlugin> filters() {
         return filters(VolumeLookup.NONE);
     }
 
-    /** For a cluster without CSI drivers. */
+    /** Returns the filters for a cluster without CSI drivers. */
     public static List<FilterPlugin> filters(VolumeLookup volumes) {
         return filters(volumes, CsiVolumeLimits.NONE);
     }
 
-    /** For a cluster without ResourceClaims. */
+    /** Returns the filters for a cluster without ResourceClaims. */
     public static List<FilterPlugin> filters(VolumeLookup volumes, CsiVolumeLimits limits) {
         return filters(volumes, limits, DeviceLookup.NONE);
     }

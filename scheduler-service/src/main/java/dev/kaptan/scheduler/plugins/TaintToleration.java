@@ -11,7 +11,7 @@ import dev.kaptan.scheduler.model.Taint;
 
 import java.util.Set;
 
-/** Keeps Pods off Nodes with NoSchedule and NoExecute taints that they do not tolerate. */
+/** Rejects Nodes with NoSchedule or NoExecute taints that the Pod does not tolerate. */
 public final class TaintToleration implements FilterPlugin {
 
     @Override
@@ -26,14 +26,14 @@ public final class TaintToleration implements FilterPlugin {
 
     static FilterResult fits(PodInfo pod, NodeInfo node) {
         for (Taint taint : node.description().taints()) {
-            if (taint.keepsNewPodsAway() && !pod.rules().tolerates(taint)) {
+            if (taint.preventsScheduling() && !pod.rules().tolerates(taint)) {
                 return rejection(taint);
             }
         }
         return FilterResult.FEASIBLE;
     }
 
-    /** Names the taint, which upstream did until 1.34 and users act upon. */
+    /** The message names the taint, as upstream did until 1.34, because users act on it. */
     static FilterResult rejection(Taint taint) {
         return FilterResult.unresolvable(
                 "node(s) had untolerated taint {" + taint.key() + ": " + taint.value() + "}");

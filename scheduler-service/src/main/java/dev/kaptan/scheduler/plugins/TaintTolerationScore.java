@@ -23,12 +23,12 @@ public final class TaintTolerationScore implements ScorePlugin {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
         return true;
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         long[] untolerated = new long[feasible.size()];
         for (int i = 0; i < untolerated.length; i++) {
             untolerated[i] = untolerated(pod, feasible.get(i));

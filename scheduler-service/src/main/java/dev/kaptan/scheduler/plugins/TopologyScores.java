@@ -7,12 +7,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Weights of places, a place being all Nodes with one value of one label. */
+/**
+ * Accumulates a weight per topology domain. A domain is all Nodes with the same value of a label.
+ */
 final class TopologyScores {
 
     private final Map<String, Map<String, Integer>> weights = new HashMap<>();
 
-    /** Adds to the place that the Node belongs to by that key, if it belongs to any. */
+    /** Adds the weight to the Node's domain for this key, if the Node has the label. */
     void add(String topologyKey, NodeDescription node, int weight) {
         @Nullable String value = node.labels().get(topologyKey);
         if (value != null) {
@@ -25,14 +27,14 @@ final class TopologyScores {
         return weights.isEmpty();
     }
 
-    /** The weight of the Node's place by one key. */
+    /** Returns the weight of the Node's domain for one key. */
     int of(String topologyKey, NodeDescription node) {
         @Nullable Map<String, Integer> places = weights.get(topologyKey);
         @Nullable String value = node.labels().get(topologyKey);
         return places == null || value == null ? 0 : places.getOrDefault(value, 0);
     }
 
-    /** The sum of the weights of all places that the Node belongs to. */
+    /** Returns the total weight of all the Node's domains. */
     int of(NodeDescription node) {
         int sum = 0;
         for (String topologyKey : weights.keySet()) {

@@ -13,10 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How many selected Pods are in each place of a spread constraint. */
-record TopologySpreadCounts(SpreadConstraint constraint, Map<String, Integer> byPlace) {
+/** The number of selected Pods in each topology domain of a spread constraint. */
+record TopologySpreadCounts(SpreadConstraint constraint, Map<String, Integer> byDomain) {
 
-    /** Places that lack another constraint's key, or that the Pod could not go to, do not count. */
+    /**
+     * Counts the Pods, skipping Nodes that lack another constraint's topology key or are ineligible
+     * for the Pod.
+     */
     static TopologySpreadCounts of(
             SpreadConstraint constraint,
             List<SpreadConstraint> all,
@@ -26,9 +29,9 @@ record TopologySpreadCounts(SpreadConstraint constraint, Map<String, Integer> by
         NodeTable nodes = cluster.nodes();
         for (int i = 0; i < nodes.size(); i++) {
             NodeInfo node = nodes.get(i);
-            @Nullable String place = node.description().labels().get(constraint.topologyKey());
-            if (place != null && hasAllKeys(node, all) && counts(constraint, pod, node)) {
-                counts.merge(place, selectedOn(node, constraint, pod), Integer::sum);
+            @Nullable String domain = node.description().labels().get(constraint.topologyKey());
+            if (domain != null && hasAllKeys(node, all) && isEligible(constraint, pod, node)) {
+                counts.merge(domain, selectedOn(node, constraint, pod), Integer::sum);
             }
         }
         return new TopologySpreadCounts(constraint, counts);
@@ -43,7 +46,7 @@ record TopologySpreadCounts(SpreadConstraint constraint, Map<String, Integer> by
         return true;
     }
 
-    private static boolean counts(SpreadConstraint constraint, PodInfo pod, NodeInfo node) {
+    private static boolean isEligible(SpreadConstraint constraint, PodInfo pod, NodeInfo node) {
         return (!constraint.honorsAffinity()
                         || NodeAffinity.fits(pod, node) instanceof FilterResult.Feasible)
                 && (!constraint.honorsTaints()
@@ -62,15 +65,18 @@ record TopologySpreadCounts(SpreadConstraint constraint, Map<String, Integer> by
         return selected;
     }
 
-    int in(String place) {
-        return byPlace.getOrDefault(place, 0);
+    int in(String domain) {
+        return byDomain.getOrDefault(domain, 0);
     }
 
-    /** The number in the emptiest place; 0 where there are fewer places than asked for. */
-    int least() {
-        if (byPlace.size() < constraint.minDomains()) {
+    /**
+     * Returns the lowest count of any domain, or 0 if there are fewer domains than {@code
+     * minDomains}.
+     */
+    int globalMinimum() {
+        if (byDomain.size() < constraint.minDomains()) {
             return 0;
         }
-        return byPlace.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+        return byDomain.values().stream().mapToInt(Integer::intValue).min().orElse(0);
     }
 }

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Wants a Node where the Pod's volumes are, or can be made. */
+/** Filters for Nodes where the Pod's PersistentVolumes are accessible or can be provisioned. */
 public final class VolumeBinding implements FilterPlugin {
 
-    private static final FilterResult ELSEWHERE =
+    private static final FilterResult NODE_CONFLICT =
             FilterResult.unresolvable("node(s) didn't match PersistentVolume's node affinity");
     private static final FilterResult NO_VOLUME =
             FilterResult.unresolvable("node(s) didn't find available persistent volumes to bind");
@@ -43,20 +43,20 @@ public final class VolumeBinding implements FilterPlugin {
             return null;
         }
         var demand = volumes.of(pod);
-        return demand.refusal() == null
+        return demand.rejection() == null
                 ? node -> fits(demand, node.description())
-                : new NodePredicate.RejectAll(demand.refusal());
+                : new NodePredicate.RejectAll(demand.rejection());
     }
 
     private static FilterResult fits(VolumeRequirements demand, NodeDescription node) {
-        if (!demand.reachableFrom(node)) {
-            return ELSEWHERE;
+        if (!demand.isAccessibleFrom(node)) {
+            return NODE_CONFLICT;
         }
         var choices = demand.choose(node);
         if (choices == null) {
             return NO_VOLUME;
         }
-        if (!VolumeRequirements.hasRoom(choices, node)) {
+        if (!VolumeRequirements.hasCapacity(choices, node)) {
             return NO_SPACE;
         }
         return demand.inZoneOf(node) ? FilterResult.FEASIBLE : OTHER_ZONE;

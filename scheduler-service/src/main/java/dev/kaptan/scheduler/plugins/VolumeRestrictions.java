@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.Set;
 
 /**
- * Gives a claim with {@code ReadWriteOncePod} to one Pod at a time. Only Pods with such a claim
- * cost a look at all others.
+ * Allows only one Pod at a time to use a {@code ReadWriteOncePod} claim. Only Pods with such a
+ * claim require a scan of all other Pods.
  */
 public final class VolumeRestrictions implements FilterPlugin {
 
@@ -40,7 +40,7 @@ public final class VolumeRestrictions implements FilterPlugin {
         if (pod.rules().claims().isEmpty()) {
             return null;
         }
-        Set<String> exclusive = volumes.exclusive(pod);
+        Set<String> exclusive = volumes.exclusiveClaims(pod);
         return exclusive.isEmpty() || !isTaken(exclusive, pod, cluster.nodes())
                 ? null
                 : node -> TAKEN;

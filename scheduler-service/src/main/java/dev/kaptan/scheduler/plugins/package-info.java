@@ -1,6 +1,6 @@
 /**
- * The filters and scores, a file each. Each is a pure function of a Pod, a Node and the snapshot;
- * never keeps state.
+ * The filter and score plugins, one per file. Each is a stateless function of a Pod, a Node and the
+ * snapshot.
  */
 @NullMarked
 package dev.kaptan.scheduler.plugins;

@@ -37,9 +37,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-/** Makes profiles of what a configuration says about them. */
+/** Builds scheduling profiles from the configuration. */
 final class ProfileFactory {
-    /** Goes with the taints that it looks ahead to. */
+    /** Enabled together with TaintToleration, whose taints it anticipates. */
     private static final String READY = "NodeReady";
 
     private final VolumeLookup volumes;
@@ -64,7 +64,7 @@ final class ProfileFactory {
         this.extenders = extenders;
     }
 
-    /** By the names that Pods carry. */
+    /** Returns the profiles by scheduler name. */
     Map<String, SchedulingProfile> of(SchedulerConfig config) {
         var profiles = new LinkedHashMap<String, SchedulingProfile>();
         config.profiles()
@@ -75,16 +75,17 @@ final class ProfileFactory {
         return profiles;
     }
 
-    private SchedulingProfile profile(SchedulerConfig.Profile config, Set<String> ignoredResources) {
+    private SchedulingProfile profile(
+            SchedulerConfig.Profile config, Set<String> ignoredResources) {
         var filters = filters(config, ignoredResources);
-        var placement =
+        var schedulingAlgorithm =
                 new SchedulingAlgorithm(
                         filters,
                         scores(config),
                         List.copyOf(extenders),
                         new NodeSampling(config.percentageOfNodesToScore()),
                         new SplittableRandom());
-        var candidates = config.args().candidates();
+        var candidates = config.args().preemptionArgs();
         var preemption =
                 config.plugins().preemption()
                         ? new Preemption(
@@ -95,7 +96,7 @@ final class ProfileFactory {
                                 candidates.absolute(),
                                 new SplittableRandom())
                         : null;
-        return new SchedulingProfile(placement, preemption, defaults(config));
+        return new SchedulingProfile(schedulingAlgorithm, preemption, defaults(config));
     }
 
     private UnaryOperator<PodInfo> defaults(SchedulerConfig.Profile config) {
@@ -105,7 +106,8 @@ final class ProfileFactory {
                 : new SpreadConstraintDefaulter(spread, siblings);
     }
 
-    private List<FilterPlugin> filters(SchedulerConfig.Profile config, Set<String> ignoredResources) {
+    private List<FilterPlugin> filters(
+            SchedulerConfig.Profile config, Set<String> ignoredResources) {
         var enabled = config.plugins().filters();
         var filters = new ArrayList<FilterPlugin>();
         for (FilterPlugin filter : StandardPlugins.filters(volumes, limits, devices)) {
@@ -130,11 +132,12 @@ final class ProfileFactory {
                 .filter(score -> weights.containsKey(score.name()))
                 .filter(score -> !isReplaced(score, config.args()))
                 .map(score -> configured(score, config.args()))
-                .<ScorePlugin>map(score -> new WeightedScorePlugin(score, weights.getOrDefault(score.name(), 1)))
+                .<ScorePlugin>map(score ->
+                        new WeightedScorePlugin(score, weights.getOrDefault(score.name(), 1)))
                 .toList();
     }
 
-    /** A list of default constraints takes the place of those that every cluster has. */
+    /** A list of default constraints replaces the system defaults. */
     private static boolean isReplaced(ScorePlugin score, PluginArgs args) {
         return args.spread() != null && score instanceof DefaultTopologySpreadScore;
     }
@@ -153,7 +156,8 @@ final class ProfileFactory {
                     new NodeAffinityScore(NodeSelectors.preferred(args.addedAffinity()));
             case "InterPodAffinity" ->
                     new InterPodAffinityScore(
-                            args.neighbours().hardWeight(), args.neighbours().ignoresPreferences());
+                            args.interPodAffinity().hardWeight(),
+                            args.interPodAffinity().ignoresPreferences());
             default -> score;
         };
     }

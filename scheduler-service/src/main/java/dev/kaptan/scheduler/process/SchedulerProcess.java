@@ -50,13 +50,13 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 
 /**
- * A scheduler as a plain object: upstream's kube-scheduler. It schedules once its informers have
- * their first lists and this process leads. The server may start later than the scheduler.
+ * The equivalent of kube-scheduler as a plain object. It starts scheduling once its informers have
+ * synced and it is the leader. The API server may start after it.
  */
 public final class SchedulerProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SchedulerProcess.class);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
+    private static final Duration SYNC_WARNING_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final SharedInformers informers;
     private final Scheduler scheduler;
@@ -66,10 +66,10 @@ public final class SchedulerProcess implements AutoCloseable {
     private @Nullable Thread loop;
 
     /**
-     * Makes a scheduler, which asks the server nothing before {@link #start}.
+     * Creates a scheduler, which makes no API calls before {@link #start}.
      *
-     * @param election null for a process that is the only one
-     * @param client stays the caller's, as {@code informers} and {@code events} do
+     * @param election null to run without leader election
+     * @param client remains owned by the caller, as do {@code informers} and {@code events}
      */
     public SchedulerProcess(
             SchedulerSettings settings,
@@ -83,7 +83,7 @@ public final class SchedulerProcess implements AutoCloseable {
         this.informers = informers;
         this.scheduler = scheduler(settings, client, events, trace, meters, clock);
         this.election = election == null ? null : elector(election, client, clock);
-        InformerBindings.connect(informers, scheduler.intake());
+        InformerBindings.connect(informers, scheduler.eventHandlers());
     }
 
     private Scheduler scheduler(
@@ -97,9 +97,11 @@ public final class SchedulerProcess implements AutoCloseable {
         var devices = new InformerDeviceLookup(informers);
         var config = settings.config();
         var extenders = extenders(config.extenders());
-        // Four more mirrors, which most clusters do not need.
+        // This adds four informers, which most clusters do not need.
         var siblings =
-                config.listsDefaultSpreads() ? new InformerDefaultSelectorLookup(informers) : DefaultSelectorLookup.NONE;
+                config.listsDefaultSpreads()
+                        ? new InformerDefaultSelectorLookup(informers)
+                        : DefaultSelectorLookup.NONE;
         var profiles =
                 new ProfileFactory(
                                 volumes,
@@ -111,7 +113,7 @@ public final class SchedulerProcess implements AutoCloseable {
                         .of(config);
         return new Scheduler(
                 profiles,
-                new PodBackoff(config.firstBackOff(), config.longestBackOff()),
+                new PodBackoff(config.initialBackoff(), config.maxBackoff()),
                 new SchedulerPorts(
                         new TracedBinder(binder(client, extenders), trace),
                         new ApiEvictor(client, events, clock),
@@ -154,64 +156,70 @@ public final class SchedulerProcess implements AutoCloseable {
                 Thread::sleep);
     }
 
-    /** Starts the informers, and schedules as soon as it may; returns at once. */
+    /**
+     * Starts the informers and returns immediately. Scheduling begins after cache sync and leader
+     * election.
+     */
     public synchronized void start() {
         informers.start();
-        candidate = BlockingIoThreads.builder().name("scheduler-candidate").start(this::stand);
+        candidate =
+                BlockingIoThreads.builder()
+                        .name("scheduler-candidate")
+                        .start(this::awaitSyncAndRun);
     }
 
-    private void stand() {
+    private void awaitSyncAndRun() {
         try {
-            while (!informers.awaitSync(PATIENCE)) {
-                LOG.warn("still waiting for the first list of {}", informers.unsynced());
+            while (!informers.awaitSync(SYNC_WARNING_INTERVAL)) {
+                LOG.warn("still waiting for informer caches to sync: {}", informers.unsynced());
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return;
         }
         if (election == null) {
-            lead();
+            startLoop();
         } else {
             election.run();
         }
     }
 
-    private synchronized void lead() {
+    private synchronized void startLoop() {
         loop = Thread.ofPlatform().daemon().name("scheduler-loop").start(scheduler::run);
     }
 
-    private synchronized void rest() {
-        end(loop);
+    private synchronized void stopLoop() {
+        stopThread(loop);
         loop = null;
     }
 
     private final class LeadershipListener implements LeaderElector.Listener {
         @Override
         public void started() {
-            lead();
+            startLoop();
         }
 
         @Override
         public void stopped() {
-            rest();
+            stopLoop();
         }
     }
 
-    /** Hands the lead back and ends what is under way. */
+    /** Releases leadership and cancels work in progress. */
     @Override
     public void close() {
-        end(candidate);
-        rest();
+        stopThread(candidate);
+        stopLoop();
         bindings.shutdownNow();
     }
 
-    private static void end(@Nullable Thread thread) {
+    private static void stopThread(@Nullable Thread thread) {
         if (thread == null) {
             return;
         }
         thread.interrupt();
         try {
-            thread.join(STOP_WITHIN);
+            thread.join(STOP_TIMEOUT);
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }

@@ -3,28 +3,28 @@ package dev.kaptan.scheduler.process;
 import dev.kaptan.scheduler.config.SchedulerConfig;
 
 /**
- * How a scheduler works, whoever runs it.
+ * The scheduler's settings, independent of how it is launched.
  *
- * @param parallelBindings how many bindings are under way at once
+ * @param parallelBindings the maximum number of concurrent bindings
  */
 public record SchedulerSettings(SchedulerConfig config, int parallelBindings) {
 
-    /** Those of a cluster that sets nothing. */
+    /** The default settings. */
     public static final SchedulerSettings STANDARD =
             new SchedulerSettings("default-scheduler", 0, 32);
 
     /**
-     * One profile with upstream's defaults.
+     * Creates settings with one profile and upstream's defaults.
      *
-     * @param schedulerName Pods with this {@code .spec.schedulerName} are its own
-     * @param percentageOfNodesToScore 1 to 100, or 0 to adapt to the size of the cluster
+     * @param schedulerName the {@code .spec.schedulerName} of the Pods to schedule
+     * @param percentageOfNodesToScore 1 to 100, or 0 to adapt to the cluster size
      */
     public SchedulerSettings(
             String schedulerName, int percentageOfNodesToScore, int parallelBindings) {
         this(SchedulerConfig.of(schedulerName, percentageOfNodesToScore), parallelBindings);
     }
 
-    /** The name of the first profile. */
+    /** Returns the name of the first profile. */
     public String schedulerName() {
         return config.profiles().getFirst().schedulerName();
     }

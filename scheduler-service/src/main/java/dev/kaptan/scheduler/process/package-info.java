@@ -1,7 +1,4 @@
-/**
- * The scheduler as a plain object: puts its parts together, starts and stops them; never decides
- * where a Pod goes.
- */
+/** Assembles, starts and stops the scheduler without Spring. Makes no scheduling decisions. */
 @NullMarked
 package dev.kaptan.scheduler.process;
 

@@ -3,25 +3,29 @@ package dev.kaptan.scheduler.queue;
 import java.time.Duration;
 
 /**
- * How long a Pod waits after its n-th failed attempt: doubling from {@code first} to {@code most}.
+ * Exponential backoff after failed scheduling attempts, doubling from {@code initial} to {@code
+ * max}.
  */
-public record PodBackoff(Duration first, Duration most) {
+public record PodBackoff(Duration initial, Duration max) {
 
     /** Upstream's podInitialBackoffSeconds and podMaxBackoffSeconds. */
     public static final PodBackoff STANDARD =
             new PodBackoff(Duration.ofSeconds(1), Duration.ofSeconds(10));
 
-    private static final int ENOUGH_DOUBLINGS = 30;
+    private static final int MAX_DOUBLINGS = 30;
 
     public PodBackoff {
-        if (first.isNegative() || first.compareTo(most) > 0) {
+        if (initial.isNegative() || initial.compareTo(max) > 0) {
             throw new IllegalArgumentException(
-                    "back-off must grow from 0 or more, is " + first + " to " + most);
+                    "backoff must be a non-negative, non-decreasing range, but is "
+                            + initial
+                            + " to "
+                            + max);
         }
     }
 
     Duration after(int attempts) {
-        Duration doubled = first.multipliedBy(1L << Math.clamp(attempts - 1, 0, ENOUGH_DOUBLINGS));
-        return doubled.compareTo(most) < 0 ? doubled : most;
+        Duration doubled = initial.multipliedBy(1L << Math.clamp(attempts - 1, 0, MAX_DOUBLINGS));
+        return doubled.compareTo(max) < 0 ? doubled : max;
     }
 }

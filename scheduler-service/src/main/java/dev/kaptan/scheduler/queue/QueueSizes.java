@@ -1,4 +1,4 @@
 package dev.kaptan.scheduler.queue;
 
-/** How many Pods are in each part of the queue, under upstream's names of them. */
+/** The number of Pods in each sub-queue, under upstream's names. */
 public record QueueSizes(int active, int backoff, int unschedulable, int gated) {}

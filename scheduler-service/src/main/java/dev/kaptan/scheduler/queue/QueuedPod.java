@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.Comparator;
 
 /**
- * A Pod in the queue.
+ * A Pod in the scheduling queue.
  *
- * @param attempts how often it has been tried
- * @param firstQueuedAt when the scheduler first saw it
- * @param queuedAt when it came to the place where it is now
- * @param sequence tells apart what came in the same instant
+ * @param attempts the number of scheduling attempts
+ * @param firstQueuedAt when it was first queued
+ * @param queuedAt when it entered its current sub-queue
+ * @param sequence orders Pods queued at the same instant
  */
 public record QueuedPod(
         PodInfo pod, int attempts, Instant firstQueuedAt, Instant queuedAt, long sequence) {
@@ -22,7 +22,7 @@ public record QueuedPod(
                     .reversed()
                     .thenComparingLong(QueuedPod::sequence);
 
-    QueuedPod carrying(PodInfo newer) {
+    QueuedPod withPod(PodInfo newer) {
         return new QueuedPod(newer, attempts, firstQueuedAt, queuedAt, sequence);
     }
 

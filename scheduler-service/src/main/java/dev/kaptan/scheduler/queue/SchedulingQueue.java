@@ -16,16 +16,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The Pods that need a Node. Each is in one state: active (may be tried), back-off (was tried a
- * moment ago), unschedulable (waits for a helpful event, or five minutes), gated, or in flight
- * (returned by {@link #poll}).
+ * The Pods waiting to be scheduled. Each is in one state: active, backoff, unschedulable (until a
+ * relevant event, or for five minutes), gated, or in flight (returned by {@link #poll}).
  *
  * <p>After {@link #poll}, report the result with {@link #done}, {@link #unschedulable} or {@link
- * #retry}. Pods that were deleted meanwhile are dropped. Not thread-safe.
+ * #retry}. Pods deleted in the meantime are dropped. Not thread-safe.
  */
 public final class SchedulingQueue {
 
-    static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+    static final Duration MAX_UNSCHEDULABLE_DURATION = Duration.ofMinutes(5);
 
     private final InstantSource clock;
     private final PodBackoff backOff;
@@ -37,7 +36,7 @@ public final class SchedulingQueue {
     private final Map<String, QueuedPod> gated = new HashMap<>();
     private final Map<String, InFlightPod> inFlight = new HashMap<>();
 
-    /** The Pods in {@code active} and {@code backingOff}, by uid. */
+    /** The Pods in {@code active} and {@code backingOff}, by UID. */
     private final Map<String, QueuedPod> ready = new HashMap<>();
 
     private final Map<ClusterEvent, Long> lastSeen = new EnumMap<>(ClusterEvent.class);
@@ -48,14 +47,14 @@ public final class SchedulingQueue {
         this.backOff = backOff;
     }
 
-    /** A new Pod, or news of one that is here. */
+    /** Adds a Pod or updates a queued one. */
     public void put(PodInfo pod) {
         String uid = pod.uid();
-        @Nullable InFlightPod flying = inFlight.get(uid);
+        @Nullable InFlightPod inFlightPod = inFlight.get(uid);
         @Nullable QueuedPod readyOne = ready.get(uid);
         @Nullable QueuedPod waitingOne = unschedulable.get(uid);
-        if (flying != null) {
-            inFlight.put(uid, flying.carrying(pod));
+        if (inFlightPod != null) {
+            inFlight.put(uid, inFlightPod.withPod(pod));
         } else if (readyOne != null) {
             refreshReady(readyOne, pod);
         } else if (waitingOne != null) {
@@ -70,7 +69,7 @@ public final class SchedulingQueue {
         QueuedPod queued =
                 wasGated == null
                         ? new QueuedPod(pod, 0, now, now, ++sequence)
-                        : wasGated.carrying(pod).movedAt(now, ++sequence);
+                        : wasGated.withPod(pod).movedAt(now, ++sequence);
         if (pod.stage().gates().isEmpty()) {
             activate(queued);
         } else {
@@ -81,22 +80,22 @@ public final class SchedulingQueue {
     private void refreshReady(QueuedPod known, PodInfo newer) {
         TreeSet<QueuedPod> place = active.contains(known) ? active : backingOff;
         place.remove(known);
-        QueuedPod refreshed = known.carrying(newer);
+        QueuedPod refreshed = known.withPod(newer);
         place.add(refreshed);
         ready.put(newer.uid(), refreshed);
     }
 
-    /** A change of what the Pod asks for may itself be what helps. */
+    /** A change to the Pod's requirements may make it schedulable. */
     private void refreshUnschedulable(QueuedPod known, PodInfo newer) {
-        if (known.pod().asksTheSameAs(newer)) {
-            unschedulable.refresh(newer.uid(), known.carrying(newer));
+        if (known.pod().hasSameRequirements(newer)) {
+            unschedulable.refresh(newer.uid(), known.withPod(newer));
         } else {
             unschedulable.remove(newer.uid());
-            wake(known.carrying(newer));
+            requeue(known.withPod(newer));
         }
     }
 
-    /** The Pod is deleted, bound, or not ours any more. */
+    /** Removes a Pod that was deleted or bound, or that this scheduler no longer handles. */
     public void remove(String uid) {
         @Nullable QueuedPod known = ready.remove(uid);
         if (known != null) {
@@ -108,7 +107,7 @@ public final class SchedulingQueue {
         inFlight.remove(uid);
     }
 
-    /** The Pod to try now, if there is one. */
+    /** Returns the next Pod to schedule, or null if none is ready. */
     public @Nullable QueuedPod poll() {
         releaseDue();
         @Nullable QueuedPod first = active.pollFirst();
@@ -121,40 +120,43 @@ public final class SchedulingQueue {
         return attempted;
     }
 
-    /** The Pod has been placed. */
+    /** Marks an in-flight Pod as scheduled. */
     public void done(String uid) {
         inFlight.remove(uid);
     }
 
-    /** The Pod fits nowhere until one of these events happens. */
-    public void unschedulable(String uid, Set<ClusterEvent> helpedBy) {
-        @Nullable InFlightPod flying = inFlight.remove(uid);
-        if (flying == null) {
+    /** Marks an in-flight Pod as unschedulable until one of these events occurs. */
+    public void unschedulable(String uid, Set<ClusterEvent> requeueOn) {
+        @Nullable InFlightPod inFlightPod = inFlight.remove(uid);
+        if (inFlightPod == null) {
             return;
         }
-        QueuedPod waiting = flying.pod().movedAt(clock.instant(), ++sequence);
-        if (flying.changed() || happenedSince(flying.since(), helpedBy)) {
-            wake(waiting);
+        QueuedPod waiting = inFlightPod.pod().movedAt(clock.instant(), ++sequence);
+        if (inFlightPod.changed() || happenedSince(inFlightPod.since(), requeueOn)) {
+            requeue(waiting);
         } else {
-            unschedulable.put(waiting, helpedBy);
+            unschedulable.put(waiting, requeueOn);
         }
     }
 
-    /** The attempt failed for a reason of its own; the Pod is tried again after its back-off. */
+    /** Requeues an in-flight Pod with backoff after a scheduling error. */
     public void retry(String uid) {
-        @Nullable InFlightPod flying = inFlight.remove(uid);
-        if (flying != null) {
-            wake(flying.pod().movedAt(clock.instant(), ++sequence));
+        @Nullable InFlightPod inFlightPod = inFlight.remove(uid);
+        if (inFlightPod != null) {
+            requeue(inFlightPod.pod().movedAt(clock.instant(), ++sequence));
         }
     }
 
-    /** Moves Pods that the event may help back to the active queue. */
-    public void happened(ClusterEvent event) {
+    /** Requeues the unschedulable Pods that the event may make schedulable. */
+    public void onEvent(ClusterEvent event) {
         lastSeen.put(event, ++sequence);
-        unschedulable.takeHelpedBy(event).forEach(this::wake);
+        unschedulable.removeWaitingFor(event).forEach(this::requeue);
     }
 
-    /** When {@link #poll} may have something that it has not now; null: not without an event. */
+    /**
+     * Returns when {@link #poll} may next return a Pod, or null if only an event can make one
+     * ready.
+     */
     public @Nullable Instant nextDue() {
         if (!active.isEmpty()) {
             return clock.instant();
@@ -162,7 +164,7 @@ public final class SchedulingQueue {
         Instant due = backingOff.isEmpty() ? null : backOffEnd(backingOff.first());
         @Nullable QueuedPod oldest = unschedulable.oldest();
         if (oldest != null) {
-            Instant flush = oldest.queuedAt().plus(LONGEST_WAIT);
+            Instant flush = oldest.queuedAt().plus(MAX_UNSCHEDULABLE_DURATION);
             due = due == null || flush.isBefore(due) ? flush : due;
         }
         return due;
@@ -182,14 +184,14 @@ public final class SchedulingQueue {
             active.add(backingOff.pollFirst());
         }
         for (QueuedPod oldest = unschedulable.oldest();
-                oldest != null && !oldest.queuedAt().plus(LONGEST_WAIT).isAfter(now);
+                oldest != null && !oldest.queuedAt().plus(MAX_UNSCHEDULABLE_DURATION).isAfter(now);
                 oldest = unschedulable.oldest()) {
             unschedulable.remove(oldest.pod().uid());
-            wake(oldest);
+            requeue(oldest);
         }
     }
 
-    private void wake(QueuedPod pod) {
+    private void requeue(QueuedPod pod) {
         if (!pod.pod().stage().gates().isEmpty()) {
             gated.put(pod.pod().uid(), pod);
         } else if (backOffEnd(pod).isAfter(clock.instant())) {
@@ -212,10 +214,10 @@ public final class SchedulingQueue {
     }
 
     /**
-     * A Pod that has been handed out.
+     * A Pod in a scheduling attempt.
      *
-     * @param since events with a higher number happened after that
-     * @param changed whether what it asks for has changed since
+     * @param since events with a higher sequence number occurred during the attempt
+     * @param changed whether its requirements changed during the attempt
      */
     private record InFlightPod(QueuedPod pod, long since, boolean changed) {
 
@@ -223,9 +225,9 @@ public final class SchedulingQueue {
             this(pod, since, false);
         }
 
-        InFlightPod carrying(PodInfo newer) {
-            boolean changes = changed || !pod.pod().asksTheSameAs(newer);
-            return new InFlightPod(pod.carrying(newer), since, changes);
+        InFlightPod withPod(PodInfo newer) {
+            boolean changes = changed || !pod.pod().hasSameRequirements(newer);
+            return new InFlightPod(pod.withPod(newer), since, changes);
         }
     }
 }

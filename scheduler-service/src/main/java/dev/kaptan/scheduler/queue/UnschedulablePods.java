@@ -13,17 +13,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Pods that fit nowhere, grouped by what may help them: an event looks at the few groups, never at
- * each Pod that it does not concern.
+ * Unschedulable Pods, grouped by the events that requeue them, so that an event scans a few groups
+ * instead of every Pod.
  */
 final class UnschedulablePods {
 
     private final Map<String, Entry> oldestFirst = new LinkedHashMap<>();
-    private final Map<Set<ClusterEvent>, Set<String>> byHelp = new HashMap<>();
+    private final Map<Set<ClusterEvent>, Set<String>> byEvents = new HashMap<>();
 
-    void put(QueuedPod pod, Set<ClusterEvent> helpedBy) {
-        oldestFirst.put(pod.pod().uid(), new Entry(pod, helpedBy));
-        byHelp.computeIfAbsent(helpedBy, unseen -> new HashSet<>()).add(pod.pod().uid());
+    void put(QueuedPod pod, Set<ClusterEvent> requeueOn) {
+        oldestFirst.put(pod.pod().uid(), new Entry(pod, requeueOn));
+        byEvents.computeIfAbsent(requeueOn, unseen -> new HashSet<>()).add(pod.pod().uid());
     }
 
     @Nullable QueuedPod remove(String uid) {
@@ -31,8 +31,8 @@ final class UnschedulablePods {
         if (entry == null) {
             return null;
         }
-        byHelp.computeIfPresent(
-                entry.helpedBy(),
+        byEvents.computeIfPresent(
+                entry.requeueOn(),
                 (help, uids) -> {
                     uids.remove(uid);
                     return uids.isEmpty() ? null : uids;
@@ -41,7 +41,7 @@ final class UnschedulablePods {
     }
 
     void refresh(String uid, QueuedPod newer) {
-        oldestFirst.computeIfPresent(uid, (same, entry) -> new Entry(newer, entry.helpedBy()));
+        oldestFirst.computeIfPresent(uid, (same, entry) -> new Entry(newer, entry.requeueOn()));
     }
 
     @Nullable QueuedPod get(String uid) {
@@ -49,10 +49,10 @@ final class UnschedulablePods {
         return entry == null ? null : entry.pod();
     }
 
-    /** Removes the Pods that the event may help. */
-    List<QueuedPod> takeHelpedBy(ClusterEvent event) {
+    /** Removes and returns the Pods that wait for this event. */
+    List<QueuedPod> removeWaitingFor(ClusterEvent event) {
         var helped = new ArrayList<String>();
-        byHelp.forEach((help, uids) -> {
+        byEvents.forEach((help, uids) -> {
             if (help.contains(event)) {
                 helped.addAll(uids);
             }
@@ -75,5 +75,5 @@ final class UnschedulablePods {
         return oldestFirst.size();
     }
 
-    private record Entry(QueuedPod pod, Set<ClusterEvent> helpedBy) {}
+    private record Entry(QueuedPod pod, Set<ClusterEvent> requeueOn) {}
 }

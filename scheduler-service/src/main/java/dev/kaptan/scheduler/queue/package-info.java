@@ -1,6 +1,6 @@
 /**
- * Decides which Pod is tried next and when: priorities, back-off, wake-ups by cluster events. Never
- * looks at a Node.
+ * The scheduling queue: orders Pods by priority, applies backoff and requeues on cluster events.
+ * Does not inspect Nodes.
  */
 @NullMarked
 package dev.kaptan.scheduler.queue;

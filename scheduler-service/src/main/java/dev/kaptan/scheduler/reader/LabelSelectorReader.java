@@ -13,17 +13,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Label selectors of the API as {@link PodSelector}s. */
+/** Converts API label selectors to {@link PodSelector}s. */
 public final class LabelSelectorReader {
 
     private LabelSelectorReader() {}
 
-    /** A missing selector selects nothing, an empty one everything, as upstream documents. */
+    /**
+     * Converts a selector. As upstream, null matches nothing and an empty selector matches
+     * everything.
+     */
     public static PodSelector selector(@Nullable LabelSelector stated) {
         return stated == null ? PodSelector.NOTHING : new PodSelector(requirements(stated));
     }
 
-    /** A selector that also wants, or does not want, the Pod's own values of some labels. */
+    /**
+     * Converts a selector and adds {@code matchLabelKeys} and {@code mismatchLabelKeys} with the
+     * Pod's own label values.
+     */
     static PodSelector selector(
             @Nullable LabelSelector stated,
             Map<String, String> ownLabels,
@@ -57,7 +63,8 @@ public final class LabelSelectorReader {
             stated.getMatchLabels()
                     .forEach((key, value) ->
                             requirements.add(
-                                    new SelectorRequirement(key, SelectorRequirement.Operator.IN, Set.of(value))));
+                                    new SelectorRequirement(
+                                            key, SelectorRequirement.Operator.IN, Set.of(value))));
         }
         for (LabelSelectorRequirement one : stated.getMatchExpressions()) {
             requirements.add(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Set;
 
-/** Node affinity of the API as {@link NodeTerm}s. */
+/** Converts API node affinity to {@link NodeTerm}s. */
 final class NodeAffinityReader {
 
     private NodeAffinityReader() {}

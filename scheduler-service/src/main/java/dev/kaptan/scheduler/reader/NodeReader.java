@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Reads a Node. */
+/** Converts an API Node to the scheduler's model. */
 public final class NodeReader {
 
     private NodeReader() {}

@@ -12,24 +12,27 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Where volumes and devices can be used and made. */
+/** Reads and evaluates the node selectors and allowed topologies of volumes and devices. */
 public final class NodeSelectors {
 
     private NodeSelectors() {}
 
-    /** The terms of which a Node must match one; null where the volume is everywhere. */
+    /**
+     * Returns the terms, one of which a Node must match, or null if all Nodes can access the
+     * volume.
+     */
     public static @Nullable List<NodeTerm> terms(@Nullable VolumeNodeAffinity affinity) {
         return affinity == null ? null : terms(affinity.getRequired());
     }
 
-    /** The terms of which a Node must match one; null for every Node. */
+    /** Returns the terms, one of which a Node must match, or null if all Nodes match. */
     public static @Nullable List<NodeTerm> terms(@Nullable NodeSelector selector) {
         return selector == null
                 ? null
                 : selector.getNodeSelectorTerms().stream().map(NodeAffinityReader::term).toList();
     }
 
-    /** The terms of which a Node must match one; null for every Node. */
+    /** Returns the required terms, one of which a Node must match, or null if all Nodes match. */
     public static @Nullable List<NodeTerm> required(@Nullable NodeAffinity affinity) {
         return NodeAffinityReader.required(affinity);
     }
@@ -38,13 +41,16 @@ public final class NodeSelectors {
         return NodeAffinityReader.preferred(affinity);
     }
 
-    /** Whether a volume with that affinity can be used on the Node. */
+    /** Returns whether the Node satisfies a volume's node affinity. */
     public static boolean matches(@Nullable VolumeNodeAffinity affinity, NodeDescription node) {
         var terms = terms(affinity);
         return terms == null || terms.stream().anyMatch(term -> term.matches(node));
     }
 
-    /** Whether a class with these allowed topologies has volumes on the Node; none allow all. */
+    /**
+     * Returns whether the Node is in a StorageClass's allowed topologies. An empty list allows all
+     * Nodes.
+     */
     public static boolean matches(
             @Nullable List<TopologySelectorTerm> allowed, NodeDescription node) {
         return allowed == null

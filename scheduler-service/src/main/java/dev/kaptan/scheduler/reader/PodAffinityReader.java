@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Reads what a Pod wants of its neighbours. */
+/** Reads a Pod's affinity, anti-affinity and topology spread constraints. */
 final class PodAffinityReader {
 
     private final String namespace;
@@ -35,30 +35,32 @@ final class PodAffinityReader {
         @Nullable Affinity affinity = pod.getSpec().getAffinity();
         var constraints = pod.getSpec().getTopologySpreadConstraints();
         if (affinity == null && constraints.isEmpty()) {
-            return PodAffinityTerms.ANY;
+            return PodAffinityTerms.NONE;
         }
-        return new PodAffinityReader(pod).neighbours(affinity, constraints);
+        return new PodAffinityReader(pod).readTerms(affinity, constraints);
     }
 
-    private PodAffinityTerms neighbours(
+    private PodAffinityTerms readTerms(
             @Nullable Affinity affinity, List<TopologySpreadConstraint> constraints) {
-        var near = new ArrayList<AffinityTerm>();
-        var apart = new ArrayList<AffinityTerm>();
+        var requiredAffinity = new ArrayList<AffinityTerm>();
+        var requiredAntiAffinity = new ArrayList<AffinityTerm>();
         var preferred = new ArrayList<AffinityTerm.Weighted>();
         if (affinity != null && affinity.getPodAffinity() != null) {
             var stated = affinity.getPodAffinity();
-            near.addAll(terms(stated.getRequiredDuringSchedulingIgnoredDuringExecution()));
+            requiredAffinity.addAll(
+                    terms(stated.getRequiredDuringSchedulingIgnoredDuringExecution()));
             preferred.addAll(
                     weighted(stated.getPreferredDuringSchedulingIgnoredDuringExecution(), 1));
         }
         if (affinity != null && affinity.getPodAntiAffinity() != null) {
             var stated = affinity.getPodAntiAffinity();
-            apart.addAll(terms(stated.getRequiredDuringSchedulingIgnoredDuringExecution()));
+            requiredAntiAffinity.addAll(
+                    terms(stated.getRequiredDuringSchedulingIgnoredDuringExecution()));
             preferred.addAll(
                     weighted(stated.getPreferredDuringSchedulingIgnoredDuringExecution(), -1));
         }
         var spread = constraints.stream().map(this::constraint).toList();
-        return new PodAffinityTerms(near, apart, preferred, spread);
+        return new PodAffinityTerms(requiredAffinity, requiredAntiAffinity, preferred, spread);
     }
 
     private List<AffinityTerm> terms(List<PodAffinityTerm> stated) {
@@ -73,7 +75,7 @@ final class PodAffinityReader {
                 .toList();
     }
 
-    /** Without namespaces and a selector of them, the Pod's own namespace is meant. */
+    /** Without namespaces or a namespace selector, the term applies to the Pod's own namespace. */
     private AffinityTerm term(PodAffinityTerm stated) {
         boolean ownNamespace =
                 stated.getNamespaces().isEmpty() && stated.getNamespaceSelector() == null;

@@ -27,12 +27,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Reads a Pod. */
+/** Converts an API Pod to the scheduler's model. */
 public final class PodReader {
 
     private PodReader() {}
 
-    /** Throws IllegalArgumentException with the field and value that make no sense. */
+    /**
+     * Converts a Pod.
+     *
+     * @throws IllegalArgumentException if a field is invalid; the message names the field and value
+     */
     public static PodInfo read(Pod pod) {
         var meta = pod.getMetadata();
         PodSpec spec = pod.getSpec();
@@ -57,9 +61,9 @@ public final class PodReader {
     }
 
     private static PodResourceDemand demand(PodSpec spec) {
-        Resources assumed = PodRequests.assumed(spec);
+        Resources assumed = PodRequests.nonZero(spec);
         return new PodResourceDemand(
-                PodRequests.asked(spec),
+                PodRequests.effective(spec),
                 assumed.cpuMillis(),
                 assumed.memoryBytes(),
                 hostPorts(spec),
@@ -128,7 +132,10 @@ public final class PodReader {
                 unschedulableMessage(pod));
     }
 
-    /** As upstream, a Pod is not tried before its own claims are made, which takes a moment. */
+    /**
+     * Returns the scheduling gates. As upstream, a Pod is also gated until its generated
+     * ResourceClaims are created.
+     */
     private static List<String> gates(Pod pod) {
         var gates = new ArrayList<String>();
         pod.getSpec().getSchedulingGates().stream()

@@ -13,9 +13,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * What a Pod asks of its Node over its whole life: the larger of what its containers and sidecars
- * take together and of what each init container takes beside the sidecars that run by then, plus
- * the overhead of its runtime (KEP-753).
+ * Computes a Pod's effective requests (KEP-753): the larger of its containers plus sidecars and of
+ * each init container plus the sidecars started before it, plus the runtime overhead.
  */
 final class PodRequests {
 
@@ -24,13 +23,13 @@ final class PodRequests {
 
     private PodRequests() {}
 
-    static Resources asked(PodSpec spec) {
+    static Resources effective(PodSpec spec) {
         return total(spec, PodRequests::ofContainer);
     }
 
-    /** As {@link #asked}, with an assumed need for containers that state none. */
-    static Resources assumed(PodSpec spec) {
-        return total(spec, PodRequests::assumedOfContainer);
+    /** Like {@link #effective}, but with default requests for containers that declare none. */
+    static Resources nonZero(PodSpec spec) {
+        return total(spec, PodRequests::nonZeroOfContainer);
     }
 
     private static Resources total(PodSpec spec, Function<Container, Resources> need) {
@@ -53,7 +52,7 @@ final class PodRequests {
         return larger.plus(Quantities.resources(spec.getOverhead()));
     }
 
-    /** Requests of the Pod as a whole replace those summed up from its containers (KEP-2837). */
+    /** Pod-level requests override the sum of the container requests (KEP-2837). */
     private static Resources withPodLevel(Resources summed, PodSpec spec) {
         if (spec.getResources() == null) {
             return summed;
@@ -70,20 +69,20 @@ final class PodRequests {
     }
 
     private static Resources ofContainer(Container container) {
-        return Quantities.resources(statedBy(container));
+        return Quantities.resources(declaredBy(container));
     }
 
-    private static Resources assumedOfContainer(Container container) {
-        Map<String, Quantity> stated = statedBy(container);
-        Resources asked = Quantities.resources(stated);
+    private static Resources nonZeroOfContainer(Container container) {
+        Map<String, Quantity> stated = declaredBy(container);
+        Resources requested = Quantities.resources(stated);
         return new Resources(
-                stated.containsKey("cpu") ? asked.cpuMillis() : ASSUMED_CPU_MILLIS,
-                stated.containsKey("memory") ? asked.memoryBytes() : ASSUMED_MEMORY_BYTES,
-                asked.ephemeralBytes(),
-                asked.extended());
+                stated.containsKey("cpu") ? requested.cpuMillis() : ASSUMED_CPU_MILLIS,
+                stated.containsKey("memory") ? requested.memoryBytes() : ASSUMED_MEMORY_BYTES,
+                requested.ephemeralBytes(),
+                requested.extended());
     }
 
-    private static Map<String, Quantity> statedBy(Container container) {
+    private static Map<String, Quantity> declaredBy(Container container) {
         var resources = container.getResources();
         return resources == null
                 ? Map.of()

@@ -11,7 +11,7 @@ import java.math.RoundingMode;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Resource lists of the API as {@link Resources}; fractions are rounded up, as upstream does. */
+/** Converts API resource lists to {@link Resources}, rounding fractions up as upstream does. */
 final class Quantities {
 
     private static final BigDecimal LARGEST = BigDecimal.valueOf(Long.MAX_VALUE);
@@ -32,7 +32,7 @@ final class Quantities {
                 case "memory" -> memory = whole(entry.getValue(), 0);
                 case "ephemeral-storage" -> ephemeral = whole(entry.getValue(), 0);
                 case "pods" -> {
-                    // A count of the Node, not something that Pods ask for.
+                    // A Node limit, not a resource that Pods request.
                 }
                 default -> extended.put(entry.getKey(), whole(entry.getValue(), 0));
             }

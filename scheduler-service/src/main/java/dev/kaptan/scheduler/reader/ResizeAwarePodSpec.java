@@ -17,47 +17,47 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a Pod takes of its node while its size changes (KEP-1287): of what it asks for, what it was
- * given and what it has, the largest; not what it asks for if the node can never give it.
+ * Computes a Pod's requests during an in-place resize (KEP-1287): the maximum of the desired,
+ * allocated and actual resources. The desired resources are ignored if the resize is infeasible.
  */
 final class ResizeAwarePodSpec {
     private static final List<String> RESIZED = List.of("cpu", "memory");
 
     private ResizeAwarePodSpec() {}
 
-    /** The Pod's own specification unless its size is about to change. */
+    /** Returns the Pod's own spec unless a resize is pending. */
     static PodSpec of(Pod pod) {
-        if (pod.getStatus() == null || settled(pod)) {
+        if (pod.getStatus() == null || isSettled(pod)) {
             return pod.getSpec();
         }
-        boolean neverGiven = isInfeasible(pod);
+        boolean infeasible = isInfeasible(pod);
         var copy = new PodSpecBuilder(pod.getSpec()).build();
-        copy.setContainers(sized(pod, copy.getContainers(), neverGiven));
-        copy.setInitContainers(sized(pod, copy.getInitContainers(), neverGiven));
+        copy.setContainers(sized(pod, copy.getContainers(), infeasible));
+        copy.setInitContainers(sized(pod, copy.getInitContainers(), infeasible));
         return copy;
     }
 
-    private static boolean settled(Pod pod) {
+    private static boolean isSettled(Pod pod) {
         return Stream.concat(
                         pod.getSpec().getContainers().stream(),
                         pod.getSpec().getInitContainers().stream())
-                .allMatch(container -> settled(container, status(pod, container)));
+                .allMatch(container -> isSettled(container, status(pod, container)));
     }
 
-    private static boolean settled(Container container, @Nullable ContainerStatus status) {
+    private static boolean isSettled(Container container, @Nullable ContainerStatus status) {
         if (status == null || status.getResources() == null) {
             return true;
         }
-        var asked = requests(container);
+        var requested = requests(container);
         var given = status.getAllocatedResources();
         var has = requests(status);
         return RESIZED.stream()
                 .allMatch(name ->
-                        same(asked.get(name), has.get(name))
-                                && (given == null || same(asked.get(name), given.get(name))));
+                        same(requested.get(name), has.get(name))
+                                && (given == null || same(requested.get(name), given.get(name))));
     }
 
-    /** By their texts: nearly always the same, and cheap to compare. */
+    /** Compares the string forms, which is cheap and nearly always sufficient. */
     private static boolean same(@Nullable Quantity one, @Nullable Quantity other) {
         return one == null || other == null
                 ? one == other
@@ -71,19 +71,19 @@ final class ResizeAwarePodSpec {
                                 && "Infeasible".equals(condition.getReason()));
     }
 
-    private static List<Container> sized(Pod pod, List<Container> containers, boolean neverGiven) {
+    private static List<Container> sized(Pod pod, List<Container> containers, boolean infeasible) {
         return containers.stream()
-                .map(container -> sized(container, status(pod, container), neverGiven))
+                .map(container -> sized(container, status(pod, container), infeasible))
                 .toList();
     }
 
     private static Container sized(
-            Container container, @Nullable ContainerStatus status, boolean neverGiven) {
+            Container container, @Nullable ContainerStatus status, boolean infeasible) {
         if (status == null || status.getResources() == null) {
             return container;
         }
         var requests = new HashMap<>(requests(container));
-        if (neverGiven) {
+        if (infeasible) {
             requests.keySet().removeAll(RESIZED);
         }
         raise(requests, requests(status));

@@ -1,4 +1,6 @@
-/** Parses API objects into the scheduler's values. Pure; never keeps an API object. */
+/**
+ * Converts API objects to the scheduler's model. Has no side effects and retains no API objects.
+ */
 @NullMarked
 package dev.kaptan.scheduler.reader;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.volume;
 
 /**
- * A volume of a CSI driver, whichever claims and Pods use it.
+ * Identifies a CSI volume, independent of the claims and Pods that use it.
  *
- * @param handle the driver's name of it, or one that no driver gives while it is yet to be made
+ * @param handle the volume handle, or a placeholder until the volume is provisioned
  */
 public record CsiVolumeId(String driver, String handle) {}

@@ -5,14 +5,14 @@ import dev.kaptan.scheduler.model.PodInfo;
 import java.util.Map;
 import java.util.Set;
 
-/** How many volumes of CSI drivers Nodes can have, and which they need. */
+/** Looks up the CSI attach limits of Nodes and the volumes that count toward them. */
 public interface CsiVolumeLimits {
 
-    /** Of a cluster without drivers. */
+    /** The limits for a cluster without CSI drivers. */
     CsiVolumeLimits NONE =
             new CsiVolumeLimits() {
                 @Override
-                public Set<CsiVolumeId> of(PodInfo pod) {
+                public Set<CsiVolumeId> volumesOf(PodInfo pod) {
                     return Set.of();
                 }
 
@@ -22,17 +22,17 @@ public interface CsiVolumeLimits {
                 }
 
                 @Override
-                public Map<String, Integer> on(String node) {
+                public Map<String, Integer> limitsOn(String node) {
                     return Map.of();
                 }
             };
 
-    /** The volumes that a Pod's claims have, or will have. */
-    Set<CsiVolumeId> of(PodInfo pod);
+    /** Returns the existing and to-be-provisioned volumes of a Pod's claims. */
+    Set<CsiVolumeId> volumesOf(PodInfo pod);
 
-    /** The volumes that are attached to a Node, some perhaps for no Pod any more. */
+    /** Returns the volumes attached to a Node, including those that no Pod uses any more. */
     Set<CsiVolumeId> attachedTo(String node);
 
-    /** How many volumes a Node can have, by driver; nothing for those without a limit. */
-    Map<String, Integer> on(String node);
+    /** Returns a Node's attach limit per driver. Drivers without a limit are absent. */
+    Map<String, Integer> limitsOn(String node);
 }

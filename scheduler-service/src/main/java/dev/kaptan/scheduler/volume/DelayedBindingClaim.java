@@ -17,31 +17,31 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A claim whose class waits for its first Pod.
+ * An unbound claim whose StorageClass uses {@code WaitForFirstConsumer}.
  *
- * @param candidates volumes that nobody has and those that are held for the claim
- * @param room where the provisioner has room for another volume
+ * @param candidates the available volumes and those pre-bound to the claim
+ * @param hasCapacity tests whether the provisioner has capacity for another volume on a Node
  */
 public record DelayedBindingClaim(
         PersistentVolumeClaim claim,
         StorageClass storageClass,
         List<PersistentVolume> candidates,
-        Predicate<NodeDescription> room) {
+        Predicate<NodeDescription> hasCapacity) {
 
-    private static final String NOBODY = "kubernetes.io/no-provisioner";
+    private static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
     public DelayedBindingClaim {
         candidates = List.copyOf(candidates);
     }
 
-    /** The Node that an earlier attempt chose, or null. */
+    /** Returns the Node selected by an earlier attempt, or null. */
     public @Nullable String selectedNode() {
         return StorageClasses.annotation(claim, StorageAnnotations.SELECTED_NODE);
     }
 
     @Nullable PersistentVolume volumeOn(NodeDescription node, Set<String> taken) {
         if (selectedNode() != null) {
-            return null; // its volume is being made
+            return null; // its volume is being provisioned
         }
         var free =
                 candidates.stream()
@@ -54,9 +54,9 @@ public record DelayedBindingClaim(
                 false);
     }
 
-    boolean canBeMadeOn(NodeDescription node) {
+    boolean canProvisionOn(NodeDescription node) {
         var selected = selectedNode();
-        return !storageClass.getProvisioner().equals(NOBODY)
+        return !storageClass.getProvisioner().equals(NO_PROVISIONER)
                 && (selected == null || selected.equals(node.name()))
                 && NodeSelectors.matches(storageClass.getAllowedTopologies(), node);
     }

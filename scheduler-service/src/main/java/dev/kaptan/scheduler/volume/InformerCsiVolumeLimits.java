@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** CSINodes, attachments and claims as the informers mirror them. */
+/** Resolves attach limits from the informer caches of CSINodes, VolumeAttachments and claims. */
 public final class InformerCsiVolumeLimits implements CsiVolumeLimits {
     private static final String NODE = "node";
 
@@ -30,7 +30,7 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimits {
     private final Store<CSINode> nodes;
     private final Store<VolumeAttachment> attachments;
 
-    /** To be made before the informers start. */
+    /** Must be created before the informers start. */
     public InformerCsiVolumeLimits(SharedInformers informers) {
         claims = informers.of(PersistentVolumeClaim.class).store();
         volumes = informers.of(PersistentVolume.class).store();
@@ -39,12 +39,14 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimits {
         attachments =
                 informers
                         .of(VolumeAttachment.class)
-                        .index(new CacheIndex<>(NODE, each -> List.of(each.getSpec().getNodeName())))
+                        .index(
+                                new CacheIndex<>(
+                                        NODE, each -> List.of(each.getSpec().getNodeName())))
                         .store();
     }
 
     @Override
-    public Set<CsiVolumeId> of(PodInfo pod) {
+    public Set<CsiVolumeId> volumesOf(PodInfo pod) {
         var found = new HashSet<CsiVolumeId>();
         for (var use : pod.rules().claims()) {
             var claim = claims.get(pod.name().namespace(), use.name());
@@ -59,7 +61,7 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimits {
     private @Nullable CsiVolumeId volume(PersistentVolumeClaim claim) {
         var name = claim.getSpec().getVolumeName();
         var volume = name == null || name.isEmpty() ? null : volumes.get(null, name);
-        return volume == null ? yetToBeMade(claim) : volume(volume);
+        return volume == null ? unprovisionedVolume(claim) : volume(volume);
     }
 
     private static @Nullable CsiVolumeId volume(PersistentVolume volume) {
@@ -69,7 +71,7 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimits {
                 : new CsiVolumeId(source.getDriver(), source.getVolumeHandle());
     }
 
-    private @Nullable CsiVolumeId yetToBeMade(PersistentVolumeClaim claim) {
+    private @Nullable CsiVolumeId unprovisionedVolume(PersistentVolumeClaim claim) {
         var name = StorageClasses.of(claim);
         var storageClass = name == null || name.isEmpty() ? null : classes.get(null, name);
         return storageClass == null
@@ -81,7 +83,7 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimits {
     @Override
     public Set<CsiVolumeId> attachedTo(String node) {
         var found = new HashSet<CsiVolumeId>();
-        for (var attachment : attachments.by(NODE, node)) {
+        for (var attachment : attachments.byIndex(NODE, node)) {
             var name = attachment.getSpec().getSource().getPersistentVolumeName();
             var volume = name == null ? null : volumes.get(null, name);
             var known = volume == null ? null : volume(volume);
@@ -93,14 +95,14 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimits {
     }
 
     @Override
-    public Map<String, Integer> on(String node) {
+    public Map<String, Integer> limitsOn(String node) {
         var found = nodes.get(null, node);
         var limits = new HashMap<String, Integer>();
         if (found != null) {
             for (var driver : found.getSpec().getDrivers()) {
-                var room = driver.getAllocatable();
-                if (room != null && room.getCount() != null) {
-                    limits.put(driver.getName(), room.getCount());
+                var capacity = driver.getAllocatable();
+                if (capacity != null && capacity.getCount() != null) {
+                    limits.put(driver.getName(), capacity.getCount());
                 }
             }
         }

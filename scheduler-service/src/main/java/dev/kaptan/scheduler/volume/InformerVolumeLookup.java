@@ -22,21 +22,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Claims, volumes and classes as the informers mirror them. */
+/** Resolves PersistentVolumeClaims, PersistentVolumes and StorageClasses from informer caches. */
 public final class InformerVolumeLookup implements VolumeLookup {
     private final Store<PersistentVolumeClaim> claims;
     private final Store<PersistentVolume> volumes;
     private final VolumeCandidates candidates;
     private final Store<StorageClass> classes;
-    private final StorageCapacityLookup room;
+    private final StorageCapacityLookup capacity;
 
-    /** To be made before the informers start. */
+    /** Must be created before the informers start. */
     public InformerVolumeLookup(SharedInformers informers) {
         claims = informers.of(PersistentVolumeClaim.class).store();
         classes = informers.of(StorageClass.class).store();
         volumes = informers.of(PersistentVolume.class).store();
         candidates = new VolumeCandidates(informers.of(PersistentVolume.class));
-        room = new StorageCapacityLookup(informers);
+        capacity = new StorageCapacityLookup(informers);
     }
 
     @Override
@@ -46,14 +46,14 @@ public final class InformerVolumeLookup implements VolumeLookup {
         var delayed = new ArrayList<DelayedBindingClaim>();
         for (var use : pod.rules().claims()) {
             var claim = claims.get(pod.name().namespace(), use.name());
-            @Nullable String refusal = refusal(pod, use, claim);
-            if (claim == null || refusal != null) {
-                return VolumeRequirements.refused(String.valueOf(refusal));
+            @Nullable String rejection = rejection(pod, use, claim);
+            if (claim == null || rejection != null) {
+                return VolumeRequirements.rejected(String.valueOf(rejection));
             }
             if (isBound(claim)) {
                 var volume = volumes.get(null, claim.getSpec().getVolumeName());
                 if (volume == null) {
-                    return VolumeRequirements.refused(
+                    return VolumeRequirements.rejected(
                             "persistentvolume \"%s\" not found"
                                     .formatted(claim.getSpec().getVolumeName()));
                 }
@@ -65,7 +65,8 @@ public final class InformerVolumeLookup implements VolumeLookup {
             } else {
                 var late = delayed(claim);
                 if (late == null) {
-                    return VolumeRequirements.refused("pod has unbound immediate PersistentVolumeClaims");
+                    return VolumeRequirements.rejected(
+                            "pod has unbound immediate PersistentVolumeClaims");
                 }
                 delayed.add(late);
             }
@@ -74,7 +75,7 @@ public final class InformerVolumeLookup implements VolumeLookup {
     }
 
     @Override
-    public Set<String> exclusive(PodInfo pod) {
+    public Set<String> exclusiveClaims(PodInfo pod) {
         return pod.rules().claims().stream()
                 .map(VolumeClaimReference::name)
                 .filter(name -> {
@@ -85,7 +86,7 @@ public final class InformerVolumeLookup implements VolumeLookup {
                 .collect(Collectors.toSet());
     }
 
-    private static @Nullable String refusal(
+    private static @Nullable String rejection(
             PodInfo pod, VolumeClaimReference use, @Nullable PersistentVolumeClaim claim) {
         if (claim == null) {
             return use.ephemeral()
@@ -97,7 +98,7 @@ public final class InformerVolumeLookup implements VolumeLookup {
             return "persistentvolumeclaim \"%s\" bound to non-existent persistentvolume \"%s\""
                     .formatted(use.name(), claim.getSpec().getVolumeName());
         }
-        if (OwnerReferences.terminating(claim)) {
+        if (OwnerReferences.isTerminating(claim)) {
             return "persistentvolumeclaim \"%s\" is being deleted".formatted(use.name());
         }
         if (use.ephemeral()
@@ -123,7 +124,7 @@ public final class InformerVolumeLookup implements VolumeLookup {
         return volume != null && !volume.isEmpty();
     }
 
-    /** Null for a claim that the binder binds without a Pod. */
+    /** Returns null for a claim with immediate binding. */
     private @Nullable DelayedBindingClaim delayed(PersistentVolumeClaim claim) {
         var name = StorageClasses.of(claim);
         var storageClass = name == null || name.isEmpty() ? null : classes.get(null, name);
@@ -133,6 +134,6 @@ public final class InformerVolumeLookup implements VolumeLookup {
             return null;
         }
         return new DelayedBindingClaim(
-                claim, storageClass, candidates.of(claim), room.of(claim, storageClass));
+                claim, storageClass, candidates.of(claim), capacity.of(claim, storageClass));
     }
 }

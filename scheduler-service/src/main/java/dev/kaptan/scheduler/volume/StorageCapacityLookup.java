@@ -14,18 +14,18 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 
 import java.util.function.Predicate;
 
-/** Where drivers that tell their free capacity have room for another volume. */
+/** Checks CSIStorageCapacity for drivers that publish their capacity. */
 final class StorageCapacityLookup {
     private final Store<CSIDriver> drivers;
     private final Store<CSIStorageCapacity> capacities;
 
-    /** To be made before the informers start. */
+    /** Must be created before the informers start. */
     StorageCapacityLookup(SharedInformers informers) {
         drivers = informers.of(CSIDriver.class).store();
         capacities = informers.of(CSIStorageCapacity.class).store();
     }
 
-    /** Tells of a Node whether the claim's volume fits there. */
+    /** Returns a predicate that tests whether a Node has capacity for the claim's volume. */
     Predicate<NodeDescription> of(PersistentVolumeClaim claim, StorageClass storageClass) {
         var driver = drivers.get(null, storageClass.getProvisioner());
         if (driver == null || !Boolean.TRUE.equals(driver.getSpec().getStorageCapacity())) {
@@ -42,7 +42,8 @@ final class StorageCapacityLookup {
                         .toList();
         return node ->
                 suitable.stream()
-                        .anyMatch(each -> LabelSelectors.matches(each.getNodeTopology(), node.labels()));
+                        .anyMatch(each ->
+                                LabelSelectors.matches(each.getNodeTopology(), node.labels()));
     }
 
     private static boolean isEnough(CSIStorageCapacity capacity, PersistentVolumeClaim claim) {
@@ -51,6 +52,8 @@ final class StorageCapacityLookup {
                         ? capacity.getCapacity()
                         : capacity.getMaximumVolumeSize();
         return most != null
-                && Quantity.getAmountInBytes(most).compareTo(PersistentVolumeMatcher.requested(claim)) >= 0;
+                && Quantity.getAmountInBytes(most)
+                                .compareTo(PersistentVolumeMatcher.requestedBytes(claim))
+                        >= 0;
     }
 }

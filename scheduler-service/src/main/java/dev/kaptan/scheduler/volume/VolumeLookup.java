@@ -4,18 +4,18 @@ import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.Set;
 
-/** Tells what the claims of a Pod ask for now. */
+/** Resolves the current requirements of a Pod's PersistentVolumeClaims. */
 @FunctionalInterface
 public interface VolumeLookup {
 
-    /** Of a cluster without claims. */
-    VolumeLookup NONE = pod -> VolumeRequirements.NOTHING;
+    /** The lookup for a cluster without PersistentVolumeClaims. */
+    VolumeLookup NONE = pod -> VolumeRequirements.NONE;
 
-    /** To be asked of Pods with claims; takes microseconds. */
+    /** Returns the requirements of a Pod that has claims. Takes microseconds. */
     VolumeRequirements of(PodInfo pod);
 
-    /** The claims of a Pod that no other Pod may use at the same time. */
-    default Set<String> exclusive(PodInfo pod) {
+    /** Returns the names of the Pod's {@code ReadWriteOncePod} claims. */
+    default Set<String> exclusiveClaims(PodInfo pod) {
         return Set.of();
     }
 }

@@ -13,65 +13,68 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the claims of a Pod ask of its Node.
+ * The requirements that a Pod's PersistentVolumeClaims place on its Node.
  *
- * @param refusal why no Node will do, in upstream's words; null where one may
- * @param reachedFrom for each bound volume that is not everywhere: the terms of which its Node must
- *     match one
- * @param zones the zones and regions of bound volumes
- * @param delayed the claims that get their volume together with the Pod's Node
+ * @param rejection upstream's message if no Node can fit, otherwise null
+ * @param nodeAffinities for each bound volume with node affinity, its terms, one of which must
+ *     match
+ * @param zones the zones and regions of the bound volumes
+ * @param delayed the claims that are bound when the Pod is scheduled
  */
 public record VolumeRequirements(
-        @Nullable String refusal,
-        List<List<NodeTerm>> reachedFrom,
+        @Nullable String rejection,
+        List<List<NodeTerm>> nodeAffinities,
         List<VolumeZone> zones,
         List<DelayedBindingClaim> delayed) {
 
-    static final VolumeRequirements NOTHING = new VolumeRequirements(null, List.of(), List.of(), List.of());
+    static final VolumeRequirements NONE =
+            new VolumeRequirements(null, List.of(), List.of(), List.of());
 
     public VolumeRequirements {
-        reachedFrom = List.copyOf(reachedFrom);
+        nodeAffinities = List.copyOf(nodeAffinities);
         zones = List.copyOf(zones);
         delayed = List.copyOf(delayed);
     }
 
-    static VolumeRequirements refused(String why) {
+    static VolumeRequirements rejected(String why) {
         return new VolumeRequirements(why, List.of(), List.of(), List.of());
     }
 
-    /** Whether the volumes that the Pod has can be used there. */
-    public boolean reachableFrom(NodeDescription node) {
-        return reachedFrom.stream()
+    /** Returns whether the Node can access the Pod's bound volumes. */
+    public boolean isAccessibleFrom(NodeDescription node) {
+        return nodeAffinities.stream()
                 .allMatch(terms -> terms.stream().anyMatch(term -> term.matches(node)));
     }
 
-    /** Whether the volumes that the Pod has are in the zone and region of that Node. */
+    /** Returns whether the Pod's bound volumes are in the Node's zone and region. */
     public boolean inZoneOf(NodeDescription node) {
-        return zones.stream().allMatch(zone -> zone.reaches(node));
+        return zones.stream().allMatch(zone -> zone.matches(node));
     }
 
-    /** A claim with the volume that it gets; null for one that has to be made. */
+    /** A claim and the volume chosen for it, which is null if one must be provisioned. */
     public record VolumeChoice(DelayedBindingClaim claim, @Nullable PersistentVolume volume) {}
 
     /**
-     * Whether there is room on that Node for the volumes of {@link #choose} that are to be made.
+     * Returns whether the Node has storage capacity for the volumes from {@link #choose} that must
+     * be provisioned.
      */
-    public static boolean hasRoom(List<VolumeChoice> choices, NodeDescription node) {
+    public static boolean hasCapacity(List<VolumeChoice> choices, NodeDescription node) {
         return choices.stream()
                 .filter(choice -> choice.volume() == null)
                 .filter(choice -> choice.claim().selectedNode() == null)
-                .allMatch(choice -> choice.claim().room().test(node));
+                .allMatch(choice -> choice.claim().hasCapacity().test(node));
     }
 
     /**
-     * What the delayed claims get on that Node, each a volume of its own; null if one gets none.
+     * Chooses a distinct volume on the Node for each delayed claim. Returns null if any claim
+     * cannot be satisfied.
      */
     public @Nullable List<VolumeChoice> choose(NodeDescription node) {
         var choices = new ArrayList<VolumeChoice>();
         Set<String> taken = new HashSet<>();
         for (var claim : delayed) {
             var volume = claim.volumeOn(node, taken);
-            if (volume == null && !claim.canBeMadeOn(node)) {
+            if (volume == null && !claim.canProvisionOn(node)) {
                 return null;
             }
             if (volume != null) {

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The zones or regions that a volume is labelled with. Its Node must be in one of them.
+ * The zones or regions that a volume is labeled with. The Node must be in one of them.
  *
- * @param label upstream's label for a zone or a region
+ * @param label the well-known zone or region label
  */
-public record VolumeZone(String label, Set<String> places) {
+public record VolumeZone(String label, Set<String> values) {
 
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String REGION = "topology.kubernetes.io/region";
 
-    /** Each label with the one that replaced it. */
+    /** Maps each label, including deprecated ones, to its current name. */
     private static final Map<String, String> LABELS =
             Map.of(
                     ZONE,
@@ -31,34 +31,40 @@ public record VolumeZone(String label, Set<String> places) {
                     "failure-domain.beta.kubernetes.io/region",
                     REGION);
 
-    /** Separates the zones of a volume that is in several. */
+    /** Separates the zones of a multi-zone volume. */
     private static final String SEPARATOR = "__";
 
     public VolumeZone {
-        places = Set.copyOf(places);
+        values = Set.copyOf(values);
     }
 
-    /** Those of a volume; a label with an empty zone counts as absent, as upstream. */
+    /**
+     * Returns a volume's zone and region labels. As upstream, a label with an empty zone is
+     * ignored.
+     */
     static List<VolumeZone> of(PersistentVolume volume) {
         var zones = new ArrayList<VolumeZone>();
         volume.getMetadata()
                 .getLabels()
                 .forEach((label, value) -> {
-                    var places = List.of(value.split(SEPARATOR, -1));
-                    if (LABELS.containsKey(label) && !places.contains("")) {
-                        zones.add(new VolumeZone(label, Set.copyOf(places)));
+                    var values = List.of(value.split(SEPARATOR, -1));
+                    if (LABELS.containsKey(label) && !values.contains("")) {
+                        zones.add(new VolumeZone(label, Set.copyOf(values)));
                     }
                 });
         return zones;
     }
 
-    /** Whether the volume can be used there. A Node without zone and region takes every volume. */
-    boolean reaches(NodeDescription node) {
+    /**
+     * Returns whether the Node can access the volume. A Node without zone and region labels can
+     * access all volumes.
+     */
+    boolean matches(NodeDescription node) {
         var labels = node.labels();
         if (LABELS.keySet().stream().noneMatch(labels::containsKey)) {
             return true;
         }
         var place = labels.getOrDefault(label, labels.get(LABELS.get(label)));
-        return place != null && places.contains(place);
+        return place != null && values.contains(place);
     }
 }

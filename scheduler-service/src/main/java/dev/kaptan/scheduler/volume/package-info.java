@@ -1,6 +1,6 @@
 /**
- * What the claims of Pods ask of Nodes, and which volumes they get there. It reads mirrors and
- * writes nothing.
+ * Matches PersistentVolumeClaims to Nodes and PersistentVolumes. Reads informer caches and makes no
+ * API writes.
  */
 @NullMarked
 package dev.kaptan.scheduler.volume;

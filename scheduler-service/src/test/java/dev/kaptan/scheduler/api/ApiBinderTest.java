@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.api;
 
-import dev.kaptan.scheduler.loop.Binder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.scheduler.loop.Binder;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,14 +20,15 @@ class ApiBinderTest {
 
     @Test
     void bindsExactlyThatPod() {
-        assertThatThrownBy(() -> binder.bind(pod.namesake(), "n1")).isInstanceOf(ApiRequestException.class);
-        assertThat(pod.now().getSpec().getNodeName()).isNull();
+        assertThatThrownBy(() -> binder.bind(pod.deletedPodWithSameName(), "n1"))
+                .isInstanceOf(ApiRequestException.class);
+        assertThat(pod.current().getSpec().getNodeName()).isNull();
         binder.bind(pod.info().name(), "n1");
-        assertThat(pod.now().getSpec().getNodeName()).isEqualTo("n1");
+        assertThat(pod.current().getSpec().getNodeName()).isEqualTo("n1");
     }
 
     @Test
-    void passesTheReasonOfARefusalOn() {
+    void propagatesTheReasonForARejection() {
         var name = pod.info().name();
         binder.bind(name, "n2");
         assertThatThrownBy(() -> binder.bind(name, "n1"))
@@ -36,7 +37,7 @@ class ApiBinderTest {
     }
 
     @Test
-    void aBindingThatTookPlaceAllTheSameIsASuccess() {
+    void succeedsIfThePodWasBoundDespiteAnError() {
         var name = pod.info().name();
         binder.bind(name, "n1");
         long before = pod.server.requests();
@@ -44,28 +45,30 @@ class ApiBinderTest {
         assertThat(pod.server.requests()).isEqualTo(before + 2);
     }
 
-    /** A request that timed out may be carried out later. */
+    /** A request that timed out may still be applied later. */
     @Test
-    void tellsRefusalsFromSilence() {
+    void distinguishesRejectionsFromMissingResponses() {
         var name = pod.info().name();
         for (int code : new int[] {408, 500, 504}) {
             pod.server.failNext("POST", "/binding", code);
-            assertThatThrownBy(() -> binder.bind(name, "n1")).isInstanceOf(Binder.UnknownOutcomeException.class);
+            assertThatThrownBy(() -> binder.bind(name, "n1"))
+                    .isInstanceOf(Binder.UnknownOutcomeException.class);
         }
         pod.server.failNext("POST", "/binding", 403);
         assertThatThrownBy(() -> binder.bind(name, "n1")).isInstanceOf(ApiRequestException.class);
     }
 
     @Test
-    void aNamesakeOnThatNodeIsNotThePod() {
+    void aRecreatedPodOnThatNodeDoesNotCountAsBound() {
         binder.bind(pod.info().name(), "n1");
-        assertThatThrownBy(() -> binder.bind(pod.namesake(), "n1")).isInstanceOf(ApiRequestException.class);
+        assertThatThrownBy(() -> binder.bind(pod.deletedPodWithSameName(), "n1"))
+                .isInstanceOf(ApiRequestException.class);
     }
 
     @Test
-    void doesNotAskAfterAPodThatIsGone() {
+    void doesNotFetchAPodThatWasDeleted() {
         var name = pod.info().name();
-        pod.client.resource(pod.now()).withGracePeriod(0).delete();
+        pod.client.resource(pod.current()).withGracePeriod(0).delete();
         long before = pod.server.requests();
         assertThatThrownBy(() -> binder.bind(name, "n1")).isInstanceOf(ApiRequestException.class);
         assertThat(pod.server.requests()).isEqualTo(before + 1);

@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.api;
 
-import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.event.EventSink;
-import dev.kaptan.scheduler.TestPods;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.event.EventSink;
+import dev.kaptan.scheduler.TestPods;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -35,30 +35,32 @@ class ApiEvictorTest {
 
     @Test
     void aVictimIsMarkedAndDeleted() {
-        evictor.evict(victim.info(), TestPods.of(TestPods.pod("b"), "second-scheduler"));
+        evictor.evict(
+                victim.info(), TestPods.withSchedulerName(TestPods.pod("b"), "second-scheduler"));
         var mark = victim.condition("DisruptionTarget");
         assertThat(mark.getStatus()).isEqualTo("True");
         assertThat(mark.getReason()).isEqualTo("PreemptionByScheduler");
         assertThat(mark.getMessage())
                 .isEqualTo("second-scheduler: preempting to accommodate a higher priority pod");
         assertThat(mark.getLastTransitionTime()).isEqualTo("2026-01-01T00:00:00Z");
-        assertThat(victim.now().getMetadata().getDeletionTimestamp()).isNotNull();
+        assertThat(victim.current().getMetadata().getDeletionTimestamp()).isNotNull();
     }
 
     @Test
-    void aVictimThatCannotBeMarkedStays() {
+    void aVictimThatCannotBeMarkedIsNotDeleted() {
         var info = victim.info();
         victim.server.failNext("PATCH", "/status", 409);
-        assertThatThrownBy(() -> evictor.evict(info, TestPods.pod("b"))).isInstanceOf(ApiRequestException.class);
-        assertThat(victim.now().getMetadata().getDeletionTimestamp()).isNull();
+        assertThatThrownBy(() -> evictor.evict(info, TestPods.pod("b")))
+                .isInstanceOf(ApiRequestException.class);
+        assertThat(victim.current().getMetadata().getDeletionTimestamp()).isNull();
     }
 
     @Test
-    void aNamesakeOfTheVictimStays() {
+    void aRecreatedPodWithTheVictimsNameIsNotDeleted() {
         assertThatThrownBy(() -> evictor.evict(TestPods.pod("a"), TestPods.pod("b")))
                 .isInstanceOf(ApiRequestException.class);
         assertThat(victim.condition("DisruptionTarget")).isNull();
-        assertThat(victim.now().getMetadata().getDeletionTimestamp()).isNull();
+        assertThat(victim.current().getMetadata().getDeletionTimestamp()).isNull();
     }
 
     private static final class NoOpEventSink implements EventSink {

@@ -1,10 +1,10 @@
 package dev.kaptan.scheduler.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.scheduler.TestPods;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -49,7 +49,7 @@ class ApiReporterTest {
     }
 
     @Test
-    void aScheduledPodHasAnEventInUpstreamsWords() throws InterruptedException {
+    void aScheduledPodGetsUpstreamsEvent() throws InterruptedException {
         var info = pod.info();
         long before = pod.server.requests();
         reporter.scheduled(info, "node1");
@@ -71,7 +71,7 @@ class ApiReporterTest {
     }
 
     @Test
-    void aNamesakeLearnsNothing() {
+    void aRecreatedPodIsNotPatched() {
         reporter.unschedulable(TestPods.pod("a"), "no room", null);
         assertThat(condition()).isNull();
     }
@@ -97,11 +97,11 @@ class ApiReporterTest {
     void aNominationIsWrittenEvenIfTheConditionIsTheSame() {
         reporter.unschedulable(pod.info(), "no room", null);
         reporter.unschedulable(pod.info(), "no room", "n1");
-        assertThat(pod.now().getStatus().getNominatedNodeName()).isEqualTo("n1");
+        assertThat(pod.current().getStatus().getNominatedNodeName()).isEqualTo("n1");
     }
 
     @Test
-    void aRefusedPatchIsNoFailure() {
+    void aRejectedPatchDoesNotThrow() {
         pod.server.failNext("PATCH", "/status", 500);
         reporter.failed(pod.info(), "binding rejected: no");
         assertThat(condition()).isNull();

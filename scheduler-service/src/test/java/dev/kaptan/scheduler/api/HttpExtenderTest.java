@@ -1,5 +1,8 @@
 package dev.kaptan.scheduler.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.scheduler.TestNodes;
@@ -8,9 +11,6 @@ import dev.kaptan.scheduler.config.ExtenderSettings;
 import dev.kaptan.scheduler.framework.Extender.ExtenderException;
 import dev.kaptan.scheduler.framework.Preemption.Outcome.Candidate;
 import dev.kaptan.scheduler.model.NodeInfo;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -49,8 +49,9 @@ class HttpExtenderTest {
         server.close();
     }
 
-    /** Has whatever it is asked for. */
-    private record StubStore<T extends HasMetadata>(Function<ObjectKey, T> make) implements Store<T> {
+    /** Returns an object for any key. */
+    private record StubStore<T extends HasMetadata>(Function<ObjectKey, T> make)
+            implements Store<T> {
         @Override
         public @Nullable T get(ObjectKey key) {
             return make.apply(key);
@@ -67,7 +68,7 @@ class HttpExtenderTest {
         }
 
         @Override
-        public List<T> by(String index, String value) {
+        public List<T> byIndex(String index, String value) {
             return List.of();
         }
 
@@ -77,12 +78,12 @@ class HttpExtenderTest {
         }
     }
 
-    private HttpExtender extender(String url, boolean knowsNodes, boolean ignorable) {
-        return extender(url, knowsNodes, ignorable, Duration.ofMinutes(1));
+    private HttpExtender extender(String url, boolean nodeCacheCapable, boolean ignorable) {
+        return extender(url, nodeCacheCapable, ignorable, Duration.ofMinutes(1));
     }
 
     private HttpExtender extender(
-            String url, boolean knowsNodes, boolean ignorable, Duration timeout) {
+            String url, boolean nodeCacheCapable, boolean ignorable, Duration timeout) {
         var settings =
                 new ExtenderSettings(
                         url,
@@ -92,7 +93,7 @@ class HttpExtenderTest {
                         "bind",
                         3,
                         timeout,
-                        knowsNodes,
+                        nodeCacheCapable,
                         Set.of(),
                         Set.of(),
                         ignorable,
@@ -113,100 +114,102 @@ class HttpExtenderTest {
     }
 
     @Test
-    void tellsNamesAndTakesReasons() {
-        server.answer(
+    void sendsNodeNamesAndReadsFailureReasons() {
+        server.respond(
                 "POST /filter",
                 200,
                 "{\"nodenames\": [\"b\"], \"failedNodes\": {\"a\": \"no lamp\"}, \"error\": \"\"}");
-        assertThat(extender(url(), true, false).refusals(TestPods.pod("x"), NODES))
+        assertThat(extender(url(), true, false).filter(TestPods.pod("x"), NODES))
                 .containsExactlyEntriesOf(Map.of("a", "no lamp"));
-        assertThat(server.asked.getFirst()).contains("\"NodeNames\":[\"a\",\"b\"]", "\"Pod\":{");
-        server.answer("POST /filter", 200, "{\"Nodes\": {\"items\": []}}");
-        assertThat(extender(url(), false, false).refusals(TestPods.pod("x"), NODES))
+        assertThat(server.requests.getFirst()).contains("\"NodeNames\":[\"a\",\"b\"]", "\"Pod\":{");
+        server.respond("POST /filter", 200, "{\"Nodes\": {\"items\": []}}");
+        assertThat(extender(url(), false, false).filter(TestPods.pod("x"), NODES))
                 .containsOnlyKeys("a", "b");
-        assertThat(server.asked.getLast()).contains("\"Nodes\":{").doesNotContain("NodeNames");
+        assertThat(server.requests.getLast()).contains("\"Nodes\":{").doesNotContain("NodeNames");
     }
 
     @Test
     void addsWeightedScores() {
-        server.answer("POST /prioritize", 200, "[{\"Host\": \"b\", \"Score\": 10}]");
-        assertThat(extender(url(), true, false).rate(TestPods.pod("x"), NODES)).containsExactly(0, 300);
-        server.answer("POST /prioritize", 500, "");
-        assertThat(extender(url(), true, false).rate(TestPods.pod("x"), NODES)).isNull();
+        server.respond("POST /prioritize", 200, "[{\"Host\": \"b\", \"Score\": 10}]");
+        assertThat(extender(url(), true, false).prioritize(TestPods.pod("x"), NODES))
+                .containsExactly(0, 300);
+        server.respond("POST /prioritize", 500, "");
+        assertThat(extender(url(), true, false).prioritize(TestPods.pod("x"), NODES)).isNull();
     }
 
     /** The scheduler would evict "one" from "a", where "two" runs as well, or "three" from "b". */
-    private List<Candidate> evictions(boolean knowsNodes, boolean ignorable, String answer) {
-        server.answer("POST /preempt", 200, "{\"NodeNameToMetaVictims\": %s}".formatted(answer));
+    private List<Candidate> evictions(
+            boolean nodeCacheCapable, boolean ignorable, String response) {
+        server.respond("POST /preempt", 200, "{\"NodeNameToMetaVictims\": %s}".formatted(response));
         var a = NODES.getFirst().with(TestPods.pod("one")).with(TestPods.pod("two"));
         var b = NODES.getLast().with(TestPods.pod("three"));
         var candidates =
                 List.of(
                         new Candidate("a", List.of(TestPods.pod("one")), 0),
                         new Candidate("b", List.of(TestPods.pod("three")), 1));
-        return extender(url(), knowsNodes, ignorable)
-                .evictions(TestPods.pod("x"), candidates, Map.of("a", a, "b", b));
+        return extender(url(), nodeCacheCapable, ignorable)
+                .processPreemption(TestPods.pod("x"), candidates, Map.of("a", a, "b", b));
     }
 
     @Test
     void choosesNodesAndVictimsOfAPreemption() {
-        var answer = "{\"a\": {\"Pods\": [{\"UID\": \"uid-two\"}], \"NumPDBViolations\": 1}}";
-        assertThat(evictions(true, false, answer))
+        var response = "{\"a\": {\"Pods\": [{\"UID\": \"uid-two\"}], \"NumPDBViolations\": 1}}";
+        assertThat(evictions(true, false, response))
                 .containsExactly(new Candidate("a", List.of(TestPods.pod("two")), 1));
-        assertThat(server.asked.getLast())
+        assertThat(server.requests.getLast())
                 .contains("\"NodeNameToMetaVictims\":{", "[{\"UID\":\"uid-three\"}]", "\"Pod\":{");
         assertThat(evictions(false, false, "null")).isEmpty();
-        assertThat(server.asked.getLast())
+        assertThat(server.requests.getLast())
                 .contains("\"NodeNameToVictims\":{")
                 .doesNotContain("UID");
     }
 
     @Test
-    void evictsNoPodOfAnotherNodeForAnExtender() {
-        var answer = "{\"a\": {\"Pods\": [{\"UID\": \"uid-three\"}]}}";
-        assertThatThrownBy(() -> evictions(true, false, answer))
+    void rejectsVictimsFromAnotherNode() {
+        var response = "{\"a\": {\"Pods\": [{\"UID\": \"uid-three\"}]}}";
+        assertThatThrownBy(() -> evictions(true, false, response))
                 .isInstanceOf(ExtenderException.class)
                 .hasMessageContaining("must name Pods of node a");
-        assertThat(evictions(true, true, answer)).as("without the extender").hasSize(2);
+        assertThat(evictions(true, true, response)).as("without the extender").hasSize(2);
     }
 
     @Test
-    void bindsOrSaysWhyNot() {
-        server.answer("POST /bind", 200, "{}");
+    void bindsOrReportsTheError() {
+        server.respond("POST /bind", 200, "{}");
         assertThat(extender(url(), true, false).bind(TestPods.pod("x").name(), "a")).isTrue();
-        assertThat(server.asked.getFirst()).contains("\"Node\":\"a\"", "\"PodName\":\"x\"");
-        server.answer("POST /bind", 200, "{\"Error\": \"taken\"}");
+        assertThat(server.requests.getFirst()).contains("\"Node\":\"a\"", "\"PodName\":\"x\"");
+        server.respond("POST /bind", 200, "{\"Error\": \"taken\"}");
         assertThatThrownBy(() -> extender(url(), true, false).bind(TestPods.pod("x").name(), "a"))
                 .isInstanceOf(ExtenderException.class)
                 .hasMessage("taken");
     }
 
     @Test
-    void aPodWaitsForAnExtenderThatItCannotDoWithout() {
-        server.answer("POST /filter", 503, "");
-        assertThatThrownBy(() -> extender(url(), true, false).refusals(TestPods.pod("x"), NODES))
+    void failsTheAttemptWhenARequiredExtenderIsDown() {
+        server.respond("POST /filter", 503, "");
+        assertThatThrownBy(() -> extender(url(), true, false).filter(TestPods.pod("x"), NODES))
                 .isInstanceOf(ExtenderException.class)
                 .hasMessageContaining("failed filter with extender at URL")
                 .hasMessageEndingWith("code 503");
-        assertThat(extender(url(), true, true).refusals(TestPods.pod("x"), NODES)).isEmpty();
+        assertThat(extender(url(), true, true).filter(TestPods.pod("x"), NODES)).isEmpty();
     }
 
-    /** A server that takes a connection and says nothing. */
+    /** The server accepts the connection but never responds. */
     @Test
-    void givesUpOnOneThatNeverAnswers() throws IOException {
+    void timesOutWhenTheExtenderNeverResponds() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             var url = "http://127.0.0.1:" + silent.getLocalPort();
             var extender = extender(url, true, false, Duration.ofSeconds(2));
-            assertThatThrownBy(() -> extender.refusals(TestPods.pod("x"), NODES))
+            assertThatThrownBy(() -> extender.filter(TestPods.pod("x"), NODES))
                     .isInstanceOf(ExtenderException.class)
-                    .hasMessageContaining("no answer within 2000 ms");
+                    .hasMessageContaining("no response within 2000 ms");
         }
     }
 
     @Test
-    void readsNoMoreThanAnAnswerCanHave() {
-        server.answer("POST /filter", 200, " ".repeat(5 << 20) + "{}");
-        assertThatThrownBy(() -> extender(url(), true, false).refusals(TestPods.pod("x"), NODES))
+    void limitsTheResponseSize() {
+        server.respond("POST /filter", 200, " ".repeat(5 << 20) + "{}");
+        assertThatThrownBy(() -> extender(url(), true, false).filter(TestPods.pod("x"), NODES))
                 .isInstanceOf(ExtenderException.class)
                 .hasMessageContaining("exceeds");
     }

@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.model.SelectorRequirement;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
@@ -46,10 +46,10 @@ class InformerDefaultSelectorLookupTest {
             """;
 
     @Test
-    void siblingsAreWhatThePodsServicesAndItsSetSelect() throws InterruptedException {
+    void combinesTheSelectorsOfServicesAndTheOwner() throws InterruptedException {
         try (var api = new SinglePodApiServer(null);
                 var informers = new SharedInformers(api.client, SkippedObjectListener.toLog())) {
-            List<HasMetadata> made =
+            List<HasMetadata> created =
                     api.client
                             .load(
                                     new ByteArrayInputStream(
@@ -60,12 +60,21 @@ class InformerDefaultSelectorLookupTest {
             informers.start();
             assertThat(informers.awaitSync(Duration.ofMinutes(1))).isTrue();
 
-            var served = TestPods.labels(TestPods.pod("x"), Map.of("app", "web", "set", "db", "own", "1"));
-            assertThat(siblings.of(served)).extracting(SelectorRequirement::key).containsExactly("app");
-            assertThat(siblings.of(TestPods.owner(served, made.getFirst().getMetadata().getUid())))
+            var served =
+                    TestPods.labels(
+                            TestPods.pod("x"), Map.of("app", "web", "set", "db", "own", "1"));
+            assertThat(siblings.of(served))
+                    .extracting(SelectorRequirement::key)
+                    .containsExactly("app");
+            assertThat(
+                            siblings.of(
+                                    TestPods.owner(
+                                            served, created.getFirst().getMetadata().getUid())))
                     .extracting(SelectorRequirement::key)
                     .containsExactly("app", "set");
-            var ofJob = TestPods.owner(TestPods.labels(TestPods.pod("y"), Map.of("job-name", "j")), "job");
+            var ofJob =
+                    TestPods.owner(
+                            TestPods.labels(TestPods.pod("y"), Map.of("job-name", "j")), "job");
             assertThat(siblings.of(ofJob)).isEmpty();
         }
     }

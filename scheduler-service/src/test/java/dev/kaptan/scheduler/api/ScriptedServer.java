@@ -1,10 +1,10 @@
 package dev.kaptan.scheduler.api;
 
-import dev.kaptan.client.connect.ApiConnection;
-import dev.kaptan.client.connect.Credentials;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.Credentials;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -18,14 +18,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * An HTTP server that answers as told and remembers what it was asked: an extender, or lists of
- * upstream's tables, whose objects are too incomplete for an API server to store.
+ * An HTTP server that returns scripted responses and records requests. It acts as an extender, or
+ * serves upstream test objects that are too incomplete for a real API server.
  */
 public final class ScriptedServer implements AutoCloseable {
 
     private final HttpServer server;
-    private final Map<String, ScriptedResponse> answers = new ConcurrentHashMap<>();
-    final List<String> asked = new CopyOnWriteArrayList<>();
+    private final Map<String, ScriptedResponse> responses = new ConcurrentHashMap<>();
+    final List<String> requests = new CopyOnWriteArrayList<>();
 
     public ScriptedServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -37,17 +37,18 @@ public final class ScriptedServer implements AutoCloseable {
         String line = exchange.getRequestMethod() + " " + exchange.getRequestURI();
         String type = exchange.getRequestHeaders().getFirst("Content-Type");
         var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        asked.add(line + " " + type + " " + body);
-        ScriptedResponse answer = answers.getOrDefault(line, new ScriptedResponse(404, "{}"));
-        byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
+        requests.add(line + " " + type + " " + body);
+        ScriptedResponse scriptedResponse =
+                responses.getOrDefault(line, new ScriptedResponse(404, "{}"));
+        byte[] bytes = scriptedResponse.body().getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(answer.code(), bytes.length);
+        exchange.sendResponseHeaders(scriptedResponse.code(), bytes.length);
         exchange.getResponseBody().write(bytes);
         exchange.close();
     }
 
-    public void answer(String line, int code, String body) {
-        answers.put(line, new ScriptedResponse(code, body));
+    public void respond(String line, int code, String body) {
+        responses.put(line, new ScriptedResponse(code, body));
     }
 
     public KubernetesClient client() {

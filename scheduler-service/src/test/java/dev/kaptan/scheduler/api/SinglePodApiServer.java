@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Clock;
 
-/** The real API server with one Pod, {@code default/a}. */
+/** A real API server with one Pod, {@code default/a}. */
 final class SinglePodApiServer implements AutoCloseable {
     final LoopbackServer server = new LoopbackServer(Clock.systemUTC());
     final KubernetesClient client =
@@ -41,23 +41,23 @@ final class SinglePodApiServer implements AutoCloseable {
                 .create();
     }
 
-    /** As the server has it now. */
-    Pod now() {
+    /** Fetches the Pod from the server. */
+    Pod current() {
         return client.pods().inNamespace("default").withName("a").get();
     }
 
-    /** As the scheduler reads it now. */
+    /** Returns the current Pod in the scheduler's model. */
     PodInfo info() {
-        return PodReader.read(now());
+        return PodReader.read(current());
     }
 
-    /** Another Pod of the same name, which is gone. */
-    PodId namesake() {
+    /** Returns the ID of a deleted Pod with the same name. */
+    PodId deletedPodWithSameName() {
         return new PodId("default", "a", "gone");
     }
 
     @Nullable PodCondition condition(String type) {
-        return now().getStatus().getConditions().stream()
+        return current().getStatus().getConditions().stream()
                 .filter(condition -> type.equals(condition.getType()))
                 .findFirst()
                 .orElse(null);

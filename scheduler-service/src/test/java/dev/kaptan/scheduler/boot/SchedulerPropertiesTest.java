@@ -12,18 +12,18 @@ import java.util.Map;
 class SchedulerPropertiesTest {
 
     @Test
-    void everyDefaultIsAsDocumented() {
+    void defaultsMatchTheDocumentation() {
         SchedulerProperties defaults = bind(Map.of());
         assertThat(defaults.schedulerName()).isEqualTo("default-scheduler");
         assertThat(defaults.percentageOfNodesToScore()).isZero();
         assertThat(defaults.parallelBindings()).isEqualTo(32);
         assertThat(defaults.leaderElect()).isTrue();
         assertThat(defaults.identity()).isNull();
-        assertThat(defaults.signature()).contains("_").isNotEqualTo(defaults.signature());
+        assertThat(defaults.holderIdentity()).contains("_").isNotEqualTo(defaults.holderIdentity());
     }
 
     @Test
-    void aBadValueIsNamedTogetherWithAGoodOne() {
+    void errorNamesTheInvalidValueAndTheValidRange() {
         assertThatThrownBy(() -> bind(Map.of("percentage-of-nodes-to-score", "101")))
                 .rootCause()
                 .hasMessage(

@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.cache;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-/** The incrementally kept picture beside one that is counted anew after every step. */
+/** Compares the incrementally updated cache with a full recount after every step. */
 class SchedulerCacheRandomTest {
 
     private static final int STEPS = 2000;
@@ -29,7 +29,7 @@ class SchedulerCacheRandomTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 7, 20261123})
-    void agreesWithACountFromScratch(long seed) {
+    void matchesAFullRecount(long seed) {
         random = new SplittableRandom(seed);
         for (int i = 0; i < STEPS; i++) {
             step();
@@ -41,7 +41,8 @@ class SchedulerCacheRandomTest {
         String node = "n" + random.nextInt(150);
         PodInfo pod =
                 TestPods.owner(
-                        TestPods.asking(TestPods.pod("p" + random.nextInt(60)), 100, 1L << 20),
+                        TestPods.withRequests(
+                                TestPods.pod("p" + random.nextInt(60)), 100, 1L << 20),
                         "o" + random.nextInt(4));
         switch (random.nextInt(7)) {
             case 0, 1 -> {
@@ -68,7 +69,7 @@ class SchedulerCacheRandomTest {
                 }
             }
             default -> {
-                cluster.podGone(pod.uid());
+                cluster.podRemoved(pod.uid());
                 drop(pod.uid());
             }
         }

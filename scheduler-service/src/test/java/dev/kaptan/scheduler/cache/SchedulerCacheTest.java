@@ -1,14 +1,14 @@
 package dev.kaptan.scheduler.cache;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeDescription.Readiness;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -18,10 +18,10 @@ import java.util.stream.IntStream;
 class SchedulerCacheTest {
 
     private final SchedulerCache cluster = new SchedulerCache();
-    private final PodInfo pod = TestPods.asking(TestPods.pod("a"), 500, 1000);
+    private final PodInfo pod = TestPods.withRequests(TestPods.pod("a"), 500, 1000);
 
     @Test
-    void anAssumedPodTakesItsRoomAtOnce() {
+    void anAssumedPodConsumesResourcesImmediately() {
         cluster.putNode(TestNodes.node("n"));
         cluster.assume(pod, "n");
         assertThat(node("n").requested().cpuMillis()).isEqualTo(500);
@@ -49,7 +49,7 @@ class SchedulerCacheTest {
     }
 
     @Test
-    void aForgottenPodGivesItsRoomBackAndThatIsNews() {
+    void forgettingAPodFreesItsResourcesAndEmitsAnEvent() {
         cluster.putNode(TestNodes.node("n"));
         cluster.assume(pod, "n");
         assertThat(cluster.forget(pod.uid())).containsExactly(ClusterEvent.POD_FREED);
@@ -69,18 +69,18 @@ class SchedulerCacheTest {
     void aPodIsNotAssumedTwice() {
         cluster.assume(pod, "n");
         assertThatThrownBy(() -> cluster.assume(pod, "n"))
-                .hasMessage("Pod default/a has a place already");
+                .hasMessage("Pod default/a is already bound or assumed");
     }
 
     @Test
-    void podsThatCameBeforeTheirNodeAreCountedWhenItComes() {
+    void countsPodsSeenBeforeTheirNodeWhenTheNodeIsAdded() {
         cluster.podBound(pod.boundTo("n"));
         cluster.putNode(TestNodes.node("n"));
         assertThat(node("n").podCount()).isEqualTo(1);
     }
 
     @Test
-    void podsOfANodeThatComesBackAreStillThere() {
+    void keepsThePodsOfARemovedNodeThatReturns() {
         cluster.putNode(TestNodes.node("n"));
         cluster.podBound(pod.boundTo("n"));
         cluster.removeNode("n");
@@ -99,17 +99,17 @@ class SchedulerCacheTest {
     }
 
     @Test
-    void aHeartbeatIsNoNews() {
+    void aHeartbeatEmitsNoEvent() {
         cluster.putNode(TestNodes.node("n"));
         assertThat(cluster.putNode(TestNodes.node("n"))).isEmpty();
     }
 
     @Test
-    void tellsWhatChangedAboutANode() {
-        cluster.putNode(TestNodes.being("n", Readiness.NOT_READY));
+    void reportsWhatChangedOnANode() {
+        cluster.putNode(TestNodes.withReadiness("n", Readiness.NOT_READY));
         assertThat(cluster.putNode(TestNodes.node("n")))
                 .containsExactly(ClusterEvent.NODE_TAINTS_CHANGED);
-        assertThat(cluster.putNode(TestNodes.holding("n", 8000, 8L << 30)))
+        assertThat(cluster.putNode(TestNodes.withCpuAndMemory("n", 8000, 8L << 30)))
                 .containsExactly(ClusterEvent.NODE_ALLOCATABLE_CHANGED);
     }
 
@@ -120,13 +120,13 @@ class SchedulerCacheTest {
         cluster.podBound(TestPods.owner(TestPods.pod("x"), "o").boundTo("n"));
         cluster.assume(TestPods.owner(TestPods.pod("y"), "o"), "n");
         cluster.podBound(TestPods.owner(TestPods.pod("z"), "o").boundTo("m"));
-        cluster.podGone("uid-z");
+        cluster.podRemoved("uid-z");
         ClusterSnapshot snapshot = cluster.snapshotFor(TestPods.owner(TestPods.pod("new"), "o"));
         assertThat(snapshot.ownPodsByZone()).isEqualTo(Map.of("east", 2));
     }
 
     @Test
-    void aNodeThatMovesToAnotherZoneTakesItsPodsAlong() {
+    void movesPodCountsWhenANodeChangesZone() {
         cluster.putNode(TestNodes.labelled("n", Map.of("topology.kubernetes.io/zone", "east")));
         cluster.podBound(TestPods.owner(TestPods.pod("x"), "o").boundTo("n"));
         cluster.putNode(TestNodes.labelled("n", Map.of("topology.kubernetes.io/zone", "west")));
@@ -135,7 +135,7 @@ class SchedulerCacheTest {
     }
 
     @Test
-    void countsOnHowManyNodesAnImageIs() {
+    void countsTheNodesThatHaveAnImage() {
         cluster.putNode(TestNodes.withImages("n", Map.of("nginx:1.27", 5L)));
         cluster.putNode(TestNodes.withImages("m", Map.of("nginx:1.27", 5L, "busybox:1.36", 1L)));
         cluster.putNode(TestNodes.withImages("n", Map.of()));
@@ -143,10 +143,11 @@ class SchedulerCacheTest {
     }
 
     @Test
-    void zonesTakeTurns() {
+    void interleavesNodesByZone() {
         for (int i : IntStream.range(0, 6).toArray()) {
             String zone = i < 3 ? "east" : "west";
-            cluster.putNode(TestNodes.labelled("n" + i, Map.of("topology.kubernetes.io/zone", zone)));
+            cluster.putNode(
+                    TestNodes.labelled("n" + i, Map.of("topology.kubernetes.io/zone", zone)));
         }
         NodeTable nodes = snapshot().nodes();
         assertThat(IntStream.range(0, 6).mapToObj(i -> nodes.get(i).description().zone()))

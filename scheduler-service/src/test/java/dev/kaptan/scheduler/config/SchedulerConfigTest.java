@@ -19,12 +19,12 @@ class SchedulerConfigTest {
     }
 
     @Test
-    void aFileThatSaysNothingIsTheDefault() {
+    void anEmptyFileYieldsTheDefaults() {
         assertThat(parse("leaderElection: {leaderElect: false}, clientConnection: {kubeconfig: x}"))
                 .isEqualTo(SchedulerConfig.of("default-scheduler", 0));
     }
 
-    /** The example of upstream's page on several profiles. */
+    /** The multiple-profiles example from the Kubernetes documentation. */
     @Test
     void readsAProfileWithoutScoring() {
         var config =
@@ -44,7 +44,7 @@ class SchedulerConfigTest {
     }
 
     @Test
-    void weighsAndDropsPlugins() {
+    void weightsAndDisablesPlugins() {
         var plugins =
                 parse(
                                 """
@@ -118,14 +118,14 @@ class SchedulerConfigTest {
                         + " bindVerb: b}]|only one extender can implement bind",
                 "extenders: [{urlPrefix: 'file:///x'}]|extenders[0].urlPrefix: Invalid value",
             })
-    void refusesWhatMakesNoSense(String fields, String problem) {
+    void rejectsInvalidSettings(String fields, String problem) {
         assertThatThrownBy(() -> parse(fields))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(problem);
     }
 
     @Test
-    void tellsEverythingThatIsWrongAtOnce() {
+    void reportsAllErrorsTogether() {
         assertThatThrownBy(() -> parse("podInitialBackoffSeconds: 0, percentageOfNodesToScore: -1"))
                 .hasMessage(
                         "[percentageOfNodesToScore: Invalid value: -1: not in valid range [0-100],"
@@ -134,7 +134,7 @@ class SchedulerConfigTest {
     }
 
     @Test
-    void refusesOtherKindsAndVersions() {
+    void rejectsOtherKindsAndVersions() {
         assertThatThrownBy(() ->
                         SchedulerConfig.parse(
                                 "{apiVersion: kubescheduler.config.k8s.io/v1beta3, kind:"

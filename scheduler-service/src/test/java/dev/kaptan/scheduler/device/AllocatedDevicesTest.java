@@ -34,16 +34,16 @@ class AllocatedDevicesTest {
     }
 
     @Test
-    void theSecondOfTwoSchedulersGivesTheDeviceBack() {
+    void theSecondOfTwoSchedulersReleasesTheDevice() {
         var ledger = new AllocatedDevices();
         var mine = claim("mine", 8, 1);
         assertThat(ledger.hold(Map.of("mine", Set.of(device(1))))).isTrue();
         ledger.added(claim("theirs", 7, 1));
-        assertThat(ledger.shows(mine)).isFalse();
+        assertThat(ledger.hasObserved(mine)).isFalse();
         ledger.added(mine);
-        assertThat(ledger.shows(mine)).isTrue();
-        assertThat(ledger.contested(mine)).isEqualTo("d/p/g1");
-        assertThat(ledger.contested(claim("theirs", 7, 1))).isNull();
+        assertThat(ledger.hasObserved(mine)).isTrue();
+        assertThat(ledger.conflictingDevice(mine)).isEqualTo("d/p/g1");
+        assertThat(ledger.conflictingDevice(claim("theirs", 7, 1))).isNull();
         ledger.added(claim("mine", 9, -1));
         ledger.release("mine");
         assertThat(ledger.isTaken(device(1))).isTrue();
@@ -51,9 +51,9 @@ class AllocatedDevicesTest {
         assertThat(ledger.isTaken(device(1))).isFalse();
     }
 
-    /** Whatever order news, writes and failures come in, a device has one claim at a time. */
+    /** A device belongs to one claim at a time, in any order of events, writes and failures. */
     @Test
-    void keepsEveryDeviceThatIsHeldOrSeen() {
+    void tracksEveryHeldOrObservedDevice() {
         for (int seed = 0; seed < 500; seed++) {
             var random = new SplittableRandom(seed);
             var ledger = new AllocatedDevices();

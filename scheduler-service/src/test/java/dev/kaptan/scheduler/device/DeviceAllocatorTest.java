@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.device;
 
-import dev.kaptan.scheduler.TestNodes;
-import dev.kaptan.scheduler.model.NodeDescription;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.scheduler.TestNodes;
+import dev.kaptan.scheduler.model.NodeDescription;
 
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceAllocationConfiguration;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestAllocationResult;
@@ -66,7 +66,7 @@ class DeviceAllocatorTest {
     }
 
     @Test
-    void takesAllOrNone() {
+    void allocatesAllOrNone() {
         var devices = gpus();
         var all = request("allocationMode: All, " + model("large"));
         assertThat(devices.names(A, all)).isEqualTo("g1 g2");
@@ -80,37 +80,42 @@ class DeviceAllocatorTest {
     @Test
     void takesTheFirstAlternativeThatWorks() {
         var devices = gpus();
-        var asked =
+        var requested =
                 """
                 {requests: [{name: r, firstAvailable: [
                   {name: big, deviceClassName: gpu, count: 2, %s}, {name: two, deviceClassName: gpu, count: 2}]}]}
                 """
                         .formatted(model("large"));
-        assertThat(devices.names(A, asked)).isEqualTo("g1 g2");
+        assertThat(devices.names(A, requested)).isEqualTo("g1 g2");
         devices.taken.add(new DeviceId("gpu.example.com", "p", "g1"));
-        assertThat(devices.names(A, asked)).isEqualTo("g0 g2");
-        assertThat(devices.allocate(A, DeviceFixtures.claim(asked)).getFirst().getDevices().getResults())
+        assertThat(devices.names(A, requested)).isEqualTo("g0 g2");
+        assertThat(
+                        devices.allocate(A, DeviceFixtures.claim(requested))
+                                .getFirst()
+                                .getDevices()
+                                .getResults())
                 .extracting(DeviceRequestAllocationResult::getRequest)
                 .containsExactly("r/two", "r/two");
     }
 
     @Test
-    void goesBackUntilConstraintsHold() {
-        var asked =
+    void backtracksUntilConstraintsAreSatisfied() {
+        var requested =
                 """
                 {requests: [{name: any, exactly: {deviceClassName: gpu}}, {name: big, exactly: {deviceClassName: gpu, %s}}],
                  constraints: [{%s: gpu.example.com/numa}]}
                 """;
         var devices = gpus();
         devices.taken.add(new DeviceId("gpu.example.com", "p", "g1"));
-        assertThat(devices.names(A, asked.formatted(model("large"), "matchAttribute")))
+        assertThat(devices.names(A, requested.formatted(model("large"), "matchAttribute")))
                 .isEqualTo("g3 g2");
-        assertThat(devices.names(A, asked.formatted(model("large"), "distinctAttribute")))
+        assertThat(devices.names(A, requested.formatted(model("large"), "distinctAttribute")))
                 .isEqualTo("g0 g2");
         assertThat(
                         devices.names(
                                 A,
-                                asked.formatted(model("large"), "matchAttribute")
+                                requested
+                                        .formatted(model("large"), "matchAttribute")
                                         .replace("numa", "none")))
                 .isEqualTo(TOO_FEW);
     }
@@ -131,7 +136,7 @@ class DeviceAllocatorTest {
     }
 
     @Test
-    void knowsWhereDevicesAre() {
+    void tracksWhichNodesCanAccessDevices() {
         var zone =
                 "nodeSelector: {nodeSelectorTerms: [{matchExpressions: [{key: zone, operator: In,"
                         + " values: ['2']}]}]}";
@@ -184,7 +189,7 @@ class DeviceAllocatorTest {
     }
 
     @Test
-    void givesTaintedDevicesToThoseWhoTolerateThem() {
+    void allocatesTaintedDevicesOnlyWithAToleration() {
         var devices =
                 gpus().slice(
                                 "s2",
@@ -200,7 +205,7 @@ class DeviceAllocatorTest {
     }
 
     @Test
-    void saysWhichExpressionFails() {
+    void reportsWhichExpressionFails() {
         var none = "selectors: [{cel: {expression: \"device.attributes['x.y'].z > 1\"}}]";
         assertThat(gpus().names(A, request(none)))
                 .isEqualTo(
@@ -215,9 +220,9 @@ class DeviceAllocatorTest {
                 .isEqualTo("request r: device class no does not exist");
     }
 
-    /** Twelve requests for eleven devices have 11! orders. */
+    /** Twelve requests for eleven devices have 11! permutations. */
     @Test
-    void triesNoOrdersOfEqualRequestsAndGivesUpTooManyOfOthers() {
+    void skipsEquivalentPermutationsAndBoundsTheSearch() {
         var names = new ArrayList<String>();
         var alike = new ArrayList<String>();
         var different = new ArrayList<String>();
@@ -238,11 +243,9 @@ class DeviceAllocatorTest {
                 .isEqualTo("timed out trying to allocate devices");
     }
 
-    /**
-     * Where any number of equal devices is asked for, it is found exactly when there are so many.
-     */
+    /** A request for N identical devices succeeds exactly when N are available. */
     @Test
-    void givesNoDeviceTwiceAndFindsAllThereAre() {
+    void allocatesNoDeviceTwiceAndFindsAllAvailable() {
         for (int seed = 0; seed < 300; seed++) {
             var random = new SplittableRandom(seed);
             var devices = gpus();
@@ -258,23 +261,25 @@ class DeviceAllocatorTest {
                                 request("count: " + count + ", " + model(big ? "large" : "small")));
                 try {
                     var result = devices.allocate(A, claim).getFirst();
-                    var got = AllocatedDevices.exclusive(result);
+                    var got = AllocatedDevices.exclusiveDevices(result);
                     assertThat(fits).as("seed %d", seed).isTrue();
                     assertThat(got).as("seed %d", seed).hasSize(count).noneMatch(given::contains);
                     given.addAll(got);
                     devices.taken.addAll(got);
                     large -= big ? count : 0;
                     small -= big ? 0 : count;
-                } catch (DeviceAllocationException refusal) {
-                    assertThat(fits).as("seed %d: %s", seed, refusal.getMessage()).isFalse();
+                } catch (DeviceAllocationException allocationException) {
+                    assertThat(fits)
+                            .as("seed %d: %s", seed, allocationException.getMessage())
+                            .isFalse();
                 }
             }
         }
     }
 
-    /** What the scheduler does for one Pod is bounded, whatever the claim makes it compare. */
+    /** The work for one Pod is bounded, regardless of the comparisons its claim requires. */
     @Test
-    void countsEverythingThatTakesLong() {
+    void chargesAllExpensiveWorkToTheBudget() {
         var names = new ArrayList<String>();
         var different = new ArrayList<String>();
         var rules = new ArrayList<String>();
@@ -308,9 +313,9 @@ class DeviceAllocatorTest {
                 .formatted(name, units);
     }
 
-    /** A GPU of four units can be had as a whole, as two halves, or as a half and two quarters. */
+    /** A GPU of four units can be allocated whole, as two halves, or as a half and two quarters. */
     @Test
-    void partsOfADeviceNeverTakeMoreThanItHas() {
+    void partitionsNeverExceedTheSharedCounters() {
         var devices =
                 new DeviceFixtures()
                         .deviceClass("gpu", "{}")
@@ -344,27 +349,29 @@ class DeviceAllocatorTest {
         assertThat(devices.names(A, request("count: 1"))).isEqualTo(TOO_FEW);
     }
 
-    /** Preemption asks for each Pod that might leave a Node. */
+    /** Preemption runs the filter once for each potential victim. */
     @Test
-    void looksAtANodeOnce() {
-        var looks = new AtomicInteger();
+    void searchesEachNodeOnce() {
+        var syncs = new AtomicInteger();
         var allocator =
                 gpus().allocator(
-                                List.of(DeviceFixtures.claim(request("count: 3, " + model("large")))),
-                                device -> looks.incrementAndGet() < 0);
-        assertThat(allocator.lack(A)).isEqualTo(TOO_FEW);
-        int first = looks.get();
+                                List.of(
+                                        DeviceFixtures.claim(
+                                                request("count: 3, " + model("large")))),
+                                device -> syncs.incrementAndGet() < 0);
+        assertThat(allocator.failureReason(A)).isEqualTo(TOO_FEW);
+        int first = syncs.get();
         assertThat(first).isPositive();
-        assertThat(allocator.lack(A)).isEqualTo(TOO_FEW);
-        assertThat(looks).hasValue(first);
+        assertThat(allocator.failureReason(A)).isEqualTo(TOO_FEW);
+        assertThat(syncs).hasValue(first);
     }
 
     @Test
     void twoClaimsOfAPodGetDifferentDevices() {
         var claim = DeviceFixtures.claim(request("count: 2"));
         var both = gpus().allocate(A, claim, claim);
-        assertThat(AllocatedDevices.exclusive(both.get(0)))
+        assertThat(AllocatedDevices.exclusiveDevices(both.get(0)))
                 .hasSize(2)
-                .doesNotContainAnyElementsOf(AllocatedDevices.exclusive(both.get(1)));
+                .doesNotContainAnyElementsOf(AllocatedDevices.exclusiveDevices(both.get(1)));
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Slices and classes for tests, and what claims get of them. */
+/** ResourceSlice and DeviceClass fixtures, with helpers that allocate claims from them. */
 final class DeviceFixtures {
 
     private final List<ResourceSlice> slices = new ArrayList<>();
@@ -30,7 +30,7 @@ final class DeviceFixtures {
     }
 
     /**
-     * @param spec without driver and pool, as flow mapping
+     * @param spec the slice spec without driver and pool, as a YAML flow mapping
      */
     DeviceFixtures slice(String name, long generation, int count, String spec) {
         var slice =
@@ -62,15 +62,16 @@ final class DeviceFixtures {
     }
 
     DeviceAllocator allocator(List<ResourceClaim> claims, Predicate<DeviceId> isTaken) {
-        var asked = claims.stream().map(claim -> UnallocatedClaim.of(claim, classes::get)).toList();
-        return new DeviceAllocator(asked, DeviceInventory.of(slices), isTaken, selectors);
+        var requested =
+                claims.stream().map(claim -> UnallocatedClaim.of(claim, classes::get)).toList();
+        return new DeviceAllocator(requested, DeviceInventory.of(slices), isTaken, selectors);
     }
 
     List<AllocationResult> allocate(NodeDescription node, ResourceClaim... claims) {
         return allocator(List.of(claims), taken::contains).allocate(node);
     }
 
-    /** The names of the devices that one claim gets, or why it gets none. */
+    /** Returns the names of the devices allocated to one claim, or the failure reason. */
     String names(NodeDescription node, String devices) {
         try {
             return String.join(
@@ -78,8 +79,8 @@ final class DeviceFixtures {
                     allocate(node, claim(devices)).getFirst().getDevices().getResults().stream()
                             .map(DeviceRequestAllocationResult::getDevice)
                             .toList());
-        } catch (DeviceAllocationException refusal) {
-            return String.valueOf(refusal.getMessage());
+        } catch (DeviceAllocationException allocationException) {
+            return String.valueOf(allocationException.getMessage());
         }
     }
 }

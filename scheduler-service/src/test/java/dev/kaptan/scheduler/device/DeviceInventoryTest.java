@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.device;
 
-import dev.kaptan.scheduler.TestNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.scheduler.TestNodes;
 
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
 
@@ -23,11 +23,12 @@ class DeviceInventoryTest {
     }
 
     @Test
-    void readsOnlyThePoolsAgainWhoseSlicesHaveChanged() {
+    void reparsesOnlyPoolsWhoseSlicesChanged() {
         var same = slice("a", "{name: one}");
         var before =
-                DeviceInventory.of(List.of(same, slice("b", "{name: one}"), slice("c", "{name: one}")));
-        var after = before.after(List.of(same, slice("b", "{name: one}, {name: two}")));
+                DeviceInventory.of(
+                        List.of(same, slice("b", "{name: one}"), slice("c", "{name: one}")));
+        var after = before.withSlices(List.of(same, slice("b", "{name: one}, {name: two}")));
         assertThat(after.on(TestNodes.node("a")).getFirst())
                 .isSameAs(before.on(TestNodes.node("a")).getFirst());
         assertThat(after.on(TestNodes.node("b"))).hasSize(2);

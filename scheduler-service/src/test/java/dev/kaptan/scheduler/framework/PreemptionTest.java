@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.framework;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
@@ -11,8 +13,6 @@ import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodSelector;
 import dev.kaptan.scheduler.model.SelectorRequirement;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,57 +31,59 @@ class PreemptionTest {
     private List<DisruptionBudget> budgets = List.of();
 
     @Test
-    void sparesThoseThatThePodCanLiveWith() {
-        cluster.putNode(TestNodes.holding("n", 1000, 1000));
+    void evictsOnlyThePodsThatAreNecessary() {
+        cluster.putNode(TestNodes.withCpuAndMemory("n", 1000, 1000));
         place("big", 600, 1, "n");
         place("small", 100, 2, "n");
         place("tiny", 100, 1, "n");
-        var evict = (Outcome.Candidate) plan(vip(700));
+        var evict = (Outcome.Candidate) plan(highPriorityPod(700));
         assertThat(evict.victims()).extracting(PodInfo::uid).containsExactly("uid-big");
     }
 
     @Test
     void choosesTheNodeWithTheLeastImportantVictims() {
-        cluster.putNode(TestNodes.holding("dear", 1000, 1000));
-        cluster.putNode(TestNodes.holding("cheap", 1000, 1000));
+        cluster.putNode(TestNodes.withCpuAndMemory("dear", 1000, 1000));
+        cluster.putNode(TestNodes.withCpuAndMemory("cheap", 1000, 1000));
         place("a", 1000, 5, "dear");
         place("b", 500, 1, "cheap");
         place("c", 500, 1, "cheap");
-        assertThat(((Outcome.Candidate) plan(vip(1000))).nodeName()).isEqualTo("cheap");
+        assertThat(((Outcome.Candidate) plan(highPriorityPod(1000))).nodeName()).isEqualTo("cheap");
     }
 
     private static PodSelector labelled(String app) {
         return new PodSelector(
-                List.of(new SelectorRequirement("app", SelectorRequirement.Operator.IN, Set.of(app))));
+                List.of(
+                        new SelectorRequirement(
+                                "app", SelectorRequirement.Operator.IN, Set.of(app))));
     }
 
-    /** "db" has nothing left to lose, so that the dearer Pod without a budget goes. */
+    /** "db" allows no more disruptions, so the higher-priority Pod without a budget is evicted. */
     @Test
-    void breaksNoBudgetWhereAnotherPodCanLeave() {
+    void violatesNoBudgetIfAnotherVictimExists() {
         budgets = List.of(new DisruptionBudget(labelled("db"), 0, Set.of()));
-        cluster.putNode(TestNodes.holding("n", 1000, 1000));
+        cluster.putNode(TestNodes.withCpuAndMemory("n", 1000, 1000));
         place("db", 500, 1, "n");
         place("web", 500, 5, "n");
         assertThat(victims(500)).containsExactly("uid-web");
-        cluster.putNode(TestNodes.holding("m", 1000, 1000));
+        cluster.putNode(TestNodes.withCpuAndMemory("m", 1000, 1000));
         place("other", 1000, 9, "m");
         assertThat(victims(1000)).containsExactly("uid-other");
     }
 
     @Test
-    void breaksABudgetWhereNothingElseMakesRoom() {
+    void violatesABudgetAsALastResort() {
         budgets = List.of(new DisruptionBudget(labelled("db"), 0, Set.of()));
-        cluster.putNode(TestNodes.holding("n", 1000, 1000));
+        cluster.putNode(TestNodes.withCpuAndMemory("n", 1000, 1000));
         place("db", 1000, 1, "n");
         assertThat(victims(1000)).containsExactly("uid-db");
     }
 
     @Test
-    void takesWhatABudgetAllowsAndNoMore() {
+    void evictsNoMoreThanABudgetAllows() {
         var one = new DisruptionBudget(labelled("db"), 1, Set.of());
         budgets = List.of(one, new DisruptionBudget(labelled("db"), 1, Set.of()));
-        cluster.putNode(TestNodes.holding("a", 1000, 1000));
-        cluster.putNode(TestNodes.holding("b", 1000, 1000));
+        cluster.putNode(TestNodes.withCpuAndMemory("a", 1000, 1000));
+        cluster.putNode(TestNodes.withCpuAndMemory("b", 1000, 1000));
         place("db", 1000, 5, "a");
         place("db", "db-1", 500, 1, "b");
         place("db", "db-2", 500, 1, "b");
@@ -91,15 +93,16 @@ class PreemptionTest {
     }
 
     private List<String> victims(long cpu) {
-        return ((Outcome.Candidate) plan(vip(cpu))).victims().stream().map(PodInfo::uid).toList();
+        return ((Outcome.Candidate) plan(highPriorityPod(cpu)))
+                .victims().stream().map(PodInfo::uid).toList();
     }
 
     @Test
-    void neverEvictsAnEqual() {
-        cluster.putNode(TestNodes.holding("n", 1000, 1000));
+    void neverEvictsAPodOfEqualPriority() {
+        cluster.putNode(TestNodes.withCpuAndMemory("n", 1000, 1000));
         cluster.putNode(TestNodes.cordoned("m"));
         place("equal", 1000, 10, "n");
-        assertThat(plan(vip(500)))
+        assertThat(plan(highPriorityPod(500)))
                 .isEqualTo(
                         new Outcome.NoCandidate(
                                 "preemption: 0/2 nodes are available: 1 No preemption victims found"
@@ -108,25 +111,25 @@ class PreemptionTest {
     }
 
     @Test
-    void saysWhatIsMissingEvenWithoutTheVictims() {
-        cluster.putNode(TestNodes.holding("n", 1000, 1000));
+    void reportsWhatIsInsufficientEvenWithoutTheVictims() {
+        cluster.putNode(TestNodes.withCpuAndMemory("n", 1000, 1000));
         place("equal", 600, 10, "n");
         place("lesser", 300, 1, "n");
-        assertThat(plan(vip(800)))
+        assertThat(plan(highPriorityPod(800)))
                 .isEqualTo(
                         new Outcome.NoCandidate(
                                 "preemption: 0/1 nodes are available: 1 Insufficient cpu."));
     }
 
-    /** What takes long, as to look for devices, is not repeated for each Pod that might leave. */
+    /** Expensive work, such as the device search, is not repeated for each potential victim. */
     @Test
-    void preparesAFilterAnewOnlyWhereItCountsPods() {
+    void preparesAFilterAgainOnlyIfItDependsOnPods() {
         for (var node : List.of("a", "b", "c")) {
-            cluster.putNode(TestNodes.holding(node, 1000, 1000));
+            cluster.putNode(TestNodes.withCpuAndMemory(node, 1000, 1000));
             place("first-of-" + node, 500, 1, node);
             place("second-of-" + node, 500, 1, node);
         }
-        var vip = vip(1000);
+        var vip = highPriorityPod(1000);
         var diagnosis = ((ScheduleResult.Unschedulable) place(vip)).diagnosis();
         var patient = new CountingFilter(false);
         var eager = new CountingFilter(true);
@@ -140,8 +143,9 @@ class PreemptionTest {
         assertThat(eager.count).hasValueGreaterThan(2);
     }
 
-    /** Agrees to everything, and counts how often it was made ready. */
-    private record CountingFilter(boolean countsPods, AtomicInteger count) implements FilterPlugin {
+    /** Accepts every Node and counts how often it is prepared. */
+    private record CountingFilter(boolean dependsOnPods, AtomicInteger count)
+            implements FilterPlugin {
 
         CountingFilter(boolean countsPods) {
             this(countsPods, new AtomicInteger());
@@ -169,20 +173,21 @@ class PreemptionTest {
     void afterAnEvictionThePodFitsAndNoVictimCouldHaveStayed(long seed) {
         var random = new SplittableRandom(seed);
         for (int i = 0; i < 20; i++) {
-            cluster.putNode(TestNodes.holding("n" + i, 1000, 1000));
+            cluster.putNode(TestNodes.withCpuAndMemory("n" + i, 1000, 1000));
             for (int j = 0; j < 5; j++) {
                 place("p" + i + "-" + j, 50 + random.nextInt(200), random.nextInt(12), "n" + i);
             }
         }
-        PodInfo vip = vip(100 + random.nextInt(900));
-        if (place(vip) instanceof ScheduleResult.Unschedulable && plan(vip) instanceof Outcome.Candidate evict) {
-            evict.victims().forEach(victim -> cluster.podGone(victim.uid()));
+        PodInfo vip = highPriorityPod(100 + random.nextInt(900));
+        if (place(vip) instanceof ScheduleResult.Unschedulable
+                && plan(vip) instanceof Outcome.Candidate evict) {
+            evict.victims().forEach(victim -> cluster.podRemoved(victim.uid()));
             assertThat(place(vip)).isInstanceOf(ScheduleResult.Scheduled.class);
             for (PodInfo victim : evict.victims()) {
                 assertThat(victim.priority()).isLessThan(vip.priority());
                 cluster.podBound(victim);
                 assertThat(place(vip)).isInstanceOf(ScheduleResult.Unschedulable.class);
-                cluster.podGone(victim.uid());
+                cluster.podRemoved(victim.uid());
             }
         }
     }
@@ -193,12 +198,12 @@ class PreemptionTest {
 
     private void place(String app, String name, long cpu, int priority, String node) {
         var labelled = TestPods.labels(TestPods.pod(name), Map.of("app", app));
-        PodInfo pod = TestPods.priority(TestPods.asking(labelled, cpu, 0), priority);
+        PodInfo pod = TestPods.priority(TestPods.withRequests(labelled, cpu, 0), priority);
         cluster.podBound(pod.boundTo(node));
     }
 
-    private static PodInfo vip(long cpu) {
-        return TestPods.priority(TestPods.asking(TestPods.pod("vip"), cpu, 0), 10);
+    private static PodInfo highPriorityPod(long cpu) {
+        return TestPods.priority(TestPods.withRequests(TestPods.pod("vip"), cpu, 0), 10);
     }
 
     private Outcome plan(PodInfo pod) {
@@ -210,12 +215,12 @@ class PreemptionTest {
     }
 
     private ScheduleResult place(PodInfo pod) {
-        var placement =
+        var schedulingAlgorithm =
                 new SchedulingAlgorithm(
                         StandardPlugins.filters(),
                         List.of(),
                         new NodeSampling(100),
                         new SplittableRandom(1));
-        return placement.decide(pod, cluster.snapshotFor(pod));
+        return schedulingAlgorithm.schedulePod(pod, cluster.snapshotFor(pod));
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.framework;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
@@ -8,8 +10,6 @@ import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,20 +18,21 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Fills random clusters and checks what must hold whatever was decided. */
+/** Fills random clusters and checks the invariants of every scheduling decision. */
 class SchedulingAlgorithmRandomTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 99, 20261123})
-    void neverOvercommitsAndNeverGivesUpWhileThereIsRoom(long seed) {
+    void neverOvercommitsAndSchedulesWheneverANodeFits(long seed) {
         var random = new SplittableRandom(seed);
         var cluster = new SchedulerCache();
         int nodes = 1 + random.nextInt(250);
         for (int i = 0; i < nodes; i++) {
             long cpu = 1000L * (1 + random.nextInt(4));
-            cluster.putNode(TestNodes.holding("n" + i, cpu, (1L + random.nextInt(4)) << 30));
+            cluster.putNode(
+                    TestNodes.withCpuAndMemory("n" + i, cpu, (1L + random.nextInt(4)) << 30));
         }
-        var placement =
+        var schedulingAlgorithm =
                 new SchedulingAlgorithm(
                         StandardPlugins.filters(),
                         StandardPlugins.scores(),
@@ -40,10 +41,10 @@ class SchedulingAlgorithmRandomTest {
         for (int i = 0; i < nodes * 6; i++) {
             PodInfo pod = randomPod(i, random);
             ClusterSnapshot snapshot = cluster.snapshotFor(pod);
-            switch (placement.decide(pod, snapshot)) {
+            switch (schedulingAlgorithm.schedulePod(pod, snapshot)) {
                 case ScheduleResult.Scheduled place -> cluster.assume(pod, place.nodeName());
                 case ScheduleResult.Unschedulable nowhere ->
-                        assertThat(nodesOf(snapshot)).noneMatch(node -> hasRoom(node, pod));
+                        assertThat(nodesOf(snapshot)).noneMatch(node -> fits(node, pod));
             }
         }
         assertThat(nodesOf(cluster.snapshotFor(TestPods.pod("any"))))
@@ -54,7 +55,8 @@ class SchedulingAlgorithmRandomTest {
         long cpu = 100L * (1 + random.nextInt(10));
         long memory = (1L + random.nextInt(10)) << 27;
         return TestPods.owner(
-                TestPods.asking(TestPods.pod("p" + number), cpu, memory), "o" + random.nextInt(5));
+                TestPods.withRequests(TestPods.pod("p" + number), cpu, memory),
+                "o" + random.nextInt(5));
     }
 
     private static Stream<NodeInfo> nodesOf(ClusterSnapshot snapshot) {
@@ -62,7 +64,7 @@ class SchedulingAlgorithmRandomTest {
         return IntStream.range(0, table.size()).mapToObj(table::get);
     }
 
-    private static boolean hasRoom(NodeInfo node, PodInfo pod) {
+    private static boolean fits(NodeInfo node, PodInfo pod) {
         return isNotOvercommitted(node.with(pod));
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.framework;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.SchedulerCache;
@@ -9,8 +11,6 @@ import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.Resources;
 import dev.kaptan.scheduler.model.Taint;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -21,23 +21,23 @@ import java.util.SplittableRandom;
 class SchedulingAlgorithmTest {
 
     private final SchedulerCache cluster = new SchedulerCache();
-    private final SchedulingAlgorithm placement = placement(NodeSampling.ADAPTIVE);
+    private final SchedulingAlgorithm schedulingAlgorithm = placement(NodeSampling.ADAPTIVE);
 
     @Test
-    void saysWhyAPodFitsNowhereInUpstreamsWords() {
-        add(TestNodes.holding("a", 100, 8L << 30));
-        add(TestNodes.holding("b", 100, 8L << 30));
+    void reportsUnschedulablePodsWithUpstreamsMessage() {
+        add(TestNodes.withCpuAndMemory("a", 100, 8L << 30));
+        add(TestNodes.withCpuAndMemory("b", 100, 8L << 30));
         add(TestNodes.tainted("c", new Taint("team", "blue", Taint.NO_SCHEDULE)));
-        assertThat(diagnose(TestPods.asking(TestPods.pod("p"), 500, 0)).message())
+        assertThat(diagnose(TestPods.withRequests(TestPods.pod("p"), 500, 0)).message())
                 .isEqualTo(
                         "0/3 nodes are available: 1 node(s) had untolerated taint {team: blue}, 2"
                                 + " Insufficient cpu.");
     }
 
     @Test
-    void namesEveryResourceThatIsShort() {
-        add(TestNodes.withRoom("a", new Resources(100, 1, 0, Map.of()), 0));
-        PodInfo pod = TestPods.asking(TestPods.pod("p"), 500, 500);
+    void namesEveryInsufficientResource() {
+        add(TestNodes.withAllocatable("a", new Resources(100, 1, 0, Map.of()), 0));
+        PodInfo pod = TestPods.withRequests(TestPods.pod("p"), 500, 500);
         assertThat(diagnose(pod).message())
                 .isEqualTo(
                         "0/1 nodes are available: 1 Insufficient cpu, 1 Insufficient memory, 1 Too"
@@ -45,16 +45,16 @@ class SchedulingAlgorithmTest {
     }
 
     @Test
-    void saysThatThereAreNoNodes() {
+    void reportsThatThereAreNoNodes() {
         assertThat(diagnose(TestPods.pod("p")).message())
                 .isEqualTo("no nodes available to schedule pods");
     }
 
     @Test
-    void tellsWhatMayHelp() {
+    void reportsTheEventsThatMayHelp() {
         add(TestNodes.cordoned("a"));
-        add(TestNodes.holding("b", 100, 8L << 30));
-        assertThat(diagnose(TestPods.asking(TestPods.pod("p"), 500, 0)).helpedBy())
+        add(TestNodes.withCpuAndMemory("b", 100, 8L << 30));
+        assertThat(diagnose(TestPods.withRequests(TestPods.pod("p"), 500, 0)).requeueOn())
                 .containsExactlyInAnyOrder(
                         ClusterEvent.NODE_ADDED,
                         ClusterEvent.NODE_TAINTS_CHANGED,
@@ -66,8 +66,9 @@ class SchedulingAlgorithmTest {
     void prefersTheEmptierNode() {
         add(TestNodes.node("full"));
         add(TestNodes.node("empty"));
-        cluster.assume(TestPods.asking(TestPods.pod("other"), 3000, 6L << 30), "full");
-        assertThat(place(TestPods.asking(TestPods.pod("p"), 100, 1 << 20)).nodeName()).isEqualTo("empty");
+        cluster.assume(TestPods.withRequests(TestPods.pod("other"), 3000, 6L << 30), "full");
+        assertThat(place(TestPods.withRequests(TestPods.pod("p"), 100, 1 << 20)).nodeName())
+                .isEqualTo("empty");
     }
 
     @Test
@@ -77,7 +78,8 @@ class SchedulingAlgorithmTest {
             add(TestNodes.node("n" + i));
         }
         for (int i = 0; i < 10; i++) {
-            PodInfo pod = TestPods.owner(TestPods.asking(TestPods.pod("p" + i), 10, 1 << 20), "o");
+            PodInfo pod =
+                    TestPods.owner(TestPods.withRequests(TestPods.pod("p" + i), 10, 1 << 20), "o");
             String node = place(pod).nodeName();
             cluster.assume(pod, node);
             used.add(node);
@@ -86,13 +88,13 @@ class SchedulingAlgorithmTest {
     }
 
     @Test
-    void looksAtAPartOfALargeClusterAndGoesOnWhereItEnded() {
+    void samplesALargeClusterAndResumesWhereItStopped() {
         for (int i = 0; i < 1000; i++) {
             add(TestNodes.node("n" + i));
         }
         var parts = new HashSet<Integer>();
         for (int i = 0; i < 50; i++) {
-            PodInfo pod = TestPods.asking(TestPods.pod("p" + i), 10, 1 << 20);
+            PodInfo pod = TestPods.withRequests(TestPods.pod("p" + i), 10, 1 << 20);
             ScheduleResult.Scheduled place = place(pod);
             assertThat(place.evaluated()).isEqualTo(420);
             cluster.assume(pod, place.nodeName());
@@ -113,7 +115,7 @@ class SchedulingAlgorithmTest {
     }
 
     @Test
-    void breaksTiesByTheGivenRandom() {
+    void breaksTiesWithTheGivenRandomGenerator() {
         for (int i = 0; i < 20; i++) {
             add(TestNodes.node("n" + i));
         }
@@ -125,14 +127,14 @@ class SchedulingAlgorithmTest {
     }
 
     @Test
-    void theShareOfNodesShrinksAsUpstreamsDoes() {
-        assertThat(NodeSampling.ADAPTIVE.enoughOf(99)).isEqualTo(99);
-        assertThat(NodeSampling.ADAPTIVE.enoughOf(100)).isEqualTo(100);
-        assertThat(NodeSampling.ADAPTIVE.enoughOf(1000)).isEqualTo(420);
-        assertThat(NodeSampling.ADAPTIVE.enoughOf(5000)).isEqualTo(500);
-        assertThat(NodeSampling.ADAPTIVE.enoughOf(6000)).isEqualTo(300);
-        assertThat(new NodeSampling(40).enoughOf(1000)).isEqualTo(400);
-        assertThat(new NodeSampling(100).enoughOf(5000)).isEqualTo(5000);
+    void adaptivePercentageMatchesUpstream() {
+        assertThat(NodeSampling.ADAPTIVE.feasibleNodesToFind(99)).isEqualTo(99);
+        assertThat(NodeSampling.ADAPTIVE.feasibleNodesToFind(100)).isEqualTo(100);
+        assertThat(NodeSampling.ADAPTIVE.feasibleNodesToFind(1000)).isEqualTo(420);
+        assertThat(NodeSampling.ADAPTIVE.feasibleNodesToFind(5000)).isEqualTo(500);
+        assertThat(NodeSampling.ADAPTIVE.feasibleNodesToFind(6000)).isEqualTo(300);
+        assertThat(new NodeSampling(40).feasibleNodesToFind(1000)).isEqualTo(400);
+        assertThat(new NodeSampling(100).feasibleNodesToFind(5000)).isEqualTo(5000);
     }
 
     private void add(NodeDescription node) {
@@ -140,11 +142,14 @@ class SchedulingAlgorithmTest {
     }
 
     private ScheduleResult.Scheduled place(PodInfo pod) {
-        return (ScheduleResult.Scheduled) placement.decide(pod, cluster.snapshotFor(pod));
+        return (ScheduleResult.Scheduled)
+                schedulingAlgorithm.schedulePod(pod, cluster.snapshotFor(pod));
     }
 
     private Diagnosis diagnose(PodInfo pod) {
-        return ((ScheduleResult.Unschedulable) placement.decide(pod, cluster.snapshotFor(pod))).diagnosis();
+        return ((ScheduleResult.Unschedulable)
+                        schedulingAlgorithm.schedulePod(pod, cluster.snapshotFor(pod)))
+                .diagnosis();
     }
 
     private static SchedulingAlgorithm placement(NodeSampling sampling) {

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.loop;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.client.device.PodResourceClaimEntry;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
@@ -11,8 +13,6 @@ import dev.kaptan.scheduler.model.PodAffinityTerms;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -32,13 +32,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Devices are written before a Pod is bound. */
+/** Device allocations are written before a Pod is bound. */
 class DeviceBindingTest {
 
-    private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
-    private final AtomicInteger refusals = new AtomicInteger(1);
+    private final BlockingQueue<String> reported = new LinkedBlockingQueue<>();
+    private final AtomicInteger rejections = new AtomicInteger(1);
     private final AtomicInteger races = new AtomicInteger(1);
-    private volatile RuntimeException refusal = new IllegalStateException("no");
+    private volatile RuntimeException rejection = new IllegalStateException("no");
     private volatile Runnable onReserve = () -> {};
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final Scheduler scheduler = scheduler();
@@ -52,7 +52,7 @@ class DeviceBindingTest {
     }
 
     private String next() throws InterruptedException {
-        return String.valueOf(told.poll(1, TimeUnit.MINUTES));
+        return String.valueOf(reported.poll(1, TimeUnit.MINUTES));
     }
 
     private static PodInfo pod() {
@@ -62,28 +62,28 @@ class DeviceBindingTest {
                         null,
                         List.of(),
                         List.of(),
-                        PodAffinityTerms.ANY,
+                        PodAffinityTerms.NONE,
                         List.of(),
                         List.of(new PodResourceClaimEntry("gpu", "c", false)));
         return TestPods.rules(TestPods.pod("p"), rules);
     }
 
     @Test
-    void givesDevicesBackWhenABindingIsRefusedAndTriesAgain() throws InterruptedException {
-        scheduler.intake().nodeSeen(TestNodes.node("n"));
-        scheduler.intake().podSeen(pod());
+    void releasesDevicesAndRetriesWhenABindingIsRejected() throws InterruptedException {
+        scheduler.eventHandlers().nodeUpdated(TestNodes.node("n"));
+        scheduler.eventHandlers().podUpdated(pod());
         assertThat(next()).isEqualTo("failed devices were allocated elsewhere in the meantime");
         assertThat(List.of(next(), next(), next()))
                 .containsExactly("written", "given back", "failed binding rejected: no");
         assertThat(List.of(next(), next())).containsExactly("written", "scheduled");
     }
 
-    /** The Pod may run with its devices then. */
+    /** The Pod may already be running with its devices. */
     @Test
-    void keepsDevicesWhenTheAnswerToABindingIsLost() throws InterruptedException {
-        refusal = new Binder.UnknownOutcomeException(refusal);
-        scheduler.intake().nodeSeen(TestNodes.node("n"));
-        scheduler.intake().podSeen(pod());
+    void keepsDevicesWhenTheBindingResponseIsLost() throws InterruptedException {
+        rejection = new Binder.UnknownOutcomeException(rejection);
+        scheduler.eventHandlers().nodeUpdated(TestNodes.node("n"));
+        scheduler.eventHandlers().podUpdated(pod());
         assertThat(next()).isEqualTo("failed devices were allocated elsewhere in the meantime");
         assertThat(List.of(next(), next()))
                 .containsExactly("written", "failed binding rejected: no");
@@ -91,28 +91,28 @@ class DeviceBindingTest {
     }
 
     @Test
-    void goesOnAfterAPodWithTooManyClaims() throws InterruptedException {
-        refusals.set(0);
+    void continuesAfterAPodWithTooManyClaims() throws InterruptedException {
+        rejections.set(0);
         races.set(0);
         onReserve =
                 () -> {
                     onReserve = () -> {};
                     throw new StackOverflowError();
                 };
-        scheduler.intake().nodeSeen(TestNodes.node("n"));
-        scheduler.intake().podSeen(pod());
+        scheduler.eventHandlers().nodeUpdated(TestNodes.node("n"));
+        scheduler.eventHandlers().podUpdated(pod());
         assertThat(next()).isEqualTo("failed java.lang.StackOverflowError");
         assertThat(List.of(next(), next())).containsExactly("written", "scheduled");
     }
 
-    /** Devices that are held for a Pod are always written or given back. */
+    /** Devices reserved for a Pod are always either written or released. */
     @Test
-    void holdsNothingForAPodThatOthersBindMeanwhile() throws InterruptedException {
-        refusals.set(0);
+    void reservesNothingForAPodThatAnotherSchedulerBinds() throws InterruptedException {
+        rejections.set(0);
         races.set(0);
-        onReserve = () -> scheduler.intake().podSeen(pod().boundTo("n"));
-        scheduler.intake().nodeSeen(TestNodes.node("n"));
-        scheduler.intake().podSeen(pod());
+        onReserve = () -> scheduler.eventHandlers().podUpdated(pod().boundTo("n"));
+        scheduler.eventHandlers().nodeUpdated(TestNodes.node("n"));
+        scheduler.eventHandlers().podUpdated(pod());
         assertThat(next()).isEqualTo("written");
     }
 
@@ -128,13 +128,13 @@ class DeviceBindingTest {
                 new Preemption(filters, DisruptionBudgetLookup.NONE, new SplittableRandom(2)),
                 new SchedulerPorts(
                         (pod, node) -> {
-                            if (refusals.getAndDecrement() > 0) {
-                                throw refusal;
+                            if (rejections.getAndDecrement() > 0) {
+                                throw rejection;
                             }
                         },
                         (victim, preemptor) -> {},
-                        new RecordingReporter(told),
-                        (pod, nodeName, wanted) -> {},
+                        new RecordingReporter(reported),
+                        (pod, nodeName, desired) -> {},
                         new FakeDeviceBinder()),
                 new ApiExecutor(executor, 4),
                 new SchedulerMetrics(
@@ -151,12 +151,12 @@ class DeviceBindingTest {
                     : new Reservation() {
                         @Override
                         public void write() {
-                            told.add("written");
+                            reported.add("written");
                         }
 
                         @Override
-                        public void giveBack() {
-                            told.add("given back");
+                        public void unreserve() {
+                            reported.add("given back");
                         }
                     };
         }
@@ -165,20 +165,20 @@ class DeviceBindingTest {
         public void releaseIdle(PodInfo pod) {}
     }
 
-    private record RecordingReporter(BlockingQueue<String> told) implements SchedulingReporter {
+    private record RecordingReporter(BlockingQueue<String> reported) implements SchedulingReporter {
         @Override
         public void scheduled(PodInfo pod, String nodeName) {
-            told.add("scheduled");
+            reported.add("scheduled");
         }
 
         @Override
         public void unschedulable(PodInfo pod, String message, @Nullable String nominatedNode) {
-            told.add("unschedulable " + message);
+            reported.add("unschedulable " + message);
         }
 
         @Override
         public void failed(PodInfo pod, String message) {
-            told.add("failed " + message);
+            reported.add("failed " + message);
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.model;
 
-import dev.kaptan.scheduler.TestNodes;
-import dev.kaptan.scheduler.model.SelectorRequirement.Operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.scheduler.TestNodes;
+import dev.kaptan.scheduler.model.SelectorRequirement.Operator;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ class SelectorRequirementTest {
     private static final Map<String, String> LABELS = Map.of("disk", "ssd", "cores", "8");
 
     @Test
-    void inWantsOneOfTheValues() {
+    void inRequiresOneOfTheValues() {
         assertThat(matches("disk", Operator.IN, "hdd", "ssd")).isTrue();
         assertThat(matches("disk", Operator.IN, "hdd")).isFalse();
         assertThat(matches("gpu", Operator.IN, "ssd")).isFalse();
@@ -30,7 +30,7 @@ class SelectorRequirementTest {
     }
 
     @Test
-    void existenceLooksAtTheKeyOnly() {
+    void existsChecksOnlyTheKey() {
         assertThat(matches("disk", Operator.EXISTS)).isTrue();
         assertThat(matches("gpu", Operator.EXISTS)).isFalse();
         assertThat(matches("gpu", Operator.DOES_NOT_EXIST)).isTrue();
@@ -46,7 +46,7 @@ class SelectorRequirementTest {
     }
 
     @Test
-    void greaterAndLessNeverHoldForWhatIsNoInteger() {
+    void greaterAndLessNeverMatchANonInteger() {
         assertThat(matches("disk", Operator.GT, "7")).isFalse();
         assertThat(matches("disk", Operator.LT, "7")).isFalse();
         assertThat(matches("cores", Operator.GT, "many")).isFalse();
@@ -58,7 +58,7 @@ class SelectorRequirementTest {
     }
 
     @Test
-    void aTermCanAskForTheNodesName() {
+    void aTermCanMatchTheNodeName() {
         var named = new SelectorRequirement("metadata.name", Operator.IN, Set.of("a"));
         var term = new NodeTerm(List.of(), List.of(named));
         assertThat(term.matches(TestNodes.node("a"))).isTrue();

@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.model;
 
-import dev.kaptan.scheduler.model.Toleration.Operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.scheduler.model.Toleration.Operator;
 
 import org.junit.jupiter.api.Test;
 
@@ -11,19 +11,19 @@ class TolerationTest {
     private static final Taint TAINT = new Taint("team", "blue", Taint.NO_SCHEDULE);
 
     @Test
-    void equalWantsTheSameValue() {
+    void equalRequiresTheSameValue() {
         assertThat(tolerates("team", Operator.EQUAL, "blue", "")).isTrue();
         assertThat(tolerates("team", Operator.EQUAL, "red", "")).isFalse();
     }
 
     @Test
-    void existsTakesAnyValue() {
+    void existsMatchesAnyValue() {
         assertThat(tolerates("team", Operator.EXISTS, "", "")).isTrue();
         assertThat(tolerates("other", Operator.EXISTS, "", "")).isFalse();
     }
 
     @Test
-    void anEmptyKeyThatExistsToleratesEverything() {
+    void existsWithAnEmptyKeyToleratesEverything() {
         assertThat(tolerates("", Operator.EXISTS, "", "")).isTrue();
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.plugins;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
@@ -19,8 +21,6 @@ import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.model.SelectorRequirement;
 import dev.kaptan.scheduler.model.Taint;
 import dev.kaptan.scheduler.model.Toleration;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ class FiltersTest {
     private final PodInfo pod = TestPods.pod("p");
 
     @Test
-    void aCordonedNodeTakesOnlyPodsThatTolerateIt() {
+    void aCordonedNodeAcceptsOnlyPodsThatTolerateIt() {
         var filter = new NodeUnschedulable();
         assertThat(reasons(filter, pod, TestNodes.cordoned("n")))
                 .containsExactly("node(s) were unschedulable");
@@ -42,20 +42,21 @@ class FiltersTest {
     }
 
     @Test
-    void aNodeThatIsNotReadyTakesOnlyPodsThatTolerateIt() {
+    void aNotReadyNodeAcceptsOnlyPodsThatTolerateIt() {
         var filter = new NodeReady();
-        assertThat(reasons(filter, pod, TestNodes.being("n", Readiness.NOT_READY)))
+        assertThat(reasons(filter, pod, TestNodes.withReadiness("n", Readiness.NOT_READY)))
                 .containsExactly("node(s) had untolerated taint {node.kubernetes.io/not-ready: }");
-        assertThat(reasons(filter, pod, TestNodes.being("n", Readiness.UNKNOWN)))
+        assertThat(reasons(filter, pod, TestNodes.withReadiness("n", Readiness.UNKNOWN)))
                 .containsExactly(
                         "node(s) had untolerated taint {node.kubernetes.io/unreachable: }");
         PodInfo tolerant = tolerating("node.kubernetes.io/not-ready");
-        assertThat(reasons(filter, tolerant, TestNodes.being("n", Readiness.NOT_READY))).isEmpty();
+        assertThat(reasons(filter, tolerant, TestNodes.withReadiness("n", Readiness.NOT_READY)))
+                .isEmpty();
         assertThat(reasons(filter, pod, TestNodes.node("n"))).isEmpty();
     }
 
     @Test
-    void onlyHardTaintsKeepPodsAway() {
+    void onlyHardTaintsRejectPods() {
         var filter = new TaintToleration();
         var soft = new Taint("k", "v", Taint.PREFER_NO_SCHEDULE);
         var hard = new Taint("k", "v", Taint.NO_EXECUTE);
@@ -66,7 +67,7 @@ class FiltersTest {
     }
 
     @Test
-    void theNodeSelectorWantsEveryLabel() {
+    void theNodeSelectorRequiresEveryLabel() {
         var filter = new NodeAffinity();
         PodInfo picky = selecting(Map.of("disk", "ssd", "zone", "east"));
         NodeDescription half = TestNodes.labelled("n", Map.of("disk", "ssd"));
@@ -81,7 +82,8 @@ class FiltersTest {
     void oneOfTheRequiredTermsIsEnough() {
         var filter = new NodeAffinity();
         PodInfo picky = requiring(term("disk", "ssd"), term("disk", "nvme"));
-        assertThat(reasons(filter, picky, TestNodes.labelled("n", Map.of("disk", "nvme")))).isEmpty();
+        assertThat(reasons(filter, picky, TestNodes.labelled("n", Map.of("disk", "nvme"))))
+                .isEmpty();
         assertThat(reasons(filter, picky, TestNodes.node("n"))).hasSize(1);
         assertThat(reasons(filter, requiring(), TestNodes.node("n"))).hasSize(1);
     }
@@ -105,46 +107,50 @@ class FiltersTest {
     }
 
     @Test
-    void resourcesAreCountedWithThoseOfThePodsThere() {
+    void countsTheRequestsOfExistingPods() {
         var filter = new NodeResourcesFit();
         NodeInfo node =
-                NodeInfo.empty(TestNodes.holding("n", 1000, 1000))
-                        .with(TestPods.asking(TestPods.pod("a"), 600, 100));
-        assertThat(reasons(filter, TestPods.asking(pod, 400, 900), node)).isEmpty();
-        assertThat(reasons(filter, TestPods.asking(pod, 401, 900), node))
+                NodeInfo.empty(TestNodes.withCpuAndMemory("n", 1000, 1000))
+                        .with(TestPods.withRequests(TestPods.pod("a"), 600, 100));
+        assertThat(reasons(filter, TestPods.withRequests(pod, 400, 900), node)).isEmpty();
+        assertThat(reasons(filter, TestPods.withRequests(pod, 401, 900), node))
                 .containsExactly("Insufficient cpu");
-        assertThat(reasons(filter, TestPods.asking(pod, 400, 901), node))
+        assertThat(reasons(filter, TestPods.withRequests(pod, 400, 901), node))
                 .containsExactly("Insufficient memory");
     }
 
     @Test
     void extendedResourcesAreNamed() {
         var filter = new NodeResourcesFit();
-        var room = new Resources(1000, 1000, 50, Map.of("example.com/gpu", 1L));
-        NodeInfo node = NodeInfo.empty(TestNodes.withRoom("n", room, 10));
-        assertThat(reasons(filter, wanting(0, Map.of("example.com/gpu", 1L)), node)).isEmpty();
-        assertThat(reasons(filter, wanting(51, Map.of("example.com/gpu", 2L)), node))
+        var capacity = new Resources(1000, 1000, 50, Map.of("example.com/gpu", 1L));
+        NodeInfo node = NodeInfo.empty(TestNodes.withAllocatable("n", capacity, 10));
+        assertThat(reasons(filter, requesting(0, Map.of("example.com/gpu", 1L)), node)).isEmpty();
+        assertThat(reasons(filter, requesting(51, Map.of("example.com/gpu", 2L)), node))
                 .containsExactly("Insufficient ephemeral-storage", "Insufficient example.com/gpu");
     }
 
     @Test
-    void aPodThatAsksForNothingFitsOnAFullNode() {
+    void aPodWithoutRequestsFitsOnAFullNode() {
         var filter = new NodeResourcesFit();
         NodeInfo full =
-                NodeInfo.empty(TestNodes.holding("n", 100, 100))
-                        .with(TestPods.asking(TestPods.pod("a"), 500, 500));
+                NodeInfo.empty(TestNodes.withCpuAndMemory("n", 100, 100))
+                        .with(TestPods.withRequests(TestPods.pod("a"), 500, 500));
         assertThat(reasons(filter, pod, full)).isEmpty();
     }
 
     @Test
-    void saysWhetherTheRemovalOfOtherPodsWouldHelp() {
+    void reportsWhetherPreemptionWouldHelp() {
         NodeInfo full =
-                NodeInfo.empty(TestNodes.holding("n", 1000, 1000))
-                        .with(TestPods.asking(TestPods.pod("a"), 1000, 0));
-        var fits = (FilterResult.Rejected) NodeResourcesFit.fits(TestPods.asking(pod, 500, 0), full);
-        var never = (FilterResult.Rejected) NodeResourcesFit.fits(TestPods.asking(pod, 5000, 0), full);
-        assertThat(fits.removalMayHelp()).isTrue();
-        assertThat(never.removalMayHelp()).isFalse();
+                NodeInfo.empty(TestNodes.withCpuAndMemory("n", 1000, 1000))
+                        .with(TestPods.withRequests(TestPods.pod("a"), 1000, 0));
+        var fits =
+                (FilterResult.Rejected)
+                        NodeResourcesFit.fits(TestPods.withRequests(pod, 500, 0), full);
+        var never =
+                (FilterResult.Rejected)
+                        NodeResourcesFit.fits(TestPods.withRequests(pod, 5000, 0), full);
+        assertThat(fits.preemptionMayHelp()).isTrue();
+        assertThat(never.preemptionMayHelp()).isFalse();
     }
 
     private static List<String> reasons(FilterPlugin filter, PodInfo pod, NodeDescription node) {
@@ -153,7 +159,7 @@ class FiltersTest {
 
     private static List<String> reasons(FilterPlugin filter, PodInfo pod, NodeInfo node) {
         NodePredicate check = filter.prepare(pod, ClusterSnapshot.EMPTY);
-        return check != null && check.fits(node) instanceof FilterResult.Rejected rejected
+        return check != null && check.check(node) instanceof FilterResult.Rejected rejected
                 ? rejected.reasons()
                 : List.of();
     }
@@ -162,30 +168,36 @@ class FiltersTest {
         var toleration = new Toleration(key, Toleration.Operator.EXISTS, "", "");
         return TestPods.rules(
                 pod,
-                new SchedulingConstraints(Map.of(), null, List.of(), List.of(toleration), PodAffinityTerms.ANY));
+                new SchedulingConstraints(
+                        Map.of(), null, List.of(), List.of(toleration), PodAffinityTerms.NONE));
     }
 
     private PodInfo selecting(Map<String, String> selector) {
         return TestPods.rules(
-                pod, new SchedulingConstraints(selector, null, List.of(), List.of(), PodAffinityTerms.ANY));
+                pod,
+                new SchedulingConstraints(
+                        selector, null, List.of(), List.of(), PodAffinityTerms.NONE));
     }
 
     private PodInfo requiring(NodeTerm... terms) {
         return TestPods.rules(
                 pod,
-                new SchedulingConstraints(Map.of(), List.of(terms), List.of(), List.of(), PodAffinityTerms.ANY));
+                new SchedulingConstraints(
+                        Map.of(), List.of(terms), List.of(), List.of(), PodAffinityTerms.NONE));
     }
 
     private static NodeTerm term(String key, String value) {
-        var requirement = new SelectorRequirement(key, SelectorRequirement.Operator.IN, Set.of(value));
+        var requirement =
+                new SelectorRequirement(key, SelectorRequirement.Operator.IN, Set.of(value));
         return new NodeTerm(List.of(requirement), List.of());
     }
 
     private static PodInfo ports(PodInfo pod, HostPort... ports) {
-        return TestPods.demand(pod, new PodResourceDemand(Resources.NONE, 0, 0, List.of(ports), List.of()));
+        return TestPods.demand(
+                pod, new PodResourceDemand(Resources.NONE, 0, 0, List.of(ports), List.of()));
     }
 
-    private PodInfo wanting(long ephemeral, Map<String, Long> extended) {
+    private PodInfo requesting(long ephemeral, Map<String, Long> extended) {
         var requests = new Resources(0, 0, ephemeral, extended);
         return TestPods.demand(pod, new PodResourceDemand(requests, 0, 0, List.of(), List.of()));
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.plugins;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.SchedulerCache;
@@ -10,8 +12,6 @@ import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.reader.PodReader;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -49,14 +49,14 @@ class NeighboursTest {
     }
 
     @Test
-    void requiredAffinityWantsAMatchInTheSamePlace() {
+    void requiredAffinityNeedsAMatchInTheSameDomain() {
         cluster.podBound(pod("default", "db", "db", "").boundTo("a1"));
         assertThat(rejections(new InterPodAffinity(), pod("default", "p", "web", NEAR_DB)))
                 .isEqualTo(Map.of("b1", "node(s) didn't match pod affinity rules"));
     }
 
     @Test
-    void thePodsOfAnotherNamespaceAreNotMeantUnlessSelected() {
+    void ignoresPodsOfOtherNamespacesUnlessSelected() {
         cluster.putNamespace("data", Map.of("team", "blue"));
         cluster.podBound(pod("data", "db", "db", "").boundTo("a1"));
         PodInfo own = pod("default", "p", "web", NEAR_DB);
@@ -70,7 +70,7 @@ class NeighboursTest {
     }
 
     @Test
-    void theFirstOfAGroupThatStandsTogetherMayGoAnywhere() {
+    void theFirstPodOfASelfAffineGroupFitsAnywhere() {
         assertThat(rejections(new InterPodAffinity(), pod("default", "p", "db", NEAR_DB)))
                 .isEmpty();
         assertThat(rejections(new InterPodAffinity(), pod("default", "p", "web", NEAR_DB)))
@@ -78,24 +78,24 @@ class NeighboursTest {
     }
 
     @Test
-    void requiredAntiAffinityWantsNoMatchInTheSamePlace() {
+    void requiredAntiAffinityForbidsAMatchInTheSameDomain() {
         cluster.podBound(pod("default", "w", "web", "").boundTo("a1"));
         assertThat(rejections(new InterPodAffinity(), pod("default", "p", "web", APART_FROM_WEB)))
                 .isEqualTo(Map.of("a1", "node(s) didn't match pod anti-affinity rules"));
     }
 
     @Test
-    void placedPodsCanRejectANewOne() {
+    void antiAffinityOfExistingPodsRejectsANewPod() {
         cluster.podBound(pod("default", "w", "other", APART_FROM_WEB).boundTo("b1"));
         assertThat(rejections(new InterPodAffinity(), pod("default", "p", "web", "")))
                 .isEqualTo(
                         Map.of("b1", "node(s) didn't satisfy existing pods anti-affinity rules"));
-        cluster.podGone("uid-w");
+        cluster.podRemoved("uid-w");
         assertThat(rejections(new InterPodAffinity(), pod("default", "p", "web", ""))).isEmpty();
     }
 
     @Test
-    void requiredSpreadKeepsTheSkew() {
+    void requiredSpreadEnforcesMaxSkew() {
         cluster.podBound(pod("default", "w1", "web", "").boundTo("a1"));
         assertThat(rejections(new PodTopologySpread(), spread("zone", "DoNotSchedule")))
                 .isEqualTo(
@@ -125,7 +125,7 @@ class NeighboursTest {
     }
 
     @Test
-    void aNodeWithoutTheKeyTakesNoSpreadPod() {
+    void spreadRejectsANodeWithoutTheTopologyKey() {
         assertThat(rejections(new PodTopologySpread(), spread("rack", "DoNotSchedule")))
                 .containsEntry(
                         "a1",
@@ -135,7 +135,7 @@ class NeighboursTest {
     }
 
     @Test
-    void softSpreadPrefersTheEmptierPlace() {
+    void softSpreadPrefersTheDomainWithFewerPods() {
         cluster.podBound(pod("default", "w1", "web", "").boundTo("a1"));
         PodInfo soft = spread("zone", "ScheduleAnyway");
         assertThat(rejections(new PodTopologySpread(), soft)).isEmpty();
@@ -145,7 +145,7 @@ class NeighboursTest {
     }
 
     @Test
-    void preferencesOfBothSidesAddUp() {
+    void preferencesOfNewAndExistingPodsAddUp() {
         String prefersDb =
                 """
                 podAffinity:
@@ -171,7 +171,7 @@ class NeighboursTest {
         NodePredicate check = filter.prepare(pod, snapshot);
         var rejections = new TreeMap<String, String>();
         for (NodeInfo node : nodes(snapshot)) {
-            if (check != null && check.fits(node) instanceof FilterResult.Rejected rejected) {
+            if (check != null && check.check(node) instanceof FilterResult.Rejected rejected) {
                 rejections.put(node.name(), rejected.reasons().getFirst());
             }
         }
@@ -180,9 +180,9 @@ class NeighboursTest {
 
     private Map<String, Long> scores(ScorePlugin score, PodInfo pod) {
         ClusterSnapshot snapshot = cluster.snapshotFor(pod);
-        assertThat(score.concerns(pod, snapshot)).isTrue();
+        assertThat(score.appliesTo(pod, snapshot)).isTrue();
         List<NodeInfo> nodes = nodes(snapshot);
-        long[] rated = score.rate(pod, nodes, snapshot);
+        long[] rated = score.scoreNodes(pod, nodes, snapshot);
         var scores = new TreeMap<String, Long>();
         for (int i = 0; i < rated.length; i++) {
             scores.put(nodes.get(i).name(), rated[i]);

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.plugins;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
@@ -15,8 +17,6 @@ import dev.kaptan.scheduler.model.Resources;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.model.SelectorRequirement;
 import dev.kaptan.scheduler.model.Taint;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -31,21 +31,21 @@ class ScoresTest {
     private final PodInfo pod = TestPods.pod("p");
 
     @Test
-    void leastAllocatedIsTheMeanShareThatIsLeft() {
+    void leastAllocatedIsTheMeanFreeFraction() {
         NodeInfo node =
-                NodeInfo.empty(TestNodes.holding("n", 1000, 1000))
-                        .with(TestPods.asking(TestPods.pod("a"), 200, 600));
-        PodInfo asking = TestPods.asking(pod, 300, 200);
+                NodeInfo.empty(TestNodes.withCpuAndMemory("n", 1000, 1000))
+                        .with(TestPods.withRequests(TestPods.pod("a"), 200, 600));
+        PodInfo asking = TestPods.withRequests(pod, 300, 200);
         assertThat(rate(new LeastAllocated(), asking, node)).containsExactly((50 + 20) / 2);
     }
 
     @Test
-    void balanceIsBestWhereCpuAndMemoryAreUsedAlike() {
+    void balanceIsHighestAtEqualCpuAndMemoryUtilization() {
         var score = new BalancedAllocation();
-        NodeInfo node = NodeInfo.empty(TestNodes.holding("n", 1000, 1000));
-        assertThat(rate(score, TestPods.asking(pod, 500, 500), node)).containsExactly(100);
-        assertThat(rate(score, TestPods.asking(pod, 500, 100), node)).containsExactly(80);
-        assertThat(score.concerns(pod, ClusterSnapshot.EMPTY)).isFalse();
+        NodeInfo node = NodeInfo.empty(TestNodes.withCpuAndMemory("n", 1000, 1000));
+        assertThat(rate(score, TestPods.withRequests(pod, 500, 500), node)).containsExactly(100);
+        assertThat(rate(score, TestPods.withRequests(pod, 500, 100), node)).containsExactly(80);
+        assertThat(score.appliesTo(pod, ClusterSnapshot.EMPTY)).isFalse();
     }
 
     @Test
@@ -73,7 +73,7 @@ class ScoresTest {
                                 null,
                                 List.of(preferred(80, "disk"), preferred(20, "gpu")),
                                 List.of(),
-                                PodAffinityTerms.ANY));
+                                PodAffinityTerms.NONE));
         assertThat(
                         rate(
                                 new NodeAffinityScore(),
@@ -90,14 +90,17 @@ class ScoresTest {
         cluster.putNode(TestNodes.withImages("a", Map.of("big:latest", 1000 * MIB)));
         cluster.putNode(TestNodes.withImages("b", Map.of("big:latest", 1000 * MIB)));
         PodInfo wanting =
-                TestPods.demand(pod, new PodResourceDemand(Resources.NONE, 0, 0, List.of(), List.of("big")));
+                TestPods.demand(
+                        pod,
+                        new PodResourceDemand(Resources.NONE, 0, 0, List.of(), List.of("big")));
         ClusterSnapshot snapshot = cluster.snapshotFor(wanting);
         var score = new ImageLocality();
-        assertThat(score.concerns(wanting, snapshot)).isTrue();
-        assertThat(score.concerns(pod, snapshot)).isFalse();
+        assertThat(score.appliesTo(wanting, snapshot)).isTrue();
+        assertThat(score.appliesTo(pod, snapshot)).isFalse();
         NodeInfo has = snapshot.nodes().get(0);
         NodeInfo hasNot = empty(TestNodes.node("c"));
-        assertThat(score.rate(wanting, List.of(has, hasNot), snapshot)).containsExactly(100, 0);
+        assertThat(score.scoreNodes(wanting, List.of(has, hasNot), snapshot))
+                .containsExactly(100, 0);
     }
 
     @Test
@@ -111,20 +114,22 @@ class ScoresTest {
         ClusterSnapshot snapshot = cluster.snapshotFor(next);
         List<NodeInfo> nodes =
                 List.of(find(snapshot, "a"), find(snapshot, "b"), find(snapshot, "c"));
-        long[] scores = new DefaultTopologySpreadScore().rate(next, nodes, snapshot);
+        long[] scores = new DefaultTopologySpreadScore().scoreNodes(next, nodes, snapshot);
         assertThat(scores[2]).isGreaterThan(scores[1]);
         assertThat(scores[1]).isGreaterThan(scores[0]);
         assertThat(scores[2]).isEqualTo(100);
     }
 
     @Test
-    void crowdingIsTurnedAroundAsUpstreamDoes() {
-        assertThat(DefaultTopologySpreadScore.fromCrowding(new long[] {2, 4, 8})).containsExactly(100, 75, 25);
-        assertThat(DefaultTopologySpreadScore.fromCrowding(new long[] {0, 0})).containsExactly(100, 100);
+    void normalizesSpreadScoresAsUpstreamDoes() {
+        assertThat(DefaultTopologySpreadScore.normalize(new long[] {2, 4, 8}))
+                .containsExactly(100, 75, 25);
+        assertThat(DefaultTopologySpreadScore.normalize(new long[] {0, 0}))
+                .containsExactly(100, 100);
     }
 
     private static long[] rate(ScorePlugin score, PodInfo pod, NodeInfo... nodes) {
-        return score.rate(pod, List.of(nodes), ClusterSnapshot.EMPTY);
+        return score.scoreNodes(pod, List.of(nodes), ClusterSnapshot.EMPTY);
     }
 
     private static NodeInfo empty(NodeDescription node) {

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.plugins;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.client.volume.StorageAnnotations;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
@@ -16,8 +18,6 @@ import dev.kaptan.scheduler.reader.NodeSelectors;
 import dev.kaptan.scheduler.volume.DelayedBindingClaim;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 import dev.kaptan.scheduler.volume.VolumeRequirements;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
@@ -50,12 +50,12 @@ class VolumeBindingTest {
                         null,
                         List.of(),
                         List.of(),
-                        PodAffinityTerms.ANY,
+                        PodAffinityTerms.NONE,
                         List.of(new VolumeClaimReference("c", false))));
     }
 
     private ScheduleResult decide(VolumeRequirements demand) {
-        return decide(asked -> demand);
+        return decide(requested -> demand);
     }
 
     private ScheduleResult decide(VolumeLookup volumes) {
@@ -65,7 +65,7 @@ class VolumeBindingTest {
                         StandardPlugins.scores(),
                         NodeSampling.ADAPTIVE,
                         new SplittableRandom(1))
-                .decide(pod, cluster.snapshotFor(pod));
+                .schedulePod(pod, cluster.snapshotFor(pod));
     }
 
     private static PersistentVolume on(String disk, String size) {
@@ -126,37 +126,41 @@ class VolumeBindingTest {
                 List.of(new DelayedBindingClaim(claim, local, List.of(volumes), node -> true)));
     }
 
-    private static String nodeOf(ScheduleResult decision) {
-        return ((ScheduleResult.Scheduled) decision).nodeName();
+    private static String nodeOf(ScheduleResult scheduleResult) {
+        return ((ScheduleResult.Scheduled) scheduleResult).nodeName();
     }
 
-    private static String why(ScheduleResult decision) {
-        return ((ScheduleResult.Unschedulable) decision).diagnosis().message();
+    private static String why(ScheduleResult scheduleResult) {
+        return ((ScheduleResult.Unschedulable) scheduleResult).diagnosis().message();
     }
 
     @Test
-    void saysOnceWhatIsWrongWithAClaimAndWaitsForStorage() {
-        var decision =
+    void reportsAClaimErrorOnceAndWaitsForAStorageEvent() {
+        var scheduleResult =
                 decide(
                         new VolumeRequirements(
                                 "pod has unbound immediate PersistentVolumeClaims",
                                 List.of(),
                                 List.of(),
                                 List.of()));
-        assertThat(why(decision))
+        assertThat(why(scheduleResult))
                 .isEqualTo(
                         "0/2 nodes are available: pod has unbound immediate"
                                 + " PersistentVolumeClaims.");
-        assertThat(((ScheduleResult.Unschedulable) decision).diagnosis().helpedBy())
+        assertThat(((ScheduleResult.Unschedulable) scheduleResult).diagnosis().requeueOn())
                 .contains(ClusterEvent.STORAGE_CHANGED);
     }
 
     @Test
-    void followsABoundVolumeToItsNode() {
+    void schedulesToTheNodeOfABoundVolume() {
         var terms =
                 Objects.requireNonNull(
                         NodeSelectors.terms(on("b", "1Gi").getSpec().getNodeAffinity()));
-        assertThat(nodeOf(decide(new VolumeRequirements(null, List.of(terms), List.of(), List.of()))))
+        assertThat(
+                        nodeOf(
+                                decide(
+                                        new VolumeRequirements(
+                                                null, List.of(terms), List.of(), List.of()))))
                 .isEqualTo("b");
         var gone =
                 Objects.requireNonNull(
@@ -168,7 +172,7 @@ class VolumeBindingTest {
     }
 
     @Test
-    void goesWhereAVolumeIsLeftThatFits() {
+    void schedulesToANodeWithAMatchingAvailableVolume() {
         var nobody = "kubernetes.io/no-provisioner";
         assertThat(nodeOf(decide(delayed(claim(), nobody, on("a", "1Gi"), on("b", "4Gi")))))
                 .isEqualTo("b");
@@ -188,7 +192,7 @@ class VolumeBindingTest {
                     }
 
                     @Override
-                    public Set<String> exclusive(PodInfo pod) {
+                    public Set<String> exclusiveClaims(PodInfo pod) {
                         return Set.of("c");
                     }
                 };
@@ -201,7 +205,7 @@ class VolumeBindingTest {
     }
 
     @Test
-    void staysWithTheNodeWhereAVolumeIsBeingMade() {
+    void keepsTheSelectedNodeWhileAVolumeIsProvisioned() {
         var claim = claim();
         claim.getMetadata().setAnnotations(Map.of(StorageAnnotations.SELECTED_NODE, "b"));
         assertThat(nodeOf(decide(delayed(claim, "kaptan.dev/directory", on("a", "4Gi")))))

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.SchedulerCache;
@@ -18,8 +20,6 @@ import dev.kaptan.scheduler.model.Resources;
 import dev.kaptan.scheduler.model.SelectorRequirement;
 import dev.kaptan.scheduler.volume.CsiVolumeLimits;
 import dev.kaptan.scheduler.volume.VolumeLookup;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +33,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Where Pods go by what a file says: of two Nodes, "full" is half taken and "empty" is not. */
+/**
+ * Scheduling under various configuration files, with two Nodes: "full" is half allocated and
+ * "empty" has no Pods.
+ */
 class ProfileFactoryTest {
     private static final SelectorRequirement WEB =
             new SelectorRequirement("app", SelectorRequirement.Operator.IN, Set.of("web"));
@@ -43,9 +46,9 @@ class ProfileFactoryTest {
 
     @BeforeEach
     void twoNodes() {
-        cluster.putNode(TestNodes.holding("full", 1000, 1000));
-        cluster.putNode(TestNodes.holding("empty", 1000, 1000));
-        cluster.podBound(TestPods.asking(TestPods.pod("there"), 500, 500).boundTo("full"));
+        cluster.putNode(TestNodes.withCpuAndMemory("full", 1000, 1000));
+        cluster.putNode(TestNodes.withCpuAndMemory("empty", 1000, 1000));
+        cluster.podBound(TestPods.withRequests(TestPods.pod("there"), 500, 500).boundTo("full"));
     }
 
     private SchedulingProfile profile(String fields, Extender... extenders) throws IOException {
@@ -73,14 +76,15 @@ class ProfileFactoryTest {
 
     private String place(SchedulingProfile profile, PodInfo pod) {
         var complete = profile.defaults().apply(pod);
-        return switch (profile.placement().decide(complete, cluster.snapshotFor(pod))) {
+        return switch (profile.schedulingAlgorithm()
+                .schedulePod(complete, cluster.snapshotFor(pod))) {
             case ScheduleResult.Scheduled place -> place.nodeName();
             case ScheduleResult.Unschedulable nowhere -> nowhere.diagnosis().message();
         };
     }
 
     private static PodInfo small() {
-        return TestPods.asking(TestPods.pod("small"), 100, 100);
+        return TestPods.withRequests(TestPods.pod("small"), 100, 100);
     }
 
     private static String strategy(String strategy) {
@@ -89,7 +93,7 @@ class ProfileFactoryTest {
     }
 
     @Test
-    void fillsNodesWhereTheProfileSaysSo() throws IOException {
+    void binPacksNodesWhenTheProfileConfiguresIt() throws IOException {
         assertThat(place(profile(""), small())).isEqualTo("empty");
         assertThat(place(profile(strategy("type: MostAllocated")), small())).isEqualTo("full");
         var shape =
@@ -99,7 +103,7 @@ class ProfileFactoryTest {
     }
 
     @Test
-    void holdsAllPodsOfAProfileToSomeNodes() throws IOException {
+    void restrictsAllPodsOfAProfileToSomeNodes() throws IOException {
         cluster.putNode(TestNodes.labelled("own", Map.of("team", "a")));
         var profile =
                 profile(
@@ -117,8 +121,8 @@ class ProfileFactoryTest {
     }
 
     @Test
-    void leavesOutFiltersThatAreDisabled() throws IOException {
-        var huge = TestPods.asking(TestPods.pod("huge"), 5000, 0);
+    void skipsDisabledFilters() throws IOException {
+        var huge = TestPods.withRequests(TestPods.pod("huge"), 5000, 0);
         assertThat(place(profile(""), huge)).contains("Insufficient cpu");
         var blind = profile("plugins: {filter: {disabled: [{name: NodeResourcesFit}]}}");
         assertThat(place(blind, huge)).isIn("full", "empty");
@@ -128,7 +132,8 @@ class ProfileFactoryTest {
     void spreadsPodsOfOneOwnerByTheProfilesConstraints() throws IOException {
         cluster.putNode(TestNodes.labelled("a", Map.of("rack", "1")));
         cluster.putNode(TestNodes.labelled("b", Map.of("rack", "2")));
-        var sibling = TestPods.owner(TestPods.labels(TestPods.pod("one"), Map.of("app", "web")), "owner");
+        var sibling =
+                TestPods.owner(TestPods.labels(TestPods.pod("one"), Map.of("app", "web")), "owner");
         cluster.podBound(sibling.boundTo("a"));
         var profile =
                 profile(
@@ -138,41 +143,43 @@ class ProfileFactoryTest {
                         DoNotSchedule}]}}]
                         """);
         var next =
-                TestPods.owner(TestPods.labels(TestPods.pod("two"), Map.of("app", "web", "own", "2")), "owner");
+                TestPods.owner(
+                        TestPods.labels(TestPods.pod("two"), Map.of("app", "web", "own", "2")),
+                        "owner");
         assertThat(place(profile, next)).isEqualTo("b");
         assertThat(profile.defaults().apply(small())).as("without siblings").isEqualTo(small());
     }
 
-    /** Refuses one Node, and likes another. */
-    private record FakeExtender(String refused, String liked) implements Extender {
+    /** Rejects one Node and prefers another. */
+    private record FakeExtender(String rejected, String preferred) implements Extender {
         @Override
-        public boolean concerns(PodInfo pod) {
+        public boolean isInterested(PodInfo pod) {
             return pod.name().name().equals("small");
         }
 
         @Override
-        public Map<String, String> refusals(PodInfo pod, List<NodeInfo> feasible) {
-            return feasible.stream().anyMatch(node -> node.name().equals(refused))
-                    ? Map.of(refused, "no lamp")
+        public Map<String, String> filter(PodInfo pod, List<NodeInfo> feasible) {
+            return feasible.stream().anyMatch(node -> node.name().equals(rejected))
+                    ? Map.of(rejected, "no lamp")
                     : Map.of();
         }
 
         @Override
-        public long @Nullable [] rate(PodInfo pod, List<NodeInfo> feasible) {
+        public long @Nullable [] prioritize(PodInfo pod, List<NodeInfo> feasible) {
             return feasible.stream()
-                    .mapToLong(node -> node.name().equals(liked) ? 1000 : 0)
+                    .mapToLong(node -> node.name().equals(preferred) ? 1000 : 0)
                     .toArray();
         }
 
         @Override
-        public List<Candidate> evictions(
+        public List<Candidate> processPreemption(
                 PodInfo pod, List<Candidate> candidates, Map<String, NodeInfo> nodes) {
-            return candidates.stream().filter(each -> !each.nodeName().equals(refused)).toList();
+            return candidates.stream().filter(each -> !each.nodeName().equals(rejected)).toList();
         }
     }
 
     @Test
-    void extendersHaveASay() throws IOException {
+    void extendersInfluenceNodeSelection() throws IOException {
         assertThat(place(profile("", new FakeExtender("", "full")), small())).isEqualTo("full");
         assertThat(place(profile("", new FakeExtender("empty", "")), small())).isEqualTo("full");
         var both = profile("", new FakeExtender("empty", ""), new FakeExtender("full", ""));
@@ -181,29 +188,40 @@ class ProfileFactoryTest {
     }
 
     @Test
-    void extendersHaveASayInPreemption() throws IOException {
+    void extendersInfluencePreemption() throws IOException {
         cluster.podBound(
-                TestPods.priority(TestPods.asking(TestPods.pod("dear"), 500, 500), 5).boundTo("empty"));
+                TestPods.priority(TestPods.withRequests(TestPods.pod("dear"), 500, 500), 5)
+                        .boundTo("empty"));
         assertThat(preempt(profile(""))).isEqualTo("full");
         assertThat(preempt(profile("", new FakeExtender("full", "")))).isEqualTo("empty");
-        assertThat(preempt(profile("", new FakeExtender("full", ""), new FakeExtender("empty", ""))))
+        assertThat(
+                        preempt(
+                                profile(
+                                        "",
+                                        new FakeExtender("full", ""),
+                                        new FakeExtender("empty", ""))))
                 .isEqualTo("preemption: no candidate node for preemption");
     }
 
     private String preempt(SchedulingProfile profile) {
-        var pod = TestPods.priority(TestPods.asking(small(), 1000, 1000), 10);
+        var pod = TestPods.priority(TestPods.withRequests(small(), 1000, 1000), 10);
         var snapshot = cluster.snapshotFor(pod);
-        var nowhere = (ScheduleResult.Unschedulable) profile.placement().decide(pod, snapshot);
+        var nowhere =
+                (ScheduleResult.Unschedulable)
+                        profile.schedulingAlgorithm().schedulePod(pod, snapshot);
         return switch (profile.preemption().plan(pod, snapshot, nowhere.diagnosis())) {
-            case Candidate evict -> evict.nodeName();
-            case NoCandidate futile -> futile.message();
+            case Candidate candidate -> candidate.nodeName();
+            case NoCandidate noCandidate -> noCandidate.message();
         };
     }
 
     @Test
-    void leavesAResourceToTheExtenderThatAsksForThat() throws IOException {
+    void ignoresAResourceThatAnExtenderManages() throws IOException {
         var lamp = new Resources(0, 0, 0, Map.of("example.com/lamp", 1L));
-        var pod = TestPods.demand(TestPods.pod("lit"), new PodResourceDemand(lamp, 0, 0, List.of(), List.of()));
+        var pod =
+                TestPods.demand(
+                        TestPods.pod("lit"),
+                        new PodResourceDemand(lamp, 0, 0, List.of(), List.of()));
         var extender =
                 """
                 extenders: [{urlPrefix: 'http://127.0.0.1:9', managedResources:

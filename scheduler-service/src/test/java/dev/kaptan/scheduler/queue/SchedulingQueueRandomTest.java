@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.queue;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.ManualClock;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.PodInfo;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Random histories beside the simplest model of a queue: the set of Pods that are still wanted. */
+/**
+ * Compares random operation sequences with a minimal model: the set of Pods still to be scheduled.
+ */
 class SchedulingQueueRandomTest {
 
     private static final int STEPS = 4000;
@@ -26,19 +28,19 @@ class SchedulingQueueRandomTest {
 
     private final ManualClock clock = new ManualClock();
     private final SchedulingQueue queue = new SchedulingQueue(clock, PodBackoff.STANDARD);
-    private final Set<String> wanted = new LinkedHashSet<>();
+    private final Set<String> expected = new LinkedHashSet<>();
     private final List<String> inFlight = new ArrayList<>();
     private SplittableRandom random;
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 42, 20261123})
-    void losesNoPodAndHandsOutNoneTwice(long seed) {
+    void losesNoPodAndReturnsNoneTwice(long seed) {
         random = new SplittableRandom(seed);
         for (int i = 0; i < STEPS; i++) {
             step();
             assertEachPodIsInOnePlace();
         }
-        assertEverythingComesOutInTheEnd();
+        assertAllPodsAreEventuallyPolled();
     }
 
     private void step() {
@@ -46,24 +48,25 @@ class SchedulingQueueRandomTest {
             case 0, 1 -> put();
             case 2, 3 -> poll();
             case 4 -> finishOne();
-            case 5 -> happen();
+            case 5 -> fireEvent();
             default -> removeOne();
         }
     }
 
     private void put() {
-        PodInfo pod = TestPods.priority(TestPods.pod("p" + random.nextInt(NAMES)), random.nextInt(3));
-        boolean gate = random.nextInt(5) == 0 && !wanted.contains(pod.uid());
+        PodInfo pod =
+                TestPods.priority(TestPods.pod("p" + random.nextInt(NAMES)), random.nextInt(3));
+        boolean gate = random.nextInt(5) == 0 && !expected.contains(pod.uid());
         queue.put(gate ? TestPods.gated(pod, "g") : pod);
-        wanted.add(pod.uid());
+        expected.add(pod.uid());
     }
 
     private void poll() {
-        clock.pass(Duration.ofMillis(random.nextInt(3000)));
+        clock.advance(Duration.ofMillis(random.nextInt(3000)));
         QueuedPod polled = queue.poll();
         if (polled != null) {
             assertThat(inFlight).doesNotContain(polled.pod().uid());
-            assertThat(wanted).contains(polled.pod().uid());
+            assertThat(expected).contains(polled.pod().uid());
             assertThat(polled.pod().stage().gates()).isEmpty();
             inFlight.add(polled.pod().uid());
         }
@@ -79,7 +82,7 @@ class SchedulingQueueRandomTest {
             case 1 -> queue.retry(uid);
             default -> {
                 queue.done(uid);
-                wanted.remove(uid);
+                expected.remove(uid);
             }
         }
     }
@@ -90,36 +93,36 @@ class SchedulingQueueRandomTest {
         return events;
     }
 
-    private void happen() {
-        queue.happened(ClusterEvent.values()[random.nextInt(ClusterEvent.values().length)]);
+    private void fireEvent() {
+        queue.onEvent(ClusterEvent.values()[random.nextInt(ClusterEvent.values().length)]);
     }
 
     private void removeOne() {
         String uid = "uid-p" + random.nextInt(NAMES);
         queue.remove(uid);
-        wanted.remove(uid);
+        expected.remove(uid);
         inFlight.remove(uid);
     }
 
     private void assertEachPodIsInOnePlace() {
         QueueSizes sizes = queue.sizes();
         int waiting = sizes.active() + sizes.backoff() + sizes.unschedulable() + sizes.gated();
-        assertThat(waiting + inFlight.size()).isEqualTo(wanted.size());
+        assertThat(waiting + inFlight.size()).isEqualTo(expected.size());
     }
 
-    private void assertEverythingComesOutInTheEnd() {
+    private void assertAllPodsAreEventuallyPolled() {
         inFlight.forEach(queue::retry);
-        wanted.forEach(uid -> queue.put(TestPods.pod(uid.substring("uid-".length()))));
-        clock.pass(Duration.ofMinutes(6));
+        expected.forEach(uid -> queue.put(TestPods.pod(uid.substring("uid-".length()))));
+        clock.advance(Duration.ofMinutes(6));
         var out = new LinkedHashSet<String>();
         for (QueuedPod pod = queue.poll(); pod != null; pod = queue.poll()) {
             out.add(pod.pod().uid());
         }
-        // What five minutes have woken may still owe the rest of its back-off.
-        clock.pass(Duration.ofSeconds(10));
+        // Pods flushed after five minutes may still be in backoff.
+        clock.advance(Duration.ofSeconds(10));
         for (QueuedPod pod = queue.poll(); pod != null; pod = queue.poll()) {
             out.add(pod.pod().uid());
         }
-        assertThat(out).containsExactlyInAnyOrderElementsOf(wanted);
+        assertThat(out).containsExactlyInAnyOrderElementsOf(expected);
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.queue;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.ManualClock;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.PodInfo;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -14,13 +14,13 @@ import java.util.Set;
 
 class SchedulingQueueTest {
 
-    private static final Set<ClusterEvent> ROOM = Set.of(ClusterEvent.POD_FREED);
+    private static final Set<ClusterEvent> POD_FREED_EVENTS = Set.of(ClusterEvent.POD_FREED);
 
     private final ManualClock clock = new ManualClock();
     private final SchedulingQueue queue = new SchedulingQueue(clock, PodBackoff.STANDARD);
 
     @Test
-    void handsOutTheHighestPriorityFirstAndEqualsInOrderOfArrival() {
+    void pollsByPriorityThenInArrivalOrder() {
         queue.put(TestPods.pod("first"));
         queue.put(TestPods.pod("second"));
         queue.put(TestPods.priority(TestPods.pod("urgent"), 1000));
@@ -31,27 +31,27 @@ class SchedulingQueueTest {
     }
 
     @Test
-    void waitsWithoutEndWhenItIsEmpty() {
+    void hasNoDueTimeWhenEmpty() {
         assertThat(queue.nextDue()).isNull();
     }
 
     @Test
     void anUnschedulablePodWaitsForAnEventThatMayHelp() {
         PodInfo pod = parked("a");
-        clock.pass(Duration.ofSeconds(20));
-        queue.happened(ClusterEvent.NODE_LABELS_CHANGED);
+        clock.advance(Duration.ofSeconds(20));
+        queue.onEvent(ClusterEvent.NODE_LABELS_CHANGED);
         assertThat(queue.poll()).isNull();
-        queue.happened(ClusterEvent.POD_FREED);
+        queue.onEvent(ClusterEvent.POD_FREED);
         assertThat(queue.poll().pod()).isEqualTo(pod);
     }
 
     @Test
     void anEventDoesNotShortenTheBackOff() {
         parked("a");
-        queue.happened(ClusterEvent.POD_FREED);
+        queue.onEvent(ClusterEvent.POD_FREED);
         assertThat(queue.poll()).isNull();
         assertThat(queue.nextDue()).isEqualTo(clock.instant().plusSeconds(1));
-        clock.pass(Duration.ofSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         assertThat(pollName()).isEqualTo("a");
     }
 
@@ -62,7 +62,7 @@ class SchedulingQueueTest {
             assertThat(pollName()).isEqualTo("a");
             queue.retry("uid-a");
             assertThat(queue.nextDue()).isEqualTo(clock.instant().plusSeconds(seconds));
-            clock.pass(Duration.ofSeconds(seconds));
+            clock.advance(Duration.ofSeconds(seconds));
         }
     }
 
@@ -70,25 +70,25 @@ class SchedulingQueueTest {
     void anEventDuringTheAttemptIsNotMissed() {
         queue.put(TestPods.pod("a"));
         queue.poll();
-        queue.happened(ClusterEvent.POD_FREED);
-        queue.unschedulable("uid-a", ROOM);
+        queue.onEvent(ClusterEvent.POD_FREED);
+        queue.unschedulable("uid-a", POD_FREED_EVENTS);
         assertThat(queue.sizes()).isEqualTo(new QueueSizes(0, 1, 0, 0));
     }
 
     @Test
-    void anEventBeforeTheAttemptWasSeenByIt() {
+    void anEventBeforeTheAttemptDoesNotRequeueThePod() {
         queue.put(TestPods.pod("a"));
-        queue.happened(ClusterEvent.POD_FREED);
+        queue.onEvent(ClusterEvent.POD_FREED);
         queue.poll();
-        queue.unschedulable("uid-a", ROOM);
+        queue.unschedulable("uid-a", POD_FREED_EVENTS);
         assertThat(queue.sizes()).isEqualTo(new QueueSizes(0, 0, 1, 0));
     }
 
     @Test
-    void whatNothingHelpsIsTriedAgainAfterFiveMinutes() {
+    void retriesAnUnschedulablePodAfterFiveMinutes() {
         parked("a");
         assertThat(queue.nextDue()).isEqualTo(clock.instant().plus(Duration.ofMinutes(5)));
-        clock.pass(Duration.ofMinutes(5));
+        clock.advance(Duration.ofMinutes(5));
         assertThat(pollName()).isEqualTo("a");
     }
 
@@ -103,27 +103,27 @@ class SchedulingQueueTest {
     }
 
     @Test
-    void aPodDeletedWhileItWasTriedDoesNotComeBack() {
+    void aPodDeletedDuringItsAttemptIsNotRequeued() {
         queue.put(TestPods.pod("a"));
         queue.poll();
         queue.remove("uid-a");
-        queue.unschedulable("uid-a", ROOM);
+        queue.unschedulable("uid-a", POD_FREED_EVENTS);
         queue.retry("uid-a");
         assertThat(queue.sizes()).isEqualTo(new QueueSizes(0, 0, 0, 0));
     }
 
     @Test
-    void aPodThatNowAsksForLessIsTriedAgain() {
-        queue.put(TestPods.asking(TestPods.pod("a"), 9000, 0));
+    void retriesAPodWhoseRequestsShrink() {
+        queue.put(TestPods.withRequests(TestPods.pod("a"), 9000, 0));
         queue.poll();
-        queue.unschedulable("uid-a", ROOM);
-        queue.put(TestPods.asking(TestPods.pod("a"), 1000, 0));
-        clock.pass(Duration.ofSeconds(1));
+        queue.unschedulable("uid-a", POD_FREED_EVENTS);
+        queue.put(TestPods.withRequests(TestPods.pod("a"), 1000, 0));
+        clock.advance(Duration.ofSeconds(1));
         assertThat(queue.poll().pod().demand().requests().cpuMillis()).isEqualTo(1000);
     }
 
     @Test
-    void newsOfAPodThatChangeNothingDoNotWakeIt() {
+    void anIrrelevantUpdateDoesNotRequeueAPod() {
         PodInfo pod = parked("a");
         queue.put(pod);
         assertThat(queue.sizes()).isEqualTo(new QueueSizes(0, 0, 1, 0));
@@ -133,7 +133,7 @@ class SchedulingQueueTest {
         PodInfo pod = TestPods.pod(name);
         queue.put(pod);
         queue.poll();
-        queue.unschedulable(pod.uid(), ROOM);
+        queue.unschedulable(pod.uid(), POD_FREED_EVENTS);
         return pod;
     }
 

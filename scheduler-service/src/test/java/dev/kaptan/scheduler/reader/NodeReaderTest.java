@@ -1,10 +1,10 @@
 package dev.kaptan.scheduler.reader;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.NodeDescription.Readiness;
 import dev.kaptan.scheduler.model.Taint;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -39,7 +39,7 @@ class NodeReaderTest {
     }
 
     @Test
-    void capacityStandsInForMissingAllocatable() {
+    void allocatableDefaultsToCapacity() {
         NodeDescription node =
                 read(
                         """
@@ -51,7 +51,7 @@ class NodeReaderTest {
     }
 
     @Test
-    void aNodeThatHasReportedNothingTakesNothing() {
+    void aNodeWithoutStatusHasNoCapacity() {
         NodeDescription node = read("metadata: {name: n}");
         assertThat(node.maxPods()).isZero();
         assertThat(node.readiness()).isEqualTo(Readiness.READY);

@@ -1,10 +1,10 @@
 package dev.kaptan.scheduler.reader;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.model.HostPort;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.SelectorRequirement;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -16,7 +16,7 @@ import java.util.Set;
 class PodReaderTest {
 
     @Test
-    void initContainersTakeTheirMostBesideTheSidecarsBeforeThem() {
+    void initContainerRequestsIncludeEarlierSidecars() {
         PodInfo pod =
                 read(
                         """
@@ -35,7 +35,7 @@ class PodReaderTest {
     }
 
     @Test
-    void containersWithoutRequestsAreScoredWithAnAssumedNeed() {
+    void containersWithoutRequestsAreScoredWithDefaults() {
         PodInfo pod = read("spec: {containers: [{name: c, image: i}]}");
         assertThat(pod.demand().requests().cpuMillis()).isZero();
         assertThat(pod.demand().scoredCpuMillis()).isEqualTo(100);
@@ -43,7 +43,7 @@ class PodReaderTest {
     }
 
     @Test
-    void limitsStandInForMissingRequests() {
+    void requestsDefaultToLimits() {
         PodInfo pod =
                 read(
                         """
@@ -56,7 +56,7 @@ class PodReaderTest {
     }
 
     @Test
-    void requestsOfThePodReplaceThoseOfItsContainers() {
+    void podLevelRequestsOverrideContainerRequests() {
         PodInfo pod =
                 read(
                         """
@@ -70,7 +70,7 @@ class PodReaderTest {
     }
 
     @Test
-    void readsWhereAPodMayGo() {
+    void readsSchedulingConstraints() {
         PodInfo pod =
                 read(
                         """
@@ -91,7 +91,9 @@ class PodReaderTest {
                         """);
         assertThat(pod.rules().nodeSelector()).containsEntry("disk", "ssd");
         assertThat(pod.rules().requiredTerms().getFirst().expressions())
-                .containsExactly(new SelectorRequirement("cores", SelectorRequirement.Operator.GT, Set.of("4")));
+                .containsExactly(
+                        new SelectorRequirement(
+                                "cores", SelectorRequirement.Operator.GT, Set.of("4")));
         assertThat(pod.rules().requiredTerms().getFirst().fields()).hasSize(1);
         assertThat(pod.rules().preferredTerms().getFirst().weight()).isEqualTo(7);
         assertThat(pod.rules().tolerations()).hasSize(1);
@@ -99,7 +101,7 @@ class PodReaderTest {
     }
 
     @Test
-    void readsHowFarAPodHasCome() {
+    void readsTheSchedulingState() {
         PodInfo pod =
                 read(
                         """

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a Pod takes of its node while its size changes. */
+/** A Pod's requests during an in-place resize. */
 class ResizeAwarePodSpecTest {
 
     private static Pod pod(String asks, String given, String has, String conditions) {
@@ -29,17 +29,17 @@ class ResizeAwarePodSpecTest {
     @ParameterizedTest
     @CsvSource({
         "200m, 200m, 200m, 200",
-        "500m, 200m, 200m, 500", // it may get it any moment
-        "100m, 100m, 300m, 300", // it has not given it back yet
+        "500m, 200m, 200m, 500", // the resize may be granted at any moment
+        "100m, 100m, 300m, 300", // the resources are not released yet
         "100m, 400m, 300m, 400"
     })
-    void countsTheLargest(String asks, String given, String has, long millis) {
+    void usesTheLargestValue(String asks, String given, String has, long millis) {
         var demand = PodReader.read(pod(asks, given, has, "")).demand();
         assertThat(demand.requests().cpuMillis()).isEqualTo(millis);
     }
 
     @Test
-    void leavesOutWhatTheNodeCanNeverGive() {
+    void ignoresAnInfeasibleResize() {
         var infeasible =
                 "{\"type\": \"PodResizePending\", \"status\": \"True\", \"reason\":"
                         + " \"Infeasible\"}";
@@ -48,7 +48,7 @@ class ResizeAwarePodSpecTest {
     }
 
     @Test
-    void copiesNothingWhileNothingChanges() {
+    void doesNotCopyTheSpecWithoutAResize() {
         var pod = pod("200m", "200m", "200m", "");
         assertThat(ResizeAwarePodSpec.of(pod)).isSameAs(pod.getSpec());
     }

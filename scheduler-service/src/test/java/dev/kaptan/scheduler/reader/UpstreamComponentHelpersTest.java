@@ -1,12 +1,12 @@
 package dev.kaptan.scheduler.reader;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.scheduler.UpstreamTable;
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.model.Resources;
 import dev.kaptan.scheduler.plugins.NodeAffinity;
 import dev.kaptan.scheduler.plugins.TaintToleration;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 
 import java.util.stream.Stream;
 
-/** What upstream's helpers say of tolerations, selectors of Nodes, and requests. */
+/** Compares toleration, node selector and request handling with upstream's helper functions. */
 class UpstreamComponentHelpersTest {
 
     @TestFactory
@@ -29,14 +29,14 @@ class UpstreamComponentHelpersTest {
                                 () -> {
                                     var node = node("n", "{}", "[" + row[0] + "]");
                                     var pod = pod("{\"tolerations\": " + row[1] + "}");
-                                    // Only preferences are left to the scores.
+                                    // PreferNoSchedule taints affect only scoring.
                                     boolean hard = !row[0].contains("PreferNoSchedule");
                                     assertThat(fits(new TaintToleration(), pod, node))
                                             .isEqualTo(!hard || Boolean.parseBoolean(row[2]));
                                 }));
     }
 
-    /** Rows with errors are the API's: it refuses such terms. */
+    /** Rows with errors are skipped because the API server rejects such terms. */
     @TestFactory
     Stream<DynamicTest> selectsNodes() {
         return UpstreamTable.cells("node-selector.tsv")
@@ -60,9 +60,9 @@ class UpstreamComponentHelpersTest {
                                 }));
     }
 
-    /** The API copies limits to requests before the scheduler reads a Pod. */
+    /** The API server defaults requests to limits before the scheduler reads a Pod. */
     @TestFactory
-    Stream<DynamicTest> addsRequestsUp() {
+    Stream<DynamicTest> sumsRequests() {
         return UpstreamTable.cells("pod-requests.tsv")
                 .filter(row -> !row[0].contains("\"limits\""))
                 .map(row ->
@@ -78,19 +78,20 @@ class UpstreamComponentHelpersTest {
                                                             "{\"containers\": [{\"resources\": {\"requests\": %s}}]}"
                                                                     .formatted(row[1])),
                                                     PodSpec.class);
-                                    Resources expected = PodRequests.asked(sum);
-                                    assertThat(PodRequests.asked(spec)).isEqualTo(expected);
+                                    Resources expected = PodRequests.effective(sum);
+                                    assertThat(PodRequests.effective(spec)).isEqualTo(expected);
                                 }));
     }
 
-    private static boolean fits(dev.kaptan.scheduler.framework.FilterPlugin filter, Pod pod, Node node) {
+    private static boolean fits(
+            dev.kaptan.scheduler.framework.FilterPlugin filter, Pod pod, Node node) {
         var cluster = new SchedulerCache();
         cluster.putNode(NodeReader.read(node));
         var info = PodReader.read(pod);
         var snapshot = cluster.snapshotFor(info);
         var check = filter.prepare(info, snapshot);
         return check == null
-                || check.fits(snapshot.nodes().get(0))
+                || check.check(snapshot.nodes().get(0))
                         instanceof dev.kaptan.scheduler.framework.FilterResult.Feasible;
     }
 

@@ -20,23 +20,23 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Meters under the names that dashboards for etcd ask for. Where ours has no such part, the nearest
- * of the same meaning to an operator is measured, and its description says which.
+ * Publishes metrics under the names that etcd dashboards query. Where this store has no exact
+ * equivalent, it measures the closest one and says so in the metric's description.
  */
 final class EtcdMetrics implements MeterBinder, AutoCloseable {
 
-    /** etcd's for disks. */
-    private static final Duration[] DISK_BUCKETS = doubling(Duration.ofMillis(1), 13);
+    /** etcd's histogram buckets for disk latencies. */
+    private static final Duration[] DISK_BUCKETS = exponentialBuckets(Duration.ofMillis(1), 13);
 
     private final StateNode node;
-    private final List<Runnable> undo = new ArrayList<>();
+    private final List<Runnable> cleanups = new ArrayList<>();
 
     EtcdMetrics(StateNode node) {
         this.node = node;
     }
 
-    /** Bounds of a histogram as etcd has them, each twice the one before. */
-    static Duration[] doubling(Duration first, int count) {
+    /** Returns histogram bounds that double each time, as in etcd. */
+    static Duration[] exponentialBuckets(Duration first, int count) {
         var bounds = new Duration[count];
         Arrays.setAll(bounds, i -> first.multipliedBy(1L << i));
         return bounds;
@@ -44,7 +44,7 @@ final class EtcdMetrics implements MeterBinder, AutoCloseable {
 
     @Override
     public void close() {
-        undo.forEach(Runnable::run);
+        cleanups.forEach(Runnable::run);
     }
 
     @Override
@@ -59,17 +59,17 @@ final class EtcdMetrics implements MeterBinder, AutoCloseable {
     }
 
     private void disk(MetricRegistrar all) {
-        var syncs =
-                all.timer("etcd_disk_wal_fsync_duration", "how long syncing the log to disk takes");
-        undo.add(FsyncMetricRegistries.onSync(nanos -> syncs.record(nanos, TimeUnit.NANOSECONDS)));
+        var syncs = all.timer("etcd_disk_wal_fsync_duration", "latency of syncing the log to disk");
+        cleanups.add(
+                FsyncMetricRegistries.onSync(nanos -> syncs.record(nanos, TimeUnit.NANOSECONDS)));
         var activity = node.store().activity();
         var commits =
                 all.timer(
                         "etcd_disk_backend_commit_duration",
-                        "from handing an entry to the log until it is on the disks of a majority"
-                                + " and applied here");
+                        "time from proposing an entry until a majority has persisted it and this"
+                                + " member has applied it");
         activity.onCommit(nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));
-        var applies = all.timer("etcd_server_apply_duration", "how long applying an entry takes");
+        var applies = all.timer("etcd_server_apply_duration", "latency of applying an entry");
         activity.onApply(nanos -> applies.record(nanos, TimeUnit.NANOSECONDS));
     }
 
@@ -80,28 +80,29 @@ final class EtcdMetrics implements MeterBinder, AutoCloseable {
                 each -> status(each).leader() == 0 ? 0 : 1);
         all.gauge(
                 "etcd_server_is_leader",
-                "1 if this member leads",
+                "1 if this member is the leader",
                 each -> status(each).isLeader() ? 1 : 0);
         all.gauge(
                 "etcd_server_is_learner",
-                "1 if this member has no vote",
+                "1 if this member is a learner",
                 each -> status(each).self().learner() ? 1 : 0);
-        all.total("etcd_server_leader_changes_seen", "leaders seen", StateNode::leaderChanges);
-        all.total(
+        all.counter(
+                "etcd_server_leader_changes_seen", "leader changes seen", StateNode::leaderChanges);
+        all.counter(
                 "etcd_server_proposals_applied",
                 "index of the last entry applied",
                 each -> status(each).appliedIndex());
-        all.total(
+        all.counter(
                 "etcd_server_proposals_committed",
                 "index of the last entry known to be committed",
                 each -> each.store().committedIndex());
         all.gauge(
                 "etcd_server_proposals_pending",
-                "commands that wait to be committed",
+                "proposals waiting to be committed",
                 each -> each.store().activity().pending());
-        all.total(
+        all.counter(
                 "etcd_server_proposals_failed",
-                "commands that the log did not take",
+                "failed proposals",
                 each -> each.store().activity().failed());
     }
 
@@ -112,23 +113,25 @@ final class EtcdMetrics implements MeterBinder, AutoCloseable {
     private static void store(MetricRegistrar all) {
         all.gauge(
                 "etcd_mvcc_db_total_size_in_bytes",
-                "heap taken by keys and history, roughly",
+                "approximate heap used by keys and history",
                 each -> {
                     var size = each.store().local().size();
                     return (double) size.live() + size.superseded();
                 });
         all.gauge(
                 "etcd_mvcc_db_total_size_in_use_in_bytes",
-                "heap taken by the newest versions, roughly",
+                "approximate heap used by the latest key versions",
                 each -> each.store().local().size().live());
         all.gauge(
                 "etcd_server_quota_backend_bytes",
-                "what keys and history may take before writes are refused",
+                "size of keys and history above which writes are rejected",
                 StateNode::quotaBytes);
-        all.total("etcd_mvcc_put", "puts applied", each -> each.store().activity().puts());
-        all.total("etcd_mvcc_delete", "deletes applied", each -> each.store().activity().deletes());
-        all.total("etcd_mvcc_txn", "transactions applied", each -> each.store().activity().txns());
-        all.total(
+        all.counter("etcd_mvcc_put", "puts applied", each -> each.store().activity().puts());
+        all.counter(
+                "etcd_mvcc_delete", "deletes applied", each -> each.store().activity().deletes());
+        all.counter(
+                "etcd_mvcc_txn", "transactions applied", each -> each.store().activity().txns());
+        all.counter(
                 "etcd_debugging_mvcc_keys", "keys", each -> each.store().readLocally().keyCount());
         all.gauge(
                 "etcd_debugging_mvcc_current_revision",
@@ -138,38 +141,38 @@ final class EtcdMetrics implements MeterBinder, AutoCloseable {
                 "etcd_debugging_mvcc_compact_revision",
                 "the oldest revision kept",
                 each -> each.store().local().compactedRevision());
-        all.total("etcd_debugging_lease", "leases", StateNode::leases);
+        all.counter("etcd_debugging_lease", "leases", StateNode::leases);
     }
 
     private static void watches(MetricRegistrar all) {
-        all.total("etcd_debugging_mvcc_watcher", "watches", StateNode::watchers);
-        all.total(
+        all.counter("etcd_debugging_mvcc_watcher", "watches", StateNode::watchers);
+        all.counter(
                 "etcd_debugging_mvcc_watch_stream",
-                "streams of watches",
+                "watch streams",
                 each -> each.watchTraffic().streams());
-        all.total(
+        all.counter(
                 "etcd_debugging_mvcc_slow_watcher",
-                "watches with events that their clients do not take yet",
+                "slow watchers with undelivered events",
                 each -> each.watchTraffic().slowWatches());
-        all.total(
+        all.counter(
                 "etcd_debugging_mvcc_events",
                 "events sent to watches",
                 each -> each.watchTraffic().sentEvents());
     }
 
     private void network(MetricRegistrar all) {
-        all.total(
+        all.counter(
                 "etcd_network_client_grpc_received_bytes",
                 "bytes from clients",
                 each -> each.traffic().receivedBytes());
-        all.total(
+        all.counter(
                 "etcd_network_client_grpc_sent_bytes",
                 "bytes to clients",
                 each -> each.traffic().sentBytes());
         node.traffic().onCount(all::calls);
     }
 
-    /** Makes meters of a member in a registry. */
+    /** Registers a member's metrics in a registry. */
     private record MetricRegistrar(MeterRegistry registry, StateNode node) {
 
         Timer timer(String name, String what) {
@@ -184,17 +187,17 @@ final class EtcdMetrics implements MeterBinder, AutoCloseable {
         }
 
         /**
-         * Prometheus allows the suffix {@code _total}, which etcd gives to some gauges, to
-         * counters.
+         * Registers a counter. Prometheus allows the {@code _total} suffix only on counters, but
+         * etcd also uses it on some gauges.
          */
-        void total(String name, String what, ToDoubleFunction<StateNode> value) {
+        void counter(String name, String what, ToDoubleFunction<StateNode> value) {
             FunctionCounter.builder(name, node, value).description(what).register(registry);
         }
 
-        /** As go-grpc-prometheus names them, from a call's first occurrence on. */
+        /** Registers a counter under its go-grpc-prometheus name when a call first occurs. */
         void calls(GrpcTrafficCounter.CounterKey key, LongAdder count) {
             var name =
-                    switch (key.what()) {
+                    switch (key.counterType()) {
                         case STARTED -> "grpc_server_started";
                         case HANDLED -> "grpc_server_handled";
                         case RECEIVED -> "grpc_server_msg_received";

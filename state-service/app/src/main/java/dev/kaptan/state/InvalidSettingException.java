@@ -1,6 +1,6 @@
 package dev.kaptan.state;
 
-/** A setting that cannot be used: names the property and says what to put there. */
+/** Thrown for an invalid setting. The message names the property and explains how to fix it. */
 public final class InvalidSettingException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -11,34 +11,35 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** What goes between members, under etcd's names; bytes of all members together. */
+/** Peer network metrics under etcd's names. Byte counts are totals over all peers. */
 record PeerMetrics(PeerTraffic traffic) implements MeterBinder {
 
-    /** etcd's label for the member that was asked. */
+    /** etcd's label for the destination member. */
     private static final String TO = "To";
 
-    /** etcd's for round trips. */
-    private static final Duration[] BUCKETS = EtcdMetrics.doubling(Duration.ofNanos(100_000), 16);
+    /** etcd's histogram buckets for round-trip times. */
+    private static final Duration[] BUCKETS =
+            EtcdMetrics.exponentialBuckets(Duration.ofNanos(100_000), 16);
 
     @Override
     public void bindTo(MeterRegistry registry) {
         FunctionCounter.builder(
                         "etcd_network_peer_received_bytes", traffic, PeerTraffic::receivedBytes)
-                .description("bytes from the other members")
+                .description("bytes received from peers")
                 .register(registry);
         FunctionCounter.builder("etcd_network_peer_sent_bytes", traffic, PeerTraffic::sentBytes)
-                .description("bytes to the other members")
+                .description("bytes sent to peers")
                 .register(registry);
         traffic.onProbe(new ProbeMetrics(registry));
     }
 
-    /** Members are known by their first probe. */
+    /** Records probe results. A member's metrics are registered at its first probe. */
     private record ProbeMetrics(MeterRegistry registry) implements PeerTraffic.ProbeListener {
 
         @Override
-        public void answered(long member, long nanos) {
+        public void onSuccess(long member, long nanos) {
             Timer.builder("etcd_network_peer_round_trip_time")
-                    .description("how long a question of every few seconds takes to be answered")
+                    .description("round-trip time of the periodic peer probe")
                     .tag(TO, Long.toHexString(member))
                     .serviceLevelObjectives(BUCKETS)
                     .register(registry)
@@ -46,9 +47,9 @@ record PeerMetrics(PeerTraffic traffic) implements MeterBinder {
         }
 
         @Override
-        public void unanswered(long member) {
+        public void onFailure(long member) {
             Counter.builder("etcd_network_peer_sent_failures")
-                    .description("such questions without an answer")
+                    .description("peer probes that got no response")
                     .tag(TO, Long.toHexString(member))
                     .register(registry)
                     .increment();

@@ -8,27 +8,27 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks what the properties say of the other members. */
+/** Validates and converts the peer-related properties. */
 final class PeerSettings {
 
     private static final String ALL_OR_NONE =
-            "give all of peer-tls.certificate, peer-tls.key, peer-tls.ca or none";
+            "set all of peer-tls.certificate, peer-tls.key, peer-tls.ca or none";
 
-    /** The peer address of a member without a peer port. */
-    private static final String NOWHERE = "localhost:2380";
+    /** The placeholder peer address of a member that has no peer port. */
+    private static final String PLACEHOLDER_ADDRESS = "localhost:2380";
 
     private PeerSettings() {}
 
-    /** The members to begin with, in the order of the setting. */
+    /** Returns the initial members, in the configured order. */
     static List<RatisSettings.Peer> members(StateProperties properties) {
         var initial = properties.initialCluster();
         if (initial != null && !initial.isBlank()) {
-            return several(properties, initial);
+            return parseInitialCluster(properties, initial);
         }
         if (properties.initialClusterState() == StateProperties.InitialClusterState.EXISTING) {
-            throw bad(
-                    "is missing; name the members that are there and this one,"
-                            + " as etcdctl member add prints them");
+            throw invalidInitialCluster(
+                    "is missing; list the existing members and this one, as printed by etcdctl"
+                            + " member add");
         }
         return List.of(new RatisSettings.Peer(properties.name(), ownAddress(properties)));
     }
@@ -42,7 +42,8 @@ final class PeerSettings {
                 SettingsFactory.address("peer-listen", listen), tls(properties.peerTls()));
     }
 
-    private static List<RatisSettings.Peer> several(StateProperties properties, String initial) {
+    private static List<RatisSettings.Peer> parseInitialCluster(
+            StateProperties properties, String initial) {
         var members = new ArrayList<RatisSettings.Peer>();
         for (var item : initial.split(",", -1)) {
             members.add(member(properties, item.strip()));
@@ -50,17 +51,17 @@ final class PeerSettings {
         if (members.stream().map(RatisSettings.Peer::name).distinct().count() < members.size()
                 || members.stream().map(RatisSettings.Peer::address).distinct().count()
                         < members.size()) {
-            throw bad("names a member or an address twice; give each member its own");
+            throw invalidInitialCluster("lists a member or an address twice; each must be unique");
         }
         if (members.stream().noneMatch(each -> each.name().equals(properties.name()))) {
-            throw bad(
+            throw invalidInitialCluster(
                     "has no member '%s'; add %s=http://HOST:PORT, or set kaptan.state.name"
                             .formatted(properties.name(), properties.name()));
         }
         if (properties.peerListen() == null) {
             throw new InvalidSettingException(
                     "peer-listen",
-                    "is missing; give the host:port on which this member's peers reach it");
+                    "is missing; set the host:port on which peers reach this member");
         }
         return members;
     }
@@ -75,15 +76,15 @@ final class PeerSettings {
                         item.substring(0, equals), url.getHost() + ":" + url.getPort());
             }
         } catch (IllegalArgumentException e) {
-            throw notAMember(item);
+            throw invalidMember(item);
         }
-        throw notAMember(item);
+        throw invalidMember(item);
     }
 
     private static void requireScheme(StateProperties properties, String item, URI url) {
         var scheme = properties.peerTls().certificate() == null ? "http" : "https";
         if (!scheme.equals(url.getScheme())) {
-            throw bad(
+            throw invalidInitialCluster(
                     "'%s' has to begin with %s:// %s peer-tls.certificate"
                             .formatted(item, scheme, scheme.equals("http") ? "without" : "with"));
         }
@@ -92,14 +93,13 @@ final class PeerSettings {
     private static String ownAddress(StateProperties properties) {
         var listen = properties.peerListen();
         if (listen == null) {
-            return NOWHERE;
+            return PLACEHOLDER_ADDRESS;
         }
         var address = SettingsFactory.address("peer-listen", listen);
         if (!address.isUnresolved() && address.getAddress().isAnyLocalAddress()) {
-            throw bad(
-                    "is missing; as peer-listen is every address, say at which one peers reach"
-                            + " this member: %s=http://HOST:%d"
-                                    .formatted(properties.name(), address.getPort()));
+            throw invalidInitialCluster(
+                    "is missing; peer-listen is a wildcard address, so specify the address at which peers reach this member: %s=http://HOST:%d"
+                            .formatted(properties.name(), address.getPort()));
         }
         return listen;
     }
@@ -109,16 +109,21 @@ final class PeerSettings {
             return null;
         }
         return new RatisSettings.PeerTls(
-                SettingsFactory.readable("peer-tls.certificate", tls.certificate(), ALL_OR_NONE),
-                SettingsFactory.readable("peer-tls.key", tls.key(), ALL_OR_NONE),
-                SettingsFactory.readable("peer-tls.ca", tls.ca(), ALL_OR_NONE));
+                SettingsFactory.requireReadable(
+                        "peer-tls.certificate", tls.certificate(), ALL_OR_NONE),
+                SettingsFactory.requireReadable("peer-tls.key", tls.key(), ALL_OR_NONE),
+                SettingsFactory.requireReadable("peer-tls.ca", tls.ca(), ALL_OR_NONE));
     }
 
-    private static InvalidSettingException notAMember(String item) {
-        return bad("'" + item + "' is no member; give NAME=http://HOST:PORT for each, with commas");
+    private static InvalidSettingException invalidMember(String item) {
+        return invalidInitialCluster(
+                "'"
+                        + item
+                        + "' is not a valid member; use a comma-separated list of"
+                        + " NAME=http://HOST:PORT");
     }
 
-    private static InvalidSettingException bad(String advice) {
+    private static InvalidSettingException invalidInitialCluster(String advice) {
         return new InvalidSettingException("initial-cluster", advice);
     }
 }

@@ -14,16 +14,18 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Checks the properties against the machine and hands them to the parts. */
+/**
+ * Validates the properties against the host and converts them to the settings of each component.
+ */
 final class SettingsFactory {
 
-    private static final String WHAT_TLS_TAKES =
-            "TLS takes tls.certificate and tls.key, and tls.client-ca if clients are to show"
+    private static final String TLS_ADVICE =
+            "TLS requires tls.certificate and tls.key, and tls.client-ca to require client"
                     + " certificates";
 
     private SettingsFactory() {}
 
-    static RatisSettings log(StateProperties properties) {
+    static RatisSettings ratis(StateProperties properties) {
         return new RatisSettings(
                 usableDirectory(properties.dataDir()),
                 clusterToken(properties),
@@ -50,7 +52,7 @@ final class SettingsFactory {
                 tls(properties.tls()),
                 properties.watchProgressInterval(),
                 properties.quota().toBytes() == 0
-                        ? GrpcSettings.usualQuota()
+                        ? GrpcSettings.defaultQuota()
                         : properties.quota().toBytes(),
                 properties.inProcessName());
     }
@@ -66,22 +68,22 @@ final class SettingsFactory {
 
     private static Path usableDirectory(Path directory) {
         try {
-            Files.createDirectories(directory, forItsOwner(directory));
+            Files.createDirectories(directory, ownerOnlyPermissions(directory));
         } catch (IOException e) {
             throw new InvalidSettingException(
                     "data-dir",
-                    "cannot make the directory " + directory + ": " + e.getMessage(),
+                    "cannot create the directory " + directory + ": " + e.getMessage(),
                     e);
         }
         if (!Files.isWritable(directory)) {
             throw new InvalidSettingException(
-                    "data-dir", directory + " is not writable; give a directory that is");
+                    "data-dir", directory + " is not writable; use a writable directory");
         }
         return directory.toAbsolutePath();
     }
 
-    /** The store may hold secrets: only its owner may read the directory, as with etcd. */
-    private static FileAttribute<?>[] forItsOwner(Path directory) {
+    /** The store may hold secrets, so only the owner may read the directory, as in etcd. */
+    private static FileAttribute<?>[] ownerOnlyPermissions(Path directory) {
         return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(
@@ -99,17 +101,17 @@ final class SettingsFactory {
                 return new InetSocketAddress(host, port);
             }
         } catch (IllegalArgumentException e) {
-            throw noAddress(property, listen, e);
+            throw invalidAddress(property, listen, e);
         }
-        throw noAddress(property, listen, null);
+        throw invalidAddress(property, listen, null);
     }
 
-    private static InvalidSettingException noAddress(
+    private static InvalidSettingException invalidAddress(
             String property, String listen, @Nullable Throwable cause) {
         var problem =
                 new InvalidSettingException(
                         property,
-                        "'" + listen + "' is no host:port; give one such as 127.0.0.1:2379");
+                        "'" + listen + "' is not a valid host:port, such as 127.0.0.1:2379");
         if (cause != null) {
             problem.initCause(cause);
         }
@@ -124,8 +126,8 @@ final class SettingsFactory {
             return null;
         }
         return new GrpcSettings.Tls(
-                readable("tls.certificate", certificate, WHAT_TLS_TAKES),
-                readable("tls.key", key, WHAT_TLS_TAKES),
+                requireReadable("tls.certificate", certificate, TLS_ADVICE),
+                requireReadable("tls.key", key, TLS_ADVICE),
                 clientCa == null ? null : clientCa(clientCa));
     }
 
@@ -133,18 +135,19 @@ final class SettingsFactory {
         if (file.isBlank()) {
             throw new InvalidSettingException(
                     "tls.client-ca",
-                    "is empty; give a PEM file, or leave it out if clients are to be asked for no"
-                            + " certificates");
+                    "is empty; specify a PEM file, or omit it if client certificates are not"
+                            + " required");
         }
-        return readable("tls.client-ca", Path.of(file), WHAT_TLS_TAKES);
+        return requireReadable("tls.client-ca", Path.of(file), TLS_ADVICE);
     }
 
-    static Path readable(String property, @Nullable Path file, String advice) {
+    static Path requireReadable(String property, @Nullable Path file, String advice) {
         if (file == null) {
             throw new InvalidSettingException(property, "is missing; " + advice);
         }
         if (!Files.isReadable(file)) {
-            throw new InvalidSettingException(property, file + " cannot be read; give a PEM file");
+            throw new InvalidSettingException(
+                    property, file + " cannot be read; specify a PEM file");
         }
         return file;
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Says in one line why the service did not start. */
+/** Describes a startup failure in one line. */
 final class StartupFailureMessage {
 
     private StartupFailureMessage() {}
@@ -17,8 +17,11 @@ final class StartupFailureMessage {
         var chain = chain(failure);
         return first(chain, InvalidSettingException.class)
                 .map(Throwable::getMessage)
-                .or(() -> first(chain, PortInUseException.class).map(StartupFailureMessage::portInUse))
-                .or(() -> first(chain, BindException.class).map(StartupFailureMessage::unusable))
+                .or(() ->
+                        first(chain, PortInUseException.class)
+                                .map(StartupFailureMessage::portInUse))
+                .or(() ->
+                        first(chain, BindException.class).map(StartupFailureMessage::invalidValue))
                 .orElseGet(() -> String.valueOf(chain.getLast()));
     }
 
@@ -26,11 +29,11 @@ final class StartupFailureMessage {
         return "server.port: " + failure.getPort() + " is taken; choose another port";
     }
 
-    private static String unusable(BindException failure) {
+    private static String invalidValue(BindException failure) {
         var property = failure.getProperty();
         var value = property == null ? "" : " '" + property.getValue() + "'";
         var reason = chain(failure).getLast().getMessage();
-        return failure.getName() + ": unusable value" + value + " (" + reason + ")";
+        return failure.getName() + ": invalid value" + value + " (" + reason + ")";
     }
 
     private static <T extends Throwable> Optional<T> first(List<Throwable> chain, Class<T> type) {

@@ -1,6 +1,6 @@
 package dev.kaptan.state;
 
-/** Receives messages for users while a member takes long to start. */
+/** Receives user-facing progress messages during a slow member startup. */
 @FunctionalInterface
 public interface StartupProgress {
 

@@ -31,7 +31,7 @@ import org.springframework.boot.webmvc.autoconfigure.actuate.endpoint.web.WebMvc
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 
-/** Starts the state service. Its defaults stand in {@code kaptan-state.yml}. */
+/** Starts the state service. Its defaults are in {@code kaptan-state.yml}. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableConfigurationProperties(StateProperties.class)
 @Import(StateConfiguration.class)
@@ -59,9 +59,9 @@ import org.springframework.context.annotation.Import;
 })
 public class StateApplication {
 
-    /** Runs until the JVM is stopped; a start that fails is one line and exit code 1. */
+    /** Runs until the JVM is stopped. A failed startup prints one line and exits with code 1. */
     public static void main(String... args) {
-        JvmDnsCache.shorten();
+        JvmDnsCache.shortenTtl();
         try {
             application().registerShutdownHook(true).run(args);
             HeapShrinker.start();
@@ -80,7 +80,7 @@ public class StateApplication {
         return start(message -> {}, args);
     }
 
-    /** As {@link #start(String...)}, and reports the progress of a long log replay. */
+    /** Like {@link #start(String...)}, but also reports the progress of a long log replay. */
     public static ConfigurableApplicationContext start(StartupProgress progress, String... args) {
         try {
             return application()

@@ -28,7 +28,7 @@ import java.net.BindException;
 
 import javax.net.ssl.SSLException;
 
-/** The member, its health and its meters as beans. */
+/** Defines the beans for the member, its health indicator and its metrics. */
 @Configuration(proxyBeanMethods = false)
 class StateConfiguration {
 
@@ -45,28 +45,28 @@ class StateConfiguration {
                     SettingsFactory.retention(properties),
                     meters::scrape);
         } catch (IOException e) {
-            throw advice(properties, e);
+            throw toInvalidSetting(properties, e);
         }
     }
 
     private static StorageEngine engine(
             StateProperties properties, Environment environment, StartupProgress progress) {
         return properties.engine().equalsIgnoreCase(StateProperties.RATIS)
-                ? new RatisEngine(SettingsFactory.log(properties), progress::report)
+                ? new RatisEngine(SettingsFactory.ratis(properties), progress::report)
                 : StorageEnginePlugin.named(properties.engine())
                         .engine(properties, Binder.get(environment));
     }
 
-    /** Comes after Boot's own choice of threads, which have a bound. */
+    /** Overrides Spring Boot's bounded thread pool. */
     @Bean
-    WebServerFactoryCustomizer<JettyServletWebServerFactory> patientServer() {
+    WebServerFactoryCustomizer<JettyServletWebServerFactory> unboundedServerCustomizer() {
         return factory -> {
             factory.setThreadPool(RequestThreadPools.unbounded("http"));
-            factory.addServerCustomizers(TcpKeepAlive::of);
+            factory.addServerCustomizers(TcpKeepAlive::install);
         };
     }
 
-    /** Up while some member leads: without one every write fails. */
+    /** Reports UP while the cluster has a leader; without one, every write fails. */
     @Bean
     HealthIndicator leaderHealthIndicator(StateNode node) {
         return () -> {
@@ -88,7 +88,8 @@ class StateConfiguration {
         return new ProcessMetrics();
     }
 
-    private static InvalidSettingException advice(StateProperties properties, IOException failure) {
+    private static InvalidSettingException toInvalidSetting(
+            StateProperties properties, IOException failure) {
         if (failure instanceof PeerPortInUseException) {
             return new InvalidSettingException(
                     "peer-listen", failure.getMessage() + "; choose another port", failure);
@@ -114,11 +115,12 @@ class StateConfiguration {
         }
         if (failure instanceof SSLException) {
             return new InvalidSettingException(
-                    "tls", failure.getMessage() + "; give PEM files that belong together", failure);
+                    "tls", failure.getMessage() + "; specify matching PEM files", failure);
         }
         return new InvalidSettingException(
                 "data-dir",
-                failure.getMessage() + "; stop what uses it, mend it or give another directory",
+                failure.getMessage()
+                        + "; stop the process that uses it, repair it or use another directory",
                 failure);
     }
 }

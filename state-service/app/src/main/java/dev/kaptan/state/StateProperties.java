@@ -11,24 +11,31 @@ import java.util.List;
 
 /**
  * The settings of the state service; {@link SettingsFactory} converts them for each part.
- * @param engine what keeps the data: {@code ratis}, a Raft log on this machine's disk, or the name of an {@link StorageEnginePlugin}
+ *
+ * @param engine the storage engine: {@code ratis}, a Raft log on the local disk, or the name of an
+ *     {@link StorageEnginePlugin}
  * @param dataDir directory of the log and the snapshots
  * @param listen {@code host:port} for clients
  * @param name this member's name
  * @param clusterToken distinguishes clusters on the same network
  * @param peerListen {@code host:port} for other members; a member without it always runs alone
- * @param initialCluster the first members, {@code name=http://host:port,...}, including this one; by default only this one
- * @param initialClusterState whether the cluster is new or this member joins an existing one; ignored once the directory holds data
+ * @param initialCluster the first members, {@code name=http://host:port,...}, including this one;
+ *     by default only this one
+ * @param initialClusterState whether the cluster is new or this member joins an existing one;
+ *     ignored once the directory holds data
  * @param advertiseClientUrls where clients reach this member, if not at {@code listen}
  * @param historyRetention how long old versions stay readable; 0s: until a client compacts
  * @param historyRevisions how many revisions stay readable; 0: no limit
  * @param historyLimit heap for old versions; they are compacted earlier when they need more
  * @param segmentSize size of a log file, allocated at once
- * @param snapshotEvery minimum of logged bytes between two snapshots
+ * @param snapshotEvery minimum number of log bytes between two snapshots
  * @param requestTimeout how long a write may take
- * @param quota heap for keys and history before writes are refused; 0: 2 GB, or 60 % of the heap if that is less
- * @param watchProgressInterval interval of progress notifications for idle watches that requested them
- * @param inProcessName also serves clients of this JVM under this name, without a network and with the rights of root
+ * @param quota heap for keys and history before writes are rejected; 0: 2 GB, or 60 % of the heap
+ *     if that is less
+ * @param watchProgressInterval interval of progress notifications for idle watches that requested
+ *     them
+ * @param inProcessName also serves clients of this JVM under this name, without a network and with
+ *     root permissions
  */
 @ConfigurationProperties("kaptan.state")
 public record StateProperties(
@@ -53,7 +60,7 @@ public record StateProperties(
         @DefaultValue("10m") Duration watchProgressInterval,
         @Nullable String inProcessName) {
 
-    /** The engine that is part of the service. */
+    /** The built-in storage engine. */
     static final String RATIS = "ratis";
 
     public StateProperties {
@@ -72,7 +79,7 @@ public record StateProperties(
         requireAtLeast("snapshot-every", snapshotEvery, DataSize.ofMegabytes(1));
     }
 
-    /** Where clients reach this member. */
+    /** Returns the URLs at which clients reach this member. */
     public List<String> clientUrls() {
         return advertiseClientUrls.isEmpty()
                 ? List.of((tls.certificate() == null ? "http://" : "https://") + listen)
@@ -80,20 +87,20 @@ public record StateProperties(
     }
 
     /**
-     * PEM files: certificate and key, or none for plain text.
+     * PEM files for client TLS: certificate and key, or neither for plaintext.
      *
-     * @param clientCa CA of the client certificates; null: clients need no certificate. A text,
-     *     because an empty path would be bound as null and admit every client
+     * @param clientCa CA for client certificates, or null if none are required. It is a String
+     *     because an empty Path would bind as null and admit every client
      */
     public record Tls(@Nullable Path certificate, @Nullable Path key, @Nullable String clientCa) {}
 
     /**
-     * PEM files: all three, or none for plain text among members. The certificate serves and
-     * connects; its names must cover the hosts of {@code initial-cluster}.
+     * PEM files for peer TLS: all three, or none for plaintext. The certificate is used as both
+     * server and client certificate; its names must cover the hosts in {@code initial-cluster}.
      */
     public record PeerTls(@Nullable Path certificate, @Nullable Path key, @Nullable Path ca) {}
 
-    /** As etcd's flag of that name. */
+    /** The values of etcd's {@code --initial-cluster-state} flag. */
     public enum InitialClusterState {
         NEW,
         EXISTING
@@ -102,28 +109,28 @@ public record StateProperties(
     private static void requireName(String property, String value) {
         if (!value.matches("[A-Za-z0-9._-]+")) {
             throw new InvalidSettingException(
-                    property, "'" + value + "' is no name; use letters, digits, '.', '_' and '-'");
+                    property,
+                    "'" + value + "' is not a valid name; use letters, digits, '.', '_' and '-'");
         }
     }
 
     private static void requirePositive(String property, Duration value) {
         if (!value.isPositive()) {
             throw new InvalidSettingException(
-                    property, value + " is too short; give a positive duration such as 5m");
+                    property, value + " is too short; use a positive duration such as 5m");
         }
     }
 
     private static void requireNotNegative(String property, long value) {
         if (value < 0) {
-            throw new InvalidSettingException(
-                    property, "must not be negative; give 0 for no limit of this kind");
+            throw new InvalidSettingException(property, "must not be negative; use 0 for no limit");
         }
     }
 
     private static void requireAtLeast(String property, DataSize value, DataSize least) {
         if (value.compareTo(least) < 0) {
             throw new InvalidSettingException(
-                    property, value + " is too small; give at least " + least.toMegabytes() + "MB");
+                    property, value + " is too small; use at least " + least.toMegabytes() + "MB");
         }
     }
 }

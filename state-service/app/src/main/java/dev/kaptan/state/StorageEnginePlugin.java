@@ -7,8 +7,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import java.util.ServiceLoader;
 
 /**
- * Adds an engine to the state service. {@link ServiceLoader} finds it on the class path when {@code
- * kaptan.state.engine} names it.
+ * Adds a storage engine to the state service. {@link ServiceLoader} loads it from the class path
+ * when {@code kaptan.state.engine} names it.
  */
 public interface StorageEnginePlugin {
 
@@ -17,12 +17,18 @@ public interface StorageEnginePlugin {
 
     /**
      * Configures the engine; {@link StorageEngine#start} starts it.
-     * @param binder reads the engine's own settings
-     * @throws InvalidSettingException naming a setting that cannot be used; {@link StorageEngine#start} may throw it, too
+     *
+     * @param binder reads the engine-specific settings
+     * @throws InvalidSettingException if a setting is invalid; {@link StorageEngine#start} may also
+     *     throw it
      */
     StorageEngine engine(StateProperties properties, Binder binder);
 
-    /** The plug-in of that name. Throws {@link InvalidSettingException} where there is none. */
+    /**
+     * Returns the plugin with the given name.
+     *
+     * @throws InvalidSettingException if there is no such plugin
+     */
     static StorageEnginePlugin named(String name) {
         for (var plugin : ServiceLoader.load(StorageEnginePlugin.class)) {
             if (plugin.name().equalsIgnoreCase(name)) {
@@ -34,6 +40,6 @@ public interface StorageEnginePlugin {
                 "there is no engine '"
                         + name
                         + "' on the class path; use ratis, or add the engine's jars (for"
-                        + " postgresql those in the folder postgresql beside lib)");
+                        + " postgresql, those in the postgresql directory next to lib)");
     }
 }

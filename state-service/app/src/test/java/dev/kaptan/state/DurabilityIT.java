@@ -1,12 +1,12 @@
 package dev.kaptan.state;
 
-import dev.kaptan.etcd.api.KVGrpc;
-import dev.kaptan.etcd.api.PutRequest;
-import dev.kaptan.etcd.api.RangeRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
+import dev.kaptan.etcd.api.KVGrpc;
+import dev.kaptan.etcd.api.PutRequest;
+import dev.kaptan.etcd.api.RangeRequest;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -25,14 +25,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** The service as a process that is killed (-9) under writes, with snapshots and purges between. */
+/**
+ * Kills the service process (SIGKILL) under write load, with snapshots and log purges in between.
+ */
 @Tag("proof")
 class DurabilityIT {
 
     private static final int CLIENTS = 8;
     private static final int ROUNDS = 3;
 
-    /** At least so many a round, for two megabytes of values: a snapshot or two. */
+    /** Minimum writes per round: 2 MB of values, enough for one or two snapshots. */
     private static final int WRITES = 120;
 
     private static final ByteString PADDING = ByteString.copyFrom(new byte[20_000]);
@@ -49,7 +51,7 @@ class DurabilityIT {
             var channel = connect(port);
             try {
                 assertThat(awaitRevision(channel, process)).isGreaterThanOrEqualTo(highest);
-                assertEverythingThere(channel);
+                assertAllWritesPresent(channel);
                 int enough = acknowledged.size() + WRITES;
                 writeUntilKilled(channel, process, round, enough);
                 assertThat(acknowledged).hasSizeGreaterThanOrEqualTo(enough);
@@ -68,7 +70,7 @@ class DurabilityIT {
         var channel = connect(port);
         try {
             assertThat(awaitRevision(channel, process)).isGreaterThanOrEqualTo(highest);
-            assertEverythingThere(channel);
+            assertAllWritesPresent(channel);
             try (var files = Files.walk(directory)) {
                 assertThat(files.map(each -> each.getFileName().toString()))
                         .as("a snapshot was taken on the way")
@@ -106,11 +108,11 @@ class DurabilityIT {
                 acknowledged.put(key, kv.put(request).getHeader().getRevision());
             }
         } catch (StatusRuntimeException killed) {
-            // What it had in hand was not acknowledged.
+            // The in-flight write was not acknowledged.
         }
     }
 
-    private void assertEverythingThere(ManagedChannel channel) {
+    private void assertAllWritesPresent(ManagedChannel channel) {
         var kv = KVGrpc.newBlockingStub(channel);
         acknowledged.forEach((key, revision) -> {
             var request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();

@@ -1,5 +1,9 @@
 package dev.kaptan.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.PutRequest;
@@ -10,10 +14,6 @@ import dev.kaptan.etcd.api.WatchGrpc;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.etcd.api.WatchResponse;
 import dev.kaptan.state.node.StateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -38,7 +38,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Asks for the series that etcd's own Grafana dashboard and its alerts ask for. */
+/** Checks the series that etcd's Grafana dashboard and alerts query. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdMetricsTest {
 
@@ -66,9 +66,9 @@ class EtcdMetricsTest {
     }
 
     @Test
-    void everySeriesOfTheDashboardIsThere() throws Exception {
+    void publishesEverySeriesOfTheDashboard() throws Exception {
         put();
-        var page = page();
+        var page = scrape();
         for (var name :
                 new String[] {
                     "etcd_server_has_leader",
@@ -108,15 +108,15 @@ class EtcdMetricsTest {
         }
     }
 
-    /** Some meters come with what they measure first, as the collector's pauses do. */
+    /** Some metrics, such as GC pauses, appear only after their first measurement. */
     @Test
-    void clientsAreShownTheSameAtTheirOwnPort() throws Exception {
+    void servesTheSameMetricsOnTheClientPort() throws Exception {
         put();
-        var before = names(page());
-        var shown = names(page(service.getBean(StateNode.class).port()));
+        var before = names(scrape());
+        var shown = names(scrape(service.getBean(StateNode.class).port()));
         assertThat(before).isNotEmpty();
         assertThat(shown).containsAll(before);
-        assertThat(names(page())).containsAll(shown);
+        assertThat(names(scrape())).containsAll(shown);
     }
 
     private static Set<String> names(String page) {
@@ -124,7 +124,7 @@ class EtcdMetricsTest {
     }
 
     @Test
-    void whatIsWrittenMovesThem() throws Exception {
+    void writesUpdateTheMetrics() throws Exception {
         put();
         double puts = value("etcd_mvcc_put_total");
         double deletes = value("etcd_mvcc_delete_total");
@@ -166,7 +166,7 @@ class EtcdMetricsTest {
 
         var method = "grpc_method=\"%s\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"";
         var range = method.formatted("Range");
-        assertThat(page())
+        assertThat(scrape())
                 .containsPattern(
                         "grpc_server_handled_total\\{grpc_code=\"OK\","
                                 + method.formatted("Put")
@@ -178,7 +178,7 @@ class EtcdMetricsTest {
     }
 
     @Test
-    void eventsOfWatchesAreCounted() throws Exception {
+    void watchEventsAreCounted() throws Exception {
         double before = value("etcd_debugging_mvcc_events_total");
         var seen = new CountDownLatch(1);
         var watch = WatchGrpc.newStub(channel).watch(new EventObserver(seen));
@@ -195,7 +195,7 @@ class EtcdMetricsTest {
         assertThat(value("etcd_debugging_mvcc_events_total")).isGreaterThan(before);
         assertThat(value("etcd_debugging_mvcc_watch_stream_total")).isEqualTo(1);
         assertThat(value("etcd_debugging_mvcc_watcher_total")).isEqualTo(1);
-        assertThat(page()).contains("grpc_method=\"Watch\"", "grpc_type=\"bidi_stream\"");
+        assertThat(scrape()).contains("grpc_method=\"Watch\"", "grpc_type=\"bidi_stream\"");
     }
 
     private record EventObserver(CountDownLatch seen) implements StreamObserver<WatchResponse> {
@@ -222,18 +222,18 @@ class EtcdMetricsTest {
     }
 
     private double value(String series) throws Exception {
-        return page().lines()
+        return scrape().lines()
                 .filter(line -> line.startsWith(series + " "))
                 .mapToDouble(line -> Double.parseDouble(line.substring(series.length() + 1)))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no " + series));
     }
 
-    private String page() throws Exception {
-        return page(((WebServerApplicationContext) service).getWebServer().getPort());
+    private String scrape() throws Exception {
+        return scrape(((WebServerApplicationContext) service).getWebServer().getPort());
     }
 
-    private static String page(int port) throws Exception {
+    private static String scrape(int port) throws Exception {
         var request =
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics")).build();
         try (var client = HttpClient.newHttpClient()) {

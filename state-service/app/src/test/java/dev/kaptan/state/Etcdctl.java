@@ -13,32 +13,32 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * etcd's command-line client.
+ * Runs etcd's command-line client.
  *
- * @param options come before every command: endpoints, certificates
+ * @param options global options for every command, such as endpoints and certificates
  */
 public record Etcdctl(Release release, List<String> options) {
 
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     /** A release of etcdctl. */
     public enum Release {
         V3_4("/usr/bin"),
         V3_5("/usr/local/lib/kaptan-test/etcd-3.5");
 
-        private final String usualFolder;
+        private final String defaultDirectory;
 
-        Release(String usualFolder) {
-            this.usualFolder = usualFolder;
+        Release(String defaultDirectory) {
+            this.defaultDirectory = defaultDirectory;
         }
 
         Path program() {
             var folder = this == V3_5 ? System.getenv("KAPTAN_ETCD_BIN") : null;
-            return Path.of(folder == null ? usualFolder : folder, "etcdctl");
+            return Path.of(folder == null ? defaultDirectory : folder, "etcdctl");
         }
 
-        /** Skips the test where it is not installed. */
-        public void require() {
+        /** Skips the test if this release is not installed. */
+        public void assumeInstalled() {
             assumeTrue(isInstalled(), program() + " is missing");
         }
 
@@ -47,7 +47,7 @@ public record Etcdctl(Release release, List<String> options) {
         }
     }
 
-    /** For {@code @EnabledIf}, which reports every test of a class that is not run. */
+    /** Condition for {@code @EnabledIf}, which reports every test of a skipped class. */
     static boolean bothInstalled() {
         return Arrays.stream(Release.values()).allMatch(Release::isInstalled);
     }
@@ -66,13 +66,13 @@ public record Etcdctl(Release release, List<String> options) {
         return new Etcdctl(release, all);
     }
 
-    /** Both of its outputs, without its diary. */
+    /** Returns stdout and stderr, without etcdctl's log lines. */
     public String run(String... arguments) throws IOException, InterruptedException {
-        return runWith("", arguments);
+        return runWithInput("", arguments);
     }
 
-    /** As {@link #run}, with something to read. */
-    public String runWith(String input, String... arguments)
+    /** Like {@link #run}, with the given standard input. */
+    public String runWithInput(String input, String... arguments)
             throws IOException, InterruptedException {
         var process = command(arguments).start();
         try {
@@ -81,7 +81,7 @@ public record Etcdctl(Release release, List<String> options) {
             }
             var output =
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             return output.lines()
                     .filter(line -> !line.startsWith("{\"level\""))
                     .map(line -> line + "\n")

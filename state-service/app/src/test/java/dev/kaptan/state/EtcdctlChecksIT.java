@@ -1,9 +1,9 @@
 package dev.kaptan.state;
 
-import dev.kaptan.state.Etcdctl.Release;
-import dev.kaptan.state.node.StateNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.Etcdctl.Release;
+import dev.kaptan.state.node.StateNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,9 +17,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import java.nio.file.Path;
 
 /**
- * What etcd's clients read off the whole service by plain HTTP. In plain text: neither release
- * trusts the CA or shows the certificate that it is given when it reads metrics, so that this check
- * fails against an etcd behind TLS as well.
+ * Tests the etcdctl checks that read the service's metrics over HTTP. Uses plaintext because
+ * neither etcdctl release uses the given CA or client certificate for metrics, so the check also
+ * fails against etcd with TLS.
  */
 @Tag("proof")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -43,11 +43,13 @@ class EtcdctlChecksIT {
         }
     }
 
-    /** With the smallest load: 10,000 keys of 1 KiB. It reads the memory before and after. */
+    /**
+     * Uses the smallest load, 10,000 keys of 1 KiB. The check reads memory usage before and after.
+     */
     @ParameterizedTest
     @EnumSource
-    void checksTheScaleOfData(Release release) throws Exception {
-        release.require();
+    void passesCheckDatascale(Release release) throws Exception {
+        release.assumeInstalled();
         var port = service.getBean(StateNode.class).port();
         var output =
                 new Etcdctl(release, "--endpoints=127.0.0.1:" + port)

@@ -1,8 +1,8 @@
 package dev.kaptan.state;
 
-import dev.kaptan.state.node.StateNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.node.StateNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** etcd's own command-line client against the whole service, over mutual TLS. */
+/** Runs etcdctl against the full service over mutual TLS. */
 @Tag("proof")
 @EnabledIf(
         value = "isOnPath",
@@ -138,14 +138,14 @@ class EtcdctlIT {
     }
 
     @Test
-    void tellsItsStatusHealthAndMembers() throws Exception {
+    void reportsStatusHealthAndMembers() throws Exception {
         assertThat(run("endpoint", "status")).contains(", 3.5.30, ").contains(", true, false, ");
         assertThat(run("endpoint", "health"))
                 .contains("is healthy: successfully committed proposal");
         assertThat(run("member", "list")).contains(", started, default, ");
     }
 
-    /** The client's certificate says CN=client. */
+    /** The client certificate has CN=client. */
     @Test
     void identifiesAUserByCertificate() throws Exception {
         run("user", "add", "root:r");
@@ -166,7 +166,7 @@ class EtcdctlIT {
     }
 
     @Test
-    void refusesAClientWithoutACertificate() throws Exception {
+    void rejectsAClientWithoutACertificate() throws Exception {
         var command =
                 new ProcessBuilder(
                         "etcdctl",

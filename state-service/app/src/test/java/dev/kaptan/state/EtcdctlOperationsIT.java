@@ -1,10 +1,10 @@
 package dev.kaptan.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.state.Etcdctl.Release;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -22,9 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * What an operator does with etcd's command-line client, of both releases in use, on one member.
- */
+/** Runs operator commands of both etcdctl releases against a single member. */
 @Tag("proof")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdctlOperationsIT {
@@ -65,7 +63,7 @@ class EtcdctlOperationsIT {
         assertThat(run("put", "d/a", "4", "--prev-kv")).isEqualTo("OK\nd/a\n1\n");
         assertThat(run("del", "d/a", "--prev-kv")).isEqualTo("1\nd/a\n4\n");
         assertThat(run("del", "d/a")).isEqualTo("0\n");
-        // 3.5 warns of ranges before.
+        // etcdctl 3.5 first prints a warning about ranges.
         assertThat(run("del", "d/", "d/c")).endsWith("1\n");
         assertThat(run("del", "--prefix", "d/")).isEqualTo("1\n");
     }
@@ -86,9 +84,9 @@ class EtcdctlOperationsIT {
                 get t/b
 
                 """;
-        assertThat(client.runWith(swap, "txn")).isEqualTo("SUCCESS\n\n1\n\nOK\n");
-        assertThat(client.runWith(swap, "txn")).isEqualTo("FAILURE\n\nt/b\nyes\n");
-        assertThat(client.runWith(swap, "txn", "--interactive"))
+        assertThat(client.runWithInput(swap, "txn")).isEqualTo("SUCCESS\n\n1\n\nOK\n");
+        assertThat(client.runWithInput(swap, "txn")).isEqualTo("FAILURE\n\nt/b\nyes\n");
+        assertThat(client.runWithInput(swap, "txn", "--interactive"))
                 .contains("compares:", "success requests (get, put, del):", "FAILURE");
     }
 
@@ -103,7 +101,8 @@ class EtcdctlOperationsIT {
         assertThat(run("lease", "list")).contains(id);
         var keeper = client.command("lease", "keep-alive", id).start();
         try (var lines = keeper.inputReader(StandardCharsets.UTF_8)) {
-            // Asked thrice in its time, it has outlived that by the fifth answer.
+            // Keep-alives are sent three times per TTL, so the lease has outlived its TTL by the
+            // fifth response.
             for (int i = 0; i < 5; i++) {
                 assertThat(lines.readLine()).isEqualTo("lease " + id + " keepalived with TTL(5)");
             }
@@ -120,7 +119,7 @@ class EtcdctlOperationsIT {
 
     @ParameterizedTest
     @EnumSource
-    void readsInEveryWay(Release chosen) throws Exception {
+    void supportsAllReadOptions(Release chosen) throws Exception {
         use(chosen);
         for (var key : List.of("r/a", "r/b", "r/c")) {
             run("put", key, "v" + (int) key.charAt(2));
@@ -147,7 +146,7 @@ class EtcdctlOperationsIT {
 
     @ParameterizedTest
     @EnumSource
-    void maintains(Release chosen) throws Exception {
+    void runsMaintenanceCommands(Release chosen) throws Exception {
         use(chosen);
         run("put", "a", "1");
         assertThat(run("alarm", "list")).isEmpty();
@@ -162,24 +161,25 @@ class EtcdctlOperationsIT {
         assertThat(run("compaction", revision)).isEqualTo("compacted revision " + revision + "\n");
     }
 
-    /** Of a store of its own, which is soon full. */
+    /** Uses a separate store that fills up quickly. */
     @ParameterizedTest
     @EnumSource
     void disarmsTheAlarmOfAStoreThatWasFull(Release chosen) throws Exception {
-        chosen.require();
+        chosen.assumeInstalled();
         var data = Files.createDirectory(directory.resolve("full-" + chosen));
         try (var full = TestStateNode.start(data, TestStateNode.QUOTA_BYTES)) {
             var small = new Etcdctl(chosen, "--endpoints=127.0.0.1:" + full.node().port());
             var megabyte = "x".repeat(1 << 20);
             int written = 0;
-            while (written < 100 && small.runWith(megabyte, "put", "f/" + written).equals("OK\n")) {
+            while (written < 100
+                    && small.runWithInput(megabyte, "put", "f/" + written).equals("OK\n")) {
                 written++;
             }
             assertThat(written).isBetween(10, 16);
             var alarm = "memberID:\\d+ alarm:NOSPACE \n";
             assertThat(small.run("alarm", "list")).matches(alarm);
             assertThat(small.run("put", "a", "1")).contains("mvcc: database space exceeded");
-            // Of 3.4 health is that a read is answered.
+            // etcdctl 3.4 reports an endpoint as healthy if a read succeeds.
             assertThat(small.run("endpoint", "health"))
                     .contains(
                             chosen == Release.V3_4
@@ -194,7 +194,7 @@ class EtcdctlOperationsIT {
         }
     }
 
-    /** Of members that never start: they leave the one its majority. */
+    /** The added members never start, and the running member keeps its quorum. */
     @ParameterizedTest
     @EnumSource
     void addsUpdatesAndRemovesMembers(Release chosen) throws Exception {
@@ -270,16 +270,16 @@ class EtcdctlOperationsIT {
         run("user", "grant-role", "ann", "keeper");
         run("user", "grant-role", "root", "root");
         assertThat(run("role", "list")).isEqualTo("keeper\n");
-        tellsWhetherUsersCount(false);
+        assertAuthStatus(false);
         assertThat(run("auth", "enable")).isEqualTo("Authentication Enabled\n");
-        tellsWhetherUsersCount(true);
+        assertAuthStatus(true);
         assertThat(run("put", "k/a", "1", "--user=ann:a")).isEqualTo("OK\n");
         assertThat(run("put", "x", "1", "--user=ann:a")).contains("permission denied");
         assertThat(run("put", "x", "1")).contains("user name is empty");
         assertThat(run("put", "x", "1", "--user=ann:b")).contains("authentication failed");
         assertThat(run("get", "k/a", "--user=ann:a")).isEqualTo("k/a\n1\n");
         assertThat(run("user", "list", ROOT)).isEqualTo("ann\nroot\n");
-        assertThat(client.runWith("b\n", "user", "passwd", "ann", "--interactive=false", ROOT))
+        assertThat(client.runWithInput("b\n", "user", "passwd", "ann", "--interactive=false", ROOT))
                 .isEqualTo("Password updated\n");
         assertThat(run("get", "k/a", "--user=ann:a")).contains("authentication failed");
         assertThat(run("get", "k/a", "--user=ann:b")).isEqualTo("k/a\n1\n");
@@ -298,10 +298,10 @@ class EtcdctlOperationsIT {
     }
 
     /** 3.4 has no such command. */
-    private void tellsWhetherUsersCount(boolean count) throws Exception {
+    private void assertAuthStatus(boolean enabled) throws Exception {
         if (client.release() == Release.V3_5) {
             assertThat(run("auth", "status", ROOT))
-                    .matches("Authentication Status: " + count + "\nAuthRevision: \\d+\n");
+                    .matches("Authentication Status: " + enabled + "\nAuthRevision: \\d+\n");
         }
     }
 
@@ -343,7 +343,7 @@ class EtcdctlOperationsIT {
     }
 
     private void use(Release chosen) {
-        chosen.require();
+        chosen.assumeInstalled();
         client = new Etcdctl(chosen, "--endpoints=127.0.0.1:" + node.node().port());
     }
 

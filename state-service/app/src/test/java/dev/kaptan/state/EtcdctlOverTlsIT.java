@@ -1,9 +1,9 @@
 package dev.kaptan.state;
 
-import dev.kaptan.state.Etcdctl.Release;
-import dev.kaptan.state.node.StateNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.Etcdctl.Release;
+import dev.kaptan.state.node.StateNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,7 +18,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** etcd's command-line client against the whole service, which has a certificate and no CA. */
+/** Runs etcdctl against the full service with a server certificate but no client CA. */
 @Tag("proof")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdctlOverTlsIT {
@@ -49,8 +49,8 @@ class EtcdctlOverTlsIT {
 
     @ParameterizedTest
     @EnumSource
-    void theCaIsAllThatAClientNeeds(Release release) throws Exception {
-        release.require();
+    void clientNeedsOnlyTheCa(Release release) throws Exception {
+        release.assumeInstalled();
         var client = client(release, pki);
         assertThat(client.run("put", "x", "1")).isEqualTo("OK\n");
         assertThat(client.run("get", "x", "--print-value-only")).isEqualTo("1\n");
@@ -63,7 +63,7 @@ class EtcdctlOverTlsIT {
 
     @Test
     void etcdctlFailsWithoutTheServersCa() throws Exception {
-        Release.V3_5.require();
+        Release.V3_5.assumeInstalled();
         var distrustful = client(Release.V3_5, others).with("--command-timeout=2s");
         assertThat(distrustful.run("get", "x")).contains("Error: context deadline exceeded");
     }

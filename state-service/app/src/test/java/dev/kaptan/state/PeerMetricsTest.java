@@ -1,8 +1,8 @@
 package dev.kaptan.state;
 
-import dev.kaptan.state.log.PeerTraffic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.log.PeerTraffic;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The series that etcd's dashboard and alerts ask for of several members. */
+/** Tests the peer metrics that etcd's dashboard and alerts query. */
 class PeerMetricsTest {
 
     private final List<PeerTraffic.ProbeListener> listeners = new ArrayList<>();
@@ -21,12 +21,12 @@ class PeerMetricsTest {
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
     @Test
-    void theyAreNamedAndLabelledAsThoseOfEtcd() {
+    void usesEtcdMetricNamesAndLabels() {
         new PeerMetrics(new FakePeerTraffic()).bindTo(registry);
         var hears = listeners.getFirst();
-        hears.answered(0xcafe, Duration.ofMillis(2).toNanos());
-        hears.answered(0xcafe, Duration.ofMillis(1).toNanos());
-        hears.unanswered(0xbeef);
+        hears.onSuccess(0xcafe, Duration.ofMillis(2).toNanos());
+        hears.onSuccess(0xcafe, Duration.ofMillis(1).toNanos());
+        hears.onFailure(0xbeef);
 
         var series = "etcd_network_peer_round_trip_time_seconds";
         assertThat(registry.scrape())

@@ -1,10 +1,10 @@
 package dev.kaptan.state;
 
-import dev.kaptan.state.mvcc.StoreCommand;
-import dev.kaptan.state.node.StateNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.node.StateNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,7 +46,7 @@ class StateApplicationTest {
     }
 
     @Test
-    void publishesMetersUnderEtcdsNames() throws Exception {
+    void publishesMetricsUnderEtcdNames() throws Exception {
         service.getBean(StateNode.class).store().execute(new StoreCommand.LeaseGrant(1, 60));
         assertThat(get("/metrics"))
                 .contains("etcd_server_has_leader 1.0")
@@ -56,17 +56,17 @@ class StateApplicationTest {
                 .containsPattern("etcd_disk_wal_fsync_duration_seconds_count [1-9]");
     }
 
-    /** The port asks for no credentials, as that of etcd's {@code --listen-metrics-urls}. */
+    /** The port requires no credentials, like etcd's {@code --listen-metrics-urls}. */
     @Test
-    void showsNothingElseAndNothingToOtherMachines() throws Exception {
+    void exposesNoOtherEndpointsAndNothingToOtherHosts() throws Exception {
         assertThat(service.getEnvironment().getProperty("server.address")).isEqualTo("127.0.0.1");
         for (var path : List.of("/", "/actuator", "/env", "/heapdump", "/loggers", "/threaddump")) {
-            assertThat(answer(path).statusCode()).as(path).isEqualTo(404);
+            assertThat(send(path).statusCode()).as(path).isEqualTo(404);
         }
     }
 
     @Test
-    void saysThatThePortIsTaken() {
+    void reportsThatThePortIsInUse() {
         int taken = service.getBean(StateNode.class).port();
         assertThatIllegalStateException()
                 .isThrownBy(() -> run("other", taken))
@@ -77,29 +77,29 @@ class StateApplicationTest {
     }
 
     @Test
-    void keepsOthersOutOfTheDirectoryThatItMakes() throws Exception {
+    void createsTheDataDirectoryWithOwnerOnlyAccess() throws Exception {
         assertThat(Files.getPosixFilePermissions(directory.resolve("data")))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test
-    void saysThatTheDirectoryIsInUse() {
+    void reportsThatTheDirectoryIsInUse() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> run("data", 0))
                 .withMessage(
                         "kaptan.state.data-dir: "
                                 + directory.resolve("data")
-                                + ": is used by another process; stop what uses it, mend it or give"
-                                + " another directory");
+                                + ": is used by another process; stop the process that uses it,"
+                                + " repair it or use another directory");
     }
 
     @Test
-    void saysThatTheDirectoryIsAnotherClusters() {
+    void reportsThatTheDirectoryBelongsToAnotherCluster() {
         run("renamed", 0).close();
         assertThatIllegalStateException()
                 .isThrownBy(() -> run("renamed", 0, "--kaptan.state.cluster-token=new"))
                 .withMessageStartingWith("kaptan.state.cluster-token: ")
-                .withMessageContaining("give the token that it began with, or another data-dir");
+                .withMessageContaining("use its original token, or another data-dir");
     }
 
     private ConfigurableApplicationContext run(String data, int port) {
@@ -116,10 +116,10 @@ class StateApplicationTest {
     }
 
     private String get(String path) throws Exception {
-        return answer(path).body();
+        return send(path).body();
     }
 
-    private HttpResponse<String> answer(String path) throws Exception {
+    private HttpResponse<String> send(String path) throws Exception {
         int port = ((WebServerApplicationContext) service).getWebServer().getPort();
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
         try (var client = HttpClient.newHttpClient()) {

@@ -1,10 +1,10 @@
 package dev.kaptan.state;
 
-import dev.kaptan.state.grpc.GrpcSettings;
-import dev.kaptan.state.ratis.RatisSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.grpc.GrpcSettings;
+import dev.kaptan.state.ratis.RatisSettings;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +27,7 @@ import java.util.Map;
 class StatePropertiesTest {
 
     @Test
-    void hasTheseDefaults() {
+    void hasTheExpectedDefaults() {
         assertThat(bind(Map.of()))
                 .isEqualTo(
                         new StateProperties(
@@ -57,19 +57,19 @@ class StatePropertiesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "name|a b|kaptan.state.name: 'a b' is no name; use letters, digits, '.', '_' and"
-                        + " '-'",
-                "segment-size|1MB|kaptan.state.segment-size: 1048576B is too small; give at least"
+                "name|a b|kaptan.state.name: 'a b' is not a valid name; use letters, digits, '.',"
+                        + " '_' and '-'",
+                "segment-size|1MB|kaptan.state.segment-size: 1048576B is too small; use at least"
                         + " 8MB",
-                "quota|1MB|kaptan.state.quota: 1048576B is too small; give at least 16MB",
-                "history-retention|-1s|kaptan.state.history-retention: must not be negative; give"
-                        + " 0 for no limit of this kind",
-                "history-revisions|-5|kaptan.state.history-revisions: must not be negative; give"
-                        + " 0 for no limit of this kind",
-                "request-timeout|soon|kaptan.state.request-timeout: unusable value 'soon'"
-                        + " ('soon' is not a valid duration)",
+                "quota|1MB|kaptan.state.quota: 1048576B is too small; use at least 16MB",
+                "history-retention|-1s|kaptan.state.history-retention: must not be negative; use 0"
+                        + " for no limit",
+                "history-revisions|-5|kaptan.state.history-revisions: must not be negative; use 0"
+                        + " for no limit",
+                "request-timeout|soon|kaptan.state.request-timeout: invalid value 'soon' ('soon' is"
+                        + " not a valid duration)",
             })
-    void saysWhichPropertyIsBadAndWhatToPutThere(String property, String value, String message) {
+    void namesTheInvalidPropertyAndHowToFixIt(String property, String value, String message) {
         assertThatExceptionOfType(BindException.class)
                 .isThrownBy(() -> bind(Map.of("kaptan.state." + property, value)))
                 .extracting(StartupFailureMessage::describe)
@@ -77,7 +77,7 @@ class StatePropertiesTest {
     }
 
     @Test
-    void saysWhichEnginesThereAre() {
+    void listsTheAvailableEngines() {
         assertThatExceptionOfType(InvalidSettingException.class)
                 .isThrownBy(() -> StorageEnginePlugin.named("paper"))
                 .withMessageStartingWith(
@@ -86,16 +86,16 @@ class StatePropertiesTest {
     }
 
     @Test
-    void wantsAHostAndAPort() {
+    void requiresAHostAndAPort() {
         assertThatExceptionOfType(InvalidSettingException.class)
                 .isThrownBy(() -> SettingsFactory.grpc(bind(Map.of("kaptan.state.listen", "2379"))))
                 .withMessage(
-                        "kaptan.state.listen: '2379' is no host:port; give one such as"
+                        "kaptan.state.listen: '2379' is not a valid host:port, such as"
                                 + " 127.0.0.1:2379");
     }
 
     @Test
-    void demandsCertificatesOfClientsOnceItHasTheirCa(@TempDir Path directory) throws Exception {
+    void requiresClientCertificatesWhenAClientCaIsSet(@TempDir Path directory) throws Exception {
         var certificate = Files.createFile(directory.resolve("server.crt"));
         var key = Files.createFile(directory.resolve("server.key"));
         var ca = Files.createFile(directory.resolve("ca.crt"));
@@ -112,20 +112,22 @@ class StatePropertiesTest {
 
     @ParameterizedTest
     @CsvSource({"certificate,key", "key,certificate", "client-ca,certificate"})
-    void saysWhatTlsLacks(String given, String lacking, @TempDir Path directory) throws Exception {
+    void reportsMissingTlsSettings(String given, String lacking, @TempDir Path directory)
+            throws Exception {
         var file = Files.createFile(directory.resolve("file")).toString();
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> SettingsFactory.grpc(bind(Map.of("kaptan.state.tls." + given, file))))
+                .isThrownBy(
+                        () -> SettingsFactory.grpc(bind(Map.of("kaptan.state.tls." + given, file))))
                 .withMessage(
                         "kaptan.state.tls."
                                 + lacking
-                                + ": is missing; TLS takes tls.certificate and tls.key, and"
-                                + " tls.client-ca if clients are to show certificates");
+                                + ": is missing; TLS requires tls.certificate and tls.key, and"
+                                + " tls.client-ca to require client certificates");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"certificate", "key", "client-ca"})
-    void aFileOfTlsWithoutANameIsNotTakenForNone(String empty, @TempDir Path directory)
+    void doesNotTreatAnEmptyTlsFileNameAsUnset(String empty, @TempDir Path directory)
             throws Exception {
         var file = Files.createFile(directory.resolve("file")).toString();
         var properties = new HashMap<String, String>();
@@ -137,9 +139,9 @@ class StatePropertiesTest {
                 .withMessageStartingWith("kaptan.state.tls." + empty + ": ");
     }
 
-    /** Ratis shows and demands certificates once it has TLS. */
+    /** With TLS enabled, Ratis both presents and requires certificates. */
     @Test
-    void membersTakeAllTlsFilesOrNone(@TempDir Path directory) throws Exception {
+    void requiresAllPeerTlsFilesOrNone(@TempDir Path directory) throws Exception {
         var file = Files.createFile(directory.resolve("peer.pem")).toString();
         var properties = new HashMap<String, String>();
         properties.put("kaptan.state.peer-listen", "127.0.0.1:2380");
@@ -148,17 +150,18 @@ class StatePropertiesTest {
         assertThatExceptionOfType(InvalidSettingException.class)
                 .isThrownBy(() -> PeerSettings.transport(bind(properties)))
                 .withMessage(
-                        "kaptan.state.peer-tls.ca: is missing; give all of peer-tls.certificate,"
+                        "kaptan.state.peer-tls.ca: is missing; set all of peer-tls.certificate,"
                                 + " peer-tls.key, peer-tls.ca or none");
     }
 
     @Test
-    void wantsADirectory(@TempDir Path directory) throws Exception {
+    void requiresADirectory(@TempDir Path directory) throws Exception {
         var file = Files.createFile(directory.resolve("file")).toString();
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> SettingsFactory.log(bind(Map.of("kaptan.state.data-dir", file))))
+                .isThrownBy(
+                        () -> SettingsFactory.ratis(bind(Map.of("kaptan.state.data-dir", file))))
                 .withMessageStartingWith(
-                        "kaptan.state.data-dir: cannot make the directory " + file);
+                        "kaptan.state.data-dir: cannot create the directory " + file);
     }
 
     @ParameterizedTest
@@ -167,16 +170,16 @@ class StatePropertiesTest {
             value = {
                 "a=http://h:1|kaptan.state.initial-cluster: has no member 'default'; add"
                         + " default=http://HOST:PORT, or set kaptan.state.name",
-                "default=h:1|kaptan.state.initial-cluster: 'default=h:1' is no member; give"
-                        + " NAME=http://HOST:PORT for each, with commas",
+                "default=h:1|kaptan.state.initial-cluster: 'default=h:1' is not a valid member; use"
+                        + " a comma-separated list of NAME=http://HOST:PORT",
                 "default=https://h:1|kaptan.state.initial-cluster: 'default=https://h:1' has to"
                         + " begin with http:// without peer-tls.certificate",
-                "default=http://h:1,b=http://h:1|kaptan.state.initial-cluster: names a member or"
-                        + " an address twice; give each member its own",
-                "default=http://h:1,b=http://h:2|kaptan.state.peer-listen: is missing; give the"
-                        + " host:port on which this member's peers reach it",
+                "default=http://h:1,b=http://h:1|kaptan.state.initial-cluster: lists a member or an"
+                        + " address twice; each must be unique",
+                "default=http://h:1,b=http://h:2|kaptan.state.peer-listen: is missing; set the"
+                        + " host:port on which peers reach this member",
             })
-    void saysWhatIsWrongWithTheInitialCluster(String value, String message) {
+    void explainsAnInvalidInitialCluster(String value, String message) {
         assertThatExceptionOfType(InvalidSettingException.class)
                 .isThrownBy(() ->
                         PeerSettings.members(bind(Map.of("kaptan.state.initial-cluster", value))))
@@ -184,7 +187,7 @@ class StatePropertiesTest {
     }
 
     @Test
-    void readsTheMembersAsEtcdWritesThem() {
+    void parsesMembersInEtcdFormat() {
         var properties =
                 bind(
                         Map.of(
@@ -198,7 +201,8 @@ class StatePropertiesTest {
                         new RatisSettings.Peer("b", "10.0.0.2:2380"));
         assertThat(PeerSettings.transport(properties))
                 .isEqualTo(
-                        new RatisSettings.TransportSettings(new InetSocketAddress("0.0.0.0", 2380), null));
+                        new RatisSettings.TransportSettings(
+                                new InetSocketAddress("0.0.0.0", 2380), null));
     }
 
     private static StateProperties bind(Map<String, String> properties) {

@@ -2,7 +2,7 @@ package dev.kaptan.state;
 
 import java.nio.charset.StandardCharsets;
 
-/** Keys and values, which tests write as texts. */
+/** Converts strings to key and value bytes in tests. */
 public final class TestBytes {
 
     private TestBytes() {}

@@ -27,7 +27,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A CA with a server's and a client's certificate as PEM files. */
+/** A test CA with a server and a client certificate, stored as PEM files. */
 public final class TestPki {
 
     private final Path directory;
@@ -47,15 +47,15 @@ public final class TestPki {
         return directory.resolve(name);
     }
 
-    /** Trusts the CA and shows the client's certificate. */
+    /** Trusts the CA and presents the client certificate. */
     public SSLContext asClient() throws Exception {
         var keyManagers = KeyManagerFactory.getInstance("PKIX");
         keyManagers.init(identities, new char[0]);
         return context(keyManagers.getKeyManagers());
     }
 
-    /** Trusts the CA and shows nothing. */
-    public SSLContext asStranger() throws Exception {
+    /** Trusts the CA and presents no certificate. */
+    public SSLContext asAnonymousClient() throws Exception {
         return context(new KeyManager[0]);
     }
 

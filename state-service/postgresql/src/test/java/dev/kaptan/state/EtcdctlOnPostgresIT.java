@@ -9,7 +9,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The same commands, with the data in a database. */
+/** Runs the same etcdctl commands against the PostgreSQL engine. */
 @Tag("proof")
 @EnabledIf(
         value = "isOnPath",

@@ -1,14 +1,14 @@
 package dev.kaptan.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.state.postgres.NeedsPostgres;
 import dev.kaptan.state.postgres.PostgresServer;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Two instances as processes on one database, of which one is killed (-9) under writes. */
+/** Runs two instance processes on one database and kills one (SIGKILL) under write load. */
 @Tag("proof")
 @NeedsPostgres
 class KilledInstanceIT {
@@ -39,7 +39,7 @@ class KilledInstanceIT {
     private final String schema = PostgresServer.newSchema();
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private @TempDir Path directory;
-    private volatile boolean enough;
+    private volatile boolean stopped;
 
     private record InstanceProcess(Process process, ManagedChannel channel) {
         void kill() throws InterruptedException {
@@ -49,14 +49,14 @@ class KilledInstanceIT {
     }
 
     @Test
-    void theOtherGoesOnAndNothingAcknowledgedIsLost() throws Exception {
+    void theOtherInstanceContinuesAndNoAcknowledgedWriteIsLost() throws Exception {
         var survivor = start("survivor");
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            awaitAnswer(survivor);
+            awaitReady(survivor);
             threads.submit(() -> write(survivor, "survivor"));
             for (int round = 0; round < ROUNDS; round++) {
                 var victim = start("victim");
-                awaitAnswer(victim);
+                awaitReady(victim);
                 for (int client = 0; client < CLIENTS; client++) {
                     var name = "victim/%d/%d".formatted(round, client);
                     threads.submit(() -> write(victim, name));
@@ -65,10 +65,10 @@ class KilledInstanceIT {
                 victim.kill();
                 awaitWrites(acknowledged.size() + WRITES);
             }
-            enough = true;
+            stopped = true;
         } finally {
-            enough = true;
-            assertEverythingThere(survivor);
+            stopped = true;
+            assertAllWritesPresent(survivor);
             survivor.kill();
         }
     }
@@ -76,7 +76,7 @@ class KilledInstanceIT {
     private void write(InstanceProcess instance, String prefix) {
         var kv = KVGrpc.newBlockingStub(instance.channel);
         try {
-            for (int i = 0; !enough; i++) {
+            for (int i = 0; !stopped; i++) {
                 var key = prefix + "/" + i;
                 var put =
                         PutRequest.newBuilder()
@@ -86,12 +86,12 @@ class KilledInstanceIT {
                 acknowledged.put(key, kv.put(put).getHeader().getRevision());
             }
         } catch (StatusRuntimeException killed) {
-            // What it had in hand was not acknowledged. Were it the survivor, no write would
-            // follow.
+            // The in-flight write was not acknowledged. If this were the surviving instance, no
+            // further write would follow.
         }
     }
 
-    private void assertEverythingThere(InstanceProcess instance) {
+    private void assertAllWritesPresent(InstanceProcess instance) {
         var kv = KVGrpc.newBlockingStub(instance.channel);
         assertThat(acknowledged).isNotEmpty();
         assertThat(acknowledged.values()).doesNotHaveDuplicates();
@@ -110,7 +110,7 @@ class KilledInstanceIT {
         assertThat(acknowledged).hasSizeGreaterThanOrEqualTo(count);
     }
 
-    private static void awaitAnswer(InstanceProcess instance) throws InterruptedException {
+    private static void awaitReady(InstanceProcess instance) throws InterruptedException {
         var probe = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("x")).build();
         for (int attempt = 0; attempt < 600; attempt++) {
             assertThat(instance.process.isAlive()).as("the service runs").isTrue();

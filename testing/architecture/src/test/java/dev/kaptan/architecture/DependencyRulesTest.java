@@ -1,7 +1,5 @@
 package dev.kaptan.architecture;
 
-import dev.kaptan.service.concurrent.BlockingIoThreads;
-import dev.kaptan.service.http.CleanShutdownConnector;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
@@ -16,6 +14,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
+import dev.kaptan.service.concurrent.BlockingIoThreads;
+import dev.kaptan.service.http.CleanShutdownConnector;
 
 import org.eclipse.jetty.server.ServerConnector;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +29,7 @@ import java.util.concurrent.Executors;
 
 class DependencyRulesTest {
 
-    private static final String[] SPEAKING_TO_DRIVERS = {
+    private static final String[] DRIVER_CLIENT_PACKAGES = {
         "dev.kaptan.agent.plugin..",
         "dev.kaptan.agent.csi..",
         "dev.kaptan.agent.device..",
@@ -37,7 +37,7 @@ class DependencyRulesTest {
         "dev.kaptan.dra.."
     };
 
-    private static final String[] SPEAKING_ETCD = {
+    private static final String[] ETCD_API_PACKAGES = {
         "dev.kaptan.state..",
         "dev.kaptan.gateway.etcd..",
         "dev.kaptan.etcd..",
@@ -87,7 +87,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void modelEngineAndRuntimeKnowNoSpring() {
+    void modelEngineAndRuntimeDoNotDependOnSpring() {
         noClasses()
                 .that(
                         resideInAnyPackage(
@@ -102,26 +102,26 @@ class DependencyRulesTest {
     }
 
     @Test
-    void librariesOfTestsTakeThreadsThatMayWaitOnJava21() {
+    void testLibrariesDoNotCreateVirtualThreadsDirectly() {
         noClasses()
                 .that(resideInAnyPackage(LOADED_BY_TESTS))
                 .and(not(equivalentTo(BlockingIoThreads.class)))
                 .should()
-                .accessTargetWhere(describe("makes virtual threads", this::makesVirtualThreads))
+                .accessTargetWhere(describe("makes virtual threads", this::createsVirtualThreads))
                 .because(
                         "there a virtual thread that waits within synchronized takes a processor;"
                                 + " WaitingThreads has others")
                 .check(kaptan);
     }
 
-    private boolean makesVirtualThreads(JavaAccess<?> access) {
+    private boolean createsVirtualThreads(JavaAccess<?> access) {
         var owner = access.getTargetOwner();
         return (owner.isEquivalentTo(Thread.class) || owner.isEquivalentTo(Executors.class))
                 && access.getTarget().getName().contains("Virtual");
     }
 
     @Test
-    void theModelStandsAlone() {
+    void theModelDependsOnNoOtherModule() {
         noClasses()
                 .that(resideInAPackage("dev.kaptan.api.model.."))
                 .should()
@@ -133,9 +133,9 @@ class DependencyRulesTest {
     }
 
     @Test
-    void onlyTheStateServiceAndTheGatewaysStoreAdapterSpeakEtcd() {
+    void onlyTheStateServiceAndTheStoreAdapterUseTheEtcdApi() {
         noClasses()
-                .that(not(resideInAnyPackage(SPEAKING_ETCD)))
+                .that(not(resideInAnyPackage(ETCD_API_PACKAGES)))
                 .should()
                 .dependOnClassesThat(resideInAPackage("dev.kaptan.etcd.."))
                 .because("the store's protocol is nobody else's business")
@@ -143,13 +143,13 @@ class DependencyRulesTest {
     }
 
     @Test
-    void whoeverSpeaksGrpcIsKnown() {
+    void onlyListedPackagesUseGrpc() {
         noClasses()
-                .that(not(resideInAnyPackage(SPEAKING_ETCD)))
+                .that(not(resideInAnyPackage(ETCD_API_PACKAGES)))
                 .and(not(resideInAnyPackage("dev.kaptan.runtime.cri..", "dev.kaptan.cri..")))
                 .and(not(resideInAnyPackage("dev.kaptan.gateway.kms..", "dev.kaptan.kms..")))
                 .and(not(resideInAPackage("dev.kaptan.agent.handler..")))
-                .and(not(resideInAnyPackage(SPEAKING_TO_DRIVERS)))
+                .and(not(resideInAnyPackage(DRIVER_CLIENT_PACKAGES)))
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.grpc.."))
                 .because(
@@ -159,7 +159,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void onlyTheRuntimesCriAdapterSpeaksCri() {
+    void onlyTheRuntimesCriAdapterUsesCri() {
         noClasses()
                 .that(not(resideInAnyPackage("dev.kaptan.runtime.cri..", "dev.kaptan.cri..")))
                 .should()
@@ -169,9 +169,9 @@ class DependencyRulesTest {
     }
 
     @Test
-    void threePackagesOfTheNodeAgentSpeakToDrivers() {
+    void onlyThreeNodeAgentPackagesCallDrivers() {
         noClasses()
-                .that(not(resideInAnyPackage(SPEAKING_TO_DRIVERS)))
+                .that(not(resideInAnyPackage(DRIVER_CLIENT_PACKAGES)))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("dev.kaptan.csi..", "dev.kaptan.dra.."))
                 .because("volumes and devices of drivers are like any others")
@@ -179,7 +179,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void theEtcdApiIsMessagesAndStubsAlone() {
+    void theEtcdApiContainsOnlyMessagesAndStubs() {
         noClasses()
                 .that(resideInAPackage("dev.kaptan.etcd.."))
                 .should()
@@ -191,7 +191,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void theProofKnowsNothingOfWhatItProves() {
+    void robustnessTestsDoNotDependOnTheStateService() {
         noClasses()
                 .that(resideInAPackage("dev.kaptan.robustness.."))
                 .should()
@@ -201,7 +201,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void onlyTheCompilerOfExpressionsKnowsCelJava() {
+    void onlyTheExpressionCompilerDependsOnCelJava() {
         noClasses()
                 .that(not(resideInAPackage("dev.kaptan.cel.program..")))
                 .should()
@@ -211,7 +211,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void theStateServiceKnowsNeitherItsPlugInsNorItsTools() {
+    void theStateServiceDoesNotDependOnItsPluginsOrTools() {
         var outside =
                 new String[] {
                     "dev.kaptan.state.postgres..",
@@ -227,7 +227,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void noServerForgetsItsClients() {
+    void noServerUsesJettysConnectorDirectly() {
         noClasses()
                 .that(not(equivalentTo(CleanShutdownConnector.class)))
                 .should()
@@ -251,7 +251,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void configurationIsRecords() {
+    void configurationPropertiesAreRecords() {
         classes()
                 .that()
                 .areAnnotatedWith(ConfigurationProperties.class)

@@ -36,7 +36,7 @@ class DocumentsTest {
         assertThat(names.stream().filter(name -> !exists("dev.kaptan." + name))).isEmpty();
     }
 
-    /** A method may come from the contract that the test inherits. */
+    /** A method may be inherited from a contract test. */
     @Test
     void everyTestThatADocumentNamesExists() throws IOException {
         var classes = new HashSet<String>();
@@ -65,7 +65,7 @@ class DocumentsTest {
     }
 
     @Test
-    void everyLinkOfADocumentLeadsSomewhere() throws IOException {
+    void everyLinkInADocumentResolves() throws IOException {
         for (var document : documents()) {
             var file = SourceTree.ROOT.resolve(document);
             var dead =

@@ -23,7 +23,7 @@ class FormatTest {
             new Formatter(JavaFormatterOptions.builder().style(STYLE).build());
 
     @Test
-    void everySourceIsFormattedAsGoogleJavaFormatWritesIt() throws Exception {
+    void everySourceIsFormattedWithGoogleJavaFormat() throws Exception {
         var rewrite = "format".equals(System.getProperty("kaptan.rewrite"));
         var unformatted = new ArrayList<Path>();
         for (var file : SourceTree.javaFiles()) {

@@ -13,19 +13,19 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 
-/** What {@code tools/none-skipped} makes of reports as Surefire writes them. */
+/** Tests how {@code tools/none-skipped} interprets Surefire reports. */
 class SkippedTestsTest {
 
     private @TempDir Path tree;
 
     @Test
-    void saysNothingWhereEveryTestRan() throws Exception {
+    void printsNothingWhenEveryTestRan() throws Exception {
         report("<testcase name=\"runs\" classname=\"ATest\" time=\"0.1\"/>");
         assertThat(skipped()).isEmpty();
     }
 
     @Test
-    void namesATestWithTheReasonOfItsCondition() throws Exception {
+    void reportsADisabledTestWithItsReason() throws Exception {
         report(
                 """
                 <testcase name="a" classname="ATest" time="0.0">
@@ -39,7 +39,7 @@ class SkippedTestsTest {
     }
 
     @Test
-    void namesATestWhoseAssumptionFailed() throws Exception {
+    void reportsATestWhoseAssumptionFailed() throws Exception {
         report(
                 """
                 <testcase name="a" classname="ATest" time="0.0">
@@ -52,9 +52,11 @@ class SkippedTestsTest {
         assertThat(skipped()).contains("ATest.a: Assumption failed: runs on Linux only");
     }
 
-    /** Surefire writes nothing else about an assumption that failed before all tests of a class. */
+    /**
+     * An empty report is all that Surefire writes when an assumption fails before a class's tests.
+     */
     @Test
-    void namesAReportWithoutTests() throws Exception {
+    void reportsAReportWithoutTests() throws Exception {
         report("");
         assertThat(skipped()).contains("TEST-ATest.xml: none of its tests was begun");
     }
@@ -65,7 +67,7 @@ class SkippedTestsTest {
         Files.writeString(reports.resolve("TEST-ATest.xml"), report);
     }
 
-    /** Returns what the script says; it fails if that is anything. */
+    /** Runs the script and returns its output. The script fails if it prints anything. */
     private String skipped() throws IOException, InterruptedException {
         var tools = Files.createDirectories(tree.resolve("tools"));
         var script = tools.resolve("none-skipped");
@@ -76,8 +78,8 @@ class SkippedTestsTest {
                 new ProcessBuilder("bash", script.toString(), since.toString())
                         .redirectErrorStream(true)
                         .start();
-        var said = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(said).isEqualTo(said.isEmpty() ? 0 : 1);
-        return said;
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(output.isEmpty() ? 0 : 1);
+        return output;
     }
 }

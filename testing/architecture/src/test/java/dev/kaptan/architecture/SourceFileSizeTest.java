@@ -10,26 +10,26 @@ import java.nio.file.Path;
 
 class SourceFileSizeTest {
 
-    private static final int LONGEST = 500;
-    private static final int LONG = 220;
+    private static final int MAX_LINES = 500;
+    private static final int LONG_FILE_LINES = 220;
 
     @Test
-    void noFileIsAGodFile() throws IOException {
+    void noFileExceedsTheLineLimit() throws IOException {
         assertThat(SourceTree.javaFiles())
                 .isNotEmpty()
                 .allSatisfy(file ->
                         assertThat(lines(file))
                                 .as("lines of " + file)
-                                .isLessThanOrEqualTo(LONGEST));
+                                .isLessThanOrEqualTo(MAX_LINES));
     }
 
     @Test
     void nineFilesInTenAreShort() throws IOException {
         var files = SourceTree.mainFiles();
-        var longOnes = files.stream().filter(file -> lines(file) > LONG).toList();
+        var longOnes = files.stream().filter(file -> lines(file) > LONG_FILE_LINES).toList();
 
         assertThat(longOnes.size() * 10)
-                .as("files over " + LONG + " lines: " + longOnes)
+                .as("files over " + LONG_FILE_LINES + " lines: " + longOnes)
                 .isLessThanOrEqualTo(files.size());
     }
 

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The Java sources of every module, and only those. */
+/** Lists the Java source files of all modules. */
 final class SourceTree {
 
     static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();

@@ -1,2 +1,5 @@
-/** Rules over the whole tree. They read sources and classes; they never run the product. */
+/**
+ * Architecture rules for the whole repository. They read sources and classes and never run the
+ * product.
+ */
 package dev.kaptan.architecture;

@@ -1,14 +1,16 @@
 package dev.kaptan.benchmarks;
 
-/** One thing that can be measured. */
+/** A benchmark that can be run from the command line. */
 public interface Benchmark {
 
-    /** How it is called on the command line. */
+    /** Returns the benchmark's name on the command line. */
     String name();
 
-    /** One line for the list of benchmarks: what it measures, and its arguments with defaults. */
+    /** Returns one line for the usage text: what it measures, and its arguments with defaults. */
     String summary();
 
-    /** Measures, printing progress to standard error; cleans up whatever it made. */
+    /**
+     * Runs the benchmark, prints progress to standard error and cleans up everything it created.
+     */
     BenchmarkReport run(BenchmarkArguments arguments) throws Exception;
 }

@@ -7,31 +7,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Arguments of the form {@code --name=value}. What nobody asked for is reported, not ignored. */
+/**
+ * Command-line arguments of the form {@code --name=value}. Unused arguments are reported rather
+ * than ignored.
+ */
 public final class BenchmarkArguments {
 
     private final Map<String, String> values;
-    private final Set<String> asked = new HashSet<>();
+    private final Set<String> used = new HashSet<>();
 
     private BenchmarkArguments(Map<String, String> values) {
         this.values = values;
     }
 
-    public static BenchmarkArguments parse(List<String> words) {
+    public static BenchmarkArguments parse(List<String> args) {
         var values = new LinkedHashMap<String, String>();
-        for (String word : words) {
+        for (String word : args) {
             int equals = word.indexOf('=');
             if (!word.startsWith("--") || equals < 3) {
-                throw new IllegalArgumentException("arguments look like --name=value, not " + word);
+                throw new IllegalArgumentException(
+                        "arguments must have the form --name=value, not " + word);
             }
             values.put(word.substring(2, equals), word.substring(equals + 1));
         }
         return new BenchmarkArguments(values);
     }
 
-    public String text(String name, String otherwise) {
-        asked.add(name);
-        return values.getOrDefault(name, otherwise);
+    public String text(String name, String defaultValue) {
+        used.add(name);
+        return values.getOrDefault(name, defaultValue);
     }
 
     public String required(String name) {
@@ -42,8 +46,8 @@ public final class BenchmarkArguments {
         return value;
     }
 
-    public int number(String name, int otherwise) {
-        String value = text(name, Integer.toString(otherwise));
+    public int number(String name, int defaultValue) {
+        String value = text(name, Integer.toString(defaultValue));
         try {
             return Integer.parseInt(value);
         } catch (NumberFormatException notANumber) {
@@ -51,18 +55,18 @@ public final class BenchmarkArguments {
         }
     }
 
-    /** Numbers separated by commas. */
-    public List<Integer> numbers(String name, String otherwise) {
+    /** Returns a comma-separated list of numbers. */
+    public List<Integer> numbers(String name, String defaultValue) {
         var numbers = new ArrayList<Integer>();
-        for (String one : text(name, otherwise).split(",", -1)) {
+        for (String one : text(name, defaultValue).split(",", -1)) {
             numbers.add(Integer.valueOf(one.strip()));
         }
         return numbers;
     }
 
-    Set<String> neverAsked() {
+    Set<String> unused() {
         var unknown = new HashSet<>(values.keySet());
-        unknown.removeAll(asked);
+        unknown.removeAll(used);
         return unknown;
     }
 }

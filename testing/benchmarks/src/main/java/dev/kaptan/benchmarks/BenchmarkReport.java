@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** What was measured, as a table. */
+/** Benchmark results as a table. */
 public final class BenchmarkReport {
 
     private final List<String> columns;
     private final List<List<String>> rows = new ArrayList<>();
-    private final List<BenchmarkReport> further = new ArrayList<>();
+    private final List<BenchmarkReport> extraTables = new ArrayList<>();
 
     private BenchmarkReport(List<String> columns) {
         this.columns = columns;
@@ -33,30 +33,30 @@ public final class BenchmarkReport {
     }
 
     /**
-     * Adds a row of a figure of rounds that were run in turn, and of how many times the second the
-     * first is.
+     * Adds a row with a metric from two sets of alternating rounds, and the ratio of the first to
+     * the second.
      */
     public <T> BenchmarkReport compare(
-            String what, List<T> own, List<T> others, ToDoubleFunction<T> figure, int decimals) {
+            String what, List<T> own, List<T> others, ToDoubleFunction<T> metric, int decimals) {
         return row(
                 what,
-                MeasurementSample.of(own, figure).summary(decimals),
-                MeasurementSample.of(others, figure).summary(decimals),
-                MeasurementSample.ofRatios(own, others, figure).summary(2));
+                MeasurementSample.of(own, metric).summary(decimals),
+                MeasurementSample.of(others, metric).summary(decimals),
+                MeasurementSample.ofRatios(own, others, metric).summary(2));
     }
 
-    /** Lets another table follow. */
-    public void followedBy(BenchmarkReport other) {
-        further.add(other);
+    /** Appends another table. */
+    public void addTable(BenchmarkReport other) {
+        extraTables.add(other);
     }
 
-    /** A Markdown table, or several. */
+    /** Renders the report as one or more Markdown tables. */
     String markdown() {
         var text = new StringBuilder();
         append(text, columns);
         append(text, columns.stream().map(column -> "---").toList());
         rows.forEach(row -> append(text, row));
-        further.forEach(other -> text.append('\n').append(other.markdown()));
+        extraTables.forEach(other -> text.append('\n').append(other.markdown()));
         return text.toString();
     }
 

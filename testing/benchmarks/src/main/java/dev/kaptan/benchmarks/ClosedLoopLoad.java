@@ -10,16 +10,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** A closed loop: so many clients, each asking again as soon as it has its answer. */
+/**
+ * A closed-loop load generator: each client sends its next request as soon as it has a response.
+ */
 public final class ClosedLoopLoad {
 
-    /** One request of a client; numbers count up per client. */
+    /** One request of a client. Request numbers increase per client. */
     @FunctionalInterface
     public interface LoadOperation {
         void run(int client, int number) throws Exception;
     }
 
-    /** What a load came to. */
+    /** The throughput and latency of a load run. */
     public record LoadResult(int clients, double perSecond, double p50Millis, double p99Millis) {
 
         public String rate() {
@@ -33,17 +35,17 @@ public final class ClosedLoopLoad {
 
     private ClosedLoopLoad() {}
 
-    /** Runs for that time; an operation that fails ends the benchmark. */
+    /** Runs the operation for the given time. A failing operation aborts the benchmark. */
     public static LoadResult during(Duration time, int clients, LoadOperation operation)
             throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
-        return run(clients, client -> whileTime(end, client, operation));
+        return run(clients, client -> runUntil(end, client, operation));
     }
 
     /** Runs the operation with the numbers 0 to {@code total - 1}, shared among the clients. */
     public static LoadResult times(int total, int clients, LoadOperation operation)
             throws InterruptedException {
-        return run(clients, client -> share(total, clients, client, operation));
+        return run(clients, client -> runShare(total, clients, client, operation));
     }
 
     private interface ClientLoop {
@@ -79,7 +81,7 @@ public final class ClosedLoopLoad {
                 clients, all.length / (nanos / 1e9), sample.median(), sample.quantile(0.99));
     }
 
-    private static long[] whileTime(long end, int client, LoadOperation operation) throws Exception {
+    private static long[] runUntil(long end, int client, LoadOperation operation) throws Exception {
         var took = new GrowableLongArray();
         for (int i = 0; System.nanoTime() < end; i++) {
             took.add(time(client, i, operation));
@@ -87,7 +89,7 @@ public final class ClosedLoopLoad {
         return took.toArray();
     }
 
-    private static long[] share(int total, int clients, int client, LoadOperation operation)
+    private static long[] runShare(int total, int clients, int client, LoadOperation operation)
             throws Exception {
         var took = new GrowableLongArray();
         for (int i = client; i < total; i += clients) {
@@ -102,7 +104,7 @@ public final class ClosedLoopLoad {
         return System.nanoTime() - start;
     }
 
-    /** A growing array; boxing would cost more than what is measured. */
+    /** A growable primitive array, because boxing would cost more than the measured operation. */
     private static final class GrowableLongArray {
 
         private long[] values = new long[1024];

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The machine that a figure belongs to. */
+/** Describes the host on which a benchmark ran. */
 final class HostInfo {
 
     private HostInfo() {}
@@ -20,11 +20,11 @@ final class HostInfo {
                         loadAverages());
     }
 
-    /** Of the last minute, five and fifteen minutes (proc(5)). */
+    /** Returns the 1, 5 and 15 minute load averages (proc(5)). */
     private static String loadAverages() {
         try {
-            String[] words = Files.readString(Path.of("/proc/loadavg")).split(" ", -1);
-            return words[0] + " " + words[1] + " " + words[2];
+            String[] args = Files.readString(Path.of("/proc/loadavg")).split(" ", -1);
+            return args[0] + " " + args[1] + " " + args[2];
         } catch (IOException notLinux) {
             return "?";
         }

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** {@code testing/benchmarks/run NAME --argument=value ...} */
+/** The entry point of {@code testing/benchmarks/run NAME --argument=value ...}. */
 public final class Main {
 
     private static final List<Benchmark> ALL =
@@ -59,18 +59,18 @@ public final class Main {
 
     private Main() {}
 
-    public static void main(String[] words) {
-        System.exit(run(List.of(words)));
+    public static void main(String[] args) {
+        System.exit(run(List.of(args)));
     }
 
-    private static int run(List<String> words) {
-        @Nullable Benchmark chosen = words.isEmpty() ? null : find(words.getFirst());
+    private static int run(List<String> args) {
+        @Nullable Benchmark chosen = args.isEmpty() ? null : find(args.getFirst());
         if (chosen == null) {
             System.err.println(usage());
             return 2;
         }
         try {
-            measure(chosen, words);
+            measure(chosen, args);
             return 0;
         } catch (IllegalArgumentException misused) {
             System.err.println(misused.getMessage());
@@ -93,16 +93,16 @@ public final class Main {
                                 "\n", "testing/benchmarks/run NAME [--argument=value ...]\n", ""));
     }
 
-    private static void measure(Benchmark benchmark, List<String> words) throws Exception {
-        var arguments = BenchmarkArguments.parse(words.subList(1, words.size()));
+    private static void measure(Benchmark benchmark, List<String> args) throws Exception {
+        var arguments = BenchmarkArguments.parse(args.subList(1, args.size()));
         BenchmarkReport report = benchmark.run(arguments);
-        System.out.println("`testing/benchmarks/run " + String.join(" ", words) + "`");
+        System.out.println("`testing/benchmarks/run " + String.join(" ", args) + "`");
         System.out.println();
         System.out.println(report.markdown());
         System.out.println(HostInfo.description());
-        Set<String> unused = arguments.neverAsked();
+        Set<String> unused = arguments.unused();
         if (!unused.isEmpty()) {
-            throw new IllegalArgumentException(benchmark.name() + " knows no " + unused);
+            throw new IllegalArgumentException(benchmark.name() + " does not support " + unused);
         }
     }
 }

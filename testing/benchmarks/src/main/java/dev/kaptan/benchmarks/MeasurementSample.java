@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** Measured values, of which quantiles are asked. */
+/** A set of measured values from which quantiles are computed. */
 public final class MeasurementSample {
 
     private final double[] sorted;
@@ -22,17 +22,20 @@ public final class MeasurementSample {
         return new MeasurementSample(values);
     }
 
-    /** One figure of each round. */
-    public static <T> MeasurementSample of(List<T> rounds, ToDoubleFunction<T> figure) {
-        return of(rounds.stream().mapToDouble(figure).toArray());
+    /** Creates a sample with one metric from each round. */
+    public static <T> MeasurementSample of(List<T> rounds, ToDoubleFunction<T> metric) {
+        return of(rounds.stream().mapToDouble(metric).toArray());
     }
 
-    /** How many times the figure of the other round the own one is, for rounds run in turn. */
-    public static <T> MeasurementSample ofRatios(List<T> own, List<T> others, ToDoubleFunction<T> figure) {
+    /**
+     * Creates a sample of the per-round ratios of a metric between two sets of alternating rounds.
+     */
+    public static <T> MeasurementSample ofRatios(
+            List<T> own, List<T> others, ToDoubleFunction<T> metric) {
         var ratios = new double[own.size()];
         Arrays.setAll(
                 ratios,
-                i -> figure.applyAsDouble(own.get(i)) / figure.applyAsDouble(others.get(i)));
+                i -> metric.applyAsDouble(own.get(i)) / metric.applyAsDouble(others.get(i)));
         return of(ratios);
     }
 
@@ -40,13 +43,15 @@ public final class MeasurementSample {
         return quantile(0.5);
     }
 
-    /** The smallest value that at least that share of all values does not exceed. */
+    /**
+     * Returns the smallest value that is greater than or equal to the given fraction of all values.
+     */
     public double quantile(double share) {
         int rank = (int) Math.ceil(share * sorted.length);
         return sorted[Math.clamp(rank - 1, 0, sorted.length - 1)];
     }
 
-    /** Median, and from least to most in brackets. */
+    /** Returns the median, followed by the minimum and maximum in brackets. */
     public String summary(int decimals) {
         String format = "%." + decimals + "f";
         return String.format(

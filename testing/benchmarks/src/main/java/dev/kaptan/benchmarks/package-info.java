@@ -1,6 +1,6 @@
 /**
- * Measures: starts one benchmark by its name and prints one table with medians, the command and the
- * machine. Never asserts a time.
+ * Runs one benchmark by name and prints a table of medians, with the command and a description of
+ * the host. Never asserts on timings.
  */
 @NullMarked
 package dev.kaptan.benchmarks;

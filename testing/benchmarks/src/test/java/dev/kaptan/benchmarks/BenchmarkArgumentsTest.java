@@ -23,13 +23,13 @@ class BenchmarkArgumentsTest {
     void findsUnusedArguments() {
         arguments.number("nodes", 1);
         arguments.numbers("clients", "1");
-        assertThat(arguments.neverAsked()).containsExactly("typo");
+        assertThat(arguments.unused()).containsExactly("typo");
     }
 
     @Test
-    void saysWhatIsWrong() {
+    void reportsInvalidArguments() {
         assertThatThrownBy(() -> BenchmarkArguments.parse(List.of("nodes=5")))
-                .hasMessage("arguments look like --name=value, not nodes=5");
+                .hasMessage("arguments must have the form --name=value, not nodes=5");
         assertThatThrownBy(() -> arguments.number("typo", 1))
                 .hasMessage("--typo must be a number, is x");
         assertThatThrownBy(() -> arguments.required("pid")).hasMessage("--pid=... is missing");

@@ -16,11 +16,12 @@ class BenchmarkReportTest {
     }
 
     @Test
-    void comparesWhatWasMeasuredInTurn() {
+    void comparesAlternatingRounds() {
         var own = List.of(2, 4, 9);
         var other = List.of(1, 2, 3);
         var report =
-                BenchmarkReport.of("what", "own", "other", "times").compare("gets", own, other, n -> n, 0);
+                BenchmarkReport.of("what", "own", "other", "times")
+                        .compare("gets", own, other, n -> n, 0);
         assertThat(report.markdown())
                 .endsWith("| gets | 4 [2..9] | 2 [1..3] | 2.00 [2.00..3.00] |\n");
     }

@@ -13,15 +13,17 @@ import java.util.stream.IntStream;
 class ClosedLoopLoadTest {
 
     @Test
-    void sharesEveryNumberAmongTheClientsOnce() throws InterruptedException {
+    void distributesEachNumberToExactlyOneClient() throws InterruptedException {
         Set<Integer> seen = ConcurrentHashMap.newKeySet();
-        var result = ClosedLoopLoad.times(103, 7, (client, number) -> assertThat(seen.add(number)).isTrue());
+        var result =
+                ClosedLoopLoad.times(
+                        103, 7, (client, number) -> assertThat(seen.add(number)).isTrue());
         assertThat(seen).isEqualTo(IntStream.range(0, 103).boxed().collect(Collectors.toSet()));
         assertThat(result.clients()).isEqualTo(7);
     }
 
     @Test
-    void aFailingOperationEndsTheBenchmark() {
+    void aFailingOperationAbortsTheBenchmark() {
         assertThatThrownBy(() ->
                         ClosedLoopLoad.times(
                                 3,

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MeasurementSampleTest {
 
     @Test
-    void takesQuantilesByRank() {
+    void computesQuantilesByRank() {
         MeasurementSample sample = MeasurementSample.of(5, 1, 4, 2, 3);
         assertThat(sample.median()).isEqualTo(3);
         assertThat(sample.quantile(0.99)).isEqualTo(5);
@@ -17,7 +17,7 @@ class MeasurementSampleTest {
     }
 
     @Test
-    void nothingMeasuredIsNoSample() {
+    void rejectsAnEmptySample() {
         assertThatThrownBy(() -> MeasurementSample.of()).hasMessage("nothing was measured");
     }
 }

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Discovery, lists, and objects that must be refused. */
+/** Conformance tests for discovery, lists and the rejection of invalid objects. */
 final class ApiMachineryScenarios {
 
     private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
@@ -44,7 +44,9 @@ final class ApiMachineryScenarios {
                         "[sig-api-machinery] Servers with support for API chunking should return"
                                 + " chunks of results for list calls [Conformance]",
                         ApiMachineryScenarios::chunks),
-                ConformanceScenario.of("should support continue listing from the last key", ApiMachineryScenarios::compacted)
+                ConformanceScenario.of(
+                                "should support continue listing from the last key",
+                                ApiMachineryScenarios::compacted)
                         .slow(),
                 new ConformanceScenario(
                         "[sig-api-machinery] Servers with support for Table transformation should"
@@ -80,7 +82,7 @@ final class ApiMachineryScenarios {
         for (JsonNode group : cluster.get("/apis").ok().path("groups")) {
             String preferred = group.at("/preferredVersion/groupVersion").asString();
             Expect.that(
-                    JsonTrees.texts(group.path("versions"), "/groupVersion").contains(preferred),
+                    JsonTrees.strings(group.path("versions"), "/groupVersion").contains(preferred),
                     "the preferred version among the versions",
                     group);
             cluster.get("/apis/" + preferred).ok();
@@ -100,12 +102,12 @@ final class ApiMachineryScenarios {
 
     private static void aggregatedHeaders(ClusterFixture cluster) {
         for (String path : List.of("/api", "/apis")) {
-            ApiReply answer = cluster.get(path, AGGREGATED + "," + ClusterFixture.JSON);
-            Expect.same("APIGroupDiscoveryList", answer.ok().path("kind").asString(), "the kind");
+            ApiReply apiReply = cluster.get(path, AGGREGATED + "," + ClusterFixture.JSON);
+            Expect.same("APIGroupDiscoveryList", apiReply.ok().path("kind").asString(), "the kind");
             Expect.that(
-                    answer.contentType().contains("as=APIGroupDiscoveryList"),
+                    apiReply.contentType().contains("as=APIGroupDiscoveryList"),
                     "the content type that was asked for",
-                    answer.contentType());
+                    apiReply.contentType());
             String plain = cluster.get(path).ok().path("kind").asString();
             Expect.same(path.equals("/api") ? "APIVersions" : "APIGroupList", plain, "the kind");
         }
@@ -113,7 +115,7 @@ final class ApiMachineryScenarios {
 
     private static void aggregated(ClusterFixture cluster) {
         JsonNode document = cluster.get("/apis", AGGREGATED).ok();
-        var known = new HashSet<>(JsonTrees.texts(document.path("items"), "/metadata/name"));
+        var known = new HashSet<>(JsonTrees.strings(document.path("items"), "/metadata/name"));
         Expect.that(
                 known.containsAll(
                         List.of("apps", "batch", "networking.k8s.io", "apiextensions.k8s.io")),
@@ -131,7 +133,8 @@ final class ApiMachineryScenarios {
     }
 
     /**
-     * The server forgets old states after some minutes; the way on from there leads to new ones.
+     * The server compacts old revisions after some minutes, and the list then continues from a
+     * newer one.
      */
     private static void compacted(ClusterFixture cluster) throws InterruptedException {
         createTemplates(cluster, 10);
@@ -139,14 +142,14 @@ final class ApiMachineryScenarios {
         JsonNode first = cluster.get(path + "?limit=3").ok();
         String token = first.at("/metadata/continue").asString();
         Instant end = Instant.now().plus(Duration.ofMinutes(20));
-        ApiReply answer = cluster.get(path + "?limit=3&continue=" + token);
-        while (answer.code() == 200 && Instant.now().isBefore(end)) {
+        ApiReply apiReply = cluster.get(path + "?limit=3&continue=" + token);
+        while (apiReply.code() == 200 && Instant.now().isBefore(end)) {
             TimeUnit.SECONDS.sleep(20);
-            answer = cluster.get(path + "?limit=3&continue=" + token);
+            apiReply = cluster.get(path + "?limit=3&continue=" + token);
         }
-        answer.refused(410);
-        String on = answer.body().at("/metadata/continue").asString("");
-        Expect.that(!on.isEmpty(), "a token to go on with", answer);
+        apiReply.rejected(410);
+        String on = apiReply.body().at("/metadata/continue").asString("");
+        Expect.that(!on.isEmpty(), "a token to go on with", apiReply);
         cluster.create(
                 path,
                 "{metadata: {name: template-zz}, template: {spec: {containers: [{name: test, image:"
@@ -154,7 +157,7 @@ final class ApiMachineryScenarios {
         JsonNode second = cluster.get(path + "?limit=3&continue=" + on).ok();
         Expect.same(
                 List.of("template-03", "template-04", "template-05"),
-                JsonTrees.texts(second.path("items"), "/metadata/name"),
+                JsonTrees.strings(second.path("items"), "/metadata/name"),
                 "what follows the last key");
         Expect.that(
                 !second.at("/metadata/resourceVersion")
@@ -177,7 +180,7 @@ final class ApiMachineryScenarios {
         JsonNode page = cluster.get(path + "?limit=7").ok();
         String revision = page.at("/metadata/resourceVersion").asString();
         while (true) {
-            seen.addAll(JsonTrees.texts(page.path("items"), "/metadata/name"));
+            seen.addAll(JsonTrees.strings(page.path("items"), "/metadata/name"));
             Expect.same(revision, page.at("/metadata/resourceVersion").asString(), "the revision");
             String next = page.at("/metadata/continue").asString();
             if (next.isEmpty()) {
@@ -201,7 +204,7 @@ final class ApiMachineryScenarios {
                         TABLE,
                         "{\"spec\": {\"nonResourceAttributes\": {\"path\": \"/\", \"verb\":"
                                 + " \"get\"}}}")
-                .refused(406);
+                .rejected(406);
     }
 
     private static void emptyKey(ClusterFixture cluster, String plural, String value) {
@@ -209,13 +212,13 @@ final class ApiMachineryScenarios {
                         cluster.core(plural),
                         "{\"metadata\": {\"name\": \"empty\"}, \"data\": {\"\": \"%s\"}}"
                                 .formatted(value))
-                .refused(422);
+                .rejected(422);
     }
 
     private static void apiService(ClusterFixture cluster) {
         JsonNode service = cluster.get("/api/v1/namespaces/default/services/kubernetes").ok();
         Expect.that(
-                JsonTrees.texts(service.at("/spec/ports"), "/port").contains("443"),
+                JsonTrees.strings(service.at("/spec/ports"), "/port").contains("443"),
                 "port 443",
                 service.path("spec"));
     }

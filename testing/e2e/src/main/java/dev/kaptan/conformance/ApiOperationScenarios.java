@@ -13,7 +13,10 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Takes objects of one kind through their whole life; {@code operations.yaml} lists the kinds. */
+/**
+ * Conformance tests that run the API operations of one kind, from create to delete. {@code
+ * operations.yaml} lists the kinds.
+ */
 final class ApiOperationScenarios {
 
     private final ClusterFixture cluster;
@@ -29,7 +32,8 @@ final class ApiOperationScenarios {
     }
 
     static List<ConformanceScenario> scenarios() {
-        try (InputStream file = ApiOperationScenarios.class.getResourceAsStream("operations.yaml")) {
+        try (InputStream file =
+                ApiOperationScenarios.class.getResourceAsStream("operations.yaml")) {
             JsonNode kinds = new KubernetesSerialization().unmarshal(file, JsonNode.class);
             return JsonTrees.items(kinds).stream()
                     .map(kind ->
@@ -72,7 +76,7 @@ final class ApiOperationScenarios {
                 : Stream.of("one", "two", "three").map(cluster::unique).toList();
     }
 
-    /** The resource as discovery describes it. */
+    /** Returns the resource's discovery entry. */
     private JsonNode discovered() {
         String version = collection.replaceFirst("/(namespaces/[^/]+/)?[^/]+$", "");
         String plural = collection.substring(collection.lastIndexOf('/') + 1);
@@ -104,7 +108,9 @@ final class ApiOperationScenarios {
                 "the uid of what was created");
     }
 
-    /** The revision at which all are there, also among those of all namespaces. */
+    /**
+     * Checks that all objects are listed, also across namespaces, and returns the resourceVersion.
+     */
     private String listed(int count) {
         String everywhere = collection.replaceFirst("/namespaces/[^/]+/", "/");
         JsonNode all = cluster.get(everywhere + selector).ok();
@@ -120,29 +126,29 @@ final class ApiOperationScenarios {
 
     private void patched(String path) {
         String change = "{\"metadata\": {\"annotations\": {\"patched\": \"true\"}}}";
-        JsonNode answer = cluster.patch(path, change).ok();
+        JsonNode response = cluster.patch(path, change).ok();
         Expect.same(
-                "true", answer.at("/metadata/annotations/patched").asString(), "the annotation");
+                "true", response.at("/metadata/annotations/patched").asString(), "the annotation");
     }
 
     private void replaced(String path) throws InterruptedException {
-        JsonNode answer =
+        JsonNode response =
                 cluster.update(
                         path,
                         object ->
                                 object.withObject("/metadata/annotations").put("updated", "true"));
         Expect.same(
-                "true", answer.at("/metadata/annotations/updated").asString(), "the annotation");
+                "true", response.at("/metadata/annotations/updated").asString(), "the annotation");
     }
 
     private void statusWritten(String path) {
         cluster.get(path + "/status").ok();
         ObjectNode change = JsonTrees.object().set("status", kind.path("status"));
-        JsonNode answer = cluster.patch(path + "/status", change.toString()).ok();
-        Expect.that(JsonTrees.contains(answer, change), "the status " + change, answer);
+        JsonNode response = cluster.patch(path + "/status", change.toString()).ok();
+        Expect.that(JsonTrees.contains(response, change), "the status " + change, response);
     }
 
-    /** A watch that begins in the past tells what has happened since. */
+    /** A watch from an earlier resourceVersion delivers the events since then. */
     private void watched(String revision, List<String> names) {
         var events =
                 cluster.get(

@@ -5,20 +5,20 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 
 /**
- * An answer of the API server.
+ * An HTTP response from the API server.
  *
- * @param request method and path, for error texts
+ * @param request the method and path, for error messages
  */
 record ApiReply(String request, int code, String contentType, String text) {
 
-    private static final int SHOWN = 500;
+    private static final int MAX_SHOWN_CHARS = 500;
 
-    /** Missing where it is no JSON. */
+    /** Returns the parsed body, or a missing node if it is not JSON. */
     JsonNode body() {
         return JsonTrees.tree(text);
     }
 
-    /** The body of an answer that must be a success. */
+    /** Asserts a successful status and returns the body. */
     JsonNode ok() {
         if (code < 200 || code > 299) {
             throw new AssertionError("expected a success, but saw " + this);
@@ -26,15 +26,15 @@ record ApiReply(String request, int code, String contentType, String text) {
         return body();
     }
 
-    /** The message of an answer that must be refused with this code. */
-    String refused(int expected) {
+    /** Asserts the given error status and returns the message. */
+    String rejected(int expected) {
         if (code != expected) {
             throw new AssertionError("expected a " + expected + ", but saw " + this);
         }
         return body().path("message").asString();
     }
 
-    /** The events of a watch that has ended. */
+    /** Returns the events of a finished watch. */
     List<JsonNode> events() {
         ok();
         return text.lines().map(JsonTrees::tree).toList();
@@ -42,6 +42,10 @@ record ApiReply(String request, int code, String contentType, String text) {
 
     @Override
     public String toString() {
-        return request + ": " + code + " " + text.substring(0, Math.min(SHOWN, text.length()));
+        return request
+                + ": "
+                + code
+                + " "
+                + text.substring(0, Math.min(MAX_SHOWN_CHARS, text.length()));
     }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Requests to Pods and Services by way of the API server. */
+/** Conformance tests for requests to Pods and Services through the API server proxy. */
 final class ApiServerProxyScenarios {
 
     private static final String PREFIX = "[sig-network] Proxy version v1 ";
@@ -18,7 +18,8 @@ final class ApiServerProxyScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return Stream.of(
-                        ConformanceScenario.of(PREFIX + "should proxy through", ApiServerProxyScenarios::ports),
+                        ConformanceScenario.of(
+                                PREFIX + "should proxy through", ApiServerProxyScenarios::ports),
                         ConformanceScenario.of(VALID + "Proxy [", cluster -> methods(cluster, "/")),
                         ConformanceScenario.of(
                                 VALID + "ProxyWithPath",
@@ -41,7 +42,10 @@ final class ApiServerProxyScenarios {
                 .toList();
     }
 
-    /** The Pod {@code web} behind the Service {@code web}, and how both are named in a path. */
+    /**
+     * Creates the Pod {@code web} behind the Service {@code web} and returns their proxy path
+     * segments.
+     */
     private static List<String> create(ClusterFixture cluster) throws InterruptedException {
         cluster.create(
                 cluster.core("services"),
@@ -69,11 +73,11 @@ final class ApiServerProxyScenarios {
 
     private static void ports(ClusterFixture cluster) throws InterruptedException {
         for (String path : create(cluster)) {
-            JsonNode answer = cluster.get(cluster.core(path) + "/proxy/a/b").ok();
-            Expect.same("web", answer.path("host").asString(), "who answers to " + path);
-            Expect.same("/a/b", answer.path("path").asString(), "the path behind " + path);
+            JsonNode response = cluster.get(cluster.core(path) + "/proxy/a/b").ok();
+            Expect.same("web", response.path("host").asString(), "who answers to " + path);
+            Expect.same("/a/b", response.path("path").asString(), "the path behind " + path);
             boolean second = path.matches(".*:(1081|81|second)");
-            Expect.same(second ? 1081 : 1080, answer.path("port").asInt(), "the port of " + path);
+            Expect.same(second ? 1081 : 1080, response.path("port").asInt(), "the port of " + path);
         }
     }
 
@@ -82,17 +86,17 @@ final class ApiServerProxyScenarios {
         for (String kind : List.of("pods/web:1080", "services/web:first")) {
             for (String method :
                     List.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS")) {
-                ApiReply answer =
+                ApiReply apiReply =
                         cluster.send(
                                 method,
                                 cluster.core(kind) + "/proxy" + path,
                                 ClusterFixture.JSON,
                                 "*/*",
                                 method.startsWith("P") ? "text" : null);
-                Expect.same(200, answer.code(), "the code of " + answer);
+                Expect.same(200, apiReply.code(), "the code of " + apiReply);
                 if (!method.equals("HEAD")) {
-                    Expect.same(method, answer.body().path("method").asString(), "the method");
-                    Expect.same(path, answer.body().path("path").asString(), "the path");
+                    Expect.same(method, apiReply.body().path("method").asString(), "the method");
+                    Expect.same(path, apiReply.body().path("path").asString(), "the path");
                 }
             }
         }

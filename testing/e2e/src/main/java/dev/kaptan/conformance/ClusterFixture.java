@@ -18,16 +18,16 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A cluster as one test sees it: a client, a namespace of its own, and plain requests where the
- * very answer matters.
+ * One test's view of the cluster: a client, its own namespace, and raw HTTP requests for checking
+ * exact responses.
  */
 final class ClusterFixture {
 
     static final String JSON = "application/json";
     static final String MERGE_PATCH = "application/merge-patch+json";
     private static final int CONFLICT = 409;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final KubernetesClient client;
     private final String namespace;
@@ -41,22 +41,22 @@ final class ClusterFixture {
         return client;
     }
 
-    /** Deleted after the test, with all that is in it. */
+    /** Returns the test's namespace, which is deleted after the test. */
     String namespace() {
         return namespace;
     }
 
-    /** A name for objects outside namespaces, which other tests do not use. */
+    /** Returns a name for a cluster-scoped object that no other test uses. */
     String unique(String name) {
         return name + "-" + namespace;
     }
 
-    /** The path of a collection of the core group in the test's namespace. */
+    /** Returns the path of a core group collection in the test's namespace. */
     String core(String plural) {
         return "/api/v1/namespaces/" + namespace + "/" + plural;
     }
 
-    /** The path of a collection of another group in the test's namespace. */
+    /** Returns the path of a named group's collection in the test's namespace. */
     String of(String groupVersion, String plural) {
         return "/apis/%s/namespaces/%s/%s".formatted(groupVersion, namespace, plural);
     }
@@ -76,7 +76,7 @@ final class ClusterFixture {
     /**
      * Creates an object and returns it.
      *
-     * @param yaml in flow style mostly, which needs fewer quotes than JSON
+     * @param yaml usually in flow style, which needs fewer quotes than JSON
      */
     JsonNode create(String path, String yaml) {
         return send("POST", path, "application/yaml", JSON, yaml).ok();
@@ -90,30 +90,27 @@ final class ClusterFixture {
         return send("PATCH", path, MERGE_PATCH, JSON, change);
     }
 
-    /**
-     * Changes an object as a strategic merge patch, which finds elements of lists by their keys.
-     */
+    /** Applies a strategic merge patch, which matches list elements by key. */
     JsonNode merge(String path, String change) {
         return send("PATCH", path, "application/strategic-merge-patch+json", JSON, change).ok();
     }
 
     /**
-     * Reads an object, changes it and writes it back whole: again where something else has written
-     * in between.
+     * Reads, modifies and updates an object, retrying on conflict.
      *
-     * @return the object as the server has answered the write
+     * @return the object from the update response
      */
     JsonNode update(String path, Consumer<ObjectNode> change) throws InterruptedException {
-        var answers = new ArrayDeque<ApiReply>();
+        var responses = new ArrayDeque<ApiReply>();
         await(
                 "an update without conflict",
                 () -> {
                     var object = (ObjectNode) get(path).ok();
                     change.accept(object);
-                    answers.push(put(path, object));
-                    return answers.element().code() != CONFLICT;
+                    responses.push(put(path, object));
+                    return responses.element().code() != CONFLICT;
                 });
-        return answers.element().ok();
+        return responses.element().ok();
     }
 
     ApiReply delete(String path) {
@@ -121,7 +118,9 @@ final class ClusterFixture {
     }
 
     /**
-     * @param policy what happens to the object's dependents: Foreground, Background or Orphan
+     * Deletes an object.
+     *
+     * @param policy the propagation policy: Foreground, Background or Orphan
      */
     void delete(String path, String policy) {
         send("DELETE", path, JSON, JSON, "{\"propagationPolicy\": \"%s\"}".formatted(policy)).ok();
@@ -138,15 +137,15 @@ final class ClusterFixture {
                         .method(method, contentType, body)
                         .build();
         try {
-            var answer =
+            var apiReply =
                     client.getHttpClient()
                             .sendAsync(request, String.class)
-                            .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-            String type = answer.header("Content-Type");
-            String text = answer.body();
+                            .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            String type = apiReply.header("Content-Type");
+            String text = apiReply.body();
             return new ApiReply(
                     method + " " + path,
-                    answer.code(),
+                    apiReply.code(),
                     type == null ? "" : type,
                     text == null ? "" : text);
         } catch (ExecutionException | InterruptedException | TimeoutException e) {
@@ -154,48 +153,48 @@ final class ClusterFixture {
         }
     }
 
-    /** Waits until an object is as wanted, and returns it. */
+    /** Waits until an object satisfies the condition and returns it. */
     JsonNode await(String path, String what, Predicate<JsonNode> condition)
             throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         ApiReply seen = get(path);
         while (seen.code() != 200 || !condition.test(seen.body())) {
             if (System.nanoTime() > end) {
                 throw new AssertionError(
                         "expected within %d s: %s; seen last: %s"
-                                .formatted(PATIENCE.toSeconds(), what, seen));
+                                .formatted(TIMEOUT.toSeconds(), what, seen));
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
             seen = get(path);
         }
         return seen.body();
     }
 
-    /** Waits for what takes the server a moment. */
+    /** Waits until the condition is true. */
     static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
                 throw new AssertionError(
-                        "expected within %d s: %s".formatted(PATIENCE.toSeconds(), what));
+                        "expected within %d s: %s".formatted(TIMEOUT.toSeconds(), what));
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
-    /** Looks again until what is seen is as wanted, and returns it. */
-    static <T> T await(String what, Supplier<T> look, Predicate<? super T> condition)
+    /** Polls until the value satisfies the condition and returns it. */
+    static <T> T await(String what, Supplier<T> probe, Predicate<? super T> condition)
             throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        T seen = look.get();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        T seen = probe.get();
         while (!condition.test(seen)) {
             if (System.nanoTime() > end) {
                 throw new AssertionError(
                         "expected within %d s: %s; seen last: %s"
-                                .formatted(PATIENCE.toSeconds(), what, seen));
+                                .formatted(TIMEOUT.toSeconds(), what, seen));
             }
-            Thread.sleep(PAUSE);
-            seen = look.get();
+            Thread.sleep(POLL_INTERVAL);
+            seen = probe.get();
         }
         return seen;
     }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The nodes of the cluster, which all tests share. */
+/** Reads and labels the cluster's nodes, which all tests share. */
 final class ClusterNodes {
 
     private ClusterNodes() {}
 
-    /** Names of those that are ready and take Pods without tolerations. */
-    static SortedSet<String> open(ClusterFixture cluster) {
+    /** Returns the names of the ready nodes that accept Pods without tolerations. */
+    static SortedSet<String> schedulable(ClusterFixture cluster) {
         var names = new TreeSet<String>();
         for (JsonNode node : cluster.get("/api/v1/nodes").ok().path("items")) {
             boolean refuses =
@@ -26,9 +26,11 @@ final class ClusterNodes {
         return names;
     }
 
-    /** Where Pods and other machines reach the nodes, without IPv6. */
+    /** Returns the nodes' IPv4 addresses, which Pods and other hosts can reach. */
     static List<String> addresses(ClusterFixture cluster) {
-        return open(cluster).stream().flatMap(node -> addresses(cluster, node).stream()).toList();
+        return schedulable(cluster).stream()
+                .flatMap(node -> addresses(cluster, node).stream())
+                .toList();
     }
 
     static List<String> addresses(ClusterFixture cluster, String node) {
@@ -41,9 +43,9 @@ final class ClusterNodes {
     }
 
     /**
-     * Sets a label of a node.
+     * Sets a node label.
      *
-     * @param value in JSON; null removes the label
+     * @param value the value as JSON; null removes the label
      */
     static void label(ClusterFixture cluster, String node, String label, String value) {
         cluster.patch(

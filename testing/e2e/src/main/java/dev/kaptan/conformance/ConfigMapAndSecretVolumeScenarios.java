@@ -3,12 +3,12 @@ package dev.kaptan.conformance;
 import java.util.ArrayList;
 import java.util.List;
 
-/** ConfigMaps and Secrets as files, mounted directly and by projection. */
+/** Conformance tests for ConfigMap and Secret volumes, both direct and projected. */
 final class ConfigMapAndSecretVolumeScenarios {
 
     private static final String MOUNT = "volumeMounts: [{name: v, mountPath: /etc/keys}],";
 
-    /** The key {@code data-1} as {@code path/to/data-2}. */
+    /** Maps the key {@code data-1} to {@code path/to/data-2}. */
     private static final String MAPPING = "items: [{key: data-1, path: path/to/data-2%s}]";
 
     private final String kind;
@@ -23,10 +23,16 @@ final class ConfigMapAndSecretVolumeScenarios {
 
     static List<ConformanceScenario> scenarios() {
         var all = new ArrayList<ConformanceScenario>();
-        all.addAll(new ConfigMapAndSecretVolumeScenarios("ConfigMap", true, false).own());
-        all.addAll(new ConfigMapAndSecretVolumeScenarios("Secrets", false, false).own());
-        all.addAll(new ConfigMapAndSecretVolumeScenarios("Projected configMap", true, true).own());
-        all.addAll(new ConfigMapAndSecretVolumeScenarios("Projected secret", false, true).own());
+        all.addAll(
+                new ConfigMapAndSecretVolumeScenarios("ConfigMap", true, false).variantScenarios());
+        all.addAll(
+                new ConfigMapAndSecretVolumeScenarios("Secrets", false, false).variantScenarios());
+        all.addAll(
+                new ConfigMapAndSecretVolumeScenarios("Projected configMap", true, true)
+                        .variantScenarios());
+        all.addAll(
+                new ConfigMapAndSecretVolumeScenarios("Projected secret", false, true)
+                        .variantScenarios());
         all.add(
                 ConformanceScenario.of(
                         "[sig-storage] ConfigMap binary data should be reflected",
@@ -34,26 +40,30 @@ final class ConfigMapAndSecretVolumeScenarios {
         all.add(
                 ConformanceScenario.of(
                         "Secrets should be able to mount in a volume regardless",
-                        ConfigMapAndSecretVolumeScenarios::namesakes));
+                        ConfigMapAndSecretVolumeScenarios::sameNameInOtherNamespace));
         for (boolean map : List.of(true, false)) {
-            var volumes = new ConfigMapAndSecretVolumeScenarios(map ? "ConfigMap" : "Secrets", map, false);
-            all.add(ConformanceScenario.of(volumes.kind + "should be immutable if", volumes::immutable));
+            var volumes =
+                    new ConfigMapAndSecretVolumeScenarios(
+                            map ? "ConfigMap" : "Secrets", map, false);
+            all.add(
+                    ConformanceScenario.of(
+                            volumes.kind + "should be immutable if", volumes::immutable));
         }
         return all;
     }
 
-    private List<ConformanceScenario> own() {
+    private List<ConformanceScenario> variantScenarios() {
         var scenarios = new ArrayList<ConformanceScenario>();
         String consumable = kind + "should be consumable ";
         scenarios.add(
                 ConformanceScenario.of(
                         consumable + "from pods in volume [NodeConformance]",
-                        cluster -> shows(cluster, "", "cat /etc/keys/data-1", "value-1")));
+                        cluster -> expectOutput(cluster, "", "cat /etc/keys/data-1", "value-1")));
         scenarios.add(
                 ConformanceScenario.of(
                         consumable + "from pods in volume with defaultMode set",
                         cluster ->
-                                shows(
+                                expectOutput(
                                         cluster,
                                         "defaultMode: 0400",
                                         "stat -L -c %a /etc/keys/data-1",
@@ -62,7 +72,7 @@ final class ConfigMapAndSecretVolumeScenarios {
                 ConformanceScenario.of(
                         consumable + "from pods in volume with mappings [NodeConformance]",
                         cluster ->
-                                shows(
+                                expectOutput(
                                         cluster,
                                         MAPPING.formatted(""),
                                         "cat /etc/keys/path/to/data-2",
@@ -73,7 +83,7 @@ final class ConfigMapAndSecretVolumeScenarios {
                                 + "from pods in volume with mappings and Item "
                                 + (map ? "mode" : "Mode"),
                         cluster ->
-                                shows(
+                                expectOutput(
                                         cluster,
                                         MAPPING.formatted(", mode: 0400"),
                                         "stat -L -c %a /etc/keys/path/to/data-2",
@@ -83,13 +93,13 @@ final class ConfigMapAndSecretVolumeScenarios {
             scenarios.add(
                     ConformanceScenario.of(
                                     consumable + "from pods in volume as non-root",
-                                    cluster -> shownTo(cluster, user, "", "data-1", "644"))
+                                    cluster -> expectReadableBy(cluster, user, "", "data-1", "644"))
                             .isolated());
             scenarios.add(
                     ConformanceScenario.of(
                                     consumable + "from pods in volume with mappings as non-root",
                                     cluster ->
-                                            shownTo(
+                                            expectReadableBy(
                                                     cluster,
                                                     user,
                                                     MAPPING.formatted(""),
@@ -101,7 +111,7 @@ final class ConfigMapAndSecretVolumeScenarios {
                     ConformanceScenario.of(
                                     consumable + "from pods in volume as non-root",
                                     cluster ->
-                                            shownTo(
+                                            expectReadableBy(
                                                     cluster,
                                                     "securityContext: {runAsUser: 1000, fsGroup:"
                                                             + " 1001},",
@@ -112,9 +122,11 @@ final class ConfigMapAndSecretVolumeScenarios {
         }
         scenarios.add(ConformanceScenario.of(consumable + "in multiple volumes in", this::twice));
         scenarios.add(
-                ConformanceScenario.of(kind + "optional updates should be reflected", this::optionalUpdates));
+                ConformanceScenario.of(
+                        kind + "optional updates should be reflected", this::optionalUpdates));
         if (map) {
-            scenarios.add(ConformanceScenario.of(kind + "updates should be reflected", this::updates));
+            scenarios.add(
+                    ConformanceScenario.of(kind + "updates should be reflected", this::updates));
         }
         return scenarios;
     }
@@ -130,7 +142,10 @@ final class ConfigMapAndSecretVolumeScenarios {
                         .formatted(name, map ? "data" : "stringData", key, value));
     }
 
-    /** A volume of this source; the default mode belongs to the volume, the rest to the source. */
+    /**
+     * Returns a volume for this source. The default mode is set on the volume and other options on
+     * the source.
+     */
     private String volume(String name, String source, String options) {
         boolean ofWhole = options.startsWith("defaultMode");
         if (projected) {
@@ -147,15 +162,18 @@ final class ConfigMapAndSecretVolumeScenarios {
                 : "{name: %s, secret: {secretName: %s, %s}}".formatted(name, source, options);
     }
 
-    private void shows(ClusterFixture cluster, String options, String command, String expected)
+    private void expectOutput(
+            ClusterFixture cluster, String options, String command, String expected)
             throws InterruptedException {
         create(cluster, "source", "data-1", "value-1");
         String volumes = "volumes: [%s],".formatted(volume("v", "source", options));
-        Expect.same(expected, PodOutputs.of(cluster, volumes, MOUNT, command).strip(), "the output");
+        Expect.same(
+                expected, PodOutputs.of(cluster, volumes, MOUNT, command).strip(), "the output");
     }
 
-    /** What a user who is not root can read, and its mode. */
-    private void shownTo(ClusterFixture cluster, String user, String options, String file, String mode)
+    /** Checks the content and mode of a file as a non-root user. */
+    private void expectReadableBy(
+            ClusterFixture cluster, String user, String options, String file, String mode)
             throws InterruptedException {
         create(cluster, "source", "data-1", "value-1");
         String output =
@@ -175,7 +193,8 @@ final class ConfigMapAndSecretVolumeScenarios {
                         .formatted(volume("v", "source", ""), volume("w", "source", ""));
         String mounts =
                 "volumeMounts: [{name: v, mountPath: /etc/one}, {name: w, mountPath: /etc/two}],";
-        String output = PodOutputs.of(cluster, volumes, mounts, "cat /etc/one/data-1 /etc/two/data-1");
+        String output =
+                PodOutputs.of(cluster, volumes, mounts, "cat /etc/one/data-1 /etc/two/data-1");
         Expect.same("value-1value-1", output.strip(), "the output");
     }
 
@@ -200,7 +219,7 @@ final class ConfigMapAndSecretVolumeScenarios {
         awaitFile(cluster, "data-1", "value-2");
     }
 
-    /** One source is deleted, one changed, and one comes after the Pod. */
+    /** One source is deleted, one is updated, and one is created after the Pod. */
     private void optionalUpdates(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "deleted", "data-1", "value-1");
         create(cluster, "updated", "data-1", "value-1");
@@ -231,7 +250,8 @@ final class ConfigMapAndSecretVolumeScenarios {
         awaitFile(cluster, "deleted/data-1", "");
     }
 
-    private static void namesakes(ClusterFixture cluster) throws InterruptedException {
+    private static void sameNameInOtherNamespace(ClusterFixture cluster)
+            throws InterruptedException {
         String other = cluster.unique("other");
         cluster.create("/api/v1/namespaces", "{metadata: {name: %s}}".formatted(other));
         try {
@@ -239,7 +259,7 @@ final class ConfigMapAndSecretVolumeScenarios {
                     "/api/v1/namespaces/%s/secrets".formatted(other),
                     "{metadata: {name: source}, stringData: {data-1: other}}");
             new ConfigMapAndSecretVolumeScenarios("Secrets", false, false)
-                    .shows(cluster, "", "cat /etc/keys/data-1", "value-1");
+                    .expectOutput(cluster, "", "cat /etc/keys/data-1", "value-1");
         } finally {
             cluster.delete("/api/v1/namespaces/" + other);
         }
@@ -259,14 +279,14 @@ final class ConfigMapAndSecretVolumeScenarios {
         PodOutputs.contains(output, "value-1", "de ad fe ef fe ff");
     }
 
-    /** Neither its data nor the mark itself can be changed; it can be deleted. */
+    /** Neither the data nor the immutable flag can be changed, but the object can be deleted. */
     private void immutable(ClusterFixture cluster) {
         create(cluster, "source", "data-1", "value-1");
         String source = collection(cluster) + "/source";
         cluster.patch(source, "{\"data\": {\"data-2\": \"dmFsdWU=\"}}").ok();
         cluster.patch(source, "{\"immutable\": true}").ok();
-        cluster.patch(source, "{\"data\": {\"data-3\": \"dmFsdWU=\"}}").refused(422);
-        cluster.patch(source, "{\"immutable\": false}").refused(422);
+        cluster.patch(source, "{\"data\": {\"data-3\": \"dmFsdWU=\"}}").rejected(422);
+        cluster.patch(source, "{\"immutable\": false}").rejected(422);
         cluster.patch(source, "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}").ok();
         cluster.delete(source).ok();
     }

@@ -14,27 +14,27 @@ import java.util.stream.Collectors;
 /** Kubernetes' public conformance list. */
 final class ConformanceList {
 
-    private static final List<String> SENTENCES =
+    private static final List<String> TEST_NAMES =
             areas().values().stream().flatMap(List::stream).toList();
 
     private ConformanceList() {}
 
     /**
-     * The only sentence that contains these words.
+     * Returns the only test name that contains the fragment.
      *
-     * @throws IllegalArgumentException where there is none, or several
+     * @throws IllegalArgumentException if none or several match
      */
-    static String sentence(String words) {
-        var found = SENTENCES.stream().filter(each -> each.contains(words)).toList();
+    static String testName(String fragment) {
+        var found = TEST_NAMES.stream().filter(each -> each.contains(fragment)).toList();
         if (found.size() != 1) {
             throw new IllegalArgumentException(
                     "\"%s\" must be part of one sentence of the list, is of %s"
-                            .formatted(words, found));
+                            .formatted(fragment, found));
         }
         return found.getFirst();
     }
 
-    /** The sentences of each area. */
+    /** Returns the test names by area. */
     static Map<String, List<String>> areas() {
         try (var file = ConformanceList.class.getResourceAsStream("list.tsv")) {
             if (file == null) {

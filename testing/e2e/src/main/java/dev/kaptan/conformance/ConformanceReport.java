@@ -5,20 +5,23 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What passes, area by area, beside what the list has and nobody has written yet. */
+/** Summarizes the results by area, including the listed tests that are not implemented yet. */
 final class ConformanceReport {
 
     private ConformanceReport() {}
 
-    /** A misspelt area runs no test, which proves nothing. */
-    static boolean isGood(List<ConformanceSuite.TestResult> results) {
+    /** An empty run fails, because a misspelled area selects no tests. */
+    static boolean isSuccess(List<ConformanceSuite.TestResult> results) {
         return !results.isEmpty() && results.stream().allMatch(ConformanceSuite.TestResult::passed);
     }
 
     static String of(List<ConformanceSuite.TestResult> results) {
         Map<String, ConformanceSuite.TestResult> bySentence =
                 results.stream()
-                        .collect(Collectors.toMap(ConformanceSuite.TestResult::sentence, Function.identity()));
+                        .collect(
+                                Collectors.toMap(
+                                        ConformanceSuite.TestResult::testName,
+                                        Function.identity()));
         var text = new StringBuilder();
         ConformanceList.areas()
                 .forEach((area, sentences) -> {
@@ -27,7 +30,8 @@ final class ConformanceReport {
                                     .filter(bySentence::containsKey)
                                     .map(bySentence::get)
                                     .toList();
-                    long passed = known.stream().filter(ConformanceSuite.TestResult::passed).count();
+                    long passed =
+                            known.stream().filter(ConformanceSuite.TestResult::passed).count();
                     text.append(
                             "%-28s %3d passed %3d failed %3d not run%n"
                                     .formatted(
@@ -39,7 +43,7 @@ final class ConformanceReport {
                             .filter(result -> !result.passed())
                             .forEach(result ->
                                     text.append("    FAILED ")
-                                            .append(result.sentence())
+                                            .append(result.testName())
                                             .append("\n           ")
                                             .append(result.failure())
                                             .append('\n'));

@@ -1,51 +1,53 @@
 package dev.kaptan.conformance;
 
 /**
- * A test of the conformance list.
+ * One test from the conformance list.
  *
- * @param sentence its name in the list, word for word
+ * @param name its exact name in the list
  */
-record ConformanceScenario(String sentence, TestBody body, Prerequisite needs) {
+record ConformanceScenario(String name, TestBody body, Prerequisite prerequisite) {
 
-    /** What it takes beside a cluster. */
+    /** What a test needs in addition to a cluster. */
     enum Prerequisite {
-        /** Seconds; a container may be a mere process of the machine. */
+        /** Runs in seconds, even if containers are plain host processes. */
         LITTLE,
 
-        /** Minutes. */
+        /** Runs for minutes. */
         TIME,
 
-        /** Containers with users, files and networks of their own. */
+        /** Needs real containers with isolated users, files and networks. */
         CONTAINERS,
 
-        /** As {@link #CONTAINERS}, and a registry that the nodes reach. */
+        /** Like {@link #CONTAINERS}, plus a registry that the nodes can reach. */
         REGISTRY
     }
 
-    ConformanceScenario(String sentence, TestBody body) {
-        this(sentence, body, Prerequisite.LITTLE);
+    ConformanceScenario(String name, TestBody body) {
+        this(name, body, Prerequisite.LITTLE);
     }
 
     /**
-     * @param words that only the test's name has in the whole list
+     * Creates a scenario.
+     *
+     * @param nameFragment a fragment that matches exactly one test name in the list
      */
-    static ConformanceScenario of(String words, TestBody body) {
-        return new ConformanceScenario(ConformanceList.sentence(words), body);
+    static ConformanceScenario of(String nameFragment, TestBody body) {
+        return new ConformanceScenario(ConformanceList.testName(nameFragment), body);
     }
 
     ConformanceScenario slow() {
-        return new ConformanceScenario(sentence, body, Prerequisite.TIME);
+        return new ConformanceScenario(name, body, Prerequisite.TIME);
     }
 
     ConformanceScenario isolated() {
-        return new ConformanceScenario(sentence, body, Prerequisite.CONTAINERS);
+        return new ConformanceScenario(name, body, Prerequisite.CONTAINERS);
     }
 
     ConformanceScenario pulling() {
-        return new ConformanceScenario(sentence, body, Prerequisite.REGISTRY);
+        return new ConformanceScenario(name, body, Prerequisite.REGISTRY);
     }
 
-    /** What it does; it fails by throwing, with a text that says what was seen. */
+    /** The test's code. It fails by throwing, with a message that includes the observed value. */
     @FunctionalInterface
     interface TestBody {
         void run(ClusterFixture cluster) throws Exception;

@@ -13,8 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Runs scenarios on the cluster of a client, each in a namespace of its own, which it deletes
- * afterwards. Thread-safe.
+ * Runs conformance tests on a client's cluster, each in its own temporary namespace. Thread-safe.
  */
 public final class ConformanceSuite {
 
@@ -81,14 +80,18 @@ public final class ConformanceSuite {
     private final AtomicInteger count = new AtomicInteger();
 
     /**
-     * @param prefix of the namespaces; two runs on one cluster need different ones
+     * Creates a suite.
+     *
+     * @param prefix the namespace prefix, which must differ between runs on one cluster
      */
     public ConformanceSuite(KubernetesClient client, String prefix) {
         this(client, prefix, true);
     }
 
     /**
-     * @param controllers false on an API server alone, where nobody makes accounts
+     * Creates a suite.
+     *
+     * @param controllers false for a standalone API server, where nothing creates ServiceAccounts
      */
     public ConformanceSuite(KubernetesClient client, String prefix, boolean controllers) {
         this.client = client;
@@ -96,40 +99,40 @@ public final class ConformanceSuite {
         this.controllers = controllers;
     }
 
-    /** The sentences of all tests that are written, as the public list has them. */
-    public static List<String> sentences() {
-        return SCENARIOS.stream().map(ConformanceScenario::sentence).toList();
+    /** Returns the names of all implemented tests, as in the public list. */
+    public static List<String> testNames() {
+        return SCENARIOS.stream().map(ConformanceScenario::name).toList();
     }
 
-    /** Those that take seconds, on simulated containers, too. */
-    public static List<String> quickSentences() {
-        return sentences(ConformanceScenario.Prerequisite.LITTLE);
+    /** Returns the names of the tests that run in seconds, even on simulated containers. */
+    public static List<String> quickTestNames() {
+        return testNames(ConformanceScenario.Prerequisite.LITTLE);
     }
 
-    /** Those that only real containers pass. */
-    public static List<String> containerSentences() {
-        return sentences(ConformanceScenario.Prerequisite.CONTAINERS);
+    /** Returns the names of the tests that need real containers. */
+    public static List<String> containerTestNames() {
+        return testNames(ConformanceScenario.Prerequisite.CONTAINERS);
     }
 
-    private static List<String> sentences(ConformanceScenario.Prerequisite needs) {
+    private static List<String> testNames(ConformanceScenario.Prerequisite needs) {
         return SCENARIOS.stream()
-                .filter(scenario -> scenario.needs() == needs)
-                .map(ConformanceScenario::sentence)
+                .filter(scenario -> scenario.prerequisite() == needs)
+                .map(ConformanceScenario::name)
                 .toList();
     }
 
     /**
      * Runs a test.
      *
-     * @throws AssertionError where the cluster does not pass; its text says what was seen
+     * @throws AssertionError if the test fails; the message includes the observed value
      */
-    public void run(String sentence) throws Exception {
+    public void run(String testName) throws Exception {
         ConformanceScenario scenario =
                 SCENARIOS.stream()
-                        .filter(each -> each.sentence().equals(sentence))
+                        .filter(each -> each.name().equals(testName))
                         .findFirst()
                         .orElseThrow(
-                                () -> new IllegalArgumentException("no such test: " + sentence));
+                                () -> new IllegalArgumentException("no such test: " + testName));
         String namespace = prefix + "-" + count.incrementAndGet();
         client.namespaces()
                 .resource(
@@ -141,7 +144,7 @@ public final class ConformanceSuite {
                 .create();
         try {
             var cluster = new ClusterFixture(client, namespace);
-            if (controllers) { // no Pod is taken before
+            if (controllers) { // Pods are rejected until it exists
                 ClusterFixture.await(
                         "the default service account",
                         () -> cluster.get(cluster.core("serviceaccounts/default")).code() == 200);
@@ -153,22 +156,22 @@ public final class ConformanceSuite {
     }
 
     /**
-     * Runs tests, and returns when all have ended.
+     * Runs tests and returns when all have finished.
      *
-     * @param atATime how many run beside each other
-     * @param ended is told of each result at once
+     * @param parallelism the number of concurrent tests
+     * @param onResult receives each result immediately
      */
-    List<TestResult> run(List<String> sentences, int atATime, Consumer<TestResult> ended)
+    List<TestResult> run(List<String> sentences, int parallelism, Consumer<TestResult> onResult)
             throws InterruptedException, ExecutionException {
         var results = new ArrayList<TestResult>();
-        try (var executor = Executors.newFixedThreadPool(atATime)) {
+        try (var executor = Executors.newFixedThreadPool(parallelism)) {
             for (var result :
                     executor.invokeAll(
                             sentences.stream()
-                                    .<Callable<TestResult>>map(sentence ->
+                                    .<Callable<TestResult>>map(testName ->
                                             () -> {
-                                                TestResult result = result(sentence);
-                                                ended.accept(result);
+                                                TestResult result = result(testName);
+                                                onResult.accept(result);
                                                 return result;
                                             })
                                     .toList())) {
@@ -178,23 +181,23 @@ public final class ConformanceSuite {
         return results;
     }
 
-    private TestResult result(String sentence) {
+    private TestResult result(String testName) {
         try {
-            run(sentence);
-            return new TestResult(sentence, "");
+            run(testName);
+            return new TestResult(testName, "");
         } catch (AssertionError e) {
-            return new TestResult(sentence, String.valueOf(e.getMessage()));
+            return new TestResult(testName, String.valueOf(e.getMessage()));
         } catch (Exception e) {
-            return new TestResult(sentence, e.toString());
+            return new TestResult(testName, e.toString());
         }
     }
 
     /**
-     * How a test ended.
+     * The result of one test.
      *
-     * @param failure what was seen; empty where the test passed
+     * @param failure the failure message, or empty if the test passed
      */
-    record TestResult(String sentence, String failure) {
+    record TestResult(String testName, String failure) {
         boolean passed() {
             return failure.isEmpty();
         }

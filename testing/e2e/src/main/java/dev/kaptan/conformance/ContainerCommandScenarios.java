@@ -2,7 +2,7 @@ package dev.kaptan.conformance;
 
 import java.util.List;
 
-/** Which command a container runs: its image's, or the one of its Pod. */
+/** Conformance tests for overriding an image's default command and arguments. */
 final class ContainerCommandScenarios {
 
     private static final String PREFIX = "[sig-node] Containers should ";
@@ -12,17 +12,20 @@ final class ContainerCommandScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "use the image defaults", ContainerCommandScenarios::defaults).isolated(),
+                ConformanceScenario.of(
+                                PREFIX + "use the image defaults",
+                                ContainerCommandScenarios::defaults)
+                        .isolated(),
                 ConformanceScenario.of(
                         OVERRIDE + "arguments (container cmd)",
-                        cluster -> prints(cluster, "args: [echo, arguments]", "arguments")),
+                        cluster -> expectOutput(cluster, "args: [echo, arguments]", "arguments")),
                 ConformanceScenario.of(
                         OVERRIDE + "command (container entrypoint)",
-                        cluster -> prints(cluster, "command: [echo]", "")),
+                        cluster -> expectOutput(cluster, "command: [echo]", "")),
                 ConformanceScenario.of(
                         OVERRIDE + "command and arguments",
                         cluster ->
-                                prints(
+                                expectOutput(
                                         cluster,
                                         "command: [echo, one], args: [two, three]",
                                         "one two three")));
@@ -37,7 +40,7 @@ final class ContainerCommandScenarios {
                 command -> command.contains("nginx") && command.contains("daemon off;"));
     }
 
-    private static void prints(ClusterFixture cluster, String fields, String expected)
+    private static void expectOutput(ClusterFixture cluster, String fields, String expected)
             throws InterruptedException {
         PodFixtures.create(
                 cluster,

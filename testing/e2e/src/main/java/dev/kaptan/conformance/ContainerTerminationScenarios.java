@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** How containers end, and what the API tells of it. */
+/** Conformance tests for container termination and the status that it produces. */
 final class ContainerTerminationScenarios {
 
     private static final String MESSAGE =
@@ -36,12 +36,24 @@ final class ContainerTerminationScenarios {
                                 MESSAGE + "termination message if TerminationMessagePath is set",
                                 ContainerTerminationScenarios::ownMessage)
                         .isolated(),
-                ConformanceScenario.of("when starting a container that exits should run", ContainerTerminationScenarios::restarts),
-                ConformanceScenario.of(FAILING + "have an terminated reason", ContainerTerminationScenarios::reason),
-                ConformanceScenario.of(FAILING + "be possible to delete", ContainerTerminationScenarios::deletable),
-                ConformanceScenario.of("busybox command in a pod should print the output", ContainerTerminationScenarios::prints),
-                ConformanceScenario.of("hostAliases should write entries to /etc/hosts", ContainerTerminationScenarios::aliases),
-                ConformanceScenario.of("Pods should contain environment variables for", ContainerTerminationScenarios::services),
+                ConformanceScenario.of(
+                        "when starting a container that exits should run",
+                        ContainerTerminationScenarios::restarts),
+                ConformanceScenario.of(
+                        FAILING + "have an terminated reason",
+                        ContainerTerminationScenarios::reason),
+                ConformanceScenario.of(
+                        FAILING + "be possible to delete",
+                        ContainerTerminationScenarios::deletable),
+                ConformanceScenario.of(
+                        "busybox command in a pod should print the output",
+                        ContainerTerminationScenarios::prints),
+                ConformanceScenario.of(
+                        "hostAliases should write entries to /etc/hosts",
+                        ContainerTerminationScenarios::aliases),
+                ConformanceScenario.of(
+                        "Pods should contain environment variables for",
+                        ContainerTerminationScenarios::services),
                 ConformanceScenario.of(
                         INIT + "invoke init containers on a RestartNever pod",
                         cluster -> initialized(cluster, "Never", "exit 0", "Succeeded")),
@@ -62,7 +74,8 @@ final class ContainerTerminationScenarios {
         return pod.at("/status/containerStatuses/0/state/terminated");
     }
 
-    private static void message(ClusterFixture cluster, String command, String phase, String expected)
+    private static void message(
+            ClusterFixture cluster, String command, String phase, String expected)
             throws InterruptedException {
         PodOutputs.create(cluster, "", "terminationMessagePolicy: FallbackToLogsOnError,", command);
         JsonNode pod = PodFixtures.awaitPhase(cluster, "pod", phase);
@@ -78,7 +91,7 @@ final class ContainerTerminationScenarios {
         Expect.same("DONE", terminated(pod).path("message").asString(""), "the message");
     }
 
-    /** A container that fails is started again, unless the Pod's policy is Never. */
+    /** A failed container is restarted unless the Pod's restart policy is Never. */
     private static void restarts(ClusterFixture cluster) throws InterruptedException {
         String spec =
                 """
@@ -89,9 +102,12 @@ final class ContainerTerminationScenarios {
         PodFixtures.create(cluster, "success", "a", spec.formatted("OnFailure", 0));
         PodFixtures.create(cluster, "failure", "a", spec.formatted("OnFailure", 1));
         PodFixtures.create(cluster, "always", "a", spec.formatted("Always", 0));
-        Expect.same(0, restartsOf(PodFixtures.awaitPhase(cluster, "never", "Failed")), "the restarts");
         Expect.same(
-                0, restartsOf(PodFixtures.awaitPhase(cluster, "success", "Succeeded")), "the restarts");
+                0, restartsOf(PodFixtures.awaitPhase(cluster, "never", "Failed")), "the restarts");
+        Expect.same(
+                0,
+                restartsOf(PodFixtures.awaitPhase(cluster, "success", "Succeeded")),
+                "the restarts");
         for (String name : List.of("failure", "always")) {
             PodFixtures.await(cluster, name, "is restarted", pod -> restartsOf(pod) > 0);
         }
@@ -112,7 +128,7 @@ final class ContainerTerminationScenarios {
         PodOutputs.create(cluster, "", "", "exit 1");
         PodFixtures.awaitPhase(cluster, "pod", "Failed");
         cluster.delete(PodFixtures.path(cluster, "pod")).ok();
-        PodFixtures.awaitGone(cluster, "pod");
+        PodFixtures.awaitDeleted(cluster, "pod");
     }
 
     private static void prints(ClusterFixture cluster) throws InterruptedException {
@@ -136,10 +152,10 @@ final class ContainerTerminationScenarios {
                         .asString();
         Thread.sleep(1000);
         String output = PodOutputs.of(cluster, "", "", "env");
-        // A busy node may hear of the Service after it has made the Pod.
+        // A busy kubelet may see the Service only after it has started the Pod.
         for (int i = 0; i < 10 && !output.contains("FOOSERVICE_SERVICE_HOST="); i++) {
             cluster.delete(PodFixtures.path(cluster, "pod")).ok();
-            PodFixtures.awaitGone(cluster, "pod");
+            PodFixtures.awaitDeleted(cluster, "pod");
             output = PodOutputs.of(cluster, "", "", "env");
         }
         PodOutputs.contains(
@@ -167,14 +183,17 @@ final class ContainerTerminationScenarios {
                         .formatted(restart, second, main));
     }
 
-    private static void initialized(ClusterFixture cluster, String restart, String main, String phase)
+    private static void initialized(
+            ClusterFixture cluster, String restart, String main, String phase)
             throws InterruptedException {
         create(cluster, restart, "true", main);
         JsonNode pod = PodFixtures.awaitPhase(cluster, "pod", phase);
-        Expect.that(PodFixtures.hasCondition(pod, "Initialized", "True"), "an initialized Pod", pod);
+        Expect.that(
+                PodFixtures.hasCondition(pod, "Initialized", "True"), "an initialized Pod", pod);
         Expect.same(
                 List.of("0", "0"),
-                JsonTrees.texts(pod.at("/status/initContainerStatuses"), "/state/terminated/exitCode"),
+                JsonTrees.strings(
+                        pod.at("/status/initContainerStatuses"), "/state/terminated/exitCode"),
                 "the exit codes");
     }
 
@@ -185,7 +204,8 @@ final class ContainerTerminationScenarios {
     private static void initFails(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "Never", "false", "exit 0");
         JsonNode pod = PodFixtures.awaitPhase(cluster, "pod", "Failed");
-        Expect.that(PodFixtures.hasCondition(pod, "Initialized", "False"), "no initialized Pod", pod);
+        Expect.that(
+                PodFixtures.hasCondition(pod, "Initialized", "False"), "no initialized Pod", pod);
         Expect.that(isWaiting(pod), "a container that never ran", pod);
     }
 

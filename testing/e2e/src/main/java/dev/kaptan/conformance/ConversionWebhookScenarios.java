@@ -6,7 +6,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Custom resources whose versions a webhook converts: {@code hostPort} is split in v2. */
+/**
+ * Conformance tests for CRD conversion webhooks. Version v2 splits {@code hostPort} into two
+ * fields.
+ */
 final class ConversionWebhookScenarios {
 
     private static final String PREFIX =
@@ -17,21 +20,24 @@ final class ConversionWebhookScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "from CR v1 to CR v2", ConversionWebhookScenarios::single),
-                ConformanceScenario.of(PREFIX + "a non homogeneous list", ConversionWebhookScenarios::mixed),
                 ConformanceScenario.of(
-                        "CustomResourceFieldSelectors MUST list and watch", ConversionWebhookScenarios::selected));
+                        PREFIX + "from CR v1 to CR v2", ConversionWebhookScenarios::single),
+                ConformanceScenario.of(
+                        PREFIX + "a non homogeneous list", ConversionWebhookScenarios::mixed),
+                ConformanceScenario.of(
+                        "CustomResourceFieldSelectors MUST list and watch",
+                        ConversionWebhookScenarios::selected));
     }
 
-    /** What the webhook answers to the {@code ConversionReview}'s request. */
+    /** Builds the webhook's response to a {@code ConversionReview} request. */
     private static ObjectNode convert(JsonNode request) {
         ObjectNode response = JsonTrees.object();
         response.putObject("result").put("status", "Success");
         ArrayNode converted = response.putArray("convertedObjects");
-        String wanted = request.path("desiredAPIVersion").asString();
+        String desired = request.path("desiredAPIVersion").asString();
         for (JsonNode object : request.path("objects")) {
             var copy = (ObjectNode) object.deepCopy();
-            if (wanted.endsWith("/v2")) {
+            if (desired.endsWith("/v2")) {
                 String[] parts = copy.path("hostPort").asString("").split(":", 2);
                 copy.put("host", parts[0]).put("port", parts[1]).remove("hostPort");
             } else {
@@ -42,32 +48,33 @@ final class ConversionWebhookScenarios {
                                         + copy.path("port").asString(""))
                         .remove(List.of("host", "port"));
             }
-            converted.add(copy.put("apiVersion", wanted));
+            converted.add(copy.put("apiVersion", desired));
         }
         return response;
     }
 
-    /** A kind with v1, which is stored, and v2. */
+    /** Creates a CRD with the storage version v1 and the version v2. */
     private static CrdFixture define(ClusterFixture cluster) throws InterruptedException {
-        return CrdFixture.define(cluster, CrdFixture.ANYTHING, "v1", "v2");
+        return CrdFixture.define(cluster, CrdFixture.PERMISSIVE_SCHEMA, "v1", "v2");
     }
 
-    private static void convertBy(WebhookServer callbacks, ClusterFixture cluster, CrdFixture kind) {
-        callbacks.answer("/convert", ConversionWebhookScenarios::convert);
+    private static void convertBy(
+            WebhookServer webhookServer, ClusterFixture cluster, CrdFixture kind) {
+        webhookServer.handle("/convert", ConversionWebhookScenarios::convert);
         cluster.patch(
-                        kind.definition(),
+                        kind.crdPath(),
                         """
                         {"spec": {"conversion": {"strategy": "Webhook", "webhook": {
                           "conversionReviewVersions": ["v1"], "clientConfig": %s}}}}
                         """
-                                .formatted(callbacks.client("/convert")))
+                                .formatted(webhookServer.clientConfig("/convert")))
                 .ok();
     }
 
     private static void single(ClusterFixture cluster) throws Exception {
-        try (var callbacks = WebhookServer.start(cluster);
+        try (var webhookServer = WebhookServer.start(cluster);
                 var kind = define(cluster)) {
-            convertBy(callbacks, cluster, kind);
+            convertBy(webhookServer, cluster, kind);
             String object = kind.object("v1", "test", "\"hostPort\": \"localhost:8080\"");
             cluster.post(kind.path("v1"), object).ok();
             JsonNode converted =
@@ -82,18 +89,18 @@ final class ConversionWebhookScenarios {
         }
     }
 
-    /** Objects that were stored in both versions come in the version that is asked for. */
+    /** Objects stored in either version are returned in the requested version. */
     private static void mixed(ClusterFixture cluster) throws Exception {
-        try (var callbacks = WebhookServer.start(cluster);
+        try (var webhookServer = WebhookServer.start(cluster);
                 var kind = define(cluster)) {
-            convertBy(callbacks, cluster, kind);
+            convertBy(webhookServer, cluster, kind);
             cluster.post(
                             kind.path("v1"),
                             kind.object("v1", "one", "\"hostPort\": \"localhost:8080\""))
                     .ok();
             cluster.send(
                             "PATCH",
-                            kind.definition(),
+                            kind.crdPath(),
                             "application/json-patch+json",
                             ClusterFixture.JSON,
                             """
@@ -107,15 +114,15 @@ final class ConversionWebhookScenarios {
                     kind.path("v1"),
                     "both in v1",
                     list ->
-                            JsonTrees.texts(list.path("items"), "/hostPort")
+                            JsonTrees.strings(list.path("items"), "/hostPort")
                                     .equals(List.of("localhost:8080", "example.com:443")));
             cluster.await(
                     kind.path("v2"),
                     "both in v2",
                     list ->
-                            JsonTrees.texts(list.path("items"), "/host")
+                            JsonTrees.strings(list.path("items"), "/host")
                                             .equals(List.of("localhost", "example.com"))
-                                    && JsonTrees.texts(list.path("items"), "/port")
+                                    && JsonTrees.strings(list.path("items"), "/port")
                                             .equals(List.of("8080", "443")));
             kind.remove();
         }
@@ -130,7 +137,7 @@ final class ConversionWebhookScenarios {
         try (var kind = CrdFixture.define(cluster, schema, "v1")) {
             cluster.send(
                             "PATCH",
-                            kind.definition(),
+                            kind.crdPath(),
                             "application/json-patch+json",
                             ClusterFixture.JSON,
                             "[{\"op\": \"add\", \"path\": \"/spec/versions/0/selectableFields\","
@@ -138,7 +145,8 @@ final class ConversionWebhookScenarios {
                     .ok();
             String objects = kind.path("v1");
             String both = objects + "?fieldSelector=host%3Dhost1%2Cport%3D80";
-            ClusterFixture.await("the fields can be selected", () -> cluster.get(both).code() == 200);
+            ClusterFixture.await(
+                    "the fields can be selected", () -> cluster.get(both).code() == 200);
             String revision = cluster.get(objects).ok().at("/metadata/resourceVersion").asString();
             create(cluster, kind, "one", "host1", "80");
             create(cluster, kind, "two", "host1", "8080");
@@ -171,7 +179,7 @@ final class ConversionWebhookScenarios {
     }
 
     private static List<String> names(ClusterFixture cluster, String path) {
-        return JsonTrees.texts(cluster.get(path).ok().path("items"), "/metadata/name").stream()
+        return JsonTrees.strings(cluster.get(path).ok().path("items"), "/metadata/name").stream()
                 .sorted()
                 .toList();
     }

@@ -4,13 +4,13 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.Locale;
 
-/** A CustomResourceDefinition in a group of the test's own, until it is closed. */
+/** A CustomResourceDefinition in a test-specific group, deleted on close. */
 final class CrdFixture implements AutoCloseable {
 
-    static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    static final String CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-    /** A schema without any rule. */
-    static final String ANYTHING =
+    /** A schema that accepts any fields. */
+    static final String PERMISSIVE_SCHEMA =
             "{\"type\": \"object\", \"x-kubernetes-preserve-unknown-fields\": true}";
 
     private final ClusterFixture cluster;
@@ -23,23 +23,26 @@ final class CrdFixture implements AutoCloseable {
         this.kind = kind;
     }
 
-    /** Defines {@code Test} with versions that have this schema, and waits until it is served. */
+    /**
+     * Creates the kind {@code Test} with this schema for all versions, and waits until it is
+     * served.
+     */
     static CrdFixture define(ClusterFixture cluster, String schema, String... versions)
             throws InterruptedException {
         return defineNamed(cluster, "example.com", "Test", schema, versions);
     }
 
     /**
-     * Defines a kind.
+     * Creates a CRD for a kind.
      *
-     * @param domain that the group belongs to
+     * @param domain the domain of its API group
      */
     static CrdFixture defineNamed(
             ClusterFixture cluster, String domain, String name, String schema, String... versions)
             throws InterruptedException {
         var kind = new CrdFixture(cluster, cluster.namespace() + "." + domain, name);
         cluster.post(
-                        DEFINITIONS,
+                        CRDS_PATH,
                         """
                         {"metadata": {"name": "%4$s.%1$s", "labels": {"conformance": "%2$s"}},
                          "spec": {"group": "%1$s", "scope": "Namespaced",
@@ -58,7 +61,7 @@ final class CrdFixture implements AutoCloseable {
         return kind;
     }
 
-    /** Versions with one schema, of which the first is stored. */
+    /** Returns versions that share one schema. The first is the storage version. */
     static String versions(String schema, String... versions) {
         var text = new StringBuilder();
         for (String version : versions) {
@@ -81,27 +84,27 @@ final class CrdFixture implements AutoCloseable {
         return kind.toLowerCase(Locale.ROOT) + "s";
     }
 
-    /** The path of the definition. */
-    String definition() {
-        return DEFINITIONS + "/" + plural() + "." + group;
+    /** Returns the path of the CRD. */
+    String crdPath() {
+        return CRDS_PATH + "/" + plural() + "." + group;
     }
 
-    /** The path of the objects in the test's namespace. */
+    /** Returns the collection path in the test's namespace. */
     String path(String version) {
         return "/apis/%s/%s/namespaces/%s/%s"
                 .formatted(group, version, cluster.namespace(), plural());
     }
 
-    /** An object with these fields beside its name. */
+    /** Returns a custom object with a name and these fields. */
     String object(String version, String name, String fields) {
         return "{\"apiVersion\": \"%s/%s\", \"kind\": \"%s\", \"metadata\": {\"name\": \"%s\"}%s}"
                 .formatted(group, version, kind, name, fields.isEmpty() ? "" : ", " + fields);
     }
 
-    /** The schema that the server publishes for a version; missing where there is none. */
+    /** Returns the OpenAPI v3 schema published for a version, or a missing node. */
     JsonNode published(String version) {
-        ApiReply answer = cluster.get("/openapi/v3/apis/" + group + "/" + version);
-        for (JsonNode schema : answer.body().at("/components/schemas")) {
+        ApiReply apiReply = cluster.get("/openapi/v3/apis/" + group + "/" + version);
+        for (JsonNode schema : apiReply.body().at("/components/schemas")) {
             if (schema.at("/x-kubernetes-group-version-kind/0/kind").asString().equals(kind)) {
                 return schema;
             }
@@ -109,7 +112,7 @@ final class CrdFixture implements AutoCloseable {
         return JsonTrees.object().path("none");
     }
 
-    /** The same in Swagger 2.0, which older clients read. */
+    /** Returns the schema published in OpenAPI v2, which older clients read. */
     JsonNode publishedInSwagger(String version) {
         for (JsonNode schema : cluster.get("/openapi/v2").ok().path("definitions")) {
             JsonNode type = schema.at("/x-kubernetes-group-version-kind/0");
@@ -122,14 +125,14 @@ final class CrdFixture implements AutoCloseable {
         return JsonTrees.object().path("none");
     }
 
-    /** Deletes it with all objects, for which the webhook that converts them must still answer. */
+    /** Deletes the CRD and all its objects. The conversion webhook must still be running. */
     void remove() throws InterruptedException {
-        cluster.delete(definition()).ok();
-        ClusterFixture.await("the definition is gone", () -> cluster.get(definition()).code() == 404);
+        cluster.delete(crdPath()).ok();
+        ClusterFixture.await("the definition is gone", () -> cluster.get(crdPath()).code() == 404);
     }
 
     @Override
     public void close() {
-        cluster.delete(definition());
+        cluster.delete(crdPath());
     }
 }

@@ -4,7 +4,10 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** What the OpenAPI documents say of custom kinds, from which clients explain and check objects. */
+/**
+ * Conformance tests for the OpenAPI schemas of CRDs, which clients use to explain and validate
+ * objects.
+ */
 final class CrdOpenApiScenarios {
 
     private static final String PREFIX =
@@ -21,7 +24,9 @@ final class CrdOpenApiScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "CRD without validation schema", CrdOpenApiScenarios::withoutSchema),
+                ConformanceScenario.of(
+                        PREFIX + "CRD without validation schema",
+                        CrdOpenApiScenarios::withoutSchema),
                 ConformanceScenario.of(
                         PREFIX + "CRD preserving unknown fields in an embedded",
                         CrdOpenApiScenarios::embedded),
@@ -34,9 +39,9 @@ final class CrdOpenApiScenarios {
                                 several(cluster, "example.com", "Test", "example.com", "Other")));
     }
 
-    /** Both documents name the kind, which has no rules, and any field is taken. */
+    /** Both OpenAPI documents list the kind without constraints, and any field is accepted. */
     private static void withoutSchema(ClusterFixture cluster) throws InterruptedException {
-        try (var kind = CrdFixture.define(cluster, CrdFixture.ANYTHING, "v1")) {
+        try (var kind = CrdFixture.define(cluster, CrdFixture.PERMISSIVE_SCHEMA, "v1")) {
             ClusterFixture.await(
                     "both documents have the kind",
                     () ->
@@ -45,11 +50,12 @@ final class CrdOpenApiScenarios {
             JsonNode schema = kind.published("v1");
             Expect.that(!schema.has("required"), "no required fields", schema);
             Expect.that(!schema.path("properties").has("spec"), "no field of its own", schema);
-            takesAnything(cluster, kind, "\"spec\": {\"any\": [{\"thing\": 1}]}, \"more\": true");
+            acceptsAnyFields(
+                    cluster, kind, "\"spec\": {\"any\": [{\"thing\": 1}]}, \"more\": true");
         }
     }
 
-    private static void takesAnything(ClusterFixture cluster, CrdFixture kind, String fields) {
+    private static void acceptsAnyFields(ClusterFixture cluster, CrdFixture kind, String fields) {
         JsonNode created =
                 cluster.post(
                                 kind.path("v1") + "?fieldValidation=Strict",
@@ -77,12 +83,16 @@ final class CrdOpenApiScenarios {
                     "the field's schema");
             JsonNode older = kind.publishedInSwagger("v1").at("/properties/spec");
             Expect.same("Free.", older.path("description").asString(""), "its older description");
-            takesAnything(cluster, kind, "\"spec\": {\"any\": [{\"thing\": 1}]}");
+            acceptsAnyFields(cluster, kind, "\"spec\": {\"any\": [{\"thing\": 1}]}");
         }
     }
 
     private static void several(
-            ClusterFixture cluster, String domain, String name, String otherDomain, String otherName)
+            ClusterFixture cluster,
+            String domain,
+            String name,
+            String otherDomain,
+            String otherName)
             throws InterruptedException {
         try (var one = CrdFixture.defineNamed(cluster, domain, name, SCHEMA, "v1");
                 var other = CrdFixture.defineNamed(cluster, otherDomain, otherName, SCHEMA, "v1")) {

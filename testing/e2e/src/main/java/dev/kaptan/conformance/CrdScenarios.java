@@ -1,13 +1,13 @@
 package dev.kaptan.conformance;
 
-import static dev.kaptan.conformance.CrdFixture.ANYTHING;
-import static dev.kaptan.conformance.CrdFixture.DEFINITIONS;
+import static dev.kaptan.conformance.CrdFixture.CRDS_PATH;
+import static dev.kaptan.conformance.CrdFixture.PERMISSIVE_SCHEMA;
 
 import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** CustomResourceDefinitions, and what the server publishes about them. */
+/** Conformance tests for CustomResourceDefinitions, their discovery and their published schemas. */
 final class CrdScenarios {
 
     private static final String RESOURCES =
@@ -89,29 +89,31 @@ final class CrdScenarios {
     }
 
     private static void createdAndDeleted(ClusterFixture cluster) throws InterruptedException {
-        try (var kind = CrdFixture.define(cluster, ANYTHING, "v1")) {
-            cluster.delete(kind.definition()).ok();
-            ClusterFixture.await("it is gone", () -> cluster.get(kind.definition()).code() == 404);
-            ClusterFixture.await("its objects are gone", () -> cluster.get(kind.path("v1")).code() == 404);
+        try (var kind = CrdFixture.define(cluster, PERMISSIVE_SCHEMA, "v1")) {
+            cluster.delete(kind.crdPath()).ok();
+            ClusterFixture.await("it is gone", () -> cluster.get(kind.crdPath()).code() == 404);
+            ClusterFixture.await(
+                    "its objects are gone", () -> cluster.get(kind.path("v1")).code() == 404);
         }
     }
 
     private static void listed(ClusterFixture cluster) throws InterruptedException {
-        try (var kind = CrdFixture.define(cluster, ANYTHING, "v1")) {
-            String own = DEFINITIONS + "?labelSelector=conformance%3D" + cluster.namespace();
+        try (var kind = CrdFixture.define(cluster, PERMISSIVE_SCHEMA, "v1")) {
+            String own = CRDS_PATH + "?labelSelector=conformance%3D" + cluster.namespace();
             Expect.same(1, cluster.get(own).ok().path("items").size(), "the number of definitions");
             cluster.delete(own).ok();
-            ClusterFixture.await("none is left", () -> cluster.get(own).ok().path("items").isEmpty());
-            Expect.same(404, cluster.get(kind.definition()).code(), "the code");
+            ClusterFixture.await(
+                    "none is left", () -> cluster.get(own).ok().path("items").isEmpty());
+            Expect.same(404, cluster.get(kind.crdPath()).code(), "the code");
         }
     }
 
     private static void status(ClusterFixture cluster) throws InterruptedException {
-        try (var kind = CrdFixture.define(cluster, ANYTHING, "v1")) {
-            String status = kind.definition() + "/status";
+        try (var kind = CrdFixture.define(cluster, PERMISSIVE_SCHEMA, "v1")) {
+            String status = kind.crdPath() + "/status";
             JsonNode conditions = cluster.get(status).ok().at("/status/conditions");
             Expect.that(
-                    JsonTrees.texts(conditions, "/type").contains("Established"),
+                    JsonTrees.strings(conditions, "/type").contains("Established"),
                     "the condition Established",
                     conditions);
             cluster.update(status, unchanged -> {});
@@ -135,7 +137,7 @@ final class CrdScenarios {
                                                     "{\"type\": \"integer\"}",
                                                     "{\"type\": \"integer\", \"default\": 7}"),
                                             "v1"));
-            cluster.patch(kind.definition(), later).ok();
+            cluster.patch(kind.crdPath(), later).ok();
             ClusterFixture.await(
                     "the stored object has the new default",
                     () -> cluster.get(path + "/one").ok().at("/spec/b").asInt() == 7);
@@ -145,16 +147,18 @@ final class CrdScenarios {
     private static void discovered(ClusterFixture cluster) {
         JsonNode groups = cluster.get("/apis").ok().path("groups");
         Expect.that(
-                JsonTrees.texts(groups, "/name").contains("apiextensions.k8s.io"), "the group", groups);
+                JsonTrees.strings(groups, "/name").contains("apiextensions.k8s.io"),
+                "the group",
+                groups);
         JsonNode resources = cluster.get("/apis/apiextensions.k8s.io/v1").ok().path("resources");
         Expect.that(
-                JsonTrees.texts(resources, "/name").contains("customresourcedefinitions"),
+                JsonTrees.strings(resources, "/name").contains("customresourcedefinitions"),
                 "the resource",
                 resources);
     }
 
     private static void watched(ClusterFixture cluster) throws InterruptedException {
-        try (var kind = CrdFixture.define(cluster, ANYTHING, "v1")) {
+        try (var kind = CrdFixture.define(cluster, PERMISSIVE_SCHEMA, "v1")) {
             String path = kind.path("v1");
             String revision = cluster.get(path).ok().at("/metadata/resourceVersion").asString();
             for (String name : List.of("one", "two")) {
@@ -185,7 +189,7 @@ final class CrdScenarios {
     }
 
     private static void publishedRoot(ClusterFixture cluster) throws InterruptedException {
-        try (var kind = CrdFixture.define(cluster, ANYTHING, "v1")) {
+        try (var kind = CrdFixture.define(cluster, PERMISSIVE_SCHEMA, "v1")) {
             ClusterFixture.await(
                     "the schema is published",
                     () ->
@@ -207,7 +211,7 @@ final class CrdScenarios {
         try (var kind = CrdFixture.define(cluster, SCHEMA, "v1", "v2")) {
             ClusterFixture.await("v2 is published", () -> kind.published("v2").isObject());
             String versions = CrdFixture.versions(SCHEMA, "v1", "v4");
-            cluster.patch(kind.definition(), "{\"spec\": {\"versions\": %s}}".formatted(versions))
+            cluster.patch(kind.crdPath(), "{\"spec\": {\"versions\": %s}}".formatted(versions))
                     .ok();
             ClusterFixture.await(
                     "v4 is published instead of v2",
@@ -223,7 +227,7 @@ final class CrdScenarios {
             ClusterFixture.await("v2 is published", () -> kind.published("v2").isObject());
             cluster.send(
                             "PATCH",
-                            kind.definition(),
+                            kind.crdPath(),
                             "application/json-patch+json",
                             ClusterFixture.JSON,
                             """
@@ -237,12 +241,12 @@ final class CrdScenarios {
     }
 
     private static void aggregated(ClusterFixture cluster) throws InterruptedException {
-        try (var kind = CrdFixture.define(cluster, ANYTHING, "v1")) {
+        try (var kind = CrdFixture.define(cluster, PERMISSIVE_SCHEMA, "v1")) {
             String form = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
             ClusterFixture.await(
                     "discovery has the group",
                     () ->
-                            JsonTrees.texts(
+                            JsonTrees.strings(
                                             cluster.get("/apis", form).ok().path("items"),
                                             "/metadata/name")
                                     .contains(kind.group()));

@@ -4,9 +4,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/**
- * CronJobScenarios, whose next Job is up to a minute away.
- */
+/** Conformance tests for CronJobScenarios. The next Job can be up to a minute away. */
 final class CronJobScenarios {
 
     private static final String PREFIX = "[sig-apps] CronJob should ";
@@ -15,16 +13,25 @@ final class CronJobScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "not schedule jobs when suspended", CronJobScenarios::suspended)
+                ConformanceScenario.of(
+                                PREFIX + "not schedule jobs when suspended",
+                                CronJobScenarios::suspended)
                         .slow(),
-                ConformanceScenario.of(PREFIX + "schedule multiple jobs concurrently", CronJobScenarios::concurrent)
+                ConformanceScenario.of(
+                                PREFIX + "schedule multiple jobs concurrently",
+                                CronJobScenarios::concurrent)
                         .slow(),
-                ConformanceScenario.of(PREFIX + "not schedule new jobs when Forbid", CronJobScenarios::forbids).slow(),
-                ConformanceScenario.of(PREFIX + "replace jobs when ReplaceConcurrent", CronJobScenarios::replaces)
+                ConformanceScenario.of(
+                                PREFIX + "not schedule new jobs when Forbid",
+                                CronJobScenarios::forbids)
+                        .slow(),
+                ConformanceScenario.of(
+                                PREFIX + "replace jobs when ReplaceConcurrent",
+                                CronJobScenarios::replaces)
                         .slow());
     }
 
-    private static String make(ClusterFixture cluster, String more) {
+    private static String createCronJob(ClusterFixture cluster, String more) {
         String path = cluster.of("batch/v1", "cronjobs");
         cluster.create(
                 path,
@@ -52,18 +59,18 @@ final class CronJobScenarios {
     }
 
     private static void suspended(ClusterFixture cluster) throws InterruptedException {
-        make(cluster, "suspend: true,");
+        createCronJob(cluster, "suspend: true,");
         Thread.sleep(70_000);
         Expect.same(List.of(), jobs(cluster), "the Jobs");
     }
 
     private static void concurrent(ClusterFixture cluster) throws InterruptedException {
-        awaitActive(cluster, make(cluster, "concurrencyPolicy: Allow,"), 2);
+        awaitActive(cluster, createCronJob(cluster, "concurrencyPolicy: Allow,"), 2);
         Expect.that(jobs(cluster).size() >= 2, "two Jobs", jobs(cluster));
     }
 
     private static void forbids(ClusterFixture cluster) throws InterruptedException {
-        String cron = make(cluster, "concurrencyPolicy: Forbid,");
+        String cron = createCronJob(cluster, "concurrencyPolicy: Forbid,");
         awaitActive(cluster, cron, 1);
         var first = jobs(cluster);
         Thread.sleep(65_000);
@@ -71,7 +78,7 @@ final class CronJobScenarios {
     }
 
     private static void replaces(ClusterFixture cluster) throws InterruptedException {
-        String cron = make(cluster, "concurrencyPolicy: Replace,");
+        String cron = createCronJob(cluster, "concurrencyPolicy: Replace,");
         awaitActive(cluster, cron, 1);
         var first = jobs(cluster);
         Thread.sleep(65_000);

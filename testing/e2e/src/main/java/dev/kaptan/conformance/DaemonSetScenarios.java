@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** DaemonSets, whose Pods have to run on every node that they select. */
+/** Conformance tests for DaemonSets, whose Pods must run on every selected node. */
 final class DaemonSetScenarios {
 
     private static final String PREFIX = "[sig-apps] Daemon set [Serial] should ";
@@ -15,14 +15,20 @@ final class DaemonSetScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "run and stop simple daemon", DaemonSetScenarios::simple),
-                ConformanceScenario.of(PREFIX + "run and stop complex daemon", DaemonSetScenarios::selects),
-                ConformanceScenario.of(PREFIX + "retry creating failed daemon pods", DaemonSetScenarios::retries),
-                ConformanceScenario.of(PREFIX + "update pod when spec was updated", DaemonSetScenarios::updates),
-                ConformanceScenario.of(PREFIX + "rollback without unnecessary restarts", DaemonSetScenarios::rollsBack));
+                ConformanceScenario.of(
+                        PREFIX + "run and stop simple daemon", DaemonSetScenarios::simple),
+                ConformanceScenario.of(
+                        PREFIX + "run and stop complex daemon", DaemonSetScenarios::selects),
+                ConformanceScenario.of(
+                        PREFIX + "retry creating failed daemon pods", DaemonSetScenarios::retries),
+                ConformanceScenario.of(
+                        PREFIX + "update pod when spec was updated", DaemonSetScenarios::updates),
+                ConformanceScenario.of(
+                        PREFIX + "rollback without unnecessary restarts",
+                        DaemonSetScenarios::rollsBack));
     }
 
-    private static String make(ClusterFixture cluster, String podSpec) {
+    private static String createDaemonSet(ClusterFixture cluster, String podSpec) {
         String path = cluster.of("apps/v1", "daemonsets");
         cluster.create(
                 path,
@@ -34,8 +40,9 @@ final class DaemonSetScenarios {
         return path + "/daemon";
     }
 
-    /** Waits until one Pod runs on each of these nodes, and none elsewhere. */
-    private static void awaitOn(ClusterFixture cluster, Set<String> nodes) throws InterruptedException {
+    /** Waits until one Pod runs on each of these nodes and none elsewhere. */
+    private static void awaitOn(ClusterFixture cluster, Set<String> nodes)
+            throws InterruptedException {
         var pods = PodFixtures.awaitRunning(cluster, "daemon", nodes.size());
         Expect.same(
                 nodes,
@@ -45,32 +52,34 @@ final class DaemonSetScenarios {
     }
 
     private static void simple(ClusterFixture cluster) throws InterruptedException {
-        make(cluster, PodFixtures.SPEC);
-        awaitOn(cluster, ClusterNodes.open(cluster));
-        JsonNode first = PodFixtures.living(cluster, "daemon").getFirst();
+        createDaemonSet(cluster, PodFixtures.SPEC);
+        awaitOn(cluster, ClusterNodes.schedulable(cluster));
+        JsonNode first = PodFixtures.notTerminating(cluster, "daemon").getFirst();
         cluster.delete(PodFixtures.path(cluster, PodFixtures.name(first))).ok();
-        PodFixtures.awaitGone(cluster, PodFixtures.name(first));
-        awaitOn(cluster, ClusterNodes.open(cluster));
+        PodFixtures.awaitDeleted(cluster, PodFixtures.name(first));
+        awaitOn(cluster, ClusterNodes.schedulable(cluster));
     }
 
     private static void selects(ClusterFixture cluster) throws InterruptedException {
         String label = cluster.unique("color");
         String daemon =
-                make(
+                createDaemonSet(
                         cluster,
                         PodFixtures.SPEC.replaceFirst(
                                 "\\{", "{nodeSelector: {%s: blue},".formatted(label)));
-        String node = ClusterNodes.open(cluster).first();
+        String node = ClusterNodes.schedulable(cluster).first();
         cluster.await(
                 daemon,
                 "the controller has seen it",
                 found -> found.at("/status/observedGeneration").asInt() == 1);
-        Expect.same(0, PodFixtures.living(cluster, "daemon").size(), "the number of Pods");
+        Expect.same(0, PodFixtures.notTerminating(cluster, "daemon").size(), "the number of Pods");
         try {
             ClusterNodes.label(cluster, node, label, "\"blue\"");
             awaitOn(cluster, Set.of(node));
             ClusterNodes.label(cluster, node, label, "\"green\"");
-            ClusterFixture.await("no Pod is left", () -> PodFixtures.living(cluster, "daemon").isEmpty());
+            ClusterFixture.await(
+                    "no Pod is left",
+                    () -> PodFixtures.notTerminating(cluster, "daemon").isEmpty());
             cluster.patch(
                             daemon,
                             """
@@ -86,15 +95,15 @@ final class DaemonSetScenarios {
     }
 
     private static void retries(ClusterFixture cluster) throws InterruptedException {
-        make(cluster, PodFixtures.SPEC);
-        awaitOn(cluster, ClusterNodes.open(cluster));
-        JsonNode first = PodFixtures.living(cluster, "daemon").getFirst();
+        createDaemonSet(cluster, PodFixtures.SPEC);
+        awaitOn(cluster, ClusterNodes.schedulable(cluster));
+        JsonNode first = PodFixtures.notTerminating(cluster, "daemon").getFirst();
         cluster.patch(
                         PodFixtures.path(cluster, PodFixtures.name(first)) + "/status",
                         "{\"status\": {\"phase\": \"Failed\"}}")
                 .ok();
-        PodFixtures.awaitGone(cluster, PodFixtures.name(first));
-        awaitOn(cluster, ClusterNodes.open(cluster));
+        PodFixtures.awaitDeleted(cluster, PodFixtures.name(first));
+        awaitOn(cluster, ClusterNodes.schedulable(cluster));
     }
 
     private static boolean haveImage(List<JsonNode> pods, String image) {
@@ -103,13 +112,13 @@ final class DaemonSetScenarios {
     }
 
     private static void updates(ClusterFixture cluster) throws InterruptedException {
-        String daemon = make(cluster, PodFixtures.SPEC);
-        awaitOn(cluster, ClusterNodes.open(cluster));
-        PodFixtures.image(cluster, daemon, "nginx:1.28");
+        String daemon = createDaemonSet(cluster, PodFixtures.SPEC);
+        awaitOn(cluster, ClusterNodes.schedulable(cluster));
+        PodFixtures.setImage(cluster, daemon, "nginx:1.28");
         ClusterFixture.await(
                 "all Pods have the new image",
-                () -> haveImage(PodFixtures.living(cluster, "daemon"), "nginx:1.28"));
-        awaitOn(cluster, ClusterNodes.open(cluster));
+                () -> haveImage(PodFixtures.notTerminating(cluster, "daemon"), "nginx:1.28"));
+        awaitOn(cluster, ClusterNodes.schedulable(cluster));
         cluster.await(
                 daemon,
                 "the update is complete",
@@ -118,30 +127,37 @@ final class DaemonSetScenarios {
                                 == found.at("/status/desiredNumberScheduled").asInt());
     }
 
-    /** Pods that the failed update has not reached stay as they are. */
+    /** Pods that the failed update has not reached are not restarted. */
     private static void rollsBack(ClusterFixture cluster) throws InterruptedException {
-        String daemon = make(cluster, PodFixtures.SPEC);
-        awaitOn(cluster, ClusterNodes.open(cluster));
-        var before = new HashSet<>(PodFixtures.living(cluster, "daemon").stream().map(PodFixtures::uid).toList());
-        PodFixtures.image(cluster, daemon, "example.invalid/none:1");
+        String daemon = createDaemonSet(cluster, PodFixtures.SPEC);
+        awaitOn(cluster, ClusterNodes.schedulable(cluster));
+        var before =
+                new HashSet<>(
+                        PodFixtures.notTerminating(cluster, "daemon").stream()
+                                .map(PodFixtures::uid)
+                                .toList());
+        PodFixtures.setImage(cluster, daemon, "example.invalid/none:1");
         ClusterFixture.await(
                 "a Pod of the update",
                 () ->
-                        PodFixtures.living(cluster, "daemon").stream()
+                        PodFixtures.notTerminating(cluster, "daemon").stream()
                                 .anyMatch(
                                         pod -> haveImage(List.of(pod), "example.invalid/none:1")));
         var untouched =
-                PodFixtures.living(cluster, "daemon").stream()
+                PodFixtures.notTerminating(cluster, "daemon").stream()
                         .map(PodFixtures::uid)
                         .filter(before::contains)
                         .toList();
         Expect.same(before.size() - 1, untouched.size(), "the number of Pods left as they were");
-        PodFixtures.image(cluster, daemon, "nginx:1.27");
+        PodFixtures.setImage(cluster, daemon, "nginx:1.27");
         ClusterFixture.await(
                 "all Pods have the first image",
-                () -> haveImage(PodFixtures.living(cluster, "daemon"), "nginx:1.27"));
-        awaitOn(cluster, ClusterNodes.open(cluster));
-        var after = PodFixtures.living(cluster, "daemon").stream().map(PodFixtures::uid).toList();
+                () -> haveImage(PodFixtures.notTerminating(cluster, "daemon"), "nginx:1.27"));
+        awaitOn(cluster, ClusterNodes.schedulable(cluster));
+        var after =
+                PodFixtures.notTerminating(cluster, "daemon").stream()
+                        .map(PodFixtures::uid)
+                        .toList();
         Expect.that(after.containsAll(untouched), "the Pods " + untouched, after);
     }
 }

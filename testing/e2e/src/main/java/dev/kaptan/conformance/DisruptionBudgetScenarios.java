@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** PodDisruptionBudgets and evictions. */
+/** Conformance tests for PodDisruptionBudgets and evictions. */
 final class DisruptionBudgetScenarios {
 
     private static final String PREFIX = "[sig-apps] DisruptionController should ";
@@ -13,15 +13,22 @@ final class DisruptionBudgetScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "create a PodDisruptionBudget", DisruptionBudgetScenarios::operations),
                 ConformanceScenario.of(
-                        PREFIX + "observe PodDisruptionBudget status updated", DisruptionBudgetScenarios::counts),
+                        PREFIX + "create a PodDisruptionBudget",
+                        DisruptionBudgetScenarios::operations),
                 ConformanceScenario.of(
-                        PREFIX + "update/patch PodDisruptionBudget status", DisruptionBudgetScenarios::status),
-                ConformanceScenario.of(PREFIX + "block an eviction until the PDB", DisruptionBudgetScenarios::blocks));
+                        PREFIX + "observe PodDisruptionBudget status updated",
+                        DisruptionBudgetScenarios::counts),
+                ConformanceScenario.of(
+                        PREFIX + "update/patch PodDisruptionBudget status",
+                        DisruptionBudgetScenarios::status),
+                ConformanceScenario.of(
+                        PREFIX + "block an eviction until the PDB",
+                        DisruptionBudgetScenarios::blocks));
     }
 
-    private static String make(ClusterFixture cluster, String available) throws InterruptedException {
+    private static String createBudget(ClusterFixture cluster, String available)
+            throws InterruptedException {
         String path = cluster.of("policy/v1", "poddisruptionbudgets");
         cluster.create(
                 path,
@@ -35,7 +42,7 @@ final class DisruptionBudgetScenarios {
     }
 
     private static void operations(ClusterFixture cluster) throws InterruptedException {
-        String budget = make(cluster, "1");
+        String budget = createBudget(cluster, "1");
         cluster.update(budget, object -> object.withObject("/spec").put("minAvailable", "20%"));
         Expect.same(
                 "20%", cluster.get(budget).ok().at("/spec/minAvailable").asString(), "the minimum");
@@ -46,7 +53,7 @@ final class DisruptionBudgetScenarios {
     }
 
     private static void counts(ClusterFixture cluster) throws InterruptedException {
-        String budget = make(cluster, "1");
+        String budget = createBudget(cluster, "1");
         for (String name : List.of("a", "b", "c")) {
             PodFixtures.create(cluster, name, "web", PodFixtures.SPEC);
         }
@@ -62,10 +69,10 @@ final class DisruptionBudgetScenarios {
     }
 
     /**
-     * The controller may put its own status back at any time: the answers show what was written.
+     * The controller may overwrite the status at any time, so the test checks the write responses.
      */
     private static void status(ClusterFixture cluster) throws InterruptedException {
-        String budget = make(cluster, "1");
+        String budget = createBudget(cluster, "1");
         JsonNode updated =
                 cluster.update(
                         budget + "/status",
@@ -93,7 +100,7 @@ final class DisruptionBudgetScenarios {
     }
 
     private static void blocks(ClusterFixture cluster) throws InterruptedException {
-        String budget = make(cluster, "3");
+        String budget = createBudget(cluster, "3");
         for (String name : List.of("a", "b", "c")) {
             PodFixtures.create(cluster, name, "web", PodFixtures.SPEC);
         }
@@ -102,13 +109,15 @@ final class DisruptionBudgetScenarios {
                 budget,
                 "all Pods are counted",
                 found -> found.at("/status/currentHealthy").asInt() == 3);
-        JsonNode refusal = JsonTrees.tree(evict(cluster, "a").text());
-        Expect.same(429, refusal.path("code").asInt(), "the code");
+        JsonNode rejection = JsonTrees.tree(evict(cluster, "a").text());
+        Expect.same(429, rejection.path("code").asInt(), "the code");
         Expect.same(
-                "DisruptionBudget", refusal.at("/details/causes/0/reason").asString(), "the cause");
+                "DisruptionBudget",
+                rejection.at("/details/causes/0/reason").asString(),
+                "the cause");
         cluster.patch(budget, "{\"spec\": {\"minAvailable\": 2}}").ok();
         ClusterFixture.await("an eviction is allowed", () -> evict(cluster, "a").code() == 201);
-        PodFixtures.awaitGone(cluster, "a");
+        PodFixtures.awaitDeleted(cluster, "a");
         ClusterFixture.await("the next one is blocked", () -> evict(cluster, "b").code() == 429);
     }
 }

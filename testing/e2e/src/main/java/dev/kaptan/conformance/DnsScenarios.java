@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What names mean within Pods. */
+/** Conformance tests for DNS resolution inside Pods. */
 final class DnsScenarios {
 
     private static final String PREFIX = "[sig-network] DNS should ";
@@ -19,12 +19,14 @@ final class DnsScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return Stream.of(
-                        ConformanceScenario.of(PREFIX + "provide DNS for the cluster", DnsScenarios::api),
-                        ConformanceScenario.of(PREFIX + "provide /etc/hosts entries", DnsScenarios::hosts),
-                        ConformanceScenario.of(PREFIX + "provide DNS for services", DnsScenarios::services),
                         ConformanceScenario.of(
-                                PREFIX + "resolve DNS of partial qualified",
-                                DnsScenarios::partial),
+                                PREFIX + "provide DNS for the cluster", DnsScenarios::api),
+                        ConformanceScenario.of(
+                                PREFIX + "provide /etc/hosts entries", DnsScenarios::hosts),
+                        ConformanceScenario.of(
+                                PREFIX + "provide DNS for services", DnsScenarios::services),
+                        ConformanceScenario.of(
+                                PREFIX + "resolve DNS of partial qualified", DnsScenarios::partial),
                         ConformanceScenario.of(
                                 PREFIX + "provide DNS for pods for Hostname",
                                 cluster -> member(cluster, "querier.headless")),
@@ -34,8 +36,7 @@ final class DnsScenarios {
                         ConformanceScenario.of(
                                 PREFIX + "provide DNS for ExternalName", DnsScenarios::external),
                         ConformanceScenario.of(
-                                PREFIX + "support configurable pod DNS",
-                                DnsScenarios::configured))
+                                PREFIX + "support configurable pod DNS", DnsScenarios::configured))
                 .map(ConformanceScenario::isolated)
                 .toList();
     }
@@ -55,8 +56,10 @@ final class DnsScenarios {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** A name in the test's namespace with the usual domain of clusters. */
-    private static String full(ClusterFixture cluster, String name) {
+    /**
+     * Returns the fully qualified name in the test's namespace, under the default cluster domain.
+     */
+    private static String qualifiedName(ClusterFixture cluster, String name) {
         return "%s.%s.svc.cluster.local".formatted(name, cluster.namespace());
     }
 
@@ -79,11 +82,11 @@ final class DnsScenarios {
                         .formatted(name, spec));
     }
 
-    /** The file has the Pod's own names, which no server is asked for. */
+    /** The hosts file contains the Pod's own names, which need no DNS query. */
     private static void hosts(ClusterFixture cluster) throws InterruptedException {
         service(cluster, "headless", "clusterIP: None");
         Set<String> address = Set.of(PodTraffic.start(cluster, "pod", "web", MEMBER));
-        for (String name : List.of("querier", full(cluster, "querier.headless"))) {
+        for (String name : List.of("querier", qualifiedName(cluster, "querier.headless"))) {
             Expect.same(
                     address,
                     addresses(cluster, "pod", "getent -s files ahostsv4 " + name),
@@ -91,7 +94,7 @@ final class DnsScenarios {
         }
     }
 
-    /** A Service with an address, one without, and two Pods behind both. */
+    /** Creates a ClusterIP Service, a headless Service and two Pods behind both. */
     private static Set<String> web(ClusterFixture cluster) throws InterruptedException {
         PodTraffic.client(cluster, "");
         PodFixtures.create(
@@ -117,11 +120,11 @@ final class DnsScenarios {
         return Set.of(service.at("/spec/clusterIP").asString());
     }
 
-    /** Waits for words in the answer to a query of another type than those for addresses. */
-    private static void query(ClusterFixture cluster, String type, String name, String words)
+    /** Waits until the answer to a non-address query contains the text. */
+    private static void query(ClusterFixture cluster, String type, String name, String expectedText)
             throws InterruptedException {
         ClusterFixture.await(
-                "a record %s of %s with %s".formatted(type, name, words),
+                "a record %s of %s with %s".formatted(type, name, expectedText),
                 () ->
                         PodExec.run(
                                 cluster,
@@ -129,20 +132,20 @@ final class DnsScenarios {
                                 "sh",
                                 "-c",
                                 "nslookup -type=%s %s 2>&1 || true".formatted(type, name)),
-                answer -> answer.contains(words));
+                response -> response.contains(expectedText));
     }
 
     private static void services(ClusterFixture cluster) throws InterruptedException {
         Set<String> pods = web(cluster);
-        await(cluster, full(cluster, "test"), serviceAddress(cluster));
-        await(cluster, full(cluster, "headless"), pods);
+        await(cluster, qualifiedName(cluster, "test"), serviceAddress(cluster));
+        await(cluster, qualifiedName(cluster, "headless"), pods);
         for (String name : List.of("test", "headless")) {
-            String port = "_http._tcp." + full(cluster, name);
+            String port = "_http._tcp." + qualifiedName(cluster, name);
             query(cluster, "srv", port, " 80 ");
         }
         List<String> address = List.of(serviceAddress(cluster).iterator().next().split("\\."));
         String reverse = String.join(".", address.reversed()) + ".in-addr.arpa";
-        query(cluster, "ptr", reverse, full(cluster, "test"));
+        query(cluster, "ptr", reverse, qualifiedName(cluster, "test"));
     }
 
     private static void partial(ClusterFixture cluster) throws InterruptedException {
@@ -158,7 +161,7 @@ final class DnsScenarios {
         PodTraffic.client(cluster, "");
         service(cluster, "headless", "clusterIP: None");
         Set<String> address = Set.of(PodTraffic.start(cluster, "pod", "web", MEMBER));
-        await(cluster, full(cluster, name), address);
+        await(cluster, qualifiedName(cluster, name), address);
         await(cluster, name, address);
     }
 
@@ -166,9 +169,9 @@ final class DnsScenarios {
         web(cluster);
         String service = cluster.core("services/external");
         service(cluster, "external", "type: ExternalName, externalName: foo.example.com");
-        query(cluster, "cname", full(cluster, "external"), "foo.example.com");
+        query(cluster, "cname", qualifiedName(cluster, "external"), "foo.example.com");
         cluster.patch(service, "{\"spec\": {\"externalName\": \"bar.example.com\"}}").ok();
-        query(cluster, "cname", full(cluster, "external"), "bar.example.com");
+        query(cluster, "cname", qualifiedName(cluster, "external"), "bar.example.com");
         cluster.patch(service, "{\"spec\": {\"type\": \"ClusterIP\", \"externalName\": null}}")
                 .ok();
         String address = cluster.get(service).ok().at("/spec/clusterIP").asString();

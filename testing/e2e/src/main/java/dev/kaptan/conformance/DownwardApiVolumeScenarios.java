@@ -3,7 +3,7 @@ package dev.kaptan.conformance;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Facts about a Pod in files: the downward API, mounted directly and by projection. */
+/** Conformance tests for downward API volumes, both direct and projected. */
 final class DownwardApiVolumeScenarios {
 
     private static final String MOUNT = "volumeMounts: [{name: v, mountPath: /etc/podinfo}],";
@@ -17,12 +17,14 @@ final class DownwardApiVolumeScenarios {
     }
 
     static List<ConformanceScenario> scenarios() {
-        var all = new ArrayList<ConformanceScenario>(new DownwardApiVolumeScenarios(false).own());
-        all.addAll(new DownwardApiVolumeScenarios(true).own());
+        var all =
+                new ArrayList<ConformanceScenario>(
+                        new DownwardApiVolumeScenarios(false).variantScenarios());
+        all.addAll(new DownwardApiVolumeScenarios(true).variantScenarios());
         return all;
     }
 
-    private List<ConformanceScenario> own() {
+    private List<ConformanceScenario> variantScenarios() {
         String kind =
                 projected
                         ? "[sig-storage] Projected downwardAPI should "
@@ -31,11 +33,17 @@ final class DownwardApiVolumeScenarios {
                 ConformanceScenario.of(
                         kind + "provide podname only",
                         cluster ->
-                                shows(cluster, "", "", field("name"), "cat /etc/podinfo/f", "pod")),
+                                expectOutput(
+                                        cluster,
+                                        "",
+                                        "",
+                                        field("name"),
+                                        "cat /etc/podinfo/f",
+                                        "pod")),
                 ConformanceScenario.of(
                         kind + "set DefaultMode on files",
                         cluster ->
-                                shows(
+                                expectOutput(
                                         cluster,
                                         "defaultMode: 0400,",
                                         "",
@@ -45,7 +53,7 @@ final class DownwardApiVolumeScenarios {
                 ConformanceScenario.of(
                         kind + "set mode on item file",
                         cluster ->
-                                shows(
+                                expectOutput(
                                         cluster,
                                         "",
                                         "",
@@ -79,7 +87,7 @@ final class DownwardApiVolumeScenarios {
         return "resourceFieldRef: {containerName: main, resource: %s}".formatted(resource);
     }
 
-    /** A volume with the file {@code f}. */
+    /** Returns a volume with the file {@code f}. */
     private String volumes(String options, String item) {
         String items = "items: [{path: f, %s}]".formatted(item);
         return projected
@@ -88,7 +96,7 @@ final class DownwardApiVolumeScenarios {
                 : "volumes: [{name: v, downwardAPI: {%s %s}}],".formatted(options, items);
     }
 
-    private void shows(
+    private void expectOutput(
             ClusterFixture cluster,
             String options,
             String containerFields,
@@ -101,11 +109,11 @@ final class DownwardApiVolumeScenarios {
         Expect.same(expected, output.strip(), "the output");
     }
 
-    private ConformanceScenario resource(String words, String resource, String expected) {
+    private ConformanceScenario resource(String nameFragment, String resource, String expected) {
         return ConformanceScenario.of(
-                words,
+                nameFragment,
                 cluster ->
-                        shows(
+                        expectOutput(
                                 cluster,
                                 "",
                                 RESOURCES,

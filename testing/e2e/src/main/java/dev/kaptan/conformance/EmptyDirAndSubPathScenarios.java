@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Empty directories, parts of volumes, and several sources in one. */
+/** Conformance tests for emptyDir volumes, subPath mounts and volumes with several sources. */
 final class EmptyDirAndSubPathScenarios {
 
     private static final String EMPTY = "[sig-storage] EmptyDir volumes ";
@@ -21,7 +21,7 @@ final class EmptyDirAndSubPathScenarios {
         return Stream.concat(empty().stream(), others().stream()).toList();
     }
 
-    /** On both media, for root and for another user. */
+    /** Covers both media, as root and as a non-root user. */
     private static List<ConformanceScenario> empty() {
         var all = new ArrayList<ConformanceScenario>();
         all.add(
@@ -29,27 +29,29 @@ final class EmptyDirAndSubPathScenarios {
                         EMPTY + "volume on default medium should have",
                         cluster -> mode(cluster, "")));
         all.add(
-                ConformanceScenario.of(EMPTY + "volume on tmpfs should have", cluster -> mode(cluster, MEMORY))
+                ConformanceScenario.of(
+                                EMPTY + "volume on tmpfs should have",
+                                cluster -> mode(cluster, MEMORY))
                         .isolated());
         for (String mode : List.of("644", "666", "777")) {
-            String words = EMPTY + "should support (%s,0" + mode + ",%s)";
+            String args = EMPTY + "should support (%s,0" + mode + ",%s)";
             all.add(
                     ConformanceScenario.of(
-                            words.formatted("root", "default"),
+                            args.formatted("root", "default"),
                             cluster -> file(cluster, "", "", mode)));
             all.add(
                     ConformanceScenario.of(
-                                    words.formatted("root", "tmpfs"),
+                                    args.formatted("root", "tmpfs"),
                                     cluster -> file(cluster, "", MEMORY, mode))
                             .isolated());
             all.add(
                     ConformanceScenario.of(
-                                    words.formatted("non-root", "default"),
+                                    args.formatted("non-root", "default"),
                                     cluster -> file(cluster, USER, "", mode))
                             .isolated());
             all.add(
                     ConformanceScenario.of(
-                                    words.formatted("non-root", "tmpfs"),
+                                    args.formatted("non-root", "tmpfs"),
                                     cluster -> file(cluster, USER, MEMORY, mode))
                             .isolated());
         }
@@ -58,45 +60,50 @@ final class EmptyDirAndSubPathScenarios {
 
     private static List<ConformanceScenario> others() {
         return List.of(
-                ConformanceScenario.of(EMPTY + "pod should support shared volumes", EmptyDirAndSubPathScenarios::shared),
                 ConformanceScenario.of(
-                        "EmptyDir wrapper volumes should not conflict", EmptyDirAndSubPathScenarios::together),
+                        EMPTY + "pod should support shared volumes",
+                        EmptyDirAndSubPathScenarios::shared),
+                ConformanceScenario.of(
+                        "EmptyDir wrapper volumes should not conflict",
+                        EmptyDirAndSubPathScenarios::together),
                 ConformanceScenario.of(
                                 "EmptyDir wrapper volumes should not cause race",
                                 EmptyDirAndSubPathScenarios::many)
                         .isolated(),
-                ConformanceScenario.of("Projected combined should project all", EmptyDirAndSubPathScenarios::combined),
+                ConformanceScenario.of(
+                        "Projected combined should project all",
+                        EmptyDirAndSubPathScenarios::combined),
                 ConformanceScenario.of(
                                 SUBPATH + "configmap pod with mountPath of existing file",
                                 cluster ->
-                                        part(
+                                        subPath(
                                                 cluster,
                                                 "configMap: {name: source}",
                                                 "/etc/resolv.conf"))
                         .isolated(),
                 ConformanceScenario.of(
                         SUBPATH + "configmap pod [Conformance]",
-                        cluster -> part(cluster, "configMap: {name: source}")),
+                        cluster -> subPath(cluster, "configMap: {name: source}")),
                 ConformanceScenario.of(
                         SUBPATH + "secret pod",
-                        cluster -> part(cluster, "secret: {secretName: source}")),
+                        cluster -> subPath(cluster, "secret: {secretName: source}")),
                 ConformanceScenario.of(
                         SUBPATH + "projected pod",
                         cluster ->
-                                part(
+                                subPath(
                                         cluster,
                                         "projected: {sources: [{configMap: {name: source}}]}")),
                 ConformanceScenario.of(
                         SUBPATH + "downward pod",
                         cluster ->
-                                part(
+                                subPath(
                                         cluster,
                                         "downwardAPI: {items: [{path: key, fieldRef: {fieldPath:"
                                                 + " 'metadata.labels[''app'']'}}]}")));
     }
 
     private static void mode(ClusterFixture cluster, String medium) throws InterruptedException {
-        shows(cluster, "", medium, "stat -c %a /test-volume", "777");
+        expectOutput(cluster, "", medium, "stat -c %a /test-volume", "777");
     }
 
     private static void file(ClusterFixture cluster, String user, String medium, String mode)
@@ -104,10 +111,10 @@ final class EmptyDirAndSubPathScenarios {
         String command =
                 "echo content > /test-volume/f; chmod %s /test-volume/f; cat /test-volume/f; stat -c %%a /test-volume/f"
                         .formatted(mode);
-        shows(cluster, user, medium, command, "content\n" + mode);
+        expectOutput(cluster, user, medium, command, "content\n" + mode);
     }
 
-    private static void shows(
+    private static void expectOutput(
             ClusterFixture cluster, String user, String medium, String command, String expected)
             throws InterruptedException {
         boolean inMemory = !medium.isEmpty();
@@ -157,7 +164,7 @@ final class EmptyDirAndSubPathScenarios {
         Expect.same("podpod", output.strip(), "the output");
     }
 
-    /** Five Pods on one node mount fifty ConfigMaps each, all at once. */
+    /** Five Pods on one node concurrently mount fifty ConfigMaps each. */
     private static void many(ClusterFixture cluster) throws InterruptedException {
         var names = IntStream.range(0, 50).mapToObj(i -> "map-" + i).toList();
         for (String name : names) {
@@ -180,7 +187,7 @@ final class EmptyDirAndSubPathScenarios {
                   metadata: {labels: {app: many}}, spec: {nodeName: '%s', terminationGracePeriodSeconds: 0,
                     volumes: [%s], containers: [{name: main, image: 'nginx:1.27', volumeMounts: [%s]}]}}}}
                 """
-                        .formatted(ClusterNodes.open(cluster).first(), volumes, mounts));
+                        .formatted(ClusterNodes.schedulable(cluster).first(), volumes, mounts));
         PodFixtures.awaitRunning(cluster, "many", 5);
     }
 
@@ -200,12 +207,12 @@ final class EmptyDirAndSubPathScenarios {
         Expect.same("podpodpod", output.strip(), "the output");
     }
 
-    /** One file of the volume is mounted as a file. */
-    private static void part(ClusterFixture cluster, String source) throws InterruptedException {
-        part(cluster, source, "/mounted/file");
+    /** Mounts a single file of the volume. */
+    private static void subPath(ClusterFixture cluster, String source) throws InterruptedException {
+        subPath(cluster, source, "/mounted/file");
     }
 
-    private static void part(ClusterFixture cluster, String source, String file)
+    private static void subPath(ClusterFixture cluster, String source, String file)
             throws InterruptedException {
         sources(cluster);
         String output =

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the controllers write about the Pods behind Services. */
+/** Conformance tests for the Endpoints and EndpointSlices that controllers write. */
 final class EndpointScenarios {
 
     private EndpointScenarios() {}
@@ -25,7 +25,8 @@ final class EndpointScenarios {
                 ConformanceScenario.of(
                         "EndpointsController should create and delete Endpoints for a Service",
                         EndpointScenarios::empty),
-                ConformanceScenario.of("EndpointSliceMirroring should mirror", EndpointScenarios::mirrored));
+                ConformanceScenario.of(
+                        "EndpointSliceMirroring should mirror", EndpointScenarios::mirrored));
     }
 
     private static String slicesPath(ClusterFixture cluster) {
@@ -37,8 +38,8 @@ final class EndpointScenarios {
         return JsonTrees.items(cluster.get(slicesPath(cluster)).ok().path("items"));
     }
 
-    /** Addresses with their ports in the EndpointSlices of the Service {@code test}. */
-    static Set<String> sliced(ClusterFixture cluster) {
+    /** Returns the addresses and ports in the EndpointSlices of the Service {@code test}. */
+    static Set<String> sliceAddresses(ClusterFixture cluster) {
         var found = new TreeSet<String>();
         for (JsonNode slice : slices(cluster)) {
             for (JsonNode endpoint : slice.path("endpoints")) {
@@ -53,8 +54,8 @@ final class EndpointScenarios {
         return found;
     }
 
-    /** The same in its Endpoints. */
-    static Set<String> classic(ClusterFixture cluster) {
+    /** Returns the addresses and ports in its Endpoints object. */
+    static Set<String> endpointsAddresses(ClusterFixture cluster) {
         var found = new TreeSet<String>();
         for (JsonNode subset : cluster.get(cluster.core("endpoints/test")).body().path("subsets")) {
             for (JsonNode address : subset.path("addresses")) {
@@ -66,10 +67,12 @@ final class EndpointScenarios {
         return found;
     }
 
-    static void await(ClusterFixture cluster, Set<String> wanted) throws InterruptedException {
+    static void await(ClusterFixture cluster, Set<String> desired) throws InterruptedException {
         ClusterFixture.await(
-                "the endpoints " + wanted,
-                () -> sliced(cluster).equals(wanted) && classic(cluster).equals(wanted));
+                "the endpoints " + desired,
+                () ->
+                        sliceAddresses(cluster).equals(desired)
+                                && endpointsAddresses(cluster).equals(desired));
     }
 
     private static void service(ClusterFixture cluster, String ports) {
@@ -83,7 +86,7 @@ final class EndpointScenarios {
         service(
                 cluster,
                 "{name: a, port: 80, targetPort: main}, {name: b, port: 81, targetPort: 3001}");
-        var wanted = new TreeSet<String>();
+        var desired = new TreeSet<String>();
         for (int port : List.of(3000, 3002)) {
             String name = "pod-" + port;
             PodFixtures.create(
@@ -99,17 +102,20 @@ final class EndpointScenarios {
                     PodFixtures.await(cluster, name, "is ready", PodFixtures::isReady)
                             .at("/status/podIP")
                             .asString();
-            wanted.add(address + ":" + port);
-            wanted.add(address + ":3001");
+            desired.add(address + ":" + port);
+            desired.add(address + ":3001");
         }
-        await(cluster, wanted);
+        await(cluster, desired);
         for (JsonNode slice : slices(cluster)) {
             Expect.same(
                     "test", slice.at("/metadata/ownerReferences/0/name").asString(), "the owner");
         }
         cluster.delete(PodFixtures.path(cluster, "pod-3000")).ok();
         String left =
-                cluster.get(PodFixtures.path(cluster, "pod-3002")).ok().at("/status/podIP").asString();
+                cluster.get(PodFixtures.path(cluster, "pod-3002"))
+                        .ok()
+                        .at("/status/podIP")
+                        .asString();
         await(cluster, Set.of(left + ":3002", left + ":3001"));
     }
 
@@ -120,8 +126,8 @@ final class EndpointScenarios {
                 () ->
                         slices(cluster).size() == 1
                                 && cluster.get(cluster.core("endpoints/test")).code() == 200);
-        Expect.same(Set.of(), sliced(cluster), "the endpoints");
-        Expect.same(Set.of(), classic(cluster), "the endpoints");
+        Expect.same(Set.of(), sliceAddresses(cluster), "the endpoints");
+        Expect.same(Set.of(), endpointsAddresses(cluster), "the endpoints");
         cluster.delete(cluster.core("services/test")).ok();
         ClusterFixture.await(
                 "both are gone",

@@ -6,7 +6,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Environment variables of containers, and texts that name them. */
+/** Conformance tests for container environment variables and variable expansion. */
 final class EnvironmentVariableScenarios {
 
     private static final String DOWNWARD = "[sig-node] Downward API should provide ";
@@ -23,10 +23,15 @@ final class EnvironmentVariableScenarios {
                         "ConfigMap should be consumable via the environment", c -> all(c, true)),
                 ConformanceScenario.of(
                         "Secrets should be consumable from pods in env vars", c -> key(c, false)),
-                ConformanceScenario.of("Secrets should be consumable via the environment", c -> all(c, false)),
-                ConformanceScenario.of("ConfigMap should be consumable as environment", c -> named(c, true)),
-                ConformanceScenario.of("Secrets should be consumable as environment", c -> named(c, false)),
-                ConformanceScenario.of(DOWNWARD + "pod name, namespace and IP", EnvironmentVariableScenarios::names),
+                ConformanceScenario.of(
+                        "Secrets should be consumable via the environment", c -> all(c, false)),
+                ConformanceScenario.of(
+                        "ConfigMap should be consumable as environment", c -> named(c, true)),
+                ConformanceScenario.of(
+                        "Secrets should be consumable as environment", c -> named(c, false)),
+                ConformanceScenario.of(
+                        DOWNWARD + "pod name, namespace and IP",
+                        EnvironmentVariableScenarios::names),
                 ConformanceScenario.of(DOWNWARD + "pod UID", EnvironmentVariableScenarios::uid),
                 ConformanceScenario.of(
                         DOWNWARD + "host IP as",
@@ -34,9 +39,14 @@ final class EnvironmentVariableScenarios {
                 ConformanceScenario.of(
                         DOWNWARD + "hostIPs",
                         c -> address(c, "status.hostIPs", "/status/hostIPs/0/ip")),
-                ConformanceScenario.of(DOWNWARD + "container's limits.cpu", EnvironmentVariableScenarios::resources),
-                ConformanceScenario.of(DOWNWARD + "default limits.cpu", EnvironmentVariableScenarios::defaults),
-                ConformanceScenario.of(EXPANSION + "allow composing env vars", EnvironmentVariableScenarios::composed),
+                ConformanceScenario.of(
+                        DOWNWARD + "container's limits.cpu",
+                        EnvironmentVariableScenarios::resources),
+                ConformanceScenario.of(
+                        DOWNWARD + "default limits.cpu", EnvironmentVariableScenarios::defaults),
+                ConformanceScenario.of(
+                        EXPANSION + "allow composing env vars",
+                        EnvironmentVariableScenarios::composed),
                 ConformanceScenario.of(
                         EXPANSION + "allow substituting values in a container's command",
                         c -> substituted(c, "command: [sh, -c, 'echo $(TEST)']")),
@@ -48,7 +58,7 @@ final class EnvironmentVariableScenarios {
                         EnvironmentVariableScenarios::subPath));
     }
 
-    /** A ConfigMap or a Secret {@code source} with one entry. */
+    /** Creates the ConfigMap or Secret {@code source} with one entry. */
     private static void source(ClusterFixture cluster, boolean map, String key, String value) {
         String text = map ? value : Base64.getEncoder().encodeToString(value.getBytes(UTF_8));
         cluster.create(
@@ -74,7 +84,7 @@ final class EnvironmentVariableScenarios {
                 PodOutputs.of(cluster, "", env, "env"), "data_1=value-1\n", "p_data_1=value-1\n");
     }
 
-    /** Names may have any printable character but the equals sign; a shell would drop most. */
+    /** Names may contain any printable character except "=". A shell would drop most of them. */
     private static void named(ClusterFixture cluster, boolean map) throws InterruptedException {
         source(cluster, map, "data-1", "value-1");
         List<String> prefixes = List.of("1-", "$_-", "#@!", "p.q/", "a b~");
@@ -117,7 +127,8 @@ final class EnvironmentVariableScenarios {
 
     private static void uid(ClusterFixture cluster) throws InterruptedException {
         String output =
-                PodOutputs.of(cluster, "", "env: [%s],".formatted(field("ID", "metadata.uid")), "env");
+                PodOutputs.of(
+                        cluster, "", "env: [%s],".formatted(field("ID", "metadata.uid")), "env");
         String uid = PodFixtures.uid(cluster.get(PodFixtures.path(cluster, "pod")).ok());
         PodOutputs.contains(output, "ID=" + uid + "\n");
     }
@@ -156,7 +167,7 @@ final class EnvironmentVariableScenarios {
                 "MEMORY_REQUEST=33554432\n");
     }
 
-    /** What the node can give stands for limits that are missing. */
+    /** Missing limits default to the node's allocatable resources. */
     private static void defaults(ClusterFixture cluster) throws InterruptedException {
         String output = PodOutputs.of(cluster, "", ALL_RESOURCES, "env");
         Expect.that(output.matches("(?s).*CPU_LIMIT=[1-9][0-9]*\n.*"), "CPUs", output);
@@ -170,7 +181,8 @@ final class EnvironmentVariableScenarios {
         PodOutputs.contains(PodOutputs.of(cluster, "", env, "env"), "BOTH=foo;;bar\n");
     }
 
-    private static void substituted(ClusterFixture cluster, String command) throws InterruptedException {
+    private static void substituted(ClusterFixture cluster, String command)
+            throws InterruptedException {
         PodFixtures.create(
                 cluster,
                 "pod",

@@ -2,7 +2,7 @@ package dev.kaptan.conformance;
 
 import java.util.Objects;
 
-/** Comparisons whose failures show what was seen. */
+/** Assertions whose failure messages include the observed value. */
 final class Expect {
 
     private Expect() {}

@@ -4,7 +4,9 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Unknown and duplicate fields, which {@code fieldValidation=Strict} refuses. */
+/**
+ * Conformance tests for unknown and duplicate fields, which {@code fieldValidation=Strict} rejects.
+ */
 final class FieldValidationScenarios {
 
     private static final String PREFIX = "[sig-api-machinery] FieldValidation should ";
@@ -81,7 +83,7 @@ final class FieldValidationScenarios {
                                         "",
                                         "\"unknownField\": \"x\", \"paused\": true, \"paused\":"
                                                 + " false,"))
-                        .refused(400);
+                        .rejected(400);
         contains(message, "unknown field \"spec.unknownField\"");
         contains(message, "duplicate field \"spec.paused\"");
     }
@@ -89,7 +91,7 @@ final class FieldValidationScenarios {
     private static void typedMetadata(ClusterFixture cluster) {
         String message =
                 cluster.post(deployments(cluster), deployment(", \"unknownMeta\": \"x\"", ""))
-                        .refused(400);
+                        .rejected(400);
         contains(message, "unknown field \"metadata.unknownMeta\"");
     }
 
@@ -101,7 +103,8 @@ final class FieldValidationScenarios {
         }
     }
 
-    private static ApiReply apply(ClusterFixture cluster, CrdFixture kind, String name, String object) {
+    private static ApiReply apply(
+            ClusterFixture cluster, CrdFixture kind, String name, String object) {
         return cluster.send(
                 "PATCH",
                 kind.path("v1") + "/" + name + STRICT + "&fieldManager=conformance&force=true",
@@ -115,7 +118,7 @@ final class FieldValidationScenarios {
             String object =
                     kind.object("v1", "extra", "\"spec\": {\"foo\": \"bar\", \"extra\": 1}");
             String expected = "unknown field \"spec.extra\"";
-            contains(cluster.post(kind.path("v1") + STRICT, object).refused(400), expected);
+            contains(cluster.post(kind.path("v1") + STRICT, object).rejected(400), expected);
             ApiReply applied = apply(cluster, kind, "extra", object);
             Expect.that(applied.code() >= 400, "a refusal", applied);
             contains(applied.text(), "extra");
@@ -123,7 +126,7 @@ final class FieldValidationScenarios {
     }
 
     private static void noSchema(ClusterFixture cluster) throws InterruptedException {
-        try (var kind = CrdFixture.define(cluster, CrdFixture.ANYTHING, "v1")) {
+        try (var kind = CrdFixture.define(cluster, CrdFixture.PERMISSIVE_SCHEMA, "v1")) {
             String object = kind.object("v1", "any", "\"spec\": {\"foo\": \"bar\", \"extra\": 1}");
             cluster.post(kind.path("v1") + STRICT, object).ok();
             apply(cluster, kind, "any", object).ok();
@@ -131,16 +134,19 @@ final class FieldValidationScenarios {
     }
 
     private static void duplicates(ClusterFixture cluster) throws InterruptedException {
-        try (var kind = CrdFixture.define(cluster, CrdFixture.ANYTHING, "v1")) {
+        try (var kind = CrdFixture.define(cluster, CrdFixture.PERMISSIVE_SCHEMA, "v1")) {
             String object =
                     kind.object("v1", "twice", "\"spec\": {\"foo\": \"a\", \"foo\": \"b\"}");
             contains(
-                    cluster.post(kind.path("v1") + STRICT, object).refused(400),
+                    cluster.post(kind.path("v1") + STRICT, object).rejected(400),
                     "duplicate field \"spec.foo\"");
         }
     }
 
-    /** Unknown fields are preserved, but metadata has a schema of its own, wherever it is. */
+    /**
+     * Unknown fields are preserved, but metadata is validated against its own schema even when
+     * embedded.
+     */
     private static void embeddedMetadata(ClusterFixture cluster) throws InterruptedException {
         String schema =
                 """
@@ -157,7 +163,7 @@ final class FieldValidationScenarios {
                        "metadata": {"name": "inner", "unknownInnerMeta": 1}, "any": "thing"}}}
                     """
                             .formatted(kind.group());
-            String message = cluster.post(kind.path("v1") + STRICT, object).refused(400);
+            String message = cluster.post(kind.path("v1") + STRICT, object).rejected(400);
             contains(message, "unknown field \"metadata.unknownMeta\"");
             contains(message, "unknown field \"spec.template.metadata.unknownInnerMeta\"");
             ApiReply applied = apply(cluster, kind, "test", object);

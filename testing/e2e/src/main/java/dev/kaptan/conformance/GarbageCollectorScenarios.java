@@ -5,7 +5,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What happens to the dependents of objects that are deleted. */
+/** Conformance tests for the garbage collection of dependents. */
 final class GarbageCollectorScenarios {
 
     private static final int FEW = 2;
@@ -34,7 +34,8 @@ final class GarbageCollectorScenarios {
                         "not delete dependents that have both valid owner and owner",
                         GarbageCollectorScenarios::twoOwners),
                 ConformanceScenario.of(
-                        "should not be blocked by dependency circle", GarbageCollectorScenarios::circle));
+                        "should not be blocked by dependency circle",
+                        GarbageCollectorScenarios::ownerCycle));
     }
 
     private static String controller(ClusterFixture cluster, String name, int replicas) {
@@ -72,10 +73,11 @@ final class GarbageCollectorScenarios {
         cluster.delete(deployment, "Background");
         awaitGone(cluster, deployment);
         ClusterFixture.await("the ReplicaSet is gone", () -> replicaSets(cluster).isEmpty());
-        ClusterFixture.await("its Pods are gone", () -> PodFixtures.living(cluster, "web").isEmpty());
+        ClusterFixture.await(
+                "its Pods are gone", () -> PodFixtures.notTerminating(cluster, "web").isEmpty());
     }
 
-    /** The collector gets time to be wrong, here and below. */
+    /** This test and the following ones wait, so that a wrong deletion has time to happen. */
     private static void deploymentOrphans(ClusterFixture cluster) throws InterruptedException {
         String deployment = deployment(cluster);
         cluster.delete(deployment, "Orphan");
@@ -84,24 +86,28 @@ final class GarbageCollectorScenarios {
         JsonNode sets = replicaSets(cluster);
         Expect.same(1, sets.size(), "the number of ReplicaSets");
         Expect.that(sets.at("/0/metadata/ownerReferences").isEmpty(), "no owner", sets.path(0));
-        Expect.same(FEW, PodFixtures.living(cluster, "web").size(), "the number of Pods");
+        Expect.same(FEW, PodFixtures.notTerminating(cluster, "web").size(), "the number of Pods");
     }
 
     private static void controllerInBackground(ClusterFixture cluster) throws InterruptedException {
         String controller = controller(cluster, "a", FEW);
-        ClusterFixture.await("a Pod is there", () -> !PodFixtures.living(cluster, "a").isEmpty());
+        ClusterFixture.await(
+                "a Pod is there", () -> !PodFixtures.notTerminating(cluster, "a").isEmpty());
         cluster.delete(controller, "Background");
         awaitGone(cluster, controller);
-        ClusterFixture.await("its Pods are gone", () -> PodFixtures.living(cluster, "a").isEmpty());
+        ClusterFixture.await(
+                "its Pods are gone", () -> PodFixtures.notTerminating(cluster, "a").isEmpty());
     }
 
     private static void controllerOrphans(ClusterFixture cluster) throws InterruptedException {
         String controller = controller(cluster, "a", MANY);
-        ClusterFixture.await("all Pods are there", () -> PodFixtures.living(cluster, "a").size() == MANY);
+        ClusterFixture.await(
+                "all Pods are there",
+                () -> PodFixtures.notTerminating(cluster, "a").size() == MANY);
         cluster.delete(controller, "Orphan");
         awaitGone(cluster, controller);
         Thread.sleep(1000);
-        var pods = PodFixtures.living(cluster, "a");
+        var pods = PodFixtures.notTerminating(cluster, "a");
         Expect.same(MANY, pods.size(), "the number of Pods");
         for (JsonNode pod : pods) {
             Expect.that(pod.at("/metadata/ownerReferences").isEmpty(), "no owner", pod);
@@ -110,7 +116,9 @@ final class GarbageCollectorScenarios {
 
     private static void controllerInForeground(ClusterFixture cluster) throws InterruptedException {
         String controller = controller(cluster, "a", MANY);
-        ClusterFixture.await("all Pods are there", () -> PodFixtures.living(cluster, "a").size() == MANY);
+        ClusterFixture.await(
+                "all Pods are there",
+                () -> PodFixtures.notTerminating(cluster, "a").size() == MANY);
         cluster.delete(controller, "Foreground");
         awaitGone(cluster, controller);
         JsonNode left = cluster.get(cluster.core("pods")).ok().path("items");
@@ -122,27 +130,28 @@ final class GarbageCollectorScenarios {
         String staying = controller(cluster, "staying", 0);
         PodFixtures.awaitRunning(cluster, "going", MANY);
         String uid = PodFixtures.uid(cluster.get(staying).ok());
-        var shared = PodFixtures.living(cluster, "going").subList(0, MANY / 2);
+        var shared = PodFixtures.notTerminating(cluster, "going").subList(0, MANY / 2);
         for (JsonNode pod : shared) {
-            own(cluster, pod, "ReplicationController", "staying", uid);
+            addOwner(cluster, pod, "ReplicationController", "staying", uid);
         }
         cluster.delete(going, "Foreground");
         awaitGone(cluster, going);
         ClusterFixture.await(
                 "only Pods with another owner are left",
-                () -> PodFixtures.living(cluster, "going").size() == shared.size());
+                () -> PodFixtures.notTerminating(cluster, "going").size() == shared.size());
         for (JsonNode pod : shared) {
             JsonNode left = cluster.get(PodFixtures.path(cluster, PodFixtures.name(pod))).ok();
             Expect.same(PodFixtures.uid(pod), PodFixtures.uid(left), "the uid");
             Expect.that(!left.path("metadata").has("deletionTimestamp"), "a living Pod", left);
             Expect.same(
                     List.of("staying"),
-                    JsonTrees.texts(left.at("/metadata/ownerReferences"), "/name"),
+                    JsonTrees.strings(left.at("/metadata/ownerReferences"), "/name"),
                     "the owners");
         }
     }
 
-    private static void own(ClusterFixture cluster, JsonNode pod, String kind, String name, String uid) {
+    private static void addOwner(
+            ClusterFixture cluster, JsonNode pod, String kind, String name, String uid) {
         cluster.merge(
                 PodFixtures.path(cluster, PodFixtures.name(pod)),
                 """
@@ -152,16 +161,17 @@ final class GarbageCollectorScenarios {
                         .formatted(kind, name, uid));
     }
 
-    private static void circle(ClusterFixture cluster) throws InterruptedException {
+    private static void ownerCycle(ClusterFixture cluster) throws InterruptedException {
         var pods = new ArrayList<JsonNode>();
         for (String name : List.of("pod1", "pod2", "pod3")) {
             pods.add(PodFixtures.create(cluster, name, "circle", PodFixtures.SPEC));
         }
         for (int i = 0; i < pods.size(); i++) {
             JsonNode owner = pods.get((i + 2) % pods.size());
-            own(cluster, pods.get(i), "Pod", PodFixtures.name(owner), PodFixtures.uid(owner));
+            addOwner(cluster, pods.get(i), "Pod", PodFixtures.name(owner), PodFixtures.uid(owner));
         }
         cluster.delete(PodFixtures.path(cluster, "pod1"), "Background");
-        ClusterFixture.await("all Pods are gone", () -> PodFixtures.living(cluster, "circle").isEmpty());
+        ClusterFixture.await(
+                "all Pods are gone", () -> PodFixtures.notTerminating(cluster, "circle").isEmpty());
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.conformance;
 
 import java.util.List;
 
-/** The files of an image as a volume. */
+/** Conformance test for mounting an image as a volume. */
 final class ImageVolumeScenarios {
 
     private ImageVolumeScenarios() {}
@@ -11,11 +11,11 @@ final class ImageVolumeScenarios {
         return List.of(
                 ConformanceScenario.of(
                                 "ImageVolume should succeed with pod and pull policy of Always",
-                                ImageVolumeScenarios::shown)
+                                ImageVolumeScenarios::mountsImage)
                         .pulling());
     }
 
-    private static void shown(ClusterFixture cluster) throws InterruptedException {
+    private static void mountsImage(ClusterFixture cluster) throws InterruptedException {
         cluster.create(
                 cluster.core("pods"),
                 """

@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Resources of running containers that change without a restart. */
+/** Conformance tests for resizing running containers without a restart. */
 final class InPlaceResizeScenarios {
 
     private static final String PREFIX = "[sig-node] Pod InPlace Resize Container ";
@@ -17,14 +17,14 @@ final class InPlaceResizeScenarios {
     private InPlaceResizeScenarios() {}
 
     /**
-     * Resources of one container, in JSON.
+     * One container's resources, as JSON.
      *
-     * @param before what it starts with
-     * @param after what it gets while it runs
+     * @param before the initial resources
+     * @param after the resources after the resize
      */
     private record ContainerResize(String before, String after) {
 
-        /** Requests that are also the limits: CPU in thousandths, memory in MiB. */
+        /** Creates a resize with requests equal to limits, in millicores and MiB. */
         static ContainerResize guaranteed(int cpu, int memory, int newCpu, int newMemory) {
             return new ContainerResize(equal(cpu, memory), equal(newCpu, newMemory));
         }
@@ -35,7 +35,9 @@ final class InPlaceResizeScenarios {
         }
 
         /**
-         * @param amounts requests and limits in JSON, without the braces
+         * Creates a burstable resize.
+         *
+         * @param amounts the requests and limits as JSON, without the braces
          */
         static ContainerResize burstable(String amounts, String newAmounts) {
             return new ContainerResize("{" + amounts + "}", "{" + newAmounts + "}");
@@ -85,16 +87,19 @@ final class InPlaceResizeScenarios {
                                         "\"limits\": {\"memory\": \"100Mi\"}",
                                         "\"requests\": {\"cpu\": \"20m\", \"memory\": \"100Mi\"},"
                                                 + " \"limits\": {\"memory\": \"100Mi\"}")),
-                        ConformanceScenario.of(PREFIX + "resize pod via the replace", InPlaceResizeScenarios::replaced))
+                        ConformanceScenario.of(
+                                PREFIX + "resize pod via the replace",
+                                InPlaceResizeScenarios::replaced))
                 .map(ConformanceScenario::isolated)
                 .toList();
     }
 
-    private static ConformanceScenario resize(String words, ContainerResize... changes) {
-        return ConformanceScenario.of(words, cluster -> patched(cluster, List.of(changes)));
+    private static ConformanceScenario resize(String nameFragment, ContainerResize... changes) {
+        return ConformanceScenario.of(nameFragment, cluster -> patched(cluster, List.of(changes)));
     }
 
-    private static void create(ClusterFixture cluster, List<ContainerResize> changes) throws InterruptedException {
+    private static void create(ClusterFixture cluster, List<ContainerResize> changes)
+            throws InterruptedException {
         var containers = new StringBuilder();
         for (int i = 0; i < changes.size(); i++) {
             containers.append(
@@ -109,7 +114,8 @@ final class InPlaceResizeScenarios {
         PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
     }
 
-    private static void patched(ClusterFixture cluster, List<ContainerResize> changes) throws InterruptedException {
+    private static void patched(ClusterFixture cluster, List<ContainerResize> changes)
+            throws InterruptedException {
         create(cluster, changes);
         ObjectNode change = JsonTrees.object();
         ArrayNode containers = change.putObject("spec").putArray("containers");
@@ -132,7 +138,7 @@ final class InPlaceResizeScenarios {
                         "has its new resources",
                         found -> isResized(found, changes));
         Expect.that(
-                JsonTrees.texts(pod.at("/status/containerStatuses"), "/restartCount").stream()
+                JsonTrees.strings(pod.at("/status/containerStatuses"), "/restartCount").stream()
                         .allMatch("0"::equals),
                 "no restarts",
                 pod.path("status"));
@@ -154,7 +160,8 @@ final class InPlaceResizeScenarios {
                     JsonTrees.items(pod.at("/status/containerStatuses")).stream()
                             .filter(each -> each.path("name").asString().equals(name))
                             .anyMatch(each -> JsonTrees.contains(each.path("resources"), after));
-            if (!there || !JsonTrees.contains(pod.at("/spec/containers/" + i + "/resources"), after)) {
+            if (!there
+                    || !JsonTrees.contains(pod.at("/spec/containers/" + i + "/resources"), after)) {
                 return false;
             }
         }
@@ -162,10 +169,10 @@ final class InPlaceResizeScenarios {
                 && !PodFixtures.hasCondition(pod, "PodResizePending", "True");
     }
 
-    /** In bytes, as the kernel has it under either version of cgroups. */
+    /** Returns the memory limit in bytes from the kernel, under cgroup v1 or v2. */
     private static String memoryLimit(ClusterFixture cluster, String container) {
         String folder = "/sys/fs/cgroup/";
-        return PodExec.in(
+        return PodExec.runIn(
                         cluster,
                         "pod",
                         container,

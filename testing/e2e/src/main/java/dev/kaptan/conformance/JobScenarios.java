@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Jobs, whose Pods have to end as their commands say. */
+/** Conformance tests for Jobs. They need Pods that exit as their commands specify. */
 final class JobScenarios {
 
     private static final String PREFIX = "[sig-apps] Job should ";
@@ -18,18 +18,32 @@ final class JobScenarios {
         return List.of(
                 ConformanceScenario.of(PREFIX + "adopt matching orphans", JobScenarios::adopts),
                 ConformanceScenario.of(PREFIX + "delete a job", JobScenarios::deleted),
-                ConformanceScenario.of(PREFIX + "manage the lifecycle of a job", JobScenarios::lifecycle),
-                ConformanceScenario.of(PREFIX + "apply changes to a job status", JobScenarios::status),
-                ConformanceScenario.of(PREFIX + "create pods for an Indexed job", JobScenarios::indexes),
-                ConformanceScenario.of(PREFIX + "run a job to completion when tasks sometimes", JobScenarios::retried),
                 ConformanceScenario.of(
-                        PREFIX + "allow to use the pod failure policy on exit", JobScenarios::failsEarly),
+                        PREFIX + "manage the lifecycle of a job", JobScenarios::lifecycle),
                 ConformanceScenario.of(
-                        PREFIX + "allow to use a pod failure policy to ignore", JobScenarios::disrupted),
-                ConformanceScenario.of(PREFIX + "execute all indexes despite some failing", JobScenarios::someFail),
-                ConformanceScenario.of(PREFIX + "mark indexes as failed when the FailIndex", JobScenarios::failIndex),
-                ConformanceScenario.of(PREFIX + "terminate job execution when the number of", JobScenarios::tooMany),
-                ConformanceScenario.of(SUCCESS + "should succeeded when all indexes", JobScenarios::allSucceed),
+                        PREFIX + "apply changes to a job status", JobScenarios::status),
+                ConformanceScenario.of(
+                        PREFIX + "create pods for an Indexed job", JobScenarios::indexes),
+                ConformanceScenario.of(
+                        PREFIX + "run a job to completion when tasks sometimes",
+                        JobScenarios::retried),
+                ConformanceScenario.of(
+                        PREFIX + "allow to use the pod failure policy on exit",
+                        JobScenarios::failsEarly),
+                ConformanceScenario.of(
+                        PREFIX + "allow to use a pod failure policy to ignore",
+                        JobScenarios::disrupted),
+                ConformanceScenario.of(
+                        PREFIX + "execute all indexes despite some failing",
+                        JobScenarios::someFail),
+                ConformanceScenario.of(
+                        PREFIX + "mark indexes as failed when the FailIndex",
+                        JobScenarios::failIndex),
+                ConformanceScenario.of(
+                        PREFIX + "terminate job execution when the number of",
+                        JobScenarios::tooMany),
+                ConformanceScenario.of(
+                        SUCCESS + "should succeeded when all indexes", JobScenarios::allSucceed),
                 ConformanceScenario.of(
                         SUCCESS + "succeededCount rule should",
                         cluster -> oneSucceeds(cluster, "{succeededCount: 1}")),
@@ -39,9 +53,12 @@ final class JobScenarios {
     }
 
     /**
-     * @param command of a shell
+     * Creates a Job.
+     *
+     * @param command a shell command
      */
-    private static String make(ClusterFixture cluster, String spec, String restart, String command) {
+    private static String createJob(
+            ClusterFixture cluster, String spec, String restart, String command) {
         String path = cluster.of("batch/v1", "jobs");
         cluster.create(
                 path,
@@ -57,7 +74,9 @@ final class JobScenarios {
     private static JsonNode awaitCondition(ClusterFixture cluster, String job, String type)
             throws InterruptedException {
         return cluster.await(
-                job, "the condition " + type, found -> PodFixtures.hasCondition(found, type, "True"));
+                job,
+                "the condition " + type,
+                found -> PodFixtures.hasCondition(found, type, "True"));
     }
 
     private static String reason(JsonNode job, String type) {
@@ -69,7 +88,8 @@ final class JobScenarios {
     }
 
     private static void adopts(ClusterFixture cluster) throws InterruptedException {
-        make(cluster, "parallelism: 2, completions: 2, backoffLimit: 6,", "Never", "sleep 1000");
+        createJob(
+                cluster, "parallelism: 2, completions: 2, backoffLimit: 6,", "Never", "sleep 1000");
         var pods = PodFixtures.awaitRunning(cluster, "job", 2);
         String orphan = PodFixtures.path(cluster, PodFixtures.name(pods.getFirst()));
         cluster.patch(orphan, "{\"metadata\": {\"ownerReferences\": null}}").ok();
@@ -85,16 +105,17 @@ final class JobScenarios {
     }
 
     private static void deleted(ClusterFixture cluster) throws InterruptedException {
-        String job = make(cluster, "parallelism: 2, completions: 4,", "Never", "sleep 1000");
+        String job = createJob(cluster, "parallelism: 2, completions: 4,", "Never", "sleep 1000");
         PodFixtures.awaitRunning(cluster, "job", 2);
         cluster.await(job, "two active Pods", found -> found.at("/status/active").asInt() == 2);
         cluster.delete(job, "Background");
         ClusterFixture.await("it is gone", () -> cluster.get(job).code() == 404);
-        ClusterFixture.await("its Pods are gone", () -> PodFixtures.living(cluster, "job").isEmpty());
+        ClusterFixture.await(
+                "its Pods are gone", () -> PodFixtures.notTerminating(cluster, "job").isEmpty());
     }
 
     private static void lifecycle(ClusterFixture cluster) throws InterruptedException {
-        String job = make(cluster, "suspend: true,", "Never", "true");
+        String job = createJob(cluster, "suspend: true,", "Never", "true");
         cluster.patch(job, "{\"metadata\": {\"labels\": {\"test\": \"patched\"}}}").ok();
         cluster.update(
                 job, object -> object.withObject("/metadata/annotations").put("updated", "true"));
@@ -103,13 +124,16 @@ final class JobScenarios {
         Expect.same(1, found.size(), "the number of Jobs");
         Expect.same(
                 "true", found.at("/0/metadata/annotations/updated").asString(), "the annotation");
-        Expect.same(0, PodFixtures.living(cluster, "job").size(), "the Pods of a suspended Job");
+        Expect.same(
+                0,
+                PodFixtures.notTerminating(cluster, "job").size(),
+                "the Pods of a suspended Job");
         cluster.delete(cluster.of("batch/v1", "jobs") + "?labelSelector=test%3Dpatched").ok();
         ClusterFixture.await("it is gone", () -> cluster.get(job).code() == 404);
     }
 
     private static void status(ClusterFixture cluster) throws InterruptedException {
-        String job = make(cluster, "parallelism: 1,", "Never", "sleep 1000");
+        String job = createJob(cluster, "parallelism: 1,", "Never", "sleep 1000");
         PodFixtures.awaitRunning(cluster, "job", 1);
         JsonNode patched =
                 cluster.patch(
@@ -139,7 +163,7 @@ final class JobScenarios {
 
     private static void indexes(ClusterFixture cluster) throws InterruptedException {
         String job =
-                make(
+                createJob(
                         cluster,
                         "completions: 4, parallelism: 2, completionMode: Indexed,",
                         "Never",
@@ -147,7 +171,7 @@ final class JobScenarios {
         JsonNode done = awaitCondition(cluster, job, "Complete");
         Expect.same("0-3", done.at("/status/completedIndexes").asString(), "the indexes");
         Set<String> found = new HashSet<>();
-        for (JsonNode pod : PodFixtures.living(cluster, "job")) {
+        for (JsonNode pod : PodFixtures.notTerminating(cluster, "job")) {
             String index =
                     pod.at("/metadata/annotations/batch.kubernetes.io~1job-completion-index")
                             .asString();
@@ -157,7 +181,9 @@ final class JobScenarios {
         Expect.same(Set.of("0", "1", "2", "3"), found, "the indexes of the Pods");
     }
 
-    /** The first run of each container fails, the second finds what the first has left. */
+    /**
+     * Each container fails on its first run, and its second run finds what the first left behind.
+     */
     private static void retried(ClusterFixture cluster) throws InterruptedException {
         String path = cluster.of("batch/v1", "jobs");
         cluster.create(
@@ -175,7 +201,7 @@ final class JobScenarios {
 
     private static void failsEarly(ClusterFixture cluster) throws InterruptedException {
         String job =
-                make(
+                createJob(
                         cluster,
                         """
                         backoffLimit: 6, podFailurePolicy: {rules: [{action: FailJob,
@@ -188,7 +214,7 @@ final class JobScenarios {
         Expect.same(1, done.at("/status/failed").asInt(), "the failed Pods");
     }
 
-    /** The Pod that is evicted would run for ever; its successor finds a variable and ends. */
+    /** The evicted Pod would run indefinitely. Its replacement finds a variable set and exits. */
     private static void disrupted(ClusterFixture cluster) throws InterruptedException {
         String path = cluster.of("batch/v1", "jobs");
         cluster.create(
@@ -212,7 +238,7 @@ final class JobScenarios {
 
     private static void someFail(ClusterFixture cluster) throws InterruptedException {
         String job =
-                make(
+                createJob(
                         cluster,
                         "completions: 4, parallelism: 2, completionMode: Indexed,"
                                 + " backoffLimitPerIndex: 1,",
@@ -227,7 +253,7 @@ final class JobScenarios {
 
     private static void failIndex(ClusterFixture cluster) throws InterruptedException {
         String job =
-                make(
+                createJob(
                         cluster,
                         """
                         completions: 2, parallelism: 2, completionMode: Indexed, backoffLimitPerIndex: 1,
@@ -244,7 +270,7 @@ final class JobScenarios {
 
     private static void tooMany(ClusterFixture cluster) throws InterruptedException {
         String job =
-                make(
+                createJob(
                         cluster,
                         """
                         completions: 10, parallelism: 1, completionMode: Indexed, backoffLimitPerIndex: 0,
@@ -260,7 +286,7 @@ final class JobScenarios {
 
     private static void allSucceed(ClusterFixture cluster) throws InterruptedException {
         String job =
-                make(
+                createJob(
                         cluster,
                         """
                         completions: 2, parallelism: 2, completionMode: Indexed,
@@ -273,10 +299,11 @@ final class JobScenarios {
         Expect.same("0,1", done.at("/status/completedIndexes").asString(), "the indexes");
     }
 
-    /** All indexes but the first would run for ever. */
-    private static void oneSucceeds(ClusterFixture cluster, String rule) throws InterruptedException {
+    /** All indexes except the first would run indefinitely. */
+    private static void oneSucceeds(ClusterFixture cluster, String rule)
+            throws InterruptedException {
         String job =
-                make(
+                createJob(
                         cluster,
                         "completions: 3, parallelism: 3, completionMode: Indexed, successPolicy: {rules: [%s]},"
                                 .formatted(rule),

@@ -10,14 +10,14 @@ import tools.jackson.databind.node.StringNode;
 import java.util.List;
 import java.util.stream.StreamSupport;
 
-/** Trees of JSON. */
+/** Parses and inspects JSON trees. */
 final class JsonTrees {
 
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private JsonTrees() {}
 
-    /** Missing where the text is no JSON. */
+    /** Parses JSON, returning a missing node if the text is invalid. */
     static JsonNode tree(String text) {
         try {
             return MAPPER.readTree(text);
@@ -30,7 +30,7 @@ final class JsonTrees {
         return MAPPER.createObjectNode();
     }
 
-    /** A text as JSON has it, which YAML reads, too. */
+    /** Quotes a string for JSON, which is also valid YAML. */
     static String quoted(String text) {
         return StringNode.valueOf(text).toString();
     }
@@ -39,12 +39,12 @@ final class JsonTrees {
         return StreamSupport.stream(list.spliterator(), false).toList();
     }
 
-    /** The texts at a path of each element. */
-    static List<String> texts(JsonNode list, String path) {
+    /** Returns the string at a path in each element. */
+    static List<String> strings(JsonNode list, String path) {
         return items(list).stream().map(each -> each.at(path).asString()).toList();
     }
 
-    /** Whether everything of one tree is in the other, which may have more fields. */
+    /** Returns whether the first tree contains everything in the second. */
     static boolean contains(JsonNode whole, JsonNode part) {
         if (!part.isContainer()) {
             return whole.equals(part);

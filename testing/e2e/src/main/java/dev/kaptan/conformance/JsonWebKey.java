@@ -17,12 +17,12 @@ import java.security.spec.RSAPublicKeySpec;
 import java.util.Base64;
 
 /**
- * A public key as a cluster publishes it (RFC 7517), for the two algorithms of service account
- * tokens: RS256 and ES256.
+ * A public key that a cluster publishes (RFC 7517), for the service account token algorithms RS256
+ * and ES256.
  */
 record JsonWebKey(JsonNode json) {
 
-    boolean hasSigned(String token) throws GeneralSecurityException {
+    boolean verifies(String token) throws GeneralSecurityException {
         Signature signature = signature();
         int end = token.lastIndexOf('.');
         signature.update(token.substring(0, end).getBytes(US_ASCII));

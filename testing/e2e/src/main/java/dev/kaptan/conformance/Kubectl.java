@@ -14,24 +14,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The machine's own {@code kubectl} as a client of the cluster, in the test's namespace. */
+/** Runs the host's {@code kubectl} against the cluster, in the test's namespace. */
 final class Kubectl implements AutoCloseable {
 
-    private static final long PATIENCE_SECONDS = 180;
+    private static final long TIMEOUT_SECONDS = 180;
     private static final String NAME = "conformance";
 
-    private final Path folder;
+    private final Path directory;
     private final List<Process> started = new ArrayList<>();
     private int runs;
 
-    private Kubectl(Path folder) {
-        this.folder = folder;
+    private Kubectl(Path directory) {
+        this.directory = directory;
     }
 
     static Kubectl of(ClusterFixture cluster) throws IOException {
         var kubectl = new Kubectl(Files.createTempDirectory("conformance"));
         Files.writeString(
-                kubectl.folder.resolve("kubeconfig"),
+                kubectl.directory.resolve("kubeconfig"),
                 kubeconfig(cluster.client().getConfiguration(), cluster.namespace()));
         return kubectl;
     }
@@ -65,7 +65,7 @@ final class Kubectl implements AutoCloseable {
     }
 
     /**
-     * What a command has said.
+     * A command's exit code and output.
      *
      * @param text standard output
      * @param errors standard error
@@ -74,11 +74,11 @@ final class Kubectl implements AutoCloseable {
 
     /** Runs a command that must succeed, and returns its standard output. */
     String run(String... arguments) throws Exception {
-        return feed("", arguments);
+        return runWithInput("", arguments);
     }
 
-    /** The same with a manifest, in YAML or JSON, on its standard input. */
-    String feed(String input, String... arguments) throws Exception {
+    /** Runs a command that must succeed, with a YAML or JSON manifest on standard input. */
+    String runWithInput(String input, String... arguments) throws Exception {
         CommandOutput output = attempt(input, arguments);
         Expect.same(0, output.code(), "the exit code of " + List.of(arguments) + " " + output);
         return output.text();
@@ -91,21 +91,22 @@ final class Kubectl implements AutoCloseable {
         Path errors = file("errors");
         Process process = start(in.toFile(), errors.toFile(), arguments);
         Path text = file("out");
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
             throw new AssertionError("kubectl did not end: " + List.of(arguments));
         }
-        return new CommandOutput(process.exitValue(), Files.readString(text), Files.readString(errors));
+        return new CommandOutput(
+                process.exitValue(), Files.readString(text), Files.readString(errors));
     }
 
     private Path file(String what) {
-        return folder.resolve(runs + "." + what);
+        return directory.resolve(runs + "." + what);
     }
 
     private Process start(File in, File errors, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of("kubectl"));
         command.addAll(List.of(arguments));
-        command.add("--kubeconfig=" + folder.resolve("kubeconfig"));
+        command.add("--kubeconfig=" + directory.resolve("kubeconfig"));
         return new ProcessBuilder(command)
                 .redirectInput(in)
                 .redirectOutput(file("out").toFile())
@@ -114,9 +115,9 @@ final class Kubectl implements AutoCloseable {
     }
 
     /**
-     * Starts a command that runs until this is closed.
+     * Starts a command that runs until this object is closed.
      *
-     * @return the file that its standard output is written to
+     * @return the file that receives its standard output
      */
     Path background(String... arguments) throws IOException {
         runs++;
@@ -125,9 +126,9 @@ final class Kubectl implements AutoCloseable {
         return file("out");
     }
 
-    /** A path for a file or a socket, which goes with this. */
+    /** Returns a path for a temporary file or socket, deleted on close. */
     Path path(String name) {
-        return folder.resolve(name);
+        return directory.resolve(name);
     }
 
     @Override
@@ -136,11 +137,11 @@ final class Kubectl implements AutoCloseable {
             process.destroy();
             process.onExit().join();
         }
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 Files.deleteIfExists(file);
             }
         }
-        Files.delete(folder);
+        Files.delete(directory);
     }
 }

@@ -4,7 +4,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A whole application by {@code kubectl}, and what its containers say. */
+/** Conformance tests that deploy an application with {@code kubectl} and read container logs. */
 final class KubectlApplicationScenarios {
 
     private static final String PROXY =
@@ -14,9 +14,12 @@ final class KubectlApplicationScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                KubectlCommandScenarios.test("Guestbook application should create", KubectlApplicationScenarios::guestbook)
+                KubectlCommandScenarios.test(
+                                "Guestbook application should create",
+                                KubectlApplicationScenarios::guestbook)
                         .isolated(),
-                KubectlCommandScenarios.test("Kubectl logs logs should", KubectlApplicationScenarios::logs));
+                KubectlCommandScenarios.test(
+                        "Kubectl logs logs should", KubectlApplicationScenarios::logs));
     }
 
     private static String deployment(String name, int replicas, String podSpec) {
@@ -32,7 +35,7 @@ final class KubectlApplicationScenarios {
                 .formatted(name, port);
     }
 
-    /** Two front ends pass on what they are asked to a back end, which keeps an entry. */
+    /** Two frontends forward requests to a backend, which stores an entry. */
     private static void guestbook(ClusterFixture cluster, Kubectl kubectl) throws Exception {
         String frontend =
                 """
@@ -51,16 +54,17 @@ final class KubectlApplicationScenarios {
                                 deployment("frontend", 2, frontend))
                         .stream()
                         .collect(Collectors.joining("\n---\n"));
-        kubectl.feed(all, "create", "-f", "-");
+        kubectl.runWithInput(all, "create", "-f", "-");
         PodFixtures.awaitRunning(cluster, "backend", 1);
         PodFixtures.awaitRunning(cluster, "frontend", 2);
         String path = cluster.core("services/frontend/proxy/entries");
         ClusterFixture.await(
                 "the application takes an entry", () -> cluster.post(path, "text").code() == 200);
         Expect.same("text", cluster.get(path).ok().path("entry").asString(), "the entry");
-        kubectl.feed(all, "delete", "--grace-period=0", "--force", "-f", "-");
+        kubectl.runWithInput(all, "delete", "--grace-period=0", "--force", "-f", "-");
         for (String app : List.of("backend", "frontend")) {
-            ClusterFixture.await("no Pod is left", () -> PodFixtures.living(cluster, app).isEmpty());
+            ClusterFixture.await(
+                    "no Pod is left", () -> PodFixtures.notTerminating(cluster, app).isEmpty());
         }
     }
 
@@ -74,10 +78,10 @@ final class KubectlApplicationScenarios {
         Expect.same(5L, kubectl.run("logs", "pod", "--since=24h").lines().count(), "the lines");
         ClusterFixture.await(
                 "no line of the last second",
-                () -> quietly(kubectl, "logs", "pod", "--since=1s").isEmpty());
+                () -> runUnchecked(kubectl, "logs", "pod", "--since=1s").isEmpty());
     }
 
-    private static String quietly(Kubectl kubectl, String... arguments) {
+    private static String runUnchecked(Kubectl kubectl, String... arguments) {
         try {
             return kubectl.run(arguments);
         } catch (Exception e) {

@@ -5,7 +5,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Commands of {@code kubectl} that read and write objects. */
+/** Conformance tests for {@code kubectl} commands that read and write objects. */
 final class KubectlCommandScenarios {
 
     private static final String PREFIX = "[sig-cli] Kubectl client Kubectl ";
@@ -19,7 +19,7 @@ final class KubectlCommandScenarios {
 
     private KubectlCommandScenarios() {}
 
-    /** What a test does with kubectl. */
+    /** The body of a test that uses kubectl. */
     @FunctionalInterface
     interface KubectlTestBody {
         void run(ClusterFixture cluster, Kubectl kubectl) throws Exception;
@@ -42,9 +42,9 @@ final class KubectlCommandScenarios {
                 test(DEMO + "scale", KubectlCommandScenarios::scale));
     }
 
-    static ConformanceScenario test(String words, KubectlTestBody body) {
+    static ConformanceScenario test(String nameFragment, KubectlTestBody body) {
         return ConformanceScenario.of(
-                words,
+                nameFragment,
                 cluster -> {
                     try (var kubectl = Kubectl.of(cluster)) {
                         body.run(cluster, kubectl);
@@ -77,7 +77,7 @@ final class KubectlCommandScenarios {
                         + " 0, selector: {matchLabels: {app: demo}}, template: "
                         + PodFixtures.template("demo")
                         + "}}";
-        kubectl.feed(deployment, "apply", "-f", "-");
+        kubectl.runWithInput(deployment, "apply", "-f", "-");
         Kubectl.CommandOutput same = kubectl.attempt(deployment, "diff", "-f", "-");
         Expect.same(0, same.code(), "the exit code without a difference " + same);
         Kubectl.CommandOutput other =
@@ -112,7 +112,7 @@ final class KubectlCommandScenarios {
         JsonNode pod = JsonTrees.tree(kubectl.run("get", "pod", "pause", "-o", "json"));
         ((ObjectNode) pod.path("metadata")).remove("resourceVersion");
         ((ObjectNode) pod.at("/spec/containers/0")).put("image", "busybox:1.36");
-        kubectl.feed(pod.toString(), "replace", "-f", "-");
+        kubectl.runWithInput(pod.toString(), "replace", "-f", "-");
         Expect.same("busybox:1.36", image(cluster), "the image");
     }
 
@@ -128,15 +128,15 @@ final class KubectlCommandScenarios {
         String patch =
                 "{\"spec\": {\"containers\": [{\"name\": \"pause\", \"image\":"
                         + " \"busybox:1.36\"}]}}";
-        String answer =
+        String response =
                 kubectl.run("patch", "pod", "pause", "-p", patch, "--dry-run=server", "-o", "yaml");
-        contains(answer, "image: busybox:1.36");
+        contains(response, "image: busybox:1.36");
         Expect.same(IMAGE, image(cluster), "the image afterwards");
     }
 
     private static List<JsonNode> createController(ClusterFixture cluster, Kubectl kubectl)
             throws Exception {
-        kubectl.feed(CONTROLLER, "create", "-f", "-");
+        kubectl.runWithInput(CONTROLLER, "create", "-f", "-");
         return PodFixtures.awaitRunning(cluster, "demo", 2);
     }
 
@@ -206,7 +206,7 @@ final class KubectlCommandScenarios {
                     "-p",
                     "{\"metadata\": {\"annotations\": {\"x\": \"y\"}}}");
         }
-        List<JsonNode> pods = PodFixtures.living(cluster, "demo");
+        List<JsonNode> pods = PodFixtures.notTerminating(cluster, "demo");
         Expect.that(
                 pods.stream()
                         .allMatch(
@@ -218,7 +218,8 @@ final class KubectlCommandScenarios {
     private static void createAndStop(ClusterFixture cluster, Kubectl kubectl) throws Exception {
         createController(cluster, kubectl);
         kubectl.run("delete", "rc", "demo", "--grace-period=0", "--force");
-        ClusterFixture.await("no Pod is left", () -> PodFixtures.living(cluster, "demo").isEmpty());
+        ClusterFixture.await(
+                "no Pod is left", () -> PodFixtures.notTerminating(cluster, "demo").isEmpty());
         Expect.same("", kubectl.run("get", "rc", "-o", "name"), "the controllers left");
     }
 

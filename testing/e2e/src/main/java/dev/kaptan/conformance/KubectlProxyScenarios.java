@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** {@code kubectl proxy}, behind which the API needs no credentials. */
+/** Conformance tests for {@code kubectl proxy}, which exposes the API without credentials. */
 final class KubectlProxyScenarios {
 
     private static final String PREFIX = "[sig-cli] Kubectl client Proxy server should support ";
@@ -25,8 +25,10 @@ final class KubectlProxyScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                KubectlCommandScenarios.test(PREFIX + "--unix-socket", KubectlProxyScenarios::unixSocket),
-                KubectlCommandScenarios.test(PREFIX + "proxy with --port 0", KubectlProxyScenarios::anyPort));
+                KubectlCommandScenarios.test(
+                        PREFIX + "--unix-socket", KubectlProxyScenarios::unixSocket),
+                KubectlCommandScenarios.test(
+                        PREFIX + "proxy with --port 0", KubectlProxyScenarios::anyPort));
     }
 
     private static void unixSocket(ClusterFixture cluster, Kubectl kubectl) throws Exception {
@@ -55,8 +57,8 @@ final class KubectlProxyScenarios {
         try (var channel = SocketChannel.open(address)) {
             String request = "GET /api/ HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
             channel.write(ByteBuffer.wrap(request.getBytes(UTF_8)));
-            String answer = new String(Channels.newInputStream(channel).readAllBytes(), UTF_8);
-            Expect.that(answer.contains("APIVersions"), "the versions of the API", answer);
+            String response = new String(Channels.newInputStream(channel).readAllBytes(), UTF_8);
+            Expect.that(response.contains("APIVersions"), "the versions of the API", response);
         }
     }
 }

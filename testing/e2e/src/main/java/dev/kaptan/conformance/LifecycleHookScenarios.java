@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What containers do when they start and before they end. */
+/** Conformance tests for postStart and preStop hooks. */
 final class LifecycleHookScenarios {
 
     private static final String PREFIX =
@@ -33,14 +33,14 @@ final class LifecycleHookScenarios {
                 .toList();
     }
 
-    /** Starts the Pod that notes what it is asked. */
+    /** Starts the Pod that logs the requests that it receives. */
     private static String server(ClusterFixture cluster) throws InterruptedException {
         return PodTraffic.serve(cluster, "server", "server", "tcp/8080");
     }
 
     private static String command(ClusterFixture cluster) throws InterruptedException {
         String target = "tcp/%s/8080".formatted(server(cluster));
-        return PodTraffic.asking(target, "/hook", 1).stream()
+        return PodTraffic.requestCommand(target, "/hook", 1).stream()
                 .map(JsonTrees::quoted)
                 .collect(Collectors.joining(", ", "exec: {command: [", "]}"));
     }
@@ -69,9 +69,10 @@ final class LifecycleHookScenarios {
             Expect.that(!log(cluster).contains("/hook"), "no call before the end", log(cluster));
             cluster.delete(PodFixtures.path(cluster, "pod")).ok();
         }
-        ClusterFixture.await(hook + " has asked the server", () -> log(cluster).contains("GET /hook"));
+        ClusterFixture.await(
+                hook + " has asked the server", () -> log(cluster).contains("GET /hook"));
         if (hook.equals("preStop")) {
-            PodFixtures.awaitGone(cluster, "pod");
+            PodFixtures.awaitDeleted(cluster, "pod");
         }
     }
 }

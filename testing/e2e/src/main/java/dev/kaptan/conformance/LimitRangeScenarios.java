@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** What a LimitRange or a quota does to Pods and to the workloads that make them. */
+/** Conformance tests for the effect of LimitRanges and quotas on Pods and their workloads. */
 final class LimitRangeScenarios {
 
     private static final String PODS =
@@ -15,10 +15,11 @@ final class LimitRangeScenarios {
     static List<ConformanceScenario> scenarios() {
         return List.of(
                 ConformanceScenario.of(
-                        "LimitRange should create a LimitRange with defaults", LimitRangeScenarios::defaults),
+                        "LimitRange should create a LimitRange with defaults",
+                        LimitRangeScenarios::defaults),
                 ConformanceScenario.of(
                         "ReplicationController should surface a failure condition",
-                        LimitRangeScenarios::surfaced));
+                        LimitRangeScenarios::quotaFailureCondition));
     }
 
     private static JsonNode create(ClusterFixture cluster, String name, String resources) {
@@ -31,7 +32,7 @@ final class LimitRangeScenarios {
                 .replaceFirst("\\{", "{metadata: {name: " + name + "}, ");
     }
 
-    private static void refused(ClusterFixture cluster, String resources, String reason) {
+    private static void expectRejected(ClusterFixture cluster, String resources, String reason) {
         String message =
                 cluster.send(
                                 "POST",
@@ -39,7 +40,7 @@ final class LimitRangeScenarios {
                                 "application/yaml",
                                 ClusterFixture.JSON,
                                 pod("refused", resources))
-                        .refused(403);
+                        .rejected(403);
         Expect.that(message.contains(reason), reason, message);
     }
 
@@ -79,11 +80,11 @@ final class LimitRangeScenarios {
                         """),
                 create(cluster, "some", "{limits: {cpu: 300m}, requests: {memory: 150Mi}}"),
                 "the resources of a Pod that names some");
-        refused(
+        expectRejected(
                 cluster,
                 "{requests: {memory: 50Mi}}",
                 "minimum memory usage per Container is 100Mi");
-        refused(cluster, "{limits: {cpu: 600m}}", "maximum cpu usage per Container is 500m");
+        expectRejected(cluster, "{limits: {cpu: 600m}}", "maximum cpu usage per Container is 500m");
         cluster.update(
                 ranges + "/test",
                 range ->
@@ -114,8 +115,8 @@ final class LimitRangeScenarios {
                                 == 201);
     }
 
-    /** The condition goes when the controller no longer wants more than the quota allows. */
-    private static void surfaced(ClusterFixture cluster) throws InterruptedException {
+    /** The condition is removed once the replica count fits the quota. */
+    private static void quotaFailureCondition(ClusterFixture cluster) throws InterruptedException {
         cluster.create(
                 cluster.core("resourcequotas"), "{metadata: {name: two}, spec: {hard: {pods: 2}}}");
         cluster.await(
@@ -136,7 +137,7 @@ final class LimitRangeScenarios {
                 controller,
                 "no condition ReplicaFailure",
                 found ->
-                        !JsonTrees.texts(found.at("/status/conditions"), "/type")
+                        !JsonTrees.strings(found.at("/status/conditions"), "/type")
                                 .contains("ReplicaFailure"));
     }
 }

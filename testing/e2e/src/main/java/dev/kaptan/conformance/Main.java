@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 
-/** Examines the cluster that a kubeconfig leads to, and prints what passes. */
+/** Runs the conformance tests against the cluster in a kubeconfig and prints a report. */
 @Command(
         name = "testing/e2e/run",
         mixinStandardHelpOptions = true,
@@ -36,7 +36,7 @@ public final class Main implements Callable<Integer> {
     @Option(
             names = "--at-a-time",
             description = "how many tests run beside each other; default: ${DEFAULT-VALUE}")
-    private int atATime = 1;
+    private int parallelism = 1;
 
     private Main() {}
 
@@ -53,24 +53,25 @@ public final class Main implements Callable<Integer> {
         try (var client = new KubernetesClientBuilder().withConfig(config).build()) {
             String run = UUID.randomUUID().toString().substring(0, 8);
             var results =
-                    new ConformanceSuite(client, "conformance-" + run).run(chosen(), atATime, Main::tell);
+                    new ConformanceSuite(client, "conformance-" + run)
+                            .run(selectedTests(), parallelism, Main::printProgress);
             System.out.print(ConformanceReport.of(results));
-            return ConformanceReport.isGood(results) ? 0 : 1;
+            return ConformanceReport.isSuccess(results) ? 0 : 1;
         }
     }
 
-    /** A long run shows that it goes on. */
-    private static void tell(ConformanceSuite.TestResult result) {
+    /** Prints each result, so that a long run shows progress. */
+    private static void printProgress(ConformanceSuite.TestResult result) {
         System.err.printf(
                 "%s %s%n%s",
                 result.passed() ? "passed" : "FAILED",
-                result.sentence(),
+                result.testName(),
                 result.passed() ? "" : "      " + result.failure() + "\n");
     }
 
-    private List<String> chosen() {
+    private List<String> selectedTests() {
         var ofArea = ConformanceList.areas().getOrDefault(area, List.of());
-        return ConformanceSuite.sentences().stream()
+        return ConformanceSuite.testNames().stream()
                 .filter(sentence -> area.isEmpty() || ofArea.contains(sentence))
                 .filter(sentence -> matches.stream().anyMatch(sentence::contains))
                 .toList();

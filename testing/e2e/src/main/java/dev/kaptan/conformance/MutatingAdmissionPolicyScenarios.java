@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** MutatingAdmissionPolicies that change Deployments of one namespace. */
+/** Conformance tests for MutatingAdmissionPolicies that change Deployments in one namespace. */
 final class MutatingAdmissionPolicyScenarios {
 
     private static final String PREFIX =
@@ -40,7 +40,8 @@ final class MutatingAdmissionPolicyScenarios {
                                         "yes")));
     }
 
-    private static void mutates(ClusterFixture cluster, String mutation, String path, String expected)
+    private static void mutates(
+            ClusterFixture cluster, String mutation, String path, String expected)
             throws InterruptedException {
         String name = cluster.unique("changes");
         try {
@@ -69,7 +70,7 @@ final class MutatingAdmissionPolicyScenarios {
         }
     }
 
-    /** A dry run, so that the next attempt finds the name free. */
+    /** Uses a dry run, so that the name is still free for the next attempt. */
     private static JsonNode create(ClusterFixture cluster) {
         return cluster.create(
                 cluster.of("apps/v1", "deployments") + "?dryRun=All",

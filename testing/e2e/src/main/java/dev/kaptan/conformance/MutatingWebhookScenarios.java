@@ -1,26 +1,26 @@
 package dev.kaptan.conformance;
 
-import dev.kaptan.conformance.WebhookFixture.WebhookType;
 import static dev.kaptan.conformance.WebhookDenialScenarios.map;
 import static dev.kaptan.conformance.WebhookFixture.allow;
-import static dev.kaptan.conformance.WebhookFixture.change;
+import static dev.kaptan.conformance.WebhookFixture.patch;
 import static dev.kaptan.conformance.WebhookFixture.rule;
 
+import dev.kaptan.conformance.WebhookFixture.WebhookType;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Objects that admission webhooks change on their way to the store. */
+/** Conformance tests for objects that admission webhooks mutate. */
 final class MutatingWebhookScenarios {
 
     private static final String PREFIX =
             "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should mutate ";
-    private static final String DRY = "?dryRun=All";
+    private static final String DRY_RUN = "?dryRun=All";
 
-    /** A schema that knows one of two fields. */
-    private static final String KNOWS_FIRST =
+    /** A schema that declares only the first of two fields. */
+    private static final String FIRST_FIELD_SCHEMA =
             """
             {"type": "object", "properties": {"data": {"type": "object", "properties": {
               "start": {"type": "string"}, "first": {"type": "string"}}}}}
@@ -31,22 +31,31 @@ final class MutatingWebhookScenarios {
     static List<ConformanceScenario> scenarios() {
         return List.of(
                 ConformanceScenario.of(PREFIX + "configmap", MutatingWebhookScenarios::twice),
-                ConformanceScenario.of(PREFIX + "pod and apply defaults", MutatingWebhookScenarios::defaults),
-                ConformanceScenario.of(PREFIX + "everything except", MutatingWebhookScenarios::conditions),
-                ConformanceScenario.of(PREFIX + "custom resource [Conformance]", MutatingWebhookScenarios::custom),
-                ConformanceScenario.of(PREFIX + "custom resource with pruning", MutatingWebhookScenarios::pruned),
-                ConformanceScenario.of(PREFIX + "custom resource with different", MutatingWebhookScenarios::versions));
+                ConformanceScenario.of(
+                        PREFIX + "pod and apply defaults", MutatingWebhookScenarios::defaults),
+                ConformanceScenario.of(
+                        PREFIX + "everything except", MutatingWebhookScenarios::conditions),
+                ConformanceScenario.of(
+                        PREFIX + "custom resource [Conformance]", MutatingWebhookScenarios::custom),
+                ConformanceScenario.of(
+                        PREFIX + "custom resource with pruning", MutatingWebhookScenarios::pruned),
+                ConformanceScenario.of(
+                        PREFIX + "custom resource with different",
+                        MutatingWebhookScenarios::versions));
     }
 
     private static ObjectNode add(String key) {
-        return change(
+        return patch(
                 "[{\"op\": \"add\", \"path\": \"/data/%s\", \"value\": \"yes\"}]".formatted(key));
     }
 
-    /** Webhooks that add {@code first}, and {@code second} to what has {@code first}. */
+    /**
+     * Registers one webhook that adds {@code first}, and one that adds {@code second} if {@code
+     * first} is present.
+     */
     private static void registerTwo(WebhookFixture hooks, String rule) {
-        hooks.answer("/first", request -> add("first"));
-        hooks.answer(
+        hooks.handle("/first", request -> add("first"));
+        hooks.handle(
                 "/second",
                 request -> request.at("/object/data").has("first") ? add("second") : allow());
         hooks.register(
@@ -60,10 +69,10 @@ final class MutatingWebhookScenarios {
             throws InterruptedException {
         ClusterFixture.await(
                 "the webhook changes objects",
-                () -> cluster.post(path + DRY, object).body().path("data").has(key));
+                () -> cluster.post(path + DRY_RUN, object).body().path("data").has(key));
     }
 
-    /** The second webhook sees what the first has done. */
+    /** The second webhook sees the first one's changes. */
     private static void twice(ClusterFixture cluster) throws Exception {
         try (var hooks = WebhookFixture.of(cluster)) {
             registerTwo(hooks, rule("CREATE", "", "configmaps"));
@@ -79,16 +88,18 @@ final class MutatingWebhookScenarios {
 
     private static void defaults(ClusterFixture cluster) throws Exception {
         try (var hooks = WebhookFixture.of(cluster)) {
-            hooks.answer(
+            hooks.handle(
                     "/pods",
                     request ->
-                            change(
+                            patch(
                                     """
                                     [{"op": "add", "path": "/spec/initContainers", "value": [
                                       {"name": "added", "image": "busybox:1.36"}]}]
                                     """));
             hooks.register(
-                    WebhookType.MUTATING, "pods", hooks.webhook("/pods", rule("CREATE", "", "pods")));
+                    WebhookType.MUTATING,
+                    "pods",
+                    hooks.webhook("/pods", rule("CREATE", "", "pods")));
             String pod =
                     """
                     {"metadata": {"name": "test"},
@@ -97,7 +108,7 @@ final class MutatingWebhookScenarios {
             ClusterFixture.await(
                     "the webhook changes Pods",
                     () ->
-                            cluster.post(cluster.core("pods") + DRY, pod)
+                            cluster.post(cluster.core("pods") + DRY_RUN, pod)
                                     .body()
                                     .path("spec")
                                     .has("initContainers"));
@@ -117,7 +128,7 @@ final class MutatingWebhookScenarios {
 
     private static void conditions(ClusterFixture cluster) throws Exception {
         try (var hooks = WebhookFixture.of(cluster)) {
-            hooks.answer("/first", request -> add("first"));
+            hooks.handle("/first", request -> add("first"));
             hooks.register(
                     WebhookType.MUTATING,
                     "most",
@@ -136,7 +147,7 @@ final class MutatingWebhookScenarios {
     }
 
     private static void custom(ClusterFixture cluster) throws Exception {
-        try (var kind = CrdFixture.define(cluster, CrdFixture.ANYTHING, "v1");
+        try (var kind = CrdFixture.define(cluster, CrdFixture.PERMISSIVE_SCHEMA, "v1");
                 var hooks = WebhookFixture.of(cluster)) {
             Expect.same(
                     JsonTrees.tree("{\"start\": \"yes\", \"first\": \"yes\", \"second\": \"yes\"}"),
@@ -145,9 +156,9 @@ final class MutatingWebhookScenarios {
         }
     }
 
-    /** What webhooks add is pruned as what clients send. */
+    /** Fields that webhooks add are pruned like those that clients send. */
     private static void pruned(ClusterFixture cluster) throws Exception {
-        try (var kind = CrdFixture.define(cluster, KNOWS_FIRST, "v1");
+        try (var kind = CrdFixture.define(cluster, FIRST_FIELD_SCHEMA, "v1");
                 var hooks = WebhookFixture.of(cluster)) {
             Expect.same(
                     JsonTrees.tree("{\"start\": \"yes\", \"first\": \"yes\"}"),
@@ -166,13 +177,13 @@ final class MutatingWebhookScenarios {
         return cluster.get(objects + "/test").ok().path("data");
     }
 
-    /** An object that was stored in one version is changed when another one is stored. */
+    /** An object stored in one version is mutated after the storage version changes. */
     private static void versions(ClusterFixture cluster) throws Exception {
-        try (var kind = CrdFixture.define(cluster, CrdFixture.ANYTHING, "v1", "v2");
+        try (var kind = CrdFixture.define(cluster, CrdFixture.PERMISSIVE_SCHEMA, "v1", "v2");
                 var hooks = WebhookFixture.of(cluster)) {
             String objects = kind.path("v1");
             cluster.post(objects, kind.object("v1", "test", "\"data\": {\"start\": \"yes\"}")).ok();
-            hooks.answer("/first", request -> add("first"));
+            hooks.handle("/first", request -> add("first"));
             hooks.register(
                     WebhookType.MUTATING,
                     "first",
@@ -184,7 +195,7 @@ final class MutatingWebhookScenarios {
                     "first");
             cluster.send(
                             "PATCH",
-                            kind.definition(),
+                            kind.crdPath(),
                             "application/json-patch+json",
                             ClusterFixture.JSON,
                             """

@@ -5,7 +5,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Namespaces, and what controllers put into them and take out of them. */
+/** Conformance tests for Namespaces and the objects that controllers create and delete in them. */
 final class NamespaceScenarios {
 
     private static final String PREFIX = "[sig-api-machinery] Namespaces [Serial] should ";
@@ -14,7 +14,8 @@ final class NamespaceScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                new ConformanceScenario(PREFIX + "patch a Namespace [Conformance]", NamespaceScenarios::patch),
+                new ConformanceScenario(
+                        PREFIX + "patch a Namespace [Conformance]", NamespaceScenarios::patch),
                 new ConformanceScenario(
                         PREFIX + "apply an update to a Namespace [Conformance]",
                         NamespaceScenarios::update),
@@ -50,24 +51,27 @@ final class NamespaceScenarios {
                         "[sig-auth] ServiceAccounts should guarantee kube-root-ca.crt exist in any"
                                 + " namespace [Conformance]",
                         NamespaceScenarios::rootCertificate),
-                ConformanceScenario.of("namespace deletion should delete pod first", NamespaceScenarios::podsFirst));
+                ConformanceScenario.of(
+                        "namespace deletion should delete pod first",
+                        NamespaceScenarios::podsFirst));
     }
 
-    private static String own(ClusterFixture cluster) {
+    private static String namespacePath(ClusterFixture cluster) {
         return "/api/v1/namespaces/" + cluster.namespace();
     }
 
     private static void patch(ClusterFixture cluster) {
-        cluster.patch(own(cluster), "{\"metadata\": {\"labels\": {\"test\": \"yes\"}}}").ok();
-        JsonNode labels = cluster.get(own(cluster)).ok().at("/metadata/labels");
+        cluster.patch(namespacePath(cluster), "{\"metadata\": {\"labels\": {\"test\": \"yes\"}}}")
+                .ok();
+        JsonNode labels = cluster.get(namespacePath(cluster)).ok().at("/metadata/labels");
         Expect.same("yes", labels.path("test").asString(), "the label");
     }
 
     private static void update(ClusterFixture cluster) throws InterruptedException {
         cluster.update(
-                own(cluster),
+                namespacePath(cluster),
                 namespace -> namespace.withObject("/metadata/labels").put("updated", "yes"));
-        JsonNode labels = cluster.get(own(cluster)).ok().at("/metadata/labels");
+        JsonNode labels = cluster.get(namespacePath(cluster)).ok().at("/metadata/labels");
         Expect.same("yes", labels.path("updated").asString(), "the label");
     }
 
@@ -76,38 +80,40 @@ final class NamespaceScenarios {
                 """
                 {"status": {"conditions": [{"type": "StatusPatch", "status": "True", "reason": "Test", "message": "text"}]}}
                 """;
-        JsonNode patched = cluster.patch(own(cluster) + "/status", condition).ok();
+        JsonNode patched = cluster.patch(namespacePath(cluster) + "/status", condition).ok();
         Expect.same(
                 "StatusPatch", patched.at("/status/conditions/0/type").asString(), "the condition");
         Expect.same("Active", patched.at("/status/phase").asString(), "the phase");
     }
 
     private static void finalizer(ClusterFixture cluster) throws InterruptedException {
-        String wanted = "example.com/conformance";
+        String desired = "example.com/conformance";
         ClusterFixture.await(
                 "an update without conflict",
                 () -> {
-                    JsonNode namespace = cluster.get(own(cluster)).ok();
-                    ((ObjectNode) namespace.path("spec")).withArray("finalizers").add(wanted);
-                    return cluster.put(own(cluster) + "/finalize", namespace).code() == 200;
+                    JsonNode namespace = cluster.get(namespacePath(cluster)).ok();
+                    ((ObjectNode) namespace.path("spec")).withArray("finalizers").add(desired);
+                    return cluster.put(namespacePath(cluster) + "/finalize", namespace).code()
+                            == 200;
                 });
-        JsonNode namespace = cluster.get(own(cluster)).ok();
+        JsonNode namespace = cluster.get(namespacePath(cluster)).ok();
         Expect.that(
-                namespace.at("/spec/finalizers").toString().contains(wanted),
+                namespace.at("/spec/finalizers").toString().contains(desired),
                 "the finalizer",
                 namespace);
         ((ObjectNode) namespace.path("spec")).putArray("finalizers").add("kubernetes");
-        cluster.put(own(cluster) + "/finalize", namespace).ok();
+        cluster.put(namespacePath(cluster) + "/finalize", namespace).ok();
     }
 
-    /** Deletes the test's own namespace, and finds it empty when it is there again. */
+    /** Deletes and recreates the test's namespace and checks that it is empty. */
     private static void emptied(ClusterFixture cluster, String plural, String object)
             throws InterruptedException {
         ClusterFixture.await(
                 "the object can be created",
                 () -> cluster.post(cluster.core(plural), object).code() == 201);
-        cluster.delete(own(cluster)).ok();
-        ClusterFixture.await("the namespace is gone", () -> cluster.get(own(cluster)).code() == 404);
+        cluster.delete(namespacePath(cluster)).ok();
+        ClusterFixture.await(
+                "the namespace is gone", () -> cluster.get(namespacePath(cluster)).code() == 404);
         cluster.post(
                         "/api/v1/namespaces",
                         "{\"metadata\": {\"name\": \"%s\"}}".formatted(cluster.namespace()))
@@ -131,7 +137,7 @@ final class NamespaceScenarios {
                 () -> cluster.get(map).body().path("data").equals(first));
     }
 
-    /** A ConfigMap stays for as long as a Pod does that a finalizer keeps. */
+    /** A ConfigMap is not deleted while a finalizer keeps a Pod. */
     private static void podsFirst(ClusterFixture cluster) throws InterruptedException {
         String pod = PodFixtures.path(cluster, "kept");
         String map = cluster.core("configmaps/needed");
@@ -141,11 +147,13 @@ final class NamespaceScenarios {
                         .formatted(PodFixtures.SPEC));
         cluster.create(cluster.core("configmaps"), "{metadata: {name: needed}}");
         try {
-            cluster.delete(own(cluster)).ok();
+            cluster.delete(namespacePath(cluster)).ok();
             cluster.await(
-                    own(cluster),
+                    namespacePath(cluster),
                     "a condition that tells of the Pod",
-                    namespace -> PodFixtures.hasCondition(namespace, "NamespaceContentRemaining", "True"));
+                    namespace ->
+                            PodFixtures.hasCondition(
+                                    namespace, "NamespaceContentRemaining", "True"));
             cluster.await(
                     pod,
                     "a Pod being deleted",
@@ -155,6 +163,7 @@ final class NamespaceScenarios {
         } finally {
             cluster.patch(pod, "{\"metadata\": {\"finalizers\": null}}");
         }
-        ClusterFixture.await("the namespace is gone", () -> cluster.get(own(cluster)).code() == 404);
+        ClusterFixture.await(
+                "the namespace is gone", () -> cluster.get(namespacePath(cluster)).code() == 404);
     }
 }

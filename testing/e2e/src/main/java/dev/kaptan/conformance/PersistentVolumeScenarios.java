@@ -4,7 +4,10 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** PersistentVolumes, claims and inline volumes of CSI as objects; nothing is mounted. */
+/**
+ * Conformance tests for the API of PersistentVolumes, claims and inline CSI volumes. Nothing is
+ * mounted.
+ */
 final class PersistentVolumeScenarios {
 
     private static final String PREFIX = "[sig-storage] PersistentVolumes CSI Conformance should ";
@@ -14,9 +17,15 @@ final class PersistentVolumeScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "run through the lifecycle of a PV", PersistentVolumeScenarios::lifecycle),
-                ConformanceScenario.of(PREFIX + "apply changes to a pv/pvc status", PersistentVolumeScenarios::status),
-                ConformanceScenario.of("CSIInlineVolumes should support CSIVolumeSource", PersistentVolumeScenarios::inline));
+                ConformanceScenario.of(
+                        PREFIX + "run through the lifecycle of a PV",
+                        PersistentVolumeScenarios::lifecycle),
+                ConformanceScenario.of(
+                        PREFIX + "apply changes to a pv/pvc status",
+                        PersistentVolumeScenarios::status),
+                ConformanceScenario.of(
+                        "CSIInlineVolumes should support CSIVolumeSource",
+                        PersistentVolumeScenarios::inline));
     }
 
     private static String claims(ClusterFixture cluster) {
@@ -27,7 +36,7 @@ final class PersistentVolumeScenarios {
         return "?labelSelector=conformance%3D" + cluster.namespace();
     }
 
-    /** A volume and a claim that belong to a class of the test's own, and find each other. */
+    /** Creates a matching volume and claim in a test-specific StorageClass. */
     private static void create(ClusterFixture cluster, String name) throws InterruptedException {
         String own = cluster.namespace();
         cluster.create(
@@ -101,7 +110,7 @@ final class PersistentVolumeScenarios {
             String volume = VOLUMES + "/" + cluster.unique("one") + "/status";
             Expect.same("Bound", cluster.get(volume).ok().at("/status/phase").asString(), "phase");
             condition(cluster, claim);
-            // Nothing but these fields of a volume's status is for others than the controller.
+            // These are the only volume status fields that the controller does not own.
             JsonNode patched =
                     cluster.patch(
                                     volume,
@@ -120,7 +129,8 @@ final class PersistentVolumeScenarios {
         }
     }
 
-    private static void condition(ClusterFixture cluster, String claim) throws InterruptedException {
+    private static void condition(ClusterFixture cluster, String claim)
+            throws InterruptedException {
         JsonNode patched =
                 cluster.patch(
                                 claim,
@@ -128,7 +138,10 @@ final class PersistentVolumeScenarios {
                                 {"status": {"conditions": [{"type": "StatusPatched", "status": "True", "reason": "Test", "message": "text"}]}}
                                 """)
                         .ok();
-        Expect.that(PodFixtures.hasCondition(patched, "StatusPatched", "True"), "the condition", patched);
+        Expect.that(
+                PodFixtures.hasCondition(patched, "StatusPatched", "True"),
+                "the condition",
+                patched);
         JsonNode updated =
                 cluster.update(
                         claim,
@@ -138,10 +151,13 @@ final class PersistentVolumeScenarios {
                                         .addObject()
                                         .put("type", "StatusUpdated")
                                         .put("status", "True"));
-        Expect.that(PodFixtures.hasCondition(updated, "StatusUpdated", "True"), "the condition", updated);
+        Expect.that(
+                PodFixtures.hasCondition(updated, "StatusUpdated", "True"),
+                "the condition",
+                updated);
     }
 
-    /** No node has the driver, so that the Pods wait. */
+    /** No node has the driver, so the Pods stay pending. */
     private static void inline(ClusterFixture cluster) throws InterruptedException {
         String driver = cluster.unique("driver") + ".example.com";
         String drivers = "/apis/storage.k8s.io/v1/csidrivers";
@@ -170,7 +186,8 @@ final class PersistentVolumeScenarios {
                                             + cluster.namespace())
                             .ok()
                             .path("items");
-            Expect.same(List.of("one", "two"), JsonTrees.texts(found, "/metadata/name"), "the Pods");
+            Expect.same(
+                    List.of("one", "two"), JsonTrees.strings(found, "/metadata/name"), "the Pods");
             JsonNode read = cluster.get(PodFixtures.path(cluster, "one")).ok();
             Expect.same(
                     JsonTrees.tree(
@@ -178,12 +195,14 @@ final class PersistentVolumeScenarios {
                                     .formatted(driver)),
                     read.at("/spec/volumes/0/csi"),
                     "the volume");
-            cluster.patch(PodFixtures.path(cluster, "one"), "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}")
+            cluster.patch(
+                            PodFixtures.path(cluster, "one"),
+                            "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}")
                     .ok();
             cluster.delete(PodFixtures.path(cluster, "one")).ok();
-            PodFixtures.awaitGone(cluster, "one");
+            PodFixtures.awaitDeleted(cluster, "one");
             cluster.delete(cluster.core("pods") + "?labelSelector=app%3Dinline").ok();
-            PodFixtures.awaitGone(cluster, "two");
+            PodFixtures.awaitDeleted(cluster, "two");
         } finally {
             cluster.delete(drivers + "/" + driver);
         }

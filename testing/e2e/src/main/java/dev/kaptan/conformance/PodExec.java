@@ -6,19 +6,19 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Commands in running Pods. */
+/** Runs commands in running Pods. */
 final class PodExec {
 
-    private static final long PATIENCE_SECONDS = 180;
+    private static final long TIMEOUT_SECONDS = 180;
 
     private PodExec() {}
 
-    /** What a command in the container {@code main} writes to its standard output. */
+    /** Runs a command in the container {@code main} and returns its standard output. */
     static String run(ClusterFixture cluster, String pod, String... command) {
-        return in(cluster, pod, "main", command);
+        return runIn(cluster, pod, "main", command);
     }
 
-    static String in(ClusterFixture cluster, String pod, String container, String... command) {
+    static String runIn(ClusterFixture cluster, String pod, String container, String... command) {
         var output = new ByteArrayOutputStream();
         try (var exec =
                 cluster.client()
@@ -28,7 +28,7 @@ final class PodExec {
                         .inContainer(container)
                         .writingOutput(output)
                         .exec(command)) {
-            exec.exitCode().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            exec.exitCode().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return output.toString(StandardCharsets.UTF_8);
         } catch (ExecutionException | InterruptedException | TimeoutException e) {
             throw new AssertionError("a command in " + pod + " did not end", e);

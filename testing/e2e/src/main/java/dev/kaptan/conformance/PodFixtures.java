@@ -5,16 +5,19 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Pods of the test's namespace. */
+/** Creates and waits for Pods in the test's namespace. */
 final class PodFixtures {
 
-    /** Runs until it is stopped. Clusters without a registry have this image, too. */
+    /**
+     * A Pod spec that runs until stopped. Its image is also available in clusters without a
+     * registry.
+     */
     static final String SPEC =
             "{terminationGracePeriodSeconds: 0, containers: [{name: main, image: 'nginx:1.27'}]}";
 
     private PodFixtures() {}
 
-    /** The template of running Pods with the label {@code app}. */
+    /** Returns a template for long-running Pods with the label {@code app}. */
     static String template(String app) {
         return "{metadata: {labels: {app: %s}}, spec: %s}".formatted(app, SPEC);
     }
@@ -23,15 +26,15 @@ final class PodFixtures {
         return cluster.core("pods/" + name);
     }
 
-    /** A Pod with the label {@code app}. */
+    /** Creates a Pod with the label {@code app}. */
     static JsonNode create(ClusterFixture cluster, String name, String app, String spec) {
         return cluster.create(
                 cluster.core("pods"),
                 "{metadata: {name: %s, labels: {app: %s}}, spec: %s}".formatted(name, app, spec));
     }
 
-    /** Gives the Pods of a workload another image, by its template. */
-    static void image(ClusterFixture cluster, String workload, String image) {
+    /** Changes the image in a workload's Pod template. */
+    static void setImage(ClusterFixture cluster, String workload, String image) {
         cluster.merge(
                 workload,
                 """
@@ -40,8 +43,8 @@ final class PodFixtures {
                         .formatted(image));
     }
 
-    /** Those with the label {@code app} that are not being deleted. */
-    static List<JsonNode> living(ClusterFixture cluster, String app) {
+    /** Returns the Pods with the label {@code app} that are not being deleted. */
+    static List<JsonNode> notTerminating(ClusterFixture cluster, String app) {
         return JsonTrees.items(
                         cluster.get(cluster.core("pods") + "?labelSelector=app%3D" + app)
                                 .ok()
@@ -51,16 +54,16 @@ final class PodFixtures {
                 .toList();
     }
 
-    /** Waits until so many of a label run, and no others live. */
+    /** Waits until exactly this many Pods with the label exist and all are running. */
     static List<JsonNode> awaitRunning(ClusterFixture cluster, String app, int count)
             throws InterruptedException {
         ClusterFixture.await(
                 count + " running Pods",
                 () -> {
-                    var pods = living(cluster, app);
+                    var pods = notTerminating(cluster, app);
                     return pods.size() == count && pods.stream().allMatch(PodFixtures::isReady);
                 });
-        return living(cluster, app);
+        return notTerminating(cluster, app);
     }
 
     static boolean isReady(JsonNode pod) {
@@ -83,12 +86,13 @@ final class PodFixtures {
                 pod -> pod.at("/status/phase").asString().equals(phase));
     }
 
-    static JsonNode await(ClusterFixture cluster, String name, String what, Predicate<JsonNode> condition)
+    static JsonNode await(
+            ClusterFixture cluster, String name, String what, Predicate<JsonNode> condition)
             throws InterruptedException {
         return cluster.await(path(cluster, name), "Pod " + name + " " + what, condition);
     }
 
-    static void awaitGone(ClusterFixture cluster, String name) throws InterruptedException {
+    static void awaitDeleted(ClusterFixture cluster, String name) throws InterruptedException {
         ClusterFixture.await(
                 "Pod " + name + " is gone", () -> cluster.get(path(cluster, name)).code() == 404);
     }

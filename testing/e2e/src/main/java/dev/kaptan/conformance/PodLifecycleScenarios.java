@@ -5,7 +5,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Pods from their creation to their end, as the API shows them. */
+/** Conformance tests for the Pod API, from creation to deletion. */
 final class PodLifecycleScenarios {
 
     private static final String PREFIX = "[sig-node] Pods should ";
@@ -17,17 +17,33 @@ final class PodLifecycleScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "be submitted and removed", PodLifecycleScenarios::submitted),
+                ConformanceScenario.of(
+                        PREFIX + "be submitted and removed", PodLifecycleScenarios::submitted),
                 ConformanceScenario.of(PREFIX + "be updated", PodLifecycleScenarios::updated),
-                ConformanceScenario.of(PREFIX + "get a host IP", PodLifecycleScenarios::hostAddress),
-                ConformanceScenario.of(PREFIX + "delete a collection of pods", PodLifecycleScenarios::collection),
-                ConformanceScenario.of(PREFIX + "patch a pod status", PodLifecycleScenarios::status),
-                ConformanceScenario.of(PREFIX + "run through the lifecycle of Pods", PodLifecycleScenarios::lifecycle),
-                ConformanceScenario.of(PREFIX + "allow activeDeadlineSeconds to be", PodLifecycleScenarios::deadline),
-                ConformanceScenario.of("Pods Set QOS Class should be set on Pods", PodLifecycleScenarios::quality),
-                ConformanceScenario.of(GENERATION + "pod generation should start at 1", PodLifecycleScenarios::counted),
-                ConformanceScenario.of(GENERATION + "custom-set generation on new", PodLifecycleScenarios::ownGeneration),
-                ConformanceScenario.of(GENERATION + "issue 500 podspec updates", PodLifecycleScenarios::manyUpdates),
+                ConformanceScenario.of(
+                        PREFIX + "get a host IP", PodLifecycleScenarios::hostAddress),
+                ConformanceScenario.of(
+                        PREFIX + "delete a collection of pods", PodLifecycleScenarios::collection),
+                ConformanceScenario.of(
+                        PREFIX + "patch a pod status", PodLifecycleScenarios::status),
+                ConformanceScenario.of(
+                        PREFIX + "run through the lifecycle of Pods",
+                        PodLifecycleScenarios::lifecycle),
+                ConformanceScenario.of(
+                        PREFIX + "allow activeDeadlineSeconds to be",
+                        PodLifecycleScenarios::deadline),
+                ConformanceScenario.of(
+                        "Pods Set QOS Class should be set on Pods",
+                        PodLifecycleScenarios::qosClass),
+                ConformanceScenario.of(
+                        GENERATION + "pod generation should start at 1",
+                        PodLifecycleScenarios::generationIncrements),
+                ConformanceScenario.of(
+                        GENERATION + "custom-set generation on new",
+                        PodLifecycleScenarios::ownGeneration),
+                ConformanceScenario.of(
+                        GENERATION + "issue 500 podspec updates",
+                        PodLifecycleScenarios::manyUpdates),
                 ConformanceScenario.of(
                         EPHEMERAL + "will start an ephemeral", cluster -> ephemeral(cluster, 1)),
                 ConformanceScenario.of(
@@ -46,7 +62,7 @@ final class PodLifecycleScenarios {
         run(cluster);
         Expect.same(1, cluster.get(pods).ok().path("items").size(), "the number of Pods");
         cluster.delete(PodFixtures.path(cluster, "pod") + "?gracePeriodSeconds=5").ok();
-        PodFixtures.awaitGone(cluster, "pod");
+        PodFixtures.awaitDeleted(cluster, "pod");
         var events =
                 cluster.get(pods + "&watch=true&timeoutSeconds=1&resourceVersion=" + revision)
                         .events();
@@ -67,8 +83,14 @@ final class PodLifecycleScenarios {
         cluster.update(
                 PodFixtures.path(cluster, "pod"),
                 pod -> pod.withObject("/metadata/labels").put("app", "updated"));
-        Expect.same(1, PodFixtures.living(cluster, "updated").size(), "the Pods with the new label");
-        Expect.same(0, PodFixtures.living(cluster, "web").size(), "the Pods with the old label");
+        Expect.same(
+                1,
+                PodFixtures.notTerminating(cluster, "updated").size(),
+                "the Pods with the new label");
+        Expect.same(
+                0,
+                PodFixtures.notTerminating(cluster, "web").size(),
+                "the Pods with the old label");
     }
 
     private static void hostAddress(ClusterFixture cluster) throws InterruptedException {
@@ -122,9 +144,11 @@ final class PodLifecycleScenarios {
         Expect.same("patched", pod.at("/metadata/labels/test").asString(), "the label");
         JsonNode replaced = cluster.update(path + "/status", PodLifecycleScenarios::unready);
         Expect.that(
-                PodFixtures.hasCondition(replaced, "Ready", "False"), "a Pod that is not ready", replaced);
+                PodFixtures.hasCondition(replaced, "Ready", "False"),
+                "a Pod that is not ready",
+                replaced);
         cluster.delete(cluster.core("pods") + "?labelSelector=test%3Dpatched").ok();
-        PodFixtures.awaitGone(cluster, "pod");
+        PodFixtures.awaitDeleted(cluster, "pod");
     }
 
     private static void unready(ObjectNode pod) {
@@ -137,12 +161,15 @@ final class PodLifecycleScenarios {
 
     private static void deadline(ClusterFixture cluster) throws InterruptedException {
         run(cluster);
-        cluster.patch(PodFixtures.path(cluster, "pod"), "{\"spec\": {\"activeDeadlineSeconds\": 2}}").ok();
+        cluster.patch(
+                        PodFixtures.path(cluster, "pod"),
+                        "{\"spec\": {\"activeDeadlineSeconds\": 2}}")
+                .ok();
         JsonNode pod = PodFixtures.awaitPhase(cluster, "pod", "Failed");
         Expect.same("DeadlineExceeded", pod.at("/status/reason").asString(), "the reason");
     }
 
-    private static void quality(ClusterFixture cluster) {
+    private static void qosClass(ClusterFixture cluster) {
         JsonNode pod =
                 PodFixtures.create(
                         cluster,
@@ -159,7 +186,8 @@ final class PodLifecycleScenarios {
         return pod.at("/metadata/generation").asInt();
     }
 
-    private static void awaitObserved(ClusterFixture cluster, int generation) throws InterruptedException {
+    private static void awaitObserved(ClusterFixture cluster, int generation)
+            throws InterruptedException {
         PodFixtures.await(
                 cluster,
                 "pod",
@@ -169,7 +197,7 @@ final class PodLifecycleScenarios {
                                 && pod.at("/status/observedGeneration").asInt() == generation);
     }
 
-    private static void counted(ClusterFixture cluster) throws InterruptedException {
+    private static void generationIncrements(ClusterFixture cluster) throws InterruptedException {
         Expect.same(1, generation(run(cluster)), "the generation");
         awaitObserved(cluster, 1);
         String path = PodFixtures.path(cluster, "pod");
@@ -193,8 +221,9 @@ final class PodLifecycleScenarios {
         cluster.delete(PodFixtures.path(cluster, "pod") + "?gracePeriodSeconds=5").ok();
         pod = cluster.get(PodFixtures.path(cluster, "pod")).ok();
         Expect.same(2, generation(pod), "the generation of a Pod that is being deleted");
-        cluster.patch(PodFixtures.path(cluster, "pod"), "{\"metadata\": {\"finalizers\": null}}").ok();
-        PodFixtures.awaitGone(cluster, "pod");
+        cluster.patch(PodFixtures.path(cluster, "pod"), "{\"metadata\": {\"finalizers\": null}}")
+                .ok();
+        PodFixtures.awaitDeleted(cluster, "pod");
     }
 
     private static void manyUpdates(ClusterFixture cluster) throws InterruptedException {
@@ -231,7 +260,10 @@ final class PodLifecycleScenarios {
         }
         Expect.same(
                 count,
-                cluster.get(PodFixtures.path(cluster, "pod")).ok().at("/spec/ephemeralContainers").size(),
+                cluster.get(PodFixtures.path(cluster, "pod"))
+                        .ok()
+                        .at("/spec/ephemeralContainers")
+                        .size(),
                 "the number of ephemeral containers");
     }
 }

@@ -3,7 +3,7 @@ package dev.kaptan.conformance;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Addresses and ports of Pods, without a Service, and the hosts file that goes with them. */
+/** Conformance tests for direct Pod traffic, host ports and the hosts file. */
 final class PodNetworkScenarios {
 
     private static final String CHECKS =
@@ -27,28 +27,31 @@ final class PodNetworkScenarios {
                         ConformanceScenario.of(
                                 CHECKS + "node-pod communication: udp",
                                 cluster -> reached(cluster, "udp", HOST)),
-                        ConformanceScenario.of("HostPort validates that", PodNetworkScenarios::hostPorts),
-                        ConformanceScenario.of("KubeletManagedEtcHosts", PodNetworkScenarios::hostsFiles))
+                        ConformanceScenario.of(
+                                "HostPort validates that", PodNetworkScenarios::hostPorts),
+                        ConformanceScenario.of(
+                                "KubeletManagedEtcHosts", PodNetworkScenarios::hostsFiles))
                 .map(ConformanceScenario::isolated)
                 .toList();
     }
 
-    /** A Pod on each node answers. */
+    /** A Pod on each node must respond. */
     private static void reached(ClusterFixture cluster, String protocol, String client)
             throws InterruptedException {
         PodTraffic.client(cluster, client);
         int count = 0;
-        for (String node : ClusterNodes.open(cluster)) {
+        for (String node : ClusterNodes.schedulable(cluster)) {
             String name = "pod-" + count++;
-            String spec = PodTraffic.spec("nodeName: '%s',".formatted(node), "", protocol + "/8080");
+            String spec =
+                    PodTraffic.spec("nodeName: '%s',".formatted(node), "", protocol + "/8080");
             String address = PodTraffic.start(cluster, name, "web", spec);
             PodTraffic.await(cluster, "%s/%s/8080".formatted(protocol, address), name + ":8080");
         }
     }
 
-    /** Three Pods share a port of one node, as their addresses or protocols differ. */
+    /** Three Pods share a host port on one node, because their addresses or protocols differ. */
     private static void hostPorts(ClusterFixture cluster) throws InterruptedException {
-        String node = ClusterNodes.open(cluster).last();
+        String node = ClusterNodes.schedulable(cluster).last();
         String address = ClusterNodes.addresses(cluster, node).getFirst();
         host(cluster, node, "one", "127.0.0.1", "TCP");
         host(cluster, node, "two", address, "TCP");
@@ -66,10 +69,14 @@ final class PodNetworkScenarios {
                 "ports: [{containerPort: 8080, hostPort: 54323, hostIP: %s, protocol: %s}],"
                         .formatted(address, protocol);
         String there = "nodeSelector: {kubernetes.io/hostname: '%s'},".formatted(node);
-        PodTraffic.start(cluster, name, "web", PodTraffic.spec(there, ports, "tcp/8080", "udp/8080"));
+        PodTraffic.start(
+                cluster, name, "web", PodTraffic.spec(there, ports, "tcp/8080", "udp/8080"));
     }
 
-    /** Containers that mount a file of their own, and Pods on the node's network, keep theirs. */
+    /**
+     * Containers that mount their own hosts file, and host-network Pods, do not get the managed
+     * file.
+     */
     private static void hostsFiles(ClusterFixture cluster) throws InterruptedException {
         String spec =
                 """
@@ -88,6 +95,6 @@ final class PodNetworkScenarios {
     }
 
     private static String hosts(ClusterFixture cluster, String pod, String container) {
-        return PodExec.in(cluster, pod, container, "cat", "/etc/hosts");
+        return PodExec.runIn(cluster, pod, container, "cat", "/etc/hosts");
     }
 }

@@ -2,13 +2,14 @@ package dev.kaptan.conformance;
 
 import tools.jackson.databind.JsonNode;
 
-/** What the commands of short-lived Pods print. */
+/** Runs short-lived Pods and reads their output. */
 final class PodOutputs {
 
     private PodOutputs() {}
 
-    /** The only container's log after its Pod {@code pod} has succeeded. */
-    static String of(ClusterFixture cluster, String podFields, String containerFields, String command)
+    /** Runs the Pod {@code pod} to success and returns its container's log. */
+    static String of(
+            ClusterFixture cluster, String podFields, String containerFields, String command)
             throws InterruptedException {
         create(cluster, podFields, containerFields, command);
         ClusterFixture.await("the Pod has ended", () -> hasEnded(cluster));
@@ -22,10 +23,13 @@ final class PodOutputs {
     }
 
     /**
-     * @param podFields in YAML's flow style, each with a comma at its end
-     * @param command of a shell, without single quotes
+     * Creates the Pod.
+     *
+     * @param podFields in YAML flow style, each followed by a comma
+     * @param command a shell command without single quotes
      */
-    static void create(ClusterFixture cluster, String podFields, String containerFields, String command) {
+    static void create(
+            ClusterFixture cluster, String podFields, String containerFields, String command) {
         PodFixtures.create(
                 cluster,
                 "pod",
@@ -42,7 +46,8 @@ final class PodOutputs {
     }
 
     private static boolean hasEnded(ClusterFixture cluster) {
-        String phase = cluster.get(PodFixtures.path(cluster, "pod")).ok().at("/status/phase").asString("");
+        String phase =
+                cluster.get(PodFixtures.path(cluster, "pod")).ok().at("/status/phase").asString("");
         return phase.equals("Succeeded") || phase.equals("Failed");
     }
 

@@ -12,16 +12,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Pods that answer requests with what they have seen of them, and requests from within other Pods.
- * A target is written as {@code tcp/web/80} or {@code udp/10.0.0.1/53}.
+ * Starts echo server Pods and sends requests to them from other Pods. A target is written as {@code
+ * tcp/web/80} or {@code udp/10.0.0.1/53}.
  */
 final class PodTraffic {
 
-    private static final String ANSWER = script("answer.pl");
-    private static final String ASK = script("ask.pl");
+    private static final String SERVER_SCRIPT = script("answer.pl");
+    private static final String CLIENT_SCRIPT = script("ask.pl");
 
-    /** One of three Pods is left out of so many answers in less than one of a thousand cases. */
-    private static final int TIMES = 20;
+    /** With this many requests, the chance of missing one of three Pods is below 0.1%. */
+    private static final int REQUEST_COUNT = 20;
 
     private PodTraffic() {}
 
@@ -37,10 +37,9 @@ final class PodTraffic {
     }
 
     /**
-     * A Pod that answers.
+     * Returns the spec of an echo server Pod.
      *
-     * @param podFields in YAML's flow style, each with a comma at its end; likewise those of its
-     *     container
+     * @param podFields in YAML flow style, each followed by a comma, as are the container's fields
      * @param ports such as {@code tcp/80}
      */
     static String spec(String podFields, String containerFields, String... ports) {
@@ -49,23 +48,28 @@ final class PodTraffic {
           command: [perl, -e, %s, %s]}]}
         """
                 .formatted(
-                        podFields, containerFields, JsonTrees.quoted(ANSWER), String.join(", ", ports));
+                        podFields,
+                        containerFields,
+                        JsonTrees.quoted(SERVER_SCRIPT),
+                        String.join(", ", ports));
     }
 
-    /** Starts a Pod that answers, and returns its address. */
+    /** Starts an echo server Pod and returns its IP. */
     static String serve(ClusterFixture cluster, String name, String app, String... ports)
             throws InterruptedException {
         return start(cluster, name, app, spec("", "", ports));
     }
 
-    /** Starts a Pod, and returns its address. */
+    /** Starts a Pod and returns its IP. */
     static String start(ClusterFixture cluster, String name, String app, String spec)
             throws InterruptedException {
         PodFixtures.create(cluster, name, app, spec);
-        return PodFixtures.await(cluster, name, "is ready", PodFixtures::isReady).at("/status/podIP").asString();
+        return PodFixtures.await(cluster, name, "is ready", PodFixtures::isReady)
+                .at("/status/podIP")
+                .asString();
     }
 
-    /** Starts the Pod {@code client}, which only asks. */
+    /** Starts the Pod {@code client}, which only sends requests. */
     static void client(ClusterFixture cluster, String podFields) throws InterruptedException {
         start(
                 cluster,
@@ -78,46 +82,48 @@ final class PodTraffic {
                         .formatted(podFields));
     }
 
-    /** The command that sends a request from within a container. */
-    static List<String> asking(String target, String path, int times) {
-        return List.of("perl", "-e", ASK, target, path, Integer.toString(times));
+    /** Returns the command that sends requests from inside a container. */
+    static List<String> requestCommand(String target, String path, int times) {
+        return List.of("perl", "-e", CLIENT_SCRIPT, target, path, Integer.toString(times));
     }
 
     /**
-     * Who answers some requests of the Pod {@code client}: Pods and their ports, such as {@code
-     * web:80}, and an empty text for requests without an answer.
+     * Sends requests from the Pod {@code client} and returns the responding Pods and ports, such as
+     * {@code web:80}. An empty string means no response.
      */
-    private static Set<String> answers(ClusterFixture cluster, String target, int times) {
-        String[] command = asking(target, "/", times).toArray(String[]::new);
+    private static Set<String> responders(ClusterFixture cluster, String target, int times) {
+        String[] command = requestCommand(target, "/", times).toArray(String[]::new);
         return PodExec.run(cluster, "client", command)
                 .lines()
                 .map(line -> server(JsonTrees.tree(line)))
                 .collect(Collectors.toSet());
     }
 
-    private static String server(JsonNode answer) {
-        return answer.isObject()
-                ? answer.path("host").asString() + ":" + answer.path("port").asInt()
+    private static String server(JsonNode response) {
+        return response.isObject()
+                ? response.path("host").asString() + ":" + response.path("port").asInt()
                 : "";
     }
 
-    /** Waits until all of these answer to the Pod {@code client}, and nobody else. */
+    /** Waits until exactly these servers respond to the Pod {@code client}. */
     static void await(ClusterFixture cluster, String target, String... servers)
             throws InterruptedException {
-        var wanted = Set.of(servers);
-        await(cluster, target, "answers of " + wanted, wanted::equals);
+        var desired = Set.of(servers);
+        await(cluster, target, "answers of " + desired, desired::equals);
     }
 
     static Set<String> await(
             ClusterFixture cluster, String target, String what, Predicate<Set<String>> condition)
             throws InterruptedException {
         return ClusterFixture.await(
-                what + " at " + target, () -> answers(cluster, target, TIMES), condition);
+                what + " at " + target,
+                () -> responders(cluster, target, REQUEST_COUNT),
+                condition);
     }
 
-    /** Waits until nobody answers to the Pod {@code client}. */
-    static void awaitSilence(ClusterFixture cluster, String target) throws InterruptedException {
+    /** Waits until the Pod {@code client} gets no response. */
+    static void awaitNoResponse(ClusterFixture cluster, String target) throws InterruptedException {
         ClusterFixture.await(
-                "silence at " + target, () -> answers(cluster, target, 1), Set.of("")::equals);
+                "silence at " + target, () -> responders(cluster, target, 1), Set.of("")::equals);
     }
 }

@@ -7,15 +7,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Probes, and the restarts and conditions that follow from them. */
+/** Conformance tests for probes and the restarts and conditions that they cause. */
 final class ProbeScenarios {
 
     private static final String PREFIX = "[sig-node] Probing container ";
     private static final String RESTARTED = PREFIX + "should be restarted with a ";
-    private static final String UNTOUCHED = PREFIX + "should *not* be restarted with a ";
+    private static final String NOT_RESTARTED = PREFIX + "should *not* be restarted with a ";
     private static final String FILE = "exec: {command: [cat, /tmp/health]}";
 
-    /** Long enough for several probes, of which each would restart the container. */
+    /** Long enough for several probes, each of which could restart the container. */
     private static final long WATCHED_SECONDS = 20;
 
     private ProbeScenarios() {}
@@ -38,28 +38,30 @@ final class ProbeScenarios {
                                 RESTARTED + "GRPC",
                                 cluster -> restarted(cluster, "grpc: {port: 2333}", health())),
                         ConformanceScenario.of(
-                                UNTOUCHED + "exec",
+                                NOT_RESTARTED + "exec",
                                 cluster ->
-                                        untouched(
+                                        notRestarted(
                                                 cluster,
                                                 FILE,
                                                 shell("touch /tmp/health; sleep 100000"))),
                         ConformanceScenario.of(
-                                UNTOUCHED + "/healthz http",
-                                cluster -> untouched(cluster, http("/healthz"), "")),
+                                NOT_RESTARTED + "/healthz http",
+                                cluster -> notRestarted(cluster, http("/healthz"), "")),
                         ConformanceScenario.of(
-                                UNTOUCHED + "tcp:8080",
-                                cluster -> untouched(cluster, "tcpSocket: {port: 8080}", "")),
+                                NOT_RESTARTED + "tcp:8080",
+                                cluster -> notRestarted(cluster, "tcpSocket: {port: 8080}", "")),
                         ConformanceScenario.of(
-                                UNTOUCHED + "GRPC",
-                                cluster -> untouched(cluster, "grpc: {port: 5000}", health())),
+                                NOT_RESTARTED + "GRPC",
+                                cluster -> notRestarted(cluster, "grpc: {port: 5000}", health())),
                         ConformanceScenario.of(
                                 PREFIX + "with readiness probe should not be ready before",
                                 ProbeScenarios::delayed),
-                        ConformanceScenario.of(PREFIX + "with readiness probe that fails", ProbeScenarios::neverReady),
+                        ConformanceScenario.of(
+                                PREFIX + "with readiness probe that fails",
+                                ProbeScenarios::neverReady),
                         ConformanceScenario.of(
                                 PREFIX + "should have monotonically increasing restart count",
-                                ProbeScenarios::again))
+                                ProbeScenarios::restartCountIncreases))
                 .map(ConformanceScenario::isolated)
                 .toList();
     }
@@ -72,7 +74,7 @@ final class ProbeScenarios {
         return "command: [sh, -c, '%s'],".formatted(command);
     }
 
-    /** A server of {@code grpc.health.v1}: nginx sends a stored message to whoever asks. */
+    /** Returns a {@code grpc.health.v1} server: nginx sends a canned response to every request. */
     private static String health() {
         String configuration =
                 """
@@ -92,7 +94,7 @@ final class ProbeScenarios {
     /**
      * Starts the Pod {@code pod}.
      *
-     * @param command fields of the container; where it is empty, the container answers on port 8080
+     * @param command the container's fields; if empty, the container serves port 8080
      */
     private static void create(ClusterFixture cluster, String probe, String command) {
         String timing = "%s, periodSeconds: 1, timeoutSeconds: 30, failureThreshold: 1},";
@@ -121,8 +123,8 @@ final class ProbeScenarios {
         PodFixtures.await(cluster, "pod", "is restarted", pod -> restarts(pod) > 0);
     }
 
-    /** The server needs a moment until it listens. */
-    private static void untouched(ClusterFixture cluster, String handler, String command)
+    /** The server takes a moment to start listening. */
+    private static void notRestarted(ClusterFixture cluster, String handler, String command)
             throws InterruptedException {
         create(
                 cluster,
@@ -131,7 +133,8 @@ final class ProbeScenarios {
                 command);
         PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
         Thread.sleep(Duration.ofSeconds(WATCHED_SECONDS));
-        Expect.same(0, restarts(cluster.get(PodFixtures.path(cluster, "pod")).ok()), "the restarts");
+        Expect.same(
+                0, restarts(cluster.get(PodFixtures.path(cluster, "pod")).ok()), "the restarts");
     }
 
     private static void delayed(ClusterFixture cluster) throws InterruptedException {
@@ -146,7 +149,7 @@ final class ProbeScenarios {
                         .map(each -> Instant.parse(each.path("lastTransitionTime").asString()))
                         .findFirst()
                         .orElseThrow();
-        // Both are cut to whole seconds.
+        // Both timestamps are truncated to seconds.
         long delay = Duration.between(started, ready).toSeconds();
         Expect.that(delay >= 9, "a delay of 10 s", delay);
         Expect.same(0, restarts(pod), "the restarts");
@@ -164,8 +167,8 @@ final class ProbeScenarios {
         }
     }
 
-    /** Each restart waits twice as long as the one before. */
-    private static void again(ClusterFixture cluster) throws InterruptedException {
+    /** The restart backoff doubles each time. */
+    private static void restartCountIncreases(ClusterFixture cluster) throws InterruptedException {
         create(cluster, liveness(http("/ok-for/1")), "");
         int seen = 0;
         while (seen < 4) {

@@ -5,7 +5,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
 
-/** ResourceQuotas: what they count, what they refuse, and what they get back. */
+/** Conformance tests for ResourceQuota accounting, enforcement and release. */
 final class ResourceQuotaScenarios {
 
     private static final String PREFIX = "[sig-api-machinery] ResourceQuota should ";
@@ -19,21 +19,34 @@ final class ResourceQuotaScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "create a ResourceQuota and ensure", ResourceQuotaScenarios::calculated),
-                ConformanceScenario.of(PREFIX + "be able to update and delete", ResourceQuotaScenarios::changed),
-                ConformanceScenario.of(PREFIX + "apply changes to a resourcequota status", ResourceQuotaScenarios::status),
+                ConformanceScenario.of(
+                        PREFIX + "create a ResourceQuota and ensure",
+                        ResourceQuotaScenarios::calculated),
+                ConformanceScenario.of(
+                        PREFIX + "be able to update and delete", ResourceQuotaScenarios::changed),
+                ConformanceScenario.of(
+                        PREFIX + "apply changes to a resourcequota status",
+                        ResourceQuotaScenarios::status),
                 ConformanceScenario.of(
                         LIFE + "configMap",
                         cluster ->
-                                life(cluster, "configmaps", "configmaps", named("{data: {a: b}}"))),
+                                capturesLifecycle(
+                                        cluster,
+                                        "configmaps",
+                                        "configmaps",
+                                        named("{data: {a: b}}"))),
                 ConformanceScenario.of(
                         LIFE + "secret",
                         cluster ->
-                                life(cluster, "secrets", "secrets", named("{stringData: {a: b}}"))),
+                                capturesLifecycle(
+                                        cluster,
+                                        "secrets",
+                                        "secrets",
+                                        named("{stringData: {a: b}}"))),
                 ConformanceScenario.of(
                         LIFE + "replication controller",
                         cluster ->
-                                life(
+                                capturesLifecycle(
                                         cluster,
                                         "replicationcontrollers",
                                         "replicationcontrollers",
@@ -41,7 +54,7 @@ final class ResourceQuotaScenarios {
                 ConformanceScenario.of(
                         LIFE + "replica set",
                         cluster ->
-                                life(
+                                capturesLifecycle(
                                         cluster,
                                         "count/replicasets.apps",
                                         "/apps/v1/replicasets",
@@ -70,10 +83,10 @@ final class ResourceQuotaScenarios {
     }
 
     /**
-     * What makes a Pod one of a scope.
+     * The Pod settings that match a quota scope.
      *
-     * @param fields of its spec
-     * @param resources of its container
+     * @param fields the fields of its spec
+     * @param resources the resources of its container
      */
     private record ScopedPod(String scope, String fields, String resources) {
 
@@ -90,7 +103,7 @@ final class ResourceQuotaScenarios {
         return cluster.core("resourcequotas/" + name);
     }
 
-    /** Makes a quota and waits until what is there has been counted. */
+    /** Creates a quota and waits until its usage is calculated. */
     private static void create(ClusterFixture cluster, String name, String spec)
             throws InterruptedException {
         cluster.create(
@@ -114,7 +127,8 @@ final class ResourceQuotaScenarios {
                         .asString("-1"));
     }
 
-    private static void awaitUsed(ClusterFixture cluster, String name, String resource, String amount)
+    private static void awaitUsed(
+            ClusterFixture cluster, String name, String resource, String amount)
             throws InterruptedException {
         cluster.await(
                 path(cluster, name),
@@ -122,20 +136,18 @@ final class ResourceQuotaScenarios {
                 quota -> quota.at("/status/used").path(resource).asString("").equals(amount));
     }
 
-    private static void refused(ApiReply answer) {
-        String message = answer.refused(403);
+    private static void expectRejected(ApiReply apiReply) {
+        String message = apiReply.rejected(403);
         Expect.that(message.contains("exceeded quota: "), "exceeded quota", message);
     }
 
-    /**
-     * Upstream's server judges by a usage that may be a moment old when something was given back.
-     */
+    /** Retries, because upstream's API server may use stale usage just after a release. */
     private static void accepted(ClusterFixture cluster, String path, String object)
             throws InterruptedException {
         ClusterFixture.await(
                 "what was given back can be used",
                 () -> post(cluster, path, object),
-                answer -> answer.code() == 201);
+                apiReply -> apiReply.code() == 201);
     }
 
     private static ApiReply post(ClusterFixture cluster, String path, String object) {
@@ -161,7 +173,7 @@ final class ResourceQuotaScenarios {
         Expect.same(404, cluster.get(path(cluster, "test")).code(), "the code after the deletion");
     }
 
-    /** The status takes what is written, the spec stays, and a new spec shows in the status. */
+    /** A status update leaves the spec unchanged, and a spec update appears in the status. */
     private static void status(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "test", "{hard: {cpu: 500m, memory: 500Mi}}");
         String status = path(cluster, "test") + "/status";
@@ -181,12 +193,14 @@ final class ResourceQuotaScenarios {
     }
 
     /**
-     * Counts an object, refuses the next one, and takes it when the first is gone.
+     * Checks that one object is counted, a second is rejected, and the second is accepted after the
+     * first is deleted.
      *
-     * @param plural of the core group, or with group and version as {@code /apps/v1/replicasets}
-     * @param object in YAML, named NAME
+     * @param plural a core resource, or a path such as {@code /apps/v1/replicasets}
+     * @param object the object in YAML, with the name NAME
      */
-    private static void life(ClusterFixture cluster, String resource, String plural, String object)
+    private static void capturesLifecycle(
+            ClusterFixture cluster, String resource, String plural, String object)
             throws InterruptedException {
         int last = plural.lastIndexOf('/');
         String objects =
@@ -201,7 +215,7 @@ final class ResourceQuotaScenarios {
         Expect.same(before, used(cluster, "test", resource), "what is used at first");
         cluster.create(objects, object.replace("NAME", "one"));
         awaitUsed(cluster, "test", resource, Integer.toString(before + 1));
-        refused(post(cluster, objects, object.replace("NAME", "two")));
+        expectRejected(post(cluster, objects, object.replace("NAME", "two")));
         cluster.delete(objects + "/one").ok();
         awaitUsed(cluster, "test", resource, Integer.toString(before));
         accepted(cluster, objects, object.replace("NAME", "two"));
@@ -218,7 +232,7 @@ final class ResourceQuotaScenarios {
         cluster.create(services, service.formatted("node", "NodePort"));
         awaitUsed(cluster, "test", "services", "2");
         awaitUsed(cluster, "test", "services.nodeports", "1");
-        refused(post(cluster, services, service.formatted("balanced", "LoadBalancer")));
+        expectRejected(post(cluster, services, service.formatted("balanced", "LoadBalancer")));
         cluster.delete(services + "/node").ok();
         awaitUsed(cluster, "test", "services.nodeports", "0");
         accepted(cluster, services, service.formatted("balanced", "LoadBalancer"));
@@ -229,7 +243,7 @@ final class ResourceQuotaScenarios {
         awaitUsed(cluster, "test", "services", "0");
     }
 
-    /** A Pod that no node takes, so that it stays as it is. */
+    /** Returns an unschedulable Pod, so that its state does not change. */
     private static String pod(String name, String fields, String resources) {
         return """
         {metadata: {name: %s}, spec: {nodeSelector: {conformance: nowhere}, %s
@@ -253,10 +267,10 @@ final class ResourceQuotaScenarios {
         awaitUsed(cluster, "test", "requests.cpu", "500m");
         awaitUsed(cluster, "test", "requests.memory", "252Mi");
         awaitUsed(cluster, "test", "requests.example.com/dongle", "2");
-        refused(post(cluster, pods, pod("two", "", resources.formatted("600m"))));
-        refused(post(cluster, pods, pod("two", "", resources.formatted("100m"))));
+        expectRejected(post(cluster, pods, pod("two", "", resources.formatted("600m"))));
+        expectRejected(post(cluster, pods, pod("two", "", resources.formatted("100m"))));
         ApiReply silent = post(cluster, pods, pod("two", "", ""));
-        String message = silent.refused(403);
+        String message = silent.rejected(403);
         Expect.that(message.contains("must specify requests.cpu"), "a missing request", message);
         cluster.patch(pods + "/one", "{\"metadata\": {\"labels\": {\"changed\": \"yes\"}}}").ok();
         awaitUsed(cluster, "test", "requests.cpu", "500m");
@@ -265,8 +279,9 @@ final class ResourceQuotaScenarios {
         awaitUsed(cluster, "test", "requests.cpu", "0");
     }
 
-    /** Each Pod counts for the quota of its scope only. */
-    private static void scopes(ClusterFixture cluster, ScopedPod... all) throws InterruptedException {
+    /** Each Pod counts only toward the quota of its scope. */
+    private static void scopes(ClusterFixture cluster, ScopedPod... all)
+            throws InterruptedException {
         for (ScopedPod each : all) {
             create(
                     cluster,

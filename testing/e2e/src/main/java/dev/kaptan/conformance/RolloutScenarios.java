@@ -4,21 +4,28 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Deployments, ReplicaSets and ReplicationControllers while they change. */
+/** Conformance tests for updates of Deployments, ReplicaSets and ReplicationControllers. */
 final class RolloutScenarios {
 
     private RolloutScenarios() {}
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of("deployment should support rollover", RolloutScenarios::rollover),
-                ConformanceScenario.of("deployment should support proportional scaling", RolloutScenarios::proportion),
-                ConformanceScenario.of("run the lifecycle of a Deployment", RolloutScenarios::deployment),
-                ConformanceScenario.of("ReplicaSet Replace and Patch tests", RolloutScenarios::replicaSet),
-                ConformanceScenario.of("test the lifecycle of a ReplicationController", RolloutScenarios::controller));
+                ConformanceScenario.of(
+                        "deployment should support rollover", RolloutScenarios::rollover),
+                ConformanceScenario.of(
+                        "deployment should support proportional scaling",
+                        RolloutScenarios::proportion),
+                ConformanceScenario.of(
+                        "run the lifecycle of a Deployment", RolloutScenarios::deployment),
+                ConformanceScenario.of(
+                        "ReplicaSet Replace and Patch tests", RolloutScenarios::replicaSet),
+                ConformanceScenario.of(
+                        "test the lifecycle of a ReplicationController",
+                        RolloutScenarios::controller));
     }
 
-    private static String make(ClusterFixture cluster, int replicas, String more) {
+    private static String createDeployment(ClusterFixture cluster, int replicas, String more) {
         String path = cluster.of("apps/v1", "deployments");
         cluster.create(
                 path,
@@ -36,17 +43,17 @@ final class RolloutScenarios {
                 .orElse(JsonTrees.object());
     }
 
-    /** The second change comes while Pods of the first cannot start. */
+    /** The second update arrives while the Pods of the first cannot start. */
     private static void rollover(ClusterFixture cluster) throws InterruptedException {
-        String deployment = make(cluster, 2, "minReadySeconds: 1,");
+        String deployment = createDeployment(cluster, 2, "minReadySeconds: 1,");
         PodFixtures.awaitRunning(cluster, "web", 2);
-        PodFixtures.image(cluster, deployment, "example.invalid/none:1");
+        PodFixtures.setImage(cluster, deployment, "example.invalid/none:1");
         ClusterFixture.await(
                 "the first change begins",
                 () ->
                         replicaSet(cluster, "example.invalid/none:1").at("/status/replicas").asInt()
                                 > 0);
-        PodFixtures.image(cluster, deployment, "nginx:1.28");
+        PodFixtures.setImage(cluster, deployment, "nginx:1.28");
         cluster.await(
                 deployment,
                 "the second change is complete",
@@ -64,16 +71,16 @@ final class RolloutScenarios {
                 "the replicas of the beginning");
     }
 
-    /** Both ReplicaSets of a change that is stuck grow as their sizes are. */
+    /** Both ReplicaSets of a stuck rollout scale in proportion to their sizes. */
     private static void proportion(ClusterFixture cluster) throws InterruptedException {
         String deployment =
-                make(
+                createDeployment(
                         cluster,
                         10,
                         "strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 3,"
                                 + " maxUnavailable: 2}},");
         PodFixtures.awaitRunning(cluster, "web", 10);
-        PodFixtures.image(cluster, deployment, "example.invalid/none:1");
+        PodFixtures.setImage(cluster, deployment, "example.invalid/none:1");
         awaitSizes(cluster, 8, 5);
         cluster.patch(deployment + "/scale", "{\"spec\": {\"replicas\": 30}}").ok();
         awaitSizes(cluster, 20, 13);
@@ -92,7 +99,7 @@ final class RolloutScenarios {
     }
 
     private static void deployment(ClusterFixture cluster) throws InterruptedException {
-        String deployment = make(cluster, 1, "");
+        String deployment = createDeployment(cluster, 1, "");
         awaitAvailable(cluster, deployment, 1);
         cluster.patch(
                         deployment,
@@ -108,7 +115,8 @@ final class RolloutScenarios {
                 "the replicas");
         JsonNode all = cluster.get("/apis/apps/v1/deployments?labelSelector=test%3Dpatched").ok();
         Expect.that(
-                JsonTrees.texts(all.path("items"), "/metadata/namespace").contains(cluster.namespace()),
+                JsonTrees.strings(all.path("items"), "/metadata/namespace")
+                        .contains(cluster.namespace()),
                 "the Deployment among all of its label",
                 all);
         cluster.delete(cluster.of("apps/v1", "deployments") + "?labelSelector=test%3Dpatched").ok();

@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** RuntimeClasses that Pods ask for, and taints that drive Pods away. */
+/** Conformance tests for Pods that request a RuntimeClass. */
 final class RuntimeClassScenarios {
 
     private static final String CLASSES = "/apis/node.k8s.io/v1/runtimeclasses";
@@ -15,8 +15,10 @@ final class RuntimeClassScenarios {
         return List.of(
                 ConformanceScenario.of(
                         "reject a Pod requesting a non-existent RuntimeClass",
-                        cluster -> refuses(cluster, cluster.unique("none"))),
-                ConformanceScenario.of("reject a Pod requesting a deleted RuntimeClass", RuntimeClassScenarios::deleted),
+                        cluster -> expectRejected(cluster, cluster.unique("none"))),
+                ConformanceScenario.of(
+                        "reject a Pod requesting a deleted RuntimeClass",
+                        RuntimeClassScenarios::deleted),
                 ConformanceScenario.of(
                         "schedule a Pod requesting a RuntimeClass without PodOverhead",
                         cluster -> schedules(cluster, "")),
@@ -28,7 +30,7 @@ final class RuntimeClassScenarios {
                                         ", overhead: {podFixed: {cpu: 10m, memory: 1Mi}}")));
     }
 
-    private static ApiReply ask(ClusterFixture cluster, String runtimeClass) {
+    private static ApiReply createPod(ClusterFixture cluster, String runtimeClass) {
         return cluster.send(
                 "POST",
                 cluster.core("pods"),
@@ -38,8 +40,8 @@ final class RuntimeClassScenarios {
                         .formatted(runtimeClass, PodFixtures.SPEC.substring(1)));
     }
 
-    private static void refuses(ClusterFixture cluster, String runtimeClass) {
-        String message = ask(cluster, runtimeClass).refused(403);
+    private static void expectRejected(ClusterFixture cluster, String runtimeClass) {
+        String message = createPod(cluster, runtimeClass).rejected(403);
         Expect.that(message.contains(runtimeClass), "the name of the class", message);
     }
 
@@ -49,12 +51,12 @@ final class RuntimeClassScenarios {
         cluster.delete(CLASSES + "/" + name).ok();
         ClusterFixture.await(
                 "the class is forgotten",
-                () -> cluster.get(CLASSES + "/" + name).code() == 404 && isRefused(cluster, name));
-        refuses(cluster, name);
+                () -> cluster.get(CLASSES + "/" + name).code() == 404 && isRejected(cluster, name));
+        expectRejected(cluster, name);
     }
 
-    /** Servers may answer from a cache for a moment. */
-    private static boolean isRefused(ClusterFixture cluster, String runtimeClass) {
+    /** The API server may use a stale cache for a moment. */
+    private static boolean isRejected(ClusterFixture cluster, String runtimeClass) {
         return cluster.send(
                                 "POST",
                                 cluster.core("pods") + "?dryRun=All",
@@ -66,13 +68,15 @@ final class RuntimeClassScenarios {
                 == 403;
     }
 
-    /** Whether it starts depends on the handlers of the container engine. */
-    private static void schedules(ClusterFixture cluster, String overhead) throws InterruptedException {
+    /** Whether the Pod starts depends on the container runtime's handlers. */
+    private static void schedules(ClusterFixture cluster, String overhead)
+            throws InterruptedException {
         String name = cluster.unique("runtime");
         cluster.create(
                 CLASSES, "{metadata: {name: %s}, handler: test%s}".formatted(name, overhead));
         try {
-            ClusterFixture.await("the class is known", () -> ask(cluster, name).code() == 201);
+            ClusterFixture.await(
+                    "the class is known", () -> createPod(cluster, name).code() == 201);
             JsonNode pod =
                     PodFixtures.await(
                             cluster,

@@ -5,7 +5,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** Where Pods come to run, and which of them make room for others. */
+/** Conformance tests for scheduling predicates and preemption. */
 final class SchedulingScenarios {
 
     private static final String PREDICATES = "[sig-scheduling] SchedulerPredicates [Serial] ";
@@ -15,7 +15,8 @@ final class SchedulingScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREDICATES + "validates resource limits", SchedulingScenarios::limits),
+                ConformanceScenario.of(
+                        PREDICATES + "validates resource limits", SchedulingScenarios::limits),
                 ConformanceScenario.of(
                         PREDICATES + "validates that NodeSelector is respected if matching",
                         SchedulingScenarios::selectorMatches),
@@ -25,7 +26,9 @@ final class SchedulingScenarios {
                 ConformanceScenario.of(
                         PREDICATES + "validates that there exists conflict between pods with same",
                         SchedulingScenarios::portConflict),
-                ConformanceScenario.of(PREEMPTION + "validates basic preemption works", SchedulingScenarios::preempts),
+                ConformanceScenario.of(
+                        PREEMPTION + "validates basic preemption works",
+                        SchedulingScenarios::preempts),
                 ConformanceScenario.of(
                         PREEMPTION + "validates lower priority pod preemption by critical pod",
                         SchedulingScenarios::critical),
@@ -40,11 +43,12 @@ final class SchedulingScenarios {
                         SchedulingScenarios::twoNodes));
     }
 
-    /** Offers 5 units of a resource of the test's own on one node while the body runs. */
-    private static void withResource(ClusterFixture cluster, NamedTestBody body) throws InterruptedException {
-        String path = "/api/v1/nodes/" + ClusterNodes.open(cluster).first() + "/status";
+    /** Advertises 5 units of a test-specific extended resource on one node while the body runs. */
+    private static void withResource(ClusterFixture cluster, NamedTestBody body)
+            throws InterruptedException {
+        String path = "/api/v1/nodes/" + ClusterNodes.schedulable(cluster).first() + "/status";
         String resource = "example.com/" + cluster.namespace();
-        cluster.patch(path, offer(resource, "\"5\"")).ok();
+        cluster.patch(path, capacityPatch(resource, "\"5\"")).ok();
         try {
             cluster.await(
                     path,
@@ -52,7 +56,7 @@ final class SchedulingScenarios {
                     found -> found.at("/status/allocatable").has(resource));
             body.run(resource);
         } finally {
-            cluster.patch(path, offer(resource, "null")).ok();
+            cluster.patch(path, capacityPatch(resource, "null")).ok();
         }
     }
 
@@ -61,13 +65,13 @@ final class SchedulingScenarios {
         void run(String resource) throws InterruptedException;
     }
 
-    private static String offer(String resource, String amount) {
+    private static String capacityPatch(String resource, String amount) {
         return "{\"status\": {\"capacity\": {\"%1$s\": %2$s}, \"allocatable\": {\"%1$s\": %2$s}}}"
                 .formatted(resource, amount);
     }
 
-    /** A container that takes so many units. */
-    private static String taking(String resource, int amount, String more) {
+    /** Returns a Pod spec that requests this many units. */
+    private static String requesting(String resource, int amount, String more) {
         return """
         {terminationGracePeriodSeconds: 0, %s containers: [{name: main, image: 'nginx:1.27',
           resources: {requests: {%s: %d}, limits: {%2$s: %3$d}}}]}
@@ -88,23 +92,24 @@ final class SchedulingScenarios {
         withResource(
                 cluster,
                 resource -> {
-                    PodFixtures.create(cluster, "filler", "a", taking(resource, 3, ""));
+                    PodFixtures.create(cluster, "filler", "a", requesting(resource, 3, ""));
                     PodFixtures.awaitPhase(cluster, "filler", "Running");
-                    PodFixtures.create(cluster, "additional", "a", taking(resource, 3, ""));
+                    PodFixtures.create(cluster, "additional", "a", requesting(resource, 3, ""));
                     awaitUnschedulable(cluster, "additional");
                 });
     }
 
     private static void selectorMatches(ClusterFixture cluster) throws InterruptedException {
         String label = cluster.unique("selected");
-        String node = ClusterNodes.open(cluster).first();
+        String node = ClusterNodes.schedulable(cluster).first();
         ClusterNodes.label(cluster, node, label, "\"42\"");
         try {
             PodFixtures.create(
                     cluster,
                     "selecting",
                     "a",
-                    PodFixtures.SPEC.replaceFirst("\\{", "{nodeSelector: {%s: '42'}, ".formatted(label)));
+                    PodFixtures.SPEC.replaceFirst(
+                            "\\{", "{nodeSelector: {%s: '42'}, ".formatted(label)));
             JsonNode pod = PodFixtures.awaitPhase(cluster, "selecting", "Running");
             Expect.same(node, pod.at("/spec/nodeName").asString(), "the node");
         } finally {
@@ -121,7 +126,7 @@ final class SchedulingScenarios {
         awaitUnschedulable(cluster, "selecting");
     }
 
-    /** The first Pod's port is taken on all addresses of its node. */
+    /** The first Pod occupies the port on all addresses of its node. */
     private static void portConflict(ClusterFixture cluster) throws InterruptedException {
         String spec =
                 """
@@ -129,14 +134,15 @@ final class SchedulingScenarios {
                   ports: [{containerPort: 80, hostPort: 54322, protocol: TCP, hostIP: '%s'}]}]}
                 """;
         PodFixtures.create(cluster, "first", "a", spec.formatted("", "0.0.0.0"));
-        String node = PodFixtures.awaitPhase(cluster, "first", "Running").at("/spec/nodeName").asString();
+        String node =
+                PodFixtures.awaitPhase(cluster, "first", "Running").at("/spec/nodeName").asString();
         String there = "nodeSelector: {kubernetes.io/hostname: '%s'},".formatted(node);
         PodFixtures.create(cluster, "second", "a", spec.formatted(there, "127.0.0.1"));
         awaitUnschedulable(cluster, "second");
     }
 
-    /** Takes a node's units with a Pod of no priority, and lets another displace it. */
-    private static JsonNode displace(ClusterFixture cluster, String preemptor, String finalizers)
+    /** Fills a node's units with a Pod without priority, then preempts it with another Pod. */
+    private static JsonNode preempt(ClusterFixture cluster, String preemptor, String finalizers)
             throws InterruptedException {
         var displaced = new ArrayDeque<JsonNode>();
         withResource(
@@ -145,10 +151,11 @@ final class SchedulingScenarios {
                     cluster.create(
                             cluster.core("pods"),
                             "{metadata: {name: victim, labels: {app: a}%s}, spec: %s}"
-                                    .formatted(finalizers, taking(resource, 4, "")));
-                    PodFixtures.create(cluster, "small", "a", taking(resource, 1, preemptor));
+                                    .formatted(finalizers, requesting(resource, 4, "")));
+                    PodFixtures.create(cluster, "small", "a", requesting(resource, 1, preemptor));
                     PodFixtures.awaitRunning(cluster, "a", 2);
-                    PodFixtures.create(cluster, "preemptor", "b", taking(resource, 4, preemptor));
+                    PodFixtures.create(
+                            cluster, "preemptor", "b", requesting(resource, 4, preemptor));
                     PodFixtures.awaitPhase(cluster, "preemptor", "Running");
                     PodFixtures.await(cluster, "small", "still runs", PodFixtures::isReady);
                     displaced.add(cluster.get(PodFixtures.path(cluster, "victim")).body());
@@ -156,7 +163,8 @@ final class SchedulingScenarios {
         return displaced.element();
     }
 
-    private static void withClass(ClusterFixture cluster, NamedTestBody body) throws InterruptedException {
+    private static void withClass(ClusterFixture cluster, NamedTestBody body)
+            throws InterruptedException {
         String classes = "/apis/scheduling.k8s.io/v1/priorityclasses";
         String name = cluster.unique("high");
         cluster.create(classes, "{metadata: {name: %s}, value: 1000}".formatted(name));
@@ -171,23 +179,23 @@ final class SchedulingScenarios {
         withClass(
                 cluster,
                 high -> {
-                    JsonNode victim = displace(cluster, high, "");
+                    JsonNode victim = preempt(cluster, high, "");
                     Expect.same(404, victim.path("code").asInt(), "the code");
                 });
     }
 
     private static void critical(ClusterFixture cluster) throws InterruptedException {
-        JsonNode victim = displace(cluster, "priorityClassName: system-cluster-critical,", "");
+        JsonNode victim = preempt(cluster, "priorityClassName: system-cluster-critical,", "");
         Expect.same(404, victim.path("code").asInt(), "the code");
     }
 
-    /** A finalizer keeps the Pod, so that its last status can be read. */
+    /** A finalizer keeps the Pod, so that its final status can be read. */
     private static void condition(ClusterFixture cluster) throws InterruptedException {
         withClass(
                 cluster,
                 high -> {
                     JsonNode victim =
-                            displace(cluster, high, ", finalizers: [example.com/conformance]");
+                            preempt(cluster, high, ", finalizers: [example.com/conformance]");
                     cluster.patch(
                                     PodFixtures.path(cluster, "victim"),
                                     "{\"metadata\": {\"finalizers\": null}}")
@@ -206,9 +214,9 @@ final class SchedulingScenarios {
                         withResource(
                                 cluster,
                                 resource -> {
-                                    replicaSet(cluster, "low", 5, taking(resource, 1, ""));
+                                    replicaSet(cluster, "low", 5, requesting(resource, 1, ""));
                                     PodFixtures.awaitRunning(cluster, "low", 5);
-                                    replicaSet(cluster, "high", 3, taking(resource, 1, high));
+                                    replicaSet(cluster, "high", 3, requesting(resource, 1, high));
                                     PodFixtures.awaitRunning(cluster, "high", 3);
                                     cluster.await(
                                             cluster.of("apps/v1", "replicasets") + "/low",
@@ -217,7 +225,8 @@ final class SchedulingScenarios {
                                 }));
     }
 
-    private static void replicaSet(ClusterFixture cluster, String name, int replicas, String podSpec) {
+    private static void replicaSet(
+            ClusterFixture cluster, String name, int replicas, String podSpec) {
         cluster.create(
                 cluster.of("apps/v1", "replicasets"),
                 """
@@ -231,7 +240,8 @@ final class SchedulingScenarios {
         JsonNode nodes = cluster.get("/api/v1/nodes").ok().path("items");
         long free =
                 JsonTrees.items(nodes).stream()
-                        .filter(node -> node.at("/spec/taints").isEmpty() && PodFixtures.isReady(node))
+                        .filter(node ->
+                                node.at("/spec/taints").isEmpty() && PodFixtures.isReady(node))
                         .count();
         Expect.that(free >= 2, "two nodes without taints", free);
     }

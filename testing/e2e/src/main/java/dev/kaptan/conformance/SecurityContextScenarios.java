@@ -3,7 +3,7 @@ package dev.kaptan.conformance;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Users, rights and kernel parameters of containers. */
+/** Conformance tests for container users, privileges and sysctls. */
 final class SecurityContextScenarios {
 
     private static final String PREFIX = "[sig-node] Security Context ";
@@ -45,32 +45,39 @@ final class SecurityContextScenarios {
                                 "1000\nNoNewPrivs:1"),
                         ConformanceScenario.of(
                                 PREFIX + "should support container.SecurityContext.RunAsUser",
-                                cluster -> prints(cluster, "", USER, "id -u; id -g", "1001\n2002")),
+                                cluster ->
+                                        expectOutput(
+                                                cluster, "", USER, "id -u; id -g", "1001\n2002")),
                         ConformanceScenario.of(
                                 PREFIX + "should support pod.Spec.SecurityContext.RunAsUser",
-                                cluster -> prints(cluster, USER, "", "id -u; id -g", "1001\n2002")),
+                                cluster ->
+                                        expectOutput(
+                                                cluster, USER, "", "id -u; id -g", "1001\n2002")),
                         ConformanceScenario.of(
                                 SYSCTLS + "support sysctls",
                                 cluster ->
-                                        prints(
+                                        expectOutput(
                                                 cluster,
                                                 "securityContext: {sysctls: [{name:"
                                                         + " kernel.shm_rmid_forced, value: '1'}]},",
                                                 "",
                                                 "cat /proc/sys/kernel/shm_rmid_forced",
                                                 "1")),
-                        ConformanceScenario.of(SYSCTLS + "reject invalid sysctls", SecurityContextScenarios::invalid))
+                        ConformanceScenario.of(
+                                SYSCTLS + "reject invalid sysctls",
+                                SecurityContextScenarios::invalid))
                 .map(ConformanceScenario::isolated)
                 .toList();
     }
 
     private static ConformanceScenario container(
-            String words, String context, String command, String expected) {
+            String nameFragment, String context, String command, String expected) {
         String fields = "securityContext: {%s},".formatted(context);
-        return ConformanceScenario.of(words, cluster -> prints(cluster, "", fields, command, expected));
+        return ConformanceScenario.of(
+                nameFragment, cluster -> expectOutput(cluster, "", fields, command, expected));
     }
 
-    private static void prints(
+    private static void expectOutput(
             ClusterFixture cluster,
             String podFields,
             String containerFields,
@@ -94,7 +101,7 @@ final class SecurityContextScenarios {
                                    {name: safe-and-unsafe, value: '100000000'}, {name: bar.., value: '42'}]},
                                  containers: [{name: main, image: 'nginx:1.27'}]}}
                                 """)
-                        .refused(422);
+                        .rejected(422);
         PodOutputs.contains(message, "\"foo-\"", "\"bar..\"");
         Expect.that(!message.contains("kernel.shmmax"), "no fault in a sound name", message);
     }

@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Service accounts and reviews of rights. */
+/** Conformance tests for ServiceAccounts, TokenReviews and SubjectAccessReviews. */
 final class ServiceAccountScenarios {
 
     private ServiceAccountScenarios() {}
@@ -28,14 +28,14 @@ final class ServiceAccountScenarios {
                         ServiceAccountScenarios::subjectReview));
     }
 
-    private static String make(ClusterFixture cluster) {
+    private static String createAccount(ClusterFixture cluster) {
         cluster.post(cluster.core("serviceaccounts"), "{\"metadata\": {\"name\": \"tester\"}}")
                 .ok();
         return cluster.core("serviceaccounts/tester");
     }
 
     private static void tokenReview(ClusterFixture cluster) {
-        String account = make(cluster);
+        String account = createAccount(cluster);
         JsonNode request = cluster.post(account + "/token", "{\"spec\": {}}").ok();
         String token = request.at("/status/token").asString();
         JsonNode review =
@@ -51,7 +51,7 @@ final class ServiceAccountScenarios {
     }
 
     private static void lifecycle(ClusterFixture cluster) throws InterruptedException {
-        String account = make(cluster);
+        String account = createAccount(cluster);
         cluster.patch(
                         account,
                         """
@@ -61,7 +61,7 @@ final class ServiceAccountScenarios {
         JsonNode found =
                 cluster.get("/api/v1/serviceaccounts?labelSelector=test%3Dyes").ok().path("items");
         Expect.that(
-                JsonTrees.texts(found, "/metadata/namespace").contains(cluster.namespace()),
+                JsonTrees.strings(found, "/metadata/namespace").contains(cluster.namespace()),
                 "the account among all of its label",
                 found);
         cluster.delete(cluster.core("serviceaccounts") + "?labelSelector=test%3Dyes").ok();
@@ -69,7 +69,7 @@ final class ServiceAccountScenarios {
     }
 
     private static void update(ClusterFixture cluster) {
-        String account = make(cluster);
+        String account = createAccount(cluster);
         var object = (tools.jackson.databind.node.ObjectNode) cluster.get(account).ok();
         Expect.that(!object.has("automountServiceAccountToken"), "no value at first", object);
         object.put("automountServiceAccountToken", true);
@@ -81,7 +81,7 @@ final class ServiceAccountScenarios {
     }
 
     private static void subjectReview(ClusterFixture cluster) {
-        make(cluster);
+        createAccount(cluster);
         String spec =
                 """
                 {"metadata": {"namespace": "%1$s"}, "spec": {

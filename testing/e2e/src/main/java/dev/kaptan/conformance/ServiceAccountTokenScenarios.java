@@ -12,7 +12,7 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.List;
 
-/** Tokens of service accounts within Pods, and who can check them. */
+/** Conformance tests for service account tokens in Pods and their verification. */
 final class ServiceAccountTokenScenarios {
 
     private static final String PREFIX = "[sig-auth] ServiceAccounts ";
@@ -23,11 +23,20 @@ final class ServiceAccountTokenScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "should allow opting out", ServiceAccountTokenScenarios::chosen),
-                ConformanceScenario.of(PREFIX + "should mount an API token", ServiceAccountTokenScenarios::mounted)
+                ConformanceScenario.of(
+                        PREFIX + "should allow opting out",
+                        ServiceAccountTokenScenarios::automountPrecedence),
+                ConformanceScenario.of(
+                                PREFIX + "should mount an API token",
+                                ServiceAccountTokenScenarios::mounted)
                         .isolated(),
-                ConformanceScenario.of(PREFIX + "should mount projected", ServiceAccountTokenScenarios::projected).isolated(),
-                ConformanceScenario.of(PREFIX + "ServiceAccountIssuerDiscovery", ServiceAccountTokenScenarios::discovered));
+                ConformanceScenario.of(
+                                PREFIX + "should mount projected",
+                                ServiceAccountTokenScenarios::projected)
+                        .isolated(),
+                ConformanceScenario.of(
+                        PREFIX + "ServiceAccountIssuerDiscovery",
+                        ServiceAccountTokenScenarios::discovered));
     }
 
     private static void account(ClusterFixture cluster, String name, String fields) {
@@ -36,8 +45,8 @@ final class ServiceAccountTokenScenarios {
                 "{metadata: {name: %s}%s}".formatted(name, fields));
     }
 
-    /** The Pod decides; where it is silent, its account does. */
-    private static void chosen(ClusterFixture cluster) {
+    /** The Pod's automount setting wins. If it is unset, the ServiceAccount's applies. */
+    private static void automountPrecedence(ClusterFixture cluster) {
         account(cluster, "silent", "");
         account(cluster, "always", ", automountServiceAccountToken: true");
         account(cluster, "never", ", automountServiceAccountToken: false");
@@ -52,10 +61,10 @@ final class ServiceAccountTokenScenarios {
                                 "pod",
                                 "{serviceAccountName: %s, %s %s"
                                         .formatted(account, choice, PodFixtures.SPEC.substring(1)));
-                boolean wanted = own.isEmpty() ? !account.equals("never") : own.equals("true");
+                boolean desired = own.isEmpty() ? !account.equals("never") : own.equals("true");
                 Expect.same(
-                        wanted,
-                        JsonTrees.texts(pod.at("/spec/containers/0/volumeMounts"), "/mountPath")
+                        desired,
+                        JsonTrees.strings(pod.at("/spec/containers/0/volumeMounts"), "/mountPath")
                                 .contains(MOUNT),
                         "whether there is a token in " + PodFixtures.name(pod));
             }
@@ -65,7 +74,10 @@ final class ServiceAccountTokenScenarios {
     private static void mounted(ClusterFixture cluster) throws InterruptedException {
         account(cluster, "tester", "");
         PodFixtures.create(
-                cluster, "pod", "pod", "{serviceAccountName: tester, " + PodFixtures.SPEC.substring(1));
+                cluster,
+                "pod",
+                "pod",
+                "{serviceAccountName: tester, " + PodFixtures.SPEC.substring(1));
         JsonNode pod = PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
         Expect.same(
                 cluster.get(cluster.core("configmaps/kube-root-ca.crt"))
@@ -125,7 +137,7 @@ final class ServiceAccountTokenScenarios {
                 "whose token it is");
     }
 
-    /** One of the three parts of a token. */
+    /** Decodes one of the three parts of a JWT. */
     private static JsonNode part(String token, int index) {
         return JsonTrees.tree(new String(decode(token.split("\\.")[index]), UTF_8));
     }
@@ -134,7 +146,7 @@ final class ServiceAccountTokenScenarios {
         return Base64.getUrlDecoder().decode(text);
     }
 
-    /** An account finds the keys by which its own token can be checked. */
+    /** A service account can discover the keys that verify its own token. */
     private static void discovered(ClusterFixture cluster) throws GeneralSecurityException {
         account(cluster, "tester", "");
         String token =
@@ -161,7 +173,7 @@ final class ServiceAccountTokenScenarios {
                             .filter(each -> each.path("kid").equals(id))
                             .findFirst()
                             .orElseThrow(() -> new AssertionError("no key " + id));
-            Expect.that(new JsonWebKey(key).hasSigned(token), "a sound signature", key);
+            Expect.that(new JsonWebKey(key).verifies(token), "a sound signature", key);
         }
     }
 }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 
-/** Services as the API and the controllers see them; no packet is sent. */
+/** Conformance tests for the Service API and its controllers. They send no traffic. */
 final class ServiceApiScenarios {
 
     private static final String PREFIX = "[sig-network] Services should ";
@@ -17,13 +17,20 @@ final class ServiceApiScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "find a service from listing all", ServiceApiScenarios::everywhere),
-                ConformanceScenario.of(PREFIX + "delete a collection of services", ServiceApiScenarios::collection),
-                ConformanceScenario.of(PREFIX + "complete a service status lifecycle", ServiceApiScenarios::status),
-                ConformanceScenario.of("Service endpoints latency should not be", ServiceApiScenarios::latency));
+                ConformanceScenario.of(
+                        PREFIX + "find a service from listing all",
+                        ServiceApiScenarios::listedInAllNamespaces),
+                ConformanceScenario.of(
+                        PREFIX + "delete a collection of services",
+                        ServiceApiScenarios::collection),
+                ConformanceScenario.of(
+                        PREFIX + "complete a service status lifecycle",
+                        ServiceApiScenarios::status),
+                ConformanceScenario.of(
+                        "Service endpoints latency should not be", ServiceApiScenarios::latency));
     }
 
-    private static void everywhere(ClusterFixture cluster) {
+    private static void listedInAllNamespaces(ClusterFixture cluster) {
         JsonNode all = cluster.get("/api/v1/services").ok().path("items");
         Expect.that(
                 JsonTrees.items(all).stream()
@@ -33,7 +40,7 @@ final class ServiceApiScenarios {
                                                 .asString()
                                                 .equals("default")),
                 "the Service kubernetes in default",
-                JsonTrees.texts(all, "/metadata/name"));
+                JsonTrees.strings(all, "/metadata/name"));
     }
 
     private static void collection(ClusterFixture cluster) {
@@ -48,7 +55,7 @@ final class ServiceApiScenarios {
         cluster.delete(services + "?labelSelector=set%3Dtest").ok();
         Expect.same(
                 List.of("three"),
-                JsonTrees.texts(cluster.get(services).ok().path("items"), "/metadata/name"),
+                JsonTrees.strings(cluster.get(services).ok().path("items"), "/metadata/name"),
                 "the Services");
     }
 
@@ -84,13 +91,16 @@ final class ServiceApiScenarios {
                                         .put("reason", "Test")
                                         .put("message", "text")
                                         .put("lastTransitionTime", "2026-01-01T00:00:00Z"));
-        Expect.that(PodFixtures.hasCondition(updated, "StatusUpdate", "True"), "the condition", updated);
+        Expect.that(
+                PodFixtures.hasCondition(updated, "StatusUpdate", "True"),
+                "the condition",
+                updated);
         cluster.patch(service, "{\"metadata\": {\"labels\": {\"test\": \"patched\"}}}").ok();
         cluster.delete(service).ok();
         ClusterFixture.await("it is gone", () -> cluster.get(service).code() == 404);
     }
 
-    /** Of a hundred Services, half have endpoints within 20 s and nine in ten within 50 s. */
+    /** Of 100 Services, half must have endpoints within 20 s and 90% within 50 s. */
     private static void latency(ClusterFixture cluster) throws InterruptedException {
         PodFixtures.create(cluster, "web", "web", PodFixtures.SPEC);
         PodFixtures.awaitRunning(cluster, "web", 1);
@@ -106,7 +116,7 @@ final class ServiceApiScenarios {
         ClusterFixture.await(
                 "all Services have endpoints",
                 () -> {
-                    for (String name : served(cluster)) {
+                    for (String name : withEndpoints(cluster)) {
                         waits.computeIfAbsent(
                                 name, key -> Duration.between(created.get(key), Instant.now()));
                     }
@@ -119,8 +129,8 @@ final class ServiceApiScenarios {
         Expect.that(most.toSeconds() < 50, "nine in ten within 50 s", most);
     }
 
-    /** Names of the Services that have endpoints. */
-    private static List<String> served(ClusterFixture cluster) {
+    /** Returns the names of the Services that have endpoints. */
+    private static List<String> withEndpoints(ClusterFixture cluster) {
         JsonNode slices =
                 cluster.get(cluster.of("discovery.k8s.io/v1", "endpointslices")).ok().path("items");
         return JsonTrees.items(slices).stream()

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What Pods reach through the Service {@code test}. */
+/** Conformance tests for traffic from Pods through the Service {@code test}. */
 final class ServiceTrafficScenarios {
 
     private static final String PREFIX = "[sig-network] Services should ";
@@ -20,10 +20,14 @@ final class ServiceTrafficScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return Stream.of(
-                        ConformanceScenario.of(PREFIX + "serve a basic endpoint", ServiceTrafficScenarios::pods),
-                        ConformanceScenario.of(PREFIX + "serve multiport endpoints", ServiceTrafficScenarios::ports),
                         ConformanceScenario.of(
-                                PREFIX + "serve endpoints on same port", ServiceTrafficScenarios::protocols),
+                                PREFIX + "serve a basic endpoint", ServiceTrafficScenarios::pods),
+                        ConformanceScenario.of(
+                                PREFIX + "serve multiport endpoints",
+                                ServiceTrafficScenarios::ports),
+                        ConformanceScenario.of(
+                                PREFIX + "serve endpoints on same port",
+                                ServiceTrafficScenarios::protocols),
                         ConformanceScenario.of(
                                 PREFIX + "be able to create a functioning NodePort",
                                 ServiceTrafficScenarios::nodePort),
@@ -41,19 +45,26 @@ final class ServiceTrafficScenarios {
                                 cluster -> toExternal(cluster, "NodePort")),
                         ConformanceScenario.of(
                                 AFFINITY + "service with type clusterIP",
-                                cluster -> awaitOne(cluster, sticky(cluster, "ClusterIP"))),
+                                cluster ->
+                                        awaitOne(
+                                                cluster, createWithAffinity(cluster, "ClusterIP"))),
                         ConformanceScenario.of(
                                 AFFINITY + "NodePort",
-                                cluster -> awaitOne(cluster, sticky(cluster, "NodePort"))),
+                                cluster ->
+                                        awaitOne(cluster, createWithAffinity(cluster, "NodePort"))),
                         ConformanceScenario.of(
                                 SWITCH + "service with type clusterIP",
-                                cluster -> switched(cluster, sticky(cluster, "ClusterIP"))),
+                                cluster ->
+                                        switched(
+                                                cluster, createWithAffinity(cluster, "ClusterIP"))),
                         ConformanceScenario.of(
                                 SWITCH + "NodePort",
-                                cluster -> switched(cluster, sticky(cluster, "NodePort"))),
+                                cluster ->
+                                        switched(cluster, createWithAffinity(cluster, "NodePort"))),
                         ConformanceScenario.of(
                                 SLICES + "endpoint IPs", cluster -> slices(cluster, "one", "two")),
-                        ConformanceScenario.of(SLICES + "ports", cluster -> slices(cluster, "one", "one")))
+                        ConformanceScenario.of(
+                                SLICES + "ports", cluster -> slices(cluster, "one", "one")))
                 .map(ConformanceScenario::isolated)
                 .toList();
     }
@@ -72,7 +83,7 @@ final class ServiceTrafficScenarios {
         PodTraffic.client(cluster, "");
         create(cluster, "test", "selector: {app: web}, ports: [{port: 80}]");
         EndpointScenarios.await(cluster, Set.of());
-        PodTraffic.awaitSilence(cluster, "tcp/test/80");
+        PodTraffic.awaitNoResponse(cluster, "tcp/test/80");
         PodTraffic.serve(cluster, "one", "web", "tcp/80");
         PodTraffic.await(cluster, "tcp/test/80", "one:80");
         PodTraffic.serve(cluster, "two", "web", "tcp/80");
@@ -81,10 +92,10 @@ final class ServiceTrafficScenarios {
         PodTraffic.await(cluster, "tcp/test/80", "two:80");
         cluster.delete(PodFixtures.path(cluster, "two")).ok();
         EndpointScenarios.await(cluster, Set.of());
-        PodTraffic.awaitSilence(cluster, "tcp/test/80");
+        PodTraffic.awaitNoResponse(cluster, "tcp/test/80");
     }
 
-    /** Each Pod has one of the two ports that the Service names. */
+    /** Each Pod exposes one of the Service's two named ports. */
     private static void ports(ClusterFixture cluster) throws InterruptedException {
         PodTraffic.client(cluster, "");
         create(
@@ -96,15 +107,21 @@ final class ServiceTrafficScenarios {
                 """);
         String port = "ports: [{name: %s, containerPort: %d}],";
         PodTraffic.start(
-                cluster, "one", "web", PodTraffic.spec("", port.formatted("first", 100), "tcp/100"));
+                cluster,
+                "one",
+                "web",
+                PodTraffic.spec("", port.formatted("first", 100), "tcp/100"));
         PodTraffic.await(cluster, "tcp/test/80", "one:100");
-        PodTraffic.awaitSilence(cluster, "tcp/test/81");
+        PodTraffic.awaitNoResponse(cluster, "tcp/test/81");
         PodTraffic.start(
-                cluster, "two", "web", PodTraffic.spec("", port.formatted("second", 101), "tcp/101"));
+                cluster,
+                "two",
+                "web",
+                PodTraffic.spec("", port.formatted("second", 101), "tcp/101"));
         PodTraffic.await(cluster, "tcp/test/81", "two:101");
         PodTraffic.await(cluster, "tcp/test/80", "one:100");
         cluster.delete(PodFixtures.path(cluster, "one")).ok();
-        PodTraffic.awaitSilence(cluster, "tcp/test/80");
+        PodTraffic.awaitNoResponse(cluster, "tcp/test/80");
         PodTraffic.await(cluster, "tcp/test/81", "two:101");
     }
 
@@ -118,14 +135,14 @@ final class ServiceTrafficScenarios {
         PodTraffic.await(cluster, "udp/test/80", "one:80");
         String change = "{\"spec\": {\"ports\": [%s]}}";
         cluster.patch(path(cluster), change.formatted(tcp)).ok();
-        PodTraffic.awaitSilence(cluster, "udp/test/80");
+        PodTraffic.awaitNoResponse(cluster, "udp/test/80");
         PodTraffic.await(cluster, "tcp/test/80", "one:80");
         cluster.patch(path(cluster), change.formatted(udp)).ok();
-        PodTraffic.awaitSilence(cluster, "tcp/test/80");
+        PodTraffic.awaitNoResponse(cluster, "tcp/test/80");
         PodTraffic.await(cluster, "udp/test/80", "one:80");
     }
 
-    /** Where the Service answers: its name, its address, and its port on each node. */
+    /** Returns the Service's targets: its name, its cluster IP and its node port on each node. */
     private static List<String> targets(ClusterFixture cluster) {
         JsonNode spec = cluster.get(path(cluster)).ok().path("spec");
         var targets = new ArrayList<String>();
@@ -161,7 +178,8 @@ final class ServiceTrafficScenarios {
         Expect.same(0, spec.at("/ports/0/nodePort").asInt(0), "the port on nodes in " + spec);
     }
 
-    private static void fromExternal(ClusterFixture cluster, String type) throws InterruptedException {
+    private static void fromExternal(ClusterFixture cluster, String type)
+            throws InterruptedException {
         PodTraffic.client(cluster, "");
         PodTraffic.serve(cluster, "one", "web", "tcp/80");
         create(cluster, "test", "type: ExternalName, externalName: foo.example.com");
@@ -179,8 +197,9 @@ final class ServiceTrafficScenarios {
         awaitEverywhere(cluster, "one:80");
     }
 
-    /** A write with the new type leaves addresses and ports to the server. */
-    private static void toExternal(ClusterFixture cluster, String type) throws InterruptedException {
+    /** The update sets only the new type and leaves clearing IPs and ports to the server. */
+    private static void toExternal(ClusterFixture cluster, String type)
+            throws InterruptedException {
         PodTraffic.client(cluster, "");
         PodTraffic.serve(cluster, "one", "web", "tcp/80");
         PodTraffic.serve(cluster, "two", "other", "tcp/80");
@@ -201,8 +220,9 @@ final class ServiceTrafficScenarios {
         PodTraffic.await(cluster, "tcp/test/80", "two:80");
     }
 
-    /** Three Pods behind a Service that keeps to one of them, and where it is asked. */
-    private static String sticky(ClusterFixture cluster, String type) throws InterruptedException {
+    /** Creates three Pods behind a Service with session affinity and returns the target to call. */
+    private static String createWithAffinity(ClusterFixture cluster, String type)
+            throws InterruptedException {
         PodTraffic.client(cluster, "");
         cluster.create(
                 cluster.of("apps/v1", "deployments"),
@@ -220,7 +240,8 @@ final class ServiceTrafficScenarios {
         return targets(cluster).getLast();
     }
 
-    private static void awaitOne(ClusterFixture cluster, String target) throws InterruptedException {
+    private static void awaitOne(ClusterFixture cluster, String target)
+            throws InterruptedException {
         PodTraffic.await(
                 cluster,
                 target,
@@ -228,7 +249,8 @@ final class ServiceTrafficScenarios {
                 servers -> servers.size() == 1 && !servers.contains(""));
     }
 
-    private static void switched(ClusterFixture cluster, String target) throws InterruptedException {
+    private static void switched(ClusterFixture cluster, String target)
+            throws InterruptedException {
         awaitOne(cluster, target);
         cluster.patch(path(cluster), "{\"spec\": {\"sessionAffinity\": \"None\"}}").ok();
         PodTraffic.await(
@@ -240,7 +262,7 @@ final class ServiceTrafficScenarios {
         awaitOne(cluster, target);
     }
 
-    /** Slices that nobody but the test writes, one for each of two ports. */
+    /** Uses manually managed EndpointSlices, one for each of two ports. */
     private static void slices(ClusterFixture cluster, String first, String second)
             throws InterruptedException {
         PodTraffic.client(cluster, "");
@@ -248,7 +270,10 @@ final class ServiceTrafficScenarios {
         slice(cluster, PodTraffic.serve(cluster, "one", "web", "tcp/8080", "tcp/8081"), 8080);
         String other =
                 first.equals(second)
-                        ? cluster.get(PodFixtures.path(cluster, first)).ok().at("/status/podIP").asString()
+                        ? cluster.get(PodFixtures.path(cluster, first))
+                                .ok()
+                                .at("/status/podIP")
+                                .asString()
                         : PodTraffic.serve(cluster, second, "web", "tcp/8080", "tcp/8081");
         slice(cluster, other, 8081);
         PodTraffic.await(cluster, "tcp/test/80", first + ":8080", second + ":8081");

@@ -6,12 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * StatefulSetScenarios, whose Pods come and go in order.
- */
+/** Conformance tests for StatefulSetScenarios and the order of their Pods. */
 final class StatefulSetScenarios {
 
-    /** A Pod is ready only after the test has said so: its readiness gate is a condition. */
+    /** A Pod spec with a readiness gate, so that the test controls when the Pod is ready. */
     private static final String GATED =
             "{terminationGracePeriodSeconds: 0, readinessGates: [{conditionType: example.com/go}],"
                     + " containers: [{name: main, image: 'nginx:1.27'}]}";
@@ -20,15 +18,25 @@ final class StatefulSetScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of("[StatefulSetBasic] should have a working scale", StatefulSetScenarios::scale),
-                ConformanceScenario.of("[StatefulSetBasic] Scaling should happen in", StatefulSetScenarios::ordered),
-                ConformanceScenario.of("[StatefulSetBasic] Burst scaling", StatefulSetScenarios::burst),
-                ConformanceScenario.of("[StatefulSetBasic] Should recreate evicted", StatefulSetScenarios::recreates),
-                ConformanceScenario.of("[StatefulSetBasic] should perform rolling", StatefulSetScenarios::updates),
-                ConformanceScenario.of("[StatefulSetBasic] should perform canary", StatefulSetScenarios::canary));
+                ConformanceScenario.of(
+                        "[StatefulSetBasic] should have a working scale",
+                        StatefulSetScenarios::scale),
+                ConformanceScenario.of(
+                        "[StatefulSetBasic] Scaling should happen in",
+                        StatefulSetScenarios::ordered),
+                ConformanceScenario.of(
+                        "[StatefulSetBasic] Burst scaling", StatefulSetScenarios::burst),
+                ConformanceScenario.of(
+                        "[StatefulSetBasic] Should recreate evicted",
+                        StatefulSetScenarios::recreates),
+                ConformanceScenario.of(
+                        "[StatefulSetBasic] should perform rolling", StatefulSetScenarios::updates),
+                ConformanceScenario.of(
+                        "[StatefulSetBasic] should perform canary", StatefulSetScenarios::canary));
     }
 
-    private static String make(ClusterFixture cluster, int replicas, String more, String podSpec) {
+    private static String createStatefulSet(
+            ClusterFixture cluster, int replicas, String more, String podSpec) {
         cluster.create(
                 cluster.core("services"),
                 "{metadata: {name: test}, spec: {clusterIP: None, selector: {app: web}, ports:"
@@ -49,7 +57,7 @@ final class StatefulSetScenarios {
         cluster.patch(set + "/scale", "{\"spec\": {\"replicas\": %d}}".formatted(replicas)).ok();
     }
 
-    private static void allow(ClusterFixture cluster, String pod, boolean ready) {
+    private static void setReadinessGate(ClusterFixture cluster, String pod, boolean ready) {
         cluster.merge(
                 PodFixtures.path(cluster, pod) + "/status",
                 """
@@ -59,15 +67,18 @@ final class StatefulSetScenarios {
     }
 
     private static List<String> names(ClusterFixture cluster) {
-        return PodFixtures.living(cluster, "web").stream().map(PodFixtures::name).sorted().toList();
+        return PodFixtures.notTerminating(cluster, "web").stream()
+                .map(PodFixtures::name)
+                .sorted()
+                .toList();
     }
 
-    private static List<String> firsts(int count) {
+    private static List<String> podNames(int count) {
         return IntStream.range(0, count).mapToObj(i -> "web-" + i).toList();
     }
 
     private static void scale(ClusterFixture cluster) throws InterruptedException {
-        String set = make(cluster, 1, "", PodFixtures.SPEC);
+        String set = createStatefulSet(cluster, 1, "", PodFixtures.SPEC);
         PodFixtures.awaitRunning(cluster, "web", 1);
         cluster.update(
                 set + "/scale",
@@ -81,27 +92,27 @@ final class StatefulSetScenarios {
     }
 
     private static void ordered(ClusterFixture cluster) throws InterruptedException {
-        String set = make(cluster, 3, "", GATED);
+        String set = createStatefulSet(cluster, 3, "", GATED);
         PodFixtures.awaitPhase(cluster, "web-0", "Running");
         Thread.sleep(1000);
-        Expect.same(firsts(1), names(cluster), "the Pods while the first is unhealthy");
+        Expect.same(podNames(1), names(cluster), "the Pods while the first is unhealthy");
         for (int i = 0; i < 3; i++) {
             PodFixtures.awaitPhase(cluster, "web-" + i, "Running");
-            Expect.same(firsts(i + 1), names(cluster), "the Pods");
-            allow(cluster, "web-" + i, true);
+            Expect.same(podNames(i + 1), names(cluster), "the Pods");
+            setReadinessGate(cluster, "web-" + i, true);
         }
         PodFixtures.awaitRunning(cluster, "web", 3);
-        firsts(3).forEach(pod -> allow(cluster, pod, false));
+        podNames(3).forEach(pod -> setReadinessGate(cluster, pod, false));
         cluster.await(
                 set, "no Pod is healthy", found -> found.at("/status/readyReplicas").asInt() == 0);
         String pods = cluster.core("pods");
         String revision = cluster.get(pods).ok().at("/metadata/resourceVersion").asString();
         scaleTo(cluster, set, 0);
         Thread.sleep(1000);
-        Expect.same(firsts(3), names(cluster), "the Pods while the first is unhealthy");
-        firsts(3).forEach(pod -> allow(cluster, pod, true));
-        for (String pod : firsts(3)) {
-            PodFixtures.awaitGone(cluster, pod);
+        Expect.same(podNames(3), names(cluster), "the Pods while the first is unhealthy");
+        podNames(3).forEach(pod -> setReadinessGate(cluster, pod, true));
+        for (String pod : podNames(3)) {
+            PodFixtures.awaitDeleted(cluster, pod);
         }
         Expect.same(List.of(), names(cluster), "the Pods");
         var ended =
@@ -112,34 +123,39 @@ final class StatefulSetScenarios {
                         .filter(event -> event.path("type").asString().equals("DELETED"))
                         .map(event -> PodFixtures.name(event.path("object")))
                         .toList();
-        Expect.same(firsts(3).reversed(), ended, "the Pods in the order of their ends");
+        Expect.same(podNames(3).reversed(), ended, "the Pods in the order of their ends");
     }
 
     private static void burst(ClusterFixture cluster) throws InterruptedException {
-        String set = make(cluster, 3, "podManagementPolicy: Parallel,", GATED);
-        ClusterFixture.await("all Pods at once", () -> names(cluster).equals(firsts(3)));
+        String set = createStatefulSet(cluster, 3, "podManagementPolicy: Parallel,", GATED);
+        ClusterFixture.await("all Pods at once", () -> names(cluster).equals(podNames(3)));
         scaleTo(cluster, set, 5);
-        ClusterFixture.await("all Pods at once", () -> names(cluster).equals(firsts(5)));
+        ClusterFixture.await("all Pods at once", () -> names(cluster).equals(podNames(5)));
         scaleTo(cluster, set, 0);
         ClusterFixture.await("none is left", () -> names(cluster).isEmpty());
     }
 
     private static void recreates(ClusterFixture cluster) throws InterruptedException {
-        make(cluster, 1, "", PodFixtures.SPEC);
+        createStatefulSet(cluster, 1, "", PodFixtures.SPEC);
         JsonNode first = PodFixtures.awaitRunning(cluster, "web", 1).getFirst();
         cluster.patch(
                         PodFixtures.path(cluster, "web-0") + "/status",
                         "{\"status\": {\"phase\": \"Failed\", \"reason\": \"Evicted\"}}")
                 .ok();
-        PodFixtures.await(cluster, "web-0", "is new", pod -> !PodFixtures.uid(pod).equals(PodFixtures.uid(first)));
+        PodFixtures.await(
+                cluster,
+                "web-0",
+                "is new",
+                pod -> !PodFixtures.uid(pod).equals(PodFixtures.uid(first)));
         PodFixtures.awaitRunning(cluster, "web", 1);
     }
 
-    private static void awaitImages(ClusterFixture cluster, String... images) throws InterruptedException {
+    private static void awaitImages(ClusterFixture cluster, String... images)
+            throws InterruptedException {
         ClusterFixture.await(
                 "running Pods with the images " + List.of(images),
                 () -> {
-                    var pods = PodFixtures.living(cluster, "web");
+                    var pods = PodFixtures.notTerminating(cluster, "web");
                     return pods.size() == images.length
                             && pods.stream().allMatch(PodFixtures::isReady)
                             && pods.stream()
@@ -151,19 +167,20 @@ final class StatefulSetScenarios {
     }
 
     private static void updates(ClusterFixture cluster) throws InterruptedException {
-        String set = make(cluster, 3, "", PodFixtures.SPEC);
+        String set = createStatefulSet(cluster, 3, "", PodFixtures.SPEC);
         awaitImages(cluster, "nginx:1.27", "nginx:1.27", "nginx:1.27");
-        String first = settled(cluster, set);
-        PodFixtures.image(cluster, set, "nginx:1.28");
+        String first = awaitRevision(cluster, set);
+        PodFixtures.setImage(cluster, set, "nginx:1.28");
         awaitImages(cluster, "nginx:1.28", "nginx:1.28", "nginx:1.28");
-        Expect.that(!settled(cluster, set).equals(first), "another revision", first);
-        PodFixtures.image(cluster, set, "nginx:1.27");
+        Expect.that(!awaitRevision(cluster, set).equals(first), "another revision", first);
+        PodFixtures.setImage(cluster, set, "nginx:1.27");
         awaitImages(cluster, "nginx:1.27", "nginx:1.27", "nginx:1.27");
-        Expect.same(first, settled(cluster, set), "the revision after going back");
+        Expect.same(first, awaitRevision(cluster, set), "the revision after going back");
     }
 
-    /** The revision of all Pods. */
-    private static String settled(ClusterFixture cluster, String set) throws InterruptedException {
+    /** Waits until all Pods have the same revision and returns it. */
+    private static String awaitRevision(ClusterFixture cluster, String set)
+            throws InterruptedException {
         return cluster.await(
                         set,
                         "one revision",
@@ -187,10 +204,10 @@ final class StatefulSetScenarios {
     }
 
     private static void canary(ClusterFixture cluster) throws InterruptedException {
-        String set = make(cluster, 3, "", PodFixtures.SPEC);
+        String set = createStatefulSet(cluster, 3, "", PodFixtures.SPEC);
         awaitImages(cluster, "nginx:1.27", "nginx:1.27", "nginx:1.27");
         partition(cluster, set, 3);
-        PodFixtures.image(cluster, set, "nginx:1.28");
+        PodFixtures.setImage(cluster, set, "nginx:1.28");
         Thread.sleep(1000);
         awaitImages(cluster, "nginx:1.27", "nginx:1.27", "nginx:1.27");
         partition(cluster, set, 2);

@@ -2,7 +2,10 @@ package dev.kaptan.conformance;
 
 import java.util.List;
 
-/** Parts of volumes whose names come from environment variables. */
+/**
+ * Conformance tests for {@code subPathExpr}, which builds a volume subpath from environment
+ * variables.
+ */
 final class SubPathExprScenarios {
 
     private static final String PREFIX = "[sig-node] Variable Expansion should ";
@@ -15,21 +18,28 @@ final class SubPathExprScenarios {
                                 PREFIX
                                         + "fail substituting values in a volume subpath with"
                                         + " backticks",
-                                cluster -> refused(cluster, ".."))
+                                cluster -> expectRejected(cluster, ".."))
                         .isolated(),
                 ConformanceScenario.of(
                                 PREFIX
                                         + "fail substituting values in a volume subpath with"
                                         + " absolute",
-                                cluster -> refused(cluster, "/tmp"))
+                                cluster -> expectRejected(cluster, "/tmp"))
                         .isolated(),
-                ConformanceScenario.of(PREFIX + "verify that a failing subpath", SubPathExprScenarios::repaired)
+                ConformanceScenario.of(
+                                PREFIX + "verify that a failing subpath",
+                                SubPathExprScenarios::repaired)
                         .isolated(),
-                ConformanceScenario.of(PREFIX + "succeed in writing subpaths", SubPathExprScenarios::written).isolated());
+                ConformanceScenario.of(
+                                PREFIX + "succeed in writing subpaths",
+                                SubPathExprScenarios::written)
+                        .isolated());
     }
 
     /**
-     * @param source of the variable PART, which names the mounted part of the volume
+     * Creates the Pod.
+     *
+     * @param source the source of the variable PART, which names the subpath
      */
     private static void create(ClusterFixture cluster, String annotations, String source) {
         cluster.create(
@@ -44,7 +54,7 @@ final class SubPathExprScenarios {
                         .formatted(annotations, source));
     }
 
-    private static void awaitRefusal(ClusterFixture cluster) throws InterruptedException {
+    private static void awaitRejection(ClusterFixture cluster) throws InterruptedException {
         PodFixtures.await(
                 cluster,
                 "pod",
@@ -55,9 +65,10 @@ final class SubPathExprScenarios {
                                 .equals("CreateContainerConfigError"));
     }
 
-    private static void refused(ClusterFixture cluster, String part) throws InterruptedException {
+    private static void expectRejected(ClusterFixture cluster, String part)
+            throws InterruptedException {
         create(cluster, "", "value: '%s'".formatted(part));
-        awaitRefusal(cluster);
+        awaitRejection(cluster);
     }
 
     private static final String ANNOTATION =
@@ -70,10 +81,10 @@ final class SubPathExprScenarios {
                 .ok();
     }
 
-    /** Without the annotation the path would begin with a slash. */
+    /** Without the annotation the path would start with a slash. */
     private static void repaired(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "", ANNOTATION);
-        awaitRefusal(cluster);
+        awaitRejection(cluster);
         annotate(cluster, "mine");
         PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
     }
@@ -86,6 +97,6 @@ final class SubPathExprScenarios {
         annotate(cluster, "other");
         PodFixtures.await(cluster, "pod", "is still ready", PodFixtures::isReady);
         cluster.delete(PodFixtures.path(cluster, "pod")).ok();
-        PodFixtures.awaitGone(cluster, "pod");
+        PodFixtures.awaitDeleted(cluster, "pod");
     }
 }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Pods that a taint drives away from their node. The node is one of the test's own, which no
- * kubelet stands for: other Pods are not disturbed, and an evicted Pod stays as one being deleted.
+ * Conformance tests for NoExecute taint eviction. Each test creates its own Node without a kubelet,
+ * so other Pods are unaffected and an evicted Pod stays terminating.
  */
 final class TaintEvictionScenarios {
 
     private static final String PREFIX = "[sig-node] NoExecuteTaintManager ";
 
-    /** Others would go by taints that the cluster itself gives a node without a kubelet. */
+    /** Tolerates the taints that the cluster itself adds to a Node without a kubelet. */
     private static final String TOLERATIONS =
             "tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}, {key:"
                     + " node.kubernetes.io/unreachable, operator: Exists}, {key: evict, operator:"
@@ -26,7 +26,8 @@ final class TaintEvictionScenarios {
     static List<ConformanceScenario> scenarios() {
         return List.of(
                 ConformanceScenario.of(PREFIX + "Single Pod", TaintEvictionScenarios::cancelled),
-                ConformanceScenario.of(PREFIX + "Multiple Pods", TaintEvictionScenarios::inTurn));
+                ConformanceScenario.of(
+                        PREFIX + "Multiple Pods", TaintEvictionScenarios::evictedInOrder));
     }
 
     @FunctionalInterface
@@ -34,7 +35,8 @@ final class TaintEvictionScenarios {
         void run(String node) throws InterruptedException;
     }
 
-    private static void withNode(ClusterFixture cluster, NodeTestBody test) throws InterruptedException {
+    private static void withNode(ClusterFixture cluster, NodeTestBody test)
+            throws InterruptedException {
         String name = cluster.unique("evicting");
         cluster.create(
                 "/api/v1/nodes",
@@ -82,11 +84,11 @@ final class TaintEvictionScenarios {
     }
 
     private static boolean stays(ClusterFixture cluster, String name) {
-        ApiReply answer = cluster.get(PodFixtures.path(cluster, name));
-        return answer.code() == 200 && !answer.body().path("metadata").has("deletionTimestamp");
+        ApiReply apiReply = cluster.get(PodFixtures.path(cluster, name));
+        return apiReply.code() == 200 && !apiReply.body().path("metadata").has("deletionTimestamp");
     }
 
-    /** The taint goes long before the time of the Pod is over; it stays beyond that time. */
+    /** The taint is removed well before the toleration expires, and the Pod outlives that time. */
     private static void cancelled(ClusterFixture cluster) throws InterruptedException {
         int seconds = 20;
         withNode(
@@ -96,7 +98,8 @@ final class TaintEvictionScenarios {
                     create(cluster, node, "hasty", 0);
                     Instant tainted = Instant.now();
                     taint(cluster, node);
-                    ClusterFixture.await("the taint drives Pods away", () -> !stays(cluster, "hasty"));
+                    ClusterFixture.await(
+                            "the taint drives Pods away", () -> !stays(cluster, "hasty"));
                     untaint(cluster, node);
                     Duration taken = Duration.between(tainted, Instant.now());
                     Expect.that(taken.toSeconds() < seconds, "a taint that goes in time", taken);
@@ -106,7 +109,7 @@ final class TaintEvictionScenarios {
                 });
     }
 
-    private static void inTurn(ClusterFixture cluster) throws InterruptedException {
+    private static void evictedInOrder(ClusterFixture cluster) throws InterruptedException {
         withNode(
                 cluster,
                 node -> {

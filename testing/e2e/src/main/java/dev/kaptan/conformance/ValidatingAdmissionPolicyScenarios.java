@@ -2,7 +2,7 @@ package dev.kaptan.conformance;
 
 import java.util.List;
 
-/** ValidatingAdmissionPolicies that refuse Deployments of one namespace. */
+/** Conformance tests for ValidatingAdmissionPolicies that reject Deployments in one namespace. */
 final class ValidatingAdmissionPolicyScenarios {
 
     private static final String PREFIX =
@@ -16,14 +16,14 @@ final class ValidatingAdmissionPolicyScenarios {
                 new ConformanceScenario(
                         PREFIX + "validate against a Deployment [Conformance]",
                         cluster ->
-                                refusesSingles(
+                                rejectsSingleReplica(
                                         cluster,
                                         "\"validations\": [{\"expression\": \"object.spec.replicas"
                                                 + " > 1\"}]")),
                 new ConformanceScenario(
                         PREFIX + "allow expressions to refer variables. [Conformance]",
                         cluster ->
-                                refusesSingles(
+                                rejectsSingleReplica(
                                         cluster,
                                         """
                                         "variables": [{"name": "count", "expression": "object.spec.replicas"},
@@ -32,7 +32,8 @@ final class ValidatingAdmissionPolicyScenarios {
                                         """)));
     }
 
-    private static void refusesSingles(ClusterFixture cluster, String rules) throws InterruptedException {
+    private static void rejectsSingleReplica(ClusterFixture cluster, String rules)
+            throws InterruptedException {
         String name = cluster.unique("replicas");
         String policy = API + "validatingadmissionpolicies";
         String binding = API + "validatingadmissionpolicybindings";
@@ -63,7 +64,7 @@ final class ValidatingAdmissionPolicyScenarios {
         }
     }
 
-    /** A dry run, so that nothing starts while the policy is not yet in force. */
+    /** Uses a dry run, so that nothing starts before the policy takes effect. */
     private static ApiReply create(ClusterFixture cluster, int replicas) {
         return cluster.post(
                 "/apis/apps/v1/namespaces/" + cluster.namespace() + "/deployments?dryRun=All",

@@ -14,7 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Watches of ConfigMaps, most of them by the client library as any program would use them. */
+/** Conformance tests for watches on ConfigMaps, mostly through the client library. */
 final class WatchScenarios {
 
     private WatchScenarios() {}
@@ -24,7 +24,7 @@ final class WatchScenarios {
                 new ConformanceScenario(
                         "[sig-api-machinery] Watchers should observe add, update, and delete watch"
                                 + " notifications on configmaps [Conformance]",
-                        WatchScenarios::wholeLife),
+                        WatchScenarios::addUpdateDelete),
                 new ConformanceScenario(
                         "[sig-api-machinery] Watchers should be able to start watching from a"
                                 + " specific resource version [Conformance]",
@@ -33,7 +33,7 @@ final class WatchScenarios {
                         "[sig-api-machinery] Watchers should be able to restart watching from the"
                                 + " last resource version observed by the previous watch"
                                 + " [Conformance]",
-                        WatchScenarios::again),
+                        WatchScenarios::resumes),
                 new ConformanceScenario(
                         "[sig-api-machinery] Watchers should observe an object deletion if it stops"
                                 + " meeting the requirements of the selector [Conformance]",
@@ -44,7 +44,9 @@ final class WatchScenarios {
                         WatchScenarios::sameOrder));
     }
 
-    /** Collects events as texts, for example {@code ADDED 1}: the number is the object's data. */
+    /**
+     * Collects events as strings such as {@code ADDED 1}, where the number is the object's data.
+     */
     private record EventCollector(BlockingQueue<String> seen) implements Watcher<ConfigMap> {
 
         EventCollector() {
@@ -86,7 +88,7 @@ final class WatchScenarios {
                 .ok();
     }
 
-    private static void wholeLife(ClusterFixture cluster) throws InterruptedException {
+    private static void addUpdateDelete(ClusterFixture cluster) throws InterruptedException {
         var maps = cluster.client().configMaps().inNamespace(cluster.namespace());
         var events = new EventCollector();
         var others = new EventCollector();
@@ -115,7 +117,7 @@ final class WatchScenarios {
         }
     }
 
-    private static void again(ClusterFixture cluster) throws InterruptedException {
+    private static void resumes(ClusterFixture cluster) throws InterruptedException {
         var maps = cluster.client().configMaps().inNamespace(cluster.namespace());
         var first = new EventCollector();
         String revision;
@@ -162,9 +164,9 @@ final class WatchScenarios {
         var revisions = new ArrayList<String>();
         revisions.add(cluster.get(path).ok().at("/metadata/resourceVersion").asString());
         for (int i = 0; i < 20; i++) {
-            JsonNode made =
+            JsonNode created =
                     cluster.post(path, "{\"metadata\": {\"name\": \"map-%d\"}}".formatted(i)).ok();
-            revisions.add(made.at("/metadata/resourceVersion").asString());
+            revisions.add(created.at("/metadata/resourceVersion").asString());
             if (i % 2 == 0) {
                 cluster.delete(path + "/map-" + i).ok();
             }

@@ -12,7 +12,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Streams of containers as plain WebSockets, without a library that knows them. */
+/**
+ * Conformance tests for exec and logs over raw WebSockets, without a Kubernetes streaming library.
+ */
 final class WebSocketScenarios {
 
     private static final String PREFIX = "[sig-node] Pods should support ";
@@ -21,11 +23,12 @@ final class WebSocketScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "remote command execution", WebSocketScenarios::command),
+                ConformanceScenario.of(
+                        PREFIX + "remote command execution", WebSocketScenarios::command),
                 ConformanceScenario.of(PREFIX + "retrieving logs", WebSocketScenarios::log));
     }
 
-    /** Collects what comes until the server closes the connection. */
+    /** Collects messages until the server closes the connection. */
     private static final class MessageCollector implements WebSocket.Listener {
 
         private final StringBuilder text = new StringBuilder();
@@ -56,7 +59,7 @@ final class WebSocketScenarios {
 
     private static String read(ClusterFixture cluster, String path, String protocol)
             throws InterruptedException, ExecutionException, TimeoutException {
-        var received = new MessageCollector();
+        var messageCollector = new MessageCollector();
         String server = cluster.client().getMasterUrl().toString().replaceFirst("/$", "");
         var socket =
                 cluster.client()
@@ -64,10 +67,10 @@ final class WebSocketScenarios {
                         .newWebSocketBuilder()
                         .uri(URI.create(server + path))
                         .subprotocol(protocol)
-                        .buildAsync(received)
+                        .buildAsync(messageCollector)
                         .get(60, TimeUnit.SECONDS);
         try {
-            return received.all.get(60, TimeUnit.SECONDS);
+            return messageCollector.all.get(60, TimeUnit.SECONDS);
         } finally {
             socket.sendClose(1000, "");
         }
@@ -78,7 +81,7 @@ final class WebSocketScenarios {
         PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
         String query = "/exec?stdout=1&stderr=1&container=main&command=echo&command=remote+text";
         String seen = read(cluster, PodFixtures.path(cluster, "pod") + query, "channel.k8s.io");
-        // Each message begins with the number of its stream.
+        // Each message starts with its stream number.
         PodOutputs.contains(seen, "\u0001remote text\n");
     }
 

@@ -1,9 +1,9 @@
 package dev.kaptan.conformance;
 
-import dev.kaptan.conformance.WebhookFixture.WebhookType;
 import static dev.kaptan.conformance.WebhookDenialScenarios.map;
 import static dev.kaptan.conformance.WebhookFixture.rule;
 
+import dev.kaptan.conformance.WebhookFixture.WebhookType;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -11,12 +11,15 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Configurations of admission webhooks: lists, changes, conditions, and their end. */
+/**
+ * Conformance tests for listing, updating and deleting webhook configurations, and for match
+ * conditions.
+ */
 final class WebhookConfigurationScenarios {
 
     private static final String PREFIX =
             "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] ";
-    private static final String DRY = "?dryRun=All";
+    private static final String DRY_RUN = "?dryRun=All";
     private static final int COUNT = 10;
     private static final String GOOD = "matchConditions: [{name: own, expression: '%s'}]";
 
@@ -25,11 +28,14 @@ final class WebhookConfigurationScenarios {
     static List<ConformanceScenario> scenarios() {
         var scenarios = new ArrayList<ConformanceScenario>();
         scenarios.add(
-                ConformanceScenario.of(PREFIX + "should include webhook resources", WebhookConfigurationScenarios::discovered));
+                ConformanceScenario.of(
+                        PREFIX + "should include webhook resources",
+                        WebhookConfigurationScenarios::discovered));
         for (WebhookType type : WebhookType.values()) {
             String name = type == WebhookType.VALIDATING ? "validating" : "mutating";
             scenarios.add(
-                    ConformanceScenario.of(PREFIX + "listing " + name, cluster -> listed(cluster, type)));
+                    ConformanceScenario.of(
+                            PREFIX + "listing " + name, cluster -> listed(cluster, type)));
             scenarios.add(
                     ConformanceScenario.of(
                             PREFIX + "patching/updating a " + name,
@@ -49,12 +55,14 @@ final class WebhookConfigurationScenarios {
     private static void discovered(ClusterFixture cluster) {
         String group = "admissionregistration.k8s.io";
         JsonNode groups = cluster.get("/apis").ok().path("groups");
-        Expect.that(JsonTrees.texts(groups, "/name").contains(group), "the group " + group, groups);
+        Expect.that(
+                JsonTrees.strings(groups, "/name").contains(group), "the group " + group, groups);
         JsonNode versions = cluster.get("/apis/" + group).ok().path("versions");
-        Expect.that(JsonTrees.texts(versions, "/version").contains("v1"), "the version v1", versions);
+        Expect.that(
+                JsonTrees.strings(versions, "/version").contains("v1"), "the version v1", versions);
         JsonNode resources = cluster.get("/apis/" + group + "/v1").ok().path("resources");
         Expect.that(
-                JsonTrees.texts(resources, "/name")
+                JsonTrees.strings(resources, "/name")
                         .containsAll(
                                 List.of(
                                         "mutatingwebhookconfigurations",
@@ -63,22 +71,24 @@ final class WebhookConfigurationScenarios {
                 resources);
     }
 
-    /** Webhooks of both types can refuse. */
-    private static WebhookFixture refusing(ClusterFixture cluster) throws Exception {
-        return WebhookFixture.of(cluster).answer("/refuse", request -> WebhookFixture.deny("no"));
+    /** Both validating and mutating webhooks can reject a request. */
+    private static WebhookFixture rejectingWebhooks(ClusterFixture cluster) throws Exception {
+        return WebhookFixture.of(cluster).handle("/refuse", request -> WebhookFixture.deny("no"));
     }
 
-    private static void awaitCode(ClusterFixture cluster, boolean refused) throws InterruptedException {
+    private static void awaitCode(ClusterFixture cluster, boolean rejected)
+            throws InterruptedException {
         ClusterFixture.await(
-                refused ? "objects are refused" : "objects are no longer refused",
+                rejected ? "objects are refused" : "objects are no longer refused",
                 () ->
-                        cluster.post(cluster.core("configmaps") + DRY, map("test", "value")).code()
+                        cluster.post(cluster.core("configmaps") + DRY_RUN, map("test", "value"))
+                                                .code()
                                         >= 400
-                                == refused);
+                                == rejected);
     }
 
     private static void listed(ClusterFixture cluster, WebhookType type) throws Exception {
-        try (var hooks = refusing(cluster)) {
+        try (var hooks = rejectingWebhooks(cluster)) {
             String webhook = hooks.webhook("/refuse", rule("CREATE", "", "configmaps"));
             for (int i = 0; i < COUNT; i++) {
                 hooks.register(type, "many-" + i, webhook);
@@ -96,7 +106,7 @@ final class WebhookConfigurationScenarios {
     }
 
     private static void changed(ClusterFixture cluster, WebhookType type) throws Exception {
-        try (var hooks = refusing(cluster)) {
+        try (var hooks = rejectingWebhooks(cluster)) {
             String path =
                     hooks.register(
                             type,
@@ -125,7 +135,7 @@ final class WebhookConfigurationScenarios {
     }
 
     private static void conditions(ClusterFixture cluster, WebhookType type) throws Exception {
-        try (var hooks = refusing(cluster)) {
+        try (var hooks = rejectingWebhooks(cluster)) {
             String first = "object.metadata.namespace == \"test\"";
             String path =
                     hooks.register(
@@ -148,13 +158,13 @@ final class WebhookConfigurationScenarios {
     }
 
     private static void badConditions(ClusterFixture cluster, WebhookType type) throws Exception {
-        try (var hooks = refusing(cluster)) {
+        try (var hooks = rejectingWebhooks(cluster)) {
             String webhook =
                     hooks.webhook(
                             "/refuse",
                             rule("CREATE", "", "configmaps"),
                             GOOD.formatted("... [] bad expression"));
-            ApiReply answer =
+            ApiReply apiReply =
                     cluster.send(
                             "POST",
                             type.path(),
@@ -162,7 +172,7 @@ final class WebhookConfigurationScenarios {
                             ClusterFixture.JSON,
                             "{metadata: {name: %s}, webhooks: [%s]}"
                                     .formatted(cluster.unique("bad"), webhook));
-            String message = answer.refused(422);
+            String message = apiReply.rejected(422);
             Expect.that(message.contains("compilation failed"), "compilation failed", message);
         }
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.conformance;
 
-import dev.kaptan.conformance.WebhookFixture.WebhookType;
 import static dev.kaptan.conformance.WebhookFixture.allow;
 import static dev.kaptan.conformance.WebhookFixture.deny;
 import static dev.kaptan.conformance.WebhookFixture.rule;
 
+import dev.kaptan.conformance.WebhookFixture.WebhookType;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Writes that admission webhooks refuse, or would if they answered in time. */
+/** Conformance tests for requests that admission webhooks deny, and for webhook timeouts. */
 final class WebhookDenialScenarios {
 
     private static final String PREFIX =
             "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should ";
-    private static final String DRY = "?dryRun=All";
+    private static final String DRY_RUN = "?dryRun=All";
     private static final String BAD = "bad-word";
     private static final String REASON = "there is a bad word in it";
 
@@ -26,13 +26,22 @@ final class WebhookDenialScenarios {
 
     static List<ConformanceScenario> scenarios() {
         return List.of(
-                ConformanceScenario.of(PREFIX + "be able to deny pod and configmap", WebhookDenialScenarios::objects),
-                ConformanceScenario.of(PREFIX + "be able to deny attaching pod", WebhookDenialScenarios::attaching),
-                ConformanceScenario.of(PREFIX + "be able to deny custom resource", WebhookDenialScenarios::custom),
-                ConformanceScenario.of(PREFIX + "deny crd creation", WebhookDenialScenarios::definitions),
+                ConformanceScenario.of(
+                        PREFIX + "be able to deny pod and configmap",
+                        WebhookDenialScenarios::objects),
+                ConformanceScenario.of(
+                        PREFIX + "be able to deny attaching pod",
+                        WebhookDenialScenarios::attaching),
+                ConformanceScenario.of(
+                        PREFIX + "be able to deny custom resource", WebhookDenialScenarios::custom),
+                ConformanceScenario.of(PREFIX + "deny crd creation", WebhookDenialScenarios::crds),
                 ConformanceScenario.of(PREFIX + "honor timeout", WebhookDenialScenarios::timeouts),
-                ConformanceScenario.of(PREFIX + "unconditionally reject operations", WebhookDenialScenarios::closed),
-                ConformanceScenario.of(PREFIX + "not be able to mutate or prevent", WebhookDenialScenarios::own));
+                ConformanceScenario.of(
+                        PREFIX + "unconditionally reject operations",
+                        WebhookDenialScenarios::failsClosed),
+                ConformanceScenario.of(
+                        PREFIX + "not be able to mutate or prevent",
+                        WebhookDenialScenarios::cannotBlockConfigurations));
     }
 
     static String map(String name, String value) {
@@ -40,35 +49,36 @@ final class WebhookDenialScenarios {
                 .formatted(name, value);
     }
 
-    /** Refuses objects with the bad word in them, also where they are to be deleted. */
-    private static ObjectNode judge(JsonNode request) {
+    /** Denies objects that contain the forbidden word, including on deletion. */
+    private static ObjectNode review(JsonNode request) {
         String part =
                 request.path("operation").asString().equals("DELETE") ? "oldObject" : "object";
         return request.path(part).toString().contains(BAD) ? deny(REASON) : allow();
     }
 
-    private static void expectRefusal(ApiReply answer, String webhook) {
-        Expect.that(answer.code() >= 400, "a refusal", answer);
+    private static void expectRejection(ApiReply apiReply, String webhook) {
+        Expect.that(apiReply.code() >= 400, "a refusal", apiReply);
         String expected =
                 "admission webhook \"%s.example.com\" denied the request: %s"
                         .formatted(webhook, REASON);
-        Expect.that(answer.body().path("message").asString().contains(expected), expected, answer);
+        Expect.that(
+                apiReply.body().path("message").asString().contains(expected), expected, apiReply);
     }
 
-    /** A configuration is in force a moment after it has been written. */
-    private static void awaitForce(ClusterFixture cluster, String path, String object)
+    /** A configuration takes effect shortly after it is written. */
+    private static void awaitEnforced(ClusterFixture cluster, String path, String object)
             throws InterruptedException {
         ClusterFixture.await(
                 "the webhook refuses what it shall",
-                () -> cluster.post(path + DRY, object).code() >= 400);
+                () -> cluster.post(path + DRY_RUN, object).code() >= 400);
     }
 
     private static void objects(ClusterFixture cluster) throws Exception {
         var over = new CountDownLatch(1);
         String maps = cluster.core("configmaps");
         try (var hooks = WebhookFixture.of(cluster)) {
-            hooks.answer("/words", WebhookDenialScenarios::judge);
-            hooks.answer("/silent", request -> afterwards(over));
+            hooks.handle("/words", WebhookDenialScenarios::review);
+            hooks.handle("/silent", request -> respondAfter(over));
             hooks.register(
                     WebhookType.VALIDATING,
                     "words",
@@ -78,24 +88,24 @@ final class WebhookDenialScenarios {
                             rule("CREATE", "", "pods"),
                             "timeoutSeconds: 1",
                             "objectSelector: {matchLabels: {app: silent}}"));
-            awaitForce(cluster, maps, map("test", BAD));
-            expectRefusal(cluster.post(maps, map("bad", BAD)), "words");
-            expectRefusal(cluster.post(cluster.core("pods"), pod(BAD)), "words");
+            awaitEnforced(cluster, maps, map("test", BAD));
+            expectRejection(cluster.post(maps, map("bad", BAD)), "words");
+            expectRejection(cluster.post(cluster.core("pods"), pod(BAD)), "words");
             ApiReply hanging = cluster.post(cluster.core("pods"), pod("silent"));
             Expect.that(hanging.code() >= 400, "a refusal", hanging);
             Expect.that(hanging.text().contains("deadline"), "a time-out", hanging);
             JsonNode good = cluster.post(maps, map("good", "word")).ok();
             ((ObjectNode) good.path("data")).put("key", BAD);
-            expectRefusal(cluster.put(maps + "/good", good), "words");
-            expectRefusal(cluster.patch(maps + "/good", map("good", BAD)), "words");
-            elsewhere(cluster);
+            expectRejection(cluster.put(maps + "/good", good), "words");
+            expectRejection(cluster.patch(maps + "/good", map("good", BAD)), "words");
+            otherNamespace(cluster);
         } finally {
             over.countDown();
         }
     }
 
-    /** The namespace selector leaves other namespaces alone. */
-    private static void elsewhere(ClusterFixture cluster) {
+    /** The namespace selector excludes other namespaces. */
+    private static void otherNamespace(ClusterFixture cluster) {
         String other = cluster.unique("other");
         cluster.create("/api/v1/namespaces", "{metadata: {name: %s}}".formatted(other));
         try {
@@ -113,7 +123,7 @@ final class WebhookDenialScenarios {
                 .formatted(label);
     }
 
-    private static ObjectNode afterwards(CountDownLatch over) {
+    private static ObjectNode respondAfter(CountDownLatch over) {
         try {
             over.await();
         } catch (InterruptedException e) {
@@ -124,7 +134,7 @@ final class WebhookDenialScenarios {
 
     private static void attaching(ClusterFixture cluster) throws Exception {
         try (var hooks = WebhookFixture.of(cluster)) {
-            hooks.answer(
+            hooks.handle(
                     "/attach",
                     request ->
                             request.path("operation").asString().equals("CONNECT")
@@ -137,32 +147,33 @@ final class WebhookDenialScenarios {
                     hooks.webhook("/attach", rule("CONNECT", "", "pods/attach")));
             PodFixtures.create(cluster, "test", "web", PodFixtures.SPEC);
             PodFixtures.await(cluster, "test", "is ready", PodFixtures::isReady);
-            String attach = PodFixtures.path(cluster, "test") + "/attach?container=main&stdout=true";
+            String attach =
+                    PodFixtures.path(cluster, "test") + "/attach?container=main&stdout=true";
             ClusterFixture.await(
                     "the webhook refuses to attach",
                     () -> cluster.post(attach, "").text().contains(REASON));
-            expectRefusal(cluster.get(attach), "attach");
+            expectRejection(cluster.get(attach), "attach");
         }
     }
 
     private static void custom(ClusterFixture cluster) throws Exception {
-        try (var kind = CrdFixture.define(cluster, CrdFixture.ANYTHING, "v1");
+        try (var kind = CrdFixture.define(cluster, CrdFixture.PERMISSIVE_SCHEMA, "v1");
                 var hooks = WebhookFixture.of(cluster)) {
-            hooks.answer("/custom", WebhookDenialScenarios::judge);
+            hooks.handle("/custom", WebhookDenialScenarios::review);
             hooks.register(
                     WebhookType.VALIDATING,
                     "custom",
                     hooks.webhook("/custom", rule("'*'", kind.group(), "tests")));
             String objects = kind.path("v1");
             String bad = kind.object("v1", "bad", "\"data\": \"" + BAD + "\"");
-            awaitForce(cluster, objects, bad);
-            expectRefusal(cluster.post(objects, bad), "custom");
+            awaitEnforced(cluster, objects, bad);
+            expectRejection(cluster.post(objects, bad), "custom");
             JsonNode good = cluster.post(objects, kind.object("v1", "test", "")).ok();
-            expectRefusal(
+            expectRejection(
                     cluster.put(objects + "/test", ((ObjectNode) good).put("data", BAD)), "custom");
-            // Only the mark that makes the webhook refuse deletions gets past it.
+            // The webhook admits only the update that adds the marker which makes it deny deletion.
             String kept = objects + "/kept";
-            hooks.answer(
+            hooks.handle(
                     "/keep",
                     request ->
                             request.path("name").asString().equals("kept")
@@ -178,16 +189,16 @@ final class WebhookDenialScenarios {
                     hooks.webhook("/keep", rule("DELETE", kind.group(), "tests")));
             ClusterFixture.await(
                     "the webhook refuses deletions",
-                    () -> cluster.delete(kept + DRY).code() >= 400);
-            expectRefusal(cluster.delete(kept), "keep");
+                    () -> cluster.delete(kept + DRY_RUN).code() >= 400);
+            expectRejection(cluster.delete(kept), "keep");
             cluster.patch(kept, "{\"metadata\": {\"labels\": {\"free\": \"yes\"}}}").ok();
             cluster.delete(kept).ok();
         }
     }
 
-    private static void definitions(ClusterFixture cluster) throws Exception {
+    private static void crds(ClusterFixture cluster) throws Exception {
         try (var hooks = WebhookFixture.of(cluster)) {
-            hooks.answer("/definitions", request -> deny(REASON));
+            hooks.handle("/definitions", request -> deny(REASON));
             hooks.register(
                     WebhookType.VALIDATING,
                     "definitions",
@@ -207,22 +218,22 @@ final class WebhookDenialScenarios {
                             .formatted(
                                     group,
                                     cluster.namespace(),
-                                    CrdFixture.versions(CrdFixture.ANYTHING, "v1"));
-            awaitForce(cluster, CrdFixture.DEFINITIONS, definition);
-            expectRefusal(cluster.post(CrdFixture.DEFINITIONS, definition), "definitions");
+                                    CrdFixture.versions(CrdFixture.PERMISSIVE_SCHEMA, "v1"));
+            awaitEnforced(cluster, CrdFixture.CRDS_PATH, definition);
+            expectRejection(cluster.post(CrdFixture.CRDS_PATH, definition), "definitions");
             Expect.same(
                     404,
-                    cluster.get(CrdFixture.DEFINITIONS + "/tests." + group).code(),
+                    cluster.get(CrdFixture.CRDS_PATH + "/tests." + group).code(),
                     "the code for the definition");
         }
     }
 
-    /** The webhook takes two seconds: longer than one, and less than ten. */
+    /** The webhook takes two seconds, which is between the timeouts of one and ten seconds. */
     private static void timeouts(ClusterFixture cluster) throws Exception {
-        String maps = cluster.core("configmaps") + DRY;
+        String maps = cluster.core("configmaps") + DRY_RUN;
         String rule = rule("CREATE", "", "configmaps");
         try (var hooks = WebhookFixture.of(cluster)) {
-            hooks.answer("/slow", request -> slow());
+            hooks.handle("/slow", request -> slow());
             String strict =
                     hooks.register(
                             WebhookType.VALIDATING,
@@ -261,33 +272,33 @@ final class WebhookDenialScenarios {
         return allow();
     }
 
-    private static void closed(ClusterFixture cluster) throws Exception {
+    private static void failsClosed(ClusterFixture cluster) throws Exception {
         try (var hooks = WebhookFixture.of(cluster)) {
             hooks.register(
                     WebhookType.VALIDATING,
                     "strange",
-                    hooks.strange("strange", rule("CREATE", "", "configmaps")));
+                    hooks.untrustedWebhook("strange", rule("CREATE", "", "configmaps")));
             String maps = cluster.core("configmaps");
-            awaitForce(cluster, maps, map("a", "b"));
-            String message = cluster.post(maps, map("a", "b")).refused(500);
+            awaitEnforced(cluster, maps, map("a", "b"));
+            String message = cluster.post(maps, map("a", "b")).rejected(500);
             String expected = "failed calling webhook \"strange.example.com\"";
             Expect.that(message.contains(expected), expected, message);
         }
     }
 
-    /** Otherwise a bad webhook could not be removed. */
-    private static void own(ClusterFixture cluster) throws Exception {
+    /** Otherwise a broken webhook could not be removed. */
+    private static void cannotBlockConfigurations(ClusterFixture cluster) throws Exception {
         String everything =
                 rule(
                         "'*'",
                         "admissionregistration.k8s.io",
                         "validatingwebhookconfigurations, mutatingwebhookconfigurations");
         try (var hooks = WebhookFixture.of(cluster)) {
-            hooks.answer("/refuse", request -> deny(REASON));
-            hooks.answer(
+            hooks.handle("/refuse", request -> deny(REASON));
+            hooks.handle(
                     "/mark",
                     request ->
-                            WebhookFixture.change(
+                            WebhookFixture.patch(
                                     "[{\"op\": \"add\", \"path\": \"/metadata/labels/marked\","
                                             + " \"value\": \"yes\"}]"));
             String maps = rule("CREATE", "", "configmaps");
@@ -297,7 +308,7 @@ final class WebhookDenialScenarios {
                     hooks.webhook("/refuse", everything),
                     hooks.webhook("/refuse", maps).replace("name: refuse", "name: refuse-maps"));
             hooks.register(WebhookType.MUTATING, "mark", hooks.webhook("/mark", everything));
-            awaitForce(cluster, cluster.core("configmaps"), map("a", "b"));
+            awaitEnforced(cluster, cluster.core("configmaps"), map("a", "b"));
             for (WebhookType type : WebhookType.values()) {
                 String path =
                         hooks.register(

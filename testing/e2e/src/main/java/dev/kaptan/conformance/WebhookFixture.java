@@ -11,36 +11,36 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** The admission webhooks of one test: a server that answers them, and their configurations. */
+/** One test's admission webhooks: the server that handles them and their configurations. */
 final class WebhookFixture implements AutoCloseable {
 
     static final String API = "/apis/admissionregistration.k8s.io/v1/";
 
-    /** Which configurations there are: {@code validating} or {@code mutating}. */
+    /** The kind of webhook configuration: validating or mutating. */
     enum WebhookType {
         VALIDATING,
         MUTATING;
 
-        /** The path of the configurations. */
+        /** Returns the collection path of the configurations. */
         String path() {
             return API + name().toLowerCase(Locale.ROOT) + "webhookconfigurations";
         }
     }
 
     private final ClusterFixture cluster;
-    private final WebhookServer callbacks;
+    private final WebhookServer webhookServer;
     private final List<String> configurations = new ArrayList<>();
 
-    private WebhookFixture(ClusterFixture cluster, WebhookServer callbacks) {
+    private WebhookFixture(ClusterFixture cluster, WebhookServer webhookServer) {
         this.cluster = cluster;
-        this.callbacks = callbacks;
+        this.webhookServer = webhookServer;
     }
 
     static WebhookFixture of(ClusterFixture cluster) throws Exception {
         return new WebhookFixture(cluster, WebhookServer.start(cluster));
     }
 
-    /** Writes that webhooks are asked about; all in YAML's flow style. */
+    /** Returns a webhook rule in YAML flow style. */
     static String rule(String operations, String group, String resources) {
         return "{operations: [%s], apiGroups: ['%s'], apiVersions: ['*'], resources: [%s]}"
                 .formatted(operations, group, resources);
@@ -57,31 +57,33 @@ final class WebhookFixture implements AutoCloseable {
     }
 
     /**
+     * Builds a response that mutates the object.
+     *
      * @param operations a JSON patch
      */
-    static ObjectNode change(String operations) {
+    static ObjectNode patch(String operations) {
         return allow().put("patchType", "JSONPatch")
                 .put("patch", Base64.getEncoder().encodeToString(operations.getBytes(UTF_8)));
     }
 
-    /** Has the server answer what webhooks with this path are asked. */
-    WebhookFixture answer(String path, Function<JsonNode, ObjectNode> answer) {
-        callbacks.answer(path, answer);
+    /** Sets the handler for webhooks with this path. */
+    WebhookFixture handle(String path, Function<JsonNode, ObjectNode> handler) {
+        webhookServer.handle(path, handler);
         return this;
     }
 
     /**
-     * A webhook about objects of the test's namespace, and those without a namespace.
+     * Returns a webhook for objects in the test's namespace and cluster-scoped objects.
      *
-     * @param fields in YAML, beside those that each webhook has
+     * @param fields additional fields, in YAML
      */
     String webhook(String path, String rule, String... fields) {
-        return of(path.substring(1), callbacks.client(path), rule, fields);
+        return of(path.substring(1), webhookServer.clientConfig(path), rule, fields);
     }
 
-    /** One whose certificate the API server cannot trust. */
-    String strange(String name, String rule) {
-        return of(name, callbacks.strange("/" + name), rule);
+    /** Returns a webhook whose certificate the API server cannot trust. */
+    String untrustedWebhook(String name, String rule) {
+        return of(name, webhookServer.untrustedClientConfig("/" + name), rule);
     }
 
     private String of(String name, String client, String rule, String... fields) {
@@ -115,6 +117,6 @@ final class WebhookFixture implements AutoCloseable {
     @Override
     public void close() {
         configurations.forEach(cluster::delete);
-        callbacks.close();
+        webhookServer.close();
     }
 }

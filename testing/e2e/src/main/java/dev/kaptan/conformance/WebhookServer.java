@@ -41,8 +41,8 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * An HTTPS server of the test's own for webhooks. It listens on the address from which this machine
- * reaches the API server, so no container is needed; the API server must reach that address, too.
+ * The test's own HTTPS server for webhooks. It listens on the address from which this host reaches
+ * the API server, so no container is needed. The API server must be able to reach that address.
  */
 final class WebhookServer implements AutoCloseable {
 
@@ -109,39 +109,42 @@ final class WebhookServer implements AutoCloseable {
     }
 
     /**
-     * Answers the reviews that are sent to a path.
+     * Handles the reviews sent to a path.
      *
-     * @param answer makes the response, without its uid, from the request
+     * @param handler builds the response, without its UID, from the request
      */
-    void answer(String path, Function<JsonNode, ObjectNode> answer) {
-        server.createContext(path, exchange -> respond(exchange, answer));
+    void handle(String path, Function<JsonNode, ObjectNode> handler) {
+        server.createContext(path, exchange -> respond(exchange, handler));
     }
 
-    private static void respond(HttpExchange exchange, Function<JsonNode, ObjectNode> answer)
+    private static void respond(HttpExchange exchange, Function<JsonNode, ObjectNode> handler)
             throws IOException {
         try (exchange) {
             JsonNode review =
                     JsonTrees.tree(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-            ObjectNode response = answer.apply(review.path("request"));
+            ObjectNode response = handler.apply(review.path("request"));
             response.set("uid", review.at("/request/uid"));
-            ObjectNode said = JsonTrees.object();
-            said.set("apiVersion", review.path("apiVersion"));
-            said.set("kind", review.path("kind"));
-            said.set("response", response);
-            byte[] body = said.toString().getBytes(UTF_8);
+            ObjectNode output = JsonTrees.object();
+            output.set("apiVersion", review.path("apiVersion"));
+            output.set("kind", review.path("kind"));
+            output.set("response", response);
+            byte[] body = output.toString().getBytes(UTF_8);
             exchange.getResponseHeaders().set("Content-Type", ClusterFixture.JSON);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
         }
     }
 
-    /** The {@code clientConfig} that leads to a path, in JSON. */
-    String client(String path) {
+    /** Returns the {@code clientConfig} for a path, as JSON. */
+    String clientConfig(String path) {
         return "{\"url\": \"%s\", \"caBundle\": \"%s\"}".formatted(url(path), authorities);
     }
 
-    /** The same without the certificate, so that the API server cannot trust it. */
-    String strange(String path) {
+    /**
+     * Returns the {@code clientConfig} without a CA bundle, so that the API server cannot trust the
+     * server.
+     */
+    String untrustedClientConfig(String path) {
         return "{\"url\": \"%s\"}".formatted(url(path));
     }
 

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Deployments, ReplicaSets and ReplicationControllers, whose Pods have to run. */
+/** Conformance tests for Deployments, ReplicaSets and ReplicationControllers with running Pods. */
 final class WorkloadScenarios {
 
-    /** Of an image that clusters without a registry have, too. */
+    /** Uses an image that is also available in clusters without a registry. */
     private static final String POD =
             """
             {"metadata": {"labels": {"app": "%s"}}, "spec": {"terminationGracePeriodSeconds": 0,
@@ -31,7 +31,7 @@ final class WorkloadScenarios {
                 new ConformanceScenario(
                         "[sig-apps] Deployment deployment should delete old replica sets"
                                 + " [Conformance]",
-                        WorkloadScenarios::forgetsRevisions),
+                        WorkloadScenarios::deletesOldReplicaSets),
                 new ConformanceScenario(
                         "[sig-apps] Deployment Deployment should have a working scale subresource"
                                 + " [Conformance]",
@@ -89,17 +89,19 @@ final class WorkloadScenarios {
     }
 
     private static List<JsonNode> pods(ClusterFixture cluster) {
-        return PodFixtures.living(cluster, "web");
+        return PodFixtures.notTerminating(cluster, "web");
     }
 
-    /** Waits until so many Pods run, and returns their uids. */
-    private static Set<String> awaitPods(ClusterFixture cluster, int count) throws InterruptedException {
+    /** Waits until this many Pods are running and returns their UIDs. */
+    private static Set<String> awaitPods(ClusterFixture cluster, int count)
+            throws InterruptedException {
         return PodFixtures.awaitRunning(cluster, "web", count).stream()
                 .map(PodFixtures::uid)
                 .collect(Collectors.toSet());
     }
 
-    private static void replacesPods(ClusterFixture cluster, String strategy) throws InterruptedException {
+    private static void replacesPods(ClusterFixture cluster, String strategy)
+            throws InterruptedException {
         String path = apps(cluster, "deployments");
         create(cluster, path, 2, "\"strategy\": {\"type\": \"%s\"},".formatted(strategy));
         Set<String> old = awaitPods(cluster, 2);
@@ -130,7 +132,7 @@ final class WorkloadScenarios {
                 .ok();
     }
 
-    private static void forgetsRevisions(ClusterFixture cluster) throws InterruptedException {
+    private static void deletesOldReplicaSets(ClusterFixture cluster) throws InterruptedException {
         create(cluster, apps(cluster, "deployments"), 1, "\"revisionHistoryLimit\": 0,");
         awaitPods(cluster, 1);
         change(cluster, "second");

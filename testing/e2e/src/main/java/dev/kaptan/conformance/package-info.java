@@ -1,6 +1,6 @@
 /**
- * Tests of Kubernetes' public conformance list, written anew against a public client. It knows
- * nothing of the server that it examines.
+ * A reimplementation of tests from Kubernetes' public conformance list, using a public client. It
+ * has no dependency on the server under test.
  */
 @NullMarked
 package dev.kaptan.conformance;

@@ -9,9 +9,9 @@ import java.util.List;
 class ConformanceSuiteTest {
 
     @Test
-    void everyTestHasItsOwnNameInThePublicList() {
+    void everyTestHasAUniqueNameFromThePublicList() {
         var list = ConformanceList.areas().values().stream().flatMap(List::stream).toList();
-        assertThat(ConformanceSuite.sentences()).doesNotHaveDuplicates().isSubsetOf(list);
+        assertThat(ConformanceSuite.testNames()).doesNotHaveDuplicates().isSubsetOf(list);
     }
 
     @Test
@@ -20,7 +20,8 @@ class ConformanceSuiteTest {
         var results =
                 List.of(
                         new ConformanceSuite.TestResult(watches.get(0), ""),
-                        new ConformanceSuite.TestResult(watches.get(1), "expected this, but saw that"));
+                        new ConformanceSuite.TestResult(
+                                watches.get(1), "expected this, but saw that"));
         assertThat(ConformanceReport.of(results))
                 .containsPattern("watch +1 passed +1 failed +3 not run")
                 .contains("FAILED " + watches.get(1), "expected this, but saw that")
@@ -28,11 +29,11 @@ class ConformanceSuiteTest {
     }
 
     @Test
-    void aRunIsGoodWhereSomethingRanAndNothingFailed() {
+    void aRunSucceedsIfTestsRanAndNoneFailed() {
         var passed = new ConformanceSuite.TestResult("one", "");
         var failed = new ConformanceSuite.TestResult("other", "expected this, but saw that");
-        assertThat(ConformanceReport.isGood(List.of(passed))).isTrue();
-        assertThat(ConformanceReport.isGood(List.of(passed, failed))).isFalse();
-        assertThat(ConformanceReport.isGood(List.of())).isFalse();
+        assertThat(ConformanceReport.isSuccess(List.of(passed))).isTrue();
+        assertThat(ConformanceReport.isSuccess(List.of(passed, failed))).isFalse();
+        assertThat(ConformanceReport.isSuccess(List.of())).isFalse();
     }
 }

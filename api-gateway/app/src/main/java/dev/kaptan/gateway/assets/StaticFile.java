@@ -15,12 +15,12 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A static file, compressed once: it can be asked for without signing in, so that a request must
- * cost next to nothing.
+ * A static file that is compressed only once. It is served without authentication, so each request
+ * must be very cheap.
  *
- * @param tag its entity tag, with quotes
+ * @param etag its ETag, including the quotes
  */
-record StaticFile(String contentType, byte[] compressed, String tag) {
+record StaticFile(String contentType, byte[] compressed, String etag) {
 
     private static final Map<String, String> CONTENT_TYPES =
             Map.of(
@@ -30,7 +30,7 @@ record StaticFile(String contentType, byte[] compressed, String tag) {
                     "svg", "image/svg+xml",
                     "png", "image/png");
 
-    /** Reads a file of the class path. */
+    /** Reads a file from the class path. */
     static StaticFile read(String resource) {
         var ending = resource.substring(resource.lastIndexOf('.') + 1);
         try (var file = open(resource)) {
@@ -58,8 +58,8 @@ record StaticFile(String contentType, byte[] compressed, String tag) {
                 contentType, bytes, '"' + HexFormat.of().formatHex(Sha256.of(bytes)) + '"');
     }
 
-    /** The file as it was before it was compressed. */
-    InputStream plain() throws IOException {
+    /** Returns the uncompressed content. */
+    InputStream uncompressed() throws IOException {
         return new GZIPInputStream(new ByteArrayInputStream(compressed));
     }
 }

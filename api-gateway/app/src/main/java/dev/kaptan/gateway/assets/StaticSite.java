@@ -15,20 +15,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The files of a page below one path. They need no permission: the page asks the API for whatever
- * it shows, with the rights of its user.
+ * Serves the static files of a web UI below one path. They need no authorization, because the UI
+ * gets all data from the API with its user's permissions.
  */
 public final class StaticSite {
 
     private final String path;
     private final String contentSecurityPolicy;
     private final Function<String, @Nullable String> resources;
-    private final Map<String, SoftReference<StaticFile>> read = new ConcurrentHashMap<>();
+    private final Map<String, SoftReference<StaticFile>> cache = new ConcurrentHashMap<>();
 
     /**
-     * @param path without a slash at its end
-     * @param resources the resource of the class path that answers for a file name; the empty name
-     *     is the page itself, and null is for names that do not exist
+     * @param path without a trailing slash
+     * @param resources maps a file name to its class path resource, or to null if it does not
+     *     exist; the empty name is the index page
      */
     public StaticSite(
             String path,
@@ -40,26 +40,26 @@ public final class StaticSite {
     }
 
     /**
-     * Answers GET and HEAD.
+     * Serves GET and HEAD requests.
      *
-     * @throws ApiException for other methods, and for files that do not exist
+     * @throws ApiException for other methods and for unknown files
      */
     public void serve(HttpServletRequest request, HttpServletResponse response) throws IOException {
         boolean head = request.getMethod().equals("HEAD");
         if (!head && !request.getMethod().equals("GET")) {
             throw ApiException.methodNotAllowed();
         }
-        String asked = RequestContext.of(request).info().path();
-        if (asked.equals(path)) {
+        String requested = RequestContext.of(request).info().path();
+        if (requested.equals(path)) {
             response.setStatus(HttpServletResponse.SC_MOVED_PERMANENTLY);
             response.setHeader("Location", path + "/");
             return;
         }
-        write(file(asked.substring(path.length() + 1)), request, response, head);
+        write(file(requested.substring(path.length() + 1)), request, response, head);
     }
 
     private StaticFile file(String name) {
-        var reference = read.get(name);
+        var reference = cache.get(name);
         @Nullable StaticFile known = reference == null ? null : reference.get();
         if (known != null) {
             return known;
@@ -69,7 +69,7 @@ public final class StaticSite {
             throw ApiException.unknownPath();
         }
         var file = StaticFile.read(resource);
-        read.put(name, new SoftReference<>(file));
+        cache.put(name, new SoftReference<>(file));
         return file;
     }
 
@@ -80,9 +80,9 @@ public final class StaticSite {
         response.setHeader("Cross-Origin-Opener-Policy", "same-origin");
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("Referrer-Policy", "no-referrer");
-        response.setHeader("ETag", file.tag());
+        response.setHeader("ETag", file.etag());
         response.setHeader("Vary", "Accept-Encoding");
-        if (file.tag().equals(request.getHeader("If-None-Match"))) {
+        if (file.etag().equals(request.getHeader("If-None-Match"))) {
             response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
             return;
         }
@@ -99,7 +99,7 @@ public final class StaticSite {
         if (compressed) {
             response.getOutputStream().write(file.compressed());
         } else {
-            file.plain().transferTo(response.getOutputStream());
+            file.uncompressed().transferTo(response.getOutputStream());
         }
     }
 }

@@ -4,17 +4,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** Scripts of others, which come as a jar and lie in a folder that has their version as name. */
+/**
+ * Locates third-party JavaScript libraries in their jars, where the directory is named after the
+ * version.
+ */
 public final class WebJars {
 
     private WebJars() {}
 
     /**
-     * The folder on the class path, with a slash at its end.
+     * Returns the class path directory, with a trailing slash.
      *
-     * @param root {@code webjars}, or {@code _static} in jars of mvnpm
+     * @param root {@code webjars}, or {@code _static} for mvnpm jars
      */
-    public static String folder(String group, String artifact, String root) {
+    public static String directory(String group, String artifact, String root) {
         var about = "/META-INF/maven/%s/%s/pom.properties".formatted(group, artifact);
         try (var file = StaticFile.open(about)) {
             var properties = new Properties();

@@ -1,4 +1,4 @@
-/** Serves the files of web pages, which are the same for everybody. */
+/** Serves the static files of web UIs, which are the same for all users. */
 @NullMarked
 package dev.kaptan.gateway.assets;
 

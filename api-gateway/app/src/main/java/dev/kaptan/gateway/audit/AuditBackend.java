@@ -1,14 +1,17 @@
 package dev.kaptan.gateway.audit;
 
-/** Keeps events somewhere; a failure costs events and no requests. All methods are thread-safe. */
+/**
+ * A destination for audit events. A failure loses events but never fails requests. All methods are
+ * thread-safe.
+ */
 interface AuditBackend extends AutoCloseable {
 
     /**
-     * @param event as JSON in one line
+     * @param event the event as single-line JSON
      */
     void write(byte[] event);
 
-    /** Keeps what still waits, which takes some seconds at most. */
+    /** Flushes pending events, which takes at most a few seconds. */
     @Override
     void close();
 }

@@ -16,30 +16,30 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Locale;
 
-/** Bodies as the log shows them: JSON, whatever the client speaks. */
+/** Converts request and response bodies of any encoding to JSON for the audit log. */
 final class AuditBodyDecoder {
 
-    /** A larger answer, a list mostly, is left out: a reader must not fill the disk. */
-    private static final int LARGEST_ANSWER_BYTES = 3 * 1024 * 1024;
+    /** Larger responses, mostly lists, are omitted so that reads cannot fill the disk. */
+    private static final int MAX_RESPONSE_BYTES = 3 * 1024 * 1024;
 
     private AuditBodyDecoder() {}
 
-    static @Nullable JsonNode tree(ApiResponse.Document document, RequestInfo info) {
+    static @Nullable JsonNode decode(ApiResponse.Document document, RequestInfo info) {
         try {
-            if (document.content().length() > LARGEST_ANSWER_BYTES) {
+            if (document.content().length() > MAX_RESPONSE_BYTES) {
                 return null;
             }
             var bytes = new ByteArrayOutputStream();
             document.content().writeTo(bytes);
             boolean list = info.verb().equals("list");
-            return tree(bytes.toByteArray(), document.contentType(), info, list);
+            return decode(bytes.toByteArray(), document.contentType(), info, list);
         } catch (IOException e) {
             return null;
         }
     }
 
-    /** Null for what cannot be shown. */
-    static @Nullable JsonNode tree(
+    /** Returns null if the body cannot be decoded. */
+    static @Nullable JsonNode decode(
             byte[] body, String contentType, RequestInfo info, boolean list) {
         String type = contentType.toLowerCase(Locale.ROOT);
         try {
@@ -52,13 +52,13 @@ final class AuditBodyDecoder {
         }
     }
 
-    /** Subresources have types of their own. */
+    /** Subresources are not decoded, except status, because they have their own types. */
     private static @Nullable JsonNode protobuf(byte[] body, RequestInfo info, boolean list) {
         var kind =
                 BuiltInKinds.kinds()
                         .byResource(info.apiGroup(), info.apiVersion(), info.resource());
         boolean own = info.subresource().isEmpty() || info.subresource().equals("status");
-        return kind == null || list || !own || !kind.typed()
+        return kind == null || list || !own || !kind.isTyped()
                 ? null
                 : ProtobufDecoder.read(kind.schema().definition(), body);
     }

@@ -6,10 +6,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Events that are sent together.
+ * A batch of audit events.
+ *
  * @param json an {@code audit.k8s.io/v1 AuditEventBatch}
- * @param events how many it has
- * @param bytes what they took in the buffer
+ * @param events the number of events
+ * @param bytes their size in the buffer
  */
 record AuditEventBatch(byte[] json, int events, long bytes) {
 

@@ -11,19 +11,19 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Events that are not delivered yet, bounded in number and size. Writers never wait: what finds no
- * room is not taken.
+ * Buffers undelivered audit events, bounded by count and size. Writers never block: an event that
+ * does not fit is dropped.
  */
 final class AuditEventBuffer {
 
     /** Upstream's {@code --audit-webhook-truncate-max-batch-size}. */
-    private static final int LARGEST_LIST = 10 << 20;
+    private static final int MAX_BATCH_BYTES = 10 << 20;
 
-    private final int mostWaiting;
-    private final int mostInList;
-    private final long mostBytes;
+    private final int maxWaiting;
+    private final int maxBatchSize;
+    private final long maxBytes;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition listIsFull = lock.newCondition();
+    private final Condition batchFull = lock.newCondition();
     private final Deque<byte[]> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private long sentBytes;
@@ -31,28 +31,28 @@ final class AuditEventBuffer {
     private boolean closed;
 
     /**
-     * @param mostWaiting events that are in no list yet
-     * @param mostBytes of all events that are not delivered yet
+     * @param maxWaiting the maximum number of events that are not yet in a batch
+     * @param maxBytes the size limit for all undelivered events
      */
-    AuditEventBuffer(int mostWaiting, int mostInList, long mostBytes) {
-        this.mostWaiting = mostWaiting;
-        this.mostInList = mostInList;
-        this.mostBytes = mostBytes;
+    AuditEventBuffer(int maxWaiting, int maxBatchSize, long maxBytes) {
+        this.maxWaiting = maxWaiting;
+        this.maxBatchSize = maxBatchSize;
+        this.maxBytes = maxBytes;
     }
 
-    /** Whether there was room for an event. */
+    /** Adds an event and returns whether it fit. */
     boolean add(byte[] event) {
         lock.lock();
         try {
             if (closed
-                    || waiting.size() >= mostWaiting
-                    || waitingBytes + sentBytes + event.length > mostBytes) {
+                    || waiting.size() >= maxWaiting
+                    || waitingBytes + sentBytes + event.length > maxBytes) {
                 return false;
             }
             waiting.add(event);
             waitingBytes += event.length;
             if (isFull()) {
-                listIsFull.signal();
+                batchFull.signal();
             }
             return true;
         } finally {
@@ -60,25 +60,26 @@ final class AuditEventBuffer {
         }
     }
 
-    /** Nothing waits for more events while room is short. */
+    /** A batch also counts as full when the buffer is running out of space. */
     private boolean isFull() {
         return !waiting.isEmpty()
-                && (waiting.size() >= Math.min(mostInList, mostWaiting)
-                        || waitingBytes >= LARGEST_LIST
-                        || waitingBytes + sentBytes >= mostBytes / 2);
+                && (waiting.size() >= Math.min(maxBatchSize, maxWaiting)
+                        || waitingBytes >= MAX_BATCH_BYTES
+                        || waitingBytes + sentBytes >= maxBytes / 2);
     }
 
     /**
-     * The next list, once it is full or the time is over; without events where there were none, and
-     * null where there will be no more. Events that find no memory stay here.
+     * Returns the next batch once it is full or the wait expires. The batch is empty if there were
+     * no events, and null once the buffer is closed and drained. If memory runs out, the events
+     * stay in the buffer.
      */
-    @Nullable AuditEventBatch next(Duration patience) throws InterruptedException {
+    @Nullable AuditEventBatch next(Duration maxWait) throws InterruptedException {
         List<byte[]> events;
         lock.lock();
         try {
-            long left = patience.toNanos();
+            long left = maxWait.toNanos();
             while (!closed && !isFull() && left > 0) {
-                left = listIsFull.awaitNanos(left);
+                left = batchFull.awaitNanos(left);
             }
             if (closed && waiting.isEmpty()) {
                 return null;
@@ -90,12 +91,12 @@ final class AuditEventBuffer {
         try {
             return AuditEventBatch.of(events);
         } catch (OutOfMemoryError e) {
-            giveBack(events);
+            requeue(events);
             throw e;
         }
     }
 
-    private void giveBack(List<byte[]> events) {
+    private void requeue(List<byte[]> events) {
         lock.lock();
         try {
             for (byte[] event : events.reversed()) {
@@ -109,13 +110,13 @@ final class AuditEventBuffer {
         }
     }
 
-    /** A single event may be larger than a list should be. */
+    /** A single event may exceed the batch size limit. */
     private List<byte[]> take() {
         var events = new ArrayList<byte[]>();
         long bytes = 0;
-        while (events.size() < mostInList
+        while (events.size() < maxBatchSize
                 && !waiting.isEmpty()
-                && (events.isEmpty() || bytes + waiting.element().length <= LARGEST_LIST)) {
+                && (events.isEmpty() || bytes + waiting.element().length <= MAX_BATCH_BYTES)) {
             byte[] event = waiting.remove();
             events.add(event);
             bytes += event.length;
@@ -126,8 +127,8 @@ final class AuditEventBuffer {
         return events;
     }
 
-    /** The list was delivered, or is lost. */
-    void forget(AuditEventBatch list) {
+    /** Releases the space of a batch that was delivered or lost. */
+    void release(AuditEventBatch list) {
         lock.lock();
         try {
             sentBytes -= list.bytes();
@@ -137,7 +138,7 @@ final class AuditEventBuffer {
         }
     }
 
-    /** How many events are neither delivered nor lost. */
+    /** Returns the number of events that are neither delivered nor lost. */
     int size() {
         lock.lock();
         try {
@@ -147,12 +148,12 @@ final class AuditEventBuffer {
         }
     }
 
-    /** Takes no more events; those that wait need not wait any longer. */
+    /** Stops accepting events and makes the pending ones available immediately. */
     void close() {
         lock.lock();
         try {
             closed = true;
-            listIsFull.signalAll();
+            batchFull.signalAll();
         } finally {
             lock.unlock();
         }

@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Writes down requests as a policy says. It stands around authentication, so that refused
- * credentials are written down too; {@link #authenticated} stands behind it.
+ * A servlet filter that audits requests according to a policy. It wraps authentication, so that
+ * rejected credentials are audited too. {@link #afterAuthentication} runs after authentication.
  */
 public final class AuditFilter implements Filter, AutoCloseable {
 
@@ -49,9 +49,9 @@ public final class AuditFilter implements Filter, AutoCloseable {
     }
 
     /**
-     * @param files follow the policy, and where the webhook is
-     * @param users the user of the current thread's request, once it is authenticated
-     * @throws IllegalArgumentException where a file cannot be used
+     * @param files reloads the policy and the webhook's configuration
+     * @param users returns the authenticated user of the current thread's request
+     * @throws IllegalArgumentException if a file is invalid
      */
     public static AuditFilter of(
             AuditSettings settings,
@@ -61,7 +61,7 @@ public final class AuditFilter implements Filter, AutoCloseable {
             MeterRegistry meters) {
         var file = settings.policyFile();
         Supplier<AuditPolicy> policy =
-                files.follow(List.of(file), _ -> AuditPolicyFile.read(file), ReloadListener.NONE);
+                files.watch(List.of(file), _ -> AuditPolicyFile.read(file), ReloadListener.NONE);
         var metrics = new AuditMetrics(meters);
         var backends = new ArrayList<AuditBackend>();
         var log = settings.log();
@@ -75,17 +75,17 @@ public final class AuditFilter implements Filter, AutoCloseable {
         return new AuditFilter(policy, new UnionAuditSink(backends, metrics), users, clock);
     }
 
-    /** Keeps the last events, for some seconds at most. */
+    /** Flushes the remaining events for at most a few seconds. */
     @Override
     public void close() {
         trail.close();
     }
 
     @Override
-    public void doFilter(ServletRequest servlet, ServletResponse answer, FilterChain chain)
+    public void doFilter(ServletRequest servlet, ServletResponse reply, FilterChain chain)
             throws IOException, ServletException {
         var request = (HttpServletRequest) servlet;
-        var response = (HttpServletResponse) answer;
+        var response = (HttpServletResponse) reply;
         request.setAttribute(RECEIVED, clock.instant());
         try {
             chain.doFilter(request, response);
@@ -109,7 +109,7 @@ public final class AuditFilter implements Filter, AutoCloseable {
         switch (cause) {
             case null -> audited.completed(response.getStatus());
             case ApiException e -> {
-                audited.failed(e.status());
+                audited.recordFailure(e.status());
                 audited.completed(e.code());
             }
             case StoreException _ -> audited.completed(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
@@ -118,14 +118,16 @@ public final class AuditFilter implements Filter, AutoCloseable {
         }
     }
 
-    /** Follows authentication: the policy may ask who it is. */
-    public Filter authenticated() {
-        return (servlet, answer, chain) -> {
+    /**
+     * Returns the filter that runs after authentication, because the policy may depend on the user.
+     */
+    public Filter afterAuthentication() {
+        return (servlet, response, chain) -> {
             var request = (HttpServletRequest) servlet;
-            var audited = audited(request, (HttpServletResponse) answer, users.get());
-            AuditBodyRecorder.attend(request, audited);
+            var audited = audited(request, (HttpServletResponse) response, users.get());
+            AuditBodyRecorder.attach(request, audited);
             audited.received();
-            switch (audited.annotations().during(() -> thrown(chain, request, answer))) {
+            switch (audited.annotations().during(() -> invokeChain(chain, request, response))) {
                 case null -> {}
                 case IOException e -> throw e;
                 case ServletException e -> throw e;
@@ -134,8 +136,11 @@ public final class AuditFilter implements Filter, AutoCloseable {
         };
     }
 
-    /** A scope lets one type of exception pass, and a chain has two. */
-    private static @Nullable Exception thrown(
+    /**
+     * Returns the exception instead of throwing it, because a scope propagates only one exception
+     * type and a filter chain throws two.
+     */
+    private static @Nullable Exception invokeChain(
             FilterChain chain, ServletRequest request, ServletResponse response) {
         try {
             chain.doFilter(request, response);
@@ -145,21 +150,22 @@ public final class AuditFilter implements Filter, AutoCloseable {
         }
     }
 
-    /** Follows impersonation. */
-    public Filter impersonated() {
-        return (request, answer, chain) -> {
-            if (AuditBodyRecorder.of((HttpServletRequest) request) instanceof AuditedRequest audited) {
-                audited.actsAs(users.get());
+    /** Returns the filter that runs after impersonation. */
+    public Filter afterImpersonation() {
+        return (request, response, chain) -> {
+            if (AuditBodyRecorder.of((HttpServletRequest) request)
+                    instanceof AuditedRequest audited) {
+                audited.recordImpersonation(users.get());
             }
-            chain.doFilter(request, answer);
+            chain.doFilter(request, response);
         };
     }
 
     private AuditedRequest audited(
             HttpServletRequest request, HttpServletResponse response, @Nullable User user) {
-        var call = RequestContext.of(request);
-        AuditPolicy.RequestAuditConfig decision = policy.get().decide(user, call.info());
-        trail.metrics().decided(decision.level());
+        var requestContext = RequestContext.of(request);
+        AuditPolicy.RequestAuditConfig decision = policy.get().decide(user, requestContext.info());
+        trail.metrics().recordLevel(decision.level());
         String query = request.getQueryString();
         String agent = request.getHeader("User-Agent");
         String id = response.getHeader("Audit-Id");
@@ -167,8 +173,8 @@ public final class AuditFilter implements Filter, AutoCloseable {
                 new AuditRequestInfo(
                         id == null ? "" : id,
                         user,
-                        call.info(),
-                        call.longRunning(),
+                        requestContext.info(),
+                        requestContext.isLongRunning(),
                         request.getRequestURI() + (query == null ? "" : "?" + query),
                         request.getRemoteAddr(),
                         agent == null ? "" : agent,

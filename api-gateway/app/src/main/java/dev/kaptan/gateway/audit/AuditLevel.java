@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.audit;
 
-/** How much of a request is written down; each level includes those before it. */
+/** The level of detail at which a request is audited. Each level includes the previous ones. */
 enum AuditLevel {
     NONE("None"),
     METADATA("Metadata"),

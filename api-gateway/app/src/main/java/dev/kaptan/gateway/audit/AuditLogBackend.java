@@ -23,9 +23,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 
 /**
- * One event a line, as upstream's log backend writes them. A full file gets the time in its name,
- * {@code audit-2026-12-23T10-15-30.000.log}, and the oldest ones go. A request waits for its line;
- * a disk that fails costs events and no requests.
+ * Writes one audit event per line, like upstream's log backend. A full file is rotated to a name
+ * such as {@code audit-2026-12-23T10-15-30.000.log}, and the oldest files are deleted. Writes are
+ * synchronous. A disk failure loses events but does not fail requests.
  */
 final class AuditLogBackend implements AuditBackend {
 
@@ -41,7 +41,8 @@ final class AuditLogBackend implements AuditBackend {
     private long size;
     private boolean failing;
 
-    private AuditLogBackend(AuditSettings.LogSettings settings, Clock clock, Counter lost) throws IOException {
+    private AuditLogBackend(AuditSettings.LogSettings settings, Clock clock, Counter lost)
+            throws IOException {
         this.settings = settings;
         this.clock = clock;
         this.lost = lost;
@@ -50,12 +51,13 @@ final class AuditLogBackend implements AuditBackend {
     }
 
     /**
-     * @throws IllegalArgumentException where the file cannot be written
+     * @throws IllegalArgumentException if the file cannot be written
      */
-    static AuditLogBackend open(AuditSettings.LogSettings settings, Clock clock, AuditMetrics metrics) {
+    static AuditLogBackend open(
+            AuditSettings.LogSettings settings, Clock clock, AuditMetrics metrics) {
         try {
             Files.createDirectories(settings.file().toAbsolutePath().getParent());
-            return new AuditLogBackend(settings, clock, metrics.lost("log"));
+            return new AuditLogBackend(settings, clock, metrics.errorCounter("log"));
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "the audit log " + settings.file() + " cannot be written: " + e.getMessage(),
@@ -64,8 +66,9 @@ final class AuditLogBackend implements AuditBackend {
     }
 
     /**
-     * For its owner alone: it may hold objects. A channel would lose the event of a request that is
-     * interrupted, and clients choose when their requests are.
+     * Opens the file with owner-only permissions, because it may contain objects. It uses a stream,
+     * because a channel would lose the event of an interrupted request, and clients can cause
+     * interrupts at will.
      */
     private static FileOutputStream open(Path path) throws IOException {
         var mode = PosixFilePermissions.fromString("rw-------");
@@ -87,7 +90,7 @@ final class AuditLogBackend implements AuditBackend {
                 file = open(settings.file());
                 size = Files.size(settings.file());
             }
-            if (size > 0 && size + line.length > settings.largestBytes()) {
+            if (size > 0 && size + line.length > settings.maxBytes()) {
                 rotate();
             }
             size += line.length;
@@ -97,7 +100,7 @@ final class AuditLogBackend implements AuditBackend {
             lost.increment();
             if (!failing) {
                 LOG.error(
-                        "events are missing in the audit log {}: {}",
+                        "Failed to write events to the audit log {}: {}",
                         settings.file(),
                         e.toString());
             }
@@ -110,43 +113,43 @@ final class AuditLogBackend implements AuditBackend {
     private void rotate() throws IOException {
         Path log = settings.file();
         file.close();
-        Files.move(log, log.resolveSibling(before() + TIME.format(clock.instant()) + ".log"));
+        Files.move(log, log.resolveSibling(backupPrefix() + TIME.format(clock.instant()) + ".log"));
         file = open(log);
         size = 0;
-        if (settings.files() > 0) {
-            for (Path old : full().stream().skip(settings.files()).toList()) {
+        if (settings.maxBackups() > 0) {
+            for (Path old : backups().stream().skip(settings.maxBackups()).toList()) {
                 Files.deleteIfExists(old);
             }
         }
     }
 
-    /** What the names of full files begin with. */
-    private String before() {
+    /** Returns the name prefix of rotated files. */
+    private String backupPrefix() {
         return settings.file().getFileName().toString().replaceFirst("\\.log$", "") + "-";
     }
 
-    /** Full files, the newest first. */
-    private List<Path> full() throws IOException {
+    /** Returns the rotated files, newest first. */
+    private List<Path> backups() throws IOException {
         try (var files = Files.list(settings.file().toAbsolutePath().getParent())) {
             return files.filter(each ->
                             each.getFileName()
                                     .toString()
                                     .matches(
-                                            Pattern.quote(before())
+                                            Pattern.quote(backupPrefix())
                                                     + "\\d{4}-\\d\\d-\\d\\dT.*\\.log"))
                     .sorted(Comparator.reverseOrder())
                     .toList();
         }
     }
 
-    /** A request that ends later opens it again. */
+    /** A request that completes later reopens the file. */
     @Override
     public void close() {
         lock.lock();
         try {
             file.close();
         } catch (IOException e) {
-            LOG.warn("the audit log {} cannot be closed: {}", settings.file(), e.toString());
+            LOG.warn("Failed to close the audit log {}: {}", settings.file(), e.toString());
         } finally {
             lock.unlock();
         }

@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Upstream's {@code apiserver_audit_*} meters. */
+/** Upstream's {@code apiserver_audit_*} metrics. */
 final class AuditMetrics {
 
     private final MeterRegistry meters;
@@ -18,37 +18,37 @@ final class AuditMetrics {
         this.meters = meters;
         this.events =
                 Counter.builder("apiserver.audit.event")
-                        .description("Audit events that were handed to the backends")
+                        .description("Audit events sent to the backends")
                         .register(meters);
         for (AuditLevel level : AuditLevel.values()) {
             levels.put(
                     level,
                     Counter.builder("apiserver.audit.level")
-                            .description("Requests by the level that the policy has for them")
+                            .description("Requests by audit policy level")
                             .tag("level", level.wireName())
                             .register(meters));
         }
     }
 
-    /** A request has a level. */
-    void decided(AuditLevel level) {
+    /** Counts a request at its audit level. */
+    void recordLevel(AuditLevel level) {
         Objects.requireNonNull(levels.get(level)).increment();
     }
 
-    /** An event goes to the backends. */
-    void written() {
+    /** Counts an event that is sent to the backends. */
+    void recordEvent() {
         events.increment();
     }
 
     /**
-     * Counts events that are lost.
+     * Returns the counter of lost events.
      *
-     * @param plugin upstream's name of the part that lost them: {@code log}, {@code webhook}, or
-     *     {@code buffered} where the webhook's buffer was full
+     * @param plugin upstream's name for the backend that lost them: {@code log}, {@code webhook},
+     *     or {@code buffered} if the webhook's buffer was full
      */
-    Counter lost(String plugin) {
+    Counter errorCounter(String plugin) {
         return Counter.builder("apiserver.audit.error")
-                .description("Audit events that are lost")
+                .description("Audit events that were lost")
                 .tag("plugin", plugin)
                 .register(meters);
     }

@@ -9,10 +9,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Upstream's {@code audit.k8s.io/v1 Policy}: the first rule that matches a request counts. */
+/** Upstream's {@code audit.k8s.io/v1 Policy}. The first rule that matches a request applies. */
 record AuditPolicy(List<AuditRule> rules, Set<AuditStage> omitStages, boolean omitManagedFields) {
 
-    private static final RequestAuditConfig NOTHING = new RequestAuditConfig(AuditLevel.NONE, Set.of(), false);
+    private static final RequestAuditConfig NOT_AUDITED =
+            new RequestAuditConfig(AuditLevel.NONE, Set.of(), false);
 
     AuditPolicy {
         rules = List.copyOf(rules);
@@ -20,18 +21,19 @@ record AuditPolicy(List<AuditRule> rules, Set<AuditStage> omitStages, boolean om
     }
 
     /**
-     * What is written down of a request.
+     * How one request is audited.
      *
-     * @param omitted stages without an event
+     * @param omitted the stages that produce no event
      */
-    record RequestAuditConfig(AuditLevel level, Set<AuditStage> omitted, boolean omitManagedFields) {
+    record RequestAuditConfig(
+            AuditLevel level, Set<AuditStage> omitted, boolean omitManagedFields) {
         RequestAuditConfig {
             omitted = Set.copyOf(omitted);
         }
     }
 
     /**
-     * @param user null where authentication failed
+     * @param user null if authentication failed
      */
     RequestAuditConfig decide(@Nullable User user, RequestInfo request) {
         for (AuditRule rule : rules) {
@@ -40,9 +42,10 @@ record AuditPolicy(List<AuditRule> rules, Set<AuditStage> omitStages, boolean om
                 omitted.addAll(omitStages);
                 omitted.addAll(rule.omitStages());
                 Boolean own = rule.omitManagedFields();
-                return new RequestAuditConfig(rule.level(), omitted, own == null ? omitManagedFields : own);
+                return new RequestAuditConfig(
+                        rule.level(), omitted, own == null ? omitManagedFields : own);
             }
         }
-        return NOTHING;
+        return NOT_AUDITED;
     }
 }

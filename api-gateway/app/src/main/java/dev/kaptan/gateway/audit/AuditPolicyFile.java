@@ -1,12 +1,12 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.gateway.config.StrictConfigReader;
 import static dev.kaptan.gateway.config.StrictConfigReader.objects;
 import static dev.kaptan.gateway.config.StrictConfigReader.require;
 import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
-import static dev.kaptan.gateway.config.StrictConfigReader.texts;
+import static dev.kaptan.gateway.config.StrictConfigReader.strings;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.gateway.config.StrictConfigReader;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /**
  * Reads <a href="https://kubernetes.io/docs/reference/config-api/apiserver-audit.v1/">upstream's
- * policy file</a>. A mistake in it would silence the log, so each is refused.
+ * audit policy file</a>. It rejects every error, because one could silently suppress events.
  */
 final class AuditPolicyFile {
 
@@ -71,8 +71,8 @@ final class AuditPolicyFile {
                 "omitStages",
                 "omitManagedFields");
         var resources = resources(rule, at);
-        var namespaces = texts(rule, at, "namespaces");
-        var paths = texts(rule, at, "nonResourceURLs");
+        var namespaces = strings(rule, at, "namespaces");
+        var paths = strings(rule, at, "nonResourceURLs");
         require(
                 paths.isEmpty() || resources.isEmpty() && namespaces.isEmpty(),
                 at
@@ -89,10 +89,14 @@ final class AuditPolicyFile {
                             + "' must begin with '/' and may have '*' at its end only");
         }
         return new AuditRule(
-                named(AuditLevel.values(), AuditLevel::wireName, Json.text(rule, "level"), at + "level"),
-                texts(rule, at, "users"),
-                texts(rule, at, "userGroups"),
-                texts(rule, at, "verbs"),
+                named(
+                        AuditLevel.values(),
+                        AuditLevel::wireName,
+                        Json.text(rule, "level"),
+                        at + "level"),
+                strings(rule, at, "users"),
+                strings(rule, at, "userGroups"),
+                strings(rule, at, "verbs"),
                 resources,
                 namespaces,
                 paths,
@@ -107,8 +111,8 @@ final class AuditPolicyFile {
         for (ObjectNode listed : objects(rule, parent, "resources")) {
             String at = parent + "resources[" + resources.size() + "].";
             requireKnown(listed, at, "group", "resources", "resourceNames");
-            var names = texts(listed, at, "resourceNames");
-            var kinds = texts(listed, at, "resources");
+            var names = strings(listed, at, "resourceNames");
+            var kinds = strings(listed, at, "resources");
             require(
                     names.isEmpty() || !kinds.isEmpty(),
                     at + "resourceNames: using resourceNames requires at least one resource");
@@ -119,7 +123,7 @@ final class AuditPolicyFile {
 
     private static Set<AuditStage> stages(ObjectNode object, String at) {
         var stages = new HashSet<AuditStage>();
-        for (String name : texts(object, at, "omitStages")) {
+        for (String name : strings(object, at, "omitStages")) {
             stages.add(named(AuditStage.values(), AuditStage::wireName, name, at + "omitStages"));
         }
         return stages;

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 
 /**
- * The head of a request as the log has it.
+ * The request attributes that an audit event records.
  *
- * @param user null where authentication failed
- * @param uri path and query as the client sent them
+ * @param user null if authentication failed
+ * @param uri the path and query as the client sent them
  */
 record AuditRequestInfo(
         String auditId,

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One rule of a policy; an empty list matches everything.
+ * One rule of an audit policy. An empty list matches everything.
  *
- * @param namespaces the empty name stands for requests without a namespace
- * @param paths of requests for no resource; {@code *} at the end stands for anything
- * @param omitManagedFields null: as the policy says
+ * @param namespaces the empty name matches requests without a namespace
+ * @param paths non-resource URLs, where a trailing {@code *} matches any suffix
+ * @param omitManagedFields null to inherit the policy's setting
  */
 record AuditRule(
         AuditLevel level,
@@ -37,7 +37,7 @@ record AuditRule(
     }
 
     /**
-     * @param user null where authentication failed
+     * @param user null if authentication failed
      */
     boolean matches(@Nullable User user, RequestInfo request) {
         return (users.isEmpty() || user != null && users.contains(user.name()))

@@ -6,11 +6,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * What is written down, and where; at least one of the two places is there.
+ * The audit policy and backends. At least one backend must be set.
  *
  * @param policyFile upstream's {@code audit.k8s.io/v1 Policy}
  */
-public record AuditSettings(Path policyFile, @Nullable LogSettings log, @Nullable WebhookSettings webhook) {
+public record AuditSettings(
+        Path policyFile, @Nullable LogSettings log, @Nullable WebhookSettings webhook) {
 
     public AuditSettings {
         if (log == null && webhook == null) {
@@ -19,55 +20,59 @@ public record AuditSettings(Path policyFile, @Nullable LogSettings log, @Nullabl
     }
 
     /**
-     * A file and how it is kept.
+     * The audit log file and its rotation.
      *
-     * @param largestBytes of one file, before the next begins
-     * @param files how many full ones are kept beside the current one; 0 for all
+     * @param maxBytes the file size that triggers rotation
+     * @param maxBackups the number of rotated files to keep, or 0 for all
      */
-    public record LogSettings(Path file, long largestBytes, int files) {
+    public record LogSettings(Path file, long maxBytes, int maxBackups) {
         public LogSettings {
-            if (largestBytes < 1 || files < 0) {
+            if (maxBytes < 1 || maxBackups < 0) {
                 throw new IllegalArgumentException(
-                        "an audit log needs a size above 0 and a number of files from 0");
+                        "an audit log needs a positive size and a non-negative number of backups");
             }
         }
     }
 
     /**
-     * A server and how it gets events.
+     * The audit webhook and its batching.
      *
-     * @param kubeconfig says where the server is
-     * @param firstPause before a batch that failed is sent again; later ones are longer
-     * @param waiting how many events wait for a batch before further ones are dropped
-     * @param batch how many events are sent together
-     * @param patience how long a batch waits to be full
-     * @param throttle null where batches are sent as fast as they come
+     * @param kubeconfig the file that locates the server
+     * @param initialBackoff the delay before the first retry of a failed batch; later delays are
+     *     longer
+     * @param bufferSize the number of events to buffer before dropping new ones
+     * @param maxBatchSize the maximum number of events per batch
+     * @param maxBatchWait how long to wait for a batch to fill
+     * @param throttle null to send batches without a rate limit
      */
     public record WebhookSettings(
             Path kubeconfig,
-            Duration firstPause,
-            int waiting,
-            int batch,
-            Duration patience,
+            Duration initialBackoff,
+            int bufferSize,
+            int maxBatchSize,
+            Duration maxBatchWait,
             @Nullable Throttle throttle) {
         public WebhookSettings {
-            if (waiting < 1 || batch < 1 || !patience.isPositive() || firstPause.isNegative()) {
+            if (bufferSize < 1
+                    || maxBatchSize < 1
+                    || !maxBatchWait.isPositive()
+                    || initialBackoff.isNegative()) {
                 throw new IllegalArgumentException(
-                        "an audit webhook needs a buffer, batches and a wait above 0");
+                        "an audit webhook needs a positive buffer size, batch size and batch wait");
             }
         }
     }
 
     /**
-     * Bounds how often something is sent.
+     * A rate limit.
      *
-     * @param perSecond on average
-     * @param burst how many may go at once after a rest
+     * @param perSecond the average rate
+     * @param burst the maximum burst after an idle period
      */
     public record Throttle(double perSecond, int burst) {
         public Throttle {
             if (!(perSecond > 0) || burst < 1) {
-                throw new IllegalArgumentException("a throttle needs a rate and a burst above 0");
+                throw new IllegalArgumentException("a throttle needs a positive rate and burst");
             }
         }
     }

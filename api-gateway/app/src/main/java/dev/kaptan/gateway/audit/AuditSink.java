@@ -2,7 +2,7 @@ package dev.kaptan.gateway.audit;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** Takes events; a failure to keep one never fails the request. */
+/** Receives audit events. A failure to store one never fails the request. */
 @FunctionalInterface
 interface AuditSink {
     void write(ObjectNode event);

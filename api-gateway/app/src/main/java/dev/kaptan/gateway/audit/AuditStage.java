@@ -1,14 +1,14 @@
 package dev.kaptan.gateway.audit;
 
-/** The moments of a request at which an event is written. */
+/** The stages of a request at which an audit event is emitted. */
 enum AuditStage {
     REQUEST_RECEIVED("RequestReceived"),
 
-    /** Of watches and streams alone: the answer has begun. */
+    /** The response has started. Only for watches and streams. */
     RESPONSE_STARTED("ResponseStarted"),
     RESPONSE_COMPLETE("ResponseComplete"),
 
-    /** The server failed by a defect. */
+    /** The server failed because of a bug. */
     PANIC("Panic");
 
     private final String wireName;

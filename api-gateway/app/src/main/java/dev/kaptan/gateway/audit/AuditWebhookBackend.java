@@ -19,14 +19,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Sends events in lists to a server, as upstream's webhook backend does in its mode {@code batch}.
- * A list that does not arrive is sent again with growing pauses. No request waits for any of this:
- * while the server is slow or gone, events wait in a bounded buffer, and further ones are dropped
- * and counted.
+ * Sends audit events to a webhook in batches, like upstream's {@code batch} mode. Failed batches
+ * are retried with backoff. Requests never wait: while the server is slow or down, events stay in a
+ * bounded buffer, and any overflow is dropped and counted.
  */
 final class AuditWebhookBackend implements AuditBackend {
 
-    /** Takes a document, or fails when its time is over. */
+    /** Posts a JSON document, or fails when the timeout expires. */
     @FunctionalInterface
     interface BatchReceiver {
         void post(byte[] json, Duration timeout) throws IOException, InterruptedException;
@@ -34,71 +33,71 @@ final class AuditWebhookBackend implements AuditBackend {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditWebhookBackend.class);
 
-    /** Upstream's time-out and attempts. */
+    /** The timeout and number of attempts match upstream's. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final int ATTEMPTS = 5;
-    private static final int MOST_AT_ONCE = 16;
-    private static final Duration FAREWELL = Duration.ofSeconds(3);
-    private static final Duration BETWEEN_COMPLAINTS = Duration.ofMinutes(1);
+    private static final int MAX_CONCURRENT_SENDS = 16;
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration DROP_LOG_INTERVAL = Duration.ofMinutes(1);
 
-    /** All events that wait and are on their way take no more of the heap than this part. */
-    private static final int PART_OF_HEAP = 32;
+    /** Buffered and in-flight events use at most the heap size divided by this number. */
+    private static final int HEAP_DIVISOR = 32;
 
     private final AuditSettings.WebhookSettings settings;
     private final BatchReceiver receiver;
-    private final Duration farewell;
+    private final Duration shutdownTimeout;
     private final AuditEventBuffer buffer;
     private final @Nullable TokenBucket throttle;
     private final Counter failed;
     private final Counter dropped;
-    private final AtomicLong complained =
-            new AtomicLong(System.nanoTime() - BETWEEN_COMPLAINTS.toNanos());
+    private final AtomicLong lastDropLogNanos =
+            new AtomicLong(System.nanoTime() - DROP_LOG_INTERVAL.toNanos());
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final Semaphore free = new Semaphore(MOST_AT_ONCE);
+    private final Semaphore sendPermits = new Semaphore(MAX_CONCURRENT_SENDS);
     private final ExecutorService senders =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("audit-webhook").factory());
     private final Thread collector;
 
     /**
-     * @param mostBytes of events that are not delivered yet
-     * @param farewell how long {@link #close} goes on sending
+     * @param maxBytes the size limit for undelivered events
+     * @param shutdownTimeout how long {@link #close} keeps sending
      */
     AuditWebhookBackend(
             AuditSettings.WebhookSettings settings,
             BatchReceiver receiver,
-            long mostBytes,
-            Duration farewell,
+            long maxBytes,
+            Duration shutdownTimeout,
             AuditMetrics metrics) {
         this.settings = settings;
         this.receiver = receiver;
-        this.farewell = farewell;
-        this.buffer = new AuditEventBuffer(settings.waiting(), settings.batch(), mostBytes);
+        this.shutdownTimeout = shutdownTimeout;
+        this.buffer =
+                new AuditEventBuffer(settings.bufferSize(), settings.maxBatchSize(), maxBytes);
         var rate = settings.throttle();
         this.throttle = rate == null ? null : new TokenBucket(rate, System::nanoTime);
-        this.failed = metrics.lost("webhook");
-        this.dropped = metrics.lost("buffered");
+        this.failed = metrics.errorCounter("webhook");
+        this.dropped = metrics.errorCounter("buffered");
         this.collector = Thread.ofVirtual().name("audit-webhook-lists").start(this::collect);
     }
 
     /**
-     * @param files follow the server's file
-     * @throws IllegalArgumentException naming the file and the field, where the server's file
-     *     cannot be used
+     * @param files reloads the webhook's kubeconfig
+     * @throws IllegalArgumentException naming the file and field, if the kubeconfig is invalid
      */
     static AuditWebhookBackend open(
             AuditSettings.WebhookSettings settings, ConfigFileWatcher files, AuditMetrics metrics) {
-        var server = KubeconfigWebhookClient.follow(settings.kubeconfig(), files);
+        var server = KubeconfigWebhookClient.watch(settings.kubeconfig(), files);
         return new AuditWebhookBackend(
                 settings,
                 (json, timeout) -> {
                     int code = server.get().post(json, timeout).statusCode();
                     if (code / 100 != 2) {
-                        throw new IOException("it answers " + code);
+                        throw new IOException("the webhook returned status " + code);
                     }
                 },
-                Runtime.getRuntime().maxMemory() / PART_OF_HEAP,
-                FAREWELL,
+                Runtime.getRuntime().maxMemory() / HEAP_DIVISOR,
+                SHUTDOWN_TIMEOUT,
                 metrics);
     }
 
@@ -106,16 +105,17 @@ final class AuditWebhookBackend implements AuditBackend {
     public void write(byte[] event) {
         if (!buffer.add(event)) {
             dropped.increment();
-            complain();
+            logDrops();
         }
     }
 
-    private void complain() {
+    private void logDrops() {
         long now = System.nanoTime();
-        long last = complained.get();
-        if (now - last >= BETWEEN_COMPLAINTS.toNanos() && complained.compareAndSet(last, now)) {
+        long last = lastDropLogNanos.get();
+        if (now - last >= DROP_LOG_INTERVAL.toNanos()
+                && lastDropLogNanos.compareAndSet(last, now)) {
             LOG.error(
-                    "the audit webhook does not keep up: {} events are dropped so far",
+                    "The audit webhook is not keeping up: {} events dropped so far",
                     (long) dropped.count());
         }
     }
@@ -125,31 +125,31 @@ final class AuditWebhookBackend implements AuditBackend {
             boolean more = true;
             while (more) {
                 try {
-                    more = sendsNext();
+                    more = sendNextBatch();
                 } catch (OutOfMemoryError e) {
-                    LOG.error("there is no memory for a list of audit events, trying again", e);
-                    pause(settings.firstPause().toNanos());
+                    LOG.error("Out of memory while building an audit event batch, retrying", e);
+                    pause(settings.initialBackoff().toNanos());
                 }
             }
         } catch (InterruptedException _) {
-            LOG.debug("the audit webhook gets no more events");
+            LOG.debug("Stopped sending events to the audit webhook");
         }
     }
 
-    /** Whether there may be more lists. */
-    private boolean sendsNext() throws InterruptedException {
-        AuditEventBatch list = buffer.next(settings.patience());
+    /** Sends the next batch and returns whether more may follow. */
+    private boolean sendNextBatch() throws InterruptedException {
+        AuditEventBatch list = buffer.next(settings.maxBatchWait());
         if (list != null && list.events() > 0) {
             if (throttle != null) {
                 pause(throttle.take());
             }
-            free.acquire();
+            sendPermits.acquire();
             senders.execute(() -> send(list));
         }
         return list != null;
     }
 
-    /** At the end nothing waits any longer. */
+    /** Sleeps, but returns immediately during shutdown. */
     private void pause(long nanos) throws InterruptedException {
         closing.await(nanos, TimeUnit.NANOSECONDS);
     }
@@ -160,8 +160,8 @@ final class AuditWebhookBackend implements AuditBackend {
 
     private void send(AuditEventBatch list) {
         try {
-            Throwable failure = failure(list);
-            buffer.forget(list);
+            Throwable failure = sendWithRetries(list);
+            buffer.release(list);
             if (failure != null) {
                 failed.increment(list.events());
                 LOG.error(
@@ -170,19 +170,19 @@ final class AuditWebhookBackend implements AuditBackend {
                         failure.toString());
             }
         } catch (InterruptedException _) {
-            LOG.debug("the end came before the audit webhook's answer");
+            LOG.debug("Shut down before the audit webhook responded");
         } finally {
-            free.release();
+            sendPermits.release();
         }
     }
 
-    /** Null once the server has taken the list. */
-    private @Nullable Throwable failure(AuditEventBatch list) throws InterruptedException {
-        long pause = settings.firstPause().toNanos();
+    /** Returns the final failure, or null once the server has accepted the batch. */
+    private @Nullable Throwable sendWithRetries(AuditEventBatch list) throws InterruptedException {
+        long pause = settings.initialBackoff().toNanos();
         for (int attempt = 1; ; attempt++) {
             boolean last = attempt == ATTEMPTS || isClosing();
             try {
-                receiver.post(list.json(), isClosing() ? farewell : TIMEOUT);
+                receiver.post(list.json(), isClosing() ? shutdownTimeout : TIMEOUT);
                 return null;
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 if (last) {
@@ -194,14 +194,14 @@ final class AuditWebhookBackend implements AuditBackend {
         }
     }
 
-    /** Sends what waits, for some seconds; what is left then is lost. */
+    /** Flushes pending events for a few seconds. Any that remain are lost. */
     @Override
     public void close() {
         buffer.close();
         closing.countDown();
-        long end = System.nanoTime() + farewell.toNanos();
+        long end = System.nanoTime() + shutdownTimeout.toNanos();
         try {
-            if (collector.join(farewell)) {
+            if (collector.join(shutdownTimeout)) {
                 senders.shutdown();
                 senders.awaitTermination(end - System.nanoTime(), TimeUnit.NANOSECONDS);
             }

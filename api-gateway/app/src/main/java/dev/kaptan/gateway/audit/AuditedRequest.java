@@ -20,14 +20,14 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/** One request on its way through the stages; each that the policy wants becomes an event. */
+/** The audit context of one request. It emits an event for each stage that the policy selects. */
 final class AuditedRequest implements AuditBodyRecorder {
 
     private static final DateTimeFormatter MICROS =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
-    private final AuditRequestInfo asked;
-    private final RequestAuditConfig decision;
+    private final AuditRequestInfo requestInfo;
+    private final RequestAuditConfig auditConfig;
     private final AuditSink sink;
     private final Clock clock;
     private final AuditAnnotations annotations = new AuditAnnotations();
@@ -37,12 +37,16 @@ final class AuditedRequest implements AuditBodyRecorder {
     private @Nullable JsonNode responseObject;
     private @Nullable Status failure;
 
-    AuditedRequest(AuditRequestInfo asked, RequestAuditConfig decision, AuditSink sink, Clock clock) {
-        this.asked = asked;
-        this.decision = decision;
+    AuditedRequest(
+            AuditRequestInfo requestInfo,
+            RequestAuditConfig auditConfig,
+            AuditSink sink,
+            Clock clock) {
+        this.requestInfo = requestInfo;
+        this.auditConfig = auditConfig;
         this.sink = sink;
         this.clock = clock;
-        this.target = target(asked.info());
+        this.target = target(requestInfo.info());
     }
 
     AuditAnnotations annotations() {
@@ -53,31 +57,34 @@ final class AuditedRequest implements AuditBodyRecorder {
         write(AuditStage.REQUEST_RECEIVED, 0);
     }
 
-    /** The user in whose name the request goes on. */
-    void actsAs(User user) {
-        impersonated = user.equals(asked.user()) ? null : user;
+    /** Records the impersonated user. */
+    void recordImpersonation(User user) {
+        impersonated = user.equals(requestInfo.user()) ? null : user;
     }
 
-    /** Names what is created, which the path does not. */
+    /**
+     * Also takes the name of a created object from the body, because the path does not contain it.
+     */
     @Override
-    public void asked(byte[] body, String contentType) {
+    public void recordRequestBody(byte[] body, String contentType) {
         boolean creates =
-                asked.info().verb().equals("create") && decision.level().includes(AuditLevel.METADATA);
-        boolean kept = decision.level().includes(AuditLevel.REQUEST);
-        if (body.length == 0 || !asked.info().resourceRequest() || !creates && !kept) {
+                requestInfo.info().verb().equals("create")
+                        && auditConfig.level().includes(AuditLevel.METADATA);
+        boolean kept = auditConfig.level().includes(AuditLevel.REQUEST);
+        if (body.length == 0 || !requestInfo.info().resourceRequest() || !creates && !kept) {
             return;
         }
-        JsonNode object = AuditBodyDecoder.tree(body, contentType, asked.info(), false);
+        JsonNode object = AuditBodyDecoder.decode(body, contentType, requestInfo.info(), false);
         if (object == null) {
             return;
         }
         if (creates) {
-            complete(object.path("metadata"));
+            completeObjectRef(object.path("metadata"));
         }
         requestObject = kept ? object : null;
     }
 
-    private void complete(JsonNode metadata) {
+    private void completeObjectRef(JsonNode metadata) {
         for (String field : List.of("namespace", "name", "uid", "resourceVersion")) {
             String value = metadata.path(field).asString("");
             if (!value.isEmpty() && !target.has(field)) {
@@ -87,21 +94,22 @@ final class AuditedRequest implements AuditBodyRecorder {
     }
 
     @Override
-    public void streams(int code) {
-        if (asked.longRunning()) {
+    public void recordStreamStart(int code) {
+        if (requestInfo.longRunning()) {
             write(AuditStage.RESPONSE_STARTED, code);
         }
     }
 
     @Override
-    public void answered(ApiResponse.Document document) {
-        if (decision.level().includes(AuditLevel.REQUEST_RESPONSE) && asked.info().resourceRequest()) {
-            responseObject = AuditBodyDecoder.tree(document, asked.info());
+    public void recordResponse(ApiResponse.Document document) {
+        if (auditConfig.level().includes(AuditLevel.REQUEST_RESPONSE)
+                && requestInfo.info().resourceRequest()) {
+            responseObject = AuditBodyDecoder.decode(document, requestInfo.info());
         }
     }
 
     @Override
-    public void failed(Status status) {
+    public void recordFailure(Status status) {
         failure = status;
     }
 
@@ -114,10 +122,10 @@ final class AuditedRequest implements AuditBodyRecorder {
     }
 
     /**
-     * @param code 0 where there is no answer yet
+     * @param code 0 if there is no response yet
      */
     private void write(AuditStage stage, int code) {
-        if (decision.level() != AuditLevel.NONE && !decision.omitted().contains(stage)) {
+        if (auditConfig.level() != AuditLevel.NONE && !auditConfig.omitted().contains(stage)) {
             sink.write(event(stage, code));
         }
     }
@@ -125,18 +133,18 @@ final class AuditedRequest implements AuditBodyRecorder {
     private ObjectNode event(AuditStage stage, int code) {
         ObjectNode event = Json.object();
         event.put("kind", "Event").put("apiVersion", "audit.k8s.io/v1");
-        event.put("level", decision.level().wireName()).put("auditID", asked.auditId());
-        event.put("stage", stage.wireName()).put("requestURI", asked.uri());
-        event.put("verb", asked.info().verb());
-        event.set("user", user(asked.user()));
+        event.put("level", auditConfig.level().wireName()).put("auditID", requestInfo.auditId());
+        event.put("stage", stage.wireName()).put("requestURI", requestInfo.uri());
+        event.put("verb", requestInfo.info().verb());
+        event.set("user", user(requestInfo.user()));
         if (impersonated != null) {
             event.set("impersonatedUser", user(impersonated));
         }
-        event.putArray("sourceIPs").add(asked.address());
-        if (!asked.userAgent().isEmpty()) {
-            event.put("userAgent", asked.userAgent());
+        event.putArray("sourceIPs").add(requestInfo.address());
+        if (!requestInfo.userAgent().isEmpty()) {
+            event.put("userAgent", requestInfo.userAgent());
         }
-        if (asked.info().resourceRequest()) {
+        if (requestInfo.info().resourceRequest()) {
             event.set("objectRef", target.deepCopy());
         }
         if (code > 0) {
@@ -144,7 +152,7 @@ final class AuditedRequest implements AuditBodyRecorder {
             set(event, "requestObject", requestObject);
             set(event, "responseObject", responseObject);
         }
-        event.put("requestReceivedTimestamp", MICROS.format(asked.received()));
+        event.put("requestReceivedTimestamp", MICROS.format(requestInfo.received()));
         event.put("stageTimestamp", MICROS.format(Instant.now(clock)));
         var added = annotations.values();
         if (!added.isEmpty()) {
@@ -156,11 +164,12 @@ final class AuditedRequest implements AuditBodyRecorder {
 
     private void set(ObjectNode event, String field, @Nullable JsonNode object) {
         if (object != null) {
-            event.set(field, decision.omitManagedFields() ? withoutManagedFields(object) : object);
+            event.set(
+                    field, auditConfig.omitManagedFields() ? withoutManagedFields(object) : object);
         }
     }
 
-    /** Of the object, or of each in a list. */
+    /** Removes the managed fields from an object or from each item of a list. */
     private static JsonNode withoutManagedFields(JsonNode object) {
         JsonNode copy = object.deepCopy();
         if (copy.path("metadata") instanceof ObjectNode metadata) {

@@ -5,10 +5,10 @@ import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import java.util.List;
 
 /**
- * Resources of one group in a rule; {@code pods} means the object alone, {@code pods/*} and {@code
- * *} subresources as well.
+ * The resources of one API group in an audit rule. {@code pods} matches only the main resource,
+ * while {@code pods/*} and {@code *} also match subresources.
  *
- * @param names of objects; empty for all
+ * @param names object names, or empty for all
  */
 record GroupResources(String group, List<String> resources, List<String> names) {
 

@@ -3,8 +3,8 @@ package dev.kaptan.gateway.audit;
 import java.util.function.LongSupplier;
 
 /**
- * Spreads what one thread sends over time, as upstream's rate limiter does: some at once after a
- * rest, the others at an even rate.
+ * A token bucket rate limiter for one thread, like upstream's: it allows a burst after an idle
+ * period and a steady rate otherwise.
  */
 final class TokenBucket {
 
@@ -13,21 +13,21 @@ final class TokenBucket {
     private final AuditSettings.Throttle throttle;
     private final LongSupplier nanoClock;
     private double tokens;
-    private long filled;
+    private long lastRefillNanos;
 
     TokenBucket(AuditSettings.Throttle throttle, LongSupplier nanoClock) {
         this.throttle = throttle;
         this.nanoClock = nanoClock;
         this.tokens = throttle.burst();
-        this.filled = nanoClock.getAsLong();
+        this.lastRefillNanos = nanoClock.getAsLong();
     }
 
-    /** Takes a token, and tells how many nanoseconds it takes until it is there. */
+    /** Takes a token and returns the nanoseconds to wait until it is available. */
     long take() {
         long now = nanoClock.getAsLong();
-        double grown = (now - filled) / SECOND * throttle.perSecond();
+        double grown = (now - lastRefillNanos) / SECOND * throttle.perSecond();
         tokens = Math.min(throttle.burst(), tokens + grown) - 1;
-        filled = now;
+        lastRefillNanos = now;
         return tokens >= 0 ? 0 : (long) (-tokens / throttle.perSecond() * SECOND);
     }
 }

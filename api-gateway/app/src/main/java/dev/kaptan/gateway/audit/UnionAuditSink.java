@@ -6,7 +6,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Hands each event to all backends. */
+/** Sends each audit event to all backends. */
 record UnionAuditSink(List<AuditBackend> backends, AuditMetrics metrics)
         implements AuditSink, AutoCloseable {
 
@@ -17,7 +17,7 @@ record UnionAuditSink(List<AuditBackend> backends, AuditMetrics metrics)
     @Override
     public void write(ObjectNode event) {
         byte[] json = Json.bytes(event);
-        metrics.written();
+        metrics.recordEvent();
         backends.forEach(each -> each.write(json));
     }
 

@@ -1,6 +1,6 @@
 /**
- * Writes down who asked for what, as upstream's audit policy says. Without a policy it is not on
- * the way of requests at all.
+ * Audit logging of API requests according to upstream's audit policy. Without a policy, it is not
+ * in the request path at all.
  */
 @NullMarked
 package dev.kaptan.gateway.audit;

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * <a href="https://kubernetes.io/docs/reference/access-authn-authz/abac/">ABAC</a>: a file with a
- * policy of JSON in each line, any of which may allow a request.
+ * An <a href="https://kubernetes.io/docs/reference/access-authn-authz/abac/">ABAC</a> authorizer.
+ * Its file has one JSON policy per line, and any of them can allow a request.
  */
 record AbacAuthorizer(List<AbacRule> rules) implements Authorizer {
 

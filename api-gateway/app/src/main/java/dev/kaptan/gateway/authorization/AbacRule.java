@@ -8,7 +8,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Set;
 
-/** A line of an ABAC policy. Empty texts name nothing, {@code *} names everything. */
+/**
+ * One line of an ABAC policy file. Empty strings select nothing, and {@code *} selects everything.
+ */
 record AbacRule(
         String user,
         String group,
@@ -20,10 +22,10 @@ record AbacRule(
 
     private static final String ALL = "*";
     private static final String VERSION = "abac.authorization.kubernetes.io/v1beta1";
-    private static final Set<String> READING = Set.of("get", "list", "watch");
+    private static final Set<String> READ_VERBS = Set.of("get", "list", "watch");
 
     /**
-     * @throws IllegalArgumentException where the line is no policy
+     * @throws IllegalArgumentException if the line is not a valid policy
      */
     static AbacRule of(ObjectNode line) {
         if (!line.has("apiVersion")) {
@@ -44,7 +46,9 @@ record AbacRule(
                 Json.text(line, "spec", "nonResourcePath"));
     }
 
-    /** Lines of the first format, in which what is missing means everything. */
+    /**
+     * Parses a line in the original unversioned format, where a missing field matches everything.
+     */
     private static AbacRule unversioned(ObjectNode line) {
         String user = Json.text(line, "user");
         String group = Json.text(line, "group");
@@ -60,7 +64,7 @@ record AbacRule(
                 resource.isEmpty() && namespace.isEmpty() ? ALL : "");
     }
 
-    /** {@code *} for a user or group means everybody who has signed in. */
+    /** A user or group of {@code *} means all authenticated users. */
     private static AbacRule subject(
             String user,
             String group,
@@ -80,28 +84,28 @@ record AbacRule(
                 path);
     }
 
-    boolean allows(User asked, RequestInfo request) {
-        return isAbout(asked)
-                && (!readonly || READING.contains(request.verb()))
+    boolean allows(User requested, RequestInfo request) {
+        return matchesSubject(requested)
+                && (!readonly || READ_VERBS.contains(request.verb()))
                 && (request.resourceRequest()
-                        ? names(namespace, request.namespace())
-                                && names(resource, request.resource())
-                                && names(apiGroup, request.apiGroup())
-                        : covers(request.path()));
+                        ? matchesPattern(namespace, request.namespace())
+                                && matchesPattern(resource, request.resource())
+                                && matchesPattern(apiGroup, request.apiGroup())
+                        : matchesPath(request.path()));
     }
 
-    private boolean isAbout(User asked) {
+    private boolean matchesSubject(User requested) {
         return !(user.isEmpty() && group.isEmpty())
-                && (user.isEmpty() || user.equals(asked.name()))
-                && (group.isEmpty() || asked.groups().contains(group));
+                && (user.isEmpty() || user.equals(requested.name()))
+                && (group.isEmpty() || requested.groups().contains(group));
     }
 
-    private static boolean names(String pattern, String value) {
+    private static boolean matchesPattern(String pattern, String value) {
         return pattern.equals(ALL) || pattern.equals(value);
     }
 
-    private boolean covers(String asked) {
-        return path.equals(asked)
-                || path.endsWith(ALL) && asked.startsWith(path.substring(0, path.length() - 1));
+    private boolean matchesPath(String requested) {
+        return path.equals(requested)
+                || path.endsWith(ALL) && requested.startsWith(path.substring(0, path.length() - 1));
     }
 }

@@ -1,5 +1,10 @@
 package dev.kaptan.gateway.authorization;
 
+import static dev.kaptan.gateway.config.StrictConfigReader.objects;
+import static dev.kaptan.gateway.config.StrictConfigReader.require;
+import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
+import static dev.kaptan.gateway.config.StrictConfigReader.required;
+
 import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.authorization.Authorizer.Decision;
 import dev.kaptan.api.engine.authorization.AuthorizerOrder;
@@ -9,11 +14,6 @@ import dev.kaptan.gateway.config.StrictConfigReader;
 import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
 import dev.kaptan.gateway.webhook.WebhookAuthorizer;
 import dev.kaptan.gateway.webhook.WebhookAuthorizer.WebhookSettings;
-import static dev.kaptan.gateway.config.StrictConfigReader.objects;
-import static dev.kaptan.gateway.config.StrictConfigReader.require;
-import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
-import static dev.kaptan.gateway.config.StrictConfigReader.required;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,39 +35,39 @@ public final class AuthorizationConfigFile {
 
     private static final Set<String> API_VERSIONS =
             Set.of("apiserver.config.k8s.io/v1", "apiserver.config.k8s.io/v1beta1");
-    private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Makes an authorizer of those that the server itself has. */
+    /** Creates an authorizer, given the server's built-in ones. */
     private interface AuthorizerFactory {
-        Authorizer choose(Authorizer node, Authorizer rbac);
+        Authorizer create(Authorizer node, Authorizer rbac);
     }
 
-    /** What the file says, and the further files that it was read from. */
-    public record LoadedConfig(AuthorizerOrder order, List<Path> further) {
+    /** The configured authorizers and the other files that the configuration refers to. */
+    public record LoadedConfig(AuthorizerOrder order, List<Path> referencedFiles) {
         public LoadedConfig {
-            further = List.copyOf(further);
+            referencedFiles = List.copyOf(referencedFiles);
         }
     }
 
-    private final Path place;
+    private final Path configFile;
     private final @Nullable Path policy;
-    private final List<Path> further = new ArrayList<>();
+    private final List<Path> referencedFiles = new ArrayList<>();
 
-    private AuthorizationConfigFile(Path place, @Nullable Path policy) {
-        this.place = place;
+    private AuthorizationConfigFile(Path configFile, @Nullable Path policy) {
+        this.configFile = configFile;
         this.policy = policy;
     }
 
     /**
-     * @param policy the ABAC policy, for authorizers of the type {@code ABAC}
-     * @throws IllegalArgumentException naming the file and the field, where it cannot be used
+     * @param policy the ABAC policy file, for authorizers of type {@code ABAC}
+     * @throws IllegalArgumentException naming the file and field, if the configuration is invalid
      */
     public static LoadedConfig read(Path file, @Nullable Path policy) {
         var reader = new AuthorizationConfigFile(file, policy);
         List<AuthorizerFactory> entries = StrictConfigReader.read(file, reader::parse);
         return new LoadedConfig(
-                (node, rbac) -> entries.stream().map(each -> each.choose(node, rbac)).toList(),
-                reader.further);
+                (node, rbac) -> entries.stream().map(each -> each.create(node, rbac)).toList(),
+                reader.referencedFiles);
     }
 
     private List<AuthorizerFactory> parse(ObjectNode file) {
@@ -93,7 +93,7 @@ public final class AuthorizationConfigFile {
                     field + "type: Duplicate value");
             require(
                     type.equals("Webhook") == authorizer.has("webhook"),
-                    field + "webhook: belongs to authorizers of the type Webhook, and only there");
+                    field + "webhook: must be set if and only if the type is Webhook");
             entries.add(entry(type, authorizer, field));
         }
         return entries;
@@ -145,7 +145,7 @@ public final class AuthorizationConfigFile {
                 "matchConditions");
         Duration timeout = duration(webhook, at, "timeout", "0s");
         require(
-                timeout.isPositive() && timeout.compareTo(LONGEST_TIMEOUT) <= 0,
+                timeout.isPositive() && timeout.compareTo(MAX_TIMEOUT) <= 0,
                 at + "timeout: must be greater than 0s and at most 30s");
         var conditions = new ArrayList<String>();
         for (ObjectNode condition : objects(webhook, at, "matchConditions")) {
@@ -167,7 +167,7 @@ public final class AuthorizationConfigFile {
                         choice(webhook, at, "failurePolicy", "Deny", "NoOpinion").equals("Deny"),
                         conditions);
         var server = KubeconfigWebhookClient.read(kubeconfig(webhook, at));
-        further.addAll(server.files());
+        referencedFiles.addAll(server.files());
         return WebhookAuthorizer.of(settings, server);
     }
 
@@ -177,7 +177,7 @@ public final class AuthorizationConfigFile {
         choice(connection, field + "connectionInfo.", "type", "KubeConfigFile");
         String file = Json.text(connection, "kubeConfigFile");
         require(!file.isEmpty(), field + "connectionInfo.kubeConfigFile: Required value");
-        return place.resolveSibling(file);
+        return configFile.resolveSibling(file);
     }
 
     private static String choice(ObjectNode parent, String prefix, String name, String... values) {
@@ -189,10 +189,10 @@ public final class AuthorizationConfigFile {
     }
 
     private static Duration duration(
-            ObjectNode parent, String prefix, String name, String otherwise) {
+            ObjectNode parent, String prefix, String name, String fallback) {
         String text = Json.text(parent, name);
         try {
-            return GoDurations.parse(text.isEmpty() ? otherwise : text);
+            return GoDurations.parse(text.isEmpty() ? fallback : text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     prefix + name + ": must be a duration such as 30s, not " + text, e);

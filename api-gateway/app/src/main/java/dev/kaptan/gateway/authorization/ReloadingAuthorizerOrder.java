@@ -8,8 +8,9 @@ import dev.kaptan.gateway.reload.DerivedValue;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Asks the authorizers that a file names today. */
-public record ReloadingAuthorizerOrder(Supplier<AuthorizerOrder> current) implements AuthorizerOrder {
+/** Delegates to the authorizers in the current version of the configuration file. */
+public record ReloadingAuthorizerOrder(Supplier<AuthorizerOrder> current)
+        implements AuthorizerOrder {
 
     @Override
     public List<Authorizer> of(Authorizer node, Authorizer rbac) {

@@ -1,6 +1,6 @@
 /**
- * Which authorizers are asked in which order, by upstream's files. It decides nothing itself but
- * what an ABAC policy says.
+ * Builds the authorizer chain from upstream's configuration files. The only authorizer implemented
+ * here is ABAC.
  */
 @NullMarked
 package dev.kaptan.gateway.authorization;

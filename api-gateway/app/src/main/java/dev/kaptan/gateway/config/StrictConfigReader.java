@@ -17,16 +17,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Reads parts of a configuration file. An unknown field, or a value of another type, may be a rule
- * that would not be enforced, so each is refused with an {@link IllegalArgumentException}. A {@code
- * prefix} is the path of the object that has the field, such as {@code rules[0].}.
+ * Reads the fields of a configuration file strictly. An unknown field or mistyped value could be a
+ * rule that would go unenforced, so it causes an {@link IllegalArgumentException}. A {@code prefix}
+ * is the path of the enclosing object, such as {@code rules[0].}.
  */
 public final class StrictConfigReader {
 
     private StrictConfigReader() {}
 
     /**
-     * @throws IllegalArgumentException naming the file, and the field where {@code parser} does
+     * @throws IllegalArgumentException naming the file, and the field if {@code parser} names it
      */
     public static <T> T read(Path file, Function<ObjectNode, T> parser) {
         try {
@@ -38,8 +38,8 @@ public final class StrictConfigReader {
         }
     }
 
-    public static void require(boolean holds, String message) {
-        if (!holds) {
+    public static void require(boolean condition, String message) {
+        if (!condition) {
             throw new IllegalArgumentException(message);
         }
     }
@@ -50,7 +50,7 @@ public final class StrictConfigReader {
         }
     }
 
-    /** Null where the field is missing. */
+    /** Returns an object field, or null if it is missing. */
     public static @Nullable ObjectNode object(ObjectNode parent, String prefix, String name) {
         JsonNode value = parent.path(name);
         if (value instanceof ObjectNode object) {
@@ -61,7 +61,7 @@ public final class StrictConfigReader {
     }
 
     /**
-     * @throws IllegalArgumentException where the field is missing, too
+     * @throws IllegalArgumentException if the field is missing or not an object
      */
     public static ObjectNode required(ObjectNode parent, String prefix, String name) {
         ObjectNode found = object(parent, prefix, name);
@@ -71,15 +71,15 @@ public final class StrictConfigReader {
         return found;
     }
 
-    /** Empty where the field is missing. */
+    /** Returns a list of objects, which is empty if the field is missing. */
     public static List<ObjectNode> objects(ObjectNode parent, String prefix, String name) {
         return elements(parent, prefix, name, JsonNode::isObject, "objects")
                 .map(ObjectNode.class::cast)
                 .toList();
     }
 
-    /** Empty where the field is missing. */
-    public static List<String> texts(ObjectNode parent, String prefix, String name) {
+    /** Returns a list of strings, which is empty if the field is missing. */
+    public static List<String> strings(ObjectNode parent, String prefix, String name) {
         return elements(parent, prefix, name, JsonNode::isString, "strings")
                 .map(JsonNode::asString)
                 .toList();

@@ -1,4 +1,4 @@
-/** Reads configuration files in upstream's formats, strictly. */
+/** Strict parsing of configuration files in upstream's formats. */
 @NullMarked
 package dev.kaptan.gateway.config;
 

@@ -7,7 +7,10 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 
-/** Where pods reach this server, which a loopback or wildcard address cannot be. */
+/**
+ * Determines the address at which Pods reach this server, which cannot be a loopback or wildcard
+ * address.
+ */
 public final class AdvertiseAddress {
 
     private AdvertiseAddress() {}
@@ -21,7 +24,7 @@ public final class AdvertiseAddress {
                 : listen.getHostAddress();
     }
 
-    private static String ownAddress(InetAddress otherwise) {
+    private static String ownAddress(InetAddress fallback) {
         try {
             return NetworkInterface.networkInterfaces()
                     .flatMap(NetworkInterface::inetAddresses)
@@ -29,10 +32,10 @@ public final class AdvertiseAddress {
                     .filter(address ->
                             !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                     .findFirst()
-                    .orElse(otherwise)
+                    .orElse(fallback)
                     .getHostAddress();
         } catch (SocketException e) {
-            return otherwise.getHostAddress();
+            return fallback.getHostAddress();
         }
     }
 }

@@ -12,51 +12,54 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * Brings the engine up in the background, trying again for as long as the store is not there, so
- * that gateway and store start in any order.
+ * Starts the API engine in the background and retries while the store is unreachable, so that the
+ * gateway and the store can start in any order.
  */
 public final class EngineStarter
         implements Supplier<ApiServer>, GracefulShutdown.ShutdownTarget, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(EngineStarter.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(50);
+    private static final Duration MAX_BACKOFF = Duration.ofMillis(500);
 
-    private volatile ApiServer current = new StartingApiServer("the store was not asked yet");
+    private volatile ApiServer current =
+            new StartingApiServer("the store has not been contacted yet");
     private volatile boolean closed;
 
-    /** The same failure is logged once, not at every attempt. */
+    /** A repeated failure is logged only once. */
     private String lastLogged = "";
 
     private final IntFunction<ApiServer> engine;
     private Thread starting = Thread.currentThread();
 
     /**
-     * @param engine makes the engine, given the port that the server listens on
+     * @param engine creates the engine, given the server's port
      */
     public EngineStarter(IntFunction<ApiServer> engine) {
         this.engine = engine;
     }
 
-    /** The engine, or what stands in for it until it is up. */
+    /** Returns the engine, or a placeholder until it has started. */
     @Override
     public ApiServer get() {
         return current;
     }
 
-    /** Whether the engine itself answers by now. */
-    public boolean running() {
+    /** Returns whether the real engine is serving. */
+    public boolean isRunning() {
         return !(current instanceof StartingApiServer);
     }
 
-    /** Starts in the background; may be called once. */
-    public synchronized void begin(int port) {
-        starting = Thread.ofVirtual().name("engine-start").start(() -> startUntilItRuns(port));
+    /** Starts the engine in the background. Call it only once. */
+    public synchronized void start(int port) {
+        starting = Thread.ofVirtual().name("engine-start").start(() -> startWithRetries(port));
     }
 
-    private void startUntilItRuns(int port) {
+    private void startWithRetries(int port) {
         try {
-            for (var pause = FIRST_PAUSE; !closed && !started(port); pause = longer(pause)) {
+            for (var pause = INITIAL_BACKOFF;
+                    !closed && !tryStart(port);
+                    pause = nextBackoff(pause)) {
                 Thread.sleep(pause);
             }
         } catch (InterruptedException e) {
@@ -64,12 +67,12 @@ public final class EngineStarter
         }
     }
 
-    private static Duration longer(Duration pause) {
+    private static Duration nextBackoff(Duration pause) {
         var doubled = pause.multipliedBy(2);
-        return doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
+        return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
     }
 
-    private boolean started(int port) {
+    private boolean tryStart(int port) {
         try {
             var server = engine.apply(port);
             synchronized (this) {
@@ -81,12 +84,12 @@ public final class EngineStarter
             }
             return true;
         } catch (StoreException e) {
-            log.debug("the store does not answer yet", e);
-            current = new StartingApiServer("the store does not answer: " + e.getMessage());
+            log.debug("The store is not reachable yet", e);
+            current = new StartingApiServer("the store is not reachable: " + e.getMessage());
         } catch (RuntimeException e) {
             var reason = "the engine cannot start: " + e.getMessage();
             if (!reason.equals(lastLogged)) {
-                log.error("the engine cannot start and is tried again", e);
+                log.error("Failed to start the engine, retrying", e);
                 lastLogged = reason;
             }
             current = new StartingApiServer(reason);
@@ -94,7 +97,7 @@ public final class EngineStarter
         return false;
     }
 
-    /** An engine that comes up later would not know of it, and is closed at once. */
+    /** An engine that starts later would miss the announcement, so it is closed immediately. */
     @Override
     public synchronized void announceShutdown() {
         closed = true;

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Stands in for the engine while the store does not answer: it lives, it is not ready, and
- * everything else is asked to come back.
+ * A placeholder for the engine while the store is unreachable. It reports live but not ready, and
+ * returns 503 for all other requests.
  */
 final class StartingApiServer implements ApiServer {
 
@@ -53,7 +53,10 @@ final class StartingApiServer implements ApiServer {
         return FlowControlRules.NONE;
     }
 
-    /** Knows no token yet: to say so would send those of service accounts to a webhook. */
+    /**
+     * Fails instead of reporting a token as unknown, which would send service account tokens to a
+     * webhook.
+     */
     @Override
     public TokenAuthenticator tokens() {
         return (token, audiences) -> {
@@ -66,11 +69,11 @@ final class StartingApiServer implements ApiServer {
         return List.of(new HealthCheck("engine", reason));
     }
 
-    /** It is not ready anyway. */
+    /** Does nothing, because the placeholder is never ready. */
     @Override
     public void announceShutdown() {}
 
-    /** There are none. */
+    /** Does nothing, because the placeholder has no watches. */
     @Override
     public void endWatches() {}
 

@@ -1,5 +1,6 @@
 /**
- * Starts the engine over the store, as soon as the store answers; it never answers requests itself.
+ * Starts the API engine as soon as the store is reachable. This package does not serve API requests
+ * itself.
  */
 @NullMarked
 package dev.kaptan.gateway.engine;

@@ -17,26 +17,26 @@ import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLException;
 
-/**
- * Opens gRPC channels that know all members and use the first that answers, or that lead to a store
- * of this JVM.
- */
+/** Opens gRPC channels to the first reachable etcd member, or to an in-process store. */
 final class EtcdChannelFactory {
 
-    /** What upstream's client uses; etcd refuses pings more often than every five seconds. */
+    /**
+     * The same as in upstream's client. etcd rejects pings more frequent than every five seconds.
+     */
     private static final long KEEP_ALIVE_SECONDS = 30;
 
     private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 10;
 
     /**
-     * Members are tried one after the other. Nobody answers at the address of a Pod that is gone,
-     * and Netty would wait there for 30 seconds. This time allows for one lost packet.
+     * Members are tried in sequence. The address of a deleted Pod never responds, and Netty would
+     * wait 30 seconds for it. This timeout allows for one lost packet.
      */
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
     private EtcdChannelFactory() {}
 
-    static ManagedChannel open(EtcdEndpoints endpoints, EtcdNameResolverProvider members, Executor executor) {
+    static ManagedChannel open(
+            EtcdEndpoints endpoints, EtcdNameResolverProvider members, Executor executor) {
         var name = endpoints.inProcessName();
         return name == null
                 ? overNetwork(endpoints, members, executor)
@@ -72,7 +72,8 @@ final class EtcdChannelFactory {
                     GrpcSslContexts.forClient().trustManager(TlsContexts.trustManager(authority));
             var identity = tls.identity();
             if (identity != null) {
-                context.keyManager(SingleCertificateKeyManager.load(identity.certificate(), identity.key()));
+                context.keyManager(
+                        SingleCertificateKeyManager.load(identity.certificate(), identity.key()));
             }
             return GrpcSslContexts.configure(context, SslProvider.JDK).build();
         } catch (SSLException e) {

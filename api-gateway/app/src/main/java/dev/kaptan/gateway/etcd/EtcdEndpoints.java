@@ -7,25 +7,25 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The store's client URLs and the credentials for them.
+ * The store's client URLs and credentials.
  *
- * @param uris {@code https://host:port} or {@code http://host:port}, all of one scheme; or one
- *     {@code inproc://name} for a store of this JVM
- * @param tls absent for plain HTTP
+ * @param uris {@code https://host:port} or {@code http://host:port}, all with the same scheme, or a
+ *     single {@code inproc://name} for an in-process store
+ * @param tls null for plain HTTP
  */
 public record EtcdEndpoints(List<URI> uris, @Nullable Tls tls) {
 
     private static final String IN_PROCESS = "inproc";
 
     /**
-     * How the servers are known, and we to them.
+     * The TLS settings for server and client authentication.
      *
-     * @param authority PEM file of the servers' authority
-     * @param identity null for a store that demands no certificates
+     * @param authority the PEM file of the servers' CA
+     * @param identity null if the store requires no client certificate
      */
     public record Tls(Path authority, @Nullable Identity identity) {}
 
-    /** PEM files: a certificate with its key. */
+    /** The PEM files of a client certificate and its key. */
     public record Identity(Path certificate, Path key) {}
 
     public EtcdEndpoints {
@@ -37,11 +37,11 @@ public record EtcdEndpoints(List<URI> uris, @Nullable Tls tls) {
             uris.forEach(uri -> check(uri, tls != null));
         } else if (tls != null) {
             throw new IllegalArgumentException(
-                    "etcd endpoint '" + uris.getFirst() + "' has no network and so no TLS");
+                    "etcd endpoint '" + uris.getFirst() + "' is in-process and cannot use TLS");
         }
     }
 
-    /** The name of a store of this JVM, null where it is reached over the network. */
+    /** Returns the name of the in-process store, or null for a network store. */
     @Nullable String inProcessName() {
         return inProcessName(uris);
     }
@@ -60,8 +60,8 @@ public record EtcdEndpoints(List<URI> uris, @Nullable Tls tls) {
             throw new IllegalArgumentException(
                     "etcd endpoint '"
                             + uri
-                            + "' does not fit: https needs the CA of the servers, http must have"
-                            + " neither CA nor certificate");
+                            + "' does not match the TLS settings: https needs the servers' CA, http"
+                            + " must have neither a CA nor a certificate");
         }
     }
 }

@@ -6,25 +6,28 @@ import io.grpc.Status;
 
 import java.util.regex.Pattern;
 
-/** Turns gRPC's statuses into the store port's reasons. */
+/** Maps gRPC statuses from etcd to the error reasons of the store interface. */
 final class EtcdErrorMapper {
 
-    /** etcd's {@code ErrCompacted}; the code OUT_OF_RANGE alone also means a future revision. */
+    /** etcd's {@code ErrCompacted}. The OUT_OF_RANGE code alone can also mean a future revision. */
     private static final String COMPACTED = "required revision has been compacted";
 
     private static final Pattern CONNECTION = Pattern.compile("cause=[\\w.$]+Exception: ([^\\n]+)");
 
-    /** What a member says that another one may do better. */
-    private static final Pattern OF_THIS_MEMBER =
+    /** Errors that are specific to one member, so that another member may succeed. */
+    private static final Pattern MEMBER_ERRORS =
             Pattern.compile("etcdserver: (no leader|request timed out|server stopped).*");
 
     private EtcdErrorMapper() {}
 
-    /** Whether another member may well answer: this one has no leader, has stopped, or is mute. */
-    static boolean ofThisMember(Throwable thrown) {
+    /**
+     * Returns whether another member might succeed, because this one has no leader, has stopped or
+     * is unresponsive.
+     */
+    static boolean isMemberFailure(Throwable thrown) {
         var status = Status.fromThrowable(thrown);
         return status.getCode() == Status.Code.DEADLINE_EXCEEDED
-                || OF_THIS_MEMBER.matcher(description(status)).matches();
+                || MEMBER_ERRORS.matcher(description(status)).matches();
     }
 
     static StoreException of(Throwable thrown, long revision) {
@@ -49,7 +52,10 @@ final class EtcdErrorMapper {
         };
     }
 
-    /** gRPC puts whole stack traces into descriptions: what a person can use is the first cause. */
+    /**
+     * gRPC puts entire stack traces into descriptions, and only the first cause is useful to a
+     * reader.
+     */
     private static String description(Status status) {
         var description = String.valueOf(status.getDescription());
         var cause = CONNECTION.matcher(description);

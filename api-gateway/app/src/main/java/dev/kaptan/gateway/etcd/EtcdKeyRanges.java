@@ -1,14 +1,14 @@
 package dev.kaptan.gateway.etcd;
 
-import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
-import dev.kaptan.etcd.api.KeyValue;
 import com.google.protobuf.ByteString;
 
+import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
+import dev.kaptan.etcd.api.KeyValue;
 
-/** How keys, prefixes and entries look in etcd's messages. */
+/** Converts keys, prefixes and entries to and from etcd's message format. */
 final class EtcdKeyRanges {
 
-    private static final ByteString TO_THE_END = ByteString.copyFrom(new byte[] {0});
+    private static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[] {0});
 
     private EtcdKeyRanges() {}
 
@@ -16,13 +16,13 @@ final class EtcdKeyRanges {
         return ByteString.copyFromUtf8(key);
     }
 
-    /** The first possible key behind {@code key}. */
+    /** Returns the smallest key greater than {@code key}. */
     static ByteString after(String key) {
-        return key(key).concat(TO_THE_END);
+        return key(key).concat(ZERO_BYTE);
     }
 
-    /** The end (exclusive) of all keys with a prefix: the prefix with its last byte raised. */
-    static ByteString endOf(String prefix) {
+    /** Returns the exclusive end of a prefix range: the prefix with its last byte incremented. */
+    static ByteString prefixEnd(String prefix) {
         var bytes = key(prefix).toByteArray();
         for (int i = bytes.length - 1; i >= 0; i--) {
             if (bytes[i] != (byte) 0xff) {
@@ -30,7 +30,7 @@ final class EtcdKeyRanges {
                 return ByteString.copyFrom(bytes, 0, i + 1);
             }
         }
-        return TO_THE_END;
+        return ZERO_BYTE;
     }
 
     static Entry entry(KeyValue kv) {

@@ -7,18 +7,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Leases shared by keys that expire at about the same time, as upstream's lease manager does: a
- * lease per Event would cost the store more than the Event.
+ * Shares etcd leases among keys that expire at about the same time, like upstream's lease manager.
+ * One lease per Event would cost the store more than the Event itself.
  */
 final class EtcdLeaseManager {
 
-    /** How long a lease is handed out at most; keys live longer by up to that much. */
+    /** The maximum time for which a lease is reused. Keys may outlive their TTL by this much. */
     private static final long REUSE_SECONDS = 60;
 
-    /** Nor may a key outlive its time to live by more than this share of it. */
+    /** A key also may not outlive its TTL by more than this percentage. */
     private static final long REUSE_PERCENT = 5;
 
-    /** Keeps the revocation of one lease a small write. */
+    /** Keeps the write that revokes one lease small. */
     private static final int KEYS_PER_LEASE = 1000;
 
     private final EtcdUnaryCalls calls;
@@ -26,7 +26,7 @@ final class EtcdLeaseManager {
     private final Map<Long, SharedLease> byTimeToLive = new HashMap<>();
 
     private record SharedLease(long id, long reusableUntilMillis, int keys) {
-        boolean usable(long now) {
+        boolean isUsable(long now) {
             return now < reusableUntilMillis && keys < KEYS_PER_LEASE;
         }
     }
@@ -36,26 +36,27 @@ final class EtcdLeaseManager {
         this.clock = clock;
     }
 
-    /** The id of a lease that lasts at least {@code ttlSeconds} from now. */
+    /** Returns the ID of a lease that lasts at least {@code ttlSeconds} from now. */
     long leaseFor(long ttlSeconds) {
         var reused = reuse(ttlSeconds);
         if (reused != 0) {
             return reused;
         }
         long extra = Math.min(REUSE_SECONDS, ttlSeconds * REUSE_PERCENT / 100);
-        long asked = clock.millis();
+        long requestedAt = clock.millis();
         long id = grant(ttlSeconds + extra);
-        remember(ttlSeconds, new SharedLease(id, asked + extra * 1000, 1));
+        remember(ttlSeconds, new SharedLease(id, requestedAt + extra * 1000, 1));
         return id;
     }
 
     private synchronized long reuse(long ttlSeconds) {
         var shared = byTimeToLive.get(ttlSeconds);
-        if (shared == null || !shared.usable(clock.millis())) {
+        if (shared == null || !shared.isUsable(clock.millis())) {
             return 0;
         }
         byTimeToLive.put(
-                ttlSeconds, new SharedLease(shared.id, shared.reusableUntilMillis, shared.keys + 1));
+                ttlSeconds,
+                new SharedLease(shared.id, shared.reusableUntilMillis, shared.keys + 1));
         return shared.id;
     }
 

@@ -27,22 +27,23 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Resolves a channel's target to all configured members, each under its own name for TLS. gRPC
- * stays with the first member that it reaches, so a member that cannot serve is moved to the end.
+ * Resolves a gRPC target to all configured etcd members, each with its own name for TLS. gRPC
+ * sticks to the first member that it reaches, so a member that cannot serve is moved to the end of
+ * the list.
  */
 final class EtcdNameResolverProvider extends NameResolverProvider {
 
     static final String SCHEME = "etcd-members";
 
-    private static final int ABOVE_NOTHING = 5;
+    private static final int PRIORITY = 5;
 
-    /** How long a name server that does not answer for one member keeps the others unknown. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    /** How long a hanging DNS lookup for one member may delay the others. */
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Calls that fail together on one member leave it once. */
-    private static final Duration BETWEEN_MOVES = Duration.ofSeconds(1);
+    /** Concurrent failures on one member cause only one rotation. */
+    private static final Duration MIN_ROTATION_INTERVAL = Duration.ofSeconds(1);
 
-    /** Blocks until the name server answers. */
+    /** Blocks until the DNS server responds. */
     interface NameService {
         InetAddress[] addresses(String host) throws UnknownHostException;
     }
@@ -58,10 +59,12 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
     private final NameService names;
     private final Executor executor;
 
-    /** Which of them is tried first; guarded by {@code this}, as is the next. */
+    /**
+     * The index of the member to try first. This field and the next are guarded by {@code this}.
+     */
     private int first;
 
-    private long movedAtNanos = System.nanoTime() - BETWEEN_MOVES.toNanos();
+    private long rotatedAtNanos = System.nanoTime() - MIN_ROTATION_INTERVAL.toNanos();
 
     EtcdNameResolverProvider(List<URI> uris, NameService names, Executor executor) {
         this.uris = uris;
@@ -70,24 +73,24 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
     }
 
     /**
-     * Makes the next resolution begin with another member.
+     * Makes the next resolution start with another member.
      *
-     * @return false if there is no other member, or the last move was just now
+     * @return false if there is no other member or the last rotation was too recent
      */
-    synchronized boolean moveOn() {
+    synchronized boolean rotate() {
         long now = System.nanoTime();
-        if (uris.size() == 1 || now - movedAtNanos < BETWEEN_MOVES.toNanos()) {
+        if (uris.size() == 1 || now - rotatedAtNanos < MIN_ROTATION_INTERVAL.toNanos()) {
             return false;
         }
-        movedAtNanos = now;
+        rotatedAtNanos = now;
         first = (first + 1) % uris.size();
         return true;
     }
 
-    private synchronized List<URI> inTurn() {
-        var turned = new ArrayList<>(uris);
-        Collections.rotate(turned, -first);
-        return turned;
+    private synchronized List<URI> orderedMembers() {
+        var rotated = new ArrayList<>(uris);
+        Collections.rotate(rotated, -first);
+        return rotated;
     }
 
     @Override
@@ -102,7 +105,7 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
 
     @Override
     protected int priority() {
-        return ABOVE_NOTHING;
+        return PRIORITY;
     }
 
     @Override
@@ -115,7 +118,7 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
         return SCHEME.equals(target.getScheme()) ? new MemberResolver() : null;
     }
 
-    /** Looks names up again whenever gRPC has lost all members. */
+    /** Resolves the names again whenever gRPC has lost all members. */
     private final class MemberResolver extends NameResolver {
         private @Nullable Listener2 listener;
 
@@ -132,11 +135,11 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
 
         @Override
         public void refresh() {
-            var told = listener;
-            if (told != null) {
+            var current = listener;
+            if (current != null) {
                 executor.execute(() -> {
                     try {
-                        tell(told);
+                        resolveAll(current);
                     } catch (RejectedExecutionException closing) {
                         // The caller has given up.
                     }
@@ -144,14 +147,23 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
             }
         }
 
-        /** Asks for all names at once: that of a member which is gone may take long to fail. */
-        private void tell(Listener2 listener) {
-            var answers =
-                    inTurn().stream().map(this::ask).toList().stream()
+        /**
+         * Resolves all names concurrently, because the lookup of a removed member may take long to
+         * fail.
+         */
+        private void resolveAll(Listener2 listener) {
+            var responses =
+                    orderedMembers().stream().map(this::resolveAsync).toList().stream()
                             .map(CompletableFuture::join)
                             .toList();
-            var found = answers.stream().flatMap(answer -> answer.found().stream()).toList();
-            var failures = answers.stream().flatMap(answer -> answer.failures().stream()).toList();
+            var found =
+                    responses.stream()
+                            .flatMap(lookupResult -> lookupResult.found().stream())
+                            .toList();
+            var failures =
+                    responses.stream()
+                            .flatMap(lookupResult -> lookupResult.failures().stream())
+                            .toList();
             listener.onResult(
                     ResolutionResult.newBuilder()
                             .setAddressesOrError(
@@ -161,11 +173,11 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
                             .build());
         }
 
-        private CompletableFuture<LookupResult> ask(URI uri) {
+        private CompletableFuture<LookupResult> resolveAsync(URI uri) {
             return CompletableFuture.supplyAsync(() -> resolve(uri), executor)
                     .completeOnTimeout(
                             LookupResult.failed(uri.getHost()),
-                            PATIENCE.toMillis(),
+                            LOOKUP_TIMEOUT.toMillis(),
                             TimeUnit.MILLISECONDS);
         }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Upstream's {@code etcd_request_duration_seconds}, by operation. */
+/** Records upstream's {@code etcd_request_duration_seconds} by operation. */
 final class EtcdRequestMetrics implements EtcdUnaryCalls.LatencyRecorder {
 
     private static final Duration[] BUCKETS = {
@@ -30,7 +30,7 @@ final class EtcdRequestMetrics implements EtcdUnaryCalls.LatencyRecorder {
 
     private Timer timer(String operation) {
         return Timer.builder("etcd.request.duration")
-                .description("Time that the store took to answer, by operation")
+                .description("Store request latency by operation")
                 .tag("operation", operation)
                 .serviceLevelObjectives(BUCKETS)
                 .register(meters);

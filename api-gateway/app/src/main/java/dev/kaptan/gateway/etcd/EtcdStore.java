@@ -1,5 +1,8 @@
 package dev.kaptan.gateway.etcd;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
@@ -8,9 +11,6 @@ import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.etcd.api.TxnResponse;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
-
 
 import io.grpc.ManagedChannel;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,8 +25,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@link KeyValueStore} over any etcd v3 endpoint. One channel carries the calls, another one all
- * watches, so that a long list never delays an event.
+ * A {@link KeyValueStore} backed by any etcd v3 endpoint. Calls and watches use separate channels,
+ * so a large list never delays an event.
  */
 public final class EtcdStore implements KeyValueStore {
 
@@ -62,7 +62,7 @@ public final class EtcdStore implements KeyValueStore {
         var request =
                 RangeRequest.newBuilder()
                         .setKey(from)
-                        .setRangeEnd(EtcdKeyRanges.endOf(prefix))
+                        .setRangeEnd(EtcdKeyRanges.prefixEnd(prefix))
                         .setLimit(limit)
                         .setRevision(revision)
                         .build();
@@ -75,7 +75,11 @@ public final class EtcdStore implements KeyValueStore {
 
     @Override
     public long currentRevision() {
-        var request = RangeRequest.newBuilder().setKey(EtcdKeyRanges.after("")).setCountOnly(true).build();
+        var request =
+                RangeRequest.newBuilder()
+                        .setKey(EtcdKeyRanges.after(""))
+                        .setCountOnly(true)
+                        .build();
         return calls.read("revision", 0, stub -> stub.range(request)).getHeader().getRevision();
     }
 
@@ -157,12 +161,12 @@ public final class EtcdStore implements KeyValueStore {
         watches.close();
         var channels = List.of(callConnection.channel(), watchConnection.channel());
         channels.forEach(ManagedChannel::shutdownNow);
-        channels.forEach(EtcdStore::awaitEnd);
+        channels.forEach(EtcdStore::awaitTermination);
         executor.shutdownNow();
     }
 
-    /** What a channel still has to say it says on the executor. */
-    private static void awaitEnd(ManagedChannel channel) {
+    /** Waits for the channel, because its remaining callbacks run on the executor. */
+    private static void awaitTermination(ManagedChannel channel) {
         try {
             channel.awaitTermination(2, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

@@ -14,9 +14,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Unary calls with a deadline. A call waits for a connection that was lost just now, so that a
- * restart of the store is a pause and not an error; what may have reached the store is never sent
- * again, unless it only reads.
+ * Makes unary etcd calls with a deadline. A call waits for a recently lost connection, so a store
+ * restart causes a delay instead of an error. A request that may have reached the store is retried
+ * only if it is a read.
  */
 final class EtcdUnaryCalls {
 
@@ -38,7 +38,7 @@ final class EtcdUnaryCalls {
     }
 
     /**
-     * @param revision the revision asked for, named when it turns out to be compacted
+     * @param revision the requested revision, which the error reports if it has been compacted
      */
     <R> R read(String operation, long revision, Function<KVGrpc.KVBlockingStub, R> call) {
         for (int attempt = 1; ; attempt++) {
@@ -46,7 +46,7 @@ final class EtcdUnaryCalls {
                 return timed(operation, () -> call.apply(ready(kv)));
             } catch (StatusRuntimeException e) {
                 var failure = failure(e, revision);
-                if (attempt == READ_ATTEMPTS || !connectionLost(failure, e)) {
+                if (attempt == READ_ATTEMPTS || !isConnectionLost(failure, e)) {
                     throw failure;
                 }
             }
@@ -70,13 +70,13 @@ final class EtcdUnaryCalls {
     }
 
     private StoreException failure(StatusRuntimeException cause, long revision) {
-        reconnection.failed(cause);
+        reconnection.onFailure(cause);
         return EtcdErrorMapper.of(cause, revision);
     }
 
     private <S extends AbstractStub<S>> S ready(S stub) {
         var bounded = stub.withDeadlineAfter(deadline);
-        return reconnection.worthWaiting() ? bounded.withWaitForReady() : bounded;
+        return reconnection.shouldWaitForReady() ? bounded.withWaitForReady() : bounded;
     }
 
     private <R> R timed(String operation, Supplier<R> call) {
@@ -86,16 +86,16 @@ final class EtcdUnaryCalls {
         } finally {
             long nanos = System.nanoTime() - start;
             times.record(operation, nanos);
-            StoreCallRecorder.ended(operation, nanos);
+            StoreCallRecorder.recordCall(operation, nanos);
         }
     }
 
-    private static boolean connectionLost(StoreException failure, StatusRuntimeException cause) {
+    private static boolean isConnectionLost(StoreException failure, StatusRuntimeException cause) {
         return failure.reason() == StoreException.Reason.UNAVAILABLE
                 && cause.getStatus().getCode() == Status.Code.UNAVAILABLE;
     }
 
-    /** Where durations go, by operation, in nanoseconds. */
+    /** Records request durations by operation, in nanoseconds. */
     @FunctionalInterface
     interface LatencyRecorder {
         void record(String operation, long nanos);

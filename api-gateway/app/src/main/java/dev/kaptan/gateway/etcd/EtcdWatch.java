@@ -9,7 +9,10 @@ import dev.kaptan.etcd.api.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One watch and how far it has come. Its listener is called by one thread at a time. */
+/**
+ * One etcd watch and the next revision that it expects. Its listener is called by one thread at a
+ * time.
+ */
 final class EtcdWatch {
 
     private final String prefix;
@@ -26,13 +29,13 @@ final class EtcdWatch {
     WatchCreateRequest request() {
         return WatchCreateRequest.newBuilder()
                 .setKey(EtcdKeyRanges.key(prefix))
-                .setRangeEnd(EtcdKeyRanges.endOf(prefix))
+                .setRangeEnd(EtcdKeyRanges.prefixEnd(prefix))
                 .setStartRevision(nextRevision)
                 .setPrevKv(true)
                 .build();
     }
 
-    /** Hands an answer to the listener; false where the watch is over. */
+    /** Passes a response to the listener. Returns false if the watch has ended. */
     boolean deliver(WatchResponse response) {
         if (cancelled) {
             return false;
@@ -50,7 +53,7 @@ final class EtcdWatch {
         return deliverEvents(response.getEventsList());
     }
 
-    /** A response may hold several revisions; none is ever split over two responses. */
+    /** A response may contain several revisions, but a revision is never split across responses. */
     private boolean deliverEvents(List<dev.kaptan.etcd.api.Event> events) {
         var group = new ArrayList<Event>();
         long revision = events.getFirst().getKv().getModRevision();
@@ -96,11 +99,11 @@ final class EtcdWatch {
         return response.getCompactRevision() > 0
                 ? StoreException.compacted(nextRevision, reason)
                 : StoreException.unavailable(
-                        "etcd ended the watch of " + prefix + ": " + response.getCancelReason(),
+                        "etcd canceled the watch of " + prefix + ": " + response.getCancelReason(),
                         reason);
     }
 
-    /** What a deleted entry was is gone when the revision before it was compacted meanwhile. */
+    /** A deleted entry's previous value is lost if the preceding revision has been compacted. */
     private StoreException previousCompacted(long revision) {
         return StoreException.compacted(
                 revision - 1,

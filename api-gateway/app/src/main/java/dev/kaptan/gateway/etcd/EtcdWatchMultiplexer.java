@@ -27,23 +27,23 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * All watches of a store on one gRPC stream. When the connection is lost the stream is opened again
- * and every watch goes on behind the last revision it has delivered, so that listeners notice
- * nothing but a pause; only a compaction in between ends a watch.
+ * Multiplexes all watches of a store on one gRPC stream. If the connection is lost, the stream is
+ * reopened and each watch resumes after its last delivered revision, so listeners see only a delay.
+ * Only a compaction in the meantime ends a watch.
  */
 final class EtcdWatchMultiplexer implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(EtcdWatchMultiplexer.class);
 
-    /** etcd's id of answers that concern the stream and none of its watches. */
+    /** etcd's watch ID for responses that apply to the whole stream. */
     private static final long WHOLE_STREAM = -1;
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(50);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
     /**
-     * Asks that a stream ends where its member has no leader: it would be silent, which looks like
-     * nothing happening (etcd's {@code WithRequireLeader}).
+     * Makes the stream fail if its member has no leader. Otherwise it would stay silent, which is
+     * indistinguishable from having no events (etcd's {@code WithRequireLeader}).
      */
     private static final Metadata.Key<String> HAS_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
@@ -52,11 +52,11 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
     private final ReconnectingChannel reconnection;
     private final Executor executor;
 
-    /** Guarded by {@code this}, as everything below. */
+    /** This and the following fields are guarded by {@code this}. */
     private final Set<EtcdWatch> watches = new LinkedHashSet<>();
 
     private @Nullable StreamSession current;
-    private boolean progressWanted;
+    private boolean progressRequested;
     private boolean closed;
 
     EtcdWatchMultiplexer(ReconnectingChannel reconnection, Executor executor) {
@@ -87,7 +87,7 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
                     WatchRequest.newBuilder()
                             .setProgressRequest(WatchProgressRequest.getDefaultInstance()));
         } else {
-            progressWanted = true;
+            progressRequested = true;
         }
     }
 
@@ -112,27 +112,27 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
         if (closed) {
             return;
         }
-        var connection = new StreamSession();
-        current = connection;
-        connection.requests = stub.watch(connection);
-        watches.forEach(connection::create);
-        if (progressWanted) {
-            progressWanted = false;
+        var streamSession = new StreamSession();
+        current = streamSession;
+        streamSession.requests = stub.watch(streamSession);
+        watches.forEach(streamSession::create);
+        if (progressRequested) {
+            progressRequested = false;
             requestProgress();
         }
     }
 
-    private void lost(StreamSession connection, @Nullable Throwable cause) {
+    private void onStreamLost(StreamSession streamSession, @Nullable Throwable cause) {
         synchronized (this) {
-            connection.alive = false;
-            if (closed || connection != current) {
+            streamSession.alive = false;
+            if (closed || streamSession != current) {
                 return;
             }
         }
-        log.debug("watch stream to the store ended, opening it again", cause);
+        log.debug("The watch stream to the store ended, reopening it", cause);
         executor.execute(() -> {
             try {
-                Thread.sleep(connection.pauseBeforeNext());
+                Thread.sleep(streamSession.nextBackoff());
                 connect();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -140,28 +140,30 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
         });
     }
 
-    /** One opening of the stream. gRPC calls it on one thread at a time. */
+    /** One gRPC stream instance. gRPC calls it from one thread at a time. */
     private final class StreamSession implements StreamObserver<WatchResponse> {
         private final Map<Long, EtcdWatch> byId = new HashMap<>();
 
-        /** Watches asked for and not yet confirmed: etcd confirms them in the order asked. */
+        /**
+         * Watches that are requested but not yet confirmed. etcd confirms them in request order.
+         */
         private final Queue<EtcdWatch> unconfirmed = new ArrayDeque<>();
 
         private final Duration pause;
-        private boolean answered;
+        private boolean responded;
         private boolean alive = true;
         private @Nullable StreamObserver<WatchRequest> requests;
 
         StreamSession() {
-            pause = current == null ? FIRST_PAUSE : current.pauseBeforeNext();
+            pause = current == null ? INITIAL_BACKOFF : current.nextBackoff();
         }
 
-        private Duration pauseBeforeNext() {
-            if (answered) {
-                return FIRST_PAUSE;
+        private Duration nextBackoff() {
+            if (responded) {
+                return INITIAL_BACKOFF;
             }
             var doubled = pause.multipliedBy(2);
-            return doubled.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : doubled;
+            return doubled.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : doubled;
         }
 
         void create(EtcdWatch watch) {
@@ -200,16 +202,16 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
 
         @Override
         public void onNext(WatchResponse response) {
-            for (var addressee : addressees(response)) {
-                if (!addressee.deliver(response)) {
-                    forget(addressee, response.getWatchId());
+            for (var recipient : recipients(response)) {
+                if (!recipient.deliver(response)) {
+                    remove(recipient, response.getWatchId());
                 }
             }
         }
 
-        private List<EtcdWatch> addressees(WatchResponse response) {
+        private List<EtcdWatch> recipients(WatchResponse response) {
             synchronized (EtcdWatchMultiplexer.this) {
-                answered = true;
+                responded = true;
                 if (response.getCreated()) {
                     return confirm(response);
                 }
@@ -231,7 +233,7 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
             return response.getCanceled() ? List.of(watch) : List.of();
         }
 
-        private void forget(EtcdWatch watch, long id) {
+        private void remove(EtcdWatch watch, long id) {
             synchronized (EtcdWatchMultiplexer.this) {
                 byId.remove(id);
                 watches.remove(watch);
@@ -240,13 +242,13 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
 
         @Override
         public void onError(Throwable cause) {
-            reconnection.failed(cause);
-            lost(this, cause);
+            reconnection.onFailure(cause);
+            onStreamLost(this, cause);
         }
 
         @Override
         public void onCompleted() {
-            lost(this, null);
+            onStreamLost(this, null);
         }
     }
 }

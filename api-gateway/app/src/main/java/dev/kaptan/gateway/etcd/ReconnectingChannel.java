@@ -8,16 +8,19 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * Keeps a channel without a connection trying every half second: gRPC alone would pause up to two
- * minutes between attempts, and nothing of a cluster moves while its store is away. Leaves a member
- * that is connected and cannot serve, as one that is cut off from the others.
+ * Makes a disconnected gRPC channel retry every half second. gRPC alone would back off for up to
+ * two minutes, and the whole cluster stalls without its store. Also switches away from a member
+ * that is connected but cannot serve, such as a partitioned one.
  */
 final class ReconnectingChannel {
 
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
-    /** How long calls wait for a lost connection: a restart is a pause and not an error. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    /**
+     * How long calls wait for a lost connection, so that a restart causes a delay instead of an
+     * error.
+     */
+    private static final Duration RECONNECT_WAIT = Duration.ofSeconds(3);
 
     private final ManagedChannel channel;
     private final EtcdNameResolverProvider members;
@@ -26,19 +29,21 @@ final class ReconnectingChannel {
     private volatile boolean lost;
 
     /**
-     * Whether the channel was ever connected. Used by {@link #observe} only, which never runs twice
-     * at a time.
+     * Whether the channel was ever connected. Used only by {@link #observe}, which never runs
+     * concurrently.
      */
     private boolean connected;
 
-    private ReconnectingChannel(ManagedChannel channel, EtcdNameResolverProvider members, Executor executor) {
+    private ReconnectingChannel(
+            ManagedChannel channel, EtcdNameResolverProvider members, Executor executor) {
         this.channel = channel;
         this.members = members;
         this.executor = executor;
     }
 
     static ReconnectingChannel of(EtcdEndpoints endpoints, Executor executor) {
-        var members = new EtcdNameResolverProvider(endpoints.uris(), InetAddress::getAllByName, executor);
+        var members =
+                new EtcdNameResolverProvider(endpoints.uris(), InetAddress::getAllByName, executor);
         var channel = EtcdChannelFactory.open(endpoints, members, executor);
         var reconnection = new ReconnectingChannel(channel, members, executor);
         reconnection.observe();
@@ -49,16 +54,16 @@ final class ReconnectingChannel {
         return channel;
     }
 
-    /** To be told of what ends in a failure; what is under way goes on where it is. */
-    void failed(Throwable cause) {
-        if (EtcdErrorMapper.ofThisMember(cause) && members.moveOn()) {
+    /** Must be called for each failure. In-flight calls continue on their current member. */
+    void onFailure(Throwable cause) {
+        if (EtcdErrorMapper.isMemberFailure(cause) && members.rotate()) {
             channel.enterIdle();
         }
     }
 
-    /** Whether a call had better wait for the connection than fail at once. */
-    boolean worthWaiting() {
-        return !lost || System.nanoTime() - lostAtNanos < PATIENCE.toNanos();
+    /** Returns whether a call should wait for the connection instead of failing immediately. */
+    boolean shouldWaitForReady() {
+        return !lost || System.nanoTime() - lostAtNanos < RECONNECT_WAIT.toNanos();
     }
 
     /**
@@ -83,7 +88,7 @@ final class ReconnectingChannel {
     private void tryUntilConnected() {
         try {
             while (lost && channel.getState(true) != ConnectivityState.SHUTDOWN) {
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_INTERVAL);
                 channel.resetConnectBackoff();
             }
         } catch (InterruptedException e) {

@@ -10,19 +10,22 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Takes the array out of a message's bytes instead of copying it. In one JVM with the store it is
- * the store's own array, so that both keep a value once; neither ever changes it.
+ * Extracts the backing array of a protobuf byte string without copying it. With an in-process store
+ * this is the store's own array, so each value is held only once. Neither side modifies it.
  */
 final class ZeroCopyByteExtractor extends ByteOutput {
 
     private final int size;
-    private byte @Nullable [] whole;
+    private byte @Nullable [] backingArray;
 
     private ZeroCopyByteExtractor(int size) {
         this.size = size;
     }
 
-    /** The bytes as an array, which must not be changed; a copy where they are part of another. */
+    /**
+     * Returns the bytes as an array that must not be modified. Copies them if they are a slice of a
+     * larger array.
+     */
     static byte[] of(ByteString bytes) {
         var output = new ZeroCopyByteExtractor(bytes.size());
         try {
@@ -30,13 +33,13 @@ final class ZeroCopyByteExtractor extends ByteOutput {
         } catch (IOException e) {
             return bytes.toByteArray();
         }
-        return output.whole == null ? bytes.toByteArray() : output.whole;
+        return output.backingArray == null ? bytes.toByteArray() : output.backingArray;
     }
 
     @Override
     public void writeLazy(byte[] value, int offset, int length) {
         if (offset == 0 && length == size && value.length == size) {
-            whole = value;
+            backingArray = value;
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * The engine's store port over etcd's v3 gRPC API; it never looks into values and never retries a
- * write.
+ * Implements the engine's store interface with etcd's v3 gRPC API. It treats values as opaque and
+ * never retries a write.
  */
 @NullMarked
 package dev.kaptan.gateway.etcd;

@@ -1,4 +1,4 @@
-/** Divides what is scarce among users; it never looks at what they use it for. */
+/** Divides a scarce resource fairly among users, regardless of what they use it for. */
 @NullMarked
 package dev.kaptan.gateway.fairshare;
 

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Upstream's {@code apiserver_flowcontrol_*} meters. */
+/** Upstream's {@code apiserver_flowcontrol_*} metrics. */
 public final class FlowControlMetrics {
 
-    private static final Set<String> READING = Set.of("get", "list", "watch");
+    private static final Set<String> READ_VERBS = Set.of("get", "list", "watch");
 
     private final MeterRegistry meters;
     private final Set<String> levels = ConcurrentHashMap.newKeySet();
@@ -32,37 +32,37 @@ public final class FlowControlMetrics {
     private LongAdder inFlight(String kind) {
         var running = new LongAdder();
         Gauge.builder("apiserver.current.inflight.requests", running::sum)
-                .description("Requests that are being served, watches and streams apart")
+                .description("In-flight requests, excluding watches and streams")
                 .tag("request_kind", kind)
                 .register(meters);
         return running;
     }
 
-    /** The number of requests of this kind that are being served. */
-    LongAdder running(RequestInfo request) {
-        return READING.contains(request.verb()) ? reading : mutating;
+    /** Returns the in-flight counter for the request's kind: read-only or mutating. */
+    LongAdder inFlightCounter(RequestInfo request) {
+        return READ_VERBS.contains(request.verb()) ? reading : mutating;
     }
 
-    /** Shows a priority level from its first request on. */
-    void seen(String level, FlowControlGate gate) {
+    /** Registers the gauges of a priority level on its first request. */
+    void registerLevel(String level, FlowControlGate gate) {
         if (levels.contains(level) || !levels.add(level)) {
             return;
         }
         Gauge.builder("apiserver.flowcontrol.current.executing.requests", () -> gate.running(level))
-                .description("Requests that are being served")
+                .description("Requests that are executing")
                 .tag("priority_level", level)
                 .register(meters);
         Gauge.builder("apiserver.flowcontrol.current.inqueue.requests", () -> gate.waiting(level))
-                .description("Requests that wait for a seat")
+                .description("Requests queued for a seat")
                 .tag("priority_level", level)
                 .register(meters);
     }
 
-    void refused(RequestClassification flow, String reason) {
+    void recordRejection(RequestClassification requestClassification, String reason) {
         Counter.builder("apiserver.flowcontrol.rejected.requests")
-                .description("Requests that were told to come back")
-                .tag("priority_level", flow.level().name())
-                .tag("flow_schema", flow.schema())
+                .description("Requests rejected by flow control")
+                .tag("priority_level", requestClassification.level().name())
+                .tag("flow_schema", requestClassification.schema())
                 .tag("reason", reason)
                 .register(meters)
                 .increment();

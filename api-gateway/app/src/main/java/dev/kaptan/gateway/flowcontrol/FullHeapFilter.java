@@ -16,15 +16,15 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Refuses new objects while live ones nearly fill the heap. A process without memory ends, and all
- * its clients with it; one that refuses goes on serving reads, updates and the deletions that help.
- * Leases, reviews and tokens keep the cluster's own parts at work: they are always taken.
+ * Rejects creates while live objects nearly fill the heap. Running out of memory would kill the
+ * process for all clients, whereas this keeps reads, updates and deletes working. Leases, reviews
+ * and tokens are always accepted, because cluster components depend on them.
  */
 public final class FullHeapFilter implements Filter {
 
     private static final int RETRY_AFTER_SECONDS = 5;
 
-    private static final Set<String> UNKEPT_GROUPS =
+    private static final Set<String> EXEMPT_GROUPS =
             Set.of("authentication.k8s.io", "authorization.k8s.io", "coordination.k8s.io");
 
     private final BooleanSupplier full;
@@ -36,7 +36,8 @@ public final class FullHeapFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (makesObjects(RequestContext.of((HttpServletRequest) request).info()) && full.getAsBoolean()) {
+        if (createsObject(RequestContext.of((HttpServletRequest) request).info())
+                && full.getAsBoolean()) {
             throw ApiException.tooManyRequests(
                     "The server's memory is nearly full of objects: delete some, or give the server"
                         + " more memory (kaptan up --memory SIZE, or -Xmx for a separate service).",
@@ -45,10 +46,10 @@ public final class FullHeapFilter implements Filter {
         chain.doFilter(request, response);
     }
 
-    private static boolean makesObjects(RequestInfo info) {
+    private static boolean createsObject(RequestInfo info) {
         return info.resourceRequest()
                 && info.verb().equals("create")
                 && info.subresource().isEmpty()
-                && !UNKEPT_GROUPS.contains(info.apiGroup());
+                && !EXEMPT_GROUPS.contains(info.apiGroup());
     }
 }

@@ -7,41 +7,44 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Knows by the last collection whether live objects nearly fill the heap. */
+/** Detects from the last garbage collection whether live objects nearly fill the heap. */
 public final class HeapUsageMonitor {
 
-    private static final long LOOK_AGAIN_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long GC_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
-    private final List<MemoryPoolMXBean> old =
+    private final List<MemoryPoolMXBean> oldGenPools =
             ManagementFactory.getMemoryPoolMXBeans().stream()
                     .filter(pool -> pool.getType() == MemoryType.HEAP)
                     .filter(pool -> pool.getName().matches(".*(Tenured|Old).*"))
                     .toList();
-    private final AtomicLong lookedAt = new AtomicLong(System.nanoTime());
-    private final double part;
+    private final AtomicLong lastGcNanos = new AtomicLong(System.nanoTime());
+    private final double threshold;
 
     /**
-     * @param part of the old generation that counts as nearly full; the rest is for what requests
-     *     make, and for controllers that still hear of new objects
+     * @param threshold the fraction of the old generation that counts as nearly full; the rest is
+     *     headroom for requests and for controllers that still receive new objects
      */
-    public HeapUsageMonitor(double part) {
-        this.part = part;
+    public HeapUsageMonitor(double threshold) {
+        this.threshold = threshold;
     }
 
-    /** Where it is, what was deleted since is found out by a collection, once a minute at most. */
-    public boolean nearlyFull() {
-        boolean full = old.stream().anyMatch(this::nearlyFull);
-        long last = lookedAt.get();
+    /**
+     * If the heap appears full, forces a collection at most once a minute to account for deleted
+     * objects.
+     */
+    public boolean isNearlyFull() {
+        boolean full = oldGenPools.stream().anyMatch(this::isNearlyFull);
+        long last = lastGcNanos.get();
         long now = System.nanoTime();
-        if (full && now - last > LOOK_AGAIN_NANOS && lookedAt.compareAndSet(last, now)) {
+        if (full && now - last > GC_INTERVAL_NANOS && lastGcNanos.compareAndSet(last, now)) {
             System.gc();
-            return old.stream().anyMatch(this::nearlyFull);
+            return oldGenPools.stream().anyMatch(this::isNearlyFull);
         }
         return full;
     }
 
-    private boolean nearlyFull(MemoryPoolMXBean pool) {
+    private boolean isNearlyFull(MemoryPoolMXBean pool) {
         var live = pool.getCollectionUsage();
-        return live != null && live.getMax() > 0 && live.getUsed() >= part * live.getMax();
+        return live != null && live.getMax() > 0 && live.getUsed() >= threshold * live.getMax();
     }
 }

@@ -23,10 +23,10 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Bounds the requests served at a time as upstream's <a
- * href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/">priority and
- * fairness</a>: FlowSchemas decide which of them wait for others. A watch counts until it has
- * begun; streams and proxied requests never do.
+ * Limits concurrent requests like upstream's <a
+ * href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/">API Priority and
+ * Fairness</a>, with FlowSchemas deciding how they are queued. A watch holds a seat until it is
+ * established. Streams and proxied requests never do.
  */
 public final class PriorityAndFairnessFilter implements Filter {
 
@@ -37,22 +37,22 @@ public final class PriorityAndFairnessFilter implements Filter {
     private final FlowControlGate gate;
     private final Supplier<FlowControlRules> rules;
     private final Supplier<User> user;
-    private final long patienceNanos;
+    private final long maxQueueWaitNanos;
     private final FlowControlMetrics metrics;
 
     /**
-     * @param patience how long a request may wait for its turn
+     * @param maxQueueWait how long a request may wait in a queue
      */
     public PriorityAndFairnessFilter(
             FlowControlGate gate,
             Supplier<FlowControlRules> rules,
             Supplier<User> user,
-            Duration patience,
+            Duration maxQueueWait,
             FlowControlMetrics metrics) {
         this.gate = gate;
         this.rules = rules;
         this.user = user;
-        this.patienceNanos = patience.toNanos();
+        this.maxQueueWaitNanos = maxQueueWait.toNanos();
         this.metrics = metrics;
     }
 
@@ -60,42 +60,45 @@ public final class PriorityAndFairnessFilter implements Filter {
     public void doFilter(ServletRequest servlet, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         var request = (HttpServletRequest) servlet;
-        var call = RequestContext.of(request);
+        var requestContext = RequestContext.of(request);
         var current = rules.get();
-        var flow =
-                call.longRunning() && !call.info().verb().equals("watch")
+        var requestClassification =
+                requestContext.isLongRunning() && !requestContext.info().verb().equals("watch")
                         ? null
-                        : current.flow(user.get(), call.info());
-        if (flow == null) {
+                        : current.classify(user.get(), requestContext.info());
+        if (requestClassification == null) {
             chain.doFilter(request, response);
             return;
         }
-        var answer = (HttpServletResponse) response;
-        answer.setHeader(SCHEMA_HEADER, flow.schemaUid());
-        answer.setHeader(LEVEL_HEADER, flow.level().uid());
-        if (flow.level().limits() == null) {
-            serve(call, request, response, chain);
+        var reply = (HttpServletResponse) response;
+        reply.setHeader(SCHEMA_HEADER, requestClassification.schemaUid());
+        reply.setHeader(LEVEL_HEADER, requestClassification.level().uid());
+        if (requestClassification.level().limits() == null) {
+            serve(requestContext, request, response, chain);
             return;
         }
         long arrived = System.nanoTime();
-        var ticket = ticket(current, flow);
-        call.waited().add(System.nanoTime() - arrived);
-        FlowControlSeat.keep(request, () -> gate.leave(ticket));
+        var ticket = acquireSeat(current, requestClassification);
+        requestContext.waitNanos().add(System.nanoTime() - arrived);
+        FlowControlSeat.attach(request, () -> gate.release(ticket));
         try {
-            serve(call, request, response, chain);
+            serve(requestContext, request, response, chain);
         } finally {
-            gate.leave(ticket);
+            gate.release(ticket);
         }
     }
 
     private void serve(
-            RequestContext call, ServletRequest request, ServletResponse response, FilterChain chain)
+            RequestContext requestContext,
+            ServletRequest request,
+            ServletResponse response,
+            FilterChain chain)
             throws IOException, ServletException {
-        if (call.longRunning()) {
+        if (requestContext.isLongRunning()) {
             chain.doFilter(request, response);
             return;
         }
-        var running = metrics.running(call.info());
+        var running = metrics.inFlightCounter(requestContext.info());
         running.increment();
         try {
             chain.doFilter(request, response);
@@ -104,28 +107,30 @@ public final class PriorityAndFairnessFilter implements Filter {
         }
     }
 
-    private SeatTicket ticket(FlowControlRules current, RequestClassification flow) throws IOException {
-        metrics.seen(flow.level().name(), gate);
-        var ticket = gate.arrive(current, flow);
+    private SeatTicket acquireSeat(
+            FlowControlRules current, RequestClassification requestClassification)
+            throws IOException {
+        metrics.registerLevel(requestClassification.level().name(), gate);
+        var ticket = gate.arrive(current, requestClassification);
         if (ticket == null) {
-            throw refused(flow, "queue-full");
+            throw reject(requestClassification, "queue-full");
         }
         if (!ticket.mayRun() && !await(ticket)) {
-            throw refused(flow, "time-out");
+            throw reject(requestClassification, "time-out");
         }
         return ticket;
     }
 
-    private ApiException refused(RequestClassification flow, String reason) {
-        metrics.refused(flow, reason);
+    private ApiException reject(RequestClassification requestClassification, String reason) {
+        metrics.recordRejection(requestClassification, reason);
         return ApiException.tooManyRequests(
                 "Too many requests, please try again later.", RETRY_AFTER_SECONDS);
     }
 
-    /** The time limit of the whole request ends the waiting, too, by an interrupt. */
+    /** The overall request timeout also ends the wait, with an interrupt. */
     private boolean await(SeatTicket ticket) throws IOException {
         try {
-            return gate.await(ticket, patienceNanos);
+            return gate.await(ticket, maxQueueWaitNanos);
         } catch (InterruptedException e) {
             throw new InterruptedIOException("interrupted while waiting for a seat");
         }

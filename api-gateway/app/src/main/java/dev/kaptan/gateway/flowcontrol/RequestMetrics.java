@@ -18,10 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Upstream's {@code apiserver_request_*} meters. */
-public final class RequestMetrics implements RequestLifecycleFilter.CompletionListener, LongRunningTracker {
+/** Upstream's {@code apiserver_request_*} metrics. */
+public final class RequestMetrics
+        implements RequestLifecycleFilter.CompletionListener, LongRunningTracker {
 
-    /** Paths are the clients' choice: beyond this many series all go into one. */
+    /** Clients control the paths, so series beyond this limit are merged into one. */
     private static final int MAX_SERIES = 4000;
 
     private static final Duration[] BUCKETS = {
@@ -30,8 +31,8 @@ public final class RequestMetrics implements RequestLifecycleFilter.CompletionLi
         Duration.ofSeconds(15), Duration.ofSeconds(60)
     };
 
-    /** With those that Kubernetes' service level objectives name: 1, 5 and 30 seconds. */
-    private static final Duration[] OWN_BUCKETS = {
+    /** Includes the thresholds of the Kubernetes service level objectives: 1, 5 and 30 seconds. */
+    private static final Duration[] SLI_BUCKETS = {
         Duration.ofMillis(50), Duration.ofMillis(100), Duration.ofMillis(200),
         Duration.ofMillis(400), Duration.ofMillis(600), Duration.ofMillis(800),
         Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(5),
@@ -40,11 +41,11 @@ public final class RequestMetrics implements RequestLifecycleFilter.CompletionLi
 
     private final MeterRegistry meters;
     private final Map<RequestLabels, Timer> durations = new ConcurrentHashMap<>();
-    private final Map<RequestLabels, Timer> ownDurations = new ConcurrentHashMap<>();
-    private final Map<ResponseKey, Counter> answers = new ConcurrentHashMap<>();
+    private final Map<RequestLabels, Timer> sliDurations = new ConcurrentHashMap<>();
+    private final Map<ResponseKey, Counter> responses = new ConcurrentHashMap<>();
     private final Map<RequestLabels, AtomicInteger> running = new ConcurrentHashMap<>();
 
-    private record ResponseKey(RequestLabels series, int code) {}
+    private record ResponseKey(RequestLabels requestLabels, int code) {}
 
     private record RequestLabels(
             String verb,
@@ -96,61 +97,68 @@ public final class RequestMetrics implements RequestLifecycleFilter.CompletionLi
 
     public RequestMetrics(MeterRegistry meters) {
         this.meters = meters;
-        terminations(RequestLabels.OTHER, 429); // rates begin with the first one
+        // registered early so that rates include the first termination
+        terminations(RequestLabels.OTHER, 429);
     }
 
     @Override
-    public void answered(RequestContext call, int code, long nanos) {
-        var series = bounded(RequestLabels.of(call.info()));
-        answers.computeIfAbsent(new ResponseKey(series, code), this::counter).increment();
-        if (!call.longRunning()) {
-            durations.computeIfAbsent(series, this::timer).record(nanos, TimeUnit.NANOSECONDS);
-            long own = Math.max(0, nanos - call.waited().sum());
-            ownDurations.computeIfAbsent(series, this::ownTimer).record(own, TimeUnit.NANOSECONDS);
-            if (endedInSelfDefence(series, code)) {
-                terminations(series, code).increment();
+    public void onCompleted(RequestContext requestContext, int code, long nanos) {
+        var requestLabels = bounded(RequestLabels.of(requestContext.info()));
+        responses.computeIfAbsent(new ResponseKey(requestLabels, code), this::counter).increment();
+        if (!requestContext.isLongRunning()) {
+            durations
+                    .computeIfAbsent(requestLabels, this::timer)
+                    .record(nanos, TimeUnit.NANOSECONDS);
+            long own = Math.max(0, nanos - requestContext.waitNanos().sum());
+            sliDurations
+                    .computeIfAbsent(requestLabels, this::sliTimer)
+                    .record(own, TimeUnit.NANOSECONDS);
+            if (isTermination(requestLabels, code)) {
+                terminations(requestLabels, code).increment();
             }
         }
     }
 
-    /** An eviction that a budget does not allow is a 429 of another kind. */
-    private static boolean endedInSelfDefence(RequestLabels series, int code) {
-        return code == 504 || (code == 429 && !series.subresource.equals("eviction"));
+    /** A 429 for an eviction comes from a disruption budget, not from overload protection. */
+    private static boolean isTermination(RequestLabels requestLabels, int code) {
+        return code == 504 || (code == 429 && !requestLabels.subresource.equals("eviction"));
     }
 
-    private Counter terminations(RequestLabels series, int code) {
+    private Counter terminations(RequestLabels requestLabels, int code) {
         return Counter.builder("apiserver.request.terminations")
-                .description("Requests that were ended to protect the server")
-                .tags(series.tags())
+                .description("Requests terminated to protect the server")
+                .tags(requestLabels.tags())
                 .tag("code", String.valueOf(code))
                 .register(meters);
     }
 
-    private RequestLabels bounded(RequestLabels series) {
-        return answers.size() < MAX_SERIES || durations.containsKey(series) ? series : RequestLabels.OTHER;
+    private RequestLabels bounded(RequestLabels requestLabels) {
+        return responses.size() < MAX_SERIES || durations.containsKey(requestLabels)
+                ? requestLabels
+                : RequestLabels.OTHER;
     }
 
-    private Counter counter(ResponseKey answered) {
+    private Counter counter(ResponseKey key) {
         return Counter.builder("apiserver.request")
-                .description("Requests answered")
-                .tags(answered.series.tags())
-                .tag("code", String.valueOf(answered.code))
+                .description("Completed requests")
+                .tags(key.requestLabels.tags())
+                .tag("code", String.valueOf(key.code))
                 .register(meters);
     }
 
-    private Timer timer(RequestLabels series) {
+    private Timer timer(RequestLabels requestLabels) {
         return Timer.builder("apiserver.request.duration")
-                .description("Time to answer, watches and streams apart")
-                .tags(series.tags())
+                .description("Request latency, excluding watches and streams")
+                .tags(requestLabels.tags())
                 .serviceLevelObjectives(BUCKETS)
                 .register(meters);
     }
 
-    private Timer ownTimer(RequestLabels series) {
+    private Timer sliTimer(RequestLabels requestLabels) {
         return Timer.builder("apiserver.request.sli.duration")
-                .description("As the duration, without waits for a turn and for webhooks")
-                .tags(series.tags())
-                .serviceLevelObjectives(OWN_BUCKETS)
+                .description("Request latency, excluding time spent in queues and webhooks")
+                .tags(requestLabels.tags())
+                .serviceLevelObjectives(SLI_BUCKETS)
                 .register(meters);
     }
 
@@ -166,11 +174,11 @@ public final class RequestMetrics implements RequestLifecycleFilter.CompletionLi
         };
     }
 
-    private AtomicInteger gauge(RequestLabels series) {
+    private AtomicInteger gauge(RequestLabels requestLabels) {
         var count = new AtomicInteger();
         io.micrometer.core.instrument.Gauge.builder("apiserver.longrunning.requests", count::get)
-                .description("Watches and streams that run")
-                .tags(series.tags())
+                .description("Active watches and streams")
+                .tags(requestLabels.tags())
                 .strongReference(true)
                 .register(meters);
         return count;

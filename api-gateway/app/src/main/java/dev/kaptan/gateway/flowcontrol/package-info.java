@@ -1,4 +1,4 @@
-/** Limits and measures the requests in progress; never checks permissions. */
+/** Limits and measures in-flight requests. This package does not check permissions. */
 @NullMarked
 package dev.kaptan.gateway.flowcontrol;
 

@@ -20,10 +20,10 @@ import java.io.InterruptedIOException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The whole API tree: hands each request to the engine and carries its answer out. */
+/** Handles all API paths: passes each request to the engine and writes its response. */
 public final class ApiHandler implements HttpRequestHandler {
 
-    /** Smaller answers are bounded by the number of requests. */
+    /** Smaller responses are not counted, because the request concurrency limit bounds them. */
     private static final int COUNTED_FROM_BYTES = 16 * 1024;
 
     private static final int RETRY_AFTER_SECONDS = 1;
@@ -31,128 +31,133 @@ public final class ApiHandler implements HttpRequestHandler {
     private final Supplier<ApiServer> engine;
     private final Function<HttpServletRequest, User> users;
     private final NodeStreamHandler nodes;
-    private final ProxyHandler proxies;
+    private final ProxyHandler proxyHandler;
     private final ExtensionProxyHandler extensions;
     private final LongRunningTracker longRunning;
-    private final FairShareLimiter bodies;
-    private final FairShareLimiter answers;
+    private final FairShareLimiter requestMemory;
+    private final FairShareLimiter responseMemory;
 
     /**
-     * @param bodies bytes of memory that all request bodies share
-     * @param answers bytes of memory that all answers share until they are written
+     * @param requestMemory the memory budget in bytes for all request bodies
+     * @param responseMemory the memory budget in bytes for all responses until they are written
      */
     public ApiHandler(
             Supplier<ApiServer> engine,
             Function<HttpServletRequest, User> users,
             NodeStreamHandler nodes,
-            ProxyHandler proxies,
+            ProxyHandler proxyHandler,
             ExtensionProxyHandler extensions,
             LongRunningTracker longRunning,
-            FairShareLimiter bodies,
-            FairShareLimiter answers) {
+            FairShareLimiter requestMemory,
+            FairShareLimiter responseMemory) {
         this.engine = engine;
         this.users = users;
         this.nodes = nodes;
-        this.proxies = proxies;
+        this.proxyHandler = proxyHandler;
         this.extensions = extensions;
         this.longRunning = longRunning;
-        this.bodies = bodies;
-        this.answers = answers;
+        this.requestMemory = requestMemory;
+        this.responseMemory = responseMemory;
     }
 
     @Override
     public void handleRequest(HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        ApiResponse answer = serve(request);
-        if (!(answer instanceof ApiResponse.Document)) {
-            AuditBodyRecorder.of(request).streams(WebSocketProtocols.upgradeAsked(request) ? 101 : 200);
+        ApiResponse reply = serve(request);
+        if (!(reply instanceof ApiResponse.Document)) {
+            AuditBodyRecorder.of(request)
+                    .recordStreamStart(WebSocketProtocols.isUpgradeRequest(request) ? 101 : 200);
         }
-        switch (answer) {
+        switch (reply) {
             case ApiResponse.Document document -> write(document, request, response);
             case ApiResponse.Watch watch -> watch(watch, request, response);
             case ApiResponse.NodeStream stream -> nodes.connect(stream, request, response);
-            case ApiResponse.Proxy proxy -> proxies.pass(proxy, request, response);
+            case ApiResponse.Proxy proxy -> proxyHandler.forward(proxy, request, response);
             case ApiResponse.ExtensionServer server ->
-                    extensions.pass(server, users.apply(request), request, response);
+                    extensions.forward(server, users.apply(request), request, response);
         }
     }
 
-    /** A client that does not read holds its answer: all of them together have a bound. */
+    /** A client that does not read pins its response in memory, so the total is bounded. */
     private void write(
             ApiResponse.Document document, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        AuditBodyRecorder.of(request).answered(document);
+        AuditBodyRecorder.of(request).recordResponse(document);
         long memory = document.content().memory();
         if (memory < COUNTED_FROM_BYTES) {
             DocumentResponseWriter.write(document, request, response);
             return;
         }
         String user = users.apply(request).name();
-        if (!answers.tryTake(user, memory)) {
+        if (!responseMemory.tryAcquire(user, memory)) {
             throw ApiException.tooManyRequests(
-                    "Too much memory is taken by answers that are being written, please try again"
-                            + " later or ask for fewer objects at a time.",
+                    "Responses in progress are using too much memory, please try again later or"
+                            + " request fewer objects at a time.",
                     RETRY_AFTER_SECONDS);
         }
         try {
             DocumentResponseWriter.write(document, request, response);
         } finally {
-            answers.giveBack(user, memory);
+            responseMemory.release(user, memory);
         }
     }
 
     private ApiResponse serve(HttpServletRequest request) {
         User user = users.apply(request);
-        try (var body = new BoundedRequestBody(request, user.name(), bodies)) {
-            var asked = apiRequest(request, user, body);
+        try (var body = new BoundedRequestBody(request, user.name(), requestMemory)) {
+            var requested = apiRequest(request, user, body);
             return WebhookLatencyTracker.during(
-                    RequestContext.of(request).waited()::add, () -> engine.get().serve(asked));
+                    RequestContext.of(request).waitNanos()::add,
+                    () -> engine.get().serve(requested));
         }
     }
 
-    private static ApiRequest apiRequest(HttpServletRequest request, User user, BoundedRequestBody body) {
-        var call = RequestContext.of(request);
+    private static ApiRequest apiRequest(
+            HttpServletRequest request, User user, BoundedRequestBody body) {
+        var requestContext = RequestContext.of(request);
         String contentType = header(request.getContentType(), "");
         return new ApiRequest(
                 request.getMethod(),
-                call.info(),
-                call.query(),
+                requestContext.info(),
+                requestContext.query(),
                 header(request.getHeader("Accept"), "*/*"),
                 contentType,
                 header(request.getHeader("User-Agent"), ""),
                 user,
                 () -> {
                     byte[] read = body.read();
-                    AuditBodyRecorder.of(request).asked(read, contentType);
+                    AuditBodyRecorder.of(request).recordRequestBody(read, contentType);
                     return read;
                 });
     }
 
-    private static String header(@Nullable String value, String otherwise) {
-        return value == null ? otherwise : value;
+    private static String header(@Nullable String value, String fallback) {
+        return value == null ? fallback : value;
     }
 
     private void watch(
             ApiResponse.Watch watch, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        FlowControlSeat.giveBack(request);
+        FlowControlSeat.release(request);
         var running = longRunning.begin(RequestContext.of(request).info());
-        if (WebSocketProtocols.upgradeAsked(request)) {
+        if (WebSocketProtocols.isUpgradeRequest(request)) {
             WebSocketWatch.upgrade(watch, request, response, running::end);
             return;
         }
-        try (var departure = ClientDisconnectDetector.of(request, Thread.currentThread()::interrupt)) {
+        try (var disconnectDetector =
+                ClientDisconnectDetector.of(request, Thread.currentThread()::interrupt)) {
             HttpWatchWriter.write(watch, response);
         } catch (InterruptedException e) {
-            throw new InterruptedIOException("the client has gone or the server is stopping");
+            throw new InterruptedIOException("the client disconnected or the server is stopping");
         } finally {
             running.end();
-            // The thread goes on with other requests of the connection.
+            // Clear the interrupt, because the thread goes on to serve other requests of the
+            // connection.
             Thread.interrupted();
         }
     }
 
-    /** Connects clients with the streams of node agents. */
+    /** Connects clients to kubelet streams. */
     @FunctionalInterface
     public interface NodeStreamHandler {
         void connect(
@@ -162,18 +167,18 @@ public final class ApiHandler implements HttpRequestHandler {
                 throws IOException;
     }
 
-    /** Passes requests on to other servers. */
+    /** Proxies requests to other servers. */
     @FunctionalInterface
     public interface ProxyHandler {
-        void pass(
+        void forward(
                 ApiResponse.Proxy target, HttpServletRequest request, HttpServletResponse response)
                 throws IOException;
     }
 
-    /** Passes requests on to extension servers, in the name of their users. */
+    /** Proxies requests to extension API servers on behalf of their users. */
     @FunctionalInterface
     public interface ExtensionProxyHandler {
-        void pass(
+        void forward(
                 ApiResponse.ExtensionServer server,
                 User user,
                 HttpServletRequest request,

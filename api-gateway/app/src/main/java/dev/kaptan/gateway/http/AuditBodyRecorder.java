@@ -5,45 +5,48 @@ import dev.kaptan.api.model.status.Status;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Sees what a request says and gets; only requests that are written down have a witness. */
+/**
+ * Records the request body and the response for auditing. Only audited requests have a recorder.
+ */
 public interface AuditBodyRecorder {
 
-    /** The body as it came, before anything read it. */
-    void asked(byte[] body, String contentType);
+    /** Records the raw request body, before it is decoded. */
+    void recordRequestBody(byte[] body, String contentType);
 
-    /** The answer is a stream, which begins now. */
-    void streams(int code);
+    /** Records the start of a streaming response. */
+    void recordStreamStart(int code);
 
-    void answered(ApiResponse.Document document);
+    void recordResponse(ApiResponse.Document document);
 
-    void failed(Status status);
+    void recordFailure(Status status);
 
-    /** Lets a witness see the request from now on. */
-    static void attend(HttpServletRequest request, AuditBodyRecorder witness) {
-        request.setAttribute(AuditBodyRecorder.class.getName(), witness);
+    /** Attaches a recorder to the request. */
+    static void attach(HttpServletRequest request, AuditBodyRecorder recorder) {
+        request.setAttribute(AuditBodyRecorder.class.getName(), recorder);
     }
 
-    /** That of a request; one that looks away where it has none. */
+    /** Returns the request's recorder, or a no-op one if it has none. */
     static AuditBodyRecorder of(HttpServletRequest request) {
-        return request.getAttribute(AuditBodyRecorder.class.getName()) instanceof AuditBodyRecorder witness
-                ? witness
+        return request.getAttribute(AuditBodyRecorder.class.getName())
+                        instanceof AuditBodyRecorder recorder
+                ? recorder
                 : NoOpRecorder.INSTANCE;
     }
 
-    /** Looks away. */
+    /** The recorder for requests that are not audited, which does nothing. */
     enum NoOpRecorder implements AuditBodyRecorder {
         INSTANCE;
 
         @Override
-        public void asked(byte[] body, String contentType) {}
+        public void recordRequestBody(byte[] body, String contentType) {}
 
         @Override
-        public void streams(int code) {}
+        public void recordStreamStart(int code) {}
 
         @Override
-        public void answered(ApiResponse.Document document) {}
+        public void recordResponse(ApiResponse.Document document) {}
 
         @Override
-        public void failed(Status status) {}
+        public void recordFailure(Status status) {}
     }
 }

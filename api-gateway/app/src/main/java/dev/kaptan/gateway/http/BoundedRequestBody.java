@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * A body of at most 3 MiB, upstream's {@code MaxRequestBodyBytes}. It counts in the memory that all
- * bodies share from its first byte until it is closed.
+ * A request body of at most 3 MiB, upstream's {@code MaxRequestBodyBytes}. It counts against the
+ * shared memory budget for bodies from its first byte until it is closed.
  */
 final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable {
 
@@ -24,10 +24,10 @@ final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable {
     private final HttpServletRequest request;
     private final String user;
     private final FairShareLimiter memory;
-    private long counted;
+    private long reservedBytes;
 
     /**
-     * @param memory in bytes
+     * @param memory the shared budget, in bytes
      */
     BoundedRequestBody(HttpServletRequest request, String user, FairShareLimiter memory) {
         this.request = request;
@@ -45,7 +45,7 @@ final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable {
                     discard(in);
                     throw ApiException.requestEntityTooLarge(LIMIT_BYTES);
                 }
-                count(read);
+                reserve(read);
                 whole.write(part, 0, read);
             }
             return whole.toByteArray();
@@ -54,22 +54,25 @@ final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable {
         }
     }
 
-    private void count(int bytes) {
-        if (!memory.tryTake(user, bytes)) {
+    private void reserve(int bytes) {
+        if (!memory.tryAcquire(user, bytes)) {
             throw ApiException.tooManyRequests(
                     "Too many requests, please try again later.", RETRY_AFTER_SECONDS);
         }
-        counted += bytes;
+        reservedBytes += bytes;
     }
 
-    /** Clients that are cut while they still send may never read why. */
+    /**
+     * Drains the body, because a client that is disconnected while sending may never read the
+     * error.
+     */
     private static void discard(InputStream in) throws IOException {
         in.skip(DISCARDED_BYTES);
     }
 
     @Override
     public void close() {
-        memory.giveBack(user, counted);
-        counted = 0;
+        memory.release(user, reservedBytes);
+        reservedBytes = 0;
     }
 }

@@ -13,14 +13,14 @@ import java.util.Locale;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/** Writes whole documents, compressed where that pays. */
+/** Writes non-streaming responses, compressing them if that is worthwhile. */
 final class DocumentResponseWriter {
 
-    /** Upstream's threshold: below it compression costs more time than it saves. */
+    /** Upstream's threshold, below which compression costs more time than it saves. */
     private static final int COMPRESSED_FROM_BYTES = 128 * 1024;
 
-    /** Upstream's list. */
-    private static final List<String> READ_BY_PEOPLE = List.of("curl", "Wget", "Mozilla/5.0");
+    /** The same user agents as in upstream. */
+    private static final List<String> PRETTY_USER_AGENTS = List.of("curl", "Wget", "Mozilla/5.0");
 
     private static final int BUFFER_BYTES = 16 * 1024;
 
@@ -33,10 +33,10 @@ final class DocumentResponseWriter {
         document.headers().forEach(response::setHeader);
         document.warnings().forEach(text -> response.addHeader("Warning", warning(text)));
         var gzipped = document.content().gzipped();
-        boolean indented = gzipped == null && forPeople(document, request);
-        if (isKnown(document, request)) {
+        boolean indented = gzipped == null && shouldPrettyPrint(document, request);
+        if (isNotModified(document, request)) {
             response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
-        } else if (compressible(document, request)) {
+        } else if (shouldCompress(document, request)) {
             response.setHeader("Content-Encoding", "gzip");
             response.addHeader("Vary", "Accept-Encoding");
             if (gzipped != null) {
@@ -69,8 +69,8 @@ final class DocumentResponseWriter {
         }
     }
 
-    /** Whether the client has the document already (RFC 9110 section 13.1.2). */
-    private static boolean isKnown(Document document, HttpServletRequest request) {
+    /** Returns whether the client's cached copy is current (RFC 9110 section 13.1.2). */
+    private static boolean isNotModified(Document document, HttpServletRequest request) {
         var known = request.getHeader("If-None-Match");
         var tag = document.headers().get("ETag");
         return known != null
@@ -80,20 +80,23 @@ final class DocumentResponseWriter {
                         .anyMatch(each -> each.equals(tag) || each.equals("*"));
     }
 
-    /** Whether JSON is indented: where the client says so, else for browsers and the like. */
-    private static boolean forPeople(Document document, HttpServletRequest request) {
+    /**
+     * Returns whether to indent JSON: as the client requests, and by default for browsers and
+     * similar tools.
+     */
+    private static boolean shouldPrettyPrint(Document document, HttpServletRequest request) {
         if (!document.contentType().startsWith("application/json")) {
             return false;
         }
-        var asked = RequestContext.of(request).query().first("pretty");
-        if (!asked.isEmpty()) {
-            return List.of("1", "t", "true").contains(asked.toLowerCase(Locale.ROOT));
+        var requested = RequestContext.of(request).query().first("pretty");
+        if (!requested.isEmpty()) {
+            return List.of("1", "t", "true").contains(requested.toLowerCase(Locale.ROOT));
         }
         var agent = request.getHeader("User-Agent");
-        return agent != null && READ_BY_PEOPLE.stream().anyMatch(agent::startsWith);
+        return agent != null && PRETTY_USER_AGENTS.stream().anyMatch(agent::startsWith);
     }
 
-    private static boolean compressible(Document document, HttpServletRequest request) {
+    private static boolean shouldCompress(Document document, HttpServletRequest request) {
         var accepted = request.getHeader("Accept-Encoding");
         return document.content().length() > COMPRESSED_FROM_BYTES
                 && document.code() == HttpServletResponse.SC_OK
@@ -102,13 +105,19 @@ final class DocumentResponseWriter {
                 && accepted.contains("gzip");
     }
 
-    /** RFC 7234 section 5.5: code 299, no agent, the text as a quoted string. */
+    /**
+     * Formats a Warning header (RFC 7234 section 5.5): code 299, no agent, and the text as a quoted
+     * string.
+     */
     private static String warning(String text) {
         var quoted = text.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ");
         return "299 - \"" + quoted + "\"";
     }
 
-    /** Level 1, as upstream: the network is faster than better compression. */
+    /**
+     * A gzip stream at level 1, as in upstream, because the network is faster than stronger
+     * compression.
+     */
     private static final class FastGzipStream extends GZIPOutputStream {
         FastGzipStream(OutputStream out) throws IOException {
             super(out, BUFFER_BYTES);

@@ -2,23 +2,21 @@ package dev.kaptan.gateway.http;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/**
- * A request's place among those that are served at a time. Giving it back twice does nothing more.
- */
+/** The concurrency slot that a request holds. Releasing it is idempotent. */
 @FunctionalInterface
 public interface FlowControlSeat {
 
-    void giveBack();
+    void release();
 
-    /** Keeps the seat with its request. */
-    static void keep(HttpServletRequest request, FlowControlSeat seat) {
+    /** Attaches the seat to its request. */
+    static void attach(HttpServletRequest request, FlowControlSeat seat) {
         request.setAttribute(FlowControlSeat.class.getName(), seat);
     }
 
-    /** A watch that has begun costs little: it counts no longer. */
-    static void giveBack(HttpServletRequest request) {
+    /** Releases a request's seat early, because an established watch is cheap. */
+    static void release(HttpServletRequest request) {
         if (request.getAttribute(FlowControlSeat.class.getName()) instanceof FlowControlSeat seat) {
-            seat.giveBack();
+            seat.release();
         }
     }
 }

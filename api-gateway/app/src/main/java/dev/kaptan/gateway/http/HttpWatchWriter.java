@@ -10,9 +10,10 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
 /**
- * A watch over plain HTTP: for each event a line of a chunked response, or in a binary form its
- * length in four bytes and the event. The headers go with the first flush, when the watch follows
- * the changes: what a client does after them is among the events.
+ * Streams a watch over plain HTTP: one line per event in a chunked response or, for binary
+ * encodings, a four-byte length followed by the event. The headers are sent with the first flush,
+ * once the watch is established, so it includes every write that the client makes after receiving
+ * them.
  */
 final class HttpWatchWriter {
 
@@ -23,7 +24,8 @@ final class HttpWatchWriter {
         response.setStatus(HttpServletResponse.SC_OK);
         response.setContentType(watch.contentType());
         var out = response.getOutputStream();
-        watch.frames().copyTo(watch.text() ? new LineDelimitedSink(out) : new LengthPrefixedSink(out));
+        watch.frames()
+                .copyTo(watch.text() ? new LineDelimitedSink(out) : new LengthPrefixedSink(out));
     }
 
     private record LineDelimitedSink(OutputStream out) implements Frames.Sink {

@@ -5,18 +5,18 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Indents compact JSON on its way to a person, as Go's {@code json.Indent} does with two spaces. It
- * never holds the document.
+ * Pretty-prints compact JSON while streaming it, like Go's {@code json.Indent} with two spaces. It
+ * never buffers the whole document.
  */
 final class JsonIndentingStream extends FilterOutputStream {
 
     private static final int BUFFER_BYTES = 16 * 1024;
 
     private int depth;
-    private boolean inText;
+    private boolean inString;
     private boolean escaped;
 
-    /** After an opening bracket: an empty object or list stays on its line. */
+    /** Set after an opening bracket, so that an empty object or list stays on one line. */
     private boolean opened;
 
     JsonIndentingStream(OutputStream out) {
@@ -25,9 +25,9 @@ final class JsonIndentingStream extends FilterOutputStream {
 
     @Override
     public void write(int next) throws IOException {
-        if (inText) {
+        if (inString) {
             out.write(next);
-            inText = escaped || next != '"';
+            inString = escaped || next != '"';
             escaped = !escaped && next == '\\';
             return;
         }
@@ -36,23 +36,23 @@ final class JsonIndentingStream extends FilterOutputStream {
             depth--;
         }
         if (opened != closes) {
-            line();
+            newLine();
         }
         opened = false;
         out.write(next);
         switch (next) {
-            case '"' -> inText = true;
+            case '"' -> inString = true;
             case '{', '[' -> {
                 depth++;
                 opened = true;
             }
-            case ',' -> line();
+            case ',' -> newLine();
             case ':' -> out.write(' ');
             default -> {}
         }
     }
 
-    private void line() throws IOException {
+    private void newLine() throws IOException {
         out.write('\n');
         for (int i = 0; i < depth; i++) {
             out.write(' ');

@@ -2,13 +2,13 @@ package dev.kaptan.gateway.http;
 
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 
-/** Counts watches and streams from their beginning to their end. */
+/** Counts active watches and streams. */
 @FunctionalInterface
 public interface LongRunningTracker {
 
     ActiveRequest begin(RequestInfo info);
 
-    /** One that runs; ended once. */
+    /** A handle for an active watch or stream, to be ended once. */
     @FunctionalInterface
     interface ActiveRequest {
         void end();

@@ -10,8 +10,8 @@ import org.springframework.web.HttpRequestHandler;
 import java.io.IOException;
 
 /**
- * Actuator's Prometheus endpoint at {@code /metrics}, authorized as any path that is no resource.
- * Actuator's own mapping would bring the whole of Spring MVC's annotation model, for one path.
+ * Serves Actuator's Prometheus endpoint at {@code /metrics}, authorized like any non-resource URL.
+ * Actuator's own mapping would load all of Spring MVC's annotation support for this one path.
  */
 public final class MetricsHandler implements HttpRequestHandler {
 

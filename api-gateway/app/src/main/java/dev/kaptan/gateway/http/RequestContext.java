@@ -13,15 +13,15 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What a request is about, found out once and known to every filter after that.
+ * The attributes of a request, parsed once and shared with all later filters.
  *
- * @param waited nanoseconds that it waited for its turn and for webhooks so far
+ * @param waitNanos the nanoseconds spent so far waiting in queues and for webhooks
  */
-public record RequestContext(RequestInfo info, QueryParameters query, LongAdder waited) {
+public record RequestContext(RequestInfo info, QueryParameters query, LongAdder waitNanos) {
 
     private static final String ATTRIBUTE = RequestContext.class.getName();
 
-    /** Upstream's long-running check: bounded by neither time nor number. */
+    /** Upstream's long-running subresources, which have no timeout or concurrency limit. */
     private static final Set<String> STREAMS =
             Set.of("attach", "exec", "proxy", "log", "portforward");
 
@@ -29,21 +29,21 @@ public record RequestContext(RequestInfo info, QueryParameters query, LongAdder 
         var path = RequestUriDecoder.path(request.getRequestURI());
         var query = RequestUriDecoder.query(request.getQueryString());
         var info = RequestInfoFactory.parse(request.getMethod(), path, query);
-        var call = new RequestContext(info, query, new LongAdder());
-        request.setAttribute(ATTRIBUTE, call);
-        return call;
+        var requestContext = new RequestContext(info, query, new LongAdder());
+        request.setAttribute(ATTRIBUTE, requestContext);
+        return requestContext;
     }
 
     public static RequestContext of(HttpServletRequest request) {
         return (RequestContext) request.getAttribute(ATTRIBUTE);
     }
 
-    /** Whether a server that stops can wait for the answer; a stream may go on for hours. */
-    boolean endsWithServer() {
-        return !longRunning() || info.verb().equals("watch");
+    /** Returns whether a stopping server can wait for the response. A stream may last for hours. */
+    boolean isAwaitedOnShutdown() {
+        return !isLongRunning() || info.verb().equals("watch");
     }
 
-    public boolean longRunning() {
+    public boolean isLongRunning() {
         return info.resourceRequest()
                 && (info.verb().equals("watch")
                         || info.verb().equals("proxy")
@@ -51,15 +51,15 @@ public record RequestContext(RequestInfo info, QueryParameters query, LongAdder 
     }
 
     /**
-     * How long the client lets the request take: kubectl and helm send {@code timeout=32s}. Watches
-     * and streams have no such limit.
+     * Returns the client's timeout for the request. kubectl and Helm send {@code timeout=32s}.
+     * Watches and streams have none.
      *
-     * @return zero or less where the server's own limit counts alone
-     * @throws ApiException BadRequest where the parameter is no duration
+     * @return zero or less if only the server's limit applies
+     * @throws ApiException BadRequest if the parameter is not a duration
      */
     Duration timeout() {
         String text = query.first("timeout");
-        if (text.isEmpty() || longRunning()) {
+        if (text.isEmpty() || isLongRunning()) {
             return Duration.ZERO;
         }
         try {

@@ -9,15 +9,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends requests that take too long, by interrupting their threads. One sweeper looks at all of them
- * every few seconds, as a timer for each would cost more than most requests. It looks earlier for
- * clients that allow less.
+ * Enforces request timeouts by interrupting request threads. One sweeper checks all requests every
+ * few seconds, because a timer per request would cost more than most requests do. It checks earlier
+ * for clients with a shorter timeout.
  */
 public final class RequestDeadlines implements AutoCloseable {
 
     private static final long SWEEP_NANOS = 2_000_000_000L;
 
-    /** Between two looks, however many clients ask for an early one. */
+    /** The minimum interval between sweeps, however many clients need an early one. */
     private static final long PAUSE_MILLIS = 20;
 
     private final long limitNanos;
@@ -30,17 +30,17 @@ public final class RequestDeadlines implements AutoCloseable {
         sweeper = Thread.ofVirtual().name("request-deadlines").start(this::sweep);
     }
 
-    /** Starts the clock of a request on the calling thread; closing stops it. */
-    Deadline begin(RequestContext call) {
+    /** Starts the deadline of the request on the calling thread. Closing the result cancels it. */
+    Deadline begin(RequestContext requestContext) {
         var deadline = new Deadline(Thread.currentThread(), System.nanoTime() + limitNanos);
-        if (!call.longRunning()) {
+        if (!requestContext.isLongRunning()) {
             pending.add(deadline);
         }
         return deadline;
     }
 
-    /** Upstream's text. */
-    static ApiException passedStatus() {
+    /** Uses upstream's message. */
+    static ApiException timeoutError() {
         return ApiException.timeout("request did not complete within the allotted timeout", 0);
     }
 
@@ -66,21 +66,21 @@ public final class RequestDeadlines implements AutoCloseable {
         sweeper.interrupt();
     }
 
-    /** The time limit of one request. */
+    /** The deadline of one request. */
     final class Deadline implements AutoCloseable {
         private final Thread thread;
         private long atNanos;
         private boolean passed;
-        private boolean over;
+        private boolean closed;
 
         Deadline(Thread thread, long atNanos) {
             this.thread = thread;
             this.atNanos = atNanos;
         }
 
-        /** The time that is left, in nanoseconds; endless once it has passed. */
+        /** Returns the remaining nanoseconds, or the maximum value once the deadline has passed. */
         private synchronized long interruptIfPassed(long now) {
-            if (over || passed) {
+            if (closed || passed) {
                 return Long.MAX_VALUE;
             }
             long left = atNanos - now;
@@ -92,7 +92,7 @@ public final class RequestDeadlines implements AutoCloseable {
             return Long.MAX_VALUE;
         }
 
-        /** Leaves the request less time, counted from its start. */
+        /** Shortens the timeout, measured from the start of the request. */
         void shorten(Duration allowed) {
             long less = limitNanos - allowed.toNanos();
             if (less > 0) {
@@ -105,13 +105,13 @@ public final class RequestDeadlines implements AutoCloseable {
             }
         }
 
-        synchronized boolean passed() {
+        synchronized boolean hasPassed() {
             return passed;
         }
 
         @Override
         public synchronized void close() {
-            over = true;
+            closed = true;
             pending.remove(this);
             if (passed) {
                 Thread.interrupted();

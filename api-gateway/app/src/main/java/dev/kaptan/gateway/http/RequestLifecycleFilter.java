@@ -22,8 +22,8 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * The outermost step of every request: finds out what it is about, bounds its time, counts it, and
- * turns whatever is thrown further in into a Status.
+ * The outermost filter for every request. It parses the request attributes, enforces the timeout,
+ * records metrics and converts exceptions to Status responses.
  */
 public final class RequestLifecycleFilter implements Filter {
 
@@ -47,61 +47,68 @@ public final class RequestLifecycleFilter implements Filter {
         this.random = random;
     }
 
-    /** Hears of every request when it is over. */
+    /** Notified when a request completes. */
     @FunctionalInterface
     public interface CompletionListener {
-        void answered(RequestContext call, int code, long nanos);
+        void onCompleted(RequestContext requestContext, int code, long nanos);
     }
 
     @Override
-    public void doFilter(ServletRequest servlet, ServletResponse answer, FilterChain chain)
+    public void doFilter(ServletRequest servlet, ServletResponse reply, FilterChain chain)
             throws IOException {
         var request = (HttpServletRequest) servlet;
-        var response = (HttpServletResponse) answer;
+        var response = (HttpServletResponse) reply;
         long start = System.nanoTime();
         response.setHeader("Audit-Id", auditId(request.getHeader("Audit-ID")));
         response.setHeader("Cache-Control", "no-cache, private");
         try {
-            var call = RequestContext.begin(request);
-            running.begin(request, call.endsWithServer());
-            bounded(call, request, response, chain);
-            requests.answered(call, response.getStatus(), System.nanoTime() - start);
+            var requestContext = RequestContext.begin(request);
+            running.begin(request, requestContext.isAwaitedOnShutdown());
+            runWithDeadline(requestContext, request, response, chain);
+            requests.onCompleted(requestContext, response.getStatus(), System.nanoTime() - start);
         } catch (ApiException e) {
             StatusWriter.write(e, request, response);
         }
     }
 
-    private void bounded(
-            RequestContext call, HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+    private void runWithDeadline(
+            RequestContext requestContext,
+            HttpServletRequest request,
+            HttpServletResponse response,
+            FilterChain chain)
             throws IOException {
-        try (var deadline = deadlines.begin(call)) {
+        try (var deadline = deadlines.begin(requestContext)) {
             try {
-                Duration allowed = call.timeout();
+                Duration allowed = requestContext.timeout();
                 if (allowed.isPositive()) {
                     deadline.shorten(allowed);
                 }
                 chain.doFilter(request, response);
             } catch (IOException | ServletException | RuntimeException | Error e) {
-                answer(deadline.passed() ? RequestDeadlines.passedStatus() : e, request, response);
+                respondWithError(
+                        deadline.hasPassed() ? RequestDeadlines.timeoutError() : e,
+                        request,
+                        response);
             }
         }
     }
 
-    private void answer(Throwable thrown, HttpServletRequest request, HttpServletResponse response)
+    private void respondWithError(
+            Throwable thrown, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         if (response.isCommitted()) {
-            cut(thrown, request);
+            abortConnection(thrown, request);
         }
         switch (thrown) {
             case ServletException e when e.getCause() != null ->
-                    answer(e.getCause(), request, response);
+                    respondWithError(e.getCause(), request, response);
             case ApiException e -> write(e, request, response);
             case StoreException e when e.reason() == StoreException.Reason.UNAVAILABLE ->
                     write(
                             ApiException.serviceUnavailable(String.valueOf(e.getMessage())),
                             request,
                             response);
-            case IOException e -> cut(e, request);
+            case IOException e -> abortConnection(e, request);
             default -> {
                 log.error("{} {} failed", request.getMethod(), request.getRequestURI(), thrown);
                 write(ApiException.internalError(thrown), request, response);
@@ -110,10 +117,11 @@ public final class RequestLifecycleFilter implements Filter {
     }
 
     /**
-     * Only a broken connection tells a client that has half an answer, and nothing tells one that
-     * has gone. Jetty logs exceptions other than this one.
+     * Aborts the connection, the only way to signal failure after a partial response. A
+     * disconnected client cannot be notified at all. Jetty would log any other exception type.
      */
-    private static void cut(Throwable thrown, HttpServletRequest request) throws IOException {
+    private static void abortConnection(Throwable thrown, HttpServletRequest request)
+            throws IOException {
         log.debug("{} {} was cut", request.getMethod(), request.getRequestURI(), thrown);
         throw new EofException(thrown);
     }
@@ -122,31 +130,31 @@ public final class RequestLifecycleFilter implements Filter {
             ApiException failure, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         response.resetBuffer();
-        takeIn(failure, request);
+        drainBody(failure, request);
         try {
             StatusWriter.write(failure, request, response);
             response.flushBuffer();
         } catch (IOException e) {
-            cut(e, request);
+            abortConnection(e, request);
         }
     }
 
     /**
-     * An answer that comes before the end of the body ends an HTTP/2 stream with an error, and some
-     * clients show that instead. So a short body is read first, as that of a served request is.
+     * Reads a short request body first, as for a successful request. Responding before the end of
+     * the body resets an HTTP/2 stream, and some clients report that error instead.
      */
-    private static void takeIn(ApiException failure, HttpServletRequest request) {
+    private static void drainBody(ApiException failure, HttpServletRequest request) {
         long length = request.getContentLengthLong();
         if (length > 0
                 && length <= SHORT_BODY
                 && failure.code() != HttpServletResponse.SC_UNAUTHORIZED
                 && failure.code() != HttpServletResponse.SC_GATEWAY_TIMEOUT
-                && !RequestContext.of(request).longRunning() // no deadline would end the wait
+                && !RequestContext.of(request).isLongRunning() // no deadline would end the wait
                 && request.getHeader("Expect") == null) {
             try {
                 request.getInputStream().skip(length);
             } catch (IOException | IllegalStateException e) {
-                log.debug("the body of {} does not end", request.getRequestURI(), e);
+                log.debug("Failed to drain the request body of {}", request.getRequestURI(), e);
             }
         }
     }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decodes paths and queries as Go's net/url does: a path is decoded once and wholly, so that {@code
- * %2F} separates like {@code /}; a plus sign means a space in queries alone.
+ * Decodes paths and queries like Go's net/url. A path is decoded once and entirely, so {@code %2F}
+ * is a separator like {@code /}. A plus sign means a space only in queries.
  */
 final class RequestUriDecoder {
 

@@ -10,7 +10,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 
-/** The one place where a failure becomes a Status on the wire. */
+/** Writes a failure as a Status response. All error responses go through this class. */
 public final class StatusWriter {
 
     private StatusWriter() {}
@@ -18,7 +18,7 @@ public final class StatusWriter {
     public static void write(
             ApiException failure, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        AuditBodyRecorder.of(request).failed(failure.status());
+        AuditBodyRecorder.of(request).recordFailure(failure.status());
         var accept = request.getHeader("Accept");
         var format = OutputFormat.ofStatus(accept == null ? "" : accept);
         var tree = failure.status().toJson();

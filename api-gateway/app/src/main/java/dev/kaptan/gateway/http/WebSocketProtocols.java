@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Subprotocols that a WebSocket client offers. Browsers cannot set headers, so one of them may
- * carry the bearer token, which is no protocol to agree on.
+ * Parses the subprotocols that a WebSocket client offers. Browsers cannot set headers, so one entry
+ * may carry the bearer token instead of a real protocol.
  */
 public final class WebSocketProtocols {
 
@@ -21,17 +21,17 @@ public final class WebSocketProtocols {
 
     private WebSocketProtocols() {}
 
-    public static boolean upgradeAsked(HttpServletRequest request) {
+    public static boolean isUpgradeRequest(HttpServletRequest request) {
         return request.getHeader("Sec-WebSocket-Key") != null
                 && "websocket".equalsIgnoreCase(request.getHeader("Upgrade"));
     }
 
-    /** Without the one that carries a token. */
+    /** Returns the offered subprotocols, excluding the one that carries a token. */
     public static List<String> offered(HttpServletRequest request) {
         return all(request).filter(protocol -> !protocol.startsWith(BEARER)).toList();
     }
 
-    /** The token carried in a subprotocol; empty where there is none or it is no base64. */
+    /** Returns the token from a subprotocol, or empty if there is none or it is not base64. */
     public static Optional<String> bearerToken(HttpServletRequest request) {
         return all(request)
                 .filter(protocol -> protocol.startsWith(BEARER))

@@ -19,8 +19,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletionException;
 
 /**
- * A watch over WebSocket: a text message for each event. What the client sends is ignored. Public,
- * as Jetty calls endpoints by reflection.
+ * Streams a watch over WebSocket, one message per event. Client messages are ignored. Public
+ * because Jetty calls endpoints by reflection.
  */
 public final class WebSocketWatch implements Session.Listener.AutoDemanding {
 
@@ -33,7 +33,7 @@ public final class WebSocketWatch implements Session.Listener.AutoDemanding {
         this.ended = ended;
     }
 
-    /** Upgrades the connection; {@code ended} runs when the watch is over. */
+    /** Upgrades the connection. {@code ended} runs when the watch ends. */
     static void upgrade(
             Watch watch, HttpServletRequest request, HttpServletResponse response, Runnable ended)
             throws IOException {
@@ -49,7 +49,7 @@ public final class WebSocketWatch implements Session.Listener.AutoDemanding {
                         response);
         if (!upgraded) {
             ended.run();
-            throw ApiException.badRequest("the request is no valid WebSocket handshake");
+            throw ApiException.badRequest("the request is not a valid WebSocket handshake");
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * HTTP requests become the engine's requests, and its answers become HTTP; it never knows what an
- * object is.
+ * Translates HTTP requests to engine requests, and engine responses to HTTP. This package does not
+ * interpret API objects.
  */
 @NullMarked
 package dev.kaptan.gateway.http;

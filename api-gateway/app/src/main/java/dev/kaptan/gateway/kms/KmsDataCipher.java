@@ -12,8 +12,8 @@ import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Upstream's AES-GCM of KMS v2. A value begins with 32 random bytes, by which its data key is
- * derived from the seed (HKDF, RFC 5869), and a random nonce.
+ * Upstream's AES-GCM scheme for KMS v2. A value starts with 32 random bytes, used to derive its
+ * data key from the seed (HKDF, RFC 5869), and a random nonce.
  */
 record KmsDataCipher(SecretKey seed) {
 
@@ -28,12 +28,12 @@ record KmsDataCipher(SecretKey seed) {
     }
 
     /**
-     * @param context is authenticated with the value
+     * @param context additional authenticated data
      */
     byte[] seal(byte[] plain, byte[] context, SecureRandom random) throws GeneralSecurityException {
         byte[] head = new byte[INFO + NONCE];
         random.nextBytes(head);
-        Cipher cipher = cipher(Cipher.ENCRYPT_MODE, derived(head), head, INFO, context);
+        Cipher cipher = cipher(Cipher.ENCRYPT_MODE, deriveKey(head), head, INFO, context);
         byte[] sealed = Arrays.copyOf(head, head.length + cipher.getOutputSize(plain.length));
         cipher.doFinal(plain, 0, plain.length, sealed, head.length);
         return sealed;
@@ -41,24 +41,28 @@ record KmsDataCipher(SecretKey seed) {
 
     byte[] open(byte[] sealed, byte[] context) throws GeneralSecurityException {
         requireLength(sealed, INFO + NONCE);
-        return cipher(Cipher.DECRYPT_MODE, derived(sealed), sealed, INFO, context)
+        return cipher(Cipher.DECRYPT_MODE, deriveKey(sealed), sealed, INFO, context)
                 .doFinal(sealed, INFO + NONCE, sealed.length - INFO - NONCE);
     }
 
-    /** Opens what upstream wrote before it had seeds: the seed is the data key. */
-    byte[] openDirectly(byte[] sealed, byte[] context) throws GeneralSecurityException {
+    /**
+     * Decrypts a value from before upstream introduced seeds, where the seed itself is the data
+     * key.
+     */
+    byte[] openLegacy(byte[] sealed, byte[] context) throws GeneralSecurityException {
         requireLength(sealed, NONCE);
         return cipher(Cipher.DECRYPT_MODE, seed, sealed, 0, context)
                 .doFinal(sealed, NONCE, sealed.length - NONCE);
     }
 
-    private static void requireLength(byte[] sealed, int shortest) throws GeneralSecurityException {
-        if (sealed.length <= shortest) {
+    private static void requireLength(byte[] sealed, int minLength)
+            throws GeneralSecurityException {
+        if (sealed.length <= minLength) {
             throw new GeneralSecurityException("the value is too short");
         }
     }
 
-    private SecretKey derived(byte[] head) throws GeneralSecurityException {
+    private SecretKey deriveKey(byte[] head) throws GeneralSecurityException {
         byte[] info = Arrays.copyOf(head, INFO);
         return KDF.getInstance("HKDF-SHA256")
                 .deriveKey("AES", HKDFParameterSpec.expandOnly(seed, info, SEED));

@@ -1,5 +1,8 @@
 package dev.kaptan.gateway.kms;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.encryption.EncryptionKey;
 import dev.kaptan.api.engine.storage.encryption.LostKeyException;
@@ -7,9 +10,6 @@ import dev.kaptan.kms.api.Kms.EncryptResponse;
 import dev.kaptan.kms.api.Kms.EncryptedDEKSourceType;
 import dev.kaptan.kms.api.Kms.EncryptedObject;
 import dev.kaptan.kms.api.Kms.StatusResponse;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-
 
 import io.grpc.StatusRuntimeException;
 
@@ -27,9 +27,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
- * Encrypts with a seed that a plug-in keeps encrypted, as upstream does. The plug-in is asked for
- * its status from time to time, and encrypts a new seed whenever it has a new key. While it is
- * gone, writes go on for three minutes, and everything that was read before can be read.
+ * Envelope encryption with a seed that a KMS plugin encrypts, as in upstream. The plugin's status
+ * is checked periodically, and a new seed is generated whenever its key changes. If the plugin is
+ * down, writes continue for three minutes, and previously read values stay readable.
  */
 final class KmsEnvelopeKey implements EncryptionKey {
 
@@ -39,67 +39,68 @@ final class KmsEnvelopeKey implements EncryptionKey {
     private static final EncryptedDEKSourceType SEED =
             EncryptedDEKSourceType.HKDF_SHA256_XNONCE_AES_GCM_SEED;
 
-    /** How long a good answer holds, and a bad one; upstream's. */
-    private static final Duration WELL = Duration.ofSeconds(20);
+    /** How long a healthy and an unhealthy status are cached, as in upstream. */
+    private static final Duration HEALTHY_TTL = Duration.ofSeconds(20);
 
-    private static final Duration ILL = Duration.ofSeconds(3);
+    private static final Duration UNHEALTHY_TTL = Duration.ofSeconds(3);
 
-    /** How long a seed encrypts after the last good answer; upstream's. */
-    private static final Duration COASTING = Duration.ofMinutes(3);
+    /** How long a seed stays usable after the last healthy status, as in upstream. */
+    private static final Duration SEED_VALIDITY = Duration.ofMinutes(3);
 
-    private static final int LONGEST_ID = 1024;
-    private static final int LARGEST_ANNOTATIONS = 32 * 1024;
+    private static final int MAX_ID_LENGTH = 1024;
+    private static final int MAX_ANNOTATION_BYTES = 32 * 1024;
 
-    /** Above it all are forgotten; upstream expects a few thousand at most. */
-    private static final int MOST_SEEDS = 10_000;
+    /** The seed cache is cleared above this size. Upstream expects a few thousand at most. */
+    private static final int MAX_CACHED_SEEDS = 10_000;
 
     private final String name;
     private final KmsPluginClient plugin;
     private final SecureRandom random;
     private final LongSupplier nanoClock;
-    private final Duration patience;
-    private final ReentrantLock asking = new ReentrantLock();
-    private final Map<EncryptedObject, DecryptedSeed> opened = new ConcurrentHashMap<>();
+    private final Duration lostKeyTimeout;
+    private final ReentrantLock statusLock = new ReentrantLock();
+    private final Map<EncryptedObject, DecryptedSeed> seedCache = new ConcurrentHashMap<>();
 
-    /** Since when the plug-in refuses to decrypt with a key, by the key's id, in nanoseconds. */
-    private final Map<String, Long> refusedSince = new ConcurrentHashMap<>();
+    /** When the plugin first refused to decrypt with each key ID, in nanoseconds. */
+    private final Map<String, Long> rejectedSince = new ConcurrentHashMap<>();
 
     private volatile @Nullable CurrentSeed seed;
-    private volatile @Nullable HealthStatus answer;
+    private volatile @Nullable HealthStatus lastStatus;
 
     /**
-     * What encrypts now.
+     * The seed currently used for encryption.
      *
-     * @param head of all values that it encrypts
-     * @param end of its time, in nanoseconds, unless the plug-in is well before
+     * @param head the header of all values that it encrypts
+     * @param end its expiry in nanoseconds, unless a healthy status extends it
      */
     private record CurrentSeed(KmsDataCipher cipher, EncryptedObject head, long end) {}
 
     /**
-     * What the plug-in said last.
+     * The plugin's last reported health.
      *
-     * @param failure what is wrong; empty for nothing
+     * @param failure the error, or empty if it is healthy
      */
     private record HealthStatus(String failure, long nanos) {}
 
     /**
-     * What the plug-in made of a value's head.
+     * The result of decrypting the seed in a value's header.
      *
-     * @param cipher null where it refused
+     * @param cipher null if the plugin refused
      */
-    private record DecryptedSeed(@Nullable KmsDataCipher cipher, String refusal, long nanos) {}
+    private record DecryptedSeed(@Nullable KmsDataCipher cipher, String rejection, long nanos) {}
 
     /**
-     * @param patience how long a plug-in that is well must refuse a key until it counts as lost
+     * @param lostKeyTimeout how long a healthy plugin must reject a key before the key counts as
+     *     lost
      */
     KmsEnvelopeKey(
             String name,
             KmsPluginClient plugin,
             SecureRandom random,
             LongSupplier nanoClock,
-            Duration patience) {
+            Duration lostKeyTimeout) {
         this.name = name;
-        this.patience = patience;
+        this.lostKeyTimeout = lostKeyTimeout;
         this.plugin = plugin;
         this.random = random;
         this.nanoClock = nanoClock;
@@ -127,10 +128,10 @@ final class KmsEnvelopeKey implements EncryptionKey {
         byte[] data = value.getEncryptedData().toByteArray();
         return value.getEncryptedDEKSourceType() == SEED
                 ? cipher.open(data, context)
-                : cipher.openDirectly(data, context);
+                : cipher.openLegacy(data, context);
     }
 
-    /** The plug-in has another key since. */
+    /** A value is stale if the plugin's key has changed since it was written. */
     @Override
     public boolean isStale(byte[] stored, int from) throws GeneralSecurityException {
         EncryptedObject value = value(stored, from);
@@ -142,17 +143,17 @@ final class KmsEnvelopeKey implements EncryptionKey {
         try {
             return EncryptedObject.parser().parseFrom(stored, from, stored.length - from);
         } catch (InvalidProtocolBufferException e) {
-            throw new GeneralSecurityException("it is no value of a KMS plug-in", e);
+            throw new GeneralSecurityException("the value is not in the KMS format", e);
         }
     }
 
     /**
-     * @throws StoreException UNAVAILABLE where the plug-in was gone for too long
+     * @throws StoreException UNAVAILABLE if the plugin has been down for too long
      */
     private CurrentSeed seed() {
         CurrentSeed now = seed;
         if (now != null && isUsable(now)) {
-            if (!isFresh(answer) && !asking.isLocked()) {
+            if (!isFresh(lastStatus) && !statusLock.isLocked()) {
                 Thread.ofVirtual().name("kms " + name).start(this::failure);
             }
             return now;
@@ -160,7 +161,7 @@ final class KmsEnvelopeKey implements EncryptionKey {
         String failure = failure();
         now = seed;
         if (now == null || !isUsable(now)) {
-            throw gone(failure, null);
+            throw unavailable(failure, null);
         }
         return now;
     }
@@ -172,12 +173,12 @@ final class KmsEnvelopeKey implements EncryptionKey {
     private boolean isFresh(@Nullable HealthStatus any) {
         return any != null
                 && nanoClock.getAsLong() - any.nanos()
-                        < (any.failure().isEmpty() ? WELL : ILL).toNanos();
+                        < (any.failure().isEmpty() ? HEALTHY_TTL : UNHEALTHY_TTL).toNanos();
     }
 
-    private StoreException gone(String failure, @Nullable Exception cause) {
+    private StoreException unavailable(String failure, @Nullable Exception cause) {
         return StoreException.unavailable(
-                "the KMS plug-in " + name + " is not healthy: " + failure, cause);
+                "the KMS plugin " + name + " is not healthy: " + failure, cause);
     }
 
     @Override
@@ -187,55 +188,55 @@ final class KmsEnvelopeKey implements EncryptionKey {
 
     @Override
     public String failure() {
-        HealthStatus last = answer;
+        HealthStatus last = lastStatus;
         return last != null && isFresh(last) ? last.failure() : failure(last);
     }
 
     @Override
-    public boolean wasIll() {
-        HealthStatus last = answer;
+    public boolean wasUnhealthy() {
+        HealthStatus last = lastStatus;
         return last != null && !last.failure().isEmpty();
     }
 
     /**
-     * One asks, the others wait for the answer.
+     * One thread checks the status while the others wait for the result.
      *
-     * @param old an answer that does not count any more
+     * @param old the expired status
      */
     private String failure(@Nullable HealthStatus old) {
-        asking.lock();
+        statusLock.lock();
         try {
-            HealthStatus last = answer;
+            HealthStatus last = lastStatus;
             if (last == null || last == old) {
-                last = ask();
-                answer = last;
+                last = checkStatus();
+                lastStatus = last;
             }
             return last.failure();
         } finally {
-            asking.unlock();
+            statusLock.unlock();
         }
     }
 
-    private HealthStatus ask() {
-        long end = nanoClock.getAsLong() + COASTING.toNanos();
+    private HealthStatus checkStatus() {
+        long end = nanoClock.getAsLong() + SEED_VALIDITY.toNanos();
         String failure = "";
         try {
             StatusResponse status = plugin.status();
-            requireWell(status);
+            requireHealthy(status);
             CurrentSeed now = seed;
             seed =
                     now != null && now.head().getKeyID().equals(status.getKeyId())
                             ? new CurrentSeed(now.cipher(), now.head(), end)
                             : newSeed(status.getKeyId(), end);
         } catch (StatusRuntimeException | GeneralSecurityException e) {
-            // gRPC adds the stack traces of what has failed before
+            // gRPC appends the stack traces of earlier failures
             failure = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            LOG.warn("the KMS plug-in {} is not healthy: {}", name, failure);
+            LOG.warn("The KMS plugin {} is not healthy: {}", name, failure);
         }
         return new HealthStatus(failure, nanoClock.getAsLong());
     }
 
-    private static void requireWell(StatusResponse status) throws GeneralSecurityException {
+    private static void requireHealthy(StatusResponse status) throws GeneralSecurityException {
         if (!status.getHealthz().equals("ok")) {
             throw new GeneralSecurityException(
                     "got unexpected healthz status: " + status.getHealthz());
@@ -253,7 +254,8 @@ final class KmsEnvelopeKey implements EncryptionKey {
         requireUsable(sealed);
         if (!sealed.getKeyId().equals(keyId)) {
             throw new GeneralSecurityException(
-                    "it encrypts with another key than its status names: it changes its key");
+                    "it encrypted with a different key than its status reports: key rotation is in"
+                            + " progress");
         }
         EncryptedObject head =
                 EncryptedObject.newBuilder()
@@ -263,8 +265,8 @@ final class KmsEnvelopeKey implements EncryptionKey {
                         .setEncryptedDEKSourceType(SEED)
                         .build();
         var cipher = KmsDataCipher.of(plain);
-        remember(head, new DecryptedSeed(cipher, "", nanoClock.getAsLong()));
-        LOG.info("the KMS plug-in {} encrypts with another key from now on", name);
+        cache(head, new DecryptedSeed(cipher, "", nanoClock.getAsLong()));
+        LOG.info("The KMS plugin {} now encrypts with a new key", name);
         return new CurrentSeed(cipher, head, end);
     }
 
@@ -273,63 +275,63 @@ final class KmsEnvelopeKey implements EncryptionKey {
         for (var each : sealed.getAnnotationsMap().entrySet()) {
             annotations += each.getKey().length() + each.getValue().size();
         }
-        if (sealed.getKeyId().isEmpty() || sealed.getKeyId().length() > LONGEST_ID) {
-            throw new GeneralSecurityException("its key has no id, or one above 1 kB");
+        if (sealed.getKeyId().isEmpty() || sealed.getKeyId().length() > MAX_ID_LENGTH) {
+            throw new GeneralSecurityException("its key ID is empty or larger than 1 kB");
         }
-        if (sealed.getCiphertext().isEmpty() || sealed.getCiphertext().size() > LONGEST_ID) {
-            throw new GeneralSecurityException("it answers no ciphertext, or one above 1 kB");
+        if (sealed.getCiphertext().isEmpty() || sealed.getCiphertext().size() > MAX_ID_LENGTH) {
+            throw new GeneralSecurityException("its ciphertext is empty or larger than 1 kB");
         }
-        if (annotations > LARGEST_ANNOTATIONS) {
-            throw new GeneralSecurityException("its annotations are above 32 kB");
+        if (annotations > MAX_ANNOTATION_BYTES) {
+            throw new GeneralSecurityException("its annotations are larger than 32 kB");
         }
     }
 
-    private void remember(EncryptedObject head, DecryptedSeed result) {
-        if (opened.size() >= MOST_SEEDS) {
-            opened.clear();
+    private void cache(EncryptedObject head, DecryptedSeed result) {
+        if (seedCache.size() >= MAX_CACHED_SEEDS) {
+            seedCache.clear();
         }
-        opened.put(head, result);
+        seedCache.put(head, result);
     }
 
     private KmsDataCipher cipher(EncryptedObject head) throws GeneralSecurityException {
-        DecryptedSeed known = opened.get(head);
+        DecryptedSeed known = seedCache.get(head);
         if (known == null
                 || known.cipher() == null
-                        && nanoClock.getAsLong() - known.nanos() > WELL.toNanos()) {
+                        && nanoClock.getAsLong() - known.nanos() > HEALTHY_TTL.toNanos()) {
             known = decrypted(head);
-            remember(head, known);
+            cache(head, known);
         }
         if (known.cipher() == null) {
-            throw new LostKeyException(known.refusal());
+            throw new LostKeyException(known.rejection());
         }
         return known.cipher();
     }
 
     /**
-     * Tells a key that is lost from a plug-in that is ill, or has too much to do: the one costs its
-     * values, the other a wait. While it is known to be ill it is not asked.
+     * Distinguishes a lost key, which makes its values unreadable, from an unhealthy or overloaded
+     * plugin, which only causes a delay. A plugin that is known to be unhealthy is not called.
      */
     private DecryptedSeed decrypted(EncryptedObject head) {
-        HealthStatus last = answer;
+        HealthStatus last = lastStatus;
         if (last != null && isFresh(last) && !last.failure().isEmpty()) {
-            throw gone(last.failure(), null);
+            throw unavailable(last.failure(), null);
         }
         try {
             var cipher = KmsDataCipher.of(plugin.decrypt(head));
-            refusedSince.remove(head.getKeyID());
+            rejectedSince.remove(head.getKeyID());
             return new DecryptedSeed(cipher, "", nanoClock.getAsLong());
         } catch (StatusRuntimeException | IllegalArgumentException e) {
             String failure = failure(last);
             if (!failure.isEmpty()) {
-                throw gone(failure, e);
+                throw unavailable(failure, e);
             }
             long now = nanoClock.getAsLong();
-            String refusal = "the KMS plug-in " + name + " does not open it: " + e.getMessage();
-            if (now - refusedSince.computeIfAbsent(head.getKeyID(), _ -> now)
-                    < patience.toNanos()) {
-                throw StoreException.unavailable(refusal, e);
+            String rejection = "the KMS plugin " + name + " cannot decrypt it: " + e.getMessage();
+            if (now - rejectedSince.computeIfAbsent(head.getKeyID(), _ -> now)
+                    < lostKeyTimeout.toNanos()) {
+                throw StoreException.unavailable(rejection, e);
             }
-            return new DecryptedSeed(null, refusal, now);
+            return new DecryptedSeed(null, rejection, now);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.gateway.kms;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.kms.api.KeyManagementServiceGrpc;
 import dev.kaptan.kms.api.KeyManagementServiceGrpc.KeyManagementServiceBlockingStub;
 import dev.kaptan.kms.api.Kms.DecryptRequest;
@@ -8,8 +10,6 @@ import dev.kaptan.kms.api.Kms.EncryptResponse;
 import dev.kaptan.kms.api.Kms.EncryptedObject;
 import dev.kaptan.kms.api.Kms.StatusRequest;
 import dev.kaptan.kms.api.Kms.StatusResponse;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -27,8 +27,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The calls of a plug-in behind a socket; each fails as gRPC does, and in time. The plug-in may
- * come later, go, and come back.
+ * A gRPC client for a KMS plugin on a Unix socket. Each call has a deadline and fails with a gRPC
+ * status. The plugin may start late or restart.
  */
 final class KmsPluginClient implements AutoCloseable {
 
@@ -45,14 +45,16 @@ final class KmsPluginClient implements AutoCloseable {
                 NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
                         .eventLoopGroup(loop)
                         .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
-                        .withOption(ChannelOption.SO_KEEPALIVE, null) // gRPC's, for TCP alone
-                        .overrideAuthority("localhost") // Go's servers refuse a path
+                        .withOption(
+                                ChannelOption.SO_KEEPALIVE,
+                                null) // gRPC's default, which applies only to TCP
+                        .overrideAuthority("localhost") // Go servers reject a path as the authority
                         .usePlaintext()
                         .build();
     }
 
     private KeyManagementServiceBlockingStub stub() {
-        channel.resetConnectBackoff(); // it may be back
+        channel.resetConnectBackoff(); // the plugin may have restarted
         return KeyManagementServiceGrpc.newBlockingStub(channel)
                 .withWaitForReady()
                 .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -74,7 +76,7 @@ final class KmsPluginClient implements AutoCloseable {
                                 .build());
     }
 
-    /** What the plug-in once encrypted for a value. */
+    /** Decrypts the seed that the plugin encrypted for a value. */
     byte[] decrypt(EncryptedObject value) {
         return stub().decrypt(
                         DecryptRequest.newBuilder()

@@ -12,39 +12,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Connects to plug-ins; what stays in a file that changes keeps its connection and its seed. */
+/**
+ * Manages the connections to KMS plugins. A plugin that is unchanged by a configuration reload
+ * keeps its connection and seed.
+ */
 public final class KmsPluginPool implements KmsPluginConnector, AutoCloseable {
 
     private record PluginSettings(String name, Path socket, Duration timeout) {}
 
-    /** Vaults refuse for a moment when they have just started, or are asked too often. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** Key vaults briefly reject calls right after they start or when they throttle. */
+    private static final Duration LOST_KEY_TIMEOUT = Duration.ofSeconds(30);
 
     private final LongSupplier nanoClock;
-    private final Duration patience;
+    private final Duration lostKeyTimeout;
     private final Map<PluginSettings, KmsEnvelopeKey> keys = new HashMap<>();
     private final List<KmsPluginClient> connected = new ArrayList<>();
 
-    private KmsPluginPool(LongSupplier nanoClock, Duration patience) {
+    private KmsPluginPool(LongSupplier nanoClock, Duration lostKeyTimeout) {
         this.nanoClock = nanoClock;
-        this.patience = patience;
+        this.lostKeyTimeout = lostKeyTimeout;
     }
 
-    /** For servers: a key counts as lost once it has been refused for half a minute. */
-    public static KmsPluginPool patient() {
-        return patient(System::nanoTime);
+    /** Creates a pool for servers, where a key counts as lost after half a minute of rejections. */
+    public static KmsPluginPool forServer() {
+        return forServer(System::nanoTime);
     }
 
-    static KmsPluginPool patient(LongSupplier nanoClock) {
-        return new KmsPluginPool(nanoClock, PATIENCE);
+    static KmsPluginPool forServer(LongSupplier nanoClock) {
+        return new KmsPluginPool(nanoClock, LOST_KEY_TIMEOUT);
     }
 
-    /** For commands, which name what they cannot read and go on with the rest. */
-    public static KmsPluginPool impatient() {
-        return impatient(System::nanoTime);
+    /** Creates a pool for commands, which report unreadable values and continue with the rest. */
+    public static KmsPluginPool forCommand() {
+        return forCommand(System::nanoTime);
     }
 
-    static KmsPluginPool impatient(LongSupplier nanoClock) {
+    static KmsPluginPool forCommand(LongSupplier nanoClock) {
         return new KmsPluginPool(nanoClock, Duration.ZERO);
     }
 
@@ -56,7 +59,8 @@ public final class KmsPluginPool implements KmsPluginConnector, AutoCloseable {
     private KmsEnvelopeKey connect(PluginSettings settings) {
         var plugin = new KmsPluginClient(settings.socket(), settings.timeout());
         connected.add(plugin);
-        return new KmsEnvelopeKey(settings.name(), plugin, new SecureRandom(), nanoClock, patience);
+        return new KmsEnvelopeKey(
+                settings.name(), plugin, new SecureRandom(), nanoClock, lostKeyTimeout);
     }
 
     @Override

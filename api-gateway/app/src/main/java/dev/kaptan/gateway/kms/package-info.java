@@ -1,4 +1,4 @@
-/** Encrypts objects with keys that a plug-in keeps (KMS v2); no key of a plug-in comes here. */
+/** Encrypts objects at rest through a KMS v2 plugin. The plugin's keys never reach this process. */
 @NullMarked
 package dev.kaptan.gateway.kms;
 

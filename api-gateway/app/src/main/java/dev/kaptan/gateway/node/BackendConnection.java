@@ -18,13 +18,13 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** One connection to a node agent or another server, with one HTTP/1.1 request on it. */
+/** A connection to a kubelet or another backend that carries one HTTP/1.1 request. */
 final class BackendConnection implements AutoCloseable {
 
-    private static final Duration CONNECT = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Time to answer the request; what streams after that may be silent for ever. */
-    private static final Duration ANSWER = Duration.ofSeconds(30);
+    /** The timeout for the response head. The stream that follows may stay idle indefinitely. */
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
     private final Socket socket;
     private final InputStream in;
@@ -35,36 +35,36 @@ final class BackendConnection implements AutoCloseable {
     }
 
     /**
-     * Connects and makes sure that it is the node that answers.
+     * Connects and verifies the node's identity.
      *
      * @param tls null for plain TCP
-     * @param nodeName null for a server that need not say who it is
+     * @param nodeName null to skip the identity check
      */
     static BackendConnection open(
             @Nullable SSLContext tls, String host, int port, @Nullable String nodeName)
             throws IOException {
-        return open(tls, host, port, nodeName, ANSWER);
+        return open(tls, host, port, nodeName, RESPONSE_TIMEOUT);
     }
 
     /**
-     * As {@link #open(SSLContext, String, int, String)}.
+     * Like {@link #open(SSLContext, String, int, String)}.
      *
-     * @param patience how long the server may be silent before it answers
+     * @param responseTimeout how long to wait for the response
      */
     static BackendConnection open(
             @Nullable SSLContext tls,
             String host,
             int port,
             @Nullable String nodeName,
-            Duration patience)
+            Duration responseTimeout)
             throws IOException {
         var socket = tls == null ? new Socket() : tls.getSocketFactory().createSocket();
         try {
-            long connect = Math.min(CONNECT.toMillis(), patience.toMillis());
+            long connect = Math.min(CONNECT_TIMEOUT.toMillis(), responseTimeout.toMillis());
             socket.connect(new InetSocketAddress(host, port), (int) connect);
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
-            socket.setSoTimeout((int) patience.toMillis());
+            socket.setSoTimeout((int) responseTimeout.toMillis());
             if (socket instanceof SSLSocket secured) {
                 secured.startHandshake();
                 if (nodeName != null) {
@@ -78,21 +78,24 @@ final class BackendConnection implements AutoCloseable {
         }
     }
 
-    /** Sends a request without a body and reads the head of the answer. */
+    /** Sends a request without a body and reads the response head. */
     BackendResponse get(String target, Map<String, String> headers) throws IOException {
         send("GET", target, headers.entrySet());
-        return answer("GET", false);
+        return readResponse("GET", false);
     }
 
-    /** Sends the head of a request. */
+    /** Sends the request head. */
     void send(String method, String target, Collection<Map.Entry<String, String>> headers)
             throws IOException {
         var head = new StringBuilder();
-        head.append(method).append(' ').append(checked(target)).append(" HTTP/1.1\r\n");
+        head.append(method)
+                .append(' ')
+                .append(requireNoControlChars(target))
+                .append(" HTTP/1.1\r\n");
         headers.forEach(header ->
                 head.append(header.getKey())
                         .append(": ")
-                        .append(checked(header.getValue()))
+                        .append(requireNoControlChars(header.getValue()))
                         .append("\r\n"));
         head.append("\r\n");
         var out = socket.getOutputStream();
@@ -101,30 +104,30 @@ final class BackendConnection implements AutoCloseable {
     }
 
     /**
-     * Reads the head of the answer.
+     * Reads the response head.
      *
-     * @param patient whether the server may take as long as it likes
+     * @param noTimeout whether to wait without a timeout
      */
-    BackendResponse answer(String method, boolean patient) throws IOException {
-        if (patient) {
+    BackendResponse readResponse(String method, boolean noTimeout) throws IOException {
+        if (noTimeout) {
             socket.setSoTimeout(0);
         }
-        var answer = BackendResponse.read(method, in);
+        var response = BackendResponse.read(method, in);
         socket.setSoTimeout(0);
-        return answer;
+        return response;
     }
 
-    /** Nothing that a client sent may end a line and begin a header of its own. */
-    private static String checked(String text) {
+    /** Prevents header injection through line breaks in client input. */
+    private static String requireNoControlChars(String text) {
         if (text.chars().anyMatch(c -> c < ' ' && c != '\t' || c == 0x7f)) {
             throw new IllegalArgumentException("control characters in a request to a node");
         }
         return text;
     }
 
-    /** Has reading fail where nothing comes for that long. */
-    void limitSilence(Duration longest) throws IOException {
-        socket.setSoTimeout((int) longest.toMillis());
+    /** Makes reads fail if no data arrives for this long. */
+    void setReadTimeout(Duration timeout) throws IOException {
+        socket.setSoTimeout((int) timeout.toMillis());
     }
 
     InputStream in() {
@@ -140,7 +143,7 @@ final class BackendConnection implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // The connection is given up, whatever its state.
+            // The connection is discarded regardless of its state.
             return;
         }
     }

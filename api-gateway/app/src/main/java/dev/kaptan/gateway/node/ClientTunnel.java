@@ -15,12 +15,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** Joins the connection of an upgraded client with that to a node. */
+/** Connects an upgraded client connection to a node connection. */
 final class ClientTunnel {
 
     private ClientTunnel() {}
 
-    /** Answers the client that it may go on, by the headers that are set, and begins. */
+    /**
+     * Confirms the upgrade to the client with the headers that are already set, and starts the
+     * tunnel.
+     */
     static void start(
             HttpServletRequest request,
             HttpServletResponse response,
@@ -30,7 +33,7 @@ final class ClientTunnel {
             throws IOException {
         var core = ServletContextRequest.getServletContextRequest(request);
         if (core.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_1_1) {
-            throw ApiException.badRequest("only connections of HTTP/1.1 can be upgraded");
+            throw ApiException.badRequest("only HTTP/1.1 connections can be upgraded");
         }
         var running = longRunning.begin(RequestContext.of(request).info());
         response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);

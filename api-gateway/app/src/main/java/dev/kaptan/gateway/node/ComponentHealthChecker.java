@@ -1,9 +1,9 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
-import dev.kaptan.service.httpclient.BoundedHttpCall;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
+import dev.kaptan.service.httpclient.BoundedHttpCall;
 
 import java.io.IOException;
 import java.net.URI;
@@ -16,54 +16,56 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 
 /**
- * Asks the health pages of components, all at the same time.
+ * Checks the health endpoints of components concurrently.
  *
- * @param pages by the names of the components
+ * @param healthUrls the health URLs by component name
  */
-public record ComponentHealthChecker(Map<String, URI> pages) implements ComponentHealthReader {
+public record ComponentHealthChecker(Map<String, URI> healthUrls) implements ComponentHealthReader {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final long LONGEST_ANSWER = 1 << 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final long MAX_RESPONSE_BYTES = 1 << 20;
 
     public ComponentHealthChecker {
-        pages = Map.copyOf(pages);
+        healthUrls = Map.copyOf(healthUrls);
     }
 
     @Override
     public List<ComponentCheckResult> read() {
-        if (pages.isEmpty()) {
+        if (healthUrls.isEmpty()) {
             return List.of();
         }
-        try (var client = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+        try (var client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var asked =
-                    pages.entrySet().stream()
-                            .map(page ->
+            var requested =
+                    healthUrls.entrySet().stream()
+                            .map(url ->
                                     CompletableFuture.supplyAsync(
-                                            () -> ask(client, page.getKey(), page.getValue()),
+                                            () -> check(client, url.getKey(), url.getValue()),
                                             threads))
                             .toList();
-            return asked.stream().map(CompletableFuture::join).toList();
+            return requested.stream().map(CompletableFuture::join).toList();
         }
     }
 
-    private static ComponentCheckResult ask(HttpClient client, String name, URI page) {
+    private static ComponentCheckResult check(HttpClient client, String name, URI url) {
         try {
-            var request = HttpRequest.newBuilder(page).build();
-            var answer = BoundedHttpCall.send(client, request, LONGEST_ANSWER, PATIENCE);
-            return answer.statusCode() == 200
-                    ? new ComponentCheckResult(name, true, "ok") // as upstream's own say
-                    : new ComponentCheckResult(name, false, new String(answer.body(), UTF_8).strip());
+            var request = HttpRequest.newBuilder(url).build();
+            var response = BoundedHttpCall.send(client, request, MAX_RESPONSE_BYTES, TIMEOUT);
+            return response.statusCode() == 200
+                    ? new ComponentCheckResult(
+                            name, true, "ok") // the same message as upstream's components
+                    : new ComponentCheckResult(
+                            name, false, new String(response.body(), UTF_8).strip());
         } catch (IOException e) {
-            return silent(
-                    name, page, e.getMessage() == null ? "connection refused" : e.getMessage());
+            return unreachable(
+                    name, url, e.getMessage() == null ? "connection refused" : e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return silent(name, page, "interrupted");
+            return unreachable(name, url, "interrupted");
         }
     }
 
-    private static ComponentCheckResult silent(String name, URI page, String reason) {
-        return new ComponentCheckResult(name, false, "Get \"%s\": %s".formatted(page, reason));
+    private static ComponentCheckResult unreachable(String name, URI url, String reason) {
+        return new ComponentCheckResult(name, false, "Get \"%s\": %s".formatted(url, reason));
     }
 }

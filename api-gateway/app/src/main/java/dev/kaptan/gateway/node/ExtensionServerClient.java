@@ -13,13 +13,13 @@ import java.util.Map;
 
 import javax.net.ssl.SSLException;
 
-/** Asks extension servers for their own documents, as the API server itself. */
+/** Fetches documents from extension API servers, authenticated as the API server itself. */
 public final class ExtensionServerClient implements ExtensionServerInvoker {
 
     private static final User SELF = User.of("system:kube-aggregator", User.MASTERS_GROUP);
 
-    /** An extension server may not fill the heap. */
-    private static final int LONGEST_ANSWER = 32 << 20;
+    /** Stops an extension server from filling the heap. */
+    private static final int MAX_RESPONSE_BYTES = 32 << 20;
 
     private final ExtensionTlsContexts tls;
 
@@ -28,20 +28,22 @@ public final class ExtensionServerClient implements ExtensionServerInvoker {
     }
 
     @Override
-    public ExtensionResponse get(ExtensionServer server, String path, Duration timeout) throws IOException {
+    public ExtensionResponse get(ExtensionServer server, String path, Duration timeout)
+            throws IOException {
         try (var connection =
                         BackendConnection.open(
                                 tls.of(server), server.host(), server.port(), null, timeout);
-                var limit = new ConnectionDeadline(connection, timeout)) {
-            BackendResponse answer = connection.get(path, headers(server));
-            byte[] body = answer.body().readNBytes(LONGEST_ANSWER + 1);
-            if (limit.reached()) {
+                var connectionDeadline = new ConnectionDeadline(connection, timeout)) {
+            BackendResponse response = connection.get(path, headers(server));
+            byte[] body = response.body().readNBytes(MAX_RESPONSE_BYTES + 1);
+            if (connectionDeadline.reached()) {
                 throw new SocketTimeoutException("context deadline exceeded");
             }
-            if (body.length > LONGEST_ANSWER) {
-                throw new IOException("the answer is longer than " + LONGEST_ANSWER + " bytes");
+            if (body.length > MAX_RESPONSE_BYTES) {
+                throw new IOException(
+                        "the response is longer than " + MAX_RESPONSE_BYTES + " bytes");
             }
-            return new ExtensionResponse(answer.code(), body);
+            return new ExtensionResponse(response.code(), body);
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(reason(server, e), e);
         }
@@ -49,14 +51,15 @@ public final class ExtensionServerClient implements ExtensionServerInvoker {
 
     private static Map<String, String> headers(ExtensionServer server) {
         var headers = new HashMap<String, String>();
-        RemoteUserHeaders.headers(SELF).forEach(each -> headers.put(each.getKey(), each.getValue()));
+        RemoteUserHeaders.headers(SELF)
+                .forEach(each -> headers.put(each.getKey(), each.getValue()));
         headers.put("Host", server.serverName());
         headers.put("Accept", "application/json");
         headers.put("Connection", "close");
         return headers;
     }
 
-    /** What went wrong, in words like upstream's. */
+    /** Describes a failure in wording similar to upstream's. */
     static String reason(ExtensionServer server, Exception failure) {
         Throwable cause = failure;
         while (cause.getCause() != null && cause.getCause() != cause) {
@@ -71,7 +74,7 @@ public final class ExtensionServerClient implements ExtensionServerInvoker {
                 : "dial tcp %s:%d: %s".formatted(server.host(), server.port(), text);
     }
 
-    /** Closes a connection when its time is over, whatever the server sends until then. */
+    /** Closes a connection when its timeout expires, even if the server is still sending. */
     private static final class ConnectionDeadline implements AutoCloseable {
         private final Thread thread;
         private volatile boolean reached;
@@ -84,7 +87,7 @@ public final class ExtensionServerClient implements ExtensionServerInvoker {
                                     Thread.sleep(time);
                                     reached = true;
                                     connection.close();
-                                } catch (InterruptedException answered) {
+                                } catch (InterruptedException responded) {
                                     Thread.currentThread().interrupt();
                                 }
                             });

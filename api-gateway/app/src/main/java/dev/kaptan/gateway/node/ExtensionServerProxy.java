@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Passes requests on to extension servers, which trust this server's word on who the user is. */
+/**
+ * Proxies requests to extension API servers, which trust the user identity that this server sends.
+ */
 public final class ExtensionServerProxy implements ApiHandler.ExtensionProxyHandler {
 
     private final ExtensionTlsContexts tls;
@@ -26,8 +28,11 @@ public final class ExtensionServerProxy implements ApiHandler.ExtensionProxyHand
     }
 
     @Override
-    public void pass(
-            ExtensionServer server, User user, HttpServletRequest request, HttpServletResponse response)
+    public void forward(
+            ExtensionServer server,
+            User user,
+            HttpServletRequest request,
+            HttpServletResponse response)
             throws IOException {
         var upgrade = ProxyExchange.upgrade(request);
         var connection = open(server);
@@ -38,7 +43,7 @@ public final class ExtensionServerProxy implements ApiHandler.ExtensionProxyHand
                     request.getMethod(),
                     query == null ? path : path + "?" + query,
                     headers(server, user, upgrade, request));
-            exchange.carry(connection, upgrade, null, request, response);
+            exchange.relay(connection, upgrade, null, request, response);
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;
@@ -54,14 +59,17 @@ public final class ExtensionServerProxy implements ApiHandler.ExtensionProxyHand
         }
     }
 
-    /** The client's, with the user's in place of those that only this server may send. */
+    /**
+     * Returns the client's headers, with the authenticated user's identity replacing any identity
+     * headers.
+     */
     private static List<Map.Entry<String, String>> headers(
             ExtensionServer server, User user, String upgrade, HttpServletRequest request) {
         var headers = new ArrayList<Map.Entry<String, String>>();
         headers.add(Map.entry("Host", server.serverName()));
         ProxyHeaders.ofRequest(request, upgrade, "", request.getRequestURI()).stream()
                 .filter(header -> !header.getKey().equalsIgnoreCase("Host"))
-                .filter(header -> !RemoteUserHeaders.isOne(header.getKey()))
+                .filter(header -> !RemoteUserHeaders.isIdentityHeader(header.getKey()))
                 .forEach(headers::add);
         if (RequestBodyForwarder.isChunked(request)) {
             headers.add(Map.entry("Transfer-Encoding", "chunked"));

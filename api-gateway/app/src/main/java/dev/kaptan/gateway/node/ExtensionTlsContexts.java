@@ -13,13 +13,12 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 
 /**
- * TLS towards extension servers. There is one context for each name and set of authorities, so that
- * later connections resume a session; the one that was unused for longest goes when there are too
- * many.
+ * An LRU cache of TLS contexts for extension API servers. There is one per server name and CA
+ * bundle, so that later connections can resume sessions.
  */
 public final class ExtensionTlsContexts {
 
-    private static final int MOST_CONTEXTS = 64;
+    private static final int MAX_CONTEXTS = 64;
 
     private record ContextKey(String serverName, String authorities, boolean anyCertificate) {}
 
@@ -27,37 +26,40 @@ public final class ExtensionTlsContexts {
     private final Map<ContextKey, SSLContext> contexts = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
-     * @param identity by which extension servers know this one; null where it has none
+     * @param identity this server's client certificate for extension servers, or null if it has
+     *     none
      */
     public ExtensionTlsContexts(@Nullable SingleCertificateKeyManager identity) {
         this.identity = identity;
     }
 
     /**
-     * @throws IllegalArgumentException where the authorities cannot be read
+     * @throws IllegalArgumentException if the CA bundle cannot be parsed
      */
     SSLContext of(ExtensionServer server) {
-        var demands =
-                new ContextKey(server.serverName(), server.authorities(), server.anyCertificate());
+        var contextKey =
+                new ContextKey(
+                        server.serverName(), server.caBundle(), server.insecureSkipTlsVerify());
         synchronized (contexts) {
-            SSLContext known = contexts.get(demands);
+            SSLContext known = contexts.get(contextKey);
             if (known != null) {
                 return known;
             }
-            if (contexts.size() == MOST_CONTEXTS) {
+            if (contexts.size() == MAX_CONTEXTS) {
                 var oldest = contexts.entrySet().iterator();
                 oldest.next();
                 oldest.remove();
             }
-            SSLContext made =
-                    server.anyCertificate()
-                            ? TlsContexts.anyServer(identity)
+            SSLContext created =
+                    server.insecureSkipTlsVerify()
+                            ? TlsContexts.insecure(identity)
                             : TlsContexts.trusting(
                                     identity,
-                                    server.authorities(),
-                                    trust -> new ServerNameTrustManager(trust, server.serverName()));
-            contexts.put(demands, made);
-            return made;
+                                    server.caBundle(),
+                                    trust ->
+                                            new ServerNameTrustManager(trust, server.serverName()));
+            contexts.put(contextKey, created);
+            return created;
         }
     }
 }

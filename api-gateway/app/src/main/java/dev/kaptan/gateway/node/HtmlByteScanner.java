@@ -9,8 +9,8 @@ import java.io.OutputStream;
 import java.util.function.IntPredicate;
 
 /**
- * The bytes of a page on their way from a server to a client. The client has all that was passed
- * before the next read waits for the server.
+ * Scans the bytes of an HTML page while copying them from a server to a client. Output is flushed
+ * before each blocking read.
  */
 final class HtmlByteScanner {
 
@@ -21,7 +21,7 @@ final class HtmlByteScanner {
     private final InputStream in;
     private final OutputStream out;
     private final byte[] buffer = new byte[BUFFER_BYTES];
-    private final ByteArrayOutputStream passed = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private int position;
     private int limit;
 
@@ -30,7 +30,7 @@ final class HtmlByteScanner {
         this.out = out;
     }
 
-    /** The next byte, or {@link #END}. */
+    /** Returns the next byte, or {@link #END}. */
     int peek() throws IOException {
         while (position == limit) {
             flush();
@@ -40,39 +40,41 @@ final class HtmlByteScanner {
         return limit < 0 ? END : buffer[position] & 0xff;
     }
 
-    /** Passes the next byte on if it is this one, in any case. */
+    /** Copies the next byte if it matches, ignoring case. */
     boolean pass(char lowerCase) throws IOException {
         if (Character.toLowerCase(peek()) != lowerCase) {
             return false;
         }
-        passed.write(buffer[position++]);
+        pending.write(buffer[position++]);
         return true;
     }
 
-    void passWhile(IntPredicate wanted) throws IOException {
-        while (peek() != END && wanted.test(peek())) {
-            passed.write(buffer[position++]);
+    void passWhile(IntPredicate predicate) throws IOException {
+        while (peek() != END && predicate.test(peek())) {
+            pending.write(buffer[position++]);
         }
     }
 
-    /** Takes up to {@code most} bytes out of the page, a character for each. */
-    String take(IntPredicate wanted, int most) throws IOException {
+    /**
+     * Consumes up to {@code max} bytes without copying them, and returns one character per byte.
+     */
+    String take(IntPredicate predicate, int max) throws IOException {
         var text = new StringBuilder();
-        while (text.length() < most && peek() != END && wanted.test(peek())) {
+        while (text.length() < max && peek() != END && predicate.test(peek())) {
             text.append((char) (buffer[position++] & 0xff));
         }
         return text.toString();
     }
 
-    /** Puts bytes into the page, one for each character. */
+    /** Writes text to the output, one byte per character. */
     void put(String text) {
-        passed.writeBytes(text.getBytes(ISO_8859_1));
+        pending.writeBytes(text.getBytes(ISO_8859_1));
     }
 
     void flush() throws IOException {
-        if (passed.size() > 0) {
-            passed.writeTo(out);
-            passed.reset();
+        if (pending.size() > 0) {
+            pending.writeTo(out);
+            pending.reset();
             out.flush();
         }
     }

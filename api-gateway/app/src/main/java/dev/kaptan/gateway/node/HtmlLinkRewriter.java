@@ -9,8 +9,8 @@ import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Copies an HTML page and rewrites the attributes that are links; all other bytes stay. It holds
- * one link at a time, whatever the size of the page. The syntax is that of <a
+ * Copies an HTML page, rewriting its link attributes and leaving all other bytes unchanged. It
+ * buffers only one link at a time, regardless of page size. The syntax follows <a
  * href="https://html.spec.whatwg.org/multipage/parsing.html#tokenization">HTML's tokenizer</a>.
  */
 final class HtmlLinkRewriter {
@@ -28,37 +28,38 @@ final class HtmlLinkRewriter {
                     """
                             .split("\\s+"));
 
-    /** Elements whose content is text, even where it looks like a tag. */
-    private static final Set<String> TEXTS = Set.of("script", "style", "textarea", "title", "xmp");
+    /** Elements whose content is text, even if it looks like a tag. */
+    private static final Set<String> RAW_TEXT_ELEMENTS =
+            Set.of("script", "style", "textarea", "title", "xmp");
 
-    private static final int LONGEST_NAME = 16;
+    private static final int MAX_NAME_LENGTH = 16;
 
-    /** Longer values are data rather than links; only their beginning is looked at. */
-    private static final int LONGEST_LINK = 8 * 1024;
+    /** Longer values are data rather than links, so only their beginning is examined. */
+    private static final int MAX_LINK_LENGTH = 8 * 1024;
 
-    private final HtmlByteScanner page;
+    private final HtmlByteScanner html;
     private final UnaryOperator<String> links;
 
     HtmlLinkRewriter(InputStream in, OutputStream out, UnaryOperator<String> links) {
-        this.page = new HtmlByteScanner(in, out);
+        this.html = new HtmlByteScanner(in, out);
         this.links = links;
     }
 
     void copy() throws IOException {
         while (passOpening()) {
-            if (page.pass('!')) {
+            if (html.pass('!')) {
                 comment();
-            } else if (Character.isLetter(page.peek())) {
+            } else if (Character.isLetter(html.peek())) {
                 element();
             }
         }
-        page.flush();
+        html.flush();
     }
 
-    /** Passes text and the next {@code <}; false at the end of the page. */
+    /** Copies text up to and including the next {@code <}. Returns false at the end of the page. */
     private boolean passOpening() throws IOException {
-        page.passWhile(c -> c != '<');
-        return page.pass('<');
+        html.passWhile(c -> c != '<');
+        return html.pass('<');
     }
 
     private void comment() throws IOException {
@@ -66,11 +67,11 @@ final class HtmlLinkRewriter {
             return;
         }
         int dashes = 2;
-        while (page.peek() != HtmlByteScanner.END && !(dashes == 2 && page.pass('>'))) {
-            if (page.pass('-')) {
+        while (html.peek() != HtmlByteScanner.END && !(dashes == 2 && html.pass('>'))) {
+            if (html.pass('-')) {
                 dashes = Math.min(dashes + 1, 2);
             } else {
-                page.passWhile(c -> c != '-');
+                html.passWhile(c -> c != '-');
                 dashes = 0;
             }
         }
@@ -78,10 +79,10 @@ final class HtmlLinkRewriter {
 
     private void element() throws IOException {
         String element = name();
-        while (page.peek() != HtmlByteScanner.END && !page.pass('>')) {
+        while (html.peek() != HtmlByteScanner.END && !html.pass('>')) {
             attribute(element);
         }
-        if (TEXTS.contains(element)) {
+        if (RAW_TEXT_ELEMENTS.contains(element)) {
             boolean ended = false;
             while (!ended && passOpening()) {
                 ended = passAll("/" + element);
@@ -90,38 +91,38 @@ final class HtmlLinkRewriter {
     }
 
     private void attribute(String element) throws IOException {
-        page.passWhile(c -> isSpace(c) || c == '/');
+        html.passWhile(c -> isSpace(c) || c == '/');
         String attribute = name();
-        page.passWhile(HtmlLinkRewriter::isSpace);
-        if (!page.pass('=')) {
+        html.passWhile(HtmlLinkRewriter::isSpace);
+        if (!html.pass('=')) {
             return;
         }
-        page.passWhile(HtmlLinkRewriter::isSpace);
-        int quote = page.peek();
-        boolean quoted = page.pass('"') || page.pass('\'');
+        html.passWhile(HtmlLinkRewriter::isSpace);
+        int quote = html.peek();
+        boolean quoted = html.pass('"') || html.pass('\'');
         IntPredicate inValue = quoted ? c -> c != quote : c -> !isSpace(c) && c != '>';
         if (LINKS.contains(element + "." + attribute)) {
-            page.put(links.apply(page.take(inValue, LONGEST_LINK)));
+            html.put(links.apply(html.take(inValue, MAX_LINK_LENGTH)));
         }
-        page.passWhile(inValue);
+        html.passWhile(inValue);
         if (quoted) {
-            page.pass((char) quote);
+            html.pass((char) quote);
         }
     }
 
-    /** Passes a name and returns its beginning in lower case. */
+    /** Copies a name and returns its beginning in lowercase. */
     private String name() throws IOException {
         IntPredicate inName = c -> !isSpace(c) && c != '/' && c != '>' && c != '=';
-        String name = page.take(inName, LONGEST_NAME);
-        page.put(name);
-        page.passWhile(inName);
+        String name = html.take(inName, MAX_NAME_LENGTH);
+        html.put(name);
+        html.passWhile(inName);
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** Passes as much of a text as the page goes on with. */
+    /** Copies as much of the text as the input matches. */
     private boolean passAll(String text) throws IOException {
         for (int i = 0; i < text.length(); i++) {
-            if (!page.pass(text.charAt(i))) {
+            if (!html.pass(text.charAt(i))) {
                 return false;
             }
         }

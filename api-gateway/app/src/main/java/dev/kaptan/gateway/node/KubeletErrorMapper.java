@@ -9,20 +9,21 @@ import dev.kaptan.service.proxy.BackendResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** Turns an agent's error into a Status, as upstream's GenericHttpResponseChecker does. */
+/** Converts a kubelet's error response to a Status, like upstream's GenericHttpResponseChecker. */
 final class KubeletErrorMapper {
 
-    private static final int LONGEST_TEXT = 4 * 1024;
+    private static final int MAX_MESSAGE_BYTES = 4 * 1024;
 
     private KubeletErrorMapper() {}
 
-    static ApiException of(BackendResponse answer) throws IOException {
+    static ApiException of(BackendResponse response) throws IOException {
         var text =
-                new String(answer.body().readNBytes(LONGEST_TEXT), StandardCharsets.UTF_8).strip();
+                new String(response.body().readNBytes(MAX_MESSAGE_BYTES), StandardCharsets.UTF_8)
+                        .strip();
         if (text.startsWith("{")) {
-            return fromStatus(answer.code(), text);
+            return fromStatus(response.code(), text);
         }
-        return fromText(answer.code(), text);
+        return fromText(response.code(), text);
     }
 
     private static ApiException fromStatus(int code, String json) {
@@ -40,7 +41,7 @@ final class KubeletErrorMapper {
             case 500 -> ApiException.internalError(new IOException(text));
             case 404 -> status(404, "NotFound", notFound(text));
             case 501 -> ApiException.notImplemented(text);
-            default -> status(code, "", "the node agent answered " + code + ": " + text);
+            default -> status(code, "", "the node agent returned status " + code + ": " + text);
         };
     }
 

@@ -10,19 +10,19 @@ import java.util.LinkedHashMap;
 
 import javax.net.ssl.SSLContext;
 
-/** Reads {@code /stats/summary} of node agents, a connection for each call. */
+/** Reads {@code /stats/summary} from kubelets, with one connection per call. */
 public final class KubeletSummaryClient implements KubeletStatsReader {
 
-    /** An agent may not fill the heap: this is room for some ten thousand containers. */
-    private static final int LONGEST = 8 << 20;
+    /** Stops a kubelet from filling the heap. This is enough for some ten thousand containers. */
+    private static final int MAX_RESPONSE_BYTES = 8 << 20;
 
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final String PATH = "/stats/summary";
 
     private final @Nullable SSLContext tls;
 
     /**
-     * @param tls absent where the gateway has no credentials for node agents
+     * @param tls null if the gateway has no kubelet credentials
      */
     public KubeletSummaryClient(@Nullable SSLContext tls) {
         this.tls = tls;
@@ -38,14 +38,14 @@ public final class KubeletSummaryClient implements KubeletStatsReader {
         headers.put("Connection", "close");
         headers.put("Accept", "application/json");
         try (var node = BackendConnection.open(tls, host, port, nodeName)) {
-            var answer = node.get(PATH, headers);
-            if (answer.code() != 200) {
-                throw new IOException(PATH + " answers " + answer.code());
+            var response = node.get(PATH, headers);
+            if (response.code() != 200) {
+                throw new IOException(PATH + " answers " + response.code());
             }
-            node.limitSilence(SILENCE);
-            var body = answer.body().readNBytes(LONGEST + 1);
-            if (body.length > LONGEST) {
-                throw new IOException(PATH + " is longer than " + LONGEST + " bytes");
+            node.setReadTimeout(READ_TIMEOUT);
+            var body = response.body().readNBytes(MAX_RESPONSE_BYTES + 1);
+            if (body.length > MAX_RESPONSE_BYTES) {
+                throw new IOException(PATH + " is longer than " + MAX_RESPONSE_BYTES + " bytes");
             }
             return body;
         }

@@ -11,8 +11,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Whether a verified certificate is that of a node: it must carry the node's name, or the address
- * that was dialled. A loopback address, which nodes share, proves nothing.
+ * Checks that a trusted certificate belongs to a node: it must contain the node's name or the
+ * dialed address. A loopback address does not count, because all nodes share it.
  */
 final class NodeCertificateVerifier {
 

@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
 
 /**
- * Carries out the streams of the kubelet's API: logs over HTTP, all others over whatever the client
- * and the node agree on.
+ * Proxies the kubelet's streaming API: logs over HTTP, and all other streams over the protocol that
+ * the client and node negotiate.
  */
 public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
 
@@ -33,7 +33,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
     private final LongRunningTracker longRunning;
 
     /**
-     * @param tls absent where the gateway has no credentials for node agents
+     * @param tls null if the gateway has no kubelet credentials
      */
     public NodeStreamConnector(@Nullable SSLContext tls, LongRunningTracker longRunning) {
         this.tls = tls;
@@ -45,7 +45,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
             throws IOException {
         if (stream.upgrade()) {
             tunnel(stream, request, response);
-        } else if (WebSocketProtocols.upgradeAsked(request)) {
+        } else if (WebSocketProtocols.isUpgradeRequest(request)) {
             copyToWebSocket(stream, request, response);
         } else {
             copy(stream, request, response);
@@ -57,7 +57,8 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
             throws IOException {
         var node = open(stream);
         try {
-            var answer = accepted(ask(node, stream, Map.of("Connection", "close")), 200);
+            var reply =
+                    requireStatus(sendRequest(node, stream, Map.of("Connection", "close")), 200);
             var running = longRunning.begin(RequestContext.of(request).info());
             var ended = new AtomicBoolean();
             Runnable end =
@@ -68,7 +69,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
                         }
                     };
             try {
-                WebSocketLogStream.upgrade(answer.body(), request, response, end);
+                WebSocketLogStream.upgrade(reply.body(), request, response, end);
             } catch (IOException | RuntimeException e) {
                 end.run();
                 throw e;
@@ -83,11 +84,12 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
             throws IOException {
         var running = longRunning.begin(RequestContext.of(request).info());
         try (var node = open(stream);
-                var departure = ClientDisconnectDetector.of(request, node::close)) {
-            var answer = accepted(ask(node, stream, Map.of("Connection", "close")), 200);
+                var disconnectDetector = ClientDisconnectDetector.of(request, node::close)) {
+            var reply =
+                    requireStatus(sendRequest(node, stream, Map.of("Connection", "close")), 200);
             response.setContentType(
-                    Objects.requireNonNullElse(answer.header("Content-Type"), "text/plain"));
-            ResponseBodyCopier.copy(answer.body(), response);
+                    Objects.requireNonNullElse(reply.header("Content-Type"), "text/plain"));
+            ResponseBodyCopier.copy(reply.body(), response);
         } finally {
             running.end();
         }
@@ -96,11 +98,12 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
     private void tunnel(NodeStream stream, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         var upgrade = StreamUpgrade.of(request);
-        var asked = withHangUp(stream, RequestContext.of(request).query());
-        var node = open(asked);
+        var requested = withHangUp(stream, RequestContext.of(request).query());
+        var node = open(requested);
         try {
             var in = RateLimitedInputStream.of(node.in(), RequestContext.of(request).query());
-            upgrade.answer(accepted(ask(node, asked, upgrade.headers()), 101), response);
+            upgrade.copyResponseHeaders(
+                    requireStatus(sendRequest(node, requested, upgrade.headers()), 101), response);
             ClientTunnel.start(request, response, node, in, longRunning);
         } catch (IOException | RuntimeException e) {
             node.close();
@@ -109,8 +112,8 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
     }
 
     /**
-     * With {@code hangUp=true} in the query, which is Kaptan's own, a command ends when its client
-     * leaves.
+     * With Kaptan's own {@code hangUp=true} query parameter, a command is terminated when its
+     * client disconnects.
      */
     private static NodeStream withHangUp(NodeStream stream, QueryParameters query) {
         return query.flag("hangUp") && stream.pathAndQuery().startsWith("/exec/")
@@ -135,7 +138,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
         }
     }
 
-    private static BackendResponse ask(
+    private static BackendResponse sendRequest(
             BackendConnection node, NodeStream stream, Map<String, String> headers) {
         try {
             return node.get(stream.pathAndQuery(), withHost(stream, headers));
@@ -151,7 +154,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
         return all;
     }
 
-    /** As upstream: the error of the dial is the user's to read. */
+    /** As in upstream, the dial error is shown to the user. */
     private static ApiException unreachable(NodeStream stream, IOException cause) {
         var text =
                 "Get \"https://%s:%d%s\": %s"
@@ -163,10 +166,11 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
         return ApiException.internalError(new IOException(text, cause));
     }
 
-    private static BackendResponse accepted(BackendResponse answer, int expected) throws IOException {
-        if (answer.code() == expected) {
-            return answer;
+    private static BackendResponse requireStatus(BackendResponse response, int expected)
+            throws IOException {
+        if (response.code() == expected) {
+            return response;
         }
-        throw KubeletErrorMapper.of(answer);
+        throw KubeletErrorMapper.of(response);
     }
 }

@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
-/** An HTML page from a server behind the proxy. The client gets it uncompressed, with new links. */
+/**
+ * Sends an HTML response from a proxied server to the client, uncompressed and with rewritten
+ * links.
+ */
 final class ProxiedHtmlResponse {
 
     private static final int PARTIAL_CONTENT = 206;
@@ -19,36 +22,38 @@ final class ProxiedHtmlResponse {
 
     private ProxiedHtmlResponse() {}
 
-    /** Whether an answer is a whole page in an encoding that the proxy reads. */
-    static boolean isOne(BackendResponse answer) {
-        return answer.code() != PARTIAL_CONTENT
-                && value(answer, "Content-Type").split(";", 2)[0].strip().equals("text/html")
-                && READABLE.contains(value(answer, "Content-Encoding"));
+    /**
+     * Returns whether a response is a complete HTML page in an encoding that the proxy can decode.
+     */
+    static boolean isRewritable(BackendResponse response) {
+        return response.code() != PARTIAL_CONTENT
+                && value(response, "Content-Type").split(";", 2)[0].strip().equals("text/html")
+                && READABLE.contains(value(response, "Content-Encoding"));
     }
 
-    /** Whether a header of the server is still true of the rewritten page. */
-    static boolean keeps(String header) {
+    /** Returns whether a response header is still valid for the rewritten page. */
+    static boolean keepsHeader(String header) {
         return !header.equalsIgnoreCase("Content-Length")
                 && !header.equalsIgnoreCase("Content-Encoding");
     }
 
-    /** Sends the client the head that is set and then the page, each piece as it comes. */
-    static void copy(BackendResponse answer, ProxyUrlRewriter links, HttpServletResponse response)
+    /** Sends the headers that are already set, then each chunk of the page as it arrives. */
+    static void copy(BackendResponse reply, ProxyUrlRewriter links, HttpServletResponse response)
             throws IOException {
         response.flushBuffer();
-        var body = new PushbackInputStream(answer.body());
+        var body = new PushbackInputStream(reply.body());
         int first = body.read();
         if (first < 0) {
-            return; // the answer to a HEAD names an encoding and has no bytes
+            return; // a HEAD response declares an encoding but has no body
         }
         body.unread(first);
-        boolean compressed = value(answer, "Content-Encoding").equals("gzip");
+        boolean compressed = value(reply, "Content-Encoding").equals("gzip");
         try (var page = compressed ? new GZIPInputStream(body) : body) {
             new HtmlLinkRewriter(page, response.getOutputStream(), links::rewrite).copy();
         }
     }
 
-    private static String value(BackendResponse answer, String header) {
-        return Objects.requireNonNullElse(answer.header(header), "").toLowerCase(Locale.ROOT);
+    private static String value(BackendResponse response, String header) {
+        return Objects.requireNonNullElse(response.header(header), "").toLowerCase(Locale.ROOT);
     }
 }

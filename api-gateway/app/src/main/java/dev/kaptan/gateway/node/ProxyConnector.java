@@ -18,7 +18,7 @@ import java.util.Set;
 
 import javax.net.ssl.SSLContext;
 
-/** Passes requests on to Pods, Services and nodes, as upstream's UpgradeAwareHandler does. */
+/** Proxies requests to Pods, Services and nodes, like upstream's UpgradeAwareHandler. */
 public final class ProxyConnector implements ApiHandler.ProxyHandler {
 
     private final @Nullable SSLContext nodes;
@@ -26,17 +26,18 @@ public final class ProxyConnector implements ApiHandler.ProxyHandler {
     private final ProxyExchange exchange;
 
     /**
-     * @param nodes absent where the gateway has no credentials for node agents
-     * @param others for servers that need not say who they are
+     * @param nodes null if the gateway has no kubelet credentials
+     * @param others the context for servers whose identity is not verified
      */
-    public ProxyConnector(@Nullable SSLContext nodes, SSLContext others, LongRunningTracker longRunning) {
+    public ProxyConnector(
+            @Nullable SSLContext nodes, SSLContext others, LongRunningTracker longRunning) {
         this.nodes = nodes;
         this.others = others;
         this.exchange = new ProxyExchange(longRunning);
     }
 
     @Override
-    public void pass(Proxy target, HttpServletRequest request, HttpServletResponse response)
+    public void forward(Proxy target, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         var upgrade = ProxyExchange.upgrade(request);
         if (target.path().isEmpty() && upgrade.isEmpty()) {
@@ -53,14 +54,14 @@ public final class ProxyConnector implements ApiHandler.ProxyHandler {
                                     target.host(),
                                     Objects.requireNonNullElse(request.getHeader("Host"), "-")));
             send(node, target, upgrade, links, request);
-            exchange.carry(node, upgrade, links, request, response);
+            exchange.relay(node, upgrade, links, request, response);
         } catch (IOException | RuntimeException e) {
             node.close();
             throw e;
         }
     }
 
-    /** Pages with relative links need the slash (kubernetes/kubernetes#4958). */
+    /** Pages with relative links need the trailing slash (kubernetes/kubernetes#4958). */
     private static void redirectToRoot(HttpServletRequest request, HttpServletResponse response) {
         var query = request.getQueryString();
         response.setStatus(HttpServletResponse.SC_MOVED_PERMANENTLY);

@@ -15,12 +15,12 @@ import java.io.IOException;
 import java.util.Locale;
 
 /**
- * Carries the body of a request to another server, which has its head already, and the answer back;
- * or whatever both say to each other once they speak another protocol.
+ * Relays the request body and the response after the request head has been sent to a backend. After
+ * a protocol upgrade, it tunnels both directions.
  */
 record ProxyExchange(LongRunningTracker longRunning) {
 
-    /** The protocol that the client wants to speak, or empty. */
+    /** Returns the protocol that the client wants to upgrade to, or an empty string. */
     static String upgrade(HttpServletRequest request) {
         var connection = request.getHeader("Connection");
         var upgrade = request.getHeader("Upgrade");
@@ -32,9 +32,9 @@ record ProxyExchange(LongRunningTracker longRunning) {
     }
 
     /**
-     * @param links rewrites the answer's Location and the links of a page; null where they stay
+     * @param links rewrites the Location header and HTML links; null to leave them unchanged
      */
-    void carry(
+    void relay(
             BackendConnection node,
             String upgrade,
             @Nullable ProxyUrlRewriter links,
@@ -56,37 +56,37 @@ record ProxyExchange(LongRunningTracker longRunning) {
             throws IOException {
         var running = longRunning.begin(RequestContext.of(request).info());
         try (var body = RequestBodyForwarder.start(request, node);
-                var departure = ClientDisconnectDetector.of(request, node::close)) {
-            BackendResponse answer;
+                var disconnectDetector = ClientDisconnectDetector.of(request, node::close)) {
+            BackendResponse reply;
             try {
-                answer = node.answer(request.getMethod(), true);
+                reply = node.readResponse(request.getMethod(), true);
             } catch (IOException e) {
                 throw ApiException.serviceUnavailable(
                         "error trying to reach service: " + e.getMessage());
             }
-            write(answer, links, response);
+            write(reply, links, response);
         } finally {
             running.end();
         }
     }
 
     private static void write(
-            BackendResponse answer, @Nullable ProxyUrlRewriter links, HttpServletResponse response)
+            BackendResponse reply, @Nullable ProxyUrlRewriter links, HttpServletResponse response)
             throws IOException {
-        response.setStatus(answer.code());
-        boolean page = links != null && ProxiedHtmlResponse.isOne(answer);
-        for (var header : answer.passedOn()) {
+        response.setStatus(reply.code());
+        boolean page = links != null && ProxiedHtmlResponse.isRewritable(reply);
+        for (var header : reply.forwardedHeaders()) {
             String name = header.getKey();
             if (links != null && name.equalsIgnoreCase("Location")) {
                 response.addHeader(name, links.rewrite(header.getValue()));
-            } else if (!page || ProxiedHtmlResponse.keeps(name)) {
+            } else if (!page || ProxiedHtmlResponse.keepsHeader(name)) {
                 response.addHeader(name, header.getValue());
             }
         }
         if (links != null && page) {
-            ProxiedHtmlResponse.copy(answer, links, response);
+            ProxiedHtmlResponse.copy(reply, links, response);
         } else {
-            ResponseBodyCopier.copy(answer.body(), response);
+            ResponseBodyCopier.copy(reply.body(), response);
         }
     }
 
@@ -96,15 +96,16 @@ record ProxyExchange(LongRunningTracker longRunning) {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        var answer = node.answer(request.getMethod(), false);
-        if (answer.code() != BackendResponse.SWITCHING) {
+        var reply = node.readResponse(request.getMethod(), false);
+        if (reply.code() != BackendResponse.SWITCHING_PROTOCOLS) {
             try (node) {
-                write(answer, links, response);
+                write(reply, links, response);
             }
             return;
         }
-        answer.passedOn().forEach(header -> response.setHeader(header.getKey(), header.getValue()));
-        response.setHeader("Upgrade", answer.header("Upgrade"));
+        reply.forwardedHeaders()
+                .forEach(header -> response.setHeader(header.getKey(), header.getValue()));
+        response.setHeader("Upgrade", reply.header("Upgrade"));
         ClientTunnel.start(request, response, node, node.in(), longRunning);
     }
 }

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The headers of a request that a proxy passes on: credentials for the API server never reach a
- * server behind it.
+ * Selects the request headers that the proxy forwards. API server credentials never reach a
+ * backend.
  */
 final class ProxyHeaders {
 
@@ -27,9 +27,9 @@ final class ProxyHeaders {
     private ProxyHeaders() {}
 
     /**
-     * @param upgrade the protocol that the client wants to speak, or empty
-     * @param prefix of the client's path, up to the one that the server sees
-     * @param path that the server sees
+     * @param upgrade the protocol that the client wants to upgrade to, or empty
+     * @param prefix the part of the client's path that precedes the backend's path
+     * @param path the path that the backend sees
      */
     static List<Map.Entry<String, String>> ofRequest(
             HttpServletRequest request, String upgrade, String prefix, String path) {

@@ -5,11 +5,11 @@ import java.net.URISyntaxException;
 import java.util.Set;
 
 /**
- * Makes links of a server behind the proxy lead through the proxy again, as upstream's {@code
- * proxy.Transport} does. Links relative to the page, and links to other hosts, stay.
+ * Rewrites a proxied server's links to go through the proxy, like upstream's {@code
+ * proxy.Transport}. Page-relative links and links to other hosts are unchanged.
  *
- * @param prefix of the proxy's paths, for example {@code /api/v1/namespaces/a/pods/b/proxy}
- * @param hosts by which the server is known
+ * @param prefix the proxy's path prefix, for example {@code /api/v1/namespaces/a/pods/b/proxy}
+ * @param hosts the hosts that refer to the server
  */
 record ProxyUrlRewriter(String prefix, Set<String> hosts) {
 
@@ -19,7 +19,7 @@ record ProxyUrlRewriter(String prefix, Set<String> hosts) {
 
     String rewrite(String link) {
         if (link.startsWith("/") && !link.startsWith("//")) {
-            return within(link); // browsers take more than URI does
+            return withPrefix(link); // browsers accept more than URI does
         }
         URI uri;
         try {
@@ -39,11 +39,11 @@ record ProxyUrlRewriter(String prefix, Set<String> hosts) {
         if (uri.getRawFragment() != null) {
             rewritten.append('#').append(uri.getRawFragment());
         }
-        return within(rewritten.toString());
+        return withPrefix(rewritten.toString());
     }
 
-    /** A server that knows the prefix may have put it there already. */
-    private String within(String link) {
+    /** A server that knows the prefix may already have added it. */
+    private String withPrefix(String link) {
         boolean prefixed =
                 link.startsWith(prefix)
                         && (link.length() == prefix.length()

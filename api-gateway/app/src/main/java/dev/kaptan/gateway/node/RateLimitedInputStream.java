@@ -12,50 +12,51 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The bytes of a stream, no more than some of them a second. A WebSocket has no way for a page to
- * say that it is too slow: browsers keep what the page has not dealt with, without a bound. So a
- * page names its pace in the query of the request, and a program that writes faster has to wait.
+ * Limits a stream to a number of bytes per second. Browser WebSockets have no backpressure and
+ * buffer unprocessed data without limit, so a web page passes its rate in the query, and a faster
+ * program has to wait.
  */
 final class RateLimitedInputStream extends FilterInputStream {
 
-    /** Of the query; Kaptan's own. */
+    /** The query parameter, a Kaptan extension. */
     private static final String PARAMETER = "bytesPerSecond";
 
-    /** What comes after a pause passes at once, up to the bytes of this time. */
+    /** After an idle period, up to this much time's worth of bytes passes immediately. */
     private static final long BURST_NANOS = Duration.ofSeconds(2).toNanos();
 
-    /** Waits for some nanoseconds. */
+    /** Sleeps for a number of nanoseconds. */
     @FunctionalInterface
     interface Sleeper {
-        void last(long nanos) throws InterruptedException;
+        void sleep(long nanos) throws InterruptedException;
     }
 
     private final long bytesPerSecond;
     private final LongSupplier nanoTime;
-    private final Sleeper pause;
+    private final Sleeper sleeper;
 
-    /** When the bytes that have passed would have come at the pace. */
+    /** The time at which the bytes read so far would have arrived at the configured rate. */
     private long due;
 
-    RateLimitedInputStream(InputStream in, long bytesPerSecond, LongSupplier nanoTime, Sleeper pause) {
+    RateLimitedInputStream(
+            InputStream in, long bytesPerSecond, LongSupplier nanoTime, Sleeper sleeper) {
         super(in);
         this.bytesPerSecond = bytesPerSecond;
         this.nanoTime = nanoTime;
-        this.pause = pause;
+        this.sleeper = sleeper;
         this.due = nanoTime.getAsLong() - BURST_NANOS;
     }
 
     /**
-     * The stream itself where the client names no pace.
+     * Returns the stream unchanged if the client specifies no rate.
      *
-     * @throws ApiException 400 if the pace is no number from 10000 on
+     * @throws ApiException 400 if the rate is not a number of at least 10000
      */
     static InputStream of(InputStream in, QueryParameters query) {
         var pace = query.first(PARAMETER);
         if (pace.isEmpty()) {
             return in;
         }
-        // A slower stream would keep its thread long after the client has gone.
+        // A slower stream would hold its thread long after the client has disconnected.
         if (!pace.matches("[1-9]\\d{4,11}")) {
             throw ApiException.badRequest(PARAMETER + " must be at least 10000: " + pace);
         }
@@ -83,10 +84,10 @@ final class RateLimitedInputStream extends FilterInputStream {
     private void await(long nanos) throws InterruptedIOException {
         if (nanos > 0) {
             try {
-                pause.last(nanos);
+                sleeper.sleep(nanos);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while a client was to be spared");
+                throw new InterruptedIOException("interrupted while rate-limiting a stream");
             }
         }
     }

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.engine.authentication.User;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.authentication.User;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,19 +11,20 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The headers by which an extension server hears who the user is, see <a
+ * The {@code X-Remote-*} headers that pass the user's identity to an extension API server. Clients
+ * cannot set them. See <a
  * href="https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/">configure
- * the aggregation layer</a>. Clients cannot send them.
+ * the aggregation layer</a>.
  */
 final class RemoteUserHeaders {
 
     static final String PREFIX = "X-Remote-";
 
-    private static final String TOKEN_SIGNS = "!#$&'*+-.^_`|~";
+    private static final String TOKEN_CHARS = "!#$&'*+-.^_`|~";
 
     private RemoteUserHeaders() {}
 
-    static boolean isOne(String header) {
+    static boolean isIdentityHeader(String header) {
         return header.toLowerCase(Locale.ROOT).startsWith("x-remote-");
     }
 
@@ -41,12 +42,17 @@ final class RemoteUserHeaders {
         return headers;
     }
 
-    /** Heads are written in Latin-1; UTF-8 goes through it byte by byte, so no name is another. */
+    /**
+     * Headers are written in Latin-1, so UTF-8 is passed through byte by byte to keep names
+     * distinct.
+     */
     private static Map.Entry<String, String> header(String name, String value) {
         return Map.entry(PREFIX + name, new String(value.getBytes(UTF_8), ISO_8859_1));
     }
 
-    /** What may not stand in a header's name is percent-encoded; case does not count there. */
+    /**
+     * Percent-encodes characters that are not allowed in a header name, which is case-insensitive.
+     */
     private static String escaped(String key) {
         var escaped = new StringBuilder();
         for (byte each : key.getBytes(UTF_8)) {
@@ -55,7 +61,7 @@ final class RemoteUserHeaders {
                     c >= 'a' && c <= 'z'
                             || c >= 'A' && c <= 'Z'
                             || c >= '0' && c <= '9'
-                            || TOKEN_SIGNS.indexOf(c) >= 0;
+                            || TOKEN_CHARS.indexOf(c) >= 0;
             escaped.append(plain ? String.valueOf(c) : "%%%02x".formatted((int) c));
         }
         return escaped.toString();

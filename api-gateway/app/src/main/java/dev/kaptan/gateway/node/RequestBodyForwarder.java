@@ -11,8 +11,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The body of a client's request on its way to another server, while that may already answer. It
- * has to be ended before the request is.
+ * Forwards a client's request body to a backend in the background, because the backend may respond
+ * early. It must be closed before the request ends.
  */
 final class RequestBodyForwarder implements AutoCloseable {
 
@@ -27,13 +27,14 @@ final class RequestBodyForwarder implements AutoCloseable {
         this.copying = copying;
     }
 
-    /** Whether the length is not known before; the server then gets chunks. */
+    /** Returns whether the length is unknown, in which case the body is sent chunked. */
     static boolean isChunked(HttpServletRequest request) {
         return request.getHeader("Content-Length") == null
                 && request.getHeader("Transfer-Encoding") != null;
     }
 
-    static RequestBodyForwarder start(HttpServletRequest request, BackendConnection node) throws IOException {
+    static RequestBodyForwarder start(HttpServletRequest request, BackendConnection node)
+            throws IOException {
         var in = request.getInputStream();
         var out = node.out();
         boolean chunked = isChunked(request);
@@ -44,7 +45,7 @@ final class RequestBodyForwarder implements AutoCloseable {
                             try {
                                 copy(in, out, chunked);
                             } catch (IOException e) {
-                                LOG.debug("A request was not passed on wholly", e);
+                                LOG.debug("A request body was only partially forwarded", e);
                             }
                         });
         return new RequestBodyForwarder(node, copying);
@@ -74,7 +75,7 @@ final class RequestBodyForwarder implements AutoCloseable {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Ends the connection too: a server that answered need not read the rest. */
+    /** Also closes the connection, because a server that has responded may not read the rest. */
     @Override
     public void close() {
         node.close();

@@ -5,13 +5,13 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The body of a server's answer on its way to the client. */
+/** Streams a backend's response body to the client. */
 final class ResponseBodyCopier {
     private static final int BUFFER_BYTES = 16 * 1024;
 
     private ResponseBodyCopier() {}
 
-    /** Sends the client the head that is set and then the body, each piece as it comes. */
+    /** Sends the headers that are already set, then each chunk of the body as it arrives. */
     static void copy(InputStream body, HttpServletResponse response) throws IOException {
         response.flushBuffer();
         var out = response.getOutputStream();

@@ -14,28 +14,29 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The protocol that a client of exec, attach or port-forward changes to: WebSocket, or SPDY/3.1 as
- * most tools built on client-go.
+ * The protocol upgrade of an exec, attach or port-forward request: WebSocket, or SPDY/3.1 as used
+ * by most client-go tools.
  *
- * @param protocol as the header {@code Upgrade} names it
- * @param asked headers of the handshake that the node has to see
- * @param agreed names of those that the client has to see of its answer
+ * @param protocol the value of the {@code Upgrade} header
+ * @param requestHeaders the handshake headers to forward to the node
+ * @param responseHeaderNames the names of the node's response headers to forward to the client
  */
-record StreamUpgrade(String protocol, Map<String, String> asked, List<String> agreed) {
+record StreamUpgrade(
+        String protocol, Map<String, String> requestHeaders, List<String> responseHeaderNames) {
 
     private static final String SPDY = "SPDY/3.1";
     private static final String SPDY_PROTOCOLS = "X-Stream-Protocol-Version";
 
     StreamUpgrade {
-        asked = Collections.unmodifiableMap(new LinkedHashMap<>(asked));
-        agreed = List.copyOf(agreed);
+        requestHeaders = Collections.unmodifiableMap(new LinkedHashMap<>(requestHeaders));
+        responseHeaderNames = List.copyOf(responseHeaderNames);
     }
 
     /**
-     * @throws ApiException if the client asks for none of them
+     * @throws ApiException if the client requests neither protocol
      */
     static StreamUpgrade of(HttpServletRequest request) {
-        if (WebSocketProtocols.upgradeAsked(request)) {
+        if (WebSocketProtocols.isUpgradeRequest(request)) {
             return webSocket(request);
         }
         if (ProxyExchange.upgrade(request).toUpperCase(Locale.ROOT).contains(SPDY)) {
@@ -62,18 +63,18 @@ record StreamUpgrade(String protocol, Map<String, String> asked, List<String> ag
                 "websocket", headers, List.of("Sec-WebSocket-Accept", "Sec-WebSocket-Protocol"));
     }
 
-    /** Of the request to the node. */
+    /** Returns the headers of the request to the node. */
     Map<String, String> headers() {
         var headers = new LinkedHashMap<String, String>();
         headers.put("Connection", "Upgrade");
         headers.put("Upgrade", protocol);
-        headers.putAll(asked);
+        headers.putAll(requestHeaders);
         return headers;
     }
 
-    /** Tells the client what the node has agreed to. */
-    void answer(BackendResponse node, HttpServletResponse client) {
-        for (var name : agreed) {
+    /** Copies the node's negotiated headers to the client's response. */
+    void copyResponseHeaders(BackendResponse node, HttpServletResponse client) {
+        for (var name : responseHeaderNames) {
             var value = node.header(name);
             if (value != null) {
                 client.setHeader(name, value);

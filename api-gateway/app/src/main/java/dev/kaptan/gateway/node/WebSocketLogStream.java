@@ -22,15 +22,15 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 
 /**
- * A log over WebSocket: its bytes in messages, cut anywhere, binary or as base64 text. What the
- * client sends is ignored. Public, as Jetty calls endpoints by reflection.
+ * Streams a log over WebSocket in arbitrarily split messages, either binary or base64 text. Client
+ * messages are ignored. Public because Jetty calls endpoints by reflection.
  */
 public final class WebSocketLogStream implements Session.Listener.AutoDemanding {
 
     private static final int BUFFER_BYTES = 16 * 1024;
     private static final String BASE64 = "base64.binary.k8s.io";
 
-    /** Upstream's; clients that offer none get binary messages. */
+    /** Upstream's subprotocols. Clients that offer none get binary messages. */
     private static final List<String> PROTOCOLS = List.of("binary.k8s.io", BASE64);
 
     private final InputStream log;
@@ -46,13 +46,13 @@ public final class WebSocketLogStream implements Session.Listener.AutoDemanding 
     /**
      * Upgrades the connection.
      *
-     * @param end ends the log when the client left; runs once or twice
+     * @param end closes the log when the client disconnects; may run twice
      */
     static void upgrade(
             InputStream log, HttpServletRequest request, HttpServletResponse response, Runnable end)
             throws IOException {
         var container = JettyWebSocketServerContainer.getContainer(request.getServletContext());
-        var protocol = agreed(WebSocketProtocols.offered(request));
+        var protocol = negotiate(WebSocketProtocols.offered(request));
         boolean upgraded =
                 container.upgrade(
                         (upgrade, accept) -> {
@@ -64,11 +64,11 @@ public final class WebSocketLogStream implements Session.Listener.AutoDemanding 
                         request,
                         response);
         if (!upgraded) {
-            throw ApiException.badRequest("the request is no valid WebSocket handshake");
+            throw ApiException.badRequest("the request is not a valid WebSocket handshake");
         }
     }
 
-    private static @Nullable String agreed(List<String> offered) {
+    private static @Nullable String negotiate(List<String> offered) {
         return offered.stream().filter(PROTOCOLS::contains).findFirst().orElse(null);
     }
 

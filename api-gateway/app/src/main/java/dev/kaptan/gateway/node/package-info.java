@@ -1,4 +1,6 @@
-/** Connects clients with node agents and with servers in Pods; it never understands what flows. */
+/**
+ * Proxies clients to kubelets and to servers in Pods. This package does not interpret the streams.
+ */
 @NullMarked
 package dev.kaptan.gateway.node;
 

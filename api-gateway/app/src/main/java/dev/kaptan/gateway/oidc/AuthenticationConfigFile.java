@@ -1,16 +1,16 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.gateway.config.StrictConfigReader;
-import dev.kaptan.gateway.oidc.ClaimsToUserMapper.ValidationRule;
-import dev.kaptan.gateway.security.AnonymousAccess;
 import static dev.kaptan.gateway.config.StrictConfigReader.object;
 import static dev.kaptan.gateway.config.StrictConfigReader.objects;
 import static dev.kaptan.gateway.config.StrictConfigReader.require;
 import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
 import static dev.kaptan.gateway.config.StrictConfigReader.required;
-import static dev.kaptan.gateway.config.StrictConfigReader.texts;
+import static dev.kaptan.gateway.config.StrictConfigReader.strings;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.gateway.config.StrictConfigReader;
+import dev.kaptan.gateway.oidc.ClaimsToUserMapper.ValidationRule;
+import dev.kaptan.gateway.security.AnonymousAccess;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +26,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * <a
- * href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#using-authentication-configuration">Upstream's
- * AuthenticationConfiguration</a>.
+ * A parsed upstream <a
+ * href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#using-authentication-configuration">AuthenticationConfiguration</a>
+ * file.
  *
- * @param anonymous null where the file says nothing of requests without credentials
+ * @param anonymous null if the file does not configure anonymous access
  */
 record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAccess anonymous) {
 
@@ -86,9 +86,9 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
                 "certificateAuthority",
                 "audiences",
                 "audienceMatchPolicy");
-        String url = https(Json.text(issuer, "url"), at + "url");
+        String url = requireHttps(Json.text(issuer, "url"), at + "url");
         String discovery = Json.text(issuer, "discoveryURL");
-        List<String> audiences = texts(issuer, at, "audiences");
+        List<String> audiences = strings(issuer, at, "audiences");
         require(!audiences.isEmpty(), at + "audiences: at least one jwt audience is required");
         require(
                 audiences.size() == 1
@@ -99,7 +99,7 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
                 URI.create(
                         discovery.isEmpty()
                                 ? url.replaceFirst("/$", "") + DISCOVERY
-                                : https(discovery, at + "discoveryURL")),
+                                : requireHttps(discovery, at + "discoveryURL")),
                 Json.text(issuer, "certificateAuthority"),
                 audiences,
                 OidcIssuer.ALGORITHMS,
@@ -124,7 +124,7 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
                 requirements(jwt, "userValidationRules", "user", field));
     }
 
-    /** At many providers anybody may enter the address of somebody else. */
+    /** Many providers let users enter an email address that is not theirs. */
     private static void requireVerifiedEmail(ObjectNode jwt, String field) {
         String username = Json.text(jwt, "claimMappings", "username", "expression");
         var all = new ArrayList<>(List.of(username));
@@ -133,9 +133,10 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
         Json.objectsAt(jwt, "claimValidationRules")
                 .forEach(each -> all.add(Json.text(each, "expression")));
         require(
-                !ClaimExpression.reads("email", username)
+                !ClaimExpression.referencesClaim("email", username)
                         || all.stream()
-                                .anyMatch(each -> ClaimExpression.reads("email_verified", each)),
+                                .anyMatch(each ->
+                                        ClaimExpression.referencesClaim("email_verified", each)),
                 field
                         + ": claims.email_verified must be used in"
                         + " claimMappings.username.expression or"
@@ -145,7 +146,7 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
     }
 
     /**
-     * @param prefixed whether a claim must come with a prefix, which may be empty
+     * @param prefixed whether a claim requires a prefix, which may be empty
      */
     private static ClaimMapping mapping(
             ObjectNode mappings, String name, String parent, boolean prefixed) {
@@ -221,14 +222,14 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
             requirements.add(
                     expression.isEmpty()
                             ? ValidationRule.claim(claim, Json.text(rule, "requiredValue"))
-                            : ValidationRule.that(
+                            : ValidationRule.expression(
                                     ClaimExpression.of(expression, variable, field + ".expression"),
                                     Json.text(rule, "message")));
         }
         return requirements;
     }
 
-    private static String https(String url, String field) {
+    private static String requireHttps(String url, String field) {
         require(url.startsWith("https://"), field + ": URL scheme must be https");
         return url;
     }

@@ -9,16 +9,16 @@ import java.time.Clock;
 import java.util.List;
 
 /**
- * Whose tokens open the API, and which requests need none.
+ * The trusted OIDC issuers and the anonymous access settings.
  *
- * @param anonymous null where nothing is said of requests without credentials
+ * @param anonymous null if anonymous access is not configured
  */
 public record AuthenticationRules(OidcAuthenticator tokens, @Nullable AnonymousAccess anonymous) {
 
     /**
      * @param file upstream's {@code AuthenticationConfiguration}
-     * @param before what it said until now; null at the start
-     * @throws IllegalArgumentException naming the file and the field, where it cannot be used
+     * @param before the previous rules, or null at startup
+     * @throws IllegalArgumentException naming the file and field, if the configuration is invalid
      */
     public static AuthenticationRules read(
             Path file, @Nullable AuthenticationRules before, Clock clock) {
@@ -30,8 +30,8 @@ public record AuthenticationRules(OidcAuthenticator tokens, @Nullable AnonymousA
     }
 
     /**
-     * @param provider null where there is none
-     * @throws IllegalArgumentException naming the setting that cannot be used
+     * @param provider null if there is none
+     * @throws IllegalArgumentException naming the invalid setting
      */
     public static AuthenticationRules of(@Nullable OidcSettings provider, Clock clock) {
         List<OidcIssuer> issuers = provider == null ? List.of() : List.of(provider.issuer());

@@ -21,10 +21,10 @@ import java.util.regex.Pattern;
 /** A CEL expression over {@code claims} or {@code user}. */
 record ClaimExpression(String text, String variable, CelProgram program) {
 
-    private static final long MOST_COST = 1_000_000;
+    private static final long MAX_COST = 1_000_000;
 
     /**
-     * @throws IllegalArgumentException naming the field, where it does not compile
+     * @throws IllegalArgumentException naming the field, if the expression does not compile
      */
     static ClaimExpression of(String text, String variable, String field) {
         try {
@@ -35,8 +35,8 @@ record ClaimExpression(String text, String variable, CelProgram program) {
         }
     }
 
-    /** Whether the text of an expression names a claim. */
-    static boolean reads(String claim, String text) {
+    /** Returns whether an expression's text refers to a claim. */
+    static boolean referencesClaim(String claim, String text) {
         return Pattern.compile("claims\\s*(\\.\\s*|\\[\\s*)\\??\\s*['\"]?" + claim + "\\b")
                 .matcher(text)
                 .find();
@@ -44,27 +44,28 @@ record ClaimExpression(String text, String variable, CelProgram program) {
 
     private Object evaluate(JsonNode value) {
         try {
-            return program.evaluate(Map.of(variable, JsonValues.of(value)), new CostBudget(MOST_COST));
+            return program.evaluate(
+                    Map.of(variable, JsonValues.of(value)), new CostBudget(MAX_COST));
         } catch (CelException | CostExceededException e) {
             throw new InvalidTokenException(
                     "expression '" + text + "' resulted in error: " + e.getMessage());
         }
     }
 
-    boolean holds(JsonNode value) {
+    boolean isTrue(JsonNode value) {
         return Boolean.TRUE.equals(evaluate(value));
     }
 
-    /** A string; empty for null. */
+    /** Evaluates to a string. Null becomes an empty string. */
     String string(JsonNode value) {
         return switch (evaluate(value)) {
             case String result -> result;
             case CelNull _ -> "";
-            default -> throw new InvalidTokenException("expression '" + text + "' is no string");
+            default -> throw new InvalidTokenException("expression '" + text + "' is not a string");
         };
     }
 
-    /** A string or a list of strings; empty strings and null count as nothing. */
+    /** Evaluates to a string or a list of strings, dropping empty strings and null. */
     List<String> strings(JsonNode value) {
         var found = new ArrayList<String>();
         switch (evaluate(value)) {

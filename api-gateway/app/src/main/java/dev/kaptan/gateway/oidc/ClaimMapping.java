@@ -8,13 +8,13 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where an attribute of a user comes from. */
+/** Maps token claims to one user attribute. */
 sealed interface ClaimMapping {
 
-    /** All values; none where the token has no such claim. */
+    /** Returns all values, or none if the token lacks the claim. */
     List<String> values(ObjectNode claims);
 
-    /** The only value; empty where there is none. */
+    /** Returns the single value, or an empty string. */
     default String value(ObjectNode claims) {
         List<String> values = values(claims);
         if (values.size() > 1) {
@@ -23,7 +23,7 @@ sealed interface ClaimMapping {
         return values.isEmpty() ? "" : values.getFirst();
     }
 
-    /** A claim of a token, with a prefix that keeps it apart from other issuers' users. */
+    /** Uses a claim, with a prefix that distinguishes it from the users of other issuers. */
     record FromClaim(String name, String prefix) implements ClaimMapping {
         @Override
         public List<String> values(ObjectNode claims) {
@@ -55,7 +55,7 @@ sealed interface ClaimMapping {
         }
     }
 
-    /** An expression over all claims. */
+    /** Uses a CEL expression over all claims. */
     record FromExpression(ClaimExpression expression) implements ClaimMapping {
         @Override
         public List<String> values(ObjectNode claims) {
@@ -63,7 +63,7 @@ sealed interface ClaimMapping {
         }
     }
 
-    /** No such attribute. */
+    /** Leaves the attribute unset. */
     record Unmapped() implements ClaimMapping {
         @Override
         public List<String> values(ObjectNode claims) {

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes a user of verified claims.
+ * Validates the claims of a verified token and maps them to a user.
  *
- * @param claims what must hold of them
- * @param extra further attributes by their keys
- * @param users what must hold of the user
+ * @param claims the validation rules for the claims
+ * @param extra the extra attributes by key
+ * @param users the validation rules for the resulting user
  */
 record ClaimsToUserMapper(
         List<ValidationRule> claims,
@@ -32,21 +32,21 @@ record ClaimsToUserMapper(
         users = List.copyOf(users);
     }
 
-    /** Something that must hold of claims or of a user. */
+    /** A validation rule for claims or for a user. */
     @FunctionalInterface
     interface ValidationRule {
 
         /**
-         * @throws InvalidTokenException where it does not hold
+         * @throws InvalidTokenException if the rule is violated
          */
         void check(ObjectNode value);
 
         /**
-         * @param message for the log; empty for one that names the expression
+         * @param message the message for the log, or empty for a default that quotes the expression
          */
-        static ValidationRule that(ClaimExpression expression, String message) {
+        static ValidationRule expression(ClaimExpression expression, String message) {
             return value -> {
-                if (!expression.holds(value)) {
+                if (!expression.isTrue(value)) {
                     throw new InvalidTokenException(
                             message.isEmpty()
                                     ? "validation expression '" + expression.text() + "' failed"
@@ -66,7 +66,7 @@ record ClaimsToUserMapper(
     }
 
     /**
-     * @throws InvalidTokenException where the claims do not suffice
+     * @throws InvalidTokenException if the claims fail validation
      */
     User user(ObjectNode token) {
         claims.forEach(rule -> rule.check(token));
@@ -83,13 +83,13 @@ record ClaimsToUserMapper(
         });
         var user = new User(name, uid.value(token), groups.values(token), attributes);
         if (!users.isEmpty()) {
-            ObjectNode shown = shown(user);
+            ObjectNode shown = toJson(user);
             users.forEach(rule -> rule.check(shown));
         }
         return user;
     }
 
-    private static ObjectNode shown(User user) {
+    private static ObjectNode toJson(User user) {
         ObjectNode json = Json.object();
         json.put("username", user.name()).put("uid", user.uid());
         user.groups().forEach(json.putArray("groups")::add);

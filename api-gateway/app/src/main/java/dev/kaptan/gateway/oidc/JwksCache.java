@@ -1,8 +1,5 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedBodyException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.JWSHeader;
@@ -11,6 +8,9 @@ import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSelector;
 import com.nimbusds.jose.jwk.JWKSet;
 
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.MalformedBodyException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,36 +25,36 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
- * The public keys of one issuer. They are fetched with the first token, when a token names a key
- * that is not known, and again after ten minutes, so that withdrawn ones go. A provider that is
- * slow or gone delays only tokens whose key is not known, by a few seconds, and is asked once in
- * ten seconds.
+ * Caches the public keys of one OIDC issuer. They are fetched for the first token, for an unknown
+ * key ID, and every ten minutes so that revoked keys disappear. A slow or unreachable provider
+ * delays only tokens with an unknown key, by a few seconds, and is called at most once in ten
+ * seconds.
  */
 final class JwksCache {
 
     private static final Logger LOG = LoggerFactory.getLogger(JwksCache.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(10);
-    private static final Duration FRESH = Duration.ofMinutes(10);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration MIN_FETCH_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MAX_AGE = Duration.ofMinutes(10);
 
-    /** Reads a document of the provider. */
+    /** Fetches a document from the provider. */
     @FunctionalInterface
     interface DocumentFetcher {
         byte[] get(URI uri) throws IOException, InterruptedException;
     }
 
     /**
-     * @param ever whether the provider was asked
-     * @param asked when it was asked last, in nanoseconds
-     * @param failure why it gave no keys; empty if it did
+     * @param fetched whether a fetch was ever attempted
+     * @param fetchedAtNanos the time of the last attempt, in nanoseconds
+     * @param failure why it failed, or empty on success
      */
-    private record FetchResult(JWKSet keys, boolean ever, long asked, String failure) {}
+    private record FetchResult(JWKSet keys, boolean fetched, long fetchedAtNanos, String failure) {}
 
     private final OidcIssuer issuer;
     private final DocumentFetcher documents;
     private final LongSupplier nanoClock;
-    private final ReentrantLock asking = new ReentrantLock();
-    private volatile FetchResult known = new FetchResult(new JWKSet(), false, 0, "");
+    private final ReentrantLock fetchLock = new ReentrantLock();
+    private volatile FetchResult lastFetch = new FetchResult(new JWKSet(), false, 0, "");
 
     JwksCache(OidcIssuer issuer, DocumentFetcher documents, LongSupplier nanoClock) {
         this.issuer = issuer;
@@ -63,56 +63,59 @@ final class JwksCache {
     }
 
     /**
-     * Those that can have signed a token.
+     * Returns the keys that may have signed a token.
      *
-     * @throws InvalidTokenException where there are none
+     * @throws InvalidTokenException if there are none
      */
     List<JWK> of(JWSHeader header) {
         List<JWK> found = select(header);
         if (found.isEmpty()) {
-            ask(true);
+            refresh(true);
             found = select(header);
-        } else if (olderThan(FRESH)) {
-            Thread.ofVirtual().name("keys of " + issuer.url()).start(() -> ask(false));
+        } else if (olderThan(MAX_AGE)) {
+            Thread.ofVirtual().name("keys of " + issuer.url()).start(() -> refresh(false));
         }
         if (found.isEmpty()) {
-            String failure = known.failure();
+            String failure = lastFetch.failure();
             throw new InvalidTokenException(
                     failure.isEmpty()
                             ? issuer.url() + " has no key " + header.getKeyID()
-                            : "no keys of " + issuer.url() + ": " + failure);
+                            : "cannot get the keys of " + issuer.url() + ": " + failure);
         }
         return found;
     }
 
-    /** Asks again, unless that was just done: a new key may have the name of the old one. */
-    boolean renew() {
-        JWKSet before = known.keys();
-        ask(true);
-        return known.keys() != before;
+    /**
+     * Fetches the keys again unless that was just done, because a new key may reuse the old key's
+     * ID.
+     */
+    boolean refreshAndCompare() {
+        JWKSet before = lastFetch.keys();
+        refresh(true);
+        return lastFetch.keys() != before;
     }
 
     private List<JWK> select(JWSHeader header) {
-        return new JWKSelector(JWKMatcher.forJWSHeader(header)).select(known.keys());
+        return new JWKSelector(JWKMatcher.forJWSHeader(header)).select(lastFetch.keys());
     }
 
     private boolean olderThan(Duration age) {
-        FetchResult now = known;
-        return !now.ever() || nanoClock.getAsLong() - now.asked() >= age.toNanos();
+        FetchResult now = lastFetch;
+        return !now.fetched() || nanoClock.getAsLong() - now.fetchedAtNanos() >= age.toNanos();
     }
 
-    /** One asks, the others wait for the answer, or go on with what is known. */
-    private void ask(boolean patiently) {
+    /** One thread fetches, while the others either wait for it or use the cached keys. */
+    private void refresh(boolean block) {
         try {
-            if (!asking.tryLock(patiently ? PATIENCE.toMillis() : 0, TimeUnit.MILLISECONDS)) {
+            if (!fetchLock.tryLock(block ? LOCK_TIMEOUT.toMillis() : 0, TimeUnit.MILLISECONDS)) {
                 return;
             }
             try {
-                if (olderThan(BETWEEN_QUESTIONS)) {
+                if (olderThan(MIN_FETCH_INTERVAL)) {
                     fetch();
                 }
             } finally {
-                asking.unlock();
+                fetchLock.unlock();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -120,21 +123,24 @@ final class JwksCache {
     }
 
     private void fetch() throws InterruptedException {
-        FetchResult before = known;
+        FetchResult before = lastFetch;
         try {
             var metadata = Json.parseObject(documents.get(issuer.discovery()));
             String named = Json.text(metadata, "issuer");
             if (!named.equals(issuer.url())) {
-                throw new IOException("its metadata names another issuer, " + named);
+                throw new IOException("its metadata names a different issuer, " + named);
             }
             byte[] keys = documents.get(URI.create(Json.text(metadata, "jwks_uri")));
-            known =
+            lastFetch =
                     new FetchResult(
                             JWKSet.parse(new String(keys, UTF_8)), true, nanoClock.getAsLong(), "");
-        } catch (IOException | ParseException | MalformedBodyException | IllegalArgumentException e) {
+        } catch (IOException
+                | ParseException
+                | MalformedBodyException
+                | IllegalArgumentException e) {
             String reason = String.valueOf(e.getMessage());
-            LOG.warn("the keys of {} cannot be read: {}", issuer.url(), reason);
-            known = new FetchResult(before.keys(), true, nanoClock.getAsLong(), reason);
+            LOG.warn("Failed to fetch the keys of {}: {}", issuer.url(), reason);
+            lastFetch = new FetchResult(before.keys(), true, nanoClock.getAsLong(), reason);
         }
     }
 }

@@ -1,7 +1,5 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.model.json.Json;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSVerifier;
@@ -13,6 +11,8 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
+import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** ID tokens of the issuers that the administrator trusts. */
+/** Authenticates OIDC ID tokens from the issuers that the administrator trusts. */
 public final class OidcAuthenticator implements TokenAuthenticator {
 
-    /** Upstream's; for {@code nbf} alone. */
+    /** Upstream's clock skew allowance, applied only to {@code nbf}. */
     private static final Duration LEEWAY = Duration.ofMinutes(5);
 
     private record TrustedIssuer(OidcIssuer issuer, JwksCache keys) {}
@@ -38,7 +38,8 @@ public final class OidcAuthenticator implements TokenAuthenticator {
     private final Map<String, TrustedIssuer> issuers = new HashMap<>();
     private final Clock clock;
 
-    OidcAuthenticator(Collection<OidcIssuer> trusted, Function<OidcIssuer, JwksCache> keys, Clock clock) {
+    OidcAuthenticator(
+            Collection<OidcIssuer> trusted, Function<OidcIssuer, JwksCache> keys, Clock clock) {
         this.clock = clock;
         for (OidcIssuer issuer : trusted) {
             issuers.put(issuer.url(), new TrustedIssuer(issuer, keys.apply(issuer)));
@@ -46,10 +47,11 @@ public final class OidcAuthenticator implements TokenAuthenticator {
     }
 
     /**
-     * @param before whose keys go on where a provider is reached as before: it may be gone right
-     *     now; null for none
+     * @param before the previous authenticator or null; its cached keys are kept for providers with
+     *     unchanged connection settings, which may be down right now
      */
-    static OidcAuthenticator of(Collection<OidcIssuer> trusted, @Nullable OidcAuthenticator before, Clock clock) {
+    static OidcAuthenticator of(
+            Collection<OidcIssuer> trusted, @Nullable OidcAuthenticator before, Clock clock) {
         return new OidcAuthenticator(
                 trusted,
                 issuer -> {
@@ -73,7 +75,7 @@ public final class OidcAuthenticator implements TokenAuthenticator {
                 : null;
     }
 
-    /** Tokens of other issuers are left to other authenticators. */
+    /** Returns null for tokens of other issuers, leaving them to other authenticators. */
     @Override
     public @Nullable Identity authenticate(String token, List<String> audiences) {
         if (issuers.isEmpty()) {
@@ -82,12 +84,13 @@ public final class OidcAuthenticator implements TokenAuthenticator {
         try {
             SignedJWT jwt = SignedJWT.parse(token);
             JWTClaimsSet claims = jwt.getJWTClaimsSet();
-            TrustedIssuer trusted = claims.getIssuer() == null ? null : issuers.get(claims.getIssuer());
+            TrustedIssuer trusted =
+                    claims.getIssuer() == null ? null : issuers.get(claims.getIssuer());
             if (trusted == null) {
                 return null;
             }
             requireSigned(jwt, trusted);
-            requireMeant(claims, trusted.issuer());
+            requireValidTimeAndAudience(claims, trusted.issuer());
             var tree = Json.parseObject(jwt.getPayload().toBytes());
             return new Identity(trusted.issuer().rules().user(tree), audiences);
         } catch (ParseException e) {
@@ -98,10 +101,10 @@ public final class OidcAuthenticator implements TokenAuthenticator {
     private static void requireSigned(SignedJWT jwt, TrustedIssuer trusted) {
         JWSAlgorithm algorithm = jwt.getHeader().getAlgorithm();
         if (!trusted.issuer().algorithms().contains(algorithm.getName())) {
-            throw new InvalidTokenException("no signatures by " + algorithm + " are accepted");
+            throw new InvalidTokenException("signatures with " + algorithm + " are not accepted");
         }
         JwksCache keys = trusted.keys();
-        if (!isSigned(jwt, keys) && !(keys.renew() && isSigned(jwt, keys))) {
+        if (!isSigned(jwt, keys) && !(keys.refreshAndCompare() && isSigned(jwt, keys))) {
             throw new InvalidTokenException("invalid signature");
         }
     }
@@ -120,7 +123,9 @@ public final class OidcAuthenticator implements TokenAuthenticator {
         return false;
     }
 
-    /** The key's type must fit the algorithm: a public key is never a shared secret. */
+    /**
+     * The key type must match the algorithm, so that a public key is never used as a shared secret.
+     */
     private static @Nullable JWSVerifier verifier(JWK key, JWSAlgorithm algorithm)
             throws JOSEException {
         return switch (key) {
@@ -131,7 +136,7 @@ public final class OidcAuthenticator implements TokenAuthenticator {
         };
     }
 
-    private void requireMeant(JWTClaimsSet claims, OidcIssuer issuer) {
+    private void requireValidTimeAndAudience(JWTClaimsSet claims, OidcIssuer issuer) {
         Instant now = clock.instant();
         Date expires = claims.getExpirationTime();
         if (expires == null || !expires.toInstant().isAfter(now)) {

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An identity provider.
+ * An OIDC identity provider.
  *
- * @param url the {@code iss} claim, character for character
- * @param discovery where its metadata is
- * @param authorities PEM certificates that sign its server's; empty for those that the JVM trusts
- * @param audiences one of them must be in the token
- * @param algorithms by which tokens may be signed
+ * @param url the exact {@code iss} claim
+ * @param discovery the URL of its discovery document
+ * @param authorities the PEM CA certificates for its server, or empty for the JVM's trust store
+ * @param audiences a token must contain one of these
+ * @param algorithms the allowed signing algorithms
  */
 record OidcIssuer(
         String url,
@@ -21,7 +21,7 @@ record OidcIssuer(
         Set<String> algorithms,
         ClaimsToUserMapper rules) {
 
-    /** Upstream's; a shared secret is none of them. */
+    /** Upstream's algorithms, none of which uses a shared secret. */
     static final Set<String> ALGORITHMS =
             Set.of("RS256", "RS384", "RS512", "ES256", "ES384", "ES512", "PS256", "PS384", "PS512");
 

@@ -10,23 +10,23 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-/** Reads public documents of a provider over HTTPS, bounded in time and size. */
+/** Fetches an OIDC provider's public documents over HTTPS, with time and size limits. */
 final class OidcProviderClient {
 
-    private static final Duration CONNECT = Duration.ofSeconds(3);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
-    private static final long LONGEST_DOCUMENT = 1 << 20;
+    private static final long MAX_DOCUMENT_BYTES = 1 << 20;
 
     private OidcProviderClient() {}
 
     static JwksCache.DocumentFetcher of(String authorities) {
-        return of(authorities, ProxyEnvironment.OF_PROCESS);
+        return of(authorities, ProxyEnvironment.FROM_PROCESS_ENV);
     }
 
     static JwksCache.DocumentFetcher of(String authorities, ProxyEnvironment proxies) {
         HttpClient client =
                 HttpClient.newBuilder()
-                        .connectTimeout(CONNECT)
+                        .connectTimeout(CONNECT_TIMEOUT)
                         .proxy(proxies)
                         .sslContext(TlsContexts.trusting(authorities, UnaryOperator.identity()))
                         .build();
@@ -36,13 +36,13 @@ final class OidcProviderClient {
     private static byte[] get(HttpClient client, ProxyEnvironment proxies, URI uri)
             throws IOException, InterruptedException {
         if (!"https".equals(uri.getScheme())) {
-            throw new IOException("'" + uri + "' is no https URL");
+            throw new IOException("'" + uri + "' is not an https URL");
         }
         var request = proxies.request(uri).build();
-        var answer = BoundedHttpCall.send(client, request, LONGEST_DOCUMENT, TIMEOUT);
-        if (answer.statusCode() != 200) {
-            throw new IOException(uri + " answers " + answer.statusCode());
+        var response = BoundedHttpCall.send(client, request, MAX_DOCUMENT_BYTES, TIMEOUT);
+        if (response.statusCode() != 200) {
+            throw new IOException(uri + " answers " + response.statusCode());
         }
-        return answer.body();
+        return response.body();
     }
 }

@@ -15,15 +15,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Upstream's older settings {@code --oidc-*} of one provider.
+ * Upstream's legacy {@code --oidc-*} settings for one provider.
  *
- * @param clientId that tokens must be meant for
- * @param usernamePrefix {@code -} for none; empty: the issuer and {@code #}, but none for {@code
- *     email}
- * @param groupsClaim empty where tokens tell no groups
- * @param algorithms by which tokens may be signed, named as in RFC 7518
- * @param requiredClaims claims that tokens must have, with their values
- * @param caFile authorities of the provider's server; null for those that the JVM trusts
+ * @param clientId the required token audience
+ * @param usernamePrefix {@code -} for no prefix; if empty, the issuer and {@code #}, except for the
+ *     {@code email} claim
+ * @param groupsClaim empty if tokens carry no groups
+ * @param algorithms the allowed signing algorithms, named as in RFC 7518
+ * @param requiredClaims the claims and values that tokens must have
+ * @param caFile the CAs for the provider's server, or null for the JVM's trust store
  */
 public record OidcSettings(
         String issuerUrl,
@@ -41,14 +41,14 @@ public record OidcSettings(
         requiredClaims = Map.copyOf(requiredClaims);
         if (algorithms.isEmpty() || !OidcIssuer.ALGORITHMS.containsAll(algorithms)) {
             throw new IllegalArgumentException(
-                    "kaptan.gateway.oidc.signing-algs must be some of "
+                    "kaptan.gateway.oidc.signing-algs must be a subset of "
                             + OidcIssuer.ALGORITHMS.stream().sorted().toList());
         }
     }
 
     /**
-     * @throws IllegalArgumentException naming what is wrong, as an {@code
-     *     AuthenticationConfiguration} has it
+     * @throws IllegalArgumentException naming the invalid field as it would appear in an {@code
+     *     AuthenticationConfiguration}
      */
     OidcIssuer issuer() {
         try {
@@ -59,7 +59,7 @@ public record OidcSettings(
         }
     }
 
-    /** What an {@code AuthenticationConfiguration} would say. */
+    /** Returns the equivalent {@code AuthenticationConfiguration}. */
     ObjectNode configuration() {
         ObjectNode file = Json.object();
         file.put("apiVersion", "apiserver.config.k8s.io/v1");
@@ -68,10 +68,12 @@ public record OidcSettings(
         ObjectNode issuer = jwt.putObject("issuer").put("url", issuerUrl);
         issuer.putArray("audiences").add(clientId);
         if (caFile != null) {
-            issuer.put("certificateAuthority", text(caFile));
+            issuer.put("certificateAuthority", readFile(caFile));
         }
         ObjectNode mappings = jwt.putObject("claimMappings");
-        mappings.putObject("username").put("claim", usernameClaim).put("prefix", namesBegin());
+        mappings.putObject("username")
+                .put("claim", usernameClaim)
+                .put("prefix", effectiveUsernamePrefix());
         if (!groupsClaim.isEmpty()) {
             mappings.putObject("groups").put("claim", groupsClaim).put("prefix", groupsPrefix);
         }
@@ -82,8 +84,8 @@ public record OidcSettings(
         return file;
     }
 
-    /** As upstream, which keeps names of different issuers apart unless it is told otherwise. */
-    private String namesBegin() {
+    /** Like upstream, prefixes names by default to keep the users of different issuers distinct. */
+    private String effectiveUsernamePrefix() {
         return switch (usernamePrefix) {
             case "-" -> "";
             case "" -> usernameClaim.equals("email") ? "" : issuerUrl + "#";
@@ -91,7 +93,7 @@ public record OidcSettings(
         };
     }
 
-    private static String text(Path file) {
+    private static String readFile(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {

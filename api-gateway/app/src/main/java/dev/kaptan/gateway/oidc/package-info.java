@@ -1,6 +1,6 @@
 /**
- * Lets users in by the tokens of identity providers (OpenID Connect), as upstream's {@code
- * AuthenticationConfiguration} says. It never issues a token.
+ * Authenticates users by OpenID Connect tokens, as configured by upstream's {@code
+ * AuthenticationConfiguration}. This package does not issue tokens.
  */
 @NullMarked
 package dev.kaptan.gateway.oidc;

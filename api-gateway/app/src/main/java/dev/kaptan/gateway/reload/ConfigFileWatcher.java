@@ -12,37 +12,40 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Looks at files once a second, as long as it is open. They are a few kilobytes, and reading them
- * tells changes that no file system reports, such as those of mounted ConfigMaps and Secrets.
+ * Polls configuration files once a second until it is closed. The files are only a few kilobytes,
+ * and reading them detects changes that file system events miss, such as updates of mounted
+ * ConfigMaps and Secrets.
  */
 public final class ConfigFileWatcher implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConfigFileWatcher.class);
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final List<ReloadingValue<?>> all = new CopyOnWriteArrayList<>();
     private final Thread thread = Thread.ofVirtual().name("followed-files").start(this::run);
 
     /**
-     * What files say today. Where a change cannot be used, that is what they said before.
+     * Returns a supplier of the files' current value. After an invalid change, it keeps the
+     * previous value.
      *
-     * @throws RuntimeException of the reader, where they cannot be used now
+     * @throws RuntimeException from the reader, if the files are invalid now
      */
-    public <T> Supplier<T> follow(List<Path> files, ConfigLoader<T> reader, ReloadListener listener) {
-        return follow(files, _ -> List.of(), reader, listener);
+    public <T> Supplier<T> watch(
+            List<Path> files, ConfigLoader<T> reader, ReloadListener listener) {
+        return watch(files, _ -> List.of(), reader, listener);
     }
 
     /**
-     * Likewise, for files that name others.
+     * Watches files that refer to other files.
      *
-     * @param further the other files that a value was made of
+     * @param referencedFiles returns the other files that a value was loaded from
      */
-    public <T> Supplier<T> follow(
+    public <T> Supplier<T> watch(
             List<Path> files,
-            Function<T, Collection<Path>> further,
+            Function<T, Collection<Path>> referencedFiles,
             ConfigLoader<T> reader,
             ReloadListener listener) {
-        var value = new ReloadingValue<>(files, further, reader, listener);
+        var value = new ReloadingValue<>(files, referencedFiles, reader, listener);
         all.add(value);
         return value;
     }
@@ -50,20 +53,20 @@ public final class ConfigFileWatcher implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                Thread.sleep(BETWEEN_LOOKS);
-                all.forEach(ConfigFileWatcher::look);
+                Thread.sleep(POLL_INTERVAL);
+                all.forEach(ConfigFileWatcher::poll);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** What fails with one file costs the others nothing. */
-    private static void look(ReloadingValue<?> value) {
+    /** A failure with one file does not affect the others. */
+    private static void poll(ReloadingValue<?> value) {
         try {
-            value.look();
+            value.poll();
         } catch (RuntimeException | Error e) {
-            LOG.error("cannot look at a file, trying again", e);
+            LOG.error("Failed to check a file for changes, retrying", e);
         }
     }
 

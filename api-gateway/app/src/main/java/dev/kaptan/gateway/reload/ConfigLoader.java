@@ -2,13 +2,13 @@ package dev.kaptan.gateway.reload;
 
 import org.jspecify.annotations.Nullable;
 
-/** Makes a value of some files. */
+/** Loads a value from one or more files. */
 @FunctionalInterface
 public interface ConfigLoader<T> {
 
     /**
-     * @param before what was made last; null at the start
-     * @throws RuntimeException saying why the files cannot be used
+     * @param before the previously loaded value, or null at startup
+     * @throws RuntimeException explaining why the files are invalid
      */
     T read(@Nullable T before);
 }

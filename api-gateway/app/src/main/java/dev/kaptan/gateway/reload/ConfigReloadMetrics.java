@@ -11,7 +11,9 @@ import io.micrometer.core.instrument.Tags;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Upstream's {@code apiserver_*_config_controller_*} meters of one kind of configuration file. */
+/**
+ * Upstream's {@code apiserver_*_config_controller_*} metrics for one kind of configuration file.
+ */
 public final class ConfigReloadMetrics implements ReloadListener {
 
     private final Clock clock;
@@ -19,7 +21,7 @@ public final class ConfigReloadMetrics implements ReloadListener {
     private final OutcomeMeters failure;
 
     /**
-     * @param seconds since 1970 when it came about last; 0 for never
+     * @param seconds the epoch time of the last occurrence, or 0 for never
      */
     private record OutcomeMeters(Counter count, AtomicLong seconds) {}
 
@@ -32,24 +34,25 @@ public final class ConfigReloadMetrics implements ReloadListener {
         this.failure = outcome(configuration, "failure", meters);
     }
 
-    private static OutcomeMeters outcome(String configuration, String status, MeterRegistry meters) {
+    private static OutcomeMeters outcome(
+            String configuration, String status, MeterRegistry meters) {
         String name = "apiserver." + configuration + ".config.controller.automatic.reload";
         var tags = Tags.of("status", status, "apiserver_id_hash", serverHash());
         var seconds = new AtomicLong();
         Gauge.builder(name + ".last.timestamp.seconds", seconds::get)
-                .description("When the file was last read again")
+                .description("Time of the last reload of the file")
                 .tags(tags)
                 .strongReference(true)
                 .register(meters);
         Counter count =
                 Counter.builder(name + "s")
-                        .description("How often a changed file was read again")
+                        .description("Number of reloads of the file")
                         .tags(tags)
                         .register(meters);
         return new OutcomeMeters(count, seconds);
     }
 
-    /** Tells servers apart without naming them. */
+    /** Distinguishes servers without revealing their names. */
     private static String serverHash() {
         return "sha256:" + Sha256.hex("apiserver-" + HostName.get());
     }

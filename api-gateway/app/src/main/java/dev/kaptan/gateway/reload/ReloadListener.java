@@ -1,14 +1,14 @@
 package dev.kaptan.gateway.reload;
 
-/** Hears of files that changed. */
+/** Notified when watched configuration files change. */
 @FunctionalInterface
 public interface ReloadListener {
 
-    /** For those who need not know. */
+    /** A listener that does nothing. */
     ReloadListener NONE = usable -> {};
 
     /**
-     * @param usable whether what they say now is in force
+     * @param usable whether the new content was applied
      */
     void changed(boolean usable);
 }

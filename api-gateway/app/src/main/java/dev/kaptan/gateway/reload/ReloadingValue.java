@@ -14,44 +14,47 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** What some files say. Only {@link #look} changes it, which one thread calls. */
+/**
+ * A value that is reloaded when its files change. Only {@link #poll} updates it, from a single
+ * thread.
+ */
 final class ReloadingValue<T> implements Supplier<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReloadingValue.class);
 
-    private final List<Path> named;
-    private final Function<T, Collection<Path>> further;
+    private final List<Path> primaryFiles;
+    private final Function<T, Collection<Path>> referencedFiles;
     private final ConfigLoader<T> reader;
     private final ReloadListener listener;
 
-    /** Those that were named, and those that they name. */
+    /** The primary files and the files that they refer to. */
     private List<Path> files;
 
-    /** What {@link #value} was made of, or could not be made of. */
+    /** The file contents from the last attempt to load {@link #value}, successful or not. */
     private List<ByteBuffer> tried;
 
     private List<ByteBuffer> seen;
     private volatile T value;
 
-    /** Why the files cannot be used; null while they can. */
-    private @Nullable String fault;
+    /** Why the files are invalid, or null while they are valid. */
+    private @Nullable String error;
 
     /**
-     * @param further files that a value was made of, too
+     * @param referencedFiles returns the other files that a value was loaded from
      */
     ReloadingValue(
-            List<Path> named,
-            Function<T, Collection<Path>> further,
+            List<Path> primaryFiles,
+            Function<T, Collection<Path>> referencedFiles,
             ConfigLoader<T> reader,
             ReloadListener listener) {
-        this.named = List.copyOf(named);
-        this.further = further;
+        this.primaryFiles = List.copyOf(primaryFiles);
+        this.referencedFiles = referencedFiles;
         this.reader = reader;
         this.listener = listener;
-        this.files = this.named;
+        this.files = this.primaryFiles;
         this.tried = contents();
         this.seen = tried;
-        this.value = made(null);
+        this.value = load(null);
     }
 
     @Override
@@ -60,56 +63,62 @@ final class ReloadingValue<T> implements Supplier<T> {
     }
 
     /**
-     * Takes up a change once it has been there for two looks: somebody may still write, and half of
-     * a file may lack the rule that keeps people out. What cannot be used is tried again with each
-     * look, for it may name a file that is still to come.
+     * Reloads once a change has been stable for two polls, because a half-written file could lack a
+     * rule that denies access. Invalid content is retried on every poll, because it may refer to a
+     * file that does not exist yet.
      */
-    void look() {
+    void poll() {
         List<ByteBuffer> now = contents();
-        boolean rests = now.equals(seen);
+        boolean stable = now.equals(seen);
         seen = now;
         boolean changed = !now.equals(tried);
-        if (rests && (changed || fault != null)) {
+        if (stable && (changed || error != null)) {
             tried = now;
-            read(changed);
+            reload(changed);
         }
     }
 
-    private void read(boolean changed) {
+    private void reload(boolean changed) {
         try {
-            value = made(value);
-            fault = null;
-            LOG.info("took up the changed {}", files);
+            value = load(value);
+            error = null;
+            LOG.info("Reloaded {}", files);
             listener.changed(true);
         } catch (RuntimeException | Error e) {
             String reason = reason(e);
-            if (changed || !reason.equals(fault)) {
-                LOG.error("what {} said before goes on, for it cannot be used: {}", files, reason);
+            if (changed || !reason.equals(error)) {
+                LOG.error(
+                        "Failed to reload {}, keeping the previous configuration: {}",
+                        files,
+                        reason);
                 listener.changed(false);
             }
-            fault = reason;
+            error = reason;
         }
     }
 
-    /** Reads again where there are further files: they may have changed before they were known. */
-    private T made(@Nullable T before) {
-        T made = reader.read(before);
-        var all = new ArrayList<>(named);
-        all.addAll(further.apply(made));
+    /**
+     * Loads again if new referenced files are found, because they may have changed before they were
+     * watched.
+     */
+    private T load(@Nullable T before) {
+        T created = reader.read(before);
+        var all = new ArrayList<>(primaryFiles);
+        all.addAll(referencedFiles.apply(created));
         if (all.equals(files)) {
-            return made;
+            return created;
         }
         files = all;
         tried = contents();
         seen = tried;
-        return reader.read(made);
+        return reader.read(created);
     }
 
     private static String reason(Throwable failure) {
         return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
 
-    /** A file that cannot be read counts as an empty one. */
+    /** An unreadable file counts as empty. */
     private List<ByteBuffer> contents() {
         var contents = new ArrayList<ByteBuffer>();
         for (Path file : files) {

@@ -1,4 +1,7 @@
-/** Takes up configuration files that change while the server runs; knows none of their formats. */
+/**
+ * Reloads configuration files that change while the server runs. This package is independent of
+ * their formats.
+ */
 @NullMarked
 package dev.kaptan.gateway.reload;
 

@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.gateway.config.StrictConfigReader.object;
 import static dev.kaptan.gateway.config.StrictConfigReader.objects;
 import static dev.kaptan.gateway.config.StrictConfigReader.require;
 import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +16,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Whether requests without credentials go on as {@code system:anonymous}.
+ * Whether requests without credentials proceed as {@code system:anonymous}.
  *
- * @param paths the only ones that are open to them, character for character; empty for all
+ * @param paths the exact paths open to them, or empty for all
  */
 public record AnonymousAccess(boolean enabled, Set<String> paths) {
 
@@ -31,10 +31,10 @@ public record AnonymousAccess(boolean enabled, Set<String> paths) {
     }
 
     /**
-     * The field {@code anonymous} of upstream's {@code AuthenticationConfiguration}; null where it
-     * is missing.
+     * Reads the {@code anonymous} field of upstream's {@code AuthenticationConfiguration}, or
+     * returns null if it is missing.
      *
-     * @throws IllegalArgumentException naming the field that is wrong
+     * @throws IllegalArgumentException naming the invalid field
      */
     public static @Nullable AnonymousAccess read(ObjectNode file) {
         ObjectNode anonymous = object(file, "", "anonymous");

@@ -7,24 +7,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Slows down clients that fail to sign in: the more failures came from an address lately, the later
- * the next one is answered. Only failures wait. Clients with sound credentials notice nothing, even
- * behind the same address.
+ * Delays responses to failed authentications: the more recent failures an address has, the longer
+ * the delay. Clients with valid credentials are never delayed, even behind the same address.
  */
 final class AuthenticationFailureThrottle {
 
-    /** Failures that are answered at once; one of them is forgiven each second. */
-    private static final int FREE = 10;
+    /** The number of failures without a delay. The count decays by one per second. */
+    private static final int UNDELAYED_FAILURES = 10;
 
     private static final long STEP_MILLIS = 100;
-    private static final long LONGEST_MILLIS = 1000;
+    private static final long MAX_DELAY_MILLIS = 1000;
 
-    /** Further failures are answered at once: each that waits holds its connection. */
-    private static final int MOST_WAITING = 1000;
+    /** Failures beyond this number are not delayed, because each delayed one holds a connection. */
+    private static final int MAX_WAITING = 1000;
 
-    private static final int MOST_ADDRESSES = 10_000;
+    private static final int MAX_ADDRESSES = 10_000;
 
-    /** Sleeps; a test need not. */
+    /** Sleeps. Tests replace it. */
     @FunctionalInterface
     interface Sleeper {
         void sleep(long millis) throws InterruptedException;
@@ -33,39 +32,39 @@ final class AuthenticationFailureThrottle {
     private record FailureCount(long count, long lastSecond) {}
 
     private final LongSupplier nanoClock;
-    private final Sleeper pause;
-    private final Semaphore places = new Semaphore(MOST_WAITING);
+    private final Sleeper sleeper;
+    private final Semaphore permits = new Semaphore(MAX_WAITING);
     private final Map<String, FailureCount> recent =
             new LinkedHashMap<>(16, 0.75f, true) {
                 private static final long serialVersionUID = 1L;
 
                 @Override
                 protected boolean removeEldestEntry(Map.Entry<String, FailureCount> eldest) {
-                    return size() > MOST_ADDRESSES;
+                    return size() > MAX_ADDRESSES;
                 }
             };
 
-    AuthenticationFailureThrottle(LongSupplier nanoClock, Sleeper pause) {
+    AuthenticationFailureThrottle(LongSupplier nanoClock, Sleeper sleeper) {
         this.nanoClock = nanoClock;
-        this.pause = pause;
+        this.sleeper = sleeper;
     }
 
     /**
-     * Returns when the client may hear of its failure.
+     * Blocks until the failure may be reported to the client.
      *
-     * @param address of the client, in numbers
+     * @param address the client's numeric IP address
      */
     void await(String address) {
         long millis = delay(network(address));
-        if (millis == 0 || !places.tryAcquire()) {
+        if (millis == 0 || !permits.tryAcquire()) {
             return;
         }
         try {
-            pause.sleep(millis);
+            sleeper.sleep(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            places.release();
+            permits.release();
         }
     }
 
@@ -74,10 +73,10 @@ final class AuthenticationFailureThrottle {
         FailureCount before = recent.getOrDefault(network, new FailureCount(0, now));
         long left = Math.max(0, before.count() - (now - before.lastSecond()));
         recent.put(network, new FailureCount(left + 1, now));
-        return Math.clamp((left + 1 - FREE) * STEP_MILLIS, 0, LONGEST_MILLIS);
+        return Math.clamp((left + 1 - UNDELAYED_FAILURES) * STEP_MILLIS, 0, MAX_DELAY_MILLIS);
     }
 
-    /** Whoever has one IPv6 address has the 2^64 of its network (RFC 6177). */
+    /** Groups IPv6 addresses by /64, because one client controls the whole network (RFC 6177). */
     private static String network(String address) {
         String[] groups = address.replaceAll("[\\[\\]]", "").split(":", -1);
         return groups.length < 8

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Authenticates requests: the first authenticator that knows the kind of credentials decides.
- * Unknown credentials are refused, even if anonymous requests are allowed.
+ * Authenticates requests with the first authenticator that accepts their credentials. Invalid
+ * credentials are rejected, even if anonymous requests are allowed.
  */
 final class AuthenticationFilter implements Filter {
 
@@ -50,20 +50,20 @@ final class AuthenticationFilter implements Filter {
     }
 
     private User user(HttpServletRequest request) {
-        var refused = new ArrayList<String>();
+        var rejected = new ArrayList<String>();
         for (var authenticator : authenticators) {
             switch (authenticator.authenticate(request)) {
                 case AuthenticationResult.Authenticated known -> {
                     return known.user().authenticated();
                 }
                 case AuthenticationResult.NoCredentials() -> {}
-                case AuthenticationResult.Rejected(var reason) -> refused.add(reason);
+                case AuthenticationResult.Rejected(var reason) -> rejected.add(reason);
             }
         }
-        if (!refused.isEmpty()) {
-            log.debug("refused credentials: {}", refused);
+        if (!rejected.isEmpty()) {
+            log.debug("Rejected credentials: {}", rejected);
             failures.await(request.getRemoteAddr());
-            throw new BadCredentialsException(String.join("; ", refused));
+            throw new BadCredentialsException(String.join("; ", rejected));
         }
         if (!anonymous.get().allows(RequestContext.of(request).info().path())) {
             throw new InsufficientAuthenticationException("no credentials");

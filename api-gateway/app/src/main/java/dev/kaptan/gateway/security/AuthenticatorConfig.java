@@ -7,23 +7,24 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Authenticators of bearer tokens beside those of service accounts, and what is open without any.
+ * The bearer token authenticators other than the one for service accounts, and the anonymous access
+ * settings.
  *
- * @param own asked before them
- * @param remote asked after them: what this server knows itself is told to nobody else
+ * @param local tried before service account tokens
+ * @param remote tried last, so that tokens that this server recognizes are never sent elsewhere
  */
 public record AuthenticatorConfig(
-        List<TokenAuthenticator> own,
+        List<TokenAuthenticator> local,
         List<TokenAuthenticator> remote,
         Supplier<AnonymousAccess> anonymous) {
 
     public AuthenticatorConfig {
-        own = List.copyOf(own);
+        local = List.copyOf(local);
         remote = List.copyOf(remote);
     }
 
     public List<TokenAuthenticator> all() {
-        var all = new ArrayList<>(own);
+        var all = new ArrayList<>(local);
         all.addAll(remote);
         return all;
     }

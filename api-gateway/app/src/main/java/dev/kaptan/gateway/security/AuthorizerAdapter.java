@@ -11,7 +11,10 @@ import org.springframework.security.authorization.AuthorizationResult;
 
 import java.util.function.Supplier;
 
-/** Asks the engine's authorizer; a refusal carries the Status that tells the user why. */
+/**
+ * Adapts the engine's authorizer to Spring Security. A denial carries the Status that explains it
+ * to the user.
+ */
 final class AuthorizerAdapter {
 
     private final Supplier<Authorizer> authorizer;
@@ -22,7 +25,7 @@ final class AuthorizerAdapter {
 
     private static final AuthorizationResult GRANTED = new AuthorizationDecision(true);
 
-    /** A refusal, with the Status to send. */
+    /** A denial, with the Status to send. */
     record DeniedResult(ApiException status) implements AuthorizationResult {
         @Override
         public boolean isGranted() {
@@ -31,7 +34,7 @@ final class AuthorizerAdapter {
     }
 
     AuthorizationResult decide(User user, RequestInfo request) {
-        var refusal = new PermissionChecker(authorizer.get()).refusal(user, request);
-        return refusal == null ? GRANTED : new DeniedResult(refusal);
+        var deniedResult = new PermissionChecker(authorizer.get()).denial(user, request);
+        return deniedResult == null ? GRANTED : new DeniedResult(deniedResult);
     }
 }

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Bearer tokens, of the Authorization header or, from browsers, of a WebSocket subprotocol. */
+/**
+ * Authenticates bearer tokens from the Authorization header or, for browsers, from a WebSocket
+ * subprotocol.
+ */
 final class BearerTokenAuthenticator implements RequestAuthenticator {
 
     private static final String SCHEME = "bearer ";
@@ -18,7 +21,7 @@ final class BearerTokenAuthenticator implements RequestAuthenticator {
     private final List<TokenAuthenticator> authenticators;
 
     /**
-     * @param authenticators asked in turn until one knows the token
+     * @param authenticators tried in order until one recognizes the token
      */
     BearerTokenAuthenticator(List<TokenAuthenticator> authenticators) {
         this.authenticators = List.copyOf(authenticators);
@@ -50,7 +53,7 @@ final class BearerTokenAuthenticator implements RequestAuthenticator {
             var token = header.substring(SCHEME.length()).strip();
             return token.isEmpty() ? null : token;
         }
-        return WebSocketProtocols.upgradeAsked(request)
+        return WebSocketProtocols.isUpgradeRequest(request)
                 ? WebSocketProtocols.bearerToken(request).orElse(null)
                 : null;
     }

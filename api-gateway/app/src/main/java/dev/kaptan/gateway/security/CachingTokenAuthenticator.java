@@ -12,19 +12,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Remembers the user of a token for ten seconds, as upstream does. Verifying a signature and
- * reading the token's account costs more than most requests. Refusals are not remembered.
+ * Caches the user of a token for ten seconds, as upstream does. Verifying the signature and reading
+ * the service account costs more than most requests. Rejections are not cached.
  */
 final class CachingTokenAuthenticator implements TokenAuthenticator {
 
-    private static final Duration REMEMBERED = Duration.ofSeconds(10);
+    private static final Duration TTL = Duration.ofSeconds(10);
 
-    /** Above it all are forgotten, so that many tokens cannot fill the heap. */
-    private static final int MOST = 4096;
+    /** The cache is cleared above this size, so that many tokens cannot fill the heap. */
+    private static final int MAX_ENTRIES = 4096;
 
     private final Supplier<TokenAuthenticator> verifier;
     private final Clock clock;
-    private final Map<String, CacheEntry> known = new ConcurrentHashMap<>();
+    private final Map<String, CacheEntry> cache = new ConcurrentHashMap<>();
 
     private record CacheEntry(Identity identity, long untilMillis) {}
 
@@ -33,30 +33,30 @@ final class CachingTokenAuthenticator implements TokenAuthenticator {
         this.clock = clock;
     }
 
-    /** Only what is meant for this API server is remembered: {@code audiences} is empty then. */
+    /** Caches only tokens for this API server, in which case {@code audiences} is empty. */
     @Override
     public @Nullable Identity authenticate(String token, List<String> audiences) {
         if (!audiences.isEmpty()) {
             return verifier.get().authenticate(token, audiences);
         }
-        var remembered = known.get(token);
-        if (remembered != null && clock.millis() < remembered.untilMillis) {
-            return remembered.identity;
+        var cached = cache.get(token);
+        if (cached != null && clock.millis() < cached.untilMillis) {
+            return cached.identity;
         }
         return verify(token);
     }
 
     private @Nullable Identity verify(String token) {
-        long until = clock.millis() + REMEMBERED.toMillis();
+        long until = clock.millis() + TTL.toMillis();
         var identity = verifier.get().authenticate(token, List.of());
         if (identity == null) {
-            known.remove(token);
+            cache.remove(token);
             return null;
         }
-        if (known.size() >= MOST) {
-            known.clear();
+        if (cache.size() >= MAX_ENTRIES) {
+            cache.clear();
         }
-        known.put(token, new CacheEntry(identity, until));
+        cache.put(token, new CacheEntry(identity, until));
         return identity;
     }
 }

@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 
 /**
- * Counts how long the certificates of clients still last, under upstream's {@code
- * apiserver_client_certificate_expiration_seconds}, by which alerts find those that end soon.
+ * Records the remaining lifetime of client certificates in upstream's {@code
+ * apiserver_client_certificate_expiration_seconds}, which alerts use to detect upcoming expiry.
  */
 public final class CertificateExpiryMetricsFilter implements Filter {
 
@@ -27,14 +27,14 @@ public final class CertificateExpiryMetricsFilter implements Filter {
                     .toArray();
 
     private final Clock clock;
-    private final DistributionSummary left;
+    private final DistributionSummary remainingLifetime;
 
     public CertificateExpiryMetricsFilter(Clock clock, MeterRegistry meters) {
         this.clock = clock;
-        this.left =
+        this.remainingLifetime =
                 DistributionSummary.builder("apiserver.client.certificate.expiration")
                         .baseUnit("seconds")
-                        .description("Time until the certificate of a request's client ends")
+                        .description("Remaining lifetime of the client certificate of a request")
                         .serviceLevelObjectives(BUCKETS)
                         .register(meters);
     }
@@ -42,9 +42,9 @@ public final class CertificateExpiryMetricsFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        var until = ClientCertificateAttribute.until((HttpServletRequest) request);
+        var until = ClientCertificateAttribute.expiry((HttpServletRequest) request);
         if (until != null) {
-            left.record(Duration.between(clock.instant(), until).toSeconds());
+            remainingLifetime.record(Duration.between(clock.instant(), until).toSeconds());
         }
         chain.doFilter(request, response);
     }

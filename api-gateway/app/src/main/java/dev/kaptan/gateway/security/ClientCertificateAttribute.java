@@ -6,24 +6,24 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 
-/** Tells requests of users who came with a client certificate of their own from all others. */
+/** Marks requests whose user authenticated with their own client certificate. */
 public final class ClientCertificateAttribute {
 
-    private static final String UNTIL = ClientCertificateAttribute.class.getName();
+    private static final String EXPIRY = ClientCertificateAttribute.class.getName();
 
     private ClientCertificateAttribute() {}
 
-    /** When the certificate expires; null if something else says who the user is. */
-    public static @Nullable Instant until(HttpServletRequest request) {
-        return (Instant) request.getAttribute(UNTIL);
+    /** Returns the certificate's expiry, or null if the user was identified in another way. */
+    public static @Nullable Instant expiry(HttpServletRequest request) {
+        return (Instant) request.getAttribute(EXPIRY);
     }
 
     static void set(HttpServletRequest request, Instant until) {
-        request.setAttribute(UNTIL, until);
+        request.setAttribute(EXPIRY, until);
     }
 
-    /** The request goes on in another user's name. */
-    static void forget(HttpServletRequest request) {
-        request.removeAttribute(UNTIL);
+    /** Removes the mark when the request impersonates another user. */
+    static void clear(HttpServletRequest request) {
+        request.removeAttribute(EXPIRY);
     }
 }

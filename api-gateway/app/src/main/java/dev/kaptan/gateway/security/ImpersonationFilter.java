@@ -12,36 +12,36 @@ import org.springframework.security.authorization.AuthorizationDeniedException;
 import java.io.IOException;
 
 /**
- * Replaces the user of a request by the impersonated one if RBAC grants {@code impersonate} on all
+ * Replaces a request's user with the impersonated one if RBAC grants {@code impersonate} on all
  * attributes.
  */
 final class ImpersonationFilter implements Filter {
 
-    private final AuthorizerAdapter access;
+    private final AuthorizerAdapter authorizerAdapter;
 
-    ImpersonationFilter(AuthorizerAdapter access) {
-        this.access = access;
+    ImpersonationFilter(AuthorizerAdapter authorizerAdapter) {
+        this.authorizerAdapter = authorizerAdapter;
     }
 
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         var http = (HttpServletRequest) request;
-        var wanted = ImpersonationRequest.of(http);
-        if (wanted != null) {
-            authorize(wanted);
-            UserAuthenticationToken.set(wanted.user());
-            ClientCertificateAttribute.forget(http);
+        var impersonation = ImpersonationRequest.of(http);
+        if (impersonation != null) {
+            authorize(impersonation);
+            UserAuthenticationToken.set(impersonation.user());
+            ClientCertificateAttribute.clear(http);
         }
         chain.doFilter(request, response);
     }
 
-    private void authorize(ImpersonationRequest wanted) {
+    private void authorize(ImpersonationRequest impersonation) {
         var caller = UserAuthenticationToken.current();
-        for (var needed : wanted.needed()) {
-            var decision = access.decide(caller, needed);
+        for (var needed : impersonation.requiredPermissions()) {
+            var decision = authorizerAdapter.decide(caller, needed);
             if (!decision.isGranted()) {
-                throw new AuthorizationDeniedException("impersonation refused", decision);
+                throw new AuthorizationDeniedException("impersonation denied", decision);
             }
         }
     }

@@ -19,12 +19,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The impersonated user, read from the {@code Impersonate-} headers. Pure.
+ * The impersonation requested by the {@code Impersonate-} headers. Parsing has no side effects.
  *
- * @param user the user to act as
- * @param needed the permissions with verb {@code impersonate} that the caller needs
+ * @param user the user to impersonate
+ * @param requiredPermissions the {@code impersonate} permissions that the caller needs
  */
-record ImpersonationRequest(User user, List<RequestInfo> needed) {
+record ImpersonationRequest(User user, List<RequestInfo> requiredPermissions) {
 
     private static final String USER = "Impersonate-User";
     private static final String GROUP = "Impersonate-Group";
@@ -33,7 +33,7 @@ record ImpersonationRequest(User user, List<RequestInfo> needed) {
     private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
 
     /**
-     * Null without impersonation.
+     * Returns null if there is no impersonation.
      *
      * @throws ApiException if groups or other attributes are given without a user
      */
@@ -50,11 +50,11 @@ record ImpersonationRequest(User user, List<RequestInfo> needed) {
             }
             return null;
         }
-        var user = new User(name, uid == null ? "" : uid, withImplied(name, groups), extra);
+        var user = new User(name, uid == null ? "" : uid, withImpliedGroups(name, groups), extra);
         return new ImpersonationRequest(user, ImpersonationPermissions.of(user, groups));
     }
 
-    private static List<String> withImplied(String name, List<String> given) {
+    private static List<String> withImpliedGroups(String name, List<String> given) {
         var groups = new ArrayList<>(given);
         if (given.isEmpty() && name.startsWith(SERVICE_ACCOUNT)) {
             groups.add("system:serviceaccounts");
@@ -82,7 +82,7 @@ record ImpersonationRequest(User user, List<RequestInfo> needed) {
         return extra;
     }
 
-    /** Keys may hold characters that headers may not, percent-encoded. */
+    /** Keys are percent-encoded, because they may contain characters that header names cannot. */
     private static String unescaped(String key) {
         try {
             return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);

@@ -7,8 +7,9 @@ import org.springframework.security.web.firewall.FirewalledRequest;
 import org.springframework.security.web.firewall.HttpFirewall;
 
 /**
- * Accepts every path: names may contain any encoded character. Authorization and engine use the
- * same {@code RequestInfo}, so no second interpretation of a path can bypass a check.
+ * An HTTP firewall that accepts every path, because names may contain any encoded character.
+ * Authorization and the engine use the same {@code RequestInfo}, so a path cannot be interpreted
+ * differently to bypass a check.
  */
 final class PermissiveHttpFirewall implements HttpFirewall {
 

@@ -10,14 +10,14 @@ interface RequestAuthenticator {
 
     AuthenticationResult authenticate(HttpServletRequest request);
 
-    /** What the credentials of a request are worth. */
+    /** The result of checking a request's credentials. */
     sealed interface AuthenticationResult {
         record Authenticated(User user) implements AuthenticationResult {}
 
         /** The request carries no credentials of this kind. */
         record NoCredentials() implements AuthenticationResult {}
 
-        /** It carries some, and they do not hold; the reason is for the log, not for the client. */
+        /** The credentials are invalid. The reason is for the log, not for the client. */
         record Rejected(String reason) implements AuthenticationResult {}
     }
 }

@@ -28,17 +28,17 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The security filter chain, in the order of upstream's handler chain: authentication,
- * impersonation, flow control, authorization. It is composed by hand, as each of the filters that
- * {@code HttpSecurity} adds for browsers would cost every request.
+ * Builds the security filter chain in the order of upstream's handler chain: authentication,
+ * impersonation, flow control, authorization. It is assembled manually, because the
+ * browser-oriented filters that {@code HttpSecurity} adds would slow down every request.
  */
 public final class SecurityChainFactory {
 
     private SecurityChainFactory() {}
 
     /**
-     * @param audit null where nothing is written down
-     * @param flowControl what stands between impersonation and authorization
+     * @param audit null if auditing is disabled
+     * @param flowControl the filters between impersonation and authorization
      */
     public static FilterChainProxy of(
             Supplier<ApiServer> engine,
@@ -47,9 +47,10 @@ public final class SecurityChainFactory {
             @Nullable AuditFilter audit,
             Clock clock,
             List<Filter> flowControl) {
-        var access = new AuthorizerAdapter(() -> engine.get().authorizer());
+        var authorizerAdapter = new AuthorizerAdapter(() -> engine.get().authorizer());
         var translation =
-                new ExceptionTranslationFilter(SecurityErrorResponses::unauthorized, new NullRequestCache());
+                new ExceptionTranslationFilter(
+                        SecurityErrorResponses::unauthorized, new NullRequestCache());
         translation.setAccessDeniedHandler(SecurityErrorResponses::forbidden);
         var authenticators =
                 List.of(
@@ -66,14 +67,17 @@ public final class SecurityChainFactory {
                         tokens.anonymous(),
                         new AuthenticationFailureThrottle(System::nanoTime, Thread::sleep)));
         if (audit != null) {
-            filters.add(audit.authenticated());
+            filters.add(audit.afterAuthentication());
         }
-        filters.add(new ImpersonationFilter(access));
+        filters.add(new ImpersonationFilter(authorizerAdapter));
         if (audit != null) {
-            filters.add(audit.impersonated());
+            filters.add(audit.afterImpersonation());
         }
         filters.addAll(flowControl);
-        filters.add(authorization(new AuthorizerAdapter(() -> noted(engine.get().authorizer()))));
+        filters.add(
+                authorization(
+                        new AuthorizerAdapter(
+                                () -> withAuditAnnotations(engine.get().authorizer()))));
         var proxy =
                 new FilterChainProxy(
                         new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE, filters));
@@ -81,8 +85,8 @@ public final class SecurityChainFactory {
         return proxy;
     }
 
-    /** Tells the audit log what was decided, and why. */
-    private static Authorizer noted(Authorizer authorizer) {
+    /** Adds each decision and its reason to the audit annotations. */
+    private static Authorizer withAuditAnnotations(Authorizer authorizer) {
         return (user, request) -> {
             var decision = authorizer.authorize(user, request);
             boolean allowed = decision instanceof Decision.Allowed;
@@ -92,19 +96,21 @@ public final class SecurityChainFactory {
         };
     }
 
-    private static AuthorizationFilter authorization(AuthorizerAdapter access) {
+    private static AuthorizationFilter authorization(AuthorizerAdapter authorizerAdapter) {
         AuthorizationManager<HttpServletRequest> manager =
-                (authentication, request) -> decide(access, request);
+                (authentication, request) -> decide(authorizerAdapter, request);
         return new AuthorizationFilter(manager);
     }
 
-    private static AuthorizationResult decide(AuthorizerAdapter access, HttpServletRequest request) {
-        return access.decide(UserAuthenticationToken.current(), RequestContext.of(request).info());
+    private static AuthorizationResult decide(
+            AuthorizerAdapter authorizerAdapter, HttpServletRequest request) {
+        return authorizerAdapter.decide(
+                UserAuthenticationToken.current(), RequestContext.of(request).info());
     }
 
     private static List<TokenAuthenticator> withServiceAccounts(
             AuthenticatorConfig tokens, Supplier<ApiServer> engine, Clock clock) {
-        var all = new ArrayList<>(tokens.own());
+        var all = new ArrayList<>(tokens.local());
         all.add(new CachingTokenAuthenticator(() -> engine.get().tokens(), clock));
         all.addAll(tokens.remote());
         return all;

@@ -12,7 +12,10 @@ import org.springframework.security.core.AuthenticationException;
 
 import java.io.IOException;
 
-/** Writes Spring Security's two refusals as Statuses: 401 and 403. */
+/**
+ * Writes Spring Security's authentication and authorization failures as 401 and 403 Status
+ * responses.
+ */
 final class SecurityErrorResponses {
 
     private SecurityErrorResponses() {}
@@ -27,10 +30,12 @@ final class SecurityErrorResponses {
             HttpServletRequest request, HttpServletResponse response, AccessDeniedException cause)
             throws IOException {
         if (cause instanceof AuthorizationDeniedException denied
-                && denied.getAuthorizationResult() instanceof AuthorizerAdapter.DeniedResult refusal) {
-            StatusWriter.write(refusal.status(), request, response);
+                && denied.getAuthorizationResult()
+                        instanceof AuthorizerAdapter.DeniedResult rejection) {
+            StatusWriter.write(rejection.status(), request, response);
             return;
         }
-        throw new IllegalStateException("only our own authorization refuses access", cause);
+        throw new IllegalStateException(
+                "access was denied by something other than our authorizer", cause);
     }
 }

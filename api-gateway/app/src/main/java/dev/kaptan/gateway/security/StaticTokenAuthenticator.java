@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Upstream's static token file: a line of CSV a token, {@code token,user,uid,"group1,group2"}, the
- * groups optional.
+ * Authenticates tokens from upstream's static token file. Each CSV line is {@code
+ * token,user,uid,"group1,group2"}, and the groups are optional.
  */
 public final class StaticTokenAuthenticator implements TokenAuthenticator {
 
@@ -55,7 +55,7 @@ public final class StaticTokenAuthenticator implements TokenAuthenticator {
                 .toList();
     }
 
-    /** The fields of a line of CSV (RFC 4180), surrounding spaces removed. */
+    /** Splits a CSV line (RFC 4180) into fields and strips surrounding spaces. */
     private static List<String> fields(String line) {
         var fields = new ArrayList<String>();
         var field = new StringBuilder();
@@ -74,7 +74,7 @@ public final class StaticTokenAuthenticator implements TokenAuthenticator {
         return fields;
     }
 
-    /** Tokens of the file are valid for this API server only. */
+    /** Static tokens are valid only for this API server. */
     @Override
     public @Nullable Identity authenticate(String token, List<String> audiences) {
         var user = users.get(token);

@@ -8,7 +8,10 @@ import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
 
-/** Our user in Spring Security's terms. Groups are no authorities: RBAC decides. */
+/**
+ * Wraps the request's user as a Spring Security authentication. Groups are not mapped to
+ * authorities, because RBAC makes the decisions.
+ */
 public final class UserAuthenticationToken extends AbstractAuthenticationToken {
 
     private static final long serialVersionUID = 1L;
@@ -21,16 +24,18 @@ public final class UserAuthenticationToken extends AbstractAuthenticationToken {
         super.setAuthenticated(true);
     }
 
-    /** The user of the current thread's request. */
+    /** Returns the user of the current thread's request. */
     public static User current() {
-        if (SecurityContextHolder.getContext().getAuthentication() instanceof UserAuthenticationToken known) {
+        if (SecurityContextHolder.getContext().getAuthentication()
+                instanceof UserAuthenticationToken known) {
             return known.user;
         }
         throw new IllegalStateException("the request was not authenticated");
     }
 
     static void set(User user) {
-        SecurityContextHolder.setContext(new SecurityContextImpl(new UserAuthenticationToken(user)));
+        SecurityContextHolder.setContext(
+                new SecurityContextImpl(new UserAuthenticationToken(user)));
     }
 
     @Override

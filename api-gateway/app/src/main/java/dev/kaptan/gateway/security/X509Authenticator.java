@@ -22,37 +22,40 @@ import java.util.function.Supplier;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Verifies x509 client certificates: the common name is the user, organizations are its groups. The
- * TLS handshake accepts any certificate.
+ * Authenticates X.509 client certificates: the common name is the user, and the organizations are
+ * the groups. The TLS handshake itself accepts any certificate.
  */
 final class X509Authenticator implements RequestAuthenticator {
 
     private static final String CHAIN = "jakarta.servlet.request.X509Certificate";
     private static final String CREDENTIAL_ID = "authentication.kubernetes.io/credential-id";
 
-    /** Above it all are forgotten, so that short-lived certificates cannot fill the heap. */
-    private static final int REMEMBERED = 10_000;
+    /**
+     * The cache is cleared above this size, so that short-lived certificates cannot fill the heap.
+     */
+    private static final int MAX_CACHED = 10_000;
 
     private final Clock clock;
     private final Supplier<TrustState> trust;
 
     /**
-     * What was verified holds as long as the authorities do.
+     * The trust manager and its verification cache, valid until the CAs change.
      *
-     * @param verified by the certificate that clients show
+     * @param verified the results by client certificate
      */
-    private record TrustState(X509TrustManager manager, Map<X509Certificate, CachedVerification> verified) {
+    private record TrustState(
+            X509TrustManager manager, Map<X509Certificate, CachedVerification> verified) {
 
         static TrustState in(List<X509Certificate> authorities) {
             return new TrustState(TlsContexts.trustManager(authorities), new ConcurrentHashMap<>());
         }
     }
 
-    /** What a chain was found to prove, and until when. */
-    private record CachedVerification(AuthenticationResult verdict, Instant until) {}
+    /** The result of verifying a chain, and when it expires. */
+    private record CachedVerification(AuthenticationResult authenticationResult, Instant until) {}
 
     /**
-     * @param authorities who signs certificates of clients; another list is a change
+     * @param authorities the client CAs; a different list instance signals a change
      */
     X509Authenticator(Supplier<List<X509Certificate>> authorities, Clock clock) {
         this.clock = clock;
@@ -66,31 +69,33 @@ final class X509Authenticator implements RequestAuthenticator {
             return new AuthenticationResult.NoCredentials();
         }
         try {
-            var result = verified(chain);
-            if (result.verdict instanceof AuthenticationResult.Authenticated) {
+            var result = verify(chain);
+            if (result.authenticationResult instanceof AuthenticationResult.Authenticated) {
                 ClientCertificateAttribute.set(request, result.until);
             }
-            return result.verdict;
+            return result.authenticationResult;
         } catch (CertificateException e) {
             return new AuthenticationResult.Rejected("client certificate: " + e.getMessage());
         }
     }
 
-    private CachedVerification verified(X509Certificate[] chain) throws CertificateException {
+    private CachedVerification verify(X509Certificate[] chain) throws CertificateException {
         TrustState now = trust.get();
         var known = now.verified().get(chain[0]);
         if (known != null && clock.instant().isBefore(known.until)) {
             return known;
         }
         now.manager().checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
-        var result = new CachedVerification(verdict(chain[0]), earliestExpiry(chain));
-        remember(chain[0], result, now.verified());
+        var result = new CachedVerification(toResult(chain[0]), earliestExpiry(chain));
+        cache(chain[0], result, now.verified());
         return result;
     }
 
-    private static void remember(
-            X509Certificate leaf, CachedVerification result, Map<X509Certificate, CachedVerification> verified) {
-        if (verified.size() >= REMEMBERED) {
+    private static void cache(
+            X509Certificate leaf,
+            CachedVerification result,
+            Map<X509Certificate, CachedVerification> verified) {
+        if (verified.size() >= MAX_CACHED) {
             verified.clear();
         }
         verified.put(leaf, result);
@@ -103,17 +108,19 @@ final class X509Authenticator implements RequestAuthenticator {
                 .orElseThrow();
     }
 
-    private static AuthenticationResult verdict(X509Certificate leaf) {
+    private static AuthenticationResult toResult(X509Certificate leaf) {
         var subject = CertificateSubject.of(leaf.getSubjectX500Principal());
         if (subject.commonNames().size() > 1) {
-            return new AuthenticationResult.Rejected("client certificate: it has several common names");
+            return new AuthenticationResult.Rejected(
+                    "client certificate: it has several common names");
         }
         var user = subject.user();
         if (user == null) {
             return new AuthenticationResult.NoCredentials();
         }
         var extra = Map.of(CREDENTIAL_ID, List.of("X509SHA256=" + fingerprint(leaf)));
-        return new AuthenticationResult.Authenticated(new User(user, "", subject.organizations(), extra));
+        return new AuthenticationResult.Authenticated(
+                new User(user, "", subject.organizations(), extra));
     }
 
     private static String fingerprint(X509Certificate leaf) {

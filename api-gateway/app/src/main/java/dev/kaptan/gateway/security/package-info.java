@@ -1,6 +1,6 @@
 /**
- * The one place of authentication, impersonation and authorization, on Spring Security; it never
- * reads a body.
+ * All authentication, impersonation and authorization of requests, built on Spring Security. This
+ * package never reads a request body.
  */
 @NullMarked
 package dev.kaptan.gateway.security;

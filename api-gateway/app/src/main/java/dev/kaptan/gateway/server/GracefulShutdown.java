@@ -11,34 +11,34 @@ import org.springframework.context.SmartLifecycle;
 import java.time.Duration;
 
 /**
- * Lets clients move on to another server before this one closes their connections. The steps are
- * those of upstream's {@code GenericAPIServer}: {@code /readyz} fails, no connection is taken any
- * more, clients are told to leave (GOAWAY of HTTP/2, {@code Connection: close} of HTTP/1.1),
- * watches end, and running requests are answered. Streams to nodes are not waited for.
+ * Lets clients fail over to another server before this one closes their connections. It follows the
+ * steps of upstream's {@code GenericAPIServer}: fail {@code /readyz}, stop accepting connections,
+ * ask clients to disconnect (HTTP/2 GOAWAY or HTTP/1.1 {@code Connection: close}), end watches, and
+ * finish in-flight requests. It does not wait for node streams.
  */
 public final class GracefulShutdown implements SmartLifecycle {
 
     /**
-     * A client may be about to send a request over a connection that it believes to be open. So the
-     * server stays for this time after the last answer, unless all connections are closed.
+     * A client may be about to send a request on a connection that it believes is open. The server
+     * therefore waits this long after the last response, unless all connections are closed.
      */
-    private static final Duration QUIET = Duration.ofMillis(50);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(50);
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
     private static final Logger log = LoggerFactory.getLogger(GracefulShutdown.class);
 
-    /** What clients get from the server. */
+    /** The API server operations that a shutdown needs. */
     public interface ShutdownTarget {
 
         /** Makes {@code /readyz} fail. */
         void announceShutdown();
 
-        /** Ends watches as if their time was over. */
+        /** Ends all watches as if they had timed out. */
         void endWatches();
     }
 
-    private final ShutdownTarget served;
+    private final ShutdownTarget target;
     private final InFlightRequests requests;
     private final Duration delay;
     private final Duration timeout;
@@ -46,18 +46,18 @@ public final class GracefulShutdown implements SmartLifecycle {
     private volatile boolean running;
 
     /**
-     * @param delay how long everything goes on once {@code /readyz} fails
-     * @param timeout longest time that running requests get after the delay
+     * @param delay how long to keep serving after {@code /readyz} fails
+     * @param timeout how long in-flight requests may run after the delay
      */
     public GracefulShutdown(
-            ShutdownTarget served, InFlightRequests requests, Duration delay, Duration timeout) {
-        this.served = served;
+            ShutdownTarget target, InFlightRequests requests, Duration delay, Duration timeout) {
+        this.target = target;
         this.requests = requests;
         this.delay = delay;
         this.timeout = timeout;
     }
 
-    void of(CleanShutdownConnector connector) {
+    void setConnector(CleanShutdownConnector connector) {
         this.connector = connector;
     }
 
@@ -72,36 +72,39 @@ public final class GracefulShutdown implements SmartLifecycle {
     }
 
     /**
-     * Returns when the server may close. An interrupt ends the wait and nothing else: Jetty, which
-     * stops next, would leave its connections open if it was interrupted.
+     * Blocks until the server may close. An interrupt only ends the wait and is not propagated,
+     * because an interrupted Jetty, which stops next, would leave its connections open.
      */
     @Override
     public void stop() {
         running = false;
-        served.announceShutdown();
+        target.announceShutdown();
         try {
             Thread.sleep(delay);
             var clients = connector;
             if (clients != null) {
-                sendAway(clients);
-                awaitAnswers(clients);
+                drainConnections(clients);
+                awaitInFlightRequests(clients);
             }
         } catch (InterruptedException e) {
-            log.debug("clients are not waited for any longer", e);
+            log.debug("Stopped waiting for clients", e);
         }
     }
 
-    /** A client that begins its watch anew knows by then that it has to go elsewhere. */
-    private void sendAway(CleanShutdownConnector clients) {
+    /**
+     * Ends watches last, so that a client that restarts its watch already knows to use another
+     * server.
+     */
+    private void drainConnections(CleanShutdownConnector clients) {
         clients.close();
-        requests.endConnections();
+        requests.disableKeepAlive();
         for (var sessions : clients.getContainedBeans(SessionContainer.class)) {
             var left = sessions.shutdown();
         }
-        served.endWatches();
+        target.endWatches();
     }
 
-    private void awaitAnswers(CleanShutdownConnector clients) throws InterruptedException {
+    private void awaitInFlightRequests(CleanShutdownConnector clients) throws InterruptedException {
         long begin = System.nanoTime();
         long lastUse = begin;
         while (clients.hasClients()) {
@@ -109,14 +112,14 @@ public final class GracefulShutdown implements SmartLifecycle {
             int awaited = requests.awaited();
             if (awaited > 0) {
                 lastUse = now;
-            } else if (now - lastUse > QUIET.toNanos()) {
+            } else if (now - lastUse > QUIET_PERIOD.toNanos()) {
                 return;
             }
             if (now - begin > timeout.toNanos()) {
                 log.warn("{} requests took longer than {} and are cut off", awaited, timeout);
                 return;
             }
-            Thread.sleep(BETWEEN_LOOKS);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 }

@@ -17,19 +17,25 @@ import java.time.Duration;
 
 import javax.net.ssl.SSLContext;
 
-/** The one connector: TLS with client certificates asked for, HTTP/2 and HTTP/1.1 by ALPN. */
+/**
+ * Creates the server's only Jetty connector: TLS with optional client certificates, and HTTP/2 or
+ * HTTP/1.1 through ALPN.
+ */
 final class HttpsConnectorFactory {
 
     /** A client multiplexes all its informers over one connection. */
     private static final int STREAMS_PER_CONNECTION = 1000;
 
-    /** Resets and pings a second, above which a client counts as an attacker (CVE-2023-44487). */
+    /**
+     * A client that sends more resets and pings per second is treated as an attacker
+     * (CVE-2023-44487).
+     */
     private static final int CONTROL_FRAMES_PER_SECOND = 1000;
 
     private static final int HEADER_BYTES = 32 * 1024;
 
-    /** Longer than the pause between two bookmarks, so that quiet watches are not cut. */
-    private static final Duration IDLE = Duration.ofMinutes(3);
+    /** Longer than the interval between bookmarks, so that idle watches stay open. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(3);
 
     private HttpsConnectorFactory() {}
 
@@ -46,7 +52,7 @@ final class HttpsConnectorFactory {
                         new CompleteChunkConnectionFactory(http));
         connector.setHost(listen.host());
         connector.setPort(listen.port());
-        connector.setIdleTimeout(IDLE.toMillis());
+        connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
         return connector;
     }
 
@@ -54,18 +60,18 @@ final class HttpsConnectorFactory {
         var http2 = new HTTP2ServerConnectionFactory(http);
         http2.setMaxConcurrentStreams(STREAMS_PER_CONNECTION);
         http2.setRateControlFactory(new WindowRateControl.Factory(CONTROL_FRAMES_PER_SECOND));
-        // Streams to nodes take over the connection, which a stream of HTTP/2 cannot offer.
+        // Node streams take over the whole connection, which an HTTP/2 stream cannot do.
         http2.setConnectProtocolEnabled(false);
         return http2;
     }
 
-    /** Paths are decoded by ourselves, as Go does: names may hold any encoded character. */
+    /** We decode paths ourselves, as Go does, because names may contain any encoded character. */
     private static HttpConfiguration httpConfiguration() {
         var http = new HttpConfiguration();
         http.setUriCompliance(UriCompliance.UNSAFE);
         http.setSendServerVersion(false);
         http.setRequestHeaderSize(HEADER_BYTES);
-        // Clients reach us by addresses and names that no certificate lists, through balancers.
+        // Through load balancers, clients use addresses and names that no certificate lists.
         http.addCustomizer(new SecureRequestCustomizer(false));
         return http;
     }

@@ -11,49 +11,49 @@ import org.eclipse.jetty.server.HttpStream;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Follows requests until the last byte of their answers is written. */
+/** Tracks requests until the last byte of their responses is written. */
 public final class InFlightRequests {
 
     private final AtomicInteger awaited = new AtomicInteger();
-    private volatile boolean lastOfConnection;
+    private volatile boolean closeAfterResponse;
 
     /**
-     * @param isAwaited whether a server that stops waits for the answer
+     * @param isAwaited whether a stopping server waits for the response
      */
     public void begin(HttpServletRequest request, boolean isAwaited) {
         var core = ServletContextRequest.getServletContextRequest(request);
-        boolean shared = core.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2;
+        boolean multiplexed = core.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2;
         if (isAwaited) {
             awaited.incrementAndGet();
         }
-        core.addHttpStreamWrapper(stream -> new TrackedStream(stream, isAwaited, shared));
+        core.addHttpStreamWrapper(stream -> new TrackedStream(stream, isAwaited, multiplexed));
     }
 
-    /** Those that {@link GracefulShutdown} waits for. */
+    /** Returns the number of requests that {@link GracefulShutdown} waits for. */
     int awaited() {
         return awaited.get();
     }
 
-    /** Ends connections of HTTP/1.1 with their next answer, which says so. */
-    void endConnections() {
-        lastOfConnection = true;
+    /** Closes each HTTP/1.1 connection after its next response, which announces the close. */
+    void disableKeepAlive() {
+        closeAfterResponse = true;
     }
 
     private final class TrackedStream extends HttpStream.Wrapper {
 
         private final AtomicBoolean counted;
-        private final boolean shared;
+        private final boolean multiplexed;
 
-        TrackedStream(HttpStream stream, boolean isAwaited, boolean shared) {
+        TrackedStream(HttpStream stream, boolean isAwaited, boolean multiplexed) {
             super(stream);
             this.counted = new AtomicBoolean(isAwaited);
-            this.shared = shared;
+            this.multiplexed = multiplexed;
         }
 
         @Override
         public void prepareResponse(HttpFields.Mutable headers) {
             super.prepareResponse(headers);
-            if (lastOfConnection && !shared && !headers.contains(HttpHeader.UPGRADE)) {
+            if (closeAfterResponse && !multiplexed && !headers.contains(HttpHeader.UPGRADE)) {
                 headers.put(HttpFields.CONNECTION_CLOSE);
             }
         }
@@ -61,16 +61,16 @@ public final class InFlightRequests {
         @Override
         public void succeeded() {
             super.succeeded();
-            over();
+            finish();
         }
 
         @Override
         public void failed(Throwable cause) {
             super.failed(cause);
-            over();
+            finish();
         }
 
-        private void over() {
+        private void finish() {
             if (counted.getAndSet(false)) {
                 awaited.decrementAndGet();
             }

@@ -14,14 +14,17 @@ import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 
 import javax.net.ssl.SSLContext;
 
-/** Sets up Boot's Jetty: our connector, a virtual thread a request, WebSocket upgrades. */
+/**
+ * Configures Spring Boot's Jetty with our connector, one virtual thread per request, and WebSocket
+ * upgrades.
+ */
 public final class JettyServerSetup {
 
     private JettyServerSetup() {}
 
     /**
-     * @param bridgeAddress a second address to listen at, once the host has it; null for none
-     * @param shutdown what lets the server's clients go before it stops
+     * @param bridgeAddress a second address to listen on once the host has it, or null
+     * @param shutdown drains clients before the server stops
      */
     public static JettyServletWebServerFactory factory(
             SSLContext tls,
@@ -47,11 +50,11 @@ public final class JettyServerSetup {
         if (bridgeAddress != null) {
             SecondaryAddressListener.add(connector, bridgeAddress);
         }
-        shutdown.of(connector);
-        connector.addBean(new SlowHeaderReaper(connector, SlowHeaderReaper.LONGEST));
+        shutdown.setConnector(connector);
+        connector.addBean(new SlowHeaderReaper(connector, SlowHeaderReaper.READ_HEADER_TIMEOUT));
         server.setConnectors(new Connector[] {connector});
         server.setErrorHandler(new StatusErrorHandler());
-        TcpKeepAlive.of(server);
+        TcpKeepAlive.install(server);
         for (var context : server.getDescendants(ServletContextHandler.class)) {
             context.getServletHandler().setDecodeAmbiguousURIs(true);
             JettyWebSocketServletContainerInitializer.configure(context, null);

@@ -4,10 +4,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 /**
- * Where a server listens.
+ * The host and port that a server listens on.
  *
- * @param host a name or address; IPv6 in brackets on the wire, without them here
- * @param port 0 takes any free one
+ * @param host a name or address; IPv6 addresses are stored without their brackets
+ * @param port 0 picks a free port
  */
 public record ListenAddress(String host, int port) {
 
@@ -18,7 +18,7 @@ public record ListenAddress(String host, int port) {
         }
     }
 
-    /** Parses {@code host:port}; Spring's conversion finds it by its name. */
+    /** Parses {@code host:port}. Spring's conversion service finds this method by its name. */
     public static ListenAddress valueOf(String text) {
         int colon = text.lastIndexOf(':');
         try {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import java.nio.ByteBuffer;
 
 /**
- * Writes a Status where Jetty refuses a request before anything of ours sees it, for example for a
- * header that it cannot read.
+ * Writes a Status response when Jetty rejects a request before our code sees it, for example
+ * because of a malformed header.
  */
 final class StatusErrorHandler extends ErrorHandler {
 
@@ -28,7 +28,7 @@ final class StatusErrorHandler extends ErrorHandler {
     private static final byte[] NO_TOKEN =
             body(
                     HttpStatus.UNAUTHORIZED_401,
-                    "Unauthorized: the header Authorization has no token after Bearer");
+                    "Unauthorized: the Authorization header has no token after Bearer");
 
     @Override
     protected void generateResponse(
@@ -48,9 +48,9 @@ final class StatusErrorHandler extends ErrorHandler {
     }
 
     /**
-     * Whether the request had an empty bearer token, as scripts send whose variable is empty. Over
-     * HTTP/2 no value may end in a space (RFC 9113, 8.2.1): Jetty refuses it and forgets the rest
-     * of the request, which therefore cannot go on as anonymous.
+     * Returns whether the request had an empty bearer token, which scripts send if their variable
+     * is empty. HTTP/2 forbids values that end in a space (RFC 9113, 8.2.1), so Jetty rejects and
+     * discards the request, and it cannot proceed as anonymous.
      */
     private static boolean isEmptyToken(@Nullable Throwable cause) {
         for (var each = cause; each != null; each = each.getCause()) {

@@ -1,4 +1,4 @@
-/** The HTTPS server on Jetty: HTTP/1.1 and HTTP/2; it never looks at what is asked. */
+/** The Jetty HTTPS server for HTTP/1.1 and HTTP/2. This package does not interpret requests. */
 @NullMarked
 package dev.kaptan.gateway.server;
 

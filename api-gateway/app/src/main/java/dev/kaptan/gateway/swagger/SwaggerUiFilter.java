@@ -15,32 +15,32 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * Answers below {@value #PATH} with <a href="https://github.com/swagger-api/swagger-ui">Swagger
- * UI</a> over the server's OpenAPI v3 documents. The page asks for documents and objects with the
- * token that its user gives it.
+ * Serves <a href="https://github.com/swagger-api/swagger-ui">Swagger UI</a> for the server's
+ * OpenAPI v3 documents below {@value #PATH}. The UI fetches documents and objects with the token
+ * that its user enters.
  */
 public final class SwaggerUiFilter implements Filter {
 
     public static final String PATH = "/swagger-ui";
 
     /**
-     * Scripts and requests of this server alone, and none within the page. Swagger UI writes styles
-     * and small images into the page.
+     * Allows scripts and requests only from this server, and no inline scripts. Swagger UI needs
+     * inline styles and small inline images.
      */
     private static final String CONTENT_SECURITY_POLICY =
             "default-src 'none'; script-src 'self'; connect-src 'self';"
                     + " style-src 'self' 'unsafe-inline'; img-src 'self' data:;"
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private static final String OURS = "/dev/kaptan/gateway/swagger/";
+    private static final String RESOURCE_ROOT = "/dev/kaptan/gateway/swagger/";
 
-    private final StaticSite page =
+    private final StaticSite site =
             new StaticSite(PATH, CONTENT_SECURITY_POLICY, SwaggerUiFilter::resource);
 
     private static @Nullable String resource(String name) {
         return switch (name) {
-            case "" -> OURS + "page.html";
-            case "page.css", "page.js" -> OURS + name;
+            case "" -> RESOURCE_ROOT + "page.html";
+            case "page.css", "page.js" -> RESOURCE_ROOT + name;
             case "swagger-ui.css", "swagger-ui-bundle.js" -> bundled() + name;
             case "favicon.png" -> bundled() + "favicon-32x32.png";
             default -> null;
@@ -48,12 +48,12 @@ public final class SwaggerUiFilter implements Filter {
     }
 
     private static String bundled() {
-        return WebJars.folder("org.webjars", "swagger-ui", "webjars");
+        return WebJars.directory("org.webjars", "swagger-ui", "webjars");
     }
 
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException {
-        page.serve((HttpServletRequest) request, (HttpServletResponse) response);
+        site.serve((HttpServletRequest) request, (HttpServletResponse) response);
     }
 }

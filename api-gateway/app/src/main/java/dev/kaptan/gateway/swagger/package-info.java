@@ -1,4 +1,7 @@
-/** Serves Swagger UI as static files; the page itself reads documents and objects as its user. */
+/**
+ * Serves Swagger UI as static files. The UI itself fetches documents and objects with its user's
+ * credentials.
+ */
 @NullMarked
 package dev.kaptan.gateway.swagger;
 

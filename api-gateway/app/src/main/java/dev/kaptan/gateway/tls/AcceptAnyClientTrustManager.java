@@ -10,9 +10,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts every client certificate in the handshake, as upstream's {@code RequestClientCert} does,
- * so that a client with an expired one gets a 401 Status and not a TLS alert. The certificate is
- * worth nothing until the x509 authenticator has verified it.
+ * Accepts every client certificate during the handshake, like upstream's {@code RequestClientCert},
+ * so that an expired one gets a 401 Status instead of a TLS alert. The certificate is untrusted
+ * until the X.509 authenticator has verified it.
  */
 final class AcceptAnyClientTrustManager extends X509ExtendedTrustManager {
 
@@ -22,7 +22,7 @@ final class AcceptAnyClientTrustManager extends X509ExtendedTrustManager {
         this.authorities = authorities;
     }
 
-    /** The names that a client picks its certificate by. */
+    /** Returns the CAs that a client uses to choose its certificate. */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return authorities.get().toArray(X509Certificate[]::new);
@@ -40,18 +40,18 @@ final class AcceptAnyClientTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType)
             throws CertificateException {
-        throw new CertificateException("only clients are met here");
+        throw new CertificateException("this trust manager does not verify servers");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        throw new CertificateException("only clients are met here");
+        throw new CertificateException("this trust manager does not verify servers");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        throw new CertificateException("only clients are met here");
+        throw new CertificateException("this trust manager does not verify servers");
     }
 }

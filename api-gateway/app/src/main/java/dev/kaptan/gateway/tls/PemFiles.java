@@ -18,7 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads keys and certificates; every failure names the file. */
+/** Reads keys and certificates from PEM files. Every error names the file. */
 public final class PemFiles {
 
     private static final Pattern PUBLIC_KEY =
@@ -38,7 +38,7 @@ public final class PemFiles {
         }
     }
 
-    /** Certificates in a text that users gave. */
+    /** Parses certificates from user-supplied PEM text. */
     static List<X509Certificate> certificates(String pem) {
         try {
             var found = PemContent.of(pem).getCertificates();
@@ -63,7 +63,7 @@ public final class PemFiles {
         }
     }
 
-    /** The key in a text that users gave. */
+    /** Parses a private key from user-supplied PEM text. */
     static PrivateKey privateKey(String pem) {
         try {
             var found = PemContent.of(pem).getPrivateKey();
@@ -76,9 +76,9 @@ public final class PemFiles {
         }
     }
 
-    /** An EC or RSA key in {@code BEGIN PUBLIC KEY} form. */
+    /** Reads an EC or RSA key in {@code BEGIN PUBLIC KEY} format. */
     public static PublicKey publicKey(Path file) {
-        var matcher = PUBLIC_KEY.matcher(text(file));
+        var matcher = PUBLIC_KEY.matcher(readFile(file));
         if (!matcher.find()) {
             throw new IllegalArgumentException("no public key in " + file);
         }
@@ -95,7 +95,7 @@ public final class PemFiles {
         throw new IllegalArgumentException("the public key in " + file + " is neither EC nor RSA");
     }
 
-    private static String text(Path file) {
+    private static String readFile(Path file) {
         try {
             return Files.readString(file, StandardCharsets.US_ASCII);
         } catch (IOException e) {

@@ -11,18 +11,25 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/** Presents to each client the server's certificate that is in force when it connects. */
+/** A key manager that presents the server's current certificate on each new connection. */
 final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
     /**
-     * @param alias of its own, by which a handshake gets the key of the certificate that it chose
-     * @param before the one that handshakes may still use which have just begun
+     * @param alias a unique alias, so that a handshake gets the key that matches the certificate it
+     *     chose
+     * @param previous the previous identity, which handshakes in progress may still use
      */
     private record IdentityVersion(
-            long number, String alias, SingleCertificateKeyManager identity, @Nullable SingleCertificateKeyManager before) {
+            long number,
+            String alias,
+            SingleCertificateKeyManager identity,
+            @Nullable SingleCertificateKeyManager previous) {
 
-        static IdentityVersion of(long number, SingleCertificateKeyManager identity, @Nullable SingleCertificateKeyManager before) {
-            return new IdentityVersion(number, "identity-" + number, identity, before);
+        static IdentityVersion of(
+                long number,
+                SingleCertificateKeyManager identity,
+                @Nullable SingleCertificateKeyManager previous) {
+            return new IdentityVersion(number, "identity-" + number, identity, previous);
         }
     }
 
@@ -36,10 +43,10 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
     private IdentityVersion newest() {
         IdentityVersion known = newest;
-        return known.identity == current.get() ? known : renew();
+        return known.identity == current.get() ? known : refresh();
     }
 
-    private synchronized IdentityVersion renew() {
+    private synchronized IdentityVersion refresh() {
         SingleCertificateKeyManager identity = current.get();
         if (newest.identity != identity) {
             newest = IdentityVersion.of(newest.number + 1, identity, newest.identity);
@@ -47,9 +54,11 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
         return newest;
     }
 
-    private SingleCertificateKeyManager named(String alias) {
+    private SingleCertificateKeyManager forAlias(String alias) {
         IdentityVersion known = newest;
-        return known.before == null || known.alias.equals(alias) ? known.identity : known.before;
+        return known.previous == null || known.alias.equals(alias)
+                ? known.identity
+                : known.previous;
     }
 
     private @Nullable String aliasFor(String keyType) {
@@ -88,11 +97,11 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
     @Override
     public X509Certificate[] getCertificateChain(String alias) {
-        return named(alias).getCertificateChain(alias);
+        return forAlias(alias).getCertificateChain(alias);
     }
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
-        return named(alias).getPrivateKey(alias);
+        return forAlias(alias).getPrivateKey(alias);
     }
 }

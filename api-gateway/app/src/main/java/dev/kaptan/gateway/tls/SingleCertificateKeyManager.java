@@ -15,14 +15,14 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * Presents one certificate to all clients. A key store would cost 20,000 rounds of hashing at start
+ * A key manager with a single certificate. A key store would spend 20,000 hashing rounds at startup
  * to protect a key that is in memory anyway.
  */
 public final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
 
     private static final String ALIAS = "identity";
 
-    /** By which keys of a type sign. */
+    /** The signature algorithm for each key type. */
     private static final Map<String, String> SIGNATURES =
             Map.of("EC", "SHA256withECDSA", "RSA", "SHA256withRSA", "EdDSA", "EdDSA");
 
@@ -41,20 +41,20 @@ public final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
     }
 
     /**
-     * As {@link #load}, for files that somebody may replace one after the other.
+     * Like {@link #load}, for files that may be replaced one after the other.
      *
-     * @throws IllegalArgumentException where the key is not that of the certificate
+     * @throws IllegalArgumentException if the key does not match the certificate
      */
     public static SingleCertificateKeyManager loadPair(Path certificate, Path key) {
         SingleCertificateKeyManager identity = load(certificate, key);
-        if (!identity.isPair()) {
+        if (!identity.keyMatchesCertificate()) {
             throw new IllegalArgumentException(
-                    "the key in " + key + " is not that of the certificate in " + certificate);
+                    "the key in " + key + " does not match the certificate in " + certificate);
         }
         return identity;
     }
 
-    private boolean isPair() {
+    private boolean keyMatchesCertificate() {
         String algorithm = SIGNATURES.get(key.getAlgorithm());
         if (algorithm == null) {
             return true;
@@ -70,7 +70,7 @@ public final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
         }
     }
 
-    /** Of PEM texts. */
+    /** Creates a key manager from PEM text. */
     public static SingleCertificateKeyManager of(String certificates, String key) {
         return new SingleCertificateKeyManager(
                 PemFiles.certificates(certificates).toArray(X509Certificate[]::new),

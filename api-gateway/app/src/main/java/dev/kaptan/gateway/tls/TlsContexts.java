@@ -20,22 +20,24 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Makes TLS contexts of PEM files. */
+/** Creates TLS contexts from PEM files. */
 public final class TlsContexts {
 
     private TlsContexts() {}
 
     /**
-     * For a server that names the authorities of clients and takes any client certificate. Its
-     * certificate and the authorities may change; connections that are there keep what they began
-     * with.
+     * Creates a server context that advertises the client CAs and accepts any client certificate.
+     * The certificate and CAs may change, which does not affect existing connections.
      */
     public static SSLContext server(
-            Supplier<SingleCertificateKeyManager> identity, Supplier<List<X509Certificate>> clientAuthorities) {
-        return context(new ReloadingKeyManager(identity), new AcceptAnyClientTrustManager(clientAuthorities));
+            Supplier<SingleCertificateKeyManager> identity,
+            Supplier<List<X509Certificate>> clientAuthorities) {
+        return context(
+                new ReloadingKeyManager(identity),
+                new AcceptAnyClientTrustManager(clientAuthorities));
     }
 
-    /** For a client that shows a certificate and trusts {@code authorities}. */
+    /** Creates a client context that presents a certificate and trusts {@code authorities}. */
     public static SSLContext client(Path certificate, Path key, Path authorities) {
         return context(
                 SingleCertificateKeyManager.load(certificate, key),
@@ -43,11 +45,11 @@ public final class TlsContexts {
     }
 
     /**
-     * For a client that shows no certificate.
+     * Creates a client context without a client certificate.
      *
-     * @param authorities PEM certificates; empty for those that the JVM trusts
-     * @param server what else is asked of the server's certificate
-     * @throws IllegalArgumentException where the authorities cannot be read
+     * @param authorities PEM certificates, or empty for the JVM's trust store
+     * @param server adds further checks of the server's certificate
+     * @throws IllegalArgumentException if the CAs cannot be parsed
      */
     public static SSLContext trusting(
             String authorities, UnaryOperator<X509ExtendedTrustManager> server) {
@@ -55,9 +57,9 @@ public final class TlsContexts {
     }
 
     /**
-     * As {@link #trusting(String, UnaryOperator)}.
+     * Like {@link #trusting(String, UnaryOperator)}.
      *
-     * @param identity what the client shows; null for nothing
+     * @param identity the client certificate, or null
      */
     public static SSLContext trusting(
             @Nullable SingleCertificateKeyManager identity,
@@ -72,23 +74,26 @@ public final class TlsContexts {
     }
 
     /**
-     * For a client that shows no certificate and asks for none: servers in Pods are reached by
-     * addresses that no certificate names.
+     * Creates a client context that neither presents nor verifies certificates, because servers in
+     * Pods are reached at addresses that no certificate lists.
      */
-    public static SSLContext anyServer() {
-        return anyServer(null);
+    public static SSLContext insecure() {
+        return insecure(null);
     }
 
     /**
-     * As {@link #anyServer()}.
+     * Like {@link #insecure()}.
      *
-     * @param identity what the client shows; null for nothing
+     * @param identity the client certificate, or null
      */
-    public static SSLContext anyServer(@Nullable SingleCertificateKeyManager identity) {
+    public static SSLContext insecure(@Nullable SingleCertificateKeyManager identity) {
         return context(identity, new InsecureTrustManager());
     }
 
-    /** Verifies chains up to any of {@code authorities}, with dates and key usage (PKIX). */
+    /**
+     * Returns a PKIX trust manager that verifies chains against {@code authorities}, including
+     * validity dates and key usage.
+     */
     public static X509ExtendedTrustManager trustManager(List<X509Certificate> authorities) {
         try {
             var store = emptyStore();
@@ -102,7 +107,7 @@ public final class TlsContexts {
     }
 
     /**
-     * @param store null for the authorities that the JVM trusts
+     * @param store null for the JVM's trust store
      */
     private static X509ExtendedTrustManager trustManager(@Nullable KeyStore store) {
         try {
@@ -129,7 +134,7 @@ public final class TlsContexts {
                     new SecureRandom());
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM offers no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 }

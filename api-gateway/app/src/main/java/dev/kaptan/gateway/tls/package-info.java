@@ -1,4 +1,4 @@
-/** Creates TLS contexts from PEM files; never identifies users. */
+/** Creates TLS contexts from PEM files. This package does not authenticate users. */
 @NullMarked
 package dev.kaptan.gateway.tls;
 

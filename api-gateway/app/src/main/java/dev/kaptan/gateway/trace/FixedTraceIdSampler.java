@@ -12,15 +12,18 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Lets a span begin a trace with an id of one's choice, whatever the sampler says of others: the
- * other services know the id, but not whether the trace began.
+ * Lets a span start a trace with a given ID and always samples it, regardless of the delegate
+ * sampler. Other services know the ID but not whether the trace was started.
  */
-record FixedTraceIdSampler(Sampler others) implements Sampler {
+record FixedTraceIdSampler(Sampler delegate) implements Sampler {
 
     private static final ScopedValue<String> ID = ScopedValue.newInstance();
 
-    /** Half of the trace's id; the clients' side of traces computes the same. */
-    private static final int SPAN_ID = 16;
+    /**
+     * The root span's ID is the first half of the trace ID. Client-side tracing derives the same
+     * ID.
+     */
+    private static final int SPAN_ID_LENGTH = 16;
 
     /**
      * @param id 32 hexadecimal digits
@@ -39,15 +42,15 @@ record FixedTraceIdSampler(Sampler others) implements Sampler {
             List<LinkData> links) {
         return ID.isBound()
                 ? SamplingResult.recordAndSample()
-                : others.shouldSample(parent, trace, name, kind, attributes, links);
+                : delegate.shouldSample(parent, trace, name, kind, attributes, links);
     }
 
     @Override
     public String getDescription() {
-        return "pods," + others.getDescription();
+        return "pods," + delegate.getDescription();
     }
 
-    /** Random ids, but for the first span of a chosen trace. */
+    /** Generates random IDs, except for the root span of a trace with a given ID. */
     enum FixedIdGenerator implements IdGenerator {
         INSTANCE;
 
@@ -59,7 +62,7 @@ record FixedTraceIdSampler(Sampler others) implements Sampler {
         @Override
         public String generateSpanId() {
             return ID.isBound()
-                    ? ID.get().substring(0, SPAN_ID)
+                    ? ID.get().substring(0, SPAN_ID_LENGTH)
                     : IdGenerator.random().generateSpanId();
         }
     }

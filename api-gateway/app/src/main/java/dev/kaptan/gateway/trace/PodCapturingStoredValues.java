@@ -4,31 +4,29 @@ import dev.kaptan.api.engine.storage.ValueTransformer;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Shows Pods to {@link StoreCallRecorder} before they are encrypted.
- */
-public record PodCapturingStoredValues(ValueTransformer values) implements ValueTransformer {
+/** Passes Pods to {@link StoreCallRecorder} for tracing before they are encrypted. */
+public record PodCapturingStoredValues(ValueTransformer delegate) implements ValueTransformer {
 
     @Override
     public byte[] seal(String resource, String key, byte[] plain) {
         if (resource.equals("pods")) {
-            StoreCallRecorder.stores(plain);
+            StoreCallRecorder.recordPod(plain);
         }
-        return values.seal(resource, key, plain);
+        return delegate.seal(resource, key, plain);
     }
 
     @Override
     public byte[] open(String resource, String key, byte[] stored) {
-        return values.open(resource, key, stored);
+        return delegate.open(resource, key, stored);
     }
 
     @Override
     public @Nullable String pluginFailure() {
-        return values.pluginFailure();
+        return delegate.pluginFailure();
     }
 
     @Override
     public boolean waitsForPlugin(String resource) {
-        return values.waitsForPlugin(resource);
+        return delegate.waitsForPlugin(resource);
     }
 }

@@ -13,29 +13,30 @@ import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Sends traces of requests to a collector. */
+/** Exports request traces to a collector. */
 public final class RequestTraceExporter implements AutoCloseable {
 
     private final OpenTelemetrySdk sdk;
 
     /**
-     * @param endpoint that takes OTLP over HTTP
+     * @param endpoint an OTLP/HTTP endpoint
      */
     public RequestTraceExporter(String endpoint) {
         this.sdk =
                 new TraceCollector(endpoint)
                         .sdk("kaptan-gateway")
-                        .addTracerProviderCustomizer(
-                                (provider, _) -> provider.setIdGenerator(FixedTraceIdSampler.FixedIdGenerator.INSTANCE))
+                        .addTracerProviderCustomizer((provider, _) ->
+                                provider.setIdGenerator(
+                                        FixedTraceIdSampler.FixedIdGenerator.INSTANCE))
                         .addSamplerCustomizer((sampler, _) -> new FixedTraceIdSampler(sampler))
                         .build()
                         .getOpenTelemetrySdk();
     }
 
     /**
-     * Stands behind authentication.
+     * Returns the tracing filter, which must run after authentication.
      *
-     * @param users the user of the current thread's request
+     * @param users returns the user of the current thread's request
      */
     public Filter filter(Supplier<User> users, InstantSource clock) {
         var tracer =
@@ -44,7 +45,7 @@ public final class RequestTraceExporter implements AutoCloseable {
         return new RequestTracingFilter(tracer, users, clock);
     }
 
-    /** Sends what is left, for two seconds at most. */
+    /** Flushes the remaining spans for at most two seconds. */
     @Override
     public void close() {
         sdk.shutdown().join(2, TimeUnit.SECONDS);

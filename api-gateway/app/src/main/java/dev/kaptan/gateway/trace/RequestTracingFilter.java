@@ -31,9 +31,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Writes a span for each request, once it is over, and one for each of its calls to the store. A
- * request that makes a Pod begins the Pod's trace. Names, and whose {@code traceparent} is taken
- * for the parent, are upstream's.
+ * Emits a span for each completed request and for each of its store calls. A request that creates a
+ * Pod starts that Pod's trace. Span names and the rule for trusting a {@code traceparent} match
+ * upstream's.
  */
 final class RequestTracingFilter implements Filter {
 
@@ -48,7 +48,7 @@ final class RequestTracingFilter implements Filter {
     private final InstantSource clock;
 
     /**
-     * @param users the user of the current thread's request
+     * @param users returns the user of the current thread's request
      */
     RequestTracingFilter(Tracer tracer, Supplier<User> users, InstantSource clock) {
         this.tracer = tracer;
@@ -56,7 +56,7 @@ final class RequestTracingFilter implements Filter {
         this.clock = clock;
     }
 
-    /** A request that is over. */
+    /** A completed request. */
     private record CompletedRequest(
             HttpServletRequest request,
             String auditId,
@@ -66,13 +66,13 @@ final class RequestTracingFilter implements Filter {
             StoreCallRecorder work) {}
 
     @Override
-    public void doFilter(ServletRequest servlet, ServletResponse answer, FilterChain chain)
+    public void doFilter(ServletRequest servlet, ServletResponse reply, FilterChain chain)
             throws IOException, ServletException {
         var request = (HttpServletRequest) servlet;
-        var response = (HttpServletResponse) answer;
+        var response = (HttpServletResponse) reply;
         var work = new StoreCallRecorder(clock);
         Instant start = clock.instant();
-        Throwable thrown = work.during(() -> thrown(chain, request, response));
+        Throwable thrown = work.during(() -> invokeChain(chain, request, response));
         String auditId = response.getHeader("Audit-Id");
         write(
                 new CompletedRequest(
@@ -92,8 +92,11 @@ final class RequestTracingFilter implements Filter {
         }
     }
 
-    /** A scope lets one type of exception pass, and a chain has several. */
-    private static @Nullable Throwable thrown(
+    /**
+     * Returns the exception instead of throwing it, because a scope propagates only one exception
+     * type and a filter chain throws several.
+     */
+    private static @Nullable Throwable invokeChain(
             FilterChain chain, HttpServletRequest request, HttpServletResponse response) {
         try {
             chain.doFilter(request, response);
@@ -103,7 +106,7 @@ final class RequestTracingFilter implements Filter {
         }
     }
 
-    /** Outer filters make answers of exceptions. */
+    /** Derives the status code from an exception, which outer filters convert to a response. */
     private static int code(@Nullable Throwable thrown, HttpServletResponse response) {
         return switch (thrown) {
             case null -> response.getStatus();
@@ -114,53 +117,57 @@ final class RequestTracingFilter implements Filter {
         };
     }
 
-    private void write(CompletedRequest served) {
-        TraceContext sent = sent(served.request().getHeader("traceparent"));
+    private void write(CompletedRequest completed) {
+        TraceContext sent = parseTraceparent(completed.request().getHeader("traceparent"));
         boolean trusted = users.get().groups().stream().anyMatch(TRUSTED::contains);
-        String pod = madePod(served);
+        String pod = createdPodTraceId(completed);
         if (sent != null && trusted) {
-            TraceContext own = write(served, span(served).setParent(sent)::start);
+            TraceContext own = write(completed, span(completed).setParent(sent)::start);
             if (pod != null) {
-                var first = span(served).setNoParent().addLink(new Link(own));
-                write(served, () -> FixedTraceIdSampler.begin(pod, first::start));
+                var first = span(completed).setNoParent().addLink(new Link(own));
+                write(completed, () -> FixedTraceIdSampler.begin(pod, first::start));
             }
             return;
         }
-        var first = span(served).setNoParent();
+        var first = span(completed).setNoParent();
         if (sent != null) {
             first.addLink(new Link(sent));
         }
-        write(served, pod == null ? first::start : () -> FixedTraceIdSampler.begin(pod, first::start));
+        write(
+                completed,
+                pod == null ? first::start : () -> FixedTraceIdSampler.begin(pod, first::start));
     }
 
-    private TraceContext write(CompletedRequest served, Supplier<Span> first) {
+    private TraceContext write(CompletedRequest completed, Supplier<Span> first) {
         Span span = first.get();
         if (!span.isNoop()) {
-            for (var call : served.work().calls()) {
-                at(tracer.spanBuilder(), name(call.operation()), call.start())
+            for (var requestContext : completed.work().calls()) {
+                at(tracer.spanBuilder(), name(requestContext.operation()), requestContext.start())
                         .setParent(span.context())
                         .kind(Span.Kind.CLIENT)
                         .start()
-                        .end(nanos(call.end()), TimeUnit.NANOSECONDS);
+                        .end(nanos(requestContext.end()), TimeUnit.NANOSECONDS);
             }
         }
-        span.end(nanos(served.end()), TimeUnit.NANOSECONDS);
+        span.end(nanos(completed.end()), TimeUnit.NANOSECONDS);
         return span.context();
     }
 
-    private Span.Builder span(CompletedRequest served) {
-        var request = served.request();
+    private Span.Builder span(CompletedRequest completed) {
+        var request = completed.request();
         String agent = request.getHeader("User-Agent");
         return at(
                         tracer.spanBuilder(),
                         name(request.getMethod(), RequestContext.of(request).info()),
-                        served.start())
+                        completed.start())
                 .kind(Span.Kind.SERVER)
                 .tag("http.request.method", request.getMethod())
-                .tag("http.response.status_code", served.code())
-                .tag("http.target", request.getRequestURI()) // queries have commands and tokens
+                .tag("http.response.status_code", completed.code())
+                .tag(
+                        "http.target",
+                        request.getRequestURI()) // the query may contain commands and tokens
                 .tag("user_agent.original", agent == null ? "" : agent)
-                .tag("audit-id", served.auditId());
+                .tag("audit-id", completed.auditId());
     }
 
     private static Span.Builder at(Span.Builder span, String name, Instant start) {
@@ -171,7 +178,7 @@ final class RequestTracingFilter implements Filter {
         return TimeUnit.SECONDS.toNanos(time.getEpochSecond()) + time.getNano();
     }
 
-    /** Upstream's names of the storage layer. */
+    /** Returns upstream's span name for a storage operation. */
     private static String name(String operation) {
         return switch (operation) {
             case "create" -> "Create etcd3";
@@ -183,7 +190,7 @@ final class RequestTracingFilter implements Filter {
         };
     }
 
-    /** Without names of objects, so that requests of one kind have one name. */
+    /** Omits object names, so that requests of the same type share a span name. */
     static String name(String method, RequestInfo info) {
         if (!info.resourceRequest()) {
             return method;
@@ -206,7 +213,7 @@ final class RequestTracingFilter implements Filter {
         return name.toString();
     }
 
-    private @Nullable TraceContext sent(@Nullable String header) {
+    private @Nullable TraceContext parseTraceparent(@Nullable String header) {
         var parts = PARENT.matcher(header == null ? "" : header);
         if (!parts.matches()) {
             return null;
@@ -219,12 +226,12 @@ final class RequestTracingFilter implements Filter {
                 .build();
     }
 
-    /** The trace of the Pod that a request has made; null for all others. */
-    private static @Nullable String madePod(CompletedRequest served) {
-        RequestInfo info = RequestContext.of(served.request()).info();
-        byte[] pod = served.work().pod();
+    /** Returns the trace ID of the Pod that the request created, or null for other requests. */
+    private static @Nullable String createdPodTraceId(CompletedRequest completed) {
+        RequestInfo info = RequestContext.of(completed.request()).info();
+        byte[] pod = completed.work().pod();
         if (pod == null
-                || served.code() != HttpServletResponse.SC_CREATED
+                || completed.code() != HttpServletResponse.SC_CREATED
                 || !info.resource().equals("pods")
                 || !info.subresource().isEmpty()) {
             return null;

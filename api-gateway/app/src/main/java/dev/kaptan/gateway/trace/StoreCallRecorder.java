@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What one request does in the store. */
+/** Records the store calls of one request for tracing. */
 public final class StoreCallRecorder {
 
     private static final ScopedValue<StoreCallRecorder> CURRENT = ScopedValue.newInstance();
 
-    /** The deletion of a whole collection makes a call for each object. */
-    private static final int MOST_CALLS = 100;
+    /** Limited because deleting a collection makes one call per object. */
+    private static final int MAX_CALLS = 100;
 
     /**
      * A call to the store.
@@ -31,32 +31,32 @@ public final class StoreCallRecorder {
         this.clock = clock;
     }
 
-    /** Notes a call that has just ended, where the request of this thread is traced. */
-    public static void ended(String operation, long nanos) {
+    /** Records a call that has just ended, if the current thread's request is traced. */
+    public static void recordCall(String operation, long nanos) {
         if (CURRENT.isBound()) {
             CURRENT.get().add(operation, nanos);
         }
     }
 
     private synchronized void add(String operation, long nanos) {
-        if (calls.size() < MOST_CALLS) {
+        if (calls.size() < MAX_CALLS) {
             Instant end = clock.instant();
             calls.add(new StoreCall(operation, end.minusNanos(nanos), end));
         }
     }
 
-    /** Notes the JSON of a Pod that is about to be stored. */
-    static void stores(byte[] pod) {
+    /** Records the JSON of a Pod that is about to be stored. */
+    static void recordPod(byte[] pod) {
         if (CURRENT.isBound()) {
-            CURRENT.get().keep(pod);
+            CURRENT.get().setPod(pod);
         }
     }
 
-    private synchronized void keep(byte[] stored) {
+    private synchronized void setPod(byte[] stored) {
         pod = stored;
     }
 
-    /** Notes what happens while {@code serving} runs. */
+    /** Records the store calls made while {@code serving} runs. */
     <T extends @Nullable Object> T during(Supplier<T> serving) {
         return ScopedValue.where(CURRENT, this).call(serving::get);
     }
@@ -65,7 +65,7 @@ public final class StoreCallRecorder {
         return List.copyOf(calls);
     }
 
-    /** The Pod that was stored last; null for none. */
+    /** Returns the last stored Pod, or null. */
     synchronized byte @Nullable [] pod() {
         return pod;
     }

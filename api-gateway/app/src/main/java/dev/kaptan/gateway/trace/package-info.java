@@ -1,5 +1,6 @@
 /**
- * Traces requests as upstream's API server does, where that is switched on. Only {@link dev.kaptan.gateway.trace.StoreCallRecorder} is loaded otherwise.
+ * Traces requests like upstream's API server if tracing is enabled. Otherwise only {@link
+ * dev.kaptan.gateway.trace.StoreCallRecorder} is loaded.
  */
 @NullMarked
 package dev.kaptan.gateway.trace;

@@ -13,72 +13,77 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Random secrets, each of which stands for a user until its time is over. This process alone knows
- * them, by their hashes.
+ * Issues random secrets that each identify a user until they expire. Only their hashes are kept,
+ * and only in this process.
  */
 final class ExpiringSecretStore {
 
-    /** Users could otherwise fill the heap. */
-    private static final int MOST = 1000;
+    /** Stops users from filling the heap. */
+    private static final int MAX_ENTRIES = 1000;
 
     private static final int RANDOM_BYTES = 32;
     private static final int RETRY_AFTER_SECONDS = 60;
 
     private final String prefix;
-    private final Duration life;
+    private final Duration ttl;
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Map<String, IssuedSecret> valid = new ConcurrentHashMap<>();
 
-    private record IssuedSecret(SessionUser guest, long untilMillis) {}
+    private record IssuedSecret(SessionUser sessionUser, long untilMillis) {}
 
     /**
-     * @param prefix of every secret
+     * @param prefix the prefix of every secret
      * @param random must be unpredictable
      */
-    ExpiringSecretStore(String prefix, Duration life, InstantSource clock, RandomGenerator random) {
+    ExpiringSecretStore(String prefix, Duration ttl, InstantSource clock, RandomGenerator random) {
         this.prefix = prefix;
-        this.life = life;
+        this.ttl = ttl;
         this.clock = clock;
         this.random = random;
     }
 
     /**
-     * A secret for a user, valid no longer than the user's certificate.
+     * Issues a secret that expires no later than the user's certificate.
      *
-     * @throws ApiException if too many are valid at a time
+     * @throws ApiException if too many secrets are valid at once
      */
-    String issue(SessionUser guest) {
+    String issue(SessionUser sessionUser) {
         long now = clock.millis();
-        valid.values().removeIf(ticket -> ticket.untilMillis <= now);
-        if (valid.size() >= MOST) {
+        valid.values().removeIf(issuedSecret -> issuedSecret.untilMillis <= now);
+        if (valid.size() >= MAX_ENTRIES) {
             throw ApiException.tooManyRequests(
-                    "too many people sign in to the page at a time", RETRY_AFTER_SECONDS);
+                    "too many concurrent web UI logins", RETRY_AFTER_SECONDS);
         }
         var bytes = new byte[RANDOM_BYTES];
         random.nextBytes(bytes);
         var secret = prefix + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-        long until = Math.min(now + life.toMillis(), guest.until().toEpochMilli());
-        valid.put(hash(secret), new IssuedSecret(guest, until));
+        long until = Math.min(now + ttl.toMillis(), sessionUser.certificateExpiry().toEpochMilli());
+        valid.put(hash(secret), new IssuedSecret(sessionUser, until));
         return secret;
     }
 
-    /** The user that a secret stands for; null if it is unknown or too old. */
-    @Nullable SessionUser guest(String secret) {
+    /** Returns the user of a secret, or null if it is unknown or expired. */
+    @Nullable SessionUser lookup(String secret) {
         return secret.startsWith(prefix) ? ifValid(valid.get(hash(secret))) : null;
     }
 
-    /** The same, for the last time: of several callers only one gets the user. */
+    /**
+     * Returns the user and invalidates the secret. Only one of several concurrent callers gets the
+     * user.
+     */
     @Nullable SessionUser redeem(String secret) {
         return ifValid(valid.remove(hash(secret)));
     }
 
-    void endAll() {
+    void clear() {
         valid.clear();
     }
 
-    private @Nullable SessionUser ifValid(@Nullable IssuedSecret ticket) {
-        return ticket == null || ticket.untilMillis <= clock.millis() ? null : ticket.guest;
+    private @Nullable SessionUser ifValid(@Nullable IssuedSecret issuedSecret) {
+        return issuedSecret == null || issuedSecret.untilMillis <= clock.millis()
+                ? null
+                : issuedSecret.sessionUser;
     }
 
     private static String hash(String secret) {

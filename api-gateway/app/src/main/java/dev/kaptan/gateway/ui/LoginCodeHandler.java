@@ -13,10 +13,10 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 /**
- * Answers POST at {@value #PATH} with a code that signs its bearer in as the user who asks. It
- * needs the right to {@code post} to that path and a client certificate, whose end is also that of
- * the session. All others are refused, as their session could outlive their token or their right to
- * impersonate.
+ * Handles POST at {@value #PATH} by issuing a web UI login code for the caller. The caller needs
+ * {@code post} permission on that path and a client certificate, whose expiry also ends the
+ * session. Other callers are rejected, because their session could outlive their token or their
+ * permission to impersonate.
  */
 public final class LoginCodeHandler implements HttpRequestHandler {
 
@@ -36,11 +36,12 @@ public final class LoginCodeHandler implements HttpRequestHandler {
         if (!request.getMethod().equals("POST")) {
             throw ApiException.methodNotAllowed();
         }
-        var until = ClientCertificateAttribute.until(request);
+        var until = ClientCertificateAttribute.expiry(request);
         if (until == null) {
             throw ApiException.badRequest(
-                    "codes are for users with a client certificate: sign in with your token");
+                    "login codes require a client certificate: log in with your token instead");
         }
-        SecretResponseWriter.write("code", sessions.invite(new SessionUser(user.get(), until)), response);
+        SecretResponseWriter.write(
+                "code", sessions.issueCode(new SessionUser(user.get(), until)), response);
     }
 }

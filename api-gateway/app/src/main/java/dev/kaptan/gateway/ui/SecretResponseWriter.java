@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** A JSON object of one field, which nothing on the way may keep. */
+/** Writes a secret as a single-field JSON response that must not be cached. */
 final class SecretResponseWriter {
 
     private SecretResponseWriter() {}
@@ -16,7 +16,7 @@ final class SecretResponseWriter {
             throws IOException {
         response.setHeader("Cache-Control", "no-store");
         response.setContentType("application/json");
-        var answer = Json.object().put(field, secret).toString();
-        response.getOutputStream().write(answer.getBytes(StandardCharsets.UTF_8));
+        var reply = Json.object().put(field, secret).toString();
+        response.getOutputStream().write(reply.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -5,8 +5,8 @@ import dev.kaptan.api.engine.authentication.User;
 import java.time.Instant;
 
 /**
- * A user who signs in to the page.
+ * A user who logs in to the web UI.
  *
- * @param until the end of the certificate that proves who it is
+ * @param certificateExpiry the expiry of the user's client certificate
  */
-record SessionUser(User user, Instant until) {}
+record SessionUser(User user, Instant certificateExpiry) {}

@@ -10,10 +10,10 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 
 /**
- * The <a href="https://www.w3.org/TR/CSP3/">Content Security Policy</a> of the page: scripts,
- * styles and requests of this server alone. The only script within the page is its import map,
- * which browsers accept nowhere else; the policy names it by its hash. Text can never become markup
- * ({@code require-trusted-types-for}).
+ * Builds the web UI's <a href="https://www.w3.org/TR/CSP3/">Content Security Policy</a>, which
+ * allows scripts, styles and requests only from this server. The only inline script is the import
+ * map, which browsers require to be inline, and the policy allows it by hash. Text can never become
+ * markup ({@code require-trusted-types-for}).
  */
 final class WebUiContentSecurityPolicy {
 
@@ -23,7 +23,7 @@ final class WebUiContentSecurityPolicy {
     private WebUiContentSecurityPolicy() {}
 
     /**
-     * @param page a resource of the class path
+     * @param page the class path resource of the HTML page
      */
     static String of(String page) {
         var imports = IMPORT_MAP.matcher(read(page));

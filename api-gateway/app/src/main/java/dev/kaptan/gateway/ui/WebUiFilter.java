@@ -19,12 +19,12 @@ import java.io.IOException;
 import java.util.regex.Pattern;
 
 /**
- * Answers below {@value #PATH} with the page that shows the cluster. Everybody may read its files;
- * whatever it shows comes from the API, in the name of its user.
+ * Serves the cluster web UI below {@value #PATH}. Its files are public, and all its data comes from
+ * the API with its user's credentials.
  *
- * <p>{@value #SESSION_PATH} turns the code of a link into a bearer token (POST) and ends such a
- * token (DELETE); the header {@code Authorization} carries the one or the other. There are no
- * cookies, so that other sites can do nothing in a user's name.
+ * <p>{@value #SESSION_PATH} exchanges a login code for a bearer token (POST) and revokes such a
+ * token (DELETE). The {@code Authorization} header carries the code or token. No cookies are used,
+ * so other sites cannot act on a user's behalf.
  */
 public final class WebUiFilter implements Filter {
 
@@ -32,13 +32,16 @@ public final class WebUiFilter implements Filter {
 
     static final String SESSION_PATH = PATH + "/session";
 
-    private static final String OURS = "/dev/kaptan/gateway/ui/";
+    private static final String RESOURCE_ROOT = "/dev/kaptan/gateway/ui/";
     private static final Pattern FILE = Pattern.compile("[a-z-]+\\.(?:js|css|svg)");
     private static final Pattern BEARER = Pattern.compile("Bearer ([\\w-]{1,100})");
 
     private final WebUiSessions sessions;
-    private final StaticSite page =
-            new StaticSite(PATH, WebUiContentSecurityPolicy.of(OURS + "page.html"), WebUiFilter::resource);
+    private final StaticSite site =
+            new StaticSite(
+                    PATH,
+                    WebUiContentSecurityPolicy.of(RESOURCE_ROOT + "page.html"),
+                    WebUiFilter::resource);
 
     public WebUiFilter(WebUiSessions sessions) {
         this.sessions = sessions;
@@ -46,43 +49,46 @@ public final class WebUiFilter implements Filter {
 
     private static @Nullable String resource(String name) {
         return switch (name) {
-            case "" -> OURS + "page.html";
+            case "" -> RESOURCE_ROOT + "page.html";
             case "preact.js" -> preact() + "dist/preact.module.js";
             case "hooks.js" -> preact() + "hooks/dist/hooks.module.js";
             case "htm.js" ->
-                    WebJars.folder("org.mvnpm", "htm", "_static") + "dist/htm.module.js";
-            default -> ours(name);
+                    WebJars.directory("org.mvnpm", "htm", "_static") + "dist/htm.module.js";
+            default -> ownResource(name);
         };
     }
 
     private static String preact() {
-        return WebJars.folder("org.webjars.npm", "preact", "webjars");
+        return WebJars.directory("org.webjars.npm", "preact", "webjars");
     }
 
-    private static @Nullable String ours(String name) {
-        boolean there =
-                FILE.matcher(name).matches() && WebUiFilter.class.getResource(OURS + name) != null;
-        return there ? OURS + name : null;
+    private static @Nullable String ownResource(String name) {
+        boolean exists =
+                FILE.matcher(name).matches()
+                        && WebUiFilter.class.getResource(RESOURCE_ROOT + name) != null;
+        return exists ? RESOURCE_ROOT + name : null;
     }
 
     @Override
-    public void doFilter(ServletRequest servlet, ServletResponse answer, FilterChain chain)
+    public void doFilter(ServletRequest servlet, ServletResponse reply, FilterChain chain)
             throws IOException, ServletException {
         var request = (HttpServletRequest) servlet;
-        var response = (HttpServletResponse) answer;
+        var response = (HttpServletResponse) reply;
         switch (RequestContext.of(request).info().path()) {
             case LoginCodeHandler.PATH -> chain.doFilter(request, response);
-            case SESSION_PATH -> session(request, response);
-            default -> page.serve(request, response);
+            case SESSION_PATH -> handleSession(request, response);
+            default -> site.serve(request, response);
         }
     }
 
-    private void session(HttpServletRequest request, HttpServletResponse response)
+    private void handleSession(HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         switch (request.getMethod()) {
-            case "POST" -> SecretResponseWriter.write("token", sessions.begin(bearer(request)), response);
+            case "POST" ->
+                    SecretResponseWriter.write(
+                            "token", sessions.redeemCode(bearer(request)), response);
             case "DELETE" -> {
-                sessions.end(bearer(request));
+                sessions.revoke(bearer(request));
                 response.setStatus(HttpServletResponse.SC_NO_CONTENT);
             }
             default -> throw ApiException.methodNotAllowed();

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Sign-in of users who have a client certificate but no token to type: a code that works once
- * becomes a bearer token. Codes may stand in links, since they are worth nothing afterwards. Both
- * end with this process.
+ * Web UI login for users who have a client certificate but no token: a single-use code is exchanged
+ * for a bearer token. Codes may appear in links, because they are worthless after use. Neither
+ * survives a restart of this process.
  */
 public final class WebUiSessions {
 
-    static final Duration CODE_LIFE = Duration.ofMinutes(15);
-    static final Duration SESSION_LIFE = Duration.ofHours(12);
+    static final Duration CODE_TTL = Duration.ofMinutes(15);
+    static final Duration SESSION_TTL = Duration.ofHours(12);
 
     private final ExpiringSecretStore codes;
     private final ExpiringSecretStore sessions;
@@ -27,45 +27,47 @@ public final class WebUiSessions {
      * @param random must be unpredictable
      */
     public WebUiSessions(InstantSource clock, RandomGenerator random) {
-        codes = new ExpiringSecretStore("", CODE_LIFE, clock, random);
-        sessions = new ExpiringSecretStore("kaptan-ui-", SESSION_LIFE, clock, random);
+        codes = new ExpiringSecretStore("", CODE_TTL, clock, random);
+        sessions = new ExpiringSecretStore("kaptan-ui-", SESSION_TTL, clock, random);
     }
 
-    /** A code with which somebody can sign in as this user, once. */
-    String invite(SessionUser guest) {
-        return codes.issue(guest);
+    /** Issues a single-use code for logging in as this user. */
+    String issueCode(SessionUser sessionUser) {
+        return codes.issue(sessionUser);
     }
 
     /**
-     * A bearer token for a code.
+     * Exchanges a code for a bearer token.
      *
-     * @throws ApiException 410 if the code was used, is too old, or never existed
+     * @throws ApiException 410 if the code is used, expired or unknown
      */
-    String begin(String code) {
-        var guest = codes.redeem(code);
-        if (guest == null) {
-            throw ApiException.expired("The code has been used already, or it is too old.");
+    String redeemCode(String code) {
+        var sessionUser = codes.redeem(code);
+        if (sessionUser == null) {
+            throw ApiException.expired("The code has already been used or has expired.");
         }
-        return sessions.issue(guest);
+        return sessions.issue(sessionUser);
     }
 
-    void end(String token) {
+    void revoke(String token) {
         sessions.redeem(token);
     }
 
-    /** For a time when certificates that users have shown may count no more. */
-    public void endAll() {
-        codes.endAll();
-        sessions.endAll();
+    /**
+     * Revokes all codes and sessions, for when the users' certificates may no longer be trusted.
+     */
+    public void revokeAll() {
+        codes.clear();
+        sessions.clear();
     }
 
     /**
-     * An authenticator of the tokens, which name no audience.
+     * Authenticates session tokens, which have no audience.
      *
-     * @return null for other tokens and for those that are too old
+     * @return null for other or expired tokens
      */
     public @Nullable Identity authenticate(String token, List<String> audiences) {
-        var guest = sessions.guest(token);
-        return guest == null ? null : new Identity(guest.user(), audiences);
+        var sessionUser = sessions.lookup(token);
+        return sessionUser == null ? null : new Identity(sessionUser.user(), audiences);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Serves the page that shows the cluster, and signs its users in. The page itself reads and writes
- * objects through the API, with its user's rights.
+ * Serves the cluster web UI and manages its login sessions. The UI itself reads and writes objects
+ * through the API with its user's permissions.
  */
 @NullMarked
 package dev.kaptan.gateway.ui;

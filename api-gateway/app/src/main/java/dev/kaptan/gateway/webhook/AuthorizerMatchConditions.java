@@ -17,11 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Expressions over {@code request}, a SubjectAccessReview's spec, that choose requests. */
+/**
+ * The CEL match conditions that select requests for an authorization webhook. They see a
+ * SubjectAccessReview's spec as {@code request}.
+ */
 final class AuthorizerMatchConditions {
 
-    private static final int MOST = 64;
-    private static final long MOST_COST = 1_000_000;
+    private static final int MAX_CONDITIONS = 64;
+    private static final long MAX_COST = 1_000_000;
     private static final String TEXT = "{\"type\": \"string\"}";
     private static final String SELECTOR =
             """
@@ -56,12 +59,13 @@ final class AuthorizerMatchConditions {
     }
 
     /**
-     * @param field that has them
-     * @throws IllegalArgumentException naming the condition that means nothing
+     * @param field the configuration field of the expressions
+     * @throws IllegalArgumentException naming the invalid condition
      */
     static AuthorizerMatchConditions compile(List<String> expressions, String field) {
-        if (expressions.size() > MOST) {
-            throw new IllegalArgumentException(field + ": must have at most " + MOST + " items");
+        if (expressions.size() > MAX_CONDITIONS) {
+            throw new IllegalArgumentException(
+                    field + ": must have at most " + MAX_CONDITIONS + " items");
         }
         var environment = new ExpressionEnvironment(Map.of("request", REQUEST.declared()));
         var seen = new HashSet<String>();
@@ -86,11 +90,11 @@ final class AuthorizerMatchConditions {
     }
 
     /**
-     * Whether all hold. One that does not hold outweighs others that fail.
+     * Returns whether all conditions are true. A false one takes precedence over evaluation errors.
      *
-     * @throws CelException where some fail and the others hold
+     * @throws CelException if some fail to evaluate and the others are true
      */
-    boolean hold(ObjectNode spec) {
+    boolean matches(ObjectNode spec) {
         if (programs.isEmpty()) {
             return true;
         }
@@ -98,7 +102,7 @@ final class AuthorizerMatchConditions {
         CelException failure = null;
         for (CelProgram program : programs) {
             try {
-                if (!Boolean.TRUE.equals(program.evaluate(values, new CostBudget(MOST_COST)))) {
+                if (!Boolean.TRUE.equals(program.evaluate(values, new CostBudget(MAX_COST)))) {
                     return false;
                 }
             } catch (CelException e) {

@@ -16,16 +16,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The server of a kubeconfig file, which takes JSON. */
+/** Posts JSON to the webhook that a kubeconfig file describes. */
 public final class KubeconfigWebhookClient {
 
-    private static final Duration CONNECT = Duration.ofSeconds(5);
-    private static final long LONGEST_ANSWER = 1 << 20;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final long MAX_RESPONSE_BYTES = 1 << 20;
 
     private final WebhookKubeconfig server;
     private final ProxyEnvironment proxies;
 
-    /** It has a thread: a file that is read and not used costs none. */
+    /** Created lazily, because it owns a thread and the file may never be used. */
     private @Nullable HttpClient client;
 
     private KubeconfigWebhookClient(WebhookKubeconfig server, ProxyEnvironment proxies) {
@@ -34,28 +34,29 @@ public final class KubeconfigWebhookClient {
     }
 
     /**
-     * The server that a kubeconfig names today.
+     * Returns a supplier of the client for the kubeconfig's current content.
      *
-     * @throws IllegalArgumentException likewise, where it cannot be used now
+     * @throws IllegalArgumentException naming the file and field, if the kubeconfig is invalid now
      */
-    public static Supplier<KubeconfigWebhookClient> follow(Path kubeconfig, ConfigFileWatcher files) {
-        return files.follow(
+    public static Supplier<KubeconfigWebhookClient> watch(
+            Path kubeconfig, ConfigFileWatcher files) {
+        return files.watch(
                 List.of(kubeconfig),
                 KubeconfigWebhookClient::files,
                 _ -> read(kubeconfig),
                 ReloadListener.NONE);
     }
 
-    /** The kubeconfig and the files of certificates that it names. */
+    /** Returns the kubeconfig and the certificate files that it refers to. */
     public List<Path> files() {
         return server.files();
     }
 
     /**
-     * @throws IllegalArgumentException naming the file and the field, where it cannot be used
+     * @throws IllegalArgumentException naming the file and field, if the kubeconfig is invalid
      */
     public static KubeconfigWebhookClient read(Path kubeconfig) {
-        return read(kubeconfig, ProxyEnvironment.OF_PROCESS);
+        return read(kubeconfig, ProxyEnvironment.FROM_PROCESS_ENV);
     }
 
     static KubeconfigWebhookClient read(Path kubeconfig, ProxyEnvironment proxies) {
@@ -63,9 +64,9 @@ public final class KubeconfigWebhookClient {
     }
 
     /**
-     * Its answer, whatever it says.
+     * Returns the response, whatever its status.
      *
-     * @throws IOException where there is none in time, or one above 1 MiB
+     * @throws IOException if there is no response in time or it exceeds 1 MiB
      */
     public HttpResponse<byte[]> post(byte[] json, Duration timeout)
             throws IOException, InterruptedException {
@@ -78,7 +79,7 @@ public final class KubeconfigWebhookClient {
         if (!credentials.isEmpty()) {
             request.header("Authorization", credentials);
         }
-        return BoundedHttpCall.send(client(), request.build(), LONGEST_ANSWER, timeout);
+        return BoundedHttpCall.send(client(), request.build(), MAX_RESPONSE_BYTES, timeout);
     }
 
     private synchronized HttpClient client() {
@@ -86,7 +87,7 @@ public final class KubeconfigWebhookClient {
         if (known == null) {
             known =
                     HttpClient.newBuilder()
-                            .connectTimeout(CONNECT)
+                            .connectTimeout(CONNECT_TIMEOUT)
                             .followRedirects(HttpClient.Redirect.NEVER)
                             .proxy(proxies)
                             .sslContext(server.tls())

@@ -5,13 +5,13 @@ import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Answers reviews: objects with a {@code spec} that come back with a {@code status}. */
+/** Submits a review object with a {@code spec} and returns it with its {@code status}. */
 @FunctionalInterface
 interface ReviewClient {
 
     /**
-     * @param timeout of the whole question, with its repetitions
-     * @throws IOException where there is no answer in time
+     * @param timeout the total timeout, including retries
+     * @throws IOException if there is no response in time
      */
     ObjectNode review(ObjectNode review, Duration timeout) throws IOException;
 }

@@ -9,12 +9,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What a SubjectAccessReview asks of a request. */
+/** Builds the SubjectAccessReview for a request. */
 final class SubjectAccessReviews {
 
     private SubjectAccessReviews() {}
 
-    /** The {@code spec} with all of its fields, also those that are empty, as conditions see it. */
+    /**
+     * Returns the {@code spec} with all fields, including empty ones, as match conditions see it.
+     */
     static ObjectNode spec(User user, RequestInfo request) {
         ObjectNode spec = Json.object();
         if (request.resourceRequest()) {
@@ -41,7 +43,7 @@ final class SubjectAccessReviews {
         return spec;
     }
 
-    /** The whole review, without what is empty. */
+    /** Returns the complete review without empty fields. */
     static ObjectNode of(ObjectNode spec, String version) {
         ObjectNode review = Json.object();
         review.put("apiVersion", "authorization.k8s.io/" + version)

@@ -20,34 +20,34 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * Asks a webhook with SubjectAccessReviews what users may do, as <a
+ * Authorizes requests by sending SubjectAccessReviews to a webhook, as <a
  * href="https://kubernetes.io/docs/reference/access-authn-authz/webhook/">upstream</a> does.
- * Answers are remembered, failures are not.
+ * Responses are cached, but failures are not.
  */
 public final class WebhookAuthorizer implements Authorizer {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookAuthorizer.class);
 
-    /** Upstream's: longer questions could fill the memory. */
-    private static final int LONGEST_REMEMBERED = 10_000;
+    /** Upstream's limit. Caching longer requests could exhaust memory. */
+    private static final int MAX_CACHE_KEY_LENGTH = 10_000;
 
     /**
-     * How a webhook is asked.
+     * The settings of an authorization webhook.
      *
-     * @param name for the log and for refusals
-     * @param version of the reviews: {@code v1} or {@code v1beta1}
-     * @param authorized how long a permission holds
-     * @param unauthorized how long everything else holds
-     * @param denies whether a webhook that cannot be asked denies; else it has no opinion
-     * @param conditions expressions over {@code request} that choose what it is asked
+     * @param name used in logs and denials
+     * @param version the review version: {@code v1} or {@code v1beta1}
+     * @param authorizedTtl how long an allow decision is cached
+     * @param unauthorizedTtl how long other decisions are cached
+     * @param denyOnFailure whether a failed call denies the request instead of giving no opinion
+     * @param conditions CEL expressions over {@code request} that select the requests to send
      */
     public record WebhookSettings(
             String name,
             String version,
             Duration timeout,
-            Duration authorized,
-            Duration unauthorized,
-            boolean denies,
+            Duration authorizedTtl,
+            Duration unauthorizedTtl,
+            boolean denyOnFailure,
             List<String> conditions) {
         public WebhookSettings {
             conditions = List.copyOf(conditions);
@@ -57,19 +57,19 @@ public final class WebhookAuthorizer implements Authorizer {
     private final WebhookSettings settings;
     private final ReviewClient reviewer;
     private final AuthorizerMatchConditions conditions;
-    private final WebhookResponseCache<Decision> answers;
-    private final AtomicBoolean silent = new AtomicBoolean();
+    private final WebhookResponseCache<Decision> cache;
+    private final AtomicBoolean failing = new AtomicBoolean();
 
     WebhookAuthorizer(WebhookSettings settings, ReviewClient reviewer, LongSupplier nanoClock) {
         this.settings = settings;
         this.reviewer = reviewer;
         this.conditions =
                 AuthorizerMatchConditions.compile(settings.conditions(), "webhook.matchConditions");
-        this.answers = new WebhookResponseCache<>(nanoClock);
+        this.cache = new WebhookResponseCache<>(nanoClock);
     }
 
     /**
-     * @throws IllegalArgumentException naming the condition that cannot be used
+     * @throws IllegalArgumentException naming the invalid condition
      */
     public static WebhookAuthorizer of(WebhookSettings settings, KubeconfigWebhookClient server) {
         return new WebhookAuthorizer(settings, new WebhookReviewClient(server), System::nanoTime);
@@ -79,18 +79,18 @@ public final class WebhookAuthorizer implements Authorizer {
     public Decision authorize(User user, RequestInfo request) {
         ObjectNode spec = SubjectAccessReviews.spec(user, request);
         try {
-            if (!conditions.hold(spec)) {
+            if (!conditions.matches(spec)) {
                 return new Decision.NoOpinion("");
             }
         } catch (CelException e) {
-            return failure("a condition of it fails: " + e.getMessage());
+            return onFailure("a match condition failed: " + e.getMessage());
         }
-        String question = spec.toString();
-        Decision known = answers.get(question);
-        return known == null ? ask(spec, question) : known;
+        String cacheKey = spec.toString();
+        Decision known = cache.get(cacheKey);
+        return known == null ? callWebhook(spec, cacheKey) : known;
     }
 
-    private Decision ask(ObjectNode spec, String question) {
+    private Decision callWebhook(ObjectNode spec, String cacheKey) {
         Decision decision;
         try {
             ObjectNode review = SubjectAccessReviews.of(spec, settings.version());
@@ -98,22 +98,24 @@ public final class WebhookAuthorizer implements Authorizer {
             boolean allowed = status.path("allowed").asBoolean(false);
             boolean denied = status.path("denied").asBoolean(false);
             if (allowed && denied) {
-                return failure("it both allows and denies");
+                return onFailure("the response is both allowed and denied");
             }
             decision = decision(allowed, denied, Json.text(status, "reason"));
         } catch (IOException e) {
-            if (Thread.currentThread().isInterrupted()) { // clients choose the time of a request
+            if (Thread.currentThread().isInterrupted()) { // clients control the request timeout
                 throw ApiException.timeout("request did not complete within requested timeout", 0);
             }
-            return failure(e.toString());
+            return onFailure(e.toString());
         }
-        if (silent.getAndSet(false)) {
-            LOG.info("the authorization webhook {} answers again", settings.name());
+        if (failing.getAndSet(false)) {
+            LOG.info("The authorization webhook {} has recovered", settings.name());
         }
-        if (question.length() < LONGEST_REMEMBERED) {
+        if (cacheKey.length() < MAX_CACHE_KEY_LENGTH) {
             boolean allowed = decision instanceof Decision.Allowed;
-            answers.put(
-                    question, decision, allowed ? settings.authorized() : settings.unauthorized());
+            cache.put(
+                    cacheKey,
+                    decision,
+                    allowed ? settings.authorizedTtl() : settings.unauthorizedTtl());
         }
         return decision;
     }
@@ -125,16 +127,20 @@ public final class WebhookAuthorizer implements Authorizer {
         return denied ? new Decision.Denied(reason) : new Decision.NoOpinion(reason);
     }
 
-    /** Users hear nothing of the webhook's address; the log has it, once until it answers again. */
-    private Decision failure(String why) {
-        if (!silent.getAndSet(true)) {
+    /** Hides the webhook's address from users. It is logged once per outage. */
+    private Decision onFailure(String why) {
+        if (!failing.getAndSet(true)) {
             LOG.warn(
-                    "the authorization webhook {} cannot be asked, and {}: {}",
+                    "The authorization webhook {} is unavailable, {}: {}",
                     settings.name(),
-                    settings.denies() ? "so denies" : "others decide",
+                    settings.denyOnFailure()
+                            ? "denying requests"
+                            : "deferring to other authorizers",
                     why);
         }
-        String reason = "the authorization webhook " + settings.name() + " cannot be asked";
-        return settings.denies() ? new Decision.Denied(reason) : new Decision.NoOpinion(reason);
+        String reason = "the authorization webhook " + settings.name() + " is unavailable";
+        return settings.denyOnFailure()
+                ? new Decision.Denied(reason)
+                : new Decision.NoOpinion(reason);
     }
 }

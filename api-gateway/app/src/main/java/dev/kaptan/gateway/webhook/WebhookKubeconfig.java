@@ -1,9 +1,5 @@
 package dev.kaptan.gateway.webhook;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.gateway.config.StrictConfigReader;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
-import dev.kaptan.gateway.tls.TlsContexts;
 import static dev.kaptan.gateway.config.StrictConfigReader.object;
 import static dev.kaptan.gateway.config.StrictConfigReader.objects;
 import static dev.kaptan.gateway.config.StrictConfigReader.require;
@@ -11,6 +7,10 @@ import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.gateway.config.StrictConfigReader;
+import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
+import dev.kaptan.gateway.tls.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +28,13 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 
 /**
- * A server and how this one signs in there, in the format of <a
- * href="https://kubernetes.io/docs/reference/access-authn-authz/webhook/">kubeconfig files for
- * webhooks</a>. The server must prove who it is, for it learns users' tokens and rights.
+ * A webhook's address and this server's credentials for it, from a <a
+ * href="https://kubernetes.io/docs/reference/access-authn-authz/webhook/">kubeconfig file for
+ * webhooks</a>. The webhook must use verified TLS, because it sees users' tokens and permissions.
  *
- * @param files that this was read from
- * @param header of {@code Authorization}; empty for none
- * @param tokenFile whose text is a bearer token, which may change; null for none
+ * @param files the files that this was read from
+ * @param header the {@code Authorization} header, or empty
+ * @param tokenFile a file with a bearer token that may change, or null
  */
 record WebhookKubeconfig(
         List<Path> files, URI uri, SSLContext tls, String header, @Nullable Path tokenFile) {
@@ -51,15 +51,15 @@ record WebhookKubeconfig(
     }
 
     /**
-     * What the header {@code Authorization} says; empty for none.
+     * Returns the {@code Authorization} header, or an empty string.
      *
-     * @throws IOException where a token has what no header can have. The HTTP client would show the
-     *     token in its refusal, which users see.
+     * @throws IOException if the token has characters that are invalid in a header; the HTTP
+     *     client's own error would reveal the token to users
      */
     String credentials() throws IOException {
         String text = tokenFile == null ? header : "Bearer " + Files.readString(tokenFile).strip();
         if (!text.chars().allMatch(character -> character >= ' ' && character <= '~')) {
-            throw new IOException("the token that it is to get has characters that none may have");
+            throw new IOException("the token for the webhook contains invalid characters");
         }
         return text;
     }
@@ -77,7 +77,8 @@ record WebhookKubeconfig(
         String server = Json.text(cluster, "server");
         require(
                 server.startsWith("https://"),
-                "clusters[].cluster.server: must be an https URL, for it learns what users do");
+                "clusters[].cluster.server: must be an https URL, because the webhook receives user"
+                        + " data");
         String name = Json.text(context, "user");
         ObjectNode user =
                 name.isEmpty() && !file.has("users")
@@ -101,13 +102,13 @@ record WebhookKubeconfig(
                 URI.create(server),
                 TlsContexts.trusting(
                         identity(user, files),
-                        text(cluster, "certificate-authority", files),
+                        pem(cluster, "certificate-authority", files),
                         UnaryOperator.identity()),
                 header(user),
                 tokenFile.isEmpty() ? null : place.resolveSibling(tokenFile));
     }
 
-    /** The entry of a name, or the only one where no name is given. */
+    /** Returns the entry with the given name, or the only entry if the name is empty. */
     private static ObjectNode named(ObjectNode file, String list, String field, String name) {
         List<ObjectNode> all = objects(file, "", list);
         for (ObjectNode each : all) {
@@ -119,7 +120,7 @@ record WebhookKubeconfig(
         throw new IllegalArgumentException(
                 name.isEmpty()
                         ? list + ": name one of them in current-context"
-                        : list + ": there is none with the name \"" + name + "\"");
+                        : list + ": no entry is named \"" + name + "\"");
     }
 
     private static String header(ObjectNode user) {
@@ -132,21 +133,23 @@ record WebhookKubeconfig(
         return name.isEmpty() ? "" : "Basic " + Base64.getEncoder().encodeToString(both);
     }
 
-    private static @Nullable SingleCertificateKeyManager identity(ObjectNode user, List<Path> files) {
-        String certificate = text(user, "client-certificate", files);
-        String key = text(user, "client-key", files);
+    private static @Nullable SingleCertificateKeyManager identity(
+            ObjectNode user, List<Path> files) {
+        String certificate = pem(user, "client-certificate", files);
+        String key = pem(user, "client-key", files);
         require(
                 certificate.isEmpty() == key.isEmpty(),
-                "users[].user: client-certificate and client-key belong together");
+                "users[].user: client-certificate and client-key must be set together");
         return certificate.isEmpty() ? null : SingleCertificateKeyManager.of(certificate, key);
     }
 
     /**
-     * The PEM text of {@code field-data}, or of the file that {@code field} names.
+     * Returns the PEM text from {@code field-data} or from the file that {@code field} names.
      *
-     * @param files those read so far: the kubeconfig, beside which others are found, and these
+     * @param files the files read so far, starting with the kubeconfig, against which paths are
+     *     resolved; the file is added
      */
-    private static String text(ObjectNode json, String field, List<Path> files) {
+    private static String pem(ObjectNode json, String field, List<Path> files) {
         String data = Json.text(json, field + "-data");
         String file = Json.text(json, field);
         if (!data.isEmpty()) {

@@ -7,22 +7,22 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Remembers answers for some time, those that were asked for last. For many threads. */
+/** A thread-safe LRU cache of webhook responses with a time to live. */
 final class WebhookResponseCache<T> {
 
-    /** Upstream's, of authorization. */
-    private static final int MOST = 8192;
+    /** The size of upstream's authorization cache. */
+    private static final int MAX_ENTRIES = 8192;
 
-    private record CacheEntry<T>(T answer, long untilNanos) {}
+    private record CacheEntry<T>(T response, long untilNanos) {}
 
     private final LongSupplier nanoClock;
-    private final Map<String, CacheEntry<T>> known =
+    private final Map<String, CacheEntry<T>> entries =
             new LinkedHashMap<>(16, 0.75f, true) {
                 private static final long serialVersionUID = 1L;
 
                 @Override
                 protected boolean removeEldestEntry(Map.Entry<String, CacheEntry<T>> eldest) {
-                    return size() > MOST;
+                    return size() > MAX_ENTRIES;
                 }
             };
 
@@ -30,21 +30,21 @@ final class WebhookResponseCache<T> {
         this.nanoClock = nanoClock;
     }
 
-    synchronized @Nullable T get(String question) {
-        CacheEntry<T> found = known.get(question);
+    synchronized @Nullable T get(String key) {
+        CacheEntry<T> found = entries.get(key);
         if (found == null) {
             return null;
         }
         if (found.untilNanos() - nanoClock.getAsLong() <= 0) {
-            known.remove(question);
+            entries.remove(key);
             return null;
         }
-        return found.answer();
+        return found.response();
     }
 
-    synchronized void put(String question, T answer, Duration time) {
-        if (time.isPositive()) {
-            known.put(question, new CacheEntry<>(answer, nanoClock.getAsLong() + time.toNanos()));
+    synchronized void put(String key, T response, Duration ttl) {
+        if (ttl.isPositive()) {
+            entries.put(key, new CacheEntry<>(response, nanoClock.getAsLong() + ttl.toNanos()));
         }
     }
 }

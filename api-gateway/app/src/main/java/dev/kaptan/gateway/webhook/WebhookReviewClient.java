@@ -13,20 +13,20 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Posts reviews to the server of a kubeconfig file. A question is repeated with growing pauses, as
- * upstream does, while its time lasts. A server that hangs holds a bounded number of questions; the
- * others fail when their time is over.
+ * Posts reviews to the webhook of a kubeconfig file. Like upstream, it retries with backoff until
+ * the timeout. Only a bounded number of calls can wait on a hanging webhook, and the others fail
+ * when they time out.
  */
 final class WebhookReviewClient implements ReviewClient {
 
-    private static final int MOST_AT_ONCE = 200;
+    private static final int MAX_CONCURRENT = 200;
     private static final int ATTEMPTS = 5;
-    private static final long FIRST_PAUSE_MILLIS = 500;
+    private static final long INITIAL_BACKOFF_MILLIS = 500;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERROR = 500;
 
     private final KubeconfigWebhookClient server;
-    private final Semaphore questions = new Semaphore(MOST_AT_ONCE);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
 
     WebhookReviewClient(KubeconfigWebhookClient server) {
         this.server = server;
@@ -36,13 +36,13 @@ final class WebhookReviewClient implements ReviewClient {
     public ObjectNode review(ObjectNode review, Duration timeout) throws IOException {
         long end = System.nanoTime() + timeout.toNanos();
         try {
-            if (!questions.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new IOException("too many questions wait for an answer");
+            if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new IOException("too many requests are waiting for a response");
             }
             try {
-                return ask(Json.bytes(review), end);
+                return sendWithRetries(Json.bytes(review), end);
             } finally {
-                questions.release();
+                permits.release();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -50,15 +50,16 @@ final class WebhookReviewClient implements ReviewClient {
         }
     }
 
-    private ObjectNode ask(byte[] review, long end) throws IOException, InterruptedException {
-        long pause = FIRST_PAUSE_MILLIS;
+    private ObjectNode sendWithRetries(byte[] review, long end)
+            throws IOException, InterruptedException {
+        long pause = INITIAL_BACKOFF_MILLIS;
         for (int attempt = 1; ; attempt++) {
             try {
-                HttpResponse<byte[]> answer = send(review, end);
-                if (!isTemporary(answer.statusCode())) {
-                    return read(answer);
+                HttpResponse<byte[]> response = send(review, end);
+                if (!isRetriable(response.statusCode())) {
+                    return read(response);
                 }
-                throw new IOException("it answers " + answer.statusCode());
+                throw new IOException("the webhook returned status " + response.statusCode());
             } catch (NonRetriableException e) {
                 throw e;
             } catch (IOException e) {
@@ -72,7 +73,7 @@ final class WebhookReviewClient implements ReviewClient {
         }
     }
 
-    /** An answer that would be the same again. */
+    /** A failure that a retry would not fix. */
     private static final class NonRetriableException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -87,22 +88,22 @@ final class WebhookReviewClient implements ReviewClient {
         return server.post(review, left);
     }
 
-    private static boolean isTemporary(int code) {
+    private static boolean isRetriable(int code) {
         return code == TOO_MANY_REQUESTS || code >= SERVER_ERROR;
     }
 
-    private static ObjectNode read(HttpResponse<byte[]> answer) throws NonRetriableException {
-        if (answer.statusCode() / 100 != 2) {
-            throw new NonRetriableException("it answers " + answer.statusCode());
+    private static ObjectNode read(HttpResponse<byte[]> response) throws NonRetriableException {
+        if (response.statusCode() / 100 != 2) {
+            throw new NonRetriableException("the webhook returned status " + response.statusCode());
         }
         try {
-            ObjectNode review = Json.parseObject(answer.body());
+            ObjectNode review = Json.parseObject(response.body());
             if (review.path("status").isObject()) {
                 return review;
             }
-            throw new NonRetriableException("the answer has no status");
+            throw new NonRetriableException("the response has no status");
         } catch (MalformedBodyException e) {
-            throw new NonRetriableException("the answer is no JSON object: " + e.getMessage());
+            throw new NonRetriableException("the response is not a JSON object: " + e.getMessage());
         }
     }
 }

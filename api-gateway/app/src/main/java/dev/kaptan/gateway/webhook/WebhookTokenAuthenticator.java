@@ -21,51 +21,51 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Asks a webhook with TokenReviews whose a token is, as <a
+ * Authenticates tokens by sending TokenReviews to a webhook, as <a
  * href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#webhook-token-authentication">upstream</a>
- * does. It lets in tokens for this server alone. Answers are remembered by a hash, so that no token
- * stays in memory, and failures are not.
+ * does. It accepts only tokens for this server's audience. Responses are cached by token hash, so
+ * no token stays in memory. Failures are not cached.
  */
 public final class WebhookTokenAuthenticator implements TokenAuthenticator {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookTokenAuthenticator.class);
 
-    /** Upstream's. */
+    /** Upstream's timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final ReviewClient reviewer;
     private final String version;
     private final String audience;
-    private final Duration remembered;
-    private final WebhookResponseCache<Optional<Identity>> answers;
+    private final Duration cacheTtl;
+    private final WebhookResponseCache<Optional<Identity>> cache;
 
     /**
-     * @param version of the reviews: {@code v1} or {@code v1beta1}
-     * @param audience of this server
-     * @param remembered how long an answer holds
+     * @param version the review version: {@code v1} or {@code v1beta1}
+     * @param audience this server's audience
+     * @param cacheTtl how long a response is cached
      */
     WebhookTokenAuthenticator(
             ReviewClient reviewer,
             String version,
             String audience,
-            Duration remembered,
+            Duration cacheTtl,
             LongSupplier nanoClock) {
         this.reviewer = reviewer;
         this.version = version;
         this.audience = audience;
-        this.remembered = remembered;
-        this.answers = new WebhookResponseCache<>(nanoClock);
+        this.cacheTtl = cacheTtl;
+        this.cache = new WebhookResponseCache<>(nanoClock);
     }
 
     /**
-     * @param version of the reviews: {@code v1} or {@code v1beta1}
-     * @param audience of this server
-     * @param remembered how long an answer holds
+     * @param version the review version: {@code v1} or {@code v1beta1}
+     * @param audience this server's audience
+     * @param cacheTtl how long a response is cached
      */
     public static WebhookTokenAuthenticator of(
-            KubeconfigWebhookClient server, String version, String audience, Duration remembered) {
+            KubeconfigWebhookClient server, String version, String audience, Duration cacheTtl) {
         return new WebhookTokenAuthenticator(
-                new WebhookReviewClient(server), version, audience, remembered, System::nanoTime);
+                new WebhookReviewClient(server), version, audience, cacheTtl, System::nanoTime);
     }
 
     @Override
@@ -73,49 +73,49 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
         if (!audiences.isEmpty() && !audiences.contains(audience)) {
             return null;
         }
-        String question = Sha256.hex(token);
-        Optional<Identity> known = answers.get(question);
+        String cacheKey = Sha256.hex(token);
+        Optional<Identity> known = cache.get(cacheKey);
         if (known == null) {
-            known = Optional.ofNullable(ask(token));
-            answers.put(question, known, remembered);
+            known = Optional.ofNullable(callWebhook(token));
+            cache.put(cacheKey, known, cacheTtl);
         }
         return known.orElse(null);
     }
 
-    private @Nullable Identity ask(String token) {
+    private @Nullable Identity callWebhook(String token) {
         ObjectNode review = Json.object();
         review.put("apiVersion", "authentication.k8s.io/" + version).put("kind", "TokenReview");
         review.putObject("spec").put("token", token).putArray("audiences").add(audience);
         try {
             return identity(reviewer.review(review, TIMEOUT).path("status"));
         } catch (IOException e) {
-            LOG.warn("the webhook for tokens cannot be asked: {}", e.toString());
-            throw new InvalidTokenException("the webhook for tokens cannot be asked");
+            LOG.warn("The token webhook is unavailable: {}", e.toString());
+            throw new InvalidTokenException("the token webhook is unavailable");
         }
     }
 
     /**
-     * Null for tokens that the webhook does not know, or that are meant for others. A webhook that
-     * knows nothing of audiences names none.
+     * Returns null for unknown tokens and those for other audiences. A webhook without audience
+     * support returns no audiences.
      */
     private @Nullable Identity identity(JsonNode status) {
         String name = Json.text(status, "user", "username");
         if (!status.path("authenticated").asBoolean(false) || name.isEmpty()) {
             return null;
         }
-        List<String> meant = texts(status.path("audiences"));
-        if (!meant.isEmpty() && !meant.contains(audience)) {
+        List<String> tokenAudiences = strings(status.path("audiences"));
+        if (!tokenAudiences.isEmpty() && !tokenAudiences.contains(audience)) {
             return null;
         }
         JsonNode user = status.path("user");
         Map<String, List<String>> extra = new HashMap<>();
-        user.path("extra").forEachEntry((key, values) -> extra.put(key, texts(values)));
+        user.path("extra").forEachEntry((key, values) -> extra.put(key, strings(values)));
         return new Identity(
-                new User(name, Json.text(user, "uid"), texts(user.path("groups")), extra),
+                new User(name, Json.text(user, "uid"), strings(user.path("groups")), extra),
                 List.of(audience));
     }
 
-    private static List<String> texts(JsonNode array) {
+    private static List<String> strings(JsonNode array) {
         return array.valueStream().map(each -> each.asString("")).toList();
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Webhooks that the administrator trusts with questions about users: who a token belongs to, and
- * whether a user may do something. Users can neither name nor change them.
+ * Authentication and authorization webhooks, which the administrator configures. Users can neither
+ * choose nor change them.
  */
 @NullMarked
 package dev.kaptan.gateway.webhook;

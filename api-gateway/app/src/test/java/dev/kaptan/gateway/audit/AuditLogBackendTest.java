@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -23,11 +23,12 @@ class AuditLogBackendTest {
     @TempDir private Path folder;
     private Instant now = Instant.parse("2026-12-23T10:15:30Z");
 
-    /** Five events, each of which fills a file. */
+    /** Writes five events, each of which fills a file. */
     private void writeFive(int files) {
         Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
         var settings = new AuditSettings.LogSettings(folder.resolve("audit.log"), 1, files);
-        AuditLogBackend log = AuditLogBackend.open(settings, clock, new AuditMetrics(new SimpleMeterRegistry()));
+        AuditLogBackend log =
+                AuditLogBackend.open(settings, clock, new AuditMetrics(new SimpleMeterRegistry()));
         for (int i = 0; i < 5; i++) {
             log.write(Json.bytes(Json.object().put("event", i)));
             now = now.plus(Duration.ofSeconds(1));
@@ -45,23 +46,23 @@ class AuditLogBackendTest {
     }
 
     @Test
-    void theOldestFilesGo() throws IOException {
+    void deletesTheOldestFiles() throws IOException {
         Files.writeString(folder.resolve("audit-notes.log"), "mine");
         writeFive(2);
         assertThat(events()).isEqualTo("234");
         assertThat(folder.resolve("audit-notes.log")).hasContent("mine");
     }
 
-    /** Else a change whose client allowed it little time would leave no trace. */
+    /** Otherwise a write with a short client timeout would not be audited. */
     @Test
-    void interruptedRequestsAreWrittenDown() throws IOException {
+    void logsInterruptedRequests() throws IOException {
         Thread.currentThread().interrupt();
         writeFive(0);
         assertThat(Thread.interrupted()).isTrue();
         assertThat(events()).isEqualTo("01234");
     }
 
-    /** As upstream's --audit-log-maxbackup=0. */
+    /** Like upstream's --audit-log-maxbackup=0. */
     @Test
     void zeroKeepsAllFiles() throws IOException {
         writeFive(0);

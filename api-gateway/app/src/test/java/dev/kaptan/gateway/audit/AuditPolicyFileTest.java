@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.model.json.Yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Yaml;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ class AuditPolicyFileTest {
         return AuditPolicyFile.parse(Yaml.parseObject(file.getBytes(UTF_8)));
     }
 
-    /** Each of these would match more requests than it says, and silence them. */
+    /** Each of these rules would match more requests than intended and suppress their events. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -42,12 +42,12 @@ class AuditPolicyFileTest {
                         + " rules[0].resources[0].resourceNames: using resourceNames requires at"
                         + " least one resource"
             })
-    void aMistakeIsNamed(String rules, String message) {
+    void reportsErrorsInThePolicy(String rules, String message) {
         assertThatThrownBy(() -> policy(rules)).hasMessage(message);
     }
 
     @Test
-    void whatARuleLeavesEmptyIsAsThePolicySays() {
+    void aRuleInheritsUnsetFieldsFromThePolicy() {
         AuditRule rule =
                 policy("[{level: Metadata, users: null, omitManagedFields: null}]")
                         .rules()

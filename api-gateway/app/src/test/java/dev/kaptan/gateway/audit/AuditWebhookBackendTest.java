@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.gateway.audit.AuditWebhookBackend.BatchReceiver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.gateway.audit.AuditWebhookBackend.BatchReceiver;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -25,27 +25,29 @@ import java.util.concurrent.atomic.AtomicInteger;
 class AuditWebhookBackendTest {
 
     private static final Duration LONG = Duration.ofMinutes(10);
-    private static final long MUCH = 1 << 20;
+    private static final long LARGE_LIMIT = 1 << 20;
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final LinkedBlockingQueue<JsonNode> lists = new LinkedBlockingQueue<>();
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch finished = new CountDownLatch(1);
 
-    private AuditWebhookBackend webhook(int batch, BatchReceiver receiver, long bytes, Duration farewell) {
+    private AuditWebhookBackend webhook(
+            int batch, BatchReceiver receiver, long bytes, Duration shutdownTimeout) {
         var settings =
                 new AuditSettings.WebhookSettings(
                         Path.of("unused"), Duration.ofMillis(1), 4, batch, LONG, null);
-        return new AuditWebhookBackend(settings, receiver, bytes, farewell, new AuditMetrics(meters));
+        return new AuditWebhookBackend(
+                settings, receiver, bytes, shutdownTimeout, new AuditMetrics(meters));
     }
 
     private void receive(byte[] json, Duration timeout) {
         lists.add(Json.parse(json));
     }
 
-    /** A server that takes a connection and never answers. */
+    /** Simulates a server that accepts a connection and never responds. */
     private void hang(byte[] json, Duration timeout) throws InterruptedException {
         receive(json, timeout);
-        over.await();
+        finished.await();
     }
 
     private static byte[] event(int number) {
@@ -63,8 +65,8 @@ class AuditWebhookBackendTest {
     }
 
     @Test
-    void listsGoWhenTheyAreFullAndTheLastOneAtTheEnd() throws InterruptedException {
-        var webhook = webhook(2, this::receive, MUCH, LONG);
+    void sendsBatchesWhenFullAndTheLastOneOnClose() throws InterruptedException {
+        var webhook = webhook(2, this::receive, LARGE_LIMIT, LONG);
         webhook.write(event(1));
         webhook.write(event(2));
         assertThat(received()).containsExactly("1", "2");
@@ -85,7 +87,7 @@ class AuditWebhookBackendTest {
     }
 
     @Test
-    void whatFailsIsSentAgainAndCountedWhenThatNeverHelps() throws InterruptedException {
+    void retriesAFailedBatchAndCountsItAsLostAfterTheLastAttempt() throws InterruptedException {
         var attempts = new AtomicInteger();
         BatchReceiver gone =
                 (json, timeout) -> {
@@ -98,7 +100,7 @@ class AuditWebhookBackendTest {
                     }
                     receive(json, timeout);
                 };
-        try (var webhook = webhook(1, gone, MUCH, LONG)) {
+        try (var webhook = webhook(1, gone, LARGE_LIMIT, LONG)) {
             webhook.write(event(1));
             assertThat(received()).containsExactly("1");
             webhook.write(event(2));
@@ -107,26 +109,26 @@ class AuditWebhookBackendTest {
         assertThat(lost("webhook")).isEqualTo(1);
     }
 
-    /** No request waits, and a bounded number of events stays in memory. */
+    /** No request blocks, and the number of events in memory is bounded. */
     @Test
-    void aServerThatHangsCostsEvents() throws InterruptedException {
-        var webhook = webhook(100, this::hang, MUCH, Duration.ofMillis(50));
+    void dropsEventsWhileTheServerHangs() throws InterruptedException {
+        var webhook = webhook(100, this::hang, LARGE_LIMIT, Duration.ofMillis(50));
         for (int number = 1; number <= 4; number++) {
             webhook.write(event(number));
         }
         assertThat(received()).as("a full buffer waits for nothing").hasSize(4);
-        int written = 16 * 4 + 4 + 4 + 7; // on their way, in the next list, waiting, and too many
+        int written = 16 * 4 + 4 + 4 + 7; // in flight, in the next batch, buffered, and overflowing
         for (int number = 0; number < written; number++) {
             webhook.write(event(number));
         }
         assertThat(lost("buffered")).isPositive();
         webhook.close();
         assertThat(lost("buffered") + lost("webhook")).isEqualTo(4 + written);
-        over.countDown();
+        finished.countDown();
     }
 
     @Test
-    void largeEventsFillTheBufferBeforeManyDo() throws InterruptedException {
+    void largeEventsHitTheSizeLimitBeforeTheCountLimit() throws InterruptedException {
         int size = event(10).length;
         var webhook = webhook(100, this::hang, 2L * size, Duration.ofMillis(50));
         webhook.write(event(10));
@@ -136,11 +138,11 @@ class AuditWebhookBackendTest {
         assertThat(lost("buffered")).isEqualTo(1);
         webhook.close();
         assertThat(lost("webhook")).isEqualTo(2);
-        over.countDown();
+        finished.countDown();
     }
 
     @Test
-    void theTokenBucketSpreadsWhatComesAtOnce() {
+    void theTokenBucketSpreadsOutABurst() {
         var now = new AtomicInteger();
         var bucket = new TokenBucket(new AuditSettings.Throttle(10, 2), now::get);
         assertThat(bucket.take()).isZero();

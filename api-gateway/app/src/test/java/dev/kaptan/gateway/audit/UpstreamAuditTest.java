@@ -1,5 +1,9 @@
 package dev.kaptan.gateway.audit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
@@ -7,10 +11,6 @@ import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.gateway.http.RequestContext;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -30,7 +30,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/** Upstream's policy checker and filter, row by row: the level, the stages, and what they show. */
+/**
+ * Tests the level, stages and content of audit events against upstream's policy checker and filter.
+ */
 class UpstreamAuditTest {
 
     private static final byte[] POD =
@@ -40,11 +42,12 @@ class UpstreamAuditTest {
                     .getBytes(UTF_8);
 
     @TestFactory
-    Stream<DynamicTest> everyRequestLeavesTheSameEvents() throws IOException {
+    Stream<DynamicTest> everyRequestProducesTheSameEventsAsUpstream() throws IOException {
         try (var file = UpstreamAuditTest.class.getResourceAsStream("/upstream/audit.json")) {
             var rows = new ArrayList<DynamicTest>();
             for (ObjectNode group : Json.objectsAt(Json.parse(file.readAllBytes()), "cases")) {
-                AuditPolicy policy = AuditPolicyFile.parse(withHead(Json.objectAt(group, "policy")));
+                AuditPolicy policy =
+                        AuditPolicyFile.parse(withTypeMeta(Json.objectAt(group, "policy")));
                 for (ObjectNode row : Json.objectsAt(group, "requests")) {
                     String name = rows.size() + " " + Json.text(row, "request");
                     rows.add(DynamicTest.dynamicTest(name, () -> check(policy, row)));
@@ -55,51 +58,54 @@ class UpstreamAuditTest {
         }
     }
 
-    private static ObjectNode withHead(ObjectNode policy) {
+    private static ObjectNode withTypeMeta(ObjectNode policy) {
         return policy.deepCopy().put("apiVersion", "audit.k8s.io/v1").put("kind", "Policy");
     }
 
     private static void check(AuditPolicy policy, ObjectNode row) {
         String[] line = Json.text(row, "request").split(" ", 2);
-        var call = call(line[0], line[1]);
+        var requestContext = call(line[0], line[1]);
         List<String> groups = row.path("groups").valueStream().map(JsonNode::asString).toList();
         var user = new User(Json.text(row, "user"), "", groups, Map.of());
-        AuditPolicy.RequestAuditConfig decision = policy.decide(user, call.info());
+        AuditPolicy.RequestAuditConfig decision = policy.decide(user, requestContext.info());
         assertThat(decision.level().wireName()).isEqualTo(Json.text(row, "level"));
 
         var events = new ArrayList<ObjectNode>();
-        var asked =
+        var requestInfo =
                 new AuditRequestInfo(
                         "id",
                         user,
-                        call.info(),
-                        call.longRunning(),
+                        requestContext.info(),
+                        requestContext.isLongRunning(),
                         line[1],
                         "",
                         "",
                         Instant.EPOCH);
-        var audited = new AuditedRequest(asked, decision, events::add, Clock.systemUTC());
+        var audited = new AuditedRequest(requestInfo, decision, events::add, Clock.systemUTC());
         String handler = row.path("handler").asString("200");
         audited.received();
-        serve(audited, line[0], call.info(), handler);
-        assertThat(events.stream().map(UpstreamAuditTest::shown))
+        serve(audited, line[0], requestContext.info(), handler);
+        assertThat(events.stream().map(UpstreamAuditTest::normalize))
                 .containsExactlyElementsOf(Json.objectsAt(row, "events"));
     }
 
-    /** The handler that upstream's filter stood around. It answers with a Pod, streams aside. */
+    /**
+     * Simulates the handler that upstream's filter wrapped. It responds with a Pod, except for
+     * streams.
+     */
     private static void serve(
             AuditedRequest audited, String method, RequestInfo info, String handler) {
         if (method.equals("POST") || method.equals("PUT")) {
-            audited.asked(POD, "application/json");
+            audited.recordRequestBody(POD, "application/json");
         }
         if (handler.equals("panic")) {
             audited.panicked();
             return;
         }
         int code = Integer.parseInt(handler);
-        audited.streams(code);
+        audited.recordStreamStart(code);
         if (!info.verb().equals("watch")) {
-            audited.answered(
+            audited.recordResponse(
                     new ApiResponse.Document(
                             code,
                             "application/json",
@@ -110,8 +116,8 @@ class UpstreamAuditTest {
         audited.completed(code);
     }
 
-    /** An event as the rows have it. */
-    private static ObjectNode shown(ObjectNode event) {
+    /** Converts an event to the fixture's format. */
+    private static ObjectNode normalize(ObjectNode event) {
         ObjectNode shown = Json.object();
         if (event.has("responseStatus")) {
             shown.set("code", event.path("responseStatus").path("code"));
@@ -137,6 +143,7 @@ class UpstreamAuditTest {
                             values.put(each[0], List.of(URLDecoder.decode(each[1], UTF_8))));
         }
         var query = new QueryParameters(values);
-        return new RequestContext(RequestInfoFactory.parse(method, parts[0], query), query, new LongAdder());
+        return new RequestContext(
+                RequestInfoFactory.parse(method, parts[0], query), query, new LongAdder());
     }
 }

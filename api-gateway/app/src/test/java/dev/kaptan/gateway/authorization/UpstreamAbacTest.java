@@ -1,13 +1,13 @@
 package dev.kaptan.gateway.authorization;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What Kubernetes answered; the first line of the table says how it was asked. */
+/**
+ * Tests ABAC against decisions recorded from Kubernetes. The first line of the fixture describes
+ * how they were recorded.
+ */
 class UpstreamAbacTest {
 
     private static final AbacAuthorizer POLICY = AbacAuthorizer.read(resource("abac-policy.jsonl"));
@@ -47,9 +50,9 @@ class UpstreamAbacTest {
         List<String> groups = row.get(1).isEmpty() ? List.of() : List.of(row.get(1).split(",", -1));
         var user = new User(row.get(0), "", groups, Map.of());
 
-        var refusal = new PermissionChecker(POLICY).refusal(user, request(row.get(2), row.get(3)));
+        var rejection = new PermissionChecker(POLICY).denial(user, request(row.get(2), row.get(3)));
 
-        assertThat(refusal == null ? "" : refusal.getMessage()).isEqualTo(row.get(5));
+        assertThat(rejection == null ? "" : rejection.getMessage()).isEqualTo(row.get(5));
     }
 
     private static RequestInfo request(String method, String url) {
@@ -63,9 +66,10 @@ class UpstreamAbacTest {
     }
 
     @Test
-    void namesTheLineThatMeansNothing(@TempDir Path folder) throws IOException {
+    void reportsTheInvalidLine(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("p"), "# first\n{\"apiVersion\": \"v2\"}\n");
 
-        assertThatThrownBy(() -> AbacAuthorizer.read(file)).hasMessageContaining("line 2: must have");
+        assertThatThrownBy(() -> AbacAuthorizer.read(file))
+                .hasMessageContaining("line 2: must have");
     }
 }

@@ -1,5 +1,8 @@
 package dev.kaptan.gateway.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
@@ -8,9 +11,6 @@ import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.model.status.ApiException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -39,14 +39,14 @@ class EngineStarterTest {
     }
 
     @Test
-    void livesAndIsNotReadyUntilTheStoreAnswers() {
+    void isLiveButNotReadyUntilTheStoreResponds() {
         try (var start = new EngineStarter(port -> failing())) {
             assertThat(code(start.get(), "/livez")).isEqualTo(200);
             assertThat(code(start.get(), "/readyz")).isEqualTo(500);
             assertThatThrownBy(() -> start.get().serve(request("/api/v1/pods")))
                     .isInstanceOfSatisfying(
                             ApiException.class, e -> assertThat(e.code()).isEqualTo(503));
-            assertThat(start.running()).isFalse();
+            assertThat(start.isRunning()).isFalse();
         }
     }
 
@@ -55,7 +55,7 @@ class EngineStarterTest {
     }
 
     @Test
-    void showsHealthAndNothingElseToAnybodyBeforeItRuns() {
+    void servesOnlyHealthEndpointsBeforeTheEngineRuns() {
         try (var start = new EngineStarter(port -> failing())) {
             var authorizer = start.get().authorizer();
             assertThat(authorizer.authorize(User.anonymous(), request("/livez").info()))
@@ -67,9 +67,12 @@ class EngineStarterTest {
         }
     }
 
-    /** Others would be asked about a token that the engine may know in a moment. */
+    /**
+     * Otherwise other authenticators would receive a token that the engine may recognize a moment
+     * later.
+     */
     @Test
-    void saysOfNoTokenThatItIsUnknownBeforeItRuns() {
+    void neverReportsATokenAsUnknownBeforeTheEngineRuns() {
         try (var start = new EngineStarter(port -> failing())) {
             var tokens = start.get().tokens();
             assertThatThrownBy(() -> tokens.authenticate("of a service account", List.of()))
@@ -79,7 +82,7 @@ class EngineStarterTest {
     }
 
     @Test
-    void triesAgainUntilTheStoreAnswers() throws Exception {
+    void retriesUntilTheStoreResponds() throws Exception {
         var attempts = new AtomicInteger();
         var third = new CountDownLatch(3);
         var running = new StartingApiServer("stands in for a running one");
@@ -88,7 +91,7 @@ class EngineStarterTest {
                     third.countDown();
                     return attempts.incrementAndGet() < 3 ? failing() : running;
                 })) {
-            start.begin(6443);
+            start.start(6443);
             assertThat(third.await(30, TimeUnit.SECONDS)).isTrue();
             long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
             while (start.get() != running && System.nanoTime() < end) {

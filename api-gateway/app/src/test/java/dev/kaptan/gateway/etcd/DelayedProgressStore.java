@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Asks for progress a moment later. etcd before 3.4.25 and 3.5.8 may report a revision just before
- * it sends that revision's events (etcd issue 15220), and Debian 12 ships 3.4.23. Later ones drop a
- * request while a watch of the stream is still catching up; whoever waits must ask again.
+ * Delays watch progress requests briefly. etcd before 3.4.25 and 3.5.8 may report a revision just
+ * before sending its events (etcd issue 15220), and Debian 12 ships 3.4.23. Later versions drop the
+ * request while a watch on the stream is catching up, so callers must repeat it.
  */
 record DelayedProgressStore(KeyValueStore store) implements KeyValueStore {
 
-    private static final Duration MOMENT = Duration.ofMillis(300);
+    private static final Duration DELAY = Duration.ofMillis(300);
 
     @Override
     public Entry get(String key) {
@@ -51,7 +51,7 @@ record DelayedProgressStore(KeyValueStore store) implements KeyValueStore {
 
     @Override
     public void requestProgress() {
-        LockSupport.parkNanos(MOMENT.toNanos());
+        LockSupport.parkNanos(DELAY.toNanos());
         store.requestProgress();
     }
 

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.etcd;
 
-import dev.kaptan.api.engine.storage.StoreException.Reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.storage.StoreException.Reason;
 
 import io.grpc.Status;
 
@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 class EtcdErrorMapperTest {
 
     @Test
-    void whatTheStoreRefusesKeepsItsWords() {
+    void keepsTheMessageOfAStoreRejection() {
         var full = "etcdserver: mvcc: database space exceeded";
-        var refused = Status.RESOURCE_EXHAUSTED.withDescription(full).asRuntimeException();
-        var failure = EtcdErrorMapper.of(refused, 0);
+        var rejected = Status.RESOURCE_EXHAUSTED.withDescription(full).asRuntimeException();
+        var failure = EtcdErrorMapper.of(rejected, 0);
         assertThat(failure).hasMessage(full);
         assertThat(failure.reason()).isEqualTo(Reason.REJECTED);
     }
 
     @Test
-    void aLostConnectionIsNamedByItsCause() {
+    void describesALostConnectionByItsCause() {
         var lost =
                 Status.UNAVAILABLE
                         .withDescription("io exception\ncause=java.net.ConnectException: refused\n")

@@ -31,39 +31,39 @@ class EtcdNameResolverProviderTest {
     private static final List<URI> MEMBERS =
             List.of(URI.create("https://one:2379"), URI.create("https://two:2379"));
 
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch finished = new CountDownLatch(1);
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
     @AfterEach
     void stop() {
-        over.countDown();
+        finished.countDown();
         executor.shutdownNow();
     }
 
     @Test
-    void aNameThatIsNotAnsweredDoesNotHideTheOthers() {
-        var told =
+    void aHangingLookupDoesNotHideTheOtherMembers() {
+        var reported =
                 resolved(host -> {
                     if (host.equals("one")) {
-                        awaitTheEnd();
+                        awaitTestEnd();
                     }
                     return loopback();
                 });
-        assertThat(told.getValue())
+        assertThat(reported.getValue())
                 .flatMap(EquivalentAddressGroup::getAddresses)
                 .containsExactly(new InetSocketAddress(InetAddress.getLoopbackAddress(), 2379));
     }
 
     @Test
-    void everyMemberThatIsKnownIsTold() {
-        var told =
+    void reportsEveryResolvedMember() {
+        var reported =
                 resolved(host -> {
                     if (host.equals("two")) {
                         throw new UnknownHostException(host);
                     }
                     return loopback();
                 });
-        assertThat(told.getValue())
+        assertThat(reported.getValue())
                 .singleElement()
                 .returns(
                         "one:2379",
@@ -73,18 +73,19 @@ class EtcdNameResolverProviderTest {
     }
 
     @Test
-    void allThatAreUnknownAreNamed() {
-        var told =
+    void namesAllUnresolvableMembers() {
+        var reported =
                 resolved(host -> {
                     throw new UnknownHostException(host);
                 });
-        assertThat(told.getStatus())
+        assertThat(reported.getStatus())
                 .returns(Status.Code.UNAVAILABLE, Status::getCode)
                 .returns("cannot resolve [one, two]", Status::getDescription);
     }
 
-    private StatusOr<List<EquivalentAddressGroup>> resolved(EtcdNameResolverProvider.NameService names) {
-        var told = new CompletableFuture<StatusOr<List<EquivalentAddressGroup>>>();
+    private StatusOr<List<EquivalentAddressGroup>> resolved(
+            EtcdNameResolverProvider.NameService names) {
+        var reported = new CompletableFuture<StatusOr<List<EquivalentAddressGroup>>>();
         var members = new EtcdNameResolverProvider(MEMBERS, names, executor);
         var resolver = members.newNameResolver(URI.create("etcd-members:///"), arguments());
         Objects.requireNonNull(resolver)
@@ -92,15 +93,15 @@ class EtcdNameResolverProviderTest {
                         new NameResolver.Listener2() {
                             @Override
                             public void onResult(NameResolver.ResolutionResult result) {
-                                told.complete(result.getAddressesOrError());
+                                reported.complete(result.getAddressesOrError());
                             }
 
                             @Override
                             public void onError(Status error) {
-                                told.complete(StatusOr.fromStatus(error));
+                                reported.complete(StatusOr.fromStatus(error));
                             }
                         });
-        return told.orTimeout(30, TimeUnit.SECONDS).join();
+        return reported.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     private static NameResolver.Args arguments() {
@@ -117,9 +118,9 @@ class EtcdNameResolverProviderTest {
         return new InetAddress[] {InetAddress.getLoopbackAddress()};
     }
 
-    private void awaitTheEnd() {
+    private void awaitTestEnd() {
         try {
-            over.await();
+            finished.await();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }

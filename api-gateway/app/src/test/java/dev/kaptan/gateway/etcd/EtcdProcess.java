@@ -18,15 +18,16 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A real etcd on loopback: the PATH's, or the 3.5 that {@code tools/install-test-tools} unpacks.
+ * Runs a real etcd on loopback: the one on the PATH, or the 3.5 that {@code
+ * tools/install-test-tools} unpacks.
  */
 final class EtcdProcess implements AutoCloseable {
 
     private final Path binary;
     private final Path data;
     private final List<String> tls;
-    private final int clientPort = FreePorts.any();
-    private final int peerPort = FreePorts.any();
+    private final int clientPort = FreePorts.next();
+    private final int peerPort = FreePorts.next();
     private Process process;
 
     EtcdProcess(Path data) throws IOException {
@@ -34,7 +35,7 @@ final class EtcdProcess implements AutoCloseable {
     }
 
     /**
-     * @param tls flags; none for plain text
+     * @param tls the TLS flags, or none for plaintext
      */
     private EtcdProcess(Path binary, Path data, List<String> tls) throws IOException {
         this.binary = binary;
@@ -47,12 +48,12 @@ final class EtcdProcess implements AutoCloseable {
         return new EtcdProcess(version35(), data, List.of());
     }
 
-    /** One that asks its clients for no certificate. */
+    /** Starts an etcd that requires no client certificate. */
     static EtcdProcess overTls(Path data, TestPki.Identity server) throws IOException {
         return new EtcdProcess(onPath().orElseThrow(), data, serving(server));
     }
 
-    /** One whose clients have to show a certificate of {@code clientCa}. */
+    /** Starts an etcd that requires a client certificate signed by {@code clientCa}. */
     static EtcdProcess overMutualTls(Path data, TestPki.Identity server, Path clientCa)
             throws IOException {
         var tls = new ArrayList<>(serving(server));
@@ -95,13 +96,13 @@ final class EtcdProcess implements AutoCloseable {
         return URI.create((tls.isEmpty() ? "http" : "https") + "://127.0.0.1:" + clientPort);
     }
 
-    /** Kills it without warning and starts it again over the same data. */
+    /** Kills the process abruptly and restarts it with the same data. */
     void crash() throws IOException, InterruptedException {
         kill();
         restart();
     }
 
-    /** Starts it again after {@link #kill}. */
+    /** Restarts the process after {@link #kill}. */
     void restart() throws IOException {
         process = start();
     }

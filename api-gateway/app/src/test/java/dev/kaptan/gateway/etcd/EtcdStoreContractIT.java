@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.concurrent.Executors;
 
-/** The engine's contract of a store, on a real etcd. */
+/** Runs the store contract tests against a real etcd. */
 @EnabledIf(
         value = "dev.kaptan.gateway.etcd.EtcdProcess#installed",
         disabledReason = "no etcd on the PATH")

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The engine's contract of a store, on etcd 3.5. */
+/** Runs the store contract tests against etcd 3.5. */
 @EnabledIf(
         value = "dev.kaptan.gateway.etcd.EtcdProcess#version35Installed",
         disabledReason = "no etcd 3.5; tools/install-test-tools installs it")

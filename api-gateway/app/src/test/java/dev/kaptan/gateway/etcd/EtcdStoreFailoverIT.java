@@ -1,10 +1,10 @@
 package dev.kaptan.gateway.etcd;
 
-import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
-import dev.kaptan.api.engine.storage.StoreException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
+import dev.kaptan.api.engine.storage.StoreException;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -20,7 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
-/** The first of two members is reached and cannot serve; the other one is a real etcd. */
+/** Tests failover from a reachable member that cannot serve to a real etcd. */
 @EnabledIf(
         value = "dev.kaptan.gateway.etcd.EtcdProcess#installed",
         disabledReason = "no etcd on the PATH")
@@ -28,16 +28,16 @@ class EtcdStoreFailoverIT {
 
     @TempDir Path folder;
     private EtcdProcess etcd;
-    private LeaderlessEtcdMember cutOff;
+    private LeaderlessEtcdMember leaderless;
     private EtcdStore store;
 
     @BeforeEach
     void start() throws Exception {
         etcd = new EtcdProcess(folder.resolve("data"));
-        cutOff = new LeaderlessEtcdMember();
+        leaderless = new LeaderlessEtcdMember();
         store =
                 new EtcdStore(
-                        new EtcdEndpoints(List.of(cutOff.uri(), etcd.uri()), null),
+                        new EtcdEndpoints(List.of(leaderless.uri(), etcd.uri()), null),
                         Clock.systemUTC(),
                         new SimpleMeterRegistry(),
                         Duration.ofMinutes(1));
@@ -46,21 +46,21 @@ class EtcdStoreFailoverIT {
     @AfterEach
     void stop() throws Exception {
         store.close();
-        cutOff.close();
+        leaderless.close();
         etcd.close();
     }
 
     @Test
-    void aReadGoesOnAtTheOtherMember() {
+    void aReadFailsOverToTheOtherMember() {
         assertThat(store.get("/a")).isNull();
-        assertThat(cutOff.asked()).containsExactly("Range hasleader=null");
+        assertThat(leaderless.receivedCalls()).containsExactly("Range hasleader=null");
         assertThat(store.get("/a")).isNull();
-        assertThat(cutOff.asked()).hasSize(1);
+        assertThat(leaderless.receivedCalls()).hasSize(1);
     }
 
-    /** What may have been carried out is not sent again. */
+    /** A write that may have been applied is not retried. */
     @Test
-    void aWriteFailsOnceAndTheNextIsTheOtherMembers() {
+    void aWriteFailsOnceAndTheNextGoesToTheOtherMember() {
         assertThatExceptionOfType(StoreException.class)
                 .isThrownBy(() -> put("1"))
                 .returns(StoreException.Reason.UNAVAILABLE, StoreException::reason);
@@ -68,14 +68,14 @@ class EtcdStoreFailoverIT {
     }
 
     @Test
-    void aWatchAsksForALeaderAndGoesOnAtTheOtherMember() throws Exception {
+    void aWatchRequiresALeaderAndFailsOverToTheOtherMember() throws Exception {
         long empty = store.currentRevision();
         var seen = new RecordingListener();
         try (var watch = store.watch("/", empty + 1, seen)) {
             put("1");
             assertThat(seen.next()).isEqualTo("put /a 1");
         }
-        assertThat(cutOff.asked()).contains("Watch hasleader=true");
+        assertThat(leaderless.receivedCalls()).contains("Watch hasleader=true");
     }
 
     private WriteOutcome put(String value) {

@@ -1,12 +1,12 @@
 package dev.kaptan.gateway.etcd;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.KVGrpc;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -24,7 +24,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 
-/** What the contract leaves to this adapter: connections that break, compaction, shared leases. */
+/**
+ * Tests the etcd adapter beyond the store contract: broken connections, compaction and shared
+ * leases.
+ */
 @EnabledIf(
         value = "dev.kaptan.gateway.etcd.EtcdProcess#installed",
         disabledReason = "no etcd on the PATH")
@@ -62,7 +65,8 @@ class EtcdStoreIT {
 
     private void compact(long revision) {
         var channel =
-                ReconnectingChannel.of(etcd.endpoints(), Executors.newVirtualThreadPerTaskExecutor())
+                ReconnectingChannel.of(
+                                etcd.endpoints(), Executors.newVirtualThreadPerTaskExecutor())
                         .channel();
         KVGrpc.newBlockingStub(channel)
                 .compact(CompactionRequest.newBuilder().setRevision(revision).build());
@@ -70,16 +74,16 @@ class EtcdStoreIT {
     }
 
     @Test
-    void readsAndWritesOnAfterTheStoreCrashed() throws Exception {
+    void resumesReadsAndWritesAfterAStoreCrash() throws Exception {
         put("/a", "1", 0);
         etcd.crash();
-        awaitAnswer();
+        awaitAvailable();
         assertThat(store.get("/a")).isNotNull();
         assertThat(put("/b", "2", 0)).isGreaterThan(0);
     }
 
-    /** Calls fail at once where a restart takes longer than they are willing to wait. */
-    private void awaitAnswer() throws InterruptedException {
+    /** Calls fail immediately if a restart takes longer than they wait for a connection. */
+    private void awaitAvailable() throws InterruptedException {
         long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
         while (true) {
             try {
@@ -95,7 +99,7 @@ class EtcdStoreIT {
     }
 
     @Test
-    void saysThatTheStoreIsNotThere() throws Exception {
+    void reportsAnUnavailableStore() throws Exception {
         etcd.kill();
         try (var hasty = store(Duration.ofSeconds(1))) {
             assertThatThrownBy(() -> hasty.get("/a"))
@@ -108,13 +112,13 @@ class EtcdStoreIT {
     }
 
     @Test
-    void goesOnWatchingWhereACrashInterruptedIt() throws Exception {
+    void resumesAWatchAfterACrash() throws Exception {
         var seen = new RecordingListener();
         long first = put("/pods/a", "1", 0);
         try (var watch = store.watch("/pods/", first, seen)) {
             assertThat(seen.next()).isEqualTo("put /pods/a 1");
             etcd.crash();
-            awaitAnswer();
+            awaitAvailable();
             long second = put("/pods/a", "2", first);
             assertThat(seen.next()).isEqualTo("put /pods/a 2 was 1");
             store.delete("/pods/a", second);
@@ -138,7 +142,7 @@ class EtcdStoreIT {
     }
 
     @Test
-    void keepsWatchesApartOnOneStream() throws Exception {
+    void keepsWatchesSeparateOnOneStream() throws Exception {
         var pods = new RecordingListener();
         var nodes = new RecordingListener();
         long start = store.currentRevision() + 1;
@@ -176,7 +180,7 @@ class EtcdStoreIT {
     }
 
     @Test
-    void deletesWhatExpires() throws Exception {
+    void deletesExpiredKeys() throws Exception {
         var seen = new RecordingListener();
         var created = store.putExpiring("/events/e", new byte[] {'1'}, 0, 1);
         assertThat(created).isInstanceOf(WriteOutcome.Done.class);

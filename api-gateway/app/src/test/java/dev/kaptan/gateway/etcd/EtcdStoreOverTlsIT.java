@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.etcd;
 
-import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
-import dev.kaptan.api.engine.storage.StoreException;
-import dev.kaptan.gateway.TestPki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
+import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.gateway.TestPki;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -23,16 +23,16 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
-/** The adapter on a store behind TLS that demands certificates of its clients, or none. */
+/** Tests the etcd adapter over TLS, with and without client certificates. */
 @EnabledIf(
         value = "dev.kaptan.gateway.etcd.EtcdProcess#installed",
         disabledReason = "no etcd on the PATH")
 class EtcdStoreOverTlsIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    /** A store that refuses us is tried until the call's time is over. */
-    private static final Duration REFUSAL = Duration.ofSeconds(3);
+    /** A store that rejects the handshake is retried until the call's deadline. */
+    private static final Duration REJECTION_TIMEOUT = Duration.ofSeconds(3);
 
     private @TempDir Path folder;
     private TestPki pki;
@@ -57,24 +57,24 @@ class EtcdStoreOverTlsIT {
     }
 
     @Test
-    void theCaIsEnoughWhereNoCertificateIsDemanded() throws Exception {
+    void theCaIsEnoughIfNoClientCertificateIsRequired() throws Exception {
         etcd = EtcdProcess.overTls(folder.resolve("data"), server);
         assertServes(etcd.uri(), pki, null);
         assertServes(etcd.uri(), pki, gateway);
-        assertRefuses(etcd.uri(), others, null);
+        assertRejected(etcd.uri(), others, null);
     }
 
     @Test
-    void aCertificateIsShownWhereOneIsDemanded() throws Exception {
+    void presentsAClientCertificateIfOneIsRequired() throws Exception {
         etcd = EtcdProcess.overMutualTls(folder.resolve("data"), server, pki.authorityFile());
         assertServes(etcd.uri(), pki, gateway);
-        assertRefuses(etcd.uri(), pki, null);
-        assertRefuses(etcd.uri(), pki, others.client("CN=gateway"));
+        assertRejected(etcd.uri(), pki, null);
+        assertRejected(etcd.uri(), pki, others.client("CN=gateway"));
     }
 
     private static void assertServes(URI uri, TestPki trusted, TestPki.@Nullable Identity identity)
             throws Exception {
-        try (var store = store(uri, trusted, identity, PATIENCE)) {
+        try (var store = store(uri, trusted, identity, TIMEOUT)) {
             var seen = new RecordingListener();
             var put = (WriteOutcome.Done) store.put("/a", new byte[] {'1'}, modRevision(store));
             try (var watch = store.watch("/a", put.revision(), seen)) {
@@ -88,9 +88,9 @@ class EtcdStoreOverTlsIT {
         return entry == null ? 0 : entry.modRevision();
     }
 
-    private static void assertRefuses(
+    private static void assertRejected(
             URI uri, TestPki trusted, TestPki.@Nullable Identity identity) {
-        try (var store = store(uri, trusted, identity, REFUSAL)) {
+        try (var store = store(uri, trusted, identity, REJECTION_TIMEOUT)) {
             assertThatExceptionOfType(StoreException.class)
                     .isThrownBy(() -> store.get("/a"))
                     .extracting(StoreException::reason)

@@ -17,13 +17,13 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A member that clients reach and that answers whatever it is asked that it has no leader. */
+/** A fake etcd member that is reachable but fails every call with "no leader". */
 final class LeaderlessEtcdMember implements ServerInterceptor, AutoCloseable {
 
     private static final Metadata.Key<String> HAS_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> receivedCalls = new CopyOnWriteArrayList<>();
     private final Server server;
 
     LeaderlessEtcdMember() throws IOException {
@@ -39,7 +39,7 @@ final class LeaderlessEtcdMember implements ServerInterceptor, AutoCloseable {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        asked.add(
+        receivedCalls.add(
                 call.getMethodDescriptor().getBareMethodName()
                         + " hasleader="
                         + headers.get(HAS_LEADER));
@@ -51,8 +51,8 @@ final class LeaderlessEtcdMember implements ServerInterceptor, AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getPort());
     }
 
-    List<String> asked() {
-        return List.copyOf(asked);
+    List<String> receivedCalls() {
+        return List.copyOf(receivedCalls);
     }
 
     @Override

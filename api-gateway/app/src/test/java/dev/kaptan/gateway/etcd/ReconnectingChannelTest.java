@@ -20,28 +20,29 @@ import java.util.concurrent.TimeUnit;
 
 class ReconnectingChannelTest {
 
-    /** In that minute gRPC alone would try eight times, and less and less often. */
+    /** Within that minute, gRPC alone would make eight attempts at growing intervals. */
     private static final int ATTEMPTS = 10;
 
     @Test
-    void triesOnWithoutLongPausesWhileCallsFailAtOnce() throws Exception {
+    void keepsReconnectingQuicklyWhileCallsFailFast() throws Exception {
         var attempts = new CountDownLatch(ATTEMPTS);
         try (var executor = Executors.newVirtualThreadPerTaskExecutor();
                 var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             executor.execute(() -> refuse(server, attempts));
             var uri = URI.create("http://127.0.0.1:" + server.getLocalPort());
-            var reconnection = ReconnectingChannel.of(new EtcdEndpoints(List.of(uri), null), executor);
+            var reconnection =
+                    ReconnectingChannel.of(new EtcdEndpoints(List.of(uri), null), executor);
             reconnection.channel().getState(true);
             assertThat(attempts.await(1, TimeUnit.MINUTES)).isTrue();
-            assertThat(reconnection.worthWaiting()).isFalse();
+            assertThat(reconnection.shouldWaitForReady()).isFalse();
             reconnection.channel().shutdownNow();
         }
     }
 
-    /** Watches have no deadline, so nothing else would take them away from there. */
+    /** Watches have no deadline, so nothing else would move them to another member. */
     @Test
-    @Timeout(25) // Netty by itself gives up after 30 seconds
-    void passesOverAnAddressWhereNobodyAnswers() throws Exception {
+    @Timeout(25) // Netty's own timeout is 30 seconds
+    void skipsAnUnresponsiveAddress() throws Exception {
         var waiting = new ArrayList<Socket>();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor();
                 var gone = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -63,7 +64,7 @@ class ReconnectingChannelTest {
         }
     }
 
-    /** The kernel drops what asks for a further connection. */
+    /** Fills the backlog, so that the kernel drops further connection attempts. */
     private static void fillBacklog(ServerSocket server, List<Socket> waiting) {
         try {
             while (true) {
@@ -71,7 +72,7 @@ class ReconnectingChannelTest {
                 waiting.getLast().connect(server.getLocalSocketAddress(), 300);
             }
         } catch (IOException full) {
-            // That was the first of them.
+            // This was the first attempt to be dropped.
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Remembers what a watch delivered, as text. */
+/** Records the events of a watch as text. */
 final class RecordingListener implements Listener {
 
     private final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
@@ -48,7 +48,7 @@ final class RecordingListener implements Listener {
         return seen.isEmpty();
     }
 
-    /** The next thing seen, within a minute. */
+    /** Returns the next recorded entry, waiting up to a minute. */
     String next() throws InterruptedException {
         var next = seen.poll(1, TimeUnit.MINUTES);
         return next == null ? "nothing" : next;

@@ -10,7 +10,7 @@ class FairShareLimiterTest {
 
     private int takeAll(String user) {
         int taken = 0;
-        while (share.tryTake(user, 1)) {
+        while (share.tryAcquire(user, 1)) {
             taken++;
         }
         return taken;
@@ -25,17 +25,17 @@ class FairShareLimiterTest {
     }
 
     @Test
-    void isWholeAgainWhenAllIsGivenBack() {
+    void isFullyAvailableAgainAfterRelease() {
         int taken = takeAll("greedy");
-        share.giveBack("greedy", taken);
-        assertThat(share.taken()).isZero();
+        share.release("greedy", taken);
+        assertThat(share.inUse()).isZero();
         assertThat(takeAll("other")).isEqualTo(taken);
     }
 
     @Test
-    void neverGivesMoreThanThereIs() {
-        assertThat(share.tryTake("big", 101)).isFalse();
-        assertThat(share.tryTake("big", 100)).isTrue();
-        assertThat(share.tryTake("late", 1)).isFalse();
+    void neverGrantsMoreThanTheTotal() {
+        assertThat(share.tryAcquire("big", 101)).isFalse();
+        assertThat(share.tryAcquire("big", 100)).isTrue();
+        assertThat(share.tryAcquire("late", 1)).isFalse();
     }
 }

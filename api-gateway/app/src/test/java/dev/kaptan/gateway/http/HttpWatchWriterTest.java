@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.http;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse.Watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Watch;
 
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
@@ -44,9 +44,9 @@ class HttpWatchWriterTest {
         return method.equals("getOutputStream") ? out : null;
     }
 
-    /** What a client writes once it has the headers must be an event of its watch. */
+    /** A write that the client makes after receiving the headers must appear in its watch. */
     @Test
-    void answersOnlyOnceItFollowsTheChanges() throws Exception {
+    void sendsHeadersOnlyOnceTheWatchIsEstablished() throws Exception {
         var response =
                 (HttpServletResponse)
                         Proxy.newProxyInstance(

@@ -1,5 +1,7 @@
 package dev.kaptan.gateway.kms;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.kms.api.KeyManagementServiceGrpc.KeyManagementServiceImplBase;
 import dev.kaptan.kms.api.Kms.DecryptRequest;
 import dev.kaptan.kms.api.Kms.DecryptResponse;
@@ -7,8 +9,6 @@ import dev.kaptan.kms.api.Kms.EncryptRequest;
 import dev.kaptan.kms.api.Kms.EncryptResponse;
 import dev.kaptan.kms.api.Kms.StatusRequest;
 import dev.kaptan.kms.api.Kms.StatusResponse;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Server;
 import io.grpc.Status;
@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A plug-in that keeps its keys in memory, with each of which it encrypts. */
+/** A fake KMS plugin that keeps its keys in memory. */
 final class FakeKmsPlugin extends KeyManagementServiceImplBase implements AutoCloseable {
 
     private static final String NOTE = "note.kms.example";
@@ -42,7 +42,7 @@ final class FakeKmsPlugin extends KeyManagementServiceImplBase implements AutoCl
     final AtomicInteger decrypted = new AtomicInteger();
     volatile String health = "ok";
 
-    /** Whether it is asked too often. */
+    /** Whether to simulate throttling. */
     volatile boolean throttles;
 
     private volatile String key = "";
@@ -60,7 +60,7 @@ final class FakeKmsPlugin extends KeyManagementServiceImplBase implements AutoCl
                         .start();
     }
 
-    /** Encrypts with another key from now on. */
+    /** Rotates to a new key. */
     void newKey(String name) {
         byte[] secret = new byte[KmsDataCipher.SEED];
         secret[0] = (byte) name.hashCode();
@@ -73,37 +73,37 @@ final class FakeKmsPlugin extends KeyManagementServiceImplBase implements AutoCl
     }
 
     @Override
-    public void status(StatusRequest request, StreamObserver<StatusResponse> answer) {
-        answer.onNext(
+    public void status(StatusRequest request, StreamObserver<StatusResponse> response) {
+        response.onNext(
                 StatusResponse.newBuilder()
                         .setVersion("v2")
                         .setHealthz(health)
                         .setKeyId(key)
                         .build());
-        answer.onCompleted();
+        response.onCompleted();
     }
 
     @Override
-    public void encrypt(EncryptRequest request, StreamObserver<EncryptResponse> answer) {
+    public void encrypt(EncryptRequest request, StreamObserver<EncryptResponse> response) {
         try {
             byte[] plain = request.getPlaintext().toByteArray();
             byte[] sealed =
                     keys.get(key).seal(plain, new byte[0], new java.security.SecureRandom());
-            answer.onNext(
+            response.onNext(
                     EncryptResponse.newBuilder()
                             .setCiphertext(ByteString.copyFrom(sealed))
                             .setKeyId(key)
                             .putAnnotations(NOTE, ByteString.copyFromUtf8(key))
                             .build());
-            answer.onCompleted();
+            response.onCompleted();
         } catch (GeneralSecurityException e) {
-            answer.onError(e);
+            response.onError(e);
         }
     }
 
-    /** Plug-ins in Go answer UNKNOWN to whatever fails. */
+    /** Go plugins return UNKNOWN for every failure. */
     @Override
-    public void decrypt(DecryptRequest request, StreamObserver<DecryptResponse> answer) {
+    public void decrypt(DecryptRequest request, StreamObserver<DecryptResponse> response) {
         decrypted.incrementAndGet();
         KmsDataCipher cipher = keys.get(request.getKeyId());
         String note = request.getAnnotationsOrDefault(NOTE, ByteString.EMPTY).toStringUtf8();
@@ -111,16 +111,16 @@ final class FakeKmsPlugin extends KeyManagementServiceImplBase implements AutoCl
                 || cipher == null
                 || !health.equals("ok")
                 || !note.equals(request.getKeyId())) {
-            answer.onError(Status.UNKNOWN.withDescription("no such key").asException());
+            response.onError(Status.UNKNOWN.withDescription("no such key").asException());
             return;
         }
         try {
             byte[] plain = cipher.open(request.getCiphertext().toByteArray(), new byte[0]);
-            answer.onNext(
+            response.onNext(
                     DecryptResponse.newBuilder().setPlaintext(ByteString.copyFrom(plain)).build());
-            answer.onCompleted();
+            response.onCompleted();
         } catch (GeneralSecurityException e) {
-            answer.onError(e);
+            response.onError(e);
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.kaptan.gateway.kms;
 
-import dev.kaptan.api.engine.storage.StoreException;
-import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
-import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Secrets encrypted by a plug-in that is really there, behind a socket. */
+/** Tests Secret encryption with a KMS plugin on a real socket. */
 class KmsEncryptionTest {
 
     private static final String KEY = "/registry/secrets/default/login";
@@ -46,9 +46,9 @@ class KmsEncryptionTest {
         kms.close();
     }
 
-    /** An API server, or a command that works on the same store. */
+    /** Simulates an API server or a command that uses the same store. */
     private ReloadingEncryptionConfig server() throws IOException {
-        return read(KmsPluginPool.patient(now::get));
+        return read(KmsPluginPool.forServer(now::get));
     }
 
     private ReloadingEncryptionConfig read(KmsPluginPool plugins) throws IOException {
@@ -69,17 +69,17 @@ class KmsEncryptionTest {
         return ReloadingEncryptionConfig.read(file, plugins, usable -> {});
     }
 
-    private void pass(Duration time) {
+    private void advanceClock(Duration time) {
         now.addAndGet(time.toNanos());
     }
 
     @Test
-    void whatOneServerEncryptsAnotherReadsAndTheStoreDoesNot() throws IOException {
+    void anotherServerDecryptsWhatIsStoredEncrypted() throws IOException {
         byte[] stored = server().seal("secrets", KEY, PLAIN);
         assertThat(new String(stored, UTF_8))
                 .startsWith("k8s:enc:kms:v2:vault:")
                 .doesNotContain("Secret");
-        assertThat(EncryptionConfigEditor.of(stored)).isEqualTo("kms/vault");
+        assertThat(EncryptionConfigEditor.keyNameOf(stored)).isEqualTo("kms/vault");
         ReloadingEncryptionConfig other = server();
         assertThat(other.open("secrets", KEY, stored)).isEqualTo(PLAIN);
         assertThat(other.open("secrets", KEY, stored)).isEqualTo(PLAIN);
@@ -101,14 +101,14 @@ class KmsEncryptionTest {
     }
 
     @Test
-    void writesGoOnForThreeMinutesWithoutThePlugin() throws IOException {
+    void writesContinueForThreeMinutesWithoutThePlugin() throws IOException {
         ReloadingEncryptionConfig server = server();
         byte[] stored = server.seal("secrets", KEY, PLAIN);
         assertThat(server.pluginFailure()).isEmpty();
         kms.health = "the vault is sealed";
-        pass(Duration.ofMinutes(2));
+        advanceClock(Duration.ofMinutes(2));
         server.seal("secrets", KEY, PLAIN);
-        pass(Duration.ofMinutes(2));
+        advanceClock(Duration.ofMinutes(2));
         assertThat(server.pluginFailure())
                 .isEqualTo("got unexpected healthz status: the vault is sealed");
         assertThatThrownBy(() -> server.seal("secrets", KEY, PLAIN))
@@ -118,64 +118,65 @@ class KmsEncryptionTest {
         assertThat(server.open("secrets", KEY, stored)).isEqualTo(PLAIN);
 
         kms.health = "ok";
-        pass(Duration.ofSeconds(4));
+        advanceClock(Duration.ofSeconds(4));
         assertThat(server.open("secrets", KEY, server.seal("secrets", KEY, PLAIN)))
                 .isEqualTo(PLAIN);
     }
 
-    private static void assertRefused(
+    private static void assertRejected(
             ReloadingEncryptionConfig server, byte[] stored, StoreException.Reason reason) {
         assertThatThrownBy(() -> server.open("secrets", KEY, stored))
                 .isInstanceOfSatisfying(
                         StoreException.class, e -> assertThat(e.reason()).isEqualTo(reason));
     }
 
-    /** A key that is lost costs its values; a plug-in that is ill only a wait. */
+    /** A lost key makes its values unreadable, while an unhealthy plugin only causes a delay. */
     @Test
-    void aLostKeyIsToldFromAPluginThatIsIll() throws IOException {
+    void distinguishesALostKeyFromAnUnhealthyPlugin() throws IOException {
         byte[] stored = server().seal("secrets", KEY, PLAIN);
         kms.health = "starting";
-        assertRefused(server(), stored, StoreException.Reason.UNAVAILABLE);
+        assertRejected(server(), stored, StoreException.Reason.UNAVAILABLE);
         kms.health = "ok";
         kms.newKey("key-2");
         kms.lose("key-1");
         ReloadingEncryptionConfig server = server();
-        assertRefused(server, stored, StoreException.Reason.UNAVAILABLE);
-        pass(Duration.ofSeconds(31));
-        assertRefused(server, stored, StoreException.Reason.REJECTED);
-        assertThatThrownBy(() -> read(KmsPluginPool.impatient(now::get)).open("secrets", KEY, stored))
+        assertRejected(server, stored, StoreException.Reason.UNAVAILABLE);
+        advanceClock(Duration.ofSeconds(31));
+        assertRejected(server, stored, StoreException.Reason.REJECTED);
+        assertThatThrownBy(
+                        () -> read(KmsPluginPool.forCommand(now::get)).open("secrets", KEY, stored))
                 .isInstanceOfSatisfying(
                         StoreException.class,
                         e -> {
                             assertThat(e.reason()).isEqualTo(StoreException.Reason.REJECTED);
-                            assertThat(e).hasMessageContaining("vault does not open it");
+                            assertThat(e).hasMessageContaining("vault cannot decrypt it");
                         });
     }
 
-    /** Else a live Secret would be taken for deleted. */
+    /** Otherwise an existing Secret would be treated as deleted. */
     @Test
-    void aPluginThatIsWellMayRefuseForAMoment() throws IOException {
+    void toleratesBriefRejectionsByAHealthyPlugin() throws IOException {
         byte[] stored = server().seal("secrets", KEY, PLAIN);
-        pass(Duration.ofSeconds(1));
+        advanceClock(Duration.ofSeconds(1));
         byte[] another = server().seal("secrets", KEY, PLAIN);
         ReloadingEncryptionConfig server = server();
         kms.throttles = true;
-        assertRefused(server, stored, StoreException.Reason.UNAVAILABLE);
-        pass(Duration.ofSeconds(5));
-        assertRefused(server, stored, StoreException.Reason.UNAVAILABLE);
+        assertRejected(server, stored, StoreException.Reason.UNAVAILABLE);
+        advanceClock(Duration.ofSeconds(5));
+        assertRejected(server, stored, StoreException.Reason.UNAVAILABLE);
         kms.throttles = false;
         assertThat(server.open("secrets", KEY, stored)).isEqualTo(PLAIN);
-        pass(Duration.ofMinutes(1));
+        advanceClock(Duration.ofMinutes(1));
         kms.throttles = true;
-        assertRefused(server, another, StoreException.Reason.UNAVAILABLE);
+        assertRejected(server, another, StoreException.Reason.UNAVAILABLE);
     }
 
     @Test
-    void aPluginMayComeLater() throws IOException {
+    void aPluginMayStartLater() throws IOException {
         byte[] stored = server().seal("secrets", KEY, PLAIN);
         kms.close();
         ReloadingEncryptionConfig server = server();
-        var plugins = KmsPluginPool.patient(now::get);
+        var plugins = KmsPluginPool.forServer(now::get);
         servers.add(plugins);
         var impatient = plugins.key("vault", socket, Duration.ofMillis(500));
         assertThat(impatient.failure()).isNotEmpty();
@@ -184,7 +185,7 @@ class KmsEncryptionTest {
         int attempts = 0;
         while (!impatient.failure().isEmpty()) {
             assertThat(attempts++).isLessThan(100);
-            pass(Duration.ofSeconds(4));
+            advanceClock(Duration.ofSeconds(4));
         }
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader.ComponentCheckResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader.ComponentCheckResult;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ import java.util.Map;
 
 class ComponentHealthCheckerTest {
 
-    private static HttpServer answering(int code, String text) throws IOException {
+    private static HttpServer serverResponding(int code, String text) throws IOException {
         var server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(
@@ -32,29 +32,29 @@ class ComponentHealthCheckerTest {
         return server;
     }
 
-    private static URI page(int port) {
+    private static URI healthUrl(int port) {
         return URI.create("http://127.0.0.1:" + port + "/healthz");
     }
 
     @Test
-    void tellsWhatTheComponentsSayAndWhichAreSilent() throws IOException {
-        var well = answering(200, "{\"status\":\"UP\"}");
-        var ill = answering(503, "no leader");
-        var gone = answering(200, "");
+    void reportsHealthyUnhealthyAndUnreachableComponents() throws IOException {
+        var well = serverResponding(200, "{\"status\":\"UP\"}");
+        var ill = serverResponding(503, "no leader");
+        var gone = serverResponding(200, "");
         gone.stop(0);
         try {
             var health =
                     new ComponentHealthChecker(
                             Map.of(
-                                    "well", page(well.getAddress().getPort()),
-                                    "ill", page(ill.getAddress().getPort()),
-                                    "gone", page(gone.getAddress().getPort())));
+                                    "well", healthUrl(well.getAddress().getPort()),
+                                    "ill", healthUrl(ill.getAddress().getPort()),
+                                    "gone", healthUrl(gone.getAddress().getPort())));
             assertThat(health.read())
                     .contains(
                             new ComponentCheckResult("well", true, "ok"),
                             new ComponentCheckResult("ill", false, "no leader"))
                     .hasSize(3)
-                    .anyMatch(each -> !each.healthy() && each.answer().startsWith("Get \"http:"));
+                    .anyMatch(each -> !each.healthy() && each.message().startsWith("Get \"http:"));
         } finally {
             well.stop(0);
             ill.stop(0);

@@ -36,7 +36,7 @@ class HtmlLinkRewriterTest {
                     <!DOCTYPE html><!-- - ---><a href=/a> | <!DOCTYPE html><!-- - ---><a href=/proxy/a>
                     1 < 2 <a href=/proxyless>             | 1 < 2 <a href=/proxy/proxyless>
                     """)
-    void linksOfTheServerLeadThroughTheProxy(String page, String rewritten) throws IOException {
+    void rewritesTheServersLinksThroughTheProxy(String page, String rewritten) throws IOException {
         assertThat(copy(page, LINKS::rewrite)).isEqualTo(rewritten);
     }
 
@@ -51,12 +51,12 @@ class HtmlLinkRewriterTest {
                 "<script>write('<a href=\"/a\">')</script>",
                 "<textarea><a href=\"/a\"></textarea>"
             })
-    void everythingElseStays(String page) throws IOException {
+    void leavesEverythingElseUnchanged(String page) throws IOException {
         assertThat(copy(page, LINKS::rewrite)).isEqualTo(page);
     }
 
     @Test
-    void aLongValueStaysWhole() throws IOException {
+    void keepsALongValueIntact() throws IOException {
         String image = "<img src=\"data:image/png;base64," + "A".repeat(100_000) + "\">";
 
         assertThat(copy(image + "<a href=/a>", LINKS::rewrite))
@@ -64,7 +64,7 @@ class HtmlLinkRewriterTest {
     }
 
     @Test
-    void noByteOfABrokenPageIsLost() throws IOException {
+    void losesNoByteOfAMalformedPage() throws IOException {
         var parts =
                 List.of("<", ">", "/", "=", "\"", "'", " ", "!", "-", "a", "href", "script", "ü");
         long seed = 14;
@@ -81,7 +81,7 @@ class HtmlLinkRewriterTest {
     }
 
     @Test
-    void theClientHasTheBeginningWhileTheServerWritesTheRest() throws IOException {
+    void streamsTheBeginningWhileTheServerIsStillWriting() throws IOException {
         var out = new ByteArrayOutputStream();
         var seen = new StringBuilder();
         InputStream server =

@@ -1,10 +1,10 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,7 @@ class RateLimitedInputStreamTest {
     private long nanos;
 
     @Test
-    void waitsWhereMoreComesThanThePaceAllows() throws Exception {
+    void waitsWhenDataExceedsTheRate() throws Exception {
         long begun = nanos;
         var paced =
                 new RateLimitedInputStream(
@@ -40,10 +40,11 @@ class RateLimitedInputStreamTest {
     }
 
     @Test
-    void leavesStreamsAloneWhoseClientNamesNoPace() {
+    void doesNotLimitStreamsWithoutARate() {
         var in = InputStream.nullInputStream();
         assertThat(RateLimitedInputStream.of(in, QueryParameters.NONE)).isSameAs(in);
-        assertThat(RateLimitedInputStream.of(in, pace("500000"))).isInstanceOf(RateLimitedInputStream.class);
+        assertThat(RateLimitedInputStream.of(in, pace("500000")))
+                .isInstanceOf(RateLimitedInputStream.class);
         assertThatThrownBy(() -> RateLimitedInputStream.of(in, pace("9999")))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("must be at least 10000");

@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.engine.authentication.User;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.authentication.User;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ import java.util.Map;
 class RemoteUserHeadersTest {
 
     @Test
-    void writesOneHeaderForEachThingThatIsKnown() {
+    void writesOneHeaderPerUserAttribute() {
         var user =
                 new User(
                         "joe",
@@ -33,10 +33,13 @@ class RemoteUserHeadersTest {
                                 "X"));
     }
 
-    /** Heads are Latin-1: question marks would make one user of two. */
+    /** Headers are Latin-1, and replacement question marks would merge two users into one. */
     @Test
-    void keepsNamesApartThatLatin1CannotWrite() {
-        var name = RemoteUserHeaders.headers(User.of("\u0430\u043d\u043d\u0430")).getFirst().getValue();
+    void keepsNonLatin1NamesDistinct() {
+        var name =
+                RemoteUserHeaders.headers(User.of("\u0430\u043d\u043d\u0430"))
+                        .getFirst()
+                        .getValue();
         assertThat(new String(name.getBytes(ISO_8859_1), UTF_8))
                 .isEqualTo("\u0430\u043d\u043d\u0430");
     }

@@ -1,9 +1,5 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.model.json.Yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +18,10 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.model.json.Yaml;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Tokens of a provider, true ones and all the others. */
+/** Tests valid and invalid OIDC tokens. */
 class OidcAuthenticatorTest {
 
     private static final Instant NOW = Instant.parse("2026-12-23T12:00:00Z");
@@ -48,9 +48,9 @@ class OidcAuthenticatorTest {
     private static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
 
     private final AtomicLong nanos = new AtomicLong(1);
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger fetches = new AtomicInteger();
     private ECKey key = key("one");
-    private volatile boolean gone;
+    private volatile boolean providerDown;
 
     private static ECKey key(String id) {
         try {
@@ -61,8 +61,8 @@ class OidcAuthenticatorTest {
     }
 
     private byte[] document(URI uri) throws IOException {
-        asked.incrementAndGet();
-        if (gone) {
+        fetches.incrementAndGet();
+        if (providerDown) {
             throw new IOException("connection refused");
         }
         String text =
@@ -92,7 +92,7 @@ class OidcAuthenticatorTest {
                 CLOCK);
     }
 
-    private OidcAuthenticator usual() {
+    private OidcAuthenticator defaultAuthenticator() {
         return tokens(
                 """
                 claimMappings:
@@ -129,13 +129,13 @@ class OidcAuthenticatorTest {
     }
 
     @Test
-    void claimsBecomeAUser() throws JOSEException {
-        assertThat(user(usual(), signed(key, claims().build())))
+    void mapsClaimsToAUser() throws JOSEException {
+        assertThat(user(defaultAuthenticator(), signed(key, claims().build())))
                 .isEqualTo(new User("corp:ann", "", List.of("dev", "ops"), Map.of()));
     }
 
     @Test
-    void expressionsMakeAndCheckTheUser() throws JOSEException {
+    void expressionsMapAndValidateTheUser() throws JOSEException {
         OidcAuthenticator tokens =
                 tokens(
                         """
@@ -157,15 +157,16 @@ class OidcAuthenticatorTest {
                                 "ann",
                                 List.of("dev"),
                                 Map.of("example.org/tenant", List.of("shop"))));
-        refused(tokens, claims().claim("tenant", "other").build(), "claim tenant must be shop");
-        refused(
+        assertRejected(
+                tokens, claims().claim("tenant", "other").build(), "claim tenant must be shop");
+        assertRejected(
                 tokens,
                 claims().claim("groups", List.of("a", "b", "c")).build(),
                 "too many groups");
     }
 
     @Test
-    void noTokenMakesASystemUserWhereTheRulesForbidIt() throws JOSEException {
+    void rejectsASystemUserIfTheRulesForbidIt() throws JOSEException {
         OidcAuthenticator tokens =
                 tokens(
                         """
@@ -173,10 +174,10 @@ class OidcAuthenticatorTest {
                         userValidationRules:
                         - {expression: "!user.username.startsWith('system:')", message: reserved}
                         """);
-        refused(tokens, claims().subject("system:admin").build(), "reserved");
+        assertRejected(tokens, claims().subject("system:admin").build(), "reserved");
     }
 
-    private void refused(OidcAuthenticator tokens, JWTClaimsSet claims, String reason)
+    private void assertRejected(OidcAuthenticator tokens, JWTClaimsSet claims, String reason)
             throws JOSEException {
         String token = signed(key, claims);
         assertThatThrownBy(() -> tokens.authenticate(token, List.of()))
@@ -185,17 +186,17 @@ class OidcAuthenticatorTest {
     }
 
     @Test
-    void badTokensAreRefusedWithTheirReason() throws JOSEException {
-        OidcAuthenticator tokens = usual();
-        refused(tokens, claims().expirationTime(Date.from(NOW)).build(), "has expired");
-        refused(tokens, claims().expirationTime(null).build(), "has expired");
-        refused(
+    void rejectsInvalidTokensWithAReason() throws JOSEException {
+        OidcAuthenticator tokens = defaultAuthenticator();
+        assertRejected(tokens, claims().expirationTime(Date.from(NOW)).build(), "has expired");
+        assertRejected(tokens, claims().expirationTime(null).build(), "has expired");
+        assertRejected(
                 tokens,
                 claims().notBeforeTime(Date.from(NOW.plusSeconds(600))).build(),
                 "not valid yet");
-        refused(tokens, claims().audience("other").build(), "expected one of the audiences");
-        refused(tokens, claims().subject(null).build(), "no user name");
-        refused(
+        assertRejected(tokens, claims().audience("other").build(), "expected one of the audiences");
+        assertRejected(tokens, claims().subject(null).build(), "no user name");
+        assertRejected(
                 tokens(
                         """
                         claimMappings: {username: {claim: email, prefix: ""}}
@@ -205,8 +206,8 @@ class OidcAuthenticatorTest {
     }
 
     @Test
-    void onlyTheIssuersOwnKeysSign() throws JOSEException {
-        OidcAuthenticator tokens = usual();
+    void acceptsOnlyTheIssuersOwnKeys() throws JOSEException {
+        OidcAuthenticator tokens = defaultAuthenticator();
         String forged = signed(key("one"), claims().build());
         assertThatThrownBy(() -> tokens.authenticate(forged, List.of()))
                 .hasMessageContaining("invalid signature");
@@ -217,45 +218,45 @@ class OidcAuthenticatorTest {
     }
 
     @Test
-    void tokensOfOthersAreLeftToOthers() throws JOSEException {
-        OidcAuthenticator tokens = usual();
+    void leavesTokensOfOtherIssuersToOtherAuthenticators() throws JOSEException {
+        OidcAuthenticator tokens = defaultAuthenticator();
         assertThat(tokens.authenticate("opaque", List.of())).isNull();
         String other = signed(key, claims().issuer("https://other.example").build());
         assertThat(tokens.authenticate(other, List.of())).isNull();
-        assertThat(asked).hasValue(0);
+        assertThat(fetches).hasValue(0);
     }
 
     @Test
-    void aNewKeyIsFoundAndTheProviderIsNotAskedForEveryUnknownOne() throws JOSEException {
-        OidcAuthenticator tokens = usual();
+    void findsANewKeyWithoutFetchingForEveryUnknownOne() throws JOSEException {
+        OidcAuthenticator tokens = defaultAuthenticator();
         user(tokens, signed(key, claims().build()));
-        assertThat(asked).hasValue(2);
+        assertThat(fetches).hasValue(2);
         String unknown = signed(key("unknown"), claims().build());
         for (int i = 0; i < 100; i++) {
             assertThatThrownBy(() -> tokens.authenticate(unknown, List.of()))
                     .hasMessageContaining("has no key unknown");
         }
-        assertThat(asked).hasValue(2);
+        assertThat(fetches).hasValue(2);
 
         key = key("two");
         nanos.addAndGet(11_000_000_000L);
         user(tokens, signed(key, claims().build()));
-        assertThat(asked).hasValue(4);
+        assertThat(fetches).hasValue(4);
     }
 
-    /** Some providers name none, or begin with the same name again after a restart. */
+    /** Some providers use no key ID, or reuse the same ID after a restart. */
     @Test
-    void aNewKeyIsFoundUnderTheNameOfTheOldOne() throws JOSEException {
-        OidcAuthenticator tokens = usual();
+    void findsANewKeyWithTheOldKeysId() throws JOSEException {
+        OidcAuthenticator tokens = defaultAuthenticator();
         user(tokens, signed(key, claims().build()));
         key = key("one");
         nanos.addAndGet(11_000_000_000L);
         user(tokens, signed(key, claims().build()));
-        assertThat(asked).hasValue(4);
+        assertThat(fetches).hasValue(4);
     }
 
     @Test
-    void aRequiredClaimIsThereAndIsAString() throws JOSEException {
+    void aRequiredClaimMustBePresentAndAString() throws JOSEException {
         OidcAuthenticator tokens =
                 tokens(
                         """
@@ -263,15 +264,15 @@ class OidcAuthenticatorTest {
                         claimMappings: {username: {claim: sub, prefix: ""}}
                         """);
         user(tokens, signed(key, claims().claim("level", "").build()));
-        refused(tokens, claims().build(), "claim level must be");
-        refused(tokens, claims().claim("level", Map.of()).build(), "claim level must be");
+        assertRejected(tokens, claims().build(), "claim level must be");
+        assertRejected(tokens, claims().claim("level", Map.of()).build(), "claim level must be");
     }
 
     @Test
-    void aProviderThatIsGoneHarmsNoTokenWhoseKeyIsKnown() throws JOSEException {
-        OidcAuthenticator tokens = usual();
+    void tokensWithAKnownKeyWorkWhileTheProviderIsDown() throws JOSEException {
+        OidcAuthenticator tokens = defaultAuthenticator();
         user(tokens, signed(key, claims().build()));
-        gone = true;
+        providerDown = true;
         nanos.addAndGet(11_000_000_000L);
         String unknown = signed(key("unknown"), claims().build());
         assertThatThrownBy(() -> tokens.authenticate(unknown, List.of()))
@@ -280,11 +281,11 @@ class OidcAuthenticatorTest {
     }
 
     @Test
-    void newRulesHoldAtOnceAlsoWhileTheProviderIsGone() throws JOSEException {
-        OidcAuthenticator before = usual();
+    void newRulesApplyImmediatelyEvenWhileTheProviderIsDown() throws JOSEException {
+        OidcAuthenticator before = defaultAuthenticator();
         String token = signed(key, claims().build());
         user(before, token);
-        gone = true;
+        providerDown = true;
         OidcAuthenticator after =
                 OidcAuthenticator.of(
                         issuers("claimMappings: {username: {claim: sub, prefix: \"new:\"}}"),
@@ -314,13 +315,13 @@ class OidcAuthenticatorTest {
                         + " claimMappings.username.expression",
                 "{user: {claim: sub}} | unknown field \"jwt[0].claimMappings.user\""
             })
-    void mistakesInTheFileAreNamed(String mappings, String message) {
+    void reportsErrorsInTheFile(String mappings, String message) {
         assertThatThrownBy(() -> tokens("claimMappings: " + mappings)).hasMessage(message);
     }
 
-    /** It would let everybody in. */
+    /** Ignoring the rule would admit everyone. */
     @Test
-    void aRuleThatStandsInNoListIsRefused() {
+    void rejectsARuleThatIsNotInAList() {
         assertThatThrownBy(() ->
                         tokens(
                                 """

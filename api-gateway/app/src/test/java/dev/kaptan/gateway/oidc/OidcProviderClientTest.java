@@ -1,12 +1,12 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.gateway.FakeHttpProxy;
-import dev.kaptan.gateway.TestPki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.gateway.FakeHttpProxy;
+import dev.kaptan.gateway.TestPki;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,11 +21,11 @@ import java.util.concurrent.CountDownLatch;
 
 class OidcProviderClientTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    /** Whose name no DNS of the company knows. */
+    /** The provider's name cannot be resolved from inside the corporate network. */
     @Test
-    void reachesAProviderThroughTheProxyOfACompany(@TempDir Path folder) throws Exception {
+    void reachesAProviderThroughACorporateProxy(@TempDir Path folder) throws Exception {
         var authority = TestPki.in(folder, "login");
         var server = authority.httpsServer("login", "login.example.test");
         server.createContext(
@@ -38,8 +38,9 @@ class OidcProviderClientTest {
         server.start();
         try (var proxy = new FakeHttpProxy(server.getAddress().getPort())) {
             var documents =
-                    OidcProviderClient.of(Files.readString(authority.authorityFile()), proxy.proxies());
-            assertThat(patiently(documents, URI.create("https://login.example.test/keys")))
+                    OidcProviderClient.of(
+                            Files.readString(authority.authorityFile()), proxy.proxies());
+            assertThat(fetchWithRetries(documents, URI.create("https://login.example.test/keys")))
                     .asString()
                     .isEqualTo("{}");
             assertThat(proxy.connections).containsOnly("login.example.test:443");
@@ -48,9 +49,10 @@ class OidcProviderClientTest {
         }
     }
 
-    /** The client gives up after seconds, which a busy machine may need for its first call. */
-    private static byte[] patiently(JwksCache.DocumentFetcher documents, URI uri) throws Exception {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    /** The client times out after a few seconds, which the first call may exceed on a busy host. */
+    private static byte[] fetchWithRetries(JwksCache.DocumentFetcher documents, URI uri)
+            throws Exception {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 return documents.get(uri);
@@ -62,10 +64,10 @@ class OidcProviderClientTest {
         }
     }
 
-    /** Nobody else could ask for new keys meanwhile. */
+    /** A stalled response would block all other key fetches. */
     @Test
     @Timeout(300)
-    void waitsNoLongerForAnAnswerThatHasBegun(@TempDir Path folder) throws Exception {
+    void timesOutAResponseThatStallsMidway(@TempDir Path folder) throws Exception {
         var authority = TestPki.in(folder, "login");
         var server = authority.httpsServer("login", "localhost");
         var over = new CountDownLatch(1);

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +33,7 @@ class OidcSettingsTest {
     }
 
     @Test
-    void saysWhatTheFileWouldSay() {
+    void isEquivalentToTheConfigurationFile() {
         assertThat(settings("sub", "u:").configuration())
                 .isEqualTo(
                         Json.parse(
@@ -49,19 +49,20 @@ class OidcSettingsTest {
         assertThat(issuer.algorithms()).containsExactly("ES256");
     }
 
-    /** Upstream keeps the names of different issuers apart. */
+    /** Upstream keeps the names of different issuers distinct. */
     @ParameterizedTest
     @CsvSource({"sub,'',https://a.example#", "email,'',''", "sub,-,''", "email,x:,x:"})
-    void namesBeginAsUpstreamHasIt(String claim, String given, String prefix) {
+    void prefixesUsernamesLikeUpstream(String claim, String given, String prefix) {
         var mappings = settings(claim, given).configuration().at("/jwt/0/claimMappings/username");
         assertThat(mappings.path("prefix").asString()).isEqualTo(prefix);
     }
 
     @Test
-    void settingsThatCannotBeUsedAreNamed() {
+    void reportsInvalidSettings() {
         assertThatThrownBy(() -> settings("http://a.example", "sub", "", Set.of("RS256")).issuer())
                 .hasMessage("kaptan.gateway.oidc.*: jwt[0].issuer.url: URL scheme must be https");
         assertThatThrownBy(() -> settings("https://a.example", "sub", "", Set.of("HS256")))
-                .hasMessageStartingWith("kaptan.gateway.oidc.signing-algs must be some of [ES256");
+                .hasMessageStartingWith(
+                        "kaptan.gateway.oidc.signing-algs must be a subset of [ES256");
     }
 }

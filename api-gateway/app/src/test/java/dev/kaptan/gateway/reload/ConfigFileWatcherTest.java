@@ -18,7 +18,7 @@ class ConfigFileWatcherTest {
 
     @TempDir private Path folder;
 
-    /** Such as a document that is nested too deeply. */
+    /** Simulates, for example, a document that is nested too deeply. */
     private static String overflow(@Nullable String before) {
         if (before != null) {
             throw new StackOverflowError();
@@ -27,16 +27,16 @@ class ConfigFileWatcherTest {
     }
 
     @Test
-    void aFileThatCannotBeReadKeepsNoOtherFromBeingFollowed() throws Exception {
+    void anUnreadableFileDoesNotStopOthersFromReloading() throws Exception {
         BlockingQueue<String> changes = new LinkedBlockingQueue<>();
         Path deep = write("deep", "1");
         Path plain = write("plain", "1");
         try (var files = new ConfigFileWatcher()) {
-            files.follow(
+            files.watch(
                     List.of(deep),
                     ConfigFileWatcherTest::overflow,
                     usable -> changes.add("deep " + usable));
-            files.follow(List.of(plain), _ -> "", usable -> changes.add("plain " + usable));
+            files.watch(List.of(plain), _ -> "", usable -> changes.add("plain " + usable));
             write("deep", "2");
             assertThat(changes.poll(1, TimeUnit.MINUTES)).isEqualTo("deep false");
             write("plain", "2");

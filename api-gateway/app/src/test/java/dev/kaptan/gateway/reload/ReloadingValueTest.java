@@ -35,49 +35,49 @@ class ReloadingValueTest {
         }
     }
 
-    private void look(int times) {
-        look(number, times);
+    private void poll(int times) {
+        poll(number, times);
     }
 
-    private static void look(ReloadingValue<?> value, int times) {
+    private static void poll(ReloadingValue<?> value, int times) {
         for (int i = 0; i < times; i++) {
-            value.look();
+            value.poll();
         }
     }
 
     @Test
-    void aChangeHoldsOnceTheFileRests() throws IOException {
-        look(3);
+    void aChangeAppliesOnceTheFileIsStable() throws IOException {
+        poll(3);
         Files.writeString(file, "2");
-        look(1);
+        poll(1);
         assertThat(number.get()).as("somebody may still write").isEqualTo(1);
         Files.writeString(file, "23");
-        look(1);
+        poll(1);
         assertThat(number.get()).isEqualTo(1);
-        look(1);
+        poll(1);
         assertThat(number.get()).isEqualTo(23);
-        look(3);
+        poll(3);
         assertThat(changes).containsExactly(true);
     }
 
     @Test
-    void whatCannotBeUsedLeavesTheValueAndIsToldOnce() throws IOException {
+    void invalidContentKeepsTheValueAndIsReportedOnce() throws IOException {
         Files.writeString(file, "many");
-        look(5);
+        poll(5);
         Files.delete(file);
-        look(5);
+        poll(5);
         assertThat(number.get()).isEqualTo(1);
         assertThat(changes).containsExactly(false, false);
 
         Files.writeString(file, "1");
-        look(2);
+        poll(2);
         assertThat(changes)
                 .as("the file is as it was, and said so")
                 .containsExactly(false, false, true);
     }
 
     @Test
-    void aBadFileStopsTheStart() throws IOException {
+    void anInvalidFileFailsStartup() throws IOException {
         Files.writeString(file, "many");
         assertThatThrownBy(() ->
                         new ReloadingValue<>(
@@ -85,7 +85,7 @@ class ReloadingValueTest {
                 .isInstanceOf(NumberFormatException.class);
     }
 
-    /** Such as a configuration with the certificates that it names. */
+    /** Models, for example, a configuration that refers to certificate files. */
     private record ReferencedFile(Path file, String text) {}
 
     private ReferencedFile named() {
@@ -98,26 +98,29 @@ class ReloadingValueTest {
     }
 
     @Test
-    void filesThatAFileNamesAreFollowedToo() throws IOException {
+    void referencedFilesAreWatchedToo() throws IOException {
         Path a = Files.writeString(folder.resolve("a"), "first");
         Files.writeString(file, "a");
         var text =
                 new ReloadingValue<ReferencedFile>(
-                        List.of(file), named -> List.of(named.file()), _ -> named(), changes::add);
+                        List.of(file),
+                        referencedFile -> List.of(referencedFile.file()),
+                        _ -> named(),
+                        changes::add);
         assertThat(text.get().text()).isEqualTo("first");
         Files.writeString(a, "second");
-        look(text, 3);
+        poll(text, 3);
         assertThat(text.get().text()).isEqualTo("second");
 
         Files.writeString(file, "b");
-        look(text, 3);
+        poll(text, 3);
         assertThat(text.get().text()).as("b is not there yet").isEqualTo("second");
         Files.writeString(folder.resolve("b"), "third");
-        look(text, 3);
+        poll(text, 3);
         assertThat(text.get().text()).isEqualTo("third");
 
         Files.writeString(a, "of no use");
-        look(text, 3);
+        poll(text, 3);
         assertThat(changes).containsExactly(true, false, true);
     }
 }

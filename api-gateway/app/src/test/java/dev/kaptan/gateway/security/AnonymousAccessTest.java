@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.model.json.Yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Yaml;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ class AnonymousAccessTest {
                 "{enabled: false} | false | false",
                 "{} | false | false"
             })
-    void opensThePathsThatTheFileNames(String anonymous, boolean livez, boolean version) {
+    void allowsTheConfiguredPaths(String anonymous, boolean livez, boolean version) {
         AnonymousAccess access = read("anonymous: " + anonymous);
         assertThat(access.allows("/livez")).isEqualTo(livez);
         assertThat(access.allows("/version")).isEqualTo(version);
@@ -34,7 +34,7 @@ class AnonymousAccessTest {
     }
 
     @Test
-    void aFileMaySayNothingOfThem() {
+    void theAnonymousFieldIsOptional() {
         assertThat(read("kind: AuthenticationConfiguration")).isNull();
     }
 
@@ -51,7 +51,7 @@ class AnonymousAccessTest {
                         + " begin with '/'",
                 "true | anonymous: must be an object"
             })
-    void mistakesAreNamed(String anonymous, String message) {
+    void reportsInvalidFields(String anonymous, String message) {
         assertThatThrownBy(() -> read("anonymous: " + anonymous)).hasMessage(message);
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.gateway.security.RequestAuthenticator.AuthenticationResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.gateway.security.RequestAuthenticator.AuthenticationResult;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -23,7 +23,8 @@ class AuthenticationFailureThrottleTest {
 
     private final AtomicLong now = new AtomicLong();
     private final List<Long> pauses = new ArrayList<>();
-    private final AuthenticationFailureThrottle failures = new AuthenticationFailureThrottle(now::get, pauses::add);
+    private final AuthenticationFailureThrottle failures =
+            new AuthenticationFailureThrottle(now::get, pauses::add);
 
     private void fail(int times, String address) {
         for (int i = 0; i < times; i++) {
@@ -32,7 +33,7 @@ class AuthenticationFailureThrottleTest {
     }
 
     @Test
-    void theFirstFailuresAreAnsweredAtOnceAndLaterOnesEverLater() {
+    void theFirstFailuresAreNotDelayedAndLaterOnesIncreasinglyAre() {
         fail(10, PROXY);
         assertThat(pauses).isEmpty();
         fail(12, PROXY);
@@ -43,7 +44,7 @@ class AuthenticationFailureThrottleTest {
     }
 
     @Test
-    void timeHeals() {
+    void theDelayDecaysOverTime() {
         fail(15, PROXY);
         pauses.clear();
         now.addAndGet(Duration.ofSeconds(15).toNanos());
@@ -52,7 +53,7 @@ class AuthenticationFailureThrottleTest {
     }
 
     @Test
-    void eachNetworkHasItsOwn() {
+    void countsFailuresPerNetwork() {
         fail(30, "2001:db8:1:2:0:0:0:1");
         pauses.clear();
         fail(1, "2001:db8:1:3:0:0:0:1");
@@ -62,9 +63,9 @@ class AuthenticationFailureThrottleTest {
         assertThat(pauses).containsExactly(1000L);
     }
 
-    /** Many clients may share an address, and one of them may be broken. */
+    /** Many clients may share an address, and one of them may be misconfigured. */
     @Test
-    void soundCredentialsNeverWait() throws Exception {
+    void validCredentialsAreNeverDelayed() throws Exception {
         var filter =
                 new AuthenticationFilter(
                         List.of(request ->

@@ -1,12 +1,12 @@
 package dev.kaptan.gateway.security;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
 import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
 import dev.kaptan.api.engine.authentication.User;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,8 @@ class CachingTokenAuthenticatorTest {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private int verified;
     private boolean revoked;
-    private final TokenAuthenticator tokens = new CachingTokenAuthenticator(() -> this::verify, clock());
+    private final TokenAuthenticator tokens =
+            new CachingTokenAuthenticator(() -> this::verify, clock());
 
     private Identity verify(String token, List<String> audiences) {
         verified++;
@@ -51,7 +52,7 @@ class CachingTokenAuthenticatorTest {
     }
 
     @Test
-    void verifiesATokenOnceInTenSeconds() {
+    void verifiesATokenOnceEveryTenSeconds() {
         assertThat(tokens.authenticate("t", List.of()).user().name()).isEqualTo("robot");
         now = now.plusMillis(9_999);
         tokens.authenticate("t", List.of());

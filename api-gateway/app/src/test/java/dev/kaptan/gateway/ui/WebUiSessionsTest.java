@@ -1,10 +1,10 @@
 package dev.kaptan.gateway.ui;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.Test;
 
@@ -17,11 +17,12 @@ class WebUiSessionsTest {
 
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private final WebUiSessions sessions = new WebUiSessions(() -> now, new SplittableRandom(1));
-    private final SessionUser ada = new SessionUser(User.of("ada"), Instant.parse("2027-01-01T00:00:00Z"));
+    private final SessionUser ada =
+            new SessionUser(User.of("ada"), Instant.parse("2027-01-01T00:00:00Z"));
 
     @Test
-    void aCodeBecomesATokenOfItsUser() {
-        var token = sessions.begin(sessions.invite(ada));
+    void aCodeIsExchangedForATokenOfItsUser() {
+        var token = sessions.redeemCode(sessions.issueCode(ada));
         var identity = sessions.authenticate(token, List.of());
         assertThat(identity).isNotNull();
         assertThat(identity.user()).isEqualTo(ada.user());
@@ -29,40 +30,40 @@ class WebUiSessionsTest {
 
     @Test
     void aCodeWorksOnce() {
-        var code = sessions.invite(ada);
-        sessions.begin(code);
-        assertRefused(code);
+        var code = sessions.issueCode(ada);
+        sessions.redeemCode(code);
+        assertRejected(code);
     }
 
     @Test
-    void aCodeThatIsTooOldIsRefused() {
-        var code = sessions.invite(ada);
-        now = now.plus(WebUiSessions.CODE_LIFE);
-        assertRefused(code);
+    void anExpiredCodeIsRejected() {
+        var code = sessions.issueCode(ada);
+        now = now.plus(WebUiSessions.CODE_TTL);
+        assertRejected(code);
     }
 
-    private void assertRefused(String code) {
-        assertThatThrownBy(() -> sessions.begin(code))
+    private void assertRejected(String code) {
+        assertThatThrownBy(() -> sessions.redeemCode(code))
                 .isInstanceOfSatisfying(
-                        ApiException.class, refused -> assertThat(refused.code()).isEqualTo(410));
+                        ApiException.class, rejected -> assertThat(rejected.code()).isEqualTo(410));
     }
 
     @Test
-    void aTokenHoldsUntilItsTimeIsOverOrItsUserSignsOut() {
-        var first = sessions.begin(sessions.invite(ada));
-        var second = sessions.begin(sessions.invite(ada));
-        sessions.end(second);
+    void aTokenIsValidUntilItExpiresOrItsUserLogsOut() {
+        var first = sessions.redeemCode(sessions.issueCode(ada));
+        var second = sessions.redeemCode(sessions.issueCode(ada));
+        sessions.revoke(second);
         assertThat(sessions.authenticate(second, List.of())).isNull();
-        now = now.plus(WebUiSessions.SESSION_LIFE).minusMillis(1);
+        now = now.plus(WebUiSessions.SESSION_TTL).minusMillis(1);
         assertThat(sessions.authenticate(first, List.of())).isNotNull();
         now = now.plusMillis(1);
         assertThat(sessions.authenticate(first, List.of())).isNull();
     }
 
     @Test
-    void aTokenHoldsNoLongerThanItsUsersCertificate() {
+    void aTokenExpiresWithItsUsersCertificate() {
         var expiry = now.plus(Duration.ofMinutes(10));
-        var token = sessions.begin(sessions.invite(new SessionUser(ada.user(), expiry)));
+        var token = sessions.redeemCode(sessions.issueCode(new SessionUser(ada.user(), expiry)));
         now = expiry.minusMillis(1);
         assertThat(sessions.authenticate(token, List.of())).isNotNull();
         now = expiry;
@@ -70,27 +71,27 @@ class WebUiSessionsTest {
     }
 
     @Test
-    void allEndAtATime() {
-        var token = sessions.begin(sessions.invite(ada));
-        var code = sessions.invite(ada);
-        sessions.endAll();
+    void allCodesAndSessionsCanBeRevokedTogether() {
+        var token = sessions.redeemCode(sessions.issueCode(ada));
+        var code = sessions.issueCode(ada);
+        sessions.revokeAll();
         assertThat(sessions.authenticate(token, List.of())).isNull();
-        assertRefused(code);
+        assertRejected(code);
     }
 
     @Test
-    void codesAreNoTokens() {
-        var code = sessions.invite(ada);
+    void codesAreNotTokens() {
+        var code = sessions.issueCode(ada);
         assertThat(sessions.authenticate(code, List.of())).isNull();
     }
 
     @Test
-    void codesThatNobodyUsesMakeRoomWhenTheirTimeIsOver() {
+    void expiredUnusedCodesFreeUpCapacity() {
         for (int i = 0; i < 1000; i++) {
-            sessions.invite(ada);
+            sessions.issueCode(ada);
         }
-        assertThatThrownBy(() -> sessions.invite(ada)).hasMessageContaining("too many");
-        now = now.plus(WebUiSessions.CODE_LIFE);
-        assertThat(sessions.invite(ada)).isNotEmpty();
+        assertThatThrownBy(() -> sessions.issueCode(ada)).hasMessageContaining("too many");
+        now = now.plus(WebUiSessions.CODE_TTL);
+        assertThat(sessions.issueCode(ada)).isNotEmpty();
     }
 }

@@ -17,7 +17,7 @@ class WebUiTranslationsTest {
     private static final Pattern TRANSLATED = Pattern.compile("(?m)^  \"([^\"]+)\":");
 
     @Test
-    void everyTextIsTranslatedAndNoneInVain() throws IOException {
+    void everyMessageIsTranslatedAndNoTranslationIsUnused() throws IOException {
         assertThat(found(TRANSLATED, "turkish.js")).isEqualTo(found(USED, "*.js"));
     }
 

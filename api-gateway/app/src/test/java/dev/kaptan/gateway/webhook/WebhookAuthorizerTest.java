@@ -1,5 +1,8 @@
 package dev.kaptan.gateway.webhook;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.Authorizer.Decision;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
@@ -8,9 +11,6 @@ import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.webhook.WebhookAuthorizer.WebhookSettings;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -28,24 +28,24 @@ class WebhookAuthorizerTest {
     private static final RequestInfo PODS = get("/api/v1/namespaces/a/pods");
 
     private final AtomicLong nanos = new AtomicLong();
-    private final List<ObjectNode> questions = new ArrayList<>();
+    private final List<ObjectNode> reviews = new ArrayList<>();
     private String status = "{\"allowed\": true, \"reason\": \"because\"}";
 
     private static RequestInfo get(String path) {
         return RequestInfoFactory.parse("GET", path, QueryParameters.NONE);
     }
 
-    private ObjectNode answer(ObjectNode review, Duration timeout) throws IOException {
-        questions.add(review);
+    private ObjectNode respond(ObjectNode review, Duration timeout) throws IOException {
+        reviews.add(review);
         if (status.isEmpty()) {
             throw new IOException("gone from https://inside.example");
         }
-        ObjectNode answer = Json.object();
-        answer.set("status", Json.parse(status));
-        return answer;
+        ObjectNode response = Json.object();
+        response.set("status", Json.parse(status));
+        return response;
     }
 
-    private WebhookAuthorizer authorizer(boolean denies, String... conditions) {
+    private WebhookAuthorizer authorizer(boolean denyOnFailure, String... conditions) {
         var settings =
                 new WebhookSettings(
                         "company",
@@ -53,17 +53,17 @@ class WebhookAuthorizerTest {
                         Duration.ofSeconds(3),
                         Duration.ofMinutes(5),
                         Duration.ofSeconds(30),
-                        denies,
+                        denyOnFailure,
                         List.of(conditions));
-        return new WebhookAuthorizer(settings, this::answer, nanos::get);
+        return new WebhookAuthorizer(settings, this::respond, nanos::get);
     }
 
     @Test
-    void asksInUpstreamsFormAndRemembersTheAnswer() {
+    void sendsUpstreamsReviewFormatAndCachesTheResponse() {
         var authorizer = authorizer(true);
 
         assertThat(authorizer.authorize(ANN, PODS)).isEqualTo(new Decision.Allowed("because"));
-        assertThat(questions)
+        assertThat(reviews)
                 .containsExactly(
                         Json.parseObject(
                                 """
@@ -81,19 +81,19 @@ class WebhookAuthorizerTest {
         status = "{}";
         nanos.addAndGet(Duration.ofSeconds(30).toNanos());
         assertThat(authorizer.authorize(ANN, PODS)).isEqualTo(new Decision.NoOpinion(""));
-        assertThat(questions).hasSize(3);
+        assertThat(reviews).hasSize(3);
     }
 
-    /** KEP-4601; a condition may tell one selection from another. */
+    /** KEP-4601: a match condition can distinguish between selectors. */
     @Test
-    void tellsWhatAListIsRestrictedTo() {
+    void sendsTheSelectorsOfAList() {
         var condition =
                 "request.resourceAttributes.fieldSelector.requirements.exists(r, r.key =="
                         + " 'spec.nodeName' && r.operator == 'In' && r.values == ['n'])";
         var pods = PODS.selecting("spec.nodeName=n,metadata.name!=a", "app in (b,a),!old");
 
         authorizer(true, condition).authorize(ANN, pods);
-        assertThat(questions.getFirst().at("/spec/resourceAttributes"))
+        assertThat(reviews.getFirst().at("/spec/resourceAttributes"))
                 .isEqualTo(
                         Json.parse(
                                 """
@@ -106,13 +106,13 @@ class WebhookAuthorizerTest {
                                    {"key": "old", "operator": "DoesNotExist"}]}}
                                 """));
         authorizer(true, condition).authorize(ANN, PODS.selecting("spec.nodeName=m", ""));
-        assertThat(questions).hasSize(1);
+        assertThat(reviews).hasSize(1);
     }
 
     @Test
-    void failuresDecideAsConfiguredAndTellUsersNoAddress() {
+    void failuresFollowTheFailurePolicyAndHideTheAddress() {
         status = "";
-        String reason = "the authorization webhook company cannot be asked";
+        String reason = "the authorization webhook company is unavailable";
 
         assertThat(authorizer(true).authorize(ANN, PODS)).isEqualTo(new Decision.Denied(reason));
         var lenient = authorizer(false);
@@ -127,7 +127,7 @@ class WebhookAuthorizerTest {
     }
 
     @Test
-    void othersDoNotDecideBecauseTheTimeOfARequestIsOver() {
+    void aRequestTimeoutDoesNotFallThroughToOtherAuthorizers() {
         status = "";
         var lenient = authorizer(false);
         Thread.currentThread().interrupt();
@@ -136,7 +136,7 @@ class WebhookAuthorizerTest {
     }
 
     @Test
-    void conditionsChooseWhatIsAsked() {
+    void matchConditionsSelectTheRequestsToSend() {
         var authorizer =
                 authorizer(
                         true,
@@ -150,7 +150,7 @@ class WebhookAuthorizerTest {
                 .isEqualTo(new Decision.NoOpinion(""));
         assertThat(authorizer.authorize(User.of("n", "system:nodes"), PODS))
                 .isEqualTo(new Decision.NoOpinion(""));
-        assertThat(questions).isEmpty();
+        assertThat(reviews).isEmpty();
         assertThat(authorizer.authorize(ANN, PODS)).isEqualTo(new Decision.Allowed("because"));
 
         assertThat(

@@ -1,10 +1,5 @@
 package dev.kaptan.gateway.webhook;
 
-import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
-import dev.kaptan.api.engine.extension.webhook.WebhookCaller.WebhookEndpoint;
-import dev.kaptan.api.engine.extension.webhook.WebhookClient;
-import dev.kaptan.gateway.FakeHttpProxy;
-import dev.kaptan.gateway.TestPki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +7,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpsServer;
 
+import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
+import dev.kaptan.api.engine.extension.webhook.WebhookCaller.WebhookEndpoint;
+import dev.kaptan.api.engine.extension.webhook.WebhookClient;
+import dev.kaptan.gateway.FakeHttpProxy;
+import dev.kaptan.gateway.TestPki;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
-/** Calls a webhook that is really there. */
+/** Tests calls to a real HTTPS webhook server. */
 class WebhookClientTest {
 
     private static final Duration LONG = Duration.ofSeconds(30);
@@ -35,7 +35,7 @@ class WebhookClientTest {
 
     @TempDir private Path folder;
     private final WebhookClient client = new WebhookClient();
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch finished = new CountDownLatch(1);
     private TestPki authority;
     private HttpsServer server;
 
@@ -78,7 +78,7 @@ class WebhookClientTest {
 
     private void awaitEnd() {
         try {
-            over.await();
+            finished.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -86,7 +86,7 @@ class WebhookClientTest {
 
     @AfterEach
     void stop() {
-        over.countDown();
+        finished.countDown();
         client.close();
         server.stop(0);
     }
@@ -103,7 +103,7 @@ class WebhookClientTest {
         return Files.readString(authority.authorityFile());
     }
 
-    private void fails(WebhookEndpoint endpoint, Duration timeout, String text) {
+    private void assertFails(WebhookEndpoint endpoint, Duration timeout, String text) {
         assertThatThrownBy(() -> client.post(endpoint, new byte[] {'1'}, timeout))
                 .isInstanceOf(WebhookCallException.class)
                 .hasMessageContaining(text);
@@ -113,16 +113,18 @@ class WebhookClientTest {
     void reachesAServiceByTheNameInItsCertificate() throws Exception {
         var endpoint = endpoint("/echo", NAME, authorities());
         assertThat(client.post(endpoint, "{}".getBytes(UTF_8), LONG)).asString().isEqualTo("{}");
-        fails(
+        assertFails(
                 endpoint("/echo", "other.default.svc", authorities()),
                 LONG,
                 "x509: certificate is valid for 127.0.0.1, hook.default.svc, not"
                         + " other.default.svc");
     }
 
-    /** The certificate has the name of a Service alone, so the last two are refused by name. */
+    /**
+     * The certificate has only a Service's name, so the last two calls fail hostname verification.
+     */
     @Test
-    void takesTheProxyOfACompanyToWebhooksOutsideOfTheClusterAlone() throws Exception {
+    void usesTheCorporateProxyOnlyForWebhooksOutsideTheCluster() throws Exception {
         int port = server.getAddress().getPort();
         try (var proxy = new FakeHttpProxy(port);
                 var client = new WebhookClient(proxy.proxies())) {
@@ -132,12 +134,15 @@ class WebhookClientTest {
             assertThat(proxy.connections).isEmpty();
 
             var outside = URI.create("https://hook.example.test/echo");
-            var endpoint = new WebhookEndpoint(outside, outside.getHost(), authorities(), "" + outside);
+            var endpoint =
+                    new WebhookEndpoint(outside, outside.getHost(), authorities(), "" + outside);
             assertThatThrownBy(() -> client.post(endpoint, new byte[] {'1'}, LONG))
                     .hasMessageContaining("not hook.example.test");
             assertThat(proxy.connections).contains("hook.example.test:443");
 
-            var review = KubeconfigWebhookClient.read(kubeconfig("review.example.test"), proxy.proxies());
+            var review =
+                    KubeconfigWebhookClient.read(
+                            kubeconfig("review.example.test"), proxy.proxies());
             assertThatThrownBy(() -> review.post(new byte[] {'1'}, LONG))
                     .isInstanceOf(IOException.class);
             assertThat(proxy.connections).contains("review.example.test:443");
@@ -156,12 +161,12 @@ class WebhookClientTest {
                         .formatted(server, authority.authorityFile()));
     }
 
-    /** As a webhook does that is restarted. */
+    /** This happens when a webhook restarts. */
     @Test
-    void asksOnceMoreWhereAKeptConnectionEnds() throws Exception {
+    void retriesOnceIfAKeepAliveConnectionIsClosed() throws Exception {
         var tls = server.getHttpsConfigurator().getSSLContext().getServerSocketFactory();
         try (var socket = tls.createServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            Thread.startVirtualThread(() -> answerEachConnectionOnce(socket));
+            Thread.startVirtualThread(() -> respondOncePerConnection(socket));
             var uri = URI.create("https://127.0.0.1:" + socket.getLocalPort() + "/");
             var endpoint = new WebhookEndpoint(uri, NAME, authorities(), "https://" + NAME + "/");
             for (int i = 0; i < 30; i++) {
@@ -172,8 +177,8 @@ class WebhookClientTest {
         }
     }
 
-    /** Ends a connection when its second request begins. */
-    private static void answerEachConnectionOnce(ServerSocket socket) {
+    /** Closes each connection when its second request starts. */
+    private static void respondOncePerConnection(ServerSocket socket) {
         while (!socket.isClosed()) {
             try (var connection = socket.accept()) {
                 var in = connection.getInputStream();
@@ -191,32 +196,36 @@ class WebhookClientTest {
                     }
                 }
             } catch (IOException closed) {
-                // by the test, or by the client
+                // closed by the test or by the client
             }
         }
     }
 
     @Test
-    void trustsTheGivenAuthoritiesAlone() throws Exception {
+    void trustsOnlyTheGivenCas() throws Exception {
         String others = Files.readString(TestPki.in(folder, "others").authorityFile());
-        fails(endpoint("/echo", NAME, others), LONG, "Post \"https://hook.default.svc/echo\": ");
-        fails(endpoint("/echo", NAME, ""), LONG, "Post \"https://hook.default.svc/echo\": ");
-        fails(endpoint("/echo", NAME, "nonsense"), LONG, "certificate");
+        assertFails(
+                endpoint("/echo", NAME, others), LONG, "Post \"https://hook.default.svc/echo\": ");
+        assertFails(endpoint("/echo", NAME, ""), LONG, "Post \"https://hook.default.svc/echo\": ");
+        assertFails(endpoint("/echo", NAME, "nonsense"), LONG, "certificate");
     }
 
     @Test
-    void saysWhyThereIsNoAnswer() throws Exception {
-        fails(endpoint("/broken", NAME, authorities()), LONG, "an error on the server (\"boom\")");
-        fails(endpoint("/none", NAME, authorities()), LONG, "could not find the requested");
-        fails(
+    void reportsWhyThereIsNoResponse() throws Exception {
+        assertFails(
+                endpoint("/broken", NAME, authorities()),
+                LONG,
+                "an error on the server (\"boom\")");
+        assertFails(endpoint("/none", NAME, authorities()), LONG, "could not find the requested");
+        assertFails(
                 endpoint("/silent", NAME, authorities()),
                 Duration.ofMillis(200),
                 "context deadline exceeded");
     }
 
     @Test
-    void waitsNoLongerForAnAnswerThatHasBegun() throws Exception {
-        fails(
+    void timesOutAResponseThatStallsMidway() throws Exception {
+        assertFails(
                 endpoint("/trickling", NAME, authorities()),
                 Duration.ofMillis(500),
                 "Post \"https://hook.default.svc/trickling\": context deadline exceeded");

@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.webhook;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,47 +21,47 @@ import java.util.List;
 
 class WebhookTokenAuthenticatorTest {
 
-    private static final String HERE = "https://cluster.example";
+    private static final String AUDIENCE = "https://cluster.example";
 
-    private final List<ObjectNode> questions = new ArrayList<>();
+    private final List<ObjectNode> reviews = new ArrayList<>();
     private String audiences = "[]";
 
     private final WebhookTokenAuthenticator tokens =
-            new WebhookTokenAuthenticator(this::answer, "v1", HERE, Duration.ZERO, () -> 0);
+            new WebhookTokenAuthenticator(this::respond, "v1", AUDIENCE, Duration.ZERO, () -> 0);
 
-    private ObjectNode answer(ObjectNode review, Duration timeout) {
-        questions.add(review);
-        ObjectNode answer = Json.object();
-        answer.set(
+    private ObjectNode respond(ObjectNode review, Duration timeout) {
+        reviews.add(review);
+        ObjectNode response = Json.object();
+        response.set(
                 "status",
                 Json.parse(
                         "{\"authenticated\": true, \"user\": {\"username\": \"ann\"},"
                                 + " \"audiences\": "
                                 + audiences
                                 + "}"));
-        return answer;
+        return response;
     }
 
     @Test
-    void tokensForOthersAreNotForThisServer() {
-        var ann = new Identity(User.of("ann"), List.of(HERE));
+    void rejectsTokensForOtherAudiences() {
+        var ann = new Identity(User.of("ann"), List.of(AUDIENCE));
 
         assertThat(tokens.authenticate("t", List.of())).isEqualTo(ann);
-        assertThat(questions.getFirst().path("spec"))
-                .isEqualTo(Json.parse("{\"token\": \"t\", \"audiences\": [\"" + HERE + "\"]}"));
+        assertThat(reviews.getFirst().path("spec"))
+                .isEqualTo(Json.parse("{\"token\": \"t\", \"audiences\": [\"" + AUDIENCE + "\"]}"));
         audiences = "[\"vault\"]";
         assertThat(tokens.authenticate("t", List.of())).isNull();
-        assertThat(tokens.authenticate("t", List.of(HERE, "vault"))).isNull();
-        audiences = "[\"vault\", \"" + HERE + "\"]";
+        assertThat(tokens.authenticate("t", List.of(AUDIENCE, "vault"))).isNull();
+        audiences = "[\"vault\", \"" + AUDIENCE + "\"]";
         assertThat(tokens.authenticate("t", List.of())).isEqualTo(ann);
-        questions.clear();
+        reviews.clear();
         assertThat(tokens.authenticate("t", List.of("vault"))).isNull();
-        assertThat(questions).isEmpty();
+        assertThat(reviews).isEmpty();
     }
 
-    /** The HTTP client quotes a header that it refuses, and users would see that. */
+    /** The HTTP client quotes an invalid header in its error, which users would see. */
     @Test
-    void theTokenOfThisServerIsInNoRefusal(@TempDir Path folder) throws IOException {
+    void errorsNeverContainThisServersToken(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("webhook.yaml");
         String server = "clusters: [{name: a, cluster: {server: 'https://localhost'}}]\n";
         String user = "contexts: [{name: a, context: {cluster: a, user: a}}]\nusers:\n- name: a\n";

@@ -11,50 +11,51 @@ import dev.kaptan.api.model.status.ApiException;
 import java.util.List;
 
 /**
- * The API server without its transport. The caller authenticates the user and asks the {@link
+ * The API server without its transport. The caller authenticates the user and checks the {@link
  * #authorizer()} before it calls {@link #serve}. All methods are thread-safe.
  */
 public interface ApiServer extends AutoCloseable {
 
     /**
-     * Starts a server: brings the bootstrap objects about (namespaces, RBAC, the Service {@code kubernetes}) and answers from then on.
-     * @throws dev.kaptan.api.engine.storage.StoreException where the store cannot be reached
+     * Starts a server after creating the bootstrap objects (namespaces, RBAC and the {@code
+     * kubernetes} Service).
+     *
+     * @throws dev.kaptan.api.engine.storage.StoreException if the store is unreachable
      */
     static ApiServer start(ApiServerConfig config) {
         return ApiServerEngine.start(config);
     }
 
     /**
-     * Answers a request; blocks until the answer is known (a watch's frames come later).
+     * Serves a request and blocks until the response is ready; watch events follow later.
      *
-     * @throws ApiException with the Status to send where the request fails
+     * @throws ApiException carrying the Status to send if the request fails
      */
     ApiResponse serve(ApiRequest request);
 
-    /** Decides what users may do; from memory, unless a webhook is asked. */
+    /** Returns the authorizer, which decides from memory unless a webhook is configured. */
     Authorizer authorizer();
 
-    /** How requests share the server, answered from memory. The caller keeps to it. */
+    /** Returns the in-memory API Priority and Fairness rules, which the caller enforces. */
     FlowControlRules flowRules();
 
     /**
-     * Verifies the tokens that objects of the cluster stand behind: those of service accounts, with
-     * what they are bound to, and bootstrap tokens.
+     * Returns the authenticator for tokens backed by cluster objects: ServiceAccount tokens,
+     * including their bound objects, and bootstrap tokens.
      */
     TokenAuthenticator tokens();
 
-    /** What {@code /readyz?verbose} lists, in its order. */
+    /** Returns the checks that {@code /readyz?verbose} lists, in order. */
     List<HealthCheck> readiness();
 
     /**
-     * Makes {@code /readyz} fail for good, so that balancers choose another server. All requests
-     * are served as before.
+     * Makes {@code /readyz} fail permanently, so that load balancers pick another server. Requests
+     * are still served.
      */
     void announceShutdown();
 
     /**
-     * Ends all watches as if their time was over. From now on each ends when it has shown what is
-     * there.
+     * Ends all watches as if they had timed out. Later watches end after sending the current state.
      */
     void endWatches();
 

@@ -17,23 +17,23 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * All that an {@link ApiServer} needs from outside.
+ * The dependencies and settings of an {@link ApiServer}.
  *
- * @param storedValues encrypts objects on their way to the store
- * @param random names and tokens are drawn from it; must be safe for use by many threads
- * @param serviceCidr addresses of Services, for example {@code 10.96.0.0/16}
- * @param advertiseAddress where pods reach this server; the endpoint of the Service {@code
- *     kubernetes}
+ * @param storedValues encrypts objects before they are stored
+ * @param random a thread-safe source for generated names and tokens
+ * @param serviceCidr the Service IP range, for example {@code 10.96.0.0/16}
+ * @param advertiseAddress the address at which Pods reach this server; the endpoint of the {@code
+ *     kubernetes} Service
  * @param hostLocal whether only this host and its Pods reach {@code advertiseAddress}, so that the
  *     server has no peers and keeps no lease; always the case for a loopback address
- * @param tokenAuthenticators of tokens without audiences, which TokenReview asks after that of the
- *     service accounts
- * @param authorizers who decides what users may do
- * @param admission which plug-ins look at writes
- * @param webhooks calls those that convert custom objects
- * @param usage asks nodes what they use
- * @param components asks the other components how they are
- * @param extensions reaches the servers of APIServices
+ * @param tokenAuthenticators authenticators for tokens without audiences, which TokenReview tries
+ *     after the ServiceAccount authenticator
+ * @param authorizers the authorizer chain
+ * @param admission the admission plugin configuration
+ * @param webhooks calls CRD conversion webhooks
+ * @param usage reads resource usage from nodes
+ * @param components reads the health of the other components
+ * @param extensions connects to the servers behind APIServices
  */
 public record ApiServerConfig(
         KeyValueStore store,
@@ -62,7 +62,7 @@ public record ApiServerConfig(
         }
     }
 
-    /** Ports of Services of type NodePort, both ends inclusive. */
+    /** The NodePort range, inclusive at both ends. */
     public record PortRange(int first, int last) {
         /** Upstream's default. */
         public static final PortRange NODE_PORTS = new PortRange(30000, 32767);
@@ -76,11 +76,11 @@ public record ApiServerConfig(
     }
 
     /**
-     * Signs and verifies the tokens of service accounts.
+     * The keys that sign and verify ServiceAccount tokens.
      *
      * @param signing an EC P-256 or an RSA key
      * @param issuer the {@code iss} claim, an https URL, for example {@code
-     *     https://kubernetes.default.svc.cluster.local}; also the audience of tokens that ask for
+     *     https://kubernetes.default.svc.cluster.local}; also the audience of tokens that request
      *     none
      */
     public record ServiceAccountKeys(PrivateKey signing, PublicKey verification, String issuer) {

@@ -101,7 +101,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The parts put together; what each does stands in its package. */
+/** Wires the parts of the API server together. Each part is documented in its own package. */
 final class ApiServerEngine implements ApiServer {
 
     private static final int RETRY_AFTER_SECONDS = 1;
@@ -110,7 +110,7 @@ final class ApiServerEngine implements ApiServer {
 
     private final ResourceRegistry registry;
 
-    /** Those of every cluster, which the parts below rely on; they never change. */
+    /** The built-in resources, which never change and which the fields below depend on. */
     private final ServedResources resources;
 
     private final HealthChecks health;
@@ -127,18 +127,18 @@ final class ApiServerEngine implements ApiServer {
     private final ServiceAllocator services;
     private final ClusterBootstrap bootstrap;
     private @Nullable BootstrapObjectRestorer restorer;
-    private final CrdController definitions;
+    private final CrdController crds;
     private final ApiAggregator aggregation;
     private final ApiServerConfig config;
 
-    /** Whether everything is there that a cluster has from the start. */
+    /** Whether all bootstrap objects have been created. */
     private volatile boolean serving;
 
     private ApiServerEngine(ApiServerConfig config) {
         this.config = config;
         this.registry = new ResourceRegistry(builtInKinds(), config.store(), config.storedValues());
         this.resources = registry.current();
-        this.health = new HealthChecks(config.store(), config.storedValues(), resources::cold);
+        this.health = new HealthChecks(config.store(), config.storedValues(), resources::unsynced);
         this.roles = new RbacAuthorizer(resources);
         this.flows = new FlowRulesCache(resources);
         var nodes = new NodeAuthorizer(resources, request -> roles.allows("system:node", request));
@@ -148,7 +148,10 @@ final class ApiServerEngine implements ApiServer {
         this.tokens = new ServiceAccountTokens(resources, tokenKeys, keys.issuer(), config.clock());
         this.ownTokens =
                 TokenAuthenticator.union(
-                        List.of(ofServer(new BootstrapTokenAuthenticator(resources, config.clock())), tokens));
+                        List.of(
+                                withServerAudience(
+                                        new BootstrapTokenAuthenticator(resources, config.clock())),
+                                tokens));
         this.issuer = new OidcDiscoveryHandler(tokenKeys, keys.issuer());
         this.range = ServiceIpRange.parse(config.serviceCidr());
         this.services = services(config, resources, range);
@@ -182,7 +185,7 @@ final class ApiServerEngine implements ApiServer {
                         aggregation::versions,
                         health,
                         config.advertiseAddress() + ":" + config.advertisePort());
-        this.definitions =
+        this.crds =
                 CrdController.of(
                         registry,
                         pipeline,
@@ -196,17 +199,17 @@ final class ApiServerEngine implements ApiServer {
     }
 
     /**
-     * Definitions are checked with the rules of their schemas, and certificate requests with the
-     * keys that signed them; the model can read neither.
+     * Adds CEL rule validation to CRDs and signature verification to CertificateSigningRequests,
+     * which the model module cannot do itself.
      */
     private static Kinds builtInKinds() {
-        var definitions = new CrdStrategy(new CrdValidator(RULES));
-        var requests = new CertificateSigningRequestStrategy(Pkcs10Validator::objection);
+        var crds = new CrdStrategy(new CrdValidator(RULES));
+        var requests = new CertificateSigningRequestStrategy(Pkcs10Validator::validate);
         var kinds = new ArrayList<Kind>();
         for (Kind kind : BuiltInKinds.kinds().all()) {
             kinds.add(
                     switch (kind.strategy()) {
-                        case CrdStrategy own -> kind.with(definitions);
+                        case CrdStrategy own -> kind.with(crds);
                         case CertificateSigningRequestStrategy own -> kind.with(requests);
                         default -> kind;
                     });
@@ -219,7 +222,7 @@ final class ApiServerEngine implements ApiServer {
         config.store().currentRevision();
         var engine = new ApiServerEngine(config);
         try {
-            engine.bringUp();
+            engine.initialize();
             return engine;
         } catch (RuntimeException e) {
             engine.close();
@@ -227,11 +230,11 @@ final class ApiServerEngine implements ApiServer {
         }
     }
 
-    private void bringUp() {
+    private void initialize() {
         resources.warmUp();
         bootstrap.run(config.extensions().authentication());
         services.repair();
-        definitions.start();
+        crds.start();
         aggregation.start();
         restorer = bootstrap.restore(config.extensions().authentication(), services::repair);
         serving = true;
@@ -249,15 +252,15 @@ final class ApiServerEngine implements ApiServer {
                 config.random());
     }
 
-    private TokenAuthenticator ofServer(TokenAuthenticator agnostic) {
-        return TokenAuthenticator.ofServer(tokens.issuer(), agnostic);
+    private TokenAuthenticator withServerAudience(TokenAuthenticator agnostic) {
+        return TokenAuthenticator.withAudience(tokens.issuer(), agnostic);
     }
 
     private ResourceRequestDispatcher requests(
             WritePipeline pipeline, ObjectDeletion deletion, AdmissionChain admission) {
         var encoder = new ResponseEncoder(config.clock());
         var authenticators = new ArrayList<>(List.of(ownTokens));
-        config.tokenAuthenticators().forEach(each -> authenticators.add(ofServer(each)));
+        config.tokenAuthenticators().forEach(each -> authenticators.add(withServerAudience(each)));
         return new ResourceRequestDispatcher(
                 registry,
                 new GetHandler(encoder),
@@ -274,7 +277,10 @@ final class ApiServerEngine implements ApiServer {
                 new ComponentStatusHandler(health::storeFailure, config.components(), encoder));
     }
 
-    /** The built-in plug-ins stand in upstream's order ({@code AllOrderedPlugins}). */
+    /**
+     * Builds the admission chain, with the built-in plugins in upstream's order ({@code
+     * AllOrderedPlugins}).
+     */
     private AdmissionChain admission() {
         var hooks =
                 new AdmissionWebhookInvoker(
@@ -313,7 +319,7 @@ final class ApiServerEngine implements ApiServer {
                         new ConditionTimes(config.clock()),
                         new RoleEscalation(roles),
                         new DeviceRules(resources),
-                        new TerminatingCrdAdmission(name -> definitions.isTerminating(name))));
+                        new TerminatingCrdAdmission(name -> crds.isTerminating(name))));
     }
 
     private SubresourceDispatcher subresources(
@@ -335,23 +341,25 @@ final class ApiServerEngine implements ApiServer {
     @Override
     public ApiResponse serve(ApiRequest request) {
         try {
-            ApiResponse remote = aggregation.answer(request.info());
+            ApiResponse remote = aggregation.route(request.info());
             if (remote != null) {
                 return remote;
             }
-            awaitDefinitions(request.info());
-            return request.info().resourceRequest() ? requests.serve(request) : document(request);
+            awaitCrds(request.info());
+            return request.info().resourceRequest()
+                    ? requests.serve(request)
+                    : serveNonResource(request);
         } catch (StoreException e) {
-            throw unanswered(request, e);
+            throw storeFailure(request, e);
         }
     }
 
     /** A client that saw a CRD Established on any server finds its resource on this one, too. */
-    private void awaitDefinitions(RequestInfo info) {
+    private void awaitCrds(RequestInfo info) {
         if (info.resourceRequest()) {
             if (registry.current().find(info.apiGroup(), info.apiVersion(), info.resource()) == null
                     && isCustomGroup(info.apiGroup())) {
-                definitions.awaitServed(info.resource() + "." + info.apiGroup());
+                crds.awaitServed(info.resource() + "." + info.apiGroup());
             }
             return;
         }
@@ -359,36 +367,36 @@ final class ApiServerEngine implements ApiServer {
         if (parts.length > 1
                 && parts[1].equals("apis")
                 && (parts.length == 2 || parts[2].isEmpty() || isCustomGroup(parts[2]))) {
-            definitions.awaitAllServed();
+            crds.awaitAllServed();
         }
     }
 
-    /** The group of a CRD has a dot. */
+    /** A CRD's group always contains a dot. */
     private boolean isCustomGroup(String group) {
         return group.contains(".") && resources.kinds().versions(group).isEmpty();
     }
 
-    private ApiResponse document(ApiRequest request) {
+    private ApiResponse serveNonResource(ApiRequest request) {
         String path = request.info().path();
         if (path.equals(AccessExplainer.PATH)) {
             return new AccessExplainer(authorizer, roles, registry, requests::serve).serve(request);
         }
-        return OidcDiscoveryHandler.answers(path) ? issuer.serve(path) : documents.serve(request);
+        return OidcDiscoveryHandler.handles(path) ? issuer.serve(path) : documents.serve(request);
     }
 
-    /** What a client is told when the store does not answer; of a write the outcome is unknown. */
-    private static ApiException unanswered(ApiRequest request, StoreException e) {
+    /** Converts a store failure into the client's error. For a write, the outcome is unknown. */
+    private static ApiException storeFailure(ApiRequest request, StoreException e) {
         var info = request.info();
         return switch (e.reason()) {
             case UNAVAILABLE ->
                     ApiException.serverTimeout(
                             info.apiGroup(), info.resource(), info.verb(), RETRY_AFTER_SECONDS);
             case COMPACTED -> ApiException.expired(String.valueOf(e.getMessage()));
-            case REJECTED -> ApiException.storeRefused(String.valueOf(e.getMessage()));
+            case REJECTED -> ApiException.storageError(String.valueOf(e.getMessage()));
         };
     }
 
-    /** What is served; changes of it hold from the next request on. */
+    /** Returns the registry of served resources. Changes take effect with the next request. */
     ResourceRegistry registry() {
         return registry;
     }
@@ -429,7 +437,7 @@ final class ApiServerEngine implements ApiServer {
             restorer.close();
         }
         aggregation.close();
-        definitions.close();
+        crds.close();
         registry.close();
     }
 }

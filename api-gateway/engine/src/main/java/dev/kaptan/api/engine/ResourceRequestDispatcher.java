@@ -23,7 +23,7 @@ import dev.kaptan.api.model.status.ApiException;
 
 import java.util.Objects;
 
-/** Brings a request for a resource to the verb that answers it. */
+/** Dispatches a resource request to the handler for its verb. */
 record ResourceRequestDispatcher(
         ResourceRegistry registry,
         GetHandler get,
@@ -44,7 +44,7 @@ record ResourceRequestDispatcher(
         ServedResource resource =
                 registry.current().require(info.apiGroup(), info.apiVersion(), info.resource());
         ResourceRoutes.require(resource.kind(), request);
-        String deprecation = resource.kind().strategy().deprecation();
+        String deprecation = resource.kind().strategy().deprecationWarning();
         ApiResponse response = serve(resource, request);
         return deprecation.isEmpty() ? response : response.warning(deprecation);
     }
@@ -54,13 +54,13 @@ record ResourceRequestDispatcher(
         if (!info.subresource().isEmpty()) {
             return subresource(resource, request);
         }
-        if (ReviewHandler.answers(resource.kind())) {
+        if (ReviewHandler.handles(resource.kind())) {
             return reviews.serve(resource, request);
         }
-        if (MetricsApi.answers(resource.kind())) {
+        if (MetricsApi.handles(resource.kind())) {
             return metrics.serve(resource, request);
         }
-        if (ComponentStatusHandler.answers(resource.kind())) {
+        if (ComponentStatusHandler.handles(resource.kind())) {
             return components.serve(resource.kind(), request);
         }
         if (resource.kind().storagePath().isEmpty()) {
@@ -81,12 +81,12 @@ record ResourceRequestDispatcher(
         };
     }
 
-    /** A definition that changes while its objects are read makes no request fail. */
+    /** Retries once if the CRD changed during the read, so that the request does not fail. */
     private ApiResponse read(ServedResource resource, ApiRequest request) {
         try {
             return readOnce(resource, request);
         } catch (ApiException e) {
-            if (!resource.retired()) {
+            if (!resource.isRetired()) {
                 throw e;
             }
             RequestInfo info = request.info();
@@ -110,17 +110,17 @@ record ResourceRequestDispatcher(
         if (subresource.name().equals("status")) {
             return part(resource, request, WriteScope.STATUS);
         }
-        return resource.kind().strategy().part(subresource.name()) == null
+        return resource.kind().strategy().subresourceStrategy(subresource.name()) == null
                 ? subresources.serve(resource, subresource, request)
                 : part(resource, request, WriteScope.SUBRESOURCE);
     }
 
-    /** A subresource that shows the object itself. */
-    private ApiResponse part(ServedResource resource, ApiRequest request, WriteScope part) {
+    /** Serves a subresource whose representation is the object itself. */
+    private ApiResponse part(ServedResource resource, ApiRequest request, WriteScope writeScope) {
         return switch (request.info().verb()) {
             case "get" -> get.serve(resource, request);
-            case "update" -> update.serve(resource, request, part);
-            case "patch" -> patch.serve(resource, request, part);
+            case "update" -> update.serve(resource, request, writeScope);
+            case "patch" -> patch.serve(resource, request, writeScope);
             default -> throw ApiException.methodNotAllowed();
         };
     }

@@ -10,25 +10,26 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The paths of each kind and the methods that each path takes, as upstream's API installer
+ * The paths of each kind and the methods that each path supports, as upstream's API installer
  * registers them.
  *
- * <p>Authorization judges a request by the namespace in its path. A cluster-scoped resource
- * therefore has no path inside a namespace: the administrator of one namespace would reach it
- * there.
+ * <p>Authorization uses the namespace in the request path. A cluster-scoped resource therefore has
+ * no namespaced path, through which a namespace administrator could otherwise access it.
  */
 final class ResourceRoutes {
 
-    private static final Set<String> EVERYWHERE = Set.of("list", "watch");
-    private static final List<String> OF_COLLECTIONS =
+    private static final Set<String> ALL_NAMESPACE_VERBS = Set.of("list", "watch");
+    private static final List<String> COLLECTION_VERBS =
             List.of("list", "create", "deletecollection");
-    private static final List<String> OF_OBJECTS = List.of("get", "update", "patch", "delete");
+    private static final List<String> OBJECT_VERBS = List.of("get", "update", "patch", "delete");
 
     private ResourceRoutes() {}
 
     /**
-     * @throws ApiException NotFound where the kind has no such path, MethodNotAllowed where the
-     *     path does not take the method
+     * Checks that the route exists.
+     *
+     * @throws ApiException NotFound if the kind has no such path, MethodNotAllowed if the path does
+     *     not support the method
      */
     static void require(Kind kind, ApiRequest request) {
         RequestInfo info = request.info();
@@ -36,7 +37,7 @@ final class ResourceRoutes {
             throw ApiException.unknownPath();
         }
         if (info.subresource().equals("proxy") && request.method().equals("OPTIONS")) {
-            return; // the server behind answers it; the method has no verb of its own
+            return; // OPTIONS has no verb of its own; the proxied server handles it
         }
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
         if (!verbs(kind, info).contains(info.verb()) || (info.verb().equals("watch") && !reads)) {
@@ -45,37 +46,37 @@ final class ResourceRoutes {
     }
 
     private static boolean exists(Kind kind, RequestInfo info) {
-        if (info.verb().equals("proxy") || goesOn(info)) {
+        if (info.verb().equals("proxy") || hasTrailingPath(info)) {
             return false;
         }
         return info.insideNamespace() == kind.namespaced()
                 ? !verbs(kind, info).isEmpty()
-                : kind.namespaced() && ofCollection(info) && kind.has("list");
+                : kind.namespaced() && isCollectionRequest(info) && kind.supportsVerb("list");
     }
 
-    /** Whether more follows a subresource that is no {@code proxy}. */
-    private static boolean goesOn(RequestInfo info) {
+    /** Returns whether the path continues after a subresource other than {@code proxy}. */
+    private static boolean hasTrailingPath(RequestInfo info) {
         return !info.subresource().isEmpty()
                 && !info.subresource().equals("proxy")
                 && !info.path().replaceAll("/+$", "").endsWith("/" + info.subresource());
     }
 
-    /** What the path takes; nothing where it does not exist. */
+    /** Returns the verbs that the path supports; empty if the path does not exist. */
     private static List<String> verbs(Kind kind, RequestInfo info) {
         if (!info.subresource().isEmpty()) {
             Subresource subresource = kind.subresource(info.subresource());
             return subresource == null ? List.of() : subresource.verbs();
         }
-        List<String> possible = ofCollection(info) ? OF_COLLECTIONS : OF_OBJECTS;
+        List<String> possible = isCollectionRequest(info) ? COLLECTION_VERBS : OBJECT_VERBS;
         boolean allNamespaces = kind.namespaced() && !info.insideNamespace();
         return kind.verbs().stream()
                 .filter(verb -> verb.equals("watch") || possible.contains(verb))
-                .filter(verb -> !allNamespaces || EVERYWHERE.contains(verb))
+                .filter(verb -> !allNamespaces || ALL_NAMESPACE_VERBS.contains(verb))
                 .toList();
     }
 
-    private static boolean ofCollection(RequestInfo info) {
+    private static boolean isCollectionRequest(RequestInfo info) {
         return info.subresource().isEmpty()
-                && (info.name().isEmpty() || EVERYWHERE.contains(info.verb()));
+                && (info.name().isEmpty() || ALL_NAMESPACE_VERBS.contains(info.verb()));
     }
 }

@@ -1,5 +1,8 @@
 /**
- * The API server as a library: it answers {@link dev.kaptan.api.engine.endpoints.request.ApiRequest}s over a {@link dev.kaptan.api.engine.storage.KeyValueStore}. It never knows Spring, and opens a port for tests alone ({@code loopback}).
+ * The API server as a library: it serves {@link
+ * dev.kaptan.api.engine.endpoints.request.ApiRequest}s from a {@link
+ * dev.kaptan.api.engine.storage.KeyValueStore}. It does not depend on Spring, and opens a port only
+ * for tests ({@code loopback}).
  */
 @NullMarked
 package dev.kaptan.api.engine;

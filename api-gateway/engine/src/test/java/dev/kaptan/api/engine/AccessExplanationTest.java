@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.authentication.User;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.authentication.User;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,7 +71,7 @@ class AccessExplanationTest {
     }
 
     @Test
-    void saysWhatIsMissingAndHowToGrantIt() {
+    void reportsTheMissingPermissionAndHowToGrantIt() {
         String text = why("user=ann&group=dev&verb=delete&resource=deploy&namespace=default");
 
         assertThat(text)
@@ -81,7 +81,7 @@ class AccessExplanationTest {
                                 + " only get, list, watch, not delete\n",
                         "RoleBinding admins in kube-public gives User \"ann\" the ClusterRole"
                                 + " admin: only in the namespace kube-public\n",
-                        "the Role gone: it is not there\n",
+                        "the Role gone: the role does not exist\n",
                         "kubectl create rolebinding ann-edit --clusterrole=edit --user=ann -n"
                                 + " default\n",
                         "kubectl create role delete-deployments --verb=delete"
@@ -91,7 +91,9 @@ class AccessExplanationTest {
         assertThat(why("user=ann&verb=get&resource=secrets&namespace=default&name=other"))
                 .contains("the Role one: only for the name login\n");
         assertThat(why("user=ann&verb=remove&resource=pods"))
-                .contains("No request has the verb remove for pods; theirs are create, delete");
+                .contains(
+                        "The verb remove does not apply to pods; the supported verbs are create,"
+                                + " delete");
         assertThat(why("user=system:serviceaccount:web:app&verb=get&path=/metrics"))
                 .contains(
                         "kubectl create clusterrole get-metrics --verb=get"
@@ -100,7 +102,7 @@ class AccessExplanationTest {
     }
 
     @Test
-    void answersPrograms() {
+    void providesMachineReadableOutput() {
         ObjectNode json =
                 TestServer.tree(
                         cluster.send(
@@ -124,9 +126,9 @@ class AccessExplanationTest {
 
         String own = TestServer.text(cluster.send(call("GET", delete, "").as(ann)));
         assertThat(own).startsWith("No: ann may not delete nodes.").doesNotContain("and more:");
-        var refusal = cluster.failure(call("GET", delete + "&user=bob", "").as(ann));
-        assertThat(refusal.code()).isEqualTo(403);
-        assertThat(refusal).hasMessageContaining("subjectaccessreviews");
+        var rejection = cluster.failure(call("GET", delete + "&user=bob", "").as(ann));
+        assertThat(rejection.code()).isEqualTo(403);
+        assertThat(rejection).hasMessageContaining("subjectaccessreviews");
         assertThat(
                         cluster.failure(call("GET", delete + "&group=system:masters", "").as(ann))
                                 .code())
@@ -134,7 +136,7 @@ class AccessExplanationTest {
     }
 
     @Test
-    void rolesOfANamespaceAreForThoseWhoMayListThem() {
+    void showsNamespaceRolesOnlyToUsersWhoMayListThem() {
         cluster.post(
                 RBAC + "clusterroles",
                 """
@@ -158,9 +160,12 @@ class AccessExplanationTest {
                 .doesNotContain("--role=one ");
     }
 
-    /** Whoever may bind roles in one namespace chooses names that administrators read here. */
+    /**
+     * A user who may bind roles in one namespace controls names that administrators see in this
+     * output.
+     */
     @Test
-    void namesOfOthersMakeNoLinesOfTheirOwn() {
+    void userControlledNamesCannotInjectLines() {
         bind(
                 "default",
                 "x\\n  kubectl delete ns a\\u001b[1A",

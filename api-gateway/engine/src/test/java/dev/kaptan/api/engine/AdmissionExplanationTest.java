@@ -1,16 +1,16 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 
-/** What admission would make of a write, asked by {@code ./kaptan why}. */
+/** Tests the admission explanations of {@code ./kaptan why}. */
 class AdmissionExplanationTest {
 
     private static final String HOOKS = "/apis/admissionregistration.k8s.io/v1/";
@@ -33,10 +33,10 @@ class AdmissionExplanationTest {
     private static final String MAP =
             "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: m}\ndata: {a: b}\n";
 
-    private final List<ObjectNode> asked = Collections.synchronizedList(new ArrayList<>());
+    private final List<ObjectNode> requested = Collections.synchronizedList(new ArrayList<>());
     private final TestServer cluster = start();
 
-    /** Its one webhook labels each object. */
+    /** Starts a server whose only webhook labels every object. */
     private TestServer start() {
         Clock clock = Clock.systemUTC();
         return new TestServer(
@@ -45,7 +45,7 @@ class AdmissionExplanationTest {
                 AdmissionConfig.BUILT_IN,
                 (endpoint, json, timeout) -> {
                     ObjectNode review = Json.parseObject(json);
-                    asked.add(review);
+                    requested.add(review);
                     String patch =
                             "[{\"op\": \"add\", \"path\": \"/metadata/labels\", \"value\":"
                                     + " {\"team\": \"shop\"}}]";
@@ -95,12 +95,12 @@ class AdmissionExplanationTest {
         cluster.get(RBAC + "clusterroles");
     }
 
-    private static Call question(String query, String manifest) {
+    private static Call explainCall(String query, String manifest) {
         return call("POST", "/kaptan/why?" + query, manifest);
     }
 
     private String why(String query, String manifest) {
-        return TestServer.text(cluster.send(question(query, manifest)));
+        return TestServer.text(cluster.send(explainCall(query, manifest)));
     }
 
     @Test
@@ -117,13 +117,14 @@ class AdmissionExplanationTest {
                           MutatingAdmissionWebhook team.example.com changes
                             metadata.labels: {"team":"shop"}
                         """);
-        assertThat(Json.text(asked.getFirst(), "request", "userInfo", "username")).isEqualTo("ann");
-        assertThat(asked.getFirst().at("/request/dryRun").asBoolean()).isTrue();
+        assertThat(Json.text(requested.getFirst(), "request", "userInfo", "username"))
+                .isEqualTo("ann");
+        assertThat(requested.getFirst().at("/request/dryRun").asBoolean()).isTrue();
         assertThat(cluster.get(MAPS).path("items")).isEmpty();
     }
 
     @Test
-    void namesThePluginThatRefusesInItsWords() {
+    void namesTheRejectingPluginAndItsMessage() {
         bind(ANN, "edit");
         cluster.post(
                 "/api/v1/namespaces",
@@ -141,25 +142,25 @@ class AdmissionExplanationTest {
                 .contains(
                         "  ServiceAccount changes\n",
                         "    spec.serviceAccountName: \"default\"\n",
-                        "  PodSecurity refuses it: pods \"p\" is forbidden: violates PodSecurity"
+                        "  PodSecurity rejects it: pods \"p\" is forbidden: violates PodSecurity"
                                 + " \"baseline:latest\": host namespaces (hostNetwork=true)");
         ObjectNode json =
-                TestServer.tree(cluster.send(question("user=ann&verb=create&output=json", pod)));
+                TestServer.tree(cluster.send(explainCall("user=ann&verb=create&output=json", pod)));
         assertThat(json.at("/admission/allowed").asBoolean()).isFalse();
         assertThat(json.at("/admission/steps/0/plugin").asString()).isEqualTo("ServiceAccount");
     }
 
     @Test
-    void explainsWritesToObjectsThatAreThere() {
+    void explainsWritesToExistingObjects() {
         bind(ANN, "edit");
         labelByWebhook();
         cluster.post(MAPS, "{\"metadata\": {\"name\": \"old\"}}");
         String about = "user=ann&resource=configmaps&namespace=default&name=old&verb=";
 
         for (String verb : List.of("update", "patch")) {
-            assertThat(why(about + verb, "")).contains("Admission lets it pass as it is.");
+            assertThat(why(about + verb, "")).contains("Admission would accept it unchanged.");
         }
-        assertThat(why(about + "delete", "{}")).contains("Admission lets it pass as it is.");
+        assertThat(why(about + "delete", "{}")).contains("Admission would accept it unchanged.");
         assertThat(cluster.get(MAPS + "/old").at("/metadata/name").asString()).isEqualTo("old");
         assertThat(why(about.replace("old", "none") + "delete", ""))
                 .endsWith("It would fail: configmaps \"none\" not found\n");
@@ -170,7 +171,7 @@ class AdmissionExplanationTest {
     }
 
     @Test
-    void namesThePolicyThatRefuses() {
+    void namesTheRejectingPolicy() {
         bind(ANN, "edit");
         cluster.post(
                 HOOKS + "validatingadmissionpolicies",
@@ -188,13 +189,13 @@ class AdmissionExplanationTest {
 
         assertThat(why("user=ann&verb=create", MAP))
                 .contains(
-                        "  ValidatingAdmissionPolicy refuses it: configmaps \"m\" is forbidden:"
+                        "  ValidatingAdmissionPolicy rejects it: configmaps \"m\" is forbidden:"
                                 + " ValidatingAdmissionPolicy 'p' with binding 'b' denied request:"
                                 + " closed\n");
     }
 
     @Test
-    void asksNothingThatTheUserMayNotDo() {
+    void skipsAdmissionForUnauthorizedRequests() {
         labelByWebhook();
 
         assertThat(why("user=ann&verb=create", MAP))
@@ -202,17 +203,17 @@ class AdmissionExplanationTest {
                 .doesNotContain("dmission");
         bind(ANN, "view");
         assertThat(why("user=ann&verb=create", MAP)).doesNotContain("dmission");
-        assertThat(asked).isEmpty();
+        assertThat(requested).isEmpty();
     }
 
-    /** To have something rehearsed in another user's name is to act as that user. */
+    /** A dry run in another user's name counts as impersonation. */
     @Test
-    void rehearsesForThoseWhoMayImpersonate() {
+    void dryRunAsAnotherUserRequiresImpersonation() {
         User bob = User.of("bob", User.AUTHENTICATED_GROUP);
         bind(ANN, "edit");
         bind(bob, "system:auth-delegator");
         labelByWebhook();
-        Call aboutAnn = question("user=ann&verb=create", MAP).as(bob);
+        Call aboutAnn = explainCall("user=ann&verb=create", MAP).as(bob);
 
         assertThat(cluster.failure(aboutAnn))
                 .hasMessageContaining(
@@ -227,19 +228,20 @@ class AdmissionExplanationTest {
                 .doesNotContain("team.example.com");
         assertThat(
                         cluster.failure(
-                                question("user=ann&group=system:masters&verb=create", MAP).as(bob)))
+                                explainCall("user=ann&group=system:masters&verb=create", MAP)
+                                        .as(bob)))
                 .hasMessageContaining("cannot impersonate resource \"groups\"");
-        assertThat(TestServer.text(cluster.send(question("verb=create", MAP).as(ANN))))
+        assertThat(TestServer.text(cluster.send(explainCall("verb=create", MAP).as(ANN))))
                 .contains("MutatingAdmissionWebhook changes");
     }
 
     @Test
-    void refusesManifestsAndNamesThatMeanNothing() {
+    void rejectsInvalidManifestsAndNames() {
         for (String manifest : List.of("a: [", "- a", "{kind: Unicorn, apiVersion: v1}")) {
-            assertThat(cluster.failure(question("user=ann&verb=create", manifest)).code())
+            assertThat(cluster.failure(explainCall("user=ann&verb=create", manifest)).code())
                     .isEqualTo(400);
         }
         String exec = "verb=delete&resource=pods&namespace=default&name=p%2Fexec";
-        assertThat(cluster.failure(question(exec, "")).code()).isEqualTo(400);
+        assertThat(cluster.failure(explainCall(exec, "")).code()).isEqualTo(400);
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -53,24 +53,24 @@ class AdmissionTest {
         account(",\"automountServiceAccountToken\":false");
         assertThat(cluster.post(PODS, pod("p", "")).path("spec").path("volumes").isEmpty())
                 .isTrue();
-        var wanted = cluster.post(PODS, pod("q", "\"automountServiceAccountToken\":true,"));
-        assertThat(wanted.path("spec").path("volumes")).hasSize(1);
+        var desired = cluster.post(PODS, pod("q", "\"automountServiceAccountToken\":true,"));
+        assertThat(desired.path("spec").path("volumes")).hasSize(1);
     }
 
     @Test
-    void letsMirrorsNameNothingThatOtherPodsMustAskFor() {
-        assertThat(mirror("\"serviceAccountName\":\"default\","))
+    void rejectsMirrorPodsThatReferenceApiObjects() {
+        assertThat(mirrorPod("\"serviceAccountName\":\"default\","))
                 .endsWith("a mirror pod may not reference service accounts");
-        assertThat(mirror("\"imagePullSecrets\":[{\"name\":\"s\"}],"))
+        assertThat(mirrorPod("\"imagePullSecrets\":[{\"name\":\"s\"}],"))
                 .endsWith("a mirror pod may not reference secrets");
         assertThat(
-                        mirror(
+                        mirrorPod(
                                 "\"volumes\":[{\"name\":\"v\",\"projected\":{\"sources\":"
                                         + "[{\"serviceAccountToken\":{\"path\":\"t\"}}]}}],"))
                 .endsWith("a mirror pod may not use ServiceAccountToken volume projections");
     }
 
-    private String mirror(String fields) {
+    private String mirrorPod(String fields) {
         var annotated =
                 pod("m", fields)
                         .replaceFirst(
@@ -80,7 +80,7 @@ class AdmissionTest {
     }
 
     @Test
-    void refusesPodsWithoutTheirAccount() {
+    void rejectsPodsWithAMissingServiceAccount() {
         var failure =
                 cluster.failure(call("POST", PODS, pod("p", "\"serviceAccountName\":\"none\",")));
         assertThat(failure.code()).isEqualTo(403);
@@ -107,7 +107,7 @@ class AdmissionTest {
     }
 
     @Test
-    void refusesPodsOfARuntimeClassThatDoesNotExist() {
+    void rejectsPodsWithAMissingRuntimeClass() {
         account("");
         assertThat(
                         cluster.failure(
@@ -117,7 +117,7 @@ class AdmissionTest {
     }
 
     @Test
-    void givesPodsWhatTheirRuntimeClassSays() {
+    void appliesRuntimeClassSettingsToPods() {
         account("");
         cluster.post(
                 "/apis/node.k8s.io/v1/runtimeclasses",
@@ -132,22 +132,22 @@ class AdmissionTest {
         assertThat(Json.objectsAt(spec, "tolerations"))
                 .anyMatch(toleration -> Json.text(toleration, "key").equals("sandbox"));
         cluster.post(PODS, pod("same", sandboxed + "\"overhead\":{\"cpu\":\"0.1\"},"));
-        assertThat(refusal(sandboxed + "\"overhead\":{\"cpu\":\"1\"},"))
+        assertThat(rejection(sandboxed + "\"overhead\":{\"cpu\":\"1\"},"))
                 .endsWith("Pod's Overhead doesn't match RuntimeClass's defined Overhead");
-        assertThat(refusal("\"overhead\":{\"cpu\":\"1\"},"))
+        assertThat(rejection("\"overhead\":{\"cpu\":\"1\"},"))
                 .endsWith("Pod Overhead set without corresponding RuntimeClass defined Overhead");
-        assertThat(refusal(sandboxed + "\"nodeSelector\":{\"sandbox\":\"no\"},"))
+        assertThat(rejection(sandboxed + "\"nodeSelector\":{\"sandbox\":\"no\"},"))
                 .endsWith(
                         "conflict: runtimeClass.scheduling.nodeSelector[sandbox] = yes;"
                                 + " pod.spec.nodeSelector[sandbox] = no");
     }
 
-    private String refusal(String fields) {
+    private String rejection(String fields) {
         return cluster.failure(call("POST", PODS, pod("refused", fields))).getMessage();
     }
 
     @Test
-    void letsPodsBearALostNodeForFiveMinutes() {
+    void addsFiveMinuteNodeFailureTolerations() {
         account("");
         var tolerations = Json.objectsAt(cluster.post(PODS, pod("p", "")), "spec", "tolerations");
         assertThat(tolerations).hasSize(2);
@@ -157,7 +157,7 @@ class AdmissionTest {
     }
 
     @Test
-    void turnsPriorityClassesIntoNumbers() {
+    void resolvesPriorityClassesToValues() {
         account("");
         var critical =
                 cluster.post(PODS, pod("p", "\"priorityClassName\":\"system-node-critical\","));
@@ -187,7 +187,7 @@ class AdmissionTest {
                                     "ingressclass.kubernetes.io/is-default-class",
                                     name.equals("usual")));
         }
-        cluster.get(classes); // a list waits for the watch cache, which classes are read from
+        cluster.get(classes); // a list waits for the watch cache, from which classes are read
         var given = cluster.post(ingresses, ingress.formatted("b", ""));
         assertThat(Json.text(given, "spec", "ingressClassName")).isEqualTo("usual");
         var own =
@@ -203,7 +203,7 @@ class AdmissionTest {
     }
 
     @Test
-    void keepsNodesToTheirOwn() {
+    void restrictsNodesToTheirOwnObjects() {
         var node = User.of("system:node:n1", "system:nodes", User.AUTHENTICATED_GROUP);
         cluster.send(call("POST", "/api/v1/nodes", "{\"metadata\":{\"name\":\"n1\"}}").as(node));
         var failure =

@@ -1,5 +1,11 @@
 package dev.kaptan.api.engine;
 
+import static dev.kaptan.api.engine.TestServer.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.TestServer.Call;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
@@ -8,12 +14,6 @@ import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.json.Json;
-import static dev.kaptan.api.engine.TestServer.call;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Webhooks that answer in memory; {@code AdmissionWebhooksTest} of the gateway has real ones. */
+/** Uses in-memory webhooks; the gateway's {@code AdmissionWebhooksTest} uses real ones. */
 class AdmissionWebhookTest {
 
     private static final String API = "/apis/admissionregistration.k8s.io/v1/";
@@ -43,10 +43,10 @@ class AdmissionWebhookTest {
     private final Clock clock = Clock.systemUTC();
     private final KeyValueStore store = new InMemoryKeyValueStore(clock);
 
-    /** By the path of the webhook: from its question to the fields of its response. */
+    /** Maps each webhook path to a function from the review request to the response fields. */
     private final Map<String, Function<ObjectNode, String>> webhooks = new ConcurrentHashMap<>();
 
-    private final List<ObjectNode> questions = Collections.synchronizedList(new ArrayList<>());
+    private final List<ObjectNode> requests = Collections.synchronizedList(new ArrayList<>());
     private TestServer cluster = start();
 
     private TestServer start() {
@@ -56,17 +56,17 @@ class AdmissionWebhookTest {
                 AdmissionConfig.BUILT_IN,
                 (endpoint, json, timeout) -> {
                     ObjectNode review = Json.parseObject(json);
-                    questions.add(review);
+                    requests.add(review);
                     ObjectNode request = Json.ensureObject(review, "request");
-                    String answer = webhooks.get(endpoint.uri().getPath()).apply(request);
+                    String response = webhooks.get(endpoint.uri().getPath()).apply(request);
                     String uid = Json.text(request, "uid");
-                    return (answer.startsWith("{")
-                                    ? answer
+                    return (response.startsWith("{")
+                                    ? response
                                     : """
                                     {"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1",
                                      "response": {"uid": "%s", %s}}
                                     """
-                                            .formatted(uid, answer))
+                                            .formatted(uid, response))
                             .getBytes(UTF_8);
                 });
     }
@@ -76,7 +76,7 @@ class AdmissionWebhookTest {
         cluster.close();
     }
 
-    /** A webhook about ConfigMaps, unless {@code further} has other rules. */
+    /** Returns a webhook for ConfigMaps, unless {@code further} specifies other rules. */
     private static String webhook(String name, String further) {
         String rules =
                 """
@@ -98,11 +98,11 @@ class AdmissionWebhookTest {
                 kind,
                 "{\"metadata\": {\"name\": \"%s\"}, \"webhooks\": [%s]}"
                         .formatted(name, String.join(",", hooks)));
-        settle();
+        awaitCacheSync();
     }
 
-    /** A list waits until the watch cache, which webhooks are read from, has all writes. */
-    private void settle() {
+    /** A list waits until the watch cache, from which webhooks are read, has caught up. */
+    private void awaitCacheSync() {
         cluster.get(MUTATING);
         cluster.get(VALIDATING);
         cluster.get("/api/v1/namespaces");
@@ -125,16 +125,16 @@ class AdmissionWebhookTest {
                         .formatted(key, value));
     }
 
-    private List<String> asked() {
-        return questions.stream().map(each -> Json.text(each, "request", "name")).toList();
+    private List<String> reviewedNames() {
+        return requests.stream().map(each -> Json.text(each, "request", "name")).toList();
     }
 
     @Test
-    void asksInUpstreamsFormAndDoesAsIsSaid() {
+    void sendsUpstreamsReviewFormatAndAppliesTheResponse() {
         webhooks.put("/m", review -> added("a", "b"));
         configure(MUTATING, "m", webhook("m", "\"timeoutSeconds\": 3"));
 
-        var made =
+        var created =
                 TestServer.tree(
                         cluster.send(
                                 call(
@@ -142,13 +142,13 @@ class AdmissionWebhookTest {
                                         MAPS + "?fieldManager=me&fieldValidation=Strict",
                                         "{\"metadata\": {\"name\": \"x\"}}")));
 
-        assertThat(Json.text(made, "data", "a")).isEqualTo("b");
-        ObjectNode question = questions.getFirst();
-        ObjectNode request = Json.ensureObject(question, "request");
+        assertThat(Json.text(created, "data", "a")).isEqualTo("b");
+        ObjectNode query = requests.getFirst();
+        ObjectNode request = Json.ensureObject(query, "request");
         assertThat(Json.text(request, "uid")).hasSize(36);
         assertThat(Json.text(request, "object", "metadata", "name")).isEqualTo("x");
         request.remove(List.of("uid", "object"));
-        assertThat(question)
+        assertThat(query)
                 .isEqualTo(
                         Json.parse(
                                 """
@@ -175,7 +175,7 @@ class AdmissionWebhookTest {
                 "\"code\": 200, \"reason\": \"Gone\" | 400 | : Gone",
                 "\"status\": \"Success\" | 400 | ~ without explanation~"
             })
-    void refusesInUpstreamsWords(String status, int code, String why) {
+    void rejectsWithUpstreamsMessages(String status, int code, String why) {
         webhooks.put("/v", review -> "\"allowed\": false, \"status\": {" + status + "}");
         configure(VALIDATING, "v", webhook("v", "\"failurePolicy\": \"Ignore\""));
 
@@ -198,8 +198,8 @@ class AdmissionWebhookTest {
                         + " webhook returned response.patch but not response.patchType",
                 "{nonsense | failed to call webhook: couldn't get version/kind; json parse error:"
             })
-    void harmsWithNonsenseOnlyWhereItMustBeAsked(String answer, String said) {
-        webhooks.put("/m", review -> answer);
+    void aMalformedResponseFailsOnlyWithFailurePolicyFail(String response, String output) {
+        webhooks.put("/m", review -> response);
         configure(MUTATING, "m", webhook("m", "\"failurePolicy\": \"Ignore\""));
         assertThat(TestServer.code(cluster.send(map("x")))).isEqualTo(201);
 
@@ -209,12 +209,12 @@ class AdmissionWebhookTest {
         assertThat(failure)
                 .hasMessageStartingWith(
                         "Internal error occurred: failed calling webhook \"m.example.com\": "
-                                + said);
+                                + output);
         assertThat(failure.code()).isEqualTo(500);
     }
 
     @Test
-    void tellsTheAuditLogWhichWebhookWasDoneWithout() {
+    void auditsWebhooksThatFailedOpen() {
         for (String path : List.of("/m", "/v")) {
             webhooks.put(
                     path,
@@ -255,7 +255,7 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void choosesBySelectorsAndConditions() {
+    void matchesBySelectorsAndConditions() {
         webhooks.put("/v", review -> "\"allowed\": false");
         configure(
                 VALIDATING,
@@ -276,12 +276,12 @@ class AdmissionWebhookTest {
                         "POST",
                         "/api/v1/namespaces/kube-system/configmaps",
                         "{\"metadata\":{\"name\":\"z\"}}"));
-        assertThat(questions).isEmpty();
+        assertThat(requests).isEmpty();
         assertThat(cluster.failure(map("y")).code()).isEqualTo(400);
     }
 
     @Test
-    void showsWebhooksAgainWhatOthersChangedBehindThem() {
+    void reinvokesWebhooksAfterLaterMutations() {
         webhooks.put(
                 "/first",
                 request -> {
@@ -297,14 +297,14 @@ class AdmissionWebhookTest {
                 webhook("first", "\"reinvocationPolicy\": \"IfNeeded\""),
                 webhook("second", ""));
 
-        var made = TestServer.tree(cluster.send(map("x")));
+        var created = TestServer.tree(cluster.send(map("x")));
 
-        assertThat(made.path("data")).isEqualTo(Json.parse("{\"a\": \"saw b\", \"b\": \"1\"}"));
-        assertThat(questions).hasSize(3);
+        assertThat(created.path("data")).isEqualTo(Json.parse("{\"a\": \"saw b\", \"b\": \"1\"}"));
+        assertThat(requests).hasSize(3);
     }
 
     @Test
-    void asksAboutAnEquivalentVersion() {
+    void callsWebhooksWithAnEquivalentVersion() {
         webhooks.put(
                 "/m",
                 review ->
@@ -325,10 +325,10 @@ class AdmissionWebhookTest {
                 """;
         String scalers = "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers";
 
-        var made = cluster.post(scalers, scaler.formatted("x"));
+        var created = cluster.post(scalers, scaler.formatted("x"));
 
         assertThat(
-                        made.path("spec")
+                        created.path("spec")
                                 .path("metrics")
                                 .path(0)
                                 .path("resource")
@@ -336,18 +336,18 @@ class AdmissionWebhookTest {
                                 .path("averageUtilization")
                                 .asInt())
                 .isEqualTo(70);
-        ObjectNode request = Json.ensureObject(questions.getFirst(), "request");
+        ObjectNode request = Json.ensureObject(requests.getFirst(), "request");
         assertThat(Json.text(request, "kind", "version")).isEqualTo("v1");
         assertThat(Json.text(request, "requestKind", "version")).isEqualTo("v2");
         assertThat(Json.text(request, "object", "apiVersion")).isEqualTo("autoscaling/v1");
         cluster.delete(MUTATING + "/m");
         configure(MUTATING, "n", webhook("m", "\"matchPolicy\": \"Exact\", " + rules));
         cluster.post(scalers, scaler.formatted("y"));
-        assertThat(questions).hasSize(1);
+        assertThat(requests).hasSize(1);
     }
 
     @Test
-    void asksBeforeDeletions() {
+    void callsWebhooksBeforeDeletion() {
         cluster.send(map("x"));
         webhooks.put("/v", review -> "\"allowed\": false, \"warnings\": [\"w\"]");
         configure(VALIDATING, "v", webhook("v", ""));
@@ -356,7 +356,7 @@ class AdmissionWebhookTest {
                 cluster.failure(call("DELETE", MAPS + "/x", "{\"propagationPolicy\": \"Orphan\"}"));
 
         assertThat(failure.code()).isEqualTo(400);
-        ObjectNode request = Json.ensureObject(questions.getFirst(), "request");
+        ObjectNode request = Json.ensureObject(requests.getFirst(), "request");
         assertThat(Json.text(request, "operation")).isEqualTo("DELETE");
         assertThat(request.path("object").isNull()).isTrue();
         assertThat(Json.text(request, "oldObject", "metadata", "name")).isEqualTo("x");
@@ -374,7 +374,7 @@ class AdmissionWebhookTest {
         configure(VALIDATING, "v", webhook("v", ""));
 
         var audited = new AuditAnnotations();
-        ApiResponse answer =
+        ApiResponse response =
                 audited.during(() ->
                         cluster.send(
                                 call(
@@ -383,13 +383,16 @@ class AdmissionWebhookTest {
                                         "{\"metadata\": {\"name\": \"x\"}}")));
         assertThat(audited.values()).containsEntry("v.example.com/why", "because");
 
-        assertThat(((ApiResponse.Document) answer).warnings()).containsExactly("careful");
-        assertThat(Json.at(questions.getFirst(), "request", "dryRun").asBoolean()).isTrue();
+        assertThat(((ApiResponse.Document) response).warnings()).containsExactly("careful");
+        assertThat(Json.at(requests.getFirst(), "request", "dryRun").asBoolean()).isTrue();
     }
 
-    /** One that refuses everything can be removed, and does not keep the server from starting. */
+    /**
+     * A webhook that rejects everything can be removed, and does not prevent the server from
+     * starting.
+     */
     @Test
-    void locksNobodyOut() {
+    void aWebhookCannotLockOutTheCluster() {
         webhooks.put(
                 "/v",
                 review -> {
@@ -408,14 +411,14 @@ class AdmissionWebhookTest {
 
         cluster.delete(VALIDATING + "/v");
         cluster.delete(MUTATING + "/m");
-        settle();
+        awaitCacheSync();
         assertThat(TestServer.code(cluster.send(map("x")))).isEqualTo(201);
-        assertThat(asked()).doesNotContain("v", "m");
+        assertThat(reviewedNames()).doesNotContain("v", "m");
     }
 
-    /** Versions that asked no webhooks took selectors that mean nothing. */
+    /** Earlier versions without webhook support accepted invalid selectors. */
     @Test
-    void leavesOutWebhooksThatCannotBeUnderstood() {
+    void skipsInvalidWebhookConfigurations() {
         webhooks.put("/sound", review -> "\"allowed\": false");
         String odd =
                 "\"objectSelector\": {\"matchExpressions\": [{\"key\": \"a\", \"operator\":"
@@ -428,7 +431,7 @@ class AdmissionWebhookTest {
                     "/registry/" + kind + "webhookconfigurations/old",
                     Json.bytes(Json.parse(old)),
                     0);
-            settle();
+            awaitCacheSync();
 
             assertThat(cluster.failure(map("x")))
                     .hasMessageContaining("\"sound.example.com\" denied");
@@ -447,7 +450,7 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void keepsIdentitiesFromWebhooks() {
+    void webhooksCannotChangeTheUidOrName() {
         webhooks.put(
                 "/m",
                 review ->
@@ -457,9 +460,9 @@ class AdmissionWebhookTest {
                                  {"op": "add", "path": "/metadata/labels", "value": {"a": "b"}}]
                                 """));
         configure(MUTATING, "m", webhook("m", ""));
-        var made = TestServer.tree(cluster.send(map("x")));
-        assertThat(Json.text(made, "metadata", "uid")).hasSize(36);
-        assertThat(Json.text(made, "metadata", "labels", "a")).isEqualTo("b");
+        var created = TestServer.tree(cluster.send(map("x")));
+        assertThat(Json.text(created, "metadata", "uid")).hasSize(36);
+        assertThat(Json.text(created, "metadata", "labels", "a")).isEqualTo("b");
 
         webhooks.put(
                 "/m",
@@ -473,7 +476,7 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void acceptsNoConditionsThatMeanNothing() {
+    void rejectsInvalidMatchConditions() {
         String body =
                 "{\"metadata\": {\"name\": \"v\"}, \"webhooks\": [%s]}"
                         .formatted(

@@ -1,16 +1,16 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
-import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
+import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 
-/** APIServices whose server the test plays. */
+/** Tests APIServices against a fake extension API server. */
 class AggregationTest {
 
     private static final String API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices";
@@ -56,7 +56,7 @@ class AggregationTest {
                 new TestServer(
                         clock,
                         new InMemoryKeyValueStore(clock),
-                        new AggregationConfig(this::answer, Map.of("client-ca-file", "PEM")));
+                        new AggregationConfig(this::respond, Map.of("client-ca-file", "PEM")));
     }
 
     @AfterEach
@@ -65,7 +65,7 @@ class AggregationTest {
         server.close();
     }
 
-    private ExtensionServerInvoker.ExtensionResponse answer(
+    private ExtensionServerInvoker.ExtensionResponse respond(
             ApiResponse.ExtensionServer target, String path, Duration timeout)
             throws IOException, InterruptedException {
         if (hangs) {
@@ -139,7 +139,7 @@ class AggregationTest {
     }
 
     @Test
-    void saysWhyNoServerCanBeReached() throws Exception {
+    void reportsWhyNoServerIsReachable() throws Exception {
         register("ext");
         awaitReason("ServiceNotFound");
         assertThat(Json.text(condition(), "message"))
@@ -153,7 +153,7 @@ class AggregationTest {
     }
 
     @Test
-    void noticesEndpointsAtOnce() throws Exception {
+    void noticesNewEndpointsImmediately() throws Exception {
         createService(443);
         register("ext");
         awaitReason("EndpointsNotFound");
@@ -168,7 +168,7 @@ class AggregationTest {
     }
 
     @Test
-    void passesRequestsToTheServersAddressUnderItsName() throws Exception {
+    void proxiesToTheEndpointAddressUnderTheServiceName() throws Exception {
         createService(443);
         createEndpoints(true);
         register("ext");
@@ -182,7 +182,7 @@ class AggregationTest {
     }
 
     @Test
-    void showsItsResourcesAndSchemasAmongAllOthers() throws Exception {
+    void mergesItsResourcesAndSchemasIntoDiscovery() throws Exception {
         documents.put(
                 "/openapi/v3",
                 """
@@ -210,7 +210,7 @@ class AggregationTest {
     }
 
     @Test
-    void aServerThatHangsDelaysNobody() throws Exception {
+    void aHangingServerDoesNotDelayOtherRequests() throws Exception {
         createService(443);
         createEndpoints(true);
         register("ext");
@@ -222,12 +222,12 @@ class AggregationTest {
         long begin = System.nanoTime();
         assertThat(discovered("ext.io").path("versions").path(0).path("resources")).isNotEmpty();
         assertThat(server.get("/apis").path("groups")).isNotEmpty();
-        // Who waits for that server waits for five seconds.
+        // A request that waited for that server would take five seconds.
         assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(5));
     }
 
     @Test
-    void theServersOwnVersionsAreRegistered() throws Exception {
+    void registersLocalGroupVersionsAsApiServices() throws Exception {
         ObjectNode apps = server.get(API_SERVICES + "/v1.apps");
         assertThat(
                         Json.text(
@@ -244,7 +244,7 @@ class AggregationTest {
     }
 
     @Test
-    void versionsOfDefinitionsComeAndGoWithThem() throws Exception {
+    void crdVersionsAreRegisteredAndRemovedWithTheCrd() throws Exception {
         String definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
         new TestCrds(server).create("crontabs");
         await(() -> names().contains("v1.example.com"));
@@ -258,7 +258,7 @@ class AggregationTest {
     }
 
     @Test
-    void extensionServersFindWhomToTrust() {
+    void publishesAuthenticationConfigForExtensionServers() {
         ObjectNode map =
                 server.get(
                         "/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication");

@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.code;
 import static dev.kaptan.api.engine.TestServer.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -64,11 +64,11 @@ class ApplyTest {
     }
 
     @Test
-    void takesManagedFieldsThatAreNull() {
-        var answer =
+    void acceptsNullManagedFields() {
+        var response =
                 cluster.send(apply(MAPS + "a", "one", map("a, managedFields: null", "x: '1'")));
 
-        assertThat(managers(tree(answer))).containsExactly("one Apply");
+        assertThat(managers(tree(response))).containsExactly("one Apply");
     }
 
     private static String scale(int replicas) {
@@ -85,9 +85,9 @@ class ApplyTest {
         assertThat(cluster.failure(apply(scale, "scaler", scale(0))))
                 .hasMessage(
                         "Apply failed with 1 conflict: conflict with \"owner\": .spec.replicas");
-        ObjectNode answer = tree(cluster.send(apply(scale, "scaler&force=true", scale(0))));
+        ObjectNode response = tree(cluster.send(apply(scale, "scaler&force=true", scale(0))));
 
-        assertThat(Json.text(answer, "kind")).isEqualTo("Scale");
+        assertThat(Json.text(response, "kind")).isEqualTo("Scale");
         assertThat(Json.at(cluster.get(DEPLOYMENTS + "web"), "spec", "replicas").asInt(1)).isZero();
         assertThat(cluster.failure(apply(DEPLOYMENTS + "web", "owner", deployment("replicas: 2"))))
                 .hasMessageEndingWith(
@@ -95,7 +95,7 @@ class ApplyTest {
     }
 
     @Test
-    void createsWhatIsNotThereAndKeepsWhatOthersAdded() {
+    void createsMissingObjectsAndKeepsOtherManagersFields() {
         var created = cluster.send(apply(MAPS + "a", "one", map("a", "x: '1'")));
         assertThat(code(created)).isEqualTo(201);
         cluster.send(apply(MAPS + "a", "two", map("a", "k: '2'")));
@@ -105,7 +105,7 @@ class ApplyTest {
     }
 
     @Test
-    void refusesToChangeWhatOthersOwnUnlessItIsForced() {
+    void conflictsWithOtherManagersUnlessForced() {
         cluster.send(apply(DEPLOYMENTS + "web", "helm", deployment("replicas: 3")));
         cluster.merge(DEPLOYMENTS + "web/scale?fieldManager=hpa", "{\"spec\":{\"replicas\":5}}");
         Call again = apply(DEPLOYMENTS + "web", "helm", deployment("replicas: 3"));
@@ -125,7 +125,7 @@ class ApplyTest {
     }
 
     @Test
-    void writesNothingWhereNothingChanges() {
+    void skipsTheWriteWhenNothingChanges() {
         ObjectNode first =
                 tree(cluster.send(apply(DEPLOYMENTS + "web", "a", deployment("replicas: 2"))));
         ObjectNode second =
@@ -155,7 +155,7 @@ class ApplyTest {
     }
 
     @Test
-    void namesWritersAfterTheirProgram() {
+    void derivesTheManagerNameFromTheUserAgent() {
         ObjectNode created =
                 cluster.post(
                         "/api/v1/namespaces/default/configmaps",
@@ -166,7 +166,7 @@ class ApplyTest {
     }
 
     @Test
-    void ownsAStatusByItsSubresource() {
+    void tracksStatusOwnershipBySubresource() {
         cluster.send(apply(DEPLOYMENTS + "web", "a", deployment("replicas: 2")));
         String status =
                 "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {replicas:"
@@ -191,7 +191,7 @@ class ApplyTest {
     }
 
     @Test
-    void saysWhatIsWrongWithARequest() {
+    void reportsInvalidApplyRequests() {
         assertThat(
                         cluster.failure(
                                 call("PATCH", MAPS + "a", map("a", ""))
@@ -213,7 +213,7 @@ class ApplyTest {
     }
 
     @Test
-    void keepsOwnersThroughAnAutoscalersOtherVersion() {
+    void keepsManagersAcrossAutoscalerVersions() {
         String path = "/apis/autoscaling/%s/namespaces/default/horizontalpodautoscalers/web";
         String spec =
                 "{maxReplicas: %d, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name:"

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -48,7 +48,7 @@ final class BackgroundWatch implements AutoCloseable {
         return frame;
     }
 
-    /** Whether nothing more comes for a moment. */
+    /** Returns whether no further event arrives within a short time. */
     boolean isQuiet() throws InterruptedException {
         return frames.poll(100, TimeUnit.MILLISECONDS) == null;
     }

@@ -1,20 +1,20 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** What clients are told, in upstream's words. Nothing of it changes the store. */
+/** Verifies that invalid requests get upstream's error messages and do not change the store. */
 class BadInputTest {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
@@ -26,7 +26,7 @@ class BadInputTest {
         cluster.close();
     }
 
-    private void refuses(Call call, int code, String reason, String message) {
+    private void assertRejected(Call call, int code, String reason, String message) {
         long revision = cluster.store.currentRevision();
         var failure = cluster.failure(call);
         assertThat(failure.getMessage()).contains(message);
@@ -36,31 +36,35 @@ class BadInputTest {
     }
 
     @Test
-    void refusesMalformedJson() {
-        refuses(call("POST", MAPS, "{\"metadata\":"), 400, "BadRequest", "json parse error");
+    void rejectsMalformedJson() {
+        assertRejected(call("POST", MAPS, "{\"metadata\":"), 400, "BadRequest", "json parse error");
     }
 
     @Test
-    void refusesMalformedYaml() {
-        refuses(call("POST", MAPS, "a: [b").typed("application/yaml"), 400, "BadRequest", "yaml");
+    void rejectsMalformedYaml() {
+        assertRejected(
+                call("POST", MAPS, "a: [b").typed("application/yaml"), 400, "BadRequest", "yaml");
     }
 
-    /** Whoever reads lists and events reads no deeper than 500 levels, with those around. */
+    /**
+     * Readers of lists and watch events allow at most 500 nesting levels, including the enclosing
+     * ones.
+     */
     @Test
-    void refusesWhatNobodyCouldReadInAList() {
+    void rejectsObjectsNestedTooDeeplyForAList() {
         String deep =
                 """
                 {"metadata":{"name":"a","managedFields":[{"manager":"m","operation":"Update",
                  "apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":%s{}%s}]}}
                 """
                         .formatted("{\"f:a\":".repeat(490), "}".repeat(490));
-        refuses(call("POST", MAPS, deep), 400, "BadRequest", "exceeded max depth");
+        assertRejected(call("POST", MAPS, deep), 400, "BadRequest", "exceeded max depth");
     }
 
     @Test
-    void refusesUnknownFieldsWhereAskedTo() {
+    void rejectsUnknownFieldsInStrictMode() {
         String body = "{\"metadata\":{\"name\":\"a\"},\"nonsense\":1}";
-        refuses(
+        assertRejected(
                 call("POST", MAPS + "?fieldValidation=Strict", body),
                 400,
                 "BadRequest",
@@ -80,8 +84,8 @@ class BadInputTest {
     }
 
     @Test
-    void refusesAnUnknownFieldValidation() {
-        refuses(
+    void rejectsAnUnknownFieldValidation() {
+        assertRejected(
                 call("POST", MAPS + "?fieldValidation=Perhaps", "{}"),
                 422,
                 "Invalid",
@@ -89,8 +93,8 @@ class BadInputTest {
     }
 
     @Test
-    void refusesWrongTypes() {
-        refuses(
+    void rejectsWrongTypes() {
+        assertRejected(
                 call("POST", MAPS, "{\"metadata\":{\"name\":\"a\"},\"data\":{\"k\":1}}"),
                 400,
                 "BadRequest",
@@ -98,8 +102,8 @@ class BadInputTest {
     }
 
     @Test
-    void refusesNamesThatAreNoDnsNames() {
-        refuses(
+    void rejectsNamesThatAreNotDnsNames() {
+        assertRejected(
                 call("POST", MAPS, "{\"metadata\":{\"name\":\"Not_A_Name\"}}"),
                 422,
                 "Invalid",
@@ -107,10 +111,13 @@ class BadInputTest {
                         + " a lowercase RFC 1123 subdomain");
     }
 
-    /** Field managers tell the items of lists apart by keys, before validation misses them. */
+    /**
+     * Field management identifies list items by key, and runs before validation would report the
+     * missing key.
+     */
     @Test
-    void refusesItemsWithoutTheirKey() {
-        refuses(
+    void rejectsListItemsWithoutTheirKey() {
+        assertRejected(
                 call(
                         "POST",
                         "/apis/apps/v1/namespaces/default/deployments",
@@ -125,8 +132,8 @@ class BadInputTest {
     }
 
     @Test
-    void refusesANameThatIsMissing() {
-        refuses(
+    void rejectsAMissingName() {
+        assertRejected(
                 call("POST", MAPS, "{}"),
                 422,
                 "Invalid",
@@ -134,8 +141,8 @@ class BadInputTest {
     }
 
     @Test
-    void refusesAnotherNamespaceInTheBody() {
-        refuses(
+    void rejectsAMismatchedNamespaceInTheBody() {
+        assertRejected(
                 call("POST", MAPS, "{\"metadata\":{\"name\":\"a\",\"namespace\":\"kube-system\"}}"),
                 400,
                 "BadRequest",
@@ -144,9 +151,9 @@ class BadInputTest {
     }
 
     @Test
-    void refusesAnotherNameInTheBody() {
+    void rejectsAMismatchedNameInTheBody() {
         cluster.post(MAPS, "{\"metadata\":{\"name\":\"a\"}}");
-        refuses(
+        assertRejected(
                 call("PUT", MAPS + "/a", "{\"metadata\":{\"name\":\"b\"}}"),
                 400,
                 "BadRequest",
@@ -154,8 +161,8 @@ class BadInputTest {
     }
 
     @Test
-    void refusesAnotherKindInTheBody() {
-        refuses(
+    void rejectsAMismatchedKindInTheBody() {
+        assertRejected(
                 call("POST", MAPS, "{\"apiVersion\":\"v1\",\"kind\":\"Secret\"}"),
                 400,
                 "BadRequest",
@@ -163,17 +170,17 @@ class BadInputTest {
     }
 
     @Test
-    void refusesAStaleResourceVersion() {
+    void rejectsAStaleResourceVersion() {
         var old = cluster.post(MAPS, "{\"metadata\":{\"name\":\"a\"}}");
         cluster.merge(MAPS + "/a", "{\"data\":{\"k\":\"v\"}}");
         Json.ensureObject(old, "data").put("k", "w");
-        refuses(
+        assertRejected(
                 call("PUT", MAPS + "/a", old.toString()),
                 409,
                 "Conflict",
                 "Operation cannot be fulfilled on configmaps \"a\": the object has been modified;"
                         + " please apply your changes to the latest version and try again");
-        refuses(
+        assertRejected(
                 call("PATCH", MAPS + "/a", "{\"metadata\":{\"resourceVersion\":\"1\"}}")
                         .typed("application/merge-patch+json"),
                 409,
@@ -182,8 +189,8 @@ class BadInputTest {
     }
 
     @Test
-    void refusesAResourceVersionOnCreation() {
-        refuses(
+    void rejectsAResourceVersionOnCreate() {
+        assertRejected(
                 call("POST", MAPS, "{\"metadata\":{\"name\":\"a\",\"resourceVersion\":\"7\"}}"),
                 400,
                 "BadRequest",
@@ -191,9 +198,9 @@ class BadInputTest {
     }
 
     @Test
-    void refusesWhatExistsAlready() {
+    void rejectsCreatingAnExistingObject() {
         cluster.post(MAPS, "{\"metadata\":{\"name\":\"a\"}}");
-        refuses(
+        assertRejected(
                 call("POST", MAPS, "{\"metadata\":{\"name\":\"a\"}}"),
                 409,
                 "AlreadyExists",
@@ -201,18 +208,19 @@ class BadInputTest {
     }
 
     @Test
-    void doesNotKnowUnknownKindsAndPaths() {
+    void returns404ForUnknownKindsAndPaths() {
         String message = "the server could not find the requested resource";
-        refuses(call("GET", "/api/v1/unicorns", ""), 404, "NotFound", message);
-        refuses(call("GET", "/apis/none.example/v1", ""), 404, "NotFound", message);
-        refuses(call("GET", MAPS + "/a/log", ""), 404, "NotFound", message);
+        assertRejected(call("GET", "/api/v1/unicorns", ""), 404, "NotFound", message);
+        assertRejected(call("GET", "/apis/none.example/v1", ""), 404, "NotFound", message);
+        assertRejected(call("GET", MAPS + "/a/log", ""), 404, "NotFound", message);
     }
 
     @Test
-    void doesNotFindWhatIsNotThere() {
-        refuses(call("GET", MAPS + "/a", ""), 404, "NotFound", "configmaps \"a\" not found");
-        refuses(call("DELETE", MAPS + "/a", ""), 404, "NotFound", "configmaps \"a\" not found");
-        refuses(
+    void returns404ForMissingObjects() {
+        assertRejected(call("GET", MAPS + "/a", ""), 404, "NotFound", "configmaps \"a\" not found");
+        assertRejected(
+                call("DELETE", MAPS + "/a", ""), 404, "NotFound", "configmaps \"a\" not found");
+        assertRejected(
                 call("PUT", "/apis/apps/v1/namespaces/default/replicasets/a", "{}"),
                 404,
                 "NotFound",
@@ -220,14 +228,15 @@ class BadInputTest {
     }
 
     @Test
-    void doesNotAllowVerbsThatARouteLacks() {
-        refuses(call("PUT", MAPS, "{}"), 405, "MethodNotAllowed", "does not allow this method");
-        refuses(
+    void returns405ForUnsupportedVerbs() {
+        assertRejected(
+                call("PUT", MAPS, "{}"), 405, "MethodNotAllowed", "does not allow this method");
+        assertRejected(
                 call("POST", "/api/v1/configmaps", "{}"),
                 405,
                 "MethodNotAllowed",
                 "does not allow this method");
-        refuses(
+        assertRejected(
                 call("DELETE", "/api/v1/namespaces", ""),
                 405,
                 "MethodNotAllowed",
@@ -235,8 +244,8 @@ class BadInputTest {
     }
 
     @Test
-    void refusesNamespacesThatAreMissingOrTerminating() {
-        refuses(
+    void rejectsMissingOrTerminatingNamespaces() {
+        assertRejected(
                 call(
                         "POST",
                         "/api/v1/namespaces/gone/configmaps",
@@ -246,7 +255,7 @@ class BadInputTest {
                 "namespaces \"gone\" not found");
         cluster.post("/api/v1/namespaces", "{\"metadata\":{\"name\":\"ending\"}}");
         cluster.delete("/api/v1/namespaces/ending");
-        refuses(
+        assertRejected(
                 call(
                         "POST",
                         "/api/v1/namespaces/ending/configmaps",
@@ -258,8 +267,8 @@ class BadInputTest {
     }
 
     @Test
-    void refusesUnknownPatchesAndTellsWhatItTakes() {
-        refuses(
+    void rejectsUnknownPatchTypesAndListsTheSupportedOnes() {
+        assertRejected(
                 call("PATCH", MAPS + "/a", "{}").typed("application/foo"),
                 415,
                 "UnsupportedMediaType",
@@ -269,79 +278,82 @@ class BadInputTest {
     }
 
     @Test
-    void refusesUnknownMediaTypes() {
-        refuses(
+    void rejectsUnknownMediaTypes() {
+        assertRejected(
                 call("POST", MAPS, "x").typed("text/plain"),
                 415,
                 "UnsupportedMediaType",
                 "accepted media types include: application/json");
-        refuses(
+        assertRejected(
                 call("GET", MAPS, "").accepting("application/xml"),
                 406,
                 "NotAcceptable",
                 "only the following media types are accepted: application/json, application/yaml");
     }
 
-    /** As upstream without the feature {@code CBORServingAndStorage}; clients then send JSON. */
+    /**
+     * Matches upstream without the {@code CBORServingAndStorage} feature gate; clients then fall
+     * back to JSON.
+     */
     @Test
-    void refusesCbor() {
+    void rejectsCbor() {
         for (var type : List.of("application/cbor", "application/cbor-seq")) {
-            refuses(
+            assertRejected(
                     call("POST", MAPS, "\u00a0").typed(type),
                     415,
                     "UnsupportedMediaType",
                     "accepted media types include: application/json");
-            refuses(
+            assertRejected(
                     call("GET", MAPS, "").accepting(type),
                     406,
                     "NotAcceptable",
                     "only the following media types are accepted: application/json,"
                             + " application/yaml");
         }
-        refuses(
+        assertRejected(
                 call("PATCH", MAPS + "/a?fieldManager=m", "\u00a0")
                         .typed("application/apply-patch+cbor"),
                 415,
                 "UnsupportedMediaType",
                 "application/apply-patch+yaml");
-        var answer = cluster.send(call("GET", MAPS, "").accepting("application/cbor, */*"));
-        assertThat(((ApiResponse.Document) answer).contentType()).isEqualTo("application/json");
+        var response = cluster.send(call("GET", MAPS, "").accepting("application/cbor, */*"));
+        assertThat(((ApiResponse.Document) response).contentType()).isEqualTo("application/json");
     }
 
     @Test
-    void refusesUnknownSelectors() {
-        refuses(
+    void rejectsUnknownSelectors() {
+        assertRejected(
                 call("GET", MAPS + "?fieldSelector=spec.x%3Dy", ""),
                 400,
                 "BadRequest",
                 "\"spec.x\" is not a known field selector");
-        refuses(call("GET", MAPS + "?labelSelector=a%3D%3D%3Db", ""), 400, "BadRequest", "");
+        assertRejected(call("GET", MAPS + "?labelSelector=a%3D%3D%3Db", ""), 400, "BadRequest", "");
     }
 
     @Test
-    void refusesInvalidListOptions() {
-        refuses(
+    void rejectsInvalidListOptions() {
+        assertRejected(
                 call("GET", MAPS + "?resourceVersionMatch=Exact", ""),
                 422,
                 "Invalid",
                 "ListOptions.meta.k8s.io \"\" is invalid: resourceVersionMatch: Forbidden:"
                         + " resourceVersionMatch is forbidden unless resourceVersion is provided");
-        refuses(
+        assertRejected(
                 call("GET", MAPS + "?resourceVersionMatch=Exact&resourceVersion=0", ""),
                 422,
                 "Invalid",
                 "resourceVersionMatch \"exact\" is forbidden for resourceVersion \"0\"");
-        refuses(
+        assertRejected(
                 call("GET", MAPS + "?continue=nonsense", ""),
                 400,
                 "BadRequest",
                 "continue key is not valid");
-        refuses(
+        assertRejected(
                 call("GET", MAPS + "?watch=1&sendInitialEvents=true", ""),
                 422,
                 "Invalid",
                 "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan");
-        refuses(
+        assertRejected(
                 call(
                         "GET",
                         MAPS + "?resourceVersion=99999999&resourceVersionMatch=NotOlderThan",
@@ -352,14 +364,14 @@ class BadInputTest {
     }
 
     @Test
-    void refusesInvalidDeleteOptions() {
+    void rejectsInvalidDeleteOptions() {
         cluster.post(MAPS, "{\"metadata\":{\"name\":\"a\"}}");
-        refuses(
+        assertRejected(
                 call("DELETE", MAPS + "/a", "{\"propagationPolicy\":\"Sideways\"}"),
                 422,
                 "Invalid",
                 "propagationPolicy");
-        refuses(
+        assertRejected(
                 call("DELETE", MAPS + "/a", "{\"preconditions\":{\"uid\":\"other\"}}"),
                 409,
                 "Conflict",
@@ -367,16 +379,16 @@ class BadInputTest {
     }
 
     @Test
-    void refusesJsonPatchesThatDoNotFit() {
+    void rejectsJsonPatchesThatDoNotApply() {
         cluster.post(MAPS, "{\"metadata\":{\"name\":\"a\"}}");
         var patch =
                 call("PATCH", MAPS + "/a", "[{\"op\":\"remove\",\"path\":\"/data/none\"}]")
                         .typed("application/json-patch+json");
-        refuses(patch, 422, "Invalid", "the server rejected our request");
+        assertRejected(patch, 422, "Invalid", "the server rejected our request");
     }
 
     @Test
-    void refusesDryRunsThatAreNotAll() {
-        refuses(call("POST", MAPS + "?dryRun=Some", "{}"), 422, "Invalid", "dryRun");
+    void rejectsDryRunValuesOtherThanAll() {
+        assertRejected(call("POST", MAPS + "?dryRun=Some", "{}"), 422, "Invalid", "dryRun");
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,14 +39,14 @@ class BootstrapTokensTest {
                         .formatted(data));
     }
 
-    private void assertRefused(String token, String reason) {
+    private void assertRejected(String token, String reason) {
         assertThatThrownBy(() -> cluster.server.tokens().authenticate(token, List.of()))
                 .isInstanceOf(InvalidTokenException.class)
                 .hasMessageContaining(reason);
     }
 
     @Test
-    void aTokenIsAUserOfTheBootstrappers() {
+    void authenticatesATokenAsAMemberOfBootstrappers() {
         secret(
                 ",\"usage-bootstrap-authentication\":\"true\",\"expiration\":\"2026-01-01T01:00:00Z\",\"auth-extra-groups\":\"system:bootstrappers:kubeadm:default-node-token\"");
         var user =
@@ -56,29 +56,29 @@ class BootstrapTokensTest {
         assertThat(user.groups())
                 .containsExactly(
                         "system:bootstrappers", "system:bootstrappers:kubeadm:default-node-token");
-        assertRefused("abcdef.0123456789abcdee", "unknown bootstrap token");
-        assertRefused("abcdeg.0123456789abcdef", "unknown bootstrap token");
+        assertRejected("abcdef.0123456789abcdee", "unknown bootstrap token");
+        assertRejected("abcdeg.0123456789abcdef", "unknown bootstrap token");
         assertThat(cluster.server.tokens().authenticate("abcdef.0123", List.of())).isNull();
     }
 
     @Test
-    void refusesExpiredTokens() {
+    void rejectsExpiredTokens() {
         secret(
                 ",\"usage-bootstrap-authentication\":\"true\",\"expiration\":\"2026-01-01T00:00:00Z\"");
-        assertRefused(TOKEN, "bootstrap token abcdef has expired");
+        assertRejected(TOKEN, "bootstrap token abcdef has expired");
     }
 
     @Test
-    void refusesTokensForOtherUses() {
+    void rejectsTokensWithoutTheAuthenticationUsage() {
         secret(",\"usage-bootstrap-signing\":\"true\"");
-        assertRefused(TOKEN, "is not for authentication");
+        assertRejected(TOKEN, "is not for authentication");
     }
 
     @Test
-    void refusesGroupsBeyondTheBootstrappers() {
+    void rejectsGroupsOutsideBootstrappers() {
         secret(
                 ",\"usage-bootstrap-authentication\":\"true\",\"auth-extra-groups\":\"system:masters\"");
-        assertRefused(TOKEN, "invalid group 'system:masters'");
+        assertRejected(TOKEN, "invalid group 'system:masters'");
     }
 
     private ObjectNode review(String audiences) {
@@ -90,13 +90,13 @@ class BootstrapTokensTest {
                 "status");
     }
 
-    /** Another server that asks for its own audience must not let such a token in. */
+    /** A server that reviews a token for its own audience must not accept a bootstrap token. */
     @Test
-    void aTokenIsMeantForThisServerAlone() {
+    void aTokenIsValidOnlyForTheApiServerAudience() {
         secret(",\"usage-bootstrap-authentication\":\"true\"");
         String own = "https://kubernetes.default.svc.cluster.local";
-        for (String asked : List.of("", "\"vault\",\"" + own + "\"")) {
-            ObjectNode status = review(asked);
+        for (String requested : List.of("", "\"vault\",\"" + own + "\"")) {
+            ObjectNode status = review(requested);
             assertThat(status.path("audiences").toString()).isEqualTo("[\"" + own + "\"]");
             assertThat(Json.at(status, "user", "groups").toString())
                     .isEqualTo("[\"system:bootstrappers\",\"system:authenticated\"]");

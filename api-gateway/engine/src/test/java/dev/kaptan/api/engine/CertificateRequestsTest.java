@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.model.json.Json;
 
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -21,7 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.util.Base64;
 
-/** Who may ask for certificates, approve them and sign them, with upstream's answers. */
+/** Tests who may request, approve and sign certificates, with upstream's responses. */
 class CertificateRequestsTest {
 
     private static final String REQUESTS =
@@ -39,7 +39,9 @@ class CertificateRequestsTest {
         cluster.close();
     }
 
-    /** Of the key pair {@code signed}, for the public key of {@code keys}. */
+    /**
+     * Returns a CSR for the public key of {@code keys}, signed with the key pair {@code signed}.
+     */
     private String request(String subject, KeyPair signed) {
         try {
             var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(signed.getPrivate());
@@ -65,37 +67,37 @@ class CertificateRequestsTest {
                 .formatted(name, signer, request, more);
     }
 
-    private String refusal(String body) {
+    private String rejection(String body) {
         return String.valueOf(cluster.failure(call("POST", REQUESTS, body)).getMessage());
     }
 
     @Test
-    void refusesWhatNobodyCouldSign() {
+    void rejectsRequestsThatCannotBeSigned() {
         String good = request("CN=ann", keys);
-        assertThat(refusal(object("a", CLIENT, "AAAA", "")))
+        assertThat(rejection(object("a", CLIENT, "AAAA", "")))
                 .contains(
                         "spec.request: Invalid value: \"AAAA\": PEM block type must be CERTIFICATE"
                                 + " REQUEST");
-        assertThat(refusal(object("a", CLIENT, request("CN=ann", TestServer.keys()), "")))
+        assertThat(rejection(object("a", CLIENT, request("CN=ann", TestServer.keys()), "")))
                 .contains("the signature was not made with the key of the request");
-        assertThat(refusal(object("a", "nosigner", good, "")))
+        assertThat(rejection(object("a", "nosigner", good, "")))
                 .contains("must be a fully qualified domain and path of the form");
-        assertThat(refusal(object("a", "example/x", good, "")))
+        assertThat(rejection(object("a", "example/x", good, "")))
                 .contains("should be a domain with at least two segments separated by dots");
-        assertThat(refusal(object("a", "kubernetes.io/legacy-unknown", good, "")))
+        assertThat(rejection(object("a", "kubernetes.io/legacy-unknown", good, "")))
                 .contains("the legacy signerName is not allowed via this API version");
-        assertThat(refusal(object("a", CLIENT, good, ",\"expirationSeconds\":599")))
+        assertThat(rejection(object("a", CLIENT, good, ",\"expirationSeconds\":599")))
                 .contains("may not specify a duration less than 600 seconds (10 minutes)");
-        assertThat(refusal(object("a", CLIENT, good, "").replace("client auth", "tea making")))
+        assertThat(rejection(object("a", CLIENT, good, "").replace("client auth", "tea making")))
                 .contains("spec.usages[0]: Unsupported value: \"tea making\"");
-        assertThat(refusal(object("a", CLIENT, request("O=system:masters,CN=ann", keys), "")))
+        assertThat(rejection(object("a", CLIENT, request("O=system:masters,CN=ann", keys), "")))
                 .contains(
                         "use of kubernetes.io/kube-apiserver-client signer with system:masters"
                                 + " group is not allowed");
     }
 
     @Test
-    void approvalsNeedTheRightForTheSigner() {
+    void approvalRequiresPermissionForTheSigner() {
         cluster.post(REQUESTS, object("r", CLIENT, request("CN=bob", keys), ""));
         grant("certificatesigningrequests/approval", "update", "patch", "");
         var approval =
@@ -113,7 +115,7 @@ class CertificateRequestsTest {
     }
 
     @Test
-    void signingNeedsTheRightForTheSigner() {
+    void signingRequiresPermissionForTheSigner() {
         cluster.post(REQUESTS, object("r", CLIENT, request("CN=bob", keys), ""));
         grant("certificatesigningrequests/status", "update", "patch", "");
         String failed = APPROVED.replace("Approved", "Failed");

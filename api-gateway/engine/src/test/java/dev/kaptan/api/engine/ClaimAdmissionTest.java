@@ -1,18 +1,18 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** What admission does to claims and volumes. */
+/** Tests admission of PersistentVolumeClaims and PersistentVolumes. */
 class ClaimAdmissionTest {
     private static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
     private static final String CLASSES = "/apis/storage.k8s.io/v1/storageclasses";
@@ -57,7 +57,7 @@ class ClaimAdmissionTest {
     }
 
     @Test
-    void aClaimGrowsOnlyWhereItsClassLetsIt() {
+    void aClaimCanGrowOnlyIfItsClassAllowsExpansion() {
         storageClass("fixed", false, false);
         storageClass("elastic", false, true);
         for (var name : new String[] {"fixed", "elastic"}) {

@@ -1,17 +1,17 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** What fills a claim's volume, under both names that drivers look for. */
+/** Tests a claim's data source in both of the fields that drivers read. */
 class ClaimSourcesTest {
 
     private static final String PATH = "/api/v1/namespaces/default/persistentvolumeclaims";
@@ -36,35 +36,35 @@ class ClaimSourcesTest {
 
     @Test
     void aSnapshotIsNamedInBothFields() {
-        ObjectNode made = cluster.post(PATH, claim("\"dataSourceRef\": " + SNAPSHOT));
-        assertThat(Json.at(made, "spec", "dataSource").toString()).isEqualTo(SNAPSHOT);
-        ObjectNode sentAgain = made.deepCopy();
+        ObjectNode created = cluster.post(PATH, claim("\"dataSourceRef\": " + SNAPSHOT));
+        assertThat(Json.at(created, "spec", "dataSource").toString()).isEqualTo(SNAPSHOT);
+        ObjectNode sentAgain = created.deepCopy();
         ((ObjectNode) sentAgain.path("spec")).remove("dataSource");
         assertThat(cluster.put(PATH + "/data", sentAgain).path("spec"))
-                .isEqualTo(made.path("spec"));
+                .isEqualTo(created.path("spec"));
         ((ObjectNode) Json.at(sentAgain, "spec", "dataSourceRef")).put("name", "two");
-        var refusal = cluster.failure(call("PUT", PATH + "/data", sentAgain.toString()));
-        assertThat(refusal.getMessage()).contains("spec is immutable after creation");
+        var rejection = cluster.failure(call("PUT", PATH + "/data", sentAgain.toString()));
+        assertThat(rejection.getMessage()).contains("spec is immutable after creation");
     }
 
     @Test
-    void theOldFieldNamesClaimsAndSnapshotsAlone() {
-        ObjectNode made =
+    void theLegacyFieldAllowsOnlyClaimsAndSnapshots() {
+        ObjectNode created =
                 cluster.post(
                         PATH,
                         claim(
                                 "\"dataSource\":"
                                         + " {\"apiGroup\":\"a.b\",\"kind\":\"C\",\"name\":\"d\"}"));
-        assertThat(made.path("spec").has("dataSource")).isFalse();
+        assertThat(created.path("spec").has("dataSource")).isFalse();
 
-        ObjectNode sentAgain = made.deepCopy();
+        ObjectNode sentAgain = created.deepCopy();
         Json.ensureObject(sentAgain, "spec", "dataSource")
                 .put("apiGroup", "a.b")
                 .put("kind", "C")
                 .put("name", "d");
         assertThat(
-                        cluster.put(PATH + "/" + Json.text(made, "metadata", "name"), sentAgain)
+                        cluster.put(PATH + "/" + Json.text(created, "metadata", "name"), sentAgain)
                                 .path("spec"))
-                .isEqualTo(made.path("spec"));
+                .isEqualTo(created.path("spec"));
     }
 }

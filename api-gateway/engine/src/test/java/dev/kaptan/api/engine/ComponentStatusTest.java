@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** {@code kubectl get componentstatuses}. */
+/** Tests {@code kubectl get componentstatuses}. */
 class ComponentStatusTest {
 
     private static final String PATH = "/api/v1/componentstatuses";
@@ -34,7 +34,7 @@ class ComponentStatusTest {
     }
 
     @Test
-    void saysHowEachComponentIs() {
+    void reportsTheHealthOfEachComponent() {
         assertThat(names("")).containsExactly("controller-manager", "etcd-0", "scheduler");
         assertThat(names("?fieldSelector=metadata.name=scheduler")).containsExactly("scheduler");
         assertThat(names("?labelSelector=a")).isEmpty();

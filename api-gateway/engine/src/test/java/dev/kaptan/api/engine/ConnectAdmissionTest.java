@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse.Proxy;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Proxy;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Base64;
 
-/** Webhooks and policies about streams and proxies: the operation {@code CONNECT}. */
+/** Tests webhooks and policies for streams and proxies, which use the {@code CONNECT} operation. */
 class ConnectAdmissionTest {
 
     private static final String API = "/apis/admissionregistration.k8s.io/v1/";
@@ -82,29 +82,29 @@ class ConnectAdmissionTest {
                     portforward?ports=80&ports=443                   | PodPortForwardOptions | "ports": [80, 443]
                     proxy/a/b?c=d                                    | PodProxyOptions       | "path": "/a/b"
                     """)
-    void tellsWhatTheClientWants(String path, String kind, String fields) {
+    void sendsTheConnectOptionsToWebhooks(String path, String kind, String fields) {
         registerWebhook();
 
-        var refused = cluster.failure(call("GET", PODS + "/web/" + path, ""));
+        var rejected = cluster.failure(call("GET", PODS + "/web/" + path, ""));
 
-        assertThat(refused)
+        assertThat(rejected)
                 .hasMessage(
                         "admission webhook \"connect.example.com\" denied the request: not today");
-        ObjectNode question = hook.questions().getFirst();
-        assertThat(Json.text(question, "operation")).isEqualTo("CONNECT");
-        assertThat(Json.text(question, "name")).isEqualTo("web");
-        assertThat(question.path("kind"))
+        ObjectNode request = hook.requests().getFirst();
+        assertThat(Json.text(request, "operation")).isEqualTo("CONNECT");
+        assertThat(Json.text(request, "name")).isEqualTo("web");
+        assertThat(request.path("kind"))
                 .isEqualTo(
                         Json.parse(
                                 "{\"group\": \"\", \"version\": \"v1\", \"kind\": \"%s\"}"
                                         .formatted(kind)));
-        assertThat(question.path("object"))
+        assertThat(request.path("object"))
                 .isEqualTo(
                         Json.parse(
                                 "{\"kind\": \"%s\", \"apiVersion\": \"v1\", %s}"
                                         .formatted(kind, fields)));
-        assertThat(question.path("oldObject").isNull()).isTrue();
-        assertThat(question.path("options").isNull()).isTrue();
+        assertThat(request.path("oldObject").isNull()).isTrue();
+        assertThat(request.path("options").isNull()).isTrue();
     }
 
     private void registerPatch(String operation) {
@@ -114,7 +114,7 @@ class ConnectAdmissionTest {
         registerWebhook(API + "mutatingwebhookconfigurations");
     }
 
-    /** As upstream, which connects with the options that webhooks leave. */
+    /** As upstream, the connection uses the options as mutated by webhooks. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -126,17 +126,17 @@ class ConnectAdmissionTest {
                     attach?stdout=1          | {"op": "add", "path": "/container", "value": "main"} | /attach/default/web/main?output=1
                     portforward?ports=80     | {"op": "replace", "path": "/ports/0", "value": 8080} | /portForward/default/web?port=8080
                     """)
-    void webhooksChangeWhatIsConnected(String path, String patch, String asked) {
+    void webhooksCanMutateConnectOptions(String path, String patch, String requested) {
         registerPatch(patch);
 
         assertThat(cluster.send(call("POST", PODS + "/web/" + path, "")))
                 .isInstanceOfSatisfying(
                         NodeStream.class,
-                        stream -> assertThat(stream.pathAndQuery()).isEqualTo(asked));
+                        stream -> assertThat(stream.pathAndQuery()).isEqualTo(requested));
     }
 
     @Test
-    void webhooksChangeThePathBehindAProxy() {
+    void webhooksCanMutateTheProxyPath() {
         registerPatch("{\"op\": \"replace\", \"path\": \"/path\", \"value\": \"/c\"}");
 
         assertThat(cluster.send(call("GET", "/api/v1/nodes/n1/proxy/a/b", "")))
@@ -145,26 +145,26 @@ class ConnectAdmissionTest {
     }
 
     @Test
-    void readingLogsIsNoConnection() {
+    void readingLogsIsNotAConnectOperation() {
         registerWebhook();
 
         assertThat(cluster.send(call("GET", PODS + "/web/log", ""))).isInstanceOf(NodeStream.class);
-        assertThat(hook.questions()).isEmpty();
+        assertThat(hook.requests()).isEmpty();
     }
 
     @Test
-    void noConnectionIsARehearsal() {
+    void aConnectionIsNeverADryRun() {
         String exec = PODS + "/web/exec?stdout=true&command=ls&dryRun=";
         assertThat(cluster.send(call("POST", exec + "true", ""))).isInstanceOf(NodeStream.class);
         registerWebhook();
 
         assertThat(cluster.failure(call("POST", exec + "All", "")))
                 .hasMessageContaining("not today");
-        assertThat(hook.questions().getFirst().path("dryRun").asBoolean(true)).isFalse();
+        assertThat(hook.requests().getFirst().path("dryRun").asBoolean(true)).isFalse();
     }
 
     @Test
-    void policiesMayRefuseConnections() {
+    void policiesCanRejectConnections() {
         cluster.post(
                 POLICIES,
                 """

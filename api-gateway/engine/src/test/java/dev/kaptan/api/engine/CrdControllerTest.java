@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Several definitions, several servers, and restarts. */
+/** Tests multiple CRDs, multiple servers and restarts. */
 class CrdControllerTest {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
@@ -28,7 +28,7 @@ class CrdControllerTest {
             "/registry/apiextensions.k8s.io/customresourcedefinitions/broken.example.com";
 
     private final TestServer cluster = new TestServer();
-    private final TestCrds definitions = new TestCrds(cluster);
+    private final TestCrds testCrds = new TestCrds(cluster);
 
     @AfterEach
     void close() {
@@ -40,37 +40,37 @@ class CrdControllerTest {
     }
 
     private static ObjectNode named(String plural, String field, String name) {
-        ObjectNode definition = TestCrds.definition(plural);
+        ObjectNode definition = TestCrds.crd(plural);
         Json.ensureObject(definition, "spec", "names").put(field, name);
         return definition;
     }
 
     @Test
-    void refusesNamesThatAreTakenUntilTheyAreFree() {
-        definitions.serve(TestCrds.definition("crontabs"));
-        definitions.create(named("others", "kind", "CronTab"));
-        ObjectNode refused =
-                definitions.await(
+    void rejectsConflictingNamesUntilTheyAreFree() {
+        testCrds.serve(TestCrds.crd("crontabs"));
+        testCrds.create(named("others", "kind", "CronTab"));
+        ObjectNode rejected =
+                testCrds.await(
                         "others.example.com", each -> each.toString().contains("KindConflict"));
-        assertThat(refused.path("status").toString())
+        assertThat(rejected.path("status").toString())
                 .contains("\\\"CronTab\\\" is already in use", "not all names are accepted");
-        assertThat(definitions.codeOf(objects("others"))).isEqualTo(404);
-        assertThat(definitions.codeOf(objects("crontabs"))).isEqualTo(200);
+        assertThat(testCrds.codeOf(objects("others"))).isEqualTo(404);
+        assertThat(testCrds.codeOf(objects("crontabs"))).isEqualTo(200);
         cluster.delete(TestCrds.PATH + "/crontabs.example.com");
-        definitions.awaitCondition("others.example.com", "Established");
+        testCrds.awaitCondition("others.example.com", "Established");
         assertThat(cluster.get(objects("others")).path("items")).isEmpty();
     }
 
     @Test
-    void servesTheSameOnEveryServerOfAStore() {
+    void allServersOfAStoreServeTheSameCrds() {
         try (var other = new TestServer(Clock.systemUTC(), cluster.store)) {
-            definitions.serve(TestCrds.definition("crontabs"));
+            testCrds.serve(TestCrds.crd("crontabs"));
             var there = new TestCrds(other);
             assertThat(there.codeOf(objects("crontabs"))).isEqualTo(200);
             cluster.post(objects("crontabs"), "{\"metadata\":{\"name\":\"a\"}}");
             other.delete(TestCrds.PATH + "/crontabs.example.com");
-            definitions.awaitGone("crontabs.example.com");
-            definitions.awaitCode(objects("crontabs"), 404);
+            testCrds.awaitGone("crontabs.example.com");
+            testCrds.awaitCode(objects("crontabs"), 404);
             there.awaitCode(objects("crontabs"), 404);
         }
     }
@@ -81,7 +81,7 @@ class CrdControllerTest {
         var late = new DelayedWatchStore(cluster.store);
         try (var lagging = new TestServer(Clock.systemUTC(), late)) {
             late.slowDown(Duration.ofMillis(50));
-            definitions.serve(TestCrds.definition("crontabs"));
+            testCrds.serve(TestCrds.crd("crontabs"));
             assertThat(
                             lagging.post(objects("crontabs"), "{\"metadata\":{\"name\":\"a\"}}")
                                     .path("kind")
@@ -89,40 +89,40 @@ class CrdControllerTest {
                     .isEqualTo("CronTab");
             assertThat(new TestCrds(lagging).codeOf(objects("undefined"))).isEqualTo(404);
 
-            definitions.serve(TestCrds.definition("more"));
+            testCrds.serve(TestCrds.crd("more"));
             assertThat(lagging.get("/apis/example.com/v1").findValuesAsString("name"))
                     .contains("more");
         }
     }
 
     @Test
-    void servesEverythingAtOnceAfterARestart() {
-        definitions.serve(TestCrds.definition("crontabs"));
+    void servesAllCrdsImmediatelyAfterARestart() {
+        testCrds.serve(TestCrds.crd("crontabs"));
         cluster.post(objects("crontabs"), "{\"metadata\":{\"name\":\"a\"}}");
         try (var restarted = new TestServer(Clock.systemUTC(), cluster.store)) {
             assertThat(restarted.get(objects("crontabs")).path("items")).hasSize(1);
         }
     }
 
-    /** Its objects lie in the store all the same. */
+    /** The CRD's objects are still in the store. */
     @Test
-    void deletesADefinitionWhoseVersionsAreNotServedAnyMore() {
-        definitions.serve(TestCrds.definition("crontabs"));
+    void deletesACrdWhoseVersionsAreNoLongerServed() {
+        testCrds.serve(TestCrds.crd("crontabs"));
         cluster.post(objects("crontabs"), "{\"metadata\":{\"name\":\"a\"}}");
         String path = TestCrds.PATH + "/crontabs.example.com";
         ObjectNode definition = cluster.get(path);
         Json.objectsAt(definition, "spec", "versions").getFirst().put("served", false);
         cluster.put(path, definition);
-        definitions.awaitCode(objects("crontabs"), 404);
+        testCrds.awaitCode(objects("crontabs"), 404);
         cluster.delete(path);
-        definitions.awaitGone("crontabs.example.com");
-        definitions.serve(TestCrds.definition("crontabs"));
+        testCrds.awaitGone("crontabs.example.com");
+        testCrds.serve(TestCrds.crd("crontabs"));
         assertThat(cluster.get(objects("crontabs")).path("items")).isEmpty();
     }
 
     @Test
-    void leavesOutADefinitionThatCannotBeRead() {
-        definitions.serve(TestCrds.definition("crontabs"));
+    void skipsAnUnreadableCrd() {
+        testCrds.serve(TestCrds.crd("crontabs"));
         String broken =
                 """
                 {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
@@ -131,22 +131,21 @@ class CrdControllerTest {
                  "status": {"acceptedNames": [], "conditions": [{"type": "Established", "status": "True"}]}}
                 """;
         cluster.store.put(KEY, Json.bytes(Json.parse(broken)), 0);
-        definitions.serve(TestCrds.definition("more"));
-        assertThat(definitions.codeOf(objects("crontabs"))).isEqualTo(200);
-        assertThat(definitions.codeOf(objects("more"))).isEqualTo(200);
+        testCrds.serve(TestCrds.crd("more"));
+        assertThat(testCrds.codeOf(objects("crontabs"))).isEqualTo(200);
+        assertThat(testCrds.codeOf(objects("more"))).isEqualTo(200);
         assertThat(cluster.get(TestCrds.PATH).path("items")).hasSize(3);
         assertThat(
-                        definitions
-                                .awaitCondition("broken.example.com", "NonStructuralSchema")
+                        testCrds.awaitCondition("broken.example.com", "NonStructuralSchema")
                                 .path("status")
                                 .toString())
                 .contains("Violations");
     }
 
-    /** Creates, changes and deletes definitions at random beside a watch of ConfigMaps. */
+    /** Randomly creates, updates and deletes CRDs while watching ConfigMaps. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void servesWhatIsDefinedAndDisturbsNothingElse(long seed) throws Exception {
+    void crdChangesDoNotAffectOtherResources(long seed) throws Exception {
         var random = new SplittableRandom(seed);
         Map<String, Integer> expected = new HashMap<>();
         try (var maps = new BackgroundWatch(cluster, MAPS + "?watch=1", "application/json")) {
@@ -154,12 +153,12 @@ class CrdControllerTest {
                 String plural = List.of("as", "bs", "cs").get(random.nextInt(3));
                 String name = plural + ".example.com";
                 if (!expected.containsKey(plural)) {
-                    definitions.serve(TestCrds.definition(plural));
+                    testCrds.serve(TestCrds.crd(plural));
                     expected.put(plural, 0);
                 } else if (random.nextInt(3) == 0) {
                     cluster.delete(TestCrds.PATH + "/" + name);
-                    definitions.awaitGone(name);
-                    definitions.awaitCode(objects(plural), 404);
+                    testCrds.awaitGone(name);
+                    testCrds.awaitCode(objects(plural), 404);
                     expected.remove(plural);
                 } else if (random.nextBoolean()) {
                     cluster.post(objects(plural), "{\"metadata\":{\"generateName\":\"o-\"}}");

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** What clients can do with the objects of a custom kind, and how they learn of it. */
+/** Tests the operations on custom resources and their discovery. */
 class CustomKindsTest {
 
     private static final String TABS = "/apis/example.com/v1/namespaces/default/crontabs";
@@ -22,11 +22,11 @@ class CustomKindsTest {
                     + "\"spec\":{\"cronSpec\":\"x\",\"replicas\":2}}";
 
     private final TestServer cluster = new TestServer();
-    private final TestCrds definitions = new TestCrds(cluster);
+    private final TestCrds testCrds = new TestCrds(cluster);
 
     @BeforeEach
-    void define() {
-        ObjectNode definition = TestCrds.definition("crontabs");
+    void createCrd() {
+        ObjectNode definition = TestCrds.crd("crontabs");
         ObjectNode version = Json.objectsAt(definition, "spec", "versions").getFirst();
         version.putArray("selectableFields").addObject().put("jsonPath", ".spec.cronSpec");
         version.putArray("additionalPrinterColumns")
@@ -37,7 +37,7 @@ class CustomKindsTest {
         ObjectNode names = Json.ensureObject(definition, "spec", "names");
         names.putArray("shortNames").add("ct");
         names.putArray("categories").add("all");
-        definitions.serve(definition);
+        testCrds.serve(definition);
     }
 
     @AfterEach
@@ -50,7 +50,7 @@ class CustomKindsTest {
     }
 
     @Test
-    void takesEveryPatchButAStrategicOne() {
+    void acceptsEveryPatchTypeExceptStrategicMerge() {
         ObjectNode created = cluster.post(TABS, TAB);
         assertThat(generation(created)).isEqualTo(1);
         ObjectNode merged = cluster.merge(TABS + "/a", "{\"spec\":{\"replicas\":3}}");
@@ -62,10 +62,10 @@ class CustomKindsTest {
                         "[{\"op\":\"replace\",\"path\":\"/spec/cronSpec\",\"value\":\"y\"}]"));
         assertThat(cluster.get(TABS + "/a").path("spec"))
                 .hasToString("{\"cronSpec\":\"y\",\"replicas\":3}");
-        var refused = cluster.failure(patch(TABS + "/a", "strategic-merge-patch+json", "{}"));
-        assertThat(refused.code()).isEqualTo(415);
-        assertThat(refused).hasMessageContaining("application/merge-patch+json");
-        assertThat(refused.getMessage()).doesNotContain("strategic");
+        var rejected = cluster.failure(patch(TABS + "/a", "strategic-merge-patch+json", "{}"));
+        assertThat(rejected.code()).isEqualTo(415);
+        assertThat(rejected).hasMessageContaining("application/merge-patch+json");
+        assertThat(rejected.getMessage()).doesNotContain("strategic");
     }
 
     private static int generation(ObjectNode object) {
@@ -73,7 +73,7 @@ class CustomKindsTest {
     }
 
     @Test
-    void appliesOnTheServer() {
+    void supportsServerSideApply() {
         String path = TABS + "/a?fieldManager=me";
         assertThat(TestServer.code(cluster.send(patch(path, "apply-patch+yaml", TAB))))
                 .isEqualTo(201);
@@ -88,7 +88,7 @@ class CustomKindsTest {
     }
 
     @Test
-    void keepsStatusAndSpecApart() {
+    void updatesStatusAndSpecSeparately() {
         cluster.post(TABS, TAB);
         ObjectNode status =
                 cluster.merge(
@@ -114,8 +114,8 @@ class CustomKindsTest {
         cluster.post(TABS, TAB);
         cluster.post(TABS, TAB.replace("\"a\"", "\"b\"").replace("\"x\"", "\"y\""));
         assertThat(cluster.get(TABS + "?fieldSelector=spec.cronSpec%3Dy").path("items")).hasSize(1);
-        var refused = cluster.failure(call("GET", TABS + "?fieldSelector=spec.replicas%3D2", ""));
-        assertThat(refused.code()).isEqualTo(400);
+        var rejected = cluster.failure(call("GET", TABS + "?fieldSelector=spec.replicas%3D2", ""));
+        assertThat(rejected.code()).isEqualTo(400);
         cluster.send(call("DELETE", TABS + "?fieldSelector=spec.cronSpec%3Dy", ""));
         assertThat(cluster.get(TABS).path("items")).hasSize(1);
     }
@@ -136,7 +136,7 @@ class CustomKindsTest {
     }
 
     @Test
-    void isDescribedAndForgotten() {
+    void appearsInAndDisappearsFromApiDescriptions() {
         ObjectNode resources = cluster.get("/apis/example.com/v1");
         assertThat(resources.path("resources").findValuesAsString("name"))
                 .containsExactly("crontabs", "crontabs/status", "crontabs/scale");
@@ -155,7 +155,7 @@ class CustomKindsTest {
                 .contains("application/merge-patch+json")
                 .doesNotContain("strategic-merge-patch");
         cluster.delete(TestCrds.PATH + "/crontabs.example.com");
-        definitions.awaitCode("/apis/example.com", 404);
+        testCrds.awaitCode("/apis/example.com", 404);
         assertThat(cluster.get("/openapi/v3").path("paths").toString())
                 .isNotEqualTo(hash)
                 .doesNotContain("example.com");

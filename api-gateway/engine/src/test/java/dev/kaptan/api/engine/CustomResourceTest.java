@@ -1,23 +1,23 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** A CustomResourceDefinition from its creation to its end, and its objects meanwhile. */
+/** Tests the lifecycle of a CustomResourceDefinition and its objects. */
 class CustomResourceTest {
 
     private static final String TABS = "/apis/example.com/v1/namespaces/default/crontabs";
 
     private final TestServer cluster = new TestServer();
-    private final TestCrds definitions = new TestCrds(cluster);
+    private final TestCrds testCrds = new TestCrds(cluster);
 
     @AfterEach
     void close() {
@@ -33,10 +33,10 @@ class CustomResourceTest {
     }
 
     @Test
-    void servesObjectsOnceTheDefinitionIsEstablished() throws Exception {
-        ObjectNode created = definitions.create("crontabs");
+    void servesObjectsOnceTheCrdIsEstablished() throws Exception {
+        ObjectNode created = testCrds.create("crontabs");
         assertThat(Json.at(created, "status", "storedVersions")).hasToString("[\"v1\"]");
-        ObjectNode established = definitions.awaitCondition("crontabs.example.com", "Established");
+        ObjectNode established = testCrds.awaitCondition("crontabs.example.com", "Established");
         assertThat(Json.text(established, "status", "acceptedNames", "kind")).isEqualTo("CronTab");
         ObjectNode stored = cluster.post(TABS, tab("a", 3));
         assertThat(Json.at(stored, "metadata", "generation").asInt()).isEqualTo(1);
@@ -45,18 +45,18 @@ class CustomResourceTest {
     }
 
     @Test
-    void deletesAllObjectsBeforeTheDefinitionGoes() throws Exception {
-        definitions.create("crontabs");
-        definitions.awaitCondition("crontabs.example.com", "Established");
+    void deletesAllObjectsBeforeRemovingTheCrd() throws Exception {
+        testCrds.create("crontabs");
+        testCrds.awaitCondition("crontabs.example.com", "Established");
         cluster.post(TABS, tab("a", 1));
         try (var watch = new BackgroundWatch(cluster, TABS + "?watch=1", "application/json")) {
             watch.expect("ADDED", "a");
-            ObjectNode answer = cluster.delete(TestCrds.PATH + "/crontabs.example.com");
-            assertThat(Json.text(answer, "metadata", "deletionTimestamp")).isNotEmpty();
+            ObjectNode response = cluster.delete(TestCrds.PATH + "/crontabs.example.com");
+            assertThat(Json.text(response, "metadata", "deletionTimestamp")).isNotEmpty();
             watch.expect("DELETED", "a");
             watch.awaitEnd();
         }
-        definitions.awaitGone("crontabs.example.com");
+        testCrds.awaitGone("crontabs.example.com");
         assertThat(cluster.failure(call("GET", TABS, "")).code()).isEqualTo(404);
         assertThat(cluster.store.list("/registry/example.com/", null, 0, 0).entries()).isEmpty();
     }

@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine;
 
+import static dev.kaptan.api.engine.TestServer.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import static dev.kaptan.api.engine.TestServer.call;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,13 +19,15 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Clock;
 import java.util.function.UnaryOperator;
 
-/** Objects that are served in several versions: {@code spec.host} of v1 is split in v2. */
+/**
+ * Tests custom resources served in several versions; v2 splits the {@code spec.host} field of v1.
+ */
 class CustomVersionsTest {
 
     private static final String V1 = "/apis/example.com/v1/namespaces/default/crontabs";
     private static final String V2 = "/apis/example.com/v2/namespaces/default/crontabs";
 
-    /** What the webhook answers to a review. */
+    /** Produces the webhook's response to a ConversionReview. */
     private volatile UnaryOperator<ObjectNode> webhook = CustomVersionsTest::converted;
 
     private final Clock clock = Clock.systemUTC();
@@ -35,7 +37,7 @@ class CustomVersionsTest {
                     new InMemoryKeyValueStore(clock),
                     AdmissionConfig.BUILT_IN,
                     (endpoint, json, timeout) -> Json.bytes(webhook.apply(Json.parseObject(json))));
-    private final TestCrds definitions = new TestCrds(cluster);
+    private final TestCrds testCrds = new TestCrds(cluster);
 
     @AfterEach
     void close() {
@@ -43,9 +45,9 @@ class CustomVersionsTest {
     }
 
     private static ObjectNode converted(ObjectNode review) {
-        ObjectNode answer = Json.object();
-        answer.put("kind", "ConversionReview").put("apiVersion", "apiextensions.k8s.io/v1");
-        ObjectNode response = answer.putObject("response");
+        ObjectNode reply = Json.object();
+        reply.put("kind", "ConversionReview").put("apiVersion", "apiextensions.k8s.io/v1");
+        ObjectNode response = reply.putObject("response");
         response.put("uid", Json.text(review, "request", "uid"));
         response.putObject("result").put("status", "Success");
         var objects = response.putArray("convertedObjects");
@@ -61,11 +63,11 @@ class CustomVersionsTest {
             }
             objects.add(object.put("apiVersion", version));
         }
-        return answer;
+        return reply;
     }
 
     private static ObjectNode twoVersions(boolean byWebhook) {
-        ObjectNode definition = TestCrds.definition("crontabs");
+        ObjectNode definition = TestCrds.crd("crontabs");
         ObjectNode v2 =
                 Json.parseObject(
                         """
@@ -91,8 +93,8 @@ class CustomVersionsTest {
     }
 
     @Test
-    void servesEveryVersionOfWhatIsStoredInOne() {
-        definitions.serve(twoVersions(false));
+    void servesAllVersionsFromOneStorageVersion() {
+        testCrds.serve(twoVersions(false));
         cluster.post(V2, tab("a", "{\"cronSpec\":\"x\",\"host\":\"lost\"}"));
         ObjectNode first = cluster.get(V1 + "/a");
         assertThat(Json.text(first, "apiVersion")).isEqualTo("example.com/v1");
@@ -107,17 +109,17 @@ class CustomVersionsTest {
     void warnsOfADeprecatedVersion() {
         ObjectNode definition = twoVersions(false);
         Json.objectsAt(definition, "spec", "versions").getFirst().put("deprecated", true);
-        definitions.serve(definition);
-        var answer = (ApiResponse.Document) cluster.send(call("GET", V1, ""));
-        assertThat(answer.warnings())
+        testCrds.serve(definition);
+        var response = (ApiResponse.Document) cluster.send(call("GET", V1, ""));
+        assertThat(response.warnings())
                 .containsExactly(
                         "example.com/v1 CronTab is deprecated; use example.com/v2 CronTab");
         assertThat(((ApiResponse.Document) cluster.send(call("GET", V2, ""))).warnings()).isEmpty();
     }
 
     @Test
-    void keepsWhatIsStoredInAnOlderVersion() {
-        ObjectNode definition = definitions.serve(twoVersions(false));
+    void keepsObjectsStoredInAnOlderVersion() {
+        ObjectNode definition = testCrds.serve(twoVersions(false));
         cluster.post(V1, tab("a", "{\"cronSpec\":\"x\"}"));
         var versions = Json.objectsAt(definition, "spec", "versions");
         versions.getFirst().put("storage", false);
@@ -135,8 +137,8 @@ class CustomVersionsTest {
     }
 
     @Test
-    void asksTheWebhookForOtherVersions() throws Exception {
-        definitions.serve(twoVersions(true));
+    void callsTheConversionWebhookForOtherVersions() throws Exception {
+        testCrds.serve(twoVersions(true));
         try (var watch = new BackgroundWatch(cluster, V2 + "?watch=1", "application/json")) {
             cluster.post(V1, tab("a", "{\"cronSpec\":\"h:1\"}"));
             assertThat(watch.next().path("object").path("spec"))
@@ -149,8 +151,8 @@ class CustomVersionsTest {
     }
 
     @Test
-    void tellsClientsWhatTheWebhookDidWrong() {
-        definitions.serve(twoVersions(true));
+    void reportsConversionWebhookErrorsToClients() {
+        testCrds.serve(twoVersions(true));
         cluster.post(V1, tab("a", "{\"cronSpec\":\"h:1\"}"));
         webhook =
                 review -> {
@@ -165,19 +167,19 @@ class CustomVersionsTest {
                 .contains("expected webhook response of apiextensions.k8s.io/v1, Kind=Conversion");
         webhook =
                 review -> {
-                    ObjectNode answer = converted(review);
-                    Json.ensureObject(answer, "response").putArray("convertedObjects");
-                    return answer;
+                    ObjectNode response = converted(review);
+                    Json.ensureObject(response, "response").putArray("convertedObjects");
+                    return response;
                 };
         assertThat(failure(V2 + "/a")).contains("returned 0 objects, expected 1");
         webhook =
                 review -> {
-                    ObjectNode answer = converted(review);
-                    answer.findParents("metadata")
+                    ObjectNode response = converted(review);
+                    response.findParents("metadata")
                             .forEach(each ->
                                     Json.ensureObject((ObjectNode) each, "metadata")
                                             .put("uid", "x"));
-                    return answer;
+                    return response;
                 };
         assertThat(failure(V2 + "/a")).contains("index 0: must have the same UID");
         assertThat(cluster.get(V1 + "/a").path("spec")).hasToString("{\"cronSpec\":\"h:1\"}");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 
-/** A store whose watches tell nothing from {@link #hold} on, so that every cache is old. */
+/** A store that holds back watch events after {@link #hold}, which makes all caches stale. */
 final class DelayedWatchStore implements KeyValueStore {
 
     private final KeyValueStore store;
@@ -25,7 +25,7 @@ final class DelayedWatchStore implements KeyValueStore {
         held = new CountDownLatch(1);
     }
 
-    /** Has each change take that long from now on, one after the other. */
+    /** Delays each subsequent event by the given duration, one event at a time. */
     void slowDown(Duration each) {
         delay = each;
     }

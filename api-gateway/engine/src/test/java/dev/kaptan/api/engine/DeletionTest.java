@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,7 +63,7 @@ class DeletionTest {
     }
 
     @Test
-    void deletesPlainObjectsAtOnceAndAnswersAStatus() {
+    void deletesPlainObjectsImmediatelyAndReturnsAStatus() {
         var created = cluster.post(MAPS, "{\"metadata\":{\"name\":\"a\"}}");
         var status = cluster.delete(MAPS + "/a");
         assertThat(Json.text(status, "status")).isEqualTo("Success");
@@ -74,16 +74,18 @@ class DeletionTest {
     }
 
     @Test
-    void deletesPodsWithoutANodeAtOnce() {
+    void deletesUnscheduledPodsImmediately() {
         pod("p");
         assertThat(Json.text(cluster.delete(PODS + "/p"), "kind")).isEqualTo("Pod");
         assertThat(exists(PODS + "/p")).isFalse();
     }
 
-    /** Go reads no year beyond 9999: one such Pod would break every list that it is in. */
+    /**
+     * Go cannot parse a year after 9999, so one such Pod would break every list that contains it.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1_000_000_000_000L, Long.MAX_VALUE})
-    void takesAnyGracePeriod(long seconds) {
+    void acceptsAnyGracePeriod(long seconds) {
         pod("p");
         bind("p");
         var marked = delete(PODS + "/p", "{\"gracePeriodSeconds\":%d}".formatted(seconds));
@@ -93,7 +95,7 @@ class DeletionTest {
     }
 
     @Test
-    void letsPodsOnANodeEndInTheirTime() {
+    void deletesScheduledPodsGracefully() {
         pod("p");
         bind("p");
         var marked = cluster.delete(PODS + "/p");
@@ -117,7 +119,7 @@ class DeletionTest {
     }
 
     @Test
-    void keepsWhatFinalizersHoldUntilTheLastIsGone() {
+    void keepsAnObjectUntilItsLastFinalizerIsRemoved() {
         cluster.post(MAPS, "{\"metadata\":{\"name\":\"a\",\"finalizers\":[\"x.example/f\"]}}");
         var marked = cluster.delete(MAPS + "/a");
         assertThat(Json.text(marked, "metadata", "deletionTimestamp")).isNotEmpty();
@@ -129,7 +131,7 @@ class DeletionTest {
     }
 
     @Test
-    void marksForTheGarbageCollectorHowDependentsAreMeant() {
+    void addsTheFinalizerForThePropagationPolicy() {
         cluster.post(MAPS, "{\"metadata\":{\"name\":\"a\"}}");
         var foreground = delete(MAPS + "/a", "{\"propagationPolicy\":\"Foreground\"}");
         assertThat(foreground.path("metadata").path("finalizers").toString())
@@ -156,7 +158,7 @@ class DeletionTest {
     }
 
     @Test
-    void letsNamespacesGoWhenTheyAreFinalized() {
+    void removesNamespacesOnceFinalized() {
         var path = "/api/v1/namespaces/n";
         var created = cluster.post("/api/v1/namespaces", "{\"metadata\":{\"name\":\"n\"}}");
         assertThat(created.path("spec").path("finalizers").toString())
@@ -169,7 +171,7 @@ class DeletionTest {
     }
 
     @Test
-    void keepsTheFirstNamespaces() {
+    void protectsTheSystemNamespaces() {
         var failure = cluster.failure(call("DELETE", "/api/v1/namespaces/default", ""));
         assertThat(failure.code()).isEqualTo(403);
         assertThat(failure.getMessage())
@@ -185,7 +187,7 @@ class DeletionTest {
     }
 
     @Test
-    void evictsPodsByTheFormerVersionToo() {
+    void evictsPodsWithTheOlderEvictionVersion() {
         pod("p");
         cluster.post(
                 PODS + "/p/eviction",
@@ -194,7 +196,7 @@ class DeletionTest {
     }
 
     @Test
-    void tellsThatANameIsTakenByWhatIsBeingDeleted() {
+    void reportsThatANameBelongsToATerminatingObject() {
         cluster.post(MAPS, "{\"metadata\":{\"name\":\"a\",\"finalizers\":[\"x.example/f\"]}}");
         cluster.delete(MAPS + "/a");
         assertThat(cluster.failure(call("POST", MAPS, "{\"metadata\":{\"name\":\"a\"}}")))

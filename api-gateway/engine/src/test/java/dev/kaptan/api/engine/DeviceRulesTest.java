@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** Selectors are compiled when they are written, and devices in use are for administrators. */
+/**
+ * Verifies that device selectors are compiled on write, and that admin access to devices is
+ * restricted.
+ */
 class DeviceRulesTest {
 
     private static final String CLAIMS =
@@ -46,7 +49,7 @@ class DeviceRulesTest {
     }
 
     @Test
-    void refusesSelectorsThatDoNotCompileOrCostTooMuch() {
+    void rejectsSelectorsThatDoNotCompileOrCostTooMuch() {
         var classes = "/apis/resource.k8s.io/v1/deviceclasses";
         assertThat(cluster.failure(call("POST", classes, deviceClass("device.size"))))
                 .hasMessageContaining("spec.selectors[0].cel.expression: Invalid value")
@@ -62,7 +65,7 @@ class DeviceRulesTest {
 
     /** The scheduler compares every device with every rule of a claim. */
     @Test
-    void refusesClaimsWithMoreRulesThanUpstreamAllows() {
+    void rejectsClaimsWithMoreRulesThanUpstreamAllows() {
         var rules = Collections.nCopies(33, "{\"matchAttribute\": \"d.example.com/x\"}");
         var claim =
                 "{\"metadata\": {\"name\": \"c\"}, \"spec\": {\"devices\": {\"constraints\": %s}}}";
@@ -73,7 +76,7 @@ class DeviceRulesTest {
     }
 
     @Test
-    void givesAccessToDevicesInUseInLabelledNamespacesOnly() {
+    void allowsAdminAccessOnlyInLabelledNamespaces() {
         assertThat(cluster.failure(call("POST", CLAIMS, ADMIN)))
                 .hasMessageContaining(
                         "spec.devices.requests[0].adminAccess: Forbidden: admin access to devices"

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,18 +22,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All that a new server tells of its API, word by word. {@code mvn -pl api-gateway/engine -am test
- * -Dtest=DiscoveryFilesTest -Dkaptan.rewrite=golden -Dsurefire.failIfNoSpecifiedTests=false} writes
- * the files.
+ * Compares the discovery documents of a new server with golden files. {@code mvn -pl
+ * api-gateway/engine -am test -Dtest=DiscoveryFilesTest -Dkaptan.rewrite=golden
+ * -Dsurefire.failIfNoSpecifiedTests=false} regenerates the files.
  */
 class DiscoveryFilesTest {
 
-    private static final Path FOLDER = Path.of("src/test/resources/discovery");
+    private static final Path DIRECTORY = Path.of("src/test/resources/discovery");
     private static final String AGGREGATED =
             "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
-    /** What stands on one line is no longer than this. */
-    private static final int LINE = 250;
+    /** The maximum length of a node that is printed on one line. */
+    private static final int MAX_LINE_LENGTH = 250;
 
     private static TestServer server;
 
@@ -60,15 +60,15 @@ class DiscoveryFilesTest {
 
     @ParameterizedTest
     @MethodSource("paths")
-    void documentsAreAsWritten(String path) throws IOException {
+    void documentsMatchTheGoldenFiles(String path) throws IOException {
         check(path.substring(1).replace('/', '_'), server.get(path));
     }
 
     @ParameterizedTest
     @MethodSource("roots")
-    void aggregatedDocumentsAreAsWritten(String path) throws IOException {
-        var answer = server.send(call("GET", path, "").accepting(AGGREGATED));
-        check(path.substring(1) + "_aggregated", TestServer.tree(answer));
+    void aggregatedDocumentsMatchTheGoldenFiles(String path) throws IOException {
+        var response = server.send(call("GET", path, "").accepting(AGGREGATED));
+        check(path.substring(1) + "_aggregated", TestServer.tree(response));
     }
 
     private static Stream<String> roots() {
@@ -77,18 +77,18 @@ class DiscoveryFilesTest {
 
     @Test
     void noFileIsLeftOver() throws IOException {
-        try (var files = Files.list(FOLDER)) {
+        try (var files = Files.list(DIRECTORY)) {
             assertThat(files).hasSize((int) (paths().count() + roots().count()));
         }
     }
 
     private static void check(String name, JsonNode document) throws IOException {
-        var file = FOLDER.resolve(name + ".json");
+        var file = DIRECTORY.resolve(name + ".json");
         var text = new StringBuilder();
         print(document, "", text);
         text.append('\n');
         if (System.getProperty("kaptan.rewrite", "").equals("golden")) {
-            Files.createDirectories(FOLDER);
+            Files.createDirectories(DIRECTORY);
             Files.writeString(file, text);
         }
         assertThat(file).as("make it with -Dkaptan.rewrite=golden").exists();
@@ -98,7 +98,7 @@ class DiscoveryFilesTest {
     /** Short parts stand on a line of their own, so that changes are easy to see. */
     private static void print(JsonNode node, String indent, StringBuilder out) {
         var whole = node.toString();
-        if (node.isValueNode() || !indent.isEmpty() && whole.length() <= LINE) {
+        if (node.isValueNode() || !indent.isEmpty() && whole.length() <= MAX_LINE_LENGTH) {
             out.append(whole);
             return;
         }

@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.text;
 import static dev.kaptan.api.engine.TestServer.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class DocumentsTest {
     }
 
     @Test
-    void saysWhichVersionObjectsAreStoredAs() {
+    void reportsTheStorageVersion() {
         var core = cluster.get("/api/v1").path("resources");
         assertThat(core.valueStream().filter(each -> Json.text(each, "name").equals("pods")))
                 .singleElement()
@@ -76,12 +76,12 @@ class DocumentsTest {
     }
 
     @Test
-    void saysItsVersion() {
+    void reportsItsVersion() {
         assertThat(Json.text(cluster.get("/version"), "gitVersion")).isEqualTo("v1.36.0+kaptan.1");
     }
 
     @Test
-    void saysHowItIs() {
+    void reportsItsHealth() {
         assertThat(text(cluster.send(call("GET", "/readyz", "")))).isEqualTo("ok");
         assertThat(text(cluster.send(call("GET", "/readyz?verbose", ""))))
                 .isEqualTo(
@@ -111,19 +111,19 @@ class DocumentsTest {
     void servesTheSwaggerDocumentAsProtobufOnRequest() {
         for (String version : List.of("@v1.0", ".v1.0")) {
             String accept = "application/com.github.proto-openapi.spec.v2" + version + "+protobuf";
-            var answer =
+            var response =
                     (ApiResponse.Document)
                             cluster.send(call("GET", "/openapi/v2", "").accepting(accept));
-            assertThat(answer.contentType())
+            assertThat(response.contentType())
                     .isEqualTo("application/com.github.proto-openapi.spec.v2.v1.0+protobuf");
-            assertThat(TestServer.text(answer))
+            assertThat(TestServer.text(response))
                     .as("field 1, the version of Swagger")
                     .startsWith("\n\u00032.0");
         }
     }
 
     @Test
-    void tellsOthersHowToVerifyTokens() {
+    void servesIssuerDiscoveryForTokenVerification() {
         var configuration = cluster.get("/.well-known/openid-configuration");
         assertThat(Json.text(configuration, "jwks_uri")).endsWith("/openid/v1/jwks");
         var key = cluster.get("/openid/v1/jwks").path("keys").path(0);

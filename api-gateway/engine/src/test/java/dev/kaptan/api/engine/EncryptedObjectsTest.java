@@ -1,5 +1,12 @@
 package dev.kaptan.api.engine;
 
+import static dev.kaptan.api.engine.TestServer.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.StoreException;
@@ -8,13 +15,6 @@ import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import dev.kaptan.api.engine.storage.encryption.StorageReencryptor;
 import dev.kaptan.api.model.json.Json;
-import static dev.kaptan.api.engine.TestServer.call;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,20 +31,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Secrets are bytes of no meaning to the store, and ordinary objects to clients. */
+/** Verifies that Secrets are encrypted in the store and readable for clients. */
 class EncryptedObjectsTest {
 
     private static final String SECRETS = "/api/v1/namespaces/default/secrets";
     private static final String KEY = "/registry/secrets/default/";
 
-    private @TempDir Path folder;
+    private @TempDir Path directory;
     private Path file;
     private final KeyValueStore store = new InMemoryKeyValueStore(Clock.systemUTC());
 
     @BeforeEach
-    void makeKeys() throws IOException {
-        file = folder.resolve("encryption.yaml");
-        Files.writeString(file, EncryptionConfigEditor.first(Instant.now()));
+    void createKeys() throws IOException {
+        file = directory.resolve("encryption.yaml");
+        Files.writeString(file, EncryptionConfigEditor.initialConfig(Instant.now()));
     }
 
     private TestServer server() {
@@ -67,7 +67,7 @@ class EncryptedObjectsTest {
     }
 
     @Test
-    void theStoreSeesNothingOfASecretAndClientsSeeAllOfIt() {
+    void secretsAreEncryptedInTheStoreAndPlainForClients() {
         try (var server = server()) {
             server.post(SECRETS, secret("login", "s3cret"));
             assertThat(stored("login"))
@@ -94,9 +94,9 @@ class EncryptedObjectsTest {
         }
     }
 
-    /** Each encryption has other bytes, so the comparison must be one of objects. */
+    /** Each encryption yields different bytes, so the server must compare the objects. */
     @Test
-    void aWriteThatChangesNothingIsNone() {
+    void skipsAWriteThatChangesNothing() {
         try (var server = server()) {
             ObjectNode created = server.post(SECRETS, secret("login", "s3cret"));
             String before = stored("login");
@@ -129,9 +129,9 @@ class EncryptedObjectsTest {
             assertThat(password(server.get(SECRETS + "/login"))).isEqualTo("czNjcmV0");
 
             var pass = new StorageReencryptor(store, ReloadingEncryptionConfig.read(file));
-            assertThat(pass.plain()).isEqualTo(1);
+            assertThat(pass.countUnencrypted()).isEqualTo(1);
             assertThat(pass.run().rewritten()).isEqualTo(1);
-            assertThat(pass.plain()).isZero();
+            assertThat(pass.countUnencrypted()).isZero();
             assertThat(stored("login")).startsWith("k8s:enc:");
             assertThat(password(server.get(SECRETS + "/login"))).isEqualTo("czNjcmV0");
             assertThat(pass.run().rewritten()).isZero();
@@ -139,25 +139,30 @@ class EncryptedObjectsTest {
     }
 
     @Test
-    void aKeyIsReplacedWhileServersRun() throws IOException {
+    void rotatesAKeyWhileServersRun() throws IOException {
         try (var one = server();
                 var other = server()) {
             one.post(SECRETS, secret("login", "s3cret"));
-            String before = EncryptionConfigEditor.of(store.get(KEY + "login").value());
+            String before = EncryptionConfigEditor.keyNameOf(store.get(KEY + "login").value());
             Files.writeString(
                     file, EncryptionConfigEditor.withNewKey(Files.readString(file), Instant.now()));
             new StorageReencryptor(store, ReloadingEncryptionConfig.read(file)).run();
 
-            String after = EncryptionConfigEditor.of(store.get(KEY + "login").value());
+            String after = EncryptionConfigEditor.keyNameOf(store.get(KEY + "login").value());
             assertThat(after).isNotEqualTo(before);
-            assertThat(EncryptionConfigEditor.in(Files.readString(file)))
+            assertThat(EncryptionConfigEditor.keyNamesIn(Files.readString(file)))
                     .containsExactlyInAnyOrder(before, after);
-            Files.writeString(file, EncryptionConfigEditor.without(Files.readString(file), Set.of(after)));
-            assertThat(EncryptionConfigEditor.in(Files.readString(file))).containsExactly(after);
+            Files.writeString(
+                    file,
+                    EncryptionConfigEditor.withoutUnusedKeys(
+                            Files.readString(file), Set.of(after)));
+            assertThat(EncryptionConfigEditor.keyNamesIn(Files.readString(file)))
+                    .containsExactly(after);
             assertThat(password(one.get(SECRETS + "/login"))).isEqualTo("czNjcmV0");
             assertThat(password(other.get(SECRETS + "/login"))).isEqualTo("czNjcmV0");
             other.post(SECRETS, secret("later", "s3cret"));
-            assertThat(EncryptionConfigEditor.of(store.get(KEY + "later").value())).isEqualTo(after);
+            assertThat(EncryptionConfigEditor.keyNameOf(store.get(KEY + "later").value()))
+                    .isEqualTo(after);
         }
     }
 
@@ -166,8 +171,8 @@ class EncryptedObjectsTest {
         try (var server = server()) {
             server.post(SECRETS, secret("lost", "s3cret"));
         }
-        String lost = EncryptionConfigEditor.of(store.get(KEY + "lost").value());
-        Files.writeString(file, EncryptionConfigEditor.first(Instant.now()));
+        String lost = EncryptionConfigEditor.keyNameOf(store.get(KEY + "lost").value());
+        Files.writeString(file, EncryptionConfigEditor.initialConfig(Instant.now()));
         try (var server = server()) {
             server.post(SECRETS, secret("found", "s3cret"));
             assertThat(server.failure(call("GET", SECRETS + "/lost", "")).status().message())
@@ -175,16 +180,19 @@ class EncryptedObjectsTest {
             assertThat(Json.objectsAt(server.get(SECRETS), "items"))
                     .extracting(item -> Json.text(item, "metadata", "name"))
                     .containsExactly("found");
-            assertThat(new StorageReencryptor(store, ReloadingEncryptionConfig.read(file)).run().unreadable())
+            assertThat(
+                            new StorageReencryptor(store, ReloadingEncryptionConfig.read(file))
+                                    .run()
+                                    .unreadable())
                     .singleElement()
                     .asString()
                     .contains(lost);
         }
     }
 
-    /** A plug-in that keeps the keys may start after the server, or be gone for a moment. */
+    /** A KMS plugin may start after the server or be briefly unavailable. */
     @Test
-    void aSecretThatCannotBeReadYetIsNotTakenForDeleted() {
+    void aTemporarilyUnreadableSecretIsNotTreatedAsDeleted() {
         var missing = new AtomicInteger(3);
         ValueTransformer keys = ReloadingEncryptionConfig.read(file);
         var late =
@@ -220,7 +228,7 @@ class EncryptedObjectsTest {
     }
 
     @Test
-    void aValueThatWasMovedToAnotherPlaceIsRefused() {
+    void rejectsAValueThatWasMovedToAnotherKey() {
         var values = ReloadingEncryptionConfig.read(file);
         byte[] sealed = values.seal("secrets", KEY + "a", "{}".getBytes(ISO_8859_1));
         assertThat(values.open("secrets", KEY + "a", sealed)).asString(ISO_8859_1).isEqualTo("{}");

@@ -1,16 +1,16 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
-import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
+import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/** {@code metrics.k8s.io} while a metrics server of the user's own has taken it over. */
+/**
+ * Tests {@code metrics.k8s.io} when a user-installed metrics-server replaces the built-in
+ * implementation.
+ */
 class ExternalMetricsServerTest {
     private static final String BASE = "/apis/metrics.k8s.io/v1beta1";
     private static final String SCHEMAS = "/openapi/v3" + BASE;
@@ -53,7 +56,7 @@ class ExternalMetricsServerTest {
                 new TestServer(
                         clock,
                         new InMemoryKeyValueStore(clock),
-                        new AggregationConfig(this::answer, Map.of()));
+                        new AggregationConfig(this::respond, Map.of()));
         server.post(
                 "/api/v1/namespaces/kube-system/services",
                 """
@@ -77,7 +80,7 @@ class ExternalMetricsServerTest {
         server.close();
     }
 
-    private ExtensionServerInvoker.ExtensionResponse answer(
+    private ExtensionServerInvoker.ExtensionResponse respond(
             ApiResponse.ExtensionServer target, String path, Duration timeout) {
         String document = documents.get(path);
         return document == null
@@ -95,7 +98,7 @@ class ExternalMetricsServerTest {
         documents.put(SCHEMAS + "?hash=1", "{\"openapi\": \"3.0.0\", \"info\": \"theirs\"}");
     }
 
-    /** The APIService as metrics-server's own manifest has it. */
+    /** Creates the APIService as in metrics-server's own manifest. */
     private void install() {
         server.post(
                 API_SERVICES,
@@ -124,17 +127,19 @@ class ExternalMetricsServerTest {
         }
     }
 
-    private ApiResponse ask(String path) {
+    private ApiResponse get(String path) {
         return server.send(call("GET", path, ""));
     }
 
     private boolean isBuiltIn() {
-        return ask(BASE + "/pods") instanceof ApiResponse.Document answer
-                && answer.code() == 200
-                && ask(BASE + "/nodes") instanceof ApiResponse.Document;
+        return get(BASE + "/pods") instanceof ApiResponse.Document response
+                && response.code() == 200
+                && get(BASE + "/nodes") instanceof ApiResponse.Document;
     }
 
-    /** What discovery names the resources: only this other server gives them singular names. */
+    /**
+     * Returns the resource names in discovery; only the external server provides singular names.
+     */
     private String discovered() {
         JsonNode groups =
                 TestServer.tree(server.send(call("GET", "/apis", "").accepting(AGGREGATED)))
@@ -154,14 +159,14 @@ class ExternalMetricsServerTest {
     }
 
     @Test
-    void itsRequestsDiscoveryAndSchemasAreThatServersUntilTheApiServiceIsDeleted() {
+    void servesRequestsDiscoveryAndSchemasUntilItsApiServiceIsDeleted() {
         publishSchemas();
         assertThat(isBuiltIn()).isTrue();
         assertThat(schemas()).contains("NodeMetrics");
 
         install();
         for (var path : new String[] {"", "/pods", "/nodes", "/namespaces/default/pods/p"}) {
-            assertThat(ask(BASE + path))
+            assertThat(get(BASE + path))
                     .isEqualTo(
                             new ApiResponse.ExtensionServer(
                                     "10.1.0.7", 10250, "metrics-server.kube-system.svc", "", true));
@@ -176,7 +181,7 @@ class ExternalMetricsServerTest {
     }
 
     @Test
-    void theBuiltInOneReturnsWhenTheApiServiceNamesNoServiceAnyMore() {
+    void theBuiltInApiReturnsWhenTheApiServiceHasNoService() {
         install();
         server.merge(
                 API_SERVICE, "{\"spec\": {\"service\": null, \"insecureSkipTLSVerify\": null}}");
@@ -188,7 +193,7 @@ class ExternalMetricsServerTest {
 
     /** kubectl reads every document that the index names. */
     @Test
-    void theIndexNamesNoSchemasThatItDoesNotPublish() {
+    void theOpenApiIndexOmitsUnpublishedSchemas() {
         var path = SCHEMAS.substring("/openapi/v3/".length());
         assertThat(server.get("/openapi/v3").path("paths").has(path)).isTrue();
         install();
@@ -197,9 +202,9 @@ class ExternalMetricsServerTest {
         await(() -> server.get("/openapi/v3").path("paths").has(path));
     }
 
-    /** Its manifest brings a role, which kubectl delete takes away again. */
+    /** Its manifest includes a role, which kubectl delete removes again. */
     @Test
-    void theRoleOfItsManifestIsItsOwn() {
+    void theRoleInItsManifestIsNotABuiltInRole() {
         var roles = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
         server.post(
                 roles,

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -14,14 +14,14 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.Arrays;
 import java.util.List;
 
-/** Changes one field of an object, as the recorded answers of upstream name the changes. */
+/** Changes one field of an object, using the change names in the recorded upstream responses. */
 final class FieldMutations {
 
     private FieldMutations() {}
 
     /**
-     * @param path of the field, with slashes
-     * @return a copy
+     * @param path the slash-separated field path
+     * @return a modified copy
      */
     static ObjectNode changed(ObjectNode object, String path, String change) {
         ObjectNode copy = object.deepCopy();
@@ -29,14 +29,14 @@ final class FieldMutations {
                 Arrays.stream(path.split("/")).map(name -> name.replace("~1", "/")).toList();
         JsonNode owner = copy;
         for (String name : names.subList(0, names.size() - 1)) {
-            owner = owner instanceof ArrayNode list ? list.get(place(name)) : owner.get(name);
+            owner = owner instanceof ArrayNode list ? list.get(index(name)) : owner.get(name);
         }
         String last = names.getLast();
         boolean absent = change.equals("absent");
         if (owner instanceof ArrayNode list && absent) {
-            list.remove(place(last));
+            list.remove(index(last));
         } else if (owner instanceof ArrayNode list) {
-            list.set(place(last), value(list.get(place(last)), change));
+            list.set(index(last), value(list.get(index(last)), change));
         } else if (absent) {
             ((ObjectNode) owner).remove(last);
         } else {
@@ -46,19 +46,19 @@ final class FieldMutations {
     }
 
     /**
-     * What upstream answered.
+     * A recorded upstream response.
      *
-     * @param path of the field, with slashes
-     * @param changes names of the values that it got one after the other
+     * @param path the slash-separated field path
+     * @param changes the names of the values that were assigned in turn
      */
-    record RecordedResponse(String object, String path, List<String> changes, String answer) {
+    record RecordedResponse(String object, String path, List<String> changes, String response) {
         static RecordedResponse read(String line) {
             String[] words = line.split("\t", -1);
             return new RecordedResponse(words[0], words[1], List.of(words[2].split(",")), words[3]);
         }
     }
 
-    private static int place(String name) {
+    private static int index(String name) {
         return Integer.parseInt(name);
     }
 
@@ -84,7 +84,7 @@ final class FieldMutations {
         };
     }
 
-    /** Where such an object is created, as a dry run. */
+    /** Returns the path for a dry-run create of the object. */
     static String path(ObjectNode object) {
         String apiVersion = Json.text(object, "apiVersion");
         Kind kind = BuiltInKinds.kinds().byApiVersion(apiVersion, Json.text(object, "kind"));

@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +24,7 @@ import java.time.Clock;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Which of upstream's default schemas a request belongs to, and who may change them. */
+/** Tests how upstream's default FlowSchemas classify requests, and who may change them. */
 class FlowRulesTest {
 
     private static final String SCHEMAS = "/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/";
@@ -69,11 +69,11 @@ class FlowRulesTest {
         "system:serviceaccount:a:x, system:serviceaccounts, GET /api/v1/nodes, service-accounts,"
                 + " workload-low, system:serviceaccount:a:x",
     })
-    void upstreamsDefaultsDecide(
+    void classifiesRequestsByUpstreamsDefaults(
             String user, String group, String request, String schema, String level, String flow) {
         var line = request.split(" ");
         var info = RequestInfoFactory.parse(line[0], line[1], QueryParameters.NONE);
-        var found = server.server.flowRules().flow(User.of(user, group), info);
+        var found = server.server.flowRules().classify(User.of(user, group), info);
         assertThat(found).isNotNull();
         assertThat(found.schema()).isEqualTo(schema);
         assertThat(found.schemaUid()).isNotEmpty();
@@ -82,7 +82,7 @@ class FlowRulesTest {
     }
 
     @Test
-    void aRestartLeavesOnlyWhatAnAdministratorHasTakenOver() {
+    void aRestartResetsDefaultsUnlessAnAdministratorOwnsThem() {
         var clock = Clock.systemUTC();
         var store = new InMemoryKeyValueStore(clock);
         var first = new TestServer(clock, store);

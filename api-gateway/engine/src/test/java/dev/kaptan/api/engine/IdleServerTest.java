@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.admission.AdmissionPlugin;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,7 +17,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** What a server does by itself while nobody wants anything of it. */
+/** Tests the background activity of an idle server. */
 class IdleServerTest {
 
     private static final String LEVELS =
@@ -36,10 +36,10 @@ class IdleServerTest {
         }
     }
 
-    /** Webhooks would be called every few seconds for ever. */
+    /** Otherwise webhooks would be called every few seconds indefinitely. */
     @Test
     @Timeout(60)
-    void policiesAreNotAskedAboutObjectsThatStayAsTheyAre() throws InterruptedException {
+    void admissionIsNotInvokedForUnchangedObjects() throws InterruptedException {
         var updated = new ConcurrentLinkedQueue<String>();
         var admission = new AdmissionConfig(Set.of(), List.of(new UpdateRecordingPlugin(updated)));
         var clock = Clock.systemUTC();
@@ -47,7 +47,7 @@ class IdleServerTest {
             int all = cluster.get(LEVELS).path("items").size();
             cluster.delete(LEVELS);
             while (cluster.get(LEVELS).path("items").size() < all) {
-                Thread.sleep(100); // the server looks at the endpoints before it makes these again
+                Thread.sleep(100); // the server syncs the endpoints before it recreates these
             }
         }
         assertThat(updated).doesNotContain("endpoints", "endpointslices");

@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -14,10 +14,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Makes sound objects and texts bad, or odd at least. */
+/** Randomly corrupts valid objects and strings for fuzz tests. */
 final class InputMutator {
 
-    /** Stands for a value that no tree of JSON can hold; {@link #bytes} puts it in. */
+    /** A placeholder for a value that a JSON tree cannot hold; {@link #bytes} substitutes it. */
     private static final String RAW = "@raw%d@";
 
     private static final List<String> RAW_VALUES =
@@ -81,7 +81,10 @@ final class InputMutator {
                     "!!", "- ", "=", "!", "(", ")", "~1", "é", "%", " ", "in", "notin", "||", "&&",
                     "0");
 
-    /** Of protobuf's numbers of up to ten bytes the last has no highest bit. */
+    /**
+     * An unterminated varint: a valid one has at most ten bytes and the last has its high bit
+     * clear.
+     */
     private static final byte[] ENDLESS_NUMBER = new byte[11];
 
     static {
@@ -94,16 +97,16 @@ final class InputMutator {
         this.random = random;
     }
 
-    /** Changes up to three places of a tree. */
-    JsonNode tree(JsonNode sound) {
-        JsonNode tree = sound.deepCopy();
+    /** Mutates up to three places in a tree. */
+    JsonNode tree(JsonNode valid) {
+        JsonNode tree = valid.deepCopy();
         for (int i = random.nextInt(4); i > 0; i--) {
-            place(tree);
+            mutateOnce(tree);
         }
         return tree;
     }
 
-    private void place(JsonNode tree) {
+    private void mutateOnce(JsonNode tree) {
         List<JsonNode> containers = new ArrayList<>();
         collect(tree, containers);
         if (containers.isEmpty()) {
@@ -144,7 +147,7 @@ final class InputMutator {
         }
     }
 
-    /** The tree as a body, which one time in ten is no JSON any more. */
+    /** Serializes the tree as a request body, which is invalid JSON one time in ten. */
     byte[] bytes(JsonNode tree) {
         String text = tree.toString();
         for (int i = 0; i < RAW_VALUES.size(); i++) {
@@ -160,9 +163,9 @@ final class InputMutator {
         return bytes;
     }
 
-    /** Changes a few places of a binary form: bytes, lengths, and where it ends. */
-    byte[] binary(byte[] sound) {
-        byte[] bytes = sound;
+    /** Mutates a few bytes or lengths of a binary encoding, or truncates it. */
+    byte[] binary(byte[] valid) {
+        byte[] bytes = valid;
         for (int i = random.nextInt(4); i > 0; i--) {
             int from = random.nextInt(bytes.length + 1);
             int to = Math.min(bytes.length, from + random.nextInt(4));
@@ -188,8 +191,8 @@ final class InputMutator {
     }
 
     /** Replaces a few characters. */
-    String text(String sound) {
-        String text = sound;
+    String text(String valid) {
+        String text = valid;
         for (int i = random.nextInt(4); i > 0; i--) {
             int from = random.nextInt(text.length() + 1);
             int to = Math.min(text.length(), from + random.nextInt(4));

@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Kinds whose declaration needs something of the engine: several versions, parts, the user. */
+/** Tests kinds that need engine support: multiple versions, subresources or the requesting user. */
 class KindsTest {
 
     private static final String AUTOSCALERS =
@@ -27,7 +27,7 @@ class KindsTest {
     private static final String REQUESTS =
             "/apis/certificates.k8s.io/v1/certificatesigningrequests";
 
-    /** A request of PKCS #10 in PEM, as Base64. */
+    /** A Base64-encoded PEM PKCS #10 request. */
     private static final String SIGNED =
             "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlIUU1IZ0NBUUF3RmpFVU1CSUdBMVVFQXd3TFkyOXVabTl5YldGdVkyVXdXVEFUQmdjcWhrak9QUUlCQmdncQpoa2pPUFFNQkJ3TkNBQVNvVURMdXgxdFhHV0hxTWFXNnZnVGRJaDJqK0JYWms5NlZnSU1wbytnTmwwWnVxQWNWCkZHclZJczZ6eWxGTzVwQlFESjZqQTR1VXBwRGRMQ0hmN2xneW9BQXdDZ1lJS29aSXpqMEVBd0lEU0FBd1JRSWcKT2dyZ21QeFNLMWJBQjd6Nk9rbERQR1lYWFFlYXIvSGhDZ2F4ZUpFVHlwd0NJUURBclhyNmZWbTdWSFd3WDJGSwp2TWk3L0VTNTlYc2pxMVdxMDVGdGt4VnRSUT09Ci0tLS0tRU5EIENFUlRJRklDQVRFIFJFUVVFU1QtLS0tLQo=";
 
@@ -38,7 +38,7 @@ class KindsTest {
         cluster.close();
     }
 
-    /** Upstream asks for no name of a LimitRange, nor for a prefix of one. */
+    /** Upstream requires neither a name nor a generateName for a LimitRange. */
     @Test
     void limitRangesWithoutANameGetOne() {
         String path = "/api/v1/namespaces/default/limitranges";
@@ -120,7 +120,7 @@ class KindsTest {
                 .isEqualTo(Json.text(job, "metadata", "name"));
     }
 
-    /** The rows are what kube-apiserver 1.34 answers. */
+    /** The rows are the responses of kube-apiserver 1.34. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -131,7 +131,7 @@ class KindsTest {
                     {"a":"b"} | {"a":"b"} | false
                     {"c":"d"} | {}        | false
                     """)
-    void givesAJobWithoutLabelsAllThoseOfItsPods(String own, String ofPods, boolean given) {
+    void aJobWithoutLabelsGetsThoseOfItsPodTemplate(String own, String ofPods, boolean given) {
         String body =
                 """
                 {"metadata":{"generateName":"j-","labels":%s},"spec":{"template":{
@@ -166,9 +166,9 @@ class KindsTest {
     }
 
     @Test
-    void warnsOfAHistoryWithoutEndAtEveryWriteOfAStatefulSet() {
+    void warnsOfUnlimitedHistoryOnEveryStatefulSetWrite() {
         String sets = "/apis/apps/v1/namespaces/default/statefulsets";
-        var answers =
+        var responses =
                 Stream.of(
                                 call(
                                         "POST",
@@ -189,11 +189,11 @@ class KindsTest {
         var warning =
                 "spec.revisionHistoryLimit: a negative value retains all historical revisions; a"
                         + " value >= 0 is recommended";
-        assertThat(answers).containsExactly(List.of(warning), List.of(warning), List.of());
+        assertThat(responses).containsExactly(List.of(warning), List.of(warning), List.of());
     }
 
     @Test
-    void warnsOfEndpointsWhateverIsDoneWithThem() {
+    void warnsAboutEndpointsForEveryVerb() {
         String endpoints = "/api/v1/namespaces/default/endpoints";
         for (Call request :
                 List.of(

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,7 +49,7 @@ class ListTest {
     }
 
     @Test
-    void givesAConsistentListInPages() {
+    void paginatesAConsistentList() {
         var first = cluster.get(MAPS + "?limit=3");
         assertThat(names(first)).containsExactly("m0", "m1", "m2");
         assertThat(Json.at(first, "metadata", "remainingItemCount").asInt()).isEqualTo(4);
@@ -70,7 +70,7 @@ class ListTest {
     }
 
     @Test
-    void findsAnObjectByItsNameAmongThoseThatBeginWithIt() {
+    void selectsByExactNameNotByPrefix() {
         create("m10");
         create("m1-a");
         cluster.post(
@@ -96,7 +96,7 @@ class ListTest {
     }
 
     @Test
-    void tellsThatAPageIsTooOld() {
+    void rejectsAnExpiredContinueToken() {
         var first = cluster.get(MAPS + "?limit=3");
         for (int i = 0; i < 5_200; i++) {
             cluster.merge(MAPS + "/m0", "{\"data\":{\"k\":\"" + i + "\"}}");
@@ -107,15 +107,15 @@ class ListTest {
                 .startsWith(
                         "The provided continue parameter is too old to display a consistent list"
                                 + " result.");
-        var second = cluster.get(MAPS + "?limit=3&continue=" + failure.status().next());
+        var second = cluster.get(MAPS + "?limit=3&continue=" + failure.status().continueToken());
         assertThat(names(second)).containsExactly("m3", "m4", "m5");
         assertThat(names(cluster.get(MAPS + "?limit=3&continue=" + next(second))))
                 .containsExactly("m6");
     }
 
-    /** As with upstream, whose clients find out early whether they can do without the old state. */
+    /** As upstream, so that clients find out early whether they can handle an expired token. */
     @Test
-    void forgetsAPageAfterFiveMinutes() {
+    void continueTokensExpireAfterFiveMinutes() {
         var passed = new AtomicReference<>(Duration.ZERO);
         InstantSource time = () -> Instant.now().plus(passed.get());
         try (var server = new TestServer(time.withZone(ZoneOffset.UTC))) {
@@ -129,7 +129,8 @@ class ListTest {
             passed.set(Duration.ofMinutes(6));
             var failure = server.failure(call("GET", page + third, ""));
             assertThat(failure.code()).isEqualTo(410);
-            assertThat(names(server.get(page + failure.status().next()))).containsExactly("c");
+            assertThat(names(server.get(page + failure.status().continueToken())))
+                    .containsExactly("c");
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.engine.storage.KeyValueStore;
-import dev.kaptan.api.engine.storage.StoreException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.StoreException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -16,28 +16,31 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 
-/** The store writes objects named {@code lost}, but its answer never comes. */
+/**
+ * Tests writes that the store applies but never acknowledges, which happens for objects named
+ * {@code lost}.
+ */
 class LostStoreResponsesTest {
 
     private static final String ROOT = "/api/v1/namespaces/default/";
 
     private final Clock clock = Clock.systemUTC();
     private final TestServer cluster =
-            new TestServer(clock, losingAnswers(new InMemoryKeyValueStore(clock)));
+            new TestServer(clock, losingResponses(new InMemoryKeyValueStore(clock)));
 
-    private static KeyValueStore losingAnswers(KeyValueStore store) {
+    private static KeyValueStore losingResponses(KeyValueStore store) {
         return (KeyValueStore)
                 Proxy.newProxyInstance(
                         KeyValueStore.class.getClassLoader(),
                         new Class<?>[] {KeyValueStore.class},
                         (proxy, method, arguments) -> {
                             try {
-                                Object answer = method.invoke(store, arguments);
+                                Object response = method.invoke(store, arguments);
                                 if (method.getName().equals("put")
                                         && arguments[0].toString().endsWith("/lost")) {
                                     throw StoreException.unavailable("connection lost", null);
                                 }
-                                return answer;
+                                return response;
                             } catch (InvocationTargetException e) {
                                 throw e.getCause();
                             }
@@ -56,7 +59,7 @@ class LostStoreResponsesTest {
     }
 
     @Test
-    void theAddressOfTheServiceStaysTaken() {
+    void theServiceIpStaysAllocated() {
         String service =
                 "{\"metadata\":{\"name\":\"%s\"},\"spec\":{\"clusterIP\":\"10.96.0.50\",\"ports\":[{\"port\":80}]}}";
         lose("services", service.formatted("lost"));

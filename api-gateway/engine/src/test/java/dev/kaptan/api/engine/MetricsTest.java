@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,11 +19,11 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** {@code metrics.k8s.io} over agents that only seem to be there. */
+/** Tests {@code metrics.k8s.io} with fake kubelets. */
 class MetricsTest {
     private static final String BASE = "/apis/metrics.k8s.io/v1beta1";
 
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger summaryRequests = new AtomicInteger();
     private final TestServer cluster =
             new TestServer(
                     Clock.systemUTC(),
@@ -34,7 +34,7 @@ class MetricsTest {
 
     /** Containers use half a CPU and 4 MiB; the node one CPU. */
     private byte[] summary(String node) throws IOException {
-        asked.incrementAndGet();
+        summaryRequests.incrementAndGet();
         if (node.equals("dead")) {
             throw new IOException("connection refused");
         }
@@ -85,20 +85,22 @@ class MetricsTest {
     }
 
     @Test
-    void showsWhatNodesAndPodsUseAndLeavesDeadNodesOut() {
+    void reportsNodeAndPodUsageAndOmitsDeadNodes() {
         var nodes = Json.objectsAt(cluster.get(BASE + "/nodes"), "items");
         assertThat(nodes).hasSize(1);
         var node = nodes.getFirst();
         assertThat(Json.text(node, "metadata", "name")).isEqualTo("n1");
         assertThat(Json.text(node, "usage", "memory")).isEqualTo("1Gi");
         assertThat(Json.text(node, "window")).matches("[0-9.]+s");
-        int before = asked.get();
+        int before = summaryRequests.get();
         var pod = cluster.get(BASE + "/namespaces/default/pods/p");
         assertThat(Json.text(pod, "kind")).isEqualTo("PodMetrics");
         var container = Json.objectsAt(pod, "containers").getFirst();
         assertThat(Json.text(container, "usage", "memory")).isEqualTo("4Mi");
         assertThat(cores(Json.text(container, "usage", "cpu"))).isBetween(0.4, 0.6);
-        assertThat(asked.get()).as("the answer of a moment ago serves again").isEqualTo(before);
+        assertThat(summaryRequests.get())
+                .as("the answer of a moment ago serves again")
+                .isEqualTo(before);
     }
 
     private static double cores(String quantity) {
@@ -106,15 +108,15 @@ class MetricsTest {
     }
 
     @Test
-    void asksNobodyWhileNobodyAsks() {
-        assertThat(asked.get()).isZero();
+    void scrapesNodesOnlyOnDemand() {
+        assertThat(summaryRequests.get()).isZero();
         assertThat(cluster.get("/apis/metrics.k8s.io/v1beta1").toString())
                 .contains("NodeMetrics", "PodMetrics");
-        assertThat(asked.get()).isZero();
+        assertThat(summaryRequests.get()).isZero();
     }
 
     @Test
-    void saysWhatIsNotThereInTheWordsOfTheMetricsServer() {
+    void reportsMissingMetricsWithMetricsServerMessages() {
         assertThatThrownBy(() -> cluster.get(BASE + "/nodes/none"))
                 .hasMessage("nodemetrics.metrics.k8s.io \"none\" not found");
         assertThatThrownBy(() -> cluster.get(BASE + "/namespaces/default/pods/none"))

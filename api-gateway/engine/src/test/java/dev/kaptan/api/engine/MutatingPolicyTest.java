@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,11 +77,11 @@ class MutatingPolicyTest {
                 {"metadata": {"name": "%s"}, "spec": {"policyName": "%s" %s}}
                 """
                         .formatted(name, name, binding));
-        settle();
+        awaitCacheSync();
     }
 
-    /** A list waits until the watch cache, which policies are read from, has all writes. */
-    private void settle() {
+    /** A list waits until the watch cache, from which policies are read, has caught up. */
+    private void awaitCacheSync() {
         cluster.get(POLICIES);
         cluster.get(BINDINGS);
         cluster.get("/api/v1/configmaps");
@@ -99,7 +99,7 @@ class MutatingPolicyTest {
         return Json.at(object, "metadata", "labels").toString();
     }
 
-    /** Upstream's examples, with what upstream makes of them. */
+    /** Upstream's examples and their upstream results. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -128,7 +128,7 @@ class MutatingPolicyTest {
                     + " [Object.spec.template.spec.containers.ports{containerPort:"
                     + " 80}]}}]|/spec/template/spec/containers/1/ports/0|{\"containerPort\":80,\"protocol\":\"TCP\"}",
             })
-    void changesWhatExpressionsSay(String expression, String path, String expected) {
+    void appliesMutationExpressions(String expression, String path, String expected) {
         enforce(policy("p", "Never", expression), "");
 
         ObjectNode created = cluster.post(DEPLOYMENTS, DEPLOYMENT);
@@ -157,7 +157,7 @@ class MutatingPolicyTest {
                 "[JSONPatch{op: 'remove', path: '/spec/none'}]|JSON Patch: error in remove for"
                     + " path: '/spec/none': Unable to remove nonexistent key: none: missing value",
             })
-    void failuresRefuseTheWriteInUpstreamsWords(String expression, String message) {
+    void failuresRejectTheWriteWithUpstreamsMessages(String expression, String message) {
         enforce(policy("p", "Never", expression), "");
 
         ApiException failure = cluster.failure(call("POST", DEPLOYMENTS, DEPLOYMENT));
@@ -167,7 +167,7 @@ class MutatingPolicyTest {
         assertThat(failure.reason()).isEqualTo("Invalid");
 
         cluster.merge(POLICIES + "/p", "{\"spec\": {\"failurePolicy\": \"Ignore\"}}");
-        settle();
+        awaitCacheSync();
         ObjectNode created = cluster.post(DEPLOYMENTS, DEPLOYMENT);
         assertThat(created.at("/spec/replicas").asInt()).isEqualTo(2);
     }
@@ -211,7 +211,7 @@ class MutatingPolicyTest {
         assertThat(labels(map("free"))).isEmpty();
 
         cluster.delete("/api/v1/namespaces/kube-system/configmaps/settings");
-        settle();
+        awaitCacheSync();
         ApiException failure =
                 cluster.failure(call("POST", MAPS, "{\"metadata\": {\"name\": \"n\"}}"));
         assertThat(failure)
@@ -223,7 +223,7 @@ class MutatingPolicyTest {
     }
 
     @Test
-    void policiesThatWantToSeeWhatOthersChangeBehindThem() {
+    void reinvokesPoliciesAfterLaterMutations() {
         String seen =
                 "Object{metadata: Object.metadata{annotations: {'%s':"
                         + " string(has(object.metadata.labels))}}}";
@@ -236,7 +236,7 @@ class MutatingPolicyTest {
     }
 
     @Test
-    void whatAPolicyAddsBelongsToNobodyAndMetadataOfTheServerStays() {
+    void addedFieldsHaveNoManagerAndServerMetadataIsKept() {
         enforce(
                 policy(
                         "p",
@@ -252,7 +252,7 @@ class MutatingPolicyTest {
     }
 
     @Test
-    void acceptsNoPolicyThatMeansNothing() {
+    void rejectsInvalidPolicies() {
         ObjectNode policy = policy("p", "Never", "'text'", "[Object{}]", "Object.spec{}");
         assertThat(messages(policy))
                 .containsExactly(
@@ -272,10 +272,10 @@ class MutatingPolicyTest {
                         "Required value: mutations must contain at least one item");
     }
 
-    /** What is stored under one kind and calls itself another can be read by nobody. */
+    /** An object stored under one kind that declares another kind would be unreadable. */
     @Test
     void customObjectsKeepTheirKind() {
-        new TestCrds(cluster).serve(TestCrds.definition("crontabs"));
+        new TestCrds(cluster).serve(TestCrds.crd("crontabs"));
         String rules =
                 """
                 {"matchConstraints": {"resourceRules": [{"apiGroups": ["example.com"], "apiVersions": ["v1"],
@@ -293,13 +293,13 @@ class MutatingPolicyTest {
         cluster.delete(POLICIES + "/p");
         ObjectNode harmless = policy("p", "Never", patch.formatted("spec", "{'replicas': 2}"));
         cluster.post(POLICIES, with(harmless, rules).toString());
-        settle();
+        awaitCacheSync();
         assertThat(cluster.post(path, object).at("/spec/replicas").asInt()).isEqualTo(2);
     }
 
-    /** Nothing but the dynamic type lets an expression name its own variable. */
+    /** An expression can refer to its own variable only through the dynamic type. */
     @Test
-    void aVariableOfItselfIsAFailureLikeOthers() {
+    void aSelfReferencingVariableIsAnOrdinaryFailure() {
         ObjectNode policy = policy("p", "Never", "Object{metadata: variables.a}");
         enforce(
                 with(
@@ -317,7 +317,7 @@ class MutatingPolicyTest {
 
     /** Users choose how large the object is, and how often a policy repeats a part of it. */
     @Test
-    void refusesToMakePatchesThatOutgrowRequests() {
+    void rejectsPatchesLargerThanTheRequestLimit() {
         enforce(
                 policy(
                         "p",
@@ -345,7 +345,7 @@ class MutatingPolicyTest {
 
     /** A policy that always fails must not keep a server from starting. */
     @Test
-    void aServerStartsWhateverPoliciesSay() {
+    void failingPoliciesDoNotPreventStartup() {
         String role = "/apis/rbac.authorization.k8s.io/v1/clusterroles/view";
         String everything =
                 """

@@ -1,5 +1,11 @@
 package dev.kaptan.api.engine;
 
+import static dev.kaptan.api.engine.TestServer.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.NodeRestriction;
@@ -15,12 +21,6 @@ import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import static dev.kaptan.api.engine.TestServer.call;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,14 +34,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What agents of nodes may do, beside upstream's answers. */
+/** Compares kubelet authorization and admission with upstream's responses. */
 class NodeAccessTest {
 
     private static final User N1 = User.of("system:node:n1", "system:nodes");
 
     private final TestServer cluster = new TestServer();
 
-    /** Roles come through the watch cache: a list waits for those of the start. */
+    /** Roles are read from the watch cache; a list waits until the bootstrap roles are in it. */
     @BeforeEach
     void awaitRoles() {
         cluster.get("/apis/rbac.authorization.k8s.io/v1/clusterroles");
@@ -65,7 +65,7 @@ class NodeAccessTest {
     }
 
     @Test
-    void letsAgentsDoWhatUpstreamsNodeAuthorizerLetsThemDo() {
+    void matchesUpstreamsNodeAuthorizer() {
         var objects = Json.parseObject(text("node-objects.json").getBytes(UTF_8));
         for (ObjectNode pod : Json.objectsAt(objects, "objects", "pods")) {
             store("pods/ns/" + Json.text(pod, "metadata", "name"), pod);
@@ -92,7 +92,7 @@ class NodeAccessTest {
                 .forEach(row -> {
                     var user =
                             User.of(row[0], row[1].isEmpty() ? new String[0] : row[1].split(","));
-                    assertThat(answer(user, info(row[2], row[3])))
+                    assertThat(denialMessage(user, info(row[2], row[3])))
                             .as("%s %s %s", row[0], row[2], row[3])
                             .isEqualTo(row[5]);
                 });
@@ -114,28 +114,28 @@ class NodeAccessTest {
         return RequestInfoFactory.parse(method, parts[0], new QueryParameters(query));
     }
 
-    /** What the user is told; empty if it may. */
-    private String answer(User user, RequestInfo info) {
-        var refusal = new PermissionChecker(cluster.server.authorizer()).refusal(user, info);
-        return refusal == null ? "" : refusal.getMessage();
+    /** Returns the denial message, or an empty string if the request is allowed. */
+    private String denialMessage(User user, RequestInfo info) {
+        var rejection = new PermissionChecker(cluster.server.authorizer()).denial(user, info);
+        return rejection == null ? "" : rejection.getMessage();
     }
 
     @Test
-    void letsAgentsReadTheirOwnNodeAndPodsOnly() {
+    void kubeletsReadOnlyTheirOwnNodeAndPods() {
         store("pods/ns/p1", pod("p1", "u1", "n1"));
         store("pods/ns/p2", pod("p2", "u2", "n2"));
-        assertThat(answer(N1, info("GET", "/api/v1/namespaces/ns/pods/p1"))).isEmpty();
-        assertThat(answer(N1, info("GET", "/api/v1/namespaces/ns/pods/p2")))
+        assertThat(denialMessage(N1, info("GET", "/api/v1/namespaces/ns/pods/p1"))).isEmpty();
+        assertThat(denialMessage(N1, info("GET", "/api/v1/namespaces/ns/pods/p2")))
                 .endsWith("no relationship found between node 'n1' and this object");
-        assertThat(answer(N1, info("GET", "/api/v1/pods")))
+        assertThat(denialMessage(N1, info("GET", "/api/v1/pods")))
                 .endsWith("can only list/watch pods with spec.nodeName field selector");
-        assertThat(answer(N1, info("GET", "/api/v1/pods?fieldSelector=spec.nodeName%3Dn2")))
+        assertThat(denialMessage(N1, info("GET", "/api/v1/pods?fieldSelector=spec.nodeName%3Dn2")))
                 .isNotEmpty();
-        assertThat(answer(N1, info("GET", "/api/v1/nodes/n2")))
+        assertThat(denialMessage(N1, info("GET", "/api/v1/nodes/n2")))
                 .endsWith("node 'n1' cannot read 'n2', only its own Node object");
-        assertThat(answer(N1, info("GET", "/api/v1/nodes")))
+        assertThat(denialMessage(N1, info("GET", "/api/v1/nodes")))
                 .endsWith("node 'n1' cannot read all nodes, only its own Node object");
-        assertThat(answer(N1, info("GET", "/api/v1/nodes?fieldSelector=metadata.name%3Dn1")))
+        assertThat(denialMessage(N1, info("GET", "/api/v1/nodes?fieldSelector=metadata.name%3Dn1")))
                 .isEmpty();
     }
 
@@ -150,7 +150,7 @@ class NodeAccessTest {
     }
 
     @Test
-    void letsAgentsReadTheResourceClaimsOfTheirPodsOnly() {
+    void kubeletsReadOnlyTheResourceClaimsOfTheirPods() {
         var pod = pod("p1", "u1", "n1");
         pod.withObject("/spec").withArray("resourceClaims").addObject().put("name", "a");
         pod.withObject("/spec")
@@ -165,31 +165,32 @@ class NodeAccessTest {
                 .put("resourceClaimName", "p1-a-x7");
         store("pods/ns/p1", pod);
         var claims = "/apis/resource.k8s.io/v1/namespaces/ns/resourceclaims";
-        assertThat(answer(N1, info("GET", claims + "/shared"))).isEmpty();
-        assertThat(answer(N1, info("GET", claims + "/p1-a-x7"))).isEmpty();
-        assertThat(answer(N1, info("GET", claims + "/a")))
+        assertThat(denialMessage(N1, info("GET", claims + "/shared"))).isEmpty();
+        assertThat(denialMessage(N1, info("GET", claims + "/p1-a-x7"))).isEmpty();
+        assertThat(denialMessage(N1, info("GET", claims + "/a")))
                 .endsWith("no relationship found between node 'n1' and this object");
         assertThat(
-                        answer(
+                        denialMessage(
                                 User.of("system:node:n2", "system:nodes"),
                                 info("GET", claims + "/shared")))
                 .endsWith("no relationship found between node 'n2' and this object");
-        assertThat(answer(N1, info("GET", claims)))
+        assertThat(denialMessage(N1, info("GET", claims)))
                 .endsWith("can only get individual resources of this type");
-        assertThat(answer(N1, info("PUT", claims + "/shared"))).isNotEmpty();
+        assertThat(denialMessage(N1, info("PUT", claims + "/shared"))).isNotEmpty();
     }
 
     @Test
-    void letsAgentsWriteTheSlicesOfTheirOwnDevicesOnly() {
+    void kubeletsWriteOnlyTheirOwnResourceSlices() {
         for (String node : List.of("n1", "n2")) {
             store("resourceslices/of-" + node, object("{\"spec\": {\"nodeName\": \"%s\"}}", node));
         }
         var slices = "/apis/resource.k8s.io/v1/resourceslices";
-        assertThat(answer(N1, info("DELETE", slices + "/of-n1"))).isEmpty();
-        assertThat(answer(N1, info("DELETE", slices + "/of-n2")))
+        assertThat(denialMessage(N1, info("DELETE", slices + "/of-n1"))).isEmpty();
+        assertThat(denialMessage(N1, info("DELETE", slices + "/of-n2")))
                 .endsWith("no relationship found between node 'n1' and this object");
-        assertThat(answer(N1, info("GET", slices + "?fieldSelector=spec.nodeName%3Dn1"))).isEmpty();
-        assertThat(answer(N1, info("GET", slices)))
+        assertThat(denialMessage(N1, info("GET", slices + "?fieldSelector=spec.nodeName%3Dn1")))
+                .isEmpty();
+        assertThat(denialMessage(N1, info("GET", slices)))
                 .endsWith("resourceslices with nodeName field selector");
         assertThat(restriction("CREATE", "resourceslices.resource.k8s.io", null, slice("n1")))
                 .isEqualTo("allowed");
@@ -214,9 +215,9 @@ class NodeAccessTest {
         return object("{\"metadata\": {\"name\": \"s\"}, \"spec\": {\"nodeName\": \"%s\"}}", node);
     }
 
-    /** Else an agent could give itself the right to read any claim (CVE-2025-4563). */
+    /** Otherwise a kubelet could grant itself access to any claim (CVE-2025-4563). */
     @Test
-    void keepsAgentsFromChoosingTheClaimsOfTheirPods() {
+    void kubeletsCannotChangeTheClaimsOfTheirPods() {
         var old = pod("p1", "u1", "n1");
         var fresh = old.deepCopy();
         fresh.withObject("/status").put("phase", "Running");
@@ -246,12 +247,12 @@ class NodeAccessTest {
             if (object != null) {
                 input.set("object", object);
             }
-            return refusal(registry, resource(registry, input), input);
+            return rejection(registry, resource(registry, input), input);
         }
     }
 
     @Test
-    void refusesWhatUpstreamsNodeRestrictionRefuses() {
+    void matchesUpstreamsNodeRestriction() {
         for (String node : List.of("n1", "n2")) {
             var object = "{\"metadata\": {\"name\": \"%s\", \"uid\": \"nu%s\"}}";
             store(
@@ -267,9 +268,9 @@ class NodeAccessTest {
             for (ObjectNode row : Json.objectsAt(table, "cases")) {
                 var input = (ObjectNode) row.path("input");
                 var resource = resource(registry, input);
-                if (resource != null) { // else of a kind that is not served
+                if (resource != null) { // otherwise the kind is not served
                     tried++;
-                    assertThat(refusal(registry, resource, input))
+                    assertThat(rejection(registry, resource, input))
                             .as(Json.text(row, "title"))
                             .isEqualTo(expected(Json.text(row, "answer")));
                 }
@@ -278,9 +279,9 @@ class NodeAccessTest {
         }
     }
 
-    /** The resource's own words differ where upstream's test cluster has a cache to ask. */
-    private static String expected(String answer) {
-        return answer.equals("pod \"p9\" not found") ? "pods \"p9\" not found" : answer;
+    /** Adjusts a message that differs because upstream's test cluster reads from a cache. */
+    private static String expected(String response) {
+        return response.equals("pod \"p9\" not found") ? "pods \"p9\" not found" : response;
     }
 
     private static ServedResource resource(ResourceRegistry registry, ObjectNode input) {
@@ -288,7 +289,8 @@ class NodeAccessTest {
         return registry.current().find(name.length < 2 ? "" : name[1], "v1", name[0]);
     }
 
-    private static String refusal(ResourceRegistry registry, ServedResource resource, ObjectNode input) {
+    private static String rejection(
+            ResourceRegistry registry, ServedResource resource, ObjectNode input) {
         var parts = Json.text(input, "resource").split("/");
         var object = (ObjectNode) input.get("object");
         var user = Json.text(input, "user").isEmpty() ? N1.name() : Json.text(input, "user");
@@ -316,7 +318,7 @@ class NodeAccessTest {
     }
 
     @Test
-    void givesAgentsTokensOfTheirOwnPodsOnly() {
+    void kubeletsGetTokensOnlyForTheirOwnPods() {
         cluster.post(
                 "/api/v1/namespaces/default/serviceaccounts", "{\"metadata\":{\"name\":\"sa\"}}");
         var path = "/api/v1/namespaces/default/serviceaccounts/sa/token";
@@ -328,7 +330,7 @@ class NodeAccessTest {
     }
 
     @Test
-    void takesAwayWhatRolesOnceGaveAllNodes() throws Exception {
+    void removesLegacyRoleGrantsToAllNodes() throws Exception {
         var path = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:node";
         var nodes =
                 "{\"apiGroup\":\"rbac.authorization.k8s.io\",\"kind\":\"Group\",\"name\":\"%s\"}";

@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,10 +18,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 
-/** Who may say that an object belongs to another one, and blocks its deletion. */
+/** Tests who may set owner references and block an owner's deletion. */
 class OwnerReferencesTest {
 
-    private static final String PLUG_IN = "OwnerReferencesPermissionEnforcement";
+    private static final String PLUGIN = "OwnerReferencesPermissionEnforcement";
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/";
     private static final User ANN = User.of("ann", User.AUTHENTICATED_GROUP);
@@ -32,7 +32,7 @@ class OwnerReferencesTest {
             "configmaps \"m\" is forbidden: cannot set blockOwnerDeletion if an ownerReference"
                     + " refers to a resource you can't set finalizers on: , <nil>";
 
-    private final TestServer cluster = server(Set.of(PLUG_IN));
+    private final TestServer cluster = server(Set.of(PLUGIN));
     private int grants;
 
     private static TestServer server(Set<String> enabled) {
@@ -98,24 +98,24 @@ class OwnerReferencesTest {
     }
 
     @Test
-    void isOffUnlessTheConfigurationNamesIt() {
+    void isDisabledByDefault() {
         try (var usual = server(Set.of())) {
             grant(usual, "", "configmaps", "create");
             assertThat(TestServer.code(usual.send(create(blocking("v1", "Pod"))))).isEqualTo(201);
         }
         assertThatThrownBy(() ->
                         new AdmissionConfig(
-                                Set.of(PLUG_IN),
-                                Set.of(PLUG_IN),
+                                Set.of(PLUGIN),
+                                Set.of(PLUGIN),
                                 List.of(),
                                 PodSecurityConfig.PRIVILEGED))
-                .hasMessageContaining("cannot be enabled and disabled");
+                .hasMessageContaining("cannot be both enabled and disabled");
         assertThatThrownBy(() -> server(Set.of("Unicorn")))
-                .hasMessageContaining("cannot enable the admission plug-in Unicorn");
+                .hasMessageContaining("cannot enable unknown admission plugin Unicorn");
     }
 
     @Test
-    void blockingAnOwnerNeedsTheRightToSetItsFinalizers() {
+    void blockingAnOwnerRequiresPermissionOnItsFinalizers() {
         grant("", "configmaps", "create", "update", "patch", "delete");
 
         assertThat(cluster.failure(create(blocking("apps/v1", "Deployment"))))
@@ -132,9 +132,9 @@ class OwnerReferencesTest {
                 .hasMessage(NOT_FINALIZABLE);
     }
 
-    /** What blocks already may go on blocking, or stop. */
+    /** An existing blocking reference may be kept or removed. */
     @Test
-    void whatWasThereNeedsNoRight() {
+    void existingReferencesRequireNoPermission() {
         grant("", "configmaps", "create", "update", "patch", "delete");
         cluster.post(MAPS, map(blocking("v1", "Node")));
 
@@ -144,7 +144,7 @@ class OwnerReferencesTest {
     }
 
     @Test
-    void changingOwnersNeedsTheRightToDelete() {
+    void changingOwnersRequiresDeletePermission() {
         grant("", "configmaps", "create", "update", "patch");
 
         cluster.send(create(owner("v1", "Pod", "")));
@@ -160,7 +160,7 @@ class OwnerReferencesTest {
     }
 
     @Test
-    void anOwnerOfAnUnknownKindIsBlockedOnlyByThoseWhoMayFinalizeEverything() {
+    void blockingAnUnknownKindRequiresWildcardFinalizerPermission() {
         grant("", "configmaps", "create");
         var unknown = create(blocking("example.com/v1", "Unicorn"));
 

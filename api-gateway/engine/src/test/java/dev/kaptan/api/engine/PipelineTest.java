@@ -1,5 +1,10 @@
 package dev.kaptan.api.engine;
 
+import static dev.kaptan.api.engine.TestServer.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.admission.AdmissionPlugin;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
@@ -8,11 +13,6 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import static dev.kaptan.api.engine.TestServer.call;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,24 +26,27 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The order of a write's steps, as a plug-in behind the built-in ones sees it. */
+/** Tests the order of the write steps, as seen by a plugin that runs after the built-in ones. */
 class PipelineTest {
 
     private static final String SERVICES = "/api/v1/namespaces/default/services";
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
 
-    /** Takes one share for each ConfigMap, warns of each, refuses those that are labelled so. */
+    /**
+     * Reserves one unit and adds a warning for each ConfigMap, and rejects those labelled for
+     * rejection.
+     */
     private static final class Quota implements AdmissionPlugin {
         final AtomicInteger used = new AtomicInteger();
         final ConcurrentLinkedQueue<ObjectNode> seen = new ConcurrentLinkedQueue<>();
 
         @Override
         public void validate(AdmissionRequest request) {
-            if (request.object() != null && request.isAbout("", "services")) {
+            if (request.object() != null && request.isFor("", "services")) {
                 seen.add(request.object().deepCopy());
             }
-            if (!request.isAbout("", "configmaps") || request.old() != null) {
+            if (!request.isFor("", "configmaps") || request.old() != null) {
                 return;
             }
             request.warn("one more");
@@ -51,10 +54,10 @@ class PipelineTest {
             request.reserve(
                     new Reservation() {
                         @Override
-                        public void keep() {}
+                        public void commit() {}
 
                         @Override
-                        public void giveBack() {
+                        public void release() {
                             used.decrementAndGet();
                         }
                     });
@@ -97,19 +100,19 @@ class PipelineTest {
     }
 
     @Test
-    void givesBackWhatARefusedOrFailedWriteTook() {
+    void releasesTheReservationsOfARejectedOrFailedWrite() {
         var created = cluster.send(call("POST", MAPS, "{\"metadata\":{\"name\":\"a\"}}"));
         assertThat(warnings(created)).containsExactly("one more");
         assertThat(quota.used).hasValue(1);
-        var refused = "{\"metadata\":{\"name\":\"b\",\"labels\":{\"refuse\":\"yes\"}}}";
-        assertThat(cluster.failure(call("POST", MAPS, refused)).code()).isEqualTo(403);
+        var rejected = "{\"metadata\":{\"name\":\"b\",\"labels\":{\"refuse\":\"yes\"}}}";
+        assertThat(cluster.failure(call("POST", MAPS, rejected)).code()).isEqualTo(403);
         var existing = call("POST", MAPS, "{\"metadata\":{\"name\":\"a\"}}");
         assertThat(cluster.failure(existing).code()).isEqualTo(409);
         assertThat(quota.used).hasValue(1);
     }
 
     @Test
-    void repeatsNoWarningWhereNothingThatItIsAboutChanged() {
+    void doesNotRepeatWarningsForUnchangedFields() {
         String body =
                 """
                 {"metadata":{"name":"w"},"spec":{"selector":{"matchLabels":{"a":"b"}},
@@ -128,7 +131,7 @@ class PipelineTest {
     }
 
     @Test
-    void leavesOutDisabledPlugins() {
+    void skipsDisabledPlugins() {
         var pod =
                 "{\"metadata\":{\"name\":\"p\"},\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"x\"}]}}";
         ObjectNode created = cluster.post("/api/v1/namespaces/default/pods", pod);
@@ -136,14 +139,14 @@ class PipelineTest {
     }
 
     @Test
-    void namesAllPluginsWhereOneIsDisabledThatDoesNotExist() {
+    void listsAllPluginsWhenAnUnknownOneIsDisabled() {
         assertThatThrownBy(() -> server(Set.of("Unicorn")))
-                .hasMessageContaining("cannot disable the admission plug-in Unicorn")
+                .hasMessageContaining("cannot disable unknown admission plugin Unicorn")
                 .hasMessageContaining("NamespaceLifecycle");
     }
 
     @Test
-    void createsUnderManyGeneratedNamesWithoutHoldingMoreThanThey() {
+    void generatedNamesDoNotLeakReservations() {
         var names = new ArrayList<String>();
         for (int i = 0; i < 20; i++) {
             ObjectNode created = cluster.post(MAPS, "{\"metadata\":{\"generateName\":\"g-\"}}");
@@ -154,7 +157,7 @@ class PipelineTest {
     }
 
     @Test
-    void rehearsesAServiceWithoutTakingAnything() {
+    void aDryRunAllocatesNothingForAService() {
         int before = cluster.store.list("/registry/ranges/", null, 0, 0).entries().size();
         String body =
                 "{\"metadata\":{\"name\":\"s\"},\"spec\":{\"type\":\"NodePort\",\"clusterIP\":\"10.96.0.1\",\"ports\":[{\"port\":80}]}}";

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Levels of Pod security, as clients of the API see them. */
+/** Tests Pod Security admission through the API. */
 class PodSecurityTest {
 
     private static final String TEAM = "/api/v1/namespaces/team";
@@ -43,12 +43,12 @@ class PodSecurityTest {
                 .typed("application/merge-patch+json");
     }
 
-    /** Sets a label and waits until the watch cache has it, as lists do. */
+    /** Sets a label, then lists to wait until the watch cache has it. */
     private List<String> label(String mode, String level) {
         cluster.get(PODS);
-        var answer = cluster.send(labelled(mode, level));
+        var response = cluster.send(labelled(mode, level));
         cluster.get("/api/v1/namespaces");
-        return warnings(answer);
+        return warnings(response);
     }
 
     private static String pod(String name, boolean privileged) {
@@ -64,7 +64,7 @@ class PodSecurityTest {
     }
 
     @Test
-    void refusesPodsThatBreakTheLevelOfTheirNamespace() {
+    void rejectsPodsThatViolateTheNamespaceLevel() {
         cluster.post(PODS, pod("early", true));
         assertThat(label("enforce", "baseline"))
                 .containsExactly(
@@ -85,7 +85,7 @@ class PodSecurityTest {
     }
 
     @Test
-    void warnsOfWorkloadsWhosePodsWouldBeRefused() {
+    void warnsOfWorkloadsWhosePodsWouldBeRejected() {
         label("enforce", "baseline");
         var deployment =
                 """
@@ -93,14 +93,14 @@ class PodSecurityTest {
                   "template": {"metadata": {"labels": {"a": "b"}}, "spec": {"containers": [
                     {"name": "c", "image": "i", "securityContext": {"privileged": true}}]}}}}
                 """;
-        var answer =
+        var response =
                 cluster.send(call("POST", "/apis/apps/v1/namespaces/team/deployments", deployment));
-        assertThat(warnings(answer))
+        assertThat(warnings(response))
                 .containsExactly("would violate PodSecurity \"baseline:latest\": " + VIOLATION);
     }
 
     @Test
-    void acceptsNoLabelsThatMeanNothing() {
+    void rejectsInvalidLabels() {
         assertThat(cluster.failure(labelled("enforce", "strict")))
                 .hasMessage(
                         "Namespace \"team\" is invalid:"

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,14 +54,14 @@ class PodStreamsTest {
         return (NodeStream) cluster.send(call(method, PODS + path, ""));
     }
 
-    private void refuses(String path, String message) {
+    private void assertRejected(String path, String message) {
         var failure = cluster.failure(call("GET", PODS + path, ""));
         assertThat(failure.code()).isEqualTo(400);
         assertThat(failure).hasMessage(message);
     }
 
     @Test
-    void leadsToTheLogsOnTheNode() {
+    void routesLogRequestsToTheNode() {
         bind("one");
         assertThat(stream("GET", "/one/log?follow=true&tailLines=5"))
                 .isEqualTo(
@@ -74,7 +74,7 @@ class PodStreamsTest {
     }
 
     @Test
-    void leadsToExecAndAttach() {
+    void routesExecAndAttachToTheNode() {
         bind("one");
         assertThat(
                         stream(
@@ -89,12 +89,12 @@ class PodStreamsTest {
     }
 
     @Test
-    void asksWhichContainerIsMeant() {
+    void requiresAContainerNameWhenAmbiguous() {
         bind("two");
-        refuses(
+        assertRejected(
                 "/two/log",
                 "a container name must be specified for pod two, choose one of: [app side]");
-        refuses("/two/log?container=none", "container none is not valid for pod two");
+        assertRejected("/two/log?container=none", "container none is not valid for pod two");
         assertThat(stream("GET", "/two/log?container=side").pathAndQuery())
                 .isEqualTo("/containerLogs/default/two/side");
         cluster.merge(
@@ -105,13 +105,14 @@ class PodStreamsTest {
     }
 
     @Test
-    void refusesWhatCannotWork() {
-        refuses("/one/exec?command=sh&stdout=1", "pod one does not have a host assigned");
+    void rejectsInvalidStreamRequests() {
+        assertRejected("/one/exec?command=sh&stdout=1", "pod one does not have a host assigned");
         bind("one");
-        refuses("/one/exec?stdout=1", "you must specify at least 1 command");
-        refuses("/one/exec?command=sh", "you must specify at least one of stdin, stdout, stderr");
+        assertRejected("/one/exec?stdout=1", "you must specify at least 1 command");
+        assertRejected(
+                "/one/exec?command=sh", "you must specify at least one of stdin, stdout, stderr");
         cluster.merge(PODS + "/one/status", "{\"status\":{\"phase\":\"Succeeded\"}}");
-        refuses(
+        assertRejected(
                 "/one/exec?command=sh&stdout=1",
                 "cannot exec into a container in a completed pod; current phase is Succeeded");
     }
@@ -156,9 +157,11 @@ class PodStreamsTest {
                 .isEqualTo(422);
     }
 
-    /** The scheduler may have seen a Pod that is gone, and another of its name is there. */
+    /**
+     * The scheduler may have seen a Pod that has since been replaced by another with the same name.
+     */
     @Test
-    void bindsNoNamesakeOfThePod() {
+    void doesNotBindARecreatedPodWithTheSameName() {
         var binding =
                 "{\"metadata\":{\"name\":\"one\",\"uid\":\"gone\"},\"target\":{\"name\":\"n2\"}}";
         var failure = cluster.failure(call("POST", PODS + "/one/binding", binding));

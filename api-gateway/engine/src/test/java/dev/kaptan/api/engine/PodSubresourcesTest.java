@@ -1,16 +1,16 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code pods/ephemeralcontainers} and {@code pods/resize}. */
+/** Tests {@code pods/ephemeralcontainers} and {@code pods/resize}. */
 class PodSubresourcesTest {
 
     private static final String PODS = "/api/v1/namespaces/default/pods";
@@ -38,7 +38,7 @@ class PodSubresourcesTest {
                 .formatted(name, more);
     }
 
-    private String refusal(String part, String patch) {
+    private String rejection(String part, String patch) {
         var request =
                 call("PATCH", PODS + "/web/" + part, patch).typed("application/merge-patch+json");
         var failure = cluster.failure(request);
@@ -58,21 +58,25 @@ class PodSubresourcesTest {
     }
 
     @Test
-    void keepsEphemeralContainersForEver() {
+    void ephemeralContainersCannotBeRemoved() {
         cluster.merge(PODS + "/web/ephemeralcontainers", debugger("debug", ""));
-        assertThat(refusal("ephemeralcontainers", debugger("other", "")))
+        assertThat(rejection("ephemeralcontainers", debugger("other", "")))
                 .contains("existing ephemeral containers \"debug\" may not be removed");
-        assertThat(refusal("ephemeralcontainers", debugger("debug", ",\"tty\":true")))
+        assertThat(rejection("ephemeralcontainers", debugger("debug", ",\"tty\":true")))
                 .contains("existing ephemeral containers \"debug\" may not be changed");
-        assertThat(refusal("ephemeralcontainers", debugger("app", ""))).contains("Duplicate value");
+        assertThat(rejection("ephemeralcontainers", debugger("app", "")))
+                .contains("Duplicate value");
     }
 
     @Test
-    void refusesFieldsThatEphemeralContainersCannotHave() {
-        assertThat(refusal("ephemeralcontainers", debugger("d", ",\"targetContainerName\":\"no\"")))
+    void rejectsFieldsThatEphemeralContainersCannotHave() {
+        assertThat(
+                        rejection(
+                                "ephemeralcontainers",
+                                debugger("d", ",\"targetContainerName\":\"no\"")))
                 .contains("spec.ephemeralContainers[0].targetContainerName: Not found: \"no\"");
         var resources = ",\"resources\":{\"requests\":{\"cpu\":1}}";
-        assertThat(refusal("ephemeralcontainers", debugger("d", resources)))
+        assertThat(rejection("ephemeralcontainers", debugger("d", resources)))
                 .contains("cannot be set for an Ephemeral Container");
     }
 
@@ -95,7 +99,7 @@ class PodSubresourcesTest {
     }
 
     @Test
-    void refusesMoreThanTheNodeHas() {
+    void rejectsAResizeBeyondNodeAllocatable() {
         cluster.post(
                 "/api/v1/nodes",
                 "{\"metadata\":{\"name\":\"n\"},\"status\":{\"allocatable\":{\"cpu\":\"2\",\"memory\":\"1Gi\"}}}");
@@ -120,18 +124,18 @@ class PodSubresourcesTest {
     }
 
     @Test
-    void refusesWhatNoNodeCanResize() {
-        assertThat(refusal("resize", resize("\"requests\":{\"cpu\":\"100m\"}")))
+    void rejectsUnsupportedResizes() {
+        assertThat(rejection("resize", resize("\"requests\":{\"cpu\":\"100m\"}")))
                 .contains("resource limits cannot be removed");
         assertThat(
-                        refusal(
+                        rejection(
                                 "resize",
                                 resize(
                                         "\"limits\":{\"ephemeral-storage\":\"1Gi\",\"cpu\":\"200m\"}")))
                 .contains("only cpu and memory resources are mutable");
         var guaranteed = "\"cpu\":\"200m\",\"memory\":\"64Mi\"";
         assertThat(
-                        refusal(
+                        rejection(
                                 "resize",
                                 resize(
                                         "\"requests\":{%s},\"limits\":{%s}"
@@ -140,7 +144,7 @@ class PodSubresourcesTest {
         cluster.merge(
                 PODS + "/web/status",
                 "{\"status\":{\"containerStatuses\":[{\"name\":\"app\",\"image\":\"a\",\"imageID\":\"\",\"ready\":true,\"restartCount\":0,\"state\":{\"running\":{}}}]}}");
-        assertThat(refusal("resize", resize("\"requests\":{\"cpu\":\"150m\"}")))
+        assertThat(rejection("resize", resize("\"requests\":{\"cpu\":\"150m\"}")))
                 .contains("Pod running on node without support for resize");
     }
 }

@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class PolicyTest {
         cluster.close();
     }
 
-    /** A policy about ConfigMaps. */
+    /** Returns a policy for ConfigMaps. */
     private static String policy(String spec) {
         return """
         {"metadata": {"name": "p"}, "spec": {"matchConstraints": {"resourceRules": [{
@@ -51,11 +51,11 @@ class PolicyTest {
                 "{\"metadata\": {\"name\": \"b\"}, \"spec\": {\"policyName\": \"p\", "
                         + binding
                         + "}}");
-        settle();
+        awaitCacheSync();
     }
 
-    /** A list waits until the watch cache, which policies are read from, has all writes. */
-    private void settle() {
+    /** A list waits until the watch cache, from which policies are read, has caught up. */
+    private void awaitCacheSync() {
         cluster.get(POLICIES);
         cluster.get(BINDINGS);
         cluster.get("/api/v1/configmaps");
@@ -73,7 +73,7 @@ class PolicyTest {
     }
 
     @Test
-    void refusesInUpstreamsWords() {
+    void rejectsWithUpstreamsMessages() {
         enforce(validation("object.data.size() < 2"), "\"validationActions\": [\"Deny\"]");
 
         var failure = cluster.failure(map("m", "\"a\": \"1\", \"b\": \"2\""));
@@ -89,7 +89,7 @@ class PolicyTest {
     }
 
     @Test
-    void warnsWhereTheBindingSaysSo() {
+    void warnsWhenTheBindingActionIsWarn() {
         enforce(
                 """
                 "variables": [{"name": "keys", "expression": "object.data.size()"}],
@@ -103,7 +103,7 @@ class PolicyTest {
     }
 
     @Test
-    void theAuditLogHearsOfAnnotationsAndOfWhatIsLetPass() {
+    void auditsAnnotationsAndUnenforcedFailures() {
         enforce(
                 """
                 "validations": [{"expression": "object.data.size() < 1", "message": "too large"}],
@@ -127,7 +127,7 @@ class PolicyTest {
     }
 
     @Test
-    void aValidationMayBeNothingButAVariable() {
+    void aValidationMayBeJustAVariable() {
         enforce(
                 """
                 "variables": [{"name": "small", "expression": "object.data.size() < 2"}],
@@ -158,7 +158,7 @@ class PolicyTest {
         assertThat(cluster.failure(map("n", "\"a\": \"1\", \"b\": \"2\"")).code()).isEqualTo(403);
 
         cluster.delete(MAPS + "/limits");
-        settle();
+        awaitCacheSync();
         assertThat(cluster.failure(map("n", "\"a\": \"1\"")))
                 .hasMessageEndingWith(
                         "denied request: no params found for policy binding with `Deny`"
@@ -166,30 +166,30 @@ class PolicyTest {
     }
 
     @Test
-    void lastsUntilTheBindingIsGone() {
+    void appliesUntilTheBindingIsDeleted() {
         enforce(validation("false"), "\"validationActions\": [\"Deny\"]");
         assertThat(cluster.failure(map("m", "")).code()).isEqualTo(422);
 
         cluster.merge(
                 POLICIES + "/p", "{\"spec\": {\"validations\": [{\"expression\": \"true\"}]}}");
-        settle();
+        awaitCacheSync();
         cluster.send(map("m", ""));
 
         cluster.merge(
                 POLICIES + "/p", "{\"spec\": {\"validations\": [{\"expression\": \"false\"}]}}");
         cluster.delete(BINDINGS + "/b");
-        settle();
+        awaitCacheSync();
         cluster.send(map("n", ""));
     }
 
     @Test
-    void letsFailuresPassWhereThePolicySaysSo() {
+    void ignoresFailuresWithFailurePolicyIgnore() {
         String fails = validation("object.data.none == 'a'");
         enforce("\"failurePolicy\": \"Ignore\", " + fails, "\"validationActions\": [\"Deny\"]");
         cluster.send(map("m", "\"a\": \"1\""));
 
         cluster.merge(POLICIES + "/p", "{\"spec\": {\"failurePolicy\": \"Fail\"}}");
-        settle();
+        awaitCacheSync();
         assertThat(cluster.failure(map("n", "\"a\": \"1\"")))
                 .hasMessageEndingWith(
                         "denied request: expression 'object.data.none == 'a'' resulted in error: no"
@@ -197,7 +197,7 @@ class PolicyTest {
     }
 
     @Test
-    void asksWhatTheUserMayDo() {
+    void expressionsCanUseTheAuthorizer() {
         enforce(
                 validation("authorizer.group('').resource('secrets').check('list').allowed()"),
                 "\"validationActions\": [\"Deny\"]");
@@ -221,7 +221,7 @@ class PolicyTest {
     }
 
     @Test
-    void acceptsNoPolicyWhoseExpressionsMeanNothing() {
+    void rejectsPoliciesWithInvalidExpressions() {
         var failure = cluster.failure(call("POST", POLICIES, policy(validation("object.a + 1"))));
 
         assertThat(failure.code()).isEqualTo(422);

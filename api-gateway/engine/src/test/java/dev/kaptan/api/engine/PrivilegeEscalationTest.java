@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse.Frames;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Frames;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Ways to more rights than a user was given. */
+/** Verifies that privilege escalation attempts fail. */
 class PrivilegeEscalationTest {
 
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
@@ -32,7 +32,7 @@ class PrivilegeEscalationTest {
         cluster.close();
     }
 
-    /** Gives Jane rights in the whole cluster. */
+    /** Grants Jane cluster-wide permissions. */
     private void grant(String group, String resource, String verbs) {
         cluster.post(
                 RBAC + "/clusterroles",
@@ -45,14 +45,14 @@ class PrivilegeEscalationTest {
         cluster.get(RBAC + "/clusterrolebindings");
     }
 
-    private ApiException refused(String method, String path, String body) {
+    private ApiException rejected(String method, String path, String body) {
         return cluster.failure(call(method, path, body).as(JANE));
     }
 
     @Test
     void aPutThatCreatesNeedsTheVerbCreate() {
         grant("coordination.k8s.io", "leases", "\"update\"");
-        var failure = refused("PUT", LEASES + "/l", "{\"metadata\":{\"name\":\"l\"}}");
+        var failure = rejected("PUT", LEASES + "/l", "{\"metadata\":{\"name\":\"l\"}}");
         assertThat(failure)
                 .hasMessage(
                         "leases.coordination.k8s.io \"l\" is forbidden: User \"jane\" cannot create"
@@ -64,7 +64,7 @@ class PrivilegeEscalationTest {
     void aWebSocketIntoAPodNeedsTheVerbCreate() {
         grant("", "pods/*", "\"get\"");
         for (String stream : List.of("exec", "attach", "portforward")) {
-            var failure = refused("GET", "/api/v1/namespaces/default/pods/p/" + stream, "");
+            var failure = rejected("GET", "/api/v1/namespaces/default/pods/p/" + stream, "");
             assertThat(failure.code()).isEqualTo(403);
             assertThat(failure)
                     .hasMessageContaining("cannot create resource \"pods/" + stream + "\"");
@@ -98,10 +98,10 @@ class PrivilegeEscalationTest {
     }
 
     @Test
-    void anAggregationRuleNeedsAllRights() {
+    void anAggregationRuleRequiresAllPermissions() {
         grant("rbac.authorization.k8s.io", "clusterroles", "\"create\", \"update\"");
         var failure =
-                refused(
+                rejected(
                         "POST",
                         RBAC + "/clusterroles",
                         "{\"metadata\":{\"name\":\"all\"},\"aggregationRule\":{\"clusterRoleSelectors\":[{\"matchLabels\":{\"a\":\"b\"}}]}}");
@@ -111,7 +111,7 @@ class PrivilegeEscalationTest {
     }
 
     @Test
-    void aLabelThatAggregationReadsNeedsTheRulesOfItsRole() {
+    void anAggregationLabelRequiresHoldingTheRolesRules() {
         grant("rbac.authorization.k8s.io", "clusterroles", "\"patch\"");
         for (String role : List.of("cluster-admin", "edit")) {
             var label =
@@ -139,7 +139,7 @@ class PrivilegeEscalationTest {
     void aRoleThatDoesNotExistYetCannotBeBound() {
         grant("rbac.authorization.k8s.io", "clusterrolebindings", "\"create\"");
         var failure =
-                refused(
+                rejected(
                         "POST",
                         RBAC + "/clusterrolebindings",
                         "{\"metadata\":{\"name\":\"b\"},\"roleRef\":{\"apiGroup\":\"rbac.authorization.k8s.io\",\"kind\":\"ClusterRole\",\"name\":\"later\"},\"subjects\":[{\"kind\":\"User\",\"name\":\"jane\"}]}");
@@ -148,7 +148,7 @@ class PrivilegeEscalationTest {
     }
 
     @Test
-    void aSelectorThatCannotBeReadIsRefusedBeforeItEndsAllAuthorization() {
+    void rejectsAnInvalidSelectorThatWouldBreakAuthorization() {
         var role =
                 "{\"metadata\":{\"name\":\"bad\"},\"aggregationRule\":{\"clusterRoleSelectors\":[{\"matchExpressions\":[{\"key\":\"a\",\"operator\":\"Is\"}]}]}}";
         assertThat(cluster.failure(call("POST", RBAC + "/clusterroles", role)).code())

@@ -1,7 +1,5 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.protobuf.ProtobufDecoder;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.protobuf.ProtobufDecoder;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What clients get that prefer protobuf, as client-go's components do. */
+/** Tests responses to clients that prefer protobuf, as client-go components do. */
 class ProtobufResponsesTest {
 
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
@@ -39,7 +39,7 @@ class ProtobufResponsesTest {
         server = new TestServer();
         server.post(CONFIG_MAPS, configMap("first"));
         server.post(CONFIG_MAPS, configMap("second"));
-        new TestCrds(server).serve(TestCrds.definition("crontabs"));
+        new TestCrds(server).serve(TestCrds.crd("crontabs"));
     }
 
     @AfterAll
@@ -82,7 +82,8 @@ class ProtobufResponsesTest {
     @Test
     void aListIsTheSameAsInJson() {
         ObjectNode list = read(CORE + "ConfigMapList", get(CONFIG_MAPS + "?limit=1", PROTOBUF));
-        // The server writes by itself, too, and a token holds the second in which it was made.
+        // The server also writes in the background, and a continue token contains its creation
+        // second.
         String revision = list.path("metadata").path("resourceVersion").asString();
         ObjectNode json =
                 server.get(
@@ -97,7 +98,7 @@ class ProtobufResponsesTest {
         assertThat(list.path("metadata").path("remainingItemCount").asInt()).isPositive();
     }
 
-    /** Takes the token out of a page, and returns the items that it leads to. */
+    /** Removes the continue token from a page and returns the items of the next page. */
     private static JsonNode followToken(ObjectNode page) {
         String token = page.withObjectProperty("metadata").remove("continue").asString();
         return server.get(CONFIG_MAPS + "?continue=" + token).path("items");
@@ -112,7 +113,7 @@ class ProtobufResponsesTest {
     }
 
     @Test
-    void metadataAloneIsThereForCustomKindsToo() {
+    void partialMetadataIsAvailableForCustomResources() {
         server.post(
                 CRON_TABS,
                 """
@@ -129,12 +130,12 @@ class ProtobufResponsesTest {
     }
 
     @Test
-    void customKindsAnswerTheSecondChoice() {
+    void customResourcesFallBackToTheNextAcceptedType() {
         assertThat(get(CRON_TABS, PROTOBUF + ",application/json").contentType())
                 .isEqualTo("application/json");
-        var refusal = server.failure(call("GET", CRON_TABS, "").accepting(PROTOBUF));
-        assertThat(refusal.code()).isEqualTo(406);
-        assertThat(refusal.status().message())
+        var rejection = server.failure(call("GET", CRON_TABS, "").accepting(PROTOBUF));
+        assertThat(rejection.code()).isEqualTo(406);
+        assertThat(rejection.status().message())
                 .isEqualTo(
                         "only the following media types are accepted: application/json,"
                                 + " application/yaml, application/vnd.kubernetes.protobuf");
@@ -149,7 +150,7 @@ class ProtobufResponsesTest {
     }
 
     @Test
-    void writesReviewsAndDeletionsAnswerSo() {
+    void writesReviewsAndDeletionsRespondInProtobuf() {
         var created =
                 server.send(call("POST", CONFIG_MAPS, configMap("third")).accepting(PROTOBUF));
         assertThat(TestServer.code(created)).isEqualTo(201);
@@ -210,11 +211,11 @@ class ProtobufResponsesTest {
     }
 
     @Test
-    void eventsHaveNoYaml() {
-        var refusal =
+    void watchEventsAreNotAvailableAsYaml() {
+        var rejection =
                 server.failure(
                         call("GET", CONFIG_MAPS + "?watch=true", "").accepting("application/yaml"));
-        assertThat(refusal.status().message())
+        assertThat(rejection.status().message())
                 .isEqualTo(
                         "only the following media types are accepted:"
                                 + " application/json;stream=watch,"

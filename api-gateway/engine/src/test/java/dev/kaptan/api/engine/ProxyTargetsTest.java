@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse.Proxy;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Proxy;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
-/** Which servers lie behind the proxies, and which are refused. */
+/** Tests which proxy targets are resolved and which are rejected. */
 class ProxyTargetsTest {
 
     private static final String NAMESPACE = "/api/v1/namespaces/default";
@@ -74,7 +74,7 @@ class ProxyTargetsTest {
         "services/svc:80,       false, 10.1.2.3, 8443",
         "services/https:svc:80, true,  10.1.2.3, 8443"
     })
-    void findsTheServer(String object, boolean tls, String host, int port) {
+    void resolvesTheTarget(String object, boolean tls, String host, int port) {
         var prefix = NAMESPACE + "/" + object + "/proxy";
         assertThat(proxy(prefix + "/a b/c"))
                 .isEqualTo(new Proxy(tls, host, port, null, prefix, "/a%20b/c"));
@@ -82,7 +82,7 @@ class ProxyTargetsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
-    void passesEveryMethodOn(String method) {
+    void forwardsEveryMethod(String method) {
         for (String object : List.of("pods/web", "services/svc:main")) {
             assertThat(cluster.send(call(method, NAMESPACE + "/" + object + "/proxy/", "")))
                     .isInstanceOf(Proxy.class);
@@ -92,7 +92,7 @@ class ProxyTargetsTest {
     }
 
     @Test
-    void reachesTheAgentOfANodeAsItsOwn() {
+    void reachesTheKubeletWithTheServersOwnIdentity() {
         var prefix = "/api/v1/nodes/n1/proxy";
         assertThat(proxy(prefix + "/healthz"))
                 .isEqualTo(new Proxy(true, "192.0.2.7", 10250, "n1", prefix, "/healthz"));
@@ -104,7 +104,7 @@ class ProxyTargetsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"127.0.0.1", "169.254.169.254", "224.0.0.1", "0.0.0.0", "::1", "fe80::1"})
-    void refusesAddressesThatAreNoPods(String ip) {
+    void rejectsAddressesThatAreNotPodIps(String ip) {
         address(ip);
         var failure = cluster.failure(call("GET", NAMESPACE + "/pods/web/proxy/", ""));
         assertThat(failure).hasMessage("address not allowed");
@@ -112,7 +112,7 @@ class ProxyTargetsTest {
     }
 
     @Test
-    void takesNoEndpointThatIsNotAPodOfTheNamespace() {
+    void rejectsEndpointsThatAreNotPodsOfTheNamespace() {
         cluster.send(call("DELETE", NAMESPACE + "/endpoints/svc", ""));
         endpoints("10.9.9.9", "web");
         var failure = cluster.failure(call("GET", NAMESPACE + "/services/svc:main/proxy/", ""));
@@ -127,7 +127,7 @@ class ProxyTargetsTest {
         "services/svc:9,  503, no service port 9 found for service \"svc\"",
         "services/a:b:c:d, 400, invalid service request \"a:b:c:d\""
     })
-    void saysWhatIsWrong(String object, int code, String message) {
+    void reportsInvalidTargets(String object, int code, String message) {
         var failure = cluster.failure(call("GET", NAMESPACE + "/" + object + "/proxy/", ""));
         assertThat(failure).hasMessage(message);
         assertThat(failure.code()).isEqualTo(code);

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 
-/** Quotas and LimitRanges on servers that share a store. */
+/** Tests ResourceQuotas and LimitRanges on servers that share a store. */
 class QuotaTest {
     private static final String ROOT = "/api/v1/namespaces/default/";
     private static final String MAPS = ROOT + "configmaps";
@@ -85,14 +85,14 @@ class QuotaTest {
         try {
             server.send(call);
             return true;
-        } catch (ApiException refusal) {
-            assertThat(refusal).hasMessageContaining("exceeded quota: q");
+        } catch (ApiException rejection) {
+            assertThat(rejection).hasMessageContaining("exceeded quota: q");
             return false;
         }
     }
 
     @Test
-    void aWriteThatFailsOrIsRehearsedTakesNothing() {
+    void aFailedOrDryRunWriteIsNotCharged() {
         quota("q", "\"configmaps\":\"2\"", "\"configmaps\":\"0\"");
         one.post(MAPS, map("taken"));
         assertThat(one.failure(call("POST", MAPS, map("taken"))).reason())
@@ -105,7 +105,7 @@ class QuotaTest {
     }
 
     @Test
-    void aRefusalOfOneQuotaChargesNoOther() {
+    void aRejectionByOneQuotaChargesNoOther() {
         quota("a", "\"configmaps\":\"5\"", "\"configmaps\":\"0\"");
         quota("b", "\"count/configmaps\":\"0\"", "\"count/configmaps\":\"0\"");
         assertThat(one.failure(call("POST", MAPS, map("m"))))
@@ -128,7 +128,7 @@ class QuotaTest {
     }
 
     @Test
-    void aPodWithoutRequestsGetsThemFromALimitRangeBeforeItsQuotaAsksForThem() {
+    void limitRangeDefaultsApplyBeforeTheQuotaCheck() {
         quota("q", "\"requests.cpu\":\"1\"", "\"requests.cpu\":\"0\"");
         String pod =
                 "{\"metadata\":{\"name\":\"p\"},\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"i\"}]}}";

@@ -1,10 +1,5 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
-import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.code;
 
@@ -12,6 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.Authorizer.Decision;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -52,8 +52,8 @@ class RbacTest {
         assertThat(decide(user, method, path)).isInstanceOf(Decision.NoOpinion.class);
     }
 
-    /** Roles come through the watch cache: a list after the write has waited for it. */
-    private void settle() {
+    /** Roles are read from the watch cache; a list after the write waits for it to catch up. */
+    private void awaitCacheSync() {
         for (String plural :
                 new String[] {"clusterroles", "roles", "clusterrolebindings", "rolebindings"}) {
             cluster.get(RBAC + "/" + plural);
@@ -65,7 +65,7 @@ class RbacTest {
                 RBAC + "/namespaces/" + namespace + "/rolebindings",
                 "{\"metadata\":{\"generateName\":\"b-\"},\"roleRef\":{\"apiGroup\":\"rbac.authorization.k8s.io\",\"kind\":\"%s\",\"name\":\"%s\"},\"subjects\":[%s]}"
                         .formatted(kind, role, subject));
-        settle();
+        awaitCacheSync();
     }
 
     private static String user(String name) {
@@ -75,7 +75,7 @@ class RbacTest {
 
     @Test
     void givesEachServiceWhatItNeedsAndNoMore() {
-        settle();
+        awaitCacheSync();
         allows(SCHEDULER, "POST", "/api/v1/namespaces/a/pods/p/binding");
         allows(SCHEDULER, "GET", "/api/v1/nodes");
         denies(SCHEDULER, "POST", "/api/v1/namespaces/a/pods");
@@ -104,7 +104,7 @@ class RbacTest {
     }
 
     @Test
-    void saysWhichBindingAllows() {
+    void reportsWhichBindingAllows() {
         bind("default", "ClusterRole", "view", user("jane"));
         var decision = (Decision.Allowed) decide(JANE, "GET", "/api/v1/namespaces/default/pods");
         assertThat(decision.reason())
@@ -125,7 +125,7 @@ class RbacTest {
     }
 
     @Test
-    void aStoredRoleThatCannotBeReadTakesNothingFromOthers() {
+    void anUnreadableStoredRoleDoesNotAffectOthers() {
         var odd =
                 "{\"metadata\":{\"name\":\"odd\"},\"aggregationRule\":{\"clusterRoleSelectors\":[{\"matchExpressions\":[{\"key\":\"a\"}]}]}}";
         cluster.store.put("/registry/clusterroles/odd", odd.getBytes(UTF_8), 0);
@@ -134,17 +134,17 @@ class RbacTest {
     }
 
     @Test
-    void seesBindingsComeAndGo() {
+    void tracksCreatedAndDeletedBindings() {
         denies(JANE, "GET", "/api/v1/namespaces/default/pods");
         bind("default", "ClusterRole", "view", user("jane"));
         allows(JANE, "GET", "/api/v1/namespaces/default/pods");
         cluster.delete(RBAC + "/namespaces/default/rolebindings");
-        settle();
+        awaitCacheSync();
         denies(JANE, "GET", "/api/v1/namespaces/default/pods");
     }
 
     @Test
-    void refusesToGrantMissingPermissions() {
+    void preventsGrantingPermissionsTheUserLacks() {
         bind("default", "ClusterRole", "admin", user("jane"));
         String role =
                 "{\"metadata\":{\"name\":\"r\"},\"rules\":[{\"apiGroups\":[\"\"],\"resources\":[\"%s\"],\"verbs\":[\"get\"]}]}";
@@ -176,7 +176,7 @@ class RbacTest {
     }
 
     @Test
-    void answersReviews() {
+    void servesAccessReviews() {
         bind("default", "ClusterRole", "view", user("jane"));
         var self =
                 cluster.send(
@@ -225,7 +225,7 @@ class RbacTest {
     }
 
     @Test
-    void showsNoReviewAsATable() {
+    void reviewsAreNotAvailableAsTables() {
         var table = "application/json;as=Table;v=v1;g=meta.k8s.io";
         var review =
                 call(

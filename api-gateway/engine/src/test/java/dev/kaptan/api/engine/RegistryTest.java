@@ -1,5 +1,10 @@
 package dev.kaptan.api.engine;
 
+import static dev.kaptan.api.engine.TestServer.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
@@ -7,11 +12,6 @@ import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.kind.StorageConversion;
-import static dev.kaptan.api.engine.TestServer.call;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Objects;
 
-/** Widgets come, change and go while the server runs. */
+/** Adds, changes and removes a kind while the server is running. */
 class RegistryTest {
 
     private static final String V1 = "/apis/example.com/v1/namespaces/default/widgets";
@@ -70,7 +70,7 @@ class RegistryTest {
         }
 
         @Override
-        public @Nullable StorageConversion storedForm() {
+        public @Nullable StorageConversion storageConversion() {
             return this;
         }
     }
@@ -124,7 +124,7 @@ class RegistryTest {
     }
 
     @Test
-    void forgetsAKindThatIsGone() throws Exception {
+    void stopsServingARemovedKind() throws Exception {
         serve(widget("v1", KindStrategy.PLAIN));
         try (var widgets = new BackgroundWatch(cluster, V1 + "?watch=1", "application/json")) {
             cluster.post(V1, WIDGET);
@@ -139,7 +139,7 @@ class RegistryTest {
     }
 
     @Test
-    void leavesTheWatchesOfOtherKindsAlone() throws Exception {
+    void doesNotAffectWatchesOfOtherKinds() throws Exception {
         try (var maps = new BackgroundWatch(cluster, MAPS + "?watch=1", "application/json")) {
             cluster.post(MAPS, "{\"metadata\":{\"name\":\"before\"}}");
             maps.expect("ADDED", "before");
@@ -151,7 +151,7 @@ class RegistryTest {
     }
 
     @Test
-    void servesWhatIsStoredOnceInEveryVersion() throws Exception {
+    void servesOneStoredObjectInEveryVersion() throws Exception {
         serve(widget("v1", KindStrategy.PLAIN), widget("v2", new RenamedField()));
         try (var watch = new BackgroundWatch(cluster, V2 + "?watch=1", "application/json")) {
             cluster.post(V1, WIDGET);
@@ -168,7 +168,7 @@ class RegistryTest {
     }
 
     @Test
-    void keepsServingWhatItHadWhereAChangeIsWrong() {
+    void keepsThePreviousKindsWhenAChangeIsInvalid() {
         assertThatThrownBy(() ->
                         serve(widget("v1", KindStrategy.PLAIN), widget("v1", KindStrategy.PLAIN)))
                 .isInstanceOf(IllegalArgumentException.class);

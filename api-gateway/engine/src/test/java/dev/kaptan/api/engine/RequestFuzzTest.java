@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,27 +23,27 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Whatever a client sends, it is told what is wrong with it, or it gets back what it wrote. {@code
- * -Dkaptan.fuzz.seconds=600} goes on for longer, {@code -Dkaptan.fuzz.seed=N} repeats a run.
+ * Verifies that any request either gets a client error or round-trips what it wrote. {@code
+ * -Dkaptan.fuzz.seconds=600} runs longer, and {@code -Dkaptan.fuzz.seed=N} repeats a run.
  */
 class RequestFuzzTest {
 
     private static final long SHORT = 3;
     private static final long SECONDS = Long.getLong("kaptan.fuzz.seconds", SHORT);
 
-    /** The same for every build: what a new one finds must not stop somebody else's work. */
+    /** Fixed for regular builds, so that a new finding does not break an unrelated change. */
     private static final long SEED =
             Long.getLong(
                     "kaptan.fuzz.seed", SECONDS == SHORT ? 1 : new SplittableRandom().nextLong());
 
-    /** For each of {@link #SECONDS}. */
+    /** The number of rounds for each of {@link #SECONDS}. */
     private static final int SUBRESOURCE_ROUNDS = 300;
 
     private static final long SLOW_NANOS = 10_000_000_000L;
 
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
 
-    /** Upstream answers applied configurations with unknown fields by a 500, too. */
+    /** Upstream also responds with 500 to apply configurations with unknown fields. */
     private static final String UNTYPED = "failed to create typed patch object";
 
     private static final List<String> PATCHES =
@@ -62,22 +62,22 @@ class RequestFuzzTest {
                     "resourceVersion=0&timeoutSeconds=1");
 
     private final SplittableRandom random = new SplittableRandom(SEED);
-    private final InputMutator damage = new InputMutator(random);
+    private final InputMutator mutator = new InputMutator(random);
 
     @Test
     @Timeout(1200)
-    void answersWhateverItIsSent() throws IOException {
+    void handlesArbitraryRequests() throws IOException {
         long end = System.nanoTime() + SECONDS * 1_000_000_000L;
         JsonNode corpus;
         try (var file = RequestFuzzTest.class.getResourceAsStream("fuzz/objects.json")) {
             corpus = Json.parse(file.readAllBytes());
         }
         try (var cluster = new TestServer()) {
-            var definitions = new TestCrds(cluster);
-            definitions.serve(TestCrds.definition("crontabs"));
-            // The server writes this one by itself, which must not look like a refusal's write.
-            definitions.awaitCode(
-                    "/apis/apiregistration.k8s.io/v1/apiservices/v1.example.com", 200);
+            var testCrds = new TestCrds(cluster);
+            testCrds.serve(TestCrds.crd("crontabs"));
+            // The server writes this object itself, which must not be mistaken for a write by a
+            // rejected request.
+            testCrds.awaitCode("/apis/apiregistration.k8s.io/v1/apiservices/v1.example.com", 200);
             corpus.forEach(entry -> ensure(cluster, entry));
             for (int round = 0; System.nanoTime() < end; round++) {
                 var entry = (ObjectNode) corpus.get(random.nextInt(corpus.size()));
@@ -86,9 +86,9 @@ class RequestFuzzTest {
         }
     }
 
-    /** Dry runs, so that each round finds the objects as they were. */
+    /** Uses dry runs, so that each round starts from the same objects. */
     @Test
-    void subresourcesAnswerWhateverTheyAreSent() throws IOException {
+    void subresourcesHandleArbitraryRequests() throws IOException {
         JsonNode corpus;
         try (var file = RequestFuzzTest.class.getResourceAsStream("fuzz/subresources.json")) {
             corpus = Json.parse(file.readAllBytes());
@@ -98,19 +98,21 @@ class RequestFuzzTest {
             List<ObjectNode> requests = Json.objectsAt(corpus, "requests");
             for (int round = 0; round < SECONDS * SUBRESOURCE_ROUNDS; round++) {
                 subresource(
-                        cluster, damage.pick(requests), "seed %d, round %d".formatted(SEED, round));
+                        cluster,
+                        mutator.pick(requests),
+                        "seed %d, round %d".formatted(SEED, round));
             }
         }
     }
 
     private void subresource(TestServer cluster, JsonNode request, String about) {
         String method = request.path("method").asString();
-        String type = method.equals("PATCH") ? damage.pick(PATCHES) : bodyType();
+        String type = method.equals("PATCH") ? mutator.pick(PATCHES) : bodyType();
         String path = request.path("path").asString() + "?dryRun=All&fieldManager=fuzz";
-        send(cluster, method, path, type, damage.bytes(damage.tree(request.path("body"))), about);
+        send(cluster, method, path, type, mutator.bytes(mutator.tree(request.path("body"))), about);
     }
 
-    /** The object of an entry, created where it is missing. */
+    /** Returns the object of an entry, creating it if missing. */
     private static JsonNode ensure(TestServer cluster, JsonNode entry) {
         String collection = entry.path("collection").asString();
         JsonNode object = entry.path("object");
@@ -131,12 +133,12 @@ class RequestFuzzTest {
         String object = collection + "/seed";
         switch (dryRun ? 0 : random.nextInt(9)) {
             case 0 -> {
-                var fresh = (ObjectNode) damage.tree(entry.path("object"));
+                var fresh = (ObjectNode) mutator.tree(entry.path("object"));
                 if (!dryRun && fresh.path("metadata") instanceof ObjectNode metadata) {
                     metadata.put("name", "new");
                 }
                 String query = dryRun ? "?dryRun=All" : "";
-                send(cluster, "POST", collection + query, bodyType(), damage.bytes(fresh), about);
+                send(cluster, "POST", collection + query, bodyType(), mutator.bytes(fresh), about);
                 if (!dryRun) {
                     remove(cluster, collection + "/new");
                 }
@@ -147,16 +149,16 @@ class RequestFuzzTest {
                             "PUT",
                             object,
                             bodyType(),
-                            damage.bytes(damage.tree(before)),
+                            mutator.bytes(mutator.tree(before)),
                             about);
             case 2, 3, 4 -> patch(cluster, object, before, about);
             case 5 -> {
-                byte[] operations = damage.bytes(operations(before));
+                byte[] operations = mutator.bytes(operations(before));
                 send(cluster, "PATCH", object, "application/json-patch+json", operations, about);
             }
             case 6 -> read(cluster, collection, about);
             case 7 -> {
-                byte[] body = damage.binary(protobuf(cluster, object, before));
+                byte[] body = mutator.binary(protobuf(cluster, object, before));
                 send(cluster, "PUT", object, PROTOBUF, body, about);
             }
             default -> {
@@ -165,13 +167,13 @@ class RequestFuzzTest {
                                 "{\"propagationPolicy\": \"Orphan\", \"gracePeriodSeconds\": 0,"
                                         + " \"preconditions\": {\"uid\": \"a\"}, \"dryRun\":"
                                         + " [\"All\"]}");
-                byte[] body = damage.bytes(damage.tree(options));
+                byte[] body = mutator.bytes(mutator.tree(options));
                 send(cluster, "DELETE", object, "application/json", body, about);
             }
         }
     }
 
-    /** As client-go's components send it; custom objects have no such form. */
+    /** Encodes the object as client-go components do; custom resources have no protobuf form. */
     private static byte[] protobuf(TestServer cluster, String object, JsonNode before)
             throws IOException {
         var bytes = new ByteArrayOutputStream();
@@ -198,17 +200,17 @@ class RequestFuzzTest {
     }
 
     private void patch(TestServer cluster, String object, JsonNode before, String about) {
-        String type = damage.pick(PATCHES);
-        var change = (ObjectNode) damage.tree(before);
+        String type = mutator.pick(PATCHES);
+        var change = (ObjectNode) mutator.tree(before);
         if (random.nextBoolean() && change.path("metadata") instanceof ObjectNode metadata) {
             metadata.remove("resourceVersion");
             metadata.remove("managedFields");
         }
         String query = type.contains("apply") ? "?fieldManager=fuzz&force=true" : "";
-        send(cluster, "PATCH", object + query, type, damage.bytes(change), about);
+        send(cluster, "PATCH", object + query, type, mutator.bytes(change), about);
     }
 
-    /** A few operations on places that exist, damaged. */
+    /** Returns a few corrupted JSON Patch operations on existing paths. */
     private JsonNode operations(JsonNode object) {
         ArrayNode operations = Json.array();
         for (int i = random.nextInt(4); i >= 0; i--) {
@@ -216,13 +218,13 @@ class RequestFuzzTest {
                     .addObject()
                     .put(
                             "op",
-                            damage.pick(
+                            mutator.pick(
                                     List.of("add", "remove", "replace", "move", "copy", "test")))
                     .put("path", pointer(object))
                     .put("from", pointer(object))
-                    .set("value", damage.tree(object.path("spec")));
+                    .set("value", mutator.tree(object.path("spec")));
         }
-        return damage.tree(operations);
+        return mutator.tree(operations);
     }
 
     private String pointer(JsonNode object) {
@@ -234,7 +236,7 @@ class RequestFuzzTest {
                 text.append('/').append(index);
                 place = place.get(index);
             } else {
-                String name = damage.pick(List.copyOf(place.propertyNames()));
+                String name = mutator.pick(List.copyOf(place.propertyNames()));
                 text.append('/').append(name.replace("~", "~0").replace("/", "~1"));
                 place = place.path(name);
             }
@@ -244,12 +246,12 @@ class RequestFuzzTest {
 
     private void read(TestServer cluster, String collection, String about) {
         var query = new StringBuilder();
-        for (String part : damage.pick(SELECTORS).split("&")) {
+        for (String part : mutator.pick(SELECTORS).split("&")) {
             String[] pair = part.split("=", 2);
             query.append(query.isEmpty() ? "?" : "&")
                     .append(pair[0])
                     .append('=')
-                    .append(URLEncoder.encode(damage.text(pair[1]), UTF_8));
+                    .append(URLEncoder.encode(mutator.text(pair[1]), UTF_8));
         }
         send(cluster, "GET", collection + query, "", new byte[0], about);
     }
@@ -271,15 +273,15 @@ class RequestFuzzTest {
                                 new String(body, 0, Math.min(body.length, 5000), UTF_8));
         Object state = state(cluster, path);
         long start = System.nanoTime();
-        ApiResponse answer;
+        ApiResponse response;
         try {
             var call = new Call(method, path, type, "application/json", "", TestServer.ADMIN);
-            answer = cluster.send(call, body);
-        } catch (ApiException refused) {
-            if (!refused.getMessage().startsWith(UNTYPED)) {
-                assertThat(refused.code()).as(what).isBetween(400, 499);
+            response = cluster.send(call, body);
+        } catch (ApiException rejected) {
+            if (!rejected.getMessage().startsWith(UNTYPED)) {
+                assertThat(rejected.code()).as(what).isBetween(400, 499);
             }
-            assertThat(refused.getMessage()).as(what).isNotBlank();
+            assertThat(rejected.getMessage()).as(what).isNotBlank();
             assertThat(state(cluster, path)).as(what).isEqualTo(state);
             return;
         } catch (RuntimeException | StackOverflowError e) {
@@ -288,13 +290,14 @@ class RequestFuzzTest {
             assertThat(System.nanoTime() - start).as(what).isLessThan(SLOW_NANOS);
         }
         if (!method.equals("GET") && !method.equals("DELETE") && !path.contains("dryRun")) {
-            comesBackEqual(cluster, path, TestServer.tree(answer), what);
+            assertRoundTrips(cluster, path, TestServer.tree(response), what);
         }
     }
 
     /**
-     * What a refusal leaves as it was. A refused Service takes addresses and ports and gives them
-     * back, which the revision counts; no claim may stay, and none of another Service may go.
+     * Returns the state that a rejected request must not change. A rejected Service allocates and
+     * releases IPs and ports, which advances the revision; it must neither leak an allocation nor
+     * release another Service's.
      */
     private static Object state(TestServer cluster, String path) {
         return path.contains("/services")
@@ -305,10 +308,10 @@ class RequestFuzzTest {
     }
 
     /**
-     * What was written can be read, and written once more. That may add metadata: a Job without
-     * labels takes those of its Pods.
+     * Checks that the written object can be read and written again. That may add metadata: a Job
+     * without labels gets those of its Pods.
      */
-    private static void comesBackEqual(
+    private static void assertRoundTrips(
             TestServer cluster, String path, ObjectNode written, String what) {
         if (isGone(written)) {
             return;
@@ -322,7 +325,7 @@ class RequestFuzzTest {
         assertThat(again).as(what).isEqualTo(written);
     }
 
-    /** An object that is being deleted goes with its last finalizer. */
+    /** A terminating object is removed with its last finalizer. */
     private static boolean isGone(JsonNode written) {
         return written.path("metadata").has("deletionTimestamp")
                 && Json.at(written, "metadata", "finalizers").isEmpty();

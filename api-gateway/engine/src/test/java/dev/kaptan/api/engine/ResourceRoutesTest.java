@@ -1,5 +1,9 @@
 package dev.kaptan.api.engine;
 
+import static dev.kaptan.api.engine.TestServer.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.TestServer.Call;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
@@ -7,10 +11,6 @@ import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import static dev.kaptan.api.engine.TestServer.call;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,18 +27,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Every route of discovery, asked by users with rights in one namespace, everywhere, or nowhere.
+ * Requests every discovered route as users with permissions in one namespace, everywhere or
+ * nowhere.
  */
 class ResourceRoutesTest {
 
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
     private static final User OWNER = User.of("owner", User.AUTHENTICATED_GROUP);
     private static final User READER = User.of("reader", User.AUTHENTICATED_GROUP);
-    private static final User STRANGER = User.of("stranger", User.AUTHENTICATED_GROUP);
+    private static final User ANONYMOUS = User.of("stranger", User.AUTHENTICATED_GROUP);
 
     private static TestServer cluster;
 
-    /** What becomes of a request. */
+    /** The outcome of a request. */
     enum RouteOutcome {
         FORBIDDEN,
         NO_SUCH_PATH,
@@ -46,10 +47,12 @@ class ResourceRoutesTest {
         SERVED
     }
 
-    /** A resource or, with its parent's name and a slash, a subresource. */
+    /** A resource, or a subresource in the form parent/name. */
     record Route(String root, String name, boolean namespaced, List<String> verbs) {
 
-        /** The path of its objects, or of one; in a namespace where one is given. */
+        /**
+         * Returns the path of the collection or of one object, in the namespace if one is given.
+         */
         String path(String namespace, boolean ofObject) {
             String[] parts = name.split("/", 2);
             String place = namespace.isEmpty() ? "" : "/namespaces/" + namespace;
@@ -116,8 +119,8 @@ class ResourceRoutesTest {
                 .toList();
     }
 
-    /** Asks as the gateway does: authorization first, then the server. */
-    private static RouteOutcome ask(User user, String verb, String path) {
+    /** Sends a request like the gateway: authorizes it first, then serves it. */
+    private static RouteOutcome send(User user, String verb, String path) {
         String method =
                 switch (verb) {
                     case "create" -> "POST";
@@ -130,7 +133,7 @@ class ResourceRoutesTest {
         var parameters =
                 new QueryParameters(Map.of(query.split("=")[0], List.of(query.split("=")[1])));
         var info = RequestInfoFactory.parse(method, path, parameters);
-        if (new PermissionChecker(cluster.server.authorizer()).refusal(user, info) != null) {
+        if (new PermissionChecker(cluster.server.authorizer()).denial(user, info) != null) {
             return RouteOutcome.FORBIDDEN;
         }
         return outcome(call(method, path + "?" + query, "[]").as(user));
@@ -158,36 +161,36 @@ class ResourceRoutesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("routes")
-    void servesOwnersOfANamespaceWhatIsInIt(Route route) {
+    void servesNamespaceOwnersTheirNamespacedResources(Route route) {
         for (String verb : route.verbs) {
             boolean ofObject = ofObject(verb);
-            assertThat(ask(OWNER, verb, route.path("default", ofObject)))
+            assertThat(send(OWNER, verb, route.path("default", ofObject)))
                     .as("%s in the namespace", verb)
                     .isEqualTo(route.namespaced ? RouteOutcome.SERVED : RouteOutcome.NO_SUCH_PATH);
-            assertThat(ask(OWNER, verb, route.path("kube-system", ofObject)))
+            assertThat(send(OWNER, verb, route.path("kube-system", ofObject)))
                     .as("%s in another namespace", verb)
                     .isIn(RouteOutcome.FORBIDDEN, misplaced(route));
-            assertThat(ask(OWNER, verb, route.path("", ofObject)))
+            assertThat(send(OWNER, verb, route.path("", ofObject)))
                     .as("%s in the cluster", verb)
-                    .isIn(RouteOutcome.FORBIDDEN, everybodys(route));
+                    .isIn(RouteOutcome.FORBIDDEN, outcomeForAnyUser(route));
         }
     }
 
-    /** Access reviews about oneself are open to all who are authenticated. */
-    private static RouteOutcome everybodys(Route route) {
+    /** All authenticated users may create self-subject reviews. */
+    private static RouteOutcome outcomeForAnyUser(Route route) {
         return route.name.startsWith("selfsubject") ? RouteOutcome.SERVED : RouteOutcome.FORBIDDEN;
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("routes")
-    void letsReadersWriteNothingAndStrangersSeeNothing(Route route) {
+    void readersCannotWriteAndUnauthorizedUsersCannotRead(Route route) {
         for (String verb : route.verbs) {
             String path = route.path("default", ofObject(verb));
-            assertThat(ask(STRANGER, verb, path))
+            assertThat(send(ANONYMOUS, verb, path))
                     .as(verb)
                     .isIn(RouteOutcome.FORBIDDEN, misplaced(route));
             if (!List.of("get", "list", "watch").contains(verb)) {
-                assertThat(ask(READER, verb, path))
+                assertThat(send(READER, verb, path))
                         .as(verb)
                         .isIn(RouteOutcome.FORBIDDEN, misplaced(route));
             }
@@ -195,25 +198,27 @@ class ResourceRoutesTest {
     }
 
     private static RouteOutcome misplaced(Route route) {
-        return route.name.startsWith("selfsubject") ? RouteOutcome.NO_SUCH_PATH : RouteOutcome.FORBIDDEN;
+        return route.name.startsWith("selfsubject")
+                ? RouteOutcome.NO_SUCH_PATH
+                : RouteOutcome.FORBIDDEN;
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("routes")
-    void servesAdministratorsEachRouteInItsPlaceOnly(Route route) {
+    void servesEachRouteOnlyInItsOwnScope(Route route) {
         for (String verb : route.verbs) {
             String inside = route.path("default", ofObject(verb));
             String outside = route.path("", ofObject(verb));
-            assertThat(ask(TestServer.ADMIN, verb, route.namespaced ? inside : outside))
+            assertThat(send(TestServer.ADMIN, verb, route.namespaced ? inside : outside))
                     .as(verb)
                     .isEqualTo(RouteOutcome.SERVED);
-            assertThat(ask(TestServer.ADMIN, verb, route.namespaced ? outside : inside))
+            assertThat(send(TestServer.ADMIN, verb, route.namespaced ? outside : inside))
                     .as("%s in the wrong place", verb)
                     .isEqualTo(misplaced(route, verb));
         }
     }
 
-    /** All namespaces can be listed at once, so that their path is there for other methods too. */
+    /** The all-namespaces list path exists, so other methods find that path too. */
     private static RouteOutcome misplaced(Route route, String verb) {
         if (!route.namespaced || ofObject(verb) || !route.verbs.contains("list")) {
             return RouteOutcome.NO_SUCH_PATH;
@@ -235,13 +240,14 @@ class ResourceRoutesTest {
         "GET,/api/v1/namespaces/default/pods/p/log/more"
     })
     void hidesOtherNamespacesFromTheOwnerOfOne(String method, String path) {
-        assertThat(outcome(call(method, path, "{}").as(OWNER))).isEqualTo(RouteOutcome.NO_SUCH_PATH);
+        assertThat(outcome(call(method, path, "{}").as(OWNER)))
+                .isEqualTo(RouteOutcome.NO_SUCH_PATH);
     }
 
     @Test
-    void leavesTheOwnerTheNamespaceItself() {
-        assertThat(ask(OWNER, "get", "/api/v1/namespaces/default")).isEqualTo(RouteOutcome.SERVED);
-        assertThat(ask(OWNER, "get", "/api/v1/namespaces/kube-system"))
+    void namespaceOwnersCanAccessTheNamespaceObject() {
+        assertThat(send(OWNER, "get", "/api/v1/namespaces/default")).isEqualTo(RouteOutcome.SERVED);
+        assertThat(send(OWNER, "get", "/api/v1/namespaces/kube-system"))
                 .isEqualTo(RouteOutcome.FORBIDDEN);
     }
 }

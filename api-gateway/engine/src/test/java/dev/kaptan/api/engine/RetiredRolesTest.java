@@ -1,16 +1,18 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 
 import org.junit.jupiter.api.Test;
 
 import java.time.Clock;
 
-/** Data of builds in which all controllers acted as one user that had all their rights. */
+/**
+ * Tests upgrades from versions in which all controllers shared one user with all their permissions.
+ */
 class RetiredRolesTest {
 
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
@@ -19,7 +21,7 @@ class RetiredRolesTest {
     private static final String INGRESSES = "system:controller:ingress-controller";
 
     @Test
-    void theOneUserOfAllControllersLosesItsRightsWhenAServerStarts() {
+    void theSharedControllerUserLosesItsPermissionsAtStartup() {
         var clock = Clock.systemUTC();
         var store = new InMemoryKeyValueStore(clock);
         var earlier = new TestServer(clock, store);

@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.engine.storage.KeyValueStore;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** IPAddresses and further ServiceCIDRs (KEP-1880). */
+/** Tests IPAddresses and additional ServiceCIDRs (KEP-1880). */
 class ServiceAddressesTest {
 
     private static final String SERVICES = "/api/v1/namespaces/default/services";
@@ -40,15 +40,15 @@ class ServiceAddressesTest {
                 .formatted(name, ip);
     }
 
-    private String make(String name, String ip) {
+    private String createService(String name, String ip) {
         return Json.text(cluster.post(SERVICES, service(name, ip)), "spec", "clusterIP");
     }
 
-    private String refusal(String name, String ip) {
+    private String rejection(String name, String ip) {
         return cluster.failure(call("POST", SERVICES, service(name, ip))).getMessage();
     }
 
-    private void makeRange(String name, String cidr) {
+    private void createServiceCidr(String name, String cidr) {
         cluster.post(
                 RANGES,
                 "{\"metadata\":{\"name\":\"%s\",\"finalizers\":[\"example.com/kept\"]},\"spec\":{\"cidrs\":[\"%s\"]}}"
@@ -56,8 +56,8 @@ class ServiceAddressesTest {
     }
 
     @Test
-    void everyAddressIsAnObjectAsLongAsItsServiceHasIt() {
-        String ip = make("web", "");
+    void everyAllocatedIpHasAnIpAddressObject() {
+        String ip = createService("web", "");
         ObjectNode address = cluster.get(ADDRESSES + "/" + ip);
         assertThat(Json.at(address, "metadata", "labels"))
                 .hasToString(
@@ -71,54 +71,54 @@ class ServiceAddressesTest {
         assertThat(cluster.failure(call("GET", ADDRESSES + "/" + ip, "")).code()).isEqualTo(404);
     }
 
-    /** Else the next Service could get an address that another one still has. */
+    /** Otherwise a new Service could get an IP that another Service still uses. */
     @Test
-    void theAddressOfAServiceOutlivesItsDeletion() {
-        make("web", "10.96.0.9");
+    void anIpStaysAllocatedWhenItsIpAddressIsDeleted() {
+        createService("web", "10.96.0.9");
         String uid = Json.text(cluster.get(ADDRESSES + "/10.96.0.9"), "metadata", "uid");
         cluster.delete(ADDRESSES + "/10.96.0.9");
         assertThat(Json.text(cluster.get(ADDRESSES + "/10.96.0.9"), "metadata", "uid"))
                 .isNotEqualTo(uid);
-        assertThat(refusal("other", "10.96.0.9")).contains("provided IP is already allocated");
+        assertThat(rejection("other", "10.96.0.9")).contains("provided IP is already allocated");
     }
 
     @Test
-    void anAddressThatAUserGaveToSomethingElseIsTaken() {
+    void aUserCreatedIpAddressReservesTheIp() {
         cluster.post(
                 ADDRESSES,
                 "{\"metadata\":{\"name\":\"10.96.0.9\"},\"spec\":{\"parentRef\":{\"group\":\"example.com\",\"resource\":\"gates\",\"name\":\"g\"}}}");
-        assertThat(refusal("web", "10.96.0.9")).contains("provided IP is already allocated");
+        assertThat(rejection("web", "10.96.0.9")).contains("provided IP is already allocated");
         cluster.delete(ADDRESSES + "/10.96.0.9");
-        assertThat(make("web", "10.96.0.9")).isEqualTo("10.96.0.9");
+        assertThat(createService("web", "10.96.0.9")).isEqualTo("10.96.0.9");
     }
 
     @Test
-    void furtherRangesHaveAddressesUntilTheyAreDeleted() {
-        assertThat(refusal("a", "172.20.0.5")).contains("valid IPs is 10.96.0.0/16");
-        makeRange("more", "172.20.0.0/24");
-        assertThat(make("a", "172.20.0.5")).isEqualTo("172.20.0.5");
+    void allocatesFromAdditionalRangesUntilTheyAreDeleted() {
+        assertThat(rejection("a", "172.20.0.5")).contains("valid IPs is 10.96.0.0/16");
+        createServiceCidr("more", "172.20.0.0/24");
+        assertThat(createService("a", "172.20.0.5")).isEqualTo("172.20.0.5");
 
         cluster.delete(RANGES + "/more");
-        assertThat(refusal("b", "172.20.0.6")).contains("valid IPs is 10.96.0.0/16");
+        assertThat(rejection("b", "172.20.0.6")).contains("valid IPs is 10.96.0.0/16");
     }
 
     @Test
-    void theNextRangeHelpsOutWhereTheFirstIsFullOrGoes() {
+    void usesTheNextRangeWhenTheFirstIsFullOrTerminating() {
         cluster.merge(
                 RANGES + "/kubernetes", "{\"metadata\":{\"finalizers\":[\"example.com/kept\"]}}");
         cluster.delete(RANGES + "/kubernetes");
-        makeRange("small", "172.20.0.0/30");
-        makeRange("next", "172.21.0.0/24");
-        assertThat(make("a", "")).startsWith("172.2");
-        assertThat(make("b", "")).startsWith("172.2");
-        assertThat(make("c", "")).startsWith("172.2");
-        assertThat(make("d", "")).startsWith("172.21.0.");
+        createServiceCidr("small", "172.20.0.0/30");
+        createServiceCidr("next", "172.21.0.0/24");
+        assertThat(createService("a", "")).startsWith("172.2");
+        assertThat(createService("b", "")).startsWith("172.2");
+        assertThat(createService("c", "")).startsWith("172.2");
+        assertThat(createService("d", "")).startsWith("172.21.0.");
     }
 
-    /** What servers of the version before have given stays given, and gets its objects. */
+    /** IPs allocated by the previous version stay allocated and get IPAddress objects. */
     @Test
-    void clustersOfEarlierVersionsGetTheirAddressesAsObjects() {
-        String ip = make("web", "");
+    void createsIpAddressesForUpgradedClusters() {
+        String ip = createService("web", "");
         String key = "/registry/ipaddresses/" + ip;
         cluster.store.delete(key, cluster.store.get(key).modRevision());
         claim(ip, "default/web");
@@ -140,9 +140,9 @@ class ServiceAddressesTest {
         cluster.store.put("/registry/ranges/serviceips/" + ip, value.getBytes(UTF_8), 0);
     }
 
-    /** The one that fails had taken the address, and the other one has it. */
+    /** The failing request allocated the IP, and the successful one uses it. */
     @Test
-    void theAddressStaysTakenWhereTwoCreateTheSameServiceAtOnce() {
+    void theIpStaysAllocatedWhenTheSameServiceIsCreatedConcurrently() {
         var faster = new AtomicReference<Runnable>(() -> {});
         try (var both = new TestServer(Clock.systemUTC(), beforeWebIsWritten(faster))) {
             faster.set(() -> both.post(SERVICES, service("web", "10.96.0.9")));
@@ -153,7 +153,7 @@ class ServiceAddressesTest {
         }
     }
 
-    /** A store that does something once, just before it is asked to write the Service. */
+    /** Returns a store that runs an action once, just before the Service is written. */
     private static KeyValueStore beforeWebIsWritten(AtomicReference<Runnable> once) {
         var store = new InMemoryKeyValueStore(Clock.systemUTC());
         return (KeyValueStore)

@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class ServiceRangeTest {
     private static final String PATH = "/apis/networking.k8s.io/v1/servicecidrs/kubernetes";
 
     @Test
-    void everyClusterShowsTheRangeOfItsServices() {
+    void everyClusterHasADefaultServiceCidr() {
         var first = new TestServer();
         ObjectNode range = first.get(PATH);
         assertThat(Json.at(range, "spec", "cidrs").toString()).isEqualTo("[\"10.96.0.0/16\"]");

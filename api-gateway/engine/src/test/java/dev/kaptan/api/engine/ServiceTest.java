@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -67,10 +67,10 @@ class ServiceTest {
                 .isEqualTo("127.0.0.1");
     }
 
-    /** {@code kubectl delete all --all} takes it away, and Pods reach the API through it. */
+    /** {@code kubectl delete all --all} deletes it, but Pods reach the API through it. */
     @Test
     @Timeout(60)
-    void makesTheKubernetesServiceAgain() throws InterruptedException {
+    void recreatesTheKubernetesService() throws InterruptedException {
         String first = Json.text(cluster.get(SERVICES + "/kubernetes"), "metadata", "uid");
         cluster.delete(SERVICES + "/kubernetes");
         cluster.delete("/api/v1/namespaces/default/endpoints/kubernetes");
@@ -84,10 +84,10 @@ class ServiceTest {
         assertThat(Json.text(again, "spec", "clusterIP")).isEqualTo("10.96.0.1");
     }
 
-    /** Without them one loud client could take the whole server. */
+    /** Without them, one noisy client could monopolize the server. */
     @Test
     @Timeout(60)
-    void makesTheRulesOfPriorityAndFairnessAgain() throws InterruptedException {
+    void recreatesThePriorityAndFairnessDefaults() throws InterruptedException {
         String path = "/apis/flowcontrol.apiserver.k8s.io/v1/";
         for (String kind : List.of("prioritylevelconfigurations", "flowschemas")) {
             var before = cluster.get(path + kind).path("items");
@@ -108,7 +108,7 @@ class ServiceTest {
     }
 
     @Test
-    void refusesAddressesThatAreTakenOrForeign() {
+    void rejectsAllocatedOrOutOfRangeAddresses() {
         assertThat(ip("a", "\"clusterIP\":\"10.96.0.9\",")).isEqualTo("10.96.0.9");
         var taken =
                 cluster.failure(
@@ -126,7 +126,7 @@ class ServiceTest {
     }
 
     @Test
-    void givesAddressesBack() {
+    void releasesAddresses() {
         ip("a", "\"clusterIP\":\"10.96.0.9\",");
         cluster.delete(SERVICES + "/a");
         assertThat(ip("b", "\"clusterIP\":\"10.96.0.9\",")).isEqualTo("10.96.0.9");
@@ -140,14 +140,14 @@ class ServiceTest {
     }
 
     @Test
-    void leavesHeadlessAndExternalServicesWithout() {
+    void allocatesNoIpForHeadlessAndExternalNameServices() {
         assertThat(ip("a", "\"clusterIP\":\"None\",")).isEqualTo("None");
         assertThat(ip("b", "\"type\":\"ExternalName\",\"externalName\":\"x.example\",")).isEmpty();
     }
 
-    /** Upstream's controllers rely on them. */
+    /** Upstream's controllers rely on the IP families. */
     @Test
-    void headlessServicesNameTheirFamilies() {
+    void headlessServicesHaveIpFamilies() {
         String body =
                 "{\"metadata\":{\"name\":\"%s\"},\"spec\":{\"clusterIP\":\"None\"%s,"
                         + "\"ports\":[{\"port\":80}]}}";
@@ -164,7 +164,7 @@ class ServiceTest {
     }
 
     @Test
-    void refusesServicesThatInsistOnIpv6() {
+    void rejectsServicesThatRequireIpv6() {
         assertThatThrownBy(() -> ip("a", "\"ipFamilyPolicy\":\"RequireDualStack\","))
                 .hasMessageEndingWith(
                         "\"RequireDualStack\": this cluster is not configured for dual-stack"
@@ -177,7 +177,7 @@ class ServiceTest {
     }
 
     @Test
-    void givesNodePortsAndTakesThemBack() {
+    void allocatesAndReleasesNodePorts() {
         var created = cluster.post(SERVICES, service("a", "\"type\":\"NodePort\","));
         int port = nodePort(created);
         assertThat(port).isBetween(30000, 32767);
@@ -204,11 +204,11 @@ class ServiceTest {
     }
 
     @Test
-    void givesAHealthCheckPortToBalancedServicesWithLocalTraffic() {
+    void allocatesAHealthCheckPortForLoadBalancersWithLocalTraffic() {
         var local = "\"type\":\"LoadBalancer\",\"externalTrafficPolicy\":\"Local\",";
-        var made = cluster.post(SERVICES, service("a", local));
-        int port = Json.at(made, "spec", "healthCheckNodePort").asInt(0);
-        assertThat(port).isBetween(30_000, 32_767).isNotEqualTo(nodePort(made));
+        var created = cluster.post(SERVICES, service("a", local));
+        int port = Json.at(created, "spec", "healthCheckNodePort").asInt(0);
+        assertThat(port).isBetween(30_000, 32_767).isNotEqualTo(nodePort(created));
         var taken =
                 cluster.failure(
                         call(
@@ -217,12 +217,12 @@ class ServiceTest {
                                 service("b", local + "\"healthCheckNodePort\":" + port + ",")));
         assertThat(taken.getMessage()).contains("provided port is already allocated");
 
-        ((ObjectNode) made.path("spec")).put("externalTrafficPolicy", "Cluster");
-        var changed = cluster.put(SERVICES + "/a", made);
+        ((ObjectNode) created.path("spec")).put("externalTrafficPolicy", "Cluster");
+        var changed = cluster.put(SERVICES + "/a", created);
         assertThat(changed.path("spec").has("healthCheckNodePort")).isFalse();
         var again = local + "\"healthCheckNodePort\":" + port + ",";
         assertThat(cluster.post(SERVICES, service("b", again)).path("spec"))
-                .contains(Json.at(made, "spec", "healthCheckNodePort"));
+                .contains(Json.at(created, "spec", "healthCheckNodePort"));
 
         var useless =
                 cluster.failure(
@@ -231,7 +231,7 @@ class ServiceTest {
     }
 
     @Test
-    void releasesWhatARefusedServiceTook() {
+    void releasesTheAllocationsOfARejectedService() {
         ip("a", "");
         for (var claims : List.of("/registry/ranges/", "/registry/ipaddresses/")) {
             var before = cluster.store.list(claims, null, 0, 0).entries().size();
@@ -241,7 +241,7 @@ class ServiceTest {
     }
 
     @Test
-    void repairsClaimsAtStart() {
+    void repairsAllocationsAtStartup() {
         String ip = ip("a", "");
         String key = "/registry/ipaddresses/" + ip;
         var entry = cluster.store.get(key);

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A service's type can be changed by that field alone, and back. */
+/** Verifies that a Service's type can be changed, and changed back, by setting only that field. */
 class ServiceTypeTest {
 
     private static final String SERVICES = "/api/v1/namespaces/default/services";
@@ -55,14 +55,17 @@ class ServiceTypeTest {
 
     @ParameterizedTest
     @MethodSource("changes")
-    void everyTypeBecomesEveryOtherAndHasNothingOfTheOldOne(String from, String to) {
+    void everyTypeChangeDropsTheFieldsOfTheOldType(String from, String to) {
         create("a", from, "");
         var fresh = create("b", to, "");
         assertThat(fields(change(to))).isEqualTo(fields(fresh));
         assertThat(fields(change(from))).isEqualTo(fields(create("c", from, "")));
     }
 
-    /** Without the internal traffic policy, which upstream keeps where it means nothing. */
+    /**
+     * Returns the spec's fields except the internal traffic policy, which upstream keeps even where
+     * it has no effect.
+     */
     private static Set<String> fields(ObjectNode service) {
         var fields = new TreeSet<>(service.path("spec").propertyNames());
         Json.objectsAt(service, "spec", "ports")
@@ -72,7 +75,7 @@ class ServiceTypeTest {
     }
 
     @Test
-    void whatTheOldTypeHadIsFreeForOthers() {
+    void releasesTheAllocationsOfTheOldType() {
         var local = create("a", "LoadBalancer", "\"externalTrafficPolicy\": \"Local\",");
         change("ExternalName");
         var spec = (ObjectNode) local.path("spec");
@@ -81,7 +84,7 @@ class ServiceTypeTest {
     }
 
     @Test
-    void aPortThatTheSameChangeSetsIsRefused() {
+    void rejectsAPortSetInTheSameUpdate() {
         create("a", "NodePort", "");
         var patch =
                 call(

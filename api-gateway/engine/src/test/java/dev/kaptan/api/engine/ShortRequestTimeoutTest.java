@@ -1,24 +1,24 @@
 package dev.kaptan.api.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
 import java.time.Clock;
 
-/** Clients choose the time of a request, and interrupt it so. */
+/** Tests requests that a short client-chosen timeout interrupts. */
 class ShortRequestTimeoutTest {
 
     private static final String WEBHOOKS =
             "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
 
-    /** Else a client that allows little time would write without these webhooks. */
+    /** Otherwise a client could bypass these webhooks with a short timeout. */
     @Test
-    void noRequestPassesWithoutAWebhookBecauseItsTimeIsOver() {
+    void aTimedOutRequestDoesNotBypassWebhooks() {
         var clock = Clock.systemUTC();
         try (var cluster =
                 new TestServer(

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,12 +20,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** What was acknowledged counts at once, however late the caches hear of it. */
+/** Verifies that acknowledged writes take effect immediately, even while caches lag. */
 class StaleCacheTest {
 
     private static final String SPACE = "/api/v1/namespaces/default";
 
-    private final DelayedWatchStore store = new DelayedWatchStore(new InMemoryKeyValueStore(Clock.systemUTC()));
+    private final DelayedWatchStore store =
+            new DelayedWatchStore(new InMemoryKeyValueStore(Clock.systemUTC()));
     private final TestServer cluster = new TestServer(Clock.systemUTC(), store);
 
     @BeforeEach
@@ -48,7 +49,7 @@ class StaleCacheTest {
     }
 
     @Test
-    void aNodeThatHasJustToldItsAddressIsReached() {
+    void reachesANodeThatHasJustReportedItsAddress() {
         cluster.merge(
                 "/api/v1/nodes/n1/status",
                 "{\"status\":{\"addresses\":[{\"type\":\"InternalIP\",\"address\":\"192.0.2.7\"}]}}");
@@ -59,14 +60,14 @@ class StaleCacheTest {
         assertThat(log.host()).isEqualTo("192.0.2.7");
     }
 
-    /** A chart installs its definitions at once, and its objects as soon as these are served. */
+    /** A Helm chart installs its CRDs together, and its objects as soon as the CRDs are served. */
     @Test
     @Timeout(120)
-    void aDefinedKindStaysServedWhileOthersAreDefined() throws InterruptedException {
+    void aCrdStaysServedWhileOthersAreCreated() throws InterruptedException {
         store.release();
         store.slowDown(Duration.ofMillis(100));
         var groups = List.of("a.example.com", "b.example.com", "c.example.com", "d.example.com");
-        groups.forEach(this::define);
+        groups.forEach(this::createCrd);
         var served = new HashSet<String>();
         while (!served.containsAll(groups)) {
             var now = cluster.get("/apis").path("groups").findValuesAsString("name");
@@ -76,7 +77,7 @@ class StaleCacheTest {
         }
     }
 
-    private void define(String group) {
+    private void createCrd(String group) {
         cluster.post(
                 "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
                 """
@@ -102,16 +103,16 @@ class StaleCacheTest {
     }
 
     @Test
-    void aServiceAccountThatWasMadeAgainHasTokensThatWork() {
+    void aRecreatedServiceAccountHasValidTokens() {
         cluster.delete(SPACE + "/serviceaccounts/default");
         cluster.post(SPACE + "/serviceaccounts", "{\"metadata\":{\"name\":\"default\"}}");
-        var answer = cluster.post(SPACE + "/serviceaccounts/default/token", "{\"spec\":{}}");
-        String token = Json.text(answer, "status", "token");
+        var response = cluster.post(SPACE + "/serviceaccounts/default/token", "{\"spec\":{}}");
+        String token = Json.text(response, "status", "token");
         assertThat(cluster.server.tokens().authenticate(token, List.of())).isNotNull();
     }
 
     @Test
-    void aRightHoldsFromTheAnswerToItsGrantOnUntilItIsTakenAway() {
+    void aPermissionAppliesFromItsGrantUntilItsRevocation() {
         String rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/roles";
         assertThat(annReadsMaps()).isFalse();
         cluster.post(
@@ -136,25 +137,25 @@ class StaleCacheTest {
         return Json.at(review, "status", "allowed").asBoolean();
     }
 
-    /** The next request is there by then. */
+    /** Releases the watches after a delay, by which time the next request has arrived. */
     private void releaseSoon() {
         CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(store::release);
     }
 
     @Test
-    void aNamespaceThatWasJustDeletedTakesNoObjects() {
+    void aJustDeletedNamespaceRejectsNewObjects() {
         store.release();
         cluster.post("/api/v1/namespaces", "{\"metadata\":{\"name\":\"ending\"}}");
         cluster.get("/api/v1/namespaces");
         store.hold();
         cluster.delete("/api/v1/namespaces/ending");
         String map = "{\"metadata\":{\"name\":\"c\"}}";
-        var refusal = cluster.failure(call("POST", "/api/v1/namespaces/ending/configmaps", map));
-        assertThat(refusal).hasMessageContaining("because it is being terminated");
+        var rejection = cluster.failure(call("POST", "/api/v1/namespaces/ending/configmaps", map));
+        assertThat(rejection).hasMessageContaining("because it is being terminated");
     }
 
     @Test
-    void aNamespaceThatWasMadeAgainTakesObjects() {
+    void aRecreatedNamespaceAcceptsNewObjects() {
         store.release();
         cluster.post("/api/v1/namespaces", "{\"metadata\":{\"name\":\"again\"}}");
         cluster.delete("/api/v1/namespaces/again");
@@ -169,14 +170,14 @@ class StaleCacheTest {
         finalized.putObject("spec").putArray("finalizers");
         cluster.put("/api/v1/namespaces/again/finalize", finalized);
         cluster.post("/api/v1/namespaces", "{\"metadata\":{\"name\":\"again\"}}");
-        var made =
+        var created =
                 cluster.post(
                         "/api/v1/namespaces/again/configmaps", "{\"metadata\":{\"name\":\"c\"}}");
-        assertThat(Json.text(made, "metadata", "namespace")).isEqualTo("again");
+        assertThat(Json.text(created, "metadata", "namespace")).isEqualTo("again");
     }
 
     @Test
-    void aBootstrapTokenThatWasMadeAgainIsKnown() {
+    void aRecreatedBootstrapTokenIsAccepted() {
         store.release();
         String secrets = "/api/v1/namespaces/kube-system/secrets";
         String secret =
@@ -194,7 +195,7 @@ class StaleCacheTest {
     }
 
     @Test
-    void aQuotaGetsBackWhatAFailedWriteTook() {
+    void aFailedWriteReleasesItsQuota() {
         store.release();
         String quotas = SPACE + "/resourcequotas";
         cluster.post(
@@ -212,21 +213,21 @@ class StaleCacheTest {
     }
 
     @Test
-    void aServiceCidrHasAddressesFromTheAnswerToItsCreationOn() {
+    void aNewServiceCidrIsUsableImmediately() {
         cluster.post(
                 "/apis/networking.k8s.io/v1/servicecidrs",
                 "{\"metadata\":{\"name\":\"more\"},\"spec\":{\"cidrs\":[\"172.20.0.0/24\"]}}");
         releaseSoon();
-        var made =
+        var created =
                 cluster.post(
                         SPACE + "/services",
                         "{\"metadata\":{\"name\":\"s\"},\"spec\":{\"clusterIP\":\"172.20.0.5\",\"ports\":[{\"port\":80}]}}");
-        assertThat(Json.text(made, "spec", "clusterIP")).isEqualTo("172.20.0.5");
+        assertThat(Json.text(created, "spec", "clusterIP")).isEqualTo("172.20.0.5");
     }
 
     /** The range of the cluster ends, so that Services have two addresses. */
     @Test
-    void theOnlyFreeAddressIsFoundAtOnce() {
+    void theOnlyFreeAddressIsFoundImmediately() {
         store.release();
         String ranges = "/apis/networking.k8s.io/v1/servicecidrs";
         cluster.merge(

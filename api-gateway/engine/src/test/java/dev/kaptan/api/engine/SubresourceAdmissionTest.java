@@ -1,16 +1,16 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.Status;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.Status;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Base64;
 
-/** What webhooks and policies see of subresources that have a kind of their own. */
+/** Tests what webhooks and policies see for subresources that have their own kind. */
 class SubresourceAdmissionTest {
 
     private static final String API = "/apis/admissionregistration.k8s.io/v1/";
@@ -116,22 +116,22 @@ class SubresourceAdmissionTest {
         return Json.at(object, "spec", "replicas").asInt();
     }
 
-    /** The one question that was asked, as operation, resource and kind. */
-    private String asked() {
-        assertThat(hook.questions()).hasSize(1);
-        ObjectNode question = hook.questions().getFirst();
-        assertThat(Json.text(question, "name")).isEqualTo("web");
-        assertThat(Json.text(question, "object", "metadata", "namespace")).isEqualTo("default");
-        assertThat(question.path("kind").path("kind"))
-                .isEqualTo(question.path("object").path("kind"));
+    /** Returns the operation, resource and kind of the only review request. */
+    private String onlyReview() {
+        assertThat(hook.requests()).hasSize(1);
+        ObjectNode request = hook.requests().getFirst();
+        assertThat(Json.text(request, "name")).isEqualTo("web");
+        assertThat(Json.text(request, "object", "metadata", "namespace")).isEqualTo("default");
+        assertThat(request.path("kind").path("kind"))
+                .isEqualTo(request.path("object").path("kind"));
         return "%s %s/%s %s/%s %s"
                 .formatted(
-                        Json.text(question, "operation"),
-                        Json.text(question, "resource", "resource"),
-                        Json.text(question, "subResource"),
-                        Json.text(question, "kind", "group"),
-                        Json.text(question, "kind", "version"),
-                        Json.text(question, "kind", "kind"));
+                        Json.text(request, "operation"),
+                        Json.text(request, "resource", "resource"),
+                        Json.text(request, "subResource"),
+                        Json.text(request, "kind", "group"),
+                        Json.text(request, "kind", "version"),
+                        Json.text(request, "kind", "kind"));
     }
 
     @ParameterizedTest
@@ -139,15 +139,15 @@ class SubresourceAdmissionTest {
     void aWebhookSeesTheScaleBeforeAndAfter(String type) {
         webhook(type, "*", "*/*");
 
-        var answer = (Document) cluster.send(scale(SCALE, 5));
+        var response = (Document) cluster.send(scale(SCALE, 5));
 
-        assertThat(asked()).isEqualTo("UPDATE deployments/scale autoscaling/v1 Scale");
-        ObjectNode question = hook.questions().getFirst();
-        assertThat(Json.text(question, "options", "kind")).isEqualTo("UpdateOptions");
-        assertThat(replicas(question.path("object"))).isEqualTo(5);
-        assertThat(replicas(question.path("oldObject"))).isEqualTo(2);
-        assertThat(Json.text(question, "oldObject", "status", "selector")).isEqualTo("app=web");
-        assertThat(answer.warnings()).containsExactly("seen");
+        assertThat(onlyReview()).isEqualTo("UPDATE deployments/scale autoscaling/v1 Scale");
+        ObjectNode request = hook.requests().getFirst();
+        assertThat(Json.text(request, "options", "kind")).isEqualTo("UpdateOptions");
+        assertThat(replicas(request.path("object"))).isEqualTo(5);
+        assertThat(replicas(request.path("oldObject"))).isEqualTo(2);
+        assertThat(Json.text(request, "oldObject", "status", "selector")).isEqualTo("app=web");
+        assertThat(response.warnings()).containsExactly("seen");
     }
 
     @Test
@@ -162,7 +162,7 @@ class SubresourceAdmissionTest {
     }
 
     @Test
-    void whatAWebhookMakesOfAScaleMustBeValid() {
+    void aMutatedScaleMustBeValid() {
         patchingWebhook(
                 "UPDATE",
                 "deployments/scale",
@@ -188,7 +188,7 @@ class SubresourceAdmissionTest {
 
     @Test
     void aPolicyChangesTheScaleOfACustomObjectInAnotherVersion() {
-        ObjectNode definition = TestCrds.definition("crontabs");
+        ObjectNode definition = TestCrds.crd("crontabs");
         var versions = Json.ensureObject(definition, "spec").withArray("versions");
         versions.add(
                 ((ObjectNode) versions.get(0)).deepCopy().put("name", "v2").put("storage", false));
@@ -217,17 +217,17 @@ class SubresourceAdmissionTest {
     void aWebhookSeesABindingBeingCreated(String path, String expected) {
         webhook("validating", "*", "*/*");
 
-        var answer = (Document) cluster.send(call("POST", CORE + path, BINDING));
+        var response = (Document) cluster.send(call("POST", CORE + path, BINDING));
 
-        assertThat(asked()).isEqualTo(expected);
-        assertThat(Json.text(hook.questions().getFirst(), "object", "target", "name"))
+        assertThat(onlyReview()).isEqualTo(expected);
+        assertThat(Json.text(hook.requests().getFirst(), "object", "target", "name"))
                 .isEqualTo("n1");
-        assertThat(hook.questions().getFirst().path("oldObject").isNull()).isTrue();
-        assertThat(answer.warnings()).containsExactly("seen");
+        assertThat(hook.requests().getFirst().path("oldObject").isNull()).isTrue();
+        assertThat(response.warnings()).containsExactly("seen");
     }
 
     @Test
-    void whatAWebhookAddsToABindingReachesThePod() {
+    void webhookAdditionsToABindingReachThePod() {
         patchingWebhook(
                 "CREATE",
                 "pods/binding",
@@ -259,7 +259,7 @@ class SubresourceAdmissionTest {
     }
 
     @Test
-    void podSecurityTakesNoBindingOrEvictionForAPod() {
+    void podSecurityDoesNotTreatBindingsOrEvictionsAsPods() {
         cluster.merge(
                 "/api/v1/namespaces/default",
                 "{\"metadata\": {\"labels\": {\"pod-security.kubernetes.io/warn\":"
@@ -272,7 +272,9 @@ class SubresourceAdmissionTest {
                 .isEmpty();
     }
 
-    /** {@code kubectl drain} knows this refusal by its cause, and waits for the Pod to go. */
+    /**
+     * {@code kubectl drain} recognizes this error by its cause and waits for the Pod to be deleted.
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -289,10 +291,10 @@ class SubresourceAdmissionTest {
         ObjectNode pod = cluster.get(ending + "/pods/web");
         cluster.delete(ending);
 
-        var refused = cluster.failure(call("POST", ending + "/" + path, body));
+        var rejected = cluster.failure(call("POST", ending + "/" + path, body));
 
-        assertThat(refused.code()).isEqualTo(403);
-        assertThat(refused.status().details().causes())
+        assertThat(rejected.code()).isEqualTo(403);
+        assertThat(rejected.status().details().causes())
                 .extracting(Status.Cause::reason)
                 .containsExactly("NamespaceTerminating");
         assertThat(cluster.get(ending + "/pods/web")).isEqualTo(pod);
@@ -306,7 +308,7 @@ class SubresourceAdmissionTest {
                 POD + "/eviction",
                 "{\"apiVersion\": \"policy/v1beta1\", \"metadata\": {\"name\": \"web\"}}");
 
-        assertThat(asked()).isEqualTo("CREATE pods/eviction policy/v1 Eviction");
+        assertThat(onlyReview()).isEqualTo("CREATE pods/eviction policy/v1 Eviction");
         assertThat(cluster.failure(call("GET", POD, "")).code()).isEqualTo(404);
     }
 
@@ -319,15 +321,17 @@ class SubresourceAdmissionTest {
                 POD + "/eviction?dryRun=All",
                 "{\"metadata\": {\"name\": \"web\"}, \"deleteOptions\": {}}");
 
-        assertThat(hook.questions().getFirst().path("dryRun").asBoolean()).isTrue();
-        assertThat(Json.at(hook.questions().getFirst(), "object", "deleteOptions", "dryRun"))
+        assertThat(hook.requests().getFirst().path("dryRun").asBoolean()).isTrue();
+        assertThat(Json.at(hook.requests().getFirst(), "object", "deleteOptions", "dryRun"))
                 .hasToString("[\"All\"]");
         assertThat(cluster.get(POD)).isEqualTo(before);
     }
 
-    /** Operators that move a Pod themselves answer so, and {@code kubectl drain} tries again. */
+    /**
+     * Operators that migrate Pods themselves respond this way, and {@code kubectl drain} retries.
+     */
     @Test
-    void anEvictionThatAWebhookRefusesWritesNothing() {
+    void anEvictionRejectedByAWebhookWritesNothing() {
         hook.respond("\"allowed\": false, \"status\": {\"code\": 429, \"message\": \"migrating\"}");
         webhook("validating", "CREATE", "pods/eviction");
         ObjectNode before = cluster.get(POD);
@@ -352,7 +356,7 @@ class SubresourceAdmissionTest {
     }
 
     @Test
-    void aNodeLeavesNoMarkOnThePodOfAnotherThatItTriesToEvict() {
+    void aDeniedEvictionByAnotherNodeLeavesThePodUnchanged() {
         cluster.post(POD + "/binding", BINDING);
         ObjectNode before = cluster.get(POD);
         Call eviction = call("POST", POD + "/eviction", NAMED);
@@ -369,7 +373,7 @@ class SubresourceAdmissionTest {
 
     @ParameterizedTest
     @CsvSource({"pods/web/binding", "bindings"})
-    void aNodeBindsNoPod(String path) {
+    void aNodeCannotBindPods(String path) {
         Call binding = call("POST", CORE + path, BINDING);
 
         assertThat(cluster.failure(binding.as(User.of("system:node:n1", "system:nodes"))).code())

@@ -1,22 +1,22 @@
 package dev.kaptan.api.engine;
 
+import static dev.kaptan.api.engine.TestServer.call;
+
 import dev.kaptan.api.model.builtin.extension.CrdCondition;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import static dev.kaptan.api.engine.TestServer.call;
-
 
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
-/** CustomResourceDefinitions of a test, and waiting for what becomes of them. */
+/** Creates CustomResourceDefinitions for tests and waits for their state. */
 final class TestCrds {
 
     static final String PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-    private static final long LONGEST_WAIT = 60_000_000_000L;
+    private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
     private final TestServer cluster;
 
@@ -24,8 +24,11 @@ final class TestCrds {
         this.cluster = cluster;
     }
 
-    /** The CronTab of upstream's documentation under a plural, with status and scale. */
-    static ObjectNode definition(String plural) {
+    /**
+     * Returns the CronTab CRD from the upstream documentation under the given plural, with status
+     * and scale.
+     */
+    static ObjectNode crd(String plural) {
         String kind = plural.equals("crontabs") ? "CronTab" : "Kind" + plural;
         return Json.parseObject(
                 """
@@ -49,14 +52,14 @@ final class TestCrds {
     }
 
     ObjectNode create(String plural) {
-        return create(definition(plural));
+        return create(crd(plural));
     }
 
     ObjectNode create(ObjectNode definition) {
         return cluster.post(PATH, definition.toString());
     }
 
-    /** Creates a definition and waits until its objects are served. */
+    /** Creates a CRD and waits until its objects are served. */
     ObjectNode serve(ObjectNode definition) {
         create(definition);
         return awaitCondition(Json.text(definition, "metadata", "name"), "Established");
@@ -67,7 +70,7 @@ final class TestCrds {
     }
 
     ObjectNode await(String name, Predicate<ObjectNode> state) {
-        long end = System.nanoTime() + LONGEST_WAIT;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         ObjectNode definition = cluster.get(PATH + "/" + name);
         while (!state.test(definition)) {
             if (System.nanoTime() > end) {
@@ -83,9 +86,9 @@ final class TestCrds {
         awaitCode(PATH + "/" + name, 404);
     }
 
-    /** Waits until a GET is answered with a code. */
+    /** Waits until a GET returns the given status code. */
     void awaitCode(String path, int code) {
-        long end = System.nanoTime() + LONGEST_WAIT;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         while (codeOf(path) != code) {
             if (System.nanoTime() > end) {
                 throw new AssertionError(path + " still answers " + codeOf(path));

@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
@@ -19,8 +21,6 @@ import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,7 +39,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** A server on the in-memory store, and short ways to talk to it. */
+/** An API server on the in-memory store, with request helpers. */
 final class TestServer implements AutoCloseable {
 
     static final User ADMIN = User.of("admin", User.MASTERS_GROUP, User.AUTHENTICATED_GROUP);
@@ -77,7 +77,7 @@ final class TestServer implements AutoCloseable {
         this(clock, store, admission, webhooks, usage, AggregationConfig.NONE);
     }
 
-    /** With extension servers behind it. */
+    /** Creates a server with extension API servers. */
     TestServer(Clock clock, KeyValueStore store, AggregationConfig extensions) {
         this(
                 clock,
@@ -98,7 +98,7 @@ final class TestServer implements AutoCloseable {
         this(clock, store, ValueTransformer.PLAIN, admission, webhooks, usage, extensions);
     }
 
-    /** With objects that lie encrypted in the store. */
+    /** Creates a server that encrypts objects at rest. */
     TestServer(KeyValueStore store, ValueTransformer values) {
         this(
                 Clock.systemUTC(),
@@ -113,7 +113,8 @@ final class TestServer implements AutoCloseable {
     private static List<ComponentHealthReader.ComponentCheckResult> components() {
         return List.of(
                 new ComponentHealthReader.ComponentCheckResult("scheduler", true, "ok"),
-                new ComponentHealthReader.ComponentCheckResult("controller-manager", false, "connection refused"));
+                new ComponentHealthReader.ComponentCheckResult(
+                        "controller-manager", false, "connection refused"));
     }
 
     private TestServer(
@@ -143,7 +144,7 @@ final class TestServer implements AutoCloseable {
                                         keys.getPublic(),
                                         "https://kubernetes.default.svc.cluster.local"),
                                 List.of(),
-                                AuthorizerOrder.USUAL,
+                                AuthorizerOrder.NODE_RBAC,
                                 admission,
                                 webhooks,
                                 usage,
@@ -162,7 +163,7 @@ final class TestServer implements AutoCloseable {
         }
     }
 
-    /** A new pair for elliptic curves. */
+    /** Generates an EC key pair. */
     static KeyPair keys() {
         try {
             var generator = KeyPairGenerator.getInstance("EC");
@@ -173,7 +174,7 @@ final class TestServer implements AutoCloseable {
         }
     }
 
-    /** A seeded source that many threads may draw from. */
+    /** A seeded, thread-safe random generator. */
     private static final class SynchronizedRandom implements RandomGenerator {
         private final SplittableRandom random;
 
@@ -217,12 +218,14 @@ final class TestServer implements AutoCloseable {
         return send(call, call.body().getBytes(UTF_8));
     }
 
-    /** With a body that may be no text. */
+    /** Sends a request with a binary body. */
     ApiResponse send(Call call, byte[] body) {
-        int question = call.pathAndQuery().indexOf('?');
+        int questionMark = call.pathAndQuery().indexOf('?');
         String path =
-                question < 0 ? call.pathAndQuery() : call.pathAndQuery().substring(0, question);
-        var query = query(question < 0 ? "" : call.pathAndQuery().substring(question + 1));
+                questionMark < 0
+                        ? call.pathAndQuery()
+                        : call.pathAndQuery().substring(0, questionMark);
+        var query = query(questionMark < 0 ? "" : call.pathAndQuery().substring(questionMark + 1));
         var info = RequestInfoFactory.parse(call.method(), path, query);
         return server.serve(
                 new ApiRequest(
@@ -286,7 +289,7 @@ final class TestServer implements AutoCloseable {
         return tree(send(call("DELETE", path, "")));
     }
 
-    /** The failure of a request that must fail. */
+    /** Sends a request that must fail and returns its exception. */
     ApiException failure(Call call) {
         try {
             send(call);

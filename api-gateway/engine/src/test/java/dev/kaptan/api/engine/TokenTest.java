@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,8 +52,8 @@ class TokenTest {
     }
 
     private String token(String spec) {
-        var answer = cluster.post(ACCOUNTS + "/default/token", "{\"spec\":{" + spec + "}}");
-        return Json.text(answer, "status", "token");
+        var response = cluster.post(ACCOUNTS + "/default/token", "{\"spec\":{" + spec + "}}");
+        return Json.text(response, "status", "token");
     }
 
     private String userOf(String token, String... audiences) {
@@ -62,7 +62,7 @@ class TokenTest {
     }
 
     @Test
-    void policiesHearWhatTheClientSaysAndTheClientHearsTheirWarnings() {
+    void admissionSeesTheTokenRequestAndItsWarningsReachTheClient() {
         String api = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolic";
         cluster.post(
                 api + "ies",
@@ -78,8 +78,9 @@ class TokenTest {
         cluster.get(api + "ies");
         cluster.get(api + "ybindings");
         String rehearsal = ACCOUNTS + "/default/token?dryRun=All";
-        var answer = (ApiResponse.Document) cluster.send(call("POST", rehearsal, "{\"spec\":{}}"));
-        assertThat(answer.warnings())
+        var response =
+                (ApiResponse.Document) cluster.send(call("POST", rehearsal, "{\"spec\":{}}"));
+        assertThat(response.warnings())
                 .containsExactly(
                         "Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b':"
                                 + " a rehearsal");
@@ -96,13 +97,13 @@ class TokenTest {
     }
 
     @Test
-    void leavesForeignTokensToOthers() {
+    void ignoresTokensOfOtherIssuers() {
         assertThat(userOf("static-token")).isEqualTo("nobody");
         assertThat(userOf("a.b.c")).isEqualTo("nobody");
     }
 
     @Test
-    void refusesForgedAndExpiredTokens() {
+    void rejectsForgedAndExpiredTokens() {
         String token = token("");
         int dot = token.lastIndexOf('.');
         String forged = token.substring(0, dot + 1) + "A".repeat(token.length() - dot - 1);
@@ -114,7 +115,7 @@ class TokenTest {
     }
 
     @Test
-    void refusesOtherAudiences() {
+    void rejectsOtherAudiences() {
         String token = token("\"audiences\":[\"vault\"]");
         assertThat(userOf(token, "vault")).isEqualTo("system:serviceaccount:default:default");
         assertThatThrownBy(() -> userOf(token)).hasMessageContaining("audience");
@@ -129,22 +130,22 @@ class TokenTest {
                                 .formatted(Json.text(pod, "metadata", "uid")));
         assertThat(userOf(bound)).isEqualTo("system:serviceaccount:default:default");
         cluster.delete(PODS + "/p");
-        cluster.get(PODS); // by then the cache, which tokens are checked against, knows
+        cluster.get(PODS); // waits for the cache against which tokens are checked
         assertThatThrownBy(() -> userOf(bound)).hasMessageContaining("pods \"p\"");
         pod("p");
         assertThatThrownBy(() -> userOf(bound)).hasMessageContaining("pods \"p\"");
     }
 
     @Test
-    void forgetsTokensOfDeletedAccounts() {
+    void rejectsTokensOfDeletedAccounts() {
         String token = token("");
         cluster.delete(ACCOUNTS + "/default");
-        cluster.get(ACCOUNTS); // by then the cache, which tokens are checked against, knows
+        cluster.get(ACCOUNTS); // waits for the cache against which tokens are checked
         assertThatThrownBy(() -> userOf(token)).isInstanceOf(InvalidTokenException.class);
     }
 
     @Test
-    void refusesTokensForPodsOfOtherAccounts() {
+    void rejectsTokensForPodsOfOtherAccounts() {
         cluster.post(ACCOUNTS, "{\"metadata\":{\"name\":\"other\"}}");
         pod("p");
         var failure =
@@ -158,7 +159,7 @@ class TokenTest {
     }
 
     @Test
-    void refusesLivesThatAreTooShort() {
+    void rejectsLifetimesThatAreTooShort() {
         var failure =
                 cluster.failure(
                         call(

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 
-/** Servers that share a store, with writers at both at the same time. */
+/** Tests concurrent writes through two servers that share a store. */
 @Timeout(300)
 class TwoServersTest {
 
@@ -30,14 +30,14 @@ class TwoServersTest {
     private static final String MAP = ROOT + "configmaps/shared";
     private static final String SERVICES = "/api/v1/namespaces/many/services";
     private static final int WRITERS = 8;
-    private static final int SERVICES_AT_ONCE = 40;
+    private static final int CONCURRENT_SERVICES = 40;
 
     private final InMemoryKeyValueStore store = new InMemoryKeyValueStore(Clock.systemUTC());
     private final TestServer one = new TestServer(Clock.systemUTC(), store);
     private final TestServer two = new TestServer(Clock.systemUTC(), store);
 
     @BeforeEach
-    void makeNamespace() {
+    void createNamespace() {
         one.post("/api/v1/namespaces", "{\"metadata\":{\"name\":\"many\"}}");
     }
 
@@ -47,8 +47,9 @@ class TwoServersTest {
         one.close();
     }
 
-    /** Runs a write for each writer, every other one on the other server. */
-    private <T> List<T> atOnce(int writers, Function<ConcurrentWriter, T> write) throws Exception {
+    /** Runs one write per writer concurrently, alternating between the servers. */
+    private <T> List<T> concurrently(int writers, Function<ConcurrentWriter, T> write)
+            throws Exception {
         var writes = new ArrayList<Callable<T>>();
         for (int i = 0; i < writers; i++) {
             var writer = new ConcurrentWriter(i % 2 == 0 ? one : two, i);
@@ -65,8 +66,8 @@ class TwoServersTest {
 
     private record ConcurrentWriter(TestServer server, int number) {
 
-        /** As every client does whose change met another one. */
-        JsonNode untilItFits(Callable<JsonNode> write) {
+        /** Retries on conflict, as every client does. */
+        JsonNode retryOnConflict(Callable<JsonNode> write) {
             while (true) {
                 try {
                     return write.call();
@@ -85,7 +86,7 @@ class TwoServersTest {
         one.post(
                 ROOT + "configmaps",
                 "{\"metadata\":{\"name\":\"shared\"},\"data\":{\"count\":\"0\"}}");
-        var last = atOnce(3 * WRITERS, TwoServersTest::change);
+        var last = concurrently(3 * WRITERS, TwoServersTest::change);
         assertThat(last).hasSize(3 * WRITERS);
         for (var server : List.of(one, two)) {
             var data = server.get(MAP).path("data");
@@ -94,16 +95,16 @@ class TwoServersTest {
         }
     }
 
-    /** A patch, an apply with a manager of its own, or one more by reading and writing. */
+    /** Sends a patch, an apply with its own field manager, or a read-modify-write increment. */
     private static JsonNode change(ConcurrentWriter writer) {
         var server = writer.server();
         int number = writer.number();
         return switch (number / 2 % 3) {
             case 0 ->
-                    writer.untilItFits(() ->
+                    writer.retryOnConflict(() ->
                             server.merge(MAP, "{\"data\":{\"p%d\":\"x\"}}".formatted(number)));
-            case 1 -> writer.untilItFits(() -> apply(server, number));
-            default -> writer.untilItFits(() -> countUp(server));
+            case 1 -> writer.retryOnConflict(() -> apply(server, number));
+            default -> writer.retryOnConflict(() -> countUp(server));
         };
     }
 
@@ -124,20 +125,23 @@ class TwoServersTest {
         return server.put(MAP, map);
     }
 
-    /** Both servers draw the same numbers, as {@link TestServer} seeds them alike. */
+    /**
+     * Both servers draw the same random numbers, because {@link TestServer} gives them the same
+     * seed.
+     */
     @Test
-    void noAddressAndNoPortIsGivenTwice() throws Exception {
+    void noAddressOrPortIsAllocatedTwice() throws Exception {
         for (int round = 0; round < 3; round++) {
             var prefix = "s" + round + "-";
-            var made =
-                    atOnce(
-                            SERVICES_AT_ONCE,
+            var created =
+                    concurrently(
+                            CONCURRENT_SERVICES,
                             writer -> {
-                                var service = balanced(prefix + writer.number(), "");
+                                var service = loadBalancer(prefix + writer.number(), "");
                                 return writer.server().post(SERVICES, service);
                             });
             var all = one.get(SERVICES).path("items");
-            assertThat(all).hasSize(SERVICES_AT_ONCE);
+            assertThat(all).hasSize(CONCURRENT_SERVICES);
             assertThat(all)
                     .extracting(each -> Json.text(each, "spec", "clusterIP"))
                     .doesNotHaveDuplicates()
@@ -147,41 +151,41 @@ class TwoServersTest {
                             each -> Json.at(each, "spec", "ports").get(0).path("nodePort").asInt())
                     .doesNotHaveDuplicates()
                     .doesNotContain(0);
-            assertThat(made).hasSize(SERVICES_AT_ONCE);
+            assertThat(created).hasSize(CONCURRENT_SERVICES);
             var gone =
-                    atOnce(
-                            SERVICES_AT_ONCE,
+                    concurrently(
+                            CONCURRENT_SERVICES,
                             writer -> {
-                                // The other server made it.
+                                // The other server created it.
                                 int other = writer.number() ^ 1;
                                 return writer.server().delete(SERVICES + "/" + prefix + other);
                             });
-            assertThat(gone).hasSize(SERVICES_AT_ONCE);
+            assertThat(gone).hasSize(CONCURRENT_SERVICES);
         }
     }
 
     @Test
-    void oneServiceAloneGetsTheAddressThatManyAskFor() throws Exception {
-        var refusals =
-                atOnce(
+    void onlyOneServiceGetsAContendedAddress() throws Exception {
+        var rejections =
+                concurrently(
                         WRITERS,
                         writer -> {
                             var wish = "\"clusterIP\":\"10.96.7.7\",";
-                            var service = balanced("w" + writer.number(), wish);
+                            var service = loadBalancer("w" + writer.number(), wish);
                             try {
                                 return writer.server().post(SERVICES, service).path("none");
                             } catch (ApiException e) {
                                 return e.getMessage();
                             }
                         });
-        assertThat(refusals)
+        assertThat(rejections)
                 .filteredOn(String.class::isInstance)
                 .hasSize(WRITERS - 1)
                 .allSatisfy(each -> assertThat(each.toString()).contains("10.96.7.7"));
         assertThat(two.get(SERVICES).path("items")).hasSize(1);
     }
 
-    private static String balanced(String name, String more) {
+    private static String loadBalancer(String name, String more) {
         return "{\"metadata\":{\"name\":\"%s\"},\"spec\":{%s\"type\":\"NodePort\",\"ports\":[{\"port\":80}]}}"
                 .formatted(name, more);
     }

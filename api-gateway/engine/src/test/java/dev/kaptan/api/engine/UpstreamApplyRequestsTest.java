@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,18 +24,18 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Odd requests of server-side apply, with upstream's answers. */
+/** Compares unusual server-side apply requests with upstream's recorded responses. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpstreamApplyRequestsTest {
 
     private static final Path TRUTH = Path.of("../../libraries/api-model/src/test/resources/truth");
     private static final String THINGS = "/apis/t.example.com/v1/namespaces/default/things/";
 
-    /** Where only the code is upstream's. */
-    private static final Map<String, String> OTHER_WORDS =
+    /** The cases in which only the status code matches upstream. */
+    private static final Map<String, String> DIFFERENT_MESSAGES =
             Map.of("invalid YAML", "the words are those of the YAML reader");
 
-    private static final Map<String, String> LEFT_OUT =
+    private static final Map<String, String> EXCLUDED =
             Map.of("stale resourceVersion", "the conflict with the object's owner is told first");
 
     private final TestServer cluster = new TestServer();
@@ -45,7 +45,7 @@ class UpstreamApplyRequestsTest {
     }
 
     @BeforeAll
-    void define() throws IOException {
+    void createCrd() throws IOException {
         ObjectNode definition =
                 Json.parseObject(
                         """
@@ -72,12 +72,12 @@ class UpstreamApplyRequestsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> answersAsUpstream() throws IOException {
+    Stream<DynamicTest> matchesUpstream() throws IOException {
         return read("apply-cases.json")
                 .path("cases")
                 .valueStream()
                 .filter(each -> each.path("steps").path(0).path("request").has("method"))
-                .filter(each -> !LEFT_OUT.containsKey(each.path("title").asString()))
+                .filter(each -> !EXCLUDED.containsKey(each.path("title").asString()))
                 .map(each ->
                         DynamicTest.dynamicTest(
                                 each.path("title").asString(),
@@ -98,21 +98,21 @@ class UpstreamApplyRequestsTest {
                         .typed(request.path("contentType").asString());
         JsonNode expected = step.path("response");
         try {
-            var answer = (ApiResponse.Document) cluster.send(sent);
-            assertThat(answer.code()).isEqualTo(step.path("code").asInt());
-            assertThat(TestServer.tree(answer).path("spec").toString())
-                    .isEqualTo(expected.path("spec").isNull() ? "" : shown(answer, expected));
+            var response = (ApiResponse.Document) cluster.send(sent);
+            assertThat(response.code()).isEqualTo(step.path("code").asInt());
+            assertThat(TestServer.tree(response).path("spec").toString())
+                    .isEqualTo(expected.path("spec").isNull() ? "" : shown(response, expected));
         } catch (ApiException e) {
             assertThat(e.code()).isEqualTo(step.path("code").asInt());
-            if (!OTHER_WORDS.containsKey(title)) {
+            if (!DIFFERENT_MESSAGES.containsKey(title)) {
                 assertThat(e).hasMessage(expected.path("message").asString());
             }
         }
     }
 
-    /** The order of fields is of no interest. */
-    private static String shown(ApiResponse.Document answer, JsonNode expected) {
-        JsonNode spec = TestServer.tree(answer).path("spec");
+    /** Ignores the order of fields. */
+    private static String shown(ApiResponse.Document response, JsonNode expected) {
+        JsonNode spec = TestServer.tree(response).path("spec");
         assertThat(spec).isEqualTo(expected.path("spec"));
         return spec.toString();
     }

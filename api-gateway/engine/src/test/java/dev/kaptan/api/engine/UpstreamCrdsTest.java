@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -20,7 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Definitions that upstream was asked to create, through the whole engine. */
+/** Replays recorded upstream CRD creations through the whole engine. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpstreamCrdsTest {
 
@@ -35,7 +35,7 @@ class UpstreamCrdsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> answersAsUpstream() throws IOException {
+    Stream<DynamicTest> matchesUpstream() throws IOException {
         return Json.parse(Files.readAllBytes(CASES))
                 .path("cases")
                 .valueStream()
@@ -46,9 +46,9 @@ class UpstreamCrdsTest {
     private void check(JsonNode row) {
         var request = call("POST", TestCrds.PATH + "?dryRun=All", row.path("crd").toString());
         try {
-            var answer = (ApiResponse.Document) cluster.send(request);
-            assertThat(answer.code()).isEqualTo(row.path("code").asInt());
-            assertThat(answer.warnings())
+            var response = (ApiResponse.Document) cluster.send(request);
+            assertThat(response.code()).isEqualTo(row.path("code").asInt());
+            assertThat(response.warnings())
                     .isEqualTo(
                             row.path("warnings")
                                     .valueStream()

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Objects that upstream was asked to create, through the whole engine. */
+/** Replays recorded upstream custom resource creations through the whole engine. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpstreamCustomObjectsTest {
 
@@ -42,7 +42,7 @@ class UpstreamCustomObjectsTest {
     }
 
     @BeforeAll
-    void define() {
+    void createCrd() {
         ObjectNode definition =
                 Json.parseObject(
                         """
@@ -63,7 +63,7 @@ class UpstreamCustomObjectsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> answersAsUpstream() {
+    Stream<DynamicTest> matchesUpstream() {
         return read("crd-validation.json")
                 .path("cases")
                 .valueStream()
@@ -98,18 +98,18 @@ class UpstreamCustomObjectsTest {
                 call("POST", CHECKS + row.path("query").asString(), body)
                         .typed(row.path("contentType").asString());
         try {
-            var answer = (ApiResponse.Document) cluster.send(request);
-            assertThat(answer.code()).isEqualTo(row.path("code").asInt());
-            assertThat(Json.parse(Json.bytes(shown(TestServer.tree(answer), row.path("stored")))))
+            var response = (ApiResponse.Document) cluster.send(request);
+            assertThat(response.code()).isEqualTo(row.path("code").asInt());
+            assertThat(Json.parse(Json.bytes(shown(TestServer.tree(response), row.path("stored")))))
                     .isEqualTo(row.path("stored"));
-            assertThat(answer.warnings()).isEqualTo(warnings(row));
+            assertThat(response.warnings()).isEqualTo(warnings(row));
         } catch (ApiException e) {
             assertThat(e.code() + " " + e.getMessage().replaceAll("x-[a-z0-9]{5}", "NAME"))
                     .isEqualTo(row.path("code") + " " + row.path("message").asString(""));
         }
     }
 
-    /** The table leaves out the defaults of fields that the request did not name. */
+    /** The recorded table omits defaults of fields that the request did not set. */
     private static JsonNode shown(ObjectNode object, JsonNode stored) {
         if (object.get("spec") instanceof ObjectNode spec) {
             for (String name : List.of("de", "dnul")) {

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What upstream answers to an eviction, and what it leaves of the budget. */
+/** Compares eviction responses and the resulting PodDisruptionBudget with upstream. */
 class UpstreamEvictionTest {
     private static final String PODS = "/api/v1/namespaces/default/pods";
     private static final String BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets";
@@ -50,9 +50,11 @@ class UpstreamEvictionTest {
         }
     }
 
-    /** The server marks the Pod before it deletes it, which must not count against the client. */
+    /**
+     * The server updates the Pod before deleting it, which must not fail the client's precondition.
+     */
     @Test
-    void anEvictionKeepsToThePodThatTheClientKnows() {
+    void anEvictionHonorsTheClientsResourceVersion() {
         var row = Json.object().put("phase", "Running").put("ready", true);
         create(row, "known");
         var known = Json.text(cluster.get(PODS + "/known"), "metadata", "resourceVersion");
@@ -105,14 +107,14 @@ class UpstreamEvictionTest {
                  "spec":{"containers":[{"name":"c","image":"i"}]}}
                 """
                         .formatted(pod, pod));
-        var made = cluster.get(PODS + "/" + pod);
-        var status = Json.ensureObject(made, "status");
+        var created = cluster.get(PODS + "/" + pod);
+        var status = Json.ensureObject(created, "status");
         status.put("phase", Json.text(row, "phase"));
         status.putArray("conditions")
                 .addObject()
                 .put("type", "Ready")
                 .put("status", row.path("ready").asBoolean() ? "True" : "False");
-        cluster.put(PODS + "/" + pod + "/status", made);
+        cluster.put(PODS + "/" + pod + "/status", created);
         if (row.path("deleting").asBoolean(false)) {
             cluster.delete(PODS + "/" + pod);
         }
@@ -128,15 +130,15 @@ class UpstreamEvictionTest {
         var budget = Json.object();
         budget.putObject("metadata").put("name", name);
         budget.set("spec", spec);
-        var made = cluster.post(BUDGETS, budget.toString());
+        var created = cluster.post(BUDGETS, budget.toString());
         boolean old = row.path("statusIsOlderThanSpec").asBoolean(false);
-        Json.ensureObject(made, "status")
+        Json.ensureObject(created, "status")
                 .put("observedGeneration", old ? 0 : 1)
                 .put("expectedPods", 3)
                 .put("currentHealthy", row.path("currentHealthy").asInt())
                 .put("desiredHealthy", row.path("desiredHealthy").asInt())
                 .put("disruptionsAllowed", row.path("disruptionsAllowed").asInt());
-        cluster.put(BUDGETS + "/" + name + "/status", made);
+        cluster.put(BUDGETS + "/" + name + "/status", created);
     }
 
     private void check(ObjectNode row, String pod) {

@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.FieldMutations.RecordedResponse;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.Yaml;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.FieldMutations.RecordedResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Valid objects of which one field at a time was changed: {@code answers.tsv} says which fields a
- * kube-apiserver 1.34.3 refused then, and why. {@code left-out.tsv} names what Kaptan answers
- * otherwise, with the reason.
+ * Changes one field of a valid object at a time. {@code answers.tsv} records which fields
+ * kube-apiserver 1.34.3 rejected, and why. {@code left-out.tsv} lists the cases in which Kaptan
+ * differs, with the reason.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpstreamFieldsTest {
@@ -48,13 +48,15 @@ class UpstreamFieldsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> answersAsUpstream() throws IOException {
+    Stream<DynamicTest> matchesUpstream() throws IOException {
         Map<String, List<RecordedResponse>> rows =
                 lines("answers.tsv")
                         .map(RecordedResponse::read)
                         .collect(
                                 Collectors.groupingBy(
-                                        RecordedResponse::object, LinkedHashMap::new, Collectors.toList()));
+                                        RecordedResponse::object,
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
         Map<String, ObjectNode> objects = objects();
         assertThat(objects.keySet()).isEqualTo(rows.keySet());
         Set<String> leftOut =
@@ -85,21 +87,26 @@ class UpstreamFieldsTest {
         return objects;
     }
 
-    /** What is left out must differ still. */
+    /** Also checks that the excluded cases still differ. */
     private void check(ObjectNode object, List<RecordedResponse> rows, Set<String> leftOut) {
         var wrong = new ArrayList<String>();
         var same = new HashSet<String>();
         var different = new HashSet<String>();
-        for (RecordedResponse row : rows) {
-            String field = row.object() + "\t" + row.path();
-            for (String change : row.changes()) {
-                String answer = answer(FieldMutations.changed(object, row.path(), change));
-                boolean equal = answer.equals(row.answer());
+        for (RecordedResponse recordedResponse : rows) {
+            String field = recordedResponse.object() + "\t" + recordedResponse.path();
+            for (String change : recordedResponse.changes()) {
+                String response =
+                        response(FieldMutations.changed(object, recordedResponse.path(), change));
+                boolean equal = response.equals(recordedResponse.response());
                 (equal ? same : different).add(field);
                 if (!equal && !leftOut.contains(field)) {
                     wrong.add(
                             "%s %s: upstream says %s, not %s"
-                                    .formatted(row.path(), change, row.answer(), answer));
+                                    .formatted(
+                                            recordedResponse.path(),
+                                            change,
+                                            recordedResponse.response(),
+                                            response));
                 }
             }
         }
@@ -109,7 +116,7 @@ class UpstreamFieldsTest {
         assertThat(same).as("left out for nothing").isEmpty();
     }
 
-    private String answer(ObjectNode object) {
+    private String response(ObjectNode object) {
         try {
             cluster.send(call("POST", FieldMutations.path(object), object.toString()));
             return "accepted";

@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.code;
 import static dev.kaptan.api.engine.TestServer.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What upstream answers to lists by version, limit, page and selector; ConfigMaps stand for its
- * kind.
+ * Compares lists by resourceVersion, limit, continue token and selector with upstream. ConfigMaps
+ * replace the recorded kind.
  */
 class UpstreamListTest {
 
@@ -32,7 +32,7 @@ class UpstreamListTest {
     private final TestServer cluster = new TestServer();
 
     @BeforeEach
-    void make() {
+    void createConfigMaps() {
         for (int i = 0; i < 6; i++) {
             cluster.post(
                     MAPS,
@@ -58,16 +58,16 @@ class UpstreamListTest {
                             DynamicTest.dynamicTest(
                                     row.path("request").asString(),
                                     () ->
-                                            assertThat(answer(row.path("request").asString()))
+                                            assertThat(response(row.path("request").asString()))
                                                     .isEqualTo(expected(row))))
                     .toList();
         }
     }
 
     /**
-     * Left out: fields of the other kind; single objects and pages after the second, which the
-     * table shows in another form; two rows that name two faults, of which ours names one; what Go
-     * says of a token that is no text.
+     * Excludes fields specific to the recorded kind, single objects and pages after the second
+     * (recorded in another form), two rows with two errors of which we report one, and Go's message
+     * for a non-text token.
      */
     private static boolean applies(String request) {
         return request.matches("GET plains(\\?.*)?")
@@ -77,20 +77,20 @@ class UpstreamListTest {
     }
 
     private static String expected(JsonNode row) {
-        JsonNode answer = row.path("answer");
+        JsonNode response = row.path("answer");
         int code = row.path("code").asInt();
         return code == 200
-                ? answer.path("items")
-                        + (answer.path("continue").asBoolean() ? " and more " : " ")
-                        + answer.path("remainingItemCount").asInt(0)
-                : code + " " + withoutCurrent(answer.path("message").asString());
+                ? response.path("items")
+                        + (response.path("continue").asBoolean() ? " and more " : " ")
+                        + response.path("remainingItemCount").asInt(0)
+                : code + " " + withoutCurrent(response.path("message").asString());
     }
 
     private static String withoutCurrent(String message) {
         return message.replaceFirst("current: .*", "current");
     }
 
-    private String answer(String request) {
+    private String response(String request) {
         ObjectNode first = cluster.get(MAPS + "?limit=2");
         String path =
                 request.replace("GET plains", MAPS)
@@ -108,8 +108,8 @@ class UpstreamListTest {
             return names
                     + (meta.path("continue").asString("").isEmpty() ? " " : " and more ")
                     + meta.path("remainingItemCount").asInt(0);
-        } catch (ApiException refused) {
-            return refused.code() + " " + withoutCurrent(String.valueOf(refused.getMessage()));
+        } catch (ApiException rejected) {
+            return rejected.code() + " " + withoutCurrent(String.valueOf(rejected.getMessage()));
         }
     }
 }

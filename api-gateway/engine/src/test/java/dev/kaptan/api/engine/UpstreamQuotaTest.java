@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.quota.ResourceAmounts;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.quota.ResourceAmounts;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What upstream answers where a quota is used up, and what it charges where it is not. */
+/** Compares quota rejections and charges with upstream. */
 class UpstreamQuotaTest {
     private final TestServer cluster = new TestServer();
 
@@ -64,16 +64,17 @@ class UpstreamQuotaTest {
                                 .typed("application/merge-patch+json")
                         : call("POST", objects, object.toString());
         if (row.has("error")) {
-            ApiException refusal = cluster.failure(request);
-            assertThat(refusal.status().message()).isEqualTo(Json.text(row, "error"));
-            assertThat(refusal.code()).isEqualTo(403);
+            ApiException rejection = cluster.failure(request);
+            assertThat(rejection.status().message()).isEqualTo(Json.text(row, "error"));
+            assertThat(rejection.code()).isEqualTo(403);
         } else {
             cluster.send(request);
         }
         var used = Json.at(cluster.get(root + "resourcequotas/q"), "status", "used");
         assertThat(ResourceAmounts.of(used))
                 .hasToString(
-                        ResourceAmounts.of(row.path(row.has("error") ? "used" : "usedAfter")).toString());
+                        ResourceAmounts.of(row.path(row.has("error") ? "used" : "usedAfter"))
+                                .toString());
     }
 
     private void quota(ObjectNode row, String quotas) {
@@ -88,7 +89,7 @@ class UpstreamQuotaTest {
         cluster.get(quotas);
     }
 
-    /** With what the server asks for and a quota does not look at. */
+    /** Adds the fields that the server requires and that quotas ignore. */
     private static ObjectNode complete(ObjectNode object) {
         ObjectNode metadata = Json.ensureObject(object, "metadata");
         metadata.put("name", "o").remove("resourceVersion");

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.stream.Stream;
 
-/** What a kube-apiserver 1.34 answered to reviews of rights, odd ones among them. */
+/** Compares access reviews, including unusual ones, with the responses of kube-apiserver 1.34. */
 class UpstreamReviewsTest {
 
     private static TestServer cluster;
@@ -49,9 +49,9 @@ class UpstreamReviewsTest {
             assertThat(TestServer.tree(cluster.send(request)).path("status"))
                     .isEqualTo(row.path("status"));
         } else {
-            var refusal = cluster.failure(request);
-            assertThat(refusal.status().message()).isEqualTo(row.path("message").asString());
-            assertThat(refusal.code()).isEqualTo(row.path("code").asInt());
+            var rejection = cluster.failure(request);
+            assertThat(rejection.status().message()).isEqualTo(row.path("message").asString());
+            assertThat(rejection.code()).isEqualTo(row.path("code").asInt());
         }
     }
 }

@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.FieldMutations.RecordedResponse;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.Yaml;
-import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.FieldMutations.RecordedResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,10 +31,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Valid objects of which one field at a time was changed, and what a real kube-apiserver answered.
- * Each pair of files, {@code NAME.yaml} with the objects and {@code NAME.tsv} with the answers, is
- * read. The texts leave out examples and values that are structures, and sort what is supported.
- * Rows that Kaptan answers otherwise on purpose are comments below their reason.
+ * Changes one field of a valid object at a time and compares the result with a real
+ * kube-apiserver's. Reads each pair of {@code NAME.yaml} (objects) and {@code NAME.tsv}
+ * (responses). The messages omit examples and structured values, and sort the supported values.
+ * Rows in which Kaptan deliberately differs are commented out below their reason.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpstreamValidationTest {
@@ -53,7 +53,7 @@ class UpstreamValidationTest {
 
     private final TestServer cluster = new TestServer();
 
-    /** An object and the changes of it that upstream was asked about. */
+    /** An object and the changes to it that were recorded against upstream. */
     record ValidationCase(ObjectNode object, List<RecordedResponse> rows) {
         @Override
         public String toString() {
@@ -85,10 +85,10 @@ class UpstreamValidationTest {
     }
 
     private static Stream<ValidationCase> cases(Path objects) {
-        String answers = objects.getFileName().toString().replace(".yaml", ".tsv");
+        String responses = objects.getFileName().toString().replace(".yaml", ".tsv");
         try {
             List<RecordedResponse> rows =
-                    Files.readAllLines(objects.resolveSibling(answers)).stream()
+                    Files.readAllLines(objects.resolveSibling(responses)).stream()
                             .filter(line -> !line.startsWith("#"))
                             .map(RecordedResponse::read)
                             .toList();
@@ -101,7 +101,10 @@ class UpstreamValidationTest {
     }
 
     private static List<RecordedResponse> rows(List<RecordedResponse> all, String object) {
-        List<RecordedResponse> rows = all.stream().filter(row -> row.object().equals(object)).toList();
+        List<RecordedResponse> rows =
+                all.stream()
+                        .filter(recordedResponse -> recordedResponse.object().equals(object))
+                        .toList();
         assertThat(rows).as(object).isNotEmpty();
         return rows;
     }
@@ -112,22 +115,27 @@ class UpstreamValidationTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void answersAsUpstream(ValidationCase asked) {
+    void matchesUpstream(ValidationCase requested) {
         var expected = new ArrayList<String>();
-        var answers = new ArrayList<String>();
-        for (RecordedResponse row : asked.rows()) {
-            for (String change : row.changes()) {
-                String title = row.path() + " " + change + " => ";
-                expected.add(title + row.answer());
-                answers.add(
-                        title + answer(FieldMutations.changed(asked.object(), row.path(), change)));
+        var responses = new ArrayList<String>();
+        for (RecordedResponse recordedResponse : requested.rows()) {
+            for (String change : recordedResponse.changes()) {
+                String title = recordedResponse.path() + " " + change + " => ";
+                expected.add(title + recordedResponse.response());
+                responses.add(
+                        title
+                                + response(
+                                        FieldMutations.changed(
+                                                requested.object(),
+                                                recordedResponse.path(),
+                                                change)));
             }
         }
-        assertThat(answer(asked.object())).isEqualTo("accepted");
-        assertThat(answers).containsExactlyElementsOf(expected);
+        assertThat(response(requested.object())).isEqualTo("accepted");
+        assertThat(responses).containsExactlyElementsOf(expected);
     }
 
-    private String answer(ObjectNode object) {
+    private String response(ObjectNode object) {
         try {
             cluster.send(call("POST", FieldMutations.path(object), object.toString()));
             return "accepted";
@@ -136,8 +144,8 @@ class UpstreamValidationTest {
         }
     }
 
-    private static String causes(ApiException refusal) {
-        return refusal.status().details().causes().stream()
+    private static String causes(ApiException rejection) {
+        return rejection.status().details().causes().stream()
                 .map(cause -> brief(cause.field() + ": " + cause.message()))
                 .distinct()
                 .sorted()

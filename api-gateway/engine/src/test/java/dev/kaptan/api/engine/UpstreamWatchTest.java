@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,18 +19,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What upstream answers to watches; ConfigMaps stand for its kind, {@code data.n} for its spec. */
+/**
+ * Compares watches with upstream. ConfigMaps replace the recorded kind, and {@code data.n} replaces
+ * its spec.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpstreamWatchTest {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
-    private static final Map<String, String> LEFT_OUT =
+    private static final Map<String, String> EXCLUDED =
             Map.of(
                     "a compacted resourceVersion", "a new store has compacted nothing: WatchTest",
                     "a bad resourceVersion", "a 500 there; ours is the 400 that lists get");
 
-    /** What happens to an object while it is watched, by the title of the row. */
+    /** The changes made to an object during the watch, by row title. */
     private static final Map<String, List<String>> CHANGES =
             Map.of(
                     "label selector: change, leave, change outside, come back, delete",
@@ -52,7 +55,7 @@ class UpstreamWatchTest {
     private final TestServer cluster = new TestServer();
 
     @BeforeAll
-    void make() {
+    void createConfigMaps() {
         for (String name : List.of("p0", "p1", "p2a", "p4", "p5")) {
             create(name, name.replaceAll("\\D", ""));
         }
@@ -80,7 +83,7 @@ class UpstreamWatchTest {
                     .path("cases")
                     .valueStream()
                     .filter(row -> row.path("request").asString().endsWith(" watch=true"))
-                    .filter(row -> !LEFT_OUT.containsKey(row.path("title").asString()))
+                    .filter(row -> !EXCLUDED.containsKey(row.path("title").asString()))
                     .map(row ->
                             DynamicTest.dynamicTest(row.path("title").asString(), () -> check(row)))
                     .toList();
@@ -107,8 +110,8 @@ class UpstreamWatchTest {
                 assertThat(shown(watch.next())).isEqualTo(expected(event));
             }
             assertThat(watch.isQuiet()).as("no further events").isTrue();
-        } catch (ApiException refused) {
-            assertThat(refused.code() + " " + refused.getMessage())
+        } catch (ApiException rejected) {
+            assertThat(rejected.code() + " " + rejected.getMessage())
                     .isEqualTo(
                             row.path("code").asInt()
                                     + " "

@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.code;
 import static dev.kaptan.api.engine.TestServer.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class VerbsTest {
     }
 
     @Test
-    void showsWhatItCreated() {
+    void returnsTheCreatedObject() {
         var response = cluster.send(call("POST", MAPS, map("a")));
         assertThat(code(response)).isEqualTo(201);
         var created = tree(response);
@@ -53,7 +53,7 @@ class VerbsTest {
     }
 
     @Test
-    void listsANamespaceAndEverything() {
+    void listsOneNamespaceAndAllNamespaces() {
         cluster.post(MAPS, map("a"));
         cluster.post("/api/v1/namespaces/kube-system/configmaps", map("b"));
         assertThat(cluster.get(MAPS).path("items")).hasSize(1);
@@ -64,7 +64,7 @@ class VerbsTest {
     }
 
     @Test
-    void makesNamesOfGenerateName() {
+    void generatesNamesFromGenerateName() {
         String body = "{\"metadata\":{\"generateName\":\"job-\"}}";
         String name = Json.text(cluster.post(MAPS, body), "metadata", "name");
         assertThat(name).matches("job-[a-z0-9]{5}");
@@ -84,7 +84,7 @@ class VerbsTest {
     }
 
     @Test
-    void writesNothingWhereNothingChanges() {
+    void skipsTheWriteWhenNothingChanges() {
         var created = cluster.post(DEPLOYMENTS, deployment("web"));
         long revision = cluster.store.currentRevision();
         assertThat(cluster.put(DEPLOYMENTS + "/web", created)).isEqualTo(created);
@@ -94,7 +94,7 @@ class VerbsTest {
     }
 
     @Test
-    void keepsStatusAndSpecApart() {
+    void updatesStatusAndSpecSeparately() {
         cluster.post(DEPLOYMENTS, deployment("web"));
         var path = DEPLOYMENTS + "/web";
         cluster.merge(path + "/status", "{\"status\":{\"replicas\":5},\"spec\":{\"replicas\":9}}");
@@ -104,7 +104,7 @@ class VerbsTest {
     }
 
     @Test
-    void patchesInThreeWays() {
+    void supportsThreePatchTypes() {
         cluster.post(DEPLOYMENTS, deployment("web"));
         var path = DEPLOYMENTS + "/web";
         var json =
@@ -132,7 +132,7 @@ class VerbsTest {
     }
 
     @Test
-    void losesNoPatchOfManyAtOnce() throws Exception {
+    void losesNoConcurrentPatch() throws Exception {
         cluster.post(MAPS, map("a"));
         var threads = new ArrayList<Thread>();
         for (int i = 0; i < 8; i++) {
@@ -168,7 +168,7 @@ class VerbsTest {
     }
 
     @Test
-    void rehearsesWithDryRun() {
+    void supportsDryRun() {
         var rehearsed = cluster.post(MAPS + "?dryRun=All", map("a"));
         assertThat(Json.text(rehearsed, "metadata", "uid")).isNotEmpty();
         assertThat(cluster.failure(call("GET", MAPS + "/a", "")).code()).isEqualTo(404);
@@ -179,22 +179,22 @@ class VerbsTest {
     }
 
     @Test
-    void keepsOneOfRepeatedOwners() {
+    void deduplicatesOwnerReferences() {
         String owner = "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"name\":\"p\",\"uid\":\"1\"}";
         String body =
                 "{\"metadata\":{\"name\":\"a\",\"ownerReferences\":[%1$s,%1$s]}}".formatted(owner);
 
-        var answer = (ApiResponse.Document) cluster.send(call("POST", MAPS, body));
+        var response = (ApiResponse.Document) cluster.send(call("POST", MAPS, body));
 
-        assertThat(Json.at(tree(answer), "metadata", "ownerReferences")).hasSize(1);
-        assertThat(answer.warnings())
+        assertThat(Json.at(tree(response), "metadata", "ownerReferences")).hasSize(1);
+        assertThat(response.warnings())
                 .singleElement()
                 .asString()
                 .endsWith("duplicate UID(s) observed: 1");
     }
 
     @Test
-    void finalizesNoNamespaceWithTheBodyOfAnother() {
+    void rejectsFinalizeWithAnotherNamespacesBody() {
         var call =
                 call(
                         "PUT",

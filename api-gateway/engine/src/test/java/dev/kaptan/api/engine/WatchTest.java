@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class WatchTest {
     }
 
     @Test
-    void showsWhatIsThereAndThenWhatChanges() throws Exception {
+    void sendsExistingObjectsThenChanges() throws Exception {
         create("a");
         try (var watch = watch("")) {
             watch.expect("ADDED", "a");
@@ -101,7 +101,7 @@ class WatchTest {
     }
 
     @Test
-    void endsAfterItsTimeWithABookmark() throws Exception {
+    void sendsABookmarkOnTimeout() throws Exception {
         create("a");
         try (var watch = watch("&timeoutSeconds=1&allowWatchBookmarks=true")) {
             watch.expect("ADDED", "a");
@@ -111,7 +111,7 @@ class WatchTest {
     }
 
     @Test
-    void tellsThatARevisionIsTooOld() throws Exception {
+    void reportsAnExpiredResourceVersion() throws Exception {
         String old = create("a");
         create("b");
         try (var again = new TestServer(Clock.systemUTC(), cluster.store);

@@ -15,7 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A YAML or JSON file of the class path with any number of objects. */
+/** A YAML or JSON file on the class path with any number of objects. */
 public final class ManifestFile {
     private final String name;
     private final List<ManifestObject> objects;
@@ -26,10 +26,10 @@ public final class ManifestFile {
     }
 
     /**
-     * Reads a file of the class path.
+     * Reads a file from the class path.
      *
-     * @param name from the root of the class path, such as {@code crds/greeting.yaml}
-     * @throws ManifestException if there is no such file, or if it is no list of objects
+     * @param name the path from the class path root, such as {@code crds/greeting.yaml}
+     * @throws ManifestException if the file is missing or does not contain a list of objects
      */
     public static ManifestFile read(String name) {
         return parse(name, text(name));
@@ -57,11 +57,11 @@ public final class ManifestFile {
     }
 
     /**
-     * Creates or replaces all objects, in their order.
+     * Creates or replaces all objects, in order.
      *
-     * @param client of an administrator
-     * @param namespace of the objects that name none
-     * @throws ManifestException with the line that the API server objects to
+     * @param client an administrator client
+     * @param namespace the namespace for objects that specify none
+     * @throws ManifestException if the API server rejects an object; the message names the line
      */
     public void apply(KubernetesClient client, String namespace) {
         objects.forEach(each -> apply(each, client, namespace));
@@ -76,10 +76,10 @@ public final class ManifestFile {
                             ? target.inNamespace(namespace)
                             : target;
             placed.fieldValidation(Validation.STRICT).createOr(NonDeletingOperation::update);
-        } catch (KubernetesClientException refusal) {
-            throw manifest.refused(refusal);
+        } catch (KubernetesClientException rejection) {
+            throw manifest.rejected(rejection);
         }
-        CrdReadiness.awaitServed(client, object);
+        CrdReadiness.awaitEstablished(client, object);
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** Manifests of the class path: applies them, and names mistakes by file and line. */
+/** Applies manifests from the class path and reports errors with file and line. */
 @NullMarked
 package dev.kaptan.junit.manifest;
 

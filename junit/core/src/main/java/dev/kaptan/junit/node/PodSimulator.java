@@ -20,38 +20,43 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * How a Pod without containers lives, as its {@link SimulatedPodOutcome} says. Pure: reads the Pod, never the API. A status that a test has written stays as it is.
+ * Computes the lifecycle of a simulated Pod from its {@link SimulatedPodOutcome}, without API
+ * calls. A status that a test has written is left unchanged.
  */
 final class PodSimulator {
-    private static final List<String> OVER = List.of("Succeeded", "Failed");
+    private static final List<String> TERMINAL_PHASES = List.of("Succeeded", "Failed");
 
     private PodSimulator() {}
 
     /**
-     * The next step.
+     * Returns the next step.
      *
-     * @throws IllegalArgumentException if the Pod asks for an outcome that there is not
-     * @param address gives the Pod's own when it starts
+     * @param address supplies the Pod's IP when it starts
+     * @throws IllegalArgumentException if the Pod requests an unknown outcome
      */
     static SimulatedPodAction next(Pod pod, Supplier<String> address, Instant now) {
         if (pod.getMetadata().getDeletionTimestamp() != null) {
             return new SimulatedPodAction.DeletePod();
         }
         var phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
-        var outcome = SimulatedPodOutcome.of(SimulatedPodOutcome.wanted(pod));
+        var outcome = SimulatedPodOutcome.of(SimulatedPodOutcome.requestedBy(pod));
         if (phase == null || phase.equals("Pending")) {
             return outcome == SimulatedPodOutcome.NEVER_STARTS
                     ? new SimulatedPodAction.NoAction()
                     : report(pod, address.get(), outcome != SimulatedPodOutcome.NEVER_READY, now);
         }
-        boolean ends = outcome == SimulatedPodOutcome.SUCCEEDS || outcome == SimulatedPodOutcome.FAILS;
-        return ends && !OVER.contains(phase) ? end(pod, outcome, now) : new SimulatedPodAction.NoAction();
+        boolean ends =
+                outcome == SimulatedPodOutcome.SUCCEEDS || outcome == SimulatedPodOutcome.FAILS;
+        return ends && !TERMINAL_PHASES.contains(phase)
+                ? end(pod, outcome, now)
+                : new SimulatedPodAction.NoAction();
     }
 
-    /** Ends a Pod that cannot be simulated, with the reason in its status. */
-    static SimulatedPodAction refuse(Pod pod, String message) {
-        boolean told = pod.getStatus() != null && "Failed".equals(pod.getStatus().getPhase());
-        return told
+    /** Fails a Pod that cannot be simulated, with the reason in its status. */
+    static SimulatedPodAction fail(Pod pod, String message) {
+        boolean alreadyFailed =
+                pod.getStatus() != null && "Failed".equals(pod.getStatus().getPhase());
+        return alreadyFailed
                 ? new SimulatedPodAction.NoAction()
                 : new SimulatedPodAction.UpdateStatus(
                         new PodBuilder(pod)
@@ -117,27 +122,33 @@ final class PodSimulator {
                 .build();
     }
 
-    /** Those of the scheduler and of readiness gates stay. */
+    /** Keeps the conditions set by the scheduler and for readiness gates. */
     private static List<PodCondition> conditions(Pod pod, boolean ready, String now) {
-        var wanted =
-                Map.of("Initialized", true, "ContainersReady", ready, "Ready", ready && gates(pod));
+        var desired =
+                Map.of(
+                        "Initialized",
+                        true,
+                        "ContainersReady",
+                        ready,
+                        "Ready",
+                        ready && areGatesReady(pod));
         var conditions = new ArrayList<PodCondition>();
         if (pod.getStatus() != null) {
             conditions.addAll(pod.getStatus().getConditions());
-            conditions.removeIf(each -> wanted.containsKey(each.getType()));
+            conditions.removeIf(each -> desired.containsKey(each.getType()));
         }
         for (var type : List.of("Initialized", "ContainersReady", "Ready")) {
             conditions.add(
                     new PodConditionBuilder()
                             .withType(type)
-                            .withStatus(Boolean.TRUE.equals(wanted.get(type)) ? "True" : "False")
+                            .withStatus(Boolean.TRUE.equals(desired.get(type)) ? "True" : "False")
                             .withLastTransitionTime(now)
                             .build());
         }
         return conditions;
     }
 
-    private static boolean gates(Pod pod) {
+    private static boolean areGatesReady(Pod pod) {
         return pod.getSpec().getReadinessGates().stream()
                 .allMatch(gate ->
                         pod.getStatus() != null

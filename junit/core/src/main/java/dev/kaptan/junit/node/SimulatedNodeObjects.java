@@ -12,10 +12,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** The Node objects of simulated nodes. Pure. */
+/** Builds the Node objects of simulated nodes. */
 final class SimulatedNodeObjects {
-    /** As kwok's nodes. */
-    private static final Map<String, Quantity> ROOM =
+    /** The same as kwok's nodes. */
+    private static final Map<String, Quantity> CAPACITY =
             Map.of(
                     "cpu", new Quantity("32"),
                     "memory", new Quantity("256Gi"),
@@ -35,8 +35,8 @@ final class SimulatedNodeObjects {
                 .withNewSpec()
                 .endSpec()
                 .withNewStatus()
-                .withCapacity(ROOM)
-                .withAllocatable(ROOM)
+                .withCapacity(CAPACITY)
+                .withAllocatable(CAPACITY)
                 .addNewAddress("127.0.0.1", "InternalIP")
                 .addNewAddress(name, "Hostname")
                 .withConditions(condition(true, now))
@@ -44,8 +44,11 @@ final class SimulatedNodeObjects {
                 .build();
     }
 
-    /** What the node controller writes once a kubelet has been silent for too long. */
-    static Node with(Node node, boolean alive, Instant now) {
+    /**
+     * Sets the Ready condition. For a lost node it is what the node controller writes after
+     * heartbeats stop.
+     */
+    static Node withReadiness(Node node, boolean alive, Instant now) {
         return new NodeBuilder(node)
                 .editStatus()
                 .withConditions(condition(alive, now))

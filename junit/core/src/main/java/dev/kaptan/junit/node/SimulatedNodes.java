@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The nodes of a cluster: they run every Pod that is bound to them, and are never full of work. */
+/**
+ * The simulated nodes of a cluster. They run every Pod that is bound to them and are never
+ * overloaded.
+ */
 public final class SimulatedNodes implements AutoCloseable {
     private static final int WORKERS = 8;
     private static final int HOSTS = 250;
@@ -33,9 +36,9 @@ public final class SimulatedNodes implements AutoCloseable {
     private final Controller<ObjectKey> controller;
 
     /**
-     * Registers with the informers, which the caller starts.
+     * Registers handlers with the informers, which the caller starts.
      *
-     * @param names of the nodes
+     * @param names the node names
      */
     public SimulatedNodes(
             List<String> names,
@@ -55,7 +58,7 @@ public final class SimulatedNodes implements AutoCloseable {
                         .store();
     }
 
-    /** Makes the Node objects and runs Pods from now on. */
+    /** Creates the Node objects and starts running Pods. */
     public void start() {
         for (var name : names) {
             client.resource(SimulatedNodeObjects.ready(name, clock.instant())).create();
@@ -71,12 +74,13 @@ public final class SimulatedNodes implements AutoCloseable {
 
     private ReconcileResult reconcile(ObjectKey key) {
         var pod = pods.get(key);
-        if (pod == null || !runs(pod.getSpec().getNodeName())) {
+        if (pod == null || !isAvailable(pod.getSpec().getNodeName())) {
             return ReconcileResult.done();
         }
         switch (next(pod)) {
             case SimulatedPodAction.NoAction rest -> {}
-            case SimulatedPodAction.UpdateStatus(Pod reported) -> client.resource(reported).updateStatus();
+            case SimulatedPodAction.UpdateStatus(Pod reported) ->
+                    client.resource(reported).updateStatus();
             case SimulatedPodAction.DeletePod remove ->
                     client.pods()
                             .inNamespace(pod.getMetadata().getNamespace())
@@ -91,11 +95,11 @@ public final class SimulatedNodes implements AutoCloseable {
         try {
             return PodSimulator.next(pod, this::address, clock.instant());
         } catch (IllegalArgumentException mistake) {
-            return PodSimulator.refuse(pod, String.valueOf(mistake.getMessage()));
+            return PodSimulator.fail(pod, String.valueOf(mistake.getMessage()));
         }
     }
 
-    private boolean runs(String node) {
+    private boolean isAvailable(String node) {
         return names.contains(node) && !lost.contains(node);
     }
 
@@ -105,7 +109,7 @@ public final class SimulatedNodes implements AutoCloseable {
     }
 
     /**
-     * Cuts a node off: it reports nothing more and ends no Pods.
+     * Disconnects a node, so that it stops reporting status and terminating Pods.
      *
      * @throws IllegalArgumentException if there is no such node
      */
@@ -115,12 +119,16 @@ public final class SimulatedNodes implements AutoCloseable {
         report(node, false);
     }
 
-    /** Brings a lost node back, which then catches up with its Pods. */
+    /**
+     * Reconnects a lost node, which then syncs its Pods.
+     *
+     * @throws IllegalArgumentException if there is no such node
+     */
     public void recover(String node) {
         requireKnown(node);
         lost.remove(node);
         report(node, true);
-        pods.by(CacheIndex.NODE, node).forEach(this::changed);
+        pods.byIndex(CacheIndex.NODE, node).forEach(this::changed);
     }
 
     private void requireKnown(String node) {
@@ -133,7 +141,8 @@ public final class SimulatedNodes implements AutoCloseable {
     private void report(String name, boolean alive) {
         client.resources(Node.class)
                 .withName(name)
-                .editStatus(node -> SimulatedNodeObjects.with(node, alive, clock.instant()));
+                .editStatus(
+                        node -> SimulatedNodeObjects.withReadiness(node, alive, clock.instant()));
     }
 
     @Override

@@ -2,14 +2,14 @@ package dev.kaptan.junit.node;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** What a simulated kubelet does next about a Pod. */
+/** The next action of a simulated kubelet for a Pod. */
 sealed interface SimulatedPodAction {
-    /** Nothing before the Pod changes. */
+    /** Does nothing until the Pod changes. */
     record NoAction() implements SimulatedPodAction {}
 
-    /** Writes the status of this Pod. */
+    /** Writes this Pod's status. */
     record UpdateStatus(Pod pod) implements SimulatedPodAction {}
 
-    /** The containers have ended: the object may go. */
+    /** Deletes the Pod object, because its containers have terminated. */
     record DeletePod() implements SimulatedPodAction {}
 }

@@ -1,6 +1,6 @@
 /**
- * Simulated nodes: what kubelets report, without containers behind it. Plans the status of a Pod
- * purely; never decides where a Pod runs.
+ * Simulated nodes, which report what kubelets would without running containers. Pod status is
+ * computed without side effects, and scheduling is left to the scheduler.
  */
 @NullMarked
 package dev.kaptan.junit.node;

@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The objects of a namespace, a line each with the conditions that are not well, and its events in
- * the order of time.
+ * Renders a namespace as text: one line per object with its unhealthy conditions, then the Events
+ * in time order.
  */
 public final class ClusterReport {
-    /** Conditions that are well when false. */
+    /** The condition types that are healthy when false. */
     private static final Set<String> BAD_WHEN_TRUE =
             Set.of("ReplicaFailure", "Failed", "FailureTarget", "Degraded", "Stalled", "Suspended");
 
-    private static final int LONGEST = 200;
+    private static final int MAX_MESSAGE_LENGTH = 200;
 
     private ClusterReport() {}
 
-    /** The report of these objects, lines of text. */
+    /** Returns the multi-line report for these objects. */
     public static String of(List<ObjectNode> objects) {
         var lines = new ArrayList<String>();
         for (var object : objects) {
-            if (!isEvent(object) && !isEverywhere(object)) {
+            if (!isEvent(object) && !isDefaultServiceAccount(object)) {
                 lines.add("  " + name(object) + state(object));
             }
         }
@@ -46,7 +46,7 @@ public final class ClusterReport {
         return text(object, "kind").equals("Event");
     }
 
-    private static boolean isEverywhere(ObjectNode object) {
+    private static boolean isDefaultServiceAccount(ObjectNode object) {
         return text(object, "kind").equals("ServiceAccount")
                 && text(object.path("metadata"), "name").equals("default");
     }
@@ -65,14 +65,14 @@ public final class ClusterReport {
             state.append(", ").append(phase);
         }
         for (var condition : object.path("status").path("conditions")) {
-            if (unwell(condition)) {
+            if (isUnhealthy(condition)) {
                 state.append(", ").append(reason(condition));
             }
         }
         return state.toString();
     }
 
-    private static boolean unwell(JsonNode condition) {
+    private static boolean isUnhealthy(JsonNode condition) {
         boolean holds = text(condition, "status").equals("True");
         return holds == BAD_WHEN_TRUE.contains(text(condition, "type"));
     }
@@ -102,6 +102,8 @@ public final class ClusterReport {
     }
 
     private static String shortened(String text) {
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
+        return text.length() <= MAX_MESSAGE_LENGTH
+                ? text
+                : text.substring(0, MAX_MESSAGE_LENGTH) + "…";
     }
 }

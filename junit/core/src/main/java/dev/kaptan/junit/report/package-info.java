@@ -1,4 +1,4 @@
-/** Tells people what a cluster looks like, from its objects alone; never asks the API. */
+/** Renders a human-readable summary of a cluster from its objects. Makes no API calls. */
 @NullMarked
 package dev.kaptan.junit.report;
 

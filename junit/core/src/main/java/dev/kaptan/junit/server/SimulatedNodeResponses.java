@@ -10,24 +10,25 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Answers for simulated nodes where controllers ask them for the directory of a volume or snapshot.
- * No directory is made: nothing would write into it.
+ * Responds for simulated nodes when controllers request the directory of a volume or snapshot. No
+ * directory is created, because nothing would write to it.
  */
 public final class SimulatedNodeResponses {
-    public static final ProxiedRequestHandler ANSWERS = SimulatedNodeResponses::answer;
+    public static final ProxiedRequestHandler HANDLER = SimulatedNodeResponses::respond;
 
     private static final Pattern FILES = Pattern.compile("(/(volumes|snapshots)/[^/]+)(/content)?");
 
     private SimulatedNodeResponses() {}
 
-    private static ApiResponse.Document answer(ApiResponse request, String method) {
+    private static ApiResponse.Document respond(ApiResponse request, String method) {
         if (request instanceof ApiResponse.ExtensionServer) {
-            throw ApiException.notImplemented("kaptan-junit reaches no extension servers");
+            throw ApiException.notImplemented(
+                    "kaptan-junit does not support extension API servers");
         }
         var path = FILES.matcher(request instanceof ApiResponse.Proxy to ? to.path() : "");
         if (!path.matches() || ((ApiResponse.Proxy) request).nodeName() == null) {
             throw ApiException.notImplemented(
-                    "Pods of kaptan-junit are simulated: they have no containers to connect with");
+                    "kaptan-junit simulates Pods: they have no containers to connect to");
         }
         var json =
                 method.equals("PUT")

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Everything that a cluster holds, of all kinds, straight from its store. */
+/** Reads a cluster's objects of all kinds directly from its store. */
 public final class StoredObjects {
     private final KeyValueStore store;
 
@@ -16,7 +16,7 @@ public final class StoredObjects {
         this.store = store;
     }
 
-    /** The objects of a namespace, in the order of their kinds and names. */
+    /** Returns the objects of a namespace, ordered by kind and name. */
     public List<ObjectNode> of(String namespace) {
         return all().filter(each ->
                         each.path("metadata").path("namespace").asString("").equals(namespace))

@@ -1,6 +1,6 @@
 /**
- * What stands around the API server of a test's cluster: its store for reports, and answers of
- * nodes. It runs no containers and connects nobody with one.
+ * Support for a test cluster's API server: store access for reports, and stub responses for
+ * requests to nodes. It runs no containers and opens no connections to any.
  */
 @NullMarked
 package dev.kaptan.junit.server;

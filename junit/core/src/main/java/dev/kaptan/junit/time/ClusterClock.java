@@ -13,12 +13,12 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The system's clock plus all that the test added. Timers run when this clock says so: {@link
- * #advance} fires at once those that fall due.
+ * The system clock plus the offset that the test has added. Timers follow this clock, so {@link
+ * #advance} immediately fires those that become due.
  */
 public final class ClusterClock extends Clock implements DelayScheduler, AutoCloseable {
-    /** Longer timers than this never fire; it also keeps dates within what formats can say. */
-    private static final Duration LONGEST = Duration.ofDays(365_000);
+    /** Delays are capped at this value, so they never fire and their dates stay formattable. */
+    private static final Duration MAX_DELAY = Duration.ofDays(365_000);
 
     private record Timer(Instant due, long order, Runnable task) {}
 
@@ -27,28 +27,28 @@ public final class ClusterClock extends Clock implements DelayScheduler, AutoClo
     private final PriorityQueue<Timer> timers =
             new PriorityQueue<>(Comparator.comparing(Timer::due).thenComparingLong(Timer::order));
     private final Thread thread;
-    private volatile Duration ahead = Duration.ZERO;
+    private volatile Duration offset = Duration.ZERO;
     private long order;
 
-    /** Starts the thread of the timers. */
+    /** Starts the timer thread. */
     public ClusterClock() {
         thread = Thread.ofPlatform().daemon().name("kaptan-timers").start(this::run);
     }
 
-    /** This clock as its readers see it. */
+    /** Returns this clock as a plain {@link Clock}. */
     public Clock time() {
         return this;
     }
 
     @Override
     public Instant instant() {
-        return Instant.now().plus(ahead);
+        return Instant.now().plus(offset);
     }
 
     /**
-     * Moves the clock ahead.
+     * Advances the clock.
      *
-     * @throws IllegalArgumentException for a negative duration: no cluster lives backwards
+     * @throws IllegalArgumentException if the duration is negative
      */
     public void advance(Duration by) {
         if (by.isNegative()) {
@@ -56,7 +56,7 @@ public final class ClusterClock extends Clock implements DelayScheduler, AutoClo
         }
         lock.lock();
         try {
-            ahead = ahead.plus(by);
+            offset = offset.plus(by);
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -65,7 +65,7 @@ public final class ClusterClock extends Clock implements DelayScheduler, AutoClo
 
     @Override
     public void after(Duration delay, Runnable task) {
-        var bounded = delay.compareTo(LONGEST) > 0 ? LONGEST : delay;
+        var bounded = delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
         lock.lock();
         try {
             timers.add(new Timer(instant().plus(bounded), order++, task));
@@ -75,8 +75,8 @@ public final class ClusterClock extends Clock implements DelayScheduler, AutoClo
         }
     }
 
-    /** How many timers were ever set. */
-    public long timersSet() {
+    /** Returns the total number of timers scheduled so far. */
+    public long scheduledTimerCount() {
         lock.lock();
         try {
             return order;
@@ -113,7 +113,7 @@ public final class ClusterClock extends Clock implements DelayScheduler, AutoClo
         }
     }
 
-    /** At most a day, after which the timer is looked at again. */
+    /** Capped at one day, after which the timer is checked again. */
     private long nanosUntil(Instant due) {
         var left = Duration.between(instant(), due);
         return (left.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1) : left).toNanos();
@@ -129,7 +129,7 @@ public final class ClusterClock extends Clock implements DelayScheduler, AutoClo
         throw new UnsupportedOperationException("the cluster's clock is in UTC");
     }
 
-    /** Ends the timers; what waits never runs. */
+    /** Stops the timer thread. Pending timers never run. */
     @Override
     public void close() {
         thread.interrupt();

@@ -1,5 +1,6 @@
 /**
- * The time of a test's cluster: real, and moved ahead by the test; never knows what waits for it.
+ * The clock of a test cluster: real time plus an offset that the test advances. It does not depend
+ * on the components that use it.
  */
 @NullMarked
 package dev.kaptan.junit.time;

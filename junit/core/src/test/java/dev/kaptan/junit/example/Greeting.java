@@ -5,14 +5,14 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/** A wish to have somebody greeted. */
+/** A custom resource that requests a greeting. */
 @Group("example.com")
 @Version("v1")
 public class Greeting extends CustomResource<Greeting.Spec, Greeting.Status> implements Namespaced {
 
-    /** Whom to greet. */
+    /** The name of the person to greet. */
     public record Spec(String name) {}
 
-    /** What was said. */
+    /** The greeting that the operator wrote. */
     public record Status(String text) {}
 }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 
-/** Writes a ConfigMap for every Greeting of a namespace, and what it says into the status. */
+/** Writes a ConfigMap for every Greeting in a namespace and records its text in the status. */
 final class GreetingOperator implements AutoCloseable {
     private final KubernetesClient client;
     private final SharedIndexInformer<Greeting> informer;
@@ -30,7 +30,7 @@ final class GreetingOperator implements AutoCloseable {
 
         @Override
         public void onDelete(Greeting greeting, boolean finalStateUnknown) {
-            // The ConfigMap has an owner: the cluster deletes it.
+            // The ConfigMap has an owner reference, so the garbage collector deletes it.
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.kaptan.junit.example;
 
-import dev.kaptan.junit.KaptanTest;
-import dev.kaptan.junit.Manifests;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.junit.KaptanTest;
+import dev.kaptan.junit.Manifests;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,17 +28,17 @@ class GreetingOperatorTest {
         }
     }
 
-    /** The garbage collector is the cluster's: no mock of a server has one. */
+    /** The cluster runs a real garbage collector, which mock servers lack. */
     @Test
-    void theConfigMapGoesWithItsGreeting(KubernetesClient client) {
+    void theConfigMapIsDeletedWithItsGreeting(KubernetesClient client) {
         try (var operator = new GreetingOperator(client)) {
             var ada = client.resource(greeting("ada"));
             ada.create();
             ada.waitUntilCondition(each -> each.getStatus() != null, 1, TimeUnit.MINUTES);
             ada.delete();
-            var said = client.configMaps().withName("ada");
-            said.waitUntilCondition(Objects::isNull, 1, TimeUnit.MINUTES);
-            assertThat(said.get()).isNull();
+            var output = client.configMaps().withName("ada");
+            output.waitUntilCondition(Objects::isNull, 1, TimeUnit.MINUTES);
+            assertThat(output.get()).isNull();
         }
     }
 

@@ -13,17 +13,20 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.BooleanWithUn
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.CRUDKubernetesDependentResource;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 
-/** The operator of {@link GreetingOperator} with Java Operator SDK, which watches the map, too. */
+/**
+ * {@link GreetingOperator} implemented with Java Operator SDK, which also watches the ConfigMap.
+ */
 @Workflow(dependents = @Dependent(type = GreetingReconciler.GreetingConfigMap.class))
 @ControllerConfiguration
 final class GreetingReconciler implements Reconciler<Greeting> {
 
     /**
-     * The ConfigMap of a Greeting. Without server-side apply, which the SDK leaves out for
-     * ConfigMaps and Secrets by itself, this release cannot compare objects with fabric8 8.
+     * The ConfigMap of a Greeting. The SDK disables server-side apply for ConfigMaps and Secrets by
+     * default, but this release needs it to compare objects with fabric8 8.
      */
     @KubernetesDependent(useSSA = BooleanWithUndefined.TRUE)
-    static final class GreetingConfigMap extends CRUDKubernetesDependentResource<ConfigMap, Greeting> {
+    static final class GreetingConfigMap
+            extends CRUDKubernetesDependentResource<ConfigMap, Greeting> {
 
         GreetingConfigMap() {
             super(ConfigMap.class);
@@ -47,13 +50,13 @@ final class GreetingReconciler implements Reconciler<Greeting> {
 
     @Override
     public UpdateControl<Greeting> reconcile(Greeting greeting, Context<Greeting> context) {
-        var said = new Greeting();
-        said.setMetadata(
+        var output = new Greeting();
+        output.setMetadata(
                 new ObjectMetaBuilder()
                         .withName(greeting.getMetadata().getName())
                         .withNamespace(greeting.getMetadata().getNamespace())
                         .build());
-        said.setStatus(new Greeting.Status(text(greeting)));
-        return UpdateControl.patchStatus(said);
+        output.setStatus(new Greeting.Status(text(greeting)));
+        return UpdateControl.patchStatus(output);
     }
 }

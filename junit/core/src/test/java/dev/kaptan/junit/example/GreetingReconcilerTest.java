@@ -1,9 +1,9 @@
 package dev.kaptan.junit.example;
 
-import dev.kaptan.junit.KaptanTest;
-import dev.kaptan.junit.Manifests;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.junit.KaptanTest;
+import dev.kaptan.junit.Manifests;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -64,14 +64,14 @@ class GreetingReconcilerTest {
     }
 
     @Test
-    void whatOthersChangeInTheMapIsPutRight() {
+    void revertsExternalChangesToTheConfigMap() {
         awaitText("Hello, ada!");
         map.edit(found -> new ConfigMapBuilder(found).addToData("text", "Go away!").build());
         awaitText("Hello, ada!");
     }
 
     @Test
-    void theMapGoesWithItsGreeting() {
+    void theConfigMapIsDeletedWithItsGreeting() {
         awaitText("Hello, ada!");
         ada.delete();
         assertThat(map.waitUntilCondition(Objects::isNull, 1, TimeUnit.MINUTES)).isNull();

@@ -1,2 +1,2 @@
-/** The worked example of docs/junit.md: an operator, its kind and its test. */
+/** The example from docs/junit.md: an operator, its custom resource and its test. */
 package dev.kaptan.junit.example;

@@ -1,17 +1,17 @@
 package dev.kaptan.junit.manifest;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.junit.Kaptan;
 import dev.kaptan.junit.KaptanTest;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 
 @KaptanTest
 class ManifestFileTest {
 
-    private static void refused(Kaptan cluster, String yaml, String message) {
+    private static void assertRejected(Kaptan cluster, String yaml, String message) {
         assertThatThrownBy(
                         () -> ManifestFile.parse("x.yaml", yaml).apply(cluster.client(), "default"))
                 .isInstanceOf(ManifestException.class)
@@ -19,30 +19,30 @@ class ManifestFileTest {
     }
 
     @Test
-    void aFileThatIsNotThereIsNamed() {
+    void reportsAMissingFile() {
         assertThatThrownBy(() -> ManifestFile.read("nowhere.yaml"))
                 .hasMessageStartingWith("nowhere.yaml: not on the class path");
     }
 
     @Test
-    void theLineOfBrokenYamlIsNamed(Kaptan cluster) {
-        refused(
+    void reportsTheLineOfMalformedYaml(Kaptan cluster) {
+        assertRejected(
                 cluster,
                 "apiVersion: v1\nkind: [\n",
                 "x.yaml:3: expected the node content, but found '<stream end>'");
     }
 
     @Test
-    void anObjectWithoutKindIsNamed(Kaptan cluster) {
-        refused(
+    void reportsAnObjectWithoutKind(Kaptan cluster) {
+        assertRejected(
                 cluster,
                 "# first\napiVersion: v1\nmetadata: {name: a}\n",
                 "x.yaml:2: the object has no kind");
     }
 
     @Test
-    void theLineOfAnUnknownFieldIsNamed(Kaptan cluster) {
-        refused(
+    void reportsTheLineOfAnUnknownField(Kaptan cluster) {
+        assertRejected(
                 cluster,
                 """
                 apiVersion: v1
@@ -59,8 +59,8 @@ class ManifestFileTest {
     }
 
     @Test
-    void theLineOfEveryInvalidValueIsNamed(Kaptan cluster) {
-        refused(
+    void reportsTheLineOfEveryInvalidValue(Kaptan cluster) {
+        assertRejected(
                 cluster,
                 """
                 apiVersion: v1

@@ -16,19 +16,21 @@ import org.springframework.test.context.MergedContextConfiguration;
 import java.util.List;
 
 /**
- * Gives the application of a Spring test the cluster of its class: its {@code KubernetesClient} is
- * the cluster's, whatever client the application makes for itself.
+ * Registers the test cluster's {@code KubernetesClient} as the primary bean of a Spring test's
+ * context, so that it takes precedence over any client that the application defines.
  */
 final class KaptanContextCustomizerFactory implements ContextCustomizerFactory {
 
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(
             Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
-        var cluster = Kaptan.behind(testClass);
+        var cluster = Kaptan.forTestClass(testClass);
         return cluster == null ? null : new KaptanContextCustomizer(cluster);
     }
 
-    /** Equal for classes that share a cluster: they share their application as well. */
+    /**
+     * Equal for test classes that share a cluster, so that they also share the application context.
+     */
     private record KaptanContextCustomizer(Kaptan cluster) implements ContextCustomizer {
 
         @Override

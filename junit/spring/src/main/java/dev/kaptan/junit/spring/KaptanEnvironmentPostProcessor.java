@@ -11,8 +11,8 @@ import org.springframework.core.env.MapPropertySource;
 import java.util.Map;
 
 /**
- * Tells Spring Cloud Kubernetes where the cluster is, before it reads ConfigMaps and Secrets: no
- * other hook of Spring's tests comes as early.
+ * Points Spring Cloud Kubernetes at the test cluster before it reads ConfigMaps and Secrets. No
+ * other Spring test hook runs early enough.
  */
 final class KaptanEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
 
@@ -24,9 +24,9 @@ final class KaptanEnvironmentPostProcessor implements EnvironmentPostProcessor, 
     @Override
     public void postProcessEnvironment(
             ConfigurableEnvironment environment, SpringApplication application) {
-        // In tests the main class is the test's.
+        // In a test, the main application class is the test class.
         var test = application.getMainApplicationClass();
-        var cluster = test == null ? null : Kaptan.behind(test);
+        var cluster = test == null ? null : Kaptan.forTestClass(test);
         if (cluster != null) {
             environment
                     .getPropertySources()

@@ -1,6 +1,14 @@
 /**
- * Gives applications of Spring Boot the cluster of their test class. Nothing here is called by
- * tests: Spring finds it by {@code META-INF/spring.factories}.
+ * Connects a Spring Boot test's application to the cluster of its test class. Tests do not call
+ * this package: Spring loads it through {@code META-INF/spring.factories}.
+ *
+ * <pre>
+ * &#64;KaptanTest
+ * &#64;SpringBootTest
+ * class GreeterTest {
+ *     &#64;Autowired KubernetesClient client; // connected to the test cluster
+ * }
+ * </pre>
  */
 @NullMarked
 package dev.kaptan.junit.spring;

@@ -1,6 +1,6 @@
 /**
- * The API's kinds and the pure functions over their objects. It never does I/O and never knows
- * Spring.
+ * The API kinds and pure functions over their objects. This module does no I/O and does not depend
+ * on Spring.
  */
 @NullMarked
 package dev.kaptan.api.model;

@@ -1,5 +1,7 @@
 package dev.kaptan.api.model;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.decode.FieldValidation;
 import dev.kaptan.api.model.decode.ObjectDecoder;
@@ -13,8 +15,6 @@ import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.patch.StrategicMergePatch;
 import dev.kaptan.api.model.protobuf.ProtobufEncoder;
 import dev.kaptan.api.model.table.TableConverter;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -25,13 +25,13 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.stream.Stream;
 
-/** What holds for every kind, over seeded random objects. */
+/** Checks invariants of every kind against seeded random objects. */
 class EveryKindTest {
 
     private static final int SEEDS = 60;
 
     @TestFactory
-    Stream<DynamicTest> decodesDefaultsValidatesAndShowsWhateverHasTheRightTypes() {
+    Stream<DynamicTest> decodesDefaultsValidatesAndPrintsAnyWellTypedObject() {
         return BuiltInKinds.kinds().all().stream()
                 .filter(kind -> kind.schema().property("apiVersion") != null)
                 .map(kind ->
@@ -46,9 +46,9 @@ class EveryKindTest {
             ObjectNode object = decoded(kind, Json.bytes(tree));
             assertThat(decoded(kind, Json.bytes(object))).as(place).isEqualTo(object);
             assertThat(Yaml.parse(Yaml.bytes(object))).as(place).isEqualTo(object);
-            assertThat(throughProtobuf(kind, object))
+            assertThat(protobufRoundTrip(kind, object))
                     .as(place)
-                    .isEqualTo(UpstreamFixtures.asProtobufKeepsIt(object));
+                    .isEqualTo(UpstreamFixtures.normalizeForProtobuf(object));
 
             ObjectValidation.applyDefaults(kind, object);
             ObjectNode again = object.deepCopy();
@@ -56,8 +56,8 @@ class EveryKindTest {
             assertThat(again).as("defaults are set once: " + place).isEqualTo(object);
 
             assertThat(ObjectValidation.validateCreate(kind, object)).as(place).isNotNull();
-            rewrites(kind, object, place);
-            shows(kind, object, place);
+            checkNoOpUpdates(kind, object, place);
+            checkTable(kind, object, place);
         }
     }
 
@@ -65,18 +65,18 @@ class EveryKindTest {
         return ObjectDecoder.decode(kind, body, BodyFormat.JSON, FieldValidation.STRICT).object();
     }
 
-    /** Protobuf has no empty lists and maps. */
-    private static JsonNode throughProtobuf(Kind kind, ObjectNode object) {
+    /** Protobuf cannot represent empty lists and maps. */
+    private static JsonNode protobufRoundTrip(Kind kind, ObjectNode object) {
         var form = new ProtobufEncoder(kind.apiVersion(), kind.kind(), kind.definition());
-        byte[] written = form.object(Json.bytes(object));
-        return UpstreamFixtures.asProtobufKeepsIt(
+        byte[] written = form.encodeObject(Json.bytes(object));
+        return UpstreamFixtures.normalizeForProtobuf(
                 ObjectDecoder.decode(kind, written, BodyFormat.PROTOBUF, FieldValidation.STRICT)
                         .object());
     }
 
-    /** Writes that say nothing new change nothing and are allowed whatever the object is. */
-    private static void rewrites(Kind kind, ObjectNode object, String place) {
-        // The engine dates every object before.
+    /** Checks that no-op updates change nothing and are allowed for any object. */
+    private static void checkNoOpUpdates(Kind kind, ObjectNode object, String place) {
+        // The engine sets the creation timestamp of every object beforehand.
         Json.ensureObject(object, "metadata").put("creationTimestamp", "2026-01-01T00:00:00Z");
         kind.strategy().prepareForCreate(object);
         ObjectNode same = object.deepCopy();
@@ -88,13 +88,13 @@ class EveryKindTest {
         assertThat(StrategicMergePatch.apply(object, Json.object(), kind.schema()))
                 .as(place)
                 .isEqualTo(object);
-        StorageConversion form = kind.strategy().storedForm();
+        StorageConversion form = kind.strategy().storageConversion();
         if (form != null) {
             assertThat(form.fromStored(form.toStored(object))).as(place).isEqualTo(object);
         }
     }
 
-    private static void shows(Kind kind, ObjectNode object, String place) {
+    private static void checkTable(Kind kind, ObjectNode object, String place) {
         assertThat(TableConverter.cells(kind, object, Instant.EPOCH).size())
                 .as(place)
                 .isEqualTo(TableConverter.columnDefinitions(kind).size());

@@ -6,15 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Compares text with a file; {@code -Dkaptan.rewrite=golden} writes the file instead. */
+/** Compares text with a golden file. {@code -Dkaptan.rewrite=golden} writes the file instead. */
 public final class GoldenFiles {
 
-    private static final Path FOLDER = Path.of("src/test/resources/golden");
+    private static final Path DIRECTORY = Path.of("src/test/resources/golden");
 
     private GoldenFiles() {}
 
     public static void check(String name, String found) throws IOException {
-        check(FOLDER.resolve(name), found);
+        check(DIRECTORY.resolve(name), found);
     }
 
     public static void check(Path file, String found) throws IOException {

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Objects that have the right types and otherwise make no sense. */
+/** Generates well-typed API objects with random values. */
 final class RandomObjects {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;

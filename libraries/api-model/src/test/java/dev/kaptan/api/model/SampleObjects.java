@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** Objects of built-in kinds from short YAML. */
+/** Builds objects of built-in kinds from YAML snippets. */
 public final class SampleObjects {
 
     private SampleObjects() {}
@@ -26,25 +26,26 @@ public final class SampleObjects {
         return Yaml.parseObject(yaml.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The kind that an object says it is of. */
+    /** Returns the kind that the object declares. */
     public static Kind kindOf(ObjectNode object) {
         return kind(object.path("apiVersion").asString(), object.path("kind").asString());
     }
 
-    /** Decoded strictly, with its defaults. */
+    /** Decodes an object strictly and applies its defaults. */
     public static ObjectNode defaulted(String yaml) {
         ObjectNode tree = tree(yaml);
         Kind kind = kindOf(tree);
         byte[] body = yaml.getBytes(StandardCharsets.UTF_8);
         ObjectNode object =
-                ObjectDecoder.decode(kind, body, ObjectDecoder.BodyFormat.YAML, FieldValidation.STRICT)
+                ObjectDecoder.decode(
+                                kind, body, ObjectDecoder.BodyFormat.YAML, FieldValidation.STRICT)
                         .object();
         ObjectValidation.applyDefaults(kind, object);
         return object;
     }
 
-    /** What creation finds wrong, one line a cause. */
-    public static String objections(ObjectNode object) {
+    /** Returns the validation errors of a create, one per line. */
+    public static String validationErrors(ObjectNode object) {
         var lines = new StringBuilder();
         ObjectValidation.validateCreate(kindOf(object), object)
                 .forEach(each ->
@@ -55,8 +56,8 @@ public final class SampleObjects {
         return lines.toString().strip();
     }
 
-    /** What an update finds wrong, one line a cause. */
-    public static String objections(ObjectNode object, ObjectNode old) {
+    /** Returns the validation errors of an update, one per line. */
+    public static String validationErrors(ObjectNode object, ObjectNode old) {
         var lines = new StringBuilder();
         ObjectValidation.validateUpdate(kindOf(object), object, old)
                 .forEach(each ->

@@ -16,7 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tables of what upstream's code answered; each says in {@code about} which versions were run. */
+/**
+ * Loads test fixtures recorded from upstream's code. The {@code about} entry of each names the
+ * versions that were run.
+ */
 public final class UpstreamFixtures {
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([tnr\\\\])");
@@ -27,13 +30,14 @@ public final class UpstreamFixtures {
         return Json.parse(bytes(file)).path("cases").valueStream();
     }
 
-    /** The cells of each row of a {@code .tsv} table, without its comment and headings. */
+    /** Returns the cells of each row of a {@code .tsv} file, skipping its comment and header. */
     public static Stream<List<String>> rows(String file) {
         return new String(bytes(file), StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .skip(1)
-                .map(line -> Stream.of(line.split("\t", -1)).map(UpstreamFixtures::unescaped).toList());
+                .map(line ->
+                        Stream.of(line.split("\t", -1)).map(UpstreamFixtures::unescaped).toList());
     }
 
     private static String unescaped(String cell) {
@@ -57,8 +61,8 @@ public final class UpstreamFixtures {
     }
 
     /**
-     * Without null, empty and zero fields, in alphabetical order: upstream writes many of them as
-     * its Go types do, and they mean nothing.
+     * Removes null, empty and zero fields and sorts the rest. Upstream's Go types emit many such
+     * fields, and they have no meaning.
      */
     public static JsonNode withoutEmpty(JsonNode node) {
         if (node.isArray()) {
@@ -79,11 +83,11 @@ public final class UpstreamFixtures {
     }
 
     /**
-     * As {@link #withoutEmpty}, without {@code apiVersion} and {@code kind} of objects within
-     * objects: upstream's protobuf form has none there. Of {@code subresources.status} it only says
-     * whether it is there.
+     * Like {@link #withoutEmpty}, but also removes {@code apiVersion} and {@code kind} from
+     * embedded objects, where upstream's protobuf encoding omits them. For {@code
+     * subresources.status}, that encoding records only its presence.
      */
-    public static JsonNode asProtobufKeepsIt(JsonNode node) {
+    public static JsonNode normalizeForProtobuf(JsonNode node) {
         JsonNode kept = withoutEmpty(node);
         for (String embedded : List.of("volumeClaimTemplates", "groups", "deleteOptions")) {
             kept.findValues(embedded).forEach(UpstreamFixtures::removeTypes);

@@ -11,11 +11,11 @@ import dev.kaptan.cel.value.TypeValue;
 import java.util.Map;
 import java.util.function.LongConsumer;
 
-/** A compiled expression about a {@code device}. Immutable, for any number of threads. */
+/** A compiled CEL expression over a {@code device}. Immutable and thread-safe. */
 public final class DeviceSelector {
 
     /** Upstream's CELSelectorExpressionMaxCost. */
-    private static final long MOST_COST = 1_000_000;
+    private static final long MAX_COST = 1_000_000;
 
     private static final String VARIABLE = "device";
 
@@ -25,7 +25,9 @@ public final class DeviceSelector {
         this.program = program;
     }
 
-    /** An expression has no meaning, or no answer for a device. The message is upstream's. */
+    /**
+     * Thrown when an expression does not compile or fails for a device. The message is upstream's.
+     */
     public static final class DeviceSelectorException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -34,7 +36,7 @@ public final class DeviceSelector {
         }
     }
 
-    /** Made with the first selector: it takes longer than all others. */
+    /** Creates the environment lazily, because that costs more than compiling the selectors. */
     private static final class EnvironmentHolder {
         static final ExpressionEnvironment ENVIRONMENT =
                 ExpressionEnvironment.withBindings(Map.of(VARIABLE, SelectableDevice.TYPE));
@@ -42,14 +44,16 @@ public final class DeviceSelector {
 
     /**
      * Compiles an expression.
-     * @throws DeviceSelectorException if it is none that answers yes or no
+     *
+     * @throws DeviceSelectorException if it is invalid or not boolean
      */
     public static DeviceSelector compile(String expression) {
         try {
             var program = EnvironmentHolder.ENVIRONMENT.compile(expression);
             var type = program.resultType();
             if (!type.equals("bool") && !type.equals("dyn")) {
-                throw new DeviceSelectorException("must evaluate to bool or the unknown type, not " + type);
+                throw new DeviceSelectorException(
+                        "must evaluate to bool or the unknown type, not " + type);
             }
             return new DeviceSelector(program);
         } catch (CompileException e) {
@@ -57,34 +61,35 @@ public final class DeviceSelector {
         }
     }
 
-    /** Whether an evaluation may cost more than upstream allows in new objects. */
-    public boolean isTooCostly() {
-        return Long.compareUnsigned(program.worstCost(), MOST_COST) > 0;
+    /** Returns whether the estimated cost exceeds upstream's limit for new objects. */
+    public boolean exceedsCostLimit() {
+        return Long.compareUnsigned(program.maxCost(), MAX_COST) > 0;
     }
 
     /**
-     * Whether the device is one of those that are wanted.
-     * @param spent is told what the evaluation has cost, in upstream's units of about 50 ns
-     * @throws DeviceSelectorException if the expression cannot tell
+     * Returns whether the expression selects the device.
+     *
+     * @param spent receives the evaluation cost, in upstream's units of about 50 ns
+     * @throws DeviceSelectorException if evaluation fails
      */
     public boolean selects(SelectableDevice device, LongConsumer spent) {
-        var budget = new CostBudget(MOST_COST);
+        var budget = new CostBudget(MAX_COST);
         try {
-            var answer = program.evaluate(Map.of(VARIABLE, device), budget);
-            if (answer instanceof Boolean selected) {
+            var response = program.evaluate(Map.of(VARIABLE, device), budget);
+            if (response instanceof Boolean selected) {
                 return selected;
             }
             throw new DeviceSelectorException(
                     "CEL result of type %s could not be converted to bool"
-                            .formatted(TypeValue.nameOf(answer)));
+                            .formatted(TypeValue.nameOf(response)));
         } catch (CelException | CostExceededException e) {
-            throw new DeviceSelectorException(explained(String.valueOf(e.getMessage())));
+            throw new DeviceSelectorException(withHint(String.valueOf(e.getMessage())));
         } finally {
             spent.accept(budget.cost());
         }
     }
 
-    private static String explained(String message) {
+    private static String withHint(String message) {
         return message.startsWith("no such key:")
                 ? message
                         + ". Consider using CEL optional chaining (.?), has() macro, or orValue()"

@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A device as expressions see it. Attributes and capacities are grouped by the domains of their
- * names; those without one have the driver's.
+ * The {@code device} variable of CEL selectors. Attributes and capacities are grouped by the domain
+ * of their names, which defaults to the driver's.
  */
 public final class SelectableDevice implements ObjectValue {
 
     /** Upstream's ResourceSliceMaxAttributesAndCapacitiesPerDevice. */
-    private static final long MOST_ENTRIES = 32;
+    private static final long MAX_ENTRIES = 32;
 
     /** Upstream's DeviceAttributeMaxValueLength. */
-    private static final long LONGEST_VALUE = 64;
+    private static final long MAX_VALUE_LENGTH = 64;
 
-    private static final long LONGEST_DRIVER = 63;
+    private static final long MAX_DRIVER_LENGTH = 63;
 
     private static final String NAME = "kubernetes.DRADevice";
 
@@ -34,9 +34,9 @@ public final class SelectableDevice implements ObjectValue {
                     NAME,
                     Map.of(
                             "driver",
-                            DeclaredType.scalar("string", LONGEST_DRIVER, 2),
+                            DeclaredType.scalar("string", MAX_DRIVER_LENGTH, 2),
                             "attributes",
-                            grouped(DeclaredType.dynamic(LONGEST_VALUE)),
+                            grouped(DeclaredType.dynamic(MAX_VALUE_LENGTH)),
                             "capacity",
                             grouped(DeclaredType.named("kubernetes.Quantity")),
                             "allowMultipleAllocations",
@@ -49,7 +49,9 @@ public final class SelectableDevice implements ObjectValue {
     private final DomainMap capacity = new DomainMap();
 
     /**
-     * @param shareable its {@code allowMultipleAllocations}
+     * Creates a device.
+     *
+     * @param shareable the value of {@code allowMultipleAllocations}
      */
     public SelectableDevice(String driver, boolean shareable) {
         this.driver = driver;
@@ -57,11 +59,11 @@ public final class SelectableDevice implements ObjectValue {
     }
 
     private static DeclaredType grouped(DeclaredType value) {
-        return DeclaredType.map(DeclaredType.map(value, MOST_ENTRIES), MOST_ENTRIES);
+        return DeclaredType.map(DeclaredType.map(value, MAX_ENTRIES), MAX_ENTRIES);
     }
 
     /**
-     * Adds an attribute while the device is made.
+     * Adds an attribute during construction.
      *
      * @param value a Long, a Boolean, a String or a list of them
      */
@@ -70,12 +72,12 @@ public final class SelectableDevice implements ObjectValue {
         return this;
     }
 
-    /** Adds an attribute with a semantic version; what is none stays text. */
+    /** Adds a semantic version attribute. An invalid version stays a string. */
     public SelectableDevice version(String name, String text) {
         return attribute(name, versionOf(text));
     }
 
-    /** A version as expressions compare it. */
+    /** Parses a semantic version for CEL, or returns the text if it is invalid. */
     public static Object versionOf(String text) {
         try {
             return SemanticVersion.parse(text);
@@ -84,7 +86,7 @@ public final class SelectableDevice implements ObjectValue {
         }
     }
 
-    /** Adds a capacity while the device is made. */
+    /** Adds a capacity during construction. */
     public SelectableDevice capacity(String name, Quantity amount) {
         put(capacity, name, amount);
         return this;
@@ -118,7 +120,8 @@ public final class SelectableDevice implements ObjectValue {
     }
 
     /**
-     * Entries by domain. One that is not there has no entries, so that expressions need not ask.
+     * Entries by domain. An unknown domain yields an empty map, so expressions need no presence
+     * check.
      */
     private static final class DomainMap implements MapValue {
         private static final LiteralMap EMPTY = new LiteralMap();

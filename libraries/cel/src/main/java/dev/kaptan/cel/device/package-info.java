@@ -1,6 +1,6 @@
 /**
- * Expressions that select devices (KEP-4381), for the API that accepts them and the scheduler that
- * evaluates them. It knows no object of the API.
+ * CEL device selectors (KEP-4381), used by API validation and by the scheduler. Does not depend on
+ * API types.
  */
 @NullMarked
 package dev.kaptan.cel.device;

@@ -9,15 +9,16 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 
-/** The operators that compute. Integers never wrap around. */
+/** The CEL arithmetic operators. Integer overflow is an error. */
 final class ArithmeticOperators {
 
-    private static final OffsetDateTime FIRST = OffsetDateTime.parse("0001-01-01T00:00:00Z");
-    private static final OffsetDateTime LAST =
+    private static final OffsetDateTime MIN_TIMESTAMP =
+            OffsetDateTime.parse("0001-01-01T00:00:00Z");
+    private static final OffsetDateTime MAX_TIMESTAMP =
             OffsetDateTime.parse("9999-12-31T23:59:59.999999999Z");
 
-    /** What Go's nanoseconds in 64 bits can hold. */
-    private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
+    /** The limit of Go's 64-bit nanosecond durations. */
+    private static final Duration MAX_DURATION = Duration.ofNanos(Long.MAX_VALUE);
 
     private ArithmeticOperators() {}
 
@@ -35,7 +36,7 @@ final class ArithmeticOperators {
             case Long one when right instanceof Long other -> exact(one, other, Math::addExact);
             case Double one when right instanceof Double other -> one + other;
             case String one when right instanceof String other -> {
-                budget.work((one.length() + other.length()) / 8);
+                budget.chargeWork((one.length() + other.length()) / 8);
                 yield one + other;
             }
             case List<?> one when right instanceof List<?> other ->
@@ -48,7 +49,7 @@ final class ArithmeticOperators {
                 yield new UInt(sum);
             }
             case BytesValue one when right instanceof BytesValue other -> {
-                budget.work((one.size() + other.size()) / 8);
+                budget.chargeWork((one.size() + other.size()) / 8);
                 yield one.plus(other);
             }
             case Duration one when right instanceof Duration other -> bounded(one.plus(other));
@@ -97,11 +98,11 @@ final class ArithmeticOperators {
         return switch (left) {
             case Double one when right instanceof Double other -> one / other;
             case Long one when right instanceof Long other -> {
-                refuseZero(other, "division by zero");
+                rejectZero(other, "division by zero");
                 yield exact(one, other, Math::divideExact);
             }
             case UInt one when right instanceof UInt other -> {
-                refuseZero(other.bits(), "division by zero");
+                rejectZero(other.bits(), "division by zero");
                 yield new UInt(Long.divideUnsigned(one.bits(), other.bits()));
             }
             default -> throw CelException.noSuchOverload();
@@ -111,14 +112,14 @@ final class ArithmeticOperators {
     private static Object remainder(Object left, Object right) {
         return switch (left) {
             case Long one when right instanceof Long other -> {
-                refuseZero(other, "modulus by zero");
+                rejectZero(other, "modulus by zero");
                 if (one == Long.MIN_VALUE && other == -1) {
                     throw CelException.integerOverflow();
                 }
                 yield one % other;
             }
             case UInt one when right instanceof UInt other -> {
-                refuseZero(other.bits(), "modulus by zero");
+                rejectZero(other.bits(), "modulus by zero");
                 yield new UInt(Long.remainderUnsigned(one.bits(), other.bits()));
             }
             default -> throw CelException.noSuchOverload();
@@ -134,7 +135,7 @@ final class ArithmeticOperators {
         };
     }
 
-    private static void refuseZero(long divisor, String message) {
+    private static void rejectZero(long divisor, String message) {
         if (divisor == 0) {
             throw new CelException(message);
         }
@@ -150,7 +151,7 @@ final class ArithmeticOperators {
     }
 
     private static Duration bounded(Duration duration) {
-        if (duration.abs().compareTo(LONGEST) > 0) {
+        if (duration.abs().compareTo(MAX_DURATION) > 0) {
             throw CelException.integerOverflow();
         }
         return duration;
@@ -158,7 +159,7 @@ final class ArithmeticOperators {
 
     private static OffsetDateTime bounded(OffsetDateTime time, Duration step) {
         OffsetDateTime sum = time.plus(step);
-        if (sum.isBefore(FIRST) || sum.isAfter(LAST)) {
+        if (sum.isBefore(MIN_TIMESTAMP) || sum.isAfter(MAX_TIMESTAMP)) {
             throw new CelException("timestamp overflow");
         }
         return sum;

@@ -6,12 +6,13 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * A question about rights that an expression puts together, {@code
+ * An authorization check that a CEL expression builds, such as {@code
  * authorizer.group('apps').resource('deployments').check('create')}.
  *
- * @param typeName the step that has been reached, a type of the language
+ * @param typeName the CEL type of the current builder step
  */
-public record AuthorizationCheck(CheckAuthorizer asker, String typeName, Map<Attribute, String> parts)
+public record AuthorizationCheck(
+        CheckAuthorizer authorizer, String typeName, Map<Attribute, String> parts)
         implements NamedValue {
 
     public static final String AUTHORIZER = "kubernetes.authorization.Authorizer";
@@ -19,18 +20,18 @@ public record AuthorizationCheck(CheckAuthorizer asker, String typeName, Map<Att
     static final String GROUP = "kubernetes.authorization.GroupCheck";
     static final String PATH = "kubernetes.authorization.PathCheck";
 
-    /** What an expression may say of the question. */
+    /** The attributes that an expression can set on a check. */
     public enum Attribute {
-        /** The name of the user who is asked about instead of that of the request. */
+        /** The user to check instead of the requesting user. */
         SERVICE_ACCOUNT(AUTHORIZER),
-        /** For requests that are not about resources. */
+        /** The path of a non-resource request. */
         PATH(AuthorizationCheck.PATH),
         GROUP(AuthorizationCheck.GROUP),
         RESOURCE(AuthorizationCheck.RESOURCE),
         SUBRESOURCE(AuthorizationCheck.RESOURCE),
         NAMESPACE(AuthorizationCheck.RESOURCE),
         NAME(AuthorizationCheck.RESOURCE),
-        /** What a list is restricted to, as in a request (KEP-4601). */
+        /** The selector of a list request (KEP-4601). */
         FIELD_SELECTOR(AuthorizationCheck.RESOURCE),
         LABEL_SELECTOR(AuthorizationCheck.RESOURCE);
 
@@ -41,13 +42,13 @@ public record AuthorizationCheck(CheckAuthorizer asker, String typeName, Map<Att
         }
     }
 
-    /** Answers questions about rights. */
+    /** Decides authorization checks. */
     @FunctionalInterface
     public interface CheckAuthorizer {
-        Decision ask(AuthorizationCheck check, String verb);
+        Decision authorize(AuthorizationCheck check, String verb);
     }
 
-    /** The answer. */
+    /** The result of an authorization check. */
     public record Decision(boolean allowed, String reason) implements NamedValue {
         static final String TYPE = "kubernetes.authorization.Decision";
 
@@ -61,21 +62,21 @@ public record AuthorizationCheck(CheckAuthorizer asker, String typeName, Map<Att
         parts = Map.copyOf(parts);
     }
 
-    /** The value of the variable {@code authorizer}. */
-    public static AuthorizationCheck authorizer(CheckAuthorizer asker) {
-        return new AuthorizationCheck(asker, AUTHORIZER, Map.of());
+    /** Returns the value of the {@code authorizer} variable. */
+    public static AuthorizationCheck authorizer(CheckAuthorizer authorizer) {
+        return new AuthorizationCheck(authorizer, AUTHORIZER, Map.of());
     }
 
-    /** Empty where the expression does not say it. */
-    public String get(Attribute part) {
-        return parts.getOrDefault(part, "");
+    /** Returns an attribute, or an empty string if it is unset. */
+    public String get(Attribute attribute) {
+        return parts.getOrDefault(attribute, "");
     }
 
-    /** The next step, which says one thing more. */
-    public AuthorizationCheck with(Attribute part, String value) {
+    /** Returns the next builder step, with one more attribute set. */
+    public AuthorizationCheck with(Attribute attribute, String value) {
         var all = new EnumMap<Attribute, String>(Attribute.class);
         all.putAll(parts);
-        all.put(part, value);
-        return new AuthorizationCheck(asker, part.step, all);
+        all.put(attribute, value);
+        return new AuthorizationCheck(authorizer, attribute.step, all);
     }
 }

@@ -1,16 +1,16 @@
 package dev.kaptan.cel.library;
 
-import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.cel.library.AuthorizationCheck.Attribute;
-import dev.kaptan.cel.library.AuthorizationCheck.Decision;
-import dev.kaptan.cel.value.CelException;
 import static dev.kaptan.cel.library.AuthorizationCheck.AUTHORIZER;
 import static dev.kaptan.cel.library.AuthorizationCheck.GROUP;
 import static dev.kaptan.cel.library.AuthorizationCheck.PATH;
 import static dev.kaptan.cel.library.AuthorizationCheck.RESOURCE;
 
+import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.cel.library.AuthorizationCheck.Attribute;
+import dev.kaptan.cel.library.AuthorizationCheck.Decision;
+import dev.kaptan.cel.value.CelException;
 
-/** Functions of the variable {@code authorizer}, where there is one. */
+/** The CEL functions of the {@code authorizer} variable. */
 final class AuthorizerFunctions {
 
     private AuthorizerFunctions() {}
@@ -30,32 +30,40 @@ final class AuthorizerFunctions {
                         check(in)
                                 .with(
                                         Attribute.SERVICE_ACCOUNT,
-                                        account(StringFunctions.text(in[1]), StringFunctions.text(in[2]))),
+                                        account(
+                                                StringFunctions.text(in[1]),
+                                                StringFunctions.text(in[2]))),
                 AUTHORIZER + ".(string, string) " + AUTHORIZER);
         library.add(
                 "check",
-                (in, budget) -> check(in).asker().ask(check(in), StringFunctions.text(in[1])),
+                (in, budget) ->
+                        check(in).authorizer().authorize(check(in), StringFunctions.text(in[1])),
                 PATH + ".(string) " + Decision.TYPE,
                 RESOURCE + ".(string) " + Decision.TYPE);
         library.add("allowed", (in, budget) -> decision(in).allowed(), Decision.TYPE + ".() bool");
         library.add("reason", (in, budget) -> decision(in).reason(), Decision.TYPE + ".() string");
-        // Our authorizers answer from memory and do not fail.
+        // Kaptan's authorizers decide from memory and do not fail.
         library.add("errored", (in, budget) -> false, Decision.TYPE + ".() bool");
         library.add("error", (in, budget) -> "", Decision.TYPE + ".() string");
     }
 
-    private static void step(FunctionLibrary library, String name, Attribute part, String from) {
+    private static void step(
+            FunctionLibrary library, String name, Attribute attribute, String from) {
         library.add(
                 name,
-                (in, budget) -> check(in).with(part, given(part, StringFunctions.text(in[1]))),
-                from + ".(string) " + part.step);
+                (in, budget) ->
+                        check(in)
+                                .with(
+                                        attribute,
+                                        requireNonEmpty(attribute, StringFunctions.text(in[1]))),
+                from + ".(string) " + attribute.step);
     }
 
-    /** Without a path or resource the question would be another one. */
-    private static String given(Attribute part, String value) {
-        if (value.isBlank() && (part == Attribute.PATH || part == Attribute.RESOURCE)) {
+    /** An empty path or resource would change the meaning of the check. */
+    private static String requireNonEmpty(Attribute attribute, String value) {
+        if (value.isBlank() && (attribute == Attribute.PATH || attribute == Attribute.RESOURCE)) {
             throw new CelException(
-                    (part == Attribute.PATH ? "path" : "resource") + " must not be empty");
+                    (attribute == Attribute.PATH ? "path" : "resource") + " must not be empty");
         }
         return value;
     }

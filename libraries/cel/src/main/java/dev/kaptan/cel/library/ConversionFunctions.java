@@ -14,7 +14,7 @@ import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Functions that make a value of another type. */
+/** The CEL type conversion functions. */
 final class ConversionFunctions {
 
     private static final double TWO_TO_64 = 0x1p64;
@@ -35,7 +35,9 @@ final class ConversionFunctions {
         library.add(
                 "string", (in, budget) -> toText(in[0]), "(net.IP) string", "(net.CIDR) string");
         library.add(
-                "bytes", (in, budget) -> in[0] instanceof BytesValue ? in[0] : BytesValue.of((String) in[0]));
+                "bytes",
+                (in, budget) ->
+                        in[0] instanceof BytesValue ? in[0] : BytesValue.of((String) in[0]));
         library.add(
                 "bool", (in, budget) -> in[0] instanceof Boolean ? in[0] : toBool((String) in[0]));
         library.add("duration", (in, budget) -> toDuration(in[0]));
@@ -126,7 +128,7 @@ final class ConversionFunctions {
             case Duration duration -> ValueFormatter.of(duration);
             case OffsetDateTime time -> ValueFormatter.of(time);
             case IpAddress address -> address.toString();
-            case IpPrefix network -> network.toString();
+            case IpPrefix ipPrefix -> ipPrefix.toString();
             default ->
                     throw new CelException(
                             "no such overload: string(" + TypeValue.nameOf(value) + ")");

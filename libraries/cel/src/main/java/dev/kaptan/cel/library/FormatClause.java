@@ -8,23 +8,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One clause of a format such as {@code %.2f}.
+ * One clause of a format string, such as {@code %.2f}.
  *
- * @param textBefore the literal text between the clause before and this one
- * @param verb the letter; {@link #END} for the text behind the last clause
- * @param precision the decimals asked for; -1 where nothing is said
+ * @param textBefore the literal text since the previous clause
+ * @param verb the conversion letter, or {@link #END} for the trailing text
+ * @param precision the number of decimals, or -1 if unspecified
  */
 public record FormatClause(String textBefore, char verb, int precision) {
 
     public static final char END = 0;
-    private static final int MOST_PRECISE = 1000;
+    private static final int MAX_PRECISION = 1000;
 
     /**
-     * The clauses of a format.
+     * Parses a format string.
      *
-     * @throws CelException if there is one that no verb explains
+     * @throws CelException if a clause is malformed
      */
-    public static List<FormatClause> read(String format) {
+    public static List<FormatClause> parse(String format) {
         var clauses = new ArrayList<FormatClause>();
         var text = new StringBuilder();
         int index = 0;
@@ -67,7 +67,7 @@ public record FormatClause(String textBefore, char verb, int precision) {
 
     private static int precision(String format, int start, int end) {
         String digits = format.substring(start + 1, end);
-        if (digits.isEmpty() || digits.length() > 4 || Integer.parseInt(digits) > MOST_PRECISE) {
+        if (digits.isEmpty() || digits.length() > 4 || Integer.parseInt(digits) > MAX_PRECISION) {
             throw malformed("error while parsing precision: invalid precision \"" + digits + "\"");
         }
         return Integer.parseInt(digits);
@@ -82,8 +82,8 @@ public record FormatClause(String textBefore, char verb, int precision) {
                 .formatted(expected, got);
     }
 
-    /** Why a value of this type cannot be formatted so; null if it can. */
-    public @Nullable String objectionTo(String type) {
+    /** Returns why this clause cannot format the type, or null if it can. */
+    public @Nullable String typeError(String type) {
         boolean integer = type.equals("int") || type.equals("uint");
         return switch (verb) {
             case 'd' -> integer ? null : "decimal clause can only be used on integers" + was(type);

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The function {@code format} of strings: {@code 'got %d'.format([self])}. */
+/** The CEL string function {@code format}, as in {@code 'got %d'.format([self])}. */
 final class FormatFunction {
 
     private static final int DECIMALS = 6;
@@ -35,7 +35,7 @@ final class FormatFunction {
     }
 
     private static Object format(Object[] in, CostBudget budget) {
-        List<FormatClause> clauses = FormatClause.read(StringFunctions.text(in[0]));
+        List<FormatClause> clauses = FormatClause.parse(StringFunctions.text(in[0]));
         List<?> arguments = (List<?>) in[1];
         var result = new StringBuilder();
         int next = 0;
@@ -56,11 +56,11 @@ final class FormatFunction {
     }
 
     private static String formatted(FormatClause clause, Object value, CostBudget budget) {
-        String wrong = clause.objectionTo(TypeValue.nameOf(value));
+        String wrong = clause.typeError(TypeValue.nameOf(value));
         if (wrong != null) {
             throw new CelException("error during formatting: " + wrong);
         }
-        budget.work(8);
+        budget.chargeWork(8);
         return switch (clause.verb()) {
             case 's' -> value instanceof BytesValue bytes ? bytes.decode() : plain(value, budget);
             case 'd' -> ValueFormatter.of(value);
@@ -79,9 +79,9 @@ final class FormatFunction {
                 : ValueFormatter.of(value);
     }
 
-    /** A value within a list or map, where texts are quoted. */
+    /** Formats a value inside a list or map, where strings are quoted. */
     private static String nested(Object value, CostBudget budget) {
-        budget.work(8);
+        budget.chargeWork(8);
         return switch (value) {
             case String text -> StringFunctions.quote(text);
             case Double number -> fixed(number, -1);
@@ -118,7 +118,7 @@ final class FormatFunction {
                 .toPlainString();
     }
 
-    /** Go's text package writes powers of ten so, and always six decimals. */
+    /** Matches Go's text package: a superscript exponent and always six decimals. */
     private static String scientific(double number) {
         if (Double.isNaN(number) || Double.isInfinite(number)) {
             return fixed(number, 0);
@@ -128,12 +128,12 @@ final class FormatFunction {
                 parts[1].replace("+", "")
                         .replace('-', '⁻')
                         .chars()
-                        .mapToObj(digit -> raised((char) digit))
+                        .mapToObj(digit -> superscript((char) digit))
                         .collect(Collectors.joining());
         return parts[0] + "×10" + power;
     }
 
-    private static String raised(char digit) {
+    private static String superscript(char digit) {
         return digit == '⁻' ? "⁻" : "" + "⁰¹²³⁴⁵⁶⁷⁸⁹".charAt(digit - '0');
     }
 

@@ -9,19 +9,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All functions by their names, and the signatures of those that are not standard. */
+/** The registry of CEL functions by name, with the signatures of the non-standard ones. */
 public final class FunctionLibrary {
 
     /**
-     * How a function may be called.
+     * One overload of a function.
      *
-     * @param signature {@code string.(int) bool} for members, {@code (string) bool} for others; one
-     *     capital letter stands for any type
+     * @param signature {@code string.(int) bool} for a member function, {@code (string) bool} for a
+     *     global one; a single capital letter is a type parameter
      */
     public record Declaration(String function, String signature) {}
 
     private record Implementation(@Nullable Class<?> receiver, LibraryFunction function) {
-        boolean takes(Object[] arguments) {
+        boolean accepts(Object[] arguments) {
             return receiver == null || arguments.length > 0 && receiver.isInstance(arguments[0]);
         }
     }
@@ -53,27 +53,27 @@ public final class FunctionLibrary {
         add("jsonpatch.escapeKey", (in, budget) -> escapeKey(StringFunctions.text(in[0])));
     }
 
-    /** The functions of Kubernetes 1.36. */
+    /** Returns the functions of Kubernetes 1.36. */
     public static FunctionLibrary kubernetes() {
         return LibraryHolder.KUBERNETES;
     }
 
-    /** The signatures that the language itself does not bring. */
+    /** Returns the signatures that are not part of standard CEL. */
     public List<Declaration> declarations() {
         return List.copyOf(declarations);
     }
 
-    /** The signatures of functions that only expressions about patches have. */
-    public static List<Declaration> ofPatches() {
+    /** Returns the signatures of the functions available only to mutation expressions. */
+    public static List<Declaration> patchDeclarations() {
         return List.of(new Declaration("jsonpatch.escapeKey", "(string) string"));
     }
 
-    /** A key as a part of a JSON pointer (RFC 6901). */
+    /** Escapes a key for a JSON pointer (RFC 6901). */
     private static String escapeKey(String key) {
         return key.replace("~", "~0").replace("/", "~1");
     }
 
-    /** What a function does; null where there is none of this name. */
+    /** Returns a function's implementation, or null if there is none with this name. */
     public @Nullable LibraryFunction find(String name) {
         List<Implementation> candidates = implementations.get(name);
         if (candidates == null) {
@@ -84,20 +84,24 @@ public final class FunctionLibrary {
         }
         return (arguments, budget) ->
                 candidates.stream()
-                        .filter(candidate -> candidate.takes(arguments))
+                        .filter(candidate -> candidate.accepts(arguments))
                         .findFirst()
                         .orElseThrow(CelException::noSuchOverload)
                         .function()
                         .call(arguments, budget);
     }
 
-    /** Adds a function for every type of first argument. */
+    /** Adds a function for any type of first argument. */
     void add(String name, LibraryFunction function, String... signatures) {
-        on(null, name, function, signatures);
+        addForReceiver(null, name, function, signatures);
     }
 
-    /** Adds a function that others of its name may stand beside, for one type of first argument. */
-    void on(@Nullable Class<?> receiver, String name, LibraryFunction function, String... signatures) {
+    /** Adds an overload for one type of first argument. */
+    void addForReceiver(
+            @Nullable Class<?> receiver,
+            String name,
+            LibraryFunction function,
+            String... signatures) {
         implementations
                 .computeIfAbsent(name, absent -> new ArrayList<>())
                 .add(new Implementation(receiver, function));
@@ -106,7 +110,7 @@ public final class FunctionLibrary {
         }
     }
 
-    /** Adds the signature of a function that the evaluator itself carries out. */
+    /** Declares a function that the evaluator implements itself. */
     void declare(String name, String signature) {
         declarations.add(new Declaration(name, signature));
     }

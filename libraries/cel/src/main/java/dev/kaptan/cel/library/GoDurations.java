@@ -7,8 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Durations as Go's <a href="https://pkg.go.dev/time#ParseDuration">time.ParseDuration</a> reads
- * them: {@code 1h30m}, {@code -1.5s}, {@code 0}.
+ * Parses durations like Go's <a
+ * href="https://pkg.go.dev/time#ParseDuration">time.ParseDuration</a>: {@code 1h30m}, {@code
+ * -1.5s}, {@code 0}.
  */
 public final class GoDurations {
 
@@ -23,13 +24,14 @@ public final class GoDurations {
                     "s", 1_000_000_000L,
                     "m", 60_000_000_000L,
                     "h", 3_600_000_000_000L);
-    private static final int LONGEST_TEXT = 100;
+    private static final int MAX_TEXT_LENGTH = 100;
 
     private GoDurations() {}
 
     /**
-     * @throws IllegalArgumentException if the text is no duration, or too long a one; the message
-     *     is Go's
+     * Parses a duration.
+     *
+     * @throws IllegalArgumentException with Go's message if the text is invalid or out of range
      */
     public static Duration parse(String text) {
         boolean signed = text.startsWith("-") || text.startsWith("+");
@@ -37,7 +39,7 @@ public final class GoDurations {
         if (amount.equals("0")) {
             return Duration.ZERO;
         }
-        if (amount.isEmpty() || amount.length() > LONGEST_TEXT) {
+        if (amount.isEmpty() || amount.length() > MAX_TEXT_LENGTH) {
             throw invalid(text);
         }
         Matcher part = PART.matcher(amount);

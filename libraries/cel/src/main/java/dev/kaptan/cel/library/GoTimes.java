@@ -4,7 +4,7 @@ import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.regex.Pattern;
 
-/** Points in time as RFC 3339 writes them, in capital letters. */
+/** Parses RFC 3339 timestamps with uppercase {@code T} and {@code Z}. */
 public final class GoTimes {
 
     private static final Pattern RFC_3339 =
@@ -15,7 +15,9 @@ public final class GoTimes {
     private GoTimes() {}
 
     /**
-     * @throws IllegalArgumentException if the text is no point in time
+     * Parses a timestamp.
+     *
+     * @throws IllegalArgumentException if the text is invalid
      */
     public static OffsetDateTime parse(String text) {
         if (!RFC_3339.matcher(text).matches()) {

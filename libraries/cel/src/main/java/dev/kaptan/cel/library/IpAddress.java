@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** An IPv4 or IPv6 address as Go's <a href="https://pkg.go.dev/net/netip">netip</a> reads it. */
+/** An IPv4 or IPv6 address, parsed like Go's <a href="https://pkg.go.dev/net/netip">netip</a>. */
 final class IpAddress implements NamedValue {
 
     private static final Pattern GROUP = Pattern.compile("[0-9a-fA-F]{1,4}");
@@ -19,64 +19,64 @@ final class IpAddress implements NamedValue {
     }
 
     /**
-     * Reads an address without a zone.
+     * Parses an address without a zone.
      *
-     * @throws IllegalArgumentException in Go's words if the text is none
+     * @throws IllegalArgumentException with Go's message if the text is invalid
      */
     static IpAddress parse(String text) {
         if (text.contains(":")) {
-            return new IpAddress(sixteen(text));
+            return new IpAddress(parseIpv6(text));
         }
         if (text.contains(".")) {
-            return new IpAddress(four(text, text));
+            return new IpAddress(parseIpv4(text, text));
         }
-        throw wrong(text, "unable to parse IP");
+        throw parseError(text, "unable to parse IP");
     }
 
-    private static byte[] four(String part, String text) {
+    private static byte[] parseIpv4(String part, String text) {
         String[] fields = part.split("\\.", -1);
         byte[] bytes = new byte[4];
         for (int index = 0; index < fields.length; index++) {
             String field = fields[index];
             if (field.isEmpty()) {
-                throw wrong(text, "IPv4 field must have at least one digit");
+                throw parseError(text, "IPv4 field must have at least one digit");
             }
             if (!field.chars().allMatch(digit -> digit >= '0' && digit <= '9')) {
-                throw wrong(text, "unexpected character");
+                throw parseError(text, "unexpected character");
             }
             if (field.length() > 1 && field.startsWith("0")) {
-                throw wrong(text, "IPv4 field has octet with leading zero");
+                throw parseError(text, "IPv4 field has octet with leading zero");
             }
             if (field.length() > 3 || Integer.parseInt(field) > 255) {
-                throw wrong(text, "IPv4 field has value >255");
+                throw parseError(text, "IPv4 field has value >255");
             }
             if (index > 3) {
-                throw wrong(text, "IPv4 address too long");
+                throw parseError(text, "IPv4 address too long");
             }
             bytes[index] = (byte) Integer.parseInt(field);
         }
         if (fields.length < 4) {
-            throw wrong(text, "IPv4 address too short");
+            throw parseError(text, "IPv4 address too short");
         }
         return bytes;
     }
 
-    private static byte[] sixteen(String text) {
+    private static byte[] parseIpv6(String text) {
         int gap = text.indexOf("::");
         if (gap >= 0 && text.indexOf("::", gap + 1) >= 0) {
-            throw wrong(text, "multiple :: in address");
+            throw parseError(text, "multiple :: in address");
         }
         byte[] head = groups(gap < 0 ? text : text.substring(0, gap), text);
         byte[] tail = gap < 0 ? new byte[0] : groups(text.substring(gap + 2), text);
         int length = head.length + tail.length;
         if (length > 2 * GROUPS) {
-            throw wrong(text, "trailing garbage after address");
+            throw parseError(text, "trailing garbage after address");
         }
         if (gap < 0 && length < 2 * GROUPS) {
-            throw wrong(text, "address string too short");
+            throw parseError(text, "address string too short");
         }
         if (gap >= 0 && length == 2 * GROUPS) {
-            throw wrong(text, "the :: must expand to at least one field of zeros");
+            throw parseError(text, "the :: must expand to at least one field of zeros");
         }
         byte[] bytes = Arrays.copyOf(head, 2 * GROUPS);
         System.arraycopy(tail, 0, bytes, bytes.length - tail.length, tail.length);
@@ -89,14 +89,14 @@ final class IpAddress implements NamedValue {
         }
         String[] groups = part.split(":", -1);
         if (groups.length > GROUPS) {
-            throw wrong(text, "trailing garbage after address");
+            throw parseError(text, "trailing garbage after address");
         }
         byte[] bytes = new byte[2 * groups.length + 2];
         int length = 0;
         for (int index = 0; index < groups.length; index++) {
             String group = groups[index];
             if (index == groups.length - 1 && group.contains(".")) {
-                System.arraycopy(four(group, text), 0, bytes, length, 4);
+                System.arraycopy(parseIpv4(group, text), 0, bytes, length, 4);
                 length += 4;
             } else if (GROUP.matcher(group).matches()) {
                 int number = HexFormat.fromHexDigits(group);
@@ -104,29 +104,30 @@ final class IpAddress implements NamedValue {
                 bytes[length++] = (byte) number;
             } else {
                 String detail = "each colon-separated field must have at least one digit";
-                throw wrong(text, group.isEmpty() ? detail : "unexpected character");
+                throw parseError(text, group.isEmpty() ? detail : "unexpected character");
             }
         }
         return Arrays.copyOf(bytes, length);
     }
 
-    private static IllegalArgumentException wrong(String text, String detail) {
-        return new IllegalArgumentException("ParseAddr(" + StringFunctions.quote(text) + "): " + detail);
+    private static IllegalArgumentException parseError(String text, String detail) {
+        return new IllegalArgumentException(
+                "ParseAddr(" + StringFunctions.quote(text) + "): " + detail);
     }
 
     int bits() {
         return 8 * bytes.length;
     }
 
-    /** Whether this is an IPv4 address written as an IPv6 one, {@code ::ffff:1.2.3.4}. */
-    boolean mapped() {
+    /** Returns whether this is an IPv4-mapped IPv6 address such as {@code ::ffff:1.2.3.4}. */
+    boolean isIpv4Mapped() {
         return bytes.length == 2 * GROUPS
                 && bytes[10] == -1
                 && bytes[11] == -1
                 && startsWith(new IpAddress(new byte[2 * GROUPS]), 80);
     }
 
-    /** Whether the first bits are those of another address of the same family. */
+    /** Returns whether the leading bits equal those of another address of the same family. */
     boolean startsWith(IpAddress other, int prefix) {
         return bytes.length == other.bytes.length
                 && Arrays.equals(masked(prefix).bytes, other.masked(prefix).bytes);
@@ -188,7 +189,7 @@ final class IpAddress implements NamedValue {
         return Arrays.hashCode(bytes);
     }
 
-    /** The form that RFC 5952 asks for. */
+    /** Returns the canonical form of RFC 5952. */
     @Override
     public String toString() {
         if (bytes.length == 4) {

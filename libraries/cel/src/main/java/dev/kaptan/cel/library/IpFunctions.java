@@ -5,7 +5,9 @@ import dev.kaptan.cel.value.CelException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Addresses and networks. IPv4 addresses in IPv6 form and zones are refused. */
+/**
+ * The CEL functions for IP addresses and CIDRs. IPv4-mapped IPv6 addresses and zones are rejected.
+ */
 final class IpFunctions {
 
     private static final String IP = "net.IP";
@@ -14,8 +16,8 @@ final class IpFunctions {
     private IpFunctions() {}
 
     static void addTo(FunctionLibrary library) {
-        library.on(String.class, "ip", (in, budget) -> ip(in[0]), "(string) " + IP);
-        library.on(
+        library.addForReceiver(String.class, "ip", (in, budget) -> ip(in[0]), "(string) " + IP);
+        library.addForReceiver(
                 IpPrefix.class, "ip", (in, budget) -> network(in[0]).address(), CIDR + ".() " + IP);
         library.add("isIP", (in, budget) -> succeeds(in[0], IpFunctions::ip), "(string) bool");
         library.add(
@@ -73,11 +75,13 @@ final class IpFunctions {
         String text = StringFunctions.text(value);
         if (text.contains("%") && text.contains(":")) {
             throw new CelException(
-                    "IP address " + StringFunctions.quote(text) + " with zone value is not allowed");
+                    "IP address "
+                            + StringFunctions.quote(text)
+                            + " with zone value is not allowed");
         }
         try {
             IpAddress address = IpAddress.parse(text);
-            refuseMapped(address, text, "");
+            rejectMapped(address, text, "");
             return address;
         } catch (IllegalArgumentException e) {
             throw new CelException(
@@ -88,23 +92,26 @@ final class IpFunctions {
         }
     }
 
-    private static void refuseMapped(IpAddress address, String text, String prefix) {
-        if (address.mapped()) {
+    private static void rejectMapped(IpAddress address, String text, String prefix) {
+        if (address.isIpv4Mapped()) {
             throw new CelException(
-                    prefix + "IPv4-mapped IPv6 address " + StringFunctions.quote(text) + " is not allowed");
+                    prefix
+                            + "IPv4-mapped IPv6 address "
+                            + StringFunctions.quote(text)
+                            + " is not allowed");
         }
     }
 
     private static IpPrefix cidr(Object value) {
-        if (value instanceof IpPrefix network) {
-            return network;
+        if (value instanceof IpPrefix ipPrefix) {
+            return ipPrefix;
         }
         String text = StringFunctions.text(value);
         String prefix = "network address parse error during conversion from string: ";
         try {
-            IpPrefix network = IpPrefix.parse(text);
-            refuseMapped(network.address(), text, prefix);
-            return network;
+            IpPrefix ipPrefix = IpPrefix.parse(text);
+            rejectMapped(ipPrefix.address(), text, prefix);
+            return ipPrefix;
         } catch (IllegalArgumentException e) {
             // Upstream wraps this error twice.
             throw new CelException(prefix + prefix + e.getMessage());

@@ -2,38 +2,38 @@ package dev.kaptan.cel.library;
 
 import dev.kaptan.cel.value.NamedValue;
 
-/** An address with the length of its network's prefix, {@code 10.0.0.5/8}. */
+/** An IP address with a prefix length, such as {@code 10.0.0.5/8}. */
 record IpPrefix(IpAddress address, int prefix) implements NamedValue {
 
     /**
-     * Reads a network.
+     * Parses CIDR notation.
      *
-     * @throws IllegalArgumentException in Go's words if the text is none
+     * @throws IllegalArgumentException with Go's message if the text is invalid
      */
     static IpPrefix parse(String text) {
         int slash = text.lastIndexOf('/');
         if (slash < 0) {
-            throw wrong(text, "no '/'");
+            throw parseError(text, "no '/'");
         }
         IpAddress address;
         try {
             address = IpAddress.parse(text.substring(0, slash));
         } catch (IllegalArgumentException e) {
-            throw wrong(text, String.valueOf(e.getMessage()));
+            throw parseError(text, String.valueOf(e.getMessage()));
         }
         String bits = text.substring(slash + 1);
         boolean number = bits.matches("0|[1-9][0-9]{0,8}");
         if (!number) {
-            throw wrong(text, "bad bits after slash: " + StringFunctions.quote(bits));
+            throw parseError(text, "bad bits after slash: " + StringFunctions.quote(bits));
         }
         int prefix = Integer.parseInt(bits);
         if (prefix > address.bits()) {
-            throw wrong(text, "prefix length out of range");
+            throw parseError(text, "prefix length out of range");
         }
         return new IpPrefix(address, prefix);
     }
 
-    private static IllegalArgumentException wrong(String text, String detail) {
+    private static IllegalArgumentException parseError(String text, String detail) {
         return new IllegalArgumentException(
                 "netip.ParsePrefix(" + StringFunctions.quote(text) + "): " + detail);
     }

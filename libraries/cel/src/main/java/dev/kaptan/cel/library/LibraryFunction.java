@@ -3,14 +3,16 @@ package dev.kaptan.cel.library;
 import dev.kaptan.cel.value.CostBudget;
 
 /**
- * What a function does. Values of a type that it does not take may end in a {@link
+ * The implementation of a CEL function. Arguments of the wrong type may cause a {@link
  * ClassCastException}, which the caller reports as "no such overload".
  */
 @FunctionalInterface
 public interface LibraryFunction {
 
     /**
-     * @param arguments the receiver of a member call first
+     * Calls the function.
+     *
+     * @param arguments the arguments, starting with the receiver of a member call
      */
     Object call(Object[] arguments, CostBudget budget);
 }

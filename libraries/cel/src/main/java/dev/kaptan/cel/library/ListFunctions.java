@@ -13,13 +13,13 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Functions of lists: Kubernetes' own and those of cel-go's extension. */
+/** The CEL list functions of Kubernetes and of cel-go's extension. */
 final class ListFunctions {
 
     private static final String[] ORDERED = {
         "int", "uint", "double", "bool", "string", "bytes", "duration", "timestamp"
     };
-    private static final long LONGEST_RANGE = 1_000_000;
+    private static final long MAX_RANGE_SIZE = 1_000_000;
 
     private ListFunctions() {}
 
@@ -34,11 +34,15 @@ final class ListFunctions {
         library.add("min", (in, budget) -> extreme("min", in, budget, -1), ofOrdered("%s"));
         library.add("max", (in, budget) -> extreme("max", in, budget, 1), ofOrdered("%s"));
         library.add("isSorted", ListFunctions::isSorted, ofOrdered("bool"));
-        library.on(List.class, "indexOf", ListFunctions::indexOf, "list(T).(T) int");
-        library.on(List.class, "lastIndexOf", ListFunctions::lastIndexOf, "list(T).(T) int");
+        library.addForReceiver(List.class, "indexOf", ListFunctions::indexOf, "list(T).(T) int");
+        library.addForReceiver(
+                List.class, "lastIndexOf", ListFunctions::lastIndexOf, "list(T).(T) int");
         library.add("distinct", ListFunctions::distinct, "list(T).() list(T)");
         library.add(
-                "flatten", ListFunctions::flatten, "list(list(T)).() list(T)", "list(dyn).(int) list(dyn)");
+                "flatten",
+                ListFunctions::flatten,
+                "list(list(T)).() list(T)",
+                "list(dyn).(int) list(dyn)");
         library.add("lists.range", ListFunctions::range, "(int) list(int)");
         library.add("reverse", (in, budget) -> list(in[0]).reversed(), "list(T).() list(T)");
         library.add("slice", ListFunctions::slice, "list(T).(int, int) list(T)");
@@ -91,8 +95,8 @@ final class ListFunctions {
     private static Object isSorted(Object[] in, CostBudget budget) {
         List<Object> list = list(in[0]);
         return IntStream.range(1, list.size())
-                .allMatch(
-                        index -> CelValues.compare(list.get(index - 1), list.get(index), budget) <= 0);
+                .allMatch(index ->
+                        CelValues.compare(list.get(index - 1), list.get(index), budget) <= 0);
     }
 
     private static Object indexOf(Object[] in, CostBudget budget) {
@@ -143,7 +147,7 @@ final class ListFunctions {
 
     private static void flatten(List<?> list, long depth, List<Object> flat, CostBudget budget) {
         for (Object element : list) {
-            budget.work(1);
+            budget.chargeWork(1);
             if (depth > 0 && element instanceof List<?> inner) {
                 flatten(inner, depth - 1, flat, budget);
             } else {
@@ -154,10 +158,10 @@ final class ListFunctions {
 
     private static Object range(Object[] in, CostBudget budget) {
         long end = (Long) in[0];
-        if (end > LONGEST_RANGE) {
-            throw new CelException("lists.range size exceeds " + LONGEST_RANGE);
+        if (end > MAX_RANGE_SIZE) {
+            throw new CelException("lists.range size exceeds " + MAX_RANGE_SIZE);
         }
-        budget.work(Math.max(end, 0));
+        budget.chargeWork(Math.max(end, 0));
         return LongStream.range(0, end).<Object>mapToObj(number -> number).toList();
     }
 

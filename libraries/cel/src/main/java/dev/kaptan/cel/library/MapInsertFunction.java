@@ -7,7 +7,9 @@ import dev.kaptan.cel.value.ValueFormatter;
 
 import java.util.Objects;
 
-/** What comprehensions need to make maps. Users cannot name it. */
+/**
+ * The internal function that comprehensions use to build maps. Expressions cannot call it directly.
+ */
 final class MapInsertFunction {
 
     private MapInsertFunction() {}
@@ -20,7 +22,7 @@ final class MapInsertFunction {
                 "(map(K, V), map(K, V)) map(K, V)");
     }
 
-    /** Adds to the map itself: nothing but the comprehension that makes it can see it. */
+    /** Mutates the map in place, because only the comprehension that builds it can see it. */
     private static LiteralMap insert(Object[] in) {
         var map = (LiteralMap) in[0];
         if (in.length == 3) {
@@ -35,7 +37,8 @@ final class MapInsertFunction {
 
     private static LiteralMap put(LiteralMap map, Object key, Object value) {
         if (map.get(key) != null) {
-            throw new CelException("insert failed: key " + ValueFormatter.of(key) + " already exists");
+            throw new CelException(
+                    "insert failed: key " + ValueFormatter.of(key) + " already exists");
         }
         return map.put(key, value);
     }

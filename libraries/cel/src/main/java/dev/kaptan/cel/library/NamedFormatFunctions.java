@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Formats by name, {@code format.dns1123Label().validate(self)}: none, or what is wrong. */
+/**
+ * The CEL named formats, as in {@code format.dns1123Label().validate(self)}, which returns none or
+ * a list of errors.
+ */
 final class NamedFormatFunctions {
 
     private record NamedFormat(String name, Function<String, List<String>> check)
@@ -44,17 +47,22 @@ final class NamedFormatFunctions {
         checks.put("dns1123Subdomain", NameValidation::dnsSubdomain);
         checks.put("dns1035Label", NameValidation::dns1035Label);
         checks.put("qualifiedName", NameValidation::qualifiedName);
-        checks.put("dns1123LabelPrefix", text -> NameValidation.dnsLabel(prefix(text)));
-        checks.put("dns1123SubdomainPrefix", text -> NameValidation.dnsSubdomain(prefix(text)));
-        checks.put("dns1035LabelPrefix", text -> NameValidation.dns1035Label(prefix(text)));
+        checks.put("dns1123LabelPrefix", text -> NameValidation.dnsLabel(maskTrailingDash(text)));
+        checks.put(
+                "dns1123SubdomainPrefix",
+                text -> NameValidation.dnsSubdomain(maskTrailingDash(text)));
+        checks.put(
+                "dns1035LabelPrefix", text -> NameValidation.dns1035Label(maskTrailingDash(text)));
         checks.put("labelValue", NameValidation::labelValue);
         checks.put("uri", NamedFormatFunctions::uri);
         checks.put(
                 "uuid",
-                text -> unless(UUID.matcher(text).matches(), "does not match the UUID format"));
-        checks.put("byte", text -> unless(base64(text), "invalid base64"));
-        checks.put("date", text -> unless(date(text), "invalid date"));
-        checks.put("datetime", text -> unless(dateTime(text), "invalid datetime"));
+                text ->
+                        errorUnless(
+                                UUID.matcher(text).matches(), "does not match the UUID format"));
+        checks.put("byte", text -> errorUnless(base64(text), "invalid base64"));
+        checks.put("date", text -> errorUnless(date(text), "invalid date"));
+        checks.put("datetime", text -> errorUnless(dateTime(text), "invalid datetime"));
         return checks;
     }
 
@@ -67,7 +75,10 @@ final class NamedFormatFunctions {
                 "format.named",
                 (in, budget) -> named(StringFunctions.text(in[0])),
                 "(string) optional(" + TYPE + ")");
-        library.add("validate", NamedFormatFunctions::validate, TYPE + ".(string) optional(list(string))");
+        library.add(
+                "validate",
+                NamedFormatFunctions::validate,
+                TYPE + ".(string) optional(list(string))");
     }
 
     private static OptionalValue named(String name) {
@@ -82,12 +93,12 @@ final class NamedFormatFunctions {
                 : OptionalValue.of(new ArrayList<Object>(wrong));
     }
 
-    private static List<String> unless(boolean valid, String wrong) {
+    private static List<String> errorUnless(boolean valid, String wrong) {
         return valid ? List.of() : List.of(wrong);
     }
 
-    /** A prefix of generated names may end in a hyphen. */
-    private static String prefix(String text) {
+    /** A {@code generateName} prefix may end with a hyphen. */
+    private static String maskTrailingDash(String text) {
         return text.length() > 1 && text.endsWith("-")
                 ? text.substring(0, text.length() - 1) + "a"
                 : text;

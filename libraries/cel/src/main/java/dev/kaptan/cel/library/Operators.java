@@ -14,7 +14,7 @@ import dev.kaptan.cel.value.ValueFormatter;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** Comparison, membership and access. */
+/** The CEL operators for comparison, membership and indexing. */
 final class Operators {
 
     private Operators() {}
@@ -79,7 +79,7 @@ final class Operators {
         };
     }
 
-    /** A whole number of any type as an index. */
+    /** Converts an integral number of any type to an index. */
     static long index(Object key) {
         return switch (key) {
             case Long number -> number;
@@ -87,7 +87,8 @@ final class Operators {
             case Double number when number == Math.rint(number) && !number.isInfinite() ->
                     number.longValue();
             default ->
-                    throw new CelException("unsupported index value " + ValueFormatter.of(key) + " in list");
+                    throw new CelException(
+                            "unsupported index value " + ValueFormatter.of(key) + " in list");
         };
     }
 
@@ -101,7 +102,7 @@ final class Operators {
         throw CelException.noSuchOverload();
     }
 
-    /** Two lists as one; sets and maps merge. */
+    /** Concatenates two lists. Lists of type set and map are merged. */
     static List<Object> join(List<?> one, List<?> other, CostBudget budget) {
         return one instanceof MergingList merging
                 ? merging.merge(other, budget)

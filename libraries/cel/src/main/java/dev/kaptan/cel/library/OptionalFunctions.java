@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Optional values and access that gives them. The functions {@code or} and {@code orValue} are the
- * evaluator's, for they may not need their argument.
+ * The CEL functions for optional values and optional access. The evaluator implements {@code or}
+ * and {@code orValue} itself, because they short-circuit.
  */
 public final class OptionalFunctions {
 
@@ -23,13 +23,14 @@ public final class OptionalFunctions {
         library.add("optional.none", (in, budget) -> OptionalValue.NONE, "() optional(T)");
         library.add(
                 "optional.ofNonZeroValue",
-                (in, budget) -> CelValues.isZero(in[0]) ? OptionalValue.NONE : OptionalValue.of(in[0]),
+                (in, budget) ->
+                        CelValues.isZero(in[0]) ? OptionalValue.NONE : OptionalValue.of(in[0]),
                 "(T) optional(T)");
         library.add(
                 "hasValue",
                 (in, budget) -> ((OptionalValue) in[0]).content() != null,
                 "optional(T).() bool");
-        library.on(
+        library.addForReceiver(
                 OptionalValue.class,
                 "value",
                 (in, budget) -> ((OptionalValue) in[0]).get(),
@@ -46,7 +47,7 @@ public final class OptionalFunctions {
         library.add("_?._", (in, budget) -> field(in[0], (String) in[1]));
     }
 
-    /** An element of a list or map, none where there is no such. */
+    /** Returns a list or map element as an optional, which is empty if it does not exist. */
     static Object element(Object container, Object key) {
         return switch (container) {
             case OptionalValue optional ->
@@ -62,7 +63,7 @@ public final class OptionalFunctions {
         };
     }
 
-    /** A field of an object or map, none where it is not set. */
+    /** Returns an object or map field as an optional, which is empty if it is unset. */
     public static Object field(Object container, String name) {
         return switch (container) {
             case OptionalValue optional ->

@@ -5,7 +5,7 @@ import dev.kaptan.cel.value.CelException;
 
 import java.math.BigDecimal;
 
-/** Quantities such as {@code 1.5Gi}. */
+/** The CEL functions for quantities such as {@code 1.5Gi}. */
 final class QuantityFunctions {
 
     private static final String TYPE = "kubernetes.Quantity";
@@ -13,8 +13,12 @@ final class QuantityFunctions {
     private QuantityFunctions() {}
 
     static void addTo(FunctionLibrary library) {
-        library.add("quantity", (in, budget) -> parse(StringFunctions.text(in[0])), "(string) " + TYPE);
-        library.add("isQuantity", (in, budget) -> isQuantity(StringFunctions.text(in[0])), "(string) bool");
+        library.add(
+                "quantity", (in, budget) -> parse(StringFunctions.text(in[0])), "(string) " + TYPE);
+        library.add(
+                "isQuantity",
+                (in, budget) -> isQuantity(StringFunctions.text(in[0])),
+                "(string) bool");
         library.add("sign", (in, budget) -> (long) of(in[0]).signum(), "(" + TYPE + ") int");
         library.add("isInteger", (in, budget) -> isInteger(of(in[0])), TYPE + ".() bool");
         library.add("asInteger", (in, budget) -> asInteger(of(in[0])), TYPE + ".() int");
@@ -41,11 +45,11 @@ final class QuantityFunctions {
             FunctionLibrary library,
             String name,
             String signature,
-            java.util.function.IntFunction<Object> answer) {
-        library.on(
+            java.util.function.IntFunction<Object> response) {
+        library.addForReceiver(
                 Quantity.class,
                 name,
-                (in, budget) -> answer.apply(of(in[0]).compareTo(of(in[1]))),
+                (in, budget) -> response.apply(of(in[0]).compareTo(of(in[1]))),
                 signature);
     }
 

@@ -1,30 +1,32 @@
 package dev.kaptan.cel.library;
 
-import dev.kaptan.cel.value.CelException;
-import dev.kaptan.cel.value.CostBudget;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
+import dev.kaptan.cel.value.CelException;
+import dev.kaptan.cel.value.CostBudget;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Regular expressions in RE2's syntax, whose time grows with the text's length alone. */
+/**
+ * The CEL regular expression functions. They use RE2 syntax and run in time linear in the input.
+ */
 public final class RegexFunctions {
 
-    private static final int KEPT = 256;
-    private static final int LONGEST_KEPT = 1000;
+    private static final int CACHE_SIZE = 256;
+    private static final int MAX_CACHED_LENGTH = 1000;
 
-    /** The patterns used last; rules use the same ones again and again. */
+    /** An LRU cache, because rules reuse the same patterns. */
     private static final Map<String, Pattern> PATTERNS =
             Collections.synchronizedMap(
-                    new LinkedHashMap<>(KEPT, 0.75f, true) {
+                    new LinkedHashMap<>(CACHE_SIZE, 0.75f, true) {
                         @Override
                         protected boolean removeEldestEntry(Map.Entry<String, Pattern> eldest) {
-                            return size() > KEPT;
+                            return size() > CACHE_SIZE;
                         }
                     });
 
@@ -41,9 +43,9 @@ public final class RegexFunctions {
     }
 
     /**
-     * The pattern of a regular expression.
+     * Compiles a regular expression.
      *
-     * @throws CelException if it is none
+     * @throws CelException if it is invalid
      */
     public static Pattern pattern(String expression) {
         Pattern known = PATTERNS.get(expression);
@@ -52,7 +54,7 @@ public final class RegexFunctions {
         }
         try {
             Pattern pattern = Pattern.compile(expression);
-            if (expression.length() <= LONGEST_KEPT) {
+            if (expression.length() <= MAX_CACHED_LENGTH) {
                 PATTERNS.put(expression, pattern);
             }
             return pattern;

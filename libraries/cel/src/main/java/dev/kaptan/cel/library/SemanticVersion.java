@@ -6,26 +6,26 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A version by <a href="https://semver.org/spec/v2.0.0.html">Semantic Versioning 2.0.0</a>. Build
- * metadata counts for nothing.
+ * A <a href="https://semver.org/spec/v2.0.0.html">Semantic Versioning 2.0.0</a> version. Build
+ * metadata is ignored.
  *
- * @param preRelease the identifiers behind the hyphen
+ * @param preRelease the identifiers after the hyphen
  */
 public record SemanticVersion(long major, long minor, long patch, List<String> preRelease)
         implements Comparable<SemanticVersion>, NamedValue {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
     private static final Pattern IDENTIFIER = Pattern.compile("[0-9A-Za-z-]+");
-    private static final int MOST_DIGITS = 18;
+    private static final int MAX_DIGITS = 18;
 
     public SemanticVersion {
         preRelease = List.copyOf(preRelease);
     }
 
     /**
-     * Reads a version.
+     * Parses a version.
      *
-     * @throws IllegalArgumentException in upstream's words if the text is none
+     * @throws IllegalArgumentException with upstream's message if the text is invalid
      */
     public static SemanticVersion parse(String text) {
         if (text.isEmpty()) {
@@ -61,7 +61,7 @@ public record SemanticVersion(long major, long minor, long patch, List<String> p
             throw new IllegalArgumentException(
                     capital(name) + " number must not contain leading zeroes \"" + text + "\"");
         }
-        if (text.length() > MOST_DIGITS) {
+        if (text.length() > MAX_DIGITS) {
             throw new IllegalArgumentException(
                     "strconv.ParseUint: parsing \"" + text + "\": value out of range");
         }
@@ -100,7 +100,7 @@ public record SemanticVersion(long major, long minor, long patch, List<String> p
         return identifiers;
     }
 
-    /** Brings what people write, {@code v1.02}, into the form of a version, {@code 1.2.0}. */
+    /** Normalizes a lenient version, such as {@code v1.02} to {@code 1.2.0}. */
     static String normalize(String text) {
         String trimmed = text.startsWith("v") ? text.substring(1) : text;
         String[] parts = trimmed.split("\\.", 3);

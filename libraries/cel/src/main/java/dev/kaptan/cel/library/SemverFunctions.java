@@ -4,7 +4,7 @@ import dev.kaptan.cel.value.CelException;
 
 import java.util.function.IntFunction;
 
-/** Semantic versions (KEP-5027). */
+/** The CEL functions for semantic versions (KEP-5027). */
 final class SemverFunctions {
 
     private static final String TYPE = "kubernetes.Semver";
@@ -28,11 +28,11 @@ final class SemverFunctions {
     }
 
     private static void order(
-            FunctionLibrary library, String name, String result, IntFunction<Object> answer) {
-        library.on(
+            FunctionLibrary library, String name, String result, IntFunction<Object> response) {
+        library.addForReceiver(
                 SemanticVersion.class,
                 name,
-                (in, budget) -> answer.apply(of(in[0]).compareTo(of(in[1]))),
+                (in, budget) -> response.apply(of(in[0]).compareTo(of(in[1]))),
                 TYPE + ".(" + TYPE + ") " + result);
     }
 
@@ -59,6 +59,8 @@ final class SemverFunctions {
 
     private static String normalized(Object[] in) {
         boolean lenient = in.length > 1 && (Boolean) in[1];
-        return lenient ? SemanticVersion.normalize(StringFunctions.text(in[0])) : StringFunctions.text(in[0]);
+        return lenient
+                ? SemanticVersion.normalize(StringFunctions.text(in[0]))
+                : StringFunctions.text(in[0]);
     }
 }

@@ -5,7 +5,7 @@ import dev.kaptan.cel.value.CostBudget;
 
 import java.util.List;
 
-/** Lists taken as sets. */
+/** The CEL {@code sets} functions, which treat lists as sets. */
 final class SetFunctions {
 
     private static final String SIGNATURE = "(list(T), list(T)) bool";

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Functions of strings (<a href="https://pkg.go.dev/github.com/google/cel-go/ext#Strings">cel-go's
- * extension</a>, version 2). Positions count code points.
+ * The CEL string functions (<a
+ * href="https://pkg.go.dev/github.com/google/cel-go/ext#Strings">cel-go's extension</a>, version
+ * 2). Indexes count code points.
  */
 final class StringFunctions {
 
-    /** The longest text that a function makes: more than any request can hold. */
-    private static final long LONGEST = 10_000_000;
+    /** The longest string that a function may build, which is more than any request can hold. */
+    private static final long MAX_RESULT_LENGTH = 10_000_000;
 
     private StringFunctions() {}
 
@@ -23,20 +24,23 @@ final class StringFunctions {
         library.add("startsWith", (in, budget) -> text(in[0]).startsWith(text(in[1])));
         library.add("endsWith", (in, budget) -> text(in[0]).endsWith(text(in[1])));
         library.add("charAt", StringFunctions::charAt, "string.(int) string");
-        library.on(
+        library.addForReceiver(
                 String.class,
                 "indexOf",
                 StringFunctions::indexOf,
                 "string.(string) int",
                 "string.(string, int) int");
-        library.on(
+        library.addForReceiver(
                 String.class,
                 "lastIndexOf",
                 StringFunctions::lastIndexOf,
                 "string.(string) int",
                 "string.(string, int) int");
         library.add(
-                "join", StringFunctions::join, "list(string).() string", "list(string).(string) string");
+                "join",
+                StringFunctions::join,
+                "list(string).() string",
+                "list(string).(string) string");
         library.add("lowerAscii", (in, budget) -> ascii(in, 'A', 'Z', +32), "string.() string");
         library.add("upperAscii", (in, budget) -> ascii(in, 'a', 'z', -32), "string.() string");
         library.add(
@@ -50,7 +54,10 @@ final class StringFunctions {
                 "string.(string) list(string)",
                 "string.(string, int) list(string)");
         library.add(
-                "substring", StringFunctions::substring, "string.(int) string", "string.(int, int) string");
+                "substring",
+                StringFunctions::substring,
+                "string.(int) string",
+                "string.(int, int) string");
         library.add("trim", (in, budget) -> trim(text(in[0])), "string.() string");
         library.add("strings.quote", (in, budget) -> quote(text(in[0])), "(string) string");
     }
@@ -113,16 +120,16 @@ final class StringFunctions {
         String before = "";
         for (Object part : (List<?>) in[0]) {
             joined.append(before).append(text(part));
-            bound(joined.length(), budget);
+            checkLength(joined.length(), budget);
             before = separator;
         }
         return joined.toString();
     }
 
-    /** Refuses to make a text that no rule needs and that would fill the heap. */
-    private static void bound(long length, CostBudget budget) {
-        if (length > LONGEST) {
-            budget.work(Long.MAX_VALUE / 2);
+    /** Exhausts the budget rather than building a string that could fill the heap. */
+    private static void checkLength(long length, CostBudget budget) {
+        if (length > MAX_RESULT_LENGTH) {
+            budget.chargeWork(Long.MAX_VALUE / 2);
         }
     }
 
@@ -152,7 +159,7 @@ final class StringFunctions {
             result.append(text, position, found).append(text(in[2]));
             position = found + old.length();
             left--;
-            bound(result.length(), budget);
+            checkLength(result.length(), budget);
             if (old.isEmpty()) {
                 if (position == text.length()) {
                     break;
@@ -219,7 +226,7 @@ final class StringFunctions {
         return text.substring(start, end);
     }
 
-    /** Unicode's white space, as Go's {@code unicode.IsSpace}. */
+    /** Matches Unicode white space, like Go's {@code unicode.IsSpace}. */
     private static boolean isSpace(char unit) {
         return unit >= '\t' && unit <= '\r' || unit == '\u0085' || Character.isSpaceChar(unit);
     }

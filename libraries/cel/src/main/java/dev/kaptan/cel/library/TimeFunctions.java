@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parts of points in time, in a zone if one is given, and of durations. */
+/** The CEL accessors for timestamps, with an optional time zone, and for durations. */
 final class TimeFunctions {
 
     private static final Pattern OFFSET = Pattern.compile("([+-]?)([0-9]{1,2}):([0-9]{2})");
@@ -36,8 +36,9 @@ final class TimeFunctions {
         total(library, "getMilliseconds", Duration::toMillis);
     }
 
-    private static void part(FunctionLibrary library, String name, ToLongFunction<ZonedDateTime> part) {
-        library.on(
+    private static void part(
+            FunctionLibrary library, String name, ToLongFunction<ZonedDateTime> part) {
+        library.addForReceiver(
                 OffsetDateTime.class,
                 name,
                 (in, budget) -> {
@@ -49,8 +50,10 @@ final class TimeFunctions {
                 });
     }
 
-    private static void total(FunctionLibrary library, String name, ToLongFunction<Duration> total) {
-        library.on(Duration.class, name, (in, budget) -> total.applyAsLong((Duration) in[0]));
+    private static void total(
+            FunctionLibrary library, String name, ToLongFunction<Duration> total) {
+        library.addForReceiver(
+                Duration.class, name, (in, budget) -> total.applyAsLong((Duration) in[0]));
     }
 
     private static ZoneId zone(String name) {

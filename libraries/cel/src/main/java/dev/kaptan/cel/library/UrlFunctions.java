@@ -13,16 +13,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Addresses of the web, which are absolute or begin with a slash, as Go's <a
- * href="https://pkg.go.dev/net/url#ParseRequestURI">url.ParseRequestURI</a> reads them.
+ * The CEL URL functions. A URL is absolute or starts with a slash, as for Go's <a
+ * href="https://pkg.go.dev/net/url#ParseRequestURI">url.ParseRequestURI</a>.
  */
 public final class UrlFunctions {
 
     /**
-     * A URL in its parts.
+     * A parsed URL.
      *
-     * @param text as it was given
-     * @param host with the port and, for IPv6, with brackets
+     * @param text the original text
+     * @param host the host with its port and, for IPv6, brackets
      */
     public record Url(String text, String scheme, String host, String path, String query)
             implements NamedValue {
@@ -46,7 +46,8 @@ public final class UrlFunctions {
     private UrlFunctions() {}
 
     static void addTo(FunctionLibrary library) {
-        library.add("url", (in, budget) -> convert(StringFunctions.text(in[0])), "(string) " + TYPE);
+        library.add(
+                "url", (in, budget) -> convert(StringFunctions.text(in[0])), "(string) " + TYPE);
         library.add("isURL", (in, budget) -> isUrl(StringFunctions.text(in[0])), "(string) bool");
         library.add("getScheme", (in, budget) -> of(in).scheme(), TYPE + ".() string");
         library.add("getHost", (in, budget) -> of(in).host(), TYPE + ".() string");
@@ -80,26 +81,26 @@ public final class UrlFunctions {
     }
 
     /**
-     * Reads a URL.
+     * Parses a URL.
      *
-     * @throws IllegalArgumentException in Go's words if the text is none
+     * @throws IllegalArgumentException with Go's message if the text is invalid
      */
     static Url parse(String text) {
         if (text.isEmpty()) {
-            throw wrong(text, "empty url");
+            throw parseError(text, "empty url");
         }
         if (text.chars().anyMatch(unit -> unit < ' ' || unit == 0x7f)) {
-            throw wrong(text, "net/url: invalid control character in URL");
+            throw parseError(text, "net/url: invalid control character in URL");
         }
         Matcher scheme = SCHEME.matcher(text);
         String name = scheme.matches() ? scheme.group(1).toLowerCase(Locale.ROOT) : "";
         String rest = name.isEmpty() ? text : scheme.group(2);
-        int question = rest.indexOf('?');
-        String query = question < 0 ? "" : rest.substring(question + 1);
-        String place = question < 0 ? rest : rest.substring(0, question);
+        int request = rest.indexOf('?');
+        String query = request < 0 ? "" : rest.substring(request + 1);
+        String place = request < 0 ? rest : rest.substring(0, request);
         if (!place.startsWith("/")) {
             if (name.isEmpty()) {
-                throw wrong(
+                throw parseError(
                         text,
                         text.startsWith(":")
                                 ? "missing protocol scheme"
@@ -112,7 +113,7 @@ public final class UrlFunctions {
         String path = hasHost ? place.substring(2 + authority.length()) : place;
         Matcher escape = ESCAPE.matcher(path);
         if (escape.find()) {
-            throw wrong(text, "invalid URL escape \"" + escape.group() + "\"");
+            throw parseError(text, "invalid URL escape \"" + escape.group() + "\"");
         }
         return new Url(text, name, host(text, authority), path, query);
     }
@@ -120,19 +121,19 @@ public final class UrlFunctions {
     private static String host(String text, String authority) {
         String host = authority.substring(authority.lastIndexOf('@') + 1);
         if (host.startsWith("[") && !host.contains("]")) {
-            throw wrong(text, "missing ']' in host");
+            throw parseError(text, "missing ']' in host");
         }
         if (!HOST.matcher(host).matches()) {
             String port = host.substring(Math.max(host.lastIndexOf(':'), 0));
-            throw wrong(text, "invalid port \"" + port + "\" after host");
+            throw parseError(text, "invalid port \"" + port + "\" after host");
         }
         if (host.contains(" ")) {
-            throw wrong(text, "invalid character \" \" in host name");
+            throw parseError(text, "invalid character \" \" in host name");
         }
         return host;
     }
 
-    private static IllegalArgumentException wrong(String text, String detail) {
+    private static IllegalArgumentException parseError(String text, String detail) {
         return new IllegalArgumentException("parse " + StringFunctions.quote(text) + ": " + detail);
     }
 

@@ -1,7 +1,7 @@
 /**
- * The functions that expressions may call: the standard ones, cel-go's extensions that Kubernetes
- * turns on, and <a href="https://kubernetes.io/docs/reference/using-api/cel/">Kubernetes' own</a>.
- * Knows nothing of syntax and of what a call costs.
+ * The CEL function library: the standard functions, the cel-go extensions that Kubernetes enables,
+ * and <a href="https://kubernetes.io/docs/reference/using-api/cel/">Kubernetes' own</a>. Syntax and
+ * call costs are handled elsewhere.
  */
 @NullMarked
 package dev.kaptan.cel.library;

@@ -8,7 +8,7 @@ import dev.kaptan.cel.value.OptionalValue;
 
 import org.jspecify.annotations.Nullable;
 
-/** Variables and their fields. */
+/** The evaluation nodes for variables and field access. */
 final class AccessNodes {
 
     private AccessNodes() {}
@@ -44,7 +44,7 @@ final class AccessNodes {
         }
     }
 
-    /** {@code has(operand.name)}. */
+    /** The presence test {@code has(operand.name)}. */
     record PresenceTest(EvalNode operand, String name) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {

@@ -12,16 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one call of an overload may cost, and how large its result may get: cel-go's figures and,
- * for Kubernetes' own functions, those of its library. A change here changes which definitions are
- * accepted.
+ * Estimates the cost and result size of one call, with the formulas of cel-go and the Kubernetes
+ * CEL library. A change here changes which CRDs are accepted.
  */
 final class CallCostEstimator {
 
     /**
-     * A target or an argument.
+     * A call's target or argument.
      *
-     * @param path the way to it from a variable; empty where it is computed
+     * @param path its path from a variable, or empty if it is computed
      */
     record Operand(
             List<String> path,
@@ -38,7 +37,7 @@ final class CallCostEstimator {
     /** An address has 4 to 16 bytes. */
     private static final CostRange ADDRESS = new CostRange(4, 16);
 
-    private static final int LONGEST_FORMAT_PATTERN = 128;
+    private static final int MAX_FORMAT_PATTERN_LENGTH = 128;
 
     private final CostEstimator estimate;
     private final String function;
@@ -62,13 +61,13 @@ final class CallCostEstimator {
         this.argumentCosts = argumentCosts;
     }
 
-    /** The cost with that of the arguments, without that of the target. */
+    /** Returns the cost including the arguments but not the target. */
     CostRange cost() {
         return switch (function) {
             case "_&&_", "_||_" ->
                     new CostRange(
-                            argumentCosts.get(0).least(),
-                            argumentCosts.get(0).plus(argumentCosts.get(1)).most());
+                            argumentCosts.get(0).min(),
+                            argumentCosts.get(0).plus(argumentCosts.get(1)).max());
             case "_?_:_" ->
                     argumentCosts.get(0).plus(argumentCosts.get(1).union(argumentCosts.get(2)));
             default ->
@@ -109,8 +108,8 @@ final class CallCostEstimator {
     }
 
     private CostRange comparison() {
-        long one = size(0).most();
-        long other = size(1).most();
+        long one = size(0).max();
+        long other = size(1).max();
         long most = Long.compareUnsigned(one, other) < 0 ? one : other;
         return new CostRange(most == 0 ? 0 : 1, most).times(CHARACTER);
     }
@@ -131,7 +130,7 @@ final class CallCostEstimator {
                             .times(size(0).times(RuntimeCallCost.REGEX_CHARACTER));
             case "validate" ->
                     size(0).times(CHARACTER)
-                            .times(LONGEST_FORMAT_PATTERN * RuntimeCallCost.REGEX_CHARACTER);
+                            .times(MAX_FORMAT_PATTERN_LENGTH * RuntimeCallCost.REGEX_CHARACTER);
             case "containsIP" -> ADDRESS.plus(ADDRESS).times(CHARACTER).plus(parsing());
             case "containsCIDR" ->
                     ADDRESS.plus(ADDRESS)
@@ -143,7 +142,7 @@ final class CallCostEstimator {
         };
     }
 
-    /** What reading an address costs that is given as text. */
+    /** Returns the cost of parsing an address that is given as a string. */
     private CostRange parsing() {
         return arguments.getFirst().type().kind() == CelKind.STRING
                 ? size(0).times(CHARACTER)
@@ -177,21 +176,21 @@ final class CallCostEstimator {
         }
         var separators =
                 new CostRange(
-                        count.least() == 0 ? 0 : count.least() - 1,
-                        count.most() == 0 ? 0 : count.most() - 1);
+                        count.min() == 0 ? 0 : count.min() - 1,
+                        count.max() == 0 ? 0 : count.max() - 1);
         return text.plus(size(0).times(separators));
     }
 
-    /** The size that the result may have; null where nothing is known of it. */
+    /** Returns the size range of the result, or null if it is unknown. */
     @Nullable CostRange resultSize() {
         if (target != null) {
             CostRange size = target.sizeOrUnknown();
             return switch (function) {
                 case "lowerAscii", "upperAscii", "substring", "trim" -> size;
                 case "replace" -> replaced(size);
-                case "split" -> new CostRange(0, splitLimit(size.most()));
+                case "split" -> new CostRange(0, splitLimit(size.max()));
                 case "join" -> joined(target);
-                case "find", "findAll" -> new CostRange(0, size.most());
+                case "find", "findAll" -> new CostRange(0, size.max());
                 default -> null;
             };
         }
@@ -199,8 +198,8 @@ final class CallCostEstimator {
             case "add_string", "add_bytes", "add_list" -> size(0).plus(size(1));
             case "conditional" -> size(1).union(size(2));
             case "string_to_bytes" ->
-                    new CostRange(size(0).least(), CostRange.multiply(size(0).most(), 4));
-            case "bytes_to_string" -> new CostRange(size(0).least() / 4, size(0).most());
+                    new CostRange(size(0).min(), CostRange.multiply(size(0).max(), 4));
+            case "bytes_to_string" -> new CostRange(size(0).min() / 4, size(0).max());
             default ->
                     function.equals("strings.quote")
                             ? size(0).plus(size(0)).plus(CostRange.of(2))
@@ -222,8 +221,8 @@ final class CallCostEstimator {
         CostRange old = size(0);
         CostRange with = size(1);
         return new CostRange(
-                shortest(text.least(), old.most(), with.least()),
-                longest(text.most(), old.least(), with.most()));
+                shortest(text.min(), old.max(), with.min()),
+                longest(text.max(), old.min(), with.max()));
     }
 
     private static long longest(long text, long old, long with) {

@@ -6,8 +6,9 @@ import dev.kaptan.cel.value.CostBudget;
 
 import java.util.List;
 
-/** A call of a function. The cost is charged before the work is done. */
-record CallNode(LibraryFunction function, RuntimeCallCost cost, List<EvalNode> arguments) implements EvalNode {
+/** The evaluation node for a function call. The cost is charged before the call. */
+record CallNode(LibraryFunction function, RuntimeCallCost cost, List<EvalNode> arguments)
+        implements EvalNode {
 
     CallNode {
         arguments = List.copyOf(arguments);
@@ -24,9 +25,9 @@ record CallNode(LibraryFunction function, RuntimeCallCost cost, List<EvalNode> a
     }
 
     /**
-     * Calls a function whose arguments may have types that it does not take.
+     * Calls a function.
      *
-     * @throws CelException if they have
+     * @throws CelException if an argument has the wrong type
      */
     static Object call(LibraryFunction function, Object[] values, CostBudget budget) {
         try {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A compiled expression. Immutable, for any number of threads. */
+/** A compiled CEL expression. Immutable and thread-safe. */
 public final class CelProgram {
 
     private final EvalNode root;
@@ -33,29 +33,27 @@ public final class CelProgram {
         this.cost = cost;
     }
 
-    /** The type that the expression has, as {@code list(string)}. */
+    /** Returns the expression's type, such as {@code list(string)}. */
     public String resultType() {
         return resultType;
     }
 
-    /** Whether the expression reads a variable. */
+    /** Returns whether the expression references the variable. */
     public boolean uses(String variable) {
         return used.contains(variable);
     }
 
-    /**
-     * The most that an evaluation may cost by the sizes that types allow, as an unsigned number.
-     */
-    public long worstCost() {
-        return cost.most();
+    /** Returns the estimated maximum cost for the declared size bounds, as an unsigned number. */
+    public long maxCost() {
+        return cost.max();
     }
 
     /**
      * Evaluates the expression.
      *
-     * @param values of the variables; those without one are errors when they are read
-     * @throws dev.kaptan.cel.value.CelException if there is no value
-     * @throws dev.kaptan.cel.value.CostExceededException if the budget is used up
+     * @param values the variable values; reading a missing one is an error
+     * @throws dev.kaptan.cel.value.CelException if evaluation fails
+     * @throws dev.kaptan.cel.value.CostExceededException if the budget is exhausted
      */
     public Object evaluate(Map<String, Object> values, CostBudget budget) {
         var slots = new @Nullable Object[slotCount];

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Compile errors in cel-go's words, where cel-java's differ. */
+/** Rewrites cel-java's compile errors to match cel-go's. */
 final class CompileErrorMessages {
 
     private static final Pattern CANDIDATES =
@@ -26,12 +26,12 @@ final class CompileErrorMessages {
     static CompileException of(CelValidationResult result, String expression) {
         return new CompileException(
                 result.getErrors().stream()
-                        .map(issue -> shown(issue, expression))
+                        .map(issue -> format(issue, expression))
                         .distinct()
                         .collect(Collectors.joining("\n", CompileException.COMPILATION, "")));
     }
 
-    private static String shown(CelIssue issue, String expression) {
+    private static String format(CelIssue issue, String expression) {
         return at(issue.getSourceLocation(), text(issue.getMessage()), expression);
     }
 
@@ -45,7 +45,7 @@ final class CompileErrorMessages {
         return CANDIDATES.matcher(message).replaceFirst("");
     }
 
-    /** An error with the line that it is in and a mark below its place. */
+    /** Formats an error with its source line and a caret under its position. */
     static String at(CelSourceLocation place, String message, String expression) {
         String[] lines = expression.split("\n", -1);
         String line = lines[Math.clamp(place.getLine() - 1L, 0, lines.length - 1)];

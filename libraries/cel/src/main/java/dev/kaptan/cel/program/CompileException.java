@@ -1,8 +1,8 @@
 package dev.kaptan.cel.program;
 
 /**
- * An expression does not compile. The message says which step failed, as upstream does, and shows
- * each place.
+ * Thrown when an expression does not compile. As upstream, the message names the failed step and
+ * shows each error location.
  */
 public final class CompileException extends Exception {
 

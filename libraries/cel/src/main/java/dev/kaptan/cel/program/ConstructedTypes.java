@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The types of the objects that an expression makes: {@code JSONPatch}, and {@code Object.spec} and
- * its like, which have whatever fields the expression sets. Nothing is known here of the schema of
- * what they are for.
+ * Derives the object types that an expression constructs: {@code JSONPatch}, and types such as
+ * {@code Object.spec}, which have any fields that the expression sets. The target's schema is not
+ * consulted.
  */
 final class ConstructedTypes extends CelExprVisitor {
 
@@ -31,7 +31,7 @@ final class ConstructedTypes extends CelExprVisitor {
 
     private ConstructedTypes() {}
 
-    /** By their names; none where the expression has no syntax. */
+    /** Returns the types by name, or an empty map if the expression has a syntax error. */
     static Map<String, CelType> of(CelValidationResult parsed) {
         var visitor = new ConstructedTypes();
         try {

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/** Lists, maps and comprehensions. */
+/** The evaluation nodes for list, map and object literals and for comprehensions. */
 final class ConstructionNodes {
 
     static final int LIST_COST = 10;
@@ -24,13 +24,13 @@ final class ConstructionNodes {
     private ConstructionNodes() {}
 
     /**
-     * An element of a list or the value of an entry.
+     * A list element or an entry's value.
      *
-     * @param optional whether it is left out where it has no content: {@code [?a]}
+     * @param optional whether it is omitted when empty, as in {@code [?a]}
      */
     record ElementInitializer(EvalNode node, boolean optional) {
 
-        /** Null where it is left out. */
+        /** Returns null if the element is omitted. */
         @Nullable Object evaluate(EvalNode.Frame frame) {
             Object value = node.evaluate(frame);
             if (!optional) {
@@ -60,7 +60,8 @@ final class ConstructionNodes {
         }
     }
 
-    record CreateObject(String type, List<String> names, List<ElementInitializer> values) implements EvalNode {
+    record CreateObject(String type, List<String> names, List<ElementInitializer> values)
+            implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {
             frame.budget().charge(OBJECT_COST);
@@ -92,10 +93,10 @@ final class ConstructionNodes {
     }
 
     /**
-     * Goes through a list or map and accumulates.
+     * Iterates over a list or map with an accumulator.
      *
-     * @param second the slot of the element or value, where the first variable is the index or key;
-     *     -1 where there is one variable
+     * @param second the slot of the element or value if the first variable is the index or key, or
+     *     -1 if there is only one variable
      */
     record Comprehension(
             EvalNode range,
@@ -123,7 +124,7 @@ final class ConstructionNodes {
         private void overList(List<?> list, Frame frame) {
             for (int index = 0; index < list.size(); index++) {
                 Object element = list.get(index);
-                if (!go(second < 0 ? element : (Object) (long) index, element, frame)) {
+                if (!iterate(second < 0 ? element : (Object) (long) index, element, frame)) {
                     return;
                 }
             }
@@ -132,19 +133,19 @@ final class ConstructionNodes {
         private void overMap(MapValue map, Frame frame) {
             for (Object key : map.keys()) {
                 Object value = second < 0 ? key : map.get(key);
-                if (value == null || !go(key, value, frame)) {
+                if (value == null || !iterate(key, value, frame)) {
                     return;
                 }
             }
         }
 
         /**
-         * One step. A step that fails accumulates its failure, which a later one may overrule, as
-         * in {@code [0, 1].exists(x, 1/x > 0)}.
+         * Runs one iteration. A failed step stores its error in the accumulator, which a later step
+         * may override, as in {@code [0, 1].exists(x, 1/x > 0)}.
          */
-        private boolean go(Object one, Object two, Frame frame) {
+        private boolean iterate(Object one, Object two, Frame frame) {
             CostBudget budget = frame.budget();
-            budget.work(1);
+            budget.chargeWork(1);
             frame.slots()[first] = one;
             if (second >= 0) {
                 frame.slots()[second] = two;

@@ -1,8 +1,5 @@
 package dev.kaptan.cel.program;
 
-import dev.kaptan.cel.program.CallCostEstimator.Operand;
-import dev.kaptan.cel.type.DeclaredType;
-import dev.kaptan.cel.value.CelValues;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
@@ -15,6 +12,9 @@ import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
+import dev.kaptan.cel.program.CallCostEstimator.Operand;
+import dev.kaptan.cel.type.DeclaredType;
+import dev.kaptan.cel.value.CelValues;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,15 +24,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an expression may cost at least and at most, by the sizes that its variables can have. The
- * figures are <a href="https://pkg.go.dev/github.com/google/cel-go/checker#Cost">cel-go's</a>,
- * because they decide which rules a definition may have.
+ * Estimates an expression's minimum and maximum cost from the size bounds of its variables. The
+ * formulas match <a href="https://pkg.go.dev/github.com/google/cel-go/checker#Cost">cel-go's</a>,
+ * because they decide which rules a CRD may have.
  */
 final class CostEstimator {
 
-    /** The sizes of what a list or map holds. */
+    /** The key and value sizes of a list or map. */
     private record ElementSizes(CostRange key, CostRange value) {
-        static @Nullable ElementSizes union(@Nullable ElementSizes one, @Nullable ElementSizes other) {
+        static @Nullable ElementSizes union(
+                @Nullable ElementSizes one, @Nullable ElementSizes other) {
             return one == null || other == null
                     ? null
                     : new ElementSizes(one.key.union(other.key), one.value.union(other.value));
@@ -41,10 +42,10 @@ final class CostEstimator {
 
     /** A variable of a comprehension. */
     private record ComprehensionVariable(
-            List<String> path, @Nullable CostRange size, @Nullable ElementSizes contents) {}
+            List<String> path, @Nullable CostRange size, @Nullable ElementSizes elementSizes) {}
 
-    /** No element has been seen yet: every union replaces both ends. */
-    private static final CostRange NONE_YET = new CostRange(-1, 0);
+    /** The identity for union: any other range replaces both bounds. */
+    private static final CostRange EMPTY_RANGE = new CostRange(-1, 0);
 
     private final CelAbstractSyntaxTree tree;
     private final Map<String, DeclaredType> variables;
@@ -77,8 +78,10 @@ final class CostEstimator {
 
     private CostRange name(CelExpr expression) {
         String name = expression.ident().name();
-        ComprehensionVariable local = locals.get(name);
-        paths.put(expression.id(), local == null ? List.of(name) : local.path());
+        ComprehensionVariable comprehensionVariable = locals.get(name);
+        paths.put(
+                expression.id(),
+                comprehensionVariable == null ? List.of(name) : comprehensionVariable.path());
         return CostRange.ONE;
     }
 
@@ -87,14 +90,14 @@ final class CostEstimator {
         if (select.testOnly()) {
             return operand;
         }
-        paths.put(expression.id(), below(path(select.operand()), select.field()));
+        paths.put(expression.id(), childPath(path(select.operand()), select.field()));
         CelKind kind = type(select.operand()).kind();
         boolean charged =
                 kind == CelKind.MAP || kind == CelKind.STRUCT || kind == CelKind.TYPE_PARAM;
         return charged ? operand.plus(CostRange.ONE) : operand;
     }
 
-    private static List<String> below(List<String> path, String step) {
+    private static List<String> childPath(List<String> path, String step) {
         if (path.isEmpty()) {
             return path;
         }
@@ -107,14 +110,14 @@ final class CostEstimator {
         return paths.getOrDefault(expression.id(), List.of());
     }
 
-    /** The checker gives names of optional fields no type. */
+    /** The checker assigns no type to the names of optional fields. */
     private CelType type(CelExpr expression) {
         return tree.getType(expression.id()).orElse(SimpleType.DYN);
     }
 
     private CostRange list(CelExpr expression, List<CelExpr> elements) {
         CostRange sum = CostRange.of(ConstructionNodes.LIST_COST);
-        CostRange largest = elements.isEmpty() ? CostRange.ZERO : NONE_YET;
+        CostRange largest = elements.isEmpty() ? CostRange.ZERO : EMPTY_RANGE;
         for (CelExpr element : elements) {
             sum = sum.plus(cost(element));
             largest = largest.union(sizeOrUnknown(element));
@@ -125,7 +128,7 @@ final class CostEstimator {
 
     private CostRange map(CelExpr expression, CelMap map) {
         CostRange sum = CostRange.of(ConstructionNodes.MAP_COST);
-        CostRange keys = map.entries().isEmpty() ? CostRange.ZERO : NONE_YET;
+        CostRange keys = map.entries().isEmpty() ? CostRange.ZERO : EMPTY_RANGE;
         CostRange values = keys;
         for (CelMap.Entry entry : map.entries()) {
             sum = sum.plus(cost(entry.key())).plus(cost(entry.value()));
@@ -148,7 +151,8 @@ final class CostEstimator {
         CostRange sum = cost(loop.iterRange()).plus(cost(loop.accuInit()));
         var outside = new HashMap<>(locals);
         CelExpr start = loop.accuInit();
-        ComprehensionVariable accumulator = new ComprehensionVariable(path(start), size(start), contents(start));
+        ComprehensionVariable accumulator =
+                new ComprehensionVariable(path(start), size(start), contents(start));
         locals.put(loop.accuVar(), accumulator);
         boolean list = type(loop.iterRange()).kind() == CelKind.LIST;
         if (loop.iterVar2().isEmpty()) {
@@ -172,7 +176,7 @@ final class CostEstimator {
     private void declare(String name, CelExpr range, String step, boolean value) {
         ElementSizes held = contents(range);
         CostRange size = held == null ? null : value ? held.value() : held.key();
-        locals.put(name, new ComprehensionVariable(below(path(range), step), size, null));
+        locals.put(name, new ComprehensionVariable(childPath(path(range), step), size, null));
     }
 
     private void rememberResult(CelExpr expression, CelComprehension loop, CostRange rounds) {
@@ -202,11 +206,12 @@ final class CostEstimator {
         CostRange targetCost = call.target().map(this::cost).orElse(CostRange.ZERO);
         Operand target = call.target().map(this::operand).orElse(null);
         joinContents(expression, call);
-        CostRange own = NONE_YET;
+        CostRange own = EMPTY_RANGE;
         CostRange size = null;
         for (String overload : tree.getReferenceOrThrow(expression.id()).overloadIds()) {
             var estimate =
-                    new CallCostEstimator(this, call.function(), overload, target, arguments, costs);
+                    new CallCostEstimator(
+                            this, call.function(), overload, target, arguments, costs);
             own = own.union(estimate.cost());
             CostRange result = estimate.resultSize();
             size = result == null ? size : size == null ? result : size.union(result);
@@ -214,14 +219,14 @@ final class CostEstimator {
                 ElementSizes held = contents(call.args().getFirst());
                 size = held == null ? null : held.value();
                 String step = overload.equals("index_list") ? "@items" : "@values";
-                paths.put(expression.id(), below(path(call.args().getFirst()), step));
+                paths.put(expression.id(), childPath(path(call.args().getFirst()), step));
             }
         }
         remember(expression, size == null ? size(expression) : size);
         return targetCost.plus(own);
     }
 
-    /** What is in a list that is one of two, or both joined. */
+    /** Records the element sizes of a conditional or a list concatenation. */
     private void joinContents(CelExpr expression, CelCall call) {
         int first = call.function().equals("_?_:_") ? 1 : 0;
         if (first == 1 || call.function().equals("_+_")) {
@@ -259,9 +264,9 @@ final class CostEstimator {
         if (isScalar(type(expression))) {
             return CostRange.ONE;
         }
-        ComprehensionVariable local =
+        ComprehensionVariable comprehensionVariable =
                 expression.getKind() == Kind.IDENT ? locals.get(expression.ident().name()) : null;
-        return local == null ? null : local.size();
+        return comprehensionVariable == null ? null : comprehensionVariable.size();
     }
 
     private static @Nullable CostRange literalSize(CelExpr expression) {
@@ -269,18 +274,19 @@ final class CostEstimator {
             case CONSTANT ->
                     expression.constant().getKind() == CelConstant.Kind.NOT_SET
                             ? null
-                            : CostRange.of(CelValues.size(ProgramPlanner.value(expression.constant())));
+                            : CostRange.of(
+                                    CelValues.size(ProgramPlanner.value(expression.constant())));
             case LIST -> CostRange.of(expression.list().elements().size());
             case MAP -> CostRange.of(expression.map().entries().size());
             default -> null;
         };
     }
 
-    /** The size that the type of a variable allows at a place within it. */
+    /** Returns the size bound that a variable's type declares for a path. */
     @Nullable CostRange declaredSize(List<String> path) {
         DeclaredType type = path.isEmpty() ? null : variables.get(path.getFirst());
         if (type == null && path.size() == 1) {
-            // The name of a type, as in type(self) == int.
+            // A type name, as in type(self) == int.
             return CostRange.ZERO;
         }
         for (int index = 1; index < path.size() && type != null; index++) {
@@ -292,7 +298,7 @@ final class CostEstimator {
                         default -> type.fields().get(path.get(index));
                     };
         }
-        return type == null ? null : new CostRange(0, type.most());
+        return type == null ? null : new CostRange(0, type.maxSize());
     }
 
     private static boolean isScalar(CelType type) {
@@ -307,8 +313,8 @@ final class CostEstimator {
     private @Nullable ElementSizes contents(CelExpr expression) {
         ElementSizes known = contents.get(expression.id());
         if (known == null && expression.getKind() == Kind.IDENT) {
-            ComprehensionVariable local = locals.get(expression.ident().name());
-            return local == null ? null : local.contents();
+            ComprehensionVariable comprehensionVariable = locals.get(expression.ident().name());
+            return comprehensionVariable == null ? null : comprehensionVariable.elementSizes();
         }
         return known;
     }

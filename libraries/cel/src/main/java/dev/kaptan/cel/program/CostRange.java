@@ -1,10 +1,10 @@
 package dev.kaptan.cel.program;
 
 /**
- * The least and the most of something: costs, or sizes of values. Unsigned 64-bit numbers that stop
- * at the largest one instead of wrapping around, as upstream's estimates do.
+ * A minimum and maximum cost or size. Both are unsigned 64-bit numbers that saturate instead of
+ * overflowing, as in upstream's estimates.
  */
-record CostRange(long least, long most) {
+record CostRange(long min, long max) {
 
     private static final long MAX = -1;
 
@@ -17,23 +17,23 @@ record CostRange(long least, long most) {
     }
 
     CostRange plus(CostRange other) {
-        return new CostRange(add(least, other.least), add(most, other.most));
+        return new CostRange(add(min, other.min), add(max, other.max));
     }
 
     CostRange times(CostRange other) {
-        return new CostRange(multiply(least, other.least), multiply(most, other.most));
+        return new CostRange(multiply(min, other.min), multiply(max, other.max));
     }
 
-    /** The product with a factor, rounded up. */
+    /** Multiplies by a factor and rounds up. */
     CostRange times(double factor) {
-        return new CostRange(scale(least, factor), scale(most, factor));
+        return new CostRange(scale(min, factor), scale(max, factor));
     }
 
-    /** The smallest range that holds both. */
+    /** Returns the smallest range that contains both. */
     CostRange union(CostRange other) {
         return new CostRange(
-                Long.compareUnsigned(least, other.least) < 0 ? least : other.least,
-                Long.compareUnsigned(most, other.most) > 0 ? most : other.most);
+                Long.compareUnsigned(min, other.min) < 0 ? min : other.min,
+                Long.compareUnsigned(max, other.max) > 0 ? max : other.max);
     }
 
     static long add(long one, long other) {

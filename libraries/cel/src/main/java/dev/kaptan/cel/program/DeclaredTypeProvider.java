@@ -1,6 +1,5 @@
 package dev.kaptan.cel.program;
 
-import dev.kaptan.cel.type.DeclaredType;
 import com.google.common.collect.ImmutableCollection;
 import com.google.common.collect.ImmutableMap;
 
@@ -12,12 +11,13 @@ import dev.cel.common.types.OptionalType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.StructType;
 import dev.cel.common.types.StructTypeReference;
+import dev.kaptan.cel.type.DeclaredType;
 
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The objects among declared types, by name, for the checker. */
+/** Provides the declared object types to the type checker, by name. */
 final class DeclaredTypeProvider implements CelTypeProvider {
 
     private final ImmutableMap<String, CelType> objects;
@@ -26,7 +26,7 @@ final class DeclaredTypeProvider implements CelTypeProvider {
         this.objects = ImmutableMap.copyOf(objects);
     }
 
-    /** The checker's type for a declared one. The objects within it are added to the map. */
+    /** Converts a declared type to the checker's type and adds its object types to the map. */
     static CelType of(DeclaredType type, Map<String, CelType> objects) {
         return switch (type.kind()) {
             case DYNAMIC -> SimpleType.DYN;

@@ -4,19 +4,19 @@ import dev.kaptan.cel.value.CostBudget;
 
 import org.jspecify.annotations.Nullable;
 
-/** A part of a program that has a value. Immutable: what changes is in the frame. */
+/** A node of a compiled CEL program. Nodes are immutable, and evaluation state is in the frame. */
 interface EvalNode {
 
     /**
-     * What one evaluation works with.
+     * The state of one evaluation.
      *
-     * @param slots the values of variables, null where one has none
+     * @param slots the variable values, null if unbound
      */
     record Frame(@Nullable Object[] slots, CostBudget budget) {}
 
     Object evaluate(Frame frame);
 
-    /** A value that is always the same. */
+    /** A constant value. */
     record Constant(Object value) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {

@@ -1,8 +1,5 @@
 package dev.kaptan.cel.program;
 
-import dev.kaptan.cel.library.FunctionLibrary;
-import dev.kaptan.cel.type.DeclaredType;
-import dev.kaptan.cel.value.CelException;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
@@ -13,6 +10,9 @@ import dev.cel.compiler.CelCompiler;
 import dev.cel.compiler.CelCompilerFactory;
 import dev.cel.parser.CelMacro;
 import dev.cel.parser.CelStandardMacro;
+import dev.kaptan.cel.library.FunctionLibrary;
+import dev.kaptan.cel.type.DeclaredType;
+import dev.kaptan.cel.value.CelException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +23,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The variables that expressions may use. Compiles such expressions. */
+/** A CEL environment: declares variables and compiles expressions that use them. */
 public final class ExpressionEnvironment {
 
-    private static final int LONGEST = 100_000;
-    private static final int DEEPEST = 250;
+    private static final int MAX_EXPRESSION_LENGTH = 100_000;
+    private static final int MAX_RECURSION_DEPTH = 250;
 
     private static final Pattern NULL = Pattern.compile("\\bnull\\b");
 
@@ -35,23 +35,23 @@ public final class ExpressionEnvironment {
     private final List<String> names;
     private final CelCompiler compiler;
 
-    /** The known types where expressions can make objects of others; null where they cannot. */
+    /** The declared object types if expressions may construct objects, otherwise null. */
     private final @Nullable Map<String, CelType> objects;
 
     public ExpressionEnvironment(Map<String, DeclaredType> variables) {
         this(variables, false, List.of());
     }
 
-    /** An environment whose expressions may also use {@code cel.bind()}. */
+    /** Creates an environment that also supports {@code cel.bind()}. */
     public static ExpressionEnvironment withBindings(Map<String, DeclaredType> variables) {
         return new ExpressionEnvironment(variables, false, List.of(ExtensionMacros.bind()));
     }
 
     /**
-     * An environment for expressions that say how an object changes: they can also make values of
-     * the types {@code Object}, {@code Object.spec} and so on, and {@code JSONPatch}.
+     * Creates an environment for mutation expressions, which can also construct {@code Object},
+     * nested types such as {@code Object.spec}, and {@code JSONPatch}.
      */
-    public static ExpressionEnvironment ofPatches(Map<String, DeclaredType> variables) {
+    public static ExpressionEnvironment forPatches(Map<String, DeclaredType> variables) {
         return new ExpressionEnvironment(variables, true, List.of());
     }
 
@@ -68,9 +68,11 @@ public final class ExpressionEnvironment {
                         .addMacros(macros)
                         .addFunctionDeclarations(FunctionsHolder.FUNCTIONS);
         if (patches) {
-            builder.addFunctionDeclarations(SignatureParser.functions(FunctionLibrary.ofPatches()));
+            builder.addFunctionDeclarations(
+                    SignatureParser.functions(FunctionLibrary.patchDeclarations()));
         }
-        variables.forEach((name, type) -> builder.addVar(name, DeclaredTypeProvider.of(type, objects)));
+        variables.forEach(
+                (name, type) -> builder.addVar(name, DeclaredTypeProvider.of(type, objects)));
         this.objects = patches ? Map.copyOf(objects) : null;
         this.compiler = builder.setTypeProvider(new DeclaredTypeProvider(objects)).build();
     }
@@ -85,15 +87,15 @@ public final class ExpressionEnvironment {
                 .enableHeterogeneousNumericComparisons(true)
                 .enableOptionalSyntax(true)
                 .populateMacroCalls(false)
-                .maxExpressionCodePointSize(LONGEST)
-                .maxParseRecursionDepth(DEEPEST)
+                .maxExpressionCodePointSize(MAX_EXPRESSION_LENGTH)
+                .maxParseRecursionDepth(MAX_RECURSION_DEPTH)
                 .build();
     }
 
     /**
      * Compiles an expression.
      *
-     * @throws CompileException if it has no meaning here
+     * @throws CompileException if it is invalid in this environment
      */
     public CelProgram compile(String expression) throws CompileException {
         CelValidationResult result = compilerOf(expression).compile(expression);
@@ -110,7 +112,7 @@ public final class ExpressionEnvironment {
                     planner.slotCount(),
                     names,
                     used(tree),
-                    shown(tree.getResultType()),
+                    typeName(tree.getResultType()),
                     new CostEstimator(tree, variables).total());
         } catch (CelException e) {
             throw new CompileException(CompileException.INSTANTIATION + e.getMessage());
@@ -119,7 +121,7 @@ public final class ExpressionEnvironment {
         }
     }
 
-    /** One that knows the types of the objects that the expression makes. */
+    /** Returns a compiler that knows the object types that the expression constructs. */
     private CelCompiler compilerOf(String expression) {
         if (objects == null) {
             return compiler;
@@ -129,8 +131,8 @@ public final class ExpressionEnvironment {
         return compiler.toCompilerBuilder().setTypeProvider(new DeclaredTypeProvider(all)).build();
     }
 
-    /** A type's name; cel-java calls that of null otherwise. */
-    static String shown(CelType type) {
+    /** Formats a type. cel-java uses a different name for the null type. */
+    static String typeName(CelType type) {
         return NULL.matcher(CelTypes.format(type)).replaceAll("null_type");
     }
 

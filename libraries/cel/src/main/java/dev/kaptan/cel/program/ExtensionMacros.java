@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Macros beside the standard ones: comprehensions over index and element or key and value, those of
- * optional values, and {@code sortBy}.
+ * The non-standard CEL macros: two-variable comprehensions, the macros for optional values, and
+ * {@code sortBy}.
  */
 final class ExtensionMacros {
 
-    /** Adds an entry to the map that a comprehension makes. */
+    /** The function that adds an entry to the map that a comprehension builds. */
     static final String INSERT = "@insert";
 
     private static final String ACCUMULATOR = "@result";
@@ -33,187 +33,205 @@ final class ExtensionMacros {
                 CelMacro.newReceiverMacro("transformList", 4, ExtensionMacros::transformList),
                 CelMacro.newReceiverMacro("transformMap", 3, ExtensionMacros::transformMap),
                 CelMacro.newReceiverMacro("transformMap", 4, ExtensionMacros::transformMap),
-                CelMacro.newReceiverMacro("transformMapEntry", 3, ExtensionMacros::transformMapEntry),
-                CelMacro.newReceiverMacro("transformMapEntry", 4, ExtensionMacros::transformMapEntry),
+                CelMacro.newReceiverMacro(
+                        "transformMapEntry", 3, ExtensionMacros::transformMapEntry),
+                CelMacro.newReceiverMacro(
+                        "transformMapEntry", 4, ExtensionMacros::transformMapEntry),
                 CelMacro.newReceiverMacro("optMap", 2, (f, t, a) -> optMap(f, t, a, true)),
                 CelMacro.newReceiverMacro("optFlatMap", 2, (f, t, a) -> optMap(f, t, a, false)),
                 CelMacro.newReceiverMacro("sortBy", 2, ExtensionMacros::sortBy));
     }
 
-    /** {@code cel.bind(name, value, expression)}, which names a value for an expression. */
+    /**
+     * Returns the macro {@code cel.bind(name, value, expression)}, which binds a local variable.
+     */
     static CelMacro bind() {
         return CelMacro.newReceiverMacro("bind", 3, ExtensionMacros::bind);
     }
 
     private static Optional<CelExpr> bind(
-            CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> arguments) {
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> arguments) {
         if (target.getKind() != Kind.IDENT || !target.ident().name().equals("cel")) {
             return Optional.empty();
         }
         CelExpr variable = arguments.getFirst();
         if (variable.getKind() != Kind.IDENT) {
             return Optional.of(
-                    make.reportError("cel.bind() variable names must be simple identifiers"));
+                    factory.reportError("cel.bind() variable names must be simple identifiers"));
         }
         return Optional.of(
-                make.fold(
+                factory.fold(
                         "#unused",
-                        make.newList(),
+                        factory.newList(),
                         variable.ident().name(),
                         arguments.get(1),
-                        make.newBoolLiteral(false),
-                        make.copy(variable),
+                        factory.newBoolLiteral(false),
+                        factory.copy(variable),
                         arguments.get(2)));
     }
 
-    private record ComprehensionBuilder(CelMacroExprFactory make, CelExpr range, List<CelExpr> arguments) {
+    private record ComprehensionBuilder(
+            CelMacroExprFactory factory, CelExpr range, List<CelExpr> arguments) {
 
         CelExpr accumulator() {
-            return make.newIdentifier(ACCUMULATOR);
+            return factory.newIdentifier(ACCUMULATOR);
         }
 
         Optional<CelExpr> fold(CelExpr start, CelExpr condition, CelExpr step, CelExpr result) {
             for (CelExpr variable : arguments.subList(0, 2)) {
                 if (variable.getKind() != Kind.IDENT) {
-                    return Optional.of(make.reportError("argument must be a simple name"));
+                    return Optional.of(factory.reportError("argument must be a simple name"));
                 }
             }
             String first = arguments.get(0).ident().name();
             String second = arguments.get(1).ident().name();
             if (first.equals(second)) {
-                return Optional.of(make.reportError("duplicate variable name: " + first));
+                return Optional.of(factory.reportError("duplicate variable name: " + first));
             }
             return Optional.of(
-                    make.fold(first, second, range, ACCUMULATOR, start, condition, step, result));
+                    factory.fold(
+                            first, second, range, ACCUMULATOR, start, condition, step, result));
         }
 
-        /** The step where the filter holds, if there is one in the third of four arguments. */
+        /** Guards the step with the filter, which is the third argument if there are four. */
         CelExpr filtered(CelExpr step) {
             return arguments.size() < 4
                     ? step
-                    : make.newGlobalCall("_?_:_", arguments.get(2), step, accumulator());
+                    : factory.newGlobalCall("_?_:_", arguments.get(2), step, accumulator());
         }
     }
 
     private static Optional<CelExpr> all(
-            CelMacroExprFactory make, CelExpr range, ImmutableList<CelExpr> arguments) {
-        var loop = new ComprehensionBuilder(make, range, arguments);
-        return loop.fold(
-                make.newBoolLiteral(true),
-                make.newGlobalCall("@not_strictly_false", loop.accumulator()),
-                make.newGlobalCall("_&&_", loop.accumulator(), arguments.get(2)),
-                loop.accumulator());
+            CelMacroExprFactory factory, CelExpr range, ImmutableList<CelExpr> arguments) {
+        var comprehensionBuilder = new ComprehensionBuilder(factory, range, arguments);
+        return comprehensionBuilder.fold(
+                factory.newBoolLiteral(true),
+                factory.newGlobalCall("@not_strictly_false", comprehensionBuilder.accumulator()),
+                factory.newGlobalCall("_&&_", comprehensionBuilder.accumulator(), arguments.get(2)),
+                comprehensionBuilder.accumulator());
     }
 
     private static Optional<CelExpr> exists(
-            CelMacroExprFactory make, CelExpr range, ImmutableList<CelExpr> arguments) {
-        var loop = new ComprehensionBuilder(make, range, arguments);
-        return loop.fold(
-                make.newBoolLiteral(false),
-                make.newGlobalCall(
-                        "@not_strictly_false", make.newGlobalCall("!_", loop.accumulator())),
-                make.newGlobalCall("_||_", loop.accumulator(), arguments.get(2)),
-                loop.accumulator());
+            CelMacroExprFactory factory, CelExpr range, ImmutableList<CelExpr> arguments) {
+        var comprehensionBuilder = new ComprehensionBuilder(factory, range, arguments);
+        return comprehensionBuilder.fold(
+                factory.newBoolLiteral(false),
+                factory.newGlobalCall(
+                        "@not_strictly_false",
+                        factory.newGlobalCall("!_", comprehensionBuilder.accumulator())),
+                factory.newGlobalCall("_||_", comprehensionBuilder.accumulator(), arguments.get(2)),
+                comprehensionBuilder.accumulator());
     }
 
     private static Optional<CelExpr> existsOne(
-            CelMacroExprFactory make, CelExpr range, ImmutableList<CelExpr> arguments) {
-        var loop = new ComprehensionBuilder(make, range, arguments);
-        CelExpr more = make.newGlobalCall("_+_", loop.accumulator(), make.newIntLiteral(1));
-        return loop.fold(
-                make.newIntLiteral(0),
-                make.newBoolLiteral(true),
-                make.newGlobalCall("_?_:_", arguments.get(2), more, loop.accumulator()),
-                make.newGlobalCall("_==_", loop.accumulator(), make.newIntLiteral(1)));
+            CelMacroExprFactory factory, CelExpr range, ImmutableList<CelExpr> arguments) {
+        var comprehensionBuilder = new ComprehensionBuilder(factory, range, arguments);
+        CelExpr more =
+                factory.newGlobalCall(
+                        "_+_", comprehensionBuilder.accumulator(), factory.newIntLiteral(1));
+        return comprehensionBuilder.fold(
+                factory.newIntLiteral(0),
+                factory.newBoolLiteral(true),
+                factory.newGlobalCall(
+                        "_?_:_", arguments.get(2), more, comprehensionBuilder.accumulator()),
+                factory.newGlobalCall(
+                        "_==_", comprehensionBuilder.accumulator(), factory.newIntLiteral(1)));
     }
 
     private static Optional<CelExpr> transformList(
-            CelMacroExprFactory make, CelExpr range, ImmutableList<CelExpr> arguments) {
-        var loop = new ComprehensionBuilder(make, range, arguments);
-        CelExpr element = make.newList(arguments.getLast());
-        return loop.fold(
-                make.newList(),
-                make.newBoolLiteral(true),
-                loop.filtered(make.newGlobalCall("_+_", loop.accumulator(), element)),
-                loop.accumulator());
+            CelMacroExprFactory factory, CelExpr range, ImmutableList<CelExpr> arguments) {
+        var comprehensionBuilder = new ComprehensionBuilder(factory, range, arguments);
+        CelExpr element = factory.newList(arguments.getLast());
+        return comprehensionBuilder.fold(
+                factory.newList(),
+                factory.newBoolLiteral(true),
+                comprehensionBuilder.filtered(
+                        factory.newGlobalCall("_+_", comprehensionBuilder.accumulator(), element)),
+                comprehensionBuilder.accumulator());
     }
 
     private static Optional<CelExpr> transformMap(
-            CelMacroExprFactory make, CelExpr range, ImmutableList<CelExpr> arguments) {
+            CelMacroExprFactory factory, CelExpr range, ImmutableList<CelExpr> arguments) {
         return map(
-                make,
+                factory,
                 range,
                 arguments,
-                (loop, value) ->
-                        make.newGlobalCall(
-                                INSERT, loop.accumulator(), make.copy(arguments.get(0)), value));
+                (comprehensionBuilder, value) ->
+                        factory.newGlobalCall(
+                                INSERT,
+                                comprehensionBuilder.accumulator(),
+                                factory.copy(arguments.get(0)),
+                                value));
     }
 
     private static Optional<CelExpr> transformMapEntry(
-            CelMacroExprFactory make, CelExpr range, ImmutableList<CelExpr> arguments) {
+            CelMacroExprFactory factory, CelExpr range, ImmutableList<CelExpr> arguments) {
         return map(
-                make,
+                factory,
                 range,
                 arguments,
-                (loop, entry) -> make.newGlobalCall(INSERT, loop.accumulator(), entry));
+                (comprehensionBuilder, entry) ->
+                        factory.newGlobalCall(INSERT, comprehensionBuilder.accumulator(), entry));
     }
 
     private static Optional<CelExpr> map(
-            CelMacroExprFactory make,
+            CelMacroExprFactory factory,
             CelExpr range,
             List<CelExpr> arguments,
             BiFunction<ComprehensionBuilder, CelExpr, CelExpr> insert) {
-        var loop = new ComprehensionBuilder(make, range, arguments);
-        return loop.fold(
-                make.newMap(),
-                make.newBoolLiteral(true),
-                loop.filtered(insert.apply(loop, arguments.getLast())),
-                loop.accumulator());
+        var comprehensionBuilder = new ComprehensionBuilder(factory, range, arguments);
+        return comprehensionBuilder.fold(
+                factory.newMap(),
+                factory.newBoolLiteral(true),
+                comprehensionBuilder.filtered(
+                        insert.apply(comprehensionBuilder, arguments.getLast())),
+                comprehensionBuilder.accumulator());
     }
 
     /** {@code target.hasValue() ? optional.of(bind(variable, target.value())) : none}. */
     private static Optional<CelExpr> optMap(
-            CelMacroExprFactory make,
+            CelMacroExprFactory factory,
             CelExpr target,
             ImmutableList<CelExpr> arguments,
             boolean wrap) {
         CelExpr variable = arguments.getFirst();
         if (variable.getKind() != Kind.IDENT) {
-            return Optional.of(make.reportError("argument must be a simple name"));
+            return Optional.of(factory.reportError("argument must be a simple name"));
         }
         CelExpr bound =
-                make.fold(
+                factory.fold(
                         "#unused",
-                        make.newList(),
+                        factory.newList(),
                         variable.ident().name(),
-                        make.newReceiverCall("value", make.copy(target)),
-                        make.newBoolLiteral(false),
-                        make.copy(variable),
+                        factory.newReceiverCall("value", factory.copy(target)),
+                        factory.newBoolLiteral(false),
+                        factory.copy(variable),
                         arguments.get(1));
         return Optional.of(
-                make.newGlobalCall(
+                factory.newGlobalCall(
                         "_?_:_",
-                        make.newReceiverCall("hasValue", target),
-                        wrap ? make.newGlobalCall("optional.of", bound) : bound,
-                        make.newGlobalCall("optional.none")));
+                        factory.newReceiverCall("hasValue", target),
+                        wrap ? factory.newGlobalCall("optional.of", bound) : bound,
+                        factory.newGlobalCall("optional.none")));
     }
 
     private static Optional<CelExpr> sortBy(
-            CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> arguments) {
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> arguments) {
         CelExpr variable = arguments.getFirst();
         if (variable.getKind() != Kind.IDENT) {
-            return Optional.of(make.reportError("sortBy(): variable must be a simple name"));
+            return Optional.of(factory.reportError("sortBy(): variable must be a simple name"));
         }
-        CelExpr accumulator = make.newIdentifier(ACCUMULATOR);
+        CelExpr accumulator = factory.newIdentifier(ACCUMULATOR);
         CelExpr keys =
-                make.fold(
+                factory.fold(
                         variable.ident().name(),
-                        make.copy(target),
+                        factory.copy(target),
                         ACCUMULATOR,
-                        make.newList(),
-                        make.newBoolLiteral(true),
-                        make.newGlobalCall("_+_", accumulator, make.newList(arguments.get(1))),
-                        make.newIdentifier(ACCUMULATOR));
-        return Optional.of(make.newReceiverCall("@sortBy", target, keys));
+                        factory.newList(),
+                        factory.newBoolLiteral(true),
+                        factory.newGlobalCall(
+                                "_+_", accumulator, factory.newList(arguments.get(1))),
+                        factory.newIdentifier(ACCUMULATOR));
+        return Optional.of(factory.newReceiverCall("@sortBy", target, keys));
     }
 }

@@ -1,10 +1,5 @@
 package dev.kaptan.cel.program;
 
-import dev.kaptan.cel.library.FormatClause;
-import dev.kaptan.cel.library.GoDurations;
-import dev.kaptan.cel.library.GoTimes;
-import dev.kaptan.cel.library.RegexFunctions;
-import dev.kaptan.cel.value.CelException;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelSourceLocation;
 import dev.cel.common.ast.CelConstant;
@@ -16,6 +11,11 @@ import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.cel.common.ast.CelExprVisitor;
 import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
+import dev.kaptan.cel.library.FormatClause;
+import dev.kaptan.cel.library.GoDurations;
+import dev.kaptan.cel.library.GoTimes;
+import dev.kaptan.cel.library.RegexFunctions;
+import dev.kaptan.cel.value.CelException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Finds literals that would fail in every evaluation: patterns, durations, times, formats. */
+/**
+ * Rejects literals that would fail in every evaluation: regular expressions, durations, timestamps
+ * and format strings.
+ */
 final class LiteralValidator extends CelExprVisitor {
 
     private final CelAbstractSyntaxTree tree;
@@ -52,11 +55,11 @@ final class LiteralValidator extends CelExprVisitor {
             case "timestamp" -> literal(call, "timestamp", GoTimes::parse);
             case "format" -> {
                 format(expr, call);
-                // What is formatted may be of different types.
+                // The arguments of format may have different types.
                 return;
             }
             default -> {
-                // Other functions take every value of their types.
+                // Other functions accept any value of their parameter types.
             }
         }
         super.visit(expr, call);
@@ -67,7 +70,7 @@ final class LiteralValidator extends CelExprVisitor {
         CelType first = null;
         for (int index = 0; index < list.elements().size(); index++) {
             CelExpr element = list.elements().get(index);
-            first = sameAs(first, element, list.optionalIndices().contains(index));
+            first = requireSameType(first, element, list.optionalIndices().contains(index));
         }
         super.visit(expr, list);
     }
@@ -77,22 +80,27 @@ final class LiteralValidator extends CelExprVisitor {
         CelType key = null;
         CelType value = null;
         for (CelMap.Entry entry : map.entries()) {
-            key = sameAs(key, entry.key(), false);
-            value = sameAs(value, entry.value(), entry.optionalEntry());
+            key = requireSameType(key, entry.key(), false);
+            value = requireSameType(value, entry.value(), entry.optionalEntry());
         }
         super.visit(expr, map);
     }
 
-    /** Refuses an element whose type is not that of the first one, which is returned. */
-    private CelType sameAs(@Nullable CelType first, CelExpr element, boolean optional) {
+    /**
+     * Reports an element whose type differs from the first element's, and returns the first type.
+     */
+    private CelType requireSameType(@Nullable CelType first, CelExpr element, boolean optional) {
         CelType type = tree.getTypeOrThrow(element.id());
-        boolean known = optional && !type.parameters().isEmpty(); // dyn and null have none
+        // dyn and null have no type parameters
+        boolean known = optional && !type.parameters().isEmpty();
         CelType content = known ? type.parameters().getFirst() : type;
         if (first != null && !first.equals(content)) {
             error(
                     element,
                     "expected type '%s' but found '%s'"
-                            .formatted(ExpressionEnvironment.shown(first), ExpressionEnvironment.shown(content)));
+                            .formatted(
+                                    ExpressionEnvironment.typeName(first),
+                                    ExpressionEnvironment.typeName(content)));
         }
         return first == null ? content : first;
     }
@@ -121,7 +129,7 @@ final class LiteralValidator extends CelExprVisitor {
         List<CelExpr> arguments = call.args().getFirst().list().elements();
         List<FormatClause> clauses;
         try {
-            clauses = FormatClause.read(format.constant().stringValue());
+            clauses = FormatClause.parse(format.constant().stringValue());
         } catch (CelException e) {
             error(expr, String.valueOf(e.getMessage()));
             return;
@@ -130,7 +138,7 @@ final class LiteralValidator extends CelExprVisitor {
         for (int index = 0; index < Math.min(needed, arguments.size()); index++) {
             CelType type = tree.getTypeOrThrow(arguments.get(index).id());
             String wrong =
-                    type.kind() == CelKind.DYN ? null : clauses.get(index).objectionTo(type.name());
+                    type.kind() == CelKind.DYN ? null : clauses.get(index).typeError(type.name());
             if (wrong != null) {
                 error(arguments.get(index), "error during formatting: " + wrong);
             }

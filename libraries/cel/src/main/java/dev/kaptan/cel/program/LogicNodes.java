@@ -3,12 +3,12 @@ package dev.kaptan.cel.program;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.OptionalValue;
 
-/** Operators that do not need the value of all their operands. */
+/** The evaluation nodes for short-circuiting operators. */
 final class LogicNodes {
 
     private LogicNodes() {}
 
-    private static boolean truth(Object value) {
+    private static boolean asBoolean(Object value) {
         if (value instanceof Boolean truth) {
             return truth;
         }
@@ -16,40 +16,42 @@ final class LogicNodes {
     }
 
     /**
-     * {@code &&} and {@code ||}: one operand that decides is enough, also where the other one
+     * {@code &&} and {@code ||}. One decisive operand determines the result even if the other
      * fails.
      *
-     * @param deciding false for {@code &&}, true for {@code ||}
+     * @param shortCircuitValue false for {@code &&}, true for {@code ||}
      */
-    record AndOr(EvalNode left, EvalNode right, boolean deciding) implements EvalNode {
+    record AndOr(EvalNode left, EvalNode right, boolean shortCircuitValue) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {
             boolean first;
             try {
-                first = truth(left.evaluate(frame));
+                first = asBoolean(left.evaluate(frame));
             } catch (CelException failure) {
-                if (truth(right.evaluate(frame)) == deciding) {
-                    return deciding;
+                if (asBoolean(right.evaluate(frame)) == shortCircuitValue) {
+                    return shortCircuitValue;
                 }
                 throw failure;
             }
-            return first == deciding ? deciding : (Object) truth(right.evaluate(frame));
+            return first == shortCircuitValue
+                    ? shortCircuitValue
+                    : (Object) asBoolean(right.evaluate(frame));
         }
     }
 
     record Conditional(EvalNode condition, EvalNode then, EvalNode otherwise) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {
-            return truth(condition.evaluate(frame))
+            return asBoolean(condition.evaluate(frame))
                     ? then.evaluate(frame)
                     : otherwise.evaluate(frame);
         }
     }
 
     /**
-     * {@code or} and {@code orValue} of optional values.
+     * The optional functions {@code or} and {@code orValue}.
      *
-     * @param unwrap whether the content is wanted, not the optional value
+     * @param unwrap whether to return the content instead of the optional
      */
     record OptionalOr(EvalNode optional, EvalNode otherwise, boolean unwrap) implements EvalNode {
         @Override
@@ -65,7 +67,7 @@ final class LogicNodes {
         }
     }
 
-    /** Whether a loop goes on: a failed condition does not end it. */
+    /** A comprehension's loop condition. An error does not end the loop. */
     record NotStrictlyFalse(EvalNode operand) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {

@@ -1,5 +1,13 @@
 package dev.kaptan.cel.program;
 
+import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.ast.CelConstant;
+import dev.cel.common.ast.CelExpr;
+import dev.cel.common.ast.CelExpr.CelCall;
+import dev.cel.common.ast.CelExpr.CelComprehension;
+import dev.cel.common.ast.CelExpr.CelMap;
+import dev.cel.common.ast.CelExpr.CelSelect;
+import dev.cel.common.ast.CelExpr.CelStruct;
 import dev.kaptan.cel.library.FunctionLibrary;
 import dev.kaptan.cel.library.LibraryFunction;
 import dev.kaptan.cel.program.AccessNodes.FieldSelection;
@@ -20,14 +28,6 @@ import dev.kaptan.cel.value.CelNull;
 import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.TypeValue;
 import dev.kaptan.cel.value.UInt;
-import dev.cel.common.CelAbstractSyntaxTree;
-import dev.cel.common.ast.CelConstant;
-import dev.cel.common.ast.CelExpr;
-import dev.cel.common.ast.CelExpr.CelCall;
-import dev.cel.common.ast.CelExpr.CelComprehension;
-import dev.cel.common.ast.CelExpr.CelMap;
-import dev.cel.common.ast.CelExpr.CelSelect;
-import dev.cel.common.ast.CelExpr.CelStruct;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,10 +35,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Turns a checked syntax tree into nodes that evaluate. */
+/** Converts a type-checked syntax tree into evaluation nodes. */
 final class ProgramPlanner {
 
-    /** Functions whose value is computed once where their argument is a literal. */
+    /** The functions that are constant-folded if their argument is a literal. */
     private static final Set<String> CONVERSIONS =
             Set.of(
                     "bool",
@@ -57,7 +57,7 @@ final class ProgramPlanner {
     private int slotCount;
 
     /**
-     * @param variables the names of the variables, whose values are in the first slots
+     * @param variables the variable names, which occupy the first slots
      */
     ProgramPlanner(CelAbstractSyntaxTree tree, List<String> variables) {
         this.tree = tree;
@@ -67,13 +67,15 @@ final class ProgramPlanner {
     }
 
     /**
+     * Builds the root node.
+     *
      * @throws dev.kaptan.cel.value.CelException if a literal cannot be converted
      */
     EvalNode plan() {
         return plan(tree.getExpr());
     }
 
-    /** How many slots the plan needs. */
+    /** Returns the number of slots that the plan needs. */
     int slotCount() {
         return slotCount;
     }
@@ -106,7 +108,7 @@ final class ProgramPlanner {
         };
     }
 
-    /** A variable; other names that the checker let pass are types. */
+    /** Resolves a variable. Any other name that passed the checker is a type. */
     private EvalNode name(String name) {
         Integer slot = slots.get(name);
         return slot == null ? new Constant(new TypeValue(name)) : new Variable(name, slot);

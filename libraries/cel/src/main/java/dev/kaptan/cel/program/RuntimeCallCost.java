@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a call costs with its actual arguments, as upstream charges it. Results are not known yet:
- * {@code join} is charged for what it joins.
+ * The runtime cost of a call with its actual arguments, as upstream charges it. The result is not
+ * known yet, so {@code join} is charged for its inputs.
  */
 @FunctionalInterface
 interface RuntimeCallCost {
@@ -24,7 +24,8 @@ interface RuntimeCallCost {
         return switch (function) {
             case "_==_", "_!=_", "_<_", "_<=_", "_>_", "_>=_" ->
                     in -> text(Math.min(CelValues.size(in[0]), CelValues.size(in[1])));
-            case "_+_" -> in -> isText(in[0]) ? text(CelValues.size(in[0]) + CelValues.size(in[1])) : 1;
+            case "_+_" ->
+                    in -> isText(in[0]) ? text(CelValues.size(in[0]) + CelValues.size(in[1])) : 1;
             case "@in" -> in -> in[1] instanceof List<?> list ? list.size() : 1;
             case "matches", "find", "findAll" ->
                     in -> text(1 + CelValues.size(in[0])) * regex(CelValues.size(in[1]));
@@ -65,7 +66,7 @@ interface RuntimeCallCost {
         return (long) Math.ceil(characters * REGEX_CHARACTER);
     }
 
-    /** The cost of walking through everything within a value. */
+    /** Returns the cost of traversing a value recursively. */
     private static long traversal(Object value) {
         return switch (value) {
             case String text -> (long) (CelValues.size(text) * CHARACTER);

@@ -1,6 +1,5 @@
 package dev.kaptan.cel.program;
 
-import dev.kaptan.cel.library.FunctionLibrary.Declaration;
 import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.types.CelType;
@@ -10,13 +9,14 @@ import dev.cel.common.types.OpaqueType;
 import dev.cel.common.types.OptionalType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.TypeParamType;
+import dev.kaptan.cel.library.FunctionLibrary.Declaration;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the libraries' signatures, {@code list(T).(int, int) list(T)}. */
+/** Parses function signatures such as {@code list(T).(int, int) list(T)}. */
 final class SignatureParser {
 
     private final String text;
@@ -26,7 +26,7 @@ final class SignatureParser {
         this.text = text;
     }
 
-    /** One declaration for each function, with all its overloads. */
+    /** Returns one declaration per function, with all its overloads. */
     static List<CelFunctionDecl> functions(List<Declaration> declarations) {
         Map<String, List<CelOverloadDecl>> overloads = new LinkedHashMap<>();
         for (Declaration declaration : declarations) {
@@ -39,7 +39,7 @@ final class SignatureParser {
                 .toList();
     }
 
-    /** The identifier of an overload, by which costs are told apart. */
+    /** Returns the overload ID, which cost estimation uses to tell overloads apart. */
     static String id(String function, String signature) {
         return function + " " + signature;
     }
@@ -98,7 +98,7 @@ final class SignatureParser {
         };
     }
 
-    /** A dot belongs to a name unless the parameters follow it. */
+    /** A dot is part of a name unless the parameter list follows it. */
     private boolean isName(int index) {
         char unit = text.charAt(index);
         return Character.isLetterOrDigit(unit)
@@ -106,7 +106,7 @@ final class SignatureParser {
                 || unit == '.' && text.charAt(index + 1) != '(';
     }
 
-    /** The type of this name; one capital letter is any type. */
+    /** Returns the named type. A single capital letter is a type parameter. */
     static CelType simple(String name) {
         return switch (name) {
             case "dyn" -> SimpleType.DYN;

@@ -1,7 +1,6 @@
 /**
- * Compiles expressions and evaluates them. Parser and type checker are cel-java's; what an
- * expression costs and computes is decided here (docs/adr/0017). The types of cel-java are not seen
- * outside.
+ * Compiles and evaluates CEL expressions. cel-java parses and type-checks them; evaluation and cost
+ * are implemented here (docs/adr/0017). No cel-java type is exposed outside this package.
  */
 @NullMarked
 package dev.kaptan.cel.program;

@@ -27,32 +27,32 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Writes what an expression made as JSON. A value that is in many places is written as often, so a
- * short expression can stand for any amount of text.
+ * Converts a CEL value to JSON, with a size limit. Shared values are written repeatedly, so a short
+ * expression could otherwise produce unlimited output.
  */
 public final class CelJsonConverter {
 
-    /** The size of the largest request. */
-    private static final long MOST_BYTES = 3 * 1024 * 1024;
+    /** The maximum request size. */
+    private static final long MAX_BYTES = 3 * 1024 * 1024;
 
     private long bytes;
 
     private CelJsonConverter() {}
 
     /**
-     * A tree of its own, as the parser would read it.
+     * Returns an independent JSON tree, as the parser would produce it.
      *
-     * @throws CelException if JSON has no such value, or it is too large for a request
+     * @throws CelException if the value has no JSON form or exceeds the request size limit
      */
     public static JsonNode of(Object value) {
         return Json.parse(Json.bytes(new CelJsonConverter().node(value)));
     }
 
-    /** A lower bound of the size is enough. */
+    /** A lower bound on the size is sufficient. */
     private void count(String text) {
         bytes += text.length() + 1;
-        if (bytes > MOST_BYTES) {
-            throw new CelException("the value has more than " + MOST_BYTES + " bytes as JSON");
+        if (bytes > MAX_BYTES) {
+            throw new CelException("the value has more than " + MAX_BYTES + " bytes as JSON");
         }
     }
 

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Names of properties as names of fields: {@code a-b} is {@code a__dash__b} in expressions (<a
- * href="https://kubernetes.io/docs/reference/using-api/cel/#escaping">escaping</a>).
+ * Escapes property names for CEL, such as {@code a-b} to {@code a__dash__b} (<a
+ * href="https://kubernetes.io/docs/reference/using-api/cel/#escaping">escaping rules</a>).
  */
 public final class FieldNameEscaping {
 
@@ -38,7 +38,7 @@ public final class FieldNameEscaping {
 
     private FieldNameEscaping() {}
 
-    /** The name in expressions; null if the property cannot be named there. */
+    /** Returns the escaped name, or null if CEL cannot access the property. */
     public static @Nullable String escape(String property) {
         if (RESERVED.contains(property)) {
             return "__" + property + "__";

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.AbstractList;
 import java.util.RandomAccess;
 
-/** A list whose elements stay JSON until they are read. */
+/** A CEL list that converts its JSON elements on access. */
 class JsonList extends AbstractList<Object> implements RandomAccess {
 
     private final JsonNode json;

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
 
-/** A JSON object as a map. */
+/** A CEL map backed by a JSON object. */
 record JsonMap(JsonNode json, @Nullable SchemaType type) implements MapValue {
 
     @Override

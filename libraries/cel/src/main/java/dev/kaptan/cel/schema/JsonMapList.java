@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A list of the type {@code map}: elements are told apart by their keys, and those of the right
- * side of {@code +} replace those of the left.
+ * A list with {@code x-kubernetes-list-type: map}. Elements are identified by their keys, and with
+ * {@code +} the right side's elements replace the left side's.
  */
 final class JsonMapList extends JsonList implements MergingList {
 
@@ -43,7 +43,7 @@ final class JsonMapList extends JsonList implements MergingList {
 
     @Override
     public List<Object> merge(List<?> other, CostBudget budget) {
-        budget.work(size() + (long) other.size());
+        budget.chargeWork(size() + (long) other.size());
         var merged = new ArrayList<Object>(this);
         Map<List<@Nullable Object>, Integer> places = new HashMap<>();
         for (int index = 0; index < merged.size(); index++) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A JSON object with declared properties. Others are no fields, but they count where objects are
- * compared: they go by the name that they have in JSON.
+ * A CEL object backed by JSON with declared properties. Undeclared properties are not fields, but
+ * equality compares them under their JSON names.
  */
 record JsonObject(JsonNode json, SchemaType type) implements ObjectValue {
 

@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A list of the type {@code set}: the order does not matter, and {@code +} adds what is missing.
+ * A list with {@code x-kubernetes-list-type: set}. Equality ignores order, and {@code +} appends
+ * only missing elements.
  */
 final class JsonSet extends JsonList implements MergingList {
 

@@ -14,12 +14,12 @@ import tools.jackson.databind.JsonNode;
 import java.util.Base64;
 import java.util.Objects;
 
-/** Makes values of JSON, those within lists, maps and objects when they are asked for. */
+/** Converts JSON to CEL values. Nested values are converted on access. */
 public final class JsonValues {
 
     private JsonValues() {}
 
-    /** The value of JSON without a schema: objects are maps, numbers are int or double. */
+    /** Converts JSON without a schema: objects become maps, and numbers become int or double. */
     public static Object of(JsonNode json) {
         return switch (json.getNodeType()) {
             case NULL, MISSING -> CelNull.NULL;
@@ -31,7 +31,7 @@ public final class JsonValues {
         };
     }
 
-    /** Of an element or the value of an entry, whose schema may be unknown. */
+    /** Converts an element or entry value, whose schema may be null. */
     static Object of(JsonNode json, @Nullable SchemaType type) {
         return type == null ? of(json) : typed(json, type);
     }
@@ -71,20 +71,20 @@ public final class JsonValues {
     private static Object scalar(JsonNode json, String type) {
         try {
             return switch (type) {
-                case "int" -> json.isNumber() ? json.longValue() : wrong(json, type);
-                case "double" -> json.isNumber() ? json.doubleValue() : wrong(json, type);
-                case "bool" -> json.isBoolean() ? json.booleanValue() : wrong(json, type);
+                case "int" -> json.isNumber() ? json.longValue() : typeMismatch(json, type);
+                case "double" -> json.isNumber() ? json.doubleValue() : typeMismatch(json, type);
+                case "bool" -> json.isBoolean() ? json.booleanValue() : typeMismatch(json, type);
                 case "bytes" -> new BytesValue(Base64.getDecoder().decode(json.asString()));
                 case "google.protobuf.Duration" -> GoDurations.parse(json.asString());
                 case "google.protobuf.Timestamp" -> timestamp(json.asString());
-                default -> json.isString() ? json.stringValue() : wrong(json, type);
+                default -> json.isString() ? json.stringValue() : typeMismatch(json, type);
             };
         } catch (IllegalArgumentException e) {
             throw new CelException("invalid data, " + e.getMessage());
         }
     }
 
-    private static Object wrong(JsonNode json, String type) {
+    private static Object typeMismatch(JsonNode json, String type) {
         throw new CelException(
                 "invalid data, expected " + type + ", got " + json.getNodeType().name());
     }

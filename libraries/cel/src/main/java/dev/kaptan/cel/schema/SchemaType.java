@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A structural schema as expressions see it: the type of its values, and how they are read.
- * Properties without a schema of their own do not exist there.
+ * The CEL type of a structural schema, with the conversion of its values. Properties without a
+ * schema are not accessible.
  */
 public final class SchemaType {
 
-    /** What objects that a rule is about are called in messages. */
+    /** The type name of {@code self} in error messages. */
     public static final String SELF = "selfType";
 
-    /** How the elements of a list are told apart. */
+    /** The {@code x-kubernetes-list-type}, which determines how elements are identified. */
     enum ListType {
         ATOMIC,
         SET,
@@ -29,7 +29,9 @@ public final class SchemaType {
     }
 
     /**
-     * @param jsonName the property that a field stands for
+     * A field of an object type.
+     *
+     * @param jsonName the unescaped property name
      */
     record Field(String jsonName, SchemaType type) {}
 
@@ -63,28 +65,28 @@ public final class SchemaType {
     }
 
     /**
-     * The type of a schema.
+     * Derives the type of a schema.
      *
-     * @param name what objects of this type are called in messages; those within it add to it
-     * @param resource whether it is a whole resource, which has {@code apiVersion}, {@code kind}
-     *     and the name in {@code metadata} whatever the schema says
-     * @return null if expressions cannot see such values
+     * @param name the type name for error messages, which nested types extend
+     * @param resource whether it is a whole resource, which always has {@code apiVersion}, {@code
+     *     kind} and the name in {@code metadata}
+     * @return null if CEL cannot access such values
      */
     public static @Nullable SchemaType of(ObjectNode schema, String name, boolean resource) {
         return SchemaTypeReader.read(schema, name, resource);
     }
 
-    /** The type to declare a variable with. */
+    /** Returns the type for a variable declaration. */
     public DeclaredType declared() {
         return declared;
     }
 
-    /** The type of elements or of the values of a map. */
+    /** Returns the type of a list's elements or a map's values. */
     public @Nullable SchemaType element() {
         return element;
     }
 
-    /** The type of a property by its name in JSON; null if expressions cannot see it. */
+    /** Returns a property's type by its JSON name, or null if CEL cannot access it. */
     public @Nullable SchemaType property(String jsonName) {
         for (Field field : fields.values()) {
             if (field.jsonName().equals(jsonName)) {
@@ -98,14 +100,14 @@ public final class SchemaType {
         return fields.get(name);
     }
 
-    /** The fields by the names of their properties. */
+    /** Returns the CEL field names by JSON property name. */
     Map<String, String> namesByProperty() {
         var names = new HashMap<String, String>();
         fields.forEach((name, field) -> names.merge(field.jsonName(), name, SchemaType::escaped));
         return names;
     }
 
-    /** Of two names of one property, the escaped one. */
+    /** Returns the escaped one of a property's two names. */
     private static String escaped(String one, String other) {
         return one.length() > other.length() ? one : other;
     }
@@ -123,15 +125,15 @@ public final class SchemaType {
     }
 
     /**
-     * A value of this schema for use in expressions. The JSON may not change while it is used.
+     * Converts JSON to a CEL value. The JSON must not change while the value is in use.
      *
-     * @throws dev.kaptan.cel.value.CelException if the value is none of this schema
+     * @throws dev.kaptan.cel.value.CelException if it does not match the schema
      */
     public Object valueOf(JsonNode json) {
         return JsonValues.of(json, this);
     }
 
-    /** The same type with other fields, for readers that build it in steps. */
+    /** Returns the declared type of each field. */
     static Map<String, DeclaredType> declared(Map<String, Field> fields) {
         var types = new LinkedHashMap<String, DeclaredType>();
         fields.forEach((name, field) -> types.put(name, field.type().declared()));

@@ -15,20 +15,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads types off schemas. The sizes are upstream's: what is not bounded may fill a request of 3
- * MiB, with the smallest JSON that each value takes.
+ * Derives CEL types from schemas. As upstream, an unbounded value is assumed to fill a 3 MiB
+ * request with the smallest possible JSON.
  */
 final class SchemaTypeReader {
 
-    static final long LARGEST_REQUEST = 3 * 1024 * 1024;
-    private static final long LONGEST_TEXT = LARGEST_REQUEST - 2;
+    static final long MAX_REQUEST_BYTES = 3 * 1024 * 1024;
+    private static final long MAX_STRING_BYTES = MAX_REQUEST_BYTES - 2;
     private static final int BYTES_IN_CHARACTER = 4;
 
     private SchemaTypeReader() {}
 
     static @Nullable SchemaType read(ObjectNode schema, String name, boolean resource) {
         if (schema.path("x-kubernetes-int-or-string").asBoolean(false)) {
-            return simple(schema, DeclaredType.dynamic(LONGEST_TEXT));
+            return simple(schema, DeclaredType.dynamic(MAX_STRING_BYTES));
         }
         ObjectNode whole = resource ? withMetadata(schema) : schema;
         return switch (whole.path("type").asString("")) {
@@ -61,7 +61,11 @@ final class SchemaTypeReader {
         if (element == null) {
             return null;
         }
-        long most = limit(schema, "maxItems", LONGEST_TEXT / (element.declared().smallest() + 1));
+        long most =
+                limit(
+                        schema,
+                        "maxItems",
+                        MAX_STRING_BYTES / (element.declared().minSerializedSize() + 1));
         return new SchemaType(
                 DeclaredType.list(element.declared(), most), schema, element, Map.of());
     }
@@ -72,7 +76,10 @@ final class SchemaTypeReader {
             return null;
         }
         long most =
-                limit(schema, "maxProperties", LONGEST_TEXT / (element.declared().smallest() + 6));
+                limit(
+                        schema,
+                        "maxProperties",
+                        MAX_STRING_BYTES / (element.declared().minSerializedSize() + 6));
         return new SchemaType(
                 DeclaredType.map(element.declared(), most), schema, element, Map.of());
     }
@@ -96,11 +103,11 @@ final class SchemaTypeReader {
                 fields.put(field, new Field(jsonName, type));
             }
             if (jsonName.equals("namespace")) {
-                // Reserved once, and usable both ways since.
+                // This word used to be reserved, so both the escaped and the plain name work.
                 fields.put(jsonName, new Field(jsonName, type));
             }
             if (required.contains(jsonName) && !part.has("default")) {
-                smallest += jsonName.length() + type.declared().smallest() + 4;
+                smallest += jsonName.length() + type.declared().minSerializedSize() + 4;
             }
         }
         var declared = DeclaredType.object(name, SchemaType.declared(fields), smallest);
@@ -115,20 +122,20 @@ final class SchemaTypeReader {
     private static DeclaredType text(ObjectNode schema) {
         return switch (schema.path("format").asString("")) {
             case "byte" ->
-                    DeclaredType.scalar("bytes", limit(schema, "maxLength", LONGEST_TEXT), 2);
+                    DeclaredType.scalar("bytes", limit(schema, "maxLength", MAX_STRING_BYTES), 2);
             case "duration" -> DeclaredType.scalar("google.protobuf.Duration", 32, 3);
             case "date" -> DeclaredType.scalar("google.protobuf.Timestamp", 12, 12);
             case "date-time" -> DeclaredType.scalar("google.protobuf.Timestamp", 32, 21);
-            default -> DeclaredType.scalar("string", longestText(schema), 2);
+            default -> DeclaredType.scalar("string", maxStringSize(schema), 2);
         };
     }
 
-    private static long longestText(ObjectNode schema) {
+    private static long maxStringSize(ObjectNode schema) {
         if (schema.path("maxLength").isIntegralNumber()) {
             return BYTES_IN_CHARACTER * limit(schema, "maxLength", 0);
         }
         return schema.path("enum").isEmpty()
-                ? LONGEST_TEXT
+                ? MAX_STRING_BYTES
                 : schema.path("enum")
                         .valueStream()
                         .mapToLong(value -> value.asString("").length())
@@ -136,7 +143,7 @@ final class SchemaTypeReader {
                         .orElse(0);
     }
 
-    /** The schema with what every resource has. */
+    /** Returns the schema with the fields that every resource has. */
     private static ObjectNode withMetadata(ObjectNode schema) {
         ObjectNode text = JsonNodeFactory.instance.objectNode().put("type", "string");
         ObjectNode whole = schema.objectNode();

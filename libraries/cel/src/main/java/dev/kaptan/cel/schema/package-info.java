@@ -1,6 +1,6 @@
 /**
- * What expressions see of objects with a schema: types, escaped names of fields, and values that
- * are read off the JSON when an expression asks for them.
+ * Adapts schema-typed objects to CEL: types, escaped field names, and values that are read lazily
+ * from JSON.
  */
 @NullMarked
 package dev.kaptan.cel.schema;

@@ -5,34 +5,33 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 
 /**
- * The type of a value in expressions, with bounds of its size, by which costs are estimated.
+ * A CEL type with the size bounds used for cost estimation (upstream's {@code DeclType}).
  *
- * @param name the type's name such as {@code int}; for objects and libraries' types one of their
- *     own
- * @param element what a list, a map or an optional value holds
- * @param fields the fields of an object by their names in expressions
- * @param most the most elements, characters or bytes that a value may have; 0 for what has no size
- * @param smallest the fewest bytes that a value takes in JSON
+ * @param name the type name, such as {@code int}; object and library types have unique names
+ * @param element the element type of a list, map or optional
+ * @param fields an object's fields by escaped name
+ * @param maxSize the maximum number of elements, characters or bytes, or 0 if the type has no size
+ * @param minSerializedSize the minimum size of a value in JSON, in bytes
  */
 public record DeclaredType(
         Kind kind,
         String name,
         @Nullable DeclaredType element,
         Map<String, DeclaredType> fields,
-        long most,
-        long smallest) {
+        long maxSize,
+        long minSerializedSize) {
 
-    /** How values of a type are made up. */
+    /** The kinds of CEL types. */
     public enum Kind {
-        /** Known when an expression runs, not before. */
+        /** Known only at runtime. */
         DYNAMIC,
         SCALAR,
         LIST,
-        /** From strings to values of one type. */
+        /** A map from strings to values of one type. */
         MAP,
         OBJECT,
         OPTIONAL,
-        /** Of a library, such as {@code kubernetes.Quantity}. */
+        /** A library type, such as {@code kubernetes.Quantity}. */
         NAMED
     }
 
@@ -41,50 +40,53 @@ public record DeclaredType(
     public static final DeclaredType INT = scalar("int", 0, 1);
     public static final DeclaredType DOUBLE = scalar("double", 0, 1);
 
-    /** A key of a map: its length counts for nothing. */
+    /** A map key, whose length is not counted. */
     public static final DeclaredType KEY = scalar("string", 0, 2);
 
     public DeclaredType {
         fields = Map.copyOf(fields);
     }
 
-    private static DeclaredType simple(Kind kind, String name, long most, long smallest) {
-        return new DeclaredType(kind, name, null, Map.of(), most, smallest);
+    private static DeclaredType simple(
+            Kind kind, String name, long maxSize, long minSerializedSize) {
+        return new DeclaredType(kind, name, null, Map.of(), maxSize, minSerializedSize);
     }
 
-    /** A type of the language without parts: {@code string}, {@code google.protobuf.Duration}. */
-    public static DeclaredType scalar(String name, long most, long smallest) {
-        return simple(Kind.SCALAR, name, most, smallest);
+    /** Creates a scalar type, such as {@code string} or {@code google.protobuf.Duration}. */
+    public static DeclaredType scalar(String name, long maxSize, long minSerializedSize) {
+        return simple(Kind.SCALAR, name, maxSize, minSerializedSize);
     }
 
-    /** A dynamic value of at most so many characters. */
-    public static DeclaredType dynamic(long most) {
-        return simple(Kind.DYNAMIC, "dyn", most, 1);
+    /** Creates a dynamic type with a maximum number of characters. */
+    public static DeclaredType dynamic(long maxSize) {
+        return simple(Kind.DYNAMIC, "dyn", maxSize, 1);
     }
 
-    /** A type that a library brings. */
+    /** Creates a library type. */
     public static DeclaredType named(String name) {
         return simple(Kind.NAMED, name, 0, 2);
     }
 
-    public static DeclaredType list(DeclaredType element, long most) {
-        return new DeclaredType(Kind.LIST, "list", element, Map.of(), most, 2);
+    public static DeclaredType list(DeclaredType element, long maxSize) {
+        return new DeclaredType(Kind.LIST, "list", element, Map.of(), maxSize, 2);
     }
 
-    public static DeclaredType map(DeclaredType value, long most) {
-        return new DeclaredType(Kind.MAP, "map", value, Map.of(), most, 2);
+    public static DeclaredType map(DeclaredType value, long maxSize) {
+        return new DeclaredType(Kind.MAP, "map", value, Map.of(), maxSize, 2);
     }
 
     /**
-     * @param name unlike that of every other type that one expression sees
+     * Creates an object type.
+     *
+     * @param name must be unique among the types that an expression uses
      */
     public static DeclaredType object(
-            String name, Map<String, DeclaredType> fields, long smallest) {
-        return new DeclaredType(Kind.OBJECT, name, null, fields, 0, smallest);
+            String name, Map<String, DeclaredType> fields, long minSerializedSize) {
+        return new DeclaredType(Kind.OBJECT, name, null, fields, 0, minSerializedSize);
     }
 
     public static DeclaredType optional(DeclaredType content) {
         return new DeclaredType(
-                Kind.OPTIONAL, "optional_type", content, Map.of(), content.most(), 0);
+                Kind.OPTIONAL, "optional_type", content, Map.of(), content.maxSize(), 0);
     }
 }

@@ -1,4 +1,4 @@
-/** Types that variables of expressions are declared with, and how large their values may get. */
+/** The declared types of CEL variables, with size bounds for their values. */
 @NullMarked
 package dev.kaptan.cel.type;
 

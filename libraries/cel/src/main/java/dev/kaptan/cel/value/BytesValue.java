@@ -5,7 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A sequence of bytes, which does not change. */
+/** An immutable CEL {@code bytes} value. */
 public final class BytesValue implements Comparable<BytesValue> {
 
     private final byte[] content;
@@ -32,7 +32,11 @@ public final class BytesValue implements Comparable<BytesValue> {
         return new BytesValue(both);
     }
 
-    /** The text that these bytes encode in UTF-8. */
+    /**
+     * Decodes the bytes as UTF-8.
+     *
+     * @throws CelException if they are not valid UTF-8
+     */
     public String decode() {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();

@@ -1,8 +1,8 @@
 package dev.kaptan.cel.value;
 
 /**
- * An expression came to no value: a missing key, a division by zero. Logical operators may absorb
- * it. It has no stack trace, for users cause it.
+ * A CEL evaluation error, such as a missing key or a division by zero. Logical operators may absorb
+ * it. It has no stack trace, because user input causes it.
  */
 public final class CelException extends RuntimeException {
 

@@ -1,6 +1,6 @@
 package dev.kaptan.cel.value;
 
-/** The language's {@code null}. */
+/** The CEL {@code null} value. */
 public enum CelNull {
     NULL;
 

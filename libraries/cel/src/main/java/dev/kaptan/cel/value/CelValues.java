@@ -7,14 +7,17 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 
-/** Equality, order and size of values, as the language defines them. */
+/** Equality, ordering and size of values, as CEL defines them. */
 public final class CelValues {
 
     private CelValues() {}
 
-    /** Whether two values are equal; numbers of all types by their amount, other types never. */
+    /**
+     * Returns whether two values are equal. Numbers compare by value across types; other values of
+     * different types are never equal.
+     */
     public static boolean equal(Object left, Object right, CostBudget budget) {
-        budget.work(1);
+        budget.chargeWork(1);
         return switch (left) {
             case Long one when right instanceof Long other -> one.longValue() == other.longValue();
             case String one when right instanceof String other -> equalText(one, other, budget);
@@ -34,7 +37,7 @@ public final class CelValues {
     }
 
     private static boolean equalText(String one, String other, CostBudget budget) {
-        budget.work(Math.min(one.length(), other.length()) / 16);
+        budget.chargeWork(Math.min(one.length(), other.length()) / 16);
         return one.equals(other);
     }
 
@@ -86,7 +89,8 @@ public final class CelValues {
         return fields == 0;
     }
 
-    private static boolean equalOptionals(OptionalValue one, OptionalValue other, CostBudget budget) {
+    private static boolean equalOptionals(
+            OptionalValue one, OptionalValue other, CostBudget budget) {
         return one.content() == null || other.content() == null
                 ? one.content() == other.content()
                 : equal(one.content(), other.content(), budget);
@@ -109,15 +113,15 @@ public final class CelValues {
     }
 
     /**
-     * The order of two values of one type, or of two numbers.
+     * Compares two values of the same type, or two numbers.
      *
-     * @throws CelException if they have none
+     * @throws CelException if they are not comparable
      */
     public static int compare(Object left, Object right, CostBudget budget) {
         return switch (left) {
             case Long one when right instanceof Long other -> Long.compare(one, other);
             case String one when right instanceof String other -> {
-                budget.work(Math.min(one.length(), other.length()) / 16);
+                budget.chargeWork(Math.min(one.length(), other.length()) / 16);
                 yield compareText(one, other);
             }
             case Boolean one when right instanceof Boolean other -> Boolean.compare(one, other);
@@ -130,7 +134,7 @@ public final class CelValues {
         };
     }
 
-    /** Whether a number is neither less, equal nor greater than another. */
+    /** Returns whether two numbers are unordered because one is NaN. */
     public static boolean unordered(Object left, Object right) {
         return isNaN(left) || isNaN(right);
     }
@@ -156,7 +160,7 @@ public final class CelValues {
         };
     }
 
-    /** By code point, as UTF-8 orders texts; Java orders by UTF-16 unit. */
+    /** Compares by code point, which matches UTF-8 order. Java compares UTF-16 units. */
     private static int compareText(String one, String other) {
         int length = Math.min(one.length(), other.length());
         for (int index = 0; index < length; index++) {
@@ -173,7 +177,7 @@ public final class CelValues {
         return Integer.compare(one.length(), other.length());
     }
 
-    /** What {@code size()} answers; 1 for values that have no size. */
+    /** Returns the result of {@code size()}, or 1 for values without a size. */
     public static long size(Object value) {
         return switch (value) {
             case String text -> text.codePointCount(0, text.length());
@@ -185,7 +189,8 @@ public final class CelValues {
     }
 
     /**
-     * Whether a value is the empty one of its type, which {@code optional.ofNonZeroValue} drops.
+     * Returns whether the value is its type's zero value, which {@code optional.ofNonZeroValue}
+     * drops.
      */
     public static boolean isZero(Object value) {
         return switch (value) {

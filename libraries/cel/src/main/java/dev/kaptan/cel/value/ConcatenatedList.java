@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.RandomAccess;
 
 /**
- * The result of joining lists. Lists that grew out of each other share their elements, so that a
- * comprehension which adds one element a step does not copy all of them each time.
+ * The result of list concatenation. Successive results share their storage, so a comprehension that
+ * appends one element per step does not copy the list each time.
  */
 public final class ConcatenatedList extends AbstractList<Object> implements RandomAccess {
 
@@ -19,14 +19,14 @@ public final class ConcatenatedList extends AbstractList<Object> implements Rand
         this.size = elements.size();
     }
 
-    /** Both lists, one after the other. */
+    /** Concatenates two lists. */
     public static List<Object> join(List<?> first, List<?> second, CostBudget budget) {
-        budget.work(second.size());
+        budget.chargeWork(second.size());
         if (first instanceof ConcatenatedList grown && grown.size == grown.elements.size()) {
             grown.elements.addAll(second);
             return new ConcatenatedList(grown.elements);
         }
-        budget.work(first.size());
+        budget.chargeWork(first.size());
         var elements = new ArrayList<Object>(first.size() + second.size() + 8);
         elements.addAll(first);
         elements.addAll(second);

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An object that an expression made: {@code Object.spec{replicas: 3}} or {@code JSONPatch{op:
- * 'remove', path: '/spec'}}.
+ * An object that a CEL expression constructs, such as {@code Object.spec{replicas: 3}} or {@code
+ * JSONPatch{op: 'remove', path: '/spec'}}.
  *
- * @param values by the names of fields, in their order
+ * @param values the values by field name, in order
  */
-public record ConstructedObject(String typeName, Map<String, Object> values) implements ObjectValue {
+public record ConstructedObject(String typeName, Map<String, Object> values)
+        implements ObjectValue {
 
     public ConstructedObject {
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
@@ -31,10 +32,11 @@ public record ConstructedObject(String typeName, Map<String, Object> values) imp
     }
 
     /**
-     * What is wrong with the types of the objects within: that of the field {@code spec} of {@code
-     * Object} is {@code Object.spec}. The checker lets others pass, as upstream's does.
+     * Returns an error for each nested object with the wrong type name. For example, the field
+     * {@code spec} of {@code Object} must be an {@code Object.spec}. As upstream, the type checker
+     * does not enforce this.
      */
-    public List<String> misplacedTypes() {
+    public List<String> typeErrors() {
         var wrong = new ArrayList<String>();
         check(this, typeName, wrong);
         return wrong;
@@ -53,7 +55,7 @@ public record ConstructedObject(String typeName, Map<String, Object> values) imp
             case List<?> list -> list.forEach(each -> check(each, expected, wrong));
             case LiteralMap map -> map.values().forEach(each -> check(each, expected, wrong));
             default -> {
-                // Only objects that expressions make have such types.
+                // Only constructed objects have such types.
             }
         }
     }

@@ -1,13 +1,13 @@
 package dev.kaptan.cel.value;
 
 /**
- * What one evaluation has cost and may cost. Costs are upstream's units of about 50 ns. Work counts
- * the elements and characters that are touched where upstream charges one unit for all of them; it
- * has a limit of its own, so that no expression holds a thread for long. For one thread.
+ * Tracks and limits the cost of one evaluation, in upstream's units of about 50 ns. A separate work
+ * limit counts the elements and characters of operations that upstream charges as one unit, so that
+ * no expression occupies a thread for long. Not thread-safe.
  */
 public final class CostBudget {
 
-    private static final long MOST_WORK = 50_000_000;
+    private static final long MAX_WORK = 50_000_000;
 
     private final long limit;
     private long cost;
@@ -17,15 +17,15 @@ public final class CostBudget {
         this.limit = limit;
     }
 
-    /** The units spent so far. */
+    /** Returns the cost so far. */
     public long cost() {
         return cost;
     }
 
     /**
-     * Spends units.
+     * Charges cost units.
      *
-     * @throws CostExceededException if there are not so many left
+     * @throws CostExceededException if the limit is exceeded
      */
     public void charge(long units) {
         cost += units;
@@ -34,10 +34,14 @@ public final class CostBudget {
         }
     }
 
-    /** Notes that so many elements or characters are about to be touched. */
-    public void work(long steps) {
+    /**
+     * Charges for elements or characters about to be processed.
+     *
+     * @throws CostExceededException if the work limit is exceeded
+     */
+    public void chargeWork(long steps) {
         work += steps;
-        if (work > MOST_WORK || work < 0) {
+        if (work > MAX_WORK || work < 0) {
             throw new CostExceededException();
         }
     }

@@ -1,6 +1,6 @@
 package dev.kaptan.cel.value;
 
-/** An evaluation was stopped because it cost too much. No operator of the language absorbs it. */
+/** Thrown when an evaluation exceeds its cost budget. No CEL operator absorbs it. */
 public final class CostExceededException extends RuntimeException {
 
     public CostExceededException() {

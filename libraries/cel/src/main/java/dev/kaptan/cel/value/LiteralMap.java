@@ -8,13 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A map that an expression made. */
+/** A map that a CEL expression constructs. */
 public final class LiteralMap implements MapValue {
 
     private final Map<Object, Object> values = new HashMap<>();
     private final List<Object> keys = new ArrayList<>();
 
-    /** Adds an entry while the map is made; a key that is there keeps its place. */
+    /** Adds an entry during construction. An existing key keeps its position. */
     public LiteralMap put(Object key, Object value) {
         if (values.put(canonical(key), value) == null) {
             keys.add(key);
@@ -41,7 +41,7 @@ public final class LiteralMap implements MapValue {
         return keys;
     }
 
-    /** The form that is the same for all numbers of one value. */
+    /** Normalizes a key, so that equal numbers of different types are the same key. */
     private static Object canonical(Object key) {
         return switch (key) {
             case UInt number when number.bits() >= 0 -> number.bits();

@@ -2,19 +2,22 @@ package dev.kaptan.cel.value;
 
 import org.jspecify.annotations.Nullable;
 
-/** A map. Keys are strings, numbers or bools; {@code 1}, {@code 1u} and {@code 1.0} are one key. */
+/**
+ * A CEL map. Keys are strings, numbers or bools; {@code 1}, {@code 1u} and {@code 1.0} are the same
+ * key.
+ */
 public interface MapValue {
 
-    /** The value of a key; null where there is none. */
+    /** Returns the value for a key, or null if it is absent. */
     @Nullable Object get(Object key);
 
-    /** Whether there is such a key, which {@code in} asks. */
+    /** Returns whether the key exists, for the {@code in} operator. */
     default boolean contains(Object key) {
         return get(key) != null;
     }
 
     int size();
 
-    /** All keys, in a stable order. */
+    /** Returns all keys in a stable order. */
     Iterable<Object> keys();
 }

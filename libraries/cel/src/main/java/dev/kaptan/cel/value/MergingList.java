@@ -3,8 +3,8 @@ package dev.kaptan.cel.value;
 import java.util.List;
 
 /**
- * A list whose elements are told apart by value or by keys ({@code x-kubernetes-list-type} {@code
- * set} and {@code map}): equal in any order, and {@code +} merges.
+ * A list with {@code x-kubernetes-list-type} {@code set} or {@code map}. Equality ignores order,
+ * and {@code +} merges.
  */
 public interface MergingList extends List<Object> {
 

@@ -1,8 +1,8 @@
 package dev.kaptan.cel.value;
 
-/** A value of a type that a library or a schema adds. Its {@code equals} is the language's. */
+/** A value of a library or schema type. Its {@code equals} implements CEL equality. */
 public interface NamedValue {
 
-    /** The name that the type has in expressions, such as {@code net.IP}. */
+    /** Returns the CEL type name, such as {@code net.IP}. */
     String typeName();
 }

@@ -2,12 +2,12 @@ package dev.kaptan.cel.value;
 
 import org.jspecify.annotations.Nullable;
 
-/** A value with fields that are known by their names, as an object with declared properties. */
+/** A CEL value with named fields, such as an object with declared properties. */
 public interface ObjectValue extends NamedValue {
 
-    /** The value of a field by its name in expressions; null where it is not set. */
+    /** Returns a field by its escaped name, or null if it is unset. */
     @Nullable Object field(String name);
 
-    /** The names of the fields that are set. */
+    /** Returns the names of the fields that are set. */
     Iterable<String> fields();
 }

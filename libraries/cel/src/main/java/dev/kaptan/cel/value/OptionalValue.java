@@ -2,7 +2,7 @@ package dev.kaptan.cel.value;
 
 import org.jspecify.annotations.Nullable;
 
-/** A value that may be missing. */
+/** A CEL optional value. */
 public record OptionalValue(@Nullable Object content) implements NamedValue {
 
     public static final OptionalValue NONE = new OptionalValue(null);
@@ -11,7 +11,11 @@ public record OptionalValue(@Nullable Object content) implements NamedValue {
         return new OptionalValue(content);
     }
 
-    /** The content; an error where there is none. */
+    /**
+     * Returns the content.
+     *
+     * @throws CelException if the optional is empty
+     */
     public Object get() {
         if (content == null) {
             throw new CelException("optional.none() dereference");

@@ -6,14 +6,16 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 
-/** What {@code type()} answers; parameters of lists and maps are not part of it. */
+/**
+ * The result of the CEL function {@code type()}. It omits the type parameters of lists and maps.
+ */
 public record TypeValue(String name) {
 
     public static TypeValue of(Object value) {
         return new TypeValue(nameOf(value));
     }
 
-    /** The name of a value's type: {@code int}, {@code google.protobuf.Duration}. */
+    /** Returns a value's type name, such as {@code int} or {@code google.protobuf.Duration}. */
     public static String nameOf(Object value) {
         return switch (value) {
             case Long number -> "int";

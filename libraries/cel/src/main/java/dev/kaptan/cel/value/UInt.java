@@ -2,7 +2,7 @@ package dev.kaptan.cel.value;
 
 import java.math.BigInteger;
 
-/** An unsigned 64-bit number, kept in a long's bits. */
+/** An unsigned 64-bit integer, stored in the bits of a long. */
 public record UInt(long bits) implements Comparable<UInt> {
 
     @Override
@@ -10,7 +10,7 @@ public record UInt(long bits) implements Comparable<UInt> {
         return Long.compareUnsigned(bits, other.bits);
     }
 
-    /** The nearest double. */
+    /** Returns the nearest double. */
     public double toDouble() {
         return bits >= 0 ? bits : new BigInteger(toString()).doubleValue();
     }

@@ -6,18 +6,18 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** Values as text, as Go writes them. */
+/** Formats CEL values as Go does. */
 public final class ValueFormatter {
 
     private static final DateTimeFormatter SECONDS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss");
 
-    /** Numbers from this power of ten on are written with an exponent. */
-    private static final int MOST_PLAIN = 6;
+    /** Numbers from this power of ten upward are written with an exponent. */
+    private static final int EXPONENT_THRESHOLD = 6;
 
     private ValueFormatter() {}
 
-    /** A scalar as {@code string()} converts it; other values in some readable form. */
+    /** Formats a scalar as {@code string()} does, and other values in a readable form. */
     public static String of(Object value) {
         return switch (value) {
             case Double number -> of(number.doubleValue());
@@ -28,7 +28,7 @@ public final class ValueFormatter {
         };
     }
 
-    /** The shortest digits that give the number back, as Go's format {@code %g}. */
+    /** Formats the shortest representation that round-trips, like Go's {@code %g}. */
     public static String of(double number) {
         if (Double.isNaN(number)) {
             return "NaN";
@@ -43,7 +43,7 @@ public final class ValueFormatter {
         var exact = new BigDecimal(Double.toString(Math.abs(number))).stripTrailingZeros();
         String digits = exact.unscaledValue().toString();
         int exponent = digits.length() - exact.scale() - 1;
-        return exponent >= -4 && exponent < MOST_PLAIN
+        return exponent >= -4 && exponent < EXPONENT_THRESHOLD
                 ? sign + exact.toPlainString()
                 : sign + scientific(digits, exponent);
     }
@@ -54,14 +54,14 @@ public final class ValueFormatter {
         return digits.charAt(0) + fraction + "e" + (exponent < 0 ? "-" : "+") + power;
     }
 
-    /** Seconds with as many decimals as needed: {@code 5400s}, {@code 1.5s}. */
+    /** Formats seconds with as many decimals as needed, such as {@code 5400s} or {@code 1.5s}. */
     public static String of(Duration duration) {
         var seconds = BigDecimal.valueOf(duration.getSeconds());
         var exact = seconds.add(BigDecimal.valueOf(duration.getNano(), 9));
         return (exact.signum() == 0 ? "0" : exact.stripTrailingZeros().toPlainString()) + "s";
     }
 
-    /** RFC 3339 with as many decimals as needed and the offset that was given. */
+    /** Formats as RFC 3339, with as many decimals as needed and the original offset. */
     public static String of(OffsetDateTime time) {
         String decimals = "";
         if (time.getNano() != 0) {

@@ -1,6 +1,6 @@
 /**
- * What expressions compute with: values, their equality, order and type, and the budget that their
- * evaluation may spend. Bool, string, double, list and map are Java's own; int is {@code Long}.
+ * CEL runtime values with their equality, ordering and types, and the evaluation budget. bool,
+ * string, double, list and map use Java types, and int is {@code Long}.
  */
 @NullMarked
 package dev.kaptan.cel.value;

@@ -1,10 +1,10 @@
 package dev.kaptan.cel.device;
 
-import dev.kaptan.api.model.quantity.Quantity;
-import dev.kaptan.cel.device.DeviceSelector.DeviceSelectorException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.quantity.Quantity;
+import dev.kaptan.cel.device.DeviceSelector.DeviceSelectorException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,12 +44,12 @@ class DeviceSelectorTest {
                 "device.attributes['dra.example.com'].sets.exists(s, s == 'b')",
                 "!device.allowMultipleAllocations"
             })
-    void selects(String expression) {
+    void selectsMatchingDevices(String expression) {
         assertThat(DeviceSelector.compile(expression).selects(DEVICE, cost -> {})).isTrue();
     }
 
     @Test
-    void saysWhatIsWrongInUpstreamsWords() {
+    void reportsErrorsWithUpstreamsMessages() {
         assertThatThrownBy(() -> DeviceSelector.compile("1"))
                 .isInstanceOf(DeviceSelectorException.class)
                 .hasMessage("must evaluate to bool or the unknown type, not int");
@@ -65,10 +65,10 @@ class DeviceSelectorTest {
     }
 
     @Test
-    void knowsWhatCostsTooMuch() {
-        assertThat(DeviceSelector.compile("device.driver == 'a'").isTooCostly()).isFalse();
+    void detectsExpressionsAboveTheCostLimit() {
+        assertThat(DeviceSelector.compile("device.driver == 'a'").exceedsCostLimit()).isFalse();
         var loop = "device.attributes.all(a, %s)";
         var nested = loop.formatted(loop.formatted(loop.formatted(loop.formatted("a != ''"))));
-        assertThat(DeviceSelector.compile(nested).isTooCostly()).isTrue();
+        assertThat(DeviceSelector.compile(nested).exceedsCostLimit()).isTrue();
     }
 }

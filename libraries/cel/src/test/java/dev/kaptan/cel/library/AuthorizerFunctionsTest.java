@@ -1,14 +1,14 @@
 package dev.kaptan.cel.library;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.cel.library.AuthorizationCheck.Attribute;
 import dev.kaptan.cel.library.AuthorizationCheck.Decision;
 import dev.kaptan.cel.program.ExpressionEnvironment;
 import dev.kaptan.cel.type.DeclaredType;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.CostBudget;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,30 +18,32 @@ import java.util.Map;
 
 class AuthorizerFunctionsTest {
 
-    private static final ExpressionEnvironment LANGUAGE =
-            new ExpressionEnvironment(Map.of("authorizer", DeclaredType.named(AuthorizationCheck.AUTHORIZER)));
+    private static final ExpressionEnvironment ENVIRONMENT =
+            new ExpressionEnvironment(
+                    Map.of("authorizer", DeclaredType.named(AuthorizationCheck.AUTHORIZER)));
 
-    /** The reason is the question. */
+    /** The fake authorizer returns the check's attributes as its reason. */
     private static Object evaluate(String expression) throws Exception {
         var authorizer =
                 AuthorizationCheck.authorizer(
-                        (check, verb) -> new Decision(true, verb + " " + asked(check)));
-        return LANGUAGE.compile(expression)
+                        (check, verb) -> new Decision(true, verb + " " + describe(check)));
+        return ENVIRONMENT
+                .compile(expression)
                 .evaluate(Map.of("authorizer", authorizer), new CostBudget(1_000_000));
     }
 
-    private static String asked(AuthorizationCheck check) {
+    private static String describe(AuthorizationCheck check) {
         var text = new StringBuilder();
-        for (var part : Attribute.values()) {
-            if (!check.get(part).isEmpty()) {
-                text.append(part).append('=').append(check.get(part)).append(' ');
+        for (var attribute : Attribute.values()) {
+            if (!check.get(attribute).isEmpty()) {
+                text.append(attribute).append('=').append(check.get(attribute)).append(' ');
             }
         }
         return text.toString().strip();
     }
 
     @Test
-    void asksAboutAllThatTheExpressionSays() throws Exception {
+    void passesAllAttributesToTheAuthorizer() throws Exception {
         assertThat(
                         evaluate(
                                 "authorizer.serviceAccount('ns', 'robot').group('apps')"
@@ -66,7 +68,7 @@ class AuthorizerFunctionsTest {
                 "serviceAccount('a', 'not@valid').path('/') | Invalid service account name",
                 "serviceAccount('a.b', 'c').path('/') | Invalid service account namespace"
             })
-    void refusesQuestionsThatWouldBeOthers(String steps, String message) {
+    void rejectsChecksWithInvalidAttributes(String steps, String message) {
         assertThatThrownBy(() -> evaluate("authorizer." + steps + ".check('get').allowed()"))
                 .isInstanceOf(CelException.class)
                 .hasMessage(message);

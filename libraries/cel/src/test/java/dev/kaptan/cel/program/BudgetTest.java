@@ -1,19 +1,19 @@
 package dev.kaptan.cel.program;
 
-import dev.kaptan.cel.value.CostBudget;
-import dev.kaptan.cel.value.CostExceededException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cel.value.CostBudget;
+import dev.kaptan.cel.value.CostExceededException;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Map;
 
-/** Expressions that are small and would do much. */
+/** Short expressions that would be expensive to evaluate. */
 class BudgetTest {
 
-    private static final long LIMIT_OF_CALL = 1_000_000;
+    private static final long PER_CALL_LIMIT = 1_000_000;
     private static final String MANY = "lists.range(100000)";
 
     @ParameterizedTest
@@ -33,10 +33,10 @@ class BudgetTest {
                 "sets.equivalent(" + MANY + ", " + MANY + ")",
                 MANY + ".exists(a, " + MANY + " != " + MANY + ")"
             })
-    void stopsBeforeAThreadIsBusyForLong(String expression) throws CompileException {
+    void abortsBeforeOccupyingAThreadForLong(String expression) throws CompileException {
         CelProgram program = new ExpressionEnvironment(Map.of()).compile(expression);
 
-        assertThatThrownBy(() -> program.evaluate(Map.of(), new CostBudget(LIMIT_OF_CALL)))
+        assertThatThrownBy(() -> program.evaluate(Map.of(), new CostBudget(PER_CALL_LIMIT)))
                 .isInstanceOf(CostExceededException.class);
     }
 }

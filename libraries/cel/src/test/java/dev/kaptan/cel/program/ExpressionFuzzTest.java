@@ -1,11 +1,11 @@
 package dev.kaptan.cel.program;
 
-import dev.kaptan.cel.value.CelException;
-import dev.kaptan.cel.value.CostBudget;
-import dev.kaptan.cel.value.CostExceededException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cel.value.CelException;
+import dev.kaptan.cel.value.CostBudget;
+import dev.kaptan.cel.value.CostExceededException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Whatever is written, there is a value or an error that names it. */
+/** Any input yields a value or a CEL error. */
 class ExpressionFuzzTest {
 
-    private static final ExpressionEnvironment NOTHING = new ExpressionEnvironment(Map.of());
+    private static final ExpressionEnvironment EMPTY_ENVIRONMENT =
+            new ExpressionEnvironment(Map.of());
     private static final int ROUNDS = Integer.getInteger("kaptan.fuzz.rounds", 3_000);
 
-    /** The same for every build: what a new one finds must not stop somebody else's work. */
+    /** A fixed seed, so that a new finding does not break an unrelated build. */
     private static final long SEED = Long.getLong("kaptan.fuzz.seed", 1);
 
     private static final List<String> SPLICES =
@@ -60,17 +61,17 @@ class ExpressionFuzzTest {
                     "\ud83d");
 
     @Test
-    void changedExpressionsHaveAValueOrAnError() {
+    void mutatedExpressionsYieldAValueOrAnError() {
         var random = new SplittableRandom(SEED);
         List<String> known =
                 ExpressionTableTest.rows().map(ExpressionTableTest.Row::expression).toList();
         for (int round = 0; round < ROUNDS; round++) {
-            String expression = changed(known.get(random.nextInt(known.size())), known, random);
+            String expression = mutate(known.get(random.nextInt(known.size())), known, random);
             assertThat(ends(expression)).as("seed %d: %s", SEED, expression).isTrue();
         }
     }
 
-    private static String changed(String text, List<String> known, SplittableRandom random) {
+    private static String mutate(String text, List<String> known, SplittableRandom random) {
         int from = random.nextInt(text.length() + 1);
         int to = Math.min(text.length(), from + random.nextInt(4));
         String splice =
@@ -82,14 +83,14 @@ class ExpressionFuzzTest {
 
     private static boolean ends(String expression) {
         try {
-            NOTHING.compile(expression).evaluate(Map.of(), new CostBudget(100_000));
+            EMPTY_ENVIRONMENT.compile(expression).evaluate(Map.of(), new CostBudget(100_000));
             return true;
         } catch (CompileException | CelException | CostExceededException e) {
             return e.getMessage() != null;
         }
     }
 
-    /** A conversion of a constant is carried out while the expression is compiled. */
+    /** The conversion of a constant runs at compile time. */
     @ParameterizedTest
     @ValueSource(
             strings = {"bool", "bytes", "double", "duration", "int", "string", "timestamp", "uint"})
@@ -100,21 +101,21 @@ class ExpressionFuzzTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[?null]", "{?'a': null}", "[?dyn(1)]", "{?'a': dyn(1)}"})
-    void optionalPartsOfOtherTypesAreErrors(String expression) {
+    void optionalElementsOfOtherTypesAreErrors(String expression) {
         assertThat(ends(expression)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"(", "[", "!", "-", "{'a':", "1+", "true&&", "true?true:", "a.", "[0]["})
-    void refusesExpressionsThatNestWithoutEnd(String part) {
-        assertThatThrownBy(() -> NOTHING.compile(part.repeat(30_000)))
+    void rejectsExcessivelyNestedExpressions(String part) {
+        assertThatThrownBy(() -> EMPTY_ENVIRONMENT.compile(part.repeat(30_000)))
                 .isInstanceOf(CompileException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"+1", "&&true", "||true", "==1", ".size()", "[0]", ".a"})
-    void longChainsHaveAValueOrAnError(String part) {
+    void longChainsYieldAValueOrAnError(String part) {
         assertThat(ends("1" + part.repeat(10_000))).isTrue();
         assertThat(ends("dyn(1)" + part.repeat(240))).isTrue();
         assertThat(ends("[dyn(1)].map(a, a" + part.repeat(240) + ")")).isTrue();

@@ -1,9 +1,9 @@
 package dev.kaptan.cel.program;
 
-import dev.kaptan.cel.value.CelException;
-import dev.kaptan.cel.value.CostBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cel.value.CelException;
+import dev.kaptan.cel.value.CostBudget;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,16 +16,20 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What Kubernetes 1.36 answers to some 460 expressions; the table's first line says how. */
+/**
+ * Compares about 460 expressions with the results of Kubernetes 1.36. The table's first line says
+ * how they were recorded.
+ */
 class ExpressionTableTest {
 
-    private static final ExpressionEnvironment NOTHING = new ExpressionEnvironment(Map.of());
+    private static final ExpressionEnvironment EMPTY_ENVIRONMENT =
+            new ExpressionEnvironment(Map.of());
 
     /**
-     * Refused too, in other words: cel-java names the condition's type, and other tokens that could
-     * follow.
+     * Also rejected, but with a different message: cel-java names the condition's type and lists
+     * other expected tokens.
      */
-    private static final Set<String> OTHER_WORDS = Set.of("1 ? 2 : 3", "[1,2][0:1]");
+    private static final Set<String> DIFFERENT_MESSAGES = Set.of("1 ? 2 : 3", "[1,2][0:1]");
 
     record Row(String expression, String result) {}
 
@@ -38,7 +42,7 @@ class ExpressionTableTest {
                     .skip(2)
                     .map(line -> line.split("\t"))
                     .map(cells -> new Row(unescaped(cells[0]), unescaped(cells[1])))
-                    .filter(row -> !OTHER_WORDS.contains(row.expression()));
+                    .filter(row -> !DIFFERENT_MESSAGES.contains(row.expression()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -59,14 +63,14 @@ class ExpressionTableTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void everyExpressionMeansWhatItMeansUpstream(Row row) {
-        assertThat(answer(row.expression())).isEqualTo(row.result());
+    void everyExpressionEvaluatesAsUpstream(Row row) {
+        assertThat(evaluate(row.expression())).isEqualTo(row.result());
     }
 
-    static String answer(String expression) {
+    static String evaluate(String expression) {
         CelProgram program;
         try {
-            program = NOTHING.compile(expression);
+            program = EMPTY_ENVIRONMENT.compile(expression);
         } catch (CompileException e) {
             return String.valueOf(e.getMessage())
                     .replace("compilation failed: ", "compile error: ")

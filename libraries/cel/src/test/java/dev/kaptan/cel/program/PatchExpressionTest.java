@@ -1,13 +1,13 @@
 package dev.kaptan.cel.program;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cel.schema.CelJsonConverter;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.ConstructedObject;
 import dev.kaptan.cel.value.CostBudget;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,7 @@ import java.util.Map;
 
 class PatchExpressionTest {
 
-    private static final ExpressionEnvironment PATCHES = ExpressionEnvironment.ofPatches(Map.of());
+    private static final ExpressionEnvironment PATCHES = ExpressionEnvironment.forPatches(Map.of());
 
     private static Object value(String expression) throws CompileException {
         return PATCHES.compile(expression).evaluate(Map.of(), new CostBudget(100_000));
@@ -48,7 +48,7 @@ class PatchExpressionTest {
                 "JSONPatch{op: 'a', value: 1} == JSONPatch{op: 'a', value: '1'}|bool|false",
                 "Object.a{b: 1} == dyn(Object.c{b: 1})|bool|false",
             })
-    void expressionsMakeWhatPatchesNeed(String expression, String type, String json)
+    void constructsObjectsAndJsonPatches(String expression, String type, String json)
             throws CompileException {
         assertThat(PATCHES.compile(expression).resultType()).isEqualTo(type);
         assertThat(CelJsonConverter.of(value(expression))).isEqualTo(Json.parse(json));
@@ -62,27 +62,30 @@ class PatchExpressionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Object{}", "JSONPatch{}", "jsonpatch.escapeKey('a')"})
-    void otherExpressionsKnowNothingOfPatches(String expression) {
+    void patchTypesAreUnavailableInOtherEnvironments(String expression) {
         assertThatThrownBy(() -> new ExpressionEnvironment(Map.of()).compile(expression))
                 .isInstanceOf(CompileException.class);
     }
 
     @Test
-    void objectsInTheWrongPlaceAreNamed() throws CompileException {
-        var made = (ConstructedObject) value("Object{spec: Object.specx{a: [Object.specx.a{}]}}");
+    void reportsObjectsOfTheWrongType() throws CompileException {
+        var created =
+                (ConstructedObject) value("Object{spec: Object.specx{a: [Object.specx.a{}]}}");
 
-        assertThat(made.misplacedTypes())
+        assertThat(created.typeErrors())
                 .first()
                 .isEqualTo(
                         "unexpected type name \"Object.specx\", expected \"Object.spec\", which"
                                 + " matches field name path from root Object type");
-        assertThat(((ConstructedObject) value("Object{a: Object.a{b: [Object.a.b{}]}}")).misplacedTypes())
+        assertThat(
+                        ((ConstructedObject) value("Object{a: Object.a{b: [Object.a.b{}]}}"))
+                                .typeErrors())
                 .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{1: 'a'}", "type(1)", "1.0 / 0.0"})
-    void whatJsonCannotSayIsAnError(String expression) throws CompileException {
+    void aValueWithoutAJsonFormIsAnError(String expression) throws CompileException {
         Object value = value(expression);
         assertThatThrownBy(() -> CelJsonConverter.of(value)).isInstanceOf(CelException.class);
     }

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
-/** Values as the reference table shows them: the type, then Go's text. */
+/** Formats values as the reference table does: the type, then Go's string form. */
 final class ReferenceValueFormat {
 
     private ReferenceValueFormat() {}
@@ -23,7 +23,9 @@ final class ReferenceValueFormat {
             case String text -> "string \"" + escaped(text) + "\"";
             case BytesValue bytes -> "bytes " + HexFormat.of().formatHex(bytes.toArray());
             case List<?> list ->
-                    list.stream().map(ReferenceValueFormat::of).collect(Collectors.joining(", ", "list [", "]"));
+                    list.stream()
+                            .map(ReferenceValueFormat::of)
+                            .collect(Collectors.joining(", ", "list [", "]"));
             case MapValue map -> map(map);
             case Duration duration -> "duration " + goDuration(duration);
             case CelNull none -> "null";
@@ -44,7 +46,7 @@ final class ReferenceValueFormat {
         return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
-    /** Durations of whole seconds as Go's {@code String()} writes them. */
+    /** Formats whole-second durations like Go's {@code String()}. */
     private static String goDuration(Duration duration) {
         long seconds = Math.abs(duration.toSeconds());
         String sign = duration.isNegative() ? "-" : "";

@@ -33,10 +33,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Jetty with {@code /healthz} and {@code /metrics}, and nothing else of Boot's auto-configuration.
+ * Configures Jetty with {@code /healthz} and {@code /metrics}, without the rest of Spring Boot's
+ * auto-configuration.
  *
- * <p>Named one by one because in standalone the auto-configurations of all services are on the
- * class path. The paths themselves are set by {@link ServiceDefaults}.
+ * <p>The auto-configurations are listed explicitly because standalone mode has those of all
+ * services on the class path. {@link ServiceDefaults} sets the paths.
  */
 @Configuration(proxyBeanMethods = false)
 @ImportAutoConfiguration({
@@ -69,12 +70,12 @@ public class ActuatorConfiguration {
         return new ProcessMetrics();
     }
 
-    /** Comes after Boot's own choice of threads, which have a bound. */
+    /** Overrides Spring Boot's thread pool, which is bounded. */
     @Bean
-    WebServerFactoryCustomizer<JettyServletWebServerFactory> patientServer() {
+    WebServerFactoryCustomizer<JettyServletWebServerFactory> jettyCustomizer() {
         return factory -> {
             factory.setThreadPool(RequestThreadPools.unbounded("http"));
-            factory.addServerCustomizers(TcpKeepAlive::of, SniHostCheck::of);
+            factory.addServerCustomizers(TcpKeepAlive::install, SniHostCheck::disable);
         };
     }
 }

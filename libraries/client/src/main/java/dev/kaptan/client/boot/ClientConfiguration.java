@@ -21,7 +21,9 @@ import org.springframework.context.annotation.Import;
 import java.time.InstantSource;
 
 /**
- * Client, informers, events and controllers of a service, which imports this and declares its {@link ComponentIdentity}. Nothing connects before the service starts the informers.
+ * Provides the client, informers, event recorder and controller factory. A service imports this
+ * class and declares a {@link ComponentIdentity} bean. No connection is opened until the service
+ * starts the informers.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ClientProperties.class)

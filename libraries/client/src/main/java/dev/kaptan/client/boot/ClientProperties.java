@@ -10,7 +10,7 @@ import java.nio.file.Path;
 /**
  * How a service reaches the API server: a kubeconfig, or an address with PEM files.
  *
- * @param kubeconfig a kubeconfig file; excludes all others
+ * @param kubeconfig a kubeconfig file; mutually exclusive with the other properties
  * @param master the server's address
  * @param ca the PEM file of the CA that signed the server's certificate
  * @param certificate the PEM file of the client certificate
@@ -34,8 +34,8 @@ public record ClientProperties(
         }
         if ((certificate == null) != (key == null)) {
             throw new IllegalArgumentException(
-                    "kaptan.client.certificate and kaptan.client.key belong together:"
-                            + " set both or neither");
+                    "kaptan.client.certificate and kaptan.client.key must be set together: set both"
+                            + " or neither");
         }
     }
 
@@ -44,7 +44,7 @@ public record ClientProperties(
             return new Credentials.Kubeconfig(kubeconfig);
         }
         if (master == null) {
-            throw new IllegalStateException("the constructor lets nobody set neither");
+            throw new IllegalStateException("neither kubeconfig nor master is set");
         }
         return new Credentials.Explicit(master, ca, certificate, key, token);
     }

@@ -3,11 +3,11 @@ package dev.kaptan.client.boot;
 import java.util.Objects;
 
 /**
- * Which service this is; each service declares the bean.
+ * Identifies a service to the API server; each service declares this bean.
  *
- * @param name in the User-Agent, such as {@code scheduler}
- * @param eventSource in Events, upstream's name, such as {@code default-scheduler}
- * @param host the node's name in Events, or "" for a service of the cluster
+ * @param name the name in the User-Agent, such as {@code scheduler}
+ * @param eventSource the source of Events, using upstream's name, such as {@code default-scheduler}
+ * @param host the node name in Events, or "" for a control plane service
  */
 public record ComponentIdentity(String name, String eventSource, String host) {
     public ComponentIdentity {

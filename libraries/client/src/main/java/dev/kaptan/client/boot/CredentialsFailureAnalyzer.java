@@ -5,7 +5,7 @@ import dev.kaptan.client.connect.UnusableCredentialsException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Turns credentials that cannot be used into two lines instead of a stack trace. */
+/** Reports unusable credentials as a two-line message instead of a stack trace. */
 final class CredentialsFailureAnalyzer
         extends AbstractFailureAnalyzer<UnusableCredentialsException> {
 

@@ -12,8 +12,8 @@ import java.io.IOException;
 import java.util.Locale;
 
 /**
- * Lets users read the paths for which they have the right, by their bearer tokens. The health check
- * is for everybody.
+ * Authenticates requests by bearer token and authorizes their paths through the API server. The
+ * health check is open to all clients.
  */
 final class DelegatedAuthFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
@@ -32,26 +32,26 @@ final class DelegatedAuthFilter extends HttpFilter {
         int verdict =
                 request.getRequestURI().equals(HEALTH)
                         ? HttpServletResponse.SC_OK
-                        : verdict(request);
+                        : authorize(request);
         if (verdict == HttpServletResponse.SC_OK) {
             chain.doFilter(request, response);
         } else {
             response.setStatus(verdict);
             response.setContentType("text/plain");
-            response.getWriter().println(text(verdict));
+            response.getWriter().println(errorMessage(verdict));
         }
     }
 
-    private static String text(int verdict) {
+    private static String errorMessage(int verdict) {
         return switch (verdict) {
             case HttpServletResponse.SC_UNAUTHORIZED -> "Unauthorized: a bearer token is needed";
             case HttpServletResponse.SC_FORBIDDEN -> "Forbidden";
-            default -> "the API server, which knows who may read this, does not answer";
+            default -> "cannot authorize the request: the API server is not responding";
         };
     }
 
-    private int verdict(HttpServletRequest request) {
-        return access.verdict(
+    private int authorize(HttpServletRequest request) {
+        return access.authorize(
                 request,
                 user ->
                         user.withNewNonResourceAttributes()

@@ -17,48 +17,50 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
 /**
- * Asks the API server whose a bearer token is and whether that user may do something, as upstream's
- * components do.
+ * Delegates authentication and authorization to the API server with a TokenReview and a
+ * SubjectAccessReview, as upstream components do.
  */
 public final class DelegatedAuthorizer {
 
     private static final String SCHEME = "bearer ";
 
-    /** Whoever tries tokens takes no more of the API server than this. */
-    private static final int AT_A_TIME = 8;
+    /** Limits the API server load that a client guessing tokens can cause. */
+    private static final int MAX_CONCURRENT_REVIEWS = 8;
 
     private final KubernetesClient client;
-    private final Semaphore free = new Semaphore(AT_A_TIME);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REVIEWS);
 
     public DelegatedAuthorizer(KubernetesClient client) {
         this.client = client;
     }
 
     /**
-     * The HTTP status that a request deserves: 200, 401, 403, or 503 where nobody can say.
+     * Returns the HTTP status for a request: 200, 401, 403, or 503 if no decision can be obtained.
      *
-     * @param asked adds what the user wants to do
+     * @param attributes adds the attributes of the requested action
      */
-    public int verdict(
+    public int authorize(
             HttpServletRequest request,
-            Function<SubjectAccessReviewSpecBuilder, SubjectAccessReviewSpec> asked) {
+            Function<SubjectAccessReviewSpecBuilder, SubjectAccessReviewSpec> attributes) {
         var token = token(request);
         if (token == null) {
             return HttpServletResponse.SC_UNAUTHORIZED;
         }
-        if (!free.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             return HttpServletResponse.SC_SERVICE_UNAVAILABLE;
         }
         try {
-            var user = user(token);
+            var user = authenticate(token);
             if (user == null) {
                 return HttpServletResponse.SC_UNAUTHORIZED;
             }
-            return may(user, asked) ? HttpServletResponse.SC_OK : HttpServletResponse.SC_FORBIDDEN;
+            return isAllowed(user, attributes)
+                    ? HttpServletResponse.SC_OK
+                    : HttpServletResponse.SC_FORBIDDEN;
         } catch (KubernetesClientException e) {
             return HttpServletResponse.SC_SERVICE_UNAVAILABLE;
         } finally {
-            free.release();
+            permits.release();
         }
     }
 
@@ -71,7 +73,7 @@ public final class DelegatedAuthorizer {
         return token.isEmpty() ? null : token;
     }
 
-    private @Nullable UserInfo user(String token) {
+    private @Nullable UserInfo authenticate(String token) {
         var review = new TokenReviewBuilder().withNewSpec().withToken(token).endSpec().build();
         var status = client.tokenReviews().create(review).getStatus();
         return status != null && Boolean.TRUE.equals(status.getAuthenticated())
@@ -79,16 +81,16 @@ public final class DelegatedAuthorizer {
                 : null;
     }
 
-    private boolean may(
+    private boolean isAllowed(
             UserInfo user,
-            Function<SubjectAccessReviewSpecBuilder, SubjectAccessReviewSpec> asked) {
+            Function<SubjectAccessReviewSpecBuilder, SubjectAccessReviewSpec> attributes) {
         var subject =
                 new SubjectAccessReviewSpecBuilder()
                         .withUser(user.getUsername())
                         .withUid(user.getUid())
                         .withGroups(user.getGroups())
                         .withExtra(user.getExtra());
-        var review = new SubjectAccessReviewBuilder().withSpec(asked.apply(subject)).build();
+        var review = new SubjectAccessReviewBuilder().withSpec(attributes.apply(subject)).build();
         var status = client.authorization().v1().subjectAccessReview().create(review).getStatus();
         return status != null && Boolean.TRUE.equals(status.getAllowed());
     }

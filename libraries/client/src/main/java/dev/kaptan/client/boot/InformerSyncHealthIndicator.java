@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.SharedInformers;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** Down until everything that the service mirrors has been listed once. */
+/** Reports DOWN until all informer caches of the service have synced. */
 final class InformerSyncHealthIndicator implements HealthIndicator {
     private final SharedInformers informers;
 

@@ -6,7 +6,10 @@ import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Guards the port of a component that any process of the machine reaches. */
+/**
+ * Requires authentication and authorization on a component's port, which any process on the host
+ * can reach.
+ */
 @Configuration(proxyBeanMethods = false)
 public class MetricsAuthConfiguration {
 

@@ -5,15 +5,17 @@ import org.springframework.boot.SpringApplication;
 
 import java.util.Map;
 
-/** How every service of the project is started, alone or as one of several in a JVM. */
+/**
+ * Creates the Spring application of a service, whether it runs alone or shares a JVM with others.
+ */
 public final class ServiceDefaults {
     private ServiceDefaults() {}
 
     /**
-     * An application whose own defaults lie in {@code kaptan-<service>.yml}. It neither installs a
-     * shutdown hook nor ends the JVM; its {@code main} does.
+     * Creates an application that reads its defaults from {@code kaptan-<service>.yml}. Installing
+     * a shutdown hook and exiting the JVM are left to {@code main}.
      *
-     * @param listen the default of {@code server.port} on loopback
+     * @param listen the default {@code server.port}, on loopback
      */
     public static SpringApplication application(
             Class<?> configuration, String service, int listen) {
@@ -31,8 +33,8 @@ public final class ServiceDefaults {
                 Map.entry("spring.application.name", "kaptan-" + service),
                 Map.entry("spring.jmx.enabled", "false"),
                 Map.entry("spring.threads.virtual.enabled", "true"),
-                // Virtual threads are daemons: without this a service alone in its process would
-                // end.
+                // Virtual threads are daemons, so without this a service in its own process would
+                // exit.
                 Map.entry("spring.main.keep-alive", "true"),
                 Map.entry("server.address", "127.0.0.1"),
                 Map.entry("server.port", listen),

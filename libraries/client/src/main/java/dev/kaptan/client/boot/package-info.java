@@ -1,6 +1,5 @@
 /**
- * Offers client, informers, events, health and metrics as Spring beans; never holds logic of its
- * own.
+ * Exposes the client, informers, events, health and metrics as Spring beans. Contains only wiring.
  */
 @NullMarked
 package dev.kaptan.client.boot;

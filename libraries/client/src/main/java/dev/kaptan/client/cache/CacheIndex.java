@@ -10,18 +10,18 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * A way to find objects by a value of theirs without walking all of them.
+ * An index that finds cached objects by a derived value without a full scan.
  *
- * @param values the values that an object is found by; a pure function of the object
+ * @param values a pure function that returns an object's index values
  */
 public record CacheIndex<T>(String name, Function<? super T, ? extends Collection<String>> values) {
-    /** By namespace; every store has it. */
+    /** The index by namespace, which every store has. */
     public static final String NAMESPACE = "namespace";
 
-    /** By the uid of the controlling owner. */
+    /** The index by the UID of the controller owner. */
     public static final String CONTROLLER = "controller";
 
-    /** Pods by {@code spec.nodeName}. */
+    /** The index of Pods by {@code spec.nodeName}. */
     public static final String NODE = "node";
 
     public CacheIndex {
@@ -33,7 +33,7 @@ public record CacheIndex<T>(String name, Function<? super T, ? extends Collectio
         return new CacheIndex<>(NAMESPACE, object -> present(object.getMetadata().getNamespace()));
     }
 
-    /** Finds what a controller owns by the owner's uid. */
+    /** Returns an index of objects by the UID of their controller. */
     public static <T extends HasMetadata> CacheIndex<T> byController() {
         return new CacheIndex<>(
                 CONTROLLER,
@@ -44,7 +44,7 @@ public record CacheIndex<T>(String name, Function<? super T, ? extends Collectio
                                 .toList());
     }
 
-    /** Finds the pods of a node. */
+    /** Returns an index of Pods by node name. */
     public static CacheIndex<Pod> podsByNode() {
         return new CacheIndex<>(NODE, pod -> present(pod.getSpec().getNodeName()));
     }

@@ -9,52 +9,53 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Sends one request alone while a client has no connection, so that the others use its HTTP/2
- * connection. The JDK's client opens a connection for every request that finds none, and then keeps
- * one: each informer would cost a TLS handshake at every start.
+ * Holds back other requests while the first one connects, so that they reuse its HTTP/2 connection.
+ * Otherwise the JDK client opens a connection per request and keeps only one, which costs a TLS
+ * handshake per informer at every start.
  */
 final class FirstRequestGate {
 
-    /** A request up to the headers of its answer, whatever their status. */
+    /** Sends a request and returns once the response headers arrive, regardless of the status. */
     @FunctionalInterface
     interface Request<T> {
         T send() throws IOException, InterruptedException;
     }
 
-    private final Duration patience;
+    private final Duration timeout;
     private final AtomicReference<@Nullable CountDownLatch> connecting = new AtomicReference<>();
     private volatile boolean connected;
 
     /**
-     * @param patience how long a request waits for the first one before it is sent anyway
+     * @param timeout how long a request waits for the first one before it is sent anyway
      */
-    FirstRequestGate(Duration patience) {
-        this.patience = patience;
+    FirstRequestGate(Duration timeout) {
+        this.timeout = timeout;
     }
 
     <T> T send(Request<T> request) throws IOException, InterruptedException {
         if (connected) {
-            return noting(request);
+            return sendAndTrackConnection(request);
         }
         var own = new CountDownLatch(1);
         var first = connecting.compareAndExchange(null, own);
         if (first != null) {
-            var unused = first.await(patience.toNanos(), TimeUnit.NANOSECONDS);
-            return noting(request);
+            var unused = first.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return sendAndTrackConnection(request);
         }
         try {
-            return noting(request);
+            return sendAndTrackConnection(request);
         } finally {
             connecting.set(null);
             own.countDown();
         }
     }
 
-    private <T> T noting(Request<T> request) throws IOException, InterruptedException {
+    private <T> T sendAndTrackConnection(Request<T> request)
+            throws IOException, InterruptedException {
         try {
-            T answer = request.send();
+            T response = request.send();
             connected = true;
-            return answer;
+            return response;
         } catch (IOException unanswered) {
             connected = false;
             throw unanswered;

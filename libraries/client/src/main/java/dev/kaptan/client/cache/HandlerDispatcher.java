@@ -8,14 +8,17 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tells one handler of changes. A handler that fails on an object is told of the next change as if
- * the failed one had not been: it sees only states that it can compare with one that it accepted.
+ * Delivers changes to one event handler. If the handler throws, its next notification for that
+ * object is relative to the last state that it accepted.
  */
 final class HandlerDispatcher<T extends HasMetadata> {
     private final InformerEventHandler<? super T> handler;
     private final SkippedObjectTracker skips;
 
-    /** What the handler accepted last of the objects that it failed on; null if nothing. */
+    /**
+     * For each object that the handler failed on, the last state that it accepted, or null if there
+     * is none.
+     */
     private final Map<ObjectKey, @Nullable T> accepted = new HashMap<>();
 
     HandlerDispatcher(InformerEventHandler<? super T> handler, SkippedObjectTracker skips) {
@@ -24,7 +27,7 @@ final class HandlerDispatcher<T extends HasMetadata> {
     }
 
     /**
-     * @param before null for an object that is new in the mirror
+     * @param before null for an object that is new in the cache
      */
     void changed(@Nullable T before, T after) {
         var key = ObjectKey.of(after);

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Read by all threads, written by the one thread of its informer. */
+/**
+ * An informer's store with its indexes. Any thread may read it; only the informer's thread writes
+ * it.
+ */
 final class IndexedStore<T extends HasMetadata> implements Store<T> {
     private final Map<ObjectKey, T> objects = new ConcurrentHashMap<>();
     private final Map<String, IndexData<T>> indexes = new ConcurrentHashMap<>();
@@ -20,7 +23,8 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
     private final Consumer<RuntimeException> failures;
 
     /**
-     * @param failures is told when an index fails on an object, which that index then does not find
+     * @param failures called when an index function throws for an object, which is then missing
+     *     from that index
      */
     IndexedStore(Consumer<RuntimeException> failures) {
         this.failures = failures;
@@ -33,8 +37,8 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
 
     @Nullable T put(ObjectKey key, T object) {
         var before = objects.put(key, object);
-        for (var filed : indexes.values()) {
-            filed.replace(key, before, object);
+        for (var data : indexes.values()) {
+            data.replace(key, before, object);
         }
         return before;
     }
@@ -42,7 +46,7 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
     @Nullable T remove(ObjectKey key) {
         var before = objects.remove(key);
         if (before != null) {
-            indexes.values().forEach(filed -> filed.replace(key, before, null));
+            indexes.values().forEach(data -> data.replace(key, before, null));
         }
         return before;
     }
@@ -62,13 +66,13 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
     }
 
     @Override
-    public List<T> by(String index, String value) {
-        var filed = indexes.get(index);
-        if (filed == null) {
+    public List<T> byIndex(String index, String value) {
+        var data = indexes.get(index);
+        if (data == null) {
             throw new IllegalArgumentException(
                     "no index '" + index + "' here, only " + indexes.keySet());
         }
-        return filed.get(value);
+        return data.get(value);
     }
 
     @Override
@@ -76,18 +80,20 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
         return objects.size();
     }
 
-    /** An index together with what it has filed. */
+    /** An index and its entries. */
     private record IndexData<T>(
             CacheIndex<T> index,
             Consumer<RuntimeException> failures,
             Map<String, Map<ObjectKey, T>> byValue) {
 
         static <T> IndexData<T> of(
-                CacheIndex<T> index, Consumer<RuntimeException> failures, Map<ObjectKey, T> objects) {
-            // What an index fails on here is reported with the object's next change.
-            var filed = new IndexData<T>(index, failure -> {}, new ConcurrentHashMap<>());
-            objects.forEach((key, object) -> filed.replace(key, null, object));
-            return new IndexData<>(index, failures, filed.byValue);
+                CacheIndex<T> index,
+                Consumer<RuntimeException> failures,
+                Map<ObjectKey, T> objects) {
+            // Index failures at this point are reported on the object's next change.
+            var data = new IndexData<T>(index, failure -> {}, new ConcurrentHashMap<>());
+            objects.forEach((key, object) -> data.replace(key, null, object));
+            return new IndexData<>(index, failures, data.byValue);
         }
 
         void replace(ObjectKey key, @Nullable T before, @Nullable T after) {
@@ -95,12 +101,12 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
             if (before != null) {
                 for (String value : values(before, reported -> {})) {
                     if (!now.contains(value)) {
-                        drop(value, key);
+                        removeEntry(value, key);
                     }
                 }
             }
             if (after != null) {
-                now.forEach(value -> file(value, key, after));
+                now.forEach(value -> addEntry(value, key, after));
             }
         }
 
@@ -113,11 +119,11 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
             }
         }
 
-        private void file(String value, ObjectKey key, T object) {
+        private void addEntry(String value, ObjectKey key, T object) {
             byValue.computeIfAbsent(value, absent -> new ConcurrentHashMap<>()).put(key, object);
         }
 
-        private void drop(String value, ObjectKey key) {
+        private void removeEntry(String value, ObjectKey key) {
             byValue.computeIfPresent(
                     value,
                     (same, members) -> {

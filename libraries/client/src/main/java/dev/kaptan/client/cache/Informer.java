@@ -18,7 +18,7 @@ public final class Informer<T extends HasMetadata> {
     private final SkippedObjectTracker skips;
     private final IndexedStore<T> store;
     private final List<HandlerDispatcher<T>> deliveries = new ArrayList<>();
-    private final ReentrantLock order = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock();
     private final CountDownLatch synced = new CountDownLatch(1);
 
     Informer(WatchedResource<T> resource, SkippedObjectListener report) {
@@ -27,56 +27,56 @@ public final class Informer<T extends HasMetadata> {
         this.store = new IndexedStore<>(skips::failed);
     }
 
-    /** What is mirrored. */
+    /** Returns the watched resource. */
     public WatchedResource<T> resource() {
         return resource;
     }
 
-    /** The mirror; empty until {@link #synced()}. */
+    /** Returns the cache, which is empty until {@link #synced()}. */
     public Store<T> store() {
         return store;
     }
 
-    /** Makes the store findable by an index; one of the same name is kept. */
+    /** Adds an index to the store, unless one with the same name exists. */
     public Informer<T> index(CacheIndex<T> index) {
-        order.lock();
+        lock.lock();
         try {
             store.addIndex(index);
         } finally {
-            order.unlock();
+            lock.unlock();
         }
         return this;
     }
 
-    /** Adds a handler; it is told of everything that the mirror holds already, as added. */
+    /** Adds an event handler, which receives an add event for every object already in the cache. */
     public Informer<T> handle(InformerEventHandler<? super T> handler) {
-        order.lock();
+        lock.lock();
         try {
-            var delivery = new HandlerDispatcher<T>(handler, skips);
+            var handlerDispatcher = new HandlerDispatcher<T>(handler, skips);
             for (T object : store.list()) {
-                delivery.changed(null, object);
-                skips.settle(object);
+                handlerDispatcher.changed(null, object);
+                skips.finishHandling(object);
             }
-            deliveries.add(delivery);
+            deliveries.add(handlerDispatcher);
         } finally {
-            order.unlock();
+            lock.unlock();
         }
         return this;
     }
 
-    /** Whether the first list has been mirrored and handled. */
+    /** Returns whether the initial list has been cached and delivered to the handlers. */
     public boolean synced() {
         return synced.getCount() == 0;
     }
 
-    /** Waits for the first list; false when it did not come in time. */
+    /** Waits for the initial list; returns false on timeout. */
     public boolean awaitSync(Duration atMost) throws InterruptedException {
         return synced.await(atMost.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Makes the mirror equal to a fresh list. */
+    /** Replaces the cache contents with a new list. */
     void replace(ListWatch.ListResult<T> listed) {
-        order.lock();
+        lock.lock();
         try {
             var gone = new HashSet<>(store.keys());
             for (T item : listed.items()) {
@@ -89,13 +89,13 @@ public final class Informer<T extends HasMetadata> {
             }
             gone.forEach(this::drop);
         } finally {
-            order.unlock();
+            lock.unlock();
         }
         synced.countDown();
     }
 
     void apply(WatchEvent<T> event) {
-        order.lock();
+        lock.lock();
         try {
             switch (event) {
                 case WatchEvent.AddedOrModified<T>(T object) -> put(object);
@@ -110,56 +110,60 @@ public final class Informer<T extends HasMetadata> {
                 case WatchEvent.Bookmark<T> position -> {}
             }
         } finally {
-            order.unlock();
+            lock.unlock();
         }
     }
 
     private void put(T object) {
-        // A third of an object's bytes that no controller reads; the server keeps them on update.
+        // managedFields make up a third of an object and no controller reads them. The server
+        // preserves them on update.
         object.getMetadata().setManagedFields(new ArrayList<>());
         if (resource.metadataOnly()) {
-            forgetTexts(object.getMetadata());
+            stripLabelsAndAnnotations(object.getMetadata());
         }
         var before = store.put(ObjectKey.of(object), object);
-        deliveries.forEach(delivery -> delivery.changed(before, object));
-        skips.settle(object);
+        deliveries.forEach(handlerDispatcher -> handlerDispatcher.changed(before, object));
+        skips.finishHandling(object);
     }
 
-    /** Such mirrors hold every object of the cluster, to follow owners: the rest is dead weight. */
-    private static void forgetTexts(ObjectMeta metadata) {
+    /**
+     * Saves memory: metadata-only caches hold every object in the cluster and are only used to
+     * follow owner references.
+     */
+    private static void stripLabelsAndAnnotations(ObjectMeta metadata) {
         metadata.setLabels(Map.of());
         metadata.setAnnotations(Map.of());
         metadata.setAdditionalProperties(Map.of());
     }
 
-    /** The mirror keeps the last state that could be decoded. */
+    /** The cache keeps the last state that could be decoded. */
     private void skip(UndecodableObject object) {
         skips.failed(object.cause());
-        skips.settle(object.identity());
+        skips.finishHandling(object.identity());
     }
 
     private void drop(T last) {
         store.remove(ObjectKey.of(last));
-        deliveries.forEach(delivery -> delivery.deleted(last));
-        skips.settleDeleted(ObjectKey.of(last));
+        deliveries.forEach(handlerDispatcher -> handlerDispatcher.deleted(last));
+        skips.finishDeletion(ObjectKey.of(last));
     }
 
     private void drop(ObjectKey key) {
         var last = store.get(key);
         if (last == null) {
-            skips.settleDeleted(key);
+            skips.finishDeletion(key);
         } else {
             drop(last);
         }
     }
 
     /** Reports the objects that are still skipped. */
-    void remind() {
-        order.lock();
+    void reportSkippedObjects() {
+        lock.lock();
         try {
-            skips.remind();
+            skips.reportStillSkipped();
         } finally {
-            order.unlock();
+            lock.unlock();
         }
     }
 }

@@ -3,19 +3,25 @@ package dev.kaptan.client.cache;
 import java.util.function.Consumer;
 
 /**
- * Told of every change, after the store shows it, in order, by the informer's one thread. <p>Must not block: put a key into a work queue and return. Changes that fell together while the connection was lost come as one. <p>An object on which a method throws is skipped until it changes, for this handler alone, and {@link SkippedObjectListener} hears of it.
+ * Receives every change in order, on the informer's thread, after the store has been updated.
+ *
+ * <p>Handlers must not block: add a key to a work queue and return. Changes made while the
+ * connection was down may be merged into one.
+ *
+ * <p>If a method throws, this handler alone skips the object until it changes, and {@link
+ * SkippedObjectListener} is notified.
  */
 public interface InformerEventHandler<T> {
-    /** The object is new in the mirror. */
+    /** Called when an object is added to the cache. */
     void added(T object);
 
-    /** The object changed; the two may be equal after a reconnect. */
+    /** Called when an object changes. The two states may be equal after a reconnect. */
     void updated(T before, T after);
 
-    /** The object is gone; this is its last known state. */
+    /** Called with the last known state of a deleted object. */
     void deleted(T last);
 
-    /** A handler that treats all three the same: the object's latest state. */
+    /** Returns a handler that passes on the object's latest state for adds, updates and deletes. */
     static <T> InformerEventHandler<T> onAny(Consumer<? super T> handler) {
         return new InformerEventHandler<>() {
             @Override
@@ -35,7 +41,7 @@ public interface InformerEventHandler<T> {
         };
     }
 
-    /** A handler for which only the end of an object matters. */
+    /** Returns a handler that reacts only to deletions. */
     static <T> InformerEventHandler<T> onDeleted(Consumer<? super T> handler) {
         return new InformerEventHandler<>() {
             @Override

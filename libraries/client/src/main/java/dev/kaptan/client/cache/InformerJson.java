@@ -6,11 +6,14 @@ import com.fasterxml.jackson.annotation.Nulls;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One reader for all informers of the process, so that its type cache is warm and held once. */
+/**
+ * The JSON mapper shared by all informers in the process, so that its type cache is built and held
+ * only once.
+ */
 final class InformerJson {
     /**
-     * A null in a map or list is the empty value, as it is for clients in Go. One in place of a map
-     * or list is an empty one: servers in Go write it so.
+     * Follows Go's JSON conventions: a null element of a map or list is the empty value, and a null
+     * map or list is empty.
      */
     private static final JsonSetter.Value NULLS =
             JsonSetter.Value.construct(Nulls.SKIP, Nulls.AS_EMPTY);

@@ -22,7 +22,7 @@ final class LineReader {
         this.in = in;
     }
 
-    /** The next line that is not empty, or null at the end of the stream. */
+    /** Returns the next non-empty line, or null at the end of the stream. */
     byte @Nullable [] next() throws IOException {
         var line = new ByteArrayOutputStream(0);
         while (true) {

@@ -16,11 +16,11 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads a list item by item off the stream, so that its bytes are never held as a whole. */
+/** Decodes a list response item by item from the stream, without buffering the whole body. */
 final class ListReader {
     private ListReader() {}
 
-    /** What a list says, with the position that a watch goes on from. */
+    /** One page of a list, with the resourceVersion from which a watch can start. */
     record ListChunk<T>(
             String resourceVersion,
             @Nullable String next,
@@ -28,7 +28,8 @@ final class ListReader {
             List<UndecodableObject> undecodable) {}
 
     /**
-     * @throws DatabindException when the type cannot hold an item: {@link #readEach} can tell which
+     * @throws DatabindException if an item cannot be decoded as the type; {@link
+     *     #readSkippingUndecodable} identifies which
      */
     static <T extends HasMetadata> ListChunk<T> read(InputStream body, Class<T> type)
             throws IOException {
@@ -39,9 +40,9 @@ final class ListReader {
                 });
     }
 
-    /** As {@link #read}, but slower, and leaves out the items that the type cannot hold. */
-    static <T extends HasMetadata> ListChunk<T> readEach(InputStream body, Class<T> type)
-            throws IOException {
+    /** Like {@link #read}, but slower, and skips items that cannot be decoded as the type. */
+    static <T extends HasMetadata> ListChunk<T> readSkippingUndecodable(
+            InputStream body, Class<T> type) throws IOException {
         return read(
                 body,
                 (parser, items, undecodable) -> {
@@ -54,12 +55,13 @@ final class ListReader {
                 });
     }
 
-    /** Reads the item that the parser stands at. */
+    /** Reads the item at the parser's current position. */
     private interface ItemReader<T> {
         void read(JsonParser parser, List<T> items, List<UndecodableObject> undecodable);
     }
 
-    private static <T> ListChunk<T> read(InputStream body, ItemReader<T> reader) throws IOException {
+    private static <T> ListChunk<T> read(InputStream body, ItemReader<T> reader)
+            throws IOException {
         try (var parser = InformerJson.MAPPER.createParser(body)) {
             return read(parser, reader);
         } catch (DatabindException unfit) {
@@ -91,7 +93,10 @@ final class ListReader {
     }
 
     private static <T> void readItems(
-            JsonParser parser, ItemReader<T> reader, List<T> items, List<UndecodableObject> undecodable) {
+            JsonParser parser,
+            ItemReader<T> reader,
+            List<T> items,
+            List<UndecodableObject> undecodable) {
         if (parser.currentToken() != JsonToken.START_ARRAY) {
             return;
         }

@@ -18,10 +18,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The two requests of an informer, over the client's own connection and credentials. */
+/** Sends an informer's list and watch requests, using the client's connection and credentials. */
 final class ListWatch<T extends HasMetadata> {
-    private static final int PAGE = 1000;
-    private static final long HEADERS_WITHIN_SECONDS = 30;
+    private static final int PAGE_SIZE = 1000;
+    private static final long HEADER_TIMEOUT_SECONDS = 30;
 
     private final KubernetesClient client;
     private final FirstRequestGate handshake;
@@ -33,8 +33,9 @@ final class ListWatch<T extends HasMetadata> {
         this.resource = resource;
     }
 
-    /** A whole list with the version that a watch goes on from. */
-    record ListResult<T>(String resourceVersion, List<T> items, List<UndecodableObject> undecodable) {}
+    /** A complete list, with the resourceVersion from which a watch can start. */
+    record ListResult<T>(
+            String resourceVersion, List<T> items, List<UndecodableObject> undecodable) {}
 
     ListResult<T> list() throws IOException, InterruptedException {
         List<T> items = new ArrayList<>();
@@ -53,12 +54,12 @@ final class ListWatch<T extends HasMetadata> {
 
     private ListReader.ListChunk<T> page(@Nullable String next)
             throws IOException, InterruptedException {
-        var query = "limit=" + PAGE + (next == null ? "" : "&continue=" + encode(next));
+        var query = "limit=" + PAGE_SIZE + (next == null ? "" : "&continue=" + encode(next));
         try (var body = get(query, resource.acceptList())) {
             return ListReader.read(body, resource.type());
         } catch (DatabindException unfit) {
             try (var body = get(query, resource.acceptList())) {
-                return ListReader.readEach(body, resource.type());
+                return ListReader.readSkippingUndecodable(body, resource.type());
             }
         }
     }
@@ -75,10 +76,10 @@ final class ListWatch<T extends HasMetadata> {
     }
 
     private InputStream get(String query, String accept) throws IOException, InterruptedException {
-        return success(handshake.send(() -> answer(query, accept)));
+        return bodyOrThrow(handshake.send(() -> send(query, accept)));
     }
 
-    private HttpResponse<InputStream> answer(String query, String accept)
+    private HttpResponse<InputStream> send(String query, String accept)
             throws IOException, InterruptedException {
         var http = client.getHttpClient();
         var request =
@@ -89,16 +90,16 @@ final class ListWatch<T extends HasMetadata> {
                         .build();
         var pending = http.sendAsync(request, InputStream.class);
         try {
-            return pending.get(HEADERS_WITHIN_SECONDS, TimeUnit.SECONDS);
+            return pending.get(HEADER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
             throw new IOException(reason(failed), failed);
         } catch (TimeoutException late) {
             pending.cancel(true);
-            throw new IOException("no answer within " + HEADERS_WITHIN_SECONDS + " s", late);
+            throw new IOException("no response within " + HEADER_TIMEOUT_SECONDS + " s", late);
         }
     }
 
-    private static InputStream success(HttpResponse<InputStream> response) throws IOException {
+    private static InputStream bodyOrThrow(HttpResponse<InputStream> response) throws IOException {
         if (response.isSuccessful()) {
             return response.body();
         }

@@ -2,7 +2,7 @@ package dev.kaptan.client.cache;
 
 import java.io.IOException;
 
-/** The server answered a list or a watch with something other than success. */
+/** Thrown when the server responds to a list or watch request with an error. */
 final class ListWatchException extends IOException {
     private static final long serialVersionUID = 1L;
     private static final int BAD_REQUEST = 400;
@@ -17,12 +17,12 @@ final class ListWatchException extends IOException {
     }
 
     /**
-     * The server cannot watch from that resourceVersion: list anew.
+     * Returns whether the server cannot watch from the resourceVersion, so that a relist is needed.
      *
-     * <p>410 is a version older than what it remembers; 504 and 400 are versions that it has not
-     * reached, as after its store was restored from a backup.
+     * <p>410 means that the version is too old. 504 and 400 mean that the server has not reached
+     * it, for example after its store was restored from a backup.
      */
-    boolean expired() {
+    boolean requiresRelist() {
         return code == GONE || code == TIMEOUT || code == BAD_REQUEST;
     }
 }

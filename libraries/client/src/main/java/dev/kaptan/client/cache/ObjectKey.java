@@ -8,27 +8,31 @@ import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 
 /**
- * What names an object among those of its resource.
+ * The namespace and name that identify an object within its resource.
  *
- * @param namespace null for objects of the cluster
+ * @param namespace null for cluster-scoped objects
  */
 public record ObjectKey(@Nullable String namespace, String name) {
     public ObjectKey {
         Objects.requireNonNull(name, "name");
     }
 
-    /** The key of an object as it came off the wire. */
+    /** Returns the key of an object. */
     public static ObjectKey of(HasMetadata object) {
         return new ObjectKey(object.getMetadata().getNamespace(), object.getMetadata().getName());
     }
 
-    /** The key that a reference names; its name is empty where the reference has none. */
+    /** Returns the key of the referenced object. The name is empty if the reference has none. */
     public static ObjectKey of(ObjectReference reference) {
         return new ObjectKey(
                 reference.getNamespace(), Objects.requireNonNullElse(reference.getName(), ""));
     }
 
-    /** The namespace of an object that has one. */
+    /**
+     * Returns the namespace.
+     *
+     * @throws IllegalStateException if the object is cluster-scoped
+     */
     public String requiredNamespace() {
         if (namespace == null) {
             throw new IllegalStateException(name + " has no namespace");

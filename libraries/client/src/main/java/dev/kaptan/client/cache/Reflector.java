@@ -12,11 +12,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Keeps one informer equal to the server: lists once, then watches, and lists anew on 410 only. */
+/**
+ * Keeps one informer in sync with the server: lists once, then watches, and relists only when its
+ * resourceVersion has expired.
+ */
 final class Reflector<T extends HasMetadata> implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
 
-    /** client-go's five to ten minutes, so that a watch on a dead connection ends at last. */
+    /**
+     * Watches time out after five to ten minutes, as in client-go, so that a watch on a dead
+     * connection eventually ends.
+     */
     private static final int MIN_WATCH_SECONDS = 300;
 
     private final ListWatch<T> server;
@@ -49,9 +55,9 @@ final class Reflector<T extends HasMetadata> implements Runnable {
             var from = position == null ? list() : position;
             watch(from);
             failures = 0;
-            informer.remind();
+            informer.reportSkippedObjects();
         } catch (ListWatchException failure) {
-            position = failure.expired() ? null : position;
+            position = failure.requiresRelist() ? null : position;
             pause(failure);
         } catch (IOException | RuntimeException failure) {
             pause(failure);
@@ -106,7 +112,7 @@ final class Reflector<T extends HasMetadata> implements Runnable {
         Thread.sleep(delay);
     }
 
-    /** Ends the loop; the caller interrupts the thread after. */
+    /** Stops the loop; the caller then interrupts the thread. */
     void stop() {
         stopped = true;
         var open = stream;

@@ -17,35 +17,35 @@ import java.util.concurrent.locks.ReentrantLock;
  * The informers of a component: one for each resource, shared by all users.
  *
  * <p>Request informers, add indexes and handlers, then call {@link #start()}. Informers that are
- * requested later start at once. Each costs one thread that blocks on its watch.
+ * requested later start immediately. Each costs one thread that blocks on its watch.
  */
 public final class SharedInformers implements AutoCloseable {
     private static final Backoff BACKOFF =
             Backoff.exponential(Duration.ofMillis(200), Duration.ofSeconds(10)).jittered(0.2);
-    private static final Duration HANDSHAKE_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(2);
 
     private final KubernetesClient client;
-    private final FirstRequestGate handshake = new FirstRequestGate(HANDSHAKE_PATIENCE);
+    private final FirstRequestGate handshake = new FirstRequestGate(HANDSHAKE_TIMEOUT);
     private final SkippedObjectListener skips;
     private final Map<WatchedResource<?>, RunningInformer<?>> all = new LinkedHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
     private boolean started;
 
     /**
-     * @param skips hears of the objects that cannot be handled
+     * @param skips notified of objects that cannot be handled
      */
     public SharedInformers(KubernetesClient client, SkippedObjectListener skips) {
         this.client = client;
         this.skips = skips;
     }
 
-    /** The informer of a type over all namespaces. */
+    /** Returns the informer for a type across all namespaces. */
     public <T extends HasMetadata> Informer<T> of(Class<T> type) {
         return of(WatchedResource.of(type));
     }
 
-    /** The informer of a resource; the same one for an equal resource. */
-    @SuppressWarnings("unchecked") // the resource names the type
+    /** Returns the informer for a resource; equal resources share one informer. */
+    @SuppressWarnings("unchecked") // the resource determines the type
     public <T extends HasMetadata> Informer<T> of(WatchedResource<T> resource) {
         lock.lock();
         try {
@@ -56,14 +56,18 @@ public final class SharedInformers implements AutoCloseable {
     }
 
     private <T extends HasMetadata> RunningInformer<T> create(WatchedResource<T> resource) {
-        var running = new RunningInformer<>(new ListWatch<>(client, handshake, resource), resource, skips);
+        var running =
+                new RunningInformer<>(
+                        new ListWatch<>(client, handshake, resource), resource, skips);
         if (started) {
             running.start();
         }
         return running;
     }
 
-    /** Starts listing and watching; returns at once, also when the server is not there yet. */
+    /**
+     * Starts listing and watching. Returns immediately, even if the server is not reachable yet.
+     */
     public void start() {
         lock.lock();
         try {
@@ -76,7 +80,7 @@ public final class SharedInformers implements AutoCloseable {
         }
     }
 
-    /** Waits until every informer has its first list; false when that took longer. */
+    /** Waits until all informers have synced; returns false on timeout. */
     public boolean awaitSync(Duration atMost) throws InterruptedException {
         var deadline = Instant.now().plus(atMost);
         for (var informer : informers()) {
@@ -87,7 +91,7 @@ public final class SharedInformers implements AutoCloseable {
         return true;
     }
 
-    /** The paths that have not been listed yet: what a health check names. */
+    /** Returns the paths of the resources that have not synced yet, for the health check. */
     public List<String> unsynced() {
         return informers().stream()
                 .filter(informer -> !informer.synced())
@@ -104,7 +108,7 @@ public final class SharedInformers implements AutoCloseable {
         }
     }
 
-    /** Stops watching a resource and forgets its informer. */
+    /** Stops watching a resource and removes its informer. */
     public void stop(WatchedResource<?> resource) {
         lock.lock();
         try {
@@ -133,10 +137,14 @@ public final class SharedInformers implements AutoCloseable {
         private final Reflector<T> reflector;
         private final Thread thread;
 
-        RunningInformer(ListWatch<T> server, WatchedResource<T> resource, SkippedObjectListener skips) {
+        RunningInformer(
+                ListWatch<T> server, WatchedResource<T> resource, SkippedObjectListener skips) {
             informer = new Informer<>(resource, skips);
             reflector = new Reflector<>(server, informer, BACKOFF);
-            thread = BlockingIoThreads.builder().name("watch " + resource.path()).unstarted(reflector);
+            thread =
+                    BlockingIoThreads.builder()
+                            .name("watch " + resource.path())
+                            .unstarted(reflector);
         }
 
         void start() {

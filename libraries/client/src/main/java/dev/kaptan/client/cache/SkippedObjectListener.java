@@ -6,20 +6,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where informers report objects that they skip: those that a handler, an index or the decoder
- * fails on. All other objects are served meanwhile.
+ * Notified when an informer skips an object because a handler, an index or the decoder failed on
+ * it. All other objects are still processed.
  */
 public interface SkippedObjectListener {
-    /** An object is skipped from now on, whatever changes it has until {@link #ended}. */
+    /**
+     * Called when an object is first skipped; not called again for it before {@link
+     * #noLongerSkipped}.
+     */
     void skipped(HasMetadata object, RuntimeException cause);
 
-    /** An object is still skipped; called every five to ten minutes. */
+    /** Called every five to ten minutes while an object is still skipped. */
     void stillSkipped(HasMetadata object, RuntimeException cause);
 
-    /** An object that was skipped has been handled after a change, or was deleted. */
-    void ended(HasMetadata object);
+    /** Called when a skipped object has been handled after a change, or was deleted. */
+    void noLongerSkipped(HasMetadata object);
 
-    /** Reports to the log alone. */
+    /** Returns a listener that only logs. */
     static SkippedObjectListener toLog() {
         Logger log = LoggerFactory.getLogger(SkippedObjectListener.class);
         return new SkippedObjectListener() {
@@ -34,7 +37,7 @@ public interface SkippedObjectListener {
             }
 
             @Override
-            public void ended(HasMetadata object) {
+            public void noLongerSkipped(HasMetadata object) {
                 log.info("{} is no longer skipped", name(object));
             }
 

@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The objects that one informer skips. While an object is handled its failures are collected;
- * {@link #settle} decides by them whether it is skipped. Used under the informer's lock.
+ * Tracks the objects that one informer skips. Collects failures while an object is handled; {@link
+ * #finishHandling} then decides whether it is skipped. Guarded by the informer's lock.
  */
 final class SkippedObjectTracker {
     private final SkippedObjectListener report;
@@ -22,15 +22,15 @@ final class SkippedObjectTracker {
         this.report = report;
     }
 
-    /** Notes that something failed on the object that is being handled; the first cause counts. */
+    /** Records a failure for the object being handled; only the first cause is kept. */
     void failed(RuntimeException cause) {
         if (failure == null) {
             failure = cause;
         }
     }
 
-    /** Ends the handling of an object and reports whether that changes if it is skipped. */
-    void settle(HasMetadata object) {
+    /** Finishes handling an object, and notifies the listener if its skipped state changed. */
+    void finishHandling(HasMetadata object) {
         var cause = failure;
         failure = null;
         if (cause == null) {
@@ -43,8 +43,8 @@ final class SkippedObjectTracker {
         }
     }
 
-    /** Ends the handling of an object that was deleted: nothing is left to skip. */
-    void settleDeleted(ObjectKey key) {
+    /** Finishes handling a deleted object, which is then no longer skipped. */
+    void finishDeletion(ObjectKey key) {
         failure = null;
         end(key);
     }
@@ -52,11 +52,11 @@ final class SkippedObjectTracker {
     private void end(ObjectKey key) {
         var ended = skipped.remove(key);
         if (ended != null) {
-            report.ended(ended.object);
+            report.noLongerSkipped(ended.object);
         }
     }
 
-    void remind() {
+    void reportStillSkipped() {
         skipped.values().forEach(skip -> report.stillSkipped(skip.object, skip.cause));
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public interface Store<T extends HasMetadata> {
 
-    /** The object, or null when the mirror does not hold it. */
+    /** Returns the object, or null if it is not in the cache. */
     @Nullable T get(ObjectKey key);
 
     /** The object of that namespace and name, or null. */
@@ -22,20 +22,20 @@ public interface Store<T extends HasMetadata> {
         return get(new ObjectKey(namespace, name));
     }
 
-    /** All objects, in no order. */
+    /** Returns all objects in no particular order. */
     Collection<T> list();
 
-    /** The objects of a namespace; costs by their number only. */
+    /** Returns the objects in a namespace, in time proportional to their number. */
     default List<T> inNamespace(String namespace) {
-        return by(CacheIndex.NAMESPACE, namespace);
+        return byIndex(CacheIndex.NAMESPACE, namespace);
     }
 
     /**
-     * The objects that an index finds by a value; costs by their number only.
+     * Returns the objects with the given index value, in time proportional to their number.
      *
-     * @throws IllegalArgumentException when the informer has no index of that name
+     * @throws IllegalArgumentException if the informer has no such index
      */
-    List<T> by(String index, String value);
+    List<T> byIndex(String index, String value);
 
     /** The number of objects. */
     int size();

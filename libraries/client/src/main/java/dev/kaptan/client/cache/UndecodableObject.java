@@ -7,9 +7,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An object that its type cannot hold.
+ * An object that could not be decoded into its Java type.
  *
- * @param identity kind, name, uid and version of it, no more
+ * @param identity only its kind, name, UID and version
  */
 record UndecodableObject(PartialObjectMetadata identity, JacksonException cause) {
 

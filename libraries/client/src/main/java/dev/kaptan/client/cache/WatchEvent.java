@@ -10,7 +10,7 @@ import tools.jackson.databind.DatabindException;
 
 import java.io.IOException;
 
-/** One line of a watch. */
+/** One event in a watch stream. */
 sealed interface WatchEvent<T> {
     /** The object was added or modified. */
     record AddedOrModified<T>(T object) implements WatchEvent<T> {}
@@ -19,26 +19,27 @@ sealed interface WatchEvent<T> {
     record Deleted<T>(T object) implements WatchEvent<T> {}
 
     /**
-     * The object changed to a state that its type cannot hold, or was deleted in one.
+     * The object changed or was deleted, and its state cannot be decoded.
      *
-     * @param deleted whether it is gone
+     * @param deleted whether it was deleted
      */
     record DecodeFailed<T>(UndecodableObject object, boolean deleted) implements WatchEvent<T> {}
 
-    /** Nothing happened up to this version. */
+    /** No changes occurred up to this resourceVersion. */
     record Bookmark<T>(String resourceVersion) implements WatchEvent<T> {}
 
     /**
-     * Reads a line straight into the typed object.
-     * @throws ListWatchException when the line is an ERROR
-     * @throws IOException when the line is no watch event
+     * Parses a line directly into the typed object.
+     *
+     * @throws ListWatchException if the line is an ERROR event
+     * @throws IOException if the line is not a watch event
      */
     static <T extends HasMetadata> WatchEvent<T> parse(byte[] line, Class<T> type)
             throws IOException {
         try (var parser = InformerJson.MAPPER.createParser(line)) {
             parser.nextToken();
             if (!"type".equals(parser.nextName())) {
-                throw new IOException("a watch event starts with its type");
+                throw new IOException("a watch event must start with its type");
             }
             var eventType = parser.nextStringValue();
             expectObject(parser);
@@ -60,7 +61,7 @@ sealed interface WatchEvent<T> {
 
     private static void expectObject(JsonParser parser) throws IOException {
         if (!"object".equals(parser.nextName()) || parser.nextToken() != JsonToken.START_OBJECT) {
-            throw new IOException("a watch event has an object after its type");
+            throw new IOException("a watch event must have an object after its type");
         }
     }
 

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 
 /**
- * A list of the API server that can be watched.
+ * A collection on the API server that an informer can list and watch.
  *
- * @param type what an item is read as
- * @param path of the list, such as {@code /apis/apps/v1/deployments}
- * @param fieldSelector narrows the list on the server, such as {@code spec.nodeName=n1}
- * @param metadataOnly asks for {@code PartialObjectMetadata} instead of whole objects; its mirror
- *     keeps neither labels nor annotations
+ * @param type the class that items are decoded into
+ * @param path the list path, such as {@code /apis/apps/v1/deployments}
+ * @param fieldSelector a server-side filter, such as {@code spec.nodeName=n1}
+ * @param metadataOnly whether to request {@code PartialObjectMetadata} instead of full objects; the
+ *     cache then drops labels and annotations
  */
 public record WatchedResource<T extends HasMetadata>(
         Class<T> type, String path, @Nullable String fieldSelector, boolean metadataOnly) {
@@ -26,18 +26,19 @@ public record WatchedResource<T extends HasMetadata>(
         }
     }
 
-    /** All objects of a type that the client's model knows, in all namespaces. */
+    /** Selects all objects of a fabric8 model type, in all namespaces. */
     public static <T extends HasMetadata> WatchedResource<T> of(Class<T> type) {
         var path = base(HasMetadata.getApiVersion(type)) + "/" + HasMetadata.getPlural(type);
         return new WatchedResource<>(type, path, null, false);
     }
 
     /** Objects of a type that match a field selector on the server. */
-    public static <T extends HasMetadata> WatchedResource<T> of(Class<T> type, String fieldSelector) {
+    public static <T extends HasMetadata> WatchedResource<T> of(
+            Class<T> type, String fieldSelector) {
         return new WatchedResource<>(type, of(type).path(), fieldSelector, false);
     }
 
-    /** Those of one namespace. */
+    /** Selects the objects of a type in one namespace. */
     public static <T extends HasMetadata & Namespaced> WatchedResource<T> in(
             String namespace, Class<T> type) {
         var version = HasMetadata.getApiVersion(type);
@@ -47,11 +48,12 @@ public record WatchedResource<T extends HasMetadata>(
     }
 
     /**
-     * Only the metadata of a resource, whatever its kind, without labels and annotations.
+     * Selects only the metadata of a resource of any kind, without labels and annotations.
      *
      * @param apiVersion such as {@code v1} or {@code apps/v1}
      */
-    public static WatchedResource<PartialObjectMetadata> metadata(String apiVersion, String plural) {
+    public static WatchedResource<PartialObjectMetadata> metadata(
+            String apiVersion, String plural) {
         return new WatchedResource<>(
                 PartialObjectMetadata.class, base(apiVersion) + "/" + plural, null, true);
     }

@@ -1,4 +1,6 @@
-/** Mirrors resources of the API server in memory by list and watch; never writes to the server. */
+/**
+ * Informers, which cache API resources in memory by list and watch. They never write to the server.
+ */
 @NullMarked
 package dev.kaptan.client.cache;
 

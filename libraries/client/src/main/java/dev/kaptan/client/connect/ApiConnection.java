@@ -28,25 +28,28 @@ public final class ApiConnection {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
     private static final ResponseLimits LIMITS = ResponseLimits.forHeap(REQUEST_TIMEOUT);
 
-    /** Readers of objects are made at their first use, which takes longer than most requests. */
+    /**
+     * Shared because deserializers are built on first use, which takes longer than most requests.
+     */
     private static final KubernetesSerialization SHARED = new NullTolerantSerialization();
 
     private ApiConnection() {}
 
     /**
-     * Opens a client without asking the server anything, so that the server may start later.
+     * Opens a client without contacting the server, which may therefore start later.
      *
-     * @param component names the caller in the server's audit log, such as {@code scheduler}
-     * @throws UnusableCredentialsException when a file is missing or does not parse; names the file
+     * @param component the caller's name in the server's audit log, such as {@code scheduler}
+     * @throws UnusableCredentialsException if a file is missing or cannot be parsed; the message
+     *     names the file
      */
     public static KubernetesClient open(Credentials credentials, String component) {
         return open(credentials, component, new Interceptor() {});
     }
 
     /**
-     * Opens a client whose requests an interceptor sees.
+     * Opens a client whose requests pass through an interceptor.
      *
-     * @throws UnusableCredentialsException as above
+     * @throws UnusableCredentialsException if a file is missing or cannot be parsed
      */
     public static KubernetesClient open(
             Credentials credentials, String component, Interceptor requests) {
@@ -60,7 +63,7 @@ public final class ApiConnection {
         config.setRequestRetryBackoffLimit(0);
         config.setClientKeyAlgo(keyAlgorithm(config));
         config.setTlsVersions(new TlsVersion[] {TlsVersion.TLS_1_3, TlsVersion.TLS_1_2});
-        keepFromLookingForTokens(config);
+        disableTokenRefresh(config);
         return NameValidatingClient.of(
                 new KubernetesClientBuilder()
                         .withConfig(config)
@@ -72,12 +75,12 @@ public final class ApiConnection {
     }
 
     /**
-     * Opens another connection to the same server without any user. Who sees the requests of the
-     * first one sees these, too.
+     * Opens a second connection to the same server without credentials. The first connection's
+     * request interceptor also applies to it.
      *
-     * @param users gives each request its user, in place of fabric8's headers of impersonation
+     * @param users sets the credentials of each request, replacing fabric8's impersonation headers
      */
-    public static KubernetesClient withoutUser(KubernetesClient client, Interceptor users) {
+    public static KubernetesClient withoutCredentials(KubernetesClient client, Interceptor users) {
         var config =
                 new ConfigBuilder(client.getConfiguration())
                         .withClientCertFile(null)
@@ -111,7 +114,7 @@ public final class ApiConnection {
      * Without a token, fabric8 reads and parses the kubeconfig again for every request from the
      * second minute on. A client with a certificate needs no token.
      */
-    private static void keepFromLookingForTokens(Config config) {
+    private static void disableTokenRefresh(Config config) {
         boolean certificate =
                 config.getClientCertData() != null || config.getClientCertFile() != null;
         boolean token =

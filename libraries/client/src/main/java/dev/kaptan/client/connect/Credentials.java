@@ -8,7 +8,7 @@ import java.util.Objects;
 /** The credentials of a component for the API server. */
 public sealed interface Credentials {
 
-    /** Everything stands in a kubeconfig file; its current context is used. */
+    /** Credentials from the current context of a kubeconfig file. */
     record Kubeconfig(Path file) implements Credentials {
         public Kubeconfig {
             Objects.requireNonNull(file, "file");
@@ -16,7 +16,7 @@ public sealed interface Credentials {
     }
 
     /**
-     * PEM files and a token, each as far as the server asks for it.
+     * PEM files and a token, each needed only if the server requires it.
      *
      * @param master the server's address, such as {@code https://127.0.0.1:6443}
      */
@@ -31,7 +31,8 @@ public sealed interface Credentials {
             Objects.requireNonNull(master, "master");
             if ((certificate == null) != (key == null)) {
                 throw new IllegalArgumentException(
-                        "a client certificate and its key belong together: set both or neither");
+                        "a client certificate and its key must be set together: set both or"
+                                + " neither");
             }
         }
     }

@@ -5,13 +5,16 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import java.net.HttpURLConnection;
 
-/** A name cannot be part of a URL path. No request was sent, and a retry would fail alike. */
+/**
+ * Thrown when a name cannot be used in a URL path. No request was sent, and a retry would fail in
+ * the same way.
+ */
 public final class InvalidNameException extends KubernetesClientException {
 
     private static final long serialVersionUID = 1L;
     private static final int SHOWN_CHARACTERS = 253;
 
-    /** The message is client-go's. */
+    /** Uses the same message as client-go. */
     InvalidNameException(String name, String reason) {
         super(
                 new StatusBuilder()

@@ -14,8 +14,8 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 
 /**
- * Finds out what kind of key a client has, because fabric8 takes every PKCS#8 key for RSA unless it
- * is told.
+ * Detects the algorithm of a client key, because fabric8 otherwise assumes that every PKCS#8 key is
+ * RSA.
  */
 final class KeyAlgorithm {
     private KeyAlgorithm() {}

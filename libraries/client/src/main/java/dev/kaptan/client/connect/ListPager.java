@@ -17,7 +17,7 @@ public final class ListPager {
     /** client-go's page size. */
     private static final long PAGE_SIZE = 500;
 
-    /** So many objects fit the limit even if each is as large as the store allows. */
+    /** This many objects fit within the limit even if each has the store's maximum size. */
     private static final long SMALL_PAGE_SIZE = 16;
 
     /** Requests one page, with the {@code limit} and {@code continue} of the options. */
@@ -28,7 +28,7 @@ public final class ListPager {
 
     private ListPager() {}
 
-    /** The items of all pages. */
+    /** Returns the items of all pages. */
     public static <T extends HasMetadata, E extends Exception> List<T> list(
             PageRequest<T, E> request) throws E {
         try {

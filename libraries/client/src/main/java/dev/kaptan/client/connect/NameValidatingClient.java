@@ -21,8 +21,8 @@ import java.util.List;
 /**
  * Validates every name that a caller gives to fabric8's DSL (ADR 45). fabric8 joins names into a
  * URL as they are, after which no interceptor can tell the name {@code web/log} from a subresource,
- * and it has no hook before that. So the client, and each step of the DSL up to the name, is a
- * proxy.
+ * and it has no hook before that. The client and each DSL step up to the name are therefore dynamic
+ * proxies.
  */
 public final class NameValidatingClient implements InvocationHandler {
 
@@ -32,7 +32,10 @@ public final class NameValidatingClient implements InvocationHandler {
         this.delegate = delegate;
     }
 
-    /** The same client, which throws {@link InvalidNameException} instead of sending a bad name. */
+    /**
+     * Wraps the client so that it throws {@link InvalidNameException} instead of sending an invalid
+     * name.
+     */
     public static KubernetesClient of(KubernetesClient client) {
         return Proxy.isProxyClass(client.getClass())
                 ? client

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 import tools.jackson.databind.ObjectMapper;
 
-/** Reads {@code "items": null}, which servers in Go write for an empty list, as one. */
+/** Reads {@code "items": null}, which Go servers write for an empty list, as an empty list. */
 final class NullTolerantSerialization extends KubernetesSerialization {
 
     @Override

@@ -7,22 +7,26 @@ import org.jspecify.annotations.Nullable;
 import java.net.URLEncoder;
 
 /**
- * Names as segments of a URL path. The API server does not validate most references in objects, and
- * a name such as {@code web/log} would make a client call a subresource with its own permissions.
- * The rules are those of client-go's {@code IsValidPathSegmentName}, plus a length limit.
+ * Validates and escapes names for use as URL path segments. The API server does not validate most
+ * references in objects, and a name such as {@code web/log} would make a client call a subresource
+ * with its own permissions. The rules are those of client-go's {@code IsValidPathSegmentName}, plus
+ * a length limit.
  */
 public final class PathSegments {
 
     /** Even with every character escaped, a name must fit the server's limit for headers. */
     private static final int MAX_LENGTH = 1024;
 
-    /** What RFC 3986 section 3.3 allows in a segment besides letters and digits, but no ";". */
+    /**
+     * The characters other than letters and digits that RFC 3986 section 3.3 allows in a segment,
+     * except ";".
+     */
     private static final String LITERAL = "-._~!$&'()*+,=:@";
 
     private PathSegments() {}
 
     /**
-     * A name as one escaped segment, for a path that the caller assembles.
+     * Escapes a name as one segment, for a path that the caller assembles.
      *
      * @throws InvalidNameException if it is empty, ".", "..", too long, or contains "/" or "%"
      */

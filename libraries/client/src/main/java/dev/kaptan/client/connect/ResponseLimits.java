@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Cancels a response that is read into memory when it is too large or does not end. fabric8's own
- * timeout ends with the headers. Streams, such as watches, are left to their readers.
+ * Cancels a buffered response that is too large or takes too long. fabric8's own timeout only
+ * covers the headers. Streams, such as watches, are not limited here.
  */
 final class ResponseLimits implements Interceptor {
 

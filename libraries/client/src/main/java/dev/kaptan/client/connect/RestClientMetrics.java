@@ -16,13 +16,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Requests to the API server under client-go's names ({@code rest_client_requests_total} and {@code
- * rest_client_request_duration_seconds}). A watch has its answer when it begins.
+ * Records API server requests under client-go's metric names ({@code rest_client_requests_total}
+ * and {@code rest_client_request_duration_seconds}). A watch counts as complete when its stream
+ * starts.
  */
 public final class RestClientMetrics implements Interceptor {
 
-    /** Whoever gives a request up may not say so. */
-    private static final int MOST_STARTS = 1000;
+    /** Bounds the map of start times, because an abandoned request may never report completion. */
+    private static final int MAX_TRACKED_REQUESTS = 1000;
 
     private static final Duration[] BUCKETS = {
         Duration.ofMillis(5),
@@ -42,11 +43,11 @@ public final class RestClientMetrics implements Interceptor {
         this.registry = registry;
     }
 
-    /** Called when a request is about to be sent; before that it has another id. */
+    /** Called just before a request is sent. In earlier hooks the request has a different ID. */
     @Override
     public AsyncBody.Consumer<List<ByteBuffer>> consumer(
             AsyncBody.Consumer<List<ByteBuffer>> consumer, HttpRequest request) {
-        if (starts.size() >= MOST_STARTS) {
+        if (starts.size() >= MAX_TRACKED_REQUESTS) {
             starts.clear();
         }
         starts.put(request.id(), System.nanoTime());

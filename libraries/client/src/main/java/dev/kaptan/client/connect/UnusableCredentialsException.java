@@ -1,6 +1,9 @@
 package dev.kaptan.client.connect;
 
-/** The files or values that lead to the API server cannot be used; the message names which. */
+/**
+ * Thrown when the files or settings for connecting to the API server are unusable. The message
+ * names the culprit.
+ */
 public final class UnusableCredentialsException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,4 @@
-/**
- * Opens a connection to the API server out of credentials; never retries a request, which is the
- * work queue's part.
- */
+/** Opens API server connections from credentials. Retrying requests is left to the work queue. */
 @NullMarked
 package dev.kaptan.client.connect;
 

@@ -5,26 +5,26 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimConsumerReferenc
 
 import java.util.List;
 
-/** The users of a ResourceClaim, {@code status.reservedFor}. */
+/** Reads the consumers of a ResourceClaim from {@code status.reservedFor}. */
 public final class ClaimReservations {
 
     /** Upstream's ResourceClaimReservedForMaxSize. */
-    private static final int MOST = 256;
+    private static final int MAX_CONSUMERS = 256;
 
     private ClaimReservations() {}
 
-    /** All of them. */
+    /** Returns all consumers of the claim. */
     public static List<ResourceClaimConsumerReference> of(ResourceClaim claim) {
         return claim.getStatus() == null ? List.of() : claim.getStatus().getReservedFor();
     }
 
-    /** Whether the object of that uid may use the claim already. */
+    /** Returns whether the claim is already reserved for the object with this UID. */
     public static boolean contains(ResourceClaim claim, String uid) {
         return of(claim).stream().anyMatch(user -> uid.equals(user.getUid()));
     }
 
-    /** Whether that object is missing and there is room for it. */
+    /** Returns whether the object is not yet a consumer and the list is not full. */
     public static boolean mayAdd(ResourceClaim claim, String uid) {
-        return of(claim).size() < MOST && !contains(claim, uid);
+        return of(claim).size() < MAX_CONSUMERS && !contains(claim, uid);
     }
 }

@@ -13,18 +13,20 @@ import java.util.Objects;
 /**
  * An entry of a Pod's {@code spec.resourceClaims}.
  *
- * @param name of the entry, by which containers refer to it
- * @param claim name of the ResourceClaim; null while none has been made for the Pod
- * @param generated whether the claim is made from a template, for this Pod alone
+ * @param name the name by which containers refer to the entry
+ * @param claim the name of the ResourceClaim; null until one has been created for the Pod
+ * @param generated whether the claim is generated from a template for this Pod
  */
 public record PodResourceClaimEntry(String name, @Nullable String claim, boolean generated) {
 
-    /** Those of a Pod, without entries whose status says that they need no claim. */
+    /** Returns the entries of a Pod, except those whose status says that no claim is needed. */
     public static List<PodResourceClaimEntry> of(Pod pod) {
         var entries = new ArrayList<PodResourceClaimEntry>();
         for (PodResourceClaim stated : pod.getSpec().getResourceClaims()) {
             if (stated.getResourceClaimName() != null) {
-                entries.add(new PodResourceClaimEntry(stated.getName(), stated.getResourceClaimName(), false));
+                entries.add(
+                        new PodResourceClaimEntry(
+                                stated.getName(), stated.getResourceClaimName(), false));
                 continue;
             }
             PodResourceClaimStatus status = status(pod, stated.getName());

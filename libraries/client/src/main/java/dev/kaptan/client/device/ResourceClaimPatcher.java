@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes ResourceClaims. Every write names the version that was looked at: schedulers and the
- * controller may change a claim at the same moment.
+ * Patches ResourceClaims. Every patch includes the observed resourceVersion, because schedulers and
+ * the controller may change a claim concurrently.
  */
 public final class ResourceClaimPatcher {
 
-    /** Upstream's, which keeps a claim while it has devices. */
+    /** Upstream's finalizer, which protects a claim while it has allocated devices. */
     public static final String FINALIZER = "resource.kubernetes.io/delete-protection";
 
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
@@ -30,7 +30,7 @@ public final class ResourceClaimPatcher {
         this.client = client;
     }
 
-    /** Gives a claim these finalizers in place of those that it has. */
+    /** Replaces the claim's finalizers. */
     public ResourceClaim finalizers(ResourceClaim claim, List<String> finalizers) {
         var patch =
                 "{\"metadata\":{\"resourceVersion\":\"%s\",\"finalizers\":%s}}"
@@ -39,9 +39,9 @@ public final class ResourceClaimPatcher {
     }
 
     /**
-     * Adds a Pod to those that use the claim.
+     * Adds a Pod to the claim's consumers.
      *
-     * @param allocation the devices that the claim gets; null where it has some
+     * @param allocation the devices to allocate; null if the claim is already allocated
      */
     public ResourceClaim reserve(
             ResourceClaim claim, String pod, String uid, @Nullable AllocationResult allocation) {
@@ -56,7 +56,7 @@ public final class ResourceClaimPatcher {
         return status(claim, users, devices);
     }
 
-    /** Leaves a claim to these users, and takes its devices if told to. */
+    /** Reduces the claim's consumers to the given list, and optionally deallocates its devices. */
     public ResourceClaim release(
             ResourceClaim claim, List<ResourceClaimConsumerReference> users, boolean deallocate) {
         return status(claim, users, deallocate ? ",\"allocation\":null,\"devices\":null" : "");

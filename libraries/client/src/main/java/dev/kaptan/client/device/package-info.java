@@ -1,4 +1,7 @@
-/** What Pods and ResourceClaims say of each other (KEP-4381), and how that is written. */
+/**
+ * Reads and writes the references between Pods and ResourceClaims (dynamic resource allocation,
+ * KEP-4381).
+ */
 @NullMarked
 package dev.kaptan.client.device;
 

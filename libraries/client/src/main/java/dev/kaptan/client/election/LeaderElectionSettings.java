@@ -28,8 +28,9 @@ public record LeaderElectionSettings(
     }
 
     /**
-     * Upstream's 15 s, 10 s and 2 s. A leader renews every 5 s only: that leaves two retries within
-     * the deadline and saves most of an idle cluster's writes.
+     * Uses upstream's 15 s lease duration, 10 s renew deadline and 2 s retry period. The leader
+     * renews only every 5 s, which leaves two retries within the deadline and avoids most writes in
+     * an idle cluster.
      */
     public static LeaderElectionSettings upstream(String namespace, String name, String identity) {
         return new LeaderElectionSettings(

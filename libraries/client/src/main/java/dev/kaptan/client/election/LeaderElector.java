@@ -11,24 +11,25 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Keeps one process of several active. {@link #run} blocks for as long as this process stands.
+ * Elects one leader among several processes. {@link #run} blocks for as long as this process is a
+ * candidate.
  *
- * <p>The listener is told on the elector's own thread, so that a new term never begins before the
- * end of the old one was handled.
+ * <p>The listener is called on the elector's thread, so a new term never starts before the end of
+ * the previous one has been handled.
  */
 public final class LeaderElector implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElector.class);
 
-    /** What happens to a candidate. Both must return within a few seconds. */
+    /** Leadership callbacks. Both must return within a few seconds. */
     public interface Listener {
-        /** This process leads from now on. */
+        /** Called when this process becomes the leader. */
         void started();
 
-        /** It no longer does: stop writing. */
+        /** Called when this process loses leadership; it must stop writing. */
         void stopped();
     }
 
-    /** Waits; injected so that tests do not. */
+    /** Sleeps between attempts; injected so that tests need not wait. */
     @FunctionalInterface
     public interface Sleeper {
         /** Returns after the duration. */
@@ -39,7 +40,7 @@ public final class LeaderElector implements Runnable {
     private final LeaseClient lease;
     private final Listener listener;
     private final InstantSource clock;
-    private final InstantSource steady;
+    private final InstantSource monotonicClock;
     private final Sleeper sleeper;
     private final LeaseElectionState election;
     private volatile boolean leading;
@@ -47,31 +48,31 @@ public final class LeaderElector implements Runnable {
     private Instant renewedAt = Instant.MIN;
 
     /**
-     * @param clock for the times that stand in the Lease
-     * @param steady tells how long a Lease was not renewed; nobody sets it
+     * @param clock the clock for timestamps in the Lease
+     * @param monotonicClock a monotonic clock that measures the time since the last renewal
      */
     public LeaderElector(
             LeaderElectionSettings settings,
             LeaseClient lease,
             Listener listener,
             InstantSource clock,
-            InstantSource steady,
+            InstantSource monotonicClock,
             Sleeper sleeper) {
         this.settings = settings;
         this.lease = lease;
         this.listener = listener;
         this.clock = clock;
-        this.steady = steady;
+        this.monotonicClock = monotonicClock;
         this.sleeper = sleeper;
         this.election = new LeaseElectionState(settings);
     }
 
-    /** Whether this process leads. */
-    public boolean leading() {
+    /** Returns whether this process is the leader. */
+    public boolean isLeader() {
         return leading;
     }
 
-    /** Stands for election until the thread is interrupted, then hands the Lease back. */
+    /** Takes part in the election until the thread is interrupted, then releases the Lease. */
     @Override
     public void run() {
         try {
@@ -81,7 +82,7 @@ public final class LeaderElector implements Runnable {
         } catch (InterruptedException stopping) {
             LOG.debug("{}: no longer standing for election", settings.name());
         } finally {
-            // The flag would make the release below fail at once.
+            // The interrupt flag would make the release below fail immediately.
             boolean interrupted = Thread.interrupted();
             release();
             if (interrupted) {
@@ -90,19 +91,24 @@ public final class LeaderElector implements Runnable {
         }
     }
 
-    /** One look at the Lease; returns how long to wait for the next. */
+    /**
+     * Makes one attempt to acquire or renew the Lease; returns the delay before the next attempt.
+     */
     Duration attempt() {
         try {
             if (acquireOrRenew()) {
-                lead();
+                becomeLeader();
                 return settings.renewInterval();
             }
-            follow();
+            stepDown();
         } catch (RuntimeException failure) {
             LOG.debug("{}: {}", settings.name(), failure.getMessage());
             last = null;
-            if (leading && !steady.instant().isBefore(renewedAt.plus(settings.renewDeadline()))) {
-                follow();
+            if (leading
+                    && !monotonicClock
+                            .instant()
+                            .isBefore(renewedAt.plus(settings.renewDeadline()))) {
+                stepDown();
             }
         }
         return settings.retryPeriod();
@@ -110,14 +116,14 @@ public final class LeaderElector implements Runnable {
 
     private boolean acquireOrRenew() {
         var now = clock.instant();
-        var begun = steady.instant();
-        // The leader's last answer is current unless another candidate has taken the Lease. Then
+        var begun = monotonicClock.instant();
+        // The leader's cached Lease is current unless another candidate has taken the Lease. Then
         // the update conflicts, and the next attempt reads the Lease again.
         var current = leading && last != null ? last : lease.get();
         if (current == null) {
-            last = lease.create(election.held(null, now));
-        } else if (election.mayHold(current, begun)) {
-            last = lease.update(election.held(current, now));
+            last = lease.create(election.acquiredOrRenewed(null, now));
+        } else if (election.canAcquire(current, begun)) {
+            last = lease.update(election.acquiredOrRenewed(current, now));
         } else {
             return false;
         }
@@ -125,7 +131,7 @@ public final class LeaderElector implements Runnable {
         return true;
     }
 
-    private void lead() {
+    private void becomeLeader() {
         if (!leading) {
             leading = true;
             LOG.info("{} leads as {}", settings.name(), settings.identity());
@@ -133,7 +139,7 @@ public final class LeaderElector implements Runnable {
         }
     }
 
-    private void follow() {
+    private void stepDown() {
         if (leading) {
             leading = false;
             LOG.warn("{} lost the lead of {}", settings.identity(), settings.name());

@@ -5,18 +5,18 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
 
-/** The port to one Lease. Every method throws a {@code RuntimeException} when it did not work. */
+/** Reads and writes one Lease. Every method throws a {@code RuntimeException} on failure. */
 public interface LeaseClient {
-    /** The Lease, or null when there is none. */
+    /** Returns the Lease, or null if it does not exist. */
     @Nullable Lease get();
 
     /** Creates the Lease; fails if another candidate was faster. */
     Lease create(Lease lease);
 
-    /** Replaces it; fails when its resourceVersion is stale. */
+    /** Replaces the Lease; fails if its resourceVersion is stale. */
     Lease update(Lease lease);
 
-    /** The Lease on the API server. */
+    /** Returns an implementation backed by the API server. */
     static LeaseClient over(KubernetesClient client, String namespace, String name) {
         var leases = client.leases().inNamespace(namespace);
         return new LeaseClient() {

@@ -13,11 +13,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
 /**
- * Decides from what was seen of the Lease whether to take, renew or leave it. Pure but for the one
- * remembered observation.
+ * Decides from the observed Lease whether to acquire it, renew it or wait. Its only state is the
+ * last observation.
  *
- * <p>Only the own clock counts: a holder is dead when its record has not <em>changed</em> for the
- * lease duration, whatever times stand in it.
+ * <p>Only the local clock is used: a holder is considered dead when its record has not
+ * <em>changed</em> for the lease duration, regardless of the timestamps in it.
  */
 final class LeaseElectionState {
     private final LeaderElectionSettings settings;
@@ -29,11 +29,11 @@ final class LeaseElectionState {
     }
 
     /**
-     * Whether the Lease, as just read, may be written by this candidate.
+     * Returns whether this candidate may write the Lease that it has just read.
      *
-     * @param now by a clock that nobody sets
+     * @param now the time on a monotonic clock
      */
-    boolean mayHold(Lease current, Instant now) {
+    boolean canAcquire(Lease current, Instant now) {
         var spec = spec(current);
         if (!spec.equals(observed)) {
             observed = spec;
@@ -48,17 +48,17 @@ final class LeaseElectionState {
         return holder(current).equals(settings.identity());
     }
 
-    /** The Lease that takes the lead, or keeps it. */
-    Lease held(@Nullable Lease current, Instant now) {
+    /** Returns the Lease that acquires or renews leadership. */
+    Lease acquiredOrRenewed(@Nullable Lease current, Instant now) {
         boolean renewal = current != null && isHeldBySelf(current);
-        // After the greatest number the API takes no next one.
+        // Wraps to zero on overflow, because the API would reject the next value.
         int transitions =
                 current == null ? 0 : Math.max(0, transitions(current) + (renewal ? 0 : 1));
         var acquired = renewal && current != null ? spec(current).getAcquireTime() : at(now);
         return write(current, settings.identity(), acquired, now, transitions);
     }
 
-    /** A released Lease, which the next candidate can take at once. */
+    /** Returns a released Lease, which the next candidate can acquire immediately. */
     Lease released(Lease current, Instant now) {
         return write(current, "", at(now), now, transitions(current));
     }
@@ -84,7 +84,7 @@ final class LeaseElectionState {
                 .build();
     }
 
-    /** An empty one where somebody took it off, so that others may lead. */
+    /** Treats a missing spec as empty, so that any candidate can acquire the Lease. */
     private static LeaseSpec spec(Lease lease) {
         return Objects.requireNonNullElseGet(lease.getSpec(), LeaseSpec::new);
     }

@@ -1,4 +1,4 @@
-/** Elects one active process by a Lease; never runs the work that the leader does. */
+/** Lease-based leader election. The leader's work is run elsewhere. */
 @NullMarked
 package dev.kaptan.client.election;
 

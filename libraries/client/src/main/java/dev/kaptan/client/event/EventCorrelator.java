@@ -13,41 +13,42 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides whether an event is new, a repetition, or too much, by the rules of client-go's {@code
- * tools/record}: a source tells 25 events of an object at once and one in five minutes after. Of
- * events that differ in their message alone, the tenth and all further ones share one Event, until
- * ten minutes pass without any.
+ * Classifies an event as new, repeated or rate-limited, following client-go's {@code tools/record}.
+ * A source may emit a burst of 25 events per object, then one every five minutes. Events that
+ * differ only in their message are aggregated into one Event from the tenth onwards, until ten
+ * minutes pass without any.
  */
 final class EventCorrelator {
     private static final int BURST = 25;
     private static final Duration REFILL = Duration.ofMinutes(5);
-    private static final int ALIKE = 10;
-    private static final Duration ALIKE_WITHIN = Duration.ofMinutes(10);
-    private static final int REMEMBERED = 4096;
+    private static final int AGGREGATE_THRESHOLD = 10;
+    private static final Duration AGGREGATE_INTERVAL = Duration.ofMinutes(10);
+    private static final int CACHE_SIZE = 4096;
 
-    private final Map<Object, TokenBucket> buckets = bounded();
-    private final Map<Object, SimilarMessages> similar = bounded();
-    private final Map<Object, RecordedSeries> series = bounded();
+    private final Map<Object, TokenBucket> buckets = newLruCache();
+    private final Map<Object, SimilarMessages> similar = newLruCache();
+    private final Map<Object, RecordedSeries> series = newLruCache();
 
     /** What to do with an event. */
     sealed interface CorrelationResult {
-        /** Create it; {@link #created} takes its name. */
+        /** Create the Event, then pass its name to {@link #created}. */
         record NewEvent(ObjectEvent event, RecordedSeries series) implements CorrelationResult {}
 
-        /** Change the one that exists. */
-        record RepeatedEvent(ObjectEvent event, String name, RecordedSeries series) implements CorrelationResult {}
+        /** Update the existing Event. */
+        record RepeatedEvent(ObjectEvent event, String name, RecordedSeries series)
+                implements CorrelationResult {}
 
-        /** Drop it: its object has too many. */
+        /** Drop the event, because its object has exceeded the rate limit. */
         record RateLimited() implements CorrelationResult {}
     }
 
     /**
-     * What one Event tells.
+     * The occurrences recorded in one Event.
      *
-     * @param key what its repetitions have in common
-     * @param name of the Event; null before the server has it
-     * @param count how often it happened
-     * @param since when it happened first
+     * @param key what the occurrences have in common
+     * @param name the Event's name; null until it is created on the server
+     * @param count the number of occurrences
+     * @param since the time of the first occurrence
      */
     record RecordedSeries(Object key, @Nullable String name, int count, Instant since) {}
 
@@ -59,22 +60,24 @@ final class EventCorrelator {
 
     private record SimilarMessages(Set<String> messages, Instant last) {}
 
-    CorrelationResult judge(ObjectEvent event, Instant now) {
-        var group = new AggregationKey(subject(event), event.type(), event.reason());
-        boolean combined = isOneOfMany(group, event.message(), now);
-        var observed = observe(combined ? group : event, now);
-        if (!admit(group.subject, now)) {
+    CorrelationResult correlate(ObjectEvent event, Instant now) {
+        var aggregationKey = new AggregationKey(subject(event), event.type(), event.reason());
+        boolean combined = shouldAggregate(aggregationKey, event.message(), now);
+        var observed = observe(combined ? aggregationKey : event, now);
+        if (!admit(aggregationKey.subject, now)) {
             return new CorrelationResult.RateLimited();
         }
-        var told = combined ? event.combined() : event;
+        var recorded = combined ? event.combined() : event;
         return observed.name == null
-                ? new CorrelationResult.NewEvent(told, observed)
-                : new CorrelationResult.RepeatedEvent(told, observed.name, observed);
+                ? new CorrelationResult.NewEvent(recorded, observed)
+                : new CorrelationResult.RepeatedEvent(recorded, observed.name, observed);
     }
 
     /** Remembers the name that an event was created under. */
-    void created(RecordedSeries told, String name) {
-        series.put(told.key, new RecordedSeries(told.key, name, told.count, told.since));
+    void created(RecordedSeries recorded, String name) {
+        series.put(
+                recorded.key,
+                new RecordedSeries(recorded.key, name, recorded.count, recorded.since));
     }
 
     private RecordedSeries observe(Object key, Instant now) {
@@ -84,7 +87,7 @@ final class EventCorrelator {
         return next;
     }
 
-    /** The containers of a Pod share its budget. */
+    /** The containers of a Pod share the Pod's rate limit. */
     private static SourceAndObject subject(ObjectEvent event) {
         var whole = new ObjectReferenceBuilder(event.regarding()).withFieldPath(null).build();
         return new SourceAndObject(event.source(), whole);
@@ -105,24 +108,24 @@ final class EventCorrelator {
         return new TokenBucket(Math.min(BURST, bucket.tokens + earned), now);
     }
 
-    private boolean isOneOfMany(AggregationKey group, String message, Instant now) {
-        var before = similar.get(group);
-        boolean recent = before != null && !before.last.plus(ALIKE_WITHIN).isBefore(now);
+    private boolean shouldAggregate(AggregationKey aggregationKey, String message, Instant now) {
+        var before = similar.get(aggregationKey);
+        boolean recent = before != null && !before.last.plus(AGGREGATE_INTERVAL).isBefore(now);
         var messages = before != null && recent ? before.messages : new HashSet<String>();
-        similar.put(group, new SimilarMessages(messages, now));
-        if (messages.size() < ALIKE - 1) {
+        similar.put(aggregationKey, new SimilarMessages(messages, now));
+        if (messages.size() < AGGREGATE_THRESHOLD - 1) {
             messages.add(message);
         }
         return !messages.contains(message);
     }
 
-    private static <V> Map<Object, V> bounded() {
+    private static <V> Map<Object, V> newLruCache() {
         return new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1L;
 
             @Override
             protected boolean removeEldestEntry(Map.Entry<Object, V> eldest) {
-                return size() > REMEMBERED;
+                return size() > CACHE_SIZE;
             }
         };
     }

@@ -23,13 +23,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Writes Events from a thread of its own. A caller never waits and never sees an error: what does
- * not fit into the queue, or what the server does not take, is dropped, which the meter {@code
- * events.dropped} counts. client-go queues a thousand; a Deployment of two thousand Pods says more.
+ * Writes Events on a background thread. Callers never block or see an error: events that overflow
+ * the queue or that the server rejects are dropped and counted in {@code events.dropped}. The queue
+ * is larger than client-go's 1,000, which a Deployment of 2,000 Pods would overflow.
  */
 public final class EventRecorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
-    static final int QUEUED = 10_000;
+    static final int QUEUE_CAPACITY = 10_000;
     private static final int NOT_FOUND = 404;
 
     private final EventSink sink;
@@ -44,8 +44,8 @@ public final class EventRecorder implements AutoCloseable {
     private final Thread writer;
 
     /**
-     * @param component stands as the event's source, such as {@code kubelet}
-     * @param host the node's name, or "" for a component of the cluster
+     * @param component the event source, such as {@code kubelet}
+     * @param host the node name, or "" for a control plane component
      */
     public EventRecorder(
             EventSink sink,
@@ -58,14 +58,14 @@ public final class EventRecorder implements AutoCloseable {
         this.host = host;
         this.clock = clock;
         this.correlator = new EventCorrelator();
-        this.queue = new ArrayBlockingQueue<>(QUEUED);
+        this.queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
         this.overflowing = new AtomicBoolean();
         this.dropped = meters.counter("events.dropped");
         this.skipped = meters.counter("informer.skipped.objects");
         this.writer = BlockingIoThreads.builder().name(component + "-events").start(this::write);
     }
 
-    /** An event and where it goes. */
+    /** An event and the sink to write it to. */
     private record QueuedEvent(ObjectEvent event, EventSink sink) {}
 
     private EventRecorder(EventRecorder shared, String component, EventSink sink) {
@@ -81,27 +81,33 @@ public final class EventRecorder implements AutoCloseable {
         this.writer = shared.writer;
     }
 
-    /** Records by the same thread, with another source; one is closed with the other. */
-    public EventRecorder as(String source) {
-        return as(source, sink);
+    /**
+     * Returns a recorder for another source that shares this recorder's thread; closing one closes
+     * both.
+     */
+    public EventRecorder withSource(String source) {
+        return withSource(source, sink);
     }
 
-    /** The same for a part of the component that writes as a user of its own. */
-    public EventRecorder as(String source, EventSink own) {
+    /**
+     * Returns a recorder for another source with its own sink, for a subcomponent that writes as a
+     * separate user.
+     */
+    public EventRecorder withSource(String source, EventSink own) {
         return new EventRecorder(this, source, own);
     }
 
-    /** Records that something ordinary happened to an object. */
+    /** Records a Normal event for an object. */
     public void normal(HasMetadata object, String reason, String message) {
         record(ObjectReferences.to(object), EventType.NORMAL, reason, message);
     }
 
-    /** Records that something may be wrong with an object. */
+    /** Records a Warning event for an object. */
     public void warning(HasMetadata object, String reason, String message) {
         record(ObjectReferences.to(object), EventType.WARNING, reason, message);
     }
 
-    /** Records for a reference, such as one with the {@code fieldPath} of a container. */
+    /** Records an event for a reference, such as one with the {@code fieldPath} of a container. */
     public void record(ObjectReference regarding, EventType type, String reason, String message) {
         var event = new ObjectEvent(component, regarding, type, reason, message);
         if (queue.offer(new QueuedEvent(event, sink))) {
@@ -109,11 +115,15 @@ public final class EventRecorder implements AutoCloseable {
         }
         dropped.increment();
         if (overflowing.compareAndSet(false, true)) {
-            LOG.warn("events are dropped until some of the {} that wait are written", QUEUED);
+            LOG.warn(
+                    "Event queue is full ({} events); dropping events until it drains",
+                    QUEUE_CAPACITY);
         }
     }
 
-    /** Where the informers of this component report what they skip. */
+    /**
+     * Returns a listener that records Events for the objects that this component's informers skip.
+     */
     public SkippedObjectListener skips() {
         return new SkippedObjectReporter(this, skipped);
     }
@@ -129,44 +139,54 @@ public final class EventRecorder implements AutoCloseable {
         }
     }
 
-    private void write(QueuedEvent told) {
-        var event = told.event();
+    private void write(QueuedEvent queuedEvent) {
+        var event = queuedEvent.event();
         var now = clock.instant();
         try {
-            switch (correlator.judge(event, now)) {
+            switch (correlator.correlate(event, now)) {
                 case EventCorrelator.CorrelationResult.NewEvent(var fresh, var series) ->
-                        create(told.sink(), fresh, series, now);
-                case EventCorrelator.CorrelationResult.RepeatedEvent(var repeated, var name, var series) ->
-                        repeat(told.sink(), repeated, name, series, now);
+                        create(queuedEvent.sink(), fresh, series, now);
+                case EventCorrelator.CorrelationResult.RepeatedEvent(
+                                var repeated,
+                                var name,
+                                var series) ->
+                        repeat(queuedEvent.sink(), repeated, name, series, now);
                 case EventCorrelator.CorrelationResult.RateLimited tooMany ->
-                        LOG.debug("event dropped, its object has too many: {}", event.message());
+                        LOG.debug(
+                                "Event dropped by the per-object rate limit: {}", event.message());
             }
-        } catch (RuntimeException refused) {
+        } catch (RuntimeException rejected) {
             dropped.increment();
-            LOG.debug("event not written: {}: {}", event.reason(), refused.getMessage());
+            LOG.debug("Failed to write event {}: {}", event.reason(), rejected.getMessage());
         }
     }
 
     private void repeat(
-            EventSink sink, ObjectEvent event, String name, EventCorrelator.RecordedSeries series, Instant now) {
+            EventSink sink,
+            ObjectEvent event,
+            String name,
+            EventCorrelator.RecordedSeries series,
+            Instant now) {
         try {
-            sink.repeat(onWire(event, name, series, now));
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != NOT_FOUND) {
-                throw refused;
+            sink.repeat(toApiEvent(event, name, series, now));
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() != NOT_FOUND) {
+                throw rejected;
             }
-            create(sink, event, series, now); // it expired, and still tells how often it happened
+            create(sink, event, series, now); // the Event expired; the new one keeps the count
         }
     }
 
-    private void create(EventSink sink, ObjectEvent event, EventCorrelator.RecordedSeries series, Instant now) {
+    private void create(
+            EventSink sink, ObjectEvent event, EventCorrelator.RecordedSeries series, Instant now) {
         long nanos = now.getEpochSecond() * 1_000_000_000L + now.getNano();
         var name = event.regarding().getName() + "." + Long.toHexString(nanos);
-        sink.create(onWire(event, name, series, now));
+        sink.create(toApiEvent(event, name, series, now));
         correlator.created(series, name);
     }
 
-    private Event onWire(ObjectEvent event, String name, EventCorrelator.RecordedSeries series, Instant now) {
+    private Event toApiEvent(
+            ObjectEvent event, String name, EventCorrelator.RecordedSeries series, Instant now) {
         return new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace(event))
@@ -185,13 +205,13 @@ public final class EventRecorder implements AutoCloseable {
                 .build();
     }
 
-    /** Events of objects without a namespace go where upstream's clients put them. */
+    /** Events for cluster-scoped objects go to the default namespace, as in upstream's clients. */
     private static String namespace(ObjectEvent event) {
         var namespace = event.regarding().getNamespace();
         return namespace == null || namespace.isEmpty() ? "default" : namespace;
     }
 
-    /** Stops writing; what still waits is dropped. */
+    /** Stops writing and drops the queued events. */
     @Override
     public void close() {
         writer.interrupt();

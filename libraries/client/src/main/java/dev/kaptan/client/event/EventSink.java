@@ -7,15 +7,15 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 import java.util.LinkedHashMap;
 
-/** The port to where events are kept. Both methods throw when it did not work. */
+/** The destination that stores Events. Both methods throw on failure. */
 public interface EventSink {
-    /** Keeps a new event. */
+    /** Stores a new Event. */
     void create(Event event);
 
-    /** Gives a kept event, which has the same name, this one's count, message and last time. */
+    /** Updates the count, message and last timestamp of the stored Event with the same name. */
     void repeat(Event event);
 
-    /** The API server. */
+    /** Returns a sink that writes to the API server. */
     static EventSink over(KubernetesClient client) {
         var merge = PatchContext.of(PatchType.JSON_MERGE);
         return new EventSink() {

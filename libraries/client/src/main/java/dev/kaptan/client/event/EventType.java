@@ -1,6 +1,6 @@
 package dev.kaptan.client.event;
 
-/** Normal, or Warning for what needs attention. */
+/** The type of an Event: Normal, or Warning if it needs attention. */
 public enum EventType {
     /** Information. */
     NORMAL("Normal"),

@@ -5,9 +5,9 @@ import io.fabric8.kubernetes.api.model.ObjectReference;
 import java.util.Objects;
 
 /**
- * Something that happened to an object, as a user will read it.
+ * A user-facing event about an object.
  *
- * @param source the component that tells it, such as {@code kubelet}
+ * @param source the reporting component, such as {@code kubelet}
  * @param regarding the object
  * @param type of the event
  * @param reason one CamelCase word, such as {@code SuccessfulCreate}
@@ -16,15 +16,21 @@ import java.util.Objects;
 record ObjectEvent(
         String source, ObjectReference regarding, EventType type, String reason, String message) {
     /** The API's limit is 1024 characters. */
-    private static final int LONGEST = 1024;
+    private static final int MAX_MESSAGE_LENGTH = 1024;
 
     ObjectEvent {
         Objects.requireNonNull(regarding, "regarding");
         Objects.requireNonNull(reason, "reason");
-        message = message.length() <= LONGEST ? message : message.substring(0, LONGEST - 3) + "...";
+        message =
+                message.length() <= MAX_MESSAGE_LENGTH
+                        ? message
+                        : message.substring(0, MAX_MESSAGE_LENGTH - 3) + "...";
     }
 
-    /** Stands for many that differ in their message alone: it has the newest one. */
+    /**
+     * Returns the aggregate of events that differ only in their message, carrying the latest
+     * message.
+     */
     ObjectEvent combined() {
         return new ObjectEvent(
                 source, regarding, type, reason, "(combined from similar events): " + message);

@@ -6,14 +6,14 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.Counter;
 
 /**
- * Shows skipped objects to people: once in the log, as Events of the object, and in the meter
- * {@code informer.skipped.objects}.
+ * Reports skipped objects once in the log, as Events on the object, and in the metric {@code
+ * informer.skipped.objects}.
  */
 public final class SkippedObjectReporter implements SkippedObjectListener {
-    /** The reason of the Event that says that a component skips an object. */
+    /** The Event reason used when a component skips an object. */
     public static final String SKIPPED = "ObjectSkipped";
 
-    /** The reason of the Event that says that it no longer does. */
+    /** The Event reason used when the object is no longer skipped. */
     public static final String HANDLED = "ObjectHandled";
 
     private final SkippedObjectListener log = SkippedObjectListener.toLog();
@@ -44,8 +44,8 @@ public final class SkippedObjectReporter implements SkippedObjectListener {
     }
 
     @Override
-    public void ended(HasMetadata object) {
-        log.ended(object);
+    public void noLongerSkipped(HasMetadata object) {
+        log.noLongerSkipped(object);
         events.normal(object, HANDLED, "Is no longer skipped");
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.client.gateway;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
-import static java.util.Objects.requireNonNullElse;
-
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Service;
@@ -16,34 +16,35 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Follows all objects that decide what Gateways do. */
+/** Watches all objects that affect the behavior of Gateways. */
 public final class GatewayApiInformers {
 
     private final Informer<Gateway> gateways;
     private final Informer<HTTPRoute> routes;
 
-    /** In the version that every release of the API has. */
+    /** Uses the API version that every Gateway API release serves. */
     private final Informer<ReferenceGrant> grants;
 
     private final Informer<Namespace> namespaces;
     private final Informer<Service> services;
 
     /**
-     * @param informers may read all but Services
-     * @param ofServices may read Services
-     * @param changed told of every change; must not block
+     * @param informers the informers for everything except Services
+     * @param serviceInformers informers with permission to read Services
+     * @param changed called on every change; must not block
      */
-    public GatewayApiInformers(SharedInformers informers, SharedInformers ofServices, Runnable changed) {
+    public GatewayApiInformers(
+            SharedInformers informers, SharedInformers serviceInformers, Runnable changed) {
         this.gateways = informers.of(Gateway.class);
         this.routes = informers.of(HTTPRoute.class);
         this.grants = informers.of(ReferenceGrant.class);
         this.namespaces = informers.of(Namespace.class);
-        this.services = ofServices.of(Service.class);
+        this.services = serviceInformers.of(Service.class);
         Stream.of(gateways, routes, grants, namespaces, services)
                 .forEach(each -> each.handle(InformerEventHandler.onAny(any -> changed.run())));
     }
 
-    /** Whether everything is known. */
+    /** Returns whether all informer caches have synced. */
     public boolean synced() {
         return Stream.of(gateways, routes, grants, namespaces, services).allMatch(Informer::synced);
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.client.gateway;
 
 /**
- * Why a part of a Gateway or of a route is not served.
+ * The reason why part of a Gateway or route is not served.
  *
- * @param reason as the API names it in conditions, such as {@code RefNotPermitted}
- * @param message for the user
+ * @param reason the API's condition reason, such as {@code RefNotPermitted}
+ * @param message the explanation for the user
  */
 public record GatewayProblem(String reason, String message) {
 

@@ -1,8 +1,8 @@
 package dev.kaptan.client.gateway;
 
-import dev.kaptan.client.cache.ObjectKey;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1beta1.ReferenceGrant;
@@ -13,7 +13,9 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.function.Function;
 
-/** What Gateways and routes refer to, and whether they may (GEP-709). */
+/**
+ * Resolves the references of Gateways and routes and checks them against ReferenceGrants (GEP-709).
+ */
 public final class GatewayReferenceResolver {
 
     static final String GROUP = "gateway.networking.k8s.io";
@@ -23,8 +25,8 @@ public final class GatewayReferenceResolver {
     private final Function<String, Map<String, String>> labels;
 
     /**
-     * @param services finds a Service, or null if there is none
-     * @param labels of a namespace
+     * @param services looks up a Service, returning null if it does not exist
+     * @param labels looks up the labels of a namespace
      */
     public GatewayReferenceResolver(
             Collection<ReferenceGrant> grants,
@@ -44,13 +46,14 @@ public final class GatewayReferenceResolver {
     }
 
     /**
-     * Null if an object may refer to another one.
+     * Returns why a reference is not permitted, or null if it is.
      *
-     * @param kind of this API that refers
-     * @param namespace of the object that refers
-     * @param toKind of the core group
+     * @param kind the Gateway API kind of the referring object
+     * @param namespace the namespace of the referring object
+     * @param toKind the target's kind in the core group
      */
-    @Nullable GatewayProblem refusal(String kind, String namespace, String toKind, ObjectKey to) {
+    @Nullable GatewayProblem checkPermitted(
+            String kind, String namespace, String toKind, ObjectKey to) {
         boolean permitted =
                 namespace.equals(to.namespace())
                         || grants.stream()
@@ -70,7 +73,7 @@ public final class GatewayReferenceResolver {
 
     private static boolean permits(
             ReferenceGrant grant, String kind, String namespace, String toKind, String name) {
-        return grant.getSpec() != null // the definition does not require one
+        return grant.getSpec() != null // the CRD does not require a spec
                 && grant.getSpec().getFrom().stream()
                         .anyMatch(from ->
                                 GROUP.equals(from.getGroup())

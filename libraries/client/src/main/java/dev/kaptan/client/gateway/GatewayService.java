@@ -12,35 +12,45 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The Service whose address a Gateway has. The controller makes it, and the hosts serve those
- * Gateways that have one.
+ * Names and labels the Service that provides a Gateway's address. The controller creates the
+ * Service, and nodes serve only Gateways that have one.
  */
 public final class GatewayService {
 
-    private static final String MANAGER = "app.kubernetes.io/managed-by";
-    private static final String OURS = "kaptan-gateway";
+    private static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
+    private static final String MANAGED_BY_VALUE = "kaptan-gateway";
     private static final String PREFIX = "gateway-";
-    private static final int LONGEST_NAME = 63;
+    private static final int MAX_NAME_LENGTH = 63;
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
 
     private GatewayService() {}
 
-    /** Names of Gateways may be longer than those of Services, and may have dots. */
+    /**
+     * Returns the key of the Gateway's Service. Unlike Service names, Gateway names may be longer
+     * and may contain dots.
+     */
     public static ObjectKey keyOf(Gateway gateway) {
         var name = gateway.getMetadata().getName();
         var plain = PREFIX + name;
-        boolean usable = plain.length() <= LONGEST_NAME && LABEL.matcher(name).matches();
+        boolean usable = plain.length() <= MAX_NAME_LENGTH && LABEL.matcher(name).matches();
         return new ObjectKey(
                 gateway.getMetadata().getNamespace(),
                 usable ? plain : PREFIX + "%08x".formatted(name.hashCode()));
     }
 
-    /** By GEP-1762, and by which {@link #ownerOf} knows it. */
+    /**
+     * Returns the labels defined by GEP-1762 and the label by which {@link #ownerOf} recognizes the
+     * Service.
+     */
     public static Map<String, String> labelsOf(Gateway gateway) {
         var name = gateway.getMetadata().getName();
-        return name.length() > LONGEST_NAME
-                ? Map.of(MANAGER, OURS)
-                : Map.of(MANAGER, OURS, "gateway.networking.k8s.io/gateway-name", name);
+        return name.length() > MAX_NAME_LENGTH
+                ? Map.of(MANAGED_BY_LABEL, MANAGED_BY_VALUE)
+                : Map.of(
+                        MANAGED_BY_LABEL,
+                        MANAGED_BY_VALUE,
+                        "gateway.networking.k8s.io/gateway-name",
+                        name);
     }
 
     /** The uid of the Gateway that a Service belongs to; null for other Services. */
@@ -48,7 +58,7 @@ public final class GatewayService {
         var labels = service.getMetadata().getLabels();
         var owner = OwnerReferences.controllerOf(service);
         return labels != null
-                        && OURS.equals(labels.get(MANAGER))
+                        && MANAGED_BY_VALUE.equals(labels.get(MANAGED_BY_LABEL))
                         && owner != null
                         && owner.getKind().equals("Gateway")
                 ? owner.getUid()

@@ -6,27 +6,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Host names of listeners and routes. A name that begins with {@code *.} stands for all hosts in
- * the domain behind it, at any depth.
+ * Matches the hostnames of listeners and routes. A name that starts with {@code *.} matches all
+ * subdomains, at any depth.
  */
 public final class Hostnames {
 
-    /** Stands for every host. */
+    /** Matches every host. */
     public static final String ANY = "";
 
-    /** Of a name of DNS (RFC 1035). */
-    private static final int LONGEST = 253;
+    /** The maximum length of a DNS name (RFC 1035). */
+    private static final int MAX_LENGTH = 253;
 
     private Hostnames() {}
 
     /**
-     * The names by which a host may be meant, the most specific first.
+     * Returns the exact and wildcard names that match a host, most specific first.
      *
      * @param host in lower case
      */
-    public static List<String> namesOf(String host) {
-        if (host.length() > LONGEST) {
-            return List.of(ANY); // whoever sends thousands of dots gets no list of their domains
+    public static List<String> patternsMatching(String host) {
+        if (host.length() > MAX_LENGTH) {
+            // a host with thousands of dots must not produce thousands of names
+            return List.of(ANY);
         }
         var names = new ArrayList<String>();
         names.add(host);
@@ -38,12 +39,12 @@ public final class Hostnames {
     }
 
     /**
-     * The hosts that a listener and a route have in common; none if the list is empty.
+     * Returns the hostnames that match both a listener and a route, which may be none.
      *
-     * @param listener null for every host
-     * @param route empty for every host
+     * @param listener null for all hosts
+     * @param route empty for all hosts
      */
-    static List<String> common(@Nullable String listener, List<String> route) {
+    static List<String> intersect(@Nullable String listener, List<String> route) {
         var all = listener == null || listener.isEmpty() ? ANY : listener;
         if (route.isEmpty()) {
             return List.of(all);
@@ -55,7 +56,7 @@ public final class Hostnames {
                 .toList();
     }
 
-    /** Whether there is a host that both names mean. */
+    /** Returns whether some host matches both names. */
     static boolean overlap(String one, String other) {
         return covers(one, other) || covers(other, one);
     }

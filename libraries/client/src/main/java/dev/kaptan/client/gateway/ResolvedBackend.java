@@ -1,8 +1,8 @@
 package dev.kaptan.client.gateway;
 
-import dev.kaptan.client.cache.ObjectKey;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPBackendRef;
@@ -12,18 +12,20 @@ import org.jspecify.annotations.Nullable;
 import java.util.Set;
 
 /**
- * A Service that gets requests of a rule.
+ * A backend Service of a route rule.
  *
- * @param port of the Service
- * @param problem why it gets none; its part of the requests is answered with an error
+ * @param port the Service port
+ * @param problem why the backend is unusable; its share of the requests gets an error response
  */
 public record ResolvedBackend(
         HTTPBackendRef reference, ObjectKey service, int port, @Nullable GatewayProblem problem) {
 
-    /** Protocols of KEP-3726 that are not spoken to Pods. */
-    private static final Set<String> UNSPOKEN = Set.of("kubernetes.io/h2c", "kubernetes.io/wss");
+    /** The KEP-3726 application protocols that are not supported towards Pods. */
+    private static final Set<String> UNSUPPORTED_APP_PROTOCOLS =
+            Set.of("kubernetes.io/h2c", "kubernetes.io/wss");
 
-    static ResolvedBackend of(HTTPBackendRef reference, String namespace, GatewayReferenceResolver references) {
+    static ResolvedBackend of(
+            HTTPBackendRef reference, String namespace, GatewayReferenceResolver references) {
         var key =
                 new ObjectKey(
                         requireNonNullElse(reference.getNamespace(), namespace),
@@ -33,7 +35,7 @@ public record ResolvedBackend(
                 reference, key, port, problem(reference, namespace, key, port, references));
     }
 
-    /** Its part of the requests, in proportion to the sum of all. */
+    /** Returns the backend's weight, relative to the sum of all weights in the rule. */
     public int weight() {
         return requireNonNullElse(reference.getWeight(), 1);
     }
@@ -50,11 +52,12 @@ public record ResolvedBackend(
                     "InvalidKind",
                     "backends of kind %s are not supported".formatted(reference.getKind()));
         }
-        var refusal = references.refusal("HTTPRoute", namespace, "Service", key);
-        return refusal == null ? problem(key, references.service(key), port) : refusal;
+        var rejection = references.checkPermitted("HTTPRoute", namespace, "Service", key);
+        return rejection == null ? problem(key, references.service(key), port) : rejection;
     }
 
-    private static @Nullable GatewayProblem problem(ObjectKey key, @Nullable Service service, int port) {
+    private static @Nullable GatewayProblem problem(
+            ObjectKey key, @Nullable Service service, int port) {
         if (service == null) {
             return new GatewayProblem("BackendNotFound", "there is no Service " + key);
         }
@@ -66,7 +69,7 @@ public record ResolvedBackend(
         for (var each : service.getSpec().getPorts()) {
             if (each.getPort() == port) {
                 var protocol = each.getAppProtocol();
-                return protocol != null && UNSPOKEN.contains(protocol)
+                return protocol != null && UNSUPPORTED_APP_PROTOCOLS.contains(protocol)
                         ? new GatewayProblem(
                                 "UnsupportedProtocol",
                                 "Service %s has appProtocol %s, which is not supported"
@@ -74,6 +77,7 @@ public record ResolvedBackend(
                         : null;
             }
         }
-        return new GatewayProblem("BackendNotFound", "Service %s has no port %d".formatted(key, port));
+        return new GatewayProblem(
+                "BackendNotFound", "Service %s has no port %d".formatted(key, port));
     }
 }

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * A Gateway and its listeners.
+ * A Gateway and its evaluated listeners.
  *
- * @param refusal why the Gateway as a whole is not accepted
+ * @param rejection why the Gateway as a whole is not accepted
  */
 public record ResolvedGateway(
-        Gateway gateway, @Nullable GatewayProblem refusal, List<ResolvedListener> listeners) {
+        Gateway gateway, @Nullable GatewayProblem rejection, List<ResolvedListener> listeners) {
 
     public ResolvedGateway {
         listeners = List.copyOf(listeners);
@@ -26,21 +26,22 @@ public record ResolvedGateway(
         var namespace = gateway.getMetadata().getNamespace();
         return new ResolvedGateway(
                 gateway,
-                refusal(spec),
+                rejection(spec),
                 spec.getListeners().stream()
                         .map(each ->
-                                ResolvedListener.of(each, namespace, spec.getListeners(), references))
+                                ResolvedListener.of(
+                                        each, namespace, spec.getListeners(), references))
                         .toList());
     }
 
-    /** The listeners that take requests. */
+    /** Returns the listeners that serve requests. */
     public List<ResolvedListener> served() {
-        return refusal == null
-                ? listeners.stream().filter(ResolvedListener::served).toList()
+        return rejection == null
+                ? listeners.stream().filter(ResolvedListener::isServed).toList()
                 : List.of();
     }
 
-    private static @Nullable GatewayProblem refusal(GatewaySpec spec) {
+    private static @Nullable GatewayProblem rejection(GatewaySpec spec) {
         var infrastructure = spec.getInfrastructure();
         if (infrastructure != null && infrastructure.getParametersRef() != null) {
             return new GatewayProblem(

@@ -1,9 +1,9 @@
 package dev.kaptan.client.gateway;
 
-import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.LabelSelectors;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.meta.LabelSelectors;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Listener;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.RouteGroupKind;
@@ -14,48 +14,52 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * A listener of a Gateway.
+ * An evaluated listener of a Gateway.
  *
- * @param secure whether it speaks TLS
- * @param conflict with another listener of the same port
- * @param refusal why it is not accepted
- * @param unresolved what it refers to in vain
- * @param certificate the Secret that has it, if it may be used; there may be none of that name
+ * @param secure whether it uses TLS
+ * @param conflict its conflict with another listener on the same port
+ * @param rejection why it is not accepted
+ * @param unresolved why one of its references cannot be resolved
+ * @param certificate the certificate Secret, if the reference is permitted; the Secret may not
+ *     exist
  */
 public record ResolvedListener(
         Listener listener,
         boolean secure,
         @Nullable GatewayProblem conflict,
-        @Nullable GatewayProblem refusal,
+        @Nullable GatewayProblem rejection,
         @Nullable GatewayProblem unresolved,
         @Nullable ObjectKey certificate) {
 
     private static final String ROUTE = "HTTPRoute";
 
     static ResolvedListener of(
-            Listener listener, String namespace, List<Listener> all, GatewayReferenceResolver references) {
+            Listener listener,
+            String namespace,
+            List<Listener> all,
+            GatewayReferenceResolver references) {
         var secret = secret(listener, namespace);
         boolean secure = "HTTPS".equalsIgnoreCase(listener.getProtocol());
-        var refusal = refusal(listener, secure);
+        var rejection = rejection(listener, secure);
         var unresolved =
-                refusal == null && secure
+                rejection == null && secure
                         ? certificateProblem(secret, namespace, references)
                         : null;
         return new ResolvedListener(
                 listener,
                 secure,
                 conflict(listener, all),
-                refusal,
+                rejection,
                 unresolved == null ? kindProblem(listener) : unresolved,
                 secure && unresolved == null ? secret : null);
     }
 
-    /** The host that it takes requests for, as {@link Hostnames} has them. */
+    /** Returns the listener's hostname in the format of {@link Hostnames}. */
     public String host() {
         return requireNonNullElse(listener.getHostname(), Hostnames.ANY);
     }
 
-    /** Whether a client may mean either of two listeners by TLS of one port. */
+    /** Returns whether two TLS listeners on the same port have overlapping hostnames. */
     public boolean overlaps(ResolvedListener other) {
         return secure
                 && other.secure
@@ -63,15 +67,15 @@ public record ResolvedListener(
                 && Hostnames.overlap(host(), other.host());
     }
 
-    /** Whether it takes requests, once its certificate is there. */
-    public boolean served() {
-        return conflict == null && refusal == null && (!secure || certificate != null);
+    /** Returns whether the listener serves requests once its certificate is available. */
+    public boolean isServed() {
+        return conflict == null && rejection == null && (!secure || certificate != null);
     }
 
-    /** The kinds of routes that it takes. */
+    /** Returns the route kinds that the listener supports. */
     public List<RouteGroupKind> kinds() {
-        var refused = refusal != null && refusal.reason().equals("UnsupportedProtocol");
-        return refused || !takesHttpRoutes()
+        var rejected = rejection != null && rejection.reason().equals("UnsupportedProtocol");
+        return rejected || !allowsHttpRoutes()
                 ? List.of()
                 : List.of(
                         new RouteGroupKindBuilder()
@@ -80,8 +84,8 @@ public record ResolvedListener(
                                 .build());
     }
 
-    /** Whether it takes HTTPRoutes of a namespace. */
-    boolean takesFrom(String namespace, String own, GatewayReferenceResolver references) {
+    /** Returns whether the listener allows HTTPRoutes from a namespace. */
+    boolean allowsRoutesFrom(String namespace, String own, GatewayReferenceResolver references) {
         var allowed = listener.getAllowedRoutes();
         var from = allowed == null ? null : allowed.getNamespaces();
         return !kinds().isEmpty()
@@ -89,7 +93,7 @@ public record ResolvedListener(
                     case "All" -> true;
                     case "Same" -> namespace.equals(own);
                     case "Selector" ->
-                            refusal == null
+                            rejection == null
                                     && from != null
                                     && LabelSelectors.matches(
                                             from.getSelector(), references.labelsOf(namespace));
@@ -97,7 +101,7 @@ public record ResolvedListener(
                 };
     }
 
-    private boolean takesHttpRoutes() {
+    private boolean allowsHttpRoutes() {
         var kinds = routeKinds(listener);
         return kinds.isEmpty() || kinds.stream().anyMatch(ResolvedListener::isHttpRoute);
     }
@@ -109,7 +113,8 @@ public record ResolvedListener(
 
     private static boolean isHttpRoute(RouteGroupKind kind) {
         return ROUTE.equals(kind.getKind())
-                && GatewayReferenceResolver.GROUP.equals(requireNonNullElse(kind.getGroup(), GatewayReferenceResolver.GROUP));
+                && GatewayReferenceResolver.GROUP.equals(
+                        requireNonNullElse(kind.getGroup(), GatewayReferenceResolver.GROUP));
     }
 
     private static @Nullable GatewayProblem conflict(Listener listener, List<Listener> all) {
@@ -133,7 +138,7 @@ public record ResolvedListener(
         return null;
     }
 
-    private static @Nullable GatewayProblem refusal(Listener listener, boolean secure) {
+    private static @Nullable GatewayProblem rejection(Listener listener, boolean secure) {
         if (!secure && !"HTTP".equalsIgnoreCase(listener.getProtocol())) {
             return new GatewayProblem(
                     "UnsupportedProtocol",
@@ -191,7 +196,7 @@ public record ResolvedListener(
             @Nullable ObjectKey secret, String namespace, GatewayReferenceResolver references) {
         return secret == null
                 ? new GatewayProblem("InvalidCertificateRef", "tls.certificateRefs names no Secret")
-                : references.refusal("Gateway", namespace, "Secret", secret);
+                : references.checkPermitted("Gateway", namespace, "Secret", secret);
     }
 
     private static @Nullable GatewayProblem kindProblem(Listener listener) {

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The rules of a route, whatever Gateway it is attached to.
+ * The evaluated rules of an HTTPRoute, independent of its Gateways.
  *
  * @param ignored fields that have no effect, such as {@code rules[0].retry}
  */
@@ -42,7 +42,7 @@ public record ResolvedRoute(HTTPRoute route, List<ResolvedRouteRule> rules, List
         return new ResolvedRoute(route, rules, ignored);
     }
 
-    /** What is wrong with rules; the numbers are those of the list. */
+    /** Returns the problems of the rules, each prefixed with the rule's index. */
     public List<GatewayProblem> problems() {
         var problems = new ArrayList<GatewayProblem>();
         for (int i = 0; i < rules.size(); i++) {
@@ -56,7 +56,7 @@ public record ResolvedRoute(HTTPRoute route, List<ResolvedRouteRule> rules, List
         return problems;
     }
 
-    /** What the route refers to in vain. */
+    /** Returns the problems of backend references that cannot be resolved. */
     public Stream<GatewayProblem> unresolved() {
         return rules.stream()
                 .flatMap(rule -> rule.backends().stream())

@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * A rule of a route.
+ * An evaluated HTTPRoute rule.
  *
- * @param problem why it is not carried out; its requests are answered with an error
+ * @param problem why the rule cannot be served; matching requests get an error response
  */
-public record ResolvedRouteRule(HTTPRouteRule rule, @Nullable GatewayProblem problem, List<ResolvedBackend> backends) {
+public record ResolvedRouteRule(
+        HTTPRouteRule rule, @Nullable GatewayProblem problem, List<ResolvedBackend> backends) {
 
     public ResolvedRouteRule {
         backends = List.copyOf(backends);

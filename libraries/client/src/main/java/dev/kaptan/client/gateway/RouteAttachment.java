@@ -1,8 +1,8 @@
 package dev.kaptan.client.gateway;
 
-import dev.kaptan.client.cache.ObjectKey;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.ParentReference;
@@ -11,23 +11,23 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** What becomes of a route's reference to a Gateway. */
+/** The result of attaching a route to a Gateway through a parent reference. */
 public sealed interface RouteAttachment {
 
-    /** One or more listeners take the route. */
+    /** At least one listener accepts the route. */
     record Attached(List<ListenerHostnames> listeners) implements RouteAttachment {
         public Attached {
             listeners = List.copyOf(listeners);
         }
     }
 
-    /** No listener takes it. */
+    /** No listener accepts the route. */
     record Rejected(GatewayProblem problem) implements RouteAttachment {}
 
     /**
-     * The hosts for which a listener takes a route.
+     * The hostnames for which a listener accepts a route.
      *
-     * @param names as {@link Hostnames} has them
+     * @param names in the format of {@link Hostnames}
      */
     record ListenerHostnames(ResolvedListener listener, List<String> names) {
         public ListenerHostnames {
@@ -38,7 +38,8 @@ public sealed interface RouteAttachment {
     /** The Gateway that a reference names; null if it names an object of another kind. */
     static @Nullable ObjectKey gatewayOf(HTTPRoute route, ParentReference parent) {
         boolean gateway =
-                requireNonNullElse(parent.getGroup(), GatewayReferenceResolver.GROUP).equals(GatewayReferenceResolver.GROUP)
+                requireNonNullElse(parent.getGroup(), GatewayReferenceResolver.GROUP)
+                                .equals(GatewayReferenceResolver.GROUP)
                         && requireNonNullElse(parent.getKind(), "Gateway").equals("Gateway");
         return gateway
                 ? new ObjectKey(
@@ -49,47 +50,54 @@ public sealed interface RouteAttachment {
     }
 
     /**
-     * @param parent names the Gateway
+     * Evaluates one parent reference of a route.
+     *
+     * @param parent the reference to the Gateway
      */
     static RouteAttachment of(
-            HTTPRoute route, ParentReference parent, ResolvedGateway gateway, GatewayReferenceResolver references) {
-        var named = gateway.listeners().stream().filter(each -> names(parent, each)).toList();
+            HTTPRoute route,
+            ParentReference parent,
+            ResolvedGateway gateway,
+            GatewayReferenceResolver references) {
+        var named = gateway.listeners().stream().filter(each -> selects(parent, each)).toList();
         if (named.isEmpty()) {
-            return refused("NoMatchingParent", "the Gateway has no such listener");
+            return rejected("NoMatchingParent", "the Gateway has no such listener");
         }
         var own = gateway.gateway().getMetadata().getNamespace();
         var namespace = route.getMetadata().getNamespace();
         var allowing =
-                named.stream().filter(each -> each.takesFrom(namespace, own, references)).toList();
+                named.stream()
+                        .filter(each -> each.allowsRoutesFrom(namespace, own, references))
+                        .toList();
         if (allowing.isEmpty()) {
-            return refused(
+            return rejected(
                     "NotAllowedByListeners",
-                    "no listener takes HTTPRoutes of namespace %s".formatted(namespace));
+                    "no listener allows HTTPRoutes from namespace %s".formatted(namespace));
         }
         var hosts =
                 allowing.stream()
                         .map(each ->
                                 new ListenerHostnames(
                                         each,
-                                        Hostnames.common(
+                                        Hostnames.intersect(
                                                 each.host(), route.getSpec().getHostnames())))
                         .filter(each -> !each.names().isEmpty())
                         .toList();
         return hosts.isEmpty()
-                ? refused(
+                ? rejected(
                         "NoMatchingListenerHostname",
-                        "no listener takes requests for the hostnames of the route")
+                        "no listener matches the hostnames of the route")
                 : new Attached(hosts);
     }
 
-    private static boolean names(ParentReference parent, ResolvedListener listener) {
+    private static boolean selects(ParentReference parent, ResolvedListener listener) {
         var section = parent.getSectionName();
         var port = parent.getPort();
         return (section == null || section.equals(listener.listener().getName()))
                 && (port == null || port.equals(listener.listener().getPort()));
     }
 
-    private static Rejected refused(String reason, String message) {
+    private static Rejected rejected(String reason, String message) {
         return new Rejected(new GatewayProblem(reason, message));
     }
 }

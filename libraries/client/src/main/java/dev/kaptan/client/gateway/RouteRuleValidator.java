@@ -1,8 +1,8 @@
 package dev.kaptan.client.gateway;
 
-import dev.kaptan.client.meta.GoDuration;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.meta.GoDuration;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPHeaderFilter;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPPathModifier;
@@ -20,33 +20,34 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds what a rule of a route asks for that nobody here can do. */
+/** Detects unsupported features in an HTTPRoute rule. */
 final class RouteRuleValidator {
 
     private static final String PREFIX = "PathPrefix";
 
-    /** What may stand in the path of a URL (RFC 3986). */
+    /** The characters allowed in a URL path (RFC 3986). */
     private static final Pattern PATH = Pattern.compile("[-A-Za-z0-9/._~!$&'()*+,;=:@%]*");
 
-    /** They say where a message ends, which only its sender knows (RFC 9112, section 6). */
+    /** Message framing headers, which only the sender can set correctly (RFC 9112, section 6). */
     private static final Set<String> FRAMING = Set.of("content-length", "transfer-encoding");
 
     private RouteRuleValidator() {}
 
     static @Nullable GatewayProblem problem(HTTPRouteRule rule) {
         return Stream.of(
-                        rule.getMatches().stream().map(RouteRuleValidator::ofMatch),
-                        Stream.of(ofFilters(rule.getFilters())),
-                        rule.getFilters().stream().map(each -> ofPath(each, rule)),
-                        rule.getBackendRefs().stream().map(each -> ofBackend(each.getFilters())),
-                        Stream.of(ofTimeouts(rule)))
+                        rule.getMatches().stream().map(RouteRuleValidator::checkMatch),
+                        Stream.of(checkFilters(rule.getFilters())),
+                        rule.getFilters().stream().map(each -> checkPathModifier(each, rule)),
+                        rule.getBackendRefs().stream()
+                                .map(each -> checkBackendFilters(each.getFilters())),
+                        Stream.of(checkTimeouts(rule)))
                 .flatMap(problems -> problems)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
     }
 
-    private static @Nullable GatewayProblem ofMatch(HTTPRouteMatch match) {
+    private static @Nullable GatewayProblem checkMatch(HTTPRouteMatch match) {
         var path = match.getPath();
         if (path != null) {
             var type = requireNonNullElse(path.getType(), PREFIX);
@@ -66,7 +67,7 @@ final class RouteRuleValidator {
                 .orElse(null);
     }
 
-    private static @Nullable GatewayProblem ofFilters(List<HTTPRouteFilter> filters) {
+    private static @Nullable GatewayProblem checkFilters(List<HTTPRouteFilter> filters) {
         var types = new HashSet<String>();
         for (var filter : filters) {
             var type = filter.getType();
@@ -79,12 +80,14 @@ final class RouteRuleValidator {
                         default -> null;
                     };
             if (settings == null) {
-                return GatewayProblem.unsupported("filter " + type + " without settings of that name");
+                return GatewayProblem.unsupported(
+                        "filter " + type + " without settings of that name");
             }
-            if (given(filter) > 1) {
-                return GatewayProblem.unsupported("filter " + type + " with settings of another name");
+            if (countSettings(filter) > 1) {
+                return GatewayProblem.unsupported(
+                        "filter " + type + " with settings of another name");
             }
-            var bad = settings instanceof HTTPHeaderFilter headers ? ofHeaders(headers) : null;
+            var bad = settings instanceof HTTPHeaderFilter headers ? checkHeaders(headers) : null;
             if (bad != null) {
                 return bad;
             }
@@ -98,8 +101,8 @@ final class RouteRuleValidator {
                 : null;
     }
 
-    /** Each of them would be carried out, whatever the type says. */
-    private static long given(HTTPRouteFilter filter) {
+    /** Counts a filter's settings, all of which would be applied regardless of its type. */
+    private static long countSettings(HTTPRouteFilter filter) {
         return Stream.<Object>of(
                         filter.getRequestHeaderModifier(),
                         filter.getResponseHeaderModifier(),
@@ -109,8 +112,8 @@ final class RouteRuleValidator {
                 .count();
     }
 
-    /** What would begin another header, or another request on the same connection. */
-    private static @Nullable GatewayProblem ofHeaders(HTTPHeaderFilter filter) {
+    /** Rejects values that would allow header injection or request smuggling. */
+    private static @Nullable GatewayProblem checkHeaders(HTTPHeaderFilter filter) {
         var written = Stream.concat(filter.getSet().stream(), filter.getAdd().stream()).toList();
         if (written.stream()
                 .anyMatch(each -> each.getValue().chars().anyMatch(Character::isISOControl))) {
@@ -124,17 +127,18 @@ final class RouteRuleValidator {
                 .orElse(null);
     }
 
-    private static @Nullable GatewayProblem ofBackend(List<HTTPRouteFilter> filters) {
+    private static @Nullable GatewayProblem checkBackendFilters(List<HTTPRouteFilter> filters) {
         return filters.stream()
                 .map(HTTPRouteFilter::getType)
                 .filter(type -> !type.endsWith("HeaderModifier"))
                 .findFirst()
                 .map(type -> GatewayProblem.unsupported("filter " + type + " of a backend"))
-                .orElseGet(() -> ofFilters(filters));
+                .orElseGet(() -> checkFilters(filters));
     }
 
-    /** Only a match by prefix says what is to be replaced. */
-    private static @Nullable GatewayProblem ofPath(HTTPRouteFilter filter, HTTPRouteRule rule) {
+    /** Replacing a prefix requires a prefix match, which defines the part to replace. */
+    private static @Nullable GatewayProblem checkPathModifier(
+            HTTPRouteFilter filter, HTTPRouteRule rule) {
         var path = path(filter);
         if (path == null) {
             return null;
@@ -146,7 +150,8 @@ final class RouteRuleValidator {
                     "path type %s with the value %s".formatted(path.getType(), value));
         }
         return prefix && !rule.getMatches().stream().allMatch(RouteRuleValidator::isPrefix)
-                ? GatewayProblem.unsupported("ReplacePrefixMatch beside a match that is no PathPrefix")
+                ? GatewayProblem.unsupported(
+                        "ReplacePrefixMatch with a match other than PathPrefix")
                 : null;
     }
 
@@ -163,7 +168,7 @@ final class RouteRuleValidator {
                 || requireNonNullElse(match.getPath().getType(), PREFIX).equals(PREFIX);
     }
 
-    private static @Nullable GatewayProblem ofTimeouts(HTTPRouteRule rule) {
+    private static @Nullable GatewayProblem checkTimeouts(HTTPRouteRule rule) {
         var timeouts = rule.getTimeouts();
         try {
             if (timeouts != null) {

@@ -1,7 +1,7 @@
 /**
- * What Gateways and HTTPRoutes mean by the Gateway API (gateway.networking.k8s.io/v1): which route
- * a listener takes, and why not. The controller that writes conditions and the hosts that serve
- * requests share it. It never writes anything.
+ * Evaluates Gateways and HTTPRoutes according to the Gateway API (gateway.networking.k8s.io/v1):
+ * which routes a listener accepts, and why it rejects others. Shared by the controller that writes
+ * conditions and the nodes that serve requests. Read-only.
  */
 @NullMarked
 package dev.kaptan.client.gateway;

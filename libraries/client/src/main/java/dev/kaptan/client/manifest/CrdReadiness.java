@@ -6,34 +6,37 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import java.util.concurrent.TimeUnit;
 
-/** Definitions of custom resources, whose objects may follow in the same file. */
+/**
+ * Waits for CRDs to become established, since their custom resources may follow in the same
+ * manifest.
+ */
 public final class CrdReadiness {
-    private static final int SERVED_WITHIN_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
     private CrdReadiness() {}
 
     /**
-     * Returns when objects of the definition can be written; at once for an object of another kind.
+     * Waits until the CRD is established. Returns immediately for other kinds.
      *
      * @throws io.fabric8.kubernetes.client.KubernetesClientTimeoutException after 30 s
      */
-    public static void awaitServed(KubernetesClient client, HasMetadata definition) {
-        if (!definition.getKind().equals("CustomResourceDefinition")) {
+    public static void awaitEstablished(KubernetesClient client, HasMetadata crd) {
+        if (!crd.getKind().equals("CustomResourceDefinition")) {
             return;
         }
         client.apiextensions()
                 .v1()
                 .customResourceDefinitions()
-                .withName(definition.getMetadata().getName())
+                .withName(crd.getMetadata().getName())
                 .waitUntilCondition(
                         now -> now != null && isEstablished(now),
-                        SERVED_WITHIN_SECONDS,
+                        TIMEOUT_SECONDS,
                         TimeUnit.SECONDS);
     }
 
-    private static boolean isEstablished(CustomResourceDefinition definition) {
-        return definition.getStatus() != null
-                && definition.getStatus().getConditions().stream()
+    private static boolean isEstablished(CustomResourceDefinition crd) {
+        return crd.getStatus() != null
+                && crd.getStatus().getConditions().stream()
                         .anyMatch(each ->
                                 each.getType().equals("Established")
                                         && each.getStatus().equals("True"));

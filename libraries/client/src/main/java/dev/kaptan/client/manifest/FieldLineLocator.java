@@ -18,7 +18,9 @@ final class FieldLineLocator {
 
     private FieldLineLocator() {}
 
-    /** The first line of the field, or of the innermost field around it that stands in the file. */
+    /**
+     * Returns the first line of the field, or of its closest ancestor that is present in the file.
+     */
     static int line(Node document, String path) {
         Node place = document;
         Node value = document;
@@ -51,7 +53,8 @@ final class FieldLineLocator {
     }
 
     /**
-     * @param step a number, or keys as server-side apply has them: {@code port=80,protocol="TCP"}
+     * @param step an index, or list keys in server-side apply notation: {@code
+     *     port=80,protocol="TCP"}
      */
     private static @Nullable Node item(SequenceNode sequence, String step) {
         var items = sequence.getValue();
@@ -62,7 +65,7 @@ final class FieldLineLocator {
         return items.stream().filter(each -> has(each, step.split(","))).findFirst().orElse(null);
     }
 
-    /** A key that is not written down has its default. */
+    /** A key that is omitted in the file is assumed to match through its default value. */
     private static boolean has(Node item, String... keys) {
         return item instanceof MappingNode mapping
                 && Arrays.stream(keys)
@@ -75,7 +78,7 @@ final class FieldLineLocator {
                         });
     }
 
-    /** What a field holds; null if it is not there. */
+    /** Returns the field's value, or null if the field is absent. */
     static @Nullable Node value(MappingNode mapping, String field) {
         var entry = entry(mapping, field);
         return entry == null ? null : entry.getValueNode();

@@ -2,7 +2,10 @@ package dev.kaptan.client.manifest;
 
 import org.jspecify.annotations.Nullable;
 
-/** A manifest cannot be used; the message begins with its file and, where known, the line. */
+/**
+ * Thrown when a manifest cannot be used. The message starts with the file name and, if known, the
+ * line.
+ */
 public final class ManifestException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

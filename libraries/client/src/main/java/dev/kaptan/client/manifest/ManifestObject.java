@@ -9,16 +9,16 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** One object of a file, and where its fields stand. */
+/** One object in a manifest file, with the source positions of its fields. */
 public final class ManifestObject {
 
-    /** How the server names fields that it does not know, in updates and when it applies. */
+    /** Matches the server's errors for unknown fields, in updates and in server-side apply. */
     private static final Pattern UNKNOWN =
             Pattern.compile(
                     "(?:unknown|duplicate) field \"([^\"]+)\"|\\.(\\S+): field not declared in"
                             + " schema");
 
-    /** How the client says that the server has no such kind. */
+    /** fabric8's error messages for a kind that the server does not serve. */
     private static final List<String> NO_SUCH_KIND =
             List.of(
                     "Could not find a registered handler for item",
@@ -38,52 +38,52 @@ public final class ManifestObject {
         return object;
     }
 
-    /** A mistake that the server need not be asked about. */
-    public ManifestException wrong(String field, String message) {
-        return new ManifestException(place(field) + message);
+    /** Returns an exception for an error detected without contacting the server. */
+    public ManifestException invalidField(String field, String message) {
+        return new ManifestException(location(field) + message);
     }
 
-    /** A refusal by the server, with one line for each mistake that it named. */
-    public ManifestException refused(KubernetesClientException refusal) {
-        return new ManifestException(explanation(refusal), refusal);
+    /** Returns an exception for a server rejection, with one line per reported cause. */
+    public ManifestException rejected(KubernetesClientException rejection) {
+        return new ManifestException(explanation(rejection), rejection);
     }
 
-    private String explanation(KubernetesClientException refusal) {
-        var status = refusal.getStatus();
+    private String explanation(KubernetesClientException rejection) {
+        var status = rejection.getStatus();
         if (status == null || status.getMessage() == null) {
-            return place("") + withoutStatus(refusal);
+            return location("") + withoutStatus(rejection);
         }
         var details = status.getDetails();
         var causes = details == null ? List.<StatusCause>of() : details.getCauses();
         var named = causes.stream().filter(cause -> cause.getField() != null).toList();
         if (named.isEmpty()) {
-            return place(unknownField(status.getMessage())) + status.getMessage();
+            return location(unknownField(status.getMessage())) + status.getMessage();
         }
         return String.join(
                 "\n",
                 named.stream()
                         .map(cause ->
-                                place(cause.getField())
+                                location(cause.getField())
                                         + cause.getField()
                                         + ": "
                                         + cause.getMessage())
                         .toList());
     }
 
-    private String withoutStatus(KubernetesClientException refusal) {
-        return isUnknownKind(refusal)
+    private String withoutStatus(KubernetesClientException rejection) {
+        return isUnknownKind(rejection)
                 ? "no matches for kind \"%s\" in version \"%s\""
                         .formatted(object.getKind(), object.getApiVersion())
-                : String.valueOf(refusal.getMessage());
+                : String.valueOf(rejection.getMessage());
     }
 
     /** Whether the server does not serve the object's kind. */
-    private static boolean isUnknownKind(KubernetesClientException refusal) {
-        var message = String.valueOf(refusal.getMessage());
+    private static boolean isUnknownKind(KubernetesClientException rejection) {
+        var message = String.valueOf(rejection.getMessage());
         return NO_SUCH_KIND.stream().anyMatch(message::startsWith);
     }
 
-    /** Empty where the message names none. */
+    /** Returns the unknown field that the message names, or an empty string. */
     private static String unknownField(String message) {
         var found = UNKNOWN.matcher(message);
         if (!found.find()) {
@@ -92,7 +92,7 @@ public final class ManifestObject {
         return found.group(1) == null ? found.group(2) : found.group(1);
     }
 
-    private String place(String field) {
+    private String location(String field) {
         return file + ":" + FieldLineLocator.line(node, field) + ": ";
     }
 }

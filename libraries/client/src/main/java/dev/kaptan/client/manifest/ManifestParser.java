@@ -23,10 +23,10 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the objects of a YAML or JSON text. */
+/** Parses the objects in a YAML or JSON manifest. */
 public final class ManifestParser {
     private static final Pattern NOT_IN_PATH = Pattern.compile("[/%?#]");
-    private static final int DEEPEST = 10;
+    private static final int MAX_PATH_DEPTH = 10;
 
     private final String file;
     private final List<ManifestObject> objects = new ArrayList<>();
@@ -36,10 +36,10 @@ public final class ManifestParser {
     }
 
     /**
-     * All objects in their order; those of a {@code List} one by one.
+     * Returns all objects in order, flattening any {@code List}.
      *
-     * @param file begins what is said of mistakes
-     * @throws ManifestException if the text is no list of objects
+     * @param file the file name for error messages
+     * @throws ManifestException if the text is not a sequence of objects
      */
     public static List<ManifestObject> parse(String file, String text) {
         var found = new ManifestParser(file);
@@ -83,8 +83,8 @@ public final class ManifestParser {
             }
         }
         var object = read(mapping, value);
-        requireInPath(mapping, "metadata.name", object.getMetadata().getName());
-        requireInPath(mapping, "metadata.namespace", object.getMetadata().getNamespace());
+        requireValidPathSegment(mapping, "metadata.name", object.getMetadata().getName());
+        requireValidPathSegment(mapping, "metadata.namespace", object.getMetadata().getNamespace());
         objects.add(new ManifestObject(file, node, object));
     }
 
@@ -93,16 +93,16 @@ public final class ManifestParser {
             return Serialization.unmarshal(
                     Serialization.asJson(value), GenericKubernetesResource.class);
         } catch (RuntimeException unreadable) {
-            throw wrong(node, misread(unreadable), "has the wrong type", unreadable);
+            throw invalidField(node, unreadableField(unreadable), "has the wrong type", unreadable);
         }
     }
 
     /** The field that the client could not read; empty for the object as a whole. */
-    private static String misread(Throwable failure) {
+    private static String unreadableField(Throwable failure) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof DatabindException mismatch) {
                 return mismatch.getPath().stream()
-                        .limit(DEEPEST)
+                        .limit(MAX_PATH_DEPTH)
                         .map(JacksonException.Reference::getPropertyName)
                         .takeWhile(Objects::nonNull)
                         .collect(Collectors.joining("."));
@@ -111,21 +111,21 @@ public final class ManifestParser {
         return "";
     }
 
-    /** The client puts names into addresses as they are. */
-    private void requireInPath(MappingNode node, String field, @Nullable String name) {
+    /** The client inserts names into URLs without escaping. */
+    private void requireValidPathSegment(MappingNode node, String field, @Nullable String name) {
         if (name == null) {
             return;
         }
         var sign = NOT_IN_PATH.matcher(name);
         if (sign.find()) {
-            throw wrong(
+            throw invalidField(
                     node,
                     field,
                     "Invalid value: \"%s\": may not contain '%s'".formatted(name, sign.group()),
                     null);
         }
         if (name.equals(".") || name.equals("..")) {
-            throw wrong(
+            throw invalidField(
                     node,
                     field,
                     "Invalid value: \"%s\": may not be '%s'".formatted(name, name),
@@ -133,7 +133,7 @@ public final class ManifestParser {
         }
     }
 
-    private ManifestException wrong(
+    private ManifestException invalidField(
             MappingNode node, String field, String message, @Nullable Throwable cause) {
         return new ManifestException(
                 "%s:%d: %s %s"

@@ -1,4 +1,4 @@
-/** Files of objects as users write them; names mistakes by file and line. */
+/** Reads user-written manifest files and reports errors by file and line. */
 @NullMarked
 package dev.kaptan.client.manifest;
 

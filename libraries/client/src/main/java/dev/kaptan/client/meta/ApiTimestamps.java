@@ -7,7 +7,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
-/** The two timestamp formats of the API, and the seconds that it adds to them. */
+/** Formats and parses the API's two timestamp formats, and adds API durations to them. */
 public final class ApiTimestamps {
     private static final DateTimeFormatter MICRO =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
@@ -26,12 +26,12 @@ public final class ApiTimestamps {
         return MICRO.format(instant);
     }
 
-    /** So many seconds later, but at most a thousand years: the API takes any number of them. */
-    public static Instant later(Instant time, long seconds) {
+    /** Adds seconds to a time, capped at 1,000 years because the API accepts any number. */
+    public static Instant plusSecondsCapped(Instant time, long seconds) {
         return time.plusSeconds(Math.min(seconds, THOUSAND_YEARS));
     }
 
-    /** Reads either format; null stays null. */
+    /** Parses either format; returns null for null or empty input. */
     public static @Nullable Instant parse(@Nullable String time) {
         return time == null || time.isEmpty()
                 ? null

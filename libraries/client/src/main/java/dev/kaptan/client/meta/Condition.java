@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What the conditions of all kinds have in common.
+ * The fields common to the status conditions of all kinds.
  *
  * @param status {@code True}, {@code False} or {@code Unknown}
  * @param lastTransitionTime when the status last changed, RFC 3339
@@ -23,12 +23,12 @@ public record Condition(
         Objects.requireNonNull(status, "status");
     }
 
-    /** Whether the condition holds. */
+    /** Returns whether the status is {@code True}. */
     public boolean isTrue() {
         return status.equals("True");
     }
 
-    /** The condition of a type, or null. */
+    /** Returns the condition of the given type, or null. */
     public static @Nullable Condition find(List<Condition> conditions, String type) {
         for (var condition : conditions) {
             if (condition.type.equals(type)) {
@@ -38,15 +38,18 @@ public record Condition(
         return null;
     }
 
-    /** The conditions with one set; its transition time is kept while its status is the same. */
-    public static List<Condition> set(List<Condition> conditions, Condition wanted) {
+    /**
+     * Returns the list with the condition added or replaced. Keeps the transition time if the
+     * status is unchanged.
+     */
+    public static List<Condition> set(List<Condition> conditions, Condition desired) {
         var result = new ArrayList<Condition>(conditions.size() + 1);
-        var next = wanted;
+        var next = desired;
         int at = -1;
         for (var condition : conditions) {
-            if (condition.type.equals(wanted.type)) {
+            if (condition.type.equals(desired.type)) {
                 at = result.size();
-                next = condition.status.equals(wanted.status) ? wanted.since(condition) : wanted;
+                next = condition.status.equals(desired.status) ? desired.since(condition) : desired;
             }
             result.add(condition);
         }

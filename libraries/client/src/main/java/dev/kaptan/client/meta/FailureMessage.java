@@ -7,26 +7,26 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * Says in Events and conditions why a request failed.
+ * Extracts the reason for a failed request, for use in Events and conditions.
  *
- * <p>The client puts the request's address and the whole {@code Status} into the message of its
- * exception. Users need the server's own sentence, as upstream's components pass it on.
+ * <p>fabric8's exception messages include the request URL and the whole {@code Status}. Users only
+ * need the server's message, which is what upstream components report.
  */
 public final class FailureMessage {
 
     private FailureMessage() {}
 
     /**
-     * The server's message if it refused the request, else the exception's; where the client says
-     * only that something happened, what did.
+     * Returns the server's message if it rejected the request, otherwise the exception's message.
+     * If fabric8's message is generic, returns that of the underlying cause.
      */
     public static String of(Throwable failure) {
         var root = failure;
         for (@Nullable Throwable each = failure; each != null; each = each.getCause()) {
-            if (each instanceof KubernetesClientException refused
-                    && refused.getStatus() != null
-                    && refused.getStatus().getMessage() != null) {
-                return refused.getStatus().getMessage();
+            if (each instanceof KubernetesClientException rejected
+                    && rejected.getStatus() != null
+                    && rejected.getStatus().getMessage() != null) {
+                return rejected.getStatus().getMessage();
             }
             root = each;
         }

@@ -5,24 +5,27 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 /**
- * Durations as Go writes them, such as {@code 1m0.5s}. The client's own reader takes 0.5s for 5 s.
+ * Parses and formats Go durations, such as {@code 1m0.5s}. fabric8's own parser misreads 0.5s as 5
+ * s.
  */
 public final class GoDuration {
     private static final Pattern PART =
             Pattern.compile("(\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|μs|ms|s|m|h)");
 
-    /** Repeated by {@code ++}, as {@code +} takes a piece of the stack for each part. */
+    /**
+     * Uses the possessive {@code ++}, because {@code +} consumes stack space for each repetition.
+     */
     private static final Pattern WHOLE = Pattern.compile("\\+?(" + PART.pattern() + ")++|\\+?0");
 
-    /** Of Go's durations, which are whole nanoseconds in 64 bits. */
-    private static final BigDecimal LONGEST = BigDecimal.valueOf(Long.MAX_VALUE);
+    /** The maximum Go duration, which is a 64-bit count of nanoseconds. */
+    private static final BigDecimal MAX_NANOS = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private GoDuration() {}
 
     /**
-     * Reads a duration that is not negative.
+     * Parses a non-negative duration.
      *
-     * @throws IllegalArgumentException if the text is none, or one that is too long for Go
+     * @throws IllegalArgumentException if the text is not a duration or overflows Go's range
      */
     public static Duration parse(String text) {
         var nanos = BigDecimal.ZERO;
@@ -30,13 +33,13 @@ public final class GoDuration {
         while (parts.find()) {
             nanos = nanos.add(new BigDecimal(parts.group(1)).multiply(unit(parts.group(2))));
         }
-        if (!WHOLE.matcher(text).matches() || nanos.compareTo(LONGEST) > 0) {
+        if (!WHOLE.matcher(text).matches() || nanos.compareTo(MAX_NANOS) > 0) {
             throw new IllegalArgumentException("failed to parse duration " + text);
         }
         return Duration.ofNanos(nanos.longValue());
     }
 
-    /** Whole seconds as upstream's messages print them: {@code 10s}, {@code 1h0m0s}. */
+    /** Formats whole seconds as in upstream's messages: {@code 10s}, {@code 1h0m0s}. */
     public static String format(Duration duration) {
         long seconds = duration.toSeconds();
         if (seconds < 60) {

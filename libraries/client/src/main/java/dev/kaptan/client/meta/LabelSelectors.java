@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 
-/** Whether labels match a selector, by the rules of the API's {@code LabelSelector}. */
+/** Matches labels against a {@code LabelSelector}. */
 public final class LabelSelectors {
     private LabelSelectors() {}
 
@@ -23,13 +23,16 @@ public final class LabelSelectors {
                         .allMatch(requirement -> matches(requirement, present));
     }
 
-    /** Whether all pairs are among the labels: the selector of Services and older kinds. */
+    /**
+     * Returns whether the labels contain all pairs. Services and older kinds use this form of
+     * selector.
+     */
     public static boolean matchesAll(
-            @Nullable Map<String, String> wanted, @Nullable Map<String, String> labels) {
-        if (wanted == null || wanted.isEmpty()) {
+            @Nullable Map<String, String> desired, @Nullable Map<String, String> labels) {
+        if (desired == null || desired.isEmpty()) {
             return true;
         }
-        return labels != null && labels.entrySet().containsAll(wanted.entrySet());
+        return labels != null && labels.entrySet().containsAll(desired.entrySet());
     }
 
     /** Whether a selector would select everything. */

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 
-/** References to objects, as Events and other objects carry them. */
+/** Creates object references for Events and other objects. */
 public final class ObjectReferences {
     private ObjectReferences() {}
 
-    /** Names an object, whatever becomes of it. */
+    /** Returns a reference to the object without its resourceVersion. */
     public static ObjectReference to(HasMetadata object) {
         var metadata = object.getMetadata();
         return new ObjectReferenceBuilder()
@@ -20,7 +20,7 @@ public final class ObjectReferences {
                 .build();
     }
 
-    /** Also names the version that was seen. */
+    /** Returns a reference that includes the observed resourceVersion. */
     public static ObjectReference toVersion(HasMetadata object) {
         var reference = to(object);
         reference.setResourceVersion(object.getMetadata().getResourceVersion());

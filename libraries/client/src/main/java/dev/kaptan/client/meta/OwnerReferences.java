@@ -6,11 +6,11 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-/** Owner references as controllers write and read them. */
+/** Creates and reads owner references. */
 public final class OwnerReferences {
     private OwnerReferences() {}
 
-    /** The reference to the one owner that controls the object, or null. */
+    /** Returns the object's controller reference, or null. */
     public static @Nullable OwnerReference controllerOf(HasMetadata object) {
         for (var owner : object.getMetadata().getOwnerReferences()) {
             if (Boolean.TRUE.equals(owner.getController())) {
@@ -20,15 +20,13 @@ public final class OwnerReferences {
         return null;
     }
 
-    /** Whether exactly this owner, by uid, controls the object. */
+    /** Returns whether the owner is the object's controller, compared by UID. */
     public static boolean controls(HasMetadata owner, HasMetadata object) {
         var reference = controllerOf(object);
         return reference != null && reference.getUid().equals(owner.getMetadata().getUid());
     }
 
-    /**
-     * The reference by which an owner controls what it creates, and which holds up its deletion.
-     */
+    /** Creates a controller reference to the owner, with {@code blockOwnerDeletion} set. */
     public static OwnerReference controllerReference(HasMetadata owner) {
         return new OwnerReferenceBuilder()
                 .withApiVersion(owner.getApiVersion())
@@ -40,9 +38,9 @@ public final class OwnerReferences {
                 .build();
     }
 
-    /** Whether the object waits for its deletion. */
+    /** Returns whether the object has a deletion timestamp. */
     @SuppressWarnings("NullAway") // the client's model is not annotated
-    public static boolean terminating(HasMetadata object) {
+    public static boolean isTerminating(HasMetadata object) {
         return object.getMetadata().getDeletionTimestamp() != null;
     }
 }

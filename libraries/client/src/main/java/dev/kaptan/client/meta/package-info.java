@@ -1,5 +1,5 @@
 /**
- * Answers questions about object metadata (owners, selectors, conditions, times); never does I/O.
+ * Utilities for object metadata: owners, selectors, conditions and timestamps. They perform no I/O.
  */
 @NullMarked
 package dev.kaptan.client.meta;

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 
-/** Whether the labels and the name of a Node are those that a Pod requires. */
+/**
+ * Checks whether a Node's labels and name satisfy a Pod's node selector and required node affinity.
+ */
 public final class NodeSelectors {
     private NodeSelectors() {}
 
@@ -57,7 +59,7 @@ public final class NodeSelectors {
         };
     }
 
-    /** 0, which neither operator takes, where one is not a number. */
+    /** Returns 0, which satisfies neither Gt nor Lt, if either value is not a number. */
     private static int compare(String value, String bound) {
         try {
             return Long.compare(Long.parseLong(value), Long.parseLong(bound));

@@ -11,13 +11,13 @@ import java.util.List;
 public final class Tolerations {
     private Tolerations() {}
 
-    /** Whether one of the tolerations covers the taint. */
-    public static boolean cover(List<Toleration> tolerations, Taint taint) {
-        return tolerations.stream().anyMatch(each -> covers(each, taint));
+    /** Returns whether any of the tolerations tolerates the taint. */
+    public static boolean anyTolerates(List<Toleration> tolerations, Taint taint) {
+        return tolerations.stream().anyMatch(each -> tolerates(each, taint));
     }
 
-    /** Whether the toleration covers the taint. */
-    public static boolean covers(Toleration toleration, Taint taint) {
+    /** Returns whether the toleration tolerates the taint. */
+    public static boolean tolerates(Toleration toleration, Taint taint) {
         return (isEmpty(toleration.getEffect()) || toleration.getEffect().equals(taint.getEffect()))
                 && (isEmpty(toleration.getKey()) || toleration.getKey().equals(taint.getKey()))
                 && valueMatches(toleration, taint);

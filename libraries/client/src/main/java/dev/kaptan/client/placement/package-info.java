@@ -1,4 +1,4 @@
-/** Decides whether a Node suits a Pod by its labels and taints; never looks at resources. */
+/** Matches Pods against Node labels and taints. Resource requests are not considered. */
 @NullMarked
 package dev.kaptan.client.placement;
 

@@ -10,47 +10,54 @@ import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import java.time.InstantSource;
 
 /**
- * Clients that act as ServiceAccounts, as the controllers of upstream's {@code
+ * Provides clients that authenticate as ServiceAccounts, as the controllers of upstream's {@code
  * kube-controller-manager --use-service-account-credentials} do. All share one connection.
  */
 public final class ServiceAccountClients implements AutoCloseable {
     private final KubernetesClient connection;
     private final String userPrefix;
-    private final boolean own;
+    private final boolean ownsConnection;
 
-    private ServiceAccountClients(KubernetesClient connection, String userPrefix, boolean own) {
+    private ServiceAccountClients(
+            KubernetesClient connection, String userPrefix, boolean ownsConnection) {
         this.connection = connection;
         this.userPrefix = userPrefix;
-        this.own = own;
+        this.ownsConnection = ownsConnection;
     }
 
     /**
-     * Uses tokens, except over plain HTTP: everybody is the administrator there, as in a test, and
+     * Uses tokens over HTTPS. Over plain HTTP, as in tests, every caller is an administrator and
      * impersonates the accounts, which need not exist.
      *
-     * @param component creates the accounts and requests their tokens; stays the caller's
-     * @param namespace of the accounts
+     * @param component the client that creates the accounts and requests their tokens; the caller
+     *     still owns it
+     * @param namespace the namespace of the accounts
      */
     public static ServiceAccountClients open(
             KubernetesClient component, String namespace, InstantSource clock) {
         return component.getMasterUrl().getProtocol().equals("https")
                 ? withTokens(component, namespace, clock)
-                : new ServiceAccountClients(component, "system:serviceaccount:" + namespace + ":", false);
+                : new ServiceAccountClients(
+                        component, "system:serviceaccount:" + namespace + ":", false);
     }
 
     /**
-     * An account that is missing is created, and its first token requested, when its client sends
-     * the first request.
+     * Uses tokens. On a client's first request, creates its ServiceAccount if missing and requests
+     * the first token.
      */
     public static ServiceAccountClients withTokens(
             KubernetesClient component, String namespace, InstantSource clock) {
         var tokens = new ServiceAccountTokenCache(component, namespace, clock);
         var agent = component.getConfiguration().getUserAgent();
         var headers = new ServiceAccountTokenInterceptor(tokens, namespace, agent);
-        return new ServiceAccountClients(ApiConnection.withoutUser(component, headers), "", true);
+        return new ServiceAccountClients(
+                ApiConnection.withoutCredentials(component, headers), "", true);
     }
 
-    /** A client that acts as one account. It works until {@link #close}, and needs no closing. */
+    /**
+     * Returns a client for one ServiceAccount. It is valid until {@link #close} and does not need
+     * to be closed itself.
+     */
     public KubernetesClient of(String account) {
         var request =
                 new RequestConfigBuilder(connection.getConfiguration().getRequestConfig())
@@ -65,7 +72,7 @@ public final class ServiceAccountClients implements AutoCloseable {
 
     @Override
     public void close() {
-        if (own) {
+        if (ownsConnection) {
             connection.close();
         }
     }

@@ -16,11 +16,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The token of one account, renewed in the last fifth of its life, as upstream does. */
+/** The token of one ServiceAccount. As upstream, it is renewed in the last 20% of its lifetime. */
 final class ServiceAccountToken {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceAccountToken.class);
-    private static final Duration LIFE = Duration.ofHours(1);
-    private static final Duration NEXT_ATTEMPT = Duration.ofSeconds(10);
+    private static final Duration TOKEN_LIFETIME = Duration.ofHours(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private final KubernetesClient component;
     private final String namespace;
@@ -37,28 +37,31 @@ final class ServiceAccountToken {
         this.clock = clock;
     }
 
-    private record IssuedToken(String token, Instant renewal, Instant end) {}
+    private record IssuedToken(String token, Instant renewAt, Instant expiresAt) {}
 
     String current() {
         var known = issued;
-        return known != null && clock.instant().isBefore(known.renewal)
+        return known != null && clock.instant().isBefore(known.renewAt)
                 ? known.token
-                : locked(this::renewed);
+                : withLock(this::renewIfDue);
     }
 
-    /** Many requests may be refused at a time; the first one brings the new token for all. */
-    String after(String refused) {
-        return locked(() -> {
+    /**
+     * Replaces a rejected token. If many requests are rejected concurrently, only the first fetches
+     * a new token.
+     */
+    String replaceRejected(String rejected) {
+        return withLock(() -> {
             var known = issued;
-            return known != null && !known.token.equals(refused) ? known.token : replaced();
+            return known != null && !known.token.equals(rejected) ? known.token : issueNew();
         });
     }
 
     private interface TokenOperation {
-        String take();
+        String run();
     }
 
-    private String locked(TokenOperation step) {
+    private String withLock(TokenOperation operation) {
         try {
             lock.lockInterruptibly();
         } catch (InterruptedException stopping) {
@@ -66,58 +69,63 @@ final class ServiceAccountToken {
             throw new KubernetesClientException("interrupted", stopping);
         }
         try {
-            return step.take();
+            return operation.run();
         } finally {
             lock.unlock();
         }
     }
 
-    private String renewed() {
+    private String renewIfDue() {
         var now = clock.instant();
         var known = issued;
-        if (known == null || !now.isBefore(known.end)) {
-            return replaced();
+        if (known == null || !now.isBefore(known.expiresAt)) {
+            return issueNew();
         }
-        if (now.isBefore(known.renewal)) {
-            return known.token; // another thread was faster
+        if (now.isBefore(known.renewAt)) {
+            return known.token; // another thread has already renewed it
         }
         try {
-            return replaced();
-        } catch (KubernetesClientException refused) {
-            LOG.warn("the token of {} cannot be renewed yet: {}", account, refused.getMessage());
-            issued = new IssuedToken(known.token, now.plus(NEXT_ATTEMPT), known.end);
+            return issueNew();
+        } catch (KubernetesClientException rejected) {
+            LOG.warn(
+                    "Failed to renew the token of {}, will retry: {}",
+                    account,
+                    rejected.getMessage());
+            issued = new IssuedToken(known.token, now.plus(RETRY_DELAY), known.expiresAt);
             return known.token;
         }
     }
 
-    private String replaced() {
+    private String issueNew() {
         var now = clock.instant();
-        var answer = request();
-        // The server may grant less time than was asked for. Its clock may be another.
-        var granted = answer.getSpec().getExpirationSeconds();
-        var life = granted == null ? LIFE : Duration.ofSeconds(granted);
-        var token = answer.getStatus().getToken();
-        issued = new IssuedToken(token, now.plus(life.multipliedBy(4).dividedBy(5)), now.plus(life));
+        var response = request();
+        // The server may grant a shorter lifetime than requested, and its clock may differ from
+        // ours.
+        var granted = response.getSpec().getExpirationSeconds();
+        var life = granted == null ? TOKEN_LIFETIME : Duration.ofSeconds(granted);
+        var token = response.getStatus().getToken();
+        issued =
+                new IssuedToken(token, now.plus(life.multipliedBy(4).dividedBy(5)), now.plus(life));
         return token;
     }
 
     private TokenRequest request() {
         try {
-            return requestOfExisting();
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw refused;
+            return requestForExistingAccount();
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw rejected;
             }
         }
         create();
-        return requestOfExisting();
+        return requestForExistingAccount();
     }
 
-    private TokenRequest requestOfExisting() {
+    private TokenRequest requestForExistingAccount() {
         var request =
                 new TokenRequestBuilder()
                         .withNewSpec()
-                        .withExpirationSeconds(LIFE.toSeconds())
+                        .withExpirationSeconds(TOKEN_LIFETIME.toSeconds())
                         .endSpec()
                         .build();
         return component
@@ -128,7 +136,7 @@ final class ServiceAccountToken {
     }
 
     private void create() {
-        var wanted =
+        var desired =
                 new ServiceAccountBuilder()
                         .withNewMetadata()
                         .withNamespace(namespace)
@@ -136,10 +144,10 @@ final class ServiceAccountToken {
                         .endMetadata()
                         .build();
         try {
-            var made = component.resource(wanted).create();
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw refused;
+            var created = component.resource(desired).create();
+        } catch (KubernetesClientException rejected) {
+            if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw rejected;
             }
         }
     }

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The current tokens of a namespace's accounts. */
+/** Caches the current token of each ServiceAccount in a namespace. */
 final class ServiceAccountTokenCache {
     private final KubernetesClient component;
     private final String namespace;
@@ -19,14 +19,14 @@ final class ServiceAccountTokenCache {
         this.clock = clock;
     }
 
-    /** A token of an account that is good for some time. */
+    /** Returns a token for the account that is not about to expire. */
     String of(String account) {
         return token(account).current();
     }
 
-    /** Another token than one that the server refused. */
-    String after(String refused, String account) {
-        return token(account).after(refused);
+    /** Returns a replacement for a token that the server rejected. */
+    String replaceRejected(String rejected, String account) {
+        return token(account).replaceRejected(rejected);
     }
 
     private ServiceAccountToken token(String account) {

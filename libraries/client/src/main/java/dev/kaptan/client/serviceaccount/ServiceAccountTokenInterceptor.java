@@ -12,8 +12,7 @@ import java.net.HttpURLConnection;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends the token of the account that a request is made for, in place of the headers by which
- * fabric8 would impersonate it.
+ * Replaces fabric8's impersonation headers with the bearer token of the request's ServiceAccount.
  */
 final class ServiceAccountTokenInterceptor implements Interceptor {
     private static final String AUTHORIZATION = "Authorization";
@@ -23,9 +22,10 @@ final class ServiceAccountTokenInterceptor implements Interceptor {
     private final String agentPrefix;
 
     /**
-     * @param agent of the component; upstream appends the account's user name
+     * @param agent the component's User-Agent; as upstream, the account's user name is appended
      */
-    ServiceAccountTokenInterceptor(ServiceAccountTokenCache tokens, String namespace, String agent) {
+    ServiceAccountTokenInterceptor(
+            ServiceAccountTokenCache tokens, String namespace, String agent) {
         this.tokens = tokens;
         agentPrefix = agent + "/system:serviceaccount:" + namespace + ":";
     }
@@ -37,21 +37,22 @@ final class ServiceAccountTokenInterceptor implements Interceptor {
         headers.setHeader(AUTHORIZATION, BEARER + tokens.of(account));
     }
 
-    /** A token ends early with its account. The request is repeated with one of the new account. */
+    /** Retries a 401 with a new token, because deleting a ServiceAccount invalidates its tokens. */
     @Override
     public CompletableFuture<Boolean> afterFailure(
             BasicBuilder headers, HttpResponse<?> response, RequestTags tags) {
         if (response.code() != HttpURLConnection.HTTP_UNAUTHORIZED) {
             return CompletableFuture.completedFuture(false);
         }
-        var refused = response.request().header(AUTHORIZATION).substring(BEARER.length());
+        var rejected = response.request().header(AUTHORIZATION).substring(BEARER.length());
         return CompletableFuture.supplyAsync(
                 () -> {
-                    var token = tokens.after(refused, account(tags));
+                    var token = tokens.replaceRejected(rejected, account(tags));
                     headers.setHeader(AUTHORIZATION, BEARER + token);
                     return true;
                 },
-                // The answer needs a thread of the connection that may be this one.
+                // Renew on another thread: the token response may need the current connection
+                // thread.
                 renewal -> BlockingIoThreads.builder().name("account-token").start(renewal));
     }
 

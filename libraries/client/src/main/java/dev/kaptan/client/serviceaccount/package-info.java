@@ -1,6 +1,6 @@
 /**
- * Lets the parts of a component act as ServiceAccounts of their own; never decides what an account
- * may do.
+ * Lets each part of a component authenticate as its own ServiceAccount. Permissions are defined
+ * elsewhere.
  */
 @NullMarked
 package dev.kaptan.client.serviceaccount;

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * What becomes of a simulated Pod: the value of its annotation {@value #ANNOTATION}. Without one a
- * Pod of a Job succeeds, and every other runs and is ready.
+ * The outcome of a simulated Pod, set by its {@value #ANNOTATION} annotation. By default, a Job's
+ * Pod succeeds and any other Pod runs and becomes ready.
  */
 public enum SimulatedPodOutcome {
     READY,
@@ -19,17 +19,17 @@ public enum SimulatedPodOutcome {
 
     public static final String ANNOTATION = "kaptan.dev/simulate";
 
-    /** As users write it. */
+    /** Returns the annotation value for this outcome. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The text of the outcome that a Pod asks for, be there such a one or not. */
-    public static String wanted(Pod pod) {
+    /** Returns the name of the outcome that a Pod requests, without validating it. */
+    public static String requestedBy(Pod pod) {
         var annotations = pod.getMetadata().getAnnotations();
-        var asked = annotations == null ? null : annotations.get(ANNOTATION);
-        if (asked != null) {
-            return asked;
+        var requested = annotations == null ? null : annotations.get(ANNOTATION);
+        if (requested != null) {
+            return requested;
         }
         boolean job =
                 pod.getMetadata().getOwnerReferences().stream()
@@ -38,8 +38,10 @@ public enum SimulatedPodOutcome {
     }
 
     /**
-     * @param text as {@link #wanted} tells it
-     * @throws IllegalArgumentException for one that is not known; names those that are
+     * Parses an outcome name.
+     *
+     * @param text as returned by {@link #requestedBy}
+     * @throws IllegalArgumentException if the name is unknown; the message lists the valid names
      */
     public static SimulatedPodOutcome of(String text) {
         return Arrays.stream(values())

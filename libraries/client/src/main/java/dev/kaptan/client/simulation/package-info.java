@@ -1,4 +1,4 @@
-/** What becomes of Pods that no container runs for, in tests and on simulated nodes alike. */
+/** Outcomes of simulated Pods, which run no containers. Used in tests and on simulated nodes. */
 @NullMarked
 package dev.kaptan.client.simulation;
 

@@ -3,41 +3,45 @@ package dev.kaptan.client.trace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times work on Pods. A Pod's trace has the Pod's uid as its id, so processes need not tell each
- * other where it began.
+ * Traces operations on Pods. The trace ID is the Pod's UID, so processes do not need to propagate
+ * trace context.
  */
 public interface PodTracer {
 
-    /** What is timed. */
+    /** An operation to trace. */
     @FunctionalInterface
     interface TracedOperation<T extends @Nullable Object, X extends Throwable> {
         T run() throws X;
     }
 
-    /** Does the work and times nothing. */
+    /** Runs operations without tracing them. */
     PodTracer OFF =
             new PodTracer() {
                 @Override
-                public <T extends @Nullable Object, X extends Throwable> T of(
-                        TracedPod pod, String name, TracedOperation<T, X> work) throws X {
-                    return work.run();
+                public <T extends @Nullable Object, X extends Throwable> T trace(
+                        TracedPod pod, String name, TracedOperation<T, X> tracedOperation)
+                        throws X {
+                    return tracedOperation.run();
                 }
 
                 @Override
-                public <T extends @Nullable Object, X extends Throwable> T part(
-                        String name, TracedOperation<T, X> work) throws X {
-                    return work.run();
+                public <T extends @Nullable Object, X extends Throwable> T traceChild(
+                        String name, TracedOperation<T, X> tracedOperation) throws X {
+                    return tracedOperation.run();
                 }
             };
 
     /**
-     * Does some work on a Pod.
+     * Runs an operation on a Pod in a span.
      *
-     * @param name of the work, upstream's where it has one
+     * @param name the span name; upstream's name if there is one
      */
-    <T extends @Nullable Object, X extends Throwable> T of(
-            TracedPod pod, String name, TracedOperation<T, X> work) throws X;
+    <T extends @Nullable Object, X extends Throwable> T trace(
+            TracedPod pod, String name, TracedOperation<T, X> tracedOperation) throws X;
 
-    /** Does a part of the work that this thread does on a Pod; nothing else is timed. */
-    <T extends @Nullable Object, X extends Throwable> T part(String name, TracedOperation<T, X> work) throws X;
+    /**
+     * Runs an operation in a child of this thread's current Pod span, or untraced if there is none.
+     */
+    <T extends @Nullable Object, X extends Throwable> T traceChild(
+            String name, TracedOperation<T, X> tracedOperation) throws X;
 }

@@ -7,17 +7,20 @@ import io.micrometer.tracing.Tracer;
 
 import org.jspecify.annotations.Nullable;
 
-/** Writes spans. The API server writes the first one, under the ids that are computed here, too. */
+/**
+ * Records operations on Pods as spans. The API server writes the root span, using the same IDs that
+ * this class derives.
+ */
 final class SpanRecordingPodTracer implements PodTracer, AutoCloseable {
 
-    private static final int TRACE_ID = 32;
-    private static final int SPAN_ID = 16;
+    private static final int TRACE_ID_LENGTH = 32;
+    private static final int SPAN_ID_LENGTH = 16;
 
     private final Tracer tracer;
     private final Runnable end;
 
     /**
-     * @param end sends what is left, for some seconds at most
+     * @param end flushes the remaining spans, waiting a few seconds at most
      */
     SpanRecordingPodTracer(Tracer tracer, Runnable end) {
         this.tracer = tracer;
@@ -30,15 +33,15 @@ final class SpanRecordingPodTracer implements PodTracer, AutoCloseable {
     }
 
     @Override
-    public <T extends @Nullable Object, X extends Throwable> T of(
-            TracedPod pod, String name, TracedOperation<T, X> work) throws X {
+    public <T extends @Nullable Object, X extends Throwable> T trace(
+            TracedPod pod, String name, TracedOperation<T, X> tracedOperation) throws X {
         var span =
                 tracer.spanBuilder()
                         .name(name)
                         .tag("k8s.namespace.name", pod.namespace())
                         .tag("k8s.pod.name", pod.name())
                         .tag("k8s.pod.uid", pod.uid());
-        TraceContext first = first(pod.uid());
+        TraceContext first = rootContext(pod.uid());
         if (first == null) {
             span.setNoParent();
         } else if (pod.settled()) {
@@ -46,16 +49,16 @@ final class SpanRecordingPodTracer implements PodTracer, AutoCloseable {
         } else {
             span.setParent(first);
         }
-        return during(span.start(), work);
+        return runInSpan(span.start(), tracedOperation);
     }
 
-    /** Null for Pods of files on a node, whose ids may have any form. */
-    private @Nullable TraceContext first(String uid) {
+    /** Returns null for static Pods, whose UIDs may have any format. */
+    private @Nullable TraceContext rootContext(String uid) {
         String trace = uid.replace("-", "");
-        if (trace.length() != TRACE_ID) {
+        if (trace.length() != TRACE_ID_LENGTH) {
             return null;
         }
-        String span = trace.substring(0, SPAN_ID);
+        String span = trace.substring(0, SPAN_ID_LENGTH);
         return tracer.traceContextBuilder()
                 .traceId(trace)
                 .parentId(span)
@@ -65,18 +68,20 @@ final class SpanRecordingPodTracer implements PodTracer, AutoCloseable {
     }
 
     @Override
-    public <T extends @Nullable Object, X extends Throwable> T part(String name, TracedOperation<T, X> work)
-            throws X {
+    public <T extends @Nullable Object, X extends Throwable> T traceChild(
+            String name, TracedOperation<T, X> tracedOperation) throws X {
         Span whole = tracer.currentSpan();
         return whole == null
-                ? work.run()
-                : during(tracer.spanBuilder().setParent(whole.context()).name(name).start(), work);
+                ? tracedOperation.run()
+                : runInSpan(
+                        tracer.spanBuilder().setParent(whole.context()).name(name).start(),
+                        tracedOperation);
     }
 
-    private <T extends @Nullable Object, X extends Throwable> T during(Span span, TracedOperation<T, X> work)
-            throws X {
+    private <T extends @Nullable Object, X extends Throwable> T runInSpan(
+            Span span, TracedOperation<T, X> tracedOperation) throws X {
         try (var scope = tracer.withSpan(span)) {
-            return work.run();
+            return tracedOperation.run();
         } catch (Throwable e) {
             span.error(e);
             throw e;

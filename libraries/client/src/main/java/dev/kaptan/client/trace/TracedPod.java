@@ -1,8 +1,8 @@
 package dev.kaptan.client.trace;
 
 /**
- * Whom a trace is about.
+ * The Pod that a trace belongs to.
  *
- * @param settled whether the Pod is so old that what happens now gets a trace of its own
+ * @param settled whether the Pod is old enough for new operations to start their own trace
  */
 public record TracedPod(String namespace, String name, String uid, boolean settled) {}

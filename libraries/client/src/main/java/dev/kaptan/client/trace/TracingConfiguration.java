@@ -13,8 +13,8 @@ import org.springframework.context.annotation.Configuration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends traces to the collector that Boot's property names. Boot's own auto-configuration would
- * load the library in every process, as soon as it is on the class path.
+ * Exports traces to the collector set in Spring Boot's endpoint property. Spring Boot's own
+ * auto-configuration would load the tracing library in every process that has it on the class path.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(TracingConfiguration.ENDPOINT)

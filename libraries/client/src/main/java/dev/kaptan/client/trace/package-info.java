@@ -1,6 +1,6 @@
 /**
- * Traces what services do to Pods, where that is switched on. No class of a tracing library is
- * loaded otherwise.
+ * Optional tracing of operations on Pods. No tracing library class is loaded while tracing is
+ * disabled.
  */
 @NullMarked
 package dev.kaptan.client.trace;

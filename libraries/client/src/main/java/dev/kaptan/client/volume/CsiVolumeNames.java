@@ -2,25 +2,30 @@ package dev.kaptan.client.volume;
 
 import dev.kaptan.service.Sha256;
 
-/** Names by which kubelets, controllers and attachers know volumes of CSI drivers: upstream's. */
+/**
+ * Computes the upstream-compatible names by which kubelets, controllers and attachers identify CSI
+ * volumes.
+ */
 public final class CsiVolumeNames {
 
-    /** On a Node: controllers attach its volumes, and not the node itself. */
+    /** Node annotation: a controller attaches the Node's volumes, not the kubelet. */
     public static final String MANAGED = "volumes.kubernetes.io/controller-managed-attach-detach";
 
     private CsiVolumeNames() {}
 
-    /** In {@code volumesInUse} and {@code volumesAttached} of a Node's status. */
+    /**
+     * Returns the name used in {@code volumesInUse} and {@code volumesAttached} of a Node's status.
+     */
     public static String inStatus(String driver, String handle) {
         return "kubernetes.io/csi/" + driver + "^" + handle;
     }
 
-    /** The VolumeAttachment of a volume to a Node. */
+    /** Returns the name of the VolumeAttachment for a volume and a Node. */
     public static String attachment(String driver, String handle, String node) {
         return "csi-" + Sha256.hex(handle + driver + node);
     }
 
-    /** The handle of a volume that a Pod describes itself. */
+    /** Returns the volume handle of an inline CSI volume. */
     public static String inlineHandle(String podUid, String volume) {
         return "csi-" + Sha256.hex(podUid + volume);
     }

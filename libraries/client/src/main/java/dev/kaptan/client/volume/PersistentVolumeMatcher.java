@@ -17,10 +17,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** Which volume suits which claim, as upstream's {@code FindMatchingVolume} decides. Pure. */
+/**
+ * Matches PersistentVolumes to claims like upstream's {@code FindMatchingVolume}. Has no side
+ * effects.
+ */
 public final class PersistentVolumeMatcher {
 
-    /** The least that is wasted: few access modes first, then few bytes. */
+    /** Orders by least waste: fewest access modes first, then smallest capacity. */
     private static final Comparator<PersistentVolume> LEAST_WASTE =
             Comparator.comparingInt(
                             (PersistentVolume each) -> each.getSpec().getAccessModes().size())
@@ -30,28 +33,28 @@ public final class PersistentVolumeMatcher {
     private PersistentVolumeMatcher() {}
 
     /**
-     * The volume that a claim should get: the one that is held for it, or the smallest that fits.
+     * Returns the volume reserved for the claim, or else the smallest one that fits.
      *
-     * @param reachable whether the claim's Pod can use the volume where it runs
-     * @param heldOnly whether only a volume counts that is held for the claim
+     * @param reachable whether the volume is accessible from the node of the claim's Pod
+     * @param reservedOnly whether to consider only volumes reserved for the claim
      */
     public static @Nullable PersistentVolume best(
             PersistentVolumeClaim claim,
             Collection<PersistentVolume> volumes,
             Predicate<PersistentVolume> reachable,
-            boolean heldOnly) {
+            boolean reservedOnly) {
         for (var volume : volumes) {
-            if (isHeldFor(volume, claim) && canHold(volume, claim)) {
+            if (isReservedFor(volume, claim) && fits(volume, claim)) {
                 return reachable.test(volume) ? volume : null;
             }
         }
-        return heldOnly
+        return reservedOnly
                 ? null
                 : volumes.stream()
                         .filter(volume -> volume.getSpec().getClaimRef() == null)
                         .filter(PersistentVolumeMatcher::isAvailable)
-                        .filter(volume -> canHold(volume, claim))
-                        .filter(volume -> isWanted(volume, claim))
+                        .filter(volume -> fits(volume, claim))
+                        .filter(volume -> matchesRequirements(volume, claim))
                         .filter(reachable)
                         .min(LEAST_WASTE)
                         .orElse(null);
@@ -61,16 +64,18 @@ public final class PersistentVolumeMatcher {
         return volume.getStatus() != null && "Available".equals(volume.getStatus().getPhase());
     }
 
-    private static boolean canHold(PersistentVolume volume, PersistentVolumeClaim claim) {
-        return !OwnerReferences.terminating(volume)
-                && capacity(volume).compareTo(requested(claim)) >= 0
+    private static boolean fits(PersistentVolume volume, PersistentVolumeClaim claim) {
+        return !OwnerReferences.isTerminating(volume)
+                && capacity(volume).compareTo(requestedBytes(claim)) >= 0
                 && mode(volume.getSpec().getVolumeMode())
                         .equals(mode(claim.getSpec().getVolumeMode()));
     }
 
-    private static boolean isWanted(PersistentVolume volume, PersistentVolumeClaim claim) {
+    private static boolean matchesRequirements(
+            PersistentVolume volume, PersistentVolumeClaim claim) {
         var selector = claim.getSpec().getSelector();
-        return (selector == null || LabelSelectors.matches(selector, volume.getMetadata().getLabels()))
+        return (selector == null
+                        || LabelSelectors.matches(selector, volume.getMetadata().getLabels()))
                 && hasClass(volume, claim)
                 && hasModes(volume, claim);
     }
@@ -85,13 +90,16 @@ public final class PersistentVolumeMatcher {
                 .containsAll(claim.getSpec().getAccessModes());
     }
 
-    /** Why a volume that a claim names cannot be its own, in upstream's words; null if it can. */
+    /**
+     * Returns upstream's message for why the volume named by a claim cannot be bound to it, or null
+     * if it can.
+     */
     public static @Nullable String mismatch(PersistentVolume volume, PersistentVolumeClaim claim) {
-        if (OwnerReferences.terminating(volume)) {
+        if (OwnerReferences.isTerminating(volume)) {
             return "the volume is marked for deletion \"%s\""
                     .formatted(volume.getMetadata().getName());
         }
-        if (capacity(volume).compareTo(requested(claim)) < 0) {
+        if (capacity(volume).compareTo(requestedBytes(claim)) < 0) {
             return "requested PV is too small";
         }
         if (!hasClass(volume, claim)) {
@@ -103,8 +111,8 @@ public final class PersistentVolumeMatcher {
         return hasModes(volume, claim) ? null : "incompatible accessMode";
     }
 
-    /** Whether the volume's {@code claimRef} is this claim, be it by name alone. */
-    public static boolean isHeldFor(PersistentVolume volume, PersistentVolumeClaim claim) {
+    /** Returns whether the volume's {@code claimRef} refers to this claim, even if only by name. */
+    public static boolean isReservedFor(PersistentVolume volume, PersistentVolumeClaim claim) {
         var holder = volume.getSpec().getClaimRef();
         var meta = claim.getMetadata();
         return holder != null
@@ -113,13 +121,13 @@ public final class PersistentVolumeMatcher {
                 && (isEmpty(holder.getUid()) || holder.getUid().equals(meta.getUid()));
     }
 
-    /** In bytes. */
+    /** Returns the volume's capacity in bytes. */
     public static BigDecimal capacity(PersistentVolume volume) {
         return storage(volume.getSpec().getCapacity());
     }
 
-    /** In bytes. */
-    public static BigDecimal requested(PersistentVolumeClaim claim) {
+    /** Returns the claim's storage request in bytes. */
+    public static BigDecimal requestedBytes(PersistentVolumeClaim claim) {
         var resources = claim.getSpec().getResources();
         return storage(resources == null ? null : resources.getRequests());
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 
-/** Which claims a Pod uses. */
+/** Finds the PersistentVolumeClaims that a Pod uses. */
 public final class PodVolumeClaims {
 
     /** Finds Pods by {@code NAMESPACE/CLAIM}. */
@@ -25,7 +25,7 @@ public final class PodVolumeClaims {
                 INDEX, pod -> of(pod).stream().map(name -> key(pod, name).toString()).toList());
     }
 
-    /** The names of all its claims, those that are made for it alone among them. */
+    /** Returns the names of all the Pod's claims, including those of ephemeral volumes. */
     public static List<String> of(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .map(volume -> name(pod, volume))

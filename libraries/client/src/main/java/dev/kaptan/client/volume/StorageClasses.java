@@ -11,10 +11,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
 
-/** Which StorageClass claims and volumes belong to. */
+/** Resolves the StorageClass of PersistentVolumeClaims and PersistentVolumes. */
 public final class StorageClasses {
 
-    /** Upstream takes the newest; of equally old ones the first by name. */
+    /** As upstream, prefers the newest class and breaks ties by name. */
     private static final Comparator<StorageClass> PREFERRED =
             Comparator.comparing((StorageClass each) -> each.getMetadata().getCreationTimestamp())
                     .reversed()
@@ -22,7 +22,7 @@ public final class StorageClasses {
 
     private StorageClasses() {}
 
-    /** The class that a claim names; "" where it wants none, null where it says nothing. */
+    /** Returns the claim's class name: "" if it explicitly requests no class, null if unset. */
     public static @Nullable String of(PersistentVolumeClaim claim) {
         var old = annotation(claim, StorageAnnotations.BETA_CLASS);
         return old == null ? claim.getSpec().getStorageClassName() : old;
@@ -35,15 +35,15 @@ public final class StorageClasses {
         return name == null ? "" : name;
     }
 
-    /** The class that claims get which say nothing, or null if there is none. */
-    public static @Nullable StorageClass standard(Collection<StorageClass> classes) {
+    /** Returns the default StorageClass, or null if there is none. */
+    public static @Nullable StorageClass defaultClass(Collection<StorageClass> classes) {
         return classes.stream()
                 .filter(each -> "true".equals(annotation(each, StorageAnnotations.DEFAULT_CLASS)))
                 .min(PREFERRED)
                 .orElse(null);
     }
 
-    /** Whether claims of the class wait for their first Pod. */
+    /** Returns whether the class uses {@code WaitForFirstConsumer} binding. */
     public static boolean delaysBinding(@Nullable StorageClass storageClass) {
         return storageClass != null
                 && "WaitForFirstConsumer".equals(storageClass.getVolumeBindingMode());

@@ -12,40 +12,45 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The volumes that a claim may get, found by an index: a look costs by their number only. */
+/**
+ * Finds the candidate PersistentVolumes for a claim through an index, in time proportional to the
+ * number of candidates.
+ */
 public final class VolumeCandidates {
-    /** Volumes by the claim that they are held for, or by their class if by none. */
-    private static final String FOR = "held-for";
+    /** Indexes volumes by their {@code claimRef}, or by class if they have none. */
+    private static final String INDEX_NAME = "held-for";
 
     private final Store<PersistentVolume> volumes;
 
     public VolumeCandidates(Informer<PersistentVolume> volumes) {
-        this.volumes = volumes.index(new CacheIndex<>(FOR, volume -> List.of(holder(volume)))).store();
+        this.volumes =
+                volumes.index(new CacheIndex<>(INDEX_NAME, volume -> List.of(indexKey(volume))))
+                        .store();
     }
 
-    private static String holder(PersistentVolume volume) {
+    private static String indexKey(PersistentVolume volume) {
         var claim = volume.getSpec().getClaimRef();
-        return claim == null ? unheld(StorageClasses.of(volume)) : held(ObjectKey.of(claim));
+        return claim == null ? classKey(StorageClasses.of(volume)) : claimKey(ObjectKey.of(claim));
     }
 
-    private static String unheld(String className) {
+    private static String classKey(String className) {
         return "class " + className;
     }
 
-    private static String held(ObjectKey claim) {
+    private static String claimKey(ObjectKey claim) {
         return "claim " + claim;
     }
 
     /** The volumes whose {@code claimRef} names the claim. */
-    public List<PersistentVolume> heldFor(ObjectKey claim) {
-        return volumes.by(FOR, held(claim));
+    public List<PersistentVolume> reservedFor(ObjectKey claim) {
+        return volumes.byIndex(INDEX_NAME, claimKey(claim));
     }
 
-    /** Those, and the volumes of the claim's class that nobody has. */
+    /** Returns the volumes reserved for the claim and the unreserved volumes of its class. */
     public List<PersistentVolume> of(PersistentVolumeClaim claim) {
-        var candidates = new ArrayList<>(heldFor(ObjectKey.of(claim)));
+        var candidates = new ArrayList<>(reservedFor(ObjectKey.of(claim)));
         var className = Objects.requireNonNullElse(StorageClasses.of(claim), "");
-        candidates.addAll(volumes.by(FOR, unheld(className)));
+        candidates.addAll(volumes.byIndex(INDEX_NAME, classKey(className)));
         return candidates;
     }
 }

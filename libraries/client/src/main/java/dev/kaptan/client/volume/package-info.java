@@ -1,6 +1,6 @@
 /**
- * The rules by which claims and volumes find each other, which binder and scheduler share. It never
- * writes anything.
+ * Rules for matching PersistentVolumeClaims to PersistentVolumes, shared by the binder and the
+ * scheduler. Read-only.
  */
 @NullMarked
 package dev.kaptan.client.volume;

@@ -5,22 +5,25 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.DoubleSupplier;
 
 /**
- * Doubling delays between a first and a longest one.
+ * Exponential backoff between an initial and a maximum delay.
  *
- * @param first after the first failure
- * @param longest never exceeded, apart from jitter
- * @param jitter adds up to this fraction of the delay, so that many do not retry in step
+ * @param first the delay after the first failure
+ * @param max the maximum delay before jitter
+ * @param jitter the maximum fraction added to the delay, to spread out retries
  * @param random yields numbers in [0, 1)
  */
-public record Backoff(Duration first, Duration longest, double jitter, DoubleSupplier random) {
+public record Backoff(Duration first, Duration max, double jitter, DoubleSupplier random) {
     /** client-go's per-item limiter: 5 ms to 1000 s. */
     public static final Backoff PER_KEY =
             exponential(Duration.ofMillis(5), Duration.ofSeconds(1000));
 
     public Backoff {
-        if (first.isNegative() || first.isZero() || longest.compareTo(first) < 0) {
+        if (first.isNegative() || first.isZero() || max.compareTo(first) < 0) {
             throw new IllegalArgumentException(
-                    "back-off must go from a positive delay up: " + first + " to " + longest);
+                    "backoff needs a positive initial delay no greater than the maximum: "
+                            + first
+                            + " to "
+                            + max);
         }
         if (jitter < 0) {
             throw new IllegalArgumentException("jitter " + jitter + " is negative");
@@ -28,26 +31,25 @@ public record Backoff(Duration first, Duration longest, double jitter, DoubleSup
     }
 
     /** Doubling delays without jitter. */
-    public static Backoff exponential(Duration first, Duration longest) {
-        return new Backoff(first, longest, 0, () -> 0);
+    public static Backoff exponential(Duration first, Duration max) {
+        return new Backoff(first, max, 0, () -> 0);
     }
 
-    /** The same with up to that fraction added. */
+    /** Returns a copy that adds up to the given fraction as jitter. */
     public Backoff jittered(double fraction) {
-        return new Backoff(
-                first, longest, fraction, () -> ThreadLocalRandom.current().nextDouble());
+        return new Backoff(first, max, fraction, () -> ThreadLocalRandom.current().nextDouble());
     }
 
     /**
-     * The delay before the next attempt.
+     * Returns the delay before the next attempt.
      *
-     * @param failures how many attempts failed before the one that just did; 0 for the first
+     * @param failures the number of failures before the latest one; 0 for the first
      */
     public Duration after(int failures) {
-        var delay = longest;
+        var delay = max;
         if (failures < Long.numberOfLeadingZeros(first.toNanos()) - 1) {
             var doubled = Duration.ofNanos(first.toNanos() << failures);
-            delay = doubled.compareTo(longest) < 0 ? doubled : longest;
+            delay = doubled.compareTo(max) < 0 ? doubled : max;
         }
         return delay.plusNanos((long) (delay.toNanos() * jitter * random.getAsDouble()));
     }

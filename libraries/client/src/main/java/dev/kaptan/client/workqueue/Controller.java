@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Takes keys off a queue and reconciles them on threads of its own. Failures are retried here, with
- * the key's back-off, and nowhere else.
+ * Takes keys from a work queue and reconciles them on worker threads. This is the only place where
+ * failures are retried, with per-key backoff.
  */
 public final class Controller<K> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Controller.class);
-    private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final String name;
     private final WorkQueue<K> queue;
@@ -42,16 +42,17 @@ public final class Controller<K> implements AutoCloseable {
         this.reconciler = reconciler;
         this.metrics = metrics;
         for (int i = 0; i < workers; i++) {
-            this.workers.add(BlockingIoThreads.builder().name(name + "-" + i).unstarted(this::work));
+            this.workers.add(
+                    BlockingIoThreads.builder().name(name + "-" + i).unstarted(this::work));
         }
     }
 
-    /** Where handlers put keys. */
+    /** Returns the queue to which event handlers add keys. */
     public WorkQueue<K> queue() {
         return queue;
     }
 
-    /** Starts the workers; what was added before is waiting for them. */
+    /** Starts the workers, which also process keys added earlier. */
     public void start() {
         workers.forEach(Thread::start);
     }
@@ -69,10 +70,10 @@ public final class Controller<K> implements AutoCloseable {
     private void process(K key) {
         long begin = System.nanoTime();
         try {
-            settle(key, reconciler.reconcile(key));
+            applyResult(key, reconciler.reconcile(key));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-        } catch (Exception | StackOverflowError failure) { // no object may end a worker
+        } catch (Exception | StackOverflowError failure) { // a bad object must not kill the worker
             report(key, failure);
             queue.retry(key);
         } finally {
@@ -81,8 +82,8 @@ public final class Controller<K> implements AutoCloseable {
         }
     }
 
-    private void settle(K key, ReconcileResult outcome) {
-        switch (outcome) {
+    private void applyResult(K key, ReconcileResult reconcileResult) {
+        switch (reconcileResult) {
             case ReconcileResult.Done done -> queue.forget(key);
             case ReconcileResult.RequeueAfter(Duration after) -> {
                 queue.forget(key);
@@ -93,7 +94,7 @@ public final class Controller<K> implements AutoCloseable {
     }
 
     private void report(K key, Throwable failure) {
-        if (expected(failure) || Thread.currentThread().isInterrupted()) {
+        if (isExpected(failure) || Thread.currentThread().isInterrupted()) {
             LOG.debug("{}: {} failed and is retried: {}", name, key, failure.getMessage());
         } else if (queue.retries(key) > 0) {
             LOG.debug("{}: {} failed again and is retried", name, key, failure);
@@ -105,19 +106,19 @@ public final class Controller<K> implements AutoCloseable {
     }
 
     /**
-     * A conflict only says that the mirror lagged, and the retry sees the newer object; in a
-     * namespace that is being deleted nothing can be made, and its objects go soon.
+     * A conflict only means that the informer cache was stale, and the retry will see the newer
+     * object. A terminating namespace rejects creates, and its objects will be deleted soon.
      */
-    private static boolean expected(Throwable failure) {
-        return failure instanceof KubernetesClientException answer
-                && (answer.getCode() == HttpURLConnection.HTTP_CONFLICT
-                        || answer.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-                        || namespaceTerminating(answer));
+    private static boolean isExpected(Throwable failure) {
+        return failure instanceof KubernetesClientException response
+                && (response.getCode() == HttpURLConnection.HTTP_CONFLICT
+                        || response.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                        || isNamespaceTerminating(response));
     }
 
-    private static boolean namespaceTerminating(KubernetesClientException answer) {
-        var status = answer.getStatus();
-        return answer.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+    private static boolean isNamespaceTerminating(KubernetesClientException response) {
+        var status = response.getStatus();
+        return response.getCode() == HttpURLConnection.HTTP_FORBIDDEN
                 && status != null
                 && status.getDetails() != null
                 && status.getDetails().getCauses().stream()
@@ -129,7 +130,7 @@ public final class Controller<K> implements AutoCloseable {
     public void close() {
         queue.close();
         workers.forEach(Thread::interrupt);
-        long deadline = System.nanoTime() + STOP_WITHIN.toNanos();
+        long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
         try {
             for (var worker : workers) {
                 var left = deadline - System.nanoTime();

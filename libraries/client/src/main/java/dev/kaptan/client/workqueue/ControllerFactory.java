@@ -5,7 +5,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** Makes the controllers and queues of a component, which share one timer thread and its meters. */
+/**
+ * Creates the controllers and work queues of a component, which share one timer thread and meter
+ * registry.
+ */
 public final class ControllerFactory implements AutoCloseable {
     private final MeterRegistry registry;
     private final InstantSource clock;
@@ -13,7 +16,7 @@ public final class ControllerFactory implements AutoCloseable {
     private final DelayScheduler delayer;
 
     /**
-     * @param clock that nobody sets, such as {@link dev.kaptan.service.MonotonicClock}
+     * @param clock a monotonic clock, such as {@link dev.kaptan.service.MonotonicClock}
      */
     public ControllerFactory(MeterRegistry registry, InstantSource clock, String component) {
         this.registry = registry;
@@ -23,7 +26,7 @@ public final class ControllerFactory implements AutoCloseable {
         this.delayer = DelayScheduler.over(timers);
     }
 
-    /** Makes controllers whose time passes as the caller says. */
+    /** Creates a factory with a caller-supplied clock and scheduler. */
     public ControllerFactory(MeterRegistry registry, InstantSource clock, DelayScheduler delayer) {
         this.registry = registry;
         this.clock = clock;
@@ -31,24 +34,24 @@ public final class ControllerFactory implements AutoCloseable {
         this.delayer = delayer;
     }
 
-    /** A controller over a queue of its own with client-go's per-key back-off; not started. */
+    /** Creates an unstarted controller with its own queue and client-go's per-key backoff. */
     public <K> Controller<K> controller(String name, int workers, Reconciler<K> reconciler) {
         var metrics = new WorkQueueMetrics(registry, name);
         var queue = new WorkQueue<K>(Backoff.PER_KEY, delayer, clock, metrics);
         return new Controller<>(name, workers, queue, reconciler, metrics);
     }
 
-    /** A queue without workers, for a component that takes its keys itself. */
+    /** Creates a queue without workers, for a component that consumes the keys itself. */
     public <K> WorkQueue<K> queue(String name, Backoff backoff) {
         return new WorkQueue<>(backoff, delayer, clock, new WorkQueueMetrics(registry, name));
     }
 
-    /** Tells how long something lasts, as the timer does; not what time it is. */
-    public InstantSource steadyClock() {
+    /** Returns the timer's clock, which measures durations and not the time of day. */
+    public InstantSource monotonicClock() {
         return clock;
     }
 
-    /** Where a component shows its own figures beside those of its queues. */
+    /** Returns the registry for the component's own metrics and those of its queues. */
     public MeterRegistry meters() {
         return registry;
     }
@@ -58,7 +61,7 @@ public final class ControllerFactory implements AutoCloseable {
         return delayer;
     }
 
-    /** Stops the timers; the owners of the controllers close them. */
+    /** Stops the timers. Controllers must be closed by their owners. */
     @Override
     public void close() {
         stop.run();

@@ -5,25 +5,27 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Runs something short later. The port through which time reaches work queues. */
+/** Runs short tasks after a delay. Work queues use it as their timer. */
 @FunctionalInterface
 public interface DelayScheduler {
 
     /** Runs the task once after the delay; the task must not block. */
     void after(Duration delay, Runnable task);
 
-    /** One over a scheduled executor; tasks handed in after its shutdown are dropped. */
+    /**
+     * Returns a scheduler backed by an executor. Tasks submitted after its shutdown are dropped.
+     */
     static DelayScheduler over(ScheduledExecutorService executor) {
         return (delay, task) -> {
             if (!executor.isShutdown()) {
-                // Of more than 292 years this makes 292.
+                // Caps the delay at 292 years.
                 long nanos = TimeUnit.NANOSECONDS.convert(delay);
                 executor.schedule(task, nanos, TimeUnit.NANOSECONDS);
             }
         };
     }
 
-    /** One thread for the timers of a whole component; it sleeps while none is due. */
+    /** Creates a single thread for all timers of a component. It sleeps while none is due. */
     static ScheduledExecutorService timerThread(String name) {
         var executor =
                 new ScheduledThreadPoolExecutor(

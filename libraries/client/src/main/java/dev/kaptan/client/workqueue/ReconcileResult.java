@@ -2,15 +2,15 @@ package dev.kaptan.client.workqueue;
 
 import java.time.Duration;
 
-/** How an attempt ended that did not fail. */
+/** The result of a reconciliation that did not throw. */
 public sealed interface ReconcileResult {
     /** Nothing is left to do until something changes. */
     record Done() implements ReconcileResult {}
 
-    /** To be looked at again after a while, even if nothing changes. */
+    /** Requeue the key after a delay, even if nothing changes. */
     record RequeueAfter(Duration after) implements ReconcileResult {}
 
-    /** To be tried again after the key's back-off, without a log line. */
+    /** Retry after the key's backoff, without logging. */
     record Retry() implements ReconcileResult {}
 
     /** Nothing is left to do until something changes. */
@@ -18,12 +18,12 @@ public sealed interface ReconcileResult {
         return new Done();
     }
 
-    /** To be looked at again after a while. */
-    static ReconcileResult again(Duration after) {
+    /** Requeues the key after a delay. */
+    static ReconcileResult requeueAfter(Duration after) {
         return new RequeueAfter(after);
     }
 
-    /** To be tried again after the key's back-off. */
+    /** Retries after the key's backoff. */
     static ReconcileResult retry() {
         return new Retry();
     }

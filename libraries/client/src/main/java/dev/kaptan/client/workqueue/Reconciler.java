@@ -1,16 +1,16 @@
 package dev.kaptan.client.workqueue;
 
 /**
- * Brings what a key names to its desired state.
+ * Brings the object identified by a key to its desired state.
  *
  * @param <K> the key, usually an {@code ObjectKey}
  */
 @FunctionalInterface
 public interface Reconciler<K> {
     /**
-     * One attempt. Called for a key by one worker at a time.
+     * Reconciles the key once. Never called concurrently for the same key.
      *
-     * @throws Exception to be called again after the key's back-off
+     * @throws Exception to retry after the key's backoff
      */
     ReconcileResult reconcile(K key) throws Exception;
 }

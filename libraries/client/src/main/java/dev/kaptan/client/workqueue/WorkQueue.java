@@ -15,10 +15,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A queue of keys with client-go's guarantees: a key waits at most once, is worked on by one worker
- * at a time, and one that is added while being worked on is worked on again after.
+ * A work queue with client-go's guarantees: a key is queued at most once and is processed by one
+ * worker at a time. A key that is added while being processed is processed again afterwards.
  *
- * @param <K> with value equality
+ * @param <K> the key type, which must have value equality
  */
 public final class WorkQueue<K> {
     private final Backoff backoff;
@@ -34,14 +34,18 @@ public final class WorkQueue<K> {
     private final Map<K, Instant> delayed = new HashMap<>();
     private boolean closed;
 
-    public WorkQueue(Backoff backoff, DelayScheduler delayer, InstantSource clock, WorkQueueMetrics metrics) {
+    public WorkQueue(
+            Backoff backoff,
+            DelayScheduler delayer,
+            InstantSource clock,
+            WorkQueueMetrics metrics) {
         this.backoff = backoff;
         this.delayer = delayer;
         this.clock = clock;
         this.metrics = metrics;
     }
 
-    /** Makes a key due now. */
+    /** Adds a key for immediate processing. */
     public void add(K key) {
         lock.lock();
         try {
@@ -57,7 +61,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Makes a key due later; of several times the earliest holds. */
+    /** Adds a key after a delay. If it is scheduled several times, the earliest time wins. */
     public void addAfter(K key, Duration delay) {
         if (delay.isNegative() || delay.isZero()) {
             add(key);
@@ -74,10 +78,10 @@ public final class WorkQueue<K> {
         } finally {
             lock.unlock();
         }
-        delayer.after(delay, () -> due(key, due));
+        delayer.after(delay, () -> onDelayElapsed(key, due));
     }
 
-    /** Makes a key due after a delay that doubles with every call until {@link #forget}. */
+    /** Adds a key after a backoff that doubles with every call until {@link #forget}. */
     public void retry(K key) {
         metrics.retried();
         addAfter(key, backoff.after(countFailure(key)));
@@ -102,7 +106,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Ends the back-off of a key that succeeded. */
+    /** Resets the backoff of a key after success. */
     public void forget(K key) {
         lock.lock();
         try {
@@ -113,9 +117,9 @@ public final class WorkQueue<K> {
     }
 
     /**
-     * Waits for a key; the taker must call {@link #done}.
+     * Blocks until a key is available; the caller must then call {@link #done}.
      *
-     * @return null when the queue is closed
+     * @return the key, or null if the queue is closed
      */
     public @Nullable K take() throws InterruptedException {
         lock.lockInterruptibly();
@@ -139,7 +143,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Ends the work on a key that was taken; it is due again if it was added meanwhile. */
+    /** Marks a key as processed, and requeues it if it was added in the meantime. */
     public void done(K key) {
         lock.lock();
         try {
@@ -152,7 +156,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** How many keys are due. */
+    /** Returns the number of keys that are ready for processing. */
     public int depth() {
         lock.lock();
         try {
@@ -162,7 +166,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Wakes all takers with null and drops what waits. */
+    /** Drops all queued keys and makes blocked {@code take} calls return null. */
     public void close() {
         lock.lock();
         try {
@@ -176,10 +180,10 @@ public final class WorkQueue<K> {
         }
     }
 
-    private void due(K key, Instant at) {
+    private void onDelayElapsed(K key, Instant at) {
         lock.lock();
         try {
-            // A timer that an earlier one has overtaken finds another time here, or none.
+            // A timer superseded by an earlier one finds a different time here, or none.
             if (!delayed.remove(key, at)) {
                 return;
             }

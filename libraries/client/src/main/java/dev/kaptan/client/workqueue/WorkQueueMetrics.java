@@ -9,9 +9,9 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The meters of a work queue under client-go's names ({@code workqueue_depth} and so on). */
+/** Work queue metrics under client-go's names, such as {@code workqueue_depth}. */
 public final class WorkQueueMetrics {
-    /** Those of client-go's powers of ten that tell queues apart. */
+    /** The subset of client-go's power-of-ten buckets that is useful for comparing queues. */
     private static final Duration[] BUCKETS = {
         Duration.ofMillis(1),
         Duration.ofMillis(10),

@@ -1,4 +1,7 @@
-/** Runs reconcilers over keyed, de-duplicated work with back-off; never knows what a key means. */
+/**
+ * Work queues and controllers that reconcile deduplicated keys with backoff. Keys are opaque to
+ * this package.
+ */
 @NullMarked
 package dev.kaptan.client.workqueue;
 

@@ -1,9 +1,9 @@
 package dev.kaptan.client.boot;
 
-import dev.kaptan.client.connect.Credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.client.connect.Credentials;
 
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ class ClientPropertiesTest {
     private static final Path FILE = Path.of("file");
 
     @Test
-    void aKubeconfigStandsAlone() {
+    void kubeconfigExcludesTheOtherProperties() {
         var properties = new ClientProperties(FILE, null, null, null, null, null);
         assertThat(properties.credentials()).isEqualTo(new Credentials.Kubeconfig(FILE));
         assertThatThrownBy(() -> new ClientProperties(FILE, "https://h", null, null, null, null))

@@ -1,12 +1,12 @@
 package dev.kaptan.client.boot;
 
-import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
-import dev.kaptan.client.connect.ApiConnection;
-import dev.kaptan.client.connect.Credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
+import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.Credentials;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,11 +26,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Clock;
 
-/** An account of a namespace whose accounts may scrape, another, and a stranger. */
+/** Tests a ServiceAccount that may scrape metrics, one that may not, and an anonymous client. */
 class MetricsAuthConfigurationTest {
 
     @SpringBootConfiguration(proxyBeanMethods = false)
-    @Import({ActuatorConfiguration.class, ClientConfiguration.class, MetricsAuthConfiguration.class})
+    @Import({
+        ActuatorConfiguration.class,
+        ClientConfiguration.class,
+        MetricsAuthConfiguration.class
+    })
     static class Service {
         @Bean
         ComponentIdentity component() {
@@ -112,7 +116,7 @@ class MetricsAuthConfigurationTest {
     }
 
     @Test
-    void whoMayReadMetricsIsDecidedByTheApiServer() throws Exception {
+    void theApiServerAuthorizesMetricsAccess() throws Exception {
         assertThat(get("/metrics")).isEqualTo(401);
         assertThat(get("/metrics", "Authorization", "Basic YTpi")).isEqualTo(401);
         assertThat(metricsFor("stranger")).isEqualTo(401);
@@ -121,7 +125,7 @@ class MetricsAuthConfigurationTest {
     }
 
     @Test
-    void healthIsForEverybodyAndNothingElseIs() throws Exception {
+    void onlyTheHealthCheckIsPublic() throws Exception {
         assertThat(get("/healthz")).isEqualTo(200);
         assertThat(get("//metrics")).isNotEqualTo(200);
         assertThat(get("/healthz/../metrics")).isNotEqualTo(200);
@@ -129,7 +133,7 @@ class MetricsAuthConfigurationTest {
     }
 
     @Test
-    void withoutAnApiServerNobodyReadsMetrics() throws Exception {
+    void deniesMetricsWhenTheApiServerIsUnavailable() throws Exception {
         var token = token("monitoring", "scraper");
         server.close();
         assertThat(metricsFor(token)).isEqualTo(503);

@@ -1,11 +1,11 @@
 package dev.kaptan.client.boot;
 
-import dev.kaptan.client.cache.SharedInformers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.kaptan.client.cache.SharedInformers;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 
@@ -36,12 +36,12 @@ class ServiceStartTest {
         }
 
         @Bean
-        BlockingController patience() {
+        BlockingController blockingController() {
             return new BlockingController();
         }
     }
 
-    /** Answers when it is told to. */
+    /** Blocks each request until the test releases it. */
     @RestController
     static class BlockingController {
         final CountDownLatch over = new CountDownLatch(1);
@@ -67,7 +67,7 @@ class ServiceStartTest {
     }
 
     @Test
-    void answersHealthAndMetricsWithoutAnApiServer() throws Exception {
+    void servesHealthAndMetricsWithoutAnApiServer() throws Exception {
         try (var context = start("--kaptan.client.master=http://127.0.0.1:1")) {
             assertThat(get(context, "/healthz").statusCode()).isEqualTo(200);
             assertThat(get(context, "/metrics").body()).contains("jvm_memory_used_bytes");
@@ -75,7 +75,7 @@ class ServiceStartTest {
     }
 
     @Test
-    void answersWhileHundredsOfRequestsWait() throws Exception {
+    void respondsWhileHundredsOfRequestsAreBlocked() throws Exception {
         var waiting = new ArrayList<Socket>();
         try (var context = start("--kaptan.client.master=http://127.0.0.1:1")) {
             int port = context.getEnvironment().getRequiredProperty("local.server.port", int.class);
@@ -95,7 +95,7 @@ class ServiceStartTest {
     }
 
     @Test
-    void isUnhealthyWhileAnInformerHasNoList() throws Exception {
+    void isUnhealthyUntilAllInformersHaveSynced() throws Exception {
         try (var context = start("--kaptan.client.master=http://127.0.0.1:1")) {
             var informers = context.getBean(SharedInformers.class);
             informers.of(ConfigMap.class);
@@ -108,7 +108,7 @@ class ServiceStartTest {
     }
 
     @Test
-    void saysWhatToSetWhenNothingLeadsToTheApiServer() {
+    void namesTheMissingApiServerProperties() {
         assertThatThrownBy(ServiceStartTest::start)
                 .hasStackTraceContaining("set either kaptan.client.kubeconfig");
     }

@@ -24,7 +24,7 @@ class FirstRequestGateTest {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Semaphore arrived = new Semaphore(0);
-    private final Semaphore answers = new Semaphore(0);
+    private final Semaphore responses = new Semaphore(0);
 
     @AfterEach
     void stop() {
@@ -32,15 +32,15 @@ class FirstRequestGateTest {
     }
 
     @Test
-    void theFirstRequestGoesAloneAndSoDoesTheFirstAfterAFailure() throws Exception {
+    void sendsTheFirstRequestAloneAlsoAfterAFailure() throws Exception {
         var handshake = new FirstRequestGate(Duration.ofHours(1));
         for (int round = 0; round < 2; round++) {
             var requests = sendAll(handshake);
             arrived.acquire();
             assertThat(arrived.tryAcquire(200, TimeUnit.MILLISECONDS)).isFalse();
-            answers.release();
+            responses.release();
             arrived.acquire(REQUESTS - 1);
-            answers.release(REQUESTS - 1);
+            responses.release(REQUESTS - 1);
             for (var request : requests) {
                 assertThat(request.get()).isEqualTo("answer");
             }
@@ -50,28 +50,28 @@ class FirstRequestGateTest {
     }
 
     @Test
-    void aFirstRequestWithoutAnAnswerHoldsNoOtherBackForLong() throws Exception {
+    void aHangingFirstRequestDelaysOthersOnlyBriefly() throws Exception {
         sendAll(new FirstRequestGate(Duration.ofMillis(50)));
         assertThat(arrived.tryAcquire(REQUESTS, 50, TimeUnit.SECONDS)).isTrue();
     }
 
     private static void fail(FirstRequestGate handshake) {
-        FirstRequestGate.Request<String> refused =
+        FirstRequestGate.Request<String> rejected =
                 () -> {
                     throw new IOException("refused");
                 };
-        assertThatThrownBy(() -> handshake.send(refused)).hasMessage("refused");
+        assertThatThrownBy(() -> handshake.send(rejected)).hasMessage("refused");
     }
 
     private List<Future<String>> sendAll(FirstRequestGate handshake) {
         return IntStream.range(0, REQUESTS)
-                .mapToObj(i -> threads.submit(() -> handshake.send(this::held)))
+                .mapToObj(i -> threads.submit(() -> handshake.send(this::blockingRequest)))
                 .toList();
     }
 
-    private String held() throws InterruptedException {
+    private String blockingRequest() throws InterruptedException {
         arrived.release();
-        answers.acquire();
+        responses.acquire();
         return "answer";
     }
 }

@@ -29,9 +29,9 @@ class IndexedStoreTest {
                 .build();
     }
 
-    /** An index must find exactly what a walk over all objects finds. */
+    /** An index must return exactly the same objects as a full scan. */
     @Test
-    void indexesAgreeWithAFullWalk() {
+    void indexesAgreeWithAFullScan() {
         long seed = System.nanoTime();
         var random = new SplittableRandom(seed);
         Map<ObjectKey, Pod> model = new HashMap<>();
@@ -60,7 +60,7 @@ class IndexedStoreTest {
                     model.values().stream()
                             .filter(pod -> node.equals(pod.getSpec().getNodeName()))
                             .toList();
-            assertThat(store.by(CacheIndex.NODE, node))
+            assertThat(store.byIndex(CacheIndex.NODE, node))
                     .as("seed %d", seed)
                     .containsExactlyInAnyOrderElementsOf(expected);
         }
@@ -70,7 +70,7 @@ class IndexedStoreTest {
     }
 
     @Test
-    void anUnknownIndexIsNamed() {
-        assertThatThrownBy(() -> store.by("colour", "red")).hasMessageContaining("'colour'");
+    void namesAnUnknownIndexInTheError() {
+        assertThatThrownBy(() -> store.byIndex("colour", "red")).hasMessageContaining("'colour'");
     }
 }

@@ -14,8 +14,8 @@ import java.util.SplittableRandom;
 
 class LineReaderTest {
 
-    /** Hands bytes out in pieces of random length, as a network does. */
-    private static InputStream torn(byte[] bytes, SplittableRandom random) {
+    /** Returns the bytes in fragments of random length, like a network. */
+    private static InputStream fragmented(byte[] bytes, SplittableRandom random) {
         return new ByteArrayInputStream(bytes) {
             @Override
             public synchronized int read(byte[] into, int offset, int length) {
@@ -25,7 +25,7 @@ class LineReaderTest {
     }
 
     @Test
-    void linesComeOutAsTheyWentInHoweverTheyAreTorn() throws IOException {
+    void preservesLinesRegardlessOfFragmentation() throws IOException {
         long seed = System.nanoTime();
         var random = new SplittableRandom(seed);
         var lines = new ArrayList<String>();
@@ -33,7 +33,7 @@ class LineReaderTest {
             lines.add("ä".repeat(random.nextInt(1, 20_000)));
         }
         var bytes = (String.join("\n", lines) + "\n\n").getBytes(StandardCharsets.UTF_8);
-        var reader = new LineReader(torn(bytes, random));
+        var reader = new LineReader(fragmented(bytes, random));
         var read = new ArrayList<String>();
         for (var line = reader.next(); line != null; line = reader.next()) {
             read.add(new String(line, StandardCharsets.UTF_8));
@@ -42,7 +42,7 @@ class LineReaderTest {
     }
 
     @Test
-    void aHalfLineAtTheEndIsDropped() throws IOException {
+    void dropsAnIncompleteLastLine() throws IOException {
         var bytes = "whole\nhalf".getBytes(StandardCharsets.UTF_8);
         var reader = new LineReader(new ByteArrayInputStream(bytes));
         assertThat(reader.next()).asString(StandardCharsets.UTF_8).isEqualTo("whole");
@@ -50,7 +50,7 @@ class LineReaderTest {
     }
 
     @Test
-    void refusesALineThatIsTooLong() {
+    void rejectsALineThatIsTooLong() {
         var reader =
                 new LineReader(new ByteArrayInputStream(new byte[LineReader.MAX_LINE_BYTES + 1]));
         assertThatIOException().isThrownBy(reader::next).withMessageContaining("larger than");

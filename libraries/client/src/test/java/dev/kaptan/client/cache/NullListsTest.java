@@ -1,29 +1,29 @@
 package dev.kaptan.client.cache;
 
-import dev.kaptan.client.connect.ApiConnection;
-import dev.kaptan.client.connect.Credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.Credentials;
 
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 
 import org.junit.jupiter.api.Test;
 
-/** What servers in Go write for lists without elements. */
+/** Tests decoding of the null that Go servers write for empty lists. */
 class NullListsTest {
     private static final String SLICE =
             "{\"metadata\": {\"name\": \"s\"}, \"endpoints\": null, \"ports\": null}";
 
     @Test
-    void informersReadThemAsEmpty() {
+    void informersReadNullListsAsEmpty() {
         var slice = InformerJson.MAPPER.readValue(SLICE, EndpointSlice.class);
         assertThat(slice.getPorts()).isEmpty();
         assertThat(slice.getEndpoints()).isEmpty();
     }
 
     @Test
-    void clientsReadThemAsEmpty() {
+    void clientsReadNullListsAsEmpty() {
         var server = new Credentials.Explicit("http://127.0.0.1:1", null, null, null, null);
         try (var client = ApiConnection.open(server, "test")) {
             var json = client.getKubernetesSerialization();

@@ -1,12 +1,12 @@
 package dev.kaptan.client.cache;
 
-import dev.kaptan.client.connect.ApiConnection;
-import dev.kaptan.client.connect.Credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.Credentials;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -30,12 +30,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lists and watches that a test words itself: no real server can be brought to end a watch, forget
- * a version or send an odd item just then.
+ * Uses scripted list and watch responses, because a real server cannot be made to end a watch,
+ * expire a version or send a malformed item on demand.
  */
 @Timeout(60)
 class SharedInformersTest {
-    private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     private volatile String list = list("10");
@@ -47,7 +47,7 @@ class SharedInformersTest {
     void serve() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/api/v1/configmaps", this::answer);
+        server.createContext("/api/v1/configmaps", this::respond);
         server.start();
         var url = "http://127.0.0.1:" + server.getAddress().getPort();
         client =
@@ -67,12 +67,12 @@ class SharedInformersTest {
     private final class RecordingHandler implements InformerEventHandler<ConfigMap> {
         @Override
         public void added(ConfigMap object) {
-            told.add("+" + object.getMetadata().getName());
+            events.add("+" + object.getMetadata().getName());
         }
 
         @Override
         public void updated(ConfigMap before, ConfigMap after) {
-            told.add(
+            events.add(
                     "~"
                             + after.getMetadata().getName()
                             + before.getMetadata().getResourceVersion()
@@ -82,11 +82,11 @@ class SharedInformersTest {
 
         @Override
         public void deleted(ConfigMap last) {
-            told.add("-" + last.getMetadata().getName());
+            events.add("-" + last.getMetadata().getName());
         }
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         var query = exchange.getRequestURI().getQuery();
         requests.add(query);
         exchange.getResponseHeaders().add("Content-Type", "application/json");
@@ -102,7 +102,7 @@ class SharedInformersTest {
         }
     }
 
-    /** Sends what the test queues; "END" ends the stream as a server does that restarts. */
+    /** Streams the lines that the test queues; "END" closes the stream like a restarting server. */
     private void stream(OutputStream body) throws IOException, InterruptedException {
         for (var line = lines.take(); !line.equals("END"); line = lines.take()) {
             body.write((line + "\n").getBytes(StandardCharsets.UTF_8));
@@ -128,7 +128,7 @@ class SharedInformersTest {
     }
 
     private String next() throws InterruptedException {
-        return told.poll(30, TimeUnit.SECONDS);
+        return events.poll(30, TimeUnit.SECONDS);
     }
 
     @Test
@@ -149,7 +149,7 @@ class SharedInformersTest {
     }
 
     @Test
-    void anItemThatItsTypeCannotHoldKeepsNoOtherFromBeingListed() throws Exception {
+    void anUndecodableItemDoesNotBlockTheRestOfTheList() throws Exception {
         var odd = item("odd", "7").replace("{\"k\":\"v\"}", "[1]");
         list = list("10", item("a", "5"), odd, item("b", "6"));
         informers.start();
@@ -161,7 +161,7 @@ class SharedInformersTest {
     }
 
     @Test
-    void goesOnFromTheLastBookmarkWithoutListing() throws Exception {
+    void resumesFromTheLastBookmarkWithoutRelisting() throws Exception {
         informers.start();
         lines.add(event("BOOKMARK", item("", "42")));
         lines.add("END");
@@ -172,7 +172,7 @@ class SharedInformersTest {
     }
 
     @Test
-    void listsAnewWhenItsVersionIsGone() throws Exception {
+    void relistsWhenItsResourceVersionHasExpired() throws Exception {
         list = list("10", item("a", "5"), item("b", "6"));
         informers.start();
         assertThat(List.of(next(), next())).containsExactlyInAnyOrder("+a", "+b");
@@ -186,7 +186,7 @@ class SharedInformersTest {
     }
 
     @Test
-    void aLateHandlerIsToldOfWhatIsThere() throws Exception {
+    void aHandlerAddedLaterReceivesExistingObjects() throws Exception {
         list = list("10", item("a", "5"));
         informers.start();
         assertThat(next()).isEqualTo("+a");
@@ -212,7 +212,7 @@ class SharedInformersTest {
     }
 
     @Test
-    void waitsForAServerThatIsNotThereYet() throws Exception {
+    void waitsForAServerThatIsNotUpYet() throws Exception {
         int port = server.getAddress().getPort();
         server.stop(0);
         informers.start();
@@ -222,7 +222,7 @@ class SharedInformersTest {
         server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/api/v1/configmaps", this::answer);
+        server.createContext("/api/v1/configmaps", this::respond);
         server.start();
         assertThat(informers.awaitSync(Duration.ofSeconds(30))).isTrue();
     }
@@ -235,12 +235,13 @@ class SharedInformersTest {
             Thread.sleep(5);
         }
         informers.close();
-        // A server notices a client that left when it writes; the third write at the latest fails.
+        // A server detects a disconnected client only on write; the third write fails at the
+        // latest.
         for (int i = 0; i < 50 && requests.size() < 3; i++) {
             lines.add(event("ADDED", item("z" + i, "9")));
             Thread.sleep(10);
         }
-        assertThat(told).isEmpty();
+        assertThat(events).isEmpty();
         assertThat(requests).as("no watch is opened after closing").hasSize(2);
     }
 }

@@ -14,9 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 class SkippedObjectTrackerTest {
-    private final List<String> told = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private final List<String> reports = new ArrayList<>();
-    private final Informer<Pod> pods = new Informer<>(WatchedResource.of(Pod.class), new RecordingListener());
+    private final Informer<Pod> pods =
+            new Informer<>(WatchedResource.of(Pod.class), new RecordingListener());
 
     private final class RecordingListener implements SkippedObjectListener {
         @Override
@@ -30,7 +31,7 @@ class SkippedObjectTrackerTest {
         }
 
         @Override
-        public void ended(HasMetadata object) {
+        public void noLongerSkipped(HasMetadata object) {
             reports.add("ended " + object.getMetadata().getName());
         }
     }
@@ -39,17 +40,17 @@ class SkippedObjectTrackerTest {
     private final class SelectivelyFailingHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {
-            told.add("+" + app(pod));
+            events.add("+" + app(pod));
         }
 
         @Override
         public void updated(Pod before, Pod after) {
-            told.add(app(before) + ">" + app(after));
+            events.add(app(before) + ">" + app(after));
         }
 
         @Override
         public void deleted(Pod last) {
-            told.add("-" + app(last));
+            events.add("-" + app(last));
         }
 
         private static String app(Pod pod) {
@@ -82,9 +83,9 @@ class SkippedObjectTrackerTest {
         event("ADDED", "a", app("\"odd\""));
         event("MODIFIED", "a", app("\"odd\""));
         event("ADDED", "b", app("\"b\""));
-        assertThat(told).containsExactly("+b");
+        assertThat(events).containsExactly("+b");
         assertThat(reports).as("reported once").containsExactly("skipped a");
-        pods.remind();
+        pods.reportSkippedObjects();
         assertThat(reports).containsExactly("skipped a", "still a");
     }
 
@@ -95,24 +96,24 @@ class SkippedObjectTrackerTest {
         event("MODIFIED", "a", app("\"2\""));
         event("ADDED", "b", app("\"odd\""));
         event("MODIFIED", "b", app("\"3\""));
-        assertThat(told).containsExactly("+1", "1>2", "+3");
+        assertThat(events).containsExactly("+1", "1>2", "+3");
         assertThat(reports).containsExactly("skipped a", "ended a", "skipped b", "ended b");
     }
 
     @Test
-    void theDeletionOfASkippedObjectTellsItsLastAcceptedState() throws IOException {
+    void deletingASkippedObjectDeliversItsLastAcceptedState() throws IOException {
         event("ADDED", "a", app("\"1\""));
         event("MODIFIED", "a", app("\"odd\""));
         event("DELETED", "a", app("\"odd\""));
         event("ADDED", "b", app("\"odd\""));
         event("DELETED", "b", app("\"odd\""));
-        assertThat(told).containsExactly("+1", "-1");
+        assertThat(events).containsExactly("+1", "-1");
         assertThat(reports).containsExactly("skipped a", "ended a", "skipped b", "ended b");
         assertThat(pods.store().size()).isZero();
     }
 
     @Test
-    void otherHandlersAreToldOfWhatOneSkips() throws IOException {
+    void otherHandlersReceiveObjectsThatOneSkips() throws IOException {
         List<String> names = new ArrayList<>();
         event("ADDED", "a", app("\"odd\""));
         pods.handle(InformerEventHandler.onAny(pod -> names.add(pod.getMetadata().getName())));
@@ -121,24 +122,24 @@ class SkippedObjectTrackerTest {
     }
 
     @Test
-    void anIndexThatFailsDoesNotFindTheObject() throws IOException {
+    void aFailingIndexOmitsTheObject() throws IOException {
         pods.index(new CacheIndex<>("app", pod -> List.of(SelectivelyFailingHandler.app(pod))));
         event("ADDED", "a", app("\"odd\""));
         event("ADDED", "b", app("\"b\""));
-        assertThat(pods.store().by("app", "b")).hasSize(1);
+        assertThat(pods.store().byIndex("app", "b")).hasSize(1);
         event("MODIFIED", "a", app("\"b\""));
-        assertThat(pods.store().by("app", "b")).hasSize(2);
+        assertThat(pods.store().byIndex("app", "b")).hasSize(2);
         assertThat(reports).containsExactly("skipped a", "ended a");
     }
 
     @Test
-    void aStateThatTheTypeCannotHoldLeavesTheLastOneInTheMirror() throws IOException {
+    void anUndecodableStateLeavesThePreviousOneInTheCache() throws IOException {
         event("ADDED", "a", app("\"1\""));
         event("MODIFIED", "a", "\"labels\":[1]");
         assertThat(pods.store().get("n", "a").getMetadata().getLabels()).containsEntry("app", "1");
         event("MODIFIED", "a", app("\"2\""));
         event("DELETED", "a", "\"labels\":[1]");
-        assertThat(told).containsExactly("+1", "1>2", "-2");
+        assertThat(events).containsExactly("+1", "1>2", "-2");
         assertThat(reports).containsExactly("skipped a", "ended a");
     }
 

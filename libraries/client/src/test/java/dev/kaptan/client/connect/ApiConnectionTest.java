@@ -31,18 +31,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 @Timeout(60)
 class ApiConnectionTest {
     /** The Authorization header of each request, "" for none. */
-    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> authHeaders = new CopyOnWriteArrayList<>();
 
     @TempDir private Path directory;
     private HttpServer server;
 
     @BeforeEach
-    void refuseAll() throws IOException {
+    void startRejectingServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(
                 "/",
                 exchange -> {
-                    asked.add(
+                    authHeaders.add(
                             Objects.requireNonNullElse(
                                     exchange.getRequestHeaders().getFirst("Authorization"), ""));
                     exchange.sendResponseHeaders(HttpURLConnection.HTTP_UNAUTHORIZED, -1);
@@ -56,43 +56,45 @@ class ApiConnectionTest {
         server.stop(0);
     }
 
-    /** As the connection by which controllers act as accounts of their own. */
+    /** Controllers use such a second connection to authenticate as their own ServiceAccounts. */
     @Test
     void requestsOfASecondConnectionAreCountedWithThoseOfTheFirst() {
         var registry = new SimpleMeterRegistry();
         var address = "http://127.0.0.1:" + server.getAddress().getPort();
         var server = new Credentials.Explicit(address, null, null, null, "first");
         try (var first = ApiConnection.open(server, "test", new RestClientMetrics(registry));
-                var second = ApiConnection.withoutUser(first, new Interceptor() {})) {
+                var second = ApiConnection.withoutCredentials(first, new Interceptor() {})) {
             assertThatExceptionOfType(KubernetesClientException.class)
                     .isThrownBy(() -> second.namespaces().list());
         }
-        assertThat(asked).containsExactly("");
+        assertThat(authHeaders).containsExactly("");
         assertThat(registry.get("rest.client.requests").counter().count()).isEqualTo(1);
     }
 
-    /** Looking costs reading and parsing the file, which fabric8 would do for every request. */
+    /**
+     * Otherwise fabric8 would read and parse the kubeconfig for every request to look for a token.
+     */
     @Test
-    void aClientWithACertificateDoesNotReadTheFileForATokenAgain() throws Exception {
+    void aClientWithACertificateDoesNotRereadTheKubeconfig() throws Exception {
         var file = kubeconfig(certificate(), null);
         try (var client = ApiConnection.open(new Credentials.Kubeconfig(file), "test")) {
             kubeconfig(certificate(), "added-later");
-            ask(client);
+            sendRequest(client);
         }
-        assertThat(asked).containsExactly("");
+        assertThat(authHeaders).containsExactly("");
     }
 
     @Test
-    void aTokenThatWasReplacedInTheFileIsFound() throws Exception {
+    void picksUpATokenThatWasReplacedInTheFile() throws Exception {
         var file = kubeconfig("", "old");
         try (var client = ApiConnection.open(new Credentials.Kubeconfig(file), "test")) {
             kubeconfig("", "new");
-            ask(client);
+            sendRequest(client);
         }
-        assertThat(asked).startsWith("Bearer old");
+        assertThat(authHeaders).startsWith("Bearer old");
     }
 
-    private static void ask(KubernetesClient client) {
+    private static void sendRequest(KubernetesClient client) {
         assertThatExceptionOfType(KubernetesClientException.class)
                 .isThrownBy(() -> client.namespaces().withName("any").get());
     }

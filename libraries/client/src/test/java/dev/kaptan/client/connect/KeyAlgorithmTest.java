@@ -18,13 +18,13 @@ class KeyAlgorithmTest {
     }
 
     @Test
-    void tellsKeysApartThatLookAlike() throws Exception {
+    void distinguishesPkcs8EcAndRsaKeys() throws Exception {
         assertThat(KeyAlgorithm.of(pkcs8("EC", 256))).isEqualTo("EC");
         assertThat(KeyAlgorithm.of(pkcs8("RSA", 2048))).isEqualTo("RSA");
     }
 
     @Test
-    void believesTheOlderHeaders() {
+    void trustsLegacyPemHeaders() {
         assertThat(KeyAlgorithm.of("-----BEGIN EC PRIVATE KEY-----")).isEqualTo("EC");
         assertThat(KeyAlgorithm.of("-----BEGIN RSA PRIVATE KEY-----")).isEqualTo("RSA");
     }

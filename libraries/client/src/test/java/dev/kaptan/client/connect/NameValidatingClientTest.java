@@ -1,11 +1,11 @@
 package dev.kaptan.client.connect;
 
-import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -76,9 +76,10 @@ class NameValidatingClientTest {
                 "a;b",
                 "a b"
             })
-    void noClientSendsANameThatIsNoPathSegment(String name) {
-        try (var accounts = ServiceAccountClients.open(client, "kube-system", InstantSource.system());
-                var anonymous = ApiConnection.withoutUser(client, new Interceptor() {})) {
+    void noClientSendsANameThatIsNotAValidPathSegment(String name) {
+        try (var accounts =
+                        ServiceAccountClients.open(client, "kube-system", InstantSource.system());
+                var anonymous = ApiConnection.withoutCredentials(client, new Interceptor() {})) {
             for (var each : List.of(client, anonymous, accounts.of("controller"))) {
                 var map =
                         new ConfigMapBuilder()
@@ -134,7 +135,7 @@ class NameValidatingClientTest {
         }
     }
 
-    /** Also fails where a release of fabric8 has an interface that no proxy can implement. */
+    /** Also fails if a fabric8 release has an interface that cannot be proxied. */
     @Test
     void everyResourceOfTheDslValidatesNames() throws Exception {
         assertThat(resourcesOf(client, KubernetesClient.class)).isGreaterThan(80);

@@ -75,7 +75,7 @@ class ResponseLimitsTest {
     @Test
     void everyConnectionHasLimits() {
         try (var first = ApiConnection.open(credentials(), "test");
-                var second = ApiConnection.withoutUser(first, new Interceptor() {})) {
+                var second = ApiConnection.withoutCredentials(first, new Interceptor() {})) {
             for (var each : List.of(first, second)) {
                 var builder =
                         (StandardHttpClientBuilder<?, ?, ?>) each.getHttpClient().newBuilder();
@@ -107,7 +107,7 @@ class ResponseLimitsTest {
     }
 
     @Test
-    void leavesStreamsAlone() throws Exception {
+    void doesNotLimitStreams() throws Exception {
         respondEndlessly(10_000, Duration.ofMillis(5));
         try (var client = client(Duration.ofMillis(1))) {
             var http = client.getHttpClient();

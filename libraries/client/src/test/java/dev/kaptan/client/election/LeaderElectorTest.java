@@ -1,9 +1,9 @@
 package dev.kaptan.client.election;
 
-import dev.kaptan.client.workqueue.FakeClock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.client.workqueue.FakeClock;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -20,7 +20,7 @@ class LeaderElectorTest {
     private final SharedLease lease = new SharedLease();
     private Duration ahead = Duration.ZERO;
 
-    /** One Lease with the server's optimistic lock; can be cut off. */
+    /** An in-memory Lease with optimistic locking, from which candidates can be disconnected. */
     private static final class SharedLease {
         private Lease stored;
         private long version;
@@ -115,27 +115,27 @@ class LeaderElectorTest {
     }
 
     @Test
-    void aSilentLeaderIsReplacedAfterTheLeaseDurationAndHasGivenUpBefore() {
+    void aDisconnectedLeaderStepsDownBeforeItIsReplaced() {
         var one = new Candidate("one");
         var two = new Candidate("two");
         one.elector.attempt();
         two.elector.attempt();
         one.connected = false;
 
-        time.pass(Duration.ofSeconds(10));
+        time.advance(Duration.ofSeconds(10));
         one.elector.attempt();
         two.elector.attempt();
         assertThat(one.active).as("gives up at the renew deadline").isFalse();
         assertThat(two.active).as("still waits").isFalse();
 
-        time.pass(Duration.ofSeconds(5));
+        time.advance(Duration.ofSeconds(5));
         two.elector.attempt();
         assertThat(two.active).isTrue();
         assertThat(lease.stored.getSpec().getLeaseTransitions()).isEqualTo(1);
     }
 
     @Test
-    void nobodyLosesTheLeadWhileClocksAreSet() {
+    void wallClockChangesDoNotAffectLeadership() {
         var one = new Candidate("one");
         var two = new Candidate("two");
         one.elector.attempt();
@@ -153,7 +153,7 @@ class LeaderElectorTest {
     }
 
     @Test
-    void aCleanStopHandsTheLeaseOverAtOnce() throws Exception {
+    void aCleanStopReleasesTheLeaseImmediately() throws Exception {
         var one = new Candidate("one");
         one.elector.attempt();
         var stopped =
@@ -175,7 +175,7 @@ class LeaderElectorTest {
         var one = new Candidate("one");
         one.elector.attempt();
         var acquired = lease.stored.getSpec().getAcquireTime();
-        time.pass(Duration.ofSeconds(5));
+        time.advance(Duration.ofSeconds(5));
         one.elector.attempt();
 
         assertThat(lease.stored.getSpec().getAcquireTime()).isEqualTo(acquired);
@@ -185,16 +185,19 @@ class LeaderElectorTest {
     }
 
     @Test
-    void settingsThatLetTwoLeadAreRefused() {
+    void rejectsSettingsThatAllowTwoLeaders() {
         var second = Duration.ofSeconds(1);
         assertThatThrownBy(() ->
                         new LeaderElectionSettings("n", "l", "i", second, second, second, second))
                 .hasMessageContaining("renewDeadline PT1S must be shorter than leaseDuration");
     }
 
-    /** Over random cuts and pauses: never two active at once, and the lead is taken in the end. */
+    /**
+     * Under random disconnects and pauses, there are never two leaders, and one is eventually
+     * elected.
+     */
     @Test
-    void atMostOneLeadsWhateverTheConnections() {
+    void atMostOneLeaderUnderRandomDisconnects() {
         long seed = System.nanoTime();
         var random = new SplittableRandom(seed);
         List<Candidate> all = new ArrayList<>();
@@ -215,12 +218,12 @@ class LeaderElectorTest {
             assertThat(all.stream().filter(each -> each.active).map(each -> each.name))
                     .as("seed %d at %d ms", seed, millis)
                     .hasSizeLessThanOrEqualTo(1);
-            time.pass(Duration.ofMillis(100));
+            time.advance(Duration.ofMillis(100));
         }
         all.forEach(each -> each.connected = true);
         for (int i = 0; i < 20; i++) {
             all.forEach(each -> each.elector.attempt());
-            time.pass(Duration.ofSeconds(1));
+            time.advance(Duration.ofSeconds(1));
         }
         assertThat(all.stream().filter(each -> each.active)).as("seed %d", seed).hasSize(1);
     }

@@ -13,24 +13,29 @@ class LeaseElectionStateTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private final LeaseElectionState election =
-            new LeaseElectionState(LeaderElectionSettings.upstream("kube-system", "controllers", "one"));
+            new LeaseElectionState(
+                    LeaderElectionSettings.upstream("kube-system", "controllers", "one"));
 
-    /** {@code kubectl patch lease controllers -p '{"spec":null}'} has others lead. */
+    /**
+     * After {@code kubectl patch lease controllers -p '{"spec":null}'}, another candidate can
+     * become leader.
+     */
     @Test
     void aLeaseWithoutASpecIsFree() {
         var cleared = new LeaseBuilder().withNewMetadata().withName("l").endMetadata().build();
-        assertThat(election.mayHold(cleared, NOW)).isTrue();
-        assertThat(election.held(cleared, NOW).getSpec().getHolderIdentity()).isEqualTo("one");
+        assertThat(election.canAcquire(cleared, NOW)).isTrue();
+        assertThat(election.acquiredOrRenewed(cleared, NOW).getSpec().getHolderIdentity())
+                .isEqualTo("one");
     }
 
     @Test
-    void countsFromZeroAgainAfterTheGreatestNumberOfTransitions() {
+    void transitionCountWrapsToZeroOnOverflow() {
         var old =
                 new LeaseBuilder()
                         .withNewSpec()
                         .withLeaseTransitions(Integer.MAX_VALUE)
                         .endSpec()
                         .build();
-        assertThat(election.held(old, NOW).getSpec().getLeaseTransitions()).isZero();
+        assertThat(election.acquiredOrRenewed(old, NOW).getSpec().getLeaseTransitions()).isZero();
     }
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.client.event;
 
-import dev.kaptan.client.meta.ObjectReferences;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.meta.ObjectReferences;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -76,7 +76,7 @@ class EventRecorderTest {
     }
 
     @Test
-    void anEventTellsWhatHappenedToWhom() throws Exception {
+    void recordsTheObjectReasonAndMessage() throws Exception {
         recorder.warning(pod, "FailedMount", "no such volume");
         var event = next();
         assertThat(event.getInvolvedObject().getName()).isEqualTo("pod");
@@ -103,7 +103,7 @@ class EventRecorderTest {
     }
 
     @Test
-    void anEventThatTheServerForgotIsCreatedAnewAndStillTellsHowOftenItHappened() throws Exception {
+    void recreatesAnExpiredEventAndKeepsItsCount() throws Exception {
         recorder.normal(pod, "Pulled", "image");
         var first = next().getFirstTimestamp();
         sink.forgetful = true;
@@ -114,7 +114,7 @@ class EventRecorderTest {
     }
 
     @Test
-    void aFloodAboutOneObjectIsCutOffAndOthersAreStillHeard() throws Exception {
+    void rateLimitsOneObjectWithoutAffectingOthers() throws Exception {
         for (int i = 0; i < 200; i++) {
             recorder.normal(pod, "Reason" + i, "message");
         }
@@ -128,7 +128,7 @@ class EventRecorderTest {
     }
 
     @Test
-    void theTenthMessageAlikeAndAllFurtherOnesShareOneEvent() throws Exception {
+    void aggregatesSimilarEventsFromTheTenthOnwards() throws Exception {
         for (int i = 1; i <= 15; i++) {
             recorder.normal(pod, "SuccessfulCreate", "Created pod: web-" + i);
         }
@@ -149,18 +149,23 @@ class EventRecorderTest {
     }
 
     @Test
-    void whatWasCutOffStillCounts() {
+    void rateLimitedEventsAreStillCounted() {
         var correlator = new EventCorrelator();
         var event =
                 new ObjectEvent(
-                        "tester", ObjectReferences.to(pod), EventType.WARNING, "BackOff", "back-off");
-        if (correlator.judge(event, Instant.EPOCH) instanceof EventCorrelator.CorrelationResult.NewEvent fresh) {
+                        "tester",
+                        ObjectReferences.to(pod),
+                        EventType.WARNING,
+                        "BackOff",
+                        "back-off");
+        if (correlator.correlate(event, Instant.EPOCH)
+                instanceof EventCorrelator.CorrelationResult.NewEvent fresh) {
             correlator.created(fresh.series(), "pod.1");
         }
         for (int i = 2; i <= 100; i++) {
-            correlator.judge(event, Instant.EPOCH);
+            correlator.correlate(event, Instant.EPOCH);
         }
-        var later = correlator.judge(event, Instant.EPOCH.plus(Duration.ofMinutes(5)));
+        var later = correlator.correlate(event, Instant.EPOCH.plus(Duration.ofMinutes(5)));
         assertThat(later)
                 .isInstanceOfSatisfying(
                         EventCorrelator.CorrelationResult.RepeatedEvent.class,
@@ -168,11 +173,11 @@ class EventRecorderTest {
     }
 
     @Test
-    void aSourceThatTellsTooMuchSilencesNoOther() throws Exception {
+    void aNoisySourceDoesNotRateLimitOthers() throws Exception {
         for (int i = 0; i < 200; i++) {
             recorder.normal(pod, "Reason" + i, "message");
         }
-        recorder.as("other").normal(pod, "Pulled", "image");
+        recorder.withSource("other").normal(pod, "Pulled", "image");
         for (int i = 0; i < 25; i++) {
             assertThat(next().getSource().getComponent()).isEqualTo("tester");
         }
@@ -183,10 +188,10 @@ class EventRecorderTest {
     void aServerThatHangsNeverBlocksTheCaller() {
         sink.gate = new CountDownLatch(1);
         int more = 3000;
-        for (int i = 0; i < EventRecorder.QUEUED + more; i++) {
+        for (int i = 0; i < EventRecorder.QUEUE_CAPACITY + more; i++) {
             recorder.normal(pod, "Reason" + i, "message");
         }
-        // The writer holds one at most beside those that wait.
+        // The writer holds at most one event in addition to the queue.
         assertThat(meters.counter("events.dropped").count()).isBetween(more - 1.0, (double) more);
         sink.gate.countDown();
         assertThat(sink.created).hasSizeLessThanOrEqualTo(25);

@@ -1,8 +1,8 @@
 package dev.kaptan.client.gateway;
 
-import dev.kaptan.client.cache.ObjectKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Map;
 
-/** Nothing that a user writes is left out without a reason. */
+/** Verifies that every ignored or rejected setting is reported with a reason. */
 class ResolvedGatewayTest {
 
     private static final ReferenceGrant GRANT =
@@ -36,7 +36,7 @@ class ResolvedGatewayTest {
                     """,
                     ReferenceGrant.class);
 
-    /** Valid, and of no use. */
+    /** A valid grant that permits nothing. */
     private static final ReferenceGrant EMPTY_GRANT =
             Serialization.unmarshal(
                     """
@@ -112,13 +112,13 @@ class ResolvedGatewayTest {
                 + " content-length, value: \"9\"}]}}]}', UnsupportedValue",
         "'{timeouts: {request: soon}}', UnsupportedValue"
     })
-    void aRuleThatAsksForWhatNobodyCanDoIsNotServed(String rule, String reason) {
+    void aRuleWithAnUnsupportedFeatureIsNotServed(String rule, String reason) {
         var problem = route("[%s]".formatted(rule)).rules().getFirst().problem();
         assertThat(problem == null ? null : problem.reason()).isEqualTo(reason);
     }
 
     @Test
-    void aLineBreakInAHeaderBeginsNoOther() {
+    void preventsHeaderInjectionThroughLineBreaks() {
         var plan =
                 route(
                         """
@@ -129,7 +129,7 @@ class ResolvedGatewayTest {
     }
 
     @Test
-    void fieldsWithoutEffectAreNamed() {
+    void reportsFieldsThatHaveNoEffect() {
         assertThat(route("[{}, {retry: {attempts: 2}}]").ignored())
                 .containsExactly("rules[1].retry");
     }
@@ -149,7 +149,7 @@ class ResolvedGatewayTest {
                 REFERENCES);
     }
 
-    /** What is wrong by conflict, acceptance and references. */
+    /** Covers conflicts, rejections and unresolved references. */
     @ParameterizedTest
     @CsvSource({
         "'{name: a, port: 80, protocol: HTTP}', , , ",
@@ -169,8 +169,8 @@ class ResolvedGatewayTest {
         "'{name: a, port: 80, protocol: HTTP, allowedRoutes: {kinds: [{kind: TCPRoute}]}}', , ,"
                 + " InvalidRouteKinds"
     })
-    void aListenerSaysWhyItIsNotServed(
-            String listener, String conflict, String refusal, String unresolved) {
+    void reportsWhyAListenerIsNotServed(
+            String listener, String conflict, String rejection, String unresolved) {
         var plan =
                 gateway(
                                 """
@@ -183,7 +183,7 @@ class ResolvedGatewayTest {
                         .listeners()
                         .getFirst();
         assertThat(reason(plan.conflict())).isEqualTo(conflict);
-        assertThat(reason(plan.refusal())).isEqualTo(refusal);
+        assertThat(reason(plan.rejection())).isEqualTo(rejection);
         assertThat(reason(plan.unresolved())).isEqualTo(unresolved);
     }
 
@@ -195,8 +195,8 @@ class ResolvedGatewayTest {
         "'infrastructure: {labels: {a: b}}', ",
         "'tls: {frontend: {default: {validation: {caCertificateRefs: [{name: c}]}}}}', Invalid"
     })
-    void aGatewaySaysWhyItIsNotAccepted(String field, String reason) {
-        assertThat(reason(gateway("  " + field).refusal())).isEqualTo(reason);
+    void reportsWhyAGatewayIsNotAccepted(String field, String reason) {
+        assertThat(reason(gateway("  " + field).rejection())).isEqualTo(reason);
     }
 
     private static String reason(GatewayProblem problem) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Map;
 
-/** What the specification says of listeners that take routes or refuse them. */
+/** Tests the Gateway API rules for attaching routes to listeners. */
 class RouteAttachmentTest {
 
     private static final GatewayReferenceResolver REFERENCES =
@@ -49,7 +49,10 @@ class RouteAttachmentTest {
                     """,
                     Gateway.class);
 
-    /** A route has at most one host; the listeners that take it, or the reason. */
+    /**
+     * Each route has at most one hostname. The expected value is the accepting listeners or the
+     * rejection reason.
+     */
     @ParameterizedTest
     @CsvSource({
         "own, , , , same all",
@@ -70,7 +73,7 @@ class RouteAttachmentTest {
         "strangers, , , '*.b.all.example', all",
         "strangers, , , all.example, NoMatchingListenerHostname"
     })
-    void aListenerTakesRoutesByNamePortNamespaceKindAndHost(
+    void attachesRoutesByNamePortNamespaceKindAndHost(
             String namespace, String section, Integer port, String host, String expected) {
         var route =
                 Serialization.unmarshal(
@@ -100,7 +103,7 @@ class RouteAttachmentTest {
         assertThat(found).isEqualTo(expected);
     }
 
-    /** The examples of the specification for a listener and the hosts of a route. */
+    /** Uses the specification's examples for listener and route hostnames. */
     @ParameterizedTest
     @CsvSource({
         "test.example.com, test.example.com, test.example.com",
@@ -112,20 +115,20 @@ class RouteAttachmentTest {
         "'*.example.com', test.example.com test.example.net, test.example.com",
         ", a.example, a.example"
     })
-    void onlyHostsThatBothHaveCount(String listener, String route, String expected) {
-        assertThat(Hostnames.common(listener, List.of(route.split(" "))))
+    void usesOnlyHostnamesCommonToListenerAndRoute(String listener, String route, String expected) {
+        assertThat(Hostnames.intersect(listener, List.of(route.split(" "))))
                 .isEqualTo(expected == null ? List.of() : List.of(expected.split(" ")));
     }
 
     @Test
-    void aHostIsMeantByItselfThenByTheNearestDomain() {
-        assertThat(Hostnames.namesOf("a.b.example"))
+    void matchesTheExactHostFirstThenTheNearestWildcard() {
+        assertThat(Hostnames.patternsMatching("a.b.example"))
                 .containsExactly("a.b.example", "*.b.example", "*.example", "");
     }
 
-    /** A header may have 16,000 dots: as many names of half its length would fill the memory. */
+    /** A header can contain 16,000 dots, and one wildcard name per dot would exhaust memory. */
     @Test
-    void aHostThatIsTooLongForDnsIsMeantByNoName() {
-        assertThat(Hostnames.namesOf("a.".repeat(16_000))).containsExactly("");
+    void aHostTooLongForDnsMatchesNoHostname() {
+        assertThat(Hostnames.patternsMatching("a.".repeat(16_000))).containsExactly("");
     }
 }

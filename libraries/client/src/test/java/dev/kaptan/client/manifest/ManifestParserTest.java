@@ -14,13 +14,13 @@ class ManifestParserTest {
         return "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  labels: {}\n  " + metadata + "\n";
     }
 
-    /** In an address they would lead to another object or cut off the parameters. */
+    /** In a URL, these names would address another object or cut off the query parameters. */
     @ParameterizedTest
     @CsvSource({"a/b,/", "../../nodes/x,/", "a?dryRun=All,?", "a#b,#", "a%2fb,%"})
-    void namesThatChangeAnAddressAreRefusedByFileAndLine(String name, String sign) {
+    void rejectsNamesThatAlterTheUrlWithFileAndLine(String name, String sign) {
         for (var field : new String[] {"name", "namespace"}) {
-            assertThatThrownBy(() ->
-                            ManifestParser.parse("a.yaml", map(field + ": \"" + name + "\"")))
+            assertThatThrownBy(
+                            () -> ManifestParser.parse("a.yaml", map(field + ": \"" + name + "\"")))
                     .isInstanceOf(ManifestException.class)
                     .hasMessage(
                             "a.yaml:5: metadata.%s: Invalid value: \"%s\": may not contain '%s'",
@@ -30,7 +30,7 @@ class ManifestParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".", ".."})
-    void namesOfDirectoriesAreRefused(String name) {
+    void rejectsDotAndDotDotAsNames(String name) {
         assertThatThrownBy(() -> ManifestParser.parse("a.yaml", map("name: " + name)))
                 .hasMessageContaining("may not be '" + name + "'");
     }
@@ -38,12 +38,12 @@ class ManifestParserTest {
     /** Roles may have such names. */
     @ParameterizedTest
     @ValueSource(strings = {"system:node", "A role.of_mine"})
-    void otherNamesAreTheServersToJudge(String name) {
+    void leavesOtherNamesToServerValidation(String name) {
         assertThat(ManifestParser.parse("a.yaml", map("name: " + name))).hasSize(1);
     }
 
     @Test
-    void aFieldOfTheWrongTypeIsNamed() {
+    void reportsAFieldOfTheWrongType() {
         assertThatThrownBy(() -> ManifestParser.parse("a.yaml", map("annotations: [a]")))
                 .hasMessage("a.yaml:5: metadata.annotations: has the wrong type");
         assertThatThrownBy(() ->

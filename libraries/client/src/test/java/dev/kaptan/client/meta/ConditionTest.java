@@ -19,14 +19,14 @@ class ConditionTest {
     }
 
     @Test
-    void anotherStatusIsATransition() {
+    void aStatusChangeUpdatesTheTransitionTime() {
         var before = List.of(ready("True", "A", "09:00"));
         assertThat(Condition.set(before, ready("False", "B", "10:00")))
                 .containsExactly(ready("False", "B", "10:00"));
     }
 
     @Test
-    void othersKeepTheirPlaces() {
+    void preservesTheOrderOfOtherConditions() {
         var other = new Condition("Other", "True", null, null, "08:00");
         var before = List.of(ready("True", "A", "09:00"), other);
         assertThat(Condition.set(before, ready("False", "B", "10:00")).getLast()).isEqualTo(other);

@@ -10,23 +10,26 @@ import org.junit.jupiter.api.Test;
 import java.net.ConnectException;
 
 class FailureMessageTest {
-    private static final String WORDS = "pods \"a\" is forbidden: exceeded quota: q";
+    private static final String SERVER_MESSAGE = "pods \"a\" is forbidden: exceeded quota: q";
 
-    private static final KubernetesClientException REFUSED =
+    private static final KubernetesClientException REJECTED =
             new KubernetesClientException(
-                    "Failure executing: POST at: https://127.0.0.1/api/v1/pods. Message: " + WORDS,
+                    "Failure executing: POST at: https://127.0.0.1/api/v1/pods. Message: "
+                            + SERVER_MESSAGE,
                     403,
-                    new StatusBuilder().withMessage(WORDS).build());
+                    new StatusBuilder().withMessage(SERVER_MESSAGE).build());
 
     @Test
-    void repeatsTheServersWords() {
-        assertThat(FailureMessage.of(REFUSED)).isEqualTo(WORDS);
-        assertThat(FailureMessage.of(new KubernetesClientException("Operation: [create]", REFUSED)))
-                .isEqualTo(WORDS);
+    void usesTheServersMessage() {
+        assertThat(FailureMessage.of(REJECTED)).isEqualTo(SERVER_MESSAGE);
+        assertThat(
+                        FailureMessage.of(
+                                new KubernetesClientException("Operation: [create]", REJECTED)))
+                .isEqualTo(SERVER_MESSAGE);
     }
 
     @Test
-    void takesTheExceptionsWordsWhereNoServerAnswered() {
+    void usesTheExceptionMessageWithoutAServerResponse() {
         assertThat(FailureMessage.of(new IllegalStateException("no node"))).isEqualTo("no node");
         assertThat(FailureMessage.of(new KubernetesClientException("refused", 500, null)))
                 .isEqualTo("refused");

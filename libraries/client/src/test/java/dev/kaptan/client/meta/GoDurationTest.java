@@ -9,7 +9,7 @@ import java.time.Duration;
 
 class GoDurationTest {
     @Test
-    void readsDurationsAsGoWritesThem() {
+    void parsesGoDurations() {
         assertThat(GoDuration.parse("15.063s")).isEqualTo(Duration.ofMillis(15063));
         assertThat(GoDuration.parse("1m0.5s")).isEqualTo(Duration.ofMillis(60500));
         assertThat(GoDuration.parse("500ms")).isEqualTo(Duration.ofMillis(500));
@@ -17,13 +17,13 @@ class GoDurationTest {
     }
 
     @Test
-    void readsAsManyPartsAsThereAre() {
+    void parsesAnyNumberOfParts() {
         assertThat(GoDuration.parse("1ns".repeat(100_000))).isEqualTo(Duration.ofNanos(100_000));
     }
 
-    /** Go keeps nanoseconds in 64 bits: 292 years. */
+    /** Go stores nanoseconds in 64 bits, which is 292 years. */
     @Test
-    void refusesWhatGoCannotHoldAndWhatIsNoTime() {
+    void rejectsOverflowingAndMalformedDurations() {
         for (var text : new String[] {"", "1", "1d", "s", "-1s", "1s ", "3000000h"}) {
             assertThatThrownBy(() -> GoDuration.parse(text))
                     .as(text)

@@ -22,13 +22,13 @@ class LabelSelectorsTest {
     }
 
     @Test
-    void nothingSelectsNothingAndEmptySelectsAll() {
+    void nullSelectsNothingAndEmptySelectsEverything() {
         assertThat(LabelSelectors.matches(null, Map.of())).isFalse();
         assertThat(LabelSelectors.matches(new LabelSelector(), null)).isTrue();
     }
 
     @Test
-    void expressionsReadAsTheApiSays() {
+    void evaluatesExpressionsAsTheApiSpecifies() {
         var web = Map.of("tier", "web");
         assertThat(LabelSelectors.matches(expression("In", "web", "db"), web)).isTrue();
         assertThat(LabelSelectors.matches(expression("In", "db"), web)).isFalse();
@@ -47,8 +47,9 @@ class LabelSelectorsTest {
     }
 
     @Test
-    void anUnknownOperatorIsNamed() {
-        assertThatThrownBy(() -> LabelSelectors.matches(expression("Like", "w"), Map.of("tier", "w")))
+    void namesAnUnknownOperatorInTheError() {
+        assertThatThrownBy(
+                        () -> LabelSelectors.matches(expression("Like", "w"), Map.of("tier", "w")))
                 .hasMessageContaining("'Like'");
     }
 }

@@ -10,7 +10,7 @@ import java.time.Duration;
 class BackoffTest {
 
     @Test
-    void doublesUpToTheLongest() {
+    void doublesUpToTheMaximum() {
         var backoff = Backoff.exponential(Duration.ofMillis(100), Duration.ofSeconds(1));
         assertThat(backoff.after(0)).isEqualTo(Duration.ofMillis(100));
         assertThat(backoff.after(3)).isEqualTo(Duration.ofMillis(800));
@@ -32,7 +32,7 @@ class BackoffTest {
     }
 
     @Test
-    void refusesToGoDown() {
+    void rejectsAMaximumBelowTheInitialDelay() {
         assertThatThrownBy(() -> Backoff.exponential(Duration.ofSeconds(2), Duration.ofSeconds(1)))
                 .hasMessageContaining("PT2S to PT1S");
     }

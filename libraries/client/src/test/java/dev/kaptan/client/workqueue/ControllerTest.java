@@ -38,7 +38,7 @@ class ControllerTest {
     }
 
     @Test
-    void anObjectThatOverflowsTheStackEndsNoWorker() throws Exception {
+    void aStackOverflowDoesNotKillTheWorker() throws Exception {
         var others = new CountDownLatch(1);
         Reconciler<String> deep =
                 key -> {

@@ -11,9 +11,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 class DelaySchedulerTest {
-    /** A Job may have a deadline in 300 years and more. */
+    /** A Job's deadline may be more than 300 years away. */
     @Test
-    void takesDelaysOfMoreNanosecondsThanALongHolds() throws InterruptedException {
+    void acceptsDelaysThatOverflowLongNanoseconds() throws InterruptedException {
         List<String> ran = new ArrayList<>();
         var soon = new CountDownLatch(1);
         var timers = DelayScheduler.timerThread("test");

@@ -6,11 +6,12 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** Time that passes when a test says so; tasks run on the test's thread when they are due. */
+/** A clock that the test advances manually. Due tasks run on the test's thread. */
 public final class FakeClock implements InstantSource, DelayScheduler {
     private record ScheduledTask(Instant due, Runnable run) {}
 
-    private final PriorityQueue<ScheduledTask> tasks = new PriorityQueue<>(Comparator.comparing(ScheduledTask::due));
+    private final PriorityQueue<ScheduledTask> tasks =
+            new PriorityQueue<>(Comparator.comparing(ScheduledTask::due));
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     @Override
@@ -23,7 +24,7 @@ public final class FakeClock implements InstantSource, DelayScheduler {
         tasks.add(new ScheduledTask(now.plus(delay), task));
     }
 
-    public void pass(Duration time) {
+    public void advance(Duration time) {
         var until = now.plus(time);
         while (!tasks.isEmpty() && !tasks.peek().due.isAfter(until)) {
             var next = tasks.poll();

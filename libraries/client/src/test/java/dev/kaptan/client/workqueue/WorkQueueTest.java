@@ -22,7 +22,7 @@ class WorkQueueTest {
             new WorkQueue<>(Backoff.PER_KEY, time, time, new WorkQueueMetrics(registry, "test"));
 
     @Test
-    void aKeyWaitsOnce() throws Exception {
+    void deduplicatesKeys() throws Exception {
         queue.add("a");
         queue.add("a");
         queue.add("b");
@@ -33,7 +33,7 @@ class WorkQueueTest {
     }
 
     @Test
-    void aKeyAddedDuringItsWorkIsWorkedOnAgainAfterIt() throws Exception {
+    void aKeyAddedWhileProcessingIsProcessedAgain() throws Exception {
         queue.add("a");
         queue.take();
         queue.add("a");
@@ -49,21 +49,21 @@ class WorkQueueTest {
         queue.addAfter("a", Duration.ofSeconds(3));
         queue.addAfter("a", Duration.ofSeconds(20));
 
-        time.pass(Duration.ofMillis(2999));
+        time.advance(Duration.ofMillis(2999));
         assertThat(queue.depth()).isZero();
-        time.pass(Duration.ofMillis(1));
+        time.advance(Duration.ofMillis(1));
         assertThat(queue.depth()).isEqualTo(1);
     }
 
     @Test
-    void anOvertakenTimerDoesNotAddTheKeyAgain() throws Exception {
+    void aSupersededTimerDoesNotAddTheKeyAgain() throws Exception {
         queue.addAfter("a", Duration.ofSeconds(10));
         queue.addAfter("a", Duration.ofSeconds(3));
-        time.pass(Duration.ofSeconds(3));
+        time.advance(Duration.ofSeconds(3));
         queue.take();
         queue.done("a");
 
-        time.pass(Duration.ofSeconds(60));
+        time.advance(Duration.ofSeconds(60));
         assertThat(queue.depth()).isZero();
     }
 
@@ -74,7 +74,7 @@ class WorkQueueTest {
             queue.retry("a");
             var before = time.instant();
             while (queue.depth() == 0) {
-                time.pass(Duration.ofMillis(5));
+                time.advance(Duration.ofMillis(5));
             }
             delays.add(Duration.between(before, time.instant()).toMillis());
             queue.take();
@@ -85,7 +85,7 @@ class WorkQueueTest {
     }
 
     @Test
-    void successEndsTheBackOff() {
+    void successResetsTheBackoff() {
         queue.retry("a");
         queue.retry("a");
         queue.forget("a");
@@ -93,7 +93,7 @@ class WorkQueueTest {
     }
 
     @Test
-    void closingWakesTheTakers() throws Exception {
+    void closingUnblocksWaitingWorkers() throws Exception {
         var taken = new ArrayList<String>();
         var taker = Thread.startVirtualThread(() -> takeInto(taken));
         queue.close();
@@ -110,7 +110,7 @@ class WorkQueueTest {
     }
 
     @Test
-    void countsUnderTheNamesOfClientGo() throws Exception {
+    void exposesClientGoMetricNames() throws Exception {
         queue.add("a");
         queue.add("b");
         queue.take();
@@ -121,12 +121,9 @@ class WorkQueueTest {
                 .isEqualTo(1);
     }
 
-    /**
-     * Whatever happens in whatever order: nothing added is lost, nothing is worked on twice at
-     * once.
-     */
+    /** In any order of operations, no key is lost and none is processed concurrently. */
     @Test
-    void neverLosesAKeyAndNeverHandsOutOneTwiceAtOnce() throws Exception {
+    void neverLosesAKeyOrProcessesItConcurrently() throws Exception {
         long seed = System.nanoTime();
         var random = new SplittableRandom(seed);
         var outstanding = new HashSet<String>();
@@ -153,12 +150,12 @@ class WorkQueueTest {
                     if (processing.remove(key)) {
                         queue.done(key);
                     }
-                    time.pass(Duration.ofMillis(1));
+                    time.advance(Duration.ofMillis(1));
                 }
             }
         }
         processing.forEach(queue::done);
-        time.pass(Duration.ofSeconds(1));
+        time.advance(Duration.ofSeconds(1));
         var left = new HashMap<String, Integer>();
         while (queue.depth() > 0) {
             var taken = queue.take();

@@ -15,32 +15,32 @@ import javax.crypto.spec.SecretKeySpec;
  * A <a href="https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/">bootstrap
  * token</a>, written {@code id.secret}.
  *
- * @param id six letters and digits; no secret
- * @param secret sixteen letters and digits that only the cluster and its new machines know
+ * @param id the public part, six letters and digits
+ * @param secret sixteen letters and digits known only to the cluster and joining nodes
  */
 public record BootstrapToken(String id, String secret) {
 
     /** The type of the Secrets that hold tokens. */
     public static final String SECRET_TYPE = "bootstrap.kubernetes.io/token";
 
-    /** The group that every user of a token is in. */
+    /** The group of every user that authenticates with a bootstrap token. */
     public static final String GROUP = "system:bootstrappers";
 
-    /** What the names of the Secrets begin with; the id follows. */
+    /** The name prefix of token Secrets, followed by the token ID. */
     public static final String SECRET_PREFIX = "bootstrap-token-";
 
-    /** What the keys of signatures in the ConfigMap {@code cluster-info} begin with. */
+    /** The prefix of signature keys in the {@code cluster-info} ConfigMap. */
     public static final String SIGNATURE_PREFIX = "jws-kubeconfig-";
 
     private static final Pattern ID = Pattern.compile("[a-z0-9]{6}");
-    private static final Pattern FORM = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})");
+    private static final Pattern TOKEN_PATTERN = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})");
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
     private static final String ALGORITHM = "HmacSHA256";
 
     public BootstrapToken {
         if (!ID.matcher(id).matches()) {
             throw new IllegalArgumentException(
-                    "the id of a bootstrap token has six letters a-z and digits, unlike '"
+                    "a bootstrap token ID must be six characters of a-z and 0-9, but was '"
                             + id
                             + "'");
         }
@@ -49,18 +49,18 @@ public record BootstrapToken(String id, String secret) {
         }
     }
 
-    /** The token of a text; null where the text has another form. */
+    /** Parses a token; returns null if the text is malformed. */
     public static @Nullable BootstrapToken parse(String text) {
-        var matcher = FORM.matcher(text);
+        var matcher = TOKEN_PATTERN.matcher(text);
         return matcher.matches() ? new BootstrapToken(matcher.group(1), matcher.group(2)) : null;
     }
 
-    /** {@code id.secret}, as users pass it on. */
+    /** Returns the token in the form {@code id.secret}. */
     public String text() {
         return id + "." + secret;
     }
 
-    /** Whether both have the same secret; takes the same time wherever they differ. */
+    /** Compares the secrets in constant time. */
     public boolean matches(String otherSecret) {
         return MessageDigest.isEqual(
                 secret.getBytes(StandardCharsets.UTF_8),
@@ -68,9 +68,9 @@ public record BootstrapToken(String id, String secret) {
     }
 
     /**
-     * Signs a text, so that whoever knows the token can tell that the cluster wrote it.
+     * Signs the content, so that a holder of the token can verify that it comes from the cluster.
      *
-     * @return a JWS with detached content (RFC 7515, appendix F) by HS256
+     * @return an HS256 JWS with detached content (RFC 7515, appendix F)
      */
     public String sign(String content) {
         var header = encode("{\"alg\":\"HS256\",\"kid\":\"" + id + "\"}");
@@ -81,7 +81,7 @@ public record BootstrapToken(String id, String secret) {
             var signature = mac.doFinal(signed.getBytes(StandardCharsets.US_ASCII));
             return header + ".." + BASE64.encodeToString(signature);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + ALGORITHM, e);
+            throw new IllegalStateException("the JDK does not support " + ALGORITHM, e);
         }
     }
 
@@ -89,7 +89,7 @@ public record BootstrapToken(String id, String secret) {
         return BASE64.encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Without the secret, since records end up in logs. */
+    /** Omits the secret to keep it out of logs. */
     @Override
     public String toString() {
         return "BootstrapToken[" + id + "]";

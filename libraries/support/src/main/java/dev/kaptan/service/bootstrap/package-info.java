@@ -1,6 +1,6 @@
 /**
- * Bootstrap tokens, by which a machine and a cluster that do not know each other yet prove who they
- * are. The API server, the controllers and joining machines share it.
+ * Bootstrap tokens, with which a joining node and a cluster authenticate each other. Shared by the
+ * API server, the controllers and joining nodes.
  */
 @NullMarked
 package dev.kaptan.service.bootstrap;

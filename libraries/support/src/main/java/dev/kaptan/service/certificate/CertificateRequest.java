@@ -27,25 +27,27 @@ import javax.security.auth.x500.X500Principal;
 
 /**
  * A certificate request (PKCS #10, <a href="https://www.rfc-editor.org/rfc/rfc2986">RFC 2986</a>)
- * that its sender signed with the key that it asks a certificate for.
+ * whose self-signature has been verified.
  */
 public final class CertificateRequest {
 
     private static final String PEM_TYPE = "CERTIFICATE REQUEST";
 
     private final PKCS10CertificationRequest request;
-    private final CertificateSubject named;
+    private final CertificateSubject identity;
     private final GeneralName[] names;
 
     private CertificateRequest(PKCS10CertificationRequest request) throws IOException {
         this.request = request;
-        this.named = CertificateSubject.of(new X500Principal(request.getSubject().getEncoded()));
+        this.identity = CertificateSubject.of(new X500Principal(request.getSubject().getEncoded()));
         this.names = alternativeNames(request);
     }
 
     /**
-     * Reads the first PEM block.
-     * @throws MalformedCsrException where it is no request, or the signature is wrong
+     * Parses the first PEM block.
+     *
+     * @throws MalformedCsrException if the block is not a certificate request or its signature is
+     *     invalid
      */
     public static CertificateRequest parse(byte[] pem) {
         PemObject block = firstBlock(pem);
@@ -54,8 +56,8 @@ public final class CertificateRequest {
         }
         try {
             var request = new PKCS10CertificationRequest(block.getContent());
-            requireSignature(request);
-            requireText(request.getSubject());
+            verifySignature(request);
+            requireStandardStringTypes(request.getSubject());
             return new CertificateRequest(request);
         } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
             throw new MalformedCsrException(
@@ -72,7 +74,7 @@ public final class CertificateRequest {
         }
     }
 
-    private static void requireSignature(PKCS10CertificationRequest request) {
+    private static void verifySignature(PKCS10CertificationRequest request) {
         try {
             var verifier =
                     new JcaContentVerifierProviderBuilder()
@@ -87,8 +89,11 @@ public final class CertificateRequest {
         }
     }
 
-    /** Programs disagree on what the other encodings of text say, which RFC 5280 rules out. */
-    private static void requireText(X500Name subject) {
+    /**
+     * Rejects the other string encodings, which RFC 5280 rules out and which programs decode
+     * inconsistently.
+     */
+    private static void requireStandardStringTypes(X500Name subject) {
         boolean readable =
                 Arrays.stream(subject.getRDNs())
                         .flatMap(part -> Arrays.stream(part.getTypesAndValues()))
@@ -121,20 +126,20 @@ public final class CertificateRequest {
         return request.getSubject();
     }
 
-    /** The key that the certificate is for. */
+    /** Returns the public key to be certified. */
     public SubjectPublicKeyInfo publicKey() {
         return request.getSubjectPublicKeyInfo();
     }
 
-    /** Whom the certificate names. */
-    public CertificateSubject named() {
-        return named;
+    /** Returns the common names and organizations of the subject. */
+    public CertificateSubject identity() {
+        return identity;
     }
 
     /**
-     * The subject alternative names of a kind.
+     * Returns the subject alternative names of one type.
      *
-     * @param tag such as {@link GeneralName#dNSName}
+     * @param tag the type, such as {@link GeneralName#dNSName}
      */
     public List<GeneralName> names(int tag) {
         return Arrays.stream(names).filter(name -> name.getTagNo() == tag).toList();

@@ -11,11 +11,11 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Whom a certificate names. Everything that signs, approves or admits reads it here: a certificate
- * that is a node's for its signer must not be somebody else's for a server.
+ * The identity in a certificate's subject. Signers, approvers and authenticators all use this
+ * class, so that they agree on whom a certificate identifies.
  *
- * @param commonNames the user, as a rule
- * @param organizations the groups of the user
+ * @param commonNames usually just the user name
+ * @param organizations the user's groups
  */
 public record CertificateSubject(List<String> commonNames, List<String> organizations) {
 
@@ -33,12 +33,15 @@ public record CertificateSubject(List<String> commonNames, List<String> organiza
                 collect(part, "O", organizations);
             }
         } catch (NamingException e) {
-            throw new IllegalStateException("the JDK wrote a name that it cannot read", e);
+            throw new IllegalStateException(
+                    "cannot parse a distinguished name produced by the JDK", e);
         }
         return new CertificateSubject(names, organizations);
     }
 
-    /** A part may have several attributes, also of one type. Bytes stand for what is no text. */
+    /**
+     * An RDN may have several attributes, even of the same type. Non-text values arrive as bytes.
+     */
     private static void collect(Rdn part, String type, List<String> values) throws NamingException {
         var attribute = part.toAttributes().get(type);
         for (int i = 0; attribute != null && i < attribute.size(); i++) {
@@ -47,8 +50,8 @@ public record CertificateSubject(List<String> commonNames, List<String> organiza
     }
 
     /**
-     * The only common name. Null where there is none or there are several, of which some programs
-     * take the first and others the last.
+     * Returns the common name, or null unless there is exactly one. With several, some programs use
+     * the first and others the last.
      */
     public @Nullable String user() {
         return commonNames.size() == 1 && !commonNames.getFirst().isEmpty()

@@ -1,6 +1,6 @@
 package dev.kaptan.service.certificate;
 
-/** A certificate request that cannot be read or whose signature is wrong. */
+/** Thrown when a certificate signing request cannot be parsed or has an invalid signature. */
 public final class MalformedCsrException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;

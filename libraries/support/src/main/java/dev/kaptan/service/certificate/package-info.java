@@ -1,4 +1,4 @@
-/** Reads certificate requests; never decides who gets a certificate. */
+/** Parses certificate signing requests. Approval is decided elsewhere. */
 @NullMarked
 package dev.kaptan.service.certificate;
 

@@ -4,35 +4,35 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Threads for code that mostly waits: for a request, an answer, an event.
+ * Creates threads for code that mostly blocks on a request, a response or an event.
  *
- * <p>They are virtual from Java 24 on. Before, a virtual thread that waits within {@code
- * synchronized} keeps the processor's carrier thread (JEP 491). Streams of the JDK's HTTP client
- * and server wait so, and as many of them as there are processors stop every virtual thread of the
- * JVM. There, these are platform threads.
+ * <p>They are virtual threads on Java 24 and later, and platform threads on earlier versions.
+ * There, a virtual thread that blocks inside {@code synchronized} pins its carrier thread (JEP
+ * 491). The streams of the JDK's HTTP client and server block that way, so one such stream per CPU
+ * would stall all virtual threads.
  *
- * <p>None of them keeps a JVM from ending.
+ * <p>All of these threads are daemon threads.
  */
 public final class BlockingIoThreads {
-    private static final int WITHOUT_PINNING = 24;
+    private static final int FIRST_JAVA_WITHOUT_PINNING = 24;
 
-    private static final boolean VIRTUAL = virtualOn(Runtime.version());
+    private static final boolean VIRTUAL = usesVirtualThreads(Runtime.version());
 
     private BlockingIoThreads() {}
 
-    static boolean virtualOn(Runtime.Version java) {
-        return java.feature() >= WITHOUT_PINNING;
+    static boolean usesVirtualThreads(Runtime.Version java) {
+        return java.feature() >= FIRST_JAVA_WITHOUT_PINNING;
     }
 
-    /** Makes threads of the kind that suits this JVM. */
+    /** Returns a builder for the thread type that suits this JVM. */
     public static Thread.Builder builder() {
         return builder(VIRTUAL);
     }
 
     /**
-     * Makes a thread for each task; closing it waits for them.
+     * Returns a thread-per-task executor; closing it waits for its tasks.
      *
-     * @param name of the threads, which a number follows
+     * @param name the thread name prefix
      */
     public static ExecutorService perTask(String name) {
         return Executors.newThreadPerTaskExecutor(builder().name(name + "-", 0).factory());

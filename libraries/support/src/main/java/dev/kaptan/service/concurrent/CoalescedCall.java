@@ -8,8 +8,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Answers many callers with one call. Every answer comes from a call that began after its caller
- * asked: callers that arrive while a call is in progress share the next one. At most one call is in
+ * Serves many concurrent callers with one call. Each caller gets the result of a call that started
+ * after it arrived: callers that arrive during a call share the next one. At most one call is in
  * progress.
  */
 public final class CoalescedCall<T> {
@@ -25,14 +25,14 @@ public final class CoalescedCall<T> {
         this.next = next;
     }
 
-    /** Coalesces a call that returns at once and completes its future later. */
+    /** Coalesces an asynchronous call. */
     public static <T> CoalescedCall<T> ofAsync(Supplier<CompletableFuture<T>> call) {
         return new CoalescedCall<>(call, Runnable::run);
     }
 
     /**
-     * Coalesces a call that blocks. The first caller makes it on its own thread; further threads
-     * make the calls for those that arrive meanwhile.
+     * Coalesces a blocking call. The first caller runs it on its own thread; calls for callers that
+     * arrive meanwhile run on new threads.
      */
     public static <T> CoalescedCall<T> ofBlocking(Supplier<T> call) {
         return new CoalescedCall<>(
@@ -40,32 +40,34 @@ public final class CoalescedCall<T> {
                 task -> BlockingIoThreads.builder().start(task));
     }
 
-    /** Blocks until the answer is there; throws what the call throws. */
+    /** Blocks until the result is available, and rethrows the call's exception. */
     public T get() {
         return Futures.join(join());
     }
 
-    /** The answer, or the failure of the call without a wrapper. */
+    /** Returns a future for the result, which fails with the call's unwrapped exception. */
     public CompletableFuture<T> join() {
-        CompletableFuture<T> answer;
+        CompletableFuture<T> response;
         boolean first;
         lock.lock();
         try {
             if (waiting == null) {
                 waiting = new CompletableFuture<>();
             }
-            answer = waiting;
+            response = waiting;
             first = begin() != null;
         } finally {
             lock.unlock();
         }
         if (first) {
-            make(answer);
+            execute(response);
         }
-        return answer;
+        return response;
     }
 
-    /** Begins the next call where none is in progress and callers wait. Requires the lock. */
+    /**
+     * Starts the next call if none is in progress and callers are waiting. The lock must be held.
+     */
     private @Nullable CompletableFuture<T> begin() {
         if (inProgress || waiting == null) {
             return null;
@@ -76,24 +78,24 @@ public final class CoalescedCall<T> {
         return begun;
     }
 
-    private void make(CompletableFuture<T> answer) {
-        CompletableFuture<T> made;
+    private void execute(CompletableFuture<T> response) {
+        CompletableFuture<T> created;
         try {
-            made = call.get();
+            created = call.get();
         } catch (RuntimeException | Error e) {
-            made = CompletableFuture.failedFuture(e);
+            created = CompletableFuture.failedFuture(e);
         }
-        made.whenComplete((value, failure) -> {
-            makeNext();
+        created.whenComplete((value, failure) -> {
+            executeNext();
             if (failure == null) {
-                answer.complete(value);
+                response.complete(value);
             } else {
-                answer.completeExceptionally(Futures.cause(failure));
+                response.completeExceptionally(Futures.cause(failure));
             }
         });
     }
 
-    private void makeNext() {
+    private void executeNext() {
         CompletableFuture<T> following;
         lock.lock();
         try {
@@ -103,7 +105,7 @@ public final class CoalescedCall<T> {
             lock.unlock();
         }
         if (following != null) {
-            next.execute(() -> make(following));
+            next.execute(() -> execute(following));
         }
     }
 }

@@ -3,12 +3,15 @@ package dev.kaptan.service.concurrent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Unwraps the failures of futures. */
+/** Unwraps the exceptions of failed futures. */
 public final class Futures {
 
     private Futures() {}
 
-    /** Blocks; throws the failure itself, not a {@link CompletionException} around it. */
+    /**
+     * Waits for the future and throws its exception without the {@link CompletionException}
+     * wrapper.
+     */
     public static <T> T join(CompletableFuture<T> future) {
         try {
             return future.join();
@@ -17,7 +20,7 @@ public final class Futures {
         }
     }
 
-    /** The cause of a {@link CompletionException}; any other failure as it is. */
+    /** Returns the cause of a {@link CompletionException}, or any other exception unchanged. */
     public static Throwable cause(Throwable failure) {
         return failure instanceof CompletionException wrapped && wrapped.getCause() != null
                 ? wrapped.getCause()

@@ -5,20 +5,20 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Supplier;
 
 /**
- * A value that a thread sees while it makes a call, and no other thread: what {@code
- * java.lang.ScopedValue} is from Java 25 on. Calls may be nested; the innermost value counts.
+ * A thread-local value that is bound for the duration of a call, like {@code java.lang.ScopedValue}
+ * in Java 25. In nested calls, the innermost value wins.
  */
 public final class ScopedThreadLocal<T> {
-    @SuppressWarnings("ThreadLocalUsage") // users keep this object itself in a static field
+    @SuppressWarnings("ThreadLocalUsage") // callers keep this object in a static field
     private final ThreadLocal<@Nullable T> current = new ThreadLocal<>();
 
-    /** The value of the innermost call that this thread makes; null outside of all. */
+    /** Returns the value bound by this thread's innermost call, or null if none is bound. */
     public @Nullable T get() {
         return current.get();
     }
 
-    /** Makes a call that sees the value. */
-    public <R extends @Nullable Object> R during(T value, Supplier<R> call) {
+    /** Runs the call with the value bound. */
+    public <R extends @Nullable Object> R callWith(T value, Supplier<R> call) {
         var outer = current.get();
         current.set(value);
         try {

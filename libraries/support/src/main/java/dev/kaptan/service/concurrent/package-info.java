@@ -1,4 +1,4 @@
-/** Concurrency that services and libraries share. */
+/** Concurrency utilities shared by services and libraries. */
 @NullMarked
 package dev.kaptan.service.concurrent;
 

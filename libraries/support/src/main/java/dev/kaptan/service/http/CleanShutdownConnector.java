@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A connector that leaves no connection open when it has stopped. Jetty forgets those that come in
- * that moment. While its process lives on, their clients would wait for ever.
+ * A Jetty connector that closes all connections when it stops. Jetty itself leaks connections
+ * accepted during shutdown, and their clients would hang for as long as the process runs.
  */
 public final class CleanShutdownConnector extends ServerConnector {
 
-    /** Accepted connections of which Jetty has no end point yet. */
-    private final Set<Socket> arriving = ConcurrentHashMap.newKeySet();
+    /** Accepted connections for which Jetty has not yet created an endpoint. */
+    private final Set<Socket> pendingSockets = ConcurrentHashMap.newKeySet();
 
     public CleanShutdownConnector(Server server, ConnectionFactory... protocols) {
         super(server, 1, 1, protocols);
@@ -28,7 +28,7 @@ public final class CleanShutdownConnector extends ServerConnector {
 
     /** Whether connections are open, or about to be. */
     public boolean hasClients() {
-        return !arriving.isEmpty() || !getConnectedEndPoints().isEmpty();
+        return !pendingSockets.isEmpty() || !getConnectedEndPoints().isEmpty();
     }
 
     @Override
@@ -37,7 +37,10 @@ public final class CleanShutdownConnector extends ServerConnector {
         super.close();
     }
 
-    /** A closed connector ends its thread; Jetty's would try again without a pause. */
+    /**
+     * Ends the acceptor thread once the connector is closed; Jetty would otherwise retry in a busy
+     * loop.
+     */
     @Override
     public void accept(int acceptor) throws IOException {
         if (!isOpen()) {
@@ -47,8 +50,9 @@ public final class CleanShutdownConnector extends ServerConnector {
     }
 
     /**
-     * Does nothing: {@link #close} has ended the thread's wait. An interrupt could hit it when the
-     * JDK has taken a connection and not yet returned it, and the JDK would lose the connection.
+     * Does nothing, because {@link #close} has already unblocked the acceptor. An interrupt could
+     * arrive after the JDK has accepted a connection but before it returns it, which would leak the
+     * connection.
      */
     @Override
     protected void interruptAcceptors() {}
@@ -56,8 +60,8 @@ public final class CleanShutdownConnector extends ServerConnector {
     @Override
     protected void configure(Socket client) {
         super.configure(client);
-        arriving.removeIf(Socket::isClosed);
-        arriving.add(client);
+        pendingSockets.removeIf(Socket::isClosed);
+        pendingSockets.add(client);
         if (!isRunning()) {
             closeAll();
         }
@@ -67,7 +71,7 @@ public final class CleanShutdownConnector extends ServerConnector {
     protected void onEndPointOpened(EndPoint client) {
         super.onEndPointOpened(client);
         if (client.getTransport() instanceof SocketChannel channel) {
-            arriving.remove(channel.socket());
+            pendingSockets.remove(channel.socket());
         }
         if (!isRunning()) {
             client.close();
@@ -84,8 +88,8 @@ public final class CleanShutdownConnector extends ServerConnector {
     }
 
     private void closeAll() {
-        arriving.forEach(IO::close);
-        arriving.clear();
+        pendingSockets.forEach(IO::close);
+        pendingSockets.clear();
         getConnectedEndPoints().forEach(EndPoint::close);
     }
 }

@@ -14,39 +14,40 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * Notices that a client has gone while the server has nothing to send to it. Jetty reads HTTP/2
- * connections all the time, but reads nothing from a client of HTTP/1.1 that awaits its answer.
+ * Detects a client disconnect while the server has nothing to send. Jetty reads HTTP/2 connections
+ * continuously, but does not read from an HTTP/1.1 client that is waiting for a response.
  *
- * <p>The thread of the request closes it before the answer is complete.
+ * <p>The request thread must close the detector before completing the response.
  */
 public final class ClientDisconnectDetector implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 512;
 
     private final Request request;
-    private final @Nullable AbstractEndPoint unread;
-    private final Runnable gone;
-    private boolean over;
+    private final @Nullable AbstractEndPoint http1EndPoint;
+    private final Runnable onDisconnect;
+    private boolean finished;
 
-    private ClientDisconnectDetector(Request request, @Nullable AbstractEndPoint unread, Runnable gone) {
+    private ClientDisconnectDetector(
+            Request request, @Nullable AbstractEndPoint http1EndPoint, Runnable onDisconnect) {
         this.request = request;
-        this.unread = unread;
-        this.gone = gone;
+        this.http1EndPoint = http1EndPoint;
+        this.onDisconnect = onDisconnect;
     }
 
     /**
-     * Runs {@code gone} when the client closes its connection or resets its stream, at most once
-     * and never after {@link #close}. It must not block.
+     * Runs the callback when the client closes its connection or resets its stream, at most once
+     * and never after {@link #close}. The callback must not block.
      */
-    public static ClientDisconnectDetector of(HttpServletRequest request, Runnable gone) {
+    public static ClientDisconnectDetector of(HttpServletRequest request, Runnable onDisconnect) {
         var core = ServletContextRequest.getServletContextRequest(request);
-        var departure = new ClientDisconnectDetector(core, unread(core), gone);
-        core.addFailureListener(failure -> departure.happened());
-        departure.awaitInput();
-        return departure;
+        var detector = new ClientDisconnectDetector(core, http1EndPoint(core), onDisconnect);
+        core.addFailureListener(failure -> detector.notifyDisconnected());
+        detector.awaitInput();
+        return detector;
     }
 
-    private static @Nullable AbstractEndPoint unread(Request request) {
+    private static @Nullable AbstractEndPoint http1EndPoint(Request request) {
         var connection = request.getConnectionMetaData();
         return connection.getHttpVersion() != HttpVersion.HTTP_2
                         && connection.getConnection().getEndPoint()
@@ -56,42 +57,43 @@ public final class ClientDisconnectDetector implements AutoCloseable {
     }
 
     private synchronized void awaitInput() {
-        if (unread != null && !over) {
-            unread.tryFillInterested(Callback.from(this::read, failure -> happened()));
+        if (http1EndPoint != null && !finished) {
+            http1EndPoint.tryFillInterested(
+                    Callback.from(this::read, failure -> notifyDisconnected()));
         }
     }
 
     private synchronized void read() {
-        if (unread == null || over) {
+        if (http1EndPoint == null || finished) {
             return;
         }
         try {
-            int read = unread.fill(BufferUtil.allocate(BUFFER_BYTES));
+            int read = http1EndPoint.fill(BufferUtil.allocate(BUFFER_BYTES));
             if (read < 0) {
-                happened();
+                notifyDisconnected();
             } else if (read == 0) {
                 awaitInput();
             } else {
-                // The beginning of a pipelined request is lost: its client has to send it again.
-                Request.addCompletionListener(request, failure -> unread.close());
+                // The start of a pipelined request was consumed, so the client has to resend it.
+                Request.addCompletionListener(request, failure -> http1EndPoint.close());
             }
         } catch (IOException e) {
-            happened();
+            notifyDisconnected();
         }
     }
 
-    private synchronized void happened() {
-        if (!over) {
-            over = true;
-            gone.run();
+    private synchronized void notifyDisconnected() {
+        if (!finished) {
+            finished = true;
+            onDisconnect.run();
         }
     }
 
     @Override
     public synchronized void close() {
-        over = true;
-        if (unread != null) {
-            unread.getFillInterest().onFail(new EofException("the answer is complete"));
+        finished = true;
+        if (http1EndPoint != null) {
+            http1EndPoint.getFillInterest().onFail(new EofException("the response is complete"));
         }
     }
 }

@@ -15,9 +15,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * HTTP/1.1 whose chunks (RFC 9112, section 7.1) are sent whole. Jetty sends the line end of a chunk
- * in front of the next one. Clients such as Python's urllib3 hand a chunk on when they have read
- * its end, so that they would see each event of a stream only when the next one comes.
+ * An HTTP/1.1 connection factory that sends each chunk together with its trailing CRLF (RFC 9112,
+ * section 7.1). Jetty normally sends the CRLF before the next chunk. Clients such as Python's
+ * urllib3 deliver a chunk only after reading its CRLF, so they would see each streamed event only
+ * when the next one arrives.
  */
 public final class CompleteChunkConnectionFactory extends HttpConnectionFactory {
 
@@ -39,12 +40,12 @@ public final class CompleteChunkConnectionFactory extends HttpConnectionFactory 
     }
 
     /**
-     * Jetty asks once more when it has written a chunk. Then it gets the line end, which is left
-     * out in front of the next chunk.
+     * Emits the CRLF when Jetty calls the generator again after writing a chunk, and omits it
+     * before the next chunk.
      */
     private static final class CompleteChunkGenerator extends HttpGenerator {
 
-        private static final int LINE_END = 2;
+        private static final int CRLF_LENGTH = 2;
 
         private boolean open;
         private boolean ended;
@@ -72,7 +73,7 @@ public final class CompleteChunkConnectionFactory extends HttpConnectionFactory 
             Result result = super.generateResponse(info, head, header, chunk, content, last);
             if (result == Result.FLUSH && !head) {
                 if (ended && chunk != null && chunk.hasRemaining()) {
-                    chunk.position(chunk.position() + LINE_END);
+                    chunk.position(chunk.position() + CRLF_LENGTH);
                     ended = false;
                 }
                 open = more && !last && isChunking();

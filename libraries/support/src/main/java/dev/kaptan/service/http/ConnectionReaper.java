@@ -9,20 +9,20 @@ import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** Looks at the connections of a server from time to time, until the server stops. */
+/** Base class for tasks that periodically scan a server's connections until the server stops. */
 public abstract class ConnectionReaper extends AbstractLifeCycle {
 
     private final ServerConnector connector;
-    private final Duration betweenLooks;
+    private final Duration scanInterval;
     private volatile Scheduler.@Nullable Task next;
 
-    protected ConnectionReaper(ServerConnector connector, Duration betweenLooks) {
+    protected ConnectionReaper(ServerConnector connector, Duration scanInterval) {
         this.connector = connector;
-        this.betweenLooks = betweenLooks;
+        this.scanInterval = scanInterval;
     }
 
-    /** Closes connections that have to go. A failure ends this look, and not the guard. */
-    protected abstract void look();
+    /** Closes the connections that should be dropped. An exception aborts only the current scan. */
+    protected abstract void scan();
 
     protected final ServerConnector connector() {
         return connector;
@@ -30,43 +30,43 @@ public abstract class ConnectionReaper extends AbstractLifeCycle {
 
     @Override
     protected final void doStart() {
-        plan();
+        scheduleScan();
     }
 
-    private void plan() {
+    private void scheduleScan() {
         next =
                 connector
                         .getScheduler()
-                        .schedule(this::begin, betweenLooks.toMillis(), TimeUnit.MILLISECONDS);
+                        .schedule(this::submitScan, scanInterval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void begin() {
+    private void submitScan() {
         try {
-            connector.getExecutor().execute(this::lookAndPlan);
+            connector.getExecutor().execute(this::scanAndReschedule);
         } catch (RejectedExecutionException e) {
-            planAgain(); // the server has too much to do, and needs its guard then
+            reschedule(); // the server is overloaded, which is when scans matter most
         }
     }
 
-    private void lookAndPlan() {
+    private void scanAndReschedule() {
         try {
-            look();
+            scan();
         } finally {
-            planAgain();
+            reschedule();
         }
     }
 
-    private void planAgain() {
+    private void reschedule() {
         if (isRunning()) {
-            plan();
+            scheduleScan();
         }
     }
 
     @Override
     protected final void doStop() {
-        var planned = next;
-        if (planned != null) {
-            planned.cancel();
+        var scheduled = next;
+        if (scheduled != null) {
+            scheduled.cancel();
         }
     }
 }

@@ -10,40 +10,40 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 
 /**
- * Closes connections whose client vanished while data was on its way to it. The kernel does not
- * probe such a connection but repeats the data for a quarter of an hour (tcp(7), {@code
- * tcp_retries2}). Clients that only read slowly answer, and stay.
+ * Closes connections whose client disappeared while data was in flight. The kernel does not send
+ * keep-alive probes on such a connection, but retransmits for about 15 minutes (tcp(7), {@code
+ * tcp_retries2}). Clients that merely read slowly still acknowledge and stay connected.
  */
 final class DeadPeerReaper extends ConnectionReaper {
 
     private static final Logger log = LoggerFactory.getLogger(DeadPeerReaper.class);
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(10);
+    private static final Duration SCAN_INTERVAL = Duration.ofSeconds(10);
 
-    /** Each comes twice as late as the one before: after 25 s on a fast network. */
-    private static final int REPETITIONS = 7;
+    /** The retransmission delay doubles each time, so this is about 25 s on a fast network. */
+    private static final int MAX_RETRANSMISSIONS = 7;
 
-    /**
-     * What {@link ProcNetTcp#repeated} said at the last look.
-     */
-    private long repeated;
+    /** The value of {@link ProcNetTcp#retransmittedSegments} at the last scan. */
+    private long lastRetransmitCount;
 
     DeadPeerReaper(ServerConnector connector) {
-        super(connector, BETWEEN_LOOKS);
+        super(connector, SCAN_INTERVAL);
     }
 
     /**
-     * The kernel goes through a table as large as the machine's memory allows when it tells of its
-     * sockets, which takes 16 ms of CPU time with 24 GB. At rest nothing is repeated.
+     * Lists sockets only after retransmissions, which an idle host has none of. To list them, the
+     * kernel walks a table sized by the host's memory, which takes 16 ms of CPU time with 24 GB.
      */
     @Override
-    protected void look() {
+    protected void scan() {
         try {
             var endPoints = connector().getConnectedEndPoints();
-            long before = repeated;
-            repeated = ProcNetTcp.repeated();
-            if (!endPoints.isEmpty() && repeated != before) {
-                var gone = ProcNetTcp.unanswered(connector().getLocalPort(), REPETITIONS);
+            long before = lastRetransmitCount;
+            lastRetransmitCount = ProcNetTcp.retransmittedSegments();
+            if (!endPoints.isEmpty() && lastRetransmitCount != before) {
+                var gone =
+                        ProcNetTcp.unresponsivePeers(
+                                connector().getLocalPort(), MAX_RETRANSMISSIONS);
                 if (!gone.isEmpty()) {
                     endPoints.stream()
                             .filter(endPoint -> gone.contains(name(endPoint)))
@@ -51,18 +51,18 @@ final class DeadPeerReaper extends ConnectionReaper {
                 }
             }
         } catch (IOException e) {
-            log.debug("vanished clients will be noticed late", e);
+            log.debug("Failed to check for unresponsive clients", e);
         }
     }
 
     private static String name(EndPoint endPoint) {
         return endPoint.getRemoteSocketAddress() instanceof InetSocketAddress remote
-                ? ProcNetTcp.name(remote)
+                ? ProcNetTcp.formatEndpoint(remote)
                 : "";
     }
 
     private static void close(EndPoint endPoint) {
         log.debug("{} does not answer any more", endPoint.getRemoteSocketAddress());
-        endPoint.close(new IOException("the client does not answer any more"));
+        endPoint.close(new IOException("the client stopped responding"));
     }
 }

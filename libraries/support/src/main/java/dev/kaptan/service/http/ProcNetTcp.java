@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What Linux tells of its TCP sockets in {@code /proc/net/tcp} (proc(5)). */
+/** Reads the state of TCP sockets from Linux's {@code /proc/net/tcp} (proc(5)). */
 final class ProcNetTcp {
 
     private static final List<Path> TABLES =
@@ -19,38 +19,41 @@ final class ProcNetTcp {
 
     private static final Path COUNTERS = Path.of("/proc/self/net/snmp");
 
-    private static final String REPEATS = "01:";
+    private static final String RETRANSMIT_TIMER = "01:";
 
     private ProcNetTcp() {}
 
     /**
-     * The remote ends of connections whose data was repeated at least so often without an answer,
-     * as {@link #name} names them. Empty on other systems.
+     * Returns the peers of connections with at least the given number of unacknowledged
+     * retransmissions, in the format of {@link #formatEndpoint}. Empty on other operating systems.
      */
-    static Set<String> unanswered(int localPort, int repetitions) throws IOException {
+    static Set<String> unresponsivePeers(int localPort, int retransmissions) throws IOException {
         var found = new HashSet<String>();
         for (var table : TABLES) {
             if (Files.exists(table)) {
                 try (var lines = Files.lines(table)) {
-                    unanswered(lines, localPort, repetitions).forEach(found::add);
+                    unresponsivePeers(lines, localPort, retransmissions).forEach(found::add);
                 }
             }
         }
         return found;
     }
 
-    /** How often any data was repeated since the machine started. Always 0 on other systems. */
-    static long repeated() throws IOException {
+    /**
+     * Returns the number of TCP segments retransmitted since boot; always 0 on other operating
+     * systems.
+     */
+    static long retransmittedSegments() throws IOException {
         if (!Files.exists(COUNTERS)) {
             return 0;
         }
         try (var lines = Files.lines(COUNTERS)) {
-            return repeated(lines);
+            return retransmittedSegments(lines);
         }
     }
 
-    /** A line with the names of the counters comes before that with their values. */
-    static long repeated(Stream<String> lines) {
+    /** The line of counter names precedes the line of values. */
+    static long retransmittedSegments(Stream<String> lines) {
         var tcp =
                 lines.filter(line -> line.startsWith("Tcp: "))
                         .map(line -> line.split(" "))
@@ -58,24 +61,28 @@ final class ProcNetTcp {
         return Long.parseLong(tcp.getLast()[List.of(tcp.getFirst()).indexOf("RetransSegs")]);
     }
 
-    /** Fields: number, local and remote end, state, queues, timer, repetitions. */
-    static Stream<String> unanswered(Stream<String> lines, int localPort, int repetitions) {
+    /**
+     * The columns are slot, local address, remote address, state, queues, timer and
+     * retransmissions.
+     */
+    static Stream<String> unresponsivePeers(
+            Stream<String> lines, int localPort, int retransmissions) {
         var port = ":%04X ".formatted(localPort);
-        return lines.filter(line -> line.contains(port) && line.contains(REPEATS))
+        return lines.filter(line -> line.contains(port) && line.contains(RETRANSMIT_TIMER))
                 .map(line -> line.strip().split("\\s+"))
                 .filter(fields ->
                         fields[1].endsWith(port.strip())
-                                && fields[5].startsWith(REPEATS)
-                                && Integer.parseInt(fields[6], 16) >= repetitions)
+                                && fields[5].startsWith(RETRANSMIT_TIMER)
+                                && Integer.parseInt(fields[6], 16) >= retransmissions)
                 .map(fields -> fields[2].replaceFirst("^0{16}FFFF0000", ""));
     }
 
-    /** The address as words of four bytes, each backwards, and the port. */
-    static String name(InetSocketAddress end) {
-        return words(end.getAddress()) + ":%04X".formatted(end.getPort());
+    /** Formats the address as byte-reversed 32-bit words, followed by the port. */
+    static String formatEndpoint(InetSocketAddress end) {
+        return formatAddress(end.getAddress()) + ":%04X".formatted(end.getPort());
     }
 
-    private static String words(InetAddress address) {
+    private static String formatAddress(InetAddress address) {
         var bytes = address.getAddress();
         var text = new StringBuilder();
         for (int word = 0; word < bytes.length; word += 4) {

@@ -3,18 +3,18 @@ package dev.kaptan.service.http;
 import org.eclipse.jetty.util.thread.ThreadPool;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
 
-/** The threads of an HTTP server. */
+/** Creates the thread pool of an HTTP server. */
 public final class RequestThreadPools {
 
     private RequestThreadPools() {}
 
     /**
-     * A virtual thread for each task, however many there are.
+     * Returns an unbounded pool with one virtual thread per task.
      *
-     * <p>Any bound, Jetty's default of 200 among them, is a number of silent clients that stop the
-     * server: a thread that waits for a client is a task too.
+     * <p>A thread that waits for a client counts as a task. With any limit, such as Jetty's default
+     * of 200, that many silent clients could stall the server.
      *
-     * @param name prefix of the threads' names
+     * @param name the thread name prefix
      */
     public static ThreadPool unbounded(String name) {
         var threads = new VirtualThreadPool();

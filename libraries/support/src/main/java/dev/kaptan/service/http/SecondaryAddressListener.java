@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Accepts connections for a connector at the same port of a second address, from the moment that
- * the host has this address. The connector's protocols, limits and shutdown apply to them.
+ * Accepts connections for a connector on the same port of a second address, as soon as the host has
+ * that address. The connector's protocols, limits and shutdown apply to these connections.
  */
 public final class SecondaryAddressListener extends AbstractLifeCycle {
 
@@ -29,8 +29,8 @@ public final class SecondaryAddressListener extends AbstractLifeCycle {
 
     private static final int BACKLOG = 1024;
 
-    /** Without file descriptors, accept fails immediately. */
-    private static final Duration AFTER_FAILURE = Duration.ofMillis(10);
+    /** Prevents a busy loop: accept fails immediately when file descriptors run out. */
+    private static final Duration ACCEPT_RETRY_DELAY = Duration.ofMillis(10);
 
     private final ServerConnector connector;
     private final String host;
@@ -65,7 +65,9 @@ public final class SecondaryAddressListener extends AbstractLifeCycle {
             channel.close();
             throw e;
         }
-        BlockingIoThreads.builder().name("accept-" + address.getPort()).start(() -> accept(channel));
+        BlockingIoThreads.builder()
+                .name("accept-" + address.getPort())
+                .start(() -> accept(channel));
         return channel;
     }
 
@@ -77,9 +79,9 @@ public final class SecondaryAddressListener extends AbstractLifeCycle {
                 client.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
                 connector.getSelectorManager().accept(client);
             } catch (IOException | RuntimeException e) {
-                LOG.debug("no connection accepted at {}: {}", host, e.toString());
+                LOG.debug("Failed to accept a connection at {}: {}", host, e.toString());
                 IO.close(client);
-                LockSupport.parkNanos(AFTER_FAILURE.toNanos());
+                LockSupport.parkNanos(ACCEPT_RETRY_DELAY.toNanos());
             }
         }
     }

@@ -18,67 +18,70 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Closes connections whose client needs too long for a handshake or for the headers of a request.
- * The idle timeout does not find them: each byte begins it anew, and nobody has to sign in for
- * that. Requests whose headers are complete take as long as they like.
+ * Closes connections whose client takes too long for the handshake or the request headers. The idle
+ * timeout does not catch them, because each byte resets it, even from an anonymous client. Requests
+ * with complete headers have no time limit here.
  */
 public final class SlowHeaderReaper extends ConnectionReaper implements Connection.Listener {
 
     /** Upstream's {@code ReadHeaderTimeout}. */
-    public static final Duration LONGEST = Duration.ofSeconds(32);
+    public static final Duration READ_HEADER_TIMEOUT = Duration.ofSeconds(32);
 
     private static final Logger log = LoggerFactory.getLogger(SlowHeaderReaper.class);
 
     /**
-     * A request that is not there yet.
+     * A request whose headers are not complete yet.
      *
-     * @param requests that the connection had before it
+     * @param requests the number of earlier requests on the connection
      */
     private record IncompleteRequest(long requests, long sinceNanos) {}
 
     /**
-     * A client that has sent nothing whole since its last answer.
+     * A client that has not sent a complete request since its last response.
      *
-     * @param idle whether it had an answer before
+     * @param idle whether it has received a response before
      */
     private record WaitingClient(EndPoint client, boolean idle, long since) {
 
-        /** Those go first that never had an answer, the oldest of them before the others. */
+        /** Clients that never received a response come first, oldest first. */
         static final Comparator<WaitingClient> ORDER =
                 Comparator.comparing(WaitingClient::idle).thenComparing(WaitingClient::since);
     }
 
-    private final Duration longest;
-    private final int most;
+    private final Duration timeout;
+    private final int maxWaiting;
     private Map<EndPoint, IncompleteRequest> unfinished = new IdentityHashMap<>();
 
-    /** How many connections are let in until some have to go. */
+    /** The number of connections above which some are evicted. */
     private volatile int limit;
 
-    public SlowHeaderReaper(ServerConnector connector, Duration longest) {
-        this(connector, longest, Integer.MAX_VALUE);
+    public SlowHeaderReaper(ServerConnector connector, Duration timeout) {
+        this(connector, timeout, Integer.MAX_VALUE);
     }
 
     /**
-     * @param most connections at once that wait for a request; where there are more, some of them
-     *     are closed. Those with a request, and upgraded ones, may be as many as they like
+     * @param maxWaiting the maximum number of connections waiting for a request, above which some
+     *     are closed; connections with an active request and upgraded connections are not limited
      */
-    public SlowHeaderReaper(ServerConnector connector, Duration longest, int most) {
-        super(connector, longest.dividedBy(4));
-        this.longest = longest;
-        this.most = most;
-        this.limit = most;
+    public SlowHeaderReaper(ServerConnector connector, Duration timeout, int maxWaiting) {
+        super(connector, timeout.dividedBy(4));
+        this.timeout = timeout;
+        this.maxWaiting = maxWaiting;
+        this.limit = maxWaiting;
     }
 
     @Override
     public void onOpened(Connection connection) {
         if (connector().getConnectedEndPoints().size() > limit) {
-            makeRoom();
+            evictExcessConnections();
         }
     }
 
-    /** Closes an eighth more than it has to, so that a flood pays for few looks. */
-    private synchronized void makeRoom() {
+    /**
+     * Closes an eighth more connections than necessary, so that a connection flood triggers few
+     * scans.
+     */
+    private synchronized void evictExcessConnections() {
         var clients = connector().getConnectedEndPoints();
         int count = clients.size();
         if (count <= limit) {
@@ -89,11 +92,16 @@ public final class SlowHeaderReaper extends ConnectionReaper implements Connecti
                         .flatMap(SlowHeaderReaper::waiting)
                         .sorted(WaitingClient.ORDER)
                         .toList();
-        int closed = waiting.size() <= most ? 0 : waiting.size() - most + most / 8;
+        int closed =
+                waiting.size() <= maxWaiting ? 0 : waiting.size() - maxWaiting + maxWaiting / 8;
         waiting.subList(0, closed)
-                .forEach(each -> each.client().close(new TimeoutException("others need the room")));
-        // The next look at the connections lowers it again.
-        limit = Math.max(most, count - closed + most / 8);
+                .forEach(each ->
+                        each.client()
+                                .close(
+                                        new TimeoutException(
+                                                "too many connections are waiting for a request")));
+        // The next scan lowers the limit again.
+        limit = Math.max(maxWaiting, count - closed + maxWaiting / 8);
     }
 
     private static Stream<WaitingClient> waiting(EndPoint client) {
@@ -111,8 +119,8 @@ public final class SlowHeaderReaper extends ConnectionReaper implements Connecti
     }
 
     @Override
-    protected void look() {
-        limit = most;
+    protected void scan() {
+        limit = maxWaiting;
         long now = System.nanoTime();
         Map<EndPoint, IncompleteRequest> found = new IdentityHashMap<>();
         for (EndPoint client : connector().getConnectedEndPoints()) {
@@ -126,7 +134,7 @@ public final class SlowHeaderReaper extends ConnectionReaper implements Connecti
                     before != null && before.requests() == requests
                             ? before
                             : new IncompleteRequest(requests, now);
-            if (now - same.sinceNanos() < longest.toNanos()) {
+            if (now - same.sinceNanos() < timeout.toNanos()) {
                 found.put(client, same);
             } else {
                 log.debug("{} has not finished a request", client.getRemoteSocketAddress());
@@ -143,8 +151,8 @@ public final class SlowHeaderReaper extends ConnectionReaper implements Connecti
     }
 
     /**
-     * Whether headers are on their way, or the first request of all is. Connections that were
-     * upgraded have had one.
+     * Returns whether the connection is still sending headers or has not yet sent its first
+     * request. Upgraded connections have already sent one.
      */
     private static boolean isUnfinished(Connection connection) {
         if (connection instanceof HttpConnection http) {

@@ -14,21 +14,23 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 
 /**
- * Finds clients that vanished without closing their connection: the kernel probes silent connections and breaks those that leave the probes unanswered for {@value #SILENT_SECONDS} seconds; {@link DeadPeerReaper} finds those that it does not probe.
+ * Detects clients that disappeared without closing their connection. The kernel probes idle
+ * connections and drops those that stay unresponsive for {@value #SILENT_SECONDS} seconds. {@link
+ * DeadPeerReaper} handles the connections that the kernel does not probe.
  */
 public final class TcpKeepAlive implements Connection.Listener {
 
     private static final Logger log = LoggerFactory.getLogger(TcpKeepAlive.class);
 
     static final int FIRST_PROBE_SECONDS = 20;
-    static final int BETWEEN_PROBES_SECONDS = 10;
+    static final int PROBE_INTERVAL_SECONDS = 10;
     static final int PROBES = 2;
-    static final int SILENT_SECONDS = FIRST_PROBE_SECONDS + PROBES * BETWEEN_PROBES_SECONDS;
+    static final int SILENT_SECONDS = FIRST_PROBE_SECONDS + PROBES * PROBE_INTERVAL_SECONDS;
 
     private TcpKeepAlive() {}
 
-    /** Watches all connections that a server will accept. */
-    public static void of(Server server) {
+    /** Enables keep-alive probes on all connections that the server accepts. */
+    public static void install(Server server) {
         for (Connector connector : server.getConnectors()) {
             connector.addBean(new TcpKeepAlive());
             if (connector instanceof ServerConnector overTcp) {
@@ -41,17 +43,17 @@ public final class TcpKeepAlive implements Connection.Listener {
     public void onOpened(Connection connection) {
         if (connection.getEndPoint().getTransport() instanceof SocketChannel channel) {
             try {
-                probe(channel);
+                enableProbes(channel);
             } catch (IOException | UnsupportedOperationException e) {
-                log.debug("a vanished client of {} will be noticed late", channel, e);
+                log.debug("Failed to enable TCP keep-alive on {}", channel, e);
             }
         }
     }
 
-    private static void probe(SocketChannel channel) throws IOException {
+    private static void enableProbes(SocketChannel channel) throws IOException {
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true)
                 .setOption(ExtendedSocketOptions.TCP_KEEPIDLE, FIRST_PROBE_SECONDS)
-                .setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, BETWEEN_PROBES_SECONDS)
+                .setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, PROBE_INTERVAL_SECONDS)
                 .setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
     }
 }

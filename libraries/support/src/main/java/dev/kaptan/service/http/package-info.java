@@ -1,4 +1,4 @@
-/** What keeps slow, silent and vanished clients from holding up an HTTP server on Jetty. */
+/** Protects Jetty servers from slow, silent and disconnected clients. */
 @NullMarked
 package dev.kaptan.service.http;
 

@@ -12,34 +12,37 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Calls a server that may be slow or malicious: its answer is there in time and within a size, or
- * there is none. The JDK's own time-out ends with the headers, behind which a server may hang.
+ * Calls a potentially slow or malicious server, with limits on total time and response size. The
+ * JDK's own timeout only covers the headers, so a server could stall in the body.
  */
 public final class BoundedHttpCall {
 
     private BoundedHttpCall() {}
 
     /**
-     * @param mostBytes of the body
-     * @param timeout from the connection to the end of the body
-     * @throws HttpTimeoutException where there is no whole answer in time
-     * @throws IOException where there is none
+     * Sends the request and reads the whole response.
+     *
+     * @param maxBytes the maximum body size
+     * @param timeout the time from connecting to the end of the body
+     * @throws HttpTimeoutException if the response is not complete in time
+     * @throws IOException if the call fails
      */
     public static HttpResponse<byte[]> send(
-            HttpClient client, HttpRequest request, long mostBytes, Duration timeout)
+            HttpClient client, HttpRequest request, long maxBytes, Duration timeout)
             throws IOException, InterruptedException {
-        CompletableFuture<HttpResponse<byte[]>> answer =
-                client.sendAsync(request, headers -> new SizeLimitedBodySubscriber(mostBytes));
+        CompletableFuture<HttpResponse<byte[]>> response =
+                client.sendAsync(request, headers -> new SizeLimitedBodySubscriber(maxBytes));
         try {
-            return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new HttpTimeoutException("no whole answer within " + timeout.toMillis() + " ms");
+            throw new HttpTimeoutException(
+                    "no complete response within " + timeout.toMillis() + " ms");
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException failure
                     ? failure
                     : new IOException(e.getCause());
         } finally {
-            answer.cancel(true);
+            response.cancel(true);
         }
     }
 }

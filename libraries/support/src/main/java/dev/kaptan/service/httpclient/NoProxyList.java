@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Servers that are reached without a proxy, as {@code NO_PROXY} names them: addresses, ranges of
- * addresses, domains with all that is below them, each with or without a port, and {@code *} for
- * all. The rules are those of Go's <a
+ * The parsed {@code NO_PROXY} list: IP addresses, CIDR ranges and domains with their subdomains,
+ * each with an optional port, and {@code *} for all hosts. The rules are those of Go's <a
  * href="https://pkg.go.dev/golang.org/x/net/http/httpproxy">httpproxy</a>, which kubectl and
  * containerd follow.
  */
@@ -29,10 +28,13 @@ final class NoProxyList {
         record Address(InetAddress address, int port) implements Entry {}
 
         /**
-         * @param suffix with a dot at its beginning
-         * @param itself whether the domain belongs to what is below it
+         * A domain entry.
+         *
+         * @param suffix the domain with a leading dot
+         * @param includesDomainItself whether the domain itself matches in addition to its
+         *     subdomains
          */
-        record Domain(String suffix, boolean itself, int port) implements Entry {}
+        record Domain(String suffix, boolean includesDomainItself, int port) implements Entry {}
     }
 
     private final List<Entry> entries = new ArrayList<>();
@@ -41,21 +43,22 @@ final class NoProxyList {
         for (String each : list.split(",", -1)) {
             String text = each.strip().toLowerCase(Locale.ROOT);
             if (!text.isEmpty()) {
-                entries.add(entry(text));
+                entries.add(parseEntry(text));
             }
         }
     }
 
-    private static Entry entry(String text) {
+    private static Entry parseEntry(String text) {
         if (text.equals("*")) {
             return new Entry.Wildcard();
         }
         int slash = text.indexOf('/');
-        InetAddress start = slash < 0 ? null : literal(text.substring(0, slash));
+        InetAddress start = slash < 0 ? null : parseIpLiteral(text.substring(0, slash));
         if (start != null && text.substring(slash + 1).matches("\\d{1,3}")) {
-            return new Entry.CidrRange(start.getAddress(), Integer.parseInt(text.substring(slash + 1)));
+            return new Entry.CidrRange(
+                    start.getAddress(), Integer.parseInt(text.substring(slash + 1)));
         }
-        InetAddress whole = literal(text);
+        InetAddress whole = parseIpLiteral(text);
         if (whole != null) {
             return new Entry.Address(whole, ANY_PORT);
         }
@@ -63,7 +66,7 @@ final class NoProxyList {
         boolean hasPort = colon > 0 && text.substring(colon + 1).matches("\\d{1,5}");
         int port = hasPort ? Integer.parseInt(text.substring(colon + 1)) : ANY_PORT;
         String host = hasPort ? text.substring(0, colon) : text;
-        InetAddress address = literal(host);
+        InetAddress address = parseIpLiteral(host);
         if (address != null) {
             return new Entry.Address(address, port);
         }
@@ -74,9 +77,9 @@ final class NoProxyList {
     }
 
     /** Whether the server is reached without a proxy. Loopback addresses always are. */
-    boolean include(String host, int port) {
+    boolean bypassesProxy(String host, int port) {
         String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-        InetAddress address = literal(name);
+        InetAddress address = parseIpLiteral(name);
         if (name.equals("localhost") || (address != null && address.isLoopbackAddress())) {
             return true;
         }
@@ -91,8 +94,9 @@ final class NoProxyList {
                     address != null && isWithin(address.getAddress(), start, prefix);
             case Entry.Address(InetAddress one, int only) ->
                     one.equals(address) && (only == ANY_PORT || only == port);
-            case Entry.Domain(String suffix, boolean itself, int only) ->
-                    (name.endsWith(suffix) || (itself && name.equals(suffix.substring(1))))
+            case Entry.Domain(String suffix, boolean includesDomainItself, int only) ->
+                    (name.endsWith(suffix)
+                                    || (includesDomainItself && name.equals(suffix.substring(1))))
                             && (only == ANY_PORT || only == port);
         };
     }
@@ -110,8 +114,8 @@ final class NoProxyList {
         return true;
     }
 
-    /** An address that is written as one; null for names, which are not looked up. */
-    private static @Nullable InetAddress literal(String text) {
+    /** Parses an IP literal; returns null for a host name, without a DNS lookup. */
+    private static @Nullable InetAddress parseIpLiteral(String text) {
         String bare =
                 text.startsWith("[") && text.endsWith("]")
                         ? text.substring(1, text.length() - 1)

@@ -19,10 +19,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The proxies of a company for servers outside of the cluster, as the variables {@code
- * HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY} name them, in capitals or small letters.
- * Names of Services and addresses of private networks, such as those of Pods, are always reached
- * directly.
+ * Selects the proxy for servers outside the cluster from {@code HTTPS_PROXY}, {@code HTTP_PROXY}
+ * and {@code NO_PROXY}, in upper or lower case. Service names and private addresses, such as Pod
+ * IPs, always bypass the proxy.
  */
 public final class ProxyEnvironment extends ProxySelector {
 
@@ -37,14 +36,16 @@ public final class ProxyEnvironment extends ProxySelector {
 
     private static final ProxyConfig DIRECT = new ProxyConfig(Proxy.NO_PROXY, null);
 
-    /** For servers inside of the cluster. */
+    /** Uses no proxy; for servers inside the cluster. */
     public static final ProxyEnvironment NONE = new ProxyEnvironment(Map.of());
 
-    /** Those that this process was started with. */
-    public static final ProxyEnvironment OF_PROCESS = new ProxyEnvironment(System.getenv());
+    /** The proxies configured in this process's environment. */
+    public static final ProxyEnvironment FROM_PROCESS_ENV = new ProxyEnvironment(System.getenv());
 
     /**
-     * @param credentials header of requests to it; null for none
+     * A proxy and its credentials.
+     *
+     * @param credentials the Proxy-Authorization header value, or null
      */
     private record ProxyConfig(Proxy proxy, @Nullable String credentials) {}
 
@@ -53,22 +54,22 @@ public final class ProxyEnvironment extends ProxySelector {
     private final NoProxyList exceptions;
 
     /**
-     * @param environment of a process
+     * @param environment the environment variables to read
      */
     public ProxyEnvironment(Map<String, String> environment) {
-        this.http = known(environment, "HTTP_PROXY");
-        this.https = known(environment, "HTTPS_PROXY");
+        this.http = parseProxy(environment, "HTTP_PROXY");
+        this.https = parseProxy(environment, "HTTPS_PROXY");
         this.exceptions = new NoProxyList(ALWAYS_DIRECT + value(environment, "NO_PROXY"));
     }
 
     private static String value(Map<String, String> environment, String name) {
-        String capitals = environment.getOrDefault(name, "");
-        return capitals.isEmpty()
+        String upperCase = environment.getOrDefault(name, "");
+        return upperCase.isEmpty()
                 ? environment.getOrDefault(name.toLowerCase(Locale.ROOT), "")
-                : capitals;
+                : upperCase;
     }
 
-    private static ProxyConfig known(Map<String, String> environment, String name) {
+    private static ProxyConfig parseProxy(Map<String, String> environment, String name) {
         String value = value(environment, name).strip();
         if (value.isEmpty()) {
             return DIRECT;
@@ -78,56 +79,57 @@ public final class ProxyEnvironment extends ProxySelector {
             if ("http".equals(uri.getScheme()) && uri.getHost() != null) {
                 int port = uri.getPort() < 0 ? HTTP : uri.getPort();
                 var address = InetSocketAddress.createUnresolved(uri.getHost(), port);
-                return new ProxyConfig(new Proxy(Proxy.Type.HTTP, address), basic(uri.getRawUserInfo()));
+                return new ProxyConfig(
+                        new Proxy(Proxy.Type.HTTP, address), basicAuthHeader(uri.getRawUserInfo()));
             }
         } catch (IllegalArgumentException unreadable) {
-            // said below, without the value: it may have a password
+            // logged below without the value, which may contain a password
         }
         log.warn("{} is ignored: it must have the form http://HOST:PORT", name);
         return DIRECT;
     }
 
-    private static @Nullable String basic(@Nullable String user) {
+    private static @Nullable String basicAuthHeader(@Nullable String user) {
         if (user == null) {
             return null;
         }
-        // a plus is a plus here, unlike in forms
+        // unlike in form encoding, a plus sign is literal here
         String text = URLDecoder.decode(user.replace("+", "%2B"), StandardCharsets.UTF_8);
         return "Basic " + Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A request that signs in at the proxy on its way, if there is one that asks for it. */
+    /** Returns a request builder that includes the proxy credentials for the URI, if any. */
     public HttpRequest.Builder request(URI uri) {
         var request = HttpRequest.newBuilder(uri);
         credentials(uri).forEach(request::header);
         return request;
     }
 
-    /** Headers by which a request signs in at the proxy on its way. */
+    /** Returns the proxy authentication headers for the URI. */
     public Map<String, String> credentials(URI uri) {
-        String credentials = of(uri).credentials();
+        String credentials = proxyFor(uri).credentials();
         return credentials == null ? Map.of() : Map.of("Proxy-Authorization", credentials);
     }
 
-    /** Whether there is a proxy on the way. */
-    public boolean lead(URI uri) {
-        return of(uri).proxy() != Proxy.NO_PROXY;
+    /** Returns whether requests to the URI go through a proxy. */
+    public boolean usesProxy(URI uri) {
+        return proxyFor(uri).proxy() != Proxy.NO_PROXY;
     }
 
-    private ProxyConfig of(URI uri) {
+    private ProxyConfig proxyFor(URI uri) {
         boolean secure = "https".equals(uri.getScheme());
         int port = uri.getPort() >= 0 ? uri.getPort() : secure ? HTTPS : HTTP;
-        return uri.getHost() == null || exceptions.include(uri.getHost(), port)
+        return uri.getHost() == null || exceptions.bypassesProxy(uri.getHost(), port)
                 ? DIRECT
                 : secure ? https : http;
     }
 
     @Override
     public List<Proxy> select(URI uri) {
-        return List.of(of(uri).proxy());
+        return List.of(proxyFor(uri).proxy());
     }
 
-    /** The next request tries the same proxy: there is no other one. */
+    /** Does nothing, because there is no other proxy to fall back to. */
     @Override
     public void connectFailed(URI uri, SocketAddress address, IOException failure) {}
 }

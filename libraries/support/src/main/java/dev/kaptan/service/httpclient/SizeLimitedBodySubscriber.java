@@ -11,18 +11,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 
 /**
- * Collects a body and ends the connection as soon as it is too long: what {@code
- * BodyHandlers.limiting} does from Java 25 on.
+ * Collects a response body and closes the connection as soon as the body exceeds a limit.
+ * Equivalent to {@code BodyHandlers.limiting} in Java 25.
  */
 final class SizeLimitedBodySubscriber implements BodySubscriber<byte[]> {
     private final BodySubscriber<byte[]> bytes = BodySubscribers.ofByteArray();
-    private final long most;
-    private long left;
+    private final long maxBytes;
+    private long remaining;
     private @Nullable Subscription subscription;
 
-    SizeLimitedBodySubscriber(long most) {
-        this.most = most;
-        this.left = most;
+    SizeLimitedBodySubscriber(long maxBytes) {
+        this.maxBytes = maxBytes;
+        this.remaining = maxBytes;
     }
 
     @Override
@@ -38,18 +38,18 @@ final class SizeLimitedBodySubscriber implements BodySubscriber<byte[]> {
 
     @Override
     public void onNext(List<ByteBuffer> items) {
-        if (left < 0) {
+        if (remaining < 0) {
             return;
         }
-        left -= items.stream().mapToLong(ByteBuffer::remaining).sum();
-        if (left >= 0) {
+        remaining -= items.stream().mapToLong(ByteBuffer::remaining).sum();
+        if (remaining >= 0) {
             bytes.onNext(items);
             return;
         }
         if (subscription != null) {
             subscription.cancel();
         }
-        bytes.onError(new IOException("the body exceeds " + most + " bytes"));
+        bytes.onError(new IOException("the body exceeds " + maxBytes + " bytes"));
     }
 
     @Override
@@ -59,7 +59,7 @@ final class SizeLimitedBodySubscriber implements BodySubscriber<byte[]> {
 
     @Override
     public void onComplete() {
-        if (left >= 0) {
+        if (remaining >= 0) {
             bytes.onComplete();
         }
     }

@@ -1,4 +1,4 @@
-/** Calls of other people's servers; it never decides whom to trust. */
+/** Outbound HTTP calls to third-party servers. Trust decisions are made elsewhere. */
 @NullMarked
 package dev.kaptan.service.httpclient;
 

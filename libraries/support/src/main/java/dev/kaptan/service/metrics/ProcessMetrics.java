@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * The process as Go's Prometheus client describes it, which is what existing dashboards ask for.
- * Only where the system has /proc; elsewhere Micrometer's own meters must do.
+ * Exposes the process metrics of Go's Prometheus client, which existing dashboards query. Requires
+ * /proc; on other systems only Micrometer's own metrics are available.
  */
 public final class ProcessMetrics implements MeterBinder {
 
@@ -28,11 +28,11 @@ public final class ProcessMetrics implements MeterBinder {
         }
         gauge(registry, "process_resident_memory_bytes", "resident memory", "VmRSS:");
         gauge(registry, "process_virtual_memory_bytes", "virtual memory", "VmSize:");
-        Gauge.builder("process_open_fds", DESCRIPTORS, ProcessMetrics::entries)
+        Gauge.builder("process_open_fds", DESCRIPTORS, ProcessMetrics::countEntries)
                 .description("open file descriptors")
                 .register(registry);
         FunctionCounter.builder("process_cpu_seconds", this, each -> cpuSeconds())
-                .description("processor time taken")
+                .description("CPU time used")
                 .register(registry);
     }
 
@@ -52,7 +52,7 @@ public final class ProcessMetrics implements MeterBinder {
         }
     }
 
-    private static double entries(Path directory) {
+    private static double countEntries(Path directory) {
         try (var children = Files.list(directory)) {
             return children.count();
         } catch (IOException e) {

@@ -1,4 +1,4 @@
-/** Meters that every service has, under the names that dashboards know. */
+/** Metrics common to all services, under the names that existing dashboards use. */
 @NullMarked
 package dev.kaptan.service.metrics;
 

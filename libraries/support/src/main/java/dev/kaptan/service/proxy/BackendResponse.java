@@ -11,32 +11,33 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The answer of a server to a proxy (RFC 9112), its body yet to be read.
+ * A backend's response to a proxy (RFC 9112), with its body still unread.
  *
- * @param headers all of them, in their order
+ * @param headers all headers, in order
  */
 public record BackendResponse(int code, List<Map.Entry<String, String>> headers, InputStream body) {
 
-    /** From now on both sides speak another protocol. */
-    public static final int SWITCHING = 101;
+    /** Status 101: both sides switch to another protocol. */
+    public static final int SWITCHING_PROTOCOLS = 101;
 
-    private static final int LONGEST_HEAD = 32 * 1024;
+    private static final int MAX_HEAD_BYTES = 32 * 1024;
 
     public BackendResponse {
         headers = List.copyOf(headers);
     }
 
     /**
-     * Reads the head. Passes over interim answers, such as 100, that no client of ours asks for.
+     * Reads the status line and headers. Skips interim responses such as 100, which our clients
+     * never request.
      *
-     * @param method of the request: some have no body in their answer
+     * @param method the request method, since responses to some methods have no body
      */
     public static BackendResponse read(String method, InputStream in) throws IOException {
-        var answer = readOne(method, in);
-        while (answer.code < 200 && answer.code != SWITCHING) {
-            answer = readOne(method, in);
+        var response = readOne(method, in);
+        while (response.code < 200 && response.code != SWITCHING_PROTOCOLS) {
+            response = readOne(method, in);
         }
-        return answer;
+        return response;
     }
 
     private static BackendResponse readOne(String method, InputStream in) throws IOException {
@@ -49,11 +50,11 @@ public record BackendResponse(int code, List<Map.Entry<String, String>> headers,
                 headers.add(Map.entry(line.substring(0, colon), line.substring(colon + 1).strip()));
             }
         }
-        var answer = new BackendResponse(code, headers, in);
-        return new BackendResponse(code, headers, answer.body(method, in));
+        var response = new BackendResponse(code, headers, in);
+        return new BackendResponse(code, headers, response.body(method, in));
     }
 
-    /** The last value of a header, whose name may be in any case. */
+    /** Returns the last value of a header; the name is case-insensitive. */
     public @Nullable String header(String name) {
         return headers.reversed().stream()
                 .filter(header -> header.getKey().equalsIgnoreCase(name))
@@ -62,8 +63,8 @@ public record BackendResponse(int code, List<Map.Entry<String, String>> headers,
                 .orElse(null);
     }
 
-    /** Those that a proxy passes on. */
-    public List<Map.Entry<String, String>> passedOn() {
+    /** Returns the headers that a proxy forwards. */
+    public List<Map.Entry<String, String>> forwardedHeaders() {
         var own =
                 HopByHopHeaders.of(
                         headers.stream()
@@ -77,13 +78,13 @@ public record BackendResponse(int code, List<Map.Entry<String, String>> headers,
     private static int code(String line) throws IOException {
         var parts = line.split(" ", 3);
         if (parts.length < 2 || !parts[0].startsWith("HTTP/1.") || !parts[1].matches("\\d{3}")) {
-            throw new IOException("no HTTP answer: '" + line + "'");
+            throw new IOException("not an HTTP response: '" + line + "'");
         }
         return Integer.parseInt(parts[1]);
     }
 
     private InputStream body(String method, InputStream in) throws IOException {
-        if (code == SWITCHING) {
+        if (code == SWITCHING_PROTOCOLS) {
             return in;
         }
         if (method.equals("HEAD") || code < 200 || code == 204 || code == 304) {
@@ -96,14 +97,14 @@ public record BackendResponse(int code, List<Map.Entry<String, String>> headers,
         try {
             return length == null ? in : new FixedLengthBodyInputStream(in, Long.parseLong(length));
         } catch (NumberFormatException e) {
-            throw new IOException("no length: '" + length + "'", e);
+            throw new IOException("invalid Content-Length: '" + length + "'", e);
         }
     }
 
-    /** Reads lines of a bounded head, byte by byte off a buffer. */
+    /** Reads the lines of a size-limited response head, byte by byte from a buffered stream. */
     private static final class ResponseHeadReader {
         private final InputStream in;
-        private int left = LONGEST_HEAD;
+        private int left = MAX_HEAD_BYTES;
 
         ResponseHeadReader(InputStream in) {
             this.in = in;
@@ -116,7 +117,7 @@ public record BackendResponse(int code, List<Map.Entry<String, String>> headers,
                     throw new EOFException("the server closed the connection");
                 }
                 if (--left < 0) {
-                    throw new IOException("the answer has too long a head");
+                    throw new IOException("the response headers are too large");
                 }
                 if (c != '\r') {
                     line.append((char) c);

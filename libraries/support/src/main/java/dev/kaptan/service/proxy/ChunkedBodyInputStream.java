@@ -5,13 +5,17 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A body in chunks (RFC 9112 section 7.1); a read returns as soon as some of it is there. */
+/**
+ * Decodes a chunked body (RFC 9112 section 7.1). A read returns as soon as any data is available.
+ */
 final class ChunkedBodyInputStream extends FilterInputStream {
 
     private static final int END = -1;
 
-    /** Bytes left of the current chunk; 0 before each, {@link #END} behind the last. */
-    private long left;
+    /**
+     * The bytes remaining in the current chunk: 0 between chunks, {@link #END} after the last one.
+     */
+    private long remaining;
 
     private boolean first = true;
 
@@ -27,17 +31,17 @@ final class ChunkedBodyInputStream extends FilterInputStream {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-        if (left == 0) {
-            left = nextSize();
+        if (remaining == 0) {
+            remaining = nextSize();
         }
-        if (left == END) {
+        if (remaining == END) {
             return -1;
         }
-        int read = super.read(into, offset, (int) Math.min(left, length));
+        int read = super.read(into, offset, (int) Math.min(remaining, length));
         if (read < 0) {
             throw new EOFException("the body ended within a chunk");
         }
-        left -= read;
+        remaining -= read;
         return read;
     }
 
@@ -55,7 +59,7 @@ final class ChunkedBodyInputStream extends FilterInputStream {
                             16);
             return parsed == 0 ? END : parsed;
         } catch (NumberFormatException e) {
-            throw new IOException("no chunk size: '" + size + "'", e);
+            throw new IOException("invalid chunk size: '" + size + "'", e);
         }
     }
 

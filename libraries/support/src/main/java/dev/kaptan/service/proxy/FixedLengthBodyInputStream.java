@@ -5,14 +5,14 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A body of known length. */
+/** Reads an HTTP body of known length. */
 final class FixedLengthBodyInputStream extends FilterInputStream {
 
-    private long left;
+    private long remaining;
 
     FixedLengthBodyInputStream(InputStream in, long length) {
         super(in);
-        left = length;
+        remaining = length;
     }
 
     @Override
@@ -23,14 +23,14 @@ final class FixedLengthBodyInputStream extends FilterInputStream {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-        if (left == 0) {
+        if (remaining == 0) {
             return -1;
         }
-        int read = super.read(into, offset, (int) Math.min(left, length));
+        int read = super.read(into, offset, (int) Math.min(remaining, length));
         if (read < 0) {
-            throw new EOFException("the body ended " + left + " bytes early");
+            throw new EOFException("the body ended " + remaining + " bytes early");
         }
-        left -= read;
+        remaining -= read;
         return read;
     }
 }

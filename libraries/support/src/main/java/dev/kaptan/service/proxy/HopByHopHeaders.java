@@ -7,10 +7,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The headers that stay on their connection, so that no proxy passes them on (RFC 9110 section
- * 7.6.1).
+ * The hop-by-hop headers, which a proxy must not forward (RFC 9110 section 7.6.1).
  *
- * @param named by the header {@code Connection}, in lower case
+ * @param named the names listed in the {@code Connection} header, in lower case
  */
 public record HopByHopHeaders(List<String> named) {
 

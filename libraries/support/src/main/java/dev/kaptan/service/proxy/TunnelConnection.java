@@ -21,52 +21,51 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
 /**
- * Takes over the connection of an upgraded client and joins it with that of a server: bytes go
- * through both ways as they come, so that frames, close codes and the half-close of Kubernetes'
- * streams stay exactly as each side wrote them. The end of either side is the end of both, as a
- * WebSocket has no half-closed connection.
+ * Takes over an upgraded client connection and tunnels it to a backend. Bytes are copied unchanged
+ * in both directions, which preserves frames, close codes and the half-close of Kubernetes streams.
+ * When either side closes, both are closed, because WebSocket has no half-closed state.
  */
 public final class TunnelConnection extends AbstractConnection implements Connection.UpgradeTo {
 
     private static final Logger log = LoggerFactory.getLogger(TunnelConnection.class);
     private static final int BUFFER_BYTES = 16 * 1024;
 
-    private final Backend server;
+    private final Backend backend;
     private final Semaphore readable = new Semaphore(0);
 
-    /** What the client sent right behind its handshake. */
-    private ByteBuffer early = BufferUtil.EMPTY_BUFFER;
+    /** Bytes that the client sent directly after its handshake. */
+    private ByteBuffer prefetched = BufferUtil.EMPTY_BUFFER;
 
-    /** The other side. */
+    /** The backend side of the tunnel. */
     public interface Backend {
 
         InputStream in() throws IOException;
 
         OutputStream out() throws IOException;
 
-        /** The client has gone, or the server itself; may be called more than once. */
+        /** Called when the client or the backend has disconnected; may be called more than once. */
         void end();
     }
 
-    /** Begins when Jetty has written the answer 101 to a request of HTTP/1.1. */
-    public static void begin(Request request, Backend server) {
+    /** Starts the tunnel once Jetty has written the 101 response to an HTTP/1.1 request. */
+    public static void begin(Request request, Backend backend) {
         var connection = request.getConnectionMetaData();
         request.setAttribute(
                 HttpStream.UPGRADE_CONNECTION_ATTRIBUTE,
                 new TunnelConnection(
                         connection.getConnection().getEndPoint(),
                         connection.getConnector().getExecutor(),
-                        server));
+                        backend));
     }
 
-    private TunnelConnection(EndPoint client, Executor executor, Backend server) {
+    private TunnelConnection(EndPoint client, Executor executor, Backend backend) {
         super(client, executor);
-        this.server = server;
+        this.backend = backend;
     }
 
     @Override
     public void onUpgradeTo(ByteBuffer alreadyRead) {
-        early = BufferUtil.copy(alreadyRead);
+        prefetched = BufferUtil.copy(alreadyRead);
     }
 
     @Override
@@ -91,7 +90,7 @@ public final class TunnelConnection extends AbstractConnection implements Connec
     @Override
     public void onClose(Throwable cause) {
         super.onClose(cause);
-        server.end();
+        backend.end();
     }
 
     private void run(CopyTask copy) {
@@ -107,8 +106,8 @@ public final class TunnelConnection extends AbstractConnection implements Connec
     }
 
     private void copyToServer() throws IOException, InterruptedException {
-        var out = server.out();
-        out.write(BufferUtil.toArray(early));
+        var out = backend.out();
+        out.write(BufferUtil.toArray(prefetched));
         out.flush();
         var buffer = BufferUtil.allocate(BUFFER_BYTES);
         for (int read = getEndPoint().fill(buffer); read >= 0; read = getEndPoint().fill(buffer)) {
@@ -124,7 +123,7 @@ public final class TunnelConnection extends AbstractConnection implements Connec
     }
 
     private void copyToClient() throws IOException, InterruptedException, ExecutionException {
-        var in = server.in();
+        var in = backend.in();
         var buffer = new byte[BUFFER_BYTES];
         for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
             var written = new Callback.Completable();

@@ -1,4 +1,4 @@
-/** What servers share that pass requests on to others by HTTP/1.1. */
+/** Code shared by servers that proxy requests over HTTP/1.1. */
 @NullMarked
 package dev.kaptan.service.proxy;
 

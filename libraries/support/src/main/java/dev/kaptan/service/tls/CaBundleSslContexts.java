@@ -16,16 +16,16 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Makes TLS contexts for clients that users give the authorities of a server as text. */
+/** Creates client TLS contexts from user-supplied PEM CA bundles. */
 public final class CaBundleSslContexts {
 
     private CaBundleSslContexts() {}
 
     /**
-     * For a server that is known by name, whatever its address is.
+     * Creates a context that verifies the server by name, regardless of its address.
      *
-     * @param authorities PEM certificates; empty for those that the JVM trusts
-     * @throws IllegalArgumentException where the authorities cannot be read
+     * @param authorities PEM CA certificates; empty for the JVM's trust store
+     * @throws IllegalArgumentException if the certificates cannot be parsed
      */
     public static SSLContext forServer(String name, String authorities) {
         try {
@@ -34,7 +34,9 @@ public final class CaBundleSslContexts {
             var trust = (X509ExtendedTrustManager) factory.getTrustManagers()[0];
             var context = SSLContext.getInstance("TLS");
             context.init(
-                    null, new TrustManager[] {new ServerNameTrustManager(trust, name)}, new SecureRandom());
+                    null,
+                    new TrustManager[] {new ServerNameTrustManager(trust, name)},
+                    new SecureRandom());
             return context;
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalArgumentException(

@@ -8,19 +8,19 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * Takes every certificate of a server: for probes, where users say so, and where an answer proves
- * itself.
+ * Accepts any server certificate. Used for probes, when users disable verification, and when the
+ * response is verified by other means.
  */
 public final class InsecureTrustManager extends ServerOnlyTrustManager {
 
-    /** For clients that show no certificate of their own. */
+    /** Returns a context for clients that present no client certificate. */
     public static SSLContext context() {
         try {
             var context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {new InsecureTrustManager()}, new SecureRandom());
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM offers no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 

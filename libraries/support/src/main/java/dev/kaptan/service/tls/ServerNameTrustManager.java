@@ -9,8 +9,8 @@ import java.util.Locale;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts a server whose certificate carries a name, whatever address it is reached at: webhooks and
- * extension servers behind a Service are called at the address of a Pod.
+ * Verifies a server certificate against a fixed name instead of the connection's address. Webhooks
+ * and extension API servers behind a Service are called at a Pod's IP.
  */
 public final class ServerNameTrustManager extends ServerOnlyTrustManager {
 
@@ -45,7 +45,7 @@ public final class ServerNameTrustManager extends ServerOnlyTrustManager {
         }
     }
 
-    /** A wildcard stands for one label, the first. */
+    /** A wildcard matches only the first label. */
     private boolean matches(String pattern) {
         int dot = name.indexOf('.');
         return pattern.equals(name)

@@ -7,12 +7,15 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Decides on the certificates of servers alone, the same way for every kind of connection. */
+/**
+ * Base class for trust managers that verify only server certificates, in the same way for every
+ * connection type.
+ */
 public abstract class ServerOnlyTrustManager extends X509ExtendedTrustManager {
 
     /**
      * @param type the key exchange, as JSSE names it
-     * @throws CertificateException where the server is not trusted
+     * @throws CertificateException if the server is not trusted
      */
     protected abstract void verify(X509Certificate[] chain, String type)
             throws CertificateException;
@@ -38,7 +41,7 @@ public abstract class ServerOnlyTrustManager extends X509ExtendedTrustManager {
     @Override
     public final void checkClientTrusted(X509Certificate[] chain, String type)
             throws CertificateException {
-        throw new CertificateException("this is for clients only");
+        throw new CertificateException("client certificates are not supported");
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** Whom a client trusts to be the server that it wants; it reads no files. */
+/** Client-side verification of TLS server certificates. This package reads no files. */
 @NullMarked
 package dev.kaptan.service.tls;
 

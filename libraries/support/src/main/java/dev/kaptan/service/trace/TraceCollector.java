@@ -12,21 +12,22 @@ import java.net.URI;
 import java.util.Map;
 
 /**
- * A server that takes OTLP over HTTP.
+ * A trace collector that accepts OTLP over HTTP.
  *
- * @param proxies on the way to it
+ * @param proxies the proxy settings for reaching it
  */
 public record TraceCollector(URI endpoint, ProxyEnvironment proxies) {
 
-    /** With the proxies of this process. */
+    /** Uses the proxy settings of this process. */
     public TraceCollector(String endpoint) {
-        this(URI.create(endpoint), ProxyEnvironment.OF_PROCESS);
+        this(URI.create(endpoint), ProxyEnvironment.FROM_PROCESS_ENV);
     }
 
     /**
-     * An SDK that sends traces there, and nothing else. OpenTelemetry's own variables hold, too.
+     * Returns a builder for an SDK that exports only traces to this collector. OpenTelemetry's
+     * environment variables also apply.
      *
-     * @param service whose name the traces carry
+     * @param service the service name in the traces
      */
     public AutoConfiguredOpenTelemetrySdkBuilder sdk(String service) {
         return AutoConfiguredOpenTelemetrySdk.builder()
@@ -42,7 +43,7 @@ public record TraceCollector(URI endpoint, ProxyEnvironment proxies) {
     }
 
     private SpanExporter throughProxy(SpanExporter exporter) {
-        if (!(exporter instanceof OtlpHttpSpanExporter direct) || !proxies.lead(endpoint)) {
+        if (!(exporter instanceof OtlpHttpSpanExporter direct) || !proxies.usesProxy(endpoint)) {
             return exporter;
         }
         var builder = direct.toBuilder().setProxy(ProxyOptions.create(proxies));

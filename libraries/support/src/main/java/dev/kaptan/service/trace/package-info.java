@@ -1,4 +1,4 @@
-/** Sends traces to a collector; it never decides what is traced. */
+/** Exports traces to a collector. What is traced is decided elsewhere. */
 @NullMarked
 package dev.kaptan.service.trace;
 

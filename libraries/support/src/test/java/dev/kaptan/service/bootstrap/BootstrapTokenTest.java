@@ -6,9 +6,12 @@ import org.junit.jupiter.api.Test;
 
 class BootstrapTokenTest {
 
-    /** What upstream's cluster-bootstrap writes for the same token and text. */
+    /**
+     * The expected value is what upstream's cluster-bootstrap produces for the same token and
+     * content.
+     */
     @Test
-    void signsAsUpstreamDoes() {
+    void signatureMatchesUpstream() {
         assertThat(
                         new BootstrapToken("joshua", "my voice is my passcode")
                                 .sign(
@@ -19,7 +22,7 @@ class BootstrapTokenTest {
     }
 
     @Test
-    void readsOnlyTheFormOfTokens() {
+    void parsesOnlyWellFormedTokens() {
         assertThat(BootstrapToken.parse("abcdef.0123456789abcdef"))
                 .isEqualTo(new BootstrapToken("abcdef", "0123456789abcdef"));
         assertThat(BootstrapToken.parse("abcdef.0123456789abcdef ")).isNull();

@@ -39,11 +39,11 @@ class CertificateSubjectTest {
     }
 
     private static CertificateSubject subject(String name) throws Exception {
-        return request(new X500Name(name)).named();
+        return request(new X500Name(name)).identity();
     }
 
     @Test
-    void findsEveryNameAlsoWithinOnePart() throws Exception {
+    void findsAllNamesIncludingInMultiValuedRdns() throws Exception {
         var ann = subject("O=dev,O=ops,CN=ann\\, or \\#1");
         assertThat(ann.user()).isEqualTo("ann, or #1");
         assertThat(ann.organizations()).containsExactly("dev", "ops");
@@ -52,15 +52,17 @@ class CertificateSubjectTest {
     }
 
     @Test
-    void severalNamesNameNobody() throws Exception {
+    void multipleCommonNamesIdentifyNoUser() throws Exception {
         assertThat(subject("CN=a,O=dev,CN=b").user()).isNull();
         assertThat(subject("CN=a+CN=b").user()).isNull();
         assertThat(subject("O=dev").user()).isNull();
     }
 
-    /** The JDK reads the bytes of a UniversalString as UTF-8, others in fours. */
+    /**
+     * The JDK decodes a UniversalString as UTF-8; other programs decode four bytes per character.
+     */
     @Test
-    void requestsHaveTextThatAllProgramsReadAlike() throws Exception {
+    void rejectsAmbiguousStringEncodings() throws Exception {
         byte[] masters = "system:masters".getBytes(StandardCharsets.US_ASCII);
         for (ASN1Encodable group :
                 List.of(new DERUniversalString(masters), new DERBMPString("system:masters"))) {
@@ -72,7 +74,7 @@ class CertificateSubjectTest {
         for (ASN1Encodable group :
                 List.of(new DERUTF8String("dev"), new DERPrintableString("dev"))) {
             var name = new X500NameBuilder().addRDN(BCStyle.O, group).build();
-            assertThat(request(name).named().organizations()).containsExactly("dev");
+            assertThat(request(name).identity().organizations()).containsExactly("dev");
         }
     }
 }

@@ -10,13 +10,14 @@ class BlockingIoThreadsTest {
 
     @ParameterizedTest
     @CsvSource({"21.0.9, false", "23.0.2, false", "24, true", "25.0.3, true"})
-    void areVirtualWhereWaitingCostsNoProcessor(String java, boolean virtual) {
-        assertThat(BlockingIoThreads.virtualOn(Runtime.Version.parse(java))).isEqualTo(virtual);
+    void areVirtualOnJavaVersionsWithoutPinning(String java, boolean virtual) {
+        assertThat(BlockingIoThreads.usesVirtualThreads(Runtime.Version.parse(java)))
+                .isEqualTo(virtual);
     }
 
     @ParameterizedTest
     @CsvSource({"false", "true"})
-    void keepNoJvmFromEnding(boolean virtual) {
+    void areDaemonThreads(boolean virtual) {
         var thread = BlockingIoThreads.builder(virtual).name("one").unstarted(() -> {});
         assertThat(thread.isDaemon()).isTrue();
         assertThat(thread.isVirtual()).isEqualTo(virtual);

@@ -69,12 +69,12 @@ class CoalescedCallTest {
         assertThat(call.get()).isEqualTo(2);
     }
 
-    /** A call answers with its number, which tells when it began. */
+    /** Each call returns its sequence number, which shows when it started. */
     @Test
-    void noAnswerIsOlderThanItsQuestion() {
+    void neverReturnsTheResultOfAnEarlierCall() {
         long seed = Long.getLong("kaptan.seed", System.nanoTime());
         var random = new SplittableRandom(seed);
-        record Joined(CompletableFuture<Long> answer, int latestBefore) {}
+        record Joined(CompletableFuture<Long> response, int latestBefore) {}
         var joined = new ArrayList<Joined>();
         for (int step = 0; step < 2_000; step++) {
             int latest = calls.size() - 1;
@@ -93,11 +93,11 @@ class CoalescedCallTest {
         assertThat(joined)
                 .as("seed %d", seed)
                 .allSatisfy(each ->
-                        assertThat(each.answer().resultNow()).isGreaterThan(each.latestBefore()));
+                        assertThat(each.response().resultNow()).isGreaterThan(each.latestBefore()));
     }
 
     @Test
-    void blockingCallsOfManyThreadsNeverOverlapAndNeverAnswerFromThePast() throws Exception {
+    void blockingCallsNeverOverlapOrReturnStaleResults() throws Exception {
         var clock = new AtomicInteger();
         var running = new AtomicInteger();
         var overlaps = new AtomicInteger();

@@ -12,19 +12,19 @@ class ScopedThreadLocalTest {
     private final ScopedThreadLocal<String> scoped = new ScopedThreadLocal<>();
 
     @Test
-    void theInnermostCallsValueCounts() {
+    void theInnermostValueWins() {
         assertThat(scoped.get()).isNull();
         String seen =
-                scoped.during(
-                        "a", () -> scoped.get() + scoped.during("b", scoped::get) + scoped.get());
+                scoped.callWith(
+                        "a", () -> scoped.get() + scoped.callWith("b", scoped::get) + scoped.get());
         assertThat(seen).isEqualTo("aba");
         assertThat(scoped.get()).isNull();
     }
 
     @Test
-    void aCallThatFailsLeavesNothingBehind() {
+    void unbindsTheValueWhenTheCallFails() {
         assertThatThrownBy(() ->
-                        scoped.during(
+                        scoped.callWith(
                                 "a",
                                 () -> {
                                     throw new IllegalStateException("on purpose");
@@ -34,8 +34,8 @@ class ScopedThreadLocalTest {
     }
 
     @Test
-    void noOtherThreadSeesIt() {
-        String seen = scoped.during("a", () -> CompletableFuture.supplyAsync(scoped::get).join());
+    void isInvisibleToOtherThreads() {
+        String seen = scoped.callWith("a", () -> CompletableFuture.supplyAsync(scoped::get).join());
         assertThat(seen).isNull();
     }
 }

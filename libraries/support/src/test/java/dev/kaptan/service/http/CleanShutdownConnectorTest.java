@@ -23,11 +23,11 @@ class CleanShutdownConnectorTest {
     private static final int LONG_MILLIS = 60_000;
 
     /**
-     * Clients come one after the other, so that one of them often meets the very moment. Jetty's
-     * own connector left 63 waiting in 94 rounds.
+     * Clients connect continuously, so one often arrives just as the connector stops. Jetty's own
+     * connector left 63 hanging in 94 rounds.
      */
     @Test
-    void noClientWaitsForAConnectorThatStops() throws Exception {
+    void noClientHangsWhenTheConnectorStops() throws Exception {
         for (int i = 0; i < ROUNDS; i++) {
             var server = new Server(RequestThreadPools.unbounded("test"));
             var connector = new CleanShutdownConnector(server, new HttpConnectionFactory());
@@ -41,7 +41,7 @@ class CleanShutdownConnectorTest {
             begun.await();
             connector.stop();
             coming.join();
-            assertAllLeft(clients);
+            assertAllDisconnected(clients);
             server.stop();
         }
     }
@@ -52,16 +52,16 @@ class CleanShutdownConnectorTest {
                 clients.add(new Socket(InetAddress.getLoopbackAddress(), port));
                 begun.countDown();
             }
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             // The connector has stopped.
         }
     }
 
     /**
-     * Each client begins a request, as real ones do. The kernel can drop a connection whose
-     * handshake crosses the closing of the port, and resets it only when data comes.
+     * Each client starts a request, as real clients do. The kernel can drop a connection whose
+     * handshake races with the port closing, and resets it only when data arrives.
      */
-    private static void assertAllLeft(List<Socket> clients) throws IOException {
+    private static void assertAllDisconnected(List<Socket> clients) throws IOException {
         for (var client : clients) {
             try (client) {
                 client.setSoTimeout(LONG_MILLIS);
@@ -70,7 +70,7 @@ class CleanShutdownConnectorTest {
             } catch (SocketTimeoutException waiting) {
                 throw new AssertionError("a client waits for ever", waiting);
             } catch (IOException reset) {
-                // That tells it, too.
+                // A reset also notifies the client.
             }
         }
     }

@@ -22,10 +22,10 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.Semaphore;
 
-/** What a client reads byte by byte. */
+/** Verifies the exact bytes that a client reads. */
 class CompleteChunkConnectionFactoryTest {
 
-    private static final int PATIENCE_MS = 60_000;
+    private static final int TIMEOUT_MS = 60_000;
 
     private final Server server = new Server();
     private final ServerConnector connector = connector();
@@ -80,17 +80,17 @@ class CompleteChunkConnectionFactoryTest {
         return text.toString();
     }
 
-    private static void ask(Socket socket, String method, String path) throws IOException {
+    private static void sendRequest(Socket socket, String method, String path) throws IOException {
         var request = method + " " + path + " HTTP/1.1\r\nHost: a\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(US_ASCII));
     }
 
     @Test
-    void aChunkEndsBeforeThereIsAnother() throws Exception {
+    void terminatesAChunkBeforeTheNextIsWritten() throws Exception {
         try (var socket = new Socket(connector.getHost(), connector.getLocalPort())) {
-            socket.setSoTimeout(PATIENCE_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
             for (int i = 0; i < 2; i++) {
-                ask(socket, "GET", "/one/three/x");
+                sendRequest(socket, "GET", "/one/three/x");
                 next.release();
                 assertThat(read(socket, "\r\n\r\n")).contains("Transfer-Encoding: chunked");
                 assertThat(read(socket, "one\r\n")).isEqualTo("3\r\none\r\n");
@@ -100,10 +100,10 @@ class CompleteChunkConnectionFactoryTest {
                 assertThat(read(socket, "0\r\n\r\n")).isEqualTo("1\r\nx\r\n0\r\n\r\n");
             }
             next.release(2);
-            ask(socket, "HEAD", "/a/b");
+            sendRequest(socket, "HEAD", "/a/b");
             assertThat(read(socket, "\r\n\r\n")).startsWith("HTTP/1.1 200 ");
             next.release();
-            ask(socket, "GET", "/last");
+            sendRequest(socket, "GET", "/last");
             assertThat(read(socket, "0\r\n\r\n")).endsWith("\r\n\r\n4\r\nlast\r\n0\r\n\r\n");
         }
     }

@@ -40,7 +40,7 @@ class SecondaryAddressListenerTest {
 
             connector.close();
 
-            assertThatThrownBy(() -> awaitRefusal(port)).isInstanceOf(ConnectException.class);
+            assertThatThrownBy(() -> awaitRejection(port)).isInstanceOf(ConnectException.class);
         } finally {
             server.stop();
         }
@@ -59,7 +59,7 @@ class SecondaryAddressListenerTest {
     }
 
     /** The JDK releases the socket when the accepting thread has noticed the close. */
-    private static void awaitRefusal(int port) throws IOException, InterruptedException {
+    private static void awaitRejection(int port) throws IOException, InterruptedException {
         while (true) {
             new Socket(SECOND, port).close();
             Thread.sleep(20);

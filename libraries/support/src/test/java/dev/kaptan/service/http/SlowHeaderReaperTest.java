@@ -29,9 +29,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 class SlowHeaderReaperTest {
 
-    private static final String WHOLE = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";
+    private static final String COMPLETE_REQUEST = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";
 
-    /** Fails at the first look: the next ones must come all the same. */
+    /** Fails the first scan, to verify that later scans still run. */
     private static final class FailingConnector extends ServerConnector {
 
         private final AtomicBoolean failed = new AtomicBoolean();
@@ -76,12 +76,12 @@ class SlowHeaderReaperTest {
         loadClasses();
     }
 
-    /** The first request takes long on a busy machine, and may be cut for that. */
+    /** Warms up the server. The first request is slow on a busy host and may time out. */
     private void loadClasses() {
         try (var first = send("GET / HTTP/1.0\r\n\r\n")) {
             first.getInputStream().readAllBytes();
         } catch (IOException cut) {
-            // The next one finds the classes all the same.
+            // The classes are loaded either way.
         }
     }
 
@@ -102,7 +102,7 @@ class SlowHeaderReaperTest {
         socket.getOutputStream().write(text.getBytes(US_ASCII));
     }
 
-    private static void readAnswer(Socket socket) throws IOException {
+    private static void readResponse(Socket socket) throws IOException {
         int read = socket.getInputStream().read();
         while (read != '!') {
             assertThat(read).isNotNegative();
@@ -119,11 +119,11 @@ class SlowHeaderReaperTest {
     }
 
     @Test
-    void clientsThatNeverFinishTheirHeadersAreCut() throws Exception {
+    void disconnectsClientsThatNeverFinishTheirHeaders() throws Exception {
         try (var silent = send("");
                 var slow = send("GET / HTTP/1.1\r\nHo");
-                var second = send(WHOLE)) {
-            readAnswer(second);
+                var second = send(COMPLETE_REQUEST)) {
+            readResponse(second);
             write(second, "GET / HTTP/1.1\r\n");
             awaitEnd(silent);
             awaitEnd(slow);
@@ -131,9 +131,12 @@ class SlowHeaderReaperTest {
         }
     }
 
-    /** WebSockets and long answers, however many, are no reason to send new clients away. */
+    /**
+     * WebSockets and long responses must not cause new clients to be rejected, however many there
+     * are.
+     */
     @Test
-    void busyConnectionsTakeNoRoomFromNewOnes() throws Exception {
+    void activeConnectionsDoNotCountTowardsTheLimit() throws Exception {
         var small = new ServerConnector(server);
         small.addBean(new SlowHeaderReaper(small, Duration.ofMinutes(5), 8));
         server.addConnector(small);
@@ -149,7 +152,7 @@ class SlowHeaderReaperTest {
             }
             released.countDown();
             for (var socket : busy) {
-                readAnswer(socket);
+                readResponse(socket);
             }
         } finally {
             for (var socket : busy) {
@@ -159,23 +162,26 @@ class SlowHeaderReaperTest {
         }
     }
 
-    /** Ones that come later are cut first, so that time passes without a clock. */
+    /**
+     * Waits for later connections to time out, which shows that the timeout has elapsed without
+     * using a clock.
+     */
     @Test
-    void requestsThatAreThereTakeAsLongAsTheyLike() throws Exception {
-        try (var idle = send(WHOLE);
+    void completeRequestsHaveNoTimeLimit() throws Exception {
+        try (var idle = send(COMPLETE_REQUEST);
                 var late = send("GET /late HTTP/1.1\r\nHost: a\r\n\r\n");
                 var upload = send("POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\n1")) {
-            readAnswer(idle);
+            readResponse(idle);
             for (int i = 0; i < 2; i++) {
                 try (var silent = send("")) {
                     awaitEnd(silent);
                 }
             }
-            write(idle, WHOLE);
-            readAnswer(idle);
+            write(idle, COMPLETE_REQUEST);
+            readResponse(idle);
             released.countDown();
-            readAnswer(late);
-            readAnswer(upload);
+            readResponse(late);
+            readResponse(upload);
         }
     }
 }

@@ -24,7 +24,7 @@ class BoundedHttpCallTest {
 
     private HttpServer server;
 
-    /** It answers with as many kilobytes as the path says, in chunks. */
+    /** Starts a server that sends a chunked response of as many kilobytes as the path specifies. */
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -58,14 +58,14 @@ class BoundedHttpCallTest {
     }
 
     @Test
-    void aBodyMayBeAsLongAsAllowed() throws Exception {
+    void acceptsABodyAtTheLimit() throws Exception {
         assertThat(get("/0").body()).isEmpty();
         assertThat(get("/3").body()).hasSize(3 * CHUNK);
     }
 
     /** The server would send two gigabytes. */
     @Test
-    void aLongerBodyIsNotReadToItsEnd() {
+    void stopsReadingABodyOverTheLimit() {
         assertThatThrownBy(() -> get("/2000000"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("the body exceeds 3000 bytes");

@@ -18,7 +18,7 @@ class ProxyEnvironmentTest {
 
     private static boolean isDirect(String exceptions, String url) {
         var environment = Map.of("HTTPS_PROXY", PROXY, "HTTP_PROXY", PROXY, "NO_PROXY", exceptions);
-        return !new ProxyEnvironment(environment).lead(URI.create(url));
+        return !new ProxyEnvironment(environment).usesProxy(URI.create(url));
     }
 
     private static Proxy proxy(Map<String, String> environment, String url) {
@@ -30,7 +30,7 @@ class ProxyEnvironmentTest {
     }
 
     @Test
-    void eachSchemeHasItsOwn() {
+    void selectsTheProxyByScheme() {
         var both = Map.of("HTTPS_PROXY", PROXY, "http_proxy", "plain.test");
         assertThat(proxy(both, "https://login.test")).isEqualTo(http("proxy.test", 3128));
         assertThat(proxy(both, "http://login.test")).isEqualTo(http("plain.test", 80));
@@ -52,11 +52,11 @@ class ProxyEnvironmentTest {
                 "https://192.168.1.2",
                 "https://[fd00::1]"
             })
-    void neverStandsBeforeLoopbackOrTheCluster(String url) {
+    void neverProxiesLoopbackOrClusterAddresses(String url) {
         assertThat(isDirect("", url)).isTrue();
     }
 
-    /** As Go's httpproxy decides, whose table of tests has most of these. */
+    /** Matches Go's httpproxy, whose tests contain most of these cases. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -83,13 +83,14 @@ class ProxyEnvironmentTest {
                 "[2001:db8::1]:443       | https://[2001:db8::1]     | true",
                 "2001:db8::1             | https://[2001:db8::2]     | false"
             })
-    void exceptionsAreThoseOfOtherPrograms(String exceptions, String url, boolean direct) {
+    void interpretsNoProxyLikeOtherPrograms(String exceptions, String url, boolean direct) {
         assertThat(isDirect(exceptions == null ? "" : exceptions, url)).isEqualTo(direct);
     }
 
     @Test
-    void signsInWhereTheProxyAsksForIt() {
-        var proxies = new ProxyEnvironment(Map.of("HTTPS_PROXY", "http://me:p%40ss+1@proxy.test:1"));
+    void sendsProxyCredentialsWhenConfigured() {
+        var proxies =
+                new ProxyEnvironment(Map.of("HTTPS_PROXY", "http://me:p%40ss+1@proxy.test:1"));
         var credentials = proxies.credentials(URI.create("https://login.test"));
         // me:p@ss+1
         assertThat(credentials).containsEntry("Proxy-Authorization", "Basic bWU6cEBzcysx");
@@ -101,7 +102,7 @@ class ProxyEnvironmentTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"socks5://proxy.test:1", "https://proxy.test:1", "http://a b", "http:/a"})
-    void whatIsNoSuchProxyIsLeftOut(String value) {
+    void ignoresInvalidProxyUrls(String value) {
         assertThat(proxy(Map.of("HTTPS_PROXY", value), "https://login.test"))
                 .isEqualTo(Proxy.NO_PROXY);
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.service.trace;
 
-import dev.kaptan.service.httpclient.ProxyEnvironment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.service.httpclient.ProxyEnvironment;
 
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 class TraceCollectorTest {
 
     @Test
-    void isReachedThroughTheProxyOfACompany() throws Exception {
+    void exportsThroughAnHttpProxy() throws Exception {
         var seen = new ConcurrentLinkedQueue<String>();
         var proxy =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -34,19 +34,19 @@ class TraceCollectorTest {
         proxy.start();
         var url = "http://me:secret@127.0.0.1:" + proxy.getAddress().getPort();
         var endpoint = URI.create("http://traces.example.test:4318/v1/traces");
-        var collector = new TraceCollector(endpoint, new ProxyEnvironment(Map.of("HTTP_PROXY", url)));
-        // A busy machine may need more than the usual ten seconds for its first call.
-        var patience =
-                Map.of("otel.exporter.otlp.timeout", "60s", "otel.bsp.export.timeout", "60s");
+        var collector =
+                new TraceCollector(endpoint, new ProxyEnvironment(Map.of("HTTP_PROXY", url)));
+        // On a busy host, the first call may take longer than the default ten seconds.
+        var timeout = Map.of("otel.exporter.otlp.timeout", "60s", "otel.bsp.export.timeout", "60s");
         try (var sdk =
                 collector
                         .sdk("kaptan-test")
-                        .addPropertiesSupplier(() -> patience)
+                        .addPropertiesSupplier(() -> timeout)
                         .build()
                         .getOpenTelemetrySdk()) {
             sdk.getTracer("test").spanBuilder("a").startSpan().end();
             sdk.getSdkTracerProvider().forceFlush().join(1, TimeUnit.MINUTES);
-            // me:secret; a call without an answer is made again
+            // me:secret; a call that gets no response is retried
             assertThat(seen).containsOnly(endpoint + " Basic bWU6c2VjcmV0");
         } finally {
             proxy.stop(0);

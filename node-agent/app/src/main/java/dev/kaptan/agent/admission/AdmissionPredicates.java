@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Finds what keeps a Pod from running on its node. Pure; the order and the words are those of the
- * kubelet's {@code predicateAdmitHandler} in 1.36.
+ * Finds the reasons a Pod cannot run on its node. Has no side effects; the order and messages match
+ * the kubelet's {@code predicateAdmitHandler} in 1.36.
  */
 final class AdmissionPredicates {
     static final String PODS = "pods";
@@ -36,7 +36,7 @@ final class AdmissionPredicates {
         this.others = others;
     }
 
-    /** The first one is what users are told; empty for a Pod that may run. */
+    /** Returns all failures, or none if the Pod may run. The first one is reported to users. */
     static List<PredicateFailure> of(Pod pod, Node node, Collection<AdmittedPod> others) {
         return new AdmissionPredicates(pod, node, others).find();
     }
@@ -46,19 +46,19 @@ final class AdmissionPredicates {
         if (unsupported != null) {
             return List.of(unsupported);
         }
-        var found = new ArrayList<PredicateFailure>(shortages());
+        var found = new ArrayList<PredicateFailure>(insufficientResources());
         if (!NodeSelectors.match(pod.getSpec(), node)) {
             found.add(
                     new NodeMismatch(
                             "NodeAffinity", "node(s) didn't match Pod's node affinity/selector"));
         }
-        if (portIsTaken()) {
+        if (hasPortConflict()) {
             found.add(
                     new NodeMismatch(
                             "NodePorts",
                             "node(s) didn't have free ports for the requested pod ports"));
         }
-        if (!PodAccessors.isStatic(pod) && mustLeave()) {
+        if (!PodAccessors.isStatic(pod) && hasUntoleratedTaint()) {
             found.add(
                     new NodeMismatch(
                             "TaintToleration", "node(s) had taints that the pod didn't tolerate"));
@@ -88,38 +88,40 @@ final class AdmissionPredicates {
                 : null;
     }
 
-    private List<InsufficientResource> shortages() {
+    private List<InsufficientResource> insufficientResources() {
         var capacity = ResourceAmounts.of(node.getStatus().getAllocatable());
         var wants = PodRequests.of(pod);
         var names = new ArrayList<>(List.of(PODS, "cpu", "memory", "ephemeral-storage"));
         names.addAll(new TreeSet<>(wants.others().keySet()));
         var found = new ArrayList<InsufficientResource>();
         for (var name : names) {
-            long wanted = name.equals(PODS) ? 1 : wants.of(name);
+            long desired = name.equals(PODS) ? 1 : wants.of(name);
             long used = others.stream().mapToLong(other -> other.amount(name)).sum();
-            // Those that the node does not have are resources of the whole cluster, as upstream.
-            boolean foreign = ResourceAmounts.isExtended(name) && !capacity.others().containsKey(name);
-            if (wanted > 0 && !foreign && wanted > capacity.of(name) - used) {
-                found.add(new InsufficientResource(name, wanted, used, capacity.of(name)));
+            // As upstream, extended resources that the node lacks are treated as cluster-level
+            // resources.
+            boolean foreign =
+                    ResourceAmounts.isExtended(name) && !capacity.others().containsKey(name);
+            if (desired > 0 && !foreign && desired > capacity.of(name) - used) {
+                found.add(new InsufficientResource(name, desired, used, capacity.of(name)));
             }
         }
         return found;
     }
 
-    private boolean portIsTaken() {
-        var wanted = HostPort.of(pod);
-        return !wanted.isEmpty()
+    private boolean hasPortConflict() {
+        var desired = HostPort.of(pod);
+        return !desired.isEmpty()
                 && others.stream()
                         .flatMap(other -> HostPort.of(other.pod()).stream())
-                        .anyMatch(taken -> wanted.stream().anyMatch(taken::conflictsWith));
+                        .anyMatch(taken -> desired.stream().anyMatch(taken::conflictsWith));
     }
 
-    /** The kubelet minds only taints that would have the Pod leave again. */
-    private boolean mustLeave() {
+    /** The kubelet checks only NoExecute taints, which would evict the Pod again. */
+    private boolean hasUntoleratedTaint() {
         return node.getSpec() != null
                 && node.getSpec().getTaints().stream()
                         .filter(taint -> "NoExecute".equals(taint.getEffect()))
-                        .anyMatch(
-                                taint -> !Tolerations.cover(pod.getSpec().getTolerations(), taint));
+                        .anyMatch(taint ->
+                                !Tolerations.anyTolerates(pod.getSpec().getTolerations(), taint));
     }
 }

@@ -5,14 +5,14 @@ import dev.kaptan.agent.spec.ResourceAmounts;
 import io.fabric8.kubernetes.api.model.Pod;
 
 /**
- * A Pod that has its place on the node.
+ * A Pod that is admitted to the node.
  *
- * @param given what it may use, which may differ from what it asks for while it is resized
+ * @param allocated its allocated resources, which may differ from its requests during a resize
  */
-record AdmittedPod(Pod pod, ResourceAmounts given) {
+record AdmittedPod(Pod pod, ResourceAmounts allocated) {
 
-    /** Of {@code pods} every Pod takes one. */
+    /** Every Pod uses one unit of the {@code pods} resource. */
     long amount(String resource) {
-        return resource.equals(AdmissionPredicates.PODS) ? 1 : given.of(resource);
+        return resource.equals(AdmissionPredicates.PODS) ? 1 : allocated.of(resource);
     }
 }

@@ -8,11 +8,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Objects;
 
-/** A port that a Pod takes of its node's own address. */
+/** A port that a Pod occupies on its node's address. */
 record HostPort(String protocol, String address, int number) {
     private static final String ANY = "0.0.0.0";
 
-    /** Those of all containers but init containers, which have ended when others start. */
+    /**
+     * Returns the Pod's host ports, except those of init containers, which exit before the others
+     * start.
+     */
     static List<HostPort> of(Pod pod) {
         return PodContainer.all(pod).stream()
                 .filter(container -> container.role() != PodContainer.ContainerRole.INIT)

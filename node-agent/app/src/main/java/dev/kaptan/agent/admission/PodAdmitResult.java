@@ -1,18 +1,18 @@
 package dev.kaptan.agent.admission;
 
-/** What the node says to a Pod. */
+/** The result of kubelet admission for a Pod. */
 public sealed interface PodAdmitResult {
 
-    /** It may run. */
+    /** The Pod may run. */
     record Admitted() implements PodAdmitResult {}
 
-    /** It must wait: for Pods that leave for it, or because the node is not known yet. */
+    /** The Pod must wait until preempted Pods have terminated or the Node object is known. */
     record Deferred() implements PodAdmitResult {}
 
     /**
-     * It will never run here.
+     * The Pod will never run on this node.
      *
-     * @param reason one CamelCase word of the kubelet's, such as {@code OutOfcpu}
+     * @param reason the kubelet's CamelCase reason, such as {@code OutOfcpu}
      */
     record Rejected(String reason, String message) implements PodAdmitResult {}
 }

@@ -27,9 +27,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The Pods that the node has let in. One at a time is judged, so that two never get the same room.
- * Whoever was let in once is never judged again, by an agent that restarts neither: containers that
- * ran, or a start time that an agent wrote, tell it.
+ * Admits Pods to the node and tracks the admitted ones. Pods are evaluated one at a time, so two
+ * never get the same capacity. An admitted Pod is never evaluated again, even after an agent
+ * restart: existing containers or a recorded start time mark it as admitted.
  */
 public final class PredicateAdmitHandler {
     private static final String PREEMPTING = "Preempting";
@@ -41,22 +41,25 @@ public final class PredicateAdmitHandler {
     private final BiConsumer<Pod, PodEviction> evict;
     private final Set<String> admitted = ConcurrentHashMap.newKeySet();
 
-    /** Pods that must have ended before a critical one begins, by its uid. */
-    private final Map<String, Set<String>> awaited = new ConcurrentHashMap<>();
+    /**
+     * The preempted Pods that must terminate before a critical Pod starts, by the critical Pod's
+     * UID.
+     */
+    private final Map<String, Set<String>> pendingVictims = new ConcurrentHashMap<>();
 
-    /** The object of the node that the agent runs on. */
+    /** Provides the Node object of this agent. */
     public interface NodeSource {
-        /** As it was last watched, which may be a moment behind; null before it was seen. */
-        @Nullable Node known();
+        /** Returns the cached Node, which may be stale, or null before the informer has seen it. */
+        @Nullable Node cached();
 
-        /** As the API has it now; null if it has none. */
+        /** Reads the Node from the API server; null if it does not exist. */
         @Nullable Node current();
     }
 
     /**
-     * @param pods all that are bound to the node
-     * @param observed what the runtime has of a Pod, by its uid
-     * @param evict has a Pod leave for a critical one
+     * @param pods all Pods bound to the node
+     * @param observed the runtime state of a Pod, by UID
+     * @param evict evicts a Pod in favor of a critical one
      */
     public PredicateAdmitHandler(
             NodeSource node,
@@ -71,7 +74,7 @@ public final class PredicateAdmitHandler {
         this.evict = evict;
     }
 
-    /** Whether the node has to decide about the Pod still. */
+    /** Returns whether the Pod still needs an admission decision. */
     public boolean isNew(Pod pod) {
         var uid = PodAccessors.uid(pod);
         return !admitted.contains(uid)
@@ -79,83 +82,85 @@ public final class PredicateAdmitHandler {
                 && observed.apply(uid).isEmpty();
     }
 
-    /** Lets a new Pod in, or tells why not; for one that is in whether it may begin. */
-    public PodAdmitResult ask(Pod pod) {
+    /** Admits or rejects a new Pod. For an admitted Pod, returns whether it may start. */
+    public PodAdmitResult admit(Pod pod) {
         if (!isNew(pod)) {
-            return roomIsMade(PodAccessors.uid(pod)) ? new Admitted() : new Deferred();
+            return victimsHaveTerminated(PodAccessors.uid(pod)) ? new Admitted() : new Deferred();
         }
-        var known = node.known();
-        if (known == null || !isSized(known)) {
+        var known = node.cached();
+        if (known == null || !hasAllocatable(known)) {
             return new Deferred();
         }
-        var answer = judge(pod, known);
-        if (!(answer instanceof Rejected)) {
-            return answer;
+        var response = evaluate(pod, known);
+        if (!(response instanceof Rejected)) {
+            return response;
         }
-        // Labels, taints and resources may have changed since the node was last watched.
+        // Labels, taints and resources may have changed since the Node was cached.
         var current = node.current();
-        return current != null && isSized(current) ? judge(pod, current) : new Deferred();
+        return current != null && hasAllocatable(current) ? evaluate(pod, current) : new Deferred();
     }
 
-    /** While its engine does not answer a node says that it has nothing. */
-    private static boolean isSized(Node node) {
+    /** A node reports no allocatable resources while its container runtime is unreachable. */
+    private static boolean hasAllocatable(Node node) {
         return node.getStatus() != null
                 && node.getStatus().getAllocatable() != null
                 && ResourceAmounts.of(node.getStatus().getAllocatable()).cpuMillis() > 0;
     }
 
-    private boolean roomIsMade(String uid) {
-        var victims = awaited.get(uid);
+    private boolean victimsHaveTerminated(String uid) {
+        var victims = pendingVictims.get(uid);
         if (victims == null) {
             return true;
         }
         if (victims.stream().anyMatch(victim -> !observed.apply(victim).running().isEmpty())) {
             return false;
         }
-        awaited.remove(uid);
+        pendingVictims.remove(uid);
         return true;
     }
 
-    private PodAdmitResult judge(Pod pod, Node on) {
+    private PodAdmitResult evaluate(Pod pod, Node on) {
         return allocations.exclusively(() -> {
-            var others = others(pod);
-            var obstacles = AdmissionPredicates.of(pod, on, others);
-            if (obstacles.isEmpty()) {
+            var others = otherPods(pod);
+            var admissionPredicates = AdmissionPredicates.of(pod, on, others);
+            if (admissionPredicates.isEmpty()) {
                 admitted.add(PodAccessors.uid(pod));
                 return new Admitted();
             }
-            if (PodAccessors.critical(pod)) {
-                return makeRoom(pod, others, obstacles);
+            if (PodAccessors.isCritical(pod)) {
+                return preemptFor(pod, others, admissionPredicates);
             }
-            var first = obstacles.getFirst();
+            var first = admissionPredicates.getFirst();
             return new Rejected(first.reason(), first.message());
         });
     }
 
-    private List<AdmittedPod> others(Pod pod) {
+    private List<AdmittedPod> otherPods(Pod pod) {
         var uid = PodAccessors.uid(pod);
         return pods.get().stream()
-                .filter(other -> !PodAccessors.uid(other).equals(uid) && !PodAccessors.terminal(other))
+                .filter(other ->
+                        !PodAccessors.uid(other).equals(uid) && !PodAccessors.isTerminal(other))
                 .filter(other -> !isNew(other))
-                .map(other -> new AdmittedPod(other, allocations.amounts(other)))
+                .map(other -> new AdmittedPod(other, allocations.allocatedResources(other)))
                 .toList();
     }
 
-    /** A critical Pod never fails for want of room (upstream's CriticalPodAdmissionHandler). */
-    private PodAdmitResult makeRoom(Pod pod, List<AdmittedPod> others, List<PredicateFailure> obstacles) {
+    /** Preempts Pods so that a critical Pod fits (upstream's CriticalPodAdmissionHandler). */
+    private PodAdmitResult preemptFor(
+            Pod pod, List<AdmittedPod> others, List<PredicateFailure> obstacles) {
         var shortages = new ArrayList<InsufficientResource>();
-        for (var obstacle : obstacles) {
-            if (!(obstacle instanceof InsufficientResource shortage)) {
-                return new Rejected(obstacle.reason(), obstacle.message());
+        for (var predicateFailure : obstacles) {
+            if (!(predicateFailure instanceof InsufficientResource insufficientResource)) {
+                return new Rejected(predicateFailure.reason(), predicateFailure.message());
             }
-            shortages.add(shortage);
+            shortages.add(insufficientResource);
         }
         var victims = PreemptionVictims.of(pod, others, shortages);
         if (victims == null) {
-            return new Rejected("UnexpectedAdmissionError", unexpected(shortages));
+            return new Rejected("UnexpectedAdmissionError", preemptionFailureMessage(shortages));
         }
-        victims.forEach(victim -> leave(victim.pod()));
-        awaited.put(
+        victims.forEach(victim -> preempt(victim.pod()));
+        pendingVictims.put(
                 PodAccessors.uid(pod),
                 victims.stream()
                         .map(victim -> PodAccessors.uid(victim.pod()))
@@ -164,17 +169,17 @@ public final class PredicateAdmitHandler {
         return new Deferred();
     }
 
-    private void leave(Pod victim) {
+    private void preempt(Pod victim) {
         evict.accept(
                 victim,
                 new PodEviction(
                         PREEMPTING,
-                        PodAccessors.grace(victim),
+                        PodAccessors.gracePeriod(victim),
                         "Preempted in order to admit critical pod",
                         true));
     }
 
-    private static String unexpected(List<InsufficientResource> shortages) {
+    private static String preemptionFailureMessage(List<InsufficientResource> shortages) {
         var missing =
                 shortages.stream()
                         .map(each ->
@@ -187,9 +192,9 @@ public final class PredicateAdmitHandler {
                 + "]";
     }
 
-    /** The Pod has left the node. */
+    /** Drops the state of a Pod that was removed from the node. */
     public void forget(String uid) {
         admitted.remove(uid);
-        awaited.remove(uid);
+        pendingVictims.remove(uid);
     }
 }

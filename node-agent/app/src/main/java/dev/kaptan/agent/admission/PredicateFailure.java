@@ -1,16 +1,17 @@
 package dev.kaptan.agent.admission;
 
-/** Why a node does not suit a Pod, in the kubelet's words. */
+/** The reason a Pod does not fit a node, with the kubelet's message. */
 sealed interface PredicateFailure {
     String reason();
 
     String message();
 
     /**
-     * Not enough of a resource is left. CPU counts in thousandths, everything else in bytes or
+     * The node has too little of a resource left. CPU is in millicores, everything else in bytes or
      * whole units.
      */
-    record InsufficientResource(String resource, long requested, long used, long capacity) implements PredicateFailure {
+    record InsufficientResource(String resource, long requested, long used, long capacity)
+            implements PredicateFailure {
 
         @Override
         public String reason() {
@@ -23,25 +24,25 @@ sealed interface PredicateFailure {
                     .formatted(resource, requested, used, capacity);
         }
 
-        /** How much others would have to give back. */
+        /** Returns the amount that other Pods would have to release. */
         long missing() {
             return requested - (capacity - used);
         }
     }
 
     /**
-     * The node is the wrong one.
+     * The Pod does not match this node.
      *
-     * @param reason upstream's name of the scheduler's plug-in that says the same
+     * @param reason the name of upstream's scheduler plugin with the same check
      */
-    record NodeMismatch(String reason, String why) implements PredicateFailure {
+    record NodeMismatch(String reason, String detail) implements PredicateFailure {
 
         @Override
         public String message() {
-            return "Predicate %s failed: %s".formatted(reason, why);
+            return "Predicate %s failed: %s".formatted(reason, detail);
         }
     }
 
-    /** No node of this kind can run the Pod. */
+    /** The Pod requires an operating system or feature that this kind of node lacks. */
     record UnsupportedPod(String reason, String message) implements PredicateFailure {}
 }

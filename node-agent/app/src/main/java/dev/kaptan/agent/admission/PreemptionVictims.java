@@ -18,43 +18,50 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the Pods that leave for a critical one: none that is guaranteed its resources where
- * others will do, then as few as possible, then the smallest (upstream's {@code getPodsToPreempt}).
- * Pure.
+ * Selects the Pods to preempt for a critical Pod: Guaranteed Pods only if others do not suffice,
+ * then as few as possible, then the smallest (upstream's {@code getPodsToPreempt}). Has no side
+ * effects.
  */
 final class PreemptionVictims {
     private static final Comparator<AdmittedPod> SMALLEST =
-            Comparator.comparingLong((AdmittedPod resident) -> resident.amount("memory"))
-                    .thenComparingLong(resident -> resident.amount("cpu"));
+            Comparator.comparingLong((AdmittedPod admittedPod) -> admittedPod.amount("memory"))
+                    .thenComparingLong(admittedPod -> admittedPod.amount("cpu"));
 
     private PreemptionVictims() {}
 
-    /** Null where not even all of lower rank together would make room. */
+    /**
+     * Returns the victims, or null if even all preemptable Pods would not free enough resources.
+     */
     static @Nullable List<AdmittedPod> of(
-            Pod critical, Collection<AdmittedPod> residents, Collection<InsufficientResource> shortages) {
+            Pod critical,
+            Collection<AdmittedPod> residents,
+            Collection<InsufficientResource> shortages) {
         var missing = new LinkedHashMap<String, Long>();
-        shortages.forEach(shortage -> missing.put(shortage.resource(), shortage.missing()));
+        shortages.forEach(insufficientResource ->
+                missing.put(insufficientResource.resource(), insufficientResource.missing()));
         var lesser =
                 residents.stream()
-                        .filter(resident -> goesFor(critical, resident.pod()))
-                        .collect(Collectors.groupingBy(resident -> QosClass.of(resident.pod())));
+                        .filter(admittedPod -> isPreemptable(critical, admittedPod.pod()))
+                        .collect(
+                                Collectors.groupingBy(
+                                        admittedPod -> QosClass.of(admittedPod.pod())));
         var bestEffort = lesser.getOrDefault(QosClass.BEST_EFFORT, List.of());
         var burstable = lesser.getOrDefault(QosClass.BURSTABLE, List.of());
         var guaranteed = lesser.getOrDefault(QosClass.GUARANTEED, List.of());
-        if (!without(missing, join(bestEffort, burstable, guaranteed)).isEmpty()) {
+        if (!remainingAfter(missing, join(bestEffort, burstable, guaranteed)).isEmpty()) {
             return null;
         }
-        var last = fewest(guaranteed, without(missing, join(bestEffort, burstable)));
-        var second = fewest(burstable, without(missing, join(bestEffort, last)));
-        var first = fewest(bestEffort, without(missing, join(second, last)));
+        var last = selectFewest(guaranteed, remainingAfter(missing, join(bestEffort, burstable)));
+        var second = selectFewest(burstable, remainingAfter(missing, join(bestEffort, last)));
+        var first = selectFewest(bestEffort, remainingAfter(missing, join(second, last)));
         return join(first, second, last);
     }
 
     /** Upstream's {@code Preemptable}. */
-    private static boolean goesFor(Pod critical, Pod other) {
+    private static boolean isPreemptable(Pod critical, Pod other) {
         var own = critical.getSpec().getPriority();
         var theirs = other.getSpec().getPriority();
-        return !PodAccessors.critical(other) || (own != null && theirs != null && own > theirs);
+        return !PodAccessors.isCritical(other) || (own != null && theirs != null && own > theirs);
     }
 
     @SafeVarargs
@@ -62,8 +69,9 @@ final class PreemptionVictims {
         return Stream.of(lists).flatMap(List::stream).toList();
     }
 
-    /** What is still missing once those have left. */
-    private static Map<String, Long> without(Map<String, Long> missing, List<AdmittedPod> gone) {
+    /** Returns the resources still missing after the given Pods are removed. */
+    private static Map<String, Long> remainingAfter(
+            Map<String, Long> missing, List<AdmittedPod> gone) {
         var left = new LinkedHashMap<String, Long>();
         missing.forEach((resource, amount) -> {
             long rest = amount - gone.stream().mapToLong(pod -> pod.amount(resource)).sum();
@@ -74,8 +82,9 @@ final class PreemptionVictims {
         return left;
     }
 
-    /** Takes the Pod that helps most, again and again, until nothing is missing. */
-    private static List<AdmittedPod> fewest(List<AdmittedPod> pods, Map<String, Long> missing) {
+    /** Repeatedly picks the Pod that frees the most until nothing is missing. */
+    private static List<AdmittedPod> selectFewest(
+            List<AdmittedPod> pods, Map<String, Long> missing) {
         var candidates = new ArrayList<>(pods);
         var chosen = new ArrayList<AdmittedPod>();
         var left = missing;
@@ -90,12 +99,15 @@ final class PreemptionVictims {
                             .orElseThrow();
             candidates.remove(best);
             chosen.add(best);
-            left = without(left, List.of(best));
+            left = remainingAfter(left, List.of(best));
         }
         return chosen;
     }
 
-    /** How far the Pod is from giving back all that is missing; each resource counts alike. */
+    /**
+     * Measures how far the Pod is from covering the missing resources, weighting all resources
+     * equally.
+     */
     private static double distance(AdmittedPod pod, Map<String, Long> missing) {
         double sum = 0;
         for (var entry : missing.entrySet()) {

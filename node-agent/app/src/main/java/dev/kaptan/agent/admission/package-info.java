@@ -1,6 +1,6 @@
 /**
- * Decides whether the node takes a Pod that is bound to it, as the kubelet does once more after the
- * scheduler. It never starts or ends a container.
+ * Kubelet admission: decides whether the node accepts a Pod that the scheduler bound to it. It
+ * never starts or stops containers.
  */
 @NullMarked
 package dev.kaptan.agent.admission;

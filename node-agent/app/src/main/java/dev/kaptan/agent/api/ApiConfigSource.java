@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads what Pods refer to from the API, each time anew. */
+/** Reads the ConfigMaps and Secrets that Pods reference from the API server, without caching. */
 public final class ApiConfigSource implements ConfigSource {
     private final KubernetesClient client;
 
@@ -31,7 +31,10 @@ public final class ApiConfigSource implements ConfigSource {
                 : null;
     }
 
-    /** An invalid name is a missing object, so that an optional reference does not stop its Pod. */
+    /**
+     * Treats an invalid name as a missing object, so that an optional reference does not block its
+     * Pod.
+     */
     private static boolean canExist(@Nullable String namespace, @Nullable String name) {
         return namespace != null
                 && name != null

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads claims and volumes from the API, each time anew. */
+/** Reads PersistentVolumeClaims and PersistentVolumes from the API server, without caching. */
 public final class ApiPersistentVolumeReader implements PersistentVolumeReader {
     private final KubernetesClient client;
 

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** The devices of one node in the API, read anew each time. */
+/**
+ * Accesses the ResourceClaims and ResourceSlices of one node through the API server, without
+ * caching.
+ */
 public final class DeviceApiClient implements DeviceApi {
     private final KubernetesClient client;
     private final String nodeName;

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import java.util.ArrayList;
 import java.util.Map;
 
-/** The Services of a Pod's namespace, and {@code kubernetes} in any case. */
+/** Provides the Services of a Pod's namespace, plus the {@code kubernetes} Service. */
 public final class NamespaceServices implements ServiceEnvSource {
     private final Informer<Service> services;
 

@@ -19,39 +19,41 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The Pods of this node: those that the API has bound to it, as the informer mirrors them, and the
- * static ones, with the status of their mirrors.
+ * The Pods of this node: the bound Pods from the informer cache, and the static Pods with the
+ * status of their mirror Pods.
  */
 public final class NodePodSource implements PodSource {
     private static final String BY_UID = "uid";
 
     private final Informer<Pod> informer;
-    private final StaticPodSource statics;
+    private final StaticPodSource staticPods;
     private final UnaryOperator<Pod> view;
 
-    /** As the API has them. */
-    public NodePodSource(Informer<Pod> informer, StaticPodSource statics) {
-        this(informer, statics, UnaryOperator.identity());
+    /** Creates a source that returns the Pods unchanged. */
+    public NodePodSource(Informer<Pod> informer, StaticPodSource staticPods) {
+        this(informer, staticPods, UnaryOperator.identity());
     }
 
     /**
-     * @param view what the agent sees of a Pod; with the same metadata and status
+     * @param view transforms each Pod for the agent; must keep its metadata and status
      */
-    public NodePodSource(Informer<Pod> informer, StaticPodSource statics, UnaryOperator<Pod> view) {
+    public NodePodSource(
+            Informer<Pod> informer, StaticPodSource staticPods, UnaryOperator<Pod> view) {
         this.view = view;
         this.informer =
-                informer.index(new CacheIndex<>(BY_UID, pod -> List.of(pod.getMetadata().getUid())));
-        this.statics = statics;
+                informer.index(
+                        new CacheIndex<>(BY_UID, pod -> List.of(pod.getMetadata().getUid())));
+        this.staticPods = staticPods;
     }
 
     @Override
     public @Nullable Pod pod(String uid) {
-        var own = statics.pod(uid);
+        var own = staticPods.pod(uid);
         if (own != null) {
-            return view.apply(shown(own));
+            return view.apply(withMirrorStatus(own));
         }
-        var found = informer.store().by(BY_UID, uid);
-        return found.isEmpty() || StaticPodSource.mirrored(found.getFirst()) != null
+        var found = informer.store().byIndex(BY_UID, uid);
+        return found.isEmpty() || StaticPodSource.mirroredUid(found.getFirst()) != null
                 ? null
                 : view.apply(found.getFirst());
     }
@@ -61,24 +63,24 @@ public final class NodePodSource implements PodSource {
         if (found == null) {
             return null;
         }
-        if (StaticPodSource.mirrored(found) == null) {
+        if (StaticPodSource.mirroredUid(found) == null) {
             return view.apply(found);
         }
-        var own = statics.of(found);
-        return own == null ? null : view.apply(shown(own, found));
+        var own = staticPods.of(found);
+        return own == null ? null : view.apply(withMirrorStatus(own, found));
     }
 
     public List<Pod> all() {
         return Stream.concat(
                         informer.store().list().stream()
-                                .filter(pod -> StaticPodSource.mirrored(pod) == null),
-                        statics.all().stream().map(this::shown))
+                                .filter(pod -> StaticPodSource.mirroredUid(pod) == null),
+                        staticPods.all().stream().map(this::withMirrorStatus))
                 .map(view)
                 .toList();
     }
 
-    /** All objects of the API, mirrors among them. */
-    public Collection<Pod> objects() {
+    /** Returns all Pod objects from the API, including mirror Pods. */
+    public Collection<Pod> apiObjects() {
         return List.copyOf(informer.store().list());
     }
 
@@ -86,25 +88,30 @@ public final class NodePodSource implements PodSource {
         return all().stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
     }
 
-    /** The uid under which the node knows the Pod that an object stands for. */
+    /**
+     * Returns the UID that the node uses for an API object; for a mirror Pod, that of its static
+     * Pod.
+     */
     public String uid(Pod object) {
-        var own = statics.of(object);
+        var own = staticPods.of(object);
         return (own == null ? object : own).getMetadata().getUid();
     }
 
-    /** The object that shows a static Pod, or null before there is one. */
-    @Nullable Pod mirror(Pod own) {
+    /** Returns the mirror Pod of a static Pod, or null if it does not exist yet. */
+    @Nullable Pod mirrorPod(Pod own) {
         var meta = own.getMetadata();
         var found = informer.store().get(meta.getNamespace(), meta.getName());
-        return found != null && meta.getUid().equals(StaticPodSource.mirrored(found)) ? found : null;
+        return found != null && meta.getUid().equals(StaticPodSource.mirroredUid(found))
+                ? found
+                : null;
     }
 
-    private Pod shown(Pod own) {
-        var mirror = mirror(own);
-        return mirror == null ? own : shown(own, mirror);
+    private Pod withMirrorStatus(Pod own) {
+        var mirror = mirrorPod(own);
+        return mirror == null ? own : withMirrorStatus(own, mirror);
     }
 
-    static Pod shown(Pod own, Pod mirror) {
+    static Pod withMirrorStatus(Pod own, Pod mirror) {
         return new PodBuilder(own)
                 .editMetadata()
                 .withResourceVersion(mirror.getMetadata().getResourceVersion())
@@ -113,12 +120,12 @@ public final class NodePodSource implements PodSource {
                 .build();
     }
 
-    /** Whether the list is complete: before that, a Pod that is missing may still exist. */
+    /** Returns whether the informer has synced. Until then, a missing Pod may still exist. */
     public boolean synced() {
         return informer.synced();
     }
 
-    /** Waits until the list is complete; false when that took longer. */
+    /** Waits until the informer has synced; returns false on timeout. */
     public boolean awaitSync(Duration atMost) throws InterruptedException {
         return informer.awaitSync(atMost);
     }

@@ -18,9 +18,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Writes statuses of Pods and deletes those that have ended. */
+/** Updates Pod statuses and deletes terminated Pods. */
 public final class PodApiClient implements PodApi {
-    private static final int TRIES = 4;
+    private static final int MAX_ATTEMPTS = 4;
 
     private final KubernetesClient client;
 
@@ -38,7 +38,7 @@ public final class PodApiClient implements PodApi {
                 if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                     return null;
                 }
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || tried == TRIES) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || tried == MAX_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -51,15 +51,17 @@ public final class PodApiClient implements PodApi {
     }
 
     private Pod put(Pod base, PodStatus status) {
-        var body = new PodBuilder(base).withStatus(withForeign(base, status)).build();
+        var body = new PodBuilder(base).withStatus(withExternalFields(base, status)).build();
         return client.pods()
                 .inNamespace(base.getMetadata().getNamespace())
                 .resource(body)
                 .updateStatus();
     }
 
-    /** What others wrote since the status was made stays: conditions, and names of claims. */
-    private static PodStatus withForeign(Pod base, PodStatus status) {
+    /**
+     * Keeps the conditions and claim names that other writers added since the status was computed.
+     */
+    private static PodStatus withExternalFields(Pod base, PodStatus status) {
         var own = new HashMap<String, PodCondition>();
         status.getConditions().forEach(condition -> own.put(condition.getType(), condition));
         var conditions = new ArrayList<>(status.getConditions());

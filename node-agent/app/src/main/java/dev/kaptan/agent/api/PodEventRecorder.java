@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** Records events of Pods; those of a container name it in {@code involvedObject.fieldPath}. */
+/** Records Pod events; events about a container name it in {@code involvedObject.fieldPath}. */
 public final class PodEventRecorder implements PodEvents {
     private final EventRecorder recorder;
 
@@ -22,7 +22,9 @@ public final class PodEventRecorder implements PodEvents {
         record(pod, container, EventType.NORMAL, reason, message);
     }
 
-    /** What fails because the agent stops is no fault of the Pod, and the next agent does it. */
+    /**
+     * Drops warnings caused by agent shutdown: the Pod is not at fault, and the next agent retries.
+     */
     @Override
     public void warning(Pod pod, @Nullable String container, String reason, String message) {
         if (Thread.currentThread().isInterrupted()) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.HttpURLConnection;
 
-/** Writes what becomes of static Pods to their mirrors, and of all others to themselves. */
+/** Writes Pod status; for a static Pod, to its mirror Pod. */
 public final class StaticPodApi implements PodApi, MirrorPodSyncer.MirrorPodClient {
     private final KubernetesClient client;
     private final PodApi api;
@@ -25,15 +25,17 @@ public final class StaticPodApi implements PodApi, MirrorPodSyncer.MirrorPodClie
         this.pods = pods;
     }
 
-    /** Null for a static Pod without a mirror: its status is written when that is there. */
+    /**
+     * Returns null for a static Pod without a mirror Pod; its status is written once that exists.
+     */
     @Override
     public @Nullable Pod updateStatus(Pod pod, PodStatus status) {
         if (!PodAccessors.isStatic(pod)) {
             return api.updateStatus(pod, status);
         }
-        var mirror = pods.mirror(pod);
+        var mirror = pods.mirrorPod(pod);
         var written = mirror == null ? null : api.updateStatus(mirror, status);
-        return written == null ? null : NodePodSource.shown(pod, written);
+        return written == null ? null : NodePodSource.withMirrorStatus(pod, written);
     }
 
     @Override
@@ -41,7 +43,9 @@ public final class StaticPodApi implements PodApi, MirrorPodSyncer.MirrorPodClie
         try {
             client.resource(mirror).create();
         } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) { // there since the last look
+            if (e.getCode()
+                    != HttpURLConnection
+                            .HTTP_CONFLICT) { // a conflict means it was created since the last sync
                 throw e;
             }
         }

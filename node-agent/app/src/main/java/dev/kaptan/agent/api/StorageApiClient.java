@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** The storage part of the API for one node, read anew each time. */
+/** Reads and updates the storage-related API objects of one node, without caching. */
 public final class StorageApiClient implements StorageApi {
-    private static final int TRIES = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
     private final KubernetesClient client;
     private final String nodeName;
@@ -46,13 +46,15 @@ public final class StorageApiClient implements StorageApi {
     }
 
     @Override
-    public void changeNode(UnaryOperator<Node> change) {
-        var changed = changed(this::node, change, node -> client.nodes().resource(node).update());
+    public void updateNode(UnaryOperator<Node> change) {
+        var changed =
+                updateWithRetry(this::node, change, node -> client.nodes().resource(node).update());
     }
 
     @Override
-    public Node changeNodeStatus(UnaryOperator<Node> change) {
-        return changed(this::node, change, node -> client.nodes().resource(node).updateStatus());
+    public Node updateNodeStatus(UnaryOperator<Node> change) {
+        return updateWithRetry(
+                this::node, change, node -> client.nodes().resource(node).updateStatus());
     }
 
     private Node node() {
@@ -64,10 +66,10 @@ public final class StorageApiClient implements StorageApi {
     }
 
     @Override
-    public void changeCsiNode(UnaryOperator<CSINode> change) {
+    public void updateCsiNode(UnaryOperator<CSINode> change) {
         var owner = owner();
         var changed =
-                changed(
+                updateWithRetry(
                         this::csiNode,
                         node -> change.apply(ownedBy(owner, node)),
                         node ->
@@ -107,7 +109,7 @@ public final class StorageApiClient implements StorageApi {
     }
 
     @Override
-    public void changeClaimStatus(
+    public void updateClaimStatus(
             PersistentVolumeClaim claim, UnaryOperator<PersistentVolumeClaim> change) {
         var meta = claim.getMetadata();
         var resource =
@@ -115,7 +117,7 @@ public final class StorageApiClient implements StorageApi {
                         .inNamespace(meta.getNamespace())
                         .withName(meta.getName());
         var changed =
-                changed(
+                updateWithRetry(
                         resource::require,
                         shown ->
                                 shown.getMetadata().getUid().equals(meta.getUid())
@@ -124,7 +126,7 @@ public final class StorageApiClient implements StorageApi {
                         fresh -> client.resource(fresh).updateStatus());
     }
 
-    private static <T> T changed(
+    private static <T> T updateWithRetry(
             Supplier<T> read, UnaryOperator<T> change, UnaryOperator<T> write) {
         for (int tried = 1; true; tried++) {
             var old = read.get();
@@ -135,7 +137,7 @@ public final class StorageApiClient implements StorageApi {
             try {
                 return write.apply(fresh);
             } catch (KubernetesClientException e) {
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || tried == TRIES) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || tried == MAX_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -143,7 +145,8 @@ public final class StorageApiClient implements StorageApi {
     }
 
     @Override
-    public void tell(PersistentVolumeClaim claim, boolean warning, String reason, String message) {
+    public void recordEvent(
+            PersistentVolumeClaim claim, boolean warning, String reason, String message) {
         if (warning) {
             events.warning(claim, reason, message);
         } else {

@@ -34,14 +34,14 @@ public final class TokenRequestClient implements TokenSource {
                         .withNewBoundObjectRef("v1", "Pod", meta.getName(), meta.getUid())
                         .endSpec()
                         .build();
-        var answer =
+        var response =
                 client.serviceAccounts()
                         .inNamespace(meta.getNamespace())
                         .withName(account == null || account.isEmpty() ? "default" : account)
                         .tokenRequest(request);
         return new ServiceAccountToken(
-                answer.getStatus().getToken(),
+                response.getStatus().getToken(),
                 clock.instant(),
-                Instant.parse(answer.getStatus().getExpirationTimestamp()));
+                Instant.parse(response.getStatus().getExpirationTimestamp()));
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The agent's calls on the API server, as the node's user. It never decides what is written there.
+ * The agent's calls to the API server, authenticated as the node. Callers decide what is written.
  */
 @NullMarked
 package dev.kaptan.agent.api;

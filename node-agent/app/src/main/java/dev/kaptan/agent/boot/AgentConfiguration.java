@@ -57,7 +57,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 
-/** Composes the node agent. */
+/** Wires the beans of the node agent. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableConfigurationProperties(AgentProperties.class)
 @Import({
@@ -96,9 +96,11 @@ public class AgentConfiguration {
     }
 
     @Bean
-    NodePodSource boundPods(SharedInformers informers, StaticPodSource statics, AgentProperties properties) {
+    NodePodSource boundPods(
+            SharedInformers informers, StaticPodSource statics, AgentProperties properties) {
         return new NodePodSource(
-                informers.of(WatchedResource.of(Pod.class, "spec.nodeName=" + properties.nodeName())),
+                informers.of(
+                        WatchedResource.of(Pod.class, "spec.nodeName=" + properties.nodeName())),
                 statics,
                 properties.simulated() ? SimulatedPod::of : UnaryOperator.identity());
     }
@@ -124,14 +126,15 @@ public class AgentConfiguration {
     }
 
     @Bean
-    MirrorPodSyncer mirrors(
+    MirrorPodSyncer mirrorPods(
             StaticPodSource statics,
             StaticPodApi api,
             NodePodSource pods,
             InformerNodeSource node,
             PodWorkers workers,
             InstantSource clock) {
-        return new MirrorPodSyncer(statics, api, pods::objects, node::known, workers::wake, clock);
+        return new MirrorPodSyncer(
+                statics, api, pods::apiObjects, node::cached, workers::wake, clock);
     }
 
     @Bean
@@ -145,7 +148,8 @@ public class AgentConfiguration {
     }
 
     @Bean
-    RuntimePodCache runtimeView(ContainerRuntime runtime, VolumeManager volumes, MeterRegistry registry) {
+    RuntimePodCache runtimeView(
+            ContainerRuntime runtime, VolumeManager volumes, MeterRegistry registry) {
         return new RuntimePodCache(runtime, volumes::owns, new PlegMetrics(registry));
     }
 
@@ -178,8 +182,8 @@ public class AgentConfiguration {
                 new NodeInfoCollector(
                         runtime,
                         properties.dataDir(),
-                        () -> ContainerRuntimeFactory.news(properties),
-                        () -> shutdown.isUnderWay() ? NodeShutdownManager.MESSAGE : null,
+                        () -> ContainerRuntimeFactory.waitReason(properties),
+                        () -> shutdown.isInProgress() ? NodeShutdownManager.MESSAGE : null,
                         pressure::conditions,
                         () ->
                                 own != null
@@ -192,7 +196,7 @@ public class AgentConfiguration {
                 clock);
     }
 
-    /** The object of this node alone. */
+    /** Selects only this node's Node object. */
     static WatchedResource<Node> ownNode(AgentProperties properties) {
         return WatchedResource.of(Node.class, "metadata.name=" + properties.nodeName());
     }
@@ -212,20 +216,23 @@ public class AgentConfiguration {
             StorageLimitEnforcer limits,
             MirrorPodSyncer mirrors,
             CsiRegistrationHandler storageDrivers,
-            DraPluginManager deviceDrivers,
+            DraPluginManager pluginManager,
             PluginWatcher plugins,
             ExecutorService agentThreads) {
-        var statics = new PeriodicTask("static Pods", Duration.ofSeconds(2), mirrors::look);
-        var room = new PeriodicTask("the node's room", Duration.ofSeconds(10), pressure::look);
-        var storage = new PeriodicTask("limits on disk", Duration.ofSeconds(10), limits::look);
+        var statics = new PeriodicTask("static Pods", Duration.ofSeconds(2), mirrors::sync);
+        var capacity =
+                new PeriodicTask("node pressure", Duration.ofSeconds(10), pressure::synchronize);
+        var storage =
+                new PeriodicTask(
+                        "ephemeral storage limits", Duration.ofSeconds(10), limits::enforce);
         var drivers =
                 new PeriodicTask(
                         "drivers",
                         Duration.ofSeconds(2),
                         () -> {
-                            if (storageDrivers.look()) {
-                                plugins.look();
-                                deviceDrivers.look();
+                            if (storageDrivers.syncNodeInfo()) {
+                                plugins.scan();
+                                pluginManager.cleanUpSlices();
                             }
                         });
         return new AgentLoop(
@@ -238,10 +245,10 @@ public class AgentConfiguration {
                 runtime,
                 reporter,
                 shutdown,
-                // containers that only seem to run take nothing of the machine's disk
+                // simulated containers use no disk space on the host
                 properties.simulated()
                         ? List.of(statics)
-                        : List.of(statics, room, storage, drivers),
+                        : List.of(statics, capacity, storage, drivers),
                 agentThreads);
     }
 }

@@ -27,12 +27,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the agent: starts its loops when the API answers, and stops them on shutdown. */
+/**
+ * Runs the agent: starts its loops once the API server is reachable, and stops them on shutdown.
+ */
 final class AgentLoop implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLoop.class);
 
-    /** Changes are looked at this late, so that a burst of them costs one look. */
-    private static final Duration GATHER = Duration.ofMillis(30);
+    /** Delay before a relist, so that a burst of changes causes only one. */
+    private static final Duration DEBOUNCE = Duration.ofMillis(30);
 
     private static final Duration RELIST = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(2);
@@ -54,7 +56,7 @@ final class AgentLoop implements SmartLifecycle {
     private @Nullable Subscription subscription;
 
     /**
-     * @param others loops that begin once all Pods are known
+     * @param others loops that start once all Pods are known
      */
     AgentLoop(
             SharedInformers informers,
@@ -87,26 +89,29 @@ final class AgentLoop implements SmartLifecycle {
         threads.execute(reporter);
         subscription = runtime.onChange(id -> changed.release());
         informers.start();
-        threads.execute(this::follow);
+        threads.execute(this::runSyncLoop);
     }
 
-    /** Pods are handed out only once both sides are known: what runs is adopted, not orphaned. */
-    private void follow() {
+    /**
+     * Dispatches Pods only once both API and runtime state are known, so running containers are
+     * adopted.
+     */
+    private void runSyncLoop() {
         try {
             while (!pods.synced() || !relist()) {
-                Thread.sleep(pods.synced() ? RETRY : GATHER);
+                Thread.sleep(pods.synced() ? RETRY : DEBOUNCE);
             }
             informers.of(boundPods).handle(InformerEventHandler.onAny(pod -> wake(pod)));
             view.onChange(workers::wake);
             others.forEach(threads::execute);
-            remindAll();
+            resyncAll();
             while (running) {
                 boolean hinted = changed.tryAcquire(RELIST.toMillis(), TimeUnit.MILLISECONDS);
-                Thread.sleep(GATHER);
+                Thread.sleep(DEBOUNCE);
                 changed.drainPermits();
                 relist();
                 if (!hinted) {
-                    remindAll();
+                    resyncAll();
                 }
             }
         } catch (InterruptedException stopping) {
@@ -124,25 +129,25 @@ final class AgentLoop implements SmartLifecycle {
             lastFailure = "";
             return true;
         } catch (ContainerRuntimeException failure) {
-            tellOnce(String.valueOf(failure.getMessage()));
+            warnOnce(String.valueOf(failure.getMessage()));
             return false;
         }
     }
 
-    /** An engine that stays away is news once, not at every look. */
-    private void tellOnce(String message) {
+    /** Logs a persistent runtime failure once instead of on every relist. */
+    private void warnOnce(String message) {
         if (!message.equals(lastFailure)) {
-            LOG.warn("the container runtime does not answer: {}", message);
+            LOG.warn("The container runtime is not responding: {}", message);
             lastFailure = message;
         }
     }
 
-    /** All Pods that the API, the runtime or the disk knows. */
-    private void remindAll() {
+    /** Resyncs every Pod that is known to the API, to the runtime or on disk. */
+    private void resyncAll() {
         var uids = new HashSet<>(pods.uids());
         uids.addAll(view.all().keySet());
         uids.addAll(volumes.uids());
-        uids.forEach(workers::remind);
+        uids.forEach(workers::resync);
     }
 
     @Override

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.time.Clock;
 
-/** Connects with the container engine that the properties name. */
+/** Connects to the container runtime that the properties select. */
 final class ContainerRuntimeFactory {
 
-    /** Large, so that what is made for a cluster of servers finds room. */
+    /** Large enough for workloads that are sized for a cluster of servers. */
     private static final RuntimeInfo SIMULATED =
-            InMemoryContainerRuntime.described("simulated", 32, 256L << 30);
+            InMemoryContainerRuntime.runtimeInfo("simulated", 32, 256L << 30);
 
     private ContainerRuntimeFactory() {}
 
@@ -42,7 +42,7 @@ final class ContainerRuntimeFactory {
         }
         var socket = properties.criSocket();
         if (socket != null) {
-            return CriRuntime.connect(foreign(properties, socket).with(logs));
+            return CriRuntime.connect(external(properties, socket).with(logs));
         }
         return DockerRuntime.of(
                 DockerSettings.of(
@@ -61,18 +61,22 @@ final class ContainerRuntimeFactory {
                 Cidr.parse(properties.clusterCidr()));
     }
 
-    private static CriSettings foreign(AgentProperties properties, Path socket) {
+    private static CriSettings external(AgentProperties properties, Path socket) {
         return CriSettings.of(
-                properties.nodeName(), socket, null, logs(properties), new CniSettings.EngineManaged());
+                properties.nodeName(),
+                socket,
+                null,
+                logs(properties),
+                new CniSettings.EngineManaged());
     }
 
     private static Path logs(AgentProperties properties) {
         return properties.dataDir().resolve("logs");
     }
 
-    /** What an engine of Kaptan's own waits for. */
-    static @Nullable String news(AgentProperties properties) {
+    /** Returns what the bundled engine is waiting for, or null. */
+    static @Nullable String waitReason(AgentProperties properties) {
         var engine = properties.engineDir();
-        return engine == null ? null : EmbeddedEngine.waitsFor(engine);
+        return engine == null ? null : EmbeddedEngine.waitReason(engine);
     }
 }

@@ -28,7 +28,7 @@ import org.springframework.context.annotation.Configuration;
 import java.io.IOException;
 import java.time.InstantSource;
 
-/** Composes what talks to CSI drivers. */
+/** Wires the beans that communicate with CSI drivers. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(CsiProperties.class)
 class CsiConfiguration {
@@ -36,10 +36,10 @@ class CsiConfiguration {
     @Bean
     KubeletDirectory kubeletDirectory(AgentProperties agent, CsiProperties properties) {
         try {
-            return KubeletDirectorySelector.make(agent.dataDir(), properties.kubeletDir());
+            return KubeletDirectorySelector.select(agent.dataDir(), properties.kubeletDir());
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "set kaptan.agent.csi.kubelet-dir to a directory that can be written", e);
+                    "set kaptan.agent.csi.kubelet-dir to a writable directory", e);
         }
     }
 
@@ -55,7 +55,8 @@ class CsiConfiguration {
     }
 
     @Bean
-    VolumeAttachmentTracker attachments(KubeletDirectory kubelet, StorageApi api, InstantSource clock) {
+    VolumeAttachmentTracker attachments(
+            KubeletDirectory kubelet, StorageApi api, InstantSource clock) {
         return new VolumeAttachmentTracker(kubelet, api, clock);
     }
 
@@ -65,7 +66,7 @@ class CsiConfiguration {
             CsiDriversStore drivers,
             VolumeAttachmentTracker attachments,
             StorageApi api,
-            ConfigSource references,
+            ConfigSource configSource,
             TokenCache tokens,
             AgentProperties properties,
             ObjectProvider<NodePodSource> pods) {
@@ -74,12 +75,12 @@ class CsiConfiguration {
                 drivers,
                 attachments,
                 api,
-                references,
+                configSource,
                 tokens,
-                new CsiMounter.NodeIdentity(properties.nodeName(), NodeInfoCollector.boot()),
+                new CsiMounter.NodeIdentity(properties.nodeName(), NodeInfoCollector.bootId()),
                 uid -> {
                     var pod = pods.getObject().pod(uid);
-                    return pod != null && !PodAccessors.deleted(pod);
+                    return pod != null && !PodAccessors.isDeleted(pod);
                 });
     }
 
@@ -96,7 +97,7 @@ class CsiConfiguration {
                 attachments,
                 api,
                 () -> {
-                    var own = node.known();
+                    var own = node.cached();
                     return own == null ? null : own.getMetadata().getUid();
                 });
     }

@@ -35,7 +35,7 @@ import org.springframework.context.annotation.Configuration;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
-/** Composes what keeps room on the node. */
+/** Wires eviction, image garbage collection and graceful node shutdown. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({EvictionProperties.class, ShutdownProperties.class})
 class EvictionConfiguration {
@@ -51,11 +51,11 @@ class EvictionConfiguration {
     }
 
     @Bean
-    ImageGcManager imageRoom(
+    ImageGcManager imageGcManager(
             ContainerRuntime runtime,
             PulledImages pulled,
             ImageVolumeStore volumes,
-            SignalObserver rooms,
+            SignalObserver signalObserver,
             EvictionProperties properties,
             InformerNodeSource node,
             EventRecorder events,
@@ -63,11 +63,11 @@ class EvictionConfiguration {
         return new ImageGcManager(
                 new ImageGarbageCollector(
                         runtime, pulled, properties.imageMinimumGcAge(), volumes::inUse, clock),
-                rooms,
+                signalObserver,
                 properties.imageGcHighThresholdPercent(),
                 properties.imageGcLowThresholdPercent(),
                 (reason, message) -> {
-                    var own = node.known();
+                    var own = node.cached();
                     if (own != null) {
                         events.warning(own, reason, message);
                     }
@@ -75,12 +75,13 @@ class EvictionConfiguration {
     }
 
     @Bean
-    SignalObserver rooms(ContainerRuntime runtime, AgentProperties properties) {
+    SignalObserver signalObserver(ContainerRuntime runtime, AgentProperties properties) {
         return new SignalObserver(Path.of("/proc"), properties.dataDir(), runtime::imageDirectory);
     }
 
     @Bean
-    PodUsageCollector podUsages(ContainerRuntime runtime, RuntimePodCache view, VolumeManager volumes) {
+    PodUsageCollector podUsages(
+            ContainerRuntime runtime, RuntimePodCache view, VolumeManager volumes) {
         return new PodUsageCollector(
                 runtime,
                 view::of,
@@ -91,21 +92,24 @@ class EvictionConfiguration {
 
     @Bean
     StorageLimitEnforcer storageLimits(
-            PodUsageCollector usages, NodePodSource pods, PendingEvictions evictions, InstantSource clock) {
+            PodUsageCollector usages,
+            NodePodSource pods,
+            PendingEvictions evictions,
+            InstantSource clock) {
         return new StorageLimitEnforcer(usages, pods::all, evictions, clock);
     }
 
     @Bean
     EvictionManager pressureLoop(
             EvictionProperties properties,
-            SignalObserver rooms,
+            SignalObserver signalObserver,
             PodUsageCollector usages,
             NodePodSource pods,
             PendingEvictions evictions,
             ImageGcManager images,
             InstantSource clock) {
         return new EvictionManager(
-                properties.pressure(), rooms, usages, pods::all, evictions, images, clock);
+                properties.pressure(), signalObserver, usages, pods::all, evictions, images, clock);
     }
 
     @Bean
@@ -117,7 +121,7 @@ class EvictionConfiguration {
             InstantSource clock) {
         return new NodeShutdownManager(
                 properties.periods(),
-                properties.machine(),
+                properties.shutdownDetector(),
                 pods::all,
                 view::of,
                 evictions::add,
@@ -125,7 +129,7 @@ class EvictionConfiguration {
     }
 
     @Bean
-    NodeEvictionState nodeRoom(PendingEvictions evictions, EvictionManager pressure) {
+    NodeEvictionState evictionState(PendingEvictions evictions, EvictionManager pressure) {
         return new NodeEvictionState() {
             @Override
             public @Nullable PodEviction eviction(String uid) {
@@ -133,8 +137,8 @@ class EvictionConfiguration {
             }
 
             @Override
-            public @Nullable String refusal(Pod pod) {
-                return pressure.refusal(pod);
+            public @Nullable String rejectionMessage(Pod pod) {
+                return pressure.rejectionMessage(pod);
             }
 
             @Override

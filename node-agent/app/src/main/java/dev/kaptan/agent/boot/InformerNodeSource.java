@@ -10,20 +10,24 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
 
-/** The object of the agent's own node: watched, and read anew where that may be too old. */
+/**
+ * Provides the agent's Node from an informer cache, or from the API server when the cache may be
+ * stale.
+ */
 final class InformerNodeSource implements NodeSource {
     private final Informer<Node> informer;
     private final KubernetesClient client;
     private final String name;
 
-    InformerNodeSource(SharedInformers informers, KubernetesClient client, AgentProperties properties) {
+    InformerNodeSource(
+            SharedInformers informers, KubernetesClient client, AgentProperties properties) {
         this.informer = informers.of(AgentConfiguration.ownNode(properties));
         this.client = client;
         this.name = properties.nodeName();
     }
 
     @Override
-    public @Nullable Node known() {
+    public @Nullable Node cached() {
         return informer.store().get(null, name);
     }
 

@@ -8,33 +8,33 @@ import org.slf4j.LoggerFactory;
 import java.time.Duration;
 
 /**
- * Looks at something until the agent stops. A look that fails does not end it.
+ * Runs a task periodically until shutdown, even after failures.
  *
- * @param what names it in the log
- * @param pause between two looks
+ * @param name the task's name in the log
+ * @param interval the delay between two runs
  */
-record PeriodicTask(String what, Duration pause, Runnable look) implements Runnable {
+record PeriodicTask(String name, Duration interval, Runnable task) implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
 
     @Override
     public void run() {
         try {
             while (true) {
-                lookOnce();
-                Thread.sleep(pause);
+                runOnce();
+                Thread.sleep(interval);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void lookOnce() {
+    private void runOnce() {
         try {
-            look.run();
+            task.run();
         } catch (ContainerRuntimeException away) {
-            LOG.debug("no look at {}: {}", what, away.getMessage());
+            LOG.debug("Failed to sync {}: {}", name, away.getMessage());
         } catch (RuntimeException e) {
-            LOG.warn("no look at {}", what, e);
+            LOG.warn("Failed to sync {}", name, e);
         }
     }
 }

@@ -29,7 +29,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 
-/** Composes what finds plug-ins of the node, and what talks to drivers of devices. */
+/** Wires kubelet plugin discovery and the beans that communicate with DRA drivers. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DeviceProperties.class)
 class PluginConfiguration {
@@ -46,7 +46,8 @@ class PluginConfiguration {
 
     @Bean
     DraPluginManager deviceDrivers(PluginSocketClient sockets, DeviceApi api, InstantSource clock) {
-        return new DraPluginManager(sockets, new ResourceSliceWiper(api, clock), DraPluginManager.PATIENCE);
+        return new DraPluginManager(
+                sockets, new ResourceSliceWiper(api, clock), DraPluginManager.TIMEOUT);
     }
 
     @Bean
@@ -61,9 +62,8 @@ class PluginConfiguration {
                 agent.simulated() ? DraPluginLookup.SIMULATED : drivers,
                 api,
                 new CdiDeviceInjector(
-                        new CdiSpecs(properties.specifications()),
-                        () -> runtime.info().abilities()),
-                NodeInfoCollector.boot());
+                        new CdiSpecs(properties.specifications()), () -> runtime.info().features()),
+                NodeInfoCollector.bootId());
     }
 
     @Bean
@@ -77,7 +77,7 @@ class PluginConfiguration {
             PodWorkers workers) {
         return new PluginWatcher(
                 kubelet.registry(),
-                kubelet::onHost,
+                kubelet::toHostPath,
                 sockets,
                 List.of(storage, devices),
                 agentThreads,

@@ -86,12 +86,12 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 
-/** Composes what looks after Pods. */
+/** Wires the Pod workers and their dependencies. */
 @Configuration(proxyBeanMethods = false)
 class WorkerConfiguration {
 
-    /** Running Pods see a change of a ConfigMap this much later than at their next look. */
-    private static final Duration REMEMBERED = Duration.ofSeconds(4);
+    /** The extra delay, beyond the next sync, before running Pods see a ConfigMap change. */
+    private static final Duration CONFIG_CACHE_TTL = Duration.ofSeconds(4);
 
     @Bean
     PodDirectories podDirectories(AgentProperties properties) {
@@ -99,7 +99,7 @@ class WorkerConfiguration {
             Files.createDirectories(properties.dataDir());
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "set kaptan.agent.data-dir to a directory that can be written, not "
+                    "set kaptan.agent.data-dir to a writable directory, not "
                             + properties.dataDir(),
                     e);
         }
@@ -126,12 +126,12 @@ class WorkerConfiguration {
     @Bean
     ImagePuller imagePuller(
             ContainerRuntime runtime,
-            ConfigSource references,
+            ConfigSource configSource,
             PulledImages pulled,
             AgentProperties properties,
             InstantSource clock) {
         var records = new ImagePullRecords(runtime, properties.pullRecords());
-        return new ImagePuller(runtime, references, pulled, records, clock);
+        return new ImagePuller(runtime, configSource, pulled, records, clock);
     }
 
     @Bean
@@ -140,21 +140,21 @@ class WorkerConfiguration {
             ImagePuller images,
             PodDirectories directories,
             AgentProperties properties,
-            EvictionProperties room) {
-        var pressure = room.pressure();
+            EvictionProperties capacity) {
+        var pressure = capacity.pressure();
         var data = properties.dataDir();
         return new ImageVolumeStore(
                 runtime,
                 images,
                 directories,
                 data.resolve("image-volumes"),
-                bytes -> !pressure.isShortOfDisk(data, bytes));
+                bytes -> !pressure.isLowOnDisk(data, bytes));
     }
 
     @Bean
     VolumeManager podVolumes(
             PodDirectories directories,
-            ConfigSource references,
+            ConfigSource configSource,
             ResourceFieldResolver resources,
             TokenCache tokens,
             CsiMounter drivers,
@@ -164,10 +164,10 @@ class WorkerConfiguration {
             MeterRegistry registry,
             InstantSource clock) {
         var claims = new ApiPersistentVolumeReader(client);
-        var recent = new CachingConfigSource(references, REMEMBERED, clock);
+        var recent = new CachingConfigSource(configSource, CONFIG_CACHE_TTL, clock);
         return new VolumeManager(
                 directories,
-                references,
+                configSource,
                 recent,
                 resources,
                 tokens,
@@ -180,7 +180,8 @@ class WorkerConfiguration {
     }
 
     @Bean
-    TerminationMessageReader terminationMessages(ContainerRuntime runtime, PodDirectories directories) {
+    TerminationMessageReader terminationMessages(
+            ContainerRuntime runtime, PodDirectories directories) {
         return new TerminationMessageReader(runtime, directories);
     }
 
@@ -201,7 +202,7 @@ class WorkerConfiguration {
                                 properties.clusterDomain()));
     }
 
-    /** This agent's own, or those of another one on the same machine. */
+    /** Returns this agent's services, or those of another agent on the same host. */
     private static @Nullable Supplier<HostNetworkServices> hostServices(
             ObjectProvider<HostNetworkServices> services, ObjectProvider<SharedHost> host) {
         var own = services.getIfAvailable();
@@ -218,8 +219,8 @@ class WorkerConfiguration {
     }
 
     @Bean
-    LifecycleHookRunner hooks(HandlerRunner actions, PodEvents events) {
-        return new LifecycleHookRunner(actions, events);
+    LifecycleHookRunner hooks(HandlerRunner handlerRunner, PodEvents events) {
+        return new LifecycleHookRunner(handlerRunner, events);
     }
 
     @Bean
@@ -235,7 +236,7 @@ class WorkerConfiguration {
             PodDirectories directories,
             VolumeManager volumes,
             ManagedPodFiles files,
-            ConfigSource references,
+            ConfigSource configSource,
             ImagePuller images,
             ImageVolumeStore imageVolumes,
             ResourceFieldResolver resources,
@@ -257,14 +258,14 @@ class WorkerConfiguration {
                     .handle(
                             new HostPortHandler(
                                     properties.hostPortAddress(),
-                                    (uid, ports) -> here.get().hostPorts(uid, ports)));
+                                    (uid, ports) -> here.get().setHostPorts(uid, ports)));
         }
         var starts =
                 new ContainerStarter(
                         runtime,
                         images,
                         imageVolumes,
-                        new EnvironmentResolver(references, resources),
+                        new EnvironmentResolver(configSource, resources),
                         new NamespaceServices(informers.of(Service.class)),
                         new ContainerMountResolver(
                                 volumes,
@@ -289,7 +290,7 @@ class WorkerConfiguration {
                 resizes,
                 devices,
                 events,
-                () -> here == null ? PodNetworkRules.OPEN : here.get(),
+                () -> here == null ? PodNetworkRules.NONE : here.get(),
                 properties.address(),
                 new SandboxSpecFactory(classes, properties.hostPortAddress()),
                 clock);
@@ -297,34 +298,38 @@ class WorkerConfiguration {
 
     @Bean
     AllocationManager allocations(
-            NodePodSource pods, RuntimePodCache view, PodDirectories directories, InformerNodeSource node) {
+            NodePodSource pods,
+            RuntimePodCache view,
+            PodDirectories directories,
+            InformerNodeSource node) {
         return new AllocationManager(
                 new AllocationCheckpoints(directories::allocation),
                 pods::all,
                 view::of,
-                () -> allocatable(node.known()));
+                () -> allocatable(node.cached()));
     }
 
     @Bean
-    PodResizer podResizes(AllocationManager allocations, ContainerRuntime runtime, PodEvents events) {
+    PodResizer podResizes(
+            AllocationManager allocations, ContainerRuntime runtime, PodEvents events) {
         return new PodResizer(allocations, runtime, events, HostMemory.bytes());
     }
 
     @Bean
-    PodAdmitHandlers entrance(
+    PodAdmitHandlers podAdmitHandlers(
             NodePodSource pods,
             RuntimePodCache view,
             AllocationManager allocations,
             PendingEvictions evictions,
-            NodeEvictionState room,
+            NodeEvictionState capacity,
             NodeShutdownManager shutdown,
             InformerNodeSource node,
             AgentProperties properties) {
         return new PodAdmitHandlers(
                 new SysctlAllowlist(properties.allowedUnsafeSysctls()),
                 new AppArmorValidator(Path.of("/sys/module/apparmor/parameters/enabled")),
-                room,
-                shutdown::isUnderWay,
+                capacity,
+                shutdown::isInProgress,
                 new PredicateAdmitHandler(node, pods::all, view::of, allocations, evictions::add));
     }
 
@@ -339,20 +344,20 @@ class WorkerConfiguration {
             NodePodSource pods,
             RuntimePodCache view,
             PodActionExecutor steps,
-            HandlerRunner actions,
+            HandlerRunner handlerRunner,
             TerminationMessageReader messages,
             PodEvents events,
             StaticPodApi api,
             AgentProperties properties,
             InstantSource clock,
             PodResizer resizes,
-            NodeEvictionState room,
-            PodAdmitHandlers entrance,
+            NodeEvictionState capacity,
+            PodAdmitHandlers admitHandlers,
             ObjectProvider<PodTracer> trace,
             MeterRegistry registry,
             ExecutorService agentThreads) {
         var wakes = new ProbeResultListener(events);
-        var prober = new ProbeManager(actions, wakes, agentThreads, clock);
+        var prober = new ProbeManager(handlerRunner, wakes, agentThreads, clock);
         var tools =
                 new PodWorkerContext(
                         pods,
@@ -362,15 +367,15 @@ class WorkerConfiguration {
                         messages,
                         events,
                         api,
-                        entrance,
+                        admitHandlers,
                         resizes,
-                        room,
+                        capacity,
                         PodWorkerMetrics.of(trace.getIfAvailable(() -> PodTracer.OFF), registry),
-                        PodWorkerMetrics.starts(registry)::record,
+                        PodWorkerMetrics.startTimer(registry)::record,
                         properties.address(),
                         clock);
         var workers = new PodWorkers(tools, agentThreads);
-        wakes.wake(workers);
+        wakes.setWorkers(workers);
         return workers;
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The Spring Boot shell of the node agent: configuration, composition, and the kubelet's HTTPS API.
- * It holds no knowledge about Pods.
+ * The Spring Boot layer of the node agent: configuration, bean wiring and the kubelet's HTTPS API.
+ * It contains no Pod logic.
  */
 @NullMarked
 package dev.kaptan.agent.boot;

@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a device changes in a container. What engines cannot be asked for is refused, but for
- * options of mounts that only take rights away: containers have them on their own files anyway.
+ * The changes that a CDI device makes to a container. Edits that engines cannot apply are rejected,
+ * except mount options that only restrict access: containers have that access on their own files
+ * anyway.
  */
 record CdiContainerEdits(
         List<EnvironmentVariable> env, List<Device.DeviceNode> devices, List<Mount> mounts) {
@@ -26,8 +27,8 @@ record CdiContainerEdits(
     static final CdiContainerEdits NONE = new CdiContainerEdits(List.of(), List.of(), List.of());
 
     private static final int PERMISSIONS = 07777;
-    private static final Set<String> KNOWN = Set.of("env", "deviceNodes", "mounts");
-    private static final Set<String> HARMLESS =
+    private static final Set<String> SUPPORTED_FIELDS = Set.of("env", "deviceNodes", "mounts");
+    private static final Set<String> ACCEPTED_MOUNT_OPTIONS =
             Set.of("rw", "ro", "bind", "rbind", "nosuid", "nodev", "noexec", "private", "rprivate");
     private static final Map<String, Propagation> PROPAGATION =
             Map.of(
@@ -37,15 +38,15 @@ record CdiContainerEdits(
                     "rshared", Propagation.BIDIRECTIONAL);
 
     /**
-     * @param device for messages
-     * @param edits the field {@code containerEdits}, which may be missing
+     * @param device the device name for error messages
+     * @param edits the {@code containerEdits} field, which may be missing
      */
     static CdiContainerEdits of(String device, JsonNode edits) {
         try {
             return read(device, edits);
         } catch (IllegalArgumentException wrong) {
             throw PodConfigException.of(
-                    "the specification of CDI device %s is wrong: %s"
+                    "the specification of CDI device %s is invalid: %s"
                             .formatted(device, wrong.getMessage()));
         }
     }
@@ -53,8 +54,8 @@ record CdiContainerEdits(
     private static CdiContainerEdits read(String device, JsonNode edits) {
         edits.properties()
                 .forEach(field -> {
-                    if (!KNOWN.contains(field.getKey()) && !field.getValue().isEmpty()) {
-                        throw refused(device, "needs " + field.getKey());
+                    if (!SUPPORTED_FIELDS.contains(field.getKey()) && !field.getValue().isEmpty()) {
+                        throw unsupported(device, "needs " + field.getKey());
                     }
                 });
         return new CdiContainerEdits(
@@ -63,9 +64,9 @@ record CdiContainerEdits(
                 edits.path("mounts").valueStream().map(mount -> mount(device, mount)).toList());
     }
 
-    private static PodConfigException refused(String device, String why) {
+    private static PodConfigException unsupported(String device, String why) {
         return PodConfigException.of(
-                "CDI device %s %s, which the container engine of this node cannot do"
+                "CDI device %s %s, which this node's container engine does not support"
                         .formatted(device, why));
     }
 
@@ -88,17 +89,18 @@ record CdiContainerEdits(
                             .formatted(device, missing.getMessage()));
         }
         return new Device.DeviceNode(
-                host, path, node.path("permissions").asString(Device.DeviceNode.EVERYTHING));
+                host, path, node.path("permissions").asString(Device.DeviceNode.ALL_PERMISSIONS));
     }
 
     private static int attribute(String path, String name) throws IOException {
         return (Integer) Files.getAttribute(Path.of(path), "unix:" + name);
     }
 
-    /** Engines show a device file with the mode and the owner that it has on the host. */
+    /** Engines expose a device file with the mode and owner that it has on the host. */
     private static void requireSame(String device, JsonNode node, String field, int real) {
         if (node.path(field).asInt(real) != real) {
-            throw refused(device, "needs another %s than the host's device file".formatted(field));
+            throw unsupported(
+                    device, "needs a different %s than the host's device file".formatted(field));
         }
     }
 
@@ -109,13 +111,13 @@ record CdiContainerEdits(
         for (var option : options) {
             if (PROPAGATION.containsKey(option)) {
                 propagation = PROPAGATION.get(option);
-            } else if (!HARMLESS.contains(option)) {
-                throw refused(device, "needs a mount with the option " + option);
+            } else if (!ACCEPTED_MOUNT_OPTIONS.contains(option)) {
+                throw unsupported(device, "needs a mount with the option " + option);
             }
         }
         var type = mount.path("type").asString("");
         if (!Set.of("", "bind", "none").contains(type)) {
-            throw refused(device, "needs a mount of the type " + type);
+            throw unsupported(device, "needs a mount of the type " + type);
         }
         return new Mount(
                 mount.path("hostPath").asString(""),
@@ -125,8 +127,11 @@ record CdiContainerEdits(
                 false);
     }
 
-    /** Devices of one specification share its edits, and no engine takes a mount twice. */
-    CdiContainerEdits and(CdiContainerEdits other) {
+    /**
+     * Removes duplicates: devices of one specification share its edits, and engines reject
+     * duplicate mounts.
+     */
+    CdiContainerEdits merge(CdiContainerEdits other) {
         return new CdiContainerEdits(
                 joined(env, other.env),
                 joined(devices, other.devices),

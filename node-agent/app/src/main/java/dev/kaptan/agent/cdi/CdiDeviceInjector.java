@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Gives containers devices by their CDI names: by the engine where it can, else by itself. */
+/**
+ * Adds devices to containers by CDI name: through the engine if it supports CDI, otherwise by
+ * editing the container spec.
+ */
 public final class CdiDeviceInjector {
     private final CdiSpecs specs;
     private final Supplier<Set<RuntimeFeature>> engine;
 
     /**
-     * @param engine what it can do
+     * @param engine supplies the engine's capabilities
      */
     public CdiDeviceInjector(CdiSpecs specs, Supplier<Set<RuntimeFeature>> engine) {
         this.specs = specs;
@@ -24,23 +27,25 @@ public final class CdiDeviceInjector {
 
     /**
      * @param names such as {@code vendor.com/gpu=0}
-     * @throws PodConfigException for a device that is unknown, or needs more than can be done
+     * @throws PodConfigException if a device is unknown or needs unsupported edits
      */
     public ContainerSpec add(ContainerSpec container, List<String> names) {
         if (names.isEmpty()) {
             return container;
         }
-        var wanted = names.stream().distinct().toList();
+        var desired = names.stream().distinct().toList();
         if (engine.get().contains(RuntimeFeature.CDI)) {
-            return container.adding(
-                    List.of(), List.of(), wanted.stream().<Device>map(Device.CdiDevice::new).toList());
+            return container.withDevices(
+                    List.of(),
+                    List.of(),
+                    desired.stream().<Device>map(Device.CdiDevice::new).toList());
         }
         var whole = CdiContainerEdits.NONE;
-        for (var name : wanted) {
+        for (var name : desired) {
             for (var each : specs.edits(name)) {
-                whole = whole.and(each);
+                whole = whole.merge(each);
             }
         }
-        return container.adding(whole.env(), whole.mounts(), List.copyOf(whole.devices()));
+        return container.withDevices(whole.env(), whole.mounts(), List.copyOf(whole.devices()));
     }
 }

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The CDI specifications of the host, as files of JSON or YAML. They are read anew each time:
- * drivers write one for a Pod and delete it afterwards.
+ * The host's CDI specifications, in JSON or YAML files. They are read on every use, because drivers
+ * write one for a Pod and delete it afterwards.
  */
 public final class CdiSpecs {
     private static final Logger LOG = LoggerFactory.getLogger(CdiSpecs.class);
@@ -28,7 +28,7 @@ public final class CdiSpecs {
     private final List<Path> directories;
 
     /**
-     * @param directories a later one wins over an earlier one
+     * @param directories later directories take precedence
      */
     public CdiSpecs(List<Path> directories) {
         this.directories = List.copyOf(directories).reversed();
@@ -37,19 +37,23 @@ public final class CdiSpecs {
     private record DeviceMatch(Path file, JsonNode spec, JsonNode device) {}
 
     /**
-     * What a device changes in a container: its own part, and that of its whole specification.
-     * @throws PodConfigException where it is unknown, or in two files of one directory
+     * Returns the container edits of a device and of its whole specification.
+     *
+     * @throws PodConfigException if the device is unknown or defined in two files of one directory
      */
     List<CdiContainerEdits> edits(String name) {
         for (var directory : directories) {
-            var found = find(directory, name);
-            if (found.size() > 1) {
+            var deviceMatch = find(directory, name);
+            if (deviceMatch.size() > 1) {
                 throw PodConfigException.of(
                         "conflicting CDI device %s: %s and %s have it"
-                                .formatted(name, found.get(0).file(), found.get(1).file()));
+                                .formatted(
+                                        name,
+                                        deviceMatch.get(0).file(),
+                                        deviceMatch.get(1).file()));
             }
-            if (!found.isEmpty()) {
-                var one = found.getFirst();
+            if (!deviceMatch.isEmpty()) {
+                var one = deviceMatch.getFirst();
                 return List.of(
                         CdiContainerEdits.of(name, one.device().path("containerEdits")),
                         CdiContainerEdits.of(name, one.spec().path("containerEdits")));
@@ -84,12 +88,13 @@ public final class CdiSpecs {
                     .sorted()
                     .toList();
         } catch (IOException unreadable) {
-            LOG.warn("no CDI specifications from {}: {}", directory, unreadable.getMessage());
+            LOG.warn(
+                    "Cannot list CDI specifications in {}: {}", directory, unreadable.getMessage());
             return List.of();
         }
     }
 
-    /** A damaged file harms nobody but the users of its own devices. */
+    /** A corrupt file affects only the users of its own devices. */
     private static JsonNode read(Path file) {
         try {
             return JsonMapper.shared()

@@ -1,6 +1,6 @@
 /**
- * Reads what <a href="https://github.com/cncf-tags/container-device-interface">CDI</a>
- * specifications say of devices, for engines that do not. Runs no hooks.
+ * Applies <a href="https://github.com/cncf-tags/container-device-interface">CDI</a> specifications
+ * for engines without native CDI support. Does not run hooks.
  */
 @NullMarked
 package dev.kaptan.agent.cdi;

@@ -14,25 +14,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Whether the machine's kernel confines programs by AppArmor.
+ * Checks that the host's kernel can enforce a Pod's AppArmor profiles.
  *
  * @param state {@code /sys/module/apparmor/parameters/enabled}
  */
 public record AppArmorValidator(Path state) {
-    /** The reason of refused Pods. */
+    /** The status reason of rejected Pods. */
     public static final String REASON = "AppArmor";
 
     private static final String UNCONFINED = "Unconfined";
 
-    /** Why a Pod must not run here, in the kubelet's words; null where it may. */
-    public @Nullable String refusal(Pod pod) {
-        var ofPod = pod.getSpec().getSecurityContext();
-        boolean wanted =
+    /** Returns the kubelet's rejection message, or null if the Pod may run. */
+    public @Nullable String rejectionMessage(Pod pod) {
+        var podContext = pod.getSpec().getSecurityContext();
+        boolean desired =
                 PodContainer.all(pod).stream()
-                        .map(container -> profile(container.spec().getSecurityContext(), ofPod))
+                        .map(container ->
+                                profile(container.spec().getSecurityContext(), podContext))
                         .anyMatch(profile ->
                                 profile != null && !UNCONFINED.equals(profile.getType()));
-        return wanted && !isEnabled()
+        return desired && !isEnabled()
                 ? "Cannot enforce AppArmor: AppArmor is not enabled on the host"
                 : null;
     }
@@ -45,16 +46,19 @@ public record AppArmorValidator(Path state) {
         }
     }
 
-    /** The container's own profile counts before the Pod's. */
+    /** The container's profile takes precedence over the Pod's. */
     static @Nullable AppArmorProfile profile(
-            @Nullable SecurityContext own, @Nullable PodSecurityContext ofPod) {
+            @Nullable SecurityContext own, @Nullable PodSecurityContext podContext) {
         if (own != null && own.getAppArmorProfile() != null) {
             return own.getAppArmorProfile();
         }
-        return ofPod == null ? null : ofPod.getAppArmorProfile();
+        return podContext == null ? null : podContext.getAppArmorProfile();
     }
 
-    /** In the words of {@link dev.kaptan.runtime.SecurityContext#appArmorProfile()}. */
+    /**
+     * Returns the profile name in the format of {@link
+     * dev.kaptan.runtime.SecurityContext#appArmorProfile()}.
+     */
     static @Nullable String name(@Nullable AppArmorProfile profile) {
         if (profile == null) {
             return null;

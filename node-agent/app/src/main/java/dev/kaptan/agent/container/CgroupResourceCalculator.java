@@ -15,13 +15,13 @@ import java.math.RoundingMode;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Requests and limits in the words of cgroups, by upstream's formulas. */
+/** Converts requests and limits to cgroup settings, using upstream's formulas. */
 public final class CgroupResourceCalculator {
     private static final long SHARES_PER_CPU = 1024;
-    private static final long LEAST_SHARES = 2;
-    private static final long MOST_SHARES = 262_144;
+    private static final long MIN_SHARES = 2;
+    private static final long MAX_SHARES = 262_144;
     private static final long PERIOD_MICROS = 100_000;
-    private static final long LEAST_QUOTA_MICROS = 1_000;
+    private static final long MIN_QUOTA_MICROS = 1_000;
     private static final int GUARANTEED_OOM_SCORE = -997;
     private static final int BEST_EFFORT_OOM_SCORE = 1000;
 
@@ -30,7 +30,7 @@ public final class CgroupResourceCalculator {
     private CgroupResourceCalculator() {}
 
     /**
-     * @param nodeMemory bytes of memory that the node has
+     * @param nodeMemory the node's memory in bytes
      */
     public static ContainerResources of(Pod pod, PodContainer container, long nodeMemory) {
         var requests = map(container, true);
@@ -45,13 +45,13 @@ public final class CgroupResourceCalculator {
                 quota(cpuLimit),
                 cpuLimit == 0 ? 0 : PERIOD_MICROS,
                 memoryLimit,
-                PodAccessors.nodeCritical(pod)
+                PodAccessors.isNodeCritical(pod)
                         ? GUARANTEED_OOM_SCORE
                         : oomScore(QosClass.of(pod), memoryRequest, nodeMemory),
                 hugePages(limits));
     }
 
-    /** Bytes by the size of a page, which the names of these resources end with. */
+    /** Returns the limits in bytes by page size, which is the suffix of the resource name. */
     private static Map<Long, Long> hugePages(Map<String, Quantity> limits) {
         return limits.entrySet().stream()
                 .filter(limit -> limit.getKey().startsWith(HUGE_PAGES))
@@ -67,11 +67,11 @@ public final class CgroupResourceCalculator {
     }
 
     private static long shares(long milli) {
-        return Math.clamp(milli * SHARES_PER_CPU / 1000, LEAST_SHARES, MOST_SHARES);
+        return Math.clamp(milli * SHARES_PER_CPU / 1000, MIN_SHARES, MAX_SHARES);
     }
 
     private static long quota(long milli) {
-        return milli == 0 ? 0 : Math.max(LEAST_QUOTA_MICROS, milli * PERIOD_MICROS / 1000);
+        return milli == 0 ? 0 : Math.max(MIN_QUOTA_MICROS, milli * PERIOD_MICROS / 1000);
     }
 
     /** The larger its share of the node's memory, the later a burstable container is killed. */

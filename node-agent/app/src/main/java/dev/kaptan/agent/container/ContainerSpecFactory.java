@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Makes the specification that a container is created from. */
+/** Builds the runtime spec from which a container is created. */
 public final class ContainerSpecFactory {
     private final long nodeMemory;
     private final SeccompProfileLoader seccompProfiles;
 
     /**
-     * @param nodeMemory bytes of memory that the node has
+     * @param nodeMemory the node's memory in bytes
      */
     public ContainerSpecFactory(long nodeMemory, SeccompProfileLoader seccompProfiles) {
         this.nodeMemory = nodeMemory;
@@ -34,42 +34,46 @@ public final class ContainerSpecFactory {
     }
 
     /**
-     * What is new for each run of a container.
+     * The settings that differ between instances of a container.
      *
-     * @param mounts those of the container's {@code volumeMounts} first, in their order
+     * @param mounts the container's {@code volumeMounts} first, in their order
      */
     public record InstanceConfig(
             int attempt, int round, Image image, Map<String, String> env, List<Mount> mounts) {
-        /** Of a Pod whose containers never began anew together. */
-        public InstanceConfig(int attempt, Image image, Map<String, String> env, List<Mount> mounts) {
+        /**
+         * Creates the settings for a Pod whose containers have never all been restarted together.
+         */
+        public InstanceConfig(
+                int attempt, Image image, Map<String, String> env, List<Mount> mounts) {
             this(attempt, 0, image, env, mounts);
         }
     }
 
-    public ContainerSpec of(Pod pod, PodContainer container, InstanceConfig run) {
+    public ContainerSpec of(Pod pod, PodContainer container, InstanceConfig instanceConfig) {
         var spec = container.spec();
         return new ContainerSpec(
                 PodAccessors.identity(pod),
                 container.name(),
-                run.attempt(),
-                run.image().id(),
+                instanceConfig.attempt(),
+                instanceConfig.image().id(),
                 container.image(),
-                expanded(spec.getCommand(), run.env()),
-                expanded(spec.getArgs(), run.env()),
-                run.env().entrySet().stream()
+                expanded(spec.getCommand(), instanceConfig.env()),
+                expanded(spec.getArgs(), instanceConfig.env()),
+                instanceConfig.env().entrySet().stream()
                         .map(e -> new EnvironmentVariable(e.getKey(), e.getValue()))
                         .toList(),
                 spec.getWorkingDir() == null || spec.getWorkingDir().isEmpty()
                         ? null
                         : spec.getWorkingDir(),
-                run.mounts(),
+                instanceConfig.mounts(),
                 CgroupResourceCalculator.of(pod, container, nodeMemory),
-                new SecurityContextMerger(pod, container, run.image(), seccompProfiles).merge(),
+                new SecurityContextMerger(pod, container, instanceConfig.image(), seccompProfiles)
+                        .merge(),
                 Boolean.TRUE.equals(spec.getStdin()),
                 Boolean.TRUE.equals(spec.getStdinOnce()),
                 Boolean.TRUE.equals(spec.getTty()),
                 spec.getLifecycle() == null ? null : spec.getLifecycle().getStopSignal(),
-                labels(pod, container, run));
+                labels(pod, container, instanceConfig));
     }
 
     private static @Nullable List<String> expanded(
@@ -84,16 +88,19 @@ public final class ContainerSpecFactory {
                 .collect(Collectors.joining(","));
     }
 
-    private static Map<String, String> labels(Pod pod, PodContainer container, InstanceConfig run) {
+    private static Map<String, String> labels(
+            Pod pod, PodContainer container, InstanceConfig instanceConfig) {
         var spec = container.spec();
         var labels = new HashMap<String, String>();
         labels.put(ContainerLabels.HASH, container.hash());
         labels.put(ContainerLabels.SIZE, ResizableResources.of(container).text());
-        labels.put(ContainerLabels.GRACE_SECONDS, Long.toString(PodAccessors.grace(pod).toSeconds()));
-        if (run.round() > 0) {
-            labels.put(ContainerLabels.ROUND, Integer.toString(run.round()));
+        labels.put(
+                ContainerLabels.GRACE_SECONDS,
+                Long.toString(PodAccessors.gracePeriod(pod).toSeconds()));
+        if (instanceConfig.round() > 0) {
+            labels.put(ContainerLabels.ROUND, Integer.toString(instanceConfig.round()));
         }
-        var recursive = recursiveMounts(run.mounts());
+        var recursive = recursiveMounts(instanceConfig.mounts());
         if (!recursive.isEmpty()) {
             labels.put(ContainerLabels.RECURSIVE_READ_ONLY, recursive);
         }

@@ -12,7 +12,7 @@ sealed interface ImageUser {
 
     record Uid(long value) implements ImageUser {}
 
-    /** Only the image's {@code /etc/passwd} says which UID it has. */
+    /** A user name, whose UID is known only from the image's {@code /etc/passwd}. */
     record Name(String value) implements ImageUser {}
 
     /**

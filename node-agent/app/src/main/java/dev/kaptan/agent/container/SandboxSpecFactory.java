@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Makes the specification that a Pod's sandbox is created from. */
+/** Builds the runtime spec from which a Pod's sandbox is created. */
 public final class SandboxSpecFactory {
-    private static final int LONGEST_HOSTNAME = 63;
+    private static final int MAX_HOSTNAME_LENGTH = 63;
 
     private final RuntimeClassResolver classes;
     private final @Nullable String hostPortAddress;
 
     /**
-     * @param hostPortAddress where host ports listen that name no address; null for everywhere
+     * @param hostPortAddress listen address for host ports without a hostIP; null for all addresses
      */
     public SandboxSpecFactory(RuntimeClassResolver classes, @Nullable String hostPortAddress) {
         this.classes = classes;
@@ -33,7 +33,8 @@ public final class SandboxSpecFactory {
     }
 
     /**
-     * @throws PodConfigException if the Pod's RuntimeClass cannot be found, or if it asks for a user namespace (KEP-127): no engine is asked for one yet
+     * @throws PodConfigException if the Pod's RuntimeClass is not found, or if the Pod requests a
+     *     user namespace (KEP-127), which is not supported yet
      */
     public SandboxSpec of(Pod pod, int attempt) {
         var spec = pod.getSpec();
@@ -41,7 +42,7 @@ public final class SandboxSpecFactory {
         if (Boolean.FALSE.equals(spec.getHostUsers())) {
             throw noUserNamespace(handler);
         }
-        boolean hostNetwork = PodAccessors.hostNetwork(pod);
+        boolean hostNetwork = PodAccessors.usesHostNetwork(pod);
         return new SandboxSpec(
                 PodAccessors.identity(pod),
                 attempt,
@@ -58,26 +59,29 @@ public final class SandboxSpecFactory {
                 handler);
     }
 
-    /** Root in its containers would be root on the node, which the Pod wants to rule out. */
+    /**
+     * Without a user namespace, root in the containers is root on the node, which the Pod rules
+     * out.
+     */
     private static PodConfigException noUserNamespace(@Nullable String handler) {
         var who = handler == null ? "runtime" : "RuntimeClass handler \"" + handler + "\"";
         return PodConfigException.of(
                 "can't set `spec.hostUsers: false`, " + who + " does not support user namespaces");
     }
 
-    /** The Pod's name, cut to what the kernel takes, unless it chose another. */
+    /** Returns the Pod's hostname, or else its name, truncated to the kernel's limit. */
     public static String hostname(Pod pod) {
         var chosen = pod.getSpec().getHostname();
         var name = chosen == null || chosen.isEmpty() ? pod.getMetadata().getName() : chosen;
-        return name.length() <= LONGEST_HOSTNAME
+        return name.length() <= MAX_HOSTNAME_LENGTH
                 ? name
-                : name.substring(0, LONGEST_HOSTNAME).replaceAll("[-.]+$", "");
+                : name.substring(0, MAX_HOSTNAME_LENGTH).replaceAll("[-.]+$", "");
     }
 
     /**
-     * The host ports that a Pod declares.
+     * Returns the host ports that a Pod declares.
      *
-     * @param address for those that name none; null for everywhere
+     * @param address for ports without a hostIP; null for all addresses
      */
     public static List<PortMapping> ports(Pod pod, @Nullable String address) {
         return PodContainer.all(pod).stream()
@@ -111,7 +115,7 @@ public final class SandboxSpecFactory {
                 : context.getSysctls().stream()
                         .collect(
                                 Collectors.toMap(
-                                        each -> SysctlAllowlist.dotted(each.getName()),
+                                        each -> SysctlAllowlist.normalizeName(each.getName()),
                                         Sysctl::getValue));
     }
 }

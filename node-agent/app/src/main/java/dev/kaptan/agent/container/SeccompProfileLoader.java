@@ -11,29 +11,30 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * The seccomp profiles that the node's owner has put into a folder, for Pods to choose from.
+ * Loads the Localhost seccomp profiles that the node's administrator has installed.
  *
- * @param folder the kubelet's {@code seccomp} in its data directory
+ * @param directory the {@code seccomp} directory in the kubelet's data directory
  */
-public record SeccompProfileLoader(Path folder) {
+public record SeccompProfileLoader(Path directory) {
     /** Far more than any list of system calls needs. */
-    private static final int LONGEST = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     /**
-     * The JSON text of a profile.
-     * @param name path of the file, relative to the folder
+     * Returns the JSON text of a profile.
+     *
+     * @param name path of the file, relative to the directory
      * @throws PodConfigException if there is no such profile
      */
     String read(@Nullable String name) {
-        var file = folder.resolve(name == null ? "" : name).normalize();
-        if (name == null || name.isEmpty() || !file.startsWith(folder.normalize())) {
+        var file = directory.resolve(name == null ? "" : name).normalize();
+        if (name == null || name.isEmpty() || !file.startsWith(directory.normalize())) {
             throw PodConfigException.of(
-                    "seccomp profile \"%s\" is not below %s".formatted(name, folder));
+                    "seccomp profile \"%s\" is not below %s".formatted(name, directory));
         }
         try (var in = Files.newInputStream(file)) {
-            var text = in.readNBytes(LONGEST + 1);
-            if (text.length > LONGEST) {
-                throw failure(file, "it has more than a MiB");
+            var text = in.readNBytes(MAX_BYTES + 1);
+            if (text.length > MAX_BYTES) {
+                throw failure(file, "the file is larger than 1 MiB");
             }
             return new String(text, StandardCharsets.UTF_8);
         } catch (NoSuchFileException missing) {

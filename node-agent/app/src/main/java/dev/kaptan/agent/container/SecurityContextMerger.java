@@ -14,14 +14,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Merges the security contexts of Pod and container; the container's fields win. */
+/**
+ * Merges the security contexts of a Pod and a container; the container's fields take precedence.
+ */
 final class SecurityContextMerger {
     private final Pod pod;
     private final PodContainer container;
     private final ImageUser imageUser;
     private final SeccompProfileLoader seccompProfiles;
-    private final PodSecurityContext ofPod;
-    private final io.fabric8.kubernetes.api.model.SecurityContext own;
+    private final PodSecurityContext podSecurity;
+    private final io.fabric8.kubernetes.api.model.SecurityContext containerContext;
 
     SecurityContextMerger(
             Pod pod, PodContainer container, Image image, SeccompProfileLoader seccompProfiles) {
@@ -30,46 +32,54 @@ final class SecurityContextMerger {
         this.container = container;
         this.imageUser = ImageUser.parse(image.user());
         var podContext = pod.getSpec().getSecurityContext();
-        ofPod = podContext == null ? new PodSecurityContext() : podContext;
+        podSecurity = podContext == null ? new PodSecurityContext() : podContext;
         var ownContext = container.spec().getSecurityContext();
-        own =
+        containerContext =
                 ownContext == null
                         ? new io.fabric8.kubernetes.api.model.SecurityContext()
                         : ownContext;
     }
 
     SecurityContext merge() {
-        var user = own.getRunAsUser() != null ? own.getRunAsUser() : ofPod.getRunAsUser();
-        var group = own.getRunAsGroup() != null ? own.getRunAsGroup() : ofPod.getRunAsGroup();
+        var user =
+                containerContext.getRunAsUser() != null
+                        ? containerContext.getRunAsUser()
+                        : podSecurity.getRunAsUser();
+        var group =
+                containerContext.getRunAsGroup() != null
+                        ? containerContext.getRunAsGroup()
+                        : podSecurity.getRunAsGroup();
         verifyNonRoot(user);
-        var capabilities = own.getCapabilities();
-        // Runtimes take a group only together with a user.
+        var capabilities = containerContext.getCapabilities();
+        // Runtimes accept a group only together with a user.
         var implied = user == null && group != null ? imageUser : null;
         return new SecurityContext(
                 implied instanceof ImageUser.Uid(long uid) ? Long.valueOf(uid) : user,
                 group,
                 groups(),
-                Boolean.TRUE.equals(own.getPrivileged()),
-                Boolean.TRUE.equals(own.getReadOnlyRootFilesystem()),
+                Boolean.TRUE.equals(containerContext.getPrivileged()),
+                Boolean.TRUE.equals(containerContext.getReadOnlyRootFilesystem()),
                 capabilities == null ? List.of() : capabilities.getAdd(),
                 capabilities == null ? List.of() : capabilities.getDrop(),
-                Boolean.FALSE.equals(own.getAllowPrivilegeEscalation()),
+                Boolean.FALSE.equals(containerContext.getAllowPrivilegeEscalation()),
                 seccomp(),
-                AppArmorValidator.name(AppArmorValidator.profile(own, ofPod)),
+                AppArmorValidator.name(AppArmorValidator.profile(containerContext, podSecurity)),
                 implied instanceof ImageUser.Name(String name) ? name : null);
     }
 
     private List<Long> groups() {
-        var groups = new ArrayList<Long>(ofPod.getSupplementalGroups());
-        if (ofPod.getFsGroup() != null) {
-            groups.add(ofPod.getFsGroup());
+        var groups = new ArrayList<Long>(podSecurity.getSupplementalGroups());
+        if (podSecurity.getFsGroup() != null) {
+            groups.add(podSecurity.getFsGroup());
         }
         return groups;
     }
 
     private void verifyNonRoot(@Nullable Long user) {
         var nonRoot =
-                own.getRunAsNonRoot() != null ? own.getRunAsNonRoot() : ofPod.getRunAsNonRoot();
+                containerContext.getRunAsNonRoot() != null
+                        ? containerContext.getRunAsNonRoot()
+                        : podSecurity.getRunAsNonRoot();
         if (!Boolean.TRUE.equals(nonRoot)) {
             return;
         }
@@ -105,12 +115,12 @@ final class SecurityContextMerger {
                                 container.name()));
     }
 
-    /** The engine's own profile unless the Pod asks for another, or for none. */
+    /** Uses the engine's default profile unless the Pod requests another one or none. */
     private @Nullable String seccomp() {
         SeccompProfile profile =
-                own.getSeccompProfile() != null
-                        ? own.getSeccompProfile()
-                        : ofPod.getSeccompProfile();
+                containerContext.getSeccompProfile() != null
+                        ? containerContext.getSeccompProfile()
+                        : podSecurity.getSeccompProfile();
         if (profile == null || "RuntimeDefault".equals(profile.getType())) {
             return null;
         }

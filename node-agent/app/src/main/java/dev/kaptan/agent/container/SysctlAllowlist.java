@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The kernel parameters that Pods may set on a node: the safe ones of Kubernetes 1.36, and those
- * that the node's owner allows.
+ * The sysctls that Pods may set on a node: the safe set of Kubernetes 1.36, plus those that the
+ * node's administrator allows.
  *
- * @param unsafe names, or beginnings of names with {@code *} at their end
+ * @param unsafe names, or prefixes that end in {@code *}
  * @see <a href="https://kubernetes.io/docs/tasks/administer-cluster/sysctl-cluster/">sysctls</a>
  */
 public record SysctlAllowlist(List<String> unsafe) {
 
-    /** The reason of refused Pods. */
+    /** The status reason of rejected Pods. */
     public static final String REASON = "SysctlForbidden";
 
     private static final Set<String> SAFE =
@@ -37,61 +37,61 @@ public record SysctlAllowlist(List<String> unsafe) {
                     "net.ipv4.tcp_syncookies",
                     "net.ipv4.tcp_wmem");
 
-    /** What a process's IPC and network namespaces have for themselves. */
-    private static final List<String> OF_IPC =
+    /** Prefixes of the sysctls that belong to the IPC and network namespaces. */
+    private static final List<String> IPC_PREFIXES =
             List.of("kernel.shm", "kernel.msg", "kernel.sem", "fs.mqueue.");
 
-    private static final String OF_NETWORK = "net.";
+    private static final String NETWORK_PREFIX = "net.";
 
     public SysctlAllowlist {
-        unsafe = unsafe.stream().map(SysctlAllowlist::dotted).toList();
+        unsafe = unsafe.stream().map(SysctlAllowlist::normalizeName).toList();
     }
 
-    /** Whether each Pod has its own value of every parameter that a pattern allows. */
+    /** Returns whether every sysctl that the pattern matches is namespaced per Pod. */
     public static boolean isNamespaced(String pattern) {
-        String name = dotted(pattern);
-        return name.startsWith(OF_NETWORK) || isOfIpc(name);
+        String name = normalizeName(pattern);
+        return name.startsWith(NETWORK_PREFIX) || isIpcSysctl(name);
     }
 
-    private static boolean isOfIpc(String name) {
-        return OF_IPC.stream().anyMatch(name::startsWith);
+    private static boolean isIpcSysctl(String name) {
+        return IPC_PREFIXES.stream().anyMatch(name::startsWith);
     }
 
-    /** Why a Pod must not run here, in the kubelet's words; null where it may. */
-    public @Nullable String refusal(Pod pod) {
+    /** Returns the kubelet's rejection message, or null if the Pod may run. */
+    public @Nullable String rejectionMessage(Pod pod) {
         var context = pod.getSpec().getSecurityContext();
         if (context == null) {
             return null;
         }
         for (Sysctl sysctl : context.getSysctls()) {
-            String refusal = refusal(dotted(sysctl.getName()), pod);
-            if (refusal != null) {
-                return "forbidden sysctl: \"" + sysctl.getName() + "\" " + refusal;
+            String rejection = rejectionMessage(normalizeName(sysctl.getName()), pod);
+            if (rejection != null) {
+                return "forbidden sysctl: \"" + sysctl.getName() + "\" " + rejection;
             }
         }
         return null;
     }
 
-    private @Nullable String refusal(String name, Pod pod) {
-        if (!SAFE.contains(name) && unsafe.stream().noneMatch(pattern -> fits(pattern, name))) {
+    private @Nullable String rejectionMessage(String name, Pod pod) {
+        if (!SAFE.contains(name) && unsafe.stream().noneMatch(pattern -> matches(pattern, name))) {
             return "not allowlisted";
         }
-        if (name.startsWith(OF_NETWORK) && PodAccessors.hostNetwork(pod)) {
+        if (name.startsWith(NETWORK_PREFIX) && PodAccessors.usesHostNetwork(pod)) {
             return "not allowed with host net enabled";
         }
-        return isOfIpc(name) && Boolean.TRUE.equals(pod.getSpec().getHostIPC())
+        return isIpcSysctl(name) && Boolean.TRUE.equals(pod.getSpec().getHostIPC())
                 ? "not allowed with host ipc enabled"
                 : null;
     }
 
-    private static boolean fits(String pattern, String name) {
+    private static boolean matches(String pattern, String name) {
         return pattern.endsWith("*")
                 ? name.startsWith(pattern.substring(0, pattern.length() - 1))
                 : name.equals(pattern);
     }
 
-    /** A name with dots between its parts; with slashes between them, parts may contain dots. */
-    static String dotted(String name) {
+    /** Converts a slash-separated name, whose parts may contain dots, to the dot-separated form. */
+    static String normalizeName(String name) {
         int dot = name.indexOf('.');
         int slash = name.indexOf('/');
         if (slash < 0 || dot >= 0 && dot < slash) {

@@ -1,7 +1,4 @@
-/**
- * Translates a Pod and its containers into what the runtime is asked for. Pure: it never calls the
- * runtime.
- */
+/** Translates a Pod and its containers into runtime specs. It never calls the runtime. */
 @NullMarked
 package dev.kaptan.agent.container;
 

@@ -16,57 +16,57 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Copies a directory that containers may write to meanwhile, perhaps with malice. Each file is held
- * by its open parent, and compared with what its name stood for before, so that no link put in its
- * place leads out of the volume.
+ * Copies a directory that containers may modify concurrently, possibly maliciously. Each file is
+ * opened through its open parent and compared with an earlier stat, so a substituted symlink cannot
+ * lead out of the volume.
  *
- * <p>Owners, modes, times, holes, hard links and attributes of users are those of the source; links
- * are copied as they are. Where the file system can, files share their blocks. Pipes, sockets,
- * devices and what is mounted below the directory are left out.
+ * <p>Preserves owners, modes, times, holes, hard links and user xattrs; symlinks are copied as they
+ * are. Uses reflinks where the file system supports them. Skips pipes, sockets, devices and mounts
+ * below the directory.
  */
 final class DirectoryCopier {
-    private static final int DEEPEST = 500;
-    private static final int PATIENCE = 100;
+    private static final int MAX_DEPTH = 500;
+    private static final int MAX_ATTEMPTS = 100;
 
-    /** Of names that files have in common; in bytes, about. */
-    private static final long MOST_REMEMBERED = 32 << 20;
+    /** Approximate memory limit, in bytes, for tracking hard links. */
+    private static final long MAX_HARD_LINK_TABLE_BYTES = 32 << 20;
 
-    private static final int ENTRY = 200;
-    private static final long PIECE = 32 << 20;
-    private static final FileAttribute<?> CLOSED =
+    private static final int ENTRY_OVERHEAD_BYTES = 200;
+    private static final long CHUNK_BYTES = 32 << 20;
+    private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
-    /** Is asked before each file and each larger piece of one; ends the copy by an exception. */
+    /** Called before each file and each large chunk; throws to abort the copy. */
     interface AbortCheck {
-        void look() throws IOException;
+        void check() throws IOException;
     }
 
-    private final AbortCheck watch;
-    private final UserXattrCopier userAttributes;
+    private final AbortCheck abortCheck;
+    private final UserXattrCopier xattrCopier;
     private final Map<FileStat.InodeKey, Path> linked = new HashMap<>();
-    private long remembered;
+    private long hardLinkTableBytes;
     private final long device;
 
-    private DirectoryCopier(AbortCheck watch, UserXattrCopier userAttributes, long device) {
-        this.watch = watch;
-        this.userAttributes = userAttributes;
+    private DirectoryCopier(AbortCheck abortCheck, UserXattrCopier xattrCopier, long device) {
+        this.abortCheck = abortCheck;
+        this.xattrCopier = xattrCopier;
         this.device = device;
     }
 
     /**
-     * @param source no container can replace it itself
-     * @param target is not there; containers cannot reach it
-     * @throws IOException at the first file that cannot be copied; what was copied is left
+     * @param source a directory that containers cannot replace
+     * @param target must not exist or be reachable by containers
+     * @throws IOException at the first file that cannot be copied; the partial copy remains
      */
-    static void copy(Path source, Path target, AbortCheck watch) throws IOException {
-        try (var held = NativeFile.hold(source)) {
+    static void copy(Path source, Path target, AbortCheck abortCheck) throws IOException {
+        try (var held = NativeFile.openPath(source)) {
             if (held == null) {
                 throw new NoSuchFileException(source.toString());
             }
-            var facts = FileStat.of(held.path());
+            var stat = FileStat.of(held.path());
             var users = UserXattrCopier.between(source, target.resolveSibling(""));
-            var copy = new DirectoryCopier(watch, users, facts.key().device());
-            copy.directory(held, facts, target, target, 0);
+            var copy = new DirectoryCopier(abortCheck, users, stat.key().device());
+            copy.copyDirectory(held, stat, target, target, 0);
         }
         try (var done = NativeFile.read(target)) {
             done.sync();
@@ -74,53 +74,56 @@ final class DirectoryCopier {
     }
 
     /**
-     * @param to where it is made, by the open parent
-     * @param place the same by its whole path
+     * @param to the target, addressed through its open parent
+     * @param fullPath the full path of the target
      */
-    private void directory(NativeFile from, FileStat facts, Path to, Path place, int depth)
+    private void copyDirectory(NativeFile from, FileStat stat, Path to, Path fullPath, int depth)
             throws IOException {
-        if (depth > DEEPEST) {
-            throw new IOException("directories lie deeper in each other than " + DEEPEST);
+        if (depth > MAX_DEPTH) {
+            throw new IOException("directories are nested deeper than " + MAX_DEPTH);
         }
-        Files.createDirectory(to, CLOSED);
-        try (var into = NativeFile.hold(to)) {
+        Files.createDirectory(to, OWNER_ONLY);
+        try (var into = NativeFile.openPath(to)) {
             if (into == null) {
-                throw new NoSuchFileException(place.toString());
+                throw new NoSuchFileException(fullPath.toString());
             }
-            if (facts.key().device() == device) {
-                entries(from, into, place, depth);
+            if (stat.key().device() == device) {
+                copyEntries(from, into, fullPath, depth);
             }
-            finish(from, facts, into.path());
+            copyMetadata(from, stat, into.path());
         }
     }
 
-    /** Who fills a volume must not fill the agent's memory. */
-    private void remember(FileStat.InodeKey key, Path place) throws IOException {
-        remembered += ENTRY + 2L * place.toString().length();
-        if (remembered > MOST_REMEMBERED) {
-            throw new IOException("too many files have several names");
+    /** A volume's contents must not be able to exhaust the agent's memory. */
+    private void recordHardLink(FileStat.InodeKey key, Path fullPath) throws IOException {
+        hardLinkTableBytes += ENTRY_OVERHEAD_BYTES + 2L * fullPath.toString().length();
+        if (hardLinkTableBytes > MAX_HARD_LINK_TABLE_BYTES) {
+            throw new IOException("too many files have hard links");
         }
-        linked.put(key, place);
+        linked.put(key, fullPath);
     }
 
-    private void entries(NativeFile from, NativeFile into, Path place, int depth) throws IOException {
+    private void copyEntries(NativeFile from, NativeFile into, Path fullPath, int depth)
+            throws IOException {
         try (var entries = Files.newDirectoryStream(from.path())) {
             for (var entry : entries) {
-                watch.look();
+                abortCheck.check();
                 var name = entry.getFileName();
-                entry(entry, into.path().resolve(name), place.resolve(name), depth + 1);
+                copyEntry(entry, into.path().resolve(name), fullPath.resolve(name), depth + 1);
             }
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
         }
     }
 
-    /** Programs often put a new file in the place of one: then that one counts. */
-    private void entry(Path from, Path to, Path place, int depth) throws IOException {
-        for (int tries = 0; tries < PATIENCE; tries++) {
+    /** Programs often replace a file; the copy then retries with the new one. */
+    private void copyEntry(Path from, Path to, Path fullPath, int depth) throws IOException {
+        for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
             try {
-                var facts = FileStat.ofLink(from);
-                if (facts.isLink() ? link(from, facts, to) : file(from, facts, to, place, depth)) {
+                var stat = FileStat.ofLink(from);
+                if (stat.isLink()
+                        ? copySymlink(from, stat, to)
+                        : copyFile(from, stat, to, fullPath, depth)) {
                     return;
                 }
             } catch (NoSuchFileException gone) {
@@ -129,44 +132,44 @@ final class DirectoryCopier {
                 }
             }
         }
-        throw new IOException(from.getFileName() + " is replaced all the time");
+        throw new IOException(from.getFileName() + " keeps being replaced");
     }
 
-    /** False if something else has taken its place. */
-    private static boolean link(Path from, FileStat facts, Path to) throws IOException {
+    /** Returns false if the symlink was replaced by something else. */
+    private static boolean copySymlink(Path from, FileStat stat, Path to) throws IOException {
         try {
             Files.createSymbolicLink(to, Files.readSymbolicLink(from));
         } catch (NotLinkException replaced) {
             return false;
         }
-        facts.own(to);
+        stat.copyOwnerTo(to);
         return true;
     }
 
-    private boolean file(Path from, FileStat facts, Path to, Path place, int depth)
+    private boolean copyFile(Path from, FileStat stat, Path to, Path fullPath, int depth)
             throws IOException {
-        if (!facts.isDirectory() && !facts.isRegular()) {
+        if (!stat.isDirectory() && !stat.isRegular()) {
             return true;
         }
-        try (var held = NativeFile.hold(from)) {
-            if (held == null || !FileStat.of(held.path()).key().equals(facts.key())) {
+        try (var held = NativeFile.openPath(from)) {
+            if (held == null || !FileStat.of(held.path()).key().equals(stat.key())) {
                 return false;
             }
-            if (facts.isDirectory()) {
-                directory(held, facts, to, place, depth);
-            } else if (!isLinked(facts, to)) {
-                content(held, to);
-                finish(held, facts, to);
-                if (facts.links() > 1) {
-                    remember(facts.key(), place);
+            if (stat.isDirectory()) {
+                copyDirectory(held, stat, to, fullPath, depth);
+            } else if (!linkIfAlreadyCopied(stat, to)) {
+                copyContent(held, to);
+                copyMetadata(held, stat, to);
+                if (stat.links() > 1) {
+                    recordHardLink(stat.key(), fullPath);
                 }
             }
             return true;
         }
     }
 
-    private boolean isLinked(FileStat facts, Path to) throws IOException {
-        var first = facts.links() > 1 ? linked.get(facts.key()) : null;
+    private boolean linkIfAlreadyCopied(FileStat stat, Path to) throws IOException {
+        var first = stat.links() > 1 ? linked.get(stat.key()) : null;
         if (first == null) {
             return false;
         }
@@ -174,38 +177,38 @@ final class DirectoryCopier {
         return true;
     }
 
-    private void finish(NativeFile from, FileStat facts, Path to) throws IOException {
-        userAttributes.copy(from.path(), to);
-        facts.own(to);
-        Files.setAttribute(to, "unix:mode", facts.mode());
+    private void copyMetadata(NativeFile from, FileStat stat, Path to) throws IOException {
+        xattrCopier.copy(from.path(), to);
+        stat.copyOwnerTo(to);
+        Files.setAttribute(to, "unix:mode", stat.mode());
         Files.getFileAttributeView(to, BasicFileAttributeView.class)
-                .setTimes(facts.modified(), null, null);
+                .setTimes(stat.modified(), null, null);
     }
 
-    private void content(NativeFile held, Path to) throws IOException {
+    private void copyContent(NativeFile held, Path to) throws IOException {
         try (var from = NativeFile.read(held.path());
                 var into = NativeFile.create(to)) {
             if (!into.cloneFrom(from)) {
-                pieces(from, into);
+                copyChunks(from, into);
             }
         }
     }
 
-    /** Writes no holes. What is added to the file meanwhile is left out. */
-    private void pieces(NativeFile from, NativeFile into) throws IOException {
+    /** Skips holes. Data appended during the copy is left out. */
+    private void copyChunks(NativeFile from, NativeFile into) throws IOException {
         try (var source = FileChannel.open(from.path(), StandardOpenOption.READ);
                 var target = FileChannel.open(into.path(), StandardOpenOption.WRITE)) {
             long size = source.size();
             into.resize(size);
-            long at = from.data(0);
+            long at = from.seekData(0);
             while (at >= 0 && at < size) {
-                watch.look();
-                long end = Math.min(Math.min(from.hole(at), size), at + PIECE);
+                abortCheck.check();
+                long end = Math.min(Math.min(from.seekHole(at), size), at + CHUNK_BYTES);
                 long copied = source.transferTo(at, end - at, target.position(at));
                 if (copied <= 0) {
-                    return; // it was shortened
+                    return; // the file was truncated
                 }
-                at = from.data(at + copied);
+                at = from.seekData(at + copied);
             }
         }
     }

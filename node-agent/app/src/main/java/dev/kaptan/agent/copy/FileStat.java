@@ -9,32 +9,32 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What the file system says of a file.
+ * The stat(2) data of a file.
  *
- * @param links how many names it has
- * @param mode with the bits of its type
+ * @param links the number of hard links
+ * @param mode includes the file type bits
  */
 record FileStat(InodeKey key, int links, int mode, int owner, int group, FileTime modified) {
 
-    /** One file, whatever it is called. */
+    /** Identifies a file by device and inode, regardless of its names. */
     record InodeKey(long device, long inode) {}
 
-    /** No names of users, which would have to be looked up for each file. */
-    private static final String WANTED = "unix:dev,ino,nlink,mode,uid,gid,lastModifiedTime";
+    /** Omits user names, which would need a lookup for each file. */
+    private static final String ATTRIBUTES = "unix:dev,ino,nlink,mode,uid,gid,lastModifiedTime";
 
     private static final int TYPE = 0170000;
     private static final int DIRECTORY = 0040000;
     private static final int REGULAR = 0100000;
     private static final int LINK = 0120000;
 
-    /** Of what a path leads to. */
+    /** Reads the attributes, following symlinks. */
     static FileStat of(Path path) throws IOException {
-        return of(Files.readAttributes(path, WANTED));
+        return of(Files.readAttributes(path, ATTRIBUTES));
     }
 
-    /** Of what lies there itself, be it a link. */
+    /** Reads the attributes without following symlinks. */
     static FileStat ofLink(Path path) throws IOException {
-        return of(Files.readAttributes(path, WANTED, LinkOption.NOFOLLOW_LINKS));
+        return of(Files.readAttributes(path, ATTRIBUTES, LinkOption.NOFOLLOW_LINKS));
     }
 
     private static FileStat of(Map<String, Object> all) {
@@ -63,8 +63,8 @@ record FileStat(InodeKey key, int links, int mode, int owner, int group, FileTim
         return (mode & TYPE) == LINK;
     }
 
-    /** Gives another file to the same user and group, which takes rights from it. */
-    void own(Path other) throws IOException {
+    /** Gives another file the same owner and group, which clears some of its permission bits. */
+    void copyOwnerTo(Path other) throws IOException {
         Files.setAttribute(other, "unix:uid", owner, LinkOption.NOFOLLOW_LINKS);
         Files.setAttribute(other, "unix:gid", group, LinkOption.NOFOLLOW_LINKS);
     }

@@ -17,12 +17,12 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
 /**
- * An open file of Linux, for what java.nio cannot do: hold a file of whatever type without waiting
- * for it, share its blocks, find its holes (open(2), ioctl_ficlone(2), lseek(2), syncfs(2)).
+ * A Linux file descriptor for operations that java.nio lacks: opening any file type without
+ * blocking, reflinks, and finding holes (open(2), ioctl_ficlone(2), lseek(2), syncfs(2)).
  */
 final class NativeFile implements AutoCloseable {
 
-    /** Gets hold of a file without opening what it stands for, such as a pipe. */
+    /** Obtains a descriptor without opening the file itself, which could be a pipe. */
     private static final int O_PATH = 0x200000;
 
     private static final int O_CLOEXEC = 0x80000;
@@ -39,7 +39,7 @@ final class NativeFile implements AutoCloseable {
 
     private final int descriptor;
 
-    /** The C library's functions; each call brings its error along. */
+    /** Handles to the C library's functions; each call captures errno. */
     private static final class LibcFunctions {
         private static final Linker LINKER = Linker.nativeLinker();
         private static final MemoryLayout ERROR = Linker.Option.captureStateLayout();
@@ -76,14 +76,14 @@ final class NativeFile implements AutoCloseable {
         long run(MemorySegment error) throws Throwable;
     }
 
-    /** What a call returned, or the negative number of its error. */
+    /** Returns the call's result, or the negated errno. */
     private static long call(LibcCall call) {
         try (var arena = Arena.ofConfined()) {
             var error = arena.allocate(LibcFunctions.ERROR);
             long result = call.run(error);
             return result < 0 ? -(long) error.get(JAVA_INT, 0) : result;
         } catch (Throwable e) {
-            throw new IllegalStateException("the C library cannot be called", e);
+            throw new IllegalStateException("cannot call the C library", e);
         }
     }
 
@@ -98,11 +98,13 @@ final class NativeFile implements AutoCloseable {
             MemorySegment.copy(
                     name, 0, text, java.lang.foreign.ValueLayout.JAVA_BYTE, 0, name.length);
             return call(error ->
-                    (int) LibcFunctions.OPEN.invokeExact(error, text, flags | O_CLOEXEC, OWNER_ONLY));
+                    (int)
+                            LibcFunctions.OPEN.invokeExact(
+                                    error, text, flags | O_CLOEXEC, OWNER_ONLY));
         }
     }
 
-    /** Names of files need not be text in any character set; only URIs tell their bytes. */
+    /** File names may be invalid in every character set; only the URI exposes their raw bytes. */
     private static byte[] bytes(Path path) {
         var escaped = path.toUri().getRawPath();
         var bytes = new ByteArrayOutputStream(escaped.length());
@@ -124,36 +126,43 @@ final class NativeFile implements AutoCloseable {
         return new NativeFile((int) result);
     }
 
-    /** Gets hold of what is there, following links; null if nothing is. Never waits. */
-    static @Nullable NativeFile hold(Path path) throws IOException {
+    /** Opens the path with O_PATH, following symlinks; null if it does not exist. Never blocks. */
+    static @Nullable NativeFile openPath(Path path) throws IOException {
         long result = open(path, O_PATH);
         return result == -ENOENT ? null : opened(path, result);
     }
 
-    /** Opens a regular file to be read. */
+    /** Opens a regular file for reading. */
     static NativeFile read(Path path) throws IOException {
         return opened(path, open(path, 0));
     }
 
-    /** Makes a file that is not there, for its owner alone, and opens it to be written. */
+    /** Creates a new file with owner-only permissions and opens it for writing. */
     static NativeFile create(Path path) throws IOException {
         return opened(path, open(path, O_WRONLY | O_CREAT | O_EXCL));
     }
 
-    /** Leads to this very file, whatever happens to its name, as long as it is open. */
+    /**
+     * Returns a path that refers to this file while it is open, even if it is renamed or replaced.
+     */
     Path path() {
         return Path.of("/proc/self/fd", Integer.toString(descriptor));
     }
 
-    /** Shares the blocks of another file, which costs no room; false where they cannot be. */
+    /**
+     * Shares the blocks of another file (reflink), using no extra space; false if that is not
+     * possible.
+     */
     boolean cloneFrom(NativeFile source) {
         return call(error ->
-                (int) LibcFunctions.IOCTL.invokeExact(error, descriptor, FICLONE, source.descriptor))
+                (int)
+                        LibcFunctions.IOCTL.invokeExact(
+                                error, descriptor, FICLONE, source.descriptor))
                 == 0;
     }
 
-    /** Where the next data begin; -1 if only a hole follows. */
-    long data(long from) throws IOException {
+    /** Returns the offset of the next data, or -1 if only a hole follows. */
+    long seekData(long from) throws IOException {
         long found = seek(from, SEEK_DATA);
         if (found < 0 && found != -ENXIO) {
             throw new IOException("a file cannot be read: error " + -found);
@@ -161,8 +170,8 @@ final class NativeFile implements AutoCloseable {
         return Math.max(found, -1);
     }
 
-    /** Where the next hole begins, be it the end of the file. */
-    long hole(long from) throws IOException {
+    /** Returns the offset of the next hole, which may be the end of the file. */
+    long seekHole(long from) throws IOException {
         long found = seek(from, SEEK_HOLE);
         if (found < 0) {
             throw new IOException("a file cannot be read: error " + -found);
@@ -174,15 +183,16 @@ final class NativeFile implements AutoCloseable {
         return call(error -> (long) LibcFunctions.LSEEK.invokeExact(error, descriptor, from, what));
     }
 
-    /** Changes the size; what is added is a hole. */
+    /** Sets the file size; any added range is a hole. */
     void resize(long size) throws IOException {
-        long result = call(error -> (int) LibcFunctions.FTRUNCATE.invokeExact(error, descriptor, size));
+        long result =
+                call(error -> (int) LibcFunctions.FTRUNCATE.invokeExact(error, descriptor, size));
         if (result < 0) {
             throw new IOException("a file cannot be resized: error " + -result);
         }
     }
 
-    /** Has everything written to disk that the file system has not written yet. */
+    /** Flushes all pending writes of the file system to disk. */
     void sync() throws IOException {
         long result = call(error -> (int) LibcFunctions.SYNCFS.invokeExact(error, descriptor));
         if (result < 0) {

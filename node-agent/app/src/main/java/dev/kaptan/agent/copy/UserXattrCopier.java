@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserDefinedFileAttributeView;
 
 /**
- * Attributes that programs gave to files ({@code user.*}, xattr(7)).
+ * Copies user extended attributes ({@code user.*}, xattr(7)).
  *
- * @param kept whether both file systems have such
+ * @param supported whether both file systems support them
  */
-record UserXattrCopier(boolean kept) {
+record UserXattrCopier(boolean supported) {
 
     static UserXattrCopier between(Path source, Path target) throws IOException {
         return new UserXattrCopier(has(source) && has(target));
@@ -23,7 +23,7 @@ record UserXattrCopier(boolean kept) {
     }
 
     void copy(Path from, Path to) throws IOException {
-        if (!kept) {
+        if (!supported) {
             return;
         }
         var source = Files.getFileAttributeView(from, UserDefinedFileAttributeView.class);

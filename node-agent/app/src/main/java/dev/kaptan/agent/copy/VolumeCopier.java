@@ -19,15 +19,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Fills directories of this node with what others hold, in the background. A directory is there
- * only once it is whole: after a crash the copy begins anew when it is asked for again.
+ * Copies volume and snapshot directories on this node in the background. A target directory appears
+ * only once it is complete; after a crash, the copy restarts on the next request.
  */
 public final class VolumeCopier {
 
-    /** A directory by its kind and name. */
-    public record DirectoryRef(VolumeDirectoryStore folder, String name) {}
+    /** Identifies a volume or snapshot directory by its store and name. */
+    public record DirectoryRef(VolumeDirectoryStore store, String name) {}
 
-    /** Somebody else uses the directory. The message is for users. */
+    /** Thrown when another operation is using the directory. The message is shown to users. */
     public static final class BusyException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -39,7 +39,7 @@ public final class VolumeCopier {
     private static final class CopyTask {
         final DirectoryRef source;
         final CountDownLatch ended = new CountDownLatch(1);
-        volatile boolean unwanted;
+        volatile boolean cancelled;
         volatile @Nullable IOException failure;
 
         CopyTask(DirectoryRef source) {
@@ -48,40 +48,41 @@ public final class VolumeCopier {
     }
 
     private final Executor threads;
-    private final BooleanSupplier shortOfDisk;
-    private final Duration patience;
+    private final BooleanSupplier lowOnDisk;
+    private final Duration timeout;
     private final Map<DirectoryRef, CopyTask> copies = new HashMap<>();
     private final Set<DirectoryRef> removals = new HashSet<>();
 
     /**
-     * @param threads how many copies are made at a time
-     * @param shortOfDisk whether the node needs what is left of its disk for other things
-     * @param patience with copies that shall end because nobody wants them any more
+     * @param threads determines the number of concurrent copies
+     * @param lowOnDisk whether the node needs its remaining disk space for other purposes
+     * @param timeout how long to wait for a cancelled copy to stop
      */
-    public VolumeCopier(Executor threads, BooleanSupplier shortOfDisk, Duration patience) {
+    public VolumeCopier(Executor threads, BooleanSupplier lowOnDisk, Duration timeout) {
         this.threads = threads;
-        this.shortOfDisk = shortOfDisk;
-        this.patience = patience;
+        this.lowOnDisk = lowOnDisk;
+        this.timeout = timeout;
     }
 
     /**
-     * Whether the target holds a copy of the source. If not, one is made, or goes on. Returns at
-     * once; ask again.
+     * Returns whether the target holds a copy of the source; if not, starts or continues the copy.
+     * Does not block, so callers poll.
      *
-     * @throws IOException saying why the last try failed, once; the next call tries again
+     * @throws IOException once, with the cause of the last failed attempt; the next call retries
      */
-    public synchronized boolean isDone(DirectoryRef source, DirectoryRef target) throws IOException {
-        for (var place : List.of(source, target)) {
-            if (removals.contains(place)) {
-                throw new BusyException(place.name() + " is being removed");
+    public synchronized boolean ensureCopied(DirectoryRef source, DirectoryRef target)
+            throws IOException {
+        for (var directoryRef : List.of(source, target)) {
+            if (removals.contains(directoryRef)) {
+                throw new BusyException(directoryRef.name() + " is being removed");
             }
         }
         var known = copies.get(target);
-        if (known == null) { // else the source is still in use, even if the target is whole
-            if (Files.isDirectory(target.folder().path(target.name()))) {
+        if (known == null) { // otherwise the source is still in use, even if the target is complete
+            if (Files.isDirectory(target.store().path(target.name()))) {
                 return true;
             }
-            requireThere(source);
+            requireExists(source);
             var copy = new CopyTask(source);
             copies.put(target, copy);
             threads.execute(() -> run(copy, target));
@@ -95,51 +96,53 @@ public final class VolumeCopier {
         return false;
     }
 
-    private static void requireThere(DirectoryRef place) throws IOException {
-        if (!Files.isDirectory(place.folder().path(place.name()))) {
-            throw new NoSuchFileException(place.name(), null, "this node has no such directory");
+    private static void requireExists(DirectoryRef directoryRef) throws IOException {
+        if (!Files.isDirectory(directoryRef.store().path(directoryRef.name()))) {
+            throw new NoSuchFileException(
+                    directoryRef.name(), null, "this node has no such directory");
         }
     }
 
     private void run(CopyTask copy, DirectoryRef target) {
         @Nullable IOException failure = null;
         try {
-            var unfinished = target.folder().begin(target.name());
-            var source = copy.source.folder().path(copy.source.name());
-            DirectoryCopier.copy(source, unfinished, () -> look(copy));
-            target.folder().finish(target.name());
+            var unfinished = target.store().beginStaging(target.name());
+            var source = copy.source.store().path(copy.source.name());
+            DirectoryCopier.copy(source, unfinished, () -> checkAborted(copy));
+            target.store().commitStaging(target.name());
         } catch (IOException e) {
             failure = e;
         } catch (RuntimeException e) {
             failure = new IOException(e);
         }
         if (failure != null) {
-            giveUp(target, failure);
+            discardPartialCopy(target, failure);
         }
         end(copy, target, failure);
     }
 
-    private void look(CopyTask copy) throws IOException {
-        if (copy.unwanted) {
-            throw new IOException("nobody wants the copy any more");
+    private void checkAborted(CopyTask copy) throws IOException {
+        if (copy.cancelled) {
+            throw new IOException("the copy was cancelled");
         }
-        if (shortOfDisk.getAsBoolean()) {
+        if (lowOnDisk.getAsBoolean()) {
             throw new IOException(
                     "no space left for the copy: the node needs the rest of its disk for its Pods");
         }
     }
 
-    /** What was copied takes room that the failure may be about. */
-    private static void giveUp(DirectoryRef target, IOException why) {
+    /** The partial copy uses disk space, whose lack may have caused the failure. */
+    private static void discardPartialCopy(DirectoryRef target, IOException why) {
         try {
-            target.folder().abandon(target.name());
+            target.store().discardStaging(target.name());
         } catch (IOException left) {
             why.addSuppressed(left);
         }
     }
 
-    private synchronized void end(CopyTask copy, DirectoryRef target, @Nullable IOException failure) {
-        if (failure == null || copy.unwanted) {
+    private synchronized void end(
+            CopyTask copy, DirectoryRef target, @Nullable IOException failure) {
+        if (failure == null || copy.cancelled) {
             copies.remove(target, copy);
         } else {
             copy.failure = failure;
@@ -148,55 +151,59 @@ public final class VolumeCopier {
     }
 
     /**
-     * Removes a directory, or what there is of it.
+     * Removes a directory, including a partial copy.
      *
      * @throws BusyException while it is being copied to another one
      */
-    public void remove(DirectoryRef place) throws IOException {
-        var own = beginRemoval(place);
+    public void remove(DirectoryRef directoryRef) throws IOException {
+        var own = beginRemoval(directoryRef);
         try {
-            if (own != null && !isOver(own)) {
-                throw new BusyException(place.name() + " is still being made");
+            if (own != null && !awaitEnd(own)) {
+                throw new BusyException(directoryRef.name() + " is still being created");
             }
-            place.folder().abandon(place.name());
-            place.folder().remove(place.name());
+            directoryRef.store().discardStaging(directoryRef.name());
+            directoryRef.store().remove(directoryRef.name());
         } finally {
-            endRemoval(place);
+            endRemoval(directoryRef);
         }
     }
 
-    /** From here on no copy of it or to it begins. Returns the one that must end first. */
-    private synchronized @Nullable CopyTask beginRemoval(DirectoryRef place) throws BusyException {
-        requireUnused(place);
-        if (!removals.add(place)) {
-            throw new BusyException(place.name() + " is being removed");
+    /**
+     * Blocks new copies from or to the directory. Returns the copy that must stop first, if any.
+     */
+    private synchronized @Nullable CopyTask beginRemoval(DirectoryRef directoryRef)
+            throws BusyException {
+        requireUnused(directoryRef);
+        if (!removals.add(directoryRef)) {
+            throw new BusyException(directoryRef.name() + " is being removed");
         }
-        var own = copies.get(place);
+        var own = copies.get(directoryRef);
         if (own != null) {
-            own.unwanted = true;
+            own.cancelled = true;
             if (own.failure != null) {
-                copies.remove(place);
+                copies.remove(directoryRef);
             }
         }
         return own;
     }
 
-    private synchronized void endRemoval(DirectoryRef place) {
-        removals.remove(place);
+    private synchronized void endRemoval(DirectoryRef directoryRef) {
+        removals.remove(directoryRef);
     }
 
-    private void requireUnused(DirectoryRef place) throws BusyException {
+    private void requireUnused(DirectoryRef directoryRef) throws BusyException {
         for (var copy : copies.entrySet()) {
-            if (copy.getValue().source.equals(place) && copy.getValue().failure == null) {
+            if (copy.getValue().source.equals(directoryRef) && copy.getValue().failure == null) {
                 throw new BusyException(
-                        "%s is being copied to %s".formatted(place.name(), copy.getKey().name()));
+                        "%s is being copied to %s"
+                                .formatted(directoryRef.name(), copy.getKey().name()));
             }
         }
     }
 
-    private boolean isOver(CopyTask copy) {
+    private boolean awaitEnd(CopyTask copy) {
         try {
-            return copy.ended.await(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return copy.ended.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

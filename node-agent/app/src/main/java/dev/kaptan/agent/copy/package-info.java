@@ -1,6 +1,6 @@
 /**
- * Copies directories of volumes on this node: into snapshots, out of them, and from one volume to
- * another. Never follows a link that a container made, and never shows a copy that is not whole.
+ * Copies volume directories on this node: to snapshots, from snapshots, and between volumes. Never
+ * follows a symlink that a container created, and never exposes an incomplete copy.
  */
 @NullMarked
 package dev.kaptan.agent.copy;

@@ -18,16 +18,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What drivers get beside a volume's own data: secrets, and tokens in the name of the Pod.
+ * Provides the secrets and the Pod's service account tokens that are passed to CSI drivers.
  *
- * @param references where secrets are read
+ * @param configSource the source of Secrets
  */
-record CsiCredentialSource(ConfigSource references, TokenSource tokens) {
+record CsiCredentialSource(ConfigSource configSource, TokenSource tokens) {
     private static final String TOKENS = "csi.storage.k8s.io/serviceAccount.tokens";
     private static final long HOUR = 3600;
 
     /**
-     * @param what names the reference in the message of a failure
+     * @param what the name of the reference in error messages
      */
     Map<String, String> secrets(@Nullable SecretReference reference, String what)
             throws IOException {
@@ -35,7 +35,7 @@ record CsiCredentialSource(ConfigSource references, TokenSource tokens) {
         if (reference == null) {
             return all;
         }
-        var secret = references.secret(reference.getNamespace(), reference.getName());
+        var secret = configSource.secret(reference.getNamespace(), reference.getName());
         if (secret == null) {
             throw DriverException.of(
                     "fetching %s %s/%s failed: secrets \"%s\" not found"
@@ -55,21 +55,21 @@ record CsiCredentialSource(ConfigSource references, TokenSource tokens) {
         return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
     }
 
-    /** Empty where the driver wants none. */
+    /** Returns an empty map if the driver requests no tokens. */
     Map<String, String> tokens(CsiVolume volume, CsiDriverPolicy rules) {
         if (rules.tokens().isEmpty()) {
             return Map.of();
         }
         var byAudience = new TreeMap<String, Object>();
-        for (var wanted : rules.tokens()) {
-            var audience = wanted.getAudience() == null ? "" : wanted.getAudience();
+        for (var desired : rules.tokens()) {
+            var audience = desired.getAudience() == null ? "" : desired.getAudience();
             var token =
                     tokens.request(
                             volume.pod(),
                             audience.isEmpty() ? null : audience,
-                            wanted.getExpirationSeconds() == null
+                            desired.getExpirationSeconds() == null
                                     ? HOUR
-                                    : wanted.getExpirationSeconds());
+                                    : desired.getExpirationSeconds());
             byAudience.put(
                     audience,
                     new TreeMap<>(

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * How a driver wants to be called, as its CSIDriver says, with upstream's defaults where there is
- * none. Pure.
+ * The settings of a driver's CSIDriver object, with upstream's defaults if there is none. Has no
+ * side effects.
  *
- * @param spec null where nobody has said anything
+ * @param spec null if there is no CSIDriver
  */
 record CsiDriverPolicy(@Nullable CSIDriverSpec spec) {
 
@@ -24,13 +24,13 @@ record CsiDriverPolicy(@Nullable CSIDriverSpec spec) {
         return new CsiDriverPolicy(driver == null ? null : driver.getSpec());
     }
 
-    boolean attaches(CsiVolume volume) {
+    boolean requiresAttach(CsiVolume volume) {
         return !volume.inline()
                 && (spec == null || !Boolean.FALSE.equals(spec.getAttachRequired()));
     }
 
-    /** Whether the contents of volumes change while Pods run. */
-    boolean republishes() {
+    /** Returns whether volumes must be republished because their contents change while Pods run. */
+    boolean requiresRepublish() {
         return spec != null && Boolean.TRUE.equals(spec.getRequiresRepublish());
     }
 
@@ -45,7 +45,8 @@ record CsiDriverPolicy(@Nullable CSIDriverSpec spec) {
     }
 
     /**
-     * @throws DriverException in upstream's words where the driver has no volumes of that kind
+     * @throws DriverException with upstream's message if the driver does not support the volume's
+     *     lifecycle mode
      */
     void requireMode(CsiVolume volume) throws DriverException {
         var mode = volume.inline() ? "Ephemeral" : "Persistent";
@@ -65,7 +66,7 @@ record CsiDriverPolicy(@Nullable CSIDriverSpec spec) {
         }
     }
 
-    /** What the driver is told of the Pod. */
+    /** Returns the Pod information that is passed to the driver ({@code podInfoOnMount}). */
     Map<String, String> podInfo(CsiVolume volume) {
         if (spec == null || !Boolean.TRUE.equals(spec.getPodInfoOnMount())) {
             return Map.of();
@@ -85,8 +86,8 @@ record CsiDriverPolicy(@Nullable CSIDriverSpec spec) {
                 String.valueOf(volume.inline()));
     }
 
-    /** Whether the agent gives the volume's files to the Pod's group. */
-    boolean changesGroup(CsiVolume volume) {
+    /** Returns whether the agent applies the Pod's {@code fsGroup} to the volume's files. */
+    boolean appliesFsGroup(CsiVolume volume) {
         var policy = spec == null ? null : spec.getFsGroupPolicy();
         if (volume.readOnly() || "None".equals(policy)) {
             return false;

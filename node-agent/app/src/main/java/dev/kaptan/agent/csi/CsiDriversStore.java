@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The drivers that are registered on this node, by name. */
+/** The CSI drivers that are registered on this node, by name. */
 public final class CsiDriversStore {
     private final Map<String, RegisteredCsiDriver> all = new ConcurrentHashMap<>();
 
@@ -16,7 +16,7 @@ public final class CsiDriversStore {
         all.put(driver.name(), driver);
     }
 
-    /** One that took its place stays. */
+    /** Keeps a newer registration with the same name. */
     void remove(RegisteredCsiDriver driver) {
         all.computeIfPresent(driver.name(), (name, known) -> known == driver ? null : known);
     }
@@ -30,7 +30,7 @@ public final class CsiDriversStore {
     }
 
     /**
-     * @throws DriverException in upstream's words where there is no such driver
+     * @throws DriverException with upstream's message if there is no such driver
      */
     RegisteredCsiDriver require(String name) throws DriverException {
         var found = all.get(name);

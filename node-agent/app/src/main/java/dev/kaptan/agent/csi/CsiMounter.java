@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Has CSI drivers make the volumes of this node's Pods, and undo that. A driver is only asked for
- * what is noted on disk already, so that after a crash of agent, driver or machine everything is
- * finished or undone. A driver that hangs holds up the Pods of its own volumes alone.
+ * Calls CSI drivers to mount and unmount the volumes of this node's Pods. Each request is recorded
+ * on disk first, so it is completed or undone after a crash of the agent, driver or host. A hanging
+ * driver blocks only the Pods that use its volumes.
  */
 public final class CsiMounter {
     private final KubeletDirectory kubelet;
@@ -30,125 +30,131 @@ public final class CsiMounter {
     private final VolumeAttachmentTracker attachments;
     private final StorageApi api;
     private final CsiCredentialSource context;
-    private final CsiNodeExpander growth;
+    private final CsiNodeExpander expander;
     private final NodeIdentity node;
-    private final Predicate<String> wanted;
-    private final KeyedMutex turns = new KeyedMutex();
-    private final CsiUnmounter undoing;
+    private final Predicate<String> podDesired;
+    private final KeyedMutex locks = new KeyedMutex();
+    private final CsiUnmounter unmounter;
 
     /**
-     * The node as its volumes see it.
+     * Identifies the node and its current boot.
      *
-     * @param boot names the machine's boot: what is mounted does not outlive it
+     * @param boot the host's boot ID; mounts do not survive a reboot
      */
     public record NodeIdentity(String name, String boot) {}
 
     /**
-     * @param wanted whether the Pod of that uid still shall run
+     * @param podDesired whether the Pod with a given UID should still run
      */
     public CsiMounter(
             KubeletDirectory kubelet,
             CsiDriversStore drivers,
             VolumeAttachmentTracker attachments,
             StorageApi api,
-            ConfigSource references,
+            ConfigSource configSource,
             TokenSource tokens,
             NodeIdentity node,
-            Predicate<String> wanted) {
+            Predicate<String> podDesired) {
         this.kubelet = kubelet;
         this.drivers = drivers;
         this.attachments = attachments;
         this.api = api;
-        this.context = new CsiCredentialSource(references, tokens);
-        this.growth = new CsiNodeExpander(kubelet, drivers, api, context, node.name());
+        this.context = new CsiCredentialSource(configSource, tokens);
+        this.expander = new CsiNodeExpander(kubelet, drivers, api, context, node.name());
         this.node = node;
-        this.wanted = wanted;
-        this.undoing = new CsiUnmounter(kubelet, drivers, attachments, turns, node.boot());
+        this.podDesired = podDesired;
+        this.unmounter = new CsiUnmounter(kubelet, drivers, attachments, locks, node.boot());
     }
 
     public KubeletDirectory directory() {
         return kubelet;
     }
 
-    /** Whether a driver made something for that Pod, or may have. */
-    public boolean has(String podUid) throws IOException {
+    /** Returns whether a driver has, or may have, published a volume for the Pod. */
+    public boolean hasVolumes(String podUid) throws IOException {
         return !kubelet.publishedOf(podUid).isEmpty();
     }
 
-    /** Whether the volume that lies at that path of the host is a driver's. */
-    public boolean holds(Path path) {
-        return kubelet.holds(path);
+    /** Returns whether the host path belongs to a CSI volume. */
+    public boolean manages(Path path) {
+        return kubelet.contains(path);
     }
 
-    /** Whether the volume that {@link #path} tells is ready for containers. */
+    /** Returns whether the volume at a {@link #path} is ready for containers. */
     public boolean isReady(Path path) throws IOException {
         return CsiVolumeDirectory.of(path).isDone(node.boot());
     }
 
-    /** Where a volume lies on the host once it is published. */
+    /** Returns the host path of a published volume. */
     public Path path(String podUid, String name) {
         return kubelet.published(podUid, name).path();
     }
 
     /**
-     * Makes a volume ready for containers, unless it is.
+     * Makes a volume ready for containers if it is not already.
      *
-     * @param ownership null where the Pod has no {@code fsGroup}
-     * @throws IOException saying what the driver, or whoever attaches the volume, refused
+     * @param ownership null if the Pod has no {@code fsGroup}
+     * @throws IOException with the error of the driver or the attacher
      */
     public void publish(CsiVolume volume, @Nullable VolumeOwnership ownership) throws IOException {
         var place = kubelet.published(volume.podUid(), volume.name());
         var note = place.read();
-        boolean same = note != null && turn(volume).equals(note.inStatus());
+        boolean same = note != null && lockKey(volume).equals(note.uniqueName());
         if (!same || !place.isDone(node.boot())) {
-            turns.take(turn(volume), () -> publish(volume, ownership, place));
+            locks.withLock(lockKey(volume), () -> publish(volume, ownership, place));
         }
     }
 
-    private static String turn(CsiVolume volume) {
+    private static String lockKey(CsiVolume volume) {
         return CsiVolumeNames.inStatus(volume.driver(), volume.handle());
     }
 
-    private void publish(CsiVolume volume, @Nullable VolumeOwnership ownership, CsiVolumeDirectory place)
+    private void publish(
+            CsiVolume volume, @Nullable VolumeOwnership ownership, CsiVolumeDirectory place)
             throws IOException {
         var driver = drivers.require(volume.driver());
-        var rules = CsiDriverPolicy.of(api.driver(volume.driver()));
-        rules.requireMode(volume);
-        var note = CsiVolumeData.asked(volume, attachment(volume, rules), node.boot());
-        requireFree(place, note);
+        var policy = CsiDriverPolicy.of(api.driver(volume.driver()));
+        policy.requireMode(volume);
+        var note = CsiVolumeData.requested(volume, attachment(volume, policy), node.boot());
+        requireNoNameConflict(place, note);
         place.write(note);
         var requests = requests(driver, note, volume, ownership);
-        if (requests.stages()) {
+        if (requests.requiresStaging()) {
             stage(driver, requests);
         }
-        publish(driver, rules, requests, place);
-        if (ownership != null && !requests.driverSetsGroup() && rules.changesGroup(volume)) {
-            ownership.take(place.path());
+        publish(driver, policy, requests, place);
+        if (ownership != null && !requests.driverSetsGroup() && policy.appliesFsGroup(volume)) {
+            ownership.apply(place.path());
         }
         place.write(note.done(place.isMounted()));
     }
 
-    /** A claim's volume may be called as another volume that the Pod describes itself. */
-    private static void requireFree(CsiVolumeDirectory place, CsiVolumeData wanted) throws IOException {
+    /** A PersistentVolume may have the same name as an inline volume of the Pod. */
+    private static void requireNoNameConflict(CsiVolumeDirectory place, CsiVolumeData podDesired)
+            throws IOException {
         var before = place.read();
-        if (before != null && !before.sameVolumeAs(wanted)) {
-            throw DriverException.of("the Pod has another volume with the name " + wanted.name());
+        if (before != null && !before.sameVolumeAs(podDesired)) {
+            throw DriverException.of(
+                    "the Pod has another volume with the name " + podDesired.name());
         }
     }
 
-    private String attachment(CsiVolume volume, CsiDriverPolicy rules) {
-        return rules.attaches(volume)
+    private String attachment(CsiVolume volume, CsiDriverPolicy policy) {
+        return policy.requiresAttach(volume)
                 ? CsiVolumeNames.attachment(volume.driver(), volume.handle(), node.name())
                 : "";
     }
 
     private CsiRequestFactory requests(
-            RegisteredCsiDriver driver, CsiVolumeData note, CsiVolume volume, @Nullable VolumeOwnership ownership)
+            RegisteredCsiDriver driver,
+            CsiVolumeData note,
+            CsiVolume volume,
+            @Nullable VolumeOwnership ownership)
             throws IOException {
         Map<String, String> attachment =
                 note.attachment().isEmpty()
                         ? Map.of()
-                        : attachments.await(note, () -> wanted.test(volume.podUid()));
+                        : attachments.await(note, () -> podDesired.test(volume.podUid()));
         return new CsiRequestFactory(
                 volume,
                 driver.capabilities(),
@@ -162,50 +168,55 @@ public final class CsiMounter {
         if (place.isDone(node.boot())) {
             return;
         }
-        var note = CsiVolumeData.asked(volume, "", node.boot());
+        var note = CsiVolumeData.requested(volume, "", node.boot());
         place.write(note);
         Files.createDirectories(place.path());
         var secrets = context.secrets(volume.stageSecret(), "NodeStageSecretRef");
-        var request = requests.stage(kubelet.asKnown(place.path()), secrets);
+        var request = requests.stage(kubelet.toDriverPath(place.path()), secrets);
         var done = driver.call(stub -> stub.nodeStageVolume(request));
         place.write(note.done(place.isMounted()));
     }
 
     private void publish(
-            RegisteredCsiDriver driver, CsiDriverPolicy rules, CsiRequestFactory requests, CsiVolumeDirectory place)
+            RegisteredCsiDriver driver,
+            CsiDriverPolicy policy,
+            CsiRequestFactory requests,
+            CsiVolumeDirectory place)
             throws IOException {
         var volume = requests.volume();
         var secrets = context.secrets(volume.publishSecret(), "NodePublishSecretRef");
-        var told = new HashMap<>(rules.podInfo(volume));
-        (rules.tokensAreSecrets() ? secrets : told).putAll(context.tokens(volume, rules));
+        var reported = new HashMap<>(policy.podInfo(volume));
+        (policy.tokensAreSecrets() ? secrets : reported).putAll(context.tokens(volume, policy));
         var staged =
-                requests.stages()
-                        ? kubelet.asKnown(kubelet.staged(volume.driver(), volume.handle()).path())
+                requests.requiresStaging()
+                        ? kubelet.toDriverPath(
+                                kubelet.staged(volume.driver(), volume.handle()).path())
                         : "";
-        var request = requests.publish(staged, kubelet.asKnown(place.path()), told, secrets);
+        var request =
+                requests.publish(staged, kubelet.toDriverPath(place.path()), reported, secrets);
         var done = driver.call(stub -> stub.nodePublishVolume(request));
     }
 
-    /** Publishes the volume of a running Pod again where its driver wants that now and then. */
-    public void follow(CsiVolume volume) throws IOException {
+    /** Publishes the volume of a running Pod again if its driver sets {@code requiresRepublish}. */
+    public void republish(CsiVolume volume) throws IOException {
         var place = kubelet.published(volume.podUid(), volume.name());
-        var rules = CsiDriverPolicy.of(api.driver(volume.driver()));
-        if (rules.republishes()) {
-            turns.take(
-                    turn(volume),
+        var policy = CsiDriverPolicy.of(api.driver(volume.driver()));
+        if (policy.requiresRepublish()) {
+            locks.withLock(
+                    lockKey(volume),
                     () -> {
                         var note = place.read();
                         var driver = drivers.require(volume.driver());
                         if (note != null && note.done()) {
-                            publish(driver, rules, requests(driver, note, volume, null), place);
+                            publish(driver, policy, requests(driver, note, volume, null), place);
                         }
                     });
         }
     }
 
     /**
-     * How full a driver says that the volume is whose {@link #path} this is; null where it says
-     * nothing. Takes no turn: a driver that hangs must not keep the volume from being given back.
+     * Returns the usage that the driver reports for the volume at a {@link #path}, or null if it
+     * reports none. Takes no lock, so a hanging driver cannot block the volume's release.
      */
     public @Nullable VolumeStats stats(Path path) throws IOException {
         var place = CsiVolumeDirectory.of(path);
@@ -215,20 +226,22 @@ public final class CsiMounter {
                 : CsiVolumeStatsReader.of(drivers.require(note.driver()), kubelet, place, note);
     }
 
-    /** Has the driver grow the file system of a claim's volume that has become larger. */
-    public void grow(CsiVolume volume, PersistentVolume persistent, PersistentVolumeClaim claim)
+    /** Calls the driver to expand the file system of a PersistentVolume that has grown. */
+    public void expand(CsiVolume volume, PersistentVolume persistent, PersistentVolumeClaim claim)
             throws IOException {
-        if (CsiNodeExpander.awaitsNode(claim)) {
-            turns.take(turn(volume), () -> growth.grow(volume, persistent, claim));
+        if (CsiNodeExpander.needsNodeExpansion(claim)) {
+            locks.withLock(
+                    lockKey(volume), () -> expander.expandAndReport(volume, persistent, claim));
         }
     }
 
     /**
-     * Has everything undone that was done for a Pod, whose containers have ended. Idempotent.
+     * Unpublishes and unstages the volumes of a Pod whose containers have terminated. Idempotent.
      *
-     * @throws IOException for the first volume that could not be given back; the others are
+     * @throws IOException for the first volume that could not be released; the others are still
+     *     released
      */
     public void release(String podUid) throws IOException {
-        undoing.release(podUid);
+        unmounter.release(podUid);
     }
 }

@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The node's part of an expansion, after external-resizer has done its own: the driver grows the
- * file system, and the claim shows its new size.
+ * Performs the node's part of a volume expansion after external-resizer has finished: calls the
+ * driver to expand the file system and updates the claim's capacity.
  */
 record CsiNodeExpander(
         KubeletDirectory kubelet,
@@ -27,38 +27,39 @@ record CsiNodeExpander(
     private static final String STORAGE = "storage";
 
     /** Conditions of a claim that is being expanded. */
-    private static final Set<String> PASSING = Set.of(PENDING, "Resizing", "NodeResizeError");
+    private static final Set<String> RESIZE_CONDITIONS =
+            Set.of(PENDING, "Resizing", "NodeResizeError");
 
-    private static final Set<String> LEFT_TO_NODE =
+    private static final Set<String> NODE_RESIZE_STATUSES =
             Set.of("NodeResizePending", "NodeResizeInProgress");
 
-    /** Whether external-resizer has left the rest to the node. */
-    static boolean awaitsNode(PersistentVolumeClaim claim) {
+    /** Returns whether external-resizer has finished and node expansion is pending. */
+    static boolean needsNodeExpansion(PersistentVolumeClaim claim) {
         var status = claim.getStatus();
         Map<String, String> stages =
                 Objects.requireNonNullElse(status.getAllocatedResourceStatuses(), Map.of());
-        return LEFT_TO_NODE.contains(stages.getOrDefault(STORAGE, ""))
+        return NODE_RESIZE_STATUSES.contains(stages.getOrDefault(STORAGE, ""))
                 || status.getConditions().stream()
                         .anyMatch(each ->
                                 PENDING.equals(each.getType()) && "True".equals(each.getStatus()));
     }
 
-    void grow(CsiVolume volume, PersistentVolume persistent, PersistentVolumeClaim claim)
+    void expandAndReport(CsiVolume volume, PersistentVolume persistent, PersistentVolumeClaim claim)
             throws IOException {
         var size = Objects.requireNonNull(persistent.getSpec().getCapacity().get(STORAGE));
         try {
             expand(volume, Quantity.getAmountInBytes(size).longValueExact());
-        } catch (IOException refused) {
-            api.tell(
+        } catch (IOException rejected) {
+            api.recordEvent(
                     claim,
                     true,
                     "FileSystemResizeFailed",
                     "MountVolume.NodeExpandVolume failed for volume \"%s\" : %s"
-                            .formatted(volume.name(), refused.getMessage()));
-            throw refused;
+                            .formatted(volume.name(), rejected.getMessage()));
+            throw rejected;
         }
-        api.changeClaimStatus(claim, shown -> grown(shown, size));
-        api.tell(
+        api.updateClaimStatus(claim, shown -> withExpandedCapacity(shown, size));
+        api.recordEvent(
                 claim,
                 false,
                 "FileSystemResizeSuccessful",
@@ -66,7 +67,7 @@ record CsiNodeExpander(
                         .formatted(volume.name(), node));
     }
 
-    /** A driver without that capability has nothing left to do. */
+    /** Does nothing if the driver lacks the EXPAND_VOLUME capability. */
     private void expand(CsiVolume volume, long bytes) throws IOException {
         var driver = drivers.require(volume.driver());
         var requests = new CsiRequestFactory(volume, driver.capabilities(), null, Map.of());
@@ -74,8 +75,8 @@ record CsiNodeExpander(
             var staged = kubelet.staged(volume.driver(), volume.handle()).path();
             var request =
                     requests.expand(
-                            requests.stages() ? kubelet.asKnown(staged) : "",
-                            kubelet.asKnown(
+                            requests.requiresStaging() ? kubelet.toDriverPath(staged) : "",
+                            kubelet.toDriverPath(
                                     kubelet.published(volume.podUid(), volume.name()).path()),
                             bytes,
                             context.secrets(volume.expandSecret(), "NodeExpandSecretRef"));
@@ -83,12 +84,12 @@ record CsiNodeExpander(
         }
     }
 
-    static PersistentVolumeClaim grown(PersistentVolumeClaim claim, Quantity size) {
+    static PersistentVolumeClaim withExpandedCapacity(PersistentVolumeClaim claim, Quantity size) {
         return new PersistentVolumeClaimBuilder(claim)
                 .editStatus()
                 .addToCapacity(STORAGE, size)
                 .removeFromAllocatedResourceStatuses(STORAGE)
-                .removeMatchingFromConditions(each -> PASSING.contains(each.getType()))
+                .removeMatchingFromConditions(each -> RESIZE_CONDITIONS.contains(each.getType()))
                 .endStatus()
                 .build();
     }

@@ -22,12 +22,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tells scheduler, provisioners and attachers of this node's drivers: CSINode has a driver's id of
- * the node, its topology keys and its limit of volumes; the Node has the topology as labels.
+ * Publishes this node's CSI drivers for the scheduler, provisioners and attachers. The CSINode
+ * holds each driver's node ID, topology keys and volume limit; the Node carries the topology
+ * labels.
  */
 final class CsiNodeInfoManager {
     private static final String NODE_IDS = "csi.volume.kubernetes.io/nodeid";
-    private static final TypeReference<TreeMap<String, String>> TEXTS = new TypeReference<>() {};
+    private static final TypeReference<TreeMap<String, String>> STRING_MAP =
+            new TypeReference<>() {};
 
     private final StorageApi api;
     private final CsiDriversStore drivers;
@@ -37,23 +39,23 @@ final class CsiNodeInfoManager {
         this.drivers = drivers;
     }
 
-    /** Says that controllers may attach volumes to this node, and makes its CSINode. */
-    void begin() {
-        api.changeNode(node -> annotated(node, CsiVolumeNames.MANAGED, "true"));
-        api.changeCsiNode(node -> node);
+    /** Marks the Node for controller-managed attachment and creates its CSINode. */
+    void initialize() {
+        api.updateNode(node -> annotated(node, CsiVolumeNames.MANAGED, "true"));
+        api.updateCsiNode(node -> node);
     }
 
     /**
-     * Brings both objects up to date with what is registered under that name now, or is not.
+     * Updates the Node and CSINode to match the driver's current registration state.
      *
-     * @throws IllegalStateException where the node has other labels than the driver says
+     * @throws IllegalStateException if the Node's labels conflict with the driver's topology
      */
     void write(String name) {
-        api.changeNode(node -> described(node, name, drivers.find(name)));
-        api.changeCsiNode(node -> listed(node, name, drivers.find(name)));
+        api.updateNode(node -> withDriverInfo(node, name, drivers.find(name)));
+        api.updateCsiNode(node -> withDriverEntry(node, name, drivers.find(name)));
     }
 
-    static Node described(Node node, String name, @Nullable RegisteredCsiDriver driver) {
+    static Node withDriverInfo(Node node, String name, @Nullable RegisteredCsiDriver driver) {
         var ids = ids(node);
         if (driver == null) {
             ids.remove(name);
@@ -69,9 +71,9 @@ final class CsiNodeInfoManager {
         var annotations = node.getMetadata().getAnnotations();
         try {
             var text = annotations == null ? null : annotations.get(NODE_IDS);
-            // The text may be "null", too.
+            // The annotation may also be the JSON text "null".
             Map<String, String> ids =
-                    text == null ? null : JsonMapper.shared().readValue(text, TEXTS);
+                    text == null ? null : JsonMapper.shared().readValue(text, STRING_MAP);
             return ids == null ? new TreeMap<>() : ids;
         } catch (JacksonException notOurs) {
             return new TreeMap<>();
@@ -107,7 +109,8 @@ final class CsiNodeInfoManager {
         return new NodeBuilder(node).editMetadata().withLabels(labels).endMetadata().build();
     }
 
-    static CSINode listed(CSINode node, String name, @Nullable RegisteredCsiDriver driver) {
+    static CSINode withDriverEntry(
+            CSINode node, String name, @Nullable RegisteredCsiDriver driver) {
         var all = new ArrayList<CSINodeDriver>();
         if (node.getSpec() != null) {
             all.addAll(node.getSpec().getDrivers());
@@ -130,7 +133,7 @@ final class CsiNodeInfoManager {
                                 node.getAccessibleTopology().getSegmentsMap().keySet().stream()
                                         .sorted()
                                         .toList());
-        if (node.getMaxVolumesPerNode() > 0) { // 0 is no limit
+        if (node.getMaxVolumesPerNode() > 0) { // 0 means no limit
             entry.withNewAllocatable()
                     .withCount((int) Math.min(node.getMaxVolumesPerNode(), Integer.MAX_VALUE))
                     .endAllocatable();

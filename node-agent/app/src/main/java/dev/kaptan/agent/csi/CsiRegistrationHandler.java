@@ -16,23 +16,23 @@ import java.io.IOException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Takes in CSI drivers, and tells the cluster of them. */
+/** Registers CSI drivers and publishes them in the Node and CSINode objects. */
 public final class CsiRegistrationHandler implements PluginHandler {
     private static final Logger LOG = LoggerFactory.getLogger(CsiRegistrationHandler.class);
 
-    /** As the specification has it; the name becomes that of a directory. */
+    /** The pattern from the CSI specification; the name is also used as a directory name. */
     private static final Pattern NAME =
             Pattern.compile("[A-Za-z0-9]([-.A-Za-z0-9]{0,61}[A-Za-z0-9])?");
 
     private final PluginSocketClient sockets;
     private final CsiDriversStore drivers;
-    private final CsiNodeInfoManager report;
+    private final CsiNodeInfoManager nodeInfo;
     private final VolumeAttachmentTracker attachments;
     private final Supplier<@Nullable String> node;
-    private @Nullable String told;
+    private @Nullable String reportedNodeUid;
 
     /**
-     * @param node the uid of this node's object; null before it has one
+     * @param node supplies the UID of this node's Node object, or null before it exists
      */
     public CsiRegistrationHandler(
             PluginSocketClient sockets,
@@ -42,7 +42,7 @@ public final class CsiRegistrationHandler implements PluginHandler {
             Supplier<@Nullable String> node) {
         this.sockets = sockets;
         this.drivers = drivers;
-        this.report = new CsiNodeInfoManager(api, drivers);
+        this.nodeInfo = new CsiNodeInfoManager(api, drivers);
         this.attachments = attachments;
         this.node = node;
     }
@@ -53,31 +53,29 @@ public final class CsiRegistrationHandler implements PluginHandler {
     }
 
     /**
-     * Tells the cluster what it has not heard of this node's drivers. To be called every few
-     * seconds; false while there is no node of which anything could be told.
+     * Publishes any unreported driver information. Must be called every few seconds; returns false
+     * while the Node does not exist.
      */
-    public boolean look() {
+    public boolean syncNodeInfo() {
         var uid = node.get();
         if (uid == null) {
             return false;
         }
-        tellNew(uid);
-        attachments.look();
+        reportIfNodeChanged(uid);
+        attachments.reportIfDirty();
         return true;
     }
 
-    /**
-     * Somebody may delete the Node, and the agent registers it again: it has to hear everything.
-     */
-    private void tellNew(String uid) {
-        if (uid.equals(told)) {
+    /** If the Node is deleted and registered again, everything must be reported again. */
+    private void reportIfNodeChanged(String uid) {
+        if (uid.equals(reportedNodeUid)) {
             return;
         }
         try {
-            report.begin();
-            drivers.names().forEach(report::write);
-            attachments.changed();
-            told = uid;
+            nodeInfo.initialize();
+            drivers.names().forEach(nodeInfo::write);
+            attachments.markDirty();
+            reportedNodeUid = uid;
         } catch (RuntimeException away) {
             LOG.debug("the node's drivers are not reported yet: {}", FailureMessage.of(away));
         }
@@ -88,28 +86,28 @@ public final class CsiRegistrationHandler implements PluginHandler {
         var driver = driver(announced);
         drivers.add(driver);
         try {
-            report.write(driver.name());
-        } catch (RuntimeException refused) {
+            nodeInfo.write(driver.name());
+        } catch (RuntimeException rejected) {
             drivers.remove(driver);
-            throw refused;
+            throw rejected;
         }
         return () -> {
             drivers.remove(driver);
-            report.write(driver.name());
+            nodeInfo.write(driver.name());
         };
     }
 
     private RegisteredCsiDriver driver(PluginDescriptor announced) throws IOException {
         require(
                 NAME.matcher(announced.name()).matches(),
-                "'" + announced.name() + "' is no name of a CSI driver");
+                "'" + announced.name() + "' is not a valid CSI driver name");
         require(
                 announced.versions().stream().anyMatch(version -> version.matches("v?1(\\..*)?")),
                 "none of the CSI versions %s is supported".formatted(announced.versions()));
         var node =
                 sockets.call(
                         announced.endpoint(),
-                        RegisteredCsiDriver.PATIENCE,
+                        RegisteredCsiDriver.TIMEOUT,
                         NodeGrpc::newBlockingStub,
                         stub -> stub.nodeGetInfo(NodeGetInfoRequest.getDefaultInstance()));
         require(!node.getNodeId().isEmpty(), "the driver has no id for this node");

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a driver is asked for a volume. Pure.
+ * Builds the CSI requests for a volume. Has no side effects.
  *
- * @param capabilities of the driver
+ * @param capabilities the driver's capabilities
  * @param group the Pod's {@code fsGroup}, or null
- * @param attachment what the attacher tells the driver
+ * @param attachment the publish context from the attacher
  */
 record CsiRequestFactory(
         CsiVolume volume,
@@ -28,11 +28,11 @@ record CsiRequestFactory(
         @Nullable Integer group,
         Map<String, String> attachment) {
 
-    boolean stages() {
+    boolean requiresStaging() {
         return !volume.inline() && capabilities.contains(RPC.Type.STAGE_UNSTAGE_VOLUME);
     }
 
-    /** Whether the driver gives the files to the group itself. */
+    /** Returns whether the driver applies the {@code fsGroup} itself. */
     boolean driverSetsGroup() {
         return capabilities.contains(RPC.Type.VOLUME_MOUNT_GROUP);
     }
@@ -50,7 +50,7 @@ record CsiRequestFactory(
 
     /**
      * @param staged "" for a volume that is not staged
-     * @param context what the driver is told of the Pod
+     * @param context the Pod information for the driver
      */
     NodePublishVolumeRequest publish(
             String staged, String path, Map<String, String> context, Map<String, String> secrets) {
@@ -100,7 +100,7 @@ record CsiRequestFactory(
         return mount.build();
     }
 
-    /** Upstream goes by the first mode that the volume has. */
+    /** Upstream uses the volume's first access mode. */
     private AccessMode.Mode mode() {
         boolean tellsWritersApart = capabilities.contains(RPC.Type.SINGLE_NODE_MULTI_WRITER);
         var mode =

@@ -13,32 +13,34 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * Gives back what drivers made for Pods, by the notes on disk alone: nobody may remember the Pod.
+ * Unpublishes and unstages CSI volumes using only the records on disk, because the Pod may no
+ * longer be known.
  *
- * @param boot names the machine's boot
+ * @param boot the host's boot ID
  */
 record CsiUnmounter(
         KubeletDirectory kubelet,
         CsiDriversStore drivers,
         VolumeAttachmentTracker attachments,
-        KeyedMutex turns,
+        KeyedMutex locks,
         String boot) {
 
     /**
-     * Has everything undone that was done for a Pod, whose containers have ended. Idempotent.
+     * Unpublishes and unstages the volumes of a Pod whose containers have terminated. Idempotent.
      *
-     * @throws IOException for the first volume that could not be given back; the others are
+     * @throws IOException for the first volume that could not be released; the others are still
+     *     released
      */
     void release(String podUid) throws IOException {
         @Nullable IOException failure = null;
         for (var place : kubelet.publishedOf(podUid)) {
             try {
                 release(place);
-            } catch (IOException refused) {
-                failure = failure == null ? refused : failure;
+            } catch (IOException rejected) {
+                failure = failure == null ? rejected : failure;
             }
         }
-        attachments.look();
+        attachments.reportIfDirty();
         if (failure != null) {
             throw failure;
         }
@@ -47,10 +49,10 @@ record CsiUnmounter(
     private void release(CsiVolumeDirectory place) throws IOException {
         var note = place.read();
         if (note == null) {
-            HostMounts.removeBelow(place.directory());
+            HostMounts.unmountBelow(place.directory());
             place.remove();
         } else {
-            turns.take(note.inStatus(), () -> release(place, note));
+            locks.withLock(note.uniqueName(), () -> release(place, note));
         }
         kubelet.removeEmptyParents(place);
     }
@@ -61,18 +63,22 @@ record CsiUnmounter(
             var request =
                     NodeUnpublishVolumeRequest.newBuilder()
                             .setVolumeId(note.handle())
-                            .setTargetPath(kubelet.asKnown(place.path()))
+                            .setTargetPath(kubelet.toDriverPath(place.path()))
                             .build();
-            undo(place, () -> driver.call(stub -> stub.nodeUnpublishVolume(request)));
+            callIgnoringNotFound(
+                    place, () -> driver.call(stub -> stub.nodeUnpublishVolume(request)));
         }
         if (!note.inline() && !isUsedByAnother(place, note)) {
             unstage(driver, note);
         }
         place.remove();
-        attachments.changed();
+        attachments.markDirty();
     }
 
-    /** Null where the driver is gone and nothing of the volume can be left of an earlier boot. */
+    /**
+     * Returns null if the driver is gone and the volume dates from an earlier boot, so nothing
+     * remains.
+     */
     private @Nullable RegisteredCsiDriver driver(CsiVolumeData note) throws IOException {
         return note.boot().equals(boot)
                 ? drivers.require(note.driver())
@@ -83,13 +89,14 @@ record CsiUnmounter(
         Object send() throws IOException;
     }
 
-    /** A volume that the driver does not know any more needs no undoing. */
-    private static void undo(CsiVolumeDirectory place, DriverCall call) throws IOException {
+    /** A volume that the driver no longer knows needs no cleanup. */
+    private static void callIgnoringNotFound(CsiVolumeDirectory place, DriverCall call)
+            throws IOException {
         try {
             var done = call.send();
-        } catch (DriverException refused) {
-            if (!refused.is(Status.Code.NOT_FOUND) || place.isMounted()) {
-                throw refused;
+        } catch (DriverException rejected) {
+            if (!rejected.is(Status.Code.NOT_FOUND) || place.isMounted()) {
+                throw rejected;
             }
         }
     }
@@ -104,18 +111,19 @@ record CsiUnmounter(
         return false;
     }
 
-    private void unstage(@Nullable RegisteredCsiDriver driver, CsiVolumeData note) throws IOException {
+    private void unstage(@Nullable RegisteredCsiDriver driver, CsiVolumeData note)
+            throws IOException {
         var place = kubelet.staged(note.driver(), note.handle());
         if (place.read() == null) {
-            return; // its driver stages nothing
+            return; // the driver does not stage volumes
         }
         if (driver != null) {
             var request =
                     NodeUnstageVolumeRequest.newBuilder()
                             .setVolumeId(note.handle())
-                            .setStagingTargetPath(kubelet.asKnown(place.path()))
+                            .setStagingTargetPath(kubelet.toDriverPath(place.path()))
                             .build();
-            undo(place, () -> driver.call(stub -> stub.nodeUnstageVolume(request)));
+            callIgnoringNotFound(place, () -> driver.call(stub -> stub.nodeUnstageVolume(request)));
         }
         place.remove();
     }

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A volume that a Pod wants of a CSI driver.
+ * A CSI volume that a Pod uses.
  *
- * @param name of the PersistentVolume, or of the Pod's volume
- * @param block whether containers get it as a device and not as files
- * @param inline whether the Pod describes it itself, so that it lives as long as the Pod
- * @param fileSystem "" where the driver chooses it
- * @param accessModes of the PersistentVolume; none for an inline volume
- * @param attributes the driver's own
+ * @param name the name of the PersistentVolume or of the Pod's volume
+ * @param block whether containers get a block device instead of a file system
+ * @param inline whether it is an inline ephemeral volume, which lives as long as the Pod
+ * @param fileSystem "" if the driver chooses it
+ * @param accessModes those of the PersistentVolume; empty for an inline volume
+ * @param attributes driver-specific attributes
  */
 public record CsiVolume(
         Pod pod,
@@ -45,7 +45,7 @@ public record CsiVolume(
         attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
     }
 
-    /** Of a claim that is bound to that volume. */
+    /** Describes the PersistentVolume that a Pod's claim is bound to. */
     public static CsiVolume of(Pod pod, PersistentVolume volume, boolean readOnly) {
         var spec = volume.getSpec();
         var source = spec.getCsi();
@@ -66,7 +66,7 @@ public record CsiVolume(
                 source.getNodeExpandSecretRef());
     }
 
-    /** Of a volume of the type {@code csi} in a Pod. */
+    /** Describes an inline {@code csi} volume of a Pod. */
     public static CsiVolume inline(Pod pod, Volume volume) {
         var source = volume.getCsi();
         var secret = source.getNodePublishSecretRef();

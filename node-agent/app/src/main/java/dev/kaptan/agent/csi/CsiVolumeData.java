@@ -6,15 +6,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the agent asked a driver for at one place. Its file has upstream's keys, which some drivers
- * read, and a few more.
+ * The contents of {@code vol_data.json}: what the agent requested from a driver for one volume
+ * directory. The file has upstream's keys, which some drivers read, and a few more.
  *
- * @param name of the PersistentVolume, or of the Pod's volume
- * @param inline whether the Pod describes the volume itself
- * @param attachment name of the VolumeAttachment that it needs; "" for none
- * @param boot of the machine in which it was asked for
- * @param done whether the driver has done it
- * @param mounted whether something was mounted there then
+ * @param name the name of the PersistentVolume or of the Pod's volume
+ * @param inline whether it is an inline ephemeral volume
+ * @param attachment the name of the required VolumeAttachment, or ""
+ * @param boot the host's boot ID at the time of the request
+ * @param done whether the driver has completed the request
+ * @param mounted whether the path was a mount point at that time
  */
 record CsiVolumeData(
         String driver,
@@ -28,7 +28,7 @@ record CsiVolumeData(
 
     private static final String EPHEMERAL = "Ephemeral";
 
-    static CsiVolumeData asked(CsiVolume volume, String attachment, String boot) {
+    static CsiVolumeData requested(CsiVolume volume, String attachment, String boot) {
         return new CsiVolumeData(
                 volume.driver(),
                 volume.handle(),
@@ -44,7 +44,7 @@ record CsiVolumeData(
         return new CsiVolumeData(driver, handle, name, inline, attachment, boot, true, nowMounted);
     }
 
-    String inStatus() {
+    String uniqueName() {
         return CsiVolumeNames.inStatus(driver, handle);
     }
 
@@ -52,28 +52,28 @@ record CsiVolumeData(
         return driver.equals(other.driver) && handle.equals(other.handle);
     }
 
-    Map<String, String> texts() {
-        var texts = new HashMap<String, String>();
-        texts.put("driverName", driver);
-        texts.put("volumeHandle", handle);
-        texts.put("specVolID", name);
-        texts.put("volumeLifecycleMode", inline ? EPHEMERAL : "Persistent");
-        texts.put("attachmentID", attachment);
-        texts.put("bootID", boot);
-        texts.put("done", String.valueOf(done));
-        texts.put("mounted", String.valueOf(mounted));
-        return texts;
+    Map<String, String> toMap() {
+        var values = new HashMap<String, String>();
+        values.put("driverName", driver);
+        values.put("volumeHandle", handle);
+        values.put("specVolID", name);
+        values.put("volumeLifecycleMode", inline ? EPHEMERAL : "Persistent");
+        values.put("attachmentID", attachment);
+        values.put("bootID", boot);
+        values.put("done", String.valueOf(done));
+        values.put("mounted", String.valueOf(mounted));
+        return values;
     }
 
-    static CsiVolumeData of(Map<String, String> texts) {
+    static CsiVolumeData of(Map<String, String> values) {
         return new CsiVolumeData(
-                texts.getOrDefault("driverName", ""),
-                texts.getOrDefault("volumeHandle", ""),
-                texts.getOrDefault("specVolID", ""),
-                EPHEMERAL.equals(texts.get("volumeLifecycleMode")),
-                texts.getOrDefault("attachmentID", ""),
-                texts.getOrDefault("bootID", ""),
-                Boolean.parseBoolean(texts.get("done")),
-                Boolean.parseBoolean(texts.get("mounted")));
+                values.getOrDefault("driverName", ""),
+                values.getOrDefault("volumeHandle", ""),
+                values.getOrDefault("specVolID", ""),
+                EPHEMERAL.equals(values.get("volumeLifecycleMode")),
+                values.getOrDefault("attachmentID", ""),
+                values.getOrDefault("bootID", ""),
+                Boolean.parseBoolean(values.get("done")),
+                Boolean.parseBoolean(values.get("mounted")));
     }
 }

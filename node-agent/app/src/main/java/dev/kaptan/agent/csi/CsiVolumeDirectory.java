@@ -18,31 +18,31 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * A directory for one volume: the driver's part of it, and beside that the agent's note of what it
- * asked the driver for. The note is written before the driver is asked.
+ * The directory of one CSI volume. It holds the driver's mount point and the agent's record of the
+ * request, which is written before the driver is called.
  *
- * @param directory of the volume
- * @param part the name of what the driver makes in it
+ * @param directory the volume's directory
+ * @param mountName the name of the entry that the driver creates in it
  */
-record CsiVolumeDirectory(Path directory, String part) {
-    private static final String NOTE = "vol_data.json";
-    private static final TypeReference<Map<String, String>> TEXTS = new TypeReference<>() {};
+record CsiVolumeDirectory(Path directory, String mountName) {
+    private static final String DATA_FILE = "vol_data.json";
+    private static final TypeReference<Map<String, String>> STRING_MAP = new TypeReference<>() {};
 
-    /** By what {@link #path} tells. */
+    /** Returns the volume directory for a result of {@link #path}. */
     static CsiVolumeDirectory of(Path path) {
         return new CsiVolumeDirectory(path.resolveSibling(""), path.getFileName().toString());
     }
 
-    /** What the driver makes: a mount, as a rule. */
+    /** Returns the path that the driver creates, usually a mount point. */
     Path path() {
-        return directory.resolve(part);
+        return directory.resolve(mountName);
     }
 
-    /** Null where there is none, or none that can be read. */
+    /** Returns null if the record is missing or unreadable. */
     @Nullable CsiVolumeData read() throws IOException {
         try {
-            var text = Files.readString(directory.resolve(NOTE));
-            return CsiVolumeData.of(JsonMapper.shared().readValue(text, TEXTS));
+            var text = Files.readString(directory.resolve(DATA_FILE));
+            return CsiVolumeData.of(JsonMapper.shared().readValue(text, STRING_MAP));
         } catch (NoSuchFileException | JacksonException unknown) {
             return null;
         }
@@ -50,10 +50,10 @@ record CsiVolumeDirectory(Path directory, String part) {
 
     void write(CsiVolumeData note) throws IOException {
         CheckpointFile.write(
-                directory.resolve(NOTE), JsonMapper.shared().writeValueAsString(note.texts()));
+                directory.resolve(DATA_FILE), JsonMapper.shared().writeValueAsString(note.toMap()));
     }
 
-    /** Whether the driver has done its part, and nothing has undone it since. */
+    /** Returns whether the driver has completed the request and it is still in effect. */
     boolean isDone(String boot) throws IOException {
         var note = read();
         return note != null && note.done() && note.boot().equals(boot) && !isUnmounted(note);
@@ -64,12 +64,12 @@ record CsiVolumeDirectory(Path directory, String part) {
     }
 
     boolean isMounted() throws IOException {
-        return HostMounts.has(path());
+        return HostMounts.isMountPoint(path());
     }
 
     /**
-     * Removes the place after the driver has undone its part. Only an empty directory is removed,
-     * or the empty file at which a device was: whatever else is there may be somebody's data.
+     * Removes the directory after the driver has released the volume. Removes only an empty
+     * directory, or the empty file of a block device: anything else could be user data.
      */
     void remove() throws IOException {
         if (isMounted()) {
@@ -83,7 +83,7 @@ record CsiVolumeDirectory(Path directory, String part) {
         } catch (DirectoryNotEmptyException filled) {
             throw new IOException(path() + " is not mounted and not empty", filled);
         }
-        CheckpointFile.delete(directory.resolve(NOTE));
+        CheckpointFile.delete(directory.resolve(DATA_FILE));
         Files.deleteIfExists(directory);
     }
 }

@@ -11,14 +11,17 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 
-/** Asks drivers how full their volumes are. */
+/** Reads volume usage from CSI drivers with NodeGetVolumeStats. */
 final class CsiVolumeStatsReader {
 
     private CsiVolumeStatsReader() {}
 
-    /** Null where the driver cannot say. */
+    /** Returns null if the driver does not provide volume stats. */
     static @Nullable VolumeStats of(
-            RegisteredCsiDriver driver, KubeletDirectory kubelet, CsiVolumeDirectory place, CsiVolumeData note)
+            RegisteredCsiDriver driver,
+            KubeletDirectory kubelet,
+            CsiVolumeDirectory place,
+            CsiVolumeData note)
             throws IOException {
         var capabilities = driver.capabilities();
         if (!capabilities.contains(RPC.Type.GET_VOLUME_STATS)) {
@@ -27,18 +30,18 @@ final class CsiVolumeStatsReader {
         var request =
                 NodeGetVolumeStatsRequest.newBuilder()
                         .setVolumeId(note.handle())
-                        .setVolumePath(kubelet.asKnown(place.path()));
+                        .setVolumePath(kubelet.toDriverPath(place.path()));
         if (capabilities.contains(RPC.Type.STAGE_UNSTAGE_VOLUME)) {
             var staged = kubelet.staged(note.driver(), note.handle()).path();
-            request.setStagingTargetPath(kubelet.asKnown(staged));
+            request.setStagingTargetPath(kubelet.toDriverPath(staged));
         }
         return stats(driver.call(stub -> stub.nodeGetVolumeStats(request.build())));
     }
 
-    /** Null where the driver says nothing at all. */
-    private static @Nullable VolumeStats stats(NodeGetVolumeStatsResponse answer) {
-        var bytes = usage(answer, Unit.BYTES);
-        var inodes = usage(answer, Unit.INODES);
+    /** Returns null if the response contains no usage. */
+    private static @Nullable VolumeStats stats(NodeGetVolumeStatsResponse response) {
+        var bytes = usage(response, Unit.BYTES);
+        var inodes = usage(response, Unit.INODES);
         return bytes == null && inodes == null
                 ? null
                 : new VolumeStats(
@@ -50,8 +53,8 @@ final class CsiVolumeStatsReader {
                         inodes == null ? null : inodes.getUsed());
     }
 
-    private static @Nullable VolumeUsage usage(NodeGetVolumeStatsResponse answer, Unit unit) {
-        return answer.getUsageList().stream()
+    private static @Nullable VolumeUsage usage(NodeGetVolumeStatsResponse response, Unit unit) {
+        return response.getUsageList().stream()
                 .filter(usage -> usage.getUnit() == unit)
                 .findFirst()
                 .orElse(null);

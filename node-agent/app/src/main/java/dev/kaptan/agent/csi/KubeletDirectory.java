@@ -16,18 +16,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The directory that Pods see as {@code /var/lib/kubelet}, where manifests of CSI drivers look for
- * it. Each node has its own, so that neither the nodes of one machine nor another kubelet on it get
- * in each other's way. It holds sockets and mounts, never the data of a volume.
+ * The directory that Pods see as {@code /var/lib/kubelet}, where CSI driver manifests expect it.
+ * Each node has its own, so nodes and other kubelets on the same host do not conflict. It holds
+ * sockets and mounts, never volume data.
  */
 public final class KubeletDirectory {
 
-    private static final Path KNOWN_AS = Path.of("/var/lib/kubelet");
+    private static final Path STANDARD_PATH = Path.of("/var/lib/kubelet");
 
-    /** No name may lead to another directory. */
+    /** Prevents path traversal. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][-.\\w]*");
 
-    private static final Set<PosixFilePermission> OWN =
+    private static final Set<PosixFilePermission> DIRECTORY_PERMISSIONS =
             PosixFilePermissions.fromString("rwxr-x---");
 
     private static final String PUBLISHED = "volumes/kubernetes.io~csi";
@@ -35,41 +35,44 @@ public final class KubeletDirectory {
     private final Path root;
 
     /**
-     * @param root where it lies on the host
+     * @param root its path on the host
      */
     public KubeletDirectory(Path root) {
         this.root = root.toAbsolutePath().normalize();
     }
 
-    /** Makes the directories that manifests expect to be there, closed to other users. */
-    public void make() throws IOException {
+    /** Creates the directories that manifests expect, inaccessible to other users. */
+    public void create() throws IOException {
         if (!Files.isDirectory(root)) {
             Files.createDirectories(root.resolveSibling(""));
-            Files.createDirectory(root, PosixFilePermissions.asFileAttribute(OWN));
+            Files.createDirectory(
+                    root, PosixFilePermissions.asFileAttribute(DIRECTORY_PERMISSIONS));
         }
         for (var name : List.of("pods", "plugins", "plugins_registry")) {
             Files.createDirectories(root.resolve(name));
         }
     }
 
-    /** Where a path lies on the host that a manifest or a driver names. */
-    public Path onHost(Path named) {
+    /** Translates a path from a manifest or a driver to the host path. */
+    public Path toHostPath(Path named) {
         var path = named.normalize();
-        return path.startsWith(KNOWN_AS) ? root.resolve(KNOWN_AS.relativize(path)) : named;
+        return path.startsWith(STANDARD_PATH)
+                ? root.resolve(STANDARD_PATH.relativize(path))
+                : named;
     }
 
-    /** Whether it holds that path of the host. */
-    public boolean holds(Path path) {
+    /** Returns whether the host path is inside this directory. */
+    public boolean contains(Path path) {
         return path.startsWith(root);
     }
 
     /**
-     * Lets mounts that a container makes in this directory appear on the host.
+     * Makes mounts that a container creates in this directory propagate to the host.
      *
-     * @throws IOException where the agent may not mount
+     * @throws IOException if the agent is not allowed to mount
      */
-    public void share() throws IOException {
-        var failure = HostMounts.share(root);
+    public void makeSharedMount() throws IOException {
+        var failure = HostMounts.makeShared(root);
         if (failure != null) {
             throw new IOException(
                     "mounts below %s cannot be shared with containers: %s"
@@ -77,50 +80,58 @@ public final class KubeletDirectory {
         }
     }
 
-    /** What drivers call a path of this directory. */
-    String asKnown(Path path) {
-        return KNOWN_AS.resolve(root.relativize(path)).toString();
+    /** Translates a host path in this directory to the path that drivers see. */
+    String toDriverPath(Path path) {
+        return STANDARD_PATH.resolve(root.relativize(path)).toString();
     }
 
-    /** Where plug-ins make the sockets by which they register. */
+    /** Returns the directory in which plugins create their registration sockets. */
     public Path registry() {
         return root.resolve("plugins_registry");
     }
 
-    /** Where a driver stages a volume for all Pods of the node. */
+    /** Returns the directory in which a driver stages a volume for all Pods of the node. */
     CsiVolumeDirectory staged(String driver, String handle) {
-        var place = "plugins/kubernetes.io/csi/" + named(driver) + "/" + Sha256.hex(handle);
+        var place =
+                "plugins/kubernetes.io/csi/" + requireValidName(driver) + "/" + Sha256.hex(handle);
         return new CsiVolumeDirectory(root.resolve(place), "globalmount");
     }
 
     /**
-     * Where a driver publishes a volume for one Pod.
+     * Returns the directory in which a driver publishes a volume for one Pod.
      *
-     * @param name of the PersistentVolume, or of the Pod's volume
+     * @param name the name of the PersistentVolume or of the Pod's volume
      */
     CsiVolumeDirectory published(String podUid, String name) {
         return new CsiVolumeDirectory(
-                root.resolve("pods").resolve(named(podUid)).resolve(PUBLISHED).resolve(named(name)),
+                root.resolve("pods")
+                        .resolve(requireValidName(podUid))
+                        .resolve(PUBLISHED)
+                        .resolve(requireValidName(name)),
                 "mount");
     }
 
-    private static String named(String name) {
+    private static String requireValidName(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("'" + name + "' cannot name a directory");
+            throw new IllegalArgumentException("'" + name + "' is not a valid directory name");
         }
         return name;
     }
 
-    /** The places of a Pod that something was or should be published at. */
+    /** Returns the directories in which a Pod's volumes were, or were about to be, published. */
     List<CsiVolumeDirectory> publishedOf(String podUid) throws IOException {
         var places = new ArrayList<CsiVolumeDirectory>();
-        for (var name : children(root.resolve("pods").resolve(named(podUid)).resolve(PUBLISHED))) {
+        for (var name :
+                children(
+                        root.resolve("pods")
+                                .resolve(requireValidName(podUid))
+                                .resolve(PUBLISHED))) {
             places.add(published(podUid, name));
         }
         return places;
     }
 
-    /** Those of all Pods. */
+    /** Returns the publish directories of all Pods. */
     List<CsiVolumeDirectory> published() throws IOException {
         var places = new ArrayList<CsiVolumeDirectory>();
         for (var uid : children(root.resolve("pods"))) {
@@ -131,7 +142,7 @@ public final class KubeletDirectory {
         return places;
     }
 
-    /** Removes what is empty above a place that was removed. */
+    /** Removes the empty parents of a removed volume directory. */
     void removeEmptyParents(CsiVolumeDirectory place) throws IOException {
         var pods = root.resolve("pods");
         for (var each = place.directory().getParent();

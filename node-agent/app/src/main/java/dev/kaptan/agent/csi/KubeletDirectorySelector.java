@@ -12,46 +12,45 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Decides where the node's {@link KubeletDirectory} lies. The agent notes it in its data directory:
- * a setting that changes or is forgotten must not make it forget what drivers have mounted.
+ * Selects the location of the node's {@link KubeletDirectory} and records it in the data directory,
+ * so that a changed or dropped setting does not lose track of mounted volumes.
  */
 public final class KubeletDirectorySelector {
     private static final Logger LOG = LoggerFactory.getLogger(KubeletDirectorySelector.class);
-    private static final String NOTE = "kubelet-dir";
+    private static final String RECORD_FILE = "kubelet-dir";
 
     private KubeletDirectorySelector() {}
 
     /**
-     * Makes the directory that is wanted, unless volumes lie in the one that the node had before:
-     * then it keeps that.
+     * Creates the configured directory, or keeps the previous one while it still contains volumes.
      *
      * @param data the agent's data directory
-     * @param wanted null for {@code kubelet} in the data directory
+     * @param desired null for {@code kubelet} in the data directory
      */
-    public static KubeletDirectory make(Path data, @Nullable Path wanted) throws IOException {
-        var usual = full(data.resolve("kubelet"));
-        var chosen = wanted == null ? usual : full(wanted);
-        var noted = noted(data);
+    public static KubeletDirectory select(Path data, @Nullable Path desired) throws IOException {
+        var usual = absolute(data.resolve("kubelet"));
+        var chosen = desired == null ? usual : absolute(desired);
+        var noted = readRecorded(data);
         var before = noted == null ? usual : noted;
-        // Agents of earlier versions noted nothing, so that the wanted one may be the old one.
+        // Earlier agent versions recorded nothing, so the configured directory may be the old one.
         boolean stays = hasVolumes(before) && (noted != null || !hasVolumes(chosen));
         var place = stays ? before : chosen;
         if (!place.equals(chosen)) {
             LOG.warn(
-                    "drivers have mounted volumes in {}: the node keeps this directory, and takes"
-                            + " {} when it starts without such volumes",
+                    "Drivers have mounted volumes in {}: the node keeps this directory and switches"
+                            + " to {} when it starts without such volumes",
                     place,
                     chosen);
         }
         var directory = new KubeletDirectory(place);
-        directory.make();
+        directory.create();
         if (!place.equals(noted)) {
-            CheckpointFile.write(data.resolve(NOTE), place + "\n");
+            CheckpointFile.write(data.resolve(RECORD_FILE), place + "\n");
         }
         return directory;
     }
 
-    private static Path full(Path path) {
+    private static Path absolute(Path path) {
         return path.toAbsolutePath().normalize();
     }
 
@@ -59,9 +58,9 @@ public final class KubeletDirectorySelector {
         return !new KubeletDirectory(directory).published().isEmpty();
     }
 
-    private static @Nullable Path noted(Path data) throws IOException {
+    private static @Nullable Path readRecorded(Path data) throws IOException {
         try {
-            var text = Files.readString(data.resolve(NOTE)).strip();
+            var text = Files.readString(data.resolve(RECORD_FILE)).strip();
             return text.isEmpty() ? null : Path.of(text);
         } catch (NoSuchFileException first) {
             return null;

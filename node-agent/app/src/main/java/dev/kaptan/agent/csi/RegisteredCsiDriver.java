@@ -18,22 +18,23 @@ import java.util.stream.Collectors;
 /**
  * A CSI driver that is registered on this node.
  *
- * @param socket of its node service
- * @param node what it says of the node
+ * @param socket the socket of its Node service
+ * @param node its NodeGetInfo response
  */
-record RegisteredCsiDriver(String name, Path socket, NodeGetInfoResponse node, PluginSocketClient sockets) {
+record RegisteredCsiDriver(
+        String name, Path socket, NodeGetInfoResponse node, PluginSocketClient sockets) {
 
-    /** The kubelet's, for each call. */
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** The kubelet's timeout for each call. */
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     <T> T call(Function<NodeBlockingStub, T> call) throws IOException {
-        return sockets.call(socket, PATIENCE, NodeGrpc::newBlockingStub, call);
+        return sockets.call(socket, TIMEOUT, NodeGrpc::newBlockingStub, call);
     }
 
-    /** Asked each time: a driver may have been replaced by another version of it. */
+    /** Not cached, because the driver may have been replaced by another version. */
     Set<RPC.Type> capabilities() throws IOException {
-        var asked = NodeGetCapabilitiesRequest.getDefaultInstance();
-        return call(stub -> stub.nodeGetCapabilities(asked)).getCapabilitiesList().stream()
+        var requested = NodeGetCapabilitiesRequest.getDefaultInstance();
+        return call(stub -> stub.nodeGetCapabilities(requested)).getCapabilitiesList().stream()
                 .filter(NodeServiceCapability::hasRpc)
                 .map(capability -> capability.getRpc().getType())
                 .collect(Collectors.toSet());

@@ -11,31 +11,30 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.UnaryOperator;
 
 /**
- * What the API server knows of storage, and what the node tells it. Calls block. A change is a pure
- * function: it is applied again where somebody else has written meanwhile, and nothing is written
- * where it changes nothing.
+ * The node's access to storage-related API objects. Calls block. Each change is a pure function
+ * that is reapplied after a conflict; nothing is written if it changes nothing.
  */
 public interface StorageApi {
 
-    /** How a driver wants to be called; null where nobody has said so. */
+    /** Returns the CSIDriver object, or null if it does not exist. */
     @Nullable CSIDriver driver(String name);
 
-    /** The attachment of that name, or null. */
+    /** Returns the VolumeAttachment, or null if it does not exist. */
     @Nullable VolumeAttachment attachment(String name);
 
-    /** Changes this node's object, but for its status. */
-    void changeNode(UnaryOperator<Node> change);
+    /** Updates this node's Node object, except its status. */
+    void updateNode(UnaryOperator<Node> change);
 
-    /** Changes the status of this node's object, and returns what the API has then. */
-    Node changeNodeStatus(UnaryOperator<Node> change);
+    /** Updates the status of this node's Node object and returns the result. */
+    Node updateNodeStatus(UnaryOperator<Node> change);
 
-    /** Changes this node's CSINode, which is made if there is none. */
-    void changeCsiNode(UnaryOperator<CSINode> change);
+    /** Updates this node's CSINode, creating it if necessary. */
+    void updateCsiNode(UnaryOperator<CSINode> change);
 
-    /** Changes the status of a claim. */
-    void changeClaimStatus(
+    /** Updates the status of a PersistentVolumeClaim. */
+    void updateClaimStatus(
             PersistentVolumeClaim claim, UnaryOperator<PersistentVolumeClaim> change);
 
-    /** Tells users of something that happened to a claim. */
-    void tell(PersistentVolumeClaim claim, boolean warning, String reason, String message);
+    /** Records an event on a PersistentVolumeClaim. */
+    void recordEvent(PersistentVolumeClaim claim, boolean warning, String reason, String message);
 }

@@ -23,23 +23,23 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /**
- * Agrees with the controllers on which volumes are attached to this node. The node says first that
- * it uses a volume, then looks whether it is attached; a controller says first that it no longer
- * is, then looks whether the node uses it. So no volume is taken away while it is mounted.
+ * Coordinates volume attachment with the controllers. The node first reports a volume as in use,
+ * then checks that it is attached; a controller first reports it as detached, then checks that it
+ * is not in use. A mounted volume is therefore never detached.
  */
 public final class VolumeAttachmentTracker {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeAttachmentTracker.class);
 
-    /** The kubelet's. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** The same timeout as the kubelet's. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private static final Backoff LOOKS =
+    private static final Backoff POLL_BACKOFF =
             Backoff.exponential(Duration.ofMillis(100), Duration.ofSeconds(2));
 
     private final KubeletDirectory kubelet;
     private final StorageApi api;
     private final InstantSource clock;
-    private volatile boolean changed = true;
+    private volatile boolean dirty = true;
 
     public VolumeAttachmentTracker(KubeletDirectory kubelet, StorageApi api, InstantSource clock) {
         this.kubelet = kubelet;
@@ -48,41 +48,42 @@ public final class VolumeAttachmentTracker {
     }
 
     /**
-     * Waits until a volume is attached that is noted on disk already, and returns what the attacher
-     * tells its driver.
+     * Waits until a volume that is already recorded on disk is attached, and returns the publish
+     * context for its driver.
      *
-     * @param wanted whether its Pod still wants it
-     * @throws IOException saying why it is not attached
+     * @param stillDesired whether the Pod still needs the volume
+     * @throws IOException with the reason it is not attached
      */
-    Map<String, String> await(CsiVolumeData volume, BooleanSupplier wanted) throws IOException {
-        var end = clock.instant().plus(PATIENCE);
-        for (int looks = 0; true; looks++) {
-            boolean reported = isAttached(reportUse(), volume);
+    Map<String, String> await(CsiVolumeData volume, BooleanSupplier stillDesired)
+            throws IOException {
+        var end = clock.instant().plus(TIMEOUT);
+        for (int attempts = 0; true; attempts++) {
+            boolean reported = isAttached(reportVolumesInUse(), volume);
             var attachment = api.attachment(volume.attachment());
             var context = reported && attachment != null ? context(attachment) : null;
             if (context != null) {
                 return context;
             }
-            if (!wanted.getAsBoolean()) {
-                throw DriverException.of("the Pod does not want it any more");
+            if (!stillDesired.getAsBoolean()) {
+                throw DriverException.of("the Pod no longer needs the volume");
             }
             if (clock.instant().isAfter(end)) {
                 throw DriverException.of(
                         "timed out waiting for its attachment to this node" + error(attachment));
             }
-            sleep(LOOKS.after(looks));
+            sleep(POLL_BACKOFF.after(attempts));
         }
     }
 
     private static boolean isAttached(Node node, CsiVolumeData volume) {
         return node.getStatus().getVolumesAttached().stream()
-                .anyMatch(each -> each.getName().equals(volume.inStatus()));
+                .anyMatch(each -> each.getName().equals(volume.uniqueName()));
     }
 
-    /** Null while the volume is not attached, or not for long. */
+    /** Returns the publish context, or null if the volume is not attached or is being detached. */
     private static @Nullable Map<String, String> context(VolumeAttachment attachment) {
         var status = attachment.getStatus();
-        if (OwnerReferences.terminating(attachment)
+        if (OwnerReferences.isTerminating(attachment)
                 || status == null
                 || !Boolean.TRUE.equals(status.getAttached())) {
             return null;
@@ -103,31 +104,31 @@ public final class VolumeAttachmentTracker {
             Thread.sleep(pause);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new IOException("the agent stops", stopping);
+            throw new IOException("the agent is stopping", stopping);
         }
     }
 
-    /** What is noted on disk has changed. */
-    void changed() {
-        changed = true;
+    /** Signals that the volume records on disk have changed. */
+    void markDirty() {
+        dirty = true;
     }
 
-    /** Tells the controllers what has changed, if anything has. */
-    void look() {
-        if (!changed) {
+    /** Updates the Node's {@code volumesInUse} if the records have changed. */
+    void reportIfDirty() {
+        if (!dirty) {
             return;
         }
-        changed = false;
+        dirty = false;
         try {
-            var told = reportUse();
+            var reported = reportVolumesInUse();
         } catch (RuntimeException away) {
-            changed = true;
+            dirty = true;
             LOG.debug("volumes in use are not reported yet: {}", FailureMessage.of(away));
         }
     }
 
-    private Node reportUse() {
-        return api.changeNodeStatus(node ->
+    private Node reportVolumesInUse() {
+        return api.updateNodeStatus(node ->
                 new NodeBuilder(node)
                         .editOrNewStatus()
                         .withVolumesInUse(inUse())
@@ -138,10 +139,10 @@ public final class VolumeAttachmentTracker {
     private List<String> inUse() {
         try {
             return kubelet.published().stream()
-                    .map(VolumeAttachmentTracker::note)
+                    .map(VolumeAttachmentTracker::readVolumeData)
                     .filter(Objects::nonNull)
                     .filter(note -> !note.attachment().isEmpty())
-                    .map(CsiVolumeData::inStatus)
+                    .map(CsiVolumeData::uniqueName)
                     .distinct()
                     .sorted()
                     .toList();
@@ -150,7 +151,7 @@ public final class VolumeAttachmentTracker {
         }
     }
 
-    private static @Nullable CsiVolumeData note(CsiVolumeDirectory place) {
+    private static @Nullable CsiVolumeData readVolumeData(CsiVolumeDirectory place) {
         try {
             return place.read();
         } catch (IOException e) {

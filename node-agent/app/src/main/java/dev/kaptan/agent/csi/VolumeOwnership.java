@@ -3,12 +3,12 @@ package dev.kaptan.agent.csi;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Gives the files of a volume to the group of its Pod. */
+/** Applies a Pod's {@code fsGroup} to the files of a volume. */
 public interface VolumeOwnership {
 
     /** The Pod's {@code fsGroup}. */
     int group();
 
-    /** May take long on a volume with many files. */
-    void take(Path volume) throws IOException;
+    /** Changes the ownership of all files, which can be slow on a volume with many files. */
+    void apply(Path volume) throws IOException;
 }

@@ -1,7 +1,6 @@
 /**
- * Takes in CSI drivers that register with the node, and has them make the volumes of Pods. Notes on
- * disk what it asked for, so that nothing is left over after a restart. Never attaches a volume and
- * never starts a container.
+ * Registers the node's CSI drivers and calls them to mount Pod volumes. Records each request on
+ * disk, so that nothing leaks after a restart. It never attaches volumes or starts containers.
  */
 @NullMarked
 package dev.kaptan.agent.csi;

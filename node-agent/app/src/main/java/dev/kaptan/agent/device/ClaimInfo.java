@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the agent asked drivers for because of one ResourceClaim; kept on disk.
+ * The checkpointed preparation state of one ResourceClaim.
  *
- * @param allocation names the devices that the claim has been given
- * @param pods uids of those that use it on this node
- * @param parts one for each driver
- * @param boot of the machine in which {@code parts} were made ready; "" while they are not
+ * @param allocation identifies the devices allocated to the claim
+ * @param pods UIDs of the Pods that use it on this node
+ * @param parts one entry per driver
+ * @param boot the boot ID under which {@code parts} were prepared; "" while they are not prepared
  */
 record ClaimInfo(
         String namespace,
@@ -24,10 +24,10 @@ record ClaimInfo(
     record DriverState(String driver, List<PreparedDevice> devices) {}
 
     /**
-     * A device that is ready.
+     * A prepared device.
      *
-     * @param requests of the claim that it is for; none for all of them
-     * @param cdi its names
+     * @param requests the claim's requests that it serves; empty for all
+     * @param cdi its CDI device names
      */
     record PreparedDevice(List<String> requests, List<String> cdi) {
 
@@ -40,7 +40,7 @@ record ClaimInfo(
         }
     }
 
-    /** Claims of one namespace have different names, and a name may be given again. */
+    /** Names are unique within a namespace, but may be reused over time. */
     String key() {
         return key(namespace, name);
     }
@@ -49,7 +49,7 @@ record ClaimInfo(
         return namespace + "/" + name;
     }
 
-    boolean isReady(String currentBoot) {
+    boolean isPrepared(String currentBoot) {
         return boot.equals(currentBoot);
     }
 
@@ -57,13 +57,13 @@ record ClaimInfo(
         return pods.contains(pod);
     }
 
-    ClaimInfo usedBy(String pod) {
+    ClaimInfo withPod(String pod) {
         return isUsedBy(pod)
                 ? this
                 : withPods(Stream.concat(pods.stream(), Stream.of(pod)).toList());
     }
 
-    ClaimInfo notUsedBy(String pod) {
+    ClaimInfo withoutPod(String pod) {
         return withPods(pods.stream().filter(other -> !other.equals(pod)).toList());
     }
 
@@ -71,14 +71,14 @@ record ClaimInfo(
         return new ClaimInfo(namespace, name, uid, allocation, users, parts, boot);
     }
 
-    ClaimInfo ready(List<DriverState> made, String currentBoot) {
-        return new ClaimInfo(namespace, name, uid, allocation, pods, made, currentBoot);
+    ClaimInfo prepared(List<DriverState> created, String currentBoot) {
+        return new ClaimInfo(namespace, name, uid, allocation, pods, created, currentBoot);
     }
 
-    /** CDI names of the devices that belong to a request, or to all of them for "". */
+    /** Returns the CDI device names for a request, or for all requests if it is "". */
     List<String> devices(String request) {
         return parts.stream()
-                .flatMap(part -> part.devices().stream())
+                .flatMap(driverState -> driverState.devices().stream())
                 .filter(device -> device.isFor(request))
                 .flatMap(device -> device.cdi().stream())
                 .toList();

@@ -17,20 +17,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The notes of all claims in use on this node: a file for each, so that it survives the agent. */
+/**
+ * The state of all ResourceClaims in use on this node, checkpointed in one file per claim to
+ * survive agent restarts.
+ */
 final class ClaimInfoCache {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimInfoCache.class);
-    private static final String FILE = ".json";
+    private static final String FILE_SUFFIX = ".json";
 
     private final Path directory;
     private final Map<String, ClaimInfo> all = new ConcurrentHashMap<>();
 
-    /** Reads what an earlier agent has written. */
+    /** Loads the checkpoints of the previous agent. */
     ClaimInfoCache(Path directory) {
         this.directory = directory;
         if (Files.isDirectory(directory)) {
             try (var files = Files.list(directory)) {
-                files.filter(file -> file.toString().endsWith(FILE)).forEach(this::read);
+                files.filter(file -> file.toString().endsWith(FILE_SUFFIX)).forEach(this::read);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -69,6 +72,6 @@ final class ClaimInfoCache {
     }
 
     private Path file(ClaimInfo note) {
-        return directory.resolve(note.uid() + FILE);
+        return directory.resolve(note.uid() + FILE_SUFFIX);
     }
 }

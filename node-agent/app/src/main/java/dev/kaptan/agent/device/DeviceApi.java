@@ -7,14 +7,17 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** What the API server knows of devices. Calls block and throw the client's exceptions. */
+/**
+ * The node's access to ResourceClaims and ResourceSlices. Calls block and throw the client's
+ * exceptions.
+ */
 public interface DeviceApi {
 
     @Nullable ResourceClaim claim(String namespace, String name);
 
-    /** What drivers say of the devices of this node. */
+    /** Returns the ResourceSlices of this node. */
     List<ResourceSlice> slices();
 
-    /** Deletes it, unless it is gone. */
+    /** Deletes the slice if it still exists. */
     void delete(ResourceSlice slice);
 }

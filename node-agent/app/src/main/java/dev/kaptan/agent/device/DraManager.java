@@ -18,25 +18,29 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 
 /**
- * The devices of this node's Pods. A driver is only asked for what is noted on disk already, so
- * that after a crash of agent or driver everything is finished or undone. A driver that hangs holds
- * up the Pods of its own claims alone.
+ * Prepares and unprepares the DRA devices of this node's Pods. Each request is recorded on disk
+ * first, so it is completed or undone after a crash of the agent or driver. A hanging driver blocks
+ * only the Pods that use its claims.
  */
 public final class DraManager {
-    private final ClaimInfoCache notes;
+    private final ClaimInfoCache claimInfos;
     private final DraPluginLookup drivers;
     private final DeviceApi api;
     private final CdiDeviceInjector cdi;
     private final String boot;
-    private final KeyedMutex turns = new KeyedMutex();
+    private final KeyedMutex locks = new KeyedMutex();
 
     /**
-     * @param directory for the notes
-     * @param boot names the machine's boot: what drivers made ready does not outlive it
+     * @param directory the checkpoint directory
+     * @param boot the host's boot ID; prepared devices do not survive a reboot
      */
     public DraManager(
-            Path directory, DraPluginLookup drivers, DeviceApi api, CdiDeviceInjector cdi, String boot) {
-        this.notes = new ClaimInfoCache(directory);
+            Path directory,
+            DraPluginLookup drivers,
+            DeviceApi api,
+            CdiDeviceInjector cdi,
+            String boot) {
+        this.claimInfos = new ClaimInfoCache(directory);
         this.drivers = drivers;
         this.api = api;
         this.cdi = cdi;
@@ -44,22 +48,22 @@ public final class DraManager {
     }
 
     /**
-     * Has the devices of all claims of a Pod made ready, unless they are. Nothing is asked of any
-     * driver before all claims may be used, so that a Pod that never may can go at once.
+     * Prepares the devices of all of a Pod's claims if necessary. Validates all claims before
+     * calling any driver, so that a Pod that may never use them can be removed immediately.
      *
-     * @throws IOException saying what is wrong with a claim, or what a driver refused
+     * @throws IOException with the problem of a claim or the driver's error
      */
     public void prepare(Pod pod) throws IOException {
         var uid = PodAccessors.uid(pod);
         var missing = new ArrayList<ClaimInfo>();
         for (var use : PodClaimReference.of(pod)) {
-            var known = notes.find(key(pod, use));
-            if (known == null || !known.isReady(boot) || !known.isUsedBy(uid)) {
-                missing.add(checked(pod, use));
+            var known = claimInfos.find(key(pod, use));
+            if (known == null || !known.isPrepared(boot) || !known.isUsedBy(uid)) {
+                missing.add(fetchAndValidate(pod, use));
             }
         }
         for (var note : missing) {
-            turns.take(note.key(), () -> prepare(uid, note));
+            locks.withLock(note.key(), () -> prepare(uid, note));
         }
     }
 
@@ -67,7 +71,7 @@ public final class DraManager {
         return ClaimInfo.key(pod.getMetadata().getNamespace(), use.claim());
     }
 
-    private ClaimInfo checked(Pod pod, PodClaimReference use) throws IOException {
+    private ClaimInfo fetchAndValidate(Pod pod, PodClaimReference use) throws IOException {
         var claim = api.claim(pod.getMetadata().getNamespace(), use.claim());
         if (claim == null) {
             throw DriverException.of(
@@ -75,28 +79,31 @@ public final class DraManager {
                             .formatted(use.claim(), use.claim()));
         }
         var note = ResourceClaimValidator.of(pod, use, claim);
-        for (var part : note.parts()) {
-            var registered = drivers.require(part.driver());
+        for (var driverState : note.parts()) {
+            var registered = drivers.require(driverState.driver());
         }
         return note;
     }
 
     private void prepare(String pod, ClaimInfo fresh) throws IOException {
-        var before = notes.find(fresh.key());
+        var before = claimInfos.find(fresh.key());
         requireSame(fresh, before);
-        var note = (before == null ? fresh : before).usedBy(pod);
-        notes.write(note);
-        if (note.isReady(boot)) {
+        var note = (before == null ? fresh : before).withPod(pod);
+        claimInfos.write(note);
+        if (note.isPrepared(boot)) {
             return;
         }
         var ready = new ArrayList<DriverState>();
-        for (var part : note.parts()) {
-            ready.add(new DriverState(part.driver(), drivers.require(part.driver()).prepare(note)));
+        for (var driverState : note.parts()) {
+            ready.add(
+                    new DriverState(
+                            driverState.driver(),
+                            drivers.require(driverState.driver()).prepare(note)));
         }
-        notes.write(note.ready(ready, boot));
+        claimInfos.write(note.prepared(ready, boot));
     }
 
-    /** The devices of a Pod that was deleted by force may still be ready. */
+    /** The devices of a force-deleted Pod may still be prepared. */
     private static void requireSame(ClaimInfo fresh, @Nullable ClaimInfo before)
             throws DriverException {
         if (before != null && !before.uid().equals(fresh.uid())) {
@@ -106,20 +113,21 @@ public final class DraManager {
         }
         if (before != null && !before.allocation().equals(fresh.allocation())) {
             throw DriverException.of(
-                    "ResourceClaim %s had other devices before, which are still in use"
+                    "ResourceClaim %s was previously allocated other devices, which are still in use"
                             .formatted(fresh.name()));
         }
     }
 
     /**
-     * Adds the devices that a container of a prepared Pod gets.
-     * @throws PodConfigException for a device that it cannot get here
+     * Adds the devices of a container of a prepared Pod to its spec.
+     *
+     * @throws PodConfigException if a device cannot be provided on this node
      */
     public ContainerSpec addTo(ContainerSpec spec, Pod pod, PodContainer container) {
         var names = new ArrayList<String>();
         try {
             for (var use : PodClaimReference.of(pod)) {
-                var note = notes.find(key(pod, use));
+                var note = claimInfos.find(key(pod, use));
                 for (var request : use.requests(pod, container.spec())) {
                     if (note == null) {
                         throw PodConfigException.of(
@@ -128,24 +136,24 @@ public final class DraManager {
                     names.addAll(note.devices(request));
                 }
             }
-        } catch (DriverException notMade) {
-            throw PodConfigException.of(String.valueOf(notMade.getMessage()));
+        } catch (DriverException notCreated) {
+            throw PodConfigException.of(String.valueOf(notCreated.getMessage()));
         }
         return cdi.add(spec, names);
     }
 
     /**
-     * Has everything undone that was done for a Pod, whose containers have ended. Idempotent.
+     * Unprepares the devices of a Pod whose containers have terminated. Idempotent.
      *
-     * @throws IOException for the first claim whose driver did not; the others are undone
+     * @throws IOException for the first claim whose driver failed; the others are still unprepared
      */
     public void release(String pod) throws IOException {
         @Nullable IOException failure = null;
-        for (var note : notes.of(pod)) {
+        for (var note : claimInfos.of(pod)) {
             try {
-                turns.take(note.key(), () -> release(pod, note.key()));
-            } catch (IOException refused) {
-                failure = failure == null ? refused : failure;
+                locks.withLock(note.key(), () -> release(pod, note.key()));
+            } catch (IOException rejected) {
+                failure = failure == null ? rejected : failure;
             }
         }
         if (failure != null) {
@@ -154,17 +162,17 @@ public final class DraManager {
     }
 
     private void release(String pod, String key) throws IOException {
-        var note = notes.find(key);
+        var note = claimInfos.find(key);
         if (note == null || !note.isUsedBy(pod)) {
             return;
         }
         if (note.pods().size() > 1) {
-            notes.write(note.notUsedBy(pod));
+            claimInfos.write(note.withoutPod(pod));
             return;
         }
-        for (var part : note.parts()) {
-            drivers.require(part.driver()).unprepare(note);
+        for (var driverState : note.parts()) {
+            drivers.require(driverState.driver()).unprepare(note);
         }
-        notes.remove(note);
+        claimInfos.remove(note);
     }
 }

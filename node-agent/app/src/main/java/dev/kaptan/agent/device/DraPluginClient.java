@@ -5,12 +5,12 @@ import dev.kaptan.agent.device.ClaimInfo.PreparedDevice;
 import java.io.IOException;
 import java.util.List;
 
-/** What a driver of devices is asked for. Idempotent, as the protocol has it. */
+/** The calls to a DRA driver. The protocol requires them to be idempotent. */
 interface DraPluginClient {
 
-    /** Makes the devices of a claim ready. */
-    List<PreparedDevice> prepare(ClaimInfo note) throws IOException;
+    /** Prepares the devices of a ResourceClaim. */
+    List<PreparedDevice> prepare(ClaimInfo info) throws IOException;
 
-    /** Undoes {@link #prepare}, also where that failed. */
-    void unprepare(ClaimInfo note) throws IOException;
+    /** Undoes {@link #prepare}, even if that failed. */
+    void unprepare(ClaimInfo info) throws IOException;
 }

@@ -5,10 +5,10 @@ import dev.kaptan.agent.plugin.DriverException;
 
 import java.util.List;
 
-/** Finds drivers of devices by their names. */
+/** Looks up DRA drivers by name. */
 public abstract class DraPluginLookup {
 
-    /** Of a node whose containers only seem to run: every device is ready at once. */
+    /** For simulated nodes: every device is prepared immediately. */
     public static final DraPluginLookup SIMULATED =
             new DraPluginLookup() {
                 @Override
@@ -26,7 +26,7 @@ public abstract class DraPluginLookup {
             };
 
     /**
-     * @throws DriverException in upstream's words where there is no such driver
+     * @throws DriverException with upstream's message if there is no such driver
      */
     abstract DraPluginClient require(String name) throws DriverException;
 }

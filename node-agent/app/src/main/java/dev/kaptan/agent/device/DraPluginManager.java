@@ -11,31 +11,32 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
- * The drivers of devices that are registered on this node. There may be two of one name while one
- * takes the other's place; the newer one is asked.
+ * The DRA drivers that are registered on this node. During an upgrade two may have the same name;
+ * the newer one is called.
  */
 public final class DraPluginManager extends DraPluginLookup implements PluginHandler {
 
-    /** The kubelet's, for each call. */
-    public static final Duration PATIENCE = Duration.ofSeconds(45);
+    /** The kubelet's timeout for each call. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(45);
 
-    /** What plug-ins call their services, the newest first. */
+    /** The supported gRPC service names, newest first. */
     private static final List<String> SERVICES = List.of("v1.DRAPlugin", "v1beta1.DRAPlugin");
 
     private static final String PACKAGE = "k8s.io.kubelet.pkg.apis.dra.";
 
     private final PluginSocketClient sockets;
     private final ResourceSliceWiper slices;
-    private final Duration patience;
+    private final Duration timeout;
     private final List<RegisteredDraPlugin> all = new CopyOnWriteArrayList<>();
 
     /**
-     * @param patience for each call of a driver
+     * @param timeout the timeout for each driver call
      */
-    public DraPluginManager(PluginSocketClient sockets, ResourceSliceWiper slices, Duration patience) {
+    public DraPluginManager(
+            PluginSocketClient sockets, ResourceSliceWiper slices, Duration timeout) {
         this.sockets = sockets;
         this.slices = slices;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     @Override
@@ -44,50 +45,46 @@ public final class DraPluginManager extends DraPluginLookup implements PluginHan
     }
 
     @Override
-    public PluginRegistration register(PluginDescriptor announced) throws DriverException {
+    public PluginRegistration register(PluginDescriptor info) throws DriverException {
         var driver =
                 new RegisteredDraPlugin(
-                        announced.name(),
-                        announced.endpoint(),
-                        PACKAGE + service(announced),
-                        sockets,
-                        patience);
+                        info.name(), info.endpoint(), PACKAGE + service(info), sockets, timeout);
         all.add(driver);
         return () -> {
             all.removeIf(other -> other == driver);
-            slices.gone(driver.name());
+            slices.scheduleWipe(driver.name());
         };
     }
 
-    private static String service(PluginDescriptor announced) throws DriverException {
+    private static String service(PluginDescriptor info) throws DriverException {
         var why =
-                announced.versions().isEmpty()
+                info.versions().isEmpty()
                         ? "empty list of supported gRPC services (aka supported versions)"
                         : "none of services supported by the plugin (%s) are supported by the kubelet (%s)"
-                                .formatted(quoted(announced.versions()), quoted(SERVICES));
+                                .formatted(quoted(info.versions()), quoted(SERVICES));
         return SERVICES.stream()
-                .filter(announced.versions()::contains)
+                .filter(info.versions()::contains)
                 .findFirst()
                 .orElseThrow(() ->
                         DriverException.of(
                                 "invalid supported gRPC versions of DRA driver plugin %s at endpoint %s: %s"
-                                        .formatted(announced.name(), announced.endpoint(), why)));
+                                        .formatted(info.name(), info.endpoint(), why)));
     }
 
-    /** As Go prints a list of strings. */
+    /** Formats a list of strings as Go does. */
     private static String quoted(List<String> names) {
         return names.stream()
                 .map(name -> '"' + name + '"')
                 .collect(Collectors.joining(" ", "[", "]"));
     }
 
-    boolean has(String name) {
+    boolean isRegistered(String name) {
         return all.stream().anyMatch(driver -> driver.name().equals(name));
     }
 
-    /** Deletes what is told of devices whose drivers are gone. To be called every few seconds. */
-    public void look() {
-        slices.look(this::has);
+    /** Deletes the ResourceSlices of drivers that are gone. Must be called every few seconds. */
+    public void cleanUpSlices() {
+        slices.wipeDue(this::isRegistered);
     }
 
     @Override

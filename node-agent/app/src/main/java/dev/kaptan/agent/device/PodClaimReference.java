@@ -18,15 +18,15 @@ import java.util.Map;
 /**
  * A ResourceClaim that a Pod uses.
  *
- * @param name that the Pod's containers give it; null for the one that stands for all their
- *     extended resources (KEP-5004)
- * @param claim the object's name
- * @param generated whether it was made for this Pod alone
+ * @param name the name that the Pod's containers use; null for the claim that covers their extended
+ *     resources (KEP-5004)
+ * @param claim the name of the ResourceClaim object
+ * @param generated whether it was generated for this Pod
  */
 record PodClaimReference(@Nullable String name, String claim, boolean generated) {
 
     /**
-     * @throws DriverException in upstream's words where a claim has not been made yet
+     * @throws DriverException with upstream's message if a claim has not been created yet
      */
     static List<PodClaimReference> of(Pod pod) throws DriverException {
         var uses = new ArrayList<PodClaimReference>();
@@ -51,7 +51,7 @@ record PodClaimReference(@Nullable String name, String claim, boolean generated)
         return pod.getStatus() == null ? null : pod.getStatus().getExtendedResourceClaimStatus();
     }
 
-    /** The requests of the claim whose devices a container gets; "" for those of all requests. */
+    /** Returns the claim's requests whose devices a container gets; "" stands for all requests. */
     List<String> requests(Pod pod, Container container) {
         if (name == null) {
             return extendedRequests(pod, container);
@@ -67,7 +67,7 @@ record PodClaimReference(@Nullable String name, String claim, boolean generated)
 
     private static List<String> extendedRequests(Pod pod, Container container) {
         var extended = extended(pod);
-        Map<String, Quantity> asked =
+        Map<String, Quantity> requested =
                 container.getResources() == null || container.getResources().getRequests() == null
                         ? Map.of()
                         : container.getResources().getRequests();
@@ -75,12 +75,12 @@ record PodClaimReference(@Nullable String name, String claim, boolean generated)
                 ? List.of()
                 : extended.getRequestMappings().stream()
                         .filter(mapping -> mapping.getContainerName().equals(container.getName()))
-                        .filter(mapping -> isAsked(asked.get(mapping.getResourceName())))
+                        .filter(mapping -> isRequested(requested.get(mapping.getResourceName())))
                         .map(mapping -> mapping.getRequestName())
                         .toList();
     }
 
-    private static boolean isAsked(@Nullable Quantity quantity) {
+    private static boolean isRequested(@Nullable Quantity quantity) {
         return quantity != null && quantity.getNumericalAmount().compareTo(BigDecimal.ZERO) > 0;
     }
 }

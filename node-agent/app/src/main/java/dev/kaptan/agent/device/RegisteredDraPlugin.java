@@ -23,21 +23,22 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A driver of devices that is registered on this node.
+ * A DRA driver that is registered on this node.
  *
- * @param service the gRPC service that it has; all versions have the same messages
- * @param patience for each call
+ * @param service the name of its gRPC service; all versions use the same messages
+ * @param timeout the timeout for each call
  */
 record RegisteredDraPlugin(
-        String name, Path socket, String service, PluginSocketClient sockets, Duration patience)
+        String name, Path socket, String service, PluginSocketClient sockets, Duration timeout)
         implements DraPluginClient {
 
     @Override
-    public List<PreparedDevice> prepare(ClaimInfo note) throws IOException {
-        var request = NodePrepareResourcesRequest.newBuilder().addClaims(claim(note)).build();
-        var answer = call("NodePrepareResources", stub -> stub.nodePrepareResources(request));
-        var result = answer.getClaimsMap().get(note.uid());
-        return done("NodePrepareResources", note, result, NodePrepareResourceResponse::getError)
+    public List<PreparedDevice> prepare(ClaimInfo info) throws IOException {
+        var request = NodePrepareResourcesRequest.newBuilder().addClaims(claim(info)).build();
+        var response = call("NodePrepareResources", stub -> stub.nodePrepareResources(request));
+        var result = response.getClaimsMap().get(info.uid());
+        return requireSuccess(
+                        "NodePrepareResources", info, result, NodePrepareResourceResponse::getError)
                 .getDevicesList()
                 .stream()
                 .map(device ->
@@ -48,31 +49,31 @@ record RegisteredDraPlugin(
     }
 
     @Override
-    public void unprepare(ClaimInfo note) throws IOException {
-        var request = NodeUnprepareResourcesRequest.newBuilder().addClaims(claim(note)).build();
-        var answer = call("NodeUnprepareResources", stub -> stub.nodeUnprepareResources(request));
-        var result = answer.getClaimsMap().get(note.uid());
+    public void unprepare(ClaimInfo info) throws IOException {
+        var request = NodeUnprepareResourcesRequest.newBuilder().addClaims(claim(info)).build();
+        var response = call("NodeUnprepareResources", stub -> stub.nodeUnprepareResources(request));
+        var result = response.getClaimsMap().get(info.uid());
         var undone =
-                done(
+                requireSuccess(
                         "NodeUnprepareResources",
-                        note,
+                        info,
                         result,
                         NodeUnprepareResourceResponse::getError);
     }
 
-    private static Claim claim(ClaimInfo note) {
+    private static Claim claim(ClaimInfo info) {
         return Claim.newBuilder()
-                .setNamespace(note.namespace())
-                .setName(note.name())
-                .setUid(note.uid())
+                .setNamespace(info.namespace())
+                .setName(info.name())
+                .setUid(info.uid())
                 .build();
     }
 
     private <T> T call(String method, Function<DRAPluginBlockingStub, T> call) throws IOException {
         try {
-            return sockets.call(socket, patience, this::stub, call);
-        } catch (DriverException refused) {
-            throw DriverException.of(method + ": " + refused.getMessage());
+            return sockets.call(socket, timeout, this::stub, call);
+        } catch (DriverException rejected) {
+            throw DriverException.of(method + ": " + rejected.getMessage());
         }
     }
 
@@ -81,8 +82,8 @@ record RegisteredDraPlugin(
                 ClientInterceptors.intercept(channel, new ServiceNameInterceptor(service)));
     }
 
-    private static <T> T done(
-            String method, ClaimInfo note, @Nullable T result, Function<T, String> error)
+    private static <T> T requireSuccess(
+            String method, ClaimInfo info, @Nullable T result, Function<T, String> error)
             throws DriverException {
         if (result == null) {
             throw DriverException.of(method + " skipped 1 ResourceClaims");
@@ -90,7 +91,7 @@ record RegisteredDraPlugin(
         if (!error.apply(result).isEmpty()) {
             throw DriverException.of(
                     "%s failed for ResourceClaim %s: %s"
-                            .formatted(method, note.name(), error.apply(result)));
+                            .formatted(method, info.name(), error.apply(result)));
         }
         return result;
     }

@@ -11,13 +11,17 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 
 import java.util.List;
 
-/** Says whether a Pod may have the devices of a claim; the texts are upstream's. Pure. */
+/**
+ * Checks that a Pod may use the devices of a ResourceClaim, with upstream's error messages. Has no
+ * side effects.
+ */
 final class ResourceClaimValidator {
 
     private ResourceClaimValidator() {}
 
-    /** What has to be made ready for the Pod. */
-    static ClaimInfo of(Pod pod, PodClaimReference use, ResourceClaim claim) throws DriverException {
+    /** Validates the claim and returns what must be prepared for the Pod. */
+    static ClaimInfo of(Pod pod, PodClaimReference use, ResourceClaim claim)
+            throws DriverException {
         var meta = claim.getMetadata();
         var user = pod.getMetadata();
         require(

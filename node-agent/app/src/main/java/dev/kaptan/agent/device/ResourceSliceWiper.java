@@ -13,17 +13,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Deletes the ResourceSlices of drivers that do not come back, so that no Pod gets devices here
- * that nobody can make ready. A driver that starts again has the kubelet's time for that, after a
- * restart of the agent, too.
+ * Deletes the ResourceSlices of drivers that do not register again, so that no Pod is allocated
+ * devices that cannot be prepared. As in the kubelet, drivers get a delay to re-register, also
+ * after an agent restart.
  */
 public final class ResourceSliceWiper {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceSliceWiper.class);
 
-    /** The kubelet's. */
-    static final Duration DELAY = Duration.ofSeconds(30);
+    /** The same delay as the kubelet's. */
+    static final Duration WIPING_DELAY = Duration.ofSeconds(30);
 
-    /** Stands for every driver of which the agent has not heard since it started. */
+    /** Stands for every driver that has not registered since the agent started. */
     private static final String ALL = "";
 
     private final DeviceApi api;
@@ -33,22 +33,24 @@ public final class ResourceSliceWiper {
     public ResourceSliceWiper(DeviceApi api, InstantSource clock) {
         this.api = api;
         this.clock = clock;
-        gone(ALL);
+        scheduleWipe(ALL);
     }
 
-    /** A driver has left, and may come back. */
-    void gone(String driver) {
-        due.put(driver, clock.instant().plus(DELAY));
+    /** Schedules the wipe for a driver that has deregistered and may return. */
+    void scheduleWipe(String driver) {
+        due.put(driver, clock.instant().plus(WIPING_DELAY));
     }
 
-    void look(Predicate<String> registered) {
+    void wipeDue(Predicate<String> registered) {
         due.forEach((driver, when) -> {
             if (!clock.instant().isBefore(when) && due.remove(driver, when)) {
                 try {
                     delete(driver, registered);
                 } catch (RuntimeException away) {
-                    LOG.debug("slices are not deleted yet: {}", FailureMessage.of(away));
-                    due.putIfAbsent(driver, clock.instant().plus(DELAY));
+                    LOG.debug(
+                            "Failed to delete ResourceSlices, will retry: {}",
+                            FailureMessage.of(away));
+                    due.putIfAbsent(driver, clock.instant().plus(WIPING_DELAY));
                 }
             }
         });

@@ -6,7 +6,7 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 
-/** Calls the methods of a service under another name of it. */
+/** Redirects gRPC calls to the same methods under another service name. */
 record ServiceNameInterceptor(String service) implements ClientInterceptor {
 
     @Override

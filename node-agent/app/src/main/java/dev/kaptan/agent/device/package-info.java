@@ -1,6 +1,6 @@
 /**
- * Has drivers make the devices of ResourceClaims ready for Pods (KEP-4381), and undo that. Notes on
- * disk what it asked for. Never allocates a device.
+ * Calls DRA drivers to prepare and unprepare the devices of ResourceClaims (KEP-4381), and records
+ * each request on disk. It never allocates devices.
  */
 @NullMarked
 package dev.kaptan.agent.device;

@@ -23,21 +23,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Resolves the environment of a container: Services, then {@code envFrom}, then {@code env}; what
- * comes later wins.
+ * Resolves the environment of a container: Services, then {@code envFrom}, then {@code env}; later
+ * sources take precedence.
  */
 public final class EnvironmentResolver {
-    private final ConfigSource references;
+    private final ConfigSource configSource;
     private final ResourceFieldResolver resources;
 
-    public EnvironmentResolver(ConfigSource references, ResourceFieldResolver resources) {
-        this.references = references;
+    public EnvironmentResolver(ConfigSource configSource, ResourceFieldResolver resources) {
+        this.configSource = configSource;
         this.resources = resources;
     }
 
     /**
-     * @param services variables of the Services that the Pod sees; those it defines itself win
-     * @throws PodConfigException for a reference that leads nowhere and is not optional
+     * @param services the variables of the Services visible to the Pod; the container's own take
+     *     precedence
+     * @throws PodConfigException if a required reference cannot be resolved
      */
     public Map<String, String> of(
             Pod pod, PodContainer container, Map<String, String> services, PodAddresses addresses) {
@@ -45,13 +46,13 @@ public final class EnvironmentResolver {
         long length = 0;
         for (var source : container.spec().getEnvFrom()) {
             var found = from(pod, source);
-            length = VariableExpansion.added(length, found.values());
+            length = VariableExpansion.addChecked(length, found.values());
             variables.putAll(found);
         }
         for (var variable : container.spec().getEnv()) {
             var value = value(pod, container, variable, variables, addresses);
             if (value != null) {
-                length = VariableExpansion.added(length, List.of(value));
+                length = VariableExpansion.addChecked(length, List.of(value));
                 variables.put(variable.getName(), value);
             }
         }
@@ -82,17 +83,19 @@ public final class EnvironmentResolver {
             PodAddresses addresses) {
         var source = variable.getValueFrom();
         if (source == null) {
-            return variable.getValue() == null ? "" : VariableExpansion.expand(variable.getValue(), before);
+            return variable.getValue() == null
+                    ? ""
+                    : VariableExpansion.expand(variable.getValue(), before);
         }
         if (source.getFieldRef() != null) {
             return DownwardApiFields.value(pod, source.getFieldRef().getFieldPath(), addresses);
         }
         return source.getResourceFieldRef() == null
-                ? keyed(pod, variable, source)
+                ? fromKeyRef(pod, variable, source)
                 : resources.value(pod, container, source.getResourceFieldRef());
     }
 
-    private @Nullable String keyed(Pod pod, EnvVar variable, EnvVarSource source) {
+    private @Nullable String fromKeyRef(Pod pod, EnvVar variable, EnvVarSource source) {
         if (source.getConfigMapKeyRef() != null) {
             return fromConfigMap(pod, source.getConfigMapKeyRef());
         }
@@ -125,7 +128,7 @@ public final class EnvironmentResolver {
     }
 
     private Map<String, String> configMap(Pod pod, String name, boolean optional) {
-        var configMap = references.configMap(pod.getMetadata().getNamespace(), name);
+        var configMap = configSource.configMap(pod.getMetadata().getNamespace(), name);
         if (configMap == null && !optional) {
             throw PodConfigException.notFound("configmap", name);
         }
@@ -133,7 +136,7 @@ public final class EnvironmentResolver {
     }
 
     private Map<String, String> secret(Pod pod, String name, boolean optional) {
-        var secret = references.secret(pod.getMetadata().getNamespace(), name);
+        var secret = configSource.secret(pod.getMetadata().getNamespace(), name);
         if (secret == null && !optional) {
             throw PodConfigException.notFound("secret", name);
         }

@@ -11,16 +11,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The variables that tell a container of the Services it may use: {@code NAME_SERVICE_HOST}, {@code
- * NAME_SERVICE_PORT} and those of Docker's former links.
+ * The environment variables that describe Services to a container: {@code NAME_SERVICE_HOST},
+ * {@code NAME_SERVICE_PORT} and the legacy Docker link variables.
  */
 public final class ServiceEnvVars {
 
     private ServiceEnvVars() {}
 
     /**
-     * Those of the Services in the Pod's namespace, unless it wants none, and of {@code kubernetes}
-     * in the namespace {@code default}, unless its own namespace has one of that name.
+     * Returns the variables for the Services in the Pod's namespace, unless {@code
+     * enableServiceLinks} is false, and for {@code kubernetes} in the {@code default} namespace,
+     * unless the Pod's namespace has a Service of that name.
      */
     public static Map<String, String> of(Pod pod, Collection<Service> services) {
         var seen = new TreeMap<String, Service>();

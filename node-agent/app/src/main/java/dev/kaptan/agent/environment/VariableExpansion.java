@@ -8,42 +8,43 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Replaces {@code $(NAME)} by a variable's value; {@code $$} is a dollar sign, and what names no
- * variable stays as it is (upstream's {@code third_party/forked/golang/expansion}).
+ * Replaces {@code $(NAME)} with a variable's value; {@code $$} is a dollar sign, and unknown
+ * references stay unchanged (upstream's {@code third_party/forked/golang/expansion}).
  */
 public final class VariableExpansion {
 
-    /** Linux starts no program whose arguments and variables take more than 6 MiB together. */
-    private static final long MOST = 8L << 20;
+    /** Linux cannot start a program whose arguments and variables exceed 6 MiB in total. */
+    private static final long MAX_TOTAL_LENGTH = 8L << 20;
 
     private VariableExpansion() {}
 
-    /** As {@link #expand}, for each of them. */
+    /** Applies {@link #expand} to each text. */
     public static List<String> expandAll(List<String> texts, Map<String, String> variables) {
         var all = new ArrayList<String>();
         long length = 0;
         for (var text : texts) {
             var expanded = expand(text, variables);
-            length = added(length, List.of(expanded));
+            length = addChecked(length, List.of(expanded));
             all.add(expanded);
         }
         return all;
     }
 
     /**
-     * Counts what a program is to be given. Variables may name others any number of times.
-     * @throws PodConfigException where it is more than any program can have
+     * Adds to the total length of arguments or variables, which repeated references can inflate.
+     *
+     * @throws PodConfigException if the total exceeds what a program can receive
      */
-    static long added(long length, Collection<String> texts) {
+    static long addChecked(long length, Collection<String> texts) {
         long sum = length + texts.stream().mapToLong(String::length).sum();
-        if (sum > MOST) {
+        if (sum > MAX_TOTAL_LENGTH) {
             throw PodConfigException.of("the arguments or variables are too long for any program");
         }
         return sum;
     }
 
     /**
-     * @throws PodConfigException where the result is more than any program can have
+     * @throws PodConfigException if the result exceeds what a program can receive
      */
     public static String expand(String text, Map<String, String> variables) {
         var out = new StringBuilder(text.length());
@@ -55,13 +56,13 @@ public final class VariableExpansion {
                 at++;
             } else {
                 at = expandDollar(text, at, variables, out);
-                added(out.length(), List.of());
+                addChecked(out.length(), List.of());
             }
         }
         return out.toString();
     }
 
-    /** Returns where to go on. */
+    /** Returns the index at which to continue. */
     private static int expandDollar(
             String text, int dollar, Map<String, String> variables, StringBuilder out) {
         char next = text.charAt(dollar + 1);

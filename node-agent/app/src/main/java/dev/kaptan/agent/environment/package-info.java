@@ -1,4 +1,6 @@
-/** Makes the environment variables and the command of a container. It never starts anything. */
+/**
+ * Resolves the environment variables and the command of a container. It never starts containers.
+ */
 @NullMarked
 package dev.kaptan.agent.environment;
 

@@ -8,18 +8,17 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Counts the threads of containers. Engines put the id of a container into the name of its control
- * group.
+ * Counts the threads of containers, which are identified by the container ID in their cgroup name.
  *
- * @param kernel {@code /proc}
+ * @param procDir {@code /proc}
  */
-public record ContainerThreadCounter(Path kernel) {
+public record ContainerThreadCounter(Path procDir) {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
 
-    /** By the container's id; without those that the agent does not see. */
+    /** Returns the thread counts by container ID, omitting containers that the agent cannot see. */
     Map<String, Long> count() {
         var threads = new HashMap<String, Long>();
-        try (var processes = Files.newDirectoryStream(kernel, "[0-9]*")) {
+        try (var processes = Files.newDirectoryStream(procDir, "[0-9]*")) {
             for (var process : processes) {
                 add(process, threads);
             }
@@ -36,7 +35,7 @@ public record ContainerThreadCounter(Path kernel) {
                 threads.merge(id.group(), tasks.count(), Long::sum);
             }
         } catch (IOException ended) {
-            // it takes no ids any more
+            // the process has exited and uses no PIDs
         }
     }
 }

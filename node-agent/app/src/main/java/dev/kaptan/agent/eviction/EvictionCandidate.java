@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A Pod that could go to make room.
+ * A Pod that could be evicted, with its resource usage.
  *
- * @param request what it asked for of the scarce resource, in bytes
- * @param usage bytes that its containers use, by their names
+ * @param request its request for the starved resource, in bytes
+ * @param usage bytes used by its containers, by name
  * @param volumes bytes in its volumes
  */
 record EvictionCandidate(Pod pod, long request, Map<String, Long> usage, long volumes) {
@@ -24,16 +24,17 @@ record EvictionCandidate(Pod pod, long request, Map<String, Long> usage, long vo
     }
 
     /**
-     * Who goes first, as upstream ranks them: Pods that use more than they asked for, then those of
-     * lower priority, then those that exceed their request most. Critical ones never go.
+     * Ranks Pods for eviction as upstream does: by whether usage exceeds requests, then by lower
+     * priority, then by the largest excess. Critical Pods are excluded.
      */
     static List<EvictionCandidate> ranked(Collection<EvictionCandidate> all) {
         return all.stream()
-                .filter(candidate -> !PodAccessors.critical(candidate.pod()))
+                .filter(candidate -> !PodAccessors.isCritical(candidate.pod()))
                 .sorted(
                         Comparator.comparing(EvictionCandidate::withinRequest)
                                 .thenComparing(EvictionCandidate::priority)
-                                .thenComparing(Comparator.comparing(EvictionCandidate::excess).reversed()))
+                                .thenComparing(
+                                        Comparator.comparing(EvictionCandidate::excess).reversed()))
                 .toList();
     }
 

@@ -22,40 +22,40 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Looks whether the node has room left, and has at most one Pod go each time. */
+/** Checks the node for resource pressure and evicts at most one Pod per sync. */
 public final class EvictionManager {
     private static final Logger LOG = LoggerFactory.getLogger(EvictionManager.class);
-    private static final Duration IMAGES = Duration.ofMinutes(5);
+    private static final Duration IMAGE_GC_INTERVAL = Duration.ofMinutes(5);
 
-    /** The kubelet's grace period where a Pod must go at once. */
-    static final Duration AT_ONCE = Duration.ofSeconds(1);
+    /** The kubelet's grace period for an immediate eviction. */
+    static final Duration HARD_EVICTION_GRACE = Duration.ofSeconds(1);
 
     /**
-     * A Pod with less on the disk stays: its end would free nothing. Upstream ends all Pods one
-     * after the other where something else has filled the disk.
+     * A Pod that uses less disk is not evicted, because that would free nothing. Upstream evicts
+     * all Pods in turn when something else has filled the disk.
      */
-    private static final long BYTES_WORTH_IT = 1 << 20;
+    private static final long MIN_RECLAIMABLE_BYTES = 1 << 20;
 
-    /** As {@link #BYTES_WORTH_IT}, where files are too many. */
-    private static final long FILES_WORTH_IT = 1000;
+    /** Like {@link #MIN_RECLAIMABLE_BYTES}, for inode pressure. */
+    private static final long MIN_RECLAIMABLE_FILES = 1000;
 
     private final EvictionSettings settings;
     private final List<EvictionThreshold> thresholds;
-    private final SignalObserver rooms;
+    private final SignalObserver observer;
     private final PodUsageCollector usages;
     private final Supplier<? extends Collection<Pod>> pods;
     private final PendingEvictions evictions;
     private final ImageGcManager images;
     private final InstantSource clock;
     private volatile NodePressureState pressure = NodePressureState.NONE;
-    private Instant imagesKept = Instant.EPOCH;
+    private Instant lastImageGc = Instant.EPOCH;
 
     /**
-     * @param pods all that are bound to the node
+     * @param pods all Pods bound to the node
      */
     public EvictionManager(
             EvictionSettings settings,
-            SignalObserver rooms,
+            SignalObserver observer,
             PodUsageCollector usages,
             Supplier<? extends Collection<Pod>> pods,
             PendingEvictions evictions,
@@ -63,7 +63,7 @@ public final class EvictionManager {
             InstantSource clock) {
         this.settings = settings;
         this.thresholds = settings.thresholds();
-        this.rooms = rooms;
+        this.observer = observer;
         this.usages = usages;
         this.pods = pods;
         this.evictions = evictions;
@@ -71,79 +71,85 @@ public final class EvictionManager {
         this.clock = clock;
     }
 
-    /** Conditions that the Node shows now, by their names. */
+    /** Returns the pressure conditions that the Node currently reports. */
     public Set<PressureCondition> conditions() {
         return pressure.conditions(settings.evictionPressureTransitionPeriod(), clock.instant());
     }
 
     /**
-     * Removes unused images from a disk that is too full, and evicts a Pod if that is not enough.
-     * @throws ContainerRuntimeException if the engine does not answer
+     * Removes unused images if the disk is too full, and evicts a Pod if that is not enough.
+     *
+     * @throws ContainerRuntimeException if the runtime does not respond
      */
-    public void look() {
+    public void synchronize() {
         var now = clock.instant();
-        if (!now.isBefore(imagesKept.plus(IMAGES))) {
-            imagesKept = now;
-            images.keep();
+        if (!now.isBefore(lastImageGc.plus(IMAGE_GC_INTERVAL))) {
+            lastImageGc = now;
+            images.garbageCollect();
         }
-        var found = thresholds.isEmpty() ? Map.<EvictionSignal, SignalObservation>of() : rooms.look();
+        var found =
+                thresholds.isEmpty()
+                        ? Map.<EvictionSignal, SignalObservation>of()
+                        : observer.observe();
         pressure = pressure.next(thresholds, found, now);
         var due = pressure.due(now);
         if (due != null) {
-            makeRoom(due, now);
+            reclaim(due, now);
         }
     }
 
     static List<Pod> active(Collection<Pod> pods) {
         return pods.stream()
-                .filter(pod -> !PodAccessors.terminal(pod) && !PodAccessors.deleted(pod))
+                .filter(pod -> !PodAccessors.isTerminal(pod) && !PodAccessors.isDeleted(pod))
                 .toList();
     }
 
-    private boolean somebodyIsGoing(List<Pod> active) {
+    private boolean isEvictionInProgress(List<Pod> active) {
         return active.stream().anyMatch(pod -> evictions.of(PodAccessors.uid(pod)) != null);
     }
 
-    private void makeRoom(EvictionThreshold due, Instant now) {
+    private void reclaim(EvictionThreshold due, Instant now) {
         var active = active(pods.get());
-        if (somebodyIsGoing(active)) {
+        if (isEvictionInProgress(active)) {
             return;
         }
-        images.announce(due.signal().resource());
-        if (due.signal().isOfDisk() && images.makeRoom() && isRelieved(due)) {
+        images.recordThresholdMet(due.signal().resource());
+        if (due.signal().isDiskSignal() && images.deleteUnusedImages() && isRelieved(due)) {
             return;
         }
-        var room = rooms.look().get(due.signal());
+        var observation = observer.observe().get(due.signal());
         var candidates =
                 usages.candidates(active, due.signal()).stream()
-                        .filter(candidate -> candidate.total() >= worthIt(due.signal()))
+                        .filter(candidate -> candidate.total() >= minReclaimable(due.signal()))
                         .toList();
         var ranked = EvictionCandidate.ranked(candidates);
-        if (room == null || ranked.isEmpty()) {
-            LOG.warn("the node runs out of {}, and no Pod can go", due.signal().resource());
+        if (observation == null || ranked.isEmpty()) {
+            LOG.warn("The node is low on {}, but no Pod can be evicted", due.signal().resource());
             return;
         }
         var first = ranked.getFirst();
-        var grace = due.isHard() ? AT_ONCE : settings.evictionMaxPodGracePeriod();
-        evictions.add(first.pod(), new PodEviction(grace, EvictionMessages.of(due, room, first), true));
+        var grace = due.isHard() ? HARD_EVICTION_GRACE : settings.evictionMaxPodGracePeriod();
+        evictions.add(
+                first.pod(),
+                new PodEviction(grace, EvictionMessages.of(due, observation, first), true));
     }
 
-    private static long worthIt(EvictionSignal signal) {
-        if (!signal.isOfDisk()) {
+    private static long minReclaimable(EvictionSignal signal) {
+        if (!signal.isDiskSignal()) {
             return 0;
         }
-        return signal.counts() ? FILES_WORTH_IT : BYTES_WORTH_IT;
+        return signal.isCount() ? MIN_RECLAIMABLE_FILES : MIN_RECLAIMABLE_BYTES;
     }
 
     private boolean isRelieved(EvictionThreshold due) {
-        var room = rooms.look().get(due.signal());
-        return room != null && !due.lasts(room);
+        var observation = observer.observe().get(due.signal());
+        return observation != null && !due.isStillMet(observation);
     }
 
-    /** Why the node takes no such Pod now, in upstream's words; null if it does. */
-    public @Nullable String refusal(Pod pod) {
+    /** Returns upstream's message if node pressure prevents admitting the Pod, otherwise null. */
+    public @Nullable String rejectionMessage(Pod pod) {
         var conditions = conditions();
-        if (conditions.isEmpty() || PodAccessors.critical(pod)) {
+        if (conditions.isEmpty() || PodAccessors.isCritical(pod)) {
             return null;
         }
         if (conditions.equals(EnumSet.of(PressureCondition.MEMORY_PRESSURE))

@@ -7,26 +7,31 @@ import dev.kaptan.agent.spec.ResourceAmounts;
 
 import java.util.function.ToLongFunction;
 
-/** Why a Pod had to go, in upstream's words, each with a blank at its end. */
+/** Formats upstream's eviction messages, each of which ends with a space. */
 final class EvictionMessages {
     private static final String[] UNITS = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
 
     private EvictionMessages() {}
 
-    static String of(EvictionThreshold threshold, SignalObservation room, EvictionCandidate candidate) {
+    static String of(
+            EvictionThreshold threshold,
+            SignalObservation observation,
+            EvictionCandidate candidate) {
         var signal = threshold.signal();
         var text =
                 new StringBuilder("The node was low on resource: %s. ".formatted(signal.resource()))
                         .append(
                                 "Threshold quantity: %s, available: %s. "
                                         .formatted(
-                                                least(threshold, room),
-                                                amount(signal, room.available())));
-        if (signal.counts()) {
-            return text.toString(); // nobody requests any of these
+                                                thresholdQuantity(threshold, observation),
+                                                amount(signal, observation.available())));
+        if (signal.isCount()) {
+            return text.toString(); // these resources have no requests
         }
         ToLongFunction<ResourceAmounts> amount =
-                signal == EvictionSignal.MEMORY ? ResourceAmounts::memoryBytes : ResourceAmounts::diskBytes;
+                signal == EvictionSignal.MEMORY
+                        ? ResourceAmounts::memoryBytes
+                        : ResourceAmounts::diskBytes;
         for (var container : PodContainer.all(candidate.pod())) {
             long request = amount.applyAsLong(PodRequests.of(container));
             long usage = candidate.usage().getOrDefault(container.name(), 0L);
@@ -43,20 +48,23 @@ final class EvictionMessages {
         return text.toString();
     }
 
-    /** Upstream takes every part of a whole for bytes. */
-    private static String least(EvictionThreshold threshold, SignalObservation room) {
-        long least = threshold.least().of(room.capacity());
-        return threshold.least().amount() > 0
+    /** Upstream formats every percentage threshold as bytes. */
+    private static String thresholdQuantity(
+            EvictionThreshold threshold, SignalObservation observation) {
+        long least = threshold.minAvailable().of(observation.capacity());
+        return threshold.minAvailable().amount() > 0
                 ? amount(threshold.signal(), least)
                 : QuantityFormatter.binary(least);
     }
 
     private static String amount(EvictionSignal signal, long amount) {
-        return signal.counts() ? QuantityFormatter.decimal(amount) : QuantityFormatter.binary(amount);
+        return signal.isCount()
+                ? QuantityFormatter.decimal(amount)
+                : QuantityFormatter.binary(amount);
     }
 
-    /** For people: {@code 1.5 GiB}. */
-    static String human(long bytes) {
+    /** Formats bytes in human-readable form, such as {@code 1.5 GiB}. */
+    static String humanReadable(long bytes) {
         double rest = bytes;
         int unit = 0;
         while (rest >= 1024 && unit < 4) {

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * When Pods must go, by the kubelet's settings of these names.
+ * Eviction settings, named as in the kubelet.
  *
- * @param evictionHard thresholds at which a Pod must go at once, such as {@code
+ * @param evictionHard thresholds that trigger immediate eviction, such as {@code
  *     memory.available<100Mi,nodefs.available<10%}; none if empty
- * @param evictionSoft thresholds that may be met for a while
- * @param evictionSoftGracePeriod for how long
- * @param evictionMinimumReclaim how much more must be left before pressure counts as gone, such as
- *     {@code nodefs.available=500Mi}; nothing for the signals that are missing
- * @param evictionMaxPodGracePeriod for Pods that go because of a soft threshold
- * @param evictionPressureTransitionPeriod how long a condition of the Node stays after the last
- *     sign of it
+ * @param evictionSoft thresholds that may be crossed for a grace period
+ * @param evictionSoftGracePeriod that grace period
+ * @param evictionMinimumReclaim the margin above a threshold that ends the pressure, such as {@code
+ *     nodefs.available=500Mi}; zero for unlisted signals
+ * @param evictionMaxPodGracePeriod the grace period of Pods evicted for a soft threshold
+ * @param evictionPressureTransitionPeriod how long a Node condition persists after it was last
+ *     observed
  */
 public record EvictionSettings(
         String evictionHard,
@@ -26,32 +26,38 @@ public record EvictionSettings(
         Duration evictionMaxPodGracePeriod,
         Duration evictionPressureTransitionPeriod) {
 
-    /** Copies end that much earlier than Pods must go. */
-    private static final long SPARE = 512L << 20;
+    /** Copies stop this many bytes before an eviction threshold is reached. */
+    private static final long COPY_HEADROOM_BYTES = 512L << 20;
 
-    /** Checks the thresholds. */
+    /** Validates the thresholds. */
     public EvictionSettings {
         EvictionThreshold.parse(evictionHard, Duration.ZERO);
         EvictionThreshold.parse(evictionSoft, evictionSoftGracePeriod);
         EvictionThreshold.parseReclaims(evictionMinimumReclaim);
     }
 
-    /** Whether Pods must soon go for want of that disk, which may hold the images, too. */
-    public boolean isShortOfDisk(Path directory) {
-        return isShortOfDisk(directory, 0);
+    /**
+     * Returns whether the directory's disk, which may also hold the images, is close to an eviction
+     * threshold.
+     */
+    public boolean isLowOnDisk(Path directory) {
+        return isLowOnDisk(directory, 0);
     }
 
-    /** As {@link #isShortOfDisk(Path)}, once so many more bytes lie there. */
-    public boolean isShortOfDisk(Path directory, long more) {
-        var room = SignalObserver.disk(directory);
-        var soon = new SignalObservation(room.available() - SPARE - more, room.capacity());
-        return room.capacity() > 0
+    /** Like {@link #isLowOnDisk(Path)}, after the given number of bytes is added. */
+    public boolean isLowOnDisk(Path directory, long more) {
+        var observation = SignalObserver.disk(directory);
+        var soon =
+                new SignalObservation(
+                        observation.available() - COPY_HEADROOM_BYTES - more,
+                        observation.capacity());
+        return observation.capacity() > 0
                 && thresholds().stream()
-                        .anyMatch(each -> isOfBytes(each.signal()) && each.isMet(soon));
+                        .anyMatch(each -> isDiskSpaceSignal(each.signal()) && each.isMet(soon));
     }
 
-    private static boolean isOfBytes(EvictionSignal signal) {
-        return signal.isOfDisk() && !signal.counts();
+    private static boolean isDiskSpaceSignal(EvictionSignal signal) {
+        return signal.isDiskSignal() && !signal.isCount();
     }
 
     List<EvictionThreshold> thresholds() {
@@ -59,7 +65,7 @@ public record EvictionSettings(
         return Stream.concat(
                         EvictionThreshold.parse(evictionHard, Duration.ZERO).stream(),
                         EvictionThreshold.parse(evictionSoft, evictionSoftGracePeriod).stream())
-                .map(threshold -> threshold.reclaiming(reclaims))
+                .map(threshold -> threshold.withMinReclaim(reclaims))
                 .toList();
     }
 }

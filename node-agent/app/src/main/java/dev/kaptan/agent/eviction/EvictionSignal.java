@@ -2,26 +2,26 @@ package dev.kaptan.agent.eviction;
 
 import java.util.Arrays;
 
-/** What a node can run out of, under the kubelet's names; the most urgent first. */
+/** The kubelet's eviction signals, most urgent first. */
 public enum EvictionSignal {
     MEMORY("memory.available", "memory", PressureCondition.MEMORY_PRESSURE),
 
-    /** What the kernel still has of ids for processes and threads. */
+    /** The PIDs still available for processes and threads. */
     PIDS("pid.available", "pids", PressureCondition.PID_PRESSURE),
 
-    /** The file system of the agent's data: volumes of Pods and, over the CRI, their logs. */
+    /** The file system of the agent's data: Pod volumes and, with a CRI runtime, container logs. */
     NODE_DISK("nodefs.available", "ephemeral-storage", PressureCondition.DISK_PRESSURE),
 
-    /** The file system of the engine's images, often the same one. */
+    /** The file system of the engine's images, often the same as the node's. */
     IMAGE_DISK("imagefs.available", "ephemeral-storage", PressureCondition.DISK_PRESSURE),
 
-    /** Files that the first of them can still hold. */
+    /** The free inodes of the node file system. */
     NODE_INODES("nodefs.inodesFree", "inodes", PressureCondition.DISK_PRESSURE),
 
-    /** Files that the second of them can still hold. */
+    /** The free inodes of the image file system. */
     IMAGE_INODES("imagefs.inodesFree", "inodes", PressureCondition.DISK_PRESSURE);
 
-    /** Conditions of a Node that signals lead to. */
+    /** The Node conditions that eviction signals cause. */
     public enum PressureCondition {
         MEMORY_PRESSURE("MemoryPressure"),
         DISK_PRESSURE("DiskPressure"),
@@ -56,17 +56,17 @@ public enum EvictionSignal {
                         new IllegalArgumentException("unsupported eviction signal " + apiName));
     }
 
-    /** Whether removing images may help. */
-    boolean isOfDisk() {
+    /** Returns whether the signal concerns a disk, so that removing images may help. */
+    boolean isDiskSignal() {
         return condition == PressureCondition.DISK_PRESSURE;
     }
 
-    /** Whether it counts things, not bytes. */
-    boolean counts() {
+    /** Returns whether the signal is a count rather than a number of bytes. */
+    boolean isCount() {
         return this == PIDS || this == NODE_INODES || this == IMAGE_INODES;
     }
 
-    /** What Pods take of, by upstream's name. */
+    /** Returns upstream's name of the resource that Pods consume. */
     String resource() {
         return resource;
     }

@@ -8,30 +8,39 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * When a node counts as under pressure: {@code memory.available<100Mi} or {@code
- * nodefs.available<10%}.
+ * An eviction threshold, such as {@code memory.available<100Mi} or {@code nodefs.available<10%}.
  *
- * @param least that must be left
- * @param reclaim how much more there must be before a threshold that was met counts as cleared
- * @param grace how long pressure may last before Pods must go; zero for a hard threshold
+ * @param minAvailable the amount that must remain available
+ * @param minReclaim the additional amount needed before a crossed threshold is resolved
+ * @param grace how long the threshold may be crossed before Pods are evicted; zero for a hard
+ *     threshold
  */
-record EvictionThreshold(EvictionSignal signal, ThresholdValue least, ThresholdValue reclaim, Duration grace) {
+record EvictionThreshold(
+        EvictionSignal signal,
+        ThresholdValue minAvailable,
+        ThresholdValue minReclaim,
+        Duration grace) {
 
-    /** Reads a list in the notation of the kubelet's {@code --eviction-hard}. */
+    /** Parses a list in the format of the kubelet's {@code --eviction-hard}. */
     static List<EvictionThreshold> parse(String list, Duration grace) {
         return entries(list)
                 .map(one -> split(one, "<", "eviction threshold"))
                 .map(one ->
-                        new EvictionThreshold(EvictionSignal.of(one[0]), ThresholdValue.parse(one[1]), ThresholdValue.NOTHING, grace))
+                        new EvictionThreshold(
+                                EvictionSignal.of(one[0]),
+                                ThresholdValue.parse(one[1]),
+                                ThresholdValue.ZERO,
+                                grace))
                 .toList();
     }
 
-    /** Reads a list in the notation of the kubelet's {@code --eviction-minimum-reclaim}. */
+    /** Parses a list in the format of the kubelet's {@code --eviction-minimum-reclaim}. */
     static Map<EvictionSignal, ThresholdValue> parseReclaims(String list) {
         var reclaims = new EnumMap<EvictionSignal, ThresholdValue>(EvictionSignal.class);
         entries(list)
                 .map(one -> split(one, "=", "eviction minimum reclaim"))
-                .forEach(one -> reclaims.put(EvictionSignal.of(one[0]), ThresholdValue.parse(one[1])));
+                .forEach(one ->
+                        reclaims.put(EvictionSignal.of(one[0]), ThresholdValue.parse(one[1])));
         return reclaims;
     }
 
@@ -49,18 +58,19 @@ record EvictionThreshold(EvictionSignal signal, ThresholdValue least, ThresholdV
         return new String[] {parts[0].strip(), parts[1].strip()};
     }
 
-    EvictionThreshold reclaiming(Map<EvictionSignal, ThresholdValue> reclaims) {
-        return new EvictionThreshold(signal, least, reclaims.getOrDefault(signal, ThresholdValue.NOTHING), grace);
+    EvictionThreshold withMinReclaim(Map<EvictionSignal, ThresholdValue> reclaims) {
+        return new EvictionThreshold(
+                signal, minAvailable, reclaims.getOrDefault(signal, ThresholdValue.ZERO), grace);
     }
 
-    boolean isMet(SignalObservation room) {
-        return room.available() < least.of(room.capacity());
+    boolean isMet(SignalObservation observation) {
+        return observation.available() < minAvailable.of(observation.capacity());
     }
 
-    /** Whether one that was met has not been cleared yet. */
-    boolean lasts(SignalObservation room) {
-        long capacity = room.capacity();
-        return room.available() < least.of(capacity) + reclaim.of(capacity);
+    /** Returns whether a crossed threshold is still unresolved, given the minimum reclaim. */
+    boolean isStillMet(SignalObservation observation) {
+        long capacity = observation.capacity();
+        return observation.available() < minAvailable.of(capacity) + minReclaim.of(capacity);
     }
 
     boolean isHard() {

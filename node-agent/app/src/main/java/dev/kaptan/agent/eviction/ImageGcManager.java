@@ -4,62 +4,65 @@ import dev.kaptan.agent.image.ImageGarbageCollector;
 
 import java.util.function.BiConsumer;
 
-/** Keeps room on the disk of the images, as the kubelet's image garbage collection does. */
+/** Keeps free space on the image file system, like the kubelet's image garbage collection. */
 public final class ImageGcManager {
     private final ImageGarbageCollector images;
-    private final SignalObserver rooms;
+    private final SignalObserver observer;
     private final int highPercent;
     private final int lowPercent;
     private final BiConsumer<String, String> events;
 
     /**
-     * @param highPercent of the disk in use, from which on unused images are removed; 100 for never
-     * @param lowPercent down to which they are
-     * @param events told warnings about the node: reason and message
+     * @param highPercent disk usage at which unused images are removed; 100 to disable
+     * @param lowPercent disk usage down to which they are removed
+     * @param events receives the reason and message of node warnings
      */
     public ImageGcManager(
             ImageGarbageCollector images,
-            SignalObserver rooms,
+            SignalObserver observer,
             int highPercent,
             int lowPercent,
             BiConsumer<String, String> events) {
         this.images = images;
-        this.rooms = rooms;
+        this.observer = observer;
         this.highPercent = highPercent;
         this.lowPercent = lowPercent;
         this.events = events;
     }
 
-    /** Notes which images are used, and removes others if the disk is too full. */
-    void keep() {
-        images.look();
+    /** Records which images are in use, and removes others if the disk is too full. */
+    void garbageCollect() {
+        images.detectImages();
         if (highPercent >= 100) {
             return;
         }
-        var room = rooms.ofImages();
-        long used = 100 - room.available() * 100 / Math.max(1, room.capacity());
+        var observation = observer.imageFs();
+        long used = 100 - observation.available() * 100 / Math.max(1, observation.capacity());
         if (used < highPercent) {
             return;
         }
-        long wanted = room.capacity() / 100 * (100 - lowPercent) - room.available();
-        long freed = images.free(wanted);
-        if (freed < wanted) {
+        long desired = observation.capacity() / 100 * (100 - lowPercent) - observation.available();
+        long freed = images.free(desired);
+        if (freed < desired) {
             events.accept(
                     "FreeDiskSpaceFailed",
                     ("Insufficient free disk space on the node's image filesystem (%d%% of %s"
                          + " used). Failed to free sufficient space by deleting unused images"
                          + " (freed %d bytes). Investigate disk usage, as it could be used by"
                          + " active images, logs, volumes, or other data.")
-                            .formatted(used, EvictionMessages.human(room.capacity()), freed));
+                            .formatted(
+                                    used,
+                                    EvictionMessages.humanReadable(observation.capacity()),
+                                    freed));
         }
     }
 
-    /** Removes all images that can go, before a Pod has to. */
-    boolean makeRoom() {
+    /** Removes all removable images, to avoid evicting a Pod. */
+    boolean deleteUnusedImages() {
         return images.free(Long.MAX_VALUE) > 0;
     }
 
-    void announce(String resource) {
+    void recordThresholdMet(String resource) {
         events.accept("EvictionThresholdMet", "Attempting to reclaim " + resource);
     }
 }

@@ -15,28 +15,34 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a node runs out of, and since when. Pure: each look makes the next one of the last.
+ * The eviction thresholds that a node has crossed, and since when. Immutable: each sync derives the
+ * next state from the last.
  *
- * @param met thresholds that are met, with the time since when
- * @param seen when each condition was last seen
+ * @param met the crossed thresholds, with the time each was first crossed
+ * @param lastObserved when each condition was last observed
  */
-record NodePressureState(Map<EvictionThreshold, Instant> met, Map<PressureCondition, Instant> seen) {
+record NodePressureState(
+        Map<EvictionThreshold, Instant> met, Map<PressureCondition, Instant> lastObserved) {
 
     static final NodePressureState NONE = new NodePressureState(Map.of(), Map.of());
 
     NodePressureState {
         met = Map.copyOf(met);
-        seen = Map.copyOf(seen);
+        lastObserved = Map.copyOf(lastObserved);
     }
 
-    NodePressureState next(List<EvictionThreshold> thresholds, Map<EvictionSignal, SignalObservation> rooms, Instant now) {
+    NodePressureState next(
+            List<EvictionThreshold> thresholds,
+            Map<EvictionSignal, SignalObservation> observations,
+            Instant now) {
         var stillMet = new HashMap<EvictionThreshold, Instant>();
         var lastSeen = new EnumMap<PressureCondition, Instant>(PressureCondition.class);
-        lastSeen.putAll(seen);
+        lastSeen.putAll(lastObserved);
         for (var threshold : thresholds) {
-            var room = rooms.get(threshold.signal());
+            var observation = observations.get(threshold.signal());
             boolean lasts = met.containsKey(threshold);
-            if (room != null && (lasts ? threshold.lasts(room) : threshold.isMet(room))) {
+            if (observation != null
+                    && (lasts ? threshold.isStillMet(observation) : threshold.isMet(observation))) {
                 stillMet.put(threshold, met.getOrDefault(threshold, now));
                 lastSeen.put(threshold.signal().condition(), now);
             }
@@ -45,13 +51,14 @@ record NodePressureState(Map<EvictionThreshold, Instant> met, Map<PressureCondit
     }
 
     /**
-     * Conditions that the Node shows.
+     * Returns the conditions that the Node reports.
      *
-     * @param transition for how long each stays after it was last seen, so that it does not flap
+     * @param transition how long a condition persists after it was last observed, to prevent
+     *     flapping
      */
     Set<PressureCondition> conditions(Duration transition, Instant now) {
         var conditions = EnumSet.noneOf(PressureCondition.class);
-        seen.forEach((condition, at) -> {
+        lastObserved.forEach((condition, at) -> {
             if (now.isBefore(at.plus(transition)) || at.equals(now)) {
                 conditions.add(condition);
             }
@@ -59,12 +66,17 @@ record NodePressureState(Map<EvictionThreshold, Instant> met, Map<PressureCondit
         return conditions;
     }
 
-    /** The most urgent threshold whose grace period has passed; null if no Pod must go. */
+    /**
+     * Returns the most urgent threshold whose grace period has passed, or null if no eviction is
+     * needed.
+     */
     @Nullable EvictionThreshold due(Instant now) {
         return met.entrySet().stream()
                 .filter(entry -> !now.isBefore(entry.getValue().plus(entry.getKey().grace())))
                 .map(Map.Entry::getKey)
-                .min(Comparator.comparing(EvictionThreshold::signal).thenComparing(EvictionThreshold::grace))
+                .min(
+                        Comparator.comparing(EvictionThreshold::signal)
+                                .thenComparing(EvictionThreshold::grace))
                 .orElse(null);
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The Pods that must go. Their workers end them. */
+/** The Pods that are marked for eviction. Their Pod workers terminate them. */
 public final class PendingEvictions {
     private static final Logger LOG = LoggerFactory.getLogger(PendingEvictions.class);
 
@@ -23,14 +23,14 @@ public final class PendingEvictions {
     private final Map<String, PodEviction> byUid = new ConcurrentHashMap<>();
 
     /**
-     * @param wake told the uid of each Pod that must go
+     * @param wake receives the UID of each Pod to evict
      */
     public PendingEvictions(Consumer<String> wake, PodEvents events) {
         this.wake = wake;
         this.events = events;
     }
 
-    /** Has a Pod leave, unless it does already. */
+    /** Marks a Pod for eviction, unless it is already marked. */
     public void add(Pod pod, PodEviction eviction) {
         var uid = PodAccessors.uid(pod);
         if (byUid.putIfAbsent(uid, eviction) == null) {
@@ -40,12 +40,12 @@ public final class PendingEvictions {
         }
     }
 
-    /** Why a Pod must go, or null if it may stay. */
+    /** Returns the Pod's pending eviction, or null if there is none. */
     public @Nullable PodEviction of(String uid) {
         return byUid.get(uid);
     }
 
-    /** The Pod has ended. */
+    /** Drops the entry of a terminated Pod. */
     public void forget(String uid) {
         byUid.remove(uid);
     }

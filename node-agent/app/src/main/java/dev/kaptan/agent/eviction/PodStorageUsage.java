@@ -13,10 +13,10 @@ import java.math.BigDecimal;
 import java.util.Map;
 
 /**
- * What a Pod has on the node's disk.
+ * The local ephemeral storage usage of a Pod.
  *
- * @param containers bytes that containers wrote outside of volumes, their logs included, by name
- * @param emptyDirs bytes in volumes of that type, by name
+ * @param containers bytes that containers wrote outside volumes, including logs, by name
+ * @param emptyDirs bytes in emptyDir volumes, by name
  */
 record PodStorageUsage(Map<String, Long> containers, Map<String, Long> emptyDirs) {
 
@@ -25,18 +25,18 @@ record PodStorageUsage(Map<String, Long> containers, Map<String, Long> emptyDirs
         emptyDirs = Map.copyOf(emptyDirs);
     }
 
-    /** Whether the Pod has a limit that somebody must watch. */
-    static boolean isLimited(Pod pod) {
+    /** Returns whether the Pod has a storage limit to enforce. */
+    static boolean hasLimits(Pod pod) {
         return pod.getSpec().getVolumes().stream().anyMatch(v -> limit(v.getEmptyDir()) != null)
                 || limitsContainers(pod);
     }
 
     static boolean limitsContainers(Pod pod) {
-        return PodContainer.mains(pod).stream().anyMatch(c -> limit(c) != null);
+        return PodContainer.mainContainers(pod).stream().anyMatch(c -> limit(c) != null);
     }
 
-    /** Why the Pod must go, in upstream's words; null if it keeps to its limits. */
-    @Nullable String excess(Pod pod) {
+    /** Returns upstream's eviction message, or null if the Pod is within its limits. */
+    @Nullable String violationMessage(Pod pod) {
         for (var volume : pod.getSpec().getVolumes()) {
             var limit = limit(volume.getEmptyDir());
             if (limit != null && exceeds(emptyDirs.get(volume.getName()), limit)) {
@@ -44,12 +44,12 @@ record PodStorageUsage(Map<String, Long> containers, Map<String, Long> emptyDirs
                         .formatted(volume.getName(), limit);
             }
         }
-        return excessOfContainers(pod);
+        return containerViolationMessage(pod);
     }
 
-    private @Nullable String excessOfContainers(Pod pod) {
+    private @Nullable String containerViolationMessage(Pod pod) {
         var all = BigDecimal.ZERO;
-        for (var container : PodContainer.mains(pod)) {
+        for (var container : PodContainer.mainContainers(pod)) {
             var limit = limit(container);
             all = limit == null ? all : all.add(Quantity.getAmountInBytes(limit));
         }
@@ -57,7 +57,7 @@ record PodStorageUsage(Map<String, Long> containers, Map<String, Long> emptyDirs
             return "Pod ephemeral local storage usage exceeds the total limit of containers %s. "
                     .formatted(QuantityFormatter.binary(all.longValue()));
         }
-        for (var container : PodContainer.mains(pod)) {
+        for (var container : PodContainer.mainContainers(pod)) {
             var limit = limit(container);
             if (limit != null && exceeds(containers.get(container.name()), limit)) {
                 return "Container %s exceeded its local ephemeral storage limit \"%s\". "

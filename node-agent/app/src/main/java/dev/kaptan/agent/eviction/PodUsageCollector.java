@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Measures what Pods use. */
+/** Measures the resource usage of Pods. */
 public final class PodUsageCollector {
     private static final Logger LOG = LoggerFactory.getLogger(PodUsageCollector.class);
 
@@ -32,9 +32,9 @@ public final class PodUsageCollector {
     private final ContainerThreadCounter threads;
 
     /**
-     * @param observed what the runtime has of a Pod, by its uid
-     * @param emptyDirs bytes in volumes of this type that lie on disk, by name
-     * @param emptyDirFiles how many files they hold
+     * @param observed the runtime state of a Pod, by UID
+     * @param emptyDirs bytes in disk-backed emptyDir volumes, by name
+     * @param emptyDirFiles the number of files in them
      */
     public PodUsageCollector(
             ContainerRuntime runtime,
@@ -49,7 +49,7 @@ public final class PodUsageCollector {
         this.threads = threads;
     }
 
-    /** Without Pods that cannot be measured, which must not keep the others from going. */
+    /** Skips Pods that cannot be measured, so that they do not block the eviction of others. */
     List<EvictionCandidate> candidates(Collection<Pod> pods, EvictionSignal signal) {
         Function<Pod, EvictionCandidate> measure =
                 switch (signal) {
@@ -101,8 +101,8 @@ public final class PodUsageCollector {
     }
 
     /**
-     * @param withContainers whether to measure them, which the engine may find hard, or volumes
-     *     only
+     * @param withContainers whether to measure containers too, which can be expensive for the
+     *     engine
      */
     PodStorageUsage storage(Pod pod, boolean withContainers) {
         var usage =

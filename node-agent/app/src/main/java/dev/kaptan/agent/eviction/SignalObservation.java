@@ -1,4 +1,4 @@
 package dev.kaptan.agent.eviction;
 
-/** How much of something is left: bytes, files or ids of processes. */
+/** The available amount and the capacity of a resource, in bytes, inodes or PIDs. */
 record SignalObservation(long available, long capacity) {}

@@ -12,47 +12,52 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Reads how much the machine has left of what Pods share. */
+/** Reads the host's available memory, disk space, inodes and PIDs for the eviction signals. */
 public final class SignalObserver {
-    private final Path kernel;
+    private final Path procDir;
     private final Path dataDir;
     private final Supplier<@Nullable Path> images;
     private volatile @Nullable Path imageDirectory;
 
     /**
-     * @param kernel {@code /proc}
-     * @param images where the engine keeps them; null if that is not on this host, or not known
+     * @param procDir {@code /proc}
+     * @param images the engine's image directory; null if it is unknown or not on this host
      */
-    public SignalObserver(Path kernel, Path dataDir, Supplier<@Nullable Path> images) {
-        this.kernel = kernel;
+    public SignalObserver(Path procDir, Path dataDir, Supplier<@Nullable Path> images) {
+        this.procDir = procDir;
         this.dataDir = dataDir;
         this.images = images;
     }
 
     /**
-     * What cannot be read is left out.
-     * @throws dev.kaptan.runtime.ContainerRuntimeException if the engine must be asked and does not answer
+     * Omits signals that cannot be read.
+     *
+     * @throws dev.kaptan.runtime.ContainerRuntimeException if the runtime must be queried and does
+     *     not respond
      */
-    Map<EvictionSignal, SignalObservation> look() {
-        var rooms = new EnumMap<EvictionSignal, SignalObservation>(EvictionSignal.class);
+    Map<EvictionSignal, SignalObservation> observe() {
+        var observations = new EnumMap<EvictionSignal, SignalObservation>(EvictionSignal.class);
         var ofMemory = memory();
         if (ofMemory != null) {
-            rooms.put(EvictionSignal.MEMORY, ofMemory);
+            observations.put(EvictionSignal.MEMORY, ofMemory);
         }
         var ofProcesses = processes();
         if (ofProcesses != null) {
-            rooms.put(EvictionSignal.PIDS, ofProcesses);
+            observations.put(EvictionSignal.PIDS, ofProcesses);
         }
-        rooms.put(EvictionSignal.NODE_DISK, disk(dataDir));
-        rooms.put(EvictionSignal.IMAGE_DISK, ofImages());
-        rooms.put(EvictionSignal.NODE_INODES, inodes(dataDir));
-        rooms.put(EvictionSignal.IMAGE_INODES, inodes(images()));
-        rooms.values().removeIf(room -> room.capacity() == 0); // which the system says for unknown
-        return rooms;
+        observations.put(EvictionSignal.NODE_DISK, disk(dataDir));
+        observations.put(EvictionSignal.IMAGE_DISK, imageFs());
+        observations.put(EvictionSignal.NODE_INODES, inodes(dataDir));
+        observations.put(EvictionSignal.IMAGE_INODES, inodes(images()));
+        observations
+                .values()
+                .removeIf(observation ->
+                        observation.capacity() == 0); // the system reports 0 for unknown
+        return observations;
     }
 
-    /** Where images lie; with the agent's data if nobody knows better. */
-    SignalObservation ofImages() {
+    /** Observes the image file system, or the agent's data directory if that is unknown. */
+    SignalObservation imageFs() {
         return disk(images());
     }
 
@@ -71,7 +76,7 @@ public final class SignalObserver {
         return new SignalObservation(file.getUsableSpace(), file.getTotalSpace());
     }
 
-    /** Some file systems make as many as are needed, and say that they have none. */
+    /** Some file systems allocate inodes on demand and report a count of zero. */
     private static SignalObservation inodes(Path directory) {
         try {
             var usage = FileSystemUsage.of(directory);
@@ -81,11 +86,11 @@ public final class SignalObserver {
         }
     }
 
-    /** Threads take ids as processes do: the kernel bounds both. */
+    /** Threads use PIDs too, and the kernel limits both. */
     private @Nullable SignalObservation processes() {
         try {
             long most = Math.min(number("sys/kernel/pid_max"), number("sys/kernel/threads-max"));
-            var load = Files.readString(kernel.resolve("loadavg")).split("[ /]");
+            var load = Files.readString(procDir.resolve("loadavg")).split("[ /]");
             return new SignalObservation(most - Long.parseLong(load[4]), most);
         } catch (IOException notLinux) {
             return null;
@@ -93,12 +98,12 @@ public final class SignalObserver {
     }
 
     private long number(String file) throws IOException {
-        return Long.parseLong(Files.readString(kernel.resolve(file)).strip());
+        return Long.parseLong(Files.readString(procDir.resolve(file)).strip());
     }
 
     private @Nullable SignalObservation memory() {
         try {
-            var lines = Files.readAllLines(kernel.resolve("meminfo"));
+            var lines = Files.readAllLines(procDir.resolve("meminfo"));
             long available = kib(lines, "MemAvailable:");
             return available < 0
                     ? null

@@ -19,23 +19,24 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Has Pods go that take more of the disk than they may, however much is left. To count files takes
- * as long as users make it take: it delays nothing that saves the node.
+ * Evicts Pods that exceed their ephemeral storage limits, regardless of free space. It runs
+ * separately, because measuring user files can take arbitrarily long and must not delay
+ * node-pressure eviction.
  */
 public final class StorageLimitEnforcer {
     private static final Logger LOG = LoggerFactory.getLogger(StorageLimitEnforcer.class);
 
-    /** A Pod is left alone for this many times as long as it took to count. */
-    private static final int REST = 50;
+    /** A Pod is not measured again for this multiple of the time its measurement took. */
+    private static final int COOLDOWN_FACTOR = 50;
 
     private final PodUsageCollector usages;
     private final Supplier<? extends Collection<Pod>> pods;
     private final PendingEvictions evictions;
     private final InstantSource clock;
-    private final Map<String, Instant> resting = new HashMap<>();
+    private final Map<String, Instant> nextCheck = new HashMap<>();
 
     /**
-     * @param pods all that are bound to the node
+     * @param pods all Pods bound to the node
      */
     public StorageLimitEnforcer(
             PodUsageCollector usages,
@@ -48,16 +49,19 @@ public final class StorageLimitEnforcer {
         this.clock = clock;
     }
 
-    /** Counts what Pods with limits have on the disk, and evicts those that exceed them. */
-    public void look() {
+    /** Measures the disk usage of Pods with limits, and evicts those that exceed them. */
+    public void enforce() {
         var limited =
                 EvictionManager.active(pods.get()).stream()
-                        .filter(pod -> PodStorageUsage.isLimited(pod) && !PodAccessors.critical(pod))
+                        .filter(pod ->
+                                PodStorageUsage.hasLimits(pod) && !PodAccessors.isCritical(pod))
                         .filter(pod -> evictions.of(PodAccessors.uid(pod)) == null)
                         .toList();
-        resting.keySet().retainAll(limited.stream().map(PodAccessors::uid).collect(Collectors.toSet()));
+        nextCheck
+                .keySet()
+                .retainAll(limited.stream().map(PodAccessors::uid).collect(Collectors.toSet()));
         for (var pod : limited) {
-            var until = resting.getOrDefault(PodAccessors.uid(pod), Instant.MIN);
+            var until = nextCheck.getOrDefault(PodAccessors.uid(pod), Instant.MIN);
             if (!clock.instant().isBefore(until)) {
                 measure(pod);
             }
@@ -67,16 +71,21 @@ public final class StorageLimitEnforcer {
     private void measure(Pod pod) {
         var start = clock.instant();
         try {
-            var why = usages.storage(pod, PodStorageUsage.limitsContainers(pod)).excess(pod);
+            var why =
+                    usages.storage(pod, PodStorageUsage.limitsContainers(pod))
+                            .violationMessage(pod);
             if (why != null) {
-                evictions.add(pod, new PodEviction(EvictionManager.AT_ONCE, why, false));
+                evictions.add(
+                        pod, new PodEviction(EvictionManager.HARD_EVICTION_GRACE, why, false));
             }
         } catch (ContainerRuntimeException unknown) {
             LOG.debug("{} is not measured: {}", PodAccessors.format(pod), unknown.getMessage());
         } catch (RuntimeException e) {
-            LOG.warn("the disk that {} takes cannot be counted", PodAccessors.format(pod), e);
+            LOG.warn("Failed to measure the disk usage of {}", PodAccessors.format(pod), e);
         }
         var end = clock.instant();
-        resting.put(PodAccessors.uid(pod), end.plus(Duration.between(start, end).multipliedBy(REST)));
+        nextCheck.put(
+                PodAccessors.uid(pod),
+                end.plus(Duration.between(start, end).multipliedBy(COOLDOWN_FACTOR)));
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Notices that the node runs out of memory or disk, and decides which Pods must go (upstream's
- * node-pressure eviction). It never ends a container itself.
+ * Node-pressure eviction: detects that the node is low on memory or disk and selects the Pods to
+ * evict. It never stops containers itself.
  */
 @NullMarked
 package dev.kaptan.agent.eviction;

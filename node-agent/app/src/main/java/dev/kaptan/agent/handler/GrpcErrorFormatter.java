@@ -4,13 +4,13 @@ import io.grpc.Status;
 
 import java.util.Locale;
 
-/** Words failures of gRPC as upstream's components do, which are written in Go. */
+/** Formats gRPC errors the way upstream's Go components do. */
 public final class GrpcErrorFormatter {
 
     private GrpcErrorFormatter() {}
 
     /** For example {@code rpc error: code = NotFound desc = no such volume}. */
-    public static String text(Status status) {
+    public static String format(Status status) {
         return "rpc error: code = %s desc = %s".formatted(codeName(status), description(status));
     }
 
@@ -23,7 +23,7 @@ public final class GrpcErrorFormatter {
         return name.toString();
     }
 
-    /** Failures of the connection itself say why in their cause. */
+    /** Connection failures carry their reason in the cause. */
     private static String description(Status status) {
         var cause = status.getCause();
         return cause == null || cause.getMessage() == null

@@ -1,9 +1,9 @@
 package dev.kaptan.agent.handler;
 
-import dev.kaptan.client.meta.GoDuration;
 import com.google.protobuf.Int32Value;
 import com.google.protobuf.StringValue;
 
+import dev.kaptan.client.meta.GoDuration;
 
 import io.fabric8.kubernetes.api.model.GRPCAction;
 import io.grpc.CallOptions;
@@ -20,12 +20,14 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Asks a server by gRPC's health checking protocol, with the outcomes in upstream's words. */
+/** Probes a server with the gRPC health checking protocol. The result messages match upstream's. */
 final class GrpcProber {
 
     private static final int SERVING = 1;
 
-    /** The protocol's messages have one field each, as these types of protobuf's own have. */
+    /**
+     * The protocol's messages have one field each, so protobuf's wrapper types can represent them.
+     */
     private static final MethodDescriptor<StringValue, Int32Value> CHECK =
             MethodDescriptor.<StringValue, Int32Value>newBuilder()
                     .setType(MethodDescriptor.MethodType.UNARY)
@@ -36,8 +38,8 @@ final class GrpcProber {
 
     private GrpcProber() {}
 
-    static HandlerResult run(GRPCAction asked, String host, Duration timeout) {
-        var address = new InetSocketAddress(host, asked.getPort());
+    static HandlerResult run(GRPCAction action, String host, Duration timeout) {
+        var address = new InetSocketAddress(host, action.getPort());
         var channel =
                 NettyChannelBuilder.forAddress(address)
                         .usePlaintext()
@@ -45,21 +47,21 @@ final class GrpcProber {
                         .proxyDetector(server -> null)
                         .build();
         try {
-            var service = asked.getService() == null ? "" : asked.getService();
+            var service = action.getService() == null ? "" : action.getService();
             var options =
                     CallOptions.DEFAULT
                             .withWaitForReady()
                             .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            var answer =
+            var response =
                     ClientCalls.blockingUnaryCall(channel, CHECK, options, StringValue.of(service));
-            return answer.getValue() == SERVING
+            return response.getValue() == SERVING
                     ? HandlerResult.success("service healthy")
                     : HandlerResult.failure(
                             "service unhealthy (responded with \"%s\")"
-                                    .formatted(name(answer.getValue())));
+                                    .formatted(name(response.getValue())));
         } catch (StatusRuntimeException failure) {
             return HandlerResult.failure(
-                    message(failure.getStatus(), channel, host + ":" + asked.getPort(), timeout));
+                    message(failure.getStatus(), channel, host + ":" + action.getPort(), timeout));
         } finally {
             channel.shutdownNow();
         }
@@ -89,7 +91,8 @@ final class GrpcProber {
                                     .formatted(address, within);
             default ->
                     "error: health rpc probe failed: rpc error: code = %s desc = %s"
-                            .formatted(GrpcErrorFormatter.codeName(status), status.getDescription());
+                            .formatted(
+                                    GrpcErrorFormatter.codeName(status), status.getDescription());
         };
     }
 }

@@ -1,13 +1,16 @@
 package dev.kaptan.agent.handler;
 
-/** How a handler ended. */
+/** The result of a probe or lifecycle handler. */
 public record HandlerResult(boolean success, String message) {
 
-    /** Upstream's limit of what a probe's event shows. */
-    private static final int LONGEST = 10 * 1024;
+    /** Upstream's limit on the probe output in an event. */
+    private static final int MAX_MESSAGE_LENGTH = 10 * 1024;
 
     public HandlerResult {
-        message = message.length() <= LONGEST ? message : message.substring(0, LONGEST);
+        message =
+                message.length() <= MAX_MESSAGE_LENGTH
+                        ? message
+                        : message.substring(0, MAX_MESSAGE_LENGTH);
     }
 
     static HandlerResult success(String message) {

@@ -16,7 +16,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 
-/** Runs one handler to its end, or to its timeout. */
+/** Runs a probe or lifecycle handler until it completes or times out. */
 public final class HandlerRunner {
     private final ContainerRuntime runtime;
 
@@ -74,7 +74,8 @@ public final class HandlerRunner {
         }
     }
 
-    private static HandlerResult connect(TCPSocketAction tcp, HandlerTarget target, Duration timeout) {
+    private static HandlerResult connect(
+            TCPSocketAction tcp, HandlerTarget target, Duration timeout) {
         var host =
                 tcp.getHost() == null || tcp.getHost().isEmpty() ? target.address() : tcp.getHost();
         int port = target.port(tcp.getPort());
@@ -83,13 +84,14 @@ public final class HandlerRunner {
             socket.connect(new InetSocketAddress(host, port), millis);
             return HandlerResult.success("");
         } catch (IOException e) {
-            return HandlerResult.failure("dial tcp %s:%d: %s".formatted(host, port, e.getMessage()));
+            return HandlerResult.failure(
+                    "dial tcp %s:%d: %s".formatted(host, port, e.getMessage()));
         }
     }
 
-    private static HandlerResult sleep(Duration asked, Duration timeout) {
+    private static HandlerResult sleep(Duration requested, Duration timeout) {
         try {
-            Thread.sleep(asked.compareTo(timeout) < 0 ? asked : timeout);
+            Thread.sleep(requested.compareTo(timeout) < 0 ? requested : timeout);
             return HandlerResult.success("");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -6,14 +6,14 @@ import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.IntOrString;
 
 /**
- * The container that a handler is run for.
+ * The container that a handler runs against.
  *
- * @param containerId of the run
- * @param address of the Pod
+ * @param containerId the runtime's container ID
+ * @param address the Pod IP
  */
 public record HandlerTarget(PodContainer container, String containerId, String address) {
 
-    /** A port by its number, or by the name that the container gave it. */
+    /** Resolves a port number or a named container port. */
     int port(IntOrString port) {
         if (port.getIntVal() != null) {
             return port.getIntVal();

@@ -5,29 +5,29 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 
-/** Reads the lines of an answer's head: no more than a bound, and no longer than a deadline. */
+/** Reads the header lines of an HTTP response, with a size limit and a deadline. */
 final class HttpHeaderReader {
 
-    private static final int LONGEST = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private final Socket socket;
     private final InputStream in;
-    private final long end;
+    private final long deadline;
     private final byte[] buffer = new byte[4096];
     private int next;
     private int count;
     private int total;
 
     /**
-     * @param end of {@link System#nanoTime()}
+     * @param deadline the deadline, in {@link System#nanoTime()} units
      */
-    HttpHeaderReader(Socket socket, long end) throws IOException {
+    HttpHeaderReader(Socket socket, long deadline) throws IOException {
         this.socket = socket;
         this.in = socket.getInputStream();
-        this.end = end;
+        this.deadline = deadline;
     }
 
-    /** The next line without its end. */
+    /** Returns the next line without its terminator. */
     String line() throws IOException {
         var line = new StringBuilder();
         for (int c = read(); c != '\n'; c = read()) {
@@ -41,17 +41,17 @@ final class HttpHeaderReader {
 
     private int read() throws IOException {
         if (next == count) {
-            socket.setSoTimeout(HttpProbeClient.left(end));
+            socket.setSoTimeout(HttpProbeClient.remainingMillis(deadline));
             next = 0;
             count = in.read(buffer);
             if (count < 0) {
                 throw new EOFException("EOF");
             }
         }
-        if (++total > LONGEST) {
+        if (++total > MAX_BYTES) {
             throw new IOException(
                     "net/http: server response headers exceeded %d bytes; aborted"
-                            .formatted(LONGEST));
+                            .formatted(MAX_BYTES));
         }
         return buffer[next++] & 0xff;
     }

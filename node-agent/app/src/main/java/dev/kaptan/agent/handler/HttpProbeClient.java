@@ -18,8 +18,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * One GET over a connection of its own. The JDK's clients keep connections and forbid a {@code
- * Host} header, which probes may set.
+ * Sends one GET request over a dedicated connection. The JDK's clients pool connections and forbid
+ * the {@code Host} header, which probes may set.
  */
 final class HttpProbeClient {
 
@@ -30,30 +30,31 @@ final class HttpProbeClient {
     private HttpProbeClient() {}
 
     /**
-     * The head of an answer.
+     * The status code and redirect target of a response.
      *
-     * @param location where a redirect leads, null if the answer names nothing
+     * @param location the Location header, or null if absent
      */
     record ResponseHead(int code, @Nullable String location) {}
 
     /**
-     * @param end of {@link System#nanoTime()}, when the answer comes too late
+     * @param deadline the deadline for the response, in {@link System#nanoTime()} units
      */
-    static ResponseHead get(HttpUrl url, Map<String, String> headers, long end) throws IOException {
+    static ResponseHead get(HttpUrl url, Map<String, String> headers, long deadline)
+            throws IOException {
         var request = request(url, headers).getBytes(StandardCharsets.UTF_8);
         try (var plain = new Socket()) {
-            plain.connect(new InetSocketAddress(url.host(), url.port()), left(end));
-            plain.setSoTimeout(left(end));
-            try (var socket = url.https() ? encrypted(plain, url) : plain) {
+            plain.connect(new InetSocketAddress(url.host(), url.port()), remainingMillis(deadline));
+            plain.setSoTimeout(remainingMillis(deadline));
+            try (var socket = url.https() ? startTls(plain, url) : plain) {
                 socket.getOutputStream().write(request);
                 socket.getOutputStream().flush();
-                return answer(new HttpHeaderReader(socket, end));
+                return readResponse(new HttpHeaderReader(socket, deadline));
             }
         }
     }
 
-    static int left(long end) throws SocketTimeoutException {
-        long millis = (end - System.nanoTime()) / 1_000_000;
+    static int remainingMillis(long deadline) throws SocketTimeoutException {
+        long millis = (deadline - System.nanoTime()) / 1_000_000;
         if (millis <= 0) {
             throw new SocketTimeoutException("deadline exceeded");
         }
@@ -63,17 +64,17 @@ final class HttpProbeClient {
     private static String request(HttpUrl url, Map<String, String> headers) throws IOException {
         var text = new StringBuilder("GET ").append(url.path()).append(" HTTP/1.1\r\n");
         if (!headers.containsKey("Host")) {
-            text.append("Host: ").append(url.socket()).append("\r\n");
+            text.append("Host: ").append(url.hostAndPort()).append("\r\n");
         }
         for (var header : headers.entrySet()) {
-            verify(header.getKey(), header.getValue());
+            validateHeader(header.getKey(), header.getValue());
             text.append(header.getKey()).append(": ").append(header.getValue()).append("\r\n");
         }
         return text.append("\r\n").toString();
     }
 
-    /** A line break in a value would begin another header, or another request. */
-    private static void verify(String name, String value) throws IOException {
+    /** A line break in a value would inject another header or request. */
+    private static void validateHeader(String name, String value) throws IOException {
         if (!TOKEN.matcher(name).matches()) {
             throw new IOException("net/http: invalid header field name \"%s\"".formatted(name));
         }
@@ -83,7 +84,7 @@ final class HttpProbeClient {
         }
     }
 
-    private static ResponseHead answer(HttpHeaderReader head) throws IOException {
+    private static ResponseHead readResponse(HttpHeaderReader head) throws IOException {
         while (true) {
             int code = code(head.line());
             String location = null;
@@ -108,8 +109,8 @@ final class HttpProbeClient {
         return Integer.parseInt(status.group(1));
     }
 
-    /** Probes do not verify certificates, as upstream: most are self-signed. */
-    private static Socket encrypted(Socket plain, HttpUrl url) throws IOException {
+    /** As upstream, probes do not verify certificates: most are self-signed. */
+    private static Socket startTls(Socket plain, HttpUrl url) throws IOException {
         try {
             var context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {new TrustAll()}, new SecureRandom());

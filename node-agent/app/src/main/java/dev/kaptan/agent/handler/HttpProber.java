@@ -13,11 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** An HTTP GET as upstream's prober makes it, with its outcomes in its words. */
+/** Runs an HTTP GET probe with the same request and result messages as upstream's prober. */
 final class HttpProber {
 
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
-    private static final int MOST_REDIRECTS = 10;
+    private static final int MAX_REDIRECTS = 10;
 
     private HttpProber() {}
 
@@ -30,15 +30,16 @@ final class HttpProber {
                         host,
                         target.port(get.getPort()),
                         path.startsWith("/") ? path : "/" + path);
-        long end = System.nanoTime() + timeout.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
-            return verdict(follow(url, headers(get), end), url);
+            return toResult(followRedirects(url, headers(get), deadline), url);
         } catch (SocketTimeoutException e) {
             return failure(
                     url,
                     "context deadline exceeded (Client.Timeout exceeded while awaiting headers)");
         } catch (ConnectException e) {
-            return failure(url, "dial tcp %s: connect: connection refused".formatted(url.socket()));
+            return failure(
+                    url, "dial tcp %s: connect: connection refused".formatted(url.hostAndPort()));
         } catch (IOException | IllegalArgumentException e) {
             return failure(url, String.valueOf(e.getMessage()));
         }
@@ -48,21 +49,23 @@ final class HttpProber {
         return HandlerResult.failure("Get \"%s\": %s".formatted(url, message));
     }
 
-    /** Redirects are followed on the same host; one that leads elsewhere is an answer. */
-    private static int follow(HttpUrl first, Map<String, String> headers, long end)
+    /**
+     * Follows redirects on the same host; a redirect to another host counts as the final response.
+     */
+    private static int followRedirects(HttpUrl first, Map<String, String> headers, long deadline)
             throws IOException {
         var url = first;
         for (int followed = 0; ; followed++) {
-            var answer = HttpProbeClient.get(url, headers, end);
-            var next = REDIRECTS.contains(answer.code()) ? answer.location() : null;
+            var response = HttpProbeClient.get(url, headers, deadline);
+            var next = REDIRECTS.contains(response.code()) ? response.location() : null;
             if (next == null) {
-                return answer.code();
+                return response.code();
             }
             var location = url.resolve(next);
             if (!location.host().equals(first.host())) {
-                return answer.code();
+                return response.code();
             }
-            if (followed == MOST_REDIRECTS - 1) {
+            if (followed == MAX_REDIRECTS - 1) {
                 throw new IOException("stopped after 10 redirects");
             }
             if (URI.create(next).isAbsolute()) {
@@ -72,7 +75,10 @@ final class HttpProber {
         }
     }
 
-    /** What a probe sends unless it says otherwise; names are given once, in any case. */
+    /**
+     * Returns the probe's headers plus the defaults it does not override; names are
+     * case-insensitive.
+     */
     private static Map<String, String> headers(HTTPGetAction get) {
         var headers = new LinkedHashMap<String, String>();
         for (var header : get.getHttpHeaders()) {
@@ -94,7 +100,7 @@ final class HttpProber {
         return name;
     }
 
-    private static HandlerResult verdict(int code, HttpUrl url) {
+    private static HandlerResult toResult(int code, HttpUrl url) {
         return code >= 200 && code < 400
                 ? HandlerResult.success("HTTP probe of %s: %d".formatted(url, code))
                 : HandlerResult.failure("HTTP probe failed with statuscode: " + code);

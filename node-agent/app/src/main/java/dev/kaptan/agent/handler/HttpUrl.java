@@ -4,10 +4,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Where a probe asks.
+ * The URL that an HTTP probe requests.
  *
  * @param host a name or an address, IPv6 without brackets
- * @param path with its query; what may not stand in a request is percent-encoded
+ * @param path includes the query; characters that are illegal in a request are percent-encoded
  */
 record HttpUrl(boolean https, String host, int port, String path) {
 
@@ -37,7 +37,7 @@ record HttpUrl(boolean https, String host, int port, String path) {
         boolean secure = "https".equalsIgnoreCase(next.getScheme());
         var query = next.getRawQuery() == null ? "" : "?" + next.getRawQuery();
         var name = next.getHost() == null ? "" : next.getHost().replaceAll("[\\[\\]]", "");
-        // Such as mailto:a@b has none.
+        // Opaque URIs such as mailto:a@b have no path.
         var path = next.getRawPath() == null ? "" : next.getRawPath();
         return new HttpUrl(
                 secure,
@@ -46,13 +46,13 @@ record HttpUrl(boolean https, String host, int port, String path) {
                 (path.isEmpty() ? "/" : path) + query);
     }
 
-    /** Host and port. */
-    String socket() {
+    /** Returns {@code host:port}. */
+    String hostAndPort() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
     @Override
     public String toString() {
-        return (https ? "https://" : "http://") + socket() + path;
+        return (https ? "https://" : "http://") + hostAndPort() + path;
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Runs the handlers that probes and life-cycle hooks are made of: a command, an HTTP request, a TCP
- * connection. It never decides what their outcome means.
+ * Runs the handlers of probes and lifecycle hooks: exec, HTTP GET and TCP socket. Callers interpret
+ * the results.
  */
 @NullMarked
 package dev.kaptan.agent.handler;

@@ -26,17 +26,17 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Runs the host's own programs in a container that has the host's network: whoever may use a Docker
- * engine may do that. The container idles between calls and goes with {@link #close}.
+ * Runs the host's programs in a container on the host network, which any user of a Docker engine
+ * may do. The container idles between calls and is removed by {@link #close}.
  */
 public final class EngineHostAccess implements HostAccess, AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Path SCRATCH = Path.of("/kaptan");
     private static final String HOST = "/host";
 
-    /** Where programs and their libraries lie, on whichever distribution. */
-    private static final List<String> PROGRAMS =
+    /** The directories that hold programs and their libraries, on any distribution. */
+    private static final List<String> PROGRAM_DIRECTORIES =
             List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc");
 
     private final ContainerRuntime runtime;
@@ -45,17 +45,18 @@ public final class EngineHostAccess implements HostAccess, AutoCloseable {
     private final PodIdentity identity;
     private @Nullable String container;
 
-    /** With the host's own programs alone. */
+    /** Creates an instance that uses only the host's own programs. */
     public EngineHostAccess(ContainerRuntime runtime, String name, Path scratch) {
         this(runtime, name, scratch, null);
     }
 
     /**
-     * @param name tells apart what several clusters have on one engine
+     * @param name distinguishes clusters that share an engine
      * @param scratch a directory that the engine sees at the same path
-     * @param tools the directory of the {@link NetworkTools}; null for none
+     * @param tools the directory of the {@link NetworkTools}, or null
      */
-    public EngineHostAccess(ContainerRuntime runtime, String name, Path scratch, @Nullable Path tools) {
+    public EngineHostAccess(
+            ContainerRuntime runtime, String name, Path scratch, @Nullable Path tools) {
         this.tools = tools;
         this.runtime = runtime;
         this.scratch = scratch;
@@ -63,7 +64,7 @@ public final class EngineHostAccess implements HostAccess, AutoCloseable {
     }
 
     @Override
-    public synchronized String changeRules(String script) throws IOException {
+    public synchronized String runNft(String script) throws IOException {
         Files.createDirectories(scratch);
         Files.writeString(scratch.resolve("rules"), script);
         var result = exec(List.of("nft", "-f", SCRATCH.resolve("rules").toString()));
@@ -73,7 +74,7 @@ public final class EngineHostAccess implements HostAccess, AutoCloseable {
                             .strip()
                             .lines()
                             .findFirst()
-                            .orElse("nft failed and does not say why"));
+                            .orElse("nft failed without an error message"));
         }
         return result.text();
     }
@@ -88,7 +89,7 @@ public final class EngineHostAccess implements HostAccess, AutoCloseable {
     }
 
     @Override
-    public synchronized void setSwitch(Path file, boolean on) throws IOException {
+    public synchronized void setKernelFlag(Path file, boolean on) throws IOException {
         var result = exec(List.of("sh", "-c", "echo %d >%s%s".formatted(on ? 1 : 0, HOST, file)));
         if (result.exitCode() != 0) {
             throw new IOException(result.text().strip());
@@ -98,24 +99,24 @@ public final class EngineHostAccess implements HostAccess, AutoCloseable {
     private ExecResult exec(List<String> command) throws IOException {
         try {
             if (tools != null) {
-                Files.createDirectories(tools); // it is mounted, and may be filled later
+                Files.createDirectories(tools); // it is mounted now and may be populated later
             }
             var fetched = tools == null ? "" : new NetworkTools(tools).bin() + ":";
             var search = "PATH=" + fetched + "/usr/sbin:/usr/bin:/sbin:/bin";
             return runtime.exec(
-                    running(),
+                    ensureContainer(),
                     Stream.concat(Stream.of("env", search), command.stream()).toList(),
-                    PATIENCE);
+                    TIMEOUT);
         } catch (ContainerRuntimeException e) {
             container = null;
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private String running() {
+    private String ensureContainer() {
         var known = container;
         if (known == null) {
-            close(); // what a crash has left
+            close(); // removes leftovers of a crash
             known = start();
             container = known;
         }
@@ -132,7 +133,8 @@ public final class EngineHostAccess implements HostAccess, AutoCloseable {
         var image = runtime.image(reference);
         if (image == null) {
             throw ContainerRuntimeException.of(
-                    ContainerRuntimeException.Kind.IMAGE_NOT_FOUND, "the image " + reference + " is missing");
+                    ContainerRuntimeException.Kind.IMAGE_NOT_FOUND,
+                    "the image " + reference + " is missing");
         }
         var id =
                 runtime.createContainer(
@@ -170,7 +172,7 @@ public final class EngineHostAccess implements HostAccess, AutoCloseable {
 
     private List<Mount> mounts() {
         var mounts = new ArrayList<Mount>();
-        PROGRAMS.stream()
+        PROGRAM_DIRECTORIES.stream()
                 .filter(directory -> Files.exists(Path.of(directory)))
                 .forEach(directory -> mounts.add(Mount.readOnly(directory, directory)));
         if (tools != null) {

@@ -14,32 +14,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The rules and routes that a cluster's service proxy has left on this host. */
+/** Removes the packet rules and routes that a cluster's service proxy has left on this host. */
 public final class HostRulesCleaner {
 
     private HostRulesCleaner() {}
 
-    /** Whether this process may change the host itself. */
+    /** Returns whether this process runs as root and can configure the host directly. */
     public static boolean isRoot() throws IOException {
         return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
     }
 
     /**
-     * The host of a process that may change it.
+     * Returns direct host access, for a process that runs as root.
      *
-     * @param tools the directory of the {@link NetworkTools}; null for none
+     * @param tools the directory of the {@link NetworkTools}, or null
      */
     public static HostAccess localHost(@Nullable Path tools) {
-        return new LocalHostAccess(tools == null ? List.of() : List.of(new NetworkTools(tools).bin()));
+        return new LocalHostAccess(
+                tools == null ? List.of() : List.of(new NetworkTools(tools).bin()));
     }
 
     /**
-     * Removes them; there may be none.
+     * Removes the rules and routes, if any.
      *
-     * @param engine that an ordinary user reaches the host through; null for root
+     * @param engine the engine through which a non-root user reaches the host; null for root
      * @param scratch a directory that the engine sees at the same path
      * @param tools the directory of the {@link NetworkTools}
-     * @throws IOException with the reason where they cannot be removed
+     * @throws IOException if they cannot be removed
      */
     public static void remove(
             @Nullable ContainerRuntime engine,
@@ -58,7 +59,7 @@ public final class HostRulesCleaner {
         }
     }
 
-    /** The same through a way to the host that is there already. */
+    /** Removes the rules and routes through an existing host access. */
     public static void remove(
             HostAccess host, String table, String podNetwork, List<String> serviceNetworks)
             throws IOException, InterruptedException {

@@ -1,6 +1,6 @@
 /**
- * Reaches the host through the container engine, where the agent is an ordinary user's. It never
- * looks after Pods.
+ * Configures the host through the container engine when the agent runs as a non-root user. It does
+ * not manage Pods.
  */
 @NullMarked
 package dev.kaptan.agent.host;

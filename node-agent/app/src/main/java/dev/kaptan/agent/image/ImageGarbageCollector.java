@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Removes images that no container uses, those first that were not used for longest. It only ever
- * removes what this agent pulled: an engine may be its user's own.
+ * Removes unused images, least recently used first. It removes only images that this agent pulled,
+ * because the engine may also hold the user's own.
  */
 public final class ImageGarbageCollector {
     private static final Logger LOG = LoggerFactory.getLogger(ImageGarbageCollector.class);
@@ -31,13 +31,13 @@ public final class ImageGarbageCollector {
     private final Duration minimumAge;
     private final Supplier<Set<String>> volumes;
     private final InstantSource clock;
-    private final Map<String, ImageRecord> uses = new HashMap<>();
+    private final Map<String, ImageRecord> records = new HashMap<>();
 
-    private record ImageRecord(Instant seenFirst, Instant usedLast) {}
+    private record ImageRecord(Instant firstDetected, Instant lastUsed) {}
 
     /**
-     * @param minimumAge how long an image stays after it was seen first, even if nothing uses it
-     * @param volumes ids of images that Pods have as volumes
+     * @param minimumAge how long an unused image is kept after it was first detected
+     * @param volumes IDs of the images that Pods mount as volumes
      */
     public ImageGarbageCollector(
             ContainerRuntime runtime,
@@ -52,9 +52,9 @@ public final class ImageGarbageCollector {
         this.clock = clock;
     }
 
-    /** Notes which images are in use now. */
-    public synchronized void look() {
-        look(runtime.images(), inUse());
+    /** Records which images are currently in use. */
+    public synchronized void detectImages() {
+        detectImages(runtime.images(), inUse());
     }
 
     private Set<String> inUse() {
@@ -63,27 +63,29 @@ public final class ImageGarbageCollector {
         return inUse;
     }
 
-    private void look(List<Image> images, Set<String> inUse) {
+    private void detectImages(List<Image> images, Set<String> inUse) {
         var now = clock.instant();
         for (var image : images) {
-            var before = uses.getOrDefault(image.id(), new ImageRecord(now, Instant.EPOCH));
-            uses.put(
+            var before = records.getOrDefault(image.id(), new ImageRecord(now, Instant.EPOCH));
+            records.put(
                     image.id(),
-                    inUse.contains(image.id()) ? new ImageRecord(before.seenFirst(), now) : before);
+                    inUse.contains(image.id())
+                            ? new ImageRecord(before.firstDetected(), now)
+                            : before);
         }
-        uses.keySet().retainAll(images.stream().map(Image::id).collect(Collectors.toSet()));
+        records.keySet().retainAll(images.stream().map(Image::id).collect(Collectors.toSet()));
     }
 
     /**
-     * Removes images until enough is free.
+     * Removes images until enough space is freed.
      *
-     * @param bytes to free; {@link Long#MAX_VALUE} for all that is possible
+     * @param bytes the amount to free; {@link Long#MAX_VALUE} for as much as possible
      * @return the bytes freed
      */
     public synchronized long free(long bytes) {
         var images = runtime.images();
         var inUse = inUse();
-        look(images, inUse);
+        detectImages(images, inUse);
         long freed = 0;
         for (var image : removable(images, inUse)) {
             if (freed >= bytes) {
@@ -98,22 +100,22 @@ public final class ImageGarbageCollector {
         var latest = clock.instant().minus(minimumAge);
         return images.stream()
                 .filter(image -> !inUse.contains(image.id()))
-                .filter(image -> pulled.isOurs(image.id(), image.tags()))
-                .filter(image -> !use(image).seenFirst().isAfter(latest))
+                .filter(image -> pulled.isOwnedByAgent(image.id(), image.tags()))
+                .filter(image -> !recordOf(image).firstDetected().isAfter(latest))
                 .sorted(
-                        Comparator.comparing((Image image) -> use(image).usedLast())
-                                .thenComparing(image -> use(image).seenFirst()))
+                        Comparator.comparing((Image image) -> recordOf(image).lastUsed())
+                                .thenComparing(image -> recordOf(image).firstDetected()))
                 .toList();
     }
 
-    private ImageRecord use(Image image) {
-        return uses.getOrDefault(image.id(), new ImageRecord(Instant.MAX, Instant.MAX));
+    private ImageRecord recordOf(Image image) {
+        return records.getOrDefault(image.id(), new ImageRecord(Instant.MAX, Instant.MAX));
     }
 
     private long remove(Image image) {
         try {
             runtime.removeImage(image.id());
-            pulled.removed(image.id());
+            pulled.recordRemoval(image.id());
             LOG.info("removed the unused image {}, {} bytes", image.tags(), image.sizeBytes());
             return image.sizeBytes();
         } catch (ContainerRuntimeException used) {

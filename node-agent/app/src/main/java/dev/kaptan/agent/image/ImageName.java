@@ -2,11 +2,11 @@ package dev.kaptan.agent.image;
 
 import java.util.regex.Pattern;
 
-/** An image reference as users write it. */
+/** An image reference as written in a Pod spec. */
 record ImageName(String text) {
     static final String DOCKER_HUB = "docker.io";
 
-    /** Repeated by {@code *+}, as {@code *} takes a piece of the stack for each part. */
+    /** Uses the possessive {@code *+}, because {@code *} consumes stack for each repetition. */
     private static final Pattern REFERENCE =
             Pattern.compile(
                     "(?:[a-zA-Z0-9.-]+(?::[0-9]+)?/)?"
@@ -40,12 +40,14 @@ record ImageName(String text) {
         return (registry().equals(DOCKER_HUB) && !path.contains("/") ? "/library/" : "/") + path;
     }
 
-    /** The same for all references to one repository: {@code docker.io/library/nginx}. */
+    /** Returns the normalized repository name, such as {@code docker.io/library/nginx}. */
     String repository() {
         return registry() + path();
     }
 
-    /** Without a tag, or with the tag {@code latest}, an image is pulled always by default. */
+    /**
+     * Returns whether the tag is absent or {@code latest}; the pull policy then defaults to Always.
+     */
     boolean isLatest() {
         if (text.contains("@")) {
             return false;

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.image;
 
-/** There is no image to start a container from. */
+/** Thrown when the image of a container is not available. */
 public final class ImagePullException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ public final class ImagePullException extends RuntimeException {
         return new ImagePullException(reason, message);
     }
 
-    /** The waiting reason that users see. */
+    /** Returns the waiting reason for the container status. */
     public String reason() {
         return reason;
     }

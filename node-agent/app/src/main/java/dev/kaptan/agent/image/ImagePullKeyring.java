@@ -24,10 +24,10 @@ import java.util.Map;
 final class ImagePullKeyring {
     private static final Logger LOG = LoggerFactory.getLogger(ImagePullKeyring.class);
 
-    /** The address by which Docker knows the credentials of Docker Hub. */
+    /** The address under which Docker stores the credentials for Docker Hub. */
     private static final String DOCKER_HUB_INDEX = "https://index.docker.io/v1/";
 
-    /** What Secrets hold by their type; those of other types are none of a registry. */
+    /** The data key for each Secret type; other types hold no registry credentials. */
     private static final Map<String, String> KEYS =
             Map.of(
                     "kubernetes.io/dockerconfigjson", ".dockerconfigjson",
@@ -35,29 +35,32 @@ final class ImagePullKeyring {
 
     private record KeyringMatch(RegistryPattern pattern, PullCredential credential) {}
 
-    private final ConfigSource references;
+    private final ConfigSource configSource;
 
-    ImagePullKeyring(ConfigSource references) {
-        this.references = references;
+    ImagePullKeyring(ConfigSource configSource) {
+        this.configSource = configSource;
     }
 
     /**
-     * All credentials for an image in the order to try them: the most specific first, then as the
-     * Pod lists its Secrets. Missing and malformed Secrets are skipped.
+     * Returns all credentials for an image in the order to try them: most specific first, then in
+     * the order of the Pod's Secrets. Skips missing and malformed Secrets.
      */
     List<PullCredential> credentials(Pod pod, ImageName image) {
         var namespace = pod.getMetadata().getNamespace();
         var matches = new ArrayList<KeyringMatch>();
         for (var reference : pod.getSpec().getImagePullSecrets()) {
             var name = reference.getName();
-            var secret = name == null || name.isEmpty() ? null : references.secret(namespace, name);
+            var secret =
+                    name == null || name.isEmpty() ? null : configSource.secret(namespace, name);
             if (secret != null) {
                 var id = namespace + "/" + name + "/" + secret.getMetadata().getUid();
                 matches.addAll(matches(id, secret, image));
             }
         }
         return matches.stream()
-                .sorted(Comparator.comparing(KeyringMatch::pattern, RegistryPattern.MOST_SPECIFIC_FIRST))
+                .sorted(
+                        Comparator.comparing(
+                                KeyringMatch::pattern, RegistryPattern.MOST_SPECIFIC_FIRST))
                 .map(KeyringMatch::credential)
                 .distinct()
                 .toList();
@@ -76,7 +79,8 @@ final class ImagePullKeyring {
                                         ? credentials(auth, server)
                                         : null;
                         if (credentials != null) {
-                            matches.add(new KeyringMatch(pattern, new PullCredential(id, credentials)));
+                            matches.add(
+                                    new KeyringMatch(pattern, new PullCredential(id, credentials)));
                         }
                     });
         } catch (JacksonException | IllegalArgumentException malformed) {
@@ -86,7 +90,9 @@ final class ImagePullKeyring {
         return matches;
     }
 
-    /** {@code .dockerconfigjson} nests the registries in {@code auths}, {@code .dockercfg} not. */
+    /**
+     * {@code .dockerconfigjson} nests the registries in {@code auths}; {@code .dockercfg} does not.
+     */
     private static Map<?, ?> auths(Secret secret) {
         var data = secret.getData() == null ? Map.<String, String>of() : secret.getData();
         var encoded = data.get(KEYS.getOrDefault(String.valueOf(secret.getType()), ""));

@@ -1,13 +1,13 @@
 package dev.kaptan.agent.image;
 
-import dev.kaptan.runtime.ContainerRuntime;
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.Image;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.Image;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +34,9 @@ import java.util.stream.Stream;
  * was built or loaded locally, and every Pod may use it.
  *
  * <p>{@code pulled/ID} has one line for each grant. {@code pulling/} has an intent for each pull
- * whose record is not written yet: the repository, then the IDs of the images that were there
- * before. Agents that share an engine must run in one process and share the directory. Thread-safe;
- * methods throw {@link UncheckedIOException} if the directory cannot be used.
+ * whose record is not written yet: the repository, then the IDs of the images that were already
+ * present. Agents that share an engine must run in one process and share the directory.
+ * Thread-safe; methods throw {@link UncheckedIOException} if the directory cannot be used.
  */
 public final class ImagePullRecords {
     private static final String ANONYMOUS = "anonymous";
@@ -58,9 +58,9 @@ public final class ImagePullRecords {
     }
 
     /**
-     * Whether a Pod may use an image that is on the node.
+     * Returns whether a Pod may use an image that is on the node.
      *
-     * @param credentials of the Pod for the image; called only if the image is private
+     * @param credentials the Pod's credentials for the image; called only if the image is private
      */
     boolean allows(Image image, Supplier<List<PullCredential>> credentials) {
         try {
@@ -68,7 +68,7 @@ public final class ImagePullRecords {
             // Intents first: a pull writes its record before it removes its intent.
             boolean inFlight = false;
             for (var file : list(pulling)) {
-                inFlight |= mayHaveBrought(read(file), image);
+                inFlight |= mayHavePulled(read(file), image);
             }
             if (!Files.exists(record(image.id()))) {
                 return !inFlight;
@@ -84,6 +84,7 @@ public final class ImagePullRecords {
 
     /**
      * Pulls an image and records the credential that the registry accepted.
+     *
      * @param credential null for an anonymous pull
      * @param before the IDs of the images on the node
      * @throws ContainerRuntimeException if the pull fails
@@ -108,7 +109,10 @@ public final class ImagePullRecords {
         }
     }
 
-    /** Resolves the intent of a failed pull at once: users react by loading the image by hand. */
+    /**
+     * Resolves the intent of a failed pull immediately, because users often load the image by hand
+     * next.
+     */
     private Image attempt(ImageName name, @Nullable PullCredential credential, Path intent)
             throws IOException {
         try {
@@ -122,8 +126,8 @@ public final class ImagePullRecords {
     }
 
     /**
-     * An image that a failed or interrupted pull has left gets a record without grants. A local
-     * build of the same name differs in having no digest from the registry.
+     * Gives an image left by a failed or interrupted pull a record without grants. A local build of
+     * the same name is recognized by its lack of a registry digest.
      */
     private void recover() throws IOException {
         for (var file : list(pulling)) {
@@ -140,7 +144,7 @@ public final class ImagePullRecords {
     }
 
     /** An engine may store an image a moment before its names. */
-    private static boolean mayHaveBrought(List<String> intent, Image image) {
+    private static boolean mayHavePulled(List<String> intent, Image image) {
         var names = Stream.concat(image.tags().stream(), image.digests().stream()).toList();
         return !intent.isEmpty()
                 && !intent.contains(image.id())
@@ -164,7 +168,7 @@ public final class ImagePullRecords {
         }
     }
 
-    /** Removes the records of images that are gone. */
+    /** Removes the records of images that no longer exist. */
     private void prune(Set<String> present) throws IOException {
         WRITING.lock();
         try {
@@ -181,7 +185,10 @@ public final class ImagePullRecords {
         }
     }
 
-    /** The same Secret after a rotation, or the same login in another Secret. */
+    /**
+     * Returns grants that match the same Secret after a rotation, or the same login in another
+     * Secret.
+     */
     private static List<String> grants(Image image, PullCredential credential) {
         var login = credential.credentials();
         var salted =
@@ -196,7 +203,7 @@ public final class ImagePullRecords {
             return List.of(
                     "secret " + credential.secret(), "login " + HexFormat.of().formatHex(hash));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

@@ -29,29 +29,29 @@ public final class ImagePuller {
 
     public ImagePuller(
             ContainerRuntime runtime,
-            ConfigSource references,
+            ConfigSource configSource,
             PulledImages pulled,
             ImagePullRecords records,
             InstantSource clock) {
         this.pulled = pulled;
         this.records = records;
         this.runtime = runtime;
-        this.secrets = new ImagePullKeyring(references);
+        this.secrets = new ImagePullKeyring(configSource);
         this.clock = clock;
     }
 
     /**
-     * @param events told of {@code Pulling} and {@code Pulled}: reason and message
-     * @throws ImagePullException with the waiting reason, if there is no image
+     * @param events receives the reason and message of {@code Pulling} and {@code Pulled} events
+     * @throws ImagePullException with the waiting reason, if the image is not available
      */
     public Image ensure(Pod pod, PodContainer container, BiConsumer<String, String> events) {
         return ensure(pod, container.image(), container.spec().getImagePullPolicy(), events);
     }
 
     /**
-     * As the other method, for an image that is no container's.
+     * Ensures an image that does not belong to a container.
      *
-     * @param pullPolicy null for the one that the image's name calls for
+     * @param pullPolicy null for the default policy of the reference
      */
     public Image ensure(
             Pod pod,
@@ -97,7 +97,7 @@ public final class ImagePuller {
                     runtime.images().stream()
                             .collect(Collectors.toMap(Image::id, Image::tags, (a, b) -> a));
             var image = pullWithKeyring(pod, name, before.keySet());
-            pulled.pulled(image, before.get(image.id()));
+            pulled.recordPull(image, before.get(image.id()));
             var took = Duration.between(start, clock.instant());
             events.accept(
                     "Pulled",

@@ -20,15 +20,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Remembers, over restarts, which images this agent brought onto the machine. All others belong to
- * somebody else: they were there before, or were built or loaded by hand.
+ * Persistently tracks the images that this agent pulled to the host. All other images belong to the
+ * user: they were already present, or were built or loaded by hand.
  */
 public final class PulledImages {
     private final Path file;
     private final Map<String, Set<String>> references;
 
     /**
-     * @param file where to keep them
+     * @param file the file that stores the list
      */
     public PulledImages(Path file) {
         this.file = file;
@@ -54,11 +54,11 @@ public final class PulledImages {
     }
 
     /**
-     * An image was pulled.
+     * Records a pull.
      *
-     * @param before the names that it had; null if it was not on the machine
+     * @param before the image's previous tags; null if it was not on the host
      */
-    synchronized void pulled(Image image, @Nullable List<String> before) {
+    synchronized void recordPull(Image image, @Nullable List<String> before) {
         if (before != null && !references.containsKey(image.id())) {
             return;
         }
@@ -71,13 +71,13 @@ public final class PulledImages {
         }
     }
 
-    /** Whether nobody else has an interest in it: somebody may have given it another name. */
-    synchronized boolean isOurs(String id, List<String> tags) {
+    /** Returns whether the agent pulled the image and no other tag was added to it. */
+    synchronized boolean isOwnedByAgent(String id, List<String> tags) {
         var known = references.get(id);
         return known != null && known.containsAll(tags);
     }
 
-    synchronized void removed(String id) {
+    synchronized void recordRemoval(String id) {
         if (references.remove(id) != null) {
             write();
         }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The images that a key of a Docker configuration applies to, by the rules of the kubelet's
+ * Matches the images that a key of a Docker configuration applies to, by the rules of the kubelet's
  * keyring.
  *
- * @param host with its port; {@code *} matches within one label of the name
+ * @param host includes the port; {@code *} matches within one label of the name
  * @param path a prefix of the repository's path; empty for the whole registry
  */
 record RegistryPattern(String host, String path) {

@@ -1,4 +1,6 @@
-/** Brings images onto the node as a container's pull policy says. It never starts a container. */
+/**
+ * Pulls images to the node according to each container's pull policy. It never starts containers.
+ */
 @NullMarked
 package dev.kaptan.agent.image;
 

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** How much memory the machine has: known before the engine answers. */
+/** Reads the host's total memory, which is available before the container runtime responds. */
 public final class HostMemory {
     private static final Path MEMINFO = Path.of("/proc/meminfo");
 
     private HostMemory() {}
 
-    /** Bytes; that of this JVM where the kernel does not say. */
+    /** Returns the total in bytes, or this JVM's maximum if the kernel does not report it. */
     public static long bytes() {
         try (var lines = Files.lines(MEMINFO)) {
             return lines.filter(line -> line.startsWith("MemTotal:"))

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What the whole machine uses.
+ * The CPU and memory usage of the whole host.
  *
- * @param cpuNanos CPU time since boot, of everything that is not idle
- * @param memoryWorkingSetBytes memory that could not be had at once
+ * @param cpuNanos non-idle CPU time since boot
+ * @param memoryWorkingSetBytes memory that is not immediately available
  */
 public record HostUsage(long cpuNanos, long memoryWorkingSetBytes) {
-    /** The kernel counts in hundredths of a second whatever its own tick is (USER_HZ). */
+    /** The kernel reports hundredths of a second regardless of its tick rate (USER_HZ). */
     private static final long NANOS_PER_TICK = 10_000_000;
 
     private static final int IDLE = 4;

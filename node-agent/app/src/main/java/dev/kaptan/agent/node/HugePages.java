@@ -10,33 +10,35 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The huge pages that a machine has set aside.
+ * Reads the huge pages that the host has preallocated.
  *
- * @param folder {@code /sys/kernel/mm/hugepages}, with a folder for each size of page
+ * @param directory {@code /sys/kernel/mm/hugepages}, with a subdirectory for each page size
  */
-record HugePages(Path folder) {
+record HugePages(Path directory) {
     private static final String RESOURCE = "hugepages-";
     private static final Pattern SIZE = Pattern.compile("hugepages-(\\d+)kB");
 
-    /** Nodes list these sizes, also with no page of them. */
-    private static final Map<String, Long> USUAL =
+    /** Nodes list these sizes even if they have no such pages. */
+    private static final Map<String, Long> DEFAULT_SIZES =
             Map.of(RESOURCE + "2Mi", 0L, RESOURCE + "1Gi", 0L);
 
-    /** Bytes by the name of the resource, such as {@code hugepages-2Mi}. */
+    /** Returns the bytes by resource name, such as {@code hugepages-2Mi}. */
     Map<String, Long> bytes() {
-        var found = new TreeMap<>(USUAL);
-        try (var sizes = Files.newDirectoryStream(folder)) {
+        var found = new TreeMap<>(DEFAULT_SIZES);
+        try (var sizes = Files.newDirectoryStream(directory)) {
             for (var size : sizes) {
                 var name = SIZE.matcher(size.getFileName().toString());
                 if (name.matches()) {
                     long page = Long.parseLong(name.group(1)) * 1024;
                     var pages = Files.readString(size.resolve("nr_hugepages")).strip();
-                    found.put(RESOURCE + QuantityFormatter.binary(page), page * Long.parseLong(pages));
+                    found.put(
+                            RESOURCE + QuantityFormatter.binary(page),
+                            page * Long.parseLong(pages));
                 }
             }
             return found;
         } catch (IOException unknown) {
-            return USUAL;
+            return DEFAULT_SIZES;
         }
     }
 }

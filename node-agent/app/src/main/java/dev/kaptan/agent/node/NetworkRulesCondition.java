@@ -8,25 +8,27 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The condition that a Node has only while its host's packet rules cannot be installed. It is not
- * {@code NetworkUnavailable}, whose taint would keep all Pods away, also those that need no rules.
+ * The Node condition that exists only while the host's packet rules cannot be installed. It is not
+ * {@code NetworkUnavailable}, whose taint would repel all Pods, even those that need no rules.
  */
 public final class NetworkRulesCondition {
 
     /** The condition's type, and the reason of the warning Event. */
     public static final String TYPE = "NetworkRulesUnavailable";
 
-    /** How the condition's message begins; the launcher looks for it in the output of a start. */
+    /** The prefix of the condition's message; the launcher searches the startup output for it. */
     private static final String SUMMARY =
             "Services do not work and NetworkPolicies are not enforced: ";
 
-    /** In place of a failure until the first attempt has ended; the status is then Unknown. */
+    /**
+     * Used instead of a failure until the first attempt has finished; the status is then Unknown.
+     */
     public static final String PENDING = "the rules have not been written yet";
 
     private NetworkRulesCondition() {}
 
     /**
-     * Returns the condition without its times.
+     * Returns the condition without timestamps.
      *
      * @param failure why the rules are not installed, or {@link #PENDING}
      */
@@ -45,7 +47,7 @@ public final class NetworkRulesCondition {
                         .build();
     }
 
-    /** Whether the Node cannot say yet if its rules work. */
+    /** Returns whether it is still unknown if the Node's rules work. */
     public static boolean isPending(List<NodeCondition> conditions) {
         return conditions.stream()
                 .anyMatch(

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Finds the kubelet's event for a changed node condition. Pure. */
+/** Maps changed node conditions to the kubelet's event reasons. Has no side effects. */
 final class NodeConditionEvents {
 
-    /** By type and status, as upstream's setters in nodestatus name them. */
+    /** Event reasons by condition type and status, as in upstream's nodestatus setters. */
     private static final Map<String, String> REASONS =
             Map.of(
                     "MemoryPressure=False", "NodeHasSufficientMemory",
@@ -23,7 +23,7 @@ final class NodeConditionEvents {
 
     private NodeConditionEvents() {}
 
-    /** The event reasons of new conditions and of those with a changed status. */
+    /** Returns the event reasons for new conditions and for those with a changed status. */
     static List<String> between(List<NodeCondition> before, List<NodeCondition> after) {
         var old = before.stream().map(NodeConditionEvents::state).collect(Collectors.toSet());
         return after.stream()

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The conditions of a Node that the kubelet owns, in its words; those of others are kept. */
+/**
+ * Builds the Node conditions that the kubelet owns, with its messages, and preserves all others.
+ */
 final class NodeConditions {
     private static final Set<String> OWNED =
             Set.of(
@@ -33,7 +35,7 @@ final class NodeConditions {
             conditions.add(NetworkRulesCondition.of(facts.rulesFailure()));
         }
         conditions.add(ready(facts));
-        conditions.forEach(condition -> date(condition, before, now));
+        conditions.forEach(condition -> setTimestamps(condition, before, now));
         return conditions;
     }
 
@@ -92,7 +94,8 @@ final class NodeConditions {
                 .build();
     }
 
-    private static void date(NodeCondition condition, List<NodeCondition> before, Instant now) {
+    private static void setTimestamps(
+            NodeCondition condition, List<NodeCondition> before, Instant now) {
         if (!OWNED.contains(condition.getType())) {
             return;
         }

@@ -2,7 +2,7 @@ package dev.kaptan.agent.node;
 
 import io.fabric8.kubernetes.api.model.Node;
 
-/** Where the agent tells users what became of its node. */
+/** Records events about the agent's Node. */
 @FunctionalInterface
 public interface NodeEventRecorder {
     /**

@@ -13,70 +13,78 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Finds out what the node is: from the engine, the kernel and the disk. */
+/** Collects information about the node from the container runtime, the kernel and the disk. */
 public final class NodeInfoCollector {
     private static final HugePages HUGE_PAGES = new HugePages(Path.of("/sys/kernel/mm/hugepages"));
 
     private final ContainerRuntime runtime;
     private final Path dataDir;
-    private final Supplier<@Nullable String> engineNews;
-    private final Supplier<@Nullable String> obstacle;
+    private final Supplier<@Nullable String> engineWaitReason;
+    private final Supplier<@Nullable String> notReadyReason;
     private final Supplier<Set<PressureCondition>> conditions;
     private final Supplier<@Nullable String> rulesFailure;
 
     /**
-     * @param engineNews what an engine waits for that is being set up; null for nothing
-     * @param obstacle why the node is not ready although its engine answers; null for nothing
-     * @param conditions what the node runs short of
-     * @param rulesFailure why the packet rules of the host are not installed; null if they are
+     * @param engineWaitReason what an engine that is being set up is waiting for, or null
+     * @param notReadyReason why the node is not ready although its engine responds, or null
+     * @param conditions the node's pressure conditions
+     * @param rulesFailure why the host's packet rules are not installed; null if they are
      */
     public NodeInfoCollector(
             ContainerRuntime runtime,
             Path dataDir,
-            Supplier<@Nullable String> engineNews,
-            Supplier<@Nullable String> obstacle,
+            Supplier<@Nullable String> engineWaitReason,
+            Supplier<@Nullable String> notReadyReason,
             Supplier<Set<PressureCondition>> conditions,
             Supplier<@Nullable String> rulesFailure) {
         this.rulesFailure = rulesFailure;
-        this.obstacle = obstacle;
+        this.notReadyReason = notReadyReason;
         this.conditions = conditions;
         this.runtime = runtime;
         this.dataDir = dataDir;
-        this.engineNews = engineNews;
+        this.engineWaitReason = engineWaitReason;
     }
 
-    /** Names the machine's boot; "" where the system has no such name. */
-    public static String boot() {
+    /** Returns the host's boot ID, or "" if the system has none. */
+    public static String bootId() {
         return firstLine("/proc/sys/kernel/random/boot_id");
     }
 
-    ObservedNode find() {
+    ObservedNode collect() {
         var disk = dataDir.toFile();
         long total = disk.getTotalSpace();
         var pressures = conditions.get();
         var pages = HUGE_PAGES.bytes();
-        var machine = firstLine("/etc/machine-id");
-        var boot = boot();
+        var machineId = firstLine("/etc/machine-id");
+        var boot = bootId();
         var rules = rulesFailure.get();
         try {
             return new ObservedNode(
                     runtime.info(),
-                    obstacle.get(),
+                    notReadyReason.get(),
                     runtime.images(),
                     total,
                     pages,
                     pressures,
-                    machine,
+                    machineId,
                     boot,
                     rules);
         } catch (ContainerRuntimeException failure) {
             return new ObservedNode(
-                    null, words(failure), List.of(), total, pages, pressures, machine, boot, rules);
+                    null,
+                    runtimeDownMessage(failure),
+                    List.of(),
+                    total,
+                    pages,
+                    pressures,
+                    machineId,
+                    boot,
+                    rules);
         }
     }
 
-    private String words(ContainerRuntimeException failure) {
-        var news = engineNews.get();
+    private String runtimeDownMessage(ContainerRuntimeException failure) {
+        var news = engineWaitReason.get();
         return "container runtime is down: " + (news == null ? failure.getMessage() : news);
     }
 

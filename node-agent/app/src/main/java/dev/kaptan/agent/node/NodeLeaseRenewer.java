@@ -15,7 +15,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 
-/** Renews the node's Lease: cheaper than its status, and what its life is judged by. */
+/** Renews the node's Lease, which determines node liveness and is cheaper than a status update. */
 final class NodeLeaseRenewer {
     private static final String NAMESPACE = "kube-node-lease";
     private static final int LEASE_SECONDS = 40;
@@ -29,14 +29,14 @@ final class NodeLeaseRenewer {
         this.clock = clock;
     }
 
-    void beat(Node node) {
+    void sendHeartbeat(Node node) {
         var now =
                 ZonedDateTime.ofInstant(
                         clock.instant().truncatedTo(ChronoUnit.MICROS), ZoneOffset.UTC);
         try {
-            last = last == null ? createOrTake(node, now) : renew(last, now);
+            last = last == null ? createOrAdopt(node, now) : renew(last, now);
         } catch (KubernetesClientException e) {
-            last = null; // somebody changed or deleted it: the next beat starts over
+            last = null; // the Lease was changed or deleted: the next heartbeat starts over
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT
                     && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;
@@ -44,11 +44,11 @@ final class NodeLeaseRenewer {
         }
     }
 
-    private Lease createOrTake(Node node, ZonedDateTime now) {
+    private Lease createOrAdopt(Node node, ZonedDateTime now) {
         var name = node.getMetadata().getName();
         var found = client.leases().inNamespace(NAMESPACE).withName(name).get();
         return found == null
-                ? client.resource(fresh(node, now)).inNamespace(NAMESPACE).create()
+                ? client.resource(newLease(node, now)).inNamespace(NAMESPACE).create()
                 : renew(found, now);
     }
 
@@ -57,7 +57,7 @@ final class NodeLeaseRenewer {
         return client.leases().inNamespace(NAMESPACE).resource(renewed).update();
     }
 
-    private static Lease fresh(Node node, ZonedDateTime now) {
+    private static Lease newLease(Node node, ZonedDateTime now) {
         var name = node.getMetadata().getName();
         return new LeaseBuilder()
                 .withNewMetadata()

@@ -25,17 +25,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Makes the Node object of this node. Pure. */
+/** Builds this node's Node object. Has no side effects. */
 final class NodeObjectFactory {
-    /** What the agent reports as its version; parsed as a semantic version by clients. */
+    /** The version that the agent reports; clients parse it as a semantic version. */
     static final String KUBELET_VERSION = "v1.36.0+kaptan.1";
 
     /** Upstream reports the largest images only, to keep the object small. */
-    private static final int MOST_IMAGES = 50;
+    private static final int MAX_IMAGES = 50;
 
     /**
-     * Where the gateway of the same machine finds the agent, if that keeps away from the address
-     * that Pods know.
+     * Annotation with the address at which a gateway on the same host reaches the agent, if the
+     * agent does not listen on the address that Pods use.
      */
     private static final String AGENT_ADDRESS = "kaptan.dev/agent-address";
 
@@ -45,20 +45,20 @@ final class NodeObjectFactory {
         this.settings = settings;
     }
 
-    Node registered(ObservedNode facts, Instant now) {
+    Node initialNode(ObservedNode observed, Instant now) {
         return new NodeBuilder()
                 .withNewMetadata()
                 .withName(settings.name())
-                .withLabels(labels(facts))
+                .withLabels(labels(observed))
                 .withAnnotations(annotations(Map.of()))
                 .endMetadata()
                 .withNewSpec()
                 .endSpec()
-                .withStatus(status(facts, List.of(), now))
+                .withStatus(status(observed, List.of(), now))
                 .build();
     }
 
-    /** What others have noted, with what the agent says, or no longer says, itself. */
+    /** Returns the existing annotations with the agent's own added or removed. */
     Map<String, String> annotations(Map<String, String> others) {
         var all = new HashMap<>(others);
         var agent = settings.agentAddress();
@@ -70,9 +70,9 @@ final class NodeObjectFactory {
         return all;
     }
 
-    Map<String, String> labels(ObservedNode facts) {
+    Map<String, String> labels(ObservedNode observed) {
         var labels = new LinkedHashMap<>(settings.labels());
-        var runtime = facts.runtime();
+        var runtime = observed.runtime();
         var os = runtime == null ? "linux" : runtime.operatingSystem();
         var arch = runtime == null ? "amd64" : runtime.architecture();
         labels.put("kubernetes.io/hostname", settings.name());
@@ -83,73 +83,74 @@ final class NodeObjectFactory {
         return labels;
     }
 
-    NodeStatus status(ObservedNode facts, List<NodeCondition> before, Instant now) {
+    NodeStatus status(ObservedNode observed, List<NodeCondition> before, Instant now) {
         return new NodeStatusBuilder()
                 .withAddresses(
                         new NodeAddress(settings.address(), "InternalIP"),
                         new NodeAddress(settings.name(), "Hostname"))
-                .withCapacity(resources(facts, 1, 0))
+                .withCapacity(resources(observed, 1, 0))
                 .withAllocatable(
                         resources(
-                                facts,
+                                observed,
                                 settings.nodesOnEngine(),
-                                facts.hugePages().values().stream()
+                                observed.hugePages().values().stream()
                                         .mapToLong(Long::longValue)
                                         .sum()))
-                .withConditions(NodeConditions.of(facts, before, now))
+                .withConditions(NodeConditions.of(observed, before, now))
                 .withNewDaemonEndpoints()
                 .withNewKubeletEndpoint(settings.kubeletPort())
                 .endDaemonEndpoints()
-                .withNodeInfo(info(facts))
-                .withImages(images(facts.images()))
-                .withRuntimeHandlers(handlers(facts))
+                .withNodeInfo(info(observed))
+                .withImages(images(observed.images()))
+                .withRuntimeHandlers(handlers(observed))
                 .build();
     }
 
     /**
-     * What of the machine falls to one of several that share it evenly.
+     * Returns one node's even share of the host's resources.
      *
-     * @param reserved bytes of memory that are there and serve something else: huge pages
+     * @param reserved bytes of memory set aside for huge pages
      */
-    private Map<String, Quantity> resources(ObservedNode facts, int sharers, long reserved) {
+    private Map<String, Quantity> resources(ObservedNode observed, int nodeCount, long reserved) {
         var resources = new LinkedHashMap<String, Quantity>();
-        var runtime = facts.runtime();
-        resources.put("cpu", cpus(runtime == null ? 0 : runtime.cpus(), sharers));
-        resources.put("ephemeral-storage", quantity(facts.diskBytes() / sharers / 1024, "Ki"));
-        facts.hugePages()
-                .forEach((name, bytes) -> resources.put(name, pages(name, bytes, sharers)));
-        long memory = runtime == null ? 0 : Math.max(0, runtime.memoryBytes() - reserved) / sharers;
+        var runtime = observed.runtime();
+        resources.put("cpu", cpus(runtime == null ? 0 : runtime.cpus(), nodeCount));
+        resources.put("ephemeral-storage", quantity(observed.diskBytes() / nodeCount / 1024, "Ki"));
+        observed.hugePages()
+                .forEach((name, bytes) -> resources.put(name, pages(name, bytes, nodeCount)));
+        long memory =
+                runtime == null ? 0 : Math.max(0, runtime.memoryBytes() - reserved) / nodeCount;
         resources.put("memory", quantity(memory / 1024, "Ki"));
         resources.put("pods", quantity(settings.maxPods(), ""));
         return resources;
     }
 
-    private static Quantity cpus(long cpus, int sharers) {
-        return cpus % sharers == 0
-                ? quantity(cpus / sharers, "")
-                : quantity(cpus * 1000 / sharers, "m");
+    private static Quantity cpus(long cpus, int nodeCount) {
+        return cpus % nodeCount == 0
+                ? quantity(cpus / nodeCount, "")
+                : quantity(cpus * 1000 / nodeCount, "m");
     }
 
-    /** Whole ones: the name ends with the size of a page. */
-    private static Quantity pages(String name, long bytes, int sharers) {
+    /** Rounds down to whole pages; the resource name ends with the page size. */
+    private static Quantity pages(String name, long bytes, int nodeCount) {
         var size = Quantity.parse(name.substring(name.indexOf('-') + 1));
         long page = Quantity.getAmountInBytes(size).longValue();
-        return Quantity.parse(QuantityFormatter.binary(bytes / page / sharers * page));
+        return Quantity.parse(QuantityFormatter.binary(bytes / page / nodeCount * page));
     }
 
     private static Quantity quantity(long amount, String unit) {
         return new Quantity(Long.toString(amount), unit);
     }
 
-    private static NodeSystemInfo info(ObservedNode facts) {
+    private static NodeSystemInfo info(ObservedNode observed) {
         var info =
                 new NodeSystemInfoBuilder()
-                        .withMachineID(facts.machineId())
-                        .withSystemUUID(facts.machineId())
-                        .withBootID(facts.bootId())
+                        .withMachineID(observed.hostId())
+                        .withSystemUUID(observed.hostId())
+                        .withBootID(observed.bootId())
                         .withKubeletVersion(KUBELET_VERSION)
                         .withKubeProxyVersion("");
-        RuntimeInfo runtime = facts.runtime();
+        RuntimeInfo runtime = observed.runtime();
         return runtime == null
                 ? info.withArchitecture("")
                         .withContainerRuntimeVersion("docker://Unknown")
@@ -165,11 +166,13 @@ final class NodeObjectFactory {
                         .build();
     }
 
-    /** Without user namespaces, which this agent never asks an engine for. */
-    private static List<NodeRuntimeHandler> handlers(ObservedNode facts) {
-        return facts.runtime() == null
+    /**
+     * Reports no user namespace support, because this agent never requests them from the runtime.
+     */
+    private static List<NodeRuntimeHandler> handlers(ObservedNode observed) {
+        return observed.runtime() == null
                 ? List.of()
-                : facts.runtime().handlers().stream()
+                : observed.runtime().handlers().stream()
                         .map(found ->
                                 new NodeRuntimeHandler(
                                         new NodeRuntimeHandlerFeatures(
@@ -182,7 +185,7 @@ final class NodeObjectFactory {
         return images.stream()
                 .filter(image -> !image.tags().isEmpty() || !image.digests().isEmpty())
                 .sorted(Comparator.comparingLong(Image::sizeBytes).reversed())
-                .limit(MOST_IMAGES)
+                .limit(MAX_IMAGES)
                 .map(NodeObjectFactory::image)
                 .toList();
     }

@@ -3,14 +3,14 @@ package dev.kaptan.agent.node;
 import java.util.Map;
 
 /**
- * What the node is told about itself.
+ * The configuration of the node.
  *
- * @param address that others reach the node at
- * @param agentAddress that the agent's API listens at
- * @param kubeletPort of the agent's API
- * @param labels beside the well-known ones
- * @param maxPods how many Pods it takes
- * @param nodesOnEngine how many nodes share the machine: each may allocate its part of it
+ * @param address the address at which clients reach the node
+ * @param agentAddress the listen address of the agent's API
+ * @param kubeletPort the port of the agent's API
+ * @param labels labels in addition to the well-known ones
+ * @param maxPods the maximum number of Pods
+ * @param nodesOnEngine the number of nodes that share the host; each may allocate its share
  */
 public record NodeSettings(
         String name,

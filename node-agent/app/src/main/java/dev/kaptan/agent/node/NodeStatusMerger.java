@@ -10,27 +10,28 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What other writers, and other parts of the agent, have in the status of the node. */
+/** Preserves the Node status fields that other writers, or other parts of the agent, have set. */
 final class NodeStatusMerger {
 
     private NodeStatusMerger() {}
 
     /**
-     * The fresh status with the volumes and the extended resources of the old one, which may all be
-     * given away.
+     * Returns the new status with the volumes and extended resources of the old one; extended
+     * resources are fully allocatable.
      */
-    static NodeStatus kept(@Nullable NodeStatus old, NodeStatus fresh) {
+    static NodeStatus merge(@Nullable NodeStatus old, NodeStatus fresh) {
         if (old == null) {
             return fresh;
         }
         fresh.setVolumesAttached(old.getVolumesAttached());
         fresh.setVolumesInUse(old.getVolumesInUse());
-        fresh.setCapacity(with(old, fresh.getCapacity()));
-        fresh.setAllocatable(with(old, fresh.getAllocatable()));
+        fresh.setCapacity(withExtendedResources(old, fresh.getCapacity()));
+        fresh.setAllocatable(withExtendedResources(old, fresh.getAllocatable()));
         return fresh;
     }
 
-    private static Map<String, Quantity> with(NodeStatus old, Map<String, Quantity> own) {
+    private static Map<String, Quantity> withExtendedResources(
+            NodeStatus old, Map<String, Quantity> own) {
         var all = new HashMap<>(own);
         old.getCapacity()
                 .forEach((name, amount) -> {

@@ -1,10 +1,10 @@
 package dev.kaptan.agent.node;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.workqueue.Backoff;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import static java.util.Objects.requireNonNullElse;
-
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -28,28 +28,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Registers the node and keeps its object true: the Lease every 10 s, the status when it changes
- * and every 5 min.
+ * Registers the node and keeps it up to date: renews the Lease every 10 s, and updates the status
+ * on change and every 5 min.
  */
 public final class NodeStatusReporter implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStatusReporter.class);
-    private static final Duration BEAT = Duration.ofSeconds(10);
-    private static final Duration LOOK_FOR_ENGINE = Duration.ofSeconds(1);
-    private static final Duration FULL_REPORT = Duration.ofMinutes(5);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration RUNTIME_POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration STATUS_REPORT_INTERVAL = Duration.ofMinutes(5);
 
-    /** Short at first: at the start of a cluster the API and the node's range come any moment. */
+    /**
+     * Starts short: during cluster startup, the API server and the Pod CIDR become available any
+     * moment.
+     */
     private static final Backoff RETRY =
             Backoff.exponential(Duration.ofMillis(100), Duration.ofSeconds(2));
 
-    /** Failures of a starting agent that are no news: together they take about five seconds. */
-    private static final int PATIENCE = 6;
+    /**
+     * The number of startup failures that are not logged; together they take about five seconds.
+     */
+    private static final int SILENT_STARTUP_FAILURES = 6;
 
     private final KubernetesClient client;
-    private final Informer<Node> mirror;
-    private final NodeInfoCollector finder;
+    private final Informer<Node> informer;
+    private final NodeInfoCollector collector;
     private final NodeSettings settings;
-    private final NodeObjectFactory object;
-    private final NodeLeaseRenewer heartbeat;
+    private final NodeObjectFactory nodeFactory;
+    private final NodeLeaseRenewer leaseRenewer;
     private final NodeEventRecorder events;
     private final NodeEventRecorder warnings;
     private final Consumer<String> onPodCidr;
@@ -61,24 +66,24 @@ public final class NodeStatusReporter implements Runnable {
     private String lastFailure = "";
 
     /**
-     * @param mirror of this node's object
-     * @param onPodCidr told of the range of the node's Pods each time it is seen
+     * @param informer the informer for this node's Node object
+     * @param onPodCidr receives the node's Pod CIDR each time it is seen
      */
     public NodeStatusReporter(
             KubernetesClient client,
-            Informer<Node> mirror,
-            NodeInfoCollector finder,
+            Informer<Node> informer,
+            NodeInfoCollector collector,
             NodeSettings settings,
             NodeEventRecorder events,
             NodeEventRecorder warnings,
             Consumer<String> onPodCidr,
             InstantSource clock) {
         this.client = client;
-        this.mirror = mirror;
-        this.finder = finder;
+        this.informer = informer;
+        this.collector = collector;
         this.settings = settings;
-        this.object = new NodeObjectFactory(settings);
-        this.heartbeat = new NodeLeaseRenewer(client, clock);
+        this.nodeFactory = new NodeObjectFactory(settings);
+        this.leaseRenewer = new NodeLeaseRenewer(client, clock);
         this.events = events;
         this.warnings = warnings;
         this.onPodCidr = onPodCidr;
@@ -96,7 +101,7 @@ public final class NodeStatusReporter implements Runnable {
         }
     }
 
-    /** Has the node reported now, as it has changed. */
+    /** Triggers an immediate report because the node has changed. */
     public void wake() {
         woken.release();
     }
@@ -104,11 +109,12 @@ public final class NodeStatusReporter implements Runnable {
     /** Returns how long to wait before the next report. */
     private Duration report() {
         try {
-            var found = finder.find(); // first: it may wait, and the Node would be stale by then
-            var known = known();
-            var facts = withNetwork(found, known);
-            var node = refresh(known, facts);
-            heartbeat.beat(node);
+            // first, because it may block and the Node would be stale by then
+            var found = collector.collect();
+            var known = currentNode();
+            var observed = withNetwork(found, known);
+            var node = refresh(known, observed);
+            leaseRenewer.sendHeartbeat(node);
             if (!announced) {
                 announced = true;
                 events.record(node, "Starting", "Starting kubelet.");
@@ -118,20 +124,22 @@ public final class NodeStatusReporter implements Runnable {
             }
             incomplete = 0;
             lastFailure = "";
-            boolean pending = NetworkRulesCondition.PENDING.equals(facts.rulesFailure());
-            return facts.failure() == null && !pending ? BEAT : LOOK_FOR_ENGINE;
+            boolean pending = NetworkRulesCondition.PENDING.equals(observed.rulesFailure());
+            return observed.failure() == null && !pending
+                    ? HEARTBEAT_INTERVAL
+                    : RUNTIME_POLL_INTERVAL;
         } catch (RuntimeException e) {
-            if (announced || incomplete >= PATIENCE) {
-                tell(rootCause(e));
+            if (announced || incomplete >= SILENT_STARTUP_FAILURES) {
+                warnOnce(rootCause(e));
             }
             return RETRY.after(incomplete++);
         }
     }
 
-    /** The same failure is news once, not at every attempt. */
-    private void tell(String failure) {
+    /** Logs a repeated failure only once. */
+    private void warnOnce(String failure) {
         if (!failure.equals(lastFailure)) {
-            LOG.warn("node {} could not be reported: {}", settings.name(), failure);
+            LOG.warn("Failed to report the status of node {}: {}", settings.name(), failure);
             lastFailure = failure;
         }
     }
@@ -149,33 +157,35 @@ public final class NodeStatusReporter implements Runnable {
         return cidr == null || cidr.isEmpty() ? null : cidr;
     }
 
-    /** Ready nodes get Pods, so the engine knows the range of their addresses before. */
+    /** Passes the Pod CIDR to the runtime before the node becomes Ready and receives Pods. */
     private ObservedNode withNetwork(ObservedNode found, @Nullable Node known) {
         var cidr = podCidr(known);
         if (cidr == null) {
-            return found.withoutNetwork("the node has no range of pod addresses yet");
+            return found.withoutNetwork("the node has no pod CIDR yet");
         }
         try {
             onPodCidr.accept(cidr);
             return found;
-        } catch (ContainerRuntimeException refused) {
-            return found.withoutNetwork(String.valueOf(refused.getMessage()));
+        } catch (ContainerRuntimeException rejected) {
+            return found.withoutNetwork(String.valueOf(rejected.getMessage()));
         }
     }
 
-    private Node refresh(@Nullable Node known, ObservedNode facts) {
+    private Node refresh(@Nullable Node known, ObservedNode observed) {
         if (known == null) {
             LOG.info("registering node {}", settings.name());
-            return written(
-                    List.of(), client.resource(object.registered(facts, clock.instant())).create());
+            return afterStatusWrite(
+                    List.of(),
+                    client.resource(nodeFactory.initialNode(observed, clock.instant())).create());
         }
-        var node = withMetadata(known, facts);
+        var node = withMetadata(known, observed);
         var before = conditions(node);
         var status =
-                NodeStatusMerger.kept(node.getStatus(), object.status(facts, before, clock.instant()));
-        boolean due = clock.instant().isAfter(reported.plus(FULL_REPORT));
+                NodeStatusMerger.merge(
+                        node.getStatus(), nodeFactory.status(observed, before, clock.instant()));
+        boolean due = clock.instant().isAfter(reported.plus(STATUS_REPORT_INTERVAL));
         if (due || changed(node.getStatus(), status)) {
-            return written(
+            return afterStatusWrite(
                     before,
                     client.nodes()
                             .resource(new NodeBuilder(node).withStatus(status).build())
@@ -185,16 +195,19 @@ public final class NodeStatusReporter implements Runnable {
     }
 
     /**
-     * The node as it was watched, while all goes well; as the API has it at the start, after a
-     * failure (a conflict tells that the watch is behind) and where the watch saw it deleted.
+     * Returns the cached Node normally. Reads it from the API server at startup, after a failure (a
+     * conflict means the cache is stale) and if the cache shows it as deleted.
      */
-    private @Nullable Node known() {
-        var watched = incomplete == 0 ? mirror.store().get(null, settings.name()) : null;
+    private @Nullable Node currentNode() {
+        var watched = incomplete == 0 ? informer.store().get(null, settings.name()) : null;
         return watched == null ? client.nodes().withName(settings.name()).get() : watched;
     }
 
-    /** Only what the API has taken is reported: the next attempt follows at once otherwise. */
-    private Node written(List<NodeCondition> before, Node written) {
+    /**
+     * Only a status that the API server accepted counts as reported; otherwise the retry is
+     * immediate.
+     */
+    private Node afterStatusWrite(List<NodeCondition> before, Node written) {
         reported = clock.instant();
         for (var reason : NodeConditionEvents.between(before, conditions(written))) {
             events.record(
@@ -213,14 +226,14 @@ public final class NodeStatusReporter implements Runnable {
         return node.getStatus() == null ? List.of() : node.getStatus().getConditions();
     }
 
-    private Node withMetadata(Node node, ObservedNode facts) {
+    private Node withMetadata(Node node, ObservedNode observed) {
         var labels = requireNonNullElse(node.getMetadata().getLabels(), Map.<String, String>of());
         var allLabels = new HashMap<>(labels);
-        allLabels.putAll(object.labels(facts));
-        var notes =
+        allLabels.putAll(nodeFactory.labels(observed));
+        var annotations =
                 requireNonNullElse(node.getMetadata().getAnnotations(), Map.<String, String>of());
-        var allNotes = object.annotations(notes);
-        if (allLabels.equals(labels) && allNotes.equals(notes)) {
+        var allNotes = nodeFactory.annotations(annotations);
+        if (allLabels.equals(labels) && allNotes.equals(annotations)) {
             return node;
         }
         var changed =
@@ -233,7 +246,7 @@ public final class NodeStatusReporter implements Runnable {
         return client.nodes().resource(changed).update();
     }
 
-    /** Heartbeat times alone are no change. */
+    /** Ignores differences in heartbeat times. */
     static boolean changed(@Nullable NodeStatus old, NodeStatus fresh) {
         return old == null
                 || !old.getCapacity().equals(fresh.getCapacity())
@@ -246,7 +259,7 @@ public final class NodeStatusReporter implements Runnable {
                 || !states(old.getConditions()).equals(states(fresh.getConditions()));
     }
 
-    /** The API server leaves out the empty name of the default one. */
+    /** The API server omits the empty name of the default handler. */
     private static List<NodeRuntimeHandler> handlers(NodeStatus status) {
         return status.getRuntimeHandlers().stream()
                 .map(handler ->

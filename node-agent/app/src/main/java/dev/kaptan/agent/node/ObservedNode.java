@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the node is found to be.
+ * The observed state of the node.
  *
- * @param runtime null while the engine does not answer
- * @param failure the engine's words if it does not answer, or another reason not to be ready
- * @param diskBytes size of the file system below the data directory
- * @param hugePages bytes of them, by the names of their resources
- * @param pressures what the node runs short of
- * @param rulesFailure why the packet rules of the host are not installed; null if they are
+ * @param runtime null while the runtime is unreachable
+ * @param failure the runtime's error, or another reason the node is not ready
+ * @param diskBytes size of the file system that holds the data directory
+ * @param hugePages huge page bytes by resource name
+ * @param pressures the node's pressure conditions
+ * @param rulesFailure why the host's packet rules are not installed; null if they are
  */
 record ObservedNode(
         @Nullable RuntimeInfo runtime,
@@ -27,7 +27,7 @@ record ObservedNode(
         long diskBytes,
         Map<String, Long> hugePages,
         Set<PressureCondition> pressures,
-        String machineId,
+        String hostId,
         String bootId,
         @Nullable String rulesFailure) {
 
@@ -37,7 +37,10 @@ record ObservedNode(
         pressures = Set.copyOf(pressures);
     }
 
-    /** The same while Pods cannot have addresses, unless something worse is known. */
+    /**
+     * Returns a copy that is not ready because Pods cannot get IP addresses; an existing failure is
+     * kept.
+     */
     ObservedNode withoutNetwork(String why) {
         return failure != null
                 ? this
@@ -50,7 +53,7 @@ record ObservedNode(
                         diskBytes,
                         hugePages,
                         pressures,
-                        machineId,
+                        hostId,
                         bootId,
                         rulesFailure);
     }

@@ -1,6 +1,6 @@
 /**
- * Tells the API of the node itself: its object, its conditions and its heartbeat. It never looks at
- * Pods.
+ * Reports the node to the API server: its Node object, its conditions and its heartbeat. It does
+ * not handle Pods.
  */
 @NullMarked
 package dev.kaptan.agent.node;

@@ -12,64 +12,64 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Collects what the containers of a Pod need in a sandbox that is there, or about to be. */
+/** Collects the actions that a Pod's containers need in an existing or planned sandbox. */
 final class ContainerActionPlanner {
     private final PodSnapshot view;
     private final @Nullable String sandbox;
     private final List<PodAction> steps = new ArrayList<>();
     private final List<PodAction.ResizeContainer> resizes = new ArrayList<>();
-    private final List<PodPlan.BackedOffContainer> held = new ArrayList<>();
+    private final List<PodPlan.BackedOffContainer> backedOff = new ArrayList<>();
     private int kept;
 
     /**
-     * @param sandbox where they must run; null for one that is still to be made
+     * @param sandbox the sandbox they must run in; null if it is yet to be created
      */
     ContainerActionPlanner(PodSnapshot view, @Nullable String sandbox) {
         this.view = view;
         this.sandbox = sandbox;
     }
 
-    /** Returns false if the Pod is through: nothing runs, and nothing will run again. */
+    /** Returns false if the Pod has finished: nothing is running and nothing will restart. */
     boolean addAll() {
         var init = InitContainerPlan.of(view, sandbox);
         if (init.failed()) {
             return false;
         }
-        init.wanted().forEach(this::add);
+        init.desired().forEach(this::add);
         if (!init.initialized()) {
             return true;
         }
-        int before = kept + held.size() + steps.size();
-        PodContainer.mains(view.pod()).forEach(this::add);
-        return kept + held.size() + steps.size() > before;
+        int before = kept + backedOff.size() + steps.size();
+        PodContainer.mainContainers(view.pod()).forEach(this::add);
+        return kept + backedOff.size() + steps.size() > before;
     }
 
-    /** Each starts once, whatever becomes of it, and keeps no Pod alive. */
+    /** Ephemeral containers start once, never restart, and do not keep the Pod running. */
     void addEphemerals() {
-        for (var wanted : PodContainer.ephemerals(view.pod())) {
-            var latest = view.observed().latest(wanted.name());
+        for (var desired : PodContainer.ephemeralContainers(view.pod())) {
+            var latest = view.observed().latest(desired.name());
             if (latest == null || latest.state() instanceof ContainerState.Created) {
-                add(wanted);
+                add(desired);
             }
         }
     }
 
-    private void add(PodContainer wanted) {
-        switch (ContainerDecision.of(wanted, view, sandbox)) {
+    private void add(PodContainer desired) {
+        switch (ContainerDecision.of(desired, view, sandbox)) {
             case ContainerDecision.NoAction(boolean running) -> kept += running ? 1 : 0;
-            case ContainerDecision.NeedsStart start -> start(wanted, start);
+            case ContainerDecision.NeedsStart start -> start(desired, start);
             case ContainerDecision.InBackoff(var backOff, var until) ->
-                    held.add(new PodPlan.BackedOffContainer(wanted.name(), backOff, until));
-            case ContainerDecision.NeedsKill end -> end(wanted, end);
+                    backedOff.add(new PodPlan.BackedOffContainer(desired.name(), backOff, until));
+            case ContainerDecision.NeedsKill end -> kill(desired, end);
             case ContainerDecision.NeedsResize(var container) -> resize(container);
         }
     }
 
-    private void start(PodContainer wanted, ContainerDecision.NeedsStart start) {
+    private void start(PodContainer desired, ContainerDecision.NeedsStart start) {
         if (start.leftover() != null) {
             steps.add(new PodAction.RemoveContainer(start.leftover().id()));
         }
-        steps.add(new PodAction.StartContainer(wanted.name(), start.attempt(), view.round()));
+        steps.add(new PodAction.StartContainer(desired.name(), start.attempt(), view.round()));
     }
 
     private void resize(Container container) {
@@ -77,12 +77,16 @@ final class ContainerActionPlanner {
         resizes.add(new PodAction.ResizeContainer(container));
     }
 
-    private void end(PodContainer wanted, ContainerDecision.NeedsKill end) {
+    private void kill(PodContainer desired, ContainerDecision.NeedsKill end) {
         steps.add(
                 new PodAction.KillContainers(
-                        List.of(new PodAction.KillTarget(end.container(), end.grace(), end.message()))));
+                        List.of(
+                                new PodAction.KillTarget(
+                                        end.container(), end.grace(), end.message()))));
         if (end.restart()) {
-            steps.add(new PodAction.StartContainer(wanted.name(), end.container().attempt() + 1, view.round()));
+            steps.add(
+                    new PodAction.StartContainer(
+                            desired.name(), end.container().attempt() + 1, view.round()));
         }
     }
 
@@ -90,26 +94,29 @@ final class ContainerActionPlanner {
         return steps;
     }
 
-    /** Containers to resize: those first that get less memory, which makes room for the others. */
+    /**
+     * Returns the containers to resize, with memory decreases first to free capacity for the
+     * others.
+     */
     List<PodAction.ResizeContainer> resizes() {
         return resizes.stream().sorted(Comparator.comparing(this::getsMoreMemory)).toList();
     }
 
     private boolean getsMoreMemory(PodAction.ResizeContainer resize) {
         var container = resize.container();
-        var wanted = PodContainer.named(view.pod(), container.name());
+        var desired = PodContainer.named(view.pod(), container.name());
         var size = view.resizing().sizes().get(container.id());
-        return wanted != null
+        return desired != null
                 && size != null
-                && ResizableResources.of(wanted).memoryLimit() > size.memoryLimit();
+                && ResizableResources.of(desired).memoryLimit() > size.memoryLimit();
     }
 
-    List<PodPlan.BackedOffContainer> held() {
-        return held;
+    List<PodPlan.BackedOffContainer> backedOff() {
+        return backedOff;
     }
 
-    Instant again(Instant deadline) {
-        return held.stream()
+    Instant nextSyncTime(Instant deadline) {
+        return backedOff.stream()
                 .map(PodPlan.BackedOffContainer::until)
                 .reduce(deadline, (a, b) -> a.isBefore(b) ? a : b);
     }

@@ -16,86 +16,96 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.time.Instant;
 
-/** What must happen to one container of a Pod that may run. */
+/** The decision for one container of a Pod that may run. */
 sealed interface ContainerDecision {
 
-    /** It runs as it should, or has ended for good. */
+    /** The container is running as desired, or has terminated permanently. */
     record NoAction(boolean running) implements ContainerDecision {}
 
-    /** It must be started. {@code leftover} was created but never started, and goes first. */
+    /**
+     * The container must be started. {@code leftover} was created but never started, and is removed
+     * first.
+     */
     record NeedsStart(int attempt, @Nullable Container leftover) implements ContainerDecision {}
 
-    /** It must be started, but not before its back-off has passed. */
+    /** The container must be started after its backoff has expired. */
     record InBackoff(RestartBackoff backOff, Instant until) implements ContainerDecision {}
 
-    /** It runs and must be ended, to be started again if {@code restart}. */
+    /**
+     * The container is running and must be killed, then started again if {@code restart} is set.
+     */
     record NeedsKill(Container container, String message, Duration grace, boolean restart)
             implements ContainerDecision {}
 
-    /** It runs, and goes on with another size. */
+    /** The container is running and must be resized in place. */
     record NeedsResize(Container container) implements ContainerDecision {}
 
     /**
-     * @param sandbox where it must run; null for one that is still to be made
+     * @param sandbox the sandbox it must run in; null if it is yet to be created
      */
-    static ContainerDecision of(PodContainer wanted, PodSnapshot view, @Nullable String sandbox) {
-        var latest = view.observed().latest(wanted.name());
+    static ContainerDecision of(PodContainer spec, PodSnapshot view, @Nullable String sandbox) {
+        var latest = view.observed().latest(spec.name());
         if (latest == null) {
-            return startUnlessHeld(wanted, 0, null, view);
+            return startUnlessBackedOff(spec, 0, null, view);
         }
-        if (view.beginsAnew(latest)) {
-            return anew(wanted, latest, view);
+        if (view.restartsWithAll(latest)) {
+            return forRestartAll(spec, latest, view);
         }
         return latest.sandboxId().equals(sandbox)
-                ? inSandbox(wanted, latest, view)
-                : ofLost(wanted, latest, view);
+                ? inSandbox(spec, latest, view)
+                : forLostSandbox(spec, latest, view);
     }
 
-    /** All containers of the Pod begin together, however this one ended. */
-    private static ContainerDecision anew(PodContainer wanted, Container latest, PodSnapshot view) {
-        var wait = RestartAllRounds.hold(view);
-        if (wait != null) {
-            return wait;
+    /** All containers of the Pod restart together, regardless of how this one exited. */
+    private static ContainerDecision forRestartAll(
+            PodContainer spec, Container latest, PodSnapshot view) {
+        var inBackoff = RestartAllRounds.backoff(view);
+        if (inBackoff != null) {
+            return inBackoff;
         }
         return latest.state() instanceof Created
-                ? startUnlessHeld(wanted, latest.attempt(), latest, view)
-                : startUnlessHeld(wanted, latest.attempt() + 1, null, view);
+                ? startUnlessBackedOff(spec, latest.attempt(), latest, view)
+                : startUnlessBackedOff(spec, latest.attempt() + 1, null, view);
     }
 
-    /** Its sandbox is gone, and it with it: what was not finished starts anew. */
-    private static ContainerDecision ofLost(PodContainer wanted, Container latest, PodSnapshot view) {
+    /** The container was lost with its sandbox; it restarts unless it had finished. */
+    private static ContainerDecision forLostSandbox(
+            PodContainer spec, Container latest, PodSnapshot view) {
         return switch (latest.state()) {
-            case Created() -> startUnlessHeld(wanted, latest.attempt(), latest, view);
-            case Exited exited when wanted.role() == PodContainer.ContainerRole.MAIN ->
-                    wanted.restartsAfter(exited.exitCode())
-                            ? afterExit(wanted, latest, exited, view)
+            case Created() -> startUnlessBackedOff(spec, latest.attempt(), latest, view);
+            case Exited exited when spec.role() == PodContainer.ContainerRole.MAIN ->
+                    spec.restartsAfter(exited.exitCode())
+                            ? afterExit(spec, latest, exited, view)
                             : new NoAction(false);
-            case Exited exited -> startUnlessHeld(wanted, latest.attempt() + 1, null, view);
+            case Exited exited -> startUnlessBackedOff(spec, latest.attempt() + 1, null, view);
             case Running running ->
-                    wanted.restartPolicy() == PodContainer.RestartPolicy.NEVER
+                    spec.restartPolicy() == PodContainer.RestartPolicy.NEVER
                             ? new NoAction(false)
-                            : startUnlessHeld(wanted, latest.attempt() + 1, null, view);
+                            : startUnlessBackedOff(spec, latest.attempt() + 1, null, view);
         };
     }
 
-    private static ContainerDecision inSandbox(PodContainer wanted, Container latest, PodSnapshot view) {
+    private static ContainerDecision inSandbox(
+            PodContainer spec, Container latest, PodSnapshot view) {
         return switch (latest.state()) {
-            case Created() -> startUnlessHeld(wanted, latest.attempt(), latest, view);
-            case Running running -> ofRunning(wanted, latest, view);
+            case Created() -> startUnlessBackedOff(spec, latest.attempt(), latest, view);
+            case Running running -> forRunning(spec, latest, view);
             case Exited exited ->
-                    wanted.restartsAfter(exited.exitCode())
-                            ? afterExit(wanted, latest, exited, view)
+                    spec.restartsAfter(exited.exitCode())
+                            ? afterExit(spec, latest, exited, view)
                             : new NoAction(false);
         };
     }
 
     private static ContainerDecision afterExit(
-            PodContainer wanted, Container latest, Exited exited, PodSnapshot view) {
-        var wait = backOff(wanted.name(), exited, view);
-        return wait == null ? startUnlessHeld(wanted, latest.attempt() + 1, null, view) : wait;
+            PodContainer spec, Container latest, Exited exited, PodSnapshot view) {
+        var inBackoff = backOff(spec.name(), exited, view);
+        return inBackoff == null
+                ? startUnlessBackedOff(spec, latest.attempt() + 1, null, view)
+                : inBackoff;
     }
 
-    /** What a container that ended like this waits for; null if it may begin again. */
+    /** Returns the backoff that the exited container must wait for, or null if it may restart. */
     static @Nullable InBackoff backOff(String name, Exited exited, PodSnapshot view) {
         var backOff = view.backOffs().get(name);
         if (backOff == null) {
@@ -105,63 +115,66 @@ sealed interface ContainerDecision {
         return view.now().isBefore(until) ? new InBackoff(backOff, until) : null;
     }
 
-    private static ContainerDecision startUnlessHeld(
-            PodContainer wanted, int attempt, @Nullable Container leftover, PodSnapshot view) {
-        var failure = view.failures().get(wanted.name());
+    private static ContainerDecision startUnlessBackedOff(
+            PodContainer spec, int attempt, @Nullable Container leftover, PodSnapshot view) {
+        var failure = view.failures().get(spec.name());
         return failure != null && view.now().isBefore(failure.retryAt())
                 ? new InBackoff(failure.backOff(), failure.nextChange(view.now()))
                 : new NeedsStart(attempt, leftover);
     }
 
-    private static ContainerDecision ofRunning(
-            PodContainer wanted, Container running, PodSnapshot view) {
-        var grace = PodAccessors.grace(view.pod());
-        if (!wanted.hash().equals(running.labels().get(ContainerLabels.HASH))) {
-            return end(running, grace, "Container %s definition changed", true);
+    private static ContainerDecision forRunning(
+            PodContainer spec, Container running, PodSnapshot view) {
+        var grace = PodAccessors.gracePeriod(view.pod());
+        if (!spec.hash().equals(running.labels().get(ContainerLabels.HASH))) {
+            return kill(running, grace, "Container %s definition changed", true);
         }
-        var health = view.health(running);
-        boolean restart = wanted.restartPolicy() != PodContainer.RestartPolicy.NEVER;
-        if (wanted.spec().getLivenessProbe() != null
-                && health.liveness() == ProbeResults.ProbeResult.FAILURE) {
-            var probeGrace = grace(wanted.spec().getLivenessProbe(), grace);
-            return end(running, probeGrace, "Container %s failed liveness probe", restart);
+        var probeResults = view.health(running);
+        boolean restart = spec.restartPolicy() != PodContainer.RestartPolicy.NEVER;
+        if (spec.spec().getLivenessProbe() != null
+                && probeResults.liveness() == ProbeResults.ProbeResult.FAILURE) {
+            var probeGrace = grace(spec.spec().getLivenessProbe(), grace);
+            return kill(running, probeGrace, "Container %s failed liveness probe", restart);
         }
-        if (wanted.spec().getStartupProbe() != null && health.startup() == ProbeResults.ProbeResult.FAILURE) {
-            var probeGrace = grace(wanted.spec().getStartupProbe(), grace);
-            return end(running, probeGrace, "Container %s failed startup probe", restart);
+        if (spec.spec().getStartupProbe() != null
+                && probeResults.startup() == ProbeResults.ProbeResult.FAILURE) {
+            var probeGrace = grace(spec.spec().getStartupProbe(), grace);
+            return kill(running, probeGrace, "Container %s failed startup probe", restart);
         }
-        return resized(wanted, running, view);
+        return resized(spec, running, view);
     }
 
-    private static ContainerDecision resized(PodContainer wanted, Container running, PodSnapshot view) {
+    private static ContainerDecision resized(
+            PodContainer spec, Container running, PodSnapshot view) {
         var size = view.resizing().sizes().get(running.id());
-        var asked = ResizableResources.of(wanted);
-        if (size == null || size.same(asked)) {
+        var requested = ResizableResources.of(spec);
+        if (size == null || size.isEquivalentTo(requested)) {
             return new NoAction(true);
         }
-        return restartsFor(wanted, size, asked)
+        return resizeRequiresRestart(spec, size, requested)
                 ? new NeedsKill(
                         running,
                         "Container %s resize requires restart".formatted(running.name()),
-                        PodAccessors.grace(view.pod()),
+                        PodAccessors.gracePeriod(view.pod()),
                         true)
                 : new NeedsResize(running);
     }
 
-    /** By its {@code resizePolicy}; a resource without one changes in place. */
-    private static boolean restartsFor(PodContainer wanted, ResizableResources now, ResizableResources then) {
-        return wanted.spec().getResizePolicy().stream()
+    /** Follows the container's {@code resizePolicy}; a resource without one is resized in place. */
+    private static boolean resizeRequiresRestart(
+            PodContainer spec, ResizableResources now, ResizableResources then) {
+        return spec.spec().getResizePolicy().stream()
                 .filter(policy -> "RestartContainer".equals(policy.getRestartPolicy()))
                 .anyMatch(policy -> now.differs(then, policy.getResourceName()));
     }
 
-    private static NeedsKill end(Container running, Duration grace, String why, boolean restart) {
+    private static NeedsKill kill(Container running, Duration grace, String why, boolean restart) {
         var message = why.formatted(running.name()) + (restart ? ", will be restarted" : "");
         return new NeedsKill(running, message, grace, restart);
     }
 
     private static Duration grace(Probe probe, Duration podGrace) {
         var seconds = probe.getTerminationGracePeriodSeconds();
-        return seconds == null ? podGrace : PodAccessors.grace(seconds);
+        return seconds == null ? podGrace : PodAccessors.gracePeriod(seconds);
     }
 }

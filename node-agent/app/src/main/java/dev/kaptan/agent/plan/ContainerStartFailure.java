@@ -4,15 +4,16 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Why a container could not be started, and when the next try is due.
+ * Why a container could not be started, and when to retry.
  *
- * @param reason the waiting reason users see, such as {@code ErrImagePull}
- * @param image that could not be pulled, be it the container's or a volume's; "" if that is not why
+ * @param reason the waiting reason, such as {@code ErrImagePull}
+ * @param image the container or volume image that could not be pulled; "" for other failures
  */
-public record ContainerStartFailure(String reason, String message, String image, RestartBackoff backOff) {
+public record ContainerStartFailure(
+        String reason, String message, String image, RestartBackoff backOff) {
 
-    /** For how long the failure itself is shown before the wait for the next try is. */
-    private static final Duration SHOWN = Duration.ofSeconds(5);
+    /** How long the status shows the error before it shows the backoff. */
+    private static final Duration ERROR_DISPLAY_TIME = Duration.ofSeconds(5);
 
     public static final String IMAGE_PULL = "ErrImagePull";
 
@@ -20,15 +21,15 @@ public record ContainerStartFailure(String reason, String message, String image,
         return backOff.since().plus(backOff.delay());
     }
 
-    /** An image failure turns into a back-off that users see as a reason of its own. */
+    /** A pull failure turns into a backoff with its own waiting reason. */
     public boolean showsBackOff(Instant now) {
-        return reason.equals(IMAGE_PULL) && !now.isBefore(backOff.since().plus(SHOWN));
+        return reason.equals(IMAGE_PULL) && !now.isBefore(backOff.since().plus(ERROR_DISPLAY_TIME));
     }
 
-    /** When the status of a Pod changes next because of this failure. */
+    /** Returns when this failure next changes the Pod's status. */
     public Instant nextChange(Instant now) {
         return reason.equals(IMAGE_PULL) && !showsBackOff(now)
-                ? backOff.since().plus(SHOWN)
+                ? backOff.since().plus(ERROR_DISPLAY_TIME)
                 : retryAt();
     }
 }

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds old runs to remove. The newest run of each container stays, and the one before it, for
- * {@code kubectl logs --previous} and the last state.
+ * Finds old container instances to remove. Keeps the newest instance of each container, and the
+ * previous one for {@code kubectl logs --previous} and the last state.
  */
 final class DeadContainerCleanup {
-    private static final int KEPT_RUNS = 2;
+    private static final int KEPT_INSTANCES = 2;
 
     private DeadContainerCleanup() {}
 
@@ -19,7 +19,7 @@ final class DeadContainerCleanup {
         view.observed().containers().stream()
                 .map(Container::name)
                 .distinct()
-                .flatMap(name -> view.observed().runs(name).stream().skip(KEPT_RUNS))
+                .flatMap(name -> view.observed().instances(name).stream().skip(KEPT_INSTANCES))
                 .filter(container -> !ObservedPod.isRunning(container))
                 .forEach(container -> steps.add(new PodAction.RemoveContainer(container.id())));
         view.observed().sandboxes().stream()

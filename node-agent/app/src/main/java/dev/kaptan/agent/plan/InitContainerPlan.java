@@ -11,22 +11,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which init containers and sidecars are wanted now: in their order, each after the one before it
- * has succeeded (or, a sidecar, has started). Once a main container was created, all of them were
- * through, and only sidecars are kept alive.
+ * The init containers and sidecars that should run now. They run in order, each after its
+ * predecessor has succeeded or, for a sidecar, started. Once a main container has been created,
+ * initialization is complete and only sidecars are kept running.
  */
-record InitContainerPlan(List<PodContainer> wanted, boolean initialized, boolean failed) {
+record InitContainerPlan(List<PodContainer> desired, boolean initialized, boolean failed) {
 
     /**
-     * @param sandbox only what ran in it counts: a new sandbox is initialized anew
+     * @param sandbox only containers in this sandbox count; a new sandbox is initialized again
      */
     static InitContainerPlan of(PodSnapshot view, @Nullable String sandbox) {
-        var inits = PodContainer.inits(view.pod());
-        var throughOnce =
-                PodContainer.mains(view.pod()).stream()
+        var inits = PodContainer.initContainers(view.pod());
+        var initializedOnce =
+                PodContainer.mainContainers(view.pod()).stream()
                         .anyMatch(main -> view.latest(main.name(), sandbox) != null);
-        return throughOnce
-                ? new InitContainerPlan(inits.stream().filter(InitContainerPlan::isSidecar).toList(), true, false)
+        return initializedOnce
+                ? new InitContainerPlan(
+                        inits.stream().filter(InitContainerPlan::isSidecar).toList(), true, false)
                 : inOrder(view, inits, sandbox);
     }
 
@@ -41,7 +42,7 @@ record InitContainerPlan(List<PodContainer> wanted, boolean initialized, boolean
                     return new InitContainerPlan(sidecars, false, false);
                 }
             } else if (!succeeded(latest)) {
-                return failedForGood(init, latest)
+                return failedPermanently(init, latest)
                         ? new InitContainerPlan(List.of(), false, true)
                         : new InitContainerPlan(plus(sidecars, init), false, false);
             }
@@ -53,7 +54,8 @@ record InitContainerPlan(List<PodContainer> wanted, boolean initialized, boolean
         return init.role() == ContainerRole.SIDECAR;
     }
 
-    private static boolean started(PodContainer sidecar, @Nullable Container latest, PodSnapshot view) {
+    private static boolean started(
+            PodContainer sidecar, @Nullable Container latest, PodSnapshot view) {
         return ObservedPod.isRunning(latest)
                 && (sidecar.spec().getStartupProbe() == null
                         || view.health(latest).startup() == ProbeResults.ProbeResult.SUCCESS);
@@ -64,14 +66,14 @@ record InitContainerPlan(List<PodContainer> wanted, boolean initialized, boolean
         return exit != null && exit.exitCode() == 0;
     }
 
-    private static boolean failedForGood(PodContainer init, @Nullable Container latest) {
+    private static boolean failedPermanently(PodContainer init, @Nullable Container latest) {
         return ObservedPod.exit(latest) instanceof ContainerState.Exited exit
                 && !init.restartsAfter(exit.exitCode());
     }
 
     private static List<PodContainer> plus(List<PodContainer> sidecars, PodContainer init) {
-        var wanted = new ArrayList<>(sidecars);
-        wanted.add(init);
-        return wanted;
+        var desired = new ArrayList<>(sidecars);
+        desired.add(init);
+        return desired;
     }
 }

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.Comparator;
 import java.util.List;
 
-/** What the runtime has of one Pod: newest first. */
+/** The sandboxes and containers of one Pod in the runtime, newest first. */
 public record ObservedPod(List<Sandbox> sandboxes, List<Container> containers) {
 
-    public static final ObservedPod NOTHING = new ObservedPod(List.of(), List.of());
+    public static final ObservedPod EMPTY = new ObservedPod(List.of(), List.of());
 
     public ObservedPod {
         sandboxes =
@@ -32,19 +32,19 @@ public record ObservedPod(List<Sandbox> sandboxes, List<Container> containers) {
         return sandboxes.isEmpty() ? null : sandboxes.getFirst();
     }
 
-    /** The newest run of a container, or null if it never ran. */
+    /** Returns the newest instance of a container, or null if it never ran. */
     public @Nullable Container latest(String name) {
         return containers.stream().filter(c -> c.name().equals(name)).findFirst().orElse(null);
     }
 
-    /** The newest run of a container, or null if that was not in the given sandbox. */
+    /** Returns the newest instance of a container, or null if that is not in the given sandbox. */
     public @Nullable Container latest(String name, @Nullable String sandbox) {
         var latest = latest(name);
         return latest != null && latest.sandboxId().equals(sandbox) ? latest : null;
     }
 
-    /** All runs of a container, newest first. */
-    public List<Container> runs(String name) {
+    /** Returns all instances of a container, newest first. */
+    public List<Container> instances(String name) {
         return containers.stream().filter(c -> c.name().equals(name)).toList();
     }
 

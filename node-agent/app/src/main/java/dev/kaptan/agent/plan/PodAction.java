@@ -5,20 +5,21 @@ import dev.kaptan.runtime.Container;
 import java.time.Duration;
 import java.util.List;
 
-/** One thing to do for a Pod. Steps are carried out in their order. */
+/** One action for a Pod. Actions are executed in order. */
 public sealed interface PodAction {
 
-    /** Makes the Pod's volumes, and the files that the agent mounts into every container. */
+    /** Sets up the Pod's volumes and the files that the agent mounts into every container. */
     record PrepareVolumes() implements PodAction {}
 
     record CreateSandbox(int attempt) implements PodAction {}
 
-    /** Tells users that the sandbox was lost: {@code SandboxChanged}. */
+    /** Records a {@code SandboxChanged} event because the sandbox was lost. */
     record AnnounceSandboxChange() implements PodAction {}
 
     /**
-     * Ends containers: all pre-stop hooks start at once, and each container gets its stop signal
-     * when those of earlier turns have ended (KEP-753). Grace periods count from the beginning.
+     * Stops containers: all preStop hooks start concurrently, and each container gets its stop
+     * signal after those earlier in the order have exited (KEP-753). All grace periods count from
+     * the start.
      */
     record KillContainers(List<KillTarget> targets) implements PodAction {
         public KillContainers {
@@ -27,10 +28,10 @@ public sealed interface PodAction {
     }
 
     /**
-     * @param message what the {@code Killing} event says
-     * @param turn 0 for what ends first
+     * @param message the message of the {@code Killing} event
+     * @param order the termination order; 0 stops first
      */
-    record KillTarget(Container container, Duration grace, String message, int turn) {
+    record KillTarget(Container container, Duration grace, String message, int order) {
 
         KillTarget(Container container, Duration grace, String message) {
             this(container, grace, message, 0);
@@ -38,18 +39,18 @@ public sealed interface PodAction {
     }
 
     /**
-     * Pulls the image as its policy says, creates and starts a container.
+     * Pulls the image according to its policy, then creates and starts a container.
      *
-     * @param round how often all containers of the Pod have begun anew
+     * @param round how often all containers of the Pod were restarted together
      */
     record StartContainer(String container, int attempt, int round) implements PodAction {
-        /** Of a container that is made for the first time, or begins again by itself. */
+        /** Creates the action for a first start or an individual restart. */
         StartContainer(String container, int attempt) {
             this(container, attempt, 0);
         }
     }
 
-    /** Gives a running container the CPU and memory that the Pod says. */
+    /** Applies the CPU and memory from the Pod spec to a running container. */
     record ResizeContainer(Container container) implements PodAction {}
 
     record StopSandbox(String id) implements PodAction {}
@@ -58,9 +59,9 @@ public sealed interface PodAction {
 
     record RemoveSandbox(String id) implements PodAction {}
 
-    /** Deletes the Pod's directory with its volumes: the last trace of it on this node. */
+    /** Deletes the Pod's directory and volumes, the last of its state on this node. */
     record RemoveVolumes() implements PodAction {}
 
-    /** Deletes the Pod's object, for good, after its last status was written. */
+    /** Permanently deletes the Pod object after its final status was written. */
     record DeletePodObject() implements PodAction {}
 }

@@ -9,17 +9,21 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plans the next steps for one Pod. */
+/** Computes the next actions for one Pod. */
 public final class PodActionPlanner {
 
     private PodActionPlanner() {}
 
     public static PodPlan plan(PodSnapshot view) {
         return switch (view.lifetime()) {
-            case PodLifecycleState.Deleted(var grace) -> PodTerminationPlanner.ofDeleted(view, grace);
-            case PodLifecycleState.Terminal(var grace) -> PodPlan.of(PodTerminationPlanner.stopAll(view, grace));
-            case PodLifecycleState.DeadlineExceeded(var grace) -> PodPlan.of(PodTerminationPlanner.stopAll(view, grace));
-            case PodLifecycleState.Evicted(var why) -> PodPlan.of(PodTerminationPlanner.stopAll(view, why.grace()));
+            case PodLifecycleState.Deleted(var grace) ->
+                    PodTerminationPlanner.forDeletedPod(view, grace);
+            case PodLifecycleState.Terminal(var grace) ->
+                    PodPlan.of(PodTerminationPlanner.stopAll(view, grace));
+            case PodLifecycleState.DeadlineExceeded(var grace) ->
+                    PodPlan.of(PodTerminationPlanner.stopAll(view, grace));
+            case PodLifecycleState.Evicted(var why) ->
+                    PodPlan.of(PodTerminationPlanner.stopAll(view, why.grace()));
             case PodLifecycleState.Active runs -> running(view, runs);
         };
     }
@@ -29,58 +33,62 @@ public final class PodActionPlanner {
         if (latest != null && usable(latest, view)) {
             return inSandbox(view, latest, runs);
         }
-        return freshSandbox(view, latest, runs);
+        return planNewSandbox(view, latest, runs);
     }
 
-    /** A sandbox without an address cannot be joined by anybody. */
+    /** Containers cannot join a sandbox that has no IP address. */
     private static boolean usable(Sandbox sandbox, PodSnapshot view) {
-        return sandbox.running() && (PodAccessors.hostNetwork(view.pod()) || sandbox.ip() != null);
+        return sandbox.running()
+                && (PodAccessors.usesHostNetwork(view.pod()) || sandbox.ip() != null);
     }
 
-    private static PodPlan ended(PodSnapshot view) {
-        return PodPlan.of(PodTerminationPlanner.stopAll(view, PodAccessors.grace(view.pod())));
+    private static PodPlan planTermination(PodSnapshot view) {
+        return PodPlan.of(
+                PodTerminationPlanner.stopAll(view, PodAccessors.gracePeriod(view.pod())));
     }
 
-    private static PodPlan freshSandbox(
+    private static PodPlan planNewSandbox(
             PodSnapshot view, @Nullable Sandbox lost, PodLifecycleState.Active runs) {
         var containers = new ContainerActionPlanner(view, null);
         if (forbidsAnotherSandbox(view, lost) || !hasWork(view) || !containers.addAll()) {
-            return ended(view);
+            return planTermination(view);
         }
         var steps = new ArrayList<PodAction>();
         if (lost != null) {
             steps.add(new PodAction.AnnounceSandboxChange());
-            steps.addAll(PodTerminationPlanner.kill(view, PodAccessors.grace(view.pod())));
+            steps.addAll(PodTerminationPlanner.kill(view, PodAccessors.gracePeriod(view.pod())));
         }
         view.observed().sandboxes().forEach(old -> steps.add(new PodAction.StopSandbox(old.id())));
         steps.add(new PodAction.PrepareVolumes());
         steps.add(new PodAction.CreateSandbox(lost == null ? 0 : lost.attempt() + 1));
         steps.addAll(containers.steps());
-        return new PodPlan(steps, containers.held(), containers.again(runs.endsAt()));
+        return new PodPlan(steps, containers.backedOff(), containers.nextSyncTime(runs.endsAt()));
     }
 
-    /** Sidecars and init containers alone are no reason for a sandbox. */
+    /** Sidecars and init containers alone do not justify a new sandbox. */
     private static boolean hasWork(PodSnapshot view) {
-        return PodContainer.mains(view.pod()).stream()
+        return PodContainer.mainContainers(view.pod()).stream()
                 .anyMatch(main ->
-                        !(ContainerDecision.of(main, view, null) instanceof ContainerDecision.NoAction));
+                        !(ContainerDecision.of(main, view, null)
+                                instanceof ContainerDecision.NoAction));
     }
 
-    /** A Pod that never restarts does not start over in a new sandbox. */
+    /** A Pod with restart policy Never is not restarted in a new sandbox. */
     private static boolean forbidsAnotherSandbox(PodSnapshot view, @Nullable Sandbox lost) {
         return lost != null
                 && "Never".equals(view.pod().getSpec().getRestartPolicy())
                 && !view.observed().containers().isEmpty();
     }
 
-    private static PodPlan inSandbox(PodSnapshot view, Sandbox sandbox, PodLifecycleState.Active runs) {
-        var outdated = RestartAllRounds.end(view);
+    private static PodPlan inSandbox(
+            PodSnapshot view, Sandbox sandbox, PodLifecycleState.Active runs) {
+        var outdated = RestartAllRounds.killEarlierRounds(view);
         if (!outdated.isEmpty()) {
             return PodPlan.of(outdated);
         }
         var containers = new ContainerActionPlanner(view, sandbox.id());
         if (!containers.addAll()) {
-            return ended(view);
+            return planTermination(view);
         }
         containers.addEphemerals();
         var steps = new ArrayList<PodAction>(containers.steps());
@@ -88,12 +96,12 @@ public final class PodActionPlanner {
             steps.addFirst(new PodAction.PrepareVolumes());
         }
         steps.addAll(DeadContainerCleanup.of(view));
-        steps.addAll(containers.resizes()); // last, as the kernel may refuse them
-        return new PodPlan(steps, containers.held(), containers.again(runs.endsAt()));
+        steps.addAll(containers.resizes()); // last, because the kernel may reject them
+        return new PodPlan(steps, containers.backedOff(), containers.nextSyncTime(runs.endsAt()));
     }
 
-    /** Plans the removal of what is left of a deleted Pod. */
+    /** Plans the removal of a deleted Pod's remaining runtime state. */
     public static List<PodAction> planOrphan(ObservedPod observed) {
-        return PodTerminationPlanner.ofOrphan(observed);
+        return PodTerminationPlanner.forOrphan(observed);
     }
 }

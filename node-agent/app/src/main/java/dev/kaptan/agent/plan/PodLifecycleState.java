@@ -9,30 +9,32 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Whether a Pod may still run. */
+/** Whether a Pod may still run and, if not, why. */
 public sealed interface PodLifecycleState {
 
-    /** It may; if {@code endsAt} is not {@link Instant#MAX} then no longer than that. */
+    /** The Pod may run until {@code endsAt}, which is {@link Instant#MAX} if it has no deadline. */
     record Active(Instant endsAt) implements PodLifecycleState {}
 
-    /** It was deleted and must end within the grace period; then its object goes too. */
+    /**
+     * The Pod was deleted and must terminate within the grace period; its object is then removed.
+     */
     record Deleted(Duration grace) implements PodLifecycleState {}
 
-    /** It is Succeeded or Failed already, and nothing of it may run again. */
+    /** The Pod is already Succeeded or Failed, and none of its containers may run again. */
     record Terminal(Duration grace) implements PodLifecycleState {}
 
-    /** It outlived its {@code activeDeadlineSeconds}. */
+    /** The Pod exceeded its {@code activeDeadlineSeconds}. */
     record DeadlineExceeded(Duration grace) implements PodLifecycleState {}
 
-    /** The node had to get rid of it. */
+    /** The node evicted the Pod. */
     record Evicted(PodEviction why) implements PodLifecycleState {}
 
     static PodLifecycleState of(Pod pod, @Nullable PodEviction eviction, Instant now) {
-        var grace = PodAccessors.grace(pod);
-        if (PodAccessors.deleted(pod)) {
+        var grace = PodAccessors.gracePeriod(pod);
+        if (PodAccessors.isDeleted(pod)) {
             return new Deleted(grace);
         }
-        if (PodAccessors.terminal(pod)) {
+        if (PodAccessors.isTerminal(pod)) {
             return new Terminal(grace);
         }
         if (eviction != null) {

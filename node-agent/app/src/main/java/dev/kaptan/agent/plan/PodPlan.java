@@ -4,21 +4,21 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What to do for a Pod now.
+ * The actions to take for a Pod now.
  *
- * @param held containers that wait for their back-off to pass
- * @param again when to plan again if nothing changes before; {@link Instant#MAX} for never
+ * @param backedOff containers that are waiting for their backoff to expire
+ * @param nextSync when to sync again if nothing changes earlier; {@link Instant#MAX} for never
  */
-public record PodPlan(List<PodAction> steps, List<BackedOffContainer> held, Instant again) {
+public record PodPlan(List<PodAction> steps, List<BackedOffContainer> backedOff, Instant nextSync) {
 
-    /** A container that would be started, were it not for its back-off. */
+    /** A container whose start is delayed by its backoff. */
     public record BackedOffContainer(String container, RestartBackoff backOff, Instant until) {}
 
-    public static final PodPlan NOTHING = new PodPlan(List.of(), List.of(), Instant.MAX);
+    public static final PodPlan EMPTY = new PodPlan(List.of(), List.of(), Instant.MAX);
 
     public PodPlan {
         steps = List.copyOf(steps);
-        held = List.copyOf(held);
+        backedOff = List.copyOf(backedOff);
     }
 
     static PodPlan of(List<PodAction> steps) {

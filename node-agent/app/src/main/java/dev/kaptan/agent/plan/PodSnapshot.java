@@ -10,13 +10,13 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * Everything that decides what happens to a Pod, at one moment.
+ * A snapshot of all inputs for planning a Pod's actions.
  *
- * @param backOffs crash back-off by container name
- * @param failures containers that could not be started at the last try, by name
- * @param health probe results by container id
- * @param resizing how far a change of the Pod's size is
- * @param eviction why the Pod must leave the node; null if it may stay
+ * @param backOffs crash backoff by container name
+ * @param failures containers whose last start attempt failed, by name
+ * @param health probe results by container ID
+ * @param resizing the progress of an in-place resize
+ * @param eviction why the Pod is being evicted, or null
  */
 public record PodSnapshot(
         Pod pod,
@@ -38,27 +38,34 @@ public record PodSnapshot(
         return PodLifecycleState.of(pod, eviction, now);
     }
 
-    /** The round in which containers begin now: 0 until all of them have begun anew. */
+    /**
+     * Returns the round in which containers now start: 0 until the first restart of all containers.
+     */
     int round() {
         return RestartAllRounds.current(this);
     }
 
-    /** Whether a container ran in an earlier round, and begins anew together with all others. */
-    public boolean beginsAnew(@Nullable Container latest) {
+    /**
+     * Returns whether a container ran in an earlier round and restarts together with all others.
+     */
+    public boolean restartsWithAll(@Nullable Container latest) {
         return latest != null
                 && lifetime() instanceof PodLifecycleState.Active
-                && RestartAllRounds.isOver(this, latest);
+                && RestartAllRounds.isFromEarlierRound(this, latest);
     }
 
-    /** Whether all containers end now, to begin anew. */
+    /** Returns whether all containers are now being stopped for a restart. */
     public boolean restartsAll() {
-        return lifetime() instanceof PodLifecycleState.Active && RestartAllRounds.isAhead(this);
+        return lifetime() instanceof PodLifecycleState.Active
+                && RestartAllRounds.isRoundPending(this);
     }
 
-    /** The newest run of a container, or null if that was not in this sandbox and round. */
+    /**
+     * Returns the newest instance of a container, or null if that is not in this sandbox and round.
+     */
     @Nullable Container latest(String name, @Nullable String sandbox) {
         var latest = observed.latest(name, sandbox);
-        return beginsAnew(latest) ? null : latest;
+        return restartsWithAll(latest) ? null : latest;
     }
 
     public ProbeResults health(@Nullable Container container) {

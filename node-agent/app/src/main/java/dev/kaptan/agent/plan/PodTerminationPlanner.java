@@ -11,20 +11,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plans the end of a Pod: first its containers, then its sandbox. */
+/** Plans the termination of a Pod: first its containers, then its sandbox. */
 final class PodTerminationPlanner {
     private static final Duration ORPHAN_GRACE = Duration.ofSeconds(30);
 
     private PodTerminationPlanner() {}
 
-    /** Everything ends; the object goes once nothing of the Pod runs. */
-    static PodPlan ofDeleted(PodSnapshot view, Duration grace) {
+    /** Stops everything, then deletes the Pod object. */
+    static PodPlan forDeletedPod(PodSnapshot view, Duration grace) {
         var steps = new ArrayList<>(stopAll(view, grace));
         steps.add(new PodAction.DeletePodObject());
         return PodPlan.of(steps);
     }
 
-    /** Nothing may run any more; what ended stays, for its logs. */
+    /** Stops everything that is running; exited containers are kept for their logs. */
     static List<PodAction> stopAll(PodSnapshot view, Duration grace) {
         var steps = new ArrayList<>(kill(view, grace));
         view.observed().sandboxes().stream()
@@ -34,10 +34,10 @@ final class PodTerminationPlanner {
         return steps;
     }
 
-    /** Main containers end first, then the sidecars in reverse order. */
+    /** Main containers stop first, then the sidecars in reverse order. */
     static List<PodAction> kill(PodSnapshot view, Duration grace) {
         var sidecars =
-                PodContainer.inits(view.pod()).stream()
+                PodContainer.initContainers(view.pod()).stream()
                         .filter(init -> init.role() == ContainerRole.SIDECAR)
                         .map(PodContainer::name)
                         .toList()
@@ -55,7 +55,7 @@ final class PodTerminationPlanner {
         return "Stopping container " + container.name();
     }
 
-    static List<PodAction> ofOrphan(ObservedPod observed) {
+    static List<PodAction> forOrphan(ObservedPod observed) {
         var steps = new ArrayList<PodAction>();
         var targets =
                 observed.running().stream()
@@ -66,14 +66,15 @@ final class PodTerminationPlanner {
         }
         observed.sandboxes().forEach(sandbox -> steps.add(new PodAction.StopSandbox(sandbox.id())));
         observed.containers().forEach(c -> steps.add(new PodAction.RemoveContainer(c.id())));
-        observed.sandboxes().forEach(sandbox -> steps.add(new PodAction.RemoveSandbox(sandbox.id())));
+        observed.sandboxes()
+                .forEach(sandbox -> steps.add(new PodAction.RemoveSandbox(sandbox.id())));
         steps.add(new PodAction.RemoveVolumes());
         return steps;
     }
 
-    /** The grace period that the Pod had when its container was made. */
+    /** Returns the grace period that the Pod had when the container was created. */
     private static Duration orphanGrace(Container container) {
         var seconds = container.labels().get(ContainerLabels.GRACE_SECONDS);
-        return seconds == null ? ORPHAN_GRACE : PodAccessors.grace(Long.parseLong(seconds));
+        return seconds == null ? ORPHAN_GRACE : PodAccessors.gracePeriod(Long.parseLong(seconds));
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.plan;
 
-/** What the probes of one running container found so far. */
+/** The current probe results of one running container. */
 public record ProbeResults(ProbeResult startup, ProbeResult liveness, ProbeResult readiness) {
 
     public enum ProbeResult {
@@ -9,19 +9,19 @@ public record ProbeResults(ProbeResult startup, ProbeResult liveness, ProbeResul
         FAILURE
     }
 
-    /** Nothing probed yet: alive until proven otherwise, not started and not ready. */
+    /** The initial state: assumed alive, not started and not ready. */
     public static final ProbeResults UNPROBED =
             new ProbeResults(ProbeResult.UNKNOWN, ProbeResult.UNKNOWN, ProbeResult.UNKNOWN);
 
-    public ProbeResults withStartup(ProbeResult verdict) {
-        return new ProbeResults(verdict, liveness, readiness);
+    public ProbeResults withStartup(ProbeResult probeResult) {
+        return new ProbeResults(probeResult, liveness, readiness);
     }
 
-    public ProbeResults withLiveness(ProbeResult verdict) {
-        return new ProbeResults(startup, verdict, readiness);
+    public ProbeResults withLiveness(ProbeResult probeResult) {
+        return new ProbeResults(startup, probeResult, readiness);
     }
 
-    public ProbeResults withReadiness(ProbeResult verdict) {
-        return new ProbeResults(startup, liveness, verdict);
+    public ProbeResults withReadiness(ProbeResult probeResult) {
+        return new ProbeResults(startup, liveness, probeResult);
     }
 }

@@ -8,17 +8,18 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 
 /**
- * How far a Pod's change of size is (KEP-1287).
+ * The progress of a Pod's in-place resize (KEP-1287).
  *
- * @param sizes what containers have now, by id; those without one have what the Pod says
- * @param refusal why the node does not give the Pod what it asks for: {@code Deferred} or {@code
- *     Infeasible}; null if it does
- * @param message says more about the refusal
+ * @param sizes the current resources of containers by ID; containers without an entry match the Pod
+ *     spec
+ * @param pendingReason why the node does not allocate the requested resources: {@code Deferred} or
+ *     {@code Infeasible}; null if it does
+ * @param message details of that reason
  * @param error why a container could not be resized; null if none failed
  */
 public record ResizeState(
         Map<String, ResizableResources> sizes,
-        @Nullable String refusal,
+        @Nullable String pendingReason,
         @Nullable String message,
         @Nullable String error) {
 
@@ -28,16 +29,16 @@ public record ResizeState(
         sizes = Map.copyOf(sizes);
     }
 
-    /** Whether a running container has not got its size yet. */
-    public static boolean underWay(PodSnapshot view) {
+    /** Returns whether a running container has not been resized yet. */
+    public static boolean isInProgress(PodSnapshot view) {
         return PodContainer.all(view.pod()).stream()
-                .anyMatch(wanted -> {
-                    var latest = view.observed().latest(wanted.name());
+                .anyMatch(desired -> {
+                    var latest = view.observed().latest(desired.name());
                     var size = latest == null ? null : view.resizing().sizes().get(latest.id());
                     return ObservedPod.isRunning(latest)
                             && size != null
-                            && wanted.role() != PodContainer.ContainerRole.INIT
-                            && !size.same(ResizableResources.of(wanted));
+                            && desired.role() != PodContainer.ContainerRole.INIT
+                            && !size.isEquivalentTo(ResizableResources.of(desired));
                 });
     }
 }

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Counts how often all containers of a Pod have begun together. A container that ends as a rule
- * with the action {@code RestartAllContainers} says begins the next round (KEP-5532). Each
- * container carries the number of its round, so that an agent that restarts midway goes on.
+ * Counts how often all containers of a Pod were restarted together. A container exit that matches a
+ * {@code RestartAllContainers} rule starts the next round (KEP-5532). Each container is labeled
+ * with its round, so a restarted agent can resume.
  */
 final class RestartAllRounds {
     private RestartAllRounds() {}
@@ -22,21 +22,21 @@ final class RestartAllRounds {
         return Integer.parseInt(container.labels().getOrDefault(ContainerLabels.ROUND, "0"));
     }
 
-    /** The round that containers begin in now. */
+    /** Returns the round in which containers now start. */
     static int current(PodSnapshot view) {
         if (PodContainer.all(view.pod()).stream().noneMatch(PodContainer::mayRestartAll)) {
             return 0;
         }
         int newest = newest(view);
-        return beginners(view, newest).findAny().isPresent() ? newest + 1 : newest;
+        return triggeringContainers(view, newest).findAny().isPresent() ? newest + 1 : newest;
     }
 
     private static int newest(PodSnapshot view) {
         return view.observed().containers().stream().mapToInt(RestartAllRounds::of).max().orElse(0);
     }
 
-    /** Containers whose end in that round began the next one. */
-    private static Stream<Container> beginners(PodSnapshot view, int round) {
+    /** Returns the containers whose exit in the given round triggered the next one. */
+    private static Stream<Container> triggeringContainers(PodSnapshot view, int round) {
         return view.observed().containers().stream()
                 .filter(container -> of(container) == round)
                 .filter(container -> {
@@ -46,42 +46,46 @@ final class RestartAllRounds {
                 });
     }
 
-    static boolean isOver(PodSnapshot view, Container container) {
+    static boolean isFromEarlierRound(PodSnapshot view, Container container) {
         return of(container) < current(view);
     }
 
-    /** Whether nothing of the current round was made yet. */
-    static boolean isAhead(PodSnapshot view) {
+    /** Returns whether no container of the current round has been created yet. */
+    static boolean isRoundPending(PodSnapshot view) {
         return newest(view) < current(view);
     }
 
-    /** Ends what still runs of earlier rounds: at once and without hooks, as upstream. */
-    static List<PodAction> end(PodSnapshot view) {
+    /**
+     * Kills running containers of earlier rounds immediately and without hooks, as upstream does.
+     */
+    static List<PodAction> killEarlierRounds(PodSnapshot view) {
         var targets =
                 view.observed().running().stream()
-                        .filter(container -> isOver(view, container))
-                        .map(container -> new PodAction.KillTarget(container, Duration.ZERO, "killing"))
+                        .filter(container -> isFromEarlierRound(view, container))
+                        .map(container ->
+                                new PodAction.KillTarget(container, Duration.ZERO, "killing"))
                         .toList();
         return targets.isEmpty() ? List.of() : List.of(new PodAction.KillContainers(targets));
     }
 
     /**
-     * What the next round waits for; null if it may begin. A container that begins one after the
-     * other waits as if it crashed, which upstream does not ask of it.
+     * Returns the backoff that the next round waits for, or null if it may start. Unlike upstream,
+     * a container that triggers repeated rounds backs off as if it had crashed.
      */
-    static ContainerDecision.@Nullable InBackoff hold(PodSnapshot view) {
-        if (!isAhead(view)) {
+    static ContainerDecision.@Nullable InBackoff backoff(PodSnapshot view) {
+        if (!isRoundPending(view)) {
             return null;
         }
-        return beginners(view, newest(view))
-                .map(container -> hold(view, container))
+        return triggeringContainers(view, newest(view))
+                .map(container -> backoff(view, container))
                 .filter(wait -> wait != null)
                 .findFirst()
                 .orElse(null);
     }
 
-    private static ContainerDecision.@Nullable InBackoff hold(PodSnapshot view, Container beginner) {
-        var exit = ObservedPod.exit(beginner);
-        return exit == null ? null : ContainerDecision.backOff(beginner.name(), exit, view);
+    private static ContainerDecision.@Nullable InBackoff backoff(
+            PodSnapshot view, Container trigger) {
+        var exit = ObservedPod.exit(trigger);
+        return exit == null ? null : ContainerDecision.backOff(trigger.name(), exit, view);
     }
 }

@@ -6,33 +6,36 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The wait before something that failed is tried again: 10 s, doubled up to 5 min, forgotten when
- * nothing failed for 10 min (upstream's {@code flowcontrol.Backoff} with the kubelet's figures).
+ * The delay before a failed operation is retried: 10 s, doubling up to 5 min, and reset after 10
+ * min without failure (upstream's {@code flowcontrol.Backoff} with the kubelet's values).
  *
- * @param delay what the next failure must wait
- * @param since when it was last raised
+ * @param delay the delay after the next failure
+ * @param since when the delay was last increased
  */
 public record RestartBackoff(Duration delay, Instant since) {
 
-    public static final Duration FIRST = Duration.ofSeconds(10);
-    public static final Duration LONGEST = Duration.ofMinutes(5);
-    private static final Duration FORGOTTEN_AFTER = LONGEST.multipliedBy(2);
+    public static final Duration INITIAL_DELAY = Duration.ofSeconds(10);
+    public static final Duration MAX_DELAY = Duration.ofMinutes(5);
+    private static final Duration RESET_AFTER = MAX_DELAY.multipliedBy(2);
 
-    /** The state after one more try, which followed a failure at {@code failedAt}. */
-    public static RestartBackoff raise(@Nullable RestartBackoff previous, Instant failedAt, Instant now) {
+    /** Returns the state after another attempt that followed a failure at {@code failedAt}. */
+    public static RestartBackoff next(
+            @Nullable RestartBackoff previous, Instant failedAt, Instant now) {
         if (previous == null || previous.expired(failedAt)) {
-            return new RestartBackoff(FIRST, now);
+            return new RestartBackoff(INITIAL_DELAY, now);
         }
         var doubled = previous.delay.multipliedBy(2);
-        return new RestartBackoff(doubled.compareTo(LONGEST) > 0 ? LONGEST : doubled, now);
+        return new RestartBackoff(doubled.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : doubled, now);
     }
 
-    /** Until when a failure at {@code failedAt} waits; in the past if it need not. */
+    /**
+     * Returns when a failure at {@code failedAt} may be retried; in the past if no wait is needed.
+     */
     public Instant until(Instant failedAt) {
         return expired(failedAt) ? failedAt : failedAt.plus(delay);
     }
 
     private boolean expired(Instant failedAt) {
-        return Duration.between(since, failedAt).compareTo(FORGOTTEN_AFTER) > 0;
+        return Duration.between(since, failedAt).compareTo(RESET_AFTER) > 0;
     }
 }

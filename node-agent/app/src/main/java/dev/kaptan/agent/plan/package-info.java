@@ -1,6 +1,6 @@
 /**
- * Decides what must be done next for a Pod, from its specification and from what the runtime has of
- * it. Pure: it never calls the runtime, the API or a clock.
+ * Computes the next actions for a Pod from its spec and its runtime state. It never calls the
+ * runtime, the API server or a clock.
  */
 @NullMarked
 package dev.kaptan.agent.plan;

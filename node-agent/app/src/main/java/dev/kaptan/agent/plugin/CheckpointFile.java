@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Files in which the agent notes what it asks drivers for. */
+/** Writes and deletes the files in which the agent records its driver requests. */
 public final class CheckpointFile {
-    private static final String UNFINISHED = ".new";
+    private static final String TEMP_SUFFIX = ".new";
 
     private CheckpointFile() {}
 
-    /** Replaces a file as a whole, and for good: a power cut may follow. */
+    /** Replaces a file atomically and durably, so that it survives a power failure. */
     public static void write(Path file, String text) throws IOException {
         Files.createDirectories(file.resolveSibling(""));
-        var fresh = unfinished(file);
+        var fresh = tempFile(file);
         Files.writeString(
                 fresh,
                 text,
@@ -26,13 +26,13 @@ public final class CheckpointFile {
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Removes it with what a crash may have left beside it. */
+    /** Deletes the file and any temporary file that a crash left next to it. */
     public static void delete(Path file) throws IOException {
-        Files.deleteIfExists(unfinished(file));
+        Files.deleteIfExists(tempFile(file));
         Files.deleteIfExists(file);
     }
 
-    private static Path unfinished(Path file) {
-        return file.resolveSibling(file.getFileName() + UNFINISHED);
+    private static Path tempFile(Path file) {
+        return file.resolveSibling(file.getFileName() + TEMP_SUFFIX);
     }
 }

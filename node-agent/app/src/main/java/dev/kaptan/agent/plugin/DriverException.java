@@ -6,7 +6,10 @@ import io.grpc.Status;
 
 import java.io.IOException;
 
-/** A driver refused something, or did not answer. The message is for the owner of the Pod. */
+/**
+ * Thrown when a driver returns an error or does not respond. The message is shown to the Pod's
+ * owner.
+ */
 public final class DriverException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -18,10 +21,10 @@ public final class DriverException extends IOException {
     }
 
     public static DriverException of(Status status) {
-        return new DriverException(status.getCode(), GrpcErrorFormatter.text(status));
+        return new DriverException(status.getCode(), GrpcErrorFormatter.format(status));
     }
 
-    /** What stands in the way without having been said by a driver. */
+    /** Creates an exception for an error that did not come from a driver. */
     public static DriverException of(String message) {
         return new DriverException(Status.Code.UNKNOWN, message);
     }

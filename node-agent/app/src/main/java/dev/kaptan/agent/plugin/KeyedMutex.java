@@ -5,35 +5,36 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets drivers do one thing at a time to each volume or claim, as their specifications ask. Pods of
- * others never wait.
+ * Serializes driver operations per volume or claim, as the CSI and DRA specifications require.
+ * Operations on different keys never block each other.
  */
 public final class KeyedMutex {
 
     private static final class RefCountedLock {
         final ReentrantLock lock = new ReentrantLock();
-        int takers;
+        int references;
     }
 
     public interface LockedOperation {
         void run() throws IOException;
     }
 
-    private final ConcurrentHashMap<String, RefCountedLock> turns = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, RefCountedLock> locks = new ConcurrentHashMap<>();
 
-    public void take(String name, LockedOperation work) throws IOException {
-        var turn = turns.compute(name, (key, old) -> entered(old == null ? new RefCountedLock() : old));
-        turn.lock.lock();
+    public void withLock(String name, LockedOperation lockedOperation) throws IOException {
+        var entry =
+                locks.compute(name, (key, old) -> retain(old == null ? new RefCountedLock() : old));
+        entry.lock.lock();
         try {
-            work.run();
+            lockedOperation.run();
         } finally {
-            turn.lock.unlock();
-            turns.computeIfPresent(name, (key, left) -> --left.takers == 0 ? null : left);
+            entry.lock.unlock();
+            locks.computeIfPresent(name, (key, left) -> --left.references == 0 ? null : left);
         }
     }
 
-    private static RefCountedLock entered(RefCountedLock turn) {
-        turn.takers++;
-        return turn;
+    private static RefCountedLock retain(RefCountedLock entry) {
+        entry.references++;
+        return entry;
     }
 }

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a plug-in says of itself.
+ * The registration information of a plugin.
  *
- * @param name of its driver
- * @param endpoint the socket of its service on this host
- * @param versions of the service, or the services themselves, as its type has it
+ * @param name the driver name
+ * @param endpoint the host path of its service socket
+ * @param versions the supported versions or service names, depending on the plugin type
  */
 public record PluginDescriptor(String name, Path endpoint, List<String> versions) {
     public PluginDescriptor {

@@ -2,24 +2,24 @@ package dev.kaptan.agent.plugin;
 
 import java.io.IOException;
 
-/** Takes in the plug-ins of one type. */
+/** Registers the plugins of one type. */
 public interface PluginHandler {
 
-    /** As plug-ins name it, for example {@code CSIPlugin}. */
+    /** Returns the plugin type, for example {@code CSIPlugin}. */
     String type();
 
     /**
-     * Takes a plug-in in, which hears of it afterwards.
+     * Registers a plugin; the plugin is notified afterwards.
      *
-     * @throws IOException saying why it is none for this node
-     * @throws RuntimeException where the API refuses what it says
+     * @throws IOException if the plugin is not valid for this node
+     * @throws RuntimeException if the API server rejects its information
      */
-    PluginRegistration register(PluginDescriptor announced) throws IOException;
+    PluginRegistration register(PluginDescriptor descriptor) throws IOException;
 
-    /** A plug-in that was taken in. */
+    /** The handle of a registered plugin. */
     interface PluginRegistration {
 
-        /** Forgets the plug-in, which is gone. Called again until it does not fail. */
-        void forget() throws IOException;
+        /** Deregisters the plugin after it has disappeared. Retried until it succeeds. */
+        void deregister() throws IOException;
     }
 }

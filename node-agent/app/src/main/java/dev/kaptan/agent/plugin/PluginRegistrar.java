@@ -18,40 +18,47 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Takes one plug-in in: asks what it is, hands it to its type's handler, and tells it. */
+/**
+ * Registers one plugin: calls GetInfo, passes the result to the handler for its type, and notifies
+ * the plugin.
+ */
 final class PluginRegistrar {
     private static final Logger LOG = LoggerFactory.getLogger(PluginRegistrar.class);
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
     private final PluginSocketClient sockets;
-    private final UnaryOperator<Path> onHost;
+    private final UnaryOperator<Path> toHostPath;
     private final List<PluginHandler> handlers;
 
     /**
-     * @param onHost where a path lies on the host that a plug-in names
+     * @param toHostPath translates a plugin's path to the host path
      */
-    PluginRegistrar(PluginSocketClient sockets, UnaryOperator<Path> onHost, List<PluginHandler> handlers) {
+    PluginRegistrar(
+            PluginSocketClient sockets,
+            UnaryOperator<Path> toHostPath,
+            List<PluginHandler> handlers) {
         this.sockets = sockets;
-        this.onHost = onHost;
+        this.toHostPath = toHostPath;
         this.handlers = List.copyOf(handlers);
     }
 
     /**
-     * Registers the driver that a plug-in speaks for.
+     * Registers the driver behind a plugin socket.
      *
-     * @throws IOException where a socket does not answer or the plug-in is none for this node
-     * @throws RuntimeException where the API refuses what the driver says
+     * @throws IOException if a socket does not respond or the plugin is not valid for this node
+     * @throws RuntimeException if the API server rejects the driver's information
      */
-    PluginRegistration register(RegistrationSocket plugin) throws IOException {
-        var info = ask(plugin, stub -> stub.getInfo(InfoRequest.getDefaultInstance()));
+    PluginRegistration register(RegistrationSocket registrationSocket) throws IOException {
+        var info =
+                invoke(registrationSocket, stub -> stub.getInfo(InfoRequest.getDefaultInstance()));
         try {
-            var registered = handler(info.getType()).register(announced(plugin, info));
-            tell(plugin, "");
+            var registered = handler(info.getType()).register(describe(registrationSocket, info));
+            notifyStatus(registrationSocket, "");
             LOG.info("{} {} is registered", info.getType(), info.getName());
             return registered;
-        } catch (IOException | RuntimeException refused) {
-            tell(plugin, FailureMessage.of(refused));
-            throw refused;
+        } catch (IOException | RuntimeException rejected) {
+            notifyStatus(registrationSocket, FailureMessage.of(rejected));
+            throw rejected;
         }
     }
 
@@ -64,31 +71,36 @@ final class PluginRegistrar {
         throw DriverException.of("no handler registered for plugin type: " + type);
     }
 
-    private PluginDescriptor announced(RegistrationSocket plugin, PluginInfo info) {
+    private PluginDescriptor describe(RegistrationSocket registrationSocket, PluginInfo info) {
         var endpoint =
                 info.getEndpoint().isEmpty()
-                        ? plugin.socket()
-                        : onHost.apply(Path.of(info.getEndpoint()));
+                        ? registrationSocket.socket()
+                        : toHostPath.apply(Path.of(info.getEndpoint()));
         return new PluginDescriptor(info.getName(), endpoint, info.getSupportedVersionsList());
     }
 
-    private <T> T ask(RegistrationSocket plugin, Function<RegistrationBlockingStub, T> call)
+    private <T> T invoke(
+            RegistrationSocket registrationSocket, Function<RegistrationBlockingStub, T> call)
             throws IOException {
         return sockets.call(
-                plugin.socket(), ANSWER_WITHIN, RegistrationGrpc::newBlockingStub, call);
+                registrationSocket.socket(), CALL_TIMEOUT, RegistrationGrpc::newBlockingStub, call);
     }
 
-    /** A registrar that does not listen any more starts anew, with a new socket. */
-    private void tell(RegistrationSocket plugin, String error) {
+    /** A registrar that is no longer listening restarts with a new socket. */
+    private void notifyStatus(RegistrationSocket registrationSocket, String error) {
         var status =
                 RegistrationStatus.newBuilder()
                         .setPluginRegistered(error.isEmpty())
                         .setError(error)
                         .build();
         try {
-            var heard = ask(plugin, stub -> stub.notifyRegistrationStatus(status));
-        } catch (IOException deaf) {
-            LOG.debug("{} did not hear of its registration: {}", plugin, deaf.getMessage());
+            var response =
+                    invoke(registrationSocket, stub -> stub.notifyRegistrationStatus(status));
+        } catch (IOException unreachable) {
+            LOG.debug(
+                    "{} did not hear of its registration: {}",
+                    registrationSocket,
+                    unreachable.getMessage());
         }
     }
 }

@@ -23,29 +23,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Calls services behind unix sockets. Each call has a connection of its own: plug-ins go and come
- * back at any time.
+ * Calls gRPC services on Unix sockets. Each call uses its own connection, because plugins can
+ * restart at any time.
  */
 public final class PluginSocketClient implements AutoCloseable {
 
-    /** The kernel takes no longer path of a socket (sockaddr_un). */
-    private static final int LONGEST = 107;
+    /** The kernel's limit on the length of a socket path (sockaddr_un). */
+    private static final int MAX_SOCKET_PATH_LENGTH = 107;
 
     private @Nullable EventLoopGroup loop;
 
     /**
-     * @param within how long the answer may take
-     * @throws DriverException in the words of whatever refused or did not answer
+     * @param timeout the timeout for the response
+     * @throws DriverException with the error message if the call fails or times out
      */
     public <S extends AbstractStub<S>, T> T call(
-            Path socket, Duration within, Function<Channel, S> service, Function<S, T> call)
+            Path socket, Duration timeout, Function<Channel, S> service, Function<S, T> call)
             throws IOException {
         var link = isTooLong(socket) ? link(socket) : null;
         var channel = channel(link == null ? socket : link);
         try {
             return call.apply(
                     service.apply(channel)
-                            .withDeadlineAfter(within.toMillis(), TimeUnit.MILLISECONDS));
+                            .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException e) {
             throw DriverException.of(e.getStatus());
         } finally {
@@ -55,7 +55,7 @@ public final class PluginSocketClient implements AutoCloseable {
     }
 
     private static boolean isTooLong(Path socket) {
-        return socket.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST;
+        return socket.toString().getBytes(StandardCharsets.UTF_8).length > MAX_SOCKET_PATH_LENGTH;
     }
 
     private static Path link(Path socket) throws IOException {
@@ -74,13 +74,15 @@ public final class PluginSocketClient implements AutoCloseable {
         return NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
                 .eventLoopGroup(loop())
                 .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
-                .withOption(ChannelOption.SO_KEEPALIVE, null) // gRPC's, for TCP alone
-                .overrideAuthority("localhost") // Go's servers refuse a path
+                .withOption(
+                        ChannelOption.SO_KEEPALIVE,
+                        null) // gRPC's default, which applies only to TCP
+                .overrideAuthority("localhost") // Go servers reject a path as the authority
                 .usePlaintext()
                 .build();
     }
 
-    /** Most nodes never have a driver. */
+    /** Created lazily, because most nodes never have a driver. */
     private synchronized EventLoopGroup loop() {
         if (loop == null) {
             loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());

@@ -23,55 +23,55 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Follows the sockets in {@code plugins_registry}: a new one registers, one that is gone is
- * forgotten. Each plug-in has a thread of its own while it registers, so that one that hangs holds
- * up no other.
+ * Watches the sockets in {@code plugins_registry}: registers new ones and deregisters removed ones.
+ * Each registration runs on its own thread, so a hanging plugin does not block others.
  */
 public final class PluginWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(PluginWatcher.class);
     private static final Backoff RETRY =
             Backoff.exponential(Duration.ofMillis(500), Duration.ofMinutes(2));
 
-    /** Some registrars have a folder of their own there. */
+    /** Some registrars use a subdirectory. */
     private static final int DEPTH = 2;
 
     private final Path registry;
     private final PluginRegistrar registrar;
     private final ExecutorService threads;
-    private final Runnable onNews;
+    private final Runnable onRegistered;
     private final Set<RegistrationSocket> known = ConcurrentHashMap.newKeySet();
-    private final Map<RegistrationSocket, PluginRegistration> registered = new ConcurrentHashMap<>();
+    private final Map<RegistrationSocket, PluginRegistration> registered =
+            new ConcurrentHashMap<>();
 
     /**
      * @param registry the directory with the sockets
-     * @param onHost where a path lies on the host that a plug-in names
-     * @param onNews called when a plug-in has registered, for which Pods may be waiting
+     * @param toHostPath translates a plugin's path to the host path
+     * @param onRegistered called after a plugin has registered, because Pods may be waiting for it
      */
     public PluginWatcher(
             Path registry,
-            UnaryOperator<Path> onHost,
+            UnaryOperator<Path> toHostPath,
             PluginSocketClient sockets,
             List<PluginHandler> handlers,
             ExecutorService threads,
-            Runnable onNews) {
+            Runnable onRegistered) {
         this.registry = registry;
-        this.registrar = new PluginRegistrar(sockets, onHost, handlers);
+        this.registrar = new PluginRegistrar(sockets, toHostPath, handlers);
         this.threads = threads;
-        this.onNews = onNews;
+        this.onRegistered = onRegistered;
     }
 
-    /** To be called every few seconds. Takes no longer than reading a directory. */
-    public void look() {
+    /** Scans the directory without waiting for plugins. Must be called every few seconds. */
+    public void scan() {
         var present = present();
-        for (var plugin : known) {
-            if (!present.contains(plugin)) {
-                known.remove(plugin);
-                threads.execute(() -> forget(plugin));
+        for (var registrationSocket : known) {
+            if (!present.contains(registrationSocket)) {
+                known.remove(registrationSocket);
+                threads.execute(() -> deregister(registrationSocket));
             }
         }
-        for (var plugin : present) {
-            if (known.add(plugin)) {
-                threads.execute(() -> register(plugin));
+        for (var registrationSocket : present) {
+            if (known.add(registrationSocket)) {
+                threads.execute(() -> register(registrationSocket));
             }
         }
     }
@@ -82,7 +82,7 @@ public final class PluginWatcher {
                     .flatMap(path -> plugin(path).stream())
                     .collect(Collectors.toSet());
         } catch (IOException | UncheckedIOException unreadable) {
-            LOG.debug("no look at plug-ins: {}", unreadable.getMessage());
+            LOG.debug("Failed to scan for plugins: {}", unreadable.getMessage());
             return Set.copyOf(known);
         }
     }
@@ -95,24 +95,27 @@ public final class PluginWatcher {
         }
     }
 
-    private void register(RegistrationSocket plugin) {
+    private void register(RegistrationSocket registrationSocket) {
         retry(
-                () -> known.contains(plugin),
-                plugin.socket() + " could not be registered: {}",
+                () -> known.contains(registrationSocket),
+                registrationSocket.socket() + " could not be registered: {}",
                 () -> {
-                    registered.put(plugin, registrar.register(plugin));
-                    onNews.run();
+                    registered.put(registrationSocket, registrar.register(registrationSocket));
+                    onRegistered.run();
                 });
-        if (!known.contains(plugin)) { // it went meanwhile
-            forget(plugin);
+        if (!known.contains(registrationSocket)) { // the socket was removed in the meantime
+            deregister(registrationSocket);
         }
     }
 
-    private void forget(RegistrationSocket plugin) {
-        var gone = registered.remove(plugin);
+    private void deregister(RegistrationSocket registrationSocket) {
+        var gone = registered.remove(registrationSocket);
         if (gone != null) {
-            LOG.info("the plug-in at {} is gone", plugin.socket());
-            retry(() -> true, plugin.socket() + " is not forgotten yet: {}", gone::forget);
+            LOG.info("The plugin socket {} was removed", registrationSocket.socket());
+            retry(
+                    () -> true,
+                    registrationSocket.socket() + " could not be deregistered: {}",
+                    gone::deregister);
         }
     }
 
@@ -120,19 +123,19 @@ public final class PluginWatcher {
         void run() throws IOException;
     }
 
-    /** The first failure is news, all others are not. */
-    private static void retry(BooleanSupplier wanted, String failed, Attempt work) {
+    /** Logs the first failure as a warning and later ones at debug level. */
+    private static void retry(BooleanSupplier shouldRetry, String failed, Attempt attempt) {
         try {
-            for (int tries = 0; wanted.getAsBoolean(); tries++) {
+            for (int tries = 0; shouldRetry.getAsBoolean(); tries++) {
                 try {
-                    work.run();
+                    attempt.run();
                     return;
-                } catch (IOException | RuntimeException refused) {
+                } catch (IOException | RuntimeException rejected) {
                     if (Thread.currentThread().isInterrupted()) {
-                        return; // the agent stops
+                        return; // the agent is stopping
                     }
                     LOG.atLevel(tries == 0 ? Level.WARN : Level.DEBUG)
-                            .log(failed, FailureMessage.of(refused));
+                            .log(failed, FailureMessage.of(rejected));
                     Thread.sleep(RETRY.after(tries));
                 }
             }

@@ -10,12 +10,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 
 /**
- * A socket by which something registers. One that was made anew is another plug-in: its server
- * started again and wants to hear of its registration.
+ * A plugin's registration socket. A recreated socket counts as a new plugin, because its server has
+ * restarted and expects a new registration.
  *
- * @param file the file system's name of the socket, which may be given again
+ * @param fileKey the file system's key for the socket, which may be reused
  */
-record RegistrationSocket(Path socket, @Nullable Object file, FileTime made) {
+record RegistrationSocket(Path socket, @Nullable Object fileKey, FileTime modified) {
 
     static RegistrationSocket at(Path socket) throws IOException {
         var attributes =

@@ -1,6 +1,6 @@
 /**
- * Finds plug-ins of the node as the kubelet does, by the sockets that they make, and hands them to
- * whatever takes in their type. Knows nothing of what they do.
+ * Discovers kubelet plugins through their registration sockets and passes them to the handler for
+ * their type. Independent of what the plugins do.
  */
 @NullMarked
 package dev.kaptan.agent.plugin;

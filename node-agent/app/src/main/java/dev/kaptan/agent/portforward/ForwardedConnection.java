@@ -13,7 +13,9 @@ import java.io.InputStream;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** One connection of a client with a port, and the threads that carry its bytes. */
+/**
+ * One forwarded connection between a client and a Pod port, with the threads that copy its data.
+ */
 final class ForwardedConnection {
 
     private static final Logger LOG = LoggerFactory.getLogger(ForwardedConnection.class);
@@ -21,10 +23,10 @@ final class ForwardedConnection {
 
     /** The client's side of the connection. */
     interface ClientEndpoint {
-        void answer(byte[] bytes, int length) throws IOException;
+        void write(byte[] bytes, int length) throws IOException;
 
         /**
-         * @param failure why there was no connection, null if there was one
+         * @param failure why the connection could not be established, or null if it was
          */
         void end(@Nullable String failure) throws IOException;
     }
@@ -34,10 +36,10 @@ final class ForwardedConnection {
     private final ExecutorService threads;
     private final BoundedPipe requests = new BoundedPipe();
 
-    /** The connection while there is one; {@link #LEFT} once the client has given it up. */
+    /** The open connection, or {@link #ABORTED} once the client has aborted it. */
     private final AtomicReference<@Nullable AutoCloseable> connection = new AtomicReference<>();
 
-    private static final AutoCloseable LEFT = () -> {};
+    private static final AutoCloseable ABORTED = () -> {};
 
     ForwardedConnection(int port, ClientEndpoint client, ExecutorService threads) {
         this.port = port;
@@ -48,24 +50,24 @@ final class ForwardedConnection {
     void start(PortForwarder.PortDialer dialer) {
         threads.execute(() -> {
             try {
-                client.end(carry(dialer));
+                client.end(forward(dialer));
             } catch (IOException e) {
-                LOG.debug("The client of port {} left: {}", port, e.getMessage());
+                LOG.debug("The client of port {} disconnected: {}", port, e.getMessage());
             }
         });
     }
 
-    /** Returns why there was no connection, or null. */
-    private @Nullable String carry(PortForwarder.PortDialer dialer) throws IOException {
+    /** Returns why the connection could not be established, or null. */
+    private @Nullable String forward(PortForwarder.PortDialer dialer) throws IOException {
         try (var opened = dialer.open(port)) {
             if (!connection.compareAndSet(null, opened)) {
                 return null;
             }
-            threads.execute(() -> passRequests(opened));
-            passAnswers(opened.in());
-            return connection.get() == LEFT ? null : opened.failure();
+            threads.execute(() -> copyToServer(opened));
+            copyToClient(opened.in());
+            return connection.get() == ABORTED ? null : opened.failure();
         } catch (ContainerRuntimeException e) {
-            return connection.get() == LEFT ? null : String.valueOf(e.getMessage());
+            return connection.get() == ABORTED ? null : String.valueOf(e.getMessage());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return "the node agent is stopping";
@@ -74,28 +76,28 @@ final class ForwardedConnection {
         }
     }
 
-    private void passAnswers(InputStream answers) throws IOException {
+    private void copyToClient(InputStream responses) throws IOException {
         var buffer = new byte[CHUNK];
-        for (int read = read(answers, buffer); read >= 0; read = read(answers, buffer)) {
-            client.answer(buffer, read);
+        for (int read = read(responses, buffer); read >= 0; read = read(responses, buffer)) {
+            client.write(buffer, read);
         }
     }
 
-    /** Returns -1 also where the server breaks the connection, or the client has given it up. */
-    private int read(InputStream answers, byte[] buffer) {
+    /** Also returns -1 if the server resets the connection or the client has aborted it. */
+    private int read(InputStream responses, byte[] buffer) {
         try {
-            return answers.read(buffer);
+            return responses.read(buffer);
         } catch (IOException e) {
-            LOG.debug("The server on port {} left: {}", port, e.getMessage());
+            LOG.debug("The server on port {} disconnected: {}", port, e.getMessage());
             return -1;
         }
     }
 
-    private void passRequests(PortConnection opened) {
+    private void copyToServer(PortConnection opened) {
         try (var out = opened.out()) {
             requests.input().transferTo(out);
         } catch (IOException e) {
-            LOG.debug("The server on port {} left: {}", port, e.getMessage());
+            LOG.debug("The server on port {} disconnected: {}", port, e.getMessage());
         }
     }
 
@@ -103,21 +105,21 @@ final class ForwardedConnection {
         requests.write(bytes);
     }
 
-    /** The client sends no more; the server may still answer. */
-    void ended() {
+    /** Signals that the client has finished sending; the server may still respond. */
+    void halfClose() {
         requests.end();
     }
 
-    /** The client has given the connection up. */
-    void abandon() {
-        var opened = connection.getAndSet(LEFT);
+    /** Closes the connection because the client has aborted it. */
+    void abort() {
+        var opened = connection.getAndSet(ABORTED);
         try {
             requests.input().close();
             if (opened != null) {
                 opened.close();
             }
         } catch (Exception e) {
-            throw new IllegalStateException("connections can be closed at any time", e);
+            throw new IllegalStateException("failed to close the forwarded connection", e);
         }
     }
 }

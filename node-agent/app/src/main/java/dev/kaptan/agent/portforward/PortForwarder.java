@@ -6,16 +6,16 @@ import dev.kaptan.runtime.PortConnection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The connections of one client. */
+/** Handles the forwarded connections of one client. */
 public interface PortForwarder extends ClientStreamHandler {
 
-    /** Connects with a port of the Pod that the client asked for. */
+    /** Connects to a port of the requested Pod. */
     @FunctionalInterface
     interface PortDialer {
         PortConnection open(int port);
     }
 
-    /** Where messages for the client go; called by one thread at a time. */
+    /** Sends messages to the client; called by one thread at a time. */
     @FunctionalInterface
     interface MessageSink {
         void send(ByteBuffer message) throws IOException;

@@ -1,8 +1,8 @@
 package dev.kaptan.agent.portforward;
 
-import dev.kaptan.runtime.spdy.SpdySession;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.runtime.spdy.SpdySession;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,32 +16,33 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Any number of connections through SPDY/3.1, whose bytes travel as they are or in the messages of
- * a WebSocket (KEP-4006). Each has a stream for its data and one for the words of a failure, which
- * carry the same request id.
+ * Forwards any number of connections over SPDY/3.1, either directly or tunneled through a WebSocket
+ * (KEP-4006). Each connection has a data stream and an error stream with the same request ID.
  */
 public final class SpdyPortForwarder implements PortForwarder {
 
     public static final String PROTOCOL = "portforward.k8s.io";
 
-    /** The subprotocol of a WebSocket that carries it. */
+    /** The WebSocket subprotocol that tunnels it. */
     public static final String TUNNELLED = "SPDY/3.1+" + PROTOCOL;
 
     private static final Logger LOG = LoggerFactory.getLogger(SpdyPortForwarder.class);
 
-    /** Streams without their second one; a client has one for each connection that it begins. */
-    private static final int MOST_WAITING = 1000;
+    /**
+     * Limit on streams that await their pair; a client has one for each connection it is opening.
+     */
+    private static final int MAX_UNPAIRED_STREAMS = 1000;
 
     private final PortDialer dialer;
     private final ExecutorService threads;
     private final SpdySession frames;
     private final StreamPairReceiver streams = new StreamPairReceiver();
 
-    /** By the number of the data stream. */
+    /** The connections by data stream ID. */
     private final Map<Integer, ForwardedConnection> connections = new ConcurrentHashMap<>();
 
     /**
-     * @param frames to the client
+     * @param frames writes frames to the client
      */
     public SpdyPortForwarder(PortDialer dialer, SpdySession frames, ExecutorService threads) {
         this.dialer = dialer;
@@ -58,15 +59,17 @@ public final class SpdyPortForwarder implements PortForwarder {
 
     @Override
     public void close() {
-        connections.values().forEach(ForwardedConnection::abandon);
+        connections.values().forEach(ForwardedConnection::abort);
         frames.close();
     }
 
-    /** Called for one message after the other. */
+    /**
+     * Pairs data and error streams and dispatches their frames. Called for one message at a time.
+     */
     private final class StreamPairReceiver implements SpdySession.FrameListener {
 
-        /** The first stream of each request whose second one is yet to come. */
-        private final Map<String, Integer> waiting = new HashMap<>();
+        /** The first stream of each request whose second stream has not arrived yet. */
+        private final Map<String, Integer> unpaired = new HashMap<>();
 
         @Override
         public void opened(int stream, Map<String, String> headers) throws IOException {
@@ -74,20 +77,20 @@ public final class SpdyPortForwarder implements PortForwarder {
             int port = port(headers.getOrDefault("port", ""));
             boolean data = type.equals("data");
             if (port < 0 || !data && !type.equals("error")) {
-                LOG.debug("Refused a stream with the headers {}", headers);
+                LOG.debug("Rejected a stream with the headers {}", headers);
                 frames.reset(stream);
                 return;
             }
             // Clients before Kubernetes 1.4 send no id, and open the error stream first.
             var request = headers.getOrDefault("requestid", "of " + (data ? stream - 2 : stream));
-            var other = waiting.remove(request);
-            if (other == null && waiting.size() == MOST_WAITING) {
+            var other = unpaired.remove(request);
+            if (other == null && unpaired.size() == MAX_UNPAIRED_STREAMS) {
                 frames.reset(stream);
                 return;
             }
             frames.reply(stream);
             if (other == null) {
-                waiting.put(request, stream);
+                unpaired.put(request, stream);
             } else {
                 connect(port, data ? stream : other, data ? other : stream);
             }
@@ -105,7 +108,7 @@ public final class SpdyPortForwarder implements PortForwarder {
         public void ended(int stream) {
             var connection = connections.get(stream);
             if (connection != null) {
-                connection.ended();
+                connection.halfClose();
             }
         }
 
@@ -113,7 +116,7 @@ public final class SpdyPortForwarder implements PortForwarder {
         public void reset(int stream) {
             var connection = connections.get(stream);
             if (connection != null) {
-                connection.abandon();
+                connection.abort();
             }
         }
     }
@@ -128,7 +131,8 @@ public final class SpdyPortForwarder implements PortForwarder {
     }
 
     private void connect(int port, int dataStream, int errorStream) {
-        var connection = new ForwardedConnection(port, new StreamPair(dataStream, errorStream), threads);
+        var connection =
+                new ForwardedConnection(port, new StreamPair(dataStream, errorStream), threads);
         connections.put(dataStream, connection);
         connection.start(dialer);
     }
@@ -143,7 +147,7 @@ public final class SpdyPortForwarder implements PortForwarder {
         }
 
         @Override
-        public void answer(byte[] bytes, int length) throws IOException {
+        public void write(byte[] bytes, int length) throws IOException {
             frames.write(dataStream, bytes, 0, length);
         }
 
@@ -151,8 +155,8 @@ public final class SpdyPortForwarder implements PortForwarder {
         public void end(@Nullable String failure) throws IOException {
             connections.remove(dataStream);
             if (failure != null) {
-                var words = failure.getBytes(UTF_8);
-                frames.write(errorStream, words, 0, words.length);
+                var message = failure.getBytes(UTF_8);
+                frames.write(errorStream, message, 0, message.length);
             }
             frames.end(errorStream);
             frames.end(dataStream);

@@ -1,8 +1,8 @@
 package dev.kaptan.agent.portforward;
 
-import dev.kaptan.agent.remotecommand.ChannelProtocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.agent.remotecommand.ChannelProtocol;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,38 +15,39 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One connection with each port that the request names, by {@code v4.channel.k8s.io}: channel 2n
- * carries the data of port n, channel 2n + 1 the words of a failure. Both begin with the port, in
- * two bytes, the lower one first. There is no half-close.
+ * Forwards one connection for each requested port using {@code v4.channel.k8s.io}: channel 2n
+ * carries the data of port n, channel 2n + 1 its error message. Both start with the port number as
+ * two little-endian bytes. There is no half-close.
  */
 public final class WebSocketPortForwarder implements PortForwarder {
 
     private final ChannelProtocol protocol;
     private final MessageSink client;
-    private final Runnable ended;
+    private final Runnable onFinished;
     private final ReentrantLock sending = new ReentrantLock();
     private final List<ForwardedConnection> connections = new ArrayList<>();
     private final AtomicInteger open;
 
-    private WebSocketPortForwarder(ChannelProtocol protocol, int ports, MessageSink client, Runnable ended) {
+    private WebSocketPortForwarder(
+            ChannelProtocol protocol, int ports, MessageSink client, Runnable onFinished) {
         this.protocol = protocol;
         this.client = client;
-        this.ended = ended;
+        this.onFinished = onFinished;
         this.open = new AtomicInteger(ports);
     }
 
     /**
-     * @param ended called when the last connection has ended
+     * @param onFinished called when the last connection has closed
      */
     public static WebSocketPortForwarder start(
             ChannelProtocol protocol,
             List<Integer> ports,
             PortDialer dialer,
             MessageSink client,
-            Runnable ended,
+            Runnable onFinished,
             ExecutorService threads)
             throws IOException {
-        var forwards = new WebSocketPortForwarder(protocol, ports.size(), client, ended);
+        var forwards = new WebSocketPortForwarder(protocol, ports.size(), client, onFinished);
         for (int port : ports) {
             int channel = 2 * forwards.connections.size();
             var bytes = new byte[] {(byte) port, (byte) (port >> 8)};
@@ -84,7 +85,7 @@ public final class WebSocketPortForwarder implements PortForwarder {
 
     @Override
     public void close() {
-        connections.forEach(ForwardedConnection::abandon);
+        connections.forEach(ForwardedConnection::abort);
     }
 
     private final class ChannelPair implements ForwardedConnection.ClientEndpoint {
@@ -95,7 +96,7 @@ public final class WebSocketPortForwarder implements PortForwarder {
         }
 
         @Override
-        public void answer(byte[] bytes, int length) throws IOException {
+        public void write(byte[] bytes, int length) throws IOException {
             send(data, bytes, length);
         }
 
@@ -103,12 +104,12 @@ public final class WebSocketPortForwarder implements PortForwarder {
         public void end(@Nullable String failure) throws IOException {
             try {
                 if (failure != null) {
-                    var words = failure.getBytes(UTF_8);
-                    send(data + 1, words, words.length);
+                    var message = failure.getBytes(UTF_8);
+                    send(data + 1, message, message.length);
                 }
             } finally {
                 if (open.decrementAndGet() == 0) {
-                    ended.run();
+                    onFinished.run();
                 }
             }
         }

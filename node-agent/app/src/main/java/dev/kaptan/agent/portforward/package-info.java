@@ -1,6 +1,6 @@
 /**
- * The protocols by which clients reach ports of a Pod over one connection, a WebSocket or SPDY/3.1.
- * It knows neither Pods nor HTTP.
+ * The port-forwarding protocols over a single WebSocket or SPDY/3.1 connection. Independent of Pods
+ * and HTTP.
  */
 @NullMarked
 package dev.kaptan.agent.portforward;

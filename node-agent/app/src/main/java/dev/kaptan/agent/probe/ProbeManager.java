@@ -20,56 +20,59 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
-/** Keeps one loop for each probe of each running container. */
+/** Runs one worker for each probe of each running container. */
 public final class ProbeManager {
 
-    /** Told of what probes find. */
+    /** Receives probe results. */
     public interface ProbeListener {
         void changed(Pod pod);
 
-        /** One probe failed; the verdict may not have changed yet. */
+        /** Called for each failed probe, even if the failure threshold is not reached yet. */
         void unhealthy(Pod pod, String container, String message);
     }
 
     private record ProbeKey(String uid, String containerId, ProbeType kind) {}
 
-    private final HandlerRunner actions;
+    private final HandlerRunner handlerRunner;
     private final ProbeListener listener;
     private final ExecutorService threads;
     private final InstantSource clock;
-    private final Map<ProbeKey, Future<?>> loops = new ConcurrentHashMap<>();
+    private final Map<ProbeKey, Future<?>> workers = new ConcurrentHashMap<>();
     private final Map<String, ProbeResults> health = new ConcurrentHashMap<>();
 
     public ProbeManager(
-            HandlerRunner actions, ProbeListener listener, ExecutorService threads, InstantSource clock) {
-        this.actions = actions;
+            HandlerRunner handlerRunner,
+            ProbeListener listener,
+            ExecutorService threads,
+            InstantSource clock) {
+        this.handlerRunner = handlerRunner;
         this.listener = listener;
         this.threads = threads;
         this.clock = clock;
     }
 
     /**
-     * Starts the loops of what runs and stops those of what does not.
+     * Starts workers for running containers and stops those of all others.
      *
-     * @param address of the Pod
+     * @param address the Pod IP
      */
-    public void follow(Pod pod, ObservedPod observed, String address) {
+    public void syncWorkers(Pod pod, ObservedPod observed, String address) {
         var uid = pod.getMetadata().getUid();
         var running = observed.running();
         var ids = running.stream().map(Container::id).collect(Collectors.toSet());
-        stopAllBut(uid, ids);
+        stopAllExcept(uid, ids);
         for (var container : running) {
             var spec = PodContainer.named(pod, container.name());
             if (spec != null) {
-                follow(pod, new HandlerTarget(spec, container.id(), address), container);
+                syncWorkers(pod, new HandlerTarget(spec, container.id(), address), container);
             }
         }
     }
 
-    private void follow(Pod pod, HandlerTarget target, Container container) {
+    private void syncWorkers(Pod pod, HandlerTarget target, Container container) {
         for (var kind : ProbeType.values()) {
             if (kind.of(target.container()) != null) {
-                loops.computeIfAbsent(
+                workers.computeIfAbsent(
                         new ProbeKey(container.pod().uid(), container.id(), kind),
                         key -> threads.submit(loop(pod, target, container, kind)));
             }
@@ -82,12 +85,14 @@ public final class ProbeManager {
         var startedAt = ((ContainerState.Running) container.state()).startedAt();
         return new ProbeWorker(
                 times,
-                () -> actions.run(probe, target, times.timeout()),
+                () -> handlerRunner.run(probe, target, times.timeout()),
                 () -> isDue(target, kind),
-                verdict -> judged(pod, container.id(), kind, verdict),
+                probeResult -> onResult(pod, container.id(), kind, probeResult),
                 message ->
                         listener.unhealthy(
-                                pod, container.name(), kind.word() + " probe failed: " + message),
+                                pod,
+                                container.name(),
+                                kind.displayName() + " probe failed: " + message),
                 startedAt,
                 clock,
                 Thread::sleep);
@@ -99,9 +104,10 @@ public final class ProbeManager {
         return kind == ProbeType.STARTUP ? !started : !hasStartup || started;
     }
 
-    private void judged(Pod pod, String containerId, ProbeType kind, ProbeResult verdict) {
+    private void onResult(Pod pod, String containerId, ProbeType kind, ProbeResult probeResult) {
         health.compute(
-                containerId, (id, old) -> kind.with(old == null ? ProbeResults.UNPROBED : old, verdict));
+                containerId,
+                (id, old) -> kind.with(old == null ? ProbeResults.UNPROBED : old, probeResult));
         listener.changed(pod);
     }
 
@@ -109,22 +115,22 @@ public final class ProbeManager {
         return health.getOrDefault(containerId, ProbeResults.UNPROBED);
     }
 
-    /** What is known of a Pod's running containers, by container id. */
+    /** Returns the probe results of a Pod's running containers, by container ID. */
     public Map<String, ProbeResults> health(ObservedPod observed) {
         return observed.running().stream()
                 .collect(Collectors.toMap(Container::id, c -> of(c.id())));
     }
 
-    /** Stops all probes of an ending Pod. */
+    /** Stops all probes of a terminating Pod. */
     public void stop(String uid) {
-        stopAllBut(uid, Set.of());
+        stopAllExcept(uid, Set.of());
     }
 
-    private void stopAllBut(String uid, Set<String> containerIds) {
-        loops.forEach((key, loop) -> {
+    private void stopAllExcept(String uid, Set<String> containerIds) {
+        workers.forEach((key, loop) -> {
             if (key.uid.equals(uid) && !containerIds.contains(key.containerId)) {
                 loop.cancel(true);
-                loops.remove(key);
+                workers.remove(key);
                 health.remove(key.containerId);
             }
         });

@@ -3,20 +3,20 @@ package dev.kaptan.agent.probe;
 import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
 
 /**
- * What a row of results adds up to: the verdict turns after as many equal results as its threshold
- * asks for.
+ * Tracks consecutive probe results. The overall result changes once a streak of equal results
+ * reaches its threshold.
  *
  * @param last the latest result
- * @param run how many equal results came in a row
+ * @param streakLength the number of consecutive equal results
  */
-record ProbeResultStreak(ProbeResult verdict, boolean last, int run) {
+record ProbeResultStreak(ProbeResult result, boolean last, int streakLength) {
 
     static final ProbeResultStreak EMPTY = new ProbeResultStreak(ProbeResult.UNKNOWN, false, 0);
 
     ProbeResultStreak plus(boolean success, int successThreshold, int failureThreshold) {
-        int length = run > 0 && last == success ? run + 1 : 1;
+        int length = streakLength > 0 && last == success ? streakLength + 1 : 1;
         boolean reached = length >= (success ? successThreshold : failureThreshold);
         var turned = success ? ProbeResult.SUCCESS : ProbeResult.FAILURE;
-        return new ProbeResultStreak(reached ? turned : verdict, success, length);
+        return new ProbeResultStreak(reached ? turned : result, success, length);
     }
 }

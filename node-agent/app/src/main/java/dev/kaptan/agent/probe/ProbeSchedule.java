@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 
-/** When and how often a probe runs; upstream's defaults for what is not given. */
+/** The timing and thresholds of a probe, with upstream's defaults for unset fields. */
 record ProbeSchedule(
         Duration initialDelay,
         Duration period,
@@ -16,15 +16,15 @@ record ProbeSchedule(
 
     static ProbeSchedule of(Probe probe) {
         return new ProbeSchedule(
-                Duration.ofSeconds(or(probe.getInitialDelaySeconds(), 0)),
-                Duration.ofSeconds(or(probe.getPeriodSeconds(), 10)),
-                Duration.ofSeconds(or(probe.getTimeoutSeconds(), 1)),
-                or(probe.getSuccessThreshold(), 1),
-                or(probe.getFailureThreshold(), 3));
+                Duration.ofSeconds(orDefault(probe.getInitialDelaySeconds(), 0)),
+                Duration.ofSeconds(orDefault(probe.getPeriodSeconds(), 10)),
+                Duration.ofSeconds(orDefault(probe.getTimeoutSeconds(), 1)),
+                orDefault(probe.getSuccessThreshold(), 1),
+                orDefault(probe.getFailureThreshold(), 3));
     }
 
-    /** Zero stands for an absent value on the wire, except for the delay. */
-    private static int or(@Nullable Integer value, int fallback) {
+    /** On the wire, zero means unset, except for the initial delay. */
+    private static int orDefault(@Nullable Integer value, int fallback) {
         return value == null || value <= 0 ? fallback : value;
     }
 }

@@ -8,21 +8,21 @@ import io.fabric8.kubernetes.api.model.Probe;
 
 import org.jspecify.annotations.Nullable;
 
-/** The three questions that a probe can answer. */
+/** The three types of container probe. */
 enum ProbeType {
     STARTUP("Startup"),
     LIVENESS("Liveness"),
     READINESS("Readiness");
 
-    private final String word;
+    private final String displayName;
 
-    ProbeType(String word) {
-        this.word = word;
+    ProbeType(String displayName) {
+        this.displayName = displayName;
     }
 
-    /** As events name it. */
-    String word() {
-        return word;
+    /** Returns the name used in events. */
+    String displayName() {
+        return displayName;
     }
 
     @Nullable Probe of(PodContainer container) {
@@ -33,11 +33,11 @@ enum ProbeType {
         };
     }
 
-    ProbeResults with(ProbeResults health, ProbeResult verdict) {
+    ProbeResults with(ProbeResults probeResults, ProbeResult probeResult) {
         return switch (this) {
-            case STARTUP -> health.withStartup(verdict);
-            case LIVENESS -> health.withLiveness(verdict);
-            case READINESS -> health.withReadiness(verdict);
+            case STARTUP -> probeResults.withStartup(probeResult);
+            case LIVENESS -> probeResults.withLiveness(probeResult);
+            case READINESS -> probeResults.withReadiness(probeResult);
         };
     }
 }

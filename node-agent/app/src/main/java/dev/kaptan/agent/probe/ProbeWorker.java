@@ -9,10 +9,10 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One probe of one run of a container, until it is stopped. */
+/** Runs one probe for one container instance until it is stopped. */
 final class ProbeWorker implements Runnable {
 
-    /** Waits; replaced by tests that have no time. */
+    /** Sleeps for a duration; tests replace it to avoid real delays. */
     @FunctionalInterface
     interface Sleeper {
         void sleep(Duration duration) throws InterruptedException;
@@ -20,35 +20,35 @@ final class ProbeWorker implements Runnable {
 
     private final ProbeSchedule times;
     private final Supplier<HandlerResult> probe;
-    private final Supplier<Boolean> due;
-    private final Consumer<ProbeResult> onVerdict;
+    private final Supplier<Boolean> enabled;
+    private final Consumer<ProbeResult> onResult;
     private final Consumer<String> onFailure;
     private final Instant startedAt;
     private final InstantSource clock;
-    private final Sleeper pause;
-    private ProbeResultStreak series = ProbeResultStreak.EMPTY;
+    private final Sleeper sleeper;
+    private ProbeResultStreak resultStreak = ProbeResultStreak.EMPTY;
 
     /**
-     * @param due whether to probe at all at this time: liveness and readiness wait for start-up
-     * @param startedAt of the container: what the initial delay counts from
+     * @param enabled whether to probe now: liveness and readiness probes wait for the startup probe
+     * @param startedAt the container's start time, from which the initial delay counts
      */
     ProbeWorker(
             ProbeSchedule times,
             Supplier<HandlerResult> probe,
-            Supplier<Boolean> due,
-            Consumer<ProbeResult> onVerdict,
+            Supplier<Boolean> enabled,
+            Consumer<ProbeResult> onResult,
             Consumer<String> onFailure,
             Instant startedAt,
             InstantSource clock,
-            Sleeper pause) {
+            Sleeper sleeper) {
         this.times = times;
         this.probe = probe;
-        this.due = due;
-        this.onVerdict = onVerdict;
+        this.enabled = enabled;
+        this.onResult = onResult;
         this.onFailure = onFailure;
         this.startedAt = startedAt;
         this.clock = clock;
-        this.pause = pause;
+        this.sleeper = sleeper;
     }
 
     @Override
@@ -57,13 +57,13 @@ final class ProbeWorker implements Runnable {
             var untilFirst =
                     Duration.between(clock.instant(), startedAt.plus(times.initialDelay()));
             if (untilFirst.isPositive()) {
-                pause.sleep(untilFirst);
+                sleeper.sleep(untilFirst);
             }
             while (!Thread.currentThread().isInterrupted()) {
-                if (due.get()) {
+                if (enabled.get()) {
                     probeOnce();
                 }
-                pause.sleep(times.period());
+                sleeper.sleep(times.period());
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -71,17 +71,21 @@ final class ProbeWorker implements Runnable {
     }
 
     private void probeOnce() {
-        var outcome = probe.get();
+        var handlerResult = probe.get();
         if (Thread.currentThread().isInterrupted()) {
-            return; // the container ends: what it answers means nothing any more
+            return; // the container is stopping, so the result is meaningless
         }
-        if (!outcome.success()) {
-            onFailure.accept(outcome.message());
+        if (!handlerResult.success()) {
+            onFailure.accept(handlerResult.message());
         }
-        var before = series.verdict();
-        series = series.plus(outcome.success(), times.successThreshold(), times.failureThreshold());
-        if (series.verdict() != before) {
-            onVerdict.accept(series.verdict());
+        var before = resultStreak.result();
+        resultStreak =
+                resultStreak.plus(
+                        handlerResult.success(),
+                        times.successThreshold(),
+                        times.failureThreshold());
+        if (resultStreak.result() != before) {
+            onResult.accept(resultStreak.result());
         }
     }
 }

@@ -1,6 +1,5 @@
 /**
- * Probes running containers at their times and tells what the results add up to. It never restarts
- * anything.
+ * Probes running containers periodically and aggregates the results. It never restarts containers.
  */
 @NullMarked
 package dev.kaptan.agent.probe;

@@ -17,34 +17,33 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /**
- * Answers of another source, each given again for a short time: the Pods of a namespace mostly
- * refer to the same few objects, which are then read once for all of them. Upstream's kubelet
- * remembers for a minute when it does not watch.
+ * Caches ConfigMaps and Secrets for a short time, because the Pods of a namespace mostly reference
+ * the same few objects. Upstream's kubelet caches for a minute when it does not watch.
  */
 public final class CachingConfigSource implements ConfigSource {
 
     private record CacheKey(Class<?> type, String namespace, String name) {}
 
-    private record CacheEntry(Instant asked, FutureTask<? extends @Nullable HasMetadata> task) {}
+    private record CacheEntry(Instant loadedAt, FutureTask<? extends @Nullable HasMetadata> task) {}
 
     private final ConfigSource source;
-    private final Duration remembered;
+    private final Duration ttl;
     private final InstantSource clock;
-    private final Map<CacheKey, CacheEntry> answers = new HashMap<>();
+    private final Map<CacheKey, CacheEntry> entries = new HashMap<>();
 
     /**
-     * @param remembered how old an answer may be
+     * @param ttl the maximum age of a cache entry
      */
-    public CachingConfigSource(ConfigSource source, Duration remembered, InstantSource clock) {
+    public CachingConfigSource(ConfigSource source, Duration ttl, InstantSource clock) {
         this.source = source;
-        this.remembered = remembered;
+        this.ttl = ttl;
         this.clock = clock;
     }
 
     @Override
     public @Nullable ConfigMap configMap(String namespace, String name) {
         return (ConfigMap)
-                recent(
+                getOrLoad(
                         new CacheKey(ConfigMap.class, namespace, name),
                         () -> source.configMap(namespace, name));
     }
@@ -52,19 +51,20 @@ public final class CachingConfigSource implements ConfigSource {
     @Override
     public @Nullable Secret secret(String namespace, String name) {
         return (Secret)
-                recent(
+                getOrLoad(
                         new CacheKey(Secret.class, namespace, name),
                         () -> source.secret(namespace, name));
     }
 
-    /** One of several concurrent callers reads the source; the others wait for its answer. */
-    private @Nullable HasMetadata recent(CacheKey key, Supplier<? extends @Nullable HasMetadata> read) {
+    /** One of several concurrent callers reads the source; the others wait for its result. */
+    private @Nullable HasMetadata getOrLoad(
+            CacheKey key, Supplier<? extends @Nullable HasMetadata> read) {
         var task = task(key, read);
         task.run();
         try {
             return task.get();
         } catch (ExecutionException failed) {
-            forget(key, task);
+            invalidate(key, task);
             throw failed.getCause() instanceof RuntimeException cause
                     ? cause
                     : new IllegalStateException(failed.getCause());
@@ -76,16 +76,16 @@ public final class CachingConfigSource implements ConfigSource {
 
     private synchronized FutureTask<? extends @Nullable HasMetadata> task(
             CacheKey key, Supplier<? extends @Nullable HasMetadata> read) {
-        var oldest = clock.instant().minus(remembered);
-        // Secrets are not to lie in memory for longer than they are of use.
-        answers.values().removeIf(answer -> !answer.asked().isAfter(oldest));
-        return answers.computeIfAbsent(
+        var oldest = clock.instant().minus(ttl);
+        // Secrets must not stay in memory longer than they are useful.
+        entries.values().removeIf(entry -> !entry.loadedAt().isAfter(oldest));
+        return entries.computeIfAbsent(
                         key, absent -> new CacheEntry(clock.instant(), new FutureTask<>(read::get)))
                 .task();
     }
 
-    /** A failure is not remembered. */
-    private synchronized void forget(CacheKey key, FutureTask<?> task) {
-        answers.computeIfPresent(key, (same, answer) -> answer.task() == task ? null : answer);
+    /** Failures are not cached. */
+    private synchronized void invalidate(CacheKey key, FutureTask<?> task) {
+        entries.computeIfPresent(key, (same, entry) -> entry.task() == task ? null : entry);
     }
 }

@@ -5,12 +5,15 @@ import io.fabric8.kubernetes.api.model.Secret;
 
 import org.jspecify.annotations.Nullable;
 
-/** The objects that Pods refer to by name. Calls may block on the API. */
+/**
+ * Provides the ConfigMaps and Secrets that Pods reference by name. Calls may block on the API
+ * server.
+ */
 public interface ConfigSource {
 
-    /** The ConfigMap, or null if there is none. */
+    /** Returns the ConfigMap, or null if it does not exist. */
     @Nullable ConfigMap configMap(String namespace, String name);
 
-    /** The Secret, or null if there is none. */
+    /** Returns the Secret, or null if it does not exist. */
     @Nullable Secret secret(String namespace, String name);
 }

@@ -9,13 +9,17 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The fields of a Pod that the downward API offers. */
+/** Resolves the Pod fields that the downward API exposes. */
 public final class DownwardApiFields {
     private static final Pattern SUBSCRIPT = Pattern.compile("([a-z.]+)\\['(.+)']");
 
     private DownwardApiFields() {}
 
-    /** The value at a path; empty if the field is absent. Throws for paths that are not offered. */
+    /**
+     * Returns the value at a field path, or an empty string if the field is absent.
+     *
+     * @throws PodConfigException for an unsupported path
+     */
     public static String value(Pod pod, String path, PodAddresses addresses) {
         var subscript = SUBSCRIPT.matcher(path);
         if (subscript.matches()) {
@@ -46,7 +50,7 @@ public final class DownwardApiFields {
         };
     }
 
-    /** {@code key="value"} lines in the order of the keys, as the downward API writes maps. */
+    /** Formats a map as {@code key="value"} lines sorted by key, as the downward API does. */
     private static String lines(@Nullable Map<String, String> map) {
         var text = new StringBuilder();
         new TreeMap<>(map == null ? Map.of() : map)

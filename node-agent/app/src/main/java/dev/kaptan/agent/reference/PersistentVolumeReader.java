@@ -5,12 +5,15 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 
 import org.jspecify.annotations.Nullable;
 
-/** The claims of Pods and the volumes that these are bound to. Calls block on the API. */
+/**
+ * Reads PersistentVolumeClaims and the PersistentVolumes they are bound to. Calls block on the API
+ * server.
+ */
 public interface PersistentVolumeReader {
 
-    /** The claim, or null if there is none. */
+    /** Returns the PersistentVolumeClaim, or null if it does not exist. */
     @Nullable PersistentVolumeClaim claim(String namespace, String name);
 
-    /** The volume, or null if there is none. */
+    /** Returns the PersistentVolume, or null if it does not exist. */
     @Nullable PersistentVolume volume(String name);
 }

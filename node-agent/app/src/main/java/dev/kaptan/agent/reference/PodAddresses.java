@@ -3,7 +3,7 @@ package dev.kaptan.agent.reference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addresses that a Pod may ask for.
+ * The IP addresses that the downward API exposes to a Pod.
  *
  * @param podIp null until its sandbox has one
  */

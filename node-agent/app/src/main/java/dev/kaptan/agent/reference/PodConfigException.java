@@ -1,6 +1,9 @@
 package dev.kaptan.agent.reference;
 
-/** A Pod asks for something that is not there or makes no sense. The message is for its owner. */
+/**
+ * Thrown when a Pod references something that is missing or invalid. The message is shown to the
+ * Pod's owner.
+ */
 public final class PodConfigException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -12,21 +12,21 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
 
-/** A container's requests and limits as the downward API offers them. */
+/** Resolves a container's requests and limits for the downward API. */
 public final class ResourceFieldResolver {
     private final Map<String, Quantity> allocatable;
 
     /**
-     * @param allocatable of the node: what a container without a limit may use
+     * @param allocatable the node's allocatable resources, used for containers without a limit
      */
     public ResourceFieldResolver(Map<String, Quantity> allocatable) {
         this.allocatable = Map.copyOf(allocatable);
     }
 
     /**
-     * The amount in units of the divisor, rounded up.
+     * Returns the amount in units of the divisor, rounded up.
      *
-     * @param owner the container that the reference stands in; volumes name one themselves
+     * @param owner the container that holds the reference; volumes name a container explicitly
      */
     public String value(Pod pod, @Nullable PodContainer owner, ResourceFieldSelector field) {
         var container =

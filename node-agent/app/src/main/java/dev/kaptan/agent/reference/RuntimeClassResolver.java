@@ -4,21 +4,21 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The RuntimeClassResolver of the cluster. Calls may block on the API.
- */
+/** Resolves RuntimeClassResolver to runtime handlers. Calls may block on the API server. */
 @FunctionalInterface
 public interface RuntimeClassResolver {
 
     /**
-     * What the container engine calls the runtime of a class.
-     * @throws PodConfigException if there is no class of that name, or nobody can tell
+     * Returns the runtime handler of a RuntimeClass.
+     *
+     * @throws PodConfigException if the class does not exist or cannot be read
      */
     String handler(String name);
 
     /**
-     * What the engine shall run a Pod with; null for its default runtime.
-     * @throws PodConfigException as {@link #handler}
+     * Returns the runtime handler for a Pod, or null for the default runtime.
+     *
+     * @throws PodConfigException as for {@link #handler}
      */
     default @Nullable String handlerOf(Pod pod) {
         var name = pod.getSpec().getRuntimeClassName();

@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 
-/** Gives tokens of a Pod's service account. Calls block on the API. */
+/** Issues tokens for a Pod's service account. Calls block on the API server. */
 @FunctionalInterface
 public interface TokenSource {
 
-    /** A token and until when it is good. */
+    /** A token with its issue and expiry times. */
     record ServiceAccountToken(String value, Instant issuedAt, Instant expiresAt) {}
 
     /**
-     * @param audience null for that of the API server
+     * @param audience null for the API server's audience
      */
     ServiceAccountToken request(Pod pod, @Nullable String audience, long seconds);
 }

@@ -1,6 +1,6 @@
 /**
- * Resolves what a Pod refers to: ConfigMaps, Secrets, its own fields, its containers' resources. It
- * never writes anything.
+ * Resolves what a Pod references: ConfigMaps, Secrets, its own fields and its containers'
+ * resources. It is read-only.
  */
 @NullMarked
 package dev.kaptan.agent.reference;

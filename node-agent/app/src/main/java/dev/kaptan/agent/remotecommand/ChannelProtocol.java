@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** The subprotocols by which clients talk to commands, the newest first. */
+/** The WebSocket subprotocols for exec and attach, newest first. */
 public enum ChannelProtocol {
     V5("v5.channel.k8s.io", false, true),
     V4("v4.channel.k8s.io", false, true),
@@ -29,7 +29,7 @@ public enum ChannelProtocol {
         return Arrays.stream(values()).map(protocol -> protocol.wire).toArray(String[]::new);
     }
 
-    /** The one agreed on; clients that offer none mean {@link #PLAIN}. */
+    /** Returns the negotiated protocol; {@link #PLAIN} for clients that offer none. */
     public static ChannelProtocol of(@Nullable String name) {
         return Arrays.stream(values())
                 .filter(protocol -> protocol.wire.equals(name))
@@ -37,17 +37,17 @@ public enum ChannelProtocol {
                 .orElse(PLAIN);
     }
 
-    /** Whether messages are text: the channel as a digit, then base64. */
-    public boolean text() {
+    /** Returns whether messages are text: the channel as a digit, then base64 data. */
+    public boolean isText() {
         return base64;
     }
 
-    /** Whether the error channel carries a Status; otherwise it has the words of a failure. */
+    /** Returns whether the error channel carries a Status rather than a plain error message. */
     boolean sendsStatus() {
         return status;
     }
 
-    /** One message: the number of the channel, then data. */
+    /** Encodes one message: the channel number, then the data. */
     public ByteBuffer frame(byte channel, byte[] data, int length) {
         if (!base64) {
             return ByteBuffer.allocate(length + 1).put(channel).put(data, 0, length).flip();
@@ -60,9 +60,9 @@ public enum ChannelProtocol {
     }
 
     /**
-     * The binary frame that a text message stands for.
+     * Decodes a text message to a binary frame.
      *
-     * @throws IllegalArgumentException if it is no base64
+     * @throws IllegalArgumentException if it is not valid base64
      */
     public static ByteBuffer parse(String message) {
         if (message.isEmpty()) {

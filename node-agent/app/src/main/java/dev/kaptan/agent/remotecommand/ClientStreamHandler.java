@@ -3,13 +3,13 @@ package dev.kaptan.agent.remotecommand;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Takes what one client sends, until the client leaves. */
+/** Processes the data that one client sends, until the client disconnects. */
 public interface ClientStreamHandler extends AutoCloseable {
 
-    /** Takes the next piece; waits while a command or server does not take what it is sent. */
-    void received(ByteBuffer piece) throws IOException;
+    /** Processes the next chunk; blocks while the command or server is not reading. */
+    void received(ByteBuffer chunk) throws IOException;
 
-    /** The client left: ends everything that it began. Idempotent. */
+    /** Releases everything that the disconnected client started. Idempotent. */
     @Override
     void close();
 }

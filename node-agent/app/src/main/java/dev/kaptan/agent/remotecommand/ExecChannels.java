@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** What a command tells its client: output, and how it ended. */
+/** Sends a command's output and exit status to its client. */
 public final class ExecChannels {
     static final byte STDIN = 0;
     static final byte STDOUT = 1;
@@ -20,20 +20,20 @@ public final class ExecChannels {
     /** Followed by the number of the channel that ends (v5 only). */
     static final byte CLOSE = (byte) 255;
 
-    /** Where frames go. Called by one thread at a time. */
+    /** Receives encoded frames. Called by one thread at a time. */
     @FunctionalInterface
     public interface FrameSink {
         void send(ByteBuffer frame) throws IOException;
     }
 
-    /** Takes the data of one channel to the client; called by any thread. */
+    /** Sends the data of one channel to the client; may be called from any thread. */
     @FunctionalInterface
     interface ChannelWriter {
         void send(byte channel, byte[] data, int length) throws IOException;
     }
 
     private final boolean sendsStatus;
-    private final ChannelWriter carrier;
+    private final ChannelWriter writer;
 
     /** Writes frames: the number of a channel in one byte, then its data. */
     public ExecChannels(ChannelProtocol protocol, FrameSink sink) {
@@ -41,11 +41,11 @@ public final class ExecChannels {
     }
 
     /**
-     * @param sendsStatus whether the client reads a Status, or the words of a failure alone
+     * @param sendsStatus whether the client expects a Status rather than a plain error message
      */
-    ExecChannels(boolean sendsStatus, ChannelWriter carrier) {
+    ExecChannels(boolean sendsStatus, ChannelWriter writer) {
         this.sendsStatus = sendsStatus;
-        this.carrier = carrier;
+        this.writer = writer;
     }
 
     private static ChannelWriter framed(ChannelProtocol protocol, FrameSink sink) {
@@ -62,11 +62,11 @@ public final class ExecChannels {
     }
 
     void send(byte channel, byte[] data, int length) throws IOException {
-        carrier.send(channel, data, length);
+        writer.send(channel, data, length);
     }
 
-    /** Tells how the command ended, in the Status that upstream's clients read the code from. */
-    void exited(int code) throws IOException {
+    /** Sends the exit code in the Status that upstream's clients parse. */
+    void sendExitStatus(int code) throws IOException {
         if (code == 0) {
             status(new StatusBuilder().withStatus("Success"));
             return;
@@ -82,8 +82,8 @@ public final class ExecChannels {
                         .endDetails());
     }
 
-    /** Tells that the command could not be run. */
-    public void failed(String message) throws IOException {
+    /** Reports that the command could not be run. */
+    public void sendFailure(String message) throws IOException {
         status(
                 new StatusBuilder()
                         .withStatus("Failure")

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 
-/** Carries bytes between a client's channels and a command, until the command ends. */
+/** Copies data between a client's channels and a command until the command exits. */
 public final class RemoteCommandSession {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteCommandSession.class);
     private static final int CHUNK = 32 * 1024;
@@ -24,13 +24,14 @@ public final class RemoteCommandSession {
     private final ExecChannels channels;
     private final ExecutorService threads;
 
-    public RemoteCommandSession(StreamSession session, ExecChannels channels, ExecutorService threads) {
+    public RemoteCommandSession(
+            StreamSession session, ExecChannels channels, ExecutorService threads) {
         this.session = session;
         this.channels = channels;
         this.threads = threads;
     }
 
-    /** Copies all output, then tells how the command ended. */
+    /** Copies all output, then sends the exit status. */
     public void run() {
         try (session) {
             var stderr =
@@ -40,20 +41,20 @@ public final class RemoteCommandSession {
                     });
             copy(session.stdout(), ExecChannels.STDOUT);
             stderr.get();
-            tellExit();
+            sendExitStatus();
         } catch (IOException | ExecutionException gone) {
-            LOG.debug("the client of a stream left: {}", gone.getMessage());
+            LOG.debug("The stream client disconnected: {}", gone.getMessage());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Clients take an end without a Status for a success. */
-    private void tellExit() throws IOException, InterruptedException {
+    /** Clients treat a stream that ends without a Status as a success. */
+    private void sendExitStatus() throws IOException, InterruptedException {
         try {
-            channels.exited(session.awaitExit());
+            channels.sendExitStatus(session.awaitExit());
         } catch (ContainerRuntimeException e) {
-            channels.failed(String.valueOf(e.getMessage()));
+            channels.sendFailure(String.valueOf(e.getMessage()));
         }
     }
 
@@ -64,7 +65,7 @@ public final class RemoteCommandSession {
         }
     }
 
-    /** Takes a frame of the client. */
+    /** Processes a frame from the client. */
     public void received(ByteBuffer frame) throws IOException {
         if (!frame.hasRemaining()) {
             return;
@@ -91,7 +92,7 @@ public final class RemoteCommandSession {
         }
     }
 
-    /** As JSON alone: short YAML can stand for more than the memory holds. */
+    /** Parses only JSON: a short YAML document can expand beyond the available memory. */
     static Map<?, ?> size(byte[] json) {
         return JsonMapper.shared().readValue(json, Map.class);
     }
@@ -104,12 +105,12 @@ public final class RemoteCommandSession {
         }
     }
 
-    /** The client left. */
+    /** Closes the session after the client has disconnected. */
     public void close() {
         session.close();
     }
 
-    /** Ends the command if it still runs. */
+    /** Terminates the command if it is still running. */
     public void hangUp() {
         session.hangUp();
     }

@@ -19,14 +19,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A command whose client speaks SPDY/3.1. The client opens a stream for each channel, which the
- * header {@code streamtype} names; the command starts when all of them are there.
+ * Serves an exec or attach over SPDY/3.1. The client opens one stream per channel, named by the
+ * {@code streamtype} header; the command starts once all streams are open.
  */
 public final class SpdyExecHandler implements ClientStreamHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpdyExecHandler.class);
 
-    /** As long as upstream's kubelet waits for the streams. */
+    /** The stream creation timeout of upstream's kubelet. */
     private static final int SECONDS_TO_OPEN = 30;
 
     private static final Map<String, Byte> CHANNELS =
@@ -41,7 +41,7 @@ public final class SpdyExecHandler implements ClientStreamHandler {
     @FunctionalInterface
     public interface SessionStarter {
 
-        /** Returns null after it has told the client why there is no command. */
+        /** Returns the session, or null after sending the error to the client. */
         @Nullable StreamSession start(ExecChannels channels) throws IOException;
     }
 
@@ -53,16 +53,16 @@ public final class SpdyExecHandler implements ClientStreamHandler {
     private final StreamReceiver receiver = new StreamReceiver();
     private final CountDownLatch complete = new CountDownLatch(1);
 
-    /** Numbers of the streams by their channels. */
+    /** The stream IDs by channel. */
     private final Map<Byte, Integer> streams = new ConcurrentHashMap<>();
 
     private volatile @Nullable RemoteCommandSession command;
-    private volatile boolean left;
+    private volatile boolean disconnected;
 
     /**
      * @param options the streams that the client has announced
-     * @param frames to the client
-     * @param ended runs once the client has been sent everything; must not block
+     * @param frames writes frames to the client
+     * @param ended runs once everything has been sent to the client; must not block
      */
     public SpdyExecHandler(
             SpdyProtocol protocol,
@@ -77,10 +77,10 @@ public final class SpdyExecHandler implements ClientStreamHandler {
         this.threads = threads;
         this.ended = ended;
         receiver.await(options);
-        threads.execute(this::limitOpening);
+        threads.execute(this::enforceStreamCreationTimeout);
     }
 
-    private void limitOpening() {
+    private void enforceStreamCreationTimeout() {
         try {
             if (!complete.await(SECONDS_TO_OPEN, TimeUnit.SECONDS)) {
                 LOG.debug("timed out waiting for client to create streams");
@@ -98,7 +98,7 @@ public final class SpdyExecHandler implements ClientStreamHandler {
         frames.receive(bytes, bytes.length, receiver);
     }
 
-    /** Called for one frame after the other. */
+    /** Dispatches the client's frames. Called for one frame at a time. */
     private final class StreamReceiver implements SpdySession.FrameListener {
 
         private final Set<Byte> missing = new HashSet<>(Set.of(ExecChannels.ERROR));
@@ -138,7 +138,8 @@ public final class SpdyExecHandler implements ClientStreamHandler {
             if (running != null) {
                 pass(running, stream, bytes);
             } else if (!missing.isEmpty()) {
-                frames.reset(stream); // nothing takes it yet, and it must not get lost unseen
+                // nothing consumes the data yet, and it must not be dropped silently
+                frames.reset(stream);
             }
         }
 
@@ -149,8 +150,9 @@ public final class SpdyExecHandler implements ClientStreamHandler {
                 } else if (isOf(ExecChannels.RESIZE, stream)) {
                     running.received(ExecChannels.RESIZE, bytes);
                 }
-            } catch (IOException | RuntimeException e) { // a size may be any text
-                LOG.debug("the command does not take what was sent: {}", e.getMessage());
+            } catch (IOException
+                    | RuntimeException e) { // a resize message may contain arbitrary text
+                LOG.debug("Failed to pass input to the command: {}", e.getMessage());
             }
         }
 
@@ -182,7 +184,7 @@ public final class SpdyExecHandler implements ClientStreamHandler {
         }
         var started = new RemoteCommandSession(session, channels, threads);
         command = started;
-        if (left) {
+        if (disconnected) {
             started.close();
             return;
         }
@@ -208,14 +210,14 @@ public final class SpdyExecHandler implements ClientStreamHandler {
                 frames.end(stream);
             }
         } catch (IOException gone) {
-            LOG.debug("the client of a command left: {}", gone.getMessage());
+            LOG.debug("The exec client disconnected: {}", gone.getMessage());
         }
         ended.run();
     }
 
     @Override
     public void close() {
-        left = true;
+        disconnected = true;
         complete.countDown();
         var running = command;
         if (running != null) {

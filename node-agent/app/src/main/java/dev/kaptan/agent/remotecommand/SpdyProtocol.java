@@ -3,7 +3,7 @@ package dev.kaptan.agent.remotecommand;
 import java.util.Arrays;
 import java.util.List;
 
-/** The protocols by which clients talk to commands over SPDY/3.1, the newest first. */
+/** The exec and attach protocols over SPDY/3.1, newest first. */
 public enum SpdyProtocol {
     V4("v4.channel.k8s.io", true, true),
     V3("v3.channel.k8s.io", true, false),
@@ -25,21 +25,21 @@ public enum SpdyProtocol {
     }
 
     /**
-     * @throws IllegalArgumentException if there is none of that name
+     * @throws IllegalArgumentException if there is no protocol with that name
      */
     public static SpdyProtocol of(String name) {
         return Arrays.stream(values())
                 .filter(protocol -> protocol.wire.equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no protocol is called " + name));
+                .orElseThrow(() -> new IllegalArgumentException("unknown protocol " + name));
     }
 
-    /** Whether clients open a stream for the size of their terminal. */
+    /** Returns whether clients open a stream for terminal resizes. */
     boolean resizes() {
         return resizes;
     }
 
-    /** Whether the error stream carries a Status; otherwise it has the words of a failure. */
+    /** Returns whether the error stream carries a Status rather than a plain error message. */
     boolean sendsStatus() {
         return status;
     }

@@ -11,12 +11,12 @@ import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 import java.util.function.Function;
 
-/** Keeps allocations over a restart of the agent: a file in the directory of each resized Pod. */
+/** Persists allocations across agent restarts, in one file in each resized Pod's directory. */
 public final class AllocationCheckpoints {
     private final Function<String, Path> file;
 
     /**
-     * @param file of a Pod, by its uid
+     * @param file returns a Pod's checkpoint file by UID
      */
     public AllocationCheckpoints(Function<String, Path> file) {
         this.file = file;

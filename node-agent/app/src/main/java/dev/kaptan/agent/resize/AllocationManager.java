@@ -22,8 +22,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The sizes that this node gave its Pods. One Pod at a time may ask for more, so that two never get
- * the same room.
+ * Tracks the resources that this node has allocated to its Pods. Resizes are decided one at a time,
+ * so two Pods never get the same capacity.
  */
 public final class AllocationManager {
     private final AllocationCheckpoints files;
@@ -31,12 +31,12 @@ public final class AllocationManager {
     private final Function<String, ObservedPod> observed;
     private final Supplier<ResourceAmounts> allocatable;
     private final Map<String, PodAllocation> known = new ConcurrentHashMap<>();
-    private final ReentrantLock deciding = new ReentrantLock();
+    private final ReentrantLock decisionLock = new ReentrantLock();
 
     /**
-     * @param pods all that are bound to the node
-     * @param observed what the runtime has of a Pod, by its uid
-     * @param allocatable what the node divides among them
+     * @param pods all Pods bound to the node
+     * @param observed the runtime state of a Pod, by UID
+     * @param allocatable the node's allocatable resources
      */
     public AllocationManager(
             AllocationCheckpoints files,
@@ -50,10 +50,10 @@ public final class AllocationManager {
     }
 
     /**
-     * What became of the size that a Pod asks for.
+     * The result of a resize request.
      *
-     * @param pod with the size that it was given
-     * @param accepted whether it was given another one just now
+     * @param pod the Pod with its allocated resources
+     * @param accepted whether a new allocation was just made
      * @param reason why it was not: {@code Deferred} or {@code Infeasible}
      */
     public record ResizeResult(
@@ -64,12 +64,12 @@ public final class AllocationManager {
         }
     }
 
-    /** Gives a Pod the size that it asks for, if there is room. */
-    public ResizeResult settle(Pod pod, ObservedPod observed) {
-        if (PodAccessors.deleted(pod) || PodAccessors.terminal(pod)) {
+    /** Allocates the resources that a Pod requests, if they fit. */
+    public ResizeResult allocate(Pod pod, ObservedPod observed) {
+        if (PodAccessors.isDeleted(pod) || PodAccessors.isTerminal(pod)) {
             return ResizeResult.unchanged(pod);
         }
-        var before = asGiven(pod, observed);
+        var before = withAllocatedResources(pod, observed);
         if (before == pod) {
             return ResizeResult.unchanged(pod);
         }
@@ -81,11 +81,11 @@ public final class AllocationManager {
                 ResizeAdmission.of(
                         PodRequests.of(pod),
                         PodRequests.of(before),
-                        usedBeside(pod),
+                        usedByOthers(pod),
                         allocatable.get());
         return switch (admission) {
             case ResizeAdmission.Accepted() -> {
-                give(pod, observed);
+                recordAllocation(pod, observed);
                 yield new ResizeResult(pod, true, null, null);
             }
             case ResizeAdmission.Rejected(var reason, var message) ->
@@ -93,85 +93,90 @@ public final class AllocationManager {
         };
     }
 
-    /** What a Pod may use now. */
-    public ResourceAmounts amounts(Pod pod) {
-        return PodRequests.of(asGiven(pod, observed.apply(PodAccessors.uid(pod))));
+    /** Returns the resources currently allocated to a Pod. */
+    public ResourceAmounts allocatedResources(Pod pod) {
+        return PodRequests.of(withAllocatedResources(pod, observed.apply(PodAccessors.uid(pod))));
     }
 
-    /** Decides about room on the node while nobody else does; never blocks on the API. */
+    /**
+     * Runs a capacity decision under the allocation lock; it must never block on the API server.
+     */
     public <T> T exclusively(Supplier<T> decision) {
-        deciding.lock();
+        decisionLock.lock();
         try {
             return decision.get();
         } finally {
-            deciding.unlock();
+            decisionLock.unlock();
         }
     }
 
-    /** The Pod with the size that it was given. */
-    private Pod asGiven(Pod pod, ObservedPod observed) {
-        return new PodAllocation(given(pod, observed), Map.of()).in(pod);
+    /** Returns the Pod with its allocated resources. */
+    private Pod withAllocatedResources(Pod pod, ObservedPod observed) {
+        return new PodAllocation(allocatedSizes(pod, observed), Map.of()).applyTo(pod);
     }
 
-    /** Containers that were never created take whatever the Pod says when they are. */
-    private Map<String, ResizableResources> given(Pod pod, ObservedPod observed) {
-        var given = new HashMap<String, ResizableResources>();
+    /** Containers that were never created get whatever the Pod spec says at creation. */
+    private Map<String, ResizableResources> allocatedSizes(Pod pod, ObservedPod observed) {
+        var allocated = new HashMap<String, ResizableResources>();
         for (var container : PodContainer.all(pod)) {
             var latest = observed.latest(container.name());
             var label = latest == null ? null : latest.labels().get(ContainerLabels.SIZE);
             if (label != null && container.role() != PodContainer.ContainerRole.INIT) {
-                given.put(container.name(), ResizableResources.parse(label));
+                allocated.put(container.name(), ResizableResources.parse(label));
             }
         }
-        given.putAll(allocation(PodAccessors.uid(pod)).given());
-        return given;
+        allocated.putAll(allocation(PodAccessors.uid(pod)).allocated());
+        return allocated;
     }
 
-    private void give(Pod pod, ObservedPod observed) {
+    private void recordAllocation(Pod pod, ObservedPod observed) {
         var uid = PodAccessors.uid(pod);
-        var given = new HashMap<String, ResizableResources>();
+        var allocated = new HashMap<String, ResizableResources>();
         for (var container : PodContainer.all(pod)) {
             if (container.role() != PodContainer.ContainerRole.INIT) {
-                given.put(container.name(), ResizableResources.of(container));
+                allocated.put(container.name(), ResizableResources.of(container));
             }
         }
         var applied = new HashMap<>(allocation(uid).applied());
         applied.keySet()
                 .removeIf(id -> observed.containers().stream().noneMatch(c -> c.id().equals(id)));
-        remember(uid, new PodAllocation(given, applied));
+        store(uid, new PodAllocation(allocated, applied));
     }
 
-    private ResourceAmounts usedBeside(Pod pod) {
+    private ResourceAmounts usedByOthers(Pod pod) {
         var uid = PodAccessors.uid(pod);
         return pods.get().stream()
-                .filter(other -> !PodAccessors.uid(other).equals(uid) && !PodAccessors.terminal(other))
-                .map(this::amounts)
+                .filter(other ->
+                        !PodAccessors.uid(other).equals(uid) && !PodAccessors.isTerminal(other))
+                .map(this::allocatedResources)
                 .reduce(ResourceAmounts.NONE, ResourceAmounts::plus);
     }
 
-    /** What a container may use now; null if it was made before sizes were noted. */
+    /**
+     * Returns a container's current resources, or null if it was created before they were recorded.
+     */
     public @Nullable ResizableResources size(Container container) {
         var applied = allocation(container.pod().uid()).applied().get(container.id());
         var label = container.labels().get(ContainerLabels.SIZE);
         return applied != null || label == null ? applied : ResizableResources.parse(label);
     }
 
-    /** A running container was given another size. */
-    public void applied(Container container, ResizableResources size) {
+    /** Records that a running container was resized. */
+    public void recordApplied(Container container, ResizableResources size) {
         var uid = container.pod().uid();
-        remember(uid, allocation(uid).withApplied(container.id(), size));
+        store(uid, allocation(uid).withApplied(container.id(), size));
     }
 
     private PodAllocation allocation(String uid) {
         return known.computeIfAbsent(uid, files::read);
     }
 
-    private void remember(String uid, PodAllocation allocation) {
+    private void store(String uid, PodAllocation allocation) {
         files.write(uid, allocation);
         known.put(uid, allocation);
     }
 
-    /** The Pod has left the node, and its files with it. */
+    /** Drops the state of a Pod that was removed from the node along with its files. */
     public void forget(String uid) {
         known.remove(uid);
     }

@@ -13,26 +13,27 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * What the node gave a Pod that was resized. A Pod that never was has none.
+ * The resources allocated to a resized Pod. A Pod that was never resized has none.
  *
- * @param given by the name of a container
- * @param applied by container id: what a running container has since it was resized
+ * @param allocated the allocated resources by container name
+ * @param applied the resources applied to running containers since a resize, by container ID
  */
-record PodAllocation(Map<String, ResizableResources> given, Map<String, ResizableResources> applied) {
+record PodAllocation(
+        Map<String, ResizableResources> allocated, Map<String, ResizableResources> applied) {
 
     static final PodAllocation NONE = new PodAllocation(Map.of(), Map.of());
 
-    private static final String GIVEN = "given.";
-    private static final String APPLIED = "applied.";
+    private static final String ALLOCATED_PREFIX = "given.";
+    private static final String APPLIED_PREFIX = "applied.";
 
     PodAllocation {
-        given = Map.copyOf(given);
+        allocated = Map.copyOf(allocated);
         applied = Map.copyOf(applied);
     }
 
-    /** The Pod with the size that it was given. */
-    Pod in(Pod pod) {
-        if (PodContainer.all(pod).stream().allMatch(this::has)) {
+    /** Returns the Pod with its allocated resources. */
+    Pod applyTo(Pod pod) {
+        if (PodContainer.all(pod).stream().allMatch(this::matches)) {
             return pod;
         }
         var copy = new PodBuilder(pod).build();
@@ -41,16 +42,16 @@ record PodAllocation(Map<String, ResizableResources> given, Map<String, Resizabl
         return copy;
     }
 
-    private boolean has(PodContainer container) {
-        var size = given.get(container.name());
-        return size == null || size.same(ResizableResources.of(container));
+    private boolean matches(PodContainer container) {
+        var size = allocated.get(container.name());
+        return size == null || size.isEquivalentTo(ResizableResources.of(container));
     }
 
     private List<Container> sized(List<Container> containers) {
         for (var container : containers) {
-            var size = given.get(container.getName());
+            var size = allocated.get(container.getName());
             if (size != null) {
-                container.setResources(size.in(container.getResources()));
+                container.setResources(size.applyTo(container.getResources()));
             }
         }
         return containers;
@@ -59,18 +60,20 @@ record PodAllocation(Map<String, ResizableResources> given, Map<String, Resizabl
     PodAllocation withApplied(String containerId, ResizableResources size) {
         var all = new HashMap<>(applied);
         all.put(containerId, size);
-        return new PodAllocation(given, all);
+        return new PodAllocation(allocated, all);
     }
 
     Properties write() {
         var properties = new Properties();
-        given.forEach((name, size) -> properties.setProperty(GIVEN + name, size.text()));
-        applied.forEach((id, size) -> properties.setProperty(APPLIED + id, size.text()));
+        allocated.forEach(
+                (name, size) -> properties.setProperty(ALLOCATED_PREFIX + name, size.text()));
+        applied.forEach((id, size) -> properties.setProperty(APPLIED_PREFIX + id, size.text()));
         return properties;
     }
 
     static PodAllocation read(Properties properties) {
-        return new PodAllocation(part(properties, GIVEN), part(properties, APPLIED));
+        return new PodAllocation(
+                part(properties, ALLOCATED_PREFIX), part(properties, APPLIED_PREFIX));
     }
 
     private static Map<String, ResizableResources> part(Properties properties, String prefix) {

@@ -2,49 +2,60 @@ package dev.kaptan.agent.resize;
 
 import dev.kaptan.agent.spec.ResourceAmounts;
 
-/** Whether a Pod may have the size that it asks for. Pure; in upstream's words. */
+/** Whether a Pod's resize fits on the node, with upstream's messages. Has no side effects. */
 sealed interface ResizeAdmission {
 
     record Accepted() implements ResizeAdmission {}
 
     /**
-     * @param reason {@code Deferred}: it may fit later; {@code Infeasible}: it never will
+     * The resize does not fit.
+     *
+     * @param reason {@code Deferred} if it may fit later, {@code Infeasible} if it never will
      */
     record Rejected(String reason, String message) implements ResizeAdmission {}
 
     /**
-     * What does not grow always fits.
+     * A resource that does not grow always fits.
      *
-     * @param has what the Pod was given
-     * @param used by all other Pods
+     * @param allocated the Pod's allocated resources
+     * @param used the resources of all other Pods
      */
-    static ResizeAdmission of(ResourceAmounts wants, ResourceAmounts has, ResourceAmounts used, ResourceAmounts allocatable) {
-        boolean moreCpu = wants.cpuMillis() > has.cpuMillis();
-        boolean moreMemory = wants.memoryBytes() > has.memoryBytes();
-        if (moreMemory && wants.memoryBytes() > allocatable.memoryBytes()) {
-            return never("memory", wants.memoryBytes(), allocatable.memoryBytes());
+    static ResizeAdmission of(
+            ResourceAmounts requested,
+            ResourceAmounts allocated,
+            ResourceAmounts used,
+            ResourceAmounts allocatable) {
+        boolean moreCpu = requested.cpuMillis() > allocated.cpuMillis();
+        boolean moreMemory = requested.memoryBytes() > allocated.memoryBytes();
+        if (moreMemory && requested.memoryBytes() > allocatable.memoryBytes()) {
+            return infeasible("memory", requested.memoryBytes(), allocatable.memoryBytes());
         }
-        if (moreCpu && wants.cpuMillis() > allocatable.cpuMillis()) {
-            return never("cpu", wants.cpuMillis(), allocatable.cpuMillis());
+        if (moreCpu && requested.cpuMillis() > allocatable.cpuMillis()) {
+            return infeasible("cpu", requested.cpuMillis(), allocatable.cpuMillis());
         }
-        if (moreCpu && wants.cpuMillis() + used.cpuMillis() > allocatable.cpuMillis()) {
-            return later("cpu", wants.cpuMillis(), used.cpuMillis(), allocatable.cpuMillis());
+        if (moreCpu && requested.cpuMillis() + used.cpuMillis() > allocatable.cpuMillis()) {
+            return deferred(
+                    "cpu", requested.cpuMillis(), used.cpuMillis(), allocatable.cpuMillis());
         }
-        if (moreMemory && wants.memoryBytes() + used.memoryBytes() > allocatable.memoryBytes()) {
-            return later(
-                    "memory", wants.memoryBytes(), used.memoryBytes(), allocatable.memoryBytes());
+        if (moreMemory
+                && requested.memoryBytes() + used.memoryBytes() > allocatable.memoryBytes()) {
+            return deferred(
+                    "memory",
+                    requested.memoryBytes(),
+                    used.memoryBytes(),
+                    allocatable.memoryBytes());
         }
         return new Accepted();
     }
 
-    private static Rejected never(String resource, long requested, long capacity) {
+    private static Rejected infeasible(String resource, long requested, long capacity) {
         return new Rejected(
                 "Infeasible",
                 "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
                         .formatted(resource, requested, capacity));
     }
 
-    private static Rejected later(String resource, long requested, long used, long capacity) {
+    private static Rejected deferred(String resource, long requested, long used, long capacity) {
         return new Rejected(
                 "Deferred",
                 "Node didn't have enough resource: %s, requested: %d, used: %d, capacity: %d"

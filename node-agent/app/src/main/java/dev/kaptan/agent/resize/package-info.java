@@ -1,6 +1,6 @@
 /**
- * Decides whether the node has room for Pods that change their size while they run (KEP-1287), and
- * remembers what it gave them. It never changes a container.
+ * Decides whether the node has capacity for in-place Pod resizes (KEP-1287), and tracks the
+ * allocated resources. It never modifies containers.
  */
 @NullMarked
 package dev.kaptan.agent.resize;

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-/** Tells whether the whole machine goes down, or only this process. */
+/** Detects whether the whole host is shutting down, rather than only this process. */
 @FunctionalInterface
 public interface HostShutdownDetector {
-    boolean goesDown();
+    boolean isShuttingDown();
 
     /**
-     * Whether this process ends, rather than the agent alone, which begins again in it for new
-     * certificates. The JVM takes no hooks any more once it ends.
+     * Returns whether this process is exiting, as opposed to the agent restarting within it for new
+     * certificates. An exiting JVM rejects new shutdown hooks.
      */
     static boolean byProcess() {
         var hook = new Thread(() -> {});
@@ -25,8 +25,8 @@ public interface HostShutdownDetector {
     }
 
     /**
-     * Asks systemd, which says {@code stopping} from the moment that a shutdown begins. A machine
-     * without it never seems to go down.
+     * Queries systemd, which reports {@code stopping} once a shutdown begins. Always false on a
+     * host without systemd.
      */
     static boolean bySystemd() {
         try {
@@ -38,8 +38,8 @@ public interface HostShutdownDetector {
                 if (!process.waitFor(2, TimeUnit.SECONDS)) {
                     return false;
                 }
-                var said = process.getInputStream().readAllBytes();
-                return new String(said, StandardCharsets.UTF_8).strip().equals("stopping");
+                var output = process.getInputStream().readAllBytes();
+                return new String(output, StandardCharsets.UTF_8).strip().equals("stopping");
             } finally {
                 process.destroyForcibly();
             }

@@ -20,90 +20,91 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Ends the node's Pods before its machine goes down (KEP-2000, KEP-2712). Upstream holds the
- * machine up by a lock of logind; this agent relies on the order in which its service is stopped.
+ * Terminates the node's Pods before the host shuts down (KEP-2000, KEP-2712). Upstream delays the
+ * shutdown with a logind inhibitor lock; this agent relies on the order in which its service is
+ * stopped.
  */
 public final class NodeShutdownManager {
-    /** Why the node is not ready, and takes no Pods. */
+    /** The message that explains why the node is not ready and admits no Pods. */
     public static final String MESSAGE = "node is shutting down";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeShutdownManager.class);
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    /** For the last statuses to reach the API, which may be gone already. */
-    private static final Duration REPORTS = Duration.ofSeconds(5);
+    /** Time for the final statuses to reach the API server, which may already be down. */
+    private static final Duration STATUS_FLUSH_TIMEOUT = Duration.ofSeconds(5);
 
     private final ShutdownGracePeriods periods;
-    private final HostShutdownDetector machine;
+    private final HostShutdownDetector detector;
     private final Supplier<? extends Collection<Pod>> pods;
     private final Function<String, ObservedPod> observed;
     private final BiConsumer<Pod, PodEviction> evict;
     private final InstantSource clock;
-    private volatile boolean underWay;
+    private volatile boolean inProgress;
 
     /**
-     * @param pods all that are bound to the node, with their newest statuses
-     * @param observed what the runtime has of a Pod, by its uid
-     * @param evict has a Pod end
+     * @param pods all Pods bound to the node, with their latest statuses
+     * @param observed the runtime state of a Pod, by UID
+     * @param evict terminates a Pod
      */
     public NodeShutdownManager(
             ShutdownGracePeriods periods,
-            HostShutdownDetector machine,
+            HostShutdownDetector detector,
             Supplier<? extends Collection<Pod>> pods,
             Function<String, ObservedPod> observed,
             BiConsumer<Pod, PodEviction> evict,
             InstantSource clock) {
         this.periods = periods;
-        this.machine = machine;
+        this.detector = detector;
         this.pods = pods;
         this.observed = observed;
         this.evict = evict;
         this.clock = clock;
     }
 
-    public boolean isUnderWay() {
-        return underWay;
+    public boolean isInProgress() {
+        return inProgress;
     }
 
-    /** How much longer than usual the agent may take to stop. */
-    public Duration longest() {
-        return periods.isEmpty() ? Duration.ZERO : periods.total().plus(REPORTS);
+    /** Returns the extra time that the agent may take to stop. */
+    public Duration maxDuration() {
+        return periods.isEmpty() ? Duration.ZERO : periods.total().plus(STATUS_FLUSH_TIMEOUT);
     }
 
     /**
-     * Called when the agent stops: returns when the Pods have ended or their time is over; at once
-     * where they shall go on.
+     * Called when the agent stops. Returns once the Pods have terminated or their time is up, or
+     * immediately if they should keep running.
      *
-     * @param begun called once the node takes no Pods any more
+     * @param onStarted called once the node no longer admits Pods
      */
-    public void beforeStop(Runnable begun) {
-        if (periods.isEmpty() || !machine.goesDown()) {
+    public void beforeStop(Runnable onStarted) {
+        if (periods.isEmpty() || !detector.isShuttingDown()) {
             return;
         }
-        underWay = true;
-        LOG.info("the machine goes down: the node's Pods end first");
-        begun.run();
+        inProgress = true;
+        LOG.info("The host is shutting down: terminating the node's Pods first");
+        onStarted.run();
         try {
             var active = active();
             for (var group : periods.groups(active)) {
-                end(group);
+                terminate(group);
             }
-            await(active, REPORTS, this::isReported);
+            await(active, STATUS_FLUSH_TIMEOUT, this::isReported);
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Static Pods begin again with the machine, so they must not count as failed. */
+    /** Static Pods restart with the host, so they must not be marked as failed. */
     private List<Pod> active() {
         return pods.get().stream()
-                .filter(pod -> !PodAccessors.terminal(pod) && !PodAccessors.isStatic(pod))
+                .filter(pod -> !PodAccessors.isTerminal(pod) && !PodAccessors.isStatic(pod))
                 .toList();
     }
 
-    private void end(PriorityGroup group) throws InterruptedException {
+    private void terminate(PriorityGroup group) throws InterruptedException {
         for (var pod : group.pods()) {
-            var own = PodAccessors.grace(pod);
+            var own = PodAccessors.gracePeriod(pod);
             var grace = own.compareTo(group.period()) < 0 ? own : group.period();
             evict.accept(
                     pod,
@@ -122,14 +123,14 @@ public final class NodeShutdownManager {
     private boolean isReported(Pod pod) {
         return pods.get().stream()
                 .filter(each -> PodAccessors.uid(each).equals(PodAccessors.uid(pod)))
-                .allMatch(PodAccessors::terminal);
+                .allMatch(PodAccessors::isTerminal);
     }
 
     private void await(Collection<Pod> all, Duration atMost, Predicate<Pod> done)
             throws InterruptedException {
         var end = clock.instant().plus(atMost);
         while (!all.stream().allMatch(done) && clock.instant().isBefore(end)) {
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 }

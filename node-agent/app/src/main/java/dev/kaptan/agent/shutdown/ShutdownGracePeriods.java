@@ -14,11 +14,11 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * How long Pods have to end before the machine goes down, by the least priority of each group. Pods
- * of the lowest one end first (the kubelet's {@code shutdownGracePeriodByPodPriority}).
+ * The shutdown grace periods of Pod groups, by each group's minimum priority. The lowest-priority
+ * group terminates first (the kubelet's {@code shutdownGracePeriodByPodPriority}).
  */
 public record ShutdownGracePeriods(NavigableMap<Integer, Duration> byPriority) {
-    /** Pods that end together, and the time that they have. */
+    /** Pods that terminate together, and their grace period. */
     record PriorityGroup(Duration period, List<Pod> pods) {}
 
     public ShutdownGracePeriods {
@@ -26,10 +26,11 @@ public record ShutdownGracePeriods(NavigableMap<Integer, Duration> byPriority) {
     }
 
     /**
-     * The kubelet's {@code shutdownGracePeriod} and {@code shutdownGracePeriodCriticalPods}.
+     * Creates the periods from the kubelet's {@code shutdownGracePeriod} and {@code
+     * shutdownGracePeriodCriticalPods}.
      *
-     * @param total for all Pods; zero to end none
-     * @param critical the part of it that critical Pods have after the others
+     * @param total the time for all Pods; zero to terminate none
+     * @param critical the part of it for critical Pods, which terminate last
      */
     public static ShutdownGracePeriods of(Duration total, Duration critical) {
         var periods = new TreeMap<Integer, Duration>();
@@ -44,12 +45,12 @@ public record ShutdownGracePeriods(NavigableMap<Integer, Duration> byPriority) {
         return byPriority.isEmpty();
     }
 
-    /** What all groups take together. */
+    /** Returns the sum of all periods. */
     public Duration total() {
         return byPriority.values().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** Groups without Pods are left out. */
+    /** Omits groups without Pods. */
     List<PriorityGroup> groups(Collection<Pod> pods) {
         var groups = new TreeMap<Integer, List<Pod>>();
         for (var pod : pods) {
@@ -63,7 +64,7 @@ public record ShutdownGracePeriods(NavigableMap<Integer, Duration> byPriority) {
                 .toList();
     }
 
-    /** Those below the lowest group belong to it. */
+    /** Pods below the lowest group's priority belong to that group. */
     private int group(Pod pod) {
         var least = byPriority.floorKey(Objects.requireNonNullElse(pod.getSpec().getPriority(), 0));
         return least == null ? byPriority.firstKey() : least;

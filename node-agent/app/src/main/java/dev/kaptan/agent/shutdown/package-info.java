@@ -1,6 +1,6 @@
 /**
- * Ends the Pods of a node in order before its machine goes down. It decides when and in which
- * order; the workers end them.
+ * Graceful node shutdown: decides when and in which order Pods terminate before the host shuts
+ * down. The Pod workers terminate them.
  */
 @NullMarked
 package dev.kaptan.agent.shutdown;

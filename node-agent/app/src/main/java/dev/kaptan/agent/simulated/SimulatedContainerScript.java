@@ -11,16 +11,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** Does what the commands of a {@link SimulatedPod} say. */
+/** Simulates containers according to the commands of a {@link SimulatedPod}. */
 public final class SimulatedContainerScript implements ContainerScript {
 
     private static final String LOG =
             "This container is simulated: nothing runs in it, so it has no output of its own.";
 
     @Override
-    public SimulatedBehavior behaviour(ContainerSpec spec) {
+    public SimulatedBehavior behavior(ContainerSpec spec) {
         var command = spec.command();
-        var outcome = command == null ? SimulatedPodOutcome.READY.text() : String.join(" ", command);
+        var outcome =
+                command == null ? SimulatedPodOutcome.READY.text() : String.join(" ", command);
         return behaviour(outcome).writing(LOG);
     }
 
@@ -30,26 +31,26 @@ public final class SimulatedContainerScript implements ContainerScript {
                 case READY, NEVER_READY -> SimulatedBehavior.runsForever();
                 case SUCCEEDS -> SimulatedBehavior.exits(0, Duration.ZERO);
                 case FAILS -> SimulatedBehavior.exits(1, Duration.ZERO);
-                case NEVER_STARTS -> SimulatedBehavior.failsToStart(asked(outcome));
+                case NEVER_STARTS -> SimulatedBehavior.failsToStart(annotationMessage(outcome));
             };
         } catch (IllegalArgumentException unknown) {
             return SimulatedBehavior.failsToStart(String.valueOf(unknown.getMessage()));
         }
     }
 
-    private static String asked(String outcome) {
+    private static String annotationMessage(String outcome) {
         return "the annotation %s says %s".formatted(SimulatedPodOutcome.ANNOTATION, outcome);
     }
 
-    /** Only a probe that shall fail runs a command. */
+    /** The only exec commands are probes that are meant to fail. */
     @Override
     public ExecResult exec(Container container, List<String> command, byte[] stdin) {
-        var words = asked(String.join(" ", command));
-        return new ExecResult(1, new byte[0], words.getBytes(StandardCharsets.UTF_8));
+        var message = annotationMessage(String.join(" ", command));
+        return new ExecResult(1, new byte[0], message.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
-    public String refusal() {
-        return "this container is simulated: there is nothing in it to connect with";
+    public String streamRejectionMessage() {
+        return "this container is simulated: it has no process to connect to";
     }
 }

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * A Pod as a simulated node sees it: asks nothing of images, network or host, and each container's command is the text of the {@link SimulatedPodOutcome} that it shall have. ConfigMaps, Secrets and claims stay, so that a Pod waits for those that are missing. Pure.
+ * Rewrites a Pod for a simulated node: it needs nothing from images, the network or the host, and
+ * each container's command is the text of its desired {@link SimulatedPodOutcome}. ConfigMaps,
+ * Secrets and claims are kept, so the Pod waits for missing ones. Has no side effects.
  */
 public final class SimulatedPod {
 
@@ -27,10 +29,10 @@ public final class SimulatedPod {
 
     private SimulatedPod() {}
 
-    /** The Pod that the agent works with in place of the API's. */
+    /** Returns the Pod that the agent uses instead of the API object. */
     public static Pod of(Pod pod) {
         var spec = pod.getSpec();
-        var outcome = SimulatedPodOutcome.wanted(pod);
+        var outcome = SimulatedPodOutcome.requestedBy(pod);
         return new PodBuilder(pod)
                 .editSpec()
                 .withInitContainers(
@@ -72,7 +74,7 @@ public final class SimulatedPod {
         return new ProbeBuilder().withNewExec().withCommand(NEVER_READY).endExec().build();
     }
 
-    /** The host's files are left alone, and memory is not taken. */
+    /** Replaces volumes that would touch the host's files or use memory. */
     private static Volume volume(Volume volume) {
         return volume.getHostPath() == null
                         && volume.getEmptyDir() == null
@@ -86,7 +88,10 @@ public final class SimulatedPod {
                         .build();
     }
 
-    /** Files of volumes are given to no group, which takes rights that the agent may not have. */
+    /**
+     * Drops {@code fsGroup}, because changing a file's group needs permissions that the agent may
+     * lack.
+     */
     private static @Nullable PodSecurityContext security(@Nullable PodSecurityContext context) {
         return context == null
                 ? null

@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 
 /**
- * PersistentVolumes of whatever type, each as a directory of the agent's own.
+ * Presents PersistentVolumes of any type as directories of the agent.
  *
- * @param directory where they lie
+ * @param directory their parent directory
  */
-public record SimulatedVolumes(PersistentVolumeReader real, Path directory) implements PersistentVolumeReader {
+public record SimulatedVolumes(PersistentVolumeReader real, Path directory)
+        implements PersistentVolumeReader {
 
     @Override
     public @Nullable PersistentVolumeClaim claim(String namespace, String name) {
@@ -29,7 +30,7 @@ public record SimulatedVolumes(PersistentVolumeReader real, Path directory) impl
             return null;
         }
         return new PersistentVolumeBuilder(volume)
-                .withNewSpec() // without its type and mode, whatever they are
+                .withNewSpec() // drops the original volume source and mode
                 .withClaimRef(volume.getSpec().getClaimRef())
                 .withNewHostPath()
                 .withPath(directory.resolve(name).toString())

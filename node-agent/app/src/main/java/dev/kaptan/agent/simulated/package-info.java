@@ -1,6 +1,7 @@
 /**
- * A node without containers: its Pods become ready, or end as their annotation says. It reads what
- * Pods refer to, and never touches the machine beyond the agent's own directory.
+ * A node without real containers: its Pods become ready, or exit as their annotation specifies. It
+ * reads the objects that Pods reference, and changes nothing on the host outside the agent's
+ * directory.
  */
 @NullMarked
 package dev.kaptan.agent.simulated;

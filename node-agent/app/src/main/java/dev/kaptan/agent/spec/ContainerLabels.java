@@ -1,8 +1,8 @@
 package dev.kaptan.agent.spec;
 
 /**
- * What the agent must know of a container after a restart, kept as labels of the container. The
- * names are those that upstream's kubelet gives them.
+ * The container labels that store what the agent needs after a restart. The names match those of
+ * upstream's kubelet.
  */
 public final class ContainerLabels {
 
@@ -13,17 +13,18 @@ public final class ContainerLabels {
             "io.kubernetes.container.terminationMessagePolicy";
     public static final String GRACE_SECONDS = "io.kubernetes.pod.terminationGracePeriod";
 
-    /**
-     * CPU and memory that it was created with: a {@link ResizableResources}.
-     */
+    /** The CPU and memory that the container was created with, as a {@link ResizableResources}. */
     public static final String SIZE = "dev.kaptan.container.size";
 
-    /** How often all containers of its Pod had begun anew before it was made; absent for never. */
+    /**
+     * How often all containers of the Pod had been restarted together when it was created; absent
+     * if never.
+     */
     public static final String ROUND = "dev.kaptan.container.round";
 
     /**
-     * Which of its {@code volumeMounts} extend read-only to what is mounted below: their places in
-     * the list, from 0, with commas between them; absent for none.
+     * The comma-separated, zero-based indexes of its recursively read-only {@code volumeMounts};
+     * absent if there are none.
      */
     public static final String RECURSIVE_READ_ONLY = "dev.kaptan.container.recursive-read-only";
 

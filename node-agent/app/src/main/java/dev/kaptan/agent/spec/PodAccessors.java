@@ -13,32 +13,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Facts of a Pod that several parts of the agent ask for. */
+/** Accessors for Pod properties that several parts of the agent need. */
 public final class PodAccessors {
 
     /** Upstream's default of {@code terminationGracePeriodSeconds}. */
     private static final long DEFAULT_GRACE_SECONDS = 30;
 
-    /** A hundred years: the API takes any number of seconds, but deadlines are nanoseconds. */
-    private static final long LONGEST_GRACE_SECONDS = 3_155_760_000L;
+    /**
+     * A hundred years: the API accepts any number of seconds, but deadlines are computed in
+     * nanoseconds.
+     */
+    private static final long MAX_GRACE_SECONDS = 3_155_760_000L;
 
-    /** The least priority of critical Pods. */
+    /** The minimum priority of critical Pods. */
     public static final int SYSTEM_CRITICAL = 2_000_000_000;
 
     /** Priority of the class {@code system-node-critical}. */
     private static final int SYSTEM_NODE_CRITICAL = 2_000_001_000;
 
-    /** Annotation of a Pod that comes from elsewhere than the API: {@code file}. */
+    /** Annotation with the source of a Pod that does not come from the API: {@code file}. */
     public static final String CONFIG_SOURCE = "kubernetes.io/config.source";
 
-    /** Annotation of an object of the API that shows such a Pod: that one's uid. */
+    /** Annotation of a mirror Pod, which holds the UID of its static Pod. */
     public static final String CONFIG_MIRROR = "kubernetes.io/config.mirror";
 
     private PodAccessors() {}
 
     /**
-     * Whether the node runs it by itself, as a file says. Users may write the same annotation, but
-     * not the uid: the API gives UUIDs, and a static Pod has a hash without hyphens.
+     * Returns whether this is a static Pod. Users can set the same annotation, but not the UID: the
+     * API assigns UUIDs, while a static Pod has a hash without hyphens.
      */
     public static boolean isStatic(Pod pod) {
         var annotations = pod.getMetadata().getAnnotations();
@@ -62,50 +65,50 @@ public final class PodAccessors {
         return "%s_%s(%s)".formatted(meta.getName(), meta.getNamespace(), meta.getUid());
     }
 
-    public static boolean hostNetwork(Pod pod) {
+    public static boolean usesHostNetwork(Pod pod) {
         return Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
     }
 
-    /** Whether the node cannot do without it: it has at least that class's priority. */
-    public static boolean nodeCritical(Pod pod) {
+    /** Returns whether the Pod has at least {@code system-node-critical} priority. */
+    public static boolean isNodeCritical(Pod pod) {
         var priority = pod.getSpec().getPriority();
         return priority != null && priority >= SYSTEM_NODE_CRITICAL;
     }
 
     /**
-     * Whether it never has to make room for others: it is critical for the whole cluster, or
-     * nothing would start it elsewhere.
+     * Returns whether the Pod is exempt from eviction: it has system-critical priority, or is a
+     * static Pod that cannot be rescheduled.
      */
-    public static boolean critical(Pod pod) {
+    public static boolean isCritical(Pod pod) {
         var priority = pod.getSpec().getPriority();
         return isStatic(pod) || (priority != null && priority >= SYSTEM_CRITICAL);
     }
 
-    public static boolean deleted(Pod pod) {
+    public static boolean isDeleted(Pod pod) {
         return pod.getMetadata().getDeletionTimestamp() != null;
     }
 
-    public static boolean terminal(Pod pod) {
+    public static boolean isTerminal(Pod pod) {
         var phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
-    /** Time to end in: that of the deletion, else that of the specification. */
-    public static Duration grace(Pod pod) {
+    /** Returns the deletion grace period if set, otherwise the one from the spec. */
+    public static Duration gracePeriod(Pod pod) {
         var deletion = pod.getMetadata().getDeletionGracePeriodSeconds();
-        if (deleted(pod) && deletion != null) {
-            return grace(deletion);
+        if (isDeleted(pod) && deletion != null) {
+            return gracePeriod(deletion);
         }
         var spec = pod.getSpec().getTerminationGracePeriodSeconds();
-        return grace(spec == null ? DEFAULT_GRACE_SECONDS : spec);
+        return gracePeriod(spec == null ? DEFAULT_GRACE_SECONDS : spec);
     }
 
-    /** So many seconds, within what deadlines can be computed of. */
-    public static Duration grace(long seconds) {
-        return Duration.ofSeconds(Math.clamp(seconds, 0L, LONGEST_GRACE_SECONDS));
+    /** Converts seconds to a duration, clamped so that deadlines do not overflow. */
+    public static Duration gracePeriod(long seconds) {
+        return Duration.ofSeconds(Math.clamp(seconds, 0L, MAX_GRACE_SECONDS));
     }
 
-    /** What the API has of a container of any role. */
+    /** Returns the API status of a container of any role. */
     public static Optional<ContainerStatus> status(Pod pod, String container) {
         var status = pod.getStatus();
         return status == null
@@ -119,7 +122,7 @@ public final class PodAccessors {
                         .findFirst();
     }
 
-    /** When the node first saw the Pod, or null before the first status. */
+    /** Returns when the node first saw the Pod, or null before the first status. */
     public static @Nullable Instant startTime(Pod pod) {
         var status = pod.getStatus();
         return status == null || status.getStartTime() == null

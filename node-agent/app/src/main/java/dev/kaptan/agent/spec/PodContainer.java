@@ -13,17 +13,19 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/** A container as the Pod asks for it, and the part it plays there. */
+/** A container from a Pod spec, with its role and effective restart policy. */
 public record PodContainer(Container spec, ContainerRole role, RestartPolicy restartPolicy) {
     private static final String RESTART_ALL = "RestartAllContainers";
 
-    /** A sidecar is an init container that is restarted always (KEP-753). */
+    /**
+     * The role of a container. A sidecar is an init container with restart policy Always (KEP-753).
+     */
     public enum ContainerRole {
         INIT,
         SIDECAR,
         MAIN,
 
-        /** Added to a Pod that runs, and started once (KEP-277). */
+        /** Added to a running Pod and started once (KEP-277). */
         EPHEMERAL
     }
 
@@ -49,14 +51,17 @@ public record PodContainer(Container spec, ContainerRole role, RestartPolicy res
         return spec.getImage() == null ? "" : spec.getImage();
     }
 
-    /** Changes when the container must be replaced: as upstream, by name and image alone. */
+    /**
+     * Returns a hash that changes when the container must be replaced; as upstream, of name and
+     * image only.
+     */
     public String hash() {
         var crc = new CRC32();
         crc.update((name() + '\0' + image()).getBytes(StandardCharsets.UTF_8));
         return Long.toHexString(crc.getValue());
     }
 
-    /** Whether a run that ended with this code calls for another one. */
+    /** Returns whether the container restarts after exiting with this code. */
     public boolean restartsAfter(int exitCode) {
         if (rule(exitCode) != null) {
             return true;
@@ -68,19 +73,19 @@ public record PodContainer(Container spec, ContainerRole role, RestartPolicy res
         };
     }
 
-    /** Whether such an end has all containers of the Pod begin anew (KEP-5532). */
+    /** Returns whether this exit code restarts all containers of the Pod (KEP-5532). */
     public boolean restartsAllAfter(int exitCode) {
         var rule = rule(exitCode);
         return rule != null && RESTART_ALL.equals(rule.getAction());
     }
 
-    /** Whether some end of it has. */
+    /** Returns whether any exit code restarts all containers. */
     public boolean mayRestartAll() {
         return spec.getRestartPolicyRules().stream()
                 .anyMatch(rule -> RESTART_ALL.equals(rule.getAction()));
     }
 
-    /** The first rule that fits, which counts before every policy (KEP-5307); null if none does. */
+    /** Returns the first matching rule, which overrides any policy (KEP-5307), or null. */
     private @Nullable ContainerRestartRule rule(int exitCode) {
         return spec.getRestartPolicyRules().stream()
                 .filter(rule -> rule.getExitCodes() != null)
@@ -92,42 +97,45 @@ public record PodContainer(Container spec, ContainerRole role, RestartPolicy res
                 .orElse(null);
     }
 
-    /** Those that the Pod was created with: init containers and sidecars first, in their order. */
+    /** Returns all non-ephemeral containers, init containers and sidecars first, in spec order. */
     public static List<PodContainer> all(Pod pod) {
-        return Stream.concat(inits(pod).stream(), mains(pod).stream()).toList();
+        return Stream.concat(initContainers(pod).stream(), mainContainers(pod).stream()).toList();
     }
 
-    public static List<PodContainer> inits(Pod pod) {
+    public static List<PodContainer> initContainers(Pod pod) {
         var podPolicy = RestartPolicy.of(pod.getSpec().getRestartPolicy());
         return pod.getSpec().getInitContainers().stream()
                 .map(spec ->
                         "Always".equals(spec.getRestartPolicy())
-                                ? new PodContainer(spec, ContainerRole.SIDECAR, RestartPolicy.ALWAYS)
-                                : new PodContainer(spec, ContainerRole.INIT, initPolicy(podPolicy, spec)))
+                                ? new PodContainer(
+                                        spec, ContainerRole.SIDECAR, RestartPolicy.ALWAYS)
+                                : new PodContainer(
+                                        spec, ContainerRole.INIT, initPolicy(podPolicy, spec)))
                 .toList();
     }
 
-    public static List<PodContainer> mains(Pod pod) {
+    public static List<PodContainer> mainContainers(Pod pod) {
         return pod.getSpec().getContainers().stream()
                 .map(spec -> new PodContainer(spec, ContainerRole.MAIN, mainPolicy(pod, spec)))
                 .toList();
     }
 
     public static @Nullable PodContainer named(Pod pod, String name) {
-        return Stream.concat(all(pod).stream(), ephemerals(pod).stream())
+        return Stream.concat(all(pod).stream(), ephemeralContainers(pod).stream())
                 .filter(c -> c.name().equals(name))
                 .findFirst()
                 .orElse(null);
     }
 
-    public static List<PodContainer> ephemerals(Pod pod) {
+    public static List<PodContainer> ephemeralContainers(Pod pod) {
         return pod.getSpec().getEphemeralContainers().stream()
                 .map(spec ->
-                        new PodContainer(asContainer(spec), ContainerRole.EPHEMERAL, RestartPolicy.NEVER))
+                        new PodContainer(
+                                asContainer(spec), ContainerRole.EPHEMERAL, RestartPolicy.NEVER))
                 .toList();
     }
 
-    /** Whose processes an ephemeral container shares; null where it has its own. */
+    /** Returns the container whose process namespace an ephemeral container shares, or null. */
     public static @Nullable String target(Pod pod, String name) {
         return pod.getSpec().getEphemeralContainers().stream()
                 .filter(spec -> spec.getName().equals(name))
@@ -137,12 +145,12 @@ public record PodContainer(Container spec, ContainerRole role, RestartPolicy res
                 .orElse(null);
     }
 
-    /** The API has a type of its own for them, with the same fields. */
+    /** The API uses a separate type with the same fields for ephemeral containers. */
     private static Container asContainer(EphemeralContainer spec) {
         return Serialization.unmarshal(Serialization.asJson(spec), Container.class);
     }
 
-    /** An init container that succeeded is done, whatever the Pod's policy says. */
+    /** A successful init container is never restarted, regardless of the Pod's policy. */
     private static RestartPolicy initPolicy(RestartPolicy podPolicy, Container spec) {
         if (spec.getRestartPolicy() != null) {
             return RestartPolicy.of(spec.getRestartPolicy());

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a Pod asks of its node: the larger of what its containers and sidecars take together and of
- * what each init container takes beside the sidecars before it, plus its overhead (KEP-753).
+ * Computes a Pod's effective requests: the larger of the sum of its containers and sidecars, and of
+ * each init container plus the sidecars before it, plus the Pod overhead (KEP-753).
  */
 public final class PodRequests {
 
@@ -21,7 +21,7 @@ public final class PodRequests {
         var spec = pod.getSpec();
         var sidecars = ResourceAmounts.NONE;
         var starting = ResourceAmounts.NONE;
-        for (var init : PodContainer.inits(pod)) {
+        for (var init : PodContainer.initContainers(pod)) {
             var own = of(init);
             if (init.role() == PodContainer.ContainerRole.SIDECAR) {
                 sidecars = sidecars.plus(own);
@@ -31,20 +31,24 @@ public final class PodRequests {
             }
         }
         var running = sidecars;
-        for (var main : PodContainer.mains(pod)) {
+        for (var main : PodContainer.mainContainers(pod)) {
             running = running.plus(of(main));
         }
-        var overhead = spec.getOverhead() == null ? ResourceAmounts.NONE : ResourceAmounts.of(spec.getOverhead());
-        return ofWholePod(running.max(starting), spec.getResources()).plus(overhead);
+        var overhead =
+                spec.getOverhead() == null
+                        ? ResourceAmounts.NONE
+                        : ResourceAmounts.of(spec.getOverhead());
+        return withPodLevelRequests(running.max(starting), spec.getResources()).plus(overhead);
     }
 
-    /** A container without a request asks for its limit. */
+    /** A container without a request defaults to its limit. */
     public static ResourceAmounts of(PodContainer container) {
         return ResourceAmounts.of(stated(container.spec().getResources()));
     }
 
-    /** Requests of the Pod as a whole replace the sums of its containers (KEP-2837). */
-    private static ResourceAmounts ofWholePod(ResourceAmounts summed, @Nullable ResourceRequirements ofPod) {
+    /** Pod-level requests replace the sums of the containers (KEP-2837). */
+    private static ResourceAmounts withPodLevelRequests(
+            ResourceAmounts summed, @Nullable ResourceRequirements ofPod) {
         var stated = stated(ofPod);
         var whole = ResourceAmounts.of(stated);
         return new ResourceAmounts(

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Quality of service of a Pod. Decides which containers the kernel ends first when memory runs out.
+ * The quality of service class of a Pod. It determines which containers the kernel kills first when
+ * memory runs out.
  */
 public enum QosClass {
     GUARANTEED("Guaranteed"),
@@ -28,7 +29,7 @@ public enum QosClass {
         return apiName;
     }
 
-    /** Resources of the whole Pod count instead of those of its containers (KEP-2837). */
+    /** Pod-level resources take precedence over those of the containers (KEP-2837). */
     public static QosClass of(Pod pod) {
         var ofPod = pod.getSpec().getResources();
         var all =

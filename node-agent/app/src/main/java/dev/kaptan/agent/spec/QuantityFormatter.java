@@ -1,18 +1,18 @@
 package dev.kaptan.agent.spec;
 
-/** Writes amounts as Go's quantities do: in the largest unit that leaves no fraction. */
+/** Formats amounts like Go's quantities: in the largest unit that leaves no fraction. */
 public final class QuantityFormatter {
     private static final String[] BINARY = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
     private static final String[] DECIMAL = {"", "k", "M", "G", "T", "P", "E"};
 
     private QuantityFormatter() {}
 
-    /** Of bytes, such as {@code 2Mi}. */
+    /** Formats bytes, such as {@code 2Mi}. */
     public static String binary(long amount) {
         return text(amount, 1024, BINARY);
     }
 
-    /** Of what is counted, such as {@code 12k}. */
+    /** Formats a count, such as {@code 12k}. */
     public static String decimal(long amount) {
         return text(amount, 1000, DECIMAL);
     }

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * CPU and memory of a container: what may change while it runs (KEP-1287).
+ * The CPU and memory of a container, which can be resized while it runs (KEP-1287).
  *
- * @param amounts by {@code requests.cpu}, {@code requests.memory}, {@code limits.cpu} and {@code
- *     limits.memory}, in the user's notation
+ * @param amounts quantities by {@code requests.cpu}, {@code requests.memory}, {@code limits.cpu}
+ *     and {@code limits.memory}, in the user's notation
  */
 public record ResizableResources(SortedMap<String, String> amounts) {
 
@@ -44,7 +44,7 @@ public record ResizableResources(SortedMap<String, String> amounts) {
         }
     }
 
-    /** Reads {@link #text()}. */
+    /** Parses the output of {@link #text()}. */
     public static ResizableResources parse(String text) {
         return new ResizableResources(
                 Arrays.stream(text.split(","))
@@ -58,15 +58,15 @@ public record ResizableResources(SortedMap<String, String> amounts) {
                                         TreeMap::new)));
     }
 
-    /** Such as {@code limits.cpu=1,requests.cpu=500m}; empty for a container without any. */
+    /** Returns text such as {@code limits.cpu=1,requests.cpu=500m}; empty if nothing is set. */
     public String text() {
         return amounts.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .collect(Collectors.joining(","));
     }
 
-    /** Whether both mean the same: {@code 0.1} is {@code 100m}. */
-    public boolean same(ResizableResources other) {
+    /** Compares by value: {@code 0.1} equals {@code 100m}. */
+    public boolean isEquivalentTo(ResizableResources other) {
         return amounts.equals(other.amounts)
                 || (!differs(other, "cpu") && !differs(other, "memory"));
     }
@@ -79,7 +79,7 @@ public record ResizableResources(SortedMap<String, String> amounts) {
                 || amount("limits." + resource) != other.amount("limits." + resource);
     }
 
-    /** In thousandths of a CPU, or in bytes; -1 where there is none. */
+    /** Returns millicores or bytes, or -1 if unset. */
     private long amount(String name) {
         var text = amounts.get(name);
         if (text == null) {
@@ -90,13 +90,13 @@ public record ResizableResources(SortedMap<String, String> amounts) {
         return resource.equals("cpu") ? amount.cpuMillis() : amount.memoryBytes();
     }
 
-    /** Bytes; -1 for no limit. */
+    /** Returns the limit in bytes, or -1 if there is none. */
     public long memoryLimit() {
         return amount("limits.memory");
     }
 
-    /** The same resources with this CPU and memory. */
-    public ResourceRequirements in(@Nullable ResourceRequirements others) {
+    /** Returns the given resources with this CPU and memory. */
+    public ResourceRequirements applyTo(@Nullable ResourceRequirements others) {
         var changed = new ResourceRequirements();
         changed.setClaims(others == null ? null : others.getClaims());
         changed.setRequests(with("requests.", others == null ? null : others.getRequests()));

@@ -10,16 +10,18 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /**
- * Amounts of the resources that a node divides among its Pods.
+ * Amounts of the resources that a node allocates to Pods.
  *
  * @param diskBytes {@code ephemeral-storage}
  * @param others huge pages and extended resources, by name, in whole units
  */
-public record ResourceAmounts(long cpuMillis, long memoryBytes, long diskBytes, Map<String, Long> others) {
+public record ResourceAmounts(
+        long cpuMillis, long memoryBytes, long diskBytes, Map<String, Long> others) {
 
     public static final ResourceAmounts NONE = new ResourceAmounts(0, 0, 0);
 
-    private static final Set<String> OWN = Set.of("cpu", "memory", "ephemeral-storage");
+    private static final Set<String> STANDARD_RESOURCES =
+            Set.of("cpu", "memory", "ephemeral-storage");
 
     public ResourceAmounts {
         others = Map.copyOf(others);
@@ -32,7 +34,7 @@ public record ResourceAmounts(long cpuMillis, long memoryBytes, long diskBytes, 
     public static ResourceAmounts of(Map<String, Quantity> resources) {
         var others = new HashMap<String, Long>();
         for (var name : resources.keySet()) {
-            if (!OWN.contains(name)) {
+            if (!STANDARD_RESOURCES.contains(name)) {
                 others.put(name, rounded(resources, name, 1));
             }
         }
@@ -43,7 +45,7 @@ public record ResourceAmounts(long cpuMillis, long memoryBytes, long diskBytes, 
                 others);
     }
 
-    /** The amount of one resource by its name in the API; 0 for one that is not there. */
+    /** Returns the amount of a resource by its API name, or 0 if it is absent. */
     public long of(String resource) {
         return switch (resource) {
             case "cpu" -> cpuMillis;

@@ -1,6 +1,5 @@
 /**
- * Reads facts off a Pod's specification with upstream's defaults applied. It never looks at what
- * runs.
+ * Reads values from a Pod spec, with upstream's defaults applied. It never inspects runtime state.
  */
 @NullMarked
 package dev.kaptan.agent.spec;

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the manifests of a directory, each when it has changed. One that cannot be understood, as
- * while somebody writes it, counts as it was before.
+ * Reads the manifests in a directory, reparsing only changed files. An unparsable file, such as a
+ * half-written one, keeps its previous contents.
  */
 final class ManifestDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(ManifestDirectory.class);
@@ -34,14 +34,14 @@ final class ManifestDirectory {
         this.node = node;
     }
 
-    /** Of two Pods with one name the file that comes first by its own name counts. */
+    /** If two Pods have the same name, the file whose name sorts first is used. */
     Collection<Pod> read() {
         var now = new HashMap<Path, CachedManifest>();
         var pods = new LinkedHashMap<String, Pod>();
         for (var file : list()) {
-            var seen = read(file);
-            now.put(file, seen);
-            var pod = seen.pod();
+            var cachedManifest = read(file);
+            now.put(file, cachedManifest);
+            var pod = cachedManifest.pod();
             if (pod != null) {
                 var meta = pod.getMetadata();
                 pods.putIfAbsent(meta.getNamespace() + "/" + meta.getName(), pod);
@@ -84,7 +84,8 @@ final class ManifestDirectory {
 
     private @Nullable Pod parse(Path file, @Nullable Pod old) throws IOException {
         try {
-            return StaticPodParser.read(file.getFileName().toString(), Files.readString(file), node);
+            return StaticPodParser.read(
+                    file.getFileName().toString(), Files.readString(file), node);
         } catch (IllegalArgumentException e) {
             LOG.warn("{} is no manifest of a Pod: {}", file, e.getMessage());
             return old;

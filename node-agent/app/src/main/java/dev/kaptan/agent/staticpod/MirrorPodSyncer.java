@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Keeps a mirror of each static Pod in the API, so that users see it there. */
+/** Maintains a mirror Pod in the API for each static Pod, so that users can see it. */
 public final class MirrorPodSyncer {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorPodSyncer.class);
     private static final Duration RETRY = Duration.ofMinutes(1);
@@ -32,21 +32,21 @@ public final class MirrorPodSyncer {
     private final Consumer<String> wake;
     private final InstantSource clock;
 
-    /** Mirrors that the API refused, by namespace and name of their Pod, and when to try again. */
-    private final Map<String, Instant> refused = new HashMap<>();
+    /** The next retry time of rejected mirror Pods, by namespace and name. */
+    private final Map<String, Instant> retryAt = new HashMap<>();
 
-    /** Writes mirrors. */
+    /** Creates and deletes mirror Pods. */
     public interface MirrorPodClient {
         void create(Pod mirror);
 
-        /** Deletes this very object at once. */
+        /** Deletes exactly this object, with no grace period. */
         void delete(Pod mirror);
     }
 
     /**
-     * @param bound all Pods of the API that are bound to the node, mirrors among them
-     * @param node null before it is known
-     * @param wake told the uid of each static Pod that came or went
+     * @param bound all API Pods bound to the node, including mirror Pods
+     * @param node supplies null until the Node is known
+     * @param wake receives the UID of each added or removed static Pod
      */
     public MirrorPodSyncer(
             StaticPodSource pods,
@@ -63,50 +63,51 @@ public final class MirrorPodSyncer {
         this.clock = clock;
     }
 
-    /** Reads the manifests again, and writes what the API lacks. */
-    public void look() {
-        pods.look().forEach(wake);
+    /** Rereads the manifests and updates the mirror Pods. */
+    public void sync() {
+        pods.reload().forEach(wake);
         var owner = node.get();
         if (owner != null) {
             mirrorAll(owner);
         }
     }
 
-    /** One write for each at a time; what it did shows at the next look. */
+    /** Makes at most one write per Pod; the next sync sees the result. */
     private void mirrorAll(Node owner) {
-        var shown = bound.get();
-        for (var object : shown) {
+        var apiPods = bound.get();
+        for (var object : apiPods) {
             boolean deleted = object.getMetadata().getDeletionTimestamp() != null;
-            if (StaticPodSource.mirrored(object) != null && (deleted || pods.of(object) == null)) {
-                unlessRefused(object, api::delete);
+            if (StaticPodSource.mirroredUid(object) != null
+                    && (deleted || pods.of(object) == null)) {
+                writeWithBackoff(object, api::delete);
             }
         }
         for (var pod : pods.all()) {
-            if (shown.stream().noneMatch(object -> StaticPodSource.sameName(object, pod))) {
-                unlessRefused(pod, own -> api.create(mirror(own, owner)));
+            if (apiPods.stream().noneMatch(object -> StaticPodSource.sameName(object, pod))) {
+                writeWithBackoff(pod, own -> api.create(buildMirrorPod(own, owner)));
             }
         }
     }
 
-    /**
-     * What the API refuses for one Pod, such as one that names a Secret, is no matter of others.
-     */
-    private void unlessRefused(Pod pod, Consumer<Pod> write) {
+    /** A rejected write, such as for a Pod that references a Secret, does not affect other Pods. */
+    private void writeWithBackoff(Pod pod, Consumer<Pod> write) {
         var name = pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
-        if (clock.instant().isBefore(refused.getOrDefault(name, Instant.MIN))) {
+        if (clock.instant().isBefore(retryAt.getOrDefault(name, Instant.MIN))) {
             return;
         }
         try {
             write.accept(pod);
-            refused.remove(name);
+            retryAt.remove(name);
         } catch (RuntimeException e) {
-            LOG.warn("static Pod {} cannot be shown in the API: {}", name, e.getMessage());
-            refused.put(name, clock.instant().plus(RETRY));
+            LOG.warn("Failed to write the mirror Pod of static Pod {}: {}", name, e.getMessage());
+            retryAt.put(name, clock.instant().plus(RETRY));
         }
     }
 
-    /** The API gives it an identity of its own; the Node owns it, and it goes with the Node. */
-    static Pod mirror(Pod pod, Node owner) {
+    /**
+     * The API server assigns its own UID. The Node owns the mirror Pod, which is deleted with it.
+     */
+    static Pod buildMirrorPod(Pod pod, Node owner) {
         return new PodBuilder(pod)
                 .editMetadata()
                 .withUid(null)

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Makes the Pod of a file, as the kubelet completes it. */
+/** Parses a static Pod manifest and applies the kubelet's defaults. */
 final class StaticPodParser {
 
     private static final String HASH = "kubernetes.io/config.hash";
@@ -28,8 +28,8 @@ final class StaticPodParser {
     private StaticPodParser() {}
 
     /**
-     * @param file its name, part of the Pod's identity
-     * @throws IllegalArgumentException if that is no Pod
+     * @param file the file name, which is part of the Pod's identity
+     * @throws IllegalArgumentException if the text is not a Pod
      */
     static Pod read(String file, String text, String node) {
         var pod = parse(text);
@@ -89,7 +89,7 @@ final class StaticPodParser {
         return String.valueOf(cause.getMessage());
     }
 
-    /** All that the agent reckons with. */
+    /** Returns all quantities that the agent uses in calculations. */
     private static Stream<Quantity> quantities(PodSpec spec) {
         var ofVolumes =
                 spec.getVolumes().stream()
@@ -111,16 +111,17 @@ final class StaticPodParser {
                         .flatMap(amounts -> amounts.values().stream()));
     }
 
-    /** The client only reads them when they are used, where one would fail all Pods. */
+    /** The client parses quantities lazily, when an invalid one would fail all Pods. */
     private static void check(Quantity quantity) {
         try {
             Quantity.getAmountInBytes(quantity);
         } catch (RuntimeException e) {
-            throw new IllegalArgumentException("\"%s\" is no quantity".formatted(quantity), e);
+            throw new IllegalArgumentException(
+                    "\"%s\" is not a valid quantity".formatted(quantity), e);
         }
     }
 
-    /** What the API does for other Pods. */
+    /** Defaults requests to limits, as the API server does for other Pods. */
     private static void copyLimits(Container container) {
         var resources = container.getResources();
         if (resources != null && resources.getLimits() != null) {
@@ -134,7 +135,8 @@ final class StaticPodParser {
 
     private static String hash(String node, String file, String text) {
         try {
-            var digest = MessageDigest.getInstance("MD5"); // names a version, protects nothing
+            // identifies a version; not used for security
+            var digest = MessageDigest.getInstance("MD5");
             digest.update(
                     "host:%s file:%s ".formatted(node, file).getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));

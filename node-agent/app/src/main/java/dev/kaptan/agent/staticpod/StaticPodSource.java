@@ -15,23 +15,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The Pods whose manifests lie in a directory of the node. */
+/** The static Pods whose manifests are in a directory on the node. */
 public final class StaticPodSource {
 
-    private final ManifestDirectory folder;
-    private final Predicate<String> runs;
+    private final ManifestDirectory manifests;
+    private final Predicate<String> hasRuntimeState;
 
-    /** The newest version of each, by namespace and name; its uid. */
+    /** The UID of the newest version of each Pod, by namespace and name. */
     private final Map<String, String> versions = new HashMap<>();
 
     private volatile Map<String, Pod> byUid = Map.of();
 
     /**
-     * @param runs whether something of a Pod is left on the node, by its uid
+     * @param hasRuntimeState whether the Pod with a given UID still has anything on the node
      */
-    public StaticPodSource(Path directory, String node, Predicate<String> runs) {
-        this.folder = new ManifestDirectory(directory, node);
-        this.runs = runs;
+    public StaticPodSource(Path directory, String node, Predicate<String> hasRuntimeState) {
+        this.manifests = new ManifestDirectory(directory, node);
+        this.hasRuntimeState = hasRuntimeState;
     }
 
     public Collection<Pod> all() {
@@ -43,11 +43,11 @@ public final class StaticPodSource {
     }
 
     /**
-     * The static Pod that an object of the API shows, or null. Anybody who may create a Pod can
-     * write the annotation, so it counts only together with the name.
+     * Returns the static Pod that an API object mirrors, or null. Any user who may create a Pod can
+     * set the annotation, so the name must match too.
      */
     public @Nullable Pod of(HasMetadata object) {
-        var uid = mirrored(object);
+        var uid = mirroredUid(object);
         var own = uid == null ? null : byUid.get(uid);
         return own != null && sameName(own, object) ? own : null;
     }
@@ -57,24 +57,24 @@ public final class StaticPodSource {
                 && one.getMetadata().getNamespace().equals(other.getMetadata().getNamespace());
     }
 
-    /** What an object says that it mirrors: the uid of a static Pod; null if it says nothing. */
-    public static @Nullable String mirrored(HasMetadata object) {
+    /** Returns the static Pod UID from the object's mirror annotation, or null if it has none. */
+    public static @Nullable String mirroredUid(HasMetadata object) {
         var annotations = object.getMetadata().getAnnotations();
         return annotations == null ? null : annotations.get(PodAccessors.CONFIG_MIRROR);
     }
 
     /**
-     * Reads the directory. A changed manifest is another Pod, which comes when nothing of the old
-     * one is left. Returns the uids of Pods that came or went.
+     * Reads the directory and returns the UIDs of added and removed Pods. A changed manifest is a
+     * new Pod, which is added once the old one is fully removed.
      */
-    Set<String> look() {
+    Set<String> reload() {
         var before = byUid;
         var now = new HashMap<String, Pod>();
-        for (var pod : folder.read()) {
+        for (var pod : manifests.read()) {
             var uid = pod.getMetadata().getUid();
             var name = pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
             var last = versions.getOrDefault(name, uid);
-            if (last.equals(uid) || (!before.containsKey(last) && !runs.test(last))) {
+            if (last.equals(uid) || (!before.containsKey(last) && !hasRuntimeState.test(last))) {
                 versions.put(name, uid);
                 now.put(uid, pod);
             }
@@ -82,7 +82,9 @@ public final class StaticPodSource {
         byUid = Map.copyOf(now);
         versions.values()
                 .removeIf(uid ->
-                        !now.containsKey(uid) && !before.containsKey(uid) && !runs.test(uid));
+                        !now.containsKey(uid)
+                                && !before.containsKey(uid)
+                                && !hasRuntimeState.test(uid));
         var changed = new HashSet<String>();
         before.keySet().stream().filter(uid -> !now.containsKey(uid)).forEach(changed::add);
         now.keySet().stream().filter(uid -> !before.containsKey(uid)).forEach(changed::add);

@@ -1,6 +1,6 @@
 /**
- * Static Pods: read from files of the node, and shown in the API by mirrors. It never starts or
- * ends a container.
+ * Static Pods: read from files on the node and represented in the API by mirror Pods. It never
+ * starts or stops containers.
  */
 @NullMarked
 package dev.kaptan.agent.staticpod;

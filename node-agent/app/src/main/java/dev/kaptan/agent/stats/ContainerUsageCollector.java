@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** What running containers use. */
+/** Collects the resource usage of running containers. */
 public final class ContainerUsageCollector {
 
     private static final Logger LOG = LoggerFactory.getLogger(ContainerUsageCollector.class);
@@ -23,10 +23,10 @@ public final class ContainerUsageCollector {
     private ContainerUsageCollector() {}
 
     /**
-     * Measures all at the same time: Docker takes a second for each.
+     * Measures all containers concurrently, because Docker takes a second for each.
      *
-     * @param measure takes a container's id; null where it does not run any more
-     * @return in the order of the containers, without those that cannot be measured
+     * @param measure takes a container ID; returns null if it is no longer running
+     * @return the usages in container order, omitting those that cannot be measured
      */
     public static Map<Container, ContainerUsage> of(
             Collection<Container> containers, Function<String, @Nullable ContainerUsage> measure) {

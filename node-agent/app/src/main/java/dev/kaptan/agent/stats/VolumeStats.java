@@ -4,10 +4,7 @@ import dev.kaptan.runtime.host.FileSystemUsage;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * How full a volume is, in the terms of the kubelet's {@code /stats/summary}. What is not known is
- * null.
- */
+/** The usage of a volume, as in the kubelet's {@code /stats/summary}. Unknown values are null. */
 public record VolumeStats(
         @Nullable Long availableBytes,
         @Nullable Long capacityBytes,
@@ -16,7 +13,7 @@ public record VolumeStats(
         @Nullable Long inodes,
         @Nullable Long inodesUsed) {
 
-    /** Of a volume that is a file system, or a directory of one that it shares with others. */
+    /** Returns the stats of a volume that is a file system, or a directory on a shared one. */
     public static VolumeStats of(FileSystemUsage usage) {
         return new VolumeStats(
                 usage.availableBytes(),

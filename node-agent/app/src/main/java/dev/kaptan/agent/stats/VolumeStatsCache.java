@@ -23,27 +23,27 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Remembers how full the claims of this node's Pods are. Whoever asks gets what is known, and has
- * what is older than a minute measured anew. A volume that does not answer is not asked again
- * before it does, and has no figures after a while.
+ * Caches the usage of the PersistentVolumeClaims of this node's Pods. A read returns the cached
+ * values and refreshes those older than a minute. A hanging volume is not measured again until it
+ * responds, and its stats eventually expire.
  */
 public final class VolumeStatsCache {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeStatsCache.class);
 
     /** The kubelet's {@code volumeStatsAggPeriod}. */
-    private static final Duration FRESH = Duration.ofMinutes(1);
+    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
 
-    private static final Duration KEPT = Duration.ofMinutes(5);
+    private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
-    /** Measures a volume, which may take for ever; null where its type has no figures. */
+    /** Measures a volume, which may block indefinitely; returns null if its type has no stats. */
     public interface VolumeStatsProvider {
         @Nullable VolumeStats of(Pod pod, Volume volume) throws IOException;
     }
 
     /**
-     * A claim as one Pod uses it.
+     * The usage of a claim as mounted by one Pod.
      *
-     * @param volume what the Pod calls it
+     * @param volume the Pod's name for the volume
      * @param time when it was measured
      */
     public record PvcStats(
@@ -56,36 +56,36 @@ public final class VolumeStatsCache {
 
     private record PodVolumeKey(String podUid, String volume) {}
 
-    /** One at a time for each volume. */
+    /** The state of one volume; at most one measurement runs at a time. */
     private static final class CacheEntry {
         @Nullable PvcStats last;
-        @Nullable Instant asked;
-        boolean underWay;
+        @Nullable Instant lastStarted;
+        boolean inProgress;
     }
 
     private final Supplier<? extends Collection<Pod>> pods;
-    private final VolumeStatsProvider measure;
+    private final VolumeStatsProvider statsProvider;
     private final Executor threads;
     private final InstantSource clock;
     private final Map<PodVolumeKey, CacheEntry> entries = new ConcurrentHashMap<>();
 
     /**
-     * @param pods of this node
-     * @param threads each may be held for ever by a volume that does not answer
+     * @param pods the Pods of this node
+     * @param threads a hanging volume may block one of them indefinitely
      */
     public VolumeStatsCache(
             Supplier<? extends Collection<Pod>> pods,
-            VolumeStatsProvider measure,
+            VolumeStatsProvider statsProvider,
             Executor threads,
             InstantSource clock) {
         this.pods = pods;
-        this.measure = measure;
+        this.statsProvider = statsProvider;
         this.threads = threads;
         this.clock = clock;
     }
 
-    /** What is known now. Never waits for a measurement. */
-    public List<PvcStats> look() {
+    /** Returns the cached stats without waiting for a measurement. */
+    public List<PvcStats> snapshot() {
         var now = clock.instant();
         var current = new HashMap<PodVolumeKey, CacheEntry>();
         for (var pod : pods.get()) {
@@ -95,31 +95,33 @@ public final class VolumeStatsCache {
                     var key = new PodVolumeKey(pod.getMetadata().getUid(), volume.getName());
                     var entry = entries.computeIfAbsent(key, absent -> new CacheEntry());
                     current.put(key, entry);
-                    renew(entry, pod, volume, claim, now);
+                    refreshIfDue(entry, pod, volume, claim, now);
                 }
             }
         }
         entries.keySet().retainAll(current.keySet());
         return current.values().stream()
-                .map(entry -> known(entry, now))
+                .map(entry -> unexpired(entry, now))
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    private static @Nullable PvcStats known(CacheEntry entry, Instant now) {
+    private static @Nullable PvcStats unexpired(CacheEntry entry, Instant now) {
         synchronized (entry) {
             var last = entry.last;
-            return last == null || last.time().plus(KEPT).isBefore(now) ? null : last;
+            return last == null || last.time().plus(MAX_AGE).isBefore(now) ? null : last;
         }
     }
 
-    private void renew(CacheEntry entry, Pod pod, Volume volume, String claim, Instant now) {
+    private void refreshIfDue(CacheEntry entry, Pod pod, Volume volume, String claim, Instant now) {
         synchronized (entry) {
-            if (entry.underWay || entry.asked != null && now.isBefore(entry.asked.plus(FRESH))) {
+            if (entry.inProgress
+                    || entry.lastStarted != null
+                            && now.isBefore(entry.lastStarted.plus(REFRESH_INTERVAL))) {
                 return;
             }
-            entry.underWay = true;
-            entry.asked = now;
+            entry.inProgress = true;
+            entry.lastStarted = now;
         }
         threads.execute(() -> measure(entry, pod, volume, claim));
     }
@@ -127,12 +129,12 @@ public final class VolumeStatsCache {
     private void measure(CacheEntry entry, Pod pod, Volume volume, String claim) {
         @Nullable VolumeStats stats = null;
         try {
-            stats = measure.of(pod, volume);
+            stats = statsProvider.of(pod, volume);
         } catch (IOException | RuntimeException failure) {
-            LOG.debug("claim {} is not measured: {}", claim, failure.toString());
+            LOG.debug("Failed to measure claim {}: {}", claim, failure.toString());
         }
         synchronized (entry) {
-            entry.underWay = false;
+            entry.inProgress = false;
             if (stats != null) {
                 var meta = pod.getMetadata();
                 entry.last =

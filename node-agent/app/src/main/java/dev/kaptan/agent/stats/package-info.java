@@ -1,6 +1,6 @@
 /**
- * Knows how full the volumes of claims are. Measures in the background, each volume by itself, and
- * never waits for a driver or a server.
+ * Tracks the usage of PersistentVolumeClaims. Measures each volume separately in the background, so
+ * callers never block on a driver or server.
  */
 @NullMarked
 package dev.kaptan.agent.stats;

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 
-/** Makes the state of a container: waiting, running or terminated, in upstream's words. */
+/**
+ * Generates the waiting, running or terminated state of a container, with upstream's reasons and
+ * messages.
+ */
 final class ContainerStateGenerator {
     private static final int KILLED = 137;
 
@@ -34,10 +37,10 @@ final class ContainerStateGenerator {
         return "docker://" + container.id();
     }
 
-    ContainerState now(PodContainer container, @Nullable Container latest) {
-        var held = input.held(container.name());
+    ContainerState currentState(PodContainer container, @Nullable Container latest) {
+        var held = input.backedOff(container.name());
         if (held != null) {
-            return held(container, held);
+            return backoffState(container, held);
         }
         if (latest != null && latest.state() instanceof Running(var startedAt)) {
             return new ContainerStateBuilder()
@@ -46,7 +49,7 @@ final class ContainerStateGenerator {
                     .endRunning()
                     .build();
         }
-        if (input.view().beginsAnew(latest)) {
+        if (input.view().restartsWithAll(latest)) {
             return input.view().restartsAll()
                     ? waiting(
                             "RestartingAllContainers",
@@ -54,20 +57,22 @@ final class ContainerStateGenerator {
                     : notStarted(container);
         }
         if (latest != null && latest.state() instanceof Exited) {
-            return ended(latest);
+            return terminatedState(latest);
         }
-        return endedUnseen() && hadItsTurn(container) ? unknown() : notStarted(container);
+        return terminatedUnobserved() && couldHaveRun(container)
+                ? unknown()
+                : notStarted(container);
     }
 
-    /** A held container shows its wait; how it ended becomes its last state. */
-    boolean waitsAfterExit(PodContainer container, List<Container> runs) {
-        return !runs.isEmpty()
-                && ObservedPod.exit(runs.getFirst()) != null
-                && (input.held(container.name()) != null
-                        || input.view().beginsAnew(runs.getFirst()));
+    /** A container in backoff is shown as waiting; its exit becomes its last state. */
+    boolean waitsAfterExit(PodContainer container, List<Container> instances) {
+        return !instances.isEmpty()
+                && ObservedPod.exit(instances.getFirst()) != null
+                && (input.backedOff(container.name()) != null
+                        || input.view().restartsWithAll(instances.getFirst()));
     }
 
-    ContainerState ended(Container container) {
+    ContainerState terminatedState(Container container) {
         var exit = (Exited) container.state();
         return new ContainerStateBuilder()
                 .withNewTerminated()
@@ -98,7 +103,7 @@ final class ContainerStateGenerator {
         return exit.message().isEmpty() ? null : exit.message();
     }
 
-    private ContainerState held(PodContainer container, PodPlan.BackedOffContainer held) {
+    private ContainerState backoffState(PodContainer container, PodPlan.BackedOffContainer held) {
         var failure = input.view().failures().get(container.name());
         if (failure == null) {
             return waiting(
@@ -120,26 +125,27 @@ final class ContainerStateGenerator {
     }
 
     private ContainerState notStarted(PodContainer container) {
-        boolean isInit = container.role() == ContainerRole.INIT || container.role() == ContainerRole.SIDECAR;
+        boolean isInit =
+                container.role() == ContainerRole.INIT || container.role() == ContainerRole.SIDECAR;
         boolean afterInit = !isInit && !input.view().pod().getSpec().getInitContainers().isEmpty();
         return waiting(afterInit || isInit ? "PodInitializing" : "ContainerCreating", null);
     }
 
-    /** The Pod has ended without an observed end of this container. */
-    private boolean endedUnseen() {
+    /** Returns whether the Pod has terminated without an observed exit of this container. */
+    private boolean terminatedUnobserved() {
         return !(input.view().lifetime() instanceof PodLifecycleState.Active)
                 && !input.view().observed().runsAnything();
     }
 
-    /** A container behind an init container that never succeeded cannot have run. */
-    private boolean hadItsTurn(PodContainer container) {
-        return PodContainer.inits(input.view().pod()).stream()
+    /** A container that follows an init container that never succeeded cannot have run. */
+    private boolean couldHaveRun(PodContainer container) {
+        return PodContainer.initContainers(input.view().pod()).stream()
                 .takeWhile(init -> !init.name().equals(container.name()))
                 .filter(init -> init.role() == ContainerRole.INIT)
                 .allMatch(this::hasSucceeded);
     }
 
-    /** By the engine's word, or by the Pod's status where the engine has forgotten it. */
+    /** Uses the runtime state, or the Pod status if the runtime no longer has the container. */
     private boolean hasSucceeded(PodContainer init) {
         var exit = ObservedPod.exit(input.view().observed().latest(init.name()));
         if (exit != null) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Makes the status of each container of a Pod. */
+/** Generates the status of each container of a Pod. */
 final class ContainerStatusGenerator {
     private final PodStatusInput input;
     private final ContainerStateGenerator states;
@@ -32,11 +32,11 @@ final class ContainerStatusGenerator {
     }
 
     private ContainerStatus of(PodContainer container) {
-        var runs = input.view().observed().runs(container.name());
-        var latest = runs.isEmpty() ? null : runs.getFirst();
-        var told = latest == null ? toldEnd(container) : null;
-        if (told != null) {
-            return told;
+        var instances = input.view().observed().instances(container.name());
+        var latest = instances.isEmpty() ? null : instances.getFirst();
+        var reported = latest == null ? reportedTermination(container) : null;
+        if (reported != null) {
+            return reported;
         }
         var status =
                 new ContainerStatusBuilder()
@@ -46,8 +46,8 @@ final class ContainerStatusGenerator {
                         .withRestartCount(0)
                         .withReady(ready(container, latest))
                         .withStarted(started(container, latest))
-                        .withState(states.now(container, latest))
-                        .withLastState(last(container, runs));
+                        .withState(states.currentState(container, latest))
+                        .withLastState(lastState(container, instances));
         if (latest != null) {
             status.withImageID(latest.imageId())
                     .withContainerID(ContainerStateGenerator.id(latest))
@@ -55,26 +55,28 @@ final class ContainerStatusGenerator {
                     .withVolumeMounts(VolumeMountStatuses.of(container, latest));
         }
         if (container.role() == ContainerRole.MAIN || container.role() == ContainerRole.SIDECAR) {
-            addSize(status, container, latest);
+            addResources(status, container, latest);
         }
         return status.build();
     }
 
-    /** What it was given, and what it has: the same, unless it is about to be resized. */
-    private void addSize(
+    /** Adds the allocated and the actual resources, which differ only during a resize. */
+    private void addResources(
             ContainerStatusBuilder status, PodContainer container, @Nullable Container latest) {
         var given = ResizableResources.of(container);
         var size = latest == null ? null : input.view().resizing().sizes().get(latest.id());
         var stated = container.spec().getResources();
-        status.withAllocatedResources(given.in(stated).getRequests())
-                .withResources((size == null || size.same(given) ? given : size).in(stated));
+        status.withAllocatedResources(given.applyTo(stated).getRequests())
+                .withResources(
+                        (size == null || size.isEquivalentTo(given) ? given : size)
+                                .applyTo(stated));
     }
 
     /**
-     * The end of a container that the API knows and the engine has forgotten, as after a reboot;
-     * null while the container may run again.
+     * Returns the terminated status from the API for a container that the runtime no longer has, as
+     * after a reboot; null while the container may run again.
      */
-    private @Nullable ContainerStatus toldEnd(PodContainer container) {
+    private @Nullable ContainerStatus reportedTermination(PodContainer container) {
         if (input.view().lifetime() instanceof PodLifecycleState.Active) {
             return null;
         }
@@ -83,20 +85,26 @@ final class ContainerStatusGenerator {
                 .orElse(null);
     }
 
-    /** How the run before this one ended; while waiting for the next one, how this one did. */
-    private ContainerState last(PodContainer container, List<Container> runs) {
-        var ended = states.waitsAfterExit(container, runs) ? runs : runs.stream().skip(1).toList();
+    /**
+     * Returns the exit of the previous instance, or of the current one while it awaits a restart.
+     */
+    private ContainerState lastState(PodContainer container, List<Container> instances) {
+        var ended =
+                states.waitsAfterExit(container, instances)
+                        ? instances
+                        : instances.stream().skip(1).toList();
         return ended.stream()
                 .filter(run -> ObservedPod.exit(run) != null)
                 .findFirst()
-                .map(states::ended)
+                .map(states::terminatedState)
                 .orElseGet(ContainerState::new);
     }
 
     private boolean started(PodContainer container, @Nullable Container latest) {
         return ObservedPod.isRunning(latest)
                 && (container.spec().getStartupProbe() == null
-                        || input.view().health(latest).startup() == ProbeResults.ProbeResult.SUCCESS);
+                        || input.view().health(latest).startup()
+                                == ProbeResults.ProbeResult.SUCCESS);
     }
 
     private boolean ready(PodContainer container, @Nullable Container latest) {
@@ -105,10 +113,11 @@ final class ContainerStatusGenerator {
         }
         if (container.role() == ContainerRole.INIT) {
             var exit = ObservedPod.exit(latest);
-            return exit != null && exit.exitCode() == 0 && !input.view().beginsAnew(latest);
+            return exit != null && exit.exitCode() == 0 && !input.view().restartsWithAll(latest);
         }
         return started(container, latest)
                 && (container.spec().getReadinessProbe() == null
-                        || input.view().health(latest).readiness() == ProbeResults.ProbeResult.SUCCESS);
+                        || input.view().health(latest).readiness()
+                                == ProbeResults.ProbeResult.SUCCESS);
     }
 }

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The conditions of a Pod that the kubelet owns; those of others are kept as they are. */
+/** Generates the Pod conditions that the kubelet owns, and preserves all others. */
 final class PodConditionGenerator {
     private static final String RESIZE_PENDING = "PodResizePending";
     private static final String RESIZE_IN_PROGRESS = "PodResizeInProgress";
@@ -60,12 +60,13 @@ final class PodConditionGenerator {
         if (PodContainer.all(pod).stream().anyMatch(PodContainer::mayRestartAll)) {
             conditions.add(restarting());
         }
-        if (input.view().lifetime() instanceof PodLifecycleState.Evicted(var why) && why.disruption()) {
+        if (input.view().lifetime() instanceof PodLifecycleState.Evicted(var why)
+                && why.disruption()) {
             conditions.add(condition(DISRUPTION, "True", "TerminationByKubelet", why.message()));
         }
-        var made = conditions.stream().map(PodCondition::getType).toList();
+        var created = conditions.stream().map(PodCondition::getType).toList();
         existing()
-                .filter(c -> !owns(c.getType()) && !made.contains(c.getType()))
+                .filter(c -> !owns(c.getType()) && !created.contains(c.getType()))
                 .forEach(conditions::add);
         return conditions;
     }
@@ -74,20 +75,24 @@ final class PodConditionGenerator {
         return OWNED.contains(type);
     }
 
-    /** Only there while there is something to say (KEP-1287). */
+    /** Adds the resize conditions only while a resize is pending or in progress (KEP-1287). */
     private void addResizing(List<PodCondition> conditions) {
         var resizing = input.view().resizing();
-        if (resizing.refusal() != null) {
+        if (resizing.pendingReason() != null) {
             conditions.add(
-                    condition(RESIZE_PENDING, "True", resizing.refusal(), resizing.message()));
+                    condition(
+                            RESIZE_PENDING, "True", resizing.pendingReason(), resizing.message()));
         }
-        if (ResizeState.underWay(input.view())) {
+        if (ResizeState.isInProgress(input.view())) {
             var reason = resizing.error() == null ? null : "Error";
             conditions.add(condition(RESIZE_IN_PROGRESS, "True", reason, resizing.error()));
         }
     }
 
-    /** Whether a rule of one container has all of them begin anew now (KEP-5532). */
+    /**
+     * Returns the condition that shows whether a restart rule is restarting all containers
+     * (KEP-5532).
+     */
     private PodCondition restarting() {
         if (input.view().restartsAll()) {
             return condition(
@@ -111,16 +116,18 @@ final class PodConditionGenerator {
     }
 
     private boolean hasNetwork(Sandbox sandbox) {
-        return sandbox.running() && (PodAccessors.hostNetwork(pod) || sandbox.ip() != null);
+        return sandbox.running() && (PodAccessors.usesHostNetwork(pod) || sandbox.ip() != null);
     }
 
     private PodCondition initialized(List<ContainerStatus> statuses) {
-        var specs = PodContainer.inits(pod);
+        var specs = PodContainer.initContainers(pod);
         var incomplete = new ArrayList<String>();
         for (int i = 0; i < specs.size(); i++) {
             var status = statuses.get(i);
             boolean through =
-                    specs.get(i).role() == ContainerRole.SIDECAR ? status.getStarted() : status.getReady();
+                    specs.get(i).role() == ContainerRole.SIDECAR
+                            ? status.getStarted()
+                            : status.getReady();
             if (!through) {
                 incomplete.add(status.getName());
             }
@@ -158,7 +165,7 @@ final class PodConditionGenerator {
 
     private Stream<ContainerStatus> sidecars(List<ContainerStatus> inits) {
         var names =
-                PodContainer.inits(pod).stream()
+                PodContainer.initContainers(pod).stream()
                         .filter(init -> init.role() == ContainerRole.SIDECAR)
                         .map(PodContainer::name)
                         .toList();
@@ -218,7 +225,8 @@ final class PodConditionGenerator {
                 .withReason(reason)
                 .withMessage(message)
                 .withObservedGeneration(pod.getMetadata().getGeneration())
-                .withLastTransitionTime(since == null ? StatusTimestamps.seconds(input.view().now()) : since)
+                .withLastTransitionTime(
+                        since == null ? StatusTimestamps.seconds(input.view().now()) : since)
                 .build();
     }
 

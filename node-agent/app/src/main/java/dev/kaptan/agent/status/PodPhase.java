@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** The phase of a Pod, as upstream's {@code getPhase} derives it from the container statuses. */
+/** Derives the phase of a Pod from its container statuses, like upstream's {@code getPhase}. */
 final class PodPhase {
     static final String PENDING = "Pending";
     static final String RUNNING = "Running";
@@ -26,7 +26,8 @@ final class PodPhase {
         return phase.equals(SUCCEEDED) || phase.equals(FAILED);
     }
 
-    static String of(PodStatusInput input, List<ContainerStatus> inits, List<ContainerStatus> mains) {
+    static String of(
+            PodStatusInput input, List<ContainerStatus> inits, List<ContainerStatus> mains) {
         var view = input.view();
         boolean runsAnything = !view.observed().running().isEmpty();
         var lifetime = view.lifetime();
@@ -34,21 +35,28 @@ final class PodPhase {
             return Objects.requireNonNull(view.pod().getStatus().getPhase());
         }
         boolean mustEnd =
-                lifetime instanceof PodLifecycleState.DeadlineExceeded || lifetime instanceof PodLifecycleState.Evicted;
+                lifetime instanceof PodLifecycleState.DeadlineExceeded
+                        || lifetime instanceof PodLifecycleState.Evicted;
         if (mustEnd && !runsAnything) {
             return FAILED;
         }
         if (lifetime instanceof PodLifecycleState.Deleted && !runsAnything) {
-            return ended(mains);
+            return terminalPhase(mains);
         }
-        if (PodContainer.mains(view.pod()).stream()
-                .anyMatch(main -> view.beginsAnew(view.observed().latest(main.name())))) {
-            return initEnded(PodContainer.inits(view.pod()), inits) ? FAILED : RUNNING;
+        if (PodContainer.mainContainers(view.pod()).stream()
+                .anyMatch(main -> view.restartsWithAll(view.observed().latest(main.name())))) {
+            return initFailedInCurrentRound(PodContainer.initContainers(view.pod()), inits)
+                    ? FAILED
+                    : RUNNING;
         }
-        return live(PodContainer.inits(view.pod()), inits, PodContainer.mains(view.pod()), mains);
+        return activePhase(
+                PodContainer.initContainers(view.pod()),
+                inits,
+                PodContainer.mainContainers(view.pod()),
+                mains);
     }
 
-    static String live(
+    static String activePhase(
             List<PodContainer> initSpecs,
             List<ContainerStatus> inits,
             List<PodContainer> mainSpecs,
@@ -63,15 +71,18 @@ final class PodPhase {
         if (mains.stream().anyMatch(s -> s.getState().getRunning() != null)) {
             return RUNNING;
         }
-        return willRestart(mainSpecs, mains) ? RUNNING : ended(mains);
+        return willRestart(mainSpecs, mains) ? RUNNING : terminalPhase(mains);
     }
 
     private static boolean initFailed(List<PodContainer> specs, List<ContainerStatus> statuses) {
-        return initFailed(specs, statuses, PodPhase::lastEnd);
+        return initFailed(specs, statuses, PodPhase::lastTermination);
     }
 
-    /** Whether one has failed in the round in which all containers begin anew. */
-    private static boolean initEnded(List<PodContainer> specs, List<ContainerStatus> statuses) {
+    /**
+     * Returns whether an init container has failed in the round in which all containers restart.
+     */
+    private static boolean initFailedInCurrentRound(
+            List<PodContainer> specs, List<ContainerStatus> statuses) {
         return initFailed(specs, statuses, status -> status.getState().getTerminated());
     }
 
@@ -98,7 +109,7 @@ final class PodPhase {
 
     private static boolean willRestart(List<PodContainer> specs, List<ContainerStatus> statuses) {
         for (int i = 0; i < specs.size(); i++) {
-            var terminated = lastEnd(statuses.get(i));
+            var terminated = lastTermination(statuses.get(i));
             if (terminated == null || specs.get(i).restartsAfter(terminated.getExitCode())) {
                 return true;
             }
@@ -106,17 +117,19 @@ final class PodPhase {
         return false;
     }
 
-    static String ended(List<ContainerStatus> mains) {
+    static String terminalPhase(List<ContainerStatus> mains) {
         return mains.stream().allMatch(PodPhase::succeeded) ? SUCCEEDED : FAILED;
     }
 
     private static boolean succeeded(ContainerStatus status) {
-        var terminated = lastEnd(status);
+        var terminated = lastTermination(status);
         return terminated != null && terminated.getExitCode() == 0;
     }
 
-    /** How a container that does not run ended; null if it never did. */
-    private static @Nullable ContainerStateTerminated lastEnd(ContainerStatus status) {
+    /**
+     * Returns the last termination of a container that is not running, or null if there is none.
+     */
+    private static @Nullable ContainerStateTerminated lastTermination(ContainerStatus status) {
         return status.getState().getWaiting() == null
                 ? status.getState().getTerminated()
                 : status.getLastState().getTerminated();

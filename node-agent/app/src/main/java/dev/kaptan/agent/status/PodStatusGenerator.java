@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-/** Makes the status of a Pod. */
+/** Generates the status of a Pod. */
 public final class PodStatusGenerator {
 
     private PodStatusGenerator() {}
@@ -22,13 +22,13 @@ public final class PodStatusGenerator {
         var view = input.view();
         var pod = view.pod();
         var start = PodAccessors.startTime(pod);
-        if (start == null && PodAccessors.terminal(pod) && !view.observed().runsAnything()) {
-            // It was refused, and has no containers to tell of.
+        if (start == null && PodAccessors.isTerminal(pod) && !view.observed().runsAnything()) {
+            // The Pod was rejected and has no containers to report.
             return pod.getStatus();
         }
         var statuses = new ContainerStatusGenerator(input);
-        var inits = statuses.of(PodContainer.inits(pod));
-        var mains = statuses.of(PodContainer.mains(pod));
+        var inits = statuses.of(PodContainer.initContainers(pod));
+        var mains = statuses.of(PodContainer.mainContainers(pod));
         var phase = PodPhase.of(input, inits, mains);
         var status =
                 new PodStatusBuilder()
@@ -39,7 +39,8 @@ public final class PodStatusGenerator {
                         .withStartTime(StatusTimestamps.seconds(start == null ? view.now() : start))
                         .withInitContainerStatuses(inits)
                         .withContainerStatuses(mains)
-                        .withEphemeralContainerStatuses(statuses.of(PodContainer.ephemerals(pod)))
+                        .withEphemeralContainerStatuses(
+                                statuses.of(PodContainer.ephemeralContainers(pod)))
                         .withQosClass(QosClass.of(pod).apiName())
                         .withObservedGeneration(pod.getMetadata().getGeneration());
         keepClaims(status, pod.getStatus());
@@ -48,7 +49,7 @@ public final class PodStatusGenerator {
         return status.build();
     }
 
-    /** The names of a Pod's ResourceClaims are others' part of its status. */
+    /** Preserves the ResourceClaim statuses, which other components own. */
     public static void keepClaims(PodStatusBuilder status, @Nullable PodStatus old) {
         if (old != null) {
             status.withResourceClaimStatuses(old.getResourceClaimStatuses())
@@ -58,7 +59,7 @@ public final class PodStatusGenerator {
         }
     }
 
-    /** Whether no container of the Pod will ever run again. */
+    /** Returns whether no container of the Pod will ever run again. */
     public static boolean isTerminal(PodStatus status) {
         return status.getPhase() != null && PodPhase.isTerminal(status.getPhase());
     }
@@ -69,10 +70,10 @@ public final class PodStatusGenerator {
         }
     }
 
-    /** The address stays in the status of a Pod that has ended. */
+    /** A terminated Pod keeps its IP address in its status. */
     private static @Nullable String ip(PodStatusInput input) {
         var pod = input.view().pod();
-        if (PodAccessors.hostNetwork(pod)) {
+        if (PodAccessors.usesHostNetwork(pod)) {
             return input.hostIp();
         }
         var sandbox = input.view().observed().latestSandbox();
@@ -84,7 +85,8 @@ public final class PodStatusGenerator {
 
     private static void addReason(PodStatusBuilder status, PodStatusInput input, String phase) {
         var old = input.view().pod().getStatus();
-        if (input.view().lifetime() instanceof PodLifecycleState.DeadlineExceeded && PodPhase.isTerminal(phase)) {
+        if (input.view().lifetime() instanceof PodLifecycleState.DeadlineExceeded
+                && PodPhase.isTerminal(phase)) {
             status.withReason("DeadlineExceeded")
                     .withMessage("Pod was active on the node longer than the specified deadline");
         } else if (input.view().lifetime() instanceof PodLifecycleState.Evicted(var why)
@@ -95,8 +97,8 @@ public final class PodStatusGenerator {
         }
     }
 
-    /** Of a Pod that the node never starts, in the kubelet's words. */
-    public static PodStatus refused(Pod pod, String reason, String why) {
+    /** Returns the kubelet's status for a Pod that failed admission. */
+    public static PodStatus rejected(Pod pod, String reason, String why) {
         return new PodStatusBuilder()
                 .withPhase(PodPhase.FAILED)
                 .withReason(reason)
@@ -106,12 +108,15 @@ public final class PodStatusGenerator {
                 .build();
     }
 
-    /** Whether a condition is the agent's own: it has gone if a new status lacks it. */
+    /**
+     * Returns whether the agent owns a condition type, so that its absence from a new status
+     * removes it.
+     */
     public static boolean ownsCondition(String type) {
         return PodConditionGenerator.owns(type);
     }
 
-    /** Whether writing this status would change anything. */
+    /** Returns whether writing this status would change anything. */
     public static boolean differs(@Nullable PodStatus old, PodStatus fresh) {
         return old == null || !old.equals(fresh);
     }

@@ -9,21 +9,27 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a Pod's status is made of.
+ * The inputs for generating a Pod's status.
  *
- * @param held containers that wait for their back-off
- * @param messages termination messages by container id
- * @param hostIp address of the node
+ * @param backedOff containers that are waiting for their backoff
+ * @param messages termination messages by container ID
+ * @param hostIp the node's address
  */
 public record PodStatusInput(
-        PodSnapshot view, List<PodPlan.BackedOffContainer> held, Map<String, String> messages, String hostIp) {
+        PodSnapshot view,
+        List<PodPlan.BackedOffContainer> backedOff,
+        Map<String, String> messages,
+        String hostIp) {
 
     public PodStatusInput {
-        held = List.copyOf(held);
+        backedOff = List.copyOf(backedOff);
         messages = Map.copyOf(messages);
     }
 
-    PodPlan.@Nullable BackedOffContainer held(String container) {
-        return held.stream().filter(h -> h.container().equals(container)).findFirst().orElse(null);
+    PodPlan.@Nullable BackedOffContainer backedOff(String container) {
+        return backedOff.stream()
+                .filter(h -> h.container().equals(container))
+                .findFirst()
+                .orElse(null);
     }
 }

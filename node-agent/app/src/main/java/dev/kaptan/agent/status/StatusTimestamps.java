@@ -3,7 +3,7 @@ package dev.kaptan.agent.status;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Times as {@code metav1.Time} writes them: in whole seconds. */
+/** Formats timestamps like {@code metav1.Time}: in whole seconds. */
 final class StatusTimestamps {
 
     private StatusTimestamps() {}

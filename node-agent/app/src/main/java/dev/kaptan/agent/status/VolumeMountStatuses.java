@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Tells how the volumes of a container are mounted: how far read-only goes (KEP-3857). */
+/** Generates a container's volume mount statuses, including recursive read-only (KEP-3857). */
 final class VolumeMountStatuses {
 
     private VolumeMountStatuses() {}

@@ -1,7 +1,4 @@
-/**
- * Tells what the API shall say of a Pod, from its specification and from what the runtime has of
- * it. Pure: it writes nothing anywhere.
- */
+/** Computes the API status of a Pod from its spec and its runtime state. It has no side effects. */
 @NullMarked
 package dev.kaptan.agent.status;
 

@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A directory whose files change all at once: they lie in a directory of their own to which {@code
- * ..data} points, and every visible name is a link through it (upstream's {@code AtomicWriter}).
+ * Updates all files of a directory atomically: they are stored in a subdirectory that {@code
+ * ..data} points to, and each visible name is a symlink through it (upstream's {@code
+ * AtomicWriter}).
  */
 final class AtomicWriter {
     private static final String DATA = "..data";
@@ -32,13 +33,13 @@ final class AtomicWriter {
     /**
      * Returns whether anything changed.
      *
-     * @param group that may read the files; null for none
+     * @param group the group that may read the files, or null
      */
     boolean write(List<VolumeFile> files, @Nullable FsGroup group) throws IOException {
-        VolumeFile.added(0, files);
+        VolumeFile.addChecked(0, files);
         Files.createDirectories(root);
         var data = root.resolve(DATA);
-        if (Files.exists(data) && same(data, files)) {
+        if (Files.exists(data) && hasSameContent(data, files)) {
             return false;
         }
         var old = Files.exists(data, LinkOption.NOFOLLOW_LINKS) ? data.toRealPath() : null;
@@ -48,12 +49,12 @@ final class AtomicWriter {
             writeFile(fresh.resolve(file.path()), file);
         }
         if (group != null) {
-            group.letRead(fresh);
+            group.grantReadRecursively(fresh);
         }
         pointTo(data, fresh);
         link(files);
         if (group != null) {
-            group.letReadAlone(root);
+            group.grantReadShallow(root);
         }
         if (old != null) {
             FileTrees.delete(old);
@@ -61,7 +62,7 @@ final class AtomicWriter {
         return true;
     }
 
-    private static boolean same(Path data, List<VolumeFile> files) throws IOException {
+    private static boolean hasSameContent(Path data, List<VolumeFile> files) throws IOException {
         for (var file : files) {
             var path = data.resolve(file.path());
             if (!Files.isRegularFile(path)
@@ -89,7 +90,7 @@ final class AtomicWriter {
         Files.move(next, data, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** One link for the first part of each path; links that lead nowhere any more go. */
+    /** Creates a symlink for the first segment of each path, and removes dangling ones. */
     private void link(List<VolumeFile> files) throws IOException {
         var names = new TreeSet<String>();
         files.forEach(file -> names.add(file.path().split("/", 2)[0]));

@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A volume whose files the agent writes of what the API says. Containers never write them. */
+/**
+ * Base class for volumes whose files the agent writes from API objects. They are read-only for
+ * containers.
+ */
 abstract class AtomicWriterVolumePlugin implements VolumePlugin {
     private static final int DEFAULT_MODE = 0644;
 
@@ -21,14 +24,13 @@ abstract class AtomicWriterVolumePlugin implements VolumePlugin {
         this.directories = directories;
     }
 
-    /** The files that the volume shows now. */
+    /** Returns the files that the volume should currently contain. */
     abstract List<VolumeFile> files(VolumeSetupContext setup);
 
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
         var files = files(setup);
-        new AtomicWriter(path(setup.pod(), setup.volume()))
-                .write(files, FsGroup.of(setup.pod()));
+        new AtomicWriter(path(setup.pod(), setup.volume())).write(files, FsGroup.of(setup.pod()));
     }
 
     @Override
@@ -42,7 +44,7 @@ abstract class AtomicWriterVolumePlugin implements VolumePlugin {
     }
 
     @Override
-    public boolean followsApi() {
+    public boolean needsRefresh() {
         return true;
     }
 

@@ -3,10 +3,10 @@ package dev.kaptan.agent.volume;
 import java.util.List;
 
 /**
- * The DNS of the cluster.
+ * The cluster DNS settings.
  *
- * @param servers their addresses; empty where the cluster has none
- * @param domain that Services are named below, such as {@code cluster.local}
+ * @param servers the server addresses; empty if the cluster has none
+ * @param domain the domain of Services, such as {@code cluster.local}
  */
 public record ClusterDns(List<String> servers, String domain) {
 

@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The ConfigMaps and Secrets of one namespace as files. */
-record ConfigFileSources(ConfigSource references, String namespace) {
+/** Renders the ConfigMaps and Secrets of one namespace as files. */
+record ConfigFileSources(ConfigSource configSource, String namespace) {
 
     /**
-     * What a volume shows of an object.
+     * The part of an object that a volume projects.
      *
-     * @param items the keys that it shows; none for all of them
-     * @param optional whether object and keys may be missing
-     * @param mode of files whose item names none
+     * @param items the projected keys; empty for all
+     * @param optional whether the object and keys may be missing
+     * @param mode the mode of files whose item sets none
      */
     record KeySelection(
             String name, @Nullable List<KeyToPath> items, @Nullable Boolean optional, int mode) {
@@ -35,13 +35,13 @@ record ConfigFileSources(ConfigSource references, String namespace) {
     }
 
     List<VolumeFile> configMap(KeySelection selection) {
-        var found = references.configMap(namespace, selection.name());
+        var found = configSource.configMap(namespace, selection.name());
         require(found, "configmap", selection);
         return files(found == null ? Map.of() : bytes(found), selection, "configmap");
     }
 
     List<VolumeFile> secret(KeySelection selection) {
-        var found = references.secret(namespace, selection.name());
+        var found = configSource.secret(namespace, selection.name());
         require(found, "secret", selection);
         var data = new TreeMap<String, byte[]>();
         if (found != null && found.getData() != null) {
@@ -51,11 +51,11 @@ record ConfigFileSources(ConfigSource references, String namespace) {
     }
 
     String configMapVersion(String name) {
-        return version(references.configMap(namespace, name));
+        return version(configSource.configMap(namespace, name));
     }
 
     String secretVersion(String name) {
-        return version(references.secret(namespace, name));
+        return version(configSource.secret(namespace, name));
     }
 
     private static String version(@Nullable HasMetadata object) {

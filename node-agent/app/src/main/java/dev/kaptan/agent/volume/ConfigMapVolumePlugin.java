@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 
 import java.util.List;
 
-/** {@code configMap}: a file for each key. */
+/** The {@code configMap} volume plugin: one file for each key. */
 final class ConfigMapVolumePlugin extends AtomicWriterVolumePlugin {
 
     ConfigMapVolumePlugin(PodDirectories directories) {

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Says what is mounted where in a container: its volumes, then the agent's own files; and which
- * volumes are devices in it.
+ * Determines a container's mounts, first its volumes and then the agent's managed files, and its
+ * block devices.
  */
 public final class ContainerMountResolver {
     private static final String DEFAULT_TERMINATION_LOG = "/dev/termination-log";
@@ -44,9 +44,10 @@ public final class ContainerMountResolver {
     }
 
     /**
-     * The container's {@code volumeMounts} in their order, then others.
-     * @param env of the container, for {@code subPathExpr}
-     * @throws PodConfigException for a mount that cannot be made as it is asked for
+     * Returns the container's {@code volumeMounts} in order, followed by the other mounts.
+     *
+     * @param env the container's environment, for {@code subPathExpr}
+     * @throws PodConfigException if a mount cannot be set up as specified
      */
     public List<Mount> of(Pod pod, PodContainer container, int attempt, Map<String, String> env) {
         var uid = PodAccessors.uid(pod);
@@ -56,7 +57,7 @@ public final class ContainerMountResolver {
                     directories.subPath(uid, mount.getName(), container.name(), mounts.size());
             mounts.add(mount(pod, mount, env, subPath));
         }
-        addOwn(pod, mounts);
+        addManagedFiles(pod, mounts);
         var path = container.spec().getTerminationMessagePath();
         mounts.add(
                 Mount.readWrite(
@@ -65,7 +66,7 @@ public final class ContainerMountResolver {
         return mounts;
     }
 
-    /** The volumes that a container gets as devices. */
+    /** Returns the volumes that a container gets as block devices. */
     public List<Device> devices(Pod pod, PodContainer container) {
         return container.spec().getVolumeDevices().stream()
                 .map(device -> device(pod, device))
@@ -77,7 +78,7 @@ public final class ContainerMountResolver {
         return new Device.DeviceNode(
                 volumes.path(pod, volume).toString(),
                 absolute(device.getDevicePath()),
-                volumes.readOnly(volume) ? "r" : Device.DeviceNode.EVERYTHING);
+                volumes.readOnly(volume) ? "r" : Device.DeviceNode.ALL_PERMISSIONS);
     }
 
     private static String absolute(String path) {
@@ -87,8 +88,9 @@ public final class ContainerMountResolver {
     private Mount mount(Pod pod, VolumeMount mount, Map<String, String> env, Path target) {
         var volume = volume(pod, mount.getName());
         boolean readOnly = volumes.readOnly(volume);
-        boolean mayMake = volume.getImage() == null; // even in a ConfigMap, as the kubelet does
-        var path = part(volumes.path(pod, volume), subPath(mount, env), target, mayMake);
+        boolean mayCreate = volume.getImage() == null; // even in a ConfigMap, as the kubelet does
+        var path =
+                resolveSubPath(volumes.path(pod, volume), subPath(mount, env), target, mayCreate);
         return new Mount(
                 path.toString(),
                 absolute(mount.getMountPath()),
@@ -117,12 +119,13 @@ public final class ContainerMountResolver {
         return expanded;
     }
 
-    private static Path part(Path volume, @Nullable String subPath, Path target, boolean mayMake) {
+    private static Path resolveSubPath(
+            Path volume, @Nullable String subPath, Path target, boolean mayCreate) {
         if (subPath == null || subPath.isEmpty()) {
             return volume;
         }
         try {
-            return SubPathMounter.of(volume, subPath, target, mayMake);
+            return SubPathMounter.of(volume, subPath, target, mayCreate);
         } catch (IOException e) {
             throw PodConfigException.of(
                     "failed to prepare subPath \"%s\": %s".formatted(subPath, e.getMessage()));
@@ -137,8 +140,8 @@ public final class ContainerMountResolver {
         };
     }
 
-    /** The Pod's own volumes win over the agent's files. */
-    private void addOwn(Pod pod, List<Mount> mounts) {
+    /** The Pod's volumes take precedence over the agent's managed files. */
+    private void addManagedFiles(Pod pod, List<Mount> mounts) {
         var uid = PodAccessors.uid(pod);
         add(mounts, Mount.readWrite(directories.hosts(uid).toString(), "/etc/hosts"));
         add(mounts, Mount.readWrite(directories.resolvConf(uid).toString(), "/etc/resolv.conf"));

@@ -10,7 +10,10 @@ import io.fabric8.kubernetes.api.model.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** {@code csi}: a volume that a driver makes for one Pod, such as secrets of a vault. */
+/**
+ * The inline {@code csi} volume plugin: a driver creates the volume for one Pod, for example with
+ * secrets from a vault.
+ */
 final class CsiInlineVolumePlugin implements VolumePlugin {
     private final CsiMounter volumes;
 
@@ -30,16 +33,17 @@ final class CsiInlineVolumePlugin implements VolumePlugin {
 
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
-        volumes.publish(CsiVolume.inline(setup.pod(), setup.volume()), FsGroupOwnership.of(setup.pod()));
+        volumes.publish(
+                CsiVolume.inline(setup.pod(), setup.volume()), FsGroupOwnership.of(setup.pod()));
     }
 
     @Override
     public void refresh(VolumeSetupContext setup) throws IOException {
-        volumes.follow(CsiVolume.inline(setup.pod(), setup.volume()));
+        volumes.republish(CsiVolume.inline(setup.pod(), setup.volume()));
     }
 
     @Override
-    public boolean followsApi() {
+    public boolean needsRefresh() {
         return true;
     }
 

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** {@code csi}: a driver stages the volume for the node and publishes it for each Pod. */
+/**
+ * Handles {@code csi} PersistentVolumes: a driver stages the volume on the node and publishes it
+ * for each Pod.
+ */
 record CsiPersistentVolumePlugin(CsiMounter volumes) implements PersistentVolumePlugin {
 
     @Override
@@ -20,15 +23,15 @@ record CsiPersistentVolumePlugin(CsiMounter volumes) implements PersistentVolume
     }
 
     @Override
-    public boolean mayBeDevices() {
+    public boolean supportsBlockMode() {
         return true;
     }
 
     @Override
     public Path prepare(BoundClaim claimed) throws IOException {
         var volume = volume(claimed);
-        volumes.publish(volume, claimed.block() ? null : FsGroupOwnership.of(claimed.pod()));
-        volumes.grow(volume, claimed.volume(), claimed.claim());
+        volumes.publish(volume, claimed.isBlock() ? null : FsGroupOwnership.of(claimed.pod()));
+        volumes.expand(volume, claimed.volume(), claimed.claim());
         return volumes.path(claimed.pod().getMetadata().getUid(), volume.name());
     }
 
@@ -37,8 +40,8 @@ record CsiPersistentVolumePlugin(CsiMounter volumes) implements PersistentVolume
     }
 
     @Override
-    public boolean holds(Path place) {
-        return volumes.holds(place);
+    public boolean manages(Path place) {
+        return volumes.manages(place);
     }
 
     @Override
@@ -52,14 +55,14 @@ record CsiPersistentVolumePlugin(CsiMounter volumes) implements PersistentVolume
     }
 
     @Override
-    public boolean changes() {
+    public boolean needsRefresh() {
         return true;
     }
 
     @Override
-    public void follow(BoundClaim claimed) throws IOException {
+    public void refresh(BoundClaim claimed) throws IOException {
         var volume = volume(claimed);
-        volumes.follow(volume);
-        volumes.grow(volume, claimed.volume(), claimed.claim());
+        volumes.republish(volume);
+        volumes.expand(volume, claimed.volume(), claimed.claim());
     }
 }

@@ -7,19 +7,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Counts what a directory takes of its disk, holes and hard links as {@code du} does. */
+/** Measures the disk usage of a directory, treating holes and hard links as {@code du} does. */
 final class DirectoryUsage {
-    private static final int SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private DirectoryUsage() {}
 
-    /** Bytes without those of other file systems below it; null where they cannot be counted. */
+    /** Returns the bytes used, excluding other file systems, or null if they cannot be counted. */
     static @Nullable Long of(Path directory) {
         var kib = run("du", "-skx", directory.toString());
         return kib == null ? null : kib * 1024;
     }
 
-    /** Files and directories, counted alike; null where they cannot be counted. */
+    /** Returns the number of files and directories, or null if they cannot be counted. */
     static @Nullable Long files(Path directory) {
         return run("du", "--inodes", "-sx", directory.toString());
     }
@@ -30,12 +30,13 @@ final class DirectoryUsage {
                     new ProcessBuilder(command)
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start();
-            if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 return null;
             }
-            var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            var number = said.split("\\s", 2)[0];
+            var output =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            var number = output.split("\\s", 2)[0];
             return number.isEmpty() ? null : Long.valueOf(number);
         } catch (IOException noSuchCommand) {
             return null;

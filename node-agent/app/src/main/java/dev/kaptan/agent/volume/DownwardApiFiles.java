@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.DownwardAPIVolumeFile;
 
 import java.util.List;
 
-/** Fields of a Pod as files, for {@code downwardAPI} volumes and projections. */
+/** Renders Pod fields as files, for {@code downwardAPI} volumes and projections. */
 record DownwardApiFiles(ResourceFieldResolver resources) {
 
     List<VolumeFile> of(VolumeSetupContext setup, List<DownwardAPIVolumeFile> items, int mode) {
@@ -22,7 +22,8 @@ record DownwardApiFiles(ResourceFieldResolver resources) {
 
     private String value(VolumeSetupContext setup, DownwardAPIVolumeFile item) {
         return item.getFieldRef() != null
-                ? DownwardApiFields.value(setup.pod(), item.getFieldRef().getFieldPath(), setup.addresses())
+                ? DownwardApiFields.value(
+                        setup.pod(), item.getFieldRef().getFieldPath(), setup.addresses())
                 : resources.value(setup.pod(), null, item.getResourceFieldRef());
     }
 }

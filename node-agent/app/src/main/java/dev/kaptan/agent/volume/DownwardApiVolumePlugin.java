@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 
 import java.util.List;
 
-/** {@code downwardAPI}: a file for each field of the Pod. */
+/** The {@code downwardAPI} volume plugin: one file for each selected Pod field. */
 final class DownwardApiVolumePlugin extends AtomicWriterVolumePlugin {
     private final DownwardApiFiles fields;
 

@@ -14,7 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** {@code emptyDir}: a directory, on disk or in memory, that goes with its Pod. */
+/**
+ * The {@code emptyDir} volume plugin: a directory on disk or in memory that is removed with its
+ * Pod.
+ */
 final class EmptyDirVolumePlugin implements VolumePlugin {
     private static final int MODE = 0777;
     private static final String ON_DISK = "disk";
@@ -36,12 +39,15 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
         return volume.getEmptyDir() != null;
     }
 
-    /** Made once: what containers did to it since stays, the rights of its files included. */
+    /**
+     * Sets the volume up only once, so changes by containers are kept, including file permissions.
+     */
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
         var path = path(setup.pod(), setup.volume());
-        var ready = directories.ready(setup.uid(), directory(), setup.volume().getName());
-        if (Files.exists(ready) && (Files.readString(ready).equals(ON_DISK) || HostMounts.has(path))) {
+        var ready = directories.readyMarker(setup.uid(), directory(), setup.volume().getName());
+        if (Files.exists(ready)
+                && (Files.readString(ready).equals(ON_DISK) || HostMounts.isMountPoint(path))) {
             return;
         }
         Files.createDirectories(path);
@@ -49,7 +55,7 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
         AtomicWriter.setMode(path, MODE);
         var group = FsGroup.of(setup.pod());
         if (group != null) {
-            group.letWrite(path);
+            group.grantWrite(path);
         }
         Files.createDirectories(ready.getParent());
         Files.writeString(ready, onDisk ? ON_DISK : IN_MEMORY);
@@ -61,15 +67,15 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
             HugePageMount.mount(setup.pod(), medium, limit(setup.volume()), path);
             return false;
         }
-        return !medium.equals("Memory") || !inMemory(setup, path);
+        return !medium.equals("Memory") || !mountTmpfs(setup, path);
     }
 
-    private static boolean inMemory(VolumeSetupContext setup, Path path) throws IOException {
+    private static boolean mountTmpfs(VolumeSetupContext setup, Path path) throws IOException {
         var failure = Tmpfs.mount(path, limit(setup.volume()));
         if (failure != null) {
             setup.warnings()
                     .add(
-                            "volume \"%s\" lies on disk, not in memory: %s"
+                            "volume \"%s\" is on disk, not in memory: %s"
                                     .formatted(setup.volume().getName(), failure));
         }
         return failure == null;

@@ -13,7 +13,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 
-/** The group that a Pod's volumes belong to, with upstream's bits (SetVolumeOwnership). */
+/** Applies a Pod's {@code fsGroup} to files, with upstream's mode bits (SetVolumeOwnership). */
 record FsGroup(int gid) {
 
     private static final int READ = 0440;
@@ -28,8 +28,8 @@ record FsGroup(int gid) {
                 : new FsGroup(Math.toIntExact(context.getFsGroup()));
     }
 
-    /** Files that containers only read: servers refuse keys that their group could change. */
-    void letRead(Path root) throws IOException {
+    /** Grants only read access, because servers reject key files that their group can write. */
+    void grantReadRecursively(Path root) throws IOException {
         var paths = new ArrayList<Path>();
         try (var walk = Files.walk(root)) {
             walk.forEach(paths::add);
@@ -39,8 +39,8 @@ record FsGroup(int gid) {
         }
     }
 
-    /** A directory without what is in it, but for its links. */
-    void letReadAlone(Path directory) throws IOException {
+    /** Applies to a directory and its symlinks, but not to its other contents. */
+    void grantReadShallow(Path directory) throws IOException {
         grant(directory, READ);
         try (var entries = Files.newDirectoryStream(directory, Files::isSymbolicLink)) {
             for (var link : entries) {
@@ -49,39 +49,39 @@ record FsGroup(int gid) {
         }
     }
 
-    void letWrite(Path path) throws IOException {
+    void grantWrite(Path path) throws IOException {
         grant(path, READ_WRITE);
     }
 
     /**
-     * All that a directory holds, which may be a lot: to be done once for a Pod. Links are changed
-     * themselves, not what they lead to.
+     * Applies to the whole tree, which can be slow, so it runs once per Pod. Does not follow
+     * symlinks.
      */
-    void letWriteAll(Path root) throws IOException {
+    void grantWriteRecursively(Path root) throws IOException {
         Files.walkFileTree(
                 root,
                 new SimpleFileVisitor<>() {
                     @Override
                     public FileVisitResult preVisitDirectory(
                             Path directory, BasicFileAttributes attributes) throws IOException {
-                        letWrite(directory);
+                        grantWrite(directory);
                         return FileVisitResult.CONTINUE;
                     }
 
                     @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
                             throws IOException {
-                        letWrite(file);
+                        grantWrite(file);
                         return FileVisitResult.CONTINUE;
                     }
                 });
     }
 
-    /** Whether a directory has all that {@link #letWrite} would give it. */
-    boolean mayWrite(Path directory) throws IOException {
-        int wanted = READ_WRITE | SET_GID_AND_EXECUTE;
+    /** Returns whether a directory already has everything that {@link #grantWrite} would grant. */
+    boolean hasWriteAccess(Path directory) throws IOException {
+        int desired = READ_WRITE | SET_GID_AND_EXECUTE;
         return Files.getAttribute(directory, "unix:gid").equals(gid)
-                && ((Integer) Files.getAttribute(directory, "unix:mode") & wanted) == wanted;
+                && ((Integer) Files.getAttribute(directory, "unix:mode") & desired) == desired;
     }
 
     private void grant(Path path, int bits) throws IOException {

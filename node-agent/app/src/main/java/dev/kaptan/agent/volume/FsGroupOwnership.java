@@ -9,26 +9,29 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The {@code fsGroup} of a Pod, which takes whole volumes by the Pod's policy. */
-record FsGroupOwnership(FsGroup files, @Nullable String changePolicy) implements VolumeOwnership {
+/**
+ * Applies a Pod's {@code fsGroup} to whole volumes according to its {@code fsGroupChangePolicy}.
+ */
+record FsGroupOwnership(FsGroup fsGroup, @Nullable String changePolicy) implements VolumeOwnership {
 
-    /** Null for a Pod without one. */
+    /** Returns null for a Pod without an {@code fsGroup}. */
     static @Nullable FsGroupOwnership of(Pod pod) {
         var group = FsGroup.of(pod);
         return group == null
                 ? null
-                : new FsGroupOwnership(group, pod.getSpec().getSecurityContext().getFsGroupChangePolicy());
+                : new FsGroupOwnership(
+                        group, pod.getSpec().getSecurityContext().getFsGroupChangePolicy());
     }
 
     @Override
     public int group() {
-        return files.gid();
+        return fsGroup.gid();
     }
 
     @Override
-    public void take(Path volume) throws IOException {
-        if (!"OnRootMismatch".equals(changePolicy) || !files.mayWrite(volume)) {
-            files.letWriteAll(volume);
+    public void apply(Path volume) throws IOException {
+        if (!"OnRootMismatch".equals(changePolicy) || !fsGroup.hasWriteAccess(volume)) {
+            fsGroup.grantWriteRecursively(volume);
         }
     }
 }

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/** Checks a {@code hostPath} volume against its type, and makes what the type allows to make. */
+/**
+ * Checks a {@code hostPath} volume against its type, and creates the path if the type allows it.
+ */
 final class HostPathTypeChecker {
     private static final int FILE_MODE = 0644;
     private static final int DIRECTORY_MODE = 0755;
@@ -18,8 +20,8 @@ final class HostPathTypeChecker {
 
     private HostPathTypeChecker() {}
 
-    static Path prepare(Path path, @Nullable String wanted) throws IOException {
-        var type = wanted == null ? "" : wanted;
+    static Path prepare(Path path, @Nullable String hostPathType) throws IOException {
+        var type = hostPathType == null ? "" : hostPathType;
         switch (type) {
             case "" -> {
                 if (!Files.exists(path)) {

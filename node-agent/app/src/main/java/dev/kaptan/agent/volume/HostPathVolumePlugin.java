@@ -8,7 +8,10 @@ import io.fabric8.kubernetes.api.model.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** {@code hostPath}: a file or directory of the host itself, or of this node's kubelet. */
+/**
+ * The {@code hostPath} volume plugin: a file or directory on the host or in this node's kubelet
+ * directory.
+ */
 final class HostPathVolumePlugin implements VolumePlugin {
     private final KubeletDirectory kubelet;
 
@@ -29,13 +32,13 @@ final class HostPathVolumePlugin implements VolumePlugin {
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
         var path = path(setup.pod(), setup.volume());
-        var made = HostPathTypeChecker.prepare(path, setup.volume().getHostPath().getType());
-        if (kubelet.holds(path) && propagates(setup.pod(), setup.volume())) {
-            kubelet.share();
+        var created = HostPathTypeChecker.prepare(path, setup.volume().getHostPath().getType());
+        if (kubelet.contains(path) && propagates(setup.pod(), setup.volume())) {
+            kubelet.makeSharedMount();
         }
     }
 
-    /** Whether a container wants its mounts there to be seen by others, as CSI drivers do. */
+    /** Returns whether a container mounts the volume with mount propagation, as CSI drivers do. */
     private static boolean propagates(Pod pod, Volume volume) {
         return pod.getSpec().getContainers().stream()
                 .flatMap(container -> container.getVolumeMounts().stream())
@@ -47,6 +50,6 @@ final class HostPathVolumePlugin implements VolumePlugin {
 
     @Override
     public Path path(Pod pod, Volume volume) {
-        return kubelet.onHost(Path.of(volume.getHostPath().getPath()));
+        return kubelet.toHostPath(Path.of(volume.getHostPath().getPath()));
     }
 }

@@ -3,7 +3,7 @@ package dev.kaptan.agent.volume;
 import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** The text of a Pod's {@code /etc/hosts}. */
+/** Generates a Pod's {@code /etc/hosts}. */
 final class HostsFile {
     private static final String HEADER = "# Kubernetes-managed hosts file.\n";
     private static final String HOST_HEADER = "# Kubernetes-managed hosts file (host network).\n";

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Directories in huge pages, for {@code emptyDir} volumes of that medium. */
+/** Mounts hugetlbfs for {@code emptyDir} volumes with a huge page medium. */
 final class HugePageMount {
     static final String MEDIUM = "HugePages";
 
@@ -23,15 +23,16 @@ final class HugePageMount {
     private HugePageMount() {}
 
     /**
-     * Mounts one unless it is mounted.
-     * @param medium {@code HugePages}, or that with a size behind it, as in {@code HugePages-2Mi}
-     * @param sizeBytes null for as many pages as there are
-     * @throws PodConfigException if the Pod does not request pages of one such size
-     * @throws IOException if the host does not mount it
+     * Mounts hugetlbfs unless it is already mounted.
+     *
+     * @param medium {@code HugePages}, optionally with a size, as in {@code HugePages-2Mi}
+     * @param sizeBytes null for all available pages
+     * @throws PodConfigException if the Pod does not request exactly one matching page size
+     * @throws IOException if the mount fails
      */
     static void mount(Pod pod, String medium, @Nullable Long sizeBytes, Path directory)
             throws IOException {
-        if (HostMounts.has(directory)) {
+        if (HostMounts.isMountPoint(directory)) {
             return;
         }
         var options = "pagesize=" + pageSize(pod, medium);
@@ -49,14 +50,15 @@ final class HugePageMount {
     }
 
     /**
-     * The one that the Pod's containers request, in the words of the kubelet where there is none.
+     * Returns the page size that the Pod's containers request, or throws with the kubelet's
+     * message.
      */
     static String pageSize(Pod pod, String medium) {
-        var wanted = medium.equals(MEDIUM) ? "" : medium.substring(MEDIUM.length() + 1);
+        var desired = medium.equals(MEDIUM) ? "" : medium.substring(MEDIUM.length() + 1);
         List<Quantity> sizes =
                 PodContainer.all(pod).stream()
                         .flatMap(HugePageMount::requested)
-                        .filter(size -> wanted.isEmpty() || size.equals(Quantity.parse(wanted)))
+                        .filter(size -> desired.isEmpty() || size.equals(Quantity.parse(desired)))
                         .distinct()
                         .toList();
         if (sizes.isEmpty()) {

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** {@code image}: the files of an image, which nobody can change. */
+/** The {@code image} volume plugin: the read-only files of an image. */
 final class ImageVolumePlugin implements VolumePlugin {
     private final ImageVolumeStore images;
 
@@ -24,7 +24,10 @@ final class ImageVolumePlugin implements VolumePlugin {
         return volume.getImage() != null;
     }
 
-    /** Images are brought as those of containers are: when a container starts that needs them. */
+    /**
+     * Does nothing: like container images, the image is pulled when a container that needs it
+     * starts.
+     */
     @Override
     public void prepare(VolumeSetupContext setup) {}
 

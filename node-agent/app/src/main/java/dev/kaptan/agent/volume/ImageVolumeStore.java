@@ -33,9 +33,9 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /**
- * Images whose files Pods see as volumes (KEP-4639). An image is unpacked once for all Pods of the
- * node, which cannot change it, and is removed after the last of them. Which image a volume shows
- * is settled for the life of its Pod; a note in the Pod's directory tells it.
+ * Provides images as volumes (KEP-4639). Each image is unpacked once, shared read-only by all Pods
+ * of the node, and removed after the last of them. A volume keeps its image for the life of the
+ * Pod; a marker file in the Pod's directory records it.
  */
 public final class ImageVolumeStore {
     private static final Logger LOG = LoggerFactory.getLogger(ImageVolumeStore.class);
@@ -49,27 +49,27 @@ public final class ImageVolumeStore {
     private final ImagePuller images;
     private final PodDirectories directories;
     private final Path unpacked;
-    private final LongPredicate hasRoom;
+    private final LongPredicate hasFreeSpace;
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
 
     /**
      * @param unpacked holds a directory for each image
-     * @param hasRoom whether so many more bytes fit on that disk with no Pod having to go
+     * @param hasFreeSpace whether that many more bytes fit on the disk without causing evictions
      */
     public ImageVolumeStore(
             ContainerRuntime runtime,
             ImagePuller images,
             PodDirectories directories,
             Path unpacked,
-            LongPredicate hasRoom) {
+            LongPredicate hasFreeSpace) {
         this.runtime = runtime;
         this.images = images;
         this.directories = directories;
         this.unpacked = unpacked;
-        this.hasRoom = hasRoom;
+        this.hasFreeSpace = hasFreeSpace;
     }
 
-    /** The volumes of this type that a container mounts. */
+    /** Returns the image volumes that a container mounts. */
     public static List<Volume> of(Pod pod, PodContainer container) {
         var mounted =
                 container.spec().getVolumeMounts().stream()
@@ -81,63 +81,66 @@ public final class ImageVolumeStore {
     }
 
     /**
-     * Brings the image and unpacks it, unless that was done for this Pod.
-     * @param events told of {@code Pulling} and {@code Pulled}: reason and message
-     * @throws ImagePullException with the waiting reason, if there is no such image or no room for it
+     * Pulls and unpacks the image, unless that was already done for this Pod.
+     *
+     * @param events receives the reason and message of {@code Pulling} and {@code Pulled} events
+     * @throws ImagePullException with the waiting reason, if the image is unavailable or does not
+     *     fit
      */
     public void ensure(Pod pod, Volume volume, BiConsumer<String, String> events) {
-        var note = note(pod, volume);
-        if (isThere(note)) {
+        var marker = markerFile(pod, volume);
+        if (isUnpacked(marker)) {
             return;
         }
         var source = volume.getImage();
         var reference = source.getReference() == null ? "" : source.getReference();
         var image = images.ensure(pod, reference, source.getPullPolicy(), events);
         try {
-            unpack(image, note);
-        } catch (IOException | RuntimeException e) { // names in layers may be no paths
+            unpack(image, marker);
+        } catch (IOException | RuntimeException e) { // entry names in layers may be invalid paths
             throw ImagePullException.of(
                     "ErrImagePull", "the image cannot be unpacked: " + FailureMessage.of(e));
         }
     }
 
-    private boolean isThere(Path note) {
+    private boolean isUnpacked(Path marker) {
         try {
-            // After a power cut or on a full disk it may be empty, which would lead to all images.
-            var name = Files.exists(note) ? Files.readString(note) : "";
+            // After a power failure or on a full disk the marker may be empty, which would expose
+            // all images.
+            var name = Files.exists(marker) ? Files.readString(marker) : "";
             return !name.isEmpty() && Files.isDirectory(unpacked.resolve(name));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Path note(Pod pod, Volume volume) {
+    private Path markerFile(Pod pod, Volume volume) {
         return directories.volume(PodAccessors.uid(pod), TYPE, volume.getName());
     }
 
-    /** Where an image lies that {@link #ensure} has brought. */
+    /** Returns the directory of an image that {@link #ensure} has unpacked. */
     Path path(Pod pod, Volume volume) throws IOException {
-        return unpacked.resolve(Files.readString(note(pod, volume)));
+        return unpacked.resolve(Files.readString(markerFile(pod, volume)));
     }
 
-    private void unpack(Image image, Path note) throws IOException {
+    private void unpack(Image image, Path marker) throws IOException {
         var name = image.id().replace(ALGORITHM, "");
         var lock = locks.computeIfAbsent(name, id -> new ReentrantLock());
         lock.lock();
         try {
-            Files.createDirectories(note.getParent());
-            Files.writeString(note, name);
+            Files.createDirectories(marker.getParent());
+            Files.writeString(marker, name);
             if (!Files.isDirectory(unpacked.resolve(name))) {
-                unpackAnew(image, name);
+                unpackLayers(image, name);
             }
         } finally {
             lock.unlock();
         }
     }
 
-    private void unpackAnew(Image image, String name) throws IOException {
-        // The engine may hand over the whole image before its first layer can be unpacked.
-        requireRoom(2 * image.sizeBytes());
+    private void unpackLayers(Image image, String name) throws IOException {
+        // The engine may export the whole image before its first layer can be unpacked.
+        requireFreeSpace(2 * image.sizeBytes());
         Files.createDirectories(unpacked);
         AtomicWriter.setMode(unpacked, 0700);
         var unfinished = UNFINISHED + name;
@@ -146,7 +149,7 @@ public final class ImageVolumeStore {
         AtomicWriter.setMode(root, 0755);
         var work = Files.createDirectory(unpacked.resolve(unfinished).resolve("work"));
         try {
-            var writer = new LayerUnpacker(root, () -> requireRoom(0));
+            var writer = new LayerUnpacker(root, () -> requireFreeSpace(0));
             runtime.readLayers(image.id(), work, writer::write);
             Files.move(root, unpacked.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } finally {
@@ -154,14 +157,14 @@ public final class ImageVolumeStore {
         }
     }
 
-    private void requireRoom(long bytes) throws IOException {
-        if (!hasRoom.test(bytes)) {
+    private void requireFreeSpace(long bytes) throws IOException {
+        if (!hasFreeSpace.test(bytes)) {
             throw new IOException(
                     "no space left for it: the node needs the rest of its disk for its Pods");
         }
     }
 
-    /** Removes the images that no Pod has left. One that stays holds up nobody. */
+    /** Removes the images that no Pod uses. A failure is only logged. */
     void removeUnused() {
         if (!Files.isDirectory(unpacked)) {
             return;
@@ -171,11 +174,14 @@ public final class ImageVolumeStore {
                 removeUnused(each.getFileName().toString());
             }
         } catch (IOException | DirectoryIteratorException e) {
-            LOG.warn("an unused image volume stays below {}: {}", unpacked, FailureMessage.of(e));
+            LOG.warn(
+                    "Failed to remove an unused image volume in {}: {}",
+                    unpacked,
+                    FailureMessage.of(e));
         }
     }
 
-    /** One that is being unpacked, or was just now, has a Pod. */
+    /** An image that is being unpacked, or just was, is in use by a Pod. */
     private void removeUnused(String name) throws IOException {
         var id = name.replace(UNFINISHED, "");
         var lock = locks.computeIfAbsent(id, any -> new ReentrantLock());
@@ -191,7 +197,9 @@ public final class ImageVolumeStore {
         }
     }
 
-    /** By another name first: what a crash leaves of an image must not pass for all of it. */
+    /**
+     * Renames first, so that a partial removal after a crash is not mistaken for a complete image.
+     */
     private void remove(String name, String unfinished) throws IOException {
         SafeTreeRemover.remove(unpacked, unfinished);
         var image = unpacked.resolve(name);
@@ -201,7 +209,10 @@ public final class ImageVolumeStore {
         }
     }
 
-    /** Ids of the images that Pods have as volumes, which must stay for their containers. */
+    /**
+     * Returns the IDs of the images that Pods use as volumes, which must be kept for their
+     * containers.
+     */
     public Set<String> inUse() {
         try {
             return names().stream().map(ALGORITHM::concat).collect(Collectors.toSet());
@@ -217,19 +228,19 @@ public final class ImageVolumeStore {
         }
         try (var pods = Files.newDirectoryStream(directories.all())) {
             for (var pod : pods) {
-                var notes = pod.resolve("volumes").resolve(TYPE);
-                if (Files.isDirectory(notes)) {
-                    addNames(notes, names);
+                var markers = pod.resolve("volumes").resolve(TYPE);
+                if (Files.isDirectory(markers)) {
+                    addNames(markers, names);
                 }
             }
         }
         return names;
     }
 
-    private static void addNames(Path notes, Set<String> names) throws IOException {
-        try (var all = Files.newDirectoryStream(notes)) {
-            for (var note : all) {
-                names.add(Files.readString(note));
+    private static void addNames(Path markers, Set<String> names) throws IOException {
+        try (var all = Files.newDirectoryStream(markers)) {
+            for (var marker : all) {
+                names.add(Files.readString(marker));
             }
         } catch (NoSuchFileException ended) {
             // the Pod is being removed

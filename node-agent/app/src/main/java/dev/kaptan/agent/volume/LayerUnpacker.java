@@ -19,55 +19,55 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Puts the layers of an image over each other in a directory, as the OCI image specification says
- * ("Applying Changesets"). Nobody else changes the directory meanwhile. Whatever names and links a
- * layer has, nothing is written outside of it.
+ * Applies image layers to a directory, as in the OCI image specification ("Applying Changesets").
+ * Requires exclusive access to the directory. Never writes outside it, whatever names and links a
+ * layer contains.
  */
 final class LayerUnpacker {
-    private static final String REMOVED = ".wh.";
-    private static final String REMOVED_ALL = ".wh..wh..opq";
+    private static final String WHITEOUT_PREFIX = ".wh.";
+    private static final String OPAQUE_WHITEOUT = ".wh..wh..opq";
 
-    /** As the kernel follows at most. */
-    private static final int MOST_LINKS = 40;
+    /** The kernel's limit on followed symlinks. */
+    private static final int MAX_SYMLINKS = 40;
 
-    /** Without the right to run a file as its owner: these files lie on the host. */
-    private static final int RIGHTS = 01777;
+    /** Drops setuid and setgid, because these files are on the host. */
+    private static final int PERMISSION_MASK = 01777;
 
     private static final int OWNER_READS = 0400;
-    private static final int OWNER_DOES_ALL = 0700;
+    private static final int OWNER_RWX = 0700;
 
-    /** What a file takes at least. */
-    private static final int SMALLEST = 4096;
+    /** The minimum disk space that a file uses. */
+    private static final int MIN_FILE_BYTES = 4096;
 
-    private static final int BETWEEN_LOOKS = 16 << 20;
+    private static final int CHECK_INTERVAL_BYTES = 16 << 20;
 
-    /** Of one layer: each takes some 50 bytes of the memory while it is unpacked. */
-    private static final int MOST_FILES = 1_000_000;
+    /** The limit per layer: each file uses about 50 bytes of memory during unpacking. */
+    private static final int MAX_FILES = 1_000_000;
 
     private final Path root;
     private final boolean asRoot;
-    private final AbortCheck look;
-    private final int mostFiles;
-    private long sinceLook;
+    private final AbortCheck check;
+    private final int maxFiles;
+    private long bytesSinceCheck;
 
-    /** Looks now and then whether to go on. */
+    /** Called periodically; throws to abort the unpacking. */
     @FunctionalInterface
     interface AbortCheck {
-        void look() throws IOException;
+        void check() throws IOException;
     }
 
     /**
-     * @param look called every few mebibytes
+     * @param check called every few mebibytes
      */
-    LayerUnpacker(Path root, AbortCheck look) throws IOException {
-        this(root, look, MOST_FILES);
+    LayerUnpacker(Path root, AbortCheck check) throws IOException {
+        this(root, check, MAX_FILES);
     }
 
-    LayerUnpacker(Path root, AbortCheck look, int mostFiles) throws IOException {
+    LayerUnpacker(Path root, AbortCheck check, int maxFiles) throws IOException {
         this.root = root.toRealPath();
         this.asRoot = Files.getAttribute(this.root, "unix:uid").equals(0);
-        this.look = look;
-        this.mostFiles = mostFiles;
+        this.check = check;
+        this.maxFiles = maxFiles;
     }
 
     void write(InputStream layer) throws IOException {
@@ -79,26 +79,26 @@ final class LayerUnpacker {
             if (inside.getFileName() == null) {
                 continue; // the root itself
             }
-            var parent = resolved(inside.resolveSibling(""));
+            var parent = resolveInRoot(inside.resolveSibling(""));
             var name = inside.getFileName().toString();
-            if (name.equals(REMOVED_ALL)) {
+            if (name.equals(OPAQUE_WHITEOUT)) {
                 clear(parent, written);
-            } else if (name.startsWith(REMOVED)) {
-                remove(parent, name.substring(REMOVED.length()));
+            } else if (name.startsWith(WHITEOUT_PREFIX)) {
+                remove(parent, name.substring(WHITEOUT_PREFIX.length()));
             } else {
                 Files.createDirectories(parent);
                 write(entry, archive, parent.resolve(name));
                 for (var path = parent.resolve(name);
                         !path.equals(root) && written.add(key(path));
                         path = path.resolveSibling("")) {}
-                if (written.size() > mostFiles) {
-                    throw new IOException("a layer has more than %d files".formatted(mostFiles));
+                if (written.size() > maxFiles) {
+                    throw new IOException("a layer has more than %d files".formatted(maxFiles));
                 }
             }
         }
     }
 
-    /** Stands for a path, which would take much more memory. */
+    /** Returns a hash of the path, which uses much less memory than the path. */
     private static long key(Path path) {
         var bytes = path.toString().getBytes(StandardCharsets.UTF_8);
         return UUID.nameUUIDFromBytes(bytes).getMostSignificantBits();
@@ -108,7 +108,8 @@ final class LayerUnpacker {
         if (name.isEmpty() || name.equals(".") || name.equals("..")) {
             throw new IOException("a layer removes \"" + name + "\"");
         }
-        if (!name.startsWith(REMOVED)) { // notes of a file system that Docker once had
+        if (!name.startsWith(
+                WHITEOUT_PREFIX)) { // skips the metadata files of a former Docker storage driver
             remove(directory.resolve(name));
         }
     }
@@ -116,7 +117,8 @@ final class LayerUnpacker {
     /**
      * Removes what lower layers put into a directory.
      *
-     * @param written keys of what this layer has put anywhere, with all directories above
+     * @param written keys of all paths that this layer has written, including their parent
+     *     directories
      */
     private static void clear(Path directory, Set<Long> written) throws IOException {
         if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
@@ -133,7 +135,7 @@ final class LayerUnpacker {
         }
     }
 
-    /** A link is removed, not what it leads to. */
+    /** Removes a symlink itself, not its target. */
     private static void remove(Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             FileTrees.delete(path);
@@ -153,13 +155,14 @@ final class LayerUnpacker {
             case FILE -> copy(archive.content(), target);
             case DIRECTORY -> Files.createDirectories(target);
             case SYMBOLIC_LINK -> Files.createSymbolicLink(target, Path.of(entry.link()));
-            case HARD_LINK -> Files.createLink(target, linked(entry.link()));
+            case HARD_LINK -> Files.createLink(target, hardLinkTarget(entry.link()));
             case OTHER -> {
-                return; // a volume with devices of others would be a way to them
+                // device nodes in a volume would give access to devices that belong to others
+                return;
             }
         }
         if (entry.kind() != TarEntry.Kind.HARD_LINK) {
-            describe(entry, target);
+            applyMetadata(entry, target);
         }
     }
 
@@ -174,22 +177,22 @@ final class LayerUnpacker {
     }
 
     private void progress(int bytes) throws IOException {
-        sinceLook += bytes + SMALLEST;
-        if (sinceLook >= BETWEEN_LOOKS) {
-            sinceLook = 0;
-            look.look();
+        bytesSinceCheck += bytes + MIN_FILE_BYTES;
+        if (bytesSinceCheck >= CHECK_INTERVAL_BYTES) {
+            bytesSinceCheck = 0;
+            check.check();
         }
     }
 
-    private Path linked(String name) throws IOException {
+    private Path hardLinkTarget(String name) throws IOException {
         var inside = Path.of("/", name).normalize();
         if (inside.getFileName() == null) {
             throw new IOException("a layer links a file to " + name);
         }
-        return resolved(inside.resolveSibling("")).resolve(inside.getFileName());
+        return resolveInRoot(inside.resolveSibling("")).resolve(inside.getFileName());
     }
 
-    private void describe(TarEntry entry, Path target) throws IOException {
+    private void applyMetadata(TarEntry entry, Path target) throws IOException {
         if (asRoot) {
             Files.setAttribute(target, "unix:uid", entry.uid(), LinkOption.NOFOLLOW_LINKS);
             Files.setAttribute(target, "unix:gid", entry.gid(), LinkOption.NOFOLLOW_LINKS);
@@ -197,16 +200,16 @@ final class LayerUnpacker {
         if (entry.kind() == TarEntry.Kind.SYMBOLIC_LINK) {
             return;
         }
-        int own = entry.kind() == TarEntry.Kind.DIRECTORY ? OWNER_DOES_ALL : OWNER_READS;
-        int mode = entry.mode() & RIGHTS | (asRoot ? 0 : own);
+        int own = entry.kind() == TarEntry.Kind.DIRECTORY ? OWNER_RWX : OWNER_READS;
+        int mode = entry.mode() & PERMISSION_MASK | (asRoot ? 0 : own);
         Files.setAttribute(target, "unix:mode", mode, LinkOption.NOFOLLOW_LINKS);
         if (entry.kind() == TarEntry.Kind.FILE) {
             Files.setLastModifiedTime(target, FileTime.from(entry.modified(), TimeUnit.SECONDS));
         }
     }
 
-    /** Follows links as a process does whose root this directory is: none leads out of it. */
-    private Path resolved(Path inside) throws IOException {
+    /** Resolves symlinks as if this directory were the root, so that none can escape it. */
+    private Path resolveInRoot(Path inside) throws IOException {
         var left = new ArrayDeque<Path>();
         inside.forEach(left::add);
         var at = root;
@@ -221,7 +224,7 @@ final class LayerUnpacker {
                     at = next;
                     continue;
                 }
-                if (++links > MOST_LINKS) {
+                if (++links > MAX_SYMLINKS) {
                     throw new IOException("a layer has too many links at " + inside);
                 }
                 var link = Files.readSymbolicLink(next);
@@ -233,7 +236,7 @@ final class LayerUnpacker {
         }
         if (Files.exists(at, LinkOption.NOFOLLOW_LINKS)
                 && !Files.isDirectory(at, LinkOption.NOFOLLOW_LINKS)) {
-            throw new FileAlreadyExistsException(inside.toString(), null, "it is no directory");
+            throw new FileAlreadyExistsException(inside.toString(), null, "not a directory");
         }
         return at;
     }

@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * {@code local}: a directory of this node, such as those of the class {@code standard}, or a block
- * device.
+ * Handles {@code local} PersistentVolumes: a directory on this node, as used by the {@code
+ * standard} StorageClass, or a block device.
  */
 final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
 
@@ -20,7 +20,7 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
     }
 
     @Override
-    public boolean mayBeDevices() {
+    public boolean supportsBlockMode() {
         return true;
     }
 
@@ -30,7 +30,7 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
         if (!Files.exists(path)) {
             throw PodConfigException.of("path \"%s\" does not exist".formatted(path));
         }
-        if (claimed.block()) {
+        if (claimed.isBlock()) {
             if (!HostPathTypeChecker.isBlockDevice(path)) {
                 throw PodConfigException.of("path \"%s\" is not a block device".formatted(path));
             }
@@ -38,7 +38,7 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
         }
         var group = FsGroupOwnership.of(claimed.pod());
         if (group != null) {
-            group.take(path);
+            group.apply(path);
         }
         return path;
     }

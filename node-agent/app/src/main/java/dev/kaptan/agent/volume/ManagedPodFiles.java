@@ -20,8 +20,8 @@ public final class ManagedPodFiles {
     private final Supplier<ClusterDns> dns;
 
     /**
-     * @param hostEtc the node's own {@code /etc}
-     * @param dns asked for each Pod: a host's own server may come and go
+     * @param hostEtc the node's {@code /etc}
+     * @param dns called for each Pod, because the host's DNS server may start or stop
      */
     public ManagedPodFiles(PodDirectories directories, Path hostEtc, Supplier<ClusterDns> dns) {
         this.dns = dns;
@@ -30,28 +30,28 @@ public final class ManagedPodFiles {
     }
 
     /**
-     * Returns what users should know of DNS settings that do not fit into the file.
+     * Writes the files and returns warnings about DNS settings that exceed the limits.
      *
-     * @param hostname of the Pod, without its domain
-     * @param ip null with the host's network
+     * @param hostname the Pod's hostname without its domain
+     * @param ip null for Pods on the host network
      */
     public List<String> write(Pod pod, String hostname, @Nullable String ip) {
         var uid = PodAccessors.uid(pod);
         try {
             Files.createDirectories(directories.of(uid));
             Files.writeString(directories.hosts(uid), hosts(pod, hostname, ip));
-            var wanted = ResolvConf.of(pod, readHost("resolv.conf"), dns.get());
-            var fitting = wanted.limited();
+            var desired = ResolvConf.of(pod, readHost("resolv.conf"), dns.get());
+            var fitting = desired.truncated();
             Files.writeString(directories.resolvConf(uid), fitting.text());
             Files.writeString(directories.hostname(uid), hostname + "\n");
-            return fitting.omissions(wanted);
+            return fitting.truncationWarnings(desired);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private String hosts(Pod pod, String hostname, @Nullable String ip) throws IOException {
-        return PodAccessors.hostNetwork(pod) || ip == null
+        return PodAccessors.usesHostNetwork(pod) || ip == null
                 ? HostsFile.ofHost(readHost("hosts"), pod)
                 : HostsFile.ofPod(pod, hostname, ip, dns.get().domain());
     }
@@ -61,7 +61,9 @@ public final class ManagedPodFiles {
         return Files.exists(file) ? Files.readString(file) : "";
     }
 
-    /** Creates an empty, world-writable file for the termination message of a run. */
+    /**
+     * Creates an empty, world-writable file for the termination message of a container instance.
+     */
     public Path terminationLog(Pod pod, String container, int attempt) {
         var file = directories.terminationLog(PodAccessors.uid(pod), container, attempt);
         try {

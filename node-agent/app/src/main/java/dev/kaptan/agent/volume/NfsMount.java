@@ -12,18 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A directory of an NFS server, mounted by the host's own helper. Nothing here reads the mount
- * itself: that may take for ever while its server is away.
+ * An NFS export, mounted with the host's mount helper. This class never reads the mount, which can
+ * block indefinitely while the server is down.
  *
- * @param options as {@code mount} takes them
+ * @param options the options for {@code mount}
  */
 record NfsMount(String server, String path, List<String> options) {
     private static final List<Path> HELPERS =
             List.of(Path.of("/sbin/mount.nfs"), Path.of("/usr/sbin/mount.nfs"));
 
     NfsMount {
-        if (server.startsWith("-")) { // mount would take it for one of its options
-            throw PodConfigException.of("'" + server + "' is no NFS server");
+        if (server.startsWith("-")) { // mount would parse it as an option
+            throw PodConfigException.of("'" + server + "' is not a valid NFS server");
         }
         options = List.copyOf(options);
     }
@@ -36,13 +36,13 @@ record NfsMount(String server, String path, List<String> options) {
         return new NfsMount(source.getServer(), source.getPath(), all);
     }
 
-    /** Unless it is mounted there. */
+    /** Mounts the export unless the target is already mounted. */
     void mount(Path target) throws IOException {
         mount(target, HELPERS);
     }
 
     void mount(Path target, List<Path> helpers) throws IOException {
-        if (HostMounts.has(target)) {
+        if (HostMounts.isMountPoint(target)) {
             return;
         }
         if (helpers.stream().noneMatch(Files::exists)) {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** {@code nfs} as a PersistentVolume, with its mount options. */
+/** Handles {@code nfs} PersistentVolumes, with their mount options. */
 record NfsPersistentVolumePlugin(PodDirectories directories) implements PersistentVolumePlugin {
     private static final String DIRECTORY = "kubernetes.io~nfs-claim";
 
@@ -33,12 +33,12 @@ record NfsPersistentVolumePlugin(PodDirectories directories) implements Persiste
     }
 
     @Override
-    public boolean holds(Path place) {
+    public boolean manages(Path place) {
         return place.resolveSibling("").endsWith(DIRECTORY);
     }
 
     @Override
     public boolean isReady(Path place) throws IOException {
-        return HostMounts.has(place);
+        return HostMounts.isMountPoint(place);
     }
 }

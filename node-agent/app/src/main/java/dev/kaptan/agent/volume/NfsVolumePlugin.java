@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code nfs}: a directory of a server, mounted for each Pod. */
+/** The {@code nfs} volume plugin: an NFS export, mounted separately for each Pod. */
 final class NfsVolumePlugin implements VolumePlugin {
     private final PodDirectories directories;
 

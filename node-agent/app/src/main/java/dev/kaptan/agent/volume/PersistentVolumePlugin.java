@@ -14,13 +14,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** One type of PersistentVolume: what the node does before containers use the claim's volume. */
+/** Prepares one type of PersistentVolume on the node for use by containers. */
 interface PersistentVolumePlugin {
 
     /**
-     * A claim with the volume that it is bound to.
+     * A Pod's PersistentVolumeClaim with its bound volume.
      *
-     * @param readOnly whether the Pod wants to read it only
+     * @param readOnly whether the Pod uses it read-only
      */
     record BoundClaim(
             Pod pod, PersistentVolumeClaim claim, PersistentVolume volume, boolean readOnly) {
@@ -29,43 +29,46 @@ interface PersistentVolumePlugin {
             return volume.getSpec();
         }
 
-        /** Whether containers get the volume as a device and not as files. */
-        boolean block() {
+        /** Returns whether containers get a block device instead of a file system. */
+        boolean isBlock() {
             return "Block".equals(spec().getVolumeMode());
         }
     }
 
-    /** Whether the volume is of this type. */
+    /** Returns whether the volume is of this type. */
     boolean handles(PersistentVolumeSpec spec);
 
-    /** Whether volumes of this type may be devices. */
-    default boolean mayBeDevices() {
+    /** Returns whether this type supports block volumes. */
+    default boolean supportsBlockMode() {
         return false;
     }
 
-    /** Makes a volume ready, and returns where it lies on the host. Idempotent. */
+    /** Prepares a volume and returns its host path. Idempotent. */
     Path prepare(BoundClaim claimed) throws IOException;
 
-    /** Whether {@link #prepare} of this type has returned that path. */
-    default boolean holds(Path place) {
+    /** Returns whether the path came from this plugin's {@link #prepare}. */
+    default boolean manages(Path hostPath) {
         return true;
     }
 
-    /** Whether what {@link #prepare} made there is still there. Asks the host alone. */
-    default boolean isReady(Path place) throws IOException {
-        return Files.exists(place);
+    /** Returns whether the result of {@link #prepare} still exists. Checks only the host. */
+    default boolean isReady(Path hostPath) throws IOException {
+        return Files.exists(hostPath);
     }
 
-    /** As {@link VolumePlugin#stats}: of the file system that the volume is, or is part of. */
-    default @Nullable VolumeStats stats(Path place) throws IOException {
-        return VolumeStats.of(FileSystemUsage.of(place));
+    /**
+     * Like {@link VolumePlugin#stats}; by default, those of the file system that contains the
+     * volume.
+     */
+    default @Nullable VolumeStats stats(Path hostPath) throws IOException {
+        return VolumeStats.of(FileSystemUsage.of(hostPath));
     }
 
-    /** Whether {@link #follow} has anything to do. */
-    default boolean changes() {
+    /** Returns whether {@link #refresh} has anything to do. */
+    default boolean needsRefresh() {
         return false;
     }
 
-    /** Brings the volume of a running Pod up to date. */
-    default void follow(BoundClaim claimed) throws IOException {}
+    /** Updates the volume of a running Pod. */
+    default void refresh(BoundClaim claimed) throws IOException {}
 }

@@ -3,10 +3,10 @@ package dev.kaptan.agent.volume;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Where things of a Pod lie below the agent's data directory: as below upstream's. */
+/** The layout of a Pod's files in the agent's data directory, which matches upstream's. */
 public final class PodDirectories {
 
-    /** Anything else would lead to other directories of the node. */
+    /** Other characters would allow path traversal. */
     private static final Pattern UID = Pattern.compile("[\\w-]+");
 
     private final Path pods;
@@ -24,11 +24,11 @@ public final class PodDirectories {
     }
 
     /**
-     * @throws IllegalArgumentException for what cannot be a uid
+     * @throws IllegalArgumentException if the UID is invalid
      */
     Path of(String uid) {
         if (!isUid(uid)) {
-            throw new IllegalArgumentException("not the uid of a Pod: " + uid);
+            throw new IllegalArgumentException("invalid Pod UID: " + uid);
         }
         return pods.resolve(uid);
     }
@@ -40,22 +40,22 @@ public final class PodDirectories {
         return of(uid).resolve("volumes").resolve(type).resolve(name);
     }
 
-    /** A file that is there once an {@code emptyDir} was made completely. */
-    Path ready(String uid, String type, String name) {
+    /** Returns the marker file that exists once an {@code emptyDir} is fully set up. */
+    Path readyMarker(String uid, String type, String name) {
         return of(uid).resolve("plugins").resolve(type).resolve(name);
     }
 
-    /** Where a part of a volume is mounted for a container to see it. */
+    /** Returns the mount point of a subPath for a container. */
     Path subPath(String uid, String volume, String container, int mount) {
         return subPaths(uid).resolve(volume).resolve(container).resolve(Integer.toString(mount));
     }
 
-    /** Holds all {@link #subPath}s of a Pod. */
+    /** Returns the directory that holds all {@link #subPath}s of a Pod. */
     Path subPaths(String uid) {
         return of(uid).resolve("volume-subpaths");
     }
 
-    /** What the node gave a Pod that was resized. */
+    /** Returns the allocation checkpoint of a resized Pod. */
     public Path allocation(String uid) {
         return of(uid).resolve("allocation");
     }
@@ -72,7 +72,7 @@ public final class PodDirectories {
         return of(uid).resolve("hostname");
     }
 
-    /** The file that one run of a container writes its termination message to. */
+    /** Returns the file to which a container instance writes its termination message. */
     public Path terminationLog(String uid, String container, int attempt) {
         return of(uid).resolve("containers").resolve(container).resolve("termination-" + attempt);
     }

@@ -13,7 +13,9 @@ final class PodUser {
 
     private PodUser() {}
 
-    /** Null if a container names none, or two name different ones (upstream's FsUserFrom). */
+    /**
+     * Returns null if a container sets no user or two set different ones (upstream's FsUserFrom).
+     */
     static @Nullable Long of(Pod pod) {
         var users = new HashSet<@Nullable Long>();
         PodContainer.all(pod).forEach(container -> users.add(user(pod, container)));

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** {@code projected}: files of several sources in one directory, tokens among them. */
+/**
+ * The {@code projected} volume plugin: files from several sources, including tokens, in one
+ * directory.
+ */
 final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
     private static final int TOKEN_MODE = 0600;
     private static final long DEFAULT_TOKEN_SECONDS = 3600;
@@ -43,7 +46,7 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
         long bytes = 0;
         for (var source : projected.getSources()) {
             var more = files(setup, source, mode);
-            bytes = VolumeFile.added(bytes, more);
+            bytes = VolumeFile.addChecked(bytes, more);
             files.addAll(more);
         }
         return files;
@@ -73,14 +76,16 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
         if (source.getDownwardAPI() != null) {
             return fields.of(setup, source.getDownwardAPI().getItems(), mode);
         }
-        throw PodConfigException.of("this source of a projected volume is not supported by this node");
+        throw PodConfigException.of(
+                "this source of a projected volume is not supported by this node");
     }
 
     /**
      * If all containers run as one user, the token belongs to that user. If user or group is known,
-     * only they can read it, whatever the volume's mode is (kubernetes/kubernetes#82573).
+     * only they can read it, regardless of the volume's mode (kubernetes/kubernetes#82573).
      */
-    private VolumeFile token(VolumeSetupContext setup, ServiceAccountTokenProjection source, int mode) {
+    private VolumeFile token(
+            VolumeSetupContext setup, ServiceAccountTokenProjection source, int mode) {
         long seconds =
                 Objects.requireNonNullElse(source.getExpirationSeconds(), DEFAULT_TOKEN_SECONDS);
         var owner = PodUser.of(setup.pod());

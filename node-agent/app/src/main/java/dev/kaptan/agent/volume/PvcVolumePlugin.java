@@ -25,7 +25,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * {@code persistentVolumeClaim} and {@code ephemeral}: what the claim is bound to, of whatever {@link PersistentVolumePlugin}. A link in the Pod's directory leads there; removing the Pod removes the link and leaves the data.
+ * The {@code persistentVolumeClaim} and {@code ephemeral} volume plugin, for any {@link
+ * PersistentVolumePlugin}. A symlink in the Pod's directory points to the bound volume; removing
+ * the Pod removes the link and keeps the data.
  */
 final class PvcVolumePlugin implements VolumePlugin {
     private final PodDirectories directories;
@@ -53,7 +55,7 @@ final class PvcVolumePlugin implements VolumePlugin {
         return volume.getPersistentVolumeClaim() != null || volume.getEphemeral() != null;
     }
 
-    /** A claim never changes its volume, so that one look is enough while the volume is there. */
+    /** A claim is never rebound, so it is resolved only once while the volume is ready. */
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
         var link = link(setup.pod(), setup.volume());
@@ -63,13 +65,13 @@ final class PvcVolumePlugin implements VolumePlugin {
         var claim = claim(setup);
         requireSameMode(setup, claim);
         var claimed = new BoundClaim(setup.pod(), claim, volume(claim), readOnly(setup.volume()));
-        var place = type(claimed.volume()).prepare(claimed);
+        var hostPath = type(claimed.volume()).prepare(claimed);
         Files.createDirectories(link.getParent());
         Files.deleteIfExists(link);
-        Files.createSymbolicLink(link, place);
+        Files.createSymbolicLink(link, hostPath);
     }
 
-    /** Containers take a device as a device, and files as files. */
+    /** Block volumes must be used as volumeDevices, and file system volumes as volumeMounts. */
     private static void requireSameMode(VolumeSetupContext setup, PersistentVolumeClaim claim) {
         var name = setup.volume().getName();
         boolean block = "Block".equals(claim.getSpec().getVolumeMode());
@@ -77,7 +79,7 @@ final class PvcVolumePlugin implements VolumePlugin {
                 Stream.concat(
                                 setup.pod().getSpec().getInitContainers().stream(),
                                 setup.pod().getSpec().getContainers().stream())
-                        .anyMatch(container -> takes(container, name, !block));
+                        .anyMatch(container -> usesVolume(container, name, !block));
         if (taken) {
             throw PodConfigException.of(
                     "volume %s has volumeMode %s, but is specified in %s"
@@ -88,7 +90,7 @@ final class PvcVolumePlugin implements VolumePlugin {
         }
     }
 
-    private static boolean takes(Container container, String volume, boolean asDevice) {
+    private static boolean usesVolume(Container container, String volume, boolean asDevice) {
         return asDevice
                 ? container.getVolumeDevices().stream()
                         .anyMatch(device -> device.getName().equals(volume))
@@ -100,19 +102,19 @@ final class PvcVolumePlugin implements VolumePlugin {
         if (!Files.isSymbolicLink(link)) {
             return false;
         }
-        var place = Files.readSymbolicLink(link);
-        return typeAt(place).isReady(place);
+        var hostPath = Files.readSymbolicLink(link);
+        return typeAt(hostPath).isReady(hostPath);
     }
 
-    private PersistentVolumePlugin typeAt(Path place) {
-        return types.stream().filter(type -> type.holds(place)).findFirst().orElseThrow();
+    private PersistentVolumePlugin typeAt(Path hostPath) {
+        return types.stream().filter(type -> type.manages(hostPath)).findFirst().orElseThrow();
     }
 
     private PersistentVolumePlugin type(PersistentVolume volume) {
         boolean block = "Block".equals(volume.getSpec().getVolumeMode());
         return types.stream()
                 .filter(type -> type.handles(volume.getSpec()))
-                .filter(type -> !block || type.mayBeDevices())
+                .filter(type -> !block || type.supportsBlockMode())
                 .findFirst()
                 .orElseThrow(() ->
                         PodConfigException.of(
@@ -123,15 +125,15 @@ final class PvcVolumePlugin implements VolumePlugin {
     }
 
     @Override
-    public boolean followsApi() {
+    public boolean needsRefresh() {
         return true;
     }
 
-    /** A claim that is being deleted or gone changes nothing for a Pod that runs. */
+    /** A deleted or terminating claim does not affect a running Pod. */
     @Override
     public void refresh(VolumeSetupContext setup) throws IOException {
         var link = link(setup.pod(), setup.volume());
-        if (!Files.isSymbolicLink(link) || !typeAt(Files.readSymbolicLink(link)).changes()) {
+        if (!Files.isSymbolicLink(link) || !typeAt(Files.readSymbolicLink(link)).needsRefresh()) {
             return;
         }
         var claim =
@@ -140,7 +142,8 @@ final class PvcVolumePlugin implements VolumePlugin {
                         Objects.requireNonNull(PodVolumeClaims.name(setup.pod(), setup.volume())));
         var volume = claim == null ? null : claims.volume(claim.getSpec().getVolumeName());
         if (claim != null && volume != null) {
-            type(volume).follow(new BoundClaim(setup.pod(), claim, volume, readOnly(setup.volume())));
+            type(volume)
+                    .refresh(new BoundClaim(setup.pod(), claim, volume, readOnly(setup.volume())));
         }
     }
 
@@ -162,7 +165,7 @@ final class PvcVolumePlugin implements VolumePlugin {
         var holder = volume.getSpec().getClaimRef();
         if (holder == null || !Objects.equals(holder.getUid(), meta.getUid())) {
             throw PodConfigException.of(
-                    "PV %s is bound to another claim than %s/%s"
+                    "PV %s is bound to a different claim than %s/%s"
                             .formatted(name, meta.getNamespace(), meta.getName()));
         }
         return volume;
@@ -175,7 +178,7 @@ final class PvcVolumePlugin implements VolumePlugin {
         if (claim == null) {
             throw PodConfigException.notFound("persistentvolumeclaim", name);
         }
-        if (OwnerReferences.terminating(claim)) {
+        if (OwnerReferences.isTerminating(claim)) {
             throw PodConfigException.of(
                     "can't start pod because PVC %s/%s is being deleted"
                             .formatted(pod.getNamespace(), name));
@@ -195,10 +198,12 @@ final class PvcVolumePlugin implements VolumePlugin {
     public @Nullable VolumeStats stats(Pod pod, Volume volume) throws IOException {
         var link = link(pod, volume);
         if (!Files.isSymbolicLink(link)) {
-            return null; // not made yet
+            return null; // not set up yet
         }
-        var place = Files.readSymbolicLink(link);
-        return HostPathTypeChecker.isBlockDevice(place) ? null : typeAt(place).stats(place);
+        var hostPath = Files.readSymbolicLink(link);
+        return HostPathTypeChecker.isBlockDevice(hostPath)
+                ? null
+                : typeAt(hostPath).stats(hostPath);
     }
 
     @Override

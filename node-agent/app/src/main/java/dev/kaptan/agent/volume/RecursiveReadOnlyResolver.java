@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * Decides whether a read-only mount extends to what is mounted below it (KEP-3857), in the words of
- * the kubelet.
+ * Decides whether a read-only mount also applies to its submounts (KEP-3857), with the kubelet's
+ * error messages.
  */
 public final class RecursiveReadOnlyResolver {
     private final Supplier<RuntimeInfo> engine;
@@ -24,7 +24,7 @@ public final class RecursiveReadOnlyResolver {
     }
 
     /**
-     * @throws PodConfigException if the Pod insists on what cannot be
+     * @throws PodConfigException if the Pod requests a mode that cannot be provided
      */
     boolean of(Pod pod, VolumeMount mount) {
         var mode = mount.getRecursiveReadOnly();
@@ -32,16 +32,16 @@ public final class RecursiveReadOnlyResolver {
             return false;
         }
         if (!Boolean.TRUE.equals(mount.getReadOnly())) {
-            throw refused(mount, "it is not read-only");
+            throw unsupported(mount, "it is not read-only");
         }
         var propagation = mount.getMountPropagation();
         if (propagation != null && !propagation.equals("None")) {
-            throw refused(
+            throw unsupported(
                     mount, "it is not compatible with propagation \"%s\"".formatted(propagation));
         }
         boolean supported = isSupported(pod);
         if (!supported && mode.equals("Enabled")) {
-            throw refused(mount, "it is not supported by the runtime");
+            throw unsupported(mount, "it is not supported by the runtime");
         }
         return supported;
     }
@@ -52,7 +52,7 @@ public final class RecursiveReadOnlyResolver {
                 .anyMatch(each -> each.name().equals(handler) && each.recursiveReadOnlyMounts());
     }
 
-    private static PodConfigException refused(VolumeMount mount, String why) {
+    private static PodConfigException unsupported(VolumeMount mount, String why) {
         return PodConfigException.of(
                 "failed to resolve recursive read-only mode: volume \"%s\" requested recursive read-only mode, but %s"
                         .formatted(mount.getName(), why));

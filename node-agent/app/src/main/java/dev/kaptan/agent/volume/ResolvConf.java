@@ -11,18 +11,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 
-/** What a Pod's {@code /etc/resolv.conf} says, as upstream's dns.Configurer puts it together. */
+/** The contents of a Pod's {@code /etc/resolv.conf}, built like upstream's dns.Configurer does. */
 record ResolvConf(List<String> nameservers, List<String> searches, List<String> options) {
 
-    /** Resolvers ignore what is beyond. */
-    private static final int MOST_NAMESERVERS = 3;
+    /** Resolvers ignore entries beyond these limits. */
+    private static final int MAX_NAMESERVERS = 3;
 
-    private static final int MOST_SEARCHES = 32;
-    private static final int LONGEST_SEARCHES = 2048;
+    private static final int MAX_SEARCH_PATHS = 32;
+    private static final int MAX_SEARCH_LIST_CHARS = 2048;
 
     /**
-     * @param hostFile the node's own {@code resolv.conf}
-     * @param cluster the cluster's DNS: without one, {@code ClusterFirst} means the node's
+     * @param hostFile the node's {@code resolv.conf}
+     * @param cluster the cluster DNS; without servers, {@code ClusterFirst} falls back to the
+     *     node's
      */
     static ResolvConf of(Pod pod, String hostFile, ClusterDns cluster) {
         var base = base(pod, hostFile, cluster);
@@ -40,7 +41,8 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
         boolean ofNode =
                 policy.equals("Default")
                         || cluster.servers().isEmpty()
-                        || PodAccessors.hostNetwork(pod) && !policy.equals("ClusterFirstWithHostNet");
+                        || PodAccessors.usesHostNetwork(pod)
+                                && !policy.equals("ClusterFirstWithHostNet");
         if (policy.equals("None")) {
             return new ResolvConf(List.of(), List.of(), List.of());
         }
@@ -70,7 +72,7 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
                                         .toList();
                 case "options" -> options.addAll(rest);
                 default -> {
-                    // comments and what resolvers of today ignore
+                    // comments and directives that current resolvers ignore
                 }
             }
         }
@@ -83,7 +85,7 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
         return List.copyOf(all);
     }
 
-    /** An option of the Pod replaces the one of the same name. */
+    /** A Pod option replaces the base option of the same name. */
     private static List<String> options(List<String> base, List<PodDNSConfigOption> own) {
         var options = new ArrayList<>(base);
         for (var option : own) {
@@ -96,23 +98,25 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
         return options;
     }
 
-    /** Without what resolvers would not read. */
-    ResolvConf limited() {
+    /** Returns a copy without the entries that resolvers would ignore. */
+    ResolvConf truncated() {
         var fitting = new ArrayList<String>();
         int length = -1;
         for (var search : searches) {
             length += search.length() + 1;
-            if (fitting.size() == MOST_SEARCHES || length > LONGEST_SEARCHES) {
+            if (fitting.size() == MAX_SEARCH_PATHS || length > MAX_SEARCH_LIST_CHARS) {
                 break;
             }
             fitting.add(search);
         }
-        int servers = Math.min(MOST_NAMESERVERS, nameservers.size());
+        int servers = Math.min(MAX_NAMESERVERS, nameservers.size());
         return new ResolvConf(nameservers.subList(0, servers), fitting, options);
     }
 
-    /** What a limited one says of what it leaves out of the given one; empty for nothing. */
-    List<String> omissions(ResolvConf whole) {
+    /**
+     * Returns warnings about the entries of the given configuration that this truncated one omits.
+     */
+    List<String> truncationWarnings(ResolvConf whole) {
         var omissions = new ArrayList<String>();
         if (nameservers.size() < whole.nameservers.size()) {
             omissions.add(

@@ -10,45 +10,45 @@ import java.nio.file.SecureDirectoryStream;
 import java.nio.file.attribute.BasicFileAttributeView;
 
 /**
- * Removes a directory that containers filled, perhaps with malice, and perhaps still do. Every
- * directory is opened by its open parent and never through a link. Those further down are moved up
- * first, so that no depth of a tree exhausts stack or open files.
+ * Removes a directory that containers have filled, possibly maliciously and possibly concurrently.
+ * Each directory is opened through its open parent, never through a symlink. Nested directories are
+ * moved up first, so that a deep tree cannot exhaust the stack or file descriptors.
  */
 public final class SafeTreeRemover {
-    private static final int PATIENCE = 100;
+    private static final int MAX_RETRIES = 100;
 
     private final SecureDirectoryStream<Path> top;
     private final String prefix;
     private long moved;
     private int refilled;
 
-    private SafeTreeRemover(SecureDirectoryStream<Path> top, int look) {
+    private SafeTreeRemover(SecureDirectoryStream<Path> top, int pass) {
         this.top = top;
-        this.prefix = "..removed-" + look + "-" + System.nanoTime() + "-";
+        this.prefix = "..removed-" + pass + "-" + System.nanoTime() + "-";
     }
 
-    /** What is not there counts as removed; a link is removed, not what it leads to. */
+    /** Does nothing if the entry does not exist. Removes a symlink itself, not its target. */
     public static void remove(Path parent, String name) throws IOException {
         if (!Files.isDirectory(parent)) {
             return;
         }
         var target = Path.of(name);
-        try (var folder = SecureDirectories.open(parent)) {
-            if (!isDirectory(folder, target)) {
-                deleteFile(folder, target);
+        try (var parentStream = SecureDirectories.open(parent)) {
+            if (!isDirectory(parentStream, target)) {
+                deleteFile(parentStream, target);
                 return;
             }
             boolean left = true;
-            for (int look = 0; left; look++) {
-                try (var top = folder.newDirectoryStream(target, LinkOption.NOFOLLOW_LINKS)) {
-                    left = new SafeTreeRemover(top, look).clear();
+            for (int pass = 0; left; pass++) {
+                try (var top = parentStream.newDirectoryStream(target, LinkOption.NOFOLLOW_LINKS)) {
+                    left = new SafeTreeRemover(top, pass).clear();
                 }
             }
-            folder.deleteDirectory(target);
+            parentStream.deleteDirectory(target);
         }
     }
 
-    /** Whether anything was there, so that another look is needed. */
+    /** Returns whether anything was found, in which case another pass is needed. */
     private boolean clear() throws IOException {
         boolean found = false;
         for (var entry : top) {
@@ -66,12 +66,12 @@ public final class SafeTreeRemover {
         return found;
     }
 
-    /** What a container put there meanwhile is found by the next look, unless it never ends. */
+    /** The next pass removes what a container added in the meantime, up to a retry limit. */
     private void deleteEmptied(Path name) throws IOException {
         try {
             top.deleteDirectory(name);
         } catch (DirectoryNotEmptyException filledAgain) {
-            if (++refilled > PATIENCE) {
+            if (++refilled > MAX_RETRIES) {
                 throw filledAgain;
             }
         }
@@ -105,7 +105,7 @@ public final class SafeTreeRemover {
         try {
             parent.deleteFile(name);
         } catch (NoSuchFileException gone) {
-            // by a container, or by an earlier removal
+            // already removed by a container or an earlier attempt
         }
     }
 }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import java.io.IOException;
 import java.util.List;
 
-/** {@code secret}: a file for each key, in memory where the agent may mount. */
+/** The {@code secret} volume plugin: one file for each key, on tmpfs if the agent may mount. */
 final class SecretVolumePlugin extends AtomicWriterVolumePlugin {
 
     SecretVolumePlugin(PodDirectories directories) {
@@ -26,7 +26,7 @@ final class SecretVolumePlugin extends AtomicWriterVolumePlugin {
     public void prepare(VolumeSetupContext setup) throws IOException {
         var path = path(setup.pod(), setup.volume());
         var files = files(setup);
-        Tmpfs.mount(path, null); // where it cannot be, the directory's own rights must do
+        Tmpfs.mount(path, null); // if the mount fails, the directory's permissions must suffice
         new AtomicWriter(path).write(files, FsGroup.of(setup.pod()));
     }
 

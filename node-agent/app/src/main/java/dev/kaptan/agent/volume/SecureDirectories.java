@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 
-/** Directories that stay what they are, whatever a container puts in their place meanwhile. */
+/** Opens directory handles that stay valid even if a container replaces the directory. */
 final class SecureDirectories {
 
     private SecureDirectories() {}
@@ -19,6 +19,6 @@ final class SecureDirectories {
         if (stream instanceof SecureDirectoryStream<Path> secure) {
             return secure;
         }
-        throw new IllegalStateException("this system opens no directories by their parents");
+        throw new IllegalStateException("this platform does not support SecureDirectoryStream");
     }
 }

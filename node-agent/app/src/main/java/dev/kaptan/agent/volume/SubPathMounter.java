@@ -17,62 +17,63 @@ import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * Parts of volumes that containers can write to. They may put links anywhere at any time, so that
- * no path is trusted twice: directories are opened one by one without following links, and what is
- * mounted is compared with what was opened (CVE-2017-1002101, CVE-2021-25741).
+ * Safely mounts subPaths of volumes that containers can write to. Containers can add symlinks at
+ * any time, so no path is trusted twice: directories are opened one by one without following links,
+ * and the mounted file is compared with the opened one (CVE-2017-1002101, CVE-2021-25741).
  */
 final class SubPathMounter {
 
-    /** Bits of a volume's root that directories made in it take over. */
-    private static final int INHERITED = 02777;
+    /** The mode bits that new directories inherit from the volume's root. */
+    private static final int INHERITED_MODE_BITS = 02777;
 
     private SubPathMounter() {}
 
     /**
-     * Returns a path that leads to a part of a volume, whatever containers do to the volume: a
-     * mount of it where the agent may mount, else the part itself.
+     * Returns a path that refers to the subPath regardless of what containers do to the volume: a
+     * bind mount if the agent may mount, otherwise the subPath itself.
      *
-     * @param subPath relative; directories that are missing are made
-     * @param target where to mount it
-     * @param mayMake false for volumes that Pods share: images
+     * @param subPath a relative path; missing directories are created
+     * @param target the mount point
+     * @param mayCreate false for volumes that Pods share, namely images
      */
-    static Path of(Path volume, String subPath, Path target, boolean mayMake) throws IOException {
-        var wanted = Path.of(subPath).normalize();
-        if (wanted.isAbsolute() || wanted.startsWith("..")) {
-            throw leadsOut(subPath);
+    static Path of(Path volume, String subPath, Path target, boolean mayCreate) throws IOException {
+        var desired = Path.of(subPath).normalize();
+        if (desired.isAbsolute() || desired.startsWith("..")) {
+            throw escapesVolume(subPath);
         }
-        if (wanted.toString().isEmpty()) {
+        if (desired.toString().isEmpty()) {
             return volume;
         }
         var root = volume.toRealPath();
-        var part = withoutLinks(root, wanted);
-        if (!mayMake && !Files.exists(part, LinkOption.NOFOLLOW_LINKS)) {
+        var part = resolveSymlinks(root, desired);
+        if (!mayCreate && !Files.exists(part, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException("no such file or directory");
         }
-        return part.equals(root) ? volume : mounted(part, open(root, part), target);
+        return part.equals(root) ? volume : bindMount(part, open(root, part), target);
     }
 
-    /** Follows links that stay in the volume, as far as there is something. */
-    private static Path withoutLinks(Path root, Path wanted) throws IOException {
+    /** Resolves symlinks that stay inside the volume, as far as the path exists. */
+    private static Path resolveSymlinks(Path root, Path desired) throws IOException {
         var path = root;
-        for (var name : wanted) {
+        for (var name : desired) {
             path = path.resolve(name);
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
                 path = path.toRealPath();
             }
             if (!path.startsWith(root)) {
-                throw leadsOut(wanted);
+                throw escapesVolume(desired);
             }
         }
         return path;
     }
 
-    private static PodConfigException leadsOut(Object subPath) {
-        return PodConfigException.of("subPath \"%s\" leads out of its volume".formatted(subPath));
+    private static PodConfigException escapesVolume(Object subPath) {
+        return PodConfigException.of("subPath \"%s\" is outside of its volume".formatted(subPath));
     }
 
     /**
-     * Opens one directory after the other, makes those that are missing, and tells what is last.
+     * Opens each directory in turn, creating missing ones, and returns the file key of the last
+     * entry.
      */
     private static Object open(Path root, Path part) throws IOException {
         var relative = root.relativize(part);
@@ -87,7 +88,7 @@ final class SubPathMounter {
             }
             var attributes = attributes(directory, relative.getFileName(), root, relative);
             if (attributes.isSymbolicLink()) {
-                throw leadsOut(relative);
+                throw escapesVolume(relative);
             }
             return attributes.fileKey();
         } finally {
@@ -95,7 +96,7 @@ final class SubPathMounter {
         }
     }
 
-    /** Of what is there by that name; a directory is made where nothing is. */
+    /** Returns the attributes of the entry, creating a directory if it does not exist. */
     private static BasicFileAttributes attributes(
             SecureDirectoryStream<Path> parent, Path name, Path volume, Path part)
             throws IOException {
@@ -105,44 +106,45 @@ final class SubPathMounter {
         try {
             return view.readAttributes();
         } catch (NoSuchFileException absent) {
-            make(parent, name, volume, volume.resolve(part).resolveSibling(""));
+            createDirectory(parent, name, volume, volume.resolve(part).resolveSibling(""));
             return view.readAttributes();
         }
     }
 
     /**
-     * Java makes no directory in an open one, but moves one there: from the volume's root, which
-     * containers cannot replace, or, where something else is mounted below the volume, from beside.
+     * Java cannot create a directory in an open one, but can move one there: from the volume's
+     * root, which containers cannot replace, or, across a submount, from the parent's path.
      *
-     * @param path where the parent was; a container may have put a link there meanwhile, which
-     *     costs an empty directory that is removed again
+     * @param path the parent's last known path; if a container has replaced it with a symlink, only
+     *     an empty directory is created and removed again
      */
-    private static void make(SecureDirectoryStream<Path> parent, Path name, Path volume, Path path)
+    private static void createDirectory(
+            SecureDirectoryStream<Path> parent, Path name, Path volume, Path path)
             throws IOException {
         try {
-            makeFrom(volume, parent, name, volume);
+            createVia(volume, parent, name, volume);
         } catch (AtomicMoveNotSupportedException otherMount) {
-            makeFrom(path, parent, name, volume);
+            createVia(path, parent, name, volume);
         }
     }
 
-    private static void makeFrom(
+    private static void createVia(
             Path place, SecureDirectoryStream<Path> parent, Path name, Path volume)
             throws IOException {
         var fresh = Files.createTempDirectory(place, "..subpath-");
         try (var root = SecureDirectories.open(place)) {
-            int mode = (Integer) Files.getAttribute(volume, "unix:mode") & INHERITED;
+            int mode = (Integer) Files.getAttribute(volume, "unix:mode") & INHERITED_MODE_BITS;
             Files.setAttribute(fresh, "unix:mode", mode, LinkOption.NOFOLLOW_LINKS);
             root.move(fresh.getFileName(), parent, name);
-        } catch (FileAlreadyExistsException | DirectoryNotEmptyException madeMeanwhile) {
-            return; // by another container of the volume
+        } catch (FileAlreadyExistsException | DirectoryNotEmptyException createdMeanwhile) {
+            return; // created by another container that uses the volume
         } finally {
             Files.deleteIfExists(fresh);
         }
     }
 
-    private static Path mounted(Path part, Object key, Path target) throws IOException {
-        HostMounts.removeBelow(target);
+    private static Path bindMount(Path part, Object key, Path target) throws IOException {
+        HostMounts.unmountBelow(target);
         FileTrees.delete(target);
         Files.createDirectories(target.getParent());
         if (Files.isDirectory(part)) {
@@ -155,8 +157,9 @@ final class SubPathMounter {
         }
         var seen = Files.readAttributes(target, BasicFileAttributes.class).fileKey();
         if (!key.equals(seen)) {
-            HostMounts.removeBelow(target);
-            throw PodConfigException.of("the volume's directories changed while they were mounted");
+            HostMounts.unmountBelow(target);
+            throw PodConfigException.of(
+                    "the volume's directories changed while they were being mounted");
         }
         return target;
     }

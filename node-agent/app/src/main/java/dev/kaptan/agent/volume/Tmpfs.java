@@ -8,19 +8,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Directories in memory. */
+/** Mounts tmpfs directories. */
 final class Tmpfs {
 
     private Tmpfs() {}
 
     /**
-     * Mounts one unless it is mounted. Returns why it could not be, or null.
+     * Mounts a tmpfs unless it is already mounted. Returns the error, or null on success.
      *
      * @param sizeBytes null for the kernel's default, half of the memory
      */
     static @Nullable String mount(Path directory, @Nullable Long sizeBytes) throws IOException {
         Files.createDirectories(directory);
-        if (HostMounts.has(directory)) {
+        if (HostMounts.isMountPoint(directory)) {
             return null;
         }
         var options = sizeBytes == null ? "rw" : "size=" + sizeBytes;

@@ -11,9 +11,12 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Asks for a new token when the one at hand has used up 80 % of its life, or is a day old. */
+/**
+ * Caches service account tokens, and requests a new one after 80% of a token's lifetime or after a
+ * day.
+ */
 public final class TokenCache implements TokenSource {
-    private static final Duration OLDEST = Duration.ofHours(24);
+    private static final Duration MAX_AGE = Duration.ofHours(24);
 
     private record TokenKey(String uid, @Nullable String audience, long seconds) {}
 
@@ -30,7 +33,7 @@ public final class TokenCache implements TokenSource {
     public ServiceAccountToken request(Pod pod, @Nullable String audience, long seconds) {
         var key = new TokenKey(pod.getMetadata().getUid(), audience, seconds);
         var token = tokens.get(key);
-        if (token == null || isOld(token)) {
+        if (token == null || requiresRefresh(token)) {
             token = source.request(pod, audience, seconds);
             tokens.put(key, token);
         }
@@ -41,10 +44,10 @@ public final class TokenCache implements TokenSource {
         tokens.keySet().removeIf(key -> key.uid().equals(uid));
     }
 
-    private boolean isOld(ServiceAccountToken token) {
+    private boolean requiresRefresh(ServiceAccountToken token) {
         var age = Duration.between(token.issuedAt(), clock.instant());
         var life = Duration.between(token.issuedAt(), token.expiresAt());
-        return age.compareTo(OLDEST) > 0
+        return age.compareTo(MAX_AGE) > 0
                 || age.multipliedBy(10).compareTo(life.multipliedBy(8)) > 0;
     }
 }

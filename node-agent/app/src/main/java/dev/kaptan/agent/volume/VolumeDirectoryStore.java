@@ -9,9 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.regex.Pattern;
 
 /**
- * Directories that this node keeps for PersistentVolumes, each named as its volume, or for
- * snapshots of them. They outlive Pods, agent and cluster. A volume's name holds its claim's uid,
- * so that no other claim ever gets the same directory.
+ * Stores this node's directories for PersistentVolumes or their snapshots, each under the volume's
+ * name. They outlive Pods, the agent and the cluster. A volume's name contains its claim's UID, so
+ * no other claim ever gets the same directory.
  */
 public final class VolumeDirectoryStore {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
@@ -26,75 +26,78 @@ public final class VolumeDirectoryStore {
         this(dataDir, "volumes");
     }
 
-    private VolumeDirectoryStore(Path dataDir, String folder) {
-        this.root = dataDir.toAbsolutePath().resolve(folder);
+    private VolumeDirectoryStore(Path dataDir, String subdirectory) {
+        this.root = dataDir.toAbsolutePath().resolve(subdirectory);
     }
 
-    /** Those of snapshots. */
+    /** Returns the store for snapshots. */
     public static VolumeDirectoryStore ofSnapshots(Path dataDir) {
         return new VolumeDirectoryStore(dataDir, "snapshots");
     }
 
     /**
-     * Where the directory of that name lies, be it there or not.
+     * Returns the path of a directory, whether or not it exists.
      *
-     * @throws IllegalArgumentException for a name that no PersistentVolume can have
+     * @throws IllegalArgumentException if the name is not a valid PersistentVolume name
      */
     public Path path(String name) {
-        return root.resolve(checked(name));
+        return root.resolve(requireValidName(name));
     }
 
-    /** A path for what shall become the directory of that name by {@link #finish}. */
-    public Path begin(String name) throws IOException {
-        abandon(name);
+    /**
+     * Returns a staging path that {@link #commitStaging} turns into the directory with that name.
+     */
+    public Path beginStaging(String name) throws IOException {
+        discardStaging(name);
         return Files.createDirectories(root.resolve(UNFINISHED)).resolve(name);
     }
 
-    /** Shows the directory under its name. */
-    public void finish(String name) throws IOException {
+    /** Atomically moves the staged directory to its final name. */
+    public void commitStaging(String name) throws IOException {
         Files.move(
-                root.resolve(UNFINISHED).resolve(checked(name)),
+                root.resolve(UNFINISHED).resolve(requireValidName(name)),
                 root.resolve(name),
                 StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Removes what was begun and not finished. */
-    public void abandon(String name) throws IOException {
-        SafeTreeRemover.remove(root.resolve(UNFINISHED), checked(name));
+    /** Removes an unfinished staged directory. */
+    public void discardStaging(String name) throws IOException {
+        SafeTreeRemover.remove(root.resolve(UNFINISHED), requireValidName(name));
     }
 
     /**
-     * The directory of that volume, made if it is not there; every user may write to it, as images
-     * run as different ones.
+     * Returns the volume's directory, creating it if necessary. It is world-writable, because
+     * images run as different users.
      *
-     * @throws IllegalArgumentException for a name that no PersistentVolume can have
+     * @throws IllegalArgumentException if the name is not a valid PersistentVolume name
      */
-    public Path make(String name) throws IOException {
-        var directory = root.resolve(checked(name));
+    public Path create(String name) throws IOException {
+        var directory = root.resolve(requireValidName(name));
         Files.createDirectories(root);
         try {
             Files.createDirectory(directory);
             AtomicWriter.setMode(directory, MODE);
-        } catch (FileAlreadyExistsException made) {
+        } catch (FileAlreadyExistsException created) {
             if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
-                throw made;
+                throw created;
             }
         }
         return directory;
     }
 
     /**
-     * Removes the directory with all that it holds, and nothing that links in it lead to.
+     * Removes the directory and its contents without following symlinks.
      *
-     * @throws IllegalArgumentException for a name that no PersistentVolume can have
+     * @throws IllegalArgumentException if the name is not a valid PersistentVolume name
      */
     public void remove(String name) throws IOException {
-        SafeTreeRemover.remove(root, checked(name));
+        SafeTreeRemover.remove(root, requireValidName(name));
     }
 
-    private static String checked(String name) {
+    private static String requireValidName(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("'" + name + "' is no name of a PersistentVolume");
+            throw new IllegalArgumentException(
+                    "'" + name + "' is not a valid PersistentVolume name");
         }
         return name;
     }

@@ -2,7 +2,7 @@ package dev.kaptan.agent.volume;
 
 import dev.kaptan.client.meta.FailureMessage;
 
-/** A volume could not be made. The message is for the owner of the Pod. */
+/** Thrown when a volume cannot be set up. The message is shown to the Pod's owner. */
 public final class VolumeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -9,17 +9,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A file of a volume with content from the API.
+ * A volume file whose content comes from the API.
  *
  * @param path relative to the volume
  * @param mode permission bits
- * @param owner user id; null for the agent's user, root
+ * @param owner the user ID; null for the agent's user, root
  */
-@SuppressWarnings("ArrayRecordComponent") // written once, shared with nobody
+@SuppressWarnings("ArrayRecordComponent") // written once and never shared
 record VolumeFile(String path, byte[] content, int mode, @Nullable Long owner) {
 
-    /** All files of a volume are in memory at once; a ConfigMap or Secret has 1 MiB at most. */
-    private static final long MOST = 16L << 20;
+    /**
+     * All files of a volume are held in memory together; a ConfigMap or Secret has at most 1 MiB.
+     */
+    private static final long MAX_VOLUME_BYTES = 16L << 20;
 
     VolumeFile {
         if (path.startsWith("/") || Arrays.asList(path.split("/")).contains("..")) {
@@ -33,13 +35,15 @@ record VolumeFile(String path, byte[] content, int mode, @Nullable Long owner) {
     }
 
     /**
-     * Counts the bytes of a volume: it can name the same object any number of times.
-     * @throws PodConfigException where they are too many
+     * Adds to the total size of a volume, which can reference the same object many times.
+     *
+     * @throws PodConfigException if the total is too large
      */
-    static long added(long bytes, List<VolumeFile> files) {
+    static long addChecked(long bytes, List<VolumeFile> files) {
         long sum = bytes + files.stream().mapToLong(file -> file.content().length).sum();
-        if (sum > MOST) {
-            throw PodConfigException.of("its files have more than %d bytes".formatted(MOST));
+        if (sum > MAX_VOLUME_BYTES) {
+            throw PodConfigException.of(
+                    "its files have more than %d bytes".formatted(MAX_VOLUME_BYTES));
         }
         return sum;
     }

@@ -29,63 +29,64 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Makes, refreshes and removes the volumes of Pods; each type has a {@link VolumePlugin}. */
+/** Sets up, refreshes and removes Pod volumes, using a {@link VolumePlugin} for each type. */
 public final class VolumeManager {
     private final PodDirectories directories;
     private final VolumePluginRegistry plugins;
-    private final ConfigSource references;
-    private final ConfigSource recent;
+    private final ConfigSource configSource;
+    private final ConfigSource cachedSource;
     private final TokenCache tokens;
     private final CsiMounter drivers;
     private final ImageVolumeStore images;
-    private final VolumeOperationListener log;
+    private final VolumeOperationListener listener;
 
     /**
-     * @param references for Pods that start
-     * @param recent for running Pods, whose volumes may be updated later
+     * @param configSource the source for starting Pods
+     * @param cachedSource the cached source for running Pods, whose volumes may lag behind
      */
     public VolumeManager(
             PodDirectories directories,
-            ConfigSource references,
-            ConfigSource recent,
+            ConfigSource configSource,
+            ConfigSource cachedSource,
             ResourceFieldResolver resources,
             TokenCache tokens,
             PersistentVolumeReader claims,
             CsiMounter drivers,
             ImageVolumeStore images,
-            VolumeOperationListener log) {
-        this.log = log;
+            VolumeOperationListener listener) {
+        this.listener = listener;
         this.directories = directories;
-        this.plugins = new VolumePluginRegistry(directories, resources, tokens, claims, drivers, images);
-        this.references = references;
-        this.recent = recent;
+        this.plugins =
+                new VolumePluginRegistry(directories, resources, tokens, claims, drivers, images);
+        this.configSource = configSource;
+        this.cachedSource = cachedSource;
         this.tokens = tokens;
         this.drivers = drivers;
         this.images = images;
     }
 
     /**
-     * Makes what is missing, of what the API says now. Idempotent. Returns what users should know
-     * of volumes that are not quite as they asked.
+     * Sets up missing volumes from the current API objects. Idempotent. Returns warnings about
+     * volumes that differ from their spec.
      *
-     * @throws VolumeException for the first volume that cannot be made
+     * @throws VolumeException for the first volume that cannot be set up
      */
     public List<String> prepare(Pod pod, PodAddresses addresses) {
         var warnings = new ArrayList<String>();
-        for (var setup : setups(pod, addresses, references, warnings)) {
+        for (var setup : setups(pod, addresses, configSource, warnings)) {
             run(setup, VolumePlugin::prepare);
         }
         return warnings;
     }
 
     /**
-     * As {@link #prepare}, for a Pod that runs. A volume that fails holds up no other: the last one
-     * is the token of the Pod's service account, as a rule, which would expire.
+     * Like {@link #prepare}, for a running Pod. A failing volume does not block the others: the
+     * last one is usually the service account token, which would expire.
      */
     public List<String> refresh(Pod pod, PodAddresses addresses) {
         var warnings = new ArrayList<String>();
         @Nullable RuntimeException failure = null;
-        for (var setup : setups(pod, addresses, recent, warnings)) {
+        for (var setup : setups(pod, addresses, cachedSource, warnings)) {
             try {
                 run(setup, VolumePlugin::refresh);
             } catch (RuntimeException e) {
@@ -98,15 +99,18 @@ public final class VolumeManager {
         return warnings;
     }
 
-    /** Whether {@link #refresh} may ever have something to do. */
-    public boolean followsApi(Pod pod) {
+    /** Returns whether {@link #refresh} can ever have anything to do. */
+    public boolean needsRefresh(Pod pod) {
         return pod.getSpec().getVolumes().stream()
-                .anyMatch(volume -> plugins.of(volume).followsApi());
+                .anyMatch(volume -> plugins.of(volume).needsRefresh());
     }
 
-    /** What {@link #refresh} would read; it has something to do only where this has changed. */
+    /**
+     * Returns the versions of the objects that {@link #refresh} would read; it is needed only when
+     * they change.
+     */
     public List<String> sourceVersions(Pod pod) {
-        var sources = new ConfigFileSources(recent, pod.getMetadata().getNamespace());
+        var sources = new ConfigFileSources(cachedSource, pod.getMetadata().getNamespace());
         return pod.getSpec().getVolumes().stream()
                 .flatMap(volume -> plugins.of(volume).sourceVersions(sources, volume).stream())
                 .toList();
@@ -118,23 +122,23 @@ public final class VolumeManager {
 
     private List<VolumeSetupContext> setups(
             Pod pod, PodAddresses addresses, ConfigSource from, List<String> warnings) {
-        claim(PodAccessors.uid(pod));
+        createPodDirectory(PodAccessors.uid(pod));
         var sources = new ConfigFileSources(from, pod.getMetadata().getNamespace());
         return pod.getSpec().getVolumes().stream()
                 .map(volume -> new VolumeSetupContext(pod, volume, addresses, sources, warnings))
                 .toList();
     }
 
-    private void run(VolumeSetupContext setup, VolumeOperation work) {
+    private void run(VolumeSetupContext setup, VolumeOperation volumeOperation) {
         try {
             var plugin = plugins.of(setup.volume());
             long start = System.nanoTime();
             boolean done = false;
             try {
-                work.run(plugin, setup);
+                volumeOperation.run(plugin, setup);
                 done = true;
             } finally {
-                log.tried(name(plugin), Duration.ofNanos(System.nanoTime() - start), done);
+                listener.onAttempt(name(plugin), Duration.ofNanos(System.nanoTime() - start), done);
             }
         } catch (IOException | PodConfigException | KubernetesClientException e) {
             throw VolumeException.setUp(setup.volume().getName(), e);
@@ -146,15 +150,16 @@ public final class VolumeManager {
     }
 
     /**
-     * How upstream names the type of a volume, for example {@code kubernetes.io/secret}.
-     * @throws PodConfigException for a type that this agent does not know
+     * Returns upstream's plugin name for a volume, for example {@code kubernetes.io/secret}.
+     *
+     * @throws PodConfigException for an unsupported volume type
      */
     public String type(Volume volume) {
         return name(plugins.of(volume));
     }
 
     /** The directory name identifies the Pod, see {@link #owns}. */
-    private void claim(String uid) {
+    private void createPodDirectory(String uid) {
         try {
             Files.createDirectories(directories.of(uid));
         } catch (IOException e) {
@@ -163,14 +168,14 @@ public final class VolumeManager {
     }
 
     /**
-     * Whether this agent started the Pod. Other clusters may run nodes of the same name on the same
-     * engine; what they started is theirs.
+     * Returns whether this agent started the Pod. Other clusters may run nodes with the same name
+     * on the same engine, and own the Pods they started.
      */
     public boolean owns(String uid) {
         return PodDirectories.isUid(uid) && Files.isDirectory(directories.of(uid));
     }
 
-    /** Where a prepared volume lies on the host. */
+    /** Returns the host path of a prepared volume. */
     Path path(Pod pod, Volume volume) {
         try {
             return plugins.of(volume).path(pod, volume);
@@ -179,22 +184,22 @@ public final class VolumeManager {
         }
     }
 
-    /** Whether containers may only read it. */
+    /** Returns whether the volume is read-only for containers. */
     boolean readOnly(Volume volume) {
         return plugins.of(volume).readOnly(volume);
     }
 
-    /** How full a volume is; null where that is not known. May take for ever. */
+    /** Returns the usage of a volume, or null if it is unknown. May block indefinitely. */
     public @Nullable VolumeStats stats(Pod pod, Volume volume) throws IOException {
         return plugins.of(volume).stats(pod, volume);
     }
 
-    /** Bytes in volumes of type {@code emptyDir} that lie on disk, by the names of the volumes. */
+    /** Returns the bytes in disk-backed {@code emptyDir} volumes, by volume name. */
     public Map<String, Long> emptyDirUsage(Pod pod) {
         return emptyDirs(pod, DirectoryUsage::of);
     }
 
-    /** How many files there are in the same volumes. */
+    /** Returns the number of files in the same volumes. */
     public Map<String, Long> emptyDirFiles(Pod pod) {
         return emptyDirs(pod, DirectoryUsage::files);
     }
@@ -215,20 +220,20 @@ public final class VolumeManager {
 
     private static boolean isOnDisk(Path volume) {
         try {
-            return Files.isDirectory(volume) && !HostMounts.has(volume);
+            return Files.isDirectory(volume) && !HostMounts.isMountPoint(volume);
         } catch (IOException e) {
             return false;
         }
     }
 
     /**
-     * Gives volumes back that others may wait for, once all containers of the Pod have ended.
-     * Idempotent.
+     * Releases volumes that other Pods may be waiting for, after all containers of the Pod have
+     * terminated. Idempotent.
      */
     public void release(String uid) {
         try {
-            if (drivers.has(uid)) {
-                HostMounts.removeBelow(directories.subPaths(uid));
+            if (drivers.hasVolumes(uid)) {
+                HostMounts.unmountBelow(directories.subPaths(uid));
                 drivers.release(uid);
             }
         } catch (IOException e) {
@@ -236,12 +241,12 @@ public final class VolumeManager {
         }
     }
 
-    /** Deletes everything of a Pod from this node. Idempotent. */
+    /** Deletes all of a Pod's data from this node. Idempotent. */
     public void remove(String uid) {
         release(uid);
         tokens.forget(uid);
         try {
-            HostMounts.removeBelow(directories.of(uid));
+            HostMounts.unmountBelow(directories.of(uid));
             SafeTreeRemover.remove(directories.all(), uid);
             images.removeUnused();
         } catch (IOException e) {
@@ -249,7 +254,7 @@ public final class VolumeManager {
         }
     }
 
-    /** The Pods that have something on this node's disk. */
+    /** Returns the UIDs of the Pods that have data on this node's disk. */
     public Set<String> uids() {
         var uids = new HashSet<String>();
         if (!Files.isDirectory(directories.all())) {

@@ -2,12 +2,12 @@ package dev.kaptan.agent.volume;
 
 import java.time.Duration;
 
-/** Hears of each attempt to make or update a volume. */
+/** Is notified of each attempt to set up or update a volume. */
 @FunctionalInterface
 public interface VolumeOperationListener {
 
     /**
-     * @param plugin as upstream names the type, for example {@code kubernetes.io/secret}
+     * @param plugin upstream's name of the volume plugin, for example {@code kubernetes.io/secret}
      */
-    void tried(String plugin, Duration took, boolean succeeded);
+    void onAttempt(String plugin, Duration took, boolean succeeded);
 }

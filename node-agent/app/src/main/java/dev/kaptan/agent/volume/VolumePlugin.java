@@ -11,49 +11,52 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** One type of volume: what is made of it on the node, and what containers may do with it. */
+/** Sets up one type of volume on the node and defines how containers may use it. */
 interface VolumePlugin {
 
-    /** The directory of this type's volumes below a Pod's directory, named as upstream's. */
+    /** Returns upstream's name of the directory for this type's volumes in a Pod's directory. */
     String directory();
 
-    /** Whether the volume is of this type. */
+    /** Returns whether the volume is of this type. */
     boolean handles(Volume volume);
 
     /**
-     * Makes what is missing of the volume and updates what the API changed. Idempotent.
-     * @throws IOException saying what the host refused
-     * @throws dev.kaptan.agent.reference.PodConfigException saying what is wrong with the volume
+     * Creates the missing parts of the volume and applies API changes. Idempotent.
+     *
+     * @throws IOException if a host operation fails
+     * @throws dev.kaptan.agent.reference.PodConfigException if the volume is misconfigured
      */
     void prepare(VolumeSetupContext setup) throws IOException;
 
-    /** As {@link #prepare}, now and then, for a Pod that runs. */
+    /** Like {@link #prepare}; called periodically for a running Pod. */
     default void refresh(VolumeSetupContext setup) throws IOException {
         prepare(setup);
     }
 
-    /** Where a prepared volume lies on the host. */
+    /** Returns the host path of a prepared volume. */
     Path path(Pod pod, Volume volume) throws IOException;
 
-    /** Whether containers may only read it, whatever their mounts say. */
+    /** Returns whether the volume is always read-only, regardless of the container's mount. */
     default boolean readOnly(Volume volume) {
         return false;
     }
 
-    /** Whether its content follows the API while the Pod runs. */
-    default boolean followsApi() {
+    /** Returns whether the content is updated from the API while the Pod runs. */
+    default boolean needsRefresh() {
         return false;
     }
 
     /**
-     * How full the volume is; null where this type does not say. A server or driver that is away
-     * may hold the thread for ever.
+     * Returns the volume's usage, or null if this type reports none. May block indefinitely if a
+     * server or driver is down.
      */
     default @Nullable VolumeStats stats(Pod pod, Volume volume) throws IOException {
         return null;
     }
 
-    /** Versions of the ConfigMaps and Secrets that it shows; "" for one that is not there. */
+    /**
+     * Returns the resourceVersions of the volume's ConfigMaps and Secrets; "" for a missing one.
+     */
     default List<String> sourceVersions(ConfigFileSources sources, Volume volume) {
         return List.of();
     }

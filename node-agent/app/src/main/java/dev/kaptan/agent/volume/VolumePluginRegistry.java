@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 
 import java.util.List;
 
-/** The types of volumes that this agent makes. */
+/** The volume plugins that this agent supports. */
 final class VolumePluginRegistry {
     private final List<VolumePlugin> all;
 
@@ -36,13 +36,14 @@ final class VolumePluginRegistry {
     }
 
     /**
-     * @throws PodConfigException for a type that this agent does not know
+     * @throws PodConfigException for an unsupported volume type
      */
     VolumePlugin of(Volume volume) {
         return all.stream()
                 .filter(plugin -> plugin.handles(volume))
                 .findFirst()
                 .orElseThrow(() ->
-                        PodConfigException.of("volumes of this type are not supported by this node"));
+                        PodConfigException.of(
+                                "volumes of this type are not supported by this node"));
     }
 }

@@ -9,10 +9,10 @@ import io.fabric8.kubernetes.api.model.Volume;
 import java.util.List;
 
 /**
- * A volume that shall be made.
+ * The inputs for setting up one volume.
  *
- * @param sources what the API says of the Pod's ConfigMaps and Secrets
- * @param warnings takes what users should know of a volume that is not quite as they asked
+ * @param sources the Pod's ConfigMaps and Secrets
+ * @param warnings collects warnings about a volume that differs from its spec
  */
 record VolumeSetupContext(
         Pod pod,

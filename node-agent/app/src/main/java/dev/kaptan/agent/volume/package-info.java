@@ -1,6 +1,6 @@
 /**
- * Makes the volumes of Pods, and the files that the agent mounts into every container, below the
- * agent's data directory. It never starts a container.
+ * Sets up Pod volumes, and the files that the agent mounts into every container, in the agent's
+ * data directory. It never starts containers.
  */
 @NullMarked
 package dev.kaptan.agent.volume;

@@ -6,12 +6,12 @@ import dev.kaptan.agent.spec.PodAccessors;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** What a {@code BackOff} event says. */
+/** Builds the message of a {@code BackOff} event. */
 final class BackOffEventMessage {
 
     private BackOffEventMessage() {}
 
-    /** Empty if the wait is not worth an event: the failure itself was told already. */
+    /** Returns an empty string if no event is needed, because the failure was already reported. */
     static String of(Pod pod, PodPlan.BackedOffContainer held, PodWorkerState memory) {
         var failure = memory.failures().get(held.container());
         if (failure == null) {

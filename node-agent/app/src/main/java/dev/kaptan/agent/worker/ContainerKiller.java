@@ -24,20 +24,25 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-/** Ends containers gracefully, several at a time. */
+/** Stops containers gracefully and concurrently. */
 public final class ContainerKiller {
 
-    /** Every container gets its signal, however little is left of the grace period (upstream). */
-    private static final Duration LEAST_GRACE = Duration.ofSeconds(2);
+    /**
+     * As upstream, every container gets its stop signal, however little of the grace period
+     * remains.
+     */
+    private static final Duration MIN_GRACE_PERIOD = Duration.ofSeconds(2);
 
     /**
-     * A container under way to its end.
+     * A container that is being stopped.
      *
      * @param deadline when it is killed at the latest
-     * @param hastened done once it was stopped before its time
+     * @param stoppedEarly completes if it was stopped before the original deadline
      */
     private record Termination(
-            Container container, Instant deadline, CompletableFuture<@Nullable Void> hastened) {}
+            Container container,
+            Instant deadline,
+            CompletableFuture<@Nullable Void> stoppedEarly) {}
 
     private final PodSource pods;
     private final ContainerRuntime runtime;
@@ -45,7 +50,7 @@ public final class ContainerKiller {
     private final PodEvents events;
     private final ExecutorService threads;
     private final InstantSource clock;
-    private final Map<String, Termination> endings = new ConcurrentHashMap<>();
+    private final Map<String, Termination> terminations = new ConcurrentHashMap<>();
 
     public ContainerKiller(
             PodSource pods,
@@ -63,28 +68,28 @@ public final class ContainerKiller {
     }
 
     /**
-     * Returns when all have ended.
+     * Returns once all containers have stopped.
      *
-     * @param pod as it was when the step was planned; it may have got less time since
-     * @param address of the Pod, for its pre-stop hooks
+     * @param pod the Pod at planning time; its grace period may have been shortened since
+     * @param address the Pod IP, for its preStop hooks
      */
     void kill(Pod pod, PodAction.KillContainers kill, String address) {
-        var stopOrder = new TerminationOrdering(kill.targets());
+        var terminationOrdering = new TerminationOrdering(kill.targets());
         kill.targets().forEach(this::begin);
         var uid = PodAccessors.uid(pod);
-        hasten(uid, pods.pod(uid));
+        shortenGracePeriod(uid, pods.pod(uid));
         inParallel(
                 kill.targets(),
                 target -> {
                     try {
-                        killOne(pod, target, address, stopOrder);
+                        killOne(pod, target, address, terminationOrdering);
                     } finally {
-                        stopOrder.ended(target.turn());
+                        terminationOrdering.markStopped(target.order());
                     }
                 });
     }
 
-    /** Without a specification there are no hooks to run. */
+    /** Orphans have no spec, so there are no hooks to run. */
     void killOrphans(PodAction.KillContainers kill) {
         inParallel(
                 kill.targets(),
@@ -94,30 +99,37 @@ public final class ContainerKiller {
     private void begin(PodAction.KillTarget target) {
         var container = target.container();
         var deadline = clock.instant().plus(target.grace());
-        endings.put(container.id(), new Termination(container, deadline, new CompletableFuture<>()));
+        terminations.put(
+                container.id(), new Termination(container, deadline, new CompletableFuture<>()));
     }
 
-    private void killOne(Pod pod, PodAction.KillTarget target, String address, TerminationOrdering stopOrder) {
+    private void killOne(
+            Pod pod,
+            PodAction.KillTarget target,
+            String address,
+            TerminationOrdering terminationOrdering) {
         var container = target.container();
-        var ending = Objects.requireNonNull(endings.get(container.id()));
+        var termination = Objects.requireNonNull(terminations.get(container.id()));
         events.normal(pod, container.name(), "Killing", target.message());
         try {
-            var hook = preStop(pod, target, ending, address);
-            CompletableFuture.anyOf(hook, ending.hastened()).join();
-            stopOrder.await(target.turn(), left(ending.deadline()));
-            stop(container, ending.deadline());
+            var hook = preStop(pod, target, termination, address);
+            CompletableFuture.anyOf(hook, termination.stoppedEarly()).join();
+            terminationOrdering.await(target.order(), remaining(termination.deadline()));
+            stop(container, termination.deadline());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         } finally {
-            endings.remove(container.id());
+            terminations.remove(container.id());
         }
     }
 
     private CompletableFuture<Void> preStop(
-            Pod pod, PodAction.KillTarget target, Termination ending, String address) {
+            Pod pod, PodAction.KillTarget target, Termination termination, String address) {
         var container = target.container();
         var spec = PodContainer.named(pod, container.name());
-        if (spec == null || !LifecycleHookRunner.hasPreStop(spec) || !left(ending.deadline()).isPositive()) {
+        if (spec == null
+                || !LifecycleHookRunner.hasPreStop(spec)
+                || !remaining(termination.deadline()).isPositive()) {
             return CompletableFuture.completedFuture(null);
         }
         var hooked = new HandlerTarget(spec, container.id(), address);
@@ -126,51 +138,56 @@ public final class ContainerKiller {
     }
 
     private void stop(Container container, Instant deadline) {
-        var left = left(deadline);
-        runtime.stopContainer(container.id(), left.compareTo(LEAST_GRACE) < 0 ? LEAST_GRACE : left);
+        var left = remaining(deadline);
+        runtime.stopContainer(
+                container.id(), left.compareTo(MIN_GRACE_PERIOD) < 0 ? MIN_GRACE_PERIOD : left);
     }
 
-    private Duration left(Instant deadline) {
+    private Duration remaining(Instant deadline) {
         return Duration.between(clock.instant(), deadline);
     }
 
     /**
-     * A Pod that is ending may have been deleted again, with less time: its containers are killed
-     * at the earlier deadline. Returns at once.
+     * Kills a terminating Pod's containers at the earlier deadline if it was deleted again with a
+     * shorter grace period. Does not block.
      *
-     * @param pod as it is now; null if its object is gone, so that nothing is left to wait for
+     * @param pod the current Pod; null if its object is gone, which leaves no grace period
      */
-    void hasten(String uid, @Nullable Pod pod) {
-        if (endings.isEmpty() || pod != null && !PodAccessors.deleted(pod)) {
+    void shortenGracePeriod(String uid, @Nullable Pod pod) {
+        if (terminations.isEmpty() || pod != null && !PodAccessors.isDeleted(pod)) {
             return;
         }
-        var grace = pod == null ? Duration.ZERO : PodAccessors.grace(pod);
+        var grace = pod == null ? Duration.ZERO : PodAccessors.gracePeriod(pod);
         var deadline = clock.instant().plus(grace);
-        for (var ending : endings.values()) {
-            if (ending.container().pod().uid().equals(uid)
-                    && deadline.isBefore(ending.deadline())
-                    && endings.replace(
-                            ending.container().id(),
-                            ending,
-                            new Termination(ending.container(), deadline, ending.hastened()))) {
-                threads.execute(() -> stopAt(deadline, ending));
+        for (var termination : terminations.values()) {
+            if (termination.container().pod().uid().equals(uid)
+                    && deadline.isBefore(termination.deadline())
+                    && terminations.replace(
+                            termination.container().id(),
+                            termination,
+                            new Termination(
+                                    termination.container(),
+                                    deadline,
+                                    termination.stoppedEarly()))) {
+                threads.execute(() -> stopAt(deadline, termination));
             }
         }
     }
 
-    private void stopAt(Instant deadline, Termination ending) {
+    private void stopAt(Instant deadline, Termination termination) {
         try {
-            Thread.sleep(left(deadline));
-            if (endings.containsKey(ending.container().id())) {
-                stop(ending.container(), deadline);
-                ending.hastened().complete(null);
+            Thread.sleep(remaining(deadline));
+            if (terminations.containsKey(termination.container().id())) {
+                stop(termination.container(), deadline);
+                termination.stoppedEarly().complete(null);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void inParallel(List<PodAction.KillTarget> targets, Consumer<PodAction.KillTarget> end) {
+    private void inParallel(
+            List<PodAction.KillTarget> targets, Consumer<PodAction.KillTarget> end) {
         List<? extends Future<?>> ends =
                 targets.stream().map(target -> threads.submit(() -> end.accept(target))).toList();
         ends.forEach(ContainerKiller::await);

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.worker;
 
-/** A container could not be started; the worker remembers it and tries again later. */
+/** Thrown when a container cannot be started; the worker records the failure and retries later. */
 final class ContainerStartException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -12,7 +12,7 @@ final class ContainerStartException extends RuntimeException {
     }
 
     /**
-     * @param image that could not be pulled
+     * @param image the image that could not be pulled
      */
     ContainerStartException(String reason, String message, String image) {
         super(message);

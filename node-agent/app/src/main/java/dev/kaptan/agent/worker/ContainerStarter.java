@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Starts one container in a sandbox, and tells users about it. */
+/** Starts one container in a sandbox and records the events. */
 public final class ContainerStarter {
     private final ContainerRuntime runtime;
     private final ImagePuller images;
@@ -67,7 +67,7 @@ public final class ContainerStarter {
     }
 
     /**
-     * @param target id of the container whose processes it shares, or null
+     * @param target the ID of the container whose process namespace it shares, or null
      * @throws ContainerStartException with the waiting reason, if it could not be started
      */
     void start(
@@ -77,13 +77,13 @@ public final class ContainerStarter {
             Sandbox sandbox,
             @Nullable String target) {
         var image =
-                brought(
+                ensureImage(
                         pod,
                         container,
                         container.image(),
                         events -> images.ensure(pod, container, events));
         for (var volume : ImageVolumeStore.of(pod, container)) {
-            brought(
+            ensureImage(
                     pod,
                     container,
                     volume.getImage().getReference(),
@@ -102,28 +102,28 @@ public final class ContainerStarter {
         }
         events.normal(pod, container.name(), "Started", "Container started");
         if (!hooks.postStart(pod, new HandlerTarget(container, id, address(sandbox)))) {
-            runtime.stopContainer(id, PodAccessors.grace(pod));
+            runtime.stopContainer(id, PodAccessors.gracePeriod(pod));
             throw new ContainerStartException("PostStartHookError", "PostStartHook failed");
         }
     }
 
-    private Image brought(
+    private Image ensureImage(
             Pod pod,
             PodContainer container,
             @Nullable String reference,
-            Function<BiConsumer<String, String>, Image> bring) {
+            Function<BiConsumer<String, String>, Image> pull) {
         try {
-            return bring.apply(
+            return pull.apply(
                     (reason, message) -> events.normal(pod, container.name(), reason, message));
         } catch (ImagePullException e) {
             var message = String.valueOf(e.getMessage());
-            events.warning(pod, container.name(), eventOf(e), eventText(reference, e, message));
+            events.warning(pod, container.name(), eventReason(e), eventText(reference, e, message));
             events.warning(pod, container.name(), "Failed", "Error: " + e.reason());
             throw new ContainerStartException(e.reason(), message, String.valueOf(reference));
         }
     }
 
-    private static String eventOf(ImagePullException e) {
+    private static String eventReason(ImagePullException e) {
         return switch (e.reason()) {
             case "ErrImageNeverPull" -> "ErrImageNeverPull";
             case "InvalidImageName" -> "InspectFailed";
@@ -131,14 +131,19 @@ public final class ContainerStarter {
         };
     }
 
-    private static String eventText(@Nullable String reference, ImagePullException e, String message) {
+    private static String eventText(
+            @Nullable String reference, ImagePullException e, String message) {
         return e.reason().equals("ErrImagePull")
                 ? "Failed to pull image \"%s\": %s".formatted(reference, message)
                 : message;
     }
 
     private ContainerSpec specOf(
-            Pod pod, PodContainer container, PodAction.StartContainer step, Sandbox sandbox, Image image) {
+            Pod pod,
+            PodContainer container,
+            PodAction.StartContainer step,
+            Sandbox sandbox,
+            Image image) {
         try {
             var addresses = new PodAddresses(hostIp, address(sandbox));
             var env = environment.of(pod, container, services.variables(pod), addresses);
@@ -150,7 +155,7 @@ public final class ContainerStarter {
                             env,
                             mounts.of(pod, container, step.attempt(), env));
             var volumes = mounts.devices(pod, container);
-            var spec = specs.of(pod, container, run).adding(List.of(), List.of(), volumes);
+            var spec = specs.of(pod, container, run).withDevices(List.of(), List.of(), volumes);
             return devices.addTo(spec, pod, container);
         } catch (PodConfigException e) {
             throw failed(pod, container, "CreateContainerConfigError", e.getMessage());

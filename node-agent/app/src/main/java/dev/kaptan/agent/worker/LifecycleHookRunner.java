@@ -10,30 +10,33 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import java.time.Duration;
 
-/** Runs what a container wants to be run after its start and before its end. */
+/** Runs a container's postStart and preStop hooks. */
 public final class LifecycleHookRunner {
-    /** A post-start hook has no deadline of its own upstream; one that hangs must not hang all. */
-    private static final Duration LONGEST_POST_START = Duration.ofMinutes(10);
+    /**
+     * Upstream has no timeout for postStart hooks; this one keeps a hanging hook from blocking
+     * everything.
+     */
+    private static final Duration POST_START_TIMEOUT = Duration.ofMinutes(10);
 
-    private final HandlerRunner actions;
+    private final HandlerRunner handlerRunner;
     private final PodEvents events;
 
-    public LifecycleHookRunner(HandlerRunner actions, PodEvents events) {
-        this.actions = actions;
+    public LifecycleHookRunner(HandlerRunner handlerRunner, PodEvents events) {
+        this.handlerRunner = handlerRunner;
         this.events = events;
     }
 
-    /** Returns whether the container may go on. */
+    /** Returns whether the container may keep running. */
     boolean postStart(Pod pod, HandlerTarget target) {
         var lifecycle = target.container().spec().getLifecycle();
         if (lifecycle == null || lifecycle.getPostStart() == null) {
             return true;
         }
-        var outcome = actions.run(lifecycle.getPostStart(), target, LONGEST_POST_START);
-        if (!outcome.success()) {
-            report(pod, target, lifecycle.getPostStart(), "FailedPostStartHook", outcome);
+        var handlerResult = handlerRunner.run(lifecycle.getPostStart(), target, POST_START_TIMEOUT);
+        if (!handlerResult.success()) {
+            report(pod, target, lifecycle.getPostStart(), "FailedPostStartHook", handlerResult);
         }
-        return outcome.success();
+        return handlerResult.success();
     }
 
     static boolean hasPreStop(PodContainer container) {
@@ -44,14 +47,18 @@ public final class LifecycleHookRunner {
     /** Runs for no longer than the grace period. */
     void preStop(Pod pod, HandlerTarget target, Duration grace) {
         var hook = target.container().spec().getLifecycle().getPreStop();
-        var outcome = actions.run(hook, target, grace);
-        if (!outcome.success()) {
-            report(pod, target, hook, "FailedPreStopHook", outcome);
+        var handlerResult = handlerRunner.run(hook, target, grace);
+        if (!handlerResult.success()) {
+            report(pod, target, hook, "FailedPreStopHook", handlerResult);
         }
     }
 
     private void report(
-            Pod pod, HandlerTarget target, LifecycleHandler hook, String reason, HandlerResult outcome) {
+            Pod pod,
+            HandlerTarget target,
+            LifecycleHandler hook,
+            String reason,
+            HandlerResult handlerResult) {
         var what =
                 hook.getExec() == null
                         ? "Http lifecycle hook"
@@ -68,6 +75,6 @@ public final class LifecycleHookRunner {
                                 pod.getMetadata().getName(),
                                 pod.getMetadata().getNamespace(),
                                 pod.getMetadata().getUid(),
-                                outcome.message()));
+                                handlerResult.message()));
     }
 }

@@ -6,15 +6,15 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** Whether the node can keep its Pods, and take more. */
+/** Reports which Pods the node is evicting, and whether node pressure prevents admitting more. */
 public interface NodeEvictionState {
 
-    /** Why a Pod must leave, by its uid; null if it may stay. */
+    /** Returns the pending eviction of the Pod with this UID, or null. */
     @Nullable PodEviction eviction(String uid);
 
-    /** Why the node does not begin with this Pod now; null if it does. */
-    @Nullable String refusal(Pod pod);
+    /** Returns why the node cannot admit this Pod now, or null if it can. */
+    @Nullable String rejectionMessage(Pod pod);
 
-    /** The Pod has left. */
+    /** Drops the state of a removed Pod. */
     void forget(String uid);
 }

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/** Carries out steps of a Pod's plan, one at a time. */
+/** Executes the actions of a Pod's plan, one at a time. */
 public final class PodActionExecutor {
     private static final String NOT_ENFORCED = "NetworkPolicyNotEnforced";
 
@@ -33,8 +33,8 @@ public final class PodActionExecutor {
     private final RuntimePodCache view;
     private final VolumeManager volumes;
     private final ManagedPodFiles files;
-    private final ContainerStarter starts;
-    private final ContainerKiller kills;
+    private final ContainerStarter starter;
+    private final ContainerKiller killer;
     private final PodResizer resizes;
     private final PodDeviceActions devices;
     private final PodEvents events;
@@ -48,8 +48,8 @@ public final class PodActionExecutor {
             RuntimePodCache view,
             VolumeManager volumes,
             ManagedPodFiles files,
-            ContainerStarter starts,
-            ContainerKiller kills,
+            ContainerStarter starter,
+            ContainerKiller killer,
             PodResizer resizes,
             DraManager devices,
             PodEvents events,
@@ -62,8 +62,8 @@ public final class PodActionExecutor {
         this.view = view;
         this.volumes = volumes;
         this.files = files;
-        this.starts = starts;
-        this.kills = kills;
+        this.starter = starter;
+        this.killer = killer;
         this.resizes = resizes;
         this.devices = new PodDeviceActions(devices, events);
         this.events = events;
@@ -73,12 +73,12 @@ public final class PodActionExecutor {
     }
 
     /**
-     * @throws ContainerRuntimeException if the rest of the plan cannot be carried out now
+     * @throws ContainerRuntimeException if the rest of the plan cannot be executed now
      * @throws VolumeException likewise
      * @throws PodConfigException likewise
      */
-    void carryOut(Pod pod, PodAction step, PodWorkerState memory) {
-        switch (step) {
+    void execute(Pod pod, PodAction podAction, PodWorkerState memory) {
+        switch (podAction) {
             case PodAction.PrepareVolumes() -> prepare(pod);
             case PodAction.CreateSandbox(int attempt) -> createSandbox(pod, attempt);
             case PodAction.AnnounceSandboxChange() ->
@@ -87,7 +87,7 @@ public final class PodActionExecutor {
                             null,
                             "SandboxChanged",
                             "Pod sandbox changed, it will be killed and re-created.");
-            case PodAction.KillContainers kill -> kills.kill(pod, kill, address(pod));
+            case PodAction.KillContainers kill -> killer.kill(pod, kill, address(pod));
             case PodAction.StartContainer start -> start(pod, start, memory);
             case PodAction.ResizeContainer(var container) -> resizes.resize(pod, container, memory);
             case PodAction.StopSandbox(String id) -> runtime.stopSandbox(id);
@@ -99,30 +99,30 @@ public final class PodActionExecutor {
         }
     }
 
-    /** The Pod may have got less time to end, while a step that ends it is under way. */
-    void hasten(String uid, @Nullable Pod pod) {
-        kills.hasten(uid, pod);
+    /** Applies a shortened grace period while the Pod's containers are being stopped. */
+    void shortenGracePeriod(String uid, @Nullable Pod pod) {
+        killer.shortenGracePeriod(uid, pod);
     }
 
-    /** Steps of a Pod that the API has forgotten need no Pod. */
-    void carryOutOrphan(String uid, PodAction step) {
-        switch (step) {
-            case PodAction.KillContainers kill -> kills.killOrphans(kill);
+    /** Executes an action for an orphaned Pod, whose API object no longer exists. */
+    void executeForOrphan(String uid, PodAction podAction) {
+        switch (podAction) {
+            case PodAction.KillContainers kill -> killer.killOrphans(kill);
             case PodAction.StopSandbox(String id) -> runtime.stopSandbox(id);
             case PodAction.RemoveContainer(String id) -> runtime.removeContainer(id);
             case PodAction.RemoveSandbox(String id) -> runtime.removeSandbox(id);
             case PodAction.RemoveVolumes() -> remove(uid);
-            case PodAction.PrepareVolumes p -> throw notForOrphans(step);
-            case PodAction.CreateSandbox c -> throw notForOrphans(step);
-            case PodAction.AnnounceSandboxChange a -> throw notForOrphans(step);
-            case PodAction.StartContainer s -> throw notForOrphans(step);
-            case PodAction.ResizeContainer r -> throw notForOrphans(step);
-            case PodAction.DeletePodObject d -> throw notForOrphans(step);
+            case PodAction.PrepareVolumes p -> throw notForOrphans(podAction);
+            case PodAction.CreateSandbox c -> throw notForOrphans(podAction);
+            case PodAction.AnnounceSandboxChange a -> throw notForOrphans(podAction);
+            case PodAction.StartContainer s -> throw notForOrphans(podAction);
+            case PodAction.ResizeContainer r -> throw notForOrphans(podAction);
+            case PodAction.DeletePodObject d -> throw notForOrphans(podAction);
         }
     }
 
-    private static IllegalStateException notForOrphans(PodAction step) {
-        return new IllegalStateException("not planned for a Pod without an object: " + step);
+    private static IllegalStateException notForOrphans(PodAction podAction) {
+        return new IllegalStateException("unexpected action for an orphaned Pod: " + podAction);
     }
 
     private String address(Pod pod) {
@@ -130,54 +130,57 @@ public final class PodActionExecutor {
         return sandbox == null || sandbox.ip() == null ? hostIp : sandbox.ip();
     }
 
-    /** Makes volumes and devices that are missing. */
+    /** Sets up missing volumes and devices. */
     private void prepare(Pod pod) {
         try {
-            tellOfVolumes(pod, volumes::prepare);
-        } catch (UncheckedIOException refused) {
+            runVolumeAction(pod, volumes::prepare);
+        } catch (UncheckedIOException rejected) {
             events.warning(
                     pod,
                     null,
                     "Failed",
-                    "error making pod data directories: " + refused.getMessage());
-            throw refused;
+                    "error making pod data directories: " + rejected.getMessage());
+            throw rejected;
         }
         devices.prepare(pod);
     }
 
-    /** The Pod's directory goes last: without it the agent would not know of the Pod any more. */
+    /** Removes the Pod's directory last, because the agent knows the Pod only through it. */
     private void remove(String uid) {
         devices.release(uid);
         volumes.remove(uid);
     }
 
-    /** Gives back the devices of a Pod whose containers have ended for good. */
+    /** Unprepares the devices of a Pod whose containers have terminated permanently. */
     void releaseDevices(Pod pod) {
         devices.release(pod);
     }
 
     /** Updates the volumes with content from the API. */
     void refreshVolumes(Pod pod) {
-        tellOfVolumes(pod, volumes::refresh);
+        runVolumeAction(pod, volumes::refresh);
     }
 
-    /** Gives back the volumes and devices of a Pod whose containers have ended for good. */
+    /** Releases the volumes and devices of a Pod whose containers have terminated permanently. */
     void release(Pod pod) {
         devices.release(pod);
         try {
             volumes.release(PodAccessors.uid(pod));
-        } catch (UncheckedIOException refused) {
-            events.warning(pod, null, "FailedUnMount", String.valueOf(refused.getMessage()));
-            throw refused;
+        } catch (UncheckedIOException rejected) {
+            events.warning(pod, null, "FailedUnMount", String.valueOf(rejected.getMessage()));
+            throw rejected;
         }
     }
 
-    /** Whether {@link #refreshVolumes} may ever have something to do. */
-    boolean volumesFollowApi(Pod pod) {
-        return volumes.followsApi(pod);
+    /** Returns whether {@link #refreshVolumes} can ever have anything to do. */
+    boolean volumesNeedRefresh(Pod pod) {
+        return volumes.needsRefresh(pod);
     }
 
-    /** Versions of what the volumes show; the last ones while the API does not answer. */
+    /**
+     * Returns the versions of the volumes' sources, or the last known ones while the API server is
+     * unreachable.
+     */
     List<String> volumeSources(Pod pod, PodWorkerState memory) {
         try {
             return volumes.sourceVersions(pod);
@@ -186,7 +189,7 @@ public final class PodActionExecutor {
         }
     }
 
-    private void tellOfVolumes(Pod pod, BiFunction<Pod, PodAddresses, List<String>> action) {
+    private void runVolumeAction(Pod pod, BiFunction<Pod, PodAddresses, List<String>> action) {
         try {
             for (var warning : action.apply(pod, new PodAddresses(hostIp, address(pod)))) {
                 events.warning(pod, null, "VolumeNotInMemory", warning);
@@ -223,21 +226,23 @@ public final class PodActionExecutor {
         if (container == null || sandbox == null) {
             return;
         }
-        noteRestart(observed, name, memory);
+        recordRestart(observed, name, memory);
         try {
             requirePolicies(pod, name, sandbox.ip());
             for (var omission : files.write(pod, SandboxSpecFactory.hostname(pod), sandbox.ip())) {
                 events.warning(pod, null, "DNSConfigForming", omission);
             }
-            starts.start(pod, container, start, sandbox, target(pod, name, observed));
-            memory.started(name);
+            starter.start(pod, container, start, sandbox, target(pod, name, observed));
+            memory.recordStart(name);
         } catch (ContainerStartException e) {
-            memory.failed(name, e, clock.instant());
-        } catch (UncheckedIOException refused) { // as on a full disk
-            var why = String.valueOf(refused.getMessage());
+            memory.recordStartFailure(name, e, clock.instant());
+        } catch (UncheckedIOException rejected) { // for example on a full disk
+            var why = String.valueOf(rejected.getMessage());
             events.warning(pod, name, "Failed", "Error: " + why);
-            memory.failed(
-                    name, new ContainerStartException("CreateContainerConfigError", why), clock.instant());
+            memory.recordStartFailure(
+                    name,
+                    new ContainerStartException("CreateContainerConfigError", why),
+                    clock.instant());
         }
     }
 
@@ -252,21 +257,21 @@ public final class PodActionExecutor {
         }
     }
 
-    /** The id of the container whose processes this one shares, or null. */
+    /** Returns the ID of the container whose process namespace this one shares, or null. */
     private static @Nullable String target(Pod pod, String name, ObservedPod observed) {
-        var wanted = PodContainer.target(pod, name);
-        var target = wanted == null ? null : observed.latest(wanted);
-        if (wanted != null && !ObservedPod.isRunning(target)) {
+        var desired = PodContainer.target(pod, name);
+        var target = desired == null ? null : observed.latest(desired);
+        if (desired != null && !ObservedPod.isRunning(target)) {
             throw new ContainerStartException(
-                    "CreateContainerConfigError", "unable to find target container " + wanted);
+                    "CreateContainerConfigError", "unable to find target container " + desired);
         }
         return target == null ? null : target.id();
     }
 
-    private void noteRestart(ObservedPod observed, String name, PodWorkerState memory) {
+    private void recordRestart(ObservedPod observed, String name, PodWorkerState memory) {
         var ended = observed.latest(name);
         if (ended != null && ObservedPod.exit(ended) != null) {
-            memory.restarting(ended, clock.instant());
+            memory.recordRestart(ended, clock.instant());
         }
     }
 }

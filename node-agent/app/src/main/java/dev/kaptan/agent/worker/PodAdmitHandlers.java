@@ -11,55 +11,58 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import java.util.function.BooleanSupplier;
 
-/** Asks everything on the node that may refuse a new Pod. What ran before is never refused. */
+/**
+ * Runs all of the node's admission checks for a new Pod. A Pod that has run before is never
+ * rejected.
+ */
 public final class PodAdmitHandlers {
     private final SysctlAllowlist sysctls;
     private final AppArmorValidator appArmor;
-    private final NodeEvictionState room;
-    private final BooleanSupplier closing;
-    private final PredicateAdmitHandler admissions;
+    private final NodeEvictionState evictionState;
+    private final BooleanSupplier shuttingDown;
+    private final PredicateAdmitHandler admitHandler;
 
     /**
-     * @param closing whether the machine goes down
+     * @param shuttingDown whether the host is shutting down
      */
     public PodAdmitHandlers(
             SysctlAllowlist sysctls,
             AppArmorValidator appArmor,
-            NodeEvictionState room,
-            BooleanSupplier closing,
-            PredicateAdmitHandler admissions) {
-        this.closing = closing;
+            NodeEvictionState evictionState,
+            BooleanSupplier shuttingDown,
+            PredicateAdmitHandler admitHandler) {
+        this.shuttingDown = shuttingDown;
         this.sysctls = sysctls;
         this.appArmor = appArmor;
-        this.room = room;
-        this.admissions = admissions;
+        this.evictionState = evictionState;
+        this.admitHandler = admitHandler;
     }
 
-    PodAdmitResult ask(Pod pod) {
-        if (admissions.isNew(pod)) {
-            var unsafe = sysctls.refusal(pod);
+    PodAdmitResult admit(Pod pod) {
+        if (admitHandler.isNew(pod)) {
+            var unsafe = sysctls.rejectionMessage(pod);
             if (unsafe != null) {
                 return new Rejected(SysctlAllowlist.REASON, unsafe);
             }
-            var unconfined = appArmor.refusal(pod);
+            var unconfined = appArmor.rejectionMessage(pod);
             if (unconfined != null) {
                 return new Rejected(AppArmorValidator.REASON, unconfined);
             }
-            var full = room.refusal(pod);
+            var full = evictionState.rejectionMessage(pod);
             if (full != null) {
                 return new Rejected(PodEviction.REASON, full);
             }
-            if (closing.getAsBoolean()) {
+            if (shuttingDown.getAsBoolean()) {
                 return new Rejected(
                         "NodeShutdown", "Pod was rejected as the node is shutting down.");
             }
         }
-        return admissions.ask(pod);
+        return admitHandler.admit(pod);
     }
 
-    /** Nothing is left of the Pod. */
+    /** Drops the state of a Pod that has been fully removed. */
     void forget(String uid) {
-        room.forget(uid);
-        admissions.forget(uid);
+        evictionState.forget(uid);
+        admitHandler.forget(uid);
     }
 }

@@ -5,15 +5,15 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the agent writes about Pods. Calls block and throw the client's exceptions. */
+/** The agent's Pod writes to the API server. Calls block and throw the client's exceptions. */
 public interface PodApi {
 
     /**
-     * Writes a status and returns the Pod as it is then; null if it is gone, or another one has its
-     * name.
+     * Updates the status and returns the updated Pod; null if it was deleted or replaced by one
+     * with the same name.
      */
     @Nullable Pod updateStatus(Pod pod, PodStatus status);
 
-    /** Deletes a Pod that has ended, at once, if it is still the one of that uid. */
+    /** Deletes a terminated Pod immediately, with its UID as a precondition. */
     void delete(Pod pod);
 }

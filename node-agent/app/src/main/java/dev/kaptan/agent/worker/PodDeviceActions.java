@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Has the devices of Pods made ready and given back, and tells users of failures. */
+/** Prepares and unprepares the devices of Pods, and records failures as events. */
 record PodDeviceActions(DraManager devices, PodEvents events) {
 
     /**
@@ -19,37 +19,37 @@ record PodDeviceActions(DraManager devices, PodEvents events) {
     void prepare(Pod pod) {
         try {
             devices.prepare(pod);
-        } catch (IOException | KubernetesClientException refused) {
-            var why = "prepare dynamic resources: " + FailureMessage.of(refused);
+        } catch (IOException | KubernetesClientException rejected) {
+            var why = "prepare dynamic resources: " + FailureMessage.of(rejected);
             events.warning(
                     pod,
                     null,
                     "FailedPrepareDynamicResources",
                     "Failed to prepare dynamic resources: " + why);
-            throw new UncheckedIOException(why, new IOException(refused));
+            throw new UncheckedIOException(why, new IOException(rejected));
         }
     }
 
-    /** Gives back the devices of a Pod whose containers have ended for good. */
+    /** Unprepares the devices of a Pod whose containers have terminated permanently. */
     void release(Pod pod) {
         try {
             release(PodAccessors.uid(pod));
-        } catch (UncheckedIOException refused) {
+        } catch (UncheckedIOException rejected) {
             events.warning(
                     pod,
                     null,
                     "FailedUnprepareDynamicResources",
-                    "Failed to " + refused.getMessage());
-            throw refused;
+                    "Failed to " + rejected.getMessage());
+            throw rejected;
         }
     }
 
     void release(String uid) {
         try {
             devices.release(uid);
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             throw new UncheckedIOException(
-                    "unprepare dynamic resources: " + refused.getMessage(), refused);
+                    "unprepare dynamic resources: " + rejected.getMessage(), rejected);
         }
     }
 }

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** Tells users what happens to a Pod. Never blocks. */
+/** Records events about Pods. Never blocks. */
 public interface PodEvents {
 
     /**
-     * @param container the one concerned, or null for the whole Pod
+     * @param container the affected container, or null for the whole Pod
      */
     void normal(Pod pod, @Nullable String container, String reason, String message);
 

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** The rules of the host's network. */
+/** Applies the host's packet rules for Pods. */
 public interface PodNetworkRules {
 
-    /** Nothing has to be done where others have the rules, or where there are none. */
-    PodNetworkRules OPEN =
+    /** Does nothing, for hosts whose rules are managed elsewhere or do not exist. */
+    PodNetworkRules NONE =
             new PodNetworkRules() {
                 @Override
                 public void admit(Pod pod, String address) {}
@@ -19,7 +19,7 @@ public interface PodNetworkRules {
                 }
             };
 
-    /** Makes the rules for a Pod hold, which has an address but no containers yet. */
+    /** Installs the rules for a Pod that has an IP address but no containers yet. */
     void admit(Pod pod, String address);
 
     /**

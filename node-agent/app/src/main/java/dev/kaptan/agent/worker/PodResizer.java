@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import java.util.HashMap;
 
-/** Changes the size of running Pods, and tells users about it (KEP-1287). */
+/** Resizes running Pods in place and records the events (KEP-1287). */
 public final class PodResizer {
     private final AllocationManager allocations;
     private final ContainerRuntime runtime;
@@ -23,35 +23,42 @@ public final class PodResizer {
     private final long nodeMemory;
 
     /**
-     * @param nodeMemory bytes of memory that the node has
+     * @param nodeMemory the node's memory in bytes
      */
     public PodResizer(
-            AllocationManager allocations, ContainerRuntime runtime, PodEvents events, long nodeMemory) {
+            AllocationManager allocations,
+            ContainerRuntime runtime,
+            PodEvents events,
+            long nodeMemory) {
         this.allocations = allocations;
         this.runtime = runtime;
         this.events = events;
         this.nodeMemory = nodeMemory;
     }
 
-    /** The Pod with the size that the node gives it, which may not be the one it asks for. */
-    Pod settle(Pod pod, ObservedPod observed, PodWorkerState memory) {
-        var answer = allocations.settle(pod, observed);
-        if (answer.accepted()) {
+    /** Returns the Pod with its allocated resources, which may differ from the requested ones. */
+    Pod allocate(Pod pod, ObservedPod observed, PodWorkerState memory) {
+        var response = allocations.allocate(pod, observed);
+        if (response.accepted()) {
             memory.resizeFailed(null);
-            memory.resizeUnderWay(true);
+            memory.resizeInProgress(true);
             events.normal(pod, null, "ResizeStarted", ResizeEventMessage.of("started", pod, null));
         }
-        var reason = answer.reason();
-        if (reason != null && memory.newlyRefused(reason + pod.getMetadata().getGeneration())) {
+        var reason = response.reason();
+        if (reason != null && memory.isNewlyRejected(reason + pod.getMetadata().getGeneration())) {
             events.warning(
-                    pod, null, "Resize" + reason, ResizeEventMessage.of(reason, pod, answer.message()));
+                    pod,
+                    null,
+                    "Resize" + reason,
+                    ResizeEventMessage.of(reason, pod, response.message()));
         }
         if (reason == null) {
-            memory.newlyRefused("");
+            memory.isNewlyRejected("");
         }
         memory.resizing(
-                new ResizeState(sizes(observed), reason, answer.message(), memory.resizing().error()));
-        return answer.pod();
+                new ResizeState(
+                        sizes(observed), reason, response.message(), memory.resizing().error()));
+        return response.pod();
     }
 
     private HashMap<String, ResizableResources> sizes(ObservedPod observed) {
@@ -65,10 +72,10 @@ public final class PodResizer {
         return sizes;
     }
 
-    /** Tells of a resize that has come to its end. */
-    void conclude(PodSnapshot view, PodWorkerState memory) {
-        boolean underWay = ResizeState.underWay(view);
-        if (memory.resizeUnderWay(underWay) && !underWay) {
+    /** Records an event when a resize has completed. */
+    void reportCompletion(PodSnapshot view, PodWorkerState memory) {
+        boolean inProgress = ResizeState.isInProgress(view);
+        if (memory.resizeInProgress(inProgress) && !inProgress) {
             memory.resizeFailed(null);
             events.normal(
                     view.pod(),
@@ -79,30 +86,33 @@ public final class PodResizer {
     }
 
     /**
-     * Gives a running container the size that the Pod says.
-     * @throws ContainerRuntimeException if it cannot have it now
+     * Applies the resources from the Pod spec to a running container.
+     *
+     * @throws ContainerRuntimeException if they cannot be applied now
      */
     void resize(Pod pod, Container container, PodWorkerState memory) {
-        var wanted = PodContainer.named(pod, container.name());
-        if (wanted == null) {
+        var desired = PodContainer.named(pod, container.name());
+        if (desired == null) {
             return;
         }
-        var size = ResizableResources.of(wanted);
+        var size = ResizableResources.of(desired);
         try {
-            requireRoomInside(container, size);
-            runtime.updateResources(container.id(), CgroupResourceCalculator.of(pod, wanted, nodeMemory));
+            requireUsageBelowLimit(container, size);
+            runtime.updateResources(
+                    container.id(), CgroupResourceCalculator.of(pod, desired, nodeMemory));
         } catch (ContainerRuntimeException failure) {
             var words = String.valueOf(failure.getMessage());
             if (memory.resizeFailed(words)) {
-                events.warning(pod, null, "ResizeError", ResizeEventMessage.of("error", pod, words));
+                events.warning(
+                        pod, null, "ResizeError", ResizeEventMessage.of("error", pod, words));
             }
             throw failure;
         }
-        allocations.applied(container, size);
+        allocations.recordApplied(container, size);
     }
 
-    /** A limit below what is used would end the container where it should go on. */
-    private void requireRoomInside(Container container, ResizableResources size) {
+    /** A limit below the current usage would kill the container. */
+    private void requireUsageBelowLimit(Container container, ResizableResources size) {
         long limit = size.memoryLimit();
         var now = allocations.size(container);
         boolean shrinks =

@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** The Pods that the API has bound to this node. */
+/** Provides the Pods that are bound to this node. */
 @FunctionalInterface
 public interface PodSource {
 
-    /** The Pod of that uid, or null if the API has none any more. */
+    /** Returns the Pod with this UID, or null if it no longer exists in the API. */
     @Nullable Pod pod(String uid);
 }

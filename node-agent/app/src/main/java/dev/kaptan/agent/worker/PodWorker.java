@@ -28,36 +28,35 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Looks after one Pod from the first sight of it until nothing of it is left. */
+/** Syncs one Pod from when it is first seen until it is fully removed. */
 final class PodWorker implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorker.class);
 
-    /** Nothing is left of the Pod. */
+    /** Marker for the next sync time: the Pod is fully removed. */
     private static final Instant DONE = Instant.MIN.plusSeconds(1);
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    private static final Duration LAST_RETRY = Duration.ofMinutes(1);
+    private static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
-    /** Tokens and the downward API are looked at this often. */
+    /** The refresh interval for tokens and the downward API. */
     private static final Duration VOLUME_REFRESH = Duration.ofMinutes(1);
 
     /**
-     * How often the versions of ConfigMaps and Secrets are compared. Only a change costs a look at
-     * the whole Pod.
+     * The interval for comparing ConfigMap and Secret versions. Only a change triggers a full sync.
      */
-    private static final Duration VOLUME_LOOK = Duration.ofSeconds(5);
+    private static final Duration VOLUME_CHECK_INTERVAL = Duration.ofSeconds(5);
 
-    /** How often the node looks for room for a Pod that asks for more than there is. */
+    /** The retry interval for a deferred resize. */
     private static final Duration RESIZE_RETRY = Duration.ofSeconds(10);
 
-    /** How often a Pod asks again that waits for others to leave. */
+    /** The admission retry interval for a Pod that waits for others to terminate. */
     private static final Duration ADMISSION_RETRY = Duration.ofSeconds(1);
 
-    /** What happens to a Pod this late has nothing to do with its start. */
-    private static final Duration SETTLED = Duration.ofHours(1);
+    /** Syncs this long after a Pod's creation are unrelated to its startup. */
+    private static final Duration STARTUP_WINDOW = Duration.ofHours(1);
 
     private final String uid;
-    private final PodWorkerContext tools;
+    private final PodWorkerContext context;
     private final PodWorkerState memory = new PodWorkerState();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition woken = lock.newCondition();
@@ -65,18 +64,18 @@ final class PodWorker implements Runnable {
     private boolean hasRun;
     private boolean wake = true;
     private Duration retry = FIRST_RETRY;
-    private volatile boolean over;
+    private volatile boolean finished;
 
-    /** The Pod as it was last seen, if it runs and its volumes follow the API. */
-    private @Nullable Pod followed;
+    /** The last seen Pod, if it is running and has volumes that are updated from the API. */
+    private @Nullable Pod refreshablePod;
 
-    PodWorker(String uid, PodWorkerContext tools) {
+    PodWorker(String uid, PodWorkerContext context) {
         this.uid = uid;
-        this.tools = tools;
-        this.firstSeen = tools.clock().instant();
+        this.context = context;
+        this.firstSeen = context.clock().instant();
     }
 
-    /** Something may have changed. */
+    /** Requests a sync because something may have changed. */
     void wake() {
         lock.lock();
         try {
@@ -87,41 +86,41 @@ final class PodWorker implements Runnable {
         }
     }
 
-    /** Whether the Pod has ended, and nothing was left to do when it was last looked at. */
-    boolean isOver() {
-        return over;
+    /** Returns whether the Pod has terminated and its last sync had nothing to do. */
+    boolean isFinished() {
+        return finished;
     }
 
     @Override
     public void run() {
-        var again = Instant.MIN;
+        var nextSync = Instant.MIN;
         try {
-            while (!again.equals(DONE) && !Thread.currentThread().isInterrupted()) {
-                awaitWork(again);
-                again = lookAfter();
+            while (!nextSync.equals(DONE) && !Thread.currentThread().isInterrupted()) {
+                awaitWork(nextSync);
+                nextSync = sync();
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void awaitWork(Instant again) throws InterruptedException {
-        while (!awaitWake(earlier(again, nextVolumeLook()))
-                && tools.clock().instant().isBefore(again)
+    private void awaitWork(Instant nextSync) throws InterruptedException {
+        while (!awaitWake(earlier(nextSync, nextVolumeCheck()))
+                && context.clock().instant().isBefore(nextSync)
                 && !volumesChanged()) {
             // nothing to do yet
         }
     }
 
-    /** Returns whether it was woken before that time. */
+    /** Returns whether the worker was woken before the given time. */
     private boolean awaitWake(Instant until) throws InterruptedException {
         lock.lock();
         try {
-            while (!wake && tools.clock().instant().isBefore(until)) {
+            while (!wake && context.clock().instant().isBefore(until)) {
                 if (until.equals(Instant.MAX)) {
                     woken.await();
                 } else {
-                    var wait = Duration.between(tools.clock().instant(), until);
+                    var wait = Duration.between(context.clock().instant(), until);
                     woken.await(Math.max(1, wait.toMillis()), TimeUnit.MILLISECONDS);
                 }
             }
@@ -133,154 +132,162 @@ final class PodWorker implements Runnable {
         }
     }
 
-    private Instant nextVolumeLook() {
-        return followed == null ? Instant.MAX : tools.clock().instant().plus(VOLUME_LOOK);
+    private Instant nextVolumeCheck() {
+        return refreshablePod == null
+                ? Instant.MAX
+                : context.clock().instant().plus(VOLUME_CHECK_INTERVAL);
     }
 
     private boolean volumesChanged() {
         try {
-            return followed != null
-                    && !tools.steps()
-                            .volumeSources(followed, memory)
+            return refreshablePod != null
+                    && !context.steps()
+                            .volumeSources(refreshablePod, memory)
                             .equals(memory.volumeSources());
         } catch (RuntimeException e) {
-            return true; // the look at the whole Pod meets it again, and tells
+            return true; // the full sync will hit the same error and report it
         }
     }
 
-    /** Returns when to look again if nothing wakes it. */
-    private Instant lookAfter() {
-        over = false;
-        followed = null;
+    /** Syncs the Pod and returns the time of the next sync, unless the worker is woken earlier. */
+    private Instant sync() {
+        finished = false;
+        refreshablePod = null;
         try {
-            var pod = tools.pods().pod(uid);
-            var again = pod == null ? lookAfterOrphan() : lookAfter(memory.newest(pod));
+            var pod = context.pods().pod(uid);
+            var nextSync = pod == null ? syncOrphan() : sync(memory.newest(pod));
             retry = FIRST_RETRY;
-            return again;
-        } catch (RuntimeException | StackOverflowError e) { // a Pod without a worker never ends
+            return nextSync;
+        } catch (RuntimeException
+                | StackOverflowError
+                        e) { // the worker must survive, or the Pod would never terminate
             if (Thread.currentThread().isInterrupted()) {
-                return DONE; // the agent stops, and the next one adopts the Pod
+                return DONE; // the agent is stopping, and the next one adopts the Pod
             }
-            LOG.warn("pod {} is tried again in {}: {}", uid, retry, e.getMessage());
+            LOG.warn("Failed to sync pod {}, retrying in {}: {}", uid, retry, e.getMessage());
             LOG.debug("pod {}", uid, e);
-            var again = tools.clock().instant().plus(retry);
+            var nextSync = context.clock().instant().plus(retry);
             var doubled = retry.multipliedBy(2);
-            retry = doubled.compareTo(LAST_RETRY) < 0 ? doubled : LAST_RETRY;
-            return again;
+            retry = doubled.compareTo(MAX_RETRY) < 0 ? doubled : MAX_RETRY;
+            return nextSync;
         }
     }
 
-    private Instant lookAfterOrphan() {
-        tools.prober().stop(uid);
-        for (var step : PodActionPlanner.planOrphan(tools.runtime().of(uid))) {
-            tools.steps().carryOutOrphan(uid, step);
+    private Instant syncOrphan() {
+        context.prober().stop(uid);
+        for (var podAction : PodActionPlanner.planOrphan(context.runtime().of(uid))) {
+            context.steps().executeForOrphan(uid, podAction);
         }
-        tools.runtime().relist();
-        if (tools.runtime().of(uid).isEmpty()) {
-            tools.resizes().forget(uid);
-            tools.entrance().forget(uid);
+        context.runtime().relist();
+        if (context.runtime().of(uid).isEmpty()) {
+            context.resizes().forget(uid);
+            context.admitHandlers().forget(uid);
             return DONE;
         }
-        return tools.clock().instant();
+        return context.clock().instant();
     }
 
-    private Instant lookAfter(Pod pod) {
-        if (PodAccessors.deleted(pod) || PodAccessors.terminal(pod)) {
-            return runOn(pod);
+    private Instant sync(Pod pod) {
+        if (PodAccessors.isDeleted(pod) || PodAccessors.isTerminal(pod)) {
+            return syncAdmitted(pod);
         }
-        return switch (tools.entrance().ask(pod)) {
-            case PodAdmitResult.Admitted() -> runOn(pod);
-            case PodAdmitResult.Deferred() -> tools.clock().instant().plus(ADMISSION_RETRY);
-            case PodAdmitResult.Rejected refused -> refuse(pod, refused);
+        return switch (context.admitHandlers().admit(pod)) {
+            case PodAdmitResult.Admitted() -> syncAdmitted(pod);
+            case PodAdmitResult.Deferred() -> context.clock().instant().plus(ADMISSION_RETRY);
+            case PodAdmitResult.Rejected rejected -> reject(pod, rejected);
         };
     }
 
-    private Instant runOn(Pod pod) {
-        var view = view(pod);
-        tools.resizes().conclude(view, memory);
+    private Instant syncAdmitted(Pod pod) {
+        var view = takeSnapshot(pod);
+        context.resizes().reportCompletion(view, memory);
         var plan = PodActionPlanner.plan(view);
-        report(pod, view, plan);
-        announceHeld(pod, plan);
+        updateStatus(pod, view, plan);
+        recordBackoffEvents(pod, plan);
         if (plan.steps().isEmpty()) {
-            boolean ended = PodAccessors.terminal(pod) && view.observed().running().isEmpty();
+            boolean ended = PodAccessors.isTerminal(pod) && view.observed().running().isEmpty();
             if (ended) {
-                tools.steps().release(pod);
+                context.steps().release(pod);
             }
-            var again =
+            var nextSync =
                     earlier(
-                            earlier(plan.again(), refreshVolumes(pod, view)),
-                            refusedResizeAgain(view));
-            over = ended && again.equals(Instant.MAX);
-            return again;
+                            earlier(plan.nextSync(), refreshVolumes(pod, view)),
+                            deferredResizeRetryTime(view));
+            finished = ended && nextSync.equals(Instant.MAX);
+            return nextSync;
         }
-        return tools.trace().of(traced(pod), "syncPod", () -> carryOut(pod, view, plan));
+        return context.trace().trace(traced(pod), "syncPod", () -> execute(pod, view, plan));
     }
 
     private TracedPod traced(Pod pod) {
         var metadata = pod.getMetadata();
         var created = ApiTimestamps.parse(metadata.getCreationTimestamp());
         boolean settled =
-                created != null && created.isBefore(tools.clock().instant().minus(SETTLED));
+                created != null
+                        && created.isBefore(context.clock().instant().minus(STARTUP_WINDOW));
         return new TracedPod(metadata.getNamespace(), metadata.getName(), uid, settled);
     }
 
-    private Instant carryOut(Pod pod, PodSnapshot view, PodPlan plan) {
-        for (var step : plan.steps()) {
-            if (step instanceof PodAction.DeletePodObject) {
+    private Instant execute(Pod pod, PodSnapshot view, PodPlan plan) {
+        for (var podAction : plan.steps()) {
+            if (podAction instanceof PodAction.DeletePodObject) {
                 return delete(pod);
             }
-            tools.steps().carryOut(view.pod(), step, memory);
+            context.steps().execute(view.pod(), podAction, memory);
         }
-        tools.runtime().relist();
-        return tools.clock().instant();
+        context.runtime().relist();
+        return context.clock().instant();
     }
 
-    private Instant refuse(Pod pod, PodAdmitResult.Rejected refused) {
-        var reason = refused.reason();
-        var why = refused.message();
-        tools.events().warning(pod, null, reason, why);
-        memory.wrote(tools.api().updateStatus(pod, PodStatusGenerator.refused(pod, reason, why)));
-        // The status of a static Pod without a mirror is not written yet.
-        return tools.clock().instant().plus(memory.hasWritten() ? Duration.ZERO : LAST_RETRY);
+    private Instant reject(Pod pod, PodAdmitResult.Rejected rejected) {
+        var reason = rejected.reason();
+        var why = rejected.message();
+        context.events().warning(pod, null, reason, why);
+        memory.setWritten(
+                context.api().updateStatus(pod, PodStatusGenerator.rejected(pod, reason, why)));
+        // The status of a static Pod without a mirror Pod is not written yet.
+        return context.clock().instant().plus(memory.hasWritten() ? Duration.ZERO : MAX_RETRY);
     }
 
-    /** Room may come from Pods that end, or that need less themselves. */
-    private Instant refusedResizeAgain(PodSnapshot view) {
-        return "Deferred".equals(view.resizing().refusal())
-                ? tools.clock().instant().plus(RESIZE_RETRY)
+    /** Capacity may become available when other Pods terminate or shrink. */
+    private Instant deferredResizeRetryTime(PodSnapshot view) {
+        return "Deferred".equals(view.resizing().pendingReason())
+                ? context.clock().instant().plus(RESIZE_RETRY)
                 : Instant.MAX;
     }
 
-    /** A waiting container is announced once for each wait. */
-    private void announceHeld(Pod pod, PodPlan plan) {
+    /** Records one event for each backoff of a container. */
+    private void recordBackoffEvents(Pod pod, PodPlan plan) {
         var texts = new HashMap<String, String>();
-        plan.held().forEach(held -> texts.put(BackOffEventMessage.of(pod, held, memory), held.container()));
+        plan.backedOff()
+                .forEach(held ->
+                        texts.put(BackOffEventMessage.of(pod, held, memory), held.container()));
         texts.remove("");
         for (var text : memory.newlyAnnounced(Set.copyOf(texts.keySet()))) {
-            tools.events().warning(pod, texts.get(text), "BackOff", text);
+            context.events().warning(pod, texts.get(text), "BackOff", text);
         }
     }
 
-    /** Volumes from the API follow it while the Pod runs; returns when they are due again. */
+    /** Refreshes API-backed volumes while the Pod runs; returns when the next refresh is due. */
     private Instant refreshVolumes(Pod pod, PodSnapshot view) {
-        if (view.observed().running().isEmpty() || !tools.steps().volumesFollowApi(pod)) {
+        if (view.observed().running().isEmpty() || !context.steps().volumesNeedRefresh(pod)) {
             return Instant.MAX;
         }
-        var now = tools.clock().instant();
+        var now = context.clock().instant();
         if (memory.volumesRefreshed().equals(Instant.MIN)) {
             memory.refreshedVolumes(now, List.of());
         } else {
             refreshOldVolumes(pod, now);
         }
-        followed = pod;
+        refreshablePod = pod;
         return memory.volumesRefreshed().plus(VOLUME_REFRESH);
     }
 
     private void refreshOldVolumes(Pod pod, Instant now) {
-        var sources = tools.steps().volumeSources(pod, memory);
+        var sources = context.steps().volumeSources(pod, memory);
         boolean due = !now.isBefore(memory.volumesRefreshed().plus(VOLUME_REFRESH));
         if (due || !sources.equals(memory.volumeSources())) {
-            tools.steps().refreshVolumes(pod);
+            context.steps().refreshVolumes(pod);
             memory.refreshedVolumes(now, sources);
         }
     }
@@ -289,62 +296,65 @@ final class PodWorker implements Runnable {
         return one.isBefore(other) ? one : other;
     }
 
-    /** The last status says how everything ended; then the object goes. */
+    /** Writes the final status, then deletes the Pod object. */
     private Instant delete(Pod pod) {
-        tools.runtime().relist();
-        var view = view(pod);
-        report(pod, view, PodPlan.NOTHING);
-        tools.steps().release(pod);
-        tools.api().delete(pod);
+        context.runtime().relist();
+        var view = takeSnapshot(pod);
+        updateStatus(pod, view, PodPlan.EMPTY);
+        context.steps().release(pod);
+        context.api().delete(pod);
         return Instant.MAX;
     }
 
-    private PodSnapshot view(Pod pod) {
-        var observed = tools.runtime().of(uid);
-        memory.remember(tools.messages().of(observed, memory.messages()));
+    private PodSnapshot takeSnapshot(Pod pod) {
+        var observed = context.runtime().of(uid);
+        memory.setMessages(context.messages().of(observed, memory.messages()));
         probe(pod, observed);
-        var sized = tools.resizes().settle(pod, observed, memory);
+        var sized = context.resizes().allocate(pod, observed, memory);
         return new PodSnapshot(
                 sized,
                 observed,
                 memory.backOffs(),
                 memory.failures(),
-                tools.prober().health(observed),
+                context.prober().health(observed),
                 memory.resizing(),
-                tools.room().eviction(uid),
-                tools.clock().instant());
+                context.evictionState().eviction(uid),
+                context.clock().instant());
     }
 
     private void probe(Pod pod, ObservedPod observed) {
-        if (PodAccessors.deleted(pod)) {
-            tools.prober().stop(uid);
+        if (PodAccessors.isDeleted(pod)) {
+            context.prober().stop(uid);
             return;
         }
         var sandbox = observed.latestSandbox();
         var ip = sandbox == null ? null : sandbox.ip();
-        tools.prober().follow(pod, observed, ip == null ? tools.hostIp() : ip);
+        context.prober().syncWorkers(pod, observed, ip == null ? context.hostIp() : ip);
     }
 
-    private void report(Pod pod, PodSnapshot view, PodPlan plan) {
+    private void updateStatus(Pod pod, PodSnapshot view, PodPlan plan) {
         var status =
                 PodStatusGenerator.of(
-                        new PodStatusInput(view, plan.held(), memory.messages(), tools.hostIp()));
+                        new PodStatusInput(
+                                view, plan.backedOff(), memory.messages(), context.hostIp()));
         if (PodStatusGenerator.isTerminal(status) && view.observed().running().isEmpty()) {
-            tools.steps().releaseDevices(pod); // others may get them once the Pod has ended
+            // other Pods may use them once this one has terminated
+            context.steps().releaseDevices(pod);
         }
         if (PodStatusGenerator.differs(pod.getStatus(), status)) {
-            memory.wrote(tools.api().updateStatus(pod, status));
-            noteStart(pod, status);
+            memory.setWritten(context.api().updateStatus(pod, status));
+            recordStartLatency(pod, status);
         }
     }
 
-    /** What ran before this agent started says nothing of its start. */
-    private void noteStart(Pod pod, PodStatus status) {
+    /** Skips Pods that were already running before this agent started. */
+    private void recordStartLatency(Pod pod, PodStatus status) {
         var before = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         if (!hasRun && "Running".equals(status.getPhase())) {
             hasRun = true;
             if (!"Running".equals(before)) {
-                tools.starts().accept(Duration.between(firstSeen, tools.clock().instant()));
+                context.onPodStarted()
+                        .accept(Duration.between(firstSeen, context.clock().instant()));
             }
         }
     }

@@ -8,10 +8,10 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 
 /**
- * What every worker works with.
+ * The dependencies shared by all Pod workers.
  *
- * @param starts hears how long after its first sight each Pod ran
- * @param hostIp address of the node
+ * @param onPodStarted receives the time from first seeing each Pod until it ran
+ * @param hostIp the node's address
  */
 public record PodWorkerContext(
         PodSource pods,
@@ -21,10 +21,10 @@ public record PodWorkerContext(
         TerminationMessageReader messages,
         PodEvents events,
         PodApi api,
-        PodAdmitHandlers entrance,
+        PodAdmitHandlers admitHandlers,
         PodResizer resizes,
-        NodeEvictionState room,
+        NodeEvictionState evictionState,
         PodTracer trace,
-        Consumer<Duration> starts,
+        Consumer<Duration> onPodStarted,
         String hostIp,
         InstantSource clock) {}

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the worker of a Pod remembers between two looks. Used by its thread only. */
+/** The state that a Pod worker keeps between syncs. Used only by the worker's thread. */
 final class PodWorkerState {
     private final Map<String, RestartBackoff> backOffs = new HashMap<>();
     private final Map<String, ContainerStartFailure> failures = new HashMap<>();
@@ -28,14 +28,14 @@ final class PodWorkerState {
     private Set<String> announced = Set.of();
     private @Nullable Pod written;
     private ResizeState resizing = ResizeState.NONE;
-    private boolean resizeUnderWay;
-    private String refusedResize = "";
+    private boolean resizeInProgress;
+    private String rejectedResize = "";
 
     Map<String, String> messages() {
         return messages;
     }
 
-    void remember(Map<String, String> terminationMessages) {
+    void setMessages(Map<String, String> terminationMessages) {
         messages = terminationMessages;
     }
 
@@ -43,7 +43,7 @@ final class PodWorkerState {
         return volumesRefreshed;
     }
 
-    /** Versions of what the volumes showed when they were last refreshed. */
+    /** Returns the versions of the volumes' sources at the last refresh. */
     List<String> volumeSources() {
         return volumeSources;
     }
@@ -53,20 +53,20 @@ final class PodWorkerState {
         volumeSources = sources;
     }
 
-    /** Whether something is said for the first time since it was last left out. */
-    Set<String> newlyAnnounced(Set<String> said) {
-        var fresh = new HashSet<>(said);
+    /** Returns the messages that were not in the previous set. */
+    Set<String> newlyAnnounced(Set<String> current) {
+        var fresh = new HashSet<>(current);
         fresh.removeAll(announced);
-        announced = said;
+        announced = current;
         return fresh;
     }
 
     /**
-     * The newer one of what the informer shows and what this worker wrote last: the informer lags
-     * behind, and a status made from an old one would undo the last.
+     * Returns the newer of the cached Pod and the last one this worker wrote: the informer lags,
+     * and a status based on a stale Pod would revert the last write.
      */
-    Pod newest(Pod shown) {
-        return written != null && version(written) > version(shown) ? written : shown;
+    Pod newest(Pod cached) {
+        return written != null && version(written) > version(cached) ? written : cached;
     }
 
     private static long version(Pod pod) {
@@ -81,33 +81,38 @@ final class PodWorkerState {
         resizing = now;
     }
 
-    /** Notes why a resize failed, or that it did not; returns whether that is news. */
+    /** Records the resize error, or null for none; returns whether it is a new error. */
     boolean resizeFailed(@Nullable String error) {
-        boolean news = error != null && !error.equals(resizing.error());
-        resizing = new ResizeState(resizing.sizes(), resizing.refusal(), resizing.message(), error);
-        return news;
+        boolean changed = error != null && !error.equals(resizing.error());
+        resizing =
+                new ResizeState(
+                        resizing.sizes(), resizing.pendingReason(), resizing.message(), error);
+        return changed;
     }
 
-    /** Returns whether one was under way before. */
-    boolean resizeUnderWay(boolean now) {
-        boolean before = resizeUnderWay;
-        resizeUnderWay = now;
+    /** Returns whether a resize was in progress before. */
+    boolean resizeInProgress(boolean now) {
+        boolean before = resizeInProgress;
+        resizeInProgress = now;
         return before;
     }
 
-    /** Whether this size is refused for the first time; empty if none is. */
-    boolean newlyRefused(String size) {
-        boolean news = !size.equals(refusedResize);
-        refusedResize = size;
-        return news;
+    /**
+     * Returns whether this size is rejected for the first time; the size is empty if none is
+     * rejected.
+     */
+    boolean isNewlyRejected(String size) {
+        boolean changed = !size.equals(rejectedResize);
+        rejectedResize = size;
+        return changed;
     }
 
-    /** Whether the last status was written; its object may be missing. */
+    /** Returns whether the last status was written; the Pod object may be missing. */
     boolean hasWritten() {
         return written != null;
     }
 
-    void wrote(@Nullable Pod pod) {
+    void setWritten(@Nullable Pod pod) {
         written = pod;
     }
 
@@ -119,18 +124,18 @@ final class PodWorkerState {
         return failures;
     }
 
-    /** A container is started again: the next time it must wait longer. */
-    void restarting(Container ended, Instant now) {
+    /** Records a container restart, which increases its next backoff. */
+    void recordRestart(Container ended, Instant now) {
         var exit = ObservedPod.exit(ended);
         var failedAt = exit == null ? now : exit.finishedAt();
-        backOffs.compute(ended.name(), (name, old) -> RestartBackoff.raise(old, failedAt, now));
+        backOffs.compute(ended.name(), (name, old) -> RestartBackoff.next(old, failedAt, now));
     }
 
-    void started(String container) {
+    void recordStart(String container) {
         failures.remove(container);
     }
 
-    void failed(String container, ContainerStartException failure, Instant now) {
+    void recordStartFailure(String container, ContainerStartException failure, Instant now) {
         failures.compute(
                 container,
                 (name, old) ->
@@ -138,6 +143,6 @@ final class PodWorkerState {
                                 failure.reason(),
                                 String.valueOf(failure.getMessage()),
                                 failure.image(),
-                                RestartBackoff.raise(old == null ? null : old.backOff(), now, now)));
+                                RestartBackoff.next(old == null ? null : old.backOff(), now, now)));
     }
 }

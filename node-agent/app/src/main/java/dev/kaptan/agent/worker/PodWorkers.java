@@ -5,26 +5,24 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The workers of all Pods of the node: one virtual thread for each. */
+/** The Pod workers of the node, each on its own virtual thread. */
 public final class PodWorkers implements AutoCloseable {
-    private final PodWorkerContext tools;
+    private final PodWorkerContext context;
     private final ExecutorService threads;
     private final Map<String, PodWorker> workers = new HashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
 
-    public PodWorkers(PodWorkerContext tools, ExecutorService threads) {
-        this.tools = tools;
+    public PodWorkers(PodWorkerContext context, ExecutorService threads) {
+        this.context = context;
         this.threads = threads;
     }
 
-    /**
-     * Wakes the worker of a Pod, and starts one if there is none. After the end it does nothing.
-     */
+    /** Wakes the worker of a Pod, starting one if necessary. Does nothing after shutdown. */
     public void wake(String uid) {
         if (threads.isShutdown()) {
-            return; // watches deliver for a moment longer than workers work
+            return; // watches may still deliver events shortly after the workers stop
         }
-        tools.steps().hasten(uid, tools.pods().pod(uid));
+        context.steps().shortenGracePeriod(uid, context.pods().pod(uid));
         lock.lock();
         try {
             var worker = workers.get(uid);
@@ -39,47 +37,47 @@ public final class PodWorkers implements AutoCloseable {
     }
 
     /**
-     * Wakes the worker of a Pod in case that it has missed something. A Pod that has ended and
-     * needs nothing any more is left alone: there may be thousands, and news of it wake it.
+     * Wakes the worker of a Pod in case it has missed an event. Skips finished Pods: there may be
+     * thousands, and any change wakes them anyway.
      *
      * @return whether it was woken
      */
-    public boolean remind(String uid) {
-        if (isOver(uid)) {
+    public boolean resync(String uid) {
+        if (isFinished(uid)) {
             return false;
         }
         wake(uid);
         return true;
     }
 
-    private boolean isOver(String uid) {
+    private boolean isFinished(String uid) {
         lock.lock();
         try {
             var worker = workers.get(uid);
-            return worker != null && worker.isOver();
+            return worker != null && worker.isFinished();
         } finally {
             lock.unlock();
         }
     }
 
     private void start(String uid) {
-        var worker = new PodWorker(uid, tools);
+        var worker = new PodWorker(uid, context);
         workers.put(uid, worker);
         threads.execute(() -> {
             worker.run();
-            ended(uid);
+            onWorkerExit(uid);
         });
     }
 
-    private void ended(String uid) {
+    private void onWorkerExit(String uid) {
         lock.lock();
         try {
             workers.remove(uid);
         } finally {
             lock.unlock();
         }
-        if (tools.pods().pod(uid) != null) {
-            wake(uid); // it came back between the last look and now
+        if (context.pods().pod(uid) != null) {
+            wake(uid); // the Pod reappeared since the last sync
         }
     }
 

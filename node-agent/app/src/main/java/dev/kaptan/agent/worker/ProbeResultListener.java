@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** Has a Pod looked at again when its probes turn, and tells users when one fails. */
+/** Triggers a Pod sync when a probe result changes, and records an event when a probe fails. */
 public final class ProbeResultListener implements ProbeManager.ProbeListener {
     private final PodEvents events;
     private volatile @Nullable PodWorkers workers;
@@ -15,8 +15,8 @@ public final class ProbeResultListener implements ProbeManager.ProbeListener {
         this.events = events;
     }
 
-    /** The workers, which need the prober to be made before them. */
-    public void wake(PodWorkers workers) {
+    /** Sets the workers, which are created after the probe manager because they depend on it. */
+    public void setWorkers(PodWorkers workers) {
         this.workers = workers;
     }
 

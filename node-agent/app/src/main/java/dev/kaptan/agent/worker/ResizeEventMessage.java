@@ -11,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The text of events about a resize: the sizes that the Pod asks for, as upstream writes them. */
+/**
+ * Builds the message of resize events, which lists the requested resources in upstream's format.
+ */
 final class ResizeEventMessage {
 
     private ResizeEventMessage() {}
@@ -19,9 +21,9 @@ final class ResizeEventMessage {
     static String of(String what, Pod pod, @Nullable String error) {
         var summary = new LinkedHashMap<String, Object>();
         if (!pod.getSpec().getInitContainers().isEmpty()) {
-            summary.put("initContainers", sizes(PodContainer.inits(pod)));
+            summary.put("initContainers", sizes(PodContainer.initContainers(pod)));
         }
-        summary.put("containers", sizes(PodContainer.mains(pod)));
+        summary.put("containers", sizes(PodContainer.mainContainers(pod)));
         summary.put("generation", pod.getMetadata().getGeneration());
         if (error != null) {
             summary.put("error", error);

@@ -1,11 +1,11 @@
 package dev.kaptan.agent.worker;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.Sandbox;
-import static java.util.stream.Collectors.groupingBy;
-
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,31 +19,31 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** What the runtime has of every Pod, as of the last look. */
+/** Caches the runtime state of all Pods as of the last relist. */
 public final class RuntimePodCache {
     private final ContainerRuntime runtime;
     private final Predicate<String> owned;
-    private final Consumer<Duration> looks;
-    private final ReentrantLock looking = new ReentrantLock();
-    private final CountDownLatch looked = new CountDownLatch(1);
+    private final Consumer<Duration> onRelist;
+    private final ReentrantLock relistLock = new ReentrantLock();
+    private final CountDownLatch firstRelist = new CountDownLatch(1);
     private final AtomicLong requests = new AtomicLong();
     private volatile Map<String, ObservedPod> pods = Map.of();
     private volatile Consumer<String> changed = uid -> {};
     private long served;
 
     /**
-     * @param owned tells by its uid whether a Pod is this agent's
-     * @param looks hears how long each look took, also where the runtime did not answer
+     * @param owned whether the Pod with a given UID belongs to this agent
+     * @param onRelist receives the duration of each relist, including failed ones
      */
     public RuntimePodCache(
-            ContainerRuntime runtime, Predicate<String> owned, Consumer<Duration> looks) {
-        this.looks = looks;
+            ContainerRuntime runtime, Predicate<String> owned, Consumer<Duration> onRelist) {
+        this.onRelist = onRelist;
         this.runtime = runtime;
         this.owned = owned;
     }
 
     public ObservedPod of(String uid) {
-        return pods.getOrDefault(uid, ObservedPod.NOTHING);
+        return pods.getOrDefault(uid, ObservedPod.EMPTY);
     }
 
     public Map<String, ObservedPod> all() {
@@ -63,27 +63,27 @@ public final class RuntimePodCache {
      */
     public void relist() {
         long mine = requests.incrementAndGet();
-        looking.lock();
+        relistLock.lock();
         try {
             if (served < mine) {
                 long upTo = requests.get();
                 var before = pods;
                 pods = timedList();
                 served = upTo;
-                looked.countDown();
-                announce(before, pods);
+                firstRelist.countDown();
+                notifyChanges(before, pods);
             }
         } finally {
-            looking.unlock();
+            relistLock.unlock();
         }
     }
 
-    /** Waits until the first look; false when that took longer. */
-    public boolean awaitLook(Duration atMost) throws InterruptedException {
-        return looked.await(atMost.toMillis(), TimeUnit.MILLISECONDS);
+    /** Waits for the first relist; returns false on timeout. */
+    public boolean awaitFirstRelist(Duration atMost) throws InterruptedException {
+        return firstRelist.await(atMost.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void announce(Map<String, ObservedPod> before, Map<String, ObservedPod> now) {
+    private void notifyChanges(Map<String, ObservedPod> before, Map<String, ObservedPod> now) {
         now.forEach((uid, pod) -> {
             if (!pod.equals(before.get(uid))) {
                 changed.accept(uid);
@@ -97,7 +97,7 @@ public final class RuntimePodCache {
         try {
             return list();
         } finally {
-            looks.accept(Duration.ofNanos(System.nanoTime() - start));
+            onRelist.accept(Duration.ofNanos(System.nanoTime() - start));
         }
     }
 

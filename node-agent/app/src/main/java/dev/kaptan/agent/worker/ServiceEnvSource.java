@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import java.util.Map;
 
-/** The environment variables of the Services that a Pod sees. */
+/** Provides the environment variables for the Services that are visible to a Pod. */
 @FunctionalInterface
 public interface ServiceEnvSource {
 

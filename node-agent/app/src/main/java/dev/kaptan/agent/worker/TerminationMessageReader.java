@@ -15,11 +15,11 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reads what containers say about their end: from their file, else from the end of their log. */
+/** Reads container termination messages from their file, or else from the tail of their log. */
 public final class TerminationMessageReader {
-    private static final int LONGEST = 4096;
-    private static final int LONGEST_OF_LOG = 2048;
-    private static final long LINES_OF_LOG = 80;
+    private static final int MAX_BYTES = 4096;
+    private static final int MAX_LOG_BYTES = 2048;
+    private static final long MAX_LOG_LINES = 80;
 
     private final ContainerRuntime runtime;
     private final PodDirectories directories;
@@ -30,9 +30,9 @@ public final class TerminationMessageReader {
     }
 
     /**
-     * Messages by container id.
+     * Returns the messages by container ID.
      *
-     * @param known those read before; a message never changes
+     * @param known the messages read earlier; a message never changes
      */
     Map<String, String> of(ObservedPod observed, Map<String, String> known) {
         var messages = new HashMap<String, String>();
@@ -61,7 +61,7 @@ public final class TerminationMessageReader {
                 directories.terminationLog(
                         container.pod().uid(), container.name(), container.attempt());
         try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(LONGEST), StandardCharsets.UTF_8);
+            return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
         } catch (IOException absent) {
             return "";
         }
@@ -72,7 +72,7 @@ public final class TerminationMessageReader {
         try {
             runtime.readLogs(
                     container.id(),
-                    new LogOptions(false, false, null, LINES_OF_LOG, null),
+                    new LogOptions(false, false, null, MAX_LOG_LINES, null),
                     (bytes, stream) -> log.write(bytes));
         } catch (ContainerRuntimeException e) {
             return "";
@@ -80,6 +80,6 @@ public final class TerminationMessageReader {
             Thread.currentThread().interrupt();
         }
         var text = log.toString(StandardCharsets.UTF_8);
-        return text.substring(Math.max(0, text.length() - LONGEST_OF_LOG));
+        return text.substring(Math.max(0, text.length() - MAX_LOG_BYTES));
     }
 }

@@ -9,32 +9,38 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Delays the stop signal of a container until containers of earlier turns have ended. */
+/**
+ * Delays a container's stop signal until the containers earlier in the termination order have
+ * exited.
+ */
 final class TerminationOrdering {
 
-    private final TreeMap<Integer, CountDownLatch> left = new TreeMap<>();
+    private final TreeMap<Integer, CountDownLatch> remaining = new TreeMap<>();
 
     TerminationOrdering(List<PodAction.KillTarget> targets) {
         for (var target : targets) {
-            left.computeIfAbsent(
-                    target.turn(),
-                    turn ->
+            remaining.computeIfAbsent(
+                    target.order(),
+                    order ->
                             new CountDownLatch(
-                                    (int) targets.stream().filter(t -> t.turn() == turn).count()));
+                                    (int)
+                                            targets.stream()
+                                                    .filter(t -> t.order() == order)
+                                                    .count()));
         }
     }
 
-    /** Waits until everything of earlier turns has ended, but no longer than given. */
-    void await(int turn, Duration atMost) throws InterruptedException {
+    /** Waits until all earlier containers have exited, or until the timeout. */
+    void await(int order, Duration atMost) throws InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();
-        for (var earlier : left.headMap(turn).values()) {
+        for (var earlier : remaining.headMap(order).values()) {
             if (!earlier.await(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 return;
             }
         }
     }
 
-    void ended(int turn) {
-        Objects.requireNonNull(left.get(turn)).countDown();
+    void markStopped(int order) {
+        Objects.requireNonNull(remaining.get(order)).countDown();
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Carries out the plans: one thread for each Pod that looks, plans, reports and acts. It never
- * decides by itself what a Pod needs.
+ * The Pod workers: one thread per Pod that observes, plans, reports status and executes the plan.
+ * The planner decides what a Pod needs.
  */
 @NullMarked
 package dev.kaptan.agent.worker;

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.admission;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.admission.PodAdmitResult.Admitted;
 import dev.kaptan.agent.admission.PodAdmitResult.Deferred;
 import dev.kaptan.agent.admission.PodAdmitResult.Rejected;
@@ -11,8 +13,6 @@ import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.ResourceAmounts;
 import dev.kaptan.agent.testing.FakePodRuntime;
 import dev.kaptan.agent.testing.TestPods;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -30,7 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** A node with one CPU, 1000 bytes and room for five Pods. */
+/** Tests admission on a node with one CPU, 1000 bytes and capacity for five Pods. */
 class PredicateAdmitHandlerTest {
     private static final int CRITICAL = 2_000_000_000;
 
@@ -40,7 +40,7 @@ class PredicateAdmitHandlerTest {
     private final Map<String, PodEviction> evicted = new LinkedHashMap<>();
     private @Nullable Node known = node(Map.of());
     private @Nullable Node current = known;
-    private PredicateAdmitHandler admissions;
+    private PredicateAdmitHandler admitHandler;
 
     private static Node node(Map<String, String> labels) {
         return new NodeBuilder()
@@ -65,7 +65,7 @@ class PredicateAdmitHandlerTest {
         var node =
                 new PredicateAdmitHandler.NodeSource() {
                     @Override
-                    public @Nullable Node known() {
+                    public @Nullable Node cached() {
                         return known;
                     }
 
@@ -80,7 +80,7 @@ class PredicateAdmitHandlerTest {
                         pods::values,
                         this::observed,
                         () -> ResourceAmounts.NONE);
-        admissions =
+        admitHandler =
                 new PredicateAdmitHandler(
                         node,
                         pods::values,
@@ -90,7 +90,7 @@ class PredicateAdmitHandlerTest {
     }
 
     private ObservedPod observed(String uid) {
-        return observed.getOrDefault(uid, ObservedPod.NOTHING);
+        return observed.getOrDefault(uid, ObservedPod.EMPTY);
     }
 
     private Pod bind(String name, Map<String, String> requests) {
@@ -120,8 +120,8 @@ class PredicateAdmitHandlerTest {
     }
 
     private void runs(Pod pod) {
-        var world = new FakePodRuntime(pod).sandbox(0, true).running("app", 0);
-        observed.put(PodAccessors.uid(pod), world.view().observed());
+        var podRuntime = new FakePodRuntime(pod).sandbox(0, true).running("app", 0);
+        observed.put(PodAccessors.uid(pod), podRuntime.view().observed());
     }
 
     private void ended(Pod pod) {
@@ -130,20 +130,20 @@ class PredicateAdmitHandlerTest {
     }
 
     @Test
-    void refusesWhatDoesNotFitBesideThoseThatAreIn() {
-        assertThat(admissions.ask(bind("a", Map.of("cpu", "700m")))).isEqualTo(new Admitted());
-        assertThat(admissions.ask(bind("b", Map.of("cpu", "400m"))))
+    void rejectsAPodThatDoesNotFitNextToAdmittedPods() {
+        assertThat(admitHandler.admit(bind("a", Map.of("cpu", "700m")))).isEqualTo(new Admitted());
+        assertThat(admitHandler.admit(bind("b", Map.of("cpu", "400m"))))
                 .isEqualTo(
                         new Rejected(
                                 "OutOfcpu",
                                 "Node didn't have enough resource: cpu, requested: 400, used: 700,"
                                         + " capacity: 1000"));
-        assertThat(admissions.ask(bind("c", Map.of("memory", "1001"))))
+        assertThat(admitHandler.admit(bind("c", Map.of("memory", "1001"))))
                 .isEqualTo(shortage("memory", 1001, 0, 1000));
-        assertThat(admissions.ask(bind("d", Map.of("ephemeral-storage", "2k"))))
+        assertThat(admitHandler.admit(bind("d", Map.of("ephemeral-storage", "2k"))))
                 .isEqualTo(shortage("ephemeral-storage", 2000, 0, 1000));
-        assertThat(admissions.ask(bind("e", Map.of("cpu", "300m")))).isEqualTo(new Admitted());
-        assertThat(admissions.ask(bind("f", Map.of())))
+        assertThat(admitHandler.admit(bind("e", Map.of("cpu", "300m")))).isEqualTo(new Admitted());
+        assertThat(admitHandler.admit(bind("f", Map.of())))
                 .as("asks for nothing")
                 .isEqualTo(new Admitted());
     }
@@ -158,19 +158,20 @@ class PredicateAdmitHandlerTest {
     @Test
     void countsPodsAndDevicesOfTheNode() {
         var lamp = Map.of("example.com/lamp", "1");
-        assertThat(admissions.ask(bind("a", lamp))).isEqualTo(new Admitted());
-        assertThat(admissions.ask(bind("b", lamp)))
+        assertThat(admitHandler.admit(bind("a", lamp))).isEqualTo(new Admitted());
+        assertThat(admitHandler.admit(bind("b", lamp)))
                 .isEqualTo(shortage("example.com/lamp", 1, 1, 1));
         var elsewhere = bind("c", Map.of("example.com/of-the-cluster", "7"));
-        assertThat(admissions.ask(elsewhere)).isEqualTo(new Admitted());
+        assertThat(admitHandler.admit(elsewhere)).isEqualTo(new Admitted());
         for (int i = 0; i < 3; i++) {
-            assertThat(admissions.ask(bind("more" + i, Map.of()))).isEqualTo(new Admitted());
+            assertThat(admitHandler.admit(bind("more" + i, Map.of()))).isEqualTo(new Admitted());
         }
-        assertThat(admissions.ask(bind("sixth", Map.of()))).isEqualTo(shortage("pods", 1, 5, 5));
+        assertThat(admitHandler.admit(bind("sixth", Map.of())))
+                .isEqualTo(shortage("pods", 1, 5, 5));
     }
 
     @Test
-    void neverRefusesAfterARestartWhatRanBefore() {
+    void neverRejectsAPreviouslyRunningPodAfterARestart() {
         var running = bind("a", Map.of("cpu", "900m"));
         runs(running);
         var started =
@@ -182,54 +183,54 @@ class PredicateAdmitHandlerTest {
                         .build();
         pods.put(PodAccessors.uid(started), started);
         var fresh = bind("c", Map.of("cpu", "1m"));
-        assertThat(admissions.ask(fresh)).isEqualTo(shortage("cpu", 1, 1800, 1000));
-        assertThat(admissions.ask(running)).isEqualTo(new Admitted());
-        assertThat(admissions.ask(started)).isEqualTo(new Admitted());
+        assertThat(admitHandler.admit(fresh)).isEqualTo(shortage("cpu", 1, 1800, 1000));
+        assertThat(admitHandler.admit(running)).isEqualTo(new Admitted());
+        assertThat(admitHandler.admit(started)).isEqualTo(new Admitted());
     }
 
     @Test
-    void waitsForTheNodeAndForItsEngine() {
+    void waitsForTheNodeAndItsRuntime() {
         var pod = bind("a", Map.of("cpu", "1"));
         known = null;
-        assertThat(admissions.ask(pod)).isEqualTo(new Deferred());
+        assertThat(admitHandler.admit(pod)).isEqualTo(new Deferred());
         known =
                 new NodeBuilder(node(Map.of()))
                         .editStatus()
                         .addToAllocatable("cpu", new Quantity("0"))
                         .endStatus()
                         .build();
-        assertThat(admissions.ask(pod)).as("the engine is away").isEqualTo(new Deferred());
+        assertThat(admitHandler.admit(pod)).as("the engine is away").isEqualTo(new Deferred());
         known = current;
-        assertThat(admissions.ask(pod)).isEqualTo(new Admitted());
+        assertThat(admitHandler.admit(pod)).isEqualTo(new Admitted());
     }
 
     @Test
-    void looksAtTheNodeAnewBeforeItRefuses() {
+    void rereadsTheNodeBeforeRejecting() {
         var pod =
                 new PodBuilder(bind("a", Map.of()))
                         .editSpec()
                         .addToNodeSelector("disk", "ssd")
                         .endSpec()
                         .build();
-        assertThat(admissions.ask(pod))
+        assertThat(admitHandler.admit(pod))
                 .isEqualTo(
                         new Rejected(
                                 "NodeAffinity",
                                 "Predicate NodeAffinity failed: node(s) didn't match Pod's node"
                                         + " affinity/selector"));
         current = node(Map.of("disk", "ssd"));
-        assertThat(admissions.ask(pod)).isEqualTo(new Admitted());
+        assertThat(admitHandler.admit(pod)).isEqualTo(new Admitted());
     }
 
     @Test
     void givesAHostPortToOnePodOnly() {
-        assertThat(admissions.ask(withPort(bind("a", Map.of()), "127.0.0.1", "TCP")))
+        assertThat(admitHandler.admit(withPort(bind("a", Map.of()), "127.0.0.1", "TCP")))
                 .isEqualTo(new Admitted());
-        assertThat(admissions.ask(withPort(bind("b", Map.of()), "127.0.0.2", "TCP")))
+        assertThat(admitHandler.admit(withPort(bind("b", Map.of()), "127.0.0.2", "TCP")))
                 .isEqualTo(new Admitted());
-        assertThat(admissions.ask(withPort(bind("c", Map.of()), null, "UDP")))
+        assertThat(admitHandler.admit(withPort(bind("c", Map.of()), null, "UDP")))
                 .isEqualTo(new Admitted());
-        assertThat(admissions.ask(withPort(bind("d", Map.of()), null, "TCP")))
+        assertThat(admitHandler.admit(withPort(bind("d", Map.of()), null, "TCP")))
                 .isEqualTo(
                         new Rejected(
                                 "NodePorts",
@@ -256,12 +257,12 @@ class PredicateAdmitHandlerTest {
     }
 
     @Test
-    void mindsOnlyTaintsThatEndPods() {
+    void checksOnlyNoExecuteTaints() {
         known = tainted("NoSchedule");
-        assertThat(admissions.ask(bind("a", Map.of()))).isEqualTo(new Admitted());
+        assertThat(admitHandler.admit(bind("a", Map.of()))).isEqualTo(new Admitted());
         known = tainted("NoExecute");
         current = known;
-        assertThat(admissions.ask(bind("b", Map.of())))
+        assertThat(admitHandler.admit(bind("b", Map.of())))
                 .isEqualTo(
                         new Rejected(
                                 "TaintToleration",
@@ -281,26 +282,28 @@ class PredicateAdmitHandlerTest {
     }
 
     @Test
-    void makesRoomForACriticalPodAndLetsItWaitForThat() {
+    void preemptsForACriticalPodAndDefersItMeanwhile() {
         var small = bind("small", Map.of("cpu", "300m"));
         var large = bind("large", Map.of("cpu", "600m"));
         var important = bind("important", Map.of("cpu", "100m"), CRITICAL);
         for (var pod : pods.values()) {
-            assertThat(admissions.ask(pod)).isEqualTo(new Admitted());
+            assertThat(admitHandler.admit(pod)).isEqualTo(new Admitted());
             runs(pod);
         }
         var critical = bind("critical", Map.of("cpu", "250m"), CRITICAL);
-        assertThat(admissions.ask(critical)).isEqualTo(new Deferred());
+        assertThat(admitHandler.admit(critical)).isEqualTo(new Deferred());
         assertThat(evicted).containsOnlyKeys(PodAccessors.uid(small));
         assertThat(evicted.get(PodAccessors.uid(small)))
                 .satisfies(why -> assertThat(why.reason()).isEqualTo("Preempting"))
                 .satisfies(why ->
                         assertThat(why.message())
                                 .isEqualTo("Preempted in order to admit critical pod"));
-        assertThat(admissions.ask(critical)).as("it has not left yet").isEqualTo(new Deferred());
+        assertThat(admitHandler.admit(critical))
+                .as("it has not left yet")
+                .isEqualTo(new Deferred());
         ended(small);
-        assertThat(admissions.ask(critical)).isEqualTo(new Admitted());
-        assertThat(admissions.ask(bind("late", Map.of("cpu", "60m"))))
+        assertThat(admitHandler.admit(critical)).isEqualTo(new Admitted());
+        assertThat(admitHandler.admit(bind("late", Map.of("cpu", "60m"))))
                 .as("the room was kept for the critical one")
                 .isEqualTo(shortage("cpu", 60, 950, 1000));
         assertThat(observed(PodAccessors.uid(large)).running()).isNotEmpty();
@@ -308,10 +311,10 @@ class PredicateAdmitHandlerTest {
     }
 
     @Test
-    void refusesACriticalPodForWhichEvenAllOthersWouldNotDo() {
-        assertThat(admissions.ask(bind("a", Map.of("cpu", "600m")))).isEqualTo(new Admitted());
-        var answer = admissions.ask(bind("huge", Map.of("cpu", "2"), CRITICAL));
-        assertThat(answer)
+    void rejectsACriticalPodWhenPreemptionCannotFreeEnough() {
+        assertThat(admitHandler.admit(bind("a", Map.of("cpu", "600m")))).isEqualTo(new Admitted());
+        var response = admitHandler.admit(bind("huge", Map.of("cpu", "2"), CRITICAL));
+        assertThat(response)
                 .isEqualTo(
                         new Rejected(
                                 "UnexpectedAdmissionError",
@@ -322,13 +325,13 @@ class PredicateAdmitHandlerTest {
         assertThat(evicted).isEmpty();
     }
 
-    /** Whatever comes and goes, those that are in fit together. */
+    /** The admitted Pods always fit together, whichever Pods are added and removed. */
     @Test
-    void neverTakesMoreThanFits() {
+    void neverAdmitsMoreThanFits() {
         var random = new SplittableRandom(7);
         for (int i = 0; i < 2000; i++) {
             var pod = bind("p" + i, Map.of("cpu", random.nextInt(600) + "m"));
-            if (!(admissions.ask(pod) instanceof Admitted)) {
+            if (!(admitHandler.admit(pod) instanceof Admitted)) {
                 ended(pod);
             } else if (random.nextBoolean()) {
                 runs(pod);
@@ -338,11 +341,11 @@ class PredicateAdmitHandlerTest {
                 var gone = uids[random.nextInt(uids.length)];
                 pods.remove(gone);
                 observed.remove(gone);
-                admissions.forget(gone);
+                admitHandler.forget(gone);
             }
             long used =
                     pods.values().stream()
-                            .filter(each -> !PodAccessors.terminal(each))
+                            .filter(each -> !PodAccessors.isTerminal(each))
                             .mapToLong(PredicateAdmitHandlerTest::cpu)
                             .sum();
             assertThat(used).isLessThanOrEqualTo(1000);

@@ -1,9 +1,9 @@
 package dev.kaptan.agent.api;
 
-import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.event.EventSink;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.event.EventSink;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -40,7 +40,7 @@ class PodEventRecorderTest {
     }
 
     @Test
-    void aStoppingAgentBlamesNoPod() throws InterruptedException {
+    void recordsNoWarningsDuringAgentShutdown() throws InterruptedException {
         try (var recorder =
                 new EventRecorder(
                         new Sink(),

@@ -10,17 +10,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 class PeriodicTaskTest {
 
     @Test
-    void goesOnAfterAFailureAndEndsWhenItIsInterrupted() {
-        var looks = new AtomicInteger();
+    void continuesAfterAFailureAndStopsWhenInterrupted() {
+        var syncs = new AtomicInteger();
         Runnable failing =
                 () -> {
-                    if (looks.incrementAndGet() == 3) {
+                    if (syncs.incrementAndGet() == 3) {
                         Thread.currentThread().interrupt();
                     }
                     throw new IllegalStateException("odd");
                 };
         new PeriodicTask("a test", Duration.ofMillis(1), failing).run();
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(looks).hasValue(3);
+        assertThat(syncs).hasValue(3);
     }
 }

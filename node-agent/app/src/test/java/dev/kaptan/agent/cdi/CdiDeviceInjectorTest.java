@@ -1,5 +1,8 @@
 package dev.kaptan.agent.cdi;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerSpec;
@@ -9,9 +12,6 @@ import dev.kaptan.runtime.Mount;
 import dev.kaptan.runtime.PodIdentity;
 import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.SecurityContext;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,7 @@ class CdiDeviceInjectorTest {
     private Path second;
 
     @BeforeEach
-    void make() throws IOException {
+    void setUp() throws IOException {
         first = Files.createDirectory(directory.resolve("etc"));
         second = Files.createDirectory(directory.resolve("run"));
     }
@@ -94,7 +94,7 @@ class CdiDeviceInjectorTest {
     }
 
     @Test
-    void readsYamlAndTakesTheLaterDirectory() throws IOException {
+    void readsYamlAndPrefersTheLaterDirectory() throws IOException {
         Files.writeString(first.resolve("a.json"), specification("{\"env\": [\"C=1\"]}"));
         Files.writeString(
                 second.resolve("b.yaml"),
@@ -110,35 +110,35 @@ class CdiDeviceInjectorTest {
     }
 
     @Test
-    void refusesWhatItCannotDoAndWhatItDoesNotKnow() throws IOException {
+    void rejectsUnsupportedEditsAndUnknownDevices() throws IOException {
         Files.writeString(first.resolve("damaged.json"), "{");
         Files.writeString(
                 first.resolve("a.json"),
                 specification("{\"hooks\": [{\"hookName\": \"createContainer\"}]}"));
-        assertRefused(
+        assertRejected(
                 "v.example/gpu=0",
-                "CDI device v.example/gpu=0 needs hooks, which the container engine of this node"
-                        + " cannot do");
-        assertRefused("v.example/gpu=7", "unresolvable CDI devices v.example/gpu=7");
+                "CDI device v.example/gpu=0 needs hooks, which this node's container engine does"
+                        + " not support");
+        assertRejected("v.example/gpu=7", "unresolvable CDI devices v.example/gpu=7");
         Files.writeString(
                 first.resolve("a.json"),
                 specification("{\"deviceNodes\": [{\"path\": \"/dev/null\", \"uid\": 4711}]}"));
-        assertRefused(
+        assertRejected(
                 "v.example/gpu=0",
-                "CDI device v.example/gpu=0 needs another uid than the host's device file, which"
-                        + " the container engine of this node cannot do");
+                "CDI device v.example/gpu=0 needs a different uid than the host's device file,"
+                        + " which this node's container engine does not support");
         Files.writeString(first.resolve("b.json"), specification("{}"));
         assertThatThrownBy(() -> add("v.example/gpu=1"))
                 .isInstanceOf(PodConfigException.class)
                 .hasMessageStartingWith("conflicting CDI device v.example/gpu=1: ");
     }
 
-    private void assertRefused(String name, String why) {
+    private void assertRejected(String name, String why) {
         assertThatThrownBy(() -> add(name)).isInstanceOf(PodConfigException.class).hasMessage(why);
     }
 
     @Test
-    void leavesItToAnEngineThatReadsSpecifications() {
+    void delegatesToAnEngineWithNativeCdiSupport() {
         var container =
                 new CdiDeviceInjector(new CdiSpecs(List.of()), () -> Set.of(RuntimeFeature.CDI))
                         .add(CONTAINER, List.of("v.example/gpu=0"));

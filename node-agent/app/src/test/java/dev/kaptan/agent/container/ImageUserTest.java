@@ -1,13 +1,13 @@
 package dev.kaptan.agent.container;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.SecurityContext;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
@@ -30,7 +30,8 @@ class ImageUserTest {
         pod.getSpec().setSecurityContext(context);
         var image = new Image("sha256:1", List.of("app:1"), List.of(), 1, user, null);
         var profiles = new SeccompProfileLoader(Path.of("seccomp"));
-        return new SecurityContextMerger(pod, PodContainer.mains(pod).getFirst(), image, profiles)
+        return new SecurityContextMerger(
+                        pod, PodContainer.mainContainers(pod).getFirst(), image, profiles)
                 .merge();
     }
 

@@ -1,10 +1,10 @@
 package dev.kaptan.agent.container;
 
-import dev.kaptan.agent.reference.PodConfigException;
-import dev.kaptan.agent.testing.TestPods;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.testing.TestPods;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Map;
 
-/** A Pod that wants to be kept apart from its node never runs with another runtime instead. */
+/** Tests that a Pod that requests isolation from its node never falls back to another runtime. */
 class SandboxSpecFactoryTest {
     private static final Map<String, String> CLASSES = Map.of("gvisor", "runsc");
 
@@ -33,21 +33,24 @@ class SandboxSpecFactoryTest {
     }
 
     @Test
-    void asksForTheRuntimeThatTheClassNames() {
+    void usesTheHandlerOfTheRuntimeClass() {
         assertThat(specs.of(of("gvisor"), 0).runtimeHandler()).isEqualTo("runsc");
         assertThat(specs.of(of(null), 0).runtimeHandler()).isNull();
         assertThat(specs.of(of(""), 0).runtimeHandler()).isNull();
     }
 
     @Test
-    void makesNoSandboxForAClassThatIsNotThere() {
+    void createsNoSandboxForAMissingRuntimeClass() {
         assertThatThrownBy(() -> specs.of(of("kata"), 0))
                 .hasMessage("runtimeclass.node.k8s.io \"kata\" not found");
     }
 
-    /** The kubelet's words. PodSecurity lets such a Pod do more, as it harms no other. */
+    /**
+     * The message is the kubelet's. PodSecurity relaxes its checks for such a Pod, as it is
+     * isolated.
+     */
     @Test
-    void makesNoSandboxWithoutTheUserNamespaceThatAPodWants() {
+    void createsNoSandboxWithoutTheRequestedUserNamespace() {
         var pod = of(null);
         pod.getSpec().setHostUsers(true);
         assertThat(specs.of(pod, 0).runtimeHandler()).isNull();

@@ -1,13 +1,13 @@
 package dev.kaptan.agent.container;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.SecurityContext;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -20,13 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Profiles that the node's owner has prepared, and Pods that choose one. */
+/** Tests Pods that select seccomp and AppArmor profiles installed on the node. */
 class SecurityProfilesTest {
     @TempDir Path directory;
 
     private SecurityContext merged(Pod pod) {
         var image = new Image("sha256:1", List.of("busybox:1.36"), List.of(), 1, null, null);
-        var container = PodContainer.mains(pod).getFirst();
+        var container = PodContainer.mainContainers(pod).getFirst();
         var profiles = new SeccompProfileLoader(directory.resolve("seccomp"));
         return new SecurityContextMerger(pod, container, image, profiles).merge();
     }
@@ -58,7 +58,7 @@ class SecurityProfilesTest {
     }
 
     @Test
-    void readsAProfileFromTheNodesFolder() throws IOException {
+    void readsAProfileFromTheNodesDirectory() throws IOException {
         var folder = Files.createDirectories(directory.resolve("seccomp/team"));
         Files.writeString(folder.resolve("strict.json"), "{\"defaultAction\": \"SCMP_ACT_ERRNO\"}");
         assertThat(merged(withSeccomp("team/strict.json")).seccompProfile())
@@ -66,7 +66,7 @@ class SecurityProfilesTest {
     }
 
     @Test
-    void saysWhichFileIsMissing() {
+    void reportsWhichFileIsMissing() {
         assertThatThrownBy(() -> merged(withSeccomp("none.json")))
                 .isInstanceOf(PodConfigException.class)
                 .hasMessage(
@@ -74,9 +74,9 @@ class SecurityProfilesTest {
                                 .formatted(directory.resolve("seccomp/none.json")));
     }
 
-    /** The API refuses such names; manifests of static Pods never pass it. */
+    /** The API server rejects such names, but static Pod manifests bypass its validation. */
     @Test
-    void readsNothingOutsideOfTheFolder() throws IOException {
+    void readsNothingOutsideTheDirectory() throws IOException {
         Files.writeString(directory.resolve("secret"), "key");
         for (var name : List.of("../secret", "/etc/passwd", "")) {
             assertThatThrownBy(() -> merged(withSeccomp(name)))
@@ -86,7 +86,7 @@ class SecurityProfilesTest {
     }
 
     @Test
-    void aContainersAppArmorProfileCountsBeforeThePods() {
+    void containerAppArmorProfileOverridesThePodProfile() {
         assertThat(merged(withAppArmor("Unconfined", "Localhost")).appArmorProfile())
                 .isEqualTo("no-raw");
         assertThat(merged(withAppArmor("RuntimeDefault", "Unconfined")).appArmorProfile())
@@ -95,15 +95,16 @@ class SecurityProfilesTest {
     }
 
     @Test
-    void refusesProfilesOnlyWhereTheKernelHasNoAppArmor() throws IOException {
+    void rejectsProfilesOnlyIfTheKernelLacksAppArmor() throws IOException {
         var state = directory.resolve("enabled");
         var host = new AppArmorValidator(state);
         var confined = withAppArmor("Unconfined", "Localhost");
-        assertThat(host.refusal(confined))
+        assertThat(host.rejectionMessage(confined))
                 .isEqualTo("Cannot enforce AppArmor: AppArmor is not enabled on the host");
-        assertThat(host.refusal(withAppArmor("RuntimeDefault", "Unconfined"))).isNull();
-        assertThat(host.refusal(TestPods.pod("Always", TestPods.container("app")))).isNull();
+        assertThat(host.rejectionMessage(withAppArmor("RuntimeDefault", "Unconfined"))).isNull();
+        assertThat(host.rejectionMessage(TestPods.pod("Always", TestPods.container("app"))))
+                .isNull();
         Files.writeString(state, "Y\n");
-        assertThat(host.refusal(confined)).isNull();
+        assertThat(host.rejectionMessage(confined)).isNull();
     }
 }

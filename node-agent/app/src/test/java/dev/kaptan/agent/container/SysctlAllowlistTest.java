@@ -28,30 +28,31 @@ class SysctlAllowlistTest {
     }
 
     @Test
-    void allowsSafeOnesHoweverTheyAreWritten() {
-        assertThat(SAFE_ONLY.refusal(pod("net.ipv4.tcp_syncookies", false))).isNull();
-        assertThat(SAFE_ONLY.refusal(pod("net/ipv4/tcp_syncookies", false))).isNull();
+    void allowsSafeSysctlsWithEitherSeparator() {
+        assertThat(SAFE_ONLY.rejectionMessage(pod("net.ipv4.tcp_syncookies", false))).isNull();
+        assertThat(SAFE_ONLY.rejectionMessage(pod("net/ipv4/tcp_syncookies", false))).isNull();
     }
 
     @Test
-    void refusesUnsafeOnesUnlessTheNodeAllowsThem() {
-        assertThat(SAFE_ONLY.refusal(pod("kernel.msgmax", false)))
+    void rejectsUnsafeSysctlsUnlessTheNodeAllowsThem() {
+        assertThat(SAFE_ONLY.rejectionMessage(pod("kernel.msgmax", false)))
                 .isEqualTo("forbidden sysctl: \"kernel.msgmax\" not allowlisted");
-        assertThat(SOME.refusal(pod("kernel.msgmax", false))).isNull();
-        assertThat(SOME.refusal(pod("net.core.somaxconn", false))).isNull();
-        assertThat(SOME.refusal(pod("net.core.somaxconn2", false))).endsWith("not allowlisted");
+        assertThat(SOME.rejectionMessage(pod("kernel.msgmax", false))).isNull();
+        assertThat(SOME.rejectionMessage(pod("net.core.somaxconn", false))).isNull();
+        assertThat(SOME.rejectionMessage(pod("net.core.somaxconn2", false)))
+                .endsWith("not allowlisted");
     }
 
     @Test
-    void refusesThoseThatWouldChangeTheHost() {
-        assertThat(SAFE_ONLY.refusal(pod("net.ipv4.tcp_syncookies", true)))
+    void rejectsSysctlsThatWouldChangeTheHost() {
+        assertThat(SAFE_ONLY.rejectionMessage(pod("net.ipv4.tcp_syncookies", true)))
                 .endsWith("not allowed with host net enabled");
-        assertThat(SOME.refusal(pod("kernel.msgmax", true)))
+        assertThat(SOME.rejectionMessage(pod("kernel.msgmax", true)))
                 .endsWith("not allowed with host ipc enabled");
     }
 
     @Test
-    void knowsWhatIsNotAPodsOwn() {
+    void recognizesSysctlsThatAreNotNamespaced() {
         assertThat(List.of("net.*", "kernel.sem", "fs.mqueue.*"))
                 .allMatch(SysctlAllowlist::isNamespaced);
         assertThat(List.of("kernel.*", "vm.swappiness", "*"))

@@ -1,11 +1,11 @@
 package dev.kaptan.agent.container;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.spec.QosClass;
 import dev.kaptan.agent.testing.UpstreamTable;
 import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -27,19 +27,19 @@ class UpstreamOomScoreTest {
 
     @ParameterizedTest
     @MethodSource
-    void scores(UpstreamCase row) {
-        var pod = row.pod();
+    void scores(UpstreamCase upstreamCase) {
+        var pod = upstreamCase.pod();
         var scores = new HashMap<String, Integer>();
         for (var container : PodContainer.all(pod)) {
             var resources = CgroupResourceCalculator.of(pod, container, MEMORY);
             scores.put(container.name(), resources.oomScoreAdjust());
         }
-        assertThat(row.answers())
+        assertThat(upstreamCase.expectedMap())
                 .containsEntry("oomScoreAdj", scores)
                 .containsEntry("qosClass", QosClass.of(pod).apiName());
     }
 
-    /** Requests and limits of whole Pods, the other columns, are the scheduler's. */
+    /** The other columns, Pod-level requests and limits, belong to the scheduler. */
     static Stream<String[]> classes() {
         return UpstreamTable.cells("pod-requests.tsv");
     }

@@ -26,7 +26,7 @@ class DirectoryCopierTest {
     private Path target;
 
     @BeforeEach
-    void make() throws IOException {
+    void setUp() throws IOException {
         source = Files.createDirectory(directory.resolve("source"));
         target = directory.resolve("target");
     }
@@ -41,18 +41,18 @@ class DirectoryCopierTest {
                         .directory(where.toFile())
                         .redirectErrorStream(true)
                         .start();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
-        return said.strip();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output.strip();
     }
 
-    /** What {@code find} shows of a tree; names need not be text. */
+    /** Lists a tree with {@code find}; file names need not be valid text. */
     private static String listing(Path tree) throws Exception {
         return shell(tree, "find . -printf '%P|%y|%m|%U|%G|%n|%l|%T@\\n' | LC_ALL=C sort | od -c");
     }
 
     @Test
-    void keepsWhatATreeIs() throws Exception {
+    void preservesContentsAndMetadata() throws Exception {
         shell(
                 source,
                 """
@@ -67,7 +67,7 @@ class DirectoryCopierTest {
         }
         Files.setLastModifiedTime(
                 source.resolve("a"), FileTime.from(Instant.parse("2020-02-02T02:02:02Z")));
-        // links have times of their own, which nobody reads
+        // symlinks have their own timestamps, which do not matter
         shell(source, "touch -h -d 2021-01-01 link a/dangling");
         copy();
         shell(target, "touch -h -d 2021-01-01 link a/dangling");
@@ -76,7 +76,7 @@ class DirectoryCopierTest {
     }
 
     @Test
-    void writesNoHoles() throws Exception {
+    void keepsSparseFilesSparse() throws Exception {
         shell(
                 source,
                 "truncate -s 3G disk; printf x | dd of=disk bs=1 seek=1500000000 conv=notrunc");
@@ -87,9 +87,9 @@ class DirectoryCopierTest {
         assertThat(Long.parseLong(shell(target, "stat -c %b disk"))).isLessThan(10_000);
     }
 
-    /** None of them may be waited for. */
+    /** The copy must not block on any of them. */
     @Test
-    void leavesOutPipesAndWhatTheyWouldHoldUp() throws Exception {
+    void skipsPipesWithoutBlocking() throws Exception {
         shell(source, "mkfifo pipe; echo x > file");
         copy();
         assertThat(target.resolve("pipe")).doesNotExist();
@@ -97,16 +97,16 @@ class DirectoryCopierTest {
     }
 
     @Test
-    void refusesTreesWithoutEndAndWhatIsNotThere() throws Exception {
+    void rejectsTooDeepTreesAndMissingSources() throws Exception {
         shell(source, "i=0; while [ $i -lt 600 ]; do mkdir d; cd -P d; i=$((i+1)); done");
         assertThatThrownBy(this::copy).hasMessageContaining("deeper");
         source = directory.resolve("none");
         assertThatThrownBy(this::copy).hasMessageContaining("none");
     }
 
-    /** Programs write a file anew beside the old one, then give it the old name. */
+    /** Programs write a new file next to the old one, then rename it over the old one. */
     @Test
-    void hasAFileThatIsReplacedAllTheTime() throws Exception {
+    void copiesAFileThatIsConstantlyReplaced() throws Exception {
         Files.writeString(source.resolve("state"), "0");
         var stop = new AtomicBoolean();
         var writer =
@@ -137,9 +137,9 @@ class DirectoryCopierTest {
         }
     }
 
-    /** A container that swaps a directory for a link would else read the host's files. */
+    /** Otherwise a container that swaps a directory for a symlink could read the host's files. */
     @Test
-    void isNeverLedOutOfTheVolume() throws Exception {
+    void neverFollowsASymlinkOutOfTheVolume() throws Exception {
         var outside = Files.createDirectory(directory.resolve("outside"));
         Files.writeString(outside.resolve("secret"), "of the host");
         var inside = Files.createDirectory(source.resolve("swapped"));

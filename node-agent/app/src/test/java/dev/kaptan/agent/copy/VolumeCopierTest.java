@@ -1,12 +1,12 @@
 package dev.kaptan.agent.copy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.agent.copy.VolumeCopier.BusyException;
 import dev.kaptan.agent.copy.VolumeCopier.DirectoryRef;
 import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.volume.VolumeDirectoryStore;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Copies go on when the test lets them. */
+/** Tests background copies, whose progress the test controls. */
 @EnabledOnOs(OS.LINUX)
 class VolumeCopierTest {
     private static final Duration SOON = Duration.ofMinutes(1);
@@ -40,15 +40,15 @@ class VolumeCopierTest {
     private VolumeCopier copies;
 
     @BeforeEach
-    void make() throws IOException {
+    void setUp() throws IOException {
         volumes = new VolumeDirectoryStore(data);
         snapshots = VolumeDirectoryStore.ofSnapshots(data);
         copies = copies(SOON);
-        Files.writeString(volumes.make("pvc-1").resolve("f"), "rows");
+        Files.writeString(volumes.create("pvc-1").resolve("f"), "rows");
     }
 
-    private VolumeCopier copies(Duration patience) {
-        return new VolumeCopier(threads, () -> shortOfDisk.getAsBoolean(), patience);
+    private VolumeCopier copies(Duration timeout) {
+        return new VolumeCopier(threads, () -> shortOfDisk.getAsBoolean(), timeout);
     }
 
     @AfterEach
@@ -69,14 +69,14 @@ class VolumeCopierTest {
                 SOON,
                 () -> {
                     try {
-                        return copies.isDone(from, to);
+                        return copies.ensureCopied(from, to);
                     } catch (IOException e) {
                         throw new IllegalStateException(e);
                     }
                 });
     }
 
-    /** Holds up copies until the latch opens. */
+    /** Blocks copies until the latch opens. */
     private CountDownLatch hold() {
         var latch = new CountDownLatch(1);
         shortOfDisk =
@@ -106,34 +106,36 @@ class VolumeCopierTest {
     }
 
     @Test
-    void showsNothingThatIsNotWhole() throws Exception {
+    void neverExposesAnIncompleteCopy() throws Exception {
         var latch = hold();
-        assertThat(copies.isDone(volume("pvc-1"), snapshot("s"))).isFalse();
-        assertThat(copies.isDone(volume("pvc-1"), snapshot("s"))).isFalse();
+        assertThat(copies.ensureCopied(volume("pvc-1"), snapshot("s"))).isFalse();
+        assertThat(copies.ensureCopied(volume("pvc-1"), snapshot("s"))).isFalse();
         assertThat(snapshots.path("s")).doesNotExist();
         latch.countDown();
         copy(volume("pvc-1"), snapshot("s"));
 
-        // What an agent left that was killed.
-        Files.createDirectories(snapshots.begin("t").resolve("half"));
+        // Leftovers of an agent that was killed.
+        Files.createDirectories(snapshots.beginStaging("t").resolve("half"));
         copies = copies(SOON);
         copy(volume("pvc-1"), snapshot("t"));
         assertThat(snapshots.path("t")).isDirectoryNotContaining("glob:**half");
-        Files.createDirectories(snapshots.begin("u").resolve("half"));
+        Files.createDirectories(snapshots.beginStaging("u").resolve("half"));
         copies.remove(snapshot("u"));
         assertThat(data.resolve("snapshots/.unfinished")).isEmptyDirectory();
     }
 
     @Test
-    void saysOnceWhyItFailedAndTriesAgain() throws Exception {
+    void reportsAFailureOnceAndRetries() throws Exception {
         shortOfDisk = () -> true;
-        assertThat(copies.isDone(volume("pvc-1"), snapshot("s"))).isFalse();
+        assertThat(copies.ensureCopied(volume("pvc-1"), snapshot("s"))).isFalse();
         var failure =
                 Eventually.get(
                         SOON,
                         () -> {
                             try {
-                                return copies.isDone(volume("pvc-1"), snapshot("s")) ? "" : null;
+                                return copies.ensureCopied(volume("pvc-1"), snapshot("s"))
+                                        ? ""
+                                        : null;
                             } catch (IOException e) {
                                 return e.getMessage();
                             }
@@ -142,14 +144,14 @@ class VolumeCopierTest {
         assertThat(data.resolve("snapshots/.unfinished")).isEmptyDirectory();
         shortOfDisk = () -> false;
         copy(volume("pvc-1"), snapshot("s"));
-        assertThatThrownBy(() -> copies.isDone(volume("none"), snapshot("x")))
+        assertThatThrownBy(() -> copies.ensureCopied(volume("none"), snapshot("x")))
                 .hasMessageContaining("no such directory");
     }
 
     @Test
     void removesNoVolumeWhileItIsCopied() throws Exception {
         var latch = hold();
-        assertThat(copies.isDone(volume("pvc-1"), snapshot("s"))).isFalse();
+        assertThat(copies.ensureCopied(volume("pvc-1"), snapshot("s"))).isFalse();
         assertThatThrownBy(() -> copies.remove(volume("pvc-1")))
                 .isInstanceOf(BusyException.class)
                 .hasMessage("pvc-1 is being copied to s");
@@ -161,12 +163,13 @@ class VolumeCopierTest {
     }
 
     @Test
-    void stopsACopyThatNobodyWantsAnyMore() throws Exception {
+    void cancelsACopyWhoseTargetIsRemoved() throws Exception {
         var latch = hold();
         copies = copies(Duration.ofMillis(10));
-        assertThat(copies.isDone(volume("pvc-1"), snapshot("s"))).isFalse();
+        assertThat(copies.ensureCopied(volume("pvc-1"), snapshot("s"))).isFalse();
         assertThat(underWay.await(1, TimeUnit.MINUTES)).isTrue();
-        assertThatThrownBy(() -> copies.remove(snapshot("s"))).hasMessageContaining("being made");
+        assertThatThrownBy(() -> copies.remove(snapshot("s")))
+                .hasMessageContaining("being created");
         latch.countDown();
         Eventually.isTrue(
                 SOON,
@@ -174,7 +177,7 @@ class VolumeCopierTest {
                     try {
                         copies.remove(snapshot("s"));
                         return true;
-                    } catch (IOException stillMade) {
+                    } catch (IOException stillCreated) {
                         return false;
                     }
                 });

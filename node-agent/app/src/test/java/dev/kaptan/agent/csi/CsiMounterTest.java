@@ -1,5 +1,8 @@
 package dev.kaptan.agent.csi;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.agent.stats.VolumeStats;
 import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestPods;
@@ -12,9 +15,6 @@ import dev.kaptan.csi.api.Csi.NodeUnpublishVolumeRequest;
 import dev.kaptan.csi.api.Csi.NodeUnstageVolumeRequest;
 import dev.kaptan.csi.driver.FakeCsiNodeService;
 import dev.kaptan.service.Sha256;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
@@ -43,7 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** What a driver is asked for the volumes of Pods, and what is left of it. */
+/** Tests the driver calls for Pod volumes and the files that remain afterwards. */
 class CsiMounterTest {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final String NAME = "directory.example";
@@ -65,8 +65,8 @@ class CsiMounterTest {
 
     private void register(String name, FakeCsiNodeService served) throws Exception {
         var started = world.start(name, served);
-        world.watch().look();
-        assertThat(started.registered().getPluginRegistered()).isTrue();
+        world.watch().poll();
+        assertThat(started.awaitRegistrationStatus().getPluginRegistered()).isTrue();
     }
 
     private void rules(UnaryOperator<CSIDriverSpecBuilder> rules) {
@@ -115,10 +115,10 @@ class CsiMounterTest {
     }
 
     private <T extends com.google.protobuf.Message> int count(Class<T> request) {
-        return driver.asked(request).size();
+        return driver.requests(request).size();
     }
 
-    private List<Path> left() throws IOException {
+    private List<Path> leftovers() throws IOException {
         var found = new ArrayList<Path>();
         for (var part : List.of("pods", "plugins/kubernetes.io/csi/" + NAME)) {
             var place = world.root.resolve(part);
@@ -132,13 +132,13 @@ class CsiMounterTest {
     }
 
     @Test
-    void stagesOnceForAllPodsAndUndoesEverythingInTheEnd() throws Exception {
+    void stagesOnceForAllPodsAndCleansUpAfterTheLast() throws Exception {
         volumes.publish(claimed(TestPods.UID, "h"), null);
         volumes.publish(claimed(OTHER, "h"), null);
         volumes.publish(claimed(TestPods.UID, "h"), null);
         assertThat(count(NodeStageVolumeRequest.class)).isEqualTo(1);
         assertThat(count(NodePublishVolumeRequest.class)).isEqualTo(2);
-        var published = driver.asked(NodePublishVolumeRequest.class).getFirst();
+        var published = driver.requests(NodePublishVolumeRequest.class).getFirst();
         assertThat(published.getTargetPath())
                 .isEqualTo(
                         "/var/lib/kubelet/pods/%s/volumes/kubernetes.io~csi/pv-h/mount"
@@ -156,35 +156,37 @@ class CsiMounterTest {
         volumes.release(OTHER);
         assertThat(count(NodeUnpublishVolumeRequest.class)).isEqualTo(2);
         assertThat(count(NodeUnstageVolumeRequest.class)).isEqualTo(1);
-        assertThat(left()).isEmpty();
+        assertThat(leftovers()).isEmpty();
         assertThat(driver.directory("h").resolve("f")).hasContent("data");
     }
 
     @Test
-    void asksForADeviceWhereTheVolumeIsOne() throws Exception {
+    void requestsBlockAccessForABlockVolume() throws Exception {
         var block = volume("h");
         block.getSpec().setVolumeMode("Block");
         volumes.publish(CsiVolume.of(pod(TestPods.UID), block, false), null);
-        var staged = driver.asked(NodeStageVolumeRequest.class).getFirst().getVolumeCapability();
+        var staged = driver.requests(NodeStageVolumeRequest.class).getFirst().getVolumeCapability();
         assertThat(staged.hasBlock()).isTrue();
         assertThat(staged.hasMount()).isFalse();
-        assertThat(driver.asked(NodePublishVolumeRequest.class).getFirst().getVolumeCapability())
+        assertThat(driver.requests(NodePublishVolumeRequest.class).getFirst().getVolumeCapability())
                 .isEqualTo(staged);
         volumes.release(TestPods.UID);
-        assertThat(left()).isEmpty();
+        assertThat(leftovers()).isEmpty();
     }
 
     @Test
-    void asksDriversHowFullTheirVolumesAre() throws Exception {
+    void readsVolumeStatsFromTheDriver() throws Exception {
         var volume = claimed(TestPods.UID, "h");
         assertThat(volumes.stats(volumes.path(TestPods.UID, "pv-h"))).as("not published").isNull();
         volumes.publish(volume, null);
         Files.write(driver.directory("h").resolve("f"), new byte[300]);
         assertThat(volumes.stats(volumes.path(TestPods.UID, "pv-h")))
                 .isEqualTo(new VolumeStats(700L, 1000L, 300L, null, null, null));
-        var asked = driver.asked(NodeGetVolumeStatsRequest.class).getFirst();
-        assertThat(asked.getVolumePath()).startsWith("/var/lib/kubelet/pods/").endsWith("/mount");
-        assertThat(asked.getStagingTargetPath()).endsWith("/globalmount");
+        var requested = driver.requests(NodeGetVolumeStatsRequest.class).getFirst();
+        assertThat(requested.getVolumePath())
+                .startsWith("/var/lib/kubelet/pods/")
+                .endsWith("/mount");
+        assertThat(requested.getStagingTargetPath()).endsWith("/globalmount");
 
         driver.hangOn(NodeGetVolumeStatsRequest.class);
         var hanging =
@@ -194,18 +196,18 @@ class CsiMounterTest {
                                         () -> volumes.stats(volumes.path(TestPods.UID, "pv-h"))));
         Eventually.isTrue(SOON, () -> count(NodeGetVolumeStatsRequest.class) == 2);
         volumes.release(TestPods.UID);
-        assertThat(left()).as("the question keeps nothing from being given back").isEmpty();
+        assertThat(leftovers()).as("the question keeps nothing from being given back").isEmpty();
         hanging.interrupt();
 
         var silent = world.directories("id-1").withoutStats();
         register(NAME, silent);
         volumes.publish(volume, null);
         assertThat(volumes.stats(volumes.path(TestPods.UID, "pv-h"))).isNull();
-        assertThat(silent.asked(NodeGetVolumeStatsRequest.class)).isEmpty();
+        assertThat(silent.requests(NodeGetVolumeStatsRequest.class)).isEmpty();
     }
 
     @Test
-    void aNewAgentRepeatsNothingAndForgetsNothing() throws Exception {
+    void restartedAgentNeitherRepeatsNorLosesOperations() throws Exception {
         volumes.publish(claimed(TestPods.UID, "h"), null);
         var next = world.volumes();
         next.publish(claimed(TestPods.UID, "h"), null);
@@ -213,50 +215,51 @@ class CsiMounterTest {
         assertThat(count(NodePublishVolumeRequest.class)).isEqualTo(1);
         next.release(TestPods.UID);
         assertThat(driver.staged()).isEmpty();
-        assertThat(left()).isEmpty();
+        assertThat(leftovers()).isEmpty();
     }
 
-    /** Of a forgotten setting, too: whatever lies elsewhere would never be unmounted. */
+    /** Also when the setting is dropped: volumes in the old directory would never be unmounted. */
     @Test
-    void aNodeKeepsItsDirectoryWhileVolumesLieThere() throws Exception {
+    void keepsTheKubeletDirectoryWhileItContainsVolumes() throws Exception {
         var data = directory.resolve("agent");
         var other = directory.resolve("other");
-        assertThat(KubeletDirectorySelector.make(data, other).holds(other)).isTrue();
-        assertThat(KubeletDirectorySelector.make(data, world.root).holds(world.root)).isTrue();
+        assertThat(KubeletDirectorySelector.select(data, other).contains(other)).isTrue();
+        assertThat(KubeletDirectorySelector.select(data, world.root).contains(world.root)).isTrue();
         volumes.publish(claimed(TestPods.UID, "h"), null);
         for (var setting : Arrays.asList(null, other, null)) {
-            var kept = KubeletDirectorySelector.make(data, setting);
-            assertThat(kept.holds(world.root)).isTrue();
+            var kept = KubeletDirectorySelector.select(data, setting);
+            assertThat(kept.contains(world.root)).isTrue();
             assertThat(kept.published()).hasSize(1);
         }
         volumes.release(TestPods.UID);
-        assertThat(KubeletDirectorySelector.make(data, null).holds(data.resolve("kubelet"))).isTrue();
+        assertThat(KubeletDirectorySelector.select(data, null).contains(data.resolve("kubelet")))
+                .isTrue();
     }
 
     @Test
-    void anAgentThatNotedNoDirectoryYetFindsItsVolumes() throws Exception {
+    void findsVolumesWithoutARecordedDirectory() throws Exception {
         volumes.publish(claimed(TestPods.UID, "h"), null);
         var other = directory.resolve("other");
-        assertThat(KubeletDirectorySelector.make(directory, other).holds(world.root)).isTrue();
+        assertThat(KubeletDirectorySelector.select(directory, other).contains(world.root)).isTrue();
         var data = directory.resolve("agent");
-        assertThat(KubeletDirectorySelector.make(data, world.root).holds(world.root)).isTrue();
-        assertThat(KubeletDirectorySelector.make(data, null).holds(world.root)).isTrue();
+        assertThat(KubeletDirectorySelector.select(data, world.root).contains(world.root)).isTrue();
+        assertThat(KubeletDirectorySelector.select(data, null).contains(world.root)).isTrue();
     }
 
     @Test
-    void undoesWhatADriverMayHaveDoneBeforeItFailed() throws Exception {
-        driver.refuse(NodePublishVolumeRequest.class, Status.INTERNAL.withDescription("no luck"));
+    void cleansUpAfterAFailedDriverCall() throws Exception {
+        driver.failOn(NodePublishVolumeRequest.class, Status.INTERNAL.withDescription("no luck"));
         assertThatThrownBy(() -> volumes.publish(claimed(TestPods.UID, "h"), null))
                 .hasMessage("rpc error: code = Internal desc = no luck");
         assertThat(driver.staged()).containsExactly("h");
         world.volumes().release(TestPods.UID);
         assertThat(count(NodeUnpublishVolumeRequest.class)).isEqualTo(1);
         assertThat(driver.staged()).isEmpty();
-        assertThat(left()).isEmpty();
+        assertThat(leftovers()).isEmpty();
     }
 
     @Test
-    void publishesAgainAfterTheMachineStartedAnew() throws Exception {
+    void publishesAgainAfterAReboot() throws Exception {
         volumes.publish(claimed(TestPods.UID, "h"), null);
         world.boot = "boot-2";
         world.volumes().publish(claimed(TestPods.UID, "h"), null);
@@ -265,7 +268,7 @@ class CsiMounterTest {
     }
 
     @Test
-    void waitsWithTheRemovalForADriverThatIsAwayUnlessNothingCanBeLeft() throws Exception {
+    void delaysRemovalForAMissingDriverUnlessNothingCanRemain() throws Exception {
         volumes.publish(claimed(TestPods.UID, "h"), null);
         var away = world.drivers.find(NAME);
         world.drivers.remove(away);
@@ -273,14 +276,14 @@ class CsiMounterTest {
                 .hasMessage(
                         "driver name directory.example not found in the list of registered CSI"
                                 + " drivers");
-        assertThat(left()).isNotEmpty();
+        assertThat(leftovers()).isNotEmpty();
         world.boot = "boot-2";
         world.volumes().release(TestPods.UID);
-        assertThat(left()).isEmpty();
+        assertThat(leftovers()).isEmpty();
     }
 
     @Test
-    void aDriverThatHangsHoldsUpItsOwnVolumesOnly() throws Exception {
+    void hangingDriverBlocksOnlyItsOwnVolumes() throws Exception {
         var other = world.directories("id-1");
         world.api.drivers.put("other.example", world.api.drivers.get(NAME));
         register("other.example", other);
@@ -291,21 +294,21 @@ class CsiMounterTest {
                             try {
                                 volumes.publish(claimed(TestPods.UID, "h"), null);
                             } catch (IOException interrupted) {
-                                // as the agent stops
+                                // simulates agent shutdown
                             }
                         });
         Eventually.isTrue(SOON, () -> count(NodeStageVolumeRequest.class) > 0);
         var free = volume("h");
         free.getSpec().getCsi().setDriver("other.example");
         volumes.publish(CsiVolume.of(pod(OTHER), free, false), null);
-        assertThat(other.asked(NodePublishVolumeRequest.class)).hasSize(1);
+        assertThat(other.requests(NodePublishVolumeRequest.class)).hasSize(1);
         assertThat(stuck.isAlive()).isTrue();
         stuck.interrupt();
         stuck.join();
     }
 
     @Test
-    void waitsUntilAVolumeIsAttachedAndTellsWhatIsInUse() throws Exception {
+    void waitsForAttachmentAndReportsVolumesInUse() throws Exception {
         rules(spec -> spec.withAttachRequired(true));
         var waiting =
                 Thread.ofVirtual()
@@ -322,14 +325,14 @@ class CsiMounterTest {
         assertThat(count(NodeStageVolumeRequest.class)).isZero();
         world.api.attach(NAME, "h");
         waiting.join();
-        assertThat(driver.asked(NodeStageVolumeRequest.class).getFirst().getPublishContextMap())
+        assertThat(driver.requests(NodeStageVolumeRequest.class).getFirst().getPublishContextMap())
                 .containsEntry("device", "/dev/x");
         volumes.release(TestPods.UID);
         assertThat(world.api.node().getStatus().getVolumesInUse()).isEmpty();
     }
 
     @Test
-    void tellsDriversOfInlineVolumesWhoseTheyAre() throws Exception {
+    void passesPodInfoForInlineVolumes() throws Exception {
         rules(spec ->
                 spec.withPodInfoOnMount(true)
                         .withVolumeLifecycleModes("Ephemeral")
@@ -347,13 +350,14 @@ class CsiMounterTest {
                         .build();
         var volume = CsiVolume.inline(pod(TestPods.UID), inline);
         volumes.publish(volume, null);
-        volumes.follow(volume);
+        volumes.republish(volume);
         assertThat(count(NodeStageVolumeRequest.class)).isZero();
-        assertThat(driver.asked(NodePublishVolumeRequest.class)).hasSize(2);
-        var asked = driver.asked(NodePublishVolumeRequest.class).getFirst();
-        assertThat(asked.getVolumeId()).isEqualTo(CsiVolumeNames.inlineHandle(TestPods.UID, "v"));
-        assertThat(asked.getSecretsMap()).isEqualTo(Map.of("user", "me"));
-        assertThat(asked.getVolumeContextMap())
+        assertThat(driver.requests(NodePublishVolumeRequest.class)).hasSize(2);
+        var requested = driver.requests(NodePublishVolumeRequest.class).getFirst();
+        assertThat(requested.getVolumeId())
+                .isEqualTo(CsiVolumeNames.inlineHandle(TestPods.UID, "v"));
+        assertThat(requested.getSecretsMap()).isEqualTo(Map.of("user", "me"));
+        assertThat(requested.getVolumeContextMap())
                 .containsEntry("size", "1")
                 .containsEntry("csi.storage.k8s.io/ephemeral", "true")
                 .containsEntry("csi.storage.k8s.io/pod.uid", TestPods.UID)
@@ -366,11 +370,11 @@ class CsiMounterTest {
                         "volume mode \"Persistent\" not supported by driver directory.example (only"
                                 + " supports [Ephemeral])");
         volumes.release(TestPods.UID);
-        assertThat(left()).isEmpty();
+        assertThat(leftovers()).isEmpty();
     }
 
     @Test
-    void growsTheFileSystemOfAClaimThatWaitsForIt() throws Exception {
+    void expandsTheFileSystemOfAClaimWithAPendingResize() throws Exception {
         var claim =
                 new PersistentVolumeClaimBuilder()
                         .withNewMetadata()
@@ -386,22 +390,22 @@ class CsiMounterTest {
                         .build();
         var volume = claimed(TestPods.UID, "h");
         volumes.publish(volume, null);
-        volumes.grow(volume, volume("h"), claim);
-        var asked = driver.asked(NodeExpandVolumeRequest.class).getFirst();
-        assertThat(asked.getCapacityRange().getRequiredBytes()).isEqualTo(2L << 30);
+        volumes.expand(volume, volume("h"), claim);
+        var requested = driver.requests(NodeExpandVolumeRequest.class).getFirst();
+        assertThat(requested.getCapacityRange().getRequiredBytes()).isEqualTo(2L << 30);
         assertThat(world.api.claim.getStatus().getCapacity())
                 .containsEntry("storage", new Quantity("2Gi"));
         assertThat(world.api.claim.getStatus().getConditions()).isEmpty();
-        assertThat(world.api.told)
+        assertThat(world.api.events)
                 .containsExactly(
                         "FileSystemResizeSuccessful: MountVolume.NodeExpandVolume succeeded for"
                                 + " volume \"pv-h\" n1");
-        volumes.grow(volume, volume("h"), world.api.claim);
+        volumes.expand(volume, volume("h"), world.api.claim);
         assertThat(count(NodeExpandVolumeRequest.class)).isEqualTo(1);
     }
 
     @Test
-    void givesFilesToThePodsGroupWhereTheDriverWantsThat() throws Exception {
+    void appliesFsGroupAccordingToTheDriversPolicy() throws Exception {
         var taken = new ArrayList<Path>();
         var group =
                 new VolumeOwnership() {
@@ -411,7 +415,7 @@ class CsiMounterTest {
                     }
 
                     @Override
-                    public void take(Path volume) {
+                    public void apply(Path volume) {
                         taken.add(volume);
                     }
                 };

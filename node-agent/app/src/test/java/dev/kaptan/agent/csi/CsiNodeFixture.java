@@ -24,14 +24,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
-/** The agent's side of a node with CSI drivers, without Pods and without an API server. */
+/** The agent's CSI components for one node, without Pods or an API server. */
 public final class CsiNodeFixture implements AutoCloseable {
     final FakeStorageApi api = new FakeStorageApi();
     final CsiDriversStore drivers = new CsiDriversStore();
     final KubeletDirectory kubelet;
     final PluginSocketClient sockets = new PluginSocketClient();
     final Map<String, Secret> secrets = new ConcurrentHashMap<>();
-    final Semaphore news = new Semaphore(0);
+    final Semaphore notifications = new Semaphore(0);
     final Path root;
     String boot = "boot-1";
 
@@ -39,21 +39,21 @@ public final class CsiNodeFixture implements AutoCloseable {
     private final Deque<FakeCsiDriver> running = new ArrayDeque<>();
 
     /**
-     * @param root what Pods see as {@code /var/lib/kubelet}
+     * @param root the directory that Pods see as {@code /var/lib/kubelet}
      */
     public CsiNodeFixture(Path root) {
         this.root = root;
         this.kubelet = new KubeletDirectory(root);
         try {
-            kubelet.make();
+            kubelet.create();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** As a freshly started agent has them. */
+    /** Creates a mounter in the state of a newly started agent. */
     public CsiMounter volumes() {
-        var references =
+        var configSource =
                 new ConfigSource() {
                     @Override
                     public ConfigMap configMap(String namespace, String name) {
@@ -70,9 +70,10 @@ public final class CsiNodeFixture implements AutoCloseable {
                 drivers,
                 attachments(),
                 api,
-                references,
+                configSource,
                 (pod, audience, seconds) ->
-                        new TokenSource.ServiceAccountToken("token of " + audience, Instant.EPOCH, Instant.EPOCH),
+                        new TokenSource.ServiceAccountToken(
+                                "token of " + audience, Instant.EPOCH, Instant.EPOCH),
                 new CsiMounter.NodeIdentity(FakeStorageApi.NODE, boot),
                 uid -> true);
     }
@@ -81,9 +82,9 @@ public final class CsiNodeFixture implements AutoCloseable {
         return new VolumeAttachmentTracker(kubelet, api, InstantSource.system());
     }
 
-    /** What the agent does every few seconds. */
+    /** The plugin sync that the agent runs every few seconds. */
     interface PluginPoller {
-        void look();
+        void poll();
     }
 
     PluginPoller watch() {
@@ -92,14 +93,14 @@ public final class CsiNodeFixture implements AutoCloseable {
         var plugins =
                 new PluginWatcher(
                         kubelet.registry(),
-                        kubelet::onHost,
+                        kubelet::toHostPath,
                         sockets,
                         List.of(registration),
                         threads,
-                        news::release);
+                        notifications::release);
         return () -> {
-            if (registration.look()) {
-                plugins.look();
+            if (registration.syncNodeInfo()) {
+                plugins.scan();
             }
         };
     }
@@ -108,7 +109,7 @@ public final class CsiNodeFixture implements AutoCloseable {
         return new FakeCsiNodeService(node, root, root.resolveSibling("data"), false);
     }
 
-    /** A driver with its registrar, which nobody has looked at yet. */
+    /** Starts a driver and its registrar; the agent has not discovered it yet. */
     FakeCsiDriver start(String name, FakeCsiNodeService volumes) {
         var driver = new FakeCsiDriver(name, root, volumes).start();
         running.push(driver);

@@ -1,10 +1,10 @@
 package dev.kaptan.agent.csi;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.csi.api.Csi.NodeGetInfoRequest;
 import dev.kaptan.csi.driver.FakeCsiNodeService;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 
@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Registration over real sockets, as node-driver-registrar sees it. */
+/** Tests registration over real sockets, from the perspective of node-driver-registrar. */
 class CsiRegistrationHandlerTest {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final String NAME = "directory.example";
@@ -28,7 +28,7 @@ class CsiRegistrationHandlerTest {
     private CsiNodeFixture.PluginPoller watch;
 
     @BeforeEach
-    void make() {
+    void setUp() {
         world = new CsiNodeFixture(directory.resolve("kubelet"));
         watch = world.watch();
     }
@@ -39,17 +39,19 @@ class CsiRegistrationHandlerTest {
     }
 
     private boolean isListed(String name) {
-        watch.look();
+        watch.poll();
         return world.api.csiNode().getSpec().getDrivers().stream()
                 .anyMatch(driver -> driver.getName().equals(name));
     }
 
     @Test
-    void tellsTheClusterOfADriverAndForgetsOneThatLeaves() throws Exception {
+    void publishesADriverAndRemovesItOnDeregistration() throws Exception {
         var driver = world.start(NAME, world.directories("id-1").limitedTo(7));
-        watch.look();
-        assertThat(driver.registered().getPluginRegistered()).isTrue();
-        assertThat(world.news.tryAcquire(1, TimeUnit.MINUTES)).as("Pods may wait for it").isTrue();
+        watch.poll();
+        assertThat(driver.awaitRegistrationStatus().getPluginRegistered()).isTrue();
+        assertThat(world.notifications.tryAcquire(1, TimeUnit.MINUTES))
+                .as("Pods may wait for it")
+                .isTrue();
         var listed = world.api.csiNode().getSpec().getDrivers().getFirst();
         assertThat(listed.getNodeID()).isEqualTo("id-1");
         assertThat(listed.getTopologyKeys()).containsExactly(FakeCsiNodeService.TOPOLOGY);
@@ -60,7 +62,7 @@ class CsiRegistrationHandlerTest {
                 .containsEntry("csi.volume.kubernetes.io/nodeid", "{\"" + NAME + "\":\"id-1\"}")
                 .containsEntry("volumes.kubernetes.io/controller-managed-attach-detach", "true");
 
-        driver.leave();
+        driver.uninstall();
         Eventually.isTrue(SOON, () -> !isListed(NAME));
         assertThat(world.drivers.find(NAME)).isNull();
         Eventually.isTrue(
@@ -73,12 +75,12 @@ class CsiRegistrationHandlerTest {
                                 .containsKey("csi.volume.kubernetes.io/nodeid"));
     }
 
-    /** The field of a CSINode has 32 bits, the driver's answer 64. */
+    /** The CSINode field has 32 bits; the driver's response has 64. */
     @Test
-    void takesADriverThatAllowsMoreVolumesThanCanBeTold() throws Exception {
+    void acceptsAVolumeLimitThatExceedsTheCsiNodeField() throws Exception {
         var driver = world.start(NAME, world.directories("id-1").limitedTo(Long.MAX_VALUE));
-        watch.look();
-        assertThat(driver.registered().getPluginRegistered()).isTrue();
+        watch.poll();
+        assertThat(driver.awaitRegistrationStatus().getPluginRegistered()).isTrue();
         var listed = world.api.csiNode().getSpec().getDrivers().getFirst();
         assertThat(listed.getAllocatable().getCount()).isEqualTo(Integer.MAX_VALUE);
     }
@@ -86,41 +88,41 @@ class CsiRegistrationHandlerTest {
     @Test
     void registersADriverAgainThatDiedAndCameBack() throws Exception {
         var driver = world.start(NAME, world.directories("id-1"));
-        watch.look();
-        assertThat(driver.registered().getPluginRegistered()).isTrue();
+        watch.poll();
+        assertThat(driver.awaitRegistrationStatus().getPluginRegistered()).isTrue();
         driver.stop();
         driver.start();
-        watch.look();
-        assertThat(driver.registered().getPluginRegistered()).isTrue();
+        watch.poll();
+        assertThat(driver.awaitRegistrationStatus().getPluginRegistered()).isTrue();
         assertThat(isListed(NAME)).isTrue();
         assertThat(world.drivers.find(NAME)).isNotNull();
     }
 
     @Test
-    void aDriverThatHangsHoldsUpNoOther() throws Exception {
+    void hangingDriverDoesNotBlockOthers() throws Exception {
         var silent = world.directories("id-1");
         silent.hangOn(NodeGetInfoRequest.class);
         var hung = world.start("hung.example", silent);
-        watch.look();
-        Eventually.isTrue(SOON, () -> !silent.asked(NodeGetInfoRequest.class).isEmpty());
+        watch.poll();
+        Eventually.isTrue(SOON, () -> !silent.requests(NodeGetInfoRequest.class).isEmpty());
         var driver = world.start(NAME, world.directories("id-1"));
-        watch.look();
-        assertThat(driver.registered().getPluginRegistered()).isTrue();
+        watch.poll();
+        assertThat(driver.awaitRegistrationStatus().getPluginRegistered()).isTrue();
         assertThat(isListed("hung.example")).isFalse();
-        hung.leave();
+        hung.uninstall();
     }
 
     @Test
-    void tellsADriverWhyItIsNotTaken() throws Exception {
-        world.api.changeNode(node ->
+    void notifiesADriverWhyItWasRejected() throws Exception {
+        world.api.updateNode(node ->
                 new NodeBuilder(node)
                         .editMetadata()
                         .withLabels(Map.of(FakeCsiNodeService.TOPOLOGY, "elsewhere"))
                         .endMetadata()
                         .build());
         var driver = world.start(NAME, world.directories("here"));
-        watch.look();
-        var status = driver.registered();
+        watch.poll();
+        var status = driver.awaitRegistrationStatus();
         assertThat(status.getPluginRegistered()).isFalse();
         assertThat(status.getError()).contains("topology value collision").contains("elsewhere");
         assertThat(world.drivers.find(NAME)).isNull();
@@ -136,8 +138,8 @@ class CsiRegistrationHandlerTest {
                         new dev.kaptan.csi.driver.FakeCsiDriver(
                                 NAME, link.resolve("kubelet"), far.directories("id-1"))) {
             driver.start();
-            far.watch().look();
-            assertThat(driver.registered().getPluginRegistered()).isTrue();
+            far.watch().poll();
+            assertThat(driver.awaitRegistrationStatus().getPluginRegistered()).isTrue();
         }
     }
 }

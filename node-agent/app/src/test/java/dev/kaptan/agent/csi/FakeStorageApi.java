@@ -17,13 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
-/** The storage part of an API server, with the controllers' part done by the test. */
+/** An in-memory {@link StorageApi}; the test acts as the controllers. */
 final class FakeStorageApi implements StorageApi {
     static final String NODE = "n1";
 
     final Map<String, CSIDriver> drivers = new ConcurrentHashMap<>();
     final Map<String, VolumeAttachment> attachments = new ConcurrentHashMap<>();
-    final List<String> told = new CopyOnWriteArrayList<>();
+    final List<String> events = new CopyOnWriteArrayList<>();
     volatile PersistentVolumeClaim claim;
 
     private Node node =
@@ -52,7 +52,7 @@ final class FakeStorageApi implements StorageApi {
         return csiNode;
     }
 
-    /** What controllers and external-attacher do together. */
+    /** Attaches a volume as the controllers and external-attacher would. */
     void attach(String driver, String handle) {
         var name = CsiVolumeNames.attachment(driver, handle, NODE);
         attachments.put(
@@ -67,7 +67,7 @@ final class FakeStorageApi implements StorageApi {
                         .endStatus()
                         .build());
         var done =
-                changeNodeStatus(old ->
+                updateNodeStatus(old ->
                         new NodeBuilder(old)
                                 .editStatus()
                                 .addNewVolumesAttached("", CsiVolumeNames.inStatus(driver, handle))
@@ -86,29 +86,30 @@ final class FakeStorageApi implements StorageApi {
     }
 
     @Override
-    public synchronized void changeNode(UnaryOperator<Node> change) {
+    public synchronized void updateNode(UnaryOperator<Node> change) {
         node = change.apply(node);
     }
 
     @Override
-    public synchronized Node changeNodeStatus(UnaryOperator<Node> change) {
+    public synchronized Node updateNodeStatus(UnaryOperator<Node> change) {
         node = change.apply(node);
         return node;
     }
 
     @Override
-    public synchronized void changeCsiNode(UnaryOperator<CSINode> change) {
+    public synchronized void updateCsiNode(UnaryOperator<CSINode> change) {
         csiNode = change.apply(csiNode);
     }
 
     @Override
-    public void changeClaimStatus(
+    public void updateClaimStatus(
             PersistentVolumeClaim changed, UnaryOperator<PersistentVolumeClaim> change) {
         claim = change.apply(changed);
     }
 
     @Override
-    public void tell(PersistentVolumeClaim about, boolean warning, String reason, String message) {
-        told.add(reason + ": " + message);
+    public void recordEvent(
+            PersistentVolumeClaim about, boolean warning, String reason, String message) {
+        events.add(reason + ": " + message);
     }
 }

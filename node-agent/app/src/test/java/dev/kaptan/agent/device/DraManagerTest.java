@@ -1,5 +1,12 @@
 package dev.kaptan.agent.device;
 
+import static dev.kaptan.agent.device.TestResourceClaims.DRIVER;
+import static dev.kaptan.agent.device.TestResourceClaims.claim;
+import static dev.kaptan.agent.device.TestResourceClaims.using;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.agent.cdi.CdiDeviceInjector;
 import dev.kaptan.agent.cdi.CdiSpecs;
 import dev.kaptan.agent.plugin.PluginSocketClient;
@@ -14,13 +21,6 @@ import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.EnvironmentVariable;
 import dev.kaptan.runtime.PodIdentity;
 import dev.kaptan.runtime.SecurityContext;
-import static dev.kaptan.agent.device.TestResourceClaims.DRIVER;
-import static dev.kaptan.agent.device.TestResourceClaims.claim;
-import static dev.kaptan.agent.device.TestResourceClaims.using;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -52,7 +52,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** What drivers are asked for the claims of Pods, over real sockets, and what is left of it. */
+/**
+ * Tests the DRA driver calls for Pod claims, over real sockets, and the state that remains
+ * afterwards.
+ */
 class DraManagerTest {
     private static final Duration SOON = Duration.ofMinutes(1);
 
@@ -86,13 +89,13 @@ class DraManagerTest {
             };
 
     @BeforeEach
-    void make() throws IOException {
+    void setUp() throws IOException {
         driver = new FakeDraService(Files.createDirectories(directory.resolve("cdi")));
-        follow(SOON);
+        startWatcher(SOON);
     }
 
-    private void follow(Duration patience) throws IOException {
-        drivers = new DraPluginManager(sockets, new ResourceSliceWiper(api, () -> now), patience);
+    private void startWatcher(Duration timeout) throws IOException {
+        drivers = new DraPluginManager(sockets, new ResourceSliceWiper(api, () -> now), timeout);
         watch =
                 new PluginWatcher(
                         Files.createDirectories(directory.resolve("plugins_registry")),
@@ -116,16 +119,16 @@ class DraManagerTest {
             throws Exception {
         var started = new FakeDraDriver(name, service, directory, devices).start();
         running.push(started);
-        watch.look();
+        watch.scan();
         return started;
     }
 
     private void register() throws Exception {
-        var status = start(DRIVER, "v1.DRAPlugin", driver).registered();
+        var status = start(DRIVER, "v1.DRAPlugin", driver).awaitRegistrationStatus();
         assertThat(status.getError()).isEmpty();
     }
 
-    /** As a freshly started agent has them. */
+    /** Creates a manager in the state of a newly started agent. */
     private DraManager devices(String boot) {
         return new DraManager(
                 directory.resolve("notes"),
@@ -180,7 +183,8 @@ class DraManagerTest {
     @ParameterizedTest
     @ValueSource(strings = {"v1.DRAPlugin", "v1beta1.DRAPlugin"})
     void givesAContainerTheDeviceOfItsClaim(String service) throws Exception {
-        assertThat(start(DRIVER, service, driver).registered().getPluginRegistered()).isTrue();
+        assertThat(start(DRIVER, service, driver).awaitRegistrationStatus().getPluginRegistered())
+                .isTrue();
         allocate("c", DRIVER, "u1");
         var pod = using("c", pod("u1"));
         var devices = devices();
@@ -188,12 +192,12 @@ class DraManagerTest {
         assertThat(env(devices, pod)).containsExactly(new EnvironmentVariable("DEVICE", "c"));
         devices.release("u1");
         assertThat(driver.calls()).containsExactly("prepare c", "unprepare c");
-        assertThat(driver.ready()).isEmpty();
+        assertThat(driver.preparedSpecs()).isEmpty();
     }
 
     @Test
-    void tellsADriverThatNoneOfItsServicesIsKnown() throws Exception {
-        var status = start(DRIVER, "v1alpha3.Node", driver).registered();
+    void notifiesADriverThatNoneOfItsServicesIsSupported() throws Exception {
+        var status = start(DRIVER, "v1alpha3.Node", driver).awaitRegistrationStatus();
         assertThat(status.getPluginRegistered()).isFalse();
         assertThat(status.getError())
                 .endsWith(
@@ -203,22 +207,22 @@ class DraManagerTest {
     }
 
     @Test
-    void refusesClaimsThatThePodMayNotUseAndAsksNoDriver() throws Exception {
+    void rejectsClaimsThePodMayNotUseWithoutCallingADriver() throws Exception {
         register();
         var devices = devices();
         var pod = using("c", pod("u1"));
-        assertRefused(
+        assertRejected(
                 devices,
                 pod,
                 "fetch ResourceClaim c: resourceclaims.resource.k8s.io \"c\" not found");
         allocate("c", DRIVER, "another");
-        assertRefused(
+        assertRejected(
                 devices,
                 pod,
                 "pod %s (u1) is not allowed to use ResourceClaim c (uid-of-c)"
                         .formatted(pod.getMetadata().getName()));
         allocate("c", "absent.example", "u1");
-        assertRefused(devices, pod, "DRA driver absent.example is not registered");
+        assertRejected(devices, pod, "DRA driver absent.example is not registered");
         claims.put(
                 "c",
                 new ResourceClaimBuilder(claim("c", DRIVER, "u1"))
@@ -226,14 +230,14 @@ class DraManagerTest {
                         .withAllocation(null)
                         .endStatus()
                         .build());
-        assertRefused(devices, pod, "ResourceClaim c: not allocated");
+        assertRejected(devices, pod, "ResourceClaim c: not allocated");
         assertThat(driver.calls()).isEmpty();
         devices.release("u1");
         assertThat(driver.calls()).as("such a Pod can go at once").isEmpty();
     }
 
     @Test
-    void aClaimThatWasMadeForAnotherPodIsRefused() throws Exception {
+    void rejectsAClaimGeneratedForAnotherPod() throws Exception {
         register();
         allocate("made", DRIVER, "u1");
         var pod =
@@ -246,31 +250,31 @@ class DraManagerTest {
                         .endSpec()
                         .build();
         var name = pod.getMetadata().getName();
-        assertRefused(
+        assertRejected(
                 devices(),
                 pod,
                 "pod \"default/%s\": ResourceClaim not created yet".formatted(name));
-        var made =
+        var created =
                 new PodBuilder(pod)
                         .editOrNewStatus()
                         .addNewResourceClaimStatus("device", "made")
                         .endStatus()
                         .build();
-        assertRefused(
+        assertRejected(
                 devices(),
-                made,
+                created,
                 "ResourceClaim default/made was not created for pod default/%s (pod is not owner)"
                         .formatted(name));
     }
 
-    private static void assertRefused(DraManager devices, Pod pod, String why) {
+    private static void assertRejected(DraManager devices, Pod pod, String why) {
         assertThatThrownBy(() -> devices.prepare(pod))
                 .isInstanceOf(IOException.class)
                 .hasMessage(why);
     }
 
     @Test
-    void aRestartedAgentRepeatsNothingAndForgetsNothing() throws Exception {
+    void restartedAgentNeitherRepeatsNorLosesOperations() throws Exception {
         register();
         allocate("c", DRIVER, "u1");
         var pod = using("c", pod("u1"));
@@ -290,7 +294,7 @@ class DraManagerTest {
     }
 
     @Test
-    void aSharedClaimIsGivenBackWithItsLastPod() throws Exception {
+    void unpreparesASharedClaimAfterItsLastPod() throws Exception {
         register();
         claims.put(
                 "c",
@@ -309,11 +313,11 @@ class DraManagerTest {
     }
 
     @Test
-    void whatADriverMayHaveDoneIsUndoneEvenIfItFailed() throws Exception {
+    void unpreparesEvenIfPreparationFailed() throws Exception {
         register();
-        driver.refuse("no such device");
+        driver.failWith("no such device");
         allocate("c", DRIVER, "u1");
-        assertRefused(
+        assertRejected(
                 devices(),
                 using("c", pod("u1")),
                 "NodePrepareResources failed for ResourceClaim c: no such device");
@@ -322,10 +326,14 @@ class DraManagerTest {
     }
 
     @Test
-    void aDriverThatHangsHoldsUpItsOwnPodsOnly() throws Exception {
+    void hangingDriverBlocksOnlyItsOwnPods() throws Exception {
         register();
         var other = new FakeDraService(directory.resolve("cdi"));
-        assertThat(start("other.example", "v1.DRAPlugin", other).registered().getError()).isEmpty();
+        assertThat(
+                        start("other.example", "v1.DRAPlugin", other)
+                                .awaitRegistrationStatus()
+                                .getError())
+                .isEmpty();
         driver.hangOn("c");
         allocate("c", DRIVER, "u1");
         allocate("d", "other.example", "u2");
@@ -359,8 +367,8 @@ class DraManagerTest {
     }
 
     @Test
-    void aDriverHasItsTimeAndNoMore() throws Exception {
-        follow(Duration.ofMillis(100));
+    void driverCallsTimeOut() throws Exception {
+        startWatcher(Duration.ofMillis(100));
         driver.hangOn("c");
         register();
         allocate("c", DRIVER, "u1");
@@ -372,7 +380,7 @@ class DraManagerTest {
     }
 
     @Test
-    void deletesWhatADriverToldOfItsDevicesWhenItDoesNotComeBack() throws Exception {
+    void deletesTheSlicesOfADriverThatDoesNotReturn() throws Exception {
         for (var name : List.of(DRIVER, "never.example")) {
             slices.add(
                     new ResourceSliceBuilder()
@@ -385,24 +393,24 @@ class DraManagerTest {
                             .build());
         }
         register();
-        drivers.look();
+        drivers.cleanUpSlices();
         assertThat(slices).hasSize(2);
-        now = now.plus(ResourceSliceWiper.DELAY);
-        drivers.look();
+        now = now.plus(ResourceSliceWiper.WIPING_DELAY);
+        drivers.cleanUpSlices();
         assertThat(slices)
                 .as("a driver that came back keeps its own")
                 .extracting(slice -> slice.getSpec().getDriver())
                 .containsExactly(DRIVER);
-        running.peek().leave();
-        watch.look();
-        Eventually.isTrue(SOON, () -> !drivers.has(DRIVER));
-        drivers.look();
+        running.peek().uninstall();
+        watch.scan();
+        Eventually.isTrue(SOON, () -> !drivers.isRegistered(DRIVER));
+        drivers.cleanUpSlices();
         assertThat(slices).hasSize(1);
         Eventually.isTrue(
                 SOON,
                 () -> {
-                    now = now.plus(ResourceSliceWiper.DELAY);
-                    drivers.look();
+                    now = now.plus(ResourceSliceWiper.WIPING_DELAY);
+                    drivers.cleanUpSlices();
                     return slices.isEmpty();
                 });
     }

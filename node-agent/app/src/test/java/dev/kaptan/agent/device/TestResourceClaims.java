@@ -5,13 +5,13 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimBuilder;
 
-/** ResourceClaims as the scheduler leaves them, and Pods that use them. */
+/** Builds allocated ResourceClaims and Pods that use them. */
 public final class TestResourceClaims {
     static final String DRIVER = "variable.example";
 
     private TestResourceClaims() {}
 
-    /** One that is allocated, and reserved for a Pod. */
+    /** Returns a claim that is allocated and reserved for a Pod. */
     public static ResourceClaim claim(String name, String driver, String podUid) {
         return new ResourceClaimBuilder()
                 .withNewMetadata()

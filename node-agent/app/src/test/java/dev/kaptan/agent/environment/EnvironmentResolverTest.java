@@ -1,10 +1,5 @@
 package dev.kaptan.agent.environment;
 
-import dev.kaptan.agent.reference.ConfigSource;
-import dev.kaptan.agent.reference.PodAddresses;
-import dev.kaptan.agent.reference.PodConfigException;
-import dev.kaptan.agent.reference.ResourceFieldResolver;
-import dev.kaptan.agent.spec.PodContainer;
 import static dev.kaptan.agent.testing.TestPods.container;
 import static dev.kaptan.agent.testing.TestPods.pod;
 
@@ -13,6 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Collections.nCopies;
 
+import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.PodAddresses;
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.reference.ResourceFieldResolver;
+import dev.kaptan.agent.spec.PodContainer;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -49,10 +49,11 @@ class EnvironmentResolverTest {
 
     private static Map<String, String> of(Container container) {
         var pod = pod("Always", container);
-        return new EnvironmentResolver(REFERENCES, new ResourceFieldResolver(Map.of("cpu", new Quantity("2"))))
+        return new EnvironmentResolver(
+                        REFERENCES, new ResourceFieldResolver(Map.of("cpu", new Quantity("2"))))
                 .of(
                         pod,
-                        PodContainer.mains(pod).getFirst(),
+                        PodContainer.mainContainers(pod).getFirst(),
                         Map.of("FROM_SERVICE", "1"),
                         new PodAddresses("192.168.0.1", "10.0.0.9"));
     }
@@ -62,7 +63,7 @@ class EnvironmentResolverTest {
     }
 
     @Test
-    void expandsWhatWasDefinedBefore() {
+    void expandsPreviouslyDefinedVariables() {
         var env =
                 of(
                         with().addNewEnv()
@@ -118,7 +119,7 @@ class EnvironmentResolverTest {
     }
 
     @Test
-    void refusesWhatIsMissingUnlessItIsOptional() {
+    void rejectsMissingReferencesUnlessOptional() {
         var missing =
                 with().addNewEnv()
                         .withName("A")
@@ -136,9 +137,9 @@ class EnvironmentResolverTest {
         assertThatThrownBy(() -> of(noMap)).hasMessage("secret \"none\" not found");
     }
 
-    /** The memory of a whole cluster is soon full of them. */
+    /** Such variables could quickly exhaust the memory of a whole cluster. */
     @Test
-    void refusesMoreThanAProgramCanBeGiven() {
+    void rejectsVariablesTooLargeForAProgram() {
         var megabyte = "a".repeat(1 << 20);
         var container =
                 with().addNewEnv()
@@ -151,12 +152,13 @@ class EnvironmentResolverTest {
                         .endEnv()
                         .build();
         assertThatThrownBy(() -> of(container)).isInstanceOf(PodConfigException.class);
-        assertThatThrownBy(() -> VariableExpansion.expandAll(nCopies(9, "$(A)"), Map.of("A", megabyte)))
+        assertThatThrownBy(() ->
+                        VariableExpansion.expandAll(nCopies(9, "$(A)"), Map.of("A", megabyte)))
                 .isInstanceOf(PodConfigException.class);
     }
 
     @Test
-    void tellsOfServicesAsDockerLinksDid() {
+    void definesDockerLinkVariablesForServices() {
         var service =
                 new ServiceBuilder()
                         .withNewMetadata()

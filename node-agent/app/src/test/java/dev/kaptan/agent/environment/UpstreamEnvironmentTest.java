@@ -1,14 +1,14 @@
 package dev.kaptan.agent.environment;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.agent.reference.ConfigSource;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.ResourceFieldResolver;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.UpstreamTable;
 import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -27,11 +27,11 @@ import java.util.stream.Stream;
 
 class UpstreamEnvironmentTest {
 
-    private record RowConfigSource(UpstreamCase row) implements ConfigSource {
+    private record RowConfigSource(UpstreamCase upstreamCase) implements ConfigSource {
 
         @SuppressWarnings("unchecked") // a list of objects
         private <T> Stream<T> list(String field, Class<T> type) {
-            return ((List<Object>) row.input().getOrDefault(field, List.of()))
+            return ((List<Object>) upstreamCase.input().getOrDefault(field, List.of()))
                     .stream().map(json -> UpstreamTable.as(json, type));
         }
 
@@ -44,9 +44,9 @@ class UpstreamEnvironmentTest {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // texts by name
+        @SuppressWarnings("unchecked") // strings by name
         public Secret secret(String namespace, String name) {
-            var all = (Map<String, Map<String, String>>) row.input().get("secrets");
+            var all = (Map<String, Map<String, String>>) upstreamCase.input().get("secrets");
             if (all == null || !all.containsKey(name)) {
                 return null;
             }
@@ -78,23 +78,24 @@ class UpstreamEnvironmentTest {
 
     @ParameterizedTest
     @MethodSource
-    void environments(UpstreamCase row) {
-        var pod = row.pod();
+    void environments(UpstreamCase upstreamCase) {
+        var pod = upstreamCase.pod();
         pod.getSpec().setNodeName("n");
-        var objects = new RowConfigSource(row);
-        var environment = new EnvironmentResolver(objects, new ResourceFieldResolver(Map.of()));
-        var services = ServiceEnvVars.of(pod, objects.services());
-        var container = PodContainer.mains(pod).getFirst();
+        var configSource = new RowConfigSource(upstreamCase);
+        var environment =
+                new EnvironmentResolver(configSource, new ResourceFieldResolver(Map.of()));
+        var services = ServiceEnvVars.of(pod, configSource.services());
+        var container = PodContainer.mainContainers(pod).getFirst();
         var addresses = new PodAddresses("192.0.2.1", "10.0.0.5");
-        if (row.answers().get("error") instanceof String error) {
-            // The table's stand-in for the API names resources in the plural, the kubelet does not.
+        if (upstreamCase.expectedMap().get("error") instanceof String error) {
+            // The table's fake API names resources in the plural; the kubelet does not.
             assertThatThrownBy(() -> environment.of(pod, container, services, addresses))
                     .hasMessage(error.replaceFirst("^(configmap|secret)s ", "$1 "));
             return;
         }
         var actual = environment.of(pod, container, services, addresses);
-        // Pods have one address here, the table's have another one of IPv6.
+        // Pods have one address here; the table's Pods also have an IPv6 address.
         actual.computeIfPresent("IPS", (name, ip) -> ip + ",fd00::5");
-        assertThat(row.answers()).containsEntry("env", actual);
+        assertThat(upstreamCase.expectedMap()).containsEntry("env", actual);
     }
 }

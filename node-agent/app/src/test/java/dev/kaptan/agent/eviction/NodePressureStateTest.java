@@ -1,10 +1,10 @@
 package dev.kaptan.agent.eviction;
 
-import dev.kaptan.agent.eviction.EvictionSignal.PressureCondition;
-import dev.kaptan.agent.testing.TestPods;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.agent.eviction.EvictionSignal.PressureCondition;
+import dev.kaptan.agent.testing.TestPods;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** When a node is under pressure, which Pod goes, and what its user is told. */
+/** Tests pressure detection, eviction ranking and eviction messages. */
 class NodePressureStateTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
     private static final Duration TRANSITION = Duration.ofMinutes(5);
@@ -36,21 +36,24 @@ class NodePressureStateTest {
                             EvictionThreshold.parse(
                                     "memory.available<100Mi, nodefs.available<10%", Duration.ZERO)
                                     .stream(),
-                            EvictionThreshold.parse("memory.available<300Mi", Duration.ofSeconds(90))
+                            EvictionThreshold.parse(
+                                    "memory.available<300Mi", Duration.ofSeconds(90))
                                     .stream())
                     .toList();
 
-    private static Map<EvictionSignal, SignalObservation> rooms(long memoryMib, long diskMib) {
+    private static Map<EvictionSignal, SignalObservation> observations(
+            long memoryMib, long diskMib) {
         return Map.of(
                 EvictionSignal.MEMORY, new SignalObservation(memoryMib * MIB, 8000 * MIB),
                 EvictionSignal.NODE_DISK, new SignalObservation(diskMib * MIB, 1000 * MIB));
     }
 
     @Test
-    void showsAConditionForAWhileAfterItHasGone() {
-        var pressed = NodePressureState.NONE.next(THRESHOLDS, rooms(1000, 99), NOW);
-        assertThat(pressed.conditions(TRANSITION, NOW)).containsExactly(PressureCondition.DISK_PRESSURE);
-        var relieved = pressed.next(THRESHOLDS, rooms(1000, 100), NOW.plusSeconds(10));
+    void keepsAConditionForTheTransitionPeriod() {
+        var pressed = NodePressureState.NONE.next(THRESHOLDS, observations(1000, 99), NOW);
+        assertThat(pressed.conditions(TRANSITION, NOW))
+                .containsExactly(PressureCondition.DISK_PRESSURE);
+        var relieved = pressed.next(THRESHOLDS, observations(1000, 100), NOW.plusSeconds(10));
         assertThat(relieved.due(NOW.plusSeconds(10))).isNull();
         assertThat(relieved.conditions(TRANSITION, NOW.plusSeconds(299)))
                 .containsExactly(PressureCondition.DISK_PRESSURE);
@@ -59,14 +62,15 @@ class NodePressureStateTest {
 
     @Test
     void waitsForTheGracePeriodOfASoftThreshold() {
-        var soft = NodePressureState.NONE.next(THRESHOLDS, rooms(200, 500), NOW);
-        assertThat(soft.conditions(TRANSITION, NOW)).containsExactly(PressureCondition.MEMORY_PRESSURE);
+        var soft = NodePressureState.NONE.next(THRESHOLDS, observations(200, 500), NOW);
+        assertThat(soft.conditions(TRANSITION, NOW))
+                .containsExactly(PressureCondition.MEMORY_PRESSURE);
         assertThat(soft.due(NOW.plusSeconds(89))).isNull();
-        var still = soft.next(THRESHOLDS, rooms(200, 500), NOW.plusSeconds(80));
+        var still = soft.next(THRESHOLDS, observations(200, 500), NOW.plusSeconds(80));
         assertThat(still.due(NOW.plusSeconds(90))).isEqualTo(THRESHOLDS.getLast());
-        var between = soft.next(THRESHOLDS, rooms(400, 500), NOW.plusSeconds(80));
+        var between = soft.next(THRESHOLDS, observations(400, 500), NOW.plusSeconds(80));
         assertThat(
-                        between.next(THRESHOLDS, rooms(200, 500), NOW.plusSeconds(85))
+                        between.next(THRESHOLDS, observations(200, 500), NOW.plusSeconds(85))
                                 .due(NOW.plusSeconds(90)))
                 .as("starts anew")
                 .isNull();
@@ -74,7 +78,7 @@ class NodePressureStateTest {
 
     @Test
     void reclaimsMemoryBeforeDisk() {
-        var both = NodePressureState.NONE.next(THRESHOLDS, rooms(50, 50), NOW);
+        var both = NodePressureState.NONE.next(THRESHOLDS, observations(50, 50), NOW);
         assertThat(both.due(NOW)).isEqualTo(THRESHOLDS.getFirst());
     }
 
@@ -85,23 +89,27 @@ class NodePressureStateTest {
                         "nodefs.available<10%",
                         "", Duration.ZERO, "nodefs.available=5%", Duration.ZERO, TRANSITION);
         var thresholds = settings.thresholds();
-        assertThat(NodePressureState.NONE.next(thresholds, rooms(1000, 149), NOW).due(NOW)).isNull();
-        var met = NodePressureState.NONE.next(thresholds, rooms(1000, 99), NOW);
-        assertThat(met.next(thresholds, rooms(1000, 149), NOW).due(NOW)).isNotNull();
-        assertThat(met.next(thresholds, rooms(1000, 150), NOW).due(NOW)).isNull();
+        assertThat(NodePressureState.NONE.next(thresholds, observations(1000, 149), NOW).due(NOW))
+                .isNull();
+        var met = NodePressureState.NONE.next(thresholds, observations(1000, 99), NOW);
+        assertThat(met.next(thresholds, observations(1000, 149), NOW).due(NOW)).isNotNull();
+        assertThat(met.next(thresholds, observations(1000, 150), NOW).due(NOW)).isNull();
     }
 
     @Test
-    void readsWhatIsLeftOfFilesAndProcesses(@TempDir Path kernel) throws IOException {
+    void observesFreeInodesAndPids(@TempDir Path kernel) throws IOException {
         Files.createDirectories(kernel.resolve("sys/kernel"));
         Files.writeString(kernel.resolve("sys/kernel/pid_max"), "32768\n");
         Files.writeString(kernel.resolve("sys/kernel/threads-max"), "127000\n");
         Files.writeString(kernel.resolve("loadavg"), "0.10 0.20 0.30 2/768 12345\n");
-        var rooms = new SignalObserver(kernel, kernel, () -> null).look();
-        assertThat(rooms).containsEntry(EvictionSignal.PIDS, new SignalObservation(32_000, 32_768));
-        assertThat(rooms).doesNotContainKey(EvictionSignal.MEMORY).containsKey(EvictionSignal.NODE_DISK);
-        var inodes = rooms.get(EvictionSignal.NODE_INODES);
-        if (inodes != null) { // not every file system counts them
+        var signalObserver = new SignalObserver(kernel, kernel, () -> null).observe();
+        assertThat(signalObserver)
+                .containsEntry(EvictionSignal.PIDS, new SignalObservation(32_000, 32_768));
+        assertThat(signalObserver)
+                .doesNotContainKey(EvictionSignal.MEMORY)
+                .containsKey(EvictionSignal.NODE_DISK);
+        var inodes = signalObserver.get(EvictionSignal.NODE_INODES);
+        if (inodes != null) { // not every file system counts inodes
             assertThat(inodes.available()).isPositive().isLessThan(inodes.capacity());
         }
     }
@@ -116,27 +124,35 @@ class NodePressureStateTest {
                     process.equals("1") ? "0::/init.scope\n" : "0::/docker/" + id + "\n");
         }
         Files.createDirectories(kernel.resolve("21/task/22"));
-        Files.createDirectories(kernel.resolve("30")); // has ended meanwhile
+        Files.createDirectories(kernel.resolve("30")); // a process that has exited in the meantime
         assertThat(new ContainerThreadCounter(kernel).count()).isEqualTo(Map.of(id, 3L));
     }
 
     @Test
-    void tellsOfTooManyProcessesInUpstreamsWords() {
+    void reportsPidPressureWithUpstreamsMessage() {
         var threshold = EvictionThreshold.parse("pid.available<1k", Duration.ZERO).getFirst();
         assertThat(threshold.signal().condition()).isEqualTo(PressureCondition.PID_PRESSURE);
-        assertThat(EvictionMessages.of(threshold, new SignalObservation(420, 32_768), candidate("a", 0, 1, 2)))
+        assertThat(
+                        EvictionMessages.of(
+                                threshold,
+                                new SignalObservation(420, 32_768),
+                                candidate("a", 0, 1, 2)))
                 .isEqualTo(
                         "The node was low on resource: pids. Threshold quantity: 1k, available:"
                                 + " 420. ");
         var files = EvictionThreshold.parse("nodefs.inodesFree<5%", Duration.ZERO).getFirst();
-        assertThat(EvictionMessages.of(files, new SignalObservation(12_000, 6_553_600), candidate("a", 0, 1, 2)))
+        assertThat(
+                        EvictionMessages.of(
+                                files,
+                                new SignalObservation(12_000, 6_553_600),
+                                candidate("a", 0, 1, 2)))
                 .isEqualTo(
                         "The node was low on resource: inodes. Threshold quantity: 320Ki,"
                                 + " available: 12k. ");
     }
 
     @Test
-    void refusesThresholdsThatMeanNothing() {
+    void rejectsInvalidThresholds() {
         assertThatThrownBy(() -> EvictionThreshold.parse("memory.free<1Gi", Duration.ZERO))
                 .hasMessage("unsupported eviction signal memory.free");
         assertThatThrownBy(() -> EvictionThreshold.parse("memory.available", Duration.ZERO))
@@ -147,7 +163,8 @@ class NodePressureStateTest {
                 .hasMessageContaining("expected <signal>=<value>");
     }
 
-    private static EvictionCandidate candidate(String name, int priority, long requestMib, long usedMib) {
+    private static EvictionCandidate candidate(
+            String name, int priority, long requestMib, long usedMib) {
         var pod =
                 new PodBuilder(TestPods.pod("Always", TestPods.container("app")))
                         .editMetadata()
@@ -184,9 +201,11 @@ class NodePressureStateTest {
     }
 
     @Test
-    void tellsWhyInUpstreamsWords() {
-        var room = new SignalObservation(91_240 * 1024, 8000 * MIB);
-        var text = EvictionMessages.of(THRESHOLDS.getFirst(), room, candidate("a", 0, 256, 1200));
+    void usesUpstreamsEvictionMessage() {
+        var signalObservation = new SignalObservation(91_240 * 1024, 8000 * MIB);
+        var text =
+                EvictionMessages.of(
+                        THRESHOLDS.getFirst(), signalObservation, candidate("a", 0, 256, 1200));
         assertThat(text)
                 .isEqualTo(
                         "The node was low on resource: memory. Threshold quantity: 100Mi,"
@@ -195,7 +214,9 @@ class NodePressureStateTest {
     }
 
     private static Pod limited(String limitOfContainer, String limitOfVolume) {
-        return new PodBuilder(TestPods.pod("Always", TestPods.container("app"), TestPods.container("other")))
+        return new PodBuilder(
+                        TestPods.pod(
+                                "Always", TestPods.container("app"), TestPods.container("other")))
                 .editSpec()
                 .editFirstContainer()
                 .withNewResources()
@@ -216,14 +237,15 @@ class NodePressureStateTest {
         return new PodStorageUsage(
                         Map.of("app", appMib * MIB, "other", otherMib * MIB),
                         Map.of("cache", cacheMib * MIB))
-                .excess(pod);
+                .violationMessage(pod);
     }
 
     @Test
-    void holdsPodsToTheirLimitsOnDisk() {
+    void enforcesEphemeralStorageLimits() {
         var pod = limited("100Mi", "50Mi");
-        assertThat(PodStorageUsage.isLimited(pod)).isTrue();
-        assertThat(PodStorageUsage.isLimited(TestPods.pod("Always", TestPods.container("a")))).isFalse();
+        assertThat(PodStorageUsage.hasLimits(pod)).isTrue();
+        assertThat(PodStorageUsage.hasLimits(TestPods.pod("Always", TestPods.container("a"))))
+                .isFalse();
         assertThat(excess(pod, 50, 0, 50)).isNull();
         assertThat(excess(pod, 0, 0, 51))
                 .isEqualTo("Usage of EmptyDir volume \"cache\" exceeds the limit \"50Mi\". ");

@@ -26,11 +26,14 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 
-/** A real server answers; its method is declared here as gRPC's protocol document has it. */
+/**
+ * Tests against a real gRPC server whose method is declared as in the health checking
+ * specification.
+ */
 @Timeout(60)
 class GrpcProberTest {
 
-    private static final Duration PLENTY = Duration.ofSeconds(30);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
 
     private Server server;
 
@@ -58,15 +61,15 @@ class GrpcProberTest {
         return ServerServiceDefinition.builder("grpc.health.v1.Health")
                 .addMethod(
                         check,
-                        ServerCalls.asyncUnaryCall((request, answers) -> {
+                        ServerCalls.asyncUnaryCall((request, responses) -> {
                             try {
                                 int status = status(request.getValue());
                                 if (status >= 0) {
-                                    answers.onNext(Int32Value.of(status));
-                                    answers.onCompleted();
+                                    responses.onNext(Int32Value.of(status));
+                                    responses.onCompleted();
                                 }
-                            } catch (StatusRuntimeException refusal) {
-                                answers.onError(refusal);
+                            } catch (StatusRuntimeException rejection) {
+                                responses.onError(rejection);
                             }
                         }))
                 .build();
@@ -92,19 +95,20 @@ class GrpcProberTest {
         server.shutdownNow();
     }
 
-    private static HandlerResult ask(int port, String service, Duration timeout) {
+    private static HandlerResult probe(int port, String service, Duration timeout) {
         var action = new GRPCActionBuilder().withPort(port).withService(service).build();
         return GrpcProber.run(action, "127.0.0.1", timeout);
     }
 
     @Test
-    void hearsWhetherTheServerServes() {
-        assertThat(ask(server.getPort(), null, PLENTY))
+    void reportsTheServingStatus() {
+        assertThat(probe(server.getPort(), null, LONG_TIMEOUT))
                 .isEqualTo(new HandlerResult(true, "service healthy"));
-        assertThat(ask(server.getPort(), "draining", PLENTY))
+        assertThat(probe(server.getPort(), "draining", LONG_TIMEOUT))
                 .isEqualTo(
-                        new HandlerResult(false, "service unhealthy (responded with \"NOT_SERVING\")"));
-        assertThat(ask(server.getPort(), "other", PLENTY))
+                        new HandlerResult(
+                                false, "service unhealthy (responded with \"NOT_SERVING\")"));
+        assertThat(probe(server.getPort(), "other", LONG_TIMEOUT))
                 .isEqualTo(
                         new HandlerResult(
                                 false,
@@ -113,10 +117,10 @@ class GrpcProberTest {
     }
 
     @Test
-    void namesServersWithoutTheProtocol() throws IOException {
+    void reportsServersThatLackTheHealthProtocol() throws IOException {
         var other = start();
         try {
-            assertThat(ask(other.getPort(), null, PLENTY).message())
+            assertThat(probe(other.getPort(), null, LONG_TIMEOUT).message())
                     .startsWith(
                             "error: this server does not implement the grpc health protocol"
                                     + " (grpc.health.v1.Health): ");
@@ -126,15 +130,17 @@ class GrpcProberTest {
     }
 
     @Test
-    void givesUpAfterTheTimeout() throws IOException {
-        assertThat(ask(server.getPort(), null, PLENTY).success()).as("has its classes").isTrue();
-        assertThat(ask(server.getPort(), "slow", Duration.ofSeconds(3)).message())
+    void failsAfterTheTimeout() throws IOException {
+        assertThat(probe(server.getPort(), null, LONG_TIMEOUT).success())
+                .as("has its classes")
+                .isTrue();
+        assertThat(probe(server.getPort(), "slow", Duration.ofSeconds(3)).message())
                 .isEqualTo("timeout: health rpc did not complete within 3s");
         int closed;
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             closed = socket.getLocalPort();
         }
-        assertThat(ask(closed, null, Duration.ofSeconds(1)).message())
+        assertThat(probe(closed, null, Duration.ofSeconds(1)).message())
                 .isEqualTo(
                         "timeout: failed to connect service \"127.0.0.1:%d\" within 1s: context deadline exceeded"
                                 .formatted(closed));

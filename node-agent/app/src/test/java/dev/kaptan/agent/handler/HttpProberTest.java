@@ -1,11 +1,11 @@
 package dev.kaptan.agent.handler;
 
-import dev.kaptan.agent.spec.PodContainer;
 import static dev.kaptan.agent.testing.TestPods.container;
 import static dev.kaptan.agent.testing.TestPods.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.agent.spec.PodContainer;
 
 import io.fabric8.kubernetes.api.model.HTTPGetAction;
 import io.fabric8.kubernetes.api.model.HTTPGetActionBuilder;
@@ -29,26 +29,26 @@ import java.util.List;
 @Timeout(60)
 class HttpProberTest {
 
-    /** Answers one request. */
+    /** Responds to one request. */
     private interface Responder {
         void write(String requestLine, OutputStream out) throws IOException;
     }
 
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private ServerSocket server;
-    private volatile Responder answer;
+    private volatile Responder responder;
 
     @BeforeEach
     void listen() throws IOException {
         server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.startVirtualThread(() -> {
             while (!server.isClosed()) {
-                answerOne();
+                serveOne();
             }
         });
     }
 
-    private void answerOne() {
+    private void serveOne() {
         try (var socket = server.accept()) {
             var in = socket.getInputStream();
             var request = new StringBuilder();
@@ -60,7 +60,7 @@ class HttpProberTest {
                 request.append((char) next);
             }
             requests.add(request.toString());
-            answer.write(request.substring(0, request.indexOf("\r")), socket.getOutputStream());
+            responder.write(request.substring(0, request.indexOf("\r")), socket.getOutputStream());
         } catch (IOException gone) {
             requests.add("gone");
         }
@@ -81,7 +81,7 @@ class HttpProberTest {
 
     private static HandlerResult check(HTTPGetAction get, int port, Duration timeout) {
         get.setPort(new IntOrString(port));
-        var container = PodContainer.mains(pod("Always", container("a"))).getFirst();
+        var container = PodContainer.mainContainers(pod("Always", container("a"))).getFirst();
         return HttpProber.run(get, new HandlerTarget(container, "id", "127.0.0.1"), timeout);
     }
 
@@ -90,8 +90,8 @@ class HttpProberTest {
     }
 
     @Test
-    void readsNoMoreThanAnAnswersHeadMayHave() {
-        answer =
+    void limitsTheSizeOfResponseHeaders() {
+        responder =
                 (request, out) -> {
                     out.write("HTTP/1.1 200 ".getBytes(StandardCharsets.US_ASCII));
                     for (var piece = new byte[64 * 1024]; ; ) {
@@ -102,8 +102,8 @@ class HttpProberTest {
     }
 
     @Test
-    void waitsNoLongerThanItsTimeoutForAnAnswerThatNeverEnds() {
-        answer =
+    void timesOutOnAnEndlessResponse() {
+        responder =
                 (request, out) -> {
                     while (!server.isClosed()) {
                         out.write('H');
@@ -111,9 +111,9 @@ class HttpProberTest {
                         pause();
                     }
                 };
-        var outcome = check(new HTTPGetActionBuilder().build(), Duration.ofMillis(300));
-        assertThat(outcome.success()).isFalse();
-        assertThat(outcome.message()).contains("context deadline exceeded");
+        var handlerResult = check(new HTTPGetActionBuilder().build(), Duration.ofMillis(300));
+        assertThat(handlerResult.success()).isFalse();
+        assertThat(handlerResult.message()).contains("context deadline exceeded");
     }
 
     private static void pause() throws IOException {
@@ -125,8 +125,8 @@ class HttpProberTest {
     }
 
     @Test
-    void sendsNoHeaderThatWouldBeTwo() {
-        answer = text("HTTP/1.1 200 OK\r\n\r\n");
+    void rejectsHeaderInjection() {
+        responder = text("HTTP/1.1 200 OK\r\n\r\n");
         var get = new HTTPGetActionBuilder().addNewHttpHeader("X-A", "b\r\nX-C: d").build();
         assertThat(check(get, Duration.ofSeconds(30)).message())
                 .endsWith("net/http: invalid header field value for \"X-A\"");
@@ -135,8 +135,8 @@ class HttpProberTest {
     }
 
     @Test
-    void sendsItsOwnHeadersOnlyWhereTheProbeHasNone() {
-        answer = text("HTTP/1.1 204 No Content\r\n\r\n");
+    void sendsDefaultHeadersUnlessTheProbeSetsThem() {
+        responder = text("HTTP/1.1 204 No Content\r\n\r\n");
         var get =
                 new HTTPGetActionBuilder()
                         .addNewHttpHeader("host", "example.com")
@@ -151,7 +151,7 @@ class HttpProberTest {
 
     @Test
     void followsRedirectsOnTheSameHostOnly() {
-        answer =
+        responder =
                 (request, out) ->
                         out.write(
                                 (request.startsWith("GET /old ")
@@ -160,11 +160,11 @@ class HttpProberTest {
                                         .getBytes(StandardCharsets.US_ASCII));
         assertThat(check("/old").message()).isEqualTo("HTTP probe failed with statuscode: 500");
         assertThat(requests.getLast()).startsWith("GET /new?a=1 ");
-        answer = text("HTTP/1.1 302 Found\r\nLocation: http://example.com/\r\n\r\n");
+        responder = text("HTTP/1.1 302 Found\r\nLocation: http://example.com/\r\n\r\n");
         assertThat(check("/").success()).isTrue();
-        answer = text("HTTP/1.1 302 Found\r\nLocation: mailto:a@b\r\n\r\n");
+        responder = text("HTTP/1.1 302 Found\r\nLocation: mailto:a@b\r\n\r\n");
         assertThat(check("/").success()).isTrue();
-        answer = text("HTTP/1.1 302 Found\r\nLocation: /again\r\n\r\n");
+        responder = text("HTTP/1.1 302 Found\r\nLocation: /again\r\n\r\n");
         assertThat(check("/").message()).endsWith("stopped after 10 redirects");
     }
 

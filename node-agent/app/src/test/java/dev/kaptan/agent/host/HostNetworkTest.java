@@ -1,5 +1,7 @@
 package dev.kaptan.agent.host;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
@@ -19,8 +21,6 @@ import dev.kaptan.network.proxy.RuleClaim;
 import dev.kaptan.network.proxy.RuleSource;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.network.route.PodRouteController;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Node;
@@ -55,29 +55,30 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** What follows the API's objects on a host that notes commands and obeys none. */
+/** Tests the network controllers against a fake host that records commands without running them. */
 @Timeout(300)
 class HostNetworkTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final Node OTHER = node("other", "198.18.1.0/24", "192.0.2.2");
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final ControllerFactory controllers = new ControllerFactory(meters, InstantSource.system(), "test");
+    private final ControllerFactory controllers =
+            new ControllerFactory(meters, InstantSource.system(), "test");
     private final RecordingHost host = new RecordingHost();
     private TestApiServer api;
     private SharedInformers informers;
     private ServiceProxy proxy;
-    private final Set<String> refused = ConcurrentHashMap.newKeySet();
+    private final Set<String> rejected = ConcurrentHashMap.newKeySet();
 
     private static final class RecordingHost implements HostAccess {
         private final List<String> programs = new CopyOnWriteArrayList<>();
         private final List<String> scripts = new CopyOnWriteArrayList<>();
-        private volatile boolean obeys = true;
+        private volatile boolean succeeds = true;
 
         @Override
-        public String changeRules(String script) {
+        public String runNft(String script) {
             scripts.add(script);
             return "";
         }
@@ -85,11 +86,11 @@ class HostNetworkTest {
         @Override
         public boolean run(List<String> command) {
             programs.add(command.getFirst());
-            return obeys;
+            return succeeds;
         }
 
         @Override
-        public void setSwitch(Path file, boolean on) {}
+        public void setKernelFlag(Path file, boolean on) {}
     }
 
     @BeforeEach
@@ -110,7 +111,7 @@ class HostNetworkTest {
                         () -> "",
                         new WarningEvents(
                                 (object, reason, message) ->
-                                        refused.add(
+                                        rejected.add(
                                                 object.getMetadata().getName() + ": " + message),
                                 InstantSource.system()));
     }
@@ -123,25 +124,25 @@ class HostNetworkTest {
         api.close();
     }
 
-    /** Each would cost programs of the host, and a Pod waits for them. */
+    /** Each check would run programs on the host while a Pod waits. */
     @Test
-    void aRoundOfRulesLeavesTheEnginesFirewallAloneThatWasJustLookedAt() throws Exception {
+    void ruleSyncSkipsTheEngineFirewallIfItWasJustChecked() throws Exception {
         proxy.start();
         informers.start();
-        Eventually.isTrue(PATIENCE, proxy::works);
+        Eventually.isTrue(TIMEOUT, proxy::awaitWorking);
         assertThat(host.programs).contains("iptables");
         host.programs.clear();
         for (int i = 0; i < 5; i++) {
-            assertThat(proxy.settle()).isTrue();
+            assertThat(proxy.awaitSync()).isTrue();
         }
         assertThat(host.programs).isEmpty();
-        // as dashboards for kube-proxy ask
+        // the name that kube-proxy dashboards query
         assertThat(meters.get("kubeproxy.sync.proxy.rules.duration").timer().count())
                 .isGreaterThanOrEqualTo(5);
     }
 
     @Test
-    void aServiceThatCannotBeUnderstoodStopsNoOther() throws Exception {
+    void anInvalidServiceDoesNotBlockOthers() throws Exception {
         api.storeUnchecked(service("odd").build());
         api.create(
                 service("ordinary")
@@ -155,13 +156,13 @@ class HostNetworkTest {
         proxy.start();
         informers.start();
         Eventually.isTrue(
-                PATIENCE,
+                TIMEOUT,
                 () -> host.scripts.stream().anyMatch(script -> script.contains("10.96.0.7")));
     }
 
-    /** A tenant may write Services, and gets the packets of nobody else by that. */
+    /** A tenant that may write Services must not be able to intercept the traffic of others. */
     @Test
-    void anAddressOfAnotherServiceIsNotForSaleAndItsUserIsTold() throws Exception {
+    void rejectsAnotherServicesAddressAndRecordsAnEvent() throws Exception {
         api.storeUnchecked(
                 external("a-tenant", "10.96.0.8", "10.96.0.7", "127.0.0.1", "192.0.2.9"));
         api.create(
@@ -185,20 +186,20 @@ class HostNetworkTest {
         proxy.start();
         informers.start();
         Eventually.isTrue(
-                PATIENCE,
+                TIMEOUT,
                 () ->
-                        refused.size() == 3
+                        rejected.size() == 3
                                 && host.scripts.stream()
                                         .anyMatch(script -> script.contains("192.0.2.1 . tcp")));
         assertThat(host.scripts).noneMatch(script -> script.contains("127.0.0.1 . tcp . 5431"));
-        assertThat(refused)
+        assertThat(rejected)
                 .containsExactlyInAnyOrder(
-                        "a-tenant: tcp port 5431 of 192.0.2.9 does not lead to this Service:"
-                                + " default/kubernetes has it",
-                        "a-tenant: the external address 10.96.0.7 does not lead to this Service: it"
-                                + " belongs to the cluster or to each machine itself",
-                        "a-tenant: the external address 127.0.0.1 does not lead to this Service: it"
-                                + " belongs to the cluster or to each machine itself");
+                        "a-tenant: tcp port 5431 of 192.0.2.9 is not routed to this Service:"
+                                + " default/kubernetes already uses it",
+                        "a-tenant: the external address 10.96.0.7 is not routed to this Service: it"
+                                + " is reserved for the cluster or local to each host",
+                        "a-tenant: the external address 127.0.0.1 is not routed to this Service: it"
+                                + " is reserved for the cluster or local to each host");
     }
 
     private static Service external(String name, String address, String... others) {
@@ -214,11 +215,11 @@ class HostNetworkTest {
     }
 
     @Test
-    void anIngressIsToldOfBackendsThatLeadNowhere() throws Exception {
+    void recordsAnEventForAnIngressWithMissingBackends() throws Exception {
         api.create(ingressClass());
         api.create(external("web", "10.96.0.7"));
-        BlockingQueue<Event> told = new LinkedBlockingQueue<>();
-        try (var events = events(told);
+        BlockingQueue<Event> reported = new LinkedBlockingQueue<>();
+        try (var events = events(reported);
                 var ingresses =
                         new IngressProxy(
                                 informers,
@@ -229,24 +230,25 @@ class HostNetworkTest {
                                 (from, to, port) -> true)) {
             ingresses.start();
             informers.start();
-            api.create(leadingTo("web", 80));
-            assertThat(next(told)).isEqualTo("BadBackend: the Service default/web has no port 80");
-            api.client.resource(leadingTo("later", 5431)).update();
-            assertThat(next(told))
+            api.create(ingressFor("web", 80));
+            assertThat(next(reported))
+                    .isEqualTo("BadBackend: the Service default/web has no port 80");
+            api.client.resource(ingressFor("later", 5431)).update();
+            assertThat(next(reported))
                     .isEqualTo("BadBackend: the Service default/later does not exist");
-            api.client.resource(leadingTo("web", 5431)).update();
-            api.client.resource(leadingTo("other", 5431)).update();
-            assertThat(next(told))
+            api.client.resource(ingressFor("web", 5431)).update();
+            api.client.resource(ingressFor("other", 5431)).update();
+            assertThat(next(reported))
                     .isEqualTo("BadBackend: the Service default/other does not exist");
         }
     }
 
-    private static String next(BlockingQueue<Event> told) throws InterruptedException {
-        var event = told.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    private static String next(BlockingQueue<Event> reported) throws InterruptedException {
+        var event = reported.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         return event == null ? "nothing" : event.getReason() + ": " + event.getMessage();
     }
 
-    private static Ingress leadingTo(String service, int port) {
+    private static Ingress ingressFor(String service, int port) {
         return new IngressBuilder()
                 .withNewMetadata()
                 .withNamespace("default")
@@ -266,18 +268,18 @@ class HostNetworkTest {
                 .build();
     }
 
-    /** A firewall that starts anew removes the rules of all others, and tells nobody. */
+    /** A restarting firewall silently removes all other rules. */
     @Test
-    void rulesForOtherMachinesComeBackAfterSomebodyRemovedThem() throws Exception {
+    void restoresRulesForOtherHostsAfterExternalRemoval() throws Exception {
         add(OTHER);
         try (var events = events(new LinkedBlockingQueue<>());
                 var routes = routes(events)) {
             routes.start();
             informers.start();
-            Eventually.isTrue(PATIENCE, this::leadsToTheOtherMachine);
+            Eventually.isTrue(TIMEOUT, this::hasRouteToOtherHost);
             host.scripts.clear();
             api.client.nodes().withName("other").edit(HostNetworkTest::cordoned);
-            Eventually.isTrue(PATIENCE, this::leadsToTheOtherMachine);
+            Eventually.isTrue(TIMEOUT, this::hasRouteToOtherHost);
         }
     }
 
@@ -286,31 +288,31 @@ class HostNetworkTest {
                 host, "test", "198.18.0.0/16", Set.of("n"), informers, controllers, events);
     }
 
-    /** The machine's log is far from whoever looks after the cluster. */
+    /** The cluster's operator may not have easy access to the host's log. */
     @Test
-    void aNodeTellsWhichMachinesItDoesNotReach() throws Exception {
-        host.obeys = false;
+    void nodeReportsWhichHostsItCannotReach() throws Exception {
+        host.succeeds = false;
         add(node("n", "198.18.0.0/24", "192.0.2.1"));
         add(OTHER);
-        BlockingQueue<Event> told = new LinkedBlockingQueue<>();
-        try (var events = events(told);
+        BlockingQueue<Event> reported = new LinkedBlockingQueue<>();
+        try (var events = events(reported);
                 var routes = routes(events)) {
             routes.start();
             informers.start();
-            var event = told.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            var event = reported.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             assertThat(event).isNotNull();
             assertThat(event.getInvolvedObject().getName()).isEqualTo("n");
             assertThat(event.getMessage()).contains("192.0.2.2", "--pod-network");
         }
     }
 
-    private boolean leadsToTheOtherMachine() {
+    private boolean hasRouteToOtherHost() {
         return host.scripts.stream().anyMatch(script -> script.contains("192.0.2.2"));
     }
 
     private void add(Node node) {
         api.create(node);
-        api.report(node);
+        api.updateStatus(node);
     }
 
     private static Node cordoned(Node node) {
@@ -340,9 +342,9 @@ class HostNetworkTest {
                 .endMetadata();
     }
 
-    /** The store shows a change before anybody is told of it. */
+    /** The informer cache shows a change before handlers are notified. */
     @Test
-    void theRulesOfTheLastPolicyGoWheneverItsEndIsNoticed() throws Exception {
+    void removesTheLastPolicysRulesWheneverItsDeletionIsNoticed() throws Exception {
         var policies =
                 new NetworkPolicyRuleSource(
                         informers,
@@ -360,10 +362,12 @@ class HostNetworkTest {
         Map<String, List<RuleClaim>> claims = new ConcurrentHashMap<>();
         informers
                 .of(NetworkPolicy.class)
-                .handle(InformerEventHandler.onAny(policy -> claims.putAll(policies.changes())));
+                .handle(
+                        InformerEventHandler.onAny(
+                                policy -> claims.putAll(policies.drainChanges())));
         policies.start(() -> {});
         api.create(TestPods.bound("p", "busybox:1.36"));
-        api.report(
+        api.updateStatus(
                 new PodBuilder(api.pod("p"))
                         .editStatus()
                         .withPodIP("198.18.0.7")
@@ -382,24 +386,25 @@ class HostNetworkTest {
                         .endSpec()
                         .build());
         informers.start();
-        Eventually.isTrue(PATIENCE, () -> hasRules(policies, claims));
+        Eventually.isTrue(TIMEOUT, () -> hasRules(policies, claims));
         api.client.network().v1().networkPolicies().inNamespace("default").delete();
-        Eventually.isTrue(PATIENCE, () -> !hasRules(policies, claims));
+        Eventually.isTrue(TIMEOUT, () -> !hasRules(policies, claims));
     }
 
-    private static boolean hasRules(NetworkPolicyRuleSource policies, Map<String, List<RuleClaim>> claims) {
+    private static boolean hasRules(
+            NetworkPolicyRuleSource policies, Map<String, List<RuleClaim>> claims) {
         if (policies.ready()) {
-            claims.putAll(policies.changes());
+            claims.putAll(policies.drainChanges());
         }
         return claims.values().stream().anyMatch(some -> !some.isEmpty());
     }
 
     @Test
-    void anIngressThatIsMadeAgainIsToldWhatIsWrongWithIt() throws Exception {
+    void reportsErrorsAgainForARecreatedIngress() throws Exception {
         api.create(ingressClass());
         api.create(external("web", "10.96.0.7"));
-        BlockingQueue<Event> told = new LinkedBlockingQueue<>();
-        try (var events = events(told);
+        BlockingQueue<Event> reported = new LinkedBlockingQueue<>();
+        try (var events = events(reported);
                 var ingresses =
                         new IngressProxy(
                                 informers,
@@ -411,13 +416,13 @@ class HostNetworkTest {
             ingresses.start();
             informers.start();
             for (int i = 0; i < 2; i++) {
-                var made = api.create(withCertificate());
-                var event = told.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                var created = api.create(withCertificate());
+                var event = reported.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 assertThat(event).as("event " + i).isNotNull();
                 assertThat(event.getReason()).isEqualTo("BadCertificate");
                 assertThat(event.getInvolvedObject().getUid())
-                        .isEqualTo(made.getMetadata().getUid());
-                api.client.resource(made).delete();
+                        .isEqualTo(created.getMetadata().getUid());
+                api.client.resource(created).delete();
             }
         }
     }
@@ -433,12 +438,12 @@ class HostNetworkTest {
                 .build();
     }
 
-    private EventRecorder events(BlockingQueue<Event> told) {
+    private EventRecorder events(BlockingQueue<Event> reported) {
         var sink =
                 new EventSink() {
                     @Override
                     public void create(Event event) {
-                        told.add(event);
+                        reported.add(event);
                     }
 
                     @Override
@@ -448,7 +453,7 @@ class HostNetworkTest {
     }
 
     private static Ingress withCertificate() {
-        return new IngressBuilder(leadingTo("web", 5431))
+        return new IngressBuilder(ingressFor("web", 5431))
                 .editSpec()
                 .addNewTl()
                 .withSecretName("none")

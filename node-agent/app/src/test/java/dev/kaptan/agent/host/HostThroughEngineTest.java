@@ -1,5 +1,7 @@
 package dev.kaptan.agent.host;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
@@ -10,8 +12,6 @@ import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -25,29 +25,29 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** An agent in a container, as in the compose cluster. */
+/** Tests an agent that runs in a container, as in the Compose cluster. */
 @EnabledOnOs(OS.LINUX)
 class HostThroughEngineTest {
 
-    /** A host without any of the programs that change its network. */
+    /** A host that lacks all network configuration programs. */
     private static final class HostWithoutNetworkTools implements ContainerScript {
-        private final Set<String> words = ConcurrentHashMap.newKeySet();
+        private final Set<String> arguments = ConcurrentHashMap.newKeySet();
 
         @Override
-        public SimulatedBehavior behaviour(ContainerSpec spec) {
+        public SimulatedBehavior behavior(ContainerSpec spec) {
             return SimulatedBehavior.runsForever();
         }
 
         @Override
         public ExecResult exec(Container container, List<String> command, byte[] stdin) {
-            words.addAll(command);
+            arguments.addAll(command);
             return new ExecResult(
                     127, new byte[0], "no such program".getBytes(StandardCharsets.UTF_8));
         }
     }
 
     @Test
-    void leavesNoContainerBehindWhereTheHostCannotBeChanged(@TempDir Path directory)
+    void leavesNoContainerBehindIfTheHostCannotBeConfigured(@TempDir Path directory)
             throws Exception {
         var host = new HostWithoutNetworkTools();
         var runtime =
@@ -64,7 +64,7 @@ class HostThroughEngineTest {
                                 "--kaptan.agent.service-proxy.in-container=true")) {
             assertThat(agent.url("/")).isNotEmpty();
         }
-        assertThat(host.words).contains("nft");
+        assertThat(host.arguments).contains("nft");
         assertThat(runtime.sandboxes()).isEmpty();
     }
 }

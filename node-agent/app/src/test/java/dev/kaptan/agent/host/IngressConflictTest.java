@@ -1,13 +1,13 @@
 package dev.kaptan.agent.host;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -24,13 +24,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
-/** Ingresses of two namespaces with one host. */
+/** Tests Ingresses in two namespaces that claim the same host. */
 @EnabledOnOs(OS.LINUX)
 class IngressConflictTest {
 
     @Test
     void theNewerIngressGetsAWarning(@TempDir Path directory) throws Exception {
-        var runtime = new InMemoryContainerRuntime(Clock.systemUTC(), ContainerScript.runningForever());
+        var runtime =
+                new InMemoryContainerRuntime(Clock.systemUTC(), ContainerScript.runningForever());
         try (var api = new TestApiServer()) {
             api.create(
                     new IngressClassBuilder()

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.host;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.node.NetworkRulesCondition;
 import dev.kaptan.agent.node.NodeStatusReporter;
 import dev.kaptan.agent.testing.AgentUnderTest;
@@ -15,8 +17,6 @@ import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -33,7 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** An agent on a host that cannot install packet rules. */
+/** Tests an agent on a host that cannot install packet rules. */
 @EnabledOnOs(OS.LINUX)
 class MissingRulesTest {
 
@@ -61,7 +61,7 @@ class MissingRulesTest {
         private volatile boolean hasNft;
 
         @Override
-        public SimulatedBehavior behaviour(ContainerSpec spec) {
+        public SimulatedBehavior behavior(ContainerSpec spec) {
             return SimulatedBehavior.runsForever();
         }
 
@@ -81,7 +81,7 @@ class MissingRulesTest {
                     .withImage(BuiltInImage.PAUSE.reference());
 
     /**
-     * @param podServer where the rules get the cluster's Pods from
+     * @param podServer the API server from which the rules read the cluster's Pods
      */
     private AgentUnderTest start(TestApiServer api, String podServer) throws Exception {
         var kubeconfig =
@@ -97,10 +97,10 @@ class MissingRulesTest {
     }
 
     @Test
-    void theNodeReportsItAndHoldsBackIsolatedPodsUntilRulesWork() throws Exception {
+    void reportsTheFailureAndDelaysIsolatedPodsUntilRulesWork() throws Exception {
         try (var api = new TestApiServer();
                 var agent = start(api, api.server.url())) {
-            AgentUnderTest.giveAddresses(api);
+            AgentUnderTest.assignPodCidr(api);
             createPolicy(api, agent);
             Eventually.isTrue(
                     TIMEOUT, () -> String.valueOf(condition(api)).endsWith("no such program"));
@@ -123,7 +123,7 @@ class MissingRulesTest {
         host.hasNft = true;
         try (var api = new TestApiServer();
                 var agent = start(api, "http://127.0.0.1:1")) {
-            AgentUnderTest.giveAddresses(api);
+            AgentUnderTest.assignPodCidr(api);
             Eventually.isTrue(TIMEOUT, () -> condition(api) == null);
             createPolicy(api, agent);
             assertIsolatedPodIsHeldBack(api);

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.image;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.EmptyConfigSource;
@@ -11,8 +13,6 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.SecurityContext;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,14 +27,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which images go when the disk is full, on an engine that has images of its user, too. */
+/**
+ * Tests which images are removed when the disk is full, on an engine that also has the user's
+ * images.
+ */
 class ImageGarbageCollectorTest {
     private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
 
     @TempDir Path directory;
     private final InMemoryContainerRuntime runtime =
             new InMemoryContainerRuntime(
-                            Clock.fixed(START, ZoneOffset.UTC), spec -> SimulatedBehavior.runsForever())
+                            Clock.fixed(START, ZoneOffset.UTC),
+                            spec -> SimulatedBehavior.runsForever())
                     .withImage("users:1");
     private Instant now = START;
     private Set<String> volumes = Set.of();
@@ -61,7 +65,8 @@ class ImageGarbageCollectorTest {
         container.setImage(reference);
         container.setImagePullPolicy("Always");
         var pod = TestPods.pod("Always", container);
-        return puller.ensure(pod, PodContainer.mains(pod).getFirst(), (reason, message) -> {});
+        return puller.ensure(
+                pod, PodContainer.mainContainers(pod).getFirst(), (reason, message) -> {});
     }
 
     private void run(Image image) {
@@ -90,27 +95,27 @@ class ImageGarbageCollectorTest {
                         Map.of()));
     }
 
-    private List<String> left() {
+    private List<String> remainingTags() {
         return runtime.images().stream().flatMap(image -> image.tags().stream()).sorted().toList();
     }
 
     @Test
-    void removesOnlyWhatItPulledAndNothingUses() {
+    void removesOnlyUnusedImagesThatItPulled() {
         pull("users:1");
         pull("unused:1");
         run(pull("used:1"));
-        collector.look();
+        collector.detectImages();
         restart();
-        collector.look();
+        collector.detectImages();
         now = now.plus(Duration.ofMinutes(2));
         assertThat(collector.free(Long.MAX_VALUE)).isPositive();
-        assertThat(left()).containsExactly("used:1", "users:1");
+        assertThat(remainingTags()).containsExactly("used:1", "users:1");
     }
 
     @Test
-    void leavesImagesThatPodsHaveAsVolumes() {
+    void keepsImagesThatPodsMountAsVolumes() {
         volumes = Set.of(pull("volume:1").id());
-        collector.look();
+        collector.detectImages();
         now = now.plus(Duration.ofMinutes(5));
         assertThat(collector.free(Long.MAX_VALUE)).isZero();
         volumes = Set.of();
@@ -118,22 +123,22 @@ class ImageGarbageCollectorTest {
     }
 
     @Test
-    void leavesYoungImagesAndStopsWhenEnoughIsFree() {
+    void keepsRecentImagesAndStopsWhenEnoughIsFree() {
         pull("old:1");
-        collector.look();
+        collector.detectImages();
         now = now.plus(Duration.ofMinutes(1));
         pull("older-than-nothing:1");
-        collector.look();
+        collector.detectImages();
         assertThat(collector.free(Long.MAX_VALUE)).isZero();
         now = now.plus(Duration.ofMinutes(5));
         collector.free(1);
-        assertThat(left()).containsExactly("older-than-nothing:1", "users:1");
+        assertThat(remainingTags()).containsExactly("older-than-nothing:1", "users:1");
     }
 
     @Test
-    void leavesAnImageThatSomebodyNamedAnew() {
+    void keepsAnImageThatWasRetagged() {
         var image = pull("shared:1");
-        assertThat(pulled.isOurs(image.id(), List.of("shared:1"))).isTrue();
-        assertThat(pulled.isOurs(image.id(), List.of("shared:1", "mine:latest"))).isFalse();
+        assertThat(pulled.isOwnedByAgent(image.id(), List.of("shared:1"))).isTrue();
+        assertThat(pulled.isOwnedByAgent(image.id(), List.of("shared:1", "mine:latest"))).isFalse();
     }
 }

@@ -28,7 +28,7 @@ class ImageNameTest {
         "a b,false,true,docker.io",
         "nginx:,false,false,docker.io",
     })
-    void isReadAsAnImageReferenceIs(String text, boolean valid, boolean latest, String registry) {
+    void parsesImageReferences(String text, boolean valid, boolean latest, String registry) {
         var name = new ImageName(text);
         assertThat(name.isValid()).isEqualTo(valid);
         assertThat(name.isLatest()).isEqualTo(latest);

@@ -1,8 +1,8 @@
 package dev.kaptan.agent.image;
 
-import dev.kaptan.runtime.RegistryCredentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.RegistryCredentials;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ class ImagePullKeyringTest {
     }
 
     @Test
-    void looksIntoSecretsOfRegistriesAlone() {
+    void readsOnlyRegistrySecrets() {
         secrets.login("s", "registry.example", "p");
         secrets.put("opaque", "Opaque", FakeSecrets.config("registry.example", "p"));
         assertThat(credentials(IMAGE, "s"))

@@ -1,13 +1,13 @@
 package dev.kaptan.agent.image;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.RegistryCredentials;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Who may use an image that is already on the node (KEP-2535). Each call is a new agent's. */
+/**
+ * Tests which Pods may use an image that is already on the node (KEP-2535). Each call uses a new
+ * agent.
+ */
 class PrivateImagesTest {
 
     private static final String HASH =
@@ -39,7 +42,7 @@ class PrivateImagesTest {
     private Runnable beforePullReturns = () -> {};
     private Image present;
 
-    /** An engine with at most one image, which every reference finds. */
+    /** A runtime with at most one image, which every reference resolves to. */
     private final ContainerRuntime runtime =
             (ContainerRuntime)
                     Proxy.newProxyInstance(
@@ -164,7 +167,7 @@ class PrivateImagesTest {
     }
 
     @Test
-    void theRecordOfARemovedImageGoesWithTheNextPull() {
+    void theNextPullPrunesTheRecordOfARemovedImage() {
         ensure(TAG, "IfNotPresent", "good");
         present = null;
         assertDenied(TAG);

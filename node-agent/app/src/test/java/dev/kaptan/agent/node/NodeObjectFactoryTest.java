@@ -1,9 +1,9 @@
 package dev.kaptan.agent.node;
 
-import dev.kaptan.runtime.RuntimeHandler;
-import dev.kaptan.runtime.RuntimeInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.RuntimeHandler;
+import dev.kaptan.runtime.RuntimeInfo;
 
 import io.fabric8.kubernetes.api.model.NodeRuntimeHandler;
 import io.fabric8.kubernetes.api.model.NodeStatus;
@@ -25,7 +25,7 @@ class NodeObjectFactoryTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-    private static final RuntimeInfo MACHINE =
+    private static final RuntimeInfo HOST =
             new RuntimeInfo(
                     "docker",
                     "20.10",
@@ -43,7 +43,7 @@ class NodeObjectFactoryTest {
 
     private static ObservedNode facts(String failure) {
         return new ObservedNode(
-                MACHINE, failure, List.of(), 100 << 20, PAGES, Set.of(), "machine", "boot", null);
+                HOST, failure, List.of(), 100 << 20, PAGES, Set.of(), "machine", "boot", null);
     }
 
     private static NodeStatus status(int nodesOnEngine) {
@@ -56,9 +56,9 @@ class NodeObjectFactoryTest {
                         "n", "127.0.0.1", "127.0.0.1", 10250, Map.of(), 110, nodesOnEngine));
     }
 
-    /** Each write is news to everybody who watches Nodes. */
+    /** Every write notifies all watchers of Nodes. */
     @Test
-    void aStatusThatTheApiServerHasAlreadyIsNoChange() {
+    void aStatusEqualToTheStoredOneIsNotAChange() {
         var kept = Serialization.asJson(status(1)).replace("\"name\":\"\"", "\"name\":null");
         var stored = Serialization.unmarshal(kept, NodeStatus.class);
         assertThat(stored.getRuntimeHandlers()).extracting("name").containsExactly(null, "runsc");
@@ -66,24 +66,24 @@ class NodeObjectFactoryTest {
         assertThat(NodeStatusReporter.changed(stored, status(2))).isTrue();
     }
 
-    /** The gateway of the machine finds the agent where Pods do not. */
+    /** A gateway on the same host reaches the agent at another address than Pods do. */
     @Test
-    void saysWhereItsAgentListensAsLongAsThatIsElsewhere() {
+    void annotatesTheAgentAddressOnlyWhileItDiffers() {
         var apart =
                 new NodeObjectFactory(
                         new NodeSettings("n", "10.244.0.1", "127.0.0.2", 10250, Map.of(), 110, 1));
         var others = Map.of("example.com/rack", "7");
-        var said = apart.annotations(others);
-        assertThat(said)
+        var output = apart.annotations(others);
+        assertThat(output)
                 .containsEntry("kaptan.dev/agent-address", "127.0.0.2")
                 .containsEntry("example.com/rack", "7");
-        assertThat(object(1).annotations(said)).isEqualTo(others);
+        assertThat(object(1).annotations(output)).isEqualTo(others);
         assertThat(apart.status(facts(null), List.of(), NOW).getAddresses().getFirst().getAddress())
                 .isEqualTo("10.244.0.1");
     }
 
     @Test
-    void tellsWhichRuntimesClassesMayName() {
+    void reportsRuntimeHandlers() {
         var handlers = status(1).getRuntimeHandlers();
         assertThat(handlers).extracting(NodeRuntimeHandler::getName).containsExactly("", "runsc");
         assertThat(handlers)
@@ -92,7 +92,7 @@ class NodeObjectFactoryTest {
     }
 
     @Test
-    void aNodeAloneMayGiveAwayTheWholeMachine() {
+    void aSingleNodeCanAllocateTheWholeHost() {
         var status = status(1);
         assertThat(status.getAllocatable()).isEqualTo(status.getCapacity());
         assertThat(status.getCapacity().get("cpu")).hasToString("4");
@@ -100,7 +100,7 @@ class NodeObjectFactoryTest {
     }
 
     @Test
-    void nodesOnOneMachineMayTogetherGiveAwayNoMoreThanItHas() {
+    void nodesOnOneHostTogetherAllocateNoMoreThanItHas() {
         var status = status(3);
         assertThat(status.getCapacity().get("cpu")).hasToString("4");
         assertThat(status.getAllocatable().get("cpu")).hasToString("1333m");
@@ -110,10 +110,10 @@ class NodeObjectFactoryTest {
 
     /** A slow start must not raise an alarm. */
     @Test
-    void rulesThatAreStillBeingWrittenAreNoFailure() {
+    void pendingRulesAreNotAFailure() {
         var facts =
                 new ObservedNode(
-                        MACHINE,
+                        HOST,
                         null,
                         List.of(),
                         1,
@@ -127,12 +127,12 @@ class NodeObjectFactoryTest {
         assertThat(NetworkRulesCondition.message(conditions)).isNull();
     }
 
-    /** What is set aside for huge pages is no memory that Pods could have. */
+    /** Memory reserved for huge pages is not allocatable as ordinary memory. */
     @Test
-    void givesAwayHugePagesInWholePages() {
+    void allocatesHugePagesInWholePages() {
         var facts =
                 new ObservedNode(
-                        MACHINE,
+                        HOST,
                         null,
                         List.of(),
                         100 << 20,
@@ -166,21 +166,21 @@ class NodeObjectFactoryTest {
     }
 
     @Test
-    void keepsExtendedResourcesThatOthersGaveTheNode() {
+    void keepsExtendedResourcesSetByOthers() {
         var old = status(1);
         old.getCapacity().put("example.com/dongle", new Quantity("4"));
         old.getCapacity().put("memory", new Quantity("1"));
-        var status = NodeStatusMerger.kept(old, status(1));
+        var status = NodeStatusMerger.merge(old, status(1));
         assertThat(status.getCapacity().get("example.com/dongle")).hasToString("4");
         assertThat(status.getAllocatable().get("example.com/dongle")).hasToString("4");
         assertThat(status.getCapacity().get("memory")).hasToString("3145728Ki");
         old.getCapacity().remove("example.com/dongle");
-        assertThat(NodeStatusMerger.kept(old, status(1)).getAllocatable())
+        assertThat(NodeStatusMerger.merge(old, status(1)).getAllocatable())
                 .doesNotContainKey("example.com/dongle");
     }
 
     @Test
-    void aNewNodeTellsOfEveryConditionAndLaterOnlyOfTurns() {
+    void recordsEventsForAllConditionsFirstThenOnlyForTransitions() {
         var first = status(1).getConditions();
         assertThat(NodeConditionEvents.between(List.of(), first))
                 .containsExactly(

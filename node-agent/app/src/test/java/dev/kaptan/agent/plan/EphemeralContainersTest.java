@@ -1,11 +1,11 @@
 package dev.kaptan.agent.plan;
 
-import dev.kaptan.agent.testing.FakePodRuntime;
 import static dev.kaptan.agent.testing.TestPods.container;
 import static dev.kaptan.agent.testing.TestPods.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.agent.testing.FakePodRuntime;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -27,27 +27,30 @@ class EphemeralContainersTest {
                     .endSpec()
                     .build();
 
-    private static List<PodAction> steps(FakePodRuntime world) {
-        return PodActionPlanner.plan(world.view()).steps();
+    private static List<PodAction> steps(FakePodRuntime podRuntime) {
+        return PodActionPlanner.plan(podRuntime.view()).steps();
     }
 
     @Test
-    void joinsAPodThatRunsOnce() {
-        var world = new FakePodRuntime(POD).sandbox(0, true).running("a", 0);
-        assertThat(steps(world))
-                .containsExactly(new PodAction.PrepareVolumes(), new PodAction.StartContainer("debug", 0));
-        world.exited("debug", 0, 1);
-        assertThat(steps(world)).isEmpty();
+    void startsOnceInARunningPod() {
+        var podRuntime = new FakePodRuntime(POD).sandbox(0, true).running("a", 0);
+        assertThat(steps(podRuntime))
+                .containsExactly(
+                        new PodAction.PrepareVolumes(), new PodAction.StartContainer("debug", 0));
+        podRuntime.exited("debug", 0, 1);
+        assertThat(steps(podRuntime)).isEmpty();
     }
 
     @Test
     void waitsForTheSandbox() {
-        assertThat(steps(new FakePodRuntime(POD))).doesNotContain(new PodAction.StartContainer("debug", 0));
+        assertThat(steps(new FakePodRuntime(POD)))
+                .doesNotContain(new PodAction.StartContainer("debug", 0));
     }
 
     @Test
-    void keepsNoPodAlive() {
-        var world = new FakePodRuntime(POD).sandbox(0, true).exited("a", 0, 0).running("debug", 0);
-        assertThat(steps(world)).anyMatch(PodAction.KillContainers.class::isInstance);
+    void doesNotKeepThePodRunning() {
+        var podRuntime =
+                new FakePodRuntime(POD).sandbox(0, true).exited("a", 0, 0).running("debug", 0);
+        assertThat(steps(podRuntime)).anyMatch(PodAction.KillContainers.class::isInstance);
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.agent.plan;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.spec.ResizableResources;
 import dev.kaptan.agent.testing.FakePodRuntime;
 import dev.kaptan.agent.testing.TestPods;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -18,42 +18,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Plans over thousands of random states; a failure names the seed to repeat it with. */
+/** Plans thousands of random states; a failure prints the seed that reproduces it. */
 class RandomPlansTest {
     private static final int STATES = 5_000;
 
     private static FakePodRuntime world(SplittableRandom random) {
-        var world = new FakePodRuntime(pod(random));
+        var podRuntime = new FakePodRuntime(pod(random));
         int sandboxes = random.nextInt(3);
         for (int i = 0; i < sandboxes; i++) {
-            world.sandbox(i, random.nextInt(4) > 0 && i == sandboxes - 1);
+            podRuntime.sandbox(i, random.nextInt(4) > 0 && i == sandboxes - 1);
         }
         var names = new ArrayList<String>();
-        world.pod.getSpec().getInitContainers().forEach(c -> names.add(c.getName()));
-        world.pod.getSpec().getContainers().forEach(c -> names.add(c.getName()));
-        names.forEach(name -> runs(world, name, random));
-        return world;
+        podRuntime.pod.getSpec().getInitContainers().forEach(c -> names.add(c.getName()));
+        podRuntime.pod.getSpec().getContainers().forEach(c -> names.add(c.getName()));
+        names.forEach(name -> runs(podRuntime, name, random));
+        return podRuntime;
     }
 
-    private static void runs(FakePodRuntime world, String name, SplittableRandom random) {
-        int runs = world.sandboxes.isEmpty() ? 0 : random.nextInt(4);
+    private static void runs(FakePodRuntime podRuntime, String name, SplittableRandom random) {
+        int runs = podRuntime.sandboxes.isEmpty() ? 0 : random.nextInt(4);
         for (int attempt = 0; attempt < runs; attempt++) {
             boolean newest = attempt == runs - 1;
             switch (newest ? random.nextInt(4) : 3) {
                 case 0 -> {
-                    world.running(name, attempt);
+                    podRuntime.running(name, attempt);
                     if (random.nextInt(3) == 0) {
-                        world.sizes.put(
-                                world.containers.getLast().id(),
+                        podRuntime.sizes.put(
+                                podRuntime.containers.getLast().id(),
                                 ResizableResources.parse("requests.cpu=" + random.nextInt(1, 4)));
                     }
                 }
-                case 1 -> world.created(name, attempt);
-                default -> world.exited(name, attempt, random.nextInt(2));
+                case 1 -> podRuntime.created(name, attempt);
+                default -> podRuntime.exited(name, attempt, random.nextInt(2));
             }
         }
         if (random.nextInt(4) == 0) {
-            world.backOffs.put(
+            podRuntime.backOffs.put(
                     name,
                     new RestartBackoff(
                             Duration.ofSeconds(10L << random.nextInt(5)),
@@ -79,7 +79,8 @@ class RandomPlansTest {
         }
         var inits = new Container[random.nextInt(3)];
         for (int i = 0; i < inits.length; i++) {
-            inits[i] = random.nextBoolean() ? TestPods.container("i" + i) : TestPods.sidecar("i" + i);
+            inits[i] =
+                    random.nextBoolean() ? TestPods.container("i" + i) : TestPods.sidecar("i" + i);
         }
         var pod = TestPods.withInits(TestPods.pod(policy, mains), inits);
         return switch (random.nextInt(6)) {
@@ -90,16 +91,18 @@ class RandomPlansTest {
     }
 
     @Test
-    void carryingAPlanOutLeavesNothingToPlan() {
+    void executingAPlanLeavesNothingToPlan() {
         for (long seed = 0; seed < STATES; seed++) {
-            var world = world(new SplittableRandom(seed));
-            // A sidecar that has started lets what follows it start: a plan for each of them.
+            var podRuntime = world(new SplittableRandom(seed));
+            // Each started sidecar unblocks the next container, so each needs its own plan.
             for (int round = 0; round < 4; round++) {
-                PodActionPlanner.plan(world.view()).steps().forEach(world::carryOut);
+                PodActionPlanner.plan(podRuntime.view()).steps().forEach(podRuntime::execute);
             }
-            var left = PodActionPlanner.plan(world.view()).steps();
-            if (world.objectDeleted) {
-                assertThat(left).as("seed %d", seed).containsExactly(new PodAction.DeletePodObject());
+            var left = PodActionPlanner.plan(podRuntime.view()).steps();
+            if (podRuntime.objectDeleted) {
+                assertThat(left)
+                        .as("seed %d", seed)
+                        .containsExactly(new PodAction.DeletePodObject());
             } else {
                 assertThat(left).as("seed %d", seed).isEmpty();
             }
@@ -107,13 +110,15 @@ class RandomPlansTest {
     }
 
     @Test
-    void nothingOfAPodThatEndedOrWasDeletedIsEverStarted() {
+    void neverStartsAnythingInATerminalOrDeletedPod() {
         for (long seed = 0; seed < STATES; seed++) {
-            var world = world(new SplittableRandom(seed));
-            if (!(world.view().lifetime() instanceof PodLifecycleState.Active)) {
-                PodActionPlanner.plan(world.view()).steps().forEach(world::carryOut);
-                assertThat(world.started).as("seed %d", seed).isEmpty();
-                assertThat(world.view().observed().runsAnything()).as("seed %d", seed).isFalse();
+            var podRuntime = world(new SplittableRandom(seed));
+            if (!(podRuntime.view().lifetime() instanceof PodLifecycleState.Active)) {
+                PodActionPlanner.plan(podRuntime.view()).steps().forEach(podRuntime::execute);
+                assertThat(podRuntime.started).as("seed %d", seed).isEmpty();
+                assertThat(podRuntime.view().observed().runsAnything())
+                        .as("seed %d", seed)
+                        .isFalse();
             }
         }
     }
@@ -121,11 +126,11 @@ class RandomPlansTest {
     @Test
     void aContainerRunsAtMostOnceAtATime() {
         for (long seed = 0; seed < STATES; seed++) {
-            var world = world(new SplittableRandom(seed));
+            var podRuntime = world(new SplittableRandom(seed));
             for (int round = 0; round < 4; round++) {
-                PodActionPlanner.plan(world.view()).steps().forEach(world::carryOut);
+                PodActionPlanner.plan(podRuntime.view()).steps().forEach(podRuntime::execute);
                 var running =
-                        world.view().observed().running().stream().map(c -> c.name()).toList();
+                        podRuntime.view().observed().running().stream().map(c -> c.name()).toList();
                 assertThat(running).as("seed %d", seed).doesNotHaveDuplicates();
             }
         }
@@ -134,15 +139,15 @@ class RandomPlansTest {
     @Test
     void noMainContainerRunsBeforeAllInitContainersHaveSucceeded() {
         for (long seed = 0; seed < STATES; seed++) {
-            var world = new FakePodRuntime(pod(new SplittableRandom(seed)));
+            var podRuntime = new FakePodRuntime(pod(new SplittableRandom(seed)));
             for (int round = 0; round < 4; round++) {
-                PodActionPlanner.plan(world.view()).steps().forEach(world::carryOut);
+                PodActionPlanner.plan(podRuntime.view()).steps().forEach(podRuntime::execute);
             }
             boolean waits =
-                    world.pod.getSpec().getInitContainers().stream()
+                    podRuntime.pod.getSpec().getInitContainers().stream()
                             .anyMatch(init -> init.getRestartPolicy() == null);
             if (waits) {
-                assertThat(world.started)
+                assertThat(podRuntime.started)
                         .as("seed %d", seed)
                         .noneMatch(name -> name.startsWith("m"));
             }

@@ -1,10 +1,10 @@
 package dev.kaptan.agent.plan;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.spec.ResizableResources;
 import dev.kaptan.agent.testing.FakePodRuntime;
 import dev.kaptan.agent.testing.TestPods;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 
 import org.junit.jupiter.api.Test;
 
-/** Resizes of running containers (KEP-1287). */
+/** Tests in-place resizes of running containers (KEP-1287). */
 class ResizePlansTest {
 
     private static Container container(String name, String memory) {
@@ -26,56 +26,61 @@ class ResizePlansTest {
     }
 
     private static FakePodRuntime running(Container... containers) {
-        var world = new FakePodRuntime(TestPods.pod("Always", containers)).sandbox(0, true);
+        var podRuntime = new FakePodRuntime(TestPods.pod("Always", containers)).sandbox(0, true);
         for (var container : containers) {
-            world.running(container.getName(), 0);
+            podRuntime.running(container.getName(), 0);
         }
-        return world;
+        return podRuntime;
     }
 
-    private static void had(FakePodRuntime world, int container, String size) {
-        world.sizes.put(world.containers.get(container).id(), ResizableResources.parse(size));
+    private static void setCurrentSize(FakePodRuntime podRuntime, int container, String size) {
+        podRuntime.sizes.put(
+                podRuntime.containers.get(container).id(), ResizableResources.parse(size));
     }
 
     @Test
-    void resizesInPlaceAndThoseFirstThatGetLess() {
-        var world = running(container("more", "2Gi"), container("less", "1Gi"));
-        had(world, 0, "limits.memory=1Gi");
-        had(world, 1, "limits.memory=2Gi");
-        assertThat(PodActionPlanner.plan(world.view()).steps())
+    void resizesInPlaceWithDecreasesFirst() {
+        var podRuntime = running(container("more", "2Gi"), container("less", "1Gi"));
+        setCurrentSize(podRuntime, 0, "limits.memory=1Gi");
+        setCurrentSize(podRuntime, 1, "limits.memory=2Gi");
+        assertThat(PodActionPlanner.plan(podRuntime.view()).steps())
                 .containsExactly(
-                        new PodAction.ResizeContainer(world.containers.get(1)),
-                        new PodAction.ResizeContainer(world.containers.get(0)));
+                        new PodAction.ResizeContainer(podRuntime.containers.get(1)),
+                        new PodAction.ResizeContainer(podRuntime.containers.get(0)));
     }
 
     @Test
-    void leavesAContainerAloneWhoseSizeIsOnlyWrittenOtherwise() {
-        var world = running(container("a", "1Gi"));
-        had(world, 0, "limits.memory=1024Mi");
-        assertThat(PodActionPlanner.plan(world.view()).steps()).isEmpty();
+    void ignoresEqualQuantitiesInAnotherNotation() {
+        var podRuntime = running(container("a", "1Gi"));
+        setCurrentSize(podRuntime, 0, "limits.memory=1024Mi");
+        assertThat(PodActionPlanner.plan(podRuntime.view()).steps()).isEmpty();
     }
 
     @Test
-    void restartsAContainerThatWantsIt() {
-        var wanted =
+    void restartsAContainerWhoseResizePolicyRequiresIt() {
+        var desired =
                 new ContainerBuilder(container("a", "2Gi"))
                         .withResizePolicy()
                         .addNewResizePolicy("cpu", "NotRequired")
                         .addNewResizePolicy("memory", "RestartContainer")
                         .build();
-        var world = running(wanted);
-        had(world, 0, "limits.memory=1Gi");
-        var steps = PodActionPlanner.plan(world.view()).steps();
+        var podRuntime = running(desired);
+        setCurrentSize(podRuntime, 0, "limits.memory=1Gi");
+        var steps = PodActionPlanner.plan(podRuntime.view()).steps();
         assertThat(steps).contains(new PodAction.StartContainer("a", 1));
         assertThat(steps)
                 .filteredOn(PodAction.KillContainers.class::isInstance)
                 .singleElement()
-                .satisfies(step ->
-                        assertThat(((PodAction.KillContainers) step).targets().getFirst().message())
+                .satisfies(podAction ->
+                        assertThat(
+                                        ((PodAction.KillContainers) podAction)
+                                                .targets()
+                                                .getFirst()
+                                                .message())
                                 .isEqualTo("Container a resize requires restart"));
-        had(world, 0, "limits.memory=2Gi,limits.cpu=1");
-        assertThat(PodActionPlanner.plan(world.view()).steps())
+        setCurrentSize(podRuntime, 0, "limits.memory=2Gi,limits.cpu=1");
+        assertThat(PodActionPlanner.plan(podRuntime.view()).steps())
                 .as("CPU changes in place")
-                .containsExactly(new PodAction.ResizeContainer(world.containers.getFirst()));
+                .containsExactly(new PodAction.ResizeContainer(podRuntime.containers.getFirst()));
     }
 }

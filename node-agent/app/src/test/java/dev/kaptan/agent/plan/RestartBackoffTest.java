@@ -15,17 +15,18 @@ class RestartBackoffTest {
         RestartBackoff backOff = null;
         var seconds = new long[7];
         for (int i = 0; i < seconds.length; i++) {
-            backOff = RestartBackoff.raise(backOff, START, START);
+            backOff = RestartBackoff.next(backOff, START, START);
             seconds[i] = backOff.delay().toSeconds();
         }
         assertThat(seconds).containsExactly(10, 20, 40, 80, 160, 300, 300);
     }
 
     @Test
-    void isForgottenAfterTenMinutesWithoutAFailure() {
+    void resetsAfterTenMinutesWithoutAFailure() {
         var backOff = new RestartBackoff(Duration.ofSeconds(160), START);
         var late = START.plusSeconds(601);
-        assertThat(RestartBackoff.raise(backOff, late, late).delay()).isEqualTo(Duration.ofSeconds(10));
+        assertThat(RestartBackoff.next(backOff, late, late).delay())
+                .isEqualTo(Duration.ofSeconds(10));
         assertThat(backOff.until(late)).isEqualTo(late);
         assertThat(backOff.until(START.plusSeconds(600))).isEqualTo(START.plusSeconds(760));
     }

@@ -1,11 +1,11 @@
 package dev.kaptan.agent.plan;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.testing.FakePodRuntime;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.agent.testing.UpstreamTable;
 import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -26,35 +26,41 @@ class UpstreamRestartsTest {
 
     static Stream<UpstreamCase> restarts() {
         return UpstreamTable.rows("kubelet-restart.json", Set.of())
-                .filter(row -> !row.title().startsWith("ephemeral container")) // not supported
-                .filter(row -> !row.title().contains("unknown state")); // no runtime of ours has it
+                .filter(upstreamCase ->
+                        !upstreamCase.title().startsWith("ephemeral container")) // not supported
+                .filter(upstreamCase ->
+                        !upstreamCase
+                                .title()
+                                .contains("unknown state")); // none of our runtimes has this state
     }
 
     @ParameterizedTest
     @MethodSource
-    void restarts(UpstreamCase row) {
-        var world = world(row);
-        var steps = PodActionPlanner.plan(world.view()).steps();
+    void restarts(UpstreamCase upstreamCase) {
+        var podRuntime = world(upstreamCase);
+        var steps = PodActionPlanner.plan(podRuntime.view()).steps();
         var started =
                 steps.stream()
                         .filter(PodAction.StartContainer.class::isInstance)
-                        .map(step -> ((PodAction.StartContainer) step).container())
+                        .map(podAction -> ((PodAction.StartContainer) podAction).container())
                         .toList();
-        assertThat(started).isEqualTo(row.answers().get("start"));
+        assertThat(started).isEqualTo(upstreamCase.expectedMap().get("start"));
         assertThat(steps.stream().anyMatch(PodAction.CreateSandbox.class::isInstance))
-                .isEqualTo(row.answers().containsKey("createSandbox"));
-        if (row.answers().containsKey("killPod")) {
-            steps.stream().filter(step -> !(step instanceof PodAction.StartContainer)).forEach(world::carryOut);
-            assertThat(world.view().observed().running()).isEmpty();
+                .isEqualTo(upstreamCase.expectedMap().containsKey("createSandbox"));
+        if (upstreamCase.expectedMap().containsKey("killPod")) {
+            steps.stream()
+                    .filter(podAction -> !(podAction instanceof PodAction.StartContainer))
+                    .forEach(podRuntime::execute);
+            assertThat(podRuntime.view().observed().running()).isEmpty();
         } else {
-            assertThat(row.answers()).containsEntry("kill", killed(steps));
+            assertThat(upstreamCase.expectedMap()).containsEntry("kill", killed(steps));
         }
     }
 
     private static Map<String, String> killed(List<PodAction> steps) {
         var messages = new HashMap<String, String>();
-        for (var step : steps) {
-            if (step instanceof PodAction.KillContainers(var targets)) {
+        for (var podAction : steps) {
+            if (podAction instanceof PodAction.KillContainers(var targets)) {
                 targets.forEach(t -> messages.put(t.container().name(), t.message()));
             }
         }
@@ -62,39 +68,41 @@ class UpstreamRestartsTest {
     }
 
     @SuppressWarnings("unchecked") // the table's form
-    private static FakePodRuntime world(UpstreamCase row) {
-        var states = (Map<String, Map<String, Object>>) row.input().get("statuses");
-        var world = new FakePodRuntime(pod(row, states));
-        if (!row.input().get("sandbox").equals("none")) {
-            world.sandbox(0, row.input().get("sandbox").equals("ready"));
+    private static FakePodRuntime world(UpstreamCase upstreamCase) {
+        var states = (Map<String, Map<String, Object>>) upstreamCase.input().get("statuses");
+        var podRuntime = new FakePodRuntime(pod(upstreamCase, states));
+        if (!upstreamCase.input().get("sandbox").equals("none")) {
+            podRuntime.sandbox(0, upstreamCase.input().get("sandbox").equals("ready"));
         }
         states.forEach((name, state) -> {
             switch ((String) state.get("state")) {
-                case "running" -> world.running(name, 0);
-                case "created" -> world.created(name, 0);
-                default -> world.exited(name, 0, (Integer) state.get("code"));
+                case "running" -> podRuntime.running(name, 0);
+                case "created" -> podRuntime.created(name, 0);
+                default -> podRuntime.exited(name, 0, (Integer) state.get("code"));
             }
-            var id = world.containers.getLast().id();
+            var id = podRuntime.containers.getLast().id();
             if ("liveness".equals(state.get("probe"))) {
-                world.health.put(id, ProbeResults.UNPROBED.withLiveness(ProbeResults.ProbeResult.FAILURE));
+                podRuntime.health.put(
+                        id, ProbeResults.UNPROBED.withLiveness(ProbeResults.ProbeResult.FAILURE));
             }
             if ("startup".equals(state.get("probe"))) {
-                world.health.put(id, ProbeResults.UNPROBED.withStartup(ProbeResults.ProbeResult.FAILURE));
+                podRuntime.health.put(
+                        id, ProbeResults.UNPROBED.withStartup(ProbeResults.ProbeResult.FAILURE));
             }
         });
-        world.pod.getSpec().getContainers().stream()
+        podRuntime.pod.getSpec().getContainers().stream()
                 .filter(c -> states.getOrDefault(c.getName(), Map.of()).containsKey("changed"))
                 .forEach(c -> c.setImage("busybox:2"));
-        return world;
+        return podRuntime;
     }
 
-    private static Pod pod(UpstreamCase row, Map<String, Map<String, Object>> states) {
+    private static Pod pod(UpstreamCase upstreamCase, Map<String, Map<String, Object>> states) {
         var pod =
                 TestPods.withInits(
                         TestPods.pod(
-                                (String) row.input().get("restartPolicy"),
-                                containers(row, "containers")),
-                        containers(row, "initContainers"));
+                                (String) upstreamCase.input().get("restartPolicy"),
+                                containers(upstreamCase, "containers")),
+                        containers(upstreamCase, "initContainers"));
         for (var container : pod.getSpec().getContainers()) {
             var probe = states.getOrDefault(container.getName(), Map.of()).get("probe");
             if ("liveness".equals(probe)) {
@@ -107,8 +115,8 @@ class UpstreamRestartsTest {
     }
 
     @SuppressWarnings("unchecked") // names
-    private static Container[] containers(UpstreamCase row, String field) {
-        return ((List<String>) row.input().get(field))
+    private static Container[] containers(UpstreamCase upstreamCase, String field) {
+        return ((List<String>) upstreamCase.input().get(field))
                 .stream().map(TestPods::container).toArray(Container[]::new);
     }
 
@@ -118,11 +126,11 @@ class UpstreamRestartsTest {
         for (var cells : UpstreamTable.cells("crash-backoff.tsv").toList()) {
             var wait = Duration.parse("PT" + cells[2]);
             if (cells[0].equals("backoff")) {
-                backOff = RestartBackoff.raise(backOff, FakePodRuntime.NOW, FakePodRuntime.NOW);
+                backOff = RestartBackoff.next(backOff, FakePodRuntime.NOW, FakePodRuntime.NOW);
                 assertThat(backOff.delay()).as(cells[1]).isEqualTo(wait);
             } else {
                 var later = FakePodRuntime.NOW.plusSeconds(Long.parseLong(cells[1]));
-                assertThat(RestartBackoff.raise(backOff, later, later).delay())
+                assertThat(RestartBackoff.next(backOff, later, later).delay())
                         .as(cells[1])
                         .isEqualTo(wait);
             }

@@ -11,7 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 
-/** Connections with servers of the test itself. */
+/** A connection to a server that the test itself runs. */
 final class LocalPortConnection implements PortConnection {
 
     private final @Nullable Socket socket;

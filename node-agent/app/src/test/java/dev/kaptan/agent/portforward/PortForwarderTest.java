@@ -1,11 +1,11 @@
 package dev.kaptan.agent.portforward;
 
-import dev.kaptan.agent.remotecommand.ChannelProtocol;
-import dev.kaptan.runtime.spdy.SpdySession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.agent.remotecommand.ChannelProtocol;
+import dev.kaptan.runtime.spdy.SpdySession;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,8 +28,8 @@ class PortForwarderTest {
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** What the client gets, in words. */
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    /** A textual log of what the client receives. */
+    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
     private ServerSocket server;
 
@@ -45,20 +45,21 @@ class PortForwarderTest {
     }
 
     private String next() throws InterruptedException {
-        return String.valueOf(heard.poll(30, TimeUnit.SECONDS));
+        return String.valueOf(received.poll(30, TimeUnit.SECONDS));
     }
 
-    /** A client of SPDY whose frames reach the agent's side at once. */
+    /** A SPDY client whose frames reach the forwarder synchronously. */
     private final class SpdyPeer implements SpdySession.FrameListener {
         private final SpdySession frames = new SpdySession(this::send);
         private final SpdyPortForwarder agent =
-                new SpdyPortForwarder(LocalPortConnection::open, new SpdySession(this::hear), threads);
+                new SpdyPortForwarder(
+                        LocalPortConnection::open, new SpdySession(this::receive), threads);
 
         private void send(byte[] bytes) throws IOException {
             agent.received(ByteBuffer.wrap(bytes));
         }
 
-        private void hear(byte[] bytes) throws IOException {
+        private void receive(byte[] bytes) throws IOException {
             frames.receive(bytes, bytes.length, this);
         }
 
@@ -71,73 +72,73 @@ class PortForwarderTest {
             return Map.of("streamtype", type, "port", "" + port, "requestid", request);
         }
 
-        void say(int stream, String text) throws IOException {
+        void write(int stream, String text) throws IOException {
             frames.write(stream, text.getBytes(ISO_8859_1), 0, text.length());
         }
 
         @Override
         public void data(int stream, byte[] bytes) {
-            heard.add(stream + " " + new String(bytes, ISO_8859_1));
+            received.add(stream + " " + new String(bytes, ISO_8859_1));
         }
 
         @Override
         public void ended(int stream) {
-            heard.add(stream + " ended");
+            received.add(stream + " ended");
         }
 
         @Override
         public void reset(int stream) {
-            heard.add(stream + " reset");
+            received.add(stream + " reset");
         }
     }
 
     @Test
     void carriesSeveralConnectionsWithTheirHalfCloses() throws Exception {
-        var client = new SpdyPeer();
-        int first = client.connect(server.getLocalPort(), "0");
+        var spdyPeer = new SpdyPeer();
+        int first = spdyPeer.connect(server.getLocalPort(), "0");
         try (Socket one = server.accept()) {
-            int second = client.connect(server.getLocalPort(), "1");
+            int second = spdyPeer.connect(server.getLocalPort(), "1");
             try (Socket two = server.accept()) {
-                client.say(second, "to two");
-                client.frames.end(second);
+                spdyPeer.write(second, "to two");
+                spdyPeer.frames.end(second);
                 assertThat(two.getInputStream().readAllBytes()).asString().isEqualTo("to two");
                 two.getOutputStream().write("from two".getBytes(ISO_8859_1));
                 assertThat(next()).isEqualTo(second + " from two");
             }
             assertThat(List.of(next(), next())).containsExactly("5 ended", second + " ended");
-            client.say(first, "x");
+            spdyPeer.write(first, "x");
             assertThat(one.getInputStream().read()).isEqualTo('x');
         }
         assertThat(List.of(next(), next())).containsExactly("1 ended", first + " ended");
     }
 
     @Test
-    void tellsThatNothingListensAndGoesOn() throws Exception {
+    void reportsARefusedConnectionAndContinues() throws Exception {
         int closed = server.getLocalPort();
         server.close();
-        var client = new SpdyPeer();
-        client.connect(closed, "0");
+        var spdyPeer = new SpdyPeer();
+        spdyPeer.connect(closed, "0");
         assertThat(List.of(next(), next(), next()))
                 .containsExactly("1 connection refused", "1 ended", "3 ended");
         listen();
-        client.connect(server.getLocalPort(), "1");
+        spdyPeer.connect(server.getLocalPort(), "1");
         server.accept().close();
         assertThat(next()).isEqualTo("5 ended");
     }
 
     @Test
-    void endsTheConnectionsOfAClientThatLeaves() throws Exception {
-        var client = new SpdyPeer();
-        // One after the other: the agent dials on threads of their own, in any order.
-        int stream = client.connect(server.getLocalPort(), "0");
+    void closesTheConnectionsOfADisconnectedClient() throws Exception {
+        var spdyPeer = new SpdyPeer();
+        // Connect sequentially: the agent dials on separate threads, in any order.
+        int stream = spdyPeer.connect(server.getLocalPort(), "0");
         try (Socket one = server.accept()) {
-            client.connect(server.getLocalPort(), "1");
+            spdyPeer.connect(server.getLocalPort(), "1");
             try (Socket two = server.accept()) {
                 one.getOutputStream().write('x');
                 assertThat(next()).as("the agent reads from the server").isEqualTo("3 x");
-                client.frames.reset(stream);
+                spdyPeer.frames.reset(stream);
                 assertThat(List.of(next(), next())).containsExactly("1 ended", "3 ended");
-                client.agent.close();
+                spdyPeer.agent.close();
                 assertThat(one.getInputStream().read()).isEqualTo(-1);
                 assertThat(two.getInputStream().read()).isEqualTo(-1);
             }
@@ -145,9 +146,9 @@ class PortForwarderTest {
     }
 
     @Test
-    void endsTheStreamsOfAConnectionThatTheServerBreaks() throws Exception {
-        var client = new SpdyPeer();
-        client.connect(server.getLocalPort(), "0");
+    void closesTheStreamsWhenTheServerResetsTheConnection() throws Exception {
+        var spdyPeer = new SpdyPeer();
+        spdyPeer.connect(server.getLocalPort(), "0");
         Socket socket = server.accept();
         socket.getOutputStream().write('x');
         assertThat(next()).isEqualTo("3 x");
@@ -157,22 +158,22 @@ class PortForwarderTest {
     }
 
     @Test
-    void refusesStreamsThatNameNoPort() throws Exception {
-        var client = new SpdyPeer();
-        client.frames.open(Map.of("streamtype", "data", "port", "0"));
+    void rejectsStreamsWithoutAPort() throws Exception {
+        var spdyPeer = new SpdyPeer();
+        spdyPeer.frames.open(Map.of("streamtype", "data", "port", "0"));
         assertThat(next()).isEqualTo("1 reset");
-        client.frames.open(Map.of("streamtype", "else", "port", "80"));
+        spdyPeer.frames.open(Map.of("streamtype", "else", "port", "80"));
         assertThat(next()).isEqualTo("3 reset");
     }
 
     @Test
-    void holdsNoEndlessNumberOfStreamsWithoutTheirSecondOne() throws Exception {
-        var client = new SpdyPeer();
+    void limitsTheNumberOfUnpairedStreams() throws Exception {
+        var spdyPeer = new SpdyPeer();
         for (int i = 0; i < 1000; i++) {
-            client.frames.open(SpdyPeer.headers("error", 80, "request " + i));
+            spdyPeer.frames.open(SpdyPeer.headers("error", 80, "request " + i));
         }
-        assertThat(heard).isEmpty();
-        client.frames.open(SpdyPeer.headers("error", 80, "one more"));
+        assertThat(received).isEmpty();
+        spdyPeer.frames.open(SpdyPeer.headers("error", 80, "one more"));
         assertThat(next()).isEqualTo("2001 reset");
     }
 
@@ -185,8 +186,8 @@ class PortForwarderTest {
                         ChannelProtocol.V4,
                         List.of(port, port),
                         LocalPortConnection::open,
-                        frame -> heard.add(new String(frame.array(), ISO_8859_1)),
-                        () -> heard.add("all ended"),
+                        frame -> received.add(new String(frame.array(), ISO_8859_1)),
+                        () -> received.add("all ended"),
                         threads);
         assertThat(List.of(next(), next(), next(), next()))
                 .containsExactly("\0" + both, "\1" + both, "\2" + both, "\3" + both);

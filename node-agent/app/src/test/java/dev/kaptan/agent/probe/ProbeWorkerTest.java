@@ -1,9 +1,9 @@
 package dev.kaptan.agent.probe;
 
-import dev.kaptan.agent.handler.HandlerResult;
-import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.agent.handler.HandlerResult;
+import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
 
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +41,7 @@ class ProbeWorkerTest {
                             }
                         })
                 .run();
-        Thread.interrupted(); // the loop ends as a stopped one does
+        Thread.interrupted(); // clears the interrupt that stopped the worker
     }
 
     private static ProbeSchedule times(int successes, int failures) {
@@ -63,30 +63,34 @@ class ProbeWorkerTest {
     }
 
     @Test
-    void turnsAfterAsManyEqualResultsAsAskedFor() {
+    void changesItsResultWhenTheThresholdIsReached() {
         run(times(2, 3), true, true, false, false, true, false, false, false, true, true);
-        assertThat(verdicts).containsExactly(ProbeResult.SUCCESS, ProbeResult.FAILURE, ProbeResult.SUCCESS);
+        assertThat(verdicts)
+                .containsExactly(ProbeResult.SUCCESS, ProbeResult.FAILURE, ProbeResult.SUCCESS);
         assertThat(failures).hasSize(5).containsOnly("said");
     }
 
     @Test
-    void neverTurnsOnFewerResultsThanItsThreshold() {
+    void neverChangesItsResultBelowTheThreshold() {
         for (long seed = 0; seed < 2_000; seed++) {
             var random = new SplittableRandom(seed);
             int successes = 1 + random.nextInt(3);
             int failures = 1 + random.nextInt(3);
-            var series = ProbeResultStreak.EMPTY;
+            var resultStreak = ProbeResultStreak.EMPTY;
             int row = 0;
             boolean last = false;
             for (int i = 0; i < 50; i++) {
                 boolean result = random.nextBoolean();
                 row = i > 0 && result == last ? row + 1 : 1;
                 last = result;
-                var before = series.verdict();
-                series = series.plus(result, successes, failures);
+                var before = resultStreak.result();
+                resultStreak = resultStreak.plus(result, successes, failures);
                 boolean enough = row >= (result ? successes : failures);
-                var expected = !enough ? before : result ? ProbeResult.SUCCESS : ProbeResult.FAILURE;
-                assertThat(series.verdict()).as("seed %d, result %d", seed, i).isEqualTo(expected);
+                var expected =
+                        !enough ? before : result ? ProbeResult.SUCCESS : ProbeResult.FAILURE;
+                assertThat(resultStreak.result())
+                        .as("seed %d, result %d", seed, i)
+                        .isEqualTo(expected);
             }
         }
     }

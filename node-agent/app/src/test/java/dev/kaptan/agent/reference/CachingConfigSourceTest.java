@@ -25,83 +25,83 @@ import java.util.concurrent.Executors;
 class CachingConfigSourceTest {
     private final RecordingSource source = new RecordingSource();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private final ConfigSource recent =
+    private final ConfigSource cached =
             new CachingConfigSource(source, Duration.ofSeconds(30), () -> now);
 
     @Test
-    void readsOnceWithinTheTime() {
-        assertThat(recent.configMap("a", "x")).isEqualTo(recent.configMap("a", "x"));
+    void readsOnceWithinTheTtl() {
+        assertThat(cached.configMap("a", "x")).isEqualTo(cached.configMap("a", "x"));
         now = now.plusSeconds(29);
-        recent.configMap("a", "x");
-        assertThat(source.asked).containsExactly("configmap a/x");
+        cached.configMap("a", "x");
+        assertThat(source.requested).containsExactly("configmap a/x");
         now = now.plusSeconds(1);
-        recent.configMap("a", "x");
-        assertThat(source.asked).hasSize(2);
+        cached.configMap("a", "x");
+        assertThat(source.requested).hasSize(2);
     }
 
     @Test
-    void tellsKindsNamespacesAndNamesApart() {
-        recent.configMap("a", "x");
-        recent.configMap("a", "y");
-        recent.configMap("b", "x");
-        assertThat(recent.secret("a", "x")).isInstanceOf(Secret.class);
-        assertThat(source.asked)
+    void distinguishesKindsNamespacesAndNames() {
+        cached.configMap("a", "x");
+        cached.configMap("a", "y");
+        cached.configMap("b", "x");
+        assertThat(cached.secret("a", "x")).isInstanceOf(Secret.class);
+        assertThat(source.requested)
                 .containsExactly("configmap a/x", "configmap a/y", "configmap b/x", "secret a/x");
     }
 
     @Test
-    void whatIsNotThereIsRemembered() {
-        assertThat(recent.configMap("a", "none")).isNull();
-        assertThat(recent.configMap("a", "none")).isNull();
-        assertThat(source.asked).hasSize(1);
+    void cachesMissingObjects() {
+        assertThat(cached.configMap("a", "none")).isNull();
+        assertThat(cached.configMap("a", "none")).isNull();
+        assertThat(source.requested).hasSize(1);
     }
 
     @Test
-    void aFailureIsNot() {
+    void doesNotCacheFailures() {
         source.failing = true;
-        assertThatThrownBy(() -> recent.configMap("a", "x")).hasMessage("the API is away");
+        assertThatThrownBy(() -> cached.configMap("a", "x")).hasMessage("the API is away");
         source.failing = false;
-        assertThat(recent.configMap("a", "x")).isNotNull();
+        assertThat(cached.configMap("a", "x")).isNotNull();
     }
 
     @Test
-    void concurrentReadsShareOneAnswer() throws Exception {
+    void concurrentReadsShareOneRequest() throws Exception {
         source.gate = new CountDownLatch(1);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var asking = new ArrayList<Callable<@Nullable ConfigMap>>();
             for (int i = 0; i < 10; i++) {
-                asking.add(() -> recent.configMap("a", "x"));
+                asking.add(() -> cached.configMap("a", "x"));
             }
             asking.add(() -> {
                 source.gate.countDown();
                 return null;
             });
-            for (var answer : threads.invokeAll(asking).subList(0, 10)) {
-                assertThat(answer.get()).isNotNull();
+            for (var response : threads.invokeAll(asking).subList(0, 10)) {
+                assertThat(response.get()).isNotNull();
             }
         }
-        assertThat(source.asked).hasSize(1);
+        assertThat(source.requested).hasSize(1);
     }
 
     private static final class RecordingSource implements ConfigSource {
-        private final List<String> asked = new CopyOnWriteArrayList<>();
+        private final List<String> requested = new CopyOnWriteArrayList<>();
         private volatile CountDownLatch gate = new CountDownLatch(0);
         private volatile boolean failing;
 
         @Override
         public @Nullable ConfigMap configMap(String namespace, String name) {
-            ask("configmap " + namespace + "/" + name);
+            recordRead("configmap " + namespace + "/" + name);
             return name.equals("none") ? null : new ConfigMapBuilder().build();
         }
 
         @Override
         public @Nullable Secret secret(String namespace, String name) {
-            ask("secret " + namespace + "/" + name);
+            recordRead("secret " + namespace + "/" + name);
             return new SecretBuilder().build();
         }
 
-        private void ask(String what) {
-            asked.add(what);
+        private void recordRead(String what) {
+            requested.add(what);
             try {
                 gate.await();
             } catch (InterruptedException stopping) {

@@ -20,12 +20,12 @@ class ExecChannelsTest {
                         frame ->
                                 frames.add(new String(frame.array(), StandardCharsets.ISO_8859_1)));
         channels.send(ExecChannels.STDOUT, "hi".getBytes(StandardCharsets.US_ASCII), 2);
-        channels.exited(exitCode);
+        channels.sendExitStatus(exitCode);
         return frames;
     }
 
     @Test
-    void tellsTheExitCodeInAStatusSinceVersionFour() throws IOException {
+    void sendsTheExitCodeInAStatusSinceV4() throws IOException {
         for (var protocol : List.of(ChannelProtocol.V5, ChannelProtocol.V4)) {
             assertThat(sent(protocol, 3))
                     .satisfiesExactly(
@@ -35,7 +35,7 @@ class ExecChannelsTest {
     }
 
     @Test
-    void tellsClientsOfThePlainProtocolNothingButFailures() throws IOException {
+    void sendsOnlyFailuresToPlainProtocolClients() throws IOException {
         assertThat(sent(ChannelProtocol.PLAIN, 0)).containsExactly("\1hi");
         assertThat(sent(ChannelProtocol.PLAIN, 3))
                 .containsExactly(
@@ -43,7 +43,7 @@ class ExecChannelsTest {
     }
 
     @Test
-    void writesAndReadsMessagesOfText() throws IOException {
+    void writesAndReadsTextMessages() throws IOException {
         assertThat(sent(ChannelProtocol.PLAIN_BASE64, 0)).containsExactly("1aGk=");
         assertThat(ChannelProtocol.parse("0aGk=").array()).containsExactly(0, 'h', 'i');
         assertThat(ChannelProtocol.parse("").hasRemaining()).isFalse();
@@ -52,7 +52,7 @@ class ExecChannelsTest {
     }
 
     @Test
-    void takesClientsWithoutAProtocolForOldOnes() {
+    void treatsClientsWithoutAProtocolAsLegacy() {
         assertThat(ChannelProtocol.of(null)).isEqualTo(ChannelProtocol.PLAIN);
         assertThat(ChannelProtocol.of("v5.channel.k8s.io")).isEqualTo(ChannelProtocol.V5);
     }

@@ -12,10 +12,11 @@ import java.nio.charset.StandardCharsets;
 class RemoteCommandSessionTest {
 
     @Test
-    void readsTheSizeOfATerminalAsJsonAlone() {
+    void parsesTerminalSizesOnlyAsJson() {
         var json = "{\"Width\": 80, \"Height\": 24}".getBytes(StandardCharsets.UTF_8);
         assertThat(RemoteCommandSession.size(json).get("Width")).isEqualTo(80);
         var yaml = "Width: 80".getBytes(StandardCharsets.UTF_8);
-        assertThatThrownBy(() -> RemoteCommandSession.size(yaml)).isInstanceOf(JacksonException.class);
+        assertThatThrownBy(() -> RemoteCommandSession.size(yaml))
+                .isInstanceOf(JacksonException.class);
     }
 }

@@ -1,14 +1,14 @@
 package dev.kaptan.agent.remotecommand;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.adapter.BoundedPipe;
 import dev.kaptan.runtime.spdy.SpdySession;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,15 +32,15 @@ class SpdyExecHandlerTest {
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** What the command and its client meet with, in words. */
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    /** A textual log of what the command and its client observe. */
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
     @AfterEach
     void close() {
         threads.shutdownNow();
     }
 
-    /** A command that writes what it is told, and ends with its session alone. */
+    /** A command that echoes its input and exits only when its session closes. */
     private final class EchoSession implements StreamSession {
         private final BoundedPipe output = new BoundedPipe();
         private final CountDownLatch closed = new CountDownLatch(1);
@@ -68,19 +68,20 @@ class SpdyExecHandlerTest {
 
         @Override
         public void closeStdin() {
-            heard.add("end of input");
+            events.add("end of input");
             output.end();
         }
 
         @Override
         public void resize(int width, int height) {
-            heard.add(width + "x" + height);
+            events.add(width + "x" + height);
         }
 
         @Override
         public int awaitExit() {
             if (lost) {
-                throw ContainerRuntimeException.of(ContainerRuntimeException.Kind.ENGINE_UNAVAILABLE, "lost the engine");
+                throw ContainerRuntimeException.of(
+                        ContainerRuntimeException.Kind.ENGINE_UNAVAILABLE, "lost the engine");
             }
             return 0;
         }
@@ -92,7 +93,7 @@ class SpdyExecHandlerTest {
         }
     }
 
-    /** A client whose frames reach the agent's side at once. */
+    /** A client whose frames reach the handler synchronously. */
     private final class SpdyPeer implements SpdySession.FrameListener {
         private final EchoSession session = new EchoSession();
         private Runnable whileStarting = () -> {};
@@ -102,12 +103,12 @@ class SpdyExecHandlerTest {
                         SpdyProtocol.V4,
                         TERMINAL,
                         channels -> start(),
-                        new SpdySession(this::hear),
+                        new SpdySession(this::receive),
                         threads,
-                        () -> heard.add("all said"));
+                        () -> events.add("all said"));
 
         private StreamSession start() {
-            heard.add("started");
+            events.add("started");
             whileStarting.run();
             return session;
         }
@@ -116,7 +117,7 @@ class SpdyExecHandlerTest {
             agent.received(ByteBuffer.wrap(bytes));
         }
 
-        private void hear(byte[] bytes) throws IOException {
+        private void receive(byte[] bytes) throws IOException {
             frames.receive(bytes, bytes.length, this);
         }
 
@@ -124,85 +125,85 @@ class SpdyExecHandlerTest {
             return frames.open(Map.of("streamtype", type));
         }
 
-        void say(int stream, String text) throws IOException {
+        void write(int stream, String text) throws IOException {
             frames.write(stream, text.getBytes(ISO_8859_1), 0, text.length());
         }
 
         @Override
         public void data(int stream, byte[] bytes) {
-            heard.add(stream + " " + new String(bytes, ISO_8859_1));
+            events.add(stream + " " + new String(bytes, ISO_8859_1));
         }
 
         @Override
         public void reset(int stream) {
-            heard.add(stream + " reset");
+            events.add(stream + " reset");
         }
     }
 
     @Test
-    void startsWhenAllStreamsAreThereAndHearsTheEndOfInput() throws Exception {
-        var client = new SpdyPeer();
-        int error = client.open("error");
-        int stdin = client.open("stdin");
-        client.open("stdin");
-        assertThat(heard.take()).as("a second stdin").isEqualTo("5 reset");
-        int stdout = client.open("stdout");
-        assertThat(heard).isEmpty();
-        int resize = client.open("resize");
-        assertThat(heard.take()).isEqualTo("started");
+    void startsOnceAllStreamsAreOpenAndSeesEndOfInput() throws Exception {
+        var spdyPeer = new SpdyPeer();
+        int error = spdyPeer.open("error");
+        int stdin = spdyPeer.open("stdin");
+        spdyPeer.open("stdin");
+        assertThat(events.take()).as("a second stdin").isEqualTo("5 reset");
+        int stdout = spdyPeer.open("stdout");
+        assertThat(events).isEmpty();
+        int resize = spdyPeer.open("resize");
+        assertThat(events.take()).isEqualTo("started");
 
-        client.say(resize, "{\"Width\":80,\"Height\":24}\n");
-        assertThat(heard.take()).isEqualTo("80x24");
-        client.say(resize, "no size");
-        client.say(stdin, "x");
-        assertThat(heard.take()).isEqualTo(stdout + " x");
-        client.frames.end(stdin);
-        assertThat(heard.take()).isEqualTo("end of input");
-        assertThat(heard.take()).startsWith(error + " {").contains("Success");
-        assertThat(heard.take()).isEqualTo("all said");
-        client.session.closed.await();
+        spdyPeer.write(resize, "{\"Width\":80,\"Height\":24}\n");
+        assertThat(events.take()).isEqualTo("80x24");
+        spdyPeer.write(resize, "no size");
+        spdyPeer.write(stdin, "x");
+        assertThat(events.take()).isEqualTo(stdout + " x");
+        spdyPeer.frames.end(stdin);
+        assertThat(events.take()).isEqualTo("end of input");
+        assertThat(events.take()).startsWith(error + " {").contains("Success");
+        assertThat(events.take()).isEqualTo("all said");
+        spdyPeer.session.closed.await();
     }
 
     @Test
-    void aLostEngineIsNoSuccess() throws Exception {
-        var client = new SpdyPeer();
-        client.session.lost = true;
-        int error = client.open("error");
-        int stdin = client.open("stdin");
-        client.open("stdout");
-        client.open("resize");
-        assertThat(heard.take()).isEqualTo("started");
-        client.frames.end(stdin);
-        assertThat(heard.take()).isEqualTo("end of input");
-        assertThat(heard.take()).startsWith(error + " {").contains("lost the engine");
+    void aLostRuntimeIsNotReportedAsSuccess() throws Exception {
+        var spdyPeer = new SpdyPeer();
+        spdyPeer.session.lost = true;
+        int error = spdyPeer.open("error");
+        int stdin = spdyPeer.open("stdin");
+        spdyPeer.open("stdout");
+        spdyPeer.open("resize");
+        assertThat(events.take()).isEqualTo("started");
+        spdyPeer.frames.end(stdin);
+        assertThat(events.take()).isEqualTo("end of input");
+        assertThat(events.take()).startsWith(error + " {").contains("lost the engine");
     }
 
     @Test
-    void tellsAClientThatWritesTooEarly() throws Exception {
-        var client = new SpdyPeer();
-        int stdin = client.open("stdin");
-        client.say(stdin, "x");
-        assertThat(heard.take()).isEqualTo(stdin + " reset");
+    void resetsTheStreamOfAClientThatWritesTooEarly() throws Exception {
+        var spdyPeer = new SpdyPeer();
+        int stdin = spdyPeer.open("stdin");
+        spdyPeer.write(stdin, "x");
+        assertThat(events.take()).isEqualTo(stdin + " reset");
     }
 
     @Test
-    void freesTheSessionOfAClientThatLeaves() throws Exception {
-        var client = new SpdyPeer();
+    void releasesTheSessionOfADisconnectedClient() throws Exception {
+        var spdyPeer = new SpdyPeer();
         for (var type : new String[] {"error", "stdin", "stdout", "resize"}) {
-            client.open(type);
+            spdyPeer.open(type);
         }
-        assertThat(heard.take()).isEqualTo("started");
-        client.agent.close();
-        client.session.closed.await();
+        assertThat(events.take()).isEqualTo("started");
+        spdyPeer.agent.close();
+        spdyPeer.session.closed.await();
     }
 
     @Test
-    void freesTheSessionOfAClientThatLeavesWhileItStarts() throws Exception {
-        var client = new SpdyPeer();
-        client.whileStarting = () -> threads.execute(client.agent::close);
+    void releasesTheSessionIfTheClientDisconnectsDuringStart() throws Exception {
+        var spdyPeer = new SpdyPeer();
+        spdyPeer.whileStarting = () -> threads.execute(spdyPeer.agent::close);
         for (var type : new String[] {"error", "stdin", "stdout", "resize"}) {
-            client.open(type);
+            spdyPeer.open(type);
         }
-        client.session.closed.await();
+        spdyPeer.session.closed.await();
     }
 }

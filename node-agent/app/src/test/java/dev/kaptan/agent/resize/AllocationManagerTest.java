@@ -1,5 +1,7 @@
 package dev.kaptan.agent.resize;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.spec.ContainerLabels;
 import dev.kaptan.agent.spec.PodAccessors;
@@ -10,8 +12,6 @@ import dev.kaptan.agent.spec.ResourceAmounts;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** What a node with one CPU and 1000 bytes gives its Pods. */
+/** Tests allocations on a node with one CPU and 1000 bytes. */
 class AllocationManagerTest {
     private static final ResourceAmounts NODE = new ResourceAmounts(1000, 1000, 0);
 
@@ -69,7 +69,7 @@ class AllocationManagerTest {
 
     private void run(Pod pod) {
         var uid = PodAccessors.uid(pod);
-        var size = ResizableResources.of(PodContainer.mains(pod).getFirst());
+        var size = ResizableResources.of(PodContainer.mainContainers(pod).getFirst());
         pods.put(uid, pod);
         observed.put(
                 uid,
@@ -91,15 +91,15 @@ class AllocationManagerTest {
 
     private AllocationManager.ResizeResult resize(Pod pod) {
         pods.put(PodAccessors.uid(pod), pod);
-        return allocations.settle(pod, observed.get(PodAccessors.uid(pod)));
+        return allocations.allocate(pod, observed.get(PodAccessors.uid(pod)));
     }
 
-    private static ResourceAmounts given(AllocationManager.ResizeResult answer) {
-        return PodRequests.of(answer.pod());
+    private static ResourceAmounts allocated(AllocationManager.ResizeResult response) {
+        return PodRequests.of(response.pod());
     }
 
     @Test
-    void saysInUpstreamsWordsWhyAPodGetsNoMore() {
+    void rejectsAResizeWithUpstreamsMessage() {
         run(pod("a", 500, 500));
         run(pod("b", 400, 400));
         var later = resize(pod("a", 700, 500));
@@ -108,7 +108,7 @@ class AllocationManagerTest {
                 .isEqualTo(
                         "Node didn't have enough resource: cpu, requested: 700, used: 400,"
                                 + " capacity: 1000");
-        assertThat(given(later)).isEqualTo(new ResourceAmounts(500, 500, 0));
+        assertThat(allocated(later)).isEqualTo(new ResourceAmounts(500, 500, 0));
         var never = resize(pod("a", 500, 2000));
         assertThat(never.reason()).isEqualTo("Infeasible");
         assertThat(never.message())
@@ -118,7 +118,7 @@ class AllocationManagerTest {
     }
 
     @Test
-    void givesTheRoomThatAnotherPodLeaves() {
+    void allocatesCapacityThatAnotherPodFrees() {
         run(pod("a", 500, 500));
         run(pod("b", 400, 400));
         assertThat(resize(pod("a", 800, 500)).reason()).isEqualTo("Deferred");
@@ -128,7 +128,7 @@ class AllocationManagerTest {
     }
 
     @Test
-    void forgetsAWishThatWasTakenBack() {
+    void dropsAResizeThatWasReverted() {
         run(pod("a", 500, 500));
         assertThat(resize(pod("a", 5000, 500)).reason()).isEqualTo("Infeasible");
         var back = resize(pod("a", 500, 500));
@@ -137,22 +137,24 @@ class AllocationManagerTest {
     }
 
     @Test
-    void knowsAfterARestartWhatItGaveAndWhatContainersHave() {
+    void restoresAllocatedAndAppliedResourcesAfterARestart() {
         run(pod("a", 500, 500));
         var bigger = pod("a", 900, 500);
         resize(bigger);
         var container = observed.get("a").containers().getFirst();
         assertThat(allocations.size(container).text()).contains("requests.cpu=500m");
-        allocations.applied(container, ResizableResources.of(PodContainer.mains(bigger).getFirst()));
+        allocations.recordApplied(
+                container, ResizableResources.of(PodContainer.mainContainers(bigger).getFirst()));
         restart();
         assertThat(allocations.size(container).text()).contains("requests.cpu=900m");
         run(pod("b", 50, 50));
         assertThat(resize(pod("b", 200, 50)).reason()).isEqualTo("Deferred");
-        assertThat(given(resize(pod("a", 2000, 500)))).isEqualTo(new ResourceAmounts(900, 500, 0));
+        assertThat(allocated(resize(pod("a", 2000, 500))))
+                .isEqualTo(new ResourceAmounts(900, 500, 0));
     }
 
     @Test
-    void neverGivesAwayMoreThanTheNodeHas() {
+    void neverAllocatesMoreThanTheNodeHas() {
         for (long seed = 0; seed < 300; seed++) {
             var random = new SplittableRandom(seed);
             pods.clear();
@@ -167,8 +169,9 @@ class AllocationManagerTest {
                 if (random.nextInt(10) == 0) {
                     restart();
                 }
-                given.put(uid, given(resize(wish)));
-                var sum = given.values().stream().reduce(ResourceAmounts.NONE, ResourceAmounts::plus);
+                given.put(uid, allocated(resize(wish)));
+                var sum =
+                        given.values().stream().reduce(ResourceAmounts.NONE, ResourceAmounts::plus);
                 assertThat(sum.cpuMillis()).as("seed %d, CPU", seed).isLessThanOrEqualTo(1000);
                 assertThat(sum.memoryBytes()).as("seed %d, memory", seed).isLessThanOrEqualTo(1000);
             }

@@ -1,12 +1,12 @@
 package dev.kaptan.agent.shutdown;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.testing.FakePodRuntime;
 import dev.kaptan.agent.testing.TestPods;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -46,7 +46,7 @@ class NodeShutdownManagerTest {
                 new FakePodRuntime(pod).sandbox(0, true).running("app", 0).view().observed());
     }
 
-    /** As a worker does, in no time. */
+    /** Terminates the Pod as a worker would, but instantly. */
     private void end(Pod pod, PodEviction why) {
         ended.add(pod.getMetadata().getName() + " " + why.grace().toSeconds());
         observed.remove(PodAccessors.uid(pod));
@@ -54,12 +54,12 @@ class NodeShutdownManagerTest {
         assertThat(why.reason()).isEqualTo("Terminated");
     }
 
-    private NodeShutdownManager shutdown(ShutdownGracePeriods periods, boolean machineGoesDown) {
+    private NodeShutdownManager shutdown(ShutdownGracePeriods periods, boolean hostShuttingDown) {
         return new NodeShutdownManager(
                 periods,
-                () -> machineGoesDown,
+                () -> hostShuttingDown,
                 () -> List.copyOf(pods.values()),
-                uid -> observed.getOrDefault(uid, ObservedPod.NOTHING),
+                uid -> observed.getOrDefault(uid, ObservedPod.EMPTY),
                 this::end,
                 InstantSource.system());
     }
@@ -69,15 +69,15 @@ class NodeShutdownManagerTest {
     }
 
     @Test
-    void endsCriticalPodsLast() {
+    void terminatesCriticalPodsLast() {
         run("dns", CRITICAL, 30);
         run("web", 0, 30);
         run("quick", -5, 3);
         var shutdown = shutdown(seconds(30, 10), true);
-        var told = new ArrayList<Boolean>();
-        shutdown.beforeStop(() -> told.add(shutdown.isUnderWay()));
+        var reported = new ArrayList<Boolean>();
+        shutdown.beforeStop(() -> reported.add(shutdown.isInProgress()));
         assertThat(ended).containsExactly("web 20", "quick 3", "dns 10");
-        assertThat(told).as("takes no more Pods before it ends any").containsExactly(true);
+        assertThat(reported).as("takes no more Pods before it ends any").containsExactly(true);
     }
 
     @Test
@@ -89,7 +89,7 @@ class NodeShutdownManagerTest {
     }
 
     @Test
-    void ordersPodsByThePrioritiesThatAreGiven() {
+    void ordersPodsByTheConfiguredPriorities() {
         run("high", 5000, 100);
         run("middle", 999, 100);
         run("low", -1, 100);

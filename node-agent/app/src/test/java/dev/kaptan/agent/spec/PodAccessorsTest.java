@@ -11,10 +11,10 @@ import java.time.Duration;
 
 class PodAccessorsTest {
 
-    /** The API accepts each of them; hooks and signals wait until a deadline in nanoseconds. */
+    /** The API accepts all of these; hooks and signals use deadlines in nanoseconds. */
     @ParameterizedTest
     @CsvSource({"-5, 0", "0, 0", "2592000, 2592000", "9223372036854775807, 3155760000"})
-    void everyGracePeriodMakesADeadline(long stated, long seconds) {
+    void everyGracePeriodYieldsAValidDeadline(long stated, long seconds) {
         var pod =
                 new PodBuilder()
                         .withNewMetadata()
@@ -23,7 +23,7 @@ class PodAccessorsTest {
                         .withTerminationGracePeriodSeconds(stated)
                         .endSpec()
                         .build();
-        assertThat(PodAccessors.grace(pod)).isEqualTo(Duration.ofSeconds(seconds));
-        assertThat(PodAccessors.grace(pod).toNanos()).isNotNegative();
+        assertThat(PodAccessors.gracePeriod(pod)).isEqualTo(Duration.ofSeconds(seconds));
+        assertThat(PodAccessors.gracePeriod(pod).toNanos()).isNotNegative();
     }
 }

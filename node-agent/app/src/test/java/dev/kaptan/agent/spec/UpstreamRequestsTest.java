@@ -1,8 +1,8 @@
 package dev.kaptan.agent.spec;
 
-import dev.kaptan.agent.testing.UpstreamTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.agent.testing.UpstreamTable;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What Pods ask for, as upstream's {@code PodRequests} adds it up. */
+/** Compares Pod requests with the results of upstream's {@code PodRequests}. */
 class UpstreamRequestsTest {
 
     /** The API copies limits to requests before an agent reads a Pod. */

@@ -1,9 +1,9 @@
 package dev.kaptan.agent.staticpod;
 
-import dev.kaptan.agent.spec.PodAccessors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.agent.spec.PodAccessors;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -26,7 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Static Pods of a directory, and their mirrors in the API. */
+/** Tests the static Pods of a directory and their mirror Pods. */
 class StaticPodSourceTest {
     private static final Node NODE =
             new NodeBuilder().withNewMetadata().withName("n1").withUid("u1").endMetadata().build();
@@ -66,9 +66,9 @@ class StaticPodSourceTest {
     }
 
     @Test
-    void completesAPodAsTheKubeletDoes() throws IOException {
+    void appliesTheKubeletsDefaults() throws IOException {
         write("web.yaml", "a:1");
-        assertThat(pods.look()).containsExactly(uid());
+        assertThat(pods.reload()).containsExactly(uid());
         var pod = pods.all().iterator().next();
         assertThat(pod.getMetadata().getName()).isEqualTo("web-n1");
         assertThat(pod.getMetadata().getNamespace()).isEqualTo("default");
@@ -79,46 +79,48 @@ class StaticPodSourceTest {
         assertThat(PodAccessors.isStatic(pod)).isTrue();
         var uid = uid();
         restart();
-        pods.look();
+        pods.reload();
         assertThat(uid()).as("adopted after a restart").isEqualTo(uid);
     }
 
     @Test
-    void startsAChangedPodWhenNothingOfTheOldOneIsLeft() throws IOException {
+    void startsAChangedPodOnceTheOldOneIsRemoved() throws IOException {
         write("web.yaml", "a:1");
-        pods.look();
+        pods.reload();
         var old = uid();
         running.add(old);
         write("web.yaml", "other:2");
-        assertThat(pods.look()).containsExactly(old);
-        assertThat(pods.look()).isEmpty();
+        assertThat(pods.reload()).containsExactly(old);
+        assertThat(pods.reload()).isEmpty();
         assertThat(pods.all()).isEmpty();
         running.clear();
-        assertThat(pods.look()).containsExactly(uid()).doesNotContain(old);
+        assertThat(pods.reload()).containsExactly(uid()).doesNotContain(old);
     }
 
     @Test
     void keepsAPodWhoseManifestIsHalfWritten() throws IOException {
         write("web.yaml", "a:1");
-        pods.look();
+        pods.reload();
         var uid = uid();
         Files.writeString(directory.resolve("web.yaml"), "apiVersion: v1\nkind: Po");
         Files.writeString(directory.resolve(".hidden"), "nothing");
-        assertThat(pods.look()).isEmpty();
+        assertThat(pods.reload()).isEmpty();
         assertThat(uid()).isEqualTo(uid);
         Files.delete(directory.resolve("web.yaml"));
-        assertThat(pods.look()).containsExactly(uid);
+        assertThat(pods.reload()).containsExactly(uid);
     }
 
     @Test
-    void saysWhatIsNoPod() {
+    void reportsManifestsThatAreNotPods() {
         assertThatThrownBy(() -> StaticPodParser.read("a", "kind: Service\napiVersion: v1", "n1"))
                 .hasMessage("it must be a Pod with a name and containers");
         assertThatThrownBy(() -> StaticPodParser.read("a", "{", "n1"))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** The agent adds up the sizes of all its Pods: one that has none would fail the others. */
+    /**
+     * The agent sums the resources of all its Pods, so one invalid quantity would fail the others.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -129,20 +131,20 @@ class StaticPodSourceTest {
                 "overhead: {cpu: x}",
                 "resources: {requests: {cpu: x}}"
             })
-    void refusesAPodWithoutAUsableSize(String part) {
+    void rejectsAPodWithAnInvalidQuantity(String part) {
         var containers = part.startsWith("containers") ? "" : "containers: [{name: a}], ";
         var text =
                 "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {%s%s}"
                         .formatted(containers, part);
         assertThatThrownBy(() -> StaticPodParser.read("a", text, "n1"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageEndingWith("is no quantity");
+                .hasMessageEndingWith("is not a valid quantity");
     }
 
-    /** An API without delay. */
+    /** A fake API whose writes are visible immediately. */
     private static final class FakeMirrorPodClient implements MirrorPodSyncer.MirrorPodClient {
         final List<Pod> objects = new ArrayList<>();
-        String refused = "";
+        String rejected = "";
 
         List<String> names() {
             return objects.stream().map(pod -> pod.getMetadata().getName()).toList();
@@ -150,7 +152,7 @@ class StaticPodSourceTest {
 
         @Override
         public void create(Pod mirror) {
-            if (mirror.getMetadata().getName().equals(refused)) {
+            if (mirror.getMetadata().getName().equals(rejected)) {
                 throw new IllegalStateException("forbidden");
             }
             objects.add(
@@ -173,39 +175,39 @@ class StaticPodSourceTest {
     }
 
     @Test
-    void showsOtherPodsWhereTheApiRefusesOne() throws IOException {
+    void mirrorsOtherPodsWhenTheApiRejectsOne() throws IOException {
         var api = new FakeMirrorPodClient();
         var mirrors = mirrors(api);
         for (var name : List.of("a", "b", "c")) {
             write(name + ".yaml", "a:1", name);
         }
-        api.refused = "b-n1";
-        mirrors.look();
+        api.rejected = "b-n1";
+        mirrors.sync();
         assertThat(api.names()).containsExactlyInAnyOrder("a-n1", "c-n1");
-        api.refused = "";
-        mirrors.look();
+        api.rejected = "";
+        mirrors.sync();
         assertThat(api.names()).as("it rests for a while").hasSize(2);
         now = now.plusSeconds(60);
-        mirrors.look();
+        mirrors.sync();
         assertThat(api.names()).hasSize(3);
     }
 
     @Test
-    void bringsADeletedMirrorBackAndTakesAStaleOneAway() throws IOException {
+    void recreatesADeletedMirrorPodAndRemovesAStaleOne() throws IOException {
         var api = new FakeMirrorPodClient();
         var mirrors = mirrors(api);
         write("web.yaml", "a:1");
-        mirrors.look();
+        mirrors.sync();
         assertThat(api.objects)
                 .singleElement()
                 .satisfies(mirror -> {
-                    assertThat(StaticPodSource.mirrored(mirror)).isEqualTo(uid());
+                    assertThat(StaticPodSource.mirroredUid(mirror)).isEqualTo(uid());
                     assertThat(PodAccessors.isStatic(mirror)).isFalse();
                     assertThat(mirror.getMetadata().getOwnerReferences().getFirst().getUid())
                             .isEqualTo("u1");
                 });
         api.objects.clear();
-        mirrors.look();
+        mirrors.sync();
         assertThat(api.objects).hasSize(1);
         var deleted =
                 new PodBuilder(api.objects.getFirst())
@@ -214,14 +216,14 @@ class StaticPodSourceTest {
                         .endMetadata()
                         .build();
         api.objects.set(0, deleted);
-        mirrors.look();
-        mirrors.look();
+        mirrors.sync();
+        mirrors.sync();
         assertThat(api.objects)
                 .singleElement()
                 .extracting(HasMetadata::isMarkedForDeletion)
                 .isEqualTo(false);
         Files.delete(directory.resolve("web.yaml"));
-        mirrors.look();
+        mirrors.sync();
         assertThat(api.objects).isEmpty();
     }
 }

@@ -1,12 +1,12 @@
 package dev.kaptan.agent.stats;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.PodIdentity;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,10 +35,10 @@ class ContainerUsageCollectorTest {
                 Instant.EPOCH);
     }
 
-    /** Where each waits for all others, one after the other would never end. */
+    /** Each measurement waits for all others, so sequential execution would never finish. */
     @Test
     @Timeout(60)
-    void measuresAllAtTheSameTimeAndLeavesOutWhatFails() {
+    void measuresConcurrentlyAndOmitsFailures() {
         var containers =
                 IntStream.range(0, COUNT).mapToObj(ContainerUsageCollectorTest::container).toList();
         var together = new CyclicBarrier(COUNT);

@@ -1,9 +1,9 @@
 package dev.kaptan.agent.stats;
 
-import dev.kaptan.agent.stats.VolumeStatsCache.PvcStats;
-import dev.kaptan.agent.testing.TestPods;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.agent.stats.VolumeStatsCache.PvcStats;
+import dev.kaptan.agent.testing.TestPods;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -21,24 +21,24 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/** Time passes and measurements end when the test says so. */
+/** Tests the cache with a controlled clock and manually completed measurements. */
 class VolumeStatsCacheTest {
     private static final VolumeStats FULL = new VolumeStats(0L, 10L, 10L, 1L, 2L, 1L);
 
     private final List<Pod> pods = new ArrayList<>();
-    private final Deque<Runnable> underWay = new ArrayDeque<>();
-    private final List<String> asked = new ArrayList<>();
+    private final Deque<Runnable> pending = new ArrayDeque<>();
+    private final List<String> requested = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T12:00:00Z");
-    private VolumeStats answer = FULL;
+    private VolumeStats stats = FULL;
     private final VolumeStatsCache claims =
-            new VolumeStatsCache(() -> pods, this::measure, underWay::add, () -> now);
+            new VolumeStatsCache(() -> pods, this::measure, pending::add, () -> now);
 
     private VolumeStats measure(Pod pod, Volume volume) throws IOException {
-        asked.add(volume.getName());
+        requested.add(volume.getName());
         if (volume.getName().equals("broken")) {
             throw new IOException("its server is gone");
         }
-        return answer;
+        return stats;
     }
 
     private static Pod pod(String uid, Volume... volumes) {
@@ -60,13 +60,13 @@ class VolumeStatsCacheTest {
     }
 
     private void finish() {
-        while (!underWay.isEmpty()) {
-            underWay.remove().run();
+        while (!pending.isEmpty()) {
+            pending.remove().run();
         }
     }
 
     @Test
-    void measuresEachClaimOnceAMinuteHoweverOftenItIsAsked() {
+    void measuresEachClaimAtMostOnceAMinute() {
         pods.add(
                 pod(
                         "1",
@@ -77,60 +77,60 @@ class VolumeStatsCacheTest {
                                 .withNewEphemeral()
                                 .endEphemeral()
                                 .build()));
-        assertThat(claims.look()).as("it never waits").isEmpty();
-        assertThat(claims.look()).isEmpty();
+        assertThat(claims.snapshot()).as("it never waits").isEmpty();
+        assertThat(claims.snapshot()).isEmpty();
         finish();
-        assertThat(claims.look())
+        assertThat(claims.snapshot())
                 .containsExactlyInAnyOrder(
                         new PvcStats("1", "ns", "data-claim", "data", now, FULL),
                         new PvcStats("1", "ns", "x-own", "own", now, FULL));
         now = now.plusSeconds(59);
-        assertThat(claims.look()).hasSize(2);
+        assertThat(claims.snapshot()).hasSize(2);
         finish();
-        assertThat(asked).containsExactlyInAnyOrder("data", "own");
+        assertThat(requested).containsExactlyInAnyOrder("data", "own");
         now = now.plusSeconds(1);
-        answer = new VolumeStats(5L, 10L, 5L, null, null, null);
-        assertThat(claims.look()).extracting(PvcStats::stats).containsOnly(FULL);
+        stats = new VolumeStats(5L, 10L, 5L, null, null, null);
+        assertThat(claims.snapshot()).extracting(PvcStats::stats).containsOnly(FULL);
         finish();
-        assertThat(claims.look()).extracting(PvcStats::stats).containsOnly(answer);
-        assertThat(asked).hasSize(4);
+        assertThat(claims.snapshot()).extracting(PvcStats::stats).containsOnly(stats);
+        assertThat(requested).hasSize(4);
     }
 
     @Test
-    void aVolumeThatDoesNotAnswerHoldsUpNoOtherAndIsAskedOnce() {
+    void aHangingVolumeBlocksNoOtherAndIsMeasuredOnce() {
         pods.add(pod("1", claim("hangs")));
-        assertThat(claims.look()).isEmpty();
+        assertThat(claims.snapshot()).isEmpty();
         finish();
         now = now.plusSeconds(60);
-        assertThat(claims.look()).hasSize(1);
-        var hanging = underWay.remove();
+        assertThat(claims.snapshot()).hasSize(1);
+        var hanging = pending.remove();
         pods.add(pod("2", claim("works")));
         for (int minute = 0; minute < 6; minute++) {
-            assertThat(claims.look()).isNotNull();
+            assertThat(claims.snapshot()).isNotNull();
             finish();
             now = now.plus(Duration.ofMinutes(1));
         }
-        assertThat(claims.look())
+        assertThat(claims.snapshot())
                 .as("old figures would keep an alert from sounding")
                 .extracting(PvcStats::volume)
                 .containsExactly("works");
-        assertThat(asked).containsOnlyOnce("hangs");
+        assertThat(requested).containsOnlyOnce("hangs");
         finish();
         hanging.run();
-        assertThat(claims.look()).hasSize(2);
+        assertThat(claims.snapshot()).hasSize(2);
     }
 
     @Test
-    void forgetsPodsThatAreGoneAndVolumesThatCannotBeMeasured() {
+    void dropsRemovedPodsAndUnmeasurableVolumes() {
         pods.add(pod("1", claim("data"), claim("broken")));
-        assertThat(claims.look()).isEmpty();
+        assertThat(claims.snapshot()).isEmpty();
         finish();
-        assertThat(claims.look()).extracting(PvcStats::volume).containsExactly("data");
+        assertThat(claims.snapshot()).extracting(PvcStats::volume).containsExactly("data");
         pods.clear();
-        assertThat(claims.look()).isEmpty();
+        assertThat(claims.snapshot()).isEmpty();
         pods.add(pod("2", claim("data")));
-        assertThat(claims.look()).as("another Pod").isEmpty();
+        assertThat(claims.snapshot()).as("another Pod").isEmpty();
         finish();
-        assertThat(claims.look()).extracting(PvcStats::podUid).containsExactly("2");
+        assertThat(claims.snapshot()).extracting(PvcStats::podUid).containsExactly("2");
     }
 }

@@ -1,11 +1,5 @@
 package dev.kaptan.agent.status;
 
-import dev.kaptan.agent.plan.ContainerStartFailure;
-import dev.kaptan.agent.plan.PodActionPlanner;
-import dev.kaptan.agent.plan.RestartBackoff;
-import dev.kaptan.agent.spec.ContainerLabels;
-import dev.kaptan.agent.testing.FakePodRuntime;
-import dev.kaptan.runtime.Container;
 import static dev.kaptan.agent.testing.TestPods.container;
 import static dev.kaptan.agent.testing.TestPods.deleted;
 import static dev.kaptan.agent.testing.TestPods.pod;
@@ -13,6 +7,12 @@ import static dev.kaptan.agent.testing.TestPods.withInits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.agent.plan.ContainerStartFailure;
+import dev.kaptan.agent.plan.PodActionPlanner;
+import dev.kaptan.agent.plan.RestartBackoff;
+import dev.kaptan.agent.spec.ContainerLabels;
+import dev.kaptan.agent.testing.FakePodRuntime;
+import dev.kaptan.runtime.Container;
 
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -29,10 +29,11 @@ import java.util.Map;
 
 class PodStatusGeneratorTest {
 
-    private static PodStatus status(FakePodRuntime world) {
-        var view = world.view();
+    private static PodStatus status(FakePodRuntime podRuntime) {
+        var view = podRuntime.view();
         return PodStatusGenerator.of(
-                new PodStatusInput(view, PodActionPlanner.plan(view).held(), Map.of(), "192.168.0.1"));
+                new PodStatusInput(
+                        view, PodActionPlanner.plan(view).backedOff(), Map.of(), "192.168.0.1"));
     }
 
     private static PodCondition condition(PodStatus status, String type) {
@@ -57,7 +58,7 @@ class PodStatusGeneratorTest {
     }
 
     @Test
-    void tellsHowFarReadOnlyMountsGo() {
+    void reportsRecursiveReadOnlyMounts() {
         var app =
                 new ContainerBuilder(container("a"))
                         .addNewVolumeMount()
@@ -70,38 +71,41 @@ class PodStatusGeneratorTest {
                         .withMountPath("/w")
                         .endVolumeMount()
                         .build();
-        var world = new FakePodRuntime(pod("Always", app)).sandbox(0, true).running("a", 0);
-        var mounts = status(world).getContainerStatuses().getFirst().getVolumeMounts();
+        var podRuntime = new FakePodRuntime(pod("Always", app)).sandbox(0, true).running("a", 0);
+        var mounts = status(podRuntime).getContainerStatuses().getFirst().getVolumeMounts();
         assertThat(mounts)
                 .extracting(VolumeMountStatus::getRecursiveReadOnly)
                 .containsExactly("Disabled", null);
-        world.containers.replaceAll(PodStatusGeneratorTest::recursive);
-        mounts = status(world).getContainerStatuses().getFirst().getVolumeMounts();
+        podRuntime.containers.replaceAll(PodStatusGeneratorTest::recursive);
+        mounts = status(podRuntime).getContainerStatuses().getFirst().getVolumeMounts();
         assertThat(mounts)
                 .extracting(VolumeMountStatus::getRecursiveReadOnly)
                 .containsExactly("Enabled", null);
     }
 
-    private static Container recursive(Container made) {
-        var labels = new HashMap<>(made.labels());
+    private static Container recursive(Container created) {
+        var labels = new HashMap<>(created.labels());
         labels.put(ContainerLabels.RECURSIVE_READ_ONLY, "0");
         return new Container(
-                made.id(),
-                made.sandboxId(),
-                made.pod(),
-                made.name(),
-                made.attempt(),
-                made.imageId(),
-                made.imageReference(),
-                made.state(),
+                created.id(),
+                created.sandboxId(),
+                created.pod(),
+                created.name(),
+                created.attempt(),
+                created.imageId(),
+                created.imageReference(),
+                created.state(),
                 labels,
-                made.createdAt());
+                created.createdAt());
     }
 
     @Test
     void aRunningPodIsReadyAndHasItsAddresses() {
         var status =
-                status(new FakePodRuntime(pod("Always", container("a"))).sandbox(0, true).running("a", 2));
+                status(
+                        new FakePodRuntime(pod("Always", container("a")))
+                                .sandbox(0, true)
+                                .running("a", 2));
         assertThat(status.getPhase()).isEqualTo("Running");
         assertThat(condition(status, "Ready").getStatus()).isEqualTo("True");
         assertThat(status.getPodIP()).isEqualTo("10.244.0.2");
@@ -125,42 +129,44 @@ class PodStatusGeneratorTest {
     }
 
     @Test
-    void aCrashLoopShowsTheWaitAndHowItEndedBefore() {
-        var world = new FakePodRuntime(pod("Always", container("app"))).sandbox(0, true);
-        world.exited("app", 1, 7, FakePodRuntime.NOW.minusSeconds(1));
-        world.backOffs.put("app", new RestartBackoff(Duration.ofSeconds(160), FakePodRuntime.NOW.minusSeconds(2)));
-        var status = status(world);
+    void aCrashLoopShowsTheBackoffAndTheLastTermination() {
+        var podRuntime = new FakePodRuntime(pod("Always", container("app"))).sandbox(0, true);
+        podRuntime.exited("app", 1, 7, FakePodRuntime.NOW.minusSeconds(1));
+        podRuntime.backOffs.put(
+                "app",
+                new RestartBackoff(Duration.ofSeconds(160), FakePodRuntime.NOW.minusSeconds(2)));
+        var status = status(podRuntime);
         assertThat(status.getPhase()).isEqualTo("Running");
         var container = status.getContainerStatuses().getFirst();
         assertThat(container.getState().getWaiting().getReason()).isEqualTo("CrashLoopBackOff");
         assertThat(container.getState().getWaiting().getMessage())
                 .isEqualTo(
                         "back-off 2m40s restarting failed container=app pod=x_ns(%s)"
-                                .formatted(world.pod.getMetadata().getUid()));
+                                .formatted(podRuntime.pod.getMetadata().getUid()));
         assertThat(container.getLastState().getTerminated().getExitCode()).isEqualTo(7);
         assertThat(container.getLastState().getTerminated().getReason()).isEqualTo("Error");
     }
 
     @Test
-    void anImageThatCannotBePulledIsShownFirstAndThenItsBackOff() {
-        var world = new FakePodRuntime(pod("Always", container("a"))).sandbox(0, true);
+    void aFailedPullShowsTheErrorAndThenTheBackoff() {
+        var podRuntime = new FakePodRuntime(pod("Always", container("a"))).sandbox(0, true);
         var now = FakePodRuntime.NOW;
-        world.failures.put(
+        podRuntime.failures.put(
                 "a",
                 new ContainerStartFailure(
                         "ErrImagePull",
                         "no such host",
                         "app:1",
                         new RestartBackoff(Duration.ofSeconds(10), now)));
-        assertThat(waitingReason(status(world))).isEqualTo("ErrImagePull");
-        world.failures.put(
+        assertThat(waitingReason(status(podRuntime))).isEqualTo("ErrImagePull");
+        podRuntime.failures.put(
                 "a",
                 new ContainerStartFailure(
                         "ErrImagePull",
                         "no such host",
                         "app:1",
                         new RestartBackoff(Duration.ofSeconds(10), now.minusSeconds(6))));
-        assertThat(waitingReason(status(world))).isEqualTo("ImagePullBackOff");
+        assertThat(waitingReason(status(podRuntime))).isEqualTo("ImagePullBackOff");
     }
 
     private static String waitingReason(PodStatus status) {
@@ -168,25 +174,27 @@ class PodStatusGeneratorTest {
     }
 
     @Test
-    void aPodThatEndsByItselfSucceedsOrFails() {
-        var done = new FakePodRuntime(pod("Never", container("a"))).sandbox(0, true).exited("a", 0, 0);
+    void aPodWhoseContainersExitSucceedsOrFails() {
+        var done =
+                new FakePodRuntime(pod("Never", container("a"))).sandbox(0, true).exited("a", 0, 0);
         assertThat(status(done).getPhase()).isEqualTo("Succeeded");
         assertThat(condition(status(done), "Ready").getReason()).isEqualTo("PodCompleted");
-        var failed = new FakePodRuntime(pod("Never", container("a"))).sandbox(0, true).exited("a", 0, 1);
+        var failed =
+                new FakePodRuntime(pod("Never", container("a"))).sandbox(0, true).exited("a", 0, 1);
         assertThat(status(failed).getPhase()).isEqualTo("Failed");
         assertThat(condition(status(failed), "ContainersReady").getReason()).isEqualTo("PodFailed");
     }
 
     @Test
-    void aRefusedPodHasNoContainersToTellOf() {
+    void aRejectedPodHasNoContainerStatuses() {
         var pod = pod("Always", container("a"));
-        var refused = PodStatusGenerator.refused(pod, "OutOfcpu", "full");
-        pod.setStatus(refused);
-        assertThat(status(new FakePodRuntime(pod))).isEqualTo(refused);
+        var rejected = PodStatusGenerator.rejected(pod, "OutOfcpu", "full");
+        pod.setStatus(rejected);
+        assertThat(status(new FakePodRuntime(pod))).isEqualTo(rejected);
     }
 
     @Test
-    void aDeletedPodIsNotTerminalBeforeItsContainersHaveEnded() {
+    void aDeletedPodIsNotTerminalBeforeItsContainersExit() {
         var pod = deleted(pod("Always", container("a")), 30);
         assertThat(status(new FakePodRuntime(pod).sandbox(0, true).running("a", 0)).getPhase())
                 .isEqualTo("Running");
@@ -198,13 +206,15 @@ class PodStatusGeneratorTest {
     }
 
     @Test
-    void containersBehindAFailedInitContainerStayWaitingWhenThePodHasEnded() {
+    void containersAfterAFailedInitContainerStayWaitingInAFailedPod() {
         var pod = withInits(pod("Never", container("a")), container("i"), container("j"));
         var failed = status(new FakePodRuntime(pod).sandbox(0, true).exited("i", 0, 1));
         var ended = new PodBuilder(pod).withStatus(failed).build();
-        for (var world :
-                List.of(new FakePodRuntime(ended).sandbox(0, false).exited("i", 0, 1), new FakePodRuntime(ended))) {
-            var status = status(world);
+        for (var podRuntime :
+                List.of(
+                        new FakePodRuntime(ended).sandbox(0, false).exited("i", 0, 1),
+                        new FakePodRuntime(ended))) {
+            var status = status(podRuntime);
             assertThat(status.getPhase()).isEqualTo("Failed");
             assertThat(status.getInitContainerStatuses().getLast().getState().getWaiting())
                     .isNotNull();
@@ -216,13 +226,14 @@ class PodStatusGeneratorTest {
     @Test
     void aContainerThatIsLostAfterItsInitContainersCountsAsKilled() {
         var pod = withInits(pod("Always", container("a")), container("i"));
-        pod.setStatus(status(new FakePodRuntime(pod).sandbox(0, true).exited("i", 0, 0).running("a", 0)));
+        pod.setStatus(
+                status(new FakePodRuntime(pod).sandbox(0, true).exited("i", 0, 0).running("a", 0)));
         var lost = status(new FakePodRuntime(deleted(pod, 30))).getContainerStatuses().getFirst();
         assertThat(lost.getState().getTerminated().getReason()).isEqualTo("ContainerStatusUnknown");
     }
 
     @Test
-    void aPodThatHasEndedKeepsItsStatusWhenTheEngineForgetsItsContainers() {
+    void aTerminalPodKeepsItsStatusWhenTheRuntimeLosesItsContainers() {
         var pod = pod("Never", container("a"));
         var done = status(new FakePodRuntime(pod).sandbox(0, true).exited("a", 0, 0));
         var after = status(new FakePodRuntime(new PodBuilder(pod).withStatus(done).build()));
@@ -231,25 +242,27 @@ class PodStatusGeneratorTest {
     }
 
     @Test
-    void conditionsOfOthersStayAndTransitionTimesToo() {
-        var base = new FakePodRuntime(pod("Always", container("a"))).sandbox(0, true).running("a", 0);
+    void preservesOtherConditionsAndTransitionTimes() {
+        var base =
+                new FakePodRuntime(pod("Always", container("a"))).sandbox(0, true).running("a", 0);
         var first = status(base);
         var earlier = "2025-12-31T00:00:00Z";
         condition(first, "Ready").setLastTransitionTime(earlier);
         first.getConditions().add(new PodCondition(null, null, null, 1L, null, "True", "mine"));
-        var world = new FakePodRuntime(new PodBuilder(base.pod).withStatus(first).build());
-        world.sandbox(0, true).running("a", 0);
-        var second = status(world);
+        var podRuntime = new FakePodRuntime(new PodBuilder(base.pod).withStatus(first).build());
+        podRuntime.sandbox(0, true).running("a", 0);
+        var second = status(podRuntime);
         assertThat(condition(second, "Ready").getLastTransitionTime()).isEqualTo(earlier);
         assertThat(condition(second, "mine").getStatus()).isEqualTo("True");
     }
 
     @Test
-    void statingTheSameAgainChangesNothing() {
-        var base = new FakePodRuntime(pod("Always", container("a"))).sandbox(0, true).running("a", 0);
+    void regeneratingTheStatusChangesNothing() {
+        var base =
+                new FakePodRuntime(pod("Always", container("a"))).sandbox(0, true).running("a", 0);
         var first = status(base);
-        var world = new FakePodRuntime(new PodBuilder(base.pod).withStatus(first).build());
-        world.sandbox(0, true).running("a", 0);
-        assertThat(PodStatusGenerator.differs(first, status(world))).isFalse();
+        var podRuntime = new FakePodRuntime(new PodBuilder(base.pod).withStatus(first).build());
+        podRuntime.sandbox(0, true).running("a", 0);
+        assertThat(PodStatusGenerator.differs(first, status(podRuntime))).isFalse();
     }
 }

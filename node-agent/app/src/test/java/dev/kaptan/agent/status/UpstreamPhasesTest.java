@@ -1,10 +1,10 @@
 package dev.kaptan.agent.status;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.UpstreamTable;
 import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
@@ -25,20 +25,25 @@ class UpstreamPhasesTest {
 
     @ParameterizedTest
     @MethodSource
-    void phases(UpstreamCase row) {
-        var pod = row.pod();
-        var inits = PodContainer.inits(pod);
-        var mains = PodContainer.mains(pod);
+    void phases(UpstreamCase upstreamCase) {
+        var pod = upstreamCase.pod();
+        var inits = PodContainer.initContainers(pod);
+        var mains = PodContainer.mainContainers(pod);
         var actual =
-                row.input().get("terminal").equals(true)
-                        ? PodPhase.ended(statuses(row, mains))
-                        : PodPhase.live(inits, statuses(row, inits), mains, statuses(row, mains));
-        assertThat(actual).isEqualTo(row.answer());
+                upstreamCase.input().get("terminal").equals(true)
+                        ? PodPhase.terminalPhase(statuses(upstreamCase, mains))
+                        : PodPhase.activePhase(
+                                inits,
+                                statuses(upstreamCase, inits),
+                                mains,
+                                statuses(upstreamCase, mains));
+        assertThat(actual).isEqualTo(upstreamCase.expected());
     }
 
     @SuppressWarnings("unchecked") // the table's form
-    private static List<ContainerStatus> statuses(UpstreamCase row, List<PodContainer> containers) {
-        var states = (Map<String, Map<String, Object>>) row.input().get("statuses");
+    private static List<ContainerStatus> statuses(
+            UpstreamCase upstreamCase, List<PodContainer> containers) {
+        var states = (Map<String, Map<String, Object>>) upstreamCase.input().get("statuses");
         return containers.stream()
                 .map(c -> status(c, states.getOrDefault(c.name(), Map.of("state", "waiting"))))
                 .toList();

@@ -18,9 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * An agent that runs in the test's own JVM against a {@link TestApiServer}.
- */
+/** An agent that runs in the test's own JVM against a {@link TestApiServer}. */
 public final class AgentUnderTest implements AutoCloseable {
     public static final String NODE = "node-under-test";
 
@@ -33,14 +31,18 @@ public final class AgentUnderTest implements AutoCloseable {
     }
 
     /**
-     * Over a runtime of the test's own instead of an engine.
+     * Starts an agent with the test's runtime instead of an engine.
      *
-     * @param more arguments, which win over the usual ones
+     * @param more arguments that override the defaults
      */
     public static AgentUnderTest start(
-            TestApiServer api, Path directory, TestPki pki, ContainerRuntime runtime, String... more)
+            TestApiServer api,
+            Path directory,
+            TestPki pki,
+            ContainerRuntime runtime,
+            String... more)
             throws IOException {
-        // Held, so that nobody else is given the port before the agent listens there.
+        // Keeps the port reserved, so that it is not reassigned before the agent listens on it.
         try (var held = new Socket()) {
             held.setReuseAddress(true);
             held.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -68,7 +70,8 @@ public final class AgentUnderTest implements AutoCloseable {
         return new AgentUnderTest(application.run(arguments.toArray(String[]::new)), port);
     }
 
-    private static List<String> arguments(TestApiServer api, Path directory, TestPki pki, int port) {
+    private static List<String> arguments(
+            TestApiServer api, Path directory, TestPki pki, int port) {
         var args = new ArrayList<String>();
         args.add("--kaptan.client.master=" + api.server.url());
         args.add("--kaptan.agent.node-name=" + NODE);
@@ -77,12 +80,12 @@ public final class AgentUnderTest implements AutoCloseable {
         args.add("--kaptan.agent.tls.certificate=" + pki.file("server.crt"));
         args.add("--kaptan.agent.tls.key=" + pki.file("server.key"));
         args.add("--kaptan.agent.tls.client-ca=" + pki.file("ca.crt"));
-        args.add("--kaptan.agent.room.eviction-hard="); // whatever the machine's disk is like
+        args.add("--kaptan.agent.room.eviction-hard="); // independent of the host's free disk space
         return args;
     }
 
-    /** Gives its node a range of addresses for Pods; returns the node as it was before. */
-    public static Node giveAddresses(TestApiServer api) throws InterruptedException {
+    /** Assigns a Pod CIDR to the agent's Node; returns the Node as it was before. */
+    public static Node assignPodCidr(TestApiServer api) throws InterruptedException {
         var registered = Eventually.get(Duration.ofMinutes(1), api::node);
         api.merge(
                 api.client.nodes().withName(NODE),

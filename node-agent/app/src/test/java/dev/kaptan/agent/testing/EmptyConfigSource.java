@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 
 import org.jspecify.annotations.Nullable;
 
-/** Of a cluster that has none of these objects. */
+/** A source without any ConfigMaps or Secrets. */
 public final class EmptyConfigSource implements ConfigSource {
     @Override
     public @Nullable ConfigMap configMap(String namespace, String name) {

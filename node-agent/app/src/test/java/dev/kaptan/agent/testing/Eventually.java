@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Supplier;
 
-/** Waits for something to become true, for so long and no longer. */
+/** Polls until a condition is true or a timeout expires. */
 public final class Eventually {
 
     private Eventually() {}

@@ -28,7 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What the runtime has of one Pod, changed by steps as a runtime would, with no time passing. */
+/**
+ * The simulated runtime state of one Pod. It applies actions as a runtime would, with a fixed
+ * clock.
+ */
 public final class FakePodRuntime {
     public static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
@@ -93,8 +96,8 @@ public final class FakePodRuntime {
         return add(name, attempt, new ContainerState.Created());
     }
 
-    /** The newest run of a container ends with this code, a moment ago. */
-    public void ends(String name, int code) {
+    /** Marks the newest instance of a container as having just exited with this code. */
+    public void exitWith(String name, int code) {
         var newest = Objects.requireNonNull(view().observed().latest(name));
         var at = NOW.minusSeconds(1);
         containers.replaceAll(c ->
@@ -128,17 +131,20 @@ public final class FakePodRuntime {
         return this;
     }
 
-    public void carryOut(PodAction step) {
-        switch (step) {
+    public void execute(PodAction podAction) {
+        switch (podAction) {
             case PodAction.PrepareVolumes() -> {}
             case PodAction.AnnounceSandboxChange() -> {}
             case PodAction.CreateSandbox(int attempt) -> sandbox(attempt, true);
-            case PodAction.KillContainers(var targets) -> targets.forEach(target -> end(target.container().id()));
-            case PodAction.StartContainer(String name, int attempt, int round) -> start(name, attempt, round);
+            case PodAction.KillContainers(var targets) ->
+                    targets.forEach(target -> end(target.container().id()));
+            case PodAction.StartContainer(String name, int attempt, int round) ->
+                    start(name, attempt, round);
             case PodAction.ResizeContainer(Container container) -> resize(container);
             case PodAction.StopSandbox(String id) ->
                     sandboxes.replaceAll(s -> s.id().equals(id) ? stopped(s) : s);
-            case PodAction.RemoveContainer(String id) -> containers.removeIf(c -> c.id().equals(id));
+            case PodAction.RemoveContainer(String id) ->
+                    containers.removeIf(c -> c.id().equals(id));
             case PodAction.RemoveSandbox(String id) -> sandboxes.removeIf(s -> s.id().equals(id));
             case PodAction.RemoveVolumes() -> {}
             case PodAction.DeletePodObject() -> objectDeleted = true;
@@ -147,9 +153,9 @@ public final class FakePodRuntime {
 
     private void resize(Container container) {
         resized.add(container.name());
-        var wanted = PodContainer.named(pod, container.name());
-        if (wanted != null) {
-            sizes.put(container.id(), ResizableResources.of(wanted));
+        var desired = PodContainer.named(pod, container.name());
+        if (desired != null) {
+            sizes.put(container.id(), ResizableResources.of(desired));
         }
     }
 
@@ -159,7 +165,8 @@ public final class FakePodRuntime {
         var container = PodContainer.named(pod, name);
         if (container != null && container.spec().getStartupProbe() != null) {
             health.put(
-                    containers.getLast().id(), ProbeResults.UNPROBED.withStartup(ProbeResults.ProbeResult.SUCCESS));
+                    containers.getLast().id(),
+                    ProbeResults.UNPROBED.withStartup(ProbeResults.ProbeResult.SUCCESS));
         }
     }
 

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** For tests in which nobody reads events. */
+/** Discards events, for tests that do not check them. */
 public final class NoOpPodEvents implements PodEvents {
     @Override
     public void normal(Pod pod, @Nullable String container, String reason, String message) {}

@@ -1,8 +1,8 @@
 package dev.kaptan.agent.testing;
 
-import dev.kaptan.runtime.spdy.SpdySession;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.runtime.spdy.SpdySession;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,13 +23,13 @@ public final class SpdyTestClient implements AutoCloseable {
     private final SSLSocket socket;
     private final String head;
     private final SpdySession frames;
-    private final Map<Integer, StreamResponse> answers = new ConcurrentHashMap<>();
-    private final CompletableFuture<Boolean> cutOff = new CompletableFuture<>();
+    private final Map<Integer, StreamResponse> responses = new ConcurrentHashMap<>();
+    private final CompletableFuture<Boolean> disconnected = new CompletableFuture<>();
 
-    /** What came on one stream; complete when the other side has ended it. */
+    /** The data received on one stream; complete once the server has closed the stream. */
     private static final class StreamResponse {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        private final CompletableFuture<String> whole = new CompletableFuture<>();
+        private final CompletableFuture<String> complete = new CompletableFuture<>();
     }
 
     private SpdyTestClient(SSLSocket socket, String request) throws IOException {
@@ -76,7 +76,7 @@ public final class SpdyTestClient implements AutoCloseable {
         throw new IOException("the server hung up after: " + head);
     }
 
-    /** The answer to the request, up to its body. */
+    /** Returns the status line and headers of the response. */
     public String head() {
         return head;
     }
@@ -89,48 +89,52 @@ public final class SpdyTestClient implements AutoCloseable {
                 frames.receive(buffer, read, new ResponseCollector());
             }
         } catch (SocketTimeoutException e) {
-            cutOff.complete(false);
+            disconnected.complete(false);
         } catch (IOException e) {
-            answers.values().forEach(answer -> answer.whole.completeExceptionally(e));
+            responses
+                    .values()
+                    .forEach(streamResponse -> streamResponse.complete.completeExceptionally(e));
         }
-        cutOff.complete(true);
+        disconnected.complete(true);
         var early = new IOException("the connection ended before the stream");
-        answers.values().forEach(answer -> answer.whole.completeExceptionally(early));
+        responses
+                .values()
+                .forEach(streamResponse -> streamResponse.complete.completeExceptionally(early));
     }
 
     private final class ResponseCollector implements SpdySession.FrameListener {
         @Override
         public void data(int stream, byte[] bytes) {
-            answer(stream).bytes.writeBytes(bytes);
+            response(stream).bytes.writeBytes(bytes);
         }
 
         @Override
         public void ended(int stream) {
-            answer(stream).whole.complete(answer(stream).bytes.toString(ISO_8859_1));
+            response(stream).complete.complete(response(stream).bytes.toString(ISO_8859_1));
         }
 
         @Override
         public void reset(int stream) {
-            answer(stream).whole.complete("reset");
+            response(stream).complete.complete("reset");
         }
     }
 
-    private StreamResponse answer(int stream) {
-        return answers.computeIfAbsent(stream, number -> new StreamResponse());
+    private StreamResponse response(int stream) {
+        return responses.computeIfAbsent(stream, number -> new StreamResponse());
     }
 
-    /** Opens a stream; {@code headers} are names and values in turn. */
+    /** Opens a stream; {@code headers} are alternating names and values. */
     public int open(String type, String... headers) throws IOException {
         var all = new ConcurrentHashMap<>(Map.of("streamtype", type));
         for (int i = 0; i < headers.length; i += 2) {
             all.put(headers[i], headers[i + 1]);
         }
         int stream = frames.open(all);
-        answer(stream);
+        response(stream);
         return stream;
     }
 
-    public void say(int stream, String text) throws IOException {
+    public void write(int stream, String text) throws IOException {
         frames.write(stream, text.getBytes(ISO_8859_1), 0, text.length());
     }
 
@@ -138,19 +142,19 @@ public final class SpdyTestClient implements AutoCloseable {
         frames.end(stream);
     }
 
-    /** Sends bytes that are no frame of a stream. */
-    public void sayRaw(String text) throws IOException {
+    /** Sends raw bytes that are not a stream frame. */
+    public void writeRaw(String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(ISO_8859_1));
     }
 
-    /** Whether the other side ends the connection before it does so for want of streams. */
-    public boolean isCutOff() {
-        return cutOff.completeOnTimeout(false, 20, TimeUnit.SECONDS).join();
+    /** Returns whether the server closes the connection before its stream creation timeout. */
+    public boolean isDisconnected() {
+        return disconnected.completeOnTimeout(false, 20, TimeUnit.SECONDS).join();
     }
 
-    /** All that came on a stream, once the other side has ended it; or "reset". */
-    public String whole(int stream) throws Exception {
-        return answer(stream).whole.get(60, TimeUnit.SECONDS);
+    /** Returns all data of a stream once the server has closed it, or "reset". */
+    public String readAll(int stream) throws Exception {
+        return response(stream).complete.get(60, TimeUnit.SECONDS);
     }
 
     @Override

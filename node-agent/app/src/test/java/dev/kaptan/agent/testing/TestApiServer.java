@@ -23,7 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 
-/** The real API server in this process, and its administrator. */
+/** The real API server running in this process, with an administrator client. */
 public final class TestApiServer implements AutoCloseable {
     public final LoopbackServer server = new LoopbackServer(Clock.systemUTC());
     public final KubernetesClient client =
@@ -37,12 +37,12 @@ public final class TestApiServer implements AutoCloseable {
                 .create();
     }
 
-    /** Creates an object without its status, as the API does for everybody. */
+    /** Creates an object; the API server drops its status, as usual. */
     public <T extends HasMetadata> T create(T object) {
         return client.resource(object).create();
     }
 
-    /** Stores a Service that the API refuses, as an older server may have left it. */
+    /** Stores a Service that the API would reject, as an older server may have left it. */
     public void storeUnchecked(Service service) {
         var meta = service.getMetadata();
         meta.setUid(meta.getName());
@@ -55,11 +55,11 @@ public final class TestApiServer implements AutoCloseable {
     }
 
     /** Writes the status of an object that exists. */
-    public <T extends HasMetadata> T report(T object) {
+    public <T extends HasMetadata> T updateStatus(T object) {
         return client.resource(object).updateStatus();
     }
 
-    /** The node of {@link AgentUnderTest}, once it is registered. */
+    /** Returns the Node of {@link AgentUnderTest} once it is registered. */
     public @Nullable Node node() {
         return client.nodes().withName(AgentUnderTest.NODE).get();
     }
@@ -72,12 +72,12 @@ public final class TestApiServer implements AutoCloseable {
         return client.pods().inNamespace("default").withName(name);
     }
 
-    /** Changes parts of an object, whatever the agent writes meanwhile. */
+    /** Patches an object, regardless of concurrent writes by the agent. */
     public void merge(EditReplacePatchable<?> object, String json) {
         object.patch(PatchContext.of(PatchType.STRATEGIC_MERGE), json);
     }
 
-    /** What events with a reason say. */
+    /** Returns the messages of the events with the given reason. */
     public List<String> messages(String reason) {
         return client.v1().events().inNamespace("default").list().getItems().stream()
                 .filter(event -> reason.equals(event.getReason()))
@@ -85,13 +85,13 @@ public final class TestApiServer implements AutoCloseable {
                 .toList();
     }
 
-    /** Deletes a Pod, which the agent ends first. */
+    /** Deletes a Pod gracefully, so that the agent terminates it first. */
     public void delete(String pod) {
         pods(pod).withGracePeriod(1).delete();
     }
 
-    /** Deletes the object of a Pod at once. */
-    public void remove(String pod) {
+    /** Deletes a Pod object immediately. */
+    public void forceDelete(String pod) {
         pods(pod).withGracePeriod(0).delete();
     }
 

@@ -3,7 +3,7 @@ package dev.kaptan.agent.testing;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Makes layers of images, with names that no honest program writes. */
+/** Builds image layers, including ones with malicious entry names. */
 public final class TestLayerBuilder {
     private static final int BLOCK = 512;
 

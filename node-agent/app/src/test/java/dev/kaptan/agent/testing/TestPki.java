@@ -26,7 +26,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A CA of its own for each test, with certificates on disk and clients that use them. */
+/** A separate CA for each test, with certificates on disk and clients that use them. */
 public final class TestPki {
     private static final char[] NO_PASSWORD = new char[0];
 
@@ -50,7 +50,10 @@ public final class TestPki {
         return directory.resolve(name);
     }
 
-    /** TLS of a client that trusts the CA and shows a certificate of that name, or none if null. */
+    /**
+     * Returns a client TLS context that trusts the CA and presents a certificate with that name, or
+     * none if null.
+     */
     public SSLContext client(String name) throws Exception {
         var trust = KeyStore.getInstance("PKCS12");
         trust.load(null, null);
@@ -68,12 +71,12 @@ public final class TestPki {
         var own = KeyStore.getInstance("PKCS12");
         own.load(null, null);
         if (name != null) {
-            var pair = issue(name);
+            var andCertificate = issue(name);
             own.setKeyEntry(
                     "own",
-                    pair.key.getPrivate(),
+                    andCertificate.key.getPrivate(),
                     NO_PASSWORD,
-                    new Certificate[] {pair.certificate, ca});
+                    new Certificate[] {andCertificate.certificate, ca});
         }
         return own;
     }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 
-/** Pods for tests. */
+/** Builds Pods for tests. */
 public final class TestPods {
     public static final String UID = "11111111-2222-3333-4444-555555555555";
 
@@ -53,7 +53,7 @@ public final class TestPods {
                 .build();
     }
 
-    /** One that the scheduler has given to {@link AgentUnderTest}. */
+    /** Returns a Pod that is bound to the node of {@link AgentUnderTest}. */
     public static Pod bound(String name, String image) {
         return new PodBuilder()
                 .withNewMetadata()

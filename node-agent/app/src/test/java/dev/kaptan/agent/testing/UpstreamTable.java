@@ -12,15 +12,18 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Inputs and answers of upstream's own code: the first field of each file says of which. */
+/**
+ * Test tables of inputs and results from upstream's code. The first field of each file names its
+ * source.
+ */
 public final class UpstreamTable {
 
     private UpstreamTable() {}
 
-    /** One input and what upstream answers. */
-    public record UpstreamCase(String title, Map<String, Object> input, Object answer) {
+    /** One input and upstream's result for it. */
+    public record UpstreamCase(String title, Map<String, Object> input, Object expected) {
 
-        /** The Pod of the input: {@code p} in {@code ns}, unless it says otherwise. */
+        /** Returns the input's Pod, named {@code p} in {@code ns} by default. */
         public Pod pod() {
             var pod = as(input.get("pod"), Pod.class);
             var meta = pod.getMetadata() == null ? new ObjectMeta() : pod.getMetadata();
@@ -30,9 +33,9 @@ public final class UpstreamTable {
             return pod;
         }
 
-        @SuppressWarnings("unchecked") // objects of JSON have texts as keys
-        public Map<String, Object> answers() {
-            return (Map<String, Object>) answer;
+        @SuppressWarnings("unchecked") // JSON objects have string keys
+        public Map<String, Object> expectedMap() {
+            return (Map<String, Object>) expected;
         }
 
         @Override
@@ -41,7 +44,7 @@ public final class UpstreamTable {
         }
     }
 
-    /** An object of JSON as an object of the API. */
+    /** Converts a JSON object to an API object. */
     public static <T> T as(Object json, Class<T> type) {
         return Serialization.unmarshal(Serialization.asJson(json), type);
     }
@@ -54,15 +57,15 @@ public final class UpstreamTable {
         var table = Serialization.unmarshal(text(file), Map.class);
         var cases = (List<Map<String, Object>>) table.get("cases");
         return cases.stream()
-                .map(row ->
+                .map(upstreamCase ->
                         new UpstreamCase(
-                                (String) row.get("title"),
-                                (Map<String, Object>) row.get("input"),
-                                row.get("answer")))
-                .filter(row -> !leftOut.contains(row.title()));
+                                (String) upstreamCase.get("title"),
+                                (Map<String, Object>) upstreamCase.get("input"),
+                                upstreamCase.get("answer")))
+                .filter(upstreamCase -> !leftOut.contains(upstreamCase.title()));
     }
 
-    /** The cells of a file of tab-separated values, without its two head lines. */
+    /** Returns the cells of a tab-separated file, without its two header lines. */
     public static Stream<String[]> cells(String file) {
         return text(file).lines().skip(2).map(line -> line.split("\t"));
     }

@@ -1,9 +1,9 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.agent.reference.PodConfigException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.agent.reference.PodConfigException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +18,7 @@ class AtomicWriterTest {
     @TempDir Path root;
 
     @Test
-    void showsItsFilesThroughLinksAndSwapsThemAtOnce() throws Exception {
+    void exposesFilesThroughSymlinksAndSwapsThemAtomically() throws Exception {
         var directory = new AtomicWriter(root);
         assertThat(directory.write(List.of(VolumeFile.of("a", "1", 0644)), null)).isTrue();
         var first = root.resolve("..data").toRealPath();
@@ -42,14 +42,14 @@ class AtomicWriterTest {
     }
 
     @Test
-    void refusesMoreThanAVolumeMayHold() {
+    void rejectsContentAboveTheSizeLimit() {
         var files = Collections.nCopies(20, new VolumeFile("a", new byte[1 << 20], 0644));
         assertThatThrownBy(() -> new AtomicWriter(root).write(files, null))
                 .isInstanceOf(PodConfigException.class);
     }
 
     @Test
-    void refusesPathsThatLeadOut() {
+    void rejectsPathsOutsideTheVolume() {
         assertThatThrownBy(() -> VolumeFile.of("../x", "", 0644)).hasMessageContaining("'..'");
         assertThatThrownBy(() -> VolumeFile.of("/x", "", 0644)).hasMessageContaining("relative");
     }

@@ -16,7 +16,7 @@ class EtcFilesTest {
     private static final String HOST = "search corp\nnameserver 1.1.1.1\noptions ndots:1 edns0\n";
 
     @Test
-    void hostsNameThePodAndItsAliases() {
+    void hostsFileListsThePodAndItsAliases() {
         var pod =
                 new PodBuilder(pod("Always", container("a")))
                         .editSpec()
@@ -34,7 +34,7 @@ class EtcFilesTest {
     }
 
     @Test
-    void resolvConfIsTheHostsWithWhatThePodAdds() {
+    void resolvConfMergesHostAndPodSettings() {
         var pod =
                 new PodBuilder(pod("Always", container("a")))
                         .editSpec()

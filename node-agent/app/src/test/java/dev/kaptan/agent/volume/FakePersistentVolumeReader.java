@@ -10,12 +10,12 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Claims and volumes of a test. */
+/** In-memory PersistentVolumeClaims and PersistentVolumes for tests. */
 final class FakePersistentVolumeReader implements PersistentVolumeReader {
     final Map<String, PersistentVolumeClaim> claims = new HashMap<>();
     final Map<String, PersistentVolume> volumes = new HashMap<>();
 
-    /** A claim with the {@code local} volume {@code pv-NAME} that it is bound to. */
+    /** Adds a claim that is bound to the {@code local} volume {@code pv-NAME}. */
     void bound(String name, String path) {
         claims.put(
                 name,

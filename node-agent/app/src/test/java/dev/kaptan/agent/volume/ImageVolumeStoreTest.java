@@ -1,5 +1,9 @@
 package dev.kaptan.agent.volume;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
 import dev.kaptan.agent.image.ImagePullException;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
@@ -11,10 +15,6 @@ import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -31,7 +31,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Images as volumes: brought once, shared, and gone with the last Pod (KEP-4639). */
+/** Tests that image volumes are pulled once, shared, and removed after the last Pod (KEP-4639). */
 class ImageVolumeStoreTest {
     private static final String MODEL = "registry.example.com/model:1";
 
@@ -39,9 +39,9 @@ class ImageVolumeStoreTest {
     private final InMemoryContainerRuntime runtime =
             new InMemoryContainerRuntime(Clock.systemUTC(), spec -> SimulatedBehavior.runsForever())
                     .withImage(MODEL, new TestLayerBuilder().file("data/weights", "42").end())
-                    .refusingImage("registry.example.com/none:1", "manifest unknown");
+                    .withFailingPull("registry.example.com/none:1", "manifest unknown");
     private final List<String> events = new ArrayList<>();
-    private boolean hasRoom = true;
+    private boolean hasFreeSpace = true;
     private PodDirectories directories;
     private ImageVolumeStore images;
 
@@ -57,11 +57,17 @@ class ImageVolumeStoreTest {
                         InstantSource.system());
         images =
                 new ImageVolumeStore(
-                        runtime, puller, directories, directory.resolve("images"), any -> hasRoom);
+                        runtime,
+                        puller,
+                        directories,
+                        directory.resolve("images"),
+                        any -> hasFreeSpace);
     }
 
     private static Pod pod(String uid, String image, String policy) {
-        return new PodBuilder(TestPods.pod("Always", TestPods.container("app"), TestPods.container("other")))
+        return new PodBuilder(
+                        TestPods.pod(
+                                "Always", TestPods.container("app"), TestPods.container("other")))
                 .editMetadata()
                 .withUid(uid)
                 .endMetadata()
@@ -107,9 +113,9 @@ class ImageVolumeStoreTest {
         assertThat(images.inUse()).isEmpty();
     }
 
-    /** As a power cut leaves it, or a disk that was full. */
+    /** A power failure or a full disk can leave the marker empty. */
     @Test
-    void showsAPodItsOwnImageWhereTheNoteIsEmpty() throws IOException {
+    void exposesOnlyThePodsImageIfTheMarkerIsEmpty() throws IOException {
         var path = ensure(pod("first", MODEL, "IfNotPresent"));
         var note = directories.volume("second", ImageVolumeStore.TYPE, "model");
         Files.createDirectories(note.getParent());
@@ -117,9 +123,9 @@ class ImageVolumeStoreTest {
         assertThat(ensure(pod("second", MODEL, "IfNotPresent"))).isEqualTo(path);
     }
 
-    /** As after a crash: something mounted there stops the removal in the middle. */
+    /** Simulates a crash: a mount inside the image interrupts the removal. */
     @Test
-    void showsNoPodWhatARemovalHasLeft() throws IOException {
+    void neverExposesAPartiallyRemovedImage() throws IOException {
         var first = pod("first", MODEL, "IfNotPresent");
         var path = ensure(first);
         assumeThat(HostMounts.mount("-t", "tmpfs", "tmpfs", path.resolve("data").toString()))
@@ -129,14 +135,14 @@ class ImageVolumeStoreTest {
             end(first);
             assertThat(path).doesNotExist();
         } finally {
-            HostMounts.removeBelow(directory);
+            HostMounts.unmountBelow(directory);
         }
         assertThat(ensure(pod("second", MODEL, "IfNotPresent")).resolve("data/weights"))
                 .hasContent("42");
     }
 
     @Test
-    void staysWithItsImageForTheLifeOfAPod() throws IOException {
+    void keepsTheSameImageForTheLifeOfAPod() throws IOException {
         var pod = pod("first", MODEL, "Always");
         var path = ensure(pod);
         assertThat(events).hasSize(2).first().asString().startsWith("Pulling: ");
@@ -146,14 +152,15 @@ class ImageVolumeStoreTest {
     }
 
     @Test
-    void saysWhyThereIsNoSuchVolume() throws IOException {
+    void reportsWhyTheVolumeIsUnavailable() throws IOException {
         assertThatThrownBy(() -> ensure(pod("a", "registry.example.com/none:1", "Always")))
                 .isInstanceOfSatisfying(
-                        ImagePullException.class, e -> assertThat(e.reason()).isEqualTo("ErrImagePull"))
+                        ImagePullException.class,
+                        e -> assertThat(e.reason()).isEqualTo("ErrImagePull"))
                 .hasMessage("manifest unknown");
         assertThatThrownBy(() -> ensure(pod("a", "registry.example.com/new:1", "Never")))
                 .hasMessageContaining("is not present with pull policy of Never");
-        hasRoom = false;
+        hasFreeSpace = false;
         assertThatThrownBy(() -> ensure(pod("a", MODEL, "IfNotPresent")))
                 .hasMessageContaining("no space left for it");
         try (var left = Files.list(directory)) {
@@ -162,23 +169,24 @@ class ImageVolumeStoreTest {
     }
 
     @Test
-    void showsPartsThatAreThereAndNoneThatLeadOut() throws IOException {
+    void mountsOnlyExistingSubPathsInsideTheImage() throws IOException {
         runtime.withImage(
-                "links:1", new TestLayerBuilder().file("a/b", "1").symbolicLink("out", "/etc").end());
+                "links:1",
+                new TestLayerBuilder().file("a/b", "1").symbolicLink("out", "/etc").end());
         var root = ensure(pod("first", "links:1", "IfNotPresent"));
         var target = directory.resolve("mounted");
         assertThat(SubPathMounter.of(root, "a", target, false).resolve("b")).hasContent("1");
-        HostMounts.removeBelow(directory);
+        HostMounts.unmountBelow(directory);
         assertThatThrownBy(() -> SubPathMounter.of(root, "c", target, false))
                 .hasMessage("no such file or directory");
         assertThatThrownBy(() -> SubPathMounter.of(root, "out", target, false))
-                .hasMessageContaining("leads out of its volume");
+                .hasMessageContaining("is outside of its volume");
     }
 
     @Test
-    void concernsOnlyContainersThatMountIt() {
+    void affectsOnlyContainersThatMountIt() {
         var pod = pod("first", MODEL, "Always");
-        var containers = PodContainer.mains(pod);
+        var containers = PodContainer.mainContainers(pod);
         assertThat(ImageVolumeStore.of(pod, containers.getFirst())).hasSize(1);
         assertThat(ImageVolumeStore.of(pod, containers.getLast())).isEmpty();
     }

@@ -1,9 +1,9 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.agent.testing.TestLayerBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.agent.testing.TestLayerBuilder;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Layers over each other, and layers that want to write elsewhere. */
+/** Tests stacked layers, and layers that try to write outside the target directory. */
 class LayerUnpackerTest {
 
     @TempDir Path directory;
@@ -37,7 +37,7 @@ class LayerUnpackerTest {
     }
 
     @Test
-    void removesAndReplacesWhatLowerLayersHave() throws IOException {
+    void removesAndReplacesFilesOfLowerLayers() throws IOException {
         write(
                 new TestLayerBuilder()
                         .directory("a/")
@@ -66,7 +66,7 @@ class LayerUnpackerTest {
     }
 
     @Test
-    void neverLeavesItsDirectory() throws IOException {
+    void neverWritesOutsideItsDirectory() throws IOException {
         write(
                 new TestLayerBuilder()
                         .file("../secret", "changed")
@@ -84,7 +84,7 @@ class LayerUnpackerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".wh.", ".wh..", ".wh...", "a/.wh..."})
-    void refusesToRemoveDirectoriesAbove(String name) {
+    void rejectsWhiteoutsOfParentDirectories(String name) {
         assertThatThrownBy(() -> write(new TestLayerBuilder().directory("a/").file(name, "")))
                 .hasMessageStartingWith("a layer removes");
         assertThat(secret).exists();
@@ -92,17 +92,23 @@ class LayerUnpackerTest {
     }
 
     @Test
-    void refusesMoreFilesThanItCanRemember() throws IOException {
+    void rejectsLayersWithTooManyFiles() throws IOException {
         var writer = new LayerUnpacker(root, () -> {}, 3);
         var fits = new TestLayerBuilder().file("a", "").file("b", "").file("c", "").end();
         writer.write(new ByteArrayInputStream(fits));
-        var tooMany = new TestLayerBuilder().file("a", "").file("b", "").file("c", "").file("d", "").end();
+        var tooMany =
+                new TestLayerBuilder()
+                        .file("a", "")
+                        .file("b", "")
+                        .file("c", "")
+                        .file("d", "")
+                        .end();
         assertThatThrownBy(() -> writer.write(new ByteArrayInputStream(tooMany)))
                 .hasMessage("a layer has more than 3 files");
     }
 
     @Test
-    void endsWhereLinksGoInCircles() {
+    void failsOnSymlinkLoops() {
         assertThatThrownBy(() ->
                         write(
                                 new TestLayerBuilder()

@@ -19,17 +19,18 @@ class NfsMountTest {
     }
 
     @Test
-    void asksTheHostsMountForTheServersDirectory() {
+    void buildsTheMountArgumentsForTheExport() {
         var target = Path.of("/t");
         assertThat(of("files", false).arguments(target))
                 .containsExactly("-t", "nfs", "files:/export", "/t");
         assertThat(of("fd00::1", true, "vers=4.1").arguments(target))
                 .containsExactly("-t", "nfs", "-o", "vers=4.1,ro", "[fd00::1]:/export", "/t");
-        assertThatThrownBy(() -> of("-obind", false)).hasMessage("'-obind' is no NFS server");
+        assertThatThrownBy(() -> of("-obind", false))
+                .hasMessage("'-obind' is not a valid NFS server");
     }
 
     @Test
-    void saysWhatANodeLacksThatCannotMount() {
+    void reportsAMissingMountHelper() {
         var absent = List.of(directory.resolve("mount.nfs"));
         assertThatThrownBy(() -> of("files", false).mount(directory.resolve("v"), absent))
                 .hasMessageContaining("install nfs-common");

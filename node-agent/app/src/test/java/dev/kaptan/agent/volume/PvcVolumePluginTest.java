@@ -1,9 +1,5 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.agent.csi.CsiNodeFixture;
-import dev.kaptan.agent.reference.PersistentVolumeReader;
-import dev.kaptan.agent.reference.PodAddresses;
-import dev.kaptan.agent.simulated.SimulatedVolumes;
 import static dev.kaptan.agent.testing.TestPods.container;
 import static dev.kaptan.agent.testing.TestPods.pod;
 
@@ -11,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.agent.csi.CsiNodeFixture;
+import dev.kaptan.agent.reference.PersistentVolumeReader;
+import dev.kaptan.agent.reference.PodAddresses;
+import dev.kaptan.agent.simulated.SimulatedVolumes;
 
 import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -38,7 +38,7 @@ class PvcVolumePluginTest {
     private PvcVolumePlugin plugin;
 
     @BeforeEach
-    void make() {
+    void setUp() {
         plugin = plugin(claims);
     }
 
@@ -86,7 +86,7 @@ class PvcVolumePluginTest {
     }
 
     @Test
-    void showsTheDirectoryThatTheClaimIsBoundTo() throws Exception {
+    void exposesTheDirectoryThatTheClaimIsBoundTo() throws Exception {
         var directory = Files.createDirectory(data.resolve("disk"));
         claims.bound("c", directory.toString());
         var pod = with(volume().withNewPersistentVolumeClaim("c", false).build());
@@ -99,7 +99,7 @@ class PvcVolumePluginTest {
     }
 
     @Test
-    void showsABlockDeviceToContainersThatTakeItAsOne() throws Exception {
+    void exposesABlockVolumeAsADevice() throws Exception {
         var device = data.resolve("disk");
         claims.bound("c", device.toString());
         claims.claims.get("c").getSpec().setVolumeMode("Block");
@@ -112,8 +112,8 @@ class PvcVolumePluginTest {
         assertThatThrownBy(() -> prepared(pod))
                 .hasMessage("path \"%s\" is not a block device".formatted(device));
         Files.delete(device);
-        var made = new ProcessBuilder("mknod", device.toString(), "b", "7", "0").start();
-        assumeThat(made.waitFor()).as("only root may make devices").isZero();
+        var created = new ProcessBuilder("mknod", device.toString(), "b", "7", "0").start();
+        assumeThat(created.waitFor()).as("only root may make devices").isZero();
         assertThat(prepared(pod)).isEqualTo(device);
         assertThat(plugin.stats(pod, volume)).as("nobody knows how full it is").isNull();
 
@@ -144,7 +144,7 @@ class PvcVolumePluginTest {
     }
 
     @Test
-    void leavesTheDataWhenThePodIsRemoved() throws Exception {
+    void keepsTheDataWhenThePodIsRemoved() throws Exception {
         var directory = Files.createDirectory(data.resolve("disk"));
         Files.writeString(directory.resolve("f"), "kept");
         claims.bound("c", directory.toString());
@@ -155,21 +155,21 @@ class PvcVolumePluginTest {
     }
 
     @Test
-    void saysWhatIsWrongWithAClaim() {
+    void reportsWhatIsWrongWithAClaim() {
         var pod = with(volume().withNewPersistentVolumeClaim("c", false).build());
         assertThatThrownBy(() -> prepared(pod)).hasMessage("persistentvolumeclaim \"c\" not found");
         claims.bound("c", data.resolve("gone").toString());
         assertThatThrownBy(() -> prepared(pod))
                 .hasMessage("path \"%s\" does not exist".formatted(data.resolve("gone")));
         claims.volumes.get("pv-c").getSpec().getClaimRef().setUid("other");
-        assertThatThrownBy(() -> prepared(pod)).hasMessageContaining("bound to another claim");
+        assertThatThrownBy(() -> prepared(pod)).hasMessageContaining("bound to a different claim");
         claims.claims.get("c").getStatus().setPhase("Pending");
         assertThatThrownBy(() -> prepared(pod))
                 .hasMessage("error processing PVC default/c: PVC is not bound");
     }
 
     @Test
-    void takesNoClaimForItsOwnThatAnotherPodMade() throws Exception {
+    void rejectsAnEphemeralClaimOwnedByAnotherPod() throws Exception {
         var pod = with(volume().withNewEphemeral().endEphemeral().build());
         var name = pod.getMetadata().getName() + "-v";
         var directory = Files.createDirectory(data.resolve("disk"));
@@ -182,7 +182,7 @@ class PvcVolumePluginTest {
     }
 
     @Test
-    void aSimulatedNodeHasADirectoryInPlaceOfAVolumeOfAnyType() throws Exception {
+    void aSimulatedNodeUsesADirectoryForAnyVolumeType() throws Exception {
         plugin = plugin(new SimulatedVolumes(claims, data.resolve("simulated")));
         claims.bound("local", data.resolve("gone").toString());
         claims.bound("csi", data.resolve("gone").toString());

@@ -1,11 +1,11 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.agent.testing.TestPods;
-import dev.kaptan.runtime.RuntimeHandler;
-import dev.kaptan.runtime.RuntimeInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.runtime.RuntimeHandler;
+import dev.kaptan.runtime.RuntimeInfo;
 
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Set;
 
-/** KEP-3857: whoever insists gets it or is told why not. */
+/** Tests that a Pod that requires recursive read-only mounts gets them or an error (KEP-3857). */
 class RecursiveReadOnlyResolverTest {
     private static final RuntimeInfo ENGINE =
             new RuntimeInfo(
@@ -45,7 +45,7 @@ class RecursiveReadOnlyResolverTest {
     }
 
     @Test
-    void doesAsAskedWhereTheRuntimeCan() {
+    void appliesTheModeIfTheRuntimeSupportsIt() {
         assertThat(resolve(null, true, null, null)).isFalse();
         assertThat(resolve(null, true, null, "Disabled")).isFalse();
         assertThat(resolve(null, true, null, "IfPossible")).isTrue();
@@ -54,7 +54,7 @@ class RecursiveReadOnlyResolverTest {
     }
 
     @Test
-    void refusesWhatCannotBe() {
+    void rejectsUnsupportedCombinations() {
         var words =
                 "failed to resolve recursive read-only mode: volume \"v\" requested recursive"
                         + " read-only mode, but it is not ";

@@ -1,10 +1,10 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.runtime.host.HostMounts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.runtime.host.HostMounts;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +19,7 @@ class SubPathMounterTest {
 
     /** Users mount disks below directories that their Pods use. */
     @Test
-    void makesDirectoriesOnADiskThatIsMountedInTheVolume() throws Exception {
+    void createsDirectoriesOnADiskMountedInsideTheVolume() throws Exception {
         var volume = directory.resolve("volume");
         var disk = Files.createDirectories(volume.resolve("disk"));
         assumeThat(HostMounts.mount("-t", "tmpfs", "tmpfs", disk.toString())).isNull();
@@ -29,23 +29,24 @@ class SubPathMounterTest {
             assertThat(disk).isDirectoryNotContaining("glob:**subpath*");
             assertThat(volume).isDirectoryNotContaining("glob:**subpath*");
         } finally {
-            HostMounts.removeBelow(directory);
+            HostMounts.unmountBelow(directory);
         }
     }
 
     /** Every attempt to start the container would leave another directory in the user's volume. */
     @Test
-    void leavesNothingInAVolumeWhereADirectoryCannotBeMade() throws Exception {
+    void leavesNothingBehindIfADirectoryCannotBeCreated() throws Exception {
         var volume = directory.resolve("volume");
         var disk = Files.createDirectories(volume.resolve("disk"));
         assumeThat(HostMounts.mount("-t", "tmpfs", "-o", "ro", "tmpfs", disk.toString())).isNull();
         try {
             assertThatThrownBy(() ->
-                            SubPathMounter.of(volume, "disk/new", directory.resolve("target"), true))
+                            SubPathMounter.of(
+                                    volume, "disk/new", directory.resolve("target"), true))
                     .isInstanceOf(IOException.class);
             assertThat(volume).isDirectoryNotContaining("glob:**subpath*");
         } finally {
-            HostMounts.removeBelow(directory);
+            HostMounts.unmountBelow(directory);
         }
     }
 }

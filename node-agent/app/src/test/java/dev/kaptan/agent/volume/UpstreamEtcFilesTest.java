@@ -1,11 +1,11 @@
 package dev.kaptan.agent.volume;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.container.SandboxSpecFactory;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.testing.UpstreamTable;
 import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,7 +23,7 @@ class UpstreamEtcFilesTest {
     private static final Set<String> TWO_ADDRESSES =
             Set.of("two addresses", "two addresses, subdomain, alias");
 
-    /** The API refuses such Pods, so that no node ever sees one. */
+    /** The API server rejects such Pods, so no node ever sees one. */
     private static final Set<String> INVALID_NAMES =
             Set.of("host name with a dot", "subdomain in upper case");
 
@@ -33,14 +33,14 @@ class UpstreamEtcFilesTest {
 
     @ParameterizedTest
     @MethodSource
-    void hosts(UpstreamCase row) {
-        var pod = row.pod();
+    void hosts(UpstreamCase upstreamCase) {
+        var pod = upstreamCase.pod();
         var actual =
-                PodAccessors.hostNetwork(pod)
-                        ? HostsFile.ofHost((String) row.input().get("hostsFile"), pod)
+                PodAccessors.usesHostNetwork(pod)
+                        ? HostsFile.ofHost((String) upstreamCase.input().get("hostsFile"), pod)
                         : HostsFile.ofPod(
                                 pod, SandboxSpecFactory.hostname(pod), "10.0.0.5", "cluster.local");
-        assertThat(actual).isEqualTo(row.answer());
+        assertThat(actual).isEqualTo(upstreamCase.expected());
     }
 
     static Stream<UpstreamCase> hostNames() {
@@ -49,8 +49,9 @@ class UpstreamEtcFilesTest {
 
     @ParameterizedTest
     @MethodSource
-    void hostNames(UpstreamCase row) {
-        assertThat(row.answers()).containsEntry("hostname", SandboxSpecFactory.hostname(row.pod()));
+    void hostNames(UpstreamCase upstreamCase) {
+        assertThat(upstreamCase.expectedMap())
+                .containsEntry("hostname", SandboxSpecFactory.hostname(upstreamCase.pod()));
     }
 
     static Stream<UpstreamCase> resolvers() {
@@ -59,21 +60,25 @@ class UpstreamEtcFilesTest {
 
     @ParameterizedTest
     @MethodSource
-    @SuppressWarnings("unchecked") // lists of texts
-    void resolvers(UpstreamCase row) {
-        var servers = (List<String>) row.input().getOrDefault("clusterDNS", List.of("10.96.0.10"));
-        var node = (String) row.input().getOrDefault("resolv", NODE_RESOLV);
-        var wanted = ResolvConf.of(row.pod(), node, new ClusterDns(servers, "cluster.local"));
-        var fitting = wanted.limited();
-        assertThat(fitting.nameservers()).isEqualTo(row.answers().get("servers"));
-        assertThat(fitting.searches()).isEqualTo(row.answers().get("searches"));
+    @SuppressWarnings("unchecked") // lists of strings
+    void resolvers(UpstreamCase upstreamCase) {
+        var servers =
+                (List<String>)
+                        upstreamCase.input().getOrDefault("clusterDNS", List.of("10.96.0.10"));
+        var node = (String) upstreamCase.input().getOrDefault("resolv", NODE_RESOLV);
+        var desired =
+                ResolvConf.of(upstreamCase.pod(), node, new ClusterDns(servers, "cluster.local"));
+        var fitting = desired.truncated();
+        assertThat(fitting.nameservers()).isEqualTo(upstreamCase.expectedMap().get("servers"));
+        assertThat(fitting.searches()).isEqualTo(upstreamCase.expectedMap().get("searches"));
         assertThat(fitting.options())
-                .containsExactlyInAnyOrderElementsOf((List<String>) row.answers().get("options"));
-        if (row.answers().get("event") instanceof String event
+                .containsExactlyInAnyOrderElementsOf(
+                        (List<String>) upstreamCase.expectedMap().get("options"));
+        if (upstreamCase.expectedMap().get("event") instanceof String event
                 && !event.contains("MissingClusterDNS")) { // while no node has a cluster DNS
-            assertThat(fitting.omissions(wanted)).containsExactly(event.split(" ", 3)[2]);
+            assertThat(fitting.truncationWarnings(desired)).containsExactly(event.split(" ", 3)[2]);
         } else {
-            assertThat(fitting.omissions(wanted)).isEmpty();
+            assertThat(fitting.truncationWarnings(desired)).isEmpty();
         }
     }
 }

@@ -16,23 +16,23 @@ class VolumeDirectoryStoreTest {
     private VolumeDirectoryStore directories;
 
     @BeforeEach
-    void make() {
+    void setUp() {
         directories = new VolumeDirectoryStore(data);
     }
 
     @Test
-    void keepsWhatADirectoryHoldsWhenItIsAskedForAgain() throws Exception {
-        var directory = directories.make("pvc-1");
+    void keepsTheContentsWhenCreatedAgain() throws Exception {
+        var directory = directories.create("pvc-1");
         Files.writeString(directory.resolve("f"), "kept");
-        assertThat(new VolumeDirectoryStore(data).make("pvc-1").resolve("f")).hasContent("kept");
+        assertThat(new VolumeDirectoryStore(data).create("pvc-1").resolve("f")).hasContent("kept");
         assertThat(Files.getPosixFilePermissions(directory)).hasSize(9);
     }
 
     @Test
-    void removesATreeButNothingThatLinksLeadTo() throws Exception {
+    void removesATreeWithoutFollowingSymlinks() throws Exception {
         var outside = Files.createDirectory(data.resolve("outside"));
         Files.writeString(outside.resolve("f"), "stays");
-        var directory = directories.make("pvc-1");
+        var directory = directories.create("pvc-1");
         var deep = directory;
         for (int i = 0; i < 300; i++) {
             deep = Files.createDirectory(deep.resolve("d"));
@@ -41,29 +41,29 @@ class VolumeDirectoryStoreTest {
         Files.createSymbolicLink(deep.resolve("out"), outside);
         Files.createSymbolicLink(directory.resolve("out"), outside);
         Files.createSymbolicLink(directory.resolve("nowhere"), data.resolve("not-there"));
-        directories.make("pvc-2");
+        directories.create("pvc-2");
         directories.remove("pvc-1");
         directories.remove("pvc-1");
         assertThat(directory).doesNotExist();
         assertThat(outside.resolve("f")).hasContent("stays");
-        assertThat(directories.make("pvc-2")).isDirectory();
+        assertThat(directories.create("pvc-2")).isDirectory();
     }
 
     @Test
-    void removesALinkInPlaceOfADirectoryOnly() throws Exception {
+    void removesOnlyTheSymlinkThatReplacedADirectory() throws Exception {
         var outside = Files.createDirectory(data.resolve("outside"));
-        Files.delete(directories.make("pvc-1"));
+        Files.delete(directories.create("pvc-1"));
         Files.createSymbolicLink(data.resolve("volumes/pvc-1"), outside);
-        assertThatThrownBy(() -> directories.make("pvc-1")).hasMessageContaining("pvc-1");
+        assertThatThrownBy(() -> directories.create("pvc-1")).hasMessageContaining("pvc-1");
         directories.remove("pvc-1");
         assertThat(outside).isDirectory();
         assertThat(data.resolve("volumes")).isEmptyDirectory();
     }
 
     @Test
-    void refusesNamesThatLeadElsewhere() {
+    void rejectsPathTraversal() {
         for (var name : List.of("..", ".", "", "a/b", "../pods", "/etc", "A", "a".repeat(300))) {
-            assertThatThrownBy(() -> directories.make(name))
+            assertThatThrownBy(() -> directories.create(name))
                     .isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(() -> directories.remove(name))
                     .isInstanceOf(IllegalArgumentException.class);

@@ -1,5 +1,13 @@
 package dev.kaptan.agent.volume;
 
+import static dev.kaptan.agent.testing.TestPods.UID;
+import static dev.kaptan.agent.testing.TestPods.container;
+import static dev.kaptan.agent.testing.TestPods.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
 import dev.kaptan.agent.csi.CsiNodeFixture;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
@@ -14,14 +22,6 @@ import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.runtime.Mount;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static dev.kaptan.agent.testing.TestPods.UID;
-import static dev.kaptan.agent.testing.TestPods.container;
-import static dev.kaptan.agent.testing.TestPods.pod;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -57,15 +57,15 @@ class VolumeManagerTest {
     @TempDir Path data;
     private final Map<String, ConfigMap> maps = new HashMap<>();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private final List<String> made = new ArrayList<>();
+    private final List<String> created = new ArrayList<>();
     private int tokens;
     private PodDirectories directories;
     private VolumeManager volumes;
 
     @BeforeEach
-    void make() {
+    void setUp() {
         directories = new PodDirectories(data);
-        var references =
+        var configSource =
                 new ConfigSource() {
                     @Override
                     public ConfigMap configMap(String namespace, String name) {
@@ -80,29 +80,31 @@ class VolumeManagerTest {
         InstantSource clock = () -> now;
         TokenSource source =
                 (pod, audience, seconds) ->
-                        new TokenSource.ServiceAccountToken("t" + ++tokens, now, now.plusSeconds(seconds));
+                        new TokenSource.ServiceAccountToken(
+                                "t" + ++tokens, now, now.plusSeconds(seconds));
         volumes =
                 new VolumeManager(
                         directories,
-                        references,
-                        new CachingConfigSource(references, Duration.ofSeconds(30), clock),
+                        configSource,
+                        new CachingConfigSource(configSource, Duration.ofSeconds(30), clock),
                         new ResourceFieldResolver(Map.of()),
                         new TokenCache(source, clock),
                         new FakePersistentVolumeReader(),
                         new CsiNodeFixture(data.resolve("kubelet")).volumes(),
-                        images(references, clock),
-                        (type, took, succeeded) -> made.add(type + " " + succeeded));
+                        images(configSource, clock),
+                        (type, took, succeeded) -> created.add(type + " " + succeeded));
     }
 
-    private ImageVolumeStore images(ConfigSource references, InstantSource clock) {
+    private ImageVolumeStore images(ConfigSource configSource, InstantSource clock) {
         var runtime =
-                new InMemoryContainerRuntime(Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
+                new InMemoryContainerRuntime(
+                        Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
         var pulled = new PulledImages(data.resolve("pulled-images"));
         return new ImageVolumeStore(
                 runtime,
                 new ImagePuller(
                         runtime,
-                        references,
+                        configSource,
                         pulled,
                         new ImagePullRecords(runtime, data.resolve("image-pulls")),
                         clock),
@@ -137,7 +139,7 @@ class VolumeManagerTest {
     }
 
     @Test
-    void followsAConfigMapThatChanges() throws Exception {
+    void updatesFilesWhenAConfigMapChanges() throws Exception {
         maps.put("cm", new ConfigMapBuilder().addToData("k", "1").build());
         var pod = with(volume().withNewConfigMap().withName("cm").endConfigMap().build());
         volumes.prepare(pod, ADDRESSES);
@@ -158,7 +160,7 @@ class VolumeManagerTest {
     }
 
     @Test
-    void aRunningPodFollowsAConfigMapALittleLater() throws Exception {
+    void aRunningPodSeesConfigMapChangesAfterTheCacheTtl() throws Exception {
         maps.put("cm", new ConfigMapBuilder().addToData("k", "1").build());
         var pod = with(volume().withNewConfigMap().withName("cm").endConfigMap().build());
         volumes.refresh(pod, ADDRESSES);
@@ -170,9 +172,9 @@ class VolumeManagerTest {
         assertThat(Files.readString(dir(pod).resolve("k"))).isEqualTo("2");
     }
 
-    /** The last one is the token of the Pod's service account, as a rule. */
+    /** The last volume is usually the service account token. */
     @Test
-    void aVolumeThatFailsHoldsUpNoOtherOfARunningPod() throws Exception {
+    void aFailingVolumeDoesNotBlockOthersOfARunningPod() throws Exception {
         maps.put("a", new ConfigMapBuilder().addToData("k", "1").build());
         maps.put("b", new ConfigMapBuilder().addToData("k", "1").build());
         var pod =
@@ -194,12 +196,12 @@ class VolumeManagerTest {
     }
 
     @Test
-    void saysWhichVolumeCannotBeMadeAndWhy() {
+    void reportsWhichVolumeFailedAndWhy() {
         var pod = with(volume().withNewConfigMap().withName("none").endConfigMap().build());
         assertThatThrownBy(() -> volumes.prepare(pod, ADDRESSES))
                 .hasMessage(
                         "MountVolume.SetUp failed for volume \"v\" : configmap \"none\" not found");
-        assertThat(made).containsExactly("kubernetes.io/configmap false");
+        assertThat(created).containsExactly("kubernetes.io/configmap false");
         var git = with(volume().withNewGitRepo().withRepository("r").endGitRepo().build());
         assertThatThrownBy(() -> volumes.prepare(git, ADDRESSES))
                 .hasMessageContaining("not supported by this node");
@@ -267,36 +269,36 @@ class VolumeManagerTest {
         var wrong = with(volume().withNewHostPath(file.toString(), "Directory").build());
         assertThatThrownBy(() -> volumes.prepare(wrong, ADDRESSES))
                 .hasMessageContaining("hostPath type check failed");
-        var made = data.resolve("made/here");
+        var created = data.resolve("made/here");
         volumes.prepare(
-                with(volume().withNewHostPath(made.toString(), "DirectoryOrCreate").build()),
+                with(volume().withNewHostPath(created.toString(), "DirectoryOrCreate").build()),
                 ADDRESSES);
-        assertThat(made).isDirectory();
+        assertThat(created).isDirectory();
     }
 
     @Test
-    void leavesTheRightsAloneThatContainersGaveTheirFiles() throws Exception {
+    void keepsPermissionsThatContainersSetOnTheirFiles() throws Exception {
         assumeRoot();
         var pod = with(volume().withNewEmptyDir().endEmptyDir().build());
         pod.getSpec().setSecurityContext(new PodSecurityContextBuilder().withFsGroup(7L).build());
         volumes.prepare(pod, ADDRESSES);
-        assertThat(rights(dir(pod))).isEqualTo("0:7 2777");
+        assertThat(permissions(dir(pod))).isEqualTo("0:7 2777");
         var database = Files.createDirectory(dir(pod).resolve("database"));
         AtomicWriter.setMode(database, 0700);
         volumes.prepare(pod, ADDRESSES);
-        assertThat(rights(database)).endsWith(" 700");
+        assertThat(permissions(database)).endsWith(" 700");
     }
 
     @Test
-    void letsTheGroupReadWhatComesFromTheApiButNotWriteIt() throws Exception {
+    void grantsTheGroupReadOnlyAccessToApiContent() throws Exception {
         assumeRoot();
         maps.put("cm", new ConfigMapBuilder().addToData("k", "1").build());
         var source = volume().withNewConfigMap().withName("cm").withDefaultMode(0400);
         var pod = with(source.endConfigMap().build());
         pod.getSpec().setSecurityContext(new PodSecurityContextBuilder().withFsGroup(7L).build());
         volumes.prepare(pod, ADDRESSES);
-        assertThat(rights(dir(pod).resolve("k"))).isEqualTo("0:7 440");
-        assertThat(rights(dir(pod).resolve("..data/"))).isEqualTo("0:7 2755");
+        assertThat(permissions(dir(pod).resolve("k"))).isEqualTo("0:7 440");
+        assertThat(permissions(dir(pod).resolve("..data/"))).isEqualTo("0:7 2755");
     }
 
     @Test
@@ -311,30 +313,30 @@ class VolumeManagerTest {
                         .endSource()
                         .endProjected()
                         .build();
-        assertThat(tokenRights(with(projected), null)).isEqualTo("0:0 440");
-        assertThat(tokenRights(with(projected), 1000L)).isEqualTo("1000:0 600");
+        assertThat(tokenPermissions(with(projected), null)).isEqualTo("0:0 440");
+        assertThat(tokenPermissions(with(projected), 1000L)).isEqualTo("1000:0 600");
         var two = with(projected);
         two.getSpec().getContainers().add(container("b"));
         two.getSpec()
                 .getContainers()
                 .getLast()
                 .setSecurityContext(new SecurityContextBuilder().withRunAsUser(5L).build());
-        assertThat(tokenRights(two, 1000L)).isEqualTo("0:0 440");
+        assertThat(tokenPermissions(two, 1000L)).isEqualTo("0:0 440");
     }
 
-    private String tokenRights(Pod pod, Long user) throws Exception {
+    private String tokenPermissions(Pod pod, Long user) throws Exception {
         volumes.remove(UID);
         pod.getSpec()
                 .setSecurityContext(new PodSecurityContextBuilder().withRunAsUser(user).build());
         volumes.prepare(pod, ADDRESSES);
-        return rights(dir(pod).resolve("token"));
+        return permissions(dir(pod).resolve("token"));
     }
 
     private static void assumeRoot() throws Exception {
         assumeThat(Files.getAttribute(Path.of("/proc/self"), "unix:uid")).isEqualTo(0);
     }
 
-    private static String rights(Path path) throws Exception {
+    private static String permissions(Path path) throws Exception {
         var all = Files.readAttributes(path, "unix:uid,gid,mode");
         return "%s:%s %o"
                 .formatted(all.get("uid"), all.get("gid"), (Integer) all.get("mode") & 07777);
@@ -350,7 +352,7 @@ class VolumeManagerTest {
                         directories,
                         files,
                         new RecursiveReadOnlyResolver(
-                                () -> InMemoryContainerRuntime.described("old", 1, 1),
+                                () -> InMemoryContainerRuntime.runtimeInfo("old", 1, 1),
                                 name -> name));
         pod.getSpec()
                 .getContainers()
@@ -362,12 +364,12 @@ class VolumeManagerTest {
                                         .withMountPath("/m")
                                         .withSubPathExpr(subPath)
                                         .build()));
-        var container = PodContainer.mains(pod).getFirst();
+        var container = PodContainer.mainContainers(pod).getFirst();
         return mounts.of(pod, container, 0, Map.of("NAME", "n")).getFirst();
     }
 
     @Test
-    void mountsAPartOfAVolumeAndMakesWhatIsMissing() throws Exception {
+    void mountsASubPathAndCreatesMissingDirectories() throws Exception {
         var pod = with(volume().withNewEmptyDir().endEmptyDir().build());
         var mount = mount(pod, "deep/$(NAME)");
         assertThat(mount.containerPath()).isEqualTo("/m");
@@ -380,7 +382,7 @@ class VolumeManagerTest {
         assertThat(dir(pod).resolve("deep/new")).isDirectory();
     }
 
-    /** Charts mount single files of ConfigMaps that users may leave out. */
+    /** Charts mount single files of ConfigMaps that users may omit. */
     @Test
     void mountsAnEmptyDirectoryForAKeyThatIsMissing() {
         maps.put("cm", new ConfigMapBuilder().addToData("k", "1").build());
@@ -389,7 +391,7 @@ class VolumeManagerTest {
     }
 
     @Test
-    void mountsNothingThatLiesOutsideOfItsVolume() throws Exception {
+    void mountsNothingOutsideItsVolume() throws Exception {
         var pod = with(volume().withNewEmptyDir().endEmptyDir().build());
         volumes.prepare(pod, ADDRESSES);
         var outside = Files.createDirectory(data.resolve("outside"));
@@ -405,7 +407,7 @@ class VolumeManagerTest {
     }
 
     @Test
-    void tellsWhetherWhatAPodShowsHasChanged() {
+    void detectsChangesOfAPodsVolumeSources() {
         var shown =
                 new VolumeBuilder()
                         .withName("v")
@@ -444,9 +446,11 @@ class VolumeManagerTest {
                 .build();
     }
 
-    /** A container that changes into each directory before it makes the next has no bound. */
+    /**
+     * A container that enters each directory before creating the next can nest them without limit.
+     */
     @Test
-    void removesNothingBesideThePodsWhateverTheirUidSays() throws Exception {
+    void removesNothingOutsideThePodsDirectoryForAnyUid() throws Exception {
         Files.createDirectories(data.resolve("pods"));
         var others = Files.createDirectories(data.resolve("others"));
         for (var uid : List.of("../others", others.toString(), "..", ".", "")) {
@@ -458,7 +462,7 @@ class VolumeManagerTest {
     }
 
     @Test
-    void removesTreesWhosePathsAreLongerThanTheSystemTakes() throws Exception {
+    void removesTreesWithPathsBeyondTheSystemLimit() throws Exception {
         var pod = data.resolve("pods").resolve(UID);
         var name = "d".repeat(200);
         var trees = new Path[] {pod.resolve("volumes"), data.resolve("other")};

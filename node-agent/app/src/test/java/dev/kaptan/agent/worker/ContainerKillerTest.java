@@ -1,13 +1,5 @@
 package dev.kaptan.agent.worker;
 
-import dev.kaptan.agent.handler.HandlerRunner;
-import dev.kaptan.agent.plan.PodAction;
-import dev.kaptan.agent.plan.PodActionPlanner;
-import dev.kaptan.agent.testing.Eventually;
-import dev.kaptan.agent.testing.FakePodRuntime;
-import dev.kaptan.agent.testing.TestPods;
-import dev.kaptan.runtime.ContainerRuntime;
-import dev.kaptan.runtime.ExecResult;
 import static dev.kaptan.agent.testing.TestPods.container;
 import static dev.kaptan.agent.testing.TestPods.deleted;
 import static dev.kaptan.agent.testing.TestPods.pod;
@@ -16,6 +8,14 @@ import static dev.kaptan.agent.testing.TestPods.withInits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.agent.handler.HandlerRunner;
+import dev.kaptan.agent.plan.PodAction;
+import dev.kaptan.agent.plan.PodActionPlanner;
+import dev.kaptan.agent.testing.Eventually;
+import dev.kaptan.agent.testing.FakePodRuntime;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ExecResult;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -45,7 +45,7 @@ class ContainerKillerTest {
     private final List<String> happened = Collections.synchronizedList(new ArrayList<>());
     private final Map<String, CountDownLatch> stopping = new ConcurrentHashMap<>();
     private final AtomicReference<Pod> now = new AtomicReference<>();
-    private final ContainerKiller kills =
+    private final ContainerKiller killer =
             new ContainerKiller(
                     uid -> now.get(),
                     runtime(),
@@ -54,7 +54,7 @@ class ContainerKillerTest {
                     threads,
                     InstantSource.system());
 
-    /** Containers end when told by {@link #letEnd}, or when nothing is left of their time. */
+    /** Containers exit when {@link #allowExit} is called or their grace period is used up. */
     private ContainerRuntime runtime() {
         return (ContainerRuntime)
                 Proxy.newProxyInstance(
@@ -79,7 +79,7 @@ class ContainerKillerTest {
         if (grace.toSeconds() > 2) {
             latch(name(id)).await();
         } else {
-            letEnd(name(id));
+            allowExit(name(id));
         }
         return null;
     }
@@ -92,7 +92,7 @@ class ContainerKillerTest {
         return stopping.computeIfAbsent(name, key -> new CountDownLatch(1));
     }
 
-    private void letEnd(String name) {
+    private void allowExit(String name) {
         latch(name).countDown();
     }
 
@@ -127,19 +127,20 @@ class ContainerKillerTest {
 
     private Thread kill(Pod pod) {
         now.compareAndSet(null, pod);
-        var world = new FakePodRuntime(pod).sandbox(0, true);
+        var podRuntime = new FakePodRuntime(pod).sandbox(0, true);
         for (var name : List.of("first", "second", "main")) {
-            world.running(name, 0);
+            podRuntime.running(name, 0);
         }
-        var step =
-                PodActionPlanner.plan(world.view()).steps().stream()
+        var podAction =
+                PodActionPlanner.plan(podRuntime.view()).steps().stream()
                         .filter(PodAction.KillContainers.class::isInstance)
                         .findFirst()
                         .orElseThrow();
-        return Thread.startVirtualThread(() -> kills.kill(pod, (PodAction.KillContainers) step, "10.0.0.9"));
+        return Thread.startVirtualThread(
+                () -> killer.kill(pod, (PodAction.KillContainers) podAction, "10.0.0.9"));
     }
 
-    private static Pod ending(long grace) {
+    private static Pod terminatingPod(long grace) {
         return deleted(
                 withInits(
                         pod("Always", hooked(container("main"))),
@@ -153,54 +154,54 @@ class ContainerKillerTest {
     }
 
     @Test
-    void runsAllHooksAtOnceAndEndsSidecarsInReverseOrder() throws Exception {
-        var killing = kill(ending(3600));
+    void runsHooksConcurrentlyAndStopsSidecarsInReverseOrder() throws Exception {
+        var killing = kill(terminatingPod(3600));
         await("hook first");
         await("hook second");
         await("signal main");
         assertThat(happened).doesNotContain("signal first", "signal second");
-        letEnd("main");
+        allowExit("main");
         await("signal second");
         assertThat(happened).doesNotContain("signal first");
-        letEnd("second");
+        allowExit("second");
         await("signal first");
-        letEnd("first");
+        allowExit("first");
         killing.join();
     }
 
     @Test
-    void signalsEverythingWhenTheTimeOfThePodIsOver() throws Exception {
-        kill(ending(0)).join();
+    void signalsAllContainersWhenTheGracePeriodExpires() throws Exception {
+        kill(terminatingPod(0)).join();
         assertThat(happened)
                 .containsExactlyInAnyOrder("signal main", "signal first", "signal second");
     }
 
     @Test
-    void hurriesWhenThePodIsDeletedAgainWithLessTime() throws Exception {
-        var killing = kill(ending(3600));
+    void stopsEarlyWhenDeletedAgainWithAShorterGracePeriod() throws Exception {
+        var killing = kill(terminatingPod(3600));
         await("signal main");
-        kills.hasten(TestPods.UID, ending(3600));
+        killer.shortenGracePeriod(TestPods.UID, terminatingPod(3600));
         assertThat(killing.isAlive()).isTrue();
-        kills.hasten(TestPods.UID, ending(0));
+        killer.shortenGracePeriod(TestPods.UID, terminatingPod(0));
         killing.join();
         assertThat(happened).contains("signal first", "signal second");
     }
 
-    /** The worker had planned with the older state when the newer one came. */
+    /** The worker had planned with the older state when the newer one arrived. */
     @Test
-    void hurriesWhenThePodGotLessTimeJustBefore() throws Exception {
-        now.set(ending(0));
-        kill(ending(3600)).join();
+    void stopsEarlyWhenTheGracePeriodWasShortenedJustBefore() throws Exception {
+        now.set(terminatingPod(0));
+        kill(terminatingPod(3600)).join();
         assertThat(happened).contains("signal main", "signal first", "signal second");
     }
 
     @Test
-    void hurriesWhenTheObjectOfThePodIsGone() throws Exception {
-        var killing = kill(ending(3600));
+    void stopsEarlyWhenThePodObjectIsGone() throws Exception {
+        var killing = kill(terminatingPod(3600));
         await("signal main");
-        kills.hasten("another", null);
+        killer.shortenGracePeriod("another", null);
         assertThat(killing.isAlive()).isTrue();
-        kills.hasten(TestPods.UID, null);
+        killer.shortenGracePeriod(TestPods.UID, null);
         killing.join();
     }
 }

@@ -9,8 +9,8 @@ import java.util.concurrent.Executors;
 class PodWorkersTest {
 
     @Test
-    void aWatchMayDeliverAfterTheEnd() {
-        // Nothing that a worker works with may be touched any more: there is nothing.
+    void ignoresWatchEventsAfterShutdown() {
+        // No worker dependency may be used after shutdown, so the test provides none.
         var workers = new PodWorkers(null, Executors.newVirtualThreadPerTaskExecutor());
         workers.close();
         assertThatCode(() -> workers.wake("uid")).doesNotThrowAnyException();

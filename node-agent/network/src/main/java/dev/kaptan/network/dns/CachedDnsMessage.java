@@ -11,22 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An answer whose times to live count down, as those of a cache have to (RFC 1035 section 3.2.1).
+ * A cached DNS response whose TTLs count down (RFC 1035 section 3.2.1).
  *
- * @param times offsets of all times to live in the message
+ * @param ttlOffsets the offsets of all TTL fields in the message
  */
-record CachedDnsMessage(byte[] wire, List<Integer> times, Instant received) {
+record CachedDnsMessage(byte[] wire, List<Integer> ttlOffsets, Instant received) {
 
     private static final int HEADER_BYTES = 12;
     private static final int POINTER = 0xc0;
 
     static CachedDnsMessage of(Message message, Instant received) {
         byte[] wire = message.toWire();
-        return new CachedDnsMessage(wire, times(ByteBuffer.wrap(wire)), received);
+        return new CachedDnsMessage(wire, ttlOffsets(ByteBuffer.wrap(wire)), received);
     }
 
-    /** The codec has written the message, so it is whole. */
-    private static List<Integer> times(ByteBuffer wire) {
+    /** The codec wrote the message, so it is well-formed. */
+    private static List<Integer> ttlOffsets(ByteBuffer wire) {
         int questions = wire.getShort(4);
         int records = wire.getShort(6) + wire.getShort(8) + wire.getShort(10);
         wire.position(HEADER_BYTES);
@@ -34,19 +34,19 @@ record CachedDnsMessage(byte[] wire, List<Integer> times, Instant received) {
             skipName(wire);
             wire.getInt();
         }
-        var times = new ArrayList<Integer>();
+        var ttlOffsets = new ArrayList<Integer>();
         for (int i = 0; i < records; i++) {
             skipName(wire);
             int type = Short.toUnsignedInt(wire.getShort());
             wire.getShort();
             if (type != Type.OPT) {
-                times.add(wire.position());
+                ttlOffsets.add(wire.position());
             }
             wire.getInt();
             int length = Short.toUnsignedInt(wire.getShort());
             wire.position(wire.position() + length);
         }
-        return List.copyOf(times);
+        return List.copyOf(ttlOffsets);
     }
 
     private static void skipName(ByteBuffer wire) {
@@ -64,11 +64,11 @@ record CachedDnsMessage(byte[] wire, List<Integer> times, Instant received) {
         return wire.length;
     }
 
-    /** A copy with what is left of its times. */
+    /** Returns a copy with the remaining TTLs. */
     Message at(Instant now) throws IOException {
         int age = (int) Duration.between(received, now).toSeconds();
         var copy = ByteBuffer.wrap(wire.clone());
-        times.forEach(at -> copy.putInt(at, Math.max(0, copy.getInt(at) - age)));
+        ttlOffsets.forEach(at -> copy.putInt(at, Math.max(0, copy.getInt(at) - age)));
         return new Message(copy.array());
     }
 }

@@ -20,31 +20,31 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Remembers others' answers for as long as they allow, but no longer than {@link #LONGEST}: a
- * laptop changes its network. A missing name is remembered by the zone's own word (RFC 2308), a
- * failure not at all.
+ * Caches upstream DNS responses for their TTL, but at most {@link #MAX_TTL}, because a laptop may
+ * change networks. Negative responses are cached according to the zone's SOA (RFC 2308). Failures
+ * are not cached.
  */
 final class CachingResolver implements UpstreamResolver {
 
-    static final Duration LONGEST = Duration.ofSeconds(30);
+    static final Duration MAX_TTL = Duration.ofSeconds(30);
 
-    private static final int MOST_BYTES = 4 << 20;
+    private static final int MAX_BYTES = 4 << 20;
 
-    /** What an entry takes beside the answer. */
+    /** The memory that an entry uses in addition to the response, in bytes. */
     private static final int OVERHEAD = 300;
 
-    /** All that the answer depends on. */
+    /** The parts of a query that determine the response. */
     private record CacheKey(
             Name name, int type, int dnsClass, boolean recursion, int extension, boolean overTcp) {
 
         static @Nullable CacheKey of(Message query, boolean overTcp) {
-            var asked = query.getQuestion();
-            if (asked == null || query.getHeader().getCount(Section.QUESTION) != 1) {
+            var requested = query.getQuestion();
+            if (requested == null || query.getHeader().getCount(Section.QUESTION) != 1) {
                 return null;
             }
             var options = query.getOPT();
             if (options != null && !options.getOptions().isEmpty()) {
-                return null; // cookies and the like are for one client
+                return null; // EDNS options such as cookies are client-specific
             }
             int extension =
                     options == null
@@ -53,77 +53,80 @@ final class CachingResolver implements UpstreamResolver {
                                     + (options.getFlags() & ExtendedFlags.DO)
                                     + (options.getPayloadSize() << 16);
             return new CacheKey(
-                    asked.getName(),
-                    asked.getType(),
-                    asked.getDClass(),
+                    requested.getName(),
+                    requested.getType(),
+                    requested.getDClass(),
                     query.getHeader().getFlag(Flags.RD),
                     extension + (query.getHeader().getFlag(Flags.CD) ? 2 : 0),
                     overTcp);
         }
     }
 
-    private record CacheEntry(CachedDnsMessage message, Instant until) {
+    private record CacheEntry(CachedDnsMessage message, Instant expiry) {
 
         int bytes() {
             return message.bytes() + OVERHEAD;
         }
     }
 
-    private final UpstreamResolver others;
+    private final UpstreamResolver upstream;
     private final InstantSource clock;
     private final Map<CacheKey, CacheEntry> answers = new LinkedHashMap<>(64, 0.75f, true);
     private int bytes;
 
-    CachingResolver(UpstreamResolver others, InstantSource clock) {
-        this.others = others;
+    CachingResolver(UpstreamResolver upstream, InstantSource clock) {
+        this.upstream = upstream;
         this.clock = clock;
     }
 
     @Override
     public Message resolve(Message query, boolean overTcp) throws IOException {
-        var question = CacheKey.of(query, overTcp);
-        if (question == null) {
-            return others.resolve(query, overTcp);
+        var cacheKey = CacheKey.of(query, overTcp);
+        if (cacheKey == null) {
+            return upstream.resolve(query, overTcp);
         }
         var now = clock.instant();
-        var known = find(question, now);
+        var known = find(cacheKey, now);
         if (known != null) {
-            var answer = known.message().at(now);
-            answer.removeAllRecords(Section.QUESTION);
-            answer.addRecord(query.getQuestion(), Section.QUESTION); // as this client spells it
-            return answer;
+            var cacheEntry = known.message().at(now);
+            cacheEntry.removeAllRecords(Section.QUESTION);
+            // keep this client's capitalization
+            cacheEntry.addRecord(query.getQuestion(), Section.QUESTION);
+            return cacheEntry;
         }
-        var answer = others.resolve(query, overTcp);
-        long seconds = Math.min(seconds(answer), LONGEST.toSeconds());
+        var cacheEntry = upstream.resolve(query, overTcp);
+        long seconds = Math.min(cacheSeconds(cacheEntry), MAX_TTL.toSeconds());
         if (seconds > 0) {
-            keep(question, new CacheEntry(CachedDnsMessage.of(answer, now), now.plusSeconds(seconds)));
+            put(
+                    cacheKey,
+                    new CacheEntry(CachedDnsMessage.of(cacheEntry, now), now.plusSeconds(seconds)));
         }
-        return answer;
+        return cacheEntry;
     }
 
-    private synchronized @Nullable CacheEntry find(CacheKey question, Instant now) {
-        var answer = answers.get(question);
-        if (answer != null && !now.isBefore(answer.until())) {
-            answers.remove(question);
-            bytes -= answer.bytes();
+    private synchronized @Nullable CacheEntry find(CacheKey cacheKey, Instant now) {
+        var cacheEntry = answers.get(cacheKey);
+        if (cacheEntry != null && !now.isBefore(cacheEntry.expiry())) {
+            answers.remove(cacheKey);
+            bytes -= cacheEntry.bytes();
             return null;
         }
-        return answer;
+        return cacheEntry;
     }
 
-    /** The answers that were not asked for the longest go first. */
-    private synchronized void keep(CacheKey question, CacheEntry answer) {
-        var before = answers.put(question, answer);
-        bytes += answer.bytes() - (before == null ? 0 : before.bytes());
+    /** Adds an entry, evicting the least recently used entries if necessary. */
+    private synchronized void put(CacheKey cacheKey, CacheEntry cacheEntry) {
+        var before = answers.put(cacheKey, cacheEntry);
+        bytes += cacheEntry.bytes() - (before == null ? 0 : before.bytes());
         var oldest = answers.values().iterator();
-        while (bytes > MOST_BYTES && oldest.hasNext()) {
+        while (bytes > MAX_BYTES && oldest.hasNext()) {
             bytes -= oldest.next().bytes();
             oldest.remove();
         }
     }
 
-    /** How long an answer may be repeated; 0 for never. */
-    private static long seconds(Message answer) {
+    /** Returns how long a response may be cached, or 0 if it must not be. */
+    private static long cacheSeconds(Message answer) {
         int code = answer.getRcode();
         if (answer.getHeader().getFlag(Flags.TC)
                 || (code != Rcode.NOERROR && code != Rcode.NXDOMAIN)) {

@@ -4,32 +4,32 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Bounds what is under way at once: for all clients together, and for each of them. */
+/** Limits concurrent operations, in total and per client address. */
 final class ClientConcurrencyLimiter {
 
-    private final int all;
-    private final int each;
-    private final Map<InetAddress, Integer> taken = new HashMap<>();
-    private int sum;
+    private final int maxTotal;
+    private final int maxPerClient;
+    private final Map<InetAddress, Integer> inUse = new HashMap<>();
+    private int total;
 
-    ClientConcurrencyLimiter(int all, int each) {
-        this.all = all;
-        this.each = each;
+    ClientConcurrencyLimiter(int maxTotal, int maxPerClient) {
+        this.maxTotal = maxTotal;
+        this.maxPerClient = maxPerClient;
     }
 
-    /** Whether the client may begin; {@link #giveBack} follows then. */
-    synchronized boolean take(InetAddress client) {
-        int own = taken.getOrDefault(client, 0);
-        if (sum >= all || own >= each) {
+    /** Acquires a permit if one is available. The caller must then call {@link #release}. */
+    synchronized boolean tryAcquire(InetAddress client) {
+        int own = inUse.getOrDefault(client, 0);
+        if (total >= maxTotal || own >= maxPerClient) {
             return false;
         }
-        taken.put(client, own + 1);
-        sum++;
+        inUse.put(client, own + 1);
+        total++;
         return true;
     }
 
-    synchronized void giveBack(InetAddress client) {
-        taken.computeIfPresent(client, (same, own) -> own == 1 ? null : own - 1);
-        sum--;
+    synchronized void release(InetAddress client) {
+        inUse.computeIfPresent(client, (same, own) -> own == 1 ? null : own - 1);
+        total--;
     }
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.network.dns;
 
-import dev.kaptan.network.proxy.EndpointSliceIndex;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.network.proxy.EndpointSliceIndex;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The names below the cluster's domain, as version 1.1.0 of Kubernetes' specification "DNS-Based
- * Service Discovery" has them, and where that leaves room as CoreDNS answers. Pure.
+ * The DNS zone of the cluster domain. Implements version 1.1.0 of Kubernetes' "DNS-Based Service
+ * Discovery" and follows CoreDNS where that is unspecified. Has no side effects.
  */
 final class ClusterZone {
 
@@ -53,13 +53,13 @@ final class ClusterZone {
         return name.subdomain(domain);
     }
 
-    /** The records of a name, of all types; null if there is no such name. */
+    /** Returns all records of a name, or null if the name does not exist. */
     @Nullable List<Record> records(Name name) {
         var labels = labels(name.relativize(domain));
         return switch (labels.isEmpty() ? "" : labels.removeLast()) {
             case "" -> List.of();
-            case "svc" -> inServices(name, labels);
-            case "pod" -> ofPod(name, labels);
+            case "svc" -> serviceRecords(name, labels);
+            case "pod" -> podRecords(name, labels);
             default -> null;
         };
     }
@@ -73,7 +73,7 @@ final class ClusterZone {
         return labels;
     }
 
-    private @Nullable List<Record> inServices(Name name, List<String> labels) {
+    private @Nullable List<Record> serviceRecords(Name name, List<String> labels) {
         if (labels.isEmpty()) {
             return List.of();
         }
@@ -85,8 +85,11 @@ final class ClusterZone {
         return service == null ? null : new ServiceRecords(name, service).records(labels);
     }
 
-    /** {@code 10-244-0-3.default.pod.cluster.local}: the address is not looked for. */
-    private static @Nullable List<Record> ofPod(Name name, List<String> labels) {
+    /**
+     * Resolves names like {@code 10-244-0-3.default.pod.cluster.local} without checking that the
+     * Pod exists.
+     */
+    private static @Nullable List<Record> podRecords(Name name, List<String> labels) {
         if (labels.size() < 2) {
             return List.of();
         }
@@ -95,8 +98,8 @@ final class ClusterZone {
                 : null;
     }
 
-    /** What an address is called; empty if it is none of a Service. */
-    List<Record> namesOf(Name reverse, String address) {
+    /** Returns the PTR records of an address, or an empty list if it belongs to no Service. */
+    List<Record> ptrRecords(Name reverse, String address) {
         var names =
                 Stream.concat(
                         services.withAddress(address).stream().map(this::nameOf),
@@ -112,10 +115,14 @@ final class ClusterZone {
                                     return service == null
                                             ? Stream.of()
                                             : HeadlessEndpoint.of(List.of(slice))
-                                                    .filter(member ->
-                                                            member.address().equals(address))
-                                                    .map(member ->
-                                                            below(member.label(), nameOf(service)));
+                                                    .filter(headlessEndpoint ->
+                                                            headlessEndpoint
+                                                                    .address()
+                                                                    .equals(address))
+                                                    .map(headlessEndpoint ->
+                                                            subdomain(
+                                                                    headlessEndpoint.label(),
+                                                                    nameOf(service)));
                                 }));
         return names.distinct()
                 .<Record>map(target -> new PTRRecord(reverse, DClass.IN, TTL, target))
@@ -127,7 +134,7 @@ final class ClusterZone {
         return name("%s.%s.svc.%s".formatted(metadata.getName(), metadata.getNamespace(), domain));
     }
 
-    private static Name below(String label, Name parent) {
+    private static Name subdomain(String label, Name parent) {
         return name(label + "." + parent);
     }
 
@@ -135,7 +142,7 @@ final class ClusterZone {
         try {
             return Name.fromString(text);
         } catch (TextParseException e) {
-            throw new IllegalArgumentException(text + " is no DNS name", e);
+            throw new IllegalArgumentException(text + " is not a DNS name", e);
         }
     }
 
@@ -143,19 +150,19 @@ final class ClusterZone {
         try {
             return new ARecord(name, DClass.IN, TTL, InetAddress.getByName(address));
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException(address + " is no address", e);
+            throw new IllegalArgumentException(address + " is not an IP address", e);
         }
     }
 
-    /** The names of one Service. */
+    /** Builds the DNS records of one Service. */
     private final class ServiceRecords {
 
-        private final Name asked;
+        private final Name queryName;
         private final Service service;
         private final Name own;
 
-        ServiceRecords(Name asked, Service service) {
-            this.asked = asked;
+        ServiceRecords(Name queryName, Service service) {
+            this.queryName = queryName;
             this.service = service;
             this.own = nameOf(service);
         }
@@ -188,63 +195,70 @@ final class ClusterZone {
         private Record alias() {
             var target = service.getSpec().getExternalName();
             return new CNAMERecord(
-                    asked, DClass.IN, TTL, name(target.endsWith(".") ? target : target + "."));
+                    queryName, DClass.IN, TTL, name(target.endsWith(".") ? target : target + "."));
         }
 
         private List<Record> records(
                 @Nullable String member, @Nullable String port, @Nullable String protocol) {
             var address = service.getSpec().getClusterIP();
             if (address != null && address.contains(".") && member == null) {
-                return ofAddress(address, port, protocol);
+                return clusterIpRecords(address, port, protocol);
             }
             return HeadlessEndpoint.of(services.slicesOf(service))
                     .filter(each -> member == null || each.label().equalsIgnoreCase(member))
-                    .flatMap(each -> ofMember(each, port, protocol))
+                    .flatMap(each -> endpointRecords(each, port, protocol))
                     .distinct()
                     .toList();
         }
 
-        private List<Record> ofAddress(
+        private List<Record> clusterIpRecords(
                 String address, @Nullable String port, @Nullable String protocol) {
             var records = new ArrayList<Record>();
             for (ServicePort each : service.getSpec().getPorts()) {
-                if (isCalled(each.getName(), each.getProtocol(), port, protocol)) {
-                    records.add(server(each.getPort(), own));
+                if (matchesPort(each.getName(), each.getProtocol(), port, protocol)) {
+                    records.add(srvRecord(each.getPort(), own));
                 }
             }
             if (!records.isEmpty()) {
-                records.add(address(asked, address));
+                records.add(address(queryName, address));
             }
             return records;
         }
 
-        private Stream<Record> ofMember(
-                HeadlessEndpoint member, @Nullable String port, @Nullable String protocol) {
+        private Stream<Record> endpointRecords(
+                HeadlessEndpoint headlessEndpoint,
+                @Nullable String port,
+                @Nullable String protocol) {
             var servers =
-                    member.ports().stream()
+                    headlessEndpoint.ports().stream()
                             .filter(each ->
-                                    isCalled(each.getName(), each.getProtocol(), port, protocol))
+                                    matchesPort(each.getName(), each.getProtocol(), port, protocol))
                             .filter(each -> each.getPort() != null)
-                            .map(each -> server(each.getPort(), below(member.label(), own)))
+                            .map(each ->
+                                    srvRecord(
+                                            each.getPort(),
+                                            subdomain(headlessEndpoint.label(), own)))
                             .toList();
             return port != null && servers.isEmpty()
                     ? Stream.of()
-                    : Stream.concat(servers.stream(), Stream.of(address(asked, member.address())));
+                    : Stream.concat(
+                            servers.stream(),
+                            Stream.of(address(queryName, headlessEndpoint.address())));
         }
 
-        private Record server(int port, Name target) {
-            return new SRVRecord(asked, DClass.IN, TTL, 0, 100, port, target);
+        private Record srvRecord(int port, Name target) {
+            return new SRVRecord(queryName, DClass.IN, TTL, 0, 100, port, target);
         }
 
-        private static boolean isCalled(
+        private static boolean matchesPort(
                 @Nullable String name,
                 @Nullable String protocol,
-                @Nullable String wantedName,
-                @Nullable String wantedProtocol) {
-            return wantedName == null
-                    || (wantedName.equalsIgnoreCase(name)
+                @Nullable String desiredName,
+                @Nullable String desiredProtocol) {
+            return desiredName == null
+                    || (desiredName.equalsIgnoreCase(name)
                             && requireNonNullElse(protocol, "TCP")
-                                    .equalsIgnoreCase(wantedProtocol));
+                                    .equalsIgnoreCase(desiredProtocol));
         }
     }
 }

@@ -7,34 +7,35 @@ import java.io.IOException;
 import java.net.InetAddress;
 
 /**
- * Keeps one client's questions from taking all the patience that there is for slow servers. What is
- * too much is refused at once, as CoreDNS does with {@code max_concurrent}.
+ * Limits concurrent upstream queries, so that one client cannot use all capacity while servers are
+ * slow. Excess queries get REFUSED immediately, as with CoreDNS' {@code max_concurrent}.
  */
 final class ConcurrencyLimitedResolver implements UpstreamResolver {
 
-    /** Who asks; the machine itself where nothing is bound. */
+    /** The client's address. If unbound, the query counts as the host's own. */
     static final ScopedValue<InetAddress> CLIENT = ScopedValue.newInstance();
 
-    static final int AT_ONCE = 500;
-    static final int OF_ONE_CLIENT = 100;
+    static final int MAX_CONCURRENT = 500;
+    static final int MAX_PER_CLIENT = 100;
 
-    private final UpstreamResolver others;
-    private final ClientConcurrencyLimiter turns = new ClientConcurrencyLimiter(AT_ONCE, OF_ONE_CLIENT);
+    private final UpstreamResolver upstream;
+    private final ClientConcurrencyLimiter limiter =
+            new ClientConcurrencyLimiter(MAX_CONCURRENT, MAX_PER_CLIENT);
 
-    ConcurrencyLimitedResolver(UpstreamResolver others) {
-        this.others = others;
+    ConcurrencyLimitedResolver(UpstreamResolver upstream) {
+        this.upstream = upstream;
     }
 
     @Override
     public Message resolve(Message question, boolean overTcp) throws IOException {
         var client = CLIENT.isBound() ? CLIENT.get() : InetAddress.getLoopbackAddress();
-        if (!turns.take(client)) {
+        if (!limiter.tryAcquire(client)) {
             return DnsResponder.reply(question, Rcode.REFUSED);
         }
         try {
-            return others.resolve(question, overTcp);
+            return upstream.resolve(question, overTcp);
         } finally {
-            turns.giveBack(client);
+            limiter.release(client);
         }
     }
 }

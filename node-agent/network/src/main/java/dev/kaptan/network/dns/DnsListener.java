@@ -18,59 +18,61 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
-/** Takes questions by UDP and TCP on one port of one address. */
+/** Serves DNS over UDP and TCP on one address and port. */
 final class DnsListener implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DnsListener.class);
 
-    /** Of RFC 1035; a client that takes more says so (RFC 6891). */
-    private static final int SMALLEST = 512;
+    /** The limit of RFC 1035. Clients advertise larger sizes with EDNS (RFC 6891). */
+    private static final int MIN_UDP_PAYLOAD = 512;
 
-    /** Fits into every path's packets, as servers agreed on in 2020. */
-    private static final int LARGEST = 1232;
+    /** Avoids IP fragmentation, as agreed for DNS Flag Day 2020. */
+    private static final int MAX_UDP_PAYLOAD = 1232;
 
     /**
-     * More than may wait for other servers ({@link ConcurrencyLimitedResolver}), of all clients and of each: the rest is for names of the cluster, which take no time.
+     * Higher than the {@link ConcurrencyLimitedResolver} limits, in total and per client, to leave
+     * headroom for cluster names, which resolve immediately.
      */
-    private static final int AT_ONCE = 3 * ConcurrencyLimitedResolver.AT_ONCE;
+    private static final int MAX_CONCURRENT = 3 * ConcurrencyLimitedResolver.MAX_CONCURRENT;
 
-    private static final int OF_ONE_CLIENT = 3 * ConcurrencyLimitedResolver.OF_ONE_CLIENT;
+    private static final int MAX_PER_CLIENT = 3 * ConcurrencyLimitedResolver.MAX_PER_CLIENT;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TCP_TIMEOUT = Duration.ofSeconds(10);
 
-    private final DnsQueryHandler questions;
+    private final DnsQueryHandler handler;
     private final DatagramSocket datagrams;
     private final DnsTcpServer connections;
     private final Duration timeout;
-    private final ClientConcurrencyLimiter turns = new ClientConcurrencyLimiter(AT_ONCE, OF_ONE_CLIENT);
+    private final ClientConcurrencyLimiter limiter =
+            new ClientConcurrencyLimiter(MAX_CONCURRENT, MAX_PER_CLIENT);
 
     private DnsListener(
-            DnsQueryHandler questions,
+            DnsQueryHandler handler,
             DatagramSocket datagrams,
             DnsTcpServer connections,
             Duration timeout) {
-        this.questions = questions;
+        this.handler = handler;
         this.datagrams = datagrams;
         this.connections = connections;
         this.timeout = timeout;
     }
 
-    /** On a loopback port that is free for both protocols. */
-    static DnsListener open(DnsResponder answering) throws IOException {
-        return open(answering, PATIENCE);
+    /** Listens on a loopback port that is free for both protocols. */
+    static DnsListener open(DnsResponder dnsResponder) throws IOException {
+        return open(dnsResponder, TCP_TIMEOUT);
     }
 
     /**
-     * @param patience for each question that comes by TCP
+     * @param timeout the timeout for each query over TCP
      */
-    static DnsListener open(DnsResponder answering, Duration patience) throws IOException {
-        var questions = new DnsQueryHandler(answering);
+    static DnsListener open(DnsResponder dnsResponder, Duration timeout) throws IOException {
+        var handler = new DnsQueryHandler(dnsResponder);
         for (int attempt = 0; ; attempt++) {
             try {
                 return bind(
-                        questions,
+                        handler,
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        patience);
+                        timeout);
             } catch (IOException e) {
                 if (attempt == 10) {
                     throw e;
@@ -79,18 +81,19 @@ final class DnsListener implements Closeable {
         }
     }
 
-    /** Opens a second port that gives the same responses. */
+    /** Opens a second listener that gives the same responses. */
     DnsListener copyAt(InetSocketAddress address) throws IOException {
-        return bind(questions, address, timeout);
+        return bind(handler, address, timeout);
     }
 
-    private static DnsListener bind(DnsQueryHandler questions, InetSocketAddress address, Duration timeout)
+    private static DnsListener bind(
+            DnsQueryHandler handler, InetSocketAddress address, Duration timeout)
             throws IOException {
         var datagrams = new DatagramSocket(address);
         try {
             var server = new ServerSocket(datagrams.getLocalPort(), 50, address.getAddress());
-            var connections = new DnsTcpServer(questions, server, timeout);
-            var port = new DnsListener(questions, datagrams, connections, timeout);
+            var connections = new DnsTcpServer(handler, server, timeout);
+            var port = new DnsListener(handler, datagrams, connections, timeout);
             Thread.ofVirtual().name("dns-udp").start(port::receive);
             Thread.ofVirtual().name("dns-tcp").start(connections::accept);
             return port;
@@ -100,20 +103,20 @@ final class DnsListener implements Closeable {
         }
     }
 
-    int number() {
+    int portNumber() {
         return datagrams.getLocalPort();
     }
 
     private void receive() {
         while (!datagrams.isClosed()) {
-            var packet = new DatagramPacket(new byte[LARGEST], LARGEST);
+            var packet = new DatagramPacket(new byte[MAX_UDP_PAYLOAD], MAX_UDP_PAYLOAD);
             try {
                 datagrams.receive(packet);
             } catch (IOException e) {
-                continue; // closed, or a client that has left
+                continue; // the socket is closed, or the client is unreachable
             }
-            // A flood is dropped here: clients ask again.
-            if (turns.take(packet.getAddress())) {
+            // Excess queries are dropped here, and clients retry.
+            if (limiter.tryAcquire(packet.getAddress())) {
                 Thread.ofVirtual().start(() -> answer(packet));
             }
         }
@@ -123,22 +126,26 @@ final class DnsListener implements Closeable {
         var client = packet.getAddress();
         try {
             var query = DnsQueryHandler.read(Arrays.copyOf(packet.getData(), packet.getLength()));
-            var answer = fitting(questions.answer(query, client, false), size(query));
+            var answer = truncateToFit(handler.answer(query, client, false), size(query));
             datagrams.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
         } catch (IOException | RuntimeException e) {
-            LOG.debug("a DNS question cannot be answered: {}", e.toString());
+            LOG.debug("failed to answer a DNS query: {}", e.toString());
         } finally {
-            turns.giveBack(client);
+            limiter.release(client);
         }
     }
 
     private static int size(Message query) {
         var options = query.getOPT();
-        return options == null ? SMALLEST : Math.clamp(options.getPayloadSize(), SMALLEST, LARGEST);
+        return options == null
+                ? MIN_UDP_PAYLOAD
+                : Math.clamp(options.getPayloadSize(), MIN_UDP_PAYLOAD, MAX_UDP_PAYLOAD);
     }
 
-    /** Leaves out answers that do not fit and says so: some clients are content with the rest. */
-    static byte[] fitting(Message answer, int size) {
+    /**
+     * Drops the records that do not fit and sets the TC flag. Some clients use the partial answer.
+     */
+    static byte[] truncateToFit(Message answer, int size) {
         var whole = answer.toWire();
         if (whole.length <= size) {
             return whole;

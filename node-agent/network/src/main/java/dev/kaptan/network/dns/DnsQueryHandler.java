@@ -5,30 +5,34 @@ import org.xbill.DNS.Message;
 import java.io.IOException;
 import java.net.InetAddress;
 
-/** Reads what clients send, whatever it is, and has it answered. */
+/** Parses untrusted DNS messages and passes them to the responder. */
 final class DnsQueryHandler {
 
-    /** Of a message (RFC 1035 section 4.1.1): without it nobody knows what to answer to. */
+    /**
+     * The size of the message header (RFC 1035 section 4.1.1). A shorter message cannot be
+     * answered.
+     */
     private static final int HEADER_BYTES = 12;
 
     private static final int FLAGS = 2;
-    private static final int IS_ANSWER = 0x80;
+    private static final int QR_FLAG = 0x80;
 
-    private final DnsResponder answering;
+    private final DnsResponder dnsResponder;
 
-    DnsQueryHandler(DnsResponder answering) {
-        this.answering = answering;
+    DnsQueryHandler(DnsResponder dnsResponder) {
+        this.dnsResponder = dnsResponder;
     }
 
     /**
-     * Reads a question. One that is broken behind its header has no parts, and is answered as such.
+     * Parses a query. If it is malformed after the header, returns a message with no sections,
+     * which gets an error response.
      *
-     * @throws IOException for everything that must not be answered, answers among them: two servers
-     *     could go on for ever
+     * @throws IOException if the message must be ignored, such as a response, which could cause a
+     *     loop between two servers
      */
     static Message read(byte[] bytes) throws IOException {
-        if (bytes.length < HEADER_BYTES || (bytes[FLAGS] & IS_ANSWER) != 0) {
-            throw new IOException("no question");
+        if (bytes.length < HEADER_BYTES || (bytes[FLAGS] & QR_FLAG) != 0) {
+            throw new IOException("not a DNS query");
         }
         try {
             return new Message(bytes);
@@ -39,6 +43,6 @@ final class DnsQueryHandler {
 
     Message answer(Message query, InetAddress client, boolean overTcp) {
         return ScopedValue.where(ConcurrencyLimitedResolver.CLIENT, client)
-                .call(() -> answering.answer(query, overTcp));
+                .call(() -> dnsResponder.answer(query, overTcp));
     }
 }

@@ -20,7 +20,10 @@ import org.xbill.DNS.Type;
 import java.io.IOException;
 import java.util.List;
 
-/** Answers a question: the cluster's by its zone, the others by somebody else. */
+/**
+ * Answers DNS queries: cluster names from the cluster zone, and all others from the upstream
+ * resolver.
+ */
 final class DnsResponder {
 
     private static final Logger LOG = LoggerFactory.getLogger(DnsResponder.class);
@@ -28,14 +31,14 @@ final class DnsResponder {
     private static final Name REVERSE = Name.fromConstantString("in-addr.arpa.");
 
     private final ClusterZone zone;
-    private final UpstreamResolver others;
+    private final UpstreamResolver upstream;
 
-    DnsResponder(ClusterZone zone, UpstreamResolver others) {
+    DnsResponder(ClusterZone zone, UpstreamResolver upstream) {
         this.zone = zone;
-        this.others = others;
+        this.upstream = upstream;
     }
 
-    /** Always an answer, of whatever kind. */
+    /** Always returns a response, which may carry an error code. */
     Message answer(Message query, boolean overTcp) {
         var question = query.getQuestion();
         if (query.getHeader().getOpcode() != Opcode.QUERY) {
@@ -45,20 +48,20 @@ final class DnsResponder {
             return reply(query, question == null ? Rcode.FORMERR : Rcode.REFUSED);
         }
         try {
-            return answerKnown(query, question, overTcp);
+            return resolve(query, question, overTcp);
         } catch (RuntimeException e) {
-            // Services are not known yet, or one has a name that DNS does not allow.
+            // The Service cache has not synced yet, or a Service has a name that is invalid in DNS.
             LOG.debug("{} cannot be answered: {}", question.getName(), e.toString());
             return reply(query, Rcode.SERVFAIL);
         }
     }
 
-    private Message answerKnown(Message query, Record question, boolean overTcp) {
+    private Message resolve(Message query, Record question, boolean overTcp) {
         if (zone.has(question.getName())) {
-            return ofCluster(query, zone.records(question.getName()), overTcp);
+            return answerFromZone(query, zone.records(question.getName()), overTcp);
         }
         var names = reverse(question);
-        return names.isEmpty() ? ofOthers(query, overTcp) : ofCluster(query, names, overTcp);
+        return names.isEmpty() ? forward(query, overTcp) : answerFromZone(query, names, overTcp);
     }
 
     private List<Record> reverse(Record question) {
@@ -67,13 +70,13 @@ final class DnsResponder {
         }
         try {
             var address = ReverseMap.fromName(question.getName()).getHostAddress();
-            return zone.namesOf(question.getName(), address);
+            return zone.ptrRecords(question.getName(), address);
         } catch (IOException | IllegalArgumentException e) {
-            return List.of(); // a part of an address: no Service has one
+            return List.of(); // a partial address, which no Service has
         }
     }
 
-    private Message ofCluster(Message query, @Nullable List<Record> records, boolean overTcp) {
+    private Message answerFromZone(Message query, @Nullable List<Record> records, boolean overTcp) {
         var question = query.getQuestion();
         var reply = reply(query, records == null ? Rcode.NXDOMAIN : Rcode.NOERROR);
         reply.getHeader().setFlag(Flags.AA);
@@ -85,7 +88,7 @@ final class DnsResponder {
                 }
             } else if (record instanceof CNAMERecord alias) {
                 reply.addRecord(alias, Section.ANSWER);
-                follow(reply, alias.getTarget(), question.getType(), overTcp);
+                followCname(reply, alias.getTarget(), question.getType(), overTcp);
             }
         }
         if (reply.getSection(Section.ANSWER).isEmpty()) {
@@ -104,19 +107,19 @@ final class DnsResponder {
         }
     }
 
-    /** Small resolvers in containers do not ask for an alias' target themselves. */
-    private void follow(Message reply, Name target, int type, boolean overTcp) {
+    /** Stub resolvers in containers do not resolve CNAME targets themselves. */
+    private void followCname(Message reply, Name target, int type, boolean overTcp) {
         var question = Message.newQuery(Record.newRecord(target, type, DClass.IN));
         var answer = answerOnce(question, overTcp);
         answer.getSection(Section.ANSWER)
                 .forEach(record -> reply.addRecord(record, Section.ANSWER));
     }
 
-    /** An alias that leads to an alias of the cluster is not followed: two could form a ring. */
+    /** Does not follow a second CNAME in the cluster zone, because two could form a loop. */
     private Message answerOnce(Message query, boolean overTcp) {
         var name = query.getQuestion().getName();
         if (!zone.has(name)) {
-            return ofOthers(query, overTcp);
+            return forward(query, overTcp);
         }
         var reply = reply(query, Rcode.NOERROR);
         var records = zone.records(name);
@@ -128,9 +131,9 @@ final class DnsResponder {
         return reply;
     }
 
-    private Message ofOthers(Message query, boolean overTcp) {
+    private Message forward(Message query, boolean overTcp) {
         try {
-            var answer = others.resolve(query, overTcp);
+            var answer = upstream.resolve(query, overTcp);
             answer.getHeader().setID(query.getHeader().getID());
             return answer;
         } catch (IOException e) {
@@ -152,7 +155,7 @@ final class DnsResponder {
         return reply;
     }
 
-    /** Tells for how long a name may be remembered as missing (RFC 2308). */
+    /** Returns the SOA record that sets the negative caching time (RFC 2308). */
     private Record authority() {
         var domain = zone.domain();
         return new SOARecord(

@@ -16,52 +16,54 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** Takes questions by TCP, each behind its length (RFC 7766). */
+/** Serves DNS over TCP, where each message has a length prefix (RFC 7766). */
 final class DnsTcpServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DnsTcpServer.class);
 
-    private static final int AT_ONCE = 500;
-    private static final int OF_ONE_CLIENT = 30;
-    private static final int LARGEST = 65_535;
+    private static final int MAX_CONNECTIONS = 500;
+    private static final int MAX_PER_CLIENT = 30;
+    private static final int MAX_MESSAGE_BYTES = 65_535;
     private static final long AFTER_FAILURE_NANOS = 10_000_000;
 
-    private final DnsQueryHandler questions;
+    private final DnsQueryHandler handler;
     private final ServerSocket server;
-    private final Duration patience;
-    private final ClientConcurrencyLimiter turns = new ClientConcurrencyLimiter(AT_ONCE, OF_ONE_CLIENT);
+    private final Duration timeout;
+    private final ClientConcurrencyLimiter limiter =
+            new ClientConcurrencyLimiter(MAX_CONNECTIONS, MAX_PER_CLIENT);
 
-    /** Since when each client is at its question, by {@link System#nanoTime()}. */
+    /** The start time of each client's current query, from {@link System#nanoTime()}. */
     private final Map<Socket, Long> open = new ConcurrentHashMap<>();
 
     /**
-     * @param patience for one question: until it is there, and its answer is taken
+     * @param timeout the limit for receiving one query and sending its response
      */
-    DnsTcpServer(DnsQueryHandler questions, ServerSocket server, Duration patience) {
-        this.questions = questions;
+    DnsTcpServer(DnsQueryHandler handler, ServerSocket server, Duration timeout) {
+        this.handler = handler;
         this.server = server;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
-    /** Goes on until it is closed. */
+    /** Accepts connections until the server is closed. */
     void accept() {
         while (!server.isClosed()) {
             try {
-                server.setSoTimeout(open.isEmpty() ? 0 : (int) patience.dividedBy(4).toMillis());
-                take(server.accept());
+                server.setSoTimeout(open.isEmpty() ? 0 : (int) timeout.dividedBy(4).toMillis());
+                admit(server.accept());
             } catch (SocketTimeoutException e) {
-                // time for a look at the others
+                // time to check the open connections
             } catch (IOException e) {
-                LOG.debug("no DNS connection: {}", e.toString());
-                LockSupport.parkNanos(AFTER_FAILURE_NANOS); // without files it fails at once
+                LOG.debug("failed to accept a DNS connection: {}", e.toString());
+                // avoids a busy loop when file descriptors run out
+                LockSupport.parkNanos(AFTER_FAILURE_NANOS);
             }
-            endSlow();
+            closeSlowConnections();
         }
     }
 
-    private void take(Socket client) throws IOException {
+    private void admit(Socket client) throws IOException {
         var address = client.getInetAddress();
-        if (turns.take(address)) {
+        if (limiter.tryAcquire(address)) {
             open.put(client, System.nanoTime());
             Thread.ofVirtual().start(() -> serve(client, address));
         } else {
@@ -69,15 +71,17 @@ final class DnsTcpServer implements AutoCloseable {
         }
     }
 
-    /** A timeout of the socket would not do: a byte now and then keeps a connection for ever. */
-    private void endSlow() {
+    /**
+     * A socket timeout is not enough: an occasional byte would keep a connection open indefinitely.
+     */
+    private void closeSlowConnections() {
         long now = System.nanoTime();
         open.forEach((client, since) -> {
-            if (now - since > patience.toNanos()) {
+            if (now - since > timeout.toNanos()) {
                 try {
                     client.close();
                 } catch (IOException e) {
-                    LOG.trace("a DNS connection ends: {}", e.toString());
+                    LOG.trace("DNS connection closed: {}", e.toString());
                 }
             }
         });
@@ -88,7 +92,9 @@ final class DnsTcpServer implements AutoCloseable {
             var input = new DataInputStream(new BufferedInputStream(client.getInputStream()));
             for (int length = input.readUnsignedShort(); ; length = input.readUnsignedShort()) {
                 var query = DnsQueryHandler.read(input.readNBytes(length));
-                var answer = DnsListener.fitting(questions.answer(query, address, true), LARGEST);
+                var answer =
+                        DnsListener.truncateToFit(
+                                handler.answer(query, address, true), MAX_MESSAGE_BYTES);
                 client.getOutputStream()
                         .write(
                                 ByteBuffer.allocate(2 + answer.length)
@@ -98,10 +104,10 @@ final class DnsTcpServer implements AutoCloseable {
                 open.replace(client, System.nanoTime());
             }
         } catch (IOException | RuntimeException e) {
-            LOG.trace("a DNS connection ends: {}", e.toString());
+            LOG.trace("DNS connection closed: {}", e.toString());
         } finally {
             open.remove(client);
-            turns.giveBack(address);
+            limiter.release(address);
         }
     }
 

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An endpoint of a headless Service, which has a name of its own.
+ * An endpoint of a headless Service, which has its own DNS name.
  *
- * @param label the Pod's host name, else its address with dashes
+ * @param label the Pod's hostname, or else its address with dashes
  */
 record HeadlessEndpoint(String label, String address, List<EndpointPort> ports) {
 
-    /** The endpoints that are ready; a Service may publish the others as ready, too. */
+    /** Returns the ready endpoints. A Service may publish not-ready endpoints as ready. */
     static Stream<HeadlessEndpoint> of(Collection<EndpointSlice> slices) {
         return slices.stream()
                 .filter(slice -> "IPv4".equals(slice.getAddressType()))

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Reads what informers mirror. */
+/** Looks up Services and EndpointSlices in informer caches. */
 final class InformerServiceLookup implements ServiceLookup {
 
     private static final CacheIndex<Service> BY_ADDRESS =
@@ -39,24 +39,27 @@ final class InformerServiceLookup implements ServiceLookup {
     InformerServiceLookup(SharedInformers informers) {
         this.services = informers.of(Service.class).index(BY_ADDRESS);
         this.slices =
-                informers.of(EndpointSlice.class).index(EndpointSliceIndex.INDEX).index(BY_ENDPOINT);
+                informers
+                        .of(EndpointSlice.class)
+                        .index(EndpointSliceIndex.INDEX)
+                        .index(BY_ENDPOINT);
     }
 
-    private void requireLists() {
+    private void requireSynced() {
         if (!services.synced() || !slices.synced()) {
-            throw new IllegalStateException("Services are not known yet");
+            throw new IllegalStateException("the Service cache has not synced yet");
         }
     }
 
     @Override
     public @Nullable Service find(String namespace, String name) {
-        requireLists();
+        requireSynced();
         return services.store().get(namespace, name);
     }
 
     @Override
     public boolean hasNamespace(String namespace) {
-        requireLists();
+        requireSynced();
         return !services.store().inNamespace(namespace).isEmpty();
     }
 
@@ -67,11 +70,11 @@ final class InformerServiceLookup implements ServiceLookup {
 
     @Override
     public List<Service> withAddress(String address) {
-        return services.store().by(BY_ADDRESS.name(), address);
+        return services.store().byIndex(BY_ADDRESS.name(), address);
     }
 
     @Override
     public List<EndpointSlice> withEndpoint(String address) {
-        return slices.store().by(BY_ENDPOINT.name(), address);
+        return slices.store().byIndex(BY_ENDPOINT.name(), address);
     }
 }

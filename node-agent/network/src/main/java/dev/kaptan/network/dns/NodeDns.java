@@ -24,29 +24,30 @@ public final class NodeDns implements AutoCloseable {
     }
 
     /**
-     * Starts to answer; until all Services are known, names of the cluster are answered with a
-     * failure, after which clients ask again.
+     * Starts the server. Until the Service cache has synced, cluster names get SERVFAIL and clients
+     * retry.
      *
-     * @param domain that Services are named below, such as {@code cluster.local}
-     * @param resolvConf names the servers for everything else
+     * @param domain the cluster domain, such as {@code cluster.local}
+     * @param resolvConf the file that lists the upstream servers for all other names
      */
     public static NodeDns start(SharedInformers informers, String domain, Path resolvConf)
             throws IOException {
         var zone = new ClusterZone(domain, new InformerServiceLookup(informers));
         var others =
                 new CachingResolver(
-                        new ConcurrencyLimitedResolver(new ResolvConfResolver(resolvConf)), InstantSource.system());
+                        new ConcurrencyLimitedResolver(new ResolvConfResolver(resolvConf)),
+                        InstantSource.system());
         return new NodeDns(DnsListener.open(new DnsResponder(zone, others)));
     }
 
-    /** Also serves at the same port of this IP address, as soon as the host has it. */
+    /** Also listens on the same port of this IP address, as soon as the host has that address. */
     public void listenAt(String address) {
         bridge = DeferredBind.start(new InetSocketAddress(address, port()), port::copyAt);
     }
 
-    /** By UDP and TCP. */
+    /** Returns the port for both UDP and TCP. */
     public int port() {
-        return port.number();
+        return port.portNumber();
     }
 
     @Override

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Passes questions to the servers that the host itself asks ({@code resolv.conf(5)}). */
+/** Forwards queries to the name servers in the host's {@code resolv.conf(5)}. */
 final class ResolvConfResolver implements UpstreamResolver {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Path file;
 
@@ -20,14 +20,14 @@ final class ResolvConfResolver implements UpstreamResolver {
         this.file = file;
     }
 
-    /** The file is read for each question: networks change while a laptop travels. */
+    /** Reads the file for each query, because a laptop may change networks. */
     @Override
     public Message resolve(Message question, boolean overTcp) throws IOException {
-        IOException last = new IOException(file + " names no server");
+        IOException last = new IOException(file + " lists no nameserver");
         for (var server : servers()) {
             try {
                 var resolver = new SimpleResolver(server);
-                resolver.setTimeout(PATIENCE);
+                resolver.setTimeout(TIMEOUT);
                 resolver.setTCP(overTcp);
                 resolver.setIgnoreTruncation(true);
                 return resolver.send(question);

@@ -7,19 +7,19 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** The objects that names come from. */
+/** Looks up the Services and EndpointSlices that DNS records are built from. */
 interface ServiceLookup {
 
     @Nullable Service find(String namespace, String name);
 
-    /** Whether a namespace has any Service. */
+    /** Returns whether the namespace has any Service. */
     boolean hasNamespace(String namespace);
 
     List<EndpointSlice> slicesOf(Service service);
 
-    /** Those with a cluster address, which may be one of several. */
+    /** Returns the Services that have this cluster IP. */
     List<Service> withAddress(String address);
 
-    /** Those that have an endpoint of an address. */
+    /** Returns the EndpointSlices that have an endpoint with this address. */
     List<EndpointSlice> withEndpoint(String address);
 }

@@ -4,12 +4,14 @@ import org.xbill.DNS.Message;
 
 import java.io.IOException;
 
-/** Answers questions that are not the cluster's. */
+/** Resolves names outside the cluster domain. */
 interface UpstreamResolver {
 
     /**
-     * @param overTcp as the question came; answers by UDP may be cut
-     * @throws IOException where nobody answers
+     * Resolves a query.
+     *
+     * @param overTcp whether the query arrived over TCP; UDP responses may be truncated
+     * @throws IOException if no server responds
      */
     Message resolve(Message question, boolean overTcp) throws IOException;
 }

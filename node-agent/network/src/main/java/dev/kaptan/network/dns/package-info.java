@@ -1,6 +1,6 @@
 /**
- * Answers the DNS questions of a host's Pods: names of Services as the DNS specification of
- * Kubernetes has them, everything else by the host's own resolvers. It never reads Pods.
+ * The DNS server for a host's Pods. Resolves Service names according to the Kubernetes DNS
+ * specification and forwards all other queries to the host's resolvers. It does not read Pods.
  */
 @NullMarked
 package dev.kaptan.network.dns;

@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tells users what is wrong with their objects, in rounds that each look at everything. A problem
- * is told once while it lasts. Not thread-safe.
+ * Emits warning Events for the problems that each full sync finds. A problem is reported once for
+ * as long as it persists. Not thread-safe.
  */
 public final class WarningEvents {
 
-    /** An object is often made a moment after another one that names it. */
-    public static final Duration PATIENCE = Duration.ofSeconds(3);
+    /** An object is often created shortly after another object that references it. */
+    public static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
-    /** Writes a warning, as {@code EventRecorder::warning} does. */
+    /** Records a warning Event, like {@code EventRecorder::warning}. */
     @FunctionalInterface
     public interface WarningSink {
         void warn(HasMetadata object, String reason, String message);
@@ -27,48 +27,48 @@ public final class WarningEvents {
 
     private record Problem(String uid, String reason, String message) {}
 
-    private final WarningSink teller;
+    private final WarningSink sink;
     private final InstantSource clock;
-    private Set<Problem> known = Set.of();
+    private Set<Problem> previous = Set.of();
     private Set<Problem> current = new HashSet<>();
-    private Map<Problem, Instant> doubted = Map.of();
-    private Map<Problem, Instant> doubts = new HashMap<>();
+    private Map<Problem, Instant> previousDeferred = Map.of();
+    private Map<Problem, Instant> deferred = new HashMap<>();
 
-    public WarningEvents(WarningSink teller, InstantSource clock) {
-        this.teller = teller;
+    public WarningEvents(WarningSink sink, InstantSource clock) {
+        this.sink = sink;
         this.clock = clock;
     }
 
-    /** What is wrong in this round. */
+    /** Adds a problem found in the current sync. */
     public void add(HasMetadata object, String reason, String message) {
         var problem = new Problem(object.getMetadata().getUid(), reason, message);
-        if (current.add(problem) && !known.contains(problem)) {
-            teller.warn(object, reason, message);
+        if (current.add(problem) && !previous.contains(problem)) {
+            sink.warn(object, reason, message);
         }
     }
 
-    /** The same, but told only if rounds find it for as long as {@link #PATIENCE}. */
-    public void doubt(HasMetadata object, String reason, String message) {
+    /** Adds a problem that is reported only if it persists for {@link #GRACE_PERIOD}. */
+    public void addIfPersistent(HasMetadata object, String reason, String message) {
         var problem = new Problem(object.getMetadata().getUid(), reason, message);
         var now = clock.instant();
-        var since = doubted.getOrDefault(problem, now);
-        doubts.put(problem, since);
-        if (!now.isBefore(since.plus(PATIENCE))) {
+        var since = previousDeferred.getOrDefault(problem, now);
+        deferred.put(problem, since);
+        if (!now.isBefore(since.plus(GRACE_PERIOD))) {
             add(object, reason, message);
         }
     }
 
     /**
-     * Ends a round; what was not said in it is forgotten.
+     * Ends a sync and discards the problems that it did not add.
      *
-     * @return whether a doubt waits, so that another round is due after {@link #PATIENCE}
+     * @return whether a deferred problem needs another sync after {@link #GRACE_PERIOD}
      */
-    public boolean end() {
-        boolean waits = !current.containsAll(doubts.keySet());
-        known = current;
+    public boolean endSync() {
+        boolean waits = !current.containsAll(deferred.keySet());
+        previous = current;
         current = new HashSet<>();
-        doubted = doubts;
-        doubts = new HashMap<>();
+        previousDeferred = deferred;
+        deferred = new HashMap<>();
         return waits;
     }
 }

@@ -1,4 +1,4 @@
-/** Tells users by Events what is wrong with their objects; it never judges objects itself. */
+/** Reports problems with users' objects as warning Events. Callers detect the problems. */
 @NullMarked
 package dev.kaptan.network.event;
 

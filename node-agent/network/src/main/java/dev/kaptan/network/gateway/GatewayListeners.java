@@ -19,15 +19,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/** The ports of one Gateway on this host. Not thread-safe. */
+/** The open ports of one Gateway on this host. Not thread-safe. */
 final class GatewayListeners {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayListeners.class);
 
     /**
-     * What a port serves.
+     * The router and certificates of a port.
      *
-     * @param identities by the hosts of listeners; null for plain HTTP
+     * @param identities the certificates by listener hostname, or null for plain HTTP
      */
     record PortConfig(HttpRouter router, @Nullable Map<String, TlsCertificate> identities) {
 
@@ -38,88 +38,89 @@ final class GatewayListeners {
 
     private static final class OpenPort {
         private int local;
-        private volatile PortConfig content;
+        private volatile PortConfig portConfig;
 
-        OpenPort(PortConfig content) {
-            this.content = content;
+        OpenPort(PortConfig portConfig) {
+            this.portConfig = portConfig;
         }
 
         Map<String, TlsCertificate> identities() {
-            var identities = content.identities();
+            var identities = portConfig.identities();
             return identities == null ? Map.of() : identities;
         }
     }
 
     private final ObjectKey service;
     private final HttpProxyServer server;
-    private final ServiceProxy entrance;
+    private final ServiceProxy serviceProxy;
     private final Map<Integer, OpenPort> ports = new HashMap<>();
     private List<String> addresses = List.of();
 
     /**
-     * @param service whose packets are led here
+     * @param service the Service whose traffic is routed to these ports
      */
-    GatewayListeners(ObjectKey service, HttpProxyServer server, ServiceProxy entrance) {
+    GatewayListeners(ObjectKey service, HttpProxyServer server, ServiceProxy serviceProxy) {
         this.service = service;
         this.server = server;
-        this.entrance = entrance;
+        this.serviceProxy = serviceProxy;
     }
 
     /**
-     * @param wanted by port of the Gateway
+     * @param desired the configuration of each Gateway port
      */
-    void update(Map<Integer, PortConfig> wanted) {
+    void update(Map<Integer, PortConfig> desired) {
         var changed = new HashSet<Integer>();
         for (var number : List.copyOf(ports.keySet())) {
             var port = ports.get(number);
-            var content = wanted.get(number);
-            if (port != null && (content == null || content.secure() != port.content.secure())) {
+            var portConfig = desired.get(number);
+            if (port != null
+                    && (portConfig == null || portConfig.secure() != port.portConfig.secure())) {
                 server.close(port.local);
                 ports.remove(number);
                 changed.add(number);
             }
         }
         var added = new HashSet<Integer>();
-        wanted.forEach((number, content) -> {
+        desired.forEach((number, portConfig) -> {
             var port = ports.get(number);
             if (port == null) {
-                ports.put(number, open(content));
+                ports.put(number, open(portConfig));
                 added.add(number);
             } else {
-                port.content = content;
+                port.portConfig = portConfig;
             }
         });
         if (!changed.isEmpty() || !added.isEmpty()) {
-            added.removeAll(changed); // it answers there already
+            added.removeAll(changed); // this Gateway already listens on them
             addresses = LocalhostPorts.addresses(addresses.isEmpty() ? ports.keySet() : added);
-            lead();
+            registerWithServiceProxy();
         }
     }
 
-    private OpenPort open(PortConfig content) {
-        var port = new OpenPort(content);
+    private OpenPort open(PortConfig portConfig) {
+        var port = new OpenPort(portConfig);
         port.local =
                 server.open(
-                        request -> port.content.router().find(request),
-                        content.secure()
-                                ? new SniKeyManager(port::identities, Hostnames::namesOf)
+                        request -> port.portConfig.router().route(request),
+                        portConfig.secure()
+                                ? new SniKeyManager(port::identities, Hostnames::patternsMatching)
                                 : null);
         return port;
     }
 
-    private void lead() {
+    private void registerWithServiceProxy() {
         var locals = new HashMap<Integer, Integer>();
         ports.forEach((number, port) -> locals.put(number, port.local));
-        entrance.serve(service, new HostProxyEndpoint(locals, addresses));
+        serviceProxy.serve(service, new HostProxyEndpoint(locals, addresses));
         LOG.info(
                 "{} is served at ports {}{}",
                 service,
                 ports.keySet(),
-                addresses.isEmpty() ? "" : ", at localhost too");
+                addresses.isEmpty() ? "" : ", also on localhost");
     }
 
     void close() {
-        entrance.serve(service, null);
+        serviceProxy.serve(service, null);
         ports.values().forEach(port -> server.close(port.local));
         ports.clear();
     }

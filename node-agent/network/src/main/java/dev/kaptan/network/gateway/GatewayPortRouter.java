@@ -25,13 +25,13 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The routes of one port of a Gateway. A request belongs to the listener with the most specific
- * host, and to no other; there the most specific host of a route comes first, then the most
- * specific match.
+ * Routes the requests on one port of a Gateway. Only the listener with the most specific hostname
+ * handles a request. Within it, the most specific route hostname wins, then the most specific
+ * match.
  */
 final class GatewayPortRouter implements HttpRouter {
 
-    /** The oldest first: it has its way where rules are equal. */
+    /** Oldest first, because the oldest route wins between equal rules. */
     static final Comparator<ResolvedRoute> BY_AGE =
             Comparator.<ResolvedRoute, String>comparing(each ->
                             String.valueOf(each.route().getMetadata().getCreationTimestamp()))
@@ -39,15 +39,17 @@ final class GatewayPortRouter implements HttpRouter {
 
     private record MatchAction(RequestMatch match, HttpRouteRuleAction action) {}
 
-    /** By the host of the listener, then by that of the route. */
+    /** Keyed by listener hostname, then by route hostname. */
     private final Map<String, Map<String, List<MatchAction>>> listeners = new HashMap<>();
 
     private GatewayPortRouter() {}
 
     /**
-     * @param routes in the order of {@link #BY_AGE}
-     * @param random chooses a number below another
-     * @return by port
+     * Builds a router for each port.
+     *
+     * @param routes sorted by {@link #BY_AGE}
+     * @param random returns a random number below its argument
+     * @return the routers by port
      */
     static Map<Integer, GatewayPortRouter> of(
             ResolvedGateway gateway,
@@ -61,7 +63,7 @@ final class GatewayPortRouter implements HttpRouter {
                     .put(listener.host(), new HashMap<>());
         }
         for (var route : routes) {
-            var taken = taken(route.route(), gateway, references);
+            var taken = attachedListeners(route.route(), gateway, references);
             if (!taken.isEmpty()) {
                 add(route, taken, ports, random);
             }
@@ -71,10 +73,10 @@ final class GatewayPortRouter implements HttpRouter {
     }
 
     /**
-     * The listeners that take a route, each once: 32 references to the same 64 listeners would
-     * otherwise multiply the rules of one route until they fill the memory.
+     * Returns the distinct listeners that a route attaches to. Without deduplication, 32 references
+     * to the same 64 listeners would multiply one route's rules until memory runs out.
      */
-    static List<RouteAttachment.ListenerHostnames> taken(
+    static List<RouteAttachment.ListenerHostnames> attachedListeners(
             HTTPRoute route, ResolvedGateway gateway, GatewayReferenceResolver references) {
         var key = ObjectKey.of(gateway.gateway());
         return route.getSpec().getParentRefs().stream()
@@ -84,7 +86,7 @@ final class GatewayPortRouter implements HttpRouter {
                         each instanceof RouteAttachment.Attached(var listeners)
                                 ? listeners.stream()
                                 : Stream.empty())
-                .filter(hosts -> hosts.listener().served())
+                .filter(hosts -> hosts.listener().isServed())
                 .distinct()
                 .toList();
     }
@@ -106,7 +108,8 @@ final class GatewayPortRouter implements HttpRouter {
                 var names = port == null ? null : port.listeners.get(hosts.listener().host());
                 if (names != null) {
                     var action = new HttpRouteRuleAction(rule, number, random);
-                    var ways = matches.stream().map(match -> new MatchAction(match, action)).toList();
+                    var ways =
+                            matches.stream().map(match -> new MatchAction(match, action)).toList();
                     hosts.names()
                             .forEach(name ->
                                     names.computeIfAbsent(name, absent -> new ArrayList<>())
@@ -116,7 +119,7 @@ final class GatewayPortRouter implements HttpRouter {
         }
     }
 
-    /** A stable sort: the order of routes and rules decides between equal matches. */
+    /** The sort is stable, so route and rule order breaks ties between equal matches. */
     private void sort() {
         listeners
                 .values()
@@ -129,8 +132,9 @@ final class GatewayPortRouter implements HttpRouter {
     }
 
     @Override
-    public RoutingDecision find(Request request) {
-        var names = Hostnames.namesOf(Request.getServerName(request).toLowerCase(Locale.ROOT));
+    public RoutingDecision route(Request request) {
+        var names =
+                Hostnames.patternsMatching(Request.getServerName(request).toLowerCase(Locale.ROOT));
         for (var listener : names) {
             var routes = listeners.get(listener);
             if (routes != null) {
@@ -144,9 +148,9 @@ final class GatewayPortRouter implements HttpRouter {
     private static RoutingDecision find(
             Request request, List<String> names, Map<String, List<MatchAction>> routes) {
         for (var name : names) {
-            for (var way : routes.getOrDefault(name, List.of())) {
-                if (way.match().matches(request)) {
-                    return way.action().apply(request, way.match().path());
+            for (var matchAction : routes.getOrDefault(name, List.of())) {
+                if (matchAction.match().matches(request)) {
+                    return matchAction.action().apply(request, matchAction.match().path());
                 }
             }
         }

@@ -35,76 +35,79 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
- * Serves the cluster's Gateways on this host. Until the first one has its Service, nothing is
- * followed but Services, which the host follows anyway.
+ * Serves the cluster's Gateways on this host. Until a Gateway has a Service, it watches only
+ * Services, which the host watches anyway.
  */
 public final class GatewayProxy implements AutoCloseable {
 
-    private static final Duration FIRST_LISTS = Duration.ofMillis(50);
+    private static final Duration SYNC_POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** All changes are one piece of work. */
+    /** The single work queue key for all changes. */
     private enum SyncKey {
         ROUTES
     }
 
-    /** What there is while a Gateway is served. */
+    /** The resources held while at least one Gateway is served. */
     private record ActiveProxy(HttpProxyServer server, Map<String, GatewayListeners> gateways) {}
 
     private final SharedInformers informers;
-    private final Supplier<SharedInformers> wide;
+    private final Supplier<SharedInformers> clusterInformers;
     private final @Nullable TlsSecretCache secrets;
-    private final ServiceProxy entrance;
-    private final NetworkPolicyCheck guard;
-    private final WarningEvents complaints;
+    private final ServiceProxy serviceProxy;
+    private final NetworkPolicyCheck policyCheck;
+    private final WarningEvents warningEvents;
     private final Informer<Service> services;
     private final Controller<SyncKey> controller;
-    private final Runnable changed = this::wake;
+    private final Runnable changed = this::enqueue;
     private @Nullable GatewayApiInformers objects;
-    private @Nullable EndpointBalancer backends;
-    private @Nullable ActiveProxy running;
+    private @Nullable EndpointBalancer endpointBalancer;
+    private @Nullable ActiveProxy activeProxy;
 
     /**
-     * @param wide opens informers that may read Gateways, routes, grants and Namespaces
-     * @param secrets null serves no HTTPS
-     * @param entrance leads packets to the server
-     * @param guard lets requests through to Pods
+     * Creates the proxy.
+     *
+     * @param clusterInformers opens informers that may read Gateways, routes, ReferenceGrants and
+     *     Namespaces
+     * @param secrets null to disable HTTPS
+     * @param serviceProxy routes Service traffic to the server
+     * @param policyCheck checks NetworkPolicies for requests to Pods
      */
     public GatewayProxy(
             SharedInformers informers,
-            Supplier<SharedInformers> wide,
+            Supplier<SharedInformers> clusterInformers,
             @Nullable TlsSecretCache secrets,
             ControllerFactory controllers,
             EventRecorder events,
-            ServiceProxy entrance,
-            NetworkPolicyCheck guard) {
+            ServiceProxy serviceProxy,
+            NetworkPolicyCheck policyCheck) {
         this.informers = informers;
-        this.wide = wide;
+        this.clusterInformers = clusterInformers;
         this.secrets = secrets;
-        this.entrance = entrance;
-        this.guard = guard;
-        this.complaints = new WarningEvents(events::warning, InstantSource.system());
+        this.serviceProxy = serviceProxy;
+        this.policyCheck = policyCheck;
+        this.warningEvents = new WarningEvents(events::warning, InstantSource.system());
         this.services = informers.of(Service.class);
-        this.controller = controllers.controller("gateway_proxy", 1, work -> follow());
+        this.controller = controllers.controller("gateway_proxy", 1, syncKey -> sync());
     }
 
-    /** Returns at once. */
+    /** Starts the proxy and returns immediately. */
     public void start() {
         services.handle(
                 InformerEventHandler.onAny(service -> {
                     if (GatewayService.ownerOf(service) != null) {
-                        wake();
+                        enqueue();
                     }
                 }));
         controller.start();
     }
 
-    private void wake() {
+    private void enqueue() {
         controller.queue().add(SyncKey.ROUTES);
     }
 
-    private ReconcileResult follow() {
+    private ReconcileResult sync() {
         if (!services.synced()) {
-            return ReconcileResult.again(FIRST_LISTS);
+            return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
         }
         var owned = new HashSet<String>();
         for (var service : services.store().list()) {
@@ -119,23 +122,25 @@ public final class GatewayProxy implements AutoCloseable {
         }
         var known = watch();
         if (!known.synced()) {
-            return ReconcileResult.retry(); // for ever, if somebody has removed the definitions
+            return ReconcileResult.retry(); // indefinitely, if the CRDs were deleted
         }
         serve(known, owned);
-        return secrets == null || secrets.synced() ? ReconcileResult.done() : ReconcileResult.again(FIRST_LISTS);
+        return secrets == null || secrets.synced()
+                ? ReconcileResult.done()
+                : ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
     }
 
     private GatewayApiInformers watch() {
         var known = objects;
         if (known == null) {
-            known = new GatewayApiInformers(wide.get(), informers, changed);
+            known = new GatewayApiInformers(clusterInformers.get(), informers, changed);
             objects = known;
         }
         return known;
     }
 
     /**
-     * @param owned uids of the Gateways that have a Service
+     * @param owned the UIDs of the Gateways that have a Service
      */
     private void serve(GatewayApiInformers known, Set<String> owned) {
         var references = known.references();
@@ -150,11 +155,11 @@ public final class GatewayProxy implements AutoCloseable {
                 plans.put(gateway.getMetadata().getUid(), ResolvedGateway.of(gateway, references));
             }
         }
-        followSecrets(
+        watchSecrets(
                 plans.values().stream()
                         .flatMap(plan -> plan.served().stream())
                         .anyMatch(ResolvedListener::secure));
-        var now = run();
+        var now = ensureRunning();
         for (var gone : new HashSet<>(now.gateways().keySet())) {
             var closed = plans.containsKey(gone) ? null : now.gateways().remove(gone);
             if (closed != null) {
@@ -170,7 +175,9 @@ public final class GatewayProxy implements AutoCloseable {
                             bound -> ThreadLocalRandom.current().nextInt(bound))
                     .forEach((port, router) ->
                             contents.put(
-                                    port, new GatewayListeners.PortConfig(router, identities(plan, port))));
+                                    port,
+                                    new GatewayListeners.PortConfig(
+                                            router, identities(plan, port))));
             now.gateways()
                     .computeIfAbsent(
                             uid,
@@ -178,36 +185,38 @@ public final class GatewayProxy implements AutoCloseable {
                                     new GatewayListeners(
                                             GatewayService.keyOf(plan.gateway()),
                                             now.server(),
-                                            entrance))
+                                            serviceProxy))
                     .update(contents);
         });
-        complaints.end();
+        warningEvents.endSync();
     }
 
-    private void followSecrets(boolean wanted) {
-        if (secrets != null && wanted) {
-            secrets.follow(changed);
+    private void watchSecrets(boolean desired) {
+        if (secrets != null && desired) {
+            secrets.subscribe(changed);
         } else if (secrets != null) {
-            secrets.leave(changed);
+            secrets.unsubscribe(changed);
         }
     }
 
-    private ActiveProxy run() {
-        var now = running;
+    private ActiveProxy ensureRunning() {
+        var now = activeProxy;
         if (now == null) {
-            var pods = backends;
+            var pods = endpointBalancer;
             if (pods == null) {
                 pods = new EndpointBalancer(informers, new SplittableRandom());
-                backends = pods;
+                endpointBalancer = pods;
             }
-            var server = new HttpProxyServer(pods, guard).listeningAt(entrance.bridgeAddress());
+            var server =
+                    new HttpProxyServer(pods, policyCheck)
+                            .listeningAt(serviceProxy.bridgeAddress());
             now = new ActiveProxy(server, new HashMap<>());
-            running = now;
+            activeProxy = now;
         }
         return now;
     }
 
-    /** The certificates of a port by the hosts of its listeners; null for plain HTTP. */
+    /** Returns a port's certificates by listener hostname, or null for plain HTTP. */
     private @Nullable Map<String, TlsCertificate> identities(ResolvedGateway plan, int port) {
         var found = new HashMap<String, TlsCertificate>();
         boolean secure = false;
@@ -216,12 +225,12 @@ public final class GatewayProxy implements AutoCloseable {
             if (listener.listener().getPort() == port && certificate != null) {
                 secure = true;
                 try {
-                    var identity = secrets == null ? null : secrets.find(certificate);
-                    if (identity != null) {
-                        found.put(listener.host(), identity);
+                    var tlsCertificate = secrets == null ? null : secrets.find(certificate);
+                    if (tlsCertificate != null) {
+                        found.put(listener.host(), tlsCertificate);
                     }
                 } catch (IllegalArgumentException e) {
-                    complaints.add(
+                    warningEvents.add(
                             plan.gateway(), "BadCertificate", String.valueOf(e.getMessage()));
                 }
             }
@@ -230,12 +239,12 @@ public final class GatewayProxy implements AutoCloseable {
     }
 
     private void stop() {
-        var current = running;
+        var current = activeProxy;
         if (current != null) {
-            running = null;
+            activeProxy = null;
             current.gateways().values().forEach(GatewayListeners::close);
             current.server().close();
-            followSecrets(false);
+            watchSecrets(false);
         }
     }
 

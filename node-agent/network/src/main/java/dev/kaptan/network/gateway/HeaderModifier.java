@@ -11,11 +11,11 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Changes headers as filters of a route say. */
+/** Applies the header modifier filters of an HTTPRoute. */
 record HeaderModifier(List<HTTPHeaderFilter> filters) implements Consumer<HttpFields.Mutable> {
 
     /**
-     * @param kind which of a filter's changes are meant
+     * @param kind selects the request or response header modifier of a filter
      */
     static HeaderModifier of(
             List<HTTPRouteFilter> filters,

@@ -1,13 +1,13 @@
 package dev.kaptan.network.gateway;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.kaptan.client.gateway.ResolvedBackend;
 import dev.kaptan.client.gateway.ResolvedRouteRule;
 import dev.kaptan.client.meta.GoDuration;
 import dev.kaptan.network.http.PathRule;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.http.ServiceBackend;
-import static java.util.Objects.requireNonNullElse;
-
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRequestRedirectFilter;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRouteFilter;
@@ -24,35 +24,36 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 
-/** What a rule does with the requests that it gets. */
+/** Applies an HTTPRoute rule to a matched request: redirects, forwards or rejects it. */
 final class HttpRouteRuleAction {
 
     private final ResolvedRouteRule plan;
     private final int port;
     private final IntUnaryOperator random;
-    private final HeaderModifier request;
-    private final HeaderModifier answer;
+    private final HeaderModifier requestHeaders;
+    private final HeaderModifier responseHeaders;
     private final @Nullable HTTPRequestRedirectFilter redirect;
     private final @Nullable HTTPURLRewriteFilter rewrite;
-    private final @Nullable Duration whole;
-    private final @Nullable Duration attempt;
+    private final @Nullable Duration requestTimeout;
+    private final @Nullable Duration backendTimeout;
 
     /**
-     * @param port of the listener
-     * @param random chooses a number below another
+     * @param port the listener's port
+     * @param random returns a random number below its argument
      */
     HttpRouteRuleAction(ResolvedRouteRule plan, int port, IntUnaryOperator random) {
         this.plan = plan;
         this.port = port;
         this.random = random;
         var filters = plan.rule().getFilters();
-        this.request = HeaderModifier.of(filters, HTTPRouteFilter::getRequestHeaderModifier);
-        this.answer = HeaderModifier.of(filters, HTTPRouteFilter::getResponseHeaderModifier);
+        this.requestHeaders = HeaderModifier.of(filters, HTTPRouteFilter::getRequestHeaderModifier);
+        this.responseHeaders =
+                HeaderModifier.of(filters, HTTPRouteFilter::getResponseHeaderModifier);
         this.redirect = first(filters, HTTPRouteFilter::getRequestRedirect);
         this.rewrite = first(filters, HTTPRouteFilter::getUrlRewrite);
         var timeouts = plan.problem() == null ? plan.rule().getTimeouts() : null;
-        this.whole = timeouts == null ? null : limit(timeouts.getRequest());
-        this.attempt = timeouts == null ? null : limit(timeouts.getBackendRequest());
+        this.requestTimeout = timeouts == null ? null : parseTimeout(timeouts.getRequest());
+        this.backendTimeout = timeouts == null ? null : parseTimeout(timeouts.getBackendRequest());
     }
 
     private static <T> @Nullable T first(
@@ -60,40 +61,42 @@ final class HttpRouteRuleAction {
         return filters.stream().map(kind).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
-    /** Zero stands for no limit. */
-    private static @Nullable Duration limit(@Nullable String text) {
+    /** Zero means no timeout. */
+    private static @Nullable Duration parseTimeout(@Nullable String text) {
         var duration = text == null ? Duration.ZERO : GoDuration.parse(text);
         return duration.isZero() ? null : duration;
     }
 
     /**
-     * @param matched by which the rule got the request
+     * @param matched the path rule that matched the request
      */
-    RoutingDecision apply(Request asked, PathRule matched) {
+    RoutingDecision apply(Request incoming, PathRule matched) {
         var problem = plan.problem();
         if (problem != null) {
-            return refusal("the rule for this request is not served: " + problem.message());
+            return serverError("the rule for this request is not served: " + problem.message());
         }
         if (redirect != null) {
             return new RoutingDecision.Redirect(
                     requireNonNullElse(redirect.getStatusCode(), HttpStatus.FOUND_302),
-                    UrlRewriter.of(asked, redirect, matched, port),
-                    answer);
+                    UrlRewriter.location(incoming, redirect, matched, port),
+                    responseHeaders);
         }
-        var backend = choose();
+        var backend = chooseBackend();
         if (backend == null) {
-            return refusal("the rule for this request has no backend");
+            return serverError("the rule for this request has no backend");
         }
         var missing = backend.problem();
-        return missing == null ? forward(asked, matched, backend) : refusal(missing.message());
+        return missing == null
+                ? forward(incoming, matched, backend)
+                : serverError(missing.message());
     }
 
-    private static RoutingDecision refusal(String message) {
+    private static RoutingDecision serverError(String message) {
         return new RoutingDecision.Reject(HttpStatus.INTERNAL_SERVER_ERROR_500, message);
     }
 
-    /** Each in proportion to its weight, those with a problem among them. */
-    private @Nullable ResolvedBackend choose() {
+    /** Picks a backend in proportion to its weight, including invalid backends. */
+    private @Nullable ResolvedBackend chooseBackend() {
         int sum = plan.backends().stream().mapToInt(ResolvedBackend::weight).sum();
         int left = sum == 0 ? 0 : random.applyAsInt(sum);
         for (var backend : plan.backends()) {
@@ -105,28 +108,28 @@ final class HttpRouteRuleAction {
         return null;
     }
 
-    private RoutingDecision forward(Request asked, PathRule matched, ResolvedBackend backend) {
+    private RoutingDecision forward(Request incoming, PathRule matched, ResolvedBackend backend) {
         var filters = backend.reference().getFilters();
         var ofRequest = HeaderModifier.of(filters, HTTPRouteFilter::getRequestHeaderModifier);
-        var ofAnswer = HeaderModifier.of(filters, HTTPRouteFilter::getResponseHeaderModifier);
+        var ofResponse = HeaderModifier.of(filters, HTTPRouteFilter::getResponseHeaderModifier);
         var host = rewrite == null ? null : rewrite.getHostname();
         return new RoutingDecision.Forward(
                 new ServiceBackend(backend.service(), null, backend.port()),
                 rewrite == null || rewrite.getPath() == null
                         ? null
-                        : UrlRewriter.path(asked.getHttpURI(), rewrite.getPath(), matched),
+                        : UrlRewriter.path(incoming.getHttpURI(), rewrite.getPath(), matched),
                 headers -> {
                     if (host != null) {
                         headers.put(HttpHeader.HOST, host);
                     }
-                    request.accept(headers);
+                    requestHeaders.accept(headers);
                     ofRequest.accept(headers);
                 },
                 headers -> {
-                    answer.accept(headers);
-                    ofAnswer.accept(headers);
+                    responseHeaders.accept(headers);
+                    ofResponse.accept(headers);
                 },
-                whole,
-                attempt);
+                requestTimeout,
+                backendTimeout);
     }
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.network.gateway;
 
-import dev.kaptan.network.http.PathRule;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.network.http.PathRule;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPHeaderMatch;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPQueryParamMatch;
@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The conditions of a match, all of which a request must meet.
+ * The conditions of an HTTPRoute match, all of which must hold.
  *
- * @param method null for every method
- * @param headers values by names in lower case; several values of a request are joined by commas
- * @param parameters of the query, of which the first of a name counts
+ * @param method the method, or null for any
+ * @param headers the values by lowercase name; repeated request headers are joined with commas
+ * @param parameters the query parameters; only the first value of a name is compared
  */
 record RequestMatch(
         PathRule path,
@@ -31,7 +31,7 @@ record RequestMatch(
         Map<String, String> headers,
         Map<String, String> parameters) {
 
-    /** Whose rule gets a request that several match, as the specification has it. */
+    /** The match precedence that the Gateway API specifies. */
     static final Comparator<RequestMatch> ORDER =
             Comparator.<RequestMatch, Boolean>comparing(each -> !each.path.exact())
                     .thenComparing(each -> -each.path.path().length())
@@ -41,7 +41,7 @@ record RequestMatch(
 
     private static final Set<String> PATHS = Set.of("Exact", "PathPrefix");
 
-    /** Null if it has a condition that is not supported, and so can match nothing. */
+    /** Returns null if the match has an unsupported condition and therefore matches nothing. */
     static @Nullable RequestMatch of(HTTPRouteMatch match) {
         var path = match.getPath();
         var type = path == null ? "PathPrefix" : requireNonNullElse(path.getType(), "PathPrefix");
@@ -65,7 +65,7 @@ record RequestMatch(
         return type == null || type.equals("Exact");
     }
 
-    /** Of equivalent names the first counts. */
+    /** If a header name is repeated, the first entry wins. */
     private static Map<String, String> headers(List<HTTPHeaderMatch> matches) {
         var headers = new LinkedHashMap<String, String>();
         matches.forEach(each ->

@@ -1,8 +1,8 @@
 package dev.kaptan.network.gateway;
 
-import dev.kaptan.network.http.PathRule;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.network.http.PathRule;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPPathModifier;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRequestRedirectFilter;
@@ -11,7 +11,7 @@ import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
-/** What redirects and rewrites make of a request's address. The query stays as it is. */
+/** Computes the URL for redirect and rewrite filters. The query is left unchanged. */
 final class UrlRewriter {
 
     private static final int HTTP = 80;
@@ -20,7 +20,7 @@ final class UrlRewriter {
     private UrlRewriter() {}
 
     /**
-     * @param matched the prefix that may be replaced
+     * @param matched the matched prefix, which the filter may replace
      */
     static String path(HttpURI uri, @Nullable HTTPPathModifier change, PathRule matched) {
         var path = uri.getPath();
@@ -33,7 +33,7 @@ final class UrlRewriter {
                                         withoutSlash(
                                                         requireNonNullElse(
                                                                 change.getReplacePrefixMatch(), ""))
-                                                + matched.behind(path));
+                                                + matched.remainder(path));
         return uri.getQuery() == null ? changed : changed + "?" + uri.getQuery();
     }
 
@@ -46,11 +46,11 @@ final class UrlRewriter {
     }
 
     /**
-     * The value of {@code Location}.
+     * Returns the value of the {@code Location} header.
      *
-     * @param port of the listener
+     * @param port the listener's port
      */
-    static String of(
+    static String location(
             Request request, HTTPRequestRedirectFilter redirect, PathRule matched, int port) {
         var scheme =
                 requireNonNullElse(redirect.getScheme(), request.isSecure() ? "https" : "http");

@@ -1,7 +1,6 @@
 /**
- * Serves the Gateways of the Gateway API that have a Service: each port by a server of its own, by
- * the rules of HTTPRoutes. It never writes objects; a controller makes the Services and tells users
- * what is served.
+ * The Gateway API data plane: serves each port of a Gateway that has a Service, according to its
+ * HTTPRoutes. It writes no objects; a controller creates the Services and reports status.
  */
 @NullMarked
 package dev.kaptan.network.gateway;

@@ -3,11 +3,11 @@ package dev.kaptan.network.http;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Where a Pod listens.
+ * The address and port of a backend Pod.
  *
- * @param requests that it has not answered yet
+ * @param activeRequests the number of requests in flight
  */
-public record BackendEndpoint(String address, int port, AtomicInteger requests) {
+public record BackendEndpoint(String address, int port, AtomicInteger activeRequests) {
 
     public BackendEndpoint(String address, int port) {
         this(address, port, new AtomicInteger());

@@ -4,13 +4,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** The servers behind Services. */
+/** Selects a backend endpoint of a Service. */
 @FunctionalInterface
 public interface BackendSelector {
 
     /**
-     * @param tried in vain for this request
-     * @return null if no other is ready
+     * Selects an endpoint.
+     *
+     * @param tried the endpoints that already failed for this request
+     * @return null if no other endpoint is ready
      */
-    @Nullable BackendEndpoint choose(ServiceBackend target, List<BackendEndpoint> tried);
+    @Nullable BackendEndpoint choose(ServiceBackend serviceBackend, List<BackendEndpoint> tried);
 }

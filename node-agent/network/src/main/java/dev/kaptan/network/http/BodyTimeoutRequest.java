@@ -10,55 +10,55 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A request whose client goes on sending its body. The time counts while somebody waits for more,
- * so that a slow Pod costs its clients nothing.
+ * Fails a request whose client stops sending its body. The timeout runs only while the proxy waits
+ * for data, so a slow Pod does not count against the client.
  */
 final class BodyTimeoutRequest extends Request.Wrapper {
 
-    /** The client has sent nothing for too long. */
+    /** Thrown when the client sends no body data within the timeout. */
     static final class BodyTimeoutException extends IOException {
 
         private static final long serialVersionUID = 1;
 
-        BodyTimeoutException(Duration longest) {
-            super("the client has sent nothing of its body for " + longest.toSeconds() + " s");
+        BodyTimeoutException(Duration timeout) {
+            super("the client sent no request body data for " + timeout.toSeconds() + " s");
         }
     }
 
-    private final Duration longest;
-    private volatile @Nullable BodyTimeoutException silence;
+    private final Duration timeout;
+    private volatile @Nullable BodyTimeoutException timedOut;
 
     /**
-     * @param longest time between two parts of the body
+     * @param timeout the timeout between two chunks of the body
      */
-    BodyTimeoutRequest(Request request, Duration longest) {
+    BodyTimeoutRequest(Request request, Duration timeout) {
         super(request);
-        this.longest = longest;
+        this.timeout = timeout;
     }
 
     @Override
     public Content.@Nullable Chunk read() {
-        var ended = silence;
+        var ended = timedOut;
         return ended == null ? super.read() : Content.Chunk.from(ended, true);
     }
 
     @Override
     public void demand(Runnable more) {
-        var told = new AtomicBoolean();
+        var notified = new AtomicBoolean();
         var alarm =
                 getComponents()
                         .getScheduler()
                         .schedule(
                                 () -> {
-                                    if (told.compareAndSet(false, true)) {
-                                        silence = new BodyTimeoutException(longest);
+                                    if (notified.compareAndSet(false, true)) {
+                                        timedOut = new BodyTimeoutException(timeout);
                                         getComponents().getExecutor().execute(more);
                                     }
                                 },
-                                longest.toMillis(),
+                                timeout.toMillis(),
                                 TimeUnit.MILLISECONDS);
         super.demand(() -> {
-            if (told.compareAndSet(false, true)) {
+            if (notified.compareAndSet(false, true)) {
                 alarm.cancel();
                 more.run();
             }

@@ -1,12 +1,12 @@
 package dev.kaptan.network.http;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.network.proxy.EndpointSliceIndex;
-import static java.util.Objects.requireNonNullElse;
-
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -21,22 +21,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** The Pods behind Services, as the API server tells of them. */
+/** Load-balances requests across the ready endpoints of Services, read from informer caches. */
 public final class EndpointBalancer implements BackendSelector {
 
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
     private final RandomGenerator random;
 
-    /** Forgotten with each change of the Service. */
-    private final Map<ObjectKey, Map<ServiceBackend, List<BackendEndpoint>>> known = new ConcurrentHashMap<>();
+    /** Invalidated whenever the Service changes. */
+    private final Map<ObjectKey, Map<ServiceBackend, List<BackendEndpoint>>> cachedServers =
+            new ConcurrentHashMap<>();
 
     public EndpointBalancer(SharedInformers informers, RandomGenerator random) {
         this.random = random;
         this.services =
                 informers
                         .of(Service.class)
-                        .handle(InformerEventHandler.onAny(service -> known.remove(ObjectKey.of(service))));
+                        .handle(
+                                InformerEventHandler.onAny(
+                                        service -> cachedServers.remove(ObjectKey.of(service))));
         this.slices =
                 informers
                         .of(EndpointSlice.class)
@@ -45,17 +48,20 @@ public final class EndpointBalancer implements BackendSelector {
                                 InformerEventHandler.onAny(slice -> {
                                     var service = EndpointSliceIndex.serviceOf(slice);
                                     if (service != null) {
-                                        known.remove(service);
+                                        cachedServers.remove(service);
                                     }
                                 }));
     }
 
-    /** Chooses the less busy of two, so that a slow one gets few requests. */
+    /** Picks the less busy of two random endpoints, so that a slow one receives few requests. */
     @Override
-    public @Nullable BackendEndpoint choose(ServiceBackend target, List<BackendEndpoint> tried) {
+    public @Nullable BackendEndpoint choose(
+            ServiceBackend serviceBackend, List<BackendEndpoint> tried) {
         var all =
-                known.computeIfAbsent(target.service(), absent -> new ConcurrentHashMap<>())
-                        .computeIfAbsent(target, this::servers);
+                cachedServers
+                        .computeIfAbsent(
+                                serviceBackend.service(), absent -> new ConcurrentHashMap<>())
+                        .computeIfAbsent(serviceBackend, this::servers);
         var left =
                 tried.isEmpty() ? all : all.stream().filter(each -> !tried.contains(each)).toList();
         if (left.isEmpty()) {
@@ -63,36 +69,36 @@ public final class EndpointBalancer implements BackendSelector {
         }
         var one = left.get(random.nextInt(left.size()));
         var other = left.get(random.nextInt(left.size()));
-        return one.requests().get() <= other.requests().get() ? one : other;
+        return one.activeRequests().get() <= other.activeRequests().get() ? one : other;
     }
 
-    private List<BackendEndpoint> servers(ServiceBackend target) {
-        var service = services.store().get(target.service());
-        var port = service == null ? null : port(service, target);
+    private List<BackendEndpoint> servers(ServiceBackend serviceBackend) {
+        var service = services.store().get(serviceBackend.service());
+        var port = service == null ? null : port(service, serviceBackend);
         return port == null
                 ? List.of()
-                : EndpointSliceIndex.of(slices, target.service()).stream()
+                : EndpointSliceIndex.of(slices, serviceBackend.service()).stream()
                         .filter(slice -> !"FQDN".equals(slice.getAddressType()))
                         .flatMap(slice -> servers(slice, port))
                         .toList();
     }
 
-    private static @Nullable ServicePort port(Service service, ServiceBackend target) {
+    private static @Nullable ServicePort port(Service service, ServiceBackend serviceBackend) {
         return service.getSpec().getPorts().stream()
                 .filter(port ->
-                        target.name() == null
-                                ? port.getPort() == target.number()
-                                : target.name().equals(port.getName()))
+                        serviceBackend.name() == null
+                                ? port.getPort() == serviceBackend.number()
+                                : serviceBackend.name().equals(port.getName()))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static Stream<BackendEndpoint> servers(EndpointSlice slice, ServicePort wanted) {
+    private static Stream<BackendEndpoint> servers(EndpointSlice slice, ServicePort desired) {
         return slice.getPorts().stream()
                 .filter(port -> port.getPort() != null)
                 .filter(port ->
                         requireNonNullElse(port.getName(), "")
-                                .equals(requireNonNullElse(wanted.getName(), "")))
+                                .equals(requireNonNullElse(desired.getName(), "")))
                 .flatMap(port ->
                         slice.getEndpoints().stream()
                                 .filter(EndpointBalancer::isReady)

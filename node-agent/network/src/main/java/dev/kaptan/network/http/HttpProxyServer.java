@@ -32,58 +32,67 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 
 /**
- * HTTP servers on free ports of the loopback address, and the one client by which they reach Pods.
+ * Runs HTTP servers on ephemeral loopback ports, with one shared client for requests to Pods.
  * Thread-safe.
  */
 public final class HttpProxyServer implements AutoCloseable {
 
-    private static final Duration CONNECT = Duration.ofSeconds(3);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-    /** How long a Pod may be silent while it answers; also how long a connection is kept. */
-    private static final Duration SILENCE = Duration.ofMinutes(10);
+    /** The idle timeout for a Pod's response and for pooled connections. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
-    /** Between two parts of a client's body; nginx's {@code client_body_timeout} is the same. */
-    private static final Duration BODY_SILENCE = Duration.ofSeconds(60);
+    /**
+     * The timeout between two chunks of a request body, equal to nginx's {@code
+     * client_body_timeout}.
+     */
+    private static final Duration CLIENT_BODY_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Connections at one port that may wait for a request; the JVM may serve the API as well. */
-    static final int MOST_WAITING = 2_000;
+    /**
+     * The maximum number of connections per port that wait for a request. The same JVM may also
+     * serve the API.
+     */
+    static final int MAX_IDLE_CONNECTIONS = 2_000;
 
-    private static final int CONNECTIONS_TO_ONE_POD = 512;
-    private static final int WAITING_FOR_ONE_POD = 1024;
-    private static final int LONGEST_HEADERS = 32 * 1024;
+    private static final int MAX_CONNECTIONS_PER_POD = 512;
+    private static final int MAX_QUEUED_PER_POD = 1024;
+    private static final int MAX_HEADER_BYTES = 32 * 1024;
 
-    private final BackendSelector servers;
-    private final NetworkPolicyCheck guard;
-    private final Duration bodySilence;
+    private final BackendSelector backendSelector;
+    private final NetworkPolicyCheck policyCheck;
+    private final Duration bodyTimeout;
     private volatile @Nullable String bridgeAddress;
     private final ThreadPool threads = RequestThreadPools.unbounded("proxy");
     private final HttpClient client = new HttpClient();
 
-    /** By their ports. */
+    /** Keyed by port. */
     private final Map<Integer, Server> open = new ConcurrentHashMap<>();
 
     /**
-     * @param servers finds the Pods
-     * @param guard lets requests through to them
+     * Creates the proxy.
+     *
+     * @param backendSelector selects the backend Pods
+     * @param policyCheck checks NetworkPolicies for each request
      */
-    public HttpProxyServer(BackendSelector servers, NetworkPolicyCheck guard) {
-        this(servers, guard, BODY_SILENCE);
+    public HttpProxyServer(BackendSelector backendSelector, NetworkPolicyCheck policyCheck) {
+        this(backendSelector, policyCheck, CLIENT_BODY_TIMEOUT);
     }
 
     /**
-     * @param bodySilence for which a client may pause while it sends a body
+     * @param bodyTimeout the longest pause allowed while a client sends a body
      */
-    HttpProxyServer(BackendSelector servers, NetworkPolicyCheck guard, Duration bodySilence) {
-        this.servers = servers;
-        this.guard = guard;
-        this.bodySilence = bodySilence;
+    HttpProxyServer(
+            BackendSelector backendSelector, NetworkPolicyCheck policyCheck, Duration bodyTimeout) {
+        this.backendSelector = backendSelector;
+        this.policyCheck = policyCheck;
+        this.bodyTimeout = bodyTimeout;
         prepareClient();
         try {
             LifeCycle.start(threads);
             client.start();
         } catch (Exception e) {
             close();
-            throw new IllegalStateException("the HTTP proxy does not start", e);
+            throw new IllegalStateException("failed to start the HTTP proxy", e);
         }
         client.getContentDecoderFactories().clear();
         var handlers = client.getProtocolHandlers();
@@ -93,7 +102,7 @@ public final class HttpProxyServer implements AutoCloseable {
     }
 
     /**
-     * Servers that are opened from now on also listen at this IP address, where Pods reach them.
+     * Makes servers opened from now on also listen on this IP address, where Pods can reach them.
      */
     public HttpProxyServer listeningAt(String address) {
         bridgeAddress = address;
@@ -101,9 +110,9 @@ public final class HttpProxyServer implements AutoCloseable {
     }
 
     /**
-     * Begins to serve.
+     * Starts a server for the router.
      *
-     * @param certificates for HTTPS; null for plain HTTP
+     * @param certificates the certificates for HTTPS, or null for plain HTTP
      * @return the port
      * @throws IllegalStateException if it cannot listen
      */
@@ -114,19 +123,20 @@ public final class HttpProxyServer implements AutoCloseable {
         if (bridge != null) {
             SecondaryAddressListener.add(connector, bridge);
         }
-        server.setHandler(new ReverseProxy(router, servers, guard, client, bodySilence));
-        TcpKeepAlive.of(server);
+        server.setHandler(
+                new ReverseProxy(router, backendSelector, policyCheck, client, bodyTimeout));
+        TcpKeepAlive.install(server);
         try {
             server.start();
         } catch (Exception e) {
             stop(server);
-            throw new IllegalStateException("the HTTP proxy does not listen", e);
+            throw new IllegalStateException("the HTTP proxy failed to listen", e);
         }
         open.put(connector.getLocalPort(), server);
         return connector.getLocalPort();
     }
 
-    /** Ends what {@link #open} began. */
+    /** Stops the server that {@link #open} started on this port. */
     public void close(int port) {
         var server = open.remove(port);
         if (server != null) {
@@ -139,10 +149,11 @@ public final class HttpProxyServer implements AutoCloseable {
         var http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setSendDateHeader(false);
-        http.setRequestHeaderSize(LONGEST_HEADERS);
-        http.setResponseHeaderSize(LONGEST_HEADERS);
+        http.setRequestHeaderSize(MAX_HEADER_BYTES);
+        http.setResponseHeaderSize(MAX_HEADER_BYTES);
         http.setHttpCompliance(HttpCompliance.RFC7230);
-        http.setUriCompliance(UriCompliance.UNSAFE); // the Pod judges them, and gets them unchanged
+        // URIs are forwarded unchanged, and the Pod validates them
+        http.setUriCompliance(UriCompliance.UNSAFE);
         if (certificates != null) {
             http.addCustomizer(new SecureRequestCustomizer(false));
         }
@@ -154,9 +165,10 @@ public final class HttpProxyServer implements AutoCloseable {
                                 server,
                                 AbstractConnectionFactory.getFactories(tls(certificates), plain));
         connector.setHost("127.0.0.1");
-        connector.setIdleTimeout(SILENCE.toMillis());
+        connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
         connector.addBean(
-                new SlowHeaderReaper(connector, SlowHeaderReaper.LONGEST, MOST_WAITING));
+                new SlowHeaderReaper(
+                        connector, SlowHeaderReaper.READ_HEADER_TIMEOUT, MAX_IDLE_CONNECTIONS));
         server.addConnector(connector);
         return connector;
     }
@@ -169,23 +181,23 @@ public final class HttpProxyServer implements AutoCloseable {
             factory.setSslContext(context);
             return factory;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has TLS", e);
+            throw new IllegalStateException("TLS is unavailable in this JDK", e);
         }
     }
 
-    /** It changes nothing on the way: no redirects, no decoding, no cookies of its own. */
+    /** Makes the client transparent: no redirects, content decoding or cookie storage. */
     private void prepareClient() {
         client.setExecutor(threads);
         client.setFollowRedirects(false);
         client.setUserAgentField(null);
         client.setHttpCookieStore(new HttpCookieStore.Empty());
-        client.setConnectTimeout(CONNECT.toMillis());
-        client.setIdleTimeout(SILENCE.toMillis());
-        client.setDestinationIdleTimeout(SILENCE.toMillis());
-        client.setMaxConnectionsPerDestination(CONNECTIONS_TO_ONE_POD);
-        client.setMaxRequestsQueuedPerDestination(WAITING_FOR_ONE_POD);
-        client.setMaxResponseHeadersSize(LONGEST_HEADERS);
-        client.setRequestBufferSize(LONGEST_HEADERS);
+        client.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
+        client.setIdleTimeout(IDLE_TIMEOUT.toMillis());
+        client.setDestinationIdleTimeout(IDLE_TIMEOUT.toMillis());
+        client.setMaxConnectionsPerDestination(MAX_CONNECTIONS_PER_POD);
+        client.setMaxRequestsQueuedPerDestination(MAX_QUEUED_PER_POD);
+        client.setMaxResponseHeadersSize(MAX_HEADER_BYTES);
+        client.setRequestBufferSize(MAX_HEADER_BYTES);
     }
 
     @Override
@@ -199,7 +211,7 @@ public final class HttpProxyServer implements AutoCloseable {
         try {
             LifeCycle.stop(part);
         } catch (RuntimeException e) {
-            throw new IllegalStateException("the HTTP proxy does not stop", e);
+            throw new IllegalStateException("failed to stop the HTTP proxy", e);
         }
     }
 }

@@ -2,9 +2,9 @@ package dev.kaptan.network.http;
 
 import org.eclipse.jetty.server.Request;
 
-/** Decides where a request goes. Called by many threads at once. */
+/** Decides how to handle an HTTP request. Must be thread-safe. */
 @FunctionalInterface
 public interface HttpRouter {
 
-    RoutingDecision find(Request request);
+    RoutingDecision route(Request request);
 }

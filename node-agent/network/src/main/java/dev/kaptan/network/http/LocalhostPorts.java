@@ -6,7 +6,10 @@ import java.net.Socket;
 import java.util.Collection;
 import java.util.List;
 
-/** Ports of {@code localhost}, which belong to the machine's user first. */
+/**
+ * Checks whether {@code localhost} ports are free. The user's own programs take precedence over
+ * Services.
+ */
 public final class LocalhostPorts {
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -15,9 +18,10 @@ public final class LocalhostPorts {
     private LocalhostPorts() {}
 
     /**
-     * The addresses of this machine at which a Service may answer.
+     * Returns the host addresses on which a Service may use these ports.
      *
-     * @return none if somebody listens at one of the ports already, another cluster among them
+     * @return an empty list if another process, such as another cluster, already listens on one of
+     *     them
      */
     public static List<String> addresses(Collection<Integer> ports) {
         return ports.stream().allMatch(LocalhostPorts::isFree) ? List.of(LOOPBACK) : List.of();

@@ -1,15 +1,17 @@
 package dev.kaptan.network.http;
 
 /**
- * Judges whether a request may leave its client and reach a Pod. The kernel cannot: it sees packets
- * of the host, which always pass.
+ * Checks NetworkPolicies for a proxied request. The kernel cannot enforce them here, because it
+ * sees packets from the host, which are always allowed.
  */
 @FunctionalInterface
 public interface NetworkPolicyCheck {
 
     /**
-     * @param client address of who asks
-     * @param server address of the Pod
+     * Returns whether the client may connect to the Pod.
+     *
+     * @param client the client's IP address
+     * @param server the Pod's IP address
      */
-    boolean lets(String client, String server, int port);
+    boolean allows(String client, String server, int port);
 }

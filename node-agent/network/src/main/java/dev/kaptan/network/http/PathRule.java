@@ -5,31 +5,31 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URLDecoder;
 
 /**
- * The paths that a rule means. Ingresses and HTTPRoutes have the same two kinds of them.
+ * An exact or prefix path match, shared by Ingresses and HTTPRoutes.
  *
- * @param path as {@link #plain} has it, without the slashes at the end of a prefix
+ * @param path normalized by {@link #normalize}; a prefix has no trailing slashes
  */
 public record PathRule(String path, boolean exact) {
 
     public PathRule {
-        path = exact ? plain(path) : withoutSlashes(plain(path));
+        path = exact ? normalize(path) : stripTrailingSlashes(normalize(path));
     }
 
     /**
-     * A prefix ends where an element of the path does.
+     * Returns whether the path matches. A prefix matches only whole segments.
      *
-     * @param requested as the client wrote it
+     * @param requested the raw request path
      */
     public boolean matches(String requested) {
-        String plain = plain(requested);
+        String plain = normalize(requested);
         return exact
                 ? plain.equals(path)
                 : plain.startsWith(path)
                         && (plain.length() == path.length() || plain.charAt(path.length()) == '/');
     }
 
-    /** What follows the prefix in a path that it matches, as the client wrote it. */
-    public String behind(String requested) {
+    /** Returns the part of a matching raw path that follows the prefix. */
+    public String remainder(String requested) {
         int at = 0;
         for (long left = path.chars().filter(each -> each == '/').count(); left > 0; left--) {
             while (requested.charAt(at) == '/') {
@@ -42,23 +42,23 @@ public record PathRule(String path, boolean exact) {
     }
 
     /**
-     * The same for all ways to write a path that most servers take for the same: with several
-     * slashes for one, and encoded. An encoded slash stays one, for it separates nothing.
+     * Collapses repeated slashes and percent-decodes, as most servers do. An encoded slash stays
+     * encoded because it is not a separator.
      */
-    private static String plain(String path) {
+    private static String normalize(String path) {
         if (!path.contains("//") && path.indexOf('%') < 0) {
-            return path; // nearly all
+            return path; // the common case
         }
         String single = path.replaceAll("//+", "/");
         String kept = single.replace("+", "%2B").replaceAll("%2[fF]", "%252F");
         try {
             return URLDecoder.decode(kept, UTF_8);
         } catch (IllegalArgumentException _) {
-            return single; // the server that gets it may say what is wrong
+            return single; // leave it to the backend to reject
         }
     }
 
-    private static String withoutSlashes(String path) {
+    private static String stripTrailingSlashes(String path) {
         int end = path.length();
         while (end > 0 && path.charAt(end - 1) == '/') {
             end--;

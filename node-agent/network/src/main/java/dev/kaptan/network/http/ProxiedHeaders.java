@@ -7,15 +7,17 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 
-/** The headers that are passed on. */
+/** Selects the headers that the proxy forwards. */
 final class ProxiedHeaders {
 
     private ProxiedHeaders() {}
 
     /**
-     * Adds the client's headers, and says who the client is: nobody is trusted to say it itself.
+     * Copies the request headers and sets the headers that identify the client. The client's own
+     * values for these are not trusted.
      */
-    static void ofRequest(Request request, HttpFields.Mutable headers, RoutingDecision.Forward way) {
+    static void copyRequestHeaders(
+            Request request, HttpFields.Mutable headers, RoutingDecision.Forward forward) {
         copy(request.getHeaders(), headers);
         var host = Request.getServerName(request);
         int port = Request.getServerPort(request);
@@ -30,7 +32,7 @@ final class ProxiedHeaders {
         headers.put(HttpHeader.X_FORWARDED_PROTO, secure ? "https" : "http");
         headers.put(HttpHeader.X_FORWARDED_PORT, Integer.toString(port));
         headers.put("X-Real-IP", client);
-        way.request().accept(headers);
+        forward.requestHeaders().accept(headers);
     }
 
     static void copy(HttpFields from, HttpFields.Mutable to) {
@@ -42,13 +44,16 @@ final class ProxiedHeaders {
         }
     }
 
-    /** The protocol that the client wants to go on with; empty for a plain request. */
-    static String upgrade(Request request) {
+    /**
+     * Returns the protocol that the client asks to upgrade to, or an empty string for a plain
+     * request.
+     */
+    static String upgradeProtocol(Request request) {
         var headers = request.getHeaders();
         var protocol = headers.get(HttpHeader.UPGRADE);
-        boolean wanted =
+        boolean desired =
                 headers.getCSV(HttpHeader.CONNECTION, false).stream()
                         .anyMatch("upgrade"::equalsIgnoreCase);
-        return protocol != null && wanted ? protocol : "";
+        return protocol != null && desired ? protocol : "";
     }
 }

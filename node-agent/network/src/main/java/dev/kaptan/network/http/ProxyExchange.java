@@ -22,94 +22,99 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
- * One request on its way to a Pod and back. Bodies stream both ways as fast as the slower side
- * takes them, and hold no thread.
+ * Proxies one request to a Pod and its response back. Bodies stream in both directions with
+ * backpressure and without blocking a thread.
  */
 final class ProxyExchange {
 
-    /** A Pod that has just gone is still named for a moment. */
-    private static final int ATTEMPTS = 3;
+    /** A deleted Pod stays in the endpoints briefly, so failed attempts are retried. */
+    private static final int MAX_ATTEMPTS = 3;
 
-    private static final String REPEATED = "repeated";
+    private static final String RETRY_TAG = "repeated";
 
     private final HttpClient client;
-    private final BackendSelector servers;
-    private final RoutingDecision.Forward way;
+    private final BackendSelector backendSelector;
+    private final RoutingDecision.Forward forward;
     private final Request request;
     private final Response response;
     private final Callback callback;
     private final long begun = System.nanoTime();
 
-    /** Whether the answer has begun, which then completes the response. */
-    private final AtomicBoolean answered = new AtomicBoolean();
+    /**
+     * Whether the backend's response has started, in which case it completes the client's response.
+     */
+    private final AtomicBoolean responded = new AtomicBoolean();
 
     ProxyExchange(
             HttpClient client,
-            BackendSelector servers,
-            RoutingDecision.Forward way,
+            BackendSelector backendSelector,
+            RoutingDecision.Forward forward,
             Request request,
             Response response,
             Callback callback) {
         this.client = client;
-        this.servers = servers;
-        this.way = way;
+        this.backendSelector = backendSelector;
+        this.forward = forward;
         this.request = request;
         this.response = response;
         this.callback = callback;
     }
 
     void send() {
-        var server = servers.choose(way.target(), List.of());
-        if (server == null) {
-            unavailable(way.target(), request, response, callback);
+        var backendEndpoint = backendSelector.choose(forward.serviceBackend(), List.of());
+        if (backendEndpoint == null) {
+            unavailable(forward.serviceBackend(), request, response, callback);
         } else {
-            send(server, List.of());
+            send(backendEndpoint, List.of());
         }
     }
 
     /**
-     * @param tried servers that did not take it
+     * @param tried the servers that already failed for this request
      */
-    private void send(BackendEndpoint server, List<BackendEndpoint> tried) {
-        server.requests().incrementAndGet();
+    private void send(BackendEndpoint backendEndpoint, List<BackendEndpoint> tried) {
+        backendEndpoint.activeRequests().incrementAndGet();
         var passed =
-                new VerbatimRequest(client, server, path(way, request))
+                new VerbatimRequest(client, backendEndpoint, path(forward, request))
                         .method(request.getMethod())
                         .version(HttpVersion.HTTP_1_1)
-                        .headers(headers -> ProxiedHeaders.ofRequest(request, headers, way))
+                        .headers(headers ->
+                                ProxiedHeaders.copyRequestHeaders(request, headers, forward))
                         .timeout(timeout(), TimeUnit.MILLISECONDS)
-                        .onResponseContentSource(this::answer);
+                        .onResponseContentSource(this::onResponse);
         if (!tried.isEmpty()) {
-            // Kept connections have a destination without a tag; this one is not kept.
-            passed.tag(REPEATED).headers(headers -> headers.put(HttpHeader.CONNECTION, "close"));
+            // Pooled connections use the untagged destination. The tag forces a new connection,
+            // which is not reused.
+            passed.tag(RETRY_TAG).headers(headers -> headers.put(HttpHeader.CONNECTION, "close"));
         }
         if (hasBody()) {
             passed.body(new RetryableBody(request));
         }
         passed.send(result -> {
-            server.requests().decrementAndGet();
-            complete(result, server, tried);
+            backendEndpoint.activeRequests().decrementAndGet();
+            complete(result, backendEndpoint, tried);
         });
     }
 
     /**
-     * The request target for the Pod, one character for each byte: Jetty decodes a request line as
-     * UTF-8, but encodes one as ISO-8859-1.
+     * Returns the request target for the Pod, one character per byte: Jetty decodes a request line
+     * as UTF-8, but encodes it as ISO-8859-1.
      */
-    static String path(RoutingDecision.Forward way, Request request) {
-        var path = way.path();
-        var target = path == null ? request.getHttpURI().getPathQuery() : path;
-        return new String(target.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    static String path(RoutingDecision.Forward forward, Request request) {
+        var path = forward.path();
+        var serviceBackend = path == null ? request.getHttpURI().getPathQuery() : path;
+        return new String(
+                serviceBackend.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    /** Milliseconds for the next attempt; 0 for no limit. */
+    /** Returns the timeout for the next attempt in milliseconds, or 0 for none. */
     private long timeout() {
-        var whole = way.whole();
+        var whole = forward.requestTimeout();
         long left =
                 whole == null
                         ? Long.MAX_VALUE
                         : Math.max(1, whole.toMillis() - (System.nanoTime() - begun) / 1_000_000);
-        var attempt = way.attempt();
+        var attempt = forward.backendTimeout();
         long shortest = Math.min(left, attempt == null ? Long.MAX_VALUE : attempt.toMillis());
         return shortest == Long.MAX_VALUE ? 0 : shortest;
     }
@@ -120,7 +125,9 @@ final class ProxyExchange {
                 || headers.getLongField(HttpHeader.CONTENT_LENGTH) > 0;
     }
 
-    /** The client's body; another server gets it if the first did not even connect. */
+    /**
+     * The client's request body. It can be sent to another server if the first connection failed.
+     */
     private static final class RetryableBody extends ContentSourceRequestContent {
 
         private volatile boolean begun;
@@ -150,32 +157,36 @@ final class ProxyExchange {
         }
     }
 
-    /** Nothing of an answer reaches the response before, so that others can take the request. */
-    private void answer(org.eclipse.jetty.client.Response answer, Content.Source body) {
-        answered.set(true);
-        response.setStatus(answer.getStatus());
-        ProxiedHeaders.copy(answer.getHeaders(), response.getHeaders());
-        way.answer().accept(response.getHeaders());
+    /**
+     * The client's response is untouched before this call, so the request can be retried until
+     * then.
+     */
+    private void onResponse(org.eclipse.jetty.client.Response reply, Content.Source body) {
+        responded.set(true);
+        response.setStatus(reply.getStatus());
+        ProxiedHeaders.copy(reply.getHeaders(), response.getHeaders());
+        forward.responseHeaders().accept(response.getHeaders());
         Content.copy(body, response, callback);
     }
 
-    private void complete(Result result, BackendEndpoint server, List<BackendEndpoint> tried) {
-        if (answered.get()) {
+    private void complete(
+            Result result, BackendEndpoint backendEndpoint, List<BackendEndpoint> tried) {
+        if (responded.get()) {
             return;
         }
         var failure = result.getFailure();
-        var all = Stream.concat(tried.stream(), Stream.of(server)).toList();
-        if (all.size() < ATTEMPTS && mayRepeat(failure)) {
-            // A server may just have closed all kept connections; it takes a new one.
-            var other = servers.choose(way.target(), all);
-            send(other == null ? server : other, all);
+        var all = Stream.concat(tried.stream(), Stream.of(backendEndpoint)).toList();
+        if (all.size() < MAX_ATTEMPTS && isRetryable(failure)) {
+            // The server may have just closed all pooled connections, so retry on a new one.
+            var other = backendSelector.choose(forward.serviceBackend(), all);
+            send(other == null ? backendEndpoint : other, all);
         } else {
-            refuse(failure);
+            writeError(failure);
         }
     }
 
-    /** What has reached no server can go to another; so can what changes nothing. */
-    private boolean mayRepeat(Throwable failure) {
+    /** A request is retryable if it reached no server or has no side effects. */
+    private boolean isRetryable(Throwable failure) {
         return failure instanceof ConnectException
                 || failure instanceof SocketTimeoutException
                 || (!hasBody()
@@ -184,9 +195,9 @@ final class ProxyExchange {
                                 || HttpMethod.HEAD.is(request.getMethod())));
     }
 
-    private void refuse(Throwable failure) {
+    private void writeError(Throwable failure) {
         if (failure instanceof BodyTimeoutRequest.BodyTimeoutException silence) {
-            // The rest of the body may still come: the next request cannot begin here.
+            // The rest of the body may still arrive, so this connection cannot be reused.
             response.getHeaders().put(HttpHeader.CONNECTION, "close");
             Response.writeError(
                     request,
@@ -202,18 +213,19 @@ final class ProxyExchange {
                 response,
                 callback,
                 late ? HttpStatus.GATEWAY_TIMEOUT_504 : HttpStatus.BAD_GATEWAY_502,
-                "service %s does not answer: %s"
-                        .formatted(way.target().service(), failure.getMessage()));
+                "service %s did not respond: %s"
+                        .formatted(forward.serviceBackend().service(), failure.getMessage()));
     }
 
-    static void unavailable(ServiceBackend target, Request request, Response response, Callback callback) {
+    static void unavailable(
+            ServiceBackend serviceBackend, Request request, Response response, Callback callback) {
         Response.writeError(
                 request,
                 response,
                 callback,
                 HttpStatus.SERVICE_UNAVAILABLE_503,
                 "service "
-                        + target.service()
-                        + " has no ready endpoint for this port, or a NetworkPolicy closes it");
+                        + serviceBackend.service()
+                        + " has no ready endpoint for this port, or a NetworkPolicy blocks it");
     }
 }

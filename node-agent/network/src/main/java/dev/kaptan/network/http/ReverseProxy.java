@@ -14,35 +14,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Passes requests on to the Pods that a router names. */
+/** The Jetty handler that forwards requests to the Pods that a router selects. */
 final class ReverseProxy extends Handler.Abstract {
 
     /**
-     * A segment that servers take for this directory or the one above (RFC 3986, section 5.2.4),
-     * some of them after they have decoded separators or cut off parameters. Clients resolve such
-     * segments before they send a path.
+     * Matches a "." or ".." segment (RFC 3986, section 5.2.4), including forms that some servers
+     * recognize after decoding separators or stripping parameters. Normal clients resolve such
+     * segments before sending.
      */
-    private static final Pattern DOTS =
+    private static final Pattern DOT_SEGMENT =
             Pattern.compile(
                     "(?:^|[/\\\\]|%2f|%5c)(?:\\.|%2e){1,2}(?:$|[/\\\\;]|%2f|%5c|%3b)",
                     Pattern.CASE_INSENSITIVE);
 
-    /** The replacement character, which stands for bytes that could not be decoded. */
+    /** The Unicode replacement character, which marks bytes that could not be decoded. */
     private static final int NOT_UTF_8 = 0xFFFD;
 
     private final HttpRouter router;
-    private final BackendSelector servers;
-    private final NetworkPolicyCheck guard;
+    private final BackendSelector backendSelector;
+    private final NetworkPolicyCheck policyCheck;
     private final HttpClient client;
-    private final Duration bodySilence;
+    private final Duration bodyTimeout;
 
     ReverseProxy(
-            HttpRouter router, BackendSelector servers, NetworkPolicyCheck guard, HttpClient client, Duration bodySilence) {
+            HttpRouter router,
+            BackendSelector backendSelector,
+            NetworkPolicyCheck policyCheck,
+            HttpClient client,
+            Duration bodyTimeout) {
         this.router = router;
-        this.servers = servers;
-        this.guard = guard;
+        this.backendSelector = backendSelector;
+        this.policyCheck = policyCheck;
         this.client = client;
-        this.bodySilence = bodySilence;
+        this.bodyTimeout = bodyTimeout;
     }
 
     @Override
@@ -53,15 +57,22 @@ final class ReverseProxy extends Handler.Abstract {
             case RoutingDecision.Redirect redirect -> {
                 response.setStatus(redirect.status());
                 response.getHeaders().put(HttpHeader.LOCATION, redirect.location());
-                redirect.answer().accept(response.getHeaders());
+                redirect.responseHeaders().accept(response.getHeaders());
                 callback.succeeded();
             }
-            case RoutingDecision.Forward way -> {
-                if (ProxiedHeaders.upgrade(request).isEmpty()) {
-                    var timed = new BodyTimeoutRequest(request, bodySilence);
-                    new ProxyExchange(client, guarded(request), way, timed, response, callback).send();
+            case RoutingDecision.Forward forward -> {
+                if (ProxiedHeaders.upgradeProtocol(request).isEmpty()) {
+                    var timed = new BodyTimeoutRequest(request, bodyTimeout);
+                    new ProxyExchange(
+                                    client,
+                                    allowedServers(request),
+                                    forward,
+                                    timed,
+                                    response,
+                                    callback)
+                            .send();
                 } else {
-                    upgrade(way, request, response, callback);
+                    upgrade(forward, request, response, callback);
                 }
             }
         }
@@ -70,9 +81,9 @@ final class ReverseProxy extends Handler.Abstract {
 
     private RoutingDecision destination(Request request) {
         var uri = request.getHttpURI();
-        if (!isPlain(uri.getPath())) {
+        if (!hasNoDotSegments(uri.getPath())) {
             return new RoutingDecision.Reject(
-                    HttpStatus.BAD_REQUEST_400, "the path has a segment of dots");
+                    HttpStatus.BAD_REQUEST_400, "the path contains a dot segment");
         }
         // Jetty has dropped or replaced these bytes, so they cannot be forwarded unchanged.
         if (uri.getFragment() != null || uri.getPathQuery().indexOf(NOT_UTF_8) >= 0) {
@@ -80,40 +91,43 @@ final class ReverseProxy extends Handler.Abstract {
                     HttpStatus.BAD_REQUEST_400,
                     "the request target has a fragment or is not valid UTF-8");
         }
-        return router.find(request);
+        return router.route(request);
     }
 
     /**
-     * Whether rules and the Pod read the same path. By {@code /open/../closed} the client would
-     * reach what no rule leads to.
+     * Returns whether the router and the Pod interpret the path identically. With {@code
+     * /open/../closed} a client could reach a path that no rule exposes.
      *
      * @param path null if the request has none
      */
-    private static boolean isPlain(@Nullable String path) {
-        return path != null && !DOTS.matcher(path).find();
+    private static boolean hasNoDotSegments(@Nullable String path) {
+        return path != null && !DOT_SEGMENT.matcher(path).find();
     }
 
-    /** Pods that policies close to this client are as good as gone. */
-    private BackendSelector guarded(Request request) {
+    /** Skips the Pods that NetworkPolicies block for this client. */
+    private BackendSelector allowedServers(Request request) {
         var from = Request.getRemoteAddr(request);
         return (target, tried) -> {
             var left = new ArrayList<>(tried);
-            var server = servers.choose(target, left);
-            while (server != null && !guard.lets(from, server.address(), server.port())) {
+            var server = backendSelector.choose(target, left);
+            while (server != null && !policyCheck.allows(from, server.address(), server.port())) {
                 left.add(server);
-                server = servers.choose(target, left);
+                server = backendSelector.choose(target, left);
             }
             return server;
         };
     }
 
     private void upgrade(
-            RoutingDecision.Forward way, Request request, Response response, Callback callback) {
-        var server = guarded(request).choose(way.target(), List.of());
+            RoutingDecision.Forward forward,
+            Request request,
+            Response response,
+            Callback callback) {
+        var server = allowedServers(request).choose(forward.serviceBackend(), List.of());
         if (server == null) {
-            ProxyExchange.unavailable(way.target(), request, response, callback);
+            ProxyExchange.unavailable(forward.serviceBackend(), request, response, callback);
         } else {
-            new UpgradeExchange(server, way, request, response, callback).run();
+            new UpgradeExchange(server, forward, request, response, callback).run();
         }
     }
 }

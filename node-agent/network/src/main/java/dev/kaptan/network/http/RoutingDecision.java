@@ -6,36 +6,36 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** What becomes of a request. */
+/** A router's decision for an HTTP request: forward, redirect or reject. */
 public sealed interface RoutingDecision {
 
     /**
-     * A Pod gets it.
+     * Forwards the request to a Pod.
      *
-     * @param path with the query, if it is not the client's
-     * @param request changes headers on the way to the Pod
-     * @param answer changes headers on the way back
-     * @param whole how long the answer may take; null for no limit
-     * @param attempt how long one Pod may take; null for no limit
+     * @param path the rewritten path and query, or null to keep the client's
+     * @param requestHeaders modifies the request headers
+     * @param responseHeaders modifies the response headers
+     * @param requestTimeout the timeout for the whole request, or null for none
+     * @param backendTimeout the timeout for each backend attempt, or null for none
      */
     record Forward(
-            ServiceBackend target,
+            ServiceBackend serviceBackend,
             @Nullable String path,
-            Consumer<HttpFields.Mutable> request,
-            Consumer<HttpFields.Mutable> answer,
-            @Nullable Duration whole,
-            @Nullable Duration attempt)
+            Consumer<HttpFields.Mutable> requestHeaders,
+            Consumer<HttpFields.Mutable> responseHeaders,
+            @Nullable Duration requestTimeout,
+            @Nullable Duration backendTimeout)
             implements RoutingDecision {}
 
-    /** The client is sent elsewhere. */
-    record Redirect(int status, String location, Consumer<HttpFields.Mutable> answer)
+    /** Redirects the client. */
+    record Redirect(int status, String location, Consumer<HttpFields.Mutable> responseHeaders)
             implements RoutingDecision {}
 
-    /** Nobody gets it. */
+    /** Responds with an error without contacting a Pod. */
     record Reject(int status, String message) implements RoutingDecision {}
 
-    /** A Pod gets the request as the client sent it. */
-    static RoutingDecision to(ServiceBackend target) {
-        return new Forward(target, null, headers -> {}, headers -> {}, null, null);
+    /** Returns a decision that forwards the request unchanged. */
+    static RoutingDecision forwardTo(ServiceBackend serviceBackend) {
+        return new Forward(serviceBackend, null, headers -> {}, headers -> {}, null, null);
     }
 }

@@ -5,9 +5,9 @@ import dev.kaptan.client.cache.ObjectKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A port of a Service.
+ * A Service port that requests are forwarded to.
  *
- * @param name null if the port is given by its number
- * @param number 0 if it is given by its name
+ * @param name the port name, or null if it is given by number
+ * @param number the port number, or 0 if it is given by name
  */
 public record ServiceBackend(ObjectKey service, @Nullable String name, int number) {}

@@ -18,8 +18,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * Chooses a certificate by the host that a client names (SNI, RFC 6066). A client of a host without
- * one fails to connect: nothing here could prove who answers.
+ * Selects a certificate by the client's server name (SNI, RFC 6066). The handshake fails if no
+ * certificate matches the name.
  */
 public final class SniKeyManager extends X509ExtendedKeyManager {
 
@@ -27,24 +27,29 @@ public final class SniKeyManager extends X509ExtendedKeyManager {
     private final Function<String, List<String>> names;
 
     /**
-     * @param identities by the names of hosts
-     * @param names by which a host in lower case may be meant, the most specific first; the host is
-     *     empty if a client names none
+     * Creates the key manager.
+     *
+     * @param identities the certificates by hostname
+     * @param names maps a lowercase hostname, empty without SNI, to the keys to try, most specific
+     *     first
      */
     public SniKeyManager(
-            Supplier<Map<String, TlsCertificate>> identities, Function<String, List<String>> names) {
+            Supplier<Map<String, TlsCertificate>> identities,
+            Function<String, List<String>> names) {
         this.identities = identities;
         this.names = names;
     }
 
-    /** The alias is the key of the map. */
+    /** The alias is the certificate's key in the map. */
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, SSLEngine engine) {
         for (var alias : names.apply(host(engine))) {
-            var identity = identities.get().get(alias);
-            if (identity != null) {
-                return identity.key().getAlgorithm().equals(algorithm(keyType)) ? alias : null;
+            var tlsCertificate = identities.get().get(alias);
+            if (tlsCertificate != null) {
+                return tlsCertificate.key().getAlgorithm().equals(algorithm(keyType))
+                        ? alias
+                        : null;
             }
         }
         return null;
@@ -67,14 +72,16 @@ public final class SniKeyManager extends X509ExtendedKeyManager {
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(String alias) {
-        var identity = identities.get().get(alias);
-        return identity == null ? null : identity.chain().toArray(X509Certificate[]::new);
+        var tlsCertificate = identities.get().get(alias);
+        return tlsCertificate == null
+                ? null
+                : tlsCertificate.chain().toArray(X509Certificate[]::new);
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(String alias) {
-        var identity = identities.get().get(alias);
-        return identity == null ? null : identity.key();
+        var tlsCertificate = identities.get().get(alias);
+        return tlsCertificate == null ? null : tlsCertificate.key();
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** A certificate with its chain and key, as a Secret of type {@code kubernetes.io/tls} has them. */
+/** A certificate chain and private key from a {@code kubernetes.io/tls} Secret. */
 public record TlsCertificate(List<X509Certificate> chain, PrivateKey key) {
 
     public TlsCertificate {
@@ -19,7 +19,9 @@ public record TlsCertificate(List<X509Certificate> chain, PrivateKey key) {
     }
 
     /**
-     * @throws IllegalArgumentException with the reason if it has no usable pair
+     * Parses a Secret.
+     *
+     * @throws IllegalArgumentException if it has no usable certificate and key
      */
     public static TlsCertificate of(Secret secret) {
         var data = secret.getData();

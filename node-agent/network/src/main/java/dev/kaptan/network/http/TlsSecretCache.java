@@ -14,50 +14,55 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The certificates in Secrets, which are watched while somebody needs one. */
+/** Provides the certificates in TLS Secrets, which are watched only while there is a subscriber. */
 public final class TlsSecretCache {
 
     private static final WatchedResource<Secret> SECRETS =
             WatchedResource.of(Secret.class, "type=kubernetes.io/tls");
 
-    private final Supplier<SharedInformers> wide;
-    private final Set<Runnable> users = ConcurrentHashMap.newKeySet();
+    private final Supplier<SharedInformers> clusterInformers;
+    private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
     private @Nullable Informer<Secret> secrets;
 
     /**
-     * @param wide opens informers that may read Secrets
+     * Creates the cache.
+     *
+     * @param clusterInformers opens informers that may read Secrets
      */
-    public TlsSecretCache(Supplier<SharedInformers> wide) {
-        this.wide = wide;
+    public TlsSecretCache(Supplier<SharedInformers> clusterInformers) {
+        this.clusterInformers = clusterInformers;
     }
 
-    /** Begins to watch Secrets for a user, who is told of every change. */
-    public synchronized void follow(Runnable user) {
-        if (users.add(user) && secrets == null) {
+    /** Adds a listener that is called on every Secret change, and starts the watch if necessary. */
+    public synchronized void subscribe(Runnable listener) {
+        if (listeners.add(listener) && secrets == null) {
             secrets =
-                    wide.get()
+                    clusterInformers
+                            .get()
                             .of(SECRETS)
-                            .handle(InformerEventHandler.onAny(secret -> users.forEach(Runnable::run)));
+                            .handle(
+                                    InformerEventHandler.onAny(
+                                            secret -> listeners.forEach(Runnable::run)));
         }
     }
 
-    /** The opposite of {@link #follow}. */
-    public synchronized void leave(Runnable user) {
-        if (users.remove(user) && users.isEmpty()) {
-            wide.get().stop(SECRETS);
+    /** Removes a listener added by {@link #subscribe}. Removing the last one stops the watch. */
+    public synchronized void unsubscribe(Runnable listener) {
+        if (listeners.remove(listener) && listeners.isEmpty()) {
+            clusterInformers.get().stop(SECRETS);
             secrets = null;
         }
     }
 
-    /** Whether the Secrets that are followed are known. */
+    /** Returns whether the Secret informer has synced or is not running. */
     public synchronized boolean synced() {
         return secrets == null || secrets.synced();
     }
 
     /**
-     * The certificate of a Secret; null while Secrets are not known yet.
+     * Returns a Secret's certificate, or null if the informer has not synced.
      *
-     * @throws IllegalArgumentException with the reason if there is no usable one
+     * @throws IllegalArgumentException if the Secret is missing or invalid
      */
     public synchronized @Nullable TlsCertificate find(ObjectKey key) {
         var followed = secrets;

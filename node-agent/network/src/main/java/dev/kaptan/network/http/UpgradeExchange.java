@@ -23,18 +23,18 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A request that turns its connection into one of another protocol, a WebSocket as a rule. It has a
- * connection of its own to the Pod, and blocks a virtual thread until the Pod has answered.
+ * Proxies a protocol upgrade, usually to WebSocket. It uses a dedicated connection to the Pod and
+ * blocks a virtual thread until the Pod responds.
  */
 final class UpgradeExchange implements TunnelConnection.Backend {
 
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeExchange.class);
 
     private static final int CONNECT_MS = 5_000;
-    private static final int ANSWER_MS = 60_000;
+    private static final int RESPONSE_TIMEOUT_MS = 60_000;
 
-    private final BackendEndpoint server;
-    private final RoutingDecision.Forward way;
+    private final BackendEndpoint backendEndpoint;
+    private final RoutingDecision.Forward forward;
     private final Request request;
     private final Response response;
     private final Callback callback;
@@ -42,13 +42,13 @@ final class UpgradeExchange implements TunnelConnection.Backend {
     private InputStream in = InputStream.nullInputStream();
 
     UpgradeExchange(
-            BackendEndpoint server,
-            RoutingDecision.Forward way,
+            BackendEndpoint backendEndpoint,
+            RoutingDecision.Forward forward,
             Request request,
             Response response,
             Callback callback) {
-        this.server = server;
-        this.way = way;
+        this.backendEndpoint = backendEndpoint;
+        this.forward = forward;
         this.request = request;
         this.response = response;
         this.callback = callback;
@@ -57,15 +57,17 @@ final class UpgradeExchange implements TunnelConnection.Backend {
     void run() {
         try {
             if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_1_1) {
-                throw new IOException("only connections of HTTP/1.1 can be upgraded");
+                throw new IOException("only HTTP/1.1 connections can be upgraded");
             }
-            socket.connect(new InetSocketAddress(server.address(), server.port()), CONNECT_MS);
+            socket.connect(
+                    new InetSocketAddress(backendEndpoint.address(), backendEndpoint.port()),
+                    CONNECT_MS);
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
-            socket.setSoTimeout(ANSWER_MS);
+            socket.setSoTimeout(RESPONSE_TIMEOUT_MS);
             in = new BufferedInputStream(socket.getInputStream());
             send();
-            answer(BackendResponse.read(request.getMethod(), in));
+            relayResponse(BackendResponse.read(request.getMethod(), in));
         } catch (IOException e) {
             end();
             if (!response.isCommitted()) {
@@ -82,32 +84,33 @@ final class UpgradeExchange implements TunnelConnection.Backend {
 
     private void send() throws IOException {
         var headers = HttpFields.build();
-        ProxiedHeaders.ofRequest(request, headers, way);
+        ProxiedHeaders.copyRequestHeaders(request, headers, forward);
         headers.put(HttpHeader.CONNECTION, "Upgrade");
-        headers.put(HttpHeader.UPGRADE, ProxiedHeaders.upgrade(request));
+        headers.put(HttpHeader.UPGRADE, ProxiedHeaders.upgradeProtocol(request));
         var head =
                 "%s %s HTTP/1.1\r\n%s"
                         .formatted(
                                 request.getMethod(),
-                                ProxyExchange.path(way, request),
+                                ProxyExchange.path(forward, request),
                                 headers.asString());
         out().write(head.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    private void answer(BackendResponse answer) throws IOException {
-        response.setStatus(answer.code());
+    private void relayResponse(BackendResponse reply) throws IOException {
+        response.setStatus(reply.code());
         var headers = response.getHeaders();
-        answer.passedOn().forEach(header -> headers.add(header.getKey(), header.getValue()));
-        way.answer().accept(headers);
-        if (answer.code() == BackendResponse.SWITCHING) {
+        reply.forwardedHeaders().forEach(header -> headers.add(header.getKey(), header.getValue()));
+        forward.responseHeaders().accept(headers);
+        if (reply.code() == BackendResponse.SWITCHING_PROTOCOLS) {
             headers.put(HttpHeader.CONNECTION, "Upgrade");
-            headers.put(HttpHeader.UPGRADE, String.valueOf(answer.header("Upgrade")));
+            headers.put(HttpHeader.UPGRADE, String.valueOf(reply.header("Upgrade")));
             socket.setSoTimeout(0);
             TunnelConnection.begin(request, this);
         } else {
             var out = Content.Sink.asOutputStream(response);
-            answer.body().transferTo(out);
-            out.close(); // not after a failure: the client would take the body for whole
+            reply.body().transferTo(out);
+            // not closed after a failure, or the client would treat the body as complete
+            out.close();
             end();
         }
         callback.succeeded();

@@ -18,18 +18,20 @@ final class VerbatimRequest extends HttpRequest {
     private final @Nullable String query;
 
     /**
-     * @param target path and query, one character for each byte
+     * @param target the path and query, one character per byte
      */
-    VerbatimRequest(HttpClient client, BackendEndpoint server, String target) {
-        super(client, new HttpConversation(), URI.create("http://" + authority(server)));
+    VerbatimRequest(HttpClient client, BackendEndpoint backendEndpoint, String target) {
+        super(client, new HttpConversation(), URI.create("http://" + authority(backendEndpoint)));
         int mark = target.indexOf('?');
         this.path = mark < 0 ? target : target.substring(0, mark);
         this.query = mark < 0 ? null : target.substring(mark + 1);
     }
 
-    private static String authority(BackendEndpoint server) {
-        var address = server.address();
-        return (address.contains(":") ? "[" + address + "]" : address) + ":" + server.port();
+    private static String authority(BackendEndpoint backendEndpoint) {
+        var address = backendEndpoint.address();
+        return (address.contains(":") ? "[" + address + "]" : address)
+                + ":"
+                + backendEndpoint.port();
     }
 
     @Override

@@ -1,5 +1,6 @@
 /**
- * An HTTP proxy on this host that passes requests on to Pods. Where each goes is said by a {@link dev.kaptan.network.http.HttpRouter}: of Ingresses, or of Gateways.
+ * An HTTP reverse proxy on this host that forwards requests to Pods. A {@link
+ * dev.kaptan.network.http.HttpRouter} for Ingresses or Gateways picks the destination.
  */
 @NullMarked
 package dev.kaptan.network.http;

@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Says why requests for a backend reach nobody, whatever its Pods do. Pure. */
+/**
+ * Explains why an Ingress backend cannot receive requests, regardless of its Pods. Has no side
+ * effects.
+ */
 final class IngressBackendValidator {
 
     private IngressBackendValidator() {}
 
-    /** All that an Ingress names. */
+    /** Returns all backends of an Ingress. */
     static List<IngressBackend> backends(Ingress ingress) {
         var spec = ingress.getSpec();
         return Stream.concat(
@@ -31,7 +34,7 @@ final class IngressBackendValidator {
                 .toList();
     }
 
-    /** Null for a backend that is no Service. */
+    /** Returns the backend's Service, or null if the backend is not a Service. */
     static @Nullable ObjectKey serviceOf(Ingress ingress, IngressBackend backend) {
         var service = backend.getService();
         return service == null
@@ -39,8 +42,8 @@ final class IngressBackendValidator {
                 : new ObjectKey(ingress.getMetadata().getNamespace(), service.getName());
     }
 
-    /** Null if nothing is wrong. */
-    static @Nullable String of(
+    /** Returns a description of the problem, or null if the backend is valid. */
+    static @Nullable String validate(
             Ingress ingress,
             IngressBackend backend,
             Function<ObjectKey, @Nullable Service> services) {
@@ -61,18 +64,18 @@ final class IngressBackendValidator {
             return "the Service %s is of type ExternalName, which is not served".formatted(key);
         }
         var port = backend.getService().getPort();
-        return port == null || has(service, port)
+        return port == null || hasPort(service, port)
                 ? null
                 : "the Service %s has no port %s"
                         .formatted(
                                 key, port.getNumber() == null ? port.getName() : port.getNumber());
     }
 
-    private static boolean has(Service service, ServiceBackendPort wanted) {
+    private static boolean hasPort(Service service, ServiceBackendPort desired) {
         return service.getSpec().getPorts().stream()
                 .anyMatch(port ->
-                        wanted.getNumber() == null
-                                ? String.valueOf(wanted.getName()).equals(port.getName())
-                                : wanted.getNumber().equals(port.getPort()));
+                        desired.getNumber() == null
+                                ? String.valueOf(desired.getName()).equals(port.getName())
+                                : desired.getNumber().equals(port.getPort()));
     }
 }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** The certificates that Ingresses name. Secrets are watched while an Ingress names one. */
+/**
+ * The TLS certificates that Ingresses reference. Secrets are watched only while an Ingress
+ * references one.
+ */
 final class IngressCertificates {
 
     private final @Nullable TlsSecretCache secrets;
@@ -23,37 +26,35 @@ final class IngressCertificates {
     private volatile Map<String, TlsCertificate> identities = Map.of();
 
     /**
-     * @param secrets null if they may not be read
-     * @param changed told when certificates have to be followed again
+     * @param secrets null if Secrets may not be read
+     * @param changed called when the certificates need another update
      */
     IngressCertificates(@Nullable TlsSecretCache secrets, Runnable changed) {
         this.secrets = secrets;
         this.changed = changed;
     }
 
-    /**
-     * By host, as {@link IngressRouter#hosts} names it.
-     */
+    /** Returns the certificates, keyed by the names from {@link IngressRouter#hosts}. */
     Map<String, TlsCertificate> identities() {
         return identities;
     }
 
     /**
-     * @param problems told of every certificate that cannot be used
+     * @param problems called for each unusable certificate
      */
-    void follow(IngressHostOwnership owners, BiConsumer<Ingress, String> problems) {
+    void update(IngressHostOwnership owners, BiConsumer<Ingress, String> problems) {
         var named =
                 owners.ingresses().stream()
                         .filter(each -> !each.getSpec().getTls().isEmpty())
                         .toList();
         if (secrets == null) {
-            named.forEach(each -> problems.accept(each, "this cluster serves no HTTPS"));
+            named.forEach(each -> problems.accept(each, "this cluster does not serve HTTPS"));
             return;
         }
         if (named.isEmpty()) {
-            secrets.leave(changed);
+            secrets.unsubscribe(changed);
         } else {
-            secrets.follow(changed);
+            secrets.subscribe(changed);
         }
         var found = new ArrayList<CertificateCandidate<TlsCertificate>>();
         for (var ingress : named) {
@@ -64,7 +65,7 @@ final class IngressCertificates {
         identities = owners.certificates(found);
     }
 
-    /** Whether the Secrets that are followed are known. */
+    /** Returns whether the Secret informer has synced or is not needed. */
     boolean synced() {
         return secrets == null || secrets.synced();
     }
@@ -78,11 +79,15 @@ final class IngressCertificates {
         var name = String.valueOf(tls.getSecretName());
         var namespace = ingress.getMetadata().getNamespace();
         try {
-            var identity = secrets.find(new ObjectKey(namespace, name));
-            if (identity != null) {
+            var tlsCertificate = secrets.find(new ObjectKey(namespace, name));
+            if (tlsCertificate != null) {
                 var hosts = tls.getHosts().isEmpty() ? List.of(IngressRouter.ANY) : tls.getHosts();
                 hosts.forEach(host ->
-                        found.add(new CertificateCandidate<>(namespace, IngressHostOwnership.normalized(host), identity)));
+                        found.add(
+                                new CertificateCandidate<>(
+                                        namespace,
+                                        IngressHostOwnership.normalized(host),
+                                        tlsCertificate)));
             }
         } catch (IllegalArgumentException e) {
             problems.accept(ingress, String.valueOf(e.getMessage()));

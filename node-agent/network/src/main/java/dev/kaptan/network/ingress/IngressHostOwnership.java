@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * Assigns each host to the namespace of the oldest Ingress that names it in a rule or a TLS entry.
  * Rules without a host belong to no namespace.
  *
- * @param ingresses the oldest first
- * @param namespaces by host in lower case
+ * @param ingresses the Ingresses, oldest first
+ * @param namespaces the owning namespace by lowercase host
  */
 record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespaces) {
 
@@ -42,9 +42,7 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
         return new IngressHostOwnership(sorted, Map.copyOf(namespaces));
     }
 
-    /**
-     * In lower case; {@link IngressRouter#ANY} for none.
-     */
+    /** Returns the host in lowercase, or {@link IngressRouter#ANY} for null. */
     static String normalized(@Nullable String host) {
         return requireNonNullElse(host, IngressRouter.ANY).toLowerCase(Locale.ROOT);
     }
@@ -61,15 +59,15 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
                 .map(IngressHostOwnership::normalized);
     }
 
-    /** Whether the Ingress may serve a normalized host. */
+    /** Returns whether the Ingress may serve a normalized host. */
     boolean allows(Ingress ingress, String host) {
         var owner = namespaces.get(host);
         return owner == null || owner.equals(ingress.getMetadata().getNamespace());
     }
 
     /**
-     * The hosts that the Ingress names but another namespace owns. A wildcard certificate is no
-     * conflict: it still serves the hosts of its own namespace.
+     * Returns the hosts that the Ingress names but another namespace owns. A wildcard certificate
+     * is not a conflict, because it still serves the hosts of its own namespace.
      */
     List<String> conflicts(Ingress ingress) {
         return Stream.concat(
@@ -80,18 +78,20 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
     }
 
     /**
-     * Chooses a certificate for each host among those of the namespace that owns it, and the oldest
-     * one without hosts as the default.
+     * Chooses each host's certificate from the namespace that owns the host. The oldest certificate
+     * without hosts is the default.
      *
-     * @param offered in the order of {@link #ingresses}
+     * @param offered the candidates, in the order of {@link #ingresses}
      */
     <T> Map<String, T> certificates(List<CertificateCandidate<T>> offered) {
         var byNamespace = new HashMap<List<String>, T>();
         var chosen = new HashMap<String, T>();
-        for (var offer : offered) {
-            byNamespace.putIfAbsent(List.of(offer.namespace(), offer.host()), offer.certificate());
-            if (offer.host().equals(IngressRouter.ANY)) {
-                chosen.putIfAbsent(IngressRouter.ANY, offer.certificate());
+        for (var certificateCandidate : offered) {
+            byNamespace.putIfAbsent(
+                    List.of(certificateCandidate.namespace(), certificateCandidate.host()),
+                    certificateCandidate.certificate());
+            if (certificateCandidate.host().equals(IngressRouter.ANY)) {
+                chosen.putIfAbsent(IngressRouter.ANY, certificateCandidate.certificate());
             }
         }
         namespaces.forEach((host, namespace) ->
@@ -103,6 +103,6 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
         return Map.copyOf(chosen);
     }
 
-    /** A certificate that an Ingress of a namespace names for a normalized host. */
+    /** A certificate that an Ingress in a namespace specifies for a normalized host. */
     record CertificateCandidate<T>(String namespace, String host, T certificate) {}
 }

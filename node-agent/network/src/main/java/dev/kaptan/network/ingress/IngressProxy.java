@@ -36,79 +36,83 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /**
- * Serves the cluster's Ingresses on this host while there are any. Packets come by the Service
+ * Serves the cluster's Ingresses on this host while any exist. Traffic arrives through the Service
  * {@link #SERVICE}, which has no endpoints of its own.
  */
 public final class IngressProxy implements AutoCloseable {
 
-    /** What the class says that this proxy serves. */
+    /** The {@code spec.controller} of the IngressClasses that this proxy serves. */
     public static final String CONTROLLER = "kaptan.dev/ingress";
 
-    /** Made by the cluster's controllers with the first Ingress. */
+    /** The Service that a controller creates for the first Ingress. */
     public static final ObjectKey SERVICE = new ObjectKey("kube-system", "kaptan-ingress");
 
     private static final Logger LOG = LoggerFactory.getLogger(IngressProxy.class);
 
-    private static final Duration FIRST_LISTS = Duration.ofMillis(50);
+    private static final Duration SYNC_POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** All changes are one piece of work. */
+    /** The single work queue key for all changes. */
     private enum SyncKey {
         ROUTES
     }
 
     private final SharedInformers informers;
     private final IngressCertificates certificates;
-    private final WarningEvents complaints;
-    private final ServiceProxy entrance;
-    private final NetworkPolicyCheck guard;
+    private final WarningEvents warningEvents;
+    private final ServiceProxy serviceProxy;
+    private final NetworkPolicyCheck policyCheck;
     private final Informer<Ingress> ingresses;
     private final Controller<SyncKey> controller;
     private volatile IngressRouter routes = IngressRouter.NONE;
 
-    /** The Services that Ingresses lead to. */
-    private volatile Set<ObjectKey> named = Set.of();
+    /** The Services that Ingresses use as backends. */
+    private volatile Set<ObjectKey> backendServices = Set.of();
 
-    private @Nullable IngressInformers watched;
+    private @Nullable IngressInformers ingressInformers;
     private @Nullable HttpProxyServer server;
 
-    /** What is followed from the first Ingress on. */
+    /** The informers that start with the first Ingress. */
     private record IngressInformers(
-            Informer<IngressClass> classes, Informer<Service> services, EndpointBalancer backends) {}
+            Informer<IngressClass> classes,
+            Informer<Service> services,
+            EndpointBalancer endpointBalancer) {}
 
     /**
-     * @param entrance leads packets to the server
-     * @param guard lets requests through to Pods
-     * @param secrets null serves no HTTPS
+     * Creates the proxy.
+     *
+     * @param serviceProxy routes Service traffic to the server
+     * @param policyCheck checks NetworkPolicies for requests to Pods
+     * @param secrets null to disable HTTPS
      */
     public IngressProxy(
             SharedInformers informers,
             @Nullable TlsSecretCache secrets,
             ControllerFactory controllers,
             EventRecorder events,
-            ServiceProxy entrance,
-            NetworkPolicyCheck guard) {
+            ServiceProxy serviceProxy,
+            NetworkPolicyCheck policyCheck) {
         this.informers = informers;
-        this.complaints = new WarningEvents(events::warning, InstantSource.system());
-        this.entrance = entrance;
-        this.guard = guard;
+        this.warningEvents = new WarningEvents(events::warning, InstantSource.system());
+        this.serviceProxy = serviceProxy;
+        this.policyCheck = policyCheck;
         this.ingresses = informers.of(Ingress.class);
-        this.controller = controllers.controller("ingress_proxy", 1, work -> follow());
-        this.certificates = new IngressCertificates(secrets, this::wake);
+        this.controller = controllers.controller("ingress_proxy", 1, syncKey -> sync());
+        this.certificates = new IngressCertificates(secrets, this::enqueue);
     }
 
-    /** Returns at once. */
+    /** Starts the proxy and returns immediately. */
     public void start() {
-        ingresses.handle(InformerEventHandler.onAny(ingress -> wake()));
+        ingresses.handle(InformerEventHandler.onAny(ingress -> enqueue()));
         controller.start();
     }
 
-    private void wake() {
+    private void enqueue() {
         controller.queue().add(SyncKey.ROUTES);
     }
 
-    private ReconcileResult follow() {
+    private ReconcileResult sync() {
         if (!ingresses.synced()) {
-            return ReconcileResult.again(FIRST_LISTS);
+            return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
         }
         if (ingresses.store().size() == 0) {
             stop();
@@ -116,7 +120,7 @@ public final class IngressProxy implements AutoCloseable {
         }
         var watches = watch();
         if (!watches.classes().synced() || !watches.services().synced()) {
-            return ReconcileResult.again(FIRST_LISTS);
+            return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
         }
         var classes = watches.classes().store();
         var served =
@@ -130,24 +134,27 @@ public final class IngressProxy implements AutoCloseable {
         var owners = IngressHostOwnership.of(served);
         routes = IngressRouter.of(owners);
         if (server == null) {
-            server = serve(watches.backends());
+            server = serve(watches.endpointBalancer());
         }
-        certificates.follow(
-                owners, (ingress, message) -> complaints.add(ingress, "BadCertificate", message));
+        certificates.update(
+                owners,
+                (ingress, message) -> warningEvents.add(ingress, "BadCertificate", message));
         reportConflicts(owners);
-        judgeBackends(served, watches.services().store()::get);
-        boolean doubts = complaints.end();
+        validateBackends(served, watches.services().store()::get);
+        boolean doubts = warningEvents.endSync();
         if (!certificates.synced()) {
-            return ReconcileResult.again(FIRST_LISTS);
+            return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
         }
-        return doubts ? ReconcileResult.again(WarningEvents.PATIENCE) : ReconcileResult.done();
+        return doubts
+                ? ReconcileResult.requeueAfter(WarningEvents.GRACE_PERIOD)
+                : ReconcileResult.done();
     }
 
     private void reportConflicts(IngressHostOwnership owners) {
         for (var ingress : owners.ingresses()) {
             var hosts = owners.conflicts(ingress);
             if (!hosts.isEmpty()) {
-                complaints.add(
+                warningEvents.add(
                         ingress,
                         "HostConflict",
                         "rules and certificates for %s are ignored: an older Ingress of another namespace has the same host"
@@ -156,7 +163,7 @@ public final class IngressProxy implements AutoCloseable {
         }
     }
 
-    private void judgeBackends(
+    private void validateBackends(
             List<Ingress> served, Function<ObjectKey, @Nullable Service> services) {
         var leading = new HashSet<ObjectKey>();
         for (var ingress : served) {
@@ -165,38 +172,39 @@ public final class IngressProxy implements AutoCloseable {
                 if (service != null) {
                     leading.add(service);
                 }
-                var problem = IngressBackendValidator.of(ingress, backend, services);
+                var problem = IngressBackendValidator.validate(ingress, backend, services);
                 if (problem != null) {
-                    complaints.doubt(ingress, "BadBackend", problem);
+                    warningEvents.addIfPersistent(ingress, "BadBackend", problem);
                 }
             }
         }
-        named = Set.copyOf(leading);
+        backendServices = Set.copyOf(leading);
     }
 
     private IngressInformers watch() {
-        var known = watched;
+        var known = ingressInformers;
         if (known == null) {
             known =
                     new IngressInformers(
                             informers
                                     .of(IngressClass.class)
-                                    .handle(InformerEventHandler.onAny(ingressClass -> wake())),
+                                    .handle(InformerEventHandler.onAny(ingressClass -> enqueue())),
                             informers
                                     .of(Service.class)
                                     .handle(
                                             InformerEventHandler.onAny(service -> {
-                                                if (named.contains(ObjectKey.of(service))) {
-                                                    wake();
+                                                if (backendServices.contains(
+                                                        ObjectKey.of(service))) {
+                                                    enqueue();
                                                 }
                                             })),
                             new EndpointBalancer(informers, new SplittableRandom()));
-            watched = known;
+            ingressInformers = known;
         }
         return known;
     }
 
-    /** Classes that name no controller of ours belong to others. */
+    /** Ingresses whose class names another controller are ignored. */
     private static boolean isServed(Ingress ingress, Iterable<IngressClass> classes) {
         var name = ingress.getSpec().getIngressClassName();
         if (name == null) {
@@ -211,8 +219,10 @@ public final class IngressProxy implements AutoCloseable {
         return false;
     }
 
-    private HttpProxyServer serve(EndpointBalancer backends) {
-        var started = new HttpProxyServer(backends, guard).listeningAt(entrance.bridgeAddress());
+    private HttpProxyServer serve(EndpointBalancer endpointBalancer) {
+        var started =
+                new HttpProxyServer(endpointBalancer, policyCheck)
+                        .listeningAt(serviceProxy.bridgeAddress());
         int http = started.open(request -> routes.find(request), null);
         int https =
                 started.open(
@@ -220,10 +230,10 @@ public final class IngressProxy implements AutoCloseable {
                         new SniKeyManager(certificates::identities, IngressRouter::hosts));
         var ports = Map.of(80, http, 443, https);
         var addresses = LocalhostPorts.addresses(ports.keySet());
-        entrance.serve(SERVICE, new HostProxyEndpoint(ports, addresses));
+        serviceProxy.serve(SERVICE, new HostProxyEndpoint(ports, addresses));
         LOG.info(
                 addresses.isEmpty()
-                        ? "Ingresses are served, but not at localhost: another server has port 80"
+                        ? "Ingresses are served, but not on localhost: another server uses port 80"
                                 + " or 443"
                         : "Ingresses are served at http://localhost and https://localhost");
         return started;
@@ -233,9 +243,9 @@ public final class IngressProxy implements AutoCloseable {
         var current = server;
         if (current != null) {
             server = null;
-            entrance.serve(SERVICE, null);
+            serviceProxy.serve(SERVICE, null);
             current.close();
-            certificates.follow(IngressHostOwnership.of(List.of()), (ingress, message) -> {});
+            certificates.update(IngressHostOwnership.of(List.of()), (ingress, message) -> {});
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.kaptan.network.ingress;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.PathRule;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.http.ServiceBackend;
-import static java.util.Objects.requireNonNullElse;
-
 
 import io.fabric8.kubernetes.api.model.networking.v1.HTTPIngressPath;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
@@ -24,34 +24,37 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Which backend gets a request, by the rules of the Ingress API: the most specific host first, then the longest path, and an exact one before a prefix. Of equal rules the oldest Ingress has its way. A host is served only by the namespace that {@linkplain IngressHostOwnership owns} it. Immutable.
+ * Selects the backend for a request by the Ingress API's rules: most specific host, then longest
+ * path, then exact before prefix. The oldest Ingress wins between equal rules. Only the namespace
+ * that {@linkplain IngressHostOwnership owns} a host can serve it. Immutable.
  */
 final class IngressRouter {
 
     static final IngressRouter NONE = new IngressRouter(Map.of(), Map.of());
 
-    /** Stands for every host. */
+    /** Matches every host. */
     static final String ANY = "";
 
-    private record PathRoute(PathRule rule, ServiceBackend target) {
+    private record PathRoute(PathRule rule, ServiceBackend serviceBackend) {
 
         static final Comparator<PathRoute> ORDER =
                 Comparator.<PathRoute>comparingInt(each -> -each.rule.path().length())
                         .thenComparing(each -> !each.rule.exact());
 
-        static PathRoute of(HTTPIngressPath path, ServiceBackend target) {
+        static PathRoute of(HTTPIngressPath path, ServiceBackend serviceBackend) {
             return new PathRoute(
                     new PathRule(
                             requireNonNullElse(path.getPath(), "/"),
                             "Exact".equals(path.getPathType())),
-                    target);
+                    serviceBackend);
         }
     }
 
     private final Map<String, List<PathRoute>> paths;
     private final Map<String, ServiceBackend> defaults;
 
-    private IngressRouter(Map<String, List<PathRoute>> paths, Map<String, ServiceBackend> defaults) {
+    private IngressRouter(
+            Map<String, List<PathRoute>> paths, Map<String, ServiceBackend> defaults) {
         this.paths = paths;
         this.defaults = defaults;
     }
@@ -60,7 +63,8 @@ final class IngressRouter {
         var paths = new HashMap<String, List<PathRoute>>();
         var defaults = new HashMap<String, ServiceBackend>();
         owners.ingresses().forEach(ingress -> add(ingress, owners, paths, defaults));
-        paths.values().forEach(each -> each.sort(PathRoute.ORDER)); // a stable sort: the oldest first
+        // stable sort, so the oldest stays first
+        paths.values().forEach(each -> each.sort(PathRoute.ORDER));
         return new IngressRouter(paths, defaults);
     }
 
@@ -84,10 +88,10 @@ final class IngressRouter {
             }
             if (rule.getHttp() != null) {
                 for (var path : rule.getHttp().getPaths()) {
-                    var target = target(namespace, path.getBackend());
-                    if (target != null) {
+                    var serviceBackend = target(namespace, path.getBackend());
+                    if (serviceBackend != null) {
                         paths.computeIfAbsent(host, absent -> new ArrayList<>())
-                                .add(PathRoute.of(path, target));
+                                .add(PathRoute.of(path, serviceBackend));
                     }
                 }
             }
@@ -95,25 +99,27 @@ final class IngressRouter {
     }
 
     RoutingDecision find(Request request) {
-        var target = find(Request.getServerName(request), request.getHttpURI().getPath());
-        return target == null
+        var serviceBackend = find(Request.getServerName(request), request.getHttpURI().getPath());
+        return serviceBackend == null
                 ? new RoutingDecision.Reject(
                         HttpStatus.NOT_FOUND_404, "no Ingress has a rule for this host and path")
-                : RoutingDecision.to(target);
+                : RoutingDecision.forwardTo(serviceBackend);
     }
 
     /**
-     * @param host without a port
-     * @param path as the client wrote it
-     * @return null if no rule matches, and there is no default
+     * Finds the backend.
+     *
+     * @param host the host without a port
+     * @param path the raw request path
+     * @return null if no rule matches and there is no default backend
      */
     @Nullable ServiceBackend find(String host, String path) {
         var hosts = hosts(host.toLowerCase(Locale.ROOT));
         ServiceBackend fallback = null;
         for (var name : hosts) {
             for (var each : paths.getOrDefault(name, List.of())) {
-                if (each.rule().matches(path) && mayPrecede(each.target(), fallback)) {
-                    return each.target();
+                if (each.rule().matches(path) && mayPrecede(each.serviceBackend(), fallback)) {
+                    return each.serviceBackend();
                 }
             }
             fallback = fallback == null ? defaults.get(name) : fallback;
@@ -121,14 +127,17 @@ final class IngressRouter {
         return fallback;
     }
 
-    /** A less specific host of another namespace takes nothing from a host's default backend. */
-    private static boolean mayPrecede(ServiceBackend target, @Nullable ServiceBackend fallback) {
+    /** A less specific host from another namespace cannot override a host's default backend. */
+    private static boolean mayPrecede(
+            ServiceBackend serviceBackend, @Nullable ServiceBackend fallback) {
         return fallback == null
-                || Objects.equals(fallback.service().namespace(), target.service().namespace());
+                || Objects.equals(
+                        fallback.service().namespace(), serviceBackend.service().namespace());
     }
 
-    /** Null for backends that are no Service: there is nothing here that could serve them. */
-    private static @Nullable ServiceBackend target(String namespace, @Nullable IngressBackend backend) {
+    /** Returns null for resource backends, which are not supported. */
+    private static @Nullable ServiceBackend target(
+            String namespace, @Nullable IngressBackend backend) {
         var service = backend == null ? null : backend.getService();
         if (service == null || service.getPort() == null) {
             return null;
@@ -140,7 +149,9 @@ final class IngressRouter {
                 port.getNumber() == null ? 0 : port.getNumber());
     }
 
-    /** The names by which rules may mean a host; a wildcard stands for one label. */
+    /**
+     * Returns the rule hosts that match a host, most specific first. A wildcard matches one label.
+     */
     static List<String> hosts(String host) {
         int dot = host.indexOf('.');
         return dot > 0 ? List.of(host, "*" + host.substring(dot), ANY) : List.of(host, ANY);

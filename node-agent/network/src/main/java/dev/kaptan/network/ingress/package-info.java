@@ -1,6 +1,6 @@
 /**
- * Serves Ingresses: an HTTP server that passes each request on to a Pod by host and path. It never
- * writes objects; a controller tells users the address.
+ * The Ingress data plane: an HTTP server that routes requests to Pods by host and path. It writes
+ * no objects; a controller publishes the address.
  */
 @NullMarked
 package dev.kaptan.network.ingress;

@@ -2,7 +2,7 @@ package dev.kaptan.network.policy;
 
 import java.util.Locale;
 
-/** The way of a packet as the judged Pod sees it. */
+/** The direction of traffic relative to the Pod that a policy selects. */
 enum Direction {
     ARRIVING("ip saddr"),
     LEAVING("ip daddr");
@@ -13,12 +13,14 @@ enum Direction {
         this.peer = peer;
     }
 
-    /** The map that leads from a Pod's address to its rules; also the prefix of their chains. */
+    /**
+     * Returns the name of the map from Pod address to chain, which is also the chain name prefix.
+     */
     String map() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What is compared with the address at the other end. */
+    /** Returns the nftables expression for the peer's address. */
     String peer() {
         return peer;
     }

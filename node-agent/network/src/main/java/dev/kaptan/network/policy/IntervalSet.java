@@ -1,9 +1,9 @@
 package dev.kaptan.network.policy;
 
-import dev.kaptan.network.proxy.Ipv4Addresses;
-import dev.kaptan.network.proxy.NftObject;
 import static java.util.stream.Collectors.joining;
 
+import dev.kaptan.network.proxy.Ipv4Addresses;
+import dev.kaptan.network.proxy.NftObject;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/** Addresses or ports as an interval set of the table, shared by all rules with the same ones. */
+/** An nftables interval set of addresses or ports, shared by all rules with the same ranges. */
 final class IntervalSet implements NftObject {
 
-    /** Both ends are inclusive. */
+    /** A range with inclusive bounds. */
     record Range(long first, long last) {
 
-        /** From CIDR notation. */
+        /** Parses CIDR notation. */
         static Range of(String cidr) {
             return new Range(number(Ipv4Addresses.first(cidr)), number(Ipv4Addresses.last(cidr)));
         }
 
-        /** What remains without the others. */
+        /** Returns this range minus the others. */
         List<Range> without(List<Range> others) {
             var rest = new ArrayList<Range>();
             long next = first;
@@ -62,7 +62,7 @@ final class IntervalSet implements NftObject {
         return new IntervalSet("inet_service", ranges, Long::toString);
     }
 
-    /** An IPv4 address as ranges count it. */
+    /** Converts an IPv4 address to an unsigned number. */
     static long number(String address) {
         return Integer.toUnsignedLong(Ipv4Addresses.number(address));
     }
@@ -72,7 +72,7 @@ final class IntervalSet implements NftObject {
         return range.first() == range.last() ? first : first + "-" + format.apply(range.last());
     }
 
-    /** Sorted and disjoint: nftables rejects overlapping elements. */
+    /** Sorts and merges the ranges, because nftables rejects overlapping elements. */
     private static List<Range> merged(List<Range> ranges) {
         var merged = new ArrayList<Range>();
         for (var range : ranges.stream().sorted(Comparator.comparingLong(Range::first)).toList()) {
@@ -99,12 +99,12 @@ final class IntervalSet implements NftObject {
         return ranges.get(low).first() <= value && value <= ranges.get(low).last();
     }
 
-    /** What a rule compares with. A single range needs no set. */
+    /** Returns the operand for a rule: a literal for a single range, otherwise a set reference. */
     String expression() {
         return ranges.size() == 1 ? elements : "@" + name;
     }
 
-    /** What {@link #expression} refers to. */
+    /** Returns the sets that {@link #expression} refers to. */
     Stream<NftObject> structures() {
         return ranges.size() == 1 ? Stream.of() : Stream.of(this);
     }

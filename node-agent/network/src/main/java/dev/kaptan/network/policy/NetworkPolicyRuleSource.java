@@ -28,15 +28,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Follows the cluster's NetworkPolicyRuleSource. Pods and namespaces are watched while there is a policy.
+ * Watches the cluster's NetworkPolicyRuleSource and supplies their rules. Pods and namespaces are
+ * watched only while a policy exists.
  */
 public final class NetworkPolicyRuleSource implements RuleSource {
 
     private static final WatchedResource<Pod> PODS = WatchedResource.of(Pod.class);
-    private static final WatchedResource<Namespace> NAMESPACES = WatchedResource.of(Namespace.class);
+    private static final WatchedResource<Namespace> NAMESPACES =
+            WatchedResource.of(Namespace.class);
 
-    /** After this long the API server knows the address of every Pod that has one. */
-    private static final Duration STARTING = Duration.ofMinutes(1);
+    /** Within this time, a Pod's IP is expected to reach the API server. */
+    private static final Duration POD_IP_TIMEOUT = Duration.ofMinutes(1);
 
     private record StartingPod(Pod pod, String address, Instant since) {}
 
@@ -47,7 +49,7 @@ public final class NetworkPolicyRuleSource implements RuleSource {
         }
     }
 
-    private final Supplier<SharedInformers> wide;
+    private final Supplier<SharedInformers> clusterInformers;
     private final Set<String> nodes;
     private final List<String> dnsAddresses;
     private final WarningEvents.WarningSink warnings;
@@ -59,28 +61,30 @@ public final class NetworkPolicyRuleSource implements RuleSource {
     private final Map<ObjectKey, StartingPod> starting = new HashMap<>();
     private volatile Runnable wake = () -> {};
 
-    /** The proxy's thread alone uses these. */
-    private PolicyPlanner book;
+    /** Used only by the proxy's thread. */
+    private PolicyPlanner planner;
 
-    private @Nullable PolicyInformers watches;
+    private @Nullable PolicyInformers policyInformers;
 
     /**
-     * @param wide opens informers that may read the Pods and namespaces of the whole cluster;
-     *     called with the first policy
-     * @param warnings reports policies that are rejected
+     * Creates the rule source.
+     *
+     * @param clusterInformers opens informers for all Pods and namespaces; called when the first
+     *     policy appears
+     * @param warnings reports rejected policies
      */
     public NetworkPolicyRuleSource(
             SharedInformers informers,
-            Supplier<SharedInformers> wide,
+            Supplier<SharedInformers> clusterInformers,
             ProxySettings settings,
             WarningEvents.WarningSink warnings,
             InstantSource clock) {
-        this.wide = wide;
+        this.clusterInformers = clusterInformers;
         this.nodes = settings.nodes();
         var dns = settings.dns();
         this.dnsAddresses =
                 dns == null ? List.of() : List.of(dns.address(), settings.bridgeAddress());
-        this.book = new PolicyPlanner(dnsAddresses);
+        this.planner = new PolicyPlanner(dnsAddresses);
         this.warnings = warnings;
         this.clock = clock;
         this.policies = informers.of(NetworkPolicy.class);
@@ -93,7 +97,7 @@ public final class NetworkPolicyRuleSource implements RuleSource {
                 new InformerEventHandler<>() {
                     @Override
                     public void added(NetworkPolicy policy) {
-                        note(
+                        markChanged(
                                 changedPolicies,
                                 ObjectKey.of(policy),
                                 ParsedNetworkPolicy.of(policy, reason -> warn(policy, reason)));
@@ -106,7 +110,7 @@ public final class NetworkPolicyRuleSource implements RuleSource {
 
                     @Override
                     public void deleted(NetworkPolicy last) {
-                        note(changedPolicies, ObjectKey.of(last), null);
+                        markChanged(changedPolicies, ObjectKey.of(last), null);
                     }
                 });
     }
@@ -119,23 +123,26 @@ public final class NetworkPolicyRuleSource implements RuleSource {
                         .formatted(reason));
     }
 
-    private synchronized void note(
-            Map<ObjectKey, @Nullable ParsedNetworkPolicy> changed, ObjectKey key, @Nullable ParsedNetworkPolicy policy) {
+    private synchronized void markChanged(
+            Map<ObjectKey, @Nullable ParsedNetworkPolicy> changed,
+            ObjectKey key,
+            @Nullable ParsedNetworkPolicy policy) {
         changed.put(key, policy);
         wake.run();
     }
 
-    private synchronized <T> void note(Set<T> changed, T key) {
+    private synchronized <T> void markChanged(Set<T> changed, T key) {
         changed.add(key);
         wake.run();
     }
 
     /**
-     * Tells the address of a Pod before the API server knows it.
+     * Registers a Pod's IP before the API server has it.
      *
-     * @return whether there are policies, so that its first container has to wait for the rules
+     * @return whether policies exist, in which case the Pod's first container must wait for the
+     *     rules
      */
-    public boolean starts(Pod pod, String address) {
+    public boolean onPodStarting(Pod pod, String address) {
         if (policies.synced() && policies.store().size() == 0) {
             return false;
         }
@@ -143,7 +150,7 @@ public final class NetworkPolicyRuleSource implements RuleSource {
         synchronized (this) {
             starting.put(key, new StartingPod(pod, address, clock.instant()));
         }
-        note(changedPods, key);
+        markChanged(changedPods, key);
         return true;
     }
 
@@ -152,32 +159,32 @@ public final class NetworkPolicyRuleSource implements RuleSource {
         if (!policies.synced()) {
             return false;
         }
-        if (watches == null && policies.store().size() > 0) {
-            watches = watch();
+        if (policyInformers == null && policies.store().size() > 0) {
+            policyInformers = watch();
         }
-        return watches == null || watches.synced();
+        return policyInformers == null || policyInformers.synced();
     }
 
     private PolicyInformers watch() {
-        var informers = wide.get();
+        var informers = clusterInformers.get();
         var pods = informers.of(PODS).handle(podHandler());
         var namespaces =
                 informers
                         .of(NAMESPACES)
                         .handle(
                                 InformerEventHandler.onAny(namespace ->
-                                        note(
+                                        markChanged(
                                                 changedNamespaces,
                                                 namespace.getMetadata().getName())));
         return new PolicyInformers(informers, pods, namespaces);
     }
 
-    /** Most changes of a Pod's status change nothing here. */
+    /** Ignores the Pod updates that do not affect policies. */
     private InformerEventHandler<Pod> podHandler() {
         return new InformerEventHandler<>() {
             @Override
             public void added(Pod pod) {
-                note(changedPods, ObjectKey.of(pod));
+                markChanged(changedPods, ObjectKey.of(pod));
             }
 
             @Override
@@ -201,49 +208,51 @@ public final class NetworkPolicyRuleSource implements RuleSource {
     }
 
     /**
-     * Judges a connection that the host itself opens for a client.
+     * Returns whether policies allow a connection that the host opens on behalf of a client.
      *
-     * @param client address of whoever asks, a Pod or not
-     * @param server address of a Pod
+     * @param client the client's IP address, which need not be a Pod's
+     * @param server the Pod's IP address
      */
-    public boolean lets(String client, String server, int port) {
+    public boolean allows(String client, String server, int port) {
         if (policies.store().size() == 0) {
             return true;
         }
         synchronized (this) {
-            return book.lets(client, server, port);
+            return planner.allowsConnection(client, server, port);
         }
     }
 
     @Override
-    public synchronized Map<String, List<RuleClaim>> changes() {
-        var watched = watches;
+    public synchronized Map<String, List<RuleClaim>> drainChanges() {
+        var watched = policyInformers;
         if (watched == null || !watched.synced()) {
             return Map.of();
         }
         changedNamespaces.forEach(name -> {
             var namespace = watched.namespaces().store().get(null, name);
-            book.namespace(name, namespace == null ? null : namespace.getMetadata().getLabels());
+            planner.updateNamespace(
+                    name, namespace == null ? null : namespace.getMetadata().getLabels());
         });
         changedNamespaces.clear();
-        forgetLateStarts(watched);
-        changedPods.forEach(key -> book.pod(key, facts(key, watched.pods().store().get(key))));
+        expireStartingPods(watched);
+        changedPods.forEach(
+                key -> planner.updatePod(key, facts(key, watched.pods().store().get(key))));
         changedPods.clear();
-        changedPolicies.forEach(book::policy);
+        changedPolicies.forEach(planner::updatePolicy);
         changedPolicies.clear();
-        var changes = book.changes();
-        if (book.isEmpty() && policies.store().size() == 0) {
+        var changes = planner.drainChanges();
+        if (planner.isEmpty() && policies.store().size() == 0) {
             watched.informers().stop(PODS);
             watched.informers().stop(NAMESPACES);
-            watches = null;
-            book = new PolicyPlanner(dnsAddresses);
+            policyInformers = null;
+            planner = new PolicyPlanner(dnsAddresses);
         }
         return changes;
     }
 
-    /** A Pod that went while it started is never heard of again. */
-    private void forgetLateStarts(PolicyInformers watched) {
-        var latest = clock.instant().minus(STARTING);
+    /** A Pod that was deleted while starting produces no further events. */
+    private void expireStartingPods(PolicyInformers watched) {
+        var latest = clock.instant().minus(POD_IP_TIMEOUT);
         starting.forEach((key, start) -> {
             if (start.since().isBefore(latest) && watched.pods().store().get(key) == null) {
                 changedPods.add(key);

@@ -1,13 +1,13 @@
 package dev.kaptan.network.policy;
 
+import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
+
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.network.policy.IntervalSet.Range;
 import dev.kaptan.network.policy.PolicyRule.RulePeer;
 import dev.kaptan.network.policy.PolicyRule.RulePort;
 import dev.kaptan.network.proxy.Ipv4Addresses;
-import static java.util.Objects.requireNonNullElse;
-import static java.util.Objects.requireNonNullElseGet;
-
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -28,12 +28,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A NetworkPolicy.
+ * A parsed NetworkPolicy.
  *
- * @param pods that it is about, in its namespace
- * @param allowed what it lets through on each way that it closes
+ * @param pods selects the Pods in its namespace that it applies to
+ * @param allowed the rules for each direction that it isolates
  */
-record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, List<PolicyRule>> allowed) {
+record ParsedNetworkPolicy(
+        String namespace, LabelSelector pods, Map<Direction, List<PolicyRule>> allowed) {
 
     private static final LabelSelector ALL = new LabelSelector();
     private static final Range ALL_PORTS = new Range(0, 65_535);
@@ -45,23 +46,24 @@ record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, 
     private record SpecRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {}
 
     /**
-     * A policy whose rules are too large or cannot be understood isolates its Pods and allows
+     * Parses a policy. If its rules are too large or invalid, it isolates its Pods and allows
      * nothing.
      *
-     * @param rejected gets the reason in that case
-     * @throws IllegalArgumentException if the selector of its own Pods cannot be understood
+     * @param rejected receives the reason in that case
+     * @throws IllegalArgumentException if its {@code podSelector} is invalid
      */
     static ParsedNetworkPolicy of(NetworkPolicy policy, Consumer<String> rejected) {
         var namespace = policy.getMetadata().getNamespace();
         var spec = requireNonNullElseGet(policy.getSpec(), NetworkPolicySpec::new);
-        var pods = checked(spec.getPodSelector());
+        var pods = validated(spec.getPodSelector());
         var rules = rules(spec);
         var allowed = new EnumMap<Direction, List<PolicyRule>>(Direction.class);
         try {
-            requireSmall(rules.values().stream().flatMap(List::stream).toList());
-            rules.forEach((way, some) ->
+            requireWithinLimits(rules.values().stream().flatMap(List::stream).toList());
+            rules.forEach((direction, some) ->
                     allowed.put(
-                            way, some.stream().map(rule -> allowance(namespace, rule)).toList()));
+                            direction,
+                            some.stream().map(rule -> parseRule(namespace, rule)).toList()));
             var whole = new ParsedNetworkPolicy(namespace, pods, allowed);
             PolicyLimits.require(
                     whole.groups().distinct().count(),
@@ -70,12 +72,12 @@ record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, 
             return whole;
         } catch (IllegalArgumentException e) {
             rejected.accept(String.valueOf(e.getMessage()));
-            rules.keySet().forEach(way -> allowed.put(way, List.of()));
+            rules.keySet().forEach(direction -> allowed.put(direction, List.of()));
             return new ParsedNetworkPolicy(namespace, pods, allowed);
         }
     }
 
-    /** By the ways that the policy closes. */
+    /** Returns the rules for each direction that the policy isolates. */
     private static Map<Direction, List<SpecRule>> rules(NetworkPolicySpec spec) {
         var rules = new EnumMap<Direction, List<SpecRule>>(Direction.class);
         var types = requireNonNullElse(spec.getPolicyTypes(), List.<String>of());
@@ -96,7 +98,7 @@ record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, 
         return rules;
     }
 
-    private static void requireSmall(List<SpecRule> rules) {
+    private static void requireWithinLimits(List<SpecRule> rules) {
         PolicyLimits.require(rules.size(), PolicyLimits.MAX_RULES, "rules");
         PolicyLimits.require(
                 rules.stream()
@@ -106,7 +108,7 @@ record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, 
                 "peers, ports and selector terms");
     }
 
-    private static PolicyRule allowance(String namespace, SpecRule rule) {
+    private static PolicyRule parseRule(String namespace, SpecRule rule) {
         return new PolicyRule(
                 rule.peers().isEmpty()
                         ? List.of(new RulePeer.AnyPeer())
@@ -123,8 +125,8 @@ record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, 
             if (block == null) {
                 selectors.add(
                         new PodSet.PeerSelector(
-                                namespaces == null ? null : checked(namespaces),
-                                checked(peer.getPodSelector())));
+                                namespaces == null ? null : validated(namespaces),
+                                validated(peer.getPodSelector())));
             } else {
                 ranges(List.of(block.getCidr()))
                         .forEach(range -> ranges.addAll(range.without(ranges(block.getExcept()))));
@@ -140,7 +142,7 @@ record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, 
         return merged;
     }
 
-    /** Blocks of IPv6 have none of the Pods' packets. */
+    /** Ignores IPv6 blocks, because Pod traffic is IPv4 only. */
     private static List<Range> ranges(List<String> cidrs) {
         return Ipv4Addresses.disjoint(cidrs).stream().map(Range::of).toList();
     }
@@ -150,18 +152,18 @@ record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, 
         var names = new HashSet<String>();
         for (var port : ports) {
             var protocol = requireNonNullElse(port.getProtocol(), "TCP").toLowerCase(Locale.ROOT);
-            var wanted = port.getPort();
-            if (wanted != null && wanted.getStrVal() != null) {
-                names.add(PodSet.NamedPortSet.key(protocol, wanted.getStrVal()));
+            var desired = port.getPort();
+            if (desired != null && desired.getStrVal() != null) {
+                names.add(PodSet.NamedPortSet.key(protocol, desired.getStrVal()));
             } else {
                 numbers.computeIfAbsent(protocol, _ -> new ArrayList<>())
                         .add(
-                                wanted == null
+                                desired == null
                                         ? ALL_PORTS
                                         : new Range(
-                                                wanted.getIntVal(),
+                                                desired.getIntVal(),
                                                 requireNonNullElse(
-                                                        port.getEndPort(), wanted.getIntVal())));
+                                                        port.getEndPort(), desired.getIntVal())));
             }
         }
         var merged = new ArrayList<RulePort>();
@@ -173,8 +175,8 @@ record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, 
         return merged;
     }
 
-    /** Selectors are tried here, so that a strange one harms its own policy alone. */
-    private static LabelSelector checked(@Nullable LabelSelector selector) {
+    /** Evaluates the selector early, so that an invalid one affects only its own policy. */
+    private static LabelSelector validated(@Nullable LabelSelector selector) {
         if (selector == null) {
             return ALL;
         }
@@ -184,7 +186,7 @@ record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, 
         return selector;
     }
 
-    boolean isAbout(PolicyPod pod) {
+    boolean selects(PolicyPod pod) {
         return pod.namespace().equals(namespace) && LabelSelectors.matches(pods, pod.labels());
     }
 

@@ -18,13 +18,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A set of the table that Pods belong to, shared by all policies that speak of the same Pods. */
+/** An nftables set of Pods, shared by all policies that select the same Pods. */
 sealed interface PodSet extends NftObject {
 
-    /** What a Pod has in the set; nothing where it does not belong there. */
+    /** Returns the Pod's elements in the set, or an empty list if it is not a member. */
     List<RuleClaim> claims(PolicyPod pod, Map<String, String> namespaceLabels);
 
-    /** The only namespace that it has Pods of; null if there may be several. */
+    /** Returns the single namespace of its Pods, or null if there may be several. */
     @Nullable String namespace();
 
     @Override
@@ -40,40 +40,45 @@ sealed interface PodSet extends NftObject {
     /**
      * One peer of a rule.
      *
-     * @param namespaces null for the namespace of the policy
+     * @param namespaces null for the policy's namespace
      */
     record PeerSelector(@Nullable LabelSelector namespaces, LabelSelector pods) {}
 
     /**
-     * Pods that at least one of the selectors selects.
+     * The Pods that match at least one selector.
      *
-     * @param home the namespace of the policy
+     * @param policyNamespace the policy's namespace
      */
-    record SelectorSet(String home, List<PeerSelector> selectors, String name) implements PodSet {
+    record SelectorSet(String policyNamespace, List<PeerSelector> selectors, String name)
+            implements PodSet {
 
-        static SelectorSet of(String home, List<PeerSelector> selectors) {
+        static SelectorSet of(String policyNamespace, List<PeerSelector> selectors) {
             var content = new TreeSet<String>();
             for (var each : selectors) {
                 var namespaces = each.namespaces();
                 content.add(
-                        (namespaces == null ? home : "/" + text(namespaces))
+                        (namespaces == null ? policyNamespace : "/" + text(namespaces))
                                 + "/"
                                 + text(each.pods()));
             }
             return new SelectorSet(
-                    home, List.copyOf(selectors), "selected_" + hash(String.join("\n", content)));
+                    policyNamespace,
+                    List.copyOf(selectors),
+                    "selected_" + hash(String.join("\n", content)));
         }
 
         @Override
         public @Nullable String namespace() {
-            return selectors.stream().allMatch(each -> each.namespaces() == null) ? home : null;
+            return selectors.stream().allMatch(each -> each.namespaces() == null)
+                    ? policyNamespace
+                    : null;
         }
 
         boolean has(PolicyPod pod, Map<String, String> namespaceLabels) {
             for (var each : selectors) {
                 var namespaces = each.namespaces();
                 if ((namespaces == null
-                                ? pod.namespace().equals(home)
+                                ? pod.namespace().equals(policyNamespace)
                                 : LabelSelectors.matches(namespaces, namespaceLabels))
                         && LabelSelectors.matches(each.pods(), pod.labels())) {
                     return true;
@@ -94,7 +99,7 @@ sealed interface PodSet extends NftObject {
             return "add set %s %s { type ipv4_addr; }\n".formatted(table, name);
         }
 
-        /** The name stands for the selectors, which are expensive to compare. */
+        /** The name identifies the selectors, which are expensive to compare. */
         @Override
         public boolean equals(Object other) {
             return other instanceof SelectorSet selected && selected.name.equals(name);
@@ -121,14 +126,15 @@ sealed interface PodSet extends NftObject {
     }
 
     /**
-     * Ports that Pods call by one of the names, each with the Pod's address.
+     * The container ports with one of the given names, each with its Pod's address.
      *
-     * @param ports as {@link #key} writes them
+     * @param ports in the format of {@link #key}
      */
     record NamedPortSet(Set<String> ports, String name) implements PodSet {
 
         static NamedPortSet of(Set<String> ports) {
-            return new NamedPortSet(Set.copyOf(ports), "named_" + hash(new TreeSet<>(ports).toString()));
+            return new NamedPortSet(
+                    Set.copyOf(ports), "named_" + hash(new TreeSet<>(ports).toString()));
         }
 
         static String key(String protocol, String port) {
@@ -171,7 +177,7 @@ sealed interface PodSet extends NftObject {
         }
     }
 
-    /** Short enough for a name, long enough never to meet its like. */
+    /** Short enough for a set name and long enough to avoid collisions. */
     static String hash(String content) {
         return HexFormat.of().formatHex(Sha256.of(content), 0, 10);
     }

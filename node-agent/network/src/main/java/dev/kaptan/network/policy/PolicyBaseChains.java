@@ -3,16 +3,19 @@ package dev.kaptan.network.policy;
 import dev.kaptan.network.proxy.NftObject;
 
 /**
- * Where packets of Pods are judged, to other Pods and to the host, after they were led to the
- * endpoint behind a Service. It is there while there are policies. Addresses that it does not know
- * pass: they may be Pods of another cluster on this machine, whose range is the same.
+ * The nftables base chains that filter Pod traffic to other Pods and to the host, after Service
+ * DNAT. They exist only while there are policies. Unknown addresses pass, because they may be Pods
+ * of another cluster on this host with the same CIDR.
  */
 record PolicyBaseChains() implements NftObject {
 
-    /** Pods with an egress policy that allows the cluster's DNS, each with a protocol. */
+    /** The set of Pod addresses and protocols whose egress policy allows the cluster DNS. */
     static final String DNS_CLIENTS = "dns_clients";
 
-    /** Pods with an egress policy that allows anything. The HTTP proxy judges each request. */
+    /**
+     * The set of Pods whose egress policy allows any traffic at all. The HTTP proxy checks each of
+     * their requests.
+     */
     static final String PROXY_CLIENTS = "proxy_clients";
 
     @Override

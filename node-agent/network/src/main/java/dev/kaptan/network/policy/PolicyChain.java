@@ -6,31 +6,32 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The chain of Pods that the same rules hold for.
+ * The nftables chain shared by all Pods with the same policy rules.
  *
- * @param rules the last one drops the others' packets
- * @param allowances that they come from
- * @param name the same for the same rules alone
+ * @param rules the nftables rules; the last one drops all remaining packets
+ * @param policyRules the policy rules that they were generated from
+ * @param name unique for each distinct list of rules
  */
-record PolicyChain(List<String> rules, List<PolicyRule> allowances, String name) implements NftChain {
+record PolicyChain(List<String> rules, List<PolicyRule> policyRules, String name)
+        implements NftChain {
 
-    static PolicyChain of(Direction way, List<PolicyRule> allowances) {
+    static PolicyChain of(Direction direction, List<PolicyRule> policyRules) {
         var passing =
-                allowances.stream()
-                        .flatMap(allowance -> allowance.matches(way).stream())
+                policyRules.stream()
+                        .flatMap(policyRule -> policyRule.matches(direction).stream())
                         .map(match -> match + "return")
                         .distinct()
                         .sorted()
                         .toList();
-        var name = way.map() + "_" + PodSet.hash(String.join("\n", passing));
+        var name = direction.map() + "_" + PodSet.hash(String.join("\n", passing));
         var rules = Stream.concat(passing.stream(), Stream.of("drop")).toList();
-        return new PolicyChain(rules, allowances, name);
+        return new PolicyChain(rules, policyRules, name);
     }
 
-    /** The rules alone count: other policies may say the same. */
+    /** Only the rules matter, because different policies may produce the same ones. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof PolicyChain verdicts && verdicts.name.equals(name);
+        return other instanceof PolicyChain policyChain && policyChain.name.equals(name);
     }
 
     @Override

@@ -8,16 +8,18 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Bounds what one NetworkPolicy costs a node (ADR 41). */
+/** Limits what one NetworkPolicy can cost a node (ADR 41). */
 final class PolicyLimits {
 
-    /** Each becomes up to eight rules in the chain of every selected Pod. */
+    /** Each rule becomes up to eight nftables rules in the chain of every selected Pod. */
     static final int MAX_RULES = 256;
 
-    /** Peers, exceptions, ports and the terms of selectors, which are evaluated for every Pod. */
+    /**
+     * The limit for peers, exceptions, ports and selector terms, which are evaluated for every Pod.
+     */
     static final int MAX_ENTRIES = 10_000;
 
-    /** Each may have an element for every Pod of the cluster. */
+    /** Each set may have an element for every Pod in the cluster. */
     static final int MAX_POD_SETS = 64;
 
     private PolicyLimits() {}
@@ -45,7 +47,10 @@ final class PolicyLimits {
     }
 
     /**
-     * @throws IllegalArgumentException with a message for the policy's author, above the limit
+     * Checks a limit.
+     *
+     * @throws IllegalArgumentException with a message for the policy's author if the limit is
+     *     exceeded
      */
     static void require(long count, int limit, String what) {
         if (count > limit) {

@@ -19,13 +19,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Plans the table's part for policies, and plans only what a change touches: a Pod costs by the
- * policies of its namespace and the groups that it may belong to, a policy by the Pods that it
- * speaks of. Does no I/O. Not thread-safe.
+ * Incrementally plans the nftables rules for NetworkPolicyRuleSource. A Pod change is linear in its
+ * namespace's policies and candidate sets, and a policy change in the Pods that it references. Does
+ * no I/O. Not thread-safe.
  */
 final class PolicyPlanner {
 
-    private static final PolicyBaseChains CHECKPOINT = new PolicyBaseChains();
+    private static final PolicyBaseChains BASE_CHAINS = new PolicyBaseChains();
 
     private final Map<String, Map<ObjectKey, PolicyPod>> pods = new HashMap<>();
     private final List<PolicyPod> dnsServers;
@@ -36,47 +36,52 @@ final class PolicyPlanner {
     private final Map<String, TreeMap<String, ParsedNetworkPolicy>> policies = new HashMap<>();
 
     private final Map<PodSet, Integer> groups = new LinkedHashMap<>();
-    private final Map<String, Set<PodSet>> groupsOfOne = new HashMap<>();
-    private final Set<PodSet> groupsOfMany = new HashSet<>();
+    private final Map<String, Set<PodSet>> singleNamespaceSets = new HashMap<>();
+    private final Set<PodSet> multiNamespaceSets = new HashSet<>();
 
-    /** The owners that {@link #join} has given claims: most Pods belong to few groups. */
+    /**
+     * The owners that {@link #updateMembership} has created claims for. Most Pods are in few sets.
+     */
     private final Set<String> members = new HashSet<>();
 
     private Map<String, List<RuleClaim>> changes = new HashMap<>();
 
     /**
-     * @param dnsAddresses at which the host's DNS server appears in an {@code ipBlock}
+     * @param dnsAddresses the addresses under which an {@code ipBlock} can match the host's DNS
+     *     server
      */
     PolicyPlanner(List<String> dnsAddresses) {
         this.dnsServers = dnsAddresses.stream().map(PolicyPod::ofHostDns).toList();
     }
 
-    /** What changed since the last call. */
-    Map<String, List<RuleClaim>> changes() {
+    /** Returns the changes since the last call. */
+    Map<String, List<RuleClaim>> drainChanges() {
         var all = changes;
         changes = new HashMap<>();
         return all;
     }
 
-    /** Whether there is no policy; then nothing of its part is in the table. */
+    /** Returns whether there are no policies, in which case the table has no policy rules. */
     boolean isEmpty() {
         return policies.isEmpty();
     }
 
-    void namespace(String name, @Nullable Map<String, String> labels) {
+    void updateNamespace(String name, @Nullable Map<String, String> labels) {
         var before = labels == null ? namespaces.remove(name) : namespaces.put(name, labels);
         if (!(labels == null ? Map.of() : labels).equals(before == null ? Map.of() : before)) {
-            podsOf(name).forEach((key, pod) -> groupsOfMany.forEach(each -> join(each, key, pod)));
+            podsOf(name)
+                    .forEach((key, pod) ->
+                            multiNamespaceSets.forEach(each -> updateMembership(each, key, pod)));
             if (name.equals(PolicyPod.DNS_NAMESPACE)) {
-                pods.values().forEach(some -> some.forEach(this::judge));
+                pods.values().forEach(some -> some.forEach(this::planPodRules));
             }
         }
     }
 
     /**
-     * @param pod null if it is gone, or without an address of its own
+     * @param pod null if it was deleted or has no IP of its own
      */
-    void pod(ObjectKey key, @Nullable PolicyPod pod) {
+    void updatePod(ObjectKey key, @Nullable PolicyPod pod) {
         var namespace = key.requiredNamespace();
         var all = pods.computeIfAbsent(namespace, absent -> new HashMap<>());
         var before = pod == null ? all.remove(key) : all.put(key, pod);
@@ -90,16 +95,18 @@ final class PolicyPlanner {
             if (pod != null) {
                 byAddress.put(pod.address(), pod);
             }
-            judge(key, pod);
-            groupsOfMany.forEach(group -> join(group, key, pod));
-            groupsOfOne.getOrDefault(namespace, Set.of()).forEach(group -> join(group, key, pod));
+            planPodRules(key, pod);
+            multiNamespaceSets.forEach(podSet -> updateMembership(podSet, key, pod));
+            singleNamespaceSets
+                    .getOrDefault(namespace, Set.of())
+                    .forEach(podSet -> updateMembership(podSet, key, pod));
         }
     }
 
     /**
-     * @param policy null if it is gone
+     * @param policy null if it was deleted
      */
-    void policy(ObjectKey key, @Nullable ParsedNetworkPolicy policy) {
+    void updatePolicy(ObjectKey key, @Nullable ParsedNetworkPolicy policy) {
         var namespace = key.requiredNamespace();
         boolean wasOpen = policies.isEmpty();
         var all = policies.computeIfAbsent(namespace, absent -> new TreeMap<>());
@@ -111,67 +118,73 @@ final class PolicyPlanner {
             return;
         }
         if (policy != null) {
-            policy.groups().forEach(this::need);
+            policy.groups().forEach(this::retain);
         }
         if (before != null) {
             before.groups().forEach(this::release);
         }
         if (wasOpen != policies.isEmpty()) {
-            open(!wasOpen);
+            updateBaseChains(!wasOpen);
         }
         podsOf(namespace)
                 .forEach((name, pod) -> {
-                    if (isAbout(before, pod) || isAbout(policy, pod)) {
-                        judge(name, pod);
+                    if (selects(before, pod) || selects(policy, pod)) {
+                        planPodRules(name, pod);
                     }
                 });
     }
 
-    /** Without any policy nothing is in the table, and packets pass no rule of this part. */
-    private void open(boolean open) {
+    /** Without policies the base chains are removed, so packets traverse no policy rules. */
+    private void updateBaseChains(boolean open) {
         changes.put(
                 "policies",
-                open ? List.of() : List.of(new RuleClaim("policies", List.of(), Set.of(CHECKPOINT))));
+                open
+                        ? List.of()
+                        : List.of(new RuleClaim("policies", List.of(), Set.of(BASE_CHAINS))));
     }
 
-    private static boolean isAbout(@Nullable ParsedNetworkPolicy policy, PolicyPod pod) {
-        return policy != null && policy.isAbout(pod);
+    private static boolean selects(@Nullable ParsedNetworkPolicy policy, PolicyPod pod) {
+        return policy != null && policy.selects(pod);
     }
 
     private Map<ObjectKey, PolicyPod> podsOf(String namespace) {
         return pods.getOrDefault(namespace, Map.of());
     }
 
-    private void need(PodSet group) {
-        if (groups.merge(group, 1, Integer::sum) == 1) {
-            holders(group).add(group);
-            candidates(group).forEach(some -> some.forEach((key, pod) -> join(group, key, pod)));
+    private void retain(PodSet podSet) {
+        if (groups.merge(podSet, 1, Integer::sum) == 1) {
+            indexFor(podSet).add(podSet);
+            candidates(podSet)
+                    .forEach(
+                            some -> some.forEach((key, pod) -> updateMembership(podSet, key, pod)));
         }
     }
 
-    private void release(PodSet group) {
-        if (groups.merge(group, -1, Integer::sum) == 0) {
-            groups.remove(group);
-            holders(group).remove(group);
-            candidates(group).forEach(some -> some.forEach((key, pod) -> join(group, key, null)));
+    private void release(PodSet podSet) {
+        if (groups.merge(podSet, -1, Integer::sum) == 0) {
+            groups.remove(podSet);
+            indexFor(podSet).remove(podSet);
+            candidates(podSet)
+                    .forEach(some ->
+                            some.forEach((key, pod) -> updateMembership(podSet, key, null)));
         }
     }
 
-    private Set<PodSet> holders(PodSet group) {
-        var namespace = group.namespace();
+    private Set<PodSet> indexFor(PodSet podSet) {
+        var namespace = podSet.namespace();
         return namespace == null
-                ? groupsOfMany
-                : groupsOfOne.computeIfAbsent(namespace, absent -> new HashSet<>());
+                ? multiNamespaceSets
+                : singleNamespaceSets.computeIfAbsent(namespace, absent -> new HashSet<>());
     }
 
-    private Collection<Map<ObjectKey, PolicyPod>> candidates(PodSet group) {
-        var namespace = group.namespace();
+    private Collection<Map<ObjectKey, PolicyPod>> candidates(PodSet podSet) {
+        var namespace = podSet.namespace();
         return namespace == null ? pods.values() : List.of(podsOf(namespace));
     }
 
-    private void join(PodSet group, ObjectKey key, @Nullable PolicyPod pod) {
-        var owner = group.name() + " " + key;
-        var claims = pod == null ? List.<RuleClaim>of() : group.claims(pod, labelsOf(pod));
+    private void updateMembership(PodSet podSet, ObjectKey key, @Nullable PolicyPod pod) {
+        var owner = podSet.name() + " " + key;
+        var claims = pod == null ? List.<RuleClaim>of() : podSet.claims(pod, labelsOf(pod));
         if (!claims.isEmpty()) {
             members.add(owner);
             changes.put(owner, claims);
@@ -184,39 +197,43 @@ final class PolicyPlanner {
         return pod == null ? Map.of() : namespaces.getOrDefault(pod.namespace(), Map.of());
     }
 
-    /** A Pod has a place on each way that a policy closes. */
-    private void judge(ObjectKey key, @Nullable PolicyPod pod) {
+    /** Adds a map element for each direction in which a policy isolates the Pod. */
+    private void planPodRules(ObjectKey key, @Nullable PolicyPod pod) {
         var claims = new ArrayList<RuleClaim>();
-        if (pod != null && pod.here()) {
-            for (var way : Direction.values()) {
-                var closing = closing(way, pod);
-                if (!closing.isEmpty()) {
-                    claims.add(judge(way, pod, closing));
+        if (pod != null && pod.local()) {
+            for (var direction : Direction.values()) {
+                var isolating = isolatingPolicies(direction, pod);
+                if (!isolating.isEmpty()) {
+                    claims.add(planPodRules(direction, pod, isolating));
                 }
             }
         }
         changes.put("pod " + key, claims);
     }
 
-    private RuleClaim judge(Direction way, PolicyPod pod, List<ParsedNetworkPolicy> closing) {
+    private RuleClaim planPodRules(
+            Direction direction, PolicyPod pod, List<ParsedNetworkPolicy> isolating) {
         var allowed =
-                closing.stream()
-                        .flatMap(policy -> policy.allowed().getOrDefault(way, List.of()).stream())
+                isolating.stream()
+                        .flatMap(policy ->
+                                policy.allowed().getOrDefault(direction, List.of()).stream())
                         .toList();
-        var verdicts = PolicyChain.of(way, allowed);
+        var policyChain = PolicyChain.of(direction, allowed);
         var needed = new HashSet<NftObject>();
-        needed.add(CHECKPOINT);
-        needed.add(verdicts);
+        needed.add(BASE_CHAINS);
+        needed.add(policyChain);
         allowed.stream().flatMap(PolicyRule::structures).forEach(needed::add);
         var elements = new ArrayList<NftElement>();
-        elements.add(new NftElement(way.map(), pod.address(), "goto " + verdicts.name()));
-        if (way == Direction.LEAVING) {
+        elements.add(new NftElement(direction.map(), pod.address(), "goto " + policyChain.name()));
+        if (direction == Direction.LEAVING) {
             elements.addAll(hostServers(pod, allowed));
         }
-        return new RuleClaim(way.map() + " " + pod.address(), elements, needed);
+        return new RuleClaim(direction.map() + " " + pod.address(), elements, needed);
     }
 
-    /** Which of the servers that the host runs in place of Pods a client may connect to. */
+    /**
+     * Returns the elements for the host-run servers (DNS, HTTP proxy) that a client may connect to.
+     */
     private List<NftElement> hostServers(PolicyPod client, List<PolicyRule> egress) {
         var elements = new ArrayList<NftElement>();
         for (var protocol : List.of("udp", "tcp")) {
@@ -228,7 +245,8 @@ final class PolicyPlanner {
                                                     && each.hasPeer(
                                                             dns.address(), dns, labelsOf(dns))))) {
                 elements.add(
-                        NftElement.of(PolicyBaseChains.DNS_CLIENTS, client.address() + " . " + protocol));
+                        NftElement.of(
+                                PolicyBaseChains.DNS_CLIENTS, client.address() + " . " + protocol));
             }
         }
         if (!egress.isEmpty()) {
@@ -237,21 +255,21 @@ final class PolicyPlanner {
         return elements;
     }
 
-    private List<ParsedNetworkPolicy> closing(Direction way, PolicyPod pod) {
+    private List<ParsedNetworkPolicy> isolatingPolicies(Direction direction, PolicyPod pod) {
         var all = policies.get(pod.namespace());
         return all == null
                 ? List.of()
                 : all.values().stream()
-                        .filter(policy -> policy.allowed().containsKey(way))
-                        .filter(policy -> policy.isAbout(pod))
+                        .filter(policy -> policy.allowed().containsKey(direction))
+                        .filter(policy -> policy.selects(pod))
                         .toList();
     }
 
     /**
-     * Whether policies allow a TCP connection that a proxy opens for a client, as if the client had
-     * opened it itself. Addresses that are no Pod's have no policies.
+     * Returns whether policies allow a proxied TCP connection, evaluated as if the client connected
+     * directly. Addresses that are not Pods have no policies.
      */
-    boolean lets(String client, String server, int port) {
+    boolean allowsConnection(String client, String server, int port) {
         var from = byAddress.get(client);
         var to = byAddress.get(server);
         return client.equals(server)
@@ -269,11 +287,13 @@ final class PolicyPlanner {
                                                 && each.hasPeer(client, from, labelsOf(from))));
     }
 
-    private boolean allows(Direction way, @Nullable PolicyPod pod, Predicate<PolicyRule> matches) {
-        var closing = pod == null ? List.<ParsedNetworkPolicy>of() : closing(way, pod);
-        return closing.isEmpty()
-                || closing.stream()
-                        .flatMap(each -> each.allowed().getOrDefault(way, List.of()).stream())
+    private boolean allows(
+            Direction direction, @Nullable PolicyPod pod, Predicate<PolicyRule> matches) {
+        var isolating =
+                pod == null ? List.<ParsedNetworkPolicy>of() : isolatingPolicies(direction, pod);
+        return isolating.isEmpty()
+                || isolating.stream()
+                        .flatMap(each -> each.allowed().getOrDefault(direction, List.of()).stream())
                         .anyMatch(matches);
     }
 }

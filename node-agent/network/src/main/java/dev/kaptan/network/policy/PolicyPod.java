@@ -1,8 +1,8 @@
 package dev.kaptan.network.policy;
 
-import dev.kaptan.network.proxy.Ipv4Addresses;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.network.proxy.Ipv4Addresses;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -16,23 +16,25 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A Pod as policies see it.
+ * The fields of a Pod that NetworkPolicyRuleSource depend on.
  *
- * @param address IPv4
- * @param here whether this host judges its packets
+ * @param address its IPv4 address
+ * @param local whether this host enforces its policies
  */
 record PolicyPod(
         String namespace,
         Map<String, String> labels,
         String address,
-        boolean here,
+        boolean local,
         List<NamedPort> ports) {
 
     static final String DNS_NAMESPACE = "kube-system";
     static final int DNS_PORT = 53;
 
     /**
-     * @param protocol in lower case
+     * A named container port.
+     *
+     * @param protocol in lowercase
      */
     record NamedPort(String protocol, String name, int number) {}
 
@@ -42,10 +44,12 @@ record PolicyPod(
     }
 
     /**
-     * @param address null if it has none yet
-     * @param nodes of this host
-     * @return null for Pods without an address of their own: packets of the host's network are not
-     *     judged, and the address of one that has ended may belong to another
+     * Converts a Pod.
+     *
+     * @param address null if it has no IP yet
+     * @param nodes this host's Nodes
+     * @return null if the Pod has no IP of its own: host-network traffic is not filtered, and a
+     *     terminated Pod's IP may have been reused
      */
     static @Nullable PolicyPod of(Pod pod, @Nullable String address, Set<String> nodes) {
         var spec = pod.getSpec();
@@ -65,7 +69,9 @@ record PolicyPod(
                 ports(spec.getContainers(), spec.getInitContainers()));
     }
 
-    /** The host's DNS server as the CoreDNS Pod that policies are written for. */
+    /**
+     * Represents the host's DNS server as the CoreDNS Pod that policies are usually written for.
+     */
     static PolicyPod ofHostDns(String address) {
         return new PolicyPod(
                 DNS_NAMESPACE,

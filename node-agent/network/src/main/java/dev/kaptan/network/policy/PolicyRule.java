@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * One rule of a policy: it allows packets that match one of the peers and one of the ports. Each
- * kind of peer or port is one set, so a rule of any size becomes at most eight rules of nftables.
+ * One NetworkPolicy rule: allows packets that match one of its peers and one of its ports. Each
+ * kind of peer or port is one set, so a rule of any size becomes at most eight nftables rules.
  *
- * @param peers at most one of each kind; none if the rule names only IPv6 ranges
+ * @param peers at most one of each kind; empty if the rule has only IPv6 ranges
  * @param ports at most one of each kind and protocol; empty for all ports and protocols
  */
 record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
@@ -23,7 +23,7 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
         ports = List.copyOf(ports);
     }
 
-    /** Who is at the other end. */
+    /** The other end of the connection. */
     sealed interface RulePeer {
 
         record AnyPeer() implements RulePeer {}
@@ -33,23 +33,25 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
         record IpBlockPeer(IntervalSet addresses) implements RulePeer {}
     }
 
-    /** Where the packets go, whichever end is judged. */
+    /** The destination port, for both ingress and egress. */
     sealed interface RulePort {
 
         /**
-         * @param protocol in lower case
+         * Numeric ports and port ranges.
+         *
+         * @param protocol in lowercase
          */
         record NumericPorts(String protocol, IntervalSet numbers) implements RulePort {}
 
         record NamedPorts(PodSet.NamedPortSet group) implements RulePort {}
     }
 
-    /** The sets whose elements depend on Pods. */
+    /** Returns the sets whose elements depend on Pods. */
     Stream<PodSet> groups() {
         return structures().filter(PodSet.class::isInstance).map(PodSet.class::cast);
     }
 
-    /** All sets that {@link #matches} refers to. */
+    /** Returns all sets that {@link #matches} refers to. */
     Stream<NftObject> structures() {
         return Stream.concat(
                 peers.stream().flatMap(PolicyRule::structures),
@@ -59,28 +61,28 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
     private static Stream<NftObject> structures(RulePeer peer) {
         return switch (peer) {
             case RulePeer.AnyPeer() -> Stream.of();
-            case RulePeer.PodPeer(var group) -> Stream.of(group);
+            case RulePeer.PodPeer(var podSet) -> Stream.of(podSet);
             case RulePeer.IpBlockPeer(var addresses) -> addresses.structures();
         };
     }
 
     private static Stream<NftObject> structures(RulePort port) {
         return switch (port) {
-            case RulePort.NumericPorts numbers -> numbers.numbers().structures();
-            case RulePort.NamedPorts(var group) -> Stream.of(group);
+            case RulePort.NumericPorts numericPorts -> numericPorts.numbers().structures();
+            case RulePort.NamedPorts(var podSet) -> Stream.of(podSet);
         };
     }
 
     /**
-     * @param pod at that address; null if there is none
+     * @param pod the Pod with that address, or null if there is none
      */
     boolean hasPeer(String address, @Nullable PolicyPod pod, Map<String, String> namespaceLabels) {
         return peers.stream()
                 .anyMatch(peer ->
                         switch (peer) {
                             case RulePeer.AnyPeer() -> true;
-                            case RulePeer.PodPeer(var group) ->
-                                    pod != null && group.has(pod, namespaceLabels);
+                            case RulePeer.PodPeer(var podSet) ->
+                                    pod != null && podSet.has(pod, namespaceLabels);
                             case RulePeer.IpBlockPeer(var addresses) ->
                                     Ipv4Addresses.isAddress(address)
                                             && addresses.contains(IntervalSet.number(address));
@@ -88,19 +90,20 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
     }
 
     /**
-     * @param server the Pod that the packets go to; null if it is none
-     * @param protocol in lower case
+     * @param server the destination Pod, or null if the destination is not a Pod
+     * @param protocol in lowercase
      */
     boolean hasPort(@Nullable PolicyPod server, String protocol, int number) {
         return ports.isEmpty()
                 || ports.stream()
                         .anyMatch(port ->
                                 switch (port) {
-                                    case RulePort.NumericPorts(var wanted, var numbers) ->
-                                            wanted.equals(protocol) && numbers.contains(number);
-                                    case RulePort.NamedPorts(var group) ->
+                                    case RulePort.NumericPorts(var desired, var numericPorts) ->
+                                            desired.equals(protocol)
+                                                    && numericPorts.contains(number);
+                                    case RulePort.NamedPorts(var podSet) ->
                                             server != null
-                                                    && group.portsOf(server)
+                                                    && podSet.portsOf(server)
                                                             .anyMatch(each ->
                                                                     each.protocol().equals(protocol)
                                                                             && each.number()
@@ -108,30 +111,31 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
                                 });
     }
 
-    /** The rules of nftables, without what becomes of the packet. */
-    List<String> matches(Direction way) {
+    /** Returns the nftables match expressions, without a verdict. */
+    List<String> matches(Direction direction) {
         var anyPort =
                 ports.isEmpty() ? List.of("") : ports.stream().map(PolicyRule::matches).toList();
         return peers.stream()
-                .flatMap(peer -> anyPort.stream().map(port -> matches(peer, way) + port))
+                .flatMap(peer -> anyPort.stream().map(port -> matches(peer, direction) + port))
                 .toList();
     }
 
-    private static String matches(RulePeer peer, Direction way) {
+    private static String matches(RulePeer peer, Direction direction) {
         return switch (peer) {
             case RulePeer.AnyPeer() -> "";
-            case RulePeer.PodPeer(var group) -> "%s @%s ".formatted(way.peer(), group.name());
+            case RulePeer.PodPeer(var podSet) ->
+                    "%s @%s ".formatted(direction.peer(), podSet.name());
             case RulePeer.IpBlockPeer(var addresses) ->
-                    "%s %s ".formatted(way.peer(), addresses.expression());
+                    "%s %s ".formatted(direction.peer(), addresses.expression());
         };
     }
 
     private static String matches(RulePort port) {
         return switch (port) {
-            case RulePort.NumericPorts(var protocol, var numbers) ->
-                    "%s dport %s ".formatted(protocol, numbers.expression());
-            case RulePort.NamedPorts(var group) ->
-                    "ip daddr . ip protocol . th dport @%s ".formatted(group.name());
+            case RulePort.NumericPorts(var protocol, var numericPorts) ->
+                    "%s dport %s ".formatted(protocol, numericPorts.expression());
+            case RulePort.NamedPorts(var podSet) ->
+                    "ip daddr . ip protocol . th dport @%s ".formatted(podSet.name());
         };
     }
 }

@@ -1,5 +1,6 @@
 /**
- * Plans which packets NetworkPolicyRuleSource let through to and from the Pods of this host. It never judges those between a Pod and the host itself.
+ * Compiles NetworkPolicyRuleSource into nftables rules for the Pods on this host. Traffic from the
+ * host to its Pods is never filtered.
  */
 @NullMarked
 package dev.kaptan.network.policy;

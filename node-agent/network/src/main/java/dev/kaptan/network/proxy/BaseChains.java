@@ -1,19 +1,21 @@
 package dev.kaptan.network.proxy;
 
 /**
- * The base chains of the table, as {@code nft -f} reads them. Chains of type {@code nat} see only
- * the first packet of a connection; the others let established connections leave early.
+ * Generates the table's base chains in {@code nft -f} syntax. {@code nat} chains see only the first
+ * packet of a connection, and the other chains return early for established connections.
  */
 record BaseChains(ProxySettings settings) {
 
-    /** The source address is a Pod's, and the packet arrived by the interface that leads there. */
+    /**
+     * Matches packets with a Pod source address that arrived on the interface that routes to it.
+     */
     private static final String FROM_POD = "ip saddr @pods fib saddr . iif oif exists";
 
     /**
-     * The engine's own masquerade rule does not come back after a firewall reload, so the table has
-     * one too. The same goes for host ports, where the engine's rules come first.
+     * The container engine does not restore its masquerade and host port rules after a firewall
+     * reload, so the table has its own. The engine's host port rules take precedence.
      *
-     * <p>Arguments: the condition for packets from other interfaces to use Services.
+     * <p>Arguments: the condition under which packets from other interfaces may use Services.
      */
     private static final String NAT =
             """
@@ -54,11 +56,11 @@ record BaseChains(ProxySettings settings) {
             """;
 
     /**
-     * Connects the host to node ports and host ports at 127.0.0.1 without {@code route_localnet}.
-     * The kernel refuses to route a loopback address to or from the bridge, so the bridge address
-     * replaces it for the two routing decisions, and is removed again right after each (ADR 40).
+     * Lets the host reach node ports and host ports on 127.0.0.1 without {@code route_localnet}.
+     * The kernel does not route a loopback address to or from the bridge, so the bridge address
+     * replaces it during the two routing decisions (ADR 40).
      *
-     * <p>Arguments: the bridge address, the rule of {@link TableProbe}.
+     * <p>Arguments: the bridge address and the rule of {@link TableProbe}.
      */
     private static final String LOCALHOST =
             """
@@ -96,9 +98,9 @@ record BaseChains(ProxySettings settings) {
             """;
 
     /**
-     * Runs after destination NAT, so the Pod network also stands for the engine's host ports.
+     * Runs after DNAT, so the Pod CIDR also covers the engine's host ports.
      *
-     * <p>Arguments: {@link #FROM_POD}, the ranges of Services.
+     * <p>Arguments: {@link #FROM_POD} and the Service CIDRs.
      */
     private static final String DROP_EXTERNAL =
             """
@@ -109,7 +111,8 @@ record BaseChains(ProxySettings settings) {
             """;
 
     /**
-     * The first rule undoes {@link ServiceChain#ALIASES} where the endpoint is the external address itself, so that the kernel translates nothing.
+     * The first rule undoes {@link ServiceChain#ALIASES} if the endpoint is the external address
+     * itself, in which case the kernel does no NAT.
      */
     private static final String FILTER =
             """

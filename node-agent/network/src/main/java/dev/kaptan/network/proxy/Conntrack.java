@@ -3,9 +3,11 @@ package dev.kaptan.network.proxy;
 import java.io.IOException;
 import java.util.List;
 
-/** The kernel's memory of connections (conntrack). */
+/** The kernel's connection tracking table. */
 public interface Conntrack {
 
-    /** Forgets the flows that have one of these marks, so that their next packet is led anew. */
-    void forget(List<Integer> marks) throws IOException, InterruptedException;
+    /**
+     * Deletes the flows with one of these marks, so that their next packet is load-balanced again.
+     */
+    void deleteByMark(List<Integer> marks) throws IOException, InterruptedException;
 }

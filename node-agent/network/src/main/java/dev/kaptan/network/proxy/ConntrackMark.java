@@ -1,21 +1,21 @@
 package dev.kaptan.network.proxy;
 
 /**
- * The connection mark of UDP flows that were led to an endpoint: its address, so that the kernel
- * forgets them in one call when the endpoint goes.
+ * The conntrack mark of UDP flows to an endpoint. It is the endpoint's address, so one call deletes
+ * all its flows when the endpoint is removed.
  */
 final class ConntrackMark {
 
     /**
-     * Stands for no endpoint: the mark of flows to node ports of this machine that no Service led.
-     * They would keep a client from a Service that is made later, as long as it sends. (Such flows
-     * to other addresses of Services are refused, which the kernel does not remember.)
+     * Marks flows to a local node port that no Service handled. While a client keeps sending, such
+     * a flow would bypass a Service created later. Flows to other Service addresses are rejected,
+     * which conntrack does not record.
      */
-    static final String NOBODY = "255.255.255.255";
+    static final String NO_ENDPOINT = "255.255.255.255";
 
     private ConntrackMark() {}
 
-    /** As nftables writes it. */
+    /** Returns the mark in nftables syntax. */
     static String of(String address) {
         return "0x%08x".formatted(Ipv4Addresses.number(address));
     }

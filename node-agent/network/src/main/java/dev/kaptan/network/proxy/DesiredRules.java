@@ -13,48 +13,47 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The elements that the table shall have, and which of them it lacks. Of several Services that
- * claim the same thing the one with the strongest right has it, then the oldest, then the first by
- * name. Not thread-safe.
+ * The desired nftables elements and their difference from the written table. Competing claims are
+ * resolved by precedence, then age, then Service name. Not thread-safe.
  */
 final class DesiredRules {
 
     private record ElementKey(String set, String key) {}
 
-    /** Who claims a thing. */
-    private record Claimant(RuleClaim.Precedence right, String since, String owner) {
+    /** The owner of a claim, with its sort keys. */
+    private record Claimant(RuleClaim.Precedence precedence, String since, String owner) {
 
         static final Comparator<Claimant> ORDER =
-                Comparator.comparing(Claimant::right)
+                Comparator.comparing(Claimant::precedence)
                         .thenComparing(Claimant::since)
                         .thenComparing(Claimant::owner);
 
         static Claimant of(String owner, RuleClaim claim) {
-            return new Claimant(claim.right(), claim.since(), owner);
+            return new Claimant(claim.precedence(), claim.since(), owner);
         }
     }
 
-    /** A thing that its owner has asked for, and somebody else has. */
+    /** A claim that lost to another owner. */
     record LostClaim(String owner, String id, String holder) {}
 
     private final Map<String, List<RuleClaim>> claimsOf = new HashMap<>();
     private final Map<String, TreeMap<Claimant, RuleClaim>> claimants = new HashMap<>();
 
-    /** Things that users want for a Service, and another one has or wants. */
+    /** The IDs of user-requested claims that compete with another claim. */
     private final Set<String> contested = new HashSet<>();
 
-    private final Map<ElementKey, NftElement> wanted = new HashMap<>();
+    private final Map<ElementKey, NftElement> desired = new HashMap<>();
 
-    /** What the table had before, for every place that was touched since the last transaction. */
+    /** The previously written element for every key changed since the last transaction. */
     private final Map<ElementKey, @Nullable NftElement> touched = new LinkedHashMap<>();
 
-    /** How many claims need a structure. */
-    private final Map<NftObject, Integer> users = new HashMap<>();
+    /** The number of claims that need each chain or set. */
+    private final Map<NftObject, Integer> referenceCounts = new HashMap<>();
 
     private final Set<NftObject> written = new HashSet<>();
     private final Set<NftObject> changed = new HashSet<>();
 
-    /** Replaces what a Service claims; no claims where it is gone. */
+    /** Replaces a Service's claims. Pass an empty list for a deleted Service. */
     void replace(String service, List<RuleClaim> claims) {
         var before = byId(claimsOf.getOrDefault(service, List.of()));
         var after = byId(claims);
@@ -88,7 +87,7 @@ final class DesiredRules {
         if (after == null) {
             claimants.remove(id);
         }
-        if (all.size() > 1 && isWish(all.lastKey())) {
+        if (all.size() > 1 && isUserRequested(all.lastKey())) {
             contested.add(id);
         } else {
             contested.remove(id);
@@ -101,25 +100,26 @@ final class DesiredRules {
         }
     }
 
-    private static boolean isWish(Claimant claimant) {
-        return claimant.right().compareTo(RuleClaim.Precedence.BALANCED) >= 0;
+    private static boolean isUserRequested(Claimant claimant) {
+        return claimant.precedence().compareTo(RuleClaim.Precedence.BALANCED) >= 0;
     }
 
-    /** What Services do not have though their users want it. */
-    List<LostClaim> lost() {
+    /** Returns the user-requested claims that lost to another owner. */
+    List<LostClaim> lostClaims() {
         return contested.stream()
                 .flatMap(id -> {
                     var all = claimants.getOrDefault(id, new TreeMap<>(Claimant.ORDER)).keySet();
                     return all.stream()
                             .skip(1)
-                            .filter(DesiredRules::isWish)
-                            .map(each -> new LostClaim(each.owner(), id, all.iterator().next().owner()));
+                            .filter(DesiredRules::isUserRequested)
+                            .map(each ->
+                                    new LostClaim(each.owner(), id, all.iterator().next().owner()));
                 })
                 .toList();
     }
 
     /**
-     * Whose elements a thing has; null if nobody claims it, or one that only keeps it from others.
+     * Returns the owner of the winning claim, or null if there is none or it only reserves the ID.
      */
     @Nullable String holder(String id) {
         var all = claimants.get(id);
@@ -128,7 +128,7 @@ final class DesiredRules {
                 : all.firstKey().owner();
     }
 
-    /** The elements of the claim that has a thing; none if nobody claims it. */
+    /** Returns the elements of the winning claim, or an empty list if there is none. */
     List<NftElement> elementsOf(String id) {
         var all = claimants.get(id);
         return all == null ? List.of() : all.firstEntry().getValue().elements();
@@ -140,7 +140,7 @@ final class DesiredRules {
 
     private void put(NftElement place, @Nullable NftElement element) {
         var at = new ElementKey(place.set(), place.key());
-        var before = element == null ? wanted.remove(at) : wanted.put(at, element);
+        var before = element == null ? desired.remove(at) : desired.put(at, element);
         if (!touched.containsKey(at)) {
             touched.put(at, before);
         }
@@ -148,19 +148,19 @@ final class DesiredRules {
 
     private void count(@Nullable RuleClaim claim, int change) {
         if (claim != null) {
-            for (var structure : claim.structures()) {
-                users.merge(structure, change, Integer::sum);
-                changed.add(structure);
+            for (var nftObject : claim.structures()) {
+                referenceCounts.merge(nftObject, change, Integer::sum);
+                changed.add(nftObject);
             }
         }
     }
 
-    /** Everything that changed since the last call; the table has it from then on. */
-    NftTransaction change() {
+    /** Returns all changes since the last call and treats them as written. */
+    NftTransaction drainChanges() {
         var removed = new ArrayList<NftElement>();
         var added = new ArrayList<NftElement>();
-        touched.forEach((place, before) -> {
-            var now = wanted.get(place);
+        touched.forEach((elementKey, before) -> {
+            var now = desired.get(elementKey);
             if (before != null && !before.equals(now)) {
                 removed.add(before);
             }
@@ -171,25 +171,25 @@ final class DesiredRules {
         return transaction(removed, added);
     }
 
-    /** The whole table, where nothing is known of what it has. */
-    NftTransaction everything() {
+    /** Returns the whole desired table, for when the kernel's state is unknown. */
+    NftTransaction fullTransaction() {
         written.clear();
-        changed.addAll(users.keySet());
-        return transaction(List.of(), List.copyOf(wanted.values()));
+        changed.addAll(referenceCounts.keySet());
+        return transaction(List.of(), List.copyOf(desired.values()));
     }
 
     private NftTransaction transaction(List<NftElement> removed, List<NftElement> added) {
         var needed = new ArrayList<NftObject>();
         var dropped = new ArrayList<NftObject>();
-        for (var structure : changed) {
-            if (users.getOrDefault(structure, 0) > 0) {
-                if (written.add(structure)) {
-                    needed.add(structure);
+        for (var nftObject : changed) {
+            if (referenceCounts.getOrDefault(nftObject, 0) > 0) {
+                if (written.add(nftObject)) {
+                    needed.add(nftObject);
                 }
             } else {
-                users.remove(structure);
-                if (written.remove(structure)) {
-                    dropped.add(structure);
+                referenceCounts.remove(nftObject);
+                if (written.remove(nftObject)) {
+                    dropped.add(nftObject);
                 }
             }
         }

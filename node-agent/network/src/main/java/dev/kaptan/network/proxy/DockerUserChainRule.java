@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets packets through to Pods where a Docker engine guards its networks: it drops what it has not
- * forwarded itself. Its documentation gives users the chain DOCKER-USER for such exceptions.
+ * An accept rule in Docker's DOCKER-USER chain, the documented place for exceptions. Without it,
+ * Docker drops packets to Pods that it did not forward itself.
  */
 public final class DockerUserChainRule {
 
@@ -19,8 +19,10 @@ public final class DockerUserChainRule {
     private final List<String> rule;
 
     /**
-     * @param comment tells apart what clusters on one host have put there
-     * @param packets which ones to let through, as options of {@code iptables}
+     * Creates the rule.
+     *
+     * @param comment distinguishes the rules of clusters on the same host
+     * @param packets the {@code iptables} options that match the packets to accept
      */
     public DockerUserChainRule(HostAccess host, String comment, List<String> packets) {
         this.host = host;
@@ -28,21 +30,21 @@ public final class DockerUserChainRule {
         rule.addAll(List.of("-m", "comment", "--comment", comment, "-j", "ACCEPT"));
     }
 
-    /** Lets packets to Services through. */
+    /** Returns the rule that accepts Service traffic. */
     static DockerUserChainRule ofServices(HostAccess host, String table, String podNetwork) {
         return new DockerUserChainRule(
                 host, table, List.of("-d", podNetwork, "-m", "conntrack", "--ctstate", "DNAT"));
     }
 
-    /** Does nothing where there is no such chain, or where it has the exception already. */
-    public void admit() throws InterruptedException {
+    /** Inserts the rule, unless the chain is missing or already has it. */
+    public void install() throws InterruptedException {
         if (run("-S", List.of()) && !run("-C", rule) && !run("-I", rule)) {
-            LOG.warn("other machines do not reach Pods: iptables takes no rule for {}", CHAIN);
+            LOG.warn("other hosts cannot reach Pods: iptables rejected a rule for {}", CHAIN);
         }
     }
 
-    /** Removes the exception; there may be none. */
-    public void forget() throws InterruptedException {
+    /** Removes the rule if it exists. */
+    public void remove() throws InterruptedException {
         while (run("-D", rule)) {
             // an interrupted start may have left several
         }

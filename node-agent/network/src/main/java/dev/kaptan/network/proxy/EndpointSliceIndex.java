@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Which EndpointSlices belong to a Service. */
+/** Maps EndpointSlices to their Services. */
 public final class EndpointSliceIndex {
 
-    /** All who follow slices share it. */
+    /** The index by Service, shared by all EndpointSlice consumers. */
     public static final CacheIndex<EndpointSlice> INDEX =
             new CacheIndex<>(
                     "service",
@@ -24,7 +24,7 @@ public final class EndpointSliceIndex {
 
     private EndpointSliceIndex() {}
 
-    /** The Service of a slice, or null if it has none. */
+    /** Returns a slice's Service, or null if it has none. */
     public static @Nullable ObjectKey serviceOf(EndpointSlice slice) {
         var labels = slice.getMetadata().getLabels();
         var name = labels == null ? null : labels.get(SERVICE_NAME);
@@ -32,11 +32,11 @@ public final class EndpointSliceIndex {
     }
 
     /**
-     * The slices of a Service.
+     * Returns a Service's slices.
      *
-     * @param slices with {@link #INDEX}
+     * @param slices an informer with {@link #INDEX}
      */
     public static List<EndpointSlice> of(Informer<EndpointSlice> slices, ObjectKey service) {
-        return slices.store().by(INDEX.name(), service.toString());
+        return slices.store().byIndex(INDEX.name(), service.toString());
     }
 }

@@ -6,19 +6,18 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Judges the addresses that users write into Services ({@code spec.externalIPs}). Everybody who may
- * write a Service chooses them, and would get the packets of others (CVE-2020-8554).
+ * Filters a Service's {@code spec.externalIPs}. Anyone who can write a Service can set them and
+ * could intercept other traffic (CVE-2020-8554).
  *
- * @param own the addresses of this machine, which the system takes up to a millisecond to tell
+ * @param hostAddresses supplies this host's addresses, which takes up to a millisecond
  */
-record ExternalIpFilter(ProxySettings settings, Supplier<Set<String>> own) {
+record ExternalIpFilter(ProxySettings settings, Supplier<Set<String>> hostAddresses) {
 
     /**
-     * Leaves out addresses of Services and Pods, which the cluster gives, and those that lead to no
-     * other machine, such as 127.0.0.1. A machine has an address among its Pods, which Services may
-     * have as any other address of a node.
+     * Drops addresses in the Service and Pod CIDRs and non-routable ones such as 127.0.0.1. The
+     * host's own address in the Pod CIDR is allowed, like any other node address.
      */
-    List<String> free(List<String> addresses) {
+    List<String> allowed(List<String> addresses) {
         var ofPods = new HashSet<String>();
         for (var address : addresses) {
             if (Ipv4Addresses.isWithin(address, settings.podNetwork())) {
@@ -26,10 +25,10 @@ record ExternalIpFilter(ProxySettings settings, Supplier<Set<String>> own) {
             }
         }
         if (!ofPods.isEmpty()) {
-            ofPods.removeAll(own.get());
+            ofPods.removeAll(hostAddresses.get());
         }
         return addresses.stream()
-                .filter(Ipv4Addresses::isOrdinary)
+                .filter(Ipv4Addresses::isRoutableUnicast)
                 .filter(address ->
                         settings.networks().stream()
                                 .noneMatch(range -> Ipv4Addresses.isWithin(address, range)))

@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the proxy does to its host, which takes root and the host's own network namespace. */
+/** The proxy's operations on the host, which require root and the host's network namespace. */
 public interface HostAccess {
 
     /**
-     * Carries out a script of nft's language as a whole or not at all.
+     * Runs an nft script atomically.
      *
-     * @return what its commands print; perhaps only the first MiB of it
-     * @throws IOException with the reason in one line
+     * @return its output, possibly truncated to the first MiB
+     * @throws IOException with a one-line reason if the script fails
      */
-    String changeRules(String script) throws IOException, InterruptedException;
+    String runNft(String script) throws IOException, InterruptedException;
 
-    /** Whether a program of the host runs and succeeds; its output is dropped. */
+    /** Runs a host command, discards its output and returns whether it succeeded. */
     boolean run(List<String> command) throws InterruptedException;
 
-    /** Writes 1 or 0 into a file below {@code /proc/sys} or {@code /sys}. */
-    void setSwitch(Path file, boolean on) throws IOException, InterruptedException;
+    /** Writes 1 or 0 to a file under {@code /proc/sys} or {@code /sys}. */
+    void setKernelFlag(Path file, boolean on) throws IOException, InterruptedException;
 }

@@ -10,18 +10,18 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * The addresses and ports at which programs of this machine listen ({@code proc_net(5)}). They keep
- * their packets, whatever Services want: a database at localhost:5432 is not for a tenant's Pod.
+ * The addresses and ports that host processes listen on ({@code proc_net(5)}). Services cannot take
+ * over these ports, so a tenant's Pod cannot intercept a database on localhost:5432.
  */
 final class HostListeningPorts {
 
-    /** The set of the table that has them. */
+    /** The name of the nftables set for these ports. */
     static final String SET = "listening";
 
     private static final String ANY = "0.0.0.0";
 
-    /** Linux gives the ports from here on to clients ({@code ip_local_port_range}). */
-    private static final int FIRST_OF_CLIENTS = 32_768;
+    /** The start of Linux's ephemeral port range ({@code ip_local_port_range}). */
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
     private static final String TCP_LISTENS = "0A";
     private static final String UDP_UNCONNECTED = "07";
@@ -31,13 +31,13 @@ final class HostListeningPorts {
 
     private record ListeningSocket(String address, int port) {}
 
-    /** Of the network namespace of the calling thread. */
+    /** Reads from the calling thread's network namespace. */
     HostListeningPorts() {
         this(Path.of("/proc/thread-self/net"), InterfaceAddresses::all);
     }
 
     /**
-     * @param addresses of this machine
+     * @param addresses supplies this host's addresses
      */
     HostListeningPorts(Path sockets, Callable<Set<String>> addresses) {
         this.sockets = sockets;
@@ -49,20 +49,21 @@ final class HostListeningPorts {
     }
 
     /**
-     * As nftables writes them, such as {@code 127.0.0.1 . tcp . 5432}; empty where the system does
-     * not tell.
+     * Returns the sockets in nftables syntax, such as {@code 127.0.0.1 . tcp . 5432}, or an empty
+     * set on failure.
      */
     Set<String> read() {
         try {
             var own = addresses.call();
             var found = new HashSet<String>();
             for (var version : List.of("", "6")) {
-                // The kernel names those that listen first: the others may be many thousands.
+                // The kernel lists listening sockets first, so the possibly thousands of others are
+                // skipped.
                 add("tcp", read("tcp" + version, TCP_LISTENS, true), own, found);
                 add(
                         "udp",
                         read("udp" + version, UDP_UNCONNECTED, false).stream()
-                                .filter(each -> each.port() < FIRST_OF_CLIENTS)
+                                .filter(each -> each.port() < FIRST_EPHEMERAL_PORT)
                                 .toList(),
                         own,
                         found);
@@ -82,7 +83,8 @@ final class HostListeningPorts {
         }
     }
 
-    private List<ListeningSocket> read(String file, String state, boolean first) throws IOException {
+    private List<ListeningSocket> read(String file, String state, boolean first)
+            throws IOException {
         var path = sockets.resolve(file);
         if (!Files.exists(path)) {
             return List.of(); // no IPv6
@@ -97,7 +99,7 @@ final class HostListeningPorts {
         }
     }
 
-    /** Reads {@code 0100007F:1538}; none for addresses that only IPv6 has. */
+    /** Parses an entry like {@code 0100007F:1538}. Returns nothing for IPv6-only addresses. */
     private static Stream<ListeningSocket> parse(String text) {
         int colon = text.indexOf(':');
         int port = Integer.parseInt(text.substring(colon + 1), 16);
@@ -106,11 +108,11 @@ final class HostListeningPorts {
         boolean mapped = address.matches("0{16}(FFFF0000|0000FFFF).{8}");
         var last = address.substring(address.length() - 8);
         return any || address.length() == 8 || mapped
-                ? Stream.of(new ListeningSocket(Ipv4Addresses.ofKernel(last), port))
+                ? Stream.of(new ListeningSocket(Ipv4Addresses.fromProcHex(last), port))
                 : Stream.of();
     }
 
-    /** What keeps these packets away from Services. */
+    /** Returns the claims that exempt these sockets from Service rules. */
     static List<RuleClaim> claims(Set<String> listening) {
         return listening.stream().map(key -> RuleClaim.shared(NftElement.of(SET, key))).toList();
     }

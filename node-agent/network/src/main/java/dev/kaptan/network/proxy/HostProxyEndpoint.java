@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An HTTP proxy of this host that stands in for the endpoints of a Service that has none.
+ * An HTTP proxy on this host that acts as the endpoint of a Service without endpoints.
  *
- * @param ports of the host's address on the Pod bridge, by the Service's ports
- * @param addresses of this host at which the Service answers as well
+ * @param ports its ports on the Pod bridge address, by Service port
+ * @param addresses additional host addresses on which the Service is reachable
  */
 public record HostProxyEndpoint(Map<Integer, Integer> ports, List<String> addresses) {
 
@@ -18,7 +18,7 @@ public record HostProxyEndpoint(Map<Integer, Integer> ports, List<String> addres
         addresses = List.copyOf(addresses);
     }
 
-    /** Marks its ports as those of a proxy that enforces NetworkPolicies itself. */
+    /** Returns claims that mark its ports as a proxy that enforces NetworkPolicies itself. */
     List<RuleClaim> claims(String bridgeAddress) {
         return ports.values().stream()
                 .map(port ->

@@ -32,8 +32,8 @@ final class InterfaceAddresses implements PodBridge.HostAddresses {
                 .map(InetAddress::getHostAddress);
     }
 
-    /** As {@link #all}; none where the system does not tell. */
-    static Set<String> known() {
+    /** Like {@link #all}, but returns an empty set on failure. */
+    static Set<String> allOrEmpty() {
         try {
             return all();
         } catch (IOException e) {

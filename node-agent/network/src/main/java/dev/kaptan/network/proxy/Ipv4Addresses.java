@@ -6,18 +6,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** IPv4 addresses and ranges as users write them; whatever else is given never reaches a rule. */
+/** Validates and parses IPv4 addresses and CIDRs. Other input never reaches an nftables rule. */
 public final class Ipv4Addresses {
 
     private static final String BYTE = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final Pattern ADDRESS = Pattern.compile(BYTE + "(\\." + BYTE + "){3}");
     private static final Pattern RANGE = Pattern.compile(ADDRESS.pattern() + "/(3[0-2]|[12]?\\d)");
 
-    /** As the API server takes it: zeros before numbers count for nothing. */
+    /** The API server accepts leading zeros and ignores them. */
     private static final Pattern PADDED_RANGE =
             Pattern.compile("0*" + BYTE + "(\\.0*" + BYTE + "){3}/0*(3[0-2]|[12]?\\d)");
 
-    /** Lead to the machine itself, to its neighbours without a router, or to nobody. */
+    /** The "this network", loopback, link-local, multicast and reserved ranges. */
     private static final List<String> SPECIAL =
             List.of("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/3");
 
@@ -46,44 +46,47 @@ public final class Ipv4Addresses {
 
     private Ipv4Addresses() {}
 
-    /** Whether it is an IPv4 address in dotted decimals. */
+    /** Returns whether the text is a dotted-decimal IPv4 address. */
     public static boolean isAddress(String text) {
         return ADDRESS.matcher(text).matches();
     }
 
-    /** Whether it is an IPv4 range such as 10.0.0.0/8. */
-    public static boolean isRange(String text) {
+    /** Returns whether the text is an IPv4 CIDR such as 10.0.0.0/8. */
+    public static boolean isCidr(String text) {
         return RANGE.matcher(text).matches();
     }
 
-    /** Whether a range contains an address. */
+    /** Returns whether a CIDR contains an address. */
     public static boolean isWithin(String address, String range) {
         return Cidr.parse(range).contains(Cidr.parse(address + "/32"));
     }
 
-    /** Whether an address is one of a machine or Pod that others reach by it. */
-    public static boolean isOrdinary(String address) {
-        return SPECIAL.stream().noneMatch(range -> isWithin(address, range));
+    /**
+     * Returns whether the address is outside the loopback, link-local, multicast and reserved
+     * ranges.
+     */
+    public static boolean isRoutableUnicast(String address) {
+        return SPECIAL.stream().noneMatch(cidr -> isWithin(address, cidr));
     }
 
-    /** Whether a range lies within a larger one. */
+    /** Returns whether a CIDR lies within a strictly larger one. */
     public static boolean isPartOf(String range, String larger) {
         var part = Cidr.parse(range);
         var whole = Cidr.parse(larger);
         return whole.prefix() < part.prefix() && whole.contains(part);
     }
 
-    /** The lowest address of a range. */
+    /** Returns the lowest address of a CIDR. */
     public static String first(String range) {
         return text(Cidr.parse(range).first());
     }
 
-    /** The highest address of a range. */
+    /** Returns the highest address of a CIDR. */
     public static String last(String range) {
         return text(Cidr.parse(range).last());
     }
 
-    /** An address as a number, whose highest bits are the first part. */
+    /** Converts an address to a number, with the first octet in the highest bits. */
     public static int number(String address) {
         int number = 0;
         for (var part : address.split("\\.", -1)) {
@@ -92,14 +95,17 @@ public final class Ipv4Addresses {
         return number;
     }
 
-    /** Reads {@code 0100007F} of {@code /proc/net}: a number of the machine's own byte order. */
-    public static String ofKernel(String hexadecimal) {
+    /**
+     * Parses an address like {@code 0100007F} from {@code /proc/net}, which is in native byte
+     * order.
+     */
+    public static String fromProcHex(String hexadecimal) {
         int number = Integer.parseUnsignedInt(hexadecimal, 16);
         boolean backwards = ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN;
         return text(Integer.toUnsignedLong(backwards ? Integer.reverseBytes(number) : number));
     }
 
-    /** The dotted decimals of the lowest 32 bits. */
+    /** Formats the lowest 32 bits as a dotted-decimal address. */
     public static String text(long address) {
         return "%d.%d.%d.%d"
                 .formatted(
@@ -110,23 +116,23 @@ public final class Ipv4Addresses {
     }
 
     /**
-     * The ranges as nftables writes them, without those that lie within another: it takes no
+     * Formats CIDRs for nftables, dropping those contained in another, because nftables rejects
      * overlaps.
      */
     public static List<String> disjoint(List<String> ranges) {
         var sorted =
                 ranges.stream()
                         .map(String::strip)
-                        .filter(range -> PADDED_RANGE.matcher(range).matches())
+                        .filter(cidr -> PADDED_RANGE.matcher(cidr).matches())
                         .map(Cidr::parse)
                         .sorted(
                                 Comparator.comparingLong(Cidr::first)
                                         .thenComparingInt(Cidr::prefix))
                         .toList();
         var kept = new ArrayList<Cidr>();
-        for (var range : sorted) {
-            if (kept.isEmpty() || !kept.getLast().contains(range)) {
-                kept.add(range);
+        for (var cidr : sorted) {
+            if (kept.isEmpty() || !kept.getLast().contains(cidr)) {
+                kept.add(cidr);
             }
         }
         return kept.stream().map(Cidr::toString).toList();

@@ -8,32 +8,34 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The host of this process, in the network namespace of the calling thread. */
+/** Runs operations directly on this host, in the calling thread's network namespace. */
 public final class LocalHostAccess implements HostAccess {
 
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
-    private final List<Path> folders;
+    private final List<Path> directories;
 
-    /** Finds programs on the {@code PATH}, or where distributions keep those for root. */
+    /** Looks up programs on the {@code PATH} and in the usual system directories for root. */
     public LocalHostAccess() {
         this(List.of());
     }
 
     /**
-     * @param first folders whose programs take precedence over the host's
+     * Searches additional directories.
+     *
+     * @param first the directories to search before the host's
      */
     public LocalHostAccess(List<Path> first) {
         var path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
         var others = Stream.of(path.split(":")).filter(each -> each.startsWith("/")).map(Path::of);
-        this.folders = Stream.concat(first.stream(), others).toList();
+        this.directories = Stream.concat(first.stream(), others).toList();
     }
 
     private ProcessBuilder process(List<String> command) throws IOException {
         var name = command.getFirst();
         var program =
-                folders.stream()
-                        .map(folder -> folder.resolve(name))
+                directories.stream()
+                        .map(directory -> directory.resolve(name))
                         .filter(file -> Files.isExecutable(file) && Files.isRegularFile(file))
                         .findFirst()
                         .orElseThrow(
@@ -43,17 +45,17 @@ public final class LocalHostAccess implements HostAccess {
     }
 
     @Override
-    public String changeRules(String script) throws IOException, InterruptedException {
+    public String runNft(String script) throws IOException, InterruptedException {
         var process = process(List.of("nft", "-f", "-")).redirectErrorStream(true).start();
         try {
             try (var input = process.getOutputStream()) {
                 input.write(script.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
-                // it ended before it had read everything, and says why
+                // nft exited before reading the whole script, and its output has the reason
             }
             var output =
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
                 throw new IOException(firstLine(output));
             }
             return output;
@@ -63,7 +65,7 @@ public final class LocalHostAccess implements HostAccess {
     }
 
     private static String firstLine(String output) {
-        return output.strip().lines().findFirst().orElse("nft failed and does not say why");
+        return output.strip().lines().findFirst().orElse("nft failed without output");
     }
 
     @Override
@@ -76,12 +78,12 @@ public final class LocalHostAccess implements HostAccess {
                             .waitFor()
                     == 0;
         } catch (IOException e) {
-            return false; // there is no such program
+            return false; // the program is not installed
         }
     }
 
     @Override
-    public void setSwitch(Path file, boolean on) throws IOException {
+    public void setKernelFlag(Path file, boolean on) throws IOException {
         Files.writeString(file, on ? "1" : "0");
     }
 }

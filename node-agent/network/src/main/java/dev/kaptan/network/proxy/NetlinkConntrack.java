@@ -17,8 +17,8 @@ import java.nio.ByteOrder;
 import java.util.List;
 
 /**
- * Speaks netlink with the kernel ({@code linux/netfilter/nfnetlink_conntrack.h}): the command
- * {@code conntrack} is on few machines. Works in the network namespace of the calling thread.
+ * Deletes conntrack entries over netlink ({@code linux/netfilter/nfnetlink_conntrack.h}), because
+ * few hosts have the {@code conntrack} command. Operates in the calling thread's network namespace.
  */
 public final class NetlinkConntrack implements Conntrack {
 
@@ -35,7 +35,7 @@ public final class NetlinkConntrack implements Conntrack {
     private static final short CTA_MARK = 8;
 
     @Override
-    public void forget(List<Integer> marks) throws IOException {
+    public void deleteByMark(List<Integer> marks) throws IOException {
         for (int mark : marks) {
             forget(mark);
         }
@@ -51,7 +51,7 @@ public final class NetlinkConntrack implements Conntrack {
                 check(
                         exchange(
                                 socket,
-                                arena.allocateFrom(ValueLayout.JAVA_BYTE, delete(mark)),
+                                arena.allocateFrom(ValueLayout.JAVA_BYTE, deleteMessage(mark)),
                                 arena));
             } finally {
                 int ignored = (int) function(JAVA_INT, "close", JAVA_INT).invokeExact(socket);
@@ -59,14 +59,14 @@ public final class NetlinkConntrack implements Conntrack {
         } catch (IOException e) {
             throw e;
         } catch (Throwable e) {
-            throw new IllegalStateException("the kernel cannot be called", e);
+            throw new IllegalStateException("the netlink system call failed", e);
         }
     }
 
     /**
      * A header (16 bytes), the family (4, any), and one attribute (8), whose value is big-endian.
      */
-    static byte[] delete(int mark) {
+    static byte[] deleteMessage(int mark) {
         return ByteBuffer.allocate(28)
                 .order(ByteOrder.nativeOrder())
                 .putInt(28)
@@ -82,7 +82,7 @@ public final class NetlinkConntrack implements Conntrack {
                 .array();
     }
 
-    /** The error number of the kernel's answer, or what is wrong with the call. */
+    /** Returns the error number from the kernel's response, or -1 if the call itself fails. */
     private static int exchange(int socket, MemorySegment message, Arena arena) throws Throwable {
         long sent =
                 (long)
@@ -91,17 +91,17 @@ public final class NetlinkConntrack implements Conntrack {
         if (sent != message.byteSize()) {
             return -1;
         }
-        var answer = arena.allocate(1024, 4);
+        var response = arena.allocate(1024, 4);
         long received =
                 (long)
                         function(JAVA_LONG, "recv", JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT)
-                                .invokeExact(socket, answer, answer.byteSize(), 0);
-        return received < 20 ? -1 : answer.get(JAVA_INT, 16);
+                                .invokeExact(socket, response, response.byteSize(), 0);
+        return received < 20 ? -1 : response.get(JAVA_INT, 16);
     }
 
     private static void check(int error) throws IOException {
         if (error != 0) {
-            throw new IOException("the kernel refuses to forget flows: error " + -error);
+            throw new IOException("failed to delete conntrack entries: error " + -error);
         }
     }
 

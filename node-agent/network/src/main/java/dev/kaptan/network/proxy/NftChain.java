@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 
-/** A chain that elements of maps lead to. */
+/** An nftables chain that verdict map elements jump to. */
 public interface NftChain extends NftObject {
 
-    /** In nftables' language, in their order. */
+    /** Returns the rules in order, in nftables syntax. */
     List<String> rules();
 
     @Override

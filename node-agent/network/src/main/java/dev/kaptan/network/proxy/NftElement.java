@@ -1,14 +1,14 @@
 package dev.kaptan.network.proxy;
 
 /**
- * One element of a set or map of the table.
+ * One element of an nftables set or map.
  *
- * @param set that holds it
- * @param value empty in sets
+ * @param set the name of the set or map
+ * @param value the mapped value, empty for a set
  */
 public record NftElement(String set, String key, String value) {
 
-    /** An element of a set. */
+    /** Creates a set element. */
     public static NftElement of(String set, String key) {
         return new NftElement(set, key, "");
     }

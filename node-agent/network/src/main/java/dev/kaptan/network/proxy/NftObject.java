@@ -2,26 +2,26 @@ package dev.kaptan.network.proxy;
 
 import java.util.Comparator;
 
-/** A part of the table that is there while elements need it: a chain, a set or several of them. */
+/** An nftables chain, set or group of them that exists only while elements need it. */
 public interface NftObject {
 
-    /** Those that others refer to come first, and go last. */
+    /** Dependency order: referenced objects are created first and deleted last. */
     Comparator<NftObject> ORDER =
             Comparator.comparingInt(NftObject::rank).thenComparing(NftObject::name);
 
-    /** Unique in the table. */
+    /** Returns its name, which is unique in the table. */
     String name();
 
     /**
-     * Commands of nft that make it.
+     * Returns the nft commands that create it.
      *
-     * @param table with its family
+     * @param table the table's family and name
      */
     String create(String table);
 
-    /** Commands that remove it. */
+    /** Returns the nft commands that delete it. */
     String remove(String table);
 
-    /** Greater than that of every structure that its rules refer to. */
+    /** Returns a rank greater than that of every object that its rules reference. */
     int rank();
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.network.proxy.ServiceChain.FrontendType;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
+import dev.kaptan.network.proxy.ServiceChain.FrontendType;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -12,20 +12,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the table as {@code nft -f} reads it. Services are elements of a few maps, so that the
- * cost of a change depends on neither their number nor that of their endpoints (compare KEP-3866,
- * where each Service has a chain).
+ * Generates the {@code nft -f} scripts for the table. Services are elements of a few maps, so the
+ * cost of a change does not depend on the number of Services or endpoints (unlike KEP-3866, where
+ * each Service has a chain).
  */
 final class NftScriptWriter {
 
-    /** A set is filled in steps: nft takes long for a line of a megabyte. */
-    private static final int STEP = 2_000;
+    /** Sets are filled in batches, because nft is slow on megabyte-long lines. */
+    private static final int BATCH_SIZE = 2_000;
 
     /**
-     * An agent that starts reads them all and writes them again, for which nft takes some 5 s of
-     * CPU time and 100 MB. Further clients get an endpoint by chance each time.
+     * A starting agent reads and rewrites all entries, which costs nft about 5 s of CPU and 100 MB.
+     * Clients beyond the limit get a random endpoint each time.
      */
-    private static final int MOST_CLIENTS = 65_536;
+    private static final int MAX_AFFINITY_ENTRIES = 65_536;
 
     private static final String MAPS =
             """
@@ -40,8 +40,8 @@ final class NftScriptWriter {
             """;
 
     /**
-     * A protocol each: nft 1.0.6 takes {@code th dport}, which stands for all of them, but reads it
-     * back from the kernel as a contradiction to {@code ip daddr}.
+     * One map per protocol: nft 1.0.6 accepts the generic {@code th dport}, but reads it back from
+     * the kernel as conflicting with {@code ip daddr}.
      */
     private static final String ENDPOINTS =
             """
@@ -55,31 +55,33 @@ final class NftScriptWriter {
     }
 
     /**
-     * Replaces the table by one with these contents alone.
+     * Returns a script that replaces the table with exactly these contents.
      *
-     * @param clients that the table remembers, each with its endpoint
+     * @param clients the session affinity entries to restore
      */
-    String whole(NftTransaction contents, List<NftElement> clients) {
-        var text = new StringBuilder(remove(settings.table())).append(empty());
+    String replaceAll(NftTransaction contents, List<NftElement> clients) {
+        var text = new StringBuilder(remove(settings.table())).append(emptyTable());
         text.append(change(contents));
         elements(text, "add", clients);
         return text.toString();
     }
 
-    /** Prints the clients that the table remembers; fails where there is no table. */
-    String clients() {
+    /**
+     * Returns a script that lists the session affinity entries. It fails if the table is missing.
+     */
+    String listAffinityEntries() {
         return "list map ip %s %s\n".formatted(settings.table(), SessionAffinityChain.CLIENTS);
     }
 
-    /** Removes a table and its IPv6 counterpart, whether they exist or not. */
+    /** Returns a script that deletes a table and its IPv6 counterpart if they exist. */
     static String remove(String table) {
         return (Ipv6DropChain.isNeeded() ? Stream.of("ip", "ip6") : Stream.of("ip"))
                 .map(family -> "table %1$s %2$s\ndelete table %1$s %2$s\n".formatted(family, table))
                 .collect(joining());
     }
 
-    /** Fails where the table is gone. */
-    String look() {
+    /** Returns a script that fails if the table is missing. */
+    String existenceCheck() {
         return "list chain ip %s lead\n".formatted(settings.table());
     }
 
@@ -97,8 +99,8 @@ final class NftScriptWriter {
         elements.stream()
                 .collect(groupingBy(NftElement::set, LinkedHashMap::new, Collectors.toList()))
                 .forEach((set, all) -> {
-                    for (int from = 0; from < all.size(); from += STEP) {
-                        var step = all.subList(from, Math.min(from + STEP, all.size()));
+                    for (int from = 0; from < all.size(); from += BATCH_SIZE) {
+                        var step = all.subList(from, Math.min(from + BATCH_SIZE, all.size()));
                         text.append(
                                 "%s element ip %s %s { %s }\n"
                                         .formatted(
@@ -112,7 +114,7 @@ final class NftScriptWriter {
                 });
     }
 
-    private String empty() {
+    private String emptyTable() {
         var text =
                 new StringBuilder(
                         "table ip "
@@ -158,20 +160,22 @@ final class NftScriptWriter {
                                 settings.podNetwork(),
                                 settings.serviceNetwork(),
                                 SessionAffinityChain.CLIENTS,
-                                MOST_CLIENTS)
+                                MAX_AFFINITY_ENTRIES)
                 + MAPS.formatted("", "ipv4_addr . inet_proto . inet_service")
                 + MAPS.formatted("node_port_", "inet_proto . inet_service")
-                + Arrays.stream(FrontendType.values()).map(NftScriptWriter::endpoints).collect(joining());
+                + Arrays.stream(FrontendType.values())
+                        .map(NftScriptWriter::endpoints)
+                        .collect(joining());
     }
 
-    private static String endpoints(FrontendType side) {
+    private static String endpoints(FrontendType frontendType) {
         return ServiceChain.PROTOCOLS.stream()
                 .flatMap(protocol ->
                         Stream.of("_endpoints", "_local_endpoints")
                                 .map(name ->
                                         ENDPOINTS.formatted(
-                                                side.set(protocol + name),
-                                                side.key(protocol),
+                                                frontendType.set(protocol + name),
+                                                frontendType.key(protocol),
                                                 protocol)))
                 .collect(joining());
     }

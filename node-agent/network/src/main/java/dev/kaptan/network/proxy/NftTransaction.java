@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A step from one state of the table to the next, which the kernel takes as a whole.
+ * An atomic change to the nftables table.
  *
- * @param needed structures that are new, in the order in which they are made
- * @param dropped structures that go after the elements, in that order
+ * @param needed the chains and sets to create, in order
+ * @param dropped the chains and sets to delete after the elements, in order
  */
 record NftTransaction(
         List<NftObject> needed,
@@ -23,13 +23,22 @@ record NftTransaction(
     }
 
     /**
-     * The endpoints that lose UDP flows: unlike a TCP connection a flow has no end at which its client would be led to another endpoint. Where a Service is new, {@link ConntrackMark#NOBODY} loses flows to it.
-     * @param elementsOf the elements of the claim with an id
+     * Returns the endpoints whose UDP conntrack entries must be deleted. Unlike a TCP connection, a
+     * UDP flow never ends and would stay on a stale endpoint. For a new Service the result includes
+     * {@link ConntrackMark#NO_ENDPOINT}.
+     *
+     * @param elementsOf returns the elements of the claim with an ID
      */
-    Set<String> abandoned(Function<String, List<NftElement>> elementsOf) {
+    Set<String> staleEndpoints(Function<String, List<NftElement>> elementsOf) {
         var kept = flows(added).collect(Collectors.toSet());
-        var lost = flows(removed).filter(flow -> !kept.contains(flow)).map(UdpMapping::address);
-        var found = added.stream().filter(NftTransaction::leadsDatagrams).map(_ -> ConntrackMark.NOBODY);
+        var lost =
+                flows(removed)
+                        .filter(udpMapping -> !kept.contains(udpMapping))
+                        .map(UdpMapping::address);
+        var found =
+                added.stream()
+                        .filter(NftTransaction::isUdpFrontend)
+                        .map(_ -> ConntrackMark.NO_ENDPOINT);
         var detached =
                 removed.stream()
                         .filter(element ->
@@ -43,11 +52,11 @@ record NftTransaction(
         return Stream.of(lost, found, detached).flatMap(some -> some).collect(Collectors.toSet());
     }
 
-    private static boolean leadsDatagrams(NftElement element) {
+    private static boolean isUdpFrontend(NftElement element) {
         return element.set().endsWith("services") && element.key().contains("udp . ");
     }
 
-    /** What leads from a Service's address to that of an endpoint, in whichever slot. */
+    /** A mapping from a Service address to an endpoint address, regardless of slot. */
     private record UdpMapping(String set, String frontend, String address) {
 
         static UdpMapping of(NftElement element) {
@@ -60,10 +69,10 @@ record NftTransaction(
     }
 
     private static Stream<UdpMapping> flows(List<NftElement> elements) {
-        return elements.stream().filter(NftTransaction::leadsFlows).map(UdpMapping::of);
+        return elements.stream().filter(NftTransaction::isUdpEndpoint).map(UdpMapping::of);
     }
 
-    private static boolean leadsFlows(NftElement element) {
+    private static boolean isUdpEndpoint(NftElement element) {
         return element.set().contains("udp_")
                 || (element.set().endsWith("known") && element.key().contains("udp . "));
     }

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Prepares the bridge of the host's Pods, which the container engine makes with the first of them:
- * packets between Pods pass the host's rules, a Pod reaches itself through a Service, and Pods
- * reach the host neither at its loopback addresses nor by IPv6.
+ * Configures the Pod bridge, which the container engine creates with the first Pod. It sends
+ * Pod-to-Pod traffic through netfilter, enables hairpin traffic, and blocks Pods from reaching the
+ * host through loopback addresses or IPv6.
  */
 final class PodBridge {
 
@@ -32,7 +32,7 @@ final class PodBridge {
                     "-j",
                     "ACCEPT");
 
-    /** What a kernel with a slow clock makes of 1 in a setting that is a time. */
+    /** The values that a time setting of 1 can be rounded to on a kernel with a low tick rate. */
     private static final Set<String> ROUNDED = Set.of("0", "1");
 
     private final Path interfaces;
@@ -40,9 +40,9 @@ final class PodBridge {
     private final HostAddresses addresses;
     private final HostAccess host;
     private volatile Set<String> bridges = Set.of();
-    private final Set<Path> refused = ConcurrentHashMap.newKeySet();
+    private final Set<Path> failedSettings = ConcurrentHashMap.newKeySet();
 
-    /** Names the interfaces that have an address within a range. */
+    /** Finds the interfaces that have an address in a CIDR. */
     interface HostAddresses {
         Set<String> within(String range) throws IOException;
     }
@@ -59,7 +59,7 @@ final class PodBridge {
     }
 
     /**
-     * Cheap where nothing is new. Several threads may call it at once.
+     * Configures any new bridges. Cheap if nothing changed, and thread-safe.
      *
      * @return whether {@link #claims} has changed
      */
@@ -69,10 +69,10 @@ final class PodBridge {
             var ports = interfaces.resolve(name).resolve("brif");
             if (Files.isDirectory(ports)) {
                 found.add(name);
-                load();
+                loadBridgeNetfilter();
                 set(settings.resolve("bridge/bridge-nf-call-iptables"));
                 isolate(name);
-                answerForOtherMachines(name);
+                enableProxyArp(name);
                 for (var port : ports(ports)) {
                     set(port.resolve("hairpin_mode"));
                 }
@@ -83,16 +83,17 @@ final class PodBridge {
         return changed;
     }
 
-    /** The rules for the bridges that {@link #prepare} has found. */
+    /** Returns the rules for the bridges that {@link #prepare} has found. */
     List<RuleClaim> claims() {
         return bridges.stream()
                 .filter(_ -> Ipv6DropChain.isNeeded())
-                .map(name -> new RuleClaim("bridge " + name, List.of(), Set.of(new Ipv6DropChain(name))))
+                .map(name ->
+                        new RuleClaim("bridge " + name, List.of(), Set.of(new Ipv6DropChain(name))))
                 .toList();
     }
 
     /**
-     * Earlier builds and CNI's portmap plug-in enable {@code route_localnet}, which lets Pods send
+     * Earlier builds and CNI's portmap plugin enable {@code route_localnet}, which lets Pods send
      * to 127.0.0.1 of the host whenever the table is missing.
      */
     private void isolate(String bridge) throws InterruptedException {
@@ -105,31 +106,31 @@ final class PodBridge {
     }
 
     /**
-     * Pods believe that all others are on their bridge. For those that the host has a route to, on
-     * other machines, the host answers, after at most 10 ms (the kernel's default is 800).
+     * Pods assume that all other Pods are on their bridge, so the host answers ARP for Pods on
+     * other hosts. It does so within 10 ms instead of the kernel's default of 800 ms.
      */
-    private void answerForOtherMachines(String bridge) throws InterruptedException {
+    private void enableProxyArp(String bridge) throws InterruptedException {
         set(settings.resolve("ipv4/conf").resolve(bridge).resolve("proxy_arp"));
         set(settings.resolve("ipv4/neigh").resolve(bridge).resolve("proxy_delay"), true, ROUNDED);
     }
 
     /**
-     * Without this module of the kernel packets between two Pods of a bridge pass no rule. Whoever
-     * may change rules but load no modules gets it with a match that needs it.
+     * Without br_netfilter, traffic between Pods on a bridge bypasses all rules. If modprobe is not
+     * permitted, an iptables match that needs the module loads it.
      */
-    private void load() throws InterruptedException {
+    private void loadBridgeNetfilter() throws InterruptedException {
         var directory = settings.resolve("bridge");
-        if (Files.isDirectory(directory) || refused.contains(directory)) {
+        if (Files.isDirectory(directory) || failedSettings.contains(directory)) {
             return;
         }
         if (!host.run(List.of("modprobe", "br_netfilter"))) {
             host.run(WITH_MODULE);
         }
         if (!Files.isDirectory(directory)) {
-            refused.add(directory);
+            failedSettings.add(directory);
             LOG.warn(
-                    "Pods of this host may not reach each other through Services, and"
-                            + " NetworkPolicies do not hold between them: the kernel module"
+                    "Pods on this host may not reach each other through Services, and"
+                            + " NetworkPolicies are not enforced between them: the kernel module"
                             + " br_netfilter cannot be loaded");
         }
     }
@@ -145,20 +146,19 @@ final class PodBridge {
     }
 
     /**
-     * Sets a switch; one that cannot be set is logged once.
+     * Sets a kernel flag and logs a failure once.
      *
-     * @param accepted values that need no change
+     * @param accepted the values that need no change
      */
     private void set(Path file, boolean on, Set<String> accepted) throws InterruptedException {
         try {
             if (!accepted.contains(Files.readString(file).strip())) {
-                host.setSwitch(file, on);
+                host.setKernelFlag(file, on);
             }
         } catch (IOException e) {
-            if (Files.exists(file.getParent()) && refused.add(file)) {
+            if (Files.exists(file.getParent()) && failedSettings.add(file)) {
                 LOG.warn(
-                        "Services or the isolation of Pods may not work: {} cannot be set to {}:"
-                                + " {}",
+                        "Services or Pod isolation may not work: {} cannot be set to {}: {}",
                         file,
                         on ? 1 : 0,
                         e.getMessage());

@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A {@code hostPort} of a running Pod. The container engine forwards it with rules of its own,
- * which it does not write again after a firewall reload. The table has the same mapping as a
- * fallback.
+ * A {@code hostPort} of a running Pod. The container engine forwards it, but does not restore its
+ * rules after a firewall reload, so the table has the same mapping as a fallback.
  *
  * @param protocol {@code tcp}, {@code udp} or {@code sctp}
- * @param hostAddress null or 0.0.0.0 for all addresses of the host
+ * @param hostAddress null or 0.0.0.0 for all host addresses
  */
 public record PodHostPort(
         String protocol,
@@ -20,7 +19,7 @@ public record PodHostPort(
         String podAddress,
         int podPort) {
 
-    /** None for IPv6 addresses. */
+    /** Returns no claims for IPv6 addresses. */
     List<RuleClaim> claims() {
         boolean everywhere = hostAddress == null || hostAddress.equals("0.0.0.0");
         if (!Ipv4Addresses.isAddress(podAddress)

@@ -4,27 +4,35 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An address that a Service leads to.
+ * An endpoint of a Service.
  *
- * @param address IPv4, in dotted decimals
- * @param ready takes new connections
- * @param draining terminates, but still answers: used where no endpoint is ready (KEP-1669)
- * @param local runs on this host
- * @param near preferred by this host while it is ready
+ * @param address its dotted-decimal IPv4 address
+ * @param ready whether it accepts new connections
+ * @param draining whether it is terminating but still serving; used if no endpoint is ready
+ *     (KEP-1669)
+ * @param local whether it runs on this host
+ * @param preferred whether topology hints prefer it for this host while it is ready
  */
 record ProxyEndpoint(
-        String address, int port, boolean ready, boolean draining, boolean local, boolean near) {
+        String address,
+        int port,
+        boolean ready,
+        boolean draining,
+        boolean local,
+        boolean preferred) {
 
     ProxyEndpoint at(int otherPort) {
-        return new ProxyEndpoint(address, otherPort, ready, draining, local, near);
+        return new ProxyEndpoint(address, otherPort, ready, draining, local, preferred);
     }
 
-    /** Address and port as nftables writes them. */
+    /** Returns the address and port in nftables syntax. */
     String target() {
         return address + " . " + port;
     }
 
-    /** The endpoints that get new connections: the ready ones, else those that drain. */
+    /**
+     * Returns the endpoints that get new connections: the ready ones, or else the draining ones.
+     */
     static List<ProxyEndpoint> usable(Stream<ProxyEndpoint> endpoints) {
         var all = endpoints.toList();
         var ready = all.stream().filter(ProxyEndpoint::ready).toList();

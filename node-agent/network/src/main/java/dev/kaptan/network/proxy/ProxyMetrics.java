@@ -6,16 +6,16 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
-/** Figures under the names of kube-proxy's, with its buckets: from 1 ms, each twice the last. */
+/** Metrics with kube-proxy's names and buckets, which double from 1 ms. */
 final class ProxyMetrics {
 
     private static final int BUCKETS = 15;
 
     private ProxyMetrics() {}
 
-    static Timer writes(MeterRegistry registry) {
+    static Timer syncDuration(MeterRegistry registry) {
         return Timer.builder("kubeproxy.sync.proxy.rules.duration")
-                .description("Time to bring the kernel's rules in line with Services and policies")
+                .description("Time to sync the kernel's rules with Services and NetworkPolicies")
                 .serviceLevelObjectives(
                         IntStream.range(0, BUCKETS)
                                 .mapToObj(power -> Duration.ofMillis(1L << power))

@@ -7,17 +7,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the proxy has to know of its host.
+ * The service proxy's settings for one host.
  *
- * @param table name of the nftables table, of the family {@code ip}, that belongs to the proxy
- * @param podNetwork range of all Pods of the cluster
- * @param serviceNetwork range of the Services' own addresses
- * @param balancerNetwork range of the addresses that Services of type LoadBalancer get; null where
- *     it belongs to others
- * @param nodes that this host has: several in a cluster on one machine
- * @param dns null where the host has no DNS server for its Pods
- * @param externalTraffic whether new connections from other interfaces than the Pod bridge reach
- *     Pods and Services
+ * @param table the name of the proxy's nftables table in the {@code ip} family
+ * @param podNetwork the cluster's Pod CIDR
+ * @param serviceNetwork the CIDR of cluster IPs
+ * @param balancerNetwork the CIDR of LoadBalancer addresses, or null if it is managed externally
+ * @param nodes the Nodes on this host, which may be several
+ * @param dns null if the host runs no DNS server for its Pods
+ * @param externalTraffic whether new connections from interfaces other than the Pod bridge may
+ *     reach Pods and Services
  */
 public record ProxySettings(
         String table,
@@ -29,17 +28,16 @@ public record ProxySettings(
         boolean externalTraffic) {
 
     /**
-     * A DNS server of this host that serves its Pods where the cluster's DNS Service has no
-     * endpoints.
+     * The host's DNS server, which serves its Pods when the cluster DNS Service has no endpoints.
      *
-     * @param address of the Service
-     * @param port where the server listens at {@link #bridgeAddress}
+     * @param address the Service's cluster IP
+     * @param port the server's port on {@link #bridgeAddress}
      */
     public record HostDns(String address, int port) {}
 
     public ProxySettings {
         if (!table.matches("[a-zA-Z][a-zA-Z0-9_]*")) {
-            throw new IllegalArgumentException("table must be a plain word, is " + table);
+            throw new IllegalArgumentException("table must be a plain identifier, but is " + table);
         }
         requireRange("podNetwork", podNetwork);
         requireRange("serviceNetwork", serviceNetwork);
@@ -49,19 +47,24 @@ public record ProxySettings(
         nodes = Set.copyOf(nodes);
     }
 
-    /** The host's address on the Pod bridge: the first one of the Pod network. */
+    /**
+     * Returns the host's address on the Pod bridge, which is the first address of the Pod network.
+     */
     public String bridgeAddress() {
         return Ipv4Addresses.text(Ipv4Addresses.number(Ipv4Addresses.first(podNetwork)) + 1);
     }
 
-    /** Whether a node port that the agent serves itself accepts connections at a local address. */
+    /**
+     * Returns whether a node port that the agent serves itself accepts connections on a local
+     * address.
+     */
     boolean acceptsAt(InetAddress local) {
         return externalTraffic
                 || local.isLoopbackAddress()
                 || local.getHostAddress().equals(bridgeAddress());
     }
 
-    /** All ranges of Services. */
+    /** Returns all Service CIDRs. */
     List<String> networks() {
         return balancerNetwork == null
                 ? List.of(serviceNetwork)
@@ -69,9 +72,9 @@ public record ProxySettings(
     }
 
     private static void requireRange(String name, String range) {
-        if (!Ipv4Addresses.isRange(range)) {
+        if (!Ipv4Addresses.isCidr(range)) {
             throw new IllegalArgumentException(
-                    name + " must be a range such as 10.244.0.0/16, is " + range);
+                    name + " must be a CIDR such as 10.244.0.0/16, but is " + range);
         }
     }
 }

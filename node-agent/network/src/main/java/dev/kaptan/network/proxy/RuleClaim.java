@@ -4,26 +4,30 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Elements of the table that one Service has at a time, though several may ask for them: two
- * Services can have the same external address and port.
+ * A request for nftables elements that only one owner can hold at a time, such as an external
+ * address and port that two Services specify.
  *
- * @param id equal for claims of the same thing
- * @param right the strongest one wins
- * @param since of equal rights the oldest wins; a timestamp of the API, or empty for always
- * @param structures that the elements need
+ * @param id equal for competing claims
+ * @param precedence the highest precedence wins
+ * @param since breaks ties in favor of the oldest; an API timestamp, or empty to rank as oldest
+ * @param structures the chains and sets that the elements need
  */
 public record RuleClaim(
-        String id, Precedence right, String since, List<NftElement> elements, Set<NftObject> structures) {
+        String id,
+        Precedence precedence,
+        String since,
+        List<NftElement> elements,
+        Set<NftObject> structures) {
 
-    /** Why somebody shall have a thing, the strongest reason first. */
+    /** The basis of a claim, highest precedence first. */
     public enum Precedence {
-        /** The thing means the same whoever asks for it. */
+        /** The elements are identical for all owners. */
         SHARED,
-        /** The API server gave it to this Service alone, or it belongs to the host. */
+        /** Allocated to this Service by the API server, or owned by the host. */
         GIVEN,
-        /** The address of a load balancer, which its controller wrote. */
+        /** A load balancer address that its controller wrote. */
         BALANCED,
-        /** Somebody who may write a Service wrote so. */
+        /** Chosen by a user who can write the Service. */
         CHOSEN
     }
 
@@ -36,7 +40,7 @@ public record RuleClaim(
         this(id, Precedence.GIVEN, "", elements, structures);
     }
 
-    /** One element that means the same whoever asks for it. */
+    /** Creates a claim for one element that is identical for all owners. */
     public static RuleClaim shared(NftElement element, NftObject... structures) {
         return new RuleClaim(
                 element.set() + " " + element.key(),
@@ -46,11 +50,15 @@ public record RuleClaim(
                 Set.of(structures));
     }
 
-    RuleClaim by(Precedence other) {
-        return right == Precedence.SHARED ? this : new RuleClaim(id, other, since, elements, structures);
+    RuleClaim withPrecedence(Precedence other) {
+        return precedence == Precedence.SHARED
+                ? this
+                : new RuleClaim(id, other, since, elements, structures);
     }
 
     RuleClaim since(String time) {
-        return right == Precedence.SHARED ? this : new RuleClaim(id, right, time, elements, structures);
+        return precedence == Precedence.SHARED
+                ? this
+                : new RuleClaim(id, precedence, time, elements, structures);
     }
 }

@@ -3,14 +3,14 @@ package dev.kaptan.network.proxy;
 import java.util.List;
 import java.util.Map;
 
-/** Has a part in the host's table beside Services. */
+/** Contributes rules other than those for Services to the host's nftables table. */
 public interface RuleSource {
 
-    /** No part at all. */
+    /** A source without rules. */
     RuleSource NONE =
             new RuleSource() {
                 @Override
-                public void start(Runnable wake) {}
+                public void start(Runnable onChange) {}
 
                 @Override
                 public boolean ready() {
@@ -18,19 +18,27 @@ public interface RuleSource {
                 }
 
                 @Override
-                public Map<String, List<RuleClaim>> changes() {
+                public Map<String, List<RuleClaim>> drainChanges() {
                     return Map.of();
                 }
             };
 
     /**
-     * @param wake to be called after every change
+     * Starts the source.
+     *
+     * @param onChange called after every change
      */
-    void start(Runnable wake);
+    void start(Runnable onChange);
 
-    /** Whether its part is known; until then the kernel keeps what an earlier process has left. */
+    /**
+     * Returns whether its rules are known. Until then the kernel keeps the previous process's
+     * rules.
+     */
     boolean ready();
 
-    /** What changed since the last call: all claims of an owner, none where it is gone. */
-    Map<String, List<RuleClaim>> changes();
+    /**
+     * Returns all claims of each owner that changed since the last call. A removed owner has an
+     * empty list.
+     */
+    Map<String, List<RuleClaim>> drainChanges();
 }

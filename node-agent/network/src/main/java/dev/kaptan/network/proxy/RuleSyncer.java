@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Keeps the kernel's table equal to what Services claim, by the smallest transactions that do. Not
+ * Keeps the kernel's nftables table in sync with the claims, using minimal transactions. Not
  * thread-safe.
  */
 final class RuleSyncer {
@@ -16,24 +16,24 @@ final class RuleSyncer {
 
     private final NftScriptWriter table;
     private final HostAccess host;
-    private final Conntrack flows;
-    private final DesiredRules book = new DesiredRules();
+    private final Conntrack conntrack;
+    private final DesiredRules desiredRules = new DesiredRules();
     private boolean written;
 
-    RuleSyncer(NftScriptWriter table, HostAccess host, Conntrack flows) {
+    RuleSyncer(NftScriptWriter table, HostAccess host, Conntrack conntrack) {
         this.table = table;
         this.host = host;
-        this.flows = flows;
+        this.conntrack = conntrack;
     }
 
-    /** Replaces what a Service claims; no claims where it is gone. */
+    /** Replaces a Service's claims. Pass an empty list for a deleted Service. */
     void replace(String service, List<RuleClaim> claims) {
-        book.replace(service, claims);
+        desiredRules.replace(service, claims);
     }
 
-    /** What Services claim, and who has it. */
-    DesiredRules book() {
-        return book;
+    /** Returns the claims and their winners. */
+    DesiredRules desiredRules() {
+        return desiredRules;
     }
 
     /** Makes the next {@link #write} replace the whole table. */
@@ -42,67 +42,67 @@ final class RuleSyncer {
     }
 
     /**
-     * Carries out what has changed; where nothing has, looks whether the table is still there.
+     * Applies the pending changes, or checks that the table still exists if there are none.
      *
-     * @throws IOException with the reason; the next call writes the whole table
+     * @throws IOException if nft fails; the next call then writes the whole table
      */
     void write() throws IOException, InterruptedException {
         if (!written) {
             writeAll();
             return;
         }
-        var change = book.change();
+        var change = desiredRules.drainChanges();
         if (change.isEmpty()) {
-            if (!isThere()) {
+            if (!tableExists()) {
                 writeAll();
             }
             return;
         }
         written = false;
-        host.changeRules(table.change(change));
+        host.runNft(table.change(change));
         written = true;
-        forgetFlows(change);
+        deleteStaleFlows(change);
     }
 
-    private void forgetFlows(NftTransaction change) throws IOException, InterruptedException {
-        var abandoned = change.abandoned(book::elementsOf);
+    private void deleteStaleFlows(NftTransaction change) throws IOException, InterruptedException {
+        var abandoned = change.staleEndpoints(desiredRules::elementsOf);
         if (!abandoned.isEmpty()) {
-            flows.forget(abandoned.stream().map(Ipv4Addresses::number).toList());
+            conntrack.deleteByMark(abandoned.stream().map(Ipv4Addresses::number).toList());
         }
     }
 
     private void writeAll() throws IOException, InterruptedException {
         written = false;
-        var everything = book.everything();
-        var clients = clients();
+        var everything = desiredRules.fullTransaction();
+        var clients = affinityEntries();
         try {
-            host.changeRules(table.whole(everything, clients));
+            host.runNft(table.replaceAll(everything, clients));
         } catch (IOException e) {
             if (clients.isEmpty()) {
                 throw e;
             }
-            LOG.debug("clients of Services with session affinity are forgotten", e);
-            host.changeRules(table.whole(everything, List.of()));
+            LOG.debug("session affinity entries could not be restored", e);
+            host.runNft(table.replaceAll(everything, List.of()));
         }
         written = true;
-        forgetFlows(everything);
+        deleteStaleFlows(everything);
     }
 
-    /** An agent that starts again finds the table of the one before it. */
-    private List<NftElement> clients() throws InterruptedException {
+    /** A restarted agent reads these from its predecessor's table. */
+    private List<NftElement> affinityEntries() throws InterruptedException {
         try {
-            return SessionAffinityReader.read(host.changeRules(table.clients()));
+            return SessionAffinityReader.read(host.runNft(table.listAffinityEntries()));
         } catch (IOException e) {
-            return List.of(); // there is no table
+            return List.of(); // the table does not exist
         }
     }
 
-    private boolean isThere() throws InterruptedException {
+    private boolean tableExists() throws InterruptedException {
         try {
-            host.changeRules(table.look());
+            host.runNft(table.existenceCheck());
             return true;
         } catch (IOException e) {
-            LOG.warn("the rules of Services were removed and are written again");
+            LOG.warn("the Service rules were removed; writing them again");
             return false;
         }
     }

@@ -9,16 +9,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
- * Says the same as {@link NetlinkConntrack} through programs of the host: an agent without root may talk to the kernel only where its {@link HostAccess} does. Nearly every distribution has one of them.
+ * Sends the netlink messages of {@link NetlinkConntrack} through Perl or Python on the host,
+ * because a rootless agent can reach the kernel only through its {@link HostAccess}. Nearly every
+ * distribution has one of the two.
  */
 public final class ScriptConntrack implements Conntrack {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScriptConntrack.class);
 
-    /** Far below the longest command line. */
-    private static final int AT_ONCE = 1_000;
+    /** Keeps the command line far below the length limit. */
+    private static final int BATCH_SIZE = 1_000;
 
-    /** Each opens a netlink socket, sends the messages, and looks for errors in the answers. */
+    /**
+     * Each script opens a netlink socket, sends the messages and checks the responses for errors.
+     */
     private static final String PERL =
             "socket($s, 16, 3, 12) or exit 1;"
                     + " for (@ARGV) { defined(send($s, pack('H*', $_), 0))"
@@ -31,18 +35,19 @@ public final class ScriptConntrack implements Conntrack {
                     + " for m in sys.argv[1:]))";
 
     private final HostAccess host;
-    private final AtomicBoolean told = new AtomicBoolean();
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     public ScriptConntrack(HostAccess host) {
         this.host = host;
     }
 
     @Override
-    public void forget(List<Integer> marks) throws InterruptedException {
-        for (int from = 0; from < marks.size(); from += AT_ONCE) {
+    public void deleteByMark(List<Integer> marks) throws InterruptedException {
+        for (int from = 0; from < marks.size(); from += BATCH_SIZE) {
             send(
-                    marks.subList(from, Math.min(from + AT_ONCE, marks.size())).stream()
-                            .map(mark -> HexFormat.of().formatHex(NetlinkConntrack.delete(mark)))
+                    marks.subList(from, Math.min(from + BATCH_SIZE, marks.size())).stream()
+                            .map(mark ->
+                                    HexFormat.of().formatHex(NetlinkConntrack.deleteMessage(mark)))
                             .toList());
         }
     }
@@ -53,10 +58,10 @@ public final class ScriptConntrack implements Conntrack {
                 return;
             }
         }
-        if (told.compareAndSet(false, true)) {
+        if (warned.compareAndSet(false, true)) {
             LOG.warn(
-                    "UDP clients of a Pod that has gone find another one after up to two minutes:"
-                            + " this machine has neither perl nor python3");
+                    "UDP clients of a deleted Pod may take up to two minutes to fail over: this"
+                            + " host has neither perl nor python3");
         }
     }
 }

@@ -13,43 +13,44 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** Tells users which addresses and ports their Services do not get on this host. */
+/** Emits warning Events for the Service addresses and ports that this host does not serve. */
 final class ServiceAddressWarnings {
 
     private static final String REASON = "AddressRefused";
 
-    /** In one round: the events of all others wait in the same queue. */
-    static final int MOST_OF_ONE = 20;
+    /** The limit per sync, because all Services share one Event queue. */
+    static final int MAX_EVENTS_PER_SERVICE = 20;
 
-    private final WarningEvents complaints;
+    private final WarningEvents warningEvents;
     private final BiFunction<String, String, @Nullable Service> services;
-    private final Map<ObjectKey, List<String>> foreign = new HashMap<>();
+    private final Map<ObjectKey, List<String>> rejectedAddresses = new HashMap<>();
     private final Map<ObjectKey, List<String>> oversized = new HashMap<>();
-    private final Map<String, Integer> told = new HashMap<>();
+    private final Map<String, Integer> eventCounts = new HashMap<>();
 
     /**
-     * @param services finds them by namespace and name
+     * @param services looks up a Service by namespace and name
      */
-    ServiceAddressWarnings(WarningEvents complaints, BiFunction<String, String, @Nullable Service> services) {
-        this.complaints = complaints;
+    ServiceAddressWarnings(
+            WarningEvents warningEvents, BiFunction<String, String, @Nullable Service> services) {
+        this.warningEvents = warningEvents;
         this.services = services;
     }
 
     /**
-     * @param addresses external ones that the Service may not have
+     * @param addresses the external IPs that the Service may not use
      */
-    void follow(ObjectKey service, List<String> addresses) {
+    void setRejectedAddresses(ObjectKey service, List<String> addresses) {
         if (addresses.isEmpty()) {
-            foreign.remove(service);
+            rejectedAddresses.remove(service);
         } else {
-            foreign.put(service, addresses);
+            rejectedAddresses.put(service, addresses);
         }
     }
 
     /**
-     * @param warnings about the {@link ServiceLimits} that the Service exceeds
+     * @param warnings the messages for the {@link ServiceLimits} that the Service exceeds
      */
-    void exceeds(ObjectKey service, List<String> warnings) {
+    void setLimitWarnings(ObjectKey service, List<String> warnings) {
         if (warnings.isEmpty()) {
             oversized.remove(service);
         } else {
@@ -58,51 +59,52 @@ final class ServiceAddressWarnings {
     }
 
     /**
-     * @param listening what programs of this machine have, as {@link HostListeningPorts#read} says
+     * @param listening the sockets of host processes, from {@link HostListeningPorts#read}
      */
-    void tell(DesiredRules rules, Set<String> listening) {
-        told.clear();
+    void report(DesiredRules rules, Set<String> listening) {
+        eventCounts.clear();
         oversized.forEach((key, warnings) -> {
             var service = services.apply(key.requiredNamespace(), key.name());
             if (service != null) {
-                warnings.forEach(message -> complaints.add(service, "ServiceTooLarge", message));
+                warnings.forEach(message -> warningEvents.add(service, "ServiceTooLarge", message));
             }
         });
-        foreign.forEach((service, addresses) ->
+        rejectedAddresses.forEach((service, addresses) ->
                 addresses.forEach(address ->
-                        tell(
+                        report(
                                 service.toString(),
-                                "the external address %s does not lead to this Service: it belongs to the cluster or to each machine itself"
+                                "the external address %s is not routed to this Service: it is reserved for the cluster or local to each host"
                                         .formatted(address))));
-        rules.lost()
+        rules.lostClaims()
                 .forEach(lost ->
-                        tell(
+                        report(
                                 lost.owner(),
-                                "%s does not lead to this Service: %s has it"
-                                        .formatted(words(lost.id()), lost.holder())));
+                                "%s is not routed to this Service: %s already uses it"
+                                        .formatted(describe(lost.id()), lost.holder())));
         for (var key : listening) {
-            var nodePort = ServiceChain.FrontendType.NODE_PORT.set(key.substring(key.indexOf(" . ") + 3));
+            var nodePort =
+                    ServiceChain.FrontendType.NODE_PORT.set(key.substring(key.indexOf(" . ") + 3));
             for (var id : List.of(key, nodePort)) {
                 var holder = rules.holder(id);
                 if (holder != null) {
-                    tell(
+                    report(
                             holder,
-                            "%s does not lead to this Service: another program listens there"
-                                    .formatted(words(key)));
+                            "%s is not routed to this Service: another program listens there"
+                                    .formatted(describe(key)));
                 }
             }
         }
-        complaints.end();
+        warningEvents.endSync();
     }
 
-    /** From {@code 192.0.2.1 . tcp . 80}. */
-    private static String words(String key) {
+    /** Describes a key like {@code 192.0.2.1 . tcp . 80}. */
+    private static String describe(String key) {
         var parts = key.split(" \\. ", -1);
         return parts.length == 3 ? "%s port %s of %s".formatted(parts[1], parts[2], parts[0]) : key;
     }
 
-    private void tell(String owner, String message) {
-        if (told.merge(owner, 1, Integer::sum) > MOST_OF_ONE) {
+    private void report(String owner, String message) {
+        if (eventCounts.merge(owner, 1, Integer::sum) > MAX_EVENTS_PER_SERVICE) {
             return;
         }
         int slash = owner.indexOf('/');
@@ -111,7 +113,7 @@ final class ServiceAddressWarnings {
                         ? null
                         : services.apply(owner.substring(0, slash), owner.substring(slash + 1));
         if (service != null) {
-            complaints.add(service, REASON, message);
+            warningEvents.add(service, REASON, message);
         }
     }
 }

@@ -5,30 +5,37 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Rules that choose one of a number of endpoints. All Services with as many endpoints share them,
- * so that the number of chains does not grow with that of Services.
+ * An nftables chain that picks one of N endpoints. Services with the same endpoint count share it,
+ * so the number of chains does not grow with the number of Services.
  *
- * @param purpose which senders see their own address kept, and which endpoints they get
- * @param side what the Service is addressed by
- * @param slots among which a connection is dealt
- * @param affinity seconds for which a client keeps its endpoint; 0 if it does not
+ * @param kind determines which clients keep their source address and which endpoints they get
+ * @param frontendType how the Service is addressed
+ * @param slots the number of endpoints to choose from
+ * @param affinity the session affinity timeout in seconds, or 0 for none
  */
-record ServiceChain(TrafficKind purpose, FrontendType side, int slots, int affinity) implements NftChain {
+record ServiceChain(TrafficKind kind, FrontendType frontendType, int slots, int affinity)
+        implements NftChain {
 
     enum TrafficKind {
-        /** A Service's own address: only Pods keep their address. */
+        /** A cluster IP. Only Pods keep their source address. */
         CLUSTER,
-        /** The same under {@code internalTrafficPolicy: Local}. */
+        /** A cluster IP with {@code internalTrafficPolicy: Local}. */
         CLUSTER_LOCAL,
-        /** An address for the world outside: every sender is masqueraded. */
+        /** An external address. All clients are masqueraded. */
         EXTERNAL,
-        /** The same under {@code externalTrafficPolicy: Local}, which binds outsiders alone. */
+        /**
+         * An external address with {@code externalTrafficPolicy: Local}, which restricts only
+         * external clients.
+         */
         PRESERVING,
-        /** What outsiders get then: endpoints of this host, which see the client's address. */
+        /**
+         * External clients under that policy: they get local endpoints, which see the client's
+         * address.
+         */
         OUTSIDE
     }
 
-    /** Packets are found by their destination's address and port, or by the port of a node. */
+    /** How packets are matched to a Service: by destination address and port, or by node port. */
     enum FrontendType {
         ADDRESS("", "ip daddr . "),
         NODE_PORT("node_port_", "");
@@ -45,7 +52,7 @@ record ServiceChain(TrafficKind purpose, FrontendType side, int slots, int affin
             return prefix + name;
         }
 
-        /** What finds a Service, whatever its protocol. */
+        /** Returns the lookup key for a Service, for any protocol. */
         String key() {
             return address + "ip protocol . th dport";
         }
@@ -57,21 +64,25 @@ record ServiceChain(TrafficKind purpose, FrontendType side, int slots, int affin
 
     static final List<String> PROTOCOLS = List.of("tcp", "udp", "sctp");
 
-    /** Marks packets to be masqueraded on their way out; kube-proxy uses 0x4000 for that. */
+    /** Marks packets for masquerading on the way out. kube-proxy uses 0x4000 for this. */
     static final String MARK = "meta mark set meta mark or 0x1000";
 
-    /** The map from an external address, with protocol and port, to the Service's own address. */
+    /** The map from an external address, protocol and port to the Service's cluster IP. */
     static final String ALIASES = "aliases";
 
-    /** Makes the following lookups find the endpoints that all addresses of a Service share. */
+    /**
+     * Rewrites the destination to the cluster IP, so that all addresses of a Service share its
+     * endpoint maps.
+     */
     private static final String TO_CLUSTER_ADDRESS =
             "ip daddr set %s map @%s".formatted(FrontendType.ADDRESS.key(), ALIASES);
 
     @Override
     public String name() {
-        return side.set("%s_%d%s")
+        return frontendType
+                .set("%s_%d%s")
                 .formatted(
-                        purpose.name().toLowerCase(Locale.ROOT),
+                        kind.name().toLowerCase(Locale.ROOT),
                         slots,
                         affinity == 0 ? "" : "_" + affinity);
     }
@@ -81,47 +92,51 @@ record ServiceChain(TrafficKind purpose, FrontendType side, int slots, int affin
         return 1;
     }
 
-    /** The chain that chooses for it; only those with affinity have one. */
+    /** Returns the chain that selects the endpoint when session affinity is enabled. */
     SessionAffinityChain sticky() {
-        return new SessionAffinityChain(side, isLocal(), slots, affinity);
+        return new SessionAffinityChain(frontendType, isLocal(), slots, affinity);
     }
 
     private boolean isLocal() {
-        return purpose == TrafficKind.OUTSIDE || purpose == TrafficKind.CLUSTER_LOCAL;
+        return kind == TrafficKind.OUTSIDE || kind == TrafficKind.CLUSTER_LOCAL;
     }
 
-    /** The map that has the endpoint of each slot; each protocol has its own. */
+    /** Returns the name of the map from slot to endpoint. Each protocol has its own map. */
     String endpoints(String protocol) {
         var where = isLocal() ? "_local_endpoints" : "_endpoints";
-        return side.set(protocol + where);
+        return frontendType.set(protocol + where);
     }
 
     @Override
     public List<String> rules() {
-        return isAlias() ? rules(TO_CLUSTER_ADDRESS, choice()) : choice();
+        return isAlias() ? rules(TO_CLUSTER_ADDRESS, selectionRules()) : selectionRules();
     }
 
     /**
-     * Whether its packets go to a further address of a Service, which has no endpoints of its own.
+     * Returns whether the chain serves an additional Service address, which has no endpoint entries
+     * of its own.
      */
     boolean isAlias() {
-        return side == FrontendType.ADDRESS
-                && (purpose == TrafficKind.EXTERNAL || purpose == TrafficKind.PRESERVING);
+        return frontendType == FrontendType.ADDRESS
+                && (kind == TrafficKind.EXTERNAL || kind == TrafficKind.PRESERVING);
     }
 
-    private List<String> choice() {
-        return switch (purpose) {
-            case CLUSTER, CLUSTER_LOCAL -> rules("ip saddr != @pods " + MARK, choose(""));
-            case EXTERNAL -> rules(MARK, choose(""));
+    private List<String> selectionRules() {
+        return switch (kind) {
+            case CLUSTER, CLUSTER_LOCAL -> rules("ip saddr != @pods " + MARK, dnatRules(""));
+            case EXTERNAL -> rules(MARK, dnatRules(""));
             case PRESERVING ->
                     Stream.of(
-                                    choose("ip saddr @pods "),
+                                    dnatRules("ip saddr @pods "),
                                     List.of("fib saddr type local " + MARK),
-                                    choose("fib saddr type local "),
-                                    List.of(side.key() + " vmap @" + side.set("outside")))
+                                    dnatRules("fib saddr type local "),
+                                    List.of(
+                                            frontendType.key()
+                                                    + " vmap @"
+                                                    + frontendType.set("outside")))
                             .flatMap(List::stream)
                             .toList();
-            case OUTSIDE -> choose("");
+            case OUTSIDE -> dnatRules("");
         };
     }
 
@@ -129,7 +144,7 @@ record ServiceChain(TrafficKind purpose, FrontendType side, int slots, int affin
         return Stream.concat(Stream.of(first), others.stream()).toList();
     }
 
-    private List<String> choose(String condition) {
+    private List<String> dnatRules(String condition) {
         if (affinity > 0) {
             return List.of(condition + "goto " + sticky().name());
         }
@@ -137,7 +152,10 @@ record ServiceChain(TrafficKind purpose, FrontendType side, int slots, int affin
                 .map(protocol ->
                         "%sdnat ip to %s . numgen random mod %d map @%s"
                                 .formatted(
-                                        condition, side.key(protocol), slots, endpoints(protocol)))
+                                        condition,
+                                        frontendType.key(protocol),
+                                        slots,
+                                        endpoints(protocol)))
                 .toList();
     }
 }

@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets programs of the host itself reach Services where it has no default route: the kernel chooses
- * a route before the rules replace a packet's destination, and refuses a packet that has none. The
- * loopback device only stands for the one that the packet leaves by in the end.
+ * Adds routes for the Service CIDRs, so that host processes can reach Services without a default
+ * route. The kernel routes a packet before DNAT and rejects it if there is no route. The loopback
+ * device is only a placeholder for the final interface.
  */
 final class ServiceCidrRoutes {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceCidrRoutes.class);
 
-    /** Of Ethernet: datagrams as large as the loopback device takes would not reach a Pod. */
+    /** The Ethernet MTU, because datagrams as large as the loopback MTU would not reach a Pod. */
     private static final String MTU = "1500";
 
     private final HostAccess host;
@@ -26,12 +26,12 @@ final class ServiceCidrRoutes {
         this.networks = networks;
     }
 
-    /** Leaves routes alone that others have made. */
+    /** Adds the routes, leaving existing ones unchanged. */
     void add() throws InterruptedException {
         for (var network : networks) {
             if (!run("add", network, "dev", "lo", "mtu", MTU) && !run("get", first(network))) {
                 LOG.warn(
-                        "this machine itself does not reach Services: it has no route to {}",
+                        "processes on this host cannot reach Services: there is no route to {}",
                         network);
             }
         }
@@ -47,9 +47,9 @@ final class ServiceCidrRoutes {
         return network.substring(0, network.indexOf('/'));
     }
 
-    private boolean run(String... words) throws InterruptedException {
+    private boolean run(String... args) throws InterruptedException {
         var command = new ArrayList<>(List.of("ip", "route"));
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         return host.run(command);
     }
 }

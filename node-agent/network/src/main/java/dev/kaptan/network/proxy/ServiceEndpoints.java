@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** The endpoints of a Service by port. Each slice is read once, however many ports there are. */
 final class ServiceEndpoints {
 
-    /** Which endpoints remain where a port has too many, the most useful first. */
+    /** The order in which endpoints are kept when a port has too many. */
     private enum EndpointRank {
         LOCAL,
         NEAR,
@@ -35,7 +35,7 @@ final class ServiceEndpoints {
             if (endpoint.local()) {
                 return LOCAL;
             }
-            return endpoint.near() ? NEAR : READY;
+            return endpoint.preferred() ? NEAR : READY;
         }
     }
 
@@ -45,25 +45,26 @@ final class ServiceEndpoints {
         }
     }
 
-    /** A port of one slice; the endpoints have no port yet. */
+    /** One port of an EndpointSlice. The endpoints have no port number yet. */
     private record SlicePort(int port, Map<EndpointRank, List<ProxyEndpoint>> endpoints) {}
 
     private final Map<PortName, List<SlicePort>> sources = new HashMap<>();
 
     /**
-     * @param accepted the addresses that the Service may have as endpoints
+     * @param accepted tests which addresses the Service may use as endpoints
      */
     ServiceEndpoints(
             Collection<EndpointSlice> slices, TopologyHints topology, Predicate<String> accepted) {
         var near =
-                topology.near(
+                topology.preferred(
                         slices.stream().flatMap(slice -> slice.getEndpoints().stream()).toList());
         for (var slice : slices) {
             if ("IPv4".equals(slice.getAddressType())) {
                 add(
                         slice,
                         slice.getEndpoints().stream()
-                                .filter(each -> Ipv4Addresses.isAddress(each.getAddresses().getFirst()))
+                                .filter(each ->
+                                        Ipv4Addresses.isAddress(each.getAddresses().getFirst()))
                                 .map(each -> endpoint(each, topology, near.test(each)))
                                 .filter(each -> accepted.test(each.address()))
                                 .collect(groupingBy(EndpointRank::of)));
@@ -98,13 +99,13 @@ final class ServiceEndpoints {
                 near);
     }
 
-    /** As nftables writes it; TCP if there is none. */
+    /** Returns the protocol in nftables syntax, defaulting to TCP. */
     static String protocol(@Nullable String name) {
         return name == null ? "tcp" : name.toLowerCase(Locale.ROOT);
     }
 
     /**
-     * At most {@code limit} endpoints of a port, sorted so that they keep their slots.
+     * Returns at most {@code limit} endpoints of a port, sorted so that they keep their slots.
      *
      * @param onExcess called if there are more
      */
@@ -113,13 +114,13 @@ final class ServiceEndpoints {
         var found = new LinkedHashSet<ProxyEndpoint>();
         int left = limit;
         for (var rank : EndpointRank.values()) {
-            for (var source : sources.getOrDefault(PortName.of(name, protocol), List.of())) {
-                var some = source.endpoints().getOrDefault(rank, List.of());
+            for (var slicePort : sources.getOrDefault(PortName.of(name, protocol), List.of())) {
+                var some = slicePort.endpoints().getOrDefault(rank, List.of());
                 if (some.size() > left) {
                     onExcess.run();
                     some = some.subList(0, left);
                 }
-                some.forEach(each -> found.add(each.at(source.port())));
+                some.forEach(each -> found.add(each.at(slicePort.port())));
                 left -= some.size();
             }
         }

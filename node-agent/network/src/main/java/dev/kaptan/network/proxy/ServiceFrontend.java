@@ -8,33 +8,36 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Plans what the table holds for one address and port, or one port of every node. */
+/** Plans the nftables elements for one Service address and port, or for one node port. */
 final class ServiceFrontend {
 
-    private final FrontendType side;
+    private final FrontendType frontendType;
     private final String key;
     private final ServicePortInfo port;
     private final List<NftElement> elements = new ArrayList<>();
     private final Set<NftObject> chains = new HashSet<>();
 
-    private ServiceFrontend(FrontendType side, String key, ServicePortInfo port) {
-        this.side = side;
+    private ServiceFrontend(FrontendType frontendType, String key, ServicePortInfo port) {
+        this.frontendType = frontendType;
         this.key = key;
         this.port = port;
     }
 
     private static ServiceFrontend at(String address, ServicePortInfo port) {
         return new ServiceFrontend(
-                FrontendType.ADDRESS, address + " . " + port.protocol() + " . " + port.port(), port);
+                FrontendType.ADDRESS,
+                address + " . " + port.protocol() + " . " + port.port(),
+                port);
     }
 
     static RuleClaim ofCluster(String address, ServicePortInfo port) {
         var frontend = at(address, port);
         frontend.shareEndpoints();
-        return frontend.lead(port.internalLocal() ? TrafficKind.CLUSTER_LOCAL : TrafficKind.CLUSTER);
+        return frontend.route(
+                port.internalLocal() ? TrafficKind.CLUSTER_LOCAL : TrafficKind.CLUSTER);
     }
 
-    /** Holds the endpoints for all external addresses of the port, once. */
+    /** Adds the endpoints once for all external addresses of the port. */
     private void shareEndpoints() {
         var anywhere = port.usable();
         if (anywhere.isEmpty()
@@ -42,33 +45,36 @@ final class ServiceFrontend {
             return;
         }
         if (port.internalLocal()) {
-            fill(new ServiceChain(TrafficKind.CLUSTER, side, anywhere.size(), port.affinity()), anywhere);
+            addEndpoints(
+                    new ServiceChain(
+                            TrafficKind.CLUSTER, frontendType, anywhere.size(), port.affinity()),
+                    anywhere);
         }
         if (port.externalLocal()) {
-            lead("outside", TrafficKind.OUTSIDE, port.usableHere());
+            route("outside", TrafficKind.OUTSIDE, port.usableLocal());
         }
     }
 
     static RuleClaim ofExternal(String address, ServicePortInfo port) {
-        return at(address, port).lead(external(port)).by(RuleClaim.Precedence.CHOSEN);
+        return at(address, port).route(external(port)).withPrecedence(RuleClaim.Precedence.CHOSEN);
     }
 
     static RuleClaim ofBalancer(String address, ServicePortInfo port) {
         var frontend = at(address, port);
-        frontend.guard();
-        return frontend.lead(external(port)).by(RuleClaim.Precedence.BALANCED);
+        frontend.restrictSources();
+        return frontend.route(external(port)).withPrecedence(RuleClaim.Precedence.BALANCED);
     }
 
     static RuleClaim ofNodePort(ServicePortInfo port) {
         var key = port.protocol() + " . " + port.nodePort();
-        return new ServiceFrontend(FrontendType.NODE_PORT, key, port).lead(external(port));
+        return new ServiceFrontend(FrontendType.NODE_PORT, key, port).route(external(port));
     }
 
     private static TrafficKind external(ServicePortInfo port) {
         return port.externalLocal() ? TrafficKind.PRESERVING : TrafficKind.EXTERNAL;
     }
 
-    private void guard() {
+    private void restrictSources() {
         if (!port.sourceRanges().isEmpty()) {
             elements.add(NftElement.of("guarded", key));
             Ipv4Addresses.disjoint(port.sourceRanges())
@@ -76,71 +82,76 @@ final class ServiceFrontend {
         }
     }
 
-    private RuleClaim lead(TrafficKind purpose) {
+    private RuleClaim route(TrafficKind kind) {
         var anywhere = port.usable();
 
         if (anywhere.isEmpty()) {
-            elements.add(NftElement.of(side.set("refused"), key));
-        } else if (purpose == TrafficKind.CLUSTER_LOCAL) {
-            lead("services", purpose, port.usableHere());
+            elements.add(NftElement.of(frontendType.set("refused"), key));
+        } else if (kind == TrafficKind.CLUSTER_LOCAL) {
+            route("services", kind, port.usableLocal());
         } else {
-            lead("services", purpose, anywhere);
-            if (purpose == TrafficKind.PRESERVING && side == FrontendType.NODE_PORT) {
-                lead("outside", TrafficKind.OUTSIDE, port.usableHere());
+            route("services", kind, anywhere);
+            if (kind == TrafficKind.PRESERVING && frontendType == FrontendType.NODE_PORT) {
+                route("outside", TrafficKind.OUTSIDE, port.usableLocal());
             }
         }
-        return new RuleClaim(side.set(key), elements, chains);
+        return new RuleClaim(frontendType.set(key), elements, chains);
     }
 
-    /** A policy that leaves no endpoint drops packets: other hosts may have one. */
-    private void lead(String map, TrafficKind purpose, List<ProxyEndpoint> endpoints) {
+    /**
+     * Drops packets if a Local traffic policy leaves no endpoint, because other hosts may have one.
+     */
+    private void route(String map, TrafficKind kind, List<ProxyEndpoint> endpoints) {
         if (endpoints.isEmpty()) {
-            elements.add(new NftElement(side.set(map), key, "drop"));
+            elements.add(new NftElement(frontendType.set(map), key, "drop"));
             return;
         }
-        var chain = new ServiceChain(purpose, side, endpoints.size(), port.affinity());
+        var chain = new ServiceChain(kind, frontendType, endpoints.size(), port.affinity());
         chains.add(chain);
-        elements.add(new NftElement(side.set(map), key, "goto " + chain.name()));
+        elements.add(new NftElement(frontendType.set(map), key, "goto " + chain.name()));
         if (port.affinity() > 0) {
             chains.add(chain.sticky());
         }
         if (chain.isAlias()) {
-            elements.add(new NftElement(ServiceChain.ALIASES, key, port.clusterAddresses().getFirst()));
+            elements.add(
+                    new NftElement(ServiceChain.ALIASES, key, port.clusterAddresses().getFirst()));
         } else {
-            fill(chain, endpoints);
+            addEndpoints(chain, endpoints);
         }
     }
 
     /** Adds the endpoints to the maps that the chain reads. */
-    private void fill(ServiceChain chain, List<ProxyEndpoint> endpoints) {
+    private void addEndpoints(ServiceChain chain, List<ProxyEndpoint> endpoints) {
         if (port.affinity() > 0) {
-            stick(chain.sticky(), endpoints);
+            addAffinityEndpoints(chain.sticky(), endpoints);
             return;
         }
         var targets = chain.endpoints(port.protocol());
         var place = key.replace(port.protocol() + " . ", "");
         for (int slot = 0; slot < endpoints.size(); slot++) {
-            elements.add(new NftElement(targets, place + " . " + slot, endpoints.get(slot).target()));
+            elements.add(
+                    new NftElement(targets, place + " . " + slot, endpoints.get(slot).target()));
         }
     }
 
-    private void stick(SessionAffinityChain chain, List<ProxyEndpoint> endpoints) {
+    private void addAffinityEndpoints(SessionAffinityChain chain, List<ProxyEndpoint> endpoints) {
         elements.add(
                 new NftElement(
-                        SessionAffinityChain.ports(side),
+                        SessionAffinityChain.ports(frontendType),
                         key,
-                        SessionAffinityChain.portMark(port.clusterAddresses().getFirst(), port.port())));
+                        SessionAffinityChain.portMark(
+                                port.clusterAddresses().getFirst(), port.port())));
         for (int slot = 0; slot < endpoints.size(); slot++) {
             var endpoint = endpoints.get(slot);
             var priority = SessionAffinityChain.endpointPriority(endpoint);
             elements.add(
                     new NftElement(
-                            SessionAffinityChain.choices(side, chain.local()),
+                            SessionAffinityChain.choices(frontendType, chain.local()),
                             "%s . 0x%08x".formatted(key, slot),
                             priority));
             elements.add(
                     new NftElement(
-                            SessionAffinityChain.known(side, chain.local()),
+                            SessionAffinityChain.known(frontendType, chain.local()),
                             key + " . " + priority,
                             endpoint.target()));
         }

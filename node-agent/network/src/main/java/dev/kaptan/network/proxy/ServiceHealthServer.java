@@ -1,9 +1,9 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.client.cache.ObjectKey;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
- * Tells load balancers whether this host has endpoints of a Service, at its {@code
- * healthCheckNodePort}. Not thread-safe.
+ * Serves each Service's {@code healthCheckNodePort}, which tells load balancers whether this host
+ * has endpoints. Not thread-safe.
  */
 final class ServiceHealthServer implements AutoCloseable {
 
@@ -32,7 +32,7 @@ final class ServiceHealthServer implements AutoCloseable {
     private final Predicate<InetAddress> open;
 
     /**
-     * @param open the local addresses at which requests get a response
+     * @param open tests which local addresses accept requests
      */
     ServiceHealthServer(Predicate<InetAddress> open) {
         this.open = open;
@@ -40,9 +40,9 @@ final class ServiceHealthServer implements AutoCloseable {
 
     /**
      * @param port 0 if the Service has none
-     * @param endpoints of this host that are ready
+     * @param endpoints the number of ready local endpoints
      */
-    void follow(ObjectKey service, int port, int endpoints) {
+    void update(ObjectKey service, int port, int endpoints) {
         var known = checks.get(service);
         if (known != null && known.port() == port) {
             known.endpoints().set(endpoints);
@@ -58,7 +58,7 @@ final class ServiceHealthServer implements AutoCloseable {
                 checks.put(service, new Check(port, count, serve(service, port, count)));
             } catch (IOException e) {
                 LOG.warn(
-                        "nobody answers for the health of Service {} at port {}: {}",
+                        "failed to serve the health check of Service {} on port {}: {}",
                         service,
                         port,
                         e.getMessage());
@@ -70,12 +70,12 @@ final class ServiceHealthServer implements AutoCloseable {
             throws IOException {
         var server = HttpServer.create(new InetSocketAddress(port), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/", exchange -> answer(exchange, service, endpoints.get()));
+        server.createContext("/", exchange -> respond(exchange, service, endpoints.get()));
         server.start();
         return server;
     }
 
-    private void answer(HttpExchange exchange, ObjectKey service, int endpoints)
+    private void respond(HttpExchange exchange, ObjectKey service, int endpoints)
             throws IOException {
         try (exchange) {
             if (!open.test(exchange.getLocalAddress().getAddress())) {

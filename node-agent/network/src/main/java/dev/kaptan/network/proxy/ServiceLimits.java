@@ -1,16 +1,22 @@
 package dev.kaptan.network.proxy;
 
 /**
- * Bounds what one Service costs a node (ADR 41). Its ports share each limit equally.
+ * Limits what one Service can cost a node (ADR 41). Its ports share each limit equally.
  *
- * @param ports how many the Service has
+ * @param ports the number of Service ports
  */
 record ServiceLimits(int ports) {
 
-    /** Ports times endpoints. Upstream's scalability limit is 5,000 endpoints for a Service. */
+    /**
+     * The limit for ports times endpoints. Upstream's scalability limit is 5,000 endpoints per
+     * Service.
+     */
     static final int MAX_ENDPOINTS = 20_000;
 
-    /** Ports times external addresses, where each source range of an address counts as one more. */
+    /**
+     * The limit for ports times external addresses. Each source range of an address counts as
+     * another address.
+     */
     static final int MAX_ADDRESSES = 20_000;
 
     /** At least one, so that every port works. */
@@ -27,8 +33,8 @@ record ServiceLimits(int ports) {
                 .formatted(endpointsPerPort(), MAX_ENDPOINTS);
     }
 
-    String tooManyAddresses(int served, int wanted) {
+    String tooManyAddresses(int served, int desired) {
         return "only %d of its %d external and load balancer addresses are served: ports times addresses and source ranges is limited to %d"
-                .formatted(served, wanted, MAX_ADDRESSES);
+                .formatted(served, desired, MAX_ADDRESSES);
     }
 }

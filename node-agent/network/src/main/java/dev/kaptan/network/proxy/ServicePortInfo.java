@@ -3,19 +3,18 @@ package dev.kaptan.network.proxy;
 import java.util.List;
 
 /**
- * One port of a Service, with everything that decides where its packets go.
+ * One Service port with everything that determines its routing.
  *
  * @param protocol {@code tcp}, {@code udp} or {@code sctp}
  * @param nodePort 0 if it has none
- * @param clusterAddresses the Service's own
+ * @param clusterAddresses the cluster IPs
  * @param externalAddresses {@code spec.externalIPs}
- * @param balancerAddresses those of its load balancer
- * @param sourceRanges who may use the load balancer's addresses; everybody if empty
+ * @param balancerAddresses the load balancer IPs
+ * @param sourceRanges the client CIDRs allowed on the load balancer IPs; empty allows all
  * @param internalLocal {@code internalTrafficPolicy: Local}
  * @param externalLocal {@code externalTrafficPolicy: Local}
- * @param affinity seconds for which a client keeps its endpoint after its last connection ({@code
- *     sessionAffinity: ClientIP}); 0 if it does not
- * @param usable those of the endpoints that get connections from anywhere in the cluster
+ * @param affinity the {@code sessionAffinity: ClientIP} timeout in seconds, or 0 for none
+ * @param usable the endpoints for cluster-wide traffic
  */
 record ServicePortInfo(
         String protocol,
@@ -40,8 +39,8 @@ record ServicePortInfo(
         usable = List.copyOf(usable);
     }
 
-    /** Those on this host that get connections under a policy {@code Local}. */
-    List<ProxyEndpoint> usableHere() {
+    /** Returns the local endpoints that get connections under a {@code Local} traffic policy. */
+    List<ProxyEndpoint> usableLocal() {
         return ProxyEndpoint.usable(endpoints.stream().filter(ProxyEndpoint::local));
     }
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.client.cache.ObjectKey;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Service;
@@ -22,23 +22,26 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads the ports of a Service and what its EndpointSlices say of them. */
+/**
+ * Builds the routing information for each port of a Service from the Service and its
+ * EndpointSlices.
+ */
 final class ServicePortReader {
 
-    /** Upstream's label for Services that another proxy serves. */
+    /** Upstream's label for Services that another proxy handles. */
     private static final String OTHER_PROXY = "service.kubernetes.io/service-proxy-name";
 
     private static final String LOCAL = "Local";
 
     private static final int DNS = 53;
 
-    /** What the API server writes where a Service does not say it. */
-    private static final int AFFINITY_SECONDS = 10_800;
+    /** The API server's default session affinity timeout. */
+    private static final int DEFAULT_AFFINITY_SECONDS = 10_800;
 
-    private static final int LONGEST_AFFINITY_SECONDS = 86_400;
+    private static final int MAX_AFFINITY_SECONDS = 86_400;
 
-    /** The API servers, which alone may have loopback addresses. */
-    static final ObjectKey SERVERS = new ObjectKey("default", "kubernetes");
+    /** The API servers' Service, the only one that may have loopback endpoints. */
+    static final ObjectKey KUBERNETES_SERVICE = new ObjectKey("default", "kubernetes");
 
     private final ProxySettings settings;
     private final TopologyHints topology;
@@ -48,20 +51,20 @@ final class ServicePortReader {
     ServicePortReader(ProxySettings settings, Supplier<String> zone) {
         this.settings = settings;
         this.topology = new TopologyHints(settings.nodes(), zone);
-        this.external = new ExternalIpFilter(settings, InterfaceAddresses::known);
+        this.external = new ExternalIpFilter(settings, InterfaceAddresses::allOrEmpty);
     }
 
-    /** The external addresses that a Service wants and may not have. */
-    List<String> refused(Service service) {
-        var wanted = addresses(service.getSpec().getExternalIPs(), null);
-        var free = Set.copyOf(external.free(wanted));
-        return wanted.stream().filter(address -> !free.contains(address)).toList();
+    /** Returns the external IPs that a Service specifies but may not use. */
+    List<String> rejectedExternalIps(Service service) {
+        var desired = addresses(service.getSpec().getExternalIPs(), null);
+        var free = Set.copyOf(external.allowed(desired));
+        return desired.stream().filter(address -> !free.contains(address)).toList();
     }
 
     /**
-     * @param server that stands in for the Service's endpoints; null if it has ended
+     * @param server the host proxy that acts as the Service's endpoint, or null to remove it
      */
-    void serve(ObjectKey service, @Nullable HostProxyEndpoint server) {
+    void setHostProxy(ObjectKey service, @Nullable HostProxyEndpoint server) {
         if (server == null) {
             hostServers.remove(service);
         } else {
@@ -70,9 +73,10 @@ final class ServicePortReader {
     }
 
     /**
-     * Empty for Services without an address of their own (headless, ExternalName).
+     * Returns an empty list for Services without a cluster IP (headless, ExternalName).
      *
-     * @param warnings gets a message for each of the {@link ServiceLimits} that the Service exceeds
+     * @param warnings receives a message for each of the {@link ServiceLimits} that the Service
+     *     exceeds
      */
     List<ServicePortInfo> of(
             Service service, Collection<EndpointSlice> slices, Consumer<String> warnings) {
@@ -84,12 +88,14 @@ final class ServicePortReader {
         }
         var server = server(ObjectKey.of(service));
         var limits = new ServiceLimits(spec.getPorts().size());
-        var outside = outside(service, server, limits, warnings);
+        var externalFrontends = externalFrontends(service, server, limits, warnings);
         var endpoints =
                 new ServiceEndpoints(
                         slices,
                         topology,
-                        ObjectKey.of(service).equals(SERVERS) ? _ -> true : Ipv4Addresses::isOrdinary);
+                        ObjectKey.of(service).equals(KUBERNETES_SERVICE)
+                                ? _ -> true
+                                : Ipv4Addresses::isRoutableUnicast);
         var truncated = new AtomicBoolean();
         var ports = new ArrayList<ServicePortInfo>();
         for (var port : spec.getPorts()) {
@@ -106,15 +112,16 @@ final class ServicePortReader {
                             port.getPort(),
                             requireNonNullElse(port.getNodePort(), 0),
                             addresses,
-                            outside.external(),
-                            outside.balancers(),
-                            outside.sourceRanges(),
+                            externalFrontends.external(),
+                            externalFrontends.balancers(),
+                            externalFrontends.sourceRanges(),
                             LOCAL.equals(spec.getInternalTrafficPolicy()),
                             LOCAL.equals(spec.getExternalTrafficPolicy()),
                             affinity(spec),
                             all,
                             ProxyEndpoint.usable(
-                                    all.stream().filter(each -> each.near() || !each.ready()))));
+                                    all.stream()
+                                            .filter(each -> each.preferred() || !each.ready()))));
         }
         if (truncated.get()) {
             warnings.accept(limits.tooManyEndpoints());
@@ -122,25 +129,28 @@ final class ServicePortReader {
         return ports;
     }
 
-    /** The addresses that a Service has beside its own. */
+    /** A Service's external IPs, load balancer IPs and source ranges. */
     private record ExternalFrontends(
             List<String> external, List<String> balancers, List<String> sourceRanges) {}
 
-    /** An address of a load balancer is served with all of its source ranges or not at all. */
-    private ExternalFrontends outside(
-            Service service, HostProxyEndpoint server, ServiceLimits limits, Consumer<String> warnings) {
+    /** A load balancer IP is served with all of its source ranges or not at all. */
+    private ExternalFrontends externalFrontends(
+            Service service,
+            HostProxyEndpoint server,
+            ServiceLimits limits,
+            Consumer<String> warnings) {
         var spec = service.getSpec();
         var ranges =
                 List.copyOf(
                         requireNonNullElse(spec.getLoadBalancerSourceRanges(), List.<String>of()));
         var allBalancers = balancer(service);
-        var allExternal = external.free(addresses(spec.getExternalIPs(), null));
+        var allExternal = external.allowed(addresses(spec.getExternalIPs(), null));
         int each = 1 + ranges.size();
         int balancers = Math.min(allBalancers.size(), limits.addressesPerPort() / each);
         int others = Math.min(allExternal.size(), limits.addressesPerPort() - balancers * each);
-        int wanted = allBalancers.size() + allExternal.size();
-        if (balancers + others < wanted) {
-            warnings.accept(limits.tooManyAddresses(balancers + others, wanted));
+        int desired = allBalancers.size() + allExternal.size();
+        if (balancers + others < desired) {
+            warnings.accept(limits.tooManyAddresses(balancers + others, desired));
         }
         return new ExternalFrontends(
                 Stream.concat(allExternal.stream().limit(others), server.addresses().stream())
@@ -149,13 +159,16 @@ final class ServicePortReader {
                 ranges);
     }
 
-    /** The server of this host that stands in for the endpoints of a Service. */
+    /** Returns the host proxy that acts as a Service's endpoint. */
     HostProxyEndpoint server(ObjectKey service) {
         return hostServers.getOrDefault(service, HostProxyEndpoint.NONE);
     }
 
     private List<ProxyEndpoint> orHostServer(
-            List<ProxyEndpoint> endpoints, int port, List<String> addresses, HostProxyEndpoint server) {
+            List<ProxyEndpoint> endpoints,
+            int port,
+            List<String> addresses,
+            HostProxyEndpoint server) {
         var dns = settings.dns();
         Integer listening =
                 port == DNS && dns != null && addresses.contains(dns.address())
@@ -163,7 +176,8 @@ final class ServicePortReader {
                         : server.ports().get(port);
         return endpoints.isEmpty() && listening != null
                 ? List.of(
-                        new ProxyEndpoint(settings.bridgeAddress(), listening, true, false, true, true))
+                        new ProxyEndpoint(
+                                settings.bridgeAddress(), listening, true, false, true, true))
                 : endpoints;
     }
 
@@ -172,10 +186,13 @@ final class ServicePortReader {
         return all.filter(Ipv4Addresses::isAddress).distinct().toList();
     }
 
-    /** A balancer of mode {@code Proxy} wants its packets to pass through itself (KEP-1860). */
+    /**
+     * Skips IPs with {@code ipMode: Proxy}, whose traffic must pass through the load balancer
+     * (KEP-1860).
+     */
     private static List<String> balancer(Service service) {
         var status = service.getStatus();
-        if (!isBalanced(service.getSpec())
+        if (!isLoadBalancer(service.getSpec())
                 || status == null
                 || status.getLoadBalancer() == null
                 || status.getLoadBalancer().getIngress() == null) {
@@ -185,7 +202,7 @@ final class ServicePortReader {
                 .filter(ingress -> !"Proxy".equals(ingress.getIpMode()))
                 .map(LoadBalancerIngress::getIp)
                 .filter(address -> address != null && Ipv4Addresses.isAddress(address))
-                .filter(Ipv4Addresses::isOrdinary)
+                .filter(Ipv4Addresses::isRoutableUnicast)
                 .toList();
     }
 
@@ -196,11 +213,11 @@ final class ServicePortReader {
         var config = spec.getSessionAffinityConfig();
         var client = config == null ? null : config.getClientIP();
         return client == null || client.getTimeoutSeconds() == null
-                ? AFFINITY_SECONDS
-                : Math.clamp(client.getTimeoutSeconds(), 1, LONGEST_AFFINITY_SECONDS);
+                ? DEFAULT_AFFINITY_SECONDS
+                : Math.clamp(client.getTimeoutSeconds(), 1, MAX_AFFINITY_SECONDS);
     }
 
-    private static boolean isBalanced(ServiceSpec spec) {
+    private static boolean isLoadBalancer(ServiceSpec spec) {
         return "LoadBalancer".equals(spec.getType());
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
@@ -8,8 +10,6 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.network.event.WarningEvents;
-import static java.util.Objects.requireNonNullElse;
-
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -34,24 +34,31 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Makes Services answer on this host, as kube-proxy does. The rules stay when it ends: connections
- * and Services go on until another one takes over, or {@link #remove} is called.
+ * Implements Services on this host, like kube-proxy. The rules remain after shutdown, so
+ * connections and Services keep working until another proxy takes over or {@link #remove} is
+ * called.
  */
 public final class ServiceProxy implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
 
-    private static final Duration FIRST_LISTS = Duration.ofMillis(50);
+    private static final Duration SYNC_POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** What has a part later, such as the first policy, waits for its lists while rules hold. */
-    private static final Duration LATER_LISTS = Duration.ofMillis(400);
+    /**
+     * The poll interval for informers that start later, such as for the first policy. Existing
+     * rules stay in effect meanwhile.
+     */
+    private static final Duration LATE_SYNC_POLL_INTERVAL = Duration.ofMillis(400);
 
-    private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(10);
+    private static final Duration WRITE_WAIT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Between syncs without a change. {@link TableProbe} notices a removed table sooner. */
-    private static final Duration LONGEST_TRUST = Duration.ofMinutes(1);
+    /**
+     * The interval between syncs when nothing changes. {@link TableProbe} detects a removed table
+     * sooner.
+     */
+    private static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
 
-    /** All changes are one piece of work: a burst of them costs one transaction. */
+    /** The single work queue key, so that a burst of changes costs one transaction. */
     private enum SyncKey {
         RULES
     }
@@ -67,19 +74,19 @@ public final class ServiceProxy implements AutoCloseable {
     private final Controller<SyncKey> controller;
     private final Set<ObjectKey> changed = new HashSet<>();
     private final Map<String, List<RuleClaim>> changedHostPorts = new ConcurrentHashMap<>();
-    private final RuleSource others;
+    private final RuleSource extraRules;
     private final ServiceHealthServer health;
-    private final HostListeningPorts machine = new HostListeningPorts();
-    private final ServiceAddressWarnings refusals;
-    private final SyncBarrier rounds = new SyncBarrier();
+    private final HostListeningPorts listeningPorts = new HostListeningPorts();
+    private final ServiceAddressWarnings addressWarnings;
+    private final SyncBarrier syncs = new SyncBarrier();
     private final Timer writes;
-    private final CountDownLatch tried = new CountDownLatch(1);
+    private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private final AtomicBoolean tableLost = new AtomicBoolean();
-    private volatile boolean works;
-    private boolean admitted;
+    private volatile boolean rulesWritten;
+    private boolean firewallRuleInstalled;
 
-    /** When the engine's firewall was looked at last, by {@link System#nanoTime()}. */
-    private long lastLook;
+    /** When the container engine's firewall was last checked, from {@link System#nanoTime()}. */
+    private long lastFirewallCheck;
 
     private volatile String lastFailure = "";
 
@@ -90,33 +97,35 @@ public final class ServiceProxy implements AutoCloseable {
             RuleSyncer rules,
             PodBridge bridge,
             DockerUserChainRule firewall,
-            RuleSource others,
+            RuleSource extraRules,
             Supplier<String> zone,
             ServiceCidrRoutes routes,
-            WarningEvents complaints) {
+            WarningEvents warningEvents) {
         this.settings = settings;
         this.rules = rules;
         this.health = new ServiceHealthServer(settings::acceptsAt);
         this.bridge = bridge;
         this.firewall = firewall;
-        this.others = others;
+        this.extraRules = extraRules;
         this.routes = routes;
         this.ports = new ServicePortReader(settings, zone);
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class).index(EndpointSliceIndex.INDEX);
-        this.refusals =
+        this.addressWarnings =
                 new ServiceAddressWarnings(
-                        complaints, (namespace, name) -> services.store().get(namespace, name));
-        this.controller = controllers.controller("service_proxy", 1, work -> synchronize());
-        this.writes = ProxyMetrics.writes(controllers.meters());
+                        warningEvents, (namespace, name) -> services.store().get(namespace, name));
+        this.controller = controllers.controller("service_proxy", 1, syncKey -> syncRules());
+        this.writes = ProxyMetrics.syncDuration(controllers.meters());
     }
 
     /**
-     * @param host whose Services answer
-     * @param flows of that host
-     * @param others what else has a part in the host's rules
-     * @param zone of the host, as its Node's label says; empty if it has none
-     * @param complaints tell users what their Services do not get
+     * Creates a proxy for a host.
+     *
+     * @param host the host to program
+     * @param flows that host's conntrack table
+     * @param extraRules the source of additional rules
+     * @param zone supplies the zone label of the host's Node, or an empty string
+     * @param warningEvents reports the addresses that Services do not get
      */
     public static ServiceProxy on(
             HostAccess host,
@@ -124,9 +133,9 @@ public final class ServiceProxy implements AutoCloseable {
             ProxySettings settings,
             SharedInformers informers,
             ControllerFactory controllers,
-            RuleSource others,
+            RuleSource extraRules,
             Supplier<String> zone,
-            WarningEvents complaints) {
+            WarningEvents warningEvents) {
         return new ServiceProxy(
                 settings,
                 informers,
@@ -134,54 +143,56 @@ public final class ServiceProxy implements AutoCloseable {
                 new RuleSyncer(new NftScriptWriter(settings), host, flows),
                 new PodBridge(new InterfaceAddresses(), host),
                 DockerUserChainRule.ofServices(host, settings.table(), settings.podNetwork()),
-                others,
+                extraRules,
                 zone,
                 new ServiceCidrRoutes(host, settings.networks()),
-                complaints);
+                warningEvents);
     }
 
     /**
-     * Removes every rule and route that a proxy with these settings has left on a host.
+     * Removes any rules and routes that a proxy with these settings left on a host.
      *
-     * @param serviceNetworks all ranges of Services
-     * @throws IOException where {@code nft} is missing or refuses; there may be nothing to remove
+     * @param serviceNetworks all Service CIDRs
+     * @throws IOException if {@code nft} is missing or fails
      */
     public static void remove(
             HostAccess host, String table, String podNetwork, List<String> serviceNetworks)
             throws IOException, InterruptedException {
         new ServiceCidrRoutes(host, serviceNetworks).remove();
-        DockerUserChainRule.ofServices(host, table, podNetwork).forget();
-        host.changeRules(NftScriptWriter.remove(table));
+        DockerUserChainRule.ofServices(host, table, podNetwork).remove();
+        host.runNft(NftScriptWriter.remove(table));
     }
 
-    /** Where servers of this host listen for Pods; see {@link #serve}. */
+    /** Returns the address on which host servers listen for Pods; see {@link #serve}. */
     public String bridgeAddress() {
         return settings.bridgeAddress();
     }
 
-    /** Returns at once; rules are written when all Services are known. */
+    /**
+     * Starts the proxy and returns immediately. Rules are written once the informers have synced.
+     */
     public void start() {
-        services.handle(InformerEventHandler.onAny(service -> wake(ObjectKey.of(service))));
+        services.handle(InformerEventHandler.onAny(service -> enqueue(ObjectKey.of(service))));
         slices.handle(
                 InformerEventHandler.onAny(slice -> {
                     var service = EndpointSliceIndex.serviceOf(slice);
                     if (service != null) {
-                        wake(service);
+                        enqueue(service);
                     }
                 }));
-        others.start(() -> controller.queue().add(SyncKey.RULES));
+        extraRules.start(() -> controller.queue().add(SyncKey.RULES));
         controller.start();
         controller.queue().add(SyncKey.RULES);
     }
 
     /**
-     * Leads packets of a Service without endpoints to a server of this host.
+     * Routes a Service without endpoints to a server on this host.
      *
-     * @param server null if it has ended
+     * @param server null to remove the route
      */
     public void serve(ObjectKey service, @Nullable HostProxyEndpoint server) {
-        ports.serve(service, server);
-        wake(service);
+        ports.setHostProxy(service, server);
+        enqueue(service);
     }
 
     /**
@@ -195,66 +206,67 @@ public final class ServiceProxy implements AutoCloseable {
         controller.queue().add(SyncKey.RULES);
     }
 
-    private void wake(ObjectKey service) {
+    private void enqueue(ObjectKey service) {
         synchronized (changed) {
             changed.add(service);
         }
         controller.queue().add(SyncKey.RULES);
     }
 
-    private ReconcileResult synchronize() throws IOException, InterruptedException {
-        boolean complete = others.ready();
-        if (!services.synced() || !slices.synced() || !(complete || works)) {
-            return ReconcileResult.again(FIRST_LISTS);
+    private ReconcileResult syncRules() throws IOException, InterruptedException {
+        boolean complete = extraRules.ready();
+        if (!services.synced() || !slices.synced() || !(complete || rulesWritten)) {
+            return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
         }
-        long round = rounds.begin();
+        long round = syncs.begin();
         long begun = System.nanoTime();
         for (var service : drain()) {
             rules.replace(service.toString(), claimsOrNone(service));
         }
-        others.changes().forEach(rules::replace);
+        extraRules.drainChanges().forEach(rules::replace);
         changedHostPorts.forEach((uid, claims) -> {
             rules.replace("/host-ports/" + uid, claims);
             changedHostPorts.remove(uid, claims);
         });
-        var listening = machine.read();
+        var listening = listeningPorts.read();
         rules.replace("/machine", HostListeningPorts.claims(listening));
-        refusals.tell(rules.book(), listening);
+        addressWarnings.report(rules.desiredRules(), listening);
         bridge.prepare(settings.podNetwork());
         rules.replace("/bridges", bridge.claims());
         if (tableLost.getAndSet(false)) {
             rules.invalidate();
-            admitted = false;
+            firewallRuleInstalled = false;
         }
         try {
             rules.write();
-            works = true;
-            if (!admitted) {
+            rulesWritten = true;
+            if (!firewallRuleInstalled) {
                 routes.add();
             }
-            if (!admitted || System.nanoTime() - lastLook >= LONGEST_TRUST.toNanos()) {
-                firewall.admit(); // the engine sets its rules anew when it starts
-                lastLook = System.nanoTime();
-                admitted = true;
+            if (!firewallRuleInstalled
+                    || System.nanoTime() - lastFirewallCheck >= RESYNC_PERIOD.toNanos()) {
+                firewall.install(); // the engine rewrites its rules when it starts
+                lastFirewallCheck = System.nanoTime();
+                firewallRuleInstalled = true;
             }
             lastFailure = "";
         } catch (IOException e) {
-            tellOnce(String.valueOf(e.getMessage()));
-            works = false;
+            logFailureOnce(String.valueOf(e.getMessage()));
+            rulesWritten = false;
             return ReconcileResult.retry();
         } finally {
             writes.record(System.nanoTime() - begun, TimeUnit.NANOSECONDS);
-            tried.countDown();
-            if (complete) { // else the rules of a first policy are still to come
-                rounds.end(round);
+            firstAttempt.countDown();
+            if (complete) { // otherwise the first policy's rules are still pending
+                syncs.end(round);
             }
         }
-        return ReconcileResult.again(complete ? LONGEST_TRUST : LATER_LISTS);
+        return ReconcileResult.requeueAfter(complete ? RESYNC_PERIOD : LATE_SYNC_POLL_INTERVAL);
     }
 
     /**
-     * Lets a new Pod reach Services from its first packet on. The engine may have made the bridge
-     * for this Pod, and the next round can be a minute away.
+     * Configures the bridge now, so that a new Pod reaches Services from its first packet. The
+     * engine may have just created the bridge, and the next sync can be a minute away.
      */
     public void prepareBridge() throws InterruptedException {
         try {
@@ -262,43 +274,49 @@ public final class ServiceProxy implements AutoCloseable {
                 controller.queue().add(SyncKey.RULES);
             }
         } catch (IOException e) {
-            LOG.debug("the bridge of the Pods is left to the next round", e);
+            LOG.debug("deferring the Pod bridge setup to the next sync", e);
         }
     }
 
     /**
-     * Waits until everything that is known now was tried to be written, but not for ever.
+     * Waits, with a timeout, for a sync that covers all changes so far.
      *
-     * @return whether it is written
+     * @return whether the rules were written
      */
-    public boolean settle() throws InterruptedException {
-        long round = rounds.ask();
+    public boolean awaitSync() throws InterruptedException {
+        long round = syncs.request();
         controller.queue().add(SyncKey.RULES);
-        return rounds.await(round, FIRST_ATTEMPT) && works;
+        return syncs.await(round, WRITE_WAIT_TIMEOUT) && rulesWritten;
     }
 
-    /** Writes the whole table again, after something has removed it. Returns at once. */
+    /** Rewrites the whole table after it was removed externally. Returns immediately. */
     public void restore() {
         tableLost.set(true);
         controller.queue().add(SyncKey.RULES);
     }
 
-    /** Whether the last attempt to write the rules succeeded. Does not wait. */
+    /** Returns whether the last attempt to write the rules succeeded. Does not wait. */
     public boolean hasWritten() {
-        return works;
+        return rulesWritten;
     }
 
-    /** Whether Services answer on this host; waits for the first attempt, but not for ever. */
-    public boolean works() {
+    /**
+     * Returns whether Services work on this host, after waiting with a timeout for the first sync.
+     */
+    public boolean awaitWorking() {
         try {
-            return tried.await(FIRST_ATTEMPT.toMillis(), TimeUnit.MILLISECONDS) && works;
+            return firstAttempt.await(WRITE_WAIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    && rulesWritten;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    /** Why the last attempt to write the rules failed; null if it succeeded or none was made. */
+    /**
+     * Returns why the last attempt to write the rules failed, or null if it succeeded or there was
+     * none.
+     */
     public @Nullable String failure() {
         var reason = lastFailure;
         return reason.isEmpty() ? null : reason;
@@ -312,29 +330,30 @@ public final class ServiceProxy implements AutoCloseable {
         }
     }
 
-    /** One that cannot be understood has no rules; all others get theirs. */
+    /** An invalid Service gets no rules and does not affect the others. */
     private List<RuleClaim> claimsOrNone(ObjectKey service) {
         try {
             return claims(service);
         } catch (RuntimeException e) {
-            LOG.error("Service {} does not answer on this host until it changes", service, e);
+            LOG.error("Service {} is unavailable on this host until it changes", service, e);
             return List.of();
         }
     }
 
     private List<RuleClaim> claims(ObjectKey key) {
         var service = services.store().get(key);
-        refusals.follow(key, service == null ? List.of() : ports.refused(service));
+        addressWarnings.setRejectedAddresses(
+                key, service == null ? List.of() : ports.rejectedExternalIps(service));
         var warnings = new ArrayList<String>();
         if (service == null) {
-            refusals.exceeds(key, warnings);
-            health.follow(key, 0, 0);
+            addressWarnings.setLimitWarnings(key, warnings);
+            health.update(key, 0, 0);
             return List.of();
         }
         var all = ports.of(service, EndpointSliceIndex.of(slices, key), warnings::add);
-        refusals.exceeds(key, warnings);
+        addressWarnings.setLimitWarnings(key, warnings);
         var port = service.getSpec().getHealthCheckNodePort();
-        health.follow(
+        health.update(
                 key,
                 port == null ? 0 : port,
                 (int)
@@ -344,19 +363,22 @@ public final class ServiceProxy implements AutoCloseable {
                                 .map(ProxyEndpoint::address)
                                 .distinct()
                                 .count());
-        var made = requireNonNullElse(service.getMetadata().getCreationTimestamp(), "");
-        var kept = key.equals(ServicePortReader.SERVERS) ? ServiceRules.keep(all) : List.<RuleClaim>of();
+        var created = requireNonNullElse(service.getMetadata().getCreationTimestamp(), "");
+        var kept =
+                key.equals(ServicePortReader.KUBERNETES_SERVICE)
+                        ? ServiceRules.reserveEndpoints(all)
+                        : List.<RuleClaim>of();
         return Stream.of(ServiceRules.of(all), kept, ports.server(key).claims(bridgeAddress()))
                 .flatMap(List::stream)
-                .map(claim -> claim.since(made))
+                .map(claim -> claim.since(created))
                 .toList();
     }
 
-    /** What fails at every attempt is news once. */
-    private void tellOnce(String reason) {
+    /** Logs a recurring failure only once. */
+    private void logFailureOnce(String reason) {
         if (!reason.equals(lastFailure)) {
             LOG.warn(
-                    "Services do not answer and NetworkPolicies do not hold on this host: {}",
+                    "Services do not work and NetworkPolicies are not enforced on this host: {}",
                     reason);
             lastFailure = reason;
         }

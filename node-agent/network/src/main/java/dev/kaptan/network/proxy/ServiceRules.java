@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Plans what the table holds for a Service. Pure. */
+/** Plans the nftables elements for a Service. Has no side effects. */
 final class ServiceRules {
 
     private ServiceRules() {}
@@ -15,10 +15,10 @@ final class ServiceRules {
     }
 
     /**
-     * Keeps the endpoints of a Service from all others, which could take them as external
-     * addresses: machines reach the API servers by their own addresses.
+     * Reserves a Service's endpoints so that other Services cannot take them as external IPs. Hosts
+     * reach the API servers at these addresses.
      */
-    static List<RuleClaim> keep(List<ServicePortInfo> ports) {
+    static List<RuleClaim> reserveEndpoints(List<ServicePortInfo> ports) {
         return ports.stream()
                 .flatMap(port ->
                         port.endpoints().stream()
@@ -39,13 +39,15 @@ final class ServiceRules {
                     claims.add(RuleClaim.shared(NftElement.of("cluster_addresses", address)));
                     claims.add(ServiceFrontend.ofCluster(address, port));
                 });
-        port.externalAddresses().forEach(address -> claims.add(ServiceFrontend.ofExternal(address, port)));
-        port.balancerAddresses().forEach(address -> claims.add(ServiceFrontend.ofBalancer(address, port)));
+        port.externalAddresses()
+                .forEach(address -> claims.add(ServiceFrontend.ofExternal(address, port)));
+        port.balancerAddresses()
+                .forEach(address -> claims.add(ServiceFrontend.ofBalancer(address, port)));
         if (port.nodePort() != 0) {
             claims.add(ServiceFrontend.ofNodePort(port));
         }
         port.usable().forEach(endpoint -> claims.addAll(shared(endpoint, port.protocol())));
-        port.usableHere().forEach(endpoint -> claims.addAll(shared(endpoint, port.protocol())));
+        port.usableLocal().forEach(endpoint -> claims.addAll(shared(endpoint, port.protocol())));
         return claims.stream();
     }
 
@@ -56,7 +58,8 @@ final class ServiceRules {
             claims.add(RuleClaim.shared(NftElement.of("hairpin", address + " . " + address)));
         }
         if (protocol.equals("udp")) {
-            claims.add(RuleClaim.shared(new NftElement("flows", address, ConntrackMark.of(address))));
+            claims.add(
+                    RuleClaim.shared(new NftElement("flows", address, ConntrackMark.of(address))));
         }
         return claims;
     }

@@ -5,29 +5,32 @@ import dev.kaptan.network.proxy.ServiceChain.FrontendType;
 import java.util.List;
 
 /**
- * Rules that lead a client to the endpoint that it met before, and choose one for a client that is
- * new, was away for too long, or whose endpoint is gone. Each connection renews the time. A Service
- * shares them with all others that have as many endpoints and the same time-out.
+ * The nftables chain for session affinity. It sends a client to its previous endpoint, and picks a
+ * new one if the client is new, its entry has expired or the endpoint was removed. Each connection
+ * renews the timeout. Services with the same endpoint count and timeout share the chain.
  *
- * <p>The kernel remembers clients in one map, {@value #CLIENTS}, from the client and the Service's
- * port to an endpoint. A rule can only look up what a packet carries, so that the connection's mark
- * carries the Service's port for the length of the chain, and the packet's priority the endpoint.
+ * <p>One map, {@value #CLIENTS}, maps a client and Service port to an endpoint. Rules can look up
+ * only packet metadata, so within the chain the conntrack mark carries the Service port and the
+ * packet priority carries the endpoint.
  *
- * @param side what the Service is addressed by
- * @param local chooses among endpoints of this host alone
- * @param endpoints their number
- * @param seconds for which a client keeps its endpoint after its last connection
+ * @param frontendType how the Service is addressed
+ * @param local whether to choose only local endpoints
+ * @param endpoints the number of endpoints
+ * @param seconds the affinity timeout after a client's last connection
  */
-record SessionAffinityChain(FrontendType side, boolean local, int endpoints, int seconds) implements NftChain {
+record SessionAffinityChain(FrontendType frontendType, boolean local, int endpoints, int seconds)
+        implements NftChain {
 
-    /** The map of clients, which outlives the rules. */
+    /** The map of affinity entries, which outlives the rules. */
     static final String CLIENTS = "clients";
 
     private static final String CLIENT = "ip saddr . ip protocol . ct mark";
 
     @Override
     public String name() {
-        return side.set("%ssticky_%d_%d").formatted(local ? "local_" : "", endpoints, seconds);
+        return frontendType
+                .set("%ssticky_%d_%d")
+                .formatted(local ? "local_" : "", endpoints, seconds);
     }
 
     @Override
@@ -35,31 +38,32 @@ record SessionAffinityChain(FrontendType side, boolean local, int endpoints, int
         return 0;
     }
 
-    /** The map from the Service's address to what stands for its port, whatever the address. */
-    static String ports(FrontendType side) {
-        return side.set("sticky_ports");
+    /** Returns the name of the map from any Service address to the mark of its port. */
+    static String ports(FrontendType frontendType) {
+        return frontendType.set("sticky_ports");
     }
 
-    /** The map from a number to what stands for an endpoint. */
-    static String choices(FrontendType side, boolean local) {
-        return side.set(local ? "local_choices" : "choices");
+    /** Returns the name of the map from a slot number to an endpoint ID. */
+    static String choices(FrontendType frontendType, boolean local) {
+        return frontendType.set(local ? "local_choices" : "choices");
     }
 
-    /** The map from what stands for an endpoint to its address and port. */
-    static String known(FrontendType side, boolean local) {
-        return side.set(local ? "local_known" : "known");
+    /** Returns the name of the map from an endpoint ID to its address and port. */
+    static String known(FrontendType frontendType, boolean local) {
+        return frontendType.set(local ? "local_known" : "known");
     }
 
     /**
-     * Stands for a port of a Service among the clients that the kernel remembers. Two ports of one
-     * range of 65,536 addresses never share it. Others may, and then the latter Service that a
-     * client calls makes it forget the former.
+     * Returns the mark that identifies a Service port in affinity entries. It is unique within a
+     * range of 65,536 addresses. On a collision beyond that, calling one Service replaces the
+     * client's entry for the other.
      */
     static String portMark(String clusterAddress, int port) {
-        return "0x%08x".formatted(Integer.rotateLeft(Ipv4Addresses.number(clusterAddress), 16) ^ port);
+        return "0x%08x"
+                .formatted(Integer.rotateLeft(Ipv4Addresses.number(clusterAddress), 16) ^ port);
     }
 
-    /** Stands for an endpoint, in nftables' form of a priority. */
+    /** Returns an endpoint's ID, formatted as an nftables priority. */
     static String endpointPriority(ProxyEndpoint endpoint) {
         return priority(Ipv4Addresses.number(endpoint.address()) ^ endpoint.port() * 0x9e3779b1);
     }
@@ -70,12 +74,12 @@ record SessionAffinityChain(FrontendType side, boolean local, int endpoints, int
 
     @Override
     public List<String> rules() {
-        var carryPort = "ct mark set %s map @%s".formatted(side.key(), ports(side));
+        var carryPort = "ct mark set %s map @%s".formatted(frontendType.key(), ports(frontendType));
         var remember =
                 "update @%s { %s timeout %ds : meta priority }".formatted(CLIENTS, CLIENT, seconds);
         var lead =
                 "meta l4proto { tcp, udp, sctp } dnat ip to %s . meta priority map @%s"
-                        .formatted(side.key(), known(side, local));
+                        .formatted(frontendType.key(), known(frontendType, local));
         return List.of(
                 carryPort,
                 "meta priority set %s map @%s %s".formatted(CLIENT, CLIENTS, remember),
@@ -83,7 +87,7 @@ record SessionAffinityChain(FrontendType side, boolean local, int endpoints, int
                 lead,
                 "ct mark set numgen random mod " + endpoints,
                 "meta priority set %s . ct mark map @%s"
-                        .formatted(side.key(), choices(side, local)),
+                        .formatted(frontendType.key(), choices(frontendType, local)),
                 carryPort,
                 "delete @%s { %s : meta priority }".formatted(CLIENTS, CLIENT),
                 remember,

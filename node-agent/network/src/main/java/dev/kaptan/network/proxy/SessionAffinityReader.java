@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Reads which clients the kernel remembers, so that they survive when the table is written anew.
+ * Reads the session affinity entries from the kernel, so that they survive a full rewrite of the
+ * table.
  */
 final class SessionAffinityReader {
 
@@ -16,19 +17,22 @@ final class SessionAffinityReader {
     private SessionAffinityReader() {}
 
     /**
-     * @param listing as nft prints the map; may end anywhere
+     * @param listing the map as nft prints it, possibly truncated
      */
     static List<NftElement> read(String listing) {
         return CLIENT.matcher(listing)
                 .results()
-                .filter(match -> match.end() < listing.length()) // else it may be cut off
+                .filter(match -> match.end() < listing.length()) // the last entry may be truncated
                 .map(match ->
-                        new NftElement(SessionAffinityChain.CLIENTS, match.group(1), readable(match.group(2))))
+                        new NftElement(
+                                SessionAffinityChain.CLIENTS,
+                                match.group(1),
+                                toParsablePriority(match.group(2))))
                 .toList();
     }
 
-    /** Nft leaves out a half that is zero, and then does not read what it has printed. */
-    private static String readable(String priority) {
+    /** nft omits a zero half of a priority when printing, but cannot parse that form. */
+    private static String toParsablePriority(String priority) {
         return switch (priority) {
             case "none" -> SessionAffinityChain.priority(0);
             case "root" -> SessionAffinityChain.priority(-1);

@@ -2,33 +2,31 @@ package dev.kaptan.network.proxy;
 
 import java.time.Duration;
 
-/**
- * Counts the rounds of a repeated piece of work, so that others can wait for the next whole one.
- */
+/** Counts sync passes, so that callers can wait for the next complete one. */
 final class SyncBarrier {
 
-    private long asked;
-    private long done;
+    private long requested;
+    private long completed;
 
-    /** Returns what {@link #await} takes. */
-    synchronized long ask() {
-        return ++asked;
+    /** Requests a sync and returns the ticket for {@link #await}. */
+    synchronized long request() {
+        return ++requested;
     }
 
-    /** Everything that was asked for before is part of this round. */
+    /** Starts a sync that covers all earlier requests. */
     synchronized long begin() {
-        return asked;
+        return requested;
     }
 
     synchronized void end(long round) {
-        done = Math.max(done, round);
+        completed = Math.max(completed, round);
         notifyAll();
     }
 
-    /** False where it took longer. */
-    synchronized boolean await(long round, Duration atMost) throws InterruptedException {
-        long end = System.nanoTime() + atMost.toNanos();
-        while (done < round) {
+    /** Waits for the sync that covers the ticket. Returns false on timeout. */
+    synchronized boolean await(long round, Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
+        while (completed < round) {
             long left = (end - System.nanoTime()) / 1_000_000;
             if (left <= 0) {
                 return false;

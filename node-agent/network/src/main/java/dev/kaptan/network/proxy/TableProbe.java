@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Notices that a firewall reload has removed the table. The table drops datagrams to one loopback
- * address, which makes {@code sendto} fail with EPERM. So a check costs one system call and needs
- * neither privileges nor a run of {@code nft}.
+ * Detects that a firewall reload has removed the nftables table. The table drops datagrams to one
+ * loopback address, which makes {@code sendto} fail with EPERM. A check therefore costs one system
+ * call and needs neither privileges nor {@code nft}.
  */
 public final class TableProbe implements AutoCloseable {
 
@@ -53,12 +53,12 @@ public final class TableProbe implements AutoCloseable {
         BlockingIoThreads.builder().name("table-probe").start(() -> run(expected, onLoss));
     }
 
-    /** The rule that the probe looks for, in an output chain. */
+    /** Returns the output chain rule that the probe detects. */
     static String rule(String table) {
         return "ip daddr %s udp dport %d drop".formatted(address(table), PORT);
     }
 
-    /** Differs between the clusters of one host. */
+    /** The address differs between clusters on the same host. */
     private static String address(String table) {
         return Ipv4Addresses.text(0x7f80_0000 | (table.hashCode() & 0x003f_ffff));
     }
@@ -70,9 +70,7 @@ public final class TableProbe implements AutoCloseable {
                     reports = 0;
                 } else if (reports < MAX_REPORTS_IN_A_ROW) {
                     reports++;
-                    LOG.warn(
-                            "the nftables rules of this cluster were removed and are written"
-                                    + " again");
+                    LOG.warn("the nftables rules of this cluster were removed; writing them again");
                     onLoss.run();
                 }
             }

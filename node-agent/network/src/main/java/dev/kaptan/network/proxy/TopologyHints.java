@@ -11,32 +11,36 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Where this host is, for Services with a {@code trafficDistribution}. Hints count only if every
- * ready endpoint has one of the kind, and one of them is for this host (KEP-2433, KEP-3015).
+ * Applies EndpointSlice topology hints for Services with a {@code trafficDistribution}. Hints apply
+ * only if every ready endpoint has one of that kind and at least one is for this host (KEP-2433,
+ * KEP-3015).
  *
- * @param zone of this host; empty if it has none
+ * @param zone supplies this host's zone, or an empty string
  */
 record TopologyHints(Set<String> nodes, Supplier<String> zone) {
 
-    /** The endpoints of a Service that this host prefers: all of them without useful hints. */
-    Predicate<Endpoint> near(List<Endpoint> endpoints) {
+    /**
+     * Returns a predicate for the endpoints that this host prefers. It matches all if the hints do
+     * not apply.
+     */
+    Predicate<Endpoint> preferred(List<Endpoint> endpoints) {
         var ready = endpoints.stream().filter(TopologyHints::isReady).toList();
-        if (isUseful(ready, TopologyHints::forNodes, nodes)) {
-            return endpoint -> meets(forNodes(endpoint), nodes);
+        if (areUsable(ready, TopologyHints::forNodes, nodes)) {
+            return endpoint -> matchesAny(forNodes(endpoint), nodes);
         }
         var here = Set.of(zone.get());
-        return isUseful(ready, TopologyHints::forZones, here)
-                ? endpoint -> meets(forZones(endpoint), here)
+        return areUsable(ready, TopologyHints::forZones, here)
+                ? endpoint -> matchesAny(forZones(endpoint), here)
                 : endpoint -> true;
     }
 
-    private static boolean isUseful(
+    private static boolean areUsable(
             List<Endpoint> ready, Function<Endpoint, List<String>> hints, Set<String> here) {
         return ready.stream().noneMatch(each -> hints.apply(each).isEmpty())
-                && ready.stream().anyMatch(each -> meets(hints.apply(each), here));
+                && ready.stream().anyMatch(each -> matchesAny(hints.apply(each), here));
     }
 
-    private static boolean meets(List<String> hints, Set<String> here) {
+    private static boolean matchesAny(List<String> hints, Set<String> here) {
         return hints.stream().anyMatch(here::contains);
     }
 

@@ -1,6 +1,6 @@
 /**
- * Makes Services answer on this host: plans nftables rules from Services and EndpointSlices, and
- * keeps a table of its own equal to the plan. It never touches other tables.
+ * The kube-proxy equivalent: plans nftables rules from Services and EndpointSlices and keeps its
+ * own table in sync with the plan. It does not modify other tables.
  */
 @NullMarked
 package dev.kaptan.network.proxy;

@@ -13,110 +13,111 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Sets on a host what {@link PodRoutePlan} say: rules, routes and the device of the tunnel.
- */
+/** Applies a {@link PodRoutePlan} to the host: nftables rules, routes and the VXLAN device. */
 final class HostRouteProgrammer {
 
-    /** Marks the routes as ours ({@code /etc/iproute2/rt_protos} leaves the number free). */
+    /**
+     * The routing protocol number that marks Kaptan's routes. It is unassigned in {@code
+     * /etc/iproute2/rt_protos}.
+     */
     private static final String PROTOCOL = "117";
 
     private static final String NO_ROUTE =
-            "both must be in one network; with a router between them the cluster needs"
+            "both hosts must be on the same network; with a router between them the cluster needs"
                     + " ./kaptan up --pod-network auto";
-    private static final String NO_ADDRESS = "no interface has the address of this machine's Node";
+    private static final String NO_ADDRESS = "no interface has the address of this host's Node";
     private static final String NO_DEVICE =
-            "the VXLAN device %s cannot be made: the kernel's module vxlan is missing, or another"
-                    + " device has its number %d at UDP port %d";
-    private static final String NO_WAY =
-            "the commands ip and bridge of iproute2 set no way through the VXLAN device %s";
+            "cannot create the VXLAN device %s: the vxlan kernel module is missing, or another"
+                    + " device uses VNI %d on UDP port %d";
+    private static final String NO_TUNNEL_ROUTE =
+            "the iproute2 commands ip and bridge failed to add a route through the VXLAN device %s";
 
     private final HostAccess host;
     private final InterHostTable table;
     private final DockerUserChainRule firewall;
     private final String device;
 
-    /** Those that have a route; null before the first round. */
+    /** The Pod CIDRs that have a route, or null before the first sync. */
     private @Nullable Set<String> ranges;
 
-    /** Machines that the device knows, as far as this process has told it. */
-    private Set<String> known = Set.of();
+    /** The hosts that this process has added to the VXLAN device. */
+    private Set<String> tunnelPeers = Set.of();
 
     HostRouteProgrammer(HostAccess host, String serviceTable, String podNetwork) {
         this.host = host;
-        this.table = InterHostTable.beside(serviceTable, podNetwork);
+        this.table = InterHostTable.forCluster(serviceTable, podNetwork);
         this.firewall = firewall(host, table);
         this.device = VxlanTunnel.device(serviceTable);
     }
 
-    /** Lets through what other machines of the cluster send to Pods. */
+    /** Returns the firewall exception for traffic from other cluster hosts to Pods. */
     private static DockerUserChainRule firewall(HostAccess host, InterHostTable table) {
         var marked = InterHostTable.MARK + "/" + InterHostTable.MARK;
         return new DockerUserChainRule(host, table.name(), List.of("-m", "mark", "--mark", marked));
     }
 
     /**
-     * Leaves a host alone that reaches no other machines and never did.
+     * Applies the plan. Changes nothing on a host that never had routes to other hosts.
      *
-     * @return why machines are not reached, by their addresses
-     * @throws IOException where {@code nft} is missing or refuses
+     * @return the failure reason for each unreachable host, by address
+     * @throws IOException if {@code nft} is missing or fails
      */
-    Map<String, String> follow(PodRoutePlan wanted) throws IOException, InterruptedException {
-        // An earlier agent may have left routes to Nodes that have gone since.
+    Map<String, String> apply(PodRoutePlan desired) throws IOException, InterruptedException {
+        // A previous agent may have left routes to Nodes that have since been deleted.
         var before = ranges == null ? ExistingPodRoutes.within(table.podNetwork()) : ranges;
-        if (!wanted.isEmpty() || !before.isEmpty()) {
-            host.changeRules(wanted.isEmpty() ? table.remove() : table.whole(wanted));
+        if (!desired.isEmpty() || !before.isEmpty()) {
+            host.runNft(desired.isEmpty() ? table.remove() : table.replaceScript(desired));
         }
         for (var range : before) {
-            if (!wanted.ranges().contains(range)) {
+            if (!desired.ranges().contains(range)) {
                 route(host, "delete", range);
             }
         }
-        ranges = wanted.ranges();
-        var tunnel = wanted.tunnel();
-        boolean open = tunnel == null ? close() : open(tunnel, wanted.tunnelled());
+        ranges = desired.ranges();
+        var tunnel = desired.tunnel();
+        boolean open = tunnel == null ? deleteTunnel() : ensureTunnel(tunnel, desired.tunnelled());
         var troubles = new TreeMap<String, String>();
-        for (var far : wanted.far().addresses().entrySet()) {
-            var machine = far.getValue();
-            if (!wanted.tunnelled().contains(machine)) {
-                if (!route(host, "replace", far.getKey(), "via", machine)) {
-                    troubles.put(machine, NO_ROUTE);
+        for (var far : desired.remote().addresses().entrySet()) {
+            var peer = far.getValue();
+            if (!desired.tunnelled().contains(peer)) {
+                if (!route(host, "replace", far.getKey(), "via", peer)) {
+                    troubles.put(peer, NO_ROUTE);
                 }
             } else if (tunnel == null) {
-                troubles.put(machine, NO_ADDRESS);
+                troubles.put(peer, NO_ADDRESS);
             } else if (!open) {
-                troubles.put(machine, NO_DEVICE.formatted(device, tunnel.network(), VxlanTunnel.PORT));
-            } else if (!lead(tunnel, machine, far.getKey())) {
-                troubles.put(machine, NO_WAY.formatted(device));
+                troubles.put(peer, NO_DEVICE.formatted(device, tunnel.vni(), VxlanTunnel.PORT));
+            } else if (!addTunnelRoute(tunnel, peer, far.getKey())) {
+                troubles.put(peer, NO_TUNNEL_ROUTE.formatted(device));
             }
         }
-        if (!wanted.isEmpty()) {
-            firewall.admit();
+        if (!desired.isEmpty()) {
+            firewall.install();
         }
         return troubles;
     }
 
-    /** Returns false where it cannot be made. */
-    private boolean open(VxlanTunnel tunnel, Set<String> machines)
+    /** Returns false if the device cannot be created. */
+    private boolean ensureTunnel(VxlanTunnel tunnel, Set<String> peers)
             throws IOException, InterruptedException {
-        if (!tunnel.stands()) {
-            close();
+        if (!tunnel.isConfigured()) {
+            deleteTunnel();
             if (!host.run(tunnel.create()) || !host.run(tunnel.address())) {
                 return false;
             }
         }
-        for (var machine : known) {
-            if (!machines.contains(machine)) {
-                all(tunnel.noEntries(machine));
+        for (var peer : tunnelPeers) {
+            if (!peers.contains(peer)) {
+                runAll(tunnel.deleteEntries(peer));
             }
         }
-        known = machines;
-        return host.run(tunnel.open());
+        tunnelPeers = peers;
+        return host.run(tunnel.linkUp());
     }
 
-    /** Removes the device, if there is one, and with it every route through it. */
-    private boolean close() throws IOException, InterruptedException {
-        known = Set.of();
+    /** Deletes the device, if it exists, and with it all routes through it. */
+    private boolean deleteTunnel() throws IOException, InterruptedException {
+        tunnelPeers = Set.of();
         return NetworkInterface.getByName(device) == null || host.run(delete(device));
     }
 
@@ -124,12 +125,13 @@ final class HostRouteProgrammer {
         return List.of("ip", "link", "delete", device);
     }
 
-    private boolean lead(VxlanTunnel tunnel, String machine, String range) throws InterruptedException {
-        return all(tunnel.entries(machine))
-                && route(host, "replace", range, tunnel.way(machine).toArray(String[]::new));
+    private boolean addTunnelRoute(VxlanTunnel tunnel, String peer, String range)
+            throws InterruptedException {
+        return runAll(tunnel.entries(peer))
+                && route(host, "replace", range, tunnel.nextHop(peer).toArray(String[]::new));
     }
 
-    private boolean all(List<List<String>> commands) throws InterruptedException {
+    private boolean runAll(List<List<String>> commands) throws InterruptedException {
         boolean all = true;
         for (var command : commands) {
             all &= host.run(command);
@@ -137,25 +139,25 @@ final class HostRouteProgrammer {
         return all;
     }
 
-    private static boolean route(HostAccess host, String action, String range, String... way)
+    private static boolean route(HostAccess host, String action, String range, String... nextHop)
             throws InterruptedException {
         var command = new ArrayList<>(List.of("ip", "route", action, range));
-        command.addAll(List.of(way));
+        command.addAll(List.of(nextHop));
         command.addAll(List.of("proto", PROTOCOL));
         return host.run(command);
     }
 
     /**
-     * Removes what was set on a host; there may be nothing.
+     * Removes any routes, rules and device from the host.
      *
-     * @throws IOException where {@code nft} is missing or refuses
+     * @throws IOException if {@code nft} is missing or fails
      */
     static void remove(HostAccess host, String serviceTable, String podNetwork)
             throws IOException, InterruptedException {
-        var table = InterHostTable.beside(serviceTable, podNetwork);
+        var table = InterHostTable.forCluster(serviceTable, podNetwork);
         host.run(List.of("ip", "route", "flush", "root", podNetwork, "proto", PROTOCOL));
         host.run(delete(VxlanTunnel.device(serviceTable)));
-        firewall(host, table).forget();
-        host.changeRules(table.remove());
+        firewall(host, table).remove();
+        host.runNft(table.remove());
     }
 }

@@ -7,16 +7,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.TreeSet;
 
-/** Writes the rules for packets between machines as {@code nft -f} reads them. */
+/** Generates the {@code nft -f} script for traffic between hosts. */
 record InterHostTable(String name, String podNetwork) {
 
-    /** Of packets that other machines of the cluster send to Pods of this one. */
+    /** The mark on packets from other cluster hosts to local Pods. */
     static final String MARK = "0x2000";
 
     /**
-     * Pods see each other's addresses, also where the engine masquerades what leaves the host: the
-     * first chain that decides on a source address is the only one. Packets that the service proxy
-     * marks keep their masquerade.
+     * Preserves Pod source addresses even if the container engine masquerades outgoing traffic,
+     * because only the first source NAT decision applies. Packets marked by the service proxy are
+     * still masqueraded.
      */
     private static final String TEXT =
             """
@@ -36,9 +36,9 @@ record InterHostTable(String name, String podNetwork) {
             """;
 
     /**
-     * TCP connections begin with segments that fit into the tunnel. It takes packets from the
-     * cluster's machines alone: whoever else can send to the port must not reach Pods by it. The
-     * VXLAN number stands 12 bytes behind the beginning of the UDP header.
+     * Clamps the TCP MSS to the tunnel's MTU and accepts VXLAN packets only from cluster hosts, so
+     * that other senders cannot reach Pods. The VNI is at offset 12 from the start of the UDP
+     * header.
      */
     private static final String TUNNEL =
             """
@@ -53,33 +53,33 @@ record InterHostTable(String name, String podNetwork) {
               }
             """;
 
-    /** The table of a cluster, beside that of its Services. */
-    static InterHostTable beside(String serviceTable, String podNetwork) {
+    /** Returns a cluster's table, named after its Service table. */
+    static InterHostTable forCluster(String serviceTable, String podNetwork) {
         return new InterHostTable(serviceTable + "_machines", podNetwork);
     }
 
-    String whole(PodRoutePlan links) {
+    String replaceScript(PodRoutePlan routePlan) {
         return remove()
                 + TEXT.formatted(
                         name,
                         podNetwork,
-                        elements(links.ranges()),
-                        elements(links.far().addresses().values()),
+                        elements(routePlan.ranges()),
+                        elements(routePlan.remote().addresses().values()),
                         MARK,
-                        tunnel(links.tunnel()));
+                        tunnel(routePlan.tunnel()));
     }
 
     private static String tunnel(@Nullable VxlanTunnel tunnel) {
         return tunnel == null
                 ? ""
-                : TUNNEL.formatted(tunnel.device(), VxlanTunnel.PORT, tunnel.network());
+                : TUNNEL.formatted(tunnel.device(), VxlanTunnel.PORT, tunnel.vni());
     }
 
     private static String elements(Collection<String> all) {
         return new TreeSet<>(all).stream().collect(joining(", "));
     }
 
-    /** Removes the table, whether there is one or not. */
+    /** Returns a script that deletes the table if it exists. */
     String remove() {
         return "table ip %1$s\ndelete table ip %1$s\n".formatted(name);
     }

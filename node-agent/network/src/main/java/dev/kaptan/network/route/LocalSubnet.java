@@ -10,14 +10,14 @@ import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 
 /**
- * The network that a machine's address belongs to.
+ * The subnet of a host's address.
  *
- * @param range of addresses that are reached without a router
- * @param mtu size of its largest packet in bytes
+ * @param range the CIDR that is reachable without a router
+ * @param mtu the interface's MTU in bytes
  */
 record LocalSubnet(String range, int mtu) {
 
-    /** Null if no interface of this machine has the address. */
+    /** Returns null if no local interface has the address. */
     static @Nullable LocalSubnet of(String address) throws IOException {
         var device = NetworkInterface.getByInetAddress(InetAddress.getByName(address));
         if (device == null) {

@@ -5,44 +5,47 @@ import static java.util.stream.Collectors.joining;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** How packets reach Pods on other machines. */
+/** How packets reach Pods on other hosts. */
 public enum PodNetworkMode {
 
-    /** By a route, and by a tunnel where a router is between the machines. */
+    /** Direct routes, with a tunnel where a router is between the hosts. */
     AUTO,
 
-    /** By a route alone: machines behind a router are not reached. */
+    /** Direct routes only. Hosts behind a router are unreachable. */
     ROUTES,
 
-    /** By a tunnel, also where a network between the machines drops packets that it finds odd. */
+    /**
+     * Always a tunnel, which also works on networks that drop packets with unexpected addresses.
+     */
     VXLAN;
 
     /**
-     * Of the namespace {@code kube-system}, which all machines of a cluster may read; without it
-     * the mode is {@link #AUTO}.
+     * The annotation on the {@code kube-system} namespace, which all hosts may read, that selects
+     * the mode. The default is {@link #AUTO}.
      */
     public static final String ANNOTATION = "kaptan.dev/pod-network";
 
     /**
-     * Reads {@code auto}, {@code routes} or {@code vxlan}.
+     * Parses {@code auto}, {@code routes} or {@code vxlan}.
      *
-     * @throws IllegalArgumentException naming these words
+     * @throws IllegalArgumentException listing the valid values
      */
     public static PodNetworkMode parse(String word) {
         return Arrays.stream(values())
-                .filter(mode -> mode.word().equals(word))
+                .filter(mode -> mode.value().equals(word))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "the Pod network is one of %s, not %s".formatted(words(), word)));
+                                "the Pod network must be one of %s, not %s"
+                                        .formatted(validValues(), word)));
     }
 
-    private static String words() {
-        return Arrays.stream(values()).map(PodNetworkMode::word).collect(joining(", "));
+    private static String validValues() {
+        return Arrays.stream(values()).map(PodNetworkMode::value).collect(joining(", "));
     }
 
-    /** As users write it. */
-    public String word() {
+    /** Returns the name that users write. */
+    public String value() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

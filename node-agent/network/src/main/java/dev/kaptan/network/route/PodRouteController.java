@@ -25,16 +25,16 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Keeps a way to the Pods of every other machine. A cluster on one machine has none, and nothing of
- * the host is touched. Routes, rules and the tunnel stay when it ends, so that connections go on.
+ * Maintains routes to the Pods on every other host. It changes nothing in a single-host cluster.
+ * Routes, rules and the tunnel remain after shutdown, so that connections survive.
  */
 public final class PodRouteController implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PodRouteController.class);
-    private static final Duration FIRST_LIST = Duration.ofMillis(50);
+    private static final Duration SYNC_POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** Firewalls and networks forget what others have set when they start anew. */
-    private static final Duration LONGEST_TRUST = Duration.ofMinutes(1);
+    /** Restarting a firewall or the network can remove routes and rules. */
+    private static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
 
     private enum SyncKey {
         ROUTES
@@ -43,76 +43,83 @@ public final class PodRouteController implements AutoCloseable {
     private final HostRouteProgrammer links;
     private final String serviceTable;
     private final String podNetwork;
-    private final Set<String> own;
+    private final Set<String> localNodes;
     private final EventRecorder events;
     private final Informer<Node> nodes;
     private final Informer<Namespace> settings;
     private final Controller<SyncKey> controller;
-    private Map<String, String> told = Map.of();
+    private Map<String, String> reported = Map.of();
 
     /**
-     * @param serviceTable name of the cluster's table of Services
-     * @param podNetwork range of all Pods
-     * @param own names of this machine's nodes
-     * @param informers that may read Nodes and namespaces
-     * @param events tell on a Node of this machine which others it does not reach
+     * Creates the controller.
+     *
+     * @param serviceTable the name of the cluster's nftables table for Services
+     * @param podNetwork the cluster's Pod CIDR
+     * @param localNodes the names of this host's Nodes
+     * @param informers must be able to read Nodes and namespaces
+     * @param events reports unreachable hosts on one of this host's Nodes
      */
     public PodRouteController(
             HostAccess host,
             String serviceTable,
             String podNetwork,
-            Set<String> own,
+            Set<String> localNodes,
             SharedInformers informers,
             ControllerFactory controllers,
             EventRecorder events) {
         this.links = new HostRouteProgrammer(host, serviceTable, podNetwork);
         this.serviceTable = serviceTable;
         this.podNetwork = podNetwork;
-        this.own = Set.copyOf(own);
+        this.localNodes = Set.copyOf(localNodes);
         this.events = events;
-        this.controller = controllers.controller("machine_routes", 1, work -> follow());
+        this.controller = controllers.controller("machine_routes", 1, syncKey -> sync());
         this.nodes = informers.of(Node.class);
-        this.settings = informers.of(WatchedResource.of(Namespace.class, "metadata.name=kube-system"));
+        this.settings =
+                informers.of(WatchedResource.of(Namespace.class, "metadata.name=kube-system"));
     }
 
-    /** Returns at once. */
+    /** Starts the controller and returns immediately. */
     public void start() {
         nodes.handle(InformerEventHandler.onAny(node -> controller.queue().add(SyncKey.ROUTES)));
-        settings.handle(InformerEventHandler.onAny(namespace -> controller.queue().add(SyncKey.ROUTES)));
+        settings.handle(
+                InformerEventHandler.onAny(namespace -> controller.queue().add(SyncKey.ROUTES)));
         controller.start();
     }
 
-    /** Writes the rules again, after something has removed them. Returns at once. */
+    /** Rewrites the rules after they were removed externally. Returns immediately. */
     public void restore() {
         controller.queue().add(SyncKey.ROUTES);
     }
 
-    private ReconcileResult follow() throws IOException, InterruptedException {
+    private ReconcileResult sync() throws IOException, InterruptedException {
         if (!nodes.synced() || !settings.synced()) {
-            return ReconcileResult.again(FIRST_LIST);
+            return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
         }
         var all = nodes.store().list();
-        var far = RemotePodCidrs.of(all, own, podNetwork);
-        var here = RemotePodCidrs.here(all, own, podNetwork);
-        var wanted = far.equals(RemotePodCidrs.NONE) ? PodRoutePlan.NONE : plan(far, here);
-        var troubles = links.follow(wanted);
-        // Until its Node has a range of Pods, a machine has none that miss others.
-        tell(all, here == null ? Map.of() : troubles);
-        return wanted.isEmpty() ? ReconcileResult.done() : ReconcileResult.again(LONGEST_TRUST);
+        var remote = RemotePodCidrs.of(all, localNodes, podNetwork);
+        var local = RemotePodCidrs.localEntry(all, localNodes, podNetwork);
+        var desired = remote.equals(RemotePodCidrs.NONE) ? PodRoutePlan.NONE : plan(remote, local);
+        var failures = links.apply(desired);
+        // A host without a Pod CIDR has no Pods yet, so there is nothing to report.
+        reportFailures(all, local == null ? Map.of() : failures);
+        return desired.isEmpty()
+                ? ReconcileResult.done()
+                : ReconcileResult.requeueAfter(RESYNC_PERIOD);
     }
 
-    private PodRoutePlan plan(RemotePodCidrs far, Map.@Nullable Entry<String, String> here) throws IOException {
-        var network = here == null ? null : LocalSubnet.of(here.getValue());
+    private PodRoutePlan plan(RemotePodCidrs remote, Map.@Nullable Entry<String, String> local)
+            throws IOException {
+        var network = local == null ? null : LocalSubnet.of(local.getValue());
         var tunnel =
-                here == null || network == null
+                local == null || network == null
                         ? null
                         : VxlanTunnel.of(
                                 serviceTable,
                                 podNetwork,
-                                here.getValue(),
-                                here.getKey(),
+                                local.getValue(),
+                                local.getKey(),
                                 network.mtu());
-        return PodRoutePlan.plan(far, mode(), network, tunnel);
+        return PodRoutePlan.plan(remote, mode(), network, tunnel);
     }
 
     private PodNetworkMode mode() {
@@ -131,26 +138,25 @@ public final class PodRouteController implements AutoCloseable {
         }
     }
 
-    /** What stays as it is, is news once. */
-    private void tell(Collection<Node> all, Map<String, String> troubles) {
-        troubles.forEach((machine, reason) -> {
-            if (!reason.equals(told.get(machine))) {
-                var message =
-                        "this machine does not reach the Pods of %s: %s".formatted(machine, reason);
+    /** Reports each failure once for as long as it persists. */
+    private void reportFailures(Collection<Node> all, Map<String, String> failures) {
+        failures.forEach((host, reason) -> {
+            if (!reason.equals(reported.get(host))) {
+                var message = "this host cannot reach the Pods on %s: %s".formatted(host, reason);
                 LOG.warn(message);
                 all.stream()
-                        .filter(node -> own.contains(node.getMetadata().getName()))
+                        .filter(node -> localNodes.contains(node.getMetadata().getName()))
                         .findFirst()
                         .ifPresent(node -> events.warning(node, "UnreachablePods", message));
             }
         });
-        told = Map.copyOf(troubles);
+        reported = Map.copyOf(failures);
     }
 
     /**
-     * Removes what was set on a host; there may be nothing.
+     * Removes any routes, rules and device from the host.
      *
-     * @throws IOException where {@code nft} is missing or refuses
+     * @throws IOException if {@code nft} is missing or fails
      */
     public static void remove(HostAccess host, String serviceTable, String podNetwork)
             throws IOException, InterruptedException {

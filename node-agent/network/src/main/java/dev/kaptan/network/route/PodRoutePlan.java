@@ -7,46 +7,46 @@ import org.jspecify.annotations.Nullable;
 import java.util.Set;
 
 /**
- * How this machine reaches the Pods of others.
+ * Describes how this host reaches the Pods on other hosts.
  *
- * @param far the other machines
- * @param tunnelled those that are reached by the tunnel; all others by a route
- * @param tunnel null where none is needed, or this machine has not got its addresses yet
+ * @param remote the other hosts and their Pod CIDRs
+ * @param tunnelled the hosts reached through the tunnel; the others use direct routes
+ * @param tunnel null if no tunnel is needed or this host has no addresses yet
  */
-record PodRoutePlan(RemotePodCidrs far, Set<String> tunnelled, @Nullable VxlanTunnel tunnel) {
+record PodRoutePlan(RemotePodCidrs remote, Set<String> tunnelled, @Nullable VxlanTunnel tunnel) {
 
     static final PodRoutePlan NONE = new PodRoutePlan(RemotePodCidrs.NONE, Set.of(), null);
 
     /**
-     * Chooses between route and tunnel. Both ends choose the same, since a router is between them
-     * or not. Pure.
+     * Chooses a direct route or the tunnel for each host. Both ends choose the same, because the
+     * choice depends on whether a router is between them.
      *
-     * @param network of this machine's address; null where it is unknown, as it is before the
-     *     machine's Node has an address
-     * @param tunnel that could be made
+     * @param network this host's subnet, or null if unknown, for example before its Node has an
+     *     address
+     * @param tunnel the tunnel to use if one is needed
      */
     static PodRoutePlan plan(
-            RemotePodCidrs far,
+            RemotePodCidrs remote,
             PodNetworkMode mode,
             @Nullable LocalSubnet network,
             @Nullable VxlanTunnel tunnel) {
         var tunnelled =
-                far.addresses().values().stream()
-                        .filter(machine ->
+                remote.addresses().values().stream()
+                        .filter(host ->
                                 switch (mode) {
-                                    case AUTO -> network != null && !network.contains(machine);
+                                    case AUTO -> network != null && !network.contains(host);
                                     case ROUTES -> false;
                                     case VXLAN -> true;
                                 })
                         .collect(toUnmodifiableSet());
-        return new PodRoutePlan(far, tunnelled, tunnelled.isEmpty() ? null : tunnel);
+        return new PodRoutePlan(remote, tunnelled, tunnelled.isEmpty() ? null : tunnel);
     }
 
     boolean isEmpty() {
-        return far.equals(RemotePodCidrs.NONE);
+        return remote.equals(RemotePodCidrs.NONE);
     }
 
     Set<String> ranges() {
-        return far.addresses().keySet();
+        return remote.addresses().keySet();
     }
 }

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The ranges of Pods on other machines.
+ * The Pod CIDRs of other hosts.
  *
- * @param addresses of the machines, by range
+ * @param addresses the host address for each Pod CIDR
  */
 record RemotePodCidrs(Map<String, String> addresses) {
 
@@ -26,20 +26,20 @@ record RemotePodCidrs(Map<String, String> addresses) {
     }
 
     /**
-     * Nodes that say where they are and have a range within the cluster's. Whatever else a Node
-     * claims never becomes a route. Pure.
+     * Selects the Nodes that have an InternalIP and a Pod CIDR within the cluster's. Other values
+     * in a Node never become routes.
      *
-     * @param own names of this machine's nodes
-     * @param podNetwork range of all Pods
+     * @param localNodes the names of this host's Nodes
+     * @param podNetwork the cluster's Pod CIDR
      */
-    static RemotePodCidrs of(Collection<Node> nodes, Set<String> own, String podNetwork) {
-        return new RemotePodCidrs(addresses(nodes, name -> !own.contains(name), podNetwork));
+    static RemotePodCidrs of(Collection<Node> nodes, Set<String> localNodes, String podNetwork) {
+        return new RemotePodCidrs(addresses(nodes, name -> !localNodes.contains(name), podNetwork));
     }
 
-    /** This machine's address by the first range of its nodes; null while they have none. */
-    static Map.@Nullable Entry<String, String> here(
-            Collection<Node> nodes, Set<String> own, String podNetwork) {
-        return addresses(nodes, own::contains, podNetwork).firstEntry();
+    /** Returns this host's first Pod CIDR and its address, or null if its Nodes have none yet. */
+    static Map.@Nullable Entry<String, String> localEntry(
+            Collection<Node> nodes, Set<String> localNodes, String podNetwork) {
+        return addresses(nodes, localNodes::contains, podNetwork).firstEntry();
     }
 
     private static TreeMap<String, String> addresses(
@@ -50,9 +50,9 @@ record RemotePodCidrs(Map<String, String> addresses) {
             var address = address(node);
             if (names.test(node.getMetadata().getName())
                     && range != null
-                    && Ipv4Addresses.isRange(range)
+                    && Ipv4Addresses.isCidr(range)
                     && Ipv4Addresses.isPartOf(range, podNetwork)
-                    && isOfAMachine(address, podNetwork)) {
+                    && isHostAddress(address, podNetwork)) {
                 addresses.putIfAbsent(range, address);
             }
         }
@@ -69,7 +69,7 @@ record RemotePodCidrs(Map<String, String> addresses) {
                         .orElse("");
     }
 
-    private static boolean isOfAMachine(String address, String podNetwork) {
+    private static boolean isHostAddress(String address, String podNetwork) {
         return Ipv4Addresses.isAddress(address)
                 && !address.startsWith("127.")
                 && !address.startsWith("0.")

@@ -10,53 +10,61 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * This machine's end of the tunnels to others: a VXLAN device (RFC 7348). Whatever another machine
- * has to know of it follows from this machine's address, so that machines exchange nothing.
+ * This host's VXLAN device (RFC 7348). Everything that peers need is derived from the host's
+ * address, so hosts exchange no information.
  *
- * @param device its name
- * @param network the VXLAN network identifier, the same on all machines of a cluster
- * @param machine address of this machine, at which the others send
- * @param source address that far Pods see of programs on this machine; no Pod has it
- * @param mtu size in bytes of the largest packet that passes
+ * @param device the device name
+ * @param vni the VXLAN network identifier, the same on all hosts of a cluster
+ * @param hostAddress this host's address, which peers send to
+ * @param source the source address that remote Pods see for this host's processes; no Pod has it
+ * @param mtu the tunnel's MTU in bytes
  */
-record VxlanTunnel(String device, int network, String machine, String source, int mtu) {
+record VxlanTunnel(String device, int vni, String hostAddress, String source, int mtu) {
 
-    /** Linux's own port for VXLAN, which flannel uses, too. */
+    /** Linux's default VXLAN port, which flannel also uses. */
     static final int PORT = 8472;
 
-    /** Ethernet, VXLAN, UDP and IPv4 headers around each packet. */
+    /** The size of the Ethernet, VXLAN, UDP and IPv4 headers added to each packet. */
     private static final int OVERHEAD = 50;
 
-    /** The kernel's limit for names of interfaces. */
-    private static final int LONGEST_NAME = 15;
+    /** The kernel's limit for interface names. */
+    private static final int MAX_NAME_LENGTH = 15;
 
     /**
-     * @param podNetwork range of all Pods
-     * @param range of the Pods on this machine
-     * @param lowerMtu of the network between the machines
+     * @param podNetwork the cluster's Pod CIDR
+     * @param range this host's Pod CIDR
+     * @param lowerMtu the MTU of the underlay network
      */
     static VxlanTunnel of(
-            String serviceTable, String podNetwork, String machine, String range, int lowerMtu) {
+            String serviceTable,
+            String podNetwork,
+            String hostAddress,
+            String range,
+            int lowerMtu) {
         var last = Ipv4Addresses.last(range);
         return new VxlanTunnel(
                 device(serviceTable),
                 Ipv4Addresses.number(Ipv4Addresses.first(podNetwork)) >>> 8,
-                machine,
-                // Pods take the last address of their whole network for a broadcast.
+                hostAddress,
+                // Pods treat the last address of the cluster's Pod CIDR as broadcast.
                 last.equals(Ipv4Addresses.last(podNetwork)) ? Ipv4Addresses.first(range) : last,
                 lowerMtu - OVERHEAD);
     }
 
-    /** Clusters of one machine have a device each, named like the table of their Services. */
+    /** Each cluster on a host has its own device, named after its Service table. */
     static String device(String serviceTable) {
-        return serviceTable.length() <= LONGEST_NAME
+        return serviceTable.length() <= MAX_NAME_LENGTH
                 ? serviceTable
                 : "kaptan_%08x".formatted(serviceTable.hashCode());
     }
 
-    /** Of the device on a machine: a locally administered one that contains its address. */
-    static String hardwareAddress(String machine) {
-        return "ae:4b:" + HexFormat.ofDelimiter(":").formatHex(bytes(Ipv4Addresses.number(machine)));
+    /**
+     * Returns the MAC address of a host's device: locally administered and containing the host's IP
+     * address.
+     */
+    static String hardwareAddress(String hostAddress) {
+        return "ae:4b:"
+                + HexFormat.ofDelimiter(":").formatHex(bytes(Ipv4Addresses.number(hostAddress)));
     }
 
     private static byte[] bytes(int number) {
@@ -65,14 +73,14 @@ record VxlanTunnel(String device, int network, String machine, String source, in
         };
     }
 
-    /** Whether this host has the device, with the addresses that it has to have. */
-    boolean stands() throws IOException {
+    /** Returns whether the device exists with the expected addresses. */
+    boolean isConfigured() throws IOException {
         var found = NetworkInterface.getByName(device);
         return found != null
                 && found.getHardwareAddress() != null
                 && HexFormat.ofDelimiter(":")
                         .formatHex(found.getHardwareAddress())
-                        .equals(hardwareAddress(machine))
+                        .equals(hardwareAddress(hostAddress))
                 && found.inetAddresses()
                         .filter(Inet4Address.class::isInstance)
                         .map(InetAddress::getHostAddress)
@@ -80,45 +88,45 @@ record VxlanTunnel(String device, int network, String machine, String source, in
                         .equals(List.of(source));
     }
 
-    /** Where packets for others go is told by {@link #entries}: the device learns nothing. */
+    /** Learning is disabled, because {@link #entries} configures the peers statically. */
     List<String> create() {
-        return words(
+        return command(
                 "ip link add %s address %s type vxlan id %d local %s dstport %d nolearning",
-                device, hardwareAddress(machine), network, machine, PORT);
+                device, hardwareAddress(hostAddress), vni, hostAddress, PORT);
     }
 
     List<String> address() {
-        return words("ip address replace %s/32 dev %s", source, device);
+        return command("ip address replace %s/32 dev %s", source, device);
     }
 
-    List<String> open() {
-        return words("ip link set %s mtu %d up", device, mtu);
+    List<String> linkUp() {
+        return command("ip link set %s mtu %d up", device, mtu);
     }
 
-    /** The neighbour and the forwarding entry of another machine. */
-    List<List<String>> entries(String far) {
-        var hardware = hardwareAddress(far);
+    /** Returns the commands that add a peer's neighbor and FDB entries. */
+    List<List<String>> entries(String peer) {
+        var hardware = hardwareAddress(peer);
         return List.of(
-                words(
+                command(
                         "ip neighbour replace %s lladdr %s dev %s nud permanent",
-                        far, hardware, device),
-                words("bridge fdb replace %s dev %s dst %s", hardware, device, far));
+                        peer, hardware, device),
+                command("bridge fdb replace %s dev %s dst %s", hardware, device, peer));
     }
 
-    /** Removes what {@link #entries} set. */
-    List<List<String>> noEntries(String far) {
-        var hardware = hardwareAddress(far);
+    /** Returns the commands that undo {@link #entries}. */
+    List<List<String>> deleteEntries(String peer) {
+        var hardware = hardwareAddress(peer);
         return List.of(
-                words("ip neighbour delete %s dev %s", far, device),
-                words("bridge fdb delete %s dev %s dst %s", hardware, device, far));
+                command("ip neighbour delete %s dev %s", peer, device),
+                command("bridge fdb delete %s dev %s dst %s", hardware, device, peer));
     }
 
-    /** How a route leads to Pods of another machine. */
-    List<String> way(String far) {
-        return words("via %s dev %s onlink", far, device);
+    /** Returns the next-hop arguments for a route to a peer's Pods. */
+    List<String> nextHop(String peer) {
+        return command("via %s dev %s onlink", peer, device);
     }
 
-    private static List<String> words(String text, Object... values) {
+    private static List<String> command(String text, Object... values) {
         return List.of(text.formatted(values).split(" "));
     }
 }

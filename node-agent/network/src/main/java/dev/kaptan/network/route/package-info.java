@@ -1,6 +1,6 @@
 /**
- * Leads packets to Pods on other machines: by a route to each machine's range of Pods, and where a
- * router is between the machines by a tunnel of the kernel's. It never carries packets itself.
+ * Routes traffic to Pods on other hosts: with a route to each host's Pod CIDR, or through a VXLAN
+ * tunnel if there is a router in between. The kernel forwards all packets.
  */
 @NullMarked
 package dev.kaptan.network.route;

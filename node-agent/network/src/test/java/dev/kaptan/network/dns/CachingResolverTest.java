@@ -18,15 +18,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Instant;
 
-/** A server outside that counts its questions; its names say how it answers. */
+/** Uses a fake upstream server that counts queries and picks its response by the queried name. */
 class CachingResolverTest {
 
-    private int asked;
+    private int upstreamQueries;
     private Instant now = Instant.EPOCH;
-    private final CachingResolver cache = new CachingResolver(this::outside, () -> now);
+    private final CachingResolver cache = new CachingResolver(this::upstream, () -> now);
 
-    private Message outside(Message question, boolean overTcp) throws IOException {
-        asked++;
+    private Message upstream(Message question, boolean overTcp) throws IOException {
+        upstreamQueries++;
         var name = question.getQuestion().getName();
         var kind = name.getLabelString(0);
         if (kind.equals("dead")) {
@@ -43,7 +43,7 @@ class CachingResolverTest {
                     Section.AUTHORITY);
         } else if (code == Rcode.NOERROR) {
             long seconds = kind.equals("long") ? 3600 : Long.parseLong(kind);
-            answer.addRecord(address(name, seconds, asked % 200), Section.ANSWER);
+            answer.addRecord(address(name, seconds, upstreamQueries % 200), Section.ANSWER);
             answer.addRecord(address(name, 4000, 99), Section.ADDITIONAL);
         }
         return answer;
@@ -53,85 +53,85 @@ class CachingResolverTest {
         return new ARecord(name, DClass.IN, seconds, InetAddress.getByName("192.0.2." + last));
     }
 
-    private Message ask(String name) throws IOException {
+    private Message query(String name) throws IOException {
         return cache.resolve(
                 Message.newQuery(
                         Record.newRecord(Name.fromString(name + ".test."), Type.A, DClass.IN)),
                 false);
     }
 
-    private void pass(long seconds) {
+    private void advance(long seconds) {
         now = now.plusSeconds(seconds);
     }
 
     @Test
-    void anAnswerIsRepeatedWithWhatIsLeftOfItsTime() throws Exception {
-        var first = ask("10").getSection(Section.ANSWER).getFirst();
-        pass(4);
-        var again = ask("10");
+    void returnsACachedAnswerWithItsRemainingTtl() throws Exception {
+        var first = query("10").getSection(Section.ANSWER).getFirst();
+        advance(4);
+        var again = query("10");
         var second = again.getSection(Section.ANSWER).getFirst();
         assertThat(second.rdataToString()).isEqualTo(first.rdataToString());
         assertThat(second.getTTL()).isEqualTo(6);
         assertThat(again.getSection(Section.ADDITIONAL).getFirst().getTTL()).isEqualTo(3996);
-        assertThat(asked).isOne();
-        pass(6);
-        assertThat(ask("10").getSection(Section.ANSWER).getFirst().getTTL()).isEqualTo(10);
-        assertThat(asked).isEqualTo(2);
+        assertThat(upstreamQueries).isOne();
+        advance(6);
+        assertThat(query("10").getSection(Section.ANSWER).getFirst().getTTL()).isEqualTo(10);
+        assertThat(upstreamQueries).isEqualTo(2);
     }
 
     @Test
-    void aNetworkThatChangesIsNoticedSoon() throws Exception {
-        ask("long");
-        pass(CachingResolver.LONGEST.toSeconds() - 1);
-        ask("long");
-        assertThat(asked).isOne();
-        pass(1);
-        ask("long");
-        assertThat(asked).isEqualTo(2);
+    void capsTheTtlToNoticeNetworkChanges() throws Exception {
+        query("long");
+        advance(CachingResolver.MAX_TTL.toSeconds() - 1);
+        query("long");
+        assertThat(upstreamQueries).isOne();
+        advance(1);
+        query("long");
+        assertThat(upstreamQueries).isEqualTo(2);
     }
 
     @Test
-    void missingNamesAreRememberedAsTheirZoneSays() throws Exception {
+    void cachesMissingNamesAccordingToTheSoa() throws Exception {
         for (var kind : new String[] {"missing", "empty"}) {
-            asked = 0;
-            var code = ask(kind).getRcode();
-            pass(4);
-            assertThat(ask(kind).getRcode()).isEqualTo(code);
-            assertThat(asked).isOne();
-            pass(1);
-            ask(kind);
-            assertThat(asked).isEqualTo(2);
+            upstreamQueries = 0;
+            var code = query(kind).getRcode();
+            advance(4);
+            assertThat(query(kind).getRcode()).isEqualTo(code);
+            assertThat(upstreamQueries).isOne();
+            advance(1);
+            query(kind);
+            assertThat(upstreamQueries).isEqualTo(2);
         }
     }
 
     @Test
-    void failuresAreNotRemembered() throws Exception {
-        ask("broken");
-        ask("broken");
-        ask("0");
-        ask("0");
-        assertThat(asked).isEqualTo(4);
-        assertThatThrownBy(() -> ask("dead")).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> ask("dead")).isInstanceOf(IOException.class);
-        assertThat(asked).isEqualTo(6);
+    void doesNotCacheFailures() throws Exception {
+        query("broken");
+        query("broken");
+        query("0");
+        query("0");
+        assertThat(upstreamQueries).isEqualTo(4);
+        assertThatThrownBy(() -> query("dead")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> query("dead")).isInstanceOf(IOException.class);
+        assertThat(upstreamQueries).isEqualTo(6);
     }
 
     @Test
-    void aNameIsGivenBackAsItWasAsked() throws Exception {
-        ask("10.Example");
-        var again = ask("10.eXAMPLE");
-        assertThat(asked).isOne();
+    void preservesTheCaseOfTheQueriedName() throws Exception {
+        query("10.Example");
+        var again = query("10.eXAMPLE");
+        assertThat(upstreamQueries).isOne();
         assertThat(again.getQuestion().getName()).hasToString("10.eXAMPLE.test.");
     }
 
     @Test
-    void manyNamesDoNotFillTheMemory() throws Exception {
+    void boundsTheMemoryOfTheCache() throws Exception {
         for (int i = 0; i < 20_000; i++) {
-            ask("30.n" + i);
+            query("30.n" + i);
         }
-        ask("30.n19999");
-        assertThat(asked).isEqualTo(20_000);
-        ask("30.n0");
-        assertThat(asked).isEqualTo(20_001);
+        query("30.n19999");
+        assertThat(upstreamQueries).isEqualTo(20_000);
+        query("30.n0");
+        assertThat(upstreamQueries).isEqualTo(20_001);
     }
 }

@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 
-/** One Pod's questions, of whatever kind, silence the names of no other. */
+/** No queries from one Pod can deny DNS service to other Pods. */
 @Timeout(300)
 class DnsListenerTest {
 
@@ -49,12 +49,15 @@ class DnsListenerTest {
         port = start(Duration.ofMinutes(5));
     }
 
-    private DnsListener start(Duration patience) throws IOException {
+    private DnsListener start(Duration timeout) throws IOException {
         var zone =
                 new ClusterZone(
                         "cluster.local",
                         new FakeServices(List.of(web(), external("x".repeat(64))), List.of()));
-        var started = DnsListener.open(new DnsResponder(zone, new ConcurrencyLimitedResolver(this::outside)), patience);
+        var started =
+                DnsListener.open(
+                        new DnsResponder(zone, new ConcurrencyLimitedResolver(this::upstream)),
+                        timeout);
         open.push(started);
         return started;
     }
@@ -74,7 +77,7 @@ class DnsListenerTest {
                 .build();
     }
 
-    /** The API takes labels that DNS does not. */
+    /** The API server accepts labels that are invalid in DNS. */
     private static Service external(String target) {
         return new ServiceBuilder()
                 .withNewMetadata()
@@ -88,7 +91,7 @@ class DnsListenerTest {
                 .build();
     }
 
-    private Message outside(Message question, boolean overTcp) throws IOException {
+    private Message upstream(Message question, boolean overTcp) throws IOException {
         var name = question.getQuestion().getName();
         if (name.toString().startsWith("slow")) {
             try {
@@ -118,7 +121,7 @@ class DnsListenerTest {
                 .toWire();
     }
 
-    /** Linux has all of 127.0.0.0/8. */
+    /** Linux treats all of 127.0.0.0/8 as local. */
     private static InetAddress client(int number) throws IOException {
         return InetAddress.getByName("127.0.1." + number);
     }
@@ -126,7 +129,7 @@ class DnsListenerTest {
     private DatagramSocket socket(int client) throws IOException {
         var socket = new DatagramSocket(0, client(client));
         open.push(socket);
-        socket.connect(InetAddress.getLoopbackAddress(), port.number());
+        socket.connect(InetAddress.getLoopbackAddress(), port.portNumber());
         return socket;
     }
 
@@ -134,7 +137,7 @@ class DnsListenerTest {
         socket.send(new DatagramPacket(bytes, bytes.length));
     }
 
-    /** Null where nothing comes in time. */
+    /** Returns null on timeout. */
     private static Message receive(DatagramSocket socket) throws IOException {
         try {
             var packet = new DatagramPacket(new byte[1500], 1500);
@@ -145,8 +148,8 @@ class DnsListenerTest {
         }
     }
 
-    /** Asks again as clients do: a datagram may get lost. */
-    private Message ask(int client, String name) throws IOException {
+    /** Retries as clients do, because a datagram may be lost. */
+    private Message query(int client, String name) throws IOException {
         var socket = socket(client);
         socket.setSoTimeout(2_000);
         for (int i = 0; i < 30; i++) {
@@ -160,16 +163,16 @@ class DnsListenerTest {
     }
 
     private String code(int client, String name) throws IOException {
-        return Rcode.string(ask(client, name).getRcode());
+        return Rcode.string(query(client, name).getRcode());
     }
 
     @Test
-    void silentConnectionsKeepNobodyFromAnAnswer() throws Exception {
+    void idleConnectionsDoNotBlockOtherClients() throws Exception {
         for (int i = 0; i < 600; i++) {
             open.push(
                     new Socket(
                             InetAddress.getLoopbackAddress(),
-                            port.number(),
+                            port.portNumber(),
                             client(1 + i / 25),
                             0));
         }
@@ -178,7 +181,7 @@ class DnsListenerTest {
     }
 
     @Test
-    void questionsOfTheClusterDoNotWaitForServersElsewhere() throws Exception {
+    void clusterQueriesDoNotWaitForUpstreamServers() throws Exception {
         for (int client = 1; client <= 8; client++) {
             var socket = socket(client);
             for (int i = 0; i < 150; i++) {
@@ -191,28 +194,28 @@ class DnsListenerTest {
     }
 
     @Test
-    void oneClientLeavesOthersTheirPartOfThePatience() throws Exception {
+    void oneClientCannotExhaustTheUpstreamLimit() throws Exception {
         var greedy = socket(1);
         greedy.setSoTimeout(200);
-        Message refusal = null;
-        for (int i = 0; refusal == null; i++) {
+        Message rejection = null;
+        for (int i = 0; rejection == null; i++) {
             assertThat(i).isLessThan(1_000);
             send(greedy, question("slow" + i + ".example.com."));
-            refusal = i < ConcurrencyLimitedResolver.OF_ONE_CLIENT ? null : receive(greedy);
+            rejection = i < ConcurrencyLimitedResolver.MAX_PER_CLIENT ? null : receive(greedy);
         }
-        assertThat(refusal.getRcode()).isEqualTo(Rcode.REFUSED);
+        assertThat(rejection.getRcode()).isEqualTo(Rcode.REFUSED);
         assertThat(code(2, "www.example.com.")).isEqualTo("NOERROR");
     }
 
     @Test
-    void aNameThatDnsDoesNotAllowIsAFailure() throws Exception {
+    void anInvalidDnsNameYieldsAFailure() throws Exception {
         assertThat(code(1, "long.default.svc.cluster.local.")).isEqualTo("SERVFAIL");
     }
 
     @Test
-    void aByteNowAndThenKeepsNoConnection() throws Exception {
+    void closesAConnectionThatTricklesBytes() throws Exception {
         var strict = start(Duration.ofMillis(400));
-        try (var slow = new Socket(InetAddress.getLoopbackAddress(), strict.number())) {
+        try (var slow = new Socket(InetAddress.getLoopbackAddress(), strict.portNumber())) {
             slow.getOutputStream().write(new byte[] {1, 0});
             long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
             boolean cut = false;
@@ -222,7 +225,7 @@ class DnsListenerTest {
                     slow.getOutputStream().write(0);
                     cut = slow.getInputStream().read() < 0;
                 } catch (SocketTimeoutException e) {
-                    // still there
+                    // still open
                 } catch (IOException reset) {
                     cut = true;
                 }
@@ -231,9 +234,12 @@ class DnsListenerTest {
         }
     }
 
-    /** Cut, changed and invented messages; compressed names that point at themselves among them. */
+    /**
+     * Sends truncated, mutated and random messages, including compressed names that point to
+     * themselves.
+     */
     @Test
-    void hostileMessagesEndNothing() throws Exception {
+    void survivesHostileMessages() throws Exception {
         long seed = 15;
         var random = new SplittableRandom(seed);
         var socket = socket(1);
@@ -271,9 +277,9 @@ class DnsListenerTest {
         return bytes;
     }
 
-    /** By TCP; empty where the server ends the connection. */
+    /** Sends a message over TCP. Returns an empty array if the server closes the connection. */
     private byte[] exchange(byte[] message) throws IOException {
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port.number())) {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port.portNumber())) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream()
                     .write(

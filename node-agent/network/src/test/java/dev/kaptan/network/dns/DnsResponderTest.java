@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Questions as containers ask them, with the answers that CoreDNS gives for such Services. */
+/** Queries as containers send them, compared with CoreDNS' responses for the same Services. */
 class DnsResponderTest {
 
     private final FakeServices services =
@@ -40,10 +40,10 @@ class DnsResponderTest {
                             external("ring", "ring.default.svc.cluster.local")),
                     List.of(slice("db", "db-0", "10.244.0.5"), slice("db", null, "10.244.0.6")));
 
-    private final DnsResponder answering =
-            new DnsResponder(new ClusterZone("cluster.local", services), this::outside);
+    private final DnsResponder dnsResponder =
+            new DnsResponder(new ClusterZone("cluster.local", services), this::upstream);
 
-    private Message outside(Message question, boolean overTcp) throws IOException {
+    private Message upstream(Message question, boolean overTcp) throws IOException {
         var name = question.getQuestion().getName();
         if (name.toString().startsWith("dead")) {
             throw new IOException("nobody answers");
@@ -98,9 +98,9 @@ class DnsResponderTest {
                 .build();
     }
 
-    private Message ask(String name, int type) throws IOException {
+    private Message query(String name, int type) throws IOException {
         var query = Message.newQuery(Record.newRecord(Name.fromString(name), type, DClass.IN));
-        return new Message(answering.answer(query, false).toWire());
+        return new Message(dnsResponder.answer(query, false).toWire());
     }
 
     @ParameterizedTest
@@ -137,8 +137,8 @@ class DnsResponderTest {
         "www.example.com., A, NOERROR, 192.0.2.1",
         "dead.example.com., A, SERVFAIL, "
     })
-    void answers(String name, String type, String code, String data) throws IOException {
-        var answer = ask(name, Type.value(type));
+    void answersLikeCoreDns(String name, String type, String code, String data) throws IOException {
+        var answer = query(name, Type.value(type));
 
         assertThat(Rcode.string(answer.getRcode())).isEqualTo(code);
         assertThat(answer.getSection(Section.ANSWER).stream().map(Record::rdataToString))
@@ -146,9 +146,9 @@ class DnsResponderTest {
     }
 
     @Test
-    void aMissingNameMayBeRememberedForSeconds() throws IOException {
+    void aMissingNameIsCacheableForSeconds() throws IOException {
         for (var missing : List.of("gone.default", "web.default")) {
-            var answer = ask(missing + ".svc.cluster.local.", Type.AAAA);
+            var answer = query(missing + ".svc.cluster.local.", Type.AAAA);
             assertThat(answer.getSection(Section.AUTHORITY))
                     .singleElement()
                     .satisfies(soa -> assertThat(soa.getTTL()).isEqualTo(5));
@@ -156,23 +156,23 @@ class DnsResponderTest {
     }
 
     @Test
-    void whatIsNoQuestionIsRefused() {
+    void rejectsMessagesThatAreNotQueries() {
         var update = new Message(7);
         update.getHeader().setOpcode(Opcode.UPDATE);
-        assertThat(answering.answer(update, false).getRcode()).isEqualTo(Rcode.NOTIMP);
-        assertThat(answering.answer(new Message(7), false).getRcode()).isEqualTo(Rcode.FORMERR);
+        assertThat(dnsResponder.answer(update, false).getRcode()).isEqualTo(Rcode.NOTIMP);
+        assertThat(dnsResponder.answer(new Message(7), false).getRcode()).isEqualTo(Rcode.FORMERR);
     }
 
     @Test
-    void aLongAnswerIsCutWhereADatagramEnds() throws IOException {
+    void truncatesALongAnswerToTheDatagramSize() throws IOException {
         services.add(
                 IntStream.range(0, 200)
                         .mapToObj(i -> slice("db", "db-" + (i + 1), "10.244.1." + i))
                         .collect(Collectors.toList()));
-        var whole = ask("db.default.svc.cluster.local.", Type.A);
+        var whole = query("db.default.svc.cluster.local.", Type.A);
         assertThat(whole.getSection(Section.ANSWER)).hasSize(202);
 
-        var cut = DnsListener.fitting(whole, 512);
+        var cut = DnsListener.truncateToFit(whole, 512);
 
         assertThat(cut).hasSizeBetween(480, 512);
         assertThat(new Message(cut).getHeader().getFlag(Flags.TC)).isTrue();

@@ -12,18 +12,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What version 1.1.0 of Kubernetes' specification "DNS-Based Service Discovery" says of a cluster,
- * written down name by name. It reads Pods where the zone reads EndpointSlices.
+ * A reference model of version 1.1.0 of Kubernetes' "DNS-Based Service Discovery" that lists every
+ * name. It reads Pods, whereas the real zone reads EndpointSlices.
  */
 final class DnsSpecificationModel {
 
     private static final String DOMAIN = "cluster.local.";
 
-    /** Data by type, by name. A name without records has an empty answer, others do not exist. */
+    /**
+     * Record data by name and type. A name without records has an empty answer, and absent names do
+     * not exist.
+     */
     final Map<String, Map<String, Set<String>>> names = new TreeMap<>();
 
     /**
-     * @param pods by namespace and name of the Service that selects them
+     * @param pods the Pods, keyed by the namespace and name of the Service that selects them
      */
     DnsSpecificationModel(List<Service> services, Map<String, List<RandomZone.Backend>> pods) {
         exists(DOMAIN);
@@ -70,7 +73,10 @@ final class DnsSpecificationModel {
         }
     }
 
-    /** CoreDNS gives the addresses of a port's servers beside them, and all ports at every name. */
+    /**
+     * CoreDNS adds the addresses of SRV targets to the response, and returns all ports for every
+     * name.
+     */
     private void ofEndpoint(String at, String own, Service service, RandomZone.Backend pod) {
         add(at, "A", pod.address());
         for (var port : service.getSpec().getPorts()) {
@@ -103,7 +109,7 @@ final class DnsSpecificationModel {
         exists(name).computeIfAbsent(type, _ -> new TreeSet<>()).add(data);
     }
 
-    /** What a client gets: an alias stands for whatever else is asked for. */
+    /** Returns the expected answer. A CNAME answers a question of any type. */
     List<String> answer(String name, String type) {
         var records = names.getOrDefault(name, Map.of());
         var all = new ArrayList<>(records.getOrDefault(type, Set.of()));

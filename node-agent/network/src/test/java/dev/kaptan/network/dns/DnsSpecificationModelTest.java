@@ -14,34 +14,37 @@ import org.xbill.DNS.Type;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Every name of a cluster, and many that it does not have, beside the specification. */
+/**
+ * Compares the answers for all names of a cluster, and for many missing names, with the
+ * specification.
+ */
 class DnsSpecificationModelTest {
 
     private static final List<String> TYPES = List.of("A", "AAAA", "SRV", "PTR", "CNAME", "TXT");
 
     @Test
-    void everyAnswerIsThatOfTheSpecification() throws Exception {
+    void everyAnswerMatchesTheSpecification() throws Exception {
         for (long seed = 0; seed < 200; seed++) {
             var zone = new RandomZone(seed);
             var model = new DnsSpecificationModel(zone.services, zone.pods);
-            var answering =
+            var dnsResponder =
                     new DnsResponder(
                             new ClusterZone(
                                     "cluster.local", new FakeServices(zone.services, zone.slices)),
                             (question, overTcp) -> DnsResponder.reply(question, Rcode.NXDOMAIN));
             for (var name : questions(model)) {
-                // Other questions about addresses go to other servers, as those of CoreDNS do.
+                // Other reverse lookups are forwarded upstream, as CoreDNS does.
                 for (var type : name.endsWith("arpa.") ? List.of("PTR") : TYPES) {
                     var question =
                             Record.newRecord(Name.fromString(name), Type.value(type), DClass.IN);
-                    var answer = answering.answer(Message.newQuery(question), false);
-                    var asked = "seed %d: %s %s".formatted(seed, type, name);
+                    var answer = dnsResponder.answer(Message.newQuery(question), false);
+                    var requested = "seed %d: %s %s".formatted(seed, type, name);
                     assertThat(answer.getSection(Section.ANSWER).stream())
-                            .as(asked)
+                            .as(requested)
                             .extracting(Record::rdataToString)
                             .containsExactlyInAnyOrderElementsOf(model.answer(name, type));
                     assertThat(Rcode.string(answer.getRcode()))
-                            .as(asked)
+                            .as(requested)
                             .isEqualTo(model.names.containsKey(name) ? "NOERROR" : "NXDOMAIN");
                 }
             }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Services of every kind with their Pods, and the slices that the controller makes of them. */
+/** Random Services of every type with their Pods and EndpointSlices. */
 final class RandomZone {
 
     static final List<String> NAMESPACES = List.of("default", "shop");
@@ -53,7 +53,8 @@ final class RandomZone {
         }
         if (!"ExternalName".equals(service.getSpec().getType())) {
             pods.put(namespace + "/" + name, backends);
-            // Several slices of one Service, and one of the other family, which has no names here.
+            // Several slices per Service, plus one of the other IP family, which gets no DNS
+            // records.
             int cut = random.nextInt(backends.size() + 1);
             slices.add(slice(service, backends.subList(0, cut)));
             slices.add(slice(service, backends.subList(cut, backends.size())));

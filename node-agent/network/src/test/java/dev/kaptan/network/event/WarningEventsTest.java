@@ -16,33 +16,33 @@ class WarningEventsTest {
     private static final ConfigMap OBJECT =
             new ConfigMapBuilder().withNewMetadata().withUid("1").endMetadata().build();
 
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private Instant now = Instant.EPOCH;
-    private final WarningEvents complaints =
-            new WarningEvents((object, reason, message) -> told.add(message), () -> now);
+    private final WarningEvents warningEvents =
+            new WarningEvents((object, reason, message) -> reported.add(message), () -> now);
 
     @Test
-    void aProblemIsToldOnceWhileItLasts() {
+    void reportsAProblemOnceWhileItPersists() {
         for (int round = 0; round < 3; round++) {
-            complaints.add(OBJECT, "Odd", "a");
-            assertThat(complaints.end()).isFalse();
+            warningEvents.add(OBJECT, "Odd", "a");
+            assertThat(warningEvents.endSync()).isFalse();
         }
-        assertThat(told).containsExactly("a");
-        complaints.end();
-        complaints.add(OBJECT, "Odd", "a");
-        assertThat(told).containsExactly("a", "a");
+        assertThat(reported).containsExactly("a");
+        warningEvents.endSync();
+        warningEvents.add(OBJECT, "Odd", "a");
+        assertThat(reported).containsExactly("a", "a");
     }
 
     @Test
-    void aDoubtIsToldIfItLasts() {
-        complaints.doubt(OBJECT, "Odd", "short");
-        complaints.doubt(OBJECT, "Odd", "long");
-        assertThat(complaints.end()).isTrue();
-        now = now.plus(WarningEvents.PATIENCE);
-        complaints.doubt(OBJECT, "Odd", "long");
-        assertThat(complaints.end()).isFalse();
-        complaints.doubt(OBJECT, "Odd", "long");
-        assertThat(complaints.end()).isFalse();
-        assertThat(told).containsExactly("long");
+    void reportsADeferredProblemOnlyIfItPersists() {
+        warningEvents.addIfPersistent(OBJECT, "Odd", "short");
+        warningEvents.addIfPersistent(OBJECT, "Odd", "long");
+        assertThat(warningEvents.endSync()).isTrue();
+        now = now.plus(WarningEvents.GRACE_PERIOD);
+        warningEvents.addIfPersistent(OBJECT, "Odd", "long");
+        assertThat(warningEvents.endSync()).isFalse();
+        warningEvents.addIfPersistent(OBJECT, "Odd", "long");
+        assertThat(warningEvents.endSync()).isFalse();
+        assertThat(reported).containsExactly("long");
     }
 }

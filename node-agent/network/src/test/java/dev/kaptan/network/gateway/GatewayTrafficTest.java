@@ -1,15 +1,15 @@
 package dev.kaptan.network.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.network.http.BackendEndpoint;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.ServiceBackend;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.sun.net.httpserver.HttpServer;
-
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -36,7 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/** Real requests pass through a Gateway's port by the rules of HTTPRoutes to real servers. */
+/** Sends real requests through a Gateway port and its HTTPRoutes to real servers. */
 class GatewayTrafficTest {
 
     private static final HttpClient CLIENT = new HttpClient();
@@ -59,11 +59,11 @@ class GatewayTrafficTest {
         CLIENT.setFollowRedirects(false);
         CLIENT.start();
         for (var name : List.of("a", "b", "c")) {
-            var server =
+            var backendEndpoint =
                     HttpServer.create(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-            server.createContext(
+            backendEndpoint.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+            backendEndpoint.createContext(
                     "/",
                     exchange -> {
                         var headers = exchange.getRequestHeaders();
@@ -78,19 +78,19 @@ class GatewayTrafficTest {
                                                                 + String.join(
                                                                         ",", headers.get(header))
                                                         : " -");
-                        var answer =
+                        var response =
                                 (name
                                                 + " "
                                                 + exchange.getRequestURI()
                                                 + String.join("", seen.toList()))
                                         .getBytes();
                         exchange.getResponseHeaders().add("X-Gone", "server");
-                        exchange.sendResponseHeaders(200, answer.length);
-                        exchange.getResponseBody().write(answer);
+                        exchange.sendResponseHeaders(200, response.length);
+                        exchange.getResponseBody().write(response);
                         exchange.close();
                     });
-            server.start();
-            SERVERS.put(name, server);
+            backendEndpoint.start();
+            SERVERS.put(name, backendEndpoint);
         }
     }
 
@@ -114,14 +114,15 @@ class GatewayTrafficTest {
         proxy.close();
     }
 
-    private static BackendEndpoint choose(ServiceBackend target, List<BackendEndpoint> tried) {
-        var server = SERVERS.get(target.service().name());
-        return server == null || !tried.isEmpty()
+    private static BackendEndpoint choose(
+            ServiceBackend serviceBackend, List<BackendEndpoint> tried) {
+        var backendEndpoint = SERVERS.get(serviceBackend.service().name());
+        return backendEndpoint == null || !tried.isEmpty()
                 ? null
-                : new BackendEndpoint("127.0.0.1", server.getAddress().getPort());
+                : new BackendEndpoint("127.0.0.1", backendEndpoint.getAddress().getPort());
     }
 
-    /** The port of a Gateway with these listeners and routes. */
+    /** Opens a Gateway with these listeners and routes and returns its port. */
     private int serve(String listeners, String... routes) {
         var references =
                 new GatewayReferenceResolver(
@@ -159,7 +160,10 @@ class GatewayTrafficTest {
                         .toList();
         var ports =
                 GatewayPortRouter.of(
-                        ResolvedGateway.of(gateway, references), plans, references, bound -> bound - 1);
+                        ResolvedGateway.of(gateway, references),
+                        plans,
+                        references,
+                        bound -> bound - 1);
         return proxy.open(ports.get(8080), null);
     }
 
@@ -201,8 +205,7 @@ class GatewayTrafficTest {
         "/?animal=whale, version=two, b",
         "/v2?animal=whale, , b"
     })
-    void theMostSpecificMatchGetsARequest(String path, String header, String expected)
-            throws Exception {
+    void theMostSpecificMatchWins(String path, String header, String expected) throws Exception {
         int port =
                 serve(
                         "[{name: l, port: 8080, protocol: HTTP}]",
@@ -231,7 +234,7 @@ class GatewayTrafficTest {
         "one.two.example, c",
         "other, 404"
     })
-    void aRequestBelongsToTheListenerAndRouteWithTheMostSpecificHost(String host, String expected)
+    void theListenerAndRouteWithTheMostSpecificHostWin(String host, String expected)
             throws Exception {
         int port =
                 serve(
@@ -256,8 +259,9 @@ class GatewayTrafficTest {
     }
 
     @Test
-    void aListenerTakesARouteOnceHoweverOftenItIsReferredTo() {
-        var references = new GatewayReferenceResolver(List.of(), key -> null, namespace -> Map.of());
+    void attachesARouteOnceDespiteRepeatedParentRefs() {
+        var references =
+                new GatewayReferenceResolver(List.of(), key -> null, namespace -> Map.of());
         var gateway =
                 Serialization.unmarshal(
                         """
@@ -280,13 +284,15 @@ class GatewayTrafficTest {
                         spec: {parentRefs: [{name: g}, {name: g}, {name: g, sectionName: one}]}
                         """,
                         HTTPRoute.class);
-        assertThat(GatewayPortRouter.taken(route, ResolvedGateway.of(gateway, references), references))
+        assertThat(
+                        GatewayPortRouter.attachedListeners(
+                                route, ResolvedGateway.of(gateway, references), references))
                 .extracting(hosts -> hosts.listener().listener().getName())
                 .containsExactly("one", "two");
     }
 
     @Test
-    void filtersChangeRequestsAndAnswers() throws Exception {
+    void filtersModifyRequestsAndResponses() throws Exception {
         int port =
                 serve(
                         "[{name: l, port: 8080, protocol: HTTP}]",
@@ -317,7 +323,7 @@ class GatewayTrafficTest {
         assertThat(response.getHeaders().get("X-Gone")).isNull();
     }
 
-    /** The table of the specification for a prefix that is replaced. */
+    /** The specification's table for ReplacePrefixMatch. */
     @ParameterizedTest
     @CsvSource({
         "/foo/bar, /foo, /xyz, /xyz/bar",
@@ -332,7 +338,7 @@ class GatewayTrafficTest {
         "/foo/, /foo, /, /",
         "/foo, /foo, /, /"
     })
-    void aPrefixIsReplacedByElements(String path, String prefix, String by, String expected)
+    void replacesAPrefixByPathSegments(String path, String prefix, String by, String expected)
             throws Exception {
         int port =
                 serve(
@@ -358,7 +364,7 @@ class GatewayTrafficTest {
         "'{port: 80}', 302, http://h.example/a?q",
         "'{path: {type: ReplaceFullPath, replaceFullPath: /b}}', 302, http://h.example:8080/b?q"
     })
-    void aRedirectNamesThePortWhereItIsNotTheUsualOne(String redirect, int status, String location)
+    void aRedirectIncludesANonDefaultPort(String redirect, int status, String location)
             throws Exception {
         int port =
                 serve(
@@ -374,9 +380,7 @@ class GatewayTrafficTest {
         assertThat(response.getHeaders().get("Location")).isEqualTo(location);
     }
 
-    /**
-     * The random number is always the highest, so that the last backend with a weight is chosen.
-     */
+    /** The random number is always the maximum, so the last backend with a weight is chosen. */
     @ParameterizedTest
     @CsvSource({
         "'{name: a, port: 80}, {name: b, port: 80}', b",
@@ -385,7 +389,7 @@ class GatewayTrafficTest {
         "'{name: a, port: 80}, {name: missing, port: 80}', 500",
         "'', 500"
     })
-    void requestsAreSharedByWeight(String backends, String expected) throws Exception {
+    void splitsRequestsByWeight(String backends, String expected) throws Exception {
         int port =
                 serve(
                         "[{name: l, port: 8080, protocol: HTTP}]",
@@ -394,7 +398,7 @@ class GatewayTrafficTest {
     }
 
     @Test
-    void aRuleThatIsNotSupportedAnswersWithAnErrorAndIsNotPassedBy() throws Exception {
+    void anUnsupportedRuleReturnsAnErrorInsteadOfFallingThrough() throws Exception {
         int port =
                 serve(
                         "[{name: l, port: 8080, protocol: HTTP}]",
@@ -412,7 +416,7 @@ class GatewayTrafficTest {
 
     @ParameterizedTest
     @CsvSource({"request", "backendRequest"})
-    void whatTakesTooLongIsGivenUp(String limit) throws Exception {
+    void slowRequestsTimeOut(String limit) throws Exception {
         int port =
                 serve(
                         "[{name: l, port: 8080, protocol: HTTP}]",

@@ -1,12 +1,12 @@
 package dev.kaptan.network.http;
 
-import dev.kaptan.client.cache.ObjectKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import org.eclipse.jetty.server.Request;
 import org.junit.jupiter.api.AfterEach;
@@ -46,14 +46,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** Real requests pass through the server to real servers. */
+/** Sends real requests through the proxy to real servers. */
 class HttpProxyServerTest {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    /** By the name of the Service. */
+    /** Keyed by Service name. */
     private final Map<String, List<BackendEndpoint>> servers = new HashMap<>();
 
     private final Set<Integer> closedPorts = ConcurrentHashMap.newKeySet();
@@ -61,18 +61,19 @@ class HttpProxyServerTest {
             new HttpProxyServer(this::choose, (from, to, port) -> !closedPorts.contains(port));
     private final int port = server.open(HttpProxyServerTest::route, null);
 
-    private BackendEndpoint choose(ServiceBackend target, List<BackendEndpoint> tried) {
-        return servers.getOrDefault(target.service().name(), List.of()).stream()
+    private BackendEndpoint choose(ServiceBackend serviceBackend, List<BackendEndpoint> tried) {
+        return servers.getOrDefault(serviceBackend.service().name(), List.of()).stream()
                 .filter(each -> !tried.contains(each))
                 .findFirst()
                 .orElse(null);
     }
 
-    /** Leads /NAME to the Service of that name. */
+    /** Routes /NAME to the Service with that name. */
     private static RoutingDecision route(Request request) {
         var name = request.getHttpURI().getPath().split("/", 3)[1];
         return List.of("a", "b", "gone").contains(name)
-                ? RoutingDecision.to(new ServiceBackend(new ObjectKey("default", name), null, 80))
+                ? RoutingDecision.forwardTo(
+                        new ServiceBackend(new ObjectKey("default", name), null, 80))
                 : new RoutingDecision.Reject(404, "nothing");
     }
 
@@ -109,27 +110,29 @@ class HttpProxyServerTest {
                 .timeout(Duration.ofMinutes(2));
     }
 
-    private static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
+    private static void respond(HttpExchange exchange, int status, byte[] body) throws IOException {
         exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
     }
 
-    /** Each of them may stay for half a minute, and nobody has to sign in for that. */
+    /** An anonymous client can keep each connection open for 30 seconds. */
     @Test
-    void thousandsOfHalfOpenConnectionsTakeNoRoomFromRequests() throws Exception {
-        endureHalfOpen(HttpProxyServer.MOST_WAITING + 300);
+    void thousandsOfHalfOpenConnectionsDoNotBlockRequests() throws Exception {
+        assertServesDespiteHalfOpen(HttpProxyServer.MAX_IDLE_CONNECTIONS + 300);
     }
 
-    /** The process holds both ends of each, and must have leave to open some 13,000 files. */
+    /**
+     * The process holds both ends of each connection and needs a limit of about 13,000 open files.
+     */
     @Test
     @Tag("proof")
-    void tenThousandHalfOpenConnectionsTakeNoRoomFromRequests() throws Exception {
-        endureHalfOpen(10_000);
+    void tenThousandHalfOpenConnectionsDoNotBlockRequests() throws Exception {
+        assertServesDespiteHalfOpen(10_000);
     }
 
-    private void endureHalfOpen(int connections) throws Exception {
-        serve("a", exchange -> answer(exchange, 200, new byte[] {'!'}));
+    private void assertServesDespiteHalfOpen(int connections) throws Exception {
+        serve("a", exchange -> respond(exchange, 200, new byte[] {'!'}));
         var halfOpen = new ArrayList<Socket>();
         open.push(() -> {
             for (var each : halfOpen) {
@@ -149,12 +152,12 @@ class HttpProxyServerTest {
         }
         var first = halfOpen.getFirst();
         first.setSoTimeout(60_000);
-        assertThat(ends(first)).isTrue();
+        assertThat(isClosedByPeer(first)).isTrue();
         assertThat(client.send(to("/a").build(), BodyHandlers.ofString()).statusCode())
                 .isEqualTo(200);
     }
 
-    private static boolean ends(Socket socket) throws IOException {
+    private static boolean isClosedByPeer(Socket socket) throws IOException {
         try {
             return socket.getInputStream().read() < 0;
         } catch (SocketTimeoutException e) {
@@ -165,7 +168,7 @@ class HttpProxyServerTest {
     }
 
     @Test
-    void aRequestArrivesUnchangedAndSaysWhoTheClientIs() throws Exception {
+    void forwardsARequestUnchangedAndIdentifiesTheClient() throws Exception {
         serve(
                 "a",
                 exchange -> {
@@ -185,7 +188,7 @@ class HttpProxyServerTest {
                                     String.valueOf(
                                             headers.getFirst("Host")
                                                     .equals(headers.getFirst("X-Forwarded-Host"))));
-                    answer(exchange, 418, seen.getBytes());
+                    respond(exchange, 418, seen.getBytes());
                 });
         var response =
                 client.send(
@@ -202,7 +205,7 @@ class HttpProxyServerTest {
         assertThat(response.headers().firstValue("Content-Encoding")).contains("gzip");
     }
 
-    /** A server would take the first ones for /gone, to which a rule leads or none. */
+    /** A backend would resolve the first paths to /gone, which a rule may not expose. */
     @ParameterizedTest
     @CsvSource({
         "/a/../gone, 400",
@@ -213,15 +216,15 @@ class HttpProxyServerTest {
         "/a/./b, 400",
         "/a/.well-known/b..c/.../%2F, 200"
     })
-    void noPathLeadsBackOutOfWhatARuleOpens(String path, int status) throws Exception {
-        serve("a", exchange -> answer(exchange, 200, new byte[0]));
+    void rejectsPathsThatEscapeARulesPrefix(String path, int status) throws Exception {
+        serve("a", exchange -> respond(exchange, 200, new byte[0]));
         assertThat(client.send(to(path).build(), BodyHandlers.discarding()).statusCode())
                 .isEqualTo(status);
     }
 
     @Test
-    void largeBodiesPassBothWays() throws Exception {
-        serve("a", exchange -> answer(exchange, 200, exchange.getRequestBody().readAllBytes()));
+    void streamsLargeBodiesInBothDirections() throws Exception {
+        serve("a", exchange -> respond(exchange, 200, exchange.getRequestBody().readAllBytes()));
         var body = new byte[20_000_000];
         new java.util.SplittableRandom(1).nextBytes(body);
         var known = client.send(post(BodyPublishers.ofByteArray(body)), BodyHandlers.ofByteArray());
@@ -239,26 +242,27 @@ class HttpProxyServerTest {
         return to("/a").POST(body).build();
     }
 
-    /** Else a few slow clients would hold connections and memory for ever. */
+    /** Otherwise a few slow clients could hold connections and memory indefinitely. */
     @ParameterizedTest
     @ValueSource(strings = {"Content-Length: 9", "Transfer-Encoding: chunked"})
     void aClientThatStopsSendingItsBodyLosesTheConnection(String length) throws Exception {
-        serve("a", exchange -> answer(exchange, 200, exchange.getRequestBody().readAllBytes()));
+        serve("a", exchange -> respond(exchange, 200, exchange.getRequestBody().readAllBytes()));
         var impatient =
                 new HttpProxyServer(this::choose, (from, to, port) -> true, Duration.ofMillis(300));
         open.push(impatient);
-        try (var socket = new Socket("127.0.0.1", impatient.open(HttpProxyServerTest::route, null))) {
+        try (var socket =
+                new Socket("127.0.0.1", impatient.open(HttpProxyServerTest::route, null))) {
             socket.setSoTimeout(60_000);
             var begun = "POST /a HTTP/1.1\r\nHost: h\r\n" + length + "\r\n\r\n1\r\nx";
             socket.getOutputStream().write(begun.getBytes());
             assertThat(new String(socket.getInputStream().readAllBytes()))
                     .startsWith("HTTP/1.1 408 ")
-                    .contains("sent nothing");
+                    .contains("sent no request body data");
         }
     }
 
     @Test
-    void whatAServerSendsArrivesAtOnce() throws Exception {
+    void streamsAResponseWithoutBuffering() throws Exception {
         var read = new CountDownLatch(1);
         serve(
                 "a",
@@ -282,30 +286,31 @@ class HttpProxyServerTest {
         assertThat(lines.readLine()).isNull();
     }
 
-    /** A Pod that has just gone is still among the endpoints for a moment. */
+    /** A deleted Pod stays in the endpoints briefly. */
     @Test
-    void anotherServerGetsWhatTheFirstDoesNotTake() throws Exception {
+    void retriesOnAnotherServerWhenTheFirstFails() throws Exception {
         add("a", unusedPort());
-        serve("a", exchange -> answer(exchange, 200, exchange.getRequestBody().readAllBytes()));
+        serve("a", exchange -> respond(exchange, 200, exchange.getRequestBody().readAllBytes()));
         var response = client.send(post(BodyPublishers.ofString("body")), BodyHandlers.ofString());
         assertThat(response.body()).isEqualTo("body");
     }
 
-    /** Each connection that is kept ends as soon as it is used again. */
+    /** The server closes each pooled connection when it is reused. */
     @Test
-    void aServerThatForgetsItsConnectionsGetsTheRequestOnANewOne() throws Exception {
+    void retriesOnANewConnectionWhenPooledOnesAreStale() throws Exception {
         int kept = 5;
         var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         open.push(listener);
         add("a", listener.getLocalPort());
-        var asked = new AtomicInteger();
+        var requestCount = new AtomicInteger();
         var together = new CyclicBarrier(kept);
         Thread.ofVirtual()
                 .start(() -> {
                     try {
                         while (true) {
                             var socket = listener.accept();
-                            Thread.ofVirtual().start(() -> answerOnce(socket, asked, together));
+                            Thread.ofVirtual()
+                                    .start(() -> respondOnce(socket, requestCount, together));
                         }
                     } catch (IOException e) {
                         // the test is over
@@ -322,11 +327,12 @@ class HttpProxyServerTest {
         assertThat(status("/a")).isEqualTo(200);
     }
 
-    /** Counts requests: the proxy may open a connection more than it needs. */
-    private static void answerOnce(Socket connection, AtomicInteger asked, CyclicBarrier together) {
+    /** Counts requests, because the proxy may open one more connection than it needs. */
+    private static void respondOnce(
+            Socket connection, AtomicInteger requestCount, CyclicBarrier together) {
         try (var socket = connection) {
             head(socket.getInputStream());
-            if (asked.incrementAndGet() <= together.getParties()) {
+            if (requestCount.incrementAndGet() <= together.getParties()) {
                 together.await();
             }
             socket.getOutputStream()
@@ -338,7 +344,7 @@ class HttpProxyServerTest {
     }
 
     @Test
-    void aSlowServerHoldsUpNoOther() throws Exception {
+    void aSlowServerDoesNotDelayOthers() throws Exception {
         var release = new CountDownLatch(1);
         serve(
                 "a",
@@ -348,9 +354,9 @@ class HttpProxyServerTest {
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }
-                    answer(exchange, 200, new byte[0]);
+                    respond(exchange, 200, new byte[0]);
                 });
-        serve("b", exchange -> answer(exchange, 200, "b".getBytes()));
+        serve("b", exchange -> respond(exchange, 200, "b".getBytes()));
         var slow =
                 IntStream.range(0, 600)
                         .mapToObj(
@@ -369,21 +375,21 @@ class HttpProxyServerTest {
     }
 
     @Test
-    void errorsSayWhatIsMissing() throws Exception {
+    void errorsExplainWhatIsMissing() throws Exception {
         add("a", unusedPort());
         assertThat(status("/elsewhere")).isEqualTo(404);
         assertThat(status("/gone")).isEqualTo(503);
         assertThat(status("/a")).isIn(502, 503);
-        serve("b", exchange -> answer(exchange, 200, new byte[0]));
+        serve("b", exchange -> respond(exchange, 200, new byte[0]));
         assertThat(status("/b")).isEqualTo(200);
         servers.get("b").forEach(each -> closedPorts.add(each.port()));
         assertThat(status("/b")).isEqualTo(503);
     }
 
     @Test
-    void aPodThatIsClosedToTheClientLeavesTheOthersToIt() throws Exception {
-        serve("a", exchange -> answer(exchange, 500, new byte[0]));
-        serve("a", exchange -> answer(exchange, 200, new byte[0]));
+    void skipsAPodThatANetworkPolicyBlocks() throws Exception {
+        serve("a", exchange -> respond(exchange, 500, new byte[0]));
+        serve("a", exchange -> respond(exchange, 200, new byte[0]));
         closedPorts.add(servers.get("a").getFirst().port());
         assertThat(status("/a")).isEqualTo(200);
     }
@@ -404,8 +410,8 @@ class HttpProxyServerTest {
                     "GET /a/chat HTTP/1.1\r\nHost: h\r\nConnection: keep-alive, Upgrade\r\n"
                             + "Upgrade: websocket\r\nSec-WebSocket-Key: x\r\n\r\nearly";
             socket.getOutputStream().write(head.getBytes());
-            var answer = head(socket.getInputStream());
-            assertThat(answer)
+            var response = head(socket.getInputStream());
+            assertThat(response)
                     .startsWith("HTTP/1.1 101 ")
                     .containsIgnoringCase("Upgrade: websocket")
                     .contains("Sec-WebSocket-Accept: y");
@@ -416,11 +422,11 @@ class HttpProxyServerTest {
     }
 
     @Test
-    void aRefusedUpgradeSaysWhy() throws Exception {
+    void aRejectedUpgradeReturnsTheReason() throws Exception {
         var listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         open.push(listener);
         add("a", listener.getLocalPort());
-        Thread.ofVirtual().start(() -> refuseUpgrade(listener));
+        Thread.ofVirtual().start(() -> rejectUpgrade(listener));
         try (var socket = new Socket("127.0.0.1", port)) {
             socket.setSoTimeout(60_000);
             var head =
@@ -432,8 +438,8 @@ class HttpProxyServerTest {
         }
     }
 
-    /** With a body of unknown length, as most frameworks send it. */
-    private static void refuseUpgrade(ServerSocket listener) {
+    /** Responds with a body of unknown length, as most frameworks do. */
+    private static void rejectUpgrade(ServerSocket listener) {
         try (var socket = listener.accept()) {
             head(socket.getInputStream());
             socket.getOutputStream()

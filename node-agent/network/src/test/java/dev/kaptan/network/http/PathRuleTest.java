@@ -15,7 +15,7 @@ class PathRuleTest {
         "/, /x, /x",
         "/, //x, //x"
     })
-    void theRestOfAPathStaysAsItWasWritten(String rule, String path, String rest) {
-        assertThat(new PathRule(rule, false).behind(path)).isEqualTo(rest);
+    void keepsTheRemainderOfAPathUnchanged(String rule, String path, String rest) {
+        assertThat(new PathRule(rule, false).remainder(path)).isEqualTo(rest);
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.network.http;
 
-import dev.kaptan.client.cache.ObjectKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import org.eclipse.jetty.server.Request;
 import org.junit.jupiter.api.AfterEach;
@@ -40,8 +40,10 @@ class RequestTargetTest {
     void start() throws IOException {
         backend = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::serve);
-        var server = new BackendEndpoint("127.0.0.1", backend.getLocalPort());
-        proxy = new HttpProxyServer((target, tried) -> server, (from, to, number) -> true);
+        var backendEndpoint = new BackendEndpoint("127.0.0.1", backend.getLocalPort());
+        proxy =
+                new HttpProxyServer(
+                        (serviceBackend, tried) -> backendEndpoint, (from, to, number) -> true);
         port = proxy.open(this::route, null);
     }
 
@@ -53,8 +55,9 @@ class RequestTargetTest {
 
     private RoutingDecision route(Request request) {
         matched = bytes(request.getHttpURI().getPathQuery());
-        var target = new ServiceBackend(new ObjectKey("default", "web"), null, 80);
-        return new RoutingDecision.Forward(target, rewrite, headers -> {}, headers -> {}, null, null);
+        var serviceBackend = new ServiceBackend(new ObjectKey("default", "web"), null, 80);
+        return new RoutingDecision.Forward(
+                serviceBackend, rewrite, headers -> {}, headers -> {}, null, null);
     }
 
     /** The proxy's pool may open a connection and leave it idle, which must not block others. */
@@ -88,7 +91,7 @@ class RequestTargetTest {
         return new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
     }
 
-    /** One character for each byte of the UTF-8 encoding. */
+    /** Returns one character per byte of the UTF-8 encoding. */
     private static String bytes(String text) {
         return new String(text.getBytes(UTF_8), ISO_8859_1);
     }
@@ -127,10 +130,10 @@ class RequestTargetTest {
                 "/a|b"
             })
     void aTargetArrivesUnchanged(String text) throws IOException {
-        var target = bytes(text);
+        var serviceBackend = bytes(text);
         for (var headers : List.of(PLAIN, UPGRADE)) {
-            assertThat(status(target, headers)).isEqualTo(200);
-            assertThat(received).isEqualTo(target).isEqualTo(matched);
+            assertThat(status(serviceBackend, headers)).isEqualTo(200);
+            assertThat(received).isEqualTo(serviceBackend).isEqualTo(matched);
         }
     }
 
@@ -154,15 +157,16 @@ class RequestTargetTest {
         var random = new SplittableRandom(27);
         int forwarded = 0;
         for (int i = 0; i < 400; i++) {
-            var target = new StringBuilder("/");
-            random.ints(random.nextInt(6), 0, parts.length).forEach(n -> target.append(parts[n]));
-            int status = status(target.toString(), i % 4 == 0 ? UPGRADE : PLAIN);
+            var serviceBackend = new StringBuilder("/");
+            random.ints(random.nextInt(6), 0, parts.length)
+                    .forEach(n -> serviceBackend.append(parts[n]));
+            int status = status(serviceBackend.toString(), i % 4 == 0 ? UPGRADE : PLAIN);
             if (status == 200) {
                 forwarded++;
-                assertThat(received).isEqualTo(target.toString()).isEqualTo(matched);
+                assertThat(received).isEqualTo(serviceBackend.toString()).isEqualTo(matched);
             } else {
-                assertThat(status).as("%s", target).isEqualTo(400);
-                assertThat(received).as("%s", target).isNull();
+                assertThat(status).as("%s", serviceBackend).isEqualTo(400);
+                assertThat(received).as("%s", serviceBackend).isNull();
             }
         }
         assertThat(forwarded).isGreaterThan(200);

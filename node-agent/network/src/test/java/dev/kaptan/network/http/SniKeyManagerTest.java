@@ -25,7 +25,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Real clients connect by TLS. */
+/** Connects with real TLS clients. */
 class SniKeyManagerTest {
 
     private final Map<String, TlsCertificate> identities = new HashMap<>();
@@ -59,7 +59,7 @@ class SniKeyManagerTest {
             throws Exception {
         var file = directory.resolve(name + ".p12");
         var tool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        var made =
+        var created =
                 new ProcessBuilder(
                                 tool,
                                 "-genkeypair",
@@ -77,7 +77,7 @@ class SniKeyManagerTest {
                                 file.toString())
                         .inheritIO()
                         .start();
-        assertThat(made.waitFor()).isZero();
+        assertThat(created.waitFor()).isZero();
         var store = KeyStore.getInstance("PKCS12");
         try (var in = Files.newInputStream(file)) {
             store.load(in, "secret".toCharArray());
@@ -119,7 +119,7 @@ class SniKeyManagerTest {
         }
     }
 
-    /** The test looks at the certificate itself. */
+    /** Trusts everything, because the test inspects the certificate itself. */
     private static final class TrustAllManager implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

@@ -1,8 +1,8 @@
 package dev.kaptan.network.ingress;
 
-import dev.kaptan.network.ingress.IngressHostOwnership.CertificateCandidate;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.network.ingress.IngressHostOwnership.CertificateCandidate;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBackend;
@@ -16,10 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/** The examples of the Ingress API's documentation, and what it says of several rules. */
+/** The path examples and precedence rules from the Ingress documentation. */
 class IngressRouterTest {
 
-    /** Rules are "type path" and lead to a Service of that name; "-" is the default. */
+    /**
+     * Each rule is "type path" and routes to a Service of that name; "-" is the default backend.
+     */
     @ParameterizedTest
     @CsvSource({
         "Prefix /, /, Prefix /",
@@ -53,7 +55,7 @@ class IngressRouterTest {
         "Prefix /|Prefix /a/b, /a%2Fb, Prefix /",
         "Prefix /|Prefix /a, /%zz/a, Prefix /"
     })
-    void pathsMatchAsTheDocumentationSays(String rules, String path, String expected) {
+    void pathsMatchAsDocumented(String rules, String path, String expected) {
         var ingress = ingress("one", "2026-01-01T00:00:00Z", "h.example", rules.split("\\|"));
         ingress.getSpec().setDefaultBackend(backend("-"));
         assertThat(found(List.of(ingress), "h.example", path)).isEqualTo(expected);
@@ -93,10 +95,12 @@ class IngressRouterTest {
     }
 
     @Test
-    void withoutAMatchAndADefaultNothingIsFound() {
+    void findsNothingWithoutAMatchOrADefault() {
         var ingress = ingress("a", "1", "h", "Prefix /x");
-        assertThat(IngressRouter.of(IngressHostOwnership.of(List.of(ingress))).find("h", "/y")).isNull();
-        assertThat(IngressRouter.of(IngressHostOwnership.of(List.of(ingress))).find("other", "/x")).isNull();
+        assertThat(IngressRouter.of(IngressHostOwnership.of(List.of(ingress))).find("h", "/y"))
+                .isNull();
+        assertThat(IngressRouter.of(IngressHostOwnership.of(List.of(ingress))).find("other", "/x"))
+                .isNull();
         assertThat(IngressRouter.NONE.find("h", "/x")).isNull();
     }
 
@@ -125,7 +129,7 @@ class IngressRouterTest {
     }
 
     @Test
-    void oneNamespaceSharesAHostAndAllShareRulesWithoutOne() {
+    void hostsAreSharedWithinANamespaceAndHostlessRulesByAll() {
         var all =
                 List.of(
                         ingress("a", "1", "h", "Prefix /"),
@@ -148,7 +152,10 @@ class IngressRouterTest {
         for (var host : List.of("shop.example", "*.example", IngressRouter.ANY)) {
             assertThat(
                             owners.certificates(
-                                    List.of(new CertificateCandidate<>("z", host, "older"), exact, wildcard)))
+                                    List.of(
+                                            new CertificateCandidate<>("z", host, "older"),
+                                            exact,
+                                            wildcard)))
                     .containsEntry("shop.example", "older")
                     .containsEntry("blog.example", "newer");
         }
@@ -162,7 +169,10 @@ class IngressRouterTest {
     }
 
     private static String found(List<Ingress> ingresses, String host, String path) {
-        return IngressRouter.of(IngressHostOwnership.of(ingresses)).find(host, path).service().name();
+        return IngressRouter.of(IngressHostOwnership.of(ingresses))
+                .find(host, path)
+                .service()
+                .name();
     }
 
     private static IngressBackend backend(String service) {

@@ -3,6 +3,6 @@ package dev.kaptan.network.policy;
 /**
  * The first packet of a connection or flow.
  *
- * @param protocol in upper case
+ * @param protocol in uppercase
  */
 public record Packet(String from, String to, String protocol, int port) {}

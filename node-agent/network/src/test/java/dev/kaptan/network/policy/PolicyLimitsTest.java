@@ -28,7 +28,7 @@ class PolicyLimitsTest {
                 Serialization.unmarshal("---\n" + yaml, NetworkPolicy.class), rejections::add);
     }
 
-    /** Replaces each # by the number of the element. */
+    /** Replaces each # with the element's index. */
     private static String repeat(int times, String element) {
         return IntStream.rangeClosed(1, times)
                 .mapToObj(i -> element.replace("#", Integer.toString(i)))
@@ -82,9 +82,10 @@ class PolicyLimitsTest {
     }
 
     @Test
-    void aRuleWithOnlyIpv6PeersAllowsNobody() {
+    void aRuleWithOnlyIpv6PeersAllowsNothing() {
         var policy = egress("{to: [{ipBlock: {cidr: '::/0'}}]}");
 
-        assertThat(policy.allowed().get(Direction.LEAVING).getFirst().matches(Direction.LEAVING)).isEmpty();
+        assertThat(policy.allowed().get(Direction.LEAVING).getFirst().matches(Direction.LEAVING))
+                .isEmpty();
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.network.policy;
 
-import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.network.proxy.RuleClaim;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.network.proxy.RuleClaim;
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** What is planned change by change lets the same packets through as the plainest evaluation. */
+/** The incremental plan allows the same packets as the naive reference implementation. */
 class PolicyPlannerTest {
 
     private static final List<String> HERE =
@@ -31,16 +31,16 @@ class PolicyPlannerTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void everyChangeLeadsToTheVerdictsOfAPlainEvaluation(long seed) {
+    void matchesTheReferenceAfterEveryChange(long seed) {
         var random = new SplittableRandom(seed);
         var changes = new RandomPolicyChanges(random, HERE, ELSEWHERE, BLOCKS);
         changes.populate(cluster);
-        cluster.namespaces().forEach(book::namespace);
-        cluster.pods().forEach((key, pod) -> book.pod(key, ReferenceCluster.facts(pod)));
+        cluster.namespaces().forEach(book::updateNamespace);
+        cluster.pods().forEach((key, pod) -> book.updatePod(key, ReferenceCluster.facts(pod)));
         int dropped = 0;
         for (int step = 0; step < 60; step++) {
             change(changes);
-            claims.putAll(book.changes());
+            claims.putAll(book.drainChanges());
             claims.values().removeIf(List::isEmpty);
             var table = SimulatedTable.of(claims.values());
             assertThat(table.elements())
@@ -48,15 +48,15 @@ class PolicyPlannerTest {
                     .isEqualTo(SimulatedTable.of(cluster.plan().values()).elements());
             for (int i = 0; i < 40; i++) {
                 var packet = packet(changes);
-                boolean expected = cluster.lets(packet);
-                assertThat(table.lets(packet))
+                boolean expected = cluster.allows(packet);
+                assertThat(table.allows(packet))
                         .as("seed %d, step %d: %s", seed, step, packet)
                         .isEqualTo(expected);
                 dropped += expected ? 0 : 1;
                 if (!ELSEWHERE.contains(packet.to())
                         && !ELSEWHERE.contains(packet.from())
                         && packet.protocol().equals("TCP")) {
-                    assertThat(book.lets(packet.from(), packet.to(), packet.port()))
+                    assertThat(book.allowsConnection(packet.from(), packet.to(), packet.port()))
                             .as("seed %d, step %d: %s for a proxy", seed, step, packet)
                             .isEqualTo(expected);
                 }
@@ -74,27 +74,29 @@ class PolicyPlannerTest {
                 changes.pod(cluster, address);
                 before.forEach((key, pod) -> {
                     if (!cluster.pods().containsKey(key)) {
-                        book.pod(key, null);
+                        book.updatePod(key, null);
                     }
                 });
-                cluster.pods().forEach((key, pod) -> book.pod(key, ReferenceCluster.facts(pod)));
+                cluster.pods()
+                        .forEach((key, pod) -> book.updatePod(key, ReferenceCluster.facts(pod)));
             }
             case 1 -> {
                 var name = changes.one(List.of("a", "b", "c"));
                 cluster.namespaces().put(name, changes.labels());
-                book.namespace(name, cluster.namespaces().get(name));
+                book.updateNamespace(name, cluster.namespaces().get(name));
             }
             case 2, 3 -> {
                 var names = List.copyOf(cluster.policies().keySet());
                 for (var key : names.subList(0, Math.min(names.size(), random.nextInt(5)))) {
                     cluster.policies().remove(key);
-                    book.policy(key, null);
+                    book.updatePolicy(key, null);
                 }
             }
             default -> {
                 changes.policy(cluster);
                 cluster.policies()
-                        .forEach((key, each) -> book.policy(key, ParsedNetworkPolicy.of(each, _ -> {})));
+                        .forEach((key, each) ->
+                                book.updatePolicy(key, ParsedNetworkPolicy.of(each, _ -> {})));
             }
         }
     }
@@ -111,7 +113,7 @@ class PolicyPlannerTest {
     }
 
     @Test
-    void aPolicyWithoutASpecClosesItsNamespace() {
+    void aPolicyWithoutASpecIsolatesItsNamespace() {
         var key = new ObjectKey("a", "shut");
         var policy =
                 new NetworkPolicyBuilder()
@@ -120,17 +122,22 @@ class PolicyPlannerTest {
                         .withName(key.name())
                         .endMetadata()
                         .build();
-        book.namespace("a", Map.of());
-        book.pod(new ObjectKey("a", "p"), new PolicyPod("a", Map.of(), "10.0.0.1", true, List.of()));
-        book.policy(key, ParsedNetworkPolicy.of(policy, _ -> {}));
-        claims.putAll(book.changes());
-        assertThat(SimulatedTable.of(claims.values()).lets(new Packet("10.0.0.2", "10.0.0.1", "TCP", 80)))
+        book.updateNamespace("a", Map.of());
+        book.updatePod(
+                new ObjectKey("a", "p"), new PolicyPod("a", Map.of(), "10.0.0.1", true, List.of()));
+        book.updatePolicy(key, ParsedNetworkPolicy.of(policy, _ -> {}));
+        claims.putAll(book.drainChanges());
+        assertThat(
+                        SimulatedTable.of(claims.values())
+                                .allows(new Packet("10.0.0.2", "10.0.0.1", "TCP", 80)))
                 .isFalse();
     }
 
-    /** The API server takes such ranges; nftables refuses a whole table for an empty set. */
+    /**
+     * The API server accepts such CIDRs, and nftables rejects a whole table that has an empty set.
+     */
     @Test
-    void zerosBeforeNumbersOfRangesCountForNothing() {
+    void ignoresLeadingZerosInCidrs() {
         var policy =
                 new NetworkPolicyBuilder()
                         .withNewMetadata()
@@ -167,17 +174,17 @@ class PolicyPlannerTest {
     }
 
     @Test
-    void withoutPoliciesNothingIsInTheTable() {
+    void theTableIsEmptyWithoutPolicies() {
         var changes = new RandomPolicyChanges(new SplittableRandom(1), HERE, ELSEWHERE, BLOCKS);
         changes.populate(cluster);
         changes.policy(cluster);
         assertThat(SimulatedTable.of(cluster.plan().values()).elements()).isNotEmpty();
         var key = cluster.policies().keySet().iterator().next();
-        cluster.pods().forEach((name, pod) -> book.pod(name, ReferenceCluster.facts(pod)));
-        book.policy(key, ParsedNetworkPolicy.of(cluster.policies().get(key), _ -> {}));
-        claims.putAll(book.changes());
-        book.policy(new ObjectKey(key.namespace(), key.name()), null);
-        claims.putAll(book.changes());
+        cluster.pods().forEach((name, pod) -> book.updatePod(name, ReferenceCluster.facts(pod)));
+        book.updatePolicy(key, ParsedNetworkPolicy.of(cluster.policies().get(key), _ -> {}));
+        claims.putAll(book.drainChanges());
+        book.updatePolicy(new ObjectKey(key.namespace(), key.name()), null);
+        claims.putAll(book.drainChanges());
         assertThat(claims.values()).allMatch(List::isEmpty);
     }
 }

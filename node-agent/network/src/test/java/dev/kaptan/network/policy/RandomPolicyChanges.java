@@ -20,21 +20,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Changes a cluster by chance, out of few words, so that policies often meet Pods.
+ * Makes random changes to a cluster, from a small set of names so that policies often match Pods.
  *
- * @param here addresses of Pods of this host
- * @param elsewhere addresses of Pods of another
+ * @param localAddresses the Pod addresses on this host
+ * @param remoteAddresses the Pod addresses on another host
  */
 public record RandomPolicyChanges(
-        SplittableRandom random, List<String> here, List<String> elsewhere, List<String> blocks) {
+        SplittableRandom random,
+        List<String> localAddresses,
+        List<String> remoteAddresses,
+        List<String> blocks) {
 
     private static final List<String> NAMESPACES = List.of("a", "b", "c");
     private static final List<String> VALUES = List.of("x", "y", "z");
 
-    /** Puts a Pod at each address. */
+    /** Creates a Pod for each address. */
     public void populate(ReferenceCluster cluster) {
         NAMESPACES.forEach(name -> cluster.namespaces().put(name, labels()));
-        Stream.concat(here.stream(), elsewhere.stream()).forEach(address -> pod(cluster, address));
+        Stream.concat(localAddresses.stream(), remoteAddresses.stream())
+                .forEach(address -> pod(cluster, address));
     }
 
     void pod(ReferenceCluster cluster, String address) {
@@ -47,7 +51,7 @@ public record RandomPolicyChanges(
                         .withLabels(labels())
                         .endMetadata()
                         .withNewSpec()
-                        .withNodeName(here.contains(address) ? "node" : "node2")
+                        .withNodeName(localAddresses.contains(address) ? "node" : "node2")
                         .addNewContainer()
                         .withName("c")
                         .addNewPort()

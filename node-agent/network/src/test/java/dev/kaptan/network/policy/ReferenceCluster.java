@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Pods, namespaces and policies, and what the API's documentation says of a packet between them, in
- * the plainest words: each packet looks at each policy.
+ * Pods, namespaces and policies with a naive reference implementation of the NetworkPolicy
+ * documentation: each packet is checked against each policy.
  */
 public record ReferenceCluster(
         Map<String, Map<String, String>> namespaces,
@@ -31,27 +31,28 @@ public record ReferenceCluster(
         this(new HashMap<>(), new HashMap<>(), new HashMap<>());
     }
 
-    /** What the planner makes of it, by owner. */
+    /** Returns the planner's claims for this cluster, by owner. */
     public Map<String, List<RuleClaim>> plan() {
         var book = new PolicyPlanner(List.of("10.96.0.10"));
-        pods.forEach((key, pod) -> book.pod(key, facts(pod)));
-        policies.forEach((key, policy) -> book.policy(key, ParsedNetworkPolicy.of(policy, _ -> {})));
-        namespaces.forEach(book::namespace);
-        return book.changes();
+        pods.forEach((key, pod) -> book.updatePod(key, facts(pod)));
+        policies.forEach(
+                (key, policy) -> book.updatePolicy(key, ParsedNetworkPolicy.of(policy, _ -> {})));
+        namespaces.forEach(book::updateNamespace);
+        return book.drainChanges();
     }
 
     static PolicyPod facts(Pod pod) {
         return PolicyPod.of(pod, pod.getStatus().getPodIP(), HERE);
     }
 
-    /** Whether a packet arrives. */
-    public boolean lets(Packet packet) {
+    /** Returns whether the packet is delivered. */
+    public boolean allows(Packet packet) {
         return packet.from().equals(packet.to())
-                || (passes("Egress", packet.from(), packet.to(), packet) && arrives(packet));
+                || (passes("Egress", packet.from(), packet.to(), packet) && allowsIngress(packet));
     }
 
-    /** Whether the Pod that it goes to takes it. */
-    private boolean arrives(Packet packet) {
+    /** Returns whether the destination Pod accepts the packet. */
+    private boolean allowsIngress(Packet packet) {
         return packet.from().equals(packet.to())
                 || passes("Ingress", packet.to(), packet.from(), packet);
     }
@@ -123,21 +124,21 @@ public record ReferenceCluster(
         if (!port.getProtocol().equals(packet.protocol())) {
             return false;
         }
-        IntOrString wanted = port.getPort();
-        if (wanted == null) {
+        IntOrString desired = port.getPort();
+        if (desired == null) {
             return true;
         }
-        if (wanted.getStrVal() != null) {
+        if (desired.getStrVal() != null) {
             var pod = at(packet.to());
             return pod != null
                     && pod.getSpec().getContainers().getFirst().getPorts().stream()
                             .anyMatch(each ->
-                                    each.getName().equals(wanted.getStrVal())
+                                    each.getName().equals(desired.getStrVal())
                                             && each.getProtocol().equals(packet.protocol())
                                             && each.getContainerPort() == packet.port());
         }
-        int last = port.getEndPort() == null ? wanted.getIntVal() : port.getEndPort();
-        return packet.port() >= wanted.getIntVal() && packet.port() <= last;
+        int last = port.getEndPort() == null ? desired.getIntVal() : port.getEndPort();
+        return packet.port() >= desired.getIntVal() && packet.port() <= last;
     }
 
     private static boolean selects(LabelSelector selector, Pod pod) {
@@ -155,7 +156,7 @@ public record ReferenceCluster(
         return pod.getMetadata().getNamespace();
     }
 
-    /** Bit by bit, so that it shares no code with the planner. */
+    /** Compares bit by bit, so that it shares no code with the planner. */
     private static boolean isWithin(String address, String range) {
         int prefix = Integer.parseInt(range.substring(range.indexOf('/') + 1));
         return bits(address)

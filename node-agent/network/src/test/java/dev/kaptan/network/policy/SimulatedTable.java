@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Goes through the planned table as the kernel does. */
+/** Evaluates the planned nftables table as the kernel would. */
 record SimulatedTable(Set<NftElement> elements, Map<String, NftObject> structures) {
 
     static SimulatedTable of(Collection<List<RuleClaim>> claims) {
@@ -28,27 +28,28 @@ record SimulatedTable(Set<NftElement> elements, Map<String, NftObject> structure
         return new SimulatedTable(elements, structures);
     }
 
-    boolean lets(Packet packet) {
+    boolean allows(Packet packet) {
         return !structures.containsKey("policies")
                 || packet.from().equals(packet.to())
                 || (passes(Direction.LEAVING, packet.from(), packet.to(), packet)
                         && passes(Direction.ARRIVING, packet.to(), packet.from(), packet));
     }
 
-    private boolean passes(Direction way, String own, String other, Packet packet) {
-        var verdicts =
+    private boolean passes(Direction direction, String own, String other, Packet packet) {
+        var policyChain =
                 elements.stream()
-                        .filter(each -> each.set().equals(way.map()) && each.key().equals(own))
+                        .filter(each ->
+                                each.set().equals(direction.map()) && each.key().equals(own))
                         .map(NftElement::value)
                         .toList();
-        if (verdicts.isEmpty()) {
+        if (policyChain.isEmpty()) {
             return true;
         }
-        if (verdicts.size() > 1) {
-            throw new IllegalStateException(own + " has several places: " + verdicts);
+        if (policyChain.size() > 1) {
+            throw new IllegalStateException(own + " has several places: " + policyChain);
         }
-        var chain = (PolicyChain) structures.get(verdicts.getFirst().replace("goto ", ""));
-        return chain.allowances().stream()
+        var chain = (PolicyChain) structures.get(policyChain.getFirst().replace("goto ", ""));
+        return chain.policyRules().stream()
                 .anyMatch(each ->
                         each.peers().stream().anyMatch(peer -> isPeer(peer, other))
                                 && (each.ports().isEmpty()
@@ -59,25 +60,26 @@ record SimulatedTable(Set<NftElement> elements, Map<String, NftObject> structure
     private boolean isPeer(RulePeer peer, String address) {
         return switch (peer) {
             case RulePeer.AnyPeer() -> true;
-            case RulePeer.PodPeer(var group) -> has(group, address);
-            case RulePeer.IpBlockPeer(var addresses) -> addresses.contains(IntervalSet.number(address));
+            case RulePeer.PodPeer(var podSet) -> has(podSet, address);
+            case RulePeer.IpBlockPeer(var addresses) ->
+                    addresses.contains(IntervalSet.number(address));
         };
     }
 
     private boolean isPort(RulePort port, Packet packet) {
         var protocol = packet.protocol().toLowerCase(java.util.Locale.ROOT);
         return switch (port) {
-            case RulePort.NumericPorts(var wanted, var numbers) ->
-                    wanted.equals(protocol) && numbers.contains(packet.port());
-            case RulePort.NamedPorts(var group) ->
-                    has(group, packet.to() + " . " + protocol + " . " + packet.port());
+            case RulePort.NumericPorts(var desired, var numbers) ->
+                    desired.equals(protocol) && numbers.contains(packet.port());
+            case RulePort.NamedPorts(var podSet) ->
+                    has(podSet, packet.to() + " . " + protocol + " . " + packet.port());
         };
     }
 
-    private boolean has(PodSet group, String key) {
-        if (!structures.containsKey(group.name())) {
-            throw new IllegalStateException("the set " + group.name() + " is missing");
+    private boolean has(PodSet podSet, String key) {
+        if (!structures.containsKey(podSet.name())) {
+            throw new IllegalStateException("the set " + podSet.name() + " is missing");
         }
-        return elements.contains(NftElement.of(group.name(), key));
+        return elements.contains(NftElement.of(podSet.name(), key));
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.client.cache.ObjectKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** What becomes of open connections, flows and clients while a Service changes. */
+/** Open connections, UDP flows and clients while a Service changes. */
 @RequiresNetworkNamespaces
 class ChangingServicesTest {
 
@@ -42,22 +42,26 @@ class ChangingServicesTest {
     private static final String NONE = "no endpoints";
     private static final String UNREACHABLE = "Network is unreachable";
 
-    private static TestNetwork lab;
+    private static TestNetwork testNetwork;
     private RuleSyncer keeper;
 
     @BeforeAll
     static void setUp() throws Exception {
-        lab = new TestNetwork();
+        testNetwork = new TestNetwork();
     }
 
     @AfterAll
     static void tearDown() throws Exception {
-        lab.close();
+        testNetwork.close();
     }
 
     @BeforeEach
     void start() {
-        keeper = new RuleSyncer(new NftScriptWriter(SETTINGS), new LocalHostAccess(), new NetlinkConntrack());
+        keeper =
+                new RuleSyncer(
+                        new NftScriptWriter(SETTINGS),
+                        new LocalHostAccess(),
+                        new NetlinkConntrack());
     }
 
     private void serve(String setUp) throws Exception {
@@ -68,8 +72,9 @@ class ChangingServicesTest {
     private void write(Service service, List<EndpointSlice> slices) throws Exception {
         keeper.replace(
                 "default/s1",
-                ServiceRules.of(new ServicePortReader(SETTINGS, () -> "").of(service, slices, _ -> {})));
-        lab.node.call(() -> {
+                ServiceRules.of(
+                        new ServicePortReader(SETTINGS, () -> "").of(service, slices, _ -> {})));
+        testNetwork.node.call(() -> {
             keeper.write();
             return null;
         });
@@ -87,12 +92,12 @@ class ChangingServicesTest {
     })
     void aFlowFollowsItsService(String before, String first, String after, String then)
             throws Exception {
-        serve(words(before));
-        try (var socket = lab.pod.call(() -> new DatagramSocket())) {
-            var answer = EchoClient.exchange(socket, "10.96.1.1", 80);
-            assertThat(answer).startsWith(first);
+        serve(unescape(before));
+        try (var socket = testNetwork.pod.call(() -> new DatagramSocket())) {
+            var response = EchoClient.exchange(socket, "10.96.1.1", 80);
+            assertThat(response).startsWith(first);
 
-            serve(words(after));
+            serve(unescape(after));
 
             assertThat(EchoClient.exchange(socket, "10.96.1.1", 80)).startsWith(then);
         }
@@ -106,19 +111,21 @@ class ChangingServicesTest {
         "out, 192.168.77.1, 30001",
         "node, 192.168.77.1, 30001"
     })
-    void aFlowThatIsOlderThanItsServiceReachesIt(String from, String address, int port)
-            throws Exception {
+    void aFlowOlderThanItsServiceReachesIt(String from, String address, int port) throws Exception {
         keeper.replace("default/s1", List.of());
-        lab.node.call(() -> {
+        testNetwork.node.call(() -> {
             keeper.write();
             return null;
         });
-        var client = from.equals("c") ? lab.pod : from.equals("out") ? lab.outside : lab.node;
+        var client =
+                from.equals("c")
+                        ? testNetwork.pod
+                        : from.equals("out") ? testNetwork.outside : testNetwork.node;
         try (var socket = client.call(() -> new DatagramSocket())) {
             socket.setSoTimeout(700);
             for (int i = 0; i < 2; i++) {
                 assertThat(EchoClient.exchange(socket, address, port))
-                        .isIn(EchoClient.REFUSED, EchoClient.TIME_OUT);
+                        .isIn(EchoClient.REJECTED, EchoClient.TIME_OUT);
             }
             serve(ONE);
             socket.setSoTimeout(30_000);
@@ -126,17 +133,16 @@ class ChangingServicesTest {
         }
     }
 
-    /** As the agent of an ordinary user has to say it. */
+    /** This is the path that a rootless agent uses. */
     @ParameterizedTest
     @ValueSource(strings = {"perl", "python3"})
-    void programsOfTheHostMakeTheKernelForgetFlows(String program) throws Exception {
+    void deletesConntrackEntriesThroughHostScripts(String program) throws Exception {
         var host = new LocalHostAccess();
         var some =
                 new HostAccess() {
                     @Override
-                    public String changeRules(String script)
-                            throws IOException, InterruptedException {
-                        return host.changeRules(script);
+                    public String runNft(String script) throws IOException, InterruptedException {
+                        return host.runNft(script);
                     }
 
                     @Override
@@ -145,7 +151,7 @@ class ChangingServicesTest {
                     }
 
                     @Override
-                    public void setSwitch(Path file, boolean on) {}
+                    public void setKernelFlag(Path file, boolean on) {}
                 };
         keeper = new RuleSyncer(new NftScriptWriter(SETTINGS), some, new ScriptConntrack(some));
         aFlowFollowsItsService(
@@ -155,15 +161,15 @@ class ChangingServicesTest {
                 "p2");
     }
 
-    /** The table's words have commas. */
-    private static String words(String text) {
+    /** The table's text contains commas. */
+    private static String unescape(String text) {
         return text.replace(';', ',');
     }
 
     @Test
-    void aFlowKeepsItsEndpointWhenOthersComeAndGo() throws Exception {
+    void aFlowKeepsItsEndpointWhileOthersChange() throws Exception {
         serve(TWO);
-        try (var socket = lab.pod.call(() -> new DatagramSocket())) {
+        try (var socket = testNetwork.pod.call(() -> new DatagramSocket())) {
             var first = EchoClient.exchange(socket, "10.96.1.1", 80);
             for (var change : List.of("2 ready endpoints; on the other node", TWO)) {
                 serve(change);
@@ -173,46 +179,48 @@ class ChangingServicesTest {
     }
 
     @Test
-    void aConnectionStaysWithItsEndpointWhateverHappensToTheService() throws Exception {
+    void aConnectionKeepsItsEndpointWhenTheServiceChanges() throws Exception {
         serve(ONE);
         try (var socket =
-                lab.pod.call(() -> {
+                testNetwork.pod.call(() -> {
                     var connection = new Socket();
                     connection.connect(new InetSocketAddress("10.96.1.1", 80), 30_000);
                     return connection;
                 })) {
-            var answers = new BufferedReader(new InputStreamReader(socket.getInputStream()));
-            var first = answers.readLine();
+            var responses = new BufferedReader(new InputStreamReader(socket.getInputStream()));
+            var first = responses.readLine();
             for (var change : List.of(TWO, "only an unready endpoint", NONE)) {
                 serve(change);
                 socket.getOutputStream().write('?');
-                assertThat(answers.readLine()).isEqualTo(first);
+                assertThat(responses.readLine()).isEqualTo(first);
             }
-            assertThat(new EchoClient(lab.pod, null).ask("tcp", "10.96.1.1", 80))
-                    .isEqualTo(EchoClient.REFUSED);
+            assertThat(new EchoClient(testNetwork.pod, null).request("tcp", "10.96.1.1", 80))
+                    .isEqualTo(EchoClient.REJECTED);
         }
     }
 
-    /** Chains that come later must lead every protocol, not that of the first alone. */
+    /** Chains created later must handle every protocol, not only the first one used. */
     @Test
-    void bothProtocolsFindTheirWayWheneverAChainIsMade() throws Exception {
+    void routesBothProtocolsRegardlessOfChainCreationOrder() throws Exception {
         for (var change : List.of(NONE, ONE, TWO, "sessionAffinity ClientIP, " + TWO, ONE, TWO)) {
             serve(change);
             for (var protocol : List.of("tcp", "udp")) {
                 for (var target : List.of("10.96.1.1", "172.30.1.1", "172.30.2.1")) {
-                    assertThat(new EchoClient(lab.pod, null).ask(protocol, target, 80))
+                    assertThat(new EchoClient(testNetwork.pod, null).request(protocol, target, 80))
                             .as(change + " by " + protocol)
-                            .startsWith(change.equals(NONE) ? EchoClient.REFUSED : "p");
+                            .startsWith(change.equals(NONE) ? EchoClient.REJECTED : "p");
                 }
-                assertThat(new EchoClient(lab.pod, null).ask(protocol, TestNetwork.NODE, 30001))
+                assertThat(
+                                new EchoClient(testNetwork.pod, null)
+                                        .request(protocol, TestNetwork.NODE, 30001))
                         .as(change + " by " + protocol)
-                        .startsWith(change.equals(NONE) ? EchoClient.REFUSED : "p");
+                        .startsWith(change.equals(NONE) ? EchoClient.REJECTED : "p");
             }
         }
     }
 
     @Test
-    void theFirstOfTwoServicesWithOneExternalAddressHasItUntilItGoes() throws Exception {
+    void theOlderServiceKeepsASharedExternalIpUntilDeleted() throws Exception {
         serve(ONE);
         var second = new ServiceScenario(2, "1 ready endpoint, on the other node");
         var service = second.service();
@@ -222,22 +230,22 @@ class ChangingServicesTest {
                 ServiceRules.of(
                         new ServicePortReader(SETTINGS, () -> "")
                                 .of(service, List.of(second.slice()), _ -> {})));
-        lab.node.call(() -> {
+        testNetwork.node.call(() -> {
             keeper.write();
             return null;
         });
-        var client = new EchoClient(lab.outside, null);
-        assertThat(client.ask("tcp", "172.30.1.1", 80)).startsWith("p1");
+        var client = new EchoClient(testNetwork.outside, null);
+        assertThat(client.request("tcp", "172.30.1.1", 80)).startsWith("p1");
 
         keeper.replace("default/s1", List.of());
-        lab.node.call(() -> {
+        testNetwork.node.call(() -> {
             keeper.write();
             return null;
         });
-        assertThat(client.ask("tcp", "172.30.1.1", 80)).startsWith("r1");
+        assertThat(client.request("tcp", "172.30.1.1", 80)).startsWith("r1");
     }
 
-    /** As with a Pod of the host's network on another node: the kernel translates nothing. */
+    /** As with a host-network Pod on another node, the kernel does no NAT. */
     @Test
     void anExternalAddressMayBeTheEndpointItself() throws Exception {
         var scenario = new ServiceScenario(1, "1 ready endpoint, on the other node");
@@ -246,12 +254,14 @@ class ChangingServicesTest {
         service.getSpec().getPorts().forEach(port -> port.setPort(TestNetwork.TARGET_PORT));
         var slice = scenario.slice();
         slice.getEndpoints().getFirst().setAddresses(List.of("192.168.77.2"));
-        lab.serve(lab.otherNode, "n2", TestNetwork.TARGET_PORT);
+        testNetwork.serve(testNetwork.otherNode, "n2", TestNetwork.TARGET_PORT);
         write(service, List.of(slice));
 
         for (var protocol : List.of("tcp", "udp")) {
-            for (var from : List.of(lab.pod, lab.node)) {
-                assertThat(new EchoClient(from, null).ask(protocol, "192.168.77.2", TestNetwork.TARGET_PORT))
+            for (var from : List.of(testNetwork.pod, testNetwork.node)) {
+                assertThat(
+                                new EchoClient(from, null)
+                                        .request(protocol, "192.168.77.2", TestNetwork.TARGET_PORT))
                         .startsWith("n2");
             }
         }
@@ -260,7 +270,7 @@ class ChangingServicesTest {
     @Test
     void aFlowEndsWithItsExternalAddress() throws Exception {
         serve(ONE);
-        try (var socket = lab.pod.call(() -> new DatagramSocket())) {
+        try (var socket = testNetwork.pod.call(() -> new DatagramSocket())) {
             assertThat(EchoClient.exchange(socket, "172.30.1.1", 80)).startsWith("p1");
             var scenario = new ServiceScenario(1, ONE);
             var service = scenario.service();
@@ -269,14 +279,15 @@ class ChangingServicesTest {
             write(service, List.of(scenario.slice()));
 
             socket.setSoTimeout(700);
-            assertThat(EchoClient.exchange(socket, "172.30.1.1", 80)).isEqualTo(EchoClient.TIME_OUT);
+            assertThat(EchoClient.exchange(socket, "172.30.1.1", 80))
+                    .isEqualTo(EchoClient.TIME_OUT);
         }
     }
 
-    /** The kernel takes every step from one state of random Services to the next. */
+    /** The kernel accepts every transaction between states of random Services. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void theKernelTakesEveryChange(long seed) throws Exception {
+    void theKernelAcceptsEveryChange(long seed) throws Exception {
         var random = new SplittableRandom(seed);
         var changes = new RandomServices(random);
         var ports = new ServicePortReader(ServicePlanTest.SETTINGS, () -> "");
@@ -296,7 +307,7 @@ class ChangingServicesTest {
                                         ports.of(service, changes.slices(service), _ -> {})));
             }
             assertThatCode(() ->
-                            lab.node.call(() -> {
+                            testNetwork.node.call(() -> {
                                 own.write();
                                 return null;
                             }))
@@ -306,10 +317,11 @@ class ChangingServicesTest {
     }
 
     /**
-     * A database of the machine is not for a tenant's Pod, nor a port that many Services refuse.
+     * A tenant's Pod must not intercept a database on the host, and neither may the reject rules of
+     * Services.
      */
     @Test
-    void aProgramOfTheMachineKeepsThePortsAtWhichItListens() throws Exception {
+    void aHostProcessKeepsThePortsItListensOn() throws Exception {
         var scenario = new ServiceScenario(1, ONE);
         var service = scenario.service();
         service.getSpec().setExternalIPs(List.of(TestNetwork.NODE));
@@ -318,66 +330,73 @@ class ChangingServicesTest {
             port.setNodePort(TestNetwork.TARGET_PORT);
         }
         write(service, List.of(scenario.slice()));
-        var outside = new EchoClient(lab.outside, null);
-        var node = new EchoClient(lab.node, null);
-        assertThat(outside.ask("tcp", TestNetwork.NODE, TestNetwork.TARGET_PORT)).startsWith("p1");
+        var outside = new EchoClient(testNetwork.outside, null);
+        var node = new EchoClient(testNetwork.node, null);
+        assertThat(outside.request("tcp", TestNetwork.NODE, TestNetwork.TARGET_PORT))
+                .startsWith("p1");
 
         keeper.replace(
-                "/machine", HostListeningPorts.claims(lab.node.call(() -> new HostListeningPorts().read())));
+                "/machine",
+                HostListeningPorts.claims(
+                        testNetwork.node.call(() -> new HostListeningPorts().read())));
         for (var slices : List.of(List.of(scenario.slice()), List.<EndpointSlice>of())) {
             write(service, slices);
             for (var protocol : List.of("tcp", "udp")) {
-                assertThat(outside.ask(protocol, TestNetwork.NODE, TestNetwork.TARGET_PORT)).startsWith("n1");
-                assertThat(node.ask(protocol, TestNetwork.NODE, TestNetwork.TARGET_PORT)).startsWith("n1");
-                assertThat(node.ask(protocol, "127.0.0.1", TestNetwork.TARGET_PORT)).startsWith("n1");
+                assertThat(outside.request(protocol, TestNetwork.NODE, TestNetwork.TARGET_PORT))
+                        .startsWith("n1");
+                assertThat(node.request(protocol, TestNetwork.NODE, TestNetwork.TARGET_PORT))
+                        .startsWith("n1");
+                assertThat(node.request(protocol, "127.0.0.1", TestNetwork.TARGET_PORT))
+                        .startsWith("n1");
             }
         }
         keeper.replace("/machine", List.of());
     }
 
-    /** Ingresses and names are served so. */
+    /** Ingresses and DNS are served this way. */
     @Test
-    void aServerOfTheHostStandsInForMissingEndpoints() throws Exception {
+    void aHostServerReplacesMissingEndpoints() throws Exception {
 
         var scenario = new ServiceScenario(1, "externalTrafficPolicy Local; " + NONE);
         var service = scenario.service();
         var ports = new ServicePortReader(SETTINGS, () -> "");
-        ports.serve(
+        ports.setHostProxy(
                 ObjectKey.of(service),
                 new HostProxyEndpoint(Map.of(80, TestNetwork.TARGET_PORT), List.of("127.0.0.1")));
         keeper.replace(
                 "default/s1",
                 ServiceRules.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
-        lab.node.call(() -> {
+        testNetwork.node.call(() -> {
             keeper.write();
             return null;
         });
-        var pod = new EchoClient(lab.pod, null);
-        var node = new EchoClient(lab.node, null);
-        assertThat(pod.ask("tcp", scenario.balancerAddress(), 80)).isEqualTo("n1 10.211.0.99");
-        assertThat(pod.ask("tcp", scenario.clusterAddress(), 80)).isEqualTo("n1 10.211.0.99");
-        assertThat(node.ask("tcp", scenario.balancerAddress(), 80)).startsWith("n1");
-        assertThat(node.ask("tcp", "127.0.0.1", 80)).startsWith("n1");
-        assertThat(node.ask("tcp", "127.0.0.1", TestNetwork.TARGET_PORT))
+        var pod = new EchoClient(testNetwork.pod, null);
+        var node = new EchoClient(testNetwork.node, null);
+        assertThat(pod.request("tcp", scenario.balancerAddress(), 80)).isEqualTo("n1 10.211.0.99");
+        assertThat(pod.request("tcp", scenario.clusterAddress(), 80)).isEqualTo("n1 10.211.0.99");
+        assertThat(node.request("tcp", scenario.balancerAddress(), 80)).startsWith("n1");
+        assertThat(node.request("tcp", "127.0.0.1", 80)).startsWith("n1");
+        assertThat(node.request("tcp", "127.0.0.1", TestNetwork.TARGET_PORT))
                 .as("connections that no Service leads keep their client's address")
                 .isEqualTo("n1 127.0.0.1");
 
-        ports.serve(ObjectKey.of(service), null);
+        ports.setHostProxy(ObjectKey.of(service), null);
         keeper.replace(
                 "default/s1",
                 ServiceRules.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
-        lab.node.call(() -> {
+        testNetwork.node.call(() -> {
             keeper.write();
             return null;
         });
-        assertThat(pod.ask("tcp", scenario.balancerAddress(), 80)).isEqualTo(EchoClient.REFUSED);
+        assertThat(pod.request("tcp", scenario.balancerAddress(), 80))
+                .isEqualTo(EchoClient.REJECTED);
     }
 
-    /** As Docker sets it: it forwards what it knows, and drops the rest. */
+    /** Docker's rules forward known traffic and drop the rest. */
     @Test
-    void othersReachServicesThroughTheFirewallOfADockerEngine() throws Exception {
+    void otherHostsReachServicesThroughDockersFirewall() throws Exception {
         serve(ONE);
-        lab.node.sh(
+        testNetwork.node.sh(
                 """
                 iptables -P FORWARD DROP
                 iptables -N DOCKER-USER
@@ -387,61 +406,69 @@ class ChangingServicesTest {
                 iptables -A FORWARD -i pods -j ACCEPT
                 """);
         var firewall =
-                DockerUserChainRule.ofServices(new LocalHostAccess(), SETTINGS.table(), SETTINGS.podNetwork());
-        var client = new EchoClient(lab.outside, null);
-        assertThat(client.hopeless().ask("tcp", TestNetwork.NODE, 30001)).isEqualTo(EchoClient.TIME_OUT);
+                DockerUserChainRule.ofServices(
+                        new LocalHostAccess(), SETTINGS.table(), SETTINGS.podNetwork());
+        var client = new EchoClient(testNetwork.outside, null);
+        assertThat(client.withShortTimeout().request("tcp", TestNetwork.NODE, 30001))
+                .isEqualTo(EchoClient.TIME_OUT);
 
-        lab.node.call(() -> {
-            firewall.admit();
-            firewall.admit();
+        testNetwork.node.call(() -> {
+            firewall.install();
+            firewall.install();
             return null;
         });
-        assertThat(client.ask("tcp", TestNetwork.NODE, 30001)).startsWith("p1");
+        assertThat(client.request("tcp", TestNetwork.NODE, 30001)).startsWith("p1");
 
-        lab.node.call(() -> {
-            firewall.forget();
+        testNetwork.node.call(() -> {
+            firewall.remove();
             return null;
         });
-        assertThat(client.hopeless().ask("tcp", TestNetwork.NODE, 30001)).isEqualTo(EchoClient.TIME_OUT);
-        lab.node.sh("iptables -P FORWARD ACCEPT\niptables -F");
+        assertThat(client.withShortTimeout().request("tcp", TestNetwork.NODE, 30001))
+                .isEqualTo(EchoClient.TIME_OUT);
+        testNetwork.node.sh("iptables -P FORWARD ACCEPT\niptables -F");
     }
 
-    /** As a machine without a network, or one that reaches only its neighbours. */
+    /** For example, an offline host or one that reaches only its own subnet. */
     @Test
     void aHostWithoutADefaultRouteReachesServices() throws Exception {
         serve(ONE);
-        var routes = new ServiceCidrRoutes(new LocalHostAccess(), List.of("10.96.0.0/16", "172.30.0.0/16"));
-        var client = new EchoClient(lab.node, null);
-        lab.node.sh("ip route delete default");
+        var routes =
+                new ServiceCidrRoutes(
+                        new LocalHostAccess(), List.of("10.96.0.0/16", "172.30.0.0/16"));
+        var client = new EchoClient(testNetwork.node, null);
+        testNetwork.node.sh("ip route delete default");
         try {
-            assertThatThrownBy(() -> client.ask("tcp", "10.96.1.1", 80)).hasMessage(UNREACHABLE);
-            lab.node.call(() -> {
+            assertThatThrownBy(() -> client.request("tcp", "10.96.1.1", 80))
+                    .hasMessage(UNREACHABLE);
+            testNetwork.node.call(() -> {
                 routes.add();
                 routes.add();
                 return null;
             });
             for (var protocol : List.of("tcp", "udp")) {
-                assertThat(client.ask(protocol, "10.96.1.1", 80)).startsWith("p1");
-                assertThat(client.ask(protocol, "172.30.2.1", 80)).startsWith("p1");
+                assertThat(client.request(protocol, "10.96.1.1", 80)).startsWith("p1");
+                assertThat(client.request(protocol, "172.30.2.1", 80)).startsWith("p1");
             }
-            lab.node.call(() -> {
+            testNetwork.node.call(() -> {
                 routes.remove();
                 return null;
             });
-            assertThatThrownBy(() -> client.ask("tcp", "10.96.1.1", 80)).hasMessage(UNREACHABLE);
+            assertThatThrownBy(() -> client.request("tcp", "10.96.1.1", 80))
+                    .hasMessage(UNREACHABLE);
         } finally {
-            lab.node.sh("ip route add default via 192.168.77.100");
+            testNetwork.node.sh("ip route add default via 192.168.77.100");
         }
     }
 
     @Test
     void restoresARemovedTable() throws Exception {
         serve(ONE);
-        lab.node.sh("nft flush ruleset");
-        lab.node.call(() -> {
+        testNetwork.node.sh("nft flush ruleset");
+        testNetwork.node.call(() -> {
             keeper.write();
             return null;
         });
-        assertThat(new EchoClient(lab.pod, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
+        assertThat(new EchoClient(testNetwork.pod, null).request("tcp", "10.96.1.1", 80))
+                .startsWith("p1");
     }
 }

@@ -15,32 +15,32 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Asks an {@link EchoServer}, or whatever is there instead.
+ * Sends a request to an {@link EchoServer} or to any other server at an address.
  *
- * @param address of its own that it sends from; null for the one that the route has
- * @param patience in milliseconds
+ * @param address the source address, or null for the route's default
+ * @param timeoutMillis the timeout in milliseconds
  */
-public record EchoClient(NamespaceHost host, String address, int patience) {
+public record EchoClient(NamespaceHost host, String address, int timeoutMillis) {
 
     public EchoClient(NamespaceHost host, String address) {
-        this(host, address, PATIENCE_MS);
+        this(host, address, TIMEOUT_MS);
     }
 
-    /** One that expects no answer. */
-    EchoClient hopeless() {
-        return new EchoClient(host, address, SHORT_PATIENCE_MS);
+    /** Returns a client with a short timeout, for requests that should get no response. */
+    EchoClient withShortTimeout() {
+        return new EchoClient(host, address, SHORT_TIMEOUT_MS);
     }
 
-    public static final String REFUSED = "refused";
+    public static final String REJECTED = "refused";
     public static final String TIME_OUT = "time-out";
 
-    /** Longer than TCP takes on a busy machine, which repeats what was lost after a second. */
-    private static final int PATIENCE_MS = 30_000;
+    /** Long enough for TCP on a busy host, where a lost packet is retransmitted after a second. */
+    private static final int TIMEOUT_MS = 30_000;
 
-    private static final int SHORT_PATIENCE_MS = 700;
+    private static final int SHORT_TIMEOUT_MS = 700;
 
-    /** The server's answer, {@link #REFUSED} or {@link #TIME_OUT}. */
-    public String ask(String protocol, String target, int port) throws Exception {
+    /** Returns the server's response, {@link #REJECTED} or {@link #TIME_OUT}. */
+    public String request(String protocol, String target, int port) throws Exception {
         return host.call(() -> protocol.equals("tcp") ? connect(target, port) : send(target, port));
     }
 
@@ -49,14 +49,14 @@ public record EchoClient(NamespaceHost host, String address, int patience) {
             if (address != null) {
                 socket.bind(new InetSocketAddress(address, 0));
             }
-            socket.setSoTimeout(patience);
-            socket.connect(new InetSocketAddress(target, port), patience);
+            socket.setSoTimeout(timeoutMillis);
+            socket.connect(new InetSocketAddress(target, port), timeoutMillis);
             return String.valueOf(
                     new BufferedReader(new InputStreamReader(socket.getInputStream())).readLine());
         } catch (SocketTimeoutException e) {
             return TIME_OUT;
         } catch (ConnectException | NoRouteToHostException e) {
-            return REFUSED;
+            return REJECTED;
         }
     }
 
@@ -65,7 +65,7 @@ public record EchoClient(NamespaceHost host, String address, int patience) {
                 address == null
                         ? new DatagramSocket()
                         : new DatagramSocket(0, InetAddress.getByName(address))) {
-            socket.setSoTimeout(patience);
+            socket.setSoTimeout(timeoutMillis);
             return exchange(socket, target, port);
         }
     }
@@ -77,9 +77,9 @@ public record EchoClient(NamespaceHost host, String address, int patience) {
         try {
             socket.send(new DatagramPacket(new byte[1], 1));
         } catch (PortUnreachableException e) {
-            return REFUSED;
+            return REJECTED;
         } catch (IOException e) {
-            // EPERM: dropped on its way out, for which the kernel does not wait
+            // EPERM: dropped on output, which the kernel reports immediately
         }
         try {
             var packet = new DatagramPacket(new byte[100], 100);
@@ -89,7 +89,7 @@ public record EchoClient(NamespaceHost host, String address, int patience) {
         } catch (SocketTimeoutException e) {
             return TIME_OUT;
         } catch (PortUnreachableException e) {
-            return REFUSED;
+            return REJECTED;
         }
     }
 }

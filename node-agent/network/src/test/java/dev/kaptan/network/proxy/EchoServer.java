@@ -7,7 +7,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Answers by TCP and UDP with its name and the address that it sees of the client. */
+/** Responds over TCP and UDP with its name and the client address that it sees. */
 public final class EchoServer implements AutoCloseable {
 
     private final String name;
@@ -38,19 +38,19 @@ public final class EchoServer implements AutoCloseable {
         }
     }
 
-    /** A line for each that the client sends, the first without being asked. */
+    /** Sends one line immediately, then one for each line from the client. */
     private void serve(Socket client) {
         try (client) {
-            var answer = answer(client.getInetAddress().getHostAddress());
+            var response = response(client.getInetAddress().getHostAddress());
             do {
-                client.getOutputStream().write(answer);
+                client.getOutputStream().write(response);
             } while (client.getInputStream().read() >= 0);
         } catch (IOException e) {
-            // the client has left
+            // the client disconnected
         }
     }
 
-    private byte[] answer(String client) {
+    private byte[] response(String client) {
         return (name + " " + client + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -59,10 +59,10 @@ public final class EchoServer implements AutoCloseable {
             try {
                 var packet = new DatagramPacket(new byte[100], 100);
                 datagrams.receive(packet);
-                packet.setData(answer(packet.getAddress().getHostAddress()));
+                packet.setData(response(packet.getAddress().getHostAddress()));
                 datagrams.send(packet);
             } catch (IOException e) {
-                // an answer that nobody takes
+                // the response could not be delivered
             }
         }
     }

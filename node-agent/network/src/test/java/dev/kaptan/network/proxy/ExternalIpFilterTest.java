@@ -1,9 +1,9 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.network.event.WarningEvents;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.network.event.WarningEvents;
 
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 
@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A user may write thousands of addresses into one Service, and all others wait for its rules. */
+/** One Service may have thousands of external IPs, and all other Services wait for its rules. */
 class ExternalIpFilterTest {
 
     private static List<String> thousands(String network) {
@@ -27,27 +27,27 @@ class ExternalIpFilterTest {
     }
 
     @Test
-    void theSystemIsAskedOnceForAllAddressesOfAService() {
-        var asked = new AtomicInteger();
+    void readsHostAddressesOncePerService() {
+        var requested = new AtomicInteger();
         var external =
                 new ExternalIpFilter(
                         ServicePlanTest.SETTINGS,
                         () -> {
-                            asked.incrementAndGet();
+                            requested.incrementAndGet();
                             return Set.of("10.211.0.1");
                         });
-        var wanted =
+        var desired =
                 Stream.concat(
                                 thousands("10.211").stream(),
                                 Stream.of("192.0.2.1", "127.0.0.1", "10.96.0.1", "10.97.0.1"))
                         .toList();
-        assertThat(external.free(wanted)).containsExactly("10.211.0.1", "192.0.2.1");
-        assertThat(asked).hasValue(1);
+        assertThat(external.allowed(desired)).containsExactly("10.211.0.1", "192.0.2.1");
+        assertThat(requested).hasValue(1);
     }
 
     @Test
-    void oneServiceDoesNotFillTheQueueOfEvents() {
-        var told = new ArrayList<String>();
+    void oneServiceDoesNotFillTheEventQueue() {
+        var reported = new ArrayList<String>();
         var service =
                 new ServiceBuilder()
                         .withNewMetadata()
@@ -56,15 +56,15 @@ class ExternalIpFilterTest {
                         .withUid("1")
                         .endMetadata()
                         .build();
-        var refusals =
+        var addressWarnings =
                 new ServiceAddressWarnings(
                         new WarningEvents(
-                                (object, reason, message) -> told.add(message),
+                                (object, reason, message) -> reported.add(message),
                                 InstantSource.system()),
                         (namespace, name) -> service);
-        refusals.follow(new ObjectKey("a", "b"), thousands("10.96"));
-        refusals.tell(new DesiredRules(), Set.of());
-        refusals.tell(new DesiredRules(), Set.of());
-        assertThat(told).hasSize(ServiceAddressWarnings.MOST_OF_ONE);
+        addressWarnings.setRejectedAddresses(new ObjectKey("a", "b"), thousands("10.96"));
+        addressWarnings.report(new DesiredRules(), Set.of());
+        addressWarnings.report(new DesiredRules(), Set.of());
+        assertThat(reported).hasSize(ServiceAddressWarnings.MAX_EVENTS_PER_SERVICE);
     }
 }

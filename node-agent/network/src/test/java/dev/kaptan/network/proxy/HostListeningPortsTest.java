@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 
-/** As a Linux of a little-endian machine shows its sockets. */
+/** Uses socket listings in the format of little-endian Linux. */
 class HostListeningPortsTest {
 
     private static final String HEAD =
@@ -32,7 +32,7 @@ class HostListeningPortsTest {
     }
 
     @Test
-    void programsHaveTheAddressesAtWhichTheyListen() throws Exception {
+    void readsTheAddressesThatProcessesListenOn() throws Exception {
         write("tcp", line("0100007F:1538", "0A"), line("0100007F:1539", "01"));
         write("tcp6", line("00000000000000000000000000000000:0050", "0A"));
         write(
@@ -54,7 +54,7 @@ class HostListeningPortsTest {
     }
 
     @Test
-    void aSystemThatDoesNotTellKeepsNothing() {
+    void reservesNothingIfSocketsCannotBeRead() {
         assertThat(ports().read()).isEmpty();
     }
 }

@@ -20,16 +20,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
-/** Real packets: what a node keeps from its Pods and from its neighbours on the LAN. */
+/** Tests with real packets what a node blocks from its Pods and from other hosts on the LAN. */
 @RequiresNetworkNamespaces
 @Timeout(300)
 class IsolationTrafficTest {
 
     private static final String P1 = "10.211.0.11";
     private static final int HOST_PORT = 8088;
-    private static final ServiceScenario SERVICE = new ServiceScenario(1, "1 ready endpoint, on this node");
+    private static final ServiceScenario SERVICE =
+            new ServiceScenario(1, "1 ready endpoint, on this node");
 
-    private static TestNetwork lab;
+    private static TestNetwork testNetwork;
 
     /** Keeps a mount namespace in which /sys shows the node's interfaces. */
     private static Process sysfs;
@@ -38,13 +39,13 @@ class IsolationTrafficTest {
 
     @BeforeAll
     static void setUp() throws Exception {
-        lab = new TestNetwork();
+        testNetwork = new TestNetwork();
         sysfs =
                 new ProcessBuilder(
                                 "ip",
                                 "netns",
                                 "exec",
-                                lab.node.name(),
+                                testNetwork.node.name(),
                                 "sh",
                                 "-c",
                                 "echo; exec cat")
@@ -55,7 +56,7 @@ class IsolationTrafficTest {
     @AfterAll
     static void tearDown() throws Exception {
         sysfs.destroy();
-        lab.close();
+        testNetwork.close();
     }
 
     /** Sets the node up as the agent does, with a Service and an engine's host port. */
@@ -75,23 +76,29 @@ class IsolationTrafficTest {
                         Path.of("/proc/sys/net"),
                         new InterfaceAddresses(),
                         new LocalHostAccess());
-        keeper = new RuleSyncer(new NftScriptWriter(settings), new LocalHostAccess(), new NetlinkConntrack());
+        keeper =
+                new RuleSyncer(
+                        new NftScriptWriter(settings),
+                        new LocalHostAccess(),
+                        new NetlinkConntrack());
         keeper.replace(
                 "default/s1",
                 ServiceRules.of(
                         new ServicePortReader(settings, () -> "")
                                 .of(SERVICE.service(), List.of(SERVICE.slice()), _ -> {})));
-        lab.node.call(() -> bridge.prepare(settings.podNetwork()));
+        testNetwork.node.call(() -> bridge.prepare(settings.podNetwork()));
         keeper.replace("/bridges", bridge.claims());
         keeper.replace(
                 "pod",
                 Stream.of(
-                                new PodHostPort("tcp", null, HOST_PORT, P1, TestNetwork.TARGET_PORT),
-                                new PodHostPort("udp", "127.0.0.2", HOST_PORT, P1, TestNetwork.TARGET_PORT))
+                                new PodHostPort(
+                                        "tcp", null, HOST_PORT, P1, TestNetwork.TARGET_PORT),
+                                new PodHostPort(
+                                        "udp", "127.0.0.2", HOST_PORT, P1, TestNetwork.TARGET_PORT))
                         .flatMap(port -> port.claims().stream())
                         .toList());
         write();
-        lab.node.sh(
+        testNetwork.node.sh(
                 """
                 nft -f - <<END
                 table ip engine {
@@ -105,13 +112,13 @@ class IsolationTrafficTest {
     }
 
     private void write() throws Exception {
-        lab.node.call(() -> {
+        testNetwork.node.call(() -> {
             keeper.write();
             return null;
         });
     }
 
-    /** The responses at every kind of address of the cluster, by protocol and address. */
+    /** Returns the responses from every kind of cluster address, by protocol and address. */
     private static Map<String, String> responses(EchoClient client) throws Exception {
         var targets =
                 Map.of(
@@ -125,13 +132,15 @@ class IsolationTrafficTest {
         try (var threads = Executors.newCachedThreadPool()) {
             pending.put(
                     "tcp bridge",
-                    threads.submit(() -> client.ask("tcp", TestNetwork.BRIDGE, TestNetwork.TARGET_PORT)));
+                    threads.submit(() ->
+                            client.request("tcp", TestNetwork.BRIDGE, TestNetwork.TARGET_PORT)));
             for (var protocol : List.of("tcp", "udp")) {
                 targets.forEach((name, target) ->
                         pending.put(
                                 protocol + " " + name,
                                 threads.submit(() ->
-                                        client.ask(protocol, target.getKey(), target.getValue()))));
+                                        client.request(
+                                                protocol, target.getKey(), target.getValue()))));
             }
         }
         var all = new TreeMap<String, String>();
@@ -142,113 +151,136 @@ class IsolationTrafficTest {
     }
 
     @Test
-    void aNeighbourReachesTheClusterOnlyWhereExternalTrafficIsAllowed() throws Exception {
-        var neighbour = new EchoClient(lab.outside, "192.168.77.100");
+    void aLanHostReachesTheClusterOnlyIfExternalTrafficIsAllowed() throws Exception {
+        var neighbour = new EchoClient(testNetwork.outside, "192.168.77.100");
         install(true);
         assertThat(responses(neighbour))
                 .allSatisfy((_, response) -> assertThat(response).matches("[pn]1 .*"));
 
         install(false);
 
-        assertThat(responses(neighbour.hopeless()))
+        assertThat(responses(neighbour.withShortTimeout()))
                 .allSatisfy((_, response) ->
-                        assertThat(response).isIn(EchoClient.TIME_OUT, EchoClient.REFUSED));
-        assertThat(neighbour.ask("tcp", TestNetwork.NODE, TestNetwork.TARGET_PORT))
+                        assertThat(response).isIn(EchoClient.TIME_OUT, EchoClient.REJECTED));
+        assertThat(neighbour.request("tcp", TestNetwork.NODE, TestNetwork.TARGET_PORT))
                 .as("the host's own servers")
                 .startsWith("n1");
-        for (var inside : List.of(lab.node, lab.pod)) {
+        for (var inside : List.of(testNetwork.node, testNetwork.pod)) {
             assertThat(responses(new EchoClient(inside, null)))
                     .allSatisfy((_, response) -> assertThat(response).matches("[pn]1 .*"));
         }
     }
 
     @Test
-    void aNeighbourDoesNotPassAsAPodByItsSourceAddress() throws Exception {
-        lab.outside.sh("ip address add 10.211.0.200/32 dev lan");
-        lab.p1.sh(
+    void aLanHostCannotSpoofAPodSourceAddress() throws Exception {
+        testNetwork.outside.sh("ip address add 10.211.0.200/32 dev lan");
+        testNetwork.p1.sh(
                 "nft 'table ip seen { counter spoofed {}; chain input { type filter hook input"
                         + " priority 0; ip saddr 10.211.0.200 counter name spoofed; }; }'");
-        var neighbour = new EchoClient(lab.outside, "10.211.0.200").hopeless();
+        var neighbour = new EchoClient(testNetwork.outside, "10.211.0.200").withShortTimeout();
         Callable<String> seen =
                 () ->
-                        lab.p1.call(
-                                () -> new LocalHostAccess().changeRules("list counter ip seen spoofed"));
+                        testNetwork.p1.call(
+                                () -> new LocalHostAccess().runNft("list counter ip seen spoofed"));
         install(false);
 
-        neighbour.ask("udp", P1, TestNetwork.TARGET_PORT);
+        neighbour.request("udp", P1, TestNetwork.TARGET_PORT);
 
         assertThat(seen.call()).contains("packets 0 ");
     }
 
     @Test
     void theHostReachesPortsAtLocalhostWithoutRouteLocalnet() throws Exception {
-        lab.node.sh("sysctl -qw net.ipv4.conf.pods.route_localnet=1");
+        testNetwork.node.sh("sysctl -qw net.ipv4.conf.pods.route_localnet=1");
         install(false);
 
         assertThat(
-                        lab.node.call(() ->
+                        testNetwork.node.call(() ->
                                 Files.readString(
                                         Path.of("/proc/sys/net/ipv4/conf/pods/route_localnet"))))
                 .startsWith("0");
-        var host = new EchoClient(lab.node, null);
+        var host = new EchoClient(testNetwork.node, null);
         for (var protocol : List.of("tcp", "udp")) {
-            assertThat(host.ask(protocol, "127.0.0.1", SERVICE.nodePort()))
+            assertThat(host.request(protocol, "127.0.0.1", SERVICE.nodePort()))
                     .isEqualTo("p1 " + TestNetwork.BRIDGE);
-            assertThat(host.ask(protocol, "127.0.0.2", HOST_PORT)).isEqualTo("p1 " + TestNetwork.BRIDGE);
-            assertThat(host.ask(protocol, "127.0.0.1", TestNetwork.TARGET_PORT)).isEqualTo("n1 127.0.0.1");
+            assertThat(host.request(protocol, "127.0.0.2", HOST_PORT))
+                    .isEqualTo("p1 " + TestNetwork.BRIDGE);
+            assertThat(host.request(protocol, "127.0.0.1", TestNetwork.TARGET_PORT))
+                    .isEqualTo("n1 127.0.0.1");
         }
     }
 
     @Test
     void podsReachNeitherEachOtherNorTheHostByIpv6() throws Exception {
         assumeTrue(Ipv6DropChain.isNeeded(), "needs a kernel with IPv6");
-        lab.node.sh(
+        testNetwork.node.sh(
                 "nft flush ruleset; sysctl -qw net.ipv6.conf.pods.disable_ipv6=0; ip address add"
                         + " fe80::1/64 dev pods nodad");
-        lab.p1.sh("ip address add fe80::11/64 dev eth0 nodad");
-        lab.pod.sh("ip address add fe80::99/64 dev eth0 nodad");
-        var pod = new EchoClient(lab.pod, null);
+        testNetwork.p1.sh("ip address add fe80::11/64 dev eth0 nodad");
+        testNetwork.pod.sh("ip address add fe80::99/64 dev eth0 nodad");
+        var pod = new EchoClient(testNetwork.pod, null);
         var scope =
                 "%"
-                        + NamespaceHost.run("ip", "-n", lab.pod.name(), "-o", "link", "show", "eth0")
+                        + NamespaceHost.run(
+                                        "ip",
+                                        "-n",
+                                        testNetwork.pod.name(),
+                                        "-o",
+                                        "link",
+                                        "show",
+                                        "eth0")
                                 .split(":")[0];
-        assertThat(pod.ask("tcp", "fe80::11" + scope, TestNetwork.TARGET_PORT)).startsWith("p1");
-        assertThat(pod.ask("tcp", "fe80::1" + scope, TestNetwork.TARGET_PORT)).startsWith("n1");
+        assertThat(pod.request("tcp", "fe80::11" + scope, TestNetwork.TARGET_PORT))
+                .startsWith("p1");
+        assertThat(pod.request("tcp", "fe80::1" + scope, TestNetwork.TARGET_PORT)).startsWith("n1");
 
         install(true);
 
         for (var target : List.of("fe80::11" + scope, "fe80::1" + scope)) {
             for (var protocol : List.of("tcp", "udp")) {
-                assertThat(pod.hopeless().ask(protocol, target, TestNetwork.TARGET_PORT))
-                        .isIn(EchoClient.TIME_OUT, EchoClient.REFUSED);
+                assertThat(
+                                pod.withShortTimeout()
+                                        .request(protocol, target, TestNetwork.TARGET_PORT))
+                        .isIn(EchoClient.TIME_OUT, EchoClient.REJECTED);
             }
         }
-        assertThat(new EchoClient(lab.p1, null).ask("tcp", "::1", TestNetwork.TARGET_PORT)).startsWith("p1");
+        assertThat(
+                        new EchoClient(testNetwork.p1, null)
+                                .request("tcp", "::1", TestNetwork.TARGET_PORT))
+                .startsWith("p1");
     }
 
     @Test
-    void aFirewallReloadIsNoticedAndMasqueradingAndHostPortsComeBack() throws Exception {
+    void restoresMasqueradingAndHostPortsAfterAFirewallReload() throws Exception {
         install(false);
         var losses = new Semaphore(0);
-        try (var server = EchoServer.on(lab.outside, "out", TestNetwork.TARGET_PORT);
-                var probe = lab.node.call(() -> TableProbe.open("kaptan"))) {
+        try (var server = EchoServer.on(testNetwork.outside, "out", TestNetwork.TARGET_PORT);
+                var probe = testNetwork.node.call(() -> TableProbe.open("kaptan"))) {
             assertThat(probe.isDropped()).isTrue();
             probe.start(() -> true, losses::release);
 
-            lab.node.sh("nft flush ruleset");
+            testNetwork.node.sh("nft flush ruleset");
             losses.acquire();
             keeper.invalidate();
             write();
 
             assertThat(probe.isDropped()).isTrue();
-            assertThat(new EchoClient(lab.pod, null).ask("tcp", "192.168.77.100", TestNetwork.TARGET_PORT))
+            assertThat(
+                            new EchoClient(testNetwork.pod, null)
+                                    .request("tcp", "192.168.77.100", TestNetwork.TARGET_PORT))
                     .isEqualTo("out " + TestNetwork.NODE);
-            var host = new EchoClient(lab.node, null);
-            assertThat(host.ask("tcp", "127.0.0.1", HOST_PORT)).startsWith("p1");
-            assertThat(host.ask("udp", "127.0.0.2", HOST_PORT)).startsWith("p1");
-            assertThat(host.ask("udp", "127.0.0.1", HOST_PORT)).isEqualTo(EchoClient.REFUSED);
-            assertThat(new EchoClient(lab.p1, null).ask("tcp", TestNetwork.BRIDGE, HOST_PORT)).startsWith("p1");
-            assertThat(new EchoClient(lab.outside, null).hopeless().ask("tcp", TestNetwork.NODE, HOST_PORT))
+            var host = new EchoClient(testNetwork.node, null);
+            assertThat(host.request("tcp", "127.0.0.1", HOST_PORT)).startsWith("p1");
+            assertThat(host.request("udp", "127.0.0.2", HOST_PORT)).startsWith("p1");
+            assertThat(host.request("udp", "127.0.0.1", HOST_PORT)).isEqualTo(EchoClient.REJECTED);
+            assertThat(
+                            new EchoClient(testNetwork.p1, null)
+                                    .request("tcp", TestNetwork.BRIDGE, HOST_PORT))
+                    .startsWith("p1");
+            assertThat(
+                            new EchoClient(testNetwork.outside, null)
+                                    .withShortTimeout()
+                                    .request("tcp", TestNetwork.NODE, HOST_PORT))
                     .isEqualTo(EchoClient.TIME_OUT);
         }
     }

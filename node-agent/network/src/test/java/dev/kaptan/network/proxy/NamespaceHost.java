@@ -16,11 +16,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * A machine of a test: a network namespace, in which threads of the test make their sockets
- * (setns(2)). A socket stays in the namespace where it was made.
+ * A simulated host: a network namespace in which test threads create sockets (setns(2)). A socket
+ * stays in the namespace where it was created.
  *
- * <p>Callers are platform threads, and actions start no virtual ones: whoever wakes a virtual
- * thread may start a carrier, which inherits the namespace and then serves the whole JVM.
+ * <p>Callers must be platform threads, and actions must not start virtual threads. Waking a virtual
+ * thread can start a carrier thread, which would inherit the namespace and serve the whole JVM.
  */
 public final class NamespaceHost implements AutoCloseable {
 
@@ -60,7 +60,7 @@ public final class NamespaceHost implements AutoCloseable {
         return name;
     }
 
-    /** Runs within the namespace. */
+    /** Runs an action inside the namespace. */
     public <T> T call(Callable<T> action) throws Exception {
         try {
             return threads.submit(action).get();
@@ -69,7 +69,7 @@ public final class NamespaceHost implements AutoCloseable {
         }
     }
 
-    /** Runs commands of the shell within the namespace, one a line. */
+    /** Runs shell commands, one per line, inside the namespace. */
     public void sh(String script) throws IOException, InterruptedException {
         run("nsenter", "--net=/run/netns/" + name, "sh", "-ec", script);
     }

@@ -1,11 +1,11 @@
 package dev.kaptan.network.proxy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.policy.Packet;
 import dev.kaptan.network.policy.RandomPolicyChanges;
 import dev.kaptan.network.policy.ReferenceCluster;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
@@ -36,7 +36,10 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Real packets between network namespaces pass where the API's documentation lets them. */
+/**
+ * Real packets between network namespaces pass exactly when the NetworkPolicy documentation allows
+ * them.
+ */
 @RequiresNetworkNamespaces
 class PolicyTrafficTest {
 
@@ -57,11 +60,12 @@ class PolicyTrafficTest {
     private static final String C2 = "10.211.1.99";
     private static final String OUTSIDE = "192.168.77.100";
 
-    private static TestNetwork lab;
+    private static TestNetwork testNetwork;
     private static Map<String, NamespaceHost> hosts;
 
     private final RuleSyncer keeper =
-            new RuleSyncer(new NftScriptWriter(SETTINGS), new LocalHostAccess(), new NetlinkConntrack());
+            new RuleSyncer(
+                    new NftScriptWriter(SETTINGS), new LocalHostAccess(), new NetlinkConntrack());
     private final Set<String> owners = new HashSet<>();
     private final ReferenceCluster cluster = new ReferenceCluster();
     private final RandomPolicyChanges changes = changes(1);
@@ -76,29 +80,29 @@ class PolicyTrafficTest {
 
     @BeforeAll
     static void setUp() throws Exception {
-        lab = new TestNetwork();
-        lab.serve(lab.node, "dns", 5353);
-        lab.serve(lab.node, "proxy", 8000);
+        testNetwork = new TestNetwork();
+        testNetwork.serve(testNetwork.node, "dns", 5353);
+        testNetwork.serve(testNetwork.node, "proxy", 8000);
         hosts =
                 Map.of(
                         CLIENT,
-                        lab.pod,
+                        testNetwork.pod,
                         P1,
-                        lab.p1,
+                        testNetwork.p1,
                         P2,
-                        lab.p2,
+                        testNetwork.p2,
                         C2,
-                        lab.remotePod,
+                        testNetwork.remotePod,
                         OUTSIDE,
-                        lab.outside);
-        lab.node.sh(
+                        testNetwork.outside);
+        testNetwork.node.sh(
                 "for port in 99 11 12; do ip link set veth$port type bridge_slave hairpin on;"
                         + " done");
     }
 
     @AfterAll
     static void tearDown() throws Exception {
-        lab.close();
+        testNetwork.close();
     }
 
     @BeforeEach
@@ -113,14 +117,14 @@ class PolicyTrafficTest {
                 .forEach(owner -> keeper.replace(owner, List.of()));
         owners.addAll(plan.keySet());
         plan.forEach(keeper::replace);
-        lab.node.call(() -> {
+        testNetwork.node.call(() -> {
             keeper.write();
             return null;
         });
     }
 
     @Test
-    void packetsPassWherePoliciesLetThem() throws Exception {
+    void packetsPassOnlyWherePoliciesAllow() throws Exception {
         int dropped = 0;
         var random = changes(7);
         for (int round = 0; round < 12; round++) {
@@ -131,13 +135,13 @@ class PolicyTrafficTest {
                 random.policy(cluster);
             }
             write();
-            dropped += ask("round " + round);
+            dropped += probeAll("round " + round);
         }
         assertThat(dropped).isBetween(50, 300);
     }
 
-    /** Returns how many packets were dropped, as they had to be. */
-    private int ask(String round) throws Exception {
+    /** Returns the number of packets that were correctly dropped. */
+    private int probeAll(String round) throws Exception {
         var wrong = new ConcurrentLinkedQueue<String>();
         var dropped = new ConcurrentLinkedQueue<Packet>();
         try (var threads = Executors.newFixedThreadPool(100)) {
@@ -146,7 +150,7 @@ class PolicyTrafficTest {
                     for (var protocol : List.of("TCP", "UDP")) {
                         var packet = new Packet(from, to, protocol, TestNetwork.TARGET_PORT);
                         threads.submit(() -> {
-                            boolean expected = cluster.lets(packet);
+                            boolean expected = cluster.allows(packet);
                             if (!expected) {
                                 dropped.add(packet);
                             }
@@ -163,16 +167,16 @@ class PolicyTrafficTest {
         return dropped.size();
     }
 
-    private static boolean passes(Packet packet, boolean hopeful) throws Exception {
+    private static boolean passes(Packet packet, boolean expectedToPass) throws Exception {
         var client = new EchoClient(hosts.get(packet.from()), null);
-        var answer =
-                (hopeful ? client : client.hopeless())
-                        .ask(packet.protocol().toLowerCase(), packet.to(), packet.port());
-        return !answer.equals(EchoClient.TIME_OUT);
+        var response =
+                (expectedToPass ? client : client.withShortTimeout())
+                        .request(packet.protocol().toLowerCase(), packet.to(), packet.port());
+        return !response.equals(EchoClient.TIME_OUT);
     }
 
-    /** Selects every Pod of a namespace, and lets nothing through. */
-    private void close(String namespace) {
+    /** Adds a policy that selects every Pod in a namespace and allows nothing. */
+    private void isolate(String namespace) {
         var policy =
                 new NetworkPolicyBuilder()
                         .withNewMetadata()
@@ -189,7 +193,7 @@ class PolicyTrafficTest {
     }
 
     @Test
-    void aServiceIsJudgedByThePodBehindItWhichAlwaysReachesItself() throws Exception {
+    void policiesApplyAfterDnatAndAPodAlwaysReachesItself() throws Exception {
         var scenario = new ServiceScenario(1, "1 ready endpoint, on this node");
         keeper.replace(
                 "default/s1",
@@ -197,22 +201,31 @@ class PolicyTrafficTest {
                         new ServicePortReader(SETTINGS, () -> "")
                                 .of(scenario.service(), List.of(scenario.slice()), _ -> {})));
         write();
-        var others = List.of(new EchoClient(lab.pod, null), new EchoClient(lab.outside, OUTSIDE));
+        var others =
+                List.of(
+                        new EchoClient(testNetwork.pod, null),
+                        new EchoClient(testNetwork.outside, OUTSIDE));
         for (var other : others) {
-            assertThat(other.ask("tcp", "10.96.1.1", 80)).startsWith("p1");
+            assertThat(other.request("tcp", "10.96.1.1", 80)).startsWith("p1");
         }
 
-        List.of("a", "b", "c").forEach(this::close);
+        List.of("a", "b", "c").forEach(this::isolate);
         write();
         for (var other : others) {
-            assertThat(other.hopeless().ask("tcp", "10.96.1.1", 80)).isEqualTo(EchoClient.TIME_OUT);
+            assertThat(other.withShortTimeout().request("tcp", "10.96.1.1", 80))
+                    .isEqualTo(EchoClient.TIME_OUT);
         }
-        assertThat(new EchoClient(lab.p1, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
-        assertThat(new EchoClient(lab.node, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
-        assertThat(new EchoClient(lab.node, null).ask("tcp", P1, TestNetwork.TARGET_PORT)).startsWith("p1");
+        assertThat(new EchoClient(testNetwork.p1, null).request("tcp", "10.96.1.1", 80))
+                .startsWith("p1");
+        assertThat(new EchoClient(testNetwork.node, null).request("tcp", "10.96.1.1", 80))
+                .startsWith("p1");
+        assertThat(
+                        new EchoClient(testNetwork.node, null)
+                                .request("tcp", P1, TestNetwork.TARGET_PORT))
+                .startsWith("p1");
     }
 
-    /** Replaces all policies by one for the egress of every Pod in the client's namespace. */
+    /** Replaces all policies with one egress policy for every Pod in the client's namespace. */
     private void allowEgress(String rules) throws Exception {
         var client =
                 cluster.pods().values().stream()
@@ -233,7 +246,7 @@ class PolicyTrafficTest {
         write();
     }
 
-    /** The host has a server at 8080, its DNS server at 5353 and an HTTP proxy at 8000. */
+    /** The host runs a server on 8080, its DNS server on 5353 and an HTTP proxy on 8000. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -250,17 +263,19 @@ class PolicyTrafficTest {
                     [{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}] | tcp/5353 udp/5353 tcp/8000
                     """)
     void anEgressPolicyAppliesToTheHost(String rules, String open) throws Exception {
-        keeper.replace("proxy", new HostProxyEndpoint(Map.of(80, 8000), List.of()).claims(TestNetwork.BRIDGE));
+        keeper.replace(
+                "proxy",
+                new HostProxyEndpoint(Map.of(80, 8000), List.of()).claims(TestNetwork.BRIDGE));
         allowEgress(rules);
 
         var checks = new ArrayList<Callable<String>>();
         for (var port : List.of("tcp/8080", "udp/8080", "tcp/5353", "udp/5353", "tcp/8000")) {
             var client =
                     open.contains(port)
-                            ? new EchoClient(lab.pod, null)
-                            : new EchoClient(lab.pod, null).hopeless();
+                            ? new EchoClient(testNetwork.pod, null)
+                            : new EchoClient(testNetwork.pod, null).withShortTimeout();
             checks.add(() ->
-                    client.ask(
+                    client.request(
                                             port.substring(0, 3),
                                             TestNetwork.BRIDGE,
                                             Integer.parseInt(port.substring(4)))
@@ -275,9 +290,9 @@ class PolicyTrafficTest {
                             .filter(port -> !port.isEmpty());
             assertThat(passed.collect(Collectors.joining(" "))).isEqualTo(open);
         }
-        assertThat(new EchoClient(lab.node, null).ask("tcp", CLIENT, 1))
+        assertThat(new EchoClient(testNetwork.node, null).request("tcp", CLIENT, 1))
                 .as("probes")
-                .isEqualTo(EchoClient.REFUSED);
+                .isEqualTo(EchoClient.REJECTED);
     }
 
     @Test
@@ -295,38 +310,46 @@ class PolicyTrafficTest {
                                 P1,
                                 ports.collect(Collectors.joining(", "))));
 
-        var client = new EchoClient(lab.pod, null);
-        assertThat(client.ask("tcp", P1, 8080)).startsWith("p1");
-        assertThat(client.hopeless().ask("tcp", P1, 8081)).isEqualTo(EchoClient.TIME_OUT);
-        assertThat(client.hopeless().ask("tcp", P2, 8080)).isEqualTo(EchoClient.TIME_OUT);
+        var client = new EchoClient(testNetwork.pod, null);
+        assertThat(client.request("tcp", P1, 8080)).startsWith("p1");
+        assertThat(client.withShortTimeout().request("tcp", P1, 8081))
+                .isEqualTo(EchoClient.TIME_OUT);
+        assertThat(client.withShortTimeout().request("tcp", P2, 8080))
+                .isEqualTo(EchoClient.TIME_OUT);
     }
 
     @Test
     void anOpenConnectionOutlivesAPolicy() throws Exception {
         write();
         try (var socket =
-                lab.pod.call(() -> {
+                testNetwork.pod.call(() -> {
                     var connection = new Socket();
                     connection.connect(new InetSocketAddress(P1, TestNetwork.TARGET_PORT), 30_000);
                     return connection;
                 })) {
-            var answers = new BufferedReader(new InputStreamReader(socket.getInputStream()));
-            var first = answers.readLine();
-            List.of("a", "b", "c").forEach(this::close);
+            var responses = new BufferedReader(new InputStreamReader(socket.getInputStream()));
+            var first = responses.readLine();
+            List.of("a", "b", "c").forEach(this::isolate);
             write();
             socket.getOutputStream().write('?');
-            assertThat(answers.readLine()).isEqualTo(first);
+            assertThat(responses.readLine()).isEqualTo(first);
         }
     }
 
-    /** Another cluster on the machine may have it: their Pods share a range. */
+    /** The address may belong to another cluster on this host that shares the Pod CIDR. */
     @Test
-    void aPodThatIsNotKnownIsLeftAlone() throws Exception {
+    void doesNotFilterAnUnknownPod() throws Exception {
         cluster.pods().values().removeIf(pod -> pod.getStatus().getPodIP().equals(P1));
-        List.of("a", "b", "c").forEach(this::close);
+        List.of("a", "b", "c").forEach(this::isolate);
         write();
-        assertThat(new EchoClient(lab.outside, null).ask("tcp", P1, TestNetwork.TARGET_PORT)).startsWith("p1");
-        assertThat(new EchoClient(lab.outside, null).hopeless().ask("tcp", P2, TestNetwork.TARGET_PORT))
+        assertThat(
+                        new EchoClient(testNetwork.outside, null)
+                                .request("tcp", P1, TestNetwork.TARGET_PORT))
+                .startsWith("p1");
+        assertThat(
+                        new EchoClient(testNetwork.outside, null)
+                                .withShortTimeout()
+                                .request("tcp", P2, TestNetwork.TARGET_PORT))
                 .isEqualTo(EchoClient.TIME_OUT);
     }
 }

@@ -13,8 +13,8 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Services of users who write what the API takes, and what an older one took: addresses of others,
- * of Pods and of the machine itself among them.
+ * Random Services with any values that current or older API servers accept, including addresses of
+ * other Services, Pods and the host.
  */
 record RandomServices(SplittableRandom random) {
 
@@ -47,7 +47,7 @@ record RandomServices(SplittableRandom random) {
     }
 
     /**
-     * @param number below {@link #NAMES}; stands for the name and the address that it has for good
+     * @param number less than {@link #NAMES}; determines the Service's fixed name and cluster IP
      */
     Service service(int number) {
         var type = one(List.of("ClusterIP", "NodePort", "LoadBalancer"));

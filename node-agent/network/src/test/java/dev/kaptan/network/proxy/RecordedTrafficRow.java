@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What upstream's proxy answered to a packet.
+ * The result recorded from kube-proxy for one packet.
  *
- * @param seen the address that the endpoint saw
+ * @param seen the client address that the endpoint saw
  */
 record RecordedTrafficRow(
         String section,
@@ -22,7 +22,7 @@ record RecordedTrafficRow(
         String to,
         String protocol,
         String result,
-        Set<String> answeredBy,
+        Set<String> respondedBy,
         String seen) {
 
     static List<RecordedTrafficRow> all() throws IOException {
@@ -52,10 +52,13 @@ record RecordedTrafficRow(
                                 cells[7]));
     }
 
-    /** What a client may hear: servers with the address that each sees, or how it failed. */
+    /**
+     * Returns the acceptable results: each server with the client address that it sees, or the
+     * failure.
+     */
     Set<String> expected(String client) {
         if (isRefusedHere()) {
-            return Set.of(EchoClient.REFUSED);
+            return Set.of(EchoClient.REJECTED);
         }
         if (!result.equals("answer")) {
             if (result.equals("answer or time-out")) {
@@ -63,18 +66,20 @@ record RecordedTrafficRow(
             }
             return result.startsWith("send() fails with EPERM, then ")
                     ? new HashSet<>(
-                            List.of(EchoClient.REFUSED, result.substring(result.lastIndexOf(' ') + 1)))
+                            List.of(
+                                    EchoClient.REJECTED,
+                                    result.substring(result.lastIndexOf(' ') + 1)))
                     : Set.of(result);
         }
-        return answeredBy.stream()
+        return respondedBy.stream()
                 .map(server -> server + " " + address(server, client))
                 .collect(Collectors.toSet());
     }
 
     /**
-     * Two differences on purpose. The node itself is refused like everybody else where an address
-     * has no endpoint, and a port that a Service lacks is refused at its address: upstream's proxy
-     * in nftables mode does so, the one of the table lets such packets leave the node.
+     * Two deliberate differences: the node itself is also rejected when an address has no
+     * endpoints, and an undefined port on a Service address is rejected. kube-proxy does the same
+     * in nftables mode, but the recorded proxy lets such packets leave the node.
      */
     private boolean isRefusedHere() {
         return to.equals("ClusterIP, port 81")

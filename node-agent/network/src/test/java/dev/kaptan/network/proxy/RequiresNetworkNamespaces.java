@@ -7,9 +7,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Skips a test where this process may not make the networks of a {@link TestNetwork}.
- */
+/** Skips a test if this process cannot create the network namespaces of a {@link TestNetwork}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @EnabledIf(

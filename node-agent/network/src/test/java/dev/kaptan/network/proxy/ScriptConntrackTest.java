@@ -11,14 +11,16 @@ import java.util.stream.IntStream;
 
 class ScriptConntrackTest {
 
-    /** A program in a container takes up to a second, and the rules of all Services wait for it. */
+    /**
+     * Running a program in a container takes up to a second and delays the rules of all Services.
+     */
     @Test
-    void oneProgramForgetsTheFlowsOfManyEndpoints() throws Exception {
+    void oneScriptDeletesTheFlowsOfManyEndpoints() throws Exception {
         var commands = new ArrayList<List<String>>();
         var host =
                 new HostAccess() {
                     @Override
-                    public String changeRules(String script) {
+                    public String runNft(String script) {
                         return "";
                     }
 
@@ -28,9 +30,9 @@ class ScriptConntrackTest {
                     }
 
                     @Override
-                    public void setSwitch(Path file, boolean on) {}
+                    public void setKernelFlag(Path file, boolean on) {}
                 };
-        new ScriptConntrack(host).forget(IntStream.range(0, 1_000).boxed().toList());
+        new ScriptConntrack(host).deleteByMark(IntStream.range(0, 1_000).boxed().toList());
         assertThat(commands).hasSize(1);
         assertThat(commands.getFirst()).startsWith("perl", "-e").hasSize(3 + 1_000);
     }

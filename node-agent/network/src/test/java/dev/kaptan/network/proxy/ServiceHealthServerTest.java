@@ -1,9 +1,9 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.client.cache.ObjectKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.client.cache.ObjectKey;
 
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,7 @@ class ServiceHealthServerTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
 
-    private HttpResponse<String> ask(int port) throws IOException, InterruptedException {
+    private HttpResponse<String> get(int port) throws IOException, InterruptedException {
         return client.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/healthz")).build(),
                 BodyHandlers.ofString());
@@ -36,11 +36,11 @@ class ServiceHealthServerTest {
     }
 
     @Test
-    void balancersLearnWhetherThisHostHasEndpoints() throws Exception {
+    void reportsWhetherThisHostHasEndpoints() throws Exception {
         int port = freePort();
         try (var checks = new ServiceHealthServer(_ -> true)) {
-            checks.follow(SERVICE, port, 1);
-            var healthy = ask(port);
+            checks.update(SERVICE, port, 1);
+            var healthy = get(port);
             assertThat(healthy.statusCode()).isEqualTo(200);
             assertThat(healthy.headers().firstValue("Content-Type")).contains("application/json");
             assertThat(healthy.headers().firstValue("X-Load-Balancing-Endpoint-Weight"))
@@ -50,16 +50,16 @@ class ServiceHealthServerTest {
                             "{ \"service\": { \"namespace\": \"default\", \"name\": \"etp1\" },"
                                     + " \"localEndpoints\": 1, \"serviceProxyHealthy\": true }");
 
-            checks.follow(SERVICE, port, 0);
-            assertThat(ask(port).statusCode()).isEqualTo(503);
+            checks.update(SERVICE, port, 0);
+            assertThat(get(port).statusCode()).isEqualTo(503);
 
-            int other = freePort(); // only now: a port that is not in use may come twice
-            checks.follow(SERVICE, other, 2);
-            assertThat(ask(other).statusCode()).isEqualTo(200);
-            assertThatThrownBy(() -> ask(port)).isInstanceOf(ConnectException.class);
+            int other = freePort(); // chosen only now, because an unused port may be returned twice
+            checks.update(SERVICE, other, 2);
+            assertThat(get(other).statusCode()).isEqualTo(200);
+            assertThatThrownBy(() -> get(port)).isInstanceOf(ConnectException.class);
 
-            checks.follow(SERVICE, 0, 0);
-            assertThatThrownBy(() -> ask(other)).isInstanceOf(ConnectException.class);
+            checks.update(SERVICE, 0, 0);
+            assertThatThrownBy(() -> get(other)).isInstanceOf(ConnectException.class);
         }
     }
 
@@ -67,19 +67,19 @@ class ServiceHealthServerTest {
     void aClosedAddressGetsNoResponse() throws Exception {
         int port = freePort();
         try (var checks = new ServiceHealthServer(local -> !local.isLoopbackAddress())) {
-            checks.follow(SERVICE, port, 1);
-            assertThatThrownBy(() -> ask(port)).isInstanceOf(IOException.class);
+            checks.update(SERVICE, port, 1);
+            assertThatThrownBy(() -> get(port)).isInstanceOf(IOException.class);
         }
     }
 
     @Test
-    void aTakenPortHarmsNoOtherService() throws Exception {
+    void aPortInUseDoesNotAffectOtherServices() throws Exception {
         try (var taken = new ServerSocket(0);
                 var checks = new ServiceHealthServer(_ -> true)) {
-            checks.follow(SERVICE, taken.getLocalPort(), 1);
+            checks.update(SERVICE, taken.getLocalPort(), 1);
             int port = freePort();
-            checks.follow(new ObjectKey("default", "other"), port, 1);
-            assertThat(ask(port).statusCode()).isEqualTo(200);
+            checks.update(new ObjectKey("default", "other"), port, 1);
+            assertThat(get(port).statusCode()).isEqualTo(200);
         }
     }
 }

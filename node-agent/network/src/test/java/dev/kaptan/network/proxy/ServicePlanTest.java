@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What the table has after many changes is what a plan of today's Services alone would have. */
+/** After many incremental changes, the table equals a fresh plan of the current Services. */
 class ServicePlanTest {
 
     static final ProxySettings SETTINGS =
@@ -32,12 +32,12 @@ class ServicePlanTest {
                     null,
                     true);
 
-    /** A table that takes transactions as the kernel does. */
+    /** A table that applies transactions as the kernel does. */
     private static final class SimulatedTable {
         private final Map<String, NftElement> elements = new HashMap<>();
         private final Set<NftObject> structures = new HashSet<>();
 
-        void take(NftTransaction change) {
+        void apply(NftTransaction change) {
             structures.addAll(change.needed());
             change.removed()
                     .forEach(each ->
@@ -69,7 +69,7 @@ class ServicePlanTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void everyChangeLeadsToThePlanOfWhatThereIs(long seed) {
+    void everyChangeConvergesToAFreshPlan(long seed) {
         var random = new SplittableRandom(seed);
         var changes = new RandomServices(random);
         var book = new DesiredRules();
@@ -88,22 +88,22 @@ class ServicePlanTest {
             if (random.nextBoolean()) {
                 continue; // the next change is part of the same transaction
             }
-            table.take(book.change());
+            table.apply(book.drainChanges());
             var fresh = new DesiredRules();
             services.forEach((each, slices) -> fresh.replace(key(each), claims(each, slices)));
-            var whole = fresh.everything();
+            var whole = fresh.fullTransaction();
             assertThat(Set.copyOf(table.elements.values()))
                     .as("seed %d, step %d", seed, step)
                     .isEqualTo(Set.copyOf(whole.added()));
             assertThat(table.structures)
                     .as("seed %d, step %d", seed, step)
                     .isEqualTo(Set.copyOf(whole.needed()));
-            assertThat(book.change().isEmpty()).isTrue();
+            assertThat(book.drainChanges().isEmpty()).isTrue();
             check(table, "seed %d, step %d".formatted(seed, step));
         }
     }
 
-    /** Each address and port has the packets of the Service that a plain search names. */
+    /** Checks that each address and port routes to the Service that a naive search finds. */
     private void check(SimulatedTable table, String when) {
         var owners = owners();
         var led =
@@ -150,8 +150,8 @@ class ServicePlanTest {
                     for (var port : service.getSpec().getPorts()) {
                         var rest =
                                 " . " + port.getProtocol().toLowerCase() + " . " + port.getPort();
-                        // Each has its own address alone: nothing that another one writes changes
-                        // it.
+                        // A cluster IP belongs to its Service, regardless of what other Services
+                        // specify.
                         owners.put(service.getSpec().getClusterIP() + rest, service);
                         if (service.getSpec().getType().equals("LoadBalancer")) {
                             owners.put(
@@ -171,21 +171,21 @@ class ServicePlanTest {
         return owners;
     }
 
-    /** Rules of the strength of a right hold wherever a claim comes from. */
+    /** Precedence applies regardless of where a claim comes from. */
     @Test
-    void aServicesOwnAddressIsStrongerThanAnyWish() {
+    void aClusterIpOutranksAnyUserRequestedAddress() {
         var book = new DesiredRules();
         var wish =
                 new RuleClaim(
                         "10.96.0.10 . udp . 53",
                         List.of(NftElement.of("refused", "10.96.0.10 . udp . 53")),
                         Set.of());
-        book.replace("a/a", List.of(wish.by(RuleClaim.Precedence.CHOSEN)));
-        book.replace("b/old", List.of(wish.by(RuleClaim.Precedence.BALANCED)));
+        book.replace("a/a", List.of(wish.withPrecedence(RuleClaim.Precedence.CHOSEN)));
+        book.replace("b/old", List.of(wish.withPrecedence(RuleClaim.Precedence.BALANCED)));
         assertThat(book.holder(wish.id())).isEqualTo("b/old");
         book.replace("kube-system/kube-dns", List.of(wish.since("2026-01-01T00:00:00Z")));
         assertThat(book.holder(wish.id())).isEqualTo("kube-system/kube-dns");
-        assertThat(book.lost())
+        assertThat(book.lostClaims())
                 .containsExactly(
                         new DesiredRules.LostClaim("b/old", wish.id(), "kube-system/kube-dns"),
                         new DesiredRules.LostClaim("a/a", wish.id(), "kube-system/kube-dns"));
@@ -196,6 +196,6 @@ class ServicePlanTest {
         book.replace("kube-system/kube-dns", List.of());
         book.replace("b/old", List.of());
         assertThat(book.holder(wish.id())).isEqualTo("a/a");
-        assertThat(book.lost()).isEmpty();
+        assertThat(book.lostClaims()).isEmpty();
     }
 }

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A Service of the table {@code service-traffic.tsv}, with addresses and ports of its own, so that
- * all of them can be there at once.
+ * A Service from {@code service-traffic.tsv}, with unique addresses and ports so that all scenarios
+ * can coexist.
  *
- * @param setUp in the table's words
+ * @param setUp the description from the table
  */
 record ServiceScenario(int number, String setUp) {
 
@@ -83,8 +83,8 @@ record ServiceScenario(int number, String setUp) {
                 : null;
     }
 
-    private String policy(String words) {
-        return setUp.contains(words) || setUp.startsWith("both policies Local")
+    private String policy(String phrase) {
+        return setUp.contains(phrase) || setUp.startsWith("both policies Local")
                 ? "Local"
                 : "Cluster";
     }
@@ -121,40 +121,40 @@ record ServiceScenario(int number, String setUp) {
 
     private List<Endpoint> endpoints() {
         var all = new ArrayList<Endpoint>();
-        if (says("host-network Pod of this node")) {
+        if (mentions("host-network Pod of this node")) {
             all.add(endpoint(TestNetwork.NODE, "node", "ready"));
-        } else if (says("whose address nobody has")) {
+        } else if (mentions("whose address nobody has")) {
             all.add(endpoint("10.211.0.77", "node", "ready"));
-        } else if (says("2 ready endpoints")) {
+        } else if (mentions("2 ready endpoints")) {
             all.add(p1("ready"));
             all.add(endpoint("10.211.0.12", "node", "ready"));
-        } else if (says("1 ready endpoint (p1), 1 terminating that serves (p2)")) {
+        } else if (mentions("1 ready endpoint (p1), 1 terminating that serves (p2)")) {
             all.add(p1("ready"));
             all.add(endpoint("10.211.0.12", "node", "draining"));
-        } else if (says("1 unready endpoint (p1), 1 terminating that serves (p2)")) {
+        } else if (mentions("1 unready endpoint (p1), 1 terminating that serves (p2)")) {
             all.add(p1("unready"));
             all.add(endpoint("10.211.0.12", "node", "draining"));
-        } else if (says("only a terminating endpoint that still serves")
-                || says("terminating (serving) here")) {
+        } else if (mentions("only a terminating endpoint that still serves")
+                || mentions("terminating (serving) here")) {
             all.add(p1("draining"));
-        } else if (says("only a terminating endpoint that no longer serves")) {
+        } else if (mentions("only a terminating endpoint that no longer serves")) {
             all.add(p1("terminated"));
-        } else if (says("only an unready endpoint") || says("unready here")) {
+        } else if (mentions("only an unready endpoint") || mentions("unready here")) {
             all.add(p1("unready"));
-        } else if (says("ready endpoints here")
-                || says("on this node")
-                || says("ready endpoint whose Pod")
-                || says("loadBalancerSourceRanges")) {
+        } else if (mentions("ready endpoints here")
+                || mentions("on this node")
+                || mentions("ready endpoint whose Pod")
+                || mentions("loadBalancerSourceRanges")) {
             all.add(p1("ready"));
         }
-        if (says("on the other node")) {
+        if (mentions("on the other node")) {
             all.add(endpoint("10.211.1.11", "node2", "ready"));
         }
         return all;
     }
 
-    private boolean says(String words) {
-        return setUp.contains(words);
+    private boolean mentions(String phrase) {
+        return setUp.contains(phrase);
     }
 
     private static Endpoint p1(String state) {

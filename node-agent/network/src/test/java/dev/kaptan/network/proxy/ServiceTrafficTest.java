@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 
-/** Real packets between network namespaces meet what upstream's proxy answered to them. */
+/** Real packets between network namespaces get the same results as recorded from kube-proxy. */
 @RequiresNetworkNamespaces
 class ServiceTrafficTest {
 
@@ -39,12 +39,12 @@ class ServiceTrafficTest {
 
     private static final int TRIES = 40;
 
-    private static TestNetwork lab;
+    private static TestNetwork testNetwork;
     private static final Map<String, ServiceScenario> SCENARIOS = new HashMap<>();
 
     @BeforeAll
     static void setUp() throws Exception {
-        lab = new TestNetwork();
+        testNetwork = new TestNetwork();
         var settings =
                 new ProxySettings(
                         "kaptan",
@@ -68,30 +68,32 @@ class ServiceTrafficTest {
                     ServiceRules.of(
                             ports.of(scenario.service(), List.of(scenario.slice()), _ -> {})));
         }
-        var script = new NftScriptWriter(settings).whole(book.everything(), List.of());
-        lab.node.sh(
+        var script = new NftScriptWriter(settings).replaceAll(book.fullTransaction(), List.of());
+        testNetwork.node.sh(
                 "for port in 99 11 12; do ip link set veth$port type bridge_slave hairpin on;"
                         + " done\n"
-                        // Nobody has this address, and nobody shall ask the kernel for it in vain.
+                        // No host has this address, so a static entry avoids futile ARP lookups.
                         + "ip neighbour replace 10.211.0.77 lladdr 02:00:00:00:00:77 dev pods");
-        lab.node.call(() -> {
-            new LocalHostAccess().changeRules(script);
+        testNetwork.node.call(() -> {
+            new LocalHostAccess().runNft(script);
             return null;
         });
     }
 
     @AfterAll
     static void tearDown() throws Exception {
-        lab.close();
+        testNetwork.close();
     }
 
     @Test
-    void packetsGoWhereUpstreamsProxySendsThem() throws Exception {
+    void packetsGoWhereKubeProxySendsThem() throws Exception {
         var differing = new ConcurrentLinkedQueue<String>();
         var rows =
-                RecordedTrafficRow.all().stream().filter(row -> SECTIONS.contains(row.section())).toList();
+                RecordedTrafficRow.all().stream()
+                        .filter(row -> SECTIONS.contains(row.section()))
+                        .toList();
         assertThat(rows).hasSizeGreaterThan(900);
-        var mixed = new ArrayList<>(rows); // the kernel sends few refusals a second
+        var mixed = new ArrayList<>(rows); // the kernel rate-limits rejections
         Collections.shuffle(mixed, new Random(1));
         try (var threads = Executors.newFixedThreadPool(100)) {
             for (var row : mixed) {
@@ -113,12 +115,12 @@ class ServiceTrafficTest {
         var expected = row.expected(own(row.from()));
         var client = client(row.from());
         if (expected.contains(EchoClient.TIME_OUT)) {
-            client = client.hopeless();
+            client = client.withShortTimeout();
         }
         var seen = new LinkedHashSet<String>();
         for (int i = 0; i < TRIES && (i < 3 || !seen.containsAll(expected)); i++) {
             seen.add(
-                    client.ask(
+                    client.request(
                             row.protocol(), address(scenario, row.to()), port(scenario, row.to())));
             if (!expected.containsAll(seen)) {
                 break;
@@ -140,12 +142,13 @@ class ServiceTrafficTest {
 
     private static EchoClient client(String from) {
         return switch (from) {
-            case "a Pod on the node" -> new EchoClient(lab.pod, null);
-            case "the endpoint Pod p1 itself" -> new EchoClient(lab.p1, null);
-            case "the node itself" -> new EchoClient(lab.node, null);
-            case "outside", "outside (.100)" -> new EchoClient(lab.outside, "192.168.77.100");
-            case "outside (.101)" -> new EchoClient(lab.outside, "192.168.77.101");
-            default -> new EchoClient(lab.remotePod, null);
+            case "a Pod on the node" -> new EchoClient(testNetwork.pod, null);
+            case "the endpoint Pod p1 itself" -> new EchoClient(testNetwork.p1, null);
+            case "the node itself" -> new EchoClient(testNetwork.node, null);
+            case "outside", "outside (.100)" ->
+                    new EchoClient(testNetwork.outside, "192.168.77.100");
+            case "outside (.101)" -> new EchoClient(testNetwork.outside, "192.168.77.101");
+            default -> new EchoClient(testNetwork.remotePod, null);
         };
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Session affinity, with real packets of thirty clients. */
+/** Tests session affinity with real packets from thirty clients. */
 @RequiresNetworkNamespaces
 class SessionAffinityTrafficTest {
 
@@ -30,30 +30,34 @@ class SessionAffinityTrafficTest {
     private static final List<String> CLIENTS =
             IntStream.rangeClosed(110, 139).mapToObj(last -> "192.168.77." + last).toList();
 
-    private static TestNetwork lab;
+    private static TestNetwork testNetwork;
     private RuleSyncer keeper;
 
     @BeforeAll
     static void setUp() throws Exception {
-        lab = new TestNetwork();
+        testNetwork = new TestNetwork();
         for (var client : CLIENTS) {
-            lab.outside.sh("ip address add " + client + "/24 dev lan");
+            testNetwork.outside.sh("ip address add " + client + "/24 dev lan");
         }
     }
 
     @AfterAll
     static void tearDown() throws Exception {
-        lab.close();
+        testNetwork.close();
     }
 
     @BeforeEach
     void start() throws Exception {
-        lab.node.sh("nft flush ruleset");
-        startAgain();
+        testNetwork.node.sh("nft flush ruleset");
+        restart();
     }
 
-    private void startAgain() {
-        keeper = new RuleSyncer(new NftScriptWriter(SETTINGS), new LocalHostAccess(), new NetlinkConntrack());
+    private void restart() {
+        keeper =
+                new RuleSyncer(
+                        new NftScriptWriter(SETTINGS),
+                        new LocalHostAccess(),
+                        new NetlinkConntrack());
     }
 
     private void serve(String setUp) throws Exception {
@@ -63,7 +67,7 @@ class SessionAffinityTrafficTest {
                 ServiceRules.of(
                         new ServicePortReader(SETTINGS, () -> "")
                                 .of(scenario.service(), List.of(scenario.slice()), _ -> {})));
-        lab.node.call(() -> {
+        testNetwork.node.call(() -> {
             keeper.write();
             return null;
         });
@@ -71,7 +75,9 @@ class SessionAffinityTrafficTest {
 
     private static String server(String client, String protocol, String target, int port) {
         try {
-            return new EchoClient(lab.outside, client).ask(protocol, target, port).split(" ")[0];
+            return new EchoClient(testNetwork.outside, client)
+                    .request(protocol, target, port)
+                    .split(" ")[0];
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
@@ -85,20 +91,21 @@ class SessionAffinityTrafficTest {
         return servers("10.96.1.1", 80);
     }
 
-    private static String remembered() throws Exception {
-        return lab.node.call(() -> new LocalHostAccess().changeRules(new NftScriptWriter(SETTINGS).clients()));
+    private static String affinityEntries() throws Exception {
+        return testNetwork.node.call(() ->
+                new LocalHostAccess().runNft(new NftScriptWriter(SETTINGS).listAffinityEntries()));
     }
 
-    private static void awaitForgetting() throws Exception {
+    private static void awaitExpiry() throws Exception {
         long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (remembered().contains("expires")) {
+        while (affinityEntries().contains("expires")) {
             assertThat(System.nanoTime()).as("clients are still remembered").isLessThan(end);
             Thread.sleep(200);
         }
     }
 
     @Test
-    void aClientMeetsTheSameEndpointByEveryAddressWhileOthersComeAndGo() throws Exception {
+    void aClientKeepsItsEndpointOnEveryAddressWhileOthersChange() throws Exception {
         serve(STICKY + TWO);
         var first = servers(TestNetwork.NODE, 30001);
         assertThat(first).contains("p1", "p2");
@@ -111,11 +118,9 @@ class SessionAffinityTrafficTest {
         }
     }
 
-    /**
-     * By UDP, too, where the kernel's memory of flows must not lead to an endpoint that is gone.
-     */
+    /** Also over UDP, where conntrack must not route to a removed endpoint. */
     @Test
-    void theClientsOfAnEndpointThatGoesStayWithTheNextOne() throws Exception {
+    void clientsOfARemovedEndpointStickToTheNextOne() throws Exception {
         for (var protocol : List.of("tcp", "udp")) {
             serve(STICKY + TWO);
             var servers = new HashSet<String>();
@@ -130,9 +135,9 @@ class SessionAffinityTrafficTest {
         }
     }
 
-    /** Outsiders get those of this host alone, and keep them, too. */
+    /** External clients get only local endpoints and keep them. */
     @Test
-    void aLocalPolicyHoldsForClientsThatCameBefore() throws Exception {
+    void aLocalPolicyAppliesToExistingClients() throws Exception {
         serve(STICKY + THREE);
         assertThat(servers(TestNetwork.NODE, 30001)).contains("p1", "p2", "r1");
         serve(STICKY + "externalTrafficPolicy Local, " + THREE);
@@ -142,27 +147,27 @@ class SessionAffinityTrafficTest {
     }
 
     @Test
-    void aClientMayMeetAnotherEndpointAfterItsTime() throws Exception {
+    void aClientMayGetAnotherEndpointAfterTheTimeout() throws Exception {
         serve(STICKY + "timeoutSeconds 1, " + TWO);
         var first = servers();
-        awaitForgetting();
+        awaitExpiry();
         assertThat(servers()).isNotEqualTo(first);
     }
 
-    /** Whatever the kernel still had in mind for a client, a connection begins its time anew. */
+    /** A connection restarts the timeout, regardless of the entry's remaining time. */
     @Test
-    void eachConnectionRenewsTheTimeByTheServicesNewTimeOut() throws Exception {
+    void eachConnectionRenewsTheEntryWithTheCurrentTimeout() throws Exception {
         serve(STICKY + "timeoutSeconds 40000, " + TWO);
         var first = servers();
-        assertThat(remembered()).contains("expires 11h").doesNotContain("expires 22h");
+        assertThat(affinityEntries()).contains("expires 11h").doesNotContain("expires 22h");
 
         serve(STICKY + "timeoutSeconds 80000, " + TWO);
         assertThat(servers()).isEqualTo(first);
-        assertThat(remembered()).contains("expires 22h").doesNotContain("expires 11h");
+        assertThat(affinityEntries()).contains("expires 22h").doesNotContain("expires 11h");
 
         serve(STICKY + "timeoutSeconds 1, " + TWO);
         assertThat(servers()).isEqualTo(first);
-        awaitForgetting();
+        awaitExpiry();
     }
 
     @Test
@@ -176,19 +181,19 @@ class SessionAffinityTrafficTest {
         }
     }
 
-    /** A rolling update of agents must not move everybody. */
+    /** A rolling update of agents must not reassign all clients. */
     @Test
-    void anAgentThatStartsAgainKnowsTheClients() throws Exception {
+    void aRestartedAgentKeepsTheAffinityEntries() throws Exception {
         serve(STICKY + TWO);
         var first = servers();
         for (int start = 0; start < 2; start++) {
-            startAgain();
+            restart();
             serve(STICKY + THREE);
             assertThat(servers()).isEqualTo(first);
         }
     }
 
-    /** Nft prints some endpoints in a form that it does not read. */
+    /** nft prints some endpoints in a form that it cannot parse. */
     @Test
     void clientsOfEveryEndpointSurvive() throws Exception {
         serve(STICKY + TWO);
@@ -199,24 +204,24 @@ class SessionAffinityTrafficTest {
                 script.append(
                         "add element ip kaptan clients { 10.1.0.%d . tcp . 0x1 timeout 1h : %s }\n"
                                 .formatted(i, numbers.get(i))));
-        lab.node.call(() -> new LocalHostAccess().changeRules(script.toString()));
+        testNetwork.node.call(() -> new LocalHostAccess().runNft(script.toString()));
         var before = values();
         assertThat(before).hasSize(numbers.size());
-        startAgain();
+        restart();
         serve(STICKY + TWO);
         assertThat(values()).isEqualTo(before);
     }
 
     private static List<String> values() throws Exception {
-        return SessionAffinityReader.read(remembered()).stream()
+        return SessionAffinityReader.read(affinityEntries()).stream()
                 .map(client -> client.key().split(" timeout ")[0] + " " + client.value())
                 .sorted()
                 .toList();
     }
 
-    /** Half a million of them keep nft busy for minutes, in which no rule changes. */
+    /** Half a million entries keep nft busy for minutes, during which no rule can change. */
     @Test
-    void aNodeRemembersNoMoreClientsThanAnAgentCarriesOver() throws Exception {
+    void capsTheAffinityEntriesAtWhatAnAgentCanRestore() throws Exception {
         var clients =
                 IntStream.rangeClosed(0, 65_536)
                         .mapToObj(i ->
@@ -227,9 +232,9 @@ class SessionAffinityTrafficTest {
                                         "0:5"))
                         .toList();
         var nothing = new NftTransaction(List.of(), List.of(), List.of(), List.of());
-        var script = new NftScriptWriter(SETTINGS).whole(nothing, clients);
-        lab.node.call(() ->
-                assertThatThrownBy(() -> new LocalHostAccess().changeRules(script))
+        var script = new NftScriptWriter(SETTINGS).replaceAll(nothing, clients);
+        testNetwork.node.call(() ->
+                assertThatThrownBy(() -> new LocalHostAccess().runNft(script))
                         .hasMessageContaining("Too many open files"));
     }
 }

@@ -5,9 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The network of {@code service-traffic.tsv}: a node with two Pods and a client Pod, a second node
- * that only routes, with a Pod of its own, and a machine outside, which is the node's way to
- * everywhere else.
+ * The network of {@code service-traffic.tsv}: a node with two server Pods and a client Pod, a
+ * second node that only routes and has its own Pod, and an external host that is the node's default
+ * gateway.
  */
 final class TestNetwork implements AutoCloseable {
 
@@ -86,7 +86,7 @@ final class TestNetwork implements AutoCloseable {
                 ip route add 10.211.0.0/24 via 192.168.77.1
                 ip route add default via 192.168.77.100
                 """);
-        // What a node sends out by its default route finds nobody.
+        // Traffic on a node's default route goes nowhere.
         outside.sh(
                 """
                 ip route add 10.96.0.0/16 via 192.168.77.1
@@ -107,7 +107,8 @@ final class TestNetwork implements AutoCloseable {
                         .formatted(network));
     }
 
-    private static void join(NamespaceHost node, NamespaceHost pod, String network, int last) throws Exception {
+    private static void join(NamespaceHost node, NamespaceHost pod, String network, int last)
+            throws Exception {
         node.sh(
                 """
                 ip link add veth%2$d type veth peer name eth0 netns %1$s

@@ -17,7 +17,7 @@ class TopologyHintsTest {
 
     private final TopologyHints topology = new TopologyHints(Set.of("n1"), () -> "z1");
 
-    /** Endpoints are "zone/node", "-" for no hint; one with an exclamation mark is not ready. */
+    /** Endpoints are written "zone/node", with "-" for no hint and "!" for not ready. */
     @ParameterizedTest
     @CsvSource({
         "-/- -/-, -/- -/-",
@@ -31,11 +31,11 @@ class TopologyHintsTest {
         "z1/n1! z1/n2 z2/n3, z1/n1! z1/n2",
         "z2/n1 z1/-, z1/-"
     })
-    void hintsCountIfAllHaveThemAndOneIsForThisHost(String endpoints, String expected) {
+    void hintsApplyIfAllEndpointsHaveThemAndOneIsLocal(String endpoints, String expected) {
         var all = Stream.of(endpoints.split(" ")).map(TopologyHintsTest::endpoint).toList();
         assertThat(
                         all.stream()
-                                .filter(topology.near(all))
+                                .filter(topology.preferred(all))
                                 .map(each -> each.getAddresses().getFirst())
                                 .collect(Collectors.joining(" ")))
                 .isEqualTo(expected);

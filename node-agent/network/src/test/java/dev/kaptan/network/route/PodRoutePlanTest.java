@@ -18,8 +18,8 @@ class PodRoutePlanTest {
 
     private static final String PODS = "10.244.0.0/16";
 
-    private static VxlanTunnel tunnel(String machine, String range) {
-        return VxlanTunnel.of("kaptan_01234567", PODS, machine, range, 1500);
+    private static VxlanTunnel tunnel(String host, String range) {
+        return VxlanTunnel.of("kaptan_01234567", PODS, host, range, 1500);
     }
 
     @ParameterizedTest
@@ -32,19 +32,19 @@ class PodRoutePlanTest {
         "VXLAN, 192.0.2.1/24, true",
         "VXLAN, 192.0.2.1/30, true"
     })
-    void aTunnelLeadsWhereTheModeWantsOne(PodNetworkMode mode, String network, boolean tunnelled) {
+    void usesATunnelWhenTheModeRequiresIt(PodNetworkMode mode, String network, boolean tunnelled) {
         var far = new RemotePodCidrs(Map.of("10.244.1.0/24", "192.0.2.77"));
-        var links =
+        var routePlan =
                 PodRoutePlan.plan(
                         far,
                         mode,
                         new LocalSubnet(network, 1500),
                         tunnel("192.0.2.1", "10.244.0.0/24"));
-        assertThat(links.tunnelled().contains("192.0.2.77")).isEqualTo(tunnelled);
-        assertThat(links.tunnel() != null).isEqualTo(tunnelled);
+        assertThat(routePlan.tunnelled().contains("192.0.2.77")).isEqualTo(tunnelled);
+        assertThat(routePlan.tunnel() != null).isEqualTo(tunnelled);
     }
 
-    /** Packets that one side sends by the tunnel find none on the other side else. */
+    /** Otherwise one side would send packets into a tunnel that the other side lacks. */
     @ParameterizedTest
     @EnumSource
     void bothEndsChooseTheSame(PodNetworkMode mode) {
@@ -71,14 +71,14 @@ class PodRoutePlanTest {
     }
 
     @Test
-    void aMachineWithoutAnAddressYetTriesRoutes() {
+    void aHostWithoutAnAddressTriesDirectRoutes() {
         var far = new RemotePodCidrs(Map.of("10.244.1.0/24", "192.0.2.77"));
         assertThat(PodRoutePlan.plan(far, PodNetworkMode.AUTO, null, null).tunnelled()).isEmpty();
     }
 
-    /** It would answer to them, or nobody would. */
+    /** Otherwise replies would reach that Pod or be lost. */
     @Test
-    void theMachinesOwnAddressInTheTunnelIsThatOfNoPod() {
+    void theHostsTunnelAddressBelongsToNoPod() {
         var sources = new HashMap<String, String>();
         for (int i = 0; i < 256; i++) {
             var range = "10.244.%d.0/24".formatted(i);
@@ -91,26 +91,26 @@ class PodRoutePlanTest {
     }
 
     @Test
-    void hardwareAddressesFollowFromThoseOfMachines() {
+    void derivesMacAddressesFromHostAddresses() {
         assertThat(VxlanTunnel.hardwareAddress("192.0.2.1")).isEqualTo("ae:4b:c0:00:02:01");
         assertThat(VxlanTunnel.hardwareAddress("198.51.100.254")).isEqualTo("ae:4b:c6:33:64:fe");
     }
 
     @Test
-    void clustersWithOtherPodsHaveOtherNumbers() {
-        assertThat(tunnel("192.0.2.1", "10.244.0.0/24").network()).isEqualTo(0x0af400);
-        assertThat(VxlanTunnel.of("t", "10.245.0.0/16", "192.0.2.1", "10.245.0.0/24", 1500).network())
+    void clustersWithDifferentPodCidrsHaveDifferentVnis() {
+        assertThat(tunnel("192.0.2.1", "10.244.0.0/24").vni()).isEqualTo(0x0af400);
+        assertThat(VxlanTunnel.of("t", "10.245.0.0/16", "192.0.2.1", "10.245.0.0/24", 1500).vni())
                 .isEqualTo(0x0af500);
     }
 
     @Test
-    void namesOfDevicesAreNoLongerThanTheKernelTakes() {
+    void deviceNamesFitTheKernelLimit() {
         assertThat(VxlanTunnel.device("kaptan_01234567")).isEqualTo("kaptan_01234567");
         assertThat(VxlanTunnel.device("a_table_with_a_long_name")).hasSize(15);
     }
 
     @Test
-    void routesWithinTheRangeOfPodsAreFoundWhoeverMadeThem() {
+    void findsAllRoutesWithinThePodCidr() {
         var table =
                 """
                 Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT
@@ -125,9 +125,9 @@ class PodRoutePlanTest {
     }
 
     @Test
-    void anUnknownModeIsAnsweredWithThoseThatThereAre() {
+    void anUnknownModeErrorListsTheValidModes() {
         assertThat(PodNetworkMode.parse("vxlan")).isEqualTo(PodNetworkMode.VXLAN);
         assertThatThrownBy(() -> PodNetworkMode.parse("VXLAN"))
-                .hasMessage("the Pod network is one of auto, routes, vxlan, not VXLAN");
+                .hasMessage("the Pod network must be one of auto, routes, vxlan, not VXLAN");
     }
 }

@@ -33,7 +33,7 @@ class RemotePodCidrsTest {
     }
 
     @Test
-    void leadsToTheMachinesOfOtherNodes() {
+    void routesToTheHostsOfOtherNodes() {
         var nodes =
                 List.of(
                         node("node-1", "10.244.0.0/24", "192.0.2.1"),
@@ -42,7 +42,7 @@ class RemotePodCidrsTest {
                 .isEqualTo(Map.of("10.244.1.0/24", "192.0.2.2"));
     }
 
-    /** Whoever may write a Node must not lead this machine's other traffic away. */
+    /** Permission to write a Node must not allow hijacking this host's other traffic. */
     @ParameterizedTest
     @CsvSource({
         "0.0.0.0/0, 192.0.2.2",
@@ -54,7 +54,7 @@ class RemotePodCidrsTest {
         "10.244.1.0/24, gateway",
         "10.244.1.0/24 via 1.2.3.4, 192.0.2.2"
     })
-    void oddNodesGetNoRoute(String range, String address) {
+    void invalidNodesGetNoRoute(String range, String address) {
         assertThat(RemotePodCidrs.of(List.of(node("odd", range, address)), Set.of(), PODS))
                 .isEqualTo(RemotePodCidrs.NONE);
     }

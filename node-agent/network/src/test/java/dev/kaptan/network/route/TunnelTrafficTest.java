@@ -1,12 +1,12 @@
 package dev.kaptan.network.route;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.network.proxy.EchoClient;
 import dev.kaptan.network.proxy.EchoServer;
 import dev.kaptan.network.proxy.LocalHostAccess;
 import dev.kaptan.network.proxy.NamespaceHost;
 import dev.kaptan.network.proxy.RequiresNetworkNamespaces;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +24,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 
-/** Real packets between the Pods of two machines that have a router between them. */
+/** Sends real packets between Pods on two hosts that are separated by a router. */
 @RequiresNetworkNamespaces
 class TunnelTrafficTest {
 
@@ -38,7 +38,7 @@ class TunnelTrafficTest {
     private PodHost first;
     private PodHost second;
 
-    /** A machine with one Pod, whose engine masquerades what leaves it. */
+    /** A host with one Pod, whose container engine masquerades outgoing traffic. */
     private final class PodHost {
         final NamespaceHost host;
         final NamespaceHost pod;
@@ -89,10 +89,10 @@ class TunnelTrafficTest {
             return range.replace(".0/24", ".11");
         }
 
-        Map<String, String> follow(PodNetworkMode mode, PodHost other) throws Exception {
+        Map<String, String> apply(PodNetworkMode mode, PodHost other) throws Exception {
             return host.call(() -> {
                 var network = LocalSubnet.of(address);
-                return links.follow(
+                return links.apply(
                         PodRoutePlan.plan(
                                 new RemotePodCidrs(Map.of(other.range, other.address)),
                                 mode,
@@ -127,29 +127,29 @@ class TunnelTrafficTest {
         }
     }
 
-    private void followEachOther(PodNetworkMode mode) throws Exception {
-        assertThat(first.follow(mode, second)).isEmpty();
-        assertThat(second.follow(mode, first)).isEmpty();
+    private void connectHosts(PodNetworkMode mode) throws Exception {
+        assertThat(first.apply(mode, second)).isEmpty();
+        assertThat(second.apply(mode, first)).isEmpty();
     }
 
-    private static String ask(NamespaceHost from, PodHost to) throws Exception {
-        return new EchoClient(from, null).ask("tcp", to.podAddress(), PORT);
+    private static String request(NamespaceHost from, PodHost to) throws Exception {
+        return new EchoClient(from, null).request("tcp", to.podAddress(), PORT);
     }
 
     @Test
-    void podsAndMachinesAreSeenByAddressesThatAnswersFind() throws Exception {
-        followEachOther(PodNetworkMode.AUTO);
-        assertThat(ask(first.pod, second)).isEqualTo("two 10.211.0.11");
-        assertThat(ask(second.pod, first)).isEqualTo("one 10.211.1.11");
-        assertThat(ask(first.host, second)).isEqualTo("two 10.211.0.255");
-        assertThat(new EchoClient(first.pod, null).ask("udp", second.podAddress(), PORT))
+    void podsAndHostsUseRoutableSourceAddresses() throws Exception {
+        connectHosts(PodNetworkMode.AUTO);
+        assertThat(request(first.pod, second)).isEqualTo("two 10.211.0.11");
+        assertThat(request(second.pod, first)).isEqualTo("one 10.211.1.11");
+        assertThat(request(first.host, second)).isEqualTo("two 10.211.0.255");
+        assertThat(new EchoClient(first.pod, null).request("udp", second.podAddress(), PORT))
                 .isEqualTo("two 10.211.0.11");
     }
 
-    /** The tunnel takes 50 bytes less than what Pods believe. */
+    /** The tunnel's MTU is 50 bytes smaller than the Pods' MTU. */
     @Test
-    void whatFillsPacketsArrives() throws Exception {
-        followEachOther(PodNetworkMode.AUTO);
+    void fullSizePacketsArrive() throws Exception {
+        connectHosts(PodNetworkMode.AUTO);
         int size = 3_000_000;
         try (var server = second.pod.call(() -> new ServerSocket(PORT + 1))) {
             Thread.ofPlatform()
@@ -158,7 +158,7 @@ class TunnelTrafficTest {
                         try (var client = server.accept()) {
                             client.getOutputStream().write(new byte[size]);
                         } catch (java.io.IOException e) {
-                            // the reader finds less than it expects
+                            // the reader then receives less than it expects
                         }
                     });
             int read =
@@ -175,20 +175,20 @@ class TunnelTrafficTest {
     }
 
     @Test
-    void aModeHoldsFromTheNextRoundOn() throws Exception {
-        assertThat(first.follow(PodNetworkMode.ROUTES, second)).containsKey(second.address);
+    void aModeChangeAppliesInTheNextSync() throws Exception {
+        assertThat(first.apply(PodNetworkMode.ROUTES, second)).containsKey(second.address);
         assertThat(first.hasTunnel()).isFalse();
         for (int i = 0; i < 2; i++) {
-            followEachOther(PodNetworkMode.VXLAN);
-            assertThat(ask(first.pod, second)).isEqualTo("two 10.211.0.11");
-            assertThat(first.follow(PodNetworkMode.ROUTES, second)).containsKey(second.address);
+            connectHosts(PodNetworkMode.VXLAN);
+            assertThat(request(first.pod, second)).isEqualTo("two 10.211.0.11");
+            assertThat(first.apply(PodNetworkMode.ROUTES, second)).containsKey(second.address);
             assertThat(first.hasTunnel()).isFalse();
         }
     }
 
     @Test
-    void aMachineMovesToAnotherAddress() throws Exception {
-        followEachOther(PodNetworkMode.AUTO);
+    void handlesAHostAddressChange() throws Exception {
+        connectHosts(PodNetworkMode.AUTO);
         second.host.sh(
                 """
                 ip address delete 198.51.100.1/24 dev lan
@@ -196,34 +196,34 @@ class TunnelTrafficTest {
                 ip route replace default via 198.51.100.254
                 """);
         second.address = "198.51.100.9";
-        followEachOther(PodNetworkMode.AUTO);
-        assertThat(ask(first.pod, second)).isEqualTo("two 10.211.0.11");
-        assertThat(ask(second.host, first)).isEqualTo("one 10.211.1.255");
+        connectHosts(PodNetworkMode.AUTO);
+        assertThat(request(first.pod, second)).isEqualTo("two 10.211.0.11");
+        assertThat(request(second.host, first)).isEqualTo("one 10.211.1.255");
     }
 
     @Test
-    void theNextAgentRemovesWhatLeadsToMachinesThatHaveGone() throws Exception {
-        followEachOther(PodNetworkMode.AUTO);
+    void aRestartedAgentRemovesRoutesToDeletedHosts() throws Exception {
+        connectHosts(PodNetworkMode.AUTO);
         first.links = new HostRouteProgrammer(new LocalHostAccess(), TABLE, PODS);
-        followEachOther(PodNetworkMode.AUTO);
-        assertThat(ask(first.pod, second)).isEqualTo("two 10.211.0.11");
+        connectHosts(PodNetworkMode.AUTO);
+        assertThat(request(first.pod, second)).isEqualTo("two 10.211.0.11");
 
         first.links = new HostRouteProgrammer(new LocalHostAccess(), TABLE, PODS);
-        first.host.call(() -> first.links.follow(PodRoutePlan.NONE));
+        first.host.call(() -> first.links.apply(PodRoutePlan.NONE));
         assertThat(first.hasTunnel()).isFalse();
         assertThat(first.host.call(() -> ExistingPodRoutes.within(PODS))).isEmpty();
     }
 
-    /** Whoever can send to the port is not yet a part of the cluster. */
+    /** Access to the VXLAN port does not make a sender a cluster member. */
     @Test
-    void aStrangerReachesNoPodByTheTunnel() throws Exception {
-        followEachOther(PodNetworkMode.AUTO);
+    void aNonMemberCannotReachPodsThroughTheTunnel() throws Exception {
+        connectHosts(PodNetworkMode.AUTO);
         var pretended = VxlanTunnel.of("stranger", PODS, "198.51.100.254", "10.211.7.0/24", 1500);
         router.call(() -> {
             var host = new LocalHostAccess();
             assertThat(host.run(pretended.create())).isTrue();
             assertThat(host.run(pretended.address())).isTrue();
-            assertThat(host.run(pretended.open())).isTrue();
+            assertThat(host.run(pretended.linkUp())).isTrue();
             for (var command : pretended.entries(second.address)) {
                 assertThat(host.run(command)).isTrue();
             }
@@ -231,7 +231,8 @@ class TunnelTrafficTest {
         });
         router.sh(
                 "ip route add %s %s"
-                        .formatted(second.range, String.join(" ", pretended.way(second.address))));
+                        .formatted(
+                                second.range, String.join(" ", pretended.nextHop(second.address))));
         try (var socket = second.pod.call(() -> new DatagramSocket(PORT + 2))) {
             assertThat(arrives(socket)).isFalse();
             second.host.sh("nft flush chain ip " + TABLE + "_machines input");

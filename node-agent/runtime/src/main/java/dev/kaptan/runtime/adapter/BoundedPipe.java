@@ -5,8 +5,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Passes bytes from one thread to another; the writer waits while the pipe is full. Bytes written
- * after the reader has closed are dropped, so that an unread stream blocks no other.
+ * Passes bytes from one thread to another; the writer blocks while the pipe is full. Bytes written
+ * after the reader has closed are dropped, so that an unread stream does not block others.
  */
 public final class BoundedPipe {
 
@@ -18,7 +18,7 @@ public final class BoundedPipe {
     private int start;
     private int count;
     private boolean ended;
-    private boolean abandoned;
+    private boolean readerClosed;
 
     public void write(byte[] bytes) {
         for (int written = 0; written < bytes.length; ) {
@@ -29,15 +29,15 @@ public final class BoundedPipe {
     private int writeSome(byte[] bytes, int offset) {
         lock.lock();
         try {
-            while (count == CAPACITY && !abandoned) {
+            while (count == CAPACITY && !readerClosed) {
                 changed.awaitUninterruptibly();
             }
-            if (abandoned) {
+            if (readerClosed) {
                 return bytes.length - offset;
             }
             int end = (start + count) % CAPACITY;
-            int room = Math.min(CAPACITY - count, CAPACITY - end);
-            int length = Math.min(bytes.length - offset, room);
+            int free = Math.min(CAPACITY - count, CAPACITY - end);
+            int length = Math.min(bytes.length - offset, free);
             System.arraycopy(bytes, offset, buffer, end, length);
             count += length;
             changed.signalAll();
@@ -47,13 +47,13 @@ public final class BoundedPipe {
         }
     }
 
-    /** The reader gets what is left, then end-of-file. */
+    /** Closes the write side; the reader gets the remaining bytes, then end-of-file. */
     public void end() {
         locked(() -> ended = true);
     }
 
-    private void abandon() {
-        locked(() -> abandoned = true);
+    private void closeReader() {
+        locked(() -> readerClosed = true);
     }
 
     private void locked(Runnable change) {
@@ -69,10 +69,10 @@ public final class BoundedPipe {
     private int readSome(byte[] bytes, int offset, int length) {
         lock.lock();
         try {
-            while (count == 0 && !ended && !abandoned) {
+            while (count == 0 && !ended && !readerClosed) {
                 changed.awaitUninterruptibly();
             }
-            if (count == 0 || abandoned) {
+            if (count == 0 || readerClosed) {
                 return -1;
             }
             int taken = Math.min(length, Math.min(count, CAPACITY - start));
@@ -101,7 +101,7 @@ public final class BoundedPipe {
 
             @Override
             public void close() {
-                abandon();
+                closeReader();
             }
         };
     }

@@ -6,18 +6,21 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Device files of the host, as containers ask for them. */
+/** Validates the host device files that containers request. */
 public final class HostDevices {
 
     private HostDevices() {}
 
     /**
-     * Returns the path unless it is a directory. Engines open every device to a container that they find in one, also those that another container has made in its volume.
+     * Returns the path unless it is a directory. Engines would grant access to every device in a
+     * directory, including those that another container created in its volume.
+     *
      * @throws ContainerRuntimeException of {@link Kind#CREATE} for a directory
      */
     public static String require(String path) {
         if (Files.isDirectory(Path.of(path))) {
-            throw ContainerRuntimeException.of(Kind.CREATE, "a directory cannot be given as a device");
+            throw ContainerRuntimeException.of(
+                    Kind.CREATE, "a directory cannot be given as a device");
         }
         return path;
     }

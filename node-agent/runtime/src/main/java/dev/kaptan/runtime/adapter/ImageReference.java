@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  */
 public final class ImageReference {
 
-    // Repeated by *+, as * takes a piece of the stack for each part.
+    // Uses the possessive *+, because * consumes stack for each repetition.
     private static final String HOST =
             "(?:[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?(?:\\.[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?)*+"
                 + "|\\[[0-9a-fA-F:]+])(?::[0-9]+)?";
@@ -26,7 +26,7 @@ public final class ImageReference {
 
     private ImageReference() {}
 
-    /** Fails in the engine's words, without asking it. */
+    /** Validates a reference locally, failing with the same message as the engine. */
     public static void check(String reference) {
         if (!REFERENCE.matcher(reference).matches() && !ID.matcher(reference).matches()) {
             throw ContainerRuntimeException.of(
@@ -37,7 +37,7 @@ public final class ImageReference {
         }
     }
 
-    /** With the tag that users leave out. */
+    /** Adds the default tag if the reference has neither a tag nor a digest. */
     public static String withTag(String reference) {
         int path = reference.lastIndexOf('/') + 1;
         boolean complete = reference.indexOf(':', path) >= 0 || reference.contains("@");
@@ -45,7 +45,7 @@ public final class ImageReference {
     }
 
     /**
-     * As users write it: without the registry and the folder that are meant where none is named.
+     * Returns the familiar form, without the default registry and the {@code library} namespace.
      */
     public static String familiar(String reference) {
         String name = withoutPrefix(reference, "docker.io/");

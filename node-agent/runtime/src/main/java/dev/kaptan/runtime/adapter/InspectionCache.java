@@ -11,56 +11,56 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Remembers what an engine tells of one sandbox or container only: it is asked for once a state,
- * since nothing of it changes while a container runs, or after it has ended.
+ * Caches the inspection results of sandboxes and containers. Each is inspected once per state,
+ * because nothing changes while a container is running or after it has exited.
  */
 public final class InspectionCache<T> {
 
     /**
-     * What the engine's list tells.
+     * An entry of the engine's list.
      *
-     * @param lasting whether everything stays as it is while the state does
+     * @param stable whether the details stay the same as long as the state does
      */
-    public record ListedState(String id, String state, boolean lasting) {}
+    public record ListedState(String id, String state, boolean stable) {}
 
     private record CacheEntry<T>(String state, T value) {}
 
     private final Function<String, @Nullable T> inspection;
-    private final Map<String, CacheEntry<T>> known = new ConcurrentHashMap<>();
-    private final Set<String> doubted = ConcurrentHashMap.newKeySet();
+    private final Map<String, CacheEntry<T>> cacheEntry = new ConcurrentHashMap<>();
+    private final Set<String> invalidated = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param inspection asks for one by its id; null if it has vanished
+     * @param inspection inspects one by ID; returns null if it no longer exists
      */
     public InspectionCache(Function<String, @Nullable T> inspection) {
         this.inspection = inspection;
     }
 
-    /** The values of what was listed, without those that vanished since. */
+    /** Returns the values of the listed entries, omitting those that have since disappeared. */
     public List<T> read(List<ListedState> listed) {
         Set<String> ids = listed.stream().map(ListedState::id).collect(Collectors.toSet());
-        known.keySet().retainAll(ids);
-        doubted.retainAll(ids);
+        cacheEntry.keySet().retainAll(ids);
+        invalidated.retainAll(ids);
         return listed.stream().flatMap(one -> Stream.ofNullable(value(one))).toList();
     }
 
     /**
-     * Something happened to it. Engines tell so before their list shows it (moby's
-     * handleContainerExit): the next look must inspect.
+     * Forces an inspection on the next read. Engines send an event before their list shows the
+     * change (moby's handleContainerExit).
      */
     public void invalidate(String id) {
-        doubted.add(id);
+        invalidated.add(id);
     }
 
     private @Nullable T value(ListedState listed) {
-        CacheEntry<T> before = known.get(listed.id());
-        boolean certain = !doubted.remove(listed.id());
+        CacheEntry<T> before = cacheEntry.get(listed.id());
+        boolean certain = !invalidated.remove(listed.id());
         if (certain && before != null && before.state().equals(listed.state())) {
             return before.value();
         }
         T value = inspection.apply(listed.id());
-        if (value != null && listed.lasting()) {
-            known.put(listed.id(), new CacheEntry<>(listed.state(), value));
+        if (value != null && listed.stable()) {
+            cacheEntry.put(listed.id(), new CacheEntry<>(listed.state(), value));
         }
         return value;
     }

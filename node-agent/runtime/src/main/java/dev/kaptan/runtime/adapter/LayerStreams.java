@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 
-/** Layers of images as engines keep them: as they are, or compressed. */
+/** Decompresses image layers, which engines store either plain or compressed. */
 public final class LayerStreams {
     private static final int GZIP = 0x1f8b;
     private static final int ZSTANDARD = 0x28b5;
@@ -14,11 +14,11 @@ public final class LayerStreams {
     private LayerStreams() {}
 
     /**
-     * The same without compression.
+     * Returns the uncompressed stream.
      *
-     * @throws IOException if nothing here can read it
+     * @throws IOException if the compression is not supported
      */
-    public static InputStream plain(InputStream layer) throws IOException {
+    public static InputStream decompress(InputStream layer) throws IOException {
         var buffered = new BufferedInputStream(layer, BUFFER);
         buffered.mark(2);
         int magic = buffered.read() << 8 | buffered.read();

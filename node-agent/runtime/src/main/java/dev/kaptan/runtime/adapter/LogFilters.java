@@ -5,17 +5,19 @@ import dev.kaptan.runtime.LogSink;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** Sinks that stand between the engine and the reader of a log. */
+/** Log sinks that filter the data between the engine and the reader. */
 public final class LogFilters {
 
     private LogFilters() {}
 
-    /** Ends the copy: the limit is reached or the reader is gone. */
+    /** Stops the copy because the limit is reached or the reader has disconnected. */
     public static final class StopCopyException extends IOException {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Counts, stops at a limit, and tells the reader's failures from the engine's. */
+    /**
+     * Counts bytes, stops at a limit, and distinguishes the reader's failures from the engine's.
+     */
     public static final class LimitingLogSink implements LogSink {
         private final LogSink sink;
         private final long limit;
@@ -40,9 +42,9 @@ public final class LogFilters {
                 sink.write(bytes, stream);
                 count += bytes.length;
             } catch (IOException e) {
-                var enough = new StopCopyException();
-                enough.initCause(e);
-                throw enough;
+                var copyException = new StopCopyException();
+                copyException.initCause(e);
+                throw copyException;
             }
         }
     }

@@ -13,9 +13,9 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 
 /**
- * A program that was run to its end; an interrupt ends it.
+ * Runs a program to completion and holds its result; an interrupt kills the program.
  *
- * @param lines of standard output and error as they came
+ * @param lines standard output and standard error, interleaved
  */
 public record ProcessResult(int exitCode, List<String> lines) {
 
@@ -31,7 +31,7 @@ public record ProcessResult(int exitCode, List<String> lines) {
         return of(Map.of(), line -> {}, List.of(command));
     }
 
-    /** A program that does not exist ends with 127, as in a shell. */
+    /** A missing program exits with 127, as in a shell. */
     public static ProcessResult of(
             Map<String, String> environment, Consumer<String> onLine, List<String> command) {
         return of(environment, new byte[0], onLine, command);
@@ -70,7 +70,7 @@ public record ProcessResult(int exitCode, List<String> lines) {
         }
     }
 
-    /** In a thread of its own: no interrupt ends a read from a pipe. */
+    /** Runs on its own thread, because reads from a pipe cannot be interrupted. */
     private static List<String> read(Process process, Consumer<String> onLine) throws IOException {
         try (var reader = process.inputReader(StandardCharsets.UTF_8)) {
             var lines = new ArrayList<String>();
@@ -82,7 +82,7 @@ public record ProcessResult(int exitCode, List<String> lines) {
         }
     }
 
-    /** A program that ends before it has read everything says itself why. */
+    /** A program that exits before reading all input reports the reason itself. */
     private static void feed(Process process, byte[] input) {
         try (var stdin = process.getOutputStream()) {
             stdin.write(input);
@@ -95,7 +95,7 @@ public record ProcessResult(int exitCode, List<String> lines) {
         return exitCode == 0;
     }
 
-    /** The line that says what went wrong: apt's first error, else the last one. */
+    /** Returns the line that explains a failure: apt's first error, otherwise the last line. */
     public String reason() {
         return lines.stream()
                 .filter(line -> line.startsWith("E: "))

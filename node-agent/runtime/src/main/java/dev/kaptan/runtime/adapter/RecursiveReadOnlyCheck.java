@@ -9,16 +9,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/** Engines leave out silently what they do not know of mounts. */
+/**
+ * Checks support for recursive read-only mounts, because engines silently ignore unknown mount
+ * options.
+ */
 public final class RecursiveReadOnlyCheck {
 
     private RecursiveReadOnlyCheck() {}
 
     /**
-     * Refuses a container with recursive read-only mounts where the runtime of its sandbox does not
-     * offer them.
+     * Rejects a container with recursive read-only mounts if its sandbox's runtime does not support
+     * them.
      *
-     * @param handlers asked for only if there is such a mount
+     * @param handlers called only if there is such a mount
      */
     public static void check(
             ContainerSpec spec, RuntimeLabels sandbox, Supplier<List<RuntimeHandler>> handlers) {

@@ -10,15 +10,21 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What a node's sandboxes and containers are known by; the upstream names are the kubelet's. */
+/**
+ * The labels that identify a node's sandboxes and containers. Upstream's label names are the
+ * kubelet's.
+ */
 public final class RuntimeLabels {
 
     public static final String NODE = "dev.kaptan.node";
 
-    /** Tells sandboxes from containers in engines that have one list for both: dockershim's. */
+    /**
+     * Dockershim's label that distinguishes sandboxes from containers in engines that list both
+     * together.
+     */
     public static final String TYPE = "io.kubernetes.docker.type";
 
-    /** A sandbox's address, where the adapter gives it. */
+    /** A sandbox's address, if the adapter assigns it. */
     public static final String ADDRESS = "dev.kaptan.address";
 
     private static final String POD_NAMESPACE = "io.kubernetes.pod.namespace";
@@ -31,7 +37,7 @@ public final class RuntimeLabels {
     private static final String IMAGE = "dev.kaptan.image";
     private static final String RUNTIME = "dev.kaptan.runtime-handler";
 
-    private static final Set<String> OWN =
+    private static final Set<String> RESERVED_KEYS =
             Set.of(
                     NODE,
                     TYPE,
@@ -59,7 +65,7 @@ public final class RuntimeLabels {
         this.labels = labels;
     }
 
-    /** Those of a sandbox; the map is the caller's, as that of the other method. */
+    /** Returns the labels of a sandbox. The caller owns the map, as with the other overload. */
     public static Map<String, String> of(String node, SandboxSpec spec) {
         var labels = identity(node, spec.pod(), spec.attempt(), spec.labels());
         labels.put(CONTAINER_NAME, "POD");
@@ -70,7 +76,7 @@ public final class RuntimeLabels {
         return labels;
     }
 
-    /** Those of a container. */
+    /** Returns the labels of a container. */
     public static Map<String, String> of(String node, String sandboxId, ContainerSpec spec) {
         var labels = identity(node, spec.pod(), spec.attempt(), spec.labels());
         labels.put(CONTAINER_NAME, spec.name());
@@ -125,15 +131,15 @@ public final class RuntimeLabels {
         return PidMode.valueOf(get(PID_MODE));
     }
 
-    /** What a sandbox's containers are run by; null for the engine's default. */
+    /** Returns the sandbox's runtime handler, or null for the engine's default. */
     public @Nullable String runtimeHandler() {
         return labels.get(RUNTIME);
     }
 
-    /** Without those that adapters add. */
-    public Map<String, String> others() {
+    /** Returns the labels without those that adapters add. */
+    public Map<String, String> userLabels() {
         var others = new HashMap<>(labels);
-        others.keySet().removeAll(OWN);
+        others.keySet().removeAll(RESERVED_KEYS);
         return others;
     }
 

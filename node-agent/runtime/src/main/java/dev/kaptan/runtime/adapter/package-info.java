@@ -1,6 +1,6 @@
 /**
- * What the adapters to container engines have in common: labels, names of images, pipes. It never
- * talks to an engine.
+ * Code shared by the container engine adapters: labels, image names and pipes. It never calls an
+ * engine.
  */
 @NullMarked
 package dev.kaptan.runtime.adapter;

@@ -7,17 +7,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which addresses of a range are taken; immutable. The search goes on behind the address given out
- * last, so that one is not reused while others still remember it.
+ * An immutable record of the allocated addresses in a range. Allocation continues after the last
+ * address given out, so that an address is not reused while peers still cache it.
  *
- * @param leases the taken addresses with the sequence number of the moment since when the engine
- *     knows them; {@link #PENDING} until then
+ * @param leases the allocated addresses, each with the sequence number at which the engine
+ *     confirmed it; {@link #PENDING} until then
  */
 public record AddressPool(Cidr range, Map<Ipv4, Long> leases, int cursor, long sequence) {
 
     public static final long PENDING = Long.MAX_VALUE;
 
-    /** The range's own address, its gateway; and the broadcast address at the end. */
+    /**
+     * Skips the network address and the gateway; the broadcast address at the end is also reserved.
+     */
     private static final int FIRST = 2;
 
     public AddressPool {
@@ -32,7 +34,7 @@ public record AddressPool(Cidr range, Map<Ipv4, Long> leases, int cursor, long s
         return range.size() - FIRST - 1;
     }
 
-    /** The next free address, or null if all are taken. */
+    /** Returns the next free address, or null if all are allocated. */
     public @Nullable Ipv4 next() {
         for (int i = 0; i < capacity(); i++) {
             Ipv4 address = range.first().plus(FIRST + (cursor - FIRST + i) % capacity());
@@ -50,8 +52,8 @@ public record AddressPool(Cidr range, Map<Ipv4, Long> leases, int cursor, long s
         return new AddressPool(range, taken, after > capacity() + 1 ? FIRST : after, sequence);
     }
 
-    /** The engine knows a container with the address from now on. */
-    public AddressPool settled(Ipv4 address) {
+    /** Marks the address as belonging to a container that the engine now knows. */
+    public AddressPool confirmed(Ipv4 address) {
         var taken = new HashMap<>(leases);
         taken.put(address, sequence + 1);
         return new AddressPool(range, taken, cursor, sequence + 1);
@@ -64,8 +66,8 @@ public record AddressPool(Cidr range, Map<Ipv4, Long> leases, int cursor, long s
     }
 
     /**
-     * Corrects the pool after what the engine listed: what it did not list is free, unless it is
-     * pending or was settled after the list was asked for, at {@code asOf}.
+     * Reconciles the pool with the engine's list. An unlisted address is free, unless it is pending
+     * or was confirmed after the list was requested at {@code asOf}.
      */
     public AddressPool refreshed(Set<Ipv4> listed, long asOf) {
         var taken = new HashMap<>(leases);

@@ -9,7 +9,7 @@ public record Cidr(Ipv4 first, int prefix) {
         }
         if ((first.bits() & ~mask(prefix)) != 0) {
             throw new IllegalArgumentException(
-                    "%s/%d must not have bits behind its prefix".formatted(first, prefix));
+                    "%s/%d must not have host bits set".formatted(first, prefix));
         }
     }
 
@@ -25,7 +25,7 @@ public record Cidr(Ipv4 first, int prefix) {
         return -1 << (32 - prefix);
     }
 
-    /** The bits of the prefix, such as 255.255.0.0. */
+    /** Returns the netmask, such as 255.255.0.0. */
     public Ipv4 mask() {
         return new Ipv4(mask(prefix));
     }
@@ -34,7 +34,7 @@ public record Cidr(Ipv4 first, int prefix) {
         return 1 << (32 - prefix);
     }
 
-    /** The first usable address: every range of a node leaves it to a gateway. */
+    /** Returns the first usable address, which every node's range reserves for a gateway. */
     public Ipv4 gateway() {
         return first.plus(1);
     }

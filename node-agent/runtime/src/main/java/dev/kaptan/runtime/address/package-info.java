@@ -1,6 +1,4 @@
-/**
- * IPv4 addresses, ranges, and which of a range are taken. Pure values: it never talks to an engine.
- */
+/** Value types for IPv4 addresses, CIDR ranges and address allocation. It never calls an engine. */
 @NullMarked
 package dev.kaptan.runtime.address;
 

@@ -4,10 +4,10 @@ import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 
 import java.util.Map;
 
-/** For AArch64 (Arm Architecture Reference Manual, C6.2). */
+/** The assembler for AArch64 (Arm Architecture Reference Manual, C6.2). */
 final class Aarch64Assembler extends Assembler {
 
-    /** For addresses and bytes; system calls have their number in x8. */
+    /** Scratch registers for addresses and bytes; the system call number goes in x8. */
     private static final int ADDRESS = 9;
 
     private static final int BYTE = 10;
@@ -16,9 +16,9 @@ final class Aarch64Assembler extends Assembler {
         super(base, known);
     }
 
-    /** x19 to x21. */
-    private static int register(SavedRegister variable) {
-        return 19 + variable.ordinal();
+    /** Variables are held in x19 to x21. */
+    private static int register(SavedRegister savedRegister) {
+        return 19 + savedRegister.ordinal();
     }
 
     @Override
@@ -33,7 +33,8 @@ final class Aarch64Assembler extends Assembler {
         switch (operand) {
             case Operand.Immediate(int value) -> loadImmediate(register, value);
             case Operand.LabelAddress(String label) -> loadImmediate(register, address(label));
-            case Operand.VariableValue(SavedRegister variable) -> move(register, register(variable));
+            case Operand.VariableValue(SavedRegister savedRegister) ->
+                    move(register, register(savedRegister));
         }
     }
 
@@ -49,7 +50,7 @@ final class Aarch64Assembler extends Assembler {
     }
 
     @Override
-    Assembler keepResult(SavedRegister in) {
+    Assembler saveResult(SavedRegister in) {
         return move(register(in), 0);
     }
 
@@ -93,15 +94,15 @@ final class Aarch64Assembler extends Assembler {
 
     /** {@code str variable, [x9]}. */
     @Override
-    Assembler store(String at, SavedRegister variable) {
+    Assembler store(String at, SavedRegister savedRegister) {
         return loadImmediate(ADDRESS, address(at))
-                .instruction(0xf9000000 | ADDRESS << 5 | register(variable));
+                .instruction(0xf9000000 | ADDRESS << 5 | register(savedRegister));
     }
 
     /** {@code add variable, variable, #1}. */
     @Override
-    Assembler increment(SavedRegister variable) {
-        return instruction(0x91000400 | register(variable) << 5 | register(variable));
+    Assembler increment(SavedRegister savedRegister) {
+        return instruction(0x91000400 | register(savedRegister) << 5 | register(savedRegister));
     }
 
     /** {@code sub from, from, amount}. */
@@ -119,8 +120,8 @@ final class Aarch64Assembler extends Assembler {
     }
 
     @Override
-    Assembler recall(SavedRegister variable) {
-        return move(0, register(variable));
+    Assembler loadAsResult(SavedRegister savedRegister) {
+        return move(0, register(savedRegister));
     }
 
     /** {@code ldrb w10, [x9, count]}, {@code cmp}, {@code b.eq}, {@code add}, {@code b}. */
@@ -140,7 +141,7 @@ final class Aarch64Assembler extends Assembler {
         return this;
     }
 
-    /** In instructions. */
+    /** Returns the distance to a label, in instructions. */
     private int distance(String label) {
         return (address(label) - here()) / Integer.BYTES;
     }

@@ -7,9 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Writes machine code for programs that mostly make system calls. Every instruction has the same
- * length whatever its labels are, so that a program is written twice: the first time to learn where
- * its labels are.
+ * Emits machine code for programs that mostly make system calls. Instruction lengths do not depend
+ * on label addresses, so a program is assembled in two passes: the first finds the labels.
  */
 abstract class Assembler {
 
@@ -19,18 +18,18 @@ abstract class Assembler {
     private final int base;
 
     /**
-     * @param base address of the first instruction
-     * @param known addresses of labels; those that are missing count as the base
+     * @param base the address of the first instruction
+     * @param known the label addresses; missing labels resolve to the base
      */
     Assembler(int base, Map<String, Integer> known) {
         this.base = base;
         this.known = known;
     }
 
-    /** Calls the kernel; the result can be kept or tested by the next instruction. */
+    /** Makes a system call; the next instruction can save or test the result. */
     abstract Assembler call(SystemCall call, Operand... arguments);
 
-    abstract Assembler keepResult(SavedRegister in);
+    abstract Assembler saveResult(SavedRegister in);
 
     abstract Assembler jump(String label);
 
@@ -44,20 +43,20 @@ abstract class Assembler {
     abstract Assembler storeByte(String at, SavedRegister offset, int value);
 
     /** Writes a variable as 8 bytes at a label. */
-    abstract Assembler store(String at, SavedRegister variable);
+    abstract Assembler store(String at, SavedRegister savedRegister);
 
-    abstract Assembler increment(SavedRegister variable);
+    abstract Assembler increment(SavedRegister savedRegister);
 
-    /** Takes the second from the first. */
+    /** Subtracts the second variable from the first. */
     abstract Assembler subtract(SavedRegister from, SavedRegister amount);
 
-    /** Reads a number of two bytes, the lower one first. */
+    /** Reads a little-endian 16-bit number. */
     abstract Assembler loadShort(SavedRegister into, String at);
 
-    /** Makes a variable the result that the next instruction tests. */
-    abstract Assembler recall(SavedRegister variable);
+    /** Loads a variable as the result that the next instruction tests. */
+    abstract Assembler loadAsResult(SavedRegister savedRegister);
 
-    /** Counts the bytes from a label to the first of this value, which must be there. */
+    /** Counts the bytes from a label to the first occurrence of a value, which must exist. */
     abstract Assembler countUntil(String at, int value, SavedRegister count);
 
     final Assembler label(String name) {
@@ -70,7 +69,7 @@ abstract class Assembler {
         return this;
     }
 
-    /** Numbers of 8 bytes. */
+    /** Emits 8-byte numbers. */
     final Assembler data(long... values) {
         for (long value : values) {
             littleEndian(value, Long.BYTES);
@@ -78,7 +77,7 @@ abstract class Assembler {
         return this;
     }
 
-    /** A label's address as 8 bytes. */
+    /** Emits a label's address as 8 bytes. */
     final Assembler pointer(String label) {
         return data((long) address(label));
     }

@@ -10,19 +10,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** An image that is in no registry. A new program gets a new tag. */
+/**
+ * An image that Kaptan generates instead of pulling it from a registry. A changed program needs a
+ * new tag.
+ */
 public enum BuiltInImage {
-    /** Holds the namespaces of a sandbox, and can connect with ports in them. */
+    /** Holds the namespaces of a sandbox, and can connect to ports in them. */
     PAUSE(
             "kaptan.dev/pause:3",
             new Program("pause", PauseProgram::write, 0),
             new Program("relay", RelayProgram::write, RelayProgram.RESERVED)),
 
-    /** A web page that names its Pod, for machines that reach no registry. */
+    /** Serves a web page that shows its Pod's name, for hosts without registry access. */
     HELLO("kaptan.dev/hello:1", new Program("hello", HelloProgram::write, HelloProgram.RESERVED));
 
     /**
-     * @param reserved bytes of memory behind the program
+     * An executable in the image.
+     *
+     * @param reserved bytes of memory reserved after the program
      */
     private record Program(String name, Consumer<Assembler> code, int reserved) {
         byte[] executable(String architecture) {
@@ -32,7 +37,7 @@ public enum BuiltInImage {
 
     private final String reference;
 
-    /** The first is the one that containers run. */
+    /** The first program is the entrypoint. */
     private final List<Program> programs;
 
     BuiltInImage(String reference, Program... programs) {
@@ -40,7 +45,7 @@ public enum BuiltInImage {
         this.programs = List.of(programs);
     }
 
-    /** The built-in image of this reference, which needs no registry. */
+    /** Returns the built-in image with this reference, if any. */
     public static Optional<BuiltInImage> of(String reference) {
         return Arrays.stream(values())
                 .filter(image -> image.reference.equals(reference))
@@ -60,10 +65,9 @@ public enum BuiltInImage {
     }
 
     /**
-     * The image as {@code docker load} takes it (Docker image specification v1.2), the same bytes
-     * every time.
+     * Returns a reproducible archive for {@code docker load} (Docker image specification v1.2).
      *
-     * @param architecture as Go names it
+     * @param architecture the Go architecture name
      */
     public byte[] archive(String architecture) {
         var files = new TarWriter();
@@ -98,7 +102,7 @@ public enum BuiltInImage {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -5,10 +5,10 @@ import java.nio.ByteOrder;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Makes static ELF executables (System V ABI, chapters 4 and 5). */
+/** Builds static ELF executables (System V ABI, chapters 4 and 5). */
 final class ElfWriter {
 
-    /** Where the file is mapped; the headers are part of the segment. */
+    /** The load address of the file; the headers are part of the segment. */
     private static final int BASE = 0x400000;
 
     private static final int HEADERS = 64 + 56;
@@ -18,9 +18,9 @@ final class ElfWriter {
     private ElfWriter() {}
 
     /**
-     * @param architecture as Go names it
-     * @param program writes the code, its first instruction first, and its data
-     * @param reserved bytes of zeros that follow the last byte of the program in memory
+     * @param architecture the Go architecture name
+     * @param program emits the code, starting with the entry point, and its data
+     * @param reserved zero bytes that follow the program in memory
      */
     static byte[] of(String architecture, Consumer<Assembler> program, int reserved) {
         return switch (architecture) {
@@ -30,7 +30,7 @@ final class ElfWriter {
                     throw new IllegalArgumentException(
                             "no built-in image for architecture "
                                     + architecture
-                                    + "; there is one for amd64 and arm64");
+                                    + "; supported architectures are amd64 and arm64");
         };
     }
 
@@ -38,10 +38,10 @@ final class ElfWriter {
         Assembler assembler(int base, Map<String, Integer> labels);
     }
 
-    private static byte[] code(AssemblerFactory processor, Consumer<Assembler> program) {
-        var draft = processor.assembler(BASE + HEADERS, Map.of());
+    private static byte[] code(AssemblerFactory factory, Consumer<Assembler> program) {
+        var draft = factory.assembler(BASE + HEADERS, Map.of());
         program.accept(draft);
-        var result = processor.assembler(BASE + HEADERS, draft.labels());
+        var result = factory.assembler(BASE + HEADERS, draft.labels());
         program.accept(result);
         return result.code();
     }

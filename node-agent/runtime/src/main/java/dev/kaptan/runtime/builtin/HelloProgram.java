@@ -1,21 +1,21 @@
 package dev.kaptan.runtime.builtin;
 
-import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 import static dev.kaptan.runtime.builtin.Operand.address;
-import static dev.kaptan.runtime.builtin.Operand.kept;
 import static dev.kaptan.runtime.builtin.Operand.value;
+import static dev.kaptan.runtime.builtin.Operand.variable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 
 /**
- * A web server on port 80 whose one page greets with the host's name, which in a container is the
- * Pod's. Every connection has a process of its own, which ends after ten seconds at the latest;
- * standard output gets the first line of each request.
+ * A web server on port 80 whose only page greets with the hostname, which in a container is the
+ * Pod's name. Each connection gets its own process, which exits after at most ten seconds. The
+ * first line of each request is logged to standard output.
  */
 final class HelloProgram {
 
-    /** Room for a request and one byte behind it. */
+    /** Space for a request and one more byte. */
     static final int RESERVED = 4097;
 
     private static final String HEAD =
@@ -38,7 +38,7 @@ final class HelloProgram {
     static void write(Assembler program) {
         listen(program);
         accept(program);
-        answer(program);
+        respond(program);
         end(program);
         data(program);
     }
@@ -51,17 +51,17 @@ final class HelloProgram {
                 .countUntil("hostname", 0, LENGTH)
                 .store("hostname length", LENGTH)
                 .call(SystemCall.SOCKET, value(2), value(1), value(0))
-                .keepResult(LISTENER)
+                .saveResult(LISTENER)
                 .call(
                         SystemCall.SETSOCKOPT,
-                        kept(LISTENER),
+                        variable(LISTENER),
                         value(1),
                         value(2),
                         address("reuse"),
                         value(4))
-                .call(SystemCall.BIND, kept(LISTENER), address("port"), value(16))
+                .call(SystemCall.BIND, variable(LISTENER), address("port"), value(16))
                 .jumpIfNegative("port taken")
-                .call(SystemCall.LISTEN, kept(LISTENER), value(128));
+                .call(SystemCall.LISTEN, variable(LISTENER), value(128));
     }
 
     private static void action(Assembler program, int signal, String action) {
@@ -73,12 +73,12 @@ final class HelloProgram {
                 value(SignalActions.MASK_SIZE));
     }
 
-    /** {@code clone} with the signal of a child that ended and nothing shared is {@code fork}. */
+    /** {@code clone} with SIGCHLD and nothing shared is {@code fork}. */
     private static void accept(Assembler program) {
         program.label("next")
-                .call(SystemCall.ACCEPT, kept(LISTENER), value(0), value(0))
+                .call(SystemCall.ACCEPT, variable(LISTENER), value(0), value(0))
                 .jumpIfNegative("next")
-                .keepResult(CONNECTION)
+                .saveResult(CONNECTION)
                 .call(
                         SystemCall.CLONE,
                         value(SignalActions.SIGCHLD),
@@ -87,37 +87,37 @@ final class HelloProgram {
                         value(0),
                         value(0))
                 .jumpIfZero("answer")
-                .call(SystemCall.CLOSE, kept(CONNECTION))
+                .call(SystemCall.CLOSE, variable(CONNECTION))
                 .jump("next");
     }
 
-    /** What a client still sends is read, or else the kernel would reset the connection. */
-    private static void answer(Assembler program) {
+    /** Drains the client's remaining data, or the kernel would reset the connection. */
+    private static void respond(Assembler program) {
         program.label("answer")
                 .call(SystemCall.SETITIMER, value(0), address("ten seconds"), value(0));
         read(program)
                 .jumpIfNegative("end")
                 .jumpIfZero("end")
-                .keepResult(LENGTH)
+                .saveResult(LENGTH)
                 .storeByte("request", LENGTH, '\r')
                 .countUntil("request", '\r', LENGTH)
                 .storeByte("request", LENGTH, '\n')
                 .increment(LENGTH)
-                .call(SystemCall.WRITE, value(1), address("request"), kept(LENGTH))
+                .call(SystemCall.WRITE, value(1), address("request"), variable(LENGTH))
                 .jumpIfByte("request", 'H', "HEAD")
-                .call(SystemCall.WRITEV, kept(CONNECTION), address("page"), value(4))
+                .call(SystemCall.WRITEV, variable(CONNECTION), address("page"), value(4))
                 .jump("finish")
                 .label("HEAD")
-                .call(SystemCall.WRITEV, kept(CONNECTION), address("page"), value(1))
+                .call(SystemCall.WRITEV, variable(CONNECTION), address("page"), value(1))
                 .label("finish")
-                .call(SystemCall.SHUTDOWN, kept(CONNECTION), value(1))
+                .call(SystemCall.SHUTDOWN, variable(CONNECTION), value(1))
                 .label("rest");
         read(program).jumpIfNegative("end").jumpIfZero("end").jump("rest");
     }
 
     private static Assembler read(Assembler program) {
         return program.call(
-                SystemCall.READ, kept(CONNECTION), address("request"), value(RESERVED - 1));
+                SystemCall.READ, variable(CONNECTION), address("request"), value(RESERVED - 1));
     }
 
     private static void end(Assembler program) {
@@ -143,7 +143,7 @@ final class HelloProgram {
         program.label("before name").data(BEFORE_NAME.getBytes(UTF_8));
         program.label("after name").data(AFTER_NAME.getBytes(UTF_8));
         program.label("complaint").data(PORT_TAKEN.getBytes(UTF_8));
-        // struct utsname: six names of 65 bytes, the second is the host's.
+        // struct utsname: six names of 65 bytes; the second is the hostname.
         program.label("names").data(new byte[65]).label("hostname").data(new byte[5 * 65]);
         program.label("request");
     }

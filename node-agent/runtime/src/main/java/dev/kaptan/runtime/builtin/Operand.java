@@ -3,16 +3,16 @@ package dev.kaptan.runtime.builtin;
 /** An argument of a system call. */
 sealed interface Operand {
 
-    /** Not negative, at most 32 bits. */
+    /** A non-negative constant of at most 32 bits. */
     record Immediate(int value) implements Operand {}
 
     /** The address of a label. */
     record LabelAddress(String label) implements Operand {}
 
-    /** What was kept in a variable. */
-    record VariableValue(SavedRegister variable) implements Operand {}
+    /** The value saved in a variable. */
+    record VariableValue(SavedRegister savedRegister) implements Operand {}
 
-    /** Registers that system calls leave alone. */
+    /** The registers that system calls preserve, used as variables. */
     enum SavedRegister {
         A,
         B,
@@ -27,7 +27,7 @@ sealed interface Operand {
         return new LabelAddress(label);
     }
 
-    static Operand kept(SavedRegister variable) {
-        return new VariableValue(variable);
+    static Operand variable(SavedRegister savedRegister) {
+        return new VariableValue(savedRegister);
     }
 }

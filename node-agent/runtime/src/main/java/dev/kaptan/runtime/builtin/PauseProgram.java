@@ -5,14 +5,15 @@ import static dev.kaptan.runtime.builtin.Operand.value;
 import static dev.kaptan.runtime.builtin.SignalActions.MASK_SIZE;
 
 /**
- * The first process of every sandbox. It asks the kernel to reap its children, blocks SIGINT and
- * SIGTERM, which as process 1 it would otherwise never get, and exits with 0 when one of them
+ * The init process of every sandbox. It lets the kernel reap its children, blocks SIGINT and
+ * SIGTERM, which as PID 1 it would otherwise never receive, and exits with 0 when one of them
  * arrives.
  */
 final class PauseProgram {
 
     /** Bit n - 1 for signal n. */
-    private static final long ENDING = 1L << SignalActions.SIGINT - 1 | 1L << SignalActions.SIGTERM - 1;
+    private static final long TERMINATION_SIGNALS =
+            1L << SignalActions.SIGINT - 1 | 1L << SignalActions.SIGTERM - 1;
 
     private PauseProgram() {}
 
@@ -39,6 +40,6 @@ final class PauseProgram {
                 .jumpIfNegative("wait")
                 .call(SystemCall.EXIT_GROUP, value(0));
         SignalActions.ignored(program.label("ignored"));
-        program.label("ending").data(ENDING);
+        program.label("ending").data(TERMINATION_SIGNALS);
     }
 }

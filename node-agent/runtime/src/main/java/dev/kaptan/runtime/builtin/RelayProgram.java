@@ -1,21 +1,21 @@
 package dev.kaptan.runtime.builtin;
 
-import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 import static dev.kaptan.runtime.builtin.Operand.address;
-import static dev.kaptan.runtime.builtin.Operand.kept;
 import static dev.kaptan.runtime.builtin.Operand.value;
+import static dev.kaptan.runtime.builtin.Operand.variable;
 
+import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 
 /**
- * Connects its standard streams with a TCP port on the loopback address. Its input begins with the
- * port, twice, in network order. Frames follow: two bytes of length, the lower one first, and as
- * many bytes for the server; an empty frame is the half-close. The end of the input means that the
- * client has gone, and ends the connection. The output is what the server sends; it ends with the
- * connection. Exits with 1 if nothing listens.
+ * Relays its standard streams to a TCP port on the loopback address. The input starts with the
+ * port, twice, in network byte order. Frames follow: a little-endian 16-bit length, then that many
+ * bytes for the server; an empty frame is a half-close. End of input means that the client has
+ * disconnected, and closes the connection. The output is the server's data and ends with the
+ * connection. Exits with 1 if nothing is listening.
  */
 final class RelayProgram {
 
-    /** Room for the largest frame. */
+    /** Space for the largest frame. */
     static final int RESERVED = 1 << 16;
 
     private static final int IPV4 = 2;
@@ -24,39 +24,39 @@ final class RelayProgram {
 
     private static final SavedRegister CONNECTION = SavedRegister.A;
 
-    /** In the first process the second; in the second one the bytes left of a frame. */
+    /** Holds the child's PID in the parent, and the remaining bytes of a frame in the child. */
     private static final SavedRegister CHILD = SavedRegister.B;
 
-    private static final SavedRegister LEFT = SavedRegister.B;
+    private static final SavedRegister REMAINING = SavedRegister.B;
     private static final SavedRegister LENGTH = SavedRegister.C;
 
     private RelayProgram() {}
 
     static void write(Assembler program) {
         connect(program);
-        passAnswers(program);
-        passRequests(program);
+        copyResponses(program);
+        copyRequests(program);
         data(program);
     }
 
-    /** As upstream's engines do, first by IPv4, then by IPv6. */
+    /** Tries IPv4 first, then IPv6, as upstream's runtimes do. */
     private static void connect(Assembler program) {
         for (var part : new String[] {"port 4", "port 4 low", "port 6", "port 6 low"}) {
             readByte(program, part, "refused");
         }
         program.call(SystemCall.SOCKET, value(IPV4), value(1), value(0))
-                .keepResult(CONNECTION)
-                .call(SystemCall.CONNECT, kept(CONNECTION), address("localhost 4"), value(16))
+                .saveResult(CONNECTION)
+                .call(SystemCall.CONNECT, variable(CONNECTION), address("localhost 4"), value(16))
                 .jumpIfZero("connected")
                 .call(SystemCall.SOCKET, value(IPV6), value(1), value(0))
-                .keepResult(CONNECTION)
-                .call(SystemCall.CONNECT, kept(CONNECTION), address("localhost 6"), value(28))
+                .saveResult(CONNECTION)
+                .call(SystemCall.CONNECT, variable(CONNECTION), address("localhost 6"), value(28))
                 .jumpIfNegative("refused")
                 .label("connected")
-                // TCP_NODELAY: whoever sends decides what belongs together.
+                // TCP_NODELAY: the sender decides how data is batched.
                 .call(
                         SystemCall.SETSOCKOPT,
-                        kept(CONNECTION),
+                        variable(CONNECTION),
                         value(6),
                         value(1),
                         address("yes"),
@@ -69,7 +69,7 @@ final class RelayProgram {
                 .jumpIfZero(otherwise);
     }
 
-    private static void passAnswers(Assembler program) {
+    private static void copyResponses(Assembler program) {
         program.call(
                         SystemCall.CLONE,
                         value(SignalActions.SIGCHLD),
@@ -79,48 +79,48 @@ final class RelayProgram {
                         value(0))
                 .jumpIfNegative("refused")
                 .jumpIfZero("requests")
-                .keepResult(CHILD)
+                .saveResult(CHILD)
                 .label("answer")
-                .call(SystemCall.READ, kept(CONNECTION), address("buffer"), value(RESERVED))
+                .call(SystemCall.READ, variable(CONNECTION), address("buffer"), value(RESERVED))
                 .jumpIfNegative("answered")
                 .jumpIfZero("answered")
-                .keepResult(LENGTH)
-                .call(SystemCall.WRITE, value(1), address("buffer"), kept(LENGTH))
+                .saveResult(LENGTH)
+                .call(SystemCall.WRITE, value(1), address("buffer"), variable(LENGTH))
                 .jumpIfNegative("answered")
                 .jump("answer")
                 .label("answered")
-                .call(SystemCall.KILL, kept(CHILD), value(SIGKILL))
+                .call(SystemCall.KILL, variable(CHILD), value(SIGKILL))
                 .call(SystemCall.EXIT_GROUP, value(0))
                 .label("refused")
                 .call(SystemCall.EXIT_GROUP, value(1));
     }
 
-    /** The output is closed here, so that it ends with the first process. */
-    private static void passRequests(Assembler program) {
+    /** Closes the output in this process, so that it ends with the parent. */
+    private static void copyRequests(Assembler program) {
         program.label("requests")
                 .call(SystemCall.CLOSE, value(1))
                 .call(SystemCall.CLOSE, value(2))
                 .label("frame");
         readByte(program, "length", "gone");
         readByte(program, "length high", "gone");
-        program.loadShort(LEFT, "length")
-                .recall(LEFT)
+        program.loadShort(REMAINING, "length")
+                .loadAsResult(REMAINING)
                 .jumpIfZero("half-close")
                 .label("piece")
-                .call(SystemCall.READ, value(0), address("buffer"), kept(LEFT))
+                .call(SystemCall.READ, value(0), address("buffer"), variable(REMAINING))
                 .jumpIfNegative("gone")
                 .jumpIfZero("gone")
-                .keepResult(LENGTH)
-                .call(SystemCall.WRITE, kept(CONNECTION), address("buffer"), kept(LENGTH))
-                .subtract(LEFT, LENGTH)
-                .recall(LEFT)
+                .saveResult(LENGTH)
+                .call(SystemCall.WRITE, variable(CONNECTION), address("buffer"), variable(LENGTH))
+                .subtract(REMAINING, LENGTH)
+                .loadAsResult(REMAINING)
                 .jumpIfZero("frame")
                 .jump("piece")
                 .label("half-close")
-                .call(SystemCall.SHUTDOWN, kept(CONNECTION), value(1))
+                .call(SystemCall.SHUTDOWN, variable(CONNECTION), value(1))
                 .jump("frame")
                 .label("gone")
-                .call(SystemCall.SHUTDOWN, kept(CONNECTION), value(2))
+                .call(SystemCall.SHUTDOWN, variable(CONNECTION), value(2))
                 .call(SystemCall.EXIT_GROUP, value(0));
     }
 

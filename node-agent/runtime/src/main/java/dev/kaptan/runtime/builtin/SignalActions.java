@@ -1,13 +1,13 @@
 package dev.kaptan.runtime.builtin;
 
-/** What both programs tell the kernel about signals. */
+/** Signal numbers and {@code sigaction} structures for the built-in programs. */
 final class SignalActions {
 
     static final int SIGINT = 2;
     static final int SIGTERM = 15;
     static final int SIGCHLD = 17;
 
-    /** Of {@code rt_sigaction} and its like, in bytes. */
+    /** The size of the signal mask for {@code rt_sigaction} and related calls, in bytes. */
     static final int MASK_SIZE = 8;
 
     private static final long SIG_IGN = 1;
@@ -20,7 +20,7 @@ final class SignalActions {
         return program.data(SIG_IGN, 0L, 0L, 0L);
     }
 
-    /** With a handler that never returns; x86-64 wants to know a way back all the same. */
+    /** Emits an action whose handler never returns; x86-64 still requires a restorer. */
     static Assembler handledAt(Assembler program, String label) {
         return program.pointer(label).data(SA_RESTORER).pointer(label).data(0L);
     }

@@ -3,7 +3,7 @@ package dev.kaptan.runtime.builtin;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Writes small files as a tar archive (POSIX ustar), the same bytes every time. */
+/** Writes small files as a reproducible tar archive (POSIX ustar). */
 final class TarWriter {
 
     private static final int BLOCK = 512;

@@ -4,21 +4,24 @@ import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 
 import java.util.Map;
 
-/** For x86-64 (Intel 64 and IA-32 Architectures Software Developer's Manual, volume 2). */
+/**
+ * The assembler for x86-64 (Intel 64 and IA-32 Architectures Software Developer's Manual, volume
+ * 2).
+ */
 final class X8664Assembler extends Assembler {
 
     private static final int RAX = 0;
 
-    /** rdi, rsi, rdx, r10, r8, r9: arguments of a system call in their order. */
+    /** rdi, rsi, rdx, r10, r8, r9: the system call argument registers, in order. */
     private static final int[] ARGUMENTS = {7, 6, 2, 10, 8, 9};
 
     X8664Assembler(int base, Map<String, Integer> known) {
         super(base, known);
     }
 
-    /** rbx, r13, r14: each can be the base of an address without further bytes. */
-    private static int register(SavedRegister variable) {
-        return switch (variable) {
+    /** rbx, r13, r14: each can be a base register without additional encoding bytes. */
+    private static int register(SavedRegister savedRegister) {
+        return switch (savedRegister) {
             case A -> 3;
             case B -> 13;
             case C -> 14;
@@ -38,7 +41,8 @@ final class X8664Assembler extends Assembler {
         switch (operand) {
             case Operand.Immediate(int value) -> loadImmediate(register, value);
             case Operand.LabelAddress(String label) -> loadImmediate(register, address(label));
-            case Operand.VariableValue(SavedRegister variable) -> move(register, register(variable));
+            case Operand.VariableValue(SavedRegister savedRegister) ->
+                    move(register, register(savedRegister));
         }
     }
 
@@ -53,7 +57,7 @@ final class X8664Assembler extends Assembler {
     }
 
     @Override
-    Assembler keepResult(SavedRegister in) {
+    Assembler saveResult(SavedRegister in) {
         return move(register(in), RAX);
     }
 
@@ -89,16 +93,16 @@ final class X8664Assembler extends Assembler {
 
     /** {@code mov [address], r64}. */
     @Override
-    Assembler store(String at, SavedRegister variable) {
-        int register = register(variable);
+    Assembler store(String at, SavedRegister savedRegister) {
+        int register = register(savedRegister);
         bytes(0x48 | register >> 3 << 2, 0x89, 0x04 | (register & 7) << 3, 0x25)
                 .littleEndian(address(at), 4);
         return this;
     }
 
     @Override
-    Assembler increment(SavedRegister variable) {
-        int register = register(variable);
+    Assembler increment(SavedRegister savedRegister) {
+        int register = register(savedRegister);
         return bytes(0x48 | register >> 3, 0xff, 0xc0 | register & 7);
     }
 
@@ -120,8 +124,8 @@ final class X8664Assembler extends Assembler {
     }
 
     @Override
-    Assembler recall(SavedRegister variable) {
-        return move(RAX, register(variable));
+    Assembler loadAsResult(SavedRegister savedRegister) {
+        return move(RAX, register(savedRegister));
     }
 
     /** {@code cmp byte [register + address], imm8}, {@code je}, {@code inc}, {@code jmp}. */
@@ -141,7 +145,7 @@ final class X8664Assembler extends Assembler {
         return this;
     }
 
-    /** From the end of the instruction, which this ends. */
+    /** Emits a displacement relative to the end of the instruction, which it completes. */
     private Assembler relative(String label) {
         littleEndian(address(label) - (here() + 4L), 4);
         return this;

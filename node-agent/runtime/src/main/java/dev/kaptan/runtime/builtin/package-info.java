@@ -1,6 +1,6 @@
 /**
- * Makes the images that Kaptan brings out of nothing: programs of a few hundred bytes, written by a
- * small assembler, and their archives. It needs no registry, no compiler and no file.
+ * Generates Kaptan's built-in images: programs of a few hundred bytes, written by a small
+ * assembler, and their archives. It needs no registry, compiler or files.
  */
 @NullMarked
 package dev.kaptan.runtime.builtin;

@@ -1,13 +1,13 @@
 package dev.kaptan.runtime.cri;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
 import dev.kaptan.cri.api.ContainerdContent.ReadContentResponse;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.LayerReader;
 import dev.kaptan.runtime.adapter.LayerStreams;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 
 import io.grpc.Context;
 import io.grpc.Status;
@@ -23,58 +23,67 @@ import java.util.Enumeration;
 import java.util.Iterator;
 
 /**
- * Reads the layers of an image as containerd fetched them: the CRI itself shows no files of images.
+ * Reads image layers from containerd's content store, because the CRI does not expose image
+ * contents.
  */
 final class ContainerdLayerReader {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Real ones have a tenth of it; as a tree in memory it takes up to thirty times as much. */
-    private static final int LONGEST_MANIFEST = 1 << 20;
+    /**
+     * Real manifests are a tenth of this size; the parsed tree takes up to thirty times as much
+     * memory.
+     */
+    private static final int MAX_MANIFEST_BYTES = 1 << 20;
 
-    /** An index may hold others, but no image needs many. */
-    private static final int DEEPEST = 3;
+    /** An index may contain other indexes, but no image needs many levels. */
+    private static final int MAX_INDEX_DEPTH = 3;
 
-    private final CriClient engine;
+    private final CriClient criClient;
 
-    ContainerdLayerReader(CriClient engine) {
-        this.engine = engine;
+    ContainerdLayerReader(CriClient criClient) {
+        this.criClient = criClient;
     }
 
     /**
-     * @param work not used: containerd gives layers in any order
+     * @param work unused, because containerd serves layers in any order
      */
     void read(String imageId, Path work, LayerReader reader) throws IOException {
-        String target = engine.containerdImage(imageId);
+        String target = criClient.containerdImage(imageId);
         try {
             readAll(target, imageId, reader);
         } catch (StatusRuntimeException e) {
             throw ContainerRuntimeException.of(
-                    Kind.OTHER, "containerd does not give all of the image: " + e.getMessage(), e);
+                    Kind.OTHER, "containerd did not return the whole image: " + e.getMessage(), e);
         }
     }
 
     private void readAll(@Nullable String target, String imageId, LayerReader reader)
             throws IOException {
-        JsonNode manifest = target == null ? null : manifest(target, imageId, DEEPEST);
+        JsonNode manifest = target == null ? null : manifest(target, imageId, MAX_INDEX_DEPTH);
         if (manifest == null) {
             throw ContainerRuntimeException.of(Kind.IMAGE_NOT_FOUND, "No such image: " + imageId);
         }
         for (JsonNode layer : manifest.path("layers")) {
             read(
                     layer.path("digest").asText(),
-                    content -> reader.read(LayerStreams.plain(content)));
+                    content -> reader.read(LayerStreams.decompress(content)));
         }
     }
 
-    /** The manifest of the image with that configuration: an index has one for each platform. */
+    /**
+     * Returns the manifest of the image with that configuration; an index has one for each
+     * platform.
+     */
     private @Nullable JsonNode manifest(String digest, String imageId, int depth)
             throws IOException {
         var found = new JsonNode[1];
         try {
-            read(digest, content -> found[0] = JSON.readTree(content.readNBytes(LONGEST_MANIFEST)));
+            read(
+                    digest,
+                    content -> found[0] = JSON.readTree(content.readNBytes(MAX_MANIFEST_BYTES)));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
-                return null; // of another platform
+                return null; // belongs to another platform
             }
             throw e;
         }
@@ -91,11 +100,11 @@ final class ContainerdLayerReader {
         return null;
     }
 
-    /** A reader that stops early ends the transfer. */
+    /** Cancels the transfer if the reader stops early. */
     private void read(String digest, LayerReader reader) throws IOException {
         try (var transfer = Context.current().withCancellation()) {
             Context before = transfer.attach();
-            try (var content = stream(engine.containerdContent(digest))) {
+            try (var content = stream(criClient.containerdContent(digest))) {
                 reader.read(content);
             } finally {
                 transfer.detach(before);

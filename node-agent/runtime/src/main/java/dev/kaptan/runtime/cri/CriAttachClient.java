@@ -11,24 +11,24 @@ import dev.kaptan.runtime.cri.stream.StreamingServerClient;
 
 import java.time.Duration;
 
-/** Connections with the first process of a container. */
+/** Attaches to the main process of a container. */
 final class CriAttachClient {
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration INITIAL_POLL_DELAY = Duration.ofMillis(5);
+    private static final Duration MAX_POLL_DELAY = Duration.ofMillis(500);
 
-    private final CriClient engine;
+    private final CriClient criClient;
     private final CriContainers containers;
     private final StreamingServerClient streams;
 
-    CriAttachClient(CriClient engine, CriContainers containers, StreamingServerClient streams) {
-        this.engine = engine;
+    CriAttachClient(CriClient criClient, CriContainers containers, StreamingServerClient streams) {
+        this.criClient = criClient;
         this.containers = containers;
         this.streams = streams;
     }
 
     StreamSession open(String containerId, StreamOptions options) {
-        var asked =
+        var request =
                 AttachRequest.newBuilder()
                         .setContainerId(containerId)
                         .setStdin(options.stdin())
@@ -36,13 +36,13 @@ final class CriAttachClient {
                         .setStderr(options.stderr())
                         .setTty(options.tty())
                         .build();
-        String url = engine.runtime(Kind.EXEC, cri -> cri.attach(asked)).getUrl();
+        String url = criClient.runtime(Kind.EXEC, cri -> cri.attach(request)).getUrl();
         return streams.connect(url, options, status -> awaitExit(containerId));
     }
 
-    /** The streams tell nothing of the container's end, and may end before it. */
+    /** Polls the container, because the streams do not report its exit and may end before it. */
     private int awaitExit(String containerId) throws InterruptedException {
-        for (Duration pause = FIRST_PAUSE; ; pause = longer(pause)) {
+        for (Duration pause = INITIAL_POLL_DELAY; ; pause = nextDelay(pause)) {
             Container container = containers.find(containerId);
             if (container == null) {
                 throw ContainerRuntimeException.notFound(containerId);
@@ -54,8 +54,8 @@ final class CriAttachClient {
         }
     }
 
-    private static Duration longer(Duration pause) {
+    private static Duration nextDelay(Duration pause) {
         Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
+        return twice.compareTo(MAX_POLL_DELAY) < 0 ? twice : MAX_POLL_DELAY;
     }
 }

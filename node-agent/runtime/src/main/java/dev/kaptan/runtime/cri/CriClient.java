@@ -43,14 +43,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The calls of an engine behind a socket. It may come later, go, and come back. */
+/**
+ * The gRPC client for a CRI engine on a Unix socket. The engine may start later and may restart.
+ */
 final class CriClient implements AutoCloseable {
 
-    /** The output of commands is the largest: two streams of 16 MB (kubelet's limit, too). */
-    private static final int LARGEST_ANSWER = 33 << 20;
+    /**
+     * Exec output is the largest response: two streams of 16 MB, the same limit as the kubelet's.
+     */
+    private static final int MAX_RESPONSE_BYTES = 33 << 20;
 
-    /** Those that change what listing tells, in the namespace of containerd's CRI plug-in. */
-    private static final List<String> CHANGES =
+    /** The events that change list results, in the namespace of containerd's CRI plugin. */
+    private static final List<String> EVENT_FILTERS =
             Stream.of(
                             "/containers/create",
                             "/containers/delete",
@@ -73,60 +77,68 @@ final class CriClient implements AutoCloseable {
                 NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
                         .eventLoopGroup(loop)
                         .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
-                        .withOption(ChannelOption.SO_KEEPALIVE, null) // gRPC's, for TCP alone
-                        .overrideAuthority("localhost") // Go's servers refuse a path
-                        .maxInboundMessageSize(LARGEST_ANSWER)
+                        .withOption(
+                                ChannelOption.SO_KEEPALIVE,
+                                null) // gRPC's default, which applies only to TCP
+                        .overrideAuthority("localhost") // Go servers reject a path as the authority
+                        .maxInboundMessageSize(MAX_RESPONSE_BYTES)
                         .usePlaintext()
                         .build();
     }
 
     /**
-     * @param kind of failure, unless what the call is about is gone or the engine is
+     * @param kind the failure kind to throw, unless the object is not found or the engine is
+     *     unavailable
      */
     <T> T runtime(Kind kind, Function<RuntimeServiceBlockingStub, T> call) {
         return runtime(kind, Duration.ZERO, call);
     }
 
     /**
-     * @param patience how much longer than others the call may take
+     * @param extraTimeout time added to the default call timeout
      */
-    <T> T runtime(Kind kind, Duration patience, Function<RuntimeServiceBlockingStub, T> call) {
+    <T> T runtime(Kind kind, Duration extraTimeout, Function<RuntimeServiceBlockingStub, T> call) {
         return translated(
                 kind,
                 () ->
                         call.apply(
                                 RuntimeServiceGrpc.newBlockingStub(channel)
-                                        .withDeadlineAfter(nanos(patience), TimeUnit.NANOSECONDS)));
+                                        .withDeadlineAfter(
+                                                nanos(extraTimeout), TimeUnit.NANOSECONDS)));
     }
 
-    <T> T images(Kind kind, Duration patience, Function<ImageServiceBlockingStub, T> call) {
+    <T> T images(Kind kind, Duration extraTimeout, Function<ImageServiceBlockingStub, T> call) {
         return translated(
                 kind,
                 () ->
                         call.apply(
                                 ImageServiceGrpc.newBlockingStub(channel)
-                                        .withDeadlineAfter(nanos(patience), TimeUnit.NANOSECONDS)));
+                                        .withDeadlineAfter(
+                                                nanos(extraTimeout), TimeUnit.NANOSECONDS)));
     }
 
-    /** Fails while the engine does not answer. */
+    /** Fails while the engine is unreachable. */
     VersionResponse ping() {
-        var asked = VersionRequest.newBuilder().setVersion("v1").build();
-        return runtime(Kind.OTHER, cri -> cri.version(asked));
+        var request = VersionRequest.newBuilder().setVersion("v1").build();
+        return runtime(Kind.OTHER, cri -> cri.version(request));
     }
 
-    /** Lasts; fails as gRPC does. */
+    /** Opens a long-lived event stream; failures are gRPC exceptions. */
     Iterator<Containerd.Envelope> containerdEvents() {
         return EventsGrpc.newBlockingStub(channel)
-                .subscribe(SubscribeRequest.newBuilder().addAllFilters(CHANGES).build());
+                .subscribe(SubscribeRequest.newBuilder().addAllFilters(EVENT_FILTERS).build());
     }
 
-    /** Where containerd has an image of the CRI; null if it has none of that name. */
+    /**
+     * Returns containerd's target digest for a CRI image, or null if there is no image with that
+     * name.
+     */
     @Nullable String containerdImage(String name) {
-        var asked = GetImageRequest.newBuilder().setName(name).build();
+        var request = GetImageRequest.newBuilder().setName(name).build();
         try {
-            return ImagesGrpc.newBlockingStub(ofCri())
+            return ImagesGrpc.newBlockingStub(inCriNamespace())
                     .withDeadlineAfter(nanos(Duration.ZERO), TimeUnit.NANOSECONDS)
-                    .get(asked)
+                    .get(request)
                     .getImage()
                     .getTarget()
                     .getDigest();
@@ -136,19 +148,19 @@ final class CriClient implements AutoCloseable {
             }
             throw e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                     ? ContainerRuntimeException.of(
-                            Kind.OTHER, "this container engine does not tell what images hold", e)
+                            Kind.OTHER, "this container engine does not expose image contents", e)
                     : failure(Kind.OTHER, e);
         }
     }
 
-    /** What containerd fetched under a digest; fails as gRPC does. */
+    /** Streams the content that containerd stores under a digest; failures are gRPC exceptions. */
     Iterator<ReadContentResponse> containerdContent(String digest) {
-        return ContentGrpc.newBlockingStub(ofCri())
+        return ContentGrpc.newBlockingStub(inCriNamespace())
                 .read(ReadContentRequest.newBuilder().setDigest(digest).build());
     }
 
-    /** The CRI's images are apart from others of containerd. */
-    private Channel ofCri() {
+    /** CRI images are in their own containerd namespace. */
+    private Channel inCriNamespace() {
         var headers = new Metadata();
         headers.put(
                 Metadata.Key.of("containerd-namespace", Metadata.ASCII_STRING_MARSHALLER),
@@ -157,14 +169,14 @@ final class CriClient implements AutoCloseable {
                 channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    /** As {@link #containerdEvents}. */
+    /** Like {@link #containerdEvents}, for the CRI's event stream. */
     Iterator<Cri.ContainerEventResponse> criEvents() {
         return RuntimeServiceGrpc.newBlockingStub(channel)
                 .getContainerEvents(Cri.GetEventsRequest.getDefaultInstance());
     }
 
-    private long nanos(Duration patience) {
-        return callTimeout.plus(patience).toNanos();
+    private long nanos(Duration extraTimeout) {
+        return callTimeout.plus(extraTimeout).toNanos();
     }
 
     private interface GrpcCall<T> {
@@ -180,30 +192,31 @@ final class CriClient implements AutoCloseable {
     }
 
     private ContainerRuntimeException failure(Kind kind, StatusRuntimeException e) {
-        String words = words(e);
+        String words = message(e);
         return switch (e.getStatus().getCode()) {
             case NOT_FOUND -> ContainerRuntimeException.of(Kind.NOT_FOUND, words, e);
             case UNIMPLEMENTED ->
                     ContainerRuntimeException.of(
                             Kind.ENGINE_UNAVAILABLE,
-                            ("the container engine at %s does not serve CRI v1 (%s): where it is"
-                                            + " containerd, its configuration disables the plug-in"
-                                            + " \"cri\", or its log says why that failed")
+                            ("the container engine at %s does not serve CRI v1 (%s): for"
+                                 + " containerd, either its configuration disables the \"cri\""
+                                 + " plugin, or its log shows why the plugin failed")
                                     .formatted(socket, words),
                             e);
             case UNAVAILABLE, DEADLINE_EXCEEDED -> {
-                channel.resetConnectBackoff(); // the next call finds out at once whether it is back
+                // so that the next call immediately finds out whether it is back
+                channel.resetConnectBackoff();
                 yield ContainerRuntimeException.of(
                         Kind.ENGINE_UNAVAILABLE,
-                        "the container engine at " + socket + " does not answer: " + words,
+                        "the container engine at " + socket + " is not responding: " + words,
                         e);
             }
             default -> ContainerRuntimeException.of(kind, words, e);
         };
     }
 
-    /** The engine's, or those of the socket where there is no engine. */
-    private static String words(StatusRuntimeException e) {
+    /** Returns the engine's message, or the socket error if there is no engine. */
+    private static String message(StatusRuntimeException e) {
         Throwable cause = e.getStatus().getCause();
         String description = e.getStatus().getDescription();
         if (cause != null && cause.getMessage() != null) {

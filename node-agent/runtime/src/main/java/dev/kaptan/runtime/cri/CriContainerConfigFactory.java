@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes a container's specification in the CRI's terms. */
+/** Translates a container spec to a CRI ContainerConfig. */
 final class CriContainerConfigFactory {
 
-    /** Says later why such a container cannot be started. */
+    /** Marks privileged containers, so that a later start failure can be explained. */
     private static final String PRIVILEGED = "dev.kaptan.privileged";
 
     private final String node;
@@ -40,7 +40,7 @@ final class CriContainerConfigFactory {
     }
 
     /**
-     * @param profile file of the seccomp profile, if it is one of the user's
+     * @param profile the file of a custom seccomp profile, if any
      */
     ContainerConfig config(
             String sandboxId,
@@ -50,7 +50,7 @@ final class CriContainerConfigFactory {
         var namespaces =
                 namespaces(
                         sandbox.getLinux().getSecurityContext().getNamespaceOptions(),
-                        spec.processesOf());
+                        spec.targetContainerId());
         var config =
                 ContainerConfig.newBuilder()
                         .setMetadata(
@@ -85,10 +85,10 @@ final class CriContainerConfigFactory {
     }
 
     private static NamespaceOption namespaces(
-            NamespaceOption ofSandbox, @Nullable String processesOf) {
-        return processesOf == null || ofSandbox.getPid() != NamespaceMode.CONTAINER
-                ? ofSandbox
-                : ofSandbox.toBuilder()
+            NamespaceOption sandboxOptions, @Nullable String processesOf) {
+        return processesOf == null || sandboxOptions.getPid() != NamespaceMode.CONTAINER
+                ? sandboxOptions
+                : sandboxOptions.toBuilder()
                         .setPid(NamespaceMode.TARGET)
                         .setTargetId(processesOf)
                         .build();
@@ -98,7 +98,10 @@ final class CriContainerConfigFactory {
         return Boolean.parseBoolean(container.getAnnotationsOrDefault(PRIVILEGED, ""));
     }
 
-    /** From the name that Pods use, such as {@code SIGUSR1} and {@code SIGRTMIN+3} (KEP-4960). */
+    /**
+     * Converts a signal name from the Pod spec, such as {@code SIGUSR1} or {@code SIGRTMIN+3}
+     * (KEP-4960).
+     */
     static Signal signal(String name) {
         try {
             return Signal.valueOf(name.replace("+", "PLUS").replace("-", "MINUS"));
@@ -126,7 +129,7 @@ final class CriContainerConfigFactory {
                                         .setValue(variable.value())));
     }
 
-    /** Memory and swap together may not exceed the limit: no swap. */
+    /** Disables swap by applying the limit to memory and swap together. */
     static LinuxContainerResources resources(ContainerResources resources) {
         return LinuxContainerResources.newBuilder()
                 .setCpuShares(resources.cpuShares())
@@ -146,11 +149,14 @@ final class CriContainerConfigFactory {
                                     .setHostPath(HostDevices.require(host))
                                     .setContainerPath(container)
                                     .setPermissions(permissions));
-            case Device.CdiDevice(var name) -> config.addCDIDevices(CDIDevice.newBuilder().setName(name));
+            case Device.CdiDevice(var name) ->
+                    config.addCDIDevices(CDIDevice.newBuilder().setName(name));
         }
     }
 
-    /** containerd makes a directory where the host's path is missing. */
+    /**
+     * Checks the host path first, because containerd would create a directory for a missing one.
+     */
     private static dev.kaptan.cri.api.Cri.Mount mount(Mount mount) {
         if (!Files.exists(Path.of(mount.hostPath()))) {
             throw ContainerRuntimeException.of(

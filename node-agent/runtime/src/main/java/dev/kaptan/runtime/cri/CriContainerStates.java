@@ -6,10 +6,10 @@ import dev.kaptan.runtime.ContainerState.ExitCause;
 
 import java.time.Instant;
 
-/** Reads the engine's idea of a container's state. */
+/** Converts a CRI container status to a container state. */
 final class CriContainerStates {
 
-    /** The kubelet's exit code for a container that vanished unobserved. */
+    /** The kubelet's exit code for a container that disappeared without an observed exit. */
     private static final int UNKNOWN = 137;
 
     private CriContainerStates() {}
@@ -46,6 +46,10 @@ final class CriContainerStates {
     private static ContainerState lost(ContainerStatus status) {
         Instant created = CriTimestamps.instant(status.getCreatedAt());
         return new ContainerState.Exited(
-                created, created, UNKNOWN, ExitCause.ENDED, "the engine lost track of the container");
+                created,
+                created,
+                UNKNOWN,
+                ExitCause.ENDED,
+                "the engine lost track of the container");
     }
 }

@@ -1,5 +1,8 @@
 package dev.kaptan.runtime.cri;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
 import dev.kaptan.cri.api.Cri.ContainerFilter;
 import dev.kaptan.cri.api.Cri.ContainerState;
 import dev.kaptan.cri.api.Cri.ContainerStatus;
@@ -21,9 +24,6 @@ import dev.kaptan.runtime.adapter.InspectionCache.ListedState;
 import dev.kaptan.runtime.adapter.RecursiveReadOnlyCheck;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.cri.log.LogFiles;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,28 +31,32 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The containers of this node's pods. */
+/** Manages the containers of this node's Pods over the CRI. */
 final class CriContainers {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final CriClient engine;
+    private final CriClient criClient;
     private final String node;
     private final CriSandboxes sandboxes;
-    private final StartLimiter starts;
-    private final CriContainerConfigFactory request;
+    private final StartLimiter startLimiter;
+    private final CriContainerConfigFactory configFactory;
     private final SeccompProfileFiles profiles;
     private final CriRuntimeHandlers handlers;
     private final InspectionCache<Container> states = new InspectionCache<>(this::find);
 
-    CriContainers(CriClient engine, CriSettings settings, CriSandboxes sandboxes, StartLimiter starts) {
-        this.engine = engine;
+    CriContainers(
+            CriClient criClient,
+            CriSettings settings,
+            CriSandboxes sandboxes,
+            StartLimiter startLimiter) {
+        this.criClient = criClient;
         this.node = settings.node();
         this.sandboxes = sandboxes;
-        this.starts = starts;
-        this.request = new CriContainerConfigFactory(settings.node());
+        this.startLimiter = startLimiter;
+        this.configFactory = new CriContainerConfigFactory(settings.node());
         this.profiles = new SeccompProfileFiles(settings.logDirectory());
-        this.handlers = new CriRuntimeHandlers(engine, settings.runtimeHandler());
+        this.handlers = new CriRuntimeHandlers(criClient, settings.runtimeHandler());
     }
 
     List<Container> list() {
@@ -64,8 +68,10 @@ final class CriContainers {
     }
 
     private List<dev.kaptan.cri.api.Cri.Container> listed(ContainerFilter.Builder filter) {
-        var asked = ListContainersRequest.newBuilder().setFilter(filter).build();
-        return engine.runtime(Kind.OTHER, cri -> cri.listContainers(asked)).getContainersList();
+        var request = ListContainersRequest.newBuilder().setFilter(filter).build();
+        return criClient
+                .runtime(Kind.OTHER, cri -> cri.listContainers(request))
+                .getContainersList();
     }
 
     void invalidate(String id) {
@@ -73,27 +79,28 @@ final class CriContainers {
     }
 
     @Nullable Container find(String id) {
-        ContainerStatus found = IgnoreNotFound.isFine(() -> status(id));
+        ContainerStatus found = IgnoreNotFound.orNull(() -> status(id));
         return found == null || !node.equals(found.getLabelsOrDefault(RuntimeLabels.NODE, ""))
                 ? null
                 : read(found);
     }
 
-    /** Fails with {@link Kind#NOT_FOUND} if there is none of that id. */
+    /** Fails with {@link Kind#NOT_FOUND} if there is no container with that ID. */
     ContainerStatus status(String id) {
-        var asked = ContainerStatusRequest.newBuilder().setContainerId(id).build();
-        return engine.runtime(Kind.OTHER, cri -> cri.containerStatus(asked)).getStatus();
+        var request = ContainerStatusRequest.newBuilder().setContainerId(id).build();
+        return criClient.runtime(Kind.OTHER, cri -> cri.containerStatus(request)).getStatus();
     }
 
     /**
-     * The container's first process; null if it has none. containerd and CRI-O tell it in what
-     * their verbose answers have as {@code info}. Fails as {@link #status}.
+     * Returns the PID of the container's main process, or null if it has none. containerd and CRI-O
+     * report it in the {@code info} of a verbose status. Fails like {@link #status}.
      */
     @Nullable Long pid(String id) {
-        var asked = ContainerStatusRequest.newBuilder().setContainerId(id).setVerbose(true).build();
-        var answer = engine.runtime(Kind.OTHER, cri -> cri.containerStatus(asked));
+        var request =
+                ContainerStatusRequest.newBuilder().setContainerId(id).setVerbose(true).build();
+        var response = criClient.runtime(Kind.OTHER, cri -> cri.containerStatus(request));
         try {
-            long pid = JSON.readTree(answer.getInfoOrDefault("info", "{}")).path("pid").asLong();
+            long pid = JSON.readTree(response.getInfoOrDefault("info", "{}")).path("pid").asLong();
             return pid > 0 ? pid : null;
         } catch (JsonProcessingException e) {
             return null;
@@ -111,46 +118,55 @@ final class CriContainers {
                 CriImages.id(found.getImageRef()),
                 labels.image(),
                 CriContainerStates.of(found),
-                labels.others(),
+                labels.userLabels(),
                 CriTimestamps.instant(found.getCreatedAt()));
     }
 
     String create(String sandboxId, ContainerSpec spec) {
         PodSandboxConfig sandbox = CriSandboxConfigFactory.configOf(sandboxes.status(sandboxId));
-        RecursiveReadOnlyCheck.check(spec, new RuntimeLabels(sandbox.getLabelsMap()), handlers::list);
-        return profiles.with(
+        RecursiveReadOnlyCheck.check(
+                spec, new RuntimeLabels(sandbox.getLabelsMap()), handlers::list);
+        return profiles.withProfileFile(
                 spec.security().seccompProfile(),
                 profile -> {
-                    var asked =
+                    var request =
                             CreateContainerRequest.newBuilder()
                                     .setPodSandboxId(sandboxId)
                                     .setSandboxConfig(sandbox)
-                                    .setConfig(request.config(sandboxId, sandbox, spec, profile))
+                                    .setConfig(
+                                            configFactory.config(sandboxId, sandbox, spec, profile))
                                     .build();
-                    return create(asked);
+                    return create(request);
                 });
     }
 
-    private String create(CreateContainerRequest asked) {
+    private String create(CreateContainerRequest request) {
         try {
-            return send(asked);
+            return send(request);
         } catch (ContainerRuntimeException e) {
-            if (e.kind() == Kind.NOT_FOUND) { // the sandbox was there a moment ago
-                throw ContainerRuntimeException.of(Kind.IMAGE_NOT_FOUND, String.valueOf(e.getMessage()), e);
+            if (e.kind()
+                    == Kind.NOT_FOUND) { // the sandbox existed a moment ago, so the image is what
+                // is missing
+                throw ContainerRuntimeException.of(
+                        Kind.IMAGE_NOT_FOUND, String.valueOf(e.getMessage()), e);
             }
-            if (!makeRoom(asked)) {
+            if (!removeNeverStarted(request)) {
                 throw e;
             }
-            return send(asked);
+            return send(request);
         }
     }
 
-    private String send(CreateContainerRequest asked) {
+    private String send(CreateContainerRequest request) {
         Path log =
-                Path.of(asked.getSandboxConfig().getLogDirectory(), asked.getConfig().getLogPath());
-        LogFiles.makeDirectories(log);
+                Path.of(
+                        request.getSandboxConfig().getLogDirectory(),
+                        request.getConfig().getLogPath());
+        LogFiles.createDirectories(log);
         try {
-            return engine.runtime(Kind.CREATE, cri -> cri.createContainer(asked)).getContainerId();
+            return criClient
+                    .runtime(Kind.CREATE, cri -> cri.createContainer(request))
+                    .getContainerId();
         } catch (ContainerRuntimeException e) {
             LogFiles.removeDirectories(log);
             throw e;
@@ -161,10 +177,10 @@ final class CriContainers {
      * Removes a container that a crash between creation and start left behind and that still has
      * the name. Returns false if the name conflicts with something else.
      */
-    private boolean makeRoom(CreateContainerRequest asked) {
-        var ofSandbox = ContainerFilter.newBuilder().setPodSandboxId(asked.getPodSandboxId());
+    private boolean removeNeverStarted(CreateContainerRequest request) {
+        var ofSandbox = ContainerFilter.newBuilder().setPodSandboxId(request.getPodSandboxId());
         for (var found : listed(ofSandbox)) {
-            if (found.getMetadata().equals(asked.getConfig().getMetadata())) {
+            if (found.getMetadata().equals(request.getConfig().getMetadata())) {
                 if (found.getState() != ContainerState.CONTAINER_CREATED) {
                     throw ContainerRuntimeException.of(
                             Kind.CREATE,
@@ -182,50 +198,53 @@ final class CriContainers {
     }
 
     void start(String id) {
-        var asked = StartContainerRequest.newBuilder().setContainerId(id).build();
+        var request = StartContainerRequest.newBuilder().setContainerId(id).build();
         try {
-            starts.inTurn(() -> engine.runtime(Kind.START, cri -> cri.startContainer(asked)));
+            startLimiter.withPermit(
+                    () -> criClient.runtime(Kind.START, cri -> cri.startContainer(request)));
         } catch (ContainerRuntimeException e) {
-            throw explained(id, e);
+            throw withExplanation(id, e);
         }
     }
 
-    private ContainerRuntimeException explained(String id, ContainerRuntimeException e) {
-        String words = String.valueOf(e.getMessage());
-        if (!words.contains("operation not permitted")
+    private ContainerRuntimeException withExplanation(String id, ContainerRuntimeException e) {
+        String message = String.valueOf(e.getMessage());
+        if (!message.contains("operation not permitted")
                 || !CriContainerConfigFactory.isPrivileged(status(id))) {
             return e;
         }
         return ContainerRuntimeException.of(
-                Kind.START, "this host does not allow privileged containers: " + words, e);
+                Kind.START, "this host does not allow privileged containers: " + message, e);
     }
 
-    /** The engine counts whole seconds: a part of one counts as one. */
+    /** The engine accepts whole seconds, so fractions are rounded up. */
     void stop(String id, Duration grace) {
-        var asked =
+        var request =
                 StopContainerRequest.newBuilder()
                         .setContainerId(id)
                         .setTimeout(grace.plusNanos(999_999_999).toSeconds())
                         .build();
-        IgnoreNotFound.isFine(() -> engine.runtime(Kind.OTHER, grace, cri -> cri.stopContainer(asked)));
+        IgnoreNotFound.orNull(
+                () -> criClient.runtime(Kind.OTHER, grace, cri -> cri.stopContainer(request)));
     }
 
     void update(String id, ContainerResources resources) {
-        var asked =
+        var request =
                 UpdateContainerResourcesRequest.newBuilder()
                         .setContainerId(id)
                         .setLinux(CriContainerConfigFactory.resources(resources))
                         .build();
-        engine.runtime(Kind.OTHER, cri -> cri.updateContainerResources(asked));
+        criClient.runtime(Kind.OTHER, cri -> cri.updateContainerResources(request));
     }
 
     void remove(String id) {
-        ContainerStatus found = IgnoreNotFound.isFine(() -> status(id));
+        ContainerStatus found = IgnoreNotFound.orNull(() -> status(id));
         if (found == null) {
             return;
         }
-        var asked = RemoveContainerRequest.newBuilder().setContainerId(id).build();
-        IgnoreNotFound.isFine(() -> engine.runtime(Kind.OTHER, cri -> cri.removeContainer(asked)));
+        var request = RemoveContainerRequest.newBuilder().setContainerId(id).build();
+        IgnoreNotFound.orNull(
+                () -> criClient.runtime(Kind.OTHER, cri -> cri.removeContainer(request)));
         if (!found.getLogPath().isEmpty()) {
             LogFiles.remove(Path.of(found.getLogPath()));
         }

@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.cri;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+
 import dev.kaptan.cri.api.Containerd.ContainerEvent;
 import dev.kaptan.cri.api.Containerd.Envelope;
 import dev.kaptan.cri.api.Cri.ContainerEventResponse;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Subscription;
-import com.google.protobuf.InvalidProtocolBufferException;
-
 
 import io.grpc.Context;
 import io.grpc.Status;
@@ -19,31 +19,33 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Events as hints to look again, from whichever source the engine has: containerd's own stream, the
- * CRI's, or a clock. Events of other nodes on the engine come along: looking is cheap.
+ * Delivers relist hints from the best source that the engine has: containerd's event stream, the
+ * CRI's, or a timer. Events of other nodes on the engine are included, because a relist is cheap.
  */
 final class CriEventWatcher implements Subscription, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CriEventWatcher.class);
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final CriClient engine;
-    private final ExitStatusPoller ends;
+    private final CriClient criClient;
+    private final ExitStatusPoller exitPoller;
     private final Consumer<String> listener;
     private final Context.CancellableContext subscription = Context.ROOT.withCancellation();
     private final Thread thread;
     private volatile boolean closed;
 
-    private CriEventWatcher(CriClient engine, ExitStatusPoller ends, Consumer<String> listener) {
-        this.engine = engine;
-        this.ends = ends;
+    private CriEventWatcher(
+            CriClient criClient, ExitStatusPoller exitPoller, Consumer<String> listener) {
+        this.criClient = criClient;
+        this.exitPoller = exitPoller;
         this.listener = listener;
         this.thread = Thread.ofVirtual().name("container-events").unstarted(this);
     }
 
-    static CriEventWatcher follow(CriClient engine, ExitStatusPoller ends, Consumer<String> listener) {
-        var events = new CriEventWatcher(engine, ends, listener);
+    static CriEventWatcher follow(
+            CriClient criClient, ExitStatusPoller exitPoller, Consumer<String> listener) {
+        var events = new CriEventWatcher(criClient, exitPoller, listener);
         events.thread.start();
         return events;
     }
@@ -54,26 +56,26 @@ final class CriEventWatcher implements Subscription, Runnable {
             try {
                 subscription.run(this::follow);
             } catch (ContainerRuntimeException | StatusRuntimeException e) {
-                LOG.debug("No events from the engine, next try in {}", PAUSE, e);
+                LOG.debug("No events from the engine, retrying in {}", RETRY_DELAY, e);
             }
             pause();
         }
     }
 
-    /** What happened while there was no connection is unknown, hence the empty hints. */
+    /** Events may have been missed while disconnected, hence the empty hints. */
     private void follow() {
-        engine.ping();
+        criClient.ping();
         boolean served =
-                isServed(() -> engine.containerdEvents().forEachRemaining(this::deliver))
-                        || isServed(() -> engine.criEvents().forEachRemaining(this::deliver));
+                isServed(() -> criClient.containerdEvents().forEachRemaining(this::deliver))
+                        || isServed(() -> criClient.criEvents().forEachRemaining(this::deliver));
         if (!served) {
-            hint("");
+            notifyListener("");
         }
     }
 
     private boolean isServed(Runnable source) {
         try {
-            hint("");
+            notifyListener("");
             source.run();
             return true;
         } catch (StatusRuntimeException e) {
@@ -85,7 +87,7 @@ final class CriEventWatcher implements Subscription, Runnable {
     }
 
     private void deliver(ContainerEventResponse event) {
-        hint(event.getContainerId());
+        notifyListener(event.getContainerId());
     }
 
     private void deliver(Envelope envelope) {
@@ -93,32 +95,32 @@ final class CriEventWatcher implements Subscription, Runnable {
             var event = ContainerEvent.parseFrom(envelope.getEvent().getValue());
             boolean exit = envelope.getTopic().equals("/tasks/exit");
             if (!exit) {
-                hint(event.getContainerId());
+                notifyListener(event.getContainerId());
             } else if (event.getProcessId().toStringUtf8().equals(event.getContainerId())) {
-                ends.await(event.getContainerId());
-                hint(event.getContainerId());
+                exitPoller.await(event.getContainerId());
+                notifyListener(event.getContainerId());
             }
         } catch (InvalidProtocolBufferException e) {
             LOG.debug("The event {} is unreadable", envelope.getTopic(), e);
-            hint("");
+            notifyListener("");
         }
     }
 
-    private void hint(String id) {
+    private void notifyListener(String id) {
         if (closed) {
             return;
         }
         try {
             listener.accept(id);
         } catch (RuntimeException e) {
-            LOG.error("A listener to container events failed", e);
+            LOG.error("A container event listener failed", e);
         }
     }
 
     private void pause() {
         if (!closed) {
             try {
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_DELAY);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt(); // closing: the loop ends
             }

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.cri;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.cri.api.Cri.ExecRequest;
 import dev.kaptan.cri.api.Cri.ExecSyncRequest;
 import dev.kaptan.cri.api.Cri.ExecSyncResponse;
@@ -11,8 +13,6 @@ import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.cri.stream.ExecStartErrors;
 import dev.kaptan.runtime.cri.stream.RemoteExitStatus;
 import dev.kaptan.runtime.cri.stream.StreamingServerClient;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Status;
 
@@ -20,32 +20,34 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** Commands in running containers. */
+/** Runs commands in running containers. */
 final class CriExecClient {
 
-    private static final int LARGEST_OUTPUT = 1 << 20;
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
 
-    private final CriClient engine;
+    private final CriClient criClient;
     private final StreamingServerClient streams;
 
-    CriExecClient(CriClient engine, StreamingServerClient streams) {
-        this.engine = engine;
+    CriExecClient(CriClient criClient, StreamingServerClient streams) {
+        this.criClient = criClient;
         this.streams = streams;
     }
 
-    /** The engine counts whole seconds, and kills the command after them. */
+    /** The engine accepts a timeout in whole seconds and kills the command when it expires. */
     ExecResult run(String containerId, List<String> command, Duration timeout) {
-        var asked =
+        var request =
                 ExecSyncRequest.newBuilder()
                         .setContainerId(containerId)
                         .addAllCmd(command)
                         .setTimeout(Math.max(1, timeout.plusNanos(999_999_999).toSeconds()))
                         .build();
         try {
-            ExecSyncResponse answer =
-                    engine.runtime(Kind.EXEC, timeout, cri -> cri.execSync(asked));
+            ExecSyncResponse response =
+                    criClient.runtime(Kind.EXEC, timeout, cri -> cri.execSync(request));
             return new ExecResult(
-                    answer.getExitCode(), first(answer.getStdout()), first(answer.getStderr()));
+                    response.getExitCode(),
+                    truncate(response.getStdout()),
+                    truncate(response.getStderr()));
         } catch (ContainerRuntimeException e) {
             if (timedOut(e)) {
                 throw ContainerRuntimeException.of(
@@ -53,12 +55,12 @@ final class CriExecClient {
                         "command %s timed out after %s".formatted(command, seconds(timeout)),
                         e);
             }
-            return refused(e);
+            return startFailureResult(e);
         }
     }
 
-    private static byte[] first(ByteString output) {
-        return output.substring(0, Math.min(output.size(), LARGEST_OUTPUT)).toByteArray();
+    private static byte[] truncate(ByteString output) {
+        return output.substring(0, Math.min(output.size(), MAX_OUTPUT_BYTES)).toByteArray();
     }
 
     private static boolean timedOut(ContainerRuntimeException e) {
@@ -71,18 +73,18 @@ final class CriExecClient {
                 : timeout.toMillis() + "ms";
     }
 
-    /** A program that cannot be started is an answer, as in a shell. */
-    private static ExecResult refused(ContainerRuntimeException e) {
-        String words = String.valueOf(e.getMessage());
-        Integer exitCode = e.kind() == Kind.EXEC ? ExecStartErrors.exitCode(words) : null;
+    /** A program that cannot be started yields an exit code, as in a shell. */
+    private static ExecResult startFailureResult(ContainerRuntimeException e) {
+        String message = String.valueOf(e.getMessage());
+        Integer exitCode = e.kind() == Kind.EXEC ? ExecStartErrors.exitCode(message) : null;
         if (exitCode == null) {
             throw e;
         }
-        return new ExecResult(exitCode, new byte[0], words.getBytes(StandardCharsets.UTF_8));
+        return new ExecResult(exitCode, new byte[0], message.getBytes(StandardCharsets.UTF_8));
     }
 
     StreamSession open(String containerId, List<String> command, StreamOptions options) {
-        var asked =
+        var request =
                 ExecRequest.newBuilder()
                         .setContainerId(containerId)
                         .addAllCmd(command)
@@ -91,7 +93,7 @@ final class CriExecClient {
                         .setStderr(options.stderr())
                         .setTty(options.tty())
                         .build();
-        String url = engine.runtime(Kind.EXEC, cri -> cri.exec(asked)).getUrl();
+        String url = criClient.runtime(Kind.EXEC, cri -> cri.exec(request)).getUrl();
         return streams.connect(url, options, CriExecClient::exitCode);
     }
 

@@ -1,5 +1,9 @@
 package dev.kaptan.runtime.cri;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
 import dev.kaptan.cri.api.Cri.AuthConfig;
 import dev.kaptan.cri.api.Cri.ImageFsInfoRequest;
 import dev.kaptan.cri.api.Cri.ImageSpec;
@@ -15,10 +19,6 @@ import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.RegistryCredentials;
 import dev.kaptan.runtime.adapter.ImageReference;
 import dev.kaptan.runtime.builtin.BuiltInImage;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,23 +29,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The images of the engine; all nodes on it share them. */
+/** Manages the engine's images, which all nodes on it share. */
 final class CriImages {
 
-    /**
-     * Layers take as long as they do; an engine that gives up on a silent registry does so itself.
-     */
-    private static final Duration LONGEST_PULL = Duration.ofHours(2);
+    /** Large layers take a long time; the engine itself times out on an unresponsive registry. */
+    private static final Duration PULL_TIMEOUT = Duration.ofHours(2);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final CriClient engine;
+    private final CriClient criClient;
 
-    CriImages(CriClient engine) {
-        this.engine = engine;
+    CriImages(CriClient criClient) {
+        this.criClient = criClient;
     }
 
-    /** Some engines leave away the algorithm. */
+    /** Some engines omit the algorithm. */
     static String id(String reference) {
         return reference.matches("[0-9a-f]{64}") ? "sha256:" + reference : reference;
     }
@@ -54,11 +52,11 @@ final class CriImages {
         return ImageSpec.newBuilder().setImage(reference).build();
     }
 
-    /** Without what has neither a tag nor a digest. */
+    /** Omits images that have neither a tag nor a digest. */
     List<Image> list() {
-        var asked = ListImagesRequest.getDefaultInstance();
-        return engine
-                .images(Kind.OTHER, Duration.ZERO, cri -> cri.listImages(asked))
+        var request = ListImagesRequest.getDefaultInstance();
+        return criClient
+                .images(Kind.OTHER, Duration.ZERO, cri -> cri.listImages(request))
                 .getImagesList()
                 .stream()
                 .map(found -> read(found, null, null))
@@ -81,32 +79,34 @@ final class CriImages {
 
     @Nullable Image find(String reference) {
         ImageReference.check(reference);
-        var asked =
+        var request =
                 ImageStatusRequest.newBuilder().setImage(spec(reference)).setVerbose(true).build();
-        var answer = engine.images(Kind.OTHER, Duration.ZERO, cri -> cri.imageStatus(asked));
-        if (!answer.hasImage()) {
+        var response = criClient.images(Kind.OTHER, Duration.ZERO, cri -> cri.imageStatus(request));
+        if (!response.hasImage()) {
             return null;
         }
-        JsonNode config = config(answer);
+        JsonNode config = config(response);
         return read(
-                answer.getImage(),
-                emptyToNull(config.path("User").asText(user(answer.getImage()))),
+                response.getImage(),
+                emptyToNull(config.path("User").asText(user(response.getImage()))),
                 emptyToNull(config.path("StopSignal").asText()));
     }
 
-    /** From the CRI's own fields, for an engine that does not return the image's configuration. */
+    /** Reads the CRI's own fields, for an engine that does not return the image's configuration. */
     private static String user(dev.kaptan.cri.api.Cri.Image image) {
         return image.hasUid() ? Long.toString(image.getUid().getValue()) : image.getUsername();
     }
 
-    /** The OCI image's configuration: the CRI itself knows neither groups nor signals. */
-    private static JsonNode config(ImageStatusResponse answer) {
+    /**
+     * Returns the OCI image configuration, because the CRI reports neither groups nor stop signals.
+     */
+    private static JsonNode config(ImageStatusResponse response) {
         try {
-            String info = answer.getInfoOrDefault("info", "{}");
+            String info = response.getInfoOrDefault("info", "{}");
             return JSON.readTree(info).path("imageSpec").path("config");
         } catch (JsonProcessingException e) {
             throw ContainerRuntimeException.of(
-                    Kind.OTHER, "the engine's description of an image is no JSON", e);
+                    Kind.OTHER, "the engine's image description is not valid JSON", e);
         }
     }
 
@@ -121,11 +121,11 @@ final class CriImages {
 
     private Image pullFromRegistry(String reference, @Nullable RegistryCredentials credentials) {
         ImageReference.check(reference);
-        var asked = PullImageRequest.newBuilder().setImage(spec(reference));
+        var request = PullImageRequest.newBuilder().setImage(spec(reference));
         if (credentials != null) {
-            asked.setAuth(authorization(credentials));
+            request.setAuth(authorization(credentials));
         }
-        pull(asked.build());
+        pull(request.build());
         Image image = find(reference);
         if (image == null) {
             throw ContainerRuntimeException.of(
@@ -134,19 +134,20 @@ final class CriImages {
         return image;
     }
 
-    private void pull(PullImageRequest asked) {
+    private void pull(PullImageRequest request) {
         try {
-            engine.images(Kind.IMAGE_PULL, LONGEST_PULL, cri -> cri.pullImage(asked));
+            criClient.images(Kind.IMAGE_PULL, PULL_TIMEOUT, cri -> cri.pullImage(request));
         } catch (ContainerRuntimeException e) {
             throw e.kind() == Kind.NOT_FOUND
-                    ? ContainerRuntimeException.of(Kind.IMAGE_PULL, String.valueOf(e.getMessage()), e)
+                    ? ContainerRuntimeException.of(
+                            Kind.IMAGE_PULL, String.valueOf(e.getMessage()), e)
                     : e;
         }
     }
 
     /**
-     * Without the server's address: containerd compares it with the host that it asks, which for
-     * docker.io has another name. The agent chose these credentials for this very image.
+     * Omits the server address: containerd compares it with the host it contacts, which has another
+     * name for docker.io. The agent has already selected these credentials for this image.
      */
     private static AuthConfig authorization(RegistryCredentials credentials) {
         return AuthConfig.newBuilder()
@@ -155,15 +156,17 @@ final class CriImages {
                 .build();
     }
 
-    /** The engine itself would remove an image under running containers. */
+    /**
+     * Checks for use first, because the engine would remove an image that running containers use.
+     */
     void remove(String imageId) {
         if (isUsed(imageId)) {
             throw ContainerRuntimeException.of(
                     Kind.OTHER, "image " + imageId + " is being used by a container");
         }
-        var asked = RemoveImageRequest.newBuilder().setImage(spec(imageId)).build();
-        IgnoreNotFound.isFine(
-                () -> engine.images(Kind.OTHER, Duration.ZERO, cri -> cri.removeImage(asked)));
+        var request = RemoveImageRequest.newBuilder().setImage(spec(imageId)).build();
+        IgnoreNotFound.orNull(
+                () -> criClient.images(Kind.OTHER, Duration.ZERO, cri -> cri.removeImage(request)));
     }
 
     private boolean isUsed(String imageId) {
@@ -172,7 +175,7 @@ final class CriImages {
 
     Set<String> inUse() {
         var everything = ListContainersRequest.getDefaultInstance();
-        return engine
+        return criClient
                 .runtime(Kind.OTHER, cri -> cri.listContainers(everything))
                 .getContainersList()
                 .stream()
@@ -181,9 +184,9 @@ final class CriImages {
     }
 
     @Nullable Path directory() {
-        var asked = ImageFsInfoRequest.getDefaultInstance();
-        return engine
-                .images(Kind.OTHER, Duration.ZERO, cri -> cri.imageFsInfo(asked))
+        var request = ImageFsInfoRequest.getDefaultInstance();
+        return criClient
+                .images(Kind.OTHER, Duration.ZERO, cri -> cri.imageFsInfo(request))
                 .getImageFilesystemsList()
                 .stream()
                 .map(found -> Path.of(found.getFsId().getMountpoint()))

@@ -18,37 +18,43 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** The logs of this node's containers; a thread of its own rotates them. */
+/** Reads the logs of this node's containers and rotates them on a background thread. */
 final class CriLogs implements AutoCloseable {
 
     /** The kubelet's {@code containerLogMonitorInterval}. */
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(10);
+    private static final Duration MONITOR_INTERVAL = Duration.ofSeconds(10);
 
-    private final CriClient engine;
+    private final CriClient criClient;
     private final CriContainers containers;
     private final LogFiles files;
     private final LogRotator rotator;
-    private final Thread keeper;
+    private final Thread rotationThread;
 
-    CriLogs(CriClient engine, CriSettings settings, CriContainers containers, InstantSource clock) {
-        this.engine = engine;
+    CriLogs(
+            CriClient criClient,
+            CriSettings settings,
+            CriContainers containers,
+            InstantSource clock) {
+        this.criClient = criClient;
         this.containers = containers;
         this.files = new LogFiles(settings.logDirectory());
         this.rotator = new LogRotator(files, settings.logs(), clock);
-        this.keeper = Thread.ofVirtual().name("log-rotation").start(this::keepSmall);
+        this.rotationThread =
+                Thread.ofVirtual().name("log-rotation").start(this::rotatePeriodically);
     }
 
     void read(String containerId, LogOptions options, LogSink sink) throws InterruptedException {
         Path log = Path.of(containers.status(containerId).getLogPath());
         try {
-            LogReader.copy(log, options, sink, () -> goesOn(containerId));
+            LogReader.copy(log, options, sink, () -> mayStillWrite(containerId));
         } catch (IOException e) {
-            throw ContainerRuntimeException.of(Kind.OTHER, "the log cannot be read: " + e.getMessage(), e);
+            throw ContainerRuntimeException.of(
+                    Kind.OTHER, "the log cannot be read: " + e.getMessage(), e);
         }
     }
 
-    /** An engine that is away for a moment does not end the logs of what it runs. */
-    private boolean goesOn(String containerId) {
+    /** A briefly unavailable engine does not end the logs of its containers. */
+    private boolean mayStillWrite(String containerId) {
         try {
             Container container = containers.find(containerId);
             return container != null && !(container.state() instanceof ContainerState.Exited);
@@ -57,10 +63,10 @@ final class CriLogs implements AutoCloseable {
         }
     }
 
-    private void keepSmall() {
+    private void rotatePeriodically() {
         try {
             while (true) {
-                Thread.sleep(BETWEEN_LOOKS);
+                Thread.sleep(MONITOR_INTERVAL);
                 rotate();
             }
         } catch (InterruptedException closing) {
@@ -87,12 +93,12 @@ final class CriLogs implements AutoCloseable {
     }
 
     private void reopen(String containerId) {
-        var asked = ReopenContainerLogRequest.newBuilder().setContainerId(containerId).build();
-        engine.runtime(Kind.OTHER, cri -> cri.reopenContainerLog(asked));
+        var request = ReopenContainerLogRequest.newBuilder().setContainerId(containerId).build();
+        criClient.runtime(Kind.OTHER, cri -> cri.reopenContainerLog(request));
     }
 
     @Override
     public void close() {
-        keeper.interrupt();
+        rotationThread.interrupt();
     }
 }

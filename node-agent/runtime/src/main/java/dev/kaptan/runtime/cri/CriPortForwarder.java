@@ -5,21 +5,21 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.PortConnection;
 import dev.kaptan.runtime.cri.stream.StreamingServerClient;
 
-/** Connections with ports in sandboxes, which the engine makes. */
+/** Connects to sandbox ports through the engine. */
 final class CriPortForwarder {
 
-    private final CriClient engine;
+    private final CriClient criClient;
     private final StreamingServerClient streams;
 
-    CriPortForwarder(CriClient engine, StreamingServerClient streams) {
-        this.engine = engine;
+    CriPortForwarder(CriClient criClient, StreamingServerClient streams) {
+        this.criClient = criClient;
         this.streams = streams;
     }
 
     PortConnection open(String sandboxId, int port) {
-        var asked =
+        var request =
                 PortForwardRequest.newBuilder().setPodSandboxId(sandboxId).addPort(port).build();
-        String url = engine.runtime(Kind.NETWORK, cri -> cri.portForward(asked)).getUrl();
+        String url = criClient.runtime(Kind.NETWORK, cri -> cri.portForward(request)).getUrl();
         return streams.connectPort(url, port);
     }
 }

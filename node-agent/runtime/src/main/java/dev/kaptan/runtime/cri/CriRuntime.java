@@ -41,10 +41,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
-/** The runtime of one node on an engine that speaks CRI v1, which other nodes may use too. */
+/** The container runtime of one node on a CRI v1 engine, which other nodes may share. */
 public final class CriRuntime implements ContainerRuntime {
 
-    private final CriClient engine;
+    private final CriClient criClient;
     private final CniNetwork network;
     private final CriRuntimeInfoReader host;
     private final CriSandboxes sandboxes;
@@ -55,39 +55,42 @@ public final class CriRuntime implements ContainerRuntime {
     private final CriAttachClient attachments;
     private final CriPortForwarder ports;
     private final CriLogs logs;
-    private final CriStatsProvider usage;
+    private final CriStatsProvider statsProvider;
     private final ScheduledExecutorService watchdog;
     private final Set<CriEventWatcher> subscriptions = ConcurrentHashMap.newKeySet();
 
     private CriRuntime(CriSettings settings) {
-        this.engine = new CriClient(settings.socket(), settings.callTimeout());
-        this.network = network(engine, settings);
-        this.host = new CriRuntimeInfoReader(engine, new CriRuntimeHandlers(engine, settings.runtimeHandler()));
+        this.criClient = new CriClient(settings.socket(), settings.callTimeout());
+        this.network = network(criClient, settings);
+        this.host =
+                new CriRuntimeInfoReader(
+                        criClient, new CriRuntimeHandlers(criClient, settings.runtimeHandler()));
         var starts = new StartLimiter(settings.concurrentStarts());
-        this.sandboxes = new CriSandboxes(engine, settings, network, starts);
-        this.containers = new CriContainers(engine, settings, sandboxes, starts);
-        this.images = new CriImages(engine);
-        this.layers = new ContainerdLayerReader(engine);
+        this.sandboxes = new CriSandboxes(criClient, settings, network, starts);
+        this.containers = new CriContainers(criClient, settings, sandboxes, starts);
+        this.images = new CriImages(criClient);
+        this.layers = new ContainerdLayerReader(criClient);
         this.watchdog =
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("engine-watchdog").factory());
         var streams = new StreamingServerClient(settings.callTimeout(), watchdog);
-        this.execs = new CriExecClient(engine, streams);
-        this.attachments = new CriAttachClient(engine, containers, streams);
-        this.ports = new CriPortForwarder(engine, streams);
-        this.logs = new CriLogs(engine, settings, containers, InstantSource.system());
-        this.usage = new CriStatsProvider(engine, containers);
+        this.execs = new CriExecClient(criClient, streams);
+        this.attachments = new CriAttachClient(criClient, containers, streams);
+        this.ports = new CriPortForwarder(criClient, streams);
+        this.logs = new CriLogs(criClient, settings, containers, InstantSource.system());
+        this.statsProvider = new CriStatsProvider(criClient, containers);
     }
 
-    /** Does not call the engine: it may come later. */
+    /** Does not call the engine, which may start later. */
     public static CriRuntime connect(CriSettings settings) {
         return new CriRuntime(settings);
     }
 
-    private static CniNetwork network(CriClient engine, CriSettings settings) {
+    private static CniNetwork network(CriClient criClient, CriSettings settings) {
         return switch (settings.network()) {
             case CniSettings.Bridge bridge -> new CniBridgeNetwork(settings.node(), bridge);
-            case CniSettings.EngineManaged() -> new EngineManagedNetwork(new RuntimeConfigUpdater(engine)::tell);
+            case CniSettings.EngineManaged() ->
+                    new EngineManagedNetwork(new RuntimeConfigUpdater(criClient)::updatePodCidr);
         };
     }
 
@@ -104,7 +107,7 @@ public final class CriRuntime implements ContainerRuntime {
         } catch (IllegalArgumentException e) {
             throw ContainerRuntimeException.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
         }
-        network.useRange(range);
+        network.setPodCidr(range);
     }
 
     @Override
@@ -225,29 +228,29 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public @Nullable ContainerUsage usage(String containerId) {
-        return usage.of(containerId);
+        return statsProvider.of(containerId);
     }
 
     @Override
     public @Nullable ExtendedContainerStats details(String containerId) {
-        return usage.details(containerId);
+        return statsProvider.details(containerId);
     }
 
     @Override
     public @Nullable Long diskUsage(String containerId) {
-        return usage.ofDisk(containerId);
+        return statsProvider.diskUsage(containerId);
     }
 
     @Override
     public @Nullable Long diskFiles(String containerId) {
-        return usage.files(containerId);
+        return statsProvider.files(containerId);
     }
 
     @Override
     public Subscription onChange(Consumer<String> listener) {
         CriEventWatcher events =
                 CriEventWatcher.follow(
-                        engine,
+                        criClient,
                         new ExitStatusPoller(containers, sandboxes),
                         id -> {
                             sandboxes.invalidate(id);
@@ -261,12 +264,12 @@ public final class CriRuntime implements ContainerRuntime {
         };
     }
 
-    /** Ends subscriptions; containers go on. */
+    /** Closes all subscriptions; containers keep running. */
     @Override
     public void close() {
         subscriptions.forEach(CriEventWatcher::close);
         logs.close();
         watchdog.shutdownNow();
-        engine.close();
+        criClient.close();
     }
 }

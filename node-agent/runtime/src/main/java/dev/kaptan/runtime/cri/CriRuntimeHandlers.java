@@ -12,48 +12,51 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The runtimes of an engine, as RuntimeClasses name them. Nodes that share Kaptan's own engine have
- * one each, named after the node, since the network of a sandbox hangs on it: that one is called
- * {@code runc} here, as in containerd's own configuration, and those of other nodes do not exist.
+ * Maps RuntimeClass handlers to the runtimes of an engine. Nodes that share the bundled engine each
+ * have a handler named after the node, because it selects the sandbox network. That handler is
+ * exposed as {@code runc}, as in containerd's default configuration, and those of other nodes are
+ * hidden.
  */
 final class CriRuntimeHandlers {
 
     private static final String RUNC = "runc";
 
-    private final CriClient engine;
-    private final @Nullable String ofNode;
+    private final CriClient criClient;
+    private final @Nullable String nodeHandler;
 
     /**
-     * @param ofNode null where the engine has one configuration for all its sandboxes
+     * @param nodeHandler null if the engine has one configuration for all sandboxes
      */
-    CriRuntimeHandlers(CriClient engine, @Nullable String ofNode) {
-        this.engine = engine;
-        this.ofNode = ofNode;
+    CriRuntimeHandlers(CriClient criClient, @Nullable String nodeHandler) {
+        this.criClient = criClient;
+        this.nodeHandler = nodeHandler;
     }
 
     /**
-     * The engine's name of a runtime.
+     * Returns the engine's name for a handler.
      *
-     * @param wanted null for the default one
+     * @param requested null for the default handler
      */
-    String named(@Nullable String wanted) {
-        if (ofNode == null) {
-            return Objects.requireNonNullElse(wanted, "");
+    String toEngineName(@Nullable String requested) {
+        if (nodeHandler == null) {
+            return Objects.requireNonNullElse(requested, "");
         }
-        if (wanted == null || wanted.equals(RUNC)) {
-            return ofNode;
+        if (requested == null || requested.equals(RUNC)) {
+            return nodeHandler;
         }
         throw ContainerRuntimeException.of(
                 Kind.CREATE,
                 "failed to get sandbox runtime: no runtime for \"%s\" is configured"
-                        .formatted(wanted));
+                        .formatted(requested));
     }
 
-    /** None where the engine does not tell, as containerd before 2.0. */
+    /**
+     * Returns an empty list if the engine does not report handlers, as with containerd before 2.0.
+     */
     List<RuntimeHandler> list() {
-        var asked = StatusRequest.getDefaultInstance();
-        return engine
-                .runtime(Kind.OTHER, cri -> cri.status(asked))
+        var request = StatusRequest.getDefaultInstance();
+        return criClient
+                .runtime(Kind.OTHER, cri -> cri.status(request))
                 .getRuntimeHandlersList()
                 .stream()
                 .flatMap(found -> {
@@ -64,9 +67,9 @@ final class CriRuntimeHandlers {
     }
 
     private Stream<String> names(String found) {
-        if (ofNode == null) {
+        if (nodeHandler == null) {
             return Stream.of(found);
         }
-        return found.equals(ofNode) ? Stream.of("", RUNC) : Stream.of();
+        return found.equals(nodeHandler) ? Stream.of("", RUNC) : Stream.of();
     }
 }

@@ -13,19 +13,22 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The engine's version, and the host as the kernel shows it: the CRI tells nothing of it. */
+/**
+ * Reads the engine's version, and the host information from the kernel, because the CRI does not
+ * provide it.
+ */
 final class CriRuntimeInfoReader {
 
-    private final CriClient engine;
+    private final CriClient criClient;
     private final CriRuntimeHandlers handlers;
 
-    CriRuntimeInfoReader(CriClient engine, CriRuntimeHandlers handlers) {
-        this.engine = engine;
+    CriRuntimeInfoReader(CriClient criClient, CriRuntimeHandlers handlers) {
+        this.criClient = criClient;
         this.handlers = handlers;
     }
 
     RuntimeInfo read() {
-        VersionResponse version = engine.ping();
+        VersionResponse version = criClient.ping();
         return new RuntimeInfo(
                 version.getRuntimeName(),
                 version.getRuntimeVersion(),
@@ -37,15 +40,15 @@ final class CriRuntimeInfoReader {
                 cpus(text("/sys/devices/system/cpu/online").strip()),
                 Long.parseLong(value("/proc/meminfo", "MemTotal:").replace("kB", "").strip())
                         * 1024,
-                abilities(version.getRuntimeName(), version.getRuntimeVersion()),
+                features(version.getRuntimeName(), version.getRuntimeVersion()),
                 handlers.list());
     }
 
     /**
-     * containerd applies CDI specifications by itself since 2.0, and CRI-O since 1.28; earlier ones
-     * have to be asked for it, or drop the field.
+     * containerd applies CDI specifications by default since 2.0, and CRI-O since 1.28; earlier
+     * versions need it enabled, or ignore the field.
      */
-    static Set<RuntimeFeature> abilities(String engine, String version) {
+    static Set<RuntimeFeature> features(String engine, String version) {
         var numbers = version.replaceFirst("^v", "").split("[^0-9]+", -1);
         boolean knowsCdi =
                 switch (engine) {
@@ -66,7 +69,7 @@ final class CriRuntimeInfoReader {
                 : 0;
     }
 
-    /** What stands behind a key at the beginning of a line. */
+    /** Returns the text that follows a key at the start of a line. */
     private static String value(String file, String key) {
         return text(file)
                 .lines()
@@ -76,7 +79,7 @@ final class CriRuntimeInfoReader {
                 .orElse("unknown");
     }
 
-    /** Counts a list of ranges, for example {@code 0-3,6}. */
+    /** Counts the CPUs in a list of ranges, for example {@code 0-3,6}. */
     static int cpus(String online) {
         int count = 0;
         for (String range : online.split(",", -1)) {
@@ -91,7 +94,9 @@ final class CriRuntimeInfoReader {
             return Files.readString(Path.of(file));
         } catch (IOException e) {
             throw ContainerRuntimeException.of(
-                    Kind.OTHER, "the host does not tell %s: %s".formatted(file, e.getMessage()), e);
+                    Kind.OTHER,
+                    "cannot read %s on the host: %s".formatted(file, e.getMessage()),
+                    e);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.cri;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+
 import dev.kaptan.cri.api.Cri.LinuxPodSandboxConfig;
 import dev.kaptan.cri.api.Cri.LinuxSandboxSecurityContext;
 import dev.kaptan.cri.api.Cri.NamespaceMode;
@@ -14,17 +16,18 @@ import dev.kaptan.runtime.PortMapping;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.cri.log.LogFiles;
-import com.google.protobuf.InvalidProtocolBufferException;
-
 
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 
-/** Writes a sandbox's specification in the CRI's terms. */
+/** Translates a sandbox spec to a CRI PodSandboxConfig. */
 final class CriSandboxConfigFactory {
 
-    /** Every container of the sandbox needs the same configuration again, also after a restart. */
+    /**
+     * Annotation that stores the configuration, which every container creation needs again, even
+     * after a restart.
+     */
     private static final String CONFIG = "dev.kaptan.sandbox-config";
 
     private final String node;
@@ -51,7 +54,7 @@ final class CriSandboxConfigFactory {
                         .putAllLabels(RuntimeLabels.of(node, spec))
                         .setLinux(linux(spec));
         spec.hostPorts().forEach(port -> config.addPortMappings(mapping(port)));
-        return withItself(config.build());
+        return withConfigAnnotation(config.build());
     }
 
     private LinuxPodSandboxConfig linux(SandboxSpec spec) {
@@ -95,17 +98,17 @@ final class CriSandboxConfigFactory {
                 .build();
     }
 
-    private static PodSandboxConfig withItself(PodSandboxConfig config) {
+    private static PodSandboxConfig withConfigAnnotation(PodSandboxConfig config) {
         String text = Base64.getEncoder().encodeToString(config.toByteArray());
         return config.toBuilder().putAnnotations(CONFIG, text).build();
     }
 
-    /** The configuration that a sandbox was made with. */
+    /** Returns the configuration that a sandbox was created with. */
     static PodSandboxConfig configOf(PodSandboxStatus sandbox) {
-        return withItself(read(sandbox.getAnnotationsOrDefault(CONFIG, "")));
+        return withConfigAnnotation(read(sandbox.getAnnotationsOrDefault(CONFIG, "")));
     }
 
-    /** The ports of the host that lead into a sandbox; none of one that is not Kaptan's. */
+    /** Returns the host ports of a sandbox; none for a sandbox that Kaptan did not create. */
     static List<dev.kaptan.cri.api.Cri.PortMapping> ports(PodSandbox sandbox) {
         return read(sandbox.getAnnotationsOrDefault(CONFIG, "")).getPortMappingsList();
     }
@@ -116,7 +119,7 @@ final class CriSandboxConfigFactory {
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw ContainerRuntimeException.of(
                     ContainerRuntimeException.Kind.CREATE,
-                    "a sandbox's annotation " + CONFIG + " is broken",
+                    "a sandbox's annotation " + CONFIG + " is malformed",
                     e);
         }
     }

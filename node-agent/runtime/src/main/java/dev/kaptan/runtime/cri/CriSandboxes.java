@@ -23,29 +23,34 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.List;
 
-/** The sandboxes of this node. */
+/** Manages the sandboxes of this node over the CRI. */
 final class CriSandboxes {
 
-    /** For the engine to notice a changed configuration of its network: a moment. */
+    /** The engine needs a moment to notice a changed network configuration. */
     private static final int ATTEMPTS = 20;
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    private final CriClient engine;
+    private final CriClient criClient;
     private final CriSettings settings;
     private final CriRuntimeHandlers handlers;
     private final CniNetwork network;
-    private final StartLimiter starts;
+    private final StartLimiter startLimiter;
     private final CriSandboxConfigFactory request;
-    private final HostPortConflictCheck ports = new HostPortConflictCheck(() -> listed(PodSandboxFilter.newBuilder()));
+    private final HostPortConflictCheck ports =
+            new HostPortConflictCheck(() -> listed(PodSandboxFilter.newBuilder()));
     private final InspectionCache<Sandbox> states = new InspectionCache<>(this::inspect);
 
-    CriSandboxes(CriClient engine, CriSettings settings, CniNetwork network, StartLimiter starts) {
-        this.engine = engine;
+    CriSandboxes(
+            CriClient criClient,
+            CriSettings settings,
+            CniNetwork network,
+            StartLimiter startLimiter) {
+        this.criClient = criClient;
         this.settings = settings;
-        this.handlers = new CriRuntimeHandlers(engine, settings.runtimeHandler());
+        this.handlers = new CriRuntimeHandlers(criClient, settings.runtimeHandler());
         this.network = network;
-        this.starts = starts;
+        this.startLimiter = startLimiter;
         this.request = new CriSandboxConfigFactory(settings);
     }
 
@@ -57,12 +62,14 @@ final class CriSandboxes {
     }
 
     private List<PodSandbox> ofNode() {
-        return listed(PodSandboxFilter.newBuilder().putLabelSelector(RuntimeLabels.NODE, settings.node()));
+        return listed(
+                PodSandboxFilter.newBuilder()
+                        .putLabelSelector(RuntimeLabels.NODE, settings.node()));
     }
 
     private List<PodSandbox> listed(PodSandboxFilter.Builder filter) {
         var request = ListPodSandboxRequest.newBuilder().setFilter(filter).build();
-        return engine.runtime(Kind.OTHER, cri -> cri.listPodSandbox(request)).getItemsList();
+        return criClient.runtime(Kind.OTHER, cri -> cri.listPodSandbox(request)).getItemsList();
     }
 
     void invalidate(String id) {
@@ -70,7 +77,7 @@ final class CriSandboxes {
     }
 
     private @Nullable Sandbox inspect(String id) {
-        PodSandboxStatus found = IgnoreNotFound.isFine(() -> status(id));
+        PodSandboxStatus found = IgnoreNotFound.orNull(() -> status(id));
         return found == null ? null : read(found);
     }
 
@@ -84,14 +91,14 @@ final class CriSandboxes {
                 labels.attempt(),
                 running,
                 running && !ip.isEmpty() ? ip : null,
-                labels.others(),
+                labels.userLabels(),
                 CriTimestamps.instant(found.getCreatedAt()));
     }
 
-    /** Fails with {@link Kind#NOT_FOUND} if there is none of that id. */
+    /** Fails with {@link Kind#NOT_FOUND} if there is no sandbox with that ID. */
     PodSandboxStatus status(String id) {
-        var asked = PodSandboxStatusRequest.newBuilder().setPodSandboxId(id).build();
-        return engine.runtime(Kind.OTHER, cri -> cri.podSandboxStatus(asked)).getStatus();
+        var requested = PodSandboxStatusRequest.newBuilder().setPodSandboxId(id).build();
+        return criClient.runtime(Kind.OTHER, cri -> cri.podSandboxStatus(requested)).getStatus();
     }
 
     String run(SandboxSpec spec) {
@@ -109,7 +116,7 @@ final class CriSandboxes {
         }
     }
 
-    /** Null if the engine does not know the network yet. */
+    /** Returns null if the engine has not loaded the network configuration yet. */
     private @Nullable String startOnNetwork(SandboxSpec spec, boolean last) {
         try {
             String id = start(spec);
@@ -122,7 +129,7 @@ final class CriSandboxes {
             if (last) {
                 throw ContainerRuntimeException.of(
                         Kind.NETWORK,
-                        "the engine gave a sandbox the address %s, which is not of this node"
+                        "the engine gave a sandbox the address %s, which is outside this node's range"
                                 .formatted(address));
             }
             return null;
@@ -136,22 +143,25 @@ final class CriSandboxes {
 
     private static void pause() {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(RETRY_DELAY);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ContainerRuntimeException.of(Kind.START, "interrupted while starting a sandbox", e);
+            throw ContainerRuntimeException.of(
+                    Kind.START, "interrupted while starting a sandbox", e);
         }
     }
 
     private String start(SandboxSpec spec) {
-        var asked =
+        var requested =
                 RunPodSandboxRequest.newBuilder()
                         .setConfig(request.config(spec))
-                        .setRuntimeHandler(handlers.named(spec.runtimeHandler()))
+                        .setRuntimeHandler(handlers.toEngineName(spec.runtimeHandler()))
                         .build();
         try {
-            return starts.inTurn(() ->
-                    engine.runtime(Kind.START, cri -> cri.runPodSandbox(asked)).getPodSandboxId());
+            return startLimiter.withPermit(() ->
+                    criClient
+                            .runtime(Kind.START, cri -> cri.runPodSandbox(requested))
+                            .getPodSandboxId());
         } catch (ContainerRuntimeException e) {
             removeLeftovers(spec);
             throw e.kind() == Kind.NOT_FOUND
@@ -160,7 +170,7 @@ final class CriSandboxes {
         }
     }
 
-    /** A sandbox that failed keeps its name, so that the next of that attempt would fail, too. */
+    /** A failed sandbox keeps its name, so a retry with the same attempt number would fail too. */
     private void removeLeftovers(SandboxSpec spec) {
         try {
             ofNode().stream()
@@ -171,7 +181,7 @@ final class CriSandboxes {
                         remove(found.getId());
                     });
         } catch (ContainerRuntimeException e) {
-            // the next attempt meets it again, and says so
+            // the next attempt hits the same problem and reports it
         }
     }
 
@@ -180,12 +190,14 @@ final class CriSandboxes {
     }
 
     void stop(String id) {
-        var asked = StopPodSandboxRequest.newBuilder().setPodSandboxId(id).build();
-        IgnoreNotFound.isFine(() -> engine.runtime(Kind.OTHER, cri -> cri.stopPodSandbox(asked)));
+        var requested = StopPodSandboxRequest.newBuilder().setPodSandboxId(id).build();
+        IgnoreNotFound.orNull(
+                () -> criClient.runtime(Kind.OTHER, cri -> cri.stopPodSandbox(requested)));
     }
 
     void remove(String id) {
-        var asked = RemovePodSandboxRequest.newBuilder().setPodSandboxId(id).build();
-        IgnoreNotFound.isFine(() -> engine.runtime(Kind.OTHER, cri -> cri.removePodSandbox(asked)));
+        var requested = RemovePodSandboxRequest.newBuilder().setPodSandboxId(id).build();
+        IgnoreNotFound.orNull(
+                () -> criClient.runtime(Kind.OTHER, cri -> cri.removePodSandbox(requested)));
     }
 }

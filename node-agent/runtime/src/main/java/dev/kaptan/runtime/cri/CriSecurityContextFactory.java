@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Writes a security context in the CRI's terms. */
+/** Translates a security context to the CRI. */
 final class CriSecurityContextFactory {
 
-    /** What the kubelet hides from containers that are not privileged (procMount: Default). */
+    /** The paths that the kubelet masks in unprivileged containers (procMount: Default). */
     private static final List<String> MASKED =
             List.of(
                     "/proc/asound",
@@ -41,7 +41,7 @@ final class CriSecurityContextFactory {
     private CriSecurityContextFactory() {}
 
     /**
-     * @param profile file of the seccomp profile, if it is one of the user's
+     * @param profile the file of a custom seccomp profile, if any
      */
     static LinuxContainerSecurityContext of(
             SecurityContext security, NamespaceOption namespaces, @Nullable Path profile) {

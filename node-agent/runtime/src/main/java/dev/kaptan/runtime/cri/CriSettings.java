@@ -1,9 +1,9 @@
 package dev.kaptan.runtime.cri;
 
-import dev.kaptan.runtime.LogRotation;
-import dev.kaptan.runtime.cri.network.CniSettings;
 import static java.util.Objects.requireNonNull;
 
+import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.cri.network.CniSettings;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,14 +11,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * @param node whose sandboxes and containers these are: several nodes may share an engine
- * @param socket the engine's unix-domain socket
- * @param runtimeHandler as a RuntimeClass names it; null for the engine's default
- * @param logDirectory where the logs of containers are kept; the engine must see it under the same
- *     path
- * @param cgroup that holds the groups of all containers; null for the engine's choice
- * @param callTimeout after which an engine that does not answer counts as unavailable
- * @param concurrentStarts more sandboxes and containers wait to be started
+ * Settings of the CRI runtime.
+ *
+ * @param node the node that owns the sandboxes and containers; several nodes may share an engine
+ * @param socket the engine's Unix domain socket
+ * @param runtimeHandler the handler name as in a RuntimeClass; null for the engine's default
+ * @param logDirectory the directory for container logs; the engine must see it at the same path
+ * @param cgroup the parent cgroup of all containers; null for the engine's default
+ * @param callTimeout the time after which an unresponsive engine counts as unavailable
+ * @param concurrentStarts the limit on concurrent starts of sandboxes and containers
  */
 public record CriSettings(
         String node,
@@ -53,7 +54,7 @@ public record CriSettings(
         }
     }
 
-    /** The usual ones. */
+    /** Returns the default settings. */
     public static CriSettings of(
             String node,
             Path socket,
@@ -66,13 +67,13 @@ public record CriSettings(
                 runtimeHandler,
                 logDirectory,
                 network,
-                LogRotation.kubelets(),
+                LogRotation.kubeletDefaults(),
                 null,
                 Duration.ofSeconds(60),
                 4);
     }
 
-    /** The same, with logs kept otherwise. */
+    /** Returns a copy with other log rotation settings. */
     public CriSettings with(LogRotation other) {
         return new CriSettings(
                 node,
@@ -86,7 +87,7 @@ public record CriSettings(
                 concurrentStarts);
     }
 
-    /** The same, with the groups of containers below one of the user's own. */
+    /** Returns a copy with a custom parent cgroup for containers. */
     public CriSettings withCgroup(String other) {
         return new CriSettings(
                 node,

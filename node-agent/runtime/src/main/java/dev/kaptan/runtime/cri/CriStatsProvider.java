@@ -13,57 +13,64 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.File;
 
-/** Usage as the engine reads it from the kernel. */
+/** Reads container resource usage through the CRI. */
 final class CriStatsProvider {
 
-    private final CriClient engine;
+    private final CriClient criClient;
     private final CriContainers containers;
     private final CgroupStatsReader cgroups = CgroupStatsReader.ofHost();
 
-    CriStatsProvider(CriClient engine, CriContainers containers) {
-        this.engine = engine;
+    CriStatsProvider(CriClient criClient, CriContainers containers) {
+        this.criClient = criClient;
         this.containers = containers;
     }
 
     @Nullable ContainerUsage of(String containerId) {
-        ContainerStatus found = IgnoreNotFound.isFine(() -> containers.status(containerId));
+        ContainerStatus found = IgnoreNotFound.orNull(() -> containers.status(containerId));
         if (found == null || found.getState() != ContainerState.CONTAINER_RUNNING) {
             return null;
         }
-        var asked = ContainerStatsRequest.newBuilder().setContainerId(containerId).build();
-        var answer =
-                IgnoreNotFound.isFine(() -> engine.runtime(Kind.OTHER, cri -> cri.containerStats(asked)));
-        return answer == null || !answer.getStats().hasMemory() ? null : read(answer.getStats());
+        var request = ContainerStatsRequest.newBuilder().setContainerId(containerId).build();
+        var response =
+                IgnoreNotFound.orNull(
+                        () -> criClient.runtime(Kind.OTHER, cri -> cri.containerStats(request)));
+        return response == null || !response.getStats().hasMemory()
+                ? null
+                : read(response.getStats());
     }
 
-    /** What the CRI has no fields for; null where the engine does not tell the process. */
+    /**
+     * Returns the statistics that the CRI has no fields for; null if the engine does not report the
+     * PID.
+     */
     @Nullable ExtendedContainerStats details(String containerId) {
-        Long pid = IgnoreNotFound.isFine(() -> containers.pid(containerId));
+        Long pid = IgnoreNotFound.orNull(() -> containers.pid(containerId));
         return pid == null ? null : cgroups.details(pid, containerId);
     }
 
-    @Nullable Long ofDisk(String containerId) {
-        ContainerStatus found = IgnoreNotFound.isFine(() -> containers.status(containerId));
-        var asked = ContainerStatsRequest.newBuilder().setContainerId(containerId).build();
-        var answer =
+    @Nullable Long diskUsage(String containerId) {
+        ContainerStatus found = IgnoreNotFound.orNull(() -> containers.status(containerId));
+        var request = ContainerStatsRequest.newBuilder().setContainerId(containerId).build();
+        var response =
                 found == null
                         ? null
-                        : IgnoreNotFound.isFine(
-                                () -> engine.runtime(Kind.OTHER, cri -> cri.containerStats(asked)));
-        return found == null || answer == null
+                        : IgnoreNotFound.orNull(() ->
+                                criClient.runtime(Kind.OTHER, cri -> cri.containerStats(request)));
+        return found == null || response == null
                 ? null
-                : answer.getStats().getWritableLayer().getUsedBytes().getValue()
+                : response.getStats().getWritableLayer().getUsedBytes().getValue()
                         + new File(found.getLogPath()).length();
     }
 
-    /** The engine counts every few seconds. */
+    /** The engine updates this count every few seconds. */
     @Nullable Long files(String containerId) {
-        var asked = ContainerStatsRequest.newBuilder().setContainerId(containerId).build();
-        var answer =
-                IgnoreNotFound.isFine(() -> engine.runtime(Kind.OTHER, cri -> cri.containerStats(asked)));
-        return answer == null
+        var request = ContainerStatsRequest.newBuilder().setContainerId(containerId).build();
+        var response =
+                IgnoreNotFound.orNull(
+                        () -> criClient.runtime(Kind.OTHER, cri -> cri.containerStats(request)));
+        return response == null
                 ? null
-                : answer.getStats().getWritableLayer().getInodesUsed().getValue();
+                : response.getStats().getWritableLayer().getInodesUsed().getValue();
     }
 
     private static ContainerUsage read(ContainerStats stats) {

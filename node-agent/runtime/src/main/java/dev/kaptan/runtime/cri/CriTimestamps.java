@@ -2,7 +2,7 @@ package dev.kaptan.runtime.cri;
 
 import java.time.Instant;
 
-/** The CRI counts nanoseconds since 1970. */
+/** Converts CRI timestamps, which are nanoseconds since 1970. */
 final class CriTimestamps {
     private CriTimestamps() {}
 

@@ -8,11 +8,14 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 
 import java.time.Duration;
 
-/** containerd tells of the end of a process before its CRI plug-in has noticed it. */
+/**
+ * Waits for an exit to appear in the CRI: containerd sends the exit event before its CRI plugin has
+ * processed it.
+ */
 final class ExitStatusPoller {
 
-    private static final int LOOKS = 100;
-    private static final Duration PAUSE = Duration.ofMillis(10);
+    private static final int MAX_POLLS = 100;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final CriContainers containers;
     private final CriSandboxes sandboxes;
@@ -22,25 +25,25 @@ final class ExitStatusPoller {
         this.sandboxes = sandboxes;
     }
 
-    /** Returns when the engine's answers show the end, or after a second. */
+    /** Returns once the engine's status shows the exit, or after one second. */
     void await(String id) {
         try {
-            for (int i = 0; i < LOOKS && isRunning(id); i++) {
-                Thread.sleep(PAUSE);
+            for (int i = 0; i < MAX_POLLS && isRunning(id); i++) {
+                Thread.sleep(POLL_INTERVAL);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ContainerRuntimeException e) {
-            return; // whoever looks next finds out
+            return; // the next relist will notice
         }
     }
 
     private boolean isRunning(String id) {
-        ContainerStatus container = IgnoreNotFound.isFine(() -> containers.status(id));
+        ContainerStatus container = IgnoreNotFound.orNull(() -> containers.status(id));
         if (container != null) {
             return container.getState() == ContainerState.CONTAINER_RUNNING;
         }
-        PodSandboxStatus sandbox = IgnoreNotFound.isFine(() -> sandboxes.status(id));
+        PodSandboxStatus sandbox = IgnoreNotFound.orNull(() -> sandboxes.status(id));
         return sandbox != null && sandbox.getState() == PodSandboxState.SANDBOX_READY;
     }
 }

@@ -15,17 +15,17 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Refuses host ports that are in use. The CNI plug-in {@code portmap} would redirect them from
- * their current process.
+ * Rejects host ports that are in use. The {@code portmap} CNI plugin would redirect them away from
+ * the process that uses them.
  */
 final class HostPortConflictCheck {
 
-    private static final String EVERYWHERE = "0.0.0.0";
+    private static final String ANY_ADDRESS = "0.0.0.0";
 
     private final Supplier<List<PodSandbox>> sandboxes;
 
     /**
-     * @param sandboxes of all nodes on the engine, which share the host
+     * @param sandboxes the sandboxes of all nodes on the engine, which share the host
      */
     HostPortConflictCheck(Supplier<List<PodSandbox>> sandboxes) {
         this.sandboxes = sandboxes;
@@ -41,7 +41,7 @@ final class HostPortConflictCheck {
                         .flatMap(found -> CriSandboxConfigFactory.ports(found).stream())
                         .toList();
         for (PortMapping port : spec.hostPorts()) {
-            if (taken.stream().anyMatch(other -> clash(port, other)) || isListenedOn(port)) {
+            if (taken.stream().anyMatch(other -> conflicts(port, other)) || isBound(port)) {
                 throw ContainerRuntimeException.of(
                         Kind.START,
                         "%s port %s:%d of the host: port is already allocated"
@@ -50,23 +50,23 @@ final class HostPortConflictCheck {
         }
     }
 
-    private static boolean clash(PortMapping port, dev.kaptan.cri.api.Cri.PortMapping other) {
+    private static boolean conflicts(PortMapping port, dev.kaptan.cri.api.Cri.PortMapping other) {
         return port.hostPort() == other.getHostPort()
                 && port.protocol().name().equals(other.getProtocol().name())
-                && (address(port).equals(EVERYWHERE)
-                        || isEverywhere(other.getHostIp())
+                && (address(port).equals(ANY_ADDRESS)
+                        || isWildcard(other.getHostIp())
                         || other.getHostIp().equals(port.hostIp()));
     }
 
     private static String address(PortMapping port) {
-        return port.hostIp() == null || isEverywhere(port.hostIp()) ? EVERYWHERE : port.hostIp();
+        return port.hostIp() == null || isWildcard(port.hostIp()) ? ANY_ADDRESS : port.hostIp();
     }
 
-    private static boolean isEverywhere(String address) {
-        return address.isEmpty() || address.equals(EVERYWHERE) || address.equals("::");
+    private static boolean isWildcard(String address) {
+        return address.isEmpty() || address.equals(ANY_ADDRESS) || address.equals("::");
     }
 
-    private static boolean isListenedOn(PortMapping port) {
+    private static boolean isBound(PortMapping port) {
         var address = new InetSocketAddress(address(port), port.hostPort());
         try {
             switch (port.protocol()) {
@@ -76,7 +76,7 @@ final class HostPortConflictCheck {
                     }
                 }
                 case UDP -> new DatagramSocket(address).close();
-                case SCTP -> {} // the JDK on this host may lack it
+                case SCTP -> {} // the JDK on this host may not support SCTP
             }
             return false;
         } catch (IOException e) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Limits on huge pages in the CRI's terms. */
+/** Translates huge page limits to the CRI. */
 final class HugePageLimits {
     private static final Path SIZES = Path.of("/sys/kernel/mm/hugepages");
     private static final Pattern SIZE = Pattern.compile("hugepages-(\\d+)kB");
@@ -18,15 +18,16 @@ final class HugePageLimits {
     private HugePageLimits() {}
 
     /**
-     * One for each size of page that the host has: a size without a limit would be free for all.
+     * Returns a limit for every page size of the host, because a size without one would be
+     * unlimited.
      *
-     * @param wanted bytes by the size of a page
+     * @param requested bytes by page size
      */
-    static List<HugepageLimit> of(Map<Long, Long> wanted) {
-        return of(wanted, SIZES);
+    static List<HugepageLimit> of(Map<Long, Long> requested) {
+        return of(requested, SIZES);
     }
 
-    static List<HugepageLimit> of(Map<Long, Long> wanted, Path sizes) {
+    static List<HugepageLimit> of(Map<Long, Long> requested, Path sizes) {
         var limits = new ArrayList<HugepageLimit>();
         try (var found = Files.newDirectoryStream(sizes)) {
             for (var size : found) {
@@ -36,7 +37,7 @@ final class HugePageLimits {
                     limits.add(
                             HugepageLimit.newBuilder()
                                     .setPageSize(text(kib))
-                                    .setLimit(wanted.getOrDefault(kib * 1024, 0L))
+                                    .setLimit(requested.getOrDefault(kib * 1024, 0L))
                                     .build());
                 }
             }

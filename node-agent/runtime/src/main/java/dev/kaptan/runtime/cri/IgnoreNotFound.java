@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Supplier;
 
-/** Calls about what may be gone already. */
+/** CRI calls that ignore NotFound. */
 final class IgnoreNotFound {
     private IgnoreNotFound() {}
 
-    /** The answer, or null if there is no such thing. */
-    static <T> @Nullable T isFine(Supplier<T> call) {
+    /** Returns the response, or null if the object does not exist. */
+    static <T> @Nullable T orNull(Supplier<T> call) {
         try {
             return call.get();
         } catch (ContainerRuntimeException e) {

@@ -5,21 +5,21 @@ import dev.kaptan.cri.api.Cri.UpdateRuntimeConfigRequest;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.address.Cidr;
 
-/** Tells the engine what only the cluster knows. */
+/** Passes the node's Pod CIDR to the engine with UpdateRuntimeConfig. */
 final class RuntimeConfigUpdater {
 
-    private final CriClient engine;
+    private final CriClient criClient;
 
-    RuntimeConfigUpdater(CriClient engine) {
-        this.engine = engine;
+    RuntimeConfigUpdater(CriClient criClient) {
+        this.criClient = criClient;
     }
 
-    void tell(Cidr podCidr) {
+    void updatePodCidr(Cidr podCidr) {
         var config =
                 dev.kaptan.cri.api.Cri.RuntimeConfig.newBuilder()
                         .setNetworkConfig(
                                 NetworkConfig.newBuilder().setPodCidr(podCidr.toString()));
-        var asked = UpdateRuntimeConfigRequest.newBuilder().setRuntimeConfig(config).build();
-        engine.runtime(Kind.NETWORK, cri -> cri.updateRuntimeConfig(asked));
+        var request = UpdateRuntimeConfigRequest.newBuilder().setRuntimeConfig(config).build();
+        criClient.runtime(Kind.NETWORK, cri -> cri.updateRuntimeConfig(request));
     }
 }

@@ -9,24 +9,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 
-/** The engine reads seccomp profiles from files while it creates a container. */
+/**
+ * Writes seccomp profiles to temporary files, which the engine reads while it creates a container.
+ */
 final class SeccompProfileFiles {
 
     private final Path directory;
 
     /**
-     * @param directory that the engine sees under the same path
+     * @param directory a directory that the engine sees at the same path
      */
     SeccompProfileFiles(Path directory) {
         this.directory = directory;
     }
 
     /**
-     * Calls with the file of a profile, or with null for one that the engine knows by name.
+     * Runs the call with the profile's file, or with null for a profile that the engine knows by
+     * name.
      *
      * @param profile as in {@link dev.kaptan.runtime.SecurityContext#seccompProfile()}
      */
-    <T> T with(@Nullable String profile, Function<@Nullable Path, T> call) {
+    <T> T withProfileFile(@Nullable String profile, Function<@Nullable Path, T> call) {
         if (profile == null || profile.equals("unconfined")) {
             return call.apply(null);
         }
@@ -58,7 +61,7 @@ final class SeccompProfileFiles {
     private static ContainerRuntimeException failure(IOException e) {
         return ContainerRuntimeException.of(
                 ContainerRuntimeException.Kind.CREATE,
-                "the seccomp profile cannot be handed over: " + e.getMessage(),
+                "the seccomp profile cannot be passed to the engine: " + e.getMessage(),
                 e);
     }
 }

@@ -3,21 +3,24 @@ package dev.kaptan.runtime.cri;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/** Starts a few sandboxes and containers at a time: more only compete for the host's CPUs. */
+/**
+ * Limits concurrent starts of sandboxes and containers; more would only compete for the host's
+ * CPUs.
+ */
 final class StartLimiter {
 
-    private final Semaphore turns;
+    private final Semaphore permits;
 
-    StartLimiter(int atOnce) {
-        this.turns = new Semaphore(atOnce, true);
+    StartLimiter(int maxConcurrent) {
+        this.permits = new Semaphore(maxConcurrent, true);
     }
 
-    <T> T inTurn(Supplier<T> start) {
-        turns.acquireUninterruptibly();
+    <T> T withPermit(Supplier<T> start) {
+        permits.acquireUninterruptibly();
         try {
             return start.get();
         } finally {
-            turns.release();
+            permits.release();
         }
     }
 }

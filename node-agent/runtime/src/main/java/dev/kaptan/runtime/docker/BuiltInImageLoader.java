@@ -5,7 +5,7 @@ import dev.kaptan.runtime.builtin.BuiltInImage;
 
 import java.io.ByteArrayInputStream;
 
-/** Puts the images that Kaptan brings into the engine. */
+/** Loads Kaptan's built-in images into the engine. */
 final class BuiltInImageLoader {
 
     private final DockerEngineClient engine;

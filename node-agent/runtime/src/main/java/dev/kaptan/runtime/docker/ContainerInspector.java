@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.ContainerRuntimeException.Kind;
-import dev.kaptan.runtime.adapter.InspectionCache;
-import dev.kaptan.runtime.adapter.InspectionCache.ListedState;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.adapter.InspectionCache;
+import dev.kaptan.runtime.adapter.InspectionCache.ListedState;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Lists this node's containers in one call, and inspects each once a state. */
+/** Lists this node's containers in one call, and inspects each only once per state. */
 final class ContainerInspector<T> {
 
-    private static final Set<String> LASTING = Set.of("running", "exited");
+    private static final Set<String> STABLE_STATES = Set.of("running", "exited");
 
     private final DockerEngineClient engine;
     private final Map<String, String> filter;
@@ -36,16 +36,16 @@ final class ContainerInspector<T> {
 
     List<T> list() {
         return states.read(
-                DockerExceptionTranslator.translated(Kind.OTHER, this::ask).stream()
+                DockerExceptionTranslator.translated(Kind.OTHER, this::listContainers).stream()
                         .map(found ->
                                 new ListedState(
                                         found.getId(),
                                         found.getState(),
-                                        LASTING.contains(found.getState())))
+                                        STABLE_STATES.contains(found.getState())))
                         .toList());
     }
 
-    private List<Container> ask() {
+    private List<Container> listContainers() {
         return engine.commands()
                 .listContainersCmd()
                 .withShowAll(true)
@@ -57,10 +57,10 @@ final class ContainerInspector<T> {
         states.invalidate(id);
     }
 
-    /** Null if there is none of that id. */
+    /** Returns null if there is no container with that ID. */
     @Nullable T inspect(String id) {
         InspectContainerResponse found = find(engine, id);
-        return found == null || !isOurs(found) ? null : reader.apply(found);
+        return found == null || !matchesFilter(found) ? null : reader.apply(found);
     }
 
     static @Nullable InspectContainerResponse find(DockerEngineClient engine, String id) {
@@ -75,7 +75,7 @@ final class ContainerInspector<T> {
                 });
     }
 
-    private boolean isOurs(InspectContainerResponse found) {
+    private boolean matchesFilter(InspectContainerResponse found) {
         Map<String, String> labels = found.getConfig().getLabels();
         return labels != null && labels.entrySet().containsAll(filter.entrySet());
     }

@@ -1,13 +1,13 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.ContainerRuntimeException.Kind;
-import dev.kaptan.runtime.http.EngineResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.http.EngineResponse;
 
 import java.time.Duration;
 
-/** Ends containers; one that is not there has ended. */
+/** Stops and removes containers; a missing container counts as success. */
 final class ContainerRemover {
 
     private final DockerEngineClient engine;
@@ -16,18 +16,18 @@ final class ContainerRemover {
         this.engine = engine;
     }
 
-    /** The engine counts whole seconds: a part of one counts as one. */
+    /** The engine accepts whole seconds, so fractions are rounded up. */
     void stop(String id, Duration grace) {
         long seconds = grace.plusNanos(999_999_999).toSeconds();
-        EngineResponse reply =
+        EngineResponse engineResponse =
                 engine.http()
-                        .patientCall("POST", "/containers/" + id + "/stop?t=" + seconds, grace);
-        if (reply.getStatusCode() != 404) {
-            DockerExceptionTranslator.check(Kind.OTHER, reply);
+                        .longRunningCall("POST", "/containers/" + id + "/stop?t=" + seconds, grace);
+        if (engineResponse.getStatusCode() != 404) {
+            DockerExceptionTranslator.check(Kind.OTHER, engineResponse);
         }
     }
 
-    /** With its anonymous volumes and its log. */
+    /** Removes the container with its anonymous volumes and its log. */
     void remove(String id) {
         DockerExceptionTranslator.translated(
                 Kind.OTHER,

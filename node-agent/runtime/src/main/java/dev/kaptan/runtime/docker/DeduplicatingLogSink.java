@@ -11,22 +11,27 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Passes each message of a log on once, however often the engine sends it. Engines before 23.0 read
- * a followed log's file again from its beginning when rotations come fast.
+ * Passes each log message on only once. Engines before 23.0 reread a followed log's file from the
+ * start when it is rotated quickly.
  *
- * <p>Takes whole messages with their times in front, which only grow within a stream: the engine
- * reads its clock for each line. A clock that is set back silences a followed log until it has
- * caught up.
+ * <p>Expects whole, timestamped messages. Timestamps increase within a stream, because the engine
+ * reads its clock for each line. If the clock is set back, a followed log is silent until the clock
+ * has caught up.
  */
 final class DeduplicatingLogSink implements LogSink {
 
-    /** Two streams are written side by side: one may be this far behind the other in the file. */
-    private static final Duration SLACK = Duration.ofSeconds(1);
+    /**
+     * The two streams are written concurrently, so one may lag this far behind the other in the
+     * file.
+     */
+    private static final Duration MAX_STREAM_SKEW = Duration.ofSeconds(1);
 
     private final LogSink sink;
-    private final Map<LogStream, LastMessage> lasts = new EnumMap<>(LogStream.class);
+    private final Map<LogStream, LastMessage> lastByStream = new EnumMap<>(LogStream.class);
 
-    /** The last message of a stream; a line that is too long for one message goes on in others. */
+    /**
+     * The last message of a stream; a line that is too long for one message continues in others.
+     */
     private record LastMessage(Instant time, boolean endsLine) {}
 
     DeduplicatingLogSink(LogSink sink) {
@@ -36,12 +41,12 @@ final class DeduplicatingLogSink implements LogSink {
     @Override
     public void write(byte[] message, LogStream stream) throws IOException {
         Instant time = LogTimestamps.time(message);
-        LastMessage last = lasts.get(stream);
+        LastMessage last = lastByStream.get(stream);
         if (last != null && isRepeated(time, last)) {
             return;
         }
         sink.write(message, stream);
-        lasts.put(stream, new LastMessage(time, LogTimestamps.endsLine(message)));
+        lastByStream.put(stream, new LastMessage(time, LogTimestamps.endsLine(message)));
     }
 
     private static boolean isRepeated(Instant time, LastMessage last) {
@@ -49,14 +54,14 @@ final class DeduplicatingLogSink implements LogSink {
     }
 
     /**
-     * From when on the log has to be read to miss nothing.
+     * Returns the time from which the log must be read to miss nothing.
      *
-     * @param since where the reading began, null for the log's beginning
+     * @param since where the read started; null for the start of the log
      */
     @Nullable Instant resumeFrom(@Nullable Instant since) {
         Instant earliest =
-                lasts.values().stream()
-                        .map(last -> last.time.minus(SLACK))
+                lastByStream.values().stream()
+                        .map(last -> last.time.minus(MAX_STREAM_SKEW))
                         .min(Instant::compareTo)
                         .orElse(since);
         return since != null && earliest != null && earliest.isBefore(since) ? since : earliest;

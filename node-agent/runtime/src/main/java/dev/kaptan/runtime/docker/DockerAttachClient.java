@@ -1,16 +1,16 @@
 package dev.kaptan.runtime.docker;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.http.EngineStream;
-import com.fasterxml.jackson.databind.JsonNode;
-
 
 import java.io.IOException;
 
-/** Connections with the first process of a container. */
+/** Attaches to the main process of a container. */
 final class DockerAttachClient {
 
     private final DockerEngineClient engine;
@@ -28,10 +28,12 @@ final class DockerAttachClient {
                                 bit(DockerStreamSession.attachesStdout(options)),
                                 bit(options.stderr()));
         EngineStream stream =
-                DockerExceptionTranslator.translated(Kind.EXEC, () -> engine.http().upgrade(target, new byte[0]));
+                DockerExceptionTranslator.translated(
+                        Kind.EXEC, () -> engine.http().upgrade(target, new byte[0]));
         if (!isRunning(containerId)) {
             stream.close();
-            throw ContainerRuntimeException.of(Kind.EXEC, "container " + containerId + " is not running");
+            throw ContainerRuntimeException.of(
+                    Kind.EXEC, "container " + containerId + " is not running");
         }
         return DockerStreamSession.start(
                 stream,
@@ -42,8 +44,8 @@ final class DockerAttachClient {
     }
 
     /**
-     * The engine accepts an attachment to an ended container and then waits for its next start. If
-     * the container runs after the connection was made, its end closes the connection.
+     * The engine accepts attaching to an exited container and then waits for its next start. If the
+     * container is running after the connection is made, its exit closes the connection.
      */
     private boolean isRunning(String containerId) {
         return Boolean.TRUE.equals(
@@ -71,7 +73,7 @@ final class DockerAttachClient {
                                 .exec());
     }
 
-    /** The engine answers at once, and sends the body when the container has ended. */
+    /** The engine responds immediately and sends the body once the container has exited. */
     private int exitCode(String containerId) throws InterruptedException {
         try (EngineStream wait =
                 DockerExceptionTranslator.translated(
@@ -86,7 +88,9 @@ final class DockerAttachClient {
                 throw new InterruptedException("interrupted while waiting for a container");
             }
             throw ContainerRuntimeException.of(
-                    Kind.ENGINE_UNAVAILABLE, "lost the engine while waiting: " + e.getMessage(), e);
+                    Kind.ENGINE_UNAVAILABLE,
+                    "lost the connection to the engine while waiting: " + e.getMessage(),
+                    e);
         }
     }
 }

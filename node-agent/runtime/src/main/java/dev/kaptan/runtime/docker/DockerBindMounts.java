@@ -1,21 +1,21 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.Mount;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.dockerjava.api.model.BindOptions;
 import com.github.dockerjava.api.model.BindPropagation;
 import com.github.dockerjava.api.model.MountType;
 
+import dev.kaptan.runtime.Mount;
 
 import org.jspecify.annotations.Nullable;
 
-/** Writes a mount in the engine's terms. */
+/** Translates a mount to the Docker Engine API. */
 final class DockerBindMounts {
 
     private DockerBindMounts() {}
 
-    /** Unlike a bind in the old notation, this fails where the host's path is missing. */
+    /** Unlike the legacy bind notation, this fails if the host path is missing. */
     static com.github.dockerjava.api.model.Mount of(Mount mount) {
         return new com.github.dockerjava.api.model.Mount()
                 .withType(MountType.BIND)
@@ -25,7 +25,10 @@ final class DockerBindMounts {
                 .withBindOptions(options(mount));
     }
 
-    /** Left out, it is private, and the engine also allows directories that hold its own files. */
+    /**
+     * If omitted, propagation is private, and the engine also allows directories that contain its
+     * own files.
+     */
     private static @Nullable BindOptions options(Mount mount) {
         return switch (mount.propagation()) {
             case NONE -> mount.readOnly() ? new ReadOnlyOptions(mount.recursiveReadOnly()) : null;
@@ -35,8 +38,8 @@ final class DockerBindMounts {
     }
 
     /**
-     * What docker-java does not know. Engines since API 1.44 extend read-only mounts to what is
-     * mounted below them unless told otherwise; older ones never do, and ignore both fields.
+     * Bind options that docker-java lacks. Since API 1.44, engines make read-only mounts recursive
+     * by default; older ones never do, and ignore both fields.
      */
     private static final class ReadOnlyOptions extends BindOptions {
         private static final long serialVersionUID = 1L;

@@ -1,5 +1,9 @@
 package dev.kaptan.runtime.docker;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.LogConfig;
+
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerSpec;
@@ -7,30 +11,29 @@ import dev.kaptan.runtime.Device;
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.adapter.HostDevices;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.LogConfig;
-
 
 import java.util.Map;
 
-/** Writes a container's specification in the engine's terms. */
+/** Translates a container spec to a Docker create request. */
 final class DockerContainerConfigurer {
 
     static final String TYPE = "container";
 
     private final String node;
     private final LogRotation logs;
-    private final HostFeatureDetector abilities;
+    private final HostFeatureDetector features;
 
-    DockerContainerConfigurer(String node, LogRotation logs, HostFeatureDetector abilities) {
+    DockerContainerConfigurer(String node, LogRotation logs, HostFeatureDetector features) {
         this.node = node;
         this.logs = logs;
-        this.abilities = abilities;
+        this.features = features;
     }
 
     CreateContainerCmd fill(
-            CreateContainerCmd command, String sandboxId, RuntimeLabels sandbox, ContainerSpec spec) {
+            CreateContainerCmd command,
+            String sandboxId,
+            RuntimeLabels sandbox,
+            ContainerSpec spec) {
         command.withImage(spec.imageId())
                 .withName(DockerContainerNames.container(spec.name(), spec.pod(), spec.attempt()))
                 .withLabels(labels(sandboxId, spec))
@@ -72,14 +75,17 @@ final class DockerContainerConfigurer {
                         .withNetworkMode(join)
                         .withIpcMode(join)
                         .withMounts(spec.mounts().stream().map(DockerBindMounts::of).toList())
-                        .withDevices(spec.devices().stream().map(DockerContainerConfigurer::device).toList())
+                        .withDevices(
+                                spec.devices().stream()
+                                        .map(DockerContainerConfigurer::device)
+                                        .toList())
                         .withLogConfig(logConfig());
         switch (sandbox.pidMode()) {
             case HOST -> config.withPidMode("host");
             case POD -> config.withPidMode(join);
             case CONTAINER -> {
-                if (spec.processesOf() != null) {
-                    config.withPidMode("container:" + spec.processesOf());
+                if (spec.targetContainerId() != null) {
+                    config.withPidMode("container:" + spec.targetContainerId());
                 }
             }
         }
@@ -97,10 +103,10 @@ final class DockerContainerConfigurer {
                 Map.of("max-size", logs.maxSize(), "max-file", Integer.toString(logs.maxFiles())));
     }
 
-    /** Memory and swap together may not exceed the limit: no swap. */
+    /** Disables swap by applying the limit to memory and swap together. */
     private void limit(HostConfig config, ContainerResources resources) {
         config.withCpuShares((int) resources.cpuShares())
-                .withOomScoreAdj(abilities.oomScore(resources.oomScoreAdjust()));
+                .withOomScoreAdj(features.oomScore(resources.oomScoreAdjust()));
         if (resources.cpuQuotaMicros() > 0) {
             config.withCpuQuota(resources.cpuQuotaMicros())
                     .withCpuPeriod(resources.cpuPeriodMicros());
@@ -119,7 +125,7 @@ final class DockerContainerConfigurer {
             case Device.CdiDevice(var name) ->
                     throw ContainerRuntimeException.of(
                             ContainerRuntimeException.Kind.CREATE,
-                            "this engine knows no CDI devices, such as " + name);
+                            "this engine does not support CDI devices, such as " + name);
         };
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.runtime.docker;
 
 import dev.kaptan.runtime.PodIdentity;
 
-/** Container names as dockershim chose them, familiar to users of the engine's own tools. */
+/** Container names in dockershim's format, which users of Docker's tools recognize. */
 final class DockerContainerNames {
     private DockerContainerNames() {}
 

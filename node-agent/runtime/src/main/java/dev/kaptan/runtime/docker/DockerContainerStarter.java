@@ -4,23 +4,24 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
 import java.util.concurrent.Semaphore;
 
-/** Starts containers, a few at a time: more only compete for the host's CPUs. */
+/** Starts containers with limited concurrency; more would only compete for the host's CPUs. */
 final class DockerContainerStarter {
 
     private final DockerEngineClient engine;
-    private final Semaphore turns;
+    private final Semaphore permits;
 
-    DockerContainerStarter(DockerEngineClient engine, int atOnce) {
+    DockerContainerStarter(DockerEngineClient engine, int maxConcurrent) {
         this.engine = engine;
-        this.turns = new Semaphore(atOnce, true);
+        this.permits = new Semaphore(maxConcurrent, true);
     }
 
     void start(String id) {
-        turns.acquireUninterruptibly();
+        permits.acquireUninterruptibly();
         try {
-            DockerExceptionTranslator.translated(Kind.START, () -> engine.commands().startContainerCmd(id).exec());
+            DockerExceptionTranslator.translated(
+                    Kind.START, () -> engine.commands().startContainerCmd(id).exec());
         } finally {
-            turns.release();
+            permits.release();
         }
     }
 }

@@ -1,16 +1,16 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.ContainerState;
-import dev.kaptan.runtime.ContainerState.ExitCause;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 
+import dev.kaptan.runtime.ContainerState;
+import dev.kaptan.runtime.ContainerState.ExitCause;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 import java.util.Objects;
 
-/** Reads the engine's idea of a container's state. */
+/** Converts a Docker inspect response to a container state. */
 final class DockerContainerStates {
     private DockerContainerStates() {}
 
@@ -35,17 +35,20 @@ final class DockerContainerStates {
         if (started == null || finished == null) {
             return startFailed(container);
         }
-        ExitCause cause = Boolean.TRUE.equals(state.getOOMKilled()) ? ExitCause.OUT_OF_MEMORY : ExitCause.ENDED;
+        ExitCause cause =
+                Boolean.TRUE.equals(state.getOOMKilled())
+                        ? ExitCause.OUT_OF_MEMORY
+                        : ExitCause.ENDED;
         return new ContainerState.Exited(
                 earlier(started, finished), finished, exitCode(state), cause, error(state));
     }
 
-    /** Of a very short life the engine may note the end before the start. */
+    /** For a very short-lived container, the engine may record the exit before the start. */
     private static Instant earlier(Instant started, Instant finished) {
         return started.isBefore(finished) ? started : finished;
     }
 
-    /** The engine leaves such a container without times, and in the state it had before. */
+    /** The engine leaves such a container without timestamps, in its previous state. */
     private static ContainerState startFailed(InspectContainerResponse container) {
         var state = container.getState();
         Instant created = created(container);

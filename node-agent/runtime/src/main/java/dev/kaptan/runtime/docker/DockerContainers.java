@@ -1,5 +1,9 @@
 package dev.kaptan.runtime.docker;
 
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.NotFoundException;
+
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -8,10 +12,6 @@ import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.adapter.RecursiveReadOnlyCheck;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.http.DockerErrors;
-import com.github.dockerjava.api.command.InspectContainerResponse;
-import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.NotFoundException;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,26 +19,34 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The containers of pods, joined to their sandboxes. */
+/** Manages the containers of Pods, each joined to its sandbox. */
 final class DockerContainers {
 
     private final DockerEngineClient engine;
-    private final HostFeatureDetector abilities;
+    private final HostFeatureDetector features;
     private final DockerContainerConfigurer request;
-    private final DockerContainerStarter starts;
-    private final ContainerRemover removal;
+    private final DockerContainerStarter starter;
+    private final ContainerRemover remover;
     private final ContainerInspector<Container> inspections;
 
-    DockerContainers(DockerEngineClient engine, DockerSettings settings, HostFeatureDetector abilities, DockerContainerStarter starts) {
+    DockerContainers(
+            DockerEngineClient engine,
+            DockerSettings settings,
+            HostFeatureDetector features,
+            DockerContainerStarter starter) {
         this.engine = engine;
-        this.abilities = abilities;
-        this.request = new DockerContainerConfigurer(settings.node(), settings.logs(), abilities);
-        this.starts = starts;
-        this.removal = new ContainerRemover(engine);
+        this.features = features;
+        this.request = new DockerContainerConfigurer(settings.node(), settings.logs(), features);
+        this.starter = starter;
+        this.remover = new ContainerRemover(engine);
         this.inspections =
                 new ContainerInspector<>(
                         engine,
-                        Map.of(RuntimeLabels.NODE, settings.node(), RuntimeLabels.TYPE, DockerContainerConfigurer.TYPE),
+                        Map.of(
+                                RuntimeLabels.NODE,
+                                settings.node(),
+                                RuntimeLabels.TYPE,
+                                DockerContainerConfigurer.TYPE),
                         DockerContainers::read);
     }
 
@@ -65,21 +73,23 @@ final class DockerContainers {
                 found.getImageId(),
                 labels.image(),
                 DockerContainerStates.of(found),
-                labels.others(),
+                labels.userLabels(),
                 DockerContainerStates.created(found));
     }
 
     String create(String sandboxId, ContainerSpec spec) {
         if (spec.security().privileged()) {
-            abilities.requirePrivileged();
+            features.requirePrivileged();
         }
         InspectContainerResponse sandbox = ContainerInspector.find(engine, sandboxId);
         if (sandbox == null) {
             throw ContainerRuntimeException.notFound(sandboxId);
         }
         var labels = new RuntimeLabels(sandbox.getConfig().getLabels());
-        RecursiveReadOnlyCheck.check(spec, labels, () -> DockerRuntimeHandlers.of(DockerRuntimeHandlers.info(engine)));
-        return DockerExceptionTranslator.translated(Kind.CREATE, () -> send(sandboxId, labels, spec));
+        RecursiveReadOnlyCheck.check(
+                spec, labels, () -> DockerRuntimeHandlers.of(DockerRuntimeHandlers.info(engine)));
+        return DockerExceptionTranslator.translated(
+                Kind.CREATE, () -> send(sandboxId, labels, spec));
     }
 
     private String send(String sandboxId, RuntimeLabels sandbox, ContainerSpec spec) {
@@ -88,7 +98,7 @@ final class DockerContainers {
         try {
             return command.exec().getId();
         } catch (NotFoundException e) {
-            throw ContainerRuntimeException.of(Kind.IMAGE_NOT_FOUND, DockerErrors.of(e), e);
+            throw ContainerRuntimeException.of(Kind.IMAGE_NOT_FOUND, DockerErrors.message(e), e);
         } catch (ConflictException e) {
             if (!removeNeverStarted(command.getName(), spec)) {
                 throw e;
@@ -99,7 +109,8 @@ final class DockerContainers {
 
     /** Removes a container that a crash between creation and start left behind. */
     private boolean removeNeverStarted(@Nullable String name, ContainerSpec spec) {
-        InspectContainerResponse found = name == null ? null : ContainerInspector.find(engine, name);
+        InspectContainerResponse found =
+                name == null ? null : ContainerInspector.find(engine, name);
         if (found == null || !"created".equals(found.getState().getStatus())) {
             return false;
         }
@@ -107,19 +118,22 @@ final class DockerContainers {
         if (labels == null || !new RuntimeLabels(labels).pod().equals(spec.pod())) {
             return false;
         }
-        removal.remove(found.getId());
+        remover.remove(found.getId());
         return true;
     }
 
     void start(String id) {
-        starts.start(id);
+        starter.start(id);
     }
 
     void stop(String id, Duration grace) {
-        removal.stop(id, grace);
+        remover.stop(id, grace);
     }
 
-    /** Swap goes with memory, as the engine refuses a limit above that of both together. */
+    /**
+     * Updates swap together with memory, because the engine rejects a memory limit above the
+     * combined limit.
+     */
     void update(String id, ContainerResources resources) {
         var command =
                 engine.commands().updateContainerCmd(id).withCpuShares((int) resources.cpuShares());
@@ -135,6 +149,6 @@ final class DockerContainers {
     }
 
     void remove(String id) {
-        removal.remove(id);
+        remover.remove(id);
     }
 }

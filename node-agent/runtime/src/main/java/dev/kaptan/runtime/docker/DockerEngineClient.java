@@ -1,22 +1,25 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.http.EngineHttpClient;
-import dev.kaptan.runtime.http.EngineResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.DockerClientImpl;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.http.EngineHttpClient;
+import dev.kaptan.runtime.http.EngineResponse;
 
 import java.io.IOException;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** The ways to the engine: docker-java's commands, and HTTP for what it has no good command for. */
+/**
+ * The clients for a Docker engine: docker-java's commands, and plain HTTP where it has no suitable
+ * command.
+ */
 record DockerEngineClient(DockerClient commands, EngineHttpClient http, ObjectMapper json) {
 
-    /** Of Docker 28.5, the newest that Debian ships. */
+    /** The API version of Docker 28.5, the newest that Debian ships. */
     private static final int NEWEST_API = 51;
 
     static DockerEngineClient at(DockerSettings settings, ScheduledExecutorService watchdog) {
@@ -34,13 +37,13 @@ record DockerEngineClient(DockerClient commands, EngineHttpClient http, ObjectMa
                 DockerClientConfig.getDefaultObjectMapper());
     }
 
-    JsonNode tree(EngineResponse reply) {
+    JsonNode tree(EngineResponse engineResponse) {
         try {
-            return json.readTree(reply.getBody());
+            return json.readTree(engineResponse.getBody());
         } catch (IOException e) {
             throw ContainerRuntimeException.of(
                     ContainerRuntimeException.Kind.OTHER,
-                    "the engine's answer is no JSON: " + e.getMessage(),
+                    "the engine's response is not valid JSON: " + e.getMessage(),
                     e);
         }
     }

@@ -1,14 +1,14 @@
 package dev.kaptan.runtime.docker;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Subscription;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.http.EngineHttpException;
 import dev.kaptan.runtime.http.EngineStream;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,16 +23,16 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** The engine's events about this node's containers, as hints to look again. */
+/** Delivers the engine's events about this node's containers as relist hints. */
 final class DockerEventWatcher implements Subscription, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerEventWatcher.class);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
 
-    /** Those that change what listing tells; commands run in containers make many others. */
-    private static final List<String> KINDS =
+    /** The events that change list results; exec causes many others. */
+    private static final List<String> EVENT_TYPES =
             List.of("create", "start", "die", "oom", "pause", "unpause", "destroy");
 
     private final DockerEngineClient engine;
@@ -49,7 +49,8 @@ final class DockerEventWatcher implements Subscription, Runnable {
         this.thread = Thread.ofVirtual().name("container-events").unstarted(this);
     }
 
-    static DockerEventWatcher follow(DockerEngineClient engine, String node, Consumer<String> listener) {
+    static DockerEventWatcher follow(
+            DockerEngineClient engine, String node, Consumer<String> listener) {
         var events = new DockerEventWatcher(engine, node, listener);
         events.thread.start();
         return events;
@@ -60,28 +61,28 @@ final class DockerEventWatcher implements Subscription, Runnable {
                 Map.of(
                         "type", List.of("container"),
                         "label", List.of(RuntimeLabels.NODE + "=" + node),
-                        "event", KINDS);
+                        "event", EVENT_TYPES);
         try {
             String json = engine.json().writeValueAsString(filters);
             return "/events?filters=" + URLEncoder.encode(json, StandardCharsets.UTF_8);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("strings can be written as JSON", e);
+            throw new IllegalStateException("failed to serialize strings as JSON", e);
         }
     }
 
     @Override
     public void run() {
-        Duration pause = FIRST_PAUSE;
+        Duration pause = INITIAL_BACKOFF;
         while (!closed) {
             try {
                 connect();
-                pause = FIRST_PAUSE;
+                pause = INITIAL_BACKOFF;
                 deliver();
             } catch (ContainerRuntimeException | EngineHttpException | IOException e) {
                 if (!closed) {
-                    LOG.debug("No events from the engine, next try in {}", pause, e);
+                    LOG.debug("No events from the engine, retrying in {}", pause, e);
                     pause(pause);
-                    pause = longer(pause);
+                    pause = nextDelay(pause);
                 }
             } finally {
                 disconnect();
@@ -89,13 +90,13 @@ final class DockerEventWatcher implements Subscription, Runnable {
         }
     }
 
-    /** What happened while there was no connection is unknown, hence the empty hint. */
+    /** Events may have been missed while disconnected, hence the empty hint. */
     private void connect() {
         open.set(engine.http().stream("GET", target));
         if (closed) {
             disconnect();
         }
-        hint("");
+        notifyListener("");
     }
 
     private void deliver() throws IOException {
@@ -106,18 +107,18 @@ final class DockerEventWatcher implements Subscription, Runnable {
         MappingIterator<JsonNode> events =
                 engine.json().readerFor(JsonNode.class).readValues(stream.in());
         while (events.hasNextValue()) {
-            hint(events.nextValue().path("id").asText());
+            notifyListener(events.nextValue().path("id").asText());
         }
     }
 
-    private void hint(String id) {
+    private void notifyListener(String id) {
         if (closed) {
             return;
         }
         try {
             listener.accept(id);
         } catch (RuntimeException e) {
-            LOG.error("A listener to container events failed", e);
+            LOG.error("A container event listener failed", e);
         }
     }
 
@@ -129,9 +130,9 @@ final class DockerEventWatcher implements Subscription, Runnable {
         }
     }
 
-    private static Duration longer(Duration pause) {
+    private static Duration nextDelay(Duration pause) {
         Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
+        return twice.compareTo(MAX_BACKOFF) < 0 ? twice : MAX_BACKOFF;
     }
 
     private void disconnect() {

@@ -1,42 +1,44 @@
 package dev.kaptan.runtime.docker;
 
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.http.DockerErrors;
 import dev.kaptan.runtime.http.EngineHttpException;
 import dev.kaptan.runtime.http.EngineResponse;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
-
 
 import java.util.function.Supplier;
 
-/** Turns what docker-java and the transport throw into the port's one failure. */
+/**
+ * Translates the exceptions of docker-java and the transport to {@link ContainerRuntimeException}.
+ */
 final class DockerExceptionTranslator {
     private DockerExceptionTranslator() {}
 
     /**
-     * Calls the engine; whatever it refuses is of the given kind, unless what it is about is gone.
+     * Calls the engine. An error is reported with the given kind, unless the object is not found.
      */
     static <T> T translated(Kind kind, Supplier<T> call) {
         try {
             return call.get();
         } catch (NotFoundException e) {
-            throw ContainerRuntimeException.of(Kind.NOT_FOUND, DockerErrors.of(e), e);
+            throw ContainerRuntimeException.of(Kind.NOT_FOUND, DockerErrors.message(e), e);
         } catch (DockerException e) {
-            throw ContainerRuntimeException.of(kind, DockerErrors.of(e), e);
+            throw ContainerRuntimeException.of(kind, DockerErrors.message(e), e);
         } catch (EngineHttpException e) {
             throw ContainerRuntimeException.of(
-                    e.status() == 404 ? Kind.NOT_FOUND : kind, DockerErrors.of(e), e);
+                    e.status() == 404 ? Kind.NOT_FOUND : kind, DockerErrors.message(e), e);
         }
     }
 
-    /** Checks an answer that did not go through docker-java. */
-    static void check(Kind kind, EngineResponse reply) {
-        if (reply.getStatusCode() >= 400) {
+    /** Checks a response that did not go through docker-java. */
+    static void check(Kind kind, EngineResponse engineResponse) {
+        if (engineResponse.getStatusCode() >= 400) {
             throw ContainerRuntimeException.of(
-                    reply.getStatusCode() == 404 ? Kind.NOT_FOUND : kind,
-                    DockerErrors.of(reply.text()));
+                    engineResponse.getStatusCode() == 404 ? Kind.NOT_FOUND : kind,
+                    DockerErrors.message(engineResponse.text()));
         }
     }
 }

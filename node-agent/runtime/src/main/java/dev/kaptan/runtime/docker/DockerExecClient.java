@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.docker;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ExecResult;
@@ -7,8 +9,6 @@ import dev.kaptan.runtime.LogSink.LogStream;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.http.EngineStream;
-import com.fasterxml.jackson.core.JsonProcessingException;
-
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,11 +19,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Commands in running containers. */
+/** Runs commands in running containers. */
 final class DockerExecClient {
 
-    private static final int LARGEST_OUTPUT = 1 << 20;
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
+    private static final Duration MAX_POLL_DELAY = Duration.ofMillis(500);
 
     private final DockerEngineClient engine;
     private final ScheduledExecutorService watchdog;
@@ -58,18 +58,20 @@ final class DockerExecClient {
             }
             return new ExecResult(exitCode(exec), stdout.toByteArray(), stderr.toByteArray());
         } catch (IOException e) {
-            throw late.get() ? timedOut(exec, command, timeout) : lost(e);
+            throw late.get() ? timedOut(exec, command, timeout) : connectionLost(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ContainerRuntimeException.of(Kind.EXEC, "interrupted while waiting for a command", e);
+            throw ContainerRuntimeException.of(
+                    Kind.EXEC, "interrupted while waiting for a command", e);
         }
     }
 
     private static void append(ByteArrayOutputStream output, byte[] bytes) {
-        output.write(bytes, 0, Math.min(bytes.length, LARGEST_OUTPUT - output.size()));
+        output.write(bytes, 0, Math.min(bytes.length, MAX_OUTPUT_BYTES - output.size()));
     }
 
-    private ContainerRuntimeException timedOut(String exec, List<String> command, Duration timeout) {
+    private ContainerRuntimeException timedOut(
+            String exec, List<String> command, Duration timeout) {
         ExecProcessKiller.kill(engine, exec);
         return ContainerRuntimeException.of(
                 Kind.EXEC_TIMEOUT,
@@ -82,7 +84,7 @@ final class DockerExecClient {
                 : timeout.toMillis() + "ms";
     }
 
-    private static ContainerRuntimeException lost(IOException e) {
+    private static ContainerRuntimeException connectionLost(IOException e) {
         return ContainerRuntimeException.of(
                 Kind.ENGINE_UNAVAILABLE, "lost the connection to a command: " + e.getMessage(), e);
     }
@@ -123,7 +125,8 @@ final class DockerExecClient {
                                                 Map.of("Detach", false, "Tty", options.tty()));
                         return engine.http().upgrade("/exec/" + exec + "/start", json);
                     } catch (JsonProcessingException e) {
-                        throw new IllegalStateException("two booleans can be written as JSON", e);
+                        throw new IllegalStateException(
+                                "failed to serialize two booleans as JSON", e);
                     }
                 });
     }
@@ -136,7 +139,7 @@ final class DockerExecClient {
 
     /** The streams end a moment before the engine knows the exit code. */
     private int exitCode(String exec) throws InterruptedException {
-        for (Duration pause = Duration.ofMillis(5); ; pause = longer(pause)) {
+        for (Duration pause = Duration.ofMillis(5); ; pause = nextDelay(pause)) {
             var state =
                     DockerExceptionTranslator.translated(
                             Kind.EXEC, () -> engine.commands().inspectExecCmd(exec).exec());
@@ -148,8 +151,8 @@ final class DockerExecClient {
         }
     }
 
-    private static Duration longer(Duration pause) {
+    private static Duration nextDelay(Duration pause) {
         Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
+        return twice.compareTo(MAX_POLL_DELAY) < 0 ? twice : MAX_POLL_DELAY;
     }
 }

@@ -1,5 +1,9 @@
 package dev.kaptan.runtime.docker;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.RegistryCredentials;
@@ -7,10 +11,6 @@ import dev.kaptan.runtime.adapter.ImageReference;
 import dev.kaptan.runtime.http.DockerErrors;
 import dev.kaptan.runtime.http.EngineHttpException;
 import dev.kaptan.runtime.http.EngineStream;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +21,14 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 
-/** Pulls by the engine's progress stream, whose status is 200 even where the pull fails. */
+/**
+ * Pulls an image and reads the engine's progress stream, whose status is 200 even if the pull
+ * fails.
+ */
 final class DockerImagePuller {
 
-    /** For the registry to answer at all; layers may take as long as they do. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    /** The timeout for the registry's first response; layer downloads have no limit. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final DockerEngineClient engine;
 
@@ -37,21 +40,23 @@ final class DockerImagePuller {
         try (EngineStream progress = open(reference, credentials)) {
             follow(engine.json().readerFor(JsonNode.class).readValues(progress.in()));
         } catch (EngineHttpException e) {
-            throw ContainerRuntimeException.of(Kind.IMAGE_PULL, DockerErrors.of(e), e);
+            throw ContainerRuntimeException.of(Kind.IMAGE_PULL, DockerErrors.message(e), e);
         } catch (IOException e) {
             throw ContainerRuntimeException.of(
-                    Kind.ENGINE_UNAVAILABLE, "lost the engine while pulling: " + e.getMessage(), e);
+                    Kind.ENGINE_UNAVAILABLE,
+                    "lost the connection to the engine while pulling: " + e.getMessage(),
+                    e);
         }
     }
 
     private EngineStream open(String reference, @Nullable RegistryCredentials credentials) {
         String image = URLEncoder.encode(ImageReference.withTag(reference), StandardCharsets.UTF_8);
         return engine.http()
-                .patientStream(
+                .slowStartingStream(
                         "POST",
                         "/images/create?fromImage=" + image,
                         authorization(credentials),
-                        PATIENCE);
+                        TIMEOUT);
     }
 
     private static void follow(MappingIterator<JsonNode> progress) throws IOException {
@@ -77,7 +82,7 @@ final class DockerImagePuller {
             byte[] json = engine.json().writeValueAsBytes(fields);
             return Map.of("X-Registry-Auth", Base64.getUrlEncoder().encodeToString(json));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("strings can be written as JSON", e);
+            throw new IllegalStateException("failed to serialize strings as JSON", e);
         }
     }
 }

@@ -1,5 +1,9 @@
 package dev.kaptan.runtime.docker;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.Container;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Image;
@@ -7,10 +11,6 @@ import dev.kaptan.runtime.RegistryCredentials;
 import dev.kaptan.runtime.adapter.ImageReference;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.http.EngineResponse;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.Container;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The images of the engine; all nodes on it share them. */
+/** Manages the engine's images, which all nodes on it share. */
 final class DockerImages {
 
     private final DockerEngineClient engine;
@@ -36,7 +36,7 @@ final class DockerImages {
         this.loader = new BuiltInImageLoader(engine);
     }
 
-    /** Without the sandbox's, and without what has neither a tag nor a digest. */
+    /** Omits the sandbox image, and images that have neither a tag nor a digest. */
     List<Image> list() {
         return DockerExceptionTranslator.translated(
                 Kind.OTHER,
@@ -68,15 +68,16 @@ final class DockerImages {
 
     @Nullable Image find(String reference) {
         ImageReference.check(reference);
-        EngineResponse reply = engine.http().call("GET", "/images/" + reference + "/json", null);
-        if (reply.getStatusCode() == 404) {
+        EngineResponse engineResponse =
+                engine.http().call("GET", "/images/" + reference + "/json", null);
+        if (engineResponse.getStatusCode() == 404) {
             return null;
         }
-        DockerExceptionTranslator.check(Kind.OTHER, reply);
-        return read(engine.tree(reply));
+        DockerExceptionTranslator.check(Kind.OTHER, engineResponse);
+        return read(engine.tree(engineResponse));
     }
 
-    /** Read by hand: docker-java's model knows no stop signal. */
+    /** Parses the JSON directly, because docker-java's model lacks the stop signal. */
     private static Image read(JsonNode found) {
         JsonNode config = found.path("Config");
         return new Image(
@@ -125,7 +126,7 @@ final class DockerImages {
                                 .collect(Collectors.toSet()));
     }
 
-    /** An engine may run on another machine, or in a virtual one. */
+    /** The engine may run on another host or in a virtual machine. */
     @Nullable Path directory() {
         var named =
                 DockerExceptionTranslator.translated(

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.docker;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.LayerReader;
@@ -9,8 +11,6 @@ import dev.kaptan.runtime.http.DockerErrors;
 import dev.kaptan.runtime.http.EngineHttpException;
 import dev.kaptan.runtime.tar.TarEntry;
 import dev.kaptan.runtime.tar.TarReader;
-import com.fasterxml.jackson.databind.JsonNode;
-
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,16 +22,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the layers of an image out of what {@code docker save} writes. Their order stands at its
- * end, so that all of them are kept until then.
+ * Reads image layers from the output of {@code docker save}. Their order comes at the end of the
+ * archive, so all layers are buffered until then.
  */
 final class DockerLayerReader {
 
-    /** For the engine to gather an image before it sends anything. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    /** Time for the engine to assemble an image before it sends anything. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private static final String MANIFEST = "manifest.json";
-    private static final int LONGEST_MANIFEST = 16 << 20;
+    private static final int MAX_MANIFEST_BYTES = 16 << 20;
 
     private final DockerEngineClient engine;
 
@@ -50,23 +50,23 @@ final class DockerLayerReader {
             var archive = new SavedImage(saved);
             try (var stream =
                     engine.http()
-                            .patientStream(
-                                    "GET", "/images/" + imageId + "/get", Map.of(), PATIENCE)) {
+                            .slowStartingStream(
+                                    "GET", "/images/" + imageId + "/get", Map.of(), TIMEOUT)) {
                 archive.fetch(new TarReader(stream.in()));
             }
             for (var layer : archive.layers(engine)) {
                 try (var content = Files.newInputStream(layer)) {
-                    reader.read(LayerStreams.plain(content));
+                    reader.read(LayerStreams.decompress(content));
                 }
             }
         } catch (EngineHttpException e) {
-            throw ContainerRuntimeException.of(Kind.OTHER, DockerErrors.of(e), e);
+            throw ContainerRuntimeException.of(Kind.OTHER, DockerErrors.message(e), e);
         } finally {
             FileTrees.delete(saved);
         }
     }
 
-    /** The files of a saved image, under numbers: their names are others' to choose. */
+    /** The files of a saved image, stored under numbers because their names are untrusted. */
     private static final class SavedImage {
         private final Path directory;
         private final Map<String, Path> files = new HashMap<>();
@@ -79,29 +79,30 @@ final class DockerLayerReader {
 
         void fetch(TarReader archive) throws IOException {
             for (var entry = archive.next(); entry != null; entry = archive.next()) {
-                var name = normal(entry.name());
+                var name = normalize(entry.name());
                 if (name.equals(MANIFEST)) {
-                    manifest = archive.content().readNBytes(LONGEST_MANIFEST);
+                    manifest = archive.content().readNBytes(MAX_MANIFEST_BYTES);
                 } else if (entry.kind() == TarEntry.Kind.FILE) {
                     var file = directory.resolve(Integer.toString(files.size()));
                     Files.copy(archive.content(), file);
                     files.put(name, file);
                 } else if (entry.kind() == TarEntry.Kind.SYMBOLIC_LINK) {
-                    links.put(name, normal(Path.of(name).resolveSibling(entry.link()).toString()));
+                    links.put(
+                            name, normalize(Path.of(name).resolveSibling(entry.link()).toString()));
                 }
             }
         }
 
-        private static String normal(String name) {
+        private static String normalize(String name) {
             return Path.of("/", name).normalize().toString().substring(1);
         }
 
-        /** In the order of the manifest; equal ones may be links to one file. */
+        /** Returns the layers in manifest order; identical layers may be links to one file. */
         List<Path> layers(DockerEngineClient engine) throws IOException {
             JsonNode image = engine.json().readTree(manifest).path(0);
             var layers = new ArrayList<Path>();
             for (JsonNode layer : image.path("Layers")) {
-                var name = normal(layer.asText());
+                var name = normalize(layer.asText());
                 var file = files.get(links.getOrDefault(name, name));
                 if (file == null) {
                     throw new IOException("the engine saved an image without its layer " + name);

@@ -7,14 +7,15 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 
 /**
- * What to ask the engine for.
+ * The parameters of a log request to the engine.
  *
- * @param tail messages from the end, null for all; a long line has several
+ * @param tail the number of messages from the end, or null for all; a long line has several
  */
-record DockerLogQuery(boolean follow, boolean timestamps, @Nullable Instant since, @Nullable Long tail) {
+record DockerLogQuery(
+        boolean follow, boolean timestamps, @Nullable Instant since, @Nullable Long tail) {
 
     /** No log has more lines. */
-    private static final long MOST_LINES = 1L << 30;
+    private static final long MAX_LINES = 1L << 30;
 
     static DockerLogQuery of(LogOptions options) {
         Long tail = options.tailLines();
@@ -22,7 +23,7 @@ record DockerLogQuery(boolean follow, boolean timestamps, @Nullable Instant sinc
                 options.follow(),
                 options.timestamps(),
                 options.since(),
-                tail == null || tail > MOST_LINES ? null : tail);
+                tail == null || tail > MAX_LINES ? null : tail);
     }
 
     DockerLogQuery from(@Nullable Instant instant) {
@@ -33,8 +34,8 @@ record DockerLogQuery(boolean follow, boolean timestamps, @Nullable Instant sinc
         return new DockerLogQuery(follow, timestamps, since, messages);
     }
 
-    /** With the time of each message in front of it. */
-    DockerLogQuery stamped() {
+    /** Returns a copy that prefixes each message with its timestamp. */
+    DockerLogQuery withTimestamps() {
         return new DockerLogQuery(follow, true, since, tail);
     }
 
@@ -52,7 +53,7 @@ record DockerLogQuery(boolean follow, boolean timestamps, @Nullable Instant sinc
                         since == null ? "0" : seconds(since));
     }
 
-    /** Seconds with nine digits behind the point, which the engine reads exactly. */
+    /** Formats seconds with nine decimal places, which the engine parses exactly. */
     private static String seconds(Instant since) {
         return "%d.%09d".formatted(since.getEpochSecond(), since.getNano());
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.docker;
 
+import com.github.dockerjava.api.command.InspectContainerResponse;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.LogOptions;
@@ -7,8 +9,6 @@ import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.adapter.LogFilters.LimitingLogSink;
 import dev.kaptan.runtime.adapter.LogFilters.StopCopyException;
 import dev.kaptan.runtime.http.EngineStream;
-import com.github.dockerjava.api.command.InspectContainerResponse;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +16,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Objects;
 
-/** Logs by the engine's own reader, which knows about rotation. */
+/** Reads logs through the engine's API, which handles rotation. */
 final class DockerLogs {
 
-    /** Messages read beyond the lines that are asked for; long lines have several. */
+    /** Extra messages to read beyond the requested lines, because long lines have several. */
     private static final int MARGIN = 16;
 
     private final DockerEngineClient engine;
@@ -35,20 +35,21 @@ final class DockerLogs {
         }
         boolean tty = Boolean.TRUE.equals(container.getConfig().getTty());
         Long limit = options.limitBytes();
-        var counting = new LimitingLogSink(sink, limit == null ? Long.MAX_VALUE : limit);
+        var logSink = new LimitingLogSink(sink, limit == null ? Long.MAX_VALUE : limit);
         try {
-            write(containerId, tty, DockerLogQuery.of(options), counting);
+            write(containerId, tty, DockerLogQuery.of(options), logSink);
         } catch (StopCopyException e) {
-            return; // as the caller wanted it
+            return; // the caller requested the stop
         } catch (IOException e) {
-            throw lost(e);
+            throw connectionLost(e);
         }
     }
 
-    private void write(String id, boolean tty, DockerLogQuery query, LimitingLogSink sink) throws IOException {
+    private void write(String id, boolean tty, DockerLogQuery query, LimitingLogSink sink)
+            throws IOException {
         var lines = new LineJoiningLogSink(sink, query.timestamps());
         if (query.follow()) {
-            follow(id, tty, query.from(beginning(id, tty, query)), lines);
+            follow(id, tty, query.from(tailStart(id, tty, query)), lines);
         } else if (query.tail() != null) {
             tail(id, tty, query, lines);
         } else if (query.timestamps()) {
@@ -61,18 +62,20 @@ final class DockerLogs {
     }
 
     /**
-     * Engines before 23.0 end a followed log when the container ends, though the reader may not
-     * have come to the log's end: the rest is read afterwards.
+     * Engines before 23.0 end a followed log when the container exits, even if the reader has not
+     * reached the end, so the rest is read afterwards.
      */
-    private void follow(String id, boolean tty, DockerLogQuery query, LogSink sink) throws IOException {
+    private void follow(String id, boolean tty, DockerLogQuery query, LogSink sink)
+            throws IOException {
         var once = new DeduplicatingLogSink(sink);
         copy(id, tty, query, once);
         DockerLogQuery rest = query.withoutFollowing();
         copy(id, tty, rest.from(once.resumeFrom(query.since())), once);
     }
 
-    /** What is written between the two readings is left out, unless it is more than the margin. */
-    private void tail(String id, boolean tty, DockerLogQuery query, LogSink sink) throws IOException {
+    /** Omits what is written between the two reads, unless it exceeds the margin. */
+    private void tail(String id, boolean tty, DockerLogQuery query, LogSink sink)
+            throws IOException {
         long lines = Objects.requireNonNull(query.tail());
         if (lines == 0) {
             return;
@@ -85,8 +88,9 @@ final class DockerLogs {
         copy(id, tty, last, new LineLimitingLogSink(sink, lines));
     }
 
-    /** The instant that the wanted lines begin at. */
-    private @Nullable Instant beginning(String id, boolean tty, DockerLogQuery query) throws IOException {
+    /** Returns the instant at which the requested lines start. */
+    private @Nullable Instant tailStart(String id, boolean tty, DockerLogQuery query)
+            throws IOException {
         if (query.tail() == null) {
             return query.since();
         }
@@ -110,9 +114,10 @@ final class DockerLogs {
         }
     }
 
-    /** Passes on whole messages with their times. */
-    private void copy(String id, boolean tty, DockerLogQuery query, LogSink sink) throws IOException {
-        try (EngineStream stream = open(id, query.stamped())) {
+    /** Passes on whole messages with their timestamps. */
+    private void copy(String id, boolean tty, DockerLogQuery query, LogSink sink)
+            throws IOException {
+        try (EngineStream stream = open(id, query.withTimestamps())) {
             if (tty) {
                 var messages = new TtyLogSplitter(sink);
                 DockerStreamDemultiplexer.copy(stream.in(), true, messages);
@@ -124,16 +129,18 @@ final class DockerLogs {
     }
 
     private EngineStream open(String id, DockerLogQuery query) {
-        return DockerExceptionTranslator.translated(Kind.OTHER, () -> engine.http().stream("GET", query.target(id)));
+        return DockerExceptionTranslator.translated(
+                Kind.OTHER, () -> engine.http().stream("GET", query.target(id)));
     }
 
-    private static ContainerRuntimeException lost(IOException e) throws InterruptedException {
+    private static ContainerRuntimeException connectionLost(IOException e)
+            throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException("interrupted while reading a log");
         }
         return ContainerRuntimeException.of(
                 Kind.ENGINE_UNAVAILABLE,
-                "lost the engine while reading a log: " + e.getMessage(),
+                "lost the connection to the engine while reading a log: " + e.getMessage(),
                 e);
     }
 }

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Connections with ports in sandboxes. The engine has no call for them, and the agent may be
- * outside the Pods' network: a program in the sandbox's own image connects and passes the bytes on.
+ * Connects to sandbox ports. The engine has no API for this, and the agent may be outside the Pod
+ * network, so a relay program in the sandbox image connects and forwards the data.
  */
 final class DockerPortForwarder {
 

@@ -41,13 +41,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
-/** The runtime of one node on a Docker engine, which other nodes may use too. */
+/** The container runtime of one node on a Docker engine, which other nodes may share. */
 public final class DockerRuntime implements ContainerRuntime {
 
     private final DockerEngineClient engine;
     private final DockerSettings settings;
     private final ScheduledExecutorService watchdog;
-    private final HostFeatureDetector abilities;
+    private final HostFeatureDetector features;
     private final DockerPodNetwork network;
     private final DockerRuntimeInfoReader host;
     private final DockerSandboxes sandboxes;
@@ -58,31 +58,31 @@ public final class DockerRuntime implements ContainerRuntime {
     private final DockerAttachClient attachments;
     private final DockerPortForwarder ports;
     private final DockerLogs logs;
-    private final DockerStatsProvider usage;
+    private final DockerStatsProvider statsProvider;
     private final Set<DockerEventWatcher> subscriptions = ConcurrentHashMap.newKeySet();
 
     /**
-     * Does not call the engine: it may come later.
+     * Does not call the engine, which may start later.
      *
-     * @param watchdog ends calls that take too long; shut down by {@link #close()}
+     * @param watchdog aborts calls that take too long; shut down by {@link #close()}
      */
     public DockerRuntime(DockerSettings settings, Clock clock, ScheduledExecutorService watchdog) {
         this.settings = settings;
         this.watchdog = watchdog;
         this.engine = DockerEngineClient.at(settings, watchdog);
-        this.abilities = new HostFeatureDetector(new FeatureProbeRunner(engine, settings.node()));
+        this.features = new HostFeatureDetector(new FeatureProbeRunner(engine, settings.node()));
         var starts = new DockerContainerStarter(engine, settings.concurrentStarts());
         this.network = network(engine, settings);
-        this.host = new DockerRuntimeInfoReader(engine, abilities);
-        this.sandboxes = new DockerSandboxes(engine, settings.node(), network, abilities, starts);
-        this.containers = new DockerContainers(engine, settings, abilities, starts);
+        this.host = new DockerRuntimeInfoReader(engine, features);
+        this.sandboxes = new DockerSandboxes(engine, settings.node(), network, features, starts);
+        this.containers = new DockerContainers(engine, settings, features, starts);
         this.images = new DockerImages(engine);
         this.layers = new DockerLayerReader(engine);
         this.execs = new DockerExecClient(engine, watchdog);
         this.attachments = new DockerAttachClient(engine);
         this.ports = new DockerPortForwarder(execs);
         this.logs = new DockerLogs(engine);
-        this.usage = new DockerStatsProvider(engine, CgroupStatsReader.ofHost(), clock);
+        this.statsProvider = new DockerStatsProvider(engine, CgroupStatsReader.ofHost(), clock);
     }
 
     private static DockerPodNetwork network(DockerEngineClient engine, DockerSettings settings) {
@@ -96,7 +96,7 @@ public final class DockerRuntime implements ContainerRuntime {
         };
     }
 
-    /** With a watchdog of its own, which costs nothing while no call is under way. */
+    /** Creates a runtime with its own watchdog, which is idle while no call is in progress. */
     public static DockerRuntime of(DockerSettings settings) {
         var watchdog =
                 Executors.newSingleThreadScheduledExecutor(
@@ -112,9 +112,10 @@ public final class DockerRuntime implements ContainerRuntime {
     @Override
     public void updatePodCidr(String podCidr) {
         try {
-            network.useRange(Cidr.parse(podCidr));
+            network.setPodCidr(Cidr.parse(podCidr));
         } catch (IllegalArgumentException e) {
-            throw ContainerRuntimeException.of(ContainerRuntimeException.Kind.NETWORK, String.valueOf(e.getMessage()), e);
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.NETWORK, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -241,22 +242,22 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public @Nullable ContainerUsage usage(String containerId) {
-        return usage.of(containerId);
+        return statsProvider.of(containerId);
     }
 
     @Override
     public @Nullable ExtendedContainerStats details(String containerId) {
-        return usage.details(containerId);
+        return statsProvider.details(containerId);
     }
 
     @Override
     public @Nullable Long diskUsage(String containerId) {
-        return usage.ofDisk(containerId);
+        return statsProvider.diskUsage(containerId);
     }
 
     @Override
     public @Nullable Long diskFiles(String containerId) {
-        return usage.files(containerId);
+        return statsProvider.files(containerId);
     }
 
     @Override
@@ -277,11 +278,11 @@ public final class DockerRuntime implements ContainerRuntime {
         };
     }
 
-    /** Ends subscriptions; containers go on. */
+    /** Closes all subscriptions; containers keep running. */
     @Override
     public void close() {
         subscriptions.forEach(DockerEventWatcher::close);
-        abilities.close();
+        features.close();
         watchdog.shutdownNow();
     }
 }

@@ -1,40 +1,43 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.ContainerRuntimeException.Kind;
-import dev.kaptan.runtime.RuntimeHandler;
-import dev.kaptan.runtime.http.EngineResponse;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.RuntimeHandler;
+import dev.kaptan.runtime.http.EngineResponse;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The runtimes that an engine is configured with, which RuntimeClasses name. */
+/** Lists the runtimes configured in an engine, which RuntimeClasses use as handlers. */
 final class DockerRuntimeHandlers {
 
-    /** What a runtime says of itself since API 1.44: JSON text of the OCI's {@code features}. */
+    /** The key of a runtime's OCI {@code features} JSON, available since API 1.44. */
     private static final String FEATURES = "org.opencontainers.runtime-spec.features";
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private DockerRuntimeHandlers() {}
 
-    /** The engine's {@code GET /info}, of which docker-java's model lacks these things. */
+    /**
+     * Returns the raw {@code GET /info} response, because docker-java's model lacks these fields.
+     */
     static JsonNode info(DockerEngineClient engine) {
-        EngineResponse reply = engine.http().call("GET", "/info", null);
-        DockerExceptionTranslator.check(Kind.OTHER, reply);
-        return engine.tree(reply);
+        EngineResponse engineResponse = engine.http().call("GET", "/info", null);
+        DockerExceptionTranslator.check(Kind.OTHER, engineResponse);
+        return engine.tree(engineResponse);
     }
 
-    /** The default runtime comes first, without a name. */
+    /** The default runtime comes first, with an empty name. */
     static List<RuntimeHandler> of(JsonNode info) {
         var known = new TreeMap<String, Boolean>();
         info.path("Runtimes")
                 .properties()
-                .forEach(each -> known.put(each.getKey(), mountsRecursively(each.getValue())));
+                .forEach(each ->
+                        known.put(each.getKey(), supportsRecursiveReadOnly(each.getValue())));
         var handlers = new ArrayList<RuntimeHandler>();
         var usual = info.path("DefaultRuntime").asText();
         handlers.add(new RuntimeHandler("", known.getOrDefault(usual, false)));
@@ -42,7 +45,7 @@ final class DockerRuntimeHandlers {
         return handlers;
     }
 
-    private static boolean mountsRecursively(JsonNode runtime) {
+    private static boolean supportsRecursiveReadOnly(JsonNode runtime) {
         try {
             var features = JSON.readTree(runtime.path("status").path(FEATURES).asText("{}"));
             for (var option : features.path("mountOptions")) {

@@ -1,13 +1,13 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.ContainerRuntimeException.Kind;
-import dev.kaptan.runtime.RuntimeFeature;
-import dev.kaptan.runtime.RuntimeInfo;
-import dev.kaptan.runtime.adapter.GoArchitectures;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.model.Info;
 import com.github.dockerjava.api.model.Version;
 
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.RuntimeFeature;
+import dev.kaptan.runtime.RuntimeInfo;
+import dev.kaptan.runtime.adapter.GoArchitectures;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,23 +16,24 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** Reads what the engine says of itself and its host. */
+/** Reads the engine's information about itself and its host. */
 final class DockerRuntimeInfoReader {
 
     private final DockerEngineClient engine;
-    private final HostFeatureDetector abilities;
+    private final HostFeatureDetector detector;
 
-    DockerRuntimeInfoReader(DockerEngineClient engine, HostFeatureDetector abilities) {
+    DockerRuntimeInfoReader(DockerEngineClient engine, HostFeatureDetector detector) {
         this.engine = engine;
-        this.abilities = abilities;
+        this.detector = detector;
     }
 
     RuntimeInfo read() {
-        JsonNode answer = DockerRuntimeHandlers.info(engine);
-        Info info = engine.json().convertValue(answer, Info.class);
+        JsonNode response = DockerRuntimeHandlers.info(engine);
+        Info info = engine.json().convertValue(response, Info.class);
         Version version =
-                DockerExceptionTranslator.translated(Kind.OTHER, () -> engine.commands().versionCmd().exec());
-        abilities.tryInBackground();
+                DockerExceptionTranslator.translated(
+                        Kind.OTHER, () -> engine.commands().versionCmd().exec());
+        detector.detectInBackground();
         return new RuntimeInfo(
                 "docker",
                 text(version.getVersion()),
@@ -43,27 +44,27 @@ final class DockerRuntimeInfoReader {
                 GoArchitectures.architecture(text(info.getArchitecture())),
                 Objects.requireNonNullElse(info.getNCPU(), 1),
                 Objects.requireNonNullElse(info.getMemTotal(), 1L),
-                abilities(info),
-                DockerRuntimeHandlers.of(answer));
+                features(info),
+                DockerRuntimeHandlers.of(response));
     }
 
-    private Set<RuntimeFeature> abilities(Info info) {
-        var able = EnumSet.allOf(RuntimeFeature.class);
-        able.removeIf(ability -> !abilities.has(ability) || !offers(info, ability));
-        return able;
+    private Set<RuntimeFeature> features(Info info) {
+        var supported = EnumSet.allOf(RuntimeFeature.class);
+        supported.removeIf(feature -> !detector.has(feature) || !supports(info, feature));
+        return supported;
     }
 
-    private static boolean offers(Info info, RuntimeFeature ability) {
-        return switch (ability) {
+    private static boolean supports(Info info, RuntimeFeature feature) {
+        return switch (feature) {
             case NEGATIVE_OOM_SCORE, PRIVILEGED, HUGE_PAGE_LIMIT -> true;
-            case SECCOMP -> offersSeccomp(info.getSecurityOptions());
+            case SECCOMP -> supportsSeccomp(info.getSecurityOptions());
             case MEMORY_LIMIT -> Boolean.TRUE.equals(info.getMemoryLimit());
             case CPU_QUOTA -> Boolean.TRUE.equals(info.getCpuCfsQuota());
-            case CDI -> false; // since 28 only, and by another way
+            case CDI -> false; // only since Docker 28, and through a different mechanism
         };
     }
 
-    private static boolean offersSeccomp(@Nullable List<String> options) {
+    private static boolean supportsSeccomp(@Nullable List<String> options) {
         return options != null && options.stream().anyMatch(o -> o.startsWith("name=seccomp"));
     }
 

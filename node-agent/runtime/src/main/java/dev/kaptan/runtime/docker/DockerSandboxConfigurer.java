@@ -1,10 +1,5 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.PortMapping;
-import dev.kaptan.runtime.SandboxSpec;
-import dev.kaptan.runtime.adapter.RuntimeLabels;
-import dev.kaptan.runtime.builtin.BuiltInImage;
-import dev.kaptan.runtime.docker.network.NetworkAssignment;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
@@ -13,39 +8,47 @@ import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 
+import dev.kaptan.runtime.PortMapping;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.builtin.BuiltInImage;
+import dev.kaptan.runtime.docker.network.NetworkAssignment;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
 
-/** Writes a sandbox's specification in the engine's terms. */
+/** Translates a sandbox spec to a Docker create request. */
 final class DockerSandboxConfigurer {
 
     static final String TYPE = "podsandbox";
 
-    /** The kubelet's, so that a pod's sandbox is the last of it to die. */
+    /** The kubelet's value, so that the sandbox is the last process of a Pod to be killed. */
     private static final int OOM_SCORE = -998;
 
     private final String node;
-    private final HostFeatureDetector abilities;
+    private final HostFeatureDetector features;
 
-    DockerSandboxConfigurer(String node, HostFeatureDetector abilities) {
+    DockerSandboxConfigurer(String node, HostFeatureDetector features) {
         this.node = node;
-        this.abilities = abilities;
+        this.features = features;
     }
 
     CreateContainerCmd fill(
-            CreateContainerCmd command, SandboxSpec spec, @Nullable NetworkAssignment placement) {
+            CreateContainerCmd command,
+            SandboxSpec spec,
+            @Nullable NetworkAssignment networkAssignment) {
         String address =
-                placement == null || placement.address() == null
+                networkAssignment == null || networkAssignment.address() == null
                         ? null
-                        : placement.address().toString();
+                        : networkAssignment.address().toString();
         command.withImage(BuiltInImage.PAUSE.reference())
                 .withName(DockerContainerNames.sandbox(spec.pod(), spec.attempt()))
                 .withLabels(labels(spec, address))
-                .withExposedPorts(spec.hostPorts().stream().map(DockerSandboxConfigurer::exposed).toList())
-                .withHostConfig(hostConfig(spec, placement));
+                .withExposedPorts(
+                        spec.hostPorts().stream().map(DockerSandboxConfigurer::exposed).toList())
+                .withHostConfig(hostConfig(spec, networkAssignment));
         if (address != null) {
             command.withIpv4Address(address);
         }
@@ -64,19 +67,24 @@ final class DockerSandboxConfigurer {
         return labels;
     }
 
-    private HostConfig hostConfig(SandboxSpec spec, @Nullable NetworkAssignment placement) {
+    private HostConfig hostConfig(SandboxSpec spec, @Nullable NetworkAssignment networkAssignment) {
         var config =
                 HostConfig.newHostConfig()
-                        .withNetworkMode(placement == null ? "host" : placement.networkName())
+                        .withNetworkMode(
+                                networkAssignment == null
+                                        ? "host"
+                                        : networkAssignment.networkName())
                         .withIpcMode(spec.hostIpc() ? "host" : "shareable")
-                        .withOomScoreAdj(abilities.oomScore(OOM_SCORE))
+                        .withOomScoreAdj(features.oomScore(OOM_SCORE))
                         .withCpuShares(2)
                         .withSecurityOpts(List.of("no-new-privileges"))
                         .withReadonlyRootfs(true)
                         .withSysctls(spec.sysctls())
                         .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))
                         .withPortBindings(
-                                spec.hostPorts().stream().map(DockerSandboxConfigurer::binding).toList());
+                                spec.hostPorts().stream()
+                                        .map(DockerSandboxConfigurer::binding)
+                                        .toList());
         if (spec.hostPid()) {
             config.withPidMode("host");
         }
@@ -99,7 +107,9 @@ final class DockerSandboxConfigurer {
                 });
     }
 
-    /** Without an address Docker also listens by IPv6, where the node's IPv4 rules do not apply. */
+    /**
+     * Without an address, Docker also listens on IPv6, where the node's IPv4 rules do not apply.
+     */
     private static PortBinding binding(PortMapping mapping) {
         var address = mapping.hostIp() == null ? "0.0.0.0" : mapping.hostIp();
         var host = new Ports.Binding(address, Integer.toString(mapping.hostPort()));

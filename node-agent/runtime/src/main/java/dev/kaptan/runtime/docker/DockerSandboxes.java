@@ -1,5 +1,9 @@
 package dev.kaptan.runtime.docker;
 
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.ContainerNetwork;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Sandbox;
@@ -9,10 +13,6 @@ import dev.kaptan.runtime.address.Ipv4;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.docker.network.DockerPodNetwork;
 import dev.kaptan.runtime.docker.network.NetworkAssignment;
-import com.github.dockerjava.api.command.InspectContainerResponse;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.ContainerNetwork;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,26 +23,34 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Sandboxes as containers of the pause program. */
+/** Runs sandboxes as containers of the pause program. */
 final class DockerSandboxes {
 
-    /** Losing an address to a stranger once is bad luck; more in a row is no accident. */
+    /**
+     * Another container may take an address once by chance; repeated conflicts indicate a real
+     * problem.
+     */
     private static final int ATTEMPTS = 5;
 
     private final DockerEngineClient engine;
     private final DockerPodNetwork network;
     private final DockerSandboxConfigurer request;
-    private final DockerContainerStarter starts;
-    private final ContainerRemover removal;
+    private final DockerContainerStarter starter;
+    private final ContainerRemover remover;
     private final BuiltInImageLoader image;
     private final ContainerInspector<Sandbox> inspections;
 
-    DockerSandboxes(DockerEngineClient engine, String node, DockerPodNetwork network, HostFeatureDetector abilities, DockerContainerStarter starts) {
+    DockerSandboxes(
+            DockerEngineClient engine,
+            String node,
+            DockerPodNetwork network,
+            HostFeatureDetector features,
+            DockerContainerStarter starter) {
         this.engine = engine;
         this.network = network;
-        this.request = new DockerSandboxConfigurer(node, abilities);
-        this.starts = starts;
-        this.removal = new ContainerRemover(engine);
+        this.request = new DockerSandboxConfigurer(node, features);
+        this.starter = starter;
+        this.remover = new ContainerRemover(engine);
         this.image = new BuiltInImageLoader(engine);
         this.inspections = new ContainerInspector<>(engine, filter(node), DockerSandboxes::read);
     }
@@ -51,7 +59,7 @@ final class DockerSandboxes {
         return Map.of(RuntimeLabels.NODE, node, RuntimeLabels.TYPE, DockerSandboxConfigurer.TYPE);
     }
 
-    /** The addresses of sandboxes that live or may yet be started. */
+    /** Returns the addresses of sandboxes that are running or may still be started. */
     static Set<Ipv4> takenAddresses(DockerEngineClient engine, String node) {
         return DockerExceptionTranslator.translated(
                 Kind.OTHER,
@@ -86,11 +94,11 @@ final class DockerSandboxes {
                 labels.attempt(),
                 running,
                 running ? address(found, labels) : null,
-                labels.others(),
+                labels.userLabels(),
                 DockerContainerStates.created(found));
     }
 
-    /** The address that was given, or else the one that the engine gave. */
+    /** Returns the address that the adapter assigned, or else the one that the engine assigned. */
     private static @Nullable String address(InspectContainerResponse found, RuntimeLabels labels) {
         if (labels.address() != null) {
             return labels.address();
@@ -104,14 +112,14 @@ final class DockerSandboxes {
 
     String run(SandboxSpec spec) {
         for (int attempt = 1; ; attempt++) {
-            NetworkAssignment placement = spec.hostNetwork() ? null : network.reserve();
-            String id = create(spec, placement);
+            NetworkAssignment networkAssignment = spec.hostNetwork() ? null : network.reserve();
+            String id = create(spec, networkAssignment);
             try {
                 start(id);
                 return id;
             } catch (ContainerRuntimeException e) {
-                removal.remove(id);
-                release(placement);
+                remover.remove(id);
+                release(networkAssignment);
                 network.invalidate();
                 if (!isAddressTaken(e) || attempt == ATTEMPTS) {
                     throw e;
@@ -120,42 +128,48 @@ final class DockerSandboxes {
         }
     }
 
-    /** By a stranger, between looking and starting: the next attempt looks again. */
+    /**
+     * Another container took the address between listing and starting; the next attempt lists
+     * again.
+     */
     private static boolean isAddressTaken(ContainerRuntimeException failure) {
         return String.valueOf(failure.getMessage()).contains("Address already in use");
     }
 
-    private String create(SandboxSpec spec, @Nullable NetworkAssignment placement) {
+    private String create(SandboxSpec spec, @Nullable NetworkAssignment networkAssignment) {
         try {
-            String id = DockerExceptionTranslator.translated(Kind.CREATE, () -> createWithImage(spec, placement));
-            if (placement != null) {
-                network.settle(placement);
+            String id =
+                    DockerExceptionTranslator.translated(
+                            Kind.CREATE, () -> createWithImage(spec, networkAssignment));
+            if (networkAssignment != null) {
+                network.confirm(networkAssignment);
             }
             return id;
         } catch (ContainerRuntimeException e) {
-            release(placement);
+            release(networkAssignment);
             network.invalidate();
             throw e;
         }
     }
 
-    private String createWithImage(SandboxSpec spec, @Nullable NetworkAssignment placement) {
+    private String createWithImage(
+            SandboxSpec spec, @Nullable NetworkAssignment networkAssignment) {
         try {
-            return send(spec, placement);
+            return send(spec, networkAssignment);
         } catch (NotFoundException e) {
             image.load(BuiltInImage.PAUSE);
-            return send(spec, placement);
+            return send(spec, networkAssignment);
         }
     }
 
-    private String send(SandboxSpec spec, @Nullable NetworkAssignment placement) {
+    private String send(SandboxSpec spec, @Nullable NetworkAssignment networkAssignment) {
         var command = engine.commands().createContainerCmd("");
-        return request.fill(command, spec, placement).exec().getId();
+        return request.fill(command, spec, networkAssignment).exec().getId();
     }
 
     private void start(String id) {
         try {
-            starts.start(id);
+            starter.start(id);
         } catch (ContainerRuntimeException e) {
             throw e.kind() == Kind.NOT_FOUND
                     ? ContainerRuntimeException.of(Kind.START, String.valueOf(e.getMessage()), e)
@@ -163,22 +177,22 @@ final class DockerSandboxes {
         }
     }
 
-    private void release(@Nullable NetworkAssignment placement) {
-        if (placement != null && placement.address() != null) {
-            network.release(placement.address());
+    private void release(@Nullable NetworkAssignment networkAssignment) {
+        if (networkAssignment != null && networkAssignment.address() != null) {
+            network.release(networkAssignment.address());
         }
     }
 
     /**
-     * The pause program ends at once; one second is for a loaded host. The address of a stopped
-     * sandbox may be in use again, so it is not released here but found free later.
+     * The pause program exits immediately; one second allows for a loaded host. A stopped sandbox's
+     * address may already be reused, so it is not released here but found to be free later.
      */
     void stop(String id) {
         InspectContainerResponse found = ContainerInspector.find(engine, id);
         if (found == null || !Boolean.TRUE.equals(found.getState().getRunning())) {
             return;
         }
-        removal.stop(id, Duration.ofSeconds(1));
+        remover.stop(id, Duration.ofSeconds(1));
         String address = new RuntimeLabels(found.getConfig().getLabels()).address();
         if (address != null) {
             network.release(Ipv4.parse(address));
@@ -186,6 +200,6 @@ final class DockerSandboxes {
     }
 
     void remove(String id) {
-        removal.remove(id);
+        remover.remove(id);
     }
 }

@@ -1,16 +1,16 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.SecurityContext;
-import dev.kaptan.runtime.adapter.LinuxCapabilities;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 
+import dev.kaptan.runtime.SecurityContext;
+import dev.kaptan.runtime.adapter.LinuxCapabilities;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes a security context in the engine's terms. */
+/** Translates a security context to the Docker Engine API. */
 final class DockerSecurityOptions {
     private DockerSecurityOptions() {}
 

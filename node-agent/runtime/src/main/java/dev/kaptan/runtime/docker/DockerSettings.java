@@ -1,19 +1,21 @@
 package dev.kaptan.runtime.docker;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.docker.network.NetworkSettings;
 import dev.kaptan.runtime.http.EngineAddress;
-import static java.util.Objects.requireNonNull;
-
 
 import java.time.Duration;
 
 /**
- * @param node whose sandboxes and containers these are: several nodes may share an engine
- * @param callTimeout after which an engine that does not answer counts as unavailable
- * @param concurrentCalls more calls wait for their turn
- * @param concurrentStarts more containers wait to be started
+ * Settings of the Docker runtime.
+ *
+ * @param node the node that owns the sandboxes and containers; several nodes may share an engine
+ * @param callTimeout the time after which an unresponsive engine counts as unavailable
+ * @param concurrentCalls the limit on concurrent calls
+ * @param concurrentStarts the limit on concurrent container starts
  */
 public record DockerSettings(
         String node,
@@ -45,7 +47,7 @@ public record DockerSettings(
     }
 
     /**
-     * The usual ones, with a network that all nodes on the engine share.
+     * Returns the default settings, with a network that all nodes on the engine share.
      *
      * @param dockerHost {@code unix:///path} or {@code tcp://host:port}
      */
@@ -55,13 +57,13 @@ public record DockerSettings(
                 node,
                 new EngineAddress(dockerHost),
                 new NetworkSettings.SharedNetwork(network, Cidr.parse(clusterCidr)),
-                LogRotation.kubelets(),
+                LogRotation.kubeletDefaults(),
                 Duration.ofSeconds(60),
                 16,
                 4);
     }
 
-    /** The same, with logs kept otherwise. */
+    /** Returns a copy with other log rotation settings. */
     public DockerSettings with(LogRotation other) {
         return new DockerSettings(
                 node, engine, network, other, callTimeout, concurrentCalls, concurrentStarts);

@@ -1,14 +1,14 @@
 package dev.kaptan.runtime.docker;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExtendedContainerStats;
 import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.http.EngineResponse;
 import dev.kaptan.runtime.kernel.CgroupStatsReader;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.github.dockerjava.api.command.InspectContainerResponse;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +19,8 @@ import java.time.Clock;
 import java.time.Duration;
 
 /**
- * Usage from the kernel's files, which costs nothing; from the engine, which takes a moment, where
- * the agent does not see them.
+ * Reads container usage from the kernel's files, which is cheap, or from the slower engine API if
+ * the agent cannot see them.
  */
 final class DockerStatsProvider {
 
@@ -42,36 +42,39 @@ final class DockerStatsProvider {
         Long pid = found.getState().getPidLong();
         ContainerUsage usage =
                 pid == null ? null : cgroups.usage(pid, containerId, clock.instant());
-        return usage == null ? askEngine(containerId) : usage;
+        return usage == null ? queryEngine(containerId) : usage;
     }
 
-    /** What only the kernel tells; null where the agent does not see its files. */
+    /**
+     * Returns the statistics that only the kernel provides; null if the agent cannot see its files.
+     */
     @Nullable ExtendedContainerStats details(String containerId) {
         InspectContainerResponse found = ContainerInspector.find(engine, containerId);
         Long pid = found == null ? null : found.getState().getPidLong();
         return pid == null || pid == 0 ? null : cgroups.details(pid, containerId);
     }
 
-    /** The engine counts the layer; the log is the agent's to read where it may. */
-    @Nullable Long ofDisk(String containerId) {
-        EngineResponse reply =
+    /** The engine reports the writable layer; the agent adds the log if it can read it. */
+    @Nullable Long diskUsage(String containerId) {
+        EngineResponse engineResponse =
                 engine.http().call("GET", "/containers/" + containerId + "/json?size=true", null);
-        if (reply.getStatusCode() == 404) {
+        if (engineResponse.getStatusCode() == 404) {
             return null;
         }
-        DockerExceptionTranslator.check(Kind.OTHER, reply);
-        JsonNode found = engine.tree(reply);
+        DockerExceptionTranslator.check(Kind.OTHER, engineResponse);
+        JsonNode found = engine.tree(engineResponse);
         return found.path("SizeRw").asLong() + new File(found.path("LogPath").asText()).length();
     }
 
-    /** Of the layer on top of the image, as far as the agent may read it. */
+    /** Counts the files of the writable layer, as far as the agent can read it. */
     @Nullable Long files(String containerId) {
-        EngineResponse reply = engine.http().call("GET", "/containers/" + containerId + "/json", null);
-        if (reply.getStatusCode() == 404) {
+        EngineResponse engineResponse =
+                engine.http().call("GET", "/containers/" + containerId + "/json", null);
+        if (engineResponse.getStatusCode() == 404) {
             return null;
         }
-        DockerExceptionTranslator.check(Kind.OTHER, reply);
-        String layer = engine.tree(reply).at("/GraphDriver/Data/UpperDir").asText();
+        DockerExceptionTranslator.check(Kind.OTHER, engineResponse);
+        String layer = engine.tree(engineResponse).at("/GraphDriver/Data/UpperDir").asText();
         if (layer.isEmpty() || !Files.isReadable(Path.of(layer))) {
             return null;
         }
@@ -81,19 +84,19 @@ final class DockerStatsProvider {
                 : null;
     }
 
-    /** Docker takes a second for it, in which other calls must not wait for their turn. */
-    private @Nullable ContainerUsage askEngine(String containerId) {
-        EngineResponse reply =
+    /** Docker takes a second for this, so the call must not hold a concurrency permit. */
+    private @Nullable ContainerUsage queryEngine(String containerId) {
+        EngineResponse engineResponse =
                 engine.http()
-                        .patientCall(
+                        .longRunningCall(
                                 "GET",
                                 "/containers/" + containerId + "/stats?stream=false&one-shot=true",
                                 Duration.ZERO);
-        if (reply.getStatusCode() == 404) {
+        if (engineResponse.getStatusCode() == 404) {
             return null;
         }
-        DockerExceptionTranslator.check(Kind.OTHER, reply);
-        return read(engine.tree(reply));
+        DockerExceptionTranslator.check(Kind.OTHER, engineResponse);
+        return read(engine.tree(engineResponse));
     }
 
     private @Nullable ContainerUsage read(JsonNode stats) {
@@ -110,7 +113,7 @@ final class DockerStatsProvider {
                 first(detail, "anon", "total_rss"));
     }
 
-    /** The name of cgroup v2, or else the one of v1. */
+    /** Reads a statistic by its cgroup v2 or v1 name. */
     private static long first(JsonNode stats, String second, String first) {
         return stats.path(stats.has(first) ? first : second).asLong();
     }

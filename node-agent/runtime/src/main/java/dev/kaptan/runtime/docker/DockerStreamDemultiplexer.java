@@ -9,14 +9,14 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * The engine's way of sending two streams over one connection (Engine API, "Attach to a
- * container"): each piece has a head of eight bytes, the first names the stream, the last four are
- * the length. With a terminal there is one stream and no heads.
+ * Decodes Docker's multiplexed streams (Engine API, "Attach to a container"): each frame has an
+ * eight-byte header whose first byte is the stream and whose last four are the length. With a
+ * terminal there is one stream and no headers.
  */
 final class DockerStreamDemultiplexer {
 
-    private static final int HEAD = 8;
-    private static final int PIECE = 32 * 1024;
+    private static final int HEADER_BYTES = 8;
+    private static final int CHUNK_BYTES = 32 * 1024;
 
     private DockerStreamDemultiplexer() {}
 
@@ -25,16 +25,20 @@ final class DockerStreamDemultiplexer {
             copyRaw(in, sink);
             return;
         }
-        for (byte[] head = in.readNBytes(HEAD); head.length > 0; head = in.readNBytes(HEAD)) {
-            if (head.length < HEAD) {
-                throw new EOFException("the engine closed the stream in the middle of a head");
+        for (byte[] header = in.readNBytes(HEADER_BYTES);
+                header.length > 0;
+                header = in.readNBytes(HEADER_BYTES)) {
+            if (header.length < HEADER_BYTES) {
+                throw new EOFException(
+                        "the engine closed the stream in the middle of a frame header");
             }
-            copyPayload(in, length(head), head[0] == 1 ? LogStream.STDOUT : LogStream.STDERR, sink);
+            copyPayload(
+                    in, length(header), header[0] == 1 ? LogStream.STDOUT : LogStream.STDERR, sink);
         }
     }
 
     private static void copyRaw(InputStream in, LogSink sink) throws IOException {
-        byte[] buffer = new byte[PIECE];
+        byte[] buffer = new byte[CHUNK_BYTES];
         for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
             sink.write(Arrays.copyOf(buffer, count), LogStream.STDOUT);
         }
@@ -43,19 +47,19 @@ final class DockerStreamDemultiplexer {
     private static void copyPayload(InputStream in, long length, LogStream stream, LogSink sink)
             throws IOException {
         for (long left = length; left > 0; ) {
-            byte[] piece = in.readNBytes((int) Math.min(left, PIECE));
-            if (piece.length == 0) {
-                throw new EOFException("the engine closed the stream in the middle of a piece");
+            byte[] chunk = in.readNBytes((int) Math.min(left, CHUNK_BYTES));
+            if (chunk.length == 0) {
+                throw new EOFException("the engine closed the stream in the middle of a frame");
             }
-            sink.write(piece, stream);
-            left -= piece.length;
+            sink.write(chunk, stream);
+            left -= chunk.length;
         }
     }
 
-    private static long length(byte[] head) {
-        return (head[4] & 0xffL) << 24
-                | (head[5] & 0xff) << 16
-                | (head[6] & 0xff) << 8
-                | (head[7] & 0xff);
+    private static long length(byte[] header) {
+        return (header[4] & 0xffL) << 24
+                | (header[5] & 0xff) << 16
+                | (header[6] & 0xff) << 8
+                | (header[7] & 0xff);
     }
 }

@@ -15,7 +15,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.function.BiConsumer;
 
-/** A session over an upgraded connection; a thread of its own takes the streams apart. */
+/** A session over an upgraded connection; a dedicated thread demultiplexes the streams. */
 final class DockerStreamSession implements StreamSession {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerStreamSession.class);
@@ -48,19 +48,19 @@ final class DockerStreamSession implements StreamSession {
             ExitCodeWaiter exitCode,
             Runnable hangUp) {
         var session = new DockerStreamSession(stream, options, resize, exitCode, hangUp);
-        Thread.ofVirtual().name("container-streams").start(session::takeApart);
+        Thread.ofVirtual().name("container-streams").start(session::demultiplex);
         return session;
     }
 
     /**
-     * The engine ends a connection with the outputs of its command, and without any only with the
-     * input: one output is always attached.
+     * The engine closes a connection when the command's outputs end, or without any only when the
+     * input ends, so one output is always attached.
      */
     static boolean attachesStdout(StreamOptions options) {
         return options.stdout() || !options.stderr();
     }
 
-    private void takeApart() {
+    private void demultiplex() {
         try {
             DockerStreamDemultiplexer.copy(stream.in(), options.tty(), this::pass);
         } catch (IOException e) {
@@ -100,7 +100,7 @@ final class DockerStreamSession implements StreamSession {
         try {
             stream.out().close();
         } catch (IOException e) {
-            LOG.debug("The command was gone before its input ended", e);
+            LOG.debug("The command exited before its input was closed", e);
         }
     }
 
@@ -112,7 +112,7 @@ final class DockerStreamSession implements StreamSession {
         try {
             resize.accept(width, height);
         } catch (ContainerRuntimeException e) {
-            LOG.debug("The command was gone before it was told the size", e);
+            LOG.debug("The command exited before it received the terminal size", e);
         }
     }
 
@@ -137,7 +137,7 @@ final class DockerStreamSession implements StreamSession {
         try {
             pipe.close();
         } catch (IOException e) {
-            throw new IllegalStateException("a pipe in memory can be closed", e);
+            throw new IllegalStateException("failed to close an in-memory pipe", e);
         }
     }
 }

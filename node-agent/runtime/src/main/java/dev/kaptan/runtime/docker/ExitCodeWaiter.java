@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.docker;
 
-/** Waits for the end of what a session is connected with. */
+/** Waits for the process behind a session to exit. */
 @FunctionalInterface
 interface ExitCodeWaiter {
 

@@ -1,72 +1,78 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.ContainerRuntimeException.Kind;
-import dev.kaptan.runtime.adapter.RuntimeLabels;
-import dev.kaptan.runtime.builtin.BuiltInImage;
-import dev.kaptan.runtime.http.DockerErrors;
 import com.github.dockerjava.api.exception.BadRequestException;
 import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.HostConfig;
 
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.builtin.BuiltInImage;
+import dev.kaptan.runtime.http.DockerErrors;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 
-/** Starts a container for a moment to see whether the host allows what it asks for. */
+/** Starts a short-lived container to test whether the host allows its configuration. */
 final class FeatureProbeRunner {
 
     private final DockerEngineClient engine;
     private final String node;
     private final BuiltInImageLoader image;
-    private final ContainerRemover removal;
+    private final ContainerRemover remover;
 
     FeatureProbeRunner(DockerEngineClient engine, String node) {
         this.engine = engine;
         this.node = node;
         this.image = new BuiltInImageLoader(engine);
-        this.removal = new ContainerRemover(engine);
+        this.remover = new ContainerRemover(engine);
     }
 
     /**
-     * The engine's words, or null if it starts.
+     * Returns the engine's error message, or null if the container starts.
      *
-     * @param what tells the containers of different trials apart
+     * @param feature distinguishes the containers of different probes
      */
-    @Nullable String refusal(String what, HostConfig config) {
+    @Nullable String rejectionMessage(String feature, HostConfig config) {
         Map<String, String> labels =
-                Map.of(RuntimeLabels.NODE, node, RuntimeLabels.TYPE, "probe", "dev.kaptan.probed", what);
+                Map.of(
+                        RuntimeLabels.NODE,
+                        node,
+                        RuntimeLabels.TYPE,
+                        "probe",
+                        "dev.kaptan.probed",
+                        feature);
         return DockerExceptionTranslator.translated(
                 Kind.OTHER,
                 () -> {
                     removeLeftovers(labels);
                     String id = create(labels, config.withNetworkMode("none"));
                     try {
-                        return startRefusal(id);
+                        return startError(id);
                     } finally {
-                        removal.remove(id);
+                        remover.remove(id);
                     }
                 });
     }
 
-    private @Nullable String startRefusal(String id) {
+    private @Nullable String startError(String id) {
         try {
             engine.commands().startContainerCmd(id).exec();
             return null;
         } catch (InternalServerErrorException | BadRequestException e) {
-            return DockerErrors.of(e);
+            return DockerErrors.message(e);
         }
     }
 
-    /** A crash in the middle of a trial leaves its container. */
+    /** A crash during a probe leaves its container behind. */
     private void removeLeftovers(Map<String, String> labels) {
         engine.commands()
                 .listContainersCmd()
                 .withShowAll(true)
                 .withLabelFilter(labels)
                 .exec()
-                .forEach(container -> removal.remove(container.getId()));
+                .forEach(container -> remover.remove(container.getId()));
     }
 
     private String create(Map<String, String> labels, HostConfig config) {

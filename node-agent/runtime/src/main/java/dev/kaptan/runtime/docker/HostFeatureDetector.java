@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.docker;
 
+import com.github.dockerjava.api.model.HostConfig;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.RuntimeFeature;
-import com.github.dockerjava.api.model.HostConfig;
-
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -14,14 +14,15 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * What cannot be asked for, only tried: in the background when the engine first answers, or else by
- * the first container that needs it. What is refused is not tried again.
+ * Detects host features that cannot be queried, only tried. Detection runs in the background when
+ * the engine first responds, or else for the first container that needs the feature. A rejected
+ * feature is not tried again.
  */
 final class HostFeatureDetector implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostFeatureDetector.class);
 
-    private static final Duration LONGEST_TRIAL = Duration.ofSeconds(10);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
     private final AtomicReference<@Nullable Thread> background = new AtomicReference<>();
     private final MemoizedFeatureProbe negativeOomScore;
@@ -30,74 +31,76 @@ final class HostFeatureDetector implements AutoCloseable {
     HostFeatureDetector(FeatureProbeRunner probe) {
         this.negativeOomScore =
                 new MemoizedFeatureProbe(() ->
-                        probe.refusal(
+                        probe.rejectionMessage(
                                 "oom-score", HostConfig.newHostConfig().withOomScoreAdj(-998)));
         this.privileged =
                 new MemoizedFeatureProbe(() ->
-                        probe.refusal(
+                        probe.rejectionMessage(
                                 "privileged", HostConfig.newHostConfig().withPrivileged(true)));
     }
 
-    /** Tries what every sandbox needs, once, without making the caller wait. */
-    void tryInBackground() {
-        Thread thread = Thread.ofVirtual().name("engine-abilities").unstarted(this::tryQuietly);
+    /** Detects the feature that every sandbox needs, once, without blocking the caller. */
+    void detectInBackground() {
+        Thread thread = Thread.ofVirtual().name("engine-abilities").unstarted(this::detectQuietly);
         if (background.compareAndSet(null, thread)) {
             thread.start();
         }
     }
 
-    private void tryQuietly() {
+    private void detectQuietly() {
         try {
             oomScore(-1);
         } catch (ContainerRuntimeException e) {
-            LOG.debug("What the host allows is tried again when it is needed", e);
+            LOG.debug("Host feature detection failed, will retry when needed", e);
         }
     }
 
-    /** Ends a trial container, so that it leaves nothing behind. */
+    /** Waits for a running probe container, so that it leaves nothing behind. */
     @Override
     public void close() {
         Thread thread = background.get();
         if (thread != null) {
             try {
-                thread.join(LONGEST_TRIAL);
+                thread.join(PROBE_TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }
     }
 
-    /** False only if it was tried and refused. */
-    boolean has(RuntimeFeature ability) {
-        return switch (ability) {
-            case NEGATIVE_OOM_SCORE -> !negativeOomScore.isRefused();
-            case PRIVILEGED -> !privileged.isRefused();
+    /** Returns false only if the feature was tried and rejected. */
+    boolean has(RuntimeFeature feature) {
+        return switch (feature) {
+            case NEGATIVE_OOM_SCORE -> !negativeOomScore.isRejected();
+            case PRIVILEGED -> !privileged.isRejected();
             case SECCOMP, MEMORY_LIMIT, CPU_QUOTA, CDI -> true;
             case HUGE_PAGE_LIMIT -> false; // the Engine API has no field for it
         };
     }
 
-    /** The score that can be set: the one asked for, or 0 where no process may be protected. */
-    int oomScore(int wanted) {
-        if (wanted >= 0) {
-            return wanted;
+    /** Returns the requested score, or 0 if the host does not allow negative scores. */
+    int oomScore(int requested) {
+        if (requested >= 0) {
+            return requested;
         }
         MemoizedFeatureProbe.FeatureProbeResult outcome = negativeOomScore.outcome();
-        if (outcome.first() && outcome.refusal() != null) {
+        if (outcome.first() && outcome.rejection() != null) {
             LOG.warn(
                     "This host does not allow a negative oom_score_adj: sandboxes and guaranteed"
                             + " containers are not protected from the out-of-memory killer ({})",
-                    outcome.refusal());
+                    outcome.rejection());
         }
-        return outcome.refusal() == null ? wanted : 0;
+        return outcome.rejection() == null ? requested : 0;
     }
 
-    /** Running such a container without its privileges would only fail later, in riddles. */
+    /**
+     * Running such a container without its privileges would only fail later, with obscure errors.
+     */
     void requirePrivileged() {
-        String refusal = privileged.outcome().refusal();
-        if (refusal != null) {
+        String rejection = privileged.outcome().rejection();
+        if (rejection != null) {
             throw ContainerRuntimeException.of(
-                    Kind.CREATE, "this host does not allow privileged containers: " + refusal);
+                    Kind.CREATE, "this host does not allow privileged containers: " + rejection);
         }
     }
 }

@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.http.EngineAddress;
 import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.api.model.AuthConfigurations;
 import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.RemoteApiVersion;
 import com.github.dockerjava.core.SSLConfig;
 
+import dev.kaptan.runtime.http.EngineAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +20,7 @@ record IsolatedDockerClientConfig(EngineAddress address) implements DockerClient
         return URI.create(address.uri());
     }
 
-    /**
-     * Paths without a version: {@link DockerEngineClient#http} puts it before them.
-     */
+    /** Paths have no version, because {@link DockerEngineClient#http} adds the prefix. */
     @Override
     public RemoteApiVersion getApiVersion() {
         return RemoteApiVersion.UNKNOWN_VERSION;

@@ -7,31 +7,31 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Joins the messages of a long line: the engine cuts lines at 16 KiB and puts a time before every
- * piece. Takes whole messages with their times in front.
+ * Joins the messages of a long line: the engine splits lines at 16 KiB and timestamps every part.
+ * Expects whole, timestamped messages.
  */
 final class LineJoiningLogSink implements LogSink {
 
     private final LogSink sink;
-    private final boolean stamped;
+    private final boolean keepTimestamps;
     private final Set<LogStream> withinLine = EnumSet.noneOf(LogStream.class);
 
     /**
-     * @param stamped whether the time stays in front of each line
+     * @param keepTimestamps whether each line keeps its timestamp
      */
-    LineJoiningLogSink(LogSink sink, boolean stamped) {
+    LineJoiningLogSink(LogSink sink, boolean keepTimestamps) {
         this.sink = sink;
-        this.stamped = stamped;
+        this.keepTimestamps = keepTimestamps;
     }
 
     @Override
     public void write(byte[] message, LogStream stream) throws IOException {
-        boolean keepsTime = stamped && !withinLine.contains(stream);
+        boolean keepsTime = keepTimestamps && !withinLine.contains(stream);
         if (LogTimestamps.endsLine(message)) {
             withinLine.remove(stream);
         } else {
             withinLine.add(stream);
         }
-        sink.write(keepsTime ? message : LogTimestamps.without(message), stream);
+        sink.write(keepsTime ? message : LogTimestamps.stripTimestamp(message), stream);
     }
 }

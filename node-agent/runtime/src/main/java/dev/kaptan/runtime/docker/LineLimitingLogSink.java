@@ -7,21 +7,21 @@ import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Ends the copying of a log after so many lines. Takes whole messages. */
+/** Stops copying a log after a number of lines. Expects whole messages. */
 final class LineLimitingLogSink implements LogSink {
 
     private final LogSink sink;
     private final Set<LogStream> withinLine = EnumSet.noneOf(LogStream.class);
-    private long left;
+    private long remaining;
 
     LineLimitingLogSink(LogSink sink, long lines) {
         this.sink = sink;
-        this.left = lines;
+        this.remaining = lines;
     }
 
     @Override
     public void write(byte[] message, LogStream stream) throws IOException {
-        if (!withinLine.contains(stream) && --left < 0) {
+        if (!withinLine.contains(stream) && --remaining < 0) {
             throw new StopCopyException();
         }
         if (LogTimestamps.endsLine(message)) {

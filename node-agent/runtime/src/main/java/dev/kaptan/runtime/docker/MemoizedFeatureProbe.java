@@ -8,51 +8,59 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** Runs a trial once; concurrent callers wait for its result. A failed trial is repeated. */
+/**
+ * Runs a feature probe once; concurrent callers wait for its result. A probe that throws is
+ * repeated.
+ */
 final class MemoizedFeatureProbe {
 
     /**
-     * @param first true for the caller that ran the trial
-     * @param refusal the engine's message, null if the trial succeeded
+     * The result of a feature probe.
+     *
+     * @param first true for the caller that ran it
+     * @param rejection the engine's message, or null if it succeeded
      */
-    record FeatureProbeResult(boolean first, @Nullable String refusal) {}
+    record FeatureProbeResult(boolean first, @Nullable String rejection) {}
 
     private final Supplier<@Nullable String> attempt;
-    private final AtomicReference<@Nullable FutureTask<FeatureProbeResult>> made = new AtomicReference<>();
+    private final AtomicReference<@Nullable FutureTask<FeatureProbeResult>> sharedTask =
+            new AtomicReference<>();
 
     MemoizedFeatureProbe(Supplier<@Nullable String> attempt) {
         this.attempt = attempt;
     }
 
-    boolean isRefused() {
-        FutureTask<FeatureProbeResult> task = made.get();
+    boolean isRejected() {
+        FutureTask<FeatureProbeResult> task = sharedTask.get();
         return task != null
                 && task.state() == Future.State.SUCCESS
-                && task.resultNow().refusal() != null;
+                && task.resultNow().rejection() != null;
     }
 
     FeatureProbeResult outcome() {
         var own = new FutureTask<>(() -> new FeatureProbeResult(true, attempt.get()));
-        if (made.compareAndSet(null, own)) {
+        if (sharedTask.compareAndSet(null, own)) {
             own.run();
             return result(own);
         }
-        FutureTask<FeatureProbeResult> others = made.get();
-        return others == null ? outcome() : new FeatureProbeResult(false, result(others).refusal());
+        FutureTask<FeatureProbeResult> others = sharedTask.get();
+        return others == null
+                ? outcome()
+                : new FeatureProbeResult(false, result(others).rejection());
     }
 
     private FeatureProbeResult result(FutureTask<FeatureProbeResult> task) {
         try {
             return task.get();
         } catch (ExecutionException e) {
-            made.compareAndSet(task, null);
+            sharedTask.compareAndSet(task, null);
             if (e.getCause() instanceof RuntimeException failure) {
                 throw failure;
             }
-            throw new IllegalStateException("a trial throws no checked exceptions", e);
+            throw new IllegalStateException("unexpected checked exception from a feature probe", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while trying what the host allows", e);
+            throw new IllegalStateException("interrupted while probing host features", e);
         }
     }
 }

@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** A connection through the relay program, whose input comes in frames. */
+/** A connection through the relay program, whose input is framed. */
 final class RelayPortConnection implements PortConnection {
 
-    private static final int LARGEST_FRAME = 0xffff;
+    private static final int MAX_FRAME_BYTES = 0xffff;
 
     private final StreamSession relay;
     private final String sandboxId;
@@ -34,7 +34,10 @@ final class RelayPortConnection implements PortConnection {
         return new FramingOutputStream();
     }
 
-    /** An empty frame is the half-close; the end of the relay's own input ends the connection. */
+    /**
+     * Frames data for the relay. An empty frame is a half-close; closing the relay's input closes
+     * the connection.
+     */
     private final class FramingOutputStream extends OutputStream {
         @Override
         public void write(int b) throws IOException {
@@ -43,8 +46,8 @@ final class RelayPortConnection implements PortConnection {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            for (int sent = 0; sent < length; sent += LARGEST_FRAME) {
-                send(bytes, offset + sent, Math.min(LARGEST_FRAME, length - sent));
+            for (int sent = 0; sent < length; sent += MAX_FRAME_BYTES) {
+                send(bytes, offset + sent, Math.min(MAX_FRAME_BYTES, length - sent));
             }
         }
 
@@ -62,22 +65,22 @@ final class RelayPortConnection implements PortConnection {
         }
     }
 
-    /** The words are those of upstream's engines. */
+    /** The messages match those of upstream's runtimes. */
     @Override
     public @Nullable String failure() throws InterruptedException {
         int exitCode = relay.awaitExit();
         return switch (exitCode) {
             case 0 -> null;
-            case 1 -> words("connect: connection refused");
+            case 1 -> errorMessage("connect: connection refused");
             case 126, 127 ->
-                    words(
+                    errorMessage(
                             "the Pod was started by an earlier version of Kaptan; start it again to"
                                     + " forward its ports");
-            default -> words("the connection ended with " + exitCode);
+            default -> errorMessage("the connection ended with " + exitCode);
         };
     }
 
-    private String words(String reason) {
+    private String errorMessage(String reason) {
         return "error forwarding port %d to pod %s, uid : failed to connect to localhost:%d: %s"
                 .formatted(port, sandboxId, port, reason);
     }

@@ -11,28 +11,30 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Finds out when the last lines of a log began. Takes its last messages with their times. */
+/** Finds the start times of the last lines of a log from its last timestamped messages. */
 final class TailLineFinder implements LogSink {
 
     /**
-     * @param certain false for the first message of a stream, which may go on with a line that
-     *     began before
+     * The possible start of a line.
+     *
+     * @param certain false for the first message of a stream, which may continue an earlier line
      */
     private record LineStart(Instant time, boolean certain) {}
 
-    private final long wanted;
-    private final long asked;
+    private final long lineCount;
+    private final long requestedMessages;
     private final Deque<LineStart> starts = new ArrayDeque<>();
     private final Map<LogStream, Boolean> endedLine = new EnumMap<>(LogStream.class);
     private long messages;
 
     /**
-     * @param wanted number of lines, at least one
-     * @param asked number of messages that the engine was asked for: fewer are the whole log
+     * @param lineCount the number of lines, at least one
+     * @param requestedMessages the number of messages requested from the engine; fewer mean that
+     *     the whole log was read
      */
-    TailLineFinder(long wanted, long asked) {
-        this.wanted = wanted;
-        this.asked = asked;
+    TailLineFinder(long lineCount, long requestedMessages) {
+        this.lineCount = lineCount;
+        this.requestedMessages = requestedMessages;
     }
 
     @Override
@@ -42,32 +44,32 @@ final class TailLineFinder implements LogSink {
         if (ended == null || ended) {
             starts.add(new LineStart(LogTimestamps.time(message), ended != null));
         }
-        if (starts.size() > wanted + LogStream.values().length) {
+        if (starts.size() > lineCount + LogStream.values().length) {
             starts.removeFirst();
         }
     }
 
     private boolean complete() {
-        return messages < asked;
+        return messages < requestedMessages;
     }
 
-    /** Whether the beginnings are known without the messages before those seen. */
+    /** Returns whether the start times are known without reading earlier messages. */
     boolean known() {
-        return complete() || starts.stream().filter(LineStart::certain).count() >= wanted;
+        return complete() || starts.stream().filter(LineStart::certain).count() >= lineCount;
     }
 
     long messages() {
         return messages;
     }
 
-    /** When the first of the wanted lines began; null for an empty log. */
+    /** Returns when the first of the requested lines started, or null for an empty log. */
     @Nullable Instant first() {
         var known = starts.stream().filter(start -> complete() || start.certain()).toList();
-        int skipped = (int) Math.max(0, known.size() - wanted);
+        int skipped = (int) Math.max(0, known.size() - lineCount);
         return known.isEmpty() ? null : known.get(skipped).time();
     }
 
-    /** When the last line began; null for an empty log. */
+    /** Returns when the last line started, or null for an empty log. */
     @Nullable Instant last() {
         return starts.isEmpty() ? null : starts.getLast().time();
     }

@@ -6,12 +6,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
 /**
- * Finds the messages in the log of a terminal, which the engine sends without heads: a message ends
- * with its line, or after 16 KiB of text (moby's {@code defaultBufSize}). Takes a log with times.
+ * Splits a TTY log, which the engine sends without frame headers, into messages. A message ends at
+ * a newline or after 16 KiB of text (moby's {@code defaultBufSize}). Expects a timestamped log.
  */
 final class TtyLogSplitter implements LogSink {
 
-    private static final int LONGEST = LogTimestamps.LENGTH + 16 * 1024;
+    private static final int MAX_MESSAGE_BYTES = LogTimestamps.LENGTH + 16 * 1024;
 
     private final LogSink sink;
     private final ByteArrayOutputStream message = new ByteArrayOutputStream();
@@ -25,7 +25,7 @@ final class TtyLogSplitter implements LogSink {
         for (int from = 0; from < bytes.length; ) {
             int end = end(bytes, from);
             message.write(bytes, from, end - from);
-            if (bytes[end - 1] == '\n' || message.size() == LONGEST) {
+            if (bytes[end - 1] == '\n' || message.size() == MAX_MESSAGE_BYTES) {
                 flush();
             }
             from = end;
@@ -33,7 +33,7 @@ final class TtyLogSplitter implements LogSink {
     }
 
     private int end(byte[] bytes, int from) {
-        int most = Math.min(bytes.length, from + LONGEST - message.size());
+        int most = Math.min(bytes.length, from + MAX_MESSAGE_BYTES - message.size());
         for (int at = from; at < most; at++) {
             if (bytes[at] == '\n') {
                 return at + 1;
@@ -42,7 +42,7 @@ final class TtyLogSplitter implements LogSink {
         return most;
     }
 
-    /** Passes on a last line that has no end. */
+    /** Passes on an unterminated last line. */
     void flush() throws IOException {
         if (message.size() > 0) {
             sink.write(message.toByteArray(), LogStream.STDOUT);

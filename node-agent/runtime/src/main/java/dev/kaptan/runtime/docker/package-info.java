@@ -1,6 +1,6 @@
 /**
- * The runtime on a Docker engine: every object is a container with labels, and nothing is kept
- * elsewhere. It never touches containers of other nodes or other people.
+ * The container runtime on a Docker engine: every object is a labeled container, and no state is
+ * stored elsewhere. It never touches the containers of other nodes or users.
  */
 @NullMarked
 package dev.kaptan.runtime.docker;

@@ -16,15 +16,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Programs from the machine's own package mirror, through apt, which checks their signatures. They
- * are unpacked, not installed: neither dpkg's records nor the system's folders change.
+ * Downloads programs from the host's package mirror through apt, which verifies their signatures.
+ * The packages are unpacked, not installed, so dpkg's database and the system directories are
+ * unchanged.
  */
 final class AptPackageFetcher {
 
     /** A line of {@code APT::Status-Fd} (apt's README.progress-reporting), with the percentage. */
     private static final Pattern STATUS = Pattern.compile("dlstatus:[^:]*:(\\d+)\\b.*");
 
-    /** A line of {@code --print-uris}: address, file, size and digest. */
+    /** A line of {@code --print-uris}: URL, file, size and digest. */
     private static final Pattern FILE = Pattern.compile("'[^']+' (\\S+\\.deb) \\d+ .*");
 
     /** A line of {@code apt-cache policy}. */
@@ -36,18 +37,18 @@ final class AptPackageFetcher {
     private final Consumer<String> progress;
     private final List<String> settings;
 
-    /** The options for package lists of our own; empty while those of the host are used. */
+    /** The options for Kaptan's own package lists; empty while the host's are used. */
     private List<String> lists = List.of();
 
     /**
-     * @param work for what is fetched; a later call goes on with what it finds there
+     * @param work the download directory; a later call resumes from its contents
      */
     AptPackageFetcher(Path work, Consumer<String> progress) {
         this(work, progress, List.of());
     }
 
     /**
-     * @param settings of apt that replace the machine's, each as {@code NAME=VALUE}
+     * @param settings apt settings that override the host's, each as {@code NAME=VALUE}
      */
     AptPackageFetcher(Path work, Consumer<String> progress, List<String> settings) {
         this.work = work;
@@ -61,12 +62,12 @@ final class AptPackageFetcher {
     }
 
     /**
-     * Unpacks the engine's packages below a directory.
+     * Unpacks the engine's packages into a directory.
      *
-     * @param home where that directory will be when the programs run
+     * @param home the final location of that directory when the programs run
      */
     void unpackInto(Path target, Path home) throws IOException {
-        unpackEngine(!EngineBinaries.machineHasIptables(), target, home);
+        unpackEngine(!EngineBinaries.hostHasIptables(), target, home);
     }
 
     void unpackEngine(boolean withIptables, Path target, Path home) throws IOException {
@@ -76,30 +77,31 @@ final class AptPackageFetcher {
         }
     }
 
-    /** Unpacks packages below a directory, and records their versions there. */
+    /** Unpacks packages into a directory, and records their versions there. */
     void unpack(PackageSet packages, Path target, Path home) throws IOException {
-        createFolders();
+        createDirectories();
         var archives = fetch(packages);
         for (var archive : archives) {
             var file = work.resolve("archives").resolve(archive).toString();
-            EngineSetupErrors.requireUnpacked(ProcessResult.of("dpkg-deb", "-x", file, target.toString()), home);
+            EngineSetupErrors.requireUnpacked(
+                    ProcessResult.of("dpkg-deb", "-x", file, target.toString()), home);
         }
         new PackageDirectory(target).record(archives);
     }
 
-    private void createFolders() throws IOException {
+    private void createDirectories() throws IOException {
         for (var folder : List.of("archives/partial", "lists/partial")) {
             Files.createDirectories(work.resolve(folder));
         }
     }
 
     /**
-     * Returns the names of the files. The machine's lists of packages may be missing or name files
-     * that the mirror has no more.
+     * Returns the archive file names. The host's package lists may be missing, or name files that
+     * the mirror no longer has.
      */
     private List<String> fetch(PackageSet packages) throws IOException {
         var result = download(packages);
-        var archives = result.succeeded() ? wanted(packages) : List.<String>of();
+        var archives = result.succeeded() ? requiredArchives(packages) : List.<String>of();
         if (isComplete(packages, archives)) {
             return archives;
         }
@@ -110,7 +112,7 @@ final class AptPackageFetcher {
         if (!result.succeeded()) {
             throw EngineSetupErrors.notFetched(packages, result, work);
         }
-        return wanted(packages);
+        return requiredArchives(packages);
     }
 
     /** apt skips an installed package that its lists do not have, and still succeeds. */
@@ -123,11 +125,11 @@ final class AptPackageFetcher {
         return apt("apt-get", lists, install(packages), new DownloadProgress(packages));
     }
 
-    /** Fetches package lists of our own, which all later calls use if this succeeds. */
+    /** Fetches Kaptan's own package lists, which all later calls use if this succeeds. */
     ProcessResult refreshLists() throws IOException {
-        createFolders();
+        createDirectories();
         var own = List.of("-o", "Dir::State::lists=" + work.resolve("lists"));
-        progress.accept("asking the package mirror what it has");
+        progress.accept("updating the package lists");
         var update =
                 apt(
                         "apt-get",
@@ -164,10 +166,10 @@ final class AptPackageFetcher {
     }
 
     /**
-     * The names of the files that belong together. Those of an older release may lie beside them,
-     * from an attempt that was broken off: apt would fetch none of these where it found no files.
+     * Returns the names of the required archives. An interrupted attempt may have left files of an
+     * older release next to them, so apt is asked what it would fetch into an empty cache.
      */
-    private List<String> wanted(PackageSet packages) {
+    private List<String> requiredArchives(PackageSet packages) {
         var options = new ArrayList<>(lists);
         options.addAll(List.of("-o", "Dir::Cache::archives=" + work.resolve("none")));
         options.add("--print-uris");
@@ -228,7 +230,7 @@ final class AptPackageFetcher {
                                 "Acquire::http::Timeout=20",
                                 "-o",
                                 "Acquire::https::Timeout=20"));
-        var authorities = System.getenv("SSL_CERT_FILE"); // which apt does not read
+        var authorities = System.getenv("SSL_CERT_FILE"); // apt does not read this variable itself
         if (authorities != null && Files.isReadable(Path.of(authorities))) {
             command.addAll(List.of("-o", "Acquire::https::CaInfo=" + authorities));
         }
@@ -238,10 +240,10 @@ final class AptPackageFetcher {
         return ProcessResult.of(Map.of("DEBIAN_FRONTEND", "noninteractive"), onLine, command);
     }
 
-    /** Tells how far a download is, in steps. */
+    /** Reports download progress in steps. */
     private final class DownloadProgress implements Consumer<String> {
         private final PackageSet packages;
-        private int told = -STEP;
+        private int reportedPercent = -STEP;
 
         DownloadProgress(PackageSet packages) {
             this.packages = packages;
@@ -250,9 +252,10 @@ final class AptPackageFetcher {
         @Override
         public void accept(String line) {
             var status = STATUS.matcher(line);
-            if (status.matches() && Integer.parseInt(status.group(1)) >= told + STEP) {
-                told = Integer.parseInt(status.group(1));
-                progress.accept("fetching " + packages.description() + ": " + told + " %");
+            if (status.matches() && Integer.parseInt(status.group(1)) >= reportedPercent + STEP) {
+                reportedPercent = Integer.parseInt(status.group(1));
+                progress.accept(
+                        "fetching " + packages.description() + ": " + reportedPercent + " %");
             }
         }
     }

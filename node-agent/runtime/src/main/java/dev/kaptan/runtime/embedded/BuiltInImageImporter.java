@@ -6,13 +6,14 @@ import dev.kaptan.runtime.builtin.BuiltInImage;
 import java.util.List;
 import java.util.Map;
 
-/** Puts the images that Kaptan brings into the engine: it never asks a registry for them. */
-record BuiltInImageImporter(EngineBinaries programs, EngineDirectoryLayout files) {
+/** Imports Kaptan's built-in images into the engine, without using a registry. */
+record BuiltInImageImporter(EngineBinaries engineBinaries, EngineDirectoryLayout files) {
 
     void load() {
         var present = ctr(new byte[0], "images", "list", "--quiet");
         if (!present.succeeded()) {
-            throw EngineSetupErrors.unavailable("containerd does not list its images: " + present.reason());
+            throw EngineSetupErrors.unavailable(
+                    "containerd cannot list its images: " + present.reason());
         }
         for (var image : BuiltInImage.values()) {
             if (!present.lines().contains(image.reference())) {
@@ -25,7 +26,7 @@ record BuiltInImageImporter(EngineBinaries programs, EngineDirectoryLayout files
         var loaded = ctr(image.archive(architecture()), "images", "import", "-");
         if (!loaded.succeeded()) {
             throw EngineSetupErrors.unavailable(
-                    "containerd does not take the image %s: %s"
+                    "containerd cannot import the image %s: %s"
                             .formatted(image.reference(), loaded.reason()));
         }
     }
@@ -34,7 +35,7 @@ record BuiltInImageImporter(EngineBinaries programs, EngineDirectoryLayout files
         var command =
                 new java.util.ArrayList<>(
                         List.of(
-                                programs.ctr().toString(),
+                                engineBinaries.ctr().toString(),
                                 "-a",
                                 files.socket().toString(),
                                 "-n",
@@ -43,7 +44,7 @@ record BuiltInImageImporter(EngineBinaries programs, EngineDirectoryLayout files
         return ProcessResult.of(Map.of(), input, line -> {}, command);
     }
 
-    /** As Go names it. */
+    /** Returns the Go name of the host's architecture. */
     private static String architecture() {
         var name = System.getProperty("os.arch");
         return name.equals("aarch64") ? "arm64" : name;

@@ -6,14 +6,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The text of containerd's configuration file (version 2, which releases 1.3 to 2.x read). Pure.
+ * Generates containerd's configuration file (version 2, which releases 1.3 to 2.x read). Has no
+ * side effects.
  *
- * @param snapshotter keeps the layers of images and containers
+ * @param snapshotter stores the layers of images and containers
  */
 record ContainerdConfig(
-        EngineDirectoryLayout files, EngineBinaries programs, List<String> nodes, Snapshotter snapshotter) {
+        EngineDirectoryLayout files,
+        EngineBinaries engineBinaries,
+        List<String> nodes,
+        Snapshotter snapshotter) {
 
-    /** How layers are put together: mounted over each other, or copied where that is impossible. */
+    /** How layers are combined: with overlay mounts, or by copying if those are unavailable. */
     enum Snapshotter {
         OVERLAYFS("overlayfs"),
         NATIVE("native");
@@ -26,8 +30,8 @@ record ContainerdConfig(
     }
 
     /**
-     * Every node has a runtime handler of its name, because the network of a sandbox hangs on its
-     * handler. Negative OOM scores are only left out where the host refuses them.
+     * Each node gets a runtime handler with its name, because the handler selects the sandbox
+     * network. Negative OOM scores are omitted only if the host rejects them.
      */
     String text() {
         return """
@@ -62,11 +66,11 @@ record ContainerdConfig(
                 .formatted(
                         quoted(files.root()),
                         quoted(files.state()),
-                        unused(),
+                        disabledPlugins(),
                         quoted(files.socket()),
                         quoted(files.directory().resolve("opt")),
                         BuiltInImage.PAUSE.reference(),
-                        quoted(programs.plugins()),
+                        quoted(engineBinaries.plugins()),
                         quoted(files.network(nodes.getFirst())),
                         snapshotter.plugin,
                         quoted(nodes.getFirst()),
@@ -91,11 +95,11 @@ record ContainerdConfig(
                         table,
                         quoted(files.network(node)),
                         table,
-                        quoted(programs.runc()),
+                        quoted(engineBinaries.runc()),
                         quoted(files.runc()));
     }
 
-    private static String unused() {
+    private static String disabledPlugins() {
         return List.of(
                         "io.containerd.snapshotter.v1.aufs",
                         "io.containerd.snapshotter.v1.btrfs",
@@ -109,7 +113,7 @@ record ContainerdConfig(
                 .collect(Collectors.joining(", "));
     }
 
-    /** A basic string of TOML 1.0. */
+    /** Formats a TOML 1.0 basic string. */
     private static String quoted(Object value) {
         return '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }

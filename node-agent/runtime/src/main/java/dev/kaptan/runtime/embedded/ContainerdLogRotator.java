@@ -41,7 +41,7 @@ final class ContainerdLogRotator {
 
     /**
      * Earlier builds did not open the log for appending. Their containerd continues at its old
-     * offset after a truncation, behind a hole that takes no space.
+     * offset after a truncation, after a hole that takes no space.
      */
     private long holeLength() throws IOException {
         try (var log = FileChannel.open(file)) {
@@ -62,7 +62,7 @@ final class ContainerdLogRotator {
                 Channels.newInputStream(log.position(Math.max(0, rotatedAt - limit)))
                         .transferTo(older);
             } finally {
-                log.truncate(0); // also on a full disk
+                log.truncate(0); // truncates even if the copy fails on a full disk
             }
         }
     }

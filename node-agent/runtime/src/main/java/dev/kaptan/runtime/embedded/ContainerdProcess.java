@@ -20,14 +20,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * The containerd of an engine. It has a session of its own and outlives the process that started
- * it, since the output of containers passes through it.
+ * The containerd process of an engine. It runs in its own session and outlives the process that
+ * started it, because container output passes through it.
  */
 final class ContainerdProcess {
 
-    private static final Duration LONGEST_START = Duration.ofSeconds(60);
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(10);
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final EngineDirectoryLayout files;
 
@@ -35,26 +35,27 @@ final class ContainerdProcess {
         this.files = files;
     }
 
-    /** Found by its command line: no file has to say which process it is. */
+    /** Finds the process by its command line, so no PID file is needed. */
     Optional<ProcessHandle> find() {
-        return having("--config", files.config().toString()).stream().findFirst();
+        return processesWithOption("--config", files.config().toString()).stream().findFirst();
     }
 
-    /** The processes with this option in their command line. */
-    static List<ProcessHandle> having(String option, String value) {
-        var words = List.of(option, value);
+    /** Returns the processes that have this option in their command line. */
+    static List<ProcessHandle> processesWithOption(String option, String value) {
+        var arguments = List.of(option, value);
         return ProcessHandle.allProcesses()
                 .filter(process ->
-                        Collections.indexOfSubList(commandLine(process.pid()), words) > 0)
+                        Collections.indexOfSubList(commandLine(process.pid()), arguments) > 0)
                 .toList();
     }
 
-    /** Of all embedded engines that run on this machine. */
+    /** Returns the directories of all embedded engines that are running on this host. */
     static List<Path> directories() {
         return ProcessHandle.allProcesses()
                 .flatMap(process -> commandLine(process.pid()).stream())
                 .filter(argument ->
-                        argument.startsWith("/") && argument.endsWith("/" + EngineDirectoryLayout.CONFIG))
+                        argument.startsWith("/")
+                                && argument.endsWith("/" + EngineDirectoryLayout.CONFIG))
                 .map(argument -> Path.of(argument).resolveSibling(""))
                 .toList();
     }
@@ -63,7 +64,7 @@ final class ContainerdProcess {
         return strings(pid, "cmdline");
     }
 
-    /** What a process was started with, such as the proxy variables. */
+    /** Returns the environment that a process was started with, including proxy variables. */
     static Map<String, String> environment(ProcessHandle process) {
         return strings(process.pid(), "environ").stream()
                 .map(variable -> variable.split("=", 2))
@@ -82,15 +83,15 @@ final class ContainerdProcess {
         }
     }
 
-    /** Returns when it serves. */
-    void start(EngineBinaries programs, Map<String, String> environment)
+    /** Starts containerd and returns once it is serving. */
+    void start(EngineBinaries engineBinaries, Map<String, String> environment)
             throws IOException, InterruptedException {
         new ContainerdLogRotator(files.log()).rotate();
         Files.deleteIfExists(files.socket());
         var builder =
                 new ProcessBuilder(
                                 "setsid",
-                                programs.containerd().toString(),
+                                engineBinaries.containerd().toString(),
                                 "--config",
                                 files.config().toString())
                         .directory(files.directory().toFile())
@@ -99,22 +100,22 @@ final class ContainerdProcess {
                         .redirectInput(Path.of("/dev/null").toFile());
         builder.environment().clear();
         builder.environment().putAll(environment);
-        builder.environment().put("PATH", programs.searchPath());
+        builder.environment().put("PATH", engineBinaries.searchPath());
         awaitService(builder.start());
     }
 
     private void awaitService(Process process) throws IOException, InterruptedException {
-        var deadline = System.nanoTime() + LONGEST_START.toNanos();
-        while (!answers()) {
+        var deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        while (!isListening()) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
                 process.destroyForcibly();
-                throw EngineSetupErrors.unavailable("containerd does not start: " + lastWords());
+                throw EngineSetupErrors.unavailable("containerd does not start: " + lastLogLine());
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
-    boolean answers() {
+    boolean isListening() {
         try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             return channel.connect(UnixDomainSocketAddress.of(files.socket()));
         } catch (IOException e) {
@@ -122,25 +123,25 @@ final class ContainerdProcess {
         }
     }
 
-    private String lastWords() throws IOException {
+    private String lastLogLine() throws IOException {
         var lines = Files.readAllLines(files.log());
-        return lines.isEmpty() ? "it says nothing" : lines.getLast();
+        return lines.isEmpty() ? "its log is empty" : lines.getLast();
     }
 
-    /** Containers keep running. Idempotent. */
+    /** Stops containerd; containers keep running. Idempotent. */
     void stop() {
         find().ifPresent(process -> {
             process.destroy();
-            if (!ended(process)) {
+            if (!awaitExit(process)) {
                 process.destroyForcibly();
-                ended(process);
+                awaitExit(process);
             }
         });
     }
 
-    static boolean ended(ProcessHandle process) {
+    static boolean awaitExit(ProcessHandle process) {
         try {
-            process.onExit().get(LONGEST_STOP.toMillis(), TimeUnit.MILLISECONDS);
+            process.onExit().get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException e) {
             return false;

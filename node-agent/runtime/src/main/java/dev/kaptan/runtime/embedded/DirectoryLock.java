@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
-/** Keeps a running cluster and the update command from changing the same programs at once. */
+/**
+ * A file lock that keeps a running cluster and the update command from changing the same programs
+ * concurrently.
+ */
 record DirectoryLock(FileChannel channel) implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(100);

@@ -16,12 +16,12 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * A containerd below one directory, which serves the <a
- * href="https://kubernetes.io/docs/concepts/architecture/cri/">CRI</a> to nodes of this machine.
- * Each node has a runtime handler of its name. The engine needs Linux and root. It outlives this
- * process, and {@link #start} adopts it.
+ * A containerd in a single directory that serves the <a
+ * href="https://kubernetes.io/docs/concepts/architecture/cri/">CRI</a> to the nodes of this host.
+ * Each node has a runtime handler with its name. The engine requires Linux and root. It outlives
+ * this process, and {@link #start} adopts it.
  *
- * <p>Not for two processes at a time: the caller holds the directory.
+ * <p>Not safe for concurrent processes: the caller must own the directory.
  */
 public final class EmbeddedEngine {
 
@@ -33,7 +33,8 @@ public final class EmbeddedEngine {
     private final ContainerdLogRotator log;
 
     /**
-     * Changes nothing yet.
+     * Has no side effects.
+     *
      * @throws ContainerRuntimeException if the directory's path is too long for a socket
      */
     public EmbeddedEngine(EngineSettings settings) {
@@ -43,53 +44,58 @@ public final class EmbeddedEngine {
         this.log = new ContainerdLogRotator(files.log());
     }
 
-    /** Whether an engine was started in this directory and not removed. */
+    /** Returns whether an engine was started in this directory and not removed. */
     public static boolean isSetUp(Path directory) {
         return Files.exists(directory.resolve(EngineDirectoryLayout.CONFIG));
     }
 
-    /** Where all nodes record their image pulls, also if the engine is Docker. */
+    /**
+     * Returns the directory in which all nodes record their image pulls, even if the engine is
+     * Docker.
+     */
     public static Path pullRecords(Path directory) {
         return directory.resolve(EngineDirectoryLayout.PULL_RECORDS);
     }
 
     /**
-     * The range of all Pods of the engine's cluster: one that nothing else on the machine uses. It
-     * is chosen at the first call and stays until the engine is removed.
+     * Returns the cluster's Pod CIDR, which nothing else on the host uses. It is chosen on the
+     * first call and kept until the engine is removed.
      */
     public static Cidr podRange(Path directory) {
         try {
-            return PodCidrAllocator.ofMachine().of(new EngineDirectoryLayout(directory));
+            return PodCidrAllocator.ofHost().of(new EngineDirectoryLayout(directory));
         } catch (IOException e) {
             throw EngineSetupErrors.of(e, directory);
         }
     }
 
     /**
-     * Gives the engine of a directory the range of a cluster that the machine joins.
-     * @throws ContainerRuntimeException if another cluster of the machine has it
+     * Assigns the Pod CIDR of a cluster that this host joins.
+     *
+     * @throws ContainerRuntimeException if another cluster on the host uses it
      */
     public static void usePodRange(Path directory, Cidr range) {
         try {
-            PodCidrAllocator.ofMachine().use(range, new EngineDirectoryLayout(directory));
+            PodCidrAllocator.ofHost().use(range, new EngineDirectoryLayout(directory));
         } catch (IOException e) {
             throw EngineSetupErrors.of(e, directory);
         }
     }
 
-    /** The range that the engine of a directory has taken already; null for none. */
-    public static @Nullable Cidr takenPodRange(Path directory) {
+    /** Returns the Pod CIDR that the engine has already claimed, or null. */
+    public static @Nullable Cidr claimedPodRange(Path directory) {
         try {
-            return PodCidrAllocator.written(directory.resolve(EngineDirectoryLayout.POD_RANGE));
+            return PodCidrAllocator.readRecorded(
+                    directory.resolve(EngineDirectoryLayout.POD_RANGE));
         } catch (IOException e) {
             throw EngineSetupErrors.of(e, directory);
         }
     }
 
     /**
-     * How a node uses the engine of a directory.
+     * Returns the CRI settings with which a node uses the engine.
      *
-     * @param logs where the logs of the node's containers are kept
+     * @param logs the directory for the node's container logs
      */
     public static CriSettings client(Path directory, String node, Path logs, Cidr podRange) {
         var files = new EngineDirectoryLayout(directory);
@@ -104,39 +110,46 @@ public final class EmbeddedEngine {
     }
 
     /**
-     * Returns when the engine serves. Brings what is missing; goes on where an earlier call failed; leaves an engine alone that runs with these settings.
-     * @param progress is told of each step that takes long
-     * @throws ContainerRuntimeException {@code ENGINE_UNAVAILABLE} with one line that says what to do
+     * Starts the engine and returns once it is serving. Downloads missing programs, resumes after
+     * an earlier failure, and adopts an engine that is running with these settings.
+     *
+     * @param progress receives a message for each slow step
+     * @throws ContainerRuntimeException {@code ENGINE_UNAVAILABLE} with a one-line, actionable
+     *     message
      */
     public void start(Consumer<String> progress) throws InterruptedException {
         try (var _ = DirectoryLock.acquire(files.directory())) {
-            var programs = new EngineInstaller(settings, progress).programs();
-            prepare(programs);
-            var snapshotter = OverlaySupportCheck.below(files.directory());
+            var engineBinaries = new EngineInstaller(settings, progress).programs();
+            prepare(engineBinaries);
+            var snapshotter = OverlaySupportCheck.detectSnapshotter(files.directory());
             var config =
-                    RegistryEnvironment.of(System.getenv()).comment()
-                            + new ContainerdConfig(files, programs, settings.nodes(), snapshotter)
+                    RegistryEnvironment.of(System.getenv()).fingerprintComment()
+                            + new ContainerdConfig(
+                                            files, engineBinaries, settings.nodes(), snapshotter)
                                     .text();
-            if (snapshotter == Snapshotter.NATIVE && !config.equals(written())) {
-                progress.accept(OverlaySupportCheck.REFUSED.formatted(files.directory()));
+            if (snapshotter == Snapshotter.NATIVE && !config.equals(writtenConfig())) {
+                progress.accept(
+                        OverlaySupportCheck.UNSUPPORTED_WARNING.formatted(files.directory()));
             }
-            if (process.find().isEmpty() || !process.answers() || !config.equals(written())) {
+            if (process.find().isEmpty()
+                    || !process.isListening()
+                    || !config.equals(writtenConfig())) {
                 process.stop();
                 Files.writeString(files.config(), config);
-                process.start(programs, System.getenv());
+                process.start(engineBinaries, System.getenv());
             }
-            new BuiltInImageImporter(programs, files).load();
+            new BuiltInImageImporter(engineBinaries, files).load();
         } catch (IOException e) {
             throw EngineSetupErrors.of(e, settings.directory());
         }
     }
 
-    private void prepare(EngineBinaries programs) throws IOException {
+    private void prepare(EngineBinaries engineBinaries) throws IOException {
         for (var node : settings.nodes()) {
             Files.createDirectories(files.network(node));
         }
-        link(files.iptables(), programs.iptables());
-        link(files.ctr(), programs.ctr());
+        link(files.iptables(), engineBinaries.iptables());
+        link(files.ctr(), engineBinaries.ctr());
     }
 
     private static void link(Path link, Path target) throws IOException {
@@ -144,7 +157,7 @@ public final class EmbeddedEngine {
         Files.createSymbolicLink(link, target);
     }
 
-    private String written() throws IOException {
+    private String writtenConfig() throws IOException {
         return Files.exists(files.config()) ? Files.readString(files.config()) : "";
     }
 
@@ -158,29 +171,29 @@ public final class EmbeddedEngine {
     }
 
     public boolean isRunning() {
-        return process.answers();
+        return process.isListening();
     }
 
     /**
-     * Notes beside the engine what it waits for, so that every node can say it; empty for nothing.
+     * Records what the engine is waiting for, so that every node can report it; empty to clear it.
      */
-    void tell(String what) {
+    void publishWaitReason(String what) {
         try {
             if (what.isEmpty()) {
-                Files.deleteIfExists(files.news());
+                Files.deleteIfExists(files.waitReasonFile());
             } else {
                 Files.createDirectories(files.directory());
-                Files.writeString(files.news(), what);
+                Files.writeString(files.waitReasonFile(), what);
             }
         } catch (IOException e) {
-            LOG.debug("Nodes are not told what their engine waits for", e);
+            LOG.debug("Failed to record what the engine is waiting for", e);
         }
     }
 
-    /** What the engine of a directory waits for, or why it does not run; null if all is well. */
-    public static @Nullable String waitsFor(Path directory) {
+    /** Returns what the engine is waiting for or why it is not running; null if it is healthy. */
+    public static @Nullable String waitReason(Path directory) {
         try {
-            return Files.readString(new EngineDirectoryLayout(directory).news());
+            return Files.readString(new EngineDirectoryLayout(directory).waitReasonFile());
         } catch (IOException e) {
             return null;
         }
@@ -192,22 +205,22 @@ public final class EmbeddedEngine {
     }
 
     /**
-     * Ends the engine and all of its containers and removes everything it has made, below its
-     * directory and elsewhere on the machine. Idempotent.
+     * Stops the engine and all its containers, and removes everything it created, in its directory
+     * and elsewhere on the host. Idempotent.
      *
-     * @param directory of an engine that was started here at any time, or never
+     * @param directory the engine directory, whether or not an engine ever ran there
      */
     public static void remove(Path directory) {
         var path = directory.toAbsolutePath().normalize();
-        if (EngineDirectoryLayout.excessOf(path) > 0) {
-            return; // no engine can have been there
+        if (EngineDirectoryLayout.excessPathLength(path) > 0) {
+            return; // the path is too long for any engine to have run there
         }
         try {
             new EngineUninstaller(new EngineDirectoryLayout(path)).run();
         } catch (IOException e) {
             throw EngineSetupErrors.unavailable(
                     "the container engine in %s cannot be removed: %s"
-                            .formatted(directory, EngineSetupErrors.words(e)));
+                            .formatted(directory, EngineSetupErrors.describe(e)));
         }
     }
 }

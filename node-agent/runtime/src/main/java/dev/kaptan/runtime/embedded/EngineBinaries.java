@@ -11,66 +11,70 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The programs that make an engine.
+ * The paths of the programs that make up an engine.
  *
- * @param plugins folder of the CNI plug-ins
- * @param folders of the others, which containerd finds by name
+ * @param plugins the directory of the CNI plugins
+ * @param directories the directories of the other programs, which containerd finds by name
  */
 record EngineBinaries(
-        Path containerd, Path ctr, Path runc, Path iptables, Path plugins, List<Path> folders) {
+        Path containerd, Path ctr, Path runc, Path iptables, Path plugins, List<Path> directories) {
 
-    private static final int DEEPEST = 5;
+    private static final int MAX_SEARCH_DEPTH = 5;
 
-    /** Where distributions and the CNI project put plug-ins. */
-    private static final List<Path> MACHINES_PLUGINS =
+    /** The directories in which distributions and the CNI project install plugins. */
+    private static final List<Path> HOST_PLUGIN_DIRECTORIES =
             List.of(Path.of("/opt/cni/bin"), Path.of("/usr/lib/cni"), Path.of("/usr/libexec/cni"));
 
     EngineBinaries {
-        folders = List.copyOf(folders);
+        directories = List.copyOf(directories);
     }
 
-    /** Those below a directory, whatever its shape; iptables may be the machine's. */
+    /** Finds the programs anywhere inside a directory; iptables may come from the host. */
     static Optional<EngineBinaries> below(Path directory) {
         if (!Files.isDirectory(directory)) {
             return Optional.empty();
         }
-        try (var files = Files.walk(directory, DEEPEST)) {
-            return among(files.filter(Files::isDirectory).toList(), machines());
+        try (var files = Files.walk(directory, MAX_SEARCH_DEPTH)) {
+            return findIn(files.filter(Files::isDirectory).toList(), hostDirectories());
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    /** Those that are installed on the machine. */
+    /** Finds the programs that are installed on the host. */
     static Optional<EngineBinaries> installed() {
-        return among(
-                Stream.concat(machines().stream(), MACHINES_PLUGINS.stream()).toList(), List.of());
+        return findIn(
+                Stream.concat(hostDirectories().stream(), HOST_PLUGIN_DIRECTORIES.stream())
+                        .toList(),
+                List.of());
     }
 
-    static boolean machineHasIptables() {
-        return machineHas("iptables");
+    static boolean hostHasIptables() {
+        return hostHas("iptables");
     }
 
-    static boolean machineHas(String program) {
-        return find(program, machines()) != null;
+    static boolean hostHas(String program) {
+        return find(program, hostDirectories()) != null;
     }
 
-    private static List<Path> machines() {
+    private static List<Path> hostDirectories() {
         var path = System.getenv().getOrDefault("PATH", "");
         return Stream.concat(Stream.of(path.split(":")), Stream.of("/usr/sbin", "/sbin"))
-                .filter(folder -> folder.startsWith("/"))
+                .filter(dir -> dir.startsWith("/"))
                 .distinct()
                 .map(Path::of)
                 .toList();
     }
 
-    private static Optional<EngineBinaries> among(List<Path> folders, List<Path> more) {
-        var containerd = find("containerd", folders);
-        var shim = find("containerd-shim-runc-v2", folders);
-        var ctr = find("ctr", folders);
-        var runc = find("runc", folders);
-        var bridge = find("bridge", folders.stream().filter(EngineBinaries::hasPlugins).toList());
-        var iptables = find("iptables", Stream.concat(more.stream(), folders.stream()).toList());
+    private static Optional<EngineBinaries> findIn(List<Path> directories, List<Path> more) {
+        var containerd = find("containerd", directories);
+        var shim = find("containerd-shim-runc-v2", directories);
+        var ctr = find("ctr", directories);
+        var runc = find("runc", directories);
+        var bridge =
+                find("bridge", directories.stream().filter(EngineBinaries::hasPlugins).toList());
+        var iptables =
+                find("iptables", Stream.concat(more.stream(), directories.stream()).toList());
         if (containerd == null
                 || shim == null
                 || ctr == null
@@ -81,33 +85,34 @@ record EngineBinaries(
         }
         var found =
                 Stream.of(containerd, shim, runc, iptables)
-                        .map(EngineBinaries::folder)
+                        .map(EngineBinaries::directoryOf)
                         .distinct()
                         .toList();
-        return Optional.of(new EngineBinaries(containerd, ctr, runc, iptables, folder(bridge), found));
+        return Optional.of(
+                new EngineBinaries(containerd, ctr, runc, iptables, directoryOf(bridge), found));
     }
 
-    /** The machine may have other programs of the name {@code bridge}. */
-    private static boolean hasPlugins(Path folder) {
+    /** The host may have other programs named {@code bridge}. */
+    private static boolean hasPlugins(Path dir) {
         return Stream.of("bridge", "host-local", "portmap", "loopback")
-                .allMatch(plugin -> Files.isExecutable(folder.resolve(plugin)));
+                .allMatch(plugin -> Files.isExecutable(dir.resolve(plugin)));
     }
 
-    private static @Nullable Path find(String name, List<Path> folders) {
-        return folders.stream()
-                .map(folder -> folder.resolve(name))
+    private static @Nullable Path find(String name, List<Path> directories) {
+        return directories.stream()
+                .map(dir -> dir.resolve(name))
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static Path folder(Path file) {
+    private static Path directoryOf(Path file) {
         return file.toAbsolutePath().resolveSibling("");
     }
 
-    /** {@code PATH} for containerd and what it starts. */
+    /** Returns the {@code PATH} for containerd and its child processes. */
     String searchPath() {
-        var own = folders.stream().map(Path::toString).collect(Collectors.joining(":"));
+        var own = directories.stream().map(Path::toString).collect(Collectors.joining(":"));
         return own + ":" + System.getenv().getOrDefault("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
     }
 }

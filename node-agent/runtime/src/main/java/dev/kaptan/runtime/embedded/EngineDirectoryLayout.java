@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.zip.CRC32;
 
-/** The files of an engine below its directory. */
+/** The layout of the files in an engine's directory. */
 record EngineDirectoryLayout(Path directory) {
 
     /** {@code sockaddr_un.sun_path} has 108 bytes, of which the last is 0 (unix(7)). */
-    private static final int LONGEST_SOCKET = 107;
+    private static final int MAX_SOCKET_PATH_LENGTH = 107;
 
     static final String CONFIG = "config.toml";
     static final String PROGRAMS = "programs";
@@ -22,7 +22,7 @@ record EngineDirectoryLayout(Path directory) {
     static final String POD_RANGE = "cluster-cidr";
 
     EngineDirectoryLayout {
-        int excess = excessOf(directory);
+        int excess = excessPathLength(directory);
         if (excess > 0) {
             throw ContainerRuntimeException.of(
                     Kind.ENGINE_UNAVAILABLE,
@@ -31,10 +31,10 @@ record EngineDirectoryLayout(Path directory) {
         }
     }
 
-    /** By how many bytes the path of a directory is too long; not positive if it fits. */
-    static int excessOf(Path directory) {
+    /** Returns by how many bytes a directory's path is too long; zero or negative if it fits. */
+    static int excessPathLength(Path directory) {
         var longest = socket(directory) + ".ttrpc";
-        return longest.getBytes(StandardCharsets.UTF_8).length - LONGEST_SOCKET;
+        return longest.getBytes(StandardCharsets.UTF_8).length - MAX_SOCKET_PATH_LENGTH;
     }
 
     private static Path socket(Path directory) {
@@ -53,13 +53,13 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve("containerd.log");
     }
 
-    /** The addresses of all Pods of the engine's cluster. */
+    /** Returns the file that stores the cluster's Pod CIDR. */
     Path podRange() {
         return directory.resolve(POD_RANGE);
     }
 
-    /** One line while the engine does not run. */
-    Path news() {
+    /** Returns the one-line status file that exists while the engine is not running. */
+    Path waitReasonFile() {
         return directory.resolve("news");
     }
 
@@ -75,7 +75,7 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve("runc");
     }
 
-    /** Where containerd looks for the network of a node's sandboxes. */
+    /** Returns containerd's CNI configuration directory for a node's sandboxes. */
     Path network(String node) {
         return directory.resolve("net").resolve(node);
     }
@@ -85,22 +85,22 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve("addresses");
     }
 
-    /** A link to containerd's own client, for people and for {@code ./kaptan load}. */
+    /** A symlink to containerd's client, for users and for {@code ./kaptan load}. */
     Path ctr() {
         return directory.resolve("ctr");
     }
 
-    /** A link to the program, wherever the engine found it. */
+    /** A symlink to the iptables program that the engine found. */
     Path iptables() {
         return directory.resolve("iptables");
     }
 
-    /** Holds the groups of all containers of the engine; other engines have others. */
+    /** Returns the parent cgroup of all containers, which is unique to this engine. */
     String cgroup() {
         return bridge();
     }
 
-    /** The interface of the nodes' Pods; such names have at most 15 characters. */
+    /** Returns the name of the Pod bridge; interface names have at most 15 characters. */
     String bridge() {
         var crc = new CRC32();
         crc.update(directory.toString().getBytes(StandardCharsets.UTF_8));

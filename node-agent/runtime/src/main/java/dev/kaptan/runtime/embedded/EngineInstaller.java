@@ -8,9 +8,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Finds the engine's programs or brings them: from their directory, from the archives that are
- * configured, from the machine, or from its package mirror. The directory appears whole or not at
- * all.
+ * Finds or installs the engine's programs: from their directory, the configured archives, the host,
+ * or its package mirror. The directory is created atomically.
  */
 final class EngineInstaller {
 
@@ -25,18 +24,20 @@ final class EngineInstaller {
     }
 
     EngineBinaries programs() {
-        return EngineBinaries.below(settings.programs()).or(this::installed).orElseGet(this::bring);
+        return EngineBinaries.below(settings.programs())
+                .or(this::installed)
+                .orElseGet(this::install);
     }
 
     private Optional<EngineBinaries> installed() {
         return settings.archives().isEmpty() ? EngineBinaries.installed() : Optional.empty();
     }
 
-    private EngineBinaries bring() {
+    private EngineBinaries install() {
         if (settings.archives().isEmpty() && !AptPackageFetcher.available()) {
             throw EngineSetupErrors.unavailable(
                     "there is no container engine: install Docker; or containerd, runc, the CNI"
-                            + " plug-ins and iptables, which Kaptan runs by itself");
+                            + " plugins and iptables, which Kaptan runs by itself");
         }
         try {
             return unpack(settings.programs());
@@ -68,7 +69,7 @@ final class EngineInstaller {
         return EngineBinaries.below(target)
                 .orElseThrow(() ->
                         EngineSetupErrors.unavailable(
-                                "what was unpacked in %s lacks containerd, its shim, ctr, runc, iptables or a CNI plug-in"
+                                "the files unpacked in %s lack containerd, its shim, ctr, runc, iptables or a CNI plugin"
                                         .formatted(target)));
     }
 }

@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Where an engine lives and whom it serves.
+ * Settings of an embedded engine.
  *
- * @param directory for everything the engine keeps; one engine a directory
- * @param programs directory with the engine's programs; filled if they are missing there. Several
+ * @param directory holds all of the engine's data; one engine per directory
+ * @param programs the directory with the engine's programs, populated if they are missing. Several
  *     engines may share it
- * @param archives to take the programs from; empty for the machine's own or its packages
- * @param nodes that use the engine, each by a runtime handler of its name
+ * @param archives the sources of the programs; empty to use the host's programs or packages
+ * @param nodes the nodes that use the engine, each through a runtime handler with its name
  */
 public record EngineSettings(
         Path directory, Path programs, List<ReleaseArchive> archives, List<String> nodes) {
@@ -25,18 +25,18 @@ public record EngineSettings(
         }
     }
 
-    /** The usual ones, with the programs below the directory. */
+    /** Returns the default settings, with the programs inside the directory. */
     public static EngineSettings of(Path directory, List<String> nodes) {
         return new EngineSettings(
                 directory, directory.resolve(EngineDirectoryLayout.PROGRAMS), List.of(), nodes);
     }
 
-    /** The same, with programs that stay when the engine is removed. */
+    /** Returns a copy with a programs directory that survives the engine's removal. */
     public EngineSettings withPrograms(Path other) {
         return new EngineSettings(directory, other, archives, nodes);
     }
 
-    /** The same, with the programs taken from archives. */
+    /** Returns a copy that takes the programs from archives. */
     public EngineSettings withArchives(List<ReleaseArchive> others) {
         return new EngineSettings(directory, programs, others, nodes);
     }

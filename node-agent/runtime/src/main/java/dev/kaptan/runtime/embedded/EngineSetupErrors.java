@@ -7,7 +7,7 @@ import dev.kaptan.runtime.adapter.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** What can keep an engine from running, each in one line that says what to do. */
+/** Creates the errors that keep an engine from running, each as a one-line, actionable message. */
 final class EngineSetupErrors {
 
     private static final String DISK_FULL = "No space left on device";
@@ -18,21 +18,23 @@ final class EngineSetupErrors {
         return ContainerRuntimeException.of(Kind.ENGINE_UNAVAILABLE, message);
     }
 
-    static ContainerRuntimeException notFetched(PackageSet packages, ProcessResult apt, Path directory) {
+    static ContainerRuntimeException notFetched(
+            PackageSet packages, ProcessResult apt, Path directory) {
         return isDiskFull(apt)
                 ? diskFull(directory)
                 : unavailable(
-                        "%s cannot be fetched from the package mirror (%s): it is tried again until the mirror answers"
+                        "%s cannot be fetched from the package mirror (%s): retrying until the mirror responds"
                                 .formatted(packages.description(), apt.reason()));
     }
 
-    static ContainerRuntimeException notFetched(ReleaseArchive archive, IOException e, Path directory) {
+    static ContainerRuntimeException notFetched(
+            ReleaseArchive archive, IOException e, Path directory) {
         return isDiskFull(e)
                 ? diskFull(directory)
                 : ContainerRuntimeException.of(
                         Kind.ENGINE_UNAVAILABLE,
                         "the container engine cannot be fetched from %s: %s"
-                                .formatted(archive.address(), words(e)),
+                                .formatted(archive.address(), describe(e)),
                         e);
     }
 
@@ -50,16 +52,16 @@ final class EngineSetupErrors {
                 : ContainerRuntimeException.of(
                         Kind.ENGINE_UNAVAILABLE,
                         "the container engine cannot be set up in %s: %s"
-                                .formatted(directory, words(e)),
+                                .formatted(directory, describe(e)),
                         e);
     }
 
     private static boolean isDiskFull(IOException e) {
-        return words(e).contains(DISK_FULL);
+        return describe(e).contains(DISK_FULL);
     }
 
-    private static boolean isDiskFull(ProcessResult execution) {
-        return execution.lines().stream()
+    private static boolean isDiskFull(ProcessResult processResult) {
+        return processResult.lines().stream()
                 .anyMatch(line -> line.contains(DISK_FULL) || line.contains("enough free space"));
     }
 
@@ -69,8 +71,8 @@ final class EngineSetupErrors {
                         .formatted(directory));
     }
 
-    /** Many exceptions of the file system say only which file it was. */
-    static String words(IOException e) {
+    /** Includes the exception type, because many file system exceptions name only the file. */
+    static String describe(IOException e) {
         var message = e.getMessage();
         return message == null
                 ? e.getClass().getSimpleName()

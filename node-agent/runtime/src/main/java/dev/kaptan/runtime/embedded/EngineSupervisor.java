@@ -10,19 +10,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
 /**
- * Keeps an embedded engine running: starts it, tries again what failed, and starts it again when it
- * ends. Containers go on without their engine, but their output waits for it.
+ * Keeps an embedded engine running: starts it, retries failures, and restarts it when it exits.
+ * Containers keep running without the engine, but their output blocks until it is back.
  */
 public final class EngineSupervisor implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineSupervisor.class);
 
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
     private static final Duration RETRY = Duration.ofSeconds(15);
 
     private final EmbeddedEngine engine;
     private final Consumer<String> progress;
-    private final CountDownLatch tried = new CountDownLatch(1);
+    private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private final Duration retry;
     private final Thread thread;
     private String lastFailure = "";
@@ -31,81 +31,82 @@ public final class EngineSupervisor implements AutoCloseable {
         this.engine = engine;
         this.progress = progress;
         this.retry = retry;
-        this.thread = Thread.ofVirtual().name("engine-keeper").unstarted(this::keep);
+        this.thread = Thread.ofVirtual().name("engine-keeper").unstarted(this::supervise);
     }
 
     /**
-     * Returns at once.
+     * Starts supervising in the background.
      *
-     * @param progress is told of each step that takes long
+     * @param progress receives a message for each slow step
      */
     public static EngineSupervisor start(EmbeddedEngine engine, Consumer<String> progress) {
         return start(engine, progress, RETRY);
     }
 
     /**
-     * @param retry the pause after an attempt that failed
+     * @param retry the delay after a failed attempt
      */
-    static EngineSupervisor start(EmbeddedEngine engine, Consumer<String> progress, Duration retry) {
+    static EngineSupervisor start(
+            EmbeddedEngine engine, Consumer<String> progress, Duration retry) {
         var keeper = new EngineSupervisor(engine, progress, retry);
         keeper.thread.start();
         return keeper;
     }
 
-    private void keep() {
+    private void supervise() {
         try {
             while (true) {
-                boolean runs = engine.isRunning() && tried.getCount() == 0 || start();
-                tried.countDown();
+                boolean runs = engine.isRunning() && firstAttempt.getCount() == 0 || start();
+                firstAttempt.countDown();
                 engine.rotateLog();
-                Thread.sleep(runs ? LOOK : retry);
+                Thread.sleep(runs ? CHECK_INTERVAL : retry);
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } finally {
-            tried.countDown();
+            firstAttempt.countDown();
         }
     }
 
     private boolean start() throws InterruptedException {
-        if (tried.getCount() == 0 && lastFailure.isEmpty()) {
-            LOG.warn("the container engine has ended: starting it again");
+        if (firstAttempt.getCount() == 0 && lastFailure.isEmpty()) {
+            LOG.warn("The container engine has exited: restarting it");
         }
         try {
-            engine.start(this::tell);
-            engine.tell("");
+            engine.start(this::reportProgress);
+            engine.publishWaitReason("");
             lastFailure = "";
             return true;
         } catch (ContainerRuntimeException failure) {
-            fail(String.valueOf(failure.getMessage()));
+            reportFailure(String.valueOf(failure.getMessage()));
             return false;
         } catch (RuntimeException unexpected) {
             LOG.error("The container engine cannot be started", unexpected);
-            fail(unexpected.toString());
+            reportFailure(unexpected.toString());
             return false;
         }
     }
 
-    private void tell(String step) {
-        engine.tell(step);
+    private void reportProgress(String step) {
+        engine.publishWaitReason(step);
         progress.accept(step);
     }
 
-    /** The same failure is news once, not at every attempt. */
-    private void fail(String message) {
+    /** Logs a repeated failure only once. */
+    private void reportFailure(String message) {
         if (Thread.currentThread().isInterrupted()) {
-            return; // closed: what an interrupt ended has not failed
+            return; // closed: an interrupted attempt is not a failure
         }
-        engine.tell(message);
+        engine.publishWaitReason(message);
         if (!message.equals(lastFailure)) {
-            LOG.warn("the container engine does not run: {}", message);
+            LOG.warn("The container engine is not running: {}", message);
             lastFailure = message;
         }
     }
 
-    /** Returns when the engine runs or the first attempt has failed. */
+    /** Waits until the engine is running or the first attempt has failed. */
     public void awaitFirstAttempt() throws InterruptedException {
-        tried.await();
+        firstAttempt.await();
     }
 
     /** Stops supervising; the engine keeps running. */

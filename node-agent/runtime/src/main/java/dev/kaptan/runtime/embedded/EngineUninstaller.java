@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Removes what an engine leaves outside and below its directory, in whatever state it is:
- * containers that run, an engine that was killed, a directory that is half gone.
+ * Removes everything that an engine leaves inside and outside its directory, in any state: with
+ * running containers, after the engine was killed, or with a partly deleted directory.
  */
 record EngineUninstaller(EngineDirectoryLayout files) {
 
@@ -22,20 +22,23 @@ record EngineUninstaller(EngineDirectoryLayout files) {
     private static final Path SHIMS = Path.of("/run/containerd");
     private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
-    /** What containerd calls the containers of its CRI. */
+    /** The containerd namespace of CRI containers. */
     private static final String NAMESPACE = "k8s.io";
 
-    /** What a cluster on Docker keeps in the directory, too. */
-    private static final Set<String> OF_ANY_ENGINE =
-            Set.of(EngineDirectoryLayout.PULL_RECORDS, EngineDirectoryLayout.TOOLS, EngineDirectoryLayout.UPDATE);
+    /** The entries that a cluster on Docker also keeps in the directory. */
+    private static final Set<String> SHARED_WITH_DOCKER =
+            Set.of(
+                    EngineDirectoryLayout.PULL_RECORDS,
+                    EngineDirectoryLayout.TOOLS,
+                    EngineDirectoryLayout.UPDATE);
 
     void run() throws IOException {
         var names =
                 children(files.directory()).stream()
                         .map(each -> each.getFileName().toString())
                         .toList();
-        if (!names.isEmpty() && OF_ANY_ENGINE.containsAll(names)) {
-            FileTrees.delete(files.directory()); // needs no root
+        if (!names.isEmpty() && SHARED_WITH_DOCKER.containsAll(names)) {
+            FileTrees.delete(files.directory()); // does not require root
             return;
         }
         new ContainerdProcess(files).stop();
@@ -44,20 +47,26 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         HostMounts.detachBelow(files.directory());
         removeNetwork();
         removeCgroups();
-        PodCidrAllocator.ofMachine().release(files);
+        PodCidrAllocator.ofHost().release(files);
         FileTrees.delete(files.directory());
     }
 
-    /** A shim ends its container's processes only when it is asked; they are its children. */
+    /**
+     * A shim stops its container's processes only on request, so they are killed as its
+     * descendants.
+     */
     private void killContainers() {
-        for (var shim : ContainerdProcess.having("-address", files.socket().toString())) {
+        for (var shim :
+                ContainerdProcess.processesWithOption("-address", files.socket().toString())) {
             var processes = Stream.concat(shim.descendants(), Stream.of(shim)).toList();
             processes.forEach(ProcessHandle::destroyForcibly);
-            processes.forEach(ContainerdProcess::ended);
+            processes.forEach(ContainerdProcess::awaitExit);
         }
     }
 
-    /** They lie at a fixed place; each shim notes its own beside its container. */
+    /**
+     * Shim sockets are in a fixed location; each shim records its address next to its container.
+     */
     private void removeShimSockets() throws IOException {
         var tasks = files.state().resolve("io.containerd.runtime.v2.task").resolve(NAMESPACE);
         for (var task : children(tasks)) {
@@ -84,23 +93,23 @@ record EngineUninstaller(EngineDirectoryLayout files) {
             rules.removePorts(sandboxes);
         }
         BridgeDevice.remove(files.bridge());
-        forget(sandboxes);
+        removeCniCache(sandboxes);
     }
 
-    /** CNI notes the result of each addition under the id of its sandbox. */
-    private static void forget(List<String> sandboxes) throws IOException {
-        for (var folder : List.of("results", "cache")) {
-            for (var note : children(CNI_STATE.resolve(folder))) {
+    /** CNI caches the result of each ADD under the sandbox ID. */
+    private static void removeCniCache(List<String> sandboxes) throws IOException {
+        for (var dir : List.of("results", "cache")) {
+            for (var note : children(CNI_STATE.resolve(dir))) {
                 if (sandboxes.stream().anyMatch(note.toString()::contains)) {
                     Files.deleteIfExists(note);
                 }
             }
-            removeIfEmpty(CNI_STATE.resolve(folder));
+            removeIfEmpty(CNI_STATE.resolve(dir));
         }
         removeIfEmpty(CNI_STATE);
     }
 
-    /** In version 1 each controller has a tree of its own; a group that is in use stays. */
+    /** In cgroup v1 each controller has its own hierarchy. A cgroup that is in use is kept. */
     private void removeCgroups() throws IOException {
         var trees = Stream.concat(Stream.of(CGROUPS), children(CGROUPS).stream()).toList();
         for (var tree : trees) {
@@ -117,19 +126,19 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         var removed = group.toFile().delete();
     }
 
-    private static void removeIfEmpty(Path folder) throws IOException {
+    private static void removeIfEmpty(Path dir) throws IOException {
         try {
-            Files.deleteIfExists(folder);
+            Files.deleteIfExists(dir);
         } catch (DirectoryNotEmptyException e) {
-            // Another engine of this machine uses it.
+            // Another engine on this host uses it.
         }
     }
 
-    private static List<Path> children(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    private static List<Path> children(Path dir) throws IOException {
+        if (!Files.isDirectory(dir)) {
             return List.of();
         }
-        try (var children = Files.list(folder)) {
+        try (var children = Files.list(dir)) {
             return children.toList();
         }
     }

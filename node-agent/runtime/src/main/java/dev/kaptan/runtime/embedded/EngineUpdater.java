@@ -24,8 +24,8 @@ public final class EngineUpdater {
 
     private static final Path HOST_LISTS = Path.of("/var/lib/apt/lists");
 
-    /** Longer than a running cluster takes to notice that its containerd has ended. */
-    private static final Duration KEEPER_GRACE = Duration.ofSeconds(5);
+    /** Longer than a running cluster takes to notice that its containerd has exited. */
+    private static final Duration SUPERVISOR_GRACE = Duration.ofSeconds(5);
 
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -35,7 +35,7 @@ public final class EngineUpdater {
     private final List<String> aptSettings;
 
     /**
-     * Changes nothing yet.
+     * Has no side effects.
      *
      * @param directory the engine directory of a cluster, which need not exist
      */
@@ -65,7 +65,9 @@ public final class EngineUpdater {
         return !fetched().isEmpty();
     }
 
-    /** The result of the last check, each as {@code NAME VERSION}. Runs no program. */
+    /**
+     * Returns the updates found by the last check, each as {@code NAME VERSION}. Runs no programs.
+     */
     public List<String> available() throws IOException {
         var newer = new TreeMap<String, String>();
         for (var each : fetched()) {
@@ -93,7 +95,7 @@ public final class EngineUpdater {
     /**
      * Compares the fetched packages with the host's package lists, without using the network.
      *
-     * @return false if the lists do not know the packages
+     * @return false if the lists do not contain the packages
      */
     public boolean check() throws IOException {
         boolean known = true;
@@ -103,7 +105,8 @@ public final class EngineUpdater {
         return known;
     }
 
-    private static boolean check(PackageDirectory packages, AptPackageFetcher apt) throws IOException {
+    private static boolean check(PackageDirectory packages, AptPackageFetcher apt)
+            throws IOException {
         var versions = packages.versions();
         var candidates = apt.candidates(versions.keySet());
         var newer = new TreeMap<>(packages.newer());
@@ -117,8 +120,10 @@ public final class EngineUpdater {
     }
 
     /**
-     * Installs newer packages and restarts containerd. Containers keep running: they are children of their shims. If the new containerd does not start, the previous programs are restored.
-     * @param progress is told of each step that takes long
+     * Installs newer packages and restarts containerd. Containers keep running: they are children
+     * of their shims. If the new containerd does not start, the previous programs are restored.
+     *
+     * @param progress receives a message for each slow step
      * @return what was updated, each as {@code NAME VERSION}
      * @throws ContainerRuntimeException with one line that says what failed
      */
@@ -131,7 +136,7 @@ public final class EngineUpdater {
                 check(each, apt);
             }
             var newer = available();
-            // One broken source fails the refresh, but the host's own lists may still do.
+            // One broken source fails the refresh, but the host's own lists may still suffice.
             if (!refresh.succeeded() && newer.isEmpty()) {
                 throw EngineSetupErrors.unavailable(
                         "the package lists cannot be fetched: " + refresh.reason());
@@ -180,8 +185,8 @@ public final class EngineUpdater {
                                         + " changed"));
     }
 
-    private static void requireRunnable(EngineBinaries programs) {
-        Stream.of(programs.containerd(), programs.runc())
+    private static void requireRunnable(EngineBinaries engineBinaries) {
+        Stream.of(engineBinaries.containerd(), engineBinaries.runc())
                 .map(program -> ProcessResult.of(program.toString(), "--version"))
                 .filter(run -> !run.succeeded())
                 .findFirst()
@@ -202,12 +207,12 @@ public final class EngineUpdater {
         progress.accept("restarting containerd; containers keep running");
         var environment = ContainerdProcess.environment(running.get());
         process.stop();
-        long deadline = System.nanoTime() + KEEPER_GRACE.toNanos();
-        while (!process.answers() && System.nanoTime() - deadline < 0) {
+        long deadline = System.nanoTime() + SUPERVISOR_GRACE.toNanos();
+        while (!process.isListening() && System.nanoTime() - deadline < 0) {
             Thread.sleep(POLL);
         }
         try (var _ = DirectoryLock.acquire(directory)) {
-            if (!process.answers()) {
+            if (!process.isListening()) {
                 startOrRollBack(process, environment);
             }
         }
@@ -220,7 +225,8 @@ public final class EngineUpdater {
         } catch (ContainerRuntimeException failure) {
             engine.rollBack();
             process.start(programs(engine.path()), environment);
-            throw EngineSetupErrors.unavailable("the previous engine was restored: " + failure.getMessage());
+            throw EngineSetupErrors.unavailable(
+                    "the previous engine was restored: " + failure.getMessage());
         }
     }
 }

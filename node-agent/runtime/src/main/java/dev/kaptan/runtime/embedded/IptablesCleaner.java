@@ -9,13 +9,13 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Finds and removes rules of the machine's firewall. */
+/** Finds and removes an engine's rules in the host's firewall. */
 record IptablesCleaner(Path iptables) {
 
-    /** A word of {@code iptables -S}, which quotes those with blanks. */
-    private static final Pattern WORD = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"|(\\S+)");
+    /** A token of {@code iptables -S} output, which quotes tokens that contain spaces. */
+    private static final Pattern TOKEN = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"|(\\S+)");
 
-    /** The chains of CNI's portmap plug-in, and where it jumps to them from. */
+    /** The chains of CNI's portmap plugin, and the chain that jumps to them. */
     private static final String PORTS = "CNI-HOSTPORT-DNAT";
 
     private static final List<String> PORT_CHAINS =
@@ -29,7 +29,7 @@ record IptablesCleaner(Path iptables) {
     }
 
     /**
-     * Removes host-port rules of sandboxes that the engine left behind, and the plug-in's own rules
+     * Removes host-port rules of sandboxes that the engine left behind, and the plugin's own rules
      * after the last host port.
      */
     void removePorts(List<String> sandboxes) {
@@ -57,18 +57,18 @@ record IptablesCleaner(Path iptables) {
         var rules =
                 run(table, "-S", List.of()).lines().stream()
                         .filter(line -> line.startsWith("-A "))
-                        .map(line -> words(line.substring("-A ".length())))
+                        .map(line -> tokenize(line.substring("-A ".length())))
                         .filter(which)
                         .toList();
         rules.forEach(rule -> run(table, "-D", rule));
         return rules;
     }
 
-    static List<String> words(String line) {
-        return WORD.matcher(line).results().map(IptablesCleaner::word).toList();
+    static List<String> tokenize(String line) {
+        return TOKEN.matcher(line).results().map(IptablesCleaner::token).toList();
     }
 
-    private static String word(MatchResult found) {
+    private static String token(MatchResult found) {
         return found.group(1) == null ? found.group(2) : found.group(1).replaceAll("\\\\(.)", "$1");
     }
 

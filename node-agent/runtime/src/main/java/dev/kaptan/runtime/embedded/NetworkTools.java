@@ -39,12 +39,12 @@ public final class NetworkTools {
     private final List<String> aptSettings;
 
     /**
-     * Changes nothing yet.
+     * Has no side effects.
      *
      * @param directory see {@link #directory}
      */
     public NetworkTools(Path directory) {
-        this(directory, EngineBinaries::machineHas, List.of());
+        this(directory, EngineBinaries::hostHas, List.of());
     }
 
     NetworkTools(Path directory, Predicate<String> hostHas, List<String> aptSettings) {
@@ -53,12 +53,14 @@ public final class NetworkTools {
         this.aptSettings = aptSettings;
     }
 
-    /** Where the tools are kept below a cluster's engine directory. */
+    /** Returns the tools directory inside a cluster's engine directory. */
     public static Path directory(Path engineDirectory) {
         return engineDirectory.resolve(EngineDirectoryLayout.TOOLS);
     }
 
-    /** The folder with the programs, to be searched before the host's; it may not exist. */
+    /**
+     * Returns the directory with the programs, to be searched before the host's; it may not exist.
+     */
     public Path bin() {
         return directory.resolve("bin");
     }
@@ -67,7 +69,7 @@ public final class NetworkTools {
         return new PackageDirectory(directory.resolve("programs"));
     }
 
-    /** Whether a program is missing and apt is there to fetch it. */
+    /** Returns whether a program is missing and apt is available to fetch it. */
     public boolean needsFetch() {
         return PACKAGES.keySet().stream().anyMatch(name -> !hostHas.test(name) && !isFetched(name))
                 && AptPackageFetcher.available();
@@ -81,7 +83,7 @@ public final class NetworkTools {
         return Files.exists(bin().resolve(name));
     }
 
-    /** Why the last fetch failed; null if it succeeded or none was tried. */
+    /** Returns why the last fetch failed; null if it succeeded or none was attempted. */
     public @Nullable String failure() {
         try {
             return Files.readString(directory.resolve(FAILURE));
@@ -93,7 +95,7 @@ public final class NetworkTools {
     /**
      * Fetches the programs. If apt fails, {@link #failure} has the reason.
      *
-     * @param progress is told of each step that takes long
+     * @param progress receives a message for each slow step
      */
     public void fetch(Consumer<String> progress) throws IOException, InterruptedException {
         try (var _ = DirectoryLock.acquire(directory)) {
@@ -111,13 +113,13 @@ public final class NetworkTools {
                         .filter(name -> hasWrapper(name) || !hostHas.test(name))
                         .sorted()
                         .toList();
-        var wanted =
+        var desired =
                 new PackageSet(
                         "network tools (" + String.join(", ", names) + ")",
                         names.stream().map(PACKAGES::get).distinct().toList());
         var home = packages().path();
         try {
-            apt.unpack(wanted, packages().stage(), home);
+            apt.unpack(desired, packages().stage(), home);
             packages().swap();
         } finally {
             FileTrees.delete(packages().staging());

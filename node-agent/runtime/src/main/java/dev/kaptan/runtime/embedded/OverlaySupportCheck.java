@@ -9,18 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Tries an overlay mount: not every file system can carry one, another overlay for example. */
+/** Checks whether a file system supports overlay mounts; another overlay, for example, does not. */
 final class OverlaySupportCheck {
 
-    /** What a user is told, with the engine's directory. */
-    static final String REFUSED =
-            "the file system of %s refuses overlay mounts: containers get copies of their images,"
-                    + " which start slower and take more space; another --data-dir may help";
+    /** The warning for users, formatted with the engine's directory. */
+    static final String UNSUPPORTED_WARNING =
+            "the file system of %s does not support overlay mounts: containers get copies of their"
+                + " images, which start slower and take more space; another --data-dir may help";
 
     private OverlaySupportCheck() {}
 
-    /** How an engine in this directory can put layers together. */
-    static Snapshotter below(Path directory) throws IOException {
+    /** Returns the snapshotter that an engine in this directory can use. */
+    static Snapshotter detectSnapshotter(Path directory) throws IOException {
         var trial = directory.resolve("overlay-trial");
         for (var folder : List.of("lower", "upper", "work", "merged")) {
             Files.createDirectories(trial.resolve(folder));
@@ -28,9 +28,10 @@ final class OverlaySupportCheck {
         var options =
                 "lowerdir=%s/lower,upperdir=%s/upper,workdir=%s/work"
                         .formatted(trial, trial, trial);
-        var refusal = HostMounts.mount("-t", "overlay", "overlay", "-o", options, trial + "/merged");
+        var rejection =
+                HostMounts.mount("-t", "overlay", "overlay", "-o", options, trial + "/merged");
         HostMounts.detachBelow(trial);
         FileTrees.delete(trial);
-        return refusal == null ? Snapshotter.OVERLAYFS : Snapshotter.NATIVE;
+        return rejection == null ? Snapshotter.OVERLAYFS : Snapshotter.NATIVE;
     }
 }

@@ -13,27 +13,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A directory of unpacked programs. It is filled beside its place and replaced as a whole. */
+/**
+ * A directory of unpacked programs. It is populated in a sibling staging directory and replaced as
+ * a whole.
+ */
 record PackageDirectory(Path path) {
 
     private static final String VERSIONS = "packages";
     private static final String NEWER = "newer-packages";
 
-    /** Where the next contents are unpacked. */
+    /** Returns the directory in which the next contents are unpacked. */
     Path staging() {
-        return beside(".new");
+        return sibling(".new");
     }
 
-    /** For downloads; an attempt continues with what an earlier one left there. */
+    /** Returns the download directory; an attempt resumes from what an earlier one left there. */
     Path downloads() {
-        return beside(".fetched");
+        return sibling(".fetched");
     }
 
     private Path previous() {
-        return beside(".old");
+        return sibling(".old");
     }
 
-    private Path beside(String suffix) {
+    private Path sibling(String suffix) {
         return path.resolveSibling(path.getFileName() + suffix);
     }
 
@@ -82,8 +85,8 @@ record PackageDirectory(Path path) {
     }
 
     /**
-     * By package; empty unless the programs came from apt. Earlier builds recorded none: their
-     * containerd has version 0, which every package is newer than.
+     * Returns the versions by package; empty unless the programs came from apt. Earlier builds
+     * recorded none, so their containerd gets version 0, which is older than every package.
      */
     Map<String, String> versions() throws IOException {
         var versions = read(VERSIONS);

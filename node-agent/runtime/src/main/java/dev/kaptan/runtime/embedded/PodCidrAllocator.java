@@ -15,30 +15,32 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The ranges of clusters that have an engine of their own: each gets one that nothing else on the
- * machine uses and keeps it for the life of its engine.
+ * Allocates Pod CIDRs to clusters with an embedded engine. Each gets one that nothing else on the
+ * host uses, and keeps it for the life of its engine.
  */
 record PodCidrAllocator(CidrClaims claims) {
 
-    /** Upstream's usual range and the ten behind it. */
+    /** Upstream's customary range and the next ten. */
     private static final List<Cidr> CANDIDATES =
             IntStream.rangeClosed(244, 254)
                     .mapToObj(i -> Cidr.parse("10." + i + ".0.0/16"))
                     .toList();
 
-    static PodCidrAllocator ofMachine() {
+    static PodCidrAllocator ofHost() {
         return new PodCidrAllocator(new CidrClaims(Path.of("/var/lib/kaptan/pod-ranges")));
     }
 
     Cidr of(EngineDirectoryLayout files) throws IOException {
-        var chosen = written(files.podRange());
+        var chosen = readRecorded(files.podRange());
         if (chosen != null) {
-            claims.take(chosen, files.directory());
+            claims.tryClaim(chosen, files.directory());
             return chosen;
         }
         Files.createDirectories(files.directory());
-        var taken = Stream.concat(KernelRoutes.read().stream(), neighbours().stream()).toList();
-        var range = claims.takeFirst(CANDIDATES, taken, files.directory());
+        var taken =
+                Stream.concat(KernelRoutes.read().stream(), rangesOfRunningEngines().stream())
+                        .toList();
+        var range = claims.claimFirst(CANDIDATES, taken, files.directory());
         if (range == null) {
             throw EngineSetupErrors.unavailable(
                     "no range of addresses from 10.244.0.0/16 to 10.254.0.0/16 is free for Pods:"
@@ -48,41 +50,41 @@ record PodCidrAllocator(CidrClaims claims) {
         return range;
     }
 
-    /** Takes the range that a cluster of other machines has. */
+    /** Claims the range of a cluster on other hosts that this one joins. */
     void use(Cidr range, EngineDirectoryLayout files) throws IOException {
-        if (range.equals(written(files.podRange()))) {
-            claims.take(range, files.directory());
+        if (range.equals(readRecorded(files.podRange()))) {
+            claims.tryClaim(range, files.directory());
             return;
         }
-        if (!claims.take(range, files.directory())) {
+        if (!claims.tryClaim(range, files.directory())) {
             throw EngineSetupErrors.unavailable(
-                    "another cluster of this machine has the addresses of Pods (%s) that the joined one has: remove it first"
+                    "another cluster on this host already uses the Pod CIDR (%s) of the cluster to join: remove it first"
                             .formatted(range));
         }
         Files.createDirectories(files.directory());
         Files.writeString(files.podRange(), range + "\n");
     }
 
-    /** Gives the range of an engine to others, also where its file is lost. Idempotent. */
+    /** Releases an engine's range, even if its file is lost. Idempotent. */
     void release(EngineDirectoryLayout files) throws IOException {
-        var range = written(files.podRange());
+        var range = readRecorded(files.podRange());
         for (var claimed : range == null ? CANDIDATES : List.of(range)) {
             claims.release(claimed, files.directory());
         }
-        claims.removeEmptyFolders();
+        claims.removeEmptyDirectories();
     }
 
-    /** Null if there is none: a crash may leave an empty file. */
-    static @Nullable Cidr written(Path file) throws IOException {
+    /** Returns null if no range is recorded; a crash may leave an empty file. */
+    static @Nullable Cidr readRecorded(Path file) throws IOException {
         var text = Files.exists(file) ? Files.readString(file).strip() : "";
         return text.isEmpty() ? null : Cidr.parse(text);
     }
 
-    /** Engines that run already, but have no Pod and therefore no route yet. */
-    private static List<Cidr> neighbours() throws IOException {
+    /** Returns the ranges of running engines, which may have no Pod and therefore no route yet. */
+    private static List<Cidr> rangesOfRunningEngines() throws IOException {
         var ranges = new ArrayList<Cidr>();
         for (var directory : ContainerdProcess.directories()) {
-            var range = written(directory.resolve(EngineDirectoryLayout.POD_RANGE));
+            var range = readRecorded(directory.resolve(EngineDirectoryLayout.POD_RANGE));
             if (range != null) {
                 ranges.add(range);
             }

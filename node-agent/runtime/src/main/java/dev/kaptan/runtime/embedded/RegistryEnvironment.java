@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Variables by which containerd finds registries: proxies, and who signs certificates. It reads
- * them when it starts.
+ * The proxy and CA environment variables with which containerd reaches registries. It reads them at
+ * startup.
  *
- * @param values by name
+ * @param values the values by name
  */
 record RegistryEnvironment(Map<String, String> values) {
 
@@ -34,15 +34,17 @@ record RegistryEnvironment(Map<String, String> values) {
     }
 
     /**
-     * A line for containerd's configuration, which differs where the variables do: an engine with
-     * another configuration is started again. Proxies may have passwords, so it names none of them.
+     * Returns a comment with a hash of the variables for containerd's configuration, so that
+     * changing them restarts the engine. It omits the values, because proxy URLs may contain
+     * passwords.
      */
-    String comment() {
+    String fingerprintComment() {
         if (values.isEmpty()) {
             return "";
         }
         var digest =
-                ReleaseArchiveFetcher.sha256().digest(values.toString().getBytes(StandardCharsets.UTF_8));
+                ReleaseArchiveFetcher.sha256()
+                        .digest(values.toString().getBytes(StandardCharsets.UTF_8));
         return "# of the variables for proxies and authorities: "
                 + HexFormat.of().formatHex(digest).substring(0, DIGITS)
                 + "\n";

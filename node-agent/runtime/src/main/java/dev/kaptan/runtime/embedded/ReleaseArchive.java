@@ -3,8 +3,8 @@ package dev.kaptan.runtime.embedded;
 import java.net.URI;
 
 /**
- * A file with programs of the engine: a release archive of containerd or of the CNI plug-ins, or
- * the program {@code runc} itself.
+ * A downloadable file with engine programs: a release archive of containerd or the CNI plugins, or
+ * the {@code runc} binary.
  *
  * @param digest SHA-256 in lower-case hexadecimal digits
  */
@@ -20,7 +20,7 @@ public record ReleaseArchive(URI address, String digest) {
         }
     }
 
-    /** Reads {@code https://HOST/FILE#sha256=DIGEST}; {@code file:} addresses do as well. */
+    /** Parses {@code https://HOST/FILE#sha256=DIGEST}; {@code file:} URLs also work. */
     public static ReleaseArchive parse(String text) {
         int end = text.indexOf(SEPARATOR);
         if (end < 1) {
@@ -31,7 +31,7 @@ public record ReleaseArchive(URI address, String digest) {
                 URI.create(text.substring(0, end)), text.substring(end + SEPARATOR.length()));
     }
 
-    /** The last part of the address. */
+    /** Returns the last segment of the URL. */
     String fileName() {
         var path = address.getPath();
         return path.substring(path.lastIndexOf('/') + 1);

@@ -17,7 +17,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The engine's programs from archives that the user names, each checked against its digest. */
+/**
+ * Downloads the engine's programs from user-specified archives and verifies each against its
+ * digest.
+ */
 final class ReleaseArchiveFetcher {
 
     private static final int TIMEOUT_MILLIS = 20_000;
@@ -27,7 +30,7 @@ final class ReleaseArchiveFetcher {
     private final Consumer<String> progress;
 
     /**
-     * @param work for what is fetched; a later call fetches only what is missing there
+     * @param work the download directory; a later call fetches only what is missing there
      */
     ReleaseArchiveFetcher(List<ReleaseArchive> archives, Path work, Consumer<String> progress) {
         this.archives = archives;
@@ -36,9 +39,9 @@ final class ReleaseArchiveFetcher {
     }
 
     /**
-     * Unpacks the archives below a directory.
+     * Unpacks the archives into a directory.
      *
-     * @param home where that directory will be when the programs run
+     * @param home the final location of that directory when the programs run
      */
     void unpackInto(Path target, Path home) throws IOException {
         Files.createDirectories(work);
@@ -84,11 +87,14 @@ final class ReleaseArchiveFetcher {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
-    /** Each archive has a folder of its own: those of CNI and containerd may hold equal names. */
+    /**
+     * Each archive gets its own directory, because those of CNI and containerd may contain the same
+     * names.
+     */
     private static void unpack(String name, Path file, Path target, Path home) throws IOException {
         var folder = Files.createDirectories(target.resolve(name + ".d"));
         if (name.matches(".*\\.(tar\\..*|tgz)")) {

@@ -8,7 +8,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
-/** Writes scripts that run unpacked programs, whose libraries are not where the linker looks. */
+/**
+ * Writes wrapper scripts for unpacked programs, whose libraries are not on the linker's search
+ * path.
+ */
 final class WrapperScripts {
 
     private static final String SCRIPT =
@@ -24,11 +27,11 @@ final class WrapperScripts {
     private WrapperScripts() {}
 
     /**
-     * Writes or replaces a script, atomically.
+     * Writes or replaces a script atomically.
      *
-     * @param script named as the program
-     * @param unpacked where the packages are now
-     * @param home where they will be when the script runs
+     * @param script named like the program
+     * @param unpacked the current location of the packages
+     * @param home their location when the script runs
      */
     static void write(Path script, Path unpacked, Path home) throws IOException {
         var name = script.getFileName().toString();
@@ -42,8 +45,8 @@ final class WrapperScripts {
                                 Files.isRegularFile(
                                         unpacked.resolve(each), LinkOption.NOFOLLOW_LINKS))
                         .findFirst()
-                        .orElseThrow(
-                                () -> EngineSetupErrors.unavailable("the fetched packages lack " + file));
+                        .orElseThrow(() ->
+                                EngineSetupErrors.unavailable("the fetched packages lack " + file));
         Files.createDirectories(script.resolveSibling(""));
         var draft = script.resolveSibling(name + ".new");
         Files.writeString(

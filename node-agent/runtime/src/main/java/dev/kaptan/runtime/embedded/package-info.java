@@ -1,6 +1,6 @@
 /**
- * Runs a containerd of Kaptan's own below one directory, where the machine has no container engine.
- * It installs nothing on the machine, and {@code EmbeddedEngine.remove()} leaves nothing behind.
+ * Runs Kaptan's own containerd in a single directory on hosts without a container engine. It
+ * installs nothing on the host, and {@code EmbeddedEngine.remove()} leaves nothing behind.
  */
 @NullMarked
 package dev.kaptan.runtime.embedded;

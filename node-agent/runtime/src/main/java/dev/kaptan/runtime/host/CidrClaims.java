@@ -15,26 +15,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ranges that the clusters of one machine have for one purpose. A cluster that rests, after a
- * restart of the machine for example, has neither processes nor routes that would tell of its
- * range.
+ * Records the CIDR ranges that the clusters on one host have claimed for one purpose. A stopped
+ * cluster, for example after a reboot, has neither processes nor routes that reveal its range.
  *
- * @param folder has a file for each range that is taken, which names the directory of its owner
+ * @param directory holds a file for each claimed range, containing its owner's directory
  */
-public record CidrClaims(Path folder) {
+public record CidrClaims(Path directory) {
 
     /**
-     * Takes the first of the candidates that is free.
+     * Claims the first free candidate.
      *
-     * @param taken ranges of which no part is free
-     * @return null where none is
+     * @param taken ranges that must not be overlapped
+     * @return null if none is free
      */
-    public @Nullable Cidr takeFirst(List<Cidr> candidates, List<Cidr> taken, Path owner)
+    public @Nullable Cidr claimFirst(List<Cidr> candidates, List<Cidr> taken, Path owner)
             throws IOException {
         var occupied = new ArrayList<>(taken);
         while (true) {
             var range = firstFree(candidates, occupied);
-            if (range == null || take(range, owner)) {
+            if (range == null || tryClaim(range, owner)) {
                 return range;
             }
             occupied.add(range);
@@ -53,13 +52,13 @@ public record CidrClaims(Path folder) {
     }
 
     /**
-     * False if another owner has it, which may not run. True where this process may not write the
-     * folder: its claims then protect nothing.
+     * Returns false if another owner, running or not, has the range. Returns true if this process
+     * cannot write to the directory; its claims then protect nothing.
      */
-    public boolean take(Cidr range, Path owner) throws IOException {
-        var claim = claim(range);
+    public boolean tryClaim(Cidr range, Path owner) throws IOException {
+        var claim = claimFile(range);
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             Files.writeString(claim, owner.toString(), StandardOpenOption.CREATE_NEW);
             return true;
         } catch (AccessDeniedException e) {
@@ -69,47 +68,50 @@ public record CidrClaims(Path folder) {
             if (present.equals(owner) || Files.isDirectory(present)) {
                 return present.equals(owner);
             }
-            Files.deleteIfExists(claim); // its owner was deleted by hand
-            return take(range, owner);
+            Files.deleteIfExists(claim); // the owner's directory was deleted by hand
+            return tryClaim(range, owner);
         } catch (IOException e) {
-            Files.deleteIfExists(claim); // a full disk leaves an empty file, which names nobody
+            Files.deleteIfExists(claim); // a full disk leaves an empty file, which names no owner
             throw e;
         }
     }
 
     /**
-     * Gives a range to others. Idempotent.
+     * Releases a range. Idempotent.
      *
      * @return whether this owner had it
      */
     public boolean release(Cidr range, Path owner) throws IOException {
-        var claim = claim(range);
+        var claim = claimFile(range);
         boolean had = Files.exists(claim) && Files.readString(claim).equals(owner.toString());
         if (had) {
             Files.delete(claim);
         }
-        removeEmptyFolders();
+        removeEmptyDirectories();
         return had;
     }
 
-    /** The folder itself and the one that clusters of this machine share. */
-    public void removeEmptyFolders() throws IOException {
-        for (var empty : List.of(folder, folder.resolveSibling(""))) {
+    /**
+     * Removes the claims directory and its parent, which all clusters on this host share, if they
+     * are empty.
+     */
+    public void removeEmptyDirectories() throws IOException {
+        for (var empty : List.of(directory, directory.resolveSibling(""))) {
             try {
                 Files.deleteIfExists(empty);
             } catch (FileSystemException e) {
-                return; // others have claims, or the folder is a mount
+                return; // other claims exist, or the directory is a mount point
             }
         }
     }
 
-    /** Whether nobody has a range. */
+    /** Returns whether no range is claimed. */
     public boolean isEmpty() {
-        var claims = folder.toFile().list();
+        var claims = directory.toFile().list();
         return claims == null || claims.length == 0;
     }
 
-    private Path claim(Cidr range) {
-        return folder.resolve(range.first().toString());
+    private Path claimFile(Cidr range) {
+        return directory.resolve(range.first().toString());
     }
 }

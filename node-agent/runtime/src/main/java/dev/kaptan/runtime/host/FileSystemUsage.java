@@ -14,24 +14,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * How full a file system is, as {@code df} shows it.
+ * The usage of a file system, as {@code df} shows it.
  *
- * @param capacityBytes of the whole file system
- * @param availableBytes that users other than root may still fill
- * @param usedBytes by all that lies on it
- * @param inodes files that it can hold; 0 where it sets no bound or does not say
- * @param inodesFree how many of them are left
+ * @param capacityBytes the size of the whole file system
+ * @param availableBytes the space available to non-root users
+ * @param usedBytes the space used by all its files
+ * @param inodes the total number of inodes; 0 if unlimited or unknown
+ * @param inodesFree the number of free inodes
  */
 public record FileSystemUsage(
         long capacityBytes, long availableBytes, long usedBytes, long inodes, long inodesFree) {
 
-    /** Java's own {@code FileStore} knows no inodes. */
+    /** Calls statvfs, because Java's {@code FileStore} does not report inodes. */
     private static final class Statvfs {
 
-        /** More than any libc's {@code struct statvfs} of 64-bit Linux takes. */
+        /** Larger than {@code struct statvfs} in any libc for 64-bit Linux. */
         private static final long SIZE = 256;
 
-        /** Its numbers have eight bytes each; the first is the size of a block to read. */
+        /** Indexes of its eight-byte fields; the first field is the preferred I/O block size. */
         private static final int BLOCK_SIZE = 1;
 
         private static final int BLOCKS = 2;
@@ -48,36 +48,36 @@ public record FileSystemUsage(
 
         static FileSystemUsage of(Path path) throws IOException {
             try (var arena = Arena.ofConfined()) {
-                MemorySegment answer = arena.allocate(SIZE, Long.BYTES);
-                if (call(arena.allocateFrom(path.toString()), answer) != 0) {
+                MemorySegment result = arena.allocate(SIZE, Long.BYTES);
+                if (call(arena.allocateFrom(path.toString()), result) != 0) {
                     throw new IOException("the file system of " + path + " cannot be measured");
                 }
-                long block = number(answer, BLOCK_SIZE);
+                long block = number(result, BLOCK_SIZE);
                 return new FileSystemUsage(
-                        block * number(answer, BLOCKS),
-                        block * number(answer, AVAILABLE),
-                        block * (number(answer, BLOCKS) - number(answer, FREE)),
-                        number(answer, FILES),
-                        number(answer, FILES_FREE));
+                        block * number(result, BLOCKS),
+                        block * number(result, AVAILABLE),
+                        block * (number(result, BLOCKS) - number(result, FREE)),
+                        number(result, FILES),
+                        number(result, FILES_FREE));
             }
         }
 
-        private static int call(MemorySegment path, MemorySegment answer) {
+        private static int call(MemorySegment path, MemorySegment result) {
             try {
-                return (int) STATVFS.invokeExact(path, answer);
+                return (int) STATVFS.invokeExact(path, result);
             } catch (Throwable e) {
-                throw new IllegalStateException("the C library cannot be called", e);
+                throw new IllegalStateException("cannot call the C library", e);
             }
         }
 
-        private static long number(MemorySegment answer, int index) {
-            return answer.getAtIndex(JAVA_LONG, index);
+        private static long number(MemorySegment result, int index) {
+            return result.getAtIndex(JAVA_LONG, index);
         }
     }
 
     /**
-     * Asks the file system that a path lies on. The answer may take for ever where that is a server
-     * that is away, and holds a processor's carrier thread as long: call it on a platform thread.
+     * Queries the file system that contains a path. May block indefinitely if that is on an
+     * unreachable server, pinning a carrier thread, so call it on a platform thread.
      */
     public static FileSystemUsage of(Path path) throws IOException {
         if (System.getProperty("os.name").equals("Linux")) {

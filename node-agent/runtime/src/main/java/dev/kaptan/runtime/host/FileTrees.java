@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/** Walks over directories without following links. */
+/** Operations on directory trees that do not follow symlinks. */
 public final class FileTrees {
 
     private FileTrees() {}
 
-    /** Removes a directory with all that is in it; what is not there counts as removed. */
+    /** Deletes a directory recursively; does nothing if it does not exist. */
     public static void delete(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;
@@ -41,7 +41,7 @@ public final class FileTrees {
                 });
     }
 
-    /** How many regular files there are at any depth. */
+    /** Counts the regular files at any depth. */
     public static long countFiles(Path directory) throws IOException {
         try (var paths = Files.walk(directory)) {
             return paths.filter(Files::isRegularFile).count();

@@ -11,20 +11,24 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Mounts of the host. Making them needs rights that not every agent has. */
+/**
+ * Inspects and changes the host's mounts. Mounting requires privileges that not every agent has.
+ */
 public final class HostMounts {
 
     private static final Path TABLE = Path.of("/proc/self/mounts");
 
-    /** Of each mount: id, parent, device, root, place, options, then tags until a hyphen. */
-    private static final Path INFORMATION = Path.of("/proc/self/mountinfo");
+    /**
+     * One line per mount: ID, parent, device, root, mount point, options, then tags up to a hyphen.
+     */
+    private static final Path MOUNTINFO = Path.of("/proc/self/mountinfo");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
-    private static final int SECONDS = 10;
+    private static final int TIMEOUT_SECONDS = 10;
 
     private HostMounts() {}
 
-    /** Runs {@code mount} with these options. Returns why it could not be done, or null. */
+    /** Runs {@code mount} with these options. Returns the error, or null on success. */
     public static @Nullable String mount(String... options) throws IOException {
         var command = new String[options.length + 1];
         command[0] = "mount";
@@ -33,21 +37,21 @@ public final class HostMounts {
     }
 
     /**
-     * Whether something is mounted at this place itself. Does not touch what is mounted, which may
-     * be on a server that does not answer.
+     * Returns whether this exact path is a mount point. Does not access the mount, which may be on
+     * an unresponsive server.
      */
-    public static boolean has(Path target) throws IOException {
+    public static boolean isMountPoint(Path target) throws IOException {
         var parent = target.toAbsolutePath().resolveSibling("");
         return Files.isDirectory(parent)
                 && below(parent).contains(parent.toRealPath().resolve(target.getFileName()));
     }
 
     /**
-     * Lets containers that share a directory mount something in it for all others to see, and see
-     * what others mount there. Returns why that could not be done, or null. One at a time, or two
-     * would mount it twice.
+     * Makes a directory a shared mount, so that mounts inside it propagate between all containers
+     * that use it. Returns the error, or null on success. Synchronized, so that it is not mounted
+     * twice.
      */
-    public static synchronized @Nullable String share(Path directory) throws IOException {
+    public static synchronized @Nullable String makeShared(Path directory) throws IOException {
         if (isShared(directory.toRealPath())) {
             return null;
         }
@@ -56,11 +60,13 @@ public final class HostMounts {
         return failure == null ? mount("--make-shared", place) : failure;
     }
 
-    /** Asks the mount that a path lies in: the last one of those whose place is the longest. */
+    /**
+     * Checks the mount that contains a path: the last one with the longest matching mount point.
+     */
     private static boolean isShared(Path real) throws IOException {
         Path longest = Path.of("/");
         boolean shared = false;
-        for (var line : Files.readAllLines(INFORMATION)) {
+        for (var line : Files.readAllLines(MOUNTINFO)) {
             var fields = line.split(" ");
             var place = Path.of(unescaped(fields[4]));
             if (real.startsWith(place) && place.getNameCount() >= longest.getNameCount()) {
@@ -75,10 +81,10 @@ public final class HostMounts {
     }
 
     /**
-     * Unmounts what is mounted below a directory, innermost first. A directory may only be deleted
-     * after this: what is mounted there may be files of the host.
+     * Unmounts everything below a directory, innermost first. A directory may be deleted only after
+     * this, because the mounts may contain host files.
      */
-    public static void removeBelow(Path directory) throws IOException {
+    public static void unmountBelow(Path directory) throws IOException {
         for (var mounted : below(directory).reversed()) {
             var failure = run("umount", mounted.toString());
             if (failure != null) {
@@ -88,8 +94,8 @@ public final class HostMounts {
     }
 
     /**
-     * As {@link #removeBelow}, also where programs still use what is mounted: it is gone for all
-     * others at once, and for them when they end.
+     * Like {@link #unmountBelow}, but lazily, so it also works for busy mounts: they disappear
+     * immediately, and their current users keep them until they exit.
      */
     public static void detachBelow(Path directory) throws IOException {
         for (var mounted : below(directory).reversed()) {
@@ -101,12 +107,12 @@ public final class HostMounts {
         }
     }
 
-    /** In the kernel's order: what is mounted on something comes after it. */
+    /** Returns the mounts in the kernel's order: a mount comes after the one it is mounted on. */
     private static List<Path> below(Path directory) throws IOException {
         if (!Files.exists(TABLE) || !Files.exists(directory)) {
             return List.of();
         }
-        var real = directory.toRealPath(); // as the kernel names it
+        var real = directory.toRealPath(); // the kernel lists real paths
         return Files.readAllLines(TABLE).stream()
                 .map(line -> Path.of(unescaped(line.split(" ")[1])))
                 .filter(path -> path.startsWith(real))
@@ -125,15 +131,15 @@ public final class HostMounts {
     private static @Nullable String run(String... command) throws IOException {
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
-            if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                return command[0] + " does not end";
+                return command[0] + " timed out";
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "interrupted";
         }
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return process.exitValue() == 0 ? null : said.strip();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return process.exitValue() == 0 ? null : output.strip();
     }
 }

@@ -8,20 +8,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The networks that this machine has a route to. */
+/** Reads the networks in this host's routing table. */
 public final class KernelRoutes {
 
     private static final Path TABLE = Path.of("/proc/net/route");
 
     private KernelRoutes() {}
 
-    /** Empty on systems that do not tell. */
+    /** Returns an empty list on systems that do not expose the table. */
     public static List<Cidr> read() throws IOException {
         return Files.exists(TABLE) ? parse(Files.readAllLines(TABLE)) : List.of();
     }
 
     /**
-     * Destinations but the default one; addresses are little-endian hexadecimal numbers (proc(5)).
+     * Parses all destinations except the default route; addresses are little-endian hexadecimal
+     * numbers (proc(5)).
      */
     static List<Cidr> parse(List<String> table) {
         return table.stream()

@@ -1,6 +1,6 @@
 /**
- * Directories, mounts and networks of the machine, for engines, volumes and clusters alike. It
- * knows nothing of containers.
+ * Utilities for the host's directories, mounts and networks, used by engines, volumes and clusters.
+ * Independent of containers.
  */
 @NullMarked
 package dev.kaptan.runtime.host;

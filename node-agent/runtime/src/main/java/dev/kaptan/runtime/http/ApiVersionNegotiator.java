@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 /**
- * The version of the Docker Engine API that requests name. Engines refuse versions that are too old
- * or too new for them, and change their answers from version to version: the newest one that Kaptan
- * was tried with is asked for, or what the engine has that is nearest.
+ * Negotiates the Docker Engine API version. Engines reject versions that are too old or too new,
+ * and their responses differ between versions. Uses the newest version that Kaptan was tested with,
+ * or the closest one that the engine supports.
  */
 final class ApiVersionNegotiator {
 
@@ -20,7 +20,7 @@ final class ApiVersionNegotiator {
     private volatile @Nullable String prefix;
 
     /**
-     * @param newest minor number of version 1; 0 to name none
+     * @param newest the minor number of version 1; 0 for unversioned paths
      */
     ApiVersionNegotiator(int newest) {
         this.newest = newest;
@@ -28,28 +28,28 @@ final class ApiVersionNegotiator {
     }
 
     /**
-     * What paths begin with.
+     * Returns the path prefix.
      *
-     * @param ask the engine's answer to {@code GET /version}; asked for once
+     * @param versionRequest supplies the response to {@code GET /version}; called once
      */
-    String prefix(Supplier<EngineResponse> ask) {
+    String prefix(Supplier<EngineResponse> versionRequest) {
         var known = prefix;
         if (known == null) {
-            known = chosen(ask.get());
+            known = negotiate(versionRequest.get());
             prefix = known;
         }
         return known;
     }
 
-    private String chosen(EngineResponse reply) {
-        if (reply.getStatusCode() != 200) {
+    private String negotiate(EngineResponse engineResponse) {
+        if (engineResponse.getStatusCode() != 200) {
             return "";
         }
         try {
-            var answer = JSON.readTree(reply.getBody());
-            int most = minor(answer.path("ApiVersion").asText());
-            int least = minor(answer.path("MinAPIVersion").asText());
-            return most == 0 ? "" : "/v1." + Math.clamp(newest, Math.min(least, most), most);
+            var response = JSON.readTree(engineResponse.getBody());
+            int max = minor(response.path("ApiVersion").asText());
+            int min = minor(response.path("MinAPIVersion").asText());
+            return max == 0 ? "" : "/v1." + Math.clamp(newest, Math.min(min, max), max);
         } catch (IOException e) {
             return "";
         }
@@ -59,9 +59,9 @@ final class ApiVersionNegotiator {
         return version.matches("1\\.\\d{1,4}") ? Integer.parseInt(version.substring(2)) : 0;
     }
 
-    /** The engine was replaced by another release if it refuses what it has agreed to. */
-    void check(int status, String words) {
-        if (newest != 0 && status == 400 && words.contains("API version")) {
+    /** If the engine rejects the negotiated version, it was replaced by another release. */
+    void check(int status, String message) {
+        if (newest != 0 && status == 400 && message.contains("API version")) {
             prefix = null;
         }
     }

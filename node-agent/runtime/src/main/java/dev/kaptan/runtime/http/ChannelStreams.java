@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
 /**
- * Both directions of a channel, usable at the same time. Those of {@link
- * java.nio.channels.Channels} share one lock, so that a blocked reader keeps the writer out.
+ * Streams for both directions of a channel that can be used concurrently. Those of {@link
+ * java.nio.channels.Channels} share one lock, so a blocked reader would block the writer.
  */
 final class ChannelStreams {
     private ChannelStreams() {}

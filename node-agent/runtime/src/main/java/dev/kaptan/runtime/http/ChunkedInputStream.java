@@ -8,7 +8,7 @@ import java.io.InputStream;
 final class ChunkedInputStream extends InputStream {
 
     private final InputStream in;
-    private long left;
+    private long remaining;
     private boolean started;
     private boolean ended;
 
@@ -27,17 +27,17 @@ final class ChunkedInputStream extends InputStream {
         if (length == 0) {
             return 0;
         }
-        if (left == 0 && !ended) {
+        if (remaining == 0 && !ended) {
             nextChunk();
         }
         if (ended) {
             return -1;
         }
-        int count = in.read(bytes, offset, (int) Math.min(length, left));
+        int count = in.read(bytes, offset, (int) Math.min(length, remaining));
         if (count < 0) {
             throw new EOFException("the engine closed the connection in the middle of a chunk");
         }
-        left -= count;
+        remaining -= count;
         return count;
     }
 
@@ -48,11 +48,11 @@ final class ChunkedInputStream extends InputStream {
         started = true;
         String size = ResponseHead.line(in).split(";", 2)[0].strip();
         try {
-            left = Long.parseLong(size, 16);
+            remaining = Long.parseLong(size, 16);
         } catch (NumberFormatException e) {
             throw new IOException("the engine sent a malformed chunk size: " + size, e);
         }
-        ended = left == 0;
+        ended = remaining == 0;
     }
 
     @Override

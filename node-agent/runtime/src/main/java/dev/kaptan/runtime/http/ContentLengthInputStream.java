@@ -5,14 +5,14 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A body of announced length; ending early is an error. */
+/** Reads a body with a known Content-Length; ending early is an error. */
 final class ContentLengthInputStream extends FilterInputStream {
 
-    private long left;
+    private long remaining;
 
     ContentLengthInputStream(InputStream in, long length) {
         super(in);
-        this.left = length;
+        this.remaining = length;
     }
 
     @Override
@@ -23,14 +23,15 @@ final class ContentLengthInputStream extends FilterInputStream {
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-        if (left == 0) {
+        if (remaining == 0) {
             return -1;
         }
-        int count = in.read(bytes, offset, (int) Math.min(length, left));
+        int count = in.read(bytes, offset, (int) Math.min(length, remaining));
         if (count < 0) {
-            throw new EOFException("the engine closed the connection " + left + " bytes early");
+            throw new EOFException(
+                    "the engine closed the connection " + remaining + " bytes early");
         }
-        left -= count;
+        remaining -= count;
         return count;
     }
 }

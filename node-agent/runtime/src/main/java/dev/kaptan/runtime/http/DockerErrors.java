@@ -4,15 +4,15 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
-/** Finds what the engine said in what docker-java and answers make of it. */
+/** Extracts the engine's error message from responses and docker-java exceptions. */
 public final class DockerErrors {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private DockerErrors() {}
 
-    /** The {@code message} of an error's JSON body, or the text as it is. */
-    public static String of(String text) {
+    /** Returns the {@code message} of a JSON error body, or else the text itself. */
+    public static String message(String text) {
         int brace = text.indexOf('{');
         if (brace < 0) {
             return text.strip();
@@ -26,8 +26,8 @@ public final class DockerErrors {
     }
 
     /** The engine's message in an exception. */
-    public static String of(RuntimeException e) {
+    public static String message(RuntimeException e) {
         String message = e.getMessage();
-        return message == null ? e.getClass().getSimpleName() : of(message);
+        return message == null ? e.getClass().getSimpleName() : message(message);
     }
 }

@@ -6,7 +6,7 @@ import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 
-/** Where the engine listens: {@code unix:///path} or {@code tcp://host:port}, without TLS. */
+/** The address of an engine: {@code unix:///path} or {@code tcp://host:port}, without TLS. */
 public record EngineAddress(String uri) {
 
     private static final String UNIX = "unix://";

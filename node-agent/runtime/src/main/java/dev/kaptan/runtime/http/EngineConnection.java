@@ -25,7 +25,7 @@ final class EngineConnection implements AutoCloseable {
         this.out = ChannelStreams.output(channel);
     }
 
-    /** Sends a request whole; head and body in one write. */
+    /** Sends a complete request, with headers and body in one write. */
     void send(String method, String target, Map<String, String> headers, byte @Nullable [] body)
             throws IOException {
         var head = new StringBuilder(256);
@@ -49,7 +49,7 @@ final class EngineConnection implements AutoCloseable {
         return ResponseHead.read(in);
     }
 
-    /** The body that follows a head; of an upgraded connection everything the engine sends. */
+    /** Returns the response body; for an upgraded connection, everything that the engine sends. */
     InputStream body(ResponseHead head) {
         if (head.status() == 101) {
             return in;
@@ -64,7 +64,7 @@ final class EngineConnection implements AutoCloseable {
         return length == null ? in : new ContentLengthInputStream(in, Long.parseLong(length));
     }
 
-    /** Of an upgraded connection; closing it is the half-close. */
+    /** Returns the output of an upgraded connection; closing it is a half-close. */
     OutputStream out() {
         return out;
     }

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.http;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
 import com.github.dockerjava.transport.DockerHttpClient;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +19,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The engine's HTTP endpoint, and docker-java's transport. A connection over a unix socket costs
- * 0.1 ms, so there is no pool that could go stale: an engine that comes back is used at once.
+ * The HTTP client for an engine, and docker-java's transport. A Unix socket connection costs 0.1
+ * ms, so there is no pool that could go stale, and a restarted engine is usable immediately.
  */
 public final class EngineHttpClient implements DockerHttpClient {
 
-    private static final int LARGEST_REPLY = 64 << 20;
-    private static final int LONGEST_WORDS = 64 << 10;
+    private static final int MAX_RESPONSE_BYTES = 64 << 20;
+    private static final int MAX_ERROR_BYTES = 64 << 10;
 
     private final EngineAddress address;
     private final Duration callTimeout;
@@ -33,7 +33,7 @@ public final class EngineHttpClient implements DockerHttpClient {
     private final ScheduledExecutorService watchdog;
     private final ApiVersionNegotiator version;
 
-    /** For an endpoint without versions in its paths. */
+    /** Creates a client for an endpoint with unversioned paths. */
     public EngineHttpClient(
             EngineAddress address,
             Duration callTimeout,
@@ -43,10 +43,11 @@ public final class EngineHttpClient implements DockerHttpClient {
     }
 
     /**
-     * @param callTimeout after which an engine that does not answer counts as unavailable
-     * @param concurrentCalls more wait for their turn; streams are not counted
-     * @param watchdog ends calls that take too long
-     * @param newestApi the newest version 1.x of the Docker Engine API to use; 0 to name none
+     * @param callTimeout the time after which an unresponsive engine counts as unavailable
+     * @param concurrentCalls the limit on concurrent calls, excluding streams
+     * @param watchdog aborts calls that take too long
+     * @param newestApi the newest version 1.x of the Docker Engine API to use; 0 for unversioned
+     *     paths
      */
     public EngineHttpClient(
             EngineAddress address,
@@ -65,23 +66,25 @@ public final class EngineHttpClient implements DockerHttpClient {
     public EngineResponse execute(Request request) {
         try (InputStream body = request.body()) {
             byte[] bytes = body == null ? request.bodyBytes() : body.readAllBytes();
-            return inTurn(request.method(), request.path(), request.headers(), bytes);
+            return callWithPermit(request.method(), request.path(), request.headers(), bytes);
         } catch (IOException e) {
             throw unavailable(e);
         }
     }
 
-    /** One request and its whole answer, whatever its status; waits for its turn. */
+    /**
+     * Sends one request and returns the whole response, regardless of status. Waits for a permit.
+     */
     public EngineResponse call(String method, String target, byte @Nullable [] body) {
-        return inTurn(method, target, Map.of(), body);
+        return callWithPermit(method, target, Map.of(), body);
     }
 
-    /** A call that takes long by its nature: not counted among those that wait for their turn. */
-    public EngineResponse patientCall(String method, String target, Duration patience) {
-        return exchange(method, target, Map.of(), null, callTimeout.plus(patience));
+    /** Makes an inherently slow call, which does not count against the concurrency limit. */
+    public EngineResponse longRunningCall(String method, String target, Duration extraTimeout) {
+        return exchange(method, target, Map.of(), null, callTimeout.plus(extraTimeout));
     }
 
-    private EngineResponse inTurn(
+    private EngineResponse callWithPermit(
             String method, String target, Map<String, String> headers, byte @Nullable [] body) {
         calls.acquireUninterruptibly();
         try {
@@ -97,11 +100,11 @@ public final class EngineHttpClient implements DockerHttpClient {
             Map<String, String> headers,
             byte @Nullable [] body,
             Duration timeout) {
-        var reply = unversioned(method, versioned(target), headers, body, timeout);
-        if (reply.getStatusCode() == 400) {
-            version.check(400, reply.text());
+        var engineResponse = unversioned(method, versioned(target), headers, body, timeout);
+        if (engineResponse.getStatusCode() == 400) {
+            version.check(400, engineResponse.text());
         }
-        return reply;
+        return engineResponse;
     }
 
     private String versioned(String target) {
@@ -132,25 +135,25 @@ public final class EngineHttpClient implements DockerHttpClient {
             throws IOException {
         connection.send(method, target, headers, body);
         ResponseHead head = connection.receiveHead();
-        byte[] bytes = connection.body(head).readNBytes(LARGEST_REPLY);
-        if (bytes.length == LARGEST_REPLY) {
-            throw new IOException("the engine's answer to " + target + " is larger than 64 MiB");
+        byte[] bytes = connection.body(head).readNBytes(MAX_RESPONSE_BYTES);
+        if (bytes.length == MAX_RESPONSE_BYTES) {
+            throw new IOException("the engine's response to " + target + " is larger than 64 MiB");
         }
         return new EngineResponse(head, bytes);
     }
 
-    /** Opens an answer that lasts; only its beginning has a deadline. */
+    /** Opens a streaming response; only its headers have a deadline. */
     public EngineStream stream(String method, String target) {
         return open(method, target, Map.of(), null, callTimeout);
     }
 
-    /** As {@link #stream}, where the engine has to ask others before it can begin. */
-    public EngineStream patientStream(
-            String method, String target, Map<String, String> headers, Duration patience) {
-        return open(method, target, headers, null, callTimeout.plus(patience));
+    /** Like {@link #stream}, for requests where the engine must contact another server first. */
+    public EngineStream slowStartingStream(
+            String method, String target, Map<String, String> headers, Duration extraTimeout) {
+        return open(method, target, headers, null, callTimeout.plus(extraTimeout));
     }
 
-    /** Turns the connection into the raw streams of a command. */
+    /** Upgrades the connection to the raw streams of a command. */
     public EngineStream upgrade(String target, byte[] json) {
         var headers = new HashMap<String, String>();
         headers.put("Connection", "Upgrade");
@@ -160,9 +163,9 @@ public final class EngineHttpClient implements DockerHttpClient {
     }
 
     /**
-     * Turns the connection over to another protocol.
+     * Upgrades the connection to another protocol.
      *
-     * @param headers with {@code Upgrade}
+     * @param headers must include {@code Upgrade}
      */
     public EngineStream upgrade(String target, Map<String, String> headers) {
         return open("POST", target, headers, null, callTimeout);
@@ -205,8 +208,8 @@ public final class EngineHttpClient implements DockerHttpClient {
     private static EngineStream opened(EngineConnection connection, ResponseHead head)
             throws IOException {
         if (head.status() >= 300) {
-            byte[] words = connection.body(head).readNBytes(LONGEST_WORDS);
-            throw new EngineHttpException(head.status(), new String(words, StandardCharsets.UTF_8));
+            byte[] error = connection.body(head).readNBytes(MAX_ERROR_BYTES);
+            throw new EngineHttpException(head.status(), new String(error, StandardCharsets.UTF_8));
         }
         return new EngineStream(connection, head);
     }
@@ -215,8 +218,9 @@ public final class EngineHttpClient implements DockerHttpClient {
         T run() throws IOException;
     }
 
-    /** Unix sockets have no read timeout: closing the connection is what ends a blocked read. */
-    private <T> T withDeadline(EngineConnection connection, Duration timeout, HttpOperation<T> exchange)
+    /** Unix sockets have no read timeout, so a blocked read is ended by closing the connection. */
+    private <T> T withDeadline(
+            EngineConnection connection, Duration timeout, HttpOperation<T> httpOperation)
             throws IOException {
         var late = new AtomicBoolean();
         var alarm =
@@ -228,9 +232,9 @@ public final class EngineHttpClient implements DockerHttpClient {
                         timeout.toMillis(),
                         TimeUnit.MILLISECONDS);
         try {
-            return exchange.run();
+            return httpOperation.run();
         } catch (IOException e) {
-            throw late.get() ? new IOException("no answer within " + timeout, e) : e;
+            throw late.get() ? new IOException("no response within " + timeout, e) : e;
         } finally {
             alarm.cancel(false);
         }
@@ -239,27 +243,29 @@ public final class EngineHttpClient implements DockerHttpClient {
     private ContainerRuntimeException unavailable(IOException e) {
         if (e instanceof ClosedByInterruptException || Thread.currentThread().isInterrupted()) {
             return ContainerRuntimeException.of(
-                    ContainerRuntimeException.Kind.OTHER, "interrupted while calling the container engine", e);
+                    ContainerRuntimeException.Kind.OTHER,
+                    "interrupted while calling the container engine",
+                    e);
         }
         return ContainerRuntimeException.of(
                 ContainerRuntimeException.Kind.ENGINE_UNAVAILABLE,
                 "the container engine at "
                         + address
-                        + " does not answer: "
+                        + " is not responding: "
                         + e.getMessage()
                         + advice(String.valueOf(e.getMessage())),
                 e);
     }
 
-    /** By the kernel's words for a connection that fails (connect(2)). */
-    private static String advice(String words) {
-        return switch (words) {
+    /** Returns a hint based on the kernel's error message for a failed connection (connect(2)). */
+    private static String advice(String error) {
+        return switch (error) {
             case "Permission denied" ->
                     "; add your user to the group docker (sudo usermod -aG docker NAME), then log"
                             + " in again";
             case "No such file or directory", "Connection refused" ->
-                    "; start Docker, or run ./kaptan up as root on Linux, which brings an engine of"
-                            + " its own";
+                    "; start Docker, or run ./kaptan up as root on Linux, which provides its own"
+                            + " engine";
             default -> "";
         };
     }

@@ -1,6 +1,9 @@
 package dev.kaptan.runtime.http;
 
-/** The engine answered a request for a stream with an error; the message is the body. */
+/**
+ * Thrown when the engine responds to a stream request with an error; the message is the response
+ * body.
+ */
 public final class EngineHttpException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** A whole answer; its connection is closed already, so that nothing can leak. */
+/** A complete response. Its connection is already closed, so nothing can leak. */
 public final class EngineResponse implements DockerHttpClient.Response {
 
     private final ResponseHead head;

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** An answer that lasts: a log, events, or an upgraded connection. Must be closed. */
+/** A streaming response: a log, events, or an upgraded connection. Must be closed. */
 public final class EngineStream implements AutoCloseable {
 
     private final EngineConnection connection;
@@ -23,7 +23,8 @@ public final class EngineStream implements AutoCloseable {
     }
 
     /**
-     * Closes the sending direction: the other side reads end-of-file while its output continues.
+     * Returns the sending direction. Closing it sends end-of-file, while the peer's output
+     * continues.
      */
     public OutputStream out() {
         return connection.out();

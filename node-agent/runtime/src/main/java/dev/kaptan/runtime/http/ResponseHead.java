@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Status and headers of an answer (RFC 9112, sections 4 and 5). */
+/** The status and headers of a response (RFC 9112, sections 4 and 5). */
 record ResponseHead(int status, Map<String, List<String>> headers) {
 
-    private static final int LONGEST_LINE = 64 * 1024;
+    private static final int MAX_LINE_BYTES = 64 * 1024;
 
     static ResponseHead read(InputStream in) throws IOException {
         int status = status(line(in));
@@ -40,7 +40,7 @@ record ResponseHead(int status, Map<String, List<String>> headers) {
     private static int status(String line) throws IOException {
         String[] parts = line.split(" ", 3);
         if (parts.length < 2 || !parts[0].startsWith("HTTP/1.") || !parts[1].matches("\\d{3}")) {
-            throw new IOException("the engine did not answer in HTTP/1: " + line);
+            throw new IOException("the engine did not respond with HTTP/1: " + line);
         }
         return Integer.parseInt(parts[1]);
     }
@@ -50,15 +50,15 @@ record ResponseHead(int status, Map<String, List<String>> headers) {
         return values == null ? null : values.getFirst();
     }
 
-    /** A line without its end; also what chunk sizes are read with. */
+    /** Reads a line without its terminator; also used for chunk sizes. */
     static String line(InputStream in) throws IOException {
         var line = new ByteArrayOutputStream(64);
         for (int b = in.read(); b != '\n'; b = in.read()) {
             if (b < 0) {
                 throw new EOFException("the engine closed the connection in the middle of a line");
             }
-            if (line.size() == LONGEST_LINE) {
-                throw new IOException("the engine sent an endless line");
+            if (line.size() == MAX_LINE_BYTES) {
+                throw new IOException("the engine sent a line that is too long");
             }
             line.write(b);
         }

@@ -1,6 +1,6 @@
 /**
- * Speaks HTTP with the engine, one connection a call: docker-java's commands, long streams and
- * upgraded connections with half-close. It never knows what the calls mean.
+ * An HTTP client for the engine, with one connection per call: docker-java's commands, long-lived
+ * streams and upgraded connections with half-close. Independent of what the calls mean.
  */
 @NullMarked
 package dev.kaptan.runtime.http;

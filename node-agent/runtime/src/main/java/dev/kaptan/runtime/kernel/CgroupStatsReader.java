@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.kernel;
 
-import dev.kaptan.runtime.ContainerUsage;
-import dev.kaptan.runtime.ExtendedContainerStats;
 import static dev.kaptan.runtime.kernel.ControlGroup.number;
 import static dev.kaptan.runtime.kernel.ControlGroup.value;
 
+import dev.kaptan.runtime.ContainerUsage;
+import dev.kaptan.runtime.ExtendedContainerStats;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,15 +33,15 @@ public final class CgroupStatsReader {
         this.disks = new DiskIoStatsReader(sys.resolve("dev/block"));
     }
 
-    /** Those of this machine. */
+    /** Returns a reader for this host. */
     public static CgroupStatsReader ofHost() {
         return new CgroupStatsReader(Path.of("/proc"), Path.of("/sys"));
     }
 
     /**
-     * Null where the files, or the processes of the host, are not seen.
+     * Returns null if the cgroup files or the host's processes are not visible.
      *
-     * @param pid of a process of the container
+     * @param pid the PID of a process in the container
      */
     public @Nullable ContainerUsage usage(long pid, String containerId, Instant at) {
         try {
@@ -51,11 +51,11 @@ public final class CgroupStatsReader {
             }
             return group.isUnified() ? version2(group, at) : version1(group, at);
         } catch (IOException e) {
-            return null; // it ended meanwhile, or these are not the host's files
+            return null; // the process has exited, or these are not the host's files
         }
     }
 
-    /** As {@link #usage}. */
+    /** Returns null in the same cases as {@link #usage}. */
     public @Nullable ExtendedContainerStats details(long pid, String containerId) {
         try {
             var group = group(pid, containerId);
@@ -75,7 +75,7 @@ public final class CgroupStatsReader {
                     disks.of(group),
                     NetworkStatsReader.of(Files.readString(proc.resolve(pid + "/net/dev"))));
         } catch (IOException e) {
-            return null; // likewise
+            return null; // the process has exited, or these are not the host's files
         }
     }
 

@@ -22,7 +22,7 @@ record ControlGroup(Path root, String memberships) {
     }
 
     /**
-     * Where a controller has its files.
+     * Returns the directory of a controller's files.
      *
      * @throws IOException if the process is in no such group
      */
@@ -34,7 +34,7 @@ record ControlGroup(Path root, String memberships) {
         return found;
     }
 
-    /** As {@link #directory}, or null. */
+    /** Like {@link #directory}, but returns null instead of throwing. */
     @Nullable Path find(String controller) {
         boolean unified = isUnified();
         var path = path(unified ? "" : controller);
@@ -55,7 +55,7 @@ record ControlGroup(Path root, String memberships) {
                 .orElse(null);
     }
 
-    /** The content of a file that not every kernel has; empty without it. */
+    /** Reads a file that not every kernel has; returns an empty string if it is missing. */
     static String text(Path file) throws IOException {
         try {
             return Files.readString(file);
@@ -80,7 +80,7 @@ record ControlGroup(Path root, String memberships) {
     static long value(String text, String key) throws IOException {
         var found = find(text, key);
         if (found == null) {
-            throw new IOException("the kernel does not tell " + key);
+            throw new IOException("the kernel does not report " + key);
         }
         return found;
     }

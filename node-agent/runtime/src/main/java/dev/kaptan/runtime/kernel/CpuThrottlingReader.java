@@ -1,19 +1,19 @@
 package dev.kaptan.runtime.kernel;
 
-import dev.kaptan.runtime.ExtendedContainerStats.CpuThrottling;
 import static dev.kaptan.runtime.kernel.ControlGroup.valueOrZero;
 
+import dev.kaptan.runtime.ExtendedContainerStats.CpuThrottling;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 
-/** How the CFS bandwidth controller holds a group back. */
+/** Reads how the CFS bandwidth controller throttles a cgroup. */
 final class CpuThrottlingReader {
 
     private CpuThrottlingReader() {}
 
-    /** Null where there is no limit. */
+    /** Returns null if there is no CPU limit. */
     static @Nullable CpuThrottling throttling(ControlGroup group) throws IOException {
         var directory = group.find("cpu");
         if (directory == null) {

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a group reads from devices and writes to them.
+ * Reads the block I/O counters of a cgroup.
  *
- * @param devices {@code /sys/dev/block}, where links from {@code major:minor} end with names
+ * @param devices {@code /sys/dev/block}, whose {@code major:minor} symlinks end with the device
+ *     names
  */
 record DiskIoStatsReader(Path devices) {
 
@@ -57,14 +58,14 @@ record DiskIoStatsReader(Path devices) {
     private static void read(Path file, String what, Map<String, Map<String, Long>> counts)
             throws IOException {
         for (var line : ControlGroup.text(file).lines().toList()) {
-            var words = line.split(" ");
-            if (words.length == 3) {
-                of(counts, words[0]).put(what + words[1], Long.valueOf(words[2]));
+            var fields = line.split(" ");
+            if (fields.length == 3) {
+                of(counts, fields[0]).put(what + fields[1], Long.valueOf(fields[2]));
             }
         }
     }
 
-    /** Lines are {@code 8:0 rbytes=1 wbytes=2 rios=3 wios=4} with more after them. */
+    /** Lines are {@code 8:0 rbytes=1 wbytes=2 rios=3 wios=4}, followed by more fields. */
     private static void readUnified(String text, Map<String, Map<String, Long>> counts) {
         var names =
                 Map.of(
@@ -73,12 +74,12 @@ record DiskIoStatsReader(Path devices) {
                         "rios", OPERATIONS + "Read",
                         "wios", OPERATIONS + "Write");
         for (var line : text.lines().toList()) {
-            var words = line.split(" ");
-            for (var word : words) {
+            var fields = line.split(" ");
+            for (var word : fields) {
                 var pair = word.split("=", 2);
                 var name = names.get(pair[0]);
                 if (name != null && pair.length == 2) {
-                    of(counts, words[0]).put(name, Long.valueOf(pair[1]));
+                    of(counts, fields[0]).put(name, Long.valueOf(pair[1]));
                 }
             }
         }

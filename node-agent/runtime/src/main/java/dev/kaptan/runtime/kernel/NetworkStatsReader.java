@@ -13,7 +13,7 @@ final class NetworkStatsReader {
 
     private NetworkStatsReader() {}
 
-    /** The two lines of the head have no colon. */
+    /** The two header lines have no colon. */
     static List<InterfaceStats> of(String text) {
         return text.lines()
                 .map(line -> line.split(":", 2))

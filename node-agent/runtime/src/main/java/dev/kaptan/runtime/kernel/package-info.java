@@ -1,6 +1,6 @@
 /**
- * What the kernel counts of the processes of a container: control groups of both versions, and the
- * network that they see. It never talks to an engine.
+ * Reads the kernel's accounting for a container's processes: cgroups v1 and v2, and their network
+ * interfaces. It never calls an engine.
  */
 @NullMarked
 package dev.kaptan.runtime.kernel;

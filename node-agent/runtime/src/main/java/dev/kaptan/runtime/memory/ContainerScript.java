@@ -8,30 +8,36 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** What containers and commands do; must be a pure function of its arguments. */
+/**
+ * Defines the behavior of simulated containers and commands; must be a pure function of its
+ * arguments.
+ */
 public interface ContainerScript {
 
-    /** Asked once, when the container is created. */
-    SimulatedBehavior behaviour(ContainerSpec spec);
+    /** Called once, when the container is created. */
+    SimulatedBehavior behavior(ContainerSpec spec);
 
     /**
-     * A command in a running container.
+     * Runs a command in a running container.
      *
-     * @param stdin all of its input
+     * @param stdin its complete input
      */
     default ExecResult exec(Container container, List<String> command, byte[] stdin) {
         return new ExecResult(0, new byte[0], new byte[0]);
     }
 
     /**
-     * The words with which clients are refused that want to run commands, attach or reach ports;
-     * null if commands run. Probes are not refused.
+     * Returns the message with which exec, attach and port-forward are rejected; null if commands
+     * run. Probes are not rejected.
      */
-    default @Nullable String refusal() {
+    default @Nullable String streamRejectionMessage() {
         return null;
     }
 
-    /** Everything runs until it is stopped, every command succeeds. */
+    /**
+     * Returns a script in which every container runs until it is stopped and every command
+     * succeeds.
+     */
     static ContainerScript runningForever() {
         return spec -> SimulatedBehavior.runsForever();
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Notifies listeners on the thread of the change, and wakes threads that wait for one. */
+/** Notifies listeners on the thread that made a change, and wakes threads that wait for one. */
 final class InMemoryChangeNotifier {
 
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
@@ -22,7 +22,7 @@ final class InMemoryChangeNotifier {
         return () -> listeners.remove(listener);
     }
 
-    void announce(String id) {
+    void publish(String id) {
         lock.lock();
         try {
             changed.signalAll();

@@ -11,7 +11,7 @@ import dev.kaptan.runtime.ContainerState.Running;
 
 import java.time.Instant;
 
-/** A container and what it does; immutable. */
+/** A simulated container and its behavior; immutable. */
 record InMemoryContainer(
         String id,
         String sandboxId,
@@ -48,9 +48,9 @@ record InMemoryContainer(
                 : with(new Exited(now, now, behaviour.exitCode(), ExitCause.START_FAILED, failure));
     }
 
-    /** Asked to stop: it goes, or is killed. */
+    /** Returns the container after a stop: it exits cleanly or is killed. */
     InMemoryContainer stopped(Instant now) {
-        return ended(now, behaviour.heedsStopSignal() ? 0 : 137, ExitCause.ENDED);
+        return ended(now, behaviour.handlesStopSignal() ? 0 : 137, ExitCause.ENDED);
     }
 
     InMemoryContainer ended(Instant now, int exitCode, ExitCause cause) {
@@ -59,7 +59,7 @@ record InMemoryContainer(
                 : this;
     }
 
-    /** Ends it if its lifetime is over. */
+    /** Returns the container as exited if its lifetime is over. */
     InMemoryContainer asOf(Instant now) {
         if (behaviour.lifetime() != null && state instanceof Running(Instant startedAt)) {
             Instant end = startedAt.plus(behaviour.lifetime());

@@ -48,12 +48,12 @@ import java.util.stream.Collectors;
 
 /**
  * Simulates containers. Time follows the given clock; after moving it, call {@link #settle()} to
- * report ended containers to listeners.
+ * report exited containers to listeners.
  */
 public final class InMemoryContainerRuntime implements ContainerRuntime {
 
-    /** Of a small machine. */
-    private static final RuntimeInfo SMALL = described("memory", 4, 8L << 30);
+    /** Describes a small host. */
+    private static final RuntimeInfo SMALL = runtimeInfo("memory", 4, 8L << 30);
 
     private final Clock clock;
     private final ContainerScript script;
@@ -71,7 +71,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     }
 
     /**
-     * @param info what it says of itself, see {@link #described}
+     * @param info the runtime's self-description, see {@link #runtimeInfo}
      */
     public InMemoryContainerRuntime(Clock clock, ContainerScript script, RuntimeInfo info) {
         this.info = info;
@@ -80,40 +80,40 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         this.containers = new InMemoryContainerStore(clock, script);
     }
 
-    /** An image that is there already. */
+    /** Adds an image that is already present. */
     public InMemoryContainerRuntime withImage(String reference) {
         images.add(reference);
         return this;
     }
 
-    /** An image with these files: a tar archive. */
+    /** Adds an image with one layer, given as a tar archive. */
     public InMemoryContainerRuntime withImage(String reference, byte[] layer) {
         layers.put(reference, layer);
         return withImage(reference);
     }
 
-    /** An image that the registry refuses with the given words; all others can be pulled. */
-    public InMemoryContainerRuntime refusingImage(String reference, String words) {
-        images.refuse(reference, words);
+    /** Makes pulls of an image fail with the given message; all other images can be pulled. */
+    public InMemoryContainerRuntime withFailingPull(String reference, String message) {
+        images.failPull(reference, message);
         return this;
     }
 
-    /** Simulates that the engine is gone, or back. */
+    /** Simulates an engine outage or recovery. */
     public void setAvailable(boolean available) {
         this.available = available;
-        changes.announce("");
+        changes.publish("");
     }
 
-    /** The container ends by itself. */
+    /** Makes the container exit by itself. */
     public void end(String containerId, int exitCode, ExitCause cause) {
-        announceIf(
+        notifyIf(
                 containers.change(containerId, c -> c.ended(clock.instant(), exitCode, cause)),
                 containerId);
     }
 
     /** Reports containers that have reached the end of their lifetime. */
     public void settle() {
-        containers.settle().forEach(changes::announce);
+        containers.settle().forEach(changes::publish);
     }
 
     @Override
@@ -122,8 +122,8 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         return info;
     }
 
-    /** An engine of this name that can do everything that needs no files of the host. */
-    public static RuntimeInfo described(String name, int cpus, long memoryBytes) {
+    /** Describes an engine with this name that has all features that need no host files. */
+    public static RuntimeInfo runtimeInfo(String name, int cpus, long memoryBytes) {
         return new RuntimeInfo(
                 name,
                 "1",
@@ -141,7 +141,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     @Override
     public void updatePodCidr(String podCidr) {
         try {
-            sandboxes.useRange(Cidr.parse(podCidr));
+            sandboxes.setPodCidr(Cidr.parse(podCidr));
         } catch (IllegalArgumentException e) {
             throw ContainerRuntimeException.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
         }
@@ -164,20 +164,20 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         checkAvailable();
         String id = nextId();
         sandboxes.run(id, spec, clock.instant());
-        changes.announce(id);
+        changes.publish(id);
         return id;
     }
 
     @Override
     public void stopSandbox(String sandboxId) {
         checkAvailable();
-        announceIf(sandboxes.stop(sandboxId), sandboxId);
+        notifyIf(sandboxes.stop(sandboxId), sandboxId);
     }
 
     @Override
     public void removeSandbox(String sandboxId) {
         checkAvailable();
-        announceIf(sandboxes.remove(sandboxId), sandboxId);
+        notifyIf(sandboxes.remove(sandboxId), sandboxId);
     }
 
     @Override
@@ -192,7 +192,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         }
         String id = nextId();
         containers.create(id, sandboxId, spec);
-        changes.announce(id);
+        changes.publish(id);
         return id;
     }
 
@@ -200,7 +200,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     public void startContainer(String containerId) {
         checkAvailable();
         InMemoryContainer container = containers.get(containerId);
-        announceIf(containers.change(containerId, c -> c.started(clock.instant())), containerId);
+        notifyIf(containers.change(containerId, c -> c.started(clock.instant())), containerId);
         String failure = container.behaviour().startFailure();
         if (failure != null) {
             throw ContainerRuntimeException.of(Kind.START, failure);
@@ -210,7 +210,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     @Override
     public void stopContainer(String containerId, Duration grace) {
         checkAvailable();
-        announceIf(containers.change(containerId, c -> c.stopped(clock.instant())), containerId);
+        notifyIf(containers.change(containerId, c -> c.stopped(clock.instant())), containerId);
     }
 
     @Override
@@ -219,7 +219,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         containers.change(containerId, c -> c.resized(resources));
     }
 
-    /** What the container may use now. */
+    /** Returns the container's current resources. */
     public ContainerResources resources(String containerId) {
         return containers.get(containerId).spec().resources();
     }
@@ -227,7 +227,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     @Override
     public void removeContainer(String containerId) {
         checkAvailable();
-        announceIf(containers.remove(containerId), containerId);
+        notifyIf(containers.remove(containerId), containerId);
     }
 
     @Override
@@ -255,7 +255,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         return images.pull(reference);
     }
 
-    /** An image has one layer, if any. */
+    /** An image has at most one layer. */
     @Override
     public void readLayers(String imageId, Path work, LayerReader reader) throws IOException {
         checkAvailable();
@@ -294,29 +294,31 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     @Override
     public StreamSession openExec(String containerId, List<String> command, StreamOptions options) {
         Container container = running(containerId);
-        refuse(Kind.EXEC);
-        return InMemoryStreamSession.start(options, stdin -> script.exec(container, command, stdin));
+        rejectIfConfigured(Kind.EXEC);
+        return InMemoryStreamSession.start(
+                options, stdin -> script.exec(container, command, stdin));
     }
 
     /** Not simulated. */
     @Override
     public StreamSession openAttach(String containerId, StreamOptions options) {
         running(containerId);
-        refuse(Kind.EXEC);
-        throw ContainerRuntimeException.of(Kind.EXEC, "the in-memory runtime cannot attach to containers");
+        rejectIfConfigured(Kind.EXEC);
+        throw ContainerRuntimeException.of(
+                Kind.EXEC, "the in-memory runtime cannot attach to containers");
     }
 
     /** Not simulated. */
     @Override
     public PortConnection openPort(String sandboxId, int port) {
-        refuse(Kind.NETWORK);
+        rejectIfConfigured(Kind.NETWORK);
         throw ContainerRuntimeException.of(Kind.NETWORK, "the in-memory runtime has no network");
     }
 
-    private void refuse(Kind kind) {
-        var words = script.refusal();
-        if (words != null) {
-            throw ContainerRuntimeException.of(kind, words);
+    private void rejectIfConfigured(Kind kind) {
+        var message = script.streamRejectionMessage();
+        if (message != null) {
+            throw ContainerRuntimeException.of(kind, message);
         }
     }
 
@@ -339,7 +341,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         return container != null && container.isRunning();
     }
 
-    /** A hundredth of a CPU since it was started, and 1 MiB. */
+    /** Reports a hundredth of a CPU since the start, and 1 MiB of memory. */
     @Override
     public @Nullable ContainerUsage usage(String containerId) {
         checkAvailable();
@@ -351,7 +353,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         return new ContainerUsage(clock.instant(), nanos, 1 << 20, 1 << 19);
     }
 
-    /** Simulated containers neither read nor write, and nobody holds them back. */
+    /** Simulated containers do no I/O and are never throttled. */
     @Override
     public @Nullable ExtendedContainerStats details(String containerId) {
         checkAvailable();
@@ -392,14 +394,15 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         checkAvailable();
         InMemoryContainer container = containers.get(containerId);
         if (!container.isRunning()) {
-            throw ContainerRuntimeException.of(Kind.EXEC, "Container " + containerId + " is not running");
+            throw ContainerRuntimeException.of(
+                    Kind.EXEC, "Container " + containerId + " is not running");
         }
         return container.view();
     }
 
-    private void announceIf(boolean changed, String id) {
+    private void notifyIf(boolean changed, String id) {
         if (changed) {
-            changes.announce(id);
+            changes.publish(id);
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/** Containers by id; each changes by a pure function of itself. */
+/** Stores simulated containers by ID; each is updated by a pure function. */
 final class InMemoryContainerStore {
 
     private final Map<String, InMemoryContainer> containers = new ConcurrentHashMap<>();
@@ -32,7 +32,7 @@ final class InMemoryContainerStore {
                         id,
                         sandboxId,
                         spec,
-                        script.behaviour(spec),
+                        script.behavior(spec),
                         clock.instant(),
                         new ContainerState.Created()));
     }
@@ -56,7 +56,7 @@ final class InMemoryContainerStore {
         return container;
     }
 
-    /** True if that made a difference. */
+    /** Returns whether the container changed. */
     boolean change(String id, UnaryOperator<InMemoryContainer> change) {
         while (true) {
             InMemoryContainer before = containers.get(id);
@@ -77,7 +77,7 @@ final class InMemoryContainerStore {
         return containers.remove(id) != null;
     }
 
-    /** Ids of containers that have ended since the last call. */
+    /** Returns the IDs of the containers that have exited since the last call. */
     List<String> settle() {
         return containers.keySet().stream().filter(id -> change(id, c -> c)).toList();
     }

@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32;
 
-/** Images by name: those on the node, and those that the registry has. */
+/** Stores simulated images by name: those on the node, and those available from the registry. */
 final class InMemoryImageStore {
 
     private final Map<String, Image> present = new ConcurrentHashMap<>();
-    private final Map<String, String> refusals = new ConcurrentHashMap<>();
+    private final Map<String, String> rejections = new ConcurrentHashMap<>();
 
     void add(String reference) {
-        present.put(reference, invented(reference));
+        present.put(reference, synthesize(reference));
     }
 
-    void refuse(String reference, String words) {
-        refusals.put(reference, words);
+    void failPull(String reference, String message) {
+        rejections.put(reference, message);
     }
 
     List<Image> list() {
@@ -47,18 +47,18 @@ final class InMemoryImageStore {
                     "couldn't parse image reference \"%s\": invalid reference format"
                             .formatted(reference));
         }
-        String refusal = refusals.get(reference);
-        if (refusal != null) {
-            throw ContainerRuntimeException.of(Kind.IMAGE_PULL, refusal);
+        String rejection = rejections.get(reference);
+        if (rejection != null) {
+            throw ContainerRuntimeException.of(Kind.IMAGE_PULL, rejection);
         }
-        return present.computeIfAbsent(reference, InMemoryImageStore::invented);
+        return present.computeIfAbsent(reference, InMemoryImageStore::synthesize);
     }
 
     void remove(String imageId) {
         present.values().removeIf(image -> image.id().equals(imageId));
     }
 
-    private static Image invented(String reference) {
+    private static Image synthesize(String reference) {
         var checksum = new CRC32();
         checksum.update(reference.getBytes(StandardCharsets.UTF_8));
         String id = "sha256:" + "%016x".formatted(checksum.getValue()).repeat(4);

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 
-/** Writes the scripted lines of a container: all of them are as old as its start. */
+/** Writes the scripted log lines of a container, all timestamped with its start time. */
 final class InMemoryLogWriter {
 
     private InMemoryLogWriter() {}
@@ -38,7 +38,9 @@ final class InMemoryLogWriter {
             case ContainerState.Created() -> null;
             case ContainerState.Running(Instant startedAt) -> startedAt;
             case ContainerState.Exited exited ->
-                    exited.cause() == ContainerState.ExitCause.START_FAILED ? null : exited.startedAt();
+                    exited.cause() == ContainerState.ExitCause.START_FAILED
+                            ? null
+                            : exited.startedAt();
         };
     }
 

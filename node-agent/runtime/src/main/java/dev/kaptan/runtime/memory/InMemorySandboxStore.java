@@ -17,13 +17,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Sandboxes with addresses that lead nowhere. */
+/** Stores simulated sandboxes, whose addresses are not routable. */
 final class InMemorySandboxStore {
 
     private final Map<String, Sandbox> sandboxes = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable AddressPool> pool = new AtomicReference<>();
 
-    void useRange(Cidr range) {
+    void setPodCidr(Cidr range) {
         pool.updateAndGet(now ->
                 now != null && now.range().equals(range) ? now : AddressPool.of(range, Set.of()));
     }
@@ -37,16 +37,16 @@ final class InMemorySandboxStore {
     }
 
     void run(String id, SandboxSpec spec, Instant now) {
-        String address = spec.hostNetwork() ? null : takeAddress().toString();
+        String address = spec.hostNetwork() ? null : allocateAddress().toString();
         sandboxes.put(
                 id, new Sandbox(id, spec.pod(), spec.attempt(), true, address, spec.labels(), now));
     }
 
-    private Ipv4 takeAddress() {
+    private Ipv4 allocateAddress() {
         while (true) {
             AddressPool now = pool.get();
             if (now == null) {
-                throw ContainerRuntimeException.of(Kind.NETWORK, "the node has no range of pod addresses yet");
+                throw ContainerRuntimeException.of(Kind.NETWORK, "the node has no pod CIDR yet");
             }
             Ipv4 address = now.next();
             if (address == null) {
@@ -59,7 +59,7 @@ final class InMemorySandboxStore {
         }
     }
 
-    /** True if it ran. */
+    /** Returns whether it was running. */
     boolean stop(String id) {
         Sandbox before = sandboxes.get(id);
         Sandbox after = before == null ? null : stopped(before);
@@ -86,7 +86,7 @@ final class InMemorySandboxStore {
                 sandbox.createdAt());
     }
 
-    /** True if it was there. */
+    /** Returns whether it existed. */
     boolean remove(String id) {
         stop(id);
         return sandboxes.remove(id) != null;

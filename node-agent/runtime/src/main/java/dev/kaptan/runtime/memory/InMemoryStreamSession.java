@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 
-/** A command that runs when its input has ended, at once if it has none. */
+/** A simulated command that runs once its input is closed, or immediately if it has none. */
 final class InMemoryStreamSession implements StreamSession {
 
     private final ByteArrayOutputStream stdin = new ByteArrayOutputStream();
@@ -30,7 +30,8 @@ final class InMemoryStreamSession implements StreamSession {
         this.command = command;
     }
 
-    static InMemoryStreamSession start(StreamOptions options, Function<byte[], ExecResult> command) {
+    static InMemoryStreamSession start(
+            StreamOptions options, Function<byte[], ExecResult> command) {
         var session = new InMemoryStreamSession(options, command);
         if (!options.stdin()) {
             session.closeStdin();
@@ -45,12 +46,16 @@ final class InMemoryStreamSession implements StreamSession {
 
     @Override
     public InputStream stdout() {
-        return options.stdout() ? new DeferredOutput(ExecResult::stdout) : InputStream.nullInputStream();
+        return options.stdout()
+                ? new DeferredOutput(ExecResult::stdout)
+                : InputStream.nullInputStream();
     }
 
     @Override
     public InputStream stderr() {
-        return options.stderr() ? new DeferredOutput(ExecResult::stderr) : InputStream.nullInputStream();
+        return options.stderr()
+                ? new DeferredOutput(ExecResult::stderr)
+                : InputStream.nullInputStream();
     }
 
     @Override
@@ -60,7 +65,7 @@ final class InMemoryStreamSession implements StreamSession {
         }
     }
 
-    /** No command here has a terminal to look at. */
+    /** Simulated commands have no terminal. */
     @Override
     public void resize(int width, int height) {}
 
@@ -73,7 +78,8 @@ final class InMemoryStreamSession implements StreamSession {
         try {
             return result.get().exitCode();
         } catch (ExecutionException e) {
-            throw ContainerRuntimeException.of(Kind.EXEC, "the session was closed before the command ran", e);
+            throw ContainerRuntimeException.of(
+                    Kind.EXEC, "the session was closed before the command ran", e);
         }
     }
 
@@ -82,7 +88,7 @@ final class InMemoryStreamSession implements StreamSession {
         result.completeExceptionally(new IOException("the session was closed"));
     }
 
-    /** Blocks its reader until the command has run. */
+    /** An output stream of the command that blocks its reader until the command has run. */
     private final class DeferredOutput extends InputStream {
         private final Function<ExecResult, byte[]> part;
         private @Nullable InputStream bytes;

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.memory;
 
-import dev.kaptan.runtime.ContainerState.ExitCause;
 import static java.util.Objects.requireNonNull;
 
+import dev.kaptan.runtime.ContainerState.ExitCause;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,21 +10,21 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a container does.
+ * The scripted behavior of a simulated container.
  *
- * @param lifetime after which it ends by itself, null for never
- * @param exitCode of an end by itself
- * @param cause of an end by itself
- * @param log lines it writes to stdout when it starts
- * @param heedsStopSignal it ends with 0 when asked to, and is not killed
- * @param startFailure the words with which starting it fails, null if it does not
+ * @param lifetime the time after which it exits by itself; null for never
+ * @param exitCode the exit code when it exits by itself
+ * @param cause the cause when it exits by itself
+ * @param log the lines it writes to stdout when it starts
+ * @param handlesStopSignal whether it exits with 0 on the stop signal instead of being killed
+ * @param startFailure the error message of a failed start; null if it starts
  */
 public record SimulatedBehavior(
         @Nullable Duration lifetime,
         int exitCode,
         ExitCause cause,
         List<String> log,
-        boolean heedsStopSignal,
+        boolean handlesStopSignal,
         @Nullable String startFailure) {
 
     public SimulatedBehavior {
@@ -35,7 +35,7 @@ public record SimulatedBehavior(
         }
     }
 
-    /** Until it is stopped; heeds the signal. */
+    /** Runs until it is stopped, and handles the stop signal. */
     public static SimulatedBehavior runsForever() {
         return new SimulatedBehavior(null, 0, ExitCause.ENDED, List.of(), true, null);
     }
@@ -48,13 +48,13 @@ public record SimulatedBehavior(
         return new SimulatedBehavior(after, 137, ExitCause.OUT_OF_MEMORY, List.of(), true, null);
     }
 
-    public static SimulatedBehavior failsToStart(String words) {
-        return new SimulatedBehavior(null, 127, ExitCause.START_FAILED, List.of(), true, words);
+    public static SimulatedBehavior failsToStart(String message) {
+        return new SimulatedBehavior(null, 127, ExitCause.START_FAILED, List.of(), true, message);
     }
 
     public SimulatedBehavior writing(String... lines) {
         return new SimulatedBehavior(
-                lifetime, exitCode, cause, List.of(lines), heedsStopSignal, startFailure);
+                lifetime, exitCode, cause, List.of(lines), handlesStopSignal, startFailure);
     }
 
     public SimulatedBehavior ignoringStopSignal() {

@@ -1,6 +1,6 @@
 /**
- * A runtime without containers, for tests and simulated nodes: what runs and how it ends is
- * scripted. It never starts a process or a thread.
+ * An in-memory runtime for tests and simulated nodes, with scripted container behavior. It never
+ * starts a process or a thread.
  */
 @NullMarked
 package dev.kaptan.runtime.memory;

@@ -26,38 +26,38 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One side of a SPDY/3.1 connection. Netty writes and reads the frames; the threads are the
- * callers', so that a slow reader slows the sender down. There are no windows: Kubernetes' servers
- * and clients neither send nor heed them. Any thread may send, one at a time may receive.
+ * One side of a SPDY/3.1 connection. Netty encodes and decodes the frames on the callers' threads,
+ * so a slow reader slows the sender down. There are no flow-control windows, which Kubernetes
+ * servers and clients neither send nor honor. Any thread may send; only one at a time may receive.
  */
 public final class SpdySession implements AutoCloseable {
 
-    private static final int PIECE = 32 * 1024;
+    private static final int MAX_DATA_FRAME_BYTES = 32 * 1024;
 
-    /** Takes bytes to the other side; called by one thread at a time. */
+    /** Sends bytes to the peer; called by one thread at a time. */
     @FunctionalInterface
     public interface ByteSink {
         void send(byte[] bytes) throws IOException;
     }
 
-    /** Takes what the other side sends. */
+    /** Receives the peer's frames. */
     public interface FrameListener {
 
         /**
-         * @param headers by name, in any case
+         * @param headers by case-insensitive name
          */
         default void opened(int stream, Map<String, String> headers) throws IOException {}
 
         void data(int stream, byte[] bytes) throws IOException;
 
-        /** The other side sends no more on this stream. */
+        /** Called when the peer has finished sending on this stream. */
         default void ended(int stream) throws IOException {}
 
-        /** The other side has given the stream up. */
+        /** Called when the peer has reset the stream. */
         default void reset(int stream) throws IOException {}
     }
 
-    private final ByteSink carrier;
+    private final ByteSink byteSink;
     private final ReentrantLock sending = new ReentrantLock();
     private final ReentrantLock receiving = new ReentrantLock();
     private final EmbeddedChannel encoder = codec();
@@ -65,15 +65,15 @@ public final class SpdySession implements AutoCloseable {
     private int lastStream = -1;
     private volatile int lastPing;
 
-    public SpdySession(ByteSink carrier) {
-        this.carrier = carrier;
+    public SpdySession(ByteSink byteSink) {
+        this.byteSink = byteSink;
     }
 
     private static EmbeddedChannel codec() {
         return new EmbeddedChannel(new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
     }
 
-    /** Opens a stream for both directions, as a client; returns its number. */
+    /** Opens a bidirectional stream as a client; returns its ID. */
     public int open(Map<String, String> headers) throws IOException {
         sending.lock();
         try {
@@ -88,8 +88,8 @@ public final class SpdySession implements AutoCloseable {
     }
 
     /**
-     * Accepts a stream that the other side opened. Netty leaves an empty block of headers out, and
-     * Kubernetes' clients cannot read a reply without one: it has a header that means nothing.
+     * Accepts a stream that the peer opened. The reply has a dummy header, because Netty omits an
+     * empty header block and Kubernetes clients cannot read a reply without one.
      */
     public void reply(int stream) throws IOException {
         var frame = new DefaultSpdySynReplyFrame(stream);
@@ -98,25 +98,25 @@ public final class SpdySession implements AutoCloseable {
     }
 
     public void write(int stream, byte[] bytes, int offset, int length) throws IOException {
-        for (int sent = 0; sent < length; sent += PIECE) {
-            int count = Math.min(PIECE, length - sent);
+        for (int sent = 0; sent < length; sent += MAX_DATA_FRAME_BYTES) {
+            int count = Math.min(MAX_DATA_FRAME_BYTES, length - sent);
             send(
                     new DefaultSpdyDataFrame(
                             stream, Unpooled.copiedBuffer(bytes, offset + sent, count)));
         }
     }
 
-    /** The other side reads end-of-file from the stream. */
+    /** Half-closes the stream; the peer reads end-of-file. */
     public void end(int stream) throws IOException {
         send(new DefaultSpdyDataFrame(stream).setLast(true));
     }
 
-    /** Gives a stream up, or refuses it. */
+    /** Aborts or rejects a stream. */
     public void reset(int stream) throws IOException {
         send(new DefaultSpdyRstStreamFrame(stream, SpdyStreamStatus.CANCEL));
     }
 
-    /** Finds out whether the client is still there: sending fails where it is not. For servers. */
+    /** Sends a ping, which fails if the client has disconnected. For servers only. */
     public void ping() throws IOException {
         sending.lock();
         try {
@@ -140,7 +140,7 @@ public final class SpdySession implements AutoCloseable {
                     bytes = encoder.readOutbound()) {
                 byte[] copy = ByteBufUtil.getBytes(bytes);
                 bytes.release();
-                carrier.send(copy);
+                byteSink.send(copy);
             }
         } finally {
             sending.unlock();
@@ -148,11 +148,12 @@ public final class SpdySession implements AutoCloseable {
     }
 
     /**
-     * Takes bytes of the other side, cut anywhere, and hands over the frames that they complete.
+     * Decodes arbitrarily split bytes from the peer and delivers the completed frames.
      *
-     * @return false when the other side has said goodbye
+     * @return false once the peer has ended the session
      */
-    public boolean receive(byte[] bytes, int length, FrameListener receiver) throws IOException {
+    public boolean receive(byte[] bytes, int length, FrameListener frameListener)
+            throws IOException {
         receiving.lock();
         try {
             if (!decoder.isOpen()) {
@@ -162,7 +163,7 @@ public final class SpdySession implements AutoCloseable {
             for (Object frame = decoder.readInbound();
                     frame != null;
                     frame = decoder.readInbound()) {
-                if (!deliver(frame, receiver)) {
+                if (!deliver(frame, frameListener)) {
                     return false;
                 }
             }
@@ -175,44 +176,45 @@ public final class SpdySession implements AutoCloseable {
     private void decode(ByteBuf bytes) throws IOException {
         try {
             decoder.writeInbound(bytes);
-        } catch (Exception e) { // Netty's is a checked one that nothing declares
-            throw new IOException("the other side does not speak SPDY/3.1", e);
+        } catch (Exception e) { // Netty throws an undeclared checked exception
+            throw new IOException("the peer does not speak SPDY/3.1", e);
         }
     }
 
-    private boolean deliver(Object frame, FrameListener receiver) throws IOException {
+    private boolean deliver(Object frame, FrameListener frameListener) throws IOException {
         switch (frame) {
-            case SpdyDataFrame data -> deliverData(data, receiver);
+            case SpdyDataFrame data -> deliverData(data, frameListener);
             case SpdySynStreamFrame opening -> {
-                receiver.opened(opening.streamId(), headers(opening));
+                frameListener.opened(opening.streamId(), headers(opening));
                 if (opening.isLast()) {
-                    receiver.ended(opening.streamId());
+                    frameListener.ended(opening.streamId());
                 }
             }
-            case SpdyRstStreamFrame reset -> receiver.reset(reset.streamId());
-            case SpdyPingFrame ping when isAnswer(ping) -> {}
+            case SpdyRstStreamFrame reset -> frameListener.reset(reset.streamId());
+            case SpdyPingFrame ping when isPingReply(ping) -> {}
             case SpdyPingFrame ping -> send(ping);
             case SpdyGoAwayFrame goodbye -> {
                 return false;
             }
-            default -> {} // replies and settings ask for nothing
+            default -> {} // replies and settings need no action
         }
         return true;
     }
 
-    /** Pings of a server have even numbers, those of a client odd ones. */
-    private boolean isAnswer(SpdyPingFrame ping) {
+    /** Server pings have even IDs; client pings have odd ones. */
+    private boolean isPingReply(SpdyPingFrame ping) {
         return lastPing > 0 && ping.id() % 2 == 0;
     }
 
-    private static void deliverData(SpdyDataFrame frame, FrameListener receiver) throws IOException {
+    private static void deliverData(SpdyDataFrame frame, FrameListener frameListener)
+            throws IOException {
         byte[] bytes = ByteBufUtil.getBytes(frame.content());
         frame.release();
         if (bytes.length > 0) {
-            receiver.data(frame.streamId(), bytes);
+            frameListener.data(frame.streamId(), bytes);
         }
         if (frame.isLast()) {
-            receiver.ended(frame.streamId());
+            frameListener.ended(frame.streamId());
         }
     }
 
@@ -224,7 +226,7 @@ public final class SpdySession implements AutoCloseable {
         return headers;
     }
 
-    /** Frees the compressors; waits for a receiver that is at work. Idempotent. */
+    /** Releases the compressors, waiting for an active receiver to finish. Idempotent. */
     @Override
     public void close() {
         close(sending, encoder);

@@ -1,6 +1,4 @@
-/**
- * SPDY/3.1 as Kubernetes' streams speak it, over whatever carries its bytes. It knows no sockets.
- */
+/** SPDY/3.1 as used by Kubernetes streams, over any byte transport. Independent of sockets. */
 @NullMarked
 package dev.kaptan.runtime.spdy;
 

@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.tar;
 
 /**
- * What a tar archive says of a file.
+ * The header of a file in a tar archive.
  *
- * @param name as it was written: maybe with {@code ./} or {@code /} in front, or {@code ..} in it
- * @param link where a link leads to; "" for others
+ * @param name the raw name, which may start with {@code ./} or {@code /}, or contain {@code ..}
+ * @param link the link target; "" for other entries
  * @param modified seconds since 1970
  */
 public record TarEntry(
@@ -15,7 +15,7 @@ public record TarEntry(
         DIRECTORY,
         SYMBOLIC_LINK,
 
-        /** Another name of a file that came before it. */
+        /** Another name for an earlier file in the archive. */
         HARD_LINK,
 
         /** Devices and pipes. */

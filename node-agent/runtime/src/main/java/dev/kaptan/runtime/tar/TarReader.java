@@ -12,29 +12,34 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Reads a tar archive entry by entry: POSIX ustar with pax headers (POSIX.1-2001) and GNU's long
- * names and large numbers, which is what programs write that make images.
+ * Reads a tar archive entry by entry. Supports what image builders write: POSIX ustar with pax
+ * headers (POSIX.1-2001), and GNU long names and large numbers.
  */
 public final class TarReader {
     private static final int BLOCK = 512;
 
-    /** Names and attributes; a header that says more is broken, or wants to exhaust the memory. */
-    private static final int LONGEST_HEADER = 1 << 20;
+    /**
+     * The limit for names and attributes; a larger header is corrupt or an attempt to exhaust
+     * memory.
+     */
+    private static final int MAX_HEADER_BYTES = 1 << 20;
 
     private final InputStream in;
-    private long left;
+    private long remaining;
     private long padding;
 
     public TarReader(InputStream in) {
         this.in = in;
     }
 
-    /** The next entry, or null at the end; what was not read of the last one is skipped. */
+    /**
+     * Returns the next entry, or null at the end; unread content of the previous entry is skipped.
+     */
     public @Nullable TarEntry next() throws IOException {
         var extended = new HashMap<String, String>();
         while (true) {
-            in.skipNBytes(left + padding);
-            left = 0;
+            in.skipNBytes(remaining + padding);
+            remaining = 0;
             padding = 0;
             byte[] header = in.readNBytes(BLOCK);
             if (header.length == 0 || isEmpty(header)) {
@@ -44,10 +49,10 @@ public final class TarReader {
             open(number(header, 124, 12));
             switch (header[156]) {
                 case 'x' -> {
-                    extended.clear(); // the last one counts, as for engines
+                    extended.clear(); // the last header wins, as in engines
                     readRecords(extended);
                 }
-                case 'g' -> {} // of the whole archive: nothing that matters here
+                case 'g' -> {} // a global header, which is irrelevant here
                 case 'L' -> extended.put("path", text(longText()));
                 case 'K' -> extended.put("linkpath", text(longText()));
                 default -> {
@@ -58,11 +63,11 @@ public final class TarReader {
     }
 
     private void open(long size) {
-        left = size;
+        remaining = size;
         padding = (BLOCK - size % BLOCK) % BLOCK;
     }
 
-    /** The content of the entry that came last. */
+    /** Returns the content of the current entry. */
     public InputStream content() {
         return new InputStream() {
             @Override
@@ -73,14 +78,14 @@ public final class TarReader {
 
             @Override
             public int read(byte[] bytes, int offset, int length) throws IOException {
-                if (left == 0) {
+                if (remaining == 0) {
                     return -1;
                 }
-                int count = in.read(bytes, offset, (int) Math.min(length, left));
+                int count = in.read(bytes, offset, (int) Math.min(length, remaining));
                 if (count < 0) {
                     throw new EOFException("the archive ends within a file");
                 }
-                left -= count;
+                remaining -= count;
                 return count;
             }
         };
@@ -95,18 +100,18 @@ public final class TarReader {
         return true;
     }
 
-    /** The sum counts its own field as blanks. */
+    /** The checksum treats its own field as spaces. */
     private static void check(byte[] header) throws IOException {
         long sum = 0;
         for (int i = 0; i < header.length; i++) {
             sum += i >= 148 && i < 156 ? ' ' : header[i] & 0xff;
         }
-        if (header.length < BLOCK || !isSum(header, sum)) {
-            throw new IOException("this is no tar archive, or a broken one");
+        if (header.length < BLOCK || !hasChecksum(header, sum)) {
+            throw new IOException("not a tar archive, or a corrupt one");
         }
     }
 
-    private static boolean isSum(byte[] header, long sum) {
+    private static boolean hasChecksum(byte[] header, long sum) {
         try {
             return number(header, 148, 8) == sum;
         } catch (IOException noNumber) {
@@ -115,18 +120,20 @@ public final class TarReader {
     }
 
     private byte[] longText() throws IOException {
-        if (left > LONGEST_HEADER) {
-            throw new IOException("a header of the archive has " + left + " bytes");
+        if (remaining > MAX_HEADER_BYTES) {
+            throw new IOException("a header of the archive has " + remaining + " bytes");
         }
-        byte[] bytes = in.readNBytes((int) left);
-        if (bytes.length < left) {
+        byte[] bytes = in.readNBytes((int) remaining);
+        if (bytes.length < remaining) {
             throw new EOFException("the archive ends within a header");
         }
-        left = 0;
+        remaining = 0;
         return bytes;
     }
 
-    /** Records of the form {@code LENGTH KEY=VALUE\n}; the length counts all of it. */
+    /**
+     * Parses records of the form {@code LENGTH KEY=VALUE\n}; the length covers the whole record.
+     */
     private void readRecords(Map<String, String> extended) throws IOException {
         byte[] bytes = longText();
         int start = 0;
@@ -137,7 +144,7 @@ public final class TarReader {
             }
             int end = start + (int) decimal(text(bytes, start, blank - start));
             if (end <= blank || end > bytes.length) {
-                throw new IOException("a header of the archive is broken");
+                throw new IOException("a header of the archive is corrupt");
             }
             var record = text(bytes, blank + 1, end - blank - 2).split("=", 2);
             extended.put(record[0], record.length < 2 ? "" : record[1]);
@@ -157,7 +164,7 @@ public final class TarReader {
                 name,
                 kind(header[156], name),
                 extended.getOrDefault("linkpath", text(header, 157, 100)),
-                left,
+                remaining,
                 (int) number(header, 100, 8),
                 (int) value(extended, "uid", number(header, 108, 8)),
                 (int) value(extended, "gid", number(header, 116, 8)),
@@ -177,12 +184,12 @@ public final class TarReader {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // as a negative one
+            // handled like a negative number
         }
-        throw new IOException("the archive has the number " + text);
+        throw new IOException("the archive has the invalid number " + text);
     }
 
-    /** Old archives mark directories by a slash at the end alone. */
+    /** Old archives mark directories only by a trailing slash. */
     private static Kind kind(byte type, String name) {
         return switch (type) {
             case '0', 0, '7' -> name.endsWith("/") ? Kind.DIRECTORY : Kind.FILE;
@@ -193,7 +200,7 @@ public final class TarReader {
         };
     }
 
-    /** POSIX splits long names in two; GNU keeps other things in the first part's place. */
+    /** POSIX splits long names in two; GNU stores other data in the prefix field. */
     private static String name(byte[] header) {
         var name = text(header, 0, 100);
         var prefix = header[262] == 0 && header[257] == 'u' ? text(header, 345, 155) : "";
@@ -204,7 +211,7 @@ public final class TarReader {
         return text(bytes, 0, bytes.length);
     }
 
-    /** Up to the first zero. */
+    /** Reads text up to the first NUL byte. */
     private static String text(byte[] bytes, int offset, int length) {
         int end = offset;
         while (end < offset + length && end < bytes.length && bytes[end] != 0) {
@@ -213,7 +220,7 @@ public final class TarReader {
         return new String(bytes, offset, end - offset, StandardCharsets.UTF_8);
     }
 
-    /** Octal digits, or, with the first bit set, a binary number. */
+    /** Parses octal digits or, if the first bit is set, a binary number. */
     private static long number(byte[] header, int offset, int length) throws IOException {
         if ((header[offset] & 0x80) != 0) {
             long value = header[offset] & 0x7f;
@@ -229,7 +236,7 @@ public final class TarReader {
         try {
             return digits.isEmpty() ? 0 : Long.parseLong(digits, 8);
         } catch (NumberFormatException e) {
-            throw new IOException("the archive has the number " + digits, e);
+            throw new IOException("the archive has the invalid number " + digits, e);
         }
     }
 }

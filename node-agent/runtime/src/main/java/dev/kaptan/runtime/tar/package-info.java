@@ -1,4 +1,4 @@
-/** Reads tar archives as images hold them. It never writes files. */
+/** Reads the tar archives in images. It never writes files. */
 @NullMarked
 package dev.kaptan.runtime.tar;
 

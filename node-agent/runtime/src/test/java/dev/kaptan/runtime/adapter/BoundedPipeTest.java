@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 
 class BoundedPipeTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Test
     void passesEveryByteInOrder() throws Exception {
@@ -22,7 +22,7 @@ class BoundedPipeTest {
         var pipe = new BoundedPipe();
         var writer = Thread.startVirtualThread(() -> write(pipe, sent, random));
         assertThat(pipe.input().readAllBytes()).as("seed %d", seed).isEqualTo(sent);
-        assertThat(writer.join(PATIENCE)).isTrue();
+        assertThat(writer.join(TIMEOUT)).isTrue();
     }
 
     private static void write(BoundedPipe pipe, byte[] bytes, SplittableRandom random) {
@@ -35,17 +35,17 @@ class BoundedPipeTest {
     }
 
     @Test
-    void letsTheWriterGoOnWhenTheReaderHasGone() throws Exception {
+    void unblocksTheWriterWhenTheReaderCloses() throws Exception {
         var pipe = new BoundedPipe();
         var writer = Thread.startVirtualThread(() -> pipe.write(new byte[1 << 20]));
         assertThat(pipe.input().read()).isZero();
         assertThat(writer.join(Duration.ofMillis(50))).as("it waits while full").isFalse();
         pipe.input().close();
-        assertThat(writer.join(PATIENCE)).isTrue();
+        assertThat(writer.join(TIMEOUT)).isTrue();
     }
 
     @Test
-    void givesWhatIsLeftAfterTheEnd() throws IOException {
+    void deliversRemainingBytesAfterTheEnd() throws IOException {
         var pipe = new BoundedPipe();
         pipe.write(new byte[] {1, 2});
         pipe.end();

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.adapter;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,7 +55,7 @@ class ImageReferenceTest {
                 "a/b:c:d",
                 "nginx\n"
             })
-    void refusesWhatIsNone(String reference) {
+    void rejectsInvalidReferences(String reference) {
         assertThatThrownBy(() -> ImageReference.check(reference))
                 .isInstanceOfSatisfying(
                         ContainerRuntimeException.class,
@@ -69,7 +69,7 @@ class ImageReferenceTest {
         "localhost:5000/x, localhost:5000/x:latest",
         "x@sha256:1, x@sha256:1"
     })
-    void addsTheTagThatUsersLeaveOut(String reference, String complete) {
+    void addsTheDefaultTag(String reference, String complete) {
         assertThat(ImageReference.withTag(reference)).isEqualTo(complete);
     }
 }

@@ -15,7 +15,7 @@ class AddressPoolTest {
     private static final Cidr RANGE = Cidr.parse("10.244.3.0/28");
 
     @Test
-    void leavesOutTheNetworksTheGatewaysAndTheBroadcastAddress() {
+    void skipsTheNetworkGatewayAndBroadcastAddresses() {
         List<String> given = new ArrayList<>();
         AddressPool pool = AddressPool.of(RANGE, Set.of());
         for (Ipv4 next = pool.next(); next != null; next = pool.next()) {
@@ -38,7 +38,7 @@ class AddressPoolTest {
     }
 
     @Test
-    void freesWhatTheEngineNoLongerLists() {
+    void freesAddressesTheEngineNoLongerLists() {
         Ipv4 old = Ipv4.parse("10.244.3.5");
         Ipv4 kept = Ipv4.parse("10.244.3.6");
         AddressPool pool = AddressPool.of(RANGE, Set.of(old, kept));
@@ -46,19 +46,19 @@ class AddressPoolTest {
     }
 
     @Test
-    void keepsWhatTheEngineCouldNotListYet() {
+    void keepsAddressesTheEngineCouldNotListYet() {
         AddressPool pool = AddressPool.of(RANGE, Set.of());
         long asOf = pool.sequence();
         Ipv4 pending = pool.next();
         pool = pool.reserved(pending);
         Ipv4 settled = pool.next();
-        pool = pool.reserved(settled).settled(settled);
+        pool = pool.reserved(settled).confirmed(settled);
         assertThat(pool.refreshed(Set.of(), asOf).leases()).containsOnlyKeys(pending, settled);
         assertThat(pool.refreshed(Set.of(), pool.sequence()).leases()).containsOnlyKeys(pending);
     }
 
     @Test
-    void neverGivesOutATakenAddressWhateverHappens() {
+    void neverAllocatesAnAddressTwice() {
         long seed = System.nanoTime();
         var random = new SplittableRandom(seed);
         AddressPool pool = AddressPool.of(RANGE, Set.of());
@@ -68,7 +68,7 @@ class AddressPoolTest {
             if (random.nextInt(3) > 0 && next != null) {
                 assertThat(live).as("seed %d", seed).doesNotContain(next);
                 live.add(next);
-                pool = pool.reserved(next).settled(next);
+                pool = pool.reserved(next).confirmed(next);
             } else if (!live.isEmpty()) {
                 pool = pool.released(live.remove(random.nextInt(live.size())));
             }

@@ -16,7 +16,7 @@ class CidrTest {
     }
 
     @Test
-    void knowsWhatBelongsToIt() {
+    void checksContainment() {
         Cidr cluster = Cidr.parse("10.244.0.0/16");
         assertThat(cluster.contains(Cidr.parse("10.244.7.0/24"))).isTrue();
         assertThat(cluster.contains(Cidr.parse("10.245.0.0/24"))).isFalse();
@@ -32,7 +32,7 @@ class CidrTest {
                 "10.244.0/16", "10.244.0.0.0/16", "10.244.0.256/24", "10.244.-1.0/24", "a.b.c.d/8",
                 "", "/16", "10.244.0.0/16/16", "fd00::/64"
             })
-    void refusesWhatIsNoRange(String text) {
+    void rejectsInvalidRanges(String text) {
         assertThatThrownBy(() -> Cidr.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -36,20 +36,20 @@ class BuiltInImageTest {
         "HELLO, hello, amd64, 62",
         "HELLO, hello, arm64, 183"
     })
-    void holdsStaticExecutablesOfItsArchitecture(
-            BuiltInImage image, String program, String architecture, int machine) {
+    void containsStaticExecutablesForItsArchitecture(
+            BuiltInImage image, String program, String architecture, int host) {
         byte[] elf = image.executable(architecture, program);
         var header = ByteBuffer.wrap(elf).order(ByteOrder.LITTLE_ENDIAN);
         assertThat(elf).hasSizeLessThan(2000);
         assertThat(header.getInt(0)).isEqualTo(0x464c457f);
-        assertThat(header.getShort(18)).isEqualTo((short) machine);
+        assertThat(header.getShort(18)).isEqualTo((short) host);
         assertThat(header.getLong(24)).as("entry").isEqualTo(0x400000 + 120);
         assertThat(header.getLong(64 + 32)).as("size in the file").isEqualTo(elf.length);
     }
 
     /**
-     * These very programs were run on an emulated AArch64. After a change run them there again; a
-     * program that was published needs a new tag, too.
+     * These exact programs were run on an emulated AArch64. After a change, run them there again; a
+     * published program also needs a new tag.
      */
     @ParameterizedTest
     @CsvSource({
@@ -57,7 +57,7 @@ class BuiltInImageTest {
         "PAUSE, relay, 9dd8d94225c5df7e6476dbd3d1c0e6aeb67dd037a58db6387a736a54a67af576",
         "HELLO, hello, 387da3ae07f28bbef34dcc7156c2f0b4eab7e20217d5370513333c1b669f8cd3"
     })
-    void isTheProgramThatWasTriedOnAarch64(BuiltInImage image, String program, String digest)
+    void matchesTheProgramsTestedOnAarch64(BuiltInImage image, String program, String digest)
             throws Exception {
         byte[] elf = image.executable("arm64", program);
         byte[] sha256 = MessageDigest.getInstance("SHA-256").digest(elf);
@@ -65,17 +65,17 @@ class BuiltInImageTest {
     }
 
     @Test
-    void isKnownByItsWholeReference() {
+    void isFoundOnlyByItsFullReference() {
         assertThat(BuiltInImage.of("kaptan.dev/hello:1")).contains(BuiltInImage.HELLO);
         assertThat(BuiltInImage.of("kaptan.dev/hello:0")).isEmpty();
         assertThat(BuiltInImage.of("hello")).isEmpty();
     }
 
     @Test
-    void refusesOtherArchitectures() {
+    void rejectsOtherArchitectures() {
         assertThatThrownBy(() -> BuiltInImage.PAUSE.archive("s390x"))
                 .hasMessage(
-                        "no built-in image for architecture s390x; there is one for amd64 and"
-                                + " arm64");
+                        "no built-in image for architecture s390x; supported architectures are"
+                                + " amd64 and arm64");
     }
 }

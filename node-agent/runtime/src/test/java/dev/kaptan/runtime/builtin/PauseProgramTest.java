@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.builtin;
 
-import dev.kaptan.runtime.Eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.Eventually;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,16 +20,20 @@ class PauseProgramTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "INT"})
-    void waitsUntilItIsAskedToEnd(String signal, @TempDir Path directory) throws Exception {
+    void waitsUntilItIsSignaled(String signal, @TempDir Path directory) throws Exception {
         Process process = ProgramLauncher.start(BuiltInImage.PAUSE, "pause", directory);
-        Eventually.within(Duration.ofSeconds(30), "it waits for signals", () -> sleeps(process));
+        Eventually.within(
+                Duration.ofSeconds(30), "it waits for signals", () -> isSleeping(process));
         new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start().waitFor();
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).as("it ends").isTrue();
         assertThat(process.exitValue()).isZero();
     }
 
-    /** It has set its signals up before it sleeps; earlier ones would end it at once. */
-    private static boolean sleeps(Process process) {
+    /**
+     * The program sets up its signals before it sleeps; an earlier signal would kill it
+     * immediately.
+     */
+    private static boolean isSleeping(Process process) {
         try {
             var status = Files.readString(Path.of("/proc/" + process.pid() + "/status"));
             return status.startsWith("Name:\tprogram\n") && status.contains("State:\tS ");

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs the program of an image as a process of this machine. */
+/** Runs the program of a built-in image as a process on this host. */
 final class ProgramLauncher {
 
     private ProgramLauncher() {}

@@ -62,7 +62,7 @@ class RelayProgramTest {
     }
 
     @Test
-    void endsTheConnectionWithItsInput() throws Exception {
+    void closesTheConnectionAtEndOfInput() throws Exception {
         Process relay = start(server.getLocalPort());
         try (Socket accepted = server.accept()) {
             relay.getOutputStream().close();
@@ -72,7 +72,7 @@ class RelayProgramTest {
     }
 
     @Test
-    void reachesAServerThatKnowsIpv6Only() throws Exception {
+    void reachesAnIpv6OnlyServer() throws Exception {
         server.close();
         server = new ServerSocket(0, 5, InetAddress.getByName("::1"));
         Process relay = start(server.getLocalPort());
@@ -81,7 +81,7 @@ class RelayProgramTest {
     }
 
     @Test
-    void tellsByItsExitCodeThatNothingListens() throws Exception {
+    void reportsByItsExitCodeThatNothingListens() throws Exception {
         server.close();
         assertThat(start(server.getLocalPort()).waitFor()).isOne();
     }

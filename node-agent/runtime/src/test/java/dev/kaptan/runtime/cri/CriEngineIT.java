@@ -1,5 +1,8 @@
 package dev.kaptan.runtime.cri;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.runtime.CollectingLogSink;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -18,9 +21,6 @@ import dev.kaptan.runtime.TestServers;
 import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.cri.network.CniBridgeNetwork;
 import dev.kaptan.runtime.cri.network.CniSettings;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,11 +37,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What only an engine behind the CRI asks of its client. */
+/** Tests behavior that is specific to CRI engines. */
 @NeedsContainerd
 class CriEngineIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static TestContainerd containerd;
 
@@ -63,14 +63,14 @@ class CriEngineIT {
     }
 
     @Test
-    void findsEverythingAgainWhenTheEngineComesBack() throws Exception {
+    void recoversAllStateAfterAnEngineRestart() throws Exception {
         Set<String> hints = ConcurrentHashMap.newKeySet();
         runtime.onChange(hints::add);
         var spec = SandboxSpec.plain(TestSpecs.pod("survivor"), 0);
         String id = TestServers.start(runtime, spec, TestCommands.GREETS_THEN_WAITS);
         var log = new CollectingLogSink();
         var follower = new LogFollower(runtime, id, log);
-        Eventually.within(PATIENCE, "first line", () -> log.stdout().equals("hello\n"));
+        Eventually.within(TIMEOUT, "first line", () -> log.stdout().equals("hello\n"));
         containerd.stop();
         assertThatThrownBy(() -> runtime.containers())
                 .isInstanceOfSatisfying(
@@ -78,12 +78,12 @@ class CriEngineIT {
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.ENGINE_UNAVAILABLE));
         hints.clear();
         containerd.startAgain();
-        Eventually.within(PATIENCE, "hint to look at everything", () -> hints.contains(""));
+        Eventually.within(TIMEOUT, "hint to relist everything", () -> hints.contains(""));
         assertThat(runtime.container(id).state()).isInstanceOf(ContainerState.Running.class);
         assertThat(follower.isDone()).isFalse();
         runtime.stopContainer(id, Duration.ofSeconds(20));
-        Eventually.within(PATIENCE, "hint at the container", () -> hints.contains(id));
-        follower.awaitEnd(PATIENCE);
+        Eventually.within(TIMEOUT, "hint at the container", () -> hints.contains(id));
+        follower.awaitEnd(TIMEOUT);
         assertThat(log.stdout()).isEqualTo("hello\n");
     }
 
@@ -98,8 +98,8 @@ class CriEngineIT {
         var followed = new CollectingLogSink();
         var follower = new LogFollower(runtime, id, followed);
         var settings = containerd.settings("a").with(new LogRotation("8k", 100));
-        try (var engine = new CriClient(settings.socket(), settings.callTimeout());
-                var logs = logs(engine, settings)) {
+        try (var criClient = new CriClient(settings.socket(), settings.callTimeout());
+                var logs = logs(criClient, settings)) {
             while (!follower.isDone()) {
                 logs.rotate();
                 Thread.sleep(20);
@@ -118,12 +118,13 @@ class CriEngineIT {
         }
     }
 
-    private static CriLogs logs(CriClient engine, CriSettings settings) {
-        var network = new CniBridgeNetwork(settings.node(), (CniSettings.Bridge) settings.network());
+    private static CriLogs logs(CriClient criClient, CriSettings settings) {
+        var network =
+                new CniBridgeNetwork(settings.node(), (CniSettings.Bridge) settings.network());
         var starts = new StartLimiter(1);
-        var sandboxes = new CriSandboxes(engine, settings, network, starts);
-        var containers = new CriContainers(engine, settings, sandboxes, starts);
-        return new CriLogs(engine, settings, containers, InstantSource.system());
+        var sandboxes = new CriSandboxes(criClient, settings, network, starts);
+        var containers = new CriContainers(criClient, settings, sandboxes, starts);
+        return new CriLogs(criClient, settings, containers, InstantSource.system());
     }
 
     @Test
@@ -161,7 +162,8 @@ class CriEngineIT {
 
     @Test
     void keepsAnImageThatAContainerUses() {
-        TestServers.start(runtime, SandboxSpec.plain(TestSpecs.pod("user"), 0), TestCommands.FOREVER);
+        TestServers.start(
+                runtime, SandboxSpec.plain(TestSpecs.pod("user"), 0), TestCommands.FOREVER);
         String id = runtime.image(TestSpecs.BUSYBOX).id();
         assertThatThrownBy(() -> runtime.removeImage(id))
                 .isInstanceOf(ContainerRuntimeException.class)

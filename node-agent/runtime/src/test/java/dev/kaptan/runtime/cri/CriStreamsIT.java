@@ -20,15 +20,18 @@ class CriStreamsIT extends StreamsContract {
     }
 
     /**
-     * containerd 1.6.20 closes the pipe at the end of a container, on a busy machine before it has
-     * read all of it: "file already closed" (moby/moby#45689).
+     * containerd 1.6.20 closes the pipe when a container exits, on a busy host before reading all
+     * of it: "file already closed" (moby/moby#45689).
      */
     @Override
     protected boolean keepsAllOutput() {
         return false;
     }
 
-    /** containerd ends the connection a second after its client's half, and passes no end on. */
+    /**
+     * containerd closes the connection a second after the client's half-close, and does not forward
+     * it.
+     */
     @Override
     protected boolean passesHalfClose() {
         return false;

@@ -14,7 +14,7 @@ import java.util.Map;
 class HugePageLimitsTest {
 
     @Test
-    void limitEverySizeThatTheHostHas(@TempDir Path host) throws IOException {
+    void limitsEveryPageSizeOfTheHost(@TempDir Path host) throws IOException {
         for (var size : List.of("2048kB", "1048576kB", "64kB")) {
             Files.createDirectory(host.resolve("hugepages-" + size));
         }

@@ -8,8 +8,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Skips a test where {@link TestContainerd} cannot run. It is a condition because an assumption
- * before all tests of a class leaves no trace in the reports.
+ * Skips a test where {@link TestContainerd} cannot run. It is a condition because a failed
+ * class-level assumption does not appear in the reports.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -15,8 +15,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 
 /**
- * Measures how long ten pods of one container take to start, on the embedded engine and on Docker
- * in turn; {@code docs/performance.md} has the command.
+ * Measures how long ten single-container Pods take to start, alternating between the embedded
+ * engine and Docker; {@code docs/performance.md} has the command.
  */
 final class PodStartBenchmark {
 
@@ -26,7 +26,7 @@ final class PodStartBenchmark {
 
     public static void main(String[] arguments) throws Exception {
         int rounds = Integer.parseInt(arguments[0]);
-        try (var containerd = TestContainerd.make();
+        try (var containerd = TestContainerd.create();
                 var docker = DockerTestNode.create()) {
             var embedded = new ArrayList<Long>();
             var dockers = new ArrayList<Long>();
@@ -72,7 +72,7 @@ final class PodStartBenchmark {
         }
     }
 
-    /** Without the first round, which loads classes and images. */
+    /** Excludes the first round, which loads classes and images. */
     private static void report(String engine, List<Long> millis) {
         var rounds = millis.subList(1, millis.size());
         long median = rounds.stream().sorted().skip(rounds.size() / 2).findFirst().orElseThrow();

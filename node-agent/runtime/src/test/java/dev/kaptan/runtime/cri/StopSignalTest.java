@@ -1,17 +1,17 @@
 package dev.kaptan.runtime.cri;
 
-import dev.kaptan.cri.api.Cri.Signal;
-import dev.kaptan.runtime.ContainerRuntimeException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cri.api.Cri.Signal;
+import dev.kaptan.runtime.ContainerRuntimeException;
 
 import org.junit.jupiter.api.Test;
 
 class StopSignalTest {
 
     @Test
-    void isNumberedAsTheInterfaceDoes() {
+    void mapsNamesToCriSignals() {
         assertThat(CriContainerConfigFactory.signal("SIGTERM").getNumber()).isEqualTo(23);
         assertThat(CriContainerConfigFactory.signal("SIGUSR1").getNumber()).isEqualTo(29);
         assertThat(CriContainerConfigFactory.signal("SIGRTMIN+3")).isEqualTo(Signal.SIGRTMINPLUS3);
@@ -20,7 +20,7 @@ class StopSignalTest {
     }
 
     @Test
-    void mustExist() {
+    void rejectsUnknownSignals() {
         assertThatThrownBy(() -> CriContainerConfigFactory.signal("SIGNONE"))
                 .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessage("there is no stop signal SIGNONE");

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.cri;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.NodeUnderTest;
@@ -9,8 +11,6 @@ import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.EngineSettings;
 import dev.kaptan.runtime.embedded.TestEngine;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -20,7 +20,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** An engine of the tests' own, for two nodes; leaves nothing behind. */
+/**
+ * A dedicated containerd for the tests, with two nodes; closing it removes everything it created.
+ */
 final class TestContainerd implements AutoCloseable {
 
     private static final int TRIES = 200;
@@ -51,14 +53,14 @@ final class TestContainerd implements AutoCloseable {
                 && ProcessResult.of("docker", "image", "inspect", TestSpecs.BUSYBOX).succeeded();
     }
 
-    /** The engine that all classes of a run share. */
+    /** Returns the engine that all test classes of a run share. */
     static TestContainerd of(ExtensionContext context) {
         return context.getRoot()
                 .getStore(ExtensionContext.Namespace.GLOBAL)
-                .computeIfAbsent(TestContainerd.class, key -> make(), TestContainerd.class);
+                .computeIfAbsent(TestContainerd.class, key -> create(), TestContainerd.class);
     }
 
-    static TestContainerd make() {
+    static TestContainerd create() {
         try {
             return new TestContainerd();
         } catch (IOException | InterruptedException e) {
@@ -66,7 +68,7 @@ final class TestContainerd implements AutoCloseable {
         }
     }
 
-    /** Its containers live on. */
+    /** Stops the engine; its containers keep running. */
     void stop() {
         engine.stop();
     }
@@ -80,7 +82,7 @@ final class TestContainerd implements AutoCloseable {
                 directory.resolve("e"), node, directory.resolve("logs"), podRange);
     }
 
-    /** One of the two. */
+    /** Returns one of the two nodes. */
     NodeUnderTest node(String node) {
         return new NodeUnderTest() {
             @Override
@@ -112,7 +114,7 @@ final class TestContainerd implements AutoCloseable {
         }
     }
 
-    /** On a busy machine the engine may still count a container as running that it has stopped. */
+    /** On a busy host, the engine may still report a stopped container as running. */
     private static void remove(ContainerRuntime runtime, String id) {
         for (int tries = 1; ; tries++) {
             try {

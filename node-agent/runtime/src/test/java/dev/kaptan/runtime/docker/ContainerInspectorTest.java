@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.docker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.docker.network.NetworkSettings;
 import dev.kaptan.runtime.http.EngineAddress;
 import dev.kaptan.runtime.http.StubEngine;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What is known of a container between two looks, and when it must not be trusted. */
+/** Tests when a cached inspection is reused between relists and when it is invalidated. */
 class ContainerInspectorTest {
 
     private final ScheduledExecutorService watchdog = Executors.newSingleThreadScheduledExecutor();
@@ -37,13 +37,13 @@ class ContainerInspectorTest {
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
         Path socket = directory.resolve("s");
-        engine = new StubEngine(socket, this::answer);
+        engine = new StubEngine(socket, this::respond);
         var settings =
                 new DockerSettings(
                         "node",
                         new EngineAddress("unix://" + socket),
                         new NetworkSettings.DefaultBridge(),
-                        LogRotation.kubelets(),
+                        LogRotation.kubeletDefaults(),
                         Duration.ofSeconds(60),
                         1,
                         1);
@@ -60,7 +60,7 @@ class ContainerInspectorTest {
         watchdog.shutdownNow();
     }
 
-    private void answer(InputStream in, OutputStream out) throws IOException {
+    private void respond(InputStream in, OutputStream out) throws IOException {
         String request = StubEngine.head(in);
         String body;
         if (request.contains("/containers/json")) {
@@ -78,23 +78,23 @@ class ContainerInspectorTest {
     }
 
     @Test
-    void asksOnceForWhatLasts() {
+    void inspectsOnceForAStableState() {
         assertThat(inspections.list()).containsExactly("running");
         assertThat(inspections.list()).containsExactly("running");
         assertThat(inspected).hasValue(1);
     }
 
     @Test
-    void asksAgainWhenTheListShowsAnotherState() {
+    void inspectsAgainWhenTheListShowsAnotherState() {
         inspections.list();
         listed = "exited";
         state = "exited";
         assertThat(inspections.list()).containsExactly("exited");
     }
 
-    /** moby announces an end before its list shows it. */
+    /** moby sends the exit event before its list shows the exit. */
     @Test
-    void asksAgainAfterAnEventThatTheListDoesNotShowYet() {
+    void inspectsAgainAfterAnEventThatTheListDoesNotShowYet() {
         inspections.list();
         state = "exited";
         inspections.invalidate("c1");
@@ -103,7 +103,7 @@ class ContainerInspectorTest {
     }
 
     @Test
-    void oneDoubtCostsOneInspection() {
+    void oneInvalidationCausesOneInspection() {
         inspections.list();
         inspections.invalidate("c1");
         inspections.invalidate("a container of another node");

@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.CollectingLogSink;
-import dev.kaptan.runtime.LogSink.LogStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.runtime.CollectingLogSink;
+import dev.kaptan.runtime.LogSink.LogStream;
 
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class DeduplicatingLogSinkTest {
     }
 
     @Test
-    void whateverIsReadAgainIsPassedOnOnce() throws IOException {
+    void passesRereadMessagesOnOnlyOnce() throws IOException {
         long seed = System.nanoTime();
         var random = new SplittableRandom(seed);
         for (int round = 0; round < 200; round++) {
@@ -68,14 +68,15 @@ class DeduplicatingLogSinkTest {
         }
     }
 
-    private static void send(List<LogMessage> messages, DeduplicatingLogSink filter) throws IOException {
+    private static void send(List<LogMessage> messages, DeduplicatingLogSink filter)
+            throws IOException {
         for (var message : messages) {
             filter.write(message.bytes(), message.stream());
         }
     }
 
     @Test
-    void aLineInSeveralMessagesOfOneTimeStaysWholeWithOneTimeInFront() throws IOException {
+    void keepsASplitLineIntactWithOneTimestamp() throws IOException {
         var filter = new DeduplicatingLogSink(new LineJoiningLogSink(log, true));
         send(
                 List.of(
@@ -90,7 +91,7 @@ class DeduplicatingLogSinkTest {
     }
 
     @Test
-    void theRestIsReadFromBeforeTheStreamThatIsBehind() throws IOException {
+    void resumesBeforeTheLaggingStream() throws IOException {
         var filter = new DeduplicatingLogSink(log);
         assertThat(filter.resumeFrom(null)).isNull();
         assertThat(filter.resumeFrom(START)).isEqualTo(START);
@@ -104,9 +105,9 @@ class DeduplicatingLogSinkTest {
     }
 
     @Test
-    void aMessageWithoutItsTimeIsTheEnginesFault() {
+    void rejectsAMessageWithoutATimestamp() {
         var filter = new DeduplicatingLogSink(log);
         assertThatThrownBy(() -> filter.write("bare\n".getBytes(UTF_8), LogStream.STDOUT))
-                .hasMessage("the engine sent a message without its time");
+                .hasMessage("the engine sent a log message without a timestamp");
     }
 }

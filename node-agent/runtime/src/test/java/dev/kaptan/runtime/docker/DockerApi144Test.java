@@ -1,22 +1,22 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.Mount;
-import dev.kaptan.runtime.RuntimeHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.core.DockerClientConfig;
 
+import dev.kaptan.runtime.Mount;
+import dev.kaptan.runtime.RuntimeHandler;
 
 import org.junit.jupiter.api.Test;
 
-/** What only engines since API 1.44 say and take. */
+/** Tests the fields that only engines since API 1.44 report and accept. */
 class DockerApi144Test {
     private static final ObjectMapper JSON = DockerClientConfig.getDefaultObjectMapper();
 
     @Test
-    void tellWhichOfTheirRuntimesMountRecursively() throws JsonProcessingException {
+    void detectsWhichRuntimesSupportRecursiveReadOnlyMounts() throws JsonProcessingException {
         var info =
                 """
                 {"DefaultRuntime": "runc", "Runtimes": {
@@ -37,7 +37,7 @@ class DockerApi144Test {
     }
 
     @Test
-    void areToldHowFarAReadOnlyMountGoes() throws JsonProcessingException {
+    void sendsRecursiveReadOnlyOptions() throws JsonProcessingException {
         assertThat(options(Mount.readOnly("/a", "/b")))
                 .contains("\"ReadOnlyNonRecursive\":true")
                 .doesNotContain("ForceRecursive");

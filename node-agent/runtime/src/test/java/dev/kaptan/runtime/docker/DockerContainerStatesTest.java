@@ -1,14 +1,14 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.ContainerState;
-import dev.kaptan.runtime.ContainerState.ExitCause;
-import dev.kaptan.runtime.ContainerState.Exited;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.core.DockerClientConfig;
 
+import dev.kaptan.runtime.ContainerState;
+import dev.kaptan.runtime.ContainerState.ExitCause;
+import dev.kaptan.runtime.ContainerState.Exited;
 
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class DockerContainerStatesTest {
     private static final Instant T2 = Instant.parse("2026-01-01T00:00:02Z");
 
     @Test
-    void readsWhereAContainerIsInItsLife() throws JsonProcessingException {
+    void readsTheLifecycleState() throws JsonProcessingException {
         assertThat(state("created", "", 0, false, null, null))
                 .isEqualTo(new ContainerState.Created());
         assertThat(state("running", "", 0, false, T1, null))
@@ -32,7 +32,7 @@ class DockerContainerStatesTest {
     }
 
     @Test
-    void tellsAContainerThatCouldNotBeStartedFromOneThatWasNotYet() throws JsonProcessingException {
+    void distinguishesAFailedStartFromNotYetStarted() throws JsonProcessingException {
         assertThat(state("created", "no such program", 127, false, null, null))
                 .isEqualTo(
                         new Exited(
@@ -44,7 +44,7 @@ class DockerContainerStatesTest {
     }
 
     @Test
-    void doesNotLetALifeEndBeforeItBegan() throws JsonProcessingException {
+    void neverReportsAnExitBeforeTheStart() throws JsonProcessingException {
         assertThat(state("exited", "", 0, false, T2, T1))
                 .isEqualTo(new Exited(T1, T1, 0, ExitCause.ENDED, ""));
     }

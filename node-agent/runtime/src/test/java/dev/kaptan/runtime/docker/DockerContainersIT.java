@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.docker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.ContainerState.Exited;
 import dev.kaptan.runtime.Eventually;
@@ -10,8 +12,6 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestCommands;
 import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.builtin.BuiltInImage;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.List;
 
-/** Containers that others than this node touch. */
+/** Tests containers that are modified outside this node. */
 class DockerContainersIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    /** The default one under its other name, which engines since 20.10 know. */
+    /** Another name for the default runtime, known to engines since 20.10. */
     private static final String OTHER_RUNTIME = "io.containerd.runc.v2";
 
     private DockerTestNode node;
@@ -57,7 +57,7 @@ class DockerContainersIT {
     }
 
     @Test
-    void noticesAContainerThatWasRemovedOutside() {
+    void noticesAContainerThatWasRemovedExternally() {
         String id = running();
         assertThat(runtime.containers()).hasSize(1);
         node.engine.commands().removeContainerCmd(id).withForce(true).exec();
@@ -68,13 +68,13 @@ class DockerContainersIT {
     }
 
     @Test
-    void noticesAContainerThatWasKilledOutside() throws InterruptedException {
+    void noticesAContainerThatWasKilledExternally() throws InterruptedException {
         String id = running();
         assertThat(runtime.containers().getFirst().state())
                 .isInstanceOf(ContainerState.Running.class);
         node.engine.commands().killContainerCmd(id).exec();
-        Eventually.within( // the engine answers before the process has ended
-                PATIENCE,
+        Eventually.within( // the engine responds before the process has exited
+                TIMEOUT,
                 "end of the container",
                 () -> runtime.containers().getFirst().state() instanceof Exited);
         assertThat(runtime.containers().getFirst().state())
@@ -82,7 +82,10 @@ class DockerContainersIT {
                         Exited.class, exited -> assertThat(exited.signal()).isEqualTo(9));
     }
 
-    /** Each container is run by itself: one that the sandbox's runtime did not run would escape. */
+    /**
+     * Each container has its own runtime; one that did not use the sandbox's would escape its
+     * isolation.
+     */
     @Test
     void runsContainersWithTheRuntimeOfTheirSandbox() {
         assertThat(runtime.info().handlers())
@@ -90,7 +93,9 @@ class DockerContainersIT {
                 .contains("", "runc", OTHER_RUNTIME);
         var spec = SandboxSpec.plain(pod, 0).withRuntimeHandler(OTHER_RUNTIME);
         String sandbox = runtime.runSandbox(spec);
-        String id = runtime.createContainer(sandbox, TestSpecs.container(pod, image, TestCommands.FOREVER));
+        String id =
+                runtime.createContainer(
+                        sandbox, TestSpecs.container(pod, image, TestCommands.FOREVER));
         for (String each : List.of(sandbox, id)) {
             var found = node.engine.commands().inspectContainerCmd(each).exec();
             assertThat(found.getHostConfig().getRuntime()).isEqualTo(OTHER_RUNTIME);
@@ -99,7 +104,9 @@ class DockerContainersIT {
 
     private String running() {
         String sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0));
-        String id = runtime.createContainer(sandbox, TestSpecs.container(pod, image, TestCommands.FOREVER));
+        String id =
+                runtime.createContainer(
+                        sandbox, TestSpecs.container(pod, image, TestCommands.FOREVER));
         runtime.startContainer(id);
         return id;
     }

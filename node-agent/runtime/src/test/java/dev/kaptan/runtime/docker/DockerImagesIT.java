@@ -1,14 +1,14 @@
 package dev.kaptan.runtime.docker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.LocalRegistry;
 import dev.kaptan.runtime.RegistryCredentials;
 import dev.kaptan.runtime.builtin.BuiltInImage;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 
-/** Images from a registry on the engine's own host, which engines trust without TLS. */
+/** Tests pulls from a registry on the engine's host, which engines trust without TLS. */
 class DockerImagesIT {
 
     private DockerTestNode node;
@@ -44,7 +44,7 @@ class DockerImagesIT {
     }
 
     @Test
-    void bringsABuiltInImageWithoutARegistry() {
+    void loadsABuiltInImageWithoutARegistry() {
         String reference = BuiltInImage.HELLO.reference();
         assertThat(runtime.pullImage(reference, null).tags()).containsExactly(reference);
         assertThat(runtime.image(reference)).isNotNull();
@@ -65,7 +65,7 @@ class DockerImagesIT {
     }
 
     @Test
-    void saysInTheRegistrysWordsWhyItGaveNothing() {
+    void reportsTheRegistrysErrorMessage() {
         String reference = registry.reference("private/thing:1");
         assertPullFails(reference, null, "no basic auth credentials");
         assertPullFails(reference, credentials("wrong"), "who are you");
@@ -76,17 +76,18 @@ class DockerImagesIT {
     }
 
     @Test
-    void saysThatThereIsNoRegistry() {
+    void reportsAnUnreachableRegistry() {
         registry.close();
         assertPullFails(registry.reference("private/thing:1"), null, "connection refused");
     }
 
-    private void assertPullFails(String reference, RegistryCredentials credentials, String words) {
+    private void assertPullFails(
+            String reference, RegistryCredentials credentials, String message) {
         assertThatThrownBy(() -> runtime.pullImage(reference, credentials))
                 .isInstanceOfSatisfying(
                         ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.IMAGE_PULL))
-                .hasMessageContaining(words);
+                .hasMessageContaining(message);
     }
 
     private RegistryCredentials credentials(String password) {

@@ -19,7 +19,8 @@ class DockerMultiNodeIT extends MultiNodeContract {
         return new NodeUnderTest() {
             @Override
             public ContainerRuntime open() {
-                return DockerRuntime.of(node.settings(node.name() + "-b", DockerTestNode.DOCKER_HOST));
+                return DockerRuntime.of(
+                        node.settings(node.name() + "-b", DockerTestNode.DOCKER_HOST));
             }
 
             @Override
@@ -29,7 +30,7 @@ class DockerMultiNodeIT extends MultiNodeContract {
 
             @Override
             public void close() {
-                // the node removes what its neighbour leaves
+                // the first node also cleans up after its neighbor
             }
         };
     }

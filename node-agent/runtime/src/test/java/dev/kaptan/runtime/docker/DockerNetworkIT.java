@@ -1,5 +1,10 @@
 package dev.kaptan.runtime.docker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.github.dockerjava.api.model.Network;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Eventually;
@@ -7,11 +12,6 @@ import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestServers;
 import dev.kaptan.runtime.TestSpecs;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import com.github.dockerjava.api.model.Network;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,10 +23,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Nodes on one engine, and their network. */
+/** Tests the network of nodes that share a Docker engine. */
 class DockerNetworkIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private DockerTestNode node;
     private DockerRuntime runtime;
@@ -46,7 +46,7 @@ class DockerNetworkIT {
     }
 
     @Test
-    void usesAddressesAgainOnlyWhenTheirSandboxesAreGone() {
+    void reusesAddressesOnlyAfterTheirSandboxesAreGone() {
         runtime.updatePodCidr(node.podCidr(0).replace("/24", "/29"));
         List<String> ids = new ArrayList<>();
         Set<String> addresses = new HashSet<>();
@@ -68,17 +68,17 @@ class DockerNetworkIT {
     }
 
     @Test
-    void passesOverTheAddressesOfStrangersOnTheNetwork() {
+    void skipsAddressesOfOtherContainersOnTheNetwork() {
         runtime.updatePodCidr(node.podCidr(0));
         runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("mine"), 0));
-        try (var stranger =
+        try (var anonymous =
                 DockerRuntime.of(node.settings(node.name() + "-b", DockerTestNode.DOCKER_HOST))) {
-            stranger.updatePodCidr(node.podCidr(0));
+            anonymous.updatePodCidr(node.podCidr(0));
             for (int i = 0; i < 3; i++) {
-                stranger.runSandbox(SandboxSpec.plain(TestSpecs.pod("stranger-" + i), 0));
+                anonymous.runSandbox(SandboxSpec.plain(TestSpecs.pod("stranger-" + i), 0));
             }
             runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("mine-too"), 0));
-            List<Sandbox> all = new ArrayList<>(stranger.sandboxes());
+            List<Sandbox> all = new ArrayList<>(anonymous.sandboxes());
             all.addAll(runtime.sandboxes());
             assertThat(all).extracting(Sandbox::ip).doesNotHaveDuplicates().hasSize(5);
         }
@@ -98,8 +98,8 @@ class DockerNetworkIT {
     }
 
     @Test
-    void leavesANetworkAloneThatOthersMade() {
-        makeNetwork(node.name(), node.clusterCidr());
+    void keepsANetworkThatItDidNotCreate() {
+        createNetwork(node.name(), node.clusterCidr());
         runtime.removeNetwork();
         assertThat(networks()).hasSize(1);
     }
@@ -109,28 +109,28 @@ class DockerNetworkIT {
     }
 
     @Test
-    void refusesANetworkWithOtherSettings() {
-        makeNetwork(node.name(), node.clusterCidr().replace("/20", "/21"));
+    void rejectsANetworkWithOtherSettings() {
+        createNetwork(node.name(), node.clusterCidr().replace("/20", "/21"));
         runtime.updatePodCidr(node.podCidr(0));
         assertNetworkFailure("exists with driver bridge and subnet");
     }
 
     @Test
-    void saysThatItsSubnetBelongsToAnotherNetwork() {
-        makeNetwork(node.name() + "-other", node.clusterCidr());
+    void reportsThatItsSubnetBelongsToAnotherNetwork() {
+        createNetwork(node.name() + "-other", node.clusterCidr());
         runtime.updatePodCidr(node.podCidr(0));
         assertNetworkFailure("another network may have these addresses");
     }
 
     @Test
-    void refusesARangeOutsideOfTheNetwork() {
+    void rejectsAPodCidrOutsideTheNetwork() {
         assertThatThrownBy(() -> runtime.updatePodCidr("192.0.2.0/24"))
                 .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("is not a part of " + node.clusterCidr());
     }
 
     @Test
-    void livesOnTheDefaultBridgeOfAnEngineOfItsOwn() throws InterruptedException {
+    void usesTheDefaultBridgeOfADedicatedEngine() throws InterruptedException {
         var bridge = node.engine.commands().inspectNetworkCmd().withNetworkId("bridge").exec();
         try (var own = DockerRuntime.of(node.onOwnBridge())) {
             own.updatePodCidr("192.0.2.0/24");
@@ -141,13 +141,14 @@ class DockerNetworkIT {
             own.updatePodCidr(bridge.getIpam().getConfig().getFirst().getSubnet());
             TestServers.start(own, spec, TestServers.WEB);
             String address = own.sandboxes().getFirst().ip();
-            Eventually.within(PATIENCE, "host reaches pod", () -> TestServers.connects(address, 8080));
+            Eventually.within(
+                    TIMEOUT, "host reaches pod", () -> TestServers.connects(address, 8080));
             own.stopSandbox(own.sandboxes().getFirst().id());
             assertThat(own.sandboxes().getFirst().ip()).isNull();
         }
     }
 
-    private void makeNetwork(String name, String subnet) {
+    private void createNetwork(String name, String subnet) {
         node.engine
                 .commands()
                 .createNetworkCmd()
@@ -157,13 +158,13 @@ class DockerNetworkIT {
                 .exec();
     }
 
-    private void assertNetworkFailure(String words) {
+    private void assertNetworkFailure(String message) {
         var spec = SandboxSpec.plain(TestSpecs.pod("unlucky"), 0);
         assertThatThrownBy(() -> runtime.runSandbox(spec))
                 .isInstanceOfSatisfying(
                         ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.NETWORK))
-                .hasMessageContaining(words);
+                .hasMessageContaining(message);
         assertThat(runtime.sandboxes()).isEmpty();
     }
 }

@@ -1,5 +1,8 @@
 package dev.kaptan.runtime.docker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerState;
@@ -7,9 +10,6 @@ import dev.kaptan.runtime.Eventually;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestCommands;
 import dev.kaptan.runtime.TestSpecs;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,14 +20,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The engine goes away and comes back. */
+/** Tests an engine outage and the recovery from it. */
 class DockerOutageIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @Test
-    void failsAtOnceWhileTheEngineIsAwayAndHealsWhenItIsBack(@TempDir Path directory)
-            throws Exception {
+    void failsFastDuringAnOutageAndRecoversAfterwards(@TempDir Path directory) throws Exception {
         try (var node = DockerTestNode.create();
                 var proxy = new EngineProxy(directory.resolve("s"), DockerTestNode.DOCKER_HOST);
                 var runtime = DockerRuntime.of(node.settings(node.name(), proxy.dockerHost()))) {
@@ -36,16 +35,16 @@ class DockerOutageIT {
             try (var subscription = runtime.onChange(hints::add)) {
                 assertThat(subscription).isNotNull();
                 String id = start(runtime);
-                Eventually.within(PATIENCE, "hint", () -> hints.contains(id));
+                Eventually.within(TIMEOUT, "hint", () -> hints.contains(id));
                 proxy.kill();
                 assertUnavailable(runtime);
                 hints.clear();
                 proxy.start();
-                Eventually.within(PATIENCE, "hint after reconnect", () -> hints.contains(""));
+                Eventually.within(TIMEOUT, "hint after reconnect", () -> hints.contains(""));
                 assertThat(runtime.container(id).state())
                         .isInstanceOf(ContainerState.Running.class);
                 runtime.stopContainer(id, Duration.ZERO);
-                Eventually.within(PATIENCE, "hints again", () -> hints.contains(id));
+                Eventually.within(TIMEOUT, "hints again", () -> hints.contains(id));
             }
         }
     }

@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.docker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.docker.network.NetworkSettings;
 import dev.kaptan.runtime.http.EngineAddress;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -17,13 +17,14 @@ class DockerSettingsTest {
     private static final String SOCKET = "unix:///var/run/docker.sock";
 
     @Test
-    void pinsTheUsualSettings() {
+    void hasTheExpectedDefaults() {
         assertThat(DockerSettings.of("node-1", SOCKET, "kaptan", "10.244.0.0/16"))
                 .isEqualTo(
                         new DockerSettings(
                                 "node-1",
                                 new EngineAddress(SOCKET),
-                                new NetworkSettings.SharedNetwork("kaptan", Cidr.parse("10.244.0.0/16")),
+                                new NetworkSettings.SharedNetwork(
+                                        "kaptan", Cidr.parse("10.244.0.0/16")),
                                 new LogRotation("10m", 5),
                                 Duration.ofSeconds(60),
                                 16,
@@ -31,7 +32,7 @@ class DockerSettingsTest {
     }
 
     @Test
-    void namesWhatIsWrong() {
+    void namesTheInvalidSetting() {
         assertThatThrownBy(() -> DockerSettings.of(" ", SOCKET, "kaptan", "10.244.0.0/16"))
                 .hasMessage("node must not be blank");
         assertThatThrownBy(() -> DockerSettings.of("n", SOCKET, "a b", "10.244.0.0/16"))

@@ -1,15 +1,15 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.ContainerUsage;
-import dev.kaptan.runtime.LogRotation;
-import dev.kaptan.runtime.docker.network.NetworkSettings;
-import dev.kaptan.runtime.http.EngineAddress;
-import dev.kaptan.runtime.kernel.CgroupStatsReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.runtime.ContainerUsage;
+import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.docker.network.NetworkSettings;
+import dev.kaptan.runtime.http.EngineAddress;
+import dev.kaptan.runtime.kernel.CgroupStatsReader;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** An engine that has to be asked, as the agent does not see the kernel's files. */
+/** Tests usage queries to the engine when the agent cannot see the kernel's files. */
 class DockerStatsProviderTest {
 
     private static final int CONTAINERS = 5;
@@ -42,12 +42,14 @@ class DockerStatsProviderTest {
         watchdog.shutdownNow();
     }
 
-    /** The engine answers none before it was asked for all, and other calls have one turn. */
+    /**
+     * The engine responds only after it has received all requests, and there is only one permit.
+     */
     @Test
-    void whatTakesLongTakesNobodysTurn() throws Exception {
+    void slowStatsCallsDoNotHoldAPermit() throws Exception {
         var server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             server.setExecutor(threads);
             server.start();
@@ -56,18 +58,21 @@ class DockerStatsProviderTest {
                             "node",
                             new EngineAddress("tcp://127.0.0.1:" + server.getAddress().getPort()),
                             new NetworkSettings.DefaultBridge(),
-                            LogRotation.kubelets(),
+                            LogRotation.kubeletDefaults(),
                             Duration.ofMinutes(2),
                             1,
                             1);
-            var usage =
-                    new DockerStatsProvider(DockerEngineClient.at(settings, watchdog), CgroupStatsReader.ofHost(), Clock.systemUTC());
-            var asked = new ArrayList<Future<ContainerUsage>>();
+            var statsProvider =
+                    new DockerStatsProvider(
+                            DockerEngineClient.at(settings, watchdog),
+                            CgroupStatsReader.ofHost(),
+                            Clock.systemUTC());
+            var requested = new ArrayList<Future<ContainerUsage>>();
             for (int i = 0; i < CONTAINERS; i++) {
                 var id = "c" + i;
-                asked.add(threads.submit(() -> usage.of(id)));
+                requested.add(threads.submit(() -> statsProvider.of(id)));
             }
-            for (var each : asked) {
+            for (var each : requested) {
                 assertThat(each.get().memoryWorkingSetBytes()).isEqualTo(7);
             }
         } finally {
@@ -75,7 +80,7 @@ class DockerStatsProviderTest {
         }
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
             var path = exchange.getRequestURI().getPath();
             var body = "{}";

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.CollectingLogSink;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.runtime.CollectingLogSink;
 
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 class DockerStreamDemultiplexerTest {
 
     @Test
-    void takesTheStreamsApartWhateverTheirPieces() throws IOException {
+    void demultiplexesStreamsRegardlessOfChunking() throws IOException {
         long seed = System.nanoTime();
         var random = new SplittableRandom(seed);
         var wire = new ByteArrayOutputStream();
@@ -30,7 +30,9 @@ class DockerStreamDemultiplexerTest {
             wire.writeBytes(frame(stdout ? 1 : 2, text));
             expected.write(
                     text.getBytes(UTF_8),
-                    stdout ? CollectingLogSink.LogStream.STDOUT : CollectingLogSink.LogStream.STDERR);
+                    stdout
+                            ? CollectingLogSink.LogStream.STDOUT
+                            : CollectingLogSink.LogStream.STDERR);
         }
         var log = new CollectingLogSink();
         DockerStreamDemultiplexer.copy(new ByteArrayInputStream(wire.toByteArray()), false, log);
@@ -39,18 +41,20 @@ class DockerStreamDemultiplexerTest {
     }
 
     @Test
-    void copiesATerminalAsItIs() throws IOException {
+    void copiesTtyOutputUnchanged() throws IOException {
         var log = new CollectingLogSink();
-        DockerStreamDemultiplexer.copy(new ByteArrayInputStream("\1\0 raw".getBytes(UTF_8)), true, log);
+        DockerStreamDemultiplexer.copy(
+                new ByteArrayInputStream("\1\0 raw".getBytes(UTF_8)), true, log);
         assertThat(log.stdout()).isEqualTo("\1\0 raw");
     }
 
     @Test
-    void noticesAStreamThatBreaksOff() {
+    void detectsATruncatedStream() {
         byte[] whole = frame(1, "abc");
         for (int length = 1; length < whole.length; length++) {
             var broken = new ByteArrayInputStream(whole, 0, length);
-            assertThatThrownBy(() -> DockerStreamDemultiplexer.copy(broken, false, new CollectingLogSink()))
+            assertThatThrownBy(() ->
+                            DockerStreamDemultiplexer.copy(broken, false, new CollectingLogSink()))
                     .isInstanceOf(EOFException.class);
         }
     }

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.docker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.runtime.NodeUnderTest;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamsContract;
 import dev.kaptan.runtime.TestCommands;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,7 @@ class DockerStreamsIT extends StreamsContract {
     }
 
     @Test
-    void endsACommandWhoseTerminalIsGone() throws Exception {
+    void killsACommandWhoseTerminalIsGone() throws Exception {
         String id = running(spec(TestCommands.FOREVER));
         var options = new StreamOptions(true, true, false, true);
         try (var session = runtime.openExec(id, List.of("sh", "-c", "sleep 1000; :"), options)) {

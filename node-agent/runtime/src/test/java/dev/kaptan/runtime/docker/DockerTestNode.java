@@ -20,7 +20,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** A node with a name and a network of its own; leaves nothing behind in the engine. */
+/**
+ * A test node with its own name and network; closing it removes everything it created in the
+ * engine.
+ */
 public final class DockerTestNode implements NodeUnderTest {
 
     static final String DOCKER_HOST =
@@ -31,7 +34,7 @@ public final class DockerTestNode implements NodeUnderTest {
     private final String name = "kaptan-it-" + number + "-" + ProcessHandle.current().pid();
     final DockerEngineClient engine = DockerEngineClient.at(settings(), watchdog);
 
-    /** Skips the test, saying why, where there is no engine. */
+    /** Skips the test, with a reason, if there is no engine. */
     public static DockerTestNode create() {
         var node = new DockerTestNode();
         try {
@@ -56,13 +59,13 @@ public final class DockerTestNode implements NodeUnderTest {
                 nodeName,
                 new EngineAddress(dockerHost),
                 new NetworkSettings.SharedNetwork(name, Cidr.parse(clusterCidr())),
-                LogRotation.kubelets(),
+                LogRotation.kubeletDefaults(),
                 Duration.ofSeconds(60),
                 8,
                 4);
     }
 
-    /** As if the engine belonged to this node alone. */
+    /** Returns settings for an engine that is dedicated to this node. */
     DockerSettings onOwnBridge() {
         var shared = settings();
         return new DockerSettings(
@@ -98,7 +101,9 @@ public final class DockerTestNode implements NodeUnderTest {
         return runtime;
     }
 
-    /** Sandboxes last: Podman keeps them as long as others use their network. */
+    /**
+     * Removes sandboxes last, because Podman keeps them while other containers use their network.
+     */
     void removeContainersOf(String nodeName) {
         engine
                 .commands()
@@ -108,8 +113,8 @@ public final class DockerTestNode implements NodeUnderTest {
                 .exec()
                 .stream()
                 .sorted(
-                        Comparator.comparing(
-                                found -> "podsandbox".equals(found.getLabels().get(RuntimeLabels.TYPE))))
+                        Comparator.comparing(found ->
+                                "podsandbox".equals(found.getLabels().get(RuntimeLabels.TYPE))))
                 .forEach(container -> new ContainerRemover(engine).remove(container.getId()));
     }
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Stands between a runtime and the engine, and can be as if the engine had died. */
+/** A proxy between a runtime and the engine that can simulate an engine crash. */
 final class EngineProxy implements AutoCloseable {
 
     private final Path socket;
@@ -42,7 +42,8 @@ final class EngineProxy implements AutoCloseable {
     void kill() throws IOException {
         server.close();
         try {
-            accepting.join(); // it may still take a connection, which has to end with the others
+            // it may still accept a connection, which must be closed with the others
+            accepting.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
@@ -80,7 +81,7 @@ final class EngineProxy implements AutoCloseable {
             }
             to.shutdownOutput();
         } catch (IOException e) {
-            return; // either side has gone
+            return; // either side has disconnected
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
 import org.junit.jupiter.api.Test;
 
@@ -13,27 +13,31 @@ import java.util.concurrent.atomic.AtomicInteger;
 class MemoizedFeatureProbeTest {
 
     @Test
-    void isMadeOnce() {
+    void runsOnce() {
         var attempts = new AtomicInteger();
-        var trial = new MemoizedFeatureProbe(() -> "refusal " + attempts.incrementAndGet());
-        assertThat(trial.isRefused()).isFalse();
-        assertThat(trial.outcome()).isEqualTo(new MemoizedFeatureProbe.FeatureProbeResult(true, "refusal 1"));
-        assertThat(trial.outcome()).isEqualTo(new MemoizedFeatureProbe.FeatureProbeResult(false, "refusal 1"));
-        assertThat(trial.isRefused()).isTrue();
+        var featureProbe = new MemoizedFeatureProbe(() -> "refusal " + attempts.incrementAndGet());
+        assertThat(featureProbe.isRejected()).isFalse();
+        assertThat(featureProbe.outcome())
+                .isEqualTo(new MemoizedFeatureProbe.FeatureProbeResult(true, "refusal 1"));
+        assertThat(featureProbe.outcome())
+                .isEqualTo(new MemoizedFeatureProbe.FeatureProbeResult(false, "refusal 1"));
+        assertThat(featureProbe.isRejected()).isTrue();
     }
 
     @Test
-    void isMadeAgainIfItFailed() {
+    void runsAgainAfterAFailure() {
         var attempts = new AtomicInteger();
-        var trial =
+        var featureProbe =
                 new MemoizedFeatureProbe(() -> {
                     if (attempts.incrementAndGet() == 1) {
                         throw ContainerRuntimeException.of(Kind.ENGINE_UNAVAILABLE, "away");
                     }
                     return null;
                 });
-        assertThatThrownBy(trial::outcome).isInstanceOf(ContainerRuntimeException.class).hasMessage("away");
-        assertThat(trial.outcome().refusal()).isNull();
-        assertThat(trial.isRefused()).isFalse();
+        assertThatThrownBy(featureProbe::outcome)
+                .isInstanceOf(ContainerRuntimeException.class)
+                .hasMessage("away");
+        assertThat(featureProbe.outcome().rejection()).isNull();
+        assertThat(featureProbe.isRejected()).isFalse();
     }
 }

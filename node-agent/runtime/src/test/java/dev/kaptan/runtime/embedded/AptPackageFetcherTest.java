@@ -1,9 +1,9 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.runtime.adapter.ProcessResult;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ import java.util.List;
 class AptPackageFetcherTest {
 
     @Test
-    void readsTheNamesOfFilesFromAddresses() {
+    void readsFileNamesFromPrintedUris() {
         var printed =
                 List.of(
                         "Need to get 3 MB of archives.",
@@ -27,10 +27,10 @@ class AptPackageFetcherTest {
                 .containsExactly("runc_1.1.5+ds1_amd64.deb", "containerd_1%3a2_amd64.deb");
     }
 
-    /** A fetch that was broken off goes on months later, when the mirror has another release. */
+    /** An interrupted download resumes months later, when the mirror has another release. */
     @Test
     @Tag("proof")
-    void leavesPackagesOfAnOlderReleaseAway(@TempDir Path directory) throws Exception {
+    void ignoresPackagesOfAnOlderRelease(@TempDir Path directory) throws Exception {
         assumeThat(TestEngine.canRun() && AptPackageFetcher.available())
                 .as("needs root and apt")
                 .isTrue();

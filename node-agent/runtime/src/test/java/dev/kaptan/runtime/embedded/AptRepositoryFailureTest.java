@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,12 +14,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What a user is told whose package mirror fails, and that the next attempt goes on. */
+/** Tests the error message when the package mirror fails, and that the next attempt resumes. */
 class AptRepositoryFailureTest {
 
     private static final String LINE =
-            "a container engine cannot be fetched from the package mirror \\(.+\\):"
-                    + " it is tried again until the mirror answers";
+            "a container engine cannot be fetched from the package mirror \\(.+\\): retrying until"
+                    + " the mirror responds";
 
     @TempDir private Path directory;
 
@@ -39,12 +39,12 @@ class AptRepositoryFailureTest {
     }
 
     @Test
-    void aFetchThatWasBrokenOffGoesOnWhereItStopped() throws Exception {
+    void anInterruptedDownloadResumesWhereItStopped() throws Exception {
         try (var mirror = new FakeAptRepository(directory)) {
-            mirror.breaksOff = true;
+            mirror.truncatesDownloads = true;
             assertNotFetched(mirror);
 
-            mirror.breaksOff = false;
+            mirror.truncatesDownloads = false;
             mirror.ranges.clear();
             unpack(mirror);
             assertThat(target.resolve("usr/bin/containerd")).isRegularFile();

@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
 
 import org.junit.jupiter.api.Test;
 
@@ -36,13 +36,13 @@ class ContainerdConfigTest {
     }
 
     @Test
-    void quotesPathsAsTomlWantsThem() {
+    void quotesPathsAsTomlStrings() {
         assertThat(text("/with \"quotes\" and \\", "n"))
                 .contains("root = \"/with \\\"quotes\\\" and \\\\/root\"");
     }
 
     @Test
-    void refusesAPathThatIsTooLongForASocket() {
+    void rejectsAPathThatIsTooLongForASocket() {
         var longest = "/" + "d".repeat(107 - "//c.sock.ttrpc".length());
         assertThat(new EngineDirectoryLayout(Path.of(longest)).socket()).hasFileName("c.sock");
         assertThatThrownBy(() -> new EngineDirectoryLayout(Path.of(longest + "dd")))

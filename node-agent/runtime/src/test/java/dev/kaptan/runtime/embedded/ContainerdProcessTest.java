@@ -12,14 +12,14 @@ class ContainerdProcessTest {
 
     @TempDir Path directory;
 
-    /** What is found is stopped. */
+    /** Any process that is found would be stopped. */
     @Test
-    void takesNoOtherProgramForTheEngineThatHasItsConfigurationOpen() throws Exception {
+    void ignoresOtherProgramsThatOpenTheEnginesConfiguration() throws Exception {
         var files = new EngineDirectoryLayout(directory);
         Files.writeString(files.config(), "version = 2\n");
         var pager = new ProcessBuilder("tail", "-f", files.config().toString()).start();
         try {
-            pager.getInputStream().read(); // its command line is there now
+            pager.getInputStream().read(); // its command line is now visible
             assertThat(new ContainerdProcess(files).find()).isEmpty();
         } finally {
             pager.destroy();

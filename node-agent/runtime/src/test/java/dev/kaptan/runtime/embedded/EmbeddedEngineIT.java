@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.embedded;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.cri.CriRuntime;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -42,7 +42,8 @@ class EmbeddedEngineIT {
     @AfterEach
     void remove() {
         EmbeddedEngine.remove(engineDirectory());
-        assertThat(new ContainerdProcess(new EngineDirectoryLayout(engineDirectory())).find()).isEmpty();
+        assertThat(new ContainerdProcess(new EngineDirectoryLayout(engineDirectory())).find())
+                .isEmpty();
         assertThat(engineDirectory()).doesNotExist();
     }
 
@@ -65,7 +66,10 @@ class EmbeddedEngineIT {
         var steps = new ArrayList<String>();
         var engine = engine("node-1");
         engine.start(line -> {});
-        var process = new ContainerdProcess(new EngineDirectoryLayout(engineDirectory())).find().orElseThrow();
+        var process =
+                new ContainerdProcess(new EngineDirectoryLayout(engineDirectory()))
+                        .find()
+                        .orElseThrow();
         process.destroyForcibly();
         process.onExit().get();
         assertThat(engine.isRunning()).isFalse();
@@ -75,9 +79,9 @@ class EmbeddedEngineIT {
         assertThat(steps).as("nothing is fetched again").isEmpty();
     }
 
-    /** Neither has a Pod yet, so that no route tells of the other's range. */
+    /** Neither engine has a Pod yet, so no route reveals the other's range. */
     @Test
-    void leavesTheRangeOfAnotherEngineAlone() throws Exception {
+    void doesNotTakeAnotherEnginesPodCidr() throws Exception {
         engine("node-1").start(line -> {});
         var first = EmbeddedEngine.podRange(engineDirectory());
         var other = directory.resolve("other");
@@ -87,7 +91,7 @@ class EmbeddedEngineIT {
     }
 
     @Test
-    void givesPodsAPageThatOutlivesIt() throws Exception {
+    void runsAHelloPodThatOutlivesTheEngine() throws Exception {
         var engine = engine("node-1");
         engine.start(line -> {});
         var range = EmbeddedEngine.podRange(engineDirectory());
@@ -97,30 +101,31 @@ class EmbeddedEngineIT {
             runtime.updatePodCidr(range.first() + "/24");
             var pod = TestSpecs.pod("hello");
             var sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0));
-            var image = runtime.pullImage(BuiltInImage.HELLO.reference(), null); // from no registry
+            // built in, so no registry is needed
+            var image = runtime.pullImage(BuiltInImage.HELLO.reference(), null);
             var spec = TestSpecs.container(pod, image, List.of("/hello"));
             runtime.startContainer(runtime.createContainer(sandbox, spec));
 
             var address = runtime.sandboxes().getFirst().ip();
             assertThat(page(address)).contains("Hello from ");
-            assertThat(groups(new EngineDirectoryLayout(engineDirectory()).cgroup())).isNotEmpty();
+            assertThat(cgroups(new EngineDirectoryLayout(engineDirectory()).cgroup())).isNotEmpty();
             engine.stop();
             assertThat(engine.isRunning()).isFalse();
             assertThat(page(address)).contains("Hello from ");
         }
         EmbeddedEngine.remove(engineDirectory());
-        assertThat(groups(new EngineDirectoryLayout(engineDirectory()).cgroup())).isEmpty();
+        assertThat(cgroups(new EngineDirectoryLayout(engineDirectory()).cgroup())).isEmpty();
     }
 
-    private static List<Path> groups(String name) throws IOException {
+    private static List<Path> cgroups(String name) throws IOException {
         try (var files = Files.find(CGROUPS, 2, (file, attributes) -> file.endsWith(name))) {
             return files.toList();
         }
     }
 
-    /** A machine's own containerd makes its groups when it starts a container, not before. */
+    /** The host's own containerd creates its cgroups only when it starts a container. */
     @Test
-    void leavesTheGroupsOfOtherEnginesAlone() throws Exception {
+    void keepsTheCgroupsOfOtherEngines() throws Exception {
         var memory = Path.of("/sys/fs/cgroup/memory");
         var tree = Files.isDirectory(memory) ? memory : Path.of("/sys/fs/cgroup");
         var others = tree.resolve("k8s.io");
@@ -138,7 +143,7 @@ class EmbeddedEngineIT {
         }
     }
 
-    /** The program may need a moment to listen. */
+    /** The program may need a moment to start listening. */
     private static String page(@Nullable String address) throws Exception {
         var request = HttpRequest.newBuilder(URI.create("http://" + address + "/")).build();
         for (int attempt = 0; ; attempt++) {

@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,12 +17,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** An engine that ends by itself. Its programs are scripts, so that no test needs root. */
+/**
+ * Tests an engine that exits unexpectedly. Its programs are scripts, so the tests do not need root.
+ */
 class EngineCrashTest {
 
-    private static final Duration LONGEST = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Listens where containerd would, beside its configuration. */
+    /** A script that listens on containerd's socket, next to its configuration. */
     private static final String LISTENER =
             """
             import java.net.*;
@@ -72,7 +74,7 @@ class EngineCrashTest {
             first.destroyForcibly();
             first.onExit().get();
 
-            var deadline = System.nanoTime() + LONGEST.toNanos();
+            var deadline = System.nanoTime() + TIMEOUT.toNanos();
             while (!engine.isRunning() && System.nanoTime() < deadline) {
                 Thread.sleep(20);
             }
@@ -82,7 +84,7 @@ class EngineCrashTest {
     }
 
     @Test
-    void saysInOneLineWhyItDoesNotStart() throws Exception {
+    void reportsInOneLineWhyItDoesNotStart() throws Exception {
         programs.write(
                 "containerd", "echo starting; echo 'containerd: no cgroup mount found'; exit 1");
         assertThatThrownBy(() -> engine.start(step -> {}))

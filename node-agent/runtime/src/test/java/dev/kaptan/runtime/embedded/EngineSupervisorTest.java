@@ -16,9 +16,9 @@ class EngineSupervisorTest {
 
     @TempDir Path directory;
 
-    /** Without another attempt the node would wait for its engine until the next start. */
+    /** Without a retry, the node would wait for its engine until the next start. */
     @Test
-    void triesAgainWhateverWentWrongAndSaysIt() throws Exception {
+    void retriesAndReportsAnyFailure() throws Exception {
         var attempts = new CountDownLatch(3);
         var archive = new ReleaseArchive(URI.create("file:///none/engine.tar"), "0".repeat(64));
         var engine =
@@ -35,6 +35,6 @@ class EngineSupervisorTest {
             keeper.awaitFirstAttempt();
             assertThat(attempts.await(1, TimeUnit.MINUTES)).isTrue();
         }
-        assertThat(EmbeddedEngine.waitsFor(directory)).isNotNull();
+        assertThat(EmbeddedEngine.waitReason(directory)).isNotNull();
     }
 }

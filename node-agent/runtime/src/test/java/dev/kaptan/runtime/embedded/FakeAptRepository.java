@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.runtime.adapter.ProcessResult;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,7 +20,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** A package mirror on loopback with the engine's packages, which can break off. */
+/** A package mirror on loopback that serves the engine's packages and can truncate downloads. */
 final class FakeAptRepository implements AutoCloseable {
 
     private static final int PROGRAM_BYTES = 300_000;
@@ -40,10 +40,10 @@ final class FakeAptRepository implements AutoCloseable {
     private final Path files;
     private final HttpServer server;
 
-    /** Whether the connection ends in the middle of each package. */
-    volatile boolean breaksOff;
+    /** Whether the connection is closed in the middle of each package. */
+    volatile boolean truncatesDownloads;
 
-    /** The {@code Range} headers of requests, which ask for the rest of a file. */
+    /** The {@code Range} headers of requests that resume a download. */
     final Queue<String> ranges = new ConcurrentLinkedQueue<>();
 
     FakeAptRepository(Path directory) throws Exception {
@@ -51,7 +51,7 @@ final class FakeAptRepository implements AutoCloseable {
         files = Files.createDirectories(directory.resolve("mirror"));
         publish("1", "exit 0");
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::handle);
         server.start();
     }
 
@@ -64,7 +64,7 @@ final class FakeAptRepository implements AutoCloseable {
         Files.writeString(files.resolve("Packages"), index);
     }
 
-    /** Settings with which apt knows this mirror and nothing else. */
+    /** Returns settings that restrict apt to this mirror. */
     List<String> settings(Path directory) throws IOException {
         var sources = directory.resolve("sources.list");
         Files.writeString(
@@ -104,7 +104,8 @@ final class FakeAptRepository implements AutoCloseable {
         }
         var archive = files.resolve(name + "_1_all.deb");
         var packed =
-                ProcessResult.of("dpkg-deb", "-Znone", "--build", tree.toString(), archive.toString());
+                ProcessResult.of(
+                        "dpkg-deb", "-Znone", "--build", tree.toString(), archive.toString());
         assertThat(packed.succeeded()).as(packed.reason()).isTrue();
         var digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(archive));
         return control
@@ -115,7 +116,7 @@ final class FakeAptRepository implements AutoCloseable {
                                 HexFormat.of().formatHex(digest));
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             var file = files.resolve(exchange.getRequestURI().getPath().replaceFirst("^[/.]+", ""));
             if (!Files.isRegularFile(file)) {
@@ -135,7 +136,7 @@ final class FakeAptRepository implements AutoCloseable {
             }
             int length = bytes.length - start;
             exchange.sendResponseHeaders(range == null ? 200 : 206, length);
-            boolean whole = !breaksOff || !file.toString().endsWith(".deb");
+            boolean whole = !truncatesDownloads || !file.toString().endsWith(".deb");
             exchange.getResponseBody().write(bytes, start, whole ? length : length / 2);
         }
     }

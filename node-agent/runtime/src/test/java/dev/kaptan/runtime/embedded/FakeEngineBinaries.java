@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** An engine's programs as shell scripts, which do nothing until a test says what. */
-record FakeEngineBinaries(Path folder) {
+/** An engine's programs as shell scripts, which do nothing unless a test defines them. */
+record FakeEngineBinaries(Path directory) {
 
     private static final List<String> NAMES =
             List.of(
@@ -22,8 +22,8 @@ record FakeEngineBinaries(Path folder) {
                     "portmap",
                     "loopback");
 
-    static FakeEngineBinaries in(Path folder) throws IOException {
-        var programs = new FakeEngineBinaries(Files.createDirectories(folder));
+    static FakeEngineBinaries in(Path directory) throws IOException {
+        var programs = new FakeEngineBinaries(Files.createDirectories(directory));
         for (var name : NAMES) {
             programs.write(name, "exit 0");
         }
@@ -31,7 +31,7 @@ record FakeEngineBinaries(Path folder) {
     }
 
     void write(String name, String line) throws IOException {
-        var file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + line + "\n");
+        var file = Files.writeString(directory.resolve(name), "#!/bin/sh\n" + line + "\n");
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
-import dev.kaptan.runtime.host.FileTrees;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.runtime.host.FileTrees;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Network tools and engine updates, through the real apt and a mirror on loopback. */
+/** Tests network tools and engine updates with the real apt and a mirror on loopback. */
 class FetchedPackagesTest {
 
     /** With an epoch and a plus sign, which file names encode differently. */
@@ -56,7 +56,7 @@ class FetchedPackagesTest {
                 .unpackEngine(true, Files.createDirectories(programs), programs);
     }
 
-    /** As {@code apt-get update} on the host. */
+    /** Equivalent to {@code apt-get update} on the host. */
     private void refreshHostLists() throws Exception {
         var apt = new AptPackageFetcher(directory.resolve("host"), step -> {}, settings);
         assertThat(apt.refreshLists().succeeded()).isTrue();
@@ -67,13 +67,13 @@ class FetchedPackagesTest {
     }
 
     @Test
-    void onlyMissingToolsAreFetchedAndAFailureIsKeptUntilThen() throws Exception {
-        mirror.breaksOff = true;
+    void fetchesOnlyMissingToolsAndKeepsAFailureUntilItSucceeds() throws Exception {
+        mirror.truncatesDownloads = true;
         tools.fetch(step -> {});
         assertThat(tools.failure()).startsWith("network tools (bridge, ip, nft) cannot be fetched");
         assertThat(tools.needsFetch()).isTrue();
 
-        mirror.breaksOff = false;
+        mirror.truncatesDownloads = false;
         tools.fetch(step -> {});
         assertThat(tools.failure()).isNull();
         assertThat(tools.needsFetch()).isFalse();

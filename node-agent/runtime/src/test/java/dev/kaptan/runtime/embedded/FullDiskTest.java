@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.adapter.ProcessResult;
-import dev.kaptan.runtime.host.HostMounts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.runtime.host.HostMounts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** What a user is told whose disk is too small for an engine, and what is left on it. */
+/** Tests the error message and the leftovers when the disk is too small for an engine. */
 class FullDiskTest {
 
     @TempDir private Path directory;
@@ -30,7 +30,7 @@ class FullDiskTest {
     private final List<String> steps = new ArrayList<>();
 
     @BeforeEach
-    void makePlace() throws IOException {
+    void createDiskDirectory() throws IOException {
         disk = Files.createDirectory(directory.resolve("disk"));
     }
 
@@ -40,8 +40,9 @@ class FullDiskTest {
     }
 
     private void mount(String options) throws IOException {
-        var refusal = HostMounts.mount("-t", "tmpfs", "-o", options, "kaptan-test", disk.toString());
-        assumeThat(refusal).as("file systems can be mounted here").isNull();
+        var rejection =
+                HostMounts.mount("-t", "tmpfs", "-o", options, "kaptan-test", disk.toString());
+        assumeThat(rejection).as("file systems can be mounted here").isNull();
     }
 
     @Test
@@ -53,9 +54,9 @@ class FullDiskTest {
         assertThat(disk).isEmptyDirectory();
     }
 
-    /** The disk has space, but is out of inodes, which the kernel reports in the same words. */
+    /** The disk has space but is out of inodes, which the kernel reports with the same error. */
     @Test
-    void whatDidNotFitIsUnpackedWhenThereIsSpaceAgain() throws Exception {
+    void unpackingSucceedsOnceSpaceIsAvailableAgain() throws Exception {
         mount("size=1g,nr_inodes=10");
         var archive = archive();
         assertFull(archive, disk.resolve("programs"));
@@ -70,7 +71,7 @@ class FullDiskTest {
     }
 
     @Test
-    void aFetchThatFillsTheDiskGivesTheSpaceBack() throws Exception {
+    void aFetchThatFillsTheDiskFreesTheSpaceAgain() throws Exception {
         mount("size=64k");
         var file = Files.write(directory.resolve("engine.tar"), new byte[200_000]);
         var archives = List.of(new ReleaseArchive(file.toUri(), "0".repeat(64)));
@@ -96,11 +97,12 @@ class FullDiskTest {
         return new EngineInstaller(settings, steps::add).programs();
     }
 
-    /** One with programs of the right names. */
+    /** Returns an archive whose programs have the expected names. */
     private ReleaseArchive archive() throws Exception {
         FakeEngineBinaries.in(directory.resolve("bin"));
         var tar = directory.resolve("engine.tar.gz");
-        var packed = ProcessResult.of("tar", "-czf", tar.toString(), "-C", directory.toString(), "bin");
+        var packed =
+                ProcessResult.of("tar", "-czf", tar.toString(), "-C", directory.toString(), "bin");
         assertThat(packed.succeeded()).as(packed.reason()).isTrue();
         var digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(tar));
         return new ReleaseArchive(tar.toUri(), HexFormat.of().formatHex(digest));

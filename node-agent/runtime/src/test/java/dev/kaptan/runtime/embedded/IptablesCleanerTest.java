@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 class IptablesCleanerTest {
 
     @Test
-    void readsWordsAsIptablesQuotesThem() {
+    void tokenizesQuotedIptablesOutput() {
         assertThat(
-                        IptablesCleaner.words(
+                        IptablesCleaner.tokenize(
                                 "CNI-HOSTPORT-DNAT -p tcp -m comment --comment \"dnat name:"
                                         + " \\\"kaptan-node-1\\\" id: \\\"ab\\\"\" -j CNI-DN-1"))
                 .containsExactly(

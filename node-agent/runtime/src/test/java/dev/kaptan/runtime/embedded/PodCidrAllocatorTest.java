@@ -1,9 +1,9 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.host.CidrClaims;
-import dev.kaptan.runtime.host.FileTrees;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.host.CidrClaims;
+import dev.kaptan.runtime.host.FileTrees;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,9 +15,9 @@ class PodCidrAllocatorTest {
 
     @TempDir Path directory;
 
-    /** A machine that loses its power may keep the file's name without its text. */
+    /** A power failure may leave the file empty. */
     @Test
-    void isChosenAgainWhereItsFileIsEmpty() throws Exception {
+    void isChosenAgainIfItsFileIsEmpty() throws Exception {
         var files = engine("a");
         Files.createDirectories(files.directory());
         Files.createFile(files.podRange());
@@ -26,9 +26,9 @@ class PodCidrAllocatorTest {
         assertThat(ranges().of(files)).isEqualTo(range);
     }
 
-    /** After a restart of the machine an engine has neither a process nor a route. */
+    /** After a reboot, an engine has neither a process nor a route. */
     @Test
-    void isNotThatOfAnEngineThatRests() throws Exception {
+    void avoidsTheRangeOfAStoppedEngine() throws Exception {
         var first = ranges().of(engine("a"));
         assertThat(ranges().of(engine("b"))).isNotEqualTo(first);
         assertThat(ranges().of(engine("a"))).isEqualTo(first);
@@ -44,9 +44,9 @@ class PodCidrAllocatorTest {
         assertThat(ranges().of(engine("c"))).isEqualTo(first);
     }
 
-    /** A full disk may take the range and not its file. */
+    /** On a full disk, the claim may succeed while writing the range's file fails. */
     @Test
-    void isFreeAgainWhereItsFileIsLost() throws Exception {
+    void isFreeAgainIfItsFileIsLost() throws Exception {
         ranges().of(engine("a"));
         Files.writeString(engine("a").podRange(), "");
         ranges().release(engine("a"));

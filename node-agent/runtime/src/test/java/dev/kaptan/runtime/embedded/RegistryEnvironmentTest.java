@@ -9,11 +9,11 @@ import java.util.Map;
 class RegistryEnvironmentTest {
 
     private static String comment(Map<String, String> environment) {
-        return RegistryEnvironment.of(environment).comment();
+        return RegistryEnvironment.of(environment).fingerprintComment();
     }
 
     @Test
-    void anotherProxyMakesAnotherConfiguration() {
+    void aDifferentProxyChangesTheConfiguration() {
         var one = comment(Map.of("HTTPS_PROXY", "http://me:secret@a:1", "PATH", "/bin"));
         assertThat(one).startsWith("# ").endsWith("\n").doesNotContain("secret");
         assertThat(one).isNotEqualTo(comment(Map.of("HTTPS_PROXY", "http://me:secret@a:2")));

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +25,7 @@ class ReleaseArchiveTest {
     @TempDir private Path directory;
 
     @Test
-    void isGivenAsAddressAndDigest() {
+    void isParsedFromAUrlAndADigest() {
         var digest = "0123456789abcdef".repeat(4);
         var archive = ReleaseArchive.parse("https://example.org/a/runc.amd64#sha256=" + digest);
         assertThat(archive.fileName()).isEqualTo("runc.amd64");
@@ -56,9 +56,9 @@ class ReleaseArchiveTest {
                 .isEmpty();
     }
 
-    /** Else its user would be told to correct a digest that is right. */
+    /** Otherwise the user would be told to correct a digest that is right. */
     @Test
-    void isNotTakenForAnotherWhereItsServerBreaksOff() throws Exception {
+    void aTruncatedDownloadIsNotReportedAsADigestMismatch() throws Exception {
         var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext(
                 "/",

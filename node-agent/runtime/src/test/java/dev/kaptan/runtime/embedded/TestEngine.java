@@ -1,14 +1,14 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.adapter.ProcessResult;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Engines for tests: their programs are fetched once a machine. */
+/** Embedded engines for tests; their programs are fetched once per host. */
 public final class TestEngine {
 
     private static final Path PROGRAMS =
@@ -20,7 +20,7 @@ public final class TestEngine {
         return EngineSettings.of(directory, nodes).withPrograms(PROGRAMS);
     }
 
-    /** Puts an image into a running engine, from what {@code docker save} wrote. */
+    /** Loads an image from {@code docker save} output into a running engine. */
     public static void load(EngineSettings settings, byte[] archive) throws InterruptedException {
         var programs = new EngineInstaller(settings, line -> {}).programs();
         var socket = new EngineDirectoryLayout(settings.directory()).socket().toString();

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.host;
 
-import dev.kaptan.runtime.address.Cidr;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.address.Cidr;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class CidrClaimsTest {
     }
 
     @Test
-    void theFirstIsFreeUnlessSomethingUsesAPartOrAllOfIt() {
+    void choosesTheFirstRangeThatOverlapsNothing() {
         assertThat(free("172.17.0.0/16")).hasToString("10.244.0.0/16");
         assertThat(free("10.244.3.0/24", "10.245.0.0/16")).hasToString("10.246.0.0/16");
         assertThat(free("10.0.0.0/8")).isNull();
@@ -40,9 +40,9 @@ class CidrClaimsTest {
         var claims = new CidrClaims(directory.resolve("claims"));
         for (var candidate : CANDIDATES) {
             var owner = Files.createDirectory(directory.resolve("of-" + candidate.first()));
-            assertThat(claims.takeFirst(CANDIDATES, List.of(), owner)).isEqualTo(candidate);
+            assertThat(claims.claimFirst(CANDIDATES, List.of(), owner)).isEqualTo(candidate);
         }
-        assertThat(claims.takeFirst(CANDIDATES, List.of(), directory.resolve("late"))).isNull();
+        assertThat(claims.claimFirst(CANDIDATES, List.of(), directory.resolve("late"))).isNull();
     }
 
     @Test
@@ -50,10 +50,10 @@ class CidrClaimsTest {
         var claims = new CidrClaims(directory.resolve("claims"));
         var range = CANDIDATES.getFirst();
         var owner = Files.createDirectory(directory.resolve("owner"));
-        assertThat(claims.take(range, owner)).isTrue();
+        assertThat(claims.tryClaim(range, owner)).isTrue();
         claims.release(range, directory.resolve("other"));
-        assertThat(claims.take(range, directory.resolve("other"))).isFalse();
+        assertThat(claims.tryClaim(range, directory.resolve("other"))).isFalse();
         claims.release(range, owner);
-        assertThat(claims.take(range, directory.resolve("other"))).isTrue();
+        assertThat(claims.tryClaim(range, directory.resolve("other"))).isTrue();
     }
 }

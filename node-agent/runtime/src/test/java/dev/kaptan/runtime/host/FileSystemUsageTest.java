@@ -14,20 +14,20 @@ import java.nio.file.Path;
 class FileSystemUsageTest {
     @TempDir Path directory;
 
-    /** What does not change while others write. */
+    /** Compares only values that concurrent writes do not change. */
     @Test
     void agreesWithTheSystemsOwnCommand() throws Exception {
         var process =
                 new ProcessBuilder("stat", "-f", "-c", "%S %b %c", directory.toString()).start();
-        var said =
+        var output =
                 new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                         .strip()
                         .split(" ");
         var usage = FileSystemUsage.of(directory);
         assertThat(usage.capacityBytes())
-                .isEqualTo(Long.parseLong(said[0]) * Long.parseLong(said[1]))
+                .isEqualTo(Long.parseLong(output[0]) * Long.parseLong(output[1]))
                 .isEqualTo(Files.getFileStore(directory).getTotalSpace());
-        if (!said[2].equals("0")) { // some make inodes as they need them
+        if (!output[2].equals("0")) { // some file systems allocate inodes on demand
             assertThat(usage.inodes()).isPositive();
         }
         assertThat(usage.inodesFree()).isBetween(0L, usage.inodes());
@@ -36,7 +36,7 @@ class FileSystemUsageTest {
     }
 
     @Test
-    void saysSoWhereNothingIs() {
+    void failsForAMissingPath() {
         assertThatThrownBy(() -> FileSystemUsage.of(directory.resolve("none")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("none");

@@ -21,21 +21,24 @@ class HostMountsTest {
         var link = Files.createSymbolicLink(directory.resolve("link"), Path.of("data"));
         assumeThat(HostMounts.mount("--bind", users.toString(), target.toString())).isNull();
         try {
-            assertThat(HostMounts.has(link.resolve("part"))).isTrue();
-            HostMounts.removeBelow(link);
+            assertThat(HostMounts.isMountPoint(link.resolve("part"))).isTrue();
+            HostMounts.unmountBelow(link);
             assertThat(target).isEmptyDirectory();
         } finally {
-            HostMounts.removeBelow(directory.toRealPath());
+            HostMounts.unmountBelow(directory.toRealPath());
         }
     }
 
-    /** As a container of a CSI driver sees the directory: what it mounts is to be seen here. */
+    /**
+     * Simulates a CSI driver's container, whose mounts in the directory must be visible on the
+     * host.
+     */
     @Test
     void sharesADirectoryWithContainersThatMountThere() throws Exception {
         var shared = Files.createDirectory(directory.resolve("shared"));
         var users = Files.createDirectory(directory.resolve("users"));
         var target = Files.createDirectory(shared.resolve("part"));
-        assumeThat(HostMounts.share(shared)).isNull();
+        assumeThat(HostMounts.makeShared(shared)).isNull();
         try {
             var container =
                     new ProcessBuilder(
@@ -50,9 +53,9 @@ class HostMountsTest {
                             .inheritIO()
                             .start();
             assertThat(container.waitFor()).isZero();
-            assertThat(HostMounts.has(target)).isTrue();
-            HostMounts.removeBelow(target);
-            assertThat(HostMounts.share(shared)).isNull();
+            assertThat(HostMounts.isMountPoint(target)).isTrue();
+            HostMounts.unmountBelow(target);
+            assertThat(HostMounts.makeShared(shared)).isNull();
             var place = " " + shared.toRealPath() + " ";
             try (var mounts = Files.lines(Path.of("/proc/self/mounts"))) {
                 assertThat(mounts.filter(line -> line.contains(place)))
@@ -60,7 +63,7 @@ class HostMountsTest {
                         .hasSizeLessThanOrEqualTo(1);
             }
         } finally {
-            HostMounts.removeBelow(directory.toRealPath());
+            HostMounts.unmountBelow(directory.toRealPath());
         }
     }
 }

@@ -1,14 +1,14 @@
 package dev.kaptan.runtime.host;
 
-import dev.kaptan.runtime.address.Cidr;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.address.Cidr;
 
 import org.junit.jupiter.api.Test;
 
 class KernelRoutesTest {
 
-    /** Lines of a real machine: the default route, Docker's bridge, and a single host. */
+    /** Lines from a real host: the default route, Docker's bridge, and a host route. */
     @Test
     void readsNetworksButNoSingleHosts() {
         var table =

@@ -24,13 +24,13 @@ class ApiVersionNegotiatorTest {
     private final ScheduledExecutorService watchdog = Executors.newSingleThreadScheduledExecutor();
     private StubEngine engine;
     private EngineHttpClient http;
-    private volatile int least = 24;
-    private volatile int most = 41;
+    private volatile int minVersion = 24;
+    private volatile int maxVersion = 41;
 
     @BeforeEach
     void start() throws IOException {
         var socket = directory.resolve("s");
-        engine = new StubEngine(socket, this::answer);
+        engine = new StubEngine(socket, this::respond);
         var address = new EngineAddress("unix://" + socket);
         http = new EngineHttpClient(address, Duration.ofSeconds(30), 4, watchdog, 51);
     }
@@ -41,16 +41,19 @@ class ApiVersionNegotiatorTest {
         watchdog.shutdownNow();
     }
 
-    /** As engines do: each has a first and a last version, and says so where it refuses one. */
-    private void answer(InputStream in, OutputStream out) throws IOException {
+    /**
+     * Like a real engine, it has a minimum and a maximum version and reports them when it rejects
+     * one.
+     */
+    private void respond(InputStream in, OutputStream out) throws IOException {
         var path = StubEngine.head(in).split(" ")[1];
         if (path.equals("/version")) {
             var words = "{\"ApiVersion\":\"1.%d\",\"MinAPIVersion\":\"1.%d\"}";
-            write(out, "200 OK", words.formatted(most, least));
+            write(out, "200 OK", words.formatted(maxVersion, minVersion));
             return;
         }
-        int asked = Integer.parseInt(path.replaceFirst("^/v1\\.(\\d+)/.*", "$1"));
-        if (asked < least || asked > most) {
+        int requested = Integer.parseInt(path.replaceFirst("^/v1\\.(\\d+)/.*", "$1"));
+        if (requested < minVersion || requested > maxVersion) {
             write(out, "400 Bad Request", "{\"message\":\"Maximum supported API version is 1.4\"}");
         } else {
             write(out, "200 OK", path);
@@ -61,34 +64,34 @@ class ApiVersionNegotiatorTest {
         out.write("HTTP/1.1 %s\r\n\r\n%s".formatted(status, body).getBytes(UTF_8));
     }
 
-    private String ask() {
+    private String call() {
         return http.call("GET", "/x", null).text();
     }
 
     @Test
-    void isTheNewestThatBothKnow() {
-        assertThat(ask()).isEqualTo("/v1.41/x");
+    void usesTheNewestVersionThatBothSupport() {
+        assertThat(call()).isEqualTo("/v1.41/x");
     }
 
     @Test
-    void isNoneThatWasNeverTriedWhereTheEngineHasAnOlderOne() {
-        most = 60;
-        assertThat(ask()).isEqualTo("/v1.51/x");
+    void neverUsesAnUntestedVersionIfTheEngineSupportsAnOlderOne() {
+        maxVersion = 60;
+        assertThat(call()).isEqualTo("/v1.51/x");
     }
 
     @Test
-    void isTheEnginesOldestWhereAllOthersAreRefused() {
-        most = 70;
-        least = 60;
-        assertThat(ask()).isEqualTo("/v1.60/x");
+    void usesTheEnginesOldestVersionIfAllOthersAreRejected() {
+        maxVersion = 70;
+        minVersion = 60;
+        assertThat(call()).isEqualTo("/v1.60/x");
     }
 
     @Test
-    void isAskedForAgainWhenTheEngineWasReplaced() {
-        most = 51;
-        assertThat(ask()).isEqualTo("/v1.51/x");
-        most = 41;
-        assertThat(ask()).contains("Maximum supported");
-        assertThat(ask()).isEqualTo("/v1.41/x");
+    void renegotiatesWhenTheEngineWasReplaced() {
+        maxVersion = 51;
+        assertThat(call()).isEqualTo("/v1.51/x");
+        maxVersion = 41;
+        assertThat(call()).contains("Maximum supported");
+        assertThat(call()).isEqualTo("/v1.41/x");
     }
 }

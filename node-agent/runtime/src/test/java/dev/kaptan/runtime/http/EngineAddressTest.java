@@ -24,7 +24,7 @@ class EngineAddressTest {
                 "ssh://host:22",
                 "npipe:////./pipe/docker"
             })
-    void saysWhatAnAddressMustBe(String uri) {
+    void explainsTheExpectedAddressFormat(String uri) {
         assertThatThrownBy(() -> new EngineAddress(uri))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("engine address must be unix:///path or tcp://host:port, is " + uri);

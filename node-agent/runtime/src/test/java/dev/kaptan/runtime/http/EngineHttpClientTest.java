@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.http;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,9 +33,9 @@ class EngineHttpClientTest {
     }
 
     @Test
-    void readsAnAnswerInChunks() throws IOException {
+    void readsAChunkedResponse() throws IOException {
         try (var engine =
-                answering(
+                respondingWith(
                         "Transfer-Encoding: chunked\r\n\r\n3;x=y\r\nabc\r\n2\r\nde\r\n0\r\n\r\n")) {
             assertThat(engine).isNotNull();
             assertThat(http().call("GET", "/x", null).text()).isEqualTo("abcde");
@@ -43,8 +43,8 @@ class EngineHttpClientTest {
     }
 
     @Test
-    void readsAnAnswerOfAnnouncedLength() throws IOException {
-        try (var engine = answering("content-length: 3\r\n\r\nabcdef")) {
+    void readsAResponseWithContentLength() throws IOException {
+        try (var engine = respondingWith("content-length: 3\r\n\r\nabcdef")) {
             assertThat(engine).isNotNull();
             assertThat(http().call("GET", "/x", null).text()).isEqualTo("abc");
         }
@@ -57,8 +57,7 @@ class EngineHttpClientTest {
                 new StubEngine(
                         socket(),
                         (in, out) -> {
-                            received.set(
-                                    StubEngine.head(in) + new String(in.readNBytes(2), UTF_8));
+                            received.set(StubEngine.head(in) + new String(in.readNBytes(2), UTF_8));
                             out.write("HTTP/1.1 204 No Content\r\n\r\n".getBytes(UTF_8));
                         })) {
             assertThat(engine).isNotNull();
@@ -73,37 +72,37 @@ class EngineHttpClientTest {
 
     @Test
     void isUnavailableWithoutAListener() {
-        assertUnavailable("the container engine at unix://" + socket() + " does not answer: ");
+        assertUnavailable("the container engine at unix://" + socket() + " is not responding: ");
         assertUnavailable("; start Docker, or run ./kaptan up as root");
     }
 
-    /** Root may connect to every socket, so another process asks, as a user without rights. */
+    /** Root may connect to any socket, so another process connects as an unprivileged user. */
     @Test
-    void saysHowToGetThePermissionForASocket() throws Exception {
-        try (var engine = answering("Content-Length: 0\r\n\r\n")) {
+    void explainsHowToGetPermissionForTheSocket() throws Exception {
+        try (var engine = respondingWith("Content-Length: 0\r\n\r\n")) {
             assertThat(engine).isNotNull();
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
             Files.setPosixFilePermissions(socket(), PosixFilePermissions.fromString("rw-rw----"));
-            assertThat(UnprivilegedClient.asks(directory, socket()))
+            assertThat(UnprivilegedClient.connect(directory, socket()))
                     .isEqualTo(
                             "the container engine at unix://"
                                     + socket()
-                                    + " does not answer: Permission denied; add your user to the"
+                                    + " is not responding: Permission denied; add your user to the"
                                     + " group docker (sudo usermod -aG docker NAME), then log in"
                                     + " again");
         }
     }
 
     @Test
-    void isUnavailableWhereAnAnswerBreaksOff() throws IOException {
-        try (var engine = answering("Content-Length: 30\r\n\r\nabc")) {
+    void isUnavailableIfAResponseIsTruncated() throws IOException {
+        try (var engine = respondingWith("Content-Length: 30\r\n\r\nabc")) {
             assertThat(engine).isNotNull();
             assertUnavailable("27 bytes early");
         }
     }
 
     @Test
-    void isUnavailableWhereTheAnswerIsNoHttp() throws IOException {
+    void isUnavailableIfTheResponseIsNotHttp() throws IOException {
         try (var engine =
                 new StubEngine(
                         socket(),
@@ -112,12 +111,12 @@ class EngineHttpClientTest {
                             out.write("SSH-2.0\n".getBytes(UTF_8));
                         })) {
             assertThat(engine).isNotNull();
-            assertUnavailable("did not answer in HTTP/1: SSH-2.0");
+            assertUnavailable("did not respond with HTTP/1: SSH-2.0");
         }
     }
 
     @Test
-    void isUnavailableWhereNoAnswerComesInTime() throws IOException {
+    void isUnavailableIfTheResponseTimesOut() throws IOException {
         try (var engine = new StubEngine(socket(), (in, out) -> in.readAllBytes())) {
             assertThat(engine).isNotNull();
             assertUnavailable(http(Duration.ofMillis(300)), "no answer within PT0.3S");
@@ -147,7 +146,7 @@ class EngineHttpClientTest {
     }
 
     @Test
-    void tellsWhyAStreamWasRefused() throws IOException {
+    void reportsWhyAStreamWasRejected() throws IOException {
         try (var engine =
                 new StubEngine(
                         socket(),
@@ -161,9 +160,10 @@ class EngineHttpClientTest {
             assertThatThrownBy(() -> http().stream("GET", "/x"))
                     .isInstanceOfSatisfying(
                             EngineHttpException.class,
-                            refusal -> {
-                                assertThat(refusal.status()).isEqualTo(409);
-                                assertThat(DockerErrors.of(refusal)).isEqualTo("not running");
+                            rejection -> {
+                                assertThat(rejection.status()).isEqualTo(409);
+                                assertThat(DockerErrors.message(rejection))
+                                        .isEqualTo("not running");
                             });
         }
     }
@@ -190,7 +190,7 @@ class EngineHttpClientTest {
         }
     }
 
-    private StubEngine answering(String headersAndBody) throws IOException {
+    private StubEngine respondingWith(String headersAndBody) throws IOException {
         return new StubEngine(
                 socket(),
                 (in, out) -> {
@@ -199,29 +199,29 @@ class EngineHttpClientTest {
                 });
     }
 
-    private void assertUnavailable(String words) {
-        assertUnavailable(http(), words);
+    private void assertUnavailable(String message) {
+        assertUnavailable(http(), message);
     }
 
-    private static void assertUnavailable(EngineHttpClient http, String words) {
+    private static void assertUnavailable(EngineHttpClient http, String message) {
         assertThatThrownBy(() -> http.call("GET", "/info", null))
                 .isInstanceOfSatisfying(
                         ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.ENGINE_UNAVAILABLE))
-                .hasMessageContaining(words);
+                .hasMessageContaining(message);
     }
 
     private Path socket() {
         return directory.resolve("engine.sock");
     }
 
-    /** Waits longer than a busy machine needs for an answer. */
+    /** Uses a timeout that is long enough for a busy host. */
     private EngineHttpClient http() {
         return http(Duration.ofSeconds(30));
     }
 
-    private EngineHttpClient http(Duration patience) {
+    private EngineHttpClient http(Duration timeout) {
         var address = new EngineAddress("unix://" + socket());
-        return new EngineHttpClient(address, patience, 4, watchdog);
+        return new EngineHttpClient(address, timeout, 4, watchdog);
     }
 }

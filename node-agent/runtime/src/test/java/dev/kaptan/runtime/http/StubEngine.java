@@ -9,22 +9,22 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
-/** An engine that answers each connection by a given conversation. */
+/** A stub engine that serves each connection with a given handler. */
 public final class StubEngine implements AutoCloseable {
 
     public interface ConnectionHandler {
-        void hold(InputStream in, OutputStream out) throws IOException;
+        void handle(InputStream in, OutputStream out) throws IOException;
     }
 
     private final ServerSocketChannel server;
 
-    public StubEngine(Path socket, ConnectionHandler conversation) throws IOException {
+    public StubEngine(Path socket, ConnectionHandler connectionHandler) throws IOException {
         server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         server.bind(UnixDomainSocketAddress.of(socket));
-        Thread.startVirtualThread(() -> serve(conversation));
+        Thread.startVirtualThread(() -> serve(connectionHandler));
     }
 
-    /** Reads the head of a request. */
+    /** Reads the request line and headers. */
     public static String head(InputStream in) throws IOException {
         var head = new StringBuilder();
         for (String line = ResponseHead.line(in); !line.isEmpty(); line = ResponseHead.line(in)) {
@@ -33,11 +33,12 @@ public final class StubEngine implements AutoCloseable {
         return head.toString();
     }
 
-    private void serve(ConnectionHandler conversation) {
+    private void serve(ConnectionHandler connectionHandler) {
         try {
             while (true) {
                 try (SocketChannel client = server.accept()) {
-                    conversation.hold(ChannelStreams.input(client), ChannelStreams.output(client));
+                    connectionHandler.handle(
+                            ChannelStreams.input(client), ChannelStreams.output(client));
                 }
             }
         } catch (IOException e) {

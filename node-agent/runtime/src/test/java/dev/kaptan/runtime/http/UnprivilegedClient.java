@@ -1,7 +1,5 @@
 package dev.kaptan.runtime.http;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.adapter.ProcessResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -10,6 +8,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.github.dockerjava.transport.DockerHttpClient;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.adapter.ProcessResult;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 
-/** A process of a user who is in no group, and calls an engine. */
+/** A process that calls an engine as a user without any groups. */
 final class UnprivilegedClient {
 
     private static final String NOBODY = "65534";
@@ -30,11 +30,12 @@ final class UnprivilegedClient {
     private UnprivilegedClient() {}
 
     /**
-     * Returns what the user is told.
+     * Returns the error message that the user sees.
      *
-     * @param folder that everybody may read; gets copies of the classes, which may lie elsewhere
+     * @param directory a world-readable directory for copies of the classes, whose own location may
+     *     be unreadable
      */
-    static String asks(Path folder, Path socket) throws Exception {
+    static String connect(Path directory, Path socket) throws Exception {
         var classes = new ArrayList<String>();
         for (var type :
                 List.of(
@@ -46,8 +47,8 @@ final class UnprivilegedClient {
                         JsonProperty.class,
                         Nullable.class,
                         Logger.class)) {
-            var source = Path.of(URI.create(place(type)));
-            var copy = folder.resolve("classes-" + classes.size());
+            var source = Path.of(URI.create(codeLocation(type)));
+            var copy = directory.resolve("classes-" + classes.size());
             ProcessResult.of("cp", "-r", source.toString(), copy.toString());
             ProcessResult.of("chmod", "-R", "a+rX", copy.toString());
             classes.add(copy.toString());
@@ -55,9 +56,9 @@ final class UnprivilegedClient {
         var version = java("-version");
         assumeThat(version.succeeded()).as("another user can be had: %s", version).isTrue();
         var path = String.join(File.pathSeparator, classes);
-        var asked = java("-cp", path, UnprivilegedClient.class.getName(), socket.toString());
-        assertThat(asked.succeeded()).as(asked.toString()).isTrue();
-        return asked.lines().getLast();
+        var requested = java("-cp", path, UnprivilegedClient.class.getName(), socket.toString());
+        assertThat(requested.succeeded()).as(requested.toString()).isTrue();
+        return requested.lines().getLast();
     }
 
     private static ProcessResult java(String... arguments) {
@@ -73,7 +74,7 @@ final class UnprivilegedClient {
         return ProcessResult.of(command.toArray(String[]::new));
     }
 
-    private static String place(Class<?> type) {
+    private static String codeLocation(Class<?> type) {
         return type.getProtectionDomain().getCodeSource().getLocation().toString();
     }
 

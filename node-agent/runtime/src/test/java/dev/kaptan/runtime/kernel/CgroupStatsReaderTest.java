@@ -1,13 +1,13 @@
 package dev.kaptan.runtime.kernel;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExtendedContainerStats;
 import dev.kaptan.runtime.ExtendedContainerStats.CpuThrottling;
 import dev.kaptan.runtime.ExtendedContainerStats.DiskIoStats;
 import dev.kaptan.runtime.ExtendedContainerStats.InterfaceStats;
 import dev.kaptan.runtime.ExtendedContainerStats.TrafficCounters;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -32,12 +32,15 @@ class CgroupStatsReaderTest {
               eth0:    1500      10    1    2    0     0          0         0     2500      20    3    4    0     0       0          0
             """;
     private static final InterfaceStats ETH0 =
-            new InterfaceStats("eth0", new TrafficCounters(1500, 10, 1, 2), new TrafficCounters(2500, 20, 3, 4));
+            new InterfaceStats(
+                    "eth0",
+                    new TrafficCounters(1500, 10, 1, 2),
+                    new TrafficCounters(2500, 20, 3, 4));
 
     @TempDir Path directory;
 
     @Test
-    void readsTheFirstVersion() throws IOException {
+    void readsCgroupV1() throws IOException {
         write("proc/7/cgroup", "5:memory:/docker/" + ID + "\n4:cpu,cpuacct:/docker/" + ID + "\n");
         write("sys/fs/cgroup/memory/docker/" + ID + "/memory.usage_in_bytes", "1000\n");
         write(
@@ -48,7 +51,7 @@ class CgroupStatsReaderTest {
     }
 
     @Test
-    void readsTheSecondVersion() throws IOException {
+    void readsCgroupV2() throws IOException {
         write("proc/7/cgroup", "0::/system.slice/docker-" + ID + ".scope\n");
         write("sys/fs/cgroup/cgroup.controllers", "cpu memory\n");
         String group = "sys/fs/cgroup/system.slice/docker-" + ID + ".scope/";
@@ -59,20 +62,20 @@ class CgroupStatsReaderTest {
     }
 
     @Test
-    void doesNotTakeAnotherProcessForTheContainers() throws IOException {
+    void ignoresAProcessOutsideTheContainer() throws IOException {
         write("proc/7/cgroup", "0::/user.slice\n");
         assertThat(usage()).isNull();
     }
 
     @Test
-    void saysNothingWhereTheFilesAreMissing() throws IOException {
+    void returnsNullIfTheFilesAreMissing() throws IOException {
         assertThat(usage()).isNull();
         write("proc/7/cgroup", "5:memory:/docker/" + ID + "\n4:cpu,cpuacct:/docker/" + ID + "\n");
         assertThat(usage()).isNull();
     }
 
     @Test
-    void readsDetailsOfTheFirstVersion() throws IOException {
+    void readsDetailsOfCgroupV1() throws IOException {
         write(
                 "proc/7/cgroup",
                 "5:memory:/docker/%1$s\n4:cpu,cpuacct:/docker/%1$s\n3:blkio:/docker/%1$s\n"
@@ -103,7 +106,7 @@ class CgroupStatsReaderTest {
     }
 
     @Test
-    void readsDetailsOfTheSecondVersion() throws IOException {
+    void readsDetailsOfCgroupV2() throws IOException {
         write("proc/7/cgroup", "0::/system.slice/docker-" + ID + ".scope\n");
         write("proc/7/net/dev", NETWORK);
         write("sys/fs/cgroup/cgroup.controllers", "cpu io memory\n");
@@ -125,9 +128,9 @@ class CgroupStatsReaderTest {
                                 List.of(ETH0)));
     }
 
-    /** Older kernels have no controller for disks there, and not every container has a limit. */
+    /** Older kernels have no I/O controller there, and not every container has a limit. */
     @Test
-    void goesWithoutWhatTheKernelDoesNotCount() throws IOException {
+    void omitsWhatTheKernelDoesNotCount() throws IOException {
         write("proc/7/cgroup", "0::/docker-" + ID + "\n");
         write("proc/7/net/dev", "Inter-|\n face |\n    lo: 1 1 0 0 0 0 0 0 1 1 0 0 0 0 0 0\n");
         write("sys/fs/cgroup/cgroup.controllers", "memory\n");

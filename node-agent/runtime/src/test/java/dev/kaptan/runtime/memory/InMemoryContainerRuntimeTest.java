@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.memory;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeContract;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.TestSpecs;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class InMemoryContainerRuntimeTest extends ContainerRuntimeContract {
     protected ContainerRuntime open() {
         return new InMemoryContainerRuntime(Clock.systemUTC(), new TestCommandScript())
                 .withImage(TestSpecs.BUSYBOX)
-                .refusingImage("private/image:1", "unauthorized");
+                .withFailingPull("private/image:1", "unauthorized");
     }
 
     @Override
@@ -31,7 +31,7 @@ class InMemoryContainerRuntimeTest extends ContainerRuntimeContract {
     }
 
     @Test
-    void refusesTheImagesItWasToldTo() {
+    void failsPullsOfConfiguredImages() {
         assertFails(Kind.IMAGE_PULL, () -> runtime.pullImage("private/image:1", null));
         assertThat(runtime.pullImage("other/image:1", null).tags())
                 .containsExactly("other/image:1");

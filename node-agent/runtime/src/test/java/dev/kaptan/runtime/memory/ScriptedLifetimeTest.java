@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.memory;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.ContainerState.ExitCause;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestSpecs;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class ScriptedLifetimeTest {
     private final Clock clock = ((InstantSource) now::get).withZone(ZoneOffset.UTC);
 
     @Test
-    void endsAContainerWhenItsTimeIsOver() {
+    void exitsAContainerWhenItsLifetimeIsOver() {
         var runtime = runtime(SimulatedBehavior.exits(4, Duration.ofSeconds(10)));
         String id = start(runtime);
         now.set(START.plusSeconds(9));
@@ -39,7 +39,7 @@ class ScriptedLifetimeTest {
     }
 
     @Test
-    void tellsListenersOnceOfWhatEnded() {
+    void notifiesListenersOnceOfEachExit() {
         var runtime = runtime(SimulatedBehavior.runsOutOfMemory(Duration.ofSeconds(1)));
         String id = start(runtime);
         List<String> hints = new ArrayList<>();

@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.tar;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
-import dev.kaptan.runtime.tar.TarEntry.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.runtime.tar.TarEntry.Kind;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.TreeMap;
 
-/** Archives as the program {@code tar} writes them. */
+/** Tests archives written by the {@code tar} program. */
 class TarReaderTest {
     private static final String LONG = "long-name-\u00e9/".repeat(20) + "file";
 
@@ -35,7 +35,7 @@ class TarReaderTest {
         Files.createDirectories(files.resolve(LONG).getParent());
         Files.writeString(files.resolve(LONG), "deep");
         var file = directory.resolve("archive");
-        var made =
+        var created =
                 ProcessResult.of(
                         "tar",
                         "--format=" + format,
@@ -45,7 +45,7 @@ class TarReaderTest {
                         "-C",
                         files.toString(),
                         ".");
-        assertThat(made.succeeded()).as(made.lines().toString()).isTrue();
+        assertThat(created.succeeded()).as(created.lines().toString()).isTrue();
         return Files.readAllBytes(file);
     }
 
@@ -69,9 +69,9 @@ class TarReaderTest {
         assertThat(found).containsKey("./" + LONG);
     }
 
-    /** An image may have any number of them, which must not add up in the memory. */
+    /** An image may have any number of them, and they must not accumulate in memory. */
     @Test
-    void ofSeveralExtendedHeadersTheLastOneCounts() throws IOException {
+    void usesTheLastOfSeveralExtendedHeaders() throws IOException {
         var archive = new ByteArrayOutputStream();
         add(archive, 'x', "14 path=first\n");
         add(archive, 'x', "8 uid=7\n");
@@ -101,10 +101,10 @@ class TarReaderTest {
     }
 
     @Test
-    void refusesWhatIsNoArchive() throws IOException {
+    void rejectsInvalidArchives() throws IOException {
         var text = "no archive at all".repeat(100).getBytes(StandardCharsets.UTF_8);
         assertThatThrownBy(() -> new TarReader(new ByteArrayInputStream(text)).next())
-                .hasMessage("this is no tar archive, or a broken one");
+                .hasMessage("not a tar archive, or a corrupt one");
         var whole = archive("pax");
         var half = new TarReader(new ByteArrayInputStream(whole, 0, 700));
         assertThatThrownBy(

@@ -2,7 +2,7 @@ package dev.kaptan.state.auth;
 
 import org.jspecify.annotations.Nullable;
 
-/** A change of users, roles or permissions. */
+/** A change to users, roles or permissions. */
 public sealed interface AuthChange {
 
     record Enable() implements AuthChange {}

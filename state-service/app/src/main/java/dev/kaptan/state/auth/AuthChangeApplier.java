@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What each change makes of the state, and when it may not be (etcd: server/auth/store.go). */
+/** Validates an auth change and applies it to the auth state (etcd: server/auth/store.go). */
 final class AuthChangeApplier {
 
     private static final Comparator<Permission> BY_KEY =
@@ -104,7 +104,7 @@ final class AuthChangeApplier {
 
     private static AuthState grantPermission(AuthState state, String name, Permission permission) {
         var permissions = new ArrayList<>(state.role(name).permissions());
-        permissions.removeIf(each -> each.isFor(permission.key(), permission.rangeEnd()));
+        permissions.removeIf(each -> each.hasRange(permission.key(), permission.rangeEnd()));
         permissions.add(permission);
         permissions.sort(BY_KEY);
         return state.withRole(new Role(name, permissions));
@@ -112,7 +112,8 @@ final class AuthChangeApplier {
 
     private static AuthState revokePermission(AuthState state, AuthChange.RevokePermission revoke) {
         var permissions = new ArrayList<>(state.role(revoke.role()).permissions());
-        boolean removed = permissions.removeIf(each -> each.isFor(revoke.key(), revoke.rangeEnd()));
+        boolean removed =
+                permissions.removeIf(each -> each.hasRange(revoke.key(), revoke.rangeEnd()));
         require(removed, AuthError.PERMISSION_NOT_GRANTED);
         return state.withRole(new Role(revoke.role(), permissions));
     }
@@ -123,8 +124,8 @@ final class AuthChangeApplier {
         return new User(user.name(), user.passwordHash(), roles);
     }
 
-    private static void require(boolean holds, AuthError otherwise) {
-        if (!holds) {
+    private static void require(boolean condition, AuthError otherwise) {
+        if (!condition) {
             throw new AuthException(otherwise);
         }
     }

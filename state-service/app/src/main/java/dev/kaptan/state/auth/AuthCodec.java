@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** States and changes as bytes, in the log and in snapshots. Numbers and orders are for ever. */
+/**
+ * Encodes auth states and changes for the log and for snapshots. Tag numbers and field order must
+ * never change.
+ */
 public final class AuthCodec {
 
     private static final int ENABLE = 1;
@@ -66,7 +69,7 @@ public final class AuthCodec {
             case GRANT_PERMISSION -> new AuthChange.GrantPermission(in.text(), permission(in));
             case REVOKE_PERMISSION ->
                     new AuthChange.RevokePermission(in.text(), in.bytes(), in.bytes());
-            default -> throw new IllegalArgumentException("a change of the unknown kind " + tag);
+            default -> throw new IllegalArgumentException("unknown auth change type " + tag);
         };
     }
 

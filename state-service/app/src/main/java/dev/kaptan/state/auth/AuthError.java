@@ -1,6 +1,6 @@
 package dev.kaptan.state.auth;
 
-/** Why authentication forbids something; etcd has an error for each. */
+/** The reason an auth check rejected a request. Each has a corresponding etcd error. */
 public enum AuthError {
     ROOT_USER_MISSING,
     ROOT_ROLE_MISSING,

@@ -1,18 +1,21 @@
 package dev.kaptan.state.auth;
 
-/** Authentication forbids it; nothing has changed. Carries no stack trace, for it is no defect. */
+/**
+ * Thrown when an auth check rejects a request; no state has changed. Has no stack trace because it
+ * is an expected outcome.
+ */
 public final class AuthException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final AuthError refusal;
+    private final AuthError rejection;
 
-    public AuthException(AuthError refusal) {
-        super(refusal.name(), null, false, false);
-        this.refusal = refusal;
+    public AuthException(AuthError rejection) {
+        super(rejection.name(), null, false, false);
+        this.rejection = rejection;
     }
 
-    public AuthError refusal() {
-        return refusal;
+    public AuthError rejection() {
+        return rejection;
     }
 }

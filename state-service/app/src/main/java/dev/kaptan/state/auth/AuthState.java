@@ -8,9 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Everything that is known of users and roles; immutable.
+ * The immutable state of all users and roles.
  *
- * @param revision grows with every change, from 1 as in etcd
+ * @param revision starts at 1 and increases with every change, as in etcd
  */
 public record AuthState(
         boolean enabled,
@@ -18,8 +18,8 @@ public record AuthState(
         SortedMap<String, User> users,
         SortedMap<String, Role> roles) {
 
-    /** Authentication off, without users or roles. */
-    public static final AuthState OFF =
+    /** Authentication disabled, with no users or roles. */
+    public static final AuthState DISABLED =
             new AuthState(false, 1, Collections.emptySortedMap(), Collections.emptySortedMap());
 
     public AuthState {
@@ -27,17 +27,29 @@ public record AuthState(
         roles = Collections.unmodifiableSortedMap(new TreeMap<>(roles));
     }
 
-    /** Throws {@link AuthException}, as etcd's auth store does, for what may not be. */
+    /**
+     * Returns the state after the change.
+     *
+     * @throws AuthException if the change is not allowed, as in etcd's auth store
+     */
     public AuthState with(AuthChange change) {
         return AuthChangeApplier.apply(this, change);
     }
 
-    /** The user; refused if there is none of that name. */
+    /**
+     * Returns the named user.
+     *
+     * @throws AuthException if the user does not exist
+     */
     public User user(String name) {
         return require(users.get(name), AuthError.USER_NOT_FOUND);
     }
 
-    /** The role; refused if there is none of that name. */
+    /**
+     * Returns the named role.
+     *
+     * @throws AuthException if the role does not exist
+     */
     public Role role(String name) {
         return require(roles.get(name), AuthError.ROLE_NOT_FOUND);
     }

@@ -15,56 +15,56 @@ public final class AuthTokenStore {
 
     private record TokenEntry(String user, long expiresMillis) {}
 
-    private final Map<String, TokenEntry> holders = new ConcurrentHashMap<>();
+    private final Map<String, TokenEntry> entries = new ConcurrentHashMap<>();
     private final Clock clock;
-    private final Duration life;
+    private final Duration ttl;
 
     /**
-     * @param life of a token since its last use
+     * @param ttl how long a token stays valid after its last use
      */
-    public AuthTokenStore(Clock clock, Duration life) {
+    public AuthTokenStore(Clock clock, Duration ttl) {
         this.clock = clock;
-        this.life = life;
+        this.ttl = ttl;
     }
 
-    /** Takes a token over that some member has issued; one that is too old stays unknown. */
-    public void issued(String token, String user, long issuedMillis) {
-        long expires = issuedMillis + life.toMillis();
+    /** Registers a token issued by any member. Ignores a token that has already expired. */
+    public void register(String token, String user, long issuedMillis) {
+        long expires = issuedMillis + ttl.toMillis();
         if (expires > clock.millis()) {
-            holders.put(token, new TokenEntry(user, expires));
+            entries.put(token, new TokenEntry(user, expires));
         }
     }
 
-    /** The user of a token, null if the token is unknown or has expired. Renews the token. */
+    /** Renews the token and returns its user, or null if the token is unknown or has expired. */
     public @Nullable String use(String token) {
         long now = clock.millis();
-        var holder =
-                holders.computeIfPresent(
+        var tokenEntry =
+                entries.computeIfPresent(
                         token,
                         (key, each) ->
                                 each.expiresMillis <= now
                                         ? null
-                                        : new TokenEntry(each.user, now + life.toMillis()));
-        return holder == null ? null : holder.user;
+                                        : new TokenEntry(each.user, now + ttl.toMillis()));
+        return tokenEntry == null ? null : tokenEntry.user;
     }
 
-    /** Forgets what a change makes worthless. */
-    public void changed(AuthChange change) {
+    /** Removes the tokens that the change invalidates. */
+    public void onAuthChange(AuthChange change) {
         switch (change) {
-            case AuthChange.Disable disable -> holders.clear();
-            case AuthChange.DeleteUser(var name) -> forget(name);
-            case AuthChange.ChangePassword(var name, var hash) -> forget(name);
+            case AuthChange.Disable disable -> entries.clear();
+            case AuthChange.DeleteUser(var name) -> invalidateUser(name);
+            case AuthChange.ChangePassword(var name, var hash) -> invalidateUser(name);
             default -> {}
         }
     }
 
-    /** Forgets what has expired; to be called now and then. */
-    public void tidy() {
+    /** Removes expired tokens. Call this periodically. */
+    public void removeExpired() {
         long now = clock.millis();
-        holders.values().removeIf(each -> each.expiresMillis <= now);
+        entries.values().removeIf(each -> each.expiresMillis <= now);
     }
 
-    private void forget(String user) {
-        holders.values().removeIf(each -> each.user.equals(user));
+    private void invalidateUser(String user) {
+        entries.values().removeIf(each -> each.user.equals(user));
     }
 }

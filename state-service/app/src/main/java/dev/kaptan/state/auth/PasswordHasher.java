@@ -2,13 +2,13 @@ package dev.kaptan.state.auth;
 
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
-/** Hashes passwords as etcd does: bcrypt with the cost 10, about 50 ms of a core. */
+/** Hashes passwords as etcd does: bcrypt with cost 10, about 50 ms of CPU time. */
 public final class PasswordHasher {
 
     private static final int COST = 10;
 
-    /** Verified against where there is no user, so that the answer takes as long. */
-    private static final String NOBODYS = hash("nobody");
+    /** Checked when the user does not exist, so that the response time is the same. */
+    private static final String DUMMY_HASH = hash("nobody");
 
     private PasswordHasher() {}
 
@@ -17,12 +17,12 @@ public final class PasswordHasher {
     }
 
     /**
-     * Returns the user if the password matches. The refusal does not say whether the user exists.
+     * Returns the user if the password matches. The error does not reveal whether the user exists.
      */
     public static User verify(AuthState state, String name, String password) {
         var user = state.users().get(name);
         var hash = user == null ? null : user.passwordHash();
-        boolean matches = BCrypt.checkpw(password, hash == null ? NOBODYS : hash);
+        boolean matches = BCrypt.checkpw(password, hash == null ? DUMMY_HASH : hash);
         if (user == null || hash == null || !matches) {
             throw new AuthException(AuthError.WRONG_CREDENTIALS);
         }

@@ -3,9 +3,9 @@ package dev.kaptan.state.auth;
 import java.util.Arrays;
 
 /**
- * Access to the keys that etcd's pair of {@code key} and {@code range_end} means.
+ * Grants access to the keys selected by etcd's {@code key} and {@code range_end}.
  *
- * @param rangeEnd empty for the key alone, one zero byte for everything from the key on
+ * @param rangeEnd empty for a single key, or one zero byte for all keys from the key onwards
  */
 public record Permission(AccessType access, byte[] key, byte[] rangeEnd) {
 
@@ -15,19 +15,19 @@ public record Permission(AccessType access, byte[] key, byte[] rangeEnd) {
         WRITE,
         READ_WRITE;
 
-        boolean includes(AccessType wanted) {
-            return this == wanted || this == READ_WRITE;
+        boolean includes(AccessType desired) {
+            return this == desired || this == READ_WRITE;
         }
     }
 
-    /** Whether there is a first key, and none behind the end. */
-    public boolean coversSomething() {
+    /** Returns whether the key is non-empty and precedes the range end, if there is one. */
+    public boolean isValidRange() {
         boolean alone = rangeEnd.length == 0;
         boolean endless = rangeEnd.length == 1 && rangeEnd[0] == 0;
         return key.length > 0 && (alone || endless || Arrays.compareUnsigned(key, rangeEnd) < 0);
     }
 
-    boolean isFor(byte[] otherKey, byte[] otherEnd) {
+    boolean hasRange(byte[] otherKey, byte[] otherEnd) {
         return Arrays.equals(key, otherKey) && Arrays.equals(rangeEnd, otherEnd);
     }
 }

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What a caller may do in a state. Every method throws {@link AuthException} if he may not, and
- * none does while authentication is off.
+ * Checks a caller's permissions against an auth state. Every method throws {@link AuthException} if
+ * access is denied. All checks pass while authentication is disabled.
  */
 public final class PermissionChecker {
 
@@ -20,18 +20,18 @@ public final class PermissionChecker {
         this.caller = caller;
     }
 
-    /** Reads every key of a range, in etcd's form. */
-    public void read(byte[] key, byte[] rangeEnd) {
+    /** Requires read permission on every key of an etcd key range. */
+    public void checkRead(byte[] key, byte[] rangeEnd) {
         check(key, rangeEnd, Permission.AccessType.READ);
     }
 
-    /** Puts or deletes every key of a range, in etcd's form. */
-    public void write(byte[] key, byte[] rangeEnd) {
+    /** Requires permission to put or delete every key of an etcd key range. */
+    public void checkWrite(byte[] key, byte[] rangeEnd) {
         check(key, rangeEnd, Permission.AccessType.WRITE);
     }
 
-    /** Manages the store, its users or its members. */
-    public void administer() {
+    /** Requires permission to manage the store, its users or its members. */
+    public void checkAdmin() {
         if (state.enabled()) {
             require(!caller.user().isEmpty(), AuthError.USER_NAME_EMPTY);
             require(state.user(caller.user()).isRoot(), AuthError.PERMISSION_DENIED);
@@ -39,36 +39,37 @@ public final class PermissionChecker {
     }
 
     /** Allows users to read their own account, and administrators to read all. */
-    public void seeUser(String name) {
+    public void checkUserVisible(String name) {
         if (!name.equals(caller.user())) {
-            administer();
+            checkAdmin();
         }
     }
 
-    /** Learns of a role: of one he has, or as an administrator. */
-    public void seeRole(String name) {
+    /** Allows users to read their own roles, and administrators to read all. */
+    public void checkRoleVisible(String name) {
         var user = state.users().get(caller.user());
         if (user == null || !user.roles().contains(name)) {
-            administer();
+            checkAdmin();
         }
     }
 
-    private void check(byte[] key, byte[] rangeEnd, Permission.AccessType wanted) {
+    private void check(byte[] key, byte[] rangeEnd, Permission.AccessType required) {
         if (!state.enabled()) {
             return;
         }
         require(caller.revision() != 0, AuthError.USER_NAME_EMPTY);
         require(caller.revision() >= state.revision(), AuthError.OLD_REVISION);
         var user = state.users().get(caller.user());
-        boolean may = user != null && (user.isRoot() || covered(user, key, rangeEnd, wanted));
+        boolean may = user != null && (user.isRoot() || isCovered(user, key, rangeEnd, required));
         require(may, AuthError.PERMISSION_DENIED);
     }
 
-    /** Whether permissions together, without a gap, cover the range. */
-    private boolean covered(User user, byte[] key, byte[] rangeEnd, Permission.AccessType wanted) {
+    /** Returns whether the user's permissions together cover the range without a gap. */
+    private boolean isCovered(
+            User user, byte[] key, byte[] rangeEnd, Permission.AccessType required) {
         var end = end(key, rangeEnd);
         var reached = key;
-        for (var permission : granted(user, wanted)) {
+        for (var permission : grantedPermissions(user, required)) {
             if (Arrays.compareUnsigned(permission.key(), reached) > 0) {
                 return false;
             }
@@ -83,13 +84,13 @@ public final class PermissionChecker {
         return false;
     }
 
-    private List<Permission> granted(User user, Permission.AccessType wanted) {
+    private List<Permission> grantedPermissions(User user, Permission.AccessType required) {
         var granted = new ArrayList<Permission>();
         for (var name : user.roles()) {
             var role = state.roles().get(name);
             if (role != null) {
                 role.permissions().stream()
-                        .filter(each -> each.access().includes(wanted))
+                        .filter(each -> each.access().includes(required))
                         .forEach(granted::add);
             }
         }
@@ -97,7 +98,7 @@ public final class PermissionChecker {
         return granted;
     }
 
-    /** The first key behind the range; empty if there is none. */
+    /** Returns the first key after the range, or an empty array if the range is unbounded. */
     private static byte[] end(byte[] key, byte[] rangeEnd) {
         if (rangeEnd.length == 0) {
             return Arrays.copyOf(key, key.length + 1);
@@ -109,8 +110,8 @@ public final class PermissionChecker {
         return end.length == 0 || (other.length > 0 && Arrays.compareUnsigned(end, other) >= 0);
     }
 
-    private static void require(boolean holds, AuthError otherwise) {
-        if (!holds) {
+    private static void require(boolean condition, AuthError otherwise) {
+        if (!condition) {
             throw new AuthException(otherwise);
         }
     }

@@ -5,7 +5,7 @@ import java.util.List;
 /** A named set of permissions, which are sorted by key. */
 public record Role(String name, List<Permission> permissions) {
 
-    /** The role that may do everything. */
+    /** The role with all permissions. */
     public static final String ROOT = "root";
 
     public Role {

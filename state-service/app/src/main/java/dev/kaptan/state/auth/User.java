@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * A user and the user's roles.
+ * A user and its roles.
  *
- * @param passwordHash bcrypt hash; null for a user that only client certificates identify
- * @param roles names, sorted
+ * @param passwordHash the bcrypt hash, or null if the user authenticates only by client certificate
+ * @param roles the sorted role names
  */
 public record User(String name, @Nullable String passwordHash, List<String> roles) {
 

@@ -1,6 +1,6 @@
 /**
- * Users, roles and what they may do, as one immutable value and changes to it. It knows neither the
- * store nor the wire, and asks no clock but for the life of tokens.
+ * etcd's users, roles and permissions, modelled as an immutable state and changes to it.
+ * Independent of the store and the wire protocol; uses a clock only for token expiry.
  */
 @NullMarked
 package dev.kaptan.state.auth;

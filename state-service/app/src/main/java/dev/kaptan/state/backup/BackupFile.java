@@ -24,31 +24,35 @@ public record BackupFile(Path path) {
 
     private static final int HASH_BYTES = 32;
 
-    /** etcd's database has whole pages; etcdctl takes a stream for complete by its length. */
+    /**
+     * etcd's database consists of whole pages, and etcdctl uses the length to decide whether a
+     * stream is complete.
+     */
     private static final int BLOCK_BYTES = 512;
 
     private static final int BUFFER = 1 << 20;
 
-    /** The first bytes of every snapshot of ours, whatever its version. */
+    /** The first bytes of every Kaptan snapshot, regardless of version. */
     private static final String MAGIC = "KAPTANS";
 
     /**
-     * What a backup holds.
+     * A summary of a backup's contents.
      *
-     * @param ours false for a snapshot of a real etcd, of which only the checksum can be verified
-     * @param revision the store's at the moment of the backup, 0 if not ours
+     * @param kaptanFormat false for a snapshot of upstream etcd, for which only the checksum can be
+     *     verified
+     * @param revision the store revision at backup time, or 0 for an etcd snapshot
      */
-    public record Summary(long bytes, boolean ours, long revision, int keys) {}
+    public record Summary(long bytes, boolean kaptanFormat, long revision, int keys) {}
 
     /**
-     * Reads all of it.
+     * Reads and verifies the whole file.
      *
-     * @throws IOException naming the file, if it is cut off, damaged or no backup
+     * @throws IOException if the file is truncated, corrupt or not a backup
      */
     public Summary verify() throws IOException {
         verifyHash();
         long bytes = Files.size(path);
-        if (!isOurs()) {
+        if (!isKaptanFormat()) {
             return new Summary(bytes, false, 0, 0);
         }
         var store = parse();
@@ -56,23 +60,23 @@ public record BackupFile(Path path) {
     }
 
     /**
-     * Reads the store of a backup, after it has verified both checksums.
+     * Verifies both checksums and reads the store from the backup.
      *
-     * @throws IOException naming the file, if it is cut off, damaged or another product's
+     * @throws IOException if the file is truncated, corrupt or not a Kaptan backup
      */
     public MvccStore read() throws IOException {
         verifyHash();
-        if (!isOurs()) {
+        if (!isKaptanFormat()) {
             throw new IOException(
                     path
-                            + " is no backup of Kaptan's store; a snapshot of a real etcd is"
-                            + " restored by `etcdutl snapshot restore`");
+                            + " is not a backup of Kaptan's store; restore an etcd snapshot with"
+                            + " `etcdutl snapshot restore`");
         }
         return parse();
     }
 
     /**
-     * Writes a store in the form of a backup; the caller buffers, flushes and closes the stream.
+     * Writes a snapshot in the backup format. The caller buffers, flushes and closes the stream.
      */
     public static void write(StoreSnapshot snapshot, OutputStream target) throws IOException {
         var digest = sha256();
@@ -82,7 +86,7 @@ public record BackupFile(Path path) {
         target.write(digest.digest());
     }
 
-    /** How many bytes {@link #write} writes; it costs as much time as writing. */
+    /** Returns the number of bytes that {@link #write} writes. Takes as long as writing. */
     public static long size(StoreSnapshot snapshot) throws IOException {
         var counted = new CountingStream(OutputStream.nullOutputStream());
         write(snapshot, counted);
@@ -97,7 +101,7 @@ public record BackupFile(Path path) {
         }
     }
 
-    private boolean isOurs() throws IOException {
+    private boolean isKaptanFormat() throws IOException {
         try (var in = open()) {
             var begin = new String(in.readNBytes(MAGIC.length()), StandardCharsets.US_ASCII);
             return begin.equals(MAGIC);
@@ -124,9 +128,9 @@ public record BackupFile(Path path) {
         if (!MessageDigest.isEqual(found, expected)) {
             throw new IOException(
                     path
-                            + " is damaged or cut off: its SHA-256 is "
+                            + " is damaged or truncated: its SHA-256 is "
                             + HexFormat.of().formatHex(found)
-                            + ", its end says "
+                            + ", but the stored checksum is "
                             + HexFormat.of().formatHex(expected));
         }
     }

@@ -4,7 +4,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Knows how much went through it. */
+/** An output stream that counts the bytes written. */
 final class CountingStream extends FilterOutputStream {
 
     private long count;

@@ -1,4 +1,4 @@
-/** The format of a backup, as Maintenance.Snapshot streams it (docs/state-format.md). */
+/** The backup format streamed by Maintenance.Snapshot (docs/state-format.md). */
 @NullMarked
 package dev.kaptan.state.backup;
 

@@ -6,7 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads what {@link BytesWriter} wrote; throws {@link IllegalArgumentException} for anything else.
+ * Decodes the output of {@link BytesWriter}. Throws {@link IllegalArgumentException} for malformed
+ * input.
  */
 public final class BytesReader {
 
@@ -23,7 +24,7 @@ public final class BytesReader {
 
     public int tag() {
         if (!hasMore()) {
-            throw new IllegalArgumentException("ends early, at byte " + position);
+            throw new IllegalArgumentException("unexpected end of input at byte " + position);
         }
         return bytes[position++];
     }
@@ -41,7 +42,7 @@ public final class BytesReader {
                 return number;
             }
         }
-        throw new IllegalArgumentException("a number of more than ten bytes at " + position);
+        throw new IllegalArgumentException("varint longer than ten bytes at " + position);
     }
 
     public String text() {
@@ -52,8 +53,8 @@ public final class BytesReader {
         return flag() ? text() : null;
     }
 
-    /** All that is left. */
-    public byte[] rest() {
+    /** Returns all remaining bytes. */
+    public byte[] remaining() {
         int from = position;
         position = bytes.length;
         return Arrays.copyOfRange(bytes, from, position);

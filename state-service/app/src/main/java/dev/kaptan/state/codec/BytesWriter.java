@@ -19,9 +19,9 @@ public final class BytesWriter {
         return size;
     }
 
-    /** A number below 128. */
+    /** Writes a number below 128 as one byte. */
     public void tag(int tag) {
-        ensure(1);
+        ensureCapacity(1);
         bytes[size++] = (byte) tag;
     }
 
@@ -29,9 +29,11 @@ public final class BytesWriter {
         tag(flag ? 1 : 0);
     }
 
-    /** LEB128 of the number's 64 bits: small numbers are short, negative ones take ten bytes. */
+    /**
+     * Writes the number as 64-bit LEB128: small numbers are short, negative ones take ten bytes.
+     */
     public void number(long number) {
-        ensure(10);
+        ensureCapacity(10);
         long rest = number;
         while ((rest & ~0x7FL) != 0) {
             bytes[size++] = (byte) (rest | 0x80);
@@ -45,7 +47,7 @@ public final class BytesWriter {
         raw(content);
     }
 
-    /** As UTF-8. */
+    /** Writes the string as length-prefixed UTF-8. */
     public void text(String text) {
         bytes(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -57,9 +59,9 @@ public final class BytesWriter {
         }
     }
 
-    /** Appends without a length. */
+    /** Appends the bytes without a length prefix. */
     public void raw(byte[] content) {
-        ensure(content.length);
+        ensureCapacity(content.length);
         System.arraycopy(content, 0, bytes, size, content.length);
         size += content.length;
     }
@@ -68,7 +70,7 @@ public final class BytesWriter {
         return Arrays.copyOf(bytes, size);
     }
 
-    private void ensure(int more) {
+    private void ensureCapacity(int more) {
         if (bytes.length - size < more) {
             bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
         }

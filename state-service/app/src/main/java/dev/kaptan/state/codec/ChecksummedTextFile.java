@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
- * A small file of one line of text, which a second line proves: {@code crc32c} and eight
- * hexadecimal digits over the first one.
+ * A file with one line of text and a checksum line: {@code crc32c} followed by the first line's
+ * checksum in eight hex digits.
  */
 public final class ChecksummedTextFile {
 
@@ -19,36 +19,38 @@ public final class ChecksummedTextFile {
     private ChecksummedTextFile() {}
 
     /**
-     * The text. A file of an older version has one line and no checksum.
+     * Returns the text. Files from older versions have one line and no checksum.
      *
-     * @throws IOException naming the file, if it cannot be read or is not what was written
+     * @throws IOException if the file cannot be read or is corrupt
      */
     public static String read(Path file) throws IOException {
-        // Any byte is a character here, so that what is damaged is still read and named.
+        // ISO-8859-1 decodes any byte, so a corrupt file can still be read and reported.
         var lines = Files.readString(file, StandardCharsets.ISO_8859_1).split("\n", -1);
         var text =
                 new String(lines[0].getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
         boolean fromBefore = lines.length == 2 && !text.contains(CHECKSUM);
-        boolean proven = lines.length == 3 && lines[1].equals(proof(text));
-        if (text.isBlank() || !lines[lines.length - 1].isEmpty() || !fromBefore && !proven) {
-            throw new IOException(file + " is damaged, its checksum is not that of its text");
+        boolean checksumMatches = lines.length == 3 && lines[1].equals(checksumLine(text));
+        if (text.isBlank()
+                || !lines[lines.length - 1].isEmpty()
+                || !fromBefore && !checksumMatches) {
+            throw new IOException(file + " is damaged: checksum mismatch");
         }
         return text;
     }
 
-    /** Writes it as a whole or not at all, synced to the disk. */
+    /** Writes the file atomically and syncs it to disk. */
     public static void write(Path file, String text) throws IOException {
         if (text.isBlank() || text.contains("\n")) {
             throw new IllegalArgumentException("not one line: '" + text + "'");
         }
         var unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.writeString(unfinished, text + "\n" + proof(text) + "\n");
+        Files.writeString(unfinished, text + "\n" + checksumLine(text) + "\n");
         Fsync.sync(unfinished);
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         Fsync.sync(file.toAbsolutePath().resolveSibling("."));
     }
 
-    private static String proof(String text) {
+    private static String checksumLine(String text) {
         var checksum = new CRC32C();
         checksum.update(text.getBytes(StandardCharsets.UTF_8));
         return CHECKSUM + String.format(Locale.ROOT, "%08x", checksum.getValue());

@@ -5,12 +5,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** What has to be on the disk before anything else may rely on it. */
+/** Flushes files and directories to disk so that later steps can rely on them. */
 public final class Fsync {
 
     private Fsync() {}
 
-    /** A file's content, or a directory's names. */
+    /** Syncs a file's content or a directory's entries. */
     public static void sync(Path path) throws IOException {
         try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);

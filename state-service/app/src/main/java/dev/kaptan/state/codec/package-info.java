@@ -1,4 +1,4 @@
-/** How numbers, byte arrays and texts are written, whatever they mean. */
+/** Low-level binary encoding of numbers, byte arrays and strings. */
 @NullMarked
 package dev.kaptan.state.codec;
 

@@ -15,10 +15,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * A call that other threads can end at any time. Its handler immediately sees a cancelled call,
- * even if a client that does not read learns of the end much later.
+ * A server call that other threads can abort at any time. Its handler immediately sees a cancelled
+ * call, even if a client that is not reading finds out much later.
  */
-final class AbortableServerCall<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
+final class AbortableServerCall<Q, A>
+        extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
 
     private final ReentrantLock sending = new ReentrantLock();
     private final Context.CancellableContext context = Context.current().withCancellation();
@@ -27,8 +28,8 @@ final class AbortableServerCall<Q, A> extends ForwardingServerCall.SimpleForward
     /** True once the call has ended, for whatever reason; guarded by {@link #sending}. */
     private boolean closed;
 
-    /** True if the call was ended from outside its handler. */
-    private volatile boolean ended;
+    /** True if the call was aborted from outside its handler. */
+    private volatile boolean aborted;
 
     private ServerCall.Listener<Q> handler = new ServerCall.Listener<>() {};
 
@@ -40,42 +41,42 @@ final class AbortableServerCall<Q, A> extends ForwardingServerCall.SimpleForward
         this.onEnd = onEnd;
     }
 
-    /** To be called first, and once. */
+    /** Starts the call. Must be called exactly once, before any other method. */
     ServerCall.Listener<Q> start(Metadata headers, ServerCallHandler<Q, A> next) {
         handler = Contexts.interceptCall(context, this, headers, next);
         return new AbortAwareListener(handler);
     }
 
-    /** Ends the call with this status for the client; the handler sees a client that has gone. */
-    void end(Status status) {
+    /** Closes the call with the given status. The handler sees a client cancellation. */
+    void abort(Status status) {
         sending.lock();
         try {
             if (closed) {
                 return;
             }
             closed = true;
-            ended = true;
+            aborted = true;
             super.close(status, new Metadata());
         } finally {
             sending.unlock();
         }
-        over(status.asException());
+        finish(status.asException());
         handler.onCancel();
     }
 
     @Override
     public void sendHeaders(Metadata headers) {
-        unlessEnded(() -> super.sendHeaders(headers));
+        unlessAborted(() -> super.sendHeaders(headers));
     }
 
     @Override
     public void sendMessage(A message) {
-        unlessEnded(() -> super.sendMessage(message));
+        unlessAborted(() -> super.sendMessage(message));
     }
 
     @Override
     public void close(Status status, Metadata trailers) {
-        unlessEnded(() -> {
+        unlessAborted(() -> {
             closed = true;
             super.close(status, trailers);
         });
@@ -83,13 +84,13 @@ final class AbortableServerCall<Q, A> extends ForwardingServerCall.SimpleForward
 
     @Override
     public boolean isCancelled() {
-        return ended || super.isCancelled();
+        return aborted || super.isCancelled();
     }
 
-    private void unlessEnded(Runnable step) {
+    private void unlessAborted(Runnable step) {
         sending.lock();
         try {
-            if (!ended) {
+            if (!aborted) {
                 step.run();
             }
         } finally {
@@ -97,7 +98,7 @@ final class AbortableServerCall<Q, A> extends ForwardingServerCall.SimpleForward
         }
     }
 
-    private void over(@Nullable Throwable cause) {
+    private void finish(@Nullable Throwable cause) {
         onEnd.accept(this);
         context.cancel(cause);
     }
@@ -111,37 +112,37 @@ final class AbortableServerCall<Q, A> extends ForwardingServerCall.SimpleForward
 
         @Override
         public void onMessage(Q message) {
-            if (!ended) {
+            if (!aborted) {
                 super.onMessage(message);
             }
         }
 
         @Override
         public void onHalfClose() {
-            if (!ended) {
+            if (!aborted) {
                 super.onHalfClose();
             }
         }
 
         @Override
         public void onReady() {
-            if (!ended) {
+            if (!aborted) {
                 super.onReady();
             }
         }
 
         @Override
         public void onCancel() {
-            over(null);
-            if (!ended) {
+            finish(null);
+            if (!aborted) {
                 super.onCancel();
             }
         }
 
         @Override
         public void onComplete() {
-            over(null);
-            if (!ended) {
+            finish(null);
+            if (!aborted) {
                 super.onComplete();
             }
         }

@@ -7,12 +7,12 @@ import dev.kaptan.state.watch.RangeWatch;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A watch and the revision up to which its client is informed. Used by one stream only. */
+/** A watch and the revision up to which its client has received events. Used by one stream only. */
 final class ActiveWatch {
 
     private static final long NOT_READING = 0;
 
-    /** A response is closed at the first whole revision that makes it this large. */
+    /** A response ends with the first complete revision that brings it to this size. */
     private static final int RESPONSE_BYTES = 512 * 1024;
 
     private final long id;
@@ -43,14 +43,17 @@ final class ActiveWatch {
         return next != NOT_READING;
     }
 
-    boolean quietSinceLastAsked() {
+    boolean getAndResetQuiet() {
         boolean was = quiet;
         quiet = true;
         return was;
     }
 
-    /** Whether reading begins with this; a reading that is under way will come by anyway. */
-    boolean begin(long from) {
+    /**
+     * Starts reading at the revision. Returns false if a read is already in progress, since that
+     * read will reach the revision anyway.
+     */
+    boolean startReading(long from) {
         if (isReading()) {
             return false;
         }
@@ -59,7 +62,9 @@ final class ActiveWatch {
     }
 
     /**
-     * The next response's events, whole revisions, in order; {@link #isReading} tells whether more may follow. Throws {@link dev.kaptan.state.mvcc.RequestRejectedException} if the history no longer has them.
+     * Returns the events for the next response, as complete revisions in order; {@link #isReading}
+     * indicates whether more may follow. Throws {@link
+     * dev.kaptan.state.mvcc.RequestRejectedException} if they have been compacted.
      */
     List<Event> read(MvccStore store, long upTo) {
         var events = new ArrayList<Event>();
@@ -68,7 +73,7 @@ final class ActiveWatch {
             store.events(
                     next,
                     event -> {
-                        if (spec.admits(event)) {
+                        if (spec.matches(event)) {
                             var encoded = KvResponseFactory.event(event, spec.previous());
                             bytes[0] += encoded.getSerializedSize();
                             events.add(encoded);

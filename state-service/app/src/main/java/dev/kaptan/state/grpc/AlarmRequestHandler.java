@@ -14,14 +14,15 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists alarms, raises them and takes them back. */
+/** Lists, activates and deactivates alarms. */
 final class AlarmRequestHandler {
 
     private final StateStore store;
     private final CallAuthorizer authorizer;
     private final ResponseHeaderFactory headers;
 
-    AlarmRequestHandler(StateStore store, CallAuthorizer authorizer, ResponseHeaderFactory headers) {
+    AlarmRequestHandler(
+            StateStore store, CallAuthorizer authorizer, ResponseHeaderFactory headers) {
         this.store = store;
         this.authorizer = authorizer;
         this.headers = headers;
@@ -34,7 +35,7 @@ final class AlarmRequestHandler {
         };
     }
 
-    AlarmResponse answer(AlarmRequest request) {
+    AlarmResponse handle(AlarmRequest request) {
         var kind = kind(request.getAlarm());
         var alarms =
                 switch (request.getAction()) {
@@ -43,7 +44,7 @@ final class AlarmRequestHandler {
                     case DEACTIVATE -> set(request.getMemberID(), kind, false);
                     case UNRECOGNIZED -> List.<Alarms.Alarm>of();
                 };
-        var response = AlarmResponse.newBuilder().setHeader(headers.now());
+        var response = AlarmResponse.newBuilder().setHeader(headers.current());
         for (var alarm : alarms) {
             response.addAlarms(
                     AlarmMember.newBuilder()
@@ -59,12 +60,13 @@ final class AlarmRequestHandler {
                 .toList();
     }
 
-    /** etcd's clients disarm everything by asking for member 0 and no kind in particular. */
+    /** etcd clients disarm all alarms by sending member 0 and no alarm type. */
     private List<Alarms.Alarm> set(long member, Alarms.@Nullable AlarmKind kind, boolean active) {
-        authorizer.administer();
+        authorizer.requireAdmin();
         var changed = new ArrayList<Alarms.Alarm>();
-        for (var alarm : meant(member, kind, active)) {
-            var done = store.execute(authorizer.called(new StoreCommand.SetAlarm(alarm, active)));
+        for (var alarm : selectAlarms(member, kind, active)) {
+            var done =
+                    store.execute(authorizer.withCaller(new StoreCommand.SetAlarm(alarm, active)));
             if (((CommandResult.AlarmSet) done.result()).alarm() instanceof Alarms.Alarm set) {
                 changed.add(set);
             }
@@ -72,7 +74,8 @@ final class AlarmRequestHandler {
         return changed;
     }
 
-    private List<Alarms.Alarm> meant(long member, Alarms.@Nullable AlarmKind kind, boolean active) {
+    private List<Alarms.Alarm> selectAlarms(
+            long member, Alarms.@Nullable AlarmKind kind, boolean active) {
         if (active) {
             return kind == null ? List.of() : List.of(new Alarms.Alarm(member, kind));
         }

@@ -1,5 +1,8 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+
 import dev.kaptan.etcd.api.AuthRoleGrantPermissionRequest;
 import dev.kaptan.etcd.api.AuthRoleRevokePermissionRequest;
 import dev.kaptan.etcd.api.AuthUserAddRequest;
@@ -8,15 +11,14 @@ import dev.kaptan.state.auth.AuthChange;
 import dev.kaptan.state.auth.PasswordHasher;
 import dev.kaptan.state.auth.Permission;
 import dev.kaptan.state.auth.Role;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
-
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 
-/** Reads what the auth calls ask for; passwords never get further than here. */
+/**
+ * Converts auth requests to auth changes. Plaintext passwords are hashed here and never passed on.
+ */
 final class AuthRequestConverter {
 
     private AuthRequestConverter() {}
@@ -41,9 +43,9 @@ final class AuthRequestConverter {
         if (!request.hasPerm()) {
             throw EtcdError.PERMISSION_NOT_GIVEN.exception();
         }
-        var asked = request.getPerm();
+        var requested = request.getPerm();
         var access =
-                switch (asked.getPermType()) {
+                switch (requested.getPermType()) {
                     case READ -> Permission.AccessType.READ;
                     case WRITE -> Permission.AccessType.WRITE;
                     case READWRITE -> Permission.AccessType.READ_WRITE;
@@ -51,8 +53,10 @@ final class AuthRequestConverter {
                 };
         var permission =
                 new Permission(
-                        access, asked.getKey().toByteArray(), asked.getRangeEnd().toByteArray());
-        if (!permission.coversSomething()) {
+                        access,
+                        requested.getKey().toByteArray(),
+                        requested.getRangeEnd().toByteArray());
+        if (!permission.isValidRange()) {
             throw EtcdError.INVALID_AUTH_MANAGEMENT.exception();
         }
         return new AuthChange.GrantPermission(request.getName(), permission);
@@ -87,7 +91,7 @@ final class AuthRequestConverter {
         return UnsafeByteOperations.unsafeWrap(bytes);
     }
 
-    /** etcd takes a hash instead of the password, too: bcrypt's in base64. */
+    /** etcd also accepts a base64-encoded bcrypt hash instead of the password. */
     private static String hash(String password, String given) {
         if (!password.isEmpty() || given.isEmpty()) {
             return PasswordHasher.hash(password);

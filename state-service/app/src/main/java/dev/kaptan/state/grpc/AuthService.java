@@ -46,7 +46,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Users, roles, permissions and tokens. */
+/** etcd's Auth service: users, roles, permissions and tokens. */
 final class AuthService extends AuthGrpc.AuthImplBase {
 
     private final StateStore store;
@@ -87,13 +87,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var auth = state();
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     return AuthStatusResponse.newBuilder()
-                            .setHeader(headers.now())
+                            .setHeader(headers.current())
                             .setEnabled(auth.enabled())
                             .setAuthRevision(auth.revision())
                             .build();
@@ -103,12 +103,12 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     @Override
     public void authenticate(
             AuthenticateRequest request, StreamObserver<AuthenticateResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var token = tokens.issue(request.getName(), request.getPassword());
                     return AuthenticateResponse.newBuilder()
-                            .setHeader(headers.now())
+                            .setHeader(headers.current())
                             .setToken(token)
                             .build();
                 });
@@ -124,13 +124,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void userGet(AuthUserGetRequest request, StreamObserver<AuthUserGetResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var auth = state();
-                    authorizer.access().seeUser(request.getName());
+                    authorizer.permissionChecker().checkUserVisible(request.getName());
                     return AuthUserGetResponse.newBuilder()
-                            .setHeader(headers.now())
+                            .setHeader(headers.current())
                             .addAllRoles(auth.user(request.getName()).roles())
                             .build();
                 });
@@ -138,13 +138,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void userList(AuthUserListRequest request, StreamObserver<AuthUserListResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var auth = state();
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     return AuthUserListResponse.newBuilder()
-                            .setHeader(headers.now())
+                            .setHeader(headers.current())
                             .addAllUsers(auth.users().keySet())
                             .build();
                 });
@@ -197,27 +197,28 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void roleGet(AuthRoleGetRequest request, StreamObserver<AuthRoleGetResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var auth = state();
-                    authorizer.access().seeRole(request.getRole());
+                    authorizer.permissionChecker().checkRoleVisible(request.getRole());
                     return AuthRoleGetResponse.newBuilder()
-                            .setHeader(headers.now())
-                            .addAllPerm(AuthRequestConverter.permissions(auth.role(request.getRole())))
+                            .setHeader(headers.current())
+                            .addAllPerm(
+                                    AuthRequestConverter.permissions(auth.role(request.getRole())))
                             .build();
                 });
     }
 
     @Override
     public void roleList(AuthRoleListRequest request, StreamObserver<AuthRoleListResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var auth = state();
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     return AuthRoleListResponse.newBuilder()
-                            .setHeader(headers.now())
+                            .setHeader(headers.current())
                             .addAllRoles(auth.roles().keySet())
                             .build();
                 });
@@ -256,19 +257,19 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             StreamObserver<T> client,
             Supplier<AuthChange> change,
             Function<ResponseHeader, T> response) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     // Checks the permission first, so that other users learn nothing from parse
                     // errors.
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     var command = new StoreCommand.ChangeAuth(change.get());
-                    var done = store.execute(authorizer.called(command));
+                    var done = store.execute(authorizer.withCaller(command));
                     return response.apply(headers.at(done.revision()));
                 });
     }
 
-    /** What every acknowledged change has led to. */
+    /** Returns the auth state from a linearizable read. */
     private AuthState state() {
         return store.read().auth();
     }

@@ -25,17 +25,17 @@ final class CallAuthorizer {
         this.tokens = tokens;
     }
 
-    /** The caller of the current call. Refuses unknown tokens. */
+    /** Returns the caller of the current call. Rejects unknown tokens. */
     Caller caller() {
         return caller(CallerCredentials.current());
     }
 
     private Caller caller(@Nullable CallerCredentials credentials) {
         if (credentials == null) {
-            return Caller.NOBODY;
+            return Caller.ANONYMOUS;
         }
-        if (credentials.ofThisProcess()) {
-            return Caller.STORE;
+        if (credentials.isInProcess()) {
+            return Caller.INTERNAL;
         }
         long revision = store.readLocally().auth().revision();
         var token = credentials.token();
@@ -47,46 +47,54 @@ final class CallAuthorizer {
             return new Caller(user, revision);
         }
         var name = credentials.commonName();
-        return name == null ? Caller.NOBODY : new Caller(name, revision);
-    }
-
-    /** The command as the running call's: whether it may is decided where it is applied. */
-    StoreCommand called(StoreCommand command) {
-        return isOn() ? new StoreCommand.WithCaller(caller(), command) : command;
-    }
-
-    /** The view, if the running call may read from it what the operation reads. */
-    ReadView read(ReadView view, KvOperation operation) {
-        return read(view, operation, CallerCredentials.current());
+        return name == null ? Caller.ANONYMOUS : new Caller(name, revision);
     }
 
     /**
-     * As {@link #read(ReadView, KvOperation)}, where the call that had these credentials waits.
+     * Attaches the current caller to the command. Permissions are checked when the command is
+     * applied.
      */
-    ReadView read(ReadView view, KvOperation operation, @Nullable CallerCredentials credentials) {
-        return view.auth().enabled() ? view.permitting(caller(credentials), operation) : view;
+    StoreCommand withCaller(StoreCommand command) {
+        return isAuthEnabled() ? new StoreCommand.WithCaller(caller(), command) : command;
     }
 
-    /** Refused unless the running call may manage the store. */
-    void administer() {
-        if (isOn()) {
-            access().administer();
+    /** Returns the view if the current caller may read every key that the operation reads. */
+    ReadView authorizeRead(ReadView view, KvOperation operation) {
+        return authorizeRead(view, operation, CallerCredentials.current());
+    }
+
+    /**
+     * Like {@link #authorizeRead(ReadView, KvOperation)}, with explicit credentials for a call that
+     * completes asynchronously.
+     */
+    ReadView authorizeRead(
+            ReadView view, KvOperation operation, @Nullable CallerCredentials credentials) {
+        return view.auth().enabled() ? view.authorize(caller(credentials), operation) : view;
+    }
+
+    /** Rejects the current call unless the caller is an administrator. */
+    void requireAdmin() {
+        if (isAuthEnabled()) {
+            permissionChecker().checkAdmin();
         }
     }
 
-    /** Refuses anonymous calls. */
-    void identify() {
-        if (isOn() && caller().user().isEmpty()) {
+    /** Rejects anonymous calls. */
+    void requireAuthenticated() {
+        if (isAuthEnabled() && caller().user().isEmpty()) {
             throw new AuthException(AuthError.USER_NAME_EMPTY);
         }
     }
 
-    /** What the running call may do, by what this member knows. */
-    PermissionChecker access() {
-        return new PermissionChecker(store.readLocally().auth(), isOn() ? caller() : Caller.NOBODY);
+    /**
+     * Returns a permission checker for the current caller, based on this member's local auth state.
+     */
+    PermissionChecker permissionChecker() {
+        return new PermissionChecker(
+                store.readLocally().auth(), isAuthEnabled() ? caller() : Caller.ANONYMOUS);
     }
 
-    private boolean isOn() {
+    private boolean isAuthEnabled() {
         return store.readLocally().auth().enabled();
     }
 }

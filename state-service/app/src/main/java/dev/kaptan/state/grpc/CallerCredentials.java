@@ -19,19 +19,19 @@ import java.security.cert.X509Certificate;
 
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** What a call says about its caller; it is looked at only while authentication is on. */
+/** The token and client certificate of a gRPC call. Read only while authentication is enabled. */
 record CallerCredentials(Metadata headers, Attributes connection) {
 
     private static final Context.Key<CallerCredentials> KEY = Context.key("credentials");
     private static final Metadata.Key<String> TOKEN = key("token");
 
-    /** Where etcd's HTTP clients put the token. */
+    /** The header in which etcd's HTTP clients send the token. */
     private static final Metadata.Key<String> AUTHORIZATION = key("authorization");
 
     /** A proxy's certificate does not identify the client behind the proxy. */
     private static final Metadata.Key<String> PROXIED = key("grpcgateway-accept");
 
-    /** Keeps every call's credentials where {@link #current} finds them. */
+    /** Returns an interceptor that stores each call's credentials for {@link #current}. */
     static ServerInterceptor interceptor(StateStore store) {
         return new ServerInterceptor() {
             @Override
@@ -47,12 +47,15 @@ record CallerCredentials(Metadata headers, Attributes connection) {
         };
     }
 
-    /** Whether the call comes from this JVM, which could read the store's memory as well. */
-    boolean ofThisProcess() {
+    /** Returns whether the call comes from this JVM, which can read the store's memory anyway. */
+    boolean isInProcess() {
         return connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InProcessSocketAddress;
     }
 
-    /** Those of the running call; null if it began while authentication was off. */
+    /**
+     * Returns the current call's credentials, or null if the call started while authentication was
+     * disabled.
+     */
     static @Nullable CallerCredentials current() {
         return KEY.get();
     }
@@ -62,7 +65,7 @@ record CallerCredentials(Metadata headers, Attributes connection) {
         return token == null ? headers.get(AUTHORIZATION) : token;
     }
 
-    /** The common name of the client's certificate. */
+    /** Returns the common name of the client certificate. */
     @Nullable String commonName() {
         var session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         if (session == null || headers.containsKey(PROXIED)) {

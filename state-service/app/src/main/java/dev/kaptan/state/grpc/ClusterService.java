@@ -46,14 +46,14 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     if (request.getLinearizable()) {
                         store.read();
                     }
                     return MemberListResponse.newBuilder()
-                            .setHeader(headers.now())
+                            .setHeader(headers.current())
                             .addAllMembers(members())
                             .build();
                 });
@@ -61,14 +61,14 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberAdd(MemberAddRequest request, StreamObserver<MemberAddResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
-                    authorizer.administer();
-                    var url = only(request.getPeerURLsList());
+                    authorizer.requireAdmin();
+                    var url = requireSingleUrl(request.getPeerURLsList());
                     var added = store.membership().add(url, request.getIsLearner());
                     return MemberAddResponse.newBuilder()
-                            .setHeader(headers.now())
+                            .setHeader(headers.current())
                             .setMember(member(added))
                             .addAllMembers(members())
                             .build();
@@ -78,13 +78,13 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     @Override
     public void memberRemove(
             MemberRemoveRequest request, StreamObserver<MemberRemoveResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     store.membership().remove(request.getID());
                     return MemberRemoveResponse.newBuilder()
-                            .setHeader(headers.now())
+                            .setHeader(headers.current())
                             .addAllMembers(members())
                             .build();
                 });
@@ -93,14 +93,14 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     @Override
     public void memberUpdate(
             MemberUpdateRequest request, StreamObserver<MemberUpdateResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
-                    authorizer.administer();
-                    var url = only(request.getPeerURLsList());
+                    authorizer.requireAdmin();
+                    var url = requireSingleUrl(request.getPeerURLsList());
                     store.membership().updatePeerUrl(request.getID(), url);
                     return MemberUpdateResponse.newBuilder()
-                            .setHeader(headers.now())
+                            .setHeader(headers.current())
                             .addAllMembers(members())
                             .build();
                 });
@@ -109,20 +109,20 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     @Override
     public void memberPromote(
             MemberPromoteRequest request, StreamObserver<MemberPromoteResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     store.membership().promote(request.getID());
                     return MemberPromoteResponse.newBuilder()
-                            .setHeader(headers.now())
+                            .setHeader(headers.current())
                             .addAllMembers(members())
                             .build();
                 });
     }
 
-    /** A member is reached at one address; etcd allows several. */
-    private static String only(List<String> urls) {
+    /** A member has exactly one peer URL, whereas etcd allows several. */
+    private static String requireSingleUrl(List<String> urls) {
         if (urls.size() != 1) {
             throw EtcdError.MEMBER_BAD_URLS.exception();
         }

@@ -1,5 +1,7 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.CampaignRequest;
 import dev.kaptan.etcd.api.CampaignResponse;
 import dev.kaptan.etcd.api.ElectionGrpc;
@@ -11,8 +13,6 @@ import dev.kaptan.etcd.api.ProclaimResponse;
 import dev.kaptan.etcd.api.ResignRequest;
 import dev.kaptan.etcd.api.ResignResponse;
 import dev.kaptan.state.watch.WatchHub;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Context;
 import io.grpc.Status;
@@ -23,8 +23,8 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Semaphore;
 
 /**
- * etcd's v3election service. The owner of the oldest key of an election leads; the value of that
- * key is the proclaimed value.
+ * etcd's v3election service. The owner of an election's oldest key is the leader, and that key
+ * holds the proclaimed value.
  */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
@@ -35,7 +35,11 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     private final UnaryCallRunner calls;
 
     ElectionService(
-            OwnershipQueue queue, KvService kv, WatchHub hub, ResponseHeaderFactory headers, UnaryCallRunner calls) {
+            OwnershipQueue queue,
+            KvService kv,
+            WatchHub hub,
+            ResponseHeaderFactory headers,
+            UnaryCallRunner calls) {
         this.queue = queue;
         this.kv = kv;
         this.hub = hub;
@@ -45,14 +49,14 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     @Override
     public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var place =
                             queue.join(request.getName(), request.getLease(), request.getValue());
                     var header = queue.await(place);
                     if (header == null) {
-                        throw refused("election: session is expired");
+                        throw electionError("election: session is expired");
                     }
                     return CampaignResponse.newBuilder()
                             .setHeader(header)
@@ -68,13 +72,13 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     @Override
     public void proclaim(ProclaimRequest request, StreamObserver<ProclaimResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
-                    var place = place(request.hasLeader(), request.getLeader());
-                    var header = queue.announce(place, request.getValue());
+                    var place = toEntry(request.hasLeader(), request.getLeader());
+                    var header = queue.updateValue(place, request.getValue());
                     if (header == null) {
-                        throw refused("election: not leader");
+                        throw electionError("election: not leader");
                     }
                     return ProclaimResponse.newBuilder().setHeader(header).build();
                 });
@@ -82,12 +86,12 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     @Override
     public void leader(LeaderRequest request, StreamObserver<LeaderResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var leader = leader(request.getName());
                     if (!leader.hasKv()) {
-                        throw refused("election: no leader");
+                        throw electionError("election: no leader");
                     }
                     return leader;
                 });
@@ -96,38 +100,42 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     @Override
     public void observe(LeaderRequest request, StreamObserver<LeaderResponse> client) {
         var stream = (ServerCallStreamObserver<LeaderResponse>) client;
-        var news = new Semaphore(0);
-        stream.setOnReadyHandler(news::release);
+        var changes = new Semaphore(0);
+        stream.setOnReadyHandler(changes::release);
         var call = Context.current();
-        call.addListener(context -> news.release(), Runnable::run);
+        call.addListener(context -> changes.release(), Runnable::run);
         calls.executor()
-                .execute(call.wrap(() -> calls.run(client, () -> tell(request, stream, news))));
+                .execute(
+                        call.wrap(() ->
+                                calls.run(client, () -> streamLeader(request, stream, changes))));
     }
 
     @Override
     public void resign(ResignRequest request, StreamObserver<ResignResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
-                    var header = queue.leave(place(request.hasLeader(), request.getLeader()));
+                    var header = queue.leave(toEntry(request.hasLeader(), request.getLeader()));
                     return ResignResponse.newBuilder()
-                            .setHeader(header == null ? headers.now() : header)
+                            .setHeader(header == null ? headers.current() : header)
                             .build();
                 });
     }
 
-    /** Tells of the newest at each change, so that a slow client misses what did not last. */
-    private void tell(
+    /** Sends the latest leader after each change. A slow client may miss short-lived values. */
+    private void streamLeader(
             LeaderRequest request,
             ServerCallStreamObserver<LeaderResponse> client,
-            Semaphore news) {
-        try (var watcher = hub.subscribe(news::release)) {
+            Semaphore changes) {
+        try (var watcher = hub.subscribe(changes::release)) {
             watcher.watch(OwnershipQueue.range(request.getName()), 0);
-            for (long told = 0; !Context.current().isCancelled(); awaitAny(news)) {
+            for (long reported = 0; !Context.current().isCancelled(); awaitChange(changes)) {
                 watcher.take();
                 var leader = leader(request.getName());
-                if (client.isReady() && leader.hasKv() && leader.getKv().getModRevision() != told) {
-                    told = leader.getKv().getModRevision();
+                if (client.isReady()
+                        && leader.hasKv()
+                        && leader.getKv().getModRevision() != reported) {
+                    reported = leader.getKv().getModRevision();
                     client.onNext(leader);
                 }
             }
@@ -137,13 +145,13 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         }
     }
 
-    /** One permit stands for all changes so far: the next read sees them all. */
-    private static void awaitAny(Semaphore news) throws InterruptedException {
-        news.acquire();
-        news.drainPermits();
+    /** Drains all permits, because the next read sees every change so far. */
+    private static void awaitChange(Semaphore changes) throws InterruptedException {
+        changes.acquire();
+        changes.drainPermits();
     }
 
-    /** Has no key if the election has no leader. */
+    /** Returns the current leader. The response has no key if there is none. */
     private LeaderResponse leader(ByteString name) {
         var first = kv.range(OwnershipQueue.first(name));
         var response = LeaderResponse.newBuilder().setHeader(first.getHeader());
@@ -151,15 +159,15 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         return response.build();
     }
 
-    private static OwnershipQueue.QueueEntry place(boolean given, LeaderKey leader) {
+    private static OwnershipQueue.QueueEntry toEntry(boolean given, LeaderKey leader) {
         if (!given) {
-            throw refused("\"leader\" field must be provided");
+            throw electionError("\"leader\" field must be provided");
         }
         return new OwnershipQueue.QueueEntry(
                 leader.getName(), leader.getKey(), leader.getRev(), leader.getLease());
     }
 
-    private static StatusRuntimeException refused(String reason) {
+    private static StatusRuntimeException electionError(String reason) {
         return Status.UNKNOWN.withDescription(reason).asRuntimeException();
     }
 }

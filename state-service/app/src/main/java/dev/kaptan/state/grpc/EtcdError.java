@@ -4,7 +4,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
 /**
- * etcd's errors, with the codes and texts that its clients compare (api/v3rpc/rpctypes/error.go).
+ * etcd's errors, with the status codes and messages that its clients match on
+ * (api/v3rpc/rpctypes/error.go).
  */
 enum EtcdError {
     EMPTY_KEY(Status.Code.INVALID_ARGUMENT, "key is not provided"),

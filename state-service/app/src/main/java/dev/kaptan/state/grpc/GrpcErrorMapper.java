@@ -25,16 +25,17 @@ final class GrpcErrorMapper {
     static StatusRuntimeException toStatus(Throwable failure) {
         return switch (Futures.cause(failure)) {
             case StatusRuntimeException status -> status;
-            case RequestRejectedException refused -> refused(refused).exception();
-            case ReplicatedLogException log -> log(log).exception();
-            case AuthException auth -> auth(auth.refusal()).exception();
-            case MembershipException membership -> membership(membership);
-            case Throwable other -> defect(other);
+            case RequestRejectedException rejectedException ->
+                    fromRejection(rejectedException).exception();
+            case ReplicatedLogException log -> fromLogError(log).exception();
+            case AuthException auth -> fromAuthError(auth.rejection()).exception();
+            case MembershipException membership -> fromMembershipError(membership);
+            case Throwable other -> internalError(other);
         };
     }
 
-    private static EtcdError refused(RequestRejectedException refused) {
-        return switch (refused.reason()) {
+    private static EtcdError fromRejection(RequestRejectedException rejectedException) {
+        return switch (rejectedException.reason()) {
             case COMPACTED -> EtcdError.COMPACTED;
             case FUTURE_REVISION -> EtcdError.FUTURE_REVISION;
             case KEY_NOT_FOUND -> EtcdError.KEY_NOT_FOUND;
@@ -42,12 +43,12 @@ final class GrpcErrorMapper {
             case LEASE_EXISTS -> EtcdError.LEASE_EXISTS;
             case NO_SPACE -> EtcdError.NO_SPACE;
             case CORRUPT -> EtcdError.CORRUPT;
-            case AUTH -> auth(Objects.requireNonNull(refused.authRefusal()));
+            case AUTH -> fromAuthError(Objects.requireNonNull(rejectedException.authRejection()));
         };
     }
 
-    private static EtcdError auth(AuthError refusal) {
-        return switch (refusal) {
+    private static EtcdError fromAuthError(AuthError rejection) {
+        return switch (rejection) {
             case ROOT_USER_MISSING -> EtcdError.ROOT_USER_MISSING;
             case ROOT_ROLE_MISSING -> EtcdError.ROOT_ROLE_MISSING;
             case USER_EXISTS -> EtcdError.USER_EXISTS;
@@ -67,7 +68,7 @@ final class GrpcErrorMapper {
         };
     }
 
-    private static StatusRuntimeException membership(MembershipException failure) {
+    private static StatusRuntimeException fromMembershipError(MembershipException failure) {
         var error =
                 switch (failure.reason()) {
                     case NOT_FOUND -> EtcdError.MEMBER_NOT_FOUND;
@@ -86,14 +87,14 @@ final class GrpcErrorMapper {
         return error == null ? unsupported(failure) : error.exception();
     }
 
-    /** etcd has no such error, because it can do everything that it is asked for. */
+    /** etcd has no equivalent error because it supports every membership operation. */
     private static StatusRuntimeException unsupported(MembershipException failure) {
         return Status.UNIMPLEMENTED
                 .withDescription("kaptan: " + failure.getMessage())
                 .asRuntimeException();
     }
 
-    private static EtcdError log(ReplicatedLogException failure) {
+    private static EtcdError fromLogError(ReplicatedLogException failure) {
         return switch (failure.reason()) {
             case NO_LEADER -> EtcdError.NO_LEADER;
             case TIMEOUT -> EtcdError.TIMEOUT;
@@ -103,8 +104,8 @@ final class GrpcErrorMapper {
         };
     }
 
-    private static StatusRuntimeException defect(Throwable failure) {
-        LOG.error("a request failed for a reason that it should not", failure);
+    private static StatusRuntimeException internalError(Throwable failure) {
+        LOG.error("request failed unexpectedly", failure);
         return Status.INTERNAL
                 .withDescription(String.valueOf(failure))
                 .withCause(failure)

@@ -37,12 +37,15 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 
 /**
- * Serves etcd's API on one port, with the pages that etcd has there, and to clients of the same JVM
+ * Serves etcd's gRPC API and HTTP status endpoints on one port, and serves in-process clients
  * without a network.
  */
 public final class GrpcServer implements AutoCloseable {
 
-    /** etcd takes this much more than a request may have, to refuse it with its own error. */
+    /**
+     * Like etcd, the transport accepts this much over the request limit so that the server can
+     * return its own error.
+     */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
@@ -54,19 +57,20 @@ public final class GrpcServer implements AutoCloseable {
     private final @Nullable Server inProcess;
 
     /** etcd's {@code --auth-token-ttl}. */
-    private static final Duration TOKEN_LIFE = Duration.ofMinutes(5);
+    private static final Duration TOKEN_TTL = Duration.ofMinutes(5);
 
-    /** Where tokens are kept; to be told of everything that the log delivers. */
-    public static AuthTokenStore tokens(StoreStateMachine machine) {
-        var tokens = new AuthTokenStore(Clock.systemUTC(), TOKEN_LIFE);
-        machine.listen(TokenIssuer.listener(tokens));
+    /** Creates the token store and subscribes it to the entries that the state machine applies. */
+    public static AuthTokenStore createTokenStore(StoreStateMachine host) {
+        var tokens = new AuthTokenStore(Clock.systemUTC(), TOKEN_TTL);
+        host.addListener(TokenIssuer.listener(tokens));
         return tokens;
     }
 
     /**
-     * Starts to serve; an {@link IOException} names a port that is taken or a file that is bad.
+     * Starts the server.
      *
-     * @param metrics in Prometheus' text format
+     * @param metrics supplies metrics in the Prometheus text format
+     * @throws IOException if the port is in use or a file is invalid
      */
     public GrpcServer(
             GrpcSettings settings,
@@ -117,7 +121,7 @@ public final class GrpcServer implements AutoCloseable {
         var name = settings.inProcessName();
         inProcess = name == null ? null : startInProcess(name, services, credentials);
         long interval = settings.progressInterval().toMillis();
-        timer.scheduleWithFixedDelay(tokens::tidy, 1, 1, TimeUnit.MINUTES);
+        timer.scheduleWithFixedDelay(tokens::removeExpired, 1, 1, TimeUnit.MINUTES);
         timer.scheduleWithFixedDelay(
                 watches::reportProgress, interval, interval, TimeUnit.MILLISECONDS);
     }
@@ -134,7 +138,7 @@ public final class GrpcServer implements AutoCloseable {
                 .intercept(credentials);
     }
 
-    /** Hands messages over as they are, so that clients share the arrays of the store. */
+    /** Passes messages without copying, so clients share the store's byte arrays. */
     private Server startInProcess(
             String name, List<BindableService> services, ServerInterceptor credentials)
             throws IOException {
@@ -144,14 +148,14 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     /**
-     * Ends streams that need a leader where none has been known for a while. To be called every
-     * second, by one thread.
+     * Ends streams that require a leader if none has been known for a while. Call once a second,
+     * from one thread.
      */
     public void checkForLeader() {
         requiredLeader.check();
     }
 
-    /** How much keys and history may take before writes are refused. */
+    /** Returns the size of keys and history above which writes are rejected. */
     public long quotaBytes() {
         return quotaBytes;
     }
@@ -160,12 +164,12 @@ public final class GrpcServer implements AutoCloseable {
         return traffic;
     }
 
-    /** How the streams of watches are. */
+    /** Returns the watch stream statistics. */
     public WatchStats watchTraffic() {
         return watches.traffic();
     }
 
-    /** The port it listens on, which the system chose if the settings said 0. */
+    /** Returns the listening port, which the OS chooses if the configured port is 0. */
     public int port() {
         return server.getPort();
     }

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Where and how clients are served.
+ * Settings of the client-facing gRPC server.
  *
- * @param tls null for plain text
- * @param quotaBytes of heap that keys and history may take, roughly
- * @param progressInterval how often quiet watches that asked for it hear of progress
- * @param inProcessName where clients of this JVM reach the store without a network; null: nowhere
+ * @param tls null for plaintext
+ * @param quotaBytes approximate heap limit for keys and history
+ * @param progressInterval interval of progress notifications for idle watches that requested them
+ * @param inProcessName name of the in-process server for clients in this JVM, or null for none
  */
 public record GrpcSettings(
         InetSocketAddress listen,
@@ -21,27 +21,30 @@ public record GrpcSettings(
         long quotaBytes,
         @Nullable String inProcessName) {
 
-    /** etcd's quota where none is given. */
-    private static final long USUAL_QUOTA = 2L << 30;
+    /** etcd's default quota. */
+    private static final long DEFAULT_QUOTA = 2L << 30;
 
-    /** With {@link #usualQuota}, over the network alone. */
+    /** Creates settings with {@link #defaultQuota} and no in-process server. */
     public GrpcSettings(InetSocketAddress listen, @Nullable Tls tls, Duration progressInterval) {
-        this(listen, tls, progressInterval, usualQuota(), null);
+        this(listen, tls, progressInterval, defaultQuota(), null);
     }
 
-    /** etcd's 2 GiB, or 60 % of the heap if that is less: the rest is for the work itself. */
-    public static long usualQuota() {
-        return Math.min(USUAL_QUOTA, Runtime.getRuntime().maxMemory() / 5 * 3);
+    /**
+     * Returns etcd's default of 2 GiB, or 60% of the heap if that is less. The rest of the heap is
+     * for request processing.
+     */
+    public static long defaultQuota() {
+        return Math.min(DEFAULT_QUOTA, Runtime.getRuntime().maxMemory() / 5 * 3);
     }
 
-    /** How clients are protected, for people to read. */
-    public String protection() {
+    /** Returns a human-readable description of the transport security. */
+    public String describeSecurity() {
         if (tls == null) {
             return "in plain text";
         }
         return tls.clientCa() == null
-                ? "over TLS, asking for no certificates"
-                : "over TLS, demanding certificates";
+                ? "over TLS, without client certificates"
+                : "over TLS, requiring client certificates";
     }
 
     /**

@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 /** Counts calls, messages and bytes, as go-grpc-prometheus and etcd's stats handler do. */
 public final class GrpcTrafficCounter implements ServerInterceptor {
 
-    /** What is counted of calls. */
+    /** The kinds of call events that are counted. */
     public enum CounterType {
         STARTED,
         HANDLED,
@@ -30,12 +30,13 @@ public final class GrpcTrafficCounter implements ServerInterceptor {
     }
 
     /**
-     * A count's name.
+     * Identifies a counter.
      *
      * @param type unary, client_stream, server_stream or bidi_stream
-     * @param code gRPC's status as Go prints it; empty unless {@code what} is HANDLED
+     * @param code the gRPC status code as Go prints it; empty unless the counter type is HANDLED
      */
-    public record CounterKey(CounterType what, String service, String method, String type, String code) {}
+    public record CounterKey(
+            CounterType counterType, String service, String method, String type, String code) {}
 
     private final ConcurrentMap<CounterKey, LongAdder> counts = new ConcurrentHashMap<>();
     private final CopyOnWriteArrayList<BiConsumer<CounterKey, LongAdder>> listeners =
@@ -43,7 +44,7 @@ public final class GrpcTrafficCounter implements ServerInterceptor {
     private final LongAdder receivedBytes = new LongAdder();
     private final LongAdder sentBytes = new LongAdder();
 
-    /** Hands over every count there is, and each further one when it comes to be. */
+    /** Passes every existing counter to the listener, and each new counter when it is created. */
     public void onCount(BiConsumer<CounterKey, LongAdder> listener) {
         listeners.add(listener);
         counts.forEach(listener);
@@ -117,18 +118,18 @@ public final class GrpcTrafficCounter implements ServerInterceptor {
         };
     }
 
-    private void count(CounterType what, MethodDescriptor<?, ?> method, String code) {
-        counter(what, method, code).increment();
+    private void count(CounterType counterType, MethodDescriptor<?, ?> method, String code) {
+        counter(counterType, method, code).increment();
     }
 
-    private LongAdder count(MethodDescriptor<?, ?> method, CounterType what) {
-        return counter(what, method, "");
+    private LongAdder count(MethodDescriptor<?, ?> method, CounterType counterType) {
+        return counter(counterType, method, "");
     }
 
-    private LongAdder counter(CounterType what, MethodDescriptor<?, ?> method, String code) {
+    private LongAdder counter(CounterType counterType, MethodDescriptor<?, ?> method, String code) {
         var key =
                 new CounterKey(
-                        what,
+                        counterType,
                         String.valueOf(method.getServiceName()),
                         String.valueOf(method.getBareMethodName()),
                         type(method.getType()),
@@ -155,7 +156,7 @@ public final class GrpcTrafficCounter implements ServerInterceptor {
         };
     }
 
-    /** OK, Canceled, InvalidArgument: as go's codes.Code prints itself. */
+    /** Formats a status code as Go's codes.Code does: OK, Canceled, InvalidArgument. */
     private static String goName(Status.Code code) {
         if (code == Status.Code.OK) {
             return "OK";

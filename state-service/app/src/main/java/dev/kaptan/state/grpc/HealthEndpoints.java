@@ -13,84 +13,86 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Serves {@code /livez} and {@code /readyz} with their single checks, as etcd does since 3.5.11.
- * Restart a member that is not live; a member that is not ready waits for other members.
+ * Serves {@code /livez}, {@code /readyz} and their individual checks, as etcd does since 3.5.11. A
+ * member that is not live needs a restart; one that is not ready is waiting for other members.
  */
 final class HealthEndpoints {
 
     private final StateStore store;
     private final Map<String, List<HealthCheck>> probes;
 
-    /** Says what is wrong, or null. */
+    /** A named check that supplies a failure reason, or null if it passes. */
     private record HealthCheck(String name, Supplier<@Nullable String> problem) {}
 
     HealthEndpoints(StateStore store) {
         this.store = store;
-        var readsHere = new HealthCheck("serializable_read", this::failureToReadHere);
+        var readsHere = new HealthCheck("serializable_read", this::checkSerializableRead);
         this.probes =
                 Map.of(
                         "/livez",
                         List.of(readsHere),
                         "/readyz",
                         List.of(
-                                new HealthCheck("data_corruption", this::corruption),
+                                new HealthCheck("data_corruption", this::checkCorruption),
                                 readsHere,
-                                new HealthCheck("linearizable_read", this::failureToRead),
-                                new HealthCheck("non_learner", this::learning)));
+                                new HealthCheck("linearizable_read", this::checkLinearizableRead),
+                                new HealthCheck("non_learner", this::checkNonLearner)));
     }
 
-    /** All checks of a probe but those excluded, or the one that the path names. */
-    EndpointResponse answer(EndpointRequest query) {
-        var path = query.path();
+    /** Runs the check named in the path, or all checks of the probe that are not excluded. */
+    EndpointResponse handle(EndpointRequest endpointRequest) {
+        var path = endpointRequest.path();
         int slash = path.indexOf('/', 1);
         var checks = probes.getOrDefault(slash < 0 ? path : path.substring(0, slash), List.of());
-        var wanted =
+        var desired =
                 slash < 0
                         ? checks
                         : checks.stream()
                                 .filter(each -> each.name().equals(path.substring(slash + 1)))
                                 .toList();
-        if (wanted.isEmpty()) {
+        if (desired.isEmpty()) {
             return EndpointResponse.notFound();
         }
-        if (!query.method().equals("GET")) {
+        if (!endpointRequest.method().equals("GET")) {
             return EndpointResponse.methodNotAllowed();
         }
-        var excluded = query.all("exclude");
+        var excluded = endpointRequest.parameterValues("exclude");
         return report(
-                wanted.stream().filter(each -> !excluded.contains(each.name())).toList(),
-                query.parameters().containsKey("verbose"));
+                desired.stream().filter(each -> !excluded.contains(each.name())).toList(),
+                endpointRequest.parameters().containsKey("verbose"));
     }
 
     private static EndpointResponse report(List<HealthCheck> checks, boolean verbose) {
         var details = new StringBuilder();
-        boolean well = true;
+        boolean healthy = true;
         for (var check : checks) {
             var problem = check.problem().get();
-            well &= problem == null;
+            healthy &= problem == null;
             details.append(
                     problem == null
                             ? "[+]%s ok\n".formatted(check.name())
                             : "[-]%s failed: %s\n".formatted(check.name(), problem));
         }
-        if (!well) {
+        if (!healthy) {
             return EndpointResponse.error(503, details.toString());
         }
         return EndpointResponse.text(verbose ? details + "ok\n" : "ok\n");
     }
 
-    private @Nullable String corruption() {
+    private @Nullable String checkCorruption() {
         return store.readLocally().alarms().has(Alarms.AlarmKind.CORRUPT)
                 ? "alarm activated: CORRUPT"
                 : null;
     }
 
-    /** One that waits for a quorum lives: starting it again would not bring that. */
-    private @Nullable String failureToReadHere() {
-        return store.works() ? null : "this member takes nothing more until it is started again";
+    /** A member that is waiting for a quorum counts as live, because a restart would not help. */
+    private @Nullable String checkSerializableRead() {
+        return store.isOperational()
+                ? null
+                : "this member cannot accept requests until it is restarted";
     }
 
-    @Nullable String failureToRead() {
+    @Nullable String checkLinearizableRead() {
         try {
             store.read();
             return null;
@@ -99,7 +101,7 @@ final class HealthEndpoints {
         }
     }
 
-    private @Nullable String learning() {
+    private @Nullable String checkNonLearner() {
         return store.status().self().learner() ? "this member is a learner" : null;
     }
 }

@@ -10,13 +10,13 @@ import io.grpc.stub.StreamObserver;
 
 import java.util.Set;
 
-/** gRPC's health check: this process serves if it answers. */
+/** The gRPC health service. Reports SERVING whenever the process responds. */
 final class HealthService extends HealthGrpc.HealthImplBase {
 
     private final Set<String> services;
 
     /**
-     * @param services the full names of what is served
+     * @param services the fully qualified names of the served services
      */
     HealthService(Set<String> services) {
         this.services = services;
@@ -24,30 +24,30 @@ final class HealthService extends HealthGrpc.HealthImplBase {
 
     @Override
     public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> client) {
-        if (!knows(request.getService())) {
+        if (!isKnown(request.getService())) {
             client.onError(
                     Status.NOT_FOUND.withDescription("unknown service").asRuntimeException());
             return;
         }
-        client.onNext(answer(ServingStatus.SERVING));
+        client.onNext(response(ServingStatus.SERVING));
         client.onCompleted();
     }
 
-    /** Stays open: the connection's end is the only other news there can be. */
+    /** Keeps the stream open. The status never changes while the connection is up. */
     @Override
     public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> client) {
         client.onNext(
-                answer(
-                        knows(request.getService())
+                response(
+                        isKnown(request.getService())
                                 ? ServingStatus.SERVING
                                 : ServingStatus.SERVICE_UNKNOWN));
     }
 
-    private boolean knows(String service) {
+    private boolean isKnown(String service) {
         return service.isEmpty() || services.contains(service);
     }
 
-    private static HealthCheckResponse answer(ServingStatus status) {
+    private static HealthCheckResponse response(ServingStatus status) {
         return HealthCheckResponse.newBuilder().setStatus(status).build();
     }
 }

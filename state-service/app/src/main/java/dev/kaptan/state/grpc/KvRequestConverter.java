@@ -1,5 +1,7 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.PutRequest;
@@ -10,15 +12,14 @@ import dev.kaptan.state.mvcc.KeyRange;
 import dev.kaptan.state.mvcc.KvOperation;
 import dev.kaptan.state.mvcc.RangeSort;
 import dev.kaptan.state.mvcc.TxnComparison;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Status;
 
 import java.util.List;
 
 /**
- * Reads etcd's requests; throws {@link EtcdError}s for what etcd refuses before looking at data.
+ * Converts etcd KV requests to operations. Throws an {@link EtcdError} for requests that etcd
+ * rejects before reading any data.
  */
 final class KvRequestConverter {
 
@@ -139,7 +140,8 @@ final class KvRequestConverter {
                     case UNRECOGNIZED -> throw EtcdError.INVALID_SORT.exception();
                 };
         return switch (request.getSortOrder()) {
-            // A target without an order ascends, as in etcd, but only what the limit has left.
+            // As in etcd, a sort target without an order sorts ascending, but only after the limit
+            // is applied.
             case NONE -> new RangeSort(target, false, target != RangeSort.SortTarget.KEY);
             case ASCEND -> new RangeSort(target, false);
             case DESCEND -> new RangeSort(target, true);
@@ -147,8 +149,8 @@ final class KvRequestConverter {
         };
     }
 
-    private static void require(boolean holds, EtcdError otherwise) {
-        if (!holds) {
+    private static void require(boolean condition, EtcdError otherwise) {
+        if (!condition) {
             throw otherwise.exception();
         }
     }

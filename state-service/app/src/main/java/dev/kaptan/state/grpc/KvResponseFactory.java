@@ -1,5 +1,7 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.UnsafeByteOperations;
+
 import dev.kaptan.etcd.api.DeleteRangeResponse;
 import dev.kaptan.etcd.api.PutResponse;
 import dev.kaptan.etcd.api.RangeResponse;
@@ -8,8 +10,6 @@ import dev.kaptan.etcd.api.TxnResponse;
 import dev.kaptan.state.mvcc.CommandResult;
 import dev.kaptan.state.mvcc.KeyEvent;
 import dev.kaptan.state.mvcc.KeyValue;
-import com.google.protobuf.UnsafeByteOperations;
-
 
 /**
  * Builds etcd's responses. Wraps keys and values without copying them, because they never change.
@@ -45,7 +45,7 @@ final class KvResponseFactory {
     }
 
     static TxnResponse txn(ResponseHeader header, CommandResult.Txn result) {
-        return new TxnResponseBuilder(header, result).all();
+        return new TxnResponseBuilder(header, result).build();
     }
 
     static dev.kaptan.etcd.api.Event event(KeyEvent event, boolean withPrevious) {

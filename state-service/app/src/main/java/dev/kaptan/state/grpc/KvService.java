@@ -1,5 +1,7 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.MessageLite;
+
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.CompactionResponse;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
@@ -19,8 +21,6 @@ import dev.kaptan.state.mvcc.ReadView;
 import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StateStore;
-import com.google.protobuf.MessageLite;
-
 
 import io.grpc.stub.StreamObserver;
 
@@ -58,49 +58,49 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /**
-     * Reads of one key start on the connection's thread and are answered there if no other member
-     * is involved. That costs less than a change of threads.
+     * Single-key reads start on the connection's thread and complete there if no other member is
+     * involved, which is cheaper than a thread switch.
      */
     @Override
     public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
         if (request.getRangeEnd().isEmpty()) {
-            calls.answerLater(client, () -> readPoint(request));
+            calls.respondAsync(client, () -> readPoint(request));
         } else {
-            calls.answerBlocking(client, () -> range(request));
+            calls.respondBlocking(client, () -> range(request));
         }
     }
 
     private CompletableFuture<RangeResponse> readPoint(RangeRequest request) {
         var range = KvRequestConverter.range(request);
         var credentials = CallerCredentials.current();
-        var read = request.getSerializable() ? store.readSerializableLater() : store.readLater();
-        return read.thenApply(view -> answer(view, range, credentials));
+        var read = request.getSerializable() ? store.readSerializableAsync() : store.readAsync();
+        return read.thenApply(view -> respond(view, range, credentials));
     }
 
     @Override
     public void put(PutRequest request, StreamObserver<PutResponse> client) {
-        answer(client, () -> KvRequestConverter.put(request), put -> write(request, put));
+        respond(client, () -> KvRequestConverter.put(request), put -> write(request, put));
     }
 
     @Override
     public void deleteRange(
             DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> client) {
-        answer(client, () -> KvRequestConverter.delete(request), delete -> write(request, delete));
+        respond(client, () -> KvRequestConverter.delete(request), delete -> write(request, delete));
     }
 
     @Override
     public void txn(TxnRequest request, StreamObserver<TxnResponse> client) {
-        answer(client, () -> KvRequestConverter.txn(request), txn -> execute(request, txn));
+        respond(client, () -> KvRequestConverter.txn(request), txn -> execute(request, txn));
     }
 
     @Override
     public void compact(CompactionRequest request, StreamObserver<CompactionResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
-                    authorizer.identify();
+                    authorizer.requireAuthenticated();
                     var compact = new StoreCommand.Compact(request.getRevision());
-                    var done = store.execute(authorizer.called(compact));
+                    var done = store.execute(authorizer.withCaller(compact));
                     return CompactionResponse.newBuilder()
                             .setHeader(headers.at(done.revision()))
                             .build();
@@ -114,12 +114,13 @@ final class KvService extends KVGrpc.KVImplBase {
     RangeResponse range(RangeRequest request) {
         var range = KvRequestConverter.range(request);
         var view = request.getSerializable() ? store.readSerializable() : store.read();
-        return answer(view, range, CallerCredentials.current());
+        return respond(view, range, CallerCredentials.current());
     }
 
-    private RangeResponse answer(
+    private RangeResponse respond(
             ReadView view, KvOperation.Range range, @Nullable CallerCredentials credentials) {
-        var entries = authorizer.read(readable(view), range, credentials).range(range);
+        var entries =
+                authorizer.authorizeRead(requireNotCorrupt(view), range, credentials).range(range);
         return KvResponseFactory.range(headers.at(view.revision()), entries);
     }
 
@@ -127,7 +128,7 @@ final class KvService extends KVGrpc.KVImplBase {
         return Futures.join(execute(request, KvRequestConverter.txn(request)));
     }
 
-    /** Blocks where it only reads. */
+    /** Blocks if the transaction is read-only. */
     private CompletableFuture<TxnResponse> execute(TxnRequest request, KvOperation.Txn txn) {
         return txn.writes()
                 ? write(request, txn)
@@ -135,33 +136,34 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /**
-     * Writes with a short answer start on the connection's thread and are answered by the thread
-     * that applies them. All other requests get a thread of their own.
+     * Writes with a small response start on the connection's thread and complete on the apply
+     * thread. All other requests get their own thread.
      */
-    private <O extends KvOperation, T> void answer(
+    private <O extends KvOperation, T> void respond(
             StreamObserver<T> client, Supplier<O> parser, Function<O, CompletableFuture<T>> work) {
         calls.run(
                 client,
                 () -> {
                     var operation = parser.get();
-                    if (operation.writes() && operation.brief()) {
-                        calls.answerLater(client, () -> work.apply(operation));
+                    if (operation.writes() && operation.hasSmallResponse()) {
+                        calls.respondAsync(client, () -> work.apply(operation));
                     } else {
-                        calls.answerBlocking(client, () -> Futures.join(work.apply(operation)));
+                        calls.respondBlocking(client, () -> Futures.join(work.apply(operation)));
                     }
                 });
     }
 
     private TxnResponse read(TxnRequest request, KvOperation.Txn txn) {
         var view = allSerializable(request) ? store.readSerializable() : store.read();
-        var evaluated = authorizer.read(readable(view), txn).evaluate(txn);
+        var evaluated = authorizer.authorizeRead(requireNotCorrupt(view), txn).evaluate(txn);
         return KvResponseFactory.txn(headers.at(view.revision()), evaluated);
     }
 
     private CompletableFuture<PutResponse> write(PutRequest request, KvOperation.Put put) {
         return submit(request, put)
                 .thenApply(done ->
-                        KvResponseFactory.put(headers.at(done.revision()), (CommandResult.Put) done.result()));
+                        KvResponseFactory.put(
+                                headers.at(done.revision()), (CommandResult.Put) done.result()));
     }
 
     private CompletableFuture<DeleteRangeResponse> write(
@@ -175,33 +177,34 @@ final class KvService extends KVGrpc.KVImplBase {
     private CompletableFuture<TxnResponse> write(TxnRequest request, KvOperation.Txn txn) {
         return submit(request, txn)
                 .thenApply(done ->
-                        KvResponseFactory.txn(headers.at(done.revision()), (CommandResult.Txn) done.result()));
+                        KvResponseFactory.txn(
+                                headers.at(done.revision()), (CommandResult.Txn) done.result()));
     }
 
-    private <C extends KvOperation & StoreCommand> CompletableFuture<CommandOutcome.Succeeded> submit(
-            MessageLite request, C command) {
-        return command.adds()
+    private <C extends KvOperation & StoreCommand>
+            CompletableFuture<CommandOutcome.Succeeded> submit(MessageLite request, C command) {
+        return command.growsStore()
                 ? quota.admit(request.getSerializedSize())
-                        .thenCompose(_ -> store.submit(limited(request, command)))
-                : store.submit(limited(request, command));
+                        .thenCompose(_ -> store.submit(checkSizeAndAttachCaller(request, command)))
+                : store.submit(checkSizeAndAttachCaller(request, command));
     }
 
-    private StoreCommand limited(MessageLite request, StoreCommand command) {
+    private StoreCommand checkSizeAndAttachCaller(MessageLite request, StoreCommand command) {
         if (request.getSerializedSize() > MAX_REQUEST_BYTES) {
             throw EtcdError.REQUEST_TOO_LARGE.exception();
         }
-        return authorizer.called(command);
+        return authorizer.withCaller(command);
     }
 
-    /** Nothing is read while members disagree on the data. */
-    private static ReadView readable(ReadView view) {
+    /** Rejects reads while the CORRUPT alarm is active. */
+    private static ReadView requireNotCorrupt(ReadView view) {
         if (view.alarms().has(Alarms.AlarmKind.CORRUPT)) {
             throw EtcdError.CORRUPT.exception();
         }
         return view;
     }
 
-    /** A transaction of reads alone needs no quorum if none of them does. */
+    /** A read-only transaction needs no quorum if all of its reads are serializable. */
     private static boolean allSerializable(TxnRequest request) {
         return Stream.of(request.getSuccessList(), request.getFailureList())
                 .flatMap(List::stream)

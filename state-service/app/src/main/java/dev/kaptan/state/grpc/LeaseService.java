@@ -1,5 +1,7 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.UnsafeByteOperations;
+
 import dev.kaptan.etcd.api.LeaseGrantRequest;
 import dev.kaptan.etcd.api.LeaseGrantResponse;
 import dev.kaptan.etcd.api.LeaseGrpc;
@@ -17,22 +19,23 @@ import dev.kaptan.state.lease.LeaseTracker;
 import dev.kaptan.state.mvcc.CommandResult;
 import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.store.StateStore;
-import com.google.protobuf.UnsafeByteOperations;
-
 
 import io.grpc.stub.StreamObserver;
 
 import java.util.random.RandomGenerator;
 
-/** etcd's Lease service. A lease takes its keys with it when it expires. */
+/** etcd's Lease service. When a lease expires, its keys are deleted. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
-    /** etcd's bounds: an election must fit into the shortest, and the longest into its clock. */
+    /**
+     * etcd's TTL limits: the minimum must outlast an election, and the maximum must not overflow
+     * the clock.
+     */
     private static final long MIN_TTL_SECONDS = 2;
 
     private static final long MAX_TTL_SECONDS = 9_000_000_000L;
 
-    private static final byte[] ALONE = {};
+    private static final byte[] NO_RANGE_END = {};
 
     private final StateStore store;
     private final LeaseTracker lessor;
@@ -61,18 +64,19 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> client) {
-        calls.answerBlocking(client, () -> grant(request));
+        calls.respondBlocking(client, () -> grant(request));
     }
 
     @Override
     public void leaseRevoke(
             LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var done =
                             store.execute(
-                                    authorizer.called(new StoreCommand.LeaseRevoke(request.getID())));
+                                    authorizer.withCaller(
+                                            new StoreCommand.LeaseRevoke(request.getID())));
                     return LeaseRevokeResponse.newBuilder()
                             .setHeader(headers.at(done.revision()))
                             .build();
@@ -82,19 +86,20 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     @Override
     public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
             StreamObserver<LeaseKeepAliveResponse> client) {
-        return new RequestResponseStream<>(client, calls.executor(), request -> keepAlive(request.getID()));
+        return new RequestResponseStream<>(
+                client, calls.executor(), request -> keepAlive(request.getID()));
     }
 
     @Override
     public void leaseTimeToLive(
             LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> client) {
-        calls.answerBlocking(client, () -> timeToLive(request));
+        calls.respondBlocking(client, () -> timeToLive(request));
     }
 
     @Override
     public void leaseLeases(
             LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> client) {
-        calls.answerBlocking(client, this::leases);
+        calls.respondBlocking(client, this::leases);
     }
 
     LeaseGrantResponse grant(LeaseGrantRequest request) {
@@ -107,7 +112,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
             id = random.nextLong(Long.MAX_VALUE);
         }
         long ttl = Math.max(MIN_TTL_SECONDS, request.getTTL());
-        var done = store.execute(authorizer.called(new StoreCommand.LeaseGrant(id, ttl)));
+        var done = store.execute(authorizer.withCaller(new StoreCommand.LeaseGrant(id, ttl)));
         var granted = (CommandResult.LeaseGranted) done.result();
         return LeaseGrantResponse.newBuilder()
                 .setHeader(headers.at(done.revision()))
@@ -116,11 +121,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                 .build();
     }
 
-    /** A lease that is gone is answered with a time to live of 0, not with an error. */
+    /** Responds with a TTL of 0, not an error, if the lease no longer exists. */
     private LeaseKeepAliveResponse keepAlive(long id) {
         var ttl = lessor.keepAlive(id);
         return LeaseKeepAliveResponse.newBuilder()
-                .setHeader(headers.now())
+                .setHeader(headers.current())
                 .setID(id)
                 .setTTL(ttl == null ? 0 : ttl)
                 .build();
@@ -148,7 +153,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         }
         if (request.getKeys()) {
             for (var key : view.keysOfLease(request.getID())) {
-                authorizer.access().read(key, ALONE);
+                authorizer.permissionChecker().checkRead(key, NO_RANGE_END);
                 response.addKeys(UnsafeByteOperations.unsafeWrap(key));
             }
         }

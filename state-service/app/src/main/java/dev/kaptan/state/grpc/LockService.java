@@ -1,18 +1,18 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.LockGrpc;
 import dev.kaptan.etcd.api.LockRequest;
 import dev.kaptan.etcd.api.LockResponse;
 import dev.kaptan.etcd.api.UnlockRequest;
 import dev.kaptan.etcd.api.UnlockResponse;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 
-/** etcd's v3lock service. The owner of the oldest key below a name holds the lock. */
+/** etcd's v3lock service. The owner of the oldest key under the lock name holds the lock. */
 final class LockService extends LockGrpc.LockImplBase {
 
     private final OwnershipQueue queue;
@@ -27,7 +27,7 @@ final class LockService extends LockGrpc.LockImplBase {
 
     @Override
     public void lock(LockRequest request, StreamObserver<LockResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var place = queue.join(request.getName(), request.getLease(), ByteString.EMPTY);
@@ -43,7 +43,7 @@ final class LockService extends LockGrpc.LockImplBase {
 
     @Override
     public void unlock(UnlockRequest request, StreamObserver<UnlockResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
                     var key = DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();

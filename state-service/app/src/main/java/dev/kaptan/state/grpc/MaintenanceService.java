@@ -26,22 +26,22 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** etcd's Maintenance service: status, alarms, hashes, backups and transfer of leadership. */
+/** etcd's Maintenance service: status, alarms, hashes, backups and leadership transfer. */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     /**
-     * The etcd release with the same API. Clients derive features from it: they rely on progress
-     * requests that wait for all events from 3.5.13 on.
+     * The etcd release with the same API. Clients detect features by version: from 3.5.13 they rely
+     * on progress requests waiting for all events.
      */
     static final String VERSION = "3.5.30";
 
-    /** What all members of a cluster of that release agree on. */
+    /** The cluster version that members of that release report. */
     static final String CLUSTER_VERSION = "3.5.0";
 
     private final StateStore store;
     private final CallAuthorizer authorizer;
-    private final AlarmRequestHandler alarming;
-    private final StatusResponseFactory statuses;
+    private final AlarmRequestHandler alarmHandler;
+    private final StatusResponseFactory statusFactory;
     private final ResponseHeaderFactory headers;
     private final UnaryCallRunner calls;
 
@@ -53,40 +53,42 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             UnaryCallRunner calls) {
         this.store = store;
         this.authorizer = authorizer;
-        this.alarming = new AlarmRequestHandler(store, authorizer, headers);
-        this.statuses = new StatusResponseFactory(store, quota, headers);
+        this.alarmHandler = new AlarmRequestHandler(store, authorizer, headers);
+        this.statusFactory = new StatusResponseFactory(store, quota, headers);
         this.headers = headers;
         this.calls = calls;
     }
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
-        calls.answer(client, statuses::now);
+        calls.respond(client, statusFactory::current);
     }
 
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> client) {
-        calls.answerBlocking(client, () -> alarming.answer(request));
+        calls.respondBlocking(client, () -> alarmHandler.handle(request));
     }
 
-    /** There is no file with holes in it: what a compaction frees, the heap has back at once. */
+    /**
+     * Does nothing: there is no database file to defragment, and compaction frees heap immediately.
+     */
     @Override
     public void defragment(DefragmentRequest request, StreamObserver<DefragmentResponse> client) {
-        calls.answer(
+        calls.respond(
                 client,
                 () -> {
-                    authorizer.administer();
-                    return DefragmentResponse.newBuilder().setHeader(headers.now()).build();
+                    authorizer.requireAdmin();
+                    return DefragmentResponse.newBuilder().setHeader(headers.current()).build();
                 });
     }
 
-    /** Of everything that is replicated: the checksum of a snapshot. */
+    /** Hashes all replicated state, using the checksum of a snapshot. */
     @Override
     public void hash(HashRequest request, StreamObserver<HashResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     var snapshot = StoreSnapshot.of(store.local());
                     return HashResponse.newBuilder()
                             .setHeader(headers.at(snapshot.revision()))
@@ -95,13 +97,13 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 });
     }
 
-    /** Of the keys as they were at a revision, in which members can only agree. */
+    /** Hashes the keys as of a revision. The hash must be equal on all members. */
     @Override
     public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     var view = store.readLocally();
                     long at = request.getRevision() <= 0 ? view.revision() : request.getRevision();
                     return HashKVResponse.newBuilder()
@@ -118,36 +120,37 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         calls.run(
                 client,
                 () -> {
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     var call =
-                            new SnapshotStreamer((ServerCallStreamObserver<SnapshotResponse>) client);
+                            new SnapshotStreamer(
+                                    (ServerCallStreamObserver<SnapshotResponse>) client);
                     calls.executor().execute(() -> call.stream(store.local()));
                 });
     }
 
     @Override
     public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> client) {
-        calls.answerBlocking(
+        calls.respondBlocking(
                 client,
                 () -> {
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     if (!store.status().isLeader()) {
                         throw EtcdError.NOT_LEADER.exception();
                     }
                     if (request.getTargetID() != store.status().self().id()) {
                         store.membership().transferLeadership(request.getTargetID());
                     }
-                    return MoveLeaderResponse.newBuilder().setHeader(headers.now()).build();
+                    return MoveLeaderResponse.newBuilder().setHeader(headers.current()).build();
                 });
     }
 
-    /** There is no older form of the data to go back to. */
+    /** Always fails, because there is no older data format to downgrade to. */
     @Override
     public void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> client) {
-        calls.answer(
+        calls.respond(
                 client,
                 () -> {
-                    authorizer.administer();
+                    authorizer.requireAdmin();
                     var version = request.getVersion();
                     throw switch (request.getAction()) {
                         case CANCEL -> EtcdError.NO_DOWNGRADE.exception();

@@ -1,5 +1,7 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.KeyValue;
@@ -11,8 +13,6 @@ import dev.kaptan.etcd.api.ResponseHeader;
 import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.state.mvcc.KeyRange;
 import dev.kaptan.state.watch.WatchHub;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Context;
 import io.grpc.Status;
@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.Semaphore;
 
 /**
- * Queues of keys below a name, ordered by create revision. The holder of the oldest key owns the
- * lock or leads the election. Uses the recipe of etcd's client package {@code concurrency}, so that
- * clients with their own implementation can join the same queue. Every step is an ordinary request
- * with the caller's permissions.
+ * The wait queue behind locks and elections: keys under a name, ordered by create revision. The
+ * holder of the oldest key owns the lock or leads the election. Follows the recipe of etcd's {@code
+ * concurrency} client package, so clients with their own implementation can join the same queue.
+ * Every step is an ordinary request with the caller's permissions.
  */
 final class OwnershipQueue {
 
@@ -43,16 +43,16 @@ final class OwnershipQueue {
     }
 
     /**
-     * A place in a line.
+     * An entry in the queue.
      *
-     * @param created the revision at which its key was
+     * @param created the create revision of its key
      */
     record QueueEntry(ByteString name, ByteString key, long created, long lease) {}
 
-    /** At the end of the line, or where the lease already stands. */
+    /** Adds an entry at the end of the queue, or returns the lease's existing entry. */
     QueueEntry join(ByteString name, long lease, ByteString value) {
         long id = lease == 0 ? grant() : lease;
-        var key = line(name).concat(ByteString.copyFromUtf8(Long.toHexString(id)));
+        var key = prefix(name).concat(ByteString.copyFromUtf8(Long.toHexString(id)));
         var joined =
                 kv.txn(
                         TxnRequest.newBuilder()
@@ -64,46 +64,46 @@ final class OwnershipQueue {
             return new QueueEntry(name, key, joined.getHeader().getRevision(), id);
         }
         var before = joined.getResponses(0).getResponseRange().getKvs(0);
-        var place = new QueueEntry(name, key, before.getCreateRevision(), id);
+        var queueEntry = new QueueEntry(name, key, before.getCreateRevision(), id);
         if (!before.getValue().equals(value)) {
-            announce(place, value);
+            updateValue(queueEntry, value);
         }
-        return place;
+        return queueEntry;
     }
 
     /**
-     * Blocks until the place is first; returns null if the place is gone. A caller that gives up or
-     * fails leaves the queue. As in etcd, the caller must keep its lease alive while it waits.
+     * Blocks until the entry is first; returns null if the entry was deleted. A caller that cancels
+     * or fails leaves the queue. As in etcd, the caller must keep its lease alive while it waits.
      */
-    @Nullable ResponseHeader await(QueueEntry place) {
-        var news = new Semaphore(0);
-        Context.CancellationListener gaveUp = context -> news.release();
+    @Nullable ResponseHeader await(QueueEntry queueEntry) {
+        var changes = new Semaphore(0);
+        Context.CancellationListener gaveUp = context -> changes.release();
         var call = Context.current();
         call.addListener(gaveUp, Runnable::run);
         try {
-            return await(place, news);
+            return await(queueEntry, changes);
         } catch (RuntimeException e) {
-            leave(place, e);
+            leave(queueEntry, e);
             throw e;
         } finally {
             call.removeListener(gaveUp);
         }
     }
 
-    /** Null if the place is no more. */
-    @Nullable ResponseHeader announce(QueueEntry place, ByteString value) {
-        return whileHeld(place, put(place.key(), value, place.lease()));
+    /** Updates the entry's value. Returns null if the entry no longer exists. */
+    @Nullable ResponseHeader updateValue(QueueEntry queueEntry, ByteString value) {
+        return whileHeld(queueEntry, put(queueEntry.key(), value, queueEntry.lease()));
     }
 
-    /** Null if the place is no more. */
-    @Nullable ResponseHeader leave(QueueEntry place) {
-        var delete = DeleteRangeRequest.newBuilder().setKey(place.key());
-        return whileHeld(place, RequestOp.newBuilder().setRequestDeleteRange(delete).build());
+    /** Deletes the entry. Returns null if it no longer exists. */
+    @Nullable ResponseHeader leave(QueueEntry queueEntry) {
+        var delete = DeleteRangeRequest.newBuilder().setKey(queueEntry.key());
+        return whileHeld(queueEntry, RequestOp.newBuilder().setRequestDeleteRange(delete).build());
     }
 
-    /** The request for the first place of a queue. */
+    /** Returns the request that reads the first entry of a queue. */
     static RangeRequest first(ByteString name) {
-        return inLine(name)
+        return queueRange(name)
                 .setSortOrder(RangeRequest.SortOrder.ASCEND)
                 .setSortTarget(RangeRequest.SortTarget.CREATE)
                 .setLimit(1)
@@ -111,38 +111,42 @@ final class OwnershipQueue {
     }
 
     static KeyRange range(ByteString name) {
-        var line = inLine(name);
+        var line = queueRange(name);
         return KeyRange.of(line.getKey().toByteArray(), line.getRangeEnd().toByteArray());
     }
 
-    private @Nullable ResponseHeader await(QueueEntry place, Semaphore news) {
+    private @Nullable ResponseHeader await(QueueEntry queueEntry, Semaphore changes) {
         while (true) {
             var read =
                     kv.txn(
                             TxnRequest.newBuilder()
-                                    .addSuccess(read(lastBefore(place)))
-                                    .addSuccess(read(RangeRequest.newBuilder().setKey(place.key())))
+                                    .addSuccess(read(lastBefore(queueEntry)))
+                                    .addSuccess(
+                                            read(
+                                                    RangeRequest.newBuilder()
+                                                            .setKey(queueEntry.key())))
                                     .build());
             var own = read.getResponses(1).getResponseRange();
-            if (own.getKvsCount() == 0 || own.getKvs(0).getCreateRevision() != place.created()) {
+            if (own.getKvsCount() == 0
+                    || own.getKvs(0).getCreateRevision() != queueEntry.created()) {
                 return null;
             }
             var before = read.getResponses(0).getResponseRange();
             if (before.getKvsCount() == 0) {
                 return read.getHeader();
             }
-            awaitChange(before.getKvs(0), read.getHeader().getRevision() + 1, news);
+            awaitChange(before.getKvs(0), read.getHeader().getRevision() + 1, changes);
         }
     }
 
-    private void awaitChange(KeyValue before, long from, Semaphore news) {
-        try (var watcher = hub.subscribe(news::release)) {
+    private void awaitChange(KeyValue before, long from, Semaphore changes) {
+        try (var watcher = hub.subscribe(changes::release)) {
             watcher.watch(KeyRange.single(before.getKey().toByteArray()), from);
-            while (watcher.take().readings().isEmpty()) {
+            while (watcher.take().reads().isEmpty()) {
                 if (Context.current().isCancelled()) {
                     throw Status.CANCELLED.asRuntimeException();
                 }
-                news.acquire();
+                changes.acquire();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -150,19 +154,19 @@ final class OwnershipQueue {
         }
     }
 
-    private void leave(QueueEntry place, RuntimeException reason) {
+    private void leave(QueueEntry queueEntry, RuntimeException reason) {
         try {
-            leave(place);
+            leave(queueEntry);
         } catch (RuntimeException e) {
             reason.addSuppressed(e);
         }
     }
 
-    private @Nullable ResponseHeader whileHeld(QueueEntry place, RequestOp step) {
+    private @Nullable ResponseHeader whileHeld(QueueEntry queueEntry, RequestOp step) {
         var done =
                 kv.txn(
                         TxnRequest.newBuilder()
-                                .addCompare(createdAt(place.key(), place.created()))
+                                .addCompare(createdAt(queueEntry.key(), queueEntry.created()))
                                 .addSuccess(step)
                                 .build());
         return done.getSucceeded() ? done.getHeader() : null;
@@ -172,17 +176,19 @@ final class OwnershipQueue {
         return leases.grant(LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build()).getID();
     }
 
-    private static ByteString line(ByteString name) {
+    private static ByteString prefix(ByteString name) {
         return name.concat(ByteString.copyFromUtf8("/"));
     }
 
-    private static RangeRequest.Builder inLine(ByteString name) {
-        return RangeRequest.newBuilder().setKey(line(name)).setRangeEnd(name.concat(NEXT_OF_SLASH));
+    private static RangeRequest.Builder queueRange(ByteString name) {
+        return RangeRequest.newBuilder()
+                .setKey(prefix(name))
+                .setRangeEnd(name.concat(NEXT_OF_SLASH));
     }
 
-    private static RangeRequest.Builder lastBefore(QueueEntry place) {
-        return inLine(place.name())
-                .setMaxCreateRevision(place.created() - 1)
+    private static RangeRequest.Builder lastBefore(QueueEntry queueEntry) {
+        return queueRange(queueEntry.name())
+                .setMaxCreateRevision(queueEntry.created() - 1)
                 .setSortOrder(RangeRequest.SortOrder.DESCEND)
                 .setSortTarget(RangeRequest.SortTarget.CREATE)
                 .setLimit(1);

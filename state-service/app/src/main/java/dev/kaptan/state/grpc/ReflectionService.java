@@ -1,5 +1,7 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.Descriptors.FileDescriptor;
+
 import dev.kaptan.etcd.api.ErrorResponse;
 import dev.kaptan.etcd.api.FileDescriptorResponse;
 import dev.kaptan.etcd.api.ListServiceResponse;
@@ -7,8 +9,6 @@ import dev.kaptan.etcd.api.ServerReflectionGrpc;
 import dev.kaptan.etcd.api.ServerReflectionRequest;
 import dev.kaptan.etcd.api.ServerReflectionResponse;
 import dev.kaptan.etcd.api.ServiceResponse;
-import com.google.protobuf.Descriptors.FileDescriptor;
-
 
 import io.grpc.BindableService;
 import io.grpc.Status;
@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
-/** Tells clients such as grpcurl what is served, with the messages that belong to it. */
+/**
+ * The gRPC reflection service. Describes the served services and their messages to clients such as
+ * grpcurl.
+ */
 final class ReflectionService extends ServerReflectionGrpc.ServerReflectionImplBase {
 
     private final Executor executor;
@@ -39,10 +42,10 @@ final class ReflectionService extends ServerReflectionGrpc.ServerReflectionImplB
     @Override
     public StreamObserver<ServerReflectionRequest> serverReflectionInfo(
             StreamObserver<ServerReflectionResponse> client) {
-        return new RequestResponseStream<>(client, executor, this::answer);
+        return new RequestResponseStream<>(client, executor, this::handle);
     }
 
-    private ServerReflectionResponse answer(ServerReflectionRequest request) {
+    private ServerReflectionResponse handle(ServerReflectionRequest request) {
         var response =
                 ServerReflectionResponse.newBuilder()
                         .setValidHost(request.getHost())

@@ -9,33 +9,33 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * A stream that answers requests one after another. It reads the next request only while the client
- * reads answers, so a client that never reads fills the transport's buffers and nothing else.
+ * A gRPC stream that handles requests one at a time. It reads the next request only while the
+ * client reads responses, so a client that never reads fills only the transport buffers.
  *
- * <p>Answers may block, so they are computed outside the connection's thread.
+ * <p>Handlers may block, so they run outside the connection's thread.
  */
 final class RequestResponseStream<Q, A> implements StreamObserver<Q> {
 
     private final ServerCallStreamObserver<A> client;
     private final Executor executor;
-    private final Function<Q, A> answering;
+    private final Function<Q, A> handler;
 
     /**
-     * Counts the open client side and the request in progress; the last to end completes the
-     * stream.
+     * Counts the open client side and the request in progress. The stream completes when the count
+     * reaches zero.
      */
     private final AtomicInteger open = new AtomicInteger(1);
 
-    /** True between an answer and the next request. */
+    /** True between a response and the next request. */
     private final AtomicBoolean idle = new AtomicBoolean();
 
-    RequestResponseStream(StreamObserver<A> client, Executor executor, Function<Q, A> answering) {
+    RequestResponseStream(StreamObserver<A> client, Executor executor, Function<Q, A> handler) {
         this.client = (ServerCallStreamObserver<A>) client;
         this.executor = executor;
-        this.answering = answering;
+        this.handler = handler;
         this.client.disableAutoRequest();
         this.client.setOnReadyHandler(this::requestNext);
-        // Without a handler a client that went away would be an exception at the next answer.
+        // Without a cancel handler, sending the next response to a disconnected client would throw.
         this.client.setOnCancelHandler(() -> {});
         this.client.request(1);
     }
@@ -43,12 +43,12 @@ final class RequestResponseStream<Q, A> implements StreamObserver<Q> {
     @Override
     public void onNext(Q request) {
         open.incrementAndGet();
-        executor.execute(() -> answer(request));
+        executor.execute(() -> respond(request));
     }
 
     @Override
     public void onError(Throwable cause) {
-        // The client went away; there is nothing to clean up.
+        // The client disconnected; there is nothing to clean up.
     }
 
     @Override
@@ -56,10 +56,10 @@ final class RequestResponseStream<Q, A> implements StreamObserver<Q> {
         end();
     }
 
-    private void answer(Q request) {
+    private void respond(Q request) {
         A response;
         try {
-            response = answering.apply(request);
+            response = handler.apply(request);
         } catch (RuntimeException e) {
             client.onError(GrpcErrorMapper.toStatus(e));
             return;
@@ -71,8 +71,8 @@ final class RequestResponseStream<Q, A> implements StreamObserver<Q> {
     }
 
     /**
-     * Runs after an answer and when the client can take more; the later of both requests the next
-     * message.
+     * Requests the next message once the response has been sent and the client is ready. Called on
+     * both events.
      */
     private void requestNext() {
         if (client.isReady() && idle.compareAndSet(true, false)) {

@@ -12,9 +12,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Implements etcd's {@code hasleader} option ({@code clientv3.WithRequireLeader}), which
- * kube-apiserver's watches and every keep-alive of etcd's Go client set. Refuses such calls while
- * this member knows no leader, and ends their streams after three checks in a row without one. As
- * in etcd's {@code server/etcdserver/api/v3rpc/interceptor.go}.
+ * kube-apiserver's watches and all keep-alives of etcd's Go client set. Rejects such calls while no
+ * leader is known, and ends their streams after three consecutive checks without one. See etcd's
+ * {@code server/etcdserver/api/v3rpc/interceptor.go}.
  */
 final class RequireLeaderInterceptor implements ServerInterceptor {
 
@@ -23,12 +23,12 @@ final class RequireLeaderInterceptor implements ServerInterceptor {
 
     private static final String REQUIRED = "true";
 
-    /** etcd's maxNoLeaderCnt: to make a stream anew costs much more than a call that is refused. */
-    private static final int LOOKS_IN_VAIN = 3;
+    /** etcd's maxNoLeaderCnt. Recreating a stream costs much more than retrying a rejected call. */
+    private static final int MAX_NO_LEADER_COUNT = 3;
 
     private final LongSupplier leader;
     private final Set<AbortableServerCall<?, ?>> streams = ConcurrentHashMap.newKeySet();
-    private int looksInVain;
+    private int noLeaderCount;
 
     /**
      * @param leader the leader's id, 0 if none is known
@@ -56,11 +56,13 @@ final class RequireLeaderInterceptor implements ServerInterceptor {
         return listener;
     }
 
-    /** To be called by one thread, at the interval of etcd's elections: a second. */
+    /**
+     * Checks for a leader. Call from one thread once a second, which is etcd's election timeout.
+     */
     void check() {
-        looksInVain = leader.getAsLong() == 0 ? looksInVain + 1 : 0;
-        if (looksInVain >= LOOKS_IN_VAIN) {
-            streams.forEach(stream -> stream.end(EtcdError.NO_LEADER.status()));
+        noLeaderCount = leader.getAsLong() == 0 ? noLeaderCount + 1 : 0;
+        if (noLeaderCount >= MAX_NO_LEADER_COUNT) {
+            streams.forEach(stream -> stream.abort(EtcdError.NO_LEADER.status()));
         }
     }
 }

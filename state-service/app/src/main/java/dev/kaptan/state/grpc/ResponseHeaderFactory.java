@@ -3,7 +3,7 @@ package dev.kaptan.state.grpc;
 import dev.kaptan.etcd.api.ResponseHeader;
 import dev.kaptan.state.store.StateStore;
 
-/** Makes the header that every response carries. */
+/** Creates the header that every response carries. */
 final class ResponseHeaderFactory {
 
     private final StateStore store;
@@ -26,7 +26,7 @@ final class ResponseHeaderFactory {
                 .build();
     }
 
-    ResponseHeader now() {
+    ResponseHeader current() {
         return at(store.local().revision());
     }
 }

@@ -33,18 +33,18 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
- * The watches of one client stream. All work happens in {@link #round}, which never runs twice at a
- * time. It writes while the transport accepts more and continues when it does so again. A slow
- * client therefore costs one cursor for each watch and delays no other client.
+ * The watches of one client stream. All work happens in {@link #processOnce}, which never runs
+ * concurrently. It writes while the transport is ready and resumes when it becomes ready again. A
+ * slow client therefore costs one cursor per watch and delays no other client.
  */
 final class ServerWatchStream implements StreamObserver<WatchRequest> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerWatchStream.class);
 
-    /** The id that stands for all watches of a stream in the answer to a progress request. */
+    /** The watch ID that means all watches of the stream in a progress response. */
     private static final long ALL_WATCHES = -1;
 
-    /** What a watch that was refused has for an id. */
+    /** The watch ID reported for a rejected watch. */
     private static final long NO_WATCH = -1;
 
     private final StateStore store;
@@ -55,21 +55,21 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
     private final LongAdder events;
     private final Consumer<ServerWatchStream> onEnd;
     private final WatchSubscriber subscriber;
-    private final AtomicInteger wanted = new AtomicInteger();
+    private final AtomicInteger pendingSignals = new AtomicInteger();
     private final Queue<WatchRequest> requests = new ConcurrentLinkedQueue<>();
     private volatile boolean halfClosed;
-    private volatile boolean gone;
+    private volatile boolean closed;
     private volatile boolean progressDue;
-    private volatile int waitingWatches;
+    private volatile int slowWatches;
 
-    /** From here on touched by rounds only. */
+    /** The remaining fields are accessed only by the processing loop. */
     private final Map<Long, ActiveWatch> byId = new LinkedHashMap<>();
 
     private final Map<RangeWatch, ActiveWatch> active = new LinkedHashMap<>();
     private final ArrayDeque<ActiveWatch> reading = new ArrayDeque<>();
 
-    /** Watches whose client has not got the last progress notification yet. */
-    private final Set<ActiveWatch> uninformed = new LinkedHashSet<>();
+    /** Watches that have not yet been sent the latest progress notification. */
+    private final Set<ActiveWatch> awaitingProgress = new LinkedHashSet<>();
 
     private long readUpTo;
     private long nextId;
@@ -94,7 +94,7 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
         this.subscriber = hub.subscribe(this::signal);
         client.disableAutoRequest();
         client.setOnReadyHandler(this::signal);
-        client.setOnCancelHandler(this::leave);
+        client.setOnCancelHandler(this::onDisconnect);
         client.request(1);
     }
 
@@ -106,7 +106,7 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
 
     @Override
     public void onError(Throwable cause) {
-        leave();
+        onDisconnect();
     }
 
     @Override
@@ -119,81 +119,83 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
      * Sends progress to watches that requested it and have had no other response since the last
      * time.
      */
-    void progressIsDue() {
+    void scheduleProgress() {
         progressDue = true;
         signal();
     }
 
-    /** Watches with events that the client does not take yet. */
-    int waitingWatches() {
-        return waitingWatches;
+    /** Returns the number of watches with events that the client has not yet read. */
+    int slowWatches() {
+        return slowWatches;
     }
 
-    private void leave() {
-        gone = true;
+    private void onDisconnect() {
+        closed = true;
         signal();
     }
 
     private void signal() {
-        if (wanted.getAndIncrement() == 0) {
+        if (pendingSignals.getAndIncrement() == 0) {
             try {
-                executor.execute(this::rounds);
+                executor.execute(this::processLoop);
             } catch (RejectedExecutionException e) {
-                LOG.debug("a watch stream ends with its server", e);
+                LOG.debug("watch stream closed by server shutdown", e);
             }
         }
     }
 
-    private void rounds() {
-        int seen = wanted.get();
+    private void processLoop() {
+        int seen = pendingSignals.get();
         while (seen != 0) {
             try {
-                round();
+                processOnce();
             } catch (RuntimeException e) {
                 fail(e);
             }
-            seen = wanted.addAndGet(-seen);
+            seen = pendingSignals.addAndGet(-seen);
         }
     }
 
-    /** Else a client that is still there would wait on a stream where nothing comes any more. */
+    /** Fails the stream so that a connected client does not wait for events indefinitely. */
     private void fail(RuntimeException cause) {
-        boolean there = !gone;
-        gone = true;
+        boolean connected = !closed;
+        closed = true;
         finish();
-        if (there) {
+        if (connected) {
             client.onError(GrpcErrorMapper.toStatus(cause));
         }
     }
 
-    private void round() {
-        if (gone || halfClosed) {
+    private void processOnce() {
+        if (closed || halfClosed) {
             finish();
             return;
         }
-        if (!hasCaughtUp()) {
+        if (!tryCatchUp()) {
             return;
         }
-        // Once before, so that a new watch is told a revision that it cannot have missed.
-        take();
+        // Collect first, so that a new watch is given a revision that it cannot have missed.
+        collectPendingReads();
         handleRequests();
-        take();
+        collectPendingReads();
         while (client.isReady() && !reading.isEmpty()) {
             read(reading.peek());
         }
-        waitingWatches = reading.size();
+        slowWatches = reading.size();
         if (reading.isEmpty()) {
             reportProgress();
         }
     }
 
-    /** A watch of a member that has just started would begin with its last snapshot. */
-    private boolean hasCaughtUp() {
+    /**
+     * Without catching up, a watch on a freshly started member would begin at its last snapshot.
+     */
+    private boolean tryCatchUp() {
         try {
             store.catchUp();
             return true;
         } catch (ReplicatedLogException e) {
-            gone = true;
+            closed = true;
             client.onError(GrpcErrorMapper.toStatus(e));
             finish();
             return false;
@@ -206,10 +208,10 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
         active.clear();
         byId.clear();
         reading.clear();
-        uninformed.clear();
-        waitingWatches = 0;
-        if (!gone) {
-            gone = true;
+        awaitingProgress.clear();
+        slowWatches = 0;
+        if (!closed) {
+            closed = true;
             client.onCompleted();
         }
     }
@@ -232,13 +234,13 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
 
     private void create(WatchCreateRequest request) {
         var spec = WatchSpec.of(request);
-        var refusal = gate.refuse(request, spec, byId.keySet());
-        if (refusal != null) {
+        var rejection = gate.rejectionReason(request, spec, byId.keySet());
+        if (rejection != null) {
             client.onNext(
                     response(NO_WATCH)
                             .setCreated(true)
                             .setCanceled(true)
-                            .setCancelReason(refusal)
+                            .setCancelReason(rejection)
                             .build());
             return;
         }
@@ -262,25 +264,25 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
     private void cancel(long id) {
         var watch = byId.get(id);
         if (watch != null) {
-            forget(watch);
+            removeWatch(watch);
             client.onNext(response(id).setCanceled(true).build());
         }
     }
 
-    private void forget(ActiveWatch watch) {
+    private void removeWatch(ActiveWatch watch) {
         subscriber.cancel(watch.watch());
         byId.remove(watch.id());
         active.remove(watch.watch());
         reading.remove(watch);
-        uninformed.remove(watch);
+        awaitingProgress.remove(watch);
     }
 
-    private void take() {
+    private void collectPendingReads() {
         var due = subscriber.take();
         readUpTo = due.upTo();
-        for (var item : due.readings()) {
+        for (var item : due.reads()) {
             var watch = active.get(item.watch());
-            if (watch != null && watch.begin(item.from())) {
+            if (watch != null && watch.startReading(item.from())) {
                 reading.add(watch);
             }
         }
@@ -303,12 +305,12 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
                             .setCanceled(true)
                             .setCompactRevision(source.compactedRevision())
                             .build());
-            forget(watch);
+            removeWatch(watch);
         }
     }
 
     private void send(ActiveWatch watch, List<Event> events) {
-        var pieces = watch.spec().fragments() ? WatchFragmenter.of(events) : List.of(events);
+        var pieces = watch.spec().fragments() ? WatchFragmenter.split(events) : List.of(events);
         for (int i = 0; i < pieces.size(); i++) {
             client.onNext(
                     response(watch.id())
@@ -325,12 +327,12 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
         if (progressDue) {
             progressDue = false;
             for (var watch : byId.values()) {
-                if (watch.quietSinceLastAsked() && watch.spec().progress()) {
-                    uninformed.add(watch);
+                if (watch.getAndResetQuiet() && watch.spec().progress()) {
+                    awaitingProgress.add(watch);
                 }
             }
         }
-        for (var next = uninformed.iterator(); client.isReady() && next.hasNext(); ) {
+        for (var next = awaitingProgress.iterator(); client.isReady() && next.hasNext(); ) {
             client.onNext(response(next.next().id()).build());
             next.remove();
         }

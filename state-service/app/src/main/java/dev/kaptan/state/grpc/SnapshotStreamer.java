@@ -1,11 +1,11 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.UnsafeByteOperations;
+
 import dev.kaptan.etcd.api.SnapshotResponse;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.mvcc.StoreSnapshot;
-import com.google.protobuf.UnsafeByteOperations;
-
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -17,27 +17,27 @@ import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 
 /**
- * Streams a backup to one client, no faster than that reads it. The state is the one of the moment
- * it began; the store goes on meanwhile.
+ * Streams a backup to one client, at the rate the client reads it. The backup holds the state at
+ * the start of the call; the store keeps serving meanwhile.
  */
 final class SnapshotStreamer {
 
-    /** etcd's size of a message. */
+    /** etcd's snapshot chunk size. */
     private static final int CHUNK_BYTES = 32 * 1024;
 
     private final ServerCallStreamObserver<SnapshotResponse> client;
 
-    /** Released whenever the client may take more, or is gone. */
+    /** Released whenever the client becomes ready or disconnects. */
     private final Semaphore changes = new Semaphore(0);
 
-    /** To be called by the thread that received the call. */
+    /** Must be called on the thread that received the call. */
     SnapshotStreamer(ServerCallStreamObserver<SnapshotResponse> client) {
         this.client = client;
         client.setOnReadyHandler(changes::release);
         client.setOnCancelHandler(changes::release);
     }
 
-    /** Blocks until everything is on its way or the client is gone. */
+    /** Blocks until the whole backup is sent or the client disconnects. */
     void stream(MvccStore store) {
         var snapshot = StoreSnapshot.of(store);
         try {
@@ -47,13 +47,13 @@ final class SnapshotStreamer {
             out.flush();
             client.onCompleted();
         } catch (ClientDisconnectedException gone) {
-            // The client is gone; there is no one to inform.
+            // The client disconnected, so no error can be sent.
         } catch (IOException | RuntimeException e) {
             client.onError(Status.INTERNAL.withDescription(e.getMessage()).asRuntimeException());
         }
     }
 
-    /** The client has cancelled or lost its connection. */
+    /** Thrown when the client has cancelled or lost its connection. */
     private static final class ClientDisconnectedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }

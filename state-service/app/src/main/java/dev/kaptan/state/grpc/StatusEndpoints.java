@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Supplier;
 
-/** The pages of etcd's clients' port: metrics, health, probes and version, in etcd's words. */
+/** The HTTP endpoints on the client port: metrics, health, probes and version, in etcd's format. */
 final class StatusEndpoints implements EndpointHandler {
 
-    /** Prometheus' text format, which every scraper takes. */
+    /** The Prometheus text format, which every scraper accepts. */
     private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
     private static final String JSON = "application/json";
@@ -28,17 +28,20 @@ final class StatusEndpoints implements EndpointHandler {
     }
 
     @Override
-    public EndpointResponse answer(EndpointRequest query) {
-        return switch (query.path()) {
+    public EndpointResponse handle(EndpointRequest endpointRequest) {
+        return switch (endpointRequest.path()) {
             case "/metrics" -> new EndpointResponse(200, METRICS, metrics.get());
-            case "/health" -> onlyByGet(query, () -> health(query));
-            case "/version" -> onlyByGet(query, StatusEndpoints::version);
-            default -> probes.answer(query);
+            case "/health" -> requireGet(endpointRequest, () -> health(endpointRequest));
+            case "/version" -> requireGet(endpointRequest, StatusEndpoints::version);
+            default -> probes.handle(endpointRequest);
         };
     }
 
-    private static EndpointResponse onlyByGet(EndpointRequest query, Supplier<EndpointResponse> page) {
-        return query.method().equals("GET") ? page.get() : EndpointResponse.methodNotAllowed();
+    private static EndpointResponse requireGet(
+            EndpointRequest endpointRequest, Supplier<EndpointResponse> page) {
+        return endpointRequest.method().equals("GET")
+                ? page.get()
+                : EndpointResponse.methodNotAllowed();
     }
 
     private static EndpointResponse version() {
@@ -49,30 +52,34 @@ final class StatusEndpoints implements EndpointHandler {
                         .formatted(MaintenanceService.VERSION, MaintenanceService.CLUSTER_VERSION));
     }
 
-    private EndpointResponse health(EndpointRequest query) {
-        var reason = complaint(query);
+    private EndpointResponse health(EndpointRequest endpointRequest) {
+        var reason = unhealthyReason(endpointRequest);
         return reason == null
                 ? EndpointResponse.text("{\"health\":\"true\",\"reason\":\"\"}")
-                : EndpointResponse.error(503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
+                : EndpointResponse.error(
+                        503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
     }
 
-    /** Asks, as etcd does, for alarms, then a leader, then a read; null if all is well. */
-    private @Nullable String complaint(EndpointRequest query) {
-        var excluded = query.all("exclude");
+    /**
+     * Checks alarms, then the leader, then a read, as etcd does. Returns the failure reason, or
+     * null if healthy.
+     */
+    private @Nullable String unhealthyReason(EndpointRequest endpointRequest) {
+        var excluded = endpointRequest.parameterValues("exclude");
         for (var alarm : store.readLocally().alarms().sorted()) {
             var name = AlarmRequestHandler.type(alarm.kind()).name();
             if (!excluded.contains(name)) {
                 return "ALARM " + name;
             }
         }
-        var serializable = query.all("serializable");
+        var serializable = endpointRequest.parameterValues("serializable");
         if (!serializable.isEmpty() && serializable.getFirst().equals("true")) {
             return null;
         }
         if (store.status().leader() == 0) {
             return "RAFT NO LEADER";
         }
-        var failure = probes.failureToRead();
+        var failure = probes.checkLinearizableRead();
         return failure == null ? null : "RANGE ERROR:" + failure;
     }
 }

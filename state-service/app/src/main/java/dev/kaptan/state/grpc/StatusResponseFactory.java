@@ -4,7 +4,7 @@ import dev.kaptan.etcd.api.StatusResponse;
 import dev.kaptan.state.mvcc.Alarms;
 import dev.kaptan.state.store.StateStore;
 
-/** Builds a member's status. Sizes are those of the heap, which holds all data. */
+/** Builds a member's status response. Sizes refer to the heap, which holds all data. */
 final class StatusResponseFactory {
 
     private final StateStore store;
@@ -17,12 +17,12 @@ final class StatusResponseFactory {
         this.headers = headers;
     }
 
-    StatusResponse now() {
+    StatusResponse current() {
         var status = store.status();
         var size = store.local().size();
         var response =
                 StatusResponse.newBuilder()
-                        .setHeader(headers.now())
+                        .setHeader(headers.current())
                         .setVersion(MaintenanceService.VERSION)
                         .setDbSize(size.live() + size.superseded())
                         .setDbSizeInUse(size.live())
@@ -36,12 +36,15 @@ final class StatusResponseFactory {
         if (status.leader() == 0) {
             response.addErrors(EtcdError.NO_LEADER.text());
         }
-        store.readLocally().alarms().sorted().forEach(each -> response.addErrors(text(each)));
+        store.readLocally()
+                .alarms()
+                .sorted()
+                .forEach(each -> response.addErrors(formatAlarm(each)));
         return response.build();
     }
 
-    /** As etcd prints its message. */
-    private static String text(Alarms.Alarm alarm) {
+    /** Formats an alarm as etcd prints it. */
+    private static String formatAlarm(Alarms.Alarm alarm) {
         return "memberID:%s alarm:%s "
                 .formatted(
                         Long.toUnsignedString(alarm.member()),

@@ -11,14 +11,14 @@ import org.slf4j.LoggerFactory;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Limits the size of the store. As in etcd, the first request above the limit raises an alarm on
- * all members; they refuse further additions until a client disarms it.
+ * Limits the size of the store. As in etcd, the first request over the limit raises a cluster-wide
+ * alarm, and all members reject further additions until a client disarms it.
  */
 final class StorageQuota {
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageQuota.class);
 
-    /** What an entry costs beside its bytes, as etcd estimates. */
+    /** etcd's estimate of the per-entry overhead. */
     private static final int OVERHEAD_BYTES = 256;
 
     private static final CompletableFuture<?> ADMITTED = CompletableFuture.completedFuture(null);
@@ -32,8 +32,8 @@ final class StorageQuota {
     }
 
     /**
-     * Fails with etcd's error, or throws it, if a request of this size does not fit; the alarm is
-     * raised before.
+     * Admits a request of the given size. If it does not fit, raises the alarm and then fails with,
+     * or throws, etcd's no-space error.
      */
     CompletableFuture<?> admit(long requestBytes) {
         var size = store.local().size();
@@ -43,15 +43,16 @@ final class StorageQuota {
         var alarm = new Alarms.Alarm(store.status().self().id(), Alarms.AlarmKind.NO_SPACE);
         if (!store.readLocally().alarms().active().contains(alarm)) {
             LOG.error(
-                    "the store has reached its quota of {} bytes; delete or compact, then disarm"
-                            + " the alarm, or give it more by kaptan.state.quota",
+                    "the store has reached its quota of {} bytes; delete keys or compact and then"
+                            + " disarm the alarm, or increase kaptan.state.quota",
                     bytes);
-            return store.submit(new StoreCommand.SetAlarm(alarm, true)).thenApply(StorageQuota::refuse);
+            return store.submit(new StoreCommand.SetAlarm(alarm, true))
+                    .thenApply(StorageQuota::reject);
         }
         throw EtcdError.NO_SPACE.exception();
     }
 
-    private static Object refuse(CommandOutcome.Succeeded raised) {
+    private static Object reject(CommandOutcome.Succeeded raised) {
         throw EtcdError.NO_SPACE.exception();
     }
 

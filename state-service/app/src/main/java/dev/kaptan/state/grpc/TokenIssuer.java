@@ -15,7 +15,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Base64;
 
-/** Issues tokens, of which every member learns through the log. */
+/** Issues auth tokens and replicates them to all members through the log. */
 final class TokenIssuer {
 
     private static final int TOKEN_BYTES = 24;
@@ -29,29 +29,29 @@ final class TokenIssuer {
         this.clock = clock;
     }
 
-    /** Keeps tokens as the log tells. */
+    /** Returns a listener that updates the token store from applied log entries. */
     static StoreStateMachine.ApplyListener listener(AuthTokenStore tokens) {
         return new StoreStateMachine.ApplyListener() {
             @Override
-            public void applied(MvccStore store, long revision) {}
+            public void onApplied(MvccStore store, long revision) {}
 
             @Override
-            public void executed(StoreCommand command, CommandOutcome outcome) {
+            public void onExecuted(StoreCommand command, CommandOutcome outcome) {
                 if (outcome instanceof CommandOutcome.Failed) {
                     return;
                 }
                 if (command instanceof StoreCommand.IssueToken issue) {
-                    tokens.issued(issue.token(), issue.user(), issue.issuedMillis());
+                    tokens.register(issue.token(), issue.user(), issue.issuedMillis());
                 } else if (command instanceof StoreCommand.ChangeAuth(var change)) {
-                    tokens.changed(change);
+                    tokens.onAuthChange(change);
                 }
             }
         };
     }
 
     /**
-     * Issues a token after a check of the password. The check takes a core for a good part of a
-     * second.
+     * Verifies the password and issues a token. Verification uses a CPU core for a noticeable
+     * fraction of a second.
      */
     String issue(String user, String password) {
         while (true) {
@@ -62,12 +62,13 @@ final class TokenIssuer {
             PasswordHasher.verify(auth, user, password);
             var token = newToken(auth.revision());
             try {
-                store.execute(new StoreCommand.IssueToken(user, token, auth.revision(), clock.millis()));
+                store.execute(
+                        new StoreCommand.IssueToken(user, token, auth.revision(), clock.millis()));
                 return token;
-            } catch (RequestRejectedException refused) {
-                // Whatever has changed meanwhile may be the password.
-                if (refused.authRefusal() != AuthError.OLD_REVISION) {
-                    throw refused;
+            } catch (RequestRejectedException rejectedException) {
+                // The auth state changed concurrently, so verify the password again.
+                if (rejectedException.authRejection() != AuthError.OLD_REVISION) {
+                    throw rejectedException;
                 }
             }
         }

@@ -6,8 +6,8 @@ import dev.kaptan.etcd.api.TxnResponse;
 import dev.kaptan.state.mvcc.CommandResult;
 
 /**
- * Writes a transaction's response. As in etcd the headers inside carry nothing but the revision
- * that the operation saw, which grows with the first change.
+ * Builds a transaction's response. As in etcd, nested headers carry only the revision that the
+ * operation saw, which increases at the first write.
  */
 final class TxnResponseBuilder {
 
@@ -19,10 +19,10 @@ final class TxnResponseBuilder {
     TxnResponseBuilder(ResponseHeader header, CommandResult.Txn result) {
         this.header = header;
         this.result = result;
-        this.before = changes(result) ? header.getRevision() - 1 : header.getRevision();
+        this.before = isModification(result) ? header.getRevision() - 1 : header.getRevision();
     }
 
-    TxnResponse all() {
+    TxnResponse build() {
         return txn(result).setHeader(header).build();
     }
 
@@ -33,14 +33,18 @@ final class TxnResponseBuilder {
     }
 
     private ResponseOp operation(CommandResult operation) {
-        changed |= !(operation instanceof CommandResult.Txn) && changes(operation);
+        changed |= !(operation instanceof CommandResult.Txn) && isModification(operation);
         var response = ResponseOp.newBuilder();
         return switch (operation) {
             case CommandResult.Range range ->
-                    response.setResponseRange(KvResponseFactory.range(now(), range)).build();
-            case CommandResult.Put put -> response.setResponsePut(KvResponseFactory.put(now(), put)).build();
+                    response.setResponseRange(KvResponseFactory.range(currentHeader(), range))
+                            .build();
+            case CommandResult.Put put ->
+                    response.setResponsePut(KvResponseFactory.put(currentHeader(), put)).build();
             case CommandResult.Delete delete ->
-                    response.setResponseDeleteRange(KvResponseFactory.delete(now(), delete)).build();
+                    response.setResponseDeleteRange(
+                                    KvResponseFactory.delete(currentHeader(), delete))
+                            .build();
             case CommandResult.Txn txn ->
                     response.setResponseTxn(txn(txn).setHeader(ResponseHeader.getDefaultInstance()))
                             .build();
@@ -54,15 +58,16 @@ final class TxnResponseBuilder {
         };
     }
 
-    private ResponseHeader now() {
+    private ResponseHeader currentHeader() {
         return ResponseHeader.newBuilder().setRevision(changed ? before + 1 : before).build();
     }
 
-    private static boolean changes(CommandResult result) {
+    private static boolean isModification(CommandResult result) {
         return switch (result) {
             case CommandResult.Put put -> true;
             case CommandResult.Delete delete -> delete.deleted() > 0;
-            case CommandResult.Txn txn -> txn.results().stream().anyMatch(TxnResponseBuilder::changes);
+            case CommandResult.Txn txn ->
+                    txn.results().stream().anyMatch(TxnResponseBuilder::isModification);
             case CommandResult.Range range -> false;
             case CommandResult.Compacted compacted -> false;
             case CommandResult.LeaseGranted granted -> false;
@@ -75,6 +80,6 @@ final class TxnResponseBuilder {
     }
 
     private static IllegalStateException unexpected(CommandResult result) {
-        return new IllegalStateException("no part of a transaction: " + result);
+        return new IllegalStateException("not a transaction result: " + result);
     }
 }

@@ -1,17 +1,17 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.state.mvcc.KeyRange;
-import com.google.protobuf.ByteString;
-
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What etcd demands of a transaction: few operations, and no key changed twice. */
+/** Enforces etcd's transaction rules: a limited number of operations, and no key modified twice. */
 final class TxnValidator {
 
     /** etcd's {@code --max-txn-ops}. */
@@ -22,7 +22,7 @@ final class TxnValidator {
 
     private TxnValidator() {}
 
-    /** In etcd's order (api/v3rpc/key.go), so that the first of several errors is the same. */
+    /** Validates in etcd's order (api/v3rpc/key.go), so that the same error is reported first. */
     static void check(TxnRequest request) {
         checkShape(request, MAX_OPERATIONS);
         changes(request.getSuccessList());
@@ -55,27 +55,28 @@ final class TxnValidator {
     }
 
     private static ModifiedKeys changes(List<RequestOp> operations) {
-        var changes = new ModifiedKeys(new HashSet<>(), new ArrayList<>());
+        var modifiedKeys = new ModifiedKeys(new HashSet<>(), new ArrayList<>());
         for (var operation : operations) {
             if (operation.hasRequestDeleteRange()) {
                 var delete = operation.getRequestDeleteRange();
-                changes.deletes.add(KvRequestConverter.keys(delete.getKey(), delete.getRangeEnd()));
+                modifiedKeys.deletes.add(
+                        KvRequestConverter.keys(delete.getKey(), delete.getRangeEnd()));
             }
         }
         for (var operation : operations) {
             if (operation.hasRequestTxn()) {
-                addNested(changes, operation.getRequestTxn());
+                addNested(modifiedKeys, operation.getRequestTxn());
             }
         }
         for (var operation : operations) {
             if (operation.hasRequestPut()) {
-                addPut(changes, operation.getRequestPut().getKey());
+                addPut(modifiedKeys, operation.getRequestPut().getKey());
             }
         }
-        return changes;
+        return modifiedKeys;
     }
 
-    /** The two branches of one nested transaction may change the same key: only one is run. */
+    /** Both branches of a nested transaction may modify the same key, because only one runs. */
     private static void addNested(ModifiedKeys outer, TxnRequest nested) {
         var success = changes(nested.getSuccessList());
         var failure = changes(nested.getFailureList());
@@ -86,10 +87,10 @@ final class TxnValidator {
         outer.deletes.addAll(failure.deletes);
     }
 
-    private static void addPut(ModifiedKeys changes, ByteString key) {
+    private static void addPut(ModifiedKeys modifiedKeys, ByteString key) {
         var bytes = key.toByteArray();
-        if (!changes.puts.add(key)
-                || changes.deletes.stream().anyMatch(range -> range.contains(bytes))) {
+        if (!modifiedKeys.puts.add(key)
+                || modifiedKeys.deletes.stream().anyMatch(range -> range.contains(bytes))) {
             throw EtcdError.DUPLICATE_KEY.exception();
         }
     }

@@ -7,14 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** Runs unary calls: at once where they do not block, else on a thread of their own. */
+/** Runs unary calls: inline if they do not block, otherwise on their own thread. */
 record UnaryCallRunner(Executor executor) {
 
-    <T> void answerBlocking(StreamObserver<T> client, Supplier<T> work) {
-        executor.execute(Context.current().wrap(() -> answer(client, work)));
+    <T> void respondBlocking(StreamObserver<T> client, Supplier<T> work) {
+        executor.execute(Context.current().wrap(() -> respond(client, work)));
     }
 
-    /** Starts what answers by itself; what it throws at once is the answer. */
+    /** Runs work that sends its own response. An exception it throws becomes the error response. */
     void run(StreamObserver<?> client, Runnable work) {
         try {
             work.run();
@@ -23,8 +23,8 @@ record UnaryCallRunner(Executor executor) {
         }
     }
 
-    /** Starts what has its answer later; nothing of it may block. */
-    <T> void answerLater(StreamObserver<T> client, Supplier<CompletableFuture<T>> work) {
+    /** Runs non-blocking work and responds when its future completes. */
+    <T> void respondAsync(StreamObserver<T> client, Supplier<CompletableFuture<T>> work) {
         run(
                 client,
                 () ->
@@ -39,7 +39,7 @@ record UnaryCallRunner(Executor executor) {
                                 }));
     }
 
-    <T> void answer(StreamObserver<T> client, Supplier<T> work) {
+    <T> void respond(StreamObserver<T> client, Supplier<T> work) {
         T response;
         try {
             response = work.get();

@@ -8,21 +8,21 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Decides whether a stream gets a watch, and says why not in etcd's words. */
+/** Validates a request to create a watch and returns etcd's message if it is rejected. */
 record WatchCreateValidator(CallAuthorizer authorizer, Context call) {
 
-    /** As {@code storage/mvcc/watcher.go} puts it. */
+    /** The message from etcd's {@code storage/mvcc/watcher.go}. */
     private static final String EMPTY_RANGE = "mvcc: watcher range is empty";
 
     private static final String DUPLICATE_ID =
             "mvcc: duplicate watch ID provided on the WatchStream";
 
-    /** Null if it gets it. */
-    @Nullable String refuse(WatchCreateRequest request, WatchSpec spec, Set<Long> taken) {
+    /** Returns the reason for rejecting the watch, or null if it is allowed. */
+    @Nullable String rejectionReason(WatchCreateRequest request, WatchSpec spec, Set<Long> taken) {
         if (request.getStartRevision() < 0) {
             return EtcdError.COMPACTED.text();
         }
-        var denied = denied(spec);
+        var denied = permissionError(spec);
         if (denied != null) {
             return denied;
         }
@@ -34,10 +34,11 @@ record WatchCreateValidator(CallAuthorizer authorizer, Context call) {
                 : null;
     }
 
-    private @Nullable String denied(WatchSpec spec) {
+    private @Nullable String permissionError(WatchSpec spec) {
         try {
             var range = spec.range();
-            call.run(() -> authorizer.access().read(range.start(), range.rangeEnd()));
+            call.run(() ->
+                    authorizer.permissionChecker().checkRead(range.start(), range.rangeEnd()));
             return null;
         } catch (RuntimeException e) {
             return String.valueOf(GrpcErrorMapper.toStatus(e).getStatus().getDescription());

@@ -5,22 +5,22 @@ import dev.kaptan.etcd.api.Event;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts events into responses that a client with the usual limits takes. */
+/** Splits watch events into responses that fit a client's default message size limit. */
 final class WatchFragmenter {
 
-    /** As large as a request may be, with what surrounds it: etcd's measure. */
-    static final int BYTES = KvService.MAX_REQUEST_BYTES + 512 * 1024;
+    /** The maximum request size plus overhead, as in etcd. */
+    static final int MAX_FRAGMENT_BYTES = KvService.MAX_REQUEST_BYTES + 512 * 1024;
 
     private WatchFragmenter() {}
 
-    /** Every piece has an event at least, however large. */
-    static List<List<Event>> of(List<Event> events) {
+    /** Splits the events. Each fragment has at least one event, regardless of its size. */
+    static List<List<Event>> split(List<Event> events) {
         var pieces = new ArrayList<List<Event>>();
         int begin = 0;
         long bytes = 0;
         for (int i = 0; i < events.size(); i++) {
             int size = events.get(i).getSerializedSize();
-            if (i > begin && bytes + size >= BYTES) {
+            if (i > begin && bytes + size >= MAX_FRAGMENT_BYTES) {
                 pieces.add(events.subList(begin, i));
                 begin = i;
                 bytes = 0;

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Streams of watches. */
+/** etcd's Watch service. */
 final class WatchService extends WatchGrpc.WatchImplBase {
 
     private final StateStore store;
@@ -44,18 +44,19 @@ final class WatchService extends WatchGrpc.WatchImplBase {
         var gate = new WatchCreateValidator(authorizer, Context.current());
         var call = (ServerCallStreamObserver<WatchResponse>) client;
         var stream =
-                new ServerWatchStream(store, hub, gate, headers, executor, call, events, streams::remove);
+                new ServerWatchStream(
+                        store, hub, gate, headers, executor, call, events, streams::remove);
         streams.add(stream);
         return stream;
     }
 
     WatchStats traffic() {
-        int slow = streams.stream().mapToInt(ServerWatchStream::waitingWatches).sum();
+        int slow = streams.stream().mapToInt(ServerWatchStream::slowWatches).sum();
         return new WatchStats(streams.size(), slow, events.sum());
     }
 
-    /** To be called at etcd's interval of ten minutes. */
+    /** Triggers progress notifications. Call at etcd's interval of ten minutes. */
     void reportProgress() {
-        streams.forEach(ServerWatchStream::progressIsDue);
+        streams.forEach(ServerWatchStream::scheduleProgress);
     }
 }

@@ -7,10 +7,10 @@ import dev.kaptan.state.mvcc.KeyRange;
 import java.util.List;
 
 /**
- * What a client wants of a watch.
+ * The options of a watch request.
  *
- * @param fragments whether the client puts revisions together that come in pieces
- * @param startRevision 0 for whatever comes next
+ * @param fragments whether the client reassembles revisions that are split into fragments
+ * @param startRevision 0 to start with the next revision
  */
 record WatchSpec(
         KeyRange range,
@@ -36,7 +36,8 @@ record WatchSpec(
                 request.getFragment());
     }
 
-    boolean admits(KeyEvent event) {
-        return (event instanceof KeyEvent.Put ? puts : deletes) && range.contains(event.entry().key());
+    boolean matches(KeyEvent event) {
+        return (event instanceof KeyEvent.Put ? puts : deletes)
+                && range.contains(event.entry().key());
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.state.grpc;
 
 /**
- * Statistics of the watch streams.
+ * Watch stream statistics.
  *
- * @param slowWatches with events that their clients do not take yet
- * @param sentEvents since the start
+ * @param slowWatches watches with events that their clients have not yet read
+ * @param sentEvents events sent since startup
  */
 public record WatchStats(int streams, int slowWatches, long sentEvents) {}

@@ -1,6 +1,6 @@
 /**
- * etcd's v3 gRPC API: requests to commands, results to responses, failures to etcd's codes and
- * texts. It decides nothing about the store.
+ * etcd's v3 gRPC API. Converts requests to commands, results to responses and failures to etcd's
+ * status codes and messages. Contains no storage logic.
  */
 @NullMarked
 package dev.kaptan.state.grpc;

@@ -34,15 +34,15 @@ final class AlpnProtocolDetector extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
-            fork(context, context.pipeline().get(SslHandler.class));
+            route(context, context.pipeline().get(SslHandler.class));
         }
     }
 
-    private void fork(ChannelHandlerContext context, SslHandler handler) {
+    private void route(ChannelHandlerContext context, SslHandler handler) {
         if (ApplicationProtocolNames.HTTP_2.equals(handler.applicationProtocol())) {
-            routes.http2(context, handler.engine().getSession());
+            routes.configureHttp2(context, handler.engine().getSession());
         } else {
-            routes.http1(context);
+            routes.configureHttp1(context);
         }
         context.pipeline().remove(this);
     }

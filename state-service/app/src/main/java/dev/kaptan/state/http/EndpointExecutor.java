@@ -7,50 +7,50 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
-/** Computes pages outside the event loop, a limited number at a time. */
+/** Runs HTTP endpoints outside the event loop, with limited concurrency. */
 final class EndpointExecutor {
 
-    static final int MOST_AT_A_TIME = 64;
+    static final int MAX_CONCURRENT_REQUESTS = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(EndpointExecutor.class);
 
-    private final EndpointHandler pages;
+    private final EndpointHandler endpointHandler;
     private final Executor executor;
-    private final Semaphore places = new Semaphore(MOST_AT_A_TIME);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REQUESTS);
 
-    EndpointExecutor(EndpointHandler pages, Executor executor) {
-        this.pages = pages;
+    EndpointExecutor(EndpointHandler endpointHandler, Executor executor) {
+        this.endpointHandler = endpointHandler;
         this.executor = executor;
     }
 
-    /** Answers a request. The client gets its page on any thread, and exactly one. */
-    void answer(String method, String target, Consumer<EndpointResponse> client) {
-        if (!places.tryAcquire()) {
+    /** Handles a request. The callback receives exactly one response, on any thread. */
+    void execute(String method, String target, Consumer<EndpointResponse> client) {
+        if (!permits.tryAcquire()) {
             client.accept(EndpointResponse.BUSY);
             return;
         }
         executor.execute(() -> {
-            EndpointResponse page;
+            EndpointResponse endpointResponse;
             try {
-                page = pageFor(method, target);
+                endpointResponse = handle(method, target);
             } finally {
-                places.release();
+                permits.release();
             }
-            client.accept(page);
+            client.accept(endpointResponse);
         });
     }
 
-    private EndpointResponse pageFor(String method, String target) {
-        EndpointRequest query;
+    private EndpointResponse handle(String method, String target) {
+        EndpointRequest endpointRequest;
         try {
-            query = EndpointRequest.of(method, target);
+            endpointRequest = EndpointRequest.of(method, target);
         } catch (IllegalArgumentException badlyEscaped) {
             return EndpointResponse.BAD_REQUEST;
         }
         try {
-            return pages.answer(query);
+            return endpointHandler.handle(endpointRequest);
         } catch (RuntimeException e) {
-            LOG.error("{} {} failed for a reason that it should not", method, query.path(), e);
+            LOG.error("{} {} failed unexpectedly", method, endpointRequest.path(), e);
             return EndpointResponse.FAILED;
         }
     }

@@ -1,8 +1,8 @@
 package dev.kaptan.state.http;
 
-/** What there is to read. May block, and is asked by many threads at a time. */
+/** Handles HTTP requests on the client port. May block, and is called concurrently. */
 @FunctionalInterface
 public interface EndpointHandler {
 
-    EndpointResponse answer(EndpointRequest query);
+    EndpointResponse handle(EndpointRequest endpointRequest);
 }

@@ -8,23 +8,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A request without its headers.
+ * An HTTP request without its headers.
  *
- * @param method as sent: GET, HEAD
- * @param parameters of the part after {@code ?}, decoded
+ * @param method the method as sent, such as GET or HEAD
+ * @param parameters the decoded query parameters
  */
 public record EndpointRequest(String method, String path, Map<String, List<String>> parameters) {
 
-    private static final int MOST_PARAMETERS = 32;
+    private static final int MAX_PARAMETERS = 32;
 
     /** Throws {@link IllegalArgumentException} if the target is badly escaped. */
     static EndpointRequest of(String method, String target) {
-        var decoder = new QueryStringDecoder(target, UTF_8, true, MOST_PARAMETERS);
+        var decoder = new QueryStringDecoder(target, UTF_8, true, MAX_PARAMETERS);
         return new EndpointRequest(method, decoder.path(), decoder.parameters());
     }
 
-    /** The values given under a name, in order. */
-    public List<String> all(String name) {
+    /** Returns the values of a query parameter, in order. */
+    public List<String> parameterValues(String name) {
         return parameters.getOrDefault(name, List.of());
     }
 }

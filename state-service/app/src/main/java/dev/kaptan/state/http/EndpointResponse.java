@@ -6,10 +6,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * An answer.
+ * An HTTP response.
  *
- * @param status of HTTP
- * @param type of the content
+ * @param status the HTTP status code
+ * @param type the content type
  */
 public record EndpointResponse(int status, String type, String content) {
 
@@ -19,19 +19,19 @@ public record EndpointResponse(int status, String type, String content) {
     static final EndpointResponse METHOD_NOT_ALLOWED = error(405, "Method Not Allowed");
     static final EndpointResponse TOO_LARGE = error(431, "431 Request Header Fields Too Large");
     static final EndpointResponse FAILED = error(500, "Internal Server Error");
-    static final EndpointResponse BUSY = error(503, "too many requests at a time");
+    static final EndpointResponse BUSY = error(503, "too many concurrent requests");
 
-    /** Some text, without a line's end. */
+    /** Returns a plain-text 200 response without a trailing newline. */
     public static EndpointResponse text(String content) {
         return new EndpointResponse(200, TEXT, content);
     }
 
-    /** A line that says what is wrong, as Go's {@code http.Error} writes it. */
+    /** Returns a one-line error response, as Go's {@code http.Error} writes it. */
     public static EndpointResponse error(int status, String line) {
         return new EndpointResponse(status, TEXT, line + "\n");
     }
 
-    /** For a path that only GET is good for. */
+    /** Returns the response for a path that supports only GET. */
     public static EndpointResponse methodNotAllowed() {
         return METHOD_NOT_ALLOWED;
     }

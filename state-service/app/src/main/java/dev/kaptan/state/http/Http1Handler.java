@@ -18,25 +18,25 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Answers one request and closes. So no client, however slow, keeps a connection for longer than
- * its request and the answer may take.
+ * Serves one HTTP/1.1 request and closes the connection, so a slow client cannot hold it beyond the
+ * request and response timeouts.
  */
 final class Http1Handler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
-    static final long REQUEST_SECONDS = 10;
-    static final long ANSWER_SECONDS = 30;
+    static final long REQUEST_TIMEOUT_SECONDS = 10;
+    static final long RESPONSE_TIMEOUT_SECONDS = 30;
 
-    private final EndpointExecutor pageExecutor;
+    private final EndpointExecutor endpointExecutor;
     private @Nullable Future<?> deadline;
-    private boolean asked;
+    private boolean requestReceived;
 
-    Http1Handler(EndpointExecutor pageExecutor) {
-        this.pageExecutor = pageExecutor;
+    Http1Handler(EndpointExecutor endpointExecutor) {
+        this.endpointExecutor = endpointExecutor;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        closeIn(REQUEST_SECONDS, context);
+        scheduleClose(REQUEST_TIMEOUT_SECONDS, context);
     }
 
     @Override
@@ -46,45 +46,49 @@ final class Http1Handler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-        if (asked) {
+        if (requestReceived) {
             return;
         }
-        asked = true;
-        closeIn(ANSWER_SECONDS, context);
+        requestReceived = true;
+        scheduleClose(RESPONSE_TIMEOUT_SECONDS, context);
         boolean head = request.method().equals(HttpMethod.HEAD);
         if (request.decoderResult().isFailure()) {
-            write(context, refusal(request.decoderResult().cause()), head);
+            write(context, rejection(request.decoderResult().cause()), head);
             return;
         }
-        pageExecutor.answer(
+        endpointExecutor.execute(
                 request.method().name(),
                 request.uri(),
-                page -> context.executor().execute(() -> write(context, page, head)));
+                endpointResponse ->
+                        context.executor().execute(() -> write(context, endpointResponse, head)));
     }
 
-    private static EndpointResponse refusal(Throwable cause) {
-        return cause instanceof TooLongFrameException ? EndpointResponse.TOO_LARGE : EndpointResponse.BAD_REQUEST;
+    private static EndpointResponse rejection(Throwable cause) {
+        return cause instanceof TooLongFrameException
+                ? EndpointResponse.TOO_LARGE
+                : EndpointResponse.BAD_REQUEST;
     }
 
-    private static void write(ChannelHandlerContext context, EndpointResponse page, boolean head) {
-        var content = page.bytes();
+    private static void write(
+            ChannelHandlerContext context, EndpointResponse endpointResponse, boolean head) {
+        var content = endpointResponse.bytes();
         int length = content.readableBytes();
         var response =
                 new DefaultFullHttpResponse(
                         HttpVersion.HTTP_1_1,
-                        HttpResponseStatus.valueOf(page.status()),
+                        HttpResponseStatus.valueOf(endpointResponse.status()),
                         head ? content.clear() : content);
         response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, page.type())
+                .set(HttpHeaderNames.CONTENT_TYPE, endpointResponse.type())
                 .set(HttpHeaderNames.CONTENT_LENGTH, length)
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        if (page.status() == EndpointResponse.METHOD_NOT_ALLOWED.status()) {
+        if (endpointResponse.status() == EndpointResponse.METHOD_NOT_ALLOWED.status()) {
             response.headers().set(HttpHeaderNames.ALLOW, HttpMethod.GET);
         }
         context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
-    private void closeIn(long seconds, ChannelHandlerContext context) {
+    private void scheduleClose(long seconds, ChannelHandlerContext context) {
         cancelDeadline();
         deadline = context.executor().schedule(() -> context.close(), seconds, TimeUnit.SECONDS);
     }

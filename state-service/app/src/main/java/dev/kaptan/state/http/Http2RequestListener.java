@@ -13,21 +13,23 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
 
 /**
- * Answers HTTP/2 requests that are not gRPC. Curl and Prometheus use HTTP/2 where TLS offers it,
- * and gRPC clients may offer HTTP/1.1 too, so the content type is the first reliable difference.
+ * Serves HTTP/2 requests that are not gRPC. Curl and Prometheus use HTTP/2 when TLS offers it, and
+ * gRPC clients may also offer HTTP/1.1, so the content type is the first reliable difference.
  */
 final class Http2RequestListener extends Http2FrameListenerDecorator {
 
     private static final AsciiString GRPC = AsciiString.of("application/grpc");
 
     private final Http2ConnectionHandler connection;
-    private final EndpointExecutor pageExecutor;
+    private final EndpointExecutor endpointExecutor;
 
     Http2RequestListener(
-            Http2FrameListener grpc, Http2ConnectionHandler connection, EndpointExecutor pageExecutor) {
+            Http2FrameListener grpc,
+            Http2ConnectionHandler connection,
+            EndpointExecutor endpointExecutor) {
         super(grpc);
         this.connection = connection;
-        this.pageExecutor = pageExecutor;
+        this.endpointExecutor = endpointExecutor;
     }
 
     @Override
@@ -41,7 +43,7 @@ final class Http2RequestListener extends Http2FrameListenerDecorator {
         if (isGrpc(headers)) {
             super.onHeadersRead(context, stream, headers, padding, end);
         } else {
-            answer(context, stream, headers, end);
+            respond(context, stream, headers, end);
         }
     }
 
@@ -60,13 +62,11 @@ final class Http2RequestListener extends Http2FrameListenerDecorator {
             super.onHeadersRead(
                     context, stream, headers, dependency, weight, exclusive, padding, end);
         } else {
-            answer(context, stream, headers, end);
+            respond(context, stream, headers, end);
         }
     }
 
-    /**
-     * Trailers, which have no method, belong to a call that gRPC has; so does what is malformed.
-     */
+    /** Trailers, which have no method, and malformed headers are also passed to gRPC. */
     private static boolean isGrpc(Http2Headers headers) {
         var type = headers.get(HttpHeaderNames.CONTENT_TYPE);
         return headers.method() == null
@@ -74,7 +74,7 @@ final class Http2RequestListener extends Http2FrameListenerDecorator {
                 || type != null && AsciiString.of(type).startsWith(GRPC);
     }
 
-    private void answer(
+    private void respond(
             ChannelHandlerContext context, int stream, Http2Headers request, boolean end) {
         var method = request.method().toString();
         if (!end) {
@@ -84,27 +84,31 @@ final class Http2RequestListener extends Http2FrameListenerDecorator {
             connection.flush(context);
             return;
         }
-        pageExecutor.answer(
+        endpointExecutor.execute(
                 method,
                 request.path().toString(),
-                page ->
+                endpointResponse ->
                         context.executor()
                                 .execute(() ->
                                         write(
                                                 context,
                                                 stream,
-                                                page,
+                                                endpointResponse,
                                                 HttpMethod.HEAD.name().equals(method))));
     }
 
-    private void write(ChannelHandlerContext context, int stream, EndpointResponse page, boolean head) {
-        var content = page.bytes();
+    private void write(
+            ChannelHandlerContext context,
+            int stream,
+            EndpointResponse endpointResponse,
+            boolean head) {
+        var content = endpointResponse.bytes();
         var headers =
                 new DefaultHttp2Headers()
-                        .status(String.valueOf(page.status()))
-                        .set(HttpHeaderNames.CONTENT_TYPE, page.type())
+                        .status(String.valueOf(endpointResponse.status()))
+                        .set(HttpHeaderNames.CONTENT_TYPE, endpointResponse.type())
                         .setInt(HttpHeaderNames.CONTENT_LENGTH, content.readableBytes());
-        if (page.status() == EndpointResponse.METHOD_NOT_ALLOWED.status()) {
+        if (endpointResponse.status() == EndpointResponse.METHOD_NOT_ALLOWED.status()) {
             headers.set(HttpHeaderNames.ALLOW, HttpMethod.GET.name());
         }
         var encoder = connection.encoder();

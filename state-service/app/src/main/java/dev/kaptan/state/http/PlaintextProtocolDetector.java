@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class PlaintextProtocolDetector extends ByteToMessageDecoder {
 
-    /** As long as Netty waits for a handshake of TLS. */
-    static final long PATIENCE_SECONDS = 10;
+    /** The same as Netty's TLS handshake timeout. */
+    static final long TIMEOUT_SECONDS = 10;
 
     private static final ByteBuf PREFACE = Http2CodecUtil.connectionPrefaceBuf();
 
@@ -33,7 +33,7 @@ final class PlaintextProtocolDetector extends ByteToMessageDecoder {
     public void handlerAdded(ChannelHandlerContext context) {
         deadline =
                 context.executor()
-                        .schedule(() -> context.close(), PATIENCE_SECONDS, TimeUnit.SECONDS);
+                        .schedule(() -> context.close(), TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
@@ -48,13 +48,13 @@ final class PlaintextProtocolDetector extends ByteToMessageDecoder {
         int seen = Math.min(in.readableBytes(), PREFACE.readableBytes());
         if (in.slice(in.readerIndex(), seen).equals(PREFACE.slice(0, seen))) {
             if (seen == PREFACE.readableBytes()) {
-                routes.http2(context, null);
+                routes.configureHttp2(context, null);
                 context.pipeline().remove(this);
             }
             return;
         }
-        if (beginsAMethod(in.getByte(in.readerIndex()))) {
-            routes.http1(context);
+        if (canStartHttpMethod(in.getByte(in.readerIndex()))) {
+            routes.configureHttp1(context);
             context.pipeline().remove(this);
         } else {
             in.skipBytes(in.readableBytes());
@@ -62,8 +62,8 @@ final class PlaintextProtocolDetector extends ByteToMessageDecoder {
         }
     }
 
-    /** What does not, TLS for example, need not be waited for until it makes up a line. */
-    private static boolean beginsAMethod(byte first) {
+    /** Lets other protocols, such as TLS, be rejected without waiting for a full request line. */
+    private static boolean canStartHttpMethod(byte first) {
         return first >= 'A' && first <= 'Z';
     }
 }

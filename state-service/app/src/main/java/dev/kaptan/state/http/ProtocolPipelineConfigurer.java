@@ -18,36 +18,43 @@ import javax.net.ssl.SSLSession;
  *
  * @param grpc unused if the connection speaks HTTP/1.1
  */
-record ProtocolPipelineConfigurer(GrpcHttp2ConnectionHandler grpc, EndpointExecutor pageExecutor) {
+record ProtocolPipelineConfigurer(
+        GrpcHttp2ConnectionHandler grpc, EndpointExecutor endpointExecutor) {
 
-    static final int LONGEST_LINE = 4096;
-    static final int LARGEST_HEADERS = 8192;
-    static final int LARGEST_BODY = 4096;
+    static final int MAX_LINE_BYTES = 4096;
+    static final int MAX_HEADER_BYTES = 8192;
+    static final int MAX_BODY_BYTES = 4096;
 
-    /** As grpc-netty's own negotiators end, with a listener before gRPC's. */
-    void http2(ChannelHandlerContext fork, @Nullable SSLSession session) {
-        fork.pipeline().addAfter(fork.name(), null, grpc);
+    /**
+     * Completes negotiation as grpc-netty's own negotiators do, but installs a frame listener ahead
+     * of gRPC's.
+     */
+    void configureHttp2(ChannelHandlerContext context, @Nullable SSLSession session) {
+        context.pipeline().addAfter(context.name(), null, grpc);
         grpc.decoder()
-                .frameListener(new Http2RequestListener(grpc.decoder().frameListener(), grpc, pageExecutor));
-        grpc.handleProtocolNegotiationCompleted(attributes(fork, session), null);
+                .frameListener(
+                        new Http2RequestListener(
+                                grpc.decoder().frameListener(), grpc, endpointExecutor));
+        grpc.handleProtocolNegotiationCompleted(attributes(context, session), null);
     }
 
-    void http1(ChannelHandlerContext fork) {
+    void configureHttp1(ChannelHandlerContext context) {
         var limits =
                 new HttpDecoderConfig()
-                        .setMaxInitialLineLength(LONGEST_LINE)
-                        .setMaxHeaderSize(LARGEST_HEADERS);
-        var pipeline = fork.pipeline();
-        pipeline.addAfter(fork.name(), null, new Http1Handler(pageExecutor));
-        pipeline.addAfter(fork.name(), null, new HttpObjectAggregator(LARGEST_BODY, true));
-        pipeline.addAfter(fork.name(), null, new HttpServerCodec(limits));
+                        .setMaxInitialLineLength(MAX_LINE_BYTES)
+                        .setMaxHeaderSize(MAX_HEADER_BYTES);
+        var pipeline = context.pipeline();
+        pipeline.addAfter(context.name(), null, new Http1Handler(endpointExecutor));
+        pipeline.addAfter(context.name(), null, new HttpObjectAggregator(MAX_BODY_BYTES, true));
+        pipeline.addAfter(context.name(), null, new HttpServerCodec(limits));
     }
 
-    private static Attributes attributes(ChannelHandlerContext fork, @Nullable SSLSession session) {
+    private static Attributes attributes(
+            ChannelHandlerContext context, @Nullable SSLSession session) {
         var attributes =
                 Attributes.newBuilder()
-                        .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, fork.channel().localAddress())
-                        .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, fork.channel().remoteAddress());
+                        .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, context.channel().localAddress())
+                        .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, context.channel().remoteAddress());
         if (session != null) {
             attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
         }

@@ -11,23 +11,25 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.Executor;
 
 /**
- * Serves gRPC and pages on one port. grpc-netty has no public API for that; {@code docs/adr/0013}
- * lists the internals that this class uses.
+ * Serves gRPC and plain HTTP on one port. grpc-netty has no public API for this; {@code
+ * docs/adr/0013} lists the internals that this class uses.
  */
 public final class SharedPortNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
 
     private final @Nullable SslContext tls;
     private final Executor executor;
-    private final EndpointExecutor pageExecutor;
+    private final EndpointExecutor endpointExecutor;
 
     /**
-     * @param tls null for plain text
-     * @param executor runs what must not hold up the event loop: pages, handshakes' arithmetic
+     * @param tls null for plaintext
+     * @param executor runs work that must not block the event loop: HTTP endpoints and TLS
+     *     handshake computations
      */
-    public SharedPortNegotiator(@Nullable SslContext tls, EndpointHandler pages, Executor executor) {
+    public SharedPortNegotiator(
+            @Nullable SslContext tls, EndpointHandler endpointHandler, Executor executor) {
         this.tls = tls;
         this.executor = executor;
-        this.pageExecutor = new EndpointExecutor(pages, executor);
+        this.endpointExecutor = new EndpointExecutor(endpointHandler, executor);
     }
 
     @Override
@@ -37,8 +39,10 @@ public final class SharedPortNegotiator implements InternalProtocolNegotiator.Pr
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-        var routes = new ProtocolPipelineConfigurer(grpc, pageExecutor);
-        return tls == null ? new PlaintextProtocolDetector(routes) : new AlpnProtocolDetector(routes, tls, executor);
+        var routes = new ProtocolPipelineConfigurer(grpc, endpointExecutor);
+        return tls == null
+                ? new PlaintextProtocolDetector(routes)
+                : new AlpnProtocolDetector(routes, tls, executor);
     }
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * What a client's port serves beside gRPC: pages by HTTP/1.1 and HTTP/2, as etcd does. It tells the
- * protocols apart and bounds what a connection may cost; what stands on a page it does not know.
+ * Serves HTTP/1.1 and HTTP/2 endpoints alongside gRPC on the client port, as etcd does. Detects the
+ * protocol and limits the resources of each connection; the endpoint content is defined elsewhere.
  */
 @NullMarked
 package dev.kaptan.state.http;

@@ -10,52 +10,52 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Forwards keep-alives and questions about the remaining time to the leader, because only the
- * leader knows the deadlines.
+ * Forwards keep-alive and time-to-live requests to the leader, because only the leader knows the
+ * deadlines.
  */
 public final class ForwardingLeaseTracker implements LeaseTracker {
 
     private static final int KEEP_ALIVE = 1;
     private static final int REMAINING = 2;
 
-    private final Lessor own;
+    private final Lessor local;
     private final ReplicatedLog<?> log;
 
-    public ForwardingLeaseTracker(Lessor own, ReplicatedLog<?> log) {
-        this.own = own;
+    public ForwardingLeaseTracker(Lessor local, ReplicatedLog<?> log) {
+        this.local = local;
         this.log = log;
     }
 
     @Override
     public @Nullable Long keepAlive(long id) {
-        return log.alone() ? own.keepAlive(id) : ask(KEEP_ALIVE, id);
+        return log.isSingleMember() ? local.keepAlive(id) : forward(KEEP_ALIVE, id);
     }
 
     @Override
     public @Nullable Long remainingSeconds(long id) {
-        return log.alone() ? own.remainingSeconds(id) : ask(REMAINING, id);
+        return log.isSingleMember() ? local.remainingSeconds(id) : forward(REMAINING, id);
     }
 
     @Override
     public List<Long> expired() {
-        return own.expired();
+        return local.expired();
     }
 
     @Override
     public int count() {
-        return own.count();
+        return local.count();
     }
 
-    /** The leader's answer to what another member asks. */
-    public static byte[] answer(Lessor lessor, byte[] question) {
-        var in = new BytesReader(question);
+    /** Handles, on the leader, a request forwarded by another member. */
+    public static byte[] handleRequest(Lessor lessor, byte[] request) {
+        var in = new BytesReader(request);
         int kind = in.tag();
         long id = in.number();
         var seconds =
                 switch (kind) {
                     case KEEP_ALIVE -> lessor.keepAlive(id);
                     case REMAINING -> lessor.remainingSeconds(id);
-                    default -> throw new IllegalArgumentException("an unknown question");
+                    default -> throw new IllegalArgumentException("unknown lease request type");
                 };
         var out = new BytesWriter(16);
         out.flag(seconds != null);
@@ -63,14 +63,12 @@ public final class ForwardingLeaseTracker implements LeaseTracker {
         return out.toByteArray();
     }
 
-    /**
-     * Throws {@link ReplicatedLogException} where there is no leader.
-     */
-    private @Nullable Long ask(int kind, long id) {
-        var question = new BytesWriter(16);
-        question.tag(kind);
-        question.number(id);
-        var in = new BytesReader(log.askLeader(question.toByteArray()));
+    /** Throws {@link ReplicatedLogException} if there is no leader. */
+    private @Nullable Long forward(int kind, long id) {
+        var request = new BytesWriter(16);
+        request.tag(kind);
+        request.number(id);
+        var in = new BytesReader(log.queryLeader(request.toByteArray()));
         return in.flag() ? in.number() : null;
     }
 }

@@ -4,19 +4,19 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** When leases end. A call may block, and may throw what the log throws. */
+/** Tracks lease expiry. Calls may block and may throw the log's exceptions. */
 public interface LeaseTracker {
 
     /**
-     * Gives a lease its full time again; returns its seconds, null if there is no such lease, or
-     * none any more that is not about to be revoked.
+     * Renews a lease and returns its TTL in seconds, or null if the lease does not exist or is
+     * about to be revoked.
      */
     @Nullable Long keepAlive(long id);
 
-    /** The seconds a lease has left, null if there is no such lease. */
+    /** Returns the remaining TTL in seconds, or null if the lease does not exist. */
     @Nullable Long remainingSeconds(long id);
 
-    /** The expired leases that are not revoked yet. The leader asks every second. */
+    /** Returns the expired leases that are not yet revoked. The leader calls this every second. */
     List<Long> expired();
 
     int count();

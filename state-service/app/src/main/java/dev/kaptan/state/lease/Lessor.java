@@ -19,52 +19,52 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The deadlines of leases. They are not replicated: after a restart, or when a member begins to
- * lead, every lease gets its full time anew, so that no lease ever dies too early.
+ * Tracks lease deadlines, like etcd's lessor. Deadlines are not replicated: after a restart or on
+ * becoming leader, every lease is reset to its full TTL, so no lease expires early.
  */
 public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTracker {
 
     private record LeaseDeadline(long nanos, long id) {}
 
     /**
-     * @param ending true once the lease was reported as expired. Its revocation may already be in
+     * @param expired true once the lease was reported as expired. Its revocation may already be in
      *     the log, so it can no longer be kept alive
      */
-    private record TrackedLease(long ttlSeconds, long deadline, boolean ending) {}
+    private record TrackedLease(long ttlSeconds, long deadline, boolean expired) {}
 
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Long, TrackedLease> leases = new HashMap<>();
 
     /**
-     * Used by the leader. Holds one entry for each lease. An entry may be too early, because a
-     * renewed lease moves only when its entry comes up.
+     * Used by the leader; one entry per lease. An entry may be earlier than the real deadline,
+     * because a renewed lease is requeued only when its entry comes due.
      */
     private final PriorityQueue<LeaseDeadline> deadlines =
             new PriorityQueue<>((one, other) -> Long.compare(one.nanos - other.nanos, 0));
 
-    private @Nullable MvccStore seen;
+    private @Nullable MvccStore currentStore;
 
-    /** Guarded by the lock: a member that does not lead ends no lease. */
+    /** Guarded by the lock. Only the leader expires leases. */
     private boolean leading = true;
 
     /**
-     * @param nanoClock as {@link System#nanoTime}
+     * @param nanoClock a clock like {@link System#nanoTime}
      */
     public Lessor(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
     }
 
     @Override
-    public void applied(MvccStore store, long revision) {
-        if (store != seen) {
-            seen = store;
-            locked(() -> adopt(store));
+    public void onApplied(MvccStore store, long revision) {
+        if (store != currentStore) {
+            currentStore = store;
+            locked(() -> reloadFrom(store));
         }
     }
 
     @Override
-    public void executed(StoreCommand command, CommandOutcome outcome) {
+    public void onExecuted(StoreCommand command, CommandOutcome outcome) {
         if (!(outcome instanceof CommandOutcome.Succeeded done)) {
             return;
         }
@@ -81,7 +81,7 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
             leading = leads;
             deadlines.clear();
             if (leads) {
-                leases.replaceAll((id, lease) -> lasting(lease.ttlSeconds));
+                leases.replaceAll((id, lease) -> withFullTtl(lease.ttlSeconds));
                 leases.forEach((id, lease) -> deadlines.add(new LeaseDeadline(lease.deadline, id)));
             }
             return null;
@@ -92,10 +92,10 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
     public @Nullable Long keepAlive(long id) {
         return locked(() -> {
             var lease = leases.get(id);
-            if (lease == null || lease.ending) {
+            if (lease == null || lease.expired) {
                 return null;
             }
-            leases.put(id, lasting(lease.ttlSeconds));
+            leases.put(id, withFullTtl(lease.ttlSeconds));
             return lease.ttlSeconds;
         });
     }
@@ -109,7 +109,7 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
         });
     }
 
-    /** Each is answered again after a second until it is revoked. */
+    /** Returns an expired lease again every second until it is revoked. */
     @Override
     public List<Long> expired() {
         return locked(() -> {
@@ -119,7 +119,7 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
                     next != null && next.nanos - now <= 0;
                     next = deadlines.peek()) {
                 deadlines.remove();
-                review(next.id, now, expired);
+                checkExpiry(next.id, now, expired);
             }
             return expired;
         });
@@ -130,12 +130,12 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
         return locked(leases::size);
     }
 
-    /** How many ends it looks out for. */
-    int expected() {
+    /** Returns the number of queued deadlines. */
+    int deadlineCount() {
         return locked(deadlines::size);
     }
 
-    private void review(long id, long now, List<Long> expired) {
+    private void checkExpiry(long id, long now, List<Long> expired) {
         var lease = leases.get(id);
         if (lease == null) {
             return;
@@ -149,7 +149,7 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
         }
     }
 
-    private @Nullable Void adopt(MvccStore store) {
+    private @Nullable Void reloadFrom(MvccStore store) {
         leases.clear();
         deadlines.clear();
         var view = store.view();
@@ -161,14 +161,14 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
     }
 
     private @Nullable TrackedLease start(long id, long ttlSeconds) {
-        var lease = lasting(ttlSeconds);
+        var lease = withFullTtl(ttlSeconds);
         if (leading) {
             deadlines.add(new LeaseDeadline(lease.deadline, id));
         }
         return leases.put(id, lease);
     }
 
-    private TrackedLease lasting(long ttlSeconds) {
+    private TrackedLease withFullTtl(long ttlSeconds) {
         long deadline = nanoClock.getAsLong() + TimeUnit.SECONDS.toNanos(ttlSeconds);
         return new TrackedLease(ttlSeconds, deadline, false);
     }

@@ -1,6 +1,6 @@
 /**
- * When leases expire. It decides by a clock, on the leader alone, and changes the store only by
- * commands.
+ * Lease expiry. Only the leader tracks deadlines against a clock, and it changes the store only
+ * through commands.
  */
 @NullMarked
 package dev.kaptan.state.lease;

@@ -1,37 +1,37 @@
 package dev.kaptan.state.log;
 
-/** Refuses every change. */
+/** A membership that rejects every change. */
 enum FixedMembership implements Membership {
     INSTANCE;
 
     @Override
     public LogStatus.Member add(String peerUrl, boolean learner) {
-        throw refusal();
+        throw rejection();
     }
 
     @Override
     public void promote(long id) {
-        throw refusal();
+        throw rejection();
     }
 
     @Override
     public void remove(long id) {
-        throw refusal();
+        throw rejection();
     }
 
     @Override
     public void updatePeerUrl(long id, String peerUrl) {
-        throw refusal();
+        throw rejection();
     }
 
     @Override
     public void transferLeadership(long id) {
-        throw refusal();
+        throw rejection();
     }
 
-    private static MembershipException refusal() {
+    private static MembershipException rejection() {
         return new MembershipException(
                 MembershipException.Reason.UNSUPPORTED,
-                "the members of this engine are not changed by calls");
+                "this engine does not support membership changes");
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param self this member
  * @param leader the leader's id, 0 if none is known
  * @param term Raft's term (Raft section 5.1)
- * @param appliedIndex the last entry that the machine has applied
+ * @param appliedIndex the last entry that the state machine has applied
  */
 public record LogStatus(
         long clusterId,
@@ -29,13 +29,13 @@ public record LogStatus(
     }
 
     /**
-     * A member.
+     * A cluster member.
      *
-     * @param id never 0, and never used again for another
-     * @param name null until it has started for the first time
-     * @param peerUrl where its peers reach it
-     * @param clientUrls where clients reach it; empty until it has started
-     * @param learner whether it has no vote
+     * @param id never 0 and never reused
+     * @param name null until the member first starts
+     * @param peerUrl the URL for its peers
+     * @param clientUrls the URLs for clients; empty until the member has started
+     * @param learner whether it is a non-voting member
      */
     public record Member(
             long id,

@@ -1,33 +1,39 @@
 package dev.kaptan.state.log;
 
 /**
- * Changes the members. Every member accepts changes and forwards them to the leader, which makes one at a time. This member's status shows a completed change. All methods throw {@link MembershipException} for forbidden changes and {@link ReplicatedLogException} where there is no leader.
+ * Changes the cluster membership. Any member accepts a change and forwards it to the leader, which
+ * applies one at a time. A completed change is visible in this member's status. All methods throw
+ * {@link MembershipException} if the change is not allowed and {@link ReplicatedLogException} if
+ * there is no leader.
  */
 public interface Membership {
 
     /**
-     * Announces a member. It counts for no majority until it has started and caught up, so a member
-     * that never starts blocks no writes.
+     * Adds a member. It does not count towards the quorum until it has started and caught up, so a
+     * member that never starts blocks no writes.
      *
-     * @param peerUrl where its peers will reach it, {@code http://host:port}
-     * @param learner whether it stays without a vote until it is promoted
-     * @return the member with its new id
+     * @param peerUrl its peer URL, {@code http://host:port}
+     * @param learner whether it stays non-voting until promoted
+     * @return the member with its new ID
      */
     LogStatus.Member add(String peerUrl, boolean learner);
 
-    /** Gives a learner that has caught up a vote. */
+    /** Promotes a learner that has caught up to a voting member. */
     void promote(long id);
 
-    /** Takes a member out for ever; it stops serving when it learns of that. */
+    /** Removes a member permanently. It stops serving when it learns of its removal. */
     void remove(long id);
 
-    /** Tells where a member is reached from now on. */
+    /** Changes a member's peer URL. */
     void updatePeerUrl(long id, String peerUrl);
 
-    /** Blocks until the voting member leads; only the leader does so. */
+    /**
+     * Transfers leadership to a voting member and blocks until it is the leader. Only the leader
+     * accepts this call.
+     */
     void transferLeadership(long id);
 
-    /** The membership of a log that has one member for ever. */
+    /** Returns the membership of a log that always has a single member. */
     static Membership fixed() {
         return FixedMembership.INSTANCE;
     }

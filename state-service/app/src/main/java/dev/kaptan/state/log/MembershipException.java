@@ -1,35 +1,35 @@
 package dev.kaptan.state.log;
 
-/** Why the members were not changed. Nothing has happened then. */
+/** Thrown when a membership change is rejected. The membership is unchanged. */
 public final class MembershipException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** What a caller can conclude; etcd has an error for each. */
+    /** The cause of the rejection. Each has a corresponding etcd error. */
     public enum Reason {
         /** No member has that id. */
         NOT_FOUND,
         /** Another member has that peer URL. */
         PEER_URL_EXISTS,
-        /** It is no {@code http(s)://host:port}. */
+        /** The peer URL is not of the form {@code http(s)://host:port}. */
         BAD_PEER_URL,
-        /** As many learners as are allowed (one, as in etcd) are there already. */
+        /** The learner limit (one, as in etcd) has been reached. */
         TOO_MANY_LEARNERS,
-        /** It has a vote already. */
+        /** The member is already a voting member. */
         NOT_A_LEARNER,
-        /** It lags too far behind to get a vote. */
+        /** The learner lags too far behind to be promoted. */
         LEARNER_NOT_READY,
-        /** Without it, or with it, no majority of running members would be left. */
+        /** The change would leave the running members without a quorum. */
         NOT_ENOUGH_STARTED,
-        /** This member does not lead. */
+        /** This member is not the leader. */
         NOT_LEADER,
-        /** Leadership goes to started members with a vote only. */
+        /** Leadership can be transferred only to a started voting member. */
         BAD_TRANSFEREE,
         /** The other member did not take over in time; the leader is unknown. */
         TRANSFER_TIMED_OUT,
-        /** Another change is under way, or the members disagree for another reason. */
+        /** Another change is in progress, or the members disagree for another reason. */
         BUSY,
-        /** This log does not do that; the message says so, and what to do instead. */
+        /** The log does not support the operation; the message suggests an alternative. */
         UNSUPPORTED
     }
 

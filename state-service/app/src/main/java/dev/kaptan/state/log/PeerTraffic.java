@@ -1,9 +1,9 @@
 package dev.kaptan.state.log;
 
-/** What goes between a member and the others, and how long their answers take. */
+/** Traffic and round-trip statistics between this member and its peers. */
 public interface PeerTraffic {
 
-    /** Of a log that has no other members. */
+    /** The statistics of a log without peers. */
     PeerTraffic NONE =
             new PeerTraffic() {
                 @Override
@@ -20,19 +20,19 @@ public interface PeerTraffic {
                 public void onProbe(ProbeListener listener) {}
             };
 
-    /** Bytes of the messages that the others have sent since this member has started. */
+    /** Returns the message bytes received from peers since this member started. */
     long receivedBytes();
 
-    /** Bytes of the messages that were sent to the others since this member has started. */
+    /** Returns the message bytes sent to peers since this member started. */
     long sentBytes();
 
-    /** Every few seconds each of the others is asked something that it answers at once. */
+    /** Registers a listener for the probes that are sent to each peer every few seconds. */
     void onProbe(ProbeListener listener);
 
-    /** Hears what became of a probe; must be quick. */
+    /** Receives probe results. Must return quickly. */
     interface ProbeListener {
-        void answered(long member, long nanos);
+        void onSuccess(long member, long nanos);
 
-        void unanswered(long member);
+        void onFailure(long member);
     }
 }

@@ -13,20 +13,27 @@ import java.util.concurrent.CompletableFuture;
 public interface ReplicatedLog<R> extends AutoCloseable {
 
     /**
-     * Blocks until the entry is committed and applied by this member's machine, and returns what that answered. Throws {@link ReplicatedLogException}; the entry may then be applied or not.
+     * Blocks until the entry is committed and applied to this member's state machine, and returns
+     * the result.
+     *
+     * @throws ReplicatedLogException if the append fails; the entry may or may not be applied
      */
     R append(byte[] entry);
 
     /**
-     * As {@link #append}, but returns at once. The future may complete on the thread that applies entries, so its continuations must be fast and must not block. Errors that are known at once may be thrown directly.
-     * @return fails with {@link ReplicatedLogException}
+     * Like {@link #append}, but returns immediately. The future may complete on the apply thread,
+     * so its continuations must be fast and must not block. Errors detected up front may be thrown
+     * directly.
+     *
+     * @return a future that fails with {@link ReplicatedLogException}
      */
     CompletableFuture<R> submit(byte[] entry);
 
     /**
-     * As {@link #append}, but only where this member leads: for what a leader decides from what it alone knows. Throws {@link ReplicatedLogException} with NO_LEADER elsewhere.
+     * Like {@link #append}, but only on the leader. Used for decisions based on leader-only state.
+     * Throws {@link ReplicatedLogException} with NO_LEADER on other members.
      */
-    default R appendLeading(byte[] entry) {
+    default R appendAsLeader(byte[] entry) {
         if (!status().isLeader()) {
             throw ReplicatedLogException.noLeader(null);
         }
@@ -34,34 +41,44 @@ public interface ReplicatedLog<R> extends AutoCloseable {
     }
 
     /**
-     * Asks the leader's machine for something that is not replicated. The answering member still led afterwards. Throws {@link ReplicatedLogException} where there is no leader.
+     * Queries non-replicated state on the leader's state machine. The responding member is
+     * confirmed to still be the leader afterwards. Throws {@link ReplicatedLogException} if there
+     * is no leader.
      */
-    byte[] askLeader(byte[] question);
+    byte[] queryLeader(byte[] request);
 
     /**
-     * Blocks until this member's machine has applied every entry that any member acknowledged before the call. Throws {@link ReplicatedLogException} where no quorum confirms that.
+     * Blocks until this member's state machine has applied every entry that any member acknowledged
+     * before the call. Throws {@link ReplicatedLogException} if no quorum confirms this.
      */
     void barrier();
 
-    /** As {@link #barrier}, but returns at once; the future ends as that of {@link #submit}. */
+    /**
+     * Like {@link #barrier}, but returns immediately. The future completes like that of {@link
+     * #submit}.
+     */
     CompletableFuture<Void> submitBarrier();
 
     /**
-     * Writes a snapshot now and drops the entries that it covers. Throws {@link ReplicatedLogException} where none could be written.
+     * Writes a snapshot now and purges the entries that it covers. Throws {@link
+     * ReplicatedLogException} if the snapshot cannot be written.
      */
     void snapshot();
 
     LogStatus status();
 
-    /** The leader's id, 0 if none is known; cheaply. */
+    /** Returns the leader's ID, or 0 if none is known. Cheap to call. */
     default long leader() {
         return status().leader();
     }
 
-    /** False once it can take nothing more until it is opened again. */
-    boolean works();
+    /** Returns false once the log cannot accept entries until it is reopened. */
+    boolean isOperational();
 
-    /** The last entry that this member knows to be committed; the machine may be behind it. */
+    /**
+     * Returns the last index that this member knows to be committed. The state machine may lag
+     * behind it.
+     */
     default long committedIndex() {
         return status().appliedIndex();
     }
@@ -72,15 +89,16 @@ public interface ReplicatedLog<R> extends AutoCloseable {
         return PeerTraffic.NONE;
     }
 
-    /** Raft's current term, cheaply. */
+    /** Returns the current Raft term. Cheap to call. */
     long term();
 
     /**
-     * Whether {@link #barrier} returns at once, because no other member can acknowledge entries.
+     * Returns whether no other member can acknowledge entries, so that {@link #barrier} returns
+     * immediately.
      */
-    boolean alone();
+    boolean isSingleMember();
 
-    /** Stops; what was appended before is kept. */
+    /** Stops the log. Entries already appended are kept. */
     @Override
     void close();
 }

@@ -2,20 +2,22 @@ package dev.kaptan.state.log;
 
 import org.jspecify.annotations.Nullable;
 
-/** Why the log did not do what it was asked. */
+/** Thrown when an operation on the replicated log fails. */
 public final class ReplicatedLogException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** What a caller can conclude. */
+    /**
+     * The cause of the failure, which tells the caller whether the entry may have been appended.
+     */
     public enum Reason {
         /** There is no leader; nothing was appended. */
         NO_LEADER,
-        /** No answer in time: the entry may still be committed. */
+        /** The request timed out; the entry may still be committed. */
         TIMEOUT,
-        /** The leader was lost with the entry in its hands: it may be committed or not. */
+        /** The leader was lost while the entry was in flight; it may or may not be committed. */
         LEADER_LOST,
-        /** Too little room is left on this member's disk or the leader's; nothing was appended. */
+        /** This member or the leader is low on disk space; nothing was appended. */
         NO_SPACE,
         /** This member is stopping or its disk failed. */
         STOPPED
@@ -29,23 +31,23 @@ public final class ReplicatedLogException extends RuntimeException {
     }
 
     public static ReplicatedLogException noLeader(@Nullable Throwable cause) {
-        return new ReplicatedLogException(Reason.NO_LEADER, "no member leads", cause);
+        return new ReplicatedLogException(Reason.NO_LEADER, "no leader is elected", cause);
     }
 
     public static ReplicatedLogException timeout(@Nullable Throwable cause) {
-        return new ReplicatedLogException(Reason.TIMEOUT, "the log did not answer in time", cause);
+        return new ReplicatedLogException(Reason.TIMEOUT, "the log request timed out", cause);
     }
 
     public static ReplicatedLogException leaderLost() {
         return new ReplicatedLogException(
-                Reason.LEADER_LOST, "the leader was lost with the entry in its hands", null);
+                Reason.LEADER_LOST, "the leader was lost while the entry was in flight", null);
     }
 
     public static ReplicatedLogException noSpace() {
-        return new ReplicatedLogException(Reason.NO_SPACE, "too little room is left on the disk", null);
+        return new ReplicatedLogException(Reason.NO_SPACE, "not enough free disk space", null);
     }
 
-    /** A snapshot was not; entries are appended as before. */
+    /** The snapshot could not be written; the log keeps appending entries. */
     public static ReplicatedLogException notWritten(Throwable cause) {
         return new ReplicatedLogException(Reason.STOPPED, "nothing was written: " + cause, cause);
     }

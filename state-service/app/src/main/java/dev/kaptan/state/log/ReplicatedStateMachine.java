@@ -14,24 +14,24 @@ public interface ReplicatedStateMachine<R> {
 
     R apply(byte[] entry);
 
-    /** The state at this moment, to be written while later entries are applied. */
+    /** Captures the current state so that it can be written while later entries are applied. */
     FrozenState freeze();
 
-    /** Replaces the state by a snapshot's. */
+    /** Replaces the state with that of a snapshot. */
     void restore(InputStream snapshot) throws IOException;
 
     /**
-     * This member has begun to lead, with all entries before applied, or has ceased to. Called by
-     * any thread.
+     * Called, on any thread, when this member becomes leader and has applied all earlier entries,
+     * or when it stops being leader.
      */
-    default void leading(boolean leads) {}
+    default void onLeadershipChange(boolean leads) {}
 
-    /** What the leader alone knows; called by any thread. */
-    default byte[] answer(byte[] question) {
-        throw new UnsupportedOperationException("this machine is asked nothing");
+    /** Handles a query about leader-only state. Called on any thread. */
+    default byte[] query(byte[] request) {
+        throw new UnsupportedOperationException("this state machine does not support queries");
     }
 
-    /** A state that no longer changes; written by any thread. */
+    /** An immutable copy of the state that any thread can write. */
     interface FrozenState {
         void writeTo(OutputStream target) throws IOException;
     }

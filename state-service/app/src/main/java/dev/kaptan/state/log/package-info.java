@@ -1,7 +1,4 @@
-/**
- * The interface of the replicated log, which both engines implement. It knows entries as bytes,
- * never what they mean.
- */
+/** The replicated log interface that both engines implement. Entries are opaque bytes. */
 @NullMarked
 package dev.kaptan.state.log;
 

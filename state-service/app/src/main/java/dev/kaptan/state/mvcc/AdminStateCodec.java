@@ -4,7 +4,7 @@ import dev.kaptan.state.auth.AuthCodec;
 import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.codec.BytesWriter;
 
-/** Users, roles and alarms of a state as bytes, in snapshots and in tables. */
+/** Encodes the users, roles and alarms of a state for snapshots and database tables. */
 final class AdminStateCodec {
 
     private static final Alarms.AlarmKind[] KINDS = Alarms.AlarmKind.values();
@@ -23,7 +23,7 @@ final class AdminStateCodec {
         return out.toByteArray();
     }
 
-    /** The state with what was encoded in the place of its own. */
+    /** Returns the state with its users, roles and alarms replaced by the decoded ones. */
     static MvccState decode(MvccState state, byte[] encoded) {
         var in = new BytesReader(encoded);
         var auth = AuthCodec.readState(in);

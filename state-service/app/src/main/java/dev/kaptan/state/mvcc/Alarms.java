@@ -14,22 +14,22 @@ public record Alarms(Set<Alarm> active) {
         active = Set.copyOf(active);
     }
 
-    /** What can be wrong. */
+    /** The type of an alarm. */
     public enum AlarmKind {
-        /** A member holds more than its quota: nothing may be added. */
+        /** A member exceeds its quota; writes that add data are rejected. */
         NO_SPACE,
-        /** Members disagree on the data: nothing may be read or written. */
+        /** Members disagree on the data; all reads and writes are rejected. */
         CORRUPT
     }
 
-    /** Raised for a member. */
+    /** An alarm raised for one member. */
     public record Alarm(long member, AlarmKind kind) {}
 
     public boolean has(AlarmKind kind) {
         return active.stream().anyMatch(each -> each.kind() == kind);
     }
 
-    /** By member, then kind. */
+    /** Returns the alarms sorted by member, then by kind. */
     public List<Alarm> sorted() {
         var sorted = new ArrayList<>(active);
         sorted.sort((one, other) ->
@@ -50,13 +50,13 @@ public record Alarms(Set<Alarm> active) {
     }
 
     /**
-     * Throws {@link RequestRejectedException} for what may not be done while an alarm is active, as in etcd.
+     * Throws {@link RequestRejectedException} if an active alarm forbids the command, as in etcd.
      */
-    void admit(StoreCommand command) {
+    void checkAllowed(StoreCommand command) {
         if (has(AlarmKind.CORRUPT) && touchesData(command)) {
             throw new RequestRejectedException(RequestRejectedException.Reason.CORRUPT);
         }
-        if (has(AlarmKind.NO_SPACE) && adds(command)) {
+        if (has(AlarmKind.NO_SPACE) && growsStore(command)) {
             throw new RequestRejectedException(RequestRejectedException.Reason.NO_SPACE);
         }
     }
@@ -76,11 +76,11 @@ public record Alarms(Set<Alarm> active) {
         };
     }
 
-    private static boolean adds(StoreCommand command) {
+    private static boolean growsStore(StoreCommand command) {
         return switch (command) {
-            case KvOperation operation -> operation.adds();
+            case KvOperation operation -> operation.growsStore();
             case StoreCommand.LeaseGrant grant -> true;
-            case StoreCommand.WithCaller called -> adds(called.command());
+            case StoreCommand.WithCaller called -> growsStore(called.command());
             case StoreCommand.Compact compact -> false;
             case StoreCommand.LeaseRevoke revoke -> false;
             case StoreCommand.SetAlarm alarm -> false;

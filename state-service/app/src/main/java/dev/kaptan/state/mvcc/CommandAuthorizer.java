@@ -9,25 +9,25 @@ import dev.kaptan.state.auth.PermissionChecker;
 import java.util.List;
 
 /**
- * Which access a command or read needs (etcd: server/etcdserver/apply_auth.go). Throws {@link
- * AuthException} for what its caller may not do.
+ * Checks the permissions that a command or read requires (etcd: server/etcdserver/apply_auth.go).
+ * Throws {@link AuthException} if the caller lacks them.
  */
 public final class CommandAuthorizer {
 
-    private static final byte[] ALONE = {};
+    private static final byte[] NO_RANGE_END = {};
 
     private final MvccState state;
-    private final PermissionChecker access;
+    private final PermissionChecker permissionChecker;
 
     private CommandAuthorizer(MvccState state, Caller caller) {
         this.state = state;
-        this.access = new PermissionChecker(state.auth(), caller);
+        this.permissionChecker = new PermissionChecker(state.auth(), caller);
     }
 
-    /** Whether a transaction's caller may do all that it could do. */
+    /** Checks that the caller may perform every operation that the transaction could execute. */
     static void check(MvccState state, Caller caller, KvOperation operation) {
         if (state.auth().enabled()) {
-            new CommandAuthorizer(state, caller).operation(operation);
+            new CommandAuthorizer(state, caller).checkOperation(operation);
         }
     }
 
@@ -36,13 +36,13 @@ public final class CommandAuthorizer {
             return;
         }
         if (command instanceof StoreCommand.WithCaller(var caller, var inner)) {
-            new CommandAuthorizer(state, caller).command(inner);
+            new CommandAuthorizer(state, caller).checkCommand(inner);
         } else {
-            new CommandAuthorizer(state, Caller.NOBODY).command(command);
+            new CommandAuthorizer(state, Caller.ANONYMOUS).checkCommand(command);
         }
     }
 
-    /** A token needs an existing user and an unchanged password. */
+    /** Issuing a token requires an existing user and an unchanged password. */
     static void checkToken(AuthState auth, StoreCommand.IssueToken issue) {
         if (!auth.enabled()) {
             throw new AuthException(AuthError.NOT_ENABLED);
@@ -55,58 +55,60 @@ public final class CommandAuthorizer {
         }
     }
 
-    private void command(StoreCommand command) {
+    private void checkCommand(StoreCommand command) {
         switch (command) {
-            case KvOperation operation -> operation(operation);
-            case StoreCommand.LeaseRevoke(long id) -> leaseKeys(id);
-            case StoreCommand.ChangeAuth change -> access.administer();
-            // As in etcd the services decide about these, which change no key by themselves.
+            case KvOperation operation -> checkOperation(operation);
+            case StoreCommand.LeaseRevoke(long id) -> checkLeaseKeys(id);
+            case StoreCommand.ChangeAuth change -> permissionChecker.checkAdmin();
+            // As in etcd, the gRPC services authorize these commands, which modify no keys
+            // themselves.
             case StoreCommand.Compact compact -> {}
             case StoreCommand.LeaseGrant grant -> {}
             case StoreCommand.SetAlarm alarm -> {}
             case StoreCommand.IssueToken issue -> {}
-            case StoreCommand.WithCaller called -> throw new AuthException(AuthError.PERMISSION_DENIED);
+            case StoreCommand.WithCaller called ->
+                    throw new AuthException(AuthError.PERMISSION_DENIED);
         }
     }
 
-    private void operation(KvOperation operation) {
+    private void checkOperation(KvOperation operation) {
         switch (operation) {
-            case KvOperation.Range range -> read(range.range());
+            case KvOperation.Range range -> checkRead(range.range());
             case KvOperation.Put put -> {
-                access.write(put.key(), ALONE);
-                leaseKeys(put.lease());
+                permissionChecker.checkWrite(put.key(), NO_RANGE_END);
+                checkLeaseKeys(put.lease());
                 if (put.previous()) {
-                    access.read(put.key(), ALONE);
+                    permissionChecker.checkRead(put.key(), NO_RANGE_END);
                 }
             }
             case KvOperation.Delete delete -> {
-                access.write(delete.range().start(), delete.range().rangeEnd());
+                permissionChecker.checkWrite(delete.range().start(), delete.range().rangeEnd());
                 if (delete.previous()) {
-                    read(delete.range());
+                    checkRead(delete.range());
                 }
             }
             case KvOperation.Txn txn -> {
-                txn.comparisons().forEach(each -> read(each.range()));
+                txn.comparisons().forEach(each -> checkRead(each.range()));
                 List.of(txn.success(), txn.failure())
-                        .forEach(each -> each.forEach(this::operation));
+                        .forEach(each -> each.forEach(this::checkOperation));
             }
         }
     }
 
     /** Revoking or reusing a lease requires write access to all of its keys. */
-    private void leaseKeys(long lease) {
+    private void checkLeaseKeys(long lease) {
         if (lease != 0) {
             state.attachments()
                     .visit(
                             MvccState.attachmentsOf(lease),
                             key -> {
-                                access.write(key, ALONE);
+                                permissionChecker.checkWrite(key, NO_RANGE_END);
                                 return true;
                             });
         }
     }
 
-    private void read(KeyRange range) {
-        access.read(range.start(), range.rangeEnd());
+    private void checkRead(KeyRange range) {
+        permissionChecker.checkRead(range.start(), range.rangeEnd());
     }
 }

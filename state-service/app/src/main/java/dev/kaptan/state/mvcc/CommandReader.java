@@ -7,7 +7,7 @@ import dev.kaptan.state.codec.BytesReader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what {@link CommandWriter} wrote. */
+/** Decodes the commands that {@link CommandWriter} encodes. */
 public final class CommandReader {
 
     private static final TxnComparison.Relation[] RELATIONS = TxnComparison.Relation.values();
@@ -32,12 +32,13 @@ public final class CommandReader {
             case CommandTags.CHANGE_AUTH -> new StoreCommand.ChangeAuth(AuthCodec.readChange(in));
             case CommandTags.ISSUE_TOKEN ->
                     new StoreCommand.IssueToken(in.text(), in.text(), in.number(), in.number());
-            case CommandTags.CALLED_BY -> new StoreCommand.WithCaller(new Caller(in.text(), in.number()), read());
+            case CommandTags.CALLED_BY ->
+                    new StoreCommand.WithCaller(new Caller(in.text(), in.number()), read());
             default -> {
                 if (operation(tag) instanceof StoreCommand command) {
                     yield command;
                 }
-                throw new IllegalArgumentException("a read in the place of a command");
+                throw new IllegalArgumentException("expected a command but found a read");
             }
         };
     }
@@ -50,7 +51,7 @@ public final class CommandReader {
             case CommandTags.DELETE -> new KvOperation.Delete(keyRange(), in.flag());
             case CommandTags.TXN -> new KvOperation.Txn(comparisons(), operations(), operations());
             case CommandTags.RANGE -> range();
-            default -> throw new IllegalArgumentException("a command of the unknown kind " + tag);
+            default -> throw new IllegalArgumentException("unknown command type " + tag);
         };
     }
 
@@ -74,11 +75,12 @@ public final class CommandReader {
         int tag = in.tag();
         return switch (tag) {
             case CommandTags.VERSION -> new TxnComparison.Operand.Version(in.number());
-            case CommandTags.CREATE_REVISION -> new TxnComparison.Operand.CreateRevision(in.number());
+            case CommandTags.CREATE_REVISION ->
+                    new TxnComparison.Operand.CreateRevision(in.number());
             case CommandTags.MOD_REVISION -> new TxnComparison.Operand.ModRevision(in.number());
             case CommandTags.LEASE -> new TxnComparison.Operand.Lease(in.number());
             case CommandTags.VALUE -> new TxnComparison.Operand.Value(in.bytes());
-            default -> throw new IllegalArgumentException("an operand of the unknown kind " + tag);
+            default -> throw new IllegalArgumentException("unknown operand type " + tag);
         };
     }
 

@@ -4,12 +4,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** What an operation or command answers. */
+/** The result of an operation or command. */
 public sealed interface CommandResult {
 
     /**
-     * @param count keys in the range, whatever the limit
-     * @param more whether the limit cut keys off
+     * The result of a range read.
+     *
+     * @param count the number of keys in the range, ignoring the limit
+     * @param more whether the limit truncated the result
      */
     record Range(List<KeyValue> entries, long count, boolean more) implements CommandResult {}
 
@@ -30,13 +32,13 @@ public sealed interface CommandResult {
 
     record LeaseRevoked() implements CommandResult {}
 
-    /** The alarm that was raised or taken back; null if nothing changed. */
+    /** The alarm that was activated or deactivated, or null if nothing changed. */
     record AlarmSet(Alarms.@Nullable Alarm alarm) implements CommandResult {}
 
     record AuthChanged() implements CommandResult {}
 
     record TokenIssued() implements CommandResult {}
 
-    /** Another member has answered it; here it is only heard of. */
+    /** The result of a command that another member executed and only announced to this one. */
     record Announced() implements CommandResult {}
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.state.mvcc;
 
-/** The numbers that tell commands apart in the log; never to be reused or changed. */
+/** The tags that identify commands in the log. They must never be changed or reused. */
 final class CommandTags {
 
     static final int PUT = 1;
@@ -15,7 +15,7 @@ final class CommandTags {
     static final int ISSUE_TOKEN = 10;
     static final int CALLED_BY = 11;
 
-    /** Added to a sort's target. */
+    /** Flag added to the encoded sort target. */
     static final int AFTER_LIMIT = 8;
 
     static final int VERSION = 1;

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Writes commands as they stand in the log. Tags and field orders are for ever: every later version
- * must read an old log.
+ * Encodes commands for the log. Tags and field order must never change, because later versions must
+ * read old logs.
  */
 public final class CommandWriter {
 
@@ -118,7 +118,8 @@ public final class CommandWriter {
         range(comparison.range());
         out.tag(comparison.relation().ordinal());
         switch (comparison.operand()) {
-            case TxnComparison.Operand.Version(long version) -> operand(CommandTags.VERSION, version);
+            case TxnComparison.Operand.Version(long version) ->
+                    operand(CommandTags.VERSION, version);
             case TxnComparison.Operand.CreateRevision(long revision) ->
                     operand(CommandTags.CREATE_REVISION, revision);
             case TxnComparison.Operand.ModRevision(long revision) ->

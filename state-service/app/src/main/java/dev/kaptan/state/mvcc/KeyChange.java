@@ -1,9 +1,10 @@
 package dev.kaptan.state.mvcc;
 
 /**
- * What a transaction did to a key, as it is kept outside of the heap.
+ * A transaction's change to one key, in the form stored outside the heap.
  *
- * @param entry the key after a put; of a deletion only its key and mod revision are meaningful
+ * @param entry the key-value after a put; for a deletion, only the key and mod revision are
+ *     meaningful
  */
 public record KeyChange(KeyValue entry, boolean deletion) {
 

@@ -2,24 +2,30 @@ package dev.kaptan.state.mvcc;
 
 import org.jspecify.annotations.Nullable;
 
-/** A change of one key, as watchers see it. */
+/** A change to one key, as delivered to watchers. */
 public sealed interface KeyEvent {
 
-    /** For a deletion: the key, and the deletion's revision as mod revision. */
+    /**
+     * Returns the changed key-value. For a deletion it holds the key, with the deletion's revision
+     * as mod revision.
+     */
     KeyValue entry();
 
-    /** What the key was before; null if it did not exist or if that has been compacted. */
+    /**
+     * Returns the previous key-value, or null if the key did not exist or that version was
+     * compacted.
+     */
     @Nullable KeyValue previous();
 
-    /** By how many heap bytes the live keys grow, roughly. */
-    default long growth() {
+    /** Returns the approximate change in heap bytes used by live keys. */
+    default long sizeDelta() {
         var before = previous();
-        return (this instanceof Put ? entry().weight() : 0)
-                - (before == null ? 0 : before.weight());
+        return (this instanceof Put ? entry().heapBytes() : 0)
+                - (before == null ? 0 : before.heapBytes());
     }
 
-    /** The same once what the key was before has been compacted. */
-    default KeyEvent withoutPast() {
+    /** Returns this event without its previous key-value, for use after compaction. */
+    default KeyEvent withoutPrevious() {
         return this instanceof Put ? new Put(entry(), null) : new Delete(entry(), null);
     }
 

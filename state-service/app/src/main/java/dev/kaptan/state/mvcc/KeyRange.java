@@ -11,8 +11,8 @@ import java.util.Arrays;
 public record KeyRange(byte[] start, byte @Nullable [] end) {
 
     /**
-     * The range that etcd's pair of {@code key} and {@code range_end} means: an empty end is the
-     * key alone, an end of one zero byte is every key from {@code key} on.
+     * Creates a range from etcd's {@code key} and {@code range_end}. An empty end selects the
+     * single key; an end of one zero byte selects all keys from {@code key} onwards.
      */
     public static KeyRange of(byte[] key, byte[] rangeEnd) {
         if (rangeEnd.length == 0) {
@@ -28,7 +28,7 @@ public record KeyRange(byte[] start, byte @Nullable [] end) {
         return new KeyRange(key, Arrays.copyOf(key, key.length + 1));
     }
 
-    /** etcd's {@code range_end}: empty for a single key, one zero byte for no end. */
+    /** Returns etcd's {@code range_end}: empty for a single key, one zero byte if unbounded. */
     public byte[] rangeEnd() {
         if (end == null) {
             return new byte[1];
@@ -41,7 +41,7 @@ public record KeyRange(byte[] start, byte @Nullable [] end) {
                 && (end == null || Arrays.compareUnsigned(key, end) < 0);
     }
 
-    /** Whether the range can hold no key but its start. */
+    /** Returns whether the range contains only its start key. */
     public boolean isSingle() {
         return end != null
                 && end.length == start.length + 1

@@ -1,34 +1,34 @@
 package dev.kaptan.state.mvcc;
 
 /**
- * A key with its value at one revision; the arrays are shared and must not be changed.
+ * A key and its value at one revision. The arrays are shared and must not be modified.
  *
- * @param createRevision revision of the put that made the key after its last deletion
+ * @param createRevision revision of the put that last created the key
  * @param modRevision revision of the last put
- * @param version puts since creation, from 1
- * @param lease the lease that the key dies with, 0 for none
+ * @param version number of puts since creation, starting at 1
+ * @param lease the attached lease, or 0 for none
  */
 public record KeyValue(
         byte[] key, byte[] value, long createRevision, long modRevision, long version, long lease) {
 
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY_VALUE = new byte[0];
 
-    /** What stands for a key that does not exist, as in etcd: every number is 0. */
+    /** Returns the placeholder for a missing key. As in etcd, every number is 0. */
     static KeyValue absent(byte[] key) {
-        return new KeyValue(key, NOTHING, 0, 0, 0, 0);
+        return new KeyValue(key, EMPTY_VALUE, 0, 0, 0, 0);
     }
 
-    /** What a deletion's event carries: the key and the revision that deleted it. */
+    /** Returns the key-value of a delete event: the key and the revision of the deletion. */
     static KeyValue deleted(byte[] key, long revision) {
-        return new KeyValue(key, NOTHING, 0, revision, 0, 0);
+        return new KeyValue(key, EMPTY_VALUE, 0, revision, 0, 0);
     }
 
     public KeyValue withoutValue() {
-        return new KeyValue(key, NOTHING, createRevision, modRevision, version, lease);
+        return new KeyValue(key, EMPTY_VALUE, createRevision, modRevision, version, lease);
     }
 
-    /** Heap bytes of the record and its arrays, roughly. */
-    long weight() {
+    /** Returns the approximate heap bytes of this record and its arrays. */
+    long heapBytes() {
         return 100L + key.length + value.length;
     }
 }

@@ -3,7 +3,7 @@ package dev.kaptan.state.mvcc;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** A checksum of keys, the same wherever they are the same. */
+/** Computes a checksum over key-values. It is equal on all members that hold the same data. */
 final class KeyValueChecksum {
 
     private final CRC32C checksum = new CRC32C();

@@ -5,22 +5,22 @@ import java.util.List;
 /** A read or write of keys, or a transaction of such operations. Transactions can be nested. */
 public sealed interface KvOperation {
 
-    /** Whether carrying it out can change the store. */
+    /** Returns whether the operation can modify the store. */
     boolean writes();
 
-    /** Whether carrying it out can make the store larger. */
-    default boolean adds() {
+    /** Returns whether the operation can increase the size of the store. */
+    default boolean growsStore() {
         return false;
     }
 
-    /** Whether the answer holds no more keys than the request names. */
-    boolean brief();
+    /** Returns whether the response contains no more keys than the request names. */
+    boolean hasSmallResponse();
 
     /**
-     * Reads a range.
+     * Reads a key range.
      *
-     * @param limit how many keys at most; 0: all
-     * @param revision the revision to read at; 0: now
+     * @param limit the maximum number of keys, or 0 for all
+     * @param revision the revision to read at, or 0 for the current one
      */
     record Range(
             KeyRange range,
@@ -32,7 +32,7 @@ public sealed interface KvOperation {
             RevisionBounds bounds)
             implements KvOperation {
         @Override
-        public boolean brief() {
+        public boolean hasSmallResponse() {
             return range.isSingle() || countOnly;
         }
 
@@ -45,9 +45,9 @@ public sealed interface KvOperation {
     /**
      * Writes a key.
      *
-     * @param lease the lease to attach the key to; 0: none
-     * @param ignoreValue keep the value, the key must exist
-     * @param ignoreLease keep the lease, the key must exist
+     * @param lease the lease to attach the key to, or 0 for none
+     * @param ignoreValue keep the current value; the key must exist
+     * @param ignoreLease keep the current lease; the key must exist
      */
     record Put(
             byte[] key,
@@ -58,7 +58,7 @@ public sealed interface KvOperation {
             boolean ignoreLease)
             implements KvOperation, StoreCommand {
         @Override
-        public boolean brief() {
+        public boolean hasSmallResponse() {
             return true;
         }
 
@@ -68,7 +68,7 @@ public sealed interface KvOperation {
         }
 
         @Override
-        public boolean adds() {
+        public boolean growsStore() {
             return true;
         }
     }
@@ -76,7 +76,7 @@ public sealed interface KvOperation {
     /** Deletes every key of a range. */
     record Delete(KeyRange range, boolean previous) implements KvOperation, StoreCommand {
         @Override
-        public boolean brief() {
+        public boolean hasSmallResponse() {
             return range.isSingle() || !previous;
         }
 
@@ -86,8 +86,9 @@ public sealed interface KvOperation {
         }
     }
 
-    /** Carries out {@code success} if every comparison holds, else {@code failure}. */
-    record Txn(List<TxnComparison> comparisons, List<KvOperation> success, List<KvOperation> failure)
+    /** Executes {@code success} if every comparison is true, otherwise {@code failure}. */
+    record Txn(
+            List<TxnComparison> comparisons, List<KvOperation> success, List<KvOperation> failure)
             implements KvOperation, StoreCommand {
         public Txn {
             comparisons = List.copyOf(comparisons);
@@ -96,16 +97,18 @@ public sealed interface KvOperation {
         }
 
         @Override
-        public boolean brief() {
-            return success.stream().allMatch(KvOperation::brief)
-                    && failure.stream().allMatch(KvOperation::brief);
+        public boolean hasSmallResponse() {
+            return success.stream().allMatch(KvOperation::hasSmallResponse)
+                    && failure.stream().allMatch(KvOperation::hasSmallResponse);
         }
 
-        boolean holds(OrderStatisticTree<KeyValue> keys) {
-            return comparisons.stream().allMatch(each -> each.holds(keys));
+        boolean conditionsMatch(OrderStatisticTree<KeyValue> keys) {
+            return comparisons.stream().allMatch(each -> each.matches(keys));
         }
 
-        /** Whether it matters in which order they are checked. */
+        /**
+         * Returns whether a branch has several operations, so that the validation order matters.
+         */
         boolean hasSeveralOperations() {
             return success.size() > 1 || failure.size() > 1;
         }
@@ -117,13 +120,13 @@ public sealed interface KvOperation {
         }
 
         @Override
-        public boolean adds() {
-            return success.stream().anyMatch(KvOperation::adds)
-                    || failure.stream().anyMatch(KvOperation::adds);
+        public boolean growsStore() {
+            return success.stream().anyMatch(KvOperation::growsStore)
+                    || failure.stream().anyMatch(KvOperation::growsStore);
         }
     }
 
-    /** Bounds of revisions that a read's keys must lie within; 0: no bound. */
+    /** Filters a read by mod and create revision. 0 means unbounded. */
     record RevisionBounds(
             long minModRevision,
             long maxModRevision,
@@ -132,7 +135,7 @@ public sealed interface KvOperation {
 
         public static final RevisionBounds NONE = new RevisionBounds(0, 0, 0, 0);
 
-        boolean admits(KeyValue entry) {
+        boolean matches(KeyValue entry) {
             return within(entry.modRevision(), minModRevision, maxModRevision)
                     && within(entry.createRevision(), minCreateRevision, maxCreateRevision);
         }

@@ -5,11 +5,11 @@ import dev.kaptan.state.auth.AuthState;
 import java.nio.ByteBuffer;
 
 /**
- * The store's content at one moment; immutable.
+ * The immutable content of the store at one point in time.
  *
- * @param head the newest revision
- * @param leases every lease by its id
- * @param attachments keys by lease: the lease's id followed by the key
+ * @param head the latest revision
+ * @param leases all leases by ID
+ * @param attachments keys indexed by lease ID followed by the key
  * @param auth users and roles
  * @param alarms the active alarms
  */
@@ -20,9 +20,12 @@ record MvccState(
         AuthState auth,
         Alarms alarms) {
 
-    /** Without users and alarms. */
-    MvccState(Revision head, OrderStatisticTree<Lease> leases, OrderStatisticTree<byte[]> attachments) {
-        this(head, leases, attachments, AuthState.OFF, Alarms.NONE);
+    /** Creates a state without users or alarms. */
+    MvccState(
+            Revision head,
+            OrderStatisticTree<Lease> leases,
+            OrderStatisticTree<byte[]> attachments) {
+        this(head, leases, attachments, AuthState.DISABLED, Alarms.NONE);
     }
 
     MvccState with(AuthState changed) {
@@ -33,7 +36,7 @@ record MvccState(
         return new MvccState(head, leases, attachments, auth, changed);
     }
 
-    /** A lease as it was granted; when it expires is not the store's business. */
+    /** A lease as granted. Its expiry is tracked outside the store. */
     record Lease(long id, long ttlSeconds) {}
 
     static byte[] leaseKey(long id) {
@@ -44,7 +47,7 @@ record MvccState(
         return ByteBuffer.allocate(Long.BYTES + key.length).putLong(lease).put(key).array();
     }
 
-    /** The part of {@link #attachments} that belongs to a lease. */
+    /** Returns the range of {@link #attachments} that belongs to a lease. */
     static KeyRange attachmentsOf(long lease) {
         return new KeyRange(leaseKey(lease), lease == -1 ? null : leaseKey(lease + 1));
     }

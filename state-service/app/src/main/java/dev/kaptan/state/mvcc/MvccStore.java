@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The replicated state: a sorted map of keys with every revision since the last compaction.
+ * The replicated state: a sorted key-value map with every revision since the last compaction.
  *
- * <p>{@link #apply} is called by one thread at a time, in the order of the log, and depends on
- * nothing but the commands before it. Everything else may be called by any thread at any time.
+ * <p>{@link #apply} is called by one thread at a time, in log order, and depends only on the
+ * preceding commands. All other methods are thread-safe.
  */
 public final class MvccStore {
 
@@ -16,39 +16,48 @@ public final class MvccStore {
     private volatile HeapSize size;
 
     /**
-     * What the store holds, in rough heap bytes.
+     * The store's approximate size in heap bytes.
      *
-     * @param live the newest version of every key
-     * @param superseded what only the history keeps
+     * @param live the latest version of every key
+     * @param superseded older versions retained only by the history
      */
     public record HeapSize(long live, long superseded) {}
 
-    /** An empty store; as in etcd its revision is 1, and 0 stands for "never compacted". */
+    /**
+     * Creates an empty store. As in etcd, its revision is 1, and a compacted revision of 0 means
+     * "never compacted".
+     */
     public MvccStore() {
         this(new RevisionHistory(new Revision(0, OrderStatisticTree.empty(), List.of())), 0);
         history.append(new Revision(1, OrderStatisticTree.empty(), List.of()));
-        state = new MvccState(history.at(1), OrderStatisticTree.empty(), OrderStatisticTree.empty());
+        state =
+                new MvccState(
+                        history.at(1), OrderStatisticTree.empty(), OrderStatisticTree.empty());
     }
 
     private MvccStore(RevisionHistory history, long live) {
         this.history = history;
         this.state =
-                new MvccState(history.at(history.last()), OrderStatisticTree.empty(), OrderStatisticTree.empty());
-        this.size = new HeapSize(live, history.weight());
+                new MvccState(
+                        history.at(history.last()),
+                        OrderStatisticTree.empty(),
+                        OrderStatisticTree.empty());
+        this.size = new HeapSize(live, history.heapBytes());
     }
 
     /**
-     * A store whose history begins at a revision.
+     * Creates a store whose history starts at the given revision.
      *
      * @param keys all keys at that revision, sorted
      * @param changes the changes of that revision
      */
-    public static MvccStore beginningAt(long revision, List<KeyValue> keys, List<KeyChange> changes) {
+    public static MvccStore startingAt(
+            long revision, List<KeyValue> keys, List<KeyChange> changes) {
         var tree = OrderStatisticTree.ofSorted(keys.stream().map(KeyValue::key).toList(), keys);
         var attachments = OrderStatisticTree.<byte[]>empty();
         long live = 0;
         for (var entry : keys) {
-            live += entry.weight();
+            live += entry.heapBytes();
             if (entry.lease() != 0) {
                 var attachment = MvccState.attachmentKey(entry.lease(), entry.key());
                 attachments = attachments.put(attachment, entry.key());
@@ -56,10 +65,13 @@ public final class MvccStore {
         }
         var events = changes.stream().map(MvccStore::withoutPrevious).toList();
         var base = new Revision(revision, tree, events);
-        return restored(new RevisionHistory(base), new MvccState(base, OrderStatisticTree.empty(), attachments), live);
+        return restored(
+                new RevisionHistory(base),
+                new MvccState(base, OrderStatisticTree.empty(), attachments),
+                live);
     }
 
-    /** A store as a snapshot describes it. */
+    /** Creates a store from the contents of a snapshot. */
     static MvccStore restored(RevisionHistory history, MvccState state, long live) {
         var store = new MvccStore(history, live);
         store.state = state;
@@ -67,48 +79,52 @@ public final class MvccStore {
     }
 
     /**
-     * The same keys and leases as another store that stands {@code by} revisions later and has
-     * compacted everything before.
+     * Returns a store with the same keys and leases, its revision increased by {@code by} and all
+     * earlier revisions compacted.
      */
-    public MvccStore leapt(long by) {
+    public MvccStore withRevisionBump(long by) {
         var head = new Revision(revision() + by, state.head().keys(), List.of());
         var leapt =
-                new MvccState(head, state.leases(), state.attachments(), state.auth(), state.alarms());
+                new MvccState(
+                        head, state.leases(), state.attachments(), state.auth(), state.alarms());
         return restored(new RevisionHistory(head), leapt, size.live());
     }
 
     /**
-     * Throws {@link RequestRejectedException}, having changed nothing, for what the state forbids.
+     * Applies a command. Throws {@link RequestRejectedException}, without changing anything, if the
+     * current state does not allow it.
      */
     public CommandResult apply(StoreCommand command) {
-        var plan = plan();
-        var result = plan.execute(command);
-        publish(plan);
+        var stagedChanges = plan();
+        var result = stagedChanges.execute(command);
+        publish(stagedChanges);
         return result;
     }
 
-    /** Begins a plan on the current state. */
+    /** Starts a new set of staged changes on the current state. */
     public StagedChanges plan() {
         return new StagedChanges(state, history);
     }
 
-    /** Makes a plan's changes visible. Nothing else may have been published since it was begun. */
-    public void publish(StagedChanges plan) {
-        if (plan.base() != state) {
-            throw new IllegalStateException("the store has moved on since the plan was made");
+    /**
+     * Makes staged changes visible. Nothing else may have been published since they were started.
+     */
+    public void publish(StagedChanges stagedChanges) {
+        if (stagedChanges.base() != state) {
+            throw new IllegalStateException("the store has changed since the changes were staged");
         }
         long live = size.live();
-        for (var revision : plan.revisions()) {
+        for (var revision : stagedChanges.revisions()) {
             history.append(revision);
             for (var event : revision.events()) {
-                live += event.growth();
+                live += event.sizeDelta();
             }
         }
-        if (plan.compactedRevision() > history.first()) {
-            history.compact(plan.compactedRevision());
+        if (stagedChanges.compactedRevision() > history.first()) {
+            history.compact(stagedChanges.compactedRevision());
         }
-        size = new HeapSize(live, history.weight());
-        state = plan.state();
+        size = new HeapSize(live, history.heapBytes());
+        state = stagedChanges.state();
     }
 
     public ReadView view() {
@@ -119,7 +135,9 @@ public final class MvccStore {
         return state.head().number();
     }
 
-    /** The oldest revision that can still be read or watched from; 0 if nothing was compacted. */
+    /**
+     * Returns the oldest revision that can still be read or watched, or 0 if nothing was compacted.
+     */
     public long compactedRevision() {
         return history.first();
     }
@@ -129,7 +147,8 @@ public final class MvccStore {
     }
 
     /**
-     * Hands out a revision's events; throws {@link RequestRejectedException} if it has been compacted.
+     * Passes a revision's events to the consumer. Throws {@link RequestRejectedException} if the
+     * revision has been compacted.
      */
     public void events(long revision, Consumer<KeyEvent> consumer) {
         history.at(revision).events().forEach(consumer);

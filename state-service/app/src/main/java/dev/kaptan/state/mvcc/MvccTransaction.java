@@ -5,20 +5,20 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The writes of one revision in progress. They see each other; no reader sees them. */
+/** The uncommitted writes of one revision. They are visible to each other but not to readers. */
 final class MvccTransaction {
 
     private final MvccState base;
-    private final RevisionSource past;
+    private final RevisionSource revisionSource;
     private final long revision;
     private final List<KeyEvent> events = new ArrayList<>(1);
     private OrderStatisticTree<KeyValue> keys;
     private OrderStatisticTree<MvccState.Lease> leases;
     private OrderStatisticTree<byte[]> attachments;
 
-    MvccTransaction(MvccState base, RevisionSource past) {
+    MvccTransaction(MvccState base, RevisionSource revisionSource) {
         this.base = base;
-        this.past = past;
+        this.revisionSource = revisionSource;
         this.revision = base.head().number() + 1;
         this.keys = base.head().keys();
         this.leases = base.leases();
@@ -27,10 +27,10 @@ final class MvccTransaction {
 
     CommandResult run(KvOperation operation) {
         switch (operation) {
-            // etcd looks for the lease of a single put before anything else.
+            // For a single put, etcd checks the lease first.
             case KvOperation.Put put when put.lease() != 0 -> requireLease(put.lease());
             case KvOperation.Txn txn when txn.hasSeveralOperations() ->
-                    new TxnPreconditions(base, past).check(txn);
+                    new TxnPreconditions(base, revisionSource).check(txn);
             case KvOperation.Put put -> {}
             case KvOperation.Txn txn -> {}
             case KvOperation.Range range -> {}
@@ -48,7 +48,7 @@ final class MvccTransaction {
         };
     }
 
-    /** The state with everything done so far; the same revision if no key changed. */
+    /** Returns the state with all changes so far. The revision is unchanged if no key changed. */
     MvccState commit() {
         if (events.isEmpty() && leases == base.leases()) {
             return base;
@@ -76,7 +76,7 @@ final class MvccTransaction {
         return new CommandResult.LeaseRevoked();
     }
 
-    /** Makes the change that another member's transaction has made. */
+    /** Replays a change made by another member's transaction. */
     void replay(KeyChange change) {
         var entry = change.entry();
         var existing = keys.get(entry.key());
@@ -91,19 +91,20 @@ final class MvccTransaction {
         }
     }
 
-    /** Takes a lease over that is granted elsewhere, whatever was known of it. */
+    /** Replays a lease granted by another member, replacing any existing entry. */
     void replay(MvccState.Lease lease) {
         leases = leases.put(MvccState.leaseKey(lease.id()), lease);
     }
 
-    /** Drops a lease. Its keys are deleted by changes of their own. */
+    /** Removes a lease. Its keys are deleted by separate changes. */
     void replayRevocation(long id) {
         leases = leases.remove(MvccState.leaseKey(id));
     }
 
     private CommandResult.Range range(KvOperation.Range range) {
         long at = range.revision();
-        return RangeReader.of(at <= 0 ? keys : new ReadView(base, past).keysAt(at), range);
+        return RangeReader.read(
+                at <= 0 ? keys : new ReadView(base, revisionSource).keysAt(at), range);
     }
 
     private CommandResult.Put put(KvOperation.Put put) {
@@ -131,15 +132,15 @@ final class MvccTransaction {
     }
 
     private CommandResult.Delete delete(KvOperation.Delete delete) {
-        var doomed = new ArrayList<KeyValue>();
-        keys.visit(delete.range(), doomed::add);
-        doomed.forEach(entry -> deleteKey(entry.key()));
-        return new CommandResult.Delete(doomed.size(), delete.previous() ? doomed : List.of());
+        var deleted = new ArrayList<KeyValue>();
+        keys.visit(delete.range(), deleted::add);
+        deleted.forEach(entry -> deleteKey(entry.key()));
+        return new CommandResult.Delete(deleted.size(), delete.previous() ? deleted : List.of());
     }
 
     private CommandResult.Txn txn(KvOperation.Txn txn) {
-        // Nested comparisons, too, see what there was before the transaction (etcd: compareToPath).
-        boolean succeeded = txn.holds(base.head().keys());
+        // Nested comparisons also see the state from before the transaction (etcd: compareToPath).
+        boolean succeeded = txn.conditionsMatch(base.head().keys());
         var results = new ArrayList<CommandResult>();
         for (var operation : succeeded ? txn.success() : txn.failure()) {
             results.add(step(operation));

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * An immutable sorted map from byte arrays that knows the size of every subtree, so that a range is
- * counted in O(log n) and a reader holds a consistent view of any revision without a lock.
+ * An immutable sorted map with byte-array keys that stores the size of every subtree. Ranges are
+ * counted in O(log n), and readers get a consistent view of any revision without locking.
  *
- * <p>A weight-balanced tree with the parameters (3, 2) that Hirai and Yamamoto proved correct
- * ("Balancing weight-balanced trees", JFP 2011). An update copies the path to the root: about 32
- * bytes a level.
+ * <p>It is a weight-balanced tree with the parameters (3, 2) that Hirai and Yamamoto proved correct
+ * ("Balancing weight-balanced trees", JFP 2011). An update copies the path to the root, about 32
+ * bytes per level.
  */
 final class OrderStatisticTree<V> {
 
@@ -36,7 +36,7 @@ final class OrderStatisticTree<V> {
         return (OrderStatisticTree<V>) EMPTY;
     }
 
-    /** Builds a balanced tree in O(n); the keys must ascend. */
+    /** Builds a balanced tree in O(n) from keys in ascending order. */
     static <V> OrderStatisticTree<V> ofSorted(List<byte[]> keys, List<V> values) {
         return new OrderStatisticTree<>(build(keys, values, 0, keys.size()));
     }
@@ -45,7 +45,7 @@ final class OrderStatisticTree<V> {
         return size(root);
     }
 
-    /** Keys on the longest way from the root. */
+    /** Returns the number of nodes on the longest path from the root. */
     int depth() {
         return depth(root);
     }
@@ -76,19 +76,19 @@ final class OrderStatisticTree<V> {
         return Math.max(0, upper - rank(range.start()));
     }
 
-    /** All values in key order. */
+    /** Returns all values in key order. */
     List<V> values() {
         var values = new ArrayList<V>(size());
         visit(EVERYTHING, values::add);
         return values;
     }
 
-    /** Visits the values of a range in key order until the visitor answers false. */
+    /** Visits the values of a range in key order until the visitor returns false. */
     void visit(KeyRange range, Predicate<V> visitor) {
         visit(root, range, visitor);
     }
 
-    /** How many keys are below {@code key}. */
+    /** Returns the number of keys less than {@code key}. */
     private int rank(byte[] key) {
         int below = 0;
         var node = root;
@@ -144,7 +144,7 @@ final class OrderStatisticTree<V> {
         return right == node.right ? node : balance(node, node.left, right);
     }
 
-    /** Joins two trees of which every key of the first is smaller. */
+    /** Joins two trees. Every key of the first must be less than every key of the second. */
     private static <V> @Nullable Node<V> join(@Nullable Node<V> left, @Nullable Node<V> right) {
         if (left == null || right == null) {
             return left == null ? right : left;
@@ -166,15 +166,15 @@ final class OrderStatisticTree<V> {
     private static <V> Node<V> balance(
             Node<V> middle, @Nullable Node<V> left, @Nullable Node<V> right) {
         if (right != null && weight(right) > DELTA * weight(left)) {
-            return leanLeft(middle, left, right);
+            return rotateLeft(middle, left, right);
         }
         if (left != null && weight(left) > DELTA * weight(right)) {
-            return leanRight(middle, left, right);
+            return rotateRight(middle, left, right);
         }
         return node(middle, left, right);
     }
 
-    private static <V> Node<V> leanLeft(Node<V> middle, @Nullable Node<V> left, Node<V> right) {
+    private static <V> Node<V> rotateLeft(Node<V> middle, @Nullable Node<V> left, Node<V> right) {
         var inner = right.left;
         if (inner == null || weight(inner) < RATIO * weight(right.right)) {
             return node(right, node(middle, left, inner), right.right);
@@ -182,7 +182,7 @@ final class OrderStatisticTree<V> {
         return node(inner, node(middle, left, inner.left), node(right, inner.right, right.right));
     }
 
-    private static <V> Node<V> leanRight(Node<V> middle, Node<V> left, @Nullable Node<V> right) {
+    private static <V> Node<V> rotateRight(Node<V> middle, Node<V> left, @Nullable Node<V> right) {
         var inner = left.right;
         if (inner == null || weight(inner) < RATIO * weight(left.left)) {
             return node(left, left.left, node(middle, inner, right));

@@ -4,21 +4,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a range off one revision's keys; costs by what it returns when keys come in stored order.
+ * Reads a key range at one revision. In key order, the cost is proportional to the size of the
+ * result.
  */
 final class RangeReader {
 
     private RangeReader() {}
 
-    static CommandResult.Range of(OrderStatisticTree<KeyValue> keys, KvOperation.Range range) {
+    static CommandResult.Range read(OrderStatisticTree<KeyValue> keys, KvOperation.Range range) {
         long count = keys.count(range.range());
         if (range.countOnly()) {
             return new CommandResult.Range(List.of(), count, false);
         }
         boolean whole =
-                !range.sort().cutsInStoredOrder() || !range.bounds().equals(KvOperation.RevisionBounds.NONE);
+                !range.sort().limitsInStoredOrder()
+                        || !range.bounds().equals(KvOperation.RevisionBounds.NONE);
         long limit = range.limit() <= 0 ? Long.MAX_VALUE : range.limit();
-        // One more than the limit tells whether more would follow.
+        // Read one more than the limit to find out whether more keys follow.
         long atMost = whole || limit == Long.MAX_VALUE ? Long.MAX_VALUE : limit + 1;
         var found = collect(keys, range, atMost);
         if (!range.sort().isStoredOrder()) {
@@ -38,7 +40,7 @@ final class RangeReader {
         keys.visit(
                 range.range(),
                 entry -> {
-                    if (range.bounds().admits(entry)) {
+                    if (range.bounds().matches(entry)) {
                         found.add(entry);
                     }
                     return found.size() < atMost;

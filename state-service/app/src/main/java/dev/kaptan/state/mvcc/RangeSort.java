@@ -4,22 +4,22 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * The order of a read's keys.
+ * The sort order of a range read.
  *
- * @param afterLimit as etcd does for a target without an order: the limit cuts, with one key more,
- *     in key order, and what is left is sorted
+ * @param afterLimit whether to read limit + 1 keys in key order and sort only those, as etcd does
+ *     for a sort target without an order
  */
 public record RangeSort(SortTarget target, boolean descending, boolean afterLimit) {
 
-    /** Key order, which the store keeps anyway. */
+    /** Ascending key order, which is the stored order. */
     public static final RangeSort NONE = new RangeSort(SortTarget.KEY, false);
 
-    /** Sorts everything before the limit cuts. */
+    /** Sorts all keys before applying the limit. */
     public RangeSort(SortTarget target, boolean descending) {
         this(target, descending, false);
     }
 
-    /** What is compared. */
+    /** The field to sort by. */
     public enum SortTarget {
         KEY,
         VERSION,
@@ -32,8 +32,8 @@ public record RangeSort(SortTarget target, boolean descending, boolean afterLimi
         return target == SortTarget.KEY && !descending;
     }
 
-    /** Whether a limit can end the walk over the keys. */
-    boolean cutsInStoredOrder() {
+    /** Returns whether the key scan can stop at the limit. */
+    boolean limitsInStoredOrder() {
         return afterLimit || isStoredOrder();
     }
 

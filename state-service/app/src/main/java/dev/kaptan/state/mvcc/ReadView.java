@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The store as it was at one moment: reads of one view agree with each other. */
+/** A point-in-time view of the store. All reads from one view are consistent with each other. */
 public final class ReadView {
 
     private final MvccState state;
-    private final RevisionSource past;
+    private final RevisionSource revisionSource;
 
-    ReadView(MvccState state, RevisionSource past) {
+    ReadView(MvccState state, RevisionSource revisionSource) {
         this.state = state;
-        this.past = past;
+        this.revisionSource = revisionSource;
     }
 
     public long revision() {
@@ -25,50 +25,54 @@ public final class ReadView {
     }
 
     /**
-     * Throws {@link RequestRejectedException} unless the caller may do what the operation could do.
+     * Returns this view, or throws {@link RequestRejectedException} if the caller lacks a
+     * permission that the operation could need.
      */
-    public ReadView permitting(Caller caller, KvOperation operation) {
+    public ReadView authorize(Caller caller, KvOperation operation) {
         try {
             CommandAuthorizer.check(state, caller, operation);
             return this;
         } catch (AuthException e) {
-            throw new RequestRejectedException(e.refusal());
+            throw new RequestRejectedException(e.rejection());
         }
     }
 
     /**
-     * Throws {@link RequestRejectedException} for a revision that is compacted or yet to come.
+     * Reads a range. Throws {@link RequestRejectedException} for a compacted or future revision.
      */
     public CommandResult.Range range(KvOperation.Range range) {
-        return RangeReader.of(keysAt(range.revision()), range);
+        return RangeReader.read(keysAt(range.revision()), range);
     }
 
-    /** What a key has now; null if there is no such key. */
+    /** Returns the key's current value, or null if the key does not exist. */
     public byte @Nullable [] value(byte[] key) {
         var found = state.head().keys().get(key);
         return found == null ? null : found.value();
     }
 
-    /** A CRC-32C of all keys at a revision; refused as a read of that revision is. */
+    /**
+     * Returns a CRC-32C of all keys at a revision. Fails in the same cases as a read at that
+     * revision.
+     */
     public int hash(long revision) {
         return KeyValueChecksum.of(keysAt(revision));
     }
 
-    /** Carries out a transaction that cannot write. */
+    /** Executes a read-only transaction. */
     public CommandResult.Txn evaluate(KvOperation.Txn txn) {
         if (txn.writes()) {
             throw new IllegalArgumentException("a transaction that writes must go through the log");
         }
-        return (CommandResult.Txn) new MvccTransaction(state, past).run(txn);
+        return (CommandResult.Txn) new MvccTransaction(state, revisionSource).run(txn);
     }
 
-    /** The seconds a lease was granted for, null if there is no such lease. */
+    /** Returns a lease's granted TTL in seconds, or null if the lease does not exist. */
     public @Nullable Long leaseTtlSeconds(long id) {
         var lease = state.leases().get(MvccState.leaseKey(id));
         return lease == null ? null : lease.ttlSeconds();
     }
 
-    /** Ids of all leases. */
+    /** Returns the IDs of all leases. */
     public List<Long> leases() {
         return state.leases().values().stream().map(MvccState.Lease::id).toList();
     }
@@ -98,6 +102,6 @@ public final class ReadView {
         if (revision > revision()) {
             throw new RequestRejectedException(RequestRejectedException.Reason.FUTURE_REVISION);
         }
-        return past.at(revision).keys();
+        return revisionSource.at(revision).keys();
     }
 }

@@ -5,14 +5,15 @@ import dev.kaptan.state.auth.AuthError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command or read that the store's state forbids. It is part of the deterministic outcome: every
- * member refuses alike and changes nothing. Carries no stack trace, for it is no defect.
+ * Thrown when the store's state does not allow a command or read. The outcome is deterministic:
+ * every member rejects it in the same way and changes nothing. Has no stack trace because it is an
+ * expected outcome.
  */
 public final class RequestRejectedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Why; the gRPC boundary turns each into etcd's code and text. */
+    /** The cause of the rejection. The gRPC layer maps each to etcd's status code and message. */
     public enum Reason {
         COMPACTED,
         FUTURE_REVISION,
@@ -21,33 +22,31 @@ public final class RequestRejectedException extends RuntimeException {
         LEASE_EXISTS,
         NO_SPACE,
         CORRUPT,
-        /**
-         * {@link RequestRejectedException#authRefusal} says more.
-         */
+        /** See {@link RequestRejectedException#authError} for details. */
         AUTH
     }
 
     private final Reason reason;
-    private final @Nullable AuthError authRefusal;
+    private final @Nullable AuthError authError;
 
     RequestRejectedException(Reason reason) {
         super(reason.name(), null, false, false);
         this.reason = reason;
-        this.authRefusal = null;
+        this.authError = null;
     }
 
-    RequestRejectedException(AuthError authRefusal) {
-        super(authRefusal.name(), null, false, false);
+    RequestRejectedException(AuthError authError) {
+        super(authError.name(), null, false, false);
         this.reason = Reason.AUTH;
-        this.authRefusal = authRefusal;
+        this.authError = authError;
     }
 
     public Reason reason() {
         return reason;
     }
 
-    /** Not null if authentication is the reason. */
-    public @Nullable AuthError authRefusal() {
-        return authRefusal;
+    /** Returns the auth error, or null if the rejection has another cause. */
+    public @Nullable AuthError authRejection() {
+        return authError;
     }
 }

@@ -2,22 +2,23 @@ package dev.kaptan.state.mvcc;
 
 import java.util.List;
 
-/** What one write changed, and all keys after it. */
+/** One store revision: the events of a write and all keys after it. */
 record Revision(long number, OrderStatisticTree<KeyValue> keys, List<KeyEvent> events) {
 
-    /** The same once nothing is known of the time before it. */
-    Revision withoutPast() {
-        return new Revision(number, keys, events.stream().map(KeyEvent::withoutPast).toList());
+    /** Returns this revision without the previous values in its events. */
+    Revision withoutPrevious() {
+        return new Revision(number, keys, events.stream().map(KeyEvent::withoutPrevious).toList());
     }
 
     /**
-     * Heap bytes that only this revision keeps alive, roughly: copied tree paths and old values.
+     * Returns the approximate heap bytes retained only by this revision: copied tree paths and old
+     * values.
      */
-    long weight() {
+    long heapBytes() {
         long weight = 64;
         for (var event : events) {
             var previous = event.previous();
-            weight += 700 + (previous == null ? 0 : previous.weight());
+            weight += 700 + (previous == null ? 0 : previous.heapBytes());
         }
         return weight;
     }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Every revision since the last compaction, without gaps. One thread writes, any number read: a
- * revision is in its slot before {@code last} says so.
+ * Holds every revision since the last compaction, without gaps. Supports one writer and any number
+ * of readers: a revision is stored in its slot before {@code last} is advanced.
  */
 final class RevisionHistory implements RevisionSource {
 
@@ -14,7 +14,7 @@ final class RevisionHistory implements RevisionSource {
 
     private volatile RevisionWindow window;
     private volatile long last;
-    private long weight;
+    private long heapBytes;
 
     RevisionHistory(Revision first) {
         var slots = new Revision[64];
@@ -31,12 +31,15 @@ final class RevisionHistory implements RevisionSource {
         return last;
     }
 
-    /** Heap bytes that only the history keeps alive, roughly. The first revision has no past. */
-    long weight() {
-        return weight;
+    /**
+     * Returns the approximate heap bytes retained only by the history. The first revision holds no
+     * previous values.
+     */
+    long heapBytes() {
+        return heapBytes;
     }
 
-    /** The revision of a number between {@link #first} and {@link #last}. */
+    /** Returns the revision with the given number, between {@link #first} and {@link #last}. */
     @Override
     public Revision at(long number) {
         var seen = window;
@@ -47,7 +50,8 @@ final class RevisionHistory implements RevisionSource {
     }
 
     /**
-     * Every kept revision up to one that has been published; throws {@link RequestRejectedException} if that is compacted meanwhile.
+     * Returns all retained revisions up to a published one. Throws {@link RequestRejectedException}
+     * if that revision has since been compacted.
      */
     List<Revision> upTo(long number) {
         var seen = window;
@@ -63,20 +67,20 @@ final class RevisionHistory implements RevisionSource {
             window = new RevisionWindow(window.base, Arrays.copyOf(window.slots, slot * 2));
         }
         window.slots[slot] = revision;
-        weight += revision.weight();
+        heapBytes += revision.heapBytes();
         last = revision.number();
     }
 
-    /** Forgets every revision below {@code number}, and what that one has replaced. */
+    /** Discards all revisions below {@code number}, and the values that revision replaced. */
     void compact(long number) {
         int dropped = Math.toIntExact(number - window.base);
         int kept = Math.toIntExact(last - number) + 1;
         var slots =
                 Arrays.copyOfRange(window.slots, dropped, dropped + Math.max(64, kept + kept / 2));
         for (int slot = 1; slot <= dropped; slot++) {
-            weight -= window.slots[slot].weight();
+            heapBytes -= window.slots[slot].heapBytes();
         }
-        slots[0] = slots[0].withoutPast();
+        slots[0] = slots[0].withoutPrevious();
         window = new RevisionWindow(number, slots);
     }
 }

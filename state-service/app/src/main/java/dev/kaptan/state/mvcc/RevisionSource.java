@@ -1,10 +1,11 @@
 package dev.kaptan.state.mvcc;
 
-/** Revisions that can still be read. */
+/** Provides the revisions that have not been compacted. */
 interface RevisionSource {
 
     /**
-     * The revision of a number; throws {@link RequestRejectedException} if it has been compacted.
+     * Returns the revision with the given number. Throws {@link RequestRejectedException} if it has
+     * been compacted.
      */
     Revision at(long number);
 }

@@ -10,7 +10,8 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * Builds a store from what {@link StoreSnapshot} wrote; a damaged snapshot is an {@link IOException}.
+ * Restores a store from the output of {@link StoreSnapshot}. Throws {@link IOException} if the
+ * snapshot is corrupt.
  */
 public final class SnapshotReader {
 
@@ -28,7 +29,7 @@ public final class SnapshotReader {
     }
 
     private MvccStore store() throws IOException {
-        boolean first = isFirstForm();
+        boolean first = isV1Format();
         var history = new RevisionHistory(readBase());
         for (int left = in.readInt(); left > 0; left--) {
             history.append(readRevision(history.at(history.last())));
@@ -40,7 +41,7 @@ public final class SnapshotReader {
         var attachments = OrderStatisticTree.<byte[]>empty();
         long live = 0;
         for (var entry : head.keys().values()) {
-            live += entry.weight();
+            live += entry.heapBytes();
             if (entry.lease() != 0) {
                 attachments =
                         attachments.put(
@@ -54,11 +55,11 @@ public final class SnapshotReader {
         return MvccStore.restored(history, state, live);
     }
 
-    private boolean isFirstForm() throws IOException {
+    private boolean isV1Format() throws IOException {
         var magic = in.readNBytes(StoreSnapshot.MAGIC.length);
-        boolean first = Arrays.equals(magic, StoreSnapshot.FIRST_MAGIC);
+        boolean first = Arrays.equals(magic, StoreSnapshot.V1_MAGIC);
         if (!first && !Arrays.equals(magic, StoreSnapshot.MAGIC)) {
-            throw new IOException("this is no snapshot of the state service");
+            throw new IOException("not a snapshot of the state service");
         }
         return first;
     }
@@ -91,7 +92,8 @@ public final class SnapshotReader {
         return new Revision(number, keys, events);
     }
 
-    private List<KeyEvent> readEvents(long number, OrderStatisticTree<KeyValue> before) throws IOException {
+    private List<KeyEvent> readEvents(long number, OrderStatisticTree<KeyValue> before)
+            throws IOException {
         var events = new ArrayList<KeyEvent>(1);
         for (int left = in.readInt(); left > 0; left--) {
             byte kind = in.readByte();
@@ -126,7 +128,7 @@ public final class SnapshotReader {
         int length = in.readInt();
         var bytes = in.readNBytes(Math.max(0, length));
         if (bytes.length != length) {
-            throw new IOException("the snapshot ends early");
+            throw new IOException("the snapshot is truncated");
         }
         return bytes;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The result of commands that are executed but not yet visible in the store. Each command sees the
+ * The effects of commands that are executed but not yet visible in the store. Each command sees the
  * changes of those before it. {@link MvccStore#publish} makes them visible. Not thread-safe.
  */
 public final class StagedChanges implements RevisionSource {
@@ -21,7 +21,7 @@ public final class StagedChanges implements RevisionSource {
     private MvccState state;
     private long compacted;
 
-    /** A lease that is granted or gone. */
+    /** A lease grant or revocation. */
     public sealed interface LeaseChange {
         record Granted(long id, long ttlSeconds) implements LeaseChange {}
 
@@ -36,26 +36,29 @@ public final class StagedChanges implements RevisionSource {
     }
 
     /**
-     * Throws {@link RequestRejectedException}, having changed nothing, for what the state forbids.
+     * Executes a command. Throws {@link RequestRejectedException}, without changing anything, if
+     * the state does not allow it.
      */
     public CommandResult execute(StoreCommand command) {
         try {
             CommandAuthorizer.check(state, command);
-            state.alarms().admit(command);
-            return admitted(command);
+            state.alarms().checkAllowed(command);
+            return executeAuthorized(command);
         } catch (AuthException e) {
-            throw new RequestRejectedException(e.refusal());
+            throw new RequestRejectedException(e.rejection());
         }
     }
 
-    /** Repeats the next revision as another member has made it. */
+    /** Replays the next revision as another member produced it. */
     public void replay(List<KeyChange> changes) {
         var transaction = new MvccTransaction(state, this);
         changes.forEach(transaction::replay);
-        take(transaction);
+        commit(transaction);
     }
 
-    /** Repeats what another member did to a lease; the changes of its keys are replayed apart. */
+    /**
+     * Replays another member's lease change. Changes to the lease's keys are replayed separately.
+     */
     public void replay(LeaseChange change) {
         var transaction = new MvccTransaction(state, this);
         switch (change) {
@@ -64,46 +67,48 @@ public final class StagedChanges implements RevisionSource {
             case LeaseChange.Revoked(long id) -> transaction.replayRevocation(id);
         }
         leaseChanges.add(change);
-        take(transaction);
+        commit(transaction);
     }
 
-    /** Repeats a compaction; an older one than is known changes nothing. */
+    /** Replays a compaction. Has no effect if a later revision is already compacted. */
     public void replayCompaction(long revision) {
         compacted = Math.max(compacted, revision);
     }
 
-    /** Takes over users, roles and alarms as another member has encoded them. */
-    public void replayAdministration(byte[] encoded) {
+    /** Replaces users, roles and alarms with those encoded by another member. */
+    public void replayAdminState(byte[] encoded) {
         state = AdminStateCodec.decode(state, encoded);
     }
 
-    /** Users, roles and alarms after all of it, encoded; null if it leaves them as they are. */
-    public byte @Nullable [] changedAdministration() {
+    /**
+     * Returns the resulting users, roles and alarms in encoded form, or null if they are unchanged.
+     */
+    public byte @Nullable [] changedAdminState() {
         boolean same = state.auth() == base.auth() && state.alarms() == base.alarms();
         return same ? null : AdminStateCodec.encode(state);
     }
 
-    /** The store's revision after all of it. */
+    /** Returns the store's revision after these changes. */
     public long revision() {
         return state.head().number();
     }
 
-    /** What is compacted after all of it. */
+    /** Returns the compacted revision after these changes. */
     public long compactedRevision() {
         return compacted;
     }
 
-    /** The events of each new revision; the first follows the store's. */
+    /** Returns the events of each new revision, starting after the store's current revision. */
     public List<List<KeyEvent>> events() {
         return revisions.stream().map(Revision::events).toList();
     }
 
-    /** In the order in which they happened. */
+    /** Returns the lease changes in order. */
     public List<LeaseChange> leaseChanges() {
         return List.copyOf(leaseChanges);
     }
 
-    /** Whether publishing it changes nothing. */
+    /** Returns whether publishing would change nothing. */
     public boolean isEmpty() {
         return state == base && compacted == history.first();
     }
@@ -129,9 +134,9 @@ public final class StagedChanges implements RevisionSource {
         return revisions;
     }
 
-    private CommandResult admitted(StoreCommand command) {
+    private CommandResult executeAuthorized(StoreCommand command) {
         return switch (command) {
-            case StoreCommand.SetAlarm alarm -> set(alarm);
+            case StoreCommand.SetAlarm alarm -> setAlarm(alarm);
             case StoreCommand.ChangeAuth(var change) -> {
                 state = state.with(state.auth().with(change));
                 yield new CommandResult.AuthChanged();
@@ -140,7 +145,7 @@ public final class StagedChanges implements RevisionSource {
                 CommandAuthorizer.checkToken(state.auth(), issue);
                 yield new CommandResult.TokenIssued();
             }
-            case StoreCommand.WithCaller called -> admitted(called.command());
+            case StoreCommand.WithCaller called -> executeAuthorized(called.command());
             case StoreCommand.Compact compact -> compact(compact.revision());
             case KvOperation operation -> transact(each -> each.run(operation));
             case StoreCommand.LeaseGrant grant -> transact(each -> grant(each, grant));
@@ -151,11 +156,11 @@ public final class StagedChanges implements RevisionSource {
     private CommandResult transact(Function<MvccTransaction, CommandResult> work) {
         var transaction = new MvccTransaction(state, this);
         var result = work.apply(transaction);
-        take(transaction);
+        commit(transaction);
         return result;
     }
 
-    private CommandResult set(StoreCommand.SetAlarm set) {
+    private CommandResult setAlarm(StoreCommand.SetAlarm set) {
         var before = state.alarms();
         var after = set.active() ? before.with(set.alarm()) : before.without(set.alarm());
         state = state.with(after);
@@ -185,7 +190,7 @@ public final class StagedChanges implements RevisionSource {
         return new CommandResult.Compacted();
     }
 
-    private void take(MvccTransaction transaction) {
+    private void commit(MvccTransaction transaction) {
         var changed = transaction.commit();
         if (changed.head() != state.head()) {
             revisions.add(changed.head());

@@ -3,7 +3,7 @@ package dev.kaptan.state.mvcc;
 import dev.kaptan.state.auth.AuthChange;
 import dev.kaptan.state.auth.Caller;
 
-/** A change that is replicated and applied by every member in the same order. */
+/** A replicated state change that every member applies in the same order. */
 public sealed interface StoreCommand
         permits KvOperation.Put,
                 KvOperation.Delete,
@@ -16,36 +16,36 @@ public sealed interface StoreCommand
                 StoreCommand.IssueToken,
                 StoreCommand.WithCaller {
 
-    /** The command without its caller. */
-    default StoreCommand plain() {
+    /** Returns the command without its caller. */
+    default StoreCommand unwrap() {
         return this;
     }
 
-    /** Forgets what was superseded before {@code revision}. */
+    /** Discards the versions that were superseded before {@code revision}. */
     record Compact(long revision) implements StoreCommand {}
 
     /**
      * Creates a lease.
      *
      * @param id chosen by the proposing member, never 0
-     * @param ttlSeconds how long it lives without a renewal
+     * @param ttlSeconds its lifetime without a renewal
      */
     record LeaseGrant(long id, long ttlSeconds) implements StoreCommand {}
 
-    /** Ends a lease, on demand or because the leader saw it expire, and deletes its keys. */
+    /** Revokes a lease and deletes its keys, on request or because the leader found it expired. */
     record LeaseRevoke(long id) implements StoreCommand {}
 
-    /** Raises an alarm, or takes it back. */
+    /** Activates or deactivates an alarm. */
     record SetAlarm(Alarms.Alarm alarm, boolean active) implements StoreCommand {}
 
     /** Changes users, roles or permissions. */
     record ChangeAuth(AuthChange change) implements StoreCommand {}
 
     /**
-     * Announces a token to all members.
+     * Replicates a token to all members.
      *
-     * @param authRevision the auth revision of the password check; refused if users have changed
-     *     since
+     * @param authRevision the auth revision at the password check; the command is rejected if users
+     *     have changed since
      */
     record IssueToken(String user, String token, long authRevision, long issuedMillis)
             implements StoreCommand {}
@@ -55,7 +55,7 @@ public sealed interface StoreCommand
      */
     record WithCaller(Caller caller, StoreCommand command) implements StoreCommand {
         @Override
-        public StoreCommand plain() {
+        public StoreCommand unwrap() {
             return command;
         }
     }

@@ -10,18 +10,21 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * The store frozen at one moment. Taking it costs nothing, for states are immutable; it may be
- * written while commands go on being applied.
+ * A point-in-time copy of the store. Taking it is free because states are immutable, and it can be
+ * written while commands are applied.
  *
- * <p>Form: magic, the keys at the oldest revision kept, every later revision's events, the leases,
- * the users and alarms, and a CRC-32C of all before it. All integers are big-endian.
+ * <p>Format: magic, the keys at the oldest retained revision, the events of every later revision,
+ * the leases, the users and alarms, and a CRC-32C of all preceding bytes. All integers are
+ * big-endian.
  */
 public final class StoreSnapshot {
 
     static final byte[] MAGIC = "KAPTANS2".getBytes(StandardCharsets.US_ASCII);
 
-    /** The form before there were users and alarms; still read. */
-    static final byte[] FIRST_MAGIC = "KAPTANS1".getBytes(StandardCharsets.US_ASCII);
+    /**
+     * The magic of the older format without users and alarms, which is still supported for reading.
+     */
+    static final byte[] V1_MAGIC = "KAPTANS1".getBytes(StandardCharsets.US_ASCII);
 
     static final int PUT = 1;
     static final int DELETE = 2;
@@ -34,24 +37,27 @@ public final class StoreSnapshot {
         this.revisions = revisions;
     }
 
-    /** May be called by any thread while commands are applied. */
+    /** Takes a snapshot. May be called on any thread while commands are applied. */
     public static StoreSnapshot of(MvccStore store) {
         while (true) {
             var state = store.state();
             try {
                 return new StoreSnapshot(state, store.history().upTo(state.head().number()));
             } catch (RequestRejectedException compacted) {
-                // The store has moved on and forgotten what was the newest a moment ago.
+                // The revision was compacted concurrently; retry with the latest state.
             }
         }
     }
 
-    /** The store's revision at that moment. */
+    /** Returns the store's revision at the time of the snapshot. */
     public long revision() {
         return state.head().number();
     }
 
-    /** Of all that is replicated, and so the same on every member that has applied as much. */
+    /**
+     * Returns a checksum of all replicated state. It is equal on all members at the same applied
+     * index.
+     */
     public int checksum() throws IOException {
         var checked = new CheckedOutputStream(OutputStream.nullOutputStream(), new CRC32C());
         try (var out = new BufferedOutputStream(checked)) {
@@ -85,7 +91,8 @@ public final class StoreSnapshot {
         writeEvents(out, base.events());
     }
 
-    private static void writeEvents(DataOutputStream out, List<KeyEvent> events) throws IOException {
+    private static void writeEvents(DataOutputStream out, List<KeyEvent> events)
+            throws IOException {
         out.writeInt(events.size());
         for (var event : events) {
             out.writeByte(event instanceof KeyEvent.Put ? PUT : DELETE);

@@ -2,17 +2,19 @@ package dev.kaptan.state.mvcc;
 
 import java.util.Arrays;
 
-/** A condition that every key of a range must meet; a missing key compares as all zeros. */
+/**
+ * A transaction condition that every key in a range must meet. A missing key compares as all zeros.
+ */
 public record TxnComparison(KeyRange range, Relation relation, Operand operand) {
 
-    /** How the key's side relates to the operand. */
+    /** The comparison operator between the key's field and the operand. */
     public enum Relation {
         EQUAL,
         GREATER,
         LESS,
         NOT_EQUAL;
 
-        boolean holds(int order) {
+        boolean matches(int order) {
             return switch (this) {
                 case EQUAL -> order == 0;
                 case GREATER -> order > 0;
@@ -22,7 +24,7 @@ public record TxnComparison(KeyRange range, Relation relation, Operand operand) 
         }
     }
 
-    /** What is compared, and with what. */
+    /** The field to compare and the value to compare it with. */
     public sealed interface Operand {
         record Version(long version) implements Operand {}
 
@@ -35,17 +37,17 @@ public record TxnComparison(KeyRange range, Relation relation, Operand operand) 
         record Value(byte[] value) implements Operand {}
     }
 
-    boolean holds(OrderStatisticTree<KeyValue> keys) {
+    boolean matches(OrderStatisticTree<KeyValue> keys) {
         if (keys.count(range) == 0) {
             // A value cannot express "missing", so the comparison fails, as in etcd.
-            return !(operand instanceof Operand.Value) && holds(KeyValue.absent(range.start()));
+            return !(operand instanceof Operand.Value) && matches(KeyValue.absent(range.start()));
         }
         boolean[] all = {true};
-        keys.visit(range, entry -> all[0] = holds(entry));
+        keys.visit(range, entry -> all[0] = matches(entry));
         return all[0];
     }
 
-    private boolean holds(KeyValue entry) {
+    private boolean matches(KeyValue entry) {
         int order =
                 switch (operand) {
                     case Operand.Version(long version) -> Long.compare(entry.version(), version);
@@ -57,6 +59,6 @@ public record TxnComparison(KeyRange range, Relation relation, Operand operand) 
                     case Operand.Value(byte[] value) ->
                             Arrays.compareUnsigned(entry.value(), value);
                 };
-        return relation.holds(order);
+        return relation.matches(order);
     }
 }

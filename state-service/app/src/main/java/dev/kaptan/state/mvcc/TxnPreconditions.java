@@ -3,39 +3,41 @@ package dev.kaptan.state.mvcc;
 import java.util.List;
 
 /**
- * Checks a transaction before it begins, as etcd does (apply.go: checkRequests): first all puts of the branch that would be executed, then all its reads. Throws {@link RequestRejectedException}.
+ * Validates a transaction before it runs, as etcd does (apply.go: checkRequests): first all puts of
+ * the selected branch, then all its reads. Throws {@link RequestRejectedException}.
  */
 final class TxnPreconditions {
 
     private final MvccState base;
-    private final RevisionSource past;
+    private final RevisionSource revisionSource;
 
-    TxnPreconditions(MvccState base, RevisionSource past) {
+    TxnPreconditions(MvccState base, RevisionSource revisionSource) {
         this.base = base;
-        this.past = past;
+        this.revisionSource = revisionSource;
     }
 
     void check(KvOperation.Txn txn) {
-        puts(txn);
-        reads(txn);
+        checkPuts(txn);
+        checkReads(txn);
     }
 
-    private void puts(KvOperation.Txn txn) {
+    private void checkPuts(KvOperation.Txn txn) {
         for (var operation : branch(txn)) {
             switch (operation) {
-                case KvOperation.Put put -> put(put);
-                case KvOperation.Txn nested -> puts(nested);
+                case KvOperation.Put put -> checkPut(put);
+                case KvOperation.Txn nested -> checkPuts(nested);
                 case KvOperation.Range range -> {}
                 case KvOperation.Delete delete -> {}
             }
         }
     }
 
-    private void reads(KvOperation.Txn txn) {
+    private void checkReads(KvOperation.Txn txn) {
         for (var operation : branch(txn)) {
             switch (operation) {
-                case KvOperation.Range range -> new ReadView(base, past).keysAt(range.revision());
-                case KvOperation.Txn nested -> reads(nested);
+                case KvOperation.Range range ->
+                        new ReadView(base, revisionSource).keysAt(range.revision());
+                case KvOperation.Txn nested -> checkReads(nested);
                 case KvOperation.Put put -> {}
                 case KvOperation.Delete delete -> {}
             }
@@ -43,10 +45,10 @@ final class TxnPreconditions {
     }
 
     private List<KvOperation> branch(KvOperation.Txn txn) {
-        return txn.holds(base.head().keys()) ? txn.success() : txn.failure();
+        return txn.conditionsMatch(base.head().keys()) ? txn.success() : txn.failure();
     }
 
-    private void put(KvOperation.Put put) {
+    private void checkPut(KvOperation.Put put) {
         boolean needsKey = put.ignoreValue() || put.ignoreLease();
         if (needsKey && base.head().keys().get(put.key()) == null) {
             throw new RequestRejectedException(RequestRejectedException.Reason.KEY_NOT_FOUND);

@@ -1,6 +1,6 @@
 /**
- * The multi-version store in the heap: applies commands deterministically and answers reads at any
- * kept revision. It never does I/O, reads a clock or draws a random number.
+ * The in-memory multi-version store. Applies commands deterministically and serves reads at any
+ * retained revision. It never performs I/O, reads a clock or generates random numbers.
  */
 @NullMarked
 package dev.kaptan.state.mvcc;

@@ -12,9 +12,8 @@ import org.slf4j.LoggerFactory;
 import java.util.function.LongSupplier;
 
 /**
- * Compacts revisions that are older than the retention time or exceed the retained number, and the
- * older half of the history whenever it outgrows its share of the heap. Only the leader compacts,
- * for all members.
+ * Compacts revisions that exceed the retention time or count, and the older half of the history
+ * whenever it exceeds its heap limit. Only the leader compacts, on behalf of all members.
  */
 final class AutoCompactor {
 
@@ -33,7 +32,7 @@ final class AutoCompactor {
         sample();
     }
 
-    /** To be called every few seconds, by one thread. */
+    /** Compacts if due. Call every few seconds, from one thread. */
     void check() {
         MvccStore local = store.local();
         if (local.size().superseded() > retention.bytes()) {
@@ -59,9 +58,9 @@ final class AutoCompactor {
             return;
         }
         try {
-            store.executeLeading(new StoreCommand.Compact(revision));
+            store.executeAsLeader(new StoreCommand.Compact(revision));
         } catch (RequestRejectedException alreadyDone) {
-            LOG.debug("somebody else has compacted beyond revision {}", revision);
+            LOG.debug("history is already compacted beyond revision {}", revision);
         } catch (ReplicatedLogException e) {
             LOG.warn("history was not compacted at revision {}: {}", revision, e.getMessage());
         }

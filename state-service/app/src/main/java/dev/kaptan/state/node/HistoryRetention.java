@@ -3,12 +3,12 @@ package dev.kaptan.state.node;
 import java.time.Duration;
 
 /**
- * How much history is kept without anybody asking for a compaction.
+ * How much history automatic compaction retains.
  *
- * @param time at least this long, at most twice as long; 0: whatever its age. kube-apiserver keeps
- *     5 minutes
- * @param revisions so many before the newest; 0: any number
- * @param bytes of heap that superseded versions may take, roughly; this protects the member itself
+ * @param time history is kept between one and two times this long, or regardless of age if 0;
+ *     kube-apiserver keeps 5 minutes
+ * @param revisions the number of revisions kept before the latest, or 0 for no limit
+ * @param bytes approximate heap limit for superseded versions, which protects the member itself
  */
 public record HistoryRetention(Duration time, long revisions, long bytes) {
 

@@ -1,24 +1,24 @@
 package dev.kaptan.state.node;
 
 /**
- * How often another member was seen to lead; the first leader counts, as etcd counts. An election
- * takes longer than the second between two looks.
+ * Counts observed leader changes, including the first leader, as etcd does. Polling once a second
+ * is enough because an election takes longer.
  */
 final class LeaderChangeCounter {
 
-    private volatile long seen;
+    private volatile long count;
     private long leader;
 
-    long seen() {
-        return seen;
+    long count() {
+        return count;
     }
 
-    /** By one thread at a time. */
+    /** Records the current leader. Must not be called concurrently. */
     @SuppressWarnings("NonAtomicVolatileUpdate")
-    void observe(long now) {
-        if (now != 0 && now != leader) {
-            leader = now;
-            seen++;
+    void observe(long currentLeader) {
+        if (currentLeader != 0 && currentLeader != leader) {
+            leader = currentLeader;
+            count++;
         }
     }
 }

@@ -16,11 +16,12 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /**
- * A member of a Raft group with a data directory of its own.
+ * The storage engine that runs a Raft group member with its own data directory.
  *
  * @param progress receives a message every few seconds while a single member replays its log
  */
-public record RatisEngine(RatisSettings settings, Consumer<String> progress) implements StorageEngine {
+public record RatisEngine(RatisSettings settings, Consumer<String> progress)
+        implements StorageEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisEngine.class);
 
@@ -29,16 +30,17 @@ public record RatisEngine(RatisSettings settings, Consumer<String> progress) imp
     }
 
     @Override
-    public RunningEngine start(StoreStateMachine machine) throws IOException {
+    public RunningEngine start(StoreStateMachine host) throws IOException {
         var lessor = new Lessor(System::nanoTime);
-        // Until Raft says otherwise.
+        // Not the leader until Raft reports otherwise.
         lessor.leading(false);
-        machine.listen(lessor);
-        machine.answerWith(question -> ForwardingLeaseTracker.answer(lessor, question));
+        host.addListener(lessor);
+        host.setQueryHandler(request -> ForwardingLeaseTracker.handleRequest(lessor, request));
         var lock = new DataDirectoryLock(settings.directory());
         try {
-            var log = new RatisLog<>(settings, machine, progress);
-            return new RunningEngine(log, new ForwardingLeaseTracker(lessor, log), () -> end(log, lock));
+            var log = new RatisLog<>(settings, host, progress);
+            return new RunningEngine(
+                    log, new ForwardingLeaseTracker(lessor, log), () -> stop(log, lock));
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -46,20 +48,20 @@ public record RatisEngine(RatisSettings settings, Consumer<String> progress) imp
     }
 
     /**
-     * Lets the next start of a single member replay nothing. One of several members takes none: a
-     * snapshot needs a quorum, and their start does not wait for the replay.
+     * Takes a snapshot so that a single member's next start replays nothing. Multi-member clusters
+     * skip this: a snapshot needs a quorum, and their startup does not wait for the replay.
      */
     private static void snapshotBeforeStop(RatisLog<?> log) {
-        if (log.works() && log.alone() && log.hasEntriesAfterSnapshot()) {
+        if (log.isOperational() && log.isSingleMember() && log.hasEntriesAfterSnapshot()) {
             try {
                 log.snapshot();
-            } catch (ReplicatedLogException e) { // the log still holds every entry
-                LOG.warn("no snapshot was taken before the stop: {}", e.getMessage());
+            } catch (ReplicatedLogException e) { // The log still holds every entry.
+                LOG.warn("no snapshot was taken before shutdown: {}", e.getMessage());
             }
         }
     }
 
-    private static void end(RatisLog<?> log, DataDirectoryLock lock) {
+    private static void stop(RatisLog<?> log, DataDirectoryLock lock) {
         snapshotBeforeStop(log);
         log.close();
         try {

@@ -27,21 +27,24 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Gatherers;
 
-/** A running member: log, store, leases, watches and the gRPC server over them. */
+/** A running member: its log, store, leases, watches and gRPC server. */
 public final class StateNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateNode.class);
 
     private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(200);
 
-    /** In one entry: a write that comes meanwhile does not wait for long. */
-    private static final int REVOKED_TOGETHER = 1_000;
+    /**
+     * The maximum number of leases revoked in one log entry, so that concurrent writes are not
+     * delayed for long.
+     */
+    private static final int REVOKE_BATCH_SIZE = 1_000;
 
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("state-timer").daemon().factory());
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-    private final StoreStateMachine machine = new StoreStateMachine();
+    private final StoreStateMachine host = new StoreStateMachine();
     private final WatchHub hub = new WatchHub();
     private final LeaderChangeCounter leaderChanges = new LeaderChangeCounter();
     private final List<Runnable> opened = new ArrayList<>();
@@ -51,20 +54,23 @@ public final class StateNode implements AutoCloseable {
     private final GrpcServer server;
 
     /**
-     * Recovers the data and serves.
+     * Recovers the data and starts serving.
      *
-     * @param metrics in Prometheus' text format, for clients that ask for them
+     * @param metrics supplies metrics in the Prometheus text format for the client port
      */
     public StateNode(
-            StorageEngine engine, GrpcSettings grpc, HistoryRetention retention, Supplier<String> metrics)
+            StorageEngine engine,
+            GrpcSettings grpc,
+            HistoryRetention retention,
+            Supplier<String> metrics)
             throws IOException {
-        machine.listen(hub);
-        var tokens = GrpcServer.tokens(machine);
+        host.addListener(hub);
+        var tokens = GrpcServer.createTokenStore(host);
         try {
-            var running = engine.start(machine);
-            opened.add(running.end());
+            var running = engine.start(host);
+            opened.add(running.stop());
             leases = running.leases();
-            store = new StateStore(running.log(), machine, executor);
+            store = new StateStore(running.log(), host, executor);
             self = store.status().self().id();
             server =
                     new GrpcServer(
@@ -77,7 +83,7 @@ public final class StateNode implements AutoCloseable {
                             timer,
                             metrics);
             opened.add(server::close);
-            LOG.info("serves clients at port {} {}", server.port(), grpc.protection());
+            LOG.info("serving clients on port {} {}", server.port(), grpc.describeSecurity());
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
@@ -85,8 +91,8 @@ public final class StateNode implements AutoCloseable {
         var compaction = new AutoCompactor(store, retention, System::nanoTime);
         leaderChanges.observe(store.leader());
         executor.execute(this::catchUp);
-        every(1, this::checkLeader);
-        every(10, compaction::check);
+        schedulePeriodic(1, this::checkLeader);
+        schedulePeriodic(10, compaction::check);
     }
 
     public StateStore store() {
@@ -106,7 +112,7 @@ public final class StateNode implements AutoCloseable {
     }
 
     public long leaderChanges() {
-        return leaderChanges.seen();
+        return leaderChanges.count();
     }
 
     public long quotaBytes() {
@@ -129,22 +135,27 @@ public final class StateNode implements AutoCloseable {
         executor.shutdownNow();
     }
 
-    /** Also after it has failed, which would otherwise be the last time. */
-    private void every(long seconds, Runnable work) {
-        Runnable steady =
+    /**
+     * Runs a task periodically. Catches exceptions, which would otherwise cancel all later runs.
+     */
+    private void schedulePeriodic(long seconds, Runnable work) {
+        Runnable guarded =
                 () -> {
                     try {
                         work.run();
                     } catch (RuntimeException e) {
                         if (!timer.isShutdown()) {
-                            LOG.error("upkeep has failed, and is tried again", e);
+                            LOG.error("periodic task failed and will be retried", e);
                         }
                     }
                 };
-        timer.scheduleWithFixedDelay(steady, seconds, seconds, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(guarded, seconds, seconds, TimeUnit.SECONDS);
     }
 
-    /** So that serializable reads go on should the others be lost before anybody has read. */
+    /**
+     * Catches up eagerly, so that serializable reads work even if the quorum is lost before the
+     * first read.
+     */
     private void catchUp() {
         while (!executor.isShutdown()) {
             try {
@@ -177,22 +188,24 @@ public final class StateNode implements AutoCloseable {
     private void expireLeases() {
         var expired = leases.expired();
         expired.stream()
-                .gather(Gatherers.windowFixed(REVOKED_TOGETHER))
+                .gather(Gatherers.windowFixed(REVOKE_BATCH_SIZE))
                 .forEach(ids -> executor.execute(() -> revoke(ids)));
     }
 
     /** Adds the store's own identity where authentication requires one. */
-    private StoreCommand ofTheStore(StoreCommand command) {
+    private StoreCommand asInternalCaller(StoreCommand command) {
         return store.readLocally().auth().enabled()
-                ? new StoreCommand.WithCaller(Caller.STORE, command)
+                ? new StoreCommand.WithCaller(Caller.INTERNAL, command)
                 : command;
     }
 
-    /** One that was revoked meanwhile is refused, which is as good. */
+    /** Revokes the leases. A lease that was already revoked is rejected, which is harmless. */
     private void revoke(List<Long> ids) {
         try {
-            store.executeLeading(
-                    ids.stream().map(id -> ofTheStore(new StoreCommand.LeaseRevoke(id))).toList());
+            store.executeAsLeader(
+                    ids.stream()
+                            .map(id -> asInternalCaller(new StoreCommand.LeaseRevoke(id)))
+                            .toList());
         } catch (ReplicatedLogException e) {
             LOG.warn("{} expired leases are not revoked yet: {}", ids.size(), e.getMessage());
         }

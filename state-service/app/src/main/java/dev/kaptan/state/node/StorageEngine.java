@@ -8,15 +8,16 @@ import dev.kaptan.state.store.StoreStateMachine;
 import java.io.IOException;
 import java.util.List;
 
-/** How a member keeps its data and agrees with the others. */
+/** Persists a member's data and keeps it consistent with the other members. */
 public interface StorageEngine {
 
     /**
-     * Loads the data into the machine, whose listeners are registered already, and keeps it up to
-     * date.
+     * Loads the data into the state machine, whose listeners are already registered, and keeps it
+     * up to date.
      */
-    RunningEngine start(StoreStateMachine machine) throws IOException;
+    RunningEngine start(StoreStateMachine host) throws IOException;
 
-    /** {@code end} stops it, and may be called again. */
-    record RunningEngine(ReplicatedLog<List<CommandOutcome>> log, LeaseTracker leases, Runnable end) {}
+    /** A started engine. {@code stop} stops it and is idempotent. */
+    record RunningEngine(
+            ReplicatedLog<List<CommandOutcome>> log, LeaseTracker leases, Runnable stop) {}
 }

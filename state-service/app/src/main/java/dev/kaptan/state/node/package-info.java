@@ -1,7 +1,4 @@
-/**
- * One member of the store, put together from its parts in plain Java; Spring is not needed to run
- * it.
- */
+/** Assembles one store member from its components in plain Java. It runs without Spring. */
 @NullMarked
 package dev.kaptan.state.node;
 

@@ -12,60 +12,64 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Gives a follower's Ratis one unbroken sequence of entries at a time. A request that continues the
- * one before it is handed over at once. Any other waits until all earlier ones are answered.
+ * Passes a follower's AppendEntries requests to Ratis one contiguous sequence at a time. A request
+ * that continues the previous one is passed on immediately. Any other waits until all earlier
+ * requests have completed.
  *
- * <p>Ratis 3.3 takes a request for a repetition if it begins at the same index as one that is being
- * written. It acknowledges that request without writing it, also where it has more entries or those
+ * <p>Ratis 3.3 treats a request as a duplicate if it starts at the same index as one that is being
+ * written. It acknowledges that request without writing it, even if it has more entries or entries
  * of another term. Leaders send such requests whenever they go back in the log.
  */
 final class AppendEntriesSequencer {
 
     private final RaftServerAsynchronousProtocol server;
 
-    /** The last entry of the latest request; guarded by {@code this}, as are the next two. */
+    /**
+     * The last entry of the latest request. This and the next two fields are guarded by {@code
+     * this}.
+     */
     private TermIndexProto end = TermIndexProto.getDefaultInstance();
 
-    /** Ends when Ratis has the latest request. Never fails. */
-    private CompletableFuture<?> handedOver = CompletableFuture.completedFuture(null);
+    /** Completes when the latest request has been passed to Ratis. Never fails. */
+    private CompletableFuture<?> dispatched = CompletableFuture.completedFuture(null);
 
-    /** Ends when all requests so far have their answers. Never fails. */
-    private CompletableFuture<?> answered = handedOver;
+    /** Completes when all requests so far have been replied to. Never fails. */
+    private CompletableFuture<?> completed = dispatched;
 
     AppendEntriesSequencer(RaftServerAsynchronousProtocol server) {
         this.server = server;
     }
 
-    /** Does not wait for other requests; heartbeats are answered beside them. */
+    /** Does not block on other requests. Heartbeats are handled concurrently with them. */
     synchronized CompletableFuture<AppendEntriesReplyProto> append(
             AppendEntriesRequestProto request) {
         if (request.getEntriesCount() == 0) {
-            return handOver(answered.isDone() ? request : withoutCommit(request));
+            return dispatch(completed.isDone() ? request : withoutCommit(request));
         }
-        var turn = request.getPreviousLog().equals(end) ? handedOver : answered;
+        var predecessor = request.getPreviousLog().equals(end) ? dispatched : completed;
         var done = new CompletableFuture<Void>();
         end = TermIndex.valueOf(request.getEntriesList().getLast()).toProto();
-        answered = CompletableFuture.allOf(answered, done);
-        var handed = turn.thenApply(_ -> handOver(request));
-        handedOver = handed;
+        completed = CompletableFuture.allOf(completed, done);
+        var handed = predecessor.thenApply(_ -> dispatch(request));
+        dispatched = handed;
         return handed.thenCompose(Function.identity())
                 .whenComplete((reply, failure) -> done.complete(null));
     }
 
     /**
-     * A heartbeat commits up to the entry that it names. Ratis also accepts an entry that only
-     * waits to be written, while the log may still have that of an earlier leader at its index.
+     * A heartbeat commits up to the entry that it references. Ratis also accepts an entry that is
+     * still waiting to be written, while the log may hold an earlier leader's entry at that index.
      */
     private static AppendEntriesRequestProto withoutCommit(AppendEntriesRequestProto heartbeat) {
         return heartbeat.toBuilder().clearPreviousLog().build();
     }
 
     /**
-     * A request commits no further than the entries that it shows to be the leader's (Raft figure
-     * 2). Where it names no previous entry, Ratis 3.3 counts as if it named that at index 0. It
-     * then commits one entry too many.
+     * Limits the commit index to the entries that the request proves to be the leader's (Raft
+     * figure 2). If a request has no previous entry, Ratis 3.3 assumes index 0 and commits one
+     * entry too many.
      */
-    private static AppendEntriesRequestProto withinItsEntries(AppendEntriesRequestProto request) {
+    private static AppendEntriesRequestProto capLeaderCommit(AppendEntriesRequestProto request) {
         if (request.hasPreviousLog()) {
             return request;
         }
@@ -78,9 +82,9 @@ final class AppendEntriesSequencer {
                 .build();
     }
 
-    private CompletableFuture<AppendEntriesReplyProto> handOver(AppendEntriesRequestProto request) {
+    private CompletableFuture<AppendEntriesReplyProto> dispatch(AppendEntriesRequestProto request) {
         try {
-            return server.appendEntriesAsync(withinItsEntries(request));
+            return server.appendEntriesAsync(capLeaderCommit(request));
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -1,12 +1,12 @@
 package dev.kaptan.state.ratis;
 
-/** What became of an entry that was handed to a leader, as far as that is known. */
+/** The known outcome of an entry that was sent to a leader. */
 enum AppendOutcome {
     COMMITTED,
     /** The entry will never be applied. It may be sent again. */
     NOT_APPENDED,
-    /** It may be in the log, and may be committed by the next leader. */
+    /** The entry may be in the log and may be committed by the next leader. */
     OPEN,
-    /** The member that had it is closing. */
+    /** The member that received the entry is shutting down. */
     STOPPED
 }

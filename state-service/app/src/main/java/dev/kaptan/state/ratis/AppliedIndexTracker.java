@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The applied index of this member, and the threads that wait for a higher one. */
+/** Tracks this member's applied index and lets threads wait for a higher one. */
 final class AppliedIndexTracker {
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -14,8 +14,8 @@ final class AppliedIndexTracker {
     private volatile long index = -1;
     private volatile int waiting;
 
-    /** Called by the applying thread alone. */
-    void reached(long applied) {
+    /** Called only by the apply thread. */
+    void advance(long applied) {
         index = applied;
         if (waiting > 0) {
             lock.lock();
@@ -32,17 +32,18 @@ final class AppliedIndexTracker {
     }
 
     /**
-     * Blocks until the entry is applied; throws {@link ReplicatedLogException} when time is over.
+     * Blocks until the entry is applied. Throws {@link ReplicatedLogException} when the deadline
+     * passes.
      */
-    @SuppressWarnings("NonAtomicOperationOnVolatileField") // changed under the lock alone
-    void await(long wanted, Deadline deadline) {
-        if (index >= wanted) {
+    @SuppressWarnings("NonAtomicOperationOnVolatileField") // Modified only under the lock.
+    void await(long target, Deadline deadline) {
+        if (index >= target) {
             return;
         }
         lock.lock();
         waiting++;
         try {
-            while (index < wanted) {
+            while (index < target) {
                 long left = deadline.nanosLeft();
                 if (left <= 0) {
                     throw ReplicatedLogException.timeout(null);

@@ -14,82 +14,90 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Decides whether an entry fits on this member's disk and, on the leader, on the disks of a majority. <p>A follower with a full disk holds back entries ({@link DiskSpaceInterceptor}) and reports that to its leader, which would otherwise only see silence.
+ * Decides whether an entry fits on this member's disk and, on the leader, on the disks of a
+ * majority.
+ *
+ * <p>A follower with a full disk rejects entries ({@link DiskSpaceInterceptor}) and reports this to
+ * its leader, which would otherwise see only an unresponsive follower.
  */
 final class ClusterDiskSpace {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDiskSpace.class);
 
-    /** How long it counts that a member has said so; it says it again with the next entries. */
-    private static final Duration MEMORY = Duration.ofSeconds(5);
+    /** How long a full-disk report stays valid. The member repeats it with the next entries. */
+    private static final Duration REPORT_TTL = Duration.ofSeconds(5);
 
-    private static final Duration BETWEEN_WORDS = Duration.ofSeconds(1);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
-    private final DiskSpaceGuard own;
+    private final DiskSpaceGuard local;
     private final PeerClient peers;
     private final Map<RaftPeerId, Long> fullAt = new ConcurrentHashMap<>();
-    private final AtomicLong nextWord = new AtomicLong(System.nanoTime());
+    private final AtomicLong nextReportAt = new AtomicLong(System.nanoTime());
     private volatile long noMajorityUntil = System.nanoTime();
     private volatile @Nullable RaftGroupView raft;
 
-    ClusterDiskSpace(DiskSpaceGuard own, PeerClient peers) {
-        this.own = own;
+    ClusterDiskSpace(DiskSpaceGuard local, PeerClient peers) {
+        this.local = local;
         this.peers = peers;
     }
 
-    /** This member's disk. */
-    DiskSpaceGuard own() {
-        return own;
+    /** Returns the guard for this member's disk. */
+    DiskSpaceGuard local() {
+        return local;
     }
 
-    /** From now on members can be told from each other. */
-    void among(RaftGroupView group) {
+    /** Sets the Raft group, which is needed to identify members. */
+    void attach(RaftGroupView group) {
         raft = group;
     }
 
     /**
-     * Throws {@link ReplicatedLogException} where the next entry would wait for room, or fail.
+     * Throws {@link ReplicatedLogException} if the next entry would block or fail for lack of disk
+     * space.
      */
-    void require() {
-        own.require();
+    void requireSpace() {
+        local.requireSpace();
         if (noMajorityUntil - System.nanoTime() > 0) {
             throw ReplicatedLogException.noSpace();
         }
     }
 
-    /** That leader's entries wait for room on this member's disk. Returns at once. */
-    void waits(RaftPeerId leader) {
+    /**
+     * Reports to the leader that its entries do not fit on this member's disk. Returns immediately.
+     */
+    void reportFullDisk(RaftPeerId leader) {
         var group = raft;
         var address = group == null ? null : group.addressOf(leader);
-        if (group != null && address != null && isTimeForAWord()) {
+        if (group != null && address != null && isReportDue()) {
             var self = group.self().toString().getBytes(StandardCharsets.UTF_8);
-            // The answer does not matter: the report is repeated.
-            peers.call(address, PeerCall.NO_ROOM, self, BETWEEN_WORDS);
+            // The response is ignored because the report is repeated.
+            peers.call(address, PeerCall.NO_ROOM, self, REPORT_INTERVAL);
         }
     }
 
-    /** This member's entries wait for room on that one's disk. */
-    void waitsAt(RaftPeerId member) {
+    /** Records that this leader's entries do not fit on the given member's disk. */
+    void onFollowerDiskFull(RaftPeerId member) {
         var group = raft;
         if (group == null) {
             return;
         }
         long now = System.nanoTime();
         fullAt.put(member, now);
-        fullAt.values().removeIf(at -> now - at > MEMORY.toNanos());
-        if (!group.majority(peer -> !fullAt.containsKey(peer))) {
+        fullAt.values().removeIf(at -> now - at > REPORT_TTL.toNanos());
+        if (!group.hasQuorum(peer -> !fullAt.containsKey(peer))) {
             if (now - noMajorityUntil >= 0) {
                 LOG.error(
-                        "the disks of {} have no room for entries, writes are refused; make room",
+                        "the disks of {} have no space for entries, so writes are rejected; free up"
+                                + " disk space",
                         fullAt.keySet());
             }
-            noMajorityUntil = now + MEMORY.toNanos();
+            noMajorityUntil = now + REPORT_TTL.toNanos();
         }
     }
 
-    private boolean isTimeForAWord() {
+    private boolean isReportDue() {
         long now = System.nanoTime();
-        long due = nextWord.get();
-        return now - due >= 0 && nextWord.compareAndSet(due, now + BETWEEN_WORDS.toNanos());
+        long due = nextReportAt.get();
+        return now - due >= 0 && nextReportAt.compareAndSet(due, now + REPORT_INTERVAL.toNanos());
     }
 }

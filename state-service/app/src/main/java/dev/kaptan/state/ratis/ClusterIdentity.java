@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The ids of the cluster and its members, for Ratis and for etcd's clients.
+ * The IDs of the cluster and its members, for Ratis and for etcd clients.
  *
- * <p>Ratis knows the first members by their names. Their etcd ids are hashes of cluster token and
- * name. A member that was added later has a random id, which it keeps in its data directory. Its
- * successor of the same name gets another id.
+ * <p>Ratis identifies the initial members by name. Their etcd IDs are hashes of the cluster token
+ * and the name. A member added later has a random ID, which it stores in its data directory. A
+ * replacement with the same name gets a different ID.
  */
 record ClusterIdentity(String clusterToken) {
 
-    private static final String ADDED = "#";
+    private static final String ADDED_PREFIX = "#";
     private static final String FILE = "member";
 
     RaftGroupId group() {
@@ -35,24 +35,24 @@ record ClusterIdentity(String clusterToken) {
         return hash(clusterToken).getMostSignificantBits();
     }
 
-    /** Stable, and never 0 in practice. */
+    /** Returns the etcd member ID, which is stable and in practice never 0. */
     long memberId(RaftPeerId peer) {
         var text = peer.toString();
-        return text.startsWith(ADDED)
-                ? Long.parseUnsignedLong(text.substring(ADDED.length()), 16)
+        return text.startsWith(ADDED_PREFIX)
+                ? Long.parseUnsignedLong(text.substring(ADDED_PREFIX.length()), 16)
                 : hash(clusterToken + "/" + text).getMostSignificantBits();
     }
 
-    /** What Ratis calls a member that is added. */
-    static RaftPeerId added(long memberId) {
-        return RaftPeerId.valueOf(ADDED + "%016x".formatted(memberId));
+    /** Returns the Ratis peer ID of a member that is added later. */
+    static RaftPeerId addedPeerId(long memberId) {
+        return RaftPeerId.valueOf(ADDED_PREFIX + "%016x".formatted(memberId));
     }
 
     RaftGroup groupOf(List<RatisSettings.Peer> members) {
         return RaftGroup.valueOf(group(), members.stream().map(ClusterIdentity::peer).toList());
     }
 
-    /** The id of a member that was added later; null for one of the first members. */
+    /** Reads the ID of a member that was added later. Returns null for an initial member. */
     static @Nullable RaftPeerId read(Path directory) throws IOException {
         var file = directory.resolve(FILE);
         return Files.exists(file) ? RaftPeerId.valueOf(ChecksummedTextFile.read(file)) : null;
@@ -62,7 +62,7 @@ record ClusterIdentity(String clusterToken) {
         ChecksummedTextFile.write(directory.resolve(FILE), self.toString());
     }
 
-    /** The directories of all clusters that have data below a member's directory. */
+    /** Returns the directories of all clusters that have data under a member's directory. */
     static List<Path> groupsIn(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();

@@ -2,7 +2,7 @@ package dev.kaptan.state.ratis;
 
 import java.io.IOException;
 
-/** The directory holds data, but not of the cluster that was named; the message says what to do. */
+/** Thrown when the data directory belongs to a different cluster. The message explains the fix. */
 public final class ClusterMismatchException extends IOException {
 
     private static final long serialVersionUID = 1L;

@@ -15,9 +15,9 @@ public final class ClusterToken {
     private ClusterToken() {}
 
     /**
-     * The directory's token; the setting where the directory has none.
+     * Returns the token stored in the directory, or the configured one if there is none.
      *
-     * @throws IOException naming the file, if it is damaged
+     * @throws IOException if the token file is corrupt
      */
     public static String of(Path directory, String setting) throws IOException {
         var file = file(directory);

@@ -17,48 +17,48 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 
 /**
- * Sends entries to one follower and notifies it of commits: at once if a client waits there,
- * otherwise with the next entry. Ratis' own appender waits for the next entry or heartbeat, so a
- * client of a follower could wait for 400 ms.
+ * Sends entries to one follower and notifies it of commits: immediately if a client is waiting
+ * there, otherwise with the next entry. Ratis' own appender waits for the next entry or heartbeat,
+ * so a follower's client could wait 400 ms.
  */
 final class CommitNotifyingAppender extends GrpcLogAppender {
 
     /**
-     * The interval of heartbeats. Ratis uses half the shortest election timeout, 400 ms; a shorter
-     * one tolerates pauses of a member.
+     * The heartbeat interval. Ratis uses half the minimum election timeout, 400 ms; a shorter
+     * interval better tolerates member pauses.
      */
     private static final long HEARTBEAT_MILLIS = 150;
 
     /** How much later than the leader a follower may notify its watchers of commits. */
     private static final long LAG_MILLIS = 5;
 
-    /** Until a snapshot is sent anew to a member that answers, but has not taken it. */
+    /** The delay before resending a snapshot to a member that responds but did not accept it. */
     private static final long SNAPSHOT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A follower that has not answered for longer counts as gone. */
-    private static final long ANSWERS_MILLIS = 1_000;
+    /** A follower that has not responded for longer than this is considered down. */
+    private static final long UNRESPONSIVE_MILLIS = 1_000;
 
     private final AwaitForSignal signal = new StickySignal();
     private final RemoteWaiters waiters;
-    private final PeerTrafficMeter measures;
-    private final FollowerCatchUpState standing;
-    private volatile long told = -1;
+    private final PeerTrafficMeter trafficMeter;
+    private final FollowerCatchUpState catchUpState;
+    private volatile long notifiedCommit = -1;
 
-    /** Touched by the appender's thread only, as is the next. */
+    /** This and the next field are accessed only by the appender thread. */
     private long snapshotSentAt = System.nanoTime() - SNAPSHOT_PAUSE_NANOS;
 
-    private boolean snapshotWaits;
+    private boolean snapshotDeferred;
 
     CommitNotifyingAppender(
             RaftServer.Division server,
             LeaderState leaderState,
             FollowerInfo follower,
             RemoteWaiters waiters,
-            PeerTrafficMeter measures) {
-        super(server, new MeteredLeaderState(leaderState, measures), follower);
+            PeerTrafficMeter trafficMeter) {
+        super(server, new MeteredLeaderState(leaderState, trafficMeter), follower);
         this.waiters = waiters;
-        this.measures = measures;
-        this.standing = new FollowerCatchUpState(new RaftGroupView(server), follower);
+        this.trafficMeter = trafficMeter;
+        this.catchUpState = new FollowerCatchUpState(new RaftGroupView(server), follower);
     }
 
     @Override
@@ -73,20 +73,20 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
         return super.stopAsync();
     }
 
-    /** Up to where the follower was told what is committed. */
-    long told() {
-        return told;
+    /** Returns the highest commit index sent to the follower. */
+    long notifiedCommit() {
+        return notifiedCommit;
     }
 
     @Override
     public boolean shouldSendAppendEntries() {
-        return untold() && millisOfGrace() <= 0 || super.shouldSendAppendEntries();
+        return hasUnsentCommit() && graceMillis() <= 0 || super.shouldSendAppendEntries();
     }
 
     /**
-     * Ratis calls it after every answer and commit, most of which ask for nothing: what they make
-     * due later is found by the wait, which is short while the follower has entries without word of
-     * their commit.
+     * Ratis calls this after every reply and commit, and most calls need no action. Work that
+     * becomes due later is picked up after the wait, which is short while the follower has entries
+     * whose commit it has not been sent.
      */
     @Override
     public void notifyLogAppender() {
@@ -95,28 +95,29 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
         }
     }
 
-    /** Entries that wait to be sent take the commit along; only without them a heartbeat does. */
+    /** Pending entries carry the commit index. A heartbeat carries it only if there are none. */
     @Override
     public long getHeartbeatWaitTimeMs() {
         long untilHeartbeat =
-                Math.min(super.getHeartbeatWaitTimeMs(), HEARTBEAT_MILLIS - millisOfSilence());
-        if (hasAppendEntries() || getFollower().getNextIndex() - 1 <= told) {
+                Math.min(super.getHeartbeatWaitTimeMs(), HEARTBEAT_MILLIS - millisSinceLastSend());
+        if (hasAppendEntries() || getFollower().getNextIndex() - 1 <= notifiedCommit) {
             return untilHeartbeat;
         }
-        long grace = millisOfGrace();
-        return untold() || grace > 0 ? Math.min(untilHeartbeat, grace) : untilHeartbeat;
+        long grace = graceMillis();
+        return hasUnsentCommit() || grace > 0 ? Math.min(untilHeartbeat, grace) : untilHeartbeat;
     }
 
-    /** A member without room for a snapshot is not sent it again and again. */
+    /** Avoids resending a snapshot continuously to a member that has no disk space for it. */
     @Override
     public @Nullable SnapshotInfo shouldInstallSnapshot() {
         var due = super.shouldInstallSnapshot();
         long now = System.nanoTime();
-        snapshotWaits =
+        snapshotDeferred =
                 due != null
                         && now - snapshotSentAt < SNAPSHOT_PAUSE_NANOS
-                        && getFollower().getLastRpcResponseTime().elapsedTimeMs() < ANSWERS_MILLIS;
-        if (due == null || snapshotWaits) {
+                        && getFollower().getLastRpcResponseTime().elapsedTimeMs()
+                                < UNRESPONSIVE_MILLIS;
+        if (due == null || snapshotDeferred) {
             return null;
         }
         snapshotSentAt = now;
@@ -125,7 +126,7 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
 
     @Override
     public long getWaitTimeMs() {
-        return snapshotWaits ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
+        return snapshotDeferred ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
     }
 
     @Override
@@ -134,28 +135,28 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
     }
 
     /**
-     * While entries wait for their answer, and the follower's commit lags, Ratis answers the answer
-     * to a heartbeat by the next one: hence none before it is due.
+     * Suppresses heartbeats until they are due. While entries are unacknowledged and the follower's
+     * commit index lags, Ratis would otherwise send a new heartbeat after every heartbeat reply.
      */
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(
             long callId, boolean heartbeat) throws RaftLogIOException {
-        boolean noEntries = heartbeat || snapshotWaits;
+        boolean noEntries = heartbeat || snapshotDeferred;
         if (noEntries && getHeartbeatWaitTimeMs() > 0) {
             return null;
         }
-        long news = tellable();
+        long commitIndex = notifiableCommit();
         var request = super.newAppendEntriesRequest(callId, noEntries);
         if (request == null) {
             return null;
         }
-        told = Math.max(told, news);
-        boolean starting = standing.starting(request.getInitializing());
+        notifiedCommit = Math.max(notifiedCommit, commitIndex);
+        boolean starting = catchUpState.isStarting(request.getInitializing());
         var sent =
                 starting == request.getInitializing()
                         ? request
                         : request.toBuilder().setInitializing(starting).build();
-        measures.sends(sent);
+        trafficMeter.recordSent(sent);
         return sent;
     }
 
@@ -164,27 +165,32 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
             String requestId, SnapshotInfo snapshot) {
         var chunks = super.newInstallSnapshotRequests(requestId, snapshot);
         return () ->
-                StreamSupport.stream(chunks.spliterator(), false).peek(measures::sends).iterator();
+                StreamSupport.stream(chunks.spliterator(), false)
+                        .peek(trafficMeter::recordSent)
+                        .iterator();
     }
 
     /**
-     * A follower cannot commit what it does not have. While entries are on their way Ratis tells it
-     * nothing in heartbeats; their answer wakes this thread.
+     * A follower cannot commit entries that it does not have. While entries are in flight, Ratis
+     * sends no commit index in heartbeats; their reply wakes this thread.
      */
-    private boolean untold() {
-        return tellable() > told && !hasPendingDataRequests();
+    private boolean hasUnsentCommit() {
+        return notifiableCommit() > notifiedCommit && !hasPendingDataRequests();
     }
 
-    /** How long to wait for an entry that takes the news along; counted from the last one. */
-    private long millisOfGrace() {
-        return waiters.waitBeyond(told) ? 0 : LAG_MILLIS - millisOfSilence();
+    /**
+     * Returns how long to wait for an entry that can carry the commit index, measured from the last
+     * send.
+     */
+    private long graceMillis() {
+        return waiters.hasWaitersBeyond(notifiedCommit) ? 0 : LAG_MILLIS - millisSinceLastSend();
     }
 
-    private long millisOfSilence() {
+    private long millisSinceLastSend() {
         return getFollower().getLastRpcSendTime().elapsedTimeMs();
     }
 
-    private long tellable() {
+    private long notifiableCommit() {
         return Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
     }
 }

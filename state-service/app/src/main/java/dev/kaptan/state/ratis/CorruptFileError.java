@@ -3,7 +3,10 @@ package dev.kaptan.state.ratis;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Says which file is damaged and what to do; nothing is ever served from it. */
+/**
+ * Creates the exception that names a corrupt file and explains how to recover. No data is ever
+ * served from such a file.
+ */
 final class CorruptFileError {
 
     static final String ADVICE =
@@ -11,7 +14,7 @@ final class CorruptFileError {
 
     private CorruptFileError() {}
 
-    static IOException of(Path file, String how) {
-        return new IOException(file + " is damaged, " + how + "; " + ADVICE);
+    static IOException of(Path file, String reason) {
+        return new IOException(file + " is damaged, " + reason + "; " + ADVICE);
     }
 }

@@ -7,7 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Keeps a second process, or a second member in this one, out of a data directory. */
+/** Prevents a second process, or a second member in this process, from using a data directory. */
 public final class DataDirectoryLock implements AutoCloseable {
 
     private final FileChannel channel;
@@ -21,19 +21,19 @@ public final class DataDirectoryLock implements AutoCloseable {
                         directory.resolve("lock"),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE);
-        if (!locked()) {
+        if (!tryLock()) {
             channel.close();
             throw new FileSystemException(directory.toString(), null, "is used by another process");
         }
     }
 
-    /** The system frees the lock when the process dies, however it dies. */
+    /** The OS also releases the lock when the process exits for any reason. */
     @Override
     public void close() throws IOException {
         channel.close();
     }
 
-    private boolean locked() throws IOException {
+    private boolean tryLock() throws IOException {
         try {
             return channel.tryLock() != null;
         } catch (OverlappingFileLockException heldByThisProcess) {

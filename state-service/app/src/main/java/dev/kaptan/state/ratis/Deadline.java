@@ -11,7 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The moment, by {@link System#nanoTime}, at which a caller's patience ends. */
+/** The {@link System#nanoTime} instant at which a call times out. */
 record Deadline(long nanos) {
 
     private static final long PAUSE_MILLIS = 20;
@@ -28,18 +28,19 @@ record Deadline(long nanos) {
         return Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanosLeft()));
     }
 
-    boolean over() {
+    boolean isExpired() {
         return nanosLeft() <= 0;
     }
 
     /**
-     * Waits for what is asked for. What it fails with is thrown if it is an exception of ours; {@link ReplicatedLogException} says everything else, as it says that no time is left.
+     * Waits for the future. Rethrows the log's own exceptions, and throws {@link
+     * ReplicatedLogException} for any other failure or a timeout.
      */
-    <T> T await(Future<T> asked) {
+    <T> T await(Future<T> future) {
         try {
-            return asked.get(millisLeft(), TimeUnit.MILLISECONDS);
+            return future.get(millisLeft(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw reason(e.getCause());
+            throw translate(e.getCause());
         } catch (TimeoutException e) {
             throw ReplicatedLogException.timeout(e);
         } catch (InterruptedException e) {
@@ -48,9 +49,9 @@ record Deadline(long nanos) {
         }
     }
 
-    /** Sleeps before another try; throws what {@code otherwise} is where no time is left. */
-    void pauseOr(ReplicatedLogException otherwise) {
-        if (over()) {
+    /** Sleeps before a retry, or throws {@code otherwise} if the deadline has passed. */
+    void pauseOrThrow(ReplicatedLogException otherwise) {
+        if (isExpired()) {
             throw otherwise;
         }
         try {
@@ -61,7 +62,7 @@ record Deadline(long nanos) {
         }
     }
 
-    private static RuntimeException reason(@Nullable Throwable cause) {
+    private static RuntimeException translate(@Nullable Throwable cause) {
         return switch (cause) {
             case ReplicatedLogException ours -> ours;
             case MembershipException ours -> ours;

@@ -13,21 +13,21 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Refuses writes before the disk is full. After one failed append, Ratis' log accepts nothing until
+ * Rejects writes before the disk is full. After one failed append, Ratis' log accepts nothing until
  * the process restarts.
  *
- * <p>Entries in progress may need another log file, so there must be room for one. Other processes
- * write to the same disk, so a reserve file holds about as much space again. It is deleted when
- * writes are refused. They are accepted again when there is room for both.
+ * <p>In-flight entries may need another log file, so there must be space for one. Other processes
+ * write to the same disk, so a reserve file holds about the same amount again. The reserve is
+ * deleted when writes are rejected. Writes resume when there is space for both.
  */
 final class DiskSpaceGuard {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceGuard.class);
 
-    /** More than the entries that can be under way. */
-    private static final long UNDER_WAY_BYTES = 4 << 20;
+    /** An upper bound on the size of in-flight entries. */
+    private static final long IN_FLIGHT_BYTES = 4 << 20;
 
-    /** Of the reserve, for the small files that Ratis writes anew. */
+    /** The part of the reserve for the small files that Ratis rewrites. */
     private static final long SMALL_FILES_BYTES = 1 << 20;
 
     private static final int CHUNK = 1 << 20;
@@ -37,25 +37,25 @@ final class DiskSpaceGuard {
     private final Path reserve;
     private final long segmentBytes;
     private final long reserveBytes;
-    private final UsableSpaceProbe gauge;
+    private final UsableSpaceProbe spaceProbe;
     private volatile boolean reserved;
 
-    /** How many bytes may still be written below a directory. */
+    /** Reports how many bytes can still be written under a directory. */
     interface UsableSpaceProbe {
         long usable(Path directory) throws IOException;
     }
 
-    DiskSpaceGuard(Path directory, long segmentBytes, UsableSpaceProbe gauge) {
+    DiskSpaceGuard(Path directory, long segmentBytes, UsableSpaceProbe spaceProbe) {
         this.directory = directory;
         this.reserve = directory.resolve("reserve");
         this.segmentBytes = segmentBytes;
         this.reserveBytes = segmentBytes + SMALL_FILES_BYTES;
-        this.gauge = gauge;
+        this.spaceProbe = spaceProbe;
     }
 
     /**
-     * Asked before every entry: a {@link java.nio.file.FileStore} would read the table of mounts
-     * each time, which takes as long as a disk sync.
+     * Called before every entry. A {@link java.nio.file.FileStore} would read the mount table each
+     * time, which takes as long as a disk sync.
      */
     static long usable(Path directory) throws IOException {
         long usable = directory.toFile().getUsableSpace();
@@ -65,28 +65,26 @@ final class DiskSpaceGuard {
         return usable;
     }
 
-    /** Makes the reserve, or gives it up where the start itself needs the room. */
-    void begin() throws IOException {
+    /** Creates the reserve file, or releases it if startup itself needs the space. */
+    void initialize() throws IOException {
         Files.createDirectories(directory);
         lock.lock();
         try {
             reserved = Files.exists(reserve) && Files.size(reserve) == reserveBytes;
             if (reserved && free() < needed()) {
-                giveUp();
+                releaseReserve();
             } else if (!reserved && free() >= needed() + reserveBytes) {
-                make();
+                createReserve();
             }
         } finally {
             lock.unlock();
         }
     }
 
-    /**
-     * Throws {@link ReplicatedLogException} where the next entry might find the disk full.
-     */
-    void require() {
+    /** Throws {@link ReplicatedLogException} if the next entry might not fit on the disk. */
+    void requireSpace() {
         try {
-            if (!hasRoomFor(0)) {
+            if (!hasSpaceFor(0)) {
                 throw ReplicatedLogException.noSpace();
             }
         } catch (IOException e) {
@@ -95,42 +93,44 @@ final class DiskSpaceGuard {
     }
 
     /**
-     * Frees the reserve if it is needed. Call this before entries that no client has sent, such as
-     * the first entry of a new leader, which may need a new log file.
+     * Releases the reserve if the space is needed. Call this before entries that no client sent,
+     * such as a new leader's first entry, which may need a new log file.
      */
-    void prepare() {
+    void releaseReserveIfLow() {
         lock.lock();
         try {
-            giveUpIfNeeded();
+            releaseReserveIfNeeded();
         } catch (IOException e) {
-            LOG.warn("{}: how much room is left cannot be told", directory, e);
+            LOG.warn("{}: cannot determine the free disk space", directory, e);
         } finally {
             lock.unlock();
         }
     }
 
-    /** Whether writes are accepted, and so many bytes fit beside what is under way. */
-    boolean hasRoomFor(long bytes) throws IOException {
+    /**
+     * Returns whether writes are accepted and the given bytes fit in addition to in-flight entries.
+     */
+    boolean hasSpaceFor(long bytes) throws IOException {
         long free = free();
         if (reserved && free >= needed()) {
             return free >= needed() + bytes;
         }
-        return accepts() && free() >= needed() + bytes;
+        return updateReserve() && free() >= needed() + bytes;
     }
 
-    /** Whether a snapshot of about so many bytes leaves enough room. */
-    boolean allows(long bytes) throws IOException {
+    /** Returns whether a snapshot of about this size leaves enough free space. */
+    boolean fitsSnapshot(long bytes) throws IOException {
         return free() >= needed() + bytes;
     }
 
-    private boolean accepts() throws IOException {
+    private boolean updateReserve() throws IOException {
         lock.lock();
         try {
             if (reserved) {
-                giveUpIfNeeded();
+                releaseReserveIfNeeded();
             } else if (free() >= needed() + reserveBytes) {
-                make();
-                LOG.info("{}: there is room again, writes are accepted", directory);
+                createReserve();
+                LOG.info("{}: disk space is available again, accepting writes", directory);
             }
             return reserved;
         } finally {
@@ -139,32 +139,32 @@ final class DiskSpaceGuard {
     }
 
     private long free() throws IOException {
-        return gauge.usable(directory);
+        return spaceProbe.usable(directory);
     }
 
     private long needed() {
-        return segmentBytes + UNDER_WAY_BYTES;
+        return segmentBytes + IN_FLIGHT_BYTES;
     }
 
-    private void giveUpIfNeeded() throws IOException {
+    private void releaseReserveIfNeeded() throws IOException {
         long free = free();
         if (reserved && free < needed()) {
-            giveUp();
+            releaseReserve();
             LOG.error(
-                    "{}: {} MB are left on this disk, writes are refused until there are {} MB;"
-                            + " make room",
+                    "{}: only {} MB are free on this disk, rejecting writes until {} MB are free;"
+                            + " free up disk space",
                     directory,
                     free >> 20,
                     (needed() + reserveBytes) >> 20);
         }
     }
 
-    private void giveUp() throws IOException {
+    private void releaseReserve() throws IOException {
         reserved = false;
         Files.deleteIfExists(reserve);
     }
 
-    private void make() throws IOException {
+    private void createReserve() throws IOException {
         try (var out =
                 Files.newOutputStream(
                         reserve,
@@ -177,8 +177,8 @@ final class DiskSpaceGuard {
             }
             reserved = true;
         } catch (IOException full) {
-            LOG.debug("no reserve was made", full);
-            giveUp();
+            LOG.debug("could not create the reserve file", full);
+            releaseReserve();
         }
     }
 }

@@ -22,43 +22,45 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Admits a leader's entries and snapshots only if the disk has room for them. After one failed
- * write, Ratis' log accepts nothing until the process restarts.
+ * Admits a leader's entries and snapshots only if they fit on the disk. After one failed write,
+ * Ratis' log accepts nothing until the process restarts.
  *
- * <p>Refused entries are removed from their request. The rest is a heartbeat, which keeps the
- * leader in office. Its answer reports how far this member's log goes, and the leader retries from
- * there (Raft section 5.3). Unwritten entries are never acknowledged.
+ * <p>Rejected entries are stripped from their request. What remains is a heartbeat, which prevents
+ * a new election. Its reply reports where this member's log ends, and the leader retries from there
+ * (Raft section 5.3). Unwritten entries are never acknowledged.
  */
 final class DiskSpaceInterceptor implements InvocationHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceInterceptor.class);
 
-    /** Until the leader sends them again; it waits 3 s for an answer. */
+    /** The delay before the leader resends the entries. It waits up to 3 s for a reply. */
     private static final long PAUSE_MILLIS = 2_000;
 
     private final RaftServer server;
-    private final AppendEntriesSequencer order;
+    private final AppendEntriesSequencer sequencer;
     private final DiskSpaceGuard space;
-    private final Consumer<RaftPeerId> waiting;
-    private final AtomicLong underWay = new AtomicLong();
-    private final AtomicBoolean refusing = new AtomicBoolean();
+    private final Consumer<RaftPeerId> onRejected;
+    private final AtomicLong inFlightBytes = new AtomicLong();
+    private final AtomicBoolean rejecting = new AtomicBoolean();
 
-    private DiskSpaceInterceptor(RaftServer server, DiskSpaceGuard space, Consumer<RaftPeerId> waiting) {
+    private DiskSpaceInterceptor(
+            RaftServer server, DiskSpaceGuard space, Consumer<RaftPeerId> onRejected) {
         this.server = server;
-        this.order = new AppendEntriesSequencer(server);
+        this.sequencer = new AppendEntriesSequencer(server);
         this.space = space;
-        this.waiting = waiting;
+        this.onRejected = onRejected;
     }
 
     /**
-     * @param waiting receives the leader of every refused request; must not block
+     * @param onRejected receives the leader of every rejected request; must not block
      */
-    static RaftServer before(RaftServer server, DiskSpaceGuard space, Consumer<RaftPeerId> waiting) {
+    static RaftServer wrap(
+            RaftServer server, DiskSpaceGuard space, Consumer<RaftPeerId> onRejected) {
         return (RaftServer)
                 Proxy.newProxyInstance(
                         RaftServer.class.getClassLoader(),
                         new Class<?>[] {RaftServer.class},
-                        new DiskSpaceInterceptor(server, space, waiting));
+                        new DiskSpaceInterceptor(server, space, onRejected));
     }
 
     @Override
@@ -68,7 +70,7 @@ final class DiskSpaceInterceptor implements InvocationHandler {
             return append((AppendEntriesRequestProto) arguments[0]);
         }
         if (arguments != null && method.getName().equals("installSnapshot")) {
-            requireRoom((InstallSnapshotRequestProto) arguments[0]);
+            requireSpace((InstallSnapshotRequestProto) arguments[0]);
         }
         try {
             return method.invoke(server, arguments);
@@ -80,59 +82,61 @@ final class DiskSpaceInterceptor implements InvocationHandler {
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
             throws IOException {
         if (request.getEntriesCount() == 0) {
-            return order.append(request);
+            return sequencer.append(request);
         }
         long bytes = request.getSerializedSize();
-        CompletableFuture<AppendEntriesReplyProto> answer = null;
+        CompletableFuture<AppendEntriesReplyProto> response = null;
         try {
-            if (fits(underWay.addAndGet(bytes), bytes)) {
-                answer = order.append(request);
+            if (fits(inFlightBytes.addAndGet(bytes), bytes)) {
+                response = sequencer.append(request);
             }
         } finally {
-            if (answer == null) {
-                underWay.addAndGet(-bytes);
+            if (response == null) {
+                inFlightBytes.addAndGet(-bytes);
             }
         }
-        return answer == null
-                ? refuse(request)
-                : answer.whenComplete((reply, failure) -> underWay.addAndGet(-bytes));
+        return response == null
+                ? reject(request)
+                : response.whenComplete((reply, failure) -> inFlightBytes.addAndGet(-bytes));
     }
 
-    private CompletableFuture<AppendEntriesReplyProto> refuse(AppendEntriesRequestProto request) {
-        waiting.accept(RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
-        return order.append(request.toBuilder().clearEntries().build())
+    private CompletableFuture<AppendEntriesReplyProto> reject(AppendEntriesRequestProto request) {
+        onRejected.accept(RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
+        return sequencer
+                .append(request.toBuilder().clearEntries().build())
                 .thenApplyAsync(
-                        DiskSpaceInterceptor::refused,
+                        DiskSpaceInterceptor::toRejectionReply,
                         CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /**
-     * Log files are at least half full, for the entry that did not fit into one begins the next.
+     * Allows for twice the size: log files are at least half full, because an entry that does not
+     * fit starts the next file.
      */
     private boolean fits(long all, long these) throws IOException {
-        boolean fits = space.hasRoomFor(2 * all);
-        if (fits && refusing.getAndSet(false)) {
-            LOG.info("there is room for the leader's entries again");
-        } else if (!fits && all == these && !refusing.getAndSet(true)) {
-            LOG.error("this disk has no room for the leader's entries, which wait; make room");
+        boolean fits = space.hasSpaceFor(2 * all);
+        if (fits && rejecting.getAndSet(false)) {
+            LOG.info("disk space is available for the leader's entries again");
+        } else if (!fits && all == these && !rejecting.getAndSet(true)) {
+            LOG.error("this disk has no space for the leader's entries; free up disk space");
         }
         return fits;
     }
 
-    /** The answer to a heartbeat as that to the entries that it came with. */
-    private static AppendEntriesReplyProto refused(AppendEntriesReplyProto answer) {
-        var changed = answer.toBuilder().setIsHearbeat(false);
-        return answer.getResult() == AppendResult.SUCCESS
+    /** Converts the heartbeat reply into a reply to the stripped entries. */
+    private static AppendEntriesReplyProto toRejectionReply(AppendEntriesReplyProto response) {
+        var changed = response.toBuilder().setIsHearbeat(false);
+        return response.getResult() == AppendResult.SUCCESS
                 ? changed.setResult(AppendResult.INCONSISTENCY).build()
                 : changed.build();
     }
 
-    private void requireRoom(InstallSnapshotRequestProto request) throws IOException {
+    private void requireSpace(InstallSnapshotRequestProto request) throws IOException {
         var chunk = request.getSnapshotChunk();
         long bytes =
                 chunk.getRequestIndex() == 0 ? chunk.getTotalSize() : request.getSerializedSize();
-        if (!space.hasRoomFor(bytes)) {
-            throw new IOException("this disk has no room for a snapshot of " + bytes + " bytes");
+        if (!space.hasSpaceFor(bytes)) {
+            throw new IOException("this disk has no space for a snapshot of " + bytes + " bytes");
         }
     }
 }

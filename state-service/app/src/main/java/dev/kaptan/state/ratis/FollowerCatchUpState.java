@@ -8,14 +8,14 @@ import java.lang.reflect.Method;
 
 /**
  * Decides whether the leader tells a follower that it is still starting. A starting follower
- * neither votes nor calls elections. Learners are always starting; voters are until they have the
- * entry with the current members. A follower that has started ignores the flag.
+ * neither votes nor starts elections. Learners are always starting; voters are starting until they
+ * have the current configuration entry. A follower that has started ignores the flag.
  *
- * <p>Ratis' own decision has three faults. A promoted learner stays without a vote until another
- * member leads, because only new voters count as caught up (LeaderStateImpl.checkStaging). A new
- * leader tells learners that they have started; a learner that then misses its leader calls an
- * election, finds that it is no voter, and shuts down. A new voter counts as caught up before its
- * own log says that it is a voter, with the same result.
+ * <p>Ratis' own logic has three bugs. A promoted learner cannot vote until the leader changes,
+ * because only new voters count as caught up (LeaderStateImpl.checkStaging). A new leader tells
+ * learners that they have started; a learner that then loses its leader starts an election, finds
+ * that it is not a voter, and shuts down. A new voter counts as caught up before its own log lists
+ * it as a voter, with the same result.
  */
 final class FollowerCatchUpState {
 
@@ -32,23 +32,23 @@ final class FollowerCatchUpState {
     }
 
     /**
-     * @param toldByRatis what Ratis alone would tell the follower
+     * @param ratisDecision the value that Ratis itself would send to the follower
      */
-    boolean starting(boolean toldByRatis) {
+    boolean isStarting(boolean ratisDecision) {
         boolean learner = raft.isLearner(peer);
-        if (!toldByRatis) {
-            return learner || !knowsWhereItStands();
+        if (!ratisDecision) {
+            return learner || !hasCurrentConfiguration();
         }
-        boolean promoted = raft.isSettled() && raft.isVoter(peer);
+        boolean promoted = raft.isConfigurationStable() && raft.isVoter(peer);
         if (learner || promoted) {
-            // One that does not count as caught up is forgotten when another newcomer fails.
+            // Ratis drops a member that is not marked as caught up when another new member fails.
             catchUp();
         }
         return !promoted;
     }
 
-    private boolean knowsWhereItStands() {
-        return follower.getMatchIndex() >= raft.membersIndex();
+    private boolean hasCurrentConfiguration() {
+        return follower.getMatchIndex() >= raft.configurationIndex();
     }
 
     private void catchUp() {
@@ -59,7 +59,7 @@ final class FollowerCatchUpState {
         }
     }
 
-    /** There is no public way to it. */
+    /** Uses reflection because Ratis has no public API for this. */
     private static Method method(String name) {
         try {
             var found =

@@ -18,19 +18,21 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * The only one of Ratis' hundred measurements that we publish, the time of a disk sync; the others
- * cost nothing. Ratis finds this class as a service and keeps one for the whole process, hence the
- * static list.
+ * Publishes the disk sync time, and turns Ratis' hundred other metrics into no-ops. Ratis loads one
+ * instance per process through the service loader, so the listener list is static.
  */
 public final class FsyncMetricRegistries extends MetricRegistries {
 
-    private static final List<LongConsumer> SYNCS = new CopyOnWriteArrayList<>();
+    private static final List<LongConsumer> LISTENERS = new CopyOnWriteArrayList<>();
     private static final Timekeeper IGNORED = () -> () -> 0;
 
-    /** Hands the nanoseconds of every disk sync to a listener until the answer is run. */
+    /**
+     * Passes the duration of every disk sync, in nanoseconds, to the listener. Run the returned
+     * action to unregister.
+     */
     public static Runnable onSync(LongConsumer listener) {
-        SYNCS.add(listener);
-        return () -> SYNCS.remove(listener);
+        LISTENERS.add(listener);
+        return () -> LISTENERS.remove(listener);
     }
 
     @Override
@@ -112,7 +114,7 @@ public final class FsyncMetricRegistries extends MetricRegistries {
         long begin = System.nanoTime();
         return () -> {
             long nanos = System.nanoTime() - begin;
-            SYNCS.forEach(listener -> listener.accept(nanos));
+            LISTENERS.forEach(listener -> listener.accept(nanos));
             return nanos;
         };
     }

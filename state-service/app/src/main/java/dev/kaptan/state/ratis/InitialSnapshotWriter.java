@@ -11,11 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Writes a snapshot without a log, from which a restored member starts. It contains no
+ * Writes the snapshot, without a log, from which a restored member starts. It contains no
  * configuration, so the settings define the members.
  *
- * <p>Form (Ratis' RaftStorageDirectory): {@code GROUP/current/raft-meta} with term and vote, {@code
- * GROUP/sm/snapshot.TERM_INDEX} and its MD5. Without raft-meta Ratis would clear the directory.
+ * <p>Layout (Ratis' RaftStorageDirectory): {@code GROUP/current/raft-meta} with term and vote, and
+ * {@code GROUP/sm/snapshot.TERM_INDEX} with its MD5. Without raft-meta, Ratis would clear the
+ * directory.
  */
 public final class InitialSnapshotWriter {
 
@@ -24,13 +25,15 @@ public final class InitialSnapshotWriter {
 
     private InitialSnapshotWriter() {}
 
-    /** Writes it, synced to the disk, into a directory that has no log of this cluster yet. */
-    public static void write(Path directory, String clusterToken, FrozenState state) throws IOException {
-        var group = directory.resolve(new ClusterIdentity(clusterToken).group().getUuid().toString());
+    /** Writes and syncs the snapshot into a directory that has no log of this cluster yet. */
+    public static void write(Path directory, String clusterToken, FrozenState state)
+            throws IOException {
+        var group =
+                directory.resolve(new ClusterIdentity(clusterToken).group().getUuid().toString());
         var current = Files.createDirectories(group.resolve("current"));
-        var machine = Files.createDirectories(group.resolve("sm"));
+        var host = Files.createDirectories(group.resolve("sm"));
         var name = SimpleStateMachineStorage.getSnapshotFileName(TERM, INDEX);
-        SnapshotDirectory.writeFile(machine.resolve(name), TermIndex.valueOf(TERM, INDEX), state);
+        SnapshotDirectory.writeFile(host.resolve(name), TermIndex.valueOf(TERM, INDEX), state);
         var meta = current.resolve("raft-meta");
         Files.writeString(meta, "term=%d%nvotedFor=%n".formatted(TERM));
         ClusterToken.write(directory, clusterToken);

@@ -10,21 +10,21 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Receives entries and short questions on the connection's own thread. Ratis only checks entries
+ * Runs AppendEntries and peer calls on the connection's own thread. Ratis only validates entries
  * there, and {@link PeerService} moves blocking calls to other threads. All other calls may block
- * and get a thread.
+ * and get their own thread.
  */
 final class InlineExecutorSupplier implements ServerCallExecutorSupplier {
 
-    private static final Set<String> BRIEF =
+    private static final Set<String> INLINE_METHODS =
             Set.of(
                     RaftServerProtocolServiceGrpc.getAppendEntriesMethod().getFullMethodName(),
                     PeerGrpcMethod.CALL.getFullMethodName());
 
-    /** Null for gRPC's own. */
+    /** Returns null to use gRPC's default executor. */
     @Override
     public <A, B> @Nullable Executor getExecutor(ServerCall<A, B> call, Metadata metadata) {
-        return BRIEF.contains(call.getMethodDescriptor().getFullMethodName())
+        return INLINE_METHODS.contains(call.getMethodDescriptor().getFullMethodName())
                 ? Runnable::run
                 : null;
     }

@@ -2,7 +2,10 @@ package dev.kaptan.state.ratis;
 
 import java.io.IOException;
 
-/** The other members do not take this one as it was started; the message says what to do. */
+/**
+ * Thrown when the cluster does not accept this member with its current settings. The message
+ * explains the fix.
+ */
 public final class JoinRejectedException extends IOException {
 
     private static final long serialVersionUID = 1L;

@@ -15,61 +15,72 @@ final class LeaderClient {
 
     private final RaftGroupView raft;
     private final PeerClient peers;
-    private final PeerService.CallHandler own;
+    private final PeerService.CallHandler localHandler;
 
     /**
-     * @param own this member's answers
+     * @param localHandler handles calls when this member is the leader
      */
-    LeaderClient(RaftGroupView raft, PeerClient peers, PeerService.CallHandler own) {
+    LeaderClient(RaftGroupView raft, PeerClient peers, PeerService.CallHandler localHandler) {
         this.raft = raft;
         this.peers = peers;
-        this.own = own;
+        this.localHandler = localHandler;
     }
 
-    /** Asks what may be asked again, until the leader has answered or time is over. */
-    BytesReader ask(PeerCall call, byte[] content, Deadline deadline) {
-        return ask(call, content, deadline, e -> true);
+    /** Sends an idempotent call and retries until the leader responds or the deadline passes. */
+    BytesReader callWithRetry(PeerCall call, byte[] content, Deadline deadline) {
+        return callWithRetry(call, content, deadline, e -> true);
     }
 
-    /** Asks for what must not happen twice: tries again only while it has surely not happened. */
-    BytesReader order(PeerCall call, byte[] content, Deadline deadline) {
-        return ask(call, content, deadline, e -> e.reason() == ReplicatedLogException.Reason.NO_LEADER);
+    /** Sends a non-idempotent call. Retries only when it has certainly not been executed. */
+    BytesReader callAtMostOnce(PeerCall call, byte[] content, Deadline deadline) {
+        return callWithRetry(
+                call,
+                content,
+                deadline,
+                e -> e.reason() == ReplicatedLogException.Reason.NO_LEADER);
     }
 
     /**
-     * The future fails where the leader cannot be reached: with {@link ReplicatedLogException} only if it has surely heard nothing.
+     * The future fails if the leader is unreachable. It fails with {@link ReplicatedLogException}
+     * only if the leader certainly did not receive the call.
      */
     CompletableFuture<byte[]> call(
-            RaftPeerId leader, PeerCall call, byte[] content, Duration patience) {
+            RaftPeerId leader, PeerCall call, byte[] content, Duration timeout) {
         if (leader.equals(raft.self())) {
-            return own.answer(call, content).thenApply(PeerResponseCodec::given).toCompletableFuture();
+            return localHandler
+                    .handle(call, content)
+                    .thenApply(PeerResponseCodec::encodeSuccess)
+                    .toCompletableFuture();
         }
         var address = raft.addressOf(leader);
-        return address == null || !peers.connected(address)
+        return address == null || !peers.isConnected(address)
                 ? CompletableFuture.failedFuture(ReplicatedLogException.noLeader(null))
-                : peers.call(address, call, content, patience);
+                : peers.call(address, call, content, timeout);
     }
 
-    private BytesReader ask(
-            PeerCall call, byte[] content, Deadline deadline, Predicate<ReplicatedLogException> again) {
+    private BytesReader callWithRetry(
+            PeerCall call,
+            byte[] content,
+            Deadline deadline,
+            Predicate<ReplicatedLogException> retryable) {
         while (true) {
             try {
-                return askOnce(call, content, deadline);
+                return attempt(call, content, deadline);
             } catch (ReplicatedLogException e) {
-                if (!again.test(e)) {
+                if (!retryable.test(e)) {
                     throw e;
                 }
-                deadline.pauseOr(raft.why(e));
+                deadline.pauseOrThrow(raft.preferNoLeader(e));
             }
         }
     }
 
-    private BytesReader askOnce(PeerCall call, byte[] content, Deadline deadline) {
+    private BytesReader attempt(PeerCall call, byte[] content, Deadline deadline) {
         @Nullable RaftPeerId leader = raft.leader();
         if (leader == null) {
             throw ReplicatedLogException.noLeader(null);
         }
-        var patience = Duration.ofMillis(deadline.millisLeft());
-        return PeerResponseCodec.read(deadline.await(call(leader, call, content, patience)));
+        var timeout = Duration.ofMillis(deadline.millisLeft());
+        return PeerResponseCodec.read(deadline.await(call(leader, call, content, timeout)));
     }
 }

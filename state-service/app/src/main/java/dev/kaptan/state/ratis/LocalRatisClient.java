@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Calls the Ratis server of this process in the role of a Ratis client. */
+/** Calls this process's Ratis server as a Ratis client would. */
 final class LocalRatisClient {
 
     private static final long PURGE_TIMEOUT_MILLIS = 60_000;
@@ -38,7 +38,7 @@ final class LocalRatisClient {
         this.group = group;
     }
 
-    /** Appends where this member leads; the future never fails. */
+    /** Appends an entry if this member is the leader. The future never fails. */
     CompletableFuture<AppendOutcome> append(ProposedEntry entry, ClientId proposer, long callId) {
         var request =
                 RaftClientRequest.newBuilder()
@@ -59,24 +59,25 @@ final class LocalRatisClient {
     }
 
     /**
-     * Straight to the group: the server would hand each entry to another thread and wait for it.
+     * Calls the division directly; the server would hand each entry to another thread and wait for
+     * it.
      */
     private RaftClientAsynchronousProtocol division() throws IOException {
         return (RaftClientAsynchronousProtocol) server.getDivision(group);
     }
 
-    /** An empty entry, which every machine passes over. */
-    CompletableFuture<AppendOutcome> appendNothing() {
+    /** Appends an empty entry, which every state machine ignores. */
+    CompletableFuture<AppendOutcome> appendEmpty() {
         return append(new ProposedEntry(new byte[0]), client, calls.incrementAndGet());
     }
 
     /**
-     * Drops the entries that the latest snapshot covers. Ratis purges when it believes to take a
-     * snapshot, and it refuses to where the latest covers everything: hence an empty entry first.
-     * Members that do not lead purge with the entries that come by themselves.
+     * Purges the entries that the latest snapshot covers. Ratis purges only after a snapshot
+     * request, and rejects that request if the latest snapshot covers everything, so an empty entry
+     * is appended first. Followers purge as further entries arrive.
      */
     void purge() throws IOException {
-        appendNothing().join();
+        appendEmpty().join();
         server.snapshotManagementAsync(
                 SnapshotManagementRequest.newCreate(
                         client,
@@ -87,7 +88,10 @@ final class LocalRatisClient {
                         1));
     }
 
-    /** Replaces exactly this configuration; the reply says whether, or why not. */
+    /**
+     * Replaces the configuration if it equals the given one. The reply reports success or the cause
+     * of failure.
+     */
     CompletableFuture<RaftClientReply> reconfigure(
             Collection<RaftPeer> voters,
             Collection<RaftPeer> learners,
@@ -107,7 +111,7 @@ final class LocalRatisClient {
                         client, server.getId(), group, calls.incrementAndGet(), arguments));
     }
 
-    CompletableFuture<RaftClientReply> transferLeadership(RaftPeerId to, Duration patience)
+    CompletableFuture<RaftClientReply> transferLeadership(RaftPeerId to, Duration timeout)
             throws IOException {
         return server.transferLeadershipAsync(
                 new TransferLeadershipRequest(
@@ -116,12 +120,12 @@ final class LocalRatisClient {
                         group,
                         calls.incrementAndGet(),
                         to,
-                        patience.toMillis()));
+                        timeout.toMillis()));
     }
 
     /**
-     * Ratis answers "not the leader" both for what it did not take and for what it had in hand when
-     * it ceased to lead; only the entry knows.
+     * Ratis replies "not the leader" both for entries it did not accept and for entries in flight
+     * when it lost leadership. Only the entry's own flag tells them apart.
      */
     private static AppendOutcome outcome(
             ProposedEntry entry, @Nullable RaftClientReply reply, @Nullable Throwable failure) {

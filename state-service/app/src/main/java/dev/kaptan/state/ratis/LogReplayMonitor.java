@@ -13,12 +13,12 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Waits for a single member to replay its log, for as long as it applies entries.
+ * Waits for a single member to replay its log, for as long as it makes progress.
  *
- * @param appliedIndex of the last entry that the state machine has applied
- * @param lastIndex of the last entry in the log
+ * @param appliedIndex the last index that the state machine has applied
+ * @param lastIndex the last index in the log
  * @param running false once the member has failed
- * @param progress receives a message for users every few seconds
+ * @param progress receives a user-facing message every few seconds
  */
 record LogReplayMonitor(
         LongSupplier appliedIndex,

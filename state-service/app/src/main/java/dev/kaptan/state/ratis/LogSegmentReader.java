@@ -12,10 +12,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * The entries of one log file, read for their checksums and numbers alone.
+ * Reads the entries of one log segment file, parsing only their indexes and checksums.
  *
- * <p>Form (Ratis' SegmentedRaftLogFormat): eight bytes of header; for each entry its length as a
- * varint, its bytes (LogEntryProto), and a CRC-32C of both; then zeros up to the allocated size.
+ * <p>Format (Ratis' SegmentedRaftLogFormat): an eight-byte header; for each entry a varint length,
+ * the bytes (LogEntryProto) and a CRC-32C of both; then zeros up to the preallocated size.
  */
 final class LogSegmentReader implements AutoCloseable {
 
@@ -32,10 +32,10 @@ final class LogSegmentReader implements AutoCloseable {
     private final ByteBuffer content;
 
     /**
-     * A whole entry.
+     * A complete entry.
      *
-     * @param begin where its bytes begin
-     * @param end where the next one begins
+     * @param begin the offset of its bytes
+     * @param end the offset of the next entry
      */
     record SegmentEntry(long index, int begin, int end) {}
 
@@ -71,8 +71,8 @@ final class LogSegmentReader implements AutoCloseable {
         return true;
     }
 
-    /** Whether an entry that is whole begins anywhere behind {@code position}. */
-    boolean hasWholeEntryAfter(int position) {
+    /** Returns whether a complete entry starts anywhere after {@code position}. */
+    boolean hasCompleteEntryAfter(int position) {
         for (int i = position + 1; i < content.limit(); i++) {
             if (content.get(i) != 0 && entryAt(i) != null) {
                 return true;
@@ -81,7 +81,7 @@ final class LogSegmentReader implements AutoCloseable {
         return false;
     }
 
-    /** The whole entry that begins there, null if there is none. */
+    /** Returns the complete entry at the offset, or null if there is none. */
     @Nullable SegmentEntry entryAt(int begin) {
         var numbers = content.duplicate().position(Math.min(begin, content.limit()));
         long length = varint(numbers);
@@ -97,21 +97,21 @@ final class LogSegmentReader implements AutoCloseable {
         return new SegmentEntry(index(numbers), contentAt, (int) checksumAt + CHECKSUM_BYTES);
     }
 
-    /** An entry's bytes, a LogEntryProto. */
+    /** Returns an entry's bytes, a serialized LogEntryProto. */
     byte[] contentOf(SegmentEntry entry) {
         var bytes = new byte[entry.end() - CHECKSUM_BYTES - entry.begin()];
         content.get(entry.begin(), bytes);
         return bytes;
     }
 
-    /** Fields with the value zero are left out, as protobuf does. */
+    /** Protobuf omits fields whose value is zero. */
     private static long index(ByteBuffer entry) {
         entry.get();
         varint(entry);
         return entry.get() == INDEX_TAG ? varint(entry) : 0;
     }
 
-    /** A varint of at most ten bytes, -1 if there is none. */
+    /** Reads a varint of at most ten bytes, or returns -1 if there is none. */
     private static long varint(ByteBuffer in) {
         long number = 0;
         for (int shift = 0; shift < 64 && in.hasRemaining(); shift += 7) {

@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Checks a member's log files before Ratis opens them. Ratis would ignore or delete a file that is
- * short, out of order or begins with zeros. This class refuses a file that lacks acknowledged
- * entries and names it.
+ * Verifies a member's log files before Ratis opens them. Ratis would ignore or delete a file that
+ * is truncated, out of order or starts with zeros. This class instead rejects, by name, any file
+ * that lacks acknowledged entries.
  *
- * <p>It repairs one fault: an entry that was half written when the machine stopped and was never
- * acknowledged. Ratis truncates it only at the end of a file, but these files are preallocated.
+ * <p>It repairs one fault: an unacknowledged entry that was partially written when the host
+ * stopped. Ratis truncates such an entry only at the end of a file, but these files are
+ * preallocated.
  */
 final class LogSegmentVerifier {
 
@@ -32,11 +33,13 @@ final class LogSegmentVerifier {
     private final List<LogSegment> files;
 
     /**
-     * @param last index of the last entry by its name, null for the file that is being written
+     * A log segment file.
+     *
+     * @param last the last index according to the file name, or null for the open segment
      */
     private record LogSegment(Path path, long first, @Nullable Long last) {}
 
-    /** Is given entries in their order. */
+    /** Receives log entries in order. */
     interface EntryConsumer {
         /**
          * @param entry the bytes of a LogEntryProto
@@ -49,7 +52,7 @@ final class LogSegmentVerifier {
         this.files = files;
     }
 
-    /** The log files of a directory, which need not exist yet. */
+    /** Lists the log files of a directory, which need not exist yet. */
     static LogSegmentVerifier of(Path directory) throws IOException {
         var files = new ArrayList<LogSegment>();
         if (Files.isDirectory(directory)) {
@@ -66,28 +69,29 @@ final class LogSegmentVerifier {
         return new LogSegmentVerifier(directory, files);
     }
 
-    /** Whether no entry from {@code index} on is missing before those that are there. */
-    boolean reachBackTo(long index) {
+    /** Returns whether the log files start at or before {@code index}. */
+    boolean coversFrom(long index) {
         return !files.isEmpty() && files.getFirst().first() <= index;
     }
 
     /**
-     * Reads every file.
+     * Verifies every file.
      *
-     * @param covered the last entry that the snapshot in use contains, -1 for none
-     * @param acknowledged an entry that is known to have been applied, -1 for none
+     * @param covered the last index in the snapshot in use, or -1 for none
+     * @param acknowledged an index known to have been applied, or -1 for none
      */
-    void examine(long covered, long acknowledged) throws IOException {
-        var needed = withoutCovered(covered);
+    void verify(long covered, long acknowledged) throws IOException {
+        var needed = removePurgeLeftovers(covered);
         long last = covered;
         for (var file : needed) {
             if (file.first() > last + 1) {
-                throw CorruptFileError.of(file.path(), "entry " + (last + 1) + " is missing before it");
+                throw CorruptFileError.of(
+                        file.path(), "entry " + (last + 1) + " is missing before it");
             }
             if (file != needed.getFirst() && file.first() != last + 1) {
                 throw CorruptFileError.of(file.path(), "it repeats entries of the file before it");
             }
-            last = examine(file, acknowledged);
+            last = verify(file, acknowledged);
         }
         if (Math.max(last, covered) < acknowledged) {
             throw CorruptFileError.of(
@@ -97,7 +101,9 @@ final class LogSegmentVerifier {
         }
     }
 
-    /** Hands on every entry behind {@code covered}, of files that were examined. */
+    /**
+     * Passes every entry after {@code covered} to the consumer. The files must have been verified.
+     */
     void replay(long covered, EntryConsumer consumer) throws IOException {
         for (var file : files) {
             try (var content = LogSegmentReader.open(file.path())) {
@@ -114,10 +120,10 @@ final class LogSegmentVerifier {
     }
 
     /**
-     * Drops what a purge that was interrupted has left behind: Ratis deletes the newest file first,
-     * and would find a gap.
+     * Deletes files left by an interrupted purge. Ratis deletes the newest file first and would
+     * then find a gap.
      */
-    private List<LogSegment> withoutCovered(long covered) throws IOException {
+    private List<LogSegment> removePurgeLeftovers(long covered) throws IOException {
         int from = 0;
         for (int i = 0; i + 1 < files.size(); i++) {
             var last = files.get(i).last();
@@ -126,19 +132,19 @@ final class LogSegmentVerifier {
             }
         }
         for (var left : files.subList(0, from)) {
-            LOG.info("{}: removed, a purge had left it", left.path());
+            LOG.info("{}: removed, left over from an interrupted purge", left.path());
             Files.delete(left.path());
         }
         return files.subList(from, files.size());
     }
 
-    /** The last entry of a file. */
-    private static long examine(LogSegment file, long acknowledged) throws IOException {
+    /** Verifies a file and returns the index of its last entry. */
+    private static long verify(LogSegment file, long acknowledged) throws IOException {
         var last = file.last();
-        return last == null ? examineOpen(file, acknowledged) : examineClosed(file, last);
+        return last == null ? verifyOpen(file, acknowledged) : verifyClosed(file, last);
     }
 
-    private static long examineClosed(LogSegment file, long last) throws IOException {
+    private static long verifyClosed(LogSegment file, long last) throws IOException {
         try (var content = LogSegmentReader.open(file.path())) {
             if (!content.hasHeader()) {
                 throw CorruptFileError.of(file.path(), "its header is broken");
@@ -149,19 +155,19 @@ final class LogSegmentVerifier {
                 if (entry == null || entry.index() != index) {
                     throw CorruptFileError.of(
                             file.path(),
-                            "entry " + index + " at byte " + position + " is not whole");
+                            "entry " + index + " at byte " + position + " is incomplete");
                 }
                 position = entry.end();
             }
             if (!content.isBlankFrom(position)) {
-                throw CorruptFileError.of(file.path(), "something follows its last entry");
+                throw CorruptFileError.of(file.path(), "it has data after its last entry");
             }
             return last;
         }
     }
 
-    /** The index of the last whole entry, behind which nothing but zeros is left. */
-    private static long examineOpen(LogSegment file, long acknowledged) throws IOException {
+    /** Returns the index of the last complete entry and ensures that only zeros follow it. */
+    private static long verifyOpen(LogSegment file, long acknowledged) throws IOException {
         long last = file.first() - 1;
         int end = LogSegmentReader.HEADER.length;
         try (var content = LogSegmentReader.open(file.path())) {
@@ -173,7 +179,8 @@ final class LogSegmentVerifier {
             }
             for (var entry = content.entryAt(end); entry != null; entry = content.entryAt(end)) {
                 if (entry.index() != last + 1) {
-                    throw CorruptFileError.of(file.path(), "entry " + (last + 1) + " is missing in it");
+                    throw CorruptFileError.of(
+                            file.path(), "entry " + (last + 1) + " is missing from it");
                 }
                 last = entry.index();
                 end = entry.end();
@@ -181,17 +188,17 @@ final class LogSegmentVerifier {
             if (content.isBlankFrom(end)) {
                 return last;
             }
-            if (last < acknowledged || content.hasWholeEntryAfter(end)) {
+            if (last < acknowledged || content.hasCompleteEntryAfter(end)) {
                 throw CorruptFileError.of(
-                        file.path(), "entry " + (last + 1) + " at byte " + end + " is not whole");
+                        file.path(), "entry " + (last + 1) + " at byte " + end + " is incomplete");
             }
         }
-        LOG.warn("{}: cut off a half-written entry at byte {}", file.path(), end);
-        cut(file.path(), end);
+        LOG.warn("{}: truncated a partially written entry at byte {}", file.path(), end);
+        truncate(file.path(), end);
         return last;
     }
 
-    private static void cut(Path file, long end) throws IOException {
+    private static void truncate(Path file, long end) throws IOException {
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(end);
             channel.force(true);

@@ -14,12 +14,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Determines this member's identity and its first peers. */
+/** Determines this member's identity and its initial peers. */
 final class MemberBootstrap {
 
-    private static final Duration JOIN_PATIENCE = Duration.ofSeconds(30);
-    private static final Duration PROBE = Duration.ofSeconds(2);
-    private static final byte[] NOTHING = {};
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+    private static final byte[] EMPTY_PAYLOAD = {};
 
     private final RatisSettings settings;
     private final ClusterIdentity identity;
@@ -28,7 +28,7 @@ final class MemberBootstrap {
     /**
      * The identity of a starting member.
      *
-     * @param group the first members; empty for a member that joins later
+     * @param group the initial members; empty for a member that joins later
      */
     record InitialIdentity(RaftPeerId self, RaftGroup group) {}
 
@@ -41,14 +41,14 @@ final class MemberBootstrap {
     InitialIdentity start() throws IOException {
         boolean hasLog = hasLog();
         if (!hasLog) {
-            requireNoOther();
+            requireNoOtherCluster();
         }
         var added = ClusterIdentity.read(settings.directory());
         if (added != null) {
             return joining(added);
         }
-        if (!hasLog && settings.joins()) {
-            var self = whoAmI();
+        if (!hasLog && settings.joinsExisting()) {
+            var self = discoverOwnId();
             ClusterIdentity.write(settings.directory(), self);
             return joining(self);
         }
@@ -68,8 +68,10 @@ final class MemberBootstrap {
                 settings.directory().resolve(identity.group().getUuid().toString()));
     }
 
-    /** With another token everything would be there still, and the store would seem empty. */
-    private void requireNoOther() throws IOException {
+    /**
+     * With a different token the old data would still be on disk, but the store would appear empty.
+     */
+    private void requireNoOtherCluster() throws IOException {
         for (var other : ClusterIdentity.groupsIn(settings.directory())) {
             throw new ClusterMismatchException(
                     settings.directory()
@@ -79,34 +81,35 @@ final class MemberBootstrap {
                             + identity.clusterToken()
                             + "' ("
                             + identity.group().getUuid()
-                            + "): give the token that it began with, or another data-dir");
+                            + "): use its original token, or another data-dir");
         }
     }
 
     /**
-     * Asks the members for this member's id by its peer address, as etcd does. Requires a majority:
-     * a member that has just started may not know this one yet, or still know its predecessor.
+     * Asks the other members for this member's ID by its peer address, as etcd does. Requires a
+     * quorum-confirmed list: a member that has just started may not know this one yet, or may still
+     * list its predecessor.
      */
-    private RaftPeerId whoAmI() throws IOException {
-        var address = settings.own().address();
-        var deadline = Deadline.in(JOIN_PATIENCE);
-        boolean answered = false;
-        while (!deadline.over()) {
+    private RaftPeerId discoverOwnId() throws IOException {
+        var address = settings.selfPeer().address();
+        var deadline = Deadline.in(JOIN_TIMEOUT);
+        boolean responded = false;
+        while (!deadline.isExpired()) {
             for (var other : settings.others()) {
-                var told = ask(other);
-                if (told != null && told.current()) {
-                    return find(told.members(), address);
+                var reported = fetchMembers(other);
+                if (reported != null && reported.current()) {
+                    return find(reported.members(), address);
                 }
-                answered |= told != null;
+                responded |= reported != null;
             }
             pause();
         }
         throw new JoinRejectedException(
-                answered
-                        ? "none of the members " + settings.others() + " leads a majority"
+                responded
+                        ? "none of the members " + settings.others() + " is a leader with a quorum"
                         : "none of the members "
                                 + settings.others()
-                                + " answers; start one of them first");
+                                + " responds; start one of them first");
     }
 
     private static RaftPeerId find(List<MemberList.ReportedMember> seen, String address)
@@ -122,50 +125,51 @@ final class MemberBootstrap {
                                                 + " was added; run: etcdctl member add NAME"
                                                 + " --peer-urls=http://"
                                                 + address));
-        if (own.taking()) {
-            throw lostItsData(address);
+        if (own.inRaftConfiguration()) {
+            throw dataLostError(address);
         }
         return own.peer();
     }
 
     /**
-     * Refuses a member that lost its log. It has forgotten its votes and acknowledgements, and as a
-     * new member it could contradict both.
+     * Rejects a member that lost its log. It no longer has its votes and acknowledgements, so it
+     * could contradict both.
      */
     private void requireNew(RaftPeerId self) throws IOException {
         for (var other : settings.others()) {
-            var told = ask(other);
-            if (told != null
-                    && told.members().stream()
+            var reported = fetchMembers(other);
+            if (reported != null
+                    && reported.members().stream()
                             .anyMatch(each -> each.peer().equals(self) && each.started())) {
-                throw lostItsData(settings.own().address());
+                throw dataLostError(settings.selfPeer().address());
             }
         }
     }
 
-    private static JoinRejectedException lostItsData(String address) {
+    private static JoinRejectedException dataLostError(String address) {
         return new JoinRejectedException(
                 "the cluster has a member with the peer address "
                         + address
-                        + " already, whose data is not here: remove that member (etcdctl member"
-                        + " remove), add it anew and start with initial-cluster-state=existing");
+                        + " already, but its data is not here: remove that member (etcdctl member"
+                        + " remove), add it again and start with initial-cluster-state=existing");
     }
 
-    /** Null where it does not answer. */
-    private MemberList.@Nullable ReportedMembers ask(RatisSettings.Peer other) throws IOException {
+    /** Returns the peer's member list, or null if it does not respond. */
+    private MemberList.@Nullable ReportedMembers fetchMembers(RatisSettings.Peer other)
+            throws IOException {
         try {
-            var answer =
-                    peers.call(other.address(), PeerCall.MEMBERS, NOTHING, PROBE)
-                            .get(PROBE.toMillis() + 500, TimeUnit.MILLISECONDS);
-            return MemberList.read(PeerResponseCodec.read(answer));
+            var response =
+                    peers.call(other.address(), PeerCall.MEMBERS, EMPTY_PAYLOAD, PROBE_TIMEOUT)
+                            .get(PROBE_TIMEOUT.toMillis() + 500, TimeUnit.MILLISECONDS);
+            return MemberList.read(PeerResponseCodec.read(response));
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof StatusRuntimeException refused
-                    && refused.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
+            if (e.getCause() instanceof StatusRuntimeException rejected
+                    && rejected.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
                 throw new JoinRejectedException(
                         other.address()
                                 + " belongs to another cluster ("
-                                + refused.getStatus().getDescription()
-                                + "); give the cluster-token and the peers of one cluster");
+                                + rejected.getStatus().getDescription()
+                                + "); use the cluster-token and peers of the same cluster");
             }
             return null;
         } catch (TimeoutException e) {

@@ -11,39 +11,44 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The members as one of them sees them.
+ * The cluster's members as seen by one member.
  *
- * @param known those that Raft counts, then those that were added and have not started
+ * @param known the members in the Raft configuration, followed by those added but not yet started
  */
 record MemberList(List<KnownMember> known) {
 
     /**
-     * A member.
+     * A member of the cluster.
      *
-     * @param taking whether Raft counts it; false for one that has not started yet
+     * @param inRaftConfiguration whether it is in the Raft configuration; false until it has
+     *     started
      * @param started whether its name is known
      */
     record KnownMember(
             RaftPeerId peer,
             String address,
-            boolean taking,
+            boolean inRaftConfiguration,
             boolean started,
             LogStatus.Member member) {}
 
-    static MemberList of(RaftGroupView raft, MemberRoster roster, ClusterIdentity identity, String scheme) {
+    static MemberList of(
+            RaftGroupView raft, MemberRoster roster, ClusterIdentity identity, String scheme) {
         var known = new ArrayList<KnownMember>();
-        var maker = new KnownMemberFactory(roster, identity, scheme);
+        var memberFactory = new KnownMemberFactory(roster, identity, scheme);
         raft.voters()
                 .forEach(each ->
-                        known.add(maker.known(each.getId(), each.getAddress(), true, false)));
+                        known.add(
+                                memberFactory.known(each.getId(), each.getAddress(), true, false)));
         raft.learners()
                 .forEach(each ->
-                        known.add(maker.known(each.getId(), each.getAddress(), true, true)));
+                        known.add(
+                                memberFactory.known(each.getId(), each.getAddress(), true, true)));
         roster.entries()
                 .forEach((id, entry) -> {
                     var peer = RaftPeerId.valueOf(id);
                     if (entry.address() != null && !raft.isMember(peer)) {
-                        known.add(maker.known(peer, entry.address(), false, entry.learner()));
+                        known.add(
+                                memberFactory.known(peer, entry.address(), false, entry.learner()));
                     }
                 });
         return new MemberList(List.copyOf(known));
@@ -53,7 +58,7 @@ record MemberList(List<KnownMember> known) {
         return known.stream().map(KnownMember::member).toList();
     }
 
-    /** The one that goes by this name in Raft; null where it was removed. */
+    /** Returns the member with this Raft peer ID, or null if it was removed. */
     LogStatus.@Nullable Member member(RaftPeerId peer) {
         return known.stream()
                 .filter(each -> each.peer().equals(peer))
@@ -63,27 +68,29 @@ record MemberList(List<KnownMember> known) {
     }
 
     /**
-     * @param current whether this is what a majority knows, not only the teller
+     * @param current whether a quorum has confirmed the list
      */
     void write(BytesWriter out, boolean current) {
         out.number(known.size());
         for (var each : known) {
             out.text(each.peer.toString());
             out.text(each.address);
-            out.flag(each.taking);
+            out.flag(each.inRaftConfiguration);
             out.flag(each.started);
         }
         out.flag(current);
     }
 
-    /** The members without the facts that only clients need. */
+    /** Reads a member list, which omits the fields that only clients need. */
     static ReportedMembers read(BytesReader in) {
-        var seen = new ArrayList<ReportedMember>();
+        var reportedMember = new ArrayList<ReportedMember>();
         for (long left = in.number(); left > 0; left--) {
-            seen.add(new ReportedMember(RaftPeerId.valueOf(in.text()), in.text(), in.flag(), in.flag()));
+            reportedMember.add(
+                    new ReportedMember(
+                            RaftPeerId.valueOf(in.text()), in.text(), in.flag(), in.flag()));
         }
-        // Members of earlier versions did not say.
-        return new ReportedMembers(List.copyOf(seen), !in.hasMore() || in.flag());
+        // Earlier versions did not send this flag.
+        return new ReportedMembers(List.copyOf(reportedMember), !in.hasMore() || in.flag());
     }
 
     /**
@@ -94,13 +101,16 @@ record MemberList(List<KnownMember> known) {
      */
     record ReportedMembers(List<ReportedMember> members, boolean current) {}
 
-    /** A member as another one tells of it. */
-    record ReportedMember(RaftPeerId peer, String address, boolean taking, boolean started) {}
+    /** A member as reported by another member. */
+    record ReportedMember(
+            RaftPeerId peer, String address, boolean inRaftConfiguration, boolean started) {}
 
-    private record KnownMemberFactory(MemberRoster roster, ClusterIdentity identity, String scheme) {
+    private record KnownMemberFactory(
+            MemberRoster roster, ClusterIdentity identity, String scheme) {
 
-        /** Members that are not on the roster yet keep the name that Raft knows. */
-        KnownMember known(RaftPeerId peer, String address, boolean taking, boolean learner) {
+        /** Members that are not in the roster yet use their Raft peer ID as name. */
+        KnownMember known(
+                RaftPeerId peer, String address, boolean inRaftConfiguration, boolean learner) {
             var entry = roster.of(peer);
             var member =
                     new LogStatus.Member(
@@ -110,7 +120,7 @@ record MemberList(List<KnownMember> known) {
                             entry == null ? List.of() : entry.clientUrls(),
                             learner);
             boolean started = entry != null && entry.name() != null;
-            return new KnownMember(peer, address, taking, started, member);
+            return new KnownMember(peer, address, inRaftConfiguration, started, member);
         }
     }
 }

@@ -21,11 +21,11 @@ import java.util.function.Supplier;
 final class MemberRegistration {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberRegistration.class);
-    private static final Duration ADMISSION = Duration.ofSeconds(30);
+    private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final RatisSettings settings;
-    private final MemberRoster.RosterEntry wanted;
+    private final MemberRoster.RosterEntry desired;
     private final ClusterIdentity identity;
     private final RaftGroupView raft;
     private final PeerClient peers;
@@ -34,7 +34,7 @@ final class MemberRegistration {
     private final BiConsumer<RaftPeerId, byte[]> append;
 
     /**
-     * @param append hands an entry of the log's own to a leader
+     * @param append sends an internal log entry to a leader
      */
     MemberRegistration(
             RatisSettings settings,
@@ -45,7 +45,8 @@ final class MemberRegistration {
             Membership membership,
             BiConsumer<RaftPeerId, byte[]> append) {
         this.settings = settings;
-        this.wanted = new MemberRoster.RosterEntry(settings.self(), null, false, settings.clientUrls());
+        this.desired =
+                new MemberRoster.RosterEntry(settings.self(), null, false, settings.clientUrls());
         this.identity = identity;
         this.raft = raft;
         this.peers = peers;
@@ -54,9 +55,12 @@ final class MemberRegistration {
         this.append = append;
     }
 
-    /** Tries until all is done or {@code over}; a member may wait for its leader for long. */
-    void register(BooleanSupplier over) throws InterruptedException {
-        while (!over.getAsBoolean()) {
+    /**
+     * Retries until registration completes or the member stops. Waiting for a leader may take a
+     * long time.
+     */
+    void register(BooleanSupplier stopped) throws InterruptedException {
+        while (!stopped.getAsBoolean()) {
             try {
                 if (takeStep()) {
                     return;
@@ -65,56 +69,59 @@ final class MemberRegistration {
                     | MembershipException
                     | ExecutionException
                     | TimeoutException notYet) {
-                LOG.debug("this member does not take part yet", notYet);
+                LOG.debug("this member is not registered yet", notYet);
             }
             Thread.sleep(PAUSE);
         }
     }
 
-    /** Whether nothing was left to do. */
+    /** Performs the next registration step. Returns true if none was left. */
     private boolean takeStep() throws InterruptedException, ExecutionException, TimeoutException {
         if (!raft.isMember(raft.self())) {
-            askForAdmission();
-        } else if (!announced()) {
+            requestAdmission();
+        } else if (!isAnnounced()) {
             announce();
-        } else if (!found()) {
+        } else if (!isPeerUrlCurrent()) {
             membership.updatePeerUrl(
                     identity.memberId(raft.self()),
-                    settings.peerScheme() + settings.own().address());
+                    settings.peerScheme() + settings.selfPeer().address());
         } else {
             return true;
         }
         return false;
     }
 
-    private boolean announced() {
-        return wanted.equals(roster.get().of(raft.self()));
+    private boolean isAnnounced() {
+        return desired.equals(roster.get().of(raft.self()));
     }
 
     private void announce() {
         var leader = raft.leader();
         if (leader != null) {
-            append.accept(leader, RosterStateMachine.put(raft.self(), wanted));
+            append.accept(leader, RosterStateMachine.put(raft.self(), desired));
         }
     }
 
-    /** Whether those that come later will find this member; among others it is their business. */
-    private boolean found() {
+    /**
+     * Returns whether later members can reach this one at its recorded address. Only a single
+     * member corrects that address itself.
+     */
+    private boolean isPeerUrlCurrent() {
         return settings.transport() == null
-                || !raft.alone()
-                || settings.own().address().equals(raft.addressOf(raft.self()));
+                || !raft.isSingleMember()
+                || settings.selfPeer().address().equals(raft.addressOf(raft.self()));
     }
 
-    private void askForAdmission()
+    private void requestAdmission()
             throws InterruptedException, ExecutionException, TimeoutException {
         for (var other : settings.others()) {
-            if (raft.isMember(raft.self()) || !peers.connected(other.address())) {
+            if (raft.isMember(raft.self()) || !peers.isConnected(other.address())) {
                 continue;
             }
             var self = raft.self().toString().getBytes(StandardCharsets.UTF_8);
             PeerResponseCodec.read(
-                    peers.call(other.address(), PeerCall.JOIN, self, ADMISSION)
-                            .get(ADMISSION.toMillis(), TimeUnit.MILLISECONDS));
+                    peers.call(other.address(), PeerCall.JOIN, self, ADMISSION_TIMEOUT)
+                            .get(ADMISSION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         }
     }
 }

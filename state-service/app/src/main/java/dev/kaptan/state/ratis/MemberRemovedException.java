@@ -2,7 +2,7 @@ package dev.kaptan.state.ratis;
 
 import java.io.IOException;
 
-/** The other members have removed this member from the cluster. */
+/** Indicates that this member was removed from the cluster. */
 public final class MemberRemovedException extends IOException {
 
     private static final long serialVersionUID = 1L;

@@ -12,19 +12,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Facts about members that Raft's configuration lacks: names, client URLs, and members that were
- * added but have not started. Replicated by entries of the log's own.
+ * Member details that the Raft configuration lacks: names, client URLs, and members that were added
+ * but have not started. Replicated through internal log entries.
  */
 record MemberRoster(SortedMap<String, RosterEntry> entries) {
 
     static final MemberRoster EMPTY = new MemberRoster(new TreeMap<>());
 
     /**
-     * A member.
+     * One member's details.
      *
      * @param name null until it has started
-     * @param address where its peers reach it; of members that were added only
-     * @param learner whether it was added as one
+     * @param address its peer address, set only for members added later
+     * @param learner whether it was added as a learner
      */
     record RosterEntry(
             @Nullable String name,

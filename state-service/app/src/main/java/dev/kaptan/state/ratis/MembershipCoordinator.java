@@ -23,21 +23,21 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Changes the members on the leader, one change at a time.
+ * Executes membership changes on the leader, one at a time.
  *
- * <p>A new member is only on the roster until it has started and registers. Raft counts it once it
- * has caught up, so it never costs the others their majority.
+ * <p>A new member is listed only in the roster until it starts and registers. Raft counts it once
+ * it has caught up, so it never costs the cluster its quorum.
  */
 final class MembershipCoordinator {
 
     /** As in etcd. */
-    private static final int MOST_LEARNERS = 1;
+    private static final int MAX_LEARNERS = 1;
 
-    /** A learner that lags by more than this many entries would hold up the others' commits. */
-    private static final long PROMOTABLE_LAG = 1_000;
+    /** A learner that lags by more entries than this would delay commits if promoted. */
+    private static final long MAX_PROMOTABLE_LAG = 1_000;
 
-    private static final Duration ALIVE = Duration.ofSeconds(3);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final RaftGroupView raft;
     private final LocalRatisClient calls;
@@ -63,13 +63,13 @@ final class MembershipCoordinator {
     }
 
     long add(String peerUrl, boolean learner) {
-        return alone(() -> {
+        return exclusively(() -> {
             var address = PeerUrl.address(peerUrl);
             requireUnused(address, peerUrl);
             long learners =
                     members.get().known().stream().filter(each -> each.member().learner()).count();
-            if (learner && learners >= MOST_LEARNERS) {
-                throw refused(Reason.TOO_MANY_LEARNERS, "there is a learner already");
+            if (learner && learners >= MAX_LEARNERS) {
+                throw rejection(Reason.TOO_MANY_LEARNERS, "the cluster already has a learner");
             }
             long id = 0;
             while (id == 0) {
@@ -77,7 +77,7 @@ final class MembershipCoordinator {
             }
             append.accept(
                     RosterStateMachine.put(
-                            ClusterIdentity.added(id),
+                            ClusterIdentity.addedPeerId(id),
                             new MemberRoster.RosterEntry(null, address, learner, List.of())));
             return id;
         });
@@ -85,11 +85,11 @@ final class MembershipCoordinator {
 
     /** Admits a new member that has started. */
     void admit(RaftPeerId peer) {
-        alone(() -> {
+        exclusively(() -> {
             if (raft.isMember(peer)) {
                 return null;
             }
-            var known = known(each -> each.peer().equals(peer));
+            var known = findMember(each -> each.peer().equals(peer));
             var newcomer = ClusterIdentity.peer(peer, known.address());
             if (known.member().learner()) {
                 reconfigure(raft.voters(), plus(raft.learners(), newcomer));
@@ -101,16 +101,18 @@ final class MembershipCoordinator {
     }
 
     void promote(long id) {
-        alone(() -> {
-            var known = known(id);
+        exclusively(() -> {
+            var known = findMember(id);
             if (!known.member().learner()) {
-                throw refused(Reason.NOT_A_LEARNER, "it has a vote already");
+                throw rejection(Reason.NOT_A_LEARNER, "the member is already a voting member");
             }
             boolean inSync =
                     raft.isLearner(known.peer())
-                            && raft.committed() - raft.commitOf(known.peer()) <= PROMOTABLE_LAG;
+                            && raft.commitIndex() - raft.commitIndexOf(known.peer())
+                                    <= MAX_PROMOTABLE_LAG;
             if (!inSync) {
-                throw refused(Reason.LEARNER_NOT_READY, "it is not in sync with the leader");
+                throw rejection(
+                        Reason.LEARNER_NOT_READY, "the learner is not in sync with the leader");
             }
             var promoted = ClusterIdentity.peer(known.peer(), known.address());
             reconfigure(plus(raft.voters(), promoted), without(raft.learners(), known.peer()));
@@ -119,18 +121,18 @@ final class MembershipCoordinator {
     }
 
     void remove(long id) {
-        alone(() -> {
-            var known = known(id);
+        exclusively(() -> {
+            var known = findMember(id);
             var peer = known.peer();
-            if (known.taking()) {
+            if (known.inRaftConfiguration()) {
                 var left = without(raft.voters(), peer);
-                if (!RaftGroupView.majority(left, this::isAlive)) {
-                    throw refused(
+                if (!RaftGroupView.hasQuorum(left, this::isAlive)) {
+                    throw rejection(
                             Reason.NOT_ENOUGH_STARTED,
-                            "without it no majority of running members is left");
+                            "removing the member would leave the running members without a quorum");
                 }
                 if (peer.equals(raft.self())) {
-                    handOver(left);
+                    transferToBestCandidate(left);
                     throw ReplicatedLogException.noLeader(null);
                 }
                 reconfigure(left, without(raft.learners(), peer));
@@ -141,22 +143,24 @@ final class MembershipCoordinator {
     }
 
     void updatePeerUrl(long id, String peerUrl) {
-        alone(() -> {
+        exclusively(() -> {
             var address = PeerUrl.address(peerUrl);
-            var known = known(id);
+            var known = findMember(id);
             if (known.address().equals(address)) {
                 return null;
             }
             requireUnused(address, peerUrl);
-            if (!known.taking()) {
-                var entry = new MemberRoster.RosterEntry(null, address, known.member().learner(), List.of());
+            if (!known.inRaftConfiguration()) {
+                var entry =
+                        new MemberRoster.RosterEntry(
+                                null, address, known.member().learner(), List.of());
                 append.accept(RosterStateMachine.put(known.peer(), entry));
                 return null;
             }
             var others = without(raft.voters(), known.peer());
             if (known.peer().equals(raft.self()) && !others.isEmpty()) {
-                // The others cannot reach a moved member until it is restarted at its new address.
-                handOver(others);
+                // The others cannot reach a member with a new peer URL until it is restarted there.
+                transferToBestCandidate(others);
                 throw ReplicatedLogException.noLeader(null);
             }
             move(known.peer(), address);
@@ -164,17 +168,17 @@ final class MembershipCoordinator {
         });
     }
 
-    /** Hands leadership to a voter. */
-    void transfer(RaftPeerId to, Duration patience) {
+    /** Transfers leadership to a voting member. */
+    void transfer(RaftPeerId to, Duration timeout) {
         try {
             var reply =
-                    calls.transferLeadership(to, patience)
-                            .get(patience.toMillis() + 500, TimeUnit.MILLISECONDS);
+                    calls.transferLeadership(to, timeout)
+                            .get(timeout.toMillis() + 500, TimeUnit.MILLISECONDS);
             if (!reply.isSuccess()) {
-                throw refused(Reason.TRANSFER_TIMED_OUT, String.valueOf(reply.getException()));
+                throw rejection(Reason.TRANSFER_TIMED_OUT, String.valueOf(reply.getException()));
             }
         } catch (IOException | ExecutionException | TimeoutException e) {
-            throw refused(Reason.TRANSFER_TIMED_OUT, String.valueOf(e.getMessage()));
+            throw rejection(Reason.TRANSFER_TIMED_OUT, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ReplicatedLogException.timeout(e);
@@ -182,22 +186,23 @@ final class MembershipCoordinator {
     }
 
     /** Transfers leadership to the member with the longest log, if there is one. */
-    void handOver(Collection<RaftPeer> candidates) {
+    void transferToBestCandidate(Collection<RaftPeer> candidates) {
         candidates.stream()
                 .map(RaftPeer::getId)
                 .filter(peer -> !peer.equals(raft.self()) && isAlive(peer))
-                .max((one, other) -> Long.compare(raft.commitOf(one), raft.commitOf(other)))
-                .ifPresent(peer -> transfer(peer, ALIVE));
+                .max((one, other) ->
+                        Long.compare(raft.commitIndexOf(one), raft.commitIndexOf(other)))
+                .ifPresent(peer -> transfer(peer, LIVENESS_TIMEOUT));
     }
 
-    /** Whether running members are a majority without this one. */
-    boolean othersGoOn() {
-        return raft.majority(peer -> !peer.equals(raft.self()) && isAlive(peer));
+    /** Returns whether the other running members form a quorum without this one. */
+    boolean hasQuorumWithoutSelf() {
+        return raft.hasQuorum(peer -> !peer.equals(raft.self()) && isAlive(peer));
     }
 
     /**
-     * Ratis ignores a change of addresses alone, so the priorities change too. All of them change,
-     * because only members of equal priority can all lead.
+     * Ratis ignores a change of addresses alone, so the priorities are changed too. All of them
+     * change, because every member can be elected only if priorities are equal.
      */
     private void move(RaftPeerId peer, String address) {
         int other = priority() == 0 ? 1 : 0;
@@ -205,7 +210,7 @@ final class MembershipCoordinator {
                 moved(raft.voters(), peer, address), moved(raft.learners(), peer, address), other);
     }
 
-    /** All members have the same, which is 0 until one of them moves. */
+    /** Returns the priority that all members share. It is 0 until a peer URL changes. */
     private int priority() {
         return raft.voters().iterator().next().getPriority();
     }
@@ -224,9 +229,9 @@ final class MembershipCoordinator {
                                     raft.learners(),
                                     withPriority(voters, priority),
                                     withPriority(learners, priority))
-                            .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+                            .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (IOException | ExecutionException e) {
-            throw refused(Reason.BUSY, String.valueOf(e.getMessage()));
+            throw rejection(Reason.BUSY, String.valueOf(e.getMessage()));
         } catch (TimeoutException e) {
             throw ReplicatedLogException.timeout(e);
         } catch (InterruptedException e) {
@@ -237,7 +242,7 @@ final class MembershipCoordinator {
             throw ReplicatedLogException.noLeader(reply.getNotLeaderException());
         }
         if (!reply.isSuccess()) {
-            throw refused(Reason.BUSY, String.valueOf(reply.getException()));
+            throw rejection(Reason.BUSY, String.valueOf(reply.getException()));
         }
     }
 
@@ -246,32 +251,33 @@ final class MembershipCoordinator {
                 || raft.followers().stream()
                         .anyMatch(each ->
                                 RaftPeerId.valueOf(each.getId().getId()).equals(peer)
-                                        && each.getLastRpcElapsedTimeMs() < ALIVE.toMillis());
+                                        && each.getLastRpcElapsedTimeMs()
+                                                < LIVENESS_TIMEOUT.toMillis());
     }
 
     private void requireUnused(String address, String peerUrl) {
         if (members.get().known().stream().anyMatch(each -> each.address().equals(address))) {
-            throw refused(Reason.PEER_URL_EXISTS, "a member with " + peerUrl + " exists");
+            throw rejection(Reason.PEER_URL_EXISTS, "a member with " + peerUrl + " exists");
         }
     }
 
-    private MemberList.KnownMember known(long id) {
-        return known(each -> each.member().id() == id);
+    private MemberList.KnownMember findMember(long id) {
+        return findMember(each -> each.member().id() == id);
     }
 
-    private MemberList.KnownMember known(Predicate<MemberList.KnownMember> wanted) {
+    private MemberList.KnownMember findMember(Predicate<MemberList.KnownMember> desired) {
         return members.get().known().stream()
-                .filter(wanted)
+                .filter(desired)
                 .findFirst()
-                .orElseThrow(() -> refused(Reason.NOT_FOUND, "there is no such member"));
+                .orElseThrow(() -> rejection(Reason.NOT_FOUND, "there is no such member"));
     }
 
-    private <T> T alone(Supplier<T> work) {
-        if (!raft.leads()) {
+    private <T> T exclusively(Supplier<T> work) {
+        if (!raft.isLeaderReady()) {
             throw ReplicatedLogException.noLeader(null);
         }
         if (!change.tryAcquire()) {
-            throw refused(Reason.BUSY, "another change of members is under way");
+            throw rejection(Reason.BUSY, "another membership change is in progress");
         }
         try {
             return work.get();
@@ -293,7 +299,8 @@ final class MembershipCoordinator {
     private static List<RaftPeer> moved(
             Collection<RaftPeer> peers, RaftPeerId mover, String address) {
         return peers.stream()
-                .map(peer -> peer.getId().equals(mover) ? ClusterIdentity.peer(mover, address) : peer)
+                .map(peer ->
+                        peer.getId().equals(mover) ? ClusterIdentity.peer(mover, address) : peer)
                 .toList();
     }
 
@@ -303,7 +310,7 @@ final class MembershipCoordinator {
                 .toList();
     }
 
-    private static MembershipException refused(Reason reason, String message) {
+    private static MembershipException rejection(Reason reason, String message) {
         return new MembershipException(reason, message);
     }
 }

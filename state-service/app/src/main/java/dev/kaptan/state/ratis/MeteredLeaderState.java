@@ -10,12 +10,13 @@ import org.apache.ratis.server.protocol.TermIndex;
 
 import java.util.List;
 
-/** Counts the followers' replies on their way to the leader's state. */
-record MeteredLeaderState(LeaderState leader, PeerTrafficMeter measures) implements LeaderState {
+/** Decorates Ratis' {@link LeaderState} to count the bytes of follower replies. */
+record MeteredLeaderState(LeaderState leader, PeerTrafficMeter trafficMeter)
+        implements LeaderState {
 
     @Override
     public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
-        measures.receives(reply);
+        trafficMeter.recordReceived(reply);
         leader.onAppendEntriesReply(appender, reply);
     }
 

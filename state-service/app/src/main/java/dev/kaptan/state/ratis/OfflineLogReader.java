@@ -8,42 +8,42 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Reads the files of a stopped member: all acknowledged entries that have reached it.
+ * Reads all acknowledged entries from the files of a stopped member.
  *
- * <p>A member that starts without a majority cannot trust the end of its log, because the others
- * may have replaced it. If the others are gone for good, every complete entry counts, even one
- * whose commit this member did not learn of (Raft section 5.3).
+ * <p>A member that starts without a quorum cannot trust the end of its log, because the others may
+ * have replaced it. If the others are permanently lost, every complete entry counts, even one whose
+ * commit this member never saw (Raft section 5.3).
  */
 public final class OfflineLogReader {
 
     private OfflineLogReader() {}
 
     /**
-     * Brings a machine to the newest snapshot and through every entry behind it. The files are
-     * examined, and an entry that was half written is cut off, as at a start.
+     * Restores a state machine from the newest snapshot and applies every later entry. As at
+     * startup, the files are verified and a partially written entry is truncated.
      *
-     * @param directory the member's, with one cluster's data
-     * @throws IOException if it is in use, holds no such data, or is damaged: names the file
+     * @param directory the member's data directory, holding one cluster's data
+     * @throws IOException if the directory is in use, holds no such data or has a corrupt file
      */
-    public static void replay(Path directory, ReplicatedStateMachine<?> machine) throws IOException {
+    public static void replay(Path directory, ReplicatedStateMachine<?> host) throws IOException {
         var group = group(directory);
-        var whole = new RosterStateMachine<>(machine);
+        var whole = new RosterStateMachine<>(host);
         try (var _ = new DataDirectoryLock(directory);
                 var metadataBackup = new RaftMetadataBackup(group)) {
             var current = group.resolve("current");
             var log = LogSegmentVerifier.of(current);
             var covered = SnapshotDirectory.restore(group.resolve("sm"), whole, log);
             long index = covered == null ? -1 : covered.getIndex();
-            log.examine(index, metadataBackup.applied());
-            // Anew: what a purge had left was removed.
+            log.verify(index, metadataBackup.applied());
+            // List the files again, because verification removed purge leftovers.
             LogSegmentVerifier.of(current).replay(index, entry -> apply(entry, whole));
         }
     }
 
-    private static void apply(byte[] logged, RosterStateMachine<?> machine) throws IOException {
+    private static void apply(byte[] logged, RosterStateMachine<?> host) throws IOException {
         var entry = LogEntryProto.parseFrom(logged);
         if (entry.hasStateMachineLogEntry()) {
-            machine.apply(entry.getStateMachineLogEntry().getLogData().toByteArray());
+            host.apply(entry.getStateMachineLogEntry().getLogData().toByteArray());
         }
     }
 

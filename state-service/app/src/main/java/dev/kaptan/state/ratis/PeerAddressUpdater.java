@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes Ratis connect to each member at the address in the current configuration. By itself Ratis
- * keeps the first address that it knew, such as that of {@code initial-cluster}, until the process
+ * Makes Ratis connect to each member at its address in the current configuration. By default Ratis
+ * keeps the first address it saw, such as the one in {@code initial-cluster}, until the process
  * restarts.
  */
 final class PeerAddressUpdater {
@@ -38,8 +38,11 @@ final class PeerAddressUpdater {
                         : null;
     }
 
-    /** Waits for calls under way to those that moved, for some seconds at most. */
-    synchronized void follow(Collection<RaftPeer> members) {
+    /**
+     * Reconnects to members whose address changed. Waits a few seconds at most for in-flight calls
+     * to them.
+     */
+    synchronized void update(Collection<RaftPeer> members) {
         if (proxies == null) {
             return;
         }
@@ -47,48 +50,57 @@ final class PeerAddressUpdater {
             try {
                 var left = PeerProxyInternals.replace(proxies, member);
                 if (left != null) {
-                    LOG.info("{} is reached at {} now", member.getId(), member.getAddress());
+                    LOG.info("{} now has the address {}", member.getId(), member.getAddress());
                     left.close();
                 }
             } catch (IOException e) {
-                LOG.debug("the connection to where {} was did not close", member.getId(), e);
+                LOG.debug(
+                        "failed to close the connection to the old address of {}",
+                        member.getId(),
+                        e);
             }
         }
     }
 
-    /** The next call looks the member up again. Waits for calls under way, some seconds at most. */
+    /**
+     * Makes the next call resolve the member's address again. Waits a few seconds at most for
+     * in-flight calls.
+     */
     void reconnect(RaftPeerId member) {
         if (proxies != null) {
             proxies.resetProxy(member);
         }
     }
 
-    /** What Ratis keeps of each member; there is no public way to it. */
+    /** Reflective access to Ratis' per-peer connections, which have no public API. */
     private static final class PeerProxyInternals {
 
         private static final Field PEERS;
         private static final Field LOCK;
         private static final Method PEER;
         private static final Method DROP;
-        private static final Closeable NEVER_MADE = () -> {};
+        private static final Closeable NOT_CONNECTED = () -> {};
 
         static {
             try {
                 var one = Class.forName(PeerProxyMap.class.getName() + "$PeerAndProxy");
-                PEERS = open(PeerProxyMap.class.getDeclaredField("peers"));
-                LOCK = open(PeerProxyMap.class.getDeclaredField("resetLock"));
-                PEER = open(one.getDeclaredMethod("getPeer"));
-                DROP = open(one.getDeclaredMethod("setNullProxyAndClose"));
+                PEERS = accessible(PeerProxyMap.class.getDeclaredField("peers"));
+                LOCK = accessible(PeerProxyMap.class.getDeclaredField("resetLock"));
+                PEER = accessible(one.getDeclaredMethod("getPeer"));
+                DROP = accessible(one.getDeclaredMethod("setNullProxyAndClose"));
             } catch (ReflectiveOperationException e) {
                 throw new ExceptionInInitializerError(e);
             }
         }
 
-        /** The connection to the member's earlier address; null if the address is the same. */
+        /**
+         * Replaces the member's connection and returns the old one, or null if the address is
+         * unchanged.
+         */
         static @Nullable Closeable replace(PeerProxyMap<?> proxies, RaftPeer member) {
             try {
                 synchronized (LOCK.get(proxies)) {
-                    @SuppressWarnings("unchecked") // what it holds is private
+                    @SuppressWarnings("unchecked") // The map's value type is private.
                     var peers = (Map<RaftPeerId, Object>) PEERS.get(proxies);
                     var old = peers.get(member.getId());
                     if (old == null || sameAddress((RaftPeer) PEER.invoke(old), member)) {
@@ -97,7 +109,7 @@ final class PeerAddressUpdater {
                     peers.remove(member.getId());
                     var connection = (Optional<?>) DROP.invoke(old);
                     proxies.computeIfAbsent(member);
-                    return connection.map(Closeable.class::cast).orElse(NEVER_MADE);
+                    return connection.map(Closeable.class::cast).orElse(NOT_CONNECTED);
                 }
             } catch (IllegalAccessException | InvocationTargetException e) {
                 throw new IllegalStateException(e);
@@ -108,7 +120,7 @@ final class PeerAddressUpdater {
             return one.getAddress().equals(other.getAddress());
         }
 
-        private static <T extends AccessibleObject> T open(T member) {
+        private static <T extends AccessibleObject> T accessible(T member) {
             member.setAccessible(true);
             return member;
         }

@@ -1,16 +1,19 @@
 package dev.kaptan.state.ratis;
 
-/** What members ask each other beside Raft's own messages. The order is part of the protocol. */
+/**
+ * The calls between members other than Raft's own messages. The ordinals are part of the wire
+ * protocol.
+ */
 enum PeerCall {
-    /** Append an entry; for the leader. */
+    /** Asks the leader to append an entry. */
     PROPOSE,
-    /** Up to where must be applied what is to be read now? For the leader. */
+    /** Asks the leader for the index that a linearizable read must wait for. */
     READ_INDEX,
-    /** Which term are you in? */
+    /** Asks a member for its current term. */
     TERM,
-    /** A question for the leader's machine. */
+    /** Queries the leader's state machine. */
     ASK,
-    /** Asks for the members that the peer knows. */
+    /** Asks a peer for its member list. */
     MEMBERS,
     /**
      * Tells a member that the sender has started and wants to join; it forwards this to the leader.
@@ -18,13 +21,13 @@ enum PeerCall {
     JOIN,
     /** Asks the leader to admit a member. */
     ADMIT,
-    /** Change the members; for the leader. */
+    /** Asks the leader to change the membership. */
     CHANGE,
-    /** Your entries wait for room on my disk; for the leader. */
+    /** Tells the leader that its entries do not fit on the sender's disk. */
     NO_ROOM;
 
-    /** Whether answering it never blocks. */
-    boolean brief() {
+    /** Returns whether handling the call never blocks. */
+    boolean isNonBlocking() {
         return switch (this) {
             case PROPOSE, READ_INDEX, TERM, NO_ROOM -> true;
             case ASK, MEMBERS, JOIN, ADMIT, CHANGE -> false;

@@ -15,31 +15,31 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** This member's answers to the others, and to itself where it leads. */
+/** Handles peer calls from other members, and this member's own calls when it is the leader. */
 final class PeerCallHandler implements PeerService.CallHandler {
 
-    /** Well below what a member that starts waits for an answer. */
+    /** Well below the time that a starting member waits for a response. */
     private static final long CONFIRMATION_MILLIS = 500;
 
     private static final int PROPOSER_BYTES = 16;
     private static final int PROPOSAL_HEAD_BYTES = PROPOSER_BYTES + Long.BYTES;
 
-    /** What the answers come from. */
+    /** The components that the handler uses. */
     interface Dependencies {
-        /** Whether this member's log can be written. */
-        boolean works();
+        /** Returns whether this member's log can be written. */
+        boolean isOperational();
 
         RaftGroupView raft();
 
         LocalRatisClient calls();
 
-        ClusterDiskSpace room();
+        ClusterDiskSpace diskSpace();
 
         CoalescedCall<Long> readIndexAsLeader();
 
         RemoteWaiters waiters();
 
-        byte[] ask(byte[] question);
+        byte[] query(byte[] request);
 
         MemberList members();
 
@@ -48,13 +48,13 @@ final class PeerCallHandler implements PeerService.CallHandler {
         RatisMembership membership();
 
         /** Asks the leader to admit a member. */
-        void passOn(RaftPeerId newcomer);
+        void forwardJoin(RaftPeerId newcomer);
     }
 
-    private final Dependencies parts;
+    private final Dependencies dependencies;
 
-    PeerCallHandler(Dependencies parts) {
-        this.parts = parts;
+    PeerCallHandler(Dependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     static byte[] proposal(ClientId proposer, long callId, byte[] entry) {
@@ -66,81 +66,85 @@ final class PeerCallHandler implements PeerService.CallHandler {
     }
 
     @Override
-    public CompletionStage<byte[]> answer(PeerCall call, byte[] content) {
+    public CompletionStage<byte[]> handle(PeerCall call, byte[] content) {
         return switch (call) {
             case PROPOSE -> propose(content);
             case READ_INDEX -> readIndex();
-            case TERM -> given(number(parts.raft().term()));
-            case ASK -> ask(content);
+            case TERM -> completed(number(dependencies.raft().term()));
+            case ASK -> query(content);
             case MEMBERS -> members();
             case JOIN -> {
-                parts.passOn(peer(content));
-                yield given(new byte[0]);
+                dependencies.forwardJoin(peer(content));
+                yield completed(new byte[0]);
             }
             case ADMIT -> {
-                parts.changes().admit(peer(content));
-                yield given(new byte[0]);
+                dependencies.changes().admit(peer(content));
+                yield completed(new byte[0]);
             }
-            case CHANGE -> given(parts.membership().execute(content));
+            case CHANGE -> completed(dependencies.membership().execute(content));
             case NO_ROOM -> {
-                parts.room().waitsAt(peer(content));
-                yield given(new byte[0]);
+                dependencies.diskSpace().onFollowerDiskFull(peer(content));
+                yield completed(new byte[0]);
             }
         };
     }
 
-    /** An empty entry is for a snapshot, which makes room. */
+    /** An empty entry triggers a snapshot, which frees space, so it skips the disk space check. */
     private CompletionStage<byte[]> propose(byte[] content) {
-        if (!parts.works()) {
-            // The next leader may have room.
-            return given(tag(AppendOutcome.NOT_APPENDED));
+        if (!dependencies.isOperational()) {
+            // The next leader may have disk space.
+            return completed(tag(AppendOutcome.NOT_APPENDED));
         }
         if (content.length > PROPOSAL_HEAD_BYTES) {
-            parts.room().require();
+            dependencies.diskSpace().requireSpace();
         }
         var proposer = ClientId.valueOf(ByteString.copyFrom(content, 0, PROPOSER_BYTES));
         long callId = ByteBuffer.wrap(content).getLong(PROPOSER_BYTES);
-        var entry = new ProposedEntry(Arrays.copyOfRange(content, PROPOSAL_HEAD_BYTES, content.length));
-        return parts.waiters()
-                .proposal(
-                        () -> parts.calls().append(entry, proposer, callId),
-                        parts.raft()::committed)
+        var entry =
+                new ProposedEntry(Arrays.copyOfRange(content, PROPOSAL_HEAD_BYTES, content.length));
+        return dependencies
+                .waiters()
+                .trackProposal(
+                        () -> dependencies.calls().append(entry, proposer, callId),
+                        dependencies.raft()::commitIndex)
                 .thenApply(PeerCallHandler::tag);
     }
 
     private CompletionStage<byte[]> readIndex() {
-        if (!parts.raft().leads()) {
+        if (!dependencies.raft().isLeaderReady()) {
             throw ReplicatedLogException.noLeader(null);
         }
-        return parts.readIndexAsLeader()
+        return dependencies
+                .readIndexAsLeader()
                 .join()
                 .thenApply(index -> {
-                    parts.waiters().read(index);
+                    dependencies.waiters().trackRead(index);
                     return number(index);
                 });
     }
 
     /**
-     * The answer may be a promise, such as a lease's remaining time. It is valid only if no other
-     * leader was elected meanwhile, which would have restarted the lease.
+     * The response may be a guarantee, such as a lease's remaining TTL. It is valid only if no
+     * other leader was elected meanwhile, which would have reset the lease.
      */
-    private CompletionStage<byte[]> ask(byte[] question) {
-        if (!parts.raft().leads()) {
+    private CompletionStage<byte[]> query(byte[] request) {
+        if (!dependencies.raft().isLeaderReady()) {
             throw ReplicatedLogException.noLeader(null);
         }
-        var answer = parts.ask(question);
-        return parts.readIndexAsLeader().join().thenApply(index -> answer);
+        var response = dependencies.query(request);
+        return dependencies.readIndexAsLeader().join().thenApply(index -> response);
     }
 
     /**
-     * Marks the list as current if a majority confirms this leader. Callers get the list in any
-     * case, because it may tell them that they are refused.
+     * Marks the list as current if a quorum confirms this leader. Callers always get the list,
+     * because it may show that they are rejected.
      */
     private CompletionStage<byte[]> members() {
-        if (!parts.raft().leads()) {
-            return given(members(false));
+        if (!dependencies.raft().isLeaderReady()) {
+            return completed(members(false));
         }
-        return parts.readIndexAsLeader()
+        return dependencies
+                .readIndexAsLeader()
                 .join()
                 .thenApply(_ -> true)
                 .completeOnTimeout(false, CONFIRMATION_MILLIS, TimeUnit.MILLISECONDS)
@@ -149,7 +153,7 @@ final class PeerCallHandler implements PeerService.CallHandler {
 
     private byte[] members(boolean current) {
         var out = new BytesWriter(256);
-        parts.members().write(out, current);
+        dependencies.members().write(out, current);
         return out.toByteArray();
     }
 
@@ -167,7 +171,7 @@ final class PeerCallHandler implements PeerService.CallHandler {
         return out.toByteArray();
     }
 
-    private static CompletionStage<byte[]> given(byte[] answer) {
-        return CompletableFuture.completedFuture(answer);
+    private static CompletionStage<byte[]> completed(byte[] response) {
+        return CompletableFuture.completedFuture(response);
     }
 }

@@ -21,73 +21,80 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Asks other members. */
+/** Sends peer calls to other members over gRPC. */
 final class PeerClient implements AutoCloseable {
 
-    /** Of a connection that a dead or unreachable member left behind. */
+    /** Detects connections to dead or unreachable members. */
     private static final int KEEP_ALIVE_SECONDS = 10;
 
-    private static final int MAX_ANSWER_BYTES = 64 << 20;
-    private static final byte[] NOTHING = {};
+    private static final int MAX_RESPONSE_BYTES = 64 << 20;
+    private static final byte[] EMPTY_PAYLOAD = {};
 
     private final RaftGroupId group;
     private final @Nullable SslContext tls;
     private final CallOptions options;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
-    PeerClient(RaftGroupId group, @Nullable SslContext tls, PeerTrafficMeter measures) {
+    PeerClient(RaftGroupId group, @Nullable SslContext tls, PeerTrafficMeter trafficMeter) {
         this.group = group;
         this.tls = tls;
-        this.options = CallOptions.DEFAULT.withStreamTracerFactory(measures.ofCallsToOthers());
+        this.options =
+                CallOptions.DEFAULT.withStreamTracerFactory(trafficMeter.clientTracerFactory());
     }
 
-    /** The term that a member is in, which it tells at once whatever its state. */
-    CompletableFuture<Long> term(String address, Duration patience) {
-        return call(address, PeerCall.TERM, NOTHING, patience)
-                .thenApply(answer -> PeerResponseCodec.read(answer).number());
+    /** Requests a member's current term, which it returns immediately in any state. */
+    CompletableFuture<Long> term(String address, Duration timeout) {
+        return call(address, PeerCall.TERM, EMPTY_PAYLOAD, timeout)
+                .thenApply(response -> PeerResponseCodec.read(response).number());
     }
 
-    /** The future fails with gRPC's exception; what was asked may have been done then. */
+    /**
+     * The future fails with gRPC's exception, in which case the call may still have been executed.
+     */
     CompletableFuture<byte[]> call(
-            String address, PeerCall call, byte[] content, Duration patience) {
-        // gRPC cancels a call with the call in whose context it began. This call must outlive the
-        // one being answered.
+            String address, PeerCall call, byte[] content, Duration timeout) {
+        // gRPC cancels a call together with the call in whose context it started. This call must
+        // outlive the one being handled.
         var outer = Context.ROOT.attach();
         try {
-            return start(address, call, content, patience);
+            return start(address, call, content, timeout);
         } finally {
             Context.ROOT.detach(outer);
         }
     }
 
     private CompletableFuture<byte[]> start(
-            String address, PeerCall call, byte[] content, Duration patience) {
-        var answer = new CompletableFuture<byte[]>();
-        var patient = options.withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS);
+            String address, PeerCall call, byte[] content, Duration timeout) {
+        var response = new CompletableFuture<byte[]>();
+        var withDeadline = options.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
         Futures.addCallback(
                 ClientCalls.futureUnaryCall(
-                        channel(address).newCall(PeerGrpcMethod.CALL, patient), request(call, content)),
+                        channel(address).newCall(PeerGrpcMethod.CALL, withDeadline),
+                        request(call, content)),
                 new FutureCallback<byte[]>() {
                     @Override
                     public void onSuccess(byte[] result) {
-                        answer.complete(result);
+                        response.complete(result);
                     }
 
                     @Override
                     public void onFailure(Throwable cause) {
-                        answer.completeExceptionally(cause);
+                        response.completeExceptionally(cause);
                     }
                 },
                 MoreExecutors.directExecutor());
-        return answer;
+        return response;
     }
 
-    /** Whether there is a connection; where there is none it is being made. */
-    boolean connected(String address) {
+    /** Returns whether the peer is connected, and starts connecting if it is not. */
+    boolean isConnected(String address) {
         return channel(address).getState(false) == ConnectivityState.READY;
     }
 
-    /** The next call looks the address up again; those under way go on where they are. */
+    /**
+     * Makes the next call resolve the address again. In-flight calls continue on the old
+     * connection.
+     */
     void reconnect(String address) {
         var old = channels.remove(address);
         if (old != null) {
@@ -100,7 +107,7 @@ final class PeerClient implements AutoCloseable {
         channels.values().forEach(ManagedChannel::shutdownNow);
     }
 
-    /** A member that comes back is found at once, not after gRPC's back-off. */
+    /** Resets gRPC's backoff so that a returning member is reconnected immediately. */
     private ManagedChannel channel(String address) {
         var channel = channels.computeIfAbsent(address, this::connect);
         if (channel.getState(true) == ConnectivityState.TRANSIENT_FAILURE) {
@@ -111,7 +118,7 @@ final class PeerClient implements AutoCloseable {
 
     private byte[] request(PeerCall call, byte[] content) {
         var uuid = group.getUuid();
-        return ByteBuffer.allocate(PeerService.HEAD_BYTES + content.length)
+        return ByteBuffer.allocate(PeerService.HEADER_BYTES + content.length)
                 .putLong(uuid.getMostSignificantBits())
                 .putLong(uuid.getLeastSignificantBits())
                 .put((byte) call.ordinal())
@@ -125,7 +132,7 @@ final class PeerClient implements AutoCloseable {
                         .proxyDetector(target -> null)
                         .disableRetry()
                         .directExecutor()
-                        .maxInboundMessageSize(MAX_ANSWER_BYTES)
+                        .maxInboundMessageSize(MAX_RESPONSE_BYTES)
                         .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
         return tls == null
                 ? builder.negotiationType(NegotiationType.PLAINTEXT).build()

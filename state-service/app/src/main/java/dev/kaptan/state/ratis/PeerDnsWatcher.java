@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Connects anew to a member whose host name has come to mean another IP address, as that of a
- * replaced Pod does. gRPC looks a name up only after an attempt has failed, and at most every 30
- * seconds. An attempt at an address where nobody answers takes another 30 seconds to fail.
+ * Reconnects to a member whose host name now resolves to a different IP address, as with a replaced
+ * Pod. gRPC resolves a name only after a failed attempt, and at most every 30 seconds. An attempt
+ * at an unresponsive address takes another 30 seconds to fail.
  */
 final class PeerDnsWatcher {
 
@@ -27,27 +27,31 @@ final class PeerDnsWatcher {
 
     private final RaftGroupView raft;
     private final PeerClient peers;
-    private final PeerAddressUpdater ofRatis;
+    private final PeerAddressUpdater ratisAddresses;
     private final Executor executor;
 
-    /** What each {@code host:port} was last seen to mean; empty where it never had an address. */
+    /** The last resolved addresses of each {@code host:port}; empty if it never resolved. */
     private final Map<String, Set<InetAddress>> known = new HashMap<>();
 
     /**
-     * @param executor for what has to wait
+     * @param executor runs blocking work
      */
-    PeerDnsWatcher(RaftGroupView raft, PeerClient peers, PeerAddressUpdater ofRatis, Executor executor) {
+    PeerDnsWatcher(
+            RaftGroupView raft,
+            PeerClient peers,
+            PeerAddressUpdater ratisAddresses,
+            Executor executor) {
         this.raft = raft;
         this.peers = peers;
-        this.ofRatis = ofRatis;
+        this.ratisAddresses = ratisAddresses;
         this.executor = executor;
     }
 
-    /** Returns when it is interrupted. */
+    /** Runs until interrupted. */
     void run() {
         try {
             while (true) {
-                look();
+                resolveAll();
                 Thread.sleep(INTERVAL);
             }
         } catch (InterruptedException closing) {
@@ -55,14 +59,17 @@ final class PeerDnsWatcher {
         }
     }
 
-    private void look() {
-        var others = raft.reached().stream().filter(p -> !p.getId().equals(raft.self())).toList();
+    private void resolveAll() {
+        var others =
+                raft.addressablePeers().stream()
+                        .filter(p -> !p.getId().equals(raft.self()))
+                        .toList();
         known.keySet().retainAll(others.stream().map(RaftPeer::getAddress).toList());
-        others.forEach(this::follow);
+        others.forEach(this::reconnectIfMoved);
     }
 
-    /** A name without an address changes nothing: the name server may be what is missing. */
-    private void follow(RaftPeer member) {
+    /** Ignores a failed lookup, because the DNS server may be down. */
+    private void reconnectIfMoved(RaftPeer member) {
         var address = member.getAddress();
         var now = lookUp(address);
         if (now.isEmpty()) {
@@ -71,9 +78,9 @@ final class PeerDnsWatcher {
         }
         var before = known.put(address, now);
         if (before != null && Collections.disjoint(before, now)) {
-            LOG.info("{} is reached at {} now", member.getId(), now);
+            LOG.info("{} now resolves to {}", member.getId(), now);
             peers.reconnect(address);
-            executor.execute(() -> ofRatis.reconnect(member.getId()));
+            executor.execute(() -> ratisAddresses.reconnect(member.getId()));
         }
     }
 

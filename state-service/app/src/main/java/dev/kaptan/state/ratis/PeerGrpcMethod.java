@@ -8,13 +8,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The one gRPC method beside Raft's own on the port for peers: bytes to bytes. */
+/**
+ * The only gRPC method on the peer port besides Raft's own. Its request and response are raw bytes.
+ */
 final class PeerGrpcMethod {
 
     static final String SERVICE = "dev.kaptan.state.Peer";
 
     static final MethodDescriptor<byte[], byte[]> CALL =
-            MethodDescriptor.<byte[], byte[]>newBuilder(new ByteArrayMarshaller(), new ByteArrayMarshaller())
+            MethodDescriptor.<byte[], byte[]>newBuilder(
+                            new ByteArrayMarshaller(), new ByteArrayMarshaller())
                     .setType(MethodType.UNARY)
                     .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Call"))
                     .build();

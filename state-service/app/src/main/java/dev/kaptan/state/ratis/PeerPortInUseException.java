@@ -3,7 +3,7 @@ package dev.kaptan.state.ratis;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** The port for peers cannot be listened on. */
+/** Thrown when the peer port cannot be bound. */
 public final class PeerPortInUseException extends IOException {
 
     private static final long serialVersionUID = 1L;

@@ -2,7 +2,7 @@ package dev.kaptan.state.ratis;
 
 import java.time.Duration;
 
-/** Measures now and then how long each of the other members takes to answer, as etcd does. */
+/** Periodically measures the round-trip time to each peer, as etcd does. */
 final class PeerProber {
 
     private static final Duration INTERVAL = Duration.ofSeconds(4);
@@ -10,16 +10,20 @@ final class PeerProber {
     private final RaftGroupView raft;
     private final PeerClient peers;
     private final ClusterIdentity identity;
-    private final PeerTrafficMeter measures;
+    private final PeerTrafficMeter trafficMeter;
 
-    PeerProber(RaftGroupView raft, PeerClient peers, ClusterIdentity identity, PeerTrafficMeter measures) {
+    PeerProber(
+            RaftGroupView raft,
+            PeerClient peers,
+            ClusterIdentity identity,
+            PeerTrafficMeter trafficMeter) {
         this.raft = raft;
         this.peers = peers;
         this.identity = identity;
-        this.measures = measures;
+        this.trafficMeter = trafficMeter;
     }
 
-    /** Returns when it is interrupted. */
+    /** Runs until interrupted. */
     void run() {
         try {
             while (true) {
@@ -32,7 +36,7 @@ final class PeerProber {
     }
 
     private void probe() {
-        for (var peer : raft.reached()) {
+        for (var peer : raft.addressablePeers()) {
             if (!peer.getId().equals(raft.self())) {
                 probe(identity.memberId(peer.getId()), peer.getAddress());
             }
@@ -41,12 +45,12 @@ final class PeerProber {
 
     private void probe(long member, String address) {
         long begin = System.nanoTime();
-        peers.term(address, ReadIndex.PATIENCE)
+        peers.term(address, ReadIndex.TIMEOUT)
                 .whenComplete((term, failure) -> {
                     if (failure == null) {
-                        measures.answered(member, System.nanoTime() - begin);
+                        trafficMeter.recordProbeSuccess(member, System.nanoTime() - begin);
                     } else {
-                        measures.unanswered(member);
+                        trafficMeter.recordProbeFailure(member);
                     }
                 });
     }

@@ -5,10 +5,10 @@ import dev.kaptan.state.codec.BytesWriter;
 import dev.kaptan.state.log.MembershipException;
 import dev.kaptan.state.log.ReplicatedLogException;
 
-/** An answer on the wire: what was asked for, or why not. */
+/** Encodes and decodes the response to a peer call: either a payload or an error. */
 final class PeerResponseCodec {
 
-    private static final int GIVEN = 0;
+    private static final int OK = 0;
     private static final int NOT_LEADING = 1;
     private static final int NOT_CHANGED = 2;
     private static final int FAILED = 3;
@@ -16,21 +16,23 @@ final class PeerResponseCodec {
 
     private PeerResponseCodec() {}
 
-    static byte[] given(byte[] content) {
+    static byte[] encodeSuccess(byte[] content) {
         var out = new BytesWriter(content.length + 1);
-        out.tag(GIVEN);
+        out.tag(OK);
         out.raw(content);
         return out.toByteArray();
     }
 
-    static byte[] refusal(Throwable cause) {
+    static byte[] encodeFailure(Throwable cause) {
         var out = new BytesWriter(64);
         switch (cause) {
-            case ReplicatedLogException log when log.reason() == ReplicatedLogException.Reason.NO_LEADER ->
+            case ReplicatedLogException log
+                    when log.reason() == ReplicatedLogException.Reason.NO_LEADER ->
                     out.tag(NOT_LEADING);
-            case ReplicatedLogException log when log.reason() == ReplicatedLogException.Reason.NO_SPACE -> {
+            case ReplicatedLogException log
+                    when log.reason() == ReplicatedLogException.Reason.NO_SPACE -> {
                 out.tag(NO_SPACE);
-                // Members of earlier versions read a text here.
+                // Earlier versions expect a message here.
                 out.text(String.valueOf(log.getMessage()));
             }
             case MembershipException membership -> {
@@ -46,11 +48,13 @@ final class PeerResponseCodec {
         return out.toByteArray();
     }
 
-    /** Reads up to the content; throws what the other side has thrown. */
-    static BytesReader read(byte[] answer) {
-        var in = new BytesReader(answer);
+    /**
+     * Returns a reader positioned at the payload, or throws the exception that the peer reported.
+     */
+    static BytesReader read(byte[] response) {
+        var in = new BytesReader(response);
         switch (in.tag()) {
-            case GIVEN -> {
+            case OK -> {
                 return in;
             }
             case NOT_LEADING -> throw ReplicatedLogException.noLeader(null);

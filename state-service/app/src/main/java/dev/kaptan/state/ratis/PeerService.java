@@ -16,19 +16,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Answers the other members. A request begins with the cluster's id, of which another one's members
- * are refused, and the kind of the call.
+ * Serves peer calls. A request starts with the cluster ID and the call type. Members of other
+ * clusters are rejected.
  */
 final class PeerService {
 
-    static final int HEAD_BYTES = 2 * Long.BYTES + 1;
+    static final int HEADER_BYTES = 2 * Long.BYTES + 1;
 
-    /** What this member has to say. */
+    /** Handles decoded peer calls. */
     interface CallHandler {
         /**
-         * The stage may fail with what {@link PeerResponseCodec#refusal} knows; may block unless the call is brief.
+         * The stage may fail with any exception that {@link PeerResponseCodec#encodeFailure}
+         * encodes. May block unless the call type is non-blocking.
          */
-        CompletionStage<byte[]> answer(PeerCall call, byte[] content);
+        CompletionStage<byte[]> handle(PeerCall call, byte[] content);
     }
 
     private final UUID cluster;
@@ -40,9 +41,9 @@ final class PeerService {
         this.executor = executor;
     }
 
-    /** From now on questions are answered. */
-    void answerWith(CallHandler answering) {
-        handler = answering;
+    /** Sets the handler and starts serving calls. */
+    void setHandler(CallHandler newHandler) {
+        handler = newHandler;
     }
 
     ServerServiceDefinition definition() {
@@ -53,7 +54,7 @@ final class PeerService {
 
     private void serve(byte[] request, StreamObserver<byte[]> client) {
         var current = handler;
-        if (request.length < HEAD_BYTES || current == null) {
+        if (request.length < HEADER_BYTES || current == null) {
             client.onError(Status.UNAVAILABLE.withDescription("starting").asRuntimeException());
             return;
         }
@@ -67,29 +68,34 @@ final class PeerService {
                             .asRuntimeException());
             return;
         }
-        var content = Arrays.copyOfRange(request, HEAD_BYTES, request.length);
-        var asked = PeerCall.values()[call];
-        if (asked.brief()) {
-            answer(current, asked, content, client);
+        var content = Arrays.copyOfRange(request, HEADER_BYTES, request.length);
+        var requested = PeerCall.values()[call];
+        if (requested.isNonBlocking()) {
+            handle(current, requested, content, client);
         } else {
-            executor.execute(() -> answer(current, asked, content, client));
+            executor.execute(() -> handle(current, requested, content, client));
         }
     }
 
-    private static void answer(
+    private static void handle(
             CallHandler handler, PeerCall call, byte[] content, StreamObserver<byte[]> client) {
         try {
-            handler.answer(call, content)
-                    .whenComplete((answer, failure) -> send(client, answer, failure));
+            handler.handle(call, content)
+                    .whenComplete((response, failure) -> send(client, response, failure));
         } catch (RuntimeException e) {
             send(client, null, e);
         }
     }
 
     private static void send(
-            StreamObserver<byte[]> client, byte @Nullable [] answer, @Nullable Throwable failure) {
-        var refusal = failure == null ? new IllegalStateException() : Futures.cause(failure);
-        client.onNext(answer != null ? PeerResponseCodec.given(answer) : PeerResponseCodec.refusal(refusal));
+            StreamObserver<byte[]> client,
+            byte @Nullable [] response,
+            @Nullable Throwable failure) {
+        var rejection = failure == null ? new IllegalStateException() : Futures.cause(failure);
+        client.onNext(
+                response != null
+                        ? PeerResponseCodec.encodeSuccess(response)
+                        : PeerResponseCodec.encodeFailure(rejection));
         client.onCompleted();
     }
 }

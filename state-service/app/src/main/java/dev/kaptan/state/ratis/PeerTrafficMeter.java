@@ -36,25 +36,25 @@ final class PeerTrafficMeter implements PeerTraffic {
         listeners.add(listener);
     }
 
-    void answered(long member, long nanos) {
-        listeners.forEach(each -> each.answered(member, nanos));
+    void recordProbeSuccess(long member, long nanos) {
+        listeners.forEach(each -> each.onSuccess(member, nanos));
     }
 
-    void unanswered(long member) {
-        listeners.forEach(each -> each.unanswered(member));
+    void recordProbeFailure(long member) {
+        listeners.forEach(each -> each.onFailure(member));
     }
 
-    /** Of this member's leader to a follower; its size is needed anyway to send it. */
-    void sends(MessageLite message) {
+    /** Counts a message from this leader to a follower. Its size is computed for sending anyway. */
+    void recordSent(MessageLite message) {
         sent.add(message.getSerializedSize());
     }
 
-    /** Of a follower to this member's leader. */
-    void receives(MessageLite message) {
+    /** Counts a message from a follower to this leader. */
+    void recordReceived(MessageLite message) {
         received.add(message.getSerializedSize());
     }
 
-    ServerStreamTracer.Factory ofCallsToUs() {
+    ServerStreamTracer.Factory serverTracerFactory() {
         return new ServerStreamTracer.Factory() {
             @Override
             public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
@@ -73,7 +73,7 @@ final class PeerTrafficMeter implements PeerTraffic {
         };
     }
 
-    ClientStreamTracer.Factory ofCallsToOthers() {
+    ClientStreamTracer.Factory clientTracerFactory() {
         return new ClientStreamTracer.Factory() {
             @Override
             public ClientStreamTracer newClientStreamTracer(

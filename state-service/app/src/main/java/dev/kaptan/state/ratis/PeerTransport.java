@@ -22,21 +22,21 @@ import java.net.ServerSocket;
 import javax.net.ssl.SSLException;
 
 /**
- * Ratis' gRPC with our own calls on the same port, followers that hear of commits soon, and a gate
- * before disks that are full.
+ * Extends Ratis' gRPC transport with peer calls on the same port, prompt commit notifications for
+ * followers, and a disk space check for incoming entries.
  */
 final class PeerTransport {
 
-    private static final String ROOM = ClusterDiskSpace.class.getName();
-    private static final String WAITERS = RemoteWaiters.class.getName();
-    private static final String MEASURES = PeerTrafficMeter.class.getName();
+    private static final String DISK_SPACE_KEY = ClusterDiskSpace.class.getName();
+    private static final String WAITERS_KEY = RemoteWaiters.class.getName();
+    private static final String TRAFFIC_METER_KEY = PeerTrafficMeter.class.getName();
 
     private PeerTransport() {}
 
-    /** Ratis finds a transport by the name of its type, which must be that of the class. */
+    /** Ratis looks up a transport by its type name, which must equal the class name. */
     static final class PeerRpcType implements RpcType {
 
-        // Ratis makes it by reflection from the property's value.
+        // Ratis instantiates this class reflectively from the property value.
         public PeerRpcType() {}
 
         @Override
@@ -52,45 +52,47 @@ final class PeerTransport {
 
     private static final class PeerRpcFactory extends GrpcFactory {
 
-        private final ClusterDiskSpace room;
+        private final ClusterDiskSpace diskSpace;
         private final RemoteWaiters waiters;
-        private final PeerTrafficMeter measures;
+        private final PeerTrafficMeter trafficMeter;
 
         PeerRpcFactory(Parameters parameters) {
             super(parameters);
-            this.room = parameters.getNonNull(ROOM, ClusterDiskSpace.class);
-            this.waiters = parameters.getNonNull(WAITERS, RemoteWaiters.class);
-            this.measures = parameters.getNonNull(MEASURES, PeerTrafficMeter.class);
+            this.diskSpace = parameters.getNonNull(DISK_SPACE_KEY, ClusterDiskSpace.class);
+            this.waiters = parameters.getNonNull(WAITERS_KEY, RemoteWaiters.class);
+            this.trafficMeter = parameters.getNonNull(TRAFFIC_METER_KEY, PeerTrafficMeter.class);
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            return super.newRaftServerRpc(DiskSpaceInterceptor.before(server, room.own(), room::waits));
+            return super.newRaftServerRpc(
+                    DiskSpaceInterceptor.wrap(
+                            server, diskSpace.local(), diskSpace::reportFullDisk));
         }
 
         @Override
         public LogAppender newLogAppender(
                 RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-            return new CommitNotifyingAppender(server, state, follower, waiters, measures);
+            return new CommitNotifyingAppender(server, state, follower, waiters, trafficMeter);
         }
     }
 
     static Parameters parameters(
             RatisSettings.TransportSettings transport,
             PeerService service,
-            ClusterDiskSpace room,
+            ClusterDiskSpace diskSpace,
             RemoteWaiters waiters,
-            PeerTrafficMeter measures) {
+            PeerTrafficMeter trafficMeter) {
         var parameters = new Parameters();
-        parameters.put(ROOM, room, ClusterDiskSpace.class);
-        parameters.put(WAITERS, waiters, RemoteWaiters.class);
-        parameters.put(MEASURES, measures, PeerTrafficMeter.class);
+        parameters.put(DISK_SPACE_KEY, diskSpace, ClusterDiskSpace.class);
+        parameters.put(WAITERS_KEY, waiters, RemoteWaiters.class);
+        parameters.put(TRAFFIC_METER_KEY, trafficMeter, PeerTrafficMeter.class);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, types) ->
                         builder.addService(service.definition())
                                 .callExecutor(new InlineExecutorSupplier())
-                                .addStreamTracerFactory(measures.ofCallsToUs()));
+                                .addStreamTracerFactory(trafficMeter.serverTracerFactory()));
         var tls = transport.tls();
         if (tls != null) {
             GrpcConfigKeys.TLS.setConf(
@@ -104,7 +106,7 @@ final class PeerTransport {
         return parameters;
     }
 
-    /** Null for plain text. */
+    /** Returns the client TLS context, or null for plaintext. */
     static @Nullable SslContext clientTls(RatisSettings settings) throws IOException {
         var transport = settings.transport();
         var tls = transport == null ? null : transport.tls();
@@ -121,7 +123,7 @@ final class PeerTransport {
         }
     }
 
-    /** Ratis ends the process where the port is taken, so we look before it does. */
+    /** Checks the port first, because Ratis exits the process if it is in use. */
     static void requireFree(InetSocketAddress listen) throws IOException {
         try (var probe = new ServerSocket()) {
             probe.setReuseAddress(true);

@@ -4,12 +4,12 @@ import dev.kaptan.state.log.MembershipException;
 
 import java.net.URI;
 
-/** {@code http://host:port}, as etcd writes where a member is reached by its peers. */
+/** Parses a peer URL in etcd's form, {@code http://host:port}. */
 final class PeerUrl {
 
     private PeerUrl() {}
 
-    /** The {@code host:port}. */
+    /** Returns the {@code host:port} of the URL. */
     static String address(String url) {
         try {
             var uri = URI.create(url);
@@ -19,14 +19,14 @@ final class PeerUrl {
                 return uri.getHost() + ":" + uri.getPort();
             }
         } catch (IllegalArgumentException e) {
-            throw refusal(url);
+            throw invalidUrl(url);
         }
-        throw refusal(url);
+        throw invalidUrl(url);
     }
 
-    private static MembershipException refusal(String url) {
+    private static MembershipException invalidUrl(String url) {
         return new MembershipException(
                 MembershipException.Reason.BAD_PEER_URL,
-                "'" + url + "' is no peer URL; give one such as http://10.0.0.2:2380");
+                "'" + url + "' is not a valid peer URL, such as http://10.0.0.2:2380");
     }
 }

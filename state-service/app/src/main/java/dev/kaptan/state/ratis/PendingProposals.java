@@ -15,91 +15,91 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * This member's proposals on their way. Ratis writes the proposer's id and the proposal's number
- * into every entry, so that the proposer recognises its own when its machine applies them.
+ * This member's in-flight proposals. Ratis stores the proposer ID and call ID in every entry, so a
+ * member recognizes its own proposals when its state machine applies them.
  */
 final class PendingProposals<R> {
 
     private final ClientId proposer = ClientId.randomId();
     private final ByteString proposerBytes = proposer.toByteString();
     private final AtomicLong calls = new AtomicLong();
-    private final Map<Long, Proposal<R>> open = new ConcurrentHashMap<>();
-    private final AtomicBoolean watched = new AtomicBoolean();
-    private final Executor later;
+    private final Map<Long, Proposal<R>> pending = new ConcurrentHashMap<>();
+    private final AtomicBoolean expiryScheduled = new AtomicBoolean();
+    private final Executor delayedExecutor;
     private volatile boolean closed;
 
     /**
-     * @param later runs what it is given after a while: how much longer than its deadline allows a
-     *     proposal may wait. A timer for each would change threads twice.
+     * @param delayedExecutor runs tasks after a delay, which bounds how long a proposal may outlive
+     *     its deadline. A timer per proposal would cost two thread switches.
      */
-    PendingProposals(Executor later) {
-        this.later = later;
+    PendingProposals(Executor delayedExecutor) {
+        this.delayedExecutor = delayedExecutor;
     }
 
     ClientId proposer() {
         return proposer;
     }
 
-    /** It ends by itself: at the latest a while after its deadline. */
-    Proposal<R> open(RaftPeerId leader, long term, Deadline deadline) {
+    /** Registers a proposal. It always completes, at the latest shortly after its deadline. */
+    Proposal<R> register(RaftPeerId leader, long term, Deadline deadline) {
         var proposal = new Proposal<R>(calls.incrementAndGet(), leader, term, deadline);
-        open.put(proposal.callId(), proposal);
-        proposal.answer().whenComplete((answer, failure) -> open.remove(proposal.callId()));
-        watch();
+        pending.put(proposal.callId(), proposal);
+        proposal.result().whenComplete((response, failure) -> pending.remove(proposal.callId()));
+        scheduleExpiry();
         if (closed) {
             proposal.fail(stopped());
         }
         return proposal;
     }
 
-    /** Nothing is applied here any more. */
+    /** Fails all pending proposals, because no more entries will be applied. */
     void close() {
         closed = true;
-        open.values().forEach(each -> each.fail(stopped()));
+        pending.values().forEach(each -> each.fail(stopped()));
     }
 
     /** Completes the proposal of an applied entry if this member proposed it. */
-    void applied(ByteString by, long callId, Proposal.ApplyResult<R> answer) {
+    void onApplied(ByteString by, long callId, Proposal.ApplyResult<R> response) {
         if (by.equals(proposerBytes)) {
-            var proposal = open.get(callId);
+            var proposal = pending.get(callId);
             if (proposal != null) {
-                proposal.answer().complete(answer);
+                proposal.result().complete(response);
             }
         }
     }
 
     /**
-     * An entry of {@code term} was applied here. All that earlier leaders have committed comes
-     * before it (Raft section 5.4), so that what another leader than today's had in hand is lost,
-     * or at best late.
+     * Called when an entry of {@code term} is applied. Everything that earlier leaders committed
+     * precedes it (Raft section 5.4), so proposals sent to a previous leader are lost, or at best
+     * late.
      */
-    void termBegan(long term, @Nullable RaftPeerId leader) {
-        for (var proposal : open.values()) {
+    void onNewTerm(long term, @Nullable RaftPeerId leader) {
+        for (var proposal : pending.values()) {
             if (proposal.term() < term && !proposal.leader().equals(leader)) {
-                proposal.lost();
+                proposal.failWithLeaderLost();
             }
         }
     }
 
-    private void watch() {
-        if (watched.compareAndSet(false, true)) {
-            later.execute(this::expire);
+    private void scheduleExpiry() {
+        if (expiryScheduled.compareAndSet(false, true)) {
+            delayedExecutor.execute(this::expire);
         }
     }
 
     private void expire() {
-        watched.set(false);
-        for (var proposal : open.values()) {
-            if (proposal.deadline().over()) {
+        expiryScheduled.set(false);
+        for (var proposal : pending.values()) {
+            if (proposal.deadline().isExpired()) {
                 proposal.fail(ReplicatedLogException.timeout(null));
             }
         }
-        if (!open.isEmpty()) {
-            watch();
+        if (!pending.isEmpty()) {
+            scheduleExpiry();
         }
     }
 
     private static ReplicatedLogException stopped() {
-        return ReplicatedLogException.stopped(new IOException("it is closing"));
+        return ReplicatedLogException.stopped(new IOException("it is shutting down"));
     }
 }

@@ -8,39 +8,43 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An entry that this member has proposed. The answer comes from this member's own machine,
- * whichever member leads, and is never serialized.
+ * An entry that this member has proposed. The result comes from this member's own state machine,
+ * regardless of the leader, and is never serialized.
  *
- * @param callId distinguishes this member's proposals
+ * @param callId identifies the proposal within this member
  * @param leader the leader that was asked to append it
  * @param term this member's term at that time
- * @param deadline when the caller gives up
- * @param answer null if that leader has not appended it, so that it may be proposed again
+ * @param deadline when the caller times out
+ * @param result completes with null if that leader did not append the entry, so that it may be
+ *     proposed again
  */
 record Proposal<R>(
         long callId,
         RaftPeerId leader,
         long term,
         Deadline deadline,
-        CompletableFuture<@Nullable ApplyResult<R>> answer) {
+        CompletableFuture<@Nullable ApplyResult<R>> result) {
 
-    /** {@code value} is null for the log's own entries. */
+    /** The result of applying an entry. {@code value} is null for internal log entries. */
     record ApplyResult<R>(@Nullable R value) {}
 
     Proposal(long callId, RaftPeerId leader, long term, Deadline deadline) {
         this(callId, leader, term, deadline, new CompletableFuture<>());
     }
 
-    void notTaken() {
-        answer.complete(null);
+    void notAppended() {
+        result.complete(null);
     }
 
     void fail(ReplicatedLogException failure) {
-        answer.completeExceptionally(failure);
+        result.completeExceptionally(failure);
     }
 
-    /** Its leader is gone, and a later one's entries have come without it. */
-    void lost() {
+    /**
+     * Fails the proposal because its leader is gone and a later leader's entries were applied
+     * without it.
+     */
+    void failWithLeaderLost() {
         fail(ReplicatedLogException.leaderLost());
     }
 }

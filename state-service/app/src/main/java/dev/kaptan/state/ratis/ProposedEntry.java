@@ -22,8 +22,8 @@ final class ProposedEntry implements Message {
         return content;
     }
 
-    /** Called just before it goes into the log: from here on it may be committed. */
-    void goesIntoTheLog() {
+    /** Called just before the entry is appended. From then on it may be committed. */
+    void markAppended() {
         appended = true;
     }
 

@@ -19,93 +19,102 @@ final class Proposer<R> {
 
     private final RaftGroupView raft;
     private final LocalRatisClient calls;
-    private final LeaderClient link;
+    private final LeaderClient leaderClient;
     private final PendingProposals<R> proposals;
     private final RatisStateMachineAdapter<R> adapter;
     private final Executor executor;
 
     /**
-     * @param executor for what has to wait
+     * @param executor runs blocking work
      */
     Proposer(
             RaftGroupView raft,
             LocalRatisClient calls,
-            LeaderClient link,
+            LeaderClient leaderClient,
             PendingProposals<R> proposals,
             RatisStateMachineAdapter<R> adapter,
             Executor executor) {
         this.raft = raft;
         this.calls = calls;
-        this.link = link;
+        this.leaderClient = leaderClient;
         this.proposals = proposals;
         this.adapter = adapter;
         this.executor = executor;
     }
 
-    /** Blocks; null where that leader has not taken it, so that it may be proposed again. */
+    /**
+     * Blocks for the result. Returns null if the leader did not append the entry, so that it may be
+     * proposed again.
+     */
     Proposal.@Nullable ApplyResult<R> append(byte[] entry, RaftPeerId leader, Deadline deadline) {
         return deadline.await(submit(entry, leader, deadline));
     }
 
-    /** Ends with null where that leader has not taken it, so that it may be proposed again. */
+    /**
+     * Completes with null if the leader did not append the entry, so that it may be proposed again.
+     */
     CompletableFuture<Proposal.@Nullable ApplyResult<R>> submit(
             byte[] entry, RaftPeerId leader, Deadline deadline) {
-        var proposal = proposals.open(leader, raft.term(), deadline);
-        handTo(leader, proposal, entry, deadline)
-                .whenComplete((outcome, refusal) -> {
-                    if (refusal == null) {
-                        follow(proposal, outcome);
+        var proposal = proposals.register(leader, raft.term(), deadline);
+        sendTo(leader, proposal, entry, deadline)
+                .whenComplete((outcome, rejection) -> {
+                    if (rejection == null) {
+                        handleOutcome(proposal, outcome);
                     } else {
-                        proposal.fail(refusal(refusal));
+                        proposal.fail(toLogException(rejection));
                     }
                 });
-        return proposal.answer();
+        return proposal.result();
     }
 
-    /** What the leader answered instead of taking it. */
-    private static ReplicatedLogException refusal(Throwable failure) {
+    /** Converts the leader's rejection to a {@link ReplicatedLogException}. */
+    private static ReplicatedLogException toLogException(Throwable failure) {
         var cause = Futures.cause(failure);
-        return cause instanceof ReplicatedLogException ours ? ours : ReplicatedLogException.timeout(cause);
+        return cause instanceof ReplicatedLogException ours
+                ? ours
+                : ReplicatedLogException.timeout(cause);
     }
 
-    private void follow(Proposal<R> proposal, AppendOutcome outcome) {
+    private void handleOutcome(Proposal<R> proposal, AppendOutcome outcome) {
         switch (outcome) {
-            // This member's own machine has the answer, or will.
+            // This member's own state machine delivers the result.
             case COMMITTED -> {}
-            case NOT_APPENDED -> proposal.notTaken();
-            case OPEN -> executor.execute(() -> followOpen(proposal));
-            case STOPPED -> proposal.fail(ReplicatedLogException.stopped(new IOException("it is closing")));
+            case NOT_APPENDED -> proposal.notAppended();
+            case OPEN -> executor.execute(() -> awaitUncertainOutcome(proposal));
+            case STOPPED ->
+                    proposal.fail(
+                            ReplicatedLogException.stopped(new IOException("it is shutting down")));
         }
     }
 
-    private CompletableFuture<AppendOutcome> handTo(
+    private CompletableFuture<AppendOutcome> sendTo(
             RaftPeerId leader, Proposal<R> proposal, byte[] entry, Deadline deadline) {
         if (leader.equals(raft.self())) {
             return calls.append(new ProposedEntry(entry), proposals.proposer(), proposal.callId());
         }
         var content = PeerCallHandler.proposal(proposals.proposer(), proposal.callId(), entry);
-        return link.call(
-                        leader, PeerCall.PROPOSE, content, Duration.ofMillis(deadline.millisLeft()))
+        return leaderClient
+                .call(leader, PeerCall.PROPOSE, content, Duration.ofMillis(deadline.millisLeft()))
                 .handle(Proposer::outcome);
     }
 
-    private static AppendOutcome outcome(byte @Nullable [] answer, @Nullable Throwable failure) {
+    private static AppendOutcome outcome(byte @Nullable [] response, @Nullable Throwable failure) {
         if (failure instanceof ReplicatedLogException) {
             return AppendOutcome.NOT_APPENDED;
         }
-        return answer == null
+        return response == null
                 ? AppendOutcome.OPEN
-                : AppendOutcome.values()[PeerResponseCodec.read(answer).tag()];
+                : AppendOutcome.values()[PeerResponseCodec.read(response).tag()];
     }
 
-    /** Whether it comes shows at the latest with the first entry of a later leader. */
-    private void followOpen(Proposal<R> proposal) {
+    /** The outcome is known at the latest when the first entry of a later leader is applied. */
+    private void awaitUncertainOutcome(Proposal<R> proposal) {
         try {
-            while (!proposal.answer().isDone()) {
+            while (!proposal.result().isDone()) {
                 if (adapter.appliedTerm() > proposal.term()) {
-                    proposal.lost();
+                    proposal.failWithLeaderLost();
                 } else {
-                    proposal.deadline().pauseOr(ReplicatedLogException.timeout(null));
+                    proposal.deadline().pauseOrThrow(ReplicatedLogException.timeout(null));
                 }
             }
         } catch (ReplicatedLogException e) {

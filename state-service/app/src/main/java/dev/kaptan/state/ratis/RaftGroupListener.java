@@ -1,17 +1,20 @@
 package dev.kaptan.state.ratis;
 
-/** What happens to a member in its group. Nothing here may block but {@link #elected}. */
+/** Receives the events of a member's Raft group. Only {@link #onElected} may block. */
 interface RaftGroupListener {
 
-    /** This member has been elected, and will begin its term with an entry. */
-    void elected();
+    /** Called when this member is elected, before it appends the first entry of its term. */
+    void onElected();
 
-    /** It leads, and has applied what earlier leaders committed. */
-    void leads();
+    /**
+     * Called when this member is the leader and has applied all entries that earlier leaders
+     * committed.
+     */
+    void onLeaderReady();
 
-    /** Members have changed, or a change that was under way may have been taken back. */
-    void membersKnown();
+    /** Called when the membership has changed, or a pending change may have been rolled back. */
+    void onConfigurationChanged();
 
-    /** The log cannot be written any more; called once. */
-    void logFailed();
+    /** Called once when the log can no longer be written. */
+    void onLogFailed();
 }

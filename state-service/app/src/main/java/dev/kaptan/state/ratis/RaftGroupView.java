@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What this member's Ratis knows of the group. */
+/** A read-only view of the Raft group as this member's Ratis server sees it. */
 record RaftGroupView(RaftServer.Division division) {
 
     RaftPeerId self() {
         return division.getId();
     }
 
-    /** Ratis closes itself where it cannot go on, and does not always tell the machine. */
-    boolean runs() {
+    /** Ratis closes itself on fatal errors and does not always notify the state machine. */
+    boolean isAlive() {
         return division.getInfo().isAlive();
     }
 
@@ -34,8 +34,8 @@ record RaftGroupView(RaftServer.Division division) {
         return division.getInfo().getLeaderId();
     }
 
-    /** Whether this member leads and has applied all entries of earlier leaders. */
-    boolean leads() {
+    /** Returns whether this member is the leader and has applied all entries of earlier leaders. */
+    boolean isLeaderReady() {
         return division.getInfo().isLeaderReady();
     }
 
@@ -43,7 +43,7 @@ record RaftGroupView(RaftServer.Division division) {
         return Math.max(0, division.getRaftLog().getNextIndex() - 1);
     }
 
-    long committed() {
+    long commitIndex() {
         return division.getRaftLog().getLastCommittedIndex();
     }
 
@@ -67,19 +67,19 @@ record RaftGroupView(RaftServer.Division division) {
         return isVoter(peer) || isLearner(peer);
     }
 
-    /** The entry by which the members are what they are, committed or not. */
-    long membersIndex() {
+    /** Returns the index of the current configuration entry, committed or not. */
+    long configurationIndex() {
         return division.getRaftConf().getLogEntryIndex();
     }
 
-    /** Whether no change of members is under way that may yet be taken back. */
-    boolean isSettled() {
+    /** Returns whether no membership change is pending that could still be rolled back. */
+    boolean isConfigurationStable() {
         var conf = division.getRaftConf();
-        return conf.getPreviousPeers().isEmpty() && conf.getLogEntryIndex() <= committed();
+        return conf.getPreviousPeers().isEmpty() && conf.getLogEntryIndex() <= commitIndex();
     }
 
-    /** Whether this member alone can acknowledge entries. */
-    boolean alone() {
+    /** Returns whether this member can acknowledge entries on its own. */
+    boolean isSingleMember() {
         var conf = division.getRaftConf();
         return conf.getCurrentPeers().size() == 1
                 && conf.getPreviousPeers().size() <= 1
@@ -87,14 +87,18 @@ record RaftGroupView(RaftServer.Division division) {
                 && conf.getCurrentPeers().iterator().next().getId().equals(self());
     }
 
-    /** While members change, both the old and the new ones have to agree (Raft section 6). */
-    boolean majority(Predicate<RaftPeerId> agreed) {
+    /**
+     * During a membership change, both the old and the new configuration need a majority (Raft
+     * section 6).
+     */
+    boolean hasQuorum(Predicate<RaftPeerId> agreed) {
         var conf = division.getRaftConf();
-        return majority(conf.getCurrentPeers(), agreed)
-                && (conf.getPreviousPeers().isEmpty() || majority(conf.getPreviousPeers(), agreed));
+        return hasQuorum(conf.getCurrentPeers(), agreed)
+                && (conf.getPreviousPeers().isEmpty()
+                        || hasQuorum(conf.getPreviousPeers(), agreed));
     }
 
-    /** The other members with a vote. */
+    /** Returns the other voting members. */
     List<RaftPeer> otherVoters() {
         var conf = division.getRaftConf();
         return conf.getAllPeers(RaftPeerRole.FOLLOWER).stream()
@@ -102,8 +106,11 @@ record RaftGroupView(RaftServer.Division division) {
                 .toList();
     }
 
-    /** All members where they are reached: while members change, where they were before. */
-    List<RaftPeer> reached() {
+    /**
+     * Returns all members with their reachable addresses. During a membership change these come
+     * from the old configuration.
+     */
+    List<RaftPeer> addressablePeers() {
         var conf = division.getRaftConf();
         return Stream.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
                 .flatMap(role ->
@@ -119,18 +126,21 @@ record RaftGroupView(RaftServer.Division division) {
         return known == null ? null : known.getAddress();
     }
 
-    /** Why the leader did not answer: that there is none says more than what it came to. */
-    ReplicatedLogException why(ReplicatedLogException e) {
+    /**
+     * Returns a no-leader exception if there is no leader, since that is more informative than the
+     * given failure.
+     */
+    ReplicatedLogException preferNoLeader(ReplicatedLogException e) {
         return leader() == null ? ReplicatedLogException.noLeader(e) : e;
     }
 
-    /** How this leader sees the others. */
+    /** Returns this leader's view of its followers. */
     List<ServerRpcProto> followers() {
         return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
     }
 
-    /** How far a member has committed, as far as this one has heard; -1 if it has not. */
-    long commitOf(RaftPeerId peer) {
+    /** Returns a member's last known commit index, or -1 if unknown. */
+    long commitIndexOf(RaftPeerId peer) {
         return division.getCommitInfos().stream()
                 .filter(info -> RaftPeerId.valueOf(info.getServer().getId()).equals(peer))
                 .mapToLong(info -> info.getCommitIndex())
@@ -138,12 +148,12 @@ record RaftGroupView(RaftServer.Division division) {
                 .orElse(-1);
     }
 
-    static boolean majority(Collection<RaftPeer> peers, Predicate<RaftPeerId> agreed) {
+    static boolean hasQuorum(Collection<RaftPeer> peers, Predicate<RaftPeerId> agreed) {
         long agreeing = peers.stream().map(RaftPeer::getId).filter(agreed).count();
         return agreeing > peers.size() / 2;
     }
 
-    private static boolean has(Collection<RaftPeer> peers, RaftPeerId wanted) {
-        return peers.stream().anyMatch(peer -> peer.getId().equals(wanted));
+    private static boolean has(Collection<RaftPeer> peers, RaftPeerId desired) {
+        return peers.stream().anyMatch(peer -> peer.getId().equals(desired));
     }
 }

@@ -23,13 +23,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.zip.CRC32C;
 
 /**
- * Backs up the files of Ratis that have no checksum: {@code raft-meta} (term and vote) and {@code
- * raft-meta.conf} (members). Also records the index of an applied entry, which reveals a truncated
- * log.
+ * Backs up the Ratis files that have no checksum: {@code raft-meta} (term and vote) and {@code
+ * raft-meta.conf} (members). Also records an applied index, which reveals a truncated log.
  *
- * <p>Two slots are written in turn, so a torn write leaves the previous backup intact. Form of a
- * slot: magic, length, payload (sequence number and applied index as varints, the two files with
- * their lengths), and a CRC-32C of everything before.
+ * <p>Two slots are written alternately, so a torn write leaves the previous backup intact. Slot
+ * format: magic, length, payload (sequence number and applied index as varints, then the two
+ * length-prefixed files), and a CRC-32C of all preceding bytes.
  */
 final class RaftMetadataBackup implements AutoCloseable {
 
@@ -39,10 +38,10 @@ final class RaftMetadataBackup implements AutoCloseable {
     private static final int FRAME_BYTES = MAGIC.length + Integer.BYTES + Integer.BYTES;
 
     /**
-     * More elections than there can have been between the last note and the end of the process:
-     * from such a term on this member has never voted (Raft section 5.2).
+     * More elections than can occur between the last backup and the end of the process, so this
+     * member has never voted in a term that far ahead (Raft section 5.2).
      */
-    private static final long TERMS_UNNOTED = 1_000;
+    private static final long TERM_SAFETY_MARGIN = 1_000;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Path metadata;
@@ -51,8 +50,9 @@ final class RaftMetadataBackup implements AutoCloseable {
     private @Nullable BackupRecord last;
     private @Nullable FileChannel channel;
 
-    /** What was so at one moment. */
-    private record BackupRecord(long sequence, long applied, byte[] metadata, byte[] configuration) {}
+    /** The content of one backup slot. */
+    private record BackupRecord(
+            long sequence, long applied, byte[] metadata, byte[] configuration) {}
 
     /**
      * @param group the directory of the Raft group, which need not exist yet
@@ -63,56 +63,58 @@ final class RaftMetadataBackup implements AutoCloseable {
         file = group.resolve("guard");
         last = Files.exists(file) ? newest(Files.readAllBytes(file)) : null;
         if (last == null && Files.exists(file)) {
-            LOG.warn("{} is damaged; it is written anew, all other files are examined", file);
+            LOG.warn("{} is damaged and will be rewritten; all other files are verified", file);
         }
     }
 
-    /** An entry that was applied, -1 if none is known of. */
+    /** Returns an index known to have been applied, or -1 if there is none. */
     long applied() {
-        var note = last;
-        return note == null ? -1 : note.applied();
+        var backupRecord = last;
+        return backupRecord == null ? -1 : backupRecord.applied();
     }
 
     /**
-     * Restores metadata that differs from the backup, because a file is damaged or was written just
-     * before the process ended. The log brings restored members up to date. The term jumps to one
-     * without votes, so that no vote can be given twice.
+     * Restores metadata that differs from the backup because a file is corrupt or was written just
+     * before the process exited. The log brings a restored configuration up to date. The term jumps
+     * to one without votes, so that no vote is cast twice.
      */
-    void mend() throws IOException {
-        var note = last;
-        if (note == null) {
+    void repair() throws IOException {
+        var backupRecord = last;
+        if (backupRecord == null) {
             return;
         }
-        if (!Arrays.equals(note.configuration(), content(configuration))) {
-            LOG.warn("{} is not as it was noted; the noted members are taken", configuration);
-            replace(configuration, note.configuration());
+        if (!Arrays.equals(backupRecord.configuration(), content(configuration))) {
+            LOG.warn("{} differs from its backup; restoring the backed-up members", configuration);
+            replace(configuration, backupRecord.configuration());
         }
-        if (!Arrays.equals(note.metadata(), content(metadata))) {
-            long term = term(note.metadata()) + TERMS_UNNOTED;
-            LOG.warn("{} is not as it was noted; this member goes on in term {}", metadata, term);
+        if (!Arrays.equals(backupRecord.metadata(), content(metadata))) {
+            long term = term(backupRecord.metadata()) + TERM_SAFETY_MARGIN;
+            LOG.warn(
+                    "{} differs from its backup; this member continues in term {}", metadata, term);
             var mended = "term=%d\nvotedFor=\n".formatted(term);
             replace(metadata, mended.getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    /** Writes down how things are now. */
-    void note(long applied, boolean sync) {
+    /** Backs up the current metadata and applied index. */
+    void save(long applied, boolean sync) {
         lock.lock();
         try {
             var before = last;
             if (!Files.exists(metadata)) {
                 return;
             }
-            var note =
+            var backupRecord =
                     new BackupRecord(
                             before == null ? 0 : before.sequence() + 1,
                             Math.max(applied, before == null ? -1 : before.applied()),
-                            whole(metadata, before == null ? null : before.metadata()),
-                            whole(configuration, before == null ? null : before.configuration()));
-            write(note, sync);
-            last = note;
+                            contentOrPrevious(metadata, before == null ? null : before.metadata()),
+                            contentOrPrevious(
+                                    configuration, before == null ? null : before.configuration()));
+            write(backupRecord, sync);
+            last = backupRecord;
         } catch (IOException e) {
-            LOG.warn("{} was not brought up to date: {}", file, e.toString());
+            LOG.warn("{} could not be updated: {}", file, e.toString());
         } finally {
             lock.unlock();
         }
@@ -131,15 +133,15 @@ final class RaftMetadataBackup implements AutoCloseable {
         }
     }
 
-    private void write(BackupRecord note, boolean sync) throws IOException {
-        var slot = encode(note);
+    private void write(BackupRecord backupRecord, boolean sync) throws IOException {
+        var slot = encode(backupRecord);
         if (slot.remaining() > SLOT_BYTES) {
-            throw new IOException("the members do not fit");
+            throw new IOException("the Raft configuration does not fit in a backup slot");
         }
         if (channel == null) {
             channel = open();
         }
-        long position = note.sequence() % 2 * SLOT_BYTES;
+        long position = backupRecord.sequence() % 2 * SLOT_BYTES;
         while (slot.hasRemaining()) {
             position += channel.write(slot, position);
         }
@@ -148,7 +150,7 @@ final class RaftMetadataBackup implements AutoCloseable {
         }
     }
 
-    /** The file has its whole size from the start: a full disk does not keep it from its work. */
+    /** Preallocates the file so that backups still work on a full disk. */
     private FileChannel open() throws IOException {
         var opened =
                 FileChannel.open(
@@ -162,12 +164,12 @@ final class RaftMetadataBackup implements AutoCloseable {
         return opened;
     }
 
-    private static ByteBuffer encode(BackupRecord note) {
+    private static ByteBuffer encode(BackupRecord backupRecord) {
         var out = new BytesWriter(256);
-        out.number(note.sequence());
-        out.number(note.applied());
-        out.bytes(note.metadata());
-        out.bytes(note.configuration());
+        out.number(backupRecord.sequence());
+        out.number(backupRecord.applied());
+        out.bytes(backupRecord.metadata());
+        out.bytes(backupRecord.configuration());
         var payload = out.toByteArray();
         var slot = ByteBuffer.allocate(FRAME_BYTES + payload.length);
         slot.put(MAGIC).putInt(payload.length).put(payload);
@@ -208,13 +210,17 @@ final class RaftMetadataBackup implements AutoCloseable {
         return (int) checksum.getValue();
     }
 
-    /** What a file has; what it had before where the disk was so full that Ratis left it empty. */
-    private static byte[] whole(Path file, byte @Nullable [] before) throws IOException {
+    /**
+     * Returns the file's content, or its previous content if Ratis left it empty because the disk
+     * was full.
+     */
+    private static byte[] contentOrPrevious(Path file, byte @Nullable [] before)
+            throws IOException {
         var content = content(file);
         return content.length == 0 && before != null ? before : content;
     }
 
-    /** Nothing for a file that is not there. */
+    /** Returns an empty array if the file does not exist. */
     private static byte[] content(Path file) throws IOException {
         return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
     }

@@ -12,7 +12,7 @@ import java.io.File;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Ratis' properties, each of them set for a reason. */
+/** Builds the Ratis configuration. Each override has a specific reason. */
 final class RaftPropertiesFactory {
 
     private static final RpcType SOLO = new SingleMemberRpc.SingleMemberRpcType();
@@ -26,9 +26,9 @@ final class RaftPropertiesFactory {
         var properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(new File(settings.directory().toString())));
-        // The check for free space would refuse to start on a small disk.
+        // Ratis' free space check would prevent startup on a small disk.
         RaftServerConfigKeys.setStorageFreeSpaceMin(properties, SizeInBytes.valueOf(0));
-        // A laptop that was asleep for longer than a minute would find its member closed.
+        // Otherwise Ratis would close the member after a laptop sleeps for more than a minute.
         RaftServerConfigKeys.setCloseThreshold(properties, seconds(YEAR_SECONDS));
         transport(properties, settings);
         log(properties, settings);
@@ -47,10 +47,12 @@ final class RaftPropertiesFactory {
         RaftConfigKeys.Rpc.setType(properties, PEERS);
         GrpcConfigKeys.Server.setHost(properties, transport.listen().getHostString());
         GrpcConfigKeys.Server.setPort(properties, transport.listen().getPort());
-        // Ratis waits so long between two messages to a follower; entries gather in our queue.
+        // Ratis waits this long between two messages to a follower. Entries are already batched in
+        // the command queue.
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
-        // How long to leave a follower alone after the first, and after many failures; its default
-        // polls a dead one every millisecond at first and finds it again after five seconds.
+        // The retry delay for a follower after the first failure and after many. The default polls
+        // a dead follower every millisecond at first, and later takes five seconds to notice its
+        // return.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,50, 100ms,1000");
     }
 
@@ -60,9 +62,11 @@ final class RaftPropertiesFactory {
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, segment);
         // Ratis keeps the entries of closed files in the heap, six files by default.
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 1);
-        // It would follow every entry by another one that repeats the commit index, and sync again.
+        // Otherwise Ratis follows every entry with another that records the commit index, and syncs
+        // again.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // Snapshots are triggered by bytes (see Snapshots), purging follows each of them.
+        // Snapshots are triggered by log size (see {@link SnapshotDirectory}), and each is followed
+        // by a purge.
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
@@ -71,14 +75,16 @@ final class RaftPropertiesFactory {
     }
 
     /**
-     * Alone, the member elects itself at once and then only sleeps; among others it must notice a
-     * dead leader well within two seconds.
+     * A single member elects itself immediately and then stays idle. With peers, a dead leader must
+     * be detected well within two seconds.
      */
-    private static void elections(RaftProperties properties, boolean alone) {
-        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(alone ? 20_000 : 800));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(alone ? 30_000 : 1_400));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(alone ? 1 : 300));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(alone ? 5 : 600));
+    private static void elections(RaftProperties properties, boolean singleMember) {
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(singleMember ? 20_000 : 800));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(singleMember ? 30_000 : 1_400));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
+                properties, millis(singleMember ? 1 : 300));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
+                properties, millis(singleMember ? 5 : 600));
     }
 
     private static TimeDuration millis(long millis) {

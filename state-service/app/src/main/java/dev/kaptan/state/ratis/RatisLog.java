@@ -27,13 +27,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** A member of a Raft group; an entry counts once a majority has synced it to disk. */
+/**
+ * A replicated log backed by a Ratis group member. An entry is committed once a majority has synced
+ * it to disk.
+ */
 public final class RatisLog<R> implements ReplicatedLog<R> {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
-    private static final Duration ADMISSION = Duration.ofSeconds(30);
+    private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(30);
 
-    /** How long after its deadline an unanswered entry may be given up. */
+    /** How long after its deadline a pending proposal may remain before it is failed. */
     private static final long EXPIRY_MILLIS = 500;
 
     private final RatisSettings settings;
@@ -46,9 +49,9 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private final RatisStateMachineAdapter<R> adapter;
     private final SnapshotTrigger snapshots;
     private final DiskSpaceGuard space;
-    private final ClusterDiskSpace room;
+    private final ClusterDiskSpace diskSpace;
     private final RaftMetadataBackup metadataBackup;
-    private final PeerTrafficMeter measures = new PeerTrafficMeter();
+    private final PeerTrafficMeter trafficMeter = new PeerTrafficMeter();
     private final PeerClient peers;
     private final RaftServer server;
     private final LocalRatisClient calls;
@@ -56,7 +59,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private final PeerAddressUpdater addresses;
     private final RemoteWaiters waiters = new RemoteWaiters();
     private final ReadBarrier barrier;
-    private final LeaderClient link;
+    private final LeaderClient leaderClient;
     private final Proposer<R> proposer;
     private final RetryingAppender<R> appender;
     private final MembershipCoordinator changes;
@@ -65,13 +68,14 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private volatile boolean closed;
 
     /**
-     * Recovers what the directory holds; a single member has applied all of it when this returns,
-     * others wait for a leader with the first call that needs one.
+     * Recovers the log from the data directory. A single member has applied all entries when this
+     * returns; other members wait for a leader on the first call that needs one.
      *
      * @param progress receives a message every few seconds while a single member replays its log
-     * @throws IOException if the directory cannot be used or is damaged, or the peers refuse
+     * @throws IOException if the directory is unusable or corrupt, or the peers reject this member
      */
-    public RatisLog(RatisSettings settings, ReplicatedStateMachine<R> machine, Consumer<String> progress)
+    public RatisLog(
+            RatisSettings settings, ReplicatedStateMachine<R> host, Consumer<String> progress)
             throws IOException {
         this.settings = settings;
         this.identity = new ClusterIdentity(settings.clusterToken());
@@ -81,9 +85,10 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         if (transport != null) {
             PeerTransport.requireFree(transport.listen());
         }
-        var users = new RosterStateMachine<>(machine);
+        var users = new RosterStateMachine<>(host);
         this.space =
-                new DiskSpaceGuard(settings.directory(), settings.segmentBytes(), DiskSpaceGuard::usable);
+                new DiskSpaceGuard(
+                        settings.directory(), settings.segmentBytes(), DiskSpaceGuard::usable);
         this.snapshots =
                 new SnapshotTrigger(
                         users,
@@ -94,51 +99,62 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
                 new RaftMetadataBackup(settings.directory().resolve(group.getUuid().toString()));
         this.adapter =
                 new RatisStateMachineAdapter<>(
-                        users, proposals, snapshots, this::purge, metadataBackup, new GroupEventHandler());
-        this.peers = new PeerClient(group, PeerTransport.clientTls(settings), measures);
-        this.room = new ClusterDiskSpace(space, peers);
-        this.server = threads.with(() -> build(service));
+                        users,
+                        proposals,
+                        snapshots,
+                        this::purge,
+                        metadataBackup,
+                        new GroupEventHandler());
+        this.peers = new PeerClient(group, PeerTransport.clientTls(settings), trafficMeter);
+        this.diskSpace = new ClusterDiskSpace(space, peers);
+        this.server = threads.callInGroup(() -> build(service));
         this.calls = new LocalRatisClient(server, group);
         try {
-            threads.with(() -> {
+            threads.callInGroup(() -> {
                 server.start();
                 return server;
             });
             this.raft = new RaftGroupView(server.getDivision(group));
-            room.among(raft);
+            diskSpace.attach(raft);
             this.addresses = new PeerAddressUpdater(server);
-            // Includes uncommitted changes: a member that has just moved can only be found there.
-            addresses.follow(raft.reached());
+            // Includes uncommitted changes, because a member that just changed its peer URL is
+            // reachable only there.
+            addresses.update(raft.addressablePeers());
             var handler = new PeerCallHandler(new PeerHandlerDependencies());
-            this.link = new LeaderClient(raft, peers, handler);
-            this.proposer = new Proposer<>(raft, calls, link, proposals, adapter, executor);
+            this.leaderClient = new LeaderClient(raft, peers, handler);
+            this.proposer = new Proposer<>(raft, calls, leaderClient, proposals, adapter, executor);
             this.appender =
                     new RetryingAppender<>(
                             raft,
                             proposer,
-                            room,
-                            this::requireWorking,
+                            diskSpace,
+                            this::requireOperational,
                             executor,
                             settings.requestTimeout());
             this.barrier =
                     new ReadBarrier(
-                            raft, peers, link, adapter.progress(), executor, this::requireWorking);
+                            raft,
+                            peers,
+                            leaderClient,
+                            adapter.progress(),
+                            executor,
+                            this::requireOperational);
             this.changes =
                     new MembershipCoordinator(
                             raft,
                             calls,
                             this::members,
-                            appender::appendHere,
+                            appender::appendLocally,
                             RandomGenerator.getDefault());
             this.membership =
                     new RatisMembership(
-                            link,
+                            leaderClient,
                             changes,
                             raft,
                             this::members,
                             barrier::await,
                             settings.requestTimeout());
-            service.answerWith(handler);
+            service.setHandler(handler);
             awaitLeader(progress.andThen(LOG::info));
         } catch (CompletionException e) {
             close();
@@ -147,9 +163,9 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
             close();
             throw e;
         }
-        executor.execute(this::attend);
+        executor.execute(this::registerMember);
         if (transport != null) {
-            executor.execute(new PeerProber(raft, peers, identity, measures)::run);
+            executor.execute(new PeerProber(raft, peers, identity, trafficMeter)::run);
             executor.execute(new PeerDnsWatcher(raft, peers, addresses, executor)::run);
         }
     }
@@ -165,11 +181,11 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public R appendLeading(byte[] entry) {
-        return appender.appendLeading(entry);
+    public R appendAsLeader(byte[] entry) {
+        return appender.appendAsLeader(entry);
     }
 
-    /** A lone member has applied everything that was acknowledged. */
+    /** A single member has already applied everything that was acknowledged. */
     @Override
     public void barrier() {
         barrier.await(deadline());
@@ -177,19 +193,19 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
 
     @Override
     public CompletableFuture<Void> submitBarrier() {
-        return barrier.begin(deadline());
+        return barrier.awaitAsync(deadline());
     }
 
     @Override
-    public byte[] askLeader(byte[] question) {
-        requireWorking();
-        return link.ask(PeerCall.ASK, question, deadline()).rest();
+    public byte[] queryLeader(byte[] request) {
+        requireOperational();
+        return leaderClient.callWithRetry(PeerCall.ASK, request, deadline()).remaining();
     }
 
     @Override
     public void snapshot() {
-        var written = snapshots.demand();
-        // Also where writes are refused: it is what makes room.
+        var written = snapshots.request();
+        // Runs even while writes are rejected, because a snapshot frees disk space.
         appender.propose(new byte[0]);
         try {
             written.join();
@@ -200,14 +216,16 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
 
     @Override
     public long committedIndex() {
-        return raft.committed();
+        return raft.commitIndex();
     }
 
-    /** A new leader can do nothing before it has applied what earlier ones have committed. */
+    /**
+     * A new leader is not reported until it has applied the entries that earlier leaders committed.
+     */
     @Override
     public long leader() {
         var leader = raft.leader();
-        boolean begins = raft.self().equals(leader) && !raft.leads();
+        boolean begins = raft.self().equals(leader) && !raft.isLeaderReady();
         return leader == null || begins ? 0 : identity.memberId(leader);
     }
 
@@ -224,8 +242,8 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public boolean works() {
-        return !closed && adapter.failure() == null && raft.runs();
+    public boolean isOperational() {
+        return !closed && adapter.failure() == null && raft.isAlive();
     }
 
     @Override
@@ -235,7 +253,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
 
     @Override
     public PeerTraffic peerTraffic() {
-        return measures;
+        return trafficMeter;
     }
 
     @Override
@@ -244,11 +262,11 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public boolean alone() {
-        return raft.alone();
+    public boolean isSingleMember() {
+        return raft.isSingleMember();
     }
 
-    /** Whether a start would have to replay entries that no snapshot covers. */
+    /** Returns whether a restart would have to replay entries that no snapshot covers. */
     public boolean hasEntriesAfterSnapshot() {
         return snapshots.hasNewEntries();
     }
@@ -259,13 +277,13 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         if (closed) {
             return;
         }
-        handOver();
+        transferLeadershipOnClose();
         closed = true;
         snapshots.close();
         try {
             closeGroup();
             server.close();
-            adapter.note(true);
+            adapter.backUpMetadata(true);
             metadataBackup.close();
         } catch (IOException e) {
             throw ReplicatedLogException.stopped(e);
@@ -279,8 +297,8 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private RaftServer build(PeerService service) throws IOException {
         try {
             var start = new MemberBootstrap(settings, identity, peers).start();
-            metadataBackup.mend();
-            space.begin();
+            metadataBackup.repair();
+            space.initialize();
             var transport = settings.transport();
             return RaftServer.newBuilder()
                     .setServerId(start.self())
@@ -290,7 +308,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
                             transport == null
                                     ? new Parameters()
                                     : PeerTransport.parameters(
-                                            transport, service, room, waiters, measures))
+                                            transport, service, diskSpace, waiters, trafficMeter))
                     .setStateMachine(adapter)
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
@@ -301,19 +319,19 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
     }
 
-    @SuppressWarnings("NullAway") // close() may come before the constructor is through
-    private void handOver() {
-        if (changes == null || !raft.leads()) {
+    @SuppressWarnings("NullAway") // close() may be called before the constructor finishes
+    private void transferLeadershipOnClose() {
+        if (changes == null || !raft.isLeaderReady()) {
             return;
         }
         try {
-            changes.handOver(raft.voters());
+            changes.transferToBestCandidate(raft.voters());
         } catch (MembershipException | ReplicatedLogException e) {
-            LOG.debug("leadership was not handed over", e);
+            LOG.debug("leadership was not transferred", e);
         }
     }
 
-    @SuppressWarnings("NullAway") // close() may come before the constructor is through
+    @SuppressWarnings("NullAway") // close() may be called before the constructor finishes
     private void closeGroup() {
         if (raft != null) {
             threads.close(raft.division());
@@ -335,69 +353,70 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
                 : new LogStatus.Member(
                         identity.memberId(raft.self()),
                         settings.self(),
-                        settings.peerScheme() + settings.own().address(),
+                        settings.peerScheme() + settings.selfPeer().address(),
                         settings.clientUrls(),
                         true);
     }
 
-    private void requireWorking() {
+    private void requireOperational() {
         var failure = adapter.failure();
         if (failure != null) {
             throw ReplicatedLogException.stopped(failure);
         }
-        if (closed || !raft.runs()) {
+        if (closed || !raft.isAlive()) {
             throw ReplicatedLogException.stopped(new IOException("it is closed"));
         }
     }
 
     /** Updates the metadata backup first: it must not be older than the rest of the log. */
     private void purge() throws IOException {
-        adapter.note(true);
+        adapter.backUpMetadata(true);
         calls.purge();
     }
 
     /**
-     * Ratis keeps a leader in office that cannot write, which prevents the election of one that
-     * can. A lone member goes on answering reads.
+     * Ratis does not depose a leader that cannot write, which prevents the election of one that
+     * can. A single member keeps serving reads.
      */
-    private void takePartNoMore() {
-        if (!raft.alone()) {
+    private void stopParticipating() {
+        if (!raft.isSingleMember()) {
             threads.close(raft.division());
         }
     }
 
-    @SuppressWarnings("NullAway") // Ratis may apply entries before the constructor is through
-    private void followMembers() {
-        if (addresses != null && raft.isSettled()) {
-            addresses.follow(raft.reached());
+    @SuppressWarnings("NullAway") // Ratis may apply entries before the constructor finishes
+    private void updatePeerAddresses() {
+        if (addresses != null && raft.isConfigurationStable()) {
+            addresses.update(raft.addressablePeers());
         }
     }
 
-    @SuppressWarnings("NullAway") // a single member may lead before the constructor is through
-    private void beFound() {
+    @SuppressWarnings(
+            "NullAway") // a single member may become leader before the constructor finishes
+    private void stepDownIfUrlIsStale() {
         if (changes == null || settings.transport() == null) {
             return;
         }
         try {
-            new StaleUrlLeaderTransfer(raft, peers, changes, settings.own().address()).handOver();
+            new StaleUrlLeaderTransfer(raft, peers, changes, settings.selfPeer().address()).run();
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         }
     }
 
     private void awaitLeader(Consumer<String> progress) throws IOException {
-        if (alone()) {
+        if (isSingleMember()) {
             new LogReplayMonitor(
                             adapter.progress()::index,
                             raft.lastIndex(),
-                            this::works,
+                            this::isOperational,
                             progress,
                             System::nanoTime)
-                    .await(adapter.leading());
+                    .await(adapter.leaderReady());
         }
     }
 
-    private void attend() {
+    private void registerMember() {
         var registration =
                 new MemberRegistration(
                         settings,
@@ -408,7 +427,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
                         membership,
                         (leader, entry) -> proposer.append(entry, leader, deadline()));
         try {
-            registration.register(() -> !works());
+            registration.register(() -> !isOperational());
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         }
@@ -417,34 +436,34 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private final class GroupEventHandler implements RaftGroupListener {
 
         @Override
-        public void elected() {
-            space.prepare();
+        public void onElected() {
+            space.releaseReserveIfLow();
         }
 
         @Override
-        public void leads() {
-            executor.execute(RatisLog.this::beFound);
+        public void onLeaderReady() {
+            executor.execute(RatisLog.this::stepDownIfUrlIsStale);
         }
 
         @Override
-        public void membersKnown() {
-            executor.execute(RatisLog.this::followMembers);
+        public void onConfigurationChanged() {
+            executor.execute(RatisLog.this::updatePeerAddresses);
         }
 
         @Override
-        public void logFailed() {
-            executor.execute(RatisLog.this::takePartNoMore);
+        public void onLogFailed() {
+            executor.execute(RatisLog.this::stopParticipating);
         }
     }
 
     /**
-     * What {@link PeerCallHandler} answers from; it is asked nothing before all of it is there.
+     * The dependencies of {@link PeerCallHandler}. They are not accessed until all are initialized.
      */
     private final class PeerHandlerDependencies implements PeerCallHandler.Dependencies {
 
         @Override
-        public boolean works() {
-            return RatisLog.this.works();
+        public boolean isOperational() {
+            return RatisLog.this.isOperational();
         }
 
         @Override
@@ -458,8 +477,8 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
 
         @Override
-        public ClusterDiskSpace room() {
-            return room;
+        public ClusterDiskSpace diskSpace() {
+            return diskSpace;
         }
 
         @Override
@@ -473,8 +492,8 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
 
         @Override
-        public byte[] ask(byte[] question) {
-            return adapter.ask(question);
+        public byte[] query(byte[] request) {
+            return adapter.query(request);
         }
 
         @Override
@@ -493,9 +512,9 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
 
         @Override
-        public void passOn(RaftPeerId newcomer) {
+        public void forwardJoin(RaftPeerId newcomer) {
             var content = newcomer.toString().getBytes(StandardCharsets.UTF_8);
-            link.order(PeerCall.ADMIT, content, Deadline.in(ADMISSION));
+            leaderClient.callAtMostOnce(PeerCall.ADMIT, content, Deadline.in(ADMISSION_TIMEOUT));
         }
     }
 }

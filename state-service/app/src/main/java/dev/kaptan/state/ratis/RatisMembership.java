@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Forwards membership changes to the leader, and executes them if this member leads. */
+/** Forwards membership changes to the leader, and executes them if this member is the leader. */
 final class RatisMembership implements Membership {
 
     private static final int ADD = 1;
@@ -25,40 +25,40 @@ final class RatisMembership implements Membership {
     private static final int UPDATE = 4;
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisMembership.class);
-    private static final Duration TRANSFER = Duration.ofSeconds(5);
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
 
-    /** A member that is removed may never learn of it. */
-    private static final Duration CATCHING_UP = Duration.ofSeconds(2);
+    /** Bounded because a removed member may never learn of its removal. */
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
-    private final LeaderClient link;
+    private final LeaderClient leaderClient;
     private final MembershipCoordinator changes;
     private final RaftGroupView raft;
     private final Supplier<MemberList> members;
     private final Consumer<Deadline> barrier;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
-     * @param barrier waits until this member knows what the leader does
+     * @param barrier waits until this member has caught up with the leader
      */
     RatisMembership(
-            LeaderClient link,
+            LeaderClient leaderClient,
             MembershipCoordinator changes,
             RaftGroupView raft,
             Supplier<MemberList> members,
             Consumer<Deadline> barrier,
-            Duration patience) {
-        this.link = link;
+            Duration timeout) {
+        this.leaderClient = leaderClient;
         this.changes = changes;
         this.raft = raft;
         this.members = members;
         this.barrier = barrier;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     @Override
     public LogStatus.Member add(String peerUrl, boolean learner) {
         PeerUrl.address(peerUrl);
-        var out = order(ADD);
+        var out = newRequest(ADD);
         out.text(peerUrl);
         out.flag(learner);
         long id = send(out).number();
@@ -67,26 +67,26 @@ final class RatisMembership implements Membership {
 
     @Override
     public void promote(long id) {
-        send(order(PROMOTE, id));
+        send(newRequest(PROMOTE, id));
     }
 
     @Override
     public void remove(long id) {
-        send(order(REMOVE, id));
+        send(newRequest(REMOVE, id));
     }
 
     @Override
     public void updatePeerUrl(long id, String peerUrl) {
         PeerUrl.address(peerUrl);
-        var out = order(UPDATE, id);
+        var out = newRequest(UPDATE, id);
         out.text(peerUrl);
         send(out);
     }
 
     @Override
     public void transferLeadership(long id) {
-        if (!raft.leads()) {
-            throw new MembershipException(Reason.NOT_LEADER, "this member does not lead");
+        if (!raft.isLeaderReady()) {
+            throw new MembershipException(Reason.NOT_LEADER, "this member is not the leader");
         }
         var target =
                 members.get().known().stream()
@@ -94,47 +94,52 @@ final class RatisMembership implements Membership {
                         .findFirst()
                         .orElseThrow(() ->
                                 new MembershipException(
-                                        Reason.BAD_TRANSFEREE, "it is no member with a vote"));
-        changes.transfer(target.peer(), TRANSFER);
+                                        Reason.BAD_TRANSFEREE,
+                                        "the target is not a voting member"));
+        changes.transfer(target.peer(), TRANSFER_TIMEOUT);
     }
 
-    /** Carries out an order where this member leads. */
-    byte[] execute(byte[] order) {
-        var in = new BytesReader(order);
+    /** Executes a membership change request on the leader. */
+    byte[] execute(byte[] request) {
+        var in = new BytesReader(request);
         var out = new BytesWriter(16);
         switch (in.tag()) {
             case ADD -> out.number(changes.add(in.text(), in.flag()));
             case PROMOTE -> changes.promote(in.number());
             case REMOVE -> changes.remove(in.number());
             case UPDATE -> changes.updatePeerUrl(in.number(), in.text());
-            default -> throw new IllegalArgumentException("an unknown change of members");
+            default -> throw new IllegalArgumentException("unknown membership change type");
         }
         return out.toByteArray();
     }
 
-    private BytesReader send(BytesWriter order) {
-        var answer = link.order(PeerCall.CHANGE, order.toByteArray(), Deadline.in(patience));
+    private BytesReader send(BytesWriter request) {
+        var response =
+                leaderClient.callAtMostOnce(
+                        PeerCall.CHANGE, request.toByteArray(), Deadline.in(timeout));
         catchUp();
-        return answer;
+        return response;
     }
 
-    /** Waits until this member's own list shows the change. */
+    /** Waits until this member's own member list shows the change. */
     private void catchUp() {
         try {
-            barrier.accept(Deadline.in(CATCHING_UP));
+            barrier.accept(Deadline.in(CATCH_UP_TIMEOUT));
         } catch (ReplicatedLogException e) {
-            LOG.debug("the members were changed, of which this one does not know yet", e);
+            LOG.debug(
+                    "the membership was changed, but this member has not applied the change yet",
+                    e);
         }
     }
 
-    private static BytesWriter order(int kind) {
+    private static BytesWriter newRequest(int kind) {
         var out = new BytesWriter(64);
         out.tag(kind);
         return out;
     }
 
-    private static BytesWriter order(int kind, long id) {
-        var out = order(kind);
+    private static BytesWriter newRequest(int kind, long id) {
+        var out = newRequest(kind);
         out.number(id);
         return out;
     }

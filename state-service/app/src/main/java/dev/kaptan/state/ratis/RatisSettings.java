@@ -8,18 +8,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of a member of the log. Once the directory holds a log, that log defines the
- * members, and {@code members} only lists peers to ask.
+ * The settings of a Raft log member. Once the directory holds a log, that log defines the
+ * membership, and {@code members} only lists peers to contact.
  *
  * @param directory directory of the log and the snapshots
- * @param clusterToken distinguishes clusters: members of another cluster are refused
+ * @param clusterToken distinguishes clusters; members of another cluster are rejected
  * @param self this member's name, one of {@code members}
- * @param segmentBytes size of a log file; it is allocated at once, so that appends never have to
- * @param snapshotBytes logged bytes after which the next snapshot is due
+ * @param segmentBytes size of a log file, which is preallocated so that appends never allocate
+ * @param snapshotBytes log bytes after which the next snapshot is due
  * @param requestTimeout how long an append may take
- * @param clientUrls where clients reach this member
- * @param transport how peers reach this member; null for a member that never has peers
- * @param joins whether this member joins an existing cluster
+ * @param clientUrls the URLs at which clients reach this member
+ * @param transport the peer transport, or null for a member that never has peers
+ * @param joinsExisting whether this member joins an existing cluster
  */
 public record RatisSettings(
         Path directory,
@@ -31,20 +31,21 @@ public record RatisSettings(
         Duration requestTimeout,
         List<String> clientUrls,
         @Nullable TransportSettings transport,
-        boolean joins) {
+        boolean joinsExisting) {
 
     public RatisSettings {
         members = List.copyOf(members);
         clientUrls = List.copyOf(clientUrls);
         if (members.stream().noneMatch(member -> member.name().equals(self))) {
-            throw new IllegalArgumentException("'" + self + "' is none of the members " + members);
+            throw new IllegalArgumentException(
+                    "'" + self + "' is not among the members " + members);
         }
         if (transport == null && members.size() > 1) {
             throw new IllegalArgumentException("several members need a transport");
         }
     }
 
-    /** A member that never has peers. */
+    /** Creates the settings of a member that never has peers. */
     public RatisSettings(
             Path directory,
             String clusterToken,
@@ -66,7 +67,7 @@ public record RatisSettings(
                 false);
     }
 
-    Peer own() {
+    Peer selfPeer() {
         return members.stream().filter(each -> each.name().equals(self)).findFirst().orElseThrow();
     }
 
@@ -78,18 +79,19 @@ public record RatisSettings(
         return transport != null && transport.tls() != null ? "https://" : "http://";
     }
 
-    /**
-     * A member and where its peers reach it ({@code host:port}; unused where there is only one).
-     */
+    /** A member's name and peer address ({@code host:port}; unused in a single-member cluster). */
     public record Peer(String name, String address) {}
 
     /**
-     * The port for peers.
+     * The peer port settings.
      *
-     * @param tls null for plain text
+     * @param tls null for plaintext
      */
     public record TransportSettings(InetSocketAddress listen, @Nullable PeerTls tls) {}
 
-    /** PEM files: our certificate for both directions, its key, and the CA of all peers. */
+    /**
+     * PEM files for peer TLS: the certificate used as both server and client, its key, and the CA
+     * of all peers.
+     */
     public record PeerTls(Path certificate, Path key, Path ca) {}
 }

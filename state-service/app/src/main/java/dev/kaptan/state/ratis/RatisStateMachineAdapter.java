@@ -25,26 +25,27 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Connects Ratis to a {@link RosterStateMachine}.
- */
+/** Adapts a {@link RosterStateMachine} to Ratis' state machine interface. */
 final class RatisStateMachineAdapter<R> extends BaseStateMachine {
 
-    private static final Logger DIARY = LoggerFactory.getLogger(RatisStateMachineAdapter.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(RatisStateMachineAdapter.class);
 
-    /** An application may be forgotten for so long where the process is killed. */
-    private static final long NOTE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** If the process is killed, the backed-up applied index can be this much out of date. */
+    private static final long BACKUP_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final CompletableFuture<Message> DONE =
             CompletableFuture.completedFuture(Message.EMPTY);
 
-    /** Called on the applying thread after each entry. */
+    /** Called on the apply thread after each entry. */
     interface AppliedListener {
         void applied(
-                TermIndex position, int bytes, SnapshotDirectory snapshots, SnapshotTrigger.LogPurger purge);
+                TermIndex position,
+                int bytes,
+                SnapshotDirectory snapshots,
+                SnapshotTrigger.LogPurger purge);
     }
 
-    private final RosterStateMachine<R> machine;
+    private final RosterStateMachine<R> host;
     private final PendingProposals<R> proposals;
     private final AppliedListener listener;
     private final SnapshotTrigger.LogPurger purge;
@@ -52,24 +53,24 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
     private final RaftGroupListener events;
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final SnapshotDirectory snapshots = new SnapshotDirectory(storage);
-    private final CompletableFuture<Void> leading = new CompletableFuture<>();
-    private final AppliedIndexTracker progress = new AppliedIndexTracker();
+    private final CompletableFuture<Void> leaderReady = new CompletableFuture<>();
+    private final AppliedIndexTracker indexTracker = new AppliedIndexTracker();
     private volatile @Nullable Throwable failure;
     private volatile @Nullable RaftPeerId leader;
     private volatile long appliedTerm;
 
-    /** Touched by the applying thread only. */
-    private long notedAt = System.nanoTime();
+    /** Accessed only by the apply thread. */
+    private long backedUpAt = System.nanoTime();
 
     RatisStateMachineAdapter(
-            RosterStateMachine<R> machine,
+            RosterStateMachine<R> host,
             PendingProposals<R> proposals,
             AppliedListener listener,
             SnapshotTrigger.LogPurger purge,
             RaftMetadataBackup metadataBackup,
             RaftGroupListener events) {
         this.events = events;
-        this.machine = machine;
+        this.host = host;
         this.proposals = proposals;
         this.listener = listener;
         this.purge = purge;
@@ -80,13 +81,13 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage)
             throws IOException {
         super.initialize(server, group, raftStorage);
-        // Without reaching RUNNING by itself the installation of snapshots would loop.
+        // Snapshot installation would loop unless the state machine moves to RUNNING itself.
         getLifeCycle()
                 .startAndTransition(() -> {
                     var directory = raftStorage.getStorageDir();
                     var log = LogSegmentVerifier.of(directory.getCurrentDir().toPath());
                     long covered = restore(directory.getStateMachineDir().toPath(), log);
-                    log.examine(covered, metadataBackup.applied());
+                    log.verify(covered, metadataBackup.applied());
                     storage.init(raftStorage);
                 });
     }
@@ -101,7 +102,7 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
     public void reinitialize() throws IOException {
         restore(storage.getSnapshotFile(0, 0).getParentFile().toPath(), null);
         storage.loadLatestSnapshot();
-        note(true);
+        backUpMetadata(true);
         if (getLifeCycleState() == LifeCycle.State.PAUSED) {
             getLifeCycle().transition(LifeCycle.State.STARTING);
             getLifeCycle().transition(LifeCycle.State.RUNNING);
@@ -117,7 +118,7 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
     public TransactionContext preAppendTransaction(TransactionContext transaction) {
         var request = transaction.getClientRequest();
         if (request != null && request.getMessage() instanceof ProposedEntry entry) {
-            entry.goesIntoTheLog();
+            entry.markAppended();
         }
         return transaction;
     }
@@ -127,26 +128,27 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
         var logged = transaction.getLogEntry();
         var entry = logged.getStateMachineLogEntry();
         var position = TermIndex.valueOf(logged);
-        reachTerm(position.getTerm());
-        var answer = machine.apply(entry.getLogData().toByteArray());
+        advanceTerm(position.getTerm());
+        var response = host.apply(entry.getLogData().toByteArray());
         updateLastAppliedTermIndex(position);
-        // Comes before the answer, so that a client with an answer always finds its entry applied.
-        progress.reached(position.getIndex());
-        proposals.applied(entry.getClientId(), entry.getCallId(), answer);
-        noteSometimes();
+        // Advance before responding, so that a client with a response always finds its entry
+        // applied.
+        indexTracker.advance(position.getIndex());
+        proposals.onApplied(entry.getClientId(), entry.getCallId(), response);
+        backUpMetadataIfDue();
         listener.applied(position, entry.getLogData().size(), snapshots, purge);
         return DONE;
     }
 
-    /** Entries of Raft's own, which change nothing here, were passed. */
+    /** Called for Raft's internal entries, which do not change the state machine. */
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        reachTerm(term);
+        advanceTerm(term);
         super.notifyTermIndexUpdated(term, index);
-        progress.reached(index);
+        indexTracker.advance(index);
     }
 
-    /** Snapshots are written aside; this only tells Ratis how far it may purge. */
+    /** Snapshots are written separately; this only tells Ratis how far it may purge. */
     @Override
     public long takeSnapshot() {
         var latest = storage.getLatestSnapshot();
@@ -155,107 +157,109 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
 
     @Override
     public void notifyLeaderReady() {
-        machine.leading(true);
-        leading.complete(null);
-        events.leads();
+        host.onLeadershipChange(true);
+        leaderReady.complete(null);
+        events.onLeaderReady();
     }
 
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pending) {
-        machine.leading(false);
+        host.onLeadershipChange(false);
     }
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId newLeader) {
         leader = newLeader;
         if (newLeader != null && newLeader.equals(member.getPeerId())) {
-            events.elected();
+            events.onElected();
         }
-        note(true);
+        backUpMetadata(true);
     }
 
-    /** Called once Ratis has written the members down, before any later entry is applied. */
+    /** Called once Ratis has persisted the configuration, before any later entry is applied. */
     @Override
     public void notifyConfigurationChanged(
             long term, long index, RaftConfigurationProto configuration) {
-        note(true);
-        events.membersKnown();
+        backUpMetadata(true);
+        events.onConfigurationChanged();
     }
 
-    /** The others do not count this member among them any more, or Ratis cannot go on. */
+    /** Called when this member was removed from the cluster or Ratis cannot continue. */
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
         if (!allServer) {
             failure = new MemberRemovedException();
-            DIARY.warn("this member was removed from its cluster and serves no more; stop it");
+            LOGGER.warn(
+                    "this member was removed from its cluster and no longer serves requests; stop"
+                            + " it");
         }
     }
 
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
         if (failure == null) {
-            DIARY.error("the log cannot be written any more; start this member again", cause);
+            LOGGER.error("the log can no longer be written; restart this member", cause);
             failure = cause;
-            events.logFailed();
+            events.onLogFailed();
         }
     }
 
-    /** Why the log cannot be written any more, null if it can. */
+    /** Returns why the log can no longer be written, or null if it is healthy. */
     @Nullable Throwable failure() {
         return failure;
     }
 
-    CompletableFuture<Void> leading() {
-        return leading;
+    CompletableFuture<Void> leaderReady() {
+        return leaderReady;
     }
 
     AppliedIndexTracker progress() {
-        return progress;
+        return indexTracker;
     }
 
     MemberRoster roster() {
-        return machine.roster();
+        return host.roster();
     }
 
-    byte[] ask(byte[] question) {
-        return machine.answer(question);
+    byte[] query(byte[] request) {
+        return host.query(request);
     }
 
-    /** The term of the last entry applied here. */
+    /** Returns the term of the last applied entry. */
     long appliedTerm() {
         return appliedTerm;
     }
 
-    private void reachTerm(long term) {
+    private void advanceTerm(long term) {
         if (term > appliedTerm) {
             appliedTerm = term;
-            proposals.termBegan(term, leader);
-            events.membersKnown();
+            proposals.onNewTerm(term, leader);
+            events.onConfigurationChanged();
         }
     }
 
-    /** The last entry that the snapshot in use covers, -1 if there is none. */
+    /** Restores the snapshot and returns the last index that it covers, or -1 if there is none. */
     private long restore(Path directory, @Nullable LogSegmentVerifier log) throws IOException {
-        var covered = SnapshotDirectory.restore(directory, machine, log);
+        var covered = SnapshotDirectory.restore(directory, host, log);
         if (covered == null) {
             return -1;
         }
         setLastAppliedTermIndex(covered);
-        progress.reached(covered.getIndex());
+        indexTracker.advance(covered.getIndex());
         return covered.getIndex();
     }
 
-    private void noteSometimes() {
+    private void backUpMetadataIfDue() {
         long now = System.nanoTime();
-        if (now - notedAt > NOTE_NANOS) {
-            notedAt = now;
-            note(false);
+        if (now - backedUpAt > BACKUP_INTERVAL_NANOS) {
+            backedUpAt = now;
+            backUpMetadata(false);
         }
     }
 
-    /** Records the applied index in the backup of the metadata. */
-    void note(boolean sync) {
+    /** Records the applied index in the metadata backup. */
+    void backUpMetadata(boolean sync) {
         var applied = getLastAppliedTermIndex();
-        metadataBackup.note(applied == null ? -1 : applied.getIndex(), sync);
+        metadataBackup.save(applied == null ? -1 : applied.getIndex(), sync);
     }
 }

@@ -14,29 +14,29 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Closes a group's log and ends threads that Ratis itself would wait for too long.
+ * Closes a Raft group's log and stops threads that Ratis itself would wait on for too long.
  *
- * <p>Thread names do not distinguish members of the same name in one JVM. Their thread group does;
- * threads inherit it from the thread that creates the server.
+ * <p>Thread names do not distinguish members with the same name in one JVM. The thread group does,
+ * because threads inherit it from the thread that creates the server.
  */
 final class RatisThreadGroup {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private final ThreadGroup group = new ThreadGroup("ratis");
 
-    /** What makes threads. */
+    /** A task that creates Ratis threads. */
     interface ThreadCreatingTask<T> {
         T call() throws IOException;
     }
 
     /**
-     * Runs the work in this thread group and waits for it. Passes on its exceptions, and interrupts
+     * Runs the task in this thread group and waits for it. Rethrows its exceptions, and interrupts
      * it if the caller is interrupted.
      */
-    <T> T with(ThreadCreatingTask<T> work) throws IOException {
-        var task = new FutureTask<T>(work::call);
+    <T> T callInGroup(ThreadCreatingTask<T> creatingTask) throws IOException {
+        var task = new FutureTask<T>(creatingTask::call);
         new Thread(group, task, "ratis-start").start();
         try {
             return task.get();
@@ -55,34 +55,34 @@ final class RatisThreadGroup {
     }
 
     /**
-     * Blocks until the group is closed, even if another thread is closing it: Ratis would return at
-     * once with open log files. Waits for others for at most {@link #PATIENCE}.
+     * Blocks until the group is closed, even if another thread is closing it; Ratis would return
+     * immediately with log files still open. Waits for other threads for at most {@link #TIMEOUT}.
      */
     void close(RaftServer.Division division) {
-        endEvictor();
-        endWriterOnceClosed(division.getRaftLog());
+        stopEvictor();
+        stopWriterOnceClosed(division.getRaftLog());
         division.close();
         try {
-            comesTrue(() -> division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED);
+            awaitCondition(() -> division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     /**
-     * Blocks until the thread that frees memory has ended, which takes an eviction at most. Before
-     * the log is closed.
+     * Stops the cache eviction thread and waits for it, which takes at most one eviction. Must run
+     * before the log is closed.
      *
-     * <p>{@code SegmentedRaftLog.close} waits for that thread with the log's lock held;
-     * interrupted, the thread wants the same lock once more if there is something to free. Both
-     * would wait for ever (Ratis 3.3; seen in a member that was stopped while it caught up). Ended
-     * before, it takes the lock and is gone.
+     * <p>{@code SegmentedRaftLog.close} joins that thread while holding the log's lock, and the
+     * interrupted thread needs the same lock if it has something to evict. The two would deadlock
+     * (Ratis 3.3; seen in a member that was stopped while catching up). When stopped earlier, the
+     * thread can take the lock and exit.
      */
-    private void endEvictor() {
+    private void stopEvictor() {
         for (var thread : named("-cacheEviction-AwaitToRun")) {
             thread.interrupt();
             try {
-                thread.join(PATIENCE);
+                thread.join(TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -90,24 +90,24 @@ final class RatisThreadGroup {
     }
 
     /**
-     * Returns at once, so that closing the log need not wait for its writing thread.
+     * Arranges that closing the log need not wait for its writer thread. Returns immediately.
      *
-     * <p>That thread checks once a second whether it should end (Ratis 3.3). A closed log accepts
-     * no entries, so a waiting thread has nothing left to write. A writing thread is not
+     * <p>That thread checks only once a second whether it should stop (Ratis 3.3). A closed log
+     * accepts no entries, so an idle writer has nothing left to write. A busy writer is not
      * interrupted, because that would close its file.
      */
-    private void endWriterOnceClosed(RaftLog log) {
+    private void stopWriterOnceClosed(RaftLog log) {
         var writers = named("-SegmentedRaftLogWorker");
-        Thread.ofVirtual().start(() -> endIdle(writers, log));
+        Thread.ofVirtual().start(() -> interruptIdle(writers, log));
     }
 
-    private static void endIdle(List<Thread> writers, RaftLog log) {
+    private static void interruptIdle(List<Thread> writers, RaftLog log) {
         try {
-            if (!comesTrue(() -> !log.isOpened())) {
+            if (!awaitCondition(() -> !log.isOpened())) {
                 return;
             }
-            // The log says that it is closed a moment before its appender is told.
-            Thread.sleep(BETWEEN_LOOKS);
+            // The log reports itself closed shortly before its writer is notified.
+            Thread.sleep(POLL_INTERVAL);
         } catch (InterruptedException e) {
             return;
         }
@@ -116,20 +116,20 @@ final class RatisThreadGroup {
                 .forEach(Thread::interrupt);
     }
 
-    /** Waits no longer than {@link #PATIENCE}. */
-    private static boolean comesTrue(BooleanSupplier condition) throws InterruptedException {
+    /** Waits no longer than {@link #TIMEOUT}. */
+    private static boolean awaitCondition(BooleanSupplier condition) throws InterruptedException {
         long begin = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - begin > PATIENCE.toNanos()) {
+            if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
                 return false;
             }
-            Thread.sleep(BETWEEN_LOOKS);
+            Thread.sleep(POLL_INTERVAL);
         }
         return true;
     }
 
-    private List<Thread> named(String ending) {
-        return all().filter(thread -> thread.getName().endsWith(ending)).toList();
+    private List<Thread> named(String suffix) {
+        return all().filter(thread -> thread.getName().endsWith(suffix)).toList();
     }
 
     private Stream<Thread> all() {
@@ -139,7 +139,7 @@ final class RatisThreadGroup {
             if (found < threads.length) {
                 return Arrays.stream(threads, 0, found);
             }
-            // There may have been more than fit.
+            // The array may have been too small.
             threads = new Thread[threads.length * 2];
         }
     }

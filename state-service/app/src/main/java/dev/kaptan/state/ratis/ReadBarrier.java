@@ -14,97 +14,100 @@ import java.util.function.Function;
  */
 final class ReadBarrier {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_PAYLOAD = {};
 
     /**
-     * Longer than a leader may look for its majority. One that answers nothing at all has been
-     * succeeded by then, and the next round asks its successor.
+     * Longer than a leader may take to confirm its quorum. A leader that never responds has been
+     * replaced by then, and the next attempt goes to its successor.
      */
-    private static final Duration LEADERS_PATIENCE = ReadIndex.PATIENCE.plusMillis(500);
+    private static final Duration LEADER_CALL_TIMEOUT = ReadIndex.TIMEOUT.plusMillis(500);
 
     private final RaftGroupView raft;
-    private final LeaderClient link;
-    private final AppliedIndexTracker progress;
+    private final LeaderClient leaderClient;
+    private final AppliedIndexTracker indexTracker;
     private final Executor executor;
-    private final Runnable requireWorking;
+    private final Runnable requireOperational;
     private final CoalescedCall<Long> readIndexAsLeader;
     private final CoalescedCall<Long> readIndexFromLeader;
 
     /**
-     * @param executor for what has to wait
-     * @param requireWorking throws where this member's log has stopped
+     * @param executor runs blocking work
+     * @param requireOperational throws if this member's log has stopped
      */
     ReadBarrier(
             RaftGroupView raft,
             PeerClient peers,
-            LeaderClient link,
-            AppliedIndexTracker progress,
+            LeaderClient leaderClient,
+            AppliedIndexTracker indexTracker,
             Executor executor,
-            Runnable requireWorking) {
+            Runnable requireOperational) {
         this.raft = raft;
-        this.link = link;
-        this.progress = progress;
+        this.leaderClient = leaderClient;
+        this.indexTracker = indexTracker;
         this.executor = executor;
-        this.requireWorking = requireWorking;
-        this.readIndexAsLeader = CoalescedCall.ofAsync(new ReadIndex(raft, peers)::confirmed);
-        this.readIndexFromLeader = CoalescedCall.ofAsync(this::askLeader);
+        this.requireOperational = requireOperational;
+        this.readIndexAsLeader = CoalescedCall.ofAsync(new ReadIndex(raft, peers)::confirm);
+        this.readIndexFromLeader = CoalescedCall.ofAsync(this::requestReadIndex);
     }
 
-    /** The leader's own read index, also for followers that ask for it. */
+    /** Returns the leader's own read index call, which also serves requests from followers. */
     CoalescedCall<Long> readIndexAsLeader() {
         return readIndexAsLeader;
     }
 
-    /** Blocks, and tries again until time is over. */
+    /** Blocks and retries until the deadline. */
     void await(Deadline deadline) {
-        if (raft.alone()) {
-            progress.await(raft.committed(), deadline);
+        if (raft.isSingleMember()) {
+            indexTracker.await(raft.commitIndex(), deadline);
             return;
         }
         while (true) {
-            requireWorking.run();
+            requireOperational.run();
             try {
                 long index = deadline.await(readIndex());
-                progress.await(index, deadline);
+                indexTracker.await(index, deadline);
                 return;
             } catch (ReplicatedLogException e) {
-                deadline.pauseOr(raft.why(e));
+                deadline.pauseOrThrow(raft.preferNoLeader(e));
             }
         }
     }
 
-    /** As {@link #await}, but takes a thread only where the first try is not enough. */
-    CompletableFuture<Void> begin(Deadline deadline) {
-        if (raft.alone()) {
+    /** Like {@link #await}, but uses a thread only if the first attempt is not enough. */
+    CompletableFuture<Void> awaitAsync(Deadline deadline) {
+        if (raft.isSingleMember()) {
             // Former members may have acknowledged entries that are not applied here yet.
-            return reached(raft.committed(), deadline);
+            return whenApplied(raft.commitIndex(), deadline);
         }
-        requireWorking.run();
+        requireOperational.run();
         return readIndex()
                 .handle((index, failure) ->
-                        failure == null ? reached(index, deadline) : later(() -> await(deadline)))
+                        failure == null
+                                ? whenApplied(index, deadline)
+                                : runAsync(() -> await(deadline)))
                 .thenCompose(Function.identity());
     }
 
-    private CompletableFuture<Void> reached(long index, Deadline deadline) {
-        return progress.index() >= index
+    private CompletableFuture<Void> whenApplied(long index, Deadline deadline) {
+        return indexTracker.index() >= index
                 ? CompletableFuture.completedFuture(null)
-                : later(() -> progress.await(index, deadline));
+                : runAsync(() -> indexTracker.await(index, deadline));
     }
 
-    private CompletableFuture<Void> later(Runnable wait) {
+    private CompletableFuture<Void> runAsync(Runnable wait) {
         return CompletableFuture.runAsync(wait, executor);
     }
 
     private CompletableFuture<Long> readIndex() {
-        return raft.leads() ? readIndexAsLeader.join() : readIndexFromLeader.join();
+        return raft.isLeaderReady() ? readIndexAsLeader.join() : readIndexFromLeader.join();
     }
 
-    private CompletableFuture<Long> askLeader() {
+    private CompletableFuture<Long> requestReadIndex() {
         var leader = raft.leader();
         return leader == null
                 ? CompletableFuture.failedFuture(ReplicatedLogException.noLeader(null))
-                : link.call(leader, PeerCall.READ_INDEX, NOTHING, LEADERS_PATIENCE)
-                        .thenApply(answer -> PeerResponseCodec.read(answer).number());
+                : leaderClient
+                        .call(leader, PeerCall.READ_INDEX, EMPTY_PAYLOAD, LEADER_CALL_TIMEOUT)
+                        .thenApply(response -> PeerResponseCodec.read(response).number());
     }
 }

@@ -13,17 +13,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Determines the index that a linearizable read must see (Raft section 8; Ongaro's thesis, section
- * 6.4): the leader's committed index, provided that it still led after the read began.
+ * 6.4): the leader's commit index, provided that it was still the leader after the read began.
  *
  * <p>Proof: a majority was in the leader's term after the read began. A later leader needs the
  * votes of a majority in a later term. One member belongs to both majorities, and terms never
- * decrease. So no other member had acknowledged anything when the read began. Ratis' own check
- * answers without a majority where it has no lease, so this class replaces it.
+ * decrease. So no other leader had acknowledged anything when the read began. This class replaces
+ * Ratis' own check, which responds without a majority when it has no lease.
  */
 final class ReadIndex {
 
-    /** How long each of the others may take to answer. */
-    static final Duration PATIENCE = Duration.ofSeconds(2);
+    /** How long each peer may take to respond. */
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final RaftGroupView raft;
     private final PeerClient peers;
@@ -34,39 +34,40 @@ final class ReadIndex {
     }
 
     /**
-     * Fails with {@link ReplicatedLogException}, or throws it, where no majority confirms it.
+     * Returns the read index. Fails with, or throws, {@link ReplicatedLogException} if no quorum
+     * confirms it.
      */
-    CompletableFuture<Long> confirmed() {
+    CompletableFuture<Long> confirm() {
         long term = raft.term();
-        if (!raft.leads()) {
+        if (!raft.isLeaderReady()) {
             throw ReplicatedLogException.noLeader(null);
         }
-        long index = raft.committed();
-        return majorityIn(term)
+        long index = raft.commitIndex();
+        return confirmQuorum(term)
                 .thenApply(_ -> {
-                    if (!raft.leads() || raft.term() != term) {
+                    if (!raft.isLeaderReady() || raft.term() != term) {
                         throw ReplicatedLogException.noLeader(null);
                     }
                     return index;
                 });
     }
 
-    private CompletableFuture<Void> majorityIn(long term) {
+    private CompletableFuture<Void> confirmQuorum(long term) {
         var agreed = ConcurrentHashMap.<RaftPeerId>newKeySet();
         agreed.add(raft.self());
-        if (raft.majority(agreed::contains)) {
+        if (raft.hasQuorum(agreed::contains)) {
             return CompletableFuture.completedFuture(null);
         }
         var majority = new CompletableFuture<Void>();
         var others = raft.otherVoters();
         if (others.isEmpty()) {
-            // The members have changed between the two looks at them.
+            // The membership changed between the two reads of it.
             return CompletableFuture.failedFuture(ReplicatedLogException.timeout(null));
         }
         var silent = new AtomicInteger(others.size());
         for (var peer : others) {
-            ask(peer, term, agreed, majority)
-                    .whenComplete((answer, failure) -> {
+            checkPeerTerm(peer, term, agreed, majority)
+                    .whenComplete((response, failure) -> {
                         if (silent.decrementAndGet() == 0) {
                             majority.completeExceptionally(ReplicatedLogException.timeout(failure));
                         }
@@ -75,13 +76,13 @@ final class ReadIndex {
         return majority;
     }
 
-    private CompletableFuture<Void> ask(
+    private CompletableFuture<Void> checkPeerTerm(
             RaftPeer peer, long term, Set<RaftPeerId> agreed, CompletableFuture<Void> majority) {
-        return peers.term(peer.getAddress(), PATIENCE)
+        return peers.term(peer.getAddress(), TIMEOUT)
                 .thenAccept(found -> {
                     if (found == term
                             && agreed.add(peer.getId())
-                            && raft.majority(agreed::contains)) {
+                            && raft.hasQuorum(agreed::contains)) {
                         majority.complete(null);
                     }
                 });

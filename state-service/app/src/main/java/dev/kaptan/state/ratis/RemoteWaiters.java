@@ -9,54 +9,56 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What other members wait for, as the leader knows it: their proposals to be applied there, and the
+ * Tracks, on the leader, what other members are waiting for: their proposals to be applied, and the
  * entries that their reads must see.
  */
 final class RemoteWaiters {
 
     private final AtomicInteger proposals = new AtomicInteger();
-    private final AtomicLong wanted = new AtomicLong(-1);
-    private final List<CommitNotifyingAppender> tellers = new CopyOnWriteArrayList<>();
+    private final AtomicLong awaitedIndex = new AtomicLong(-1);
+    private final List<CommitNotifyingAppender> notifiers = new CopyOnWriteArrayList<>();
 
-    void add(CommitNotifyingAppender teller) {
-        tellers.add(teller);
+    void add(CommitNotifyingAppender notifier) {
+        notifiers.add(notifier);
     }
 
-    void remove(CommitNotifyingAppender teller) {
-        tellers.remove(teller);
+    void remove(CommitNotifyingAppender notifier) {
+        notifiers.remove(notifier);
     }
 
     /**
-     * Another member's proposal, which may be committed at any moment until its stage ends.
+     * Tracks another member's proposal, which may be committed at any time until its stage
+     * completes.
      *
-     * @param proposal begins it
-     * @param committed what is committed when it has ended
+     * @param proposal starts the proposal
+     * @param committed supplies the commit index on completion
      */
-    <T> CompletionStage<T> proposal(Supplier<CompletionStage<T>> proposal, LongSupplier committed) {
+    <T> CompletionStage<T> trackProposal(
+            Supplier<CompletionStage<T>> proposal, LongSupplier committed) {
         proposals.incrementAndGet();
         return proposal.get()
                 .whenComplete((outcome, failure) -> {
-                    want(committed.getAsLong());
+                    raiseAwaitedIndex(committed.getAsLong());
                     proposals.decrementAndGet();
                 });
     }
 
-    /** Another member waits until it has applied that entry. */
-    void read(long index) {
-        want(index);
-        for (var teller : tellers) {
-            if (teller.told() < index) {
-                teller.notifyLogAppender();
+    /** Records that another member is waiting to apply the given index. */
+    void trackRead(long index) {
+        raiseAwaitedIndex(index);
+        for (var notifier : notifiers) {
+            if (notifier.notifiedCommit() < index) {
+                notifier.notifyLogAppender();
             }
         }
     }
 
-    /** Whether a follower's client may wait for entries behind this index. */
-    boolean waitBeyond(long index) {
-        return proposals.get() > 0 || wanted.get() > index;
+    /** Returns whether a follower's client may be waiting for entries after this index. */
+    boolean hasWaitersBeyond(long index) {
+        return proposals.get() > 0 || awaitedIndex.get() > index;
     }
 
-    private void want(long index) {
-        wanted.accumulateAndGet(index, Math::max);
+    private void raiseAwaitedIndex(long index) {
+        awaitedIndex.accumulateAndGet(index, Math::max);
     }
 }

@@ -3,7 +3,10 @@ package dev.kaptan.state.ratis;
 import java.io.IOException;
 import java.time.Duration;
 
-/** A starting member stopped applying its log. Nothing suggests that its files are damaged. */
+/**
+ * Thrown when a starting member stops making progress replaying its log. It does not indicate
+ * corrupt files.
+ */
 public final class ReplayStalledException extends IOException {
 
     private static final long serialVersionUID = 1L;

@@ -11,99 +11,103 @@ final class RetryingAppender<R> {
 
     private final RaftGroupView raft;
     private final Proposer<R> proposer;
-    private final ClusterDiskSpace room;
-    private final Runnable requireWorking;
+    private final ClusterDiskSpace diskSpace;
+    private final Runnable requireOperational;
     private final Executor executor;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
-     * @param requireWorking throws {@link ReplicatedLogException} where this member's log has stopped
-     * @param executor for what has to wait
+     * @param requireOperational throws {@link ReplicatedLogException} if this member's log has
+     *     stopped
+     * @param executor runs blocking work
      */
     RetryingAppender(
             RaftGroupView raft,
             Proposer<R> proposer,
-            ClusterDiskSpace room,
-            Runnable requireWorking,
+            ClusterDiskSpace diskSpace,
+            Runnable requireOperational,
             Executor executor,
-            Duration patience) {
+            Duration timeout) {
         this.raft = raft;
         this.proposer = proposer;
-        this.room = room;
-        this.requireWorking = requireWorking;
+        this.diskSpace = diskSpace;
+        this.requireOperational = requireOperational;
         this.executor = executor;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
-    /** Blocks. */
+    /** Appends an entry and blocks until it is applied. */
     R append(byte[] entry) {
-        require();
+        requireWritable();
         return propose(entry);
     }
 
-    /** The same without blocking. */
+    /** Appends an entry without blocking. */
     CompletableFuture<R> submit(byte[] entry) {
-        require();
-        var deadline = Deadline.in(patience);
+        requireWritable();
+        var deadline = Deadline.in(timeout);
         var leader = raft.leader();
         return leader == null
-                ? later(entry, deadline)
+                ? proposeAsync(entry, deadline)
                 : proposer.submit(entry, leader, deadline)
-                        .thenCompose(answer ->
-                                answer == null
-                                        ? later(entry, deadline)
-                                        : CompletableFuture.completedFuture(value(answer)));
+                        .thenCompose(response ->
+                                response == null
+                                        ? proposeAsync(entry, deadline)
+                                        : CompletableFuture.completedFuture(value(response)));
     }
 
-    /** Blocks, where this member leads; throws NO_LEADER elsewhere. */
-    R appendLeading(byte[] entry) {
-        require();
-        return value(appendHere(entry));
+    /** Appends an entry and blocks if this member is the leader; otherwise fails with NO_LEADER. */
+    R appendAsLeader(byte[] entry) {
+        requireWritable();
+        return value(appendLocally(entry));
     }
 
-    /** The same, whether or not there is room. */
-    Proposal.ApplyResult<R> appendHere(byte[] entry) {
-        var answer =
-                raft.leads() ? proposer.append(entry, raft.self(), Deadline.in(patience)) : null;
-        if (answer == null) {
+    /** Like {@link #appendAsLeader}, without the disk space check. */
+    Proposal.ApplyResult<R> appendLocally(byte[] entry) {
+        var response =
+                raft.isLeaderReady()
+                        ? proposer.append(entry, raft.self(), Deadline.in(timeout))
+                        : null;
+        if (response == null) {
             throw ReplicatedLogException.noLeader(null);
         }
-        return answer;
+        return response;
     }
 
-    /** Blocks; whether or not there is room. */
+    /** Appends an entry and blocks, without the disk space check. */
     R propose(byte[] entry) {
-        return propose(entry, Deadline.in(patience));
+        return propose(entry, Deadline.in(timeout));
     }
 
-    /** In this order: where the log has stopped there may be room with another member. */
-    private void require() {
-        requireWorking.run();
-        room.require();
+    /** Checks the log before the disk: if this log has stopped, another member may have space. */
+    private void requireWritable() {
+        requireOperational.run();
+        diskSpace.requireSpace();
     }
 
-    private CompletableFuture<R> later(byte[] entry, Deadline deadline) {
+    private CompletableFuture<R> proposeAsync(byte[] entry, Deadline deadline) {
         return CompletableFuture.supplyAsync(() -> propose(entry, deadline), executor);
     }
 
     private R propose(byte[] entry, Deadline deadline) {
         while (true) {
-            requireWorking.run();
+            requireOperational.run();
             var leader = raft.leader();
             if (leader != null) {
-                var answer = proposer.append(entry, leader, deadline);
-                if (answer != null) {
-                    return value(answer);
+                var response = proposer.append(entry, leader, deadline);
+                if (response != null) {
+                    return value(response);
                 }
             }
-            deadline.pauseOr(ReplicatedLogException.noLeader(null));
+            deadline.pauseOrThrow(ReplicatedLogException.noLeader(null));
         }
     }
 
-    private R value(Proposal.ApplyResult<R> answer) {
-        R value = answer.value();
+    private R value(Proposal.ApplyResult<R> response) {
+        R value = response.value();
         if (value == null) {
-            throw new IllegalStateException("the log's own entry in the place of a user's");
+            throw new IllegalStateException(
+                    "expected the result of a user entry, not of an internal log entry");
         }
         return value;
     }

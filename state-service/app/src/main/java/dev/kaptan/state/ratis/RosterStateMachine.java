@@ -15,23 +15,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Adds the {@link MemberRoster} to the state machine of the log's user. It applies the log's own entries and writes the roster in front of the user's snapshots. Entries and snapshots of early versions have no roster.
+ * Wraps the application's state machine to add the {@link MemberRoster}. Applies internal log
+ * entries and writes the roster ahead of the application's snapshots. Entries and snapshots from
+ * early versions have no roster.
  */
 final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.ApplyResult<R>> {
 
-    /** Entries of the log's own begin with this, which no command does. */
-    private static final int OWN = 0x7f;
+    /** The first byte of an internal log entry. No command starts with it. */
+    private static final int INTERNAL_TAG = 0x7f;
 
     private static final int PUT = 1;
     private static final int REMOVE = 2;
 
     private static final byte[] MAGIC = "KAPTANR1".getBytes(StandardCharsets.US_ASCII);
 
-    private final ReplicatedStateMachine<R> machine;
+    private final ReplicatedStateMachine<R> host;
     private volatile MemberRoster roster = MemberRoster.EMPTY;
 
-    RosterStateMachine(ReplicatedStateMachine<R> machine) {
-        this.machine = machine;
+    RosterStateMachine(ReplicatedStateMachine<R> host) {
+        this.host = host;
     }
 
     MemberRoster roster() {
@@ -39,20 +41,20 @@ final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.App
     }
 
     static byte[] put(RaftPeerId peer, MemberRoster.RosterEntry entry) {
-        var out = own(PUT, peer);
+        var out = internalEntry(PUT, peer);
         MemberRoster.write(out, entry);
         return out.toByteArray();
     }
 
     static byte[] remove(RaftPeerId peer) {
-        return own(REMOVE, peer).toByteArray();
+        return internalEntry(REMOVE, peer).toByteArray();
     }
 
-    /** The answer is empty for an entry of the log's own. */
+    /** The result is empty for an internal log entry. */
     @Override
     public Proposal.ApplyResult<R> apply(byte[] entry) {
-        if (entry.length == 0 || entry[0] != OWN) {
-            return new Proposal.ApplyResult<>(machine.apply(entry));
+        if (entry.length == 0 || entry[0] != INTERNAL_TAG) {
+            return new Proposal.ApplyResult<>(host.apply(entry));
         }
         var in = new BytesReader(entry);
         in.tag();
@@ -64,7 +66,7 @@ final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.App
 
     @Override
     public FrozenState freeze() {
-        var users = machine.freeze();
+        var users = host.freeze();
         var out = new BytesWriter(256);
         roster.write(out);
         var head = out.toByteArray();
@@ -89,22 +91,22 @@ final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.App
             in.unread(begin);
             roster = MemberRoster.EMPTY;
         }
-        machine.restore(in);
+        host.restore(in);
     }
 
     @Override
-    public void leading(boolean leads) {
-        machine.leading(leads);
+    public void onLeadershipChange(boolean leads) {
+        host.onLeadershipChange(leads);
     }
 
     @Override
-    public byte[] answer(byte[] question) {
-        return machine.answer(question);
+    public byte[] query(byte[] request) {
+        return host.query(request);
     }
 
-    private static BytesWriter own(int kind, RaftPeerId peer) {
+    private static BytesWriter internalEntry(int kind, RaftPeerId peer) {
         var out = new BytesWriter(64);
-        out.tag(OWN);
+        out.tag(INTERNAL_TAG);
         out.tag(kind);
         out.text(peer.toString());
         return out;

@@ -21,15 +21,15 @@ import java.net.InetSocketAddress;
 import java.util.Collection;
 
 /**
- * The transport of a member that has no peers: it opens no port and starts no thread, which saves
- * half a second of start-up and a second Netty.
+ * The transport of a member without peers. It opens no port and starts no thread, which saves half
+ * a second at startup and a second Netty instance.
  */
 final class SingleMemberRpc implements RaftServerRpc {
 
-    /** Ratis finds a transport by the name of its type, which must be that of the class. */
+    /** Ratis looks up a transport by its type name, which must equal the class name. */
     static final class SingleMemberRpcType implements RpcType {
 
-        // Ratis makes it by reflection from the property's value.
+        // Ratis instantiates this class reflectively from the property value.
         public SingleMemberRpcType() {}
 
         @Override
@@ -80,26 +80,26 @@ final class SingleMemberRpc implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) {
-        throw alone();
+        throw unsupported();
     }
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
-        throw alone();
+        throw unsupported();
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
-        throw alone();
+        throw unsupported();
     }
 
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(
             StartLeaderElectionRequestProto request) {
-        throw alone();
+        throw unsupported();
     }
 
-    private static UnsupportedOperationException alone() {
-        return new UnsupportedOperationException("a single member talks to nobody");
+    private static UnsupportedOperationException unsupported() {
+        return new UnsupportedOperationException("a single member has no peers");
     }
 }

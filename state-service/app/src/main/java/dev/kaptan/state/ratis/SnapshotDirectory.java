@@ -22,12 +22,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The snapshot files: a file counts once it is whole, synced and has its final name. */
+/**
+ * Writes and restores a member's snapshot files. A file is valid once it is complete, synced and
+ * has its final name.
+ */
 final class SnapshotDirectory {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
-    private static final String UNFINISHED = ".tmp";
-    private static final String DAMAGED = ".damaged";
+    private static final String TEMP_SUFFIX = ".tmp";
+    private static final String DAMAGED_SUFFIX = ".damaged";
 
     private final SimpleStateMachineStorage storage;
 
@@ -37,7 +40,7 @@ final class SnapshotDirectory {
 
     private record SnapshotCandidate(Path file, TermIndex covered) {}
 
-    /** Writes a state beside whatever goes on, and returns its size in bytes. */
+    /** Writes a snapshot while the member keeps running, and returns its size in bytes. */
     long write(FrozenState frozen, TermIndex covered) throws IOException {
         var file = storage.getSnapshotFile(covered.getTerm(), covered.getIndex()).toPath();
         var hash = writeFile(file, covered, frozen);
@@ -45,9 +48,9 @@ final class SnapshotDirectory {
         return Files.size(file);
     }
 
-    /** Writes a state and its MD5, synced to the disk; leaves nothing where that fails. */
+    /** Writes and syncs a snapshot and its MD5. Leaves no files behind on failure. */
     static MD5Hash writeFile(Path file, TermIndex covered, FrozenState frozen) throws IOException {
-        var unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
+        var unfinished = file.resolveSibling(file.getFileName() + TEMP_SUFFIX);
         MD5Hash hash;
         try {
             hash = SnapshotFile.write(unfinished, covered, frozen);
@@ -62,31 +65,30 @@ final class SnapshotDirectory {
     }
 
     /**
-     * Brings the machine to the newest snapshot of a directory, and returns what that covers, null
-     * if there is none. Where it is damaged an older one will do, if the log has every entry since.
+     * Restores the state machine from the newest snapshot and returns the position that it covers,
+     * or null if there is none. If that snapshot is corrupt, falls back to an older one, provided
+     * the log has every later entry.
      *
-     * @param log what there is of the log, null if only the newest will do
+     * @param log the available log files, or null to accept only the newest snapshot
      */
     static @Nullable TermIndex restore(
-            Path directory, ReplicatedStateMachine<?> machine, @Nullable LogSegmentVerifier log)
+            Path directory, ReplicatedStateMachine<?> host, @Nullable LogSegmentVerifier log)
             throws IOException {
         var candidates = candidates(directory);
         for (var candidate : candidates) {
             try {
-                var hash = SnapshotFile.read(candidate.file(), candidate.covered(), machine);
-                setAside(candidates.subList(0, candidates.indexOf(candidate)));
-                mendDigests(candidate, hash, candidates);
+                var hash = SnapshotFile.read(candidate.file(), candidate.covered(), host);
+                quarantine(candidates.subList(0, candidates.indexOf(candidate)));
+                repairDigests(candidate, hash, candidates);
                 return candidate.covered();
             } catch (IOException damaged) {
                 boolean last = candidate == candidates.getLast();
                 var next = last ? null : candidates.get(candidates.indexOf(candidate) + 1);
-                if (log == null
-                        || next == null
-                        || !log.reachBackTo(next.covered().getIndex() + 1)) {
+                if (log == null || next == null || !log.coversFrom(next.covered().getIndex() + 1)) {
                     throw damaged;
                 }
                 LOG.warn(
-                        "{}; the log has every entry since {}, from which this member starts",
+                        "{}; starting from {}, since the log has every later entry",
                         damaged.getMessage(),
                         next.file().getFileName());
             }
@@ -94,7 +96,7 @@ final class SnapshotDirectory {
         return null;
     }
 
-    /** Newest first. */
+    /** Returns the snapshot files, newest first. */
     private static List<SnapshotCandidate> candidates(Path directory) throws IOException {
         var candidates = new ArrayList<SnapshotCandidate>();
         if (!Files.isDirectory(directory)) {
@@ -109,32 +111,33 @@ final class SnapshotDirectory {
                                     file,
                                     SimpleStateMachineStorage.getTermIndexFromSnapshotFile(
                                             file.toFile())));
-                } else if (name.endsWith(UNFINISHED)) {
+                } else if (name.endsWith(TEMP_SUFFIX)) {
                     Files.delete(file);
                 }
             }
         }
         candidates.sort(
-                Comparator.comparingLong((SnapshotCandidate each) -> each.covered().getIndex()).reversed());
+                Comparator.comparingLong((SnapshotCandidate each) -> each.covered().getIndex())
+                        .reversed());
         return candidates;
     }
 
-    private static void setAside(List<SnapshotCandidate> damaged) throws IOException {
+    private static void quarantine(List<SnapshotCandidate> damaged) throws IOException {
         for (var each : damaged) {
-            var aside = each.file().resolveSibling(each.file().getFileName() + DAMAGED);
+            var aside = each.file().resolveSibling(each.file().getFileName() + DAMAGED_SUFFIX);
             Files.move(each.file(), aside, StandardCopyOption.REPLACE_EXISTING);
             Files.deleteIfExists(digestOf(each.file()));
         }
     }
 
     /**
-     * Ratis takes a directory in which one digest cannot be read for one without any snapshot, and
-     * would begin with nothing.
+     * If one digest is unreadable, Ratis treats the directory as having no snapshots and would
+     * start empty.
      */
-    private static void mendDigests(SnapshotCandidate used, MD5Hash hash, List<SnapshotCandidate> all)
-            throws IOException {
+    private static void repairDigests(
+            SnapshotCandidate used, MD5Hash hash, List<SnapshotCandidate> all) throws IOException {
         for (var each : all) {
-            var stored = Files.exists(each.file()) ? stored(each.file()) : null;
+            var stored = Files.exists(each.file()) ? storedDigest(each.file()) : null;
             if (each == used && !hash.equals(stored)) {
                 MD5FileUtil.saveMD5File(used.file().toFile(), hash);
             } else if (stored == null) {
@@ -143,11 +146,11 @@ final class SnapshotDirectory {
         }
     }
 
-    private static @Nullable MD5Hash stored(Path file) {
+    private static @Nullable MD5Hash storedDigest(Path file) {
         try {
             return MD5FileUtil.readStoredMd5ForFile(file.toFile());
         } catch (IOException unreadable) {
-            LOG.warn("{} is damaged and made anew", digestOf(file));
+            LOG.warn("{} is damaged and will be regenerated", digestOf(file));
             return null;
         }
     }

@@ -28,12 +28,12 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * One snapshot on disk.
+ * Reads and writes one snapshot file.
  *
- * <p>Form: magic, term and index of the last entry that it covers, the machine's state, and a
- * CRC-32C of everything before. Term and index are also in the file's name, so a file that was
- * copied over another one is detected. Files of early versions begin with the state; only their MD5
- * protects them.
+ * <p>Format: magic, term and index of the last covered entry, the state machine's state, and a
+ * CRC-32C of all preceding bytes. Term and index are also in the file name, so a file copied over
+ * another one is detected. Files from early versions start with the state and are protected only by
+ * their MD5.
  */
 final class SnapshotFile {
 
@@ -60,20 +60,21 @@ final class SnapshotFile {
     }
 
     /**
-     * Hands the state to the machine; throws what names the file if it is not as it was written.
-     * The digest, which else only Ratis asks for, is computed beside that: it takes as long.
+     * Restores the state machine from the file, and throws an exception naming the file if it is
+     * corrupt. The MD5 digest, otherwise needed only by Ratis, is computed in parallel because it
+     * takes as long.
      */
-    static MD5Hash read(Path file, TermIndex covered, ReplicatedStateMachine<?> machine)
+    static MD5Hash read(Path file, TermIndex covered, ReplicatedStateMachine<?> host)
             throws IOException {
         var digest = CompletableFuture.supplyAsync(() -> digest(file));
         try (var in = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
             in.mark(MAGIC.length);
             if (Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-                readFramed(in, covered, machine);
+                readFramed(in, covered, host);
             } else {
                 in.reset();
                 requireStored(digest.join(), file);
-                machine.restore(in);
+                host.restore(in);
             }
             return digest.join();
         } catch (IOException | RuntimeException e) {
@@ -82,7 +83,9 @@ final class SnapshotFile {
         }
     }
 
-    /** As {@link MD5FileUtil#computeMd5ForFile}, which would leave the whole file mapped. */
+    /**
+     * Like {@link MD5FileUtil#computeMd5ForFile}, which would leave the whole file memory-mapped.
+     */
     private static MD5Hash digest(Path file) {
         var digest = MD5FileUtil.newMD5();
         try (var in = new DigestInputStream(Files.newInputStream(file), digest)) {
@@ -95,12 +98,12 @@ final class SnapshotFile {
 
     private static void requireStored(MD5Hash digest, Path file) throws IOException {
         if (!digest.equals(MD5FileUtil.readStoredMd5ForFile(file.toFile()))) {
-            throw new IOException("it has neither a frame nor the digest that was noted for it");
+            throw new IOException("it has no header and does not match its stored digest");
         }
     }
 
-    private static void readFramed(InputStream in, TermIndex covered, ReplicatedStateMachine<?> machine)
-            throws IOException {
+    private static void readFramed(
+            InputStream in, TermIndex covered, ReplicatedStateMachine<?> host) throws IOException {
         var checked = new CheckedInputStream(in, new CRC32C());
         checked.getChecksum().update(MAGIC);
         var data = new DataInputStream(checked);
@@ -108,13 +111,13 @@ final class SnapshotFile {
         if (!written.equals(covered)) {
             throw new IOException("its content covers " + written);
         }
-        machine.restore(checked);
+        host.restore(checked);
         int expected = (int) checked.getChecksum().getValue();
         if (data.readInt() != expected) {
             throw new IOException("its checksum does not match its content");
         }
         if (in.read() >= 0) {
-            throw new IOException("something follows its end");
+            throw new IOException("it has trailing data");
         }
     }
 }

@@ -3,19 +3,19 @@ package dev.kaptan.state.ratis;
 import java.time.Duration;
 
 /**
- * When the next snapshot is due: as soon as any of these was reached since the last one. Bytes
- * bound what a restart replays and what the log takes on disk, entries what many small writes cost,
- * time what a quiet member keeps of its log.
+ * Decides when the next snapshot is due: as soon as any limit is reached since the last one. The
+ * byte limit bounds replay time and log size, the entry limit bounds the cost of many small writes,
+ * and the interval bounds the log of a quiet member.
  *
- * @param bytes logged; at least as many as the last snapshot had, so that snapshots never dominate
- *     the writing
- * @param entries logged
- * @param interval since the last snapshot, if anything was logged
+ * @param bytes log bytes; raised to the size of the last snapshot, so that snapshots never dominate
+ *     disk writes
+ * @param entries log entries
+ * @param interval time since the last snapshot, if anything was logged
  */
 public record SnapshotPolicy(long bytes, long entries, Duration interval) {
 
-    private static final long ENTRIES = 100_000;
-    private static final Duration INTERVAL = Duration.ofHours(1);
+    private static final long DEFAULT_ENTRIES = 100_000;
+    private static final Duration DEFAULT_INTERVAL = Duration.ofHours(1);
 
     public SnapshotPolicy {
         if (bytes <= 0 || entries <= 0 || !interval.isPositive()) {
@@ -24,12 +24,15 @@ public record SnapshotPolicy(long bytes, long entries, Duration interval) {
         }
     }
 
-    /** By bytes, with etcd's number of entries (its {@code --snapshot-count}) and an hour. */
+    /**
+     * Creates a policy with the given byte limit, etcd's {@code --snapshot-count} of entries and a
+     * one-hour interval.
+     */
     public static SnapshotPolicy ofBytes(long bytes) {
-        return new SnapshotPolicy(bytes, ENTRIES, INTERVAL);
+        return new SnapshotPolicy(bytes, DEFAULT_ENTRIES, DEFAULT_INTERVAL);
     }
 
-    boolean due(long bytesSince, long entriesSince, long nanosSince, long lastSize) {
+    boolean isDue(long bytesSince, long entriesSince, long nanosSince, long lastSize) {
         return bytesSince >= Math.max(bytes, lastSize)
                 || entriesSince >= entries
                 || nanosSince >= interval.toNanos();

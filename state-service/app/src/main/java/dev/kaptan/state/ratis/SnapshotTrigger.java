@@ -21,38 +21,38 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 /**
- * Takes a snapshot whenever the policy says so, so that restarts replay little and snapshots never
- * dominate the writing. The state is frozen on the applying thread, which costs nothing, and
- * written on a thread of its own.
+ * Takes a snapshot whenever the policy requires one, so that restarts replay little and snapshots
+ * never dominate disk writes. The state is captured on the apply thread, which is free, and written
+ * on a separate thread.
  */
 final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTrigger.class);
 
-    /** After a snapshot that could not be written. */
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** The delay before retrying a failed snapshot. */
+    private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** What remains to be done once a snapshot is written: drop the entries before it. */
+    /** Purges the log entries that a newly written snapshot covers. */
     interface LogPurger {
         void run() throws IOException;
     }
 
-    private final ReplicatedStateMachine<?> machine;
+    private final ReplicatedStateMachine<?> host;
     private final SnapshotPolicy policy;
     private final DiskSpaceGuard space;
     private final LongSupplier nanoClock;
-    private final ExecutorService appender =
+    private final ExecutorService writer =
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().name("state-snapshot").daemon().factory());
-    private final AtomicReference<@Nullable CompletableFuture<Void>> demanded =
+    private final AtomicReference<@Nullable CompletableFuture<Void>> requested =
             new AtomicReference<>();
 
-    /** Touched by the applying thread only, as is the next one. */
+    /** This and the next field are accessed only by the apply thread. */
     private long bytes;
 
     private long since;
 
-    /** Written by the applying thread only. */
+    /** Written only by the apply thread. */
     private final AtomicLong entries = new AtomicLong();
 
     private final AtomicBoolean writing = new AtomicBoolean();
@@ -61,11 +61,11 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
     private volatile boolean failed;
 
     SnapshotTrigger(
-            ReplicatedStateMachine<?> machine,
+            ReplicatedStateMachine<?> host,
             SnapshotPolicy policy,
             DiskSpaceGuard space,
             LongSupplier nanoClock) {
-        this.machine = machine;
+        this.host = host;
         this.policy = policy;
         this.space = space;
         this.nanoClock = nanoClock;
@@ -73,26 +73,28 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
     }
 
     /**
-     * Makes the next entry that is applied take a snapshot; completes when that is written, or with the {@link ReplicatedLogException} that says why it is not.
+     * Requests a snapshot at the next applied entry. The future completes when it is written, or
+     * fails with {@link ReplicatedLogException}.
      */
-    CompletableFuture<Void> demand() {
+    CompletableFuture<Void> request() {
         var written = new CompletableFuture<Void>();
-        demanded.set(written);
+        requested.set(written);
         return written;
     }
 
-    /** Whether entries were applied that no complete snapshot covers. */
+    /** Returns whether entries were applied that no complete snapshot covers. */
     boolean hasNewEntries() {
         return entries.get() > 0 || writing.get() || failed;
     }
 
     @Override
-    public void applied(TermIndex position, int entryBytes, SnapshotDirectory snapshots, LogPurger purge) {
+    public void applied(
+            TermIndex position, int entryBytes, SnapshotDirectory snapshots, LogPurger purge) {
         bytes += entryBytes;
-        // Skips empty entries, which Raft and this log write by themselves: a member without writes
+        // Ignores the empty entries that Raft and this log write themselves, so an idle member
         // takes no snapshots.
         entries.addAndGet(entryBytes == 0 ? 0 : 1);
-        var demand = demanded.getAndSet(null);
+        var demand = requested.getAndSet(null);
         if (demand == null && !isDue()) {
             return;
         }
@@ -100,18 +102,18 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
         bytes = 0;
         entries.set(0);
         since = nanoClock.getAsLong();
-        var frozen = machine.freeze();
+        var frozen = host.freeze();
         try {
-            appender.execute(() -> write(frozen, position, snapshots, purge, demand));
+            writer.execute(() -> write(frozen, position, snapshots, purge, demand));
         } catch (RejectedExecutionException closing) {
-            LOG.debug("no snapshot any more, for the log is closing");
-            answer(demand, ReplicatedLogException.stopped(closing));
+            LOG.debug("skipping the snapshot because the log is closing");
+            complete(demand, ReplicatedLogException.stopped(closing));
         }
     }
 
     @Override
     public void close() {
-        appender.shutdown();
+        writer.shutdown();
     }
 
     private boolean isDue() {
@@ -120,9 +122,9 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
         }
         long now = nanoClock.getAsLong();
         if (failed) {
-            return now - failedAt >= PAUSE_NANOS;
+            return now - failedAt >= RETRY_DELAY_NANOS;
         }
-        return policy.due(bytes, entries.get(), now - since, lastSize);
+        return policy.isDue(bytes, entries.get(), now - since, lastSize);
     }
 
     private void write(
@@ -138,14 +140,14 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
         }
         failed = failure != null;
         writing.set(false);
-        answer(demand, failure);
+        complete(demand, failure);
     }
 
-    /** Catches everything, so that the caller gets an answer and the next snapshot is taken. */
+    /** Catches everything, so that the caller gets a result and later snapshots are still taken. */
     private @Nullable ReplicatedLogException tryToWrite(
             FrozenState frozen, TermIndex covered, SnapshotDirectory snapshots, LogPurger purge) {
         try {
-            if (!space.allows(lastSize)) {
+            if (!space.fitsSnapshot(lastSize)) {
                 return ReplicatedLogException.noSpace();
             }
             lastSize = snapshots.write(frozen, covered);
@@ -160,7 +162,7 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
         }
     }
 
-    private static void answer(
+    private static void complete(
             @Nullable CompletableFuture<Void> demand, @Nullable ReplicatedLogException failure) {
         if (demand == null) {
             return;

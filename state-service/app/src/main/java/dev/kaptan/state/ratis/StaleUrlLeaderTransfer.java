@@ -9,16 +9,16 @@ import org.slf4j.LoggerFactory;
 import java.time.Duration;
 
 /**
- * Transfers leadership away from a leader whose advertised peer URL is stale. The leader was moved
- * to another URL and not restarted there yet: it reaches the others, but they cannot forward
- * requests to it. It stays leader if no other member can lead.
+ * Transfers leadership away from a leader whose advertised peer URL is stale. Its URL was changed
+ * but it has not been restarted there, so it reaches its peers but they cannot forward requests to
+ * it. It stays leader if no other member can take over.
  */
 final class StaleUrlLeaderTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaleUrlLeaderTransfer.class);
 
-    /** Time enough to connect to oneself. */
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    /** Long enough for the member to connect to itself. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final RaftGroupView raft;
     private final PeerClient peers;
@@ -26,43 +26,44 @@ final class StaleUrlLeaderTransfer {
     private final String address;
 
     /**
-     * @param address where this member listens
+     * @param address the address on which this member listens
      */
-    StaleUrlLeaderTransfer(RaftGroupView raft, PeerClient peers, MembershipCoordinator changes, String address) {
+    StaleUrlLeaderTransfer(
+            RaftGroupView raft, PeerClient peers, MembershipCoordinator changes, String address) {
         this.raft = raft;
         this.peers = peers;
         this.changes = changes;
         this.address = address;
     }
 
-    /** Blocks while this member leads and is not found. */
-    void handOver() throws InterruptedException {
-        for (boolean first = true; raft.leads() && raft.runs(); first = false) {
+    /** Blocks while this member is the leader and is unreachable at its advertised address. */
+    void run() throws InterruptedException {
+        for (boolean first = true; raft.isLeaderReady() && raft.isAlive(); first = false) {
             var expected = raft.addressOf(raft.self());
-            // By another name it may well be found.
-            if (expected == null || expected.equals(address) || peers.connected(expected)) {
+            // The advertised address may be another name for the same listener.
+            if (expected == null || expected.equals(address) || peers.isConnected(expected)) {
                 return;
             }
             if (!first) {
-                tryToHandOver(expected);
+                tryTransfer(expected);
             }
-            Thread.sleep(BETWEEN_LOOKS);
+            Thread.sleep(CHECK_INTERVAL);
         }
     }
 
-    private void tryToHandOver(String expected) {
-        if (!changes.othersGoOn()) {
+    private void tryTransfer(String expected) {
+        if (!changes.hasQuorumWithoutSelf()) {
             return;
         }
         LOG.warn(
-                "this member leads, but the others look for it at {} and not at {}: it hands over;"
-                        + " restart it there",
+                "this member is the leader, but its peers expect it at {} rather than {};"
+                        + " transferring leadership, restart it at the expected address",
                 expected,
                 address);
         try {
-            changes.handOver(raft.voters());
+            changes.transferToBestCandidate(raft.voters());
         } catch (MembershipException | ReplicatedLogException notYet) {
-            LOG.debug("leadership was not handed over yet", notYet);
+            LOG.debug("leadership was not transferred yet", notYet);
         }
     }
 }

@@ -6,8 +6,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps a signal that arrives while no thread waits. Ratis' own signal is lost then, which delays
- * an entry until the next heartbeat if it is appended between the check for entries and the wait.
+ * A signal that is retained if it arrives while no thread is waiting. Ratis' own signal is lost in
+ * that case, so an entry appended between the check for entries and the wait is delayed until the
+ * next heartbeat.
  */
 final class StickySignal extends AwaitForSignal {
 

@@ -1,4 +1,6 @@
-/** The replicated log over Apache Ratis. Nothing outside this package sees a Ratis type. */
+/**
+ * The replicated log implemented on Apache Ratis. No Ratis type is exposed outside this package.
+ */
 @NullMarked
 package dev.kaptan.state.ratis;
 

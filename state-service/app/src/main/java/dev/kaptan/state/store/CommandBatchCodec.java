@@ -9,7 +9,10 @@ import dev.kaptan.state.mvcc.StoreCommand;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands that share a log entry and so a disk sync: their encodings one after another. */
+/**
+ * Encodes a batch of commands that share one log entry, and so one disk sync, by concatenating
+ * them.
+ */
 final class CommandBatchCodec {
 
     private CommandBatchCodec() {}

@@ -3,10 +3,10 @@ package dev.kaptan.state.store;
 import dev.kaptan.state.mvcc.CommandResult;
 import dev.kaptan.state.mvcc.RequestRejectedException;
 
-/** What became of a command that the log delivered. */
+/** The outcome of applying a committed command. */
 public sealed interface CommandOutcome {
 
-    /** {@code revision} is the store's, right after the command. */
+    /** A successful command. {@code revision} is the store's revision right after it. */
     record Succeeded(long revision, CommandResult result) implements CommandOutcome {}
 
     record Failed(RequestRejectedException cause) implements CommandOutcome {}

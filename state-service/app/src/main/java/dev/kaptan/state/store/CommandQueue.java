@@ -18,110 +18,115 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Group commit. Commands that arrive while entries are being synced to disk share the next entry.
- * The caller that finds a free slot sends the whole queue. A command that was alone in its entry is
- * answered on the thread that applied it, so a single client causes no change of threads.
+ * Implements group commit. Commands that arrive while entries are being synced to disk share the
+ * next entry. The caller that finds a free slot sends the whole queue. A command that is alone in
+ * its entry completes on the apply thread, so a single client causes no thread switch.
  */
 final class CommandQueue {
 
-    /** Entries in flight: enough that the disk never waits for the next. */
+    /** The number of in-flight entries, enough to keep the disk busy. */
     private static final int SLOTS = 2;
 
     /**
-     * Well below the log's limit of 4 MiB an entry, with room for one command of the largest size.
+     * Well below the log's limit of 4 MiB per entry, leaving space for one command of the maximum
+     * size.
      */
     private static final int BATCH_BYTES = 1 << 20;
 
     /**
-     * How long a command may wait for its entry to begin: etcd's time for a whole request. The log
-     * has a time of its own for the entry.
+     * How long a command may wait in the queue: etcd's request timeout. The log has its own timeout
+     * for the entry.
      */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(7);
+    private static final long QUEUE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(7);
 
-    private record PendingCommand(byte[] command, long since, CompletableFuture<CommandOutcome> outcome) {}
+    private record PendingCommand(
+            byte[] command, long since, CompletableFuture<CommandOutcome> outcome) {}
 
     private final Function<byte[], CompletableFuture<List<CommandOutcome>>> log;
     private final Executor executor;
-    private final CommandStats activity;
+    private final CommandStats commandStats;
     private final LongSupplier nanoClock;
     private final ConcurrentLinkedQueue<PendingCommand> queue = new ConcurrentLinkedQueue<>();
     private final Semaphore slots = new Semaphore(SLOTS);
 
     /**
-     * @param log takes an entry, as {@link ReplicatedLog#submit} does
-     * @param executor carries on when a slot becomes free while commands wait
-     * @param nanoClock as {@link System#nanoTime}
+     * @param log submits an entry, like {@link ReplicatedLog#submit}
+     * @param executor sends the next batch when a slot becomes free while commands are waiting
+     * @param nanoClock a clock like {@link System#nanoTime}
      */
     CommandQueue(
             Function<byte[], CompletableFuture<List<CommandOutcome>>> log,
             Executor executor,
-            CommandStats activity,
+            CommandStats commandStats,
             LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
-        this.activity = activity;
+        this.commandStats = commandStats;
         this.log = log;
         this.executor = executor;
     }
 
-    /** Blocks until the command is applied; throws what the log throws. */
+    /** Blocks until the command is applied. Rethrows the log's exceptions. */
     CommandOutcome execute(StoreCommand command) {
         return Futures.join(submit(command));
     }
 
     /**
      * Returns the outcome of an applied command; fails with the log's exception. The future may
-     * complete on the applying thread: continuations must be fast.
+     * complete on the apply thread, so continuations must be fast.
      */
     CompletableFuture<CommandOutcome> submit(StoreCommand command) {
-        var waiting =
+        var pendingCommand =
                 new PendingCommand(
-                        CommandBatchCodec.encode(command), nanoClock.getAsLong(), new CompletableFuture<>());
-        queue.add(waiting);
-        activity.begin();
+                        CommandBatchCodec.encode(command),
+                        nanoClock.getAsLong(),
+                        new CompletableFuture<>());
+        queue.add(pendingCommand);
+        commandStats.begin();
         if (slots.tryAcquire()) {
-            carry();
+            sendBatch();
         }
-        return waiting.outcome;
+        return pendingCommand.outcome;
     }
 
-    private void carry() {
-        var batch = next();
+    private void sendBatch() {
+        var batch = nextBatch();
         if (batch.isEmpty()) {
             slots.release();
-            carryOn();
+            sendRemaining();
             return;
         }
         long begin = System.nanoTime();
         var submitted = submit(batch);
-        submitted.whenComplete((outcomes, failure) -> carried(batch, begin, submitted));
+        submitted.whenComplete((outcomes, failure) -> onBatchComplete(batch, begin, submitted));
     }
 
-    /** The applying thread answers only a single command, and only if no other commands wait. */
-    private void carried(List<PendingCommand> batch, long begin, Future<List<CommandOutcome>> ended) {
+    /** The apply thread completes only a single command, and only if no others are waiting. */
+    private void onBatchComplete(
+            List<PendingCommand> batch, long begin, Future<List<CommandOutcome>> ended) {
         if (batch.size() == 1 && queue.isEmpty()) {
             slots.release();
-            carryOn();
-            answer(batch, begin, ended);
+            sendRemaining();
+            completeBatch(batch, begin, ended);
         } else {
-            elsewhere(() -> {
+            runOnExecutor(() -> {
                 slots.release();
                 if (!queue.isEmpty() && slots.tryAcquire()) {
-                    carry();
+                    sendBatch();
                 }
-                answer(batch, begin, ended);
+                completeBatch(batch, begin, ended);
             });
         }
     }
 
     /** Sends commands that have arrived since the last check of the queue. */
-    private void carryOn() {
+    private void sendRemaining() {
         if (!queue.isEmpty() && slots.tryAcquire()) {
-            elsewhere(this::carry);
+            runOnExecutor(this::sendBatch);
         }
     }
 
     /** Runs the work on this thread if the store is closing, so that no caller waits forever. */
-    private void elsewhere(Runnable work) {
+    private void runOnExecutor(Runnable work) {
         try {
             executor.execute(work);
         } catch (RejectedExecutionException closing) {
@@ -131,43 +136,48 @@ final class CommandQueue {
 
     private CompletableFuture<List<CommandOutcome>> submit(List<PendingCommand> batch) {
         try {
-            return log.apply(CommandBatchCodec.join(batch.stream().map(PendingCommand::command).toList()));
+            return log.apply(
+                    CommandBatchCodec.join(batch.stream().map(PendingCommand::command).toList()));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private void answer(List<PendingCommand> batch, long begin, Future<List<CommandOutcome>> ended) {
+    private void completeBatch(
+            List<PendingCommand> batch, long begin, Future<List<CommandOutcome>> ended) {
         if (ended.state() != Future.State.SUCCESS) {
-            activity.entryFailed(batch.size());
+            commandStats.entryFailed(batch.size());
             var cause = Futures.cause(ended.exceptionNow());
-            batch.forEach(waiting -> waiting.outcome.completeExceptionally(cause));
+            batch.forEach(pendingCommand -> pendingCommand.outcome.completeExceptionally(cause));
             return;
         }
         var outcomes = ended.resultNow();
-        activity.entryCommitted(System.nanoTime() - begin, batch.size());
+        commandStats.entryCommitted(System.nanoTime() - begin, batch.size());
         for (int i = 0; i < outcomes.size(); i++) {
             batch.get(i).outcome.complete(outcomes.get(i));
         }
     }
 
-    /** Skips commands that have waited too long, because their clients have given up. */
-    private List<PendingCommand> next() {
+    /**
+     * Takes the next batch. Skips commands that have waited too long, because their clients have
+     * timed out.
+     */
+    private List<PendingCommand> nextBatch() {
         var batch = new ArrayList<PendingCommand>();
         int bytes = 0;
         long now = nanoClock.getAsLong();
         while (bytes < BATCH_BYTES) {
-            var waiting = queue.poll();
-            if (waiting == null) {
+            var pendingCommand = queue.poll();
+            if (pendingCommand == null) {
                 break;
             }
-            if (now - waiting.since > PATIENCE_NANOS) {
-                activity.entryFailed(1);
-                waiting.outcome.completeExceptionally(ReplicatedLogException.timeout(null));
+            if (now - pendingCommand.since > QUEUE_TIMEOUT_NANOS) {
+                commandStats.entryFailed(1);
+                pendingCommand.outcome.completeExceptionally(ReplicatedLogException.timeout(null));
                 continue;
             }
-            batch.add(waiting);
-            bytes += waiting.command.length;
+            batch.add(pendingCommand);
+            bytes += pendingCommand.command.length;
         }
         return batch;
     }

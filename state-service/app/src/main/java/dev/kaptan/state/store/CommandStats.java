@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 
-/** Counts and times of commands, for meters. */
+/** Command counts and latencies, for metrics. */
 public final class CommandStats {
 
     private final LongAdder begun = new LongAdder();
@@ -20,12 +20,12 @@ public final class CommandStats {
     private final List<LongConsumer> commits = new CopyOnWriteArrayList<>();
     private final List<LongConsumer> applies = new CopyOnWriteArrayList<>();
 
-    /** Commands that wait for their entry to be committed and applied. */
+    /** Returns the number of commands waiting to be committed and applied. */
     public long pending() {
         return begun.sum() - ended.sum();
     }
 
-    /** Commands whose entry was refused by the log or has an unknown outcome. */
+    /** Returns the number of commands that the log rejected or whose outcome is unknown. */
     public long failed() {
         return failed.sum();
     }
@@ -42,12 +42,15 @@ public final class CommandStats {
         return txns.sum();
     }
 
-    /** Hears the nanoseconds from handing an entry to the log until it is applied here. */
+    /**
+     * Registers a listener for the nanoseconds between submitting an entry and applying it on this
+     * member.
+     */
     public void onCommit(LongConsumer listener) {
         commits.add(listener);
     }
 
-    /** Hears the nanoseconds of applying an entry. */
+    /** Registers a listener for the nanoseconds spent applying an entry. */
     public void onApply(LongConsumer listener) {
         applies.add(listener);
     }

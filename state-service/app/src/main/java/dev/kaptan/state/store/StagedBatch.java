@@ -8,17 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A batch of commands that was executed in a {@link StagedChanges}, and the outcomes to return once the plan is published. The PostgreSQL engine publishes it after its database transaction has committed.
+ * A batch of commands executed in a {@link StagedChanges}, with the outcomes to return once the
+ * changes are published. The PostgreSQL engine publishes it after its database transaction has
+ * committed.
  */
-public record StagedBatch(StagedChanges plan, List<StoreCommand> commands, List<CommandOutcome> outcomes) {
+public record StagedBatch(
+        StagedChanges stagedChanges, List<StoreCommand> commands, List<CommandOutcome> outcomes) {
 
     /**
-     * The commands that the listeners of all members must see although they change neither keys nor leases, encoded for {@link StoreStateMachine#publish(StagedChanges, List)}.
+     * Returns the commands that change neither keys nor leases but that listeners on all members
+     * must see, encoded for {@link StoreStateMachine#publish(StagedChanges, List)}.
      */
     public List<byte[]> announcements() {
         var announcements = new ArrayList<byte[]>(0);
         for (int i = 0; i < commands.size(); i++) {
-            var command = commands.get(i).plain();
+            var command = commands.get(i).unwrap();
             if (outcomes.get(i) instanceof CommandOutcome.Succeeded && isAnnounced(command)) {
                 announcements.add(CommandBatchCodec.encode(command));
             }

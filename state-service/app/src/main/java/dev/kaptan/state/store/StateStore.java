@@ -19,91 +19,98 @@ import java.util.concurrent.Executor;
 public final class StateStore {
 
     private final ReplicatedLog<List<CommandOutcome>> log;
-    private final StoreStateMachine machine;
+    private final StoreStateMachine host;
     private final CommandQueue commands;
 
-    /** Whether this member has applied since its start what was acknowledged before. */
+    /** Whether this member has applied everything that was acknowledged before it started. */
     private volatile boolean caughtUp;
 
-    public StateStore(ReplicatedLog<List<CommandOutcome>> log, StoreStateMachine machine, Executor executor) {
+    public StateStore(
+            ReplicatedLog<List<CommandOutcome>> log, StoreStateMachine host, Executor executor) {
         this.log = log;
-        this.machine = machine;
-        this.commands =
-                new CommandQueue(log::submit, executor, machine.activity(), System::nanoTime);
+        this.host = host;
+        this.commands = new CommandQueue(log::submit, executor, host.activity(), System::nanoTime);
     }
 
     /**
-     * Blocks until the command is applied. Throws {@link dev.kaptan.state.mvcc.RequestRejectedException} if the state forbids it and {@link dev.kaptan.state.log.ReplicatedLogException} if the log fails.
+     * Blocks until the command is applied. Throws {@link
+     * dev.kaptan.state.mvcc.RequestRejectedException} if the state does not allow it, and {@link
+     * dev.kaptan.state.log.ReplicatedLogException} if the log fails.
      */
     public CommandOutcome.Succeeded execute(StoreCommand command) {
-        return done(commands.execute(command));
+        return unwrap(commands.execute(command));
     }
 
     /**
-     * As {@link #execute}, but returns at once. The future may complete on the thread that applies
-     * commands: continuations must be fast and must not block.
+     * Like {@link #execute}, but returns immediately. The future may complete on the apply thread,
+     * so continuations must be fast and must not block.
      */
     public CompletableFuture<CommandOutcome.Succeeded> submit(StoreCommand command) {
-        return commands.submit(command).thenApply(StateStore::done);
+        return commands.submit(command).thenApply(StateStore::unwrap);
     }
 
-    /** As {@link #execute}, but refused by the log where this member does not lead. */
-    public CommandOutcome.Succeeded executeLeading(StoreCommand command) {
-        return done(executeLeading(List.of(command)).getFirst());
+    /** Like {@link #execute}, but the log rejects the command unless this member is the leader. */
+    public CommandOutcome.Succeeded executeAsLeader(StoreCommand command) {
+        return unwrap(executeAsLeader(List.of(command)).getFirst());
     }
 
     /**
-     * Several commands in an entry of their own; what becomes of each stands in the place of it.
-     * They go to the log at once: in the queue they might wait until this member has lost
-     * leadership and has it again, and knows other things.
+     * Executes several commands in their own entry and returns their outcomes in order. They bypass
+     * the queue, where they might wait until this member has lost and regained leadership and the
+     * decision is stale.
      */
-    public List<CommandOutcome> executeLeading(List<StoreCommand> commands) {
-        var activity = machine.activity();
-        commands.forEach(each -> activity.begin());
+    public List<CommandOutcome> executeAsLeader(List<StoreCommand> commands) {
+        var commandStats = host.activity();
+        commands.forEach(each -> commandStats.begin());
         long begin = System.nanoTime();
         try {
-            var entry = CommandBatchCodec.join(commands.stream().map(CommandBatchCodec::encode).toList());
-            var outcomes = log.appendLeading(entry);
-            activity.entryCommitted(System.nanoTime() - begin, commands.size());
+            var entry =
+                    CommandBatchCodec.join(
+                            commands.stream().map(CommandBatchCodec::encode).toList());
+            var outcomes = log.appendAsLeader(entry);
+            commandStats.entryCommitted(System.nanoTime() - begin, commands.size());
             return outcomes;
         } catch (RuntimeException e) {
-            activity.entryFailed(commands.size());
+            commandStats.entryFailed(commands.size());
             throw e;
         }
     }
 
-    /** What every acknowledged command has led to; blocks for a quorum where there are peers. */
+    /**
+     * Returns a linearizable view that reflects every acknowledged command. Blocks for a quorum if
+     * there are peers.
+     */
     public ReadView read() {
         log.barrier();
         caughtUp = true;
-        return machine.store().view();
+        return host.store().view();
     }
 
-    /** As {@link #read}, but returns at once. Continuations must not block. */
-    public CompletableFuture<ReadView> readLater() {
+    /** Like {@link #read}, but returns immediately. Continuations must not block. */
+    public CompletableFuture<ReadView> readAsync() {
         return log.submitBarrier()
                 .thenApply(_ -> {
                     caughtUp = true;
-                    return machine.store().view();
+                    return host.store().view();
                 });
     }
 
     /**
-     * What this member has applied, which may be behind the others, but not as far as it was when
-     * it started: until a majority has told it what to apply it has its last snapshot only, which
-     * may be of any age, with the users and permissions of then.
+     * Returns this member's applied state, which may lag behind the others. Waits once after
+     * startup to catch up with a quorum: until then the member has only its last snapshot, whose
+     * data, users and permissions may be arbitrarily old.
      */
     public ReadView readSerializable() {
         catchUp();
-        return machine.store().view();
+        return host.store().view();
     }
 
-    /** As {@link #readSerializable}, but returns at once. Continuations must not block. */
-    public CompletableFuture<ReadView> readSerializableLater() {
-        return caughtUp ? CompletableFuture.completedFuture(machine.store().view()) : readLater();
+    /** Like {@link #readSerializable}, but returns immediately. Continuations must not block. */
+    public CompletableFuture<ReadView> readSerializableAsync() {
+        return caughtUp ? CompletableFuture.completedFuture(host.store().view()) : readAsync();
     }
 
-    /** Blocks for a quorum until that was had once. */
+    /** Blocks for a quorum read, unless one has already succeeded. */
     public void catchUp() {
         if (!caughtUp) {
             read();
@@ -114,30 +121,30 @@ public final class StateStore {
         return log.term();
     }
 
-    /** What this member has applied, for its own use. */
+    /** Returns this member's applied state without waiting, for internal use. */
     public ReadView readLocally() {
-        return machine.store().view();
+        return host.store().view();
     }
 
     public MvccStore local() {
-        return machine.store();
+        return host.store();
     }
 
-    /** At or ahead of the status' applied index: the difference is how far applying lags. */
+    /** Returns the commit index. Its distance from the applied index is the apply lag. */
     public long committedIndex() {
         return log.committedIndex();
     }
 
     public CommandStats activity() {
-        return machine.activity();
+        return host.activity();
     }
 
-    /** False once nothing can be written or read any more until this member is started again. */
-    public boolean works() {
-        return log.works();
+    /** Returns false once reads and writes are impossible until this member is restarted. */
+    public boolean isOperational() {
+        return log.isOperational();
     }
 
-    /** The leader's id, 0 if this member knows none; cheaper than {@link #status}. */
+    /** Returns the leader's ID, or 0 if none is known. Cheaper than {@link #status}. */
     public long leader() {
         return log.leader();
     }
@@ -154,7 +161,7 @@ public final class StateStore {
         return log.peerTraffic();
     }
 
-    private static CommandOutcome.Succeeded done(CommandOutcome outcome) {
+    private static CommandOutcome.Succeeded unwrap(CommandOutcome outcome) {
         return switch (outcome) {
             case CommandOutcome.Succeeded done -> done;
             case CommandOutcome.Failed failed -> throw failed.cause();

@@ -21,39 +21,39 @@ import java.util.function.UnaryOperator;
  */
 public final class StoreStateMachine implements ReplicatedStateMachine<List<CommandOutcome>> {
 
-    /** Called on the applying thread; must not block. */
+    /** Receives state machine events on the apply thread. Must not block. */
     public interface ApplyListener {
-        /** Everything up to {@code revision} is visible. */
-        void applied(MvccStore store, long revision);
+        /** Called when all changes up to {@code revision} are visible. */
+        void onApplied(MvccStore store, long revision);
 
-        /** A command has been carried out, whatever member proposed it. */
-        void executed(StoreCommand command, CommandOutcome outcome);
+        /** Called after a command is executed, regardless of which member proposed it. */
+        void onExecuted(StoreCommand command, CommandOutcome outcome);
 
-        /** This member has begun to lead, or has ceased to; called on any thread. */
+        /** Called, on any thread, when this member gains or loses leadership. */
         default void leading(boolean leads) {}
     }
 
-    private final CommandStats activity = new CommandStats();
+    private final CommandStats commandStats = new CommandStats();
     private final List<ApplyListener> listeners = new ArrayList<>();
     private volatile MvccStore store = new MvccStore();
-    private UnaryOperator<byte[]> answers =
-            question -> {
-                throw new UnsupportedOperationException("nobody answers questions");
+    private UnaryOperator<byte[]> queryHandler =
+            request -> {
+                throw new UnsupportedOperationException("no query handler is set");
             };
 
-    /** Adds a listener and calls it with the present store. Call this before the log starts. */
-    public void listen(ApplyListener listener) {
+    /** Adds a listener and calls it with the current store. Call this before the log starts. */
+    public void addListener(ApplyListener listener) {
         listeners.add(listener);
-        listener.applied(store, store.revision());
+        listener.onApplied(store, store.revision());
     }
 
     public CommandStats activity() {
-        return activity;
+        return commandStats;
     }
 
-    /** Sets the function that answers other members' questions. Call this before the log starts. */
-    public void answerWith(UnaryOperator<byte[]> answering) {
-        answers = answering;
+    /** Sets the handler for queries from other members. Call this before the log starts. */
+    public void setQueryHandler(UnaryOperator<byte[]> handler) {
+        queryHandler = handler;
     }
 
     public MvccStore store() {
@@ -61,13 +61,13 @@ public final class StoreStateMachine implements ReplicatedStateMachine<List<Comm
     }
 
     @Override
-    public void leading(boolean leads) {
+    public void onLeadershipChange(boolean leads) {
         listeners.forEach(listener -> listener.leading(leads));
     }
 
     @Override
-    public byte[] answer(byte[] question) {
-        return answers.apply(question);
+    public byte[] query(byte[] request) {
+        return queryHandler.apply(request);
     }
 
     @Override
@@ -76,63 +76,67 @@ public final class StoreStateMachine implements ReplicatedStateMachine<List<Comm
         var commands = CommandBatchCodec.decode(entry);
         var outcomes = new ArrayList<CommandOutcome>(commands.size());
         for (var command : commands) {
-            if (command.plain() instanceof StoreCommand.Compact) {
-                // Otherwise watches could not tell whether what goes concerns them.
-                announce();
+            if (command.unwrap() instanceof StoreCommand.Compact) {
+                // Notify first; otherwise watches could not tell whether the compacted revisions
+                // affect them.
+                notifyApplied();
             }
             var outcome = execute(command);
             outcomes.add(outcome);
-            listeners.forEach(listener -> listener.executed(command.plain(), outcome));
+            listeners.forEach(listener -> listener.onExecuted(command.unwrap(), outcome));
         }
-        announce();
-        activity.entryApplied(System.nanoTime() - begin, commands);
+        notifyApplied();
+        commandStats.entryApplied(System.nanoTime() - begin, commands);
         return outcomes;
     }
 
-    /**
-     * Executes a batch of commands in a plan, without changing the store or notifying listeners.
-     */
+    /** Stages a batch of commands without changing the store or notifying listeners. */
     public StagedBatch plan(byte[] entry) {
-        var plan = store.plan();
+        var stagedChanges = store.plan();
         var commands = CommandBatchCodec.decode(entry);
         return new StagedBatch(
-                plan, commands, commands.stream().map(each -> execute(plan, each)).toList());
+                stagedChanges,
+                commands,
+                commands.stream().map(each -> execute(stagedChanges, each)).toList());
     }
 
-    /** Publishes a plan. Nothing else may have been published since it was begun. */
-    public void publish(StagedBatch planned) {
-        store.publish(planned.plan());
-        for (int i = 0; i < planned.commands().size(); i++) {
-            var command = planned.commands().get(i);
-            var outcome = planned.outcomes().get(i);
-            listeners.forEach(listener -> listener.executed(command.plain(), outcome));
+    /** Publishes a staged batch. Nothing else may have been published since it was started. */
+    public void publish(StagedBatch stagedBatch) {
+        store.publish(stagedBatch.stagedChanges());
+        for (int i = 0; i < stagedBatch.commands().size(); i++) {
+            var command = stagedBatch.commands().get(i);
+            var outcome = stagedBatch.outcomes().get(i);
+            listeners.forEach(listener -> listener.onExecuted(command.unwrap(), outcome));
         }
-        announce();
+        notifyApplied();
     }
 
     /**
-     * Publishes a plan that repeats the changes of other members, and passes their {@link StagedBatch#announcements} to the listeners.
+     * Publishes changes replayed from other members, and passes their {@link
+     * StagedBatch#announcements} to the listeners.
      */
-    public void publish(StagedChanges repeated, List<byte[]> announcements) {
-        store.publish(repeated);
-        tell(announcements);
-        announce();
+    public void publish(StagedChanges replayed, List<byte[]> announcements) {
+        store.publish(replayed);
+        deliverAnnouncements(announcements);
+        notifyApplied();
     }
 
     /** Passes announcements of other members to the listeners, without changing the store. */
-    public void tell(List<byte[]> announcements) {
+    public void deliverAnnouncements(List<byte[]> announcements) {
         for (var encoded : announcements) {
             for (var command : CommandBatchCodec.decode(encoded)) {
-                var outcome = new CommandOutcome.Succeeded(store.revision(), new CommandResult.Announced());
-                listeners.forEach(listener -> listener.executed(command, outcome));
+                var outcome =
+                        new CommandOutcome.Succeeded(
+                                store.revision(), new CommandResult.Announced());
+                listeners.forEach(listener -> listener.onExecuted(command, outcome));
             }
         }
     }
 
-    /** Puts another store into the place of this one, as a restored snapshot does. */
+    /** Replaces the store, as when a snapshot is restored. */
     public void replace(MvccStore loaded) {
         store = loaded;
-        announce();
+        notifyApplied();
     }
 
     @Override
@@ -145,17 +149,17 @@ public final class StoreStateMachine implements ReplicatedStateMachine<List<Comm
         replace(SnapshotReader.read(snapshot));
     }
 
-    private void announce() {
+    private void notifyApplied() {
         long revision = store.revision();
-        listeners.forEach(listener -> listener.applied(store, revision));
+        listeners.forEach(listener -> listener.onApplied(store, revision));
     }
 
-    private static CommandOutcome execute(StagedChanges plan, StoreCommand command) {
+    private static CommandOutcome execute(StagedChanges stagedChanges, StoreCommand command) {
         try {
-            var result = plan.execute(command);
-            return new CommandOutcome.Succeeded(plan.revision(), result);
-        } catch (RequestRejectedException refused) {
-            return new CommandOutcome.Failed(refused);
+            var result = stagedChanges.execute(command);
+            return new CommandOutcome.Succeeded(stagedChanges.revision(), result);
+        } catch (RequestRejectedException rejectedException) {
+            return new CommandOutcome.Failed(rejectedException);
         }
     }
 
@@ -163,8 +167,8 @@ public final class StoreStateMachine implements ReplicatedStateMachine<List<Comm
         try {
             var result = store.apply(command);
             return new CommandOutcome.Succeeded(store.revision(), result);
-        } catch (RequestRejectedException refused) {
-            return new CommandOutcome.Failed(refused);
+        } catch (RequestRejectedException rejectedException) {
+            return new CommandOutcome.Failed(rejectedException);
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The store as its clients know it: commands go through the log in groups, reads come from the
- * state they made. It never knows the wire.
+ * The client-facing store: commands go through the log in batches, and reads come from the
+ * resulting state. Independent of the wire protocol.
  */
 @NullMarked
 package dev.kaptan.state.store;

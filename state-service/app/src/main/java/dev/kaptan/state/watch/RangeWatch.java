@@ -2,10 +2,13 @@ package dev.kaptan.state.watch;
 
 import dev.kaptan.state.mvcc.KeyRange;
 
-/** One watched range. Its events before {@code pending} are delivered or do not concern it. */
+/**
+ * A watch on one key range. All events before {@code pending} have been delivered or do not match
+ * it.
+ */
 public final class RangeWatch {
 
-    static final long NOTHING = Long.MAX_VALUE;
+    static final long NONE_PENDING = Long.MAX_VALUE;
 
     private final KeyRange range;
     private final long firstRevision;
@@ -23,25 +26,25 @@ public final class RangeWatch {
         return range;
     }
 
-    /** The first revision of interest that is not before the given one. */
+    /** Returns the later of the given revision and the watch's start revision. */
     long from(long revision) {
         return Math.max(revision, firstRevision);
     }
 
-    boolean wants(long revision) {
+    boolean includes(long revision) {
         return revision >= firstRevision;
     }
 
-    /** Whether it had nothing pending before. */
+    /** Marks a revision as pending. Returns whether nothing was pending before. */
     boolean mark(long revision) {
-        boolean first = pending == NOTHING;
+        boolean first = pending == NONE_PENDING;
         pending = Math.min(pending, revision);
         return first;
     }
 
     long take() {
         long taken = pending;
-        pending = NOTHING;
+        pending = NONE_PENDING;
         return taken;
     }
 }

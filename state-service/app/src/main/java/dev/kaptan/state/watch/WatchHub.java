@@ -13,21 +13,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Registers watches. For every applied revision it marks the watches that the revision concerns and
- * signals their subscribers; the events stay in the store's history.
+ * Registers watches. For every applied revision it marks the affected watches and signals their
+ * subscribers; the events stay in the store's history.
  *
- * <p>Invariant, under the lock: every event up to {@code published} that a watch has not read is at
- * or behind its mark.
+ * <p>Invariant, under the lock: every unread event of a watch up to {@code published} is at or
+ * after its mark.
  */
 public final class WatchHub implements StoreStateMachine.ApplyListener {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final WatchIndex index = new WatchIndex();
-    private @Nullable MvccStore seen;
+    private @Nullable MvccStore currentStore;
     private long published;
 
     /**
-     * @param signal called whenever something becomes due, on the applying thread: must not block
+     * @param signal called on the apply thread whenever events become pending; must not block
      */
     public WatchSubscriber subscribe(Runnable signal) {
         return new WatchSubscriber(this, signal);
@@ -38,12 +38,12 @@ public final class WatchHub implements StoreStateMachine.ApplyListener {
     }
 
     @Override
-    public void applied(MvccStore store, long revision) {
+    public void onApplied(MvccStore store, long revision) {
         locked(() -> publish(store, revision)).forEach(WatchSubscriber::signal);
     }
 
     @Override
-    public void executed(StoreCommand command, CommandOutcome outcome) {}
+    public void onExecuted(StoreCommand command, CommandOutcome outcome) {}
 
     WatchIndex index() {
         return index;
@@ -65,21 +65,21 @@ public final class WatchHub implements StoreStateMachine.ApplyListener {
     private Set<WatchSubscriber> publish(MvccStore store, long revision) {
         var due = new LinkedHashSet<WatchSubscriber>();
         if (!index.isEmpty()) {
-            if (store == seen && store.compactedRevision() <= published + 1) {
-                markConcerned(store, revision, due);
+            if (store == currentStore && store.compactedRevision() <= published + 1) {
+                markAffected(store, revision, due);
             } else {
-                // A snapshot has replaced the history, or new revisions were compacted at once: all
-                // watches must check, including those that wait for a future revision.
+                // A snapshot replaced the history, or new revisions were compacted immediately.
+                // Mark all watches, including those waiting for a future revision.
                 index.forAll((watch, subscriber) ->
                         mark(watch, subscriber, watch.from(published + 1), due));
             }
         }
-        seen = store;
+        currentStore = store;
         published = revision;
         return due;
     }
 
-    private void markConcerned(MvccStore store, long upTo, Set<WatchSubscriber> due) {
+    private void markAffected(MvccStore store, long upTo, Set<WatchSubscriber> due) {
         for (long revision = published + 1; revision <= upTo; revision++) {
             long marked = revision;
             store.events(

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Finds the watches that a key concerns. Watches of the same range share an entry, and watches of
- * single keys are found by hash, so that ten thousand watchers of few ranges cost little.
+ * Finds the watches that match a key. Watches on the same range share an entry, and single-key
+ * watches are found by hash, so ten thousand watchers on a few ranges are cheap.
  */
 final class WatchIndex {
 
@@ -17,13 +17,13 @@ final class WatchIndex {
     private final Map<KeyRange, Map<RangeWatch, WatchSubscriber>> ranges = new HashMap<>();
 
     void add(RangeWatch watch, WatchSubscriber subscriber) {
-        side(watch.range())
+        mapFor(watch.range())
                 .computeIfAbsent(watch.range(), range -> new LinkedHashMap<>())
                 .put(watch, subscriber);
     }
 
     void remove(RangeWatch watch) {
-        side(watch.range())
+        mapFor(watch.range())
                 .computeIfPresent(
                         watch.range(),
                         (range, group) -> {
@@ -59,7 +59,7 @@ final class WatchIndex {
         ranges.values().forEach(group -> group.forEach(visitor));
     }
 
-    private Map<KeyRange, Map<RangeWatch, WatchSubscriber>> side(KeyRange range) {
+    private Map<KeyRange, Map<RangeWatch, WatchSubscriber>> mapFor(KeyRange range) {
         return range.isSingle() ? singles : ranges;
     }
 

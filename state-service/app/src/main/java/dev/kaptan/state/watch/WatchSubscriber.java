@@ -7,13 +7,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A reader of any number of watches: it is signalled, and then takes what is due. */
+/**
+ * The consumer of any number of watches. It is signalled when events are pending, and then collects
+ * the pending reads.
+ */
 public final class WatchSubscriber implements AutoCloseable {
 
     private final WatchHub hub;
     private final Runnable signal;
 
-    /** Both guarded by the hub's lock. */
+    /** Both sets are guarded by the hub's lock. */
     private final Set<RangeWatch> watches = new LinkedHashSet<>();
 
     private final Set<RangeWatch> marked = new LinkedHashSet<>();
@@ -24,24 +27,26 @@ public final class WatchSubscriber implements AutoCloseable {
     }
 
     /**
-     * What has to be read.
+     * The reads that are pending for a subscriber.
      *
-     * @param upTo read no revision beyond this; every event up to it is accounted for
+     * @param upTo the last revision to read; every event up to it is accounted for
      */
-    public record PendingReads(long upTo, List<PendingRead> readings) {}
+    public record PendingReads(long upTo, List<PendingRead> reads) {}
 
-    /** {@code watch} has to read from revision {@code from} (inclusive) on. */
+    /** Indicates that {@code watch} must read from revision {@code from} (inclusive). */
     public record PendingRead(RangeWatch watch, long from) {}
 
     /**
      * Starts a watch.
      *
-     * @param startRevision the first revision of interest, 0 for whatever comes next
+     * @param startRevision the first revision to deliver, or 0 for the next revision
      */
     public RangeWatch watch(KeyRange range, long startRevision) {
         return hub.locked(() -> {
             boolean past = startRevision > 0 && startRevision <= hub.published();
-            var watch = new RangeWatch(range, startRevision, past ? startRevision : RangeWatch.NOTHING);
+            var watch =
+                    new RangeWatch(
+                            range, startRevision, past ? startRevision : RangeWatch.NONE_PENDING);
             watches.add(watch);
             hub.index().add(watch, this);
             if (past) {
@@ -59,15 +64,15 @@ public final class WatchSubscriber implements AutoCloseable {
         });
     }
 
-    /** Takes what has become due since the last call. */
+    /** Returns and clears the reads that became pending since the last call. */
     public PendingReads take() {
         return hub.locked(() -> {
-            var readings = new ArrayList<PendingRead>(marked.size());
+            var reads = new ArrayList<PendingRead>(marked.size());
             for (var watch : marked) {
-                readings.add(new PendingRead(watch, watch.take()));
+                reads.add(new PendingRead(watch, watch.take()));
             }
             marked.clear();
-            return new PendingReads(hub.published(), readings);
+            return new PendingReads(hub.published(), reads);
         });
     }
 
@@ -81,9 +86,11 @@ public final class WatchSubscriber implements AutoCloseable {
         });
     }
 
-    /** Whether the watch has become due just now; called with the hub's lock held. */
+    /**
+     * Marks the watch and returns whether it just became pending. Called with the hub's lock held.
+     */
     boolean mark(RangeWatch watch, long revision) {
-        if (!watch.wants(revision)) {
+        if (!watch.includes(revision)) {
             return false;
         }
         watch.mark(revision);

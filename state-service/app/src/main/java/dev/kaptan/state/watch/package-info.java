@@ -1,6 +1,6 @@
 /**
- * Delivers the store's events to watchers: in order, each once, whole revisions. It keeps no queue
- * of events: a slow watcher reads on from the store's history when it is ready again.
+ * Delivers the store's events to watchers in order, exactly once and in complete revisions. There
+ * is no event queue: a slow watcher resumes from the store's history when it is ready.
  */
 @NullMarked
 package dev.kaptan.state.watch;

@@ -1,9 +1,9 @@
 package dev.kaptan.state.auth;
 
-import dev.kaptan.state.codec.BytesReader;
-import dev.kaptan.state.codec.BytesWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.codec.BytesReader;
+import dev.kaptan.state.codec.BytesWriter;
 
 import org.junit.jupiter.api.Test;
 
@@ -30,13 +30,16 @@ class AuthCodecTest {
                     new AuthChange.DeleteUser("ann"),
                     new AuthChange.Disable());
 
-    /** What was read does what was written, and every state on the way comes back as it was. */
+    /**
+     * A decoded change has the same effect as the original, and every intermediate state
+     * round-trips.
+     */
     @Test
-    void changesAndStatesComeBackAsTheyWere() {
+    void changesAndStatesRoundTrip() {
         assertThat(EVERY_CHANGE)
                 .extracting(Object::getClass)
                 .contains(AuthChange.class.getPermittedSubclasses());
-        var state = AuthState.OFF;
+        var state = AuthState.DISABLED;
         for (var change : EVERY_CHANGE) {
             var out = new BytesWriter(16);
             AuthCodec.write(change, out);

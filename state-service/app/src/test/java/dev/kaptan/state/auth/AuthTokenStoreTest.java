@@ -16,8 +16,8 @@ class AuthTokenStoreTest {
     private final AuthTokenStore tokens = new AuthTokenStore(clock, Duration.ofSeconds(10));
 
     @Test
-    void aTokenLivesAsLongAsItIsUsed() {
-        tokens.issued("t", "ann", clock.millis());
+    void usingATokenRenewsIt() {
+        tokens.register("t", "ann", clock.millis());
         for (int i = 0; i < 5; i++) {
             clock.now = clock.now.plusSeconds(9);
             assertThat(tokens.use("t")).isEqualTo("ann");
@@ -27,19 +27,19 @@ class AuthTokenStoreTest {
     }
 
     @Test
-    void aReplayedLogRevivesNoToken() {
-        tokens.issued("t", "ann", clock.millis() - 10_000);
+    void logReplayDoesNotRestoreExpiredTokens() {
+        tokens.register("t", "ann", clock.millis() - 10_000);
         assertThat(tokens.use("t")).isNull();
     }
 
     @Test
-    void aNewPasswordEndsTheTokensOfTheOldOne() {
-        tokens.issued("t", "ann", clock.millis());
-        tokens.issued("u", "bob", clock.millis());
-        tokens.changed(new AuthChange.ChangePassword("ann", "hash"));
+    void changingAPasswordInvalidatesTheUsersTokens() {
+        tokens.register("t", "ann", clock.millis());
+        tokens.register("u", "bob", clock.millis());
+        tokens.onAuthChange(new AuthChange.ChangePassword("ann", "hash"));
         assertThat(tokens.use("t")).isNull();
         assertThat(tokens.use("u")).isEqualTo("bob");
-        tokens.changed(new AuthChange.Disable());
+        tokens.onAuthChange(new AuthChange.Disable());
         assertThat(tokens.use("u")).isNull();
     }
 

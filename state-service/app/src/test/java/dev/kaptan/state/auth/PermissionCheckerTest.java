@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 
 class PermissionCheckerTest {
 
-    /** Keys are single bytes from 0 on; the last stands for everything beyond. */
+    /** Keys are single bytes starting at 0; the last one represents all higher keys. */
     private static final int KEYS = 12;
 
     @ParameterizedTest(name = "seed {0}")
@@ -21,13 +21,14 @@ class PermissionCheckerTest {
         var random = new SplittableRandom(seed);
         for (int round = 0; round < 500; round++) {
             var allowed = new BitSet();
-            var state = AuthState.OFF.with(new AuthChange.AddUser("ann", null));
+            var state = AuthState.DISABLED.with(new AuthChange.AddUser("ann", null));
             state = state.with(new AuthChange.AddRole("role"));
             for (int left = random.nextInt(5); left > 0; left--) {
                 int from = random.nextInt(KEYS);
                 int to = end(random, from);
                 allowed.set(from, to);
-                var granted = new Permission(Permission.AccessType.READ, key(from), rangeEnd(from, to));
+                var granted =
+                        new Permission(Permission.AccessType.READ, key(from), rangeEnd(from, to));
                 state = state.with(new AuthChange.GrantPermission("role", granted));
             }
             state = enabled(state.with(new AuthChange.GrantRole("ann", "role")));
@@ -42,22 +43,23 @@ class PermissionCheckerTest {
 
     @Test
     void callersAuthenticatedBeforeAChangeMustAuthenticateAgain() {
-        var state = enabled(AuthState.OFF);
-        var access = new PermissionChecker(state, new Caller("root", state.revision() - 1));
+        var state = enabled(AuthState.DISABLED);
+        var permissionChecker =
+                new PermissionChecker(state, new Caller("root", state.revision() - 1));
         assertThatExceptionOfType(AuthException.class)
-                .isThrownBy(() -> access.read(key(1), new byte[0]))
-                .returns(AuthError.OLD_REVISION, AuthException::refusal);
+                .isThrownBy(() -> permissionChecker.checkRead(key(1), new byte[0]))
+                .returns(AuthError.OLD_REVISION, AuthException::rejection);
     }
 
     @Test
     void authenticationNeedsARootUser() {
         assertThatExceptionOfType(AuthException.class)
-                .isThrownBy(() -> AuthState.OFF.with(new AuthChange.Enable()))
-                .returns(AuthError.ROOT_USER_MISSING, AuthException::refusal);
-        var withUser = AuthState.OFF.with(new AuthChange.AddUser("root", null));
+                .isThrownBy(() -> AuthState.DISABLED.with(new AuthChange.Enable()))
+                .returns(AuthError.ROOT_USER_MISSING, AuthException::rejection);
+        var withUser = AuthState.DISABLED.with(new AuthChange.AddUser("root", null));
         assertThatExceptionOfType(AuthException.class)
                 .isThrownBy(() -> withUser.with(new AuthChange.Enable()))
-                .returns(AuthError.ROOT_ROLE_MISSING, AuthException::refusal);
+                .returns(AuthError.ROOT_ROLE_MISSING, AuthException::rejection);
     }
 
     private static AuthState enabled(AuthState state) {
@@ -69,15 +71,15 @@ class PermissionCheckerTest {
     private static boolean mayRead(AuthState state, int from, int to) {
         try {
             new PermissionChecker(state, new Caller("ann", state.revision()))
-                    .read(key(from), rangeEnd(from, to));
+                    .checkRead(key(from), rangeEnd(from, to));
             return true;
         } catch (AuthException e) {
-            assertThat(e.refusal()).isEqualTo(AuthError.PERMISSION_DENIED);
+            assertThat(e.rejection()).isEqualTo(AuthError.PERMISSION_DENIED);
             return false;
         }
     }
 
-    /** Behind {@code from}; {@link #KEYS} and one more stands for no end. */
+    /** Returns a range end after {@code from}; {@link #KEYS} + 1 means unbounded. */
     private static int end(SplittableRandom random, int from) {
         return random.nextInt(4) == 0 ? KEYS + 1 : from + 1 + random.nextInt(KEYS - from);
     }

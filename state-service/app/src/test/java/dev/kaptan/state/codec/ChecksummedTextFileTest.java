@@ -27,7 +27,7 @@ class ChecksummedTextFileTest {
     }
 
     @Test
-    void isReadAsWritten() throws IOException {
+    void roundTrips() throws IOException {
         assertThat(ChecksummedTextFile.read(file)).isEqualTo(TEXT);
         ChecksummedTextFile.write(file, "ağ 1");
         assertThat(ChecksummedTextFile.read(file)).isEqualTo("ağ 1");
@@ -35,39 +35,41 @@ class ChecksummedTextFileTest {
     }
 
     @Test
-    void isNeverAnotherTextWhicheverBitIsFlipped() throws IOException {
+    void neverReturnsWrongTextAfterABitFlip() throws IOException {
         var whole = Files.readAllBytes(file);
         for (int bit = 0; bit < whole.length * 8; bit++) {
             var damaged = whole.clone();
             damaged[bit / 8] ^= (byte) (1 << bit % 8);
             Files.write(file, damaged);
-            assertRefused("bit " + bit);
+            assertRejected("bit " + bit);
         }
     }
 
-    /** But for the cut that leaves a file as it was written before there was a checksum. */
+    /**
+     * The exception is a truncation that leaves a valid file in the old format without a checksum.
+     */
     @Test
-    void isNeverAnotherTextWhereverItIsCut() throws IOException {
+    void neverReturnsWrongTextAfterTruncation() throws IOException {
         var whole = Files.readAllBytes(file);
         for (int length = 0; length < whole.length; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
             if (length == TEXT.length() + 1) {
                 assertThat(ChecksummedTextFile.read(file)).isEqualTo(TEXT);
             } else {
-                assertRefused("cut to " + length);
+                assertRejected("cut to " + length);
             }
         }
     }
 
     @Test
-    void isOneLine() {
+    void acceptsOnlyASingleLine() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ChecksummedTextFile.write(file, "one\ntwo"))
                 .withMessageContaining("not one line");
         assertThatIllegalArgumentException().isThrownBy(() -> ChecksummedTextFile.write(file, " "));
     }
 
-    private void assertRefused(String what) {
+    private void assertRejected(String what) {
         assertThatIOException()
                 .as(what)
                 .isThrownBy(() -> ChecksummedTextFile.read(file))

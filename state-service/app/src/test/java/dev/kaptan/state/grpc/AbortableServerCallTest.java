@@ -1,12 +1,12 @@
 package dev.kaptan.state.grpc;
 
-import dev.kaptan.etcd.api.MaintenanceGrpc;
-import dev.kaptan.etcd.api.SnapshotRequest;
-import dev.kaptan.etcd.api.SnapshotResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
+import dev.kaptan.etcd.api.MaintenanceGrpc;
+import dev.kaptan.etcd.api.SnapshotRequest;
+import dev.kaptan.etcd.api.SnapshotResponse;
 
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
@@ -27,11 +27,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** When streams that need a leader end, and what their handlers notice. */
+/** Tests when streams that require a leader are ended, and what their handlers observe. */
 class AbortableServerCallTest {
 
     private final AtomicLong leader = new AtomicLong(1);
-    private final RequireLeaderInterceptor requiredLeader = new RequireLeaderInterceptor(leader::get);
+    private final RequireLeaderInterceptor requiredLeader =
+            new RequireLeaderInterceptor(leader::get);
     private final EndlessStreamService endless = new EndlessStreamService();
     private Server server;
     private ManagedChannel channel;
@@ -58,9 +59,9 @@ class AbortableServerCallTest {
     }
 
     @Test
-    void onlyAThirdLookInARowThatFindsNoLeaderEndsAStream() throws Exception {
+    void endsAStreamOnlyAfterThreeConsecutiveChecksWithoutALeader() throws Exception {
         var client = open();
-        var stream = endless.began();
+        var stream = endless.started();
         leader.set(0);
         requiredLeader.check();
         requiredLeader.check();
@@ -73,14 +74,14 @@ class AbortableServerCallTest {
         requiredLeader.check();
         assertThat(stream.context().isCancelled()).isTrue();
         assertThat(endless.cancelled).hasValue(1);
-        client.read();
-        RequireLeaderChannels.assertEndsForWantOfOne(client.end());
+        client.startReading();
+        RequireLeaderChannels.assertEndsWithNoLeader(client.end());
     }
 
     @Test
-    void aHandlerSeesTheEndAtOnceEvenIfItsClientDoesNotRead() throws Exception {
+    void handlerSeesTheAbortImmediatelyEvenIfTheClientIsNotReading() throws Exception {
         var client = open();
-        var stream = endless.began();
+        var stream = endless.started();
         while (stream.client().isReady()) {
             stream.client().onNext(CHUNK);
         }
@@ -91,16 +92,16 @@ class AbortableServerCallTest {
         stream.client().onCompleted();
         end();
         assertThat(endless.cancelled).as("it is told once").hasValue(1);
-        client.read();
-        RequireLeaderChannels.assertEndsForWantOfOne(client.end());
+        client.startReading();
+        RequireLeaderChannels.assertEndsWithNoLeader(client.end());
     }
 
     @Test
-    void aStreamThatIsOverIsForgotten() throws Exception {
+    void stopsTrackingAFinishedStream() throws Exception {
         var client = open();
-        var stream = endless.began();
+        var stream = endless.started();
         stream.client().onCompleted();
-        client.read();
+        client.startReading();
         client.end().get(60, TimeUnit.SECONDS);
         end();
         assertThat(endless.cancelled).hasValue(0);
@@ -108,14 +109,14 @@ class AbortableServerCallTest {
 
     private void end() {
         leader.set(0);
-        for (int look = 0; look < 3; look++) {
+        for (int sync = 0; sync < 3; sync++) {
             requiredLeader.check();
         }
     }
 
     private PausedStreamClient<SnapshotRequest, SnapshotResponse> open() {
         var client = new PausedStreamClient<SnapshotRequest, SnapshotResponse>();
-        MaintenanceGrpc.newStub(RequireLeaderChannels.over(channel))
+        MaintenanceGrpc.newStub(RequireLeaderChannels.wrap(channel))
                 .snapshot(SnapshotRequest.getDefaultInstance(), client);
         return client;
     }
@@ -123,24 +124,25 @@ class AbortableServerCallTest {
     private static final SnapshotResponse CHUNK =
             SnapshotResponse.newBuilder().setBlob(ByteString.copyFrom(new byte[10_000])).build();
 
-    /** What a handler has in its hands. */
-    private record StartedCall(Context context, ServerCallStreamObserver<SnapshotResponse> client) {}
+    /** The context and response observer that a handler receives. */
+    private record StartedCall(
+            Context context, ServerCallStreamObserver<SnapshotResponse> client) {}
 
-    /** A stream that the test drives. */
+    /** A service whose stream the test controls. */
     private static final class EndlessStreamService extends MaintenanceGrpc.MaintenanceImplBase {
 
         private final AtomicInteger cancelled = new AtomicInteger();
-        private final CompletableFuture<StartedCall> began = new CompletableFuture<>();
+        private final CompletableFuture<StartedCall> started = new CompletableFuture<>();
 
         @Override
         public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> client) {
             var call = (ServerCallStreamObserver<SnapshotResponse>) client;
             call.setOnCancelHandler(cancelled::incrementAndGet);
-            began.complete(new StartedCall(Context.current(), call));
+            started.complete(new StartedCall(Context.current(), call));
         }
 
-        StartedCall began() throws Exception {
-            return began.get(60, TimeUnit.SECONDS);
+        StartedCall started() throws Exception {
+            return started.get(60, TimeUnit.SECONDS);
         }
     }
 }

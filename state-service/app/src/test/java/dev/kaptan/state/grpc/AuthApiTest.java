@@ -1,5 +1,10 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.AuthDisableRequest;
 import dev.kaptan.etcd.api.AuthEnableRequest;
 import dev.kaptan.etcd.api.AuthGrpc;
@@ -35,11 +40,6 @@ import dev.kaptan.etcd.api.UnlockRequest;
 import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -102,7 +102,7 @@ class AuthApiTest {
     }
 
     @Test
-    void aLockNeedsTheRightToWriteItsKeys() {
+    void aLockRequiresWritePermissionOnItsKeys() {
         var locks = LockGrpc.newBlockingStub(ann);
         var held = locks.lock(LockRequest.newBuilder().setName(bytes("a/lock")).build());
         assertDenied(() -> locks.lock(LockRequest.newBuilder().setName(bytes("b/lock")).build()));
@@ -112,7 +112,7 @@ class AuthApiTest {
     }
 
     @Test
-    void aTransactionNeedsEveryRightOfBothBranches() {
+    void aTransactionRequiresPermissionsForBothBranches() {
         var kv = KVGrpc.newBlockingStub(ann);
         var allowed = RequestOp.newBuilder().setRequestPut(put("a/1", "x"));
         var forbidden = RequestOp.newBuilder().setRequestPut(put("c", "x"));
@@ -133,7 +133,7 @@ class AuthApiTest {
     }
 
     @Test
-    void anonymousCallersMayDoNothing() {
+    void rejectsAnonymousCallers() {
         assertError(
                 () -> KVGrpc.newBlockingStub(node.channel()).put(put("a/1", "x").build()),
                 Status.Code.INVALID_ARGUMENT,
@@ -157,7 +157,7 @@ class AuthApiTest {
     }
 
     @Test
-    void onlyRootManages() {
+    void onlyRootCanAdminister() {
         var auth = AuthGrpc.newBlockingStub(ann);
         assertDenied(() -> auth.userList(AuthUserListRequest.getDefaultInstance()));
         assertDenied(() -> auth.authDisable(AuthDisableRequest.getDefaultInstance()));
@@ -196,7 +196,7 @@ class AuthApiTest {
     }
 
     @Test
-    void aChangeCountsForTokensThatAreOut() {
+    void permissionChangesApplyToExistingTokens() {
         var auth = AuthGrpc.newBlockingStub(root);
         var kv = KVGrpc.newBlockingStub(ann);
         kv.put(put("a/1", "x").build());
@@ -215,7 +215,7 @@ class AuthApiTest {
     }
 
     @Test
-    void aLeaseOfKeysThatOneMayNotWriteIsOutOfReach() {
+    void deniesAccessToALeaseWithKeysTheUserCannotWrite() {
         var lease = LeaseGrpc.newBlockingStub(root);
         long id = lease.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(100).build()).getID();
         KVGrpc.newBlockingStub(root).put(put("c", "x").setLease(id).build());
@@ -240,21 +240,21 @@ class AuthApiTest {
     }
 
     @Test
-    void aWatchNeedsTheRightToRead() throws Exception {
+    void aWatchRequiresReadPermission() throws Exception {
         var client = new WatchClient(ann);
         client.send(watch("c"));
-        var refused = client.next();
-        assertThat(refused.getCreated()).isTrue();
-        assertThat(refused.getCanceled()).isTrue();
-        assertThat(refused.getWatchId()).isEqualTo(-1);
-        assertThat(refused.getCancelReason()).isEqualTo("etcdserver: permission denied");
+        var rejected = client.next();
+        assertThat(rejected.getCreated()).isTrue();
+        assertThat(rejected.getCanceled()).isTrue();
+        assertThat(rejected.getWatchId()).isEqualTo(-1);
+        assertThat(rejected.getCancelReason()).isEqualTo("etcdserver: permission denied");
         client.send(watch("a/1"));
         assertThat(client.next().getCanceled()).isFalse();
         client.cancel();
     }
 
     @Test
-    void usersAndRolesOutliveARestart() throws Exception {
+    void usersAndRolesSurviveARestart() throws Exception {
         var before =
                 AuthGrpc.newBlockingStub(root).authStatus(AuthStatusRequest.getDefaultInstance());
         node.close();
@@ -270,7 +270,7 @@ class AuthApiTest {
     }
 
     @Test
-    void whatIsSwitchedOffNeedsNoTokens() {
+    void requiresNoTokenOnceAuthIsDisabled() {
         AuthGrpc.newBlockingStub(root).authDisable(AuthDisableRequest.getDefaultInstance());
         KVGrpc.newBlockingStub(node.channel()).put(put("c", "x").build());
         assertError(

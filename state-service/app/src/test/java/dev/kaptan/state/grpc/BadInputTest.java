@@ -1,15 +1,15 @@
 package dev.kaptan.state.grpc;
 
-import dev.kaptan.etcd.api.KVGrpc;
-import dev.kaptan.etcd.api.PutRequest;
-import dev.kaptan.etcd.api.WatchCreateRequest;
-import dev.kaptan.etcd.api.WatchRequest;
-import dev.kaptan.state.node.TestStateNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.protobuf.ByteString;
 
+import dev.kaptan.etcd.api.KVGrpc;
+import dev.kaptan.etcd.api.PutRequest;
+import dev.kaptan.etcd.api.WatchCreateRequest;
+import dev.kaptan.etcd.api.WatchRequest;
+import dev.kaptan.state.node.TestStateNode;
 
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
@@ -33,7 +33,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 
-/** Requests that no regular client sends: the member refuses them and goes on serving others. */
+/** Sends malformed requests. The member must reject them and keep serving other clients. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BadInputTest {
 
@@ -52,27 +52,28 @@ class BadInputTest {
     }
 
     @AfterEach
-    void theStoreGoesOn() {
+    void assertStoreStillServes() {
         var request = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("on")).build();
         var put = KVGrpc.newBlockingStub(node.channel()).put(request);
         assertThat(put.getHeader().getRevision()).isPositive();
     }
 
     @Test
-    void aConnectionThatSpeaksNoHttp2IsClosed() throws Exception {
+    void closesANonHttp2Connection() throws Exception {
         var noise = new byte[4096];
         new SplittableRandom(7).nextBytes(noise);
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), node.node().port())) {
             socket.setSoTimeout(20_000);
             socket.getOutputStream().write(noise);
-            assertThat(endsIn(socket.getInputStream())).isTrue();
+            assertThat(isClosedByPeer(socket.getInputStream())).isTrue();
         }
     }
 
     @Test
-    void aMessageThatDoesNotParseIsRefused() {
+    void rejectsAnUnparsableMessage() {
         var put =
-                MethodDescriptor.<byte[], byte[]>newBuilder(new RawBytesMarshaller(), new RawBytesMarshaller())
+                MethodDescriptor.<byte[], byte[]>newBuilder(
+                                new RawBytesMarshaller(), new RawBytesMarshaller())
                         .setType(MethodDescriptor.MethodType.UNARY)
                         .setFullMethodName("etcdserverpb.KV/Put")
                         .build();
@@ -103,11 +104,11 @@ class BadInputTest {
         client.cancel();
     }
 
-    /** Whether the other side closes rather than waits for more. */
-    private static boolean endsIn(InputStream in) throws IOException {
+    /** Returns whether the server closes the connection instead of waiting for more input. */
+    private static boolean isClosedByPeer(InputStream in) throws IOException {
         try {
             while (in.read() >= 0) {
-                // Whatever it says before it closes is of no interest.
+                // Discard anything sent before the close.
             }
             return true;
         } catch (java.net.SocketException reset) {

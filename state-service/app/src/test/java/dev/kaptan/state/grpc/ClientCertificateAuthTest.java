@@ -1,5 +1,10 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.AuthEnableRequest;
 import dev.kaptan.etcd.api.AuthGrpc;
 import dev.kaptan.etcd.api.AuthUserAddRequest;
@@ -10,11 +15,6 @@ import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.UserAddOptions;
 import dev.kaptan.state.TestPki;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -29,7 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The client's certificate has the common name of a user with all permissions. */
+/**
+ * Tests authentication with a client certificate whose common name is a user with all permissions.
+ */
 class ClientCertificateAuthTest {
 
     private @TempDir Path directory;
@@ -50,10 +52,10 @@ class ClientCertificateAuthTest {
         }
     }
 
-    /** As in etcd, a server without a client CA asks for no certificate. */
+    /** As in etcd, a server without a client CA does not request a certificate. */
     @Test
     void withoutAClientCaOnlyAPasswordIdentifiesTheUser() throws Exception {
-        try (var anonymous = TestStateNode.startAskingNobody(data, pki)) {
+        try (var anonymous = TestStateNode.startWithServerTlsOnly(data, pki)) {
             enableUsers(anonymous.channel());
             assertAnonymous(anonymous.channel());
             var token = token(anonymous.channel());

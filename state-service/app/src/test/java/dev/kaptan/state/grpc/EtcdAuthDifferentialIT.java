@@ -1,5 +1,12 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+
 import dev.kaptan.etcd.api.AuthDisableRequest;
 import dev.kaptan.etcd.api.AuthEnableRequest;
 import dev.kaptan.etcd.api.AuthGrpc;
@@ -19,13 +26,6 @@ import dev.kaptan.etcd.api.AuthUserRevokeRoleRequest;
 import dev.kaptan.etcd.api.Permission;
 import dev.kaptan.etcd.api.UserAddOptions;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-
 
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
@@ -40,7 +40,10 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** The same random management of users and roles here and in etcd 3.5: the same answers. */
+/**
+ * Sends the same random user and role requests to this store and to etcd 3.5, and compares the
+ * responses.
+ */
 @Tag("proof")
 class EtcdAuthDifferentialIT {
 
@@ -48,14 +51,14 @@ class EtcdAuthDifferentialIT {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3})
-    void answersTheSame(long seed, @TempDir Path directory) throws Exception {
+    void returnsTheSameResponsesAsEtcd(long seed, @TempDir Path directory) throws Exception {
         var random = new SplittableRandom(seed);
         try (var etcd = EtcdProcess.start(directory);
                 var ours = TestStateNode.start(Files.createDirectory(directory.resolve("ours")))) {
             for (int i = 0; i < REQUESTS; i++) {
                 var request = next(random);
-                var expected = answer(etcd.channel(), request);
-                assertThat(answer(ours.channel(), request))
+                var expected = responseText(etcd.channel(), request);
+                assertThat(responseText(ours.channel(), request))
                         .as("seed %d, request %d: %s %s", seed, i, request.getClass(), request)
                         .isEqualTo(expected);
             }
@@ -65,7 +68,8 @@ class EtcdAuthDifferentialIT {
     private static Message next(SplittableRandom random) {
         var user = pick(random, "root", "ann", "bob", "");
         var role = pick(random, "root", "one", "two", "");
-        // One range a key: etcd keeps a permission twice that it finds behind another of its key.
+        // Use one range per key: etcd duplicates a permission that it finds after another one for
+        // the same key.
         var range = pick(random, "ac", "b", "c\0", "d", "ea", "").getBytes(US_ASCII);
         var key = ByteString.copyFrom(range, 0, Math.min(1, range.length));
         var end = ByteString.copyFrom(range, key.size(), range.length - key.size());
@@ -109,9 +113,9 @@ class EtcdAuthDifferentialIT {
         return names[random.nextInt(names.length)];
     }
 
-    private static String answer(Channel channel, Message request) {
+    private static String responseText(Channel channel, Message request) {
         try {
-            return EtcdDifferentialIT.anonymous(call(channel, request)).toString();
+            return EtcdDifferentialIT.normalize(call(channel, request)).toString();
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode() + " " + e.getStatus().getDescription();
         }

@@ -1,5 +1,11 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Message;
+
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.KVGrpc;
@@ -16,12 +22,6 @@ import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.ResponseHeader;
 import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
-import com.google.protobuf.Message;
-
 
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
@@ -38,8 +38,8 @@ import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends the same random requests to this store and to etcd 3.5. All answers and errors are equal,
- * except for the member's id.
+ * Sends the same random requests to this store and to etcd 3.5. All responses and errors must be
+ * equal, except for the member ID.
  */
 @Tag("proof")
 class EtcdDifferentialIT {
@@ -48,15 +48,15 @@ class EtcdDifferentialIT {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void answersTheSame(long seed, @TempDir Path directory) throws Exception {
+    void returnsTheSameResponsesAsEtcd(long seed, @TempDir Path directory) throws Exception {
         try (var etcd = EtcdProcess.start(directory);
                 var ours = TestStateNode.start(Files.createDirectory(directory.resolve("ours")))) {
             var requests = new RandomRequests(seed);
             long revision = 1;
             for (int i = 0; i < REQUESTS; i++) {
                 var request = requests.next(revision);
-                var expected = answer(etcd.channel(), request);
-                assertThat(answer(ours.channel(), request))
+                var expected = responseText(etcd.channel(), request);
+                assertThat(responseText(ours.channel(), request))
                         .as("seed %d, request %d: %s %s", seed, i, request.getClass(), request)
                         .isEqualTo(expected);
                 revision = Math.max(revision, revision(etcd.channel()));
@@ -69,9 +69,9 @@ class EtcdDifferentialIT {
         return KVGrpc.newBlockingStub(channel).range(request).getHeader().getRevision();
     }
 
-    private static String answer(Channel channel, Message request) {
+    private static String responseText(Channel channel, Message request) {
         try {
-            return anonymous(call(channel, request)).toString();
+            return normalize(call(channel, request)).toString();
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode() + " " + e.getStatus().getDescription();
         }
@@ -100,22 +100,22 @@ class EtcdDifferentialIT {
         };
     }
 
-    /** etcd lists keys in no order at all. */
+    /** etcd lists a lease's keys in arbitrary order. */
     private static Message sorted(LeaseTimeToLiveResponse response) {
         var keys = new ArrayList<>(response.getKeysList());
         keys.sort(ByteString.unsignedLexicographicalComparator());
         return response.toBuilder().clearTTL().clearKeys().addAllKeys(keys).build();
     }
 
-    /** etcd lists leases by when they expire, we by id. */
+    /** etcd lists leases by expiry time; this store lists them by ID. */
     private static Message sorted(LeaseLeasesResponse response) {
         var leases = new ArrayList<>(response.getLeasesList());
         leases.sort(Comparator.comparingLong(LeaseStatus::getID));
         return response.toBuilder().clearLeases().addAllLeases(leases).build();
     }
 
-    /** Without what tells one cluster, and one moment of it, from another. */
-    static Message anonymous(Message message) {
+    /** Removes the fields that differ between clusters or over time. */
+    static Message normalize(Message message) {
         if (message instanceof ResponseHeader header) {
             return header.toBuilder().clearClusterId().clearMemberId().clearRaftTerm().build();
         }
@@ -123,14 +123,14 @@ class EtcdDifferentialIT {
         message.getAllFields()
                 .forEach((field, value) -> {
                     if (value instanceof Message inner) {
-                        builder.setField(field, anonymous(inner));
+                        builder.setField(field, normalize(inner));
                     } else if (field.isRepeated() && field.getJavaType() == JavaType.MESSAGE) {
                         int count = message.getRepeatedFieldCount(field);
                         for (int i = 0; i < count; i++) {
                             builder.setRepeatedField(
                                     field,
                                     i,
-                                    anonymous((Message) message.getRepeatedField(field, i)));
+                                    normalize((Message) message.getRepeatedField(field, i)));
                         }
                     }
                 });

@@ -1,8 +1,8 @@
 package dev.kaptan.state.grpc;
 
-import dev.kaptan.state.FreePort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kaptan.state.FreePort;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -12,10 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** A member of etcd 3.5 in a process of its own, as tools/install-test-tools installs it. */
+/** An etcd 3.5 member in its own process, as installed by tools/install-test-tools. */
 record EtcdProcess(Process process, ManagedChannel channel) implements AutoCloseable {
 
-    /** The test is reported as skipped where there is none. */
+    /** Starts etcd, or skips the test if it is not installed. */
     static EtcdProcess start(Path directory) throws IOException {
         var program = program("etcd");
         assumeTrue(
@@ -38,7 +38,7 @@ record EtcdProcess(Process process, ManagedChannel channel) implements AutoClose
         return new EtcdProcess(process, channel);
     }
 
-    /** One of etcd 3.5's programs. */
+    /** Returns the path of an etcd 3.5 binary. */
     static Path program(String name) {
         var folder =
                 System.getenv()

@@ -1,9 +1,9 @@
 package dev.kaptan.state.grpc;
 
-import dev.kaptan.state.Etcdctl;
-import dev.kaptan.state.Etcdctl.Release;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.Etcdctl;
+import dev.kaptan.state.Etcdctl.Release;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,7 +16,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** What users of etcd's command-line client, which needs a leader to watch, see without one. */
+/** Tests what etcdctl, whose watches require a leader, prints when there is none. */
 @Tag("proof")
 @Timeout(60)
 class EtcdctlWithoutLeaderIT {
@@ -35,8 +35,8 @@ class EtcdctlWithoutLeaderIT {
 
     @ParameterizedTest
     @EnumSource
-    void aWatchEndsAndSaysWhy(Release release) throws Exception {
-        release.require();
+    void aWatchEndsAndReportsTheReason(Release release) throws Exception {
+        release.assumeInstalled();
         var etcdctl = new Etcdctl(release, "--endpoints=127.0.0.1:" + member.node().port());
         var watch = etcdctl.command("watch", "--rev=2", "k").start();
         try (var lines = watch.inputReader(StandardCharsets.UTF_8)) {
@@ -56,7 +56,7 @@ class EtcdctlWithoutLeaderIT {
                         """);
     }
 
-    /** The client's diary may stand between. */
+    /** Skips etcdctl's log lines, which may be interleaved. */
     private static String lineWith(BufferedReader lines, String text) throws IOException {
         var line = lines.readLine();
         while (line != null && !(line.contains(text) && !line.startsWith("{"))) {

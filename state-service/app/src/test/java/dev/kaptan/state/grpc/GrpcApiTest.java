@@ -1,16 +1,16 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.HealthCheckRequest;
 import dev.kaptan.etcd.api.HealthCheckResponse;
 import dev.kaptan.etcd.api.HealthGrpc;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 
-/** What the contract in {@code state-proof} does not ask of every store. */
+/** Tests gRPC behavior that the shared contract in {@code state-proof} does not cover. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GrpcApiTest {
 
@@ -41,7 +41,7 @@ class GrpcApiTest {
     }
 
     @Test
-    void refusesMessagesThatNoRequestNeeds() {
+    void rejectsOversizedMessages() {
         var kv = KVGrpc.newBlockingStub(node.channel());
         var large =
                 PutRequest.newBuilder()
@@ -55,7 +55,7 @@ class GrpcApiTest {
     }
 
     @Test
-    void answersHealthChecks() {
+    void respondsToHealthChecks() {
         var health = HealthGrpc.newBlockingStub(node.channel());
         var whole = health.check(HealthCheckRequest.getDefaultInstance());
         assertThat(whole.getStatus()).isEqualTo(HealthCheckResponse.ServingStatus.SERVING);

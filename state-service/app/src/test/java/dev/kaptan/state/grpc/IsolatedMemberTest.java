@@ -1,5 +1,9 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.WatchCreateRequest;
@@ -14,10 +18,6 @@ import dev.kaptan.state.node.StorageEngine;
 import dev.kaptan.state.ratis.TestRaftGroup;
 import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StoreStateMachine;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One of three members, with clients, that the two others leave: as a follower, and as a leader.
+ * Tests the clients of one member, as follower and as leader, when the other two members go away.
  */
 @Tag("proof")
 class IsolatedMemberTest {
@@ -50,12 +50,12 @@ class IsolatedMemberTest {
     @BeforeEach
     void start() throws IOException {
         group = new TestRaftGroup<>(directory, 32 << 20, StoreStateMachine::new);
-        group.know("a", "b", "c");
+        group.assignAddresses("a", "b", "c");
         group.restart("b");
         group.restart("c");
         StorageEngine engine =
-                machine -> {
-                    var log = group.open("a", machine);
+                host -> {
+                    var log = group.open("a", host);
                     var leases = new ForwardingLeaseTracker(new Lessor(System::nanoTime), log);
                     return new StorageEngine.RunningEngine(log, leases, () -> group.stop("a"));
                 };
@@ -64,7 +64,10 @@ class IsolatedMemberTest {
                         new InetSocketAddress("127.0.0.1", 0), null, Duration.ofMinutes(10));
         node =
                 new StateNode(
-                        engine, grpc, new HistoryRetention(Duration.ofMinutes(5), 0, 64 << 20), () -> "");
+                        engine,
+                        grpc,
+                        new HistoryRetention(Duration.ofMinutes(5), 0, 64 << 20),
+                        () -> "");
         channel = ManagedChannelBuilder.forAddress("127.0.0.1", node.port()).usePlaintext().build();
     }
 
@@ -76,23 +79,24 @@ class IsolatedMemberTest {
     }
 
     @Test
-    void watchesThatNeedALeaderEndAndTheOthersGoOnWhenItIsBack() throws Exception {
+    void requireLeaderWatchesEndAndOthersResumeWithTheLeader() throws Exception {
         var patient = watch(channel);
-        lead("b");
-        loseTheOthersAndGetThemBack(patient);
-        lead("a");
-        loseTheOthersAndGetThemBack(patient);
+        makeLeader("b");
+        loseAndRestoreQuorum(patient);
+        makeLeader("a");
+        loseAndRestoreQuorum(patient);
         patient.cancel();
     }
 
-    private void loseTheOthersAndGetThemBack(WatchClient patient) throws Exception {
+    private void loseAndRestoreQuorum(WatchClient patient) throws Exception {
         int before = node.watchers();
-        var needing = watch(RequireLeaderChannels.over(channel));
+        var needing = watch(RequireLeaderChannels.wrap(channel));
         group.stop("b");
         group.stop("c");
-        RequireLeaderChannels.assertEndsForWantOfOne(needing.end());
+        RequireLeaderChannels.assertEndsWithNoLeader(needing.end());
         TestRaftGroup.await("its watch is gone", () -> node.watchers() == before);
-        RequireLeaderChannels.assertEndsForWantOfOne(new WatchClient(RequireLeaderChannels.over(channel)).end());
+        RequireLeaderChannels.assertEndsWithNoLeader(
+                new WatchClient(RequireLeaderChannels.wrap(channel)).end());
         assertThat(patient.end()).isNotDone();
 
         group.restart("b");
@@ -101,21 +105,21 @@ class IsolatedMemberTest {
         KVGrpc.newBlockingStub(channel)
                 .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
         assertThat(patient.events(1)).hasSize(1);
-        watch(RequireLeaderChannels.over(channel)).cancel();
+        watch(RequireLeaderChannels.wrap(channel)).cancel();
         TestRaftGroup.await("nothing is left of it", () -> node.watchers() == before);
     }
 
-    private void lead(String name) {
-        var wanted = group.member(name).log();
+    private void makeLeader(String name) {
+        var desired = group.member(name).log();
         TestRaftGroup.await(
                 name + " leads",
                 () -> {
                     var leader = group.leader().log();
-                    if (leader != wanted) {
-                        transfer(leader, wanted.status().self().id());
+                    if (leader != desired) {
+                        transfer(leader, desired.status().self().id());
                     }
-                    return wanted.status().isLeader()
-                            && node.store().leader() == wanted.status().self().id();
+                    return desired.status().isLeader()
+                            && node.store().leader() == desired.status().self().id();
                 });
     }
 
@@ -123,7 +127,7 @@ class IsolatedMemberTest {
         try {
             leader.membership().transferLeadership(to);
         } catch (MembershipException notYet) {
-            // An election, or a member that has not caught up.
+            // An election is in progress, or the member has not caught up.
         }
     }
 

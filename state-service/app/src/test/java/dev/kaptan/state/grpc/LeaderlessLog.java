@@ -9,7 +9,7 @@ import dev.kaptan.state.log.ReplicatedStateMachine;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A log that can report that it has no leader. It goes on accepting entries, so that a test can
+ * A log that can report that it has no leader. It keeps accepting entries so that a test can
  * observe them.
  */
 final class LeaderlessLog<R> implements ReplicatedLog<R> {
@@ -17,15 +17,15 @@ final class LeaderlessLog<R> implements ReplicatedLog<R> {
     private final InMemoryLog<R> log;
     private volatile boolean lost;
 
-    LeaderlessLog(ReplicatedStateMachine<R> machine) {
-        log = new InMemoryLog<>(machine, new InMemoryLog.SimulatedDisk());
+    LeaderlessLog(ReplicatedStateMachine<R> host) {
+        log = new InMemoryLog<>(host, new InMemoryLog.SimulatedDisk());
     }
 
     void loseLeader() {
         lost = true;
     }
 
-    void findLeader() {
+    void restoreLeader() {
         lost = false;
     }
 
@@ -54,8 +54,8 @@ final class LeaderlessLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public byte[] askLeader(byte[] question) {
-        return log.askLeader(question);
+    public byte[] queryLeader(byte[] request) {
+        return log.queryLeader(request);
     }
 
     @Override
@@ -74,8 +74,8 @@ final class LeaderlessLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public boolean works() {
-        return log.works();
+    public boolean isOperational() {
+        return log.isOperational();
     }
 
     @Override
@@ -89,8 +89,8 @@ final class LeaderlessLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public boolean alone() {
-        return log.alone();
+    public boolean isSingleMember() {
+        return log.isSingleMember();
     }
 
     @Override

@@ -13,16 +13,17 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A member that can report that it has no leader. */
-record LeaderlessNode(LeaderlessLog<List<CommandOutcome>> log, StateNode node) implements AutoCloseable {
+record LeaderlessNode(LeaderlessLog<List<CommandOutcome>> log, StateNode node)
+        implements AutoCloseable {
 
     static LeaderlessNode start() throws IOException {
         var log = new AtomicReference<LeaderlessLog<List<CommandOutcome>>>();
         StorageEngine engine =
-                machine -> {
-                    var opened = new LeaderlessLog<>(machine);
+                host -> {
+                    var opened = new LeaderlessLog<>(host);
                     log.set(opened);
                     var leases = new Lessor(System::nanoTime);
-                    machine.listen(leases);
+                    host.addListener(leases);
                     return new StorageEngine.RunningEngine(opened, leases, opened::close);
                 };
         var grpc =

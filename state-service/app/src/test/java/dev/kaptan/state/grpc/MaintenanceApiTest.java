@@ -1,5 +1,10 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.AlarmMember;
 import dev.kaptan.etcd.api.AlarmRequest;
 import dev.kaptan.etcd.api.AlarmType;
@@ -21,11 +26,6 @@ import dev.kaptan.etcd.api.ServerReflectionResponse;
 import dev.kaptan.etcd.api.ServiceResponse;
 import dev.kaptan.etcd.api.StatusRequest;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -62,7 +62,7 @@ class MaintenanceApiTest {
     }
 
     @Test
-    void whatOutgrowsTheQuotaIsRefusedUntilThereIsRoomAndTheAlarmIsDisarmed() throws Exception {
+    void rejectsWritesOverQuotaUntilSpaceIsFreedAndTheAlarmDisarmed() throws Exception {
         var megabyte = ByteString.copyFrom(new byte[1 << 20]);
         int written = 0;
         while (written < 100 && isAccepted(put("big/" + written, megabyte))) {
@@ -80,7 +80,7 @@ class MaintenanceApiTest {
         assertThat(kv.range(RangeRequest.newBuilder().setKey(bytes("big/0")).build()).getCount())
                 .isEqualTo(1);
 
-        // An alarm outlives a restart.
+        // An alarm survives a restart.
         node.close();
         open();
         assertError(() -> kv.put(put("small", ByteString.EMPTY)), NO_SPACE);
@@ -103,7 +103,7 @@ class MaintenanceApiTest {
     }
 
     @Test
-    void nothingIsReadOrWrittenWhileDataIsCorrupt() {
+    void rejectsReadsAndWritesWhileTheCorruptAlarmIsActive() {
         var alarm =
                 AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.ACTIVATE)
@@ -123,7 +123,7 @@ class MaintenanceApiTest {
     }
 
     @Test
-    void hashesTellTheSameKeysFromOthers() throws Exception {
+    void hashesDistinguishDifferentKeys() throws Exception {
         long first = kv.put(put("a", bytes("1"))).getHeader().getRevision();
         var before = maintenance.hashKV(HashKVRequest.getDefaultInstance());
         kv.put(put("a", bytes("2")));
@@ -144,7 +144,7 @@ class MaintenanceApiTest {
     }
 
     @Test
-    void tellsItsStatusAndDefragments() {
+    void reportsStatusAndDefragments() {
         kv.put(put("a", bytes("1")));
         maintenance.defragment(DefragmentRequest.getDefaultInstance());
         var status = status();
@@ -156,7 +156,7 @@ class MaintenanceApiTest {
     }
 
     @Test
-    void leadershipGoesToMembersOnly() {
+    void transfersLeadershipOnlyToMembers() {
         assertThatExceptionOfType(StatusRuntimeException.class)
                 .isThrownBy(() ->
                         maintenance.moveLeader(
@@ -166,7 +166,7 @@ class MaintenanceApiTest {
     }
 
     @Test
-    void tellsReflectingClientsWhatItServes() throws Exception {
+    void listsItsServicesThroughReflection() throws Exception {
         var services =
                 reflect(ServerReflectionRequest.newBuilder().setListServices("").build())
                         .getListServicesResponse()
@@ -197,19 +197,19 @@ class MaintenanceApiTest {
     }
 
     private ServerReflectionResponse reflect(ServerReflectionRequest request) throws Exception {
-        var answer = new CompletableFuture<ServerReflectionResponse>();
+        var reply = new CompletableFuture<ServerReflectionResponse>();
         var requests =
                 ServerReflectionGrpc.newStub(node.channel())
                         .serverReflectionInfo(
                                 new StreamObserver<>() {
                                     @Override
                                     public void onNext(ServerReflectionResponse response) {
-                                        answer.complete(response);
+                                        reply.complete(response);
                                     }
 
                                     @Override
                                     public void onError(Throwable cause) {
-                                        answer.completeExceptionally(cause);
+                                        reply.completeExceptionally(cause);
                                     }
 
                                     @Override
@@ -217,7 +217,7 @@ class MaintenanceApiTest {
                                 });
         requests.onNext(request);
         requests.onCompleted();
-        return answer.get(20, TimeUnit.SECONDS);
+        return reply.get(20, TimeUnit.SECONDS);
     }
 
     private boolean isAccepted(PutRequest request) {

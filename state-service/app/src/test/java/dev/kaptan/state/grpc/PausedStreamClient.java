@@ -6,10 +6,10 @@ import io.grpc.stub.ClientResponseObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A client that reads nothing of what its call is answered before it is told to. */
+/** A gRPC client that reads no responses until the test tells it to. */
 final class PausedStreamClient<Q, A> implements ClientResponseObserver<Q, A> {
 
-    private final AtomicInteger answers = new AtomicInteger();
+    private final AtomicInteger responses = new AtomicInteger();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private ClientCallStreamObserver<Q> requests;
 
@@ -23,26 +23,26 @@ final class PausedStreamClient<Q, A> implements ClientResponseObserver<Q, A> {
         requests.onNext(request);
     }
 
-    void sendNoMore() {
+    void halfClose() {
         requests.onCompleted();
     }
 
-    void read() {
+    void startReading() {
         requests.request(Integer.MAX_VALUE);
     }
 
-    int answers() {
-        return answers.get();
+    int responseCount() {
+        return responses.get();
     }
 
-    /** Done, or failed, when the server has ended the call. */
+    /** Returns a future that completes or fails when the server ends the call. */
     CompletableFuture<Void> end() {
         return end;
     }
 
     @Override
-    public void onNext(A answer) {
-        answers.incrementAndGet();
+    public void onNext(A response) {
+        responses.incrementAndGet();
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.kaptan.state.grpc;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
@@ -11,13 +14,13 @@ import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-
 
 import java.util.SplittableRandom;
 
-/** Requests over few keys, so that they meet; about one in ten is one that etcd refuses. */
+/**
+ * Generates random requests over a few keys so that they interact. About one in ten is a request
+ * that etcd rejects.
+ */
 final class RandomRequests {
 
     private static final int KEYS = 6;
@@ -29,9 +32,9 @@ final class RandomRequests {
     }
 
     /**
-     * The next one.
+     * Returns the next request.
      *
-     * @param revision about where the store is
+     * @param revision the store's approximate current revision
      */
     Message next(long revision) {
         return switch (random.nextInt(20)) {

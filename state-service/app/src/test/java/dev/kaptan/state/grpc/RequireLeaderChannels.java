@@ -12,29 +12,31 @@ import io.grpc.stub.MetadataUtils;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Clients that say {@code clientv3.WithRequireLeader}, and what becomes of them. */
+/**
+ * Creates channels that behave like {@code clientv3.WithRequireLeader} and asserts on their errors.
+ */
 final class RequireLeaderChannels {
 
     private RequireLeaderChannels() {}
 
-    static Channel over(Channel channel) {
-        return saying("true", channel);
+    static Channel wrap(Channel channel) {
+        return withHeader("true", channel);
     }
 
-    static Channel saying(String hasLeader, Channel channel) {
+    static Channel withHeader(String hasLeader, Channel channel) {
         var headers = new Metadata();
         headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), hasLeader);
         return ClientInterceptors.intercept(
                 channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    static void assertEndsForWantOfOne(Future<?> end) {
+    static void assertEndsWithNoLeader(Future<?> end) {
         assertThatThrownBy(() -> end.get(60, TimeUnit.SECONDS))
                 .cause()
-                .satisfies(RequireLeaderChannels::tellsSo);
+                .satisfies(RequireLeaderChannels::assertNoLeaderError);
     }
 
-    static void tellsSo(Throwable failure) {
+    static void assertNoLeaderError(Throwable failure) {
         var status = Status.fromThrowable(failure);
         assertThat(status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(status.getDescription()).isEqualTo("etcdserver: no leader");

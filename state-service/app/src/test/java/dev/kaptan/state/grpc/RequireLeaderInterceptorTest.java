@@ -1,5 +1,10 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.ElectionGrpc;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.LeaderRequest;
@@ -12,11 +17,6 @@ import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.state.node.StateNode;
 import dev.kaptan.state.ratis.TestRaftGroup;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.TestInstance;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
-/** A member that loses its leader, and clients that need one, or do not. */
+/** Tests clients with and without the require-leader option when a member loses its leader. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RequireLeaderInterceptorTest {
 
@@ -47,7 +47,7 @@ class RequireLeaderInterceptorTest {
         log = member.log();
         node = member.node();
         channel = ManagedChannelBuilder.forAddress("127.0.0.1", node.port()).usePlaintext().build();
-        needing = RequireLeaderChannels.over(channel);
+        needing = RequireLeaderChannels.wrap(channel);
     }
 
     @AfterAll
@@ -57,32 +57,32 @@ class RequireLeaderInterceptorTest {
     }
 
     @BeforeEach
-    void lead() {
-        log.findLeader();
+    void restoreLeader() {
+        log.restoreLeader();
     }
 
     @Test
-    void callsThatNeedALeaderAreRefusedWhileThereIsNone() {
+    void rejectsRequireLeaderCallsWithoutALeader() {
         put(needing, "there is one");
         log.loseLeader();
         assertThat(catchThrowable(() -> put(needing, "there is none")))
-                .satisfies(RequireLeaderChannels::tellsSo);
+                .satisfies(RequireLeaderChannels::assertNoLeaderError);
         put(channel, "does not ask");
-        put(RequireLeaderChannels.saying("false", channel), "does not ask either");
-        log.findLeader();
+        put(RequireLeaderChannels.withHeader("false", channel), "does not ask either");
+        log.restoreLeader();
         put(needing, "there is one again");
     }
 
     @Test
-    void streamsThatNeedALeaderDoNotBeginWhileThereIsNone() {
+    void rejectsRequireLeaderStreamsWithoutALeader() {
         log.loseLeader();
-        RequireLeaderChannels.assertEndsForWantOfOne(new WatchClient(needing).end());
-        RequireLeaderChannels.assertEndsForWantOfOne(keepAlive(needing).end());
-        RequireLeaderChannels.assertEndsForWantOfOne(observe(needing));
+        RequireLeaderChannels.assertEndsWithNoLeader(new WatchClient(needing).end());
+        RequireLeaderChannels.assertEndsWithNoLeader(keepAlive(needing).end());
+        RequireLeaderChannels.assertEndsWithNoLeader(observe(needing));
     }
 
     @Test
-    void streamsThatNeedALeaderEndWhenNoneIsFoundAndLeaveNothingBehind() throws Exception {
+    void endsAndCleansUpRequireLeaderStreamsWhenTheLeaderIsLost() throws Exception {
         var patient = new WatchClient(channel);
         watch(patient, "k");
         var patientKeepAlive = keepAlive(channel);
@@ -97,17 +97,17 @@ class RequireLeaderInterceptorTest {
         TestRaftGroup.await("all watch", () -> node.watchers() == others + 3);
 
         log.loseLeader();
-        RequireLeaderChannels.assertEndsForWantOfOne(watching.end());
-        RequireLeaderChannels.assertEndsForWantOfOne(stalled.end());
-        RequireLeaderChannels.assertEndsForWantOfOne(keepingAlive.end());
-        RequireLeaderChannels.assertEndsForWantOfOne(observing);
+        RequireLeaderChannels.assertEndsWithNoLeader(watching.end());
+        RequireLeaderChannels.assertEndsWithNoLeader(stalled.end());
+        RequireLeaderChannels.assertEndsWithNoLeader(keepingAlive.end());
+        RequireLeaderChannels.assertEndsWithNoLeader(observing);
         TestRaftGroup.await("their watches are gone", () -> node.watchers() == others);
 
         put(channel, "k");
         assertThat(patient.events(1)).hasSize(1);
         patientKeepAlive.send(LeaseKeepAliveRequest.newBuilder().setID(1).build());
-        patientKeepAlive.read();
-        TestRaftGroup.await("it is answered", () -> patientKeepAlive.answers() == 1);
+        patientKeepAlive.startReading();
+        TestRaftGroup.await("it is answered", () -> patientKeepAlive.responseCount() == 1);
         assertThat(patient.end()).isNotDone();
         assertThat(patientKeepAlive.end()).isNotDone();
         patient.cancel();

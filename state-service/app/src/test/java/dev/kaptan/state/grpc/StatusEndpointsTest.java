@@ -1,31 +1,34 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.state.http.EndpointRequest;
 import dev.kaptan.state.http.EndpointResponse;
 import dev.kaptan.state.log.InMemoryLog;
 import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StateStore;
 import dev.kaptan.state.store.StoreStateMachine;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
 
-/** What {@code ClientPortContract} cannot have: a log that fails. */
+/**
+ * Tests the status endpoints with a failing log, which {@code ClientPortContract} cannot simulate.
+ */
 class StatusEndpointsTest {
 
-    private final StoreStateMachine machine = new StoreStateMachine();
+    private final StoreStateMachine host = new StoreStateMachine();
     private final InMemoryLog<List<CommandOutcome>> log =
-            new InMemoryLog<>(machine, new InMemoryLog.SimulatedDisk());
+            new InMemoryLog<>(host, new InMemoryLog.SimulatedDisk());
     private final StatusEndpoints pages =
-            new StatusEndpoints(new StateStore(log, machine, Runnable::run), () -> "");
+            new StatusEndpoints(new StateStore(log, host, Runnable::run), () -> "");
 
     @Test
-    void aMemberThatCannotReadForAllIsNotHealthy() {
-        assertThat(health(Map.of())).isEqualTo(EndpointResponse.text("{\"health\":\"true\",\"reason\":\"\"}"));
+    void isUnhealthyWhenLinearizableReadsFail() {
+        assertThat(health(Map.of()))
+                .isEqualTo(EndpointResponse.text("{\"health\":\"true\",\"reason\":\"\"}"));
         log.close();
         assertThat(health(Map.of()))
                 .isEqualTo(
@@ -36,7 +39,7 @@ class StatusEndpointsTest {
     }
 
     @Test
-    void aMemberThatOnlyReadsForItselfIsHealthyWhereThatIsAskedFor() {
+    void isHealthyWithOnlyLocalReadsIfSerializableIsRequested() {
         log.close();
         assertThat(health(Map.of("serializable", List.of("true"))).status()).isEqualTo(200);
         assertThat(health(Map.of("serializable", List.of("1"))).status()).isEqualTo(503);
@@ -44,13 +47,13 @@ class StatusEndpointsTest {
 
     @Test
     void aMemberWithAStoppedLogIsNotLive() {
-        assertThat(page("/livez")).isEqualTo(EndpointResponse.text("ok\n"));
+        assertThat(get("/livez")).isEqualTo(EndpointResponse.text("ok\n"));
         log.close();
         var dead =
-                "[-]serializable_read failed: this member takes nothing more until it is started"
-                        + " again\n";
-        assertThat(page("/livez")).isEqualTo(EndpointResponse.error(503, dead));
-        assertThat(page("/readyz").content())
+                "[-]serializable_read failed: this member cannot accept requests until it is"
+                        + " restarted\n";
+        assertThat(get("/livez")).isEqualTo(EndpointResponse.error(503, dead));
+        assertThat(get("/readyz").content())
                 .contains(
                         "[+]data_corruption ok\n",
                         dead,
@@ -58,11 +61,11 @@ class StatusEndpointsTest {
                         "[+]non_learner ok\n");
     }
 
-    private EndpointResponse page(String path) {
-        return pages.answer(new EndpointRequest("GET", path, Map.of()));
+    private EndpointResponse get(String path) {
+        return pages.handle(new EndpointRequest("GET", path, Map.of()));
     }
 
     private EndpointResponse health(Map<String, List<String>> parameters) {
-        return pages.answer(new EndpointRequest("GET", "/health", parameters));
+        return pages.handle(new EndpointRequest("GET", "/health", parameters));
     }
 }

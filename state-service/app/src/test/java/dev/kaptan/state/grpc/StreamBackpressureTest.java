@@ -1,5 +1,9 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.LeaseGrpc;
 import dev.kaptan.etcd.api.LeaseKeepAliveRequest;
@@ -11,10 +15,6 @@ import dev.kaptan.etcd.api.ServerReflectionResponse;
 import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -32,11 +32,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What a client that does not read makes the server do, told by what the server has counted. */
+/** Uses the server's counters to check how much work a client that does not read can cause. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StreamBackpressureTest {
 
-    /** What a connection's buffers may hold for a stream that is not read. */
+    /** The flow-control window: how much a connection may buffer for an unread stream. */
     private static final int WINDOW_BYTES = 64 * 1024;
 
     private static final int WATCHES = 2_000;
@@ -63,26 +63,26 @@ class StreamBackpressureTest {
     }
 
     @Test
-    void keepAlivesAreTakenNoFasterThanTheirAnswersAreRead() throws Exception {
+    void acceptsKeepAlivesNoFasterThanResponsesAreRead() throws Exception {
         var client = new PausedStreamClient<LeaseKeepAliveRequest, LeaseKeepAliveResponse>();
         LeaseGrpc.newStub(channel).leaseKeepAlive(client);
         var keepAlive = LeaseKeepAliveRequest.newBuilder().setID(1).build();
-        assertTakenAsRead(client, keepAlive, 20_000, "LeaseKeepAlive");
+        assertBackpressure(client, keepAlive, 20_000, "LeaseKeepAlive");
     }
 
     @Test
-    void questionsOfReflectionAreTakenNoFasterThanTheirAnswersAreRead() throws Exception {
+    void acceptsReflectionRequestsNoFasterThanResponsesAreRead() throws Exception {
         var client = new PausedStreamClient<ServerReflectionRequest, ServerReflectionResponse>();
         ServerReflectionGrpc.newStub(channel).serverReflectionInfo(client);
         var file =
                 ServerReflectionRequest.newBuilder()
                         .setFileContainingSymbol("etcdserverpb.KV.Range")
                         .build();
-        assertTakenAsRead(client, file, 500, "ServerReflectionInfo");
+        assertBackpressure(client, file, 500, "ServerReflectionInfo");
     }
 
     @Test
-    void progressOfWatchesThatAreNotReadIsToldOnceHoweverOftenItWasDue() throws Exception {
+    void coalescesProgressNotificationsForUnreadWatches() throws Exception {
         var unread = new WatchClient(channel);
         for (int i = 0; i < WATCHES; i++) {
             unread.send(watch());
@@ -94,7 +94,7 @@ class StreamBackpressureTest {
         var other = new WatchClient(node.channel());
         other.send(watch());
         long more = WATCHES;
-        for (int look = 0; look < 10 && more >= WATCHES / 2; look++) {
+        for (int sync = 0; sync < 10 && more >= WATCHES / 2; sync++) {
             long sent = count(GrpcTrafficCounter.CounterType.SENT, "Watch");
             awaitProgress(other, 6);
             more = count(GrpcTrafficCounter.CounterType.SENT, "Watch") - sent;
@@ -116,23 +116,24 @@ class StreamBackpressureTest {
         other.cancel();
     }
 
-    private <Q, A> void assertTakenAsRead(
-            PausedStreamClient<Q, A> client, Q request, int requests, String method) throws Exception {
+    private <Q, A> void assertBackpressure(
+            PausedStreamClient<Q, A> client, Q request, int requests, String method)
+            throws Exception {
         for (int i = 0; i < requests; i++) {
             client.send(request);
         }
-        client.sendNoMore();
-        long taken = settled(method);
+        client.halfClose();
+        long taken = awaitStableCount(method);
         assertThat(taken).isPositive().isLessThan(requests / 4);
         put();
         assertThat(count(GrpcTrafficCounter.CounterType.RECEIVED, method)).isLessThan(requests / 4);
-        client.read();
+        client.startReading();
         client.end().get(2, TimeUnit.MINUTES);
-        assertThat(client.answers()).isEqualTo(requests);
+        assertThat(client.responseCount()).isEqualTo(requests);
     }
 
-    /** Once no more was taken for a while. */
-    private long settled(String method) throws InterruptedException {
+    /** Returns the count once it has stopped increasing for a while. */
+    private long awaitStableCount(String method) throws InterruptedException {
         long taken = 0;
         for (int same = 0; same < 10; ) {
             Thread.sleep(50);
@@ -145,7 +146,7 @@ class StreamBackpressureTest {
 
     private long count(GrpcTrafficCounter.CounterType what, String method) {
         return counts.entrySet().stream()
-                .filter(each -> each.getKey().what() == what)
+                .filter(each -> each.getKey().counterType() == what)
                 .filter(each -> each.getKey().method().equals(method))
                 .mapToLong(each -> each.getValue().sum())
                 .sum();
@@ -157,7 +158,7 @@ class StreamBackpressureTest {
         }
     }
 
-    /** On the connection of the client that does not read. */
+    /** Writes over the same connection as the client that does not read. */
     private long put() {
         var request = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("other")).build();
         return KVGrpc.newBlockingStub(channel).put(request).getHeader().getRevision();

@@ -1,5 +1,9 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.Event;
 import dev.kaptan.etcd.api.KVGrpc;
@@ -8,10 +12,6 @@ import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.etcd.api.WatchResponse;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.ArrayList;
 
-/** What the contract in {@code state-proof} does not ask of every store. */
+/** Tests watch behavior that the shared contract in {@code state-proof} does not cover. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WatchApiTest {
 
@@ -67,9 +67,9 @@ class WatchApiTest {
     }
 
     @Test
-    void takesTheIdThatTheClientChoosesButOnce() throws Exception {
+    void acceptsAClientChosenWatchIdOnlyOnce() throws Exception {
         assertThat(create(key("ids").setWatchId(1))).isEqualTo(1);
-        assertThat(refusal(key("ids").setWatchId(1)))
+        assertThat(rejection(key("ids").setWatchId(1)))
                 .isEqualTo("mvcc: duplicate watch ID provided on the WatchStream");
         assertThat(create(key("ids"))).isZero();
         assertThat(create(key("ids"))).as("the next that is free").isEqualTo(2);
@@ -78,12 +78,12 @@ class WatchApiTest {
     }
 
     @Test
-    void refusesRangesThatHoldNothingAndRevisionsThatNeverWere() throws Exception {
-        assertThat(refusal(key("b").setRangeEnd(bytes("a"))))
+    void rejectsEmptyRangesAndInvalidRevisions() throws Exception {
+        assertThat(rejection(key("b").setRangeEnd(bytes("a"))))
                 .isEqualTo("mvcc: watcher range is empty");
-        assertThat(refusal(key("b").setRangeEnd(bytes("b"))))
+        assertThat(rejection(key("b").setRangeEnd(bytes("b"))))
                 .isEqualTo("mvcc: watcher range is empty");
-        assertThat(refusal(key("b").setStartRevision(-1)))
+        assertThat(rejection(key("b").setStartRevision(-1)))
                 .isEqualTo("etcdserver: mvcc: required revision has been compacted");
         create(key("b"));
         put("b", "1");
@@ -91,7 +91,7 @@ class WatchApiTest {
     }
 
     @Test
-    void cutsALargeRevisionIntoFragmentsForClientsThatAskForThem() throws Exception {
+    void fragmentsALargeRevisionIfRequested() throws Exception {
         var large = "x".repeat(700_000);
         for (int i = 0; i < 4; i++) {
             put("fragment/" + i, large);
@@ -104,7 +104,7 @@ class WatchApiTest {
         assertThat(first.getFragment()).isTrue();
         assertThat(second.getFragment()).isFalse();
         assertThat(first.getEventsCount() + second.getEventsCount()).isEqualTo(4);
-        assertThat(first.getSerializedSize()).isLessThan(WatchFragmenter.BYTES);
+        assertThat(first.getSerializedSize()).isLessThan(WatchFragmenter.MAX_FRAGMENT_BYTES);
     }
 
     @Test
@@ -126,7 +126,7 @@ class WatchApiTest {
     }
 
     @Test
-    void quietWatchesHearOfProgressIfTheyAskedForIt() throws Exception {
+    void sendsProgressToIdleWatchesThatRequestedIt() throws Exception {
         long id = create(key("quiet").setProgressNotify(true));
         long revision = put("noise", "x");
         WatchResponse response = client.next();
@@ -161,15 +161,15 @@ class WatchApiTest {
     }
 
     @Test
-    void forgetsTheWatchesOfAClientThatLeft() throws Exception {
-        assertThat(watchersComeDownTo(0)).as("those of other tests are gone").isTrue();
+    void removesTheWatchesOfADisconnectedClient() throws Exception {
+        assertThat(awaitWatcherCount(0)).as("those of other tests are gone").isTrue();
         create(key("left"));
         assertThat(node.node().watchers()).isEqualTo(1);
         client.cancel();
-        assertThat(watchersComeDownTo(0)).isTrue();
+        assertThat(awaitWatcherCount(0)).isTrue();
     }
 
-    private boolean watchersComeDownTo(int count) throws InterruptedException {
+    private boolean awaitWatcherCount(int count) throws InterruptedException {
         for (int wait = 0; wait < 3_000 && node.node().watchers() > count; wait++) {
             Thread.sleep(20);
         }
@@ -183,7 +183,7 @@ class WatchApiTest {
         return response.getWatchId();
     }
 
-    private String refusal(WatchCreateRequest.Builder request) throws InterruptedException {
+    private String rejection(WatchCreateRequest.Builder request) throws InterruptedException {
         client.send(WatchRequest.newBuilder().setCreateRequest(request));
         var response = client.next();
         assertThat(response.getCreated()).isTrue();
@@ -205,7 +205,9 @@ class WatchApiTest {
         return WatchCreateRequest.newBuilder().setKey(bytes(key));
     }
 
-    /** Everything under a path that ends in a slash, which '0' follows. */
+    /**
+     * Watches all keys under a path that ends in '/'. The range ends at '0', the next character.
+     */
     private static WatchCreateRequest.Builder prefix(String path) {
         var end = path.substring(0, path.length() - 1) + "0";
         return key(path).setRangeEnd(bytes(end));

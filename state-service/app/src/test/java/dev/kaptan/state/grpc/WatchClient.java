@@ -1,12 +1,12 @@
 package dev.kaptan.state.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.etcd.api.Event;
 import dev.kaptan.etcd.api.WatchGrpc;
 import dev.kaptan.etcd.api.WatchProgressRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.etcd.api.WatchResponse;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.grpc.Channel;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** One stream of watches, read at the test's pace. */
+/** A watch stream client that reads only when the test allows it. */
 final class WatchClient implements ClientResponseObserver<WatchRequest, WatchResponse> {
 
     private final BlockingQueue<WatchResponse> responses = new LinkedBlockingQueue<>();
@@ -65,7 +65,7 @@ final class WatchClient implements ClientResponseObserver<WatchRequest, WatchRes
                 responses.poll(60, TimeUnit.SECONDS), "no response within 60 s");
     }
 
-    /** The next events, however they are spread over responses. */
+    /** Returns the next events, regardless of how they are split across responses. */
     List<Event> events(int count) throws InterruptedException {
         var events = new ArrayList<Event>();
         while (events.size() < count) {
@@ -84,7 +84,7 @@ final class WatchClient implements ClientResponseObserver<WatchRequest, WatchRes
         }
     }
 
-    /** Done, or failed, when the server has ended the stream. */
+    /** Returns a future that completes or fails when the server ends the stream. */
     CompletableFuture<Void> end() {
         return end;
     }

@@ -1,5 +1,9 @@
 package dev.kaptan.state.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.AlarmRequest;
 import dev.kaptan.etcd.api.AlarmType;
 import dev.kaptan.etcd.api.KVGrpc;
@@ -7,10 +11,6 @@ import dev.kaptan.etcd.api.MaintenanceGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.StatusRequest;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,15 +35,15 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 
-/** What a clients' port answers that is not gRPC: as a real etcd 3.5.30 was seen to. */
+/** Tests the non-gRPC responses of the client port against the behavior observed in etcd 3.5.30. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 abstract class ClientPortContract {
 
     private static final String HEALTHY = "{\"health\":\"true\",\"reason\":\"\"}";
 
-    /** Hung up on, with or without a word. */
-    private static final String REFUSAL = "(?s)|HTTP/1[.]1 400 .*";
+    /** Matches a closed connection, with or without a 400 response. */
+    private static final String REJECTION = "(?s)|HTTP/1[.]1 400 .*";
 
     abstract TestStateNode node();
 
@@ -51,14 +51,14 @@ abstract class ClientPortContract {
 
     abstract HttpClient.Builder http();
 
-    /** A connection that may say anything. */
+    /** Opens a raw connection that can send arbitrary bytes. */
     abstract Socket connect() throws IOException;
 
-    /** What is spoken by a client that speaks both. */
+    /** The HTTP version negotiated by a client that supports both. */
     abstract Version preferred();
 
     @AfterEach
-    void grpcGoesOn() {
+    void assertGrpcStillServes() {
         var request = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("on")).build();
         var put = KVGrpc.newBlockingStub(node().channel()).put(request);
         assertThat(put.getHeader().getRevision()).isPositive();
@@ -78,7 +78,7 @@ abstract class ClientPortContract {
 
     @ParameterizedTest
     @EnumSource
-    void theVersionIsThatOfMaintenance(Version version) throws Exception {
+    void versionMatchesTheMaintenanceService(Version version) throws Exception {
         var status =
                 MaintenanceGrpc.newBlockingStub(node().channel())
                         .status(StatusRequest.getDefaultInstance());
@@ -113,7 +113,7 @@ abstract class ClientPortContract {
 
     @ParameterizedTest
     @EnumSource
-    void probesSayCheckByCheck(Version version) throws Exception {
+    void probesReportEachCheck(Version version) throws Exception {
         for (var path :
                 List.of("/livez", "/readyz", "/livez/serializable_read", "/readyz?exclude=x")) {
             var response = send("GET", path, version);
@@ -136,7 +136,7 @@ abstract class ClientPortContract {
 
     @ParameterizedTest
     @EnumSource
-    void aCorruptMemberLivesAndIsNotReady(Version version) throws Exception {
+    void aCorruptMemberIsLiveButNotReady(Version version) throws Exception {
         alarm(AlarmType.CORRUPT, AlarmRequest.AlarmAction.ACTIVATE);
         try {
             assertThat(send("GET", "/livez", version).statusCode()).isEqualTo(200);
@@ -157,7 +157,7 @@ abstract class ClientPortContract {
 
     @ParameterizedTest
     @EnumSource
-    void nothingElseIsThere(Version version) throws Exception {
+    void otherPathsAreNotFound(Version version) throws Exception {
         for (var path : List.of("/", "/v2/keys", "/metrics/", "/health/x", "/%2e%2e/metrics")) {
             var response = send("GET", path, version);
             assertThat(response.statusCode()).as(path).isEqualTo(404);
@@ -168,7 +168,7 @@ abstract class ClientPortContract {
 
     @ParameterizedTest
     @EnumSource
-    void allButMetricsIsForGetOnly(Version version) throws Exception {
+    void allEndpointsExceptMetricsRequireGet(Version version) throws Exception {
         for (var path : List.of("/health", "/version", "/livez", "/readyz/non_learner")) {
             for (var method : List.of("POST", "PUT", "HEAD")) {
                 var response = send(method, path, version);
@@ -182,7 +182,7 @@ abstract class ClientPortContract {
 
     @ParameterizedTest
     @EnumSource
-    void aBodyIsRefused(Version version) throws Exception {
+    void rejectsARequestBody(Version version) throws Exception {
         try (var http = http().version(version).build()) {
             var request =
                     HttpRequest.newBuilder(uri("/health"))
@@ -196,7 +196,7 @@ abstract class ClientPortContract {
 
     @ParameterizedTest
     @EnumSource
-    void theHeadOfMetricsTellsTheirLength(Version version) throws Exception {
+    void headOnMetricsReturnsTheContentLength(Version version) throws Exception {
         var response = send("HEAD", "/metrics", version);
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.body()).isEmpty();
@@ -204,32 +204,32 @@ abstract class ClientPortContract {
                 .hasValue(TestStateNode.METRICS.length());
     }
 
-    /** On one connection: 200 handshakes at once take too long on a busy machine. */
+    /** Uses one connection, because 200 concurrent handshakes take too long on a busy host. */
     @Test
-    void manyAskAtATime() throws Exception {
+    void servesConcurrentRequests() throws Exception {
         try (var clients = Executors.newVirtualThreadPerTaskExecutor();
                 var http = http().version(Version.HTTP_2).build()) {
             assertThat(send(http, "GET", "/health").statusCode()).isEqualTo(200);
             Callable<Integer> ask = () -> send(http, "GET", "/health").statusCode();
-            for (var answer : clients.invokeAll(Collections.nCopies(200, ask))) {
-                assertThat(answer.get()).isIn(200, 503);
+            for (var response : clients.invokeAll(Collections.nCopies(200, ask))) {
+                assertThat(response.get()).isIn(200, 503);
             }
         }
         assertThat(send("GET", "/health", Version.HTTP_1_1).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void anOldClientIsAnsweredAndHungUpOn() throws Exception {
-        assertThat(say("GET /health HTTP/1.0\r\n\r\n"))
+    void respondsToAnOldClientAndClosesTheConnection() throws Exception {
+        assertThat(sendRaw("GET /health HTTP/1.0\r\n\r\n"))
                 .startsWith("HTTP/1.1 200 OK\r\n")
                 .contains("connection: close\r\n")
                 .endsWith("\r\n\r\n" + HEALTHY);
     }
 
     @Test
-    void oneRequestIsAnsweredAConnection() throws Exception {
+    void servesOneRequestPerConnection() throws Exception {
         var two = "GET /version HTTP/1.1\r\nHost: x\r\n\r\nGET /health HTTP/1.1\r\nHost: x\r\n\r\n";
-        assertThat(say(two)).startsWith("HTTP/1.1 200 ").doesNotContain("health");
+        assertThat(sendRaw(two)).startsWith("HTTP/1.1 200 ").doesNotContain("health");
     }
 
     @ParameterizedTest
@@ -241,26 +241,26 @@ abstract class ClientPortContract {
                 "PRI * HTTP/1.1\r\nbad header\r\n\r\n",
                 "GET /health HTTP/1.1\r\nContent-Length: x\r\n\r\n"
             })
-    void whatIsNoRequestIsRefused(String text) throws Exception {
-        assertThat(say(text)).matches(REFUSAL);
+    void rejectsAMalformedRequest(String text) throws Exception {
+        assertThat(sendRaw(text)).matches(REJECTION);
     }
 
     @Test
-    void aRequestThatIsTooLongIsRefused() throws Exception {
+    void rejectsAnOversizedRequest() throws Exception {
         var long1 = "x".repeat(9000);
-        assertThat(say("GET /" + long1 + " HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 431 ");
-        assertThat(say("GET /health HTTP/1.1\r\nCookie: " + long1 + "\r\n\r\n"))
+        assertThat(sendRaw("GET /" + long1 + " HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 431 ");
+        assertThat(sendRaw("GET /health HTTP/1.1\r\nCookie: " + long1 + "\r\n\r\n"))
                 .startsWith("HTTP/1.1 431 ");
-        assertThat(say("POST /metrics HTTP/1.1\r\nContent-Length: 1000000\r\n\r\n"))
+        assertThat(sendRaw("POST /metrics HTTP/1.1\r\nContent-Length: 1000000\r\n\r\n"))
                 .startsWith("HTTP/1.1 413 ");
     }
 
     @Test
-    void noiseIsHungUpOn() throws Exception {
+    void closesTheConnectionOnGarbageInput() throws Exception {
         var noise = new byte[600];
         new SplittableRandom(7).nextBytes(noise);
         noise[0] = 0x16;
-        assertThat(say(new String(noise, StandardCharsets.ISO_8859_1))).matches(REFUSAL);
+        assertThat(sendRaw(new String(noise, StandardCharsets.ISO_8859_1))).matches(REJECTION);
     }
 
     @Test
@@ -272,8 +272,8 @@ abstract class ClientPortContract {
         }
     }
 
-    /** What is answered before the other side hangs up. */
-    private String say(String text) throws IOException {
+    /** Sends the text and returns everything received until the server closes the connection. */
+    private String sendRaw(String text) throws IOException {
         try (var socket = connect()) {
             socket.setSoTimeout(30_000);
             var heard = new StringBuilder();
@@ -283,7 +283,7 @@ abstract class ClientPortContract {
                     heard.append((char) next);
                 }
             } catch (SocketException reset) {
-                // Hung up on while there was more to say.
+                // The server closed the connection with input still unread.
             }
             return heard.toString();
         }

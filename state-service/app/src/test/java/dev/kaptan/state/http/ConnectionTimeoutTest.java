@@ -14,15 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** How long the server keeps connections of slow and silent clients. */
+/** Tests how long the server keeps the connections of slow and idle clients. */
 class ConnectionTimeoutTest {
 
-    private final List<Runnable> asked = new ArrayList<>();
+    private final List<Runnable> pendingTasks = new ArrayList<>();
 
     @ParameterizedTest
     @ValueSource(strings = {"", "P", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r"})
     void connectionsWithoutAProtocolAreClosed(String begun) {
-        assertThat(isHungUpOnAfter(PlaintextProtocolDetector.PATIENCE_SECONDS, begun)).isTrue();
+        assertThat(isClosedAfter(PlaintextProtocolDetector.TIMEOUT_SECONDS, begun)).isTrue();
     }
 
     @ParameterizedTest
@@ -33,62 +33,67 @@ class ConnectionTimeoutTest {
                 "POST /metrics HTTP/1.1\r\nContent-Length: 9\r\n\r\nx"
             })
     void connectionsWithAnIncompleteRequestAreClosed(String begun) {
-        assertThat(isHungUpOnAfter(Http1Handler.REQUEST_SECONDS, begun)).isTrue();
-        assertThat(asked).isEmpty();
+        assertThat(isClosedAfter(Http1Handler.REQUEST_TIMEOUT_SECONDS, begun)).isTrue();
+        assertThat(pendingTasks).isEmpty();
     }
 
-    /** Many bytes one by one buy no time. */
+    /** Sending bytes one at a time does not extend the timeout. */
     @Test
     void connectionsWithASlowRequestAreClosed() {
         var channel = channel();
-        for (int second = 0; second < Http1Handler.REQUEST_SECONDS; second++) {
+        for (int second = 0; second < Http1Handler.REQUEST_TIMEOUT_SECONDS; second++) {
             assertThat(channel.isOpen()).isTrue();
             write(channel, second == 0 ? "GET /" : "x");
-            pass(channel, 1);
+            advanceTime(channel, 1);
         }
         assertThat(channel.isOpen()).isFalse();
     }
 
     @Test
-    void connectionsThatDoNotReadTheirAnswerAreClosed() {
+    void connectionsThatDoNotReadTheResponseAreClosed() {
         var channel = channel();
         write(channel, "GET /health HTTP/1.1\r\nHost: x\r\n\r\n");
-        pass(channel, Http1Handler.REQUEST_SECONDS);
-        assertThat(asked).hasSize(1);
+        advanceTime(channel, Http1Handler.REQUEST_TIMEOUT_SECONDS);
+        assertThat(pendingTasks).hasSize(1);
         assertThat(channel.isOpen()).isTrue();
-        pass(channel, Http1Handler.ANSWER_SECONDS);
+        advanceTime(channel, Http1Handler.RESPONSE_TIMEOUT_SECONDS);
         assertThat(channel.isOpen()).isFalse();
     }
 
     @Test
-    void moreAtATimeThanThereArePlacesAreTurnedAway() {
-        var answers = new ArrayList<EndpointResponse>();
-        var pageExecutor = new EndpointExecutor(query -> EndpointResponse.text("yes"), asked::add);
-        for (int i = 0; i < EndpointExecutor.MOST_AT_A_TIME + 1; i++) {
-            pageExecutor.answer("GET", "/", answers::add);
+    void rejectsRequestsOverTheConcurrencyLimit() {
+        var responses = new ArrayList<EndpointResponse>();
+        var endpointExecutor =
+                new EndpointExecutor(query -> EndpointResponse.text("yes"), pendingTasks::add);
+        for (int i = 0; i < EndpointExecutor.MAX_CONCURRENT_REQUESTS + 1; i++) {
+            endpointExecutor.execute("GET", "/", responses::add);
         }
-        assertThat(answers).containsExactly(EndpointResponse.BUSY);
-        asked.forEach(Runnable::run);
-        assertThat(answers).hasSize(EndpointExecutor.MOST_AT_A_TIME + 1);
-        pageExecutor.answer("GET", "/", answers::add);
-        assertThat(answers).hasSize(EndpointExecutor.MOST_AT_A_TIME + 1);
+        assertThat(responses).containsExactly(EndpointResponse.BUSY);
+        pendingTasks.forEach(Runnable::run);
+        assertThat(responses).hasSize(EndpointExecutor.MAX_CONCURRENT_REQUESTS + 1);
+        endpointExecutor.execute("GET", "/", responses::add);
+        assertThat(responses).hasSize(EndpointExecutor.MAX_CONCURRENT_REQUESTS + 1);
     }
 
-    private boolean isHungUpOnAfter(long seconds, String begun) {
+    private boolean isClosedAfter(long seconds, String begun) {
         var channel = channel();
         write(channel, begun);
-        pass(channel, seconds - 1);
+        advanceTime(channel, seconds - 1);
         assertThat(channel.isOpen()).isTrue();
-        pass(channel, 1);
+        advanceTime(channel, 1);
         return !channel.isOpen();
     }
 
     private EmbeddedChannel channel() {
-        var pageExecutor = new EndpointExecutor(query -> EndpointResponse.text("yes"), asked::add);
+        var endpointExecutor =
+                new EndpointExecutor(query -> EndpointResponse.text("yes"), pendingTasks::add);
         var channel = new EmbeddedChannel();
         channel.freezeTime();
         channel.pipeline()
-                .addLast(new PlaintextProtocolDetector(new ProtocolPipelineConfigurer(new StubGrpcConnectionHandler(), pageExecutor)));
+                .addLast(
+                        new PlaintextProtocolDetector(
+                                new ProtocolPipelineConfigurer(
+                                        new StubGrpcConnectionHandler(), endpointExecutor)));
         return channel;
     }
 
@@ -96,7 +101,7 @@ class ConnectionTimeoutTest {
         channel.writeInbound(Unpooled.copiedBuffer(text, StandardCharsets.US_ASCII));
     }
 
-    private static void pass(EmbeddedChannel channel, long seconds) {
+    private static void advanceTime(EmbeddedChannel channel, long seconds) {
         channel.advanceTimeBy(seconds, TimeUnit.SECONDS);
         channel.runPendingTasks();
     }

@@ -1,9 +1,9 @@
 package dev.kaptan.state.http;
 
-import dev.kaptan.state.TestPki;
-import dev.kaptan.state.node.TestStateNode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.TestPki;
+import dev.kaptan.state.node.TestStateNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,13 +27,13 @@ class MutualTlsPortTest extends ClientPortContract {
 
     private TestStateNode node;
     private SSLContext client;
-    private SSLContext stranger;
+    private SSLContext anonymous;
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
         var pki = new TestPki(directory);
         client = pki.asClient();
-        stranger = pki.asStranger();
+        anonymous = pki.asAnonymousClient();
         node = TestStateNode.start(Files.createDirectory(directory.resolve("data")), pki);
     }
 
@@ -44,9 +44,9 @@ class MutualTlsPortTest extends ClientPortContract {
 
     @ParameterizedTest
     @EnumSource
-    void clientsWithoutACertificateAreRefused(HttpClient.Version version) {
+    void rejectsClientsWithoutACertificate(HttpClient.Version version) {
         var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + node.node().port()));
-        try (var http = HttpClient.newBuilder().sslContext(stranger).version(version).build()) {
+        try (var http = HttpClient.newBuilder().sslContext(anonymous).version(version).build()) {
             assertThatExceptionOfType(IOException.class)
                     .isThrownBy(() ->
                             http.send(request.build(), HttpResponse.BodyHandlers.discarding()));
@@ -68,7 +68,7 @@ class MutualTlsPortTest extends ClientPortContract {
         return HttpClient.newBuilder().sslContext(client);
     }
 
-    /** Agrees on no protocol, as clients do that are older than ALPN. */
+    /** Negotiates no protocol, like clients that predate ALPN. */
     @Override
     Socket connect() throws IOException {
         return client.getSocketFactory()

@@ -1,12 +1,12 @@
 package dev.kaptan.state.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.etcd.api.HealthCheckRequest;
 import dev.kaptan.etcd.api.HealthCheckResponse;
 import dev.kaptan.etcd.api.HealthGrpc;
 import dev.kaptan.state.TestPki;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.grpc.Attributes;
 import io.grpc.ChannelCredentials;
@@ -39,8 +39,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Checks the internals of grpc-netty that this package uses: behind the shared port, a gRPC
- * connection has the same handlers as behind a port of its own.
+ * Checks the grpc-netty internals that this package uses: a gRPC connection has the same handlers
+ * on the shared port as on a dedicated port.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SharedPortNegotiatorTest {
@@ -53,7 +53,7 @@ class SharedPortNegotiatorTest {
     }
 
     @Test
-    void aConnectionInPlainTextIsAsUsual() throws Exception {
+    void aPlaintextConnectionHasTheUsualHandlers() throws Exception {
         var ours = call(null, true, InsecureChannelCredentials.create());
         assertThat(ours).isEqualTo(call(null, false, InsecureChannelCredentials.create()));
         assertThat(ours.handlers()).first().asString().contains("NettyServerHandler");
@@ -61,7 +61,7 @@ class SharedPortNegotiatorTest {
     }
 
     @Test
-    void aConnectionOverTlsIsAsUsual() throws Exception {
+    void aTlsConnectionHasTheUsualHandlers() throws Exception {
         var tls =
                 GrpcSslContexts.forServer(
                                 pki.file("server.crt").toFile(), pki.file("server.key").toFile())
@@ -87,7 +87,7 @@ class SharedPortNegotiatorTest {
         assertThat(ours.peer()).isNull();
     }
 
-    /** How a connection looks after a call. */
+    /** The state of a connection after a call. */
     private record ConnectionState(
             List<String> handlers, boolean knowsAddresses, @Nullable String peer) {}
 
@@ -95,29 +95,30 @@ class SharedPortNegotiatorTest {
             @Nullable SslContext tls, boolean shared, ChannelCredentials credentials)
             throws Exception {
         var accepted = new ConcurrentLinkedQueue<Channel>();
-        var seen = new AtomicReference<Attributes>();
+        var attributeRecorder = new AtomicReference<Attributes>();
         var loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         var builder =
                 NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                         .bossEventLoopGroup(loops)
                         .workerEventLoopGroup(loops)
                         .channelFactory(() -> new RecordingServerChannel(accepted))
-                        .addTransportFilter(new AttributeRecorder(seen))
+                        .addTransportFilter(new AttributeRecorder(attributeRecorder))
                         .addService(new StubHealthService());
         if (shared) {
             builder.protocolNegotiator(
-                    new SharedPortNegotiator(tls, query -> EndpointResponse.notFound(), Runnable::run));
+                    new SharedPortNegotiator(
+                            tls, query -> EndpointResponse.notFound(), Runnable::run));
         } else if (tls != null) {
             builder.sslContext(tls);
         }
         var server = builder.build().start();
         var channel = Grpc.newChannelBuilder("127.0.0.1:" + server.getPort(), credentials).build();
         try {
-            var answer =
+            var response =
                     HealthGrpc.newBlockingStub(channel)
                             .check(HealthCheckRequest.getDefaultInstance());
-            assertThat(answer.getStatus()).isEqualTo(HealthCheckResponse.ServingStatus.SERVING);
-            return connection(accepted.element(), seen.get());
+            assertThat(response.getStatus()).isEqualTo(HealthCheckResponse.ServingStatus.SERVING);
+            return connection(accepted.element(), attributeRecorder.get());
         } finally {
             channel.shutdownNow();
             server.shutdownNow().awaitTermination();

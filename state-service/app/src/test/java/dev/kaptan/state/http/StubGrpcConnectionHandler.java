@@ -9,7 +9,7 @@ import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
 import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
 import io.netty.handler.codec.http2.Http2Settings;
 
-/** gRPC's side of a connection that turns out to be another's. */
+/** A stub gRPC handler for connections that turn out not to use gRPC. */
 final class StubGrpcConnectionHandler extends GrpcHttp2ConnectionHandler {
 
     StubGrpcConnectionHandler() {
@@ -22,7 +22,8 @@ final class StubGrpcConnectionHandler extends GrpcHttp2ConnectionHandler {
                 new DefaultHttp2ConnectionEncoder(connection, new DefaultHttp2FrameWriter()));
     }
 
-    private StubGrpcConnectionHandler(DefaultHttp2Connection connection, DefaultHttp2ConnectionEncoder encoder) {
+    private StubGrpcConnectionHandler(
+            DefaultHttp2Connection connection, DefaultHttp2ConnectionEncoder encoder) {
         super(
                 null,
                 new DefaultHttp2ConnectionDecoder(

@@ -1,12 +1,12 @@
 package dev.kaptan.state.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
 import dev.kaptan.etcd.api.MaintenanceGrpc;
 import dev.kaptan.etcd.api.StatusRequest;
 import dev.kaptan.state.TestPki;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,8 +26,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Pages behind TLS, for clients that are asked for no certificate. All that they say is held by
- * {@link MutualTlsPortTest}: the connection is the same.
+ * Tests the HTTP endpoints over TLS without client certificates. {@link MutualTlsPortTest} covers
+ * their content, since the connection handling is the same.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TlsPortTest {
@@ -40,7 +40,9 @@ class TlsPortTest {
     void start(@TempDir Path directory) throws Exception {
         pki = new TestPki(directory);
         others = new TestPki(Files.createDirectory(directory.resolve("other-pki")));
-        node = TestStateNode.startAskingNobody(Files.createDirectory(directory.resolve("data")), pki);
+        node =
+                TestStateNode.startWithServerTlsOnly(
+                        Files.createDirectory(directory.resolve("data")), pki);
     }
 
     @AfterAll
@@ -50,11 +52,11 @@ class TlsPortTest {
 
     @ParameterizedTest
     @EnumSource
-    void pagesAreServedBesideGrpc(HttpClient.Version version) throws Exception {
-        var metrics = get("/metrics", pki.asStranger(), version);
+    void servesHttpEndpointsAlongsideGrpc(HttpClient.Version version) throws Exception {
+        var metrics = get("/metrics", pki.asAnonymousClient(), version);
         assertThat(metrics.body()).isEqualTo(TestStateNode.METRICS);
         assertThat(metrics.version()).isEqualTo(version);
-        assertThat(get("/health", pki.asStranger(), version).statusCode()).isEqualTo(200);
+        assertThat(get("/health", pki.asAnonymousClient(), version).statusCode()).isEqualTo(200);
         var status =
                 MaintenanceGrpc.newBlockingStub(node.channel())
                         .status(StatusRequest.getDefaultInstance());
@@ -65,7 +67,7 @@ class TlsPortTest {
     @EnumSource
     void clientsThatDoNotTrustItsCaFail(HttpClient.Version version) {
         assertThatExceptionOfType(SSLHandshakeException.class)
-                .isThrownBy(() -> get("/health", others.asStranger(), version));
+                .isThrownBy(() -> get("/health", others.asAnonymousClient(), version));
     }
 
     private HttpResponse<String> get(String path, SSLContext tls, HttpClient.Version version)

@@ -1,10 +1,10 @@
 package dev.kaptan.state.lease;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.store.CommandOutcome;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -19,91 +19,91 @@ class LessorTest {
     private final MvccStore store = new MvccStore();
 
     @Test
-    void aLeaseExpiresWhenItsTimeIsOverEvenAcrossTheClocksOverflow() {
+    void aLeaseExpiresOnTimeEvenAcrossClockOverflow() {
         execute(new StoreCommand.LeaseGrant(1, 10));
-        pass(9);
+        advanceTime(9);
         assertThat(lessor.expired()).isEmpty();
-        pass(1);
+        advanceTime(1);
         assertThat(lessor.expired()).containsExactly(1L);
     }
 
     @Test
-    void keepingAliveGivesTheFullTimeAgain() {
+    void keepAliveRestoresTheFullTtl() {
         execute(new StoreCommand.LeaseGrant(1, 10));
-        pass(9);
+        advanceTime(9);
         assertThat(lessor.keepAlive(1)).isEqualTo(10);
-        pass(9);
+        advanceTime(9);
         assertThat(lessor.expired()).isEmpty();
         assertThat(lessor.remainingSeconds(1)).isEqualTo(1);
-        pass(1);
+        advanceTime(1);
         assertThat(lessor.expired()).containsExactly(1L);
     }
 
     @Test
-    void anExpiredLeaseIsNamedAgainUntilItIsRevoked() {
+    void anExpiredLeaseIsReportedAgainUntilItIsRevoked() {
         execute(new StoreCommand.LeaseGrant(1, 2));
-        pass(2);
+        advanceTime(2);
         assertThat(lessor.expired()).containsExactly(1L);
         assertThat(lessor.expired()).isEmpty();
-        pass(1);
+        advanceTime(1);
         assertThat(lessor.expired()).containsExactly(1L);
         execute(new StoreCommand.LeaseRevoke(1));
-        pass(5);
+        advanceTime(5);
         assertThat(lessor.expired()).isEmpty();
     }
 
     @Test
     void aLeaseThatWasReportedExpiredCannotBeRenewed() {
         execute(new StoreCommand.LeaseGrant(1, 2));
-        pass(2);
+        advanceTime(2);
         assertThat(lessor.expired()).containsExactly(1L);
         assertThat(lessor.keepAlive(1)).isNull();
-        pass(1);
+        advanceTime(1);
         assertThat(lessor.expired()).containsExactly(1L);
         lessor.leading(true);
         assertThat(lessor.keepAlive(1)).as("who begins to lead has ended nothing").isEqualTo(2);
     }
 
     @Test
-    void aFollowerForgetsRevokedLeases() {
+    void aFollowerDropsRevokedLeases() {
         lessor.leading(false);
         for (long id = 1; id <= 100; id++) {
             execute(new StoreCommand.LeaseGrant(id, 10));
             execute(new StoreCommand.LeaseRevoke(id));
         }
         execute(new StoreCommand.LeaseGrant(101, 10));
-        assertThat(lessor.expected()).isZero();
-        pass(60);
+        assertThat(lessor.deadlineCount()).isZero();
+        advanceTime(60);
         assertThat(lessor.expired()).isEmpty();
         lessor.leading(true);
-        assertThat(lessor.expected()).isEqualTo(1);
-        pass(10);
+        assertThat(lessor.deadlineCount()).isEqualTo(1);
+        advanceTime(10);
         assertThat(lessor.expired()).containsExactly(101L);
         lessor.leading(false);
-        assertThat(lessor.expected()).isZero();
+        assertThat(lessor.deadlineCount()).isZero();
     }
 
     @Test
     void theShorterLeaseExpiresFirst() {
         execute(new StoreCommand.LeaseGrant(1, 30));
         execute(new StoreCommand.LeaseGrant(2, 3));
-        pass(3);
+        advanceTime(3);
         assertThat(lessor.expired()).containsExactly(2L);
     }
 
     @Test
-    void theUnknownLeaseIsNotKeptAlive() {
+    void anUnknownLeaseIsNotKeptAlive() {
         assertThat(lessor.keepAlive(9)).isNull();
         assertThat(lessor.remainingSeconds(9)).isNull();
     }
 
     @Test
-    void leasesOfASnapshotGetTheirFullTime() {
+    void leasesRestoredFromASnapshotGetTheirFullTtl() {
         store.apply(new StoreCommand.LeaseGrant(4, 10));
-        lessor.applied(store, store.revision());
-        pass(9);
+        lessor.onApplied(store, store.revision());
+        advanceTime(9);
         assertThat(lessor.expired()).isEmpty();
-        pass(1);
+        advanceTime(1);
         assertThat(lessor.expired()).containsExactly(4L);
     }
 
@@ -112,7 +112,7 @@ class LessorTest {
      * there.
      */
     @Test
-    void aNewLeaderEndsNoLeaseThatThePreviousOneRenewed() throws Exception {
+    void aNewLeaderDoesNotExpireLeasesThePreviousOneRenewed() throws Exception {
         execute(new StoreCommand.LeaseGrant(1, 2));
         var over = new AtomicBoolean();
         var ended = new ConcurrentLinkedQueue<Long>();
@@ -125,7 +125,7 @@ class LessorTest {
                         });
         for (int change = 0; change < 500_000; change++) {
             lessor.leading(false);
-            pass(3);
+            advanceTime(3);
             lessor.leading(true);
         }
         over.set(true);
@@ -133,12 +133,13 @@ class LessorTest {
         assertThat(ended).isEmpty();
     }
 
-    private void pass(long seconds) {
+    private void advanceTime(long seconds) {
         now += TimeUnit.SECONDS.toNanos(seconds);
     }
 
     private void execute(StoreCommand command) {
-        lessor.applied(store, store.revision());
-        lessor.executed(command, new CommandOutcome.Succeeded(store.revision(), store.apply(command)));
+        lessor.onApplied(store, store.revision());
+        lessor.onExecuted(
+                command, new CommandOutcome.Succeeded(store.revision(), store.apply(command)));
     }
 }

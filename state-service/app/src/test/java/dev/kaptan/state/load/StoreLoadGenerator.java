@@ -1,13 +1,13 @@
 package dev.kaptan.state.load;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -21,7 +21,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * {@code StoreLoadGenerator HOST:PORT SECONDS CLIENTS...} drives puts, transactions (compare mod revision and put, the gateway's pattern), point gets and ranges of 500 with 1.5 KB values over four channels, and prints rates and latencies; with {@code -Dpid=PID} of a local server also the CPU time that it took per call, which says more than rates where the machine is shared.
+ * {@code StoreLoadGenerator HOST:PORT SECONDS CLIENTS...} sends puts, transactions (compare mod
+ * revision and put, as the gateway does), point gets and ranges of 500 with 1.5 KB values over four
+ * channels, and prints rates and latencies. With {@code -Dpid=PID} of a local server it also prints
+ * the CPU time per call, which is more meaningful than rates on a shared host.
  */
 public final class StoreLoadGenerator {
 

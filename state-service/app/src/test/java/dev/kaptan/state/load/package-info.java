@@ -1,2 +1,2 @@
-/** A load generator for any etcd v3 endpoint, run by hand; it is no test. */
+/** A manually run load generator for any etcd v3 endpoint. It is not a test. */
 package dev.kaptan.state.load;

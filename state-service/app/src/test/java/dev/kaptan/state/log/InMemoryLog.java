@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** A log of one member that keeps its entries in an object instead of on disk. */
+/** A single-member log that keeps its entries in memory instead of on disk. */
 public final class InMemoryLog<R> implements ReplicatedLog<R> {
 
-    /** What outlives a restart. */
+    /** The state that survives a restart. */
     public static final class SimulatedDisk {
         private byte @Nullable [] snapshot;
         private long snapshotIndex;
@@ -25,22 +25,22 @@ public final class InMemoryLog<R> implements ReplicatedLog<R> {
             new LogStatus.Member(1, "memory", "http://localhost:2380", List.of(), false);
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final ReplicatedStateMachine<R> machine;
+    private final ReplicatedStateMachine<R> host;
     private final SimulatedDisk disk;
     private volatile boolean closed;
 
-    /** Brings the machine to the state that the disk describes. */
-    public InMemoryLog(ReplicatedStateMachine<R> machine, SimulatedDisk disk) {
-        this.machine = machine;
+    /** Restores the state machine from the simulated disk. */
+    public InMemoryLog(ReplicatedStateMachine<R> host, SimulatedDisk disk) {
+        this.host = host;
         this.disk = disk;
         if (disk.snapshot != null) {
             try {
-                machine.restore(new ByteArrayInputStream(disk.snapshot));
+                host.restore(new ByteArrayInputStream(disk.snapshot));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
-        disk.entries.forEach(machine::apply);
+        disk.entries.forEach(host::apply);
     }
 
     @Override
@@ -49,7 +49,7 @@ public final class InMemoryLog<R> implements ReplicatedLog<R> {
         try {
             requireOpen();
             disk.entries.add(entry.clone());
-            return machine.apply(entry);
+            return host.apply(entry);
         } finally {
             lock.unlock();
         }
@@ -76,7 +76,7 @@ public final class InMemoryLog<R> implements ReplicatedLog<R> {
         lock.lock();
         try {
             var bytes = new ByteArrayOutputStream();
-            machine.freeze().writeTo(bytes);
+            host.freeze().writeTo(bytes);
             disk.snapshot = bytes.toByteArray();
             disk.snapshotIndex += disk.entries.size();
             disk.entries.clear();
@@ -99,7 +99,7 @@ public final class InMemoryLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public boolean works() {
+    public boolean isOperational() {
         return !closed;
     }
 
@@ -109,9 +109,9 @@ public final class InMemoryLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public byte[] askLeader(byte[] question) {
+    public byte[] queryLeader(byte[] request) {
         requireOpen();
-        return machine.answer(question);
+        return host.query(request);
     }
 
     @Override
@@ -120,7 +120,7 @@ public final class InMemoryLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public boolean alone() {
+    public boolean isSingleMember() {
         return true;
     }
 

@@ -5,7 +5,7 @@ class InMemoryLogTest extends ReplicatedLogContract {
     private final InMemoryLog.SimulatedDisk disk = new InMemoryLog.SimulatedDisk();
 
     @Override
-    protected ReplicatedLog<Integer> open(RecordingStateMachine machine) {
-        return new InMemoryLog<>(machine, disk);
+    protected ReplicatedLog<Integer> open(RecordingStateMachine host) {
+        return new InMemoryLog<>(host, disk);
     }
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers every entry; answers how many there were before. Empty entries are passed over. */
+/** Records every entry and returns the number of earlier entries. Ignores empty entries. */
 public class RecordingStateMachine implements ReplicatedStateMachine<Integer> {
 
     private final List<String> entries = new CopyOnWriteArrayList<>();
@@ -49,17 +49,17 @@ public class RecordingStateMachine implements ReplicatedStateMachine<Integer> {
         entries.addAll(restored);
     }
 
-    /** Says what it is told, as it knows nothing that entries do not tell. */
+    /** Echoes the request, since this state machine has no leader-only state. */
     @Override
-    public byte[] answer(byte[] question) {
-        return question;
+    public byte[] query(byte[] request) {
+        return request;
     }
 
     public List<String> entries() {
         return List.copyOf(entries);
     }
 
-    /** How many entries were applied one by one, not through a snapshot. */
+    /** Returns the number of entries applied individually rather than restored from a snapshot. */
     public int applied() {
         return applied;
     }

@@ -17,18 +17,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** What every {@link ReplicatedLog} owes its users. */
+/** The contract that every {@link ReplicatedLog} must satisfy. */
 public abstract class ReplicatedLogContract {
 
-    protected RecordingStateMachine machine = new RecordingStateMachine();
+    protected RecordingStateMachine host = new RecordingStateMachine();
     protected ReplicatedLog<Integer> log;
 
-    /** Opens the log over the test's disk, which is empty at first and kept between openings. */
-    protected abstract ReplicatedLog<Integer> open(RecordingStateMachine machine) throws IOException;
+    /** Opens the log on the test's storage, which starts empty and is kept across reopens. */
+    protected abstract ReplicatedLog<Integer> open(RecordingStateMachine host) throws IOException;
 
     @BeforeEach
     void openFirst() throws IOException {
-        log = open(machine);
+        log = open(host);
     }
 
     @AfterEach
@@ -37,46 +37,46 @@ public abstract class ReplicatedLogContract {
     }
 
     @Test
-    void returnsWhatTheMachineAnswers() {
+    void returnsTheStateMachinesResult() {
         assertThat(log.append(bytes("a"))).isZero();
         assertThat(log.append(bytes("b"))).isEqualTo(1);
-        assertThat(machine.entries()).containsExactly("a", "b");
+        assertThat(host.entries()).containsExactly("a", "b");
     }
 
     @Test
-    void keepsTheOrderOfOneClientAmongMany() throws Exception {
-        var answers = new ArrayList<Future<List<Integer>>>();
+    void preservesEachClientsOrderUnderConcurrency() throws Exception {
+        var responses = new ArrayList<Future<List<Integer>>>();
         try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int client = 0; client < 8; client++) {
                 var name = "c" + client;
-                answers.add(clients.submit(() -> appendMany(name)));
+                responses.add(clients.submit(() -> appendMany(name)));
             }
         }
         for (int client = 0; client < 8; client++) {
             var name = "c" + client;
-            assertThat(machine.entries().stream().filter(each -> each.startsWith(name)))
+            assertThat(host.entries().stream().filter(each -> each.startsWith(name)))
                     .containsExactlyElementsOf(names(name));
-            assertThat(answers.get(client).get())
-                    .isEqualTo(names(name).stream().map(machine.entries()::indexOf).toList());
+            assertThat(responses.get(client).get())
+                    .isEqualTo(names(name).stream().map(host.entries()::indexOf).toList());
         }
     }
 
     @Test
-    void aRestartBringsEverythingBack() throws IOException {
+    void aRestartRestoresAllEntries() throws IOException {
         appendMany("a");
         reopen();
-        assertThat(machine.entries()).isEqualTo(names("a"));
+        assertThat(host.entries()).isEqualTo(names("a"));
         assertThat(log.append(bytes("b"))).isEqualTo(25);
     }
 
     @Test
-    void aSnapshotStandsForTheEntriesBeforeIt() throws IOException {
+    void aSnapshotReplacesTheEntriesBeforeIt() throws IOException {
         appendMany("a");
         log.snapshot();
         log.append(bytes("b"));
         reopen();
-        assertThat(machine.entries()).hasSize(26).startsWith("a0").endsWith("b");
-        assertThat(machine.applied()).isLessThan(25);
+        assertThat(host.entries()).hasSize(26).startsWith("a0").endsWith("b");
+        assertThat(host.applied()).isLessThan(25);
     }
 
     @Test
@@ -89,34 +89,34 @@ public abstract class ReplicatedLogContract {
                 log.snapshot();
             }
             reopen();
-            assertThat(machine.entries()).isEqualTo(expected);
+            assertThat(host.entries()).isEqualTo(expected);
         }
     }
 
     @Test
-    void aBarrierFollowsWhatWasAcknowledged() {
+    void aBarrierWaitsForAcknowledgedEntries() {
         log.append(bytes("a"));
         log.barrier();
-        assertThat(machine.entries()).containsExactly("a");
+        assertThat(host.entries()).containsExactly("a");
     }
 
     @Test
-    void submittedEntriesAreAnsweredAsAppendedOnes() throws Exception {
-        var answers = new ArrayList<CompletableFuture<Integer>>();
+    void submitReturnsTheSameResultsAsAppend() throws Exception {
+        var responses = new ArrayList<CompletableFuture<Integer>>();
         for (int i = 0; i < 25; i++) {
-            answers.add(log.submit(bytes("a" + i)));
+            responses.add(log.submit(bytes("a" + i)));
         }
-        for (var answer : answers) {
-            int index = answer.get(60, TimeUnit.SECONDS);
-            assertThat(machine.entries().get(index)).isEqualTo("a" + answers.indexOf(answer));
+        for (var response : responses) {
+            int index = response.get(60, TimeUnit.SECONDS);
+            assertThat(host.entries().get(index)).isEqualTo("a" + responses.indexOf(response));
         }
         log.submitBarrier().get(60, TimeUnit.SECONDS);
-        assertThat(machine.entries()).containsExactlyInAnyOrderElementsOf(names("a"));
-        assertThat(log.works()).isTrue();
+        assertThat(host.entries()).containsExactlyInAnyOrderElementsOf(names("a"));
+        assertThat(log.isOperational()).isTrue();
     }
 
     @Test
-    void knowsItsLeader() {
+    void reportsItsLeader() {
         log.append(bytes("a"));
         var status = log.status();
         assertThat(status.members()).extracting(LogStatus.Member::id).contains(status.leader());
@@ -126,19 +126,20 @@ public abstract class ReplicatedLogContract {
     }
 
     @Test
-    void refusesToAppendOnceClosed() {
+    void rejectsAppendsOnceClosed() {
         log.close();
         assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> log.append(bytes("a")))
                 .returns(ReplicatedLogException.Reason.STOPPED, ReplicatedLogException::reason);
-        assertThatExceptionOfType(ReplicatedLogException.class).isThrownBy(() -> log.submit(bytes("a")));
-        assertThat(log.works()).isFalse();
+        assertThatExceptionOfType(ReplicatedLogException.class)
+                .isThrownBy(() -> log.submit(bytes("a")));
+        assertThat(log.isOperational()).isFalse();
     }
 
     protected final void reopen() throws IOException {
         log.close();
-        machine = new RecordingStateMachine();
-        log = open(machine);
+        host = new RecordingStateMachine();
+        log = open(host);
         log.barrier();
     }
 

@@ -1,12 +1,12 @@
 package dev.kaptan.state.members;
 
-import dev.kaptan.state.Etcdctl;
-import dev.kaptan.state.Etcdctl.Release;
-import dev.kaptan.state.backup.BackupFile;
 import static dev.kaptan.state.members.MutualTlsCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.Etcdctl;
+import dev.kaptan.state.Etcdctl.Release;
+import dev.kaptan.state.backup.BackupFile;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/** etcd's command-line clients against three members, each of which is asked. */
+/** Runs etcdctl against each member of a three-member cluster. */
 @Tag("proof")
 @EnabledIf(
         value = "dev.kaptan.state.Etcdctl#bothInstalled",
@@ -56,7 +56,7 @@ class EtcdctlOnThreeMembersIT {
 
     @ParameterizedTest
     @EnumSource
-    void whatOneMemberTookAllOthersShow(Release release) throws Exception {
+    void aWriteToOneMemberIsVisibleOnAll(Release release) throws Exception {
         var prefix = release + "/kv/";
         for (var writer : members.all()) {
             var key = prefix + writer.name();
@@ -78,8 +78,8 @@ class EtcdctlOnThreeMembersIT {
 
                 """
                         .formatted(prefix);
-        assertThat(at(0, release).runWith(swap, "txn")).isEqualTo("SUCCESS\n\n1\n\nOK\n");
-        assertThat(at(1, release).runWith(swap, "txn"))
+        assertThat(at(0, release).runWithInput(swap, "txn")).isEqualTo("SUCCESS\n\n1\n\nOK\n");
+        assertThat(at(1, release).runWithInput(swap, "txn"))
                 .isEqualTo("FAILURE\n\n" + prefix + "b\n2\n");
         assertThat(at(2, release).run("get", "--prefix", prefix, "--keys-only"))
                 .isEqualTo("%1$sb\n\n%1$sc\n\n%1$sd\n\n".formatted(prefix));
@@ -91,7 +91,7 @@ class EtcdctlOnThreeMembersIT {
 
     @ParameterizedTest
     @EnumSource
-    void aWatchOnEveryMemberSeesWritesOfAll(Release release) throws Exception {
+    void aWatchOnAnyMemberSeesWritesToAllMembers(Release release) throws Exception {
         var key = release + "/watched";
         for (var member : members.all()) {
             var from = revision(members.client(release).run("put", key, "begin", "-w", "fields"));
@@ -109,7 +109,7 @@ class EtcdctlOnThreeMembersIT {
 
     @ParameterizedTest
     @EnumSource
-    void aLeaseIsGrantedAndKeptByEveryMemberAndOutlivesItsLeader(Release release) throws Exception {
+    void aLeaseWorksThroughEveryMemberAndSurvivesItsLeader(Release release) throws Exception {
         for (var member : members.all()) {
             var granted = at(member, release).run("lease", "grant", "60");
             assertThat(granted).matches("lease [0-9a-f]+ granted with TTL\\(60s\\)\n");
@@ -142,7 +142,7 @@ class EtcdctlOnThreeMembersIT {
 
     @ParameterizedTest
     @EnumSource
-    void tellsHowAllMembersAre(Release release) throws Exception {
+    void reportsTheStatusOfAllMembers(Release release) throws Exception {
         var any = at(1, release);
         assertThat(any.run("endpoint", "health", "--cluster").lines())
                 .hasSize(3)
@@ -175,7 +175,7 @@ class EtcdctlOnThreeMembersIT {
 
     @ParameterizedTest
     @EnumSource
-    void maintainsAllMembers(Release release) throws Exception {
+    void runsMaintenanceCommandsOnAllMembers(Release release) throws Exception {
         var all = members.client(release);
         assertThat(all.run("alarm", "list")).isEmpty();
         assertThat(all.run("alarm", "disarm")).isEmpty();
@@ -201,7 +201,7 @@ class EtcdctlOnThreeMembersIT {
 
     @ParameterizedTest
     @EnumSource
-    void usersAndRolesCountAtEveryMember(Release release) throws Exception {
+    void usersAndRolesApplyOnEveryMember(Release release) throws Exception {
         var all = members.client(release);
         all.run("user", "add", "root:r");
         all.run("user", "grant-role", "root", "root");
@@ -212,7 +212,7 @@ class EtcdctlOnThreeMembersIT {
                 .isEqualTo("Role keeper is granted to user ann\n");
         assertThat(at(2, release).run("auth", "enable")).isEqualTo("Authentication Enabled\n");
         try {
-            permissionsCountAtEveryMember(release);
+            assertPermissionsOnEveryMember(release);
         } finally {
             assertThat(at(1, release).run("auth", "disable", ROOT))
                     .isEqualTo("Authentication Disabled\n");
@@ -221,7 +221,7 @@ class EtcdctlOnThreeMembersIT {
         assertThat(all.run("role", "delete", "keeper")).isEqualTo("Role keeper deleted\n");
     }
 
-    private void permissionsCountAtEveryMember(Release release) throws Exception {
+    private void assertPermissionsOnEveryMember(Release release) throws Exception {
         for (var member : members.all()) {
             var ann = at(member, release).with("--user=ann:a");
             assertThat(ann.run("put", "k/a", "1")).isEqualTo("OK\n");
@@ -234,7 +234,7 @@ class EtcdctlOnThreeMembersIT {
         }
         assertThat(
                         at(0, release)
-                                .runWith(
+                                .runWithInput(
                                         "b\n",
                                         "user",
                                         "passwd",
@@ -259,7 +259,7 @@ class EtcdctlOnThreeMembersIT {
             var waiting = at(1, release).command("lock", mutex, "echo", "mine").start();
             await("the other waits", () -> keys(release, mutex).size() == 2);
             assertThat(waiting.isAlive()).isTrue();
-            // Interrupted, it gives the lock back.
+            // etcdctl releases the lock when interrupted.
             new ProcessBuilder("kill", "-INT", Long.toString(holder.pid())).start().waitFor();
             assertThat(waiting.inputReader().readLine()).isEqualTo("mine");
             assertThat(waiting.waitFor()).isZero();
@@ -320,7 +320,7 @@ class EtcdctlOnThreeMembersIT {
 
     @ParameterizedTest
     @EnumSource
-    void movesTheLeaderToAMemberOfChoice(Release release) throws Exception {
+    void movesLeadershipToAChosenMember(Release release) throws Exception {
         for (var target : members.all()) {
             await("it has the vote", () -> leadsAfterMove(release, target));
             assertThat(leader(release)).isEqualTo(id(release, target));
@@ -336,10 +336,10 @@ class EtcdctlOnThreeMembersIT {
     @EnumSource
     void leaderAndFollowerMoveToOtherPeerUrls(Release release) throws Exception {
         for (boolean leads : new boolean[] {true, false}) {
-            var mover = memberThat(release, leads);
+            var mover = findMember(release, leads);
             var id = id(release, mover);
-            mover.move();
-            await( // a call that meets the election times out, and etcdctl does not repeat it
+            mover.changePeerPort();
+            await( // A call made during the election times out, and etcdctl does not retry it.
                     "it is updated",
                     () ->
                             members.client(release)
@@ -432,13 +432,13 @@ class EtcdctlOnThreeMembersIT {
         return members.client(release, member);
     }
 
-    /** To whichever member is the next. */
+    /** Moves leadership to any follower. */
     private void moveLeader(Release release) throws Exception {
-        var target = memberThat(release, false);
+        var target = findMember(release, false);
         await("the leader moved", () -> leadsAfterMove(release, target));
     }
 
-    private MemberProcess memberThat(Release release, boolean leads)
+    private MemberProcess findMember(Release release, boolean leads)
             throws IOException, InterruptedException {
         await("somebody leads", () -> !leader(release).isEmpty());
         var leader = leader(release);
@@ -457,7 +457,7 @@ class EtcdctlOnThreeMembersIT {
                 && leader(release).equals(id);
     }
 
-    /** The leader's id, empty while there is no leader. */
+    /** Returns the leader's ID, or an empty string if there is no leader. */
     private String leader(Release release) throws IOException, InterruptedException {
         return members.client(release)
                 .run("endpoint", "status")

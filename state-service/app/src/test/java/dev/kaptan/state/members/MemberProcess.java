@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** One member as a process: its name, ports and directory, which outlive the process. */
+/** A member that runs as a separate process. Its name, ports and directory survive restarts. */
 final class MemberProcess implements AutoCloseable {
 
     private final String name;
@@ -34,7 +34,7 @@ final class MemberProcess implements AutoCloseable {
         return name;
     }
 
-    /** Where clients reach it. */
+    /** Returns the client URL. */
     String endpoint() {
         return scheme + "127.0.0.1:" + port;
     }
@@ -51,18 +51,21 @@ final class MemberProcess implements AutoCloseable {
         return peerIp;
     }
 
-    /** From its next start it listens for peers at that address, and takes names from the file. */
-    void resolveBy(Path hostsFile, String ownIp) {
+    /**
+     * From its next start, the member listens for peers on the given IP and resolves names from the
+     * hosts file.
+     */
+    void useHostsFile(Path hostsFile, String ownIp) {
         hosts = hostsFile;
         peerIp = ownIp;
     }
 
-    /** From its next start the others find it at another peer URL. */
-    void move() {
+    /** Gives the member a different peer URL from its next start. */
+    void changePeerPort() {
         peerPort = FreePort.any();
     }
 
-    /** How a setting of the members names it. */
+    /** Returns the member's entry for {@code initial-cluster}. */
     String asPeer() {
         return name + "=" + peerUrl();
     }
@@ -92,7 +95,7 @@ final class MemberProcess implements AutoCloseable {
         process =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(diary().toFile()))
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
                         .start();
     }
 
@@ -101,18 +104,18 @@ final class MemberProcess implements AutoCloseable {
         return running != null && running.isAlive();
     }
 
-    /** Its exit code once it has ended by itself, null if it has not within a minute. */
-    @Nullable Integer awaitEnd() throws InterruptedException {
+    /** Waits for the process to exit and returns its exit code, or null after a minute. */
+    @Nullable Integer awaitExit() throws InterruptedException {
         var running = process;
         return running != null && running.waitFor(1, TimeUnit.MINUTES) ? running.exitValue() : null;
     }
 
-    /** Everything it has printed. */
+    /** Returns the process output so far. */
     String output() throws IOException {
-        return Files.readString(diary());
+        return Files.readString(logFile());
     }
 
-    /** As {@code kill -9} does. */
+    /** Kills the process, like {@code kill -9}. */
     void kill() throws InterruptedException {
         var running = process;
         if (running != null) {
@@ -128,7 +131,7 @@ final class MemberProcess implements AutoCloseable {
         }
     }
 
-    private Path diary() {
+    private Path logFile() {
         return directory.resolve("member.log");
     }
 }

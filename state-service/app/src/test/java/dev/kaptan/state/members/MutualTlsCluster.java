@@ -1,9 +1,9 @@
 package dev.kaptan.state.members;
 
-import dev.kaptan.state.Etcdctl;
-import dev.kaptan.state.TestPki;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.Etcdctl;
+import dev.kaptan.state.TestPki;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Members that demand certificates of their clients and of each other. */
+/** A test cluster whose members require certificates from clients and from each other. */
 final class MutualTlsCluster implements AutoCloseable {
 
     private static final String SCHEME = "https://";
@@ -21,7 +21,7 @@ final class MutualTlsCluster implements AutoCloseable {
     private final List<MemberProcess> members = new ArrayList<>();
     private final List<MemberProcess> started = new ArrayList<>();
 
-    /** Starts members that begin a cluster together. */
+    /** Starts the initial members of a new cluster. */
     MutualTlsCluster(Path directory, String... names) throws Exception {
         this.directory = directory;
         this.pki = new TestPki(directory);
@@ -42,20 +42,20 @@ final class MutualTlsCluster implements AutoCloseable {
         return List.copyOf(members);
     }
 
-    /** A member that does not run yet and that the others do not know. */
+    /** Creates a member that is not yet running or added to the cluster. */
     MemberProcess create(String name) throws IOException {
         var folder = name + "-" + started.size();
         return new MemberProcess(name, SCHEME, directory.resolve(folder));
     }
 
-    /** Starts one that was added to the cluster. */
+    /** Starts a member that was added to the cluster. */
     void join(MemberProcess newcomer) throws IOException {
         var settings = new ArrayList<>(certificates(pki));
         settings.add("--kaptan.state.initial-cluster-state=existing");
         start(newcomer, initialCluster() + "," + newcomer.asPeer(), settings);
     }
 
-    /** Starts one again, where the others' settings may not know it. */
+    /** Restarts a member, which the other members' settings may not list. */
     void restart(MemberProcess member) throws IOException, InterruptedException {
         member.kill();
         start(member, initialCluster(), certificates(pki));
@@ -81,7 +81,7 @@ final class MutualTlsCluster implements AutoCloseable {
                 "--kaptan.state.peer-tls.ca=" + pki.file("ca.crt"));
     }
 
-    /** A client of all members. */
+    /** Returns a client with all members as endpoints. */
     Etcdctl client(Etcdctl.Release release) {
         return client(release, members);
     }
@@ -102,7 +102,7 @@ final class MutualTlsCluster implements AutoCloseable {
                 "--key=" + pki.file("client.key"));
     }
 
-    /** Waits until each of them answers writes. */
+    /** Waits until every member accepts writes. */
     void awaitReady(Etcdctl.Release release) throws IOException, InterruptedException {
         for (var member : members) {
             await(
@@ -111,19 +111,20 @@ final class MutualTlsCluster implements AutoCloseable {
         }
     }
 
-    /** Something that comes true by and by. */
+    /** A condition that is polled until it becomes true. */
     interface AwaitedCondition {
-        boolean holds() throws IOException, InterruptedException;
+        boolean isMet() throws IOException, InterruptedException;
     }
 
-    static void await(String what, AwaitedCondition condition) throws IOException, InterruptedException {
+    static void await(String what, AwaitedCondition condition)
+            throws IOException, InterruptedException {
         for (int attempt = 0; attempt < 150; attempt++) {
-            if (condition.holds()) {
+            if (condition.isMet()) {
                 return;
             }
             Thread.sleep(200);
         }
-        assertThat(condition.holds()).as("in vain it was awaited that " + what).isTrue();
+        assertThat(condition.isMet()).as("in vain it was awaited that " + what).isTrue();
     }
 
     @Override

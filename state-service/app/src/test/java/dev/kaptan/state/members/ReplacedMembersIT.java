@@ -27,20 +27,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Members that come back under their host name at another IP address, as the Pods of a StatefulSet
- * do. Nobody answers at the old address, and nobody refuses.
+ * Tests members that return with the same host name but a new IP address, as StatefulSet Pods do.
+ * Connections to the old address get no response and are not refused.
  */
 @Tag("proof")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "127.0.0.2 is a loopback address on Linux only")
 @Timeout(600)
 class ReplacedMembersIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir private Path directory;
 
     private final List<MemberProcess> members = new ArrayList<>();
-    private final List<Closeable> mute = new ArrayList<>();
+    private final List<Closeable> silentSockets = new ArrayList<>();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private int lastAddress = 1;
@@ -49,17 +49,20 @@ class ReplacedMembersIT {
     void stop() throws IOException {
         members.forEach(MemberProcess::close);
         http.close();
-        for (var each : mute) {
+        for (var each : silentSockets) {
             each.close();
         }
     }
 
-    /** Whoever leads, each member is needed for a majority after it has been replaced. */
+    /**
+     * Regardless of which member is the leader, each member is needed for the quorum after its
+     * replacement.
+     */
     @Test
     void twoMembersServeWhileTheThirdIsReplaced() throws Exception {
         for (var name : List.of("a", "b", "c")) {
             var member = new MemberProcess(name, "http://", directory.resolve(name));
-            member.resolveBy(hosts(), nextAddress());
+            member.useHostsFile(hosts(), nextAddress());
             members.add(member);
         }
         writeHosts();
@@ -80,11 +83,11 @@ class ReplacedMembersIT {
                         URI.create(member.peerUrl()).getPort(),
                         50,
                         InetAddress.getByName(member.peerIp()));
-        mute.add(old);
-        old.setSoTimeout((int) PATIENCE.toMillis());
-        mute.add(old.accept());
+        silentSockets.add(old);
+        old.setSoTimeout((int) TIMEOUT.toMillis());
+        silentSockets.add(old.accept());
         awaitServing();
-        member.resolveBy(hosts(), nextAddress());
+        member.useHostsFile(hosts(), nextAddress());
         writeHosts();
         start(member);
         awaitServing();
@@ -96,11 +99,11 @@ class ReplacedMembersIT {
                 List.of());
     }
 
-    /** A linearizable read needs the way to the leader, and the leader's way to a majority. */
+    /** A linearizable read requires a connection to the leader, and from the leader to a quorum. */
     private void awaitServing() throws Exception {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         for (var member : members.stream().filter(MemberProcess::isRunning).toList()) {
-            while (!reads(member)) {
+            while (!canRead(member)) {
                 assertThat(end - System.nanoTime())
                         .withFailMessage("%s does not serve:%n%s", member.name(), outputs())
                         .isPositive();
@@ -117,7 +120,7 @@ class ReplacedMembersIT {
         return all.toString();
     }
 
-    private boolean reads(MemberProcess member) throws InterruptedException {
+    private boolean canRead(MemberProcess member) throws InterruptedException {
         var page = URI.create(member.endpoint() + "/readyz/linearizable_read");
         try {
             var request = HttpRequest.newBuilder(page).build();

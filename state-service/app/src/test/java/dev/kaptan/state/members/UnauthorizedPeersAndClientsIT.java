@@ -1,12 +1,12 @@
 package dev.kaptan.state.members;
 
-import dev.kaptan.state.Etcdctl;
-import dev.kaptan.state.Etcdctl.Release;
-import dev.kaptan.state.TestPki;
 import static dev.kaptan.state.members.MutualTlsCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.Etcdctl;
+import dev.kaptan.state.Etcdctl.Release;
+import dev.kaptan.state.TestPki;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 
-/** Processes and clients that do not belong to the cluster are refused and disturb no member. */
+/**
+ * Tests that processes and clients outside the cluster are rejected and do not disturb any member.
+ */
 @Tag("proof")
 @EnabledIf(
         value = "dev.kaptan.state.Etcdctl#bothInstalled",
@@ -49,7 +51,7 @@ class UnauthorizedPeersAndClientsIT {
     }
 
     @AfterEach
-    void theMembersGoOn() throws Exception {
+    void assertMembersStillServe() throws Exception {
         for (var member : members.all()) {
             var client = members.client(Release.V3_5, member);
             assertThat(client.run("put", "x", "1")).isEqualTo("OK\n");
@@ -58,55 +60,60 @@ class UnauthorizedPeersAndClientsIT {
         }
     }
 
-    /** It says that it is b, and has the addresses of the others, but not their CA. */
+    /**
+     * The impostor claims to be b and knows the other members' addresses, but uses a different CA.
+     */
     @Test
-    void membersIgnoreAMemberWithAnotherCasCertificate() throws Exception {
+    void membersIgnoreAPeerWithACertificateFromAnotherCa() throws Exception {
         var others = new TestPki(Files.createDirectory(directory.resolve("other-ca")));
-        var stranger = members.create("b");
-        members.start(stranger, initialClusterWith(stranger), MutualTlsCluster.certificates(others));
+        var impostor = members.create("b");
+        members.start(
+                impostor, initialClusterWith(impostor), MutualTlsCluster.certificates(others));
         await(
                 "it serves",
-                () -> clientOf(stranger, others).run("endpoint", "status").contains("3.5.30"));
-        var asked = clientOf(stranger, others).with("--command-timeout=4s");
-        assertThat(asked.run("put", "x", "stranger's")).contains("Error: ");
-        assertThat(asked.run("endpoint", "status")).contains("etcdserver: no leader");
-        stranger.kill();
+                () -> clientOf(impostor, others).run("endpoint", "status").contains("3.5.30"));
+        var requested = clientOf(impostor, others).with("--command-timeout=4s");
+        assertThat(requested.run("put", "x", "stranger's")).contains("Error: ");
+        assertThat(requested.run("endpoint", "status")).contains("etcdserver: no leader");
+        impostor.kill();
     }
 
     @Test
-    void aMemberOfAnotherClusterIsToldSoAndEnds() throws Exception {
-        var stranger = members.create("b");
+    void aMemberOfAnotherClusterReportsTheMismatchAndExits() throws Exception {
+        var impostor = members.create("b");
         var settings = new ArrayList<>(MutualTlsCluster.certificates(members.pki()));
         settings.add("--kaptan.state.cluster-token=another");
-        members.start(stranger, initialClusterWith(stranger), settings);
-        assertThat(stranger.awaitEnd()).isEqualTo(1);
-        assertThat(stranger.output())
+        members.start(impostor, initialClusterWith(impostor), settings);
+        assertThat(impostor.awaitExit()).isEqualTo(1);
+        assertThat(impostor.output())
                 .contains("kaptan.state.initial-cluster: ")
                 .contains("belongs to another cluster")
-                .contains("give the cluster-token and the peers of one cluster");
+                .contains("use the cluster-token and peers of the same cluster");
     }
 
     @Test
-    void aMemberThatLostItsDataIsToldToBeReplaced() throws Exception {
-        var stranger = members.create("b");
+    void aMemberThatLostItsDataReportsThatItMustBeReplaced() throws Exception {
+        var impostor = members.create("b");
         members.start(
-                stranger, initialClusterWith(stranger), MutualTlsCluster.certificates(members.pki()));
-        assertThat(stranger.awaitEnd()).isEqualTo(1);
-        assertThat(stranger.output()).contains("whose data is not here: remove that member");
+                impostor,
+                initialClusterWith(impostor),
+                MutualTlsCluster.certificates(members.pki()));
+        assertThat(impostor.awaitExit()).isEqualTo(1);
+        assertThat(impostor.output()).contains("its data is not here: remove that member");
     }
 
     @Test
-    void aMemberThatWasNotAddedIsToldSo() throws Exception {
-        var stranger = members.create("d");
-        members.join(stranger);
-        assertThat(stranger.awaitEnd()).isEqualTo(1);
-        assertThat(stranger.output())
+    void aMemberThatWasNotAddedReportsIt() throws Exception {
+        var impostor = members.create("d");
+        members.join(impostor);
+        assertThat(impostor.awaitExit()).isEqualTo(1);
+        assertThat(impostor.output())
                 .contains("no member with the peer address")
                 .contains("etcdctl member add");
     }
 
     @Test
-    void aClientNeedsACertificateOfTheRightCa() throws Exception {
+    void aClientNeedsACertificateFromTheTrustedCa() throws Exception {
         var wrong = new TestPki(Files.createDirectory(directory.resolve("client-ca")));
         var nobody =
                 new Etcdctl(
@@ -121,11 +128,14 @@ class UnauthorizedPeersAndClientsIT {
         assertThat(somebodyElse.run("get", "x")).contains("Error: context deadline exceeded");
     }
 
-    /** In the place of the real one of that name. */
-    private String initialClusterWith(MemberProcess stranger) {
+    /**
+     * Returns {@code initial-cluster} with the given process replacing the real member of that
+     * name.
+     */
+    private String initialClusterWith(MemberProcess impostor) {
         var peers = new ArrayList<String>();
         for (var member : members.all()) {
-            peers.add(member.name().equals(stranger.name()) ? stranger.asPeer() : member.asPeer());
+            peers.add(member.name().equals(impostor.name()) ? impostor.asPeer() : member.asPeer());
         }
         return String.join(",", peers);
     }

@@ -1,4 +1,4 @@
-/** Several members of the state service as processes of their own, as operators see them. */
+/** Operator-level tests that run several members of the state service as separate processes. */
 @NullMarked
 package dev.kaptan.state.members;
 

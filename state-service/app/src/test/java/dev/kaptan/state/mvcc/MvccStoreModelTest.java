@@ -1,11 +1,11 @@
 package dev.kaptan.state.mvcc;
 
-import dev.kaptan.state.codec.BytesReader;
-import dev.kaptan.state.codec.BytesWriter;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.codec.BytesReader;
+import dev.kaptan.state.codec.BytesWriter;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** Random histories, each command sent through its encoding, compared with the reference model. */
+/**
+ * Compares the store with the reference model over random histories. Each command is encoded and
+ * decoded first.
+ */
 class MvccStoreModelTest {
 
     private final ReferenceModel model = new ReferenceModel();
@@ -29,10 +32,10 @@ class MvccStoreModelTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void behavesAsTheModel(long seed) throws IOException {
+    void matchesTheReferenceModel(long seed) throws IOException {
         random = new SplittableRandom(seed);
         for (int step = 0; step < 600; step++) {
-            act();
+            applyRandomCommand();
             assertThat(store.revision()).isEqualTo(model.revision());
             assertThat(store.compactedRevision()).isEqualTo(model.compacted());
             read();
@@ -43,7 +46,7 @@ class MvccStoreModelTest {
         }
     }
 
-    private void act() {
+    private void applyRandomCommand() {
         switch (random.nextInt(20)) {
             case 0 -> grant();
             case 1 -> revoke();
@@ -58,9 +61,10 @@ class MvccStoreModelTest {
         var key = key();
         var value = "v" + random.nextInt(1_000);
         long lease = random.nextInt(4) == 0 ? 1 + random.nextInt(5) : 0;
-        var refused = model.put(key, value, lease);
+        var rejectedException = model.put(key, value, lease);
         assertOutcome(
-                new KvOperation.Put(bytes(key), bytes(value), lease, true, false, false), refused);
+                new KvOperation.Put(bytes(key), bytes(value), lease, true, false, false),
+                rejectedException);
     }
 
     private void delete() {
@@ -69,7 +73,8 @@ class MvccStoreModelTest {
         var range =
                 to == null ? KeyRange.single(bytes(from)) : new KeyRange(bytes(from), bytes(to));
         long expected = model.delete(from, to == null ? from + "\0" : to);
-        var result = (CommandResult.Delete) store.apply(encoded(new KvOperation.Delete(range, true)));
+        var result =
+                (CommandResult.Delete) store.apply(encoded(new KvOperation.Delete(range, true)));
         assertThat(result.deleted()).isEqualTo(expected);
         assertThat(result.previous()).hasSize((int) expected);
     }
@@ -114,12 +119,13 @@ class MvccStoreModelTest {
         assertOutcome(new StoreCommand.Compact(revision), model.compact(revision));
     }
 
-    private void assertOutcome(StoreCommand command, RequestRejectedException.@Nullable Reason expected) {
+    private void assertOutcome(
+            StoreCommand command, RequestRejectedException.@Nullable Reason expected) {
         RequestRejectedException.Reason actual = null;
         try {
             store.apply(encoded(command));
-        } catch (RequestRejectedException refused) {
-            actual = refused.reason();
+        } catch (RequestRejectedException rejectedException) {
+            actual = rejectedException.reason();
         }
         assertThat(actual).as("%s", command).isEqualTo(expected);
     }
@@ -147,7 +153,7 @@ class MvccStoreModelTest {
         }
     }
 
-    /** Playing the events of a revision onto the keys before it makes the keys after it. */
+    /** Applying a revision's events to the previous keys must yield that revision's keys. */
     private void assertEventsExplainEveryRevision() {
         for (long number = store.compactedRevision() + 1; number <= store.revision(); number++) {
             var keys = new TreeMap<>(model.at(number - 1));
@@ -158,7 +164,7 @@ class MvccStoreModelTest {
                         var entry = event.entry();
                         var key = text(entry.key());
                         if (event instanceof KeyEvent.Put) {
-                            keys.put(key, modelled(entry));
+                            keys.put(key, toModelEntry(entry));
                         } else {
                             keys.remove(key);
                         }
@@ -183,10 +189,10 @@ class MvccStoreModelTest {
 
     private static void assertSame(KeyValue actual, String key, ReferenceModel.Entry expected) {
         assertThat(text(actual.key())).isEqualTo(key);
-        assertThat(modelled(actual)).isEqualTo(expected);
+        assertThat(toModelEntry(actual)).isEqualTo(expected);
     }
 
-    private static ReferenceModel.Entry modelled(KeyValue entry) {
+    private static ReferenceModel.Entry toModelEntry(KeyValue entry) {
         return new ReferenceModel.Entry(
                 text(entry.value()),
                 entry.createRevision(),
@@ -205,7 +211,13 @@ class MvccStoreModelTest {
 
     private static KvOperation.Range query(KeyRange range, long limit, long revision) {
         return new KvOperation.Range(
-                range, limit, revision, RangeSort.NONE, false, false, KvOperation.RevisionBounds.NONE);
+                range,
+                limit,
+                revision,
+                RangeSort.NONE,
+                false,
+                false,
+                KvOperation.RevisionBounds.NONE);
     }
 
     private String key() {

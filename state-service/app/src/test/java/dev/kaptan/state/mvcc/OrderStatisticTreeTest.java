@@ -16,7 +16,7 @@ class OrderStatisticTreeTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void holdsWhatASortedMapHolds(long seed) {
+    void behavesLikeASortedMap(long seed) {
         var random = new SplittableRandom(seed);
         var expected = new TreeMap<byte[], Integer>(Arrays::compareUnsigned);
         var tree = OrderStatisticTree.<Integer>empty();
@@ -38,7 +38,7 @@ class OrderStatisticTreeTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {11, 12})
-    void aVersionIsNotChangedByLaterOnes(long seed) {
+    void laterUpdatesDoNotChangeEarlierVersions(long seed) {
         var random = new SplittableRandom(seed);
         var tree = OrderStatisticTree.<Integer>empty();
         for (int step = 0; step < 500; step++) {
@@ -65,7 +65,7 @@ class OrderStatisticTreeTest {
 
     @ParameterizedTest(name = "{0} keys")
     @ValueSource(ints = {0, 1, 2, 3, 1_000})
-    void isBuiltFromSortedKeysAsFromPuts(int count) {
+    void buildingFromSortedKeysMatchesPuts(int count) {
         var keys = new ArrayList<byte[]>();
         var values = new ArrayList<Integer>();
         for (int i = 0; i < count; i++) {

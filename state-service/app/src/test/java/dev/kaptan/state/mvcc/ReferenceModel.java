@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the store must do, written as plainly as possible: a full copy of all keys for each
- * revision, strings for bytes, no sharing and no cleverness.
+ * A deliberately simple model of the store: a full copy of all keys per revision, with strings
+ * instead of bytes and no structural sharing.
  */
 final class ReferenceModel {
 
@@ -44,7 +44,7 @@ final class ReferenceModel {
                 .toList();
     }
 
-    /** Null if it was done, else why not. */
+    /** Returns null on success, otherwise the rejection reason. */
     RequestRejectedException.@Nullable Reason put(String key, String value, long lease) {
         if (lease != 0 && !leases.containsKey(lease)) {
             return RequestRejectedException.Reason.LEASE_NOT_FOUND;
@@ -80,7 +80,9 @@ final class ReferenceModel {
     }
 
     RequestRejectedException.@Nullable Reason grant(long id, long ttl) {
-        return leases.putIfAbsent(id, ttl) == null ? null : RequestRejectedException.Reason.LEASE_EXISTS;
+        return leases.putIfAbsent(id, ttl) == null
+                ? null
+                : RequestRejectedException.Reason.LEASE_EXISTS;
     }
 
     RequestRejectedException.@Nullable Reason revoke(long id) {

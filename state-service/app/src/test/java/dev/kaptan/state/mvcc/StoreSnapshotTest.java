@@ -1,13 +1,13 @@
 package dev.kaptan.state.mvcc;
 
-import dev.kaptan.state.auth.AuthChange;
-import dev.kaptan.state.auth.AuthState;
-import dev.kaptan.state.auth.Caller;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.kaptan.state.auth.AuthChange;
+import dev.kaptan.state.auth.AuthState;
+import dev.kaptan.state.auth.Caller;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,7 @@ class StoreSnapshotTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void aChangedBitIsNoticed(long seed) throws IOException {
+    void detectsAFlippedBit(long seed) throws IOException {
         fill(20);
         var bytes = written();
         int at = new SplittableRandom(seed).nextInt(bytes.length);
@@ -37,7 +37,7 @@ class StoreSnapshotTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aMissingEndIsNoticed(long seed) throws IOException {
+    void detectsTruncation(long seed) throws IOException {
         fill(20);
         var bytes = written();
         int length = new SplittableRandom(seed).nextInt(bytes.length);
@@ -45,7 +45,7 @@ class StoreSnapshotTest {
     }
 
     @Test
-    void isFrozenAtItsMoment() throws IOException {
+    void isUnaffectedByLaterWrites() throws IOException {
         fill(20);
         var snapshot = StoreSnapshot.of(store);
         fill(20);
@@ -56,7 +56,7 @@ class StoreSnapshotTest {
     }
 
     @Test
-    void anEmptyStoreComesBackEmpty() throws IOException {
+    void anEmptyStoreRoundTrips() throws IOException {
         var read = read(written());
         assertThat(read.revision()).isEqualTo(1);
         assertThat(read.compactedRevision()).isZero();
@@ -64,7 +64,7 @@ class StoreSnapshotTest {
     }
 
     @Test
-    void usersAndAlarmsComeBack() throws IOException {
+    void usersAndAlarmsRoundTrip() throws IOException {
         store.apply(change(new AuthChange.AddUser("root", "hash")));
         store.apply(change(new AuthChange.GrantRole("root", "root")));
         store.apply(change(new AuthChange.Enable()));
@@ -76,23 +76,23 @@ class StoreSnapshotTest {
     }
 
     @Test
-    void theFormBeforeUsersIsStillRead() throws IOException {
+    void readsTheOldFormatWithoutUsers() throws IOException {
         fill(20);
         var now = written();
         int administration = Integer.BYTES + AdminStateCodec.encode(store.state()).length;
         var before = Arrays.copyOf(now, now.length - Integer.BYTES - administration);
-        System.arraycopy(StoreSnapshot.FIRST_MAGIC, 0, before, 0, StoreSnapshot.FIRST_MAGIC.length);
+        System.arraycopy(StoreSnapshot.V1_MAGIC, 0, before, 0, StoreSnapshot.V1_MAGIC.length);
         var checksum = new CRC32C();
         checksum.update(before);
         var whole = ByteBuffer.allocate(before.length + Integer.BYTES).put(before);
         whole.putInt((int) checksum.getValue());
         var read = read(whole.array());
         assertThat(read.view().hash(0)).isEqualTo(store.view().hash(0));
-        assertThat(read.view().auth()).isEqualTo(AuthState.OFF);
+        assertThat(read.view().auth()).isEqualTo(AuthState.DISABLED);
     }
 
     private static StoreCommand change(AuthChange change) {
-        return new StoreCommand.WithCaller(Caller.STORE, new StoreCommand.ChangeAuth(change));
+        return new StoreCommand.WithCaller(Caller.INTERNAL, new StoreCommand.ChangeAuth(change));
     }
 
     private void fill(int puts) {

@@ -1,14 +1,14 @@
 package dev.kaptan.state.node;
 
+import static dev.kaptan.state.TestBytes.bytes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.state.log.InMemoryLog;
 import dev.kaptan.state.mvcc.KvOperation;
 import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.store.StateStore;
 import dev.kaptan.state.store.StoreStateMachine;
-import static dev.kaptan.state.TestBytes.bytes;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -16,42 +16,42 @@ import java.time.Duration;
 
 class AutoCompactorTest {
 
-    private final StoreStateMachine machine = new StoreStateMachine();
+    private final StoreStateMachine host = new StoreStateMachine();
     private final StateStore store =
             new StateStore(
-                    new InMemoryLog<>(machine, new InMemoryLog.SimulatedDisk()), machine, Runnable::run);
+                    new InMemoryLog<>(host, new InMemoryLog.SimulatedDisk()), host, Runnable::run);
     private long now = Long.MAX_VALUE - 1_000;
 
     @Test
-    void keepsWhatIsYoungerThanTheRetention() {
+    void keepsRevisionsWithinTheRetentionTime() {
         var compaction = compaction(Long.MAX_VALUE);
         put(10);
-        pass(Duration.ofMinutes(5));
+        advanceTime(Duration.ofMinutes(5));
         compaction.check();
         assertThat(compacted()).as("what was there at the start").isEqualTo(1);
         long young = store.local().revision();
         put(10);
-        pass(Duration.ofMinutes(4));
+        advanceTime(Duration.ofMinutes(4));
         compaction.check();
         assertThat(compacted()).isEqualTo(1);
-        pass(Duration.ofMinutes(1));
+        advanceTime(Duration.ofMinutes(1));
         compaction.check();
         assertThat(compacted()).isEqualTo(young);
     }
 
     @Test
-    void writesNothingWhereNothingHappened() {
+    void writesNothingWhenTheStoreIsIdle() {
         var compaction = compaction(Long.MAX_VALUE);
-        pass(Duration.ofMinutes(5));
+        advanceTime(Duration.ofMinutes(5));
         compaction.check();
         long applied = store.status().appliedIndex();
-        pass(Duration.ofMinutes(5));
+        advanceTime(Duration.ofMinutes(5));
         compaction.check();
         assertThat(store.status().appliedIndex()).isEqualTo(applied);
     }
 
     @Test
-    void keepsAsManyRevisionsAsItIsTold() {
+    void keepsTheConfiguredNumberOfRevisions() {
         var compaction = compaction(new HistoryRetention(Duration.ZERO, 100, Long.MAX_VALUE));
         put(50);
         compaction.check();
@@ -65,7 +65,7 @@ class AutoCompactorTest {
     void keepsHistoryIfCompactionIsManual() {
         var compaction = compaction(new HistoryRetention(Duration.ZERO, 0, Long.MAX_VALUE));
         put(50);
-        pass(Duration.ofDays(1));
+        advanceTime(Duration.ofDays(1));
         compaction.check();
         assertThat(compacted()).isZero();
         store.execute(new StoreCommand.Compact(20));
@@ -100,7 +100,7 @@ class AutoCompactorTest {
         }
     }
 
-    private void pass(Duration duration) {
+    private void advanceTime(Duration duration) {
         now += duration.toNanos();
     }
 

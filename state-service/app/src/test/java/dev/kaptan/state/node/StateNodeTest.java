@@ -1,8 +1,8 @@
 package dev.kaptan.state.node;
 
-import dev.kaptan.state.mvcc.StoreCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.mvcc.StoreCommand;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,7 +41,7 @@ class StateNodeTest {
     }
 
     @Test
-    void endsInOneEntryWhatExpiresAtOnceAndCountsIt() throws Exception {
+    void revokesLeasesThatExpireTogetherInOneEntryAndCountsIt() throws Exception {
         try (var running = TestStateNode.start(directory)) {
             var store = running.node().store();
             var entries = new AtomicInteger();
@@ -50,7 +50,7 @@ class StateNodeTest {
                 store.execute(new StoreCommand.LeaseGrant(id, 1));
             }
             long granted = store.status().appliedIndex();
-            // The appending thread counts it a moment after it was applied.
+            // The appending thread updates the counter shortly after the entry is applied.
             while (running.node().leases() > 0 || entries.get() <= LEASES) {
                 Thread.sleep(20);
             }

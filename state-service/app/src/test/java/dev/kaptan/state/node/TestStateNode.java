@@ -19,13 +19,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A member on a port of the system's choice, with a channel to it. */
+/** A test member on an ephemeral port, with a gRPC channel to it. */
 public record TestStateNode(StateNode node, ManagedChannel channel) implements AutoCloseable {
 
-    /** A small one. */
+    /** A small quota for tests. */
     public static final long QUOTA_BYTES = 16 << 20;
 
-    /** What it shows for metrics. */
+    /** The fixed metrics text that the member serves. */
     public static final String METRICS = "a 1\n";
 
     public static TestStateNode start(Path directory) throws IOException {
@@ -33,27 +33,31 @@ public record TestStateNode(StateNode node, ManagedChannel channel) implements A
     }
 
     public static TestStateNode start(Path directory, String clusterToken) throws IOException {
-        return start(directory, clusterToken, GrpcSettings.usualQuota(), null);
+        return start(directory, clusterToken, GrpcSettings.defaultQuota(), null);
     }
 
     public static TestStateNode start(Path directory, long quotaBytes) throws IOException {
         return start(directory, "test", quotaBytes, null);
     }
 
-    /** One that demands certificates of its clients. Its channel shows the client's. */
+    /**
+     * Starts a member that requires client certificates. Its channel presents the client
+     * certificate.
+     */
     public static TestStateNode start(Path directory, TestPki pki) throws IOException {
         return start(directory, pki, pki.file("ca.crt")).withChannel(trustAndIdentity(pki));
     }
 
-    /** One behind TLS that asks its clients for no certificate. Its channel shows none. */
-    public static TestStateNode startAskingNobody(Path directory, TestPki pki) throws IOException {
+    /** Starts a TLS member that does not request client certificates. Its channel presents none. */
+    public static TestStateNode startWithServerTlsOnly(Path directory, TestPki pki)
+            throws IOException {
         return start(directory, pki, null).withChannel(trust(pki).build());
     }
 
     private static TestStateNode start(Path directory, TestPki pki, @Nullable Path clientCa)
             throws IOException {
         var tls = new GrpcSettings.Tls(pki.file("server.crt"), pki.file("server.key"), clientCa);
-        return start(directory, "test", GrpcSettings.usualQuota(), tls);
+        return start(directory, "test", GrpcSettings.defaultQuota(), tls);
     }
 
     /** Trusts the CA and presents the client's certificate on request. */
@@ -67,7 +71,7 @@ public record TestStateNode(StateNode node, ManagedChannel channel) implements A
         return TlsChannelCredentials.newBuilder().trustManager(pki.file("ca.crt").toFile());
     }
 
-    /** The same member; the channel that it had is closed. */
+    /** Returns the same member with a new channel, and closes the old channel. */
     public TestStateNode withChannel(ChannelCredentials credentials) {
         channel.shutdownNow();
         return new TestStateNode(

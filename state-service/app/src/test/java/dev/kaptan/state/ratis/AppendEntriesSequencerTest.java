@@ -35,8 +35,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
 /**
- * A real follower behind its gate, and requests that arrive while it has not written earlier ones.
- * The test plays the leaders. It keeps the follower from writing by the lock of its log.
+ * Sends requests to a real follower while earlier ones are still unwritten. The test acts as the
+ * leaders and blocks the follower's writes by holding its log lock.
  */
 @Timeout(120)
 class AppendEntriesSequencerTest {
@@ -45,7 +45,7 @@ class AppendEntriesSequencerTest {
     private static final RaftPeer LEADER = RaftPeer.newBuilder().setId("leader").build();
     private static final RaftGroupId GROUP = RaftGroupId.randomId();
 
-    private final List<CompletableFuture<AppendEntriesReplyProto>> answers = new ArrayList<>();
+    private final List<CompletableFuture<AppendEntriesReplyProto>> responses = new ArrayList<>();
     private RaftServer server;
     private RaftServer gated;
     private RaftLogBase log;
@@ -55,7 +55,7 @@ class AppendEntriesSequencerTest {
         var properties = new RaftProperties();
         RaftConfigKeys.Rpc.setType(properties, new SingleMemberRpc.SingleMemberRpcType());
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
-        // It calls no election.
+        // Prevent the follower from starting an election.
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_DAY);
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_DAY.multiply(2));
         server =
@@ -68,8 +68,8 @@ class AppendEntriesSequencerTest {
         server.start();
         log = (RaftLogBase) server.getDivision(GROUP).getRaftLog();
         var space = new DiskSpaceGuard(directory, 1 << 20, _ -> 1L << 40);
-        space.begin();
-        gated = DiskSpaceInterceptor.before(server, space, _ -> {});
+        space.initialize();
+        gated = DiskSpaceInterceptor.wrap(server, space, _ -> {});
         gated.appendEntriesAsync(request(1, 0, 1).clearPreviousLog().build()).join();
     }
 
@@ -79,7 +79,7 @@ class AppendEntriesSequencerTest {
     }
 
     @Test
-    void aRepetitionWithMoreEntriesIsWrittenBeforeItIsAcknowledged() throws IOException {
+    void aResentRequestWithMoreEntriesIsWrittenBeforeItIsAcknowledged() throws IOException {
         try (var _ = log.readLock()) {
             send(request(1, 1, 1));
             send(request(1, 1, 3));
@@ -121,9 +121,9 @@ class AppendEntriesSequencerTest {
     }
 
     @Test
-    void aHeartbeatThatNamesNoEntryCommitsNone() throws IOException {
+    void aHeartbeatWithoutAPreviousEntryCommitsNothing() throws IOException {
         send(request(1, 0, 0).clearPreviousLog().setLeaderCommit(0));
-        assertThat(answers.removeFirst().join().getResult()).isEqualTo(AppendResult.SUCCESS);
+        assertThat(responses.removeFirst().join().getResult()).isEqualTo(AppendResult.SUCCESS);
         assertThat(log.getLastCommittedIndex()).isNegative();
 
         gated.appendEntriesAsync(request(1, 1, 0).setLeaderCommit(0).build()).join();
@@ -131,7 +131,7 @@ class AppendEntriesSequencerTest {
     }
 
     @Test
-    void aHeartbeatBesideEntriesDoesNotCommitTheFirstEntry() throws IOException {
+    void aHeartbeatConcurrentWithEntriesDoesNotCommitTheFirstEntry() throws IOException {
         var heartbeat = request(1, 1, 0).setLeaderCommit(0).build();
         CompletableFuture<AppendEntriesReplyProto> beside;
         try (var _ = log.readLock()) {
@@ -152,7 +152,7 @@ class AppendEntriesSequencerTest {
     }
 
     @Test
-    void aRequestThatFailsKeepsNoOtherWaiting() throws IOException {
+    void aFailedRequestDoesNotBlockOthers() throws IOException {
         var ofAnotherGroup = request(1, 1, 1);
         ofAnotherGroup.getServerRequestBuilder().setRaftGroupId(proto(RaftGroupId.randomId()));
         assertThat(gated.appendEntriesAsync(ofAnotherGroup.build())).isCompletedExceptionally();
@@ -161,14 +161,14 @@ class AppendEntriesSequencerTest {
     }
 
     private void send(AppendEntriesRequestProto.Builder request) throws IOException {
-        answers.add(gated.appendEntriesAsync(request.build()));
+        responses.add(gated.appendEntriesAsync(request.build()));
     }
 
     private List<Long> acknowledged() {
-        return answers.stream().map(answer -> answer.join().getMatchIndex()).toList();
+        return responses.stream().map(response -> response.join().getMatchIndex()).toList();
     }
 
-    /** Of all entries of the log. */
+    /** Returns the term of every entry in the log. */
     private List<Long> terms() {
         return LongStream.range(0, log.getNextIndex())
                 .mapToObj(index -> log.getTermIndex(index).getTerm())

@@ -1,10 +1,10 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.RecordingStateMachine;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.log.RecordingStateMachine;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Damages one file of a killed member. The member then starts with its old data or names the
- * damaged file. {@code -Dkaptan.seed=S -Dkaptan.trials=N} repeats a run.
+ * Corrupts one file of a killed member. The member must then start with its old data or report the
+ * corrupt file. {@code -Dkaptan.seed=S -Dkaptan.trials=N} repeats a run.
  */
 @Tag("proof")
 class DamagedFilesTest {
@@ -46,12 +46,12 @@ class DamagedFilesTest {
         EXTEND
     }
 
-    /** Two snapshots, closed log files and an open one. */
+    /** Writes two snapshots, closed log files and an open one. */
     @BeforeEach
     void write() throws IOException {
         intact = Files.createDirectory(scratch.resolve("intact"));
-        var machine = new RecordingStateMachine();
-        try (var log = open(intact, machine)) {
+        var host = new RecordingStateMachine();
+        try (var log = open(intact, host)) {
             for (int round = 0; round < 3; round++) {
                 for (int i = 0; i < ENTRIES; i++) {
                     log.append(bytes(round + "/" + i + PADDING));
@@ -61,7 +61,7 @@ class DamagedFilesTest {
                 }
             }
         }
-        expected = machine.entries();
+        expected = host.entries();
         assertThat(expected).hasSize(3 * ENTRIES);
     }
 
@@ -71,23 +71,23 @@ class DamagedFilesTest {
         long seed = Long.getLong("kaptan.seed", 1);
         System.out.println("DamagedFilesTest: -Dkaptan.seed=" + seed);
         var random = new SplittableRandom(seed);
-        int refused = 0;
+        int rejected = 0;
         for (int trial = 0; trial < TRIALS; trial++) {
             var directory = copy(scratch.resolve("trial-" + trial));
-            var injury = injure(directory, random);
-            var what = "seed " + seed + ", trial " + trial + ": " + injury;
-            refused += isRefused(directory, what) ? 1 : 0;
+            var corruption = corrupt(directory, random);
+            var what = "seed " + seed + ", trial " + trial + ": " + corruption;
+            rejected += isRejected(directory, what) ? 1 : 0;
         }
-        System.out.println("DamagedFilesTest: " + refused + " of " + TRIALS + " were refused");
+        System.out.println("DamagedFilesTest: " + rejected + " of " + TRIALS + " were refused");
     }
 
-    private boolean isRefused(Path directory, String what) {
-        var machine = new RecordingStateMachine();
-        try (var log = open(directory, machine)) {
-            assertThat(names(machine)).as(what).isEqualTo(names(expected));
+    private boolean isRejected(Path directory, String what) {
+        var host = new RecordingStateMachine();
+        try (var log = open(directory, host)) {
+            assertThat(names(host)).as(what).isEqualTo(names(expected));
             log.append(bytes("after"));
-        } catch (IOException refusal) {
-            assertThat(refusal).as(what).hasMessageContaining(directory.toString());
+        } catch (IOException rejection) {
+            assertThat(rejection).as(what).hasMessageContaining(directory.toString());
             return true;
         }
         var again = new RecordingStateMachine();
@@ -100,13 +100,13 @@ class DamagedFilesTest {
         }
     }
 
-    private String injure(Path directory, SplittableRandom random) throws IOException {
+    private String corrupt(Path directory, SplittableRandom random) throws IOException {
         var files = files(directory);
         var victim = files.get(random.nextInt(files.size()));
-        var injury = Corruption.values()[random.nextInt(Corruption.values().length)];
-        switch (injury) {
+        var corruption = Corruption.values()[random.nextInt(Corruption.values().length)];
+        switch (corruption) {
             case FLIP -> flip(victim, random);
-            case CUT -> cut(victim, random);
+            case CUT -> truncate(victim, random);
             case BLANK -> blank(victim, random);
             case REPLACE -> {
                 var other = files.get(random.nextInt(files.size()));
@@ -116,7 +116,7 @@ class DamagedFilesTest {
             case REMOVE -> Files.delete(victim);
             case EXTEND -> Files.write(victim, new byte[] {1, 2, 3}, StandardOpenOption.APPEND);
         }
-        return injury + " of " + directory.relativize(victim);
+        return corruption + " of " + directory.relativize(victim);
     }
 
     private static void flip(Path file, SplittableRandom random) throws IOException {
@@ -131,7 +131,7 @@ class DamagedFilesTest {
         }
     }
 
-    private static void cut(Path file, SplittableRandom random) throws IOException {
+    private static void truncate(Path file, SplittableRandom random) throws IOException {
         try (var out = new RandomAccessFile(file.toFile(), "rw")) {
             out.setLength(random.nextLong(out.length() + 1));
         }
@@ -145,7 +145,7 @@ class DamagedFilesTest {
         }
     }
 
-    /** Under a name of the same kind, as if it covered other entries. */
+    /** Copies the file under a similar name, as if it covered other entries. */
     private static void repeat(Path file, SplittableRandom random) throws IOException {
         var name = file.getFileName().toString();
         var other = name.replaceFirst("\\d+(?=\\D*$)", "" + random.nextInt(400));
@@ -169,16 +169,16 @@ class DamagedFilesTest {
         }
     }
 
-    private static List<String> names(RecordingStateMachine machine) {
-        return names(machine.entries());
+    private static List<String> names(RecordingStateMachine host) {
+        return names(host.entries());
     }
 
     private static List<String> names(List<String> entries) {
         return entries.stream().map(each -> each.replace(PADDING, "")).toList();
     }
 
-    private static RatisLog<Integer> open(Path directory, RecordingStateMachine machine)
+    private static RatisLog<Integer> open(Path directory, RecordingStateMachine host)
             throws IOException {
-        return TestRatisLogs.open(directory, TestRatisLogs.NO_SNAPSHOTS, machine);
+        return TestRatisLogs.open(directory, TestRatisLogs.NO_SNAPSHOTS, host);
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.ReplicatedLogException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,59 +21,59 @@ class DiskSpaceGuardTest {
     @TempDir private Path directory;
     private DiskSpaceGuard space;
 
-    /** What others leave; the reserve takes its part of it. */
+    /** The disk space not used by other processes, including the reserve file. */
     private long left = 100 * MEGABYTE;
 
     @BeforeEach
     void begin() throws IOException {
         space = new DiskSpaceGuard(directory, SEGMENT, this::usable);
-        space.begin();
+        space.initialize();
     }
 
     @Test
-    void holdsAReserveWhileThereIsRoom() {
+    void holdsAReserveWhileThereIsFreeSpace() {
         assertThat(reserve()).hasSize(SEGMENT + MEGABYTE);
-        space.require();
+        space.requireSpace();
     }
 
     @Test
-    void givesTheReserveUpAndRefusesBeforeTheDiskIsFull() {
+    void releasesTheReserveAndRejectsWritesBeforeTheDiskIsFull() {
         left = SEGMENT + 2 * MEGABYTE;
-        assertIsRefused();
+        assertRejected();
         assertThat(reserve()).as("room for what is under way").doesNotExist();
-        assertIsRefused();
+        assertRejected();
     }
 
     @Test
-    void acceptsAgainOnceThereIsRoomForTheReserveToo() {
+    void acceptsWritesAgainOnceTheReserveAlsoFits() {
         left = SEGMENT;
-        assertIsRefused();
+        assertRejected();
         left = SEGMENT + 6 * MEGABYTE;
-        assertIsRefused();
+        assertRejected();
         left = 3 * SEGMENT;
-        space.require();
+        space.requireSpace();
         assertThat(reserve()).hasSize(SEGMENT + MEGABYTE);
     }
 
     @Test
-    void startsOnAFullDiskWithTheRoomThatWasReserved() throws IOException {
+    void startsOnAFullDiskUsingTheReservedSpace() throws IOException {
         left = SEGMENT + MEGABYTE;
         space = new DiskSpaceGuard(directory, SEGMENT, this::usable);
-        space.begin();
+        space.initialize();
         assertThat(reserve()).doesNotExist();
-        assertIsRefused();
+        assertRejected();
     }
 
     @Test
-    void leavesRoomBesideASnapshot() throws IOException {
+    void keepsFreeSpaceAfterASnapshot() throws IOException {
         left = 4 * SEGMENT;
-        assertThat(space.allows(MEGABYTE)).isTrue();
-        assertThat(space.allows(3 * SEGMENT)).isFalse();
+        assertThat(space.fitsSnapshot(MEGABYTE)).isTrue();
+        assertThat(space.fitsSnapshot(3 * SEGMENT)).isFalse();
     }
 
-    private void assertIsRefused() {
+    private void assertRejected() {
         assertThatExceptionOfType(ReplicatedLogException.class)
-                .isThrownBy(space::require)
+                .isThrownBy(space::requireSpace)
                 .returns(ReplicatedLogException.Reason.NO_SPACE, ReplicatedLogException::reason);
     }
 

@@ -29,26 +29,26 @@ class DiskSpaceInterceptorTest {
 
     @TempDir private Path directory;
 
-    /** How many entries each request had that went through. */
+    /** The number of entries in each request that reached the server. */
     private final List<Integer> passed = new ArrayList<>();
 
-    /** The leaders of the others. */
+    /** The leaders of the rejected requests. */
     private final List<RaftPeerId> waiting = new ArrayList<>();
 
-    private final CompletableFuture<AppendEntriesReplyProto> answer = new CompletableFuture<>();
+    private final CompletableFuture<AppendEntriesReplyProto> response = new CompletableFuture<>();
     private boolean paused;
     private RaftServer gated;
 
     @BeforeEach
     void begin() throws IOException {
-        // ClusterDiskSpace for a few requests of a megabyte beside what is kept free, not for ten.
+        // Space for a few 1 MB requests beyond the required free space, but not for ten.
         var space = new DiskSpaceGuard(directory, 8 * MEGABYTE, ignored -> 24L * MEGABYTE);
-        space.begin();
-        gated = DiskSpaceInterceptor.before(server(), space, waiting::add);
+        space.initialize();
+        gated = DiskSpaceInterceptor.wrap(server(), space, waiting::add);
     }
 
     @Test
-    void whatTheServerRefusesTakesNoRoom() throws IOException {
+    void aRequestThatTheServerRejectsReservesNoSpace() throws IOException {
         paused = true;
         for (int i = 0; i < 20; i++) {
             assertThatThrownBy(gated.appendEntriesAsync(entry())::join)
@@ -64,7 +64,7 @@ class DiskSpaceInterceptorTest {
     }
 
     @Test
-    void entriesThatDoNotFitBesideThoseUnderWayAreTakenOut() throws IOException {
+    void stripsEntriesThatDoNotFitAlongsideThoseInFlight() throws IOException {
         for (int i = 0; i < 10; i++) {
             gated.appendEntriesAsync(entry());
         }
@@ -73,7 +73,7 @@ class DiskSpaceInterceptorTest {
                 .hasSize((int) passed.stream().filter(entries -> entries == 0).count())
                 .containsOnly(LEADER);
 
-        answer.complete(AppendEntriesReplyProto.getDefaultInstance());
+        response.complete(AppendEntriesReplyProto.getDefaultInstance());
         gated.appendEntriesAsync(entry());
 
         assertThat(passed.getLast()).as("with all others written").isOne();
@@ -90,7 +90,7 @@ class DiskSpaceInterceptorTest {
                 .build();
     }
 
-    /** One that only takes entries. */
+    /** Returns a stub server that only accepts entries. */
     private RaftServer server() {
         return (RaftServer)
                 Proxy.newProxyInstance(
@@ -102,7 +102,7 @@ class DiskSpaceInterceptorTest {
                             }
                             passed.add(
                                     ((AppendEntriesRequestProto) arguments[0]).getEntriesCount());
-                            return answer;
+                            return response;
                         });
     }
 }

@@ -14,25 +14,25 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 
-/** What a member is told that Ratis believes to have caught up. */
+/** Tests the starting flag sent to a member that Ratis considers caught up. */
 class FollowerCatchUpStateTest {
 
     private static final RaftPeerId PEER = RaftPeerId.valueOf("newcomer");
     private static final long MEMBERS_INDEX = 7;
 
-    /** It would call an election of which it knows itself to be no part. */
+    /** Otherwise it would start an election although its own log does not list it as a voter. */
     @Test
-    void aVoterIsStartingUntilItHasTheEntryThatCountsItIn() {
-        assertThat(starting(RaftPeerRole.FOLLOWER, MEMBERS_INDEX - 1)).isTrue();
-        assertThat(starting(RaftPeerRole.FOLLOWER, MEMBERS_INDEX)).isFalse();
+    void aVoterIsStartingUntilItHasItsConfigurationEntry() {
+        assertThat(isStarting(RaftPeerRole.FOLLOWER, MEMBERS_INDEX - 1)).isTrue();
+        assertThat(isStarting(RaftPeerRole.FOLLOWER, MEMBERS_INDEX)).isFalse();
     }
 
     @Test
-    void aLearnerIsStartingWhateverItHas() {
-        assertThat(starting(RaftPeerRole.LISTENER, MEMBERS_INDEX + 1)).isTrue();
+    void aLearnerIsAlwaysStarting() {
+        assertThat(isStarting(RaftPeerRole.LISTENER, MEMBERS_INDEX + 1)).isTrue();
     }
 
-    private static boolean starting(RaftPeerRole role, long matchIndex) {
+    private static boolean isStarting(RaftPeerRole role, long matchIndex) {
         var conf =
                 (RaftConfiguration)
                         Proxy.newProxyInstance(
@@ -47,27 +47,26 @@ class FollowerCatchUpStateTest {
                                                             : List.of();
                                             default -> throw new AssertionError(method);
                                         });
-        var division = answering(RaftServer.Division.class, Map.of("getRaftConf", conf));
-        var follower =
-                answering(FollowerInfo.class, Map.of("getId", PEER, "getMatchIndex", matchIndex));
-        return new FollowerCatchUpState(new RaftGroupView(division), follower).starting(false);
+        var division = stub(RaftServer.Division.class, Map.of("getRaftConf", conf));
+        var follower = stub(FollowerInfo.class, Map.of("getId", PEER, "getMatchIndex", matchIndex));
+        return new FollowerCatchUpState(new RaftGroupView(division), follower).isStarting(false);
     }
 
     private static RaftPeer peer() {
         return RaftPeer.newBuilder().setId(PEER).build();
     }
 
-    private static <T> T answering(Class<T> type, Map<String, Object> answers) {
+    private static <T> T stub(Class<T> type, Map<String, Object> responses) {
         return type.cast(
                 Proxy.newProxyInstance(
                         type.getClassLoader(),
                         new Class<?>[] {type},
                         (proxy, method, arguments) -> {
-                            var answer = answers.get(method.getName());
-                            if (answer == null) {
+                            var response = responses.get(method.getName());
+                            if (response == null) {
                                 throw new AssertionError(method);
                             }
-                            return answer;
+                            return response;
                         }));
     }
 }

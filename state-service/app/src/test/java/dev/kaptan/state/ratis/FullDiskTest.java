@@ -1,12 +1,12 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.RecordingStateMachine;
-import dev.kaptan.state.log.ReplicatedLogException;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +20,9 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A log on a file system of its own that others fill; skipped where none may be mounted. */
+/**
+ * Tests a log on its own file system that the test fills up. Skipped if mounting is not permitted.
+ */
 @Tag("proof")
 @Timeout(120)
 class FullDiskTest {
@@ -43,37 +45,37 @@ class FullDiskTest {
     }
 
     @Test
-    void stopsWritesCleanlyAndHealsWhenThereIsRoom() throws IOException {
-        var machine = new RecordingStateMachine();
-        try (var log = open(machine)) {
+    void stopsWritesCleanlyAndRecoversWhenSpaceIsFreed() throws IOException {
+        var host = new RecordingStateMachine();
+        try (var log = open(host)) {
             append(log, "a", 15);
             var hog = disk.fill();
-            assertIsRefused(log);
-            assertThat(machine.entries()).as("reads go on").hasSize(15);
+            assertRejected(log);
+            assertThat(host.entries()).as("reads go on").hasSize(15);
             log.barrier();
             Files.delete(hog);
             append(log, "b", 15);
-            assertThat(machine.entries()).hasSize(30).endsWith("b14" + LARGE);
+            assertThat(host.entries()).hasSize(30).endsWith("b14" + LARGE);
         }
         assertRestartHas(30);
     }
 
     @Test
     void stopsBeforeItsOwnLogFillsTheDisk() throws IOException {
-        var machine = new RecordingStateMachine();
+        var host = new RecordingStateMachine();
         int written = 0;
-        try (var log = open(machine)) {
-            for (boolean room = true; room; ) {
+        try (var log = open(host)) {
+            for (boolean capacity = true; capacity; ) {
                 try {
                     append(log, "a" + written + "/", 1);
                     written++;
                 } catch (ReplicatedLogException full) {
                     assertThat(full.reason()).isEqualTo(ReplicatedLogException.Reason.NO_SPACE);
-                    room = false;
+                    capacity = false;
                 }
             }
             assertThat(written).as("of 24 MB").isBetween(100, 230);
-            assertThat(machine.entries()).hasSize(written);
+            assertThat(host.entries()).hasSize(written);
         }
         assertRestartHas(written);
     }
@@ -84,41 +86,41 @@ class FullDiskTest {
             append(log, "a", 15);
         }
         var hog = disk.fill();
-        var machine = new RecordingStateMachine();
-        try (var log = open(machine)) {
-            assertThat(machine.entries()).hasSize(15);
-            assertIsRefused(log);
+        var host = new RecordingStateMachine();
+        try (var log = open(host)) {
+            assertThat(host.entries()).hasSize(15);
+            assertRejected(log);
             Files.delete(hog);
             append(log, "b", 1);
         }
         assertRestartHas(16);
     }
 
-    /** Also while writes are refused: it is what makes room. */
+    /** Snapshots must work while writes are rejected, because they free space. */
     @Test
-    void takesASnapshotWhereThereIsRoomForThatButNotForTheReserve() throws IOException {
+    void takesASnapshotThatFitsEvenIfTheReserveDoesNot() throws IOException {
         try (var log = open(new RecordingStateMachine())) {
             append(log, "a", 15);
             var hog = disk.fill();
-            assertIsRefused(log);
+            assertRejected(log);
             try (var file = new RandomAccessFile(hog.toFile(), "rw")) {
                 file.setLength(file.length() - (4 << 20));
             }
-            assertIsRefused(log);
+            assertRejected(log);
             log.snapshot();
         }
         assertRestartHas(15);
     }
 
     private void assertRestartHas(int entries) throws IOException {
-        var machine = new RecordingStateMachine();
-        try (var log = open(machine)) {
-            assertThat(machine.entries()).hasSize(entries);
+        var host = new RecordingStateMachine();
+        try (var log = open(host)) {
+            assertThat(host.entries()).hasSize(entries);
             assertThat(log.status().appliedIndex()).isPositive();
         }
     }
 
-    private static void assertIsRefused(RatisLog<Integer> log) {
+    private static void assertRejected(RatisLog<Integer> log) {
         assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> append(log, "c", 1))
                 .returns(ReplicatedLogException.Reason.NO_SPACE, ReplicatedLogException::reason);
@@ -130,7 +132,7 @@ class FullDiskTest {
         }
     }
 
-    private RatisLog<Integer> open(RecordingStateMachine machine) throws IOException {
-        return TestRatisLogs.open(directory.resolve("state"), TestRatisLogs.NO_SNAPSHOTS, machine);
+    private RatisLog<Integer> open(RecordingStateMachine host) throws IOException {
+        return TestRatisLogs.open(directory.resolve("state"), TestRatisLogs.NO_SNAPSHOTS, host);
     }
 }

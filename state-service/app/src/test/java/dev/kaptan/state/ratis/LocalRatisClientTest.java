@@ -12,45 +12,48 @@ import org.junit.jupiter.api.Test;
 
 import java.lang.reflect.Proxy;
 
-/** What becomes of entries that Ratis refuses with an exception of its call, not of its answer. */
+/**
+ * Tests the outcome of entries for which the Ratis call throws instead of returning an error reply.
+ */
 class LocalRatisClientTest {
 
     private final ProposedEntry entry = new ProposedEntry(new byte[] {1});
 
     @Test
     void aServerThatIsNotReadyHasAppendedNothing() {
-        assertThat(fateAfter(new ServerNotReadyException("starting")))
+        assertThat(outcomeAfter(new ServerNotReadyException("starting")))
                 .isEqualTo(AppendOutcome.NOT_APPENDED);
     }
 
     @Test
     void aServerThatFailsBeforeItAppendsHasStopped() {
-        assertThat(fateAfter(new IllegalStateException("broken"))).isEqualTo(AppendOutcome.STOPPED);
+        assertThat(outcomeAfter(new IllegalStateException("broken")))
+                .isEqualTo(AppendOutcome.STOPPED);
     }
 
     @Test
-    void aServerThatFailsWithTheEntryInItsLogLeavesItOpen() {
-        entry.goesIntoTheLog();
-        assertThat(fateAfter(new IllegalStateException("broken"))).isEqualTo(AppendOutcome.OPEN);
+    void aFailureAfterTheAppendLeavesTheOutcomeUncertain() {
+        entry.markAppended();
+        assertThat(outcomeAfter(new IllegalStateException("broken"))).isEqualTo(AppendOutcome.OPEN);
     }
 
-    private AppendOutcome fateAfter(Exception refusal) {
-        var calls = new LocalRatisClient(server(refusal), RaftGroupId.randomId());
+    private AppendOutcome outcomeAfter(Exception rejection) {
+        var calls = new LocalRatisClient(server(rejection), RaftGroupId.randomId());
         return calls.append(entry, ClientId.randomId(), 1).join();
     }
 
-    private static RaftServer server(Exception refusal) {
+    private static RaftServer server(Exception rejection) {
         var division =
                 proxy(
-                        refusal,
+                        rejection,
                         null,
                         RaftServer.Division.class,
                         RaftClientAsynchronousProtocol.class);
-        return (RaftServer) proxy(refusal, division, RaftServer.class);
+        return (RaftServer) proxy(rejection, division, RaftServer.class);
     }
 
-    /** Knows its id and its division, and refuses everything else. */
-    private static Object proxy(Exception refusal, Object division, Class<?>... types) {
+    /** Returns a stub that provides its ID and division and throws on all other calls. */
+    private static Object proxy(Exception rejection, Object division, Class<?>... types) {
         return Proxy.newProxyInstance(
                 LocalRatisClientTest.class.getClassLoader(),
                 types,
@@ -58,7 +61,7 @@ class LocalRatisClientTest {
                         switch (method.getName()) {
                             case "getId" -> RaftPeerId.valueOf("a");
                             case "getDivision" -> division;
-                            default -> throw refusal;
+                            default -> throw rejection;
                         });
     }
 }

@@ -41,7 +41,7 @@ class LogReplayMonitorTest {
     }
 
     @Test
-    void aSlowReplayHasAsLongAsItMakesProgressAndReportsIt() throws IOException {
+    void aSlowReplayContinuesAndReportsWhileItMakesProgress() throws IOException {
         replay(index -> index + 1);
 
         assertThat(now).isGreaterThan(LogReplayMonitor.STALL_TIMEOUT.multipliedBy(4));
@@ -57,7 +57,7 @@ class LogReplayMonitorTest {
     }
 
     @Test
-    void aMemberThatHasFailedIsNotWaitedFor() {
+    void doesNotWaitForAFailedMember() {
         running = false;
 
         assertThatIOException()

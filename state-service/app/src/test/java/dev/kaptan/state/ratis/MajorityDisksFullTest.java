@@ -1,10 +1,10 @@
 package dev.kaptan.state.ratis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.state.log.RecordingStateMachine;
 import dev.kaptan.state.log.ReplicatedLogException;
 import dev.kaptan.state.log.ReplicatedLogException.Reason;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -22,14 +22,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Three members with a file system each, of which others fill those of the followers. */
+/** Tests three members with one file system each, where the followers' file systems fill up. */
 @Tag("proof")
 @Timeout(180)
 class MajorityDisksFullTest {
 
     private static final String LARGE = "x".repeat(100_000);
 
-    /** Of which each may take as long as a request may. */
+    /** Each attempt may take up to the request timeout. */
     private static final int TRIES = 20;
 
     @TempDir private Path directory;
@@ -42,11 +42,13 @@ class MajorityDisksFullTest {
         for (var name : List.of("a", "b", "c")) {
             disks.put(name, SmallDisk.mount(Files.createDirectories(directory.resolve(name))));
         }
-        group = new TestRaftGroup<>(directory, TestRatisLogs.NO_SNAPSHOTS, RecordingStateMachine::new);
+        group =
+                new TestRaftGroup<>(
+                        directory, TestRatisLogs.NO_SNAPSHOTS, RecordingStateMachine::new);
         group.start("a", "b", "c");
         leader = group.leader();
         for (int i = 0; i < 5; i++) {
-            assertThat(refusal(leader)).isNull();
+            assertThat(rejection(leader)).isNull();
         }
     }
 
@@ -61,14 +63,14 @@ class MajorityDisksFullTest {
     }
 
     @Test
-    void writesAreRefusedForWantOfRoomAndAcceptedOnceThereIsSome() throws Exception {
+    void rejectsWritesWithoutSpaceAndAcceptsThemOnceItIsFreed() throws Exception {
         var hogs = fillDisksOfFollowers();
-        awaitRefusal(leader, Reason.NO_SPACE);
+        awaitRejection(leader, Reason.NO_SPACE);
         for (var follower : followers()) {
-            assertThat(refusal(follower)).as(follower.name()).isEqualTo(Reason.NO_SPACE);
+            assertThat(rejection(follower)).as(follower.name()).isEqualTo(Reason.NO_SPACE);
         }
         Files.delete(hogs.getFirst());
-        awaitRefusal(leader, null);
+        awaitRejection(leader, null);
         Files.delete(hogs.getLast());
         TestRaftGroup.await("all have the same entries", this::haveTheSameEntries);
     }
@@ -85,21 +87,22 @@ class MajorityDisksFullTest {
         return group.members().stream().filter(each -> each != leader).toList();
     }
 
-    /** The first ones may be taken, and wait. */
-    private static void awaitRefusal(TestRaftGroup.RunningMember<?, ?> member, @Nullable Reason wanted) {
+    /** The first writes may be accepted and then block. */
+    private static void awaitRejection(
+            TestRaftGroup.RunningMember<?, ?> member, @Nullable Reason desired) {
         var seen = new ArrayList<@Nullable Reason>();
         while (seen.size() < TRIES) {
-            var reason = refusal(member);
+            var reason = rejection(member);
             seen.add(reason);
-            if (reason == wanted) {
+            if (reason == desired) {
                 return;
             }
             pause();
         }
-        assertThat(seen).contains(wanted);
+        assertThat(seen).contains(desired);
     }
 
-    private static @Nullable Reason refusal(TestRaftGroup.RunningMember<?, ?> member) {
+    private static @Nullable Reason rejection(TestRaftGroup.RunningMember<?, ?> member) {
         try {
             member.log().append(LARGE.getBytes(StandardCharsets.UTF_8));
             return null;
@@ -117,7 +120,7 @@ class MajorityDisksFullTest {
     }
 
     private boolean haveTheSameEntries() {
-        var entries = leader.machine().entries();
-        return group.members().stream().allMatch(each -> each.machine().entries().equals(entries));
+        var entries = leader.host().entries();
+        return group.members().stream().allMatch(each -> each.host().entries().equals(entries));
     }
 }

@@ -1,16 +1,16 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.LogStatus;
-import dev.kaptan.state.log.MembershipException;
-import dev.kaptan.state.log.MembershipException.Reason;
-import dev.kaptan.state.log.RecordingStateMachine;
-import dev.kaptan.state.log.ReplicatedLogException;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.kaptan.state.log.LogStatus;
+import dev.kaptan.state.log.MembershipException;
+import dev.kaptan.state.log.MembershipException.Reason;
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +28,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Members that come and go while entries are appended; trap numbers are those of the design. */
+/**
+ * Adds and removes members while entries are appended. Trap numbers refer to the design document.
+ */
 @Tag("proof")
 class MembershipTest {
 
@@ -58,15 +60,15 @@ class MembershipTest {
         group.close();
     }
 
-    /** Trap 2: Ratis refuses to go from one to three at once. */
+    /** Trap 2: Ratis rejects growing from one member to three in one step. */
     @Test
     void oneMemberGrowsToThreeWhileEntriesAreAppended() throws Exception {
         var appended = new ArrayList<String>();
-        var enough = new AtomicBoolean();
+        var stop = new AtomicBoolean();
         try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
             var appender =
                     clients.submit(() -> {
-                        for (int i = 0; !enough.get(); i++) {
+                        for (int i = 0; !stop.get(); i++) {
                             group.member("a").log().append(bytes("e" + i));
                             appended.add("e" + i);
                         }
@@ -74,13 +76,13 @@ class MembershipTest {
                     });
             grow("b");
             grow("c");
-            enough.set(true);
+            stop.set(true);
             appender.get();
         }
         assertThat(appended).isNotEmpty();
         for (var member : group.members()) {
             member.log().barrier();
-            assertThat(member.machine().entries()).isEqualTo(appended);
+            assertThat(member.host().entries()).isEqualTo(appended);
             assertThat(member.log().status().members()).hasSize(3);
         }
         group.stop("a");
@@ -96,26 +98,27 @@ class MembershipTest {
                 .singleElement()
                 .returns(null, LogStatus.Member::name)
                 .returns("http://127.0.0.1:9", LogStatus.Member::peerUrl);
-        assertRefused(Reason.PEER_URL_EXISTS, () -> add("http://127.0.0.1:9", false));
-        assertRefused(Reason.BAD_PEER_URL, () -> add("127.0.0.1:9", false));
+        assertRejected(Reason.PEER_URL_EXISTS, () -> add("http://127.0.0.1:9", false));
+        assertRejected(Reason.BAD_PEER_URL, () -> add("127.0.0.1:9", false));
         group.leader().log().membership().remove(added.id());
         assertThat(group.leader().log().status().members()).hasSize(1);
-        assertRefused(Reason.NOT_FOUND, () -> group.leader().log().membership().remove(added.id()));
+        assertRejected(
+                Reason.NOT_FOUND, () -> group.leader().log().membership().remove(added.id()));
     }
 
     @Test
-    void aLearnerReceivesWithoutAVoteUntilItIsPromoted() throws IOException {
+    void aLearnerReplicatesWithoutVotingUntilItIsPromoted() throws IOException {
         group.leader().log().append(bytes("before"));
         var added = group.leader().log().membership().add(group.peerUrl("b"), true);
-        assertRefused(Reason.TOO_MANY_LEARNERS, () -> add(group.peerUrl("c"), true));
-        assertRefused(
+        assertRejected(Reason.TOO_MANY_LEARNERS, () -> add(group.peerUrl("c"), true));
+        assertRejected(
                 Reason.LEARNER_NOT_READY,
                 () -> group.leader().log().membership().promote(added.id()));
         group.leader().log().append(bytes("without its vote"));
         var learner = group.join("b");
         TestRaftGroup.await("it takes part", () -> learner.log().status().members().size() == 2);
         learner.log().append(bytes("through the learner"));
-        assertThat(learner.machine().entries())
+        assertThat(learner.host().entries())
                 .containsExactly("before", "without its vote", "through the learner");
         assertThat(learner.log().status().self().learner()).isTrue();
         TestRaftGroup.await(
@@ -129,16 +132,16 @@ class MembershipTest {
                     }
                 });
         TestRaftGroup.await("it has a vote", () -> !learner.log().status().self().learner());
-        assertRefused(Reason.NOT_A_LEARNER, () -> learner.log().membership().promote(added.id()));
+        assertRejected(Reason.NOT_A_LEARNER, () -> learner.log().membership().promote(added.id()));
         group.stop("b");
         assertThatExceptionOfType(ReplicatedLogException.class)
                 .as("one of two is no majority")
                 .isThrownBy(() -> group.member("a").log().append(bytes("x")));
     }
 
-    /** Ratis goes on to treat it as a newcomer, which has no vote, until another member leads. */
+    /** Ratis would keep treating it as a new, non-voting member until the leader changes. */
     @Test
-    void aPromotedLearnerVotesAndLeads() throws IOException {
+    void aPromotedLearnerVotesAndCanBecomeLeader() throws IOException {
         grow("b");
         var added = group.leader().log().membership().add(group.peerUrl("c"), true);
         var promoted = group.join("c");
@@ -146,14 +149,17 @@ class MembershipTest {
         TestRaftGroup.awaitAccepted(
                 "it is promoted", () -> group.leader().log().membership().promote(added.id()));
         assertThat(promoted.log().status().self().learner()).isFalse();
-        group.makeLead("c");
+        group.makeLeader("c");
         group.stop("b");
         assertThat(promoted.log().append(bytes("by two of three"))).isZero();
     }
 
-    /** Ratis ends one that misses its second leader: it would call an election without a vote. */
+    /**
+     * Ratis would shut down a learner that loses its second leader, because it would start an
+     * election as a non-voter.
+     */
     @Test
-    void aLearnerOutlivesItsLeaders() throws IOException {
+    void aLearnerSurvivesLeaderFailures() throws IOException {
         grow("b");
         grow("c");
         group.leader().log().membership().add(group.peerUrl("d"), true);
@@ -176,7 +182,7 @@ class MembershipTest {
             }
         }
         learner.log().append(bytes("by yet another"));
-        assertThat(learner.machine().entries()).hasSize(2);
+        assertThat(learner.host().entries()).hasSize(2);
         assertThat(learner.log().status().self().learner()).isTrue();
     }
 
@@ -191,9 +197,11 @@ class MembershipTest {
                 .withMessageStartingWith(file + " is damaged");
     }
 
-    /** Traps 3 and 4: the newcomer gets a snapshot, for the entries before it are gone. */
+    /**
+     * Traps 3 and 4: the new member receives a snapshot because the earlier entries were purged.
+     */
     @Test
-    void aMemberThatLostItsDiskIsReplacedByASnapshot() throws IOException {
+    void aReplacementForAMemberThatLostItsDiskReceivesASnapshot() throws IOException {
         grow("b");
         grow("c");
         for (int i = 0; i < 30; i++) {
@@ -204,19 +212,19 @@ class MembershipTest {
         assertThatExceptionOfType(JoinRejectedException.class)
                 .as("it has forgotten what it acknowledged")
                 .isThrownBy(() -> group.join("c"))
-                .withMessageContaining("whose data is not here");
+                .withMessageContaining("its data is not here");
         group.remove(lost.id());
         group.leader().log().snapshot();
         var back = grow("c");
         back.log().barrier();
-        assertThat(back.machine().entries()).hasSize(30);
-        assertThat(back.machine().applied()).as("the rest came as a snapshot").isLessThan(30);
+        assertThat(back.host().entries()).hasSize(30);
+        assertThat(back.host().applied()).as("the rest came as a snapshot").isLessThan(30);
         assertThat(group.memberOf("c").id()).isNotEqualTo(lost.id());
         assertThat(back.log().append(bytes("goes on"))).isEqualTo(30);
     }
 
     @Test
-    void aFollowerThatWasAwayForLongGetsASnapshotIntoItsRunningMachine() throws IOException {
+    void aLongAbsentFollowerInstallsASnapshotWhileRunning() throws IOException {
         grow("b");
         grow("c");
         group.leader().log().append(bytes("before"));
@@ -227,12 +235,12 @@ class MembershipTest {
         group.leader().log().snapshot();
         var back = group.restart("c");
         back.log().barrier();
-        assertThat(back.machine().entries()).hasSize(31);
-        assertThat(back.machine().applied()).isLessThan(31);
+        assertThat(back.host().entries()).hasSize(31);
+        assertThat(back.host().applied()).isLessThan(31);
     }
 
     @Test
-    void aRemovedMemberServesNoMore() throws IOException {
+    void aRemovedMemberStopsServing() throws IOException {
         grow("b");
         grow("c");
         var gone = group.follower();
@@ -244,18 +252,18 @@ class MembershipTest {
                     try {
                         gone.log().barrier();
                         return false;
-                    } catch (ReplicatedLogException refused) {
-                        return refused.reason() == ReplicatedLogException.Reason.STOPPED;
+                    } catch (ReplicatedLogException rejected) {
+                        return rejected.reason() == ReplicatedLogException.Reason.STOPPED;
                     }
                 });
-        assertThat(gone.log().works()).isFalse();
+        assertThat(gone.log().isOperational()).isFalse();
         assertThat(group.leader().log().append(bytes("the others go on"))).isZero();
-        assertThat(group.leader().log().works()).isTrue();
+        assertThat(group.leader().log().isOperational()).isTrue();
     }
 
-    /** It has heard of nothing yet that came after its last snapshot. */
+    /** A freshly started member has applied nothing after its last snapshot. */
     @Test
-    void aNewMemberIsNotRefusedByOneThatHasJustStarted() throws Exception {
+    void aNewMemberIsNotRejectedByOneThatHasJustStarted() throws Exception {
         grow("b");
         add(group.peerUrl("c"), false);
         group.stop("b");
@@ -277,37 +285,37 @@ class MembershipTest {
                                 .anyMatch(each -> "c".equals(each.name())));
     }
 
-    /** Whether others have to confirm a read changes while reads are under way. */
+    /** Whether a read needs confirmation from peers changes while reads are in flight. */
     @Test
-    void readsAndWritesGoOnWhileAllOthersLeave() throws Exception {
-        var enough = new AtomicBoolean();
+    void readsAndWritesContinueWhileAllOtherMembersAreRemoved() throws Exception {
+        var stop = new AtomicBoolean();
         var stays = group.member("a").log();
         try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
-            var reads = clients.submit(() -> repeat(stays::barrier, enough));
-            var writes = clients.submit(() -> repeat(() -> stays.append(bytes("x")), enough));
+            var reads = clients.submit(() -> repeat(stays::barrier, stop));
+            var writes = clients.submit(() -> repeat(() -> stays.append(bytes("x")), stop));
             for (var name : List.of("b", "c", "d")) {
                 var passing = grow(name).log();
-                group.makeLead("a");
+                group.makeLeader("a");
                 group.remove(passing.status().self().id());
-                assertThat(stays.alone()).isTrue();
-                group.forget(name);
+                assertThat(stays.isSingleMember()).isTrue();
+                group.discard(name);
             }
-            enough.set(true);
+            stop.set(true);
             assertThat(reads.get()).isPositive();
-            assertThat(writes.get()).isEqualTo(group.member("a").machine().entries().size());
+            assertThat(writes.get()).isEqualTo(group.member("a").host().entries().size());
         }
     }
 
-    private static int repeat(Runnable call, AtomicBoolean enough) {
+    private static int repeat(Runnable call, AtomicBoolean stop) {
         int calls = 0;
-        for (; !enough.get(); calls++) {
+        for (; !stop.get(); calls++) {
             call.run();
         }
         return calls;
     }
 
     @Test
-    void aMemberThatForwardsAChangeShowsIt() throws IOException {
+    void aMemberThatForwardsAChangeSeesItsResult() throws IOException {
         grow("b");
         for (int i = 0; i < 10; i++) {
             var follower = group.follower().log();
@@ -320,7 +328,8 @@ class MembershipTest {
         }
     }
 
-    private TestRaftGroup.RunningMember<Integer, RecordingStateMachine> grow(String name) throws IOException {
+    private TestRaftGroup.RunningMember<Integer, RecordingStateMachine> grow(String name)
+            throws IOException {
         TestRaftGroup.await(
                 "a change of members is possible",
                 () -> {
@@ -344,7 +353,7 @@ class MembershipTest {
         return group.leader().log().membership().add(peerUrl, learner);
     }
 
-    private static void assertRefused(Reason reason, Runnable change) {
+    private static void assertRejected(Reason reason, Runnable change) {
         assertThatExceptionOfType(MembershipException.class)
                 .isThrownBy(change::run)
                 .returns(reason, MembershipException::reason);

@@ -1,13 +1,13 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.RecordingStateMachine;
-import dev.kaptan.state.log.ReplicatedLogException;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Two of three members are gone for good. */
+/** Tests recovery after two of three members are permanently lost. */
 @Tag("proof")
 class OfflineLogReaderTest {
 
@@ -54,9 +54,9 @@ class OfflineLogReaderTest {
     }
 
     private List<String> replay(String member) throws IOException {
-        var machine = new RecordingStateMachine();
-        OfflineLogReader.replay(directory.resolve(member), machine);
-        return machine.entries();
+        var host = new RecordingStateMachine();
+        OfflineLogReader.replay(directory.resolve(member), host);
+        return host.entries();
     }
 
     private void loseAllBut(String survivor) throws IOException {
@@ -68,20 +68,20 @@ class OfflineLogReaderTest {
     }
 
     @Test
-    void allThatWasAcknowledgedIsReadFromALeader() throws IOException {
+    void readsAllAcknowledgedEntriesFromALeader() throws IOException {
         var survivor = group.leader().name();
         group.close();
 
         assertThat(replay(survivor)).isEqualTo(acknowledged);
     }
 
-    /** Alone it serves its last snapshot, for it may not believe the end of its log. */
+    /** Without a quorum it serves its last snapshot, because it cannot trust the end of its log. */
     @Test
     void aSurvivorThatWasRestartedWithoutAMajorityHasLostNothing() throws IOException {
         var survivor = group.follower();
         TestRaftGroup.await(
                 "the survivor has everything",
-                () -> survivor.machine().entries().size() == acknowledged.size());
+                () -> survivor.host().entries().size() == acknowledged.size());
         loseAllBut(survivor.name());
         group.stop(survivor.name());
 
@@ -106,10 +106,10 @@ class OfflineLogReaderTest {
     }
 
     @Test
-    void aDamagedFileIsNamed() throws IOException {
+    void reportsACorruptFile() throws IOException {
         var survivor = group.leader().name();
         group.close();
-        var log = spoil(directory.resolve(survivor), acknowledged.getLast());
+        var log = corrupt(directory.resolve(survivor), acknowledged.getLast());
 
         assertThatIOException()
                 .isThrownBy(() -> replay(survivor))
@@ -117,14 +117,14 @@ class OfflineLogReaderTest {
     }
 
     @Test
-    void aDirectoryWithoutAMemberIsNamed() {
+    void reportsADirectoryWithoutMemberData() {
         assertThatIOException()
                 .isThrownBy(() -> OfflineLogReader.replay(directory, new RecordingStateMachine()))
                 .withMessage(directory + " holds no member of a store");
     }
 
-    /** Changes a letter of an entry in a log, and returns which file that is in. */
-    private static Path spoil(Path member, String entry) throws IOException {
+    /** Changes one character of a log entry and returns the file that contains it. */
+    private static Path corrupt(Path member, String entry) throws IOException {
         try (var files = Files.walk(member)) {
             for (var file : files.filter(OfflineLogReaderTest::isLog).toList()) {
                 var content = Files.readString(file, StandardCharsets.ISO_8859_1);

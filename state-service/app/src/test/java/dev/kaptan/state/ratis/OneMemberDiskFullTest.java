@@ -1,10 +1,10 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.RecordingStateMachine;
-import dev.kaptan.state.log.ReplicatedLogException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-/** Three members, of which c has a file system of its own that others fill. */
+/** Tests three members, of which c has its own file system that the test fills up. */
 @Tag("proof")
 @Timeout(180)
 class OneMemberDiskFullTest {
@@ -32,7 +32,9 @@ class OneMemberDiskFullTest {
     @BeforeEach
     void start() throws Exception {
         disk = SmallDisk.mount(Files.createDirectories(directory.resolve("c")));
-        group = new TestRaftGroup<>(directory, TestRatisLogs.NO_SNAPSHOTS, RecordingStateMachine::new);
+        group =
+                new TestRaftGroup<>(
+                        directory, TestRatisLogs.NO_SNAPSHOTS, RecordingStateMachine::new);
         group.start("a", "b", "c");
     }
 
@@ -47,27 +49,27 @@ class OneMemberDiskFullTest {
     }
 
     @Test
-    void aFollowerTakesNothingWhileItsDiskIsFullAndCatchesUpByItselfThen() throws Exception {
-        group.makeLead("a");
+    void aFollowerAcceptsNothingOnAFullDiskAndCatchesUpAfterwards() throws Exception {
+        group.makeLeader("a");
         append("a", "before", 5);
         awaitEntriesOfC(5);
         long term = group.leader().log().term();
         var hog = disk.fill();
         append("a", "full", 40);
-        assertThat(group.member("c").machine().entries()).hasSizeLessThan(45);
+        assertThat(group.member("c").host().entries()).hasSizeLessThan(45);
         Files.delete(hog);
         awaitEntriesOfC(45);
         append("c", "after", 1);
         group.member("a").log().barrier();
-        assertThat(group.member("c").machine().entries())
-                .isEqualTo(group.member("a").machine().entries());
+        assertThat(group.member("c").host().entries())
+                .isEqualTo(group.member("a").host().entries());
         assertThat(group.leader().log().term()).as("nobody called an election").isEqualTo(term);
         restartC(46);
     }
 
     @Test
-    void aFollowerTakesASnapshotInsteadOnceItHasRoom() throws Exception {
-        group.makeLead("a");
+    void aFollowerInstallsASnapshotOnceItHasSpace() throws Exception {
+        group.makeLeader("a");
         append("a", "before", 5);
         awaitEntriesOfC(5);
         var hog = disk.fill();
@@ -76,14 +78,14 @@ class OneMemberDiskFullTest {
         append("a", "purged", 10);
         Files.delete(hog);
         awaitEntriesOfC(55);
-        assertThat(group.member("c").machine().applied()).as("one by one").isLessThan(45);
+        assertThat(group.member("c").host().applied()).as("one by one").isLessThan(45);
         restartC(55);
     }
 
-    /** Others take the room too that was held in reserve, and the leader is lost meanwhile. */
+    /** The space released from the reserve is filled too, and the leader is lost meanwhile. */
     @Test
-    void aFollowerVotesAgainOnceItHasRoomForThat() throws Exception {
-        group.makeLead("a");
+    void aFollowerVotesAgainOnceItHasSpace() throws Exception {
+        group.makeLeader("a");
         append("a", "before", 5);
         awaitEntriesOfC(5);
         var hog = disk.fill();
@@ -101,46 +103,50 @@ class OneMemberDiskFullTest {
 
     @Test
     void aLeaderReportsItsFullDiskToForwardingMembers() throws Exception {
-        group.makeLead("c");
+        group.makeLeader("c");
         append("a", "before", 5);
         var hog = disk.fill();
         for (var name : new String[] {"a", "b", "c"}) {
             assertThatExceptionOfType(ReplicatedLogException.class)
                     .as(name)
                     .isThrownBy(() -> append(name, "full", 1))
-                    .returns(ReplicatedLogException.Reason.NO_SPACE, ReplicatedLogException::reason);
+                    .returns(
+                            ReplicatedLogException.Reason.NO_SPACE, ReplicatedLogException::reason);
         }
         Files.delete(hog);
         append("a", "after", 1);
         awaitEntriesOfC(6);
     }
 
-    /** It begins its term with an entry, in a new log file. */
+    /** A new leader starts its term with an entry in a new log file. */
     @Test
-    void aMemberThatIsElectedWithoutRoomHasItsReserveForThat() throws Exception {
+    void aMemberElectedOnAFullDiskUsesItsReserve() throws Exception {
         leaveCAloneWithTheNewestLog();
-        var hog = disk.fillButALittle();
+        var hog = disk.fillAlmost();
         group.restart("b");
         TestRaftGroup.await("c leads", () -> group.member("c").log().status().isLeader());
         assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> append("b", "full", 1))
                 .returns(ReplicatedLogException.Reason.NO_SPACE, ReplicatedLogException::reason);
-        assertThat(group.member("c").log().works()).isTrue();
+        assertThat(group.member("c").log().isOperational()).isTrue();
         Files.delete(hog);
         append("b", "after", 1);
         awaitEntriesOfC(8);
     }
 
-    /** Others have taken the reserve as well. It would lead for ever, and write nothing. */
+    /**
+     * The reserve is used up as well. The member would otherwise stay leader indefinitely without
+     * writing.
+     */
     @Test
     void aMemberWithAFailedLogGivesUpLeadership() throws Exception {
         leaveCAloneWithTheNewestLog();
         Files.delete(reserve());
-        var hog = disk.fillButALittle();
+        var hog = disk.fillAlmost();
         group.restart("b");
-        TestRaftGroup.await("its log has failed", () -> !group.member("c").log().works());
-        // b has not noticed yet, and its client must not be told that the disk is full.
-        // Not on the common pool, through which Ratis hands the entries of followers.
+        TestRaftGroup.await("its log has failed", () -> !group.member("c").log().isOperational());
+        // b has not noticed yet, and its client must not get a no-space error. Avoid the common
+        // pool, which Ratis uses to dispatch follower entries.
         var after =
                 CompletableFuture.runAsync(
                         () -> append("b", "after", 1), Thread::startVirtualThread);
@@ -151,17 +157,17 @@ class OneMemberDiskFullTest {
     }
 
     /**
-     * Only c can be elected, with the vote of b. Its open log file is so full that closing it makes
-     * no room for the next.
+     * Only c can be elected, with b's vote. Its open log file is so full that closing it frees no
+     * space for the next.
      */
     private void leaveCAloneWithTheNewestLog() throws InterruptedException {
-        group.makeLead("c");
+        group.makeLeader("c");
         append("c", "before", 5);
         group.stop("b");
         append("c", "without b", 2);
         group.stop("a");
         awaitEntriesOfC(7);
-        // Waits until c has noticed that no member answers, and steps down.
+        // Wait until c notices that no member responds and steps down.
         Thread.sleep(5_000);
     }
 
@@ -178,7 +184,7 @@ class OneMemberDiskFullTest {
     private void awaitEntriesOfC(int count) {
         TestRaftGroup.await(
                 "c has " + count + " entries",
-                () -> group.member("c").machine().entries().size() == count);
+                () -> group.member("c").host().entries().size() == count);
     }
 
     private void restartC(int entries) throws Exception {

@@ -9,17 +9,17 @@ import java.lang.reflect.Proxy;
 
 class PeerCallHandlerTest {
 
-    /** The disk of this member may be full as well, but the next leader's may not. */
+    /** This member's disk may also be full, but the next leader's may have space. */
     @Test
     void aMemberWithAFailedLogAllowsANewProposal() {
-        var handler = new PeerCallHandler(ofOneThatDoesNotWork());
+        var handler = new PeerCallHandler(failedLogDependencies());
         var proposal = PeerCallHandler.proposal(ClientId.randomId(), 1, new byte[] {1});
-        var answer = handler.answer(PeerCall.PROPOSE, proposal).toCompletableFuture().join();
-        assertThat(answer).containsExactly(AppendOutcome.NOT_APPENDED.ordinal());
+        var response = handler.handle(PeerCall.PROPOSE, proposal).toCompletableFuture().join();
+        assertThat(response).containsExactly(AppendOutcome.NOT_APPENDED.ordinal());
     }
 
-    /** Nothing else of it may be touched. */
-    private static PeerCallHandler.Dependencies ofOneThatDoesNotWork() {
+    /** Returns a stub of a failed log that allows no other calls. */
+    private static PeerCallHandler.Dependencies failedLogDependencies() {
         return (PeerCallHandler.Dependencies)
                 Proxy.newProxyInstance(
                         PeerCallHandler.Dependencies.class.getClassLoader(),

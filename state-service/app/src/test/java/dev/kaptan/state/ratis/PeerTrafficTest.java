@@ -1,11 +1,11 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.PeerTraffic;
-import dev.kaptan.state.log.RecordingStateMachine;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.log.PeerTraffic;
+import dev.kaptan.state.log.RecordingStateMachine;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** What members count of what goes between them. */
+/** Tests the peer traffic counters. */
 @Tag("proof")
 class PeerTrafficTest {
 
@@ -27,7 +27,7 @@ class PeerTrafficTest {
     private static final String LARGE = "x".repeat(100_000);
     private static final long BYTES = (long) ENTRIES * LARGE.length();
 
-    /** Heads of messages, heartbeats, replies, and what was sent again. */
+    /** Allowance for message headers, heartbeats, replies and retransmissions. */
     private static final long OVERHEAD = BYTES / 2;
 
     @TempDir private Path directory;
@@ -45,9 +45,9 @@ class PeerTrafficTest {
         group.close();
     }
 
-    /** Through a follower, so that our own calls are counted as well as Ratis'. */
+    /** Appends through a follower, so that peer calls are counted as well as Ratis' messages. */
     @Test
-    void anEntryIsCountedWhereItIsSentAndWhereItIsReceived() {
+    void anEntryIsCountedBySenderAndReceiver() {
         TestRaftGroup.await("one leader leads all the time", this::entriesAreCountedUnderOneLeader);
     }
 
@@ -88,32 +88,32 @@ class PeerTrafficTest {
         var back = group.restart(away);
         back.log().barrier();
 
-        assertThat(back.machine().applied()).as("the rest came as a snapshot").isLessThan(ENTRIES);
+        assertThat(back.host().applied()).as("the rest came as a snapshot").isLessThan(ENTRIES);
         assertThat(sentByAll() - before).isGreaterThan(BYTES);
         assertThat(back.log().peerTraffic().receivedBytes()).isGreaterThan(BYTES);
     }
 
     @Test
-    void membersAreProbedAsLongAsTheyAnswer() {
+    void probesSucceedWhileMembersRespond() {
         var asking = group.leader();
-        var answered = ConcurrentHashMap.<Long>newKeySet();
+        var responded = ConcurrentHashMap.<Long>newKeySet();
         var unanswered = ConcurrentHashMap.<Long>newKeySet();
         asking.log()
                 .peerTraffic()
                 .onProbe(
                         new PeerTraffic.ProbeListener() {
                             @Override
-                            public void answered(long member, long nanos) {
+                            public void onSuccess(long member, long nanos) {
                                 assertThat(nanos).isPositive();
-                                answered.add(member);
+                                responded.add(member);
                             }
 
                             @Override
-                            public void unanswered(long member) {
+                            public void onFailure(long member) {
                                 unanswered.add(member);
                             }
                         });
-        TestRaftGroup.await("both others are probed", () -> answered.equals(othersThan(asking)));
+        TestRaftGroup.await("both others are probed", () -> responded.equals(othersThan(asking)));
         var gone = group.follower();
         long id = gone.log().status().self().id();
 
@@ -128,7 +128,8 @@ class PeerTrafficTest {
                 .sum();
     }
 
-    private Set<Long> othersThan(TestRaftGroup.RunningMember<Integer, RecordingStateMachine> member) {
+    private Set<Long> othersThan(
+            TestRaftGroup.RunningMember<Integer, RecordingStateMachine> member) {
         return group.members().stream()
                 .filter(each -> each != member)
                 .map(each -> each.log().status().self().id())

@@ -1,14 +1,14 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.LogStatus;
-import dev.kaptan.state.log.MembershipException;
-import dev.kaptan.state.log.MembershipException.Reason;
-import dev.kaptan.state.log.RecordingStateMachine;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.log.LogStatus;
+import dev.kaptan.state.log.MembershipException;
+import dev.kaptan.state.log.MembershipException.Reason;
+import dev.kaptan.state.log.RecordingStateMachine;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,8 +21,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Members that get another peer URL while they take part, and are started there; what the others'
- * settings say of them stays as it was.
+ * Tests running members that get a new peer URL and are restarted there, while the other members'
+ * settings stay unchanged.
  */
 @Tag("proof")
 class PeerUrlUpdateTest {
@@ -46,7 +46,7 @@ class PeerUrlUpdateTest {
     }
 
     @Test
-    void aFollowerIsReachedWhereItMovedTo() throws IOException {
+    void aFollowerIsReachedAtItsNewUrl() throws IOException {
         var mover = group.follower().name();
         move(mover);
         for (var member : group.members()) {
@@ -64,7 +64,7 @@ class PeerUrlUpdateTest {
      * before its restart.
      */
     @Test
-    void aLeaderIsReachedWhereItMovedTo() throws IOException {
+    void aLeaderIsReachedAtItsNewUrl() throws IOException {
         var mover = group.leader().name();
         update(mover, group.move(mover));
         assertThat(group.leader().name()).isNotEqualTo(mover);
@@ -77,14 +77,17 @@ class PeerUrlUpdateTest {
     }
 
     @Test
-    void aMovedMemberCanLead() throws IOException {
+    void aMovedMemberCanBecomeLeader() throws IOException {
         var mover = group.follower().name();
         move(mover);
-        group.makeLead(mover);
+        group.makeLeader(mover);
         assertThat(group.leader().log().append(bytes("by who moved"))).isZero();
     }
 
-    /** It is needed while another is away; then the others could pass nothing on to it. */
+    /**
+     * The moved member is needed while another is down, and the others could not forward requests
+     * to it.
+     */
     @Test
     void aMovedLeaderThatWasNotRestartedTransfersLeadership() throws IOException {
         var mover = group.follower().name();
@@ -99,7 +102,7 @@ class PeerUrlUpdateTest {
     }
 
     @Test
-    void itCanMoveAgainAndBack() throws IOException {
+    void aMemberCanMoveAgainAndBack() throws IOException {
         var mover = group.follower().name();
         var first = group.peerUrl(mover);
         move(mover);
@@ -113,7 +116,7 @@ class PeerUrlUpdateTest {
     }
 
     @Test
-    void membersThatStartLaterKnowOfIt() throws IOException {
+    void membersThatStartLaterUseTheNewUrl() throws IOException {
         var mover = group.follower().name();
         move(mover);
         NAMES.forEach(group::stop);
@@ -138,9 +141,9 @@ class PeerUrlUpdateTest {
         assertThat(group.member(mover).log().append(bytes("with it"))).isEqualTo(1);
     }
 
-    /** All that it gets is a snapshot, which was taken after the move. */
+    /** The member receives only a snapshot, taken after the URL change. */
     @Test
-    void aMemberThatWasAwayMeanwhileKnowsOfIt() throws IOException {
+    void aMemberThatWasDownDuringTheMoveUsesTheNewUrl() throws IOException {
         var mover = group.follower().name();
         var leader = group.leader().name();
         var away = other(mover, leader);
@@ -154,10 +157,10 @@ class PeerUrlUpdateTest {
         group.leader().log().snapshot();
         var back = group.restart(away);
         back.log().barrier();
-        assertThat(back.machine().applied()).as("the rest came as a snapshot").isLessThan(30);
+        assertThat(back.host().applied()).as("the rest came as a snapshot").isLessThan(30);
         group.stop(leader);
         back.log().append(bytes("with who moved"));
-        assertThat(back.machine().entries()).hasSize(31);
+        assertThat(back.host().entries()).hasSize(31);
     }
 
     @Test
@@ -168,7 +171,7 @@ class PeerUrlUpdateTest {
         move("d");
         TestRaftGroup.awaitAccepted(
                 "it is promoted", () -> group.leader().log().membership().promote(added.id()));
-        group.makeLead("d");
+        group.makeLeader("d");
     }
 
     @Test
@@ -177,11 +180,11 @@ class PeerUrlUpdateTest {
         var added = group.leader().log().membership().add(group.peerUrl("d"), false);
         group.join("d");
         TestRaftGroup.await("it takes part", () -> known("d"));
-        group.makeLead("d");
+        group.makeLeader("d");
     }
 
     @Test
-    void aMemberCannotMoveToAnothersUrl() {
+    void aMemberCannotMoveToAnotherMembersUrl() {
         var mover = group.memberOf(group.follower().name());
         var leader = group.memberOf(group.leader().name());
         assertThatExceptionOfType(MembershipException.class)
@@ -193,7 +196,7 @@ class PeerUrlUpdateTest {
                 .returns(Reason.PEER_URL_EXISTS, MembershipException::reason);
     }
 
-    /** As an operator does it: the member is told to the others, and then started anew. */
+    /** Does what an operator does: updates the member's peer URL, then restarts it. */
     private void move(String name) throws IOException {
         update(name, group.move(name));
         group.stop(name);
@@ -207,15 +210,15 @@ class PeerUrlUpdateTest {
                 () -> group.member(name).log().membership().updatePeerUrl(member.id(), peerUrl));
     }
 
-    /** Nothing is written without this member, for a third one is stopped. */
+    /** Stops a third member, so that writes succeed only with this one. */
     private void assertNeeded(String name) {
         var leader = group.leader().name();
         group.stop(leader.equals(name) ? group.follower().name() : other(name, leader));
         group.member(name).log().barrier();
-        var before = group.member(name).machine().entries().size();
+        var before = group.member(name).host().entries().size();
         group.leader().log().append(bytes("with " + name));
         group.member(name).log().append(bytes("through " + name));
-        assertThat(group.member(name).machine().entries()).hasSize(before + 2);
+        assertThat(group.member(name).host().entries()).hasSize(before + 2);
     }
 
     private boolean known(String name) {

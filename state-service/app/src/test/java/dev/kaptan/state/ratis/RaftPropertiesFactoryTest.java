@@ -13,60 +13,63 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Trap 6 of the design: what Ratis would do by itself is wrong for a store. */
+/** Trap 6 of the design document: Ratis' defaults are unsuitable for a store. */
 class RaftPropertiesFactoryTest {
 
     private static final long SEGMENT = 16 << 20;
     private static final Path DIRECTORY = Path.of("/var/lib/kaptan");
 
     @Test
-    void keepsItsFilesWhereTheSettingSays() {
-        assertThat(RaftServerConfigKeys.storageDir(alone()))
+    void storesFilesInTheConfiguredDirectory() {
+        assertThat(RaftServerConfigKeys.storageDir(singleMember()))
                 .singleElement()
                 .hasToString(DIRECTORY.toString());
     }
 
-    /** A file that is as long as it may become is synced without changing its length. */
+    /** A preallocated file can be synced without changing its length. */
     @Test
-    void allocatesWholeLogFilesAtOnce() {
-        assertThat(RaftServerConfigKeys.Log.segmentSizeMax(alone()).getSize()).isEqualTo(SEGMENT);
-        assertThat(RaftServerConfigKeys.Log.preallocatedSize(alone()).getSize()).isEqualTo(SEGMENT);
+    void preallocatesLogFiles() {
+        assertThat(RaftServerConfigKeys.Log.segmentSizeMax(singleMember()).getSize())
+                .isEqualTo(SEGMENT);
+        assertThat(RaftServerConfigKeys.Log.preallocatedSize(singleMember()).getSize())
+                .isEqualTo(SEGMENT);
     }
 
     @Test
-    void leavesSnapshotsToUsAndDropsWhatTheyCover() {
-        assertThat(RaftServerConfigKeys.Snapshot.autoTriggerEnabled(alone())).isFalse();
-        assertThat(RaftServerConfigKeys.Log.purgeUptoSnapshotIndex(alone())).isTrue();
-        assertThat(RaftServerConfigKeys.Log.purgeGap(alone())).isEqualTo(1);
-        assertThat(RaftServerConfigKeys.Snapshot.retentionFileNum(alone())).isEqualTo(2);
+    void disablesAutomaticSnapshotsAndPurgesCoveredEntries() {
+        assertThat(RaftServerConfigKeys.Snapshot.autoTriggerEnabled(singleMember())).isFalse();
+        assertThat(RaftServerConfigKeys.Log.purgeUptoSnapshotIndex(singleMember())).isTrue();
+        assertThat(RaftServerConfigKeys.Log.purgeGap(singleMember())).isEqualTo(1);
+        assertThat(RaftServerConfigKeys.Snapshot.retentionFileNum(singleMember())).isEqualTo(2);
     }
 
     @Test
-    void remembersAnswersForRetriesForASecondOnly() {
-        assertThat(RaftServerConfigKeys.RetryCache.expiryTime(among()))
+    void expiresTheRetryCacheAfterOneSecond() {
+        assertThat(RaftServerConfigKeys.RetryCache.expiryTime(withPeers()))
                 .isEqualTo(TimeDuration.valueOf(1, TimeUnit.SECONDS));
     }
 
-    /** With 10 ms, Ratis' default, a lone appender would be done 100 times a second at most. */
+    /** With Ratis' default of 10 ms, a single writer would be limited to 100 appends per second. */
     @Test
-    void doesNotMakeALoneWriterWait() {
-        assertThat(RaftServerConfigKeys.Log.Appender.waitTimeMin(among()).getDuration()).isZero();
+    void doesNotDelayASingleWriter() {
+        assertThat(RaftServerConfigKeys.Log.Appender.waitTimeMin(withPeers()).getDuration())
+                .isZero();
     }
 
-    /** A leader's death has to be noticed well within two seconds. */
+    /** A leader failure must be detected well within two seconds. */
     @Test
     void electsWithinTwoSeconds() {
-        assertThat(RaftServerConfigKeys.Rpc.timeoutMin(among()).toLong(TimeUnit.MILLISECONDS))
+        assertThat(RaftServerConfigKeys.Rpc.timeoutMin(withPeers()).toLong(TimeUnit.MILLISECONDS))
                 .isEqualTo(800);
-        assertThat(RaftServerConfigKeys.Rpc.timeoutMax(among()).toLong(TimeUnit.MILLISECONDS))
+        assertThat(RaftServerConfigKeys.Rpc.timeoutMax(withPeers()).toLong(TimeUnit.MILLISECONDS))
                 .isEqualTo(1_400);
     }
 
-    private static RaftProperties alone() {
+    private static RaftProperties singleMember() {
         return RaftPropertiesFactory.of(settings(null));
     }
 
-    private static RaftProperties among() {
+    private static RaftProperties withPeers() {
         return RaftPropertiesFactory.of(
                 settings(
                         new RatisSettings.TransportSettings(

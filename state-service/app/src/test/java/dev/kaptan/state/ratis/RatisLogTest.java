@@ -1,15 +1,15 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.RecordingStateMachine;
-import dev.kaptan.state.log.ReplicatedLog;
-import dev.kaptan.state.log.ReplicatedLogContract;
-import dev.kaptan.state.log.ReplicatedLogException;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLog;
+import dev.kaptan.state.log.ReplicatedLogContract;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,25 +32,25 @@ class RatisLogTest extends ReplicatedLogContract {
     @TempDir private Path directory;
 
     @Override
-    protected ReplicatedLog<Integer> open(RecordingStateMachine machine) throws IOException {
-        return TestRatisLogs.open(directory, 4 * TestRatisLogs.SEGMENT_BYTES, machine);
+    protected ReplicatedLog<Integer> open(RecordingStateMachine host) throws IOException {
+        return TestRatisLogs.open(directory, 4 * TestRatisLogs.SEGMENT_BYTES, host);
     }
 
     @Test
-    void cutsAHalfWrittenEntryOffTheTail() throws IOException {
+    void truncatesAPartiallyWrittenLastEntry() throws IOException {
         appendMany("a");
         log.close();
         var file = files("current", "log_inprogress").getFirst();
-        // The length of an entry and its first bytes, as one that was not acknowledged leaves them.
+        // An entry's length and first bytes, as left by an unacknowledged write.
         Files.write(file, new byte[] {40, 8, 1, 16, 26, 1}, StandardOpenOption.APPEND);
         Files.write(file, new byte[100], StandardOpenOption.APPEND);
-        machine = new RecordingStateMachine();
-        log = open(machine);
+        host = new RecordingStateMachine();
+        log = open(host);
         log.append(bytes("b"));
-        assertThat(machine.entries()).startsWith("a0").endsWith("a24", "b").hasSize(26);
+        assertThat(host.entries()).startsWith("a0").endsWith("a24", "b").hasSize(26);
     }
 
-    /** Later versions read the directories of older ones: docs/state-format.md has these names. */
+    /** Later versions must read older directories. docs/state-format.md lists these names. */
     @Test
     void keepsTheNamesOfItsFiles() throws IOException {
         log.append(bytes("a"));
@@ -60,9 +60,9 @@ class RatisLogTest extends ReplicatedLogContract {
         log = open(new RecordingStateMachine());
     }
 
-    /** By itself it would be a second, the time between two looks of the thread that writes. */
+    /** By default closing would take a second, the polling interval of Ratis' writer thread. */
     @Test
-    void closesAtOnceWhenItIsIdle() throws IOException {
+    void closesImmediatelyWhenIdle() throws IOException {
         long fastest = Long.MAX_VALUE;
         long quick = Duration.ofMillis(700).toNanos();
         for (int i = 0; i < 20 && fastest >= quick; i++) {
@@ -76,17 +76,18 @@ class RatisLogTest extends ReplicatedLogContract {
 
     /** As in a JVM with several clusters, all members have the default name. */
     @Test
-    void oneThatIsClosedLeavesAnotherOfTheSameNameAlone() throws Exception {
-        // What other tests of this JVM have left ends within a second.
+    void closingOneLogDoesNotAffectAnotherWithTheSameName() throws Exception {
+        // Threads left by other tests in this JVM exit within a second.
         TestRaftGroup.await("no others run", () -> threads("-SegmentedRaftLogWorker") == 1);
         var elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         for (int i = 0; i < 3; i++) {
-            TestRatisLogs.open(elsewhere, TestRatisLogs.NO_SNAPSHOTS, new RecordingStateMachine()).close();
+            TestRatisLogs.open(elsewhere, TestRatisLogs.NO_SNAPSHOTS, new RecordingStateMachine())
+                    .close();
         }
         TestRaftGroup.await("the other writes", () -> threads("-SegmentedRaftLogWorker") == 1);
         TestRaftGroup.await("the other evicts", () -> threads("-cacheEviction-AwaitToRun") == 1);
         log.append(bytes("still"));
-        assertThat(machine.entries()).containsExactly("still");
+        assertThat(host.entries()).containsExactly("still");
     }
 
     private static long threads(String ending) {
@@ -95,11 +96,11 @@ class RatisLogTest extends ReplicatedLogContract {
                 .count();
     }
 
-    /** Ratis closes itself in this case without telling its user. */
+    /** Ratis closes itself in this case without notifying the application. */
     @Test
-    void aMachineThatFailsIsALogThatWorksNoMore() throws Exception {
+    void aFailingStateMachineStopsTheLog() throws Exception {
         log.close();
-        machine =
+        host =
                 new RecordingStateMachine() {
                     @Override
                     public Integer apply(byte[] entry) {
@@ -109,20 +110,23 @@ class RatisLogTest extends ReplicatedLogContract {
                         return super.apply(entry);
                     }
                 };
-        var patience = Duration.ofSeconds(3);
-        log = TestRatisLogs.open(directory, "test", TestRatisLogs.NO_SNAPSHOTS, patience, machine);
+        var timeout = Duration.ofSeconds(3);
+        log = TestRatisLogs.open(directory, "test", TestRatisLogs.NO_SNAPSHOTS, timeout, host);
         log.append(bytes("a"));
-        assertThat(log.works()).isTrue();
-        assertThatExceptionOfType(ReplicatedLogException.class).isThrownBy(() -> log.append(bytes("poison")));
-        TestRaftGroup.await("it has closed itself", () -> !log.works());
+        assertThat(log.isOperational()).isTrue();
+        assertThatExceptionOfType(ReplicatedLogException.class)
+                .isThrownBy(() -> log.append(bytes("poison")));
+        TestRaftGroup.await("it has closed itself", () -> !log.isOperational());
         assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> log.append(bytes("b")))
                 .returns(ReplicatedLogException.Reason.STOPPED, ReplicatedLogException::reason);
     }
 
-    /** The member's own announcement is an entry too, which comes before or after the first. */
+    /**
+     * The member's own registration is also an entry, which may come before or after the first one.
+     */
     @Test
-    void refusesALogWithoutItsLastEntry() throws IOException {
+    void rejectsALogWithoutItsLastEntry() throws IOException {
         appendMany("a");
         log.close();
         var file = files("current", "log_inprogress").getFirst();
@@ -139,7 +143,7 @@ class RatisLogTest extends ReplicatedLogContract {
     }
 
     @Test
-    void refusesALogThatIsDamagedInTheMiddle() throws IOException {
+    void rejectsALogThatIsCorruptInTheMiddle() throws IOException {
         appendMany("a");
         log.close();
         var file = files("current", "log_inprogress").getFirst();
@@ -150,14 +154,14 @@ class RatisLogTest extends ReplicatedLogContract {
                 .withMessageContaining("log_inprogress")
                 .withMessageMatching("(?s).*is damaged, entry 1[34] .*");
         overwrite(file, broken, 'a');
-        machine = new RecordingStateMachine();
-        log = open(machine);
+        host = new RecordingStateMachine();
+        log = open(host);
         log.append(bytes("b"));
-        assertThat(machine.entries()).hasSize(26);
+        assertThat(host.entries()).hasSize(26);
     }
 
     @Test
-    void refusesASnapshotThatIsDamaged() throws IOException {
+    void rejectsACorruptSnapshot() throws IOException {
         appendMany("a");
         log.snapshot();
         log.close();
@@ -169,7 +173,7 @@ class RatisLogTest extends ReplicatedLogContract {
     }
 
     @Test
-    void dropsTheFilesThatASnapshotCovers() throws Exception {
+    void purgesTheFilesThatASnapshotCovers() throws Exception {
         var large = "x".repeat(200_000);
         for (int i = 0; i < 16; i++) {
             log.append(bytes(large));
@@ -183,7 +187,7 @@ class RatisLogTest extends ReplicatedLogContract {
     }
 
     @Test
-    void saysWhyNoSnapshotWasWrittenAndGoesOn() throws IOException {
+    void reportsWhyASnapshotFailedAndContinues() throws IOException {
         appendMany("a");
         log.snapshot();
         var folder = files("sm", "snapshot.").getFirst().getParent();
@@ -208,7 +212,7 @@ class RatisLogTest extends ReplicatedLogContract {
     void reportsAFailedSnapshotToItsCaller() throws IOException {
         var broken = new AtomicBoolean(true);
         log.close();
-        machine =
+        host =
                 new RecordingStateMachine() {
                     @Override
                     public FrozenState freeze() {
@@ -221,7 +225,7 @@ class RatisLogTest extends ReplicatedLogContract {
                         };
                     }
                 };
-        log = open(machine);
+        log = open(host);
         assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(this::snapshotInTime)
                 .withMessageContaining("nothing was written")
@@ -232,7 +236,7 @@ class RatisLogTest extends ReplicatedLogContract {
     }
 
     @Test
-    void refusesTheDataOfAnotherClusterRatherThanBeginWithNothing() throws IOException {
+    void rejectsTheDataOfAnotherClusterInsteadOfStartingEmpty() throws IOException {
         appendMany("a");
         log.close();
         assertThatExceptionOfType(ClusterMismatchException.class)
@@ -244,10 +248,10 @@ class RatisLogTest extends ReplicatedLogContract {
                                 new RecordingStateMachine()))
                 .withMessageContaining("has the data of another cluster")
                 .withMessageContaining("not of 'another'")
-                .withMessageContaining("give the token that it began with, or another data-dir");
-        machine = new RecordingStateMachine();
-        log = open(machine);
-        assertThat(machine.entries()).hasSize(25);
+                .withMessageContaining("use its original token, or another data-dir");
+        host = new RecordingStateMachine();
+        log = open(host);
+        assertThat(host.entries()).hasSize(25);
     }
 
     private void snapshotInTime() {
@@ -272,7 +276,9 @@ class RatisLogTest extends ReplicatedLogContract {
         }
     }
 
-    /** Of one directory: files that go meanwhile are only not listed, where a walk would fail. */
+    /**
+     * Lists a single directory. A recursive walk would fail on files that are deleted concurrently.
+     */
     private List<Path> files(String folder, String prefix) throws IOException {
         var parent = ClusterIdentity.groupsIn(directory).getFirst().resolve(folder);
         try (var all = Files.list(parent)) {

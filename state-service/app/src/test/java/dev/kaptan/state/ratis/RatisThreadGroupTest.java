@@ -19,14 +19,14 @@ class RatisThreadGroupTest {
     private final RatisThreadGroup threads = new RatisThreadGroup();
 
     @Test
-    void whatTheWorkThrowsIsThrownAsItIs() {
+    void rethrowsTheTasksExceptionUnchanged() {
         for (var failure :
                 new Exception[] {
                     new IOException("damaged"),
                     new IllegalStateException("a defect"),
                     new CompletionException(new IllegalStateException("Ratis wraps"))
                 }) {
-            assertThatThrownBy(() -> threads.with(() -> fail(failure))).isSameAs(failure);
+            assertThatThrownBy(() -> threads.callInGroup(() -> fail(failure))).isSameAs(failure);
         }
     }
 
@@ -38,7 +38,7 @@ class RatisThreadGroupTest {
     }
 
     @Test
-    void anInterruptReachesTheWork() throws Exception {
+    void propagatesAnInterruptToTheTask() throws Exception {
         var begun = new CountDownLatch(1);
         var interrupted = new CompletableFuture<Boolean>();
         var thrown = new CompletableFuture<Throwable>();
@@ -47,7 +47,8 @@ class RatisThreadGroupTest {
                         .start(() ->
                                 thrown.complete(
                                         catchThrowable(() ->
-                                                threads.with(() -> sleep(begun, interrupted)))));
+                                                threads.callInGroup(
+                                                        () -> sleep(begun, interrupted)))));
         begun.await();
         caller.interrupt();
         assertThat(thrown.get(30, TimeUnit.SECONDS)).isInstanceOf(IOException.class);

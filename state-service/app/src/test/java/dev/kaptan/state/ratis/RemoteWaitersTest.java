@@ -12,34 +12,34 @@ class RemoteWaitersTest {
 
     @Test
     void startsWithoutWaiters() {
-        assertThat(waiters.waitBeyond(-1)).isFalse();
+        assertThat(waiters.hasWaitersBeyond(-1)).isFalse();
     }
 
     @Test
-    void aReaderWaitsUntilItsEntryWasTold() {
-        waiters.read(7);
-        waiters.read(5);
-        assertThat(waiters.waitBeyond(6)).isTrue();
-        assertThat(waiters.waitBeyond(7)).isFalse();
+    void aReaderWaitsUntilTheCommitOfItsEntryWasSent() {
+        waiters.trackRead(7);
+        waiters.trackRead(5);
+        assertThat(waiters.hasWaitersBeyond(6)).isTrue();
+        assertThat(waiters.hasWaitersBeyond(7)).isFalse();
     }
 
     @Test
-    void aProposerWaitsForWhateverIsCommittedAndThenForItsOwn() {
+    void aProposerWaitsForAnyCommitAndThenForItsOwn() {
         var outcome = new CompletableFuture<AppendOutcome>();
-        var ended = waiters.proposal(() -> outcome, () -> 9);
-        assertThat(waiters.waitBeyond(Long.MAX_VALUE)).isTrue();
+        var ended = waiters.trackProposal(() -> outcome, () -> 9);
+        assertThat(waiters.hasWaitersBeyond(Long.MAX_VALUE)).isTrue();
 
         outcome.complete(AppendOutcome.COMMITTED);
 
         assertThat(ended).isCompletedWithValue(AppendOutcome.COMMITTED);
-        assertThat(waiters.waitBeyond(8)).isTrue();
-        assertThat(waiters.waitBeyond(9)).isFalse();
+        assertThat(waiters.hasWaitersBeyond(8)).isTrue();
+        assertThat(waiters.hasWaitersBeyond(9)).isFalse();
     }
 
     @Test
-    void aProposalThatFailedIsNotWaitedForEver() {
-        waiters.proposal(
+    void aFailedProposalIsNotWaitedForIndefinitely() {
+        waiters.trackProposal(
                 () -> CompletableFuture.failedFuture(new IllegalStateException()), () -> 3);
-        assertThat(waiters.waitBeyond(3)).isFalse();
+        assertThat(waiters.hasWaitersBeyond(3)).isFalse();
     }
 }

@@ -11,14 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A file system of 24 MB that others fill; a test that needs one is skipped where none may be
- * mounted.
- */
+/** A 24 MB file system that tests can fill up. The test is skipped if mounting is not permitted. */
 record SmallDisk(Path path) implements AutoCloseable {
 
-    private static final int MOST_PAGES = 10_000;
-    private static final int A_LITTLE = 256 << 10;
+    private static final int MAX_PAGES = 10_000;
+    private static final int REMAINING_BYTES = 256 << 10;
 
     static SmallDisk mount(Path path) throws IOException, InterruptedException {
         boolean mounted =
@@ -27,7 +24,7 @@ record SmallDisk(Path path) implements AutoCloseable {
         return new SmallDisk(path);
     }
 
-    /** Takes what is left of the disk. */
+    /** Fills all remaining space. */
     Path fill() throws IOException {
         return fill("hog");
     }
@@ -35,7 +32,7 @@ record SmallDisk(Path path) implements AutoCloseable {
     Path fill(String name) throws IOException {
         var hog = path.resolve(name);
         try (OutputStream out = Files.newOutputStream(hog)) {
-            for (int pages = 0; pages < MOST_PAGES; pages++) {
+            for (int pages = 0; pages < MAX_PAGES; pages++) {
                 out.write(new byte[4096]);
             }
         } catch (IOException full) {
@@ -44,18 +41,18 @@ record SmallDisk(Path path) implements AutoCloseable {
         return hog;
     }
 
-    /** Leaves room for small files, and not for a log file. */
-    Path fillButALittle() throws IOException {
+    /** Leaves space for small files, but not for a log file. */
+    Path fillAlmost() throws IOException {
         var hog = fill();
         try (var file = FileChannel.open(hog, StandardOpenOption.WRITE)) {
-            file.truncate(Math.max(0, file.size() - A_LITTLE));
+            file.truncate(Math.max(0, file.size() - REMAINING_BYTES));
         }
         return hog;
     }
 
     /**
-     * Lazily, for Ratis leaves the log file open that it could not begin, until its garbage is
-     * collected.
+     * Unmounts lazily, because Ratis keeps a log file that it failed to start open until garbage
+     * collection.
      */
     @Override
     public void close() throws IOException, InterruptedException {

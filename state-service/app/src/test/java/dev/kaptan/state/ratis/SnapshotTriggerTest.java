@@ -1,10 +1,10 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.RecordingStateMachine;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.state.log.RecordingStateMachine;
 
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
@@ -17,13 +17,13 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Each of the three bounds of {@link SnapshotPolicy} takes a snapshot by itself. */
+/** Tests that each of the three {@link SnapshotPolicy} limits triggers a snapshot on its own. */
 class SnapshotTriggerTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
-    private static final long FOR_EVER = Long.MAX_VALUE;
+    private static final long UNLIMITED = Long.MAX_VALUE;
 
-    private final RecordingStateMachine machine = new RecordingStateMachine();
+    private final RecordingStateMachine host = new RecordingStateMachine();
     private final Semaphore purged = new Semaphore(0);
     private long now;
     private long index;
@@ -39,8 +39,8 @@ class SnapshotTriggerTest {
                     });
 
     @Test
-    void isTakenAfterSoManyEntriesAndCountsAnew() throws Exception {
-        try (var trigger = trigger(new SnapshotPolicy(FOR_EVER, 3, HOUR))) {
+    void triggersAtTheEntryLimitAndResetsTheCount() throws Exception {
+        try (var trigger = trigger(new SnapshotPolicy(UNLIMITED, 3, HOUR))) {
             for (int round = 0; round < 2; round++) {
                 apply(trigger, "a", "b");
                 assertNone();
@@ -51,8 +51,8 @@ class SnapshotTriggerTest {
     }
 
     @Test
-    void isTakenAfterSoManyBytesButNoFewerThanTheLastOneHad() throws Exception {
-        try (var trigger = trigger(new SnapshotPolicy(10, FOR_EVER, HOUR))) {
+    void triggersAtTheByteLimitButNotBelowTheLastSnapshotSize() throws Exception {
+        try (var trigger = trigger(new SnapshotPolicy(10, UNLIMITED, HOUR))) {
             apply(trigger, "123456789");
             assertNone();
             apply(trigger, "0".repeat(100));
@@ -65,8 +65,8 @@ class SnapshotTriggerTest {
     }
 
     @Test
-    void isTakenWithTheFirstEntryAfterAnHourButNotForAnEmptyOne() throws Exception {
-        try (var trigger = trigger(new SnapshotPolicy(FOR_EVER, FOR_EVER, HOUR))) {
+    void triggersOnTheFirstNonEmptyEntryAfterAnHour() throws Exception {
+        try (var trigger = trigger(new SnapshotPolicy(UNLIMITED, UNLIMITED, HOUR))) {
             apply(trigger, "a");
             now += HOUR.toNanos() - 1;
             apply(trigger, "b");
@@ -84,12 +84,12 @@ class SnapshotTriggerTest {
 
     private SnapshotTrigger trigger(SnapshotPolicy policy) {
         var space = new DiskSpaceGuard(directory, 1 << 20, ignored -> 1L << 40);
-        return new SnapshotTrigger(machine, policy, space, () -> now);
+        return new SnapshotTrigger(host, policy, space, () -> now);
     }
 
     private void apply(SnapshotTrigger trigger, String... entries) {
         for (var entry : entries) {
-            machine.apply(bytes(entry));
+            host.apply(bytes(entry));
             trigger.applied(
                     TermIndex.valueOf(1, index++), entry.length(), snapshots, purged::release);
         }
@@ -99,10 +99,10 @@ class SnapshotTriggerTest {
         assertThat(purged.tryAcquire(50, TimeUnit.MILLISECONDS)).isFalse();
     }
 
-    /** And until its appender is done with it, which one knows by another that is demanded. */
+    /** Also waits for the writer thread to finish, by requesting another snapshot. */
     private void awaitSnapshot(SnapshotTrigger trigger) throws Exception {
         assertThat(purged.tryAcquire(60, TimeUnit.SECONDS)).isTrue();
-        var another = trigger.demand();
+        var another = trigger.request();
         apply(trigger, "demanded");
         another.get(30, TimeUnit.SECONDS);
         assertThat(purged.tryAcquire()).isTrue();

@@ -22,68 +22,71 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Members of one group in this JVM, on loopback, each with its own directory.
+ * A Raft group whose members run in this JVM on loopback, each with its own directory.
  *
- * @param <R> what the machine answers
- * @param <M> the machine
+ * @param <R> the state machine's result type
+ * @param <M> the state machine type
  */
 public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Path directory;
-    private final Supplier<M> machines;
+    private final Supplier<M> hosts;
     private final long snapshotBytes;
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final Map<String, String> moved = new LinkedHashMap<>();
     private final Map<String, RunningMember<R, M>> running =
             Collections.synchronizedMap(new LinkedHashMap<>());
 
-    /** A member that runs. */
-    public record RunningMember<R, M>(String name, ReplicatedLog<R> log, M machine) {}
+    /** A running member. */
+    public record RunningMember<R, M>(String name, ReplicatedLog<R> log, M host) {}
 
-    public TestRaftGroup(Path directory, long snapshotBytes, Supplier<M> machines) {
+    public TestRaftGroup(Path directory, long snapshotBytes, Supplier<M> hosts) {
         this.directory = directory;
         this.snapshotBytes = snapshotBytes;
-        this.machines = machines;
+        this.hosts = hosts;
     }
 
-    /** Gives members their addresses. */
-    public void know(String... names) {
+    /** Assigns addresses to the named members. */
+    public void assignAddresses(String... names) {
         for (var name : names) {
             addresses.computeIfAbsent(name, each -> "127.0.0.1:" + FreePort.any());
         }
     }
 
-    /** Starts a group of new members, or of those that stopped. */
+    /** Starts a group of new or previously stopped members. */
     public void start(String... names) throws IOException {
-        know(names);
+        assignAddresses(names);
         for (var name : names) {
             launch(name, false, List.of(names));
         }
     }
 
-    /** Starts a member that was added to the running ones. */
+    /** Starts a member that was added to the running group. */
     public RunningMember<R, M> join(String name) throws IOException {
         return launch(name, true, List.copyOf(addresses.keySet()));
     }
 
-    /** Starts a member, for the first time or again, with that machine. */
-    public ReplicatedLog<R> open(String name, M machine) throws IOException {
-        return launch(name, false, List.copyOf(addresses.keySet()), machine).log();
+    /** Starts or restarts a member with the given state machine. */
+    public ReplicatedLog<R> open(String name, M host) throws IOException {
+        return launch(name, false, List.copyOf(addresses.keySet()), host).log();
     }
 
     public RunningMember<R, M> restart(String name) throws IOException {
         return launch(name, false, List.copyOf(addresses.keySet()));
     }
 
-    /** The peer URL that a member will have. */
+    /** Returns the peer URL that a member will have. */
     public String peerUrl(String name) {
-        know(name);
-        return "http://" + own(name);
+        assignAddresses(name);
+        return "http://" + addressOf(name);
     }
 
-    /** From its next start a member is elsewhere, of which the others' settings say nothing. */
+    /**
+     * Gives a member a new address from its next start, without changing the other members'
+     * settings.
+     */
     public String move(String name) {
         moved.put(name, "127.0.0.1:" + FreePort.any());
         return peerUrl(name);
@@ -101,8 +104,8 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
         }
     }
 
-    /** Forgets a member's name and address. */
-    public void forget(String name) {
+    /** Stops a member and discards its name and address. */
+    public void discard(String name) {
         stop(name);
         addresses.remove(name);
         moved.remove(name);
@@ -150,9 +153,10 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
     }
 
     /**
-     * Transfers leadership until the member leads: a slow machine refuses it, or elects another.
+     * Retries the leadership transfer until the member is the leader. On a slow host it may be
+     * rejected, or another member may be elected.
      */
-    void makeLead(String name) {
+    void makeLeader(String name) {
         long id = member(name).log().status().self().id();
         await(
                 name + " leads",
@@ -164,13 +168,13 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
                     try {
                         leader.log().membership().transferLeadership(id);
                     } catch (MembershipException notYet) {
-                        // An election, or a member that has not caught up.
+                        // An election is in progress, or the member has not caught up.
                     }
                     return false;
                 });
     }
 
-    /** Removes a member, also where the others seem to be gone for a while. */
+    /** Removes a member, retrying while the others appear to be down. */
     void remove(long id) {
         awaitAccepted(
                 "it is removed",
@@ -183,7 +187,7 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
                 });
     }
 
-    /** Tries a change of members until it is not refused. */
+    /** Retries a membership change until it is accepted. */
     static void awaitAccepted(String what, Runnable change) {
         await(
                 what,
@@ -198,7 +202,7 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
     }
 
     public static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
                 throw new AssertionError("waited in vain until " + what);
@@ -218,13 +222,13 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
 
     private RunningMember<R, M> launch(String name, boolean joins, List<String> names)
             throws IOException {
-        return launch(name, joins, names, machines.get());
+        return launch(name, joins, names, hosts.get());
     }
 
-    private RunningMember<R, M> launch(String name, boolean joins, List<String> names, M machine)
+    private RunningMember<R, M> launch(String name, boolean joins, List<String> names, M host)
             throws IOException {
-        var log = new RatisLog<>(settings(name, joins, names), machine, message -> {});
-        var member = new RunningMember<>(name, (ReplicatedLog<R>) log, machine);
+        var log = new RatisLog<>(settings(name, joins, names), host, message -> {});
+        var member = new RunningMember<>(name, (ReplicatedLog<R>) log, host);
         running.put(name, member);
         return member;
     }
@@ -236,10 +240,12 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
                 names.stream()
                         .map(each ->
                                 new RatisSettings.Peer(
-                                        each, each.equals(name) ? own(name) : addresses.get(each)))
+                                        each,
+                                        each.equals(name) ? addressOf(name) : addresses.get(each)))
                         .toList();
-        int port = Integer.parseInt(own(name).split(":")[1]);
-        var transport = new RatisSettings.TransportSettings(new InetSocketAddress("127.0.0.1", port), null);
+        int port = Integer.parseInt(addressOf(name).split(":")[1]);
+        var transport =
+                new RatisSettings.TransportSettings(new InetSocketAddress("127.0.0.1", port), null);
         return new RatisSettings(
                 own,
                 "test",
@@ -253,7 +259,7 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
                 joins);
     }
 
-    private String own(String name) {
+    private String addressOf(String name) {
         return moved.getOrDefault(name, addresses.get(name));
     }
 

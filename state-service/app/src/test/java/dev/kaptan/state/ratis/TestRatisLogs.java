@@ -7,29 +7,29 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A log of one member in small files, for tests. */
+/** Opens single-member logs with small segment files for tests. */
 public final class TestRatisLogs {
 
-    /** Of one file of the log. */
+    /** The size of one log file. */
     public static final long SEGMENT_BYTES = 1 << 20;
 
-    /** No test appends as much: none but the snapshots that it asks for. */
+    /** Larger than any test appends, so only explicitly requested snapshots are taken. */
     static final long NO_SNAPSHOTS = 1 << 30;
 
     private TestRatisLogs() {}
 
     /**
-     * @param snapshotBytes appended since the last snapshot after which the next one is due
+     * @param snapshotBytes log bytes after which the next snapshot is due
      */
     public static <R> RatisLog<R> open(
-            Path directory, long snapshotBytes, ReplicatedStateMachine<R> machine) throws IOException {
-        return open(directory, "test", snapshotBytes, machine);
+            Path directory, long snapshotBytes, ReplicatedStateMachine<R> host) throws IOException {
+        return open(directory, "test", snapshotBytes, host);
     }
 
     static <R> RatisLog<R> open(
-            Path directory, String clusterToken, long snapshotBytes, ReplicatedStateMachine<R> machine)
+            Path directory, String clusterToken, long snapshotBytes, ReplicatedStateMachine<R> host)
             throws IOException {
-        return open(directory, clusterToken, snapshotBytes, Duration.ofSeconds(20), machine);
+        return open(directory, clusterToken, snapshotBytes, Duration.ofSeconds(20), host);
     }
 
     static <R> RatisLog<R> open(
@@ -37,7 +37,7 @@ public final class TestRatisLogs {
             String clusterToken,
             long snapshotBytes,
             Duration requestTimeout,
-            ReplicatedStateMachine<R> machine)
+            ReplicatedStateMachine<R> host)
             throws IOException {
         return new RatisLog<>(
                 new RatisSettings(
@@ -48,7 +48,7 @@ public final class TestRatisLogs {
                         SEGMENT_BYTES,
                         snapshotBytes,
                         requestTimeout),
-                machine,
+                host,
                 message -> {});
     }
 }

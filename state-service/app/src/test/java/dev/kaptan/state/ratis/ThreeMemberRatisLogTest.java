@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The contract on one of three members, of which the other two go on while it restarts. */
+/** Runs the contract on one of three members. The other two keep running while it restarts. */
 @Tag("proof")
 class ThreeMemberRatisLogTest extends ReplicatedLogContract {
 
@@ -19,14 +19,14 @@ class ThreeMemberRatisLogTest extends ReplicatedLogContract {
     private TestRaftGroup<Integer, RecordingStateMachine> group;
 
     @Override
-    protected ReplicatedLog<Integer> open(RecordingStateMachine machine) throws IOException {
+    protected ReplicatedLog<Integer> open(RecordingStateMachine host) throws IOException {
         if (group == null) {
             group = new TestRaftGroup<>(directory, 4 << 20, RecordingStateMachine::new);
-            group.know("a", "b", "c");
+            group.assignAddresses("a", "b", "c");
             group.open("b", new RecordingStateMachine());
             group.open("c", new RecordingStateMachine());
         }
-        return group.open("a", machine);
+        return group.open("a", host);
     }
 
     @AfterEach

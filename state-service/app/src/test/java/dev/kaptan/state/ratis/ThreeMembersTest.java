@@ -1,14 +1,14 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.LogStatus;
-import dev.kaptan.state.log.MembershipException;
-import dev.kaptan.state.log.RecordingStateMachine;
-import dev.kaptan.state.log.ReplicatedLogException;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.log.LogStatus;
+import dev.kaptan.state.log.MembershipException;
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Three members: what each of them answers, and what happens when one is lost. */
+/** Tests the responses of each of three members, and the behavior when one fails. */
 @Tag("proof")
 class ThreeMembersTest {
 
@@ -43,28 +43,28 @@ class ThreeMembersTest {
     }
 
     @Test
-    void everyMemberTakesEntriesAndAnswersFromItsOwnMachine() throws Exception {
-        var answers = new ArrayList<Future<List<String>>>();
+    void everyMemberAcceptsEntriesAndReturnsItsOwnApplyResult() throws Exception {
+        var responses = new ArrayList<Future<List<String>>>();
         try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var member : group.members()) {
-                answers.add(
+                responses.add(
                         clients.submit(() -> {
                             var entries = new ArrayList<String>();
                             for (int i = 0; i < 25; i++) {
                                 int at = member.log().append(bytes(member.name() + i));
-                                entries.add(member.machine().entries().get(at));
+                                entries.add(member.host().entries().get(at));
                             }
                             return entries;
                         }));
             }
         }
-        for (int i = 0; i < answers.size(); i++) {
+        for (int i = 0; i < responses.size(); i++) {
             var name = group.members().get(i).name();
-            assertThat(answers.get(i).get()).hasSize(25).allMatch(each -> each.startsWith(name));
+            assertThat(responses.get(i).get()).hasSize(25).allMatch(each -> each.startsWith(name));
         }
         for (var member : group.members()) {
             member.log().barrier();
-            assertThat(member.machine().entries()).hasSize(75).doesNotHaveDuplicates();
+            assertThat(member.host().entries()).hasSize(75).doesNotHaveDuplicates();
         }
     }
 
@@ -75,7 +75,7 @@ class ThreeMembersTest {
                 appender.log().append(bytes(appender.name() + round));
                 for (var reader : group.members()) {
                     reader.log().barrier();
-                    assertThat(reader.machine().entries()).contains(appender.name() + round);
+                    assertThat(reader.host().entries()).contains(appender.name() + round);
                 }
             }
         }
@@ -106,7 +106,7 @@ class ThreeMembersTest {
     }
 
     @Test
-    void theOthersGoOnWithoutTheLeaderAndKeepWhatItAcknowledged() throws IOException {
+    void survivesLeaderLossAndKeepsAcknowledgedEntries() throws IOException {
         var old = group.leader();
         old.log().append(bytes("before"));
         group.stop(old.name());
@@ -114,17 +114,17 @@ class ThreeMembersTest {
         survivor.log().append(bytes("after"));
         for (var member : group.members()) {
             member.log().barrier();
-            assertThat(member.machine().entries()).containsExactly("before", "after");
+            assertThat(member.host().entries()).containsExactly("before", "after");
         }
         var back = group.restart(old.name());
         back.log().barrier();
-        assertThat(back.machine().entries()).containsExactly("before", "after");
+        assertThat(back.host().entries()).containsExactly("before", "after");
     }
 
     @Test
     void withoutAMajorityReadsWritesAndLeasesFail() {
         var lonely = group.leader();
-        assertThat(lonely.log().askLeader(bytes("x"))).isEqualTo(bytes("x"));
+        assertThat(lonely.log().queryLeader(bytes("x"))).isEqualTo(bytes("x"));
         for (var member : group.members()) {
             if (member != lonely) {
                 group.stop(member.name());
@@ -132,33 +132,33 @@ class ThreeMembersTest {
         }
         assertThatExceptionOfType(ReplicatedLogException.class)
                 .as("it still believes to lead, but another may, who knows of no promise")
-                .isThrownBy(() -> lonely.log().askLeader(bytes("x")));
+                .isThrownBy(() -> lonely.log().queryLeader(bytes("x")));
         assertThatExceptionOfType(ReplicatedLogException.class)
                 .as("trap 1: Ratis' own linearizable read answers here")
                 .isThrownBy(() -> lonely.log().barrier());
         assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> lonely.log().append(bytes("x")));
-        assertThat(lonely.machine().entries()).isEmpty();
+        assertThat(lonely.host().entries()).isEmpty();
     }
 
     @Test
-    void leadershipIsHandedOverOnDemand() {
+    void transfersLeadershipOnRequest() {
         var leader = group.leader();
         var follower = group.follower();
         long id = follower.log().status().self().id();
         assertThatExceptionOfType(MembershipException.class)
                 .isThrownBy(() -> follower.log().membership().transferLeadership(id))
                 .returns(MembershipException.Reason.NOT_LEADER, MembershipException::reason);
-        group.makeLead(follower.name());
+        group.makeLeader(follower.name());
         leader.log().append(bytes("through the new one"));
-        assertThat(leader.machine().entries()).containsExactly("through the new one");
+        assertThat(leader.host().entries()).containsExactly("through the new one");
     }
 
     @Test
-    void onlyTheLeaderAppendsAsOne() {
-        assertThat(group.leader().log().appendLeading(bytes("a"))).isZero();
+    void onlyTheLeaderCanAppendAsLeader() {
+        assertThat(group.leader().log().appendAsLeader(bytes("a"))).isZero();
         assertThatExceptionOfType(ReplicatedLogException.class)
-                .isThrownBy(() -> group.follower().log().appendLeading(bytes("b")))
+                .isThrownBy(() -> group.follower().log().appendAsLeader(bytes("b")))
                 .returns(ReplicatedLogException.Reason.NO_LEADER, ReplicatedLogException::reason);
     }
 }

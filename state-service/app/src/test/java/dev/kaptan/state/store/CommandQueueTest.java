@@ -1,10 +1,10 @@
 package dev.kaptan.state.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.state.log.ReplicatedLogException;
 import dev.kaptan.state.mvcc.CommandResult;
 import dev.kaptan.state.mvcc.StoreCommand;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -18,30 +18,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** A log that answers when it is told to, and an executor that runs when it is told to. */
+/** Uses a log and an executor that the test drives manually. */
 class CommandQueueTest {
 
-    private record SubmittedEntry(int commands, CompletableFuture<List<CommandOutcome>> answer) {
+    private record SubmittedEntry(int commands, CompletableFuture<List<CommandOutcome>> response) {
         void succeed() {
-            answer.complete(
+            response.complete(
                     LongStream.range(0, commands)
-                            .<CommandOutcome>mapToObj(i -> new CommandOutcome.Succeeded(i, new CommandResult.Announced()))
+                            .<CommandOutcome>mapToObj(i ->
+                                    new CommandOutcome.Succeeded(i, new CommandResult.Announced()))
                             .toList());
         }
     }
 
     private final List<SubmittedEntry> log = new ArrayList<>();
     private final Queue<Runnable> later = new ArrayDeque<>();
-    private final CommandStats activity = new CommandStats();
+    private final CommandStats commandStats = new CommandStats();
     private boolean closing;
     private long now;
     private final CommandQueue queue =
-            new CommandQueue(this::take, this::runLater, activity, () -> now);
+            new CommandQueue(this::take, this::runLater, commandStats, () -> now);
 
     private CompletableFuture<List<CommandOutcome>> take(byte[] entry) {
-        var submitted = new SubmittedEntry(CommandBatchCodec.decode(entry).size(), new CompletableFuture<>());
+        var submitted =
+                new SubmittedEntry(
+                        CommandBatchCodec.decode(entry).size(), new CompletableFuture<>());
         log.add(submitted);
-        return submitted.answer();
+        return submitted.response();
     }
 
     private void runLater(Runnable work) {
@@ -66,7 +69,7 @@ class CommandQueueTest {
     }
 
     @Test
-    void aLoneClientChangesNoThread() {
+    void aSingleClientCausesNoThreadSwitch() {
         for (int i = 0; i < 5; i++) {
             var outcome = submit();
             assertThat(log.getLast().commands()).isEqualTo(1);
@@ -74,11 +77,11 @@ class CommandQueueTest {
             assertThat(outcome).isDone();
             assertThat(later).isEmpty();
         }
-        assertThat(activity.pending()).isZero();
+        assertThat(commandStats.pending()).isZero();
     }
 
     @Test
-    void whatComesWhileTwoEntriesAreUnderWayGathersForTheNext() {
+    void batchesCommandsThatArriveWhileTwoEntriesAreInFlight() {
         submit(2);
         var gathered = submit(7);
         assertThat(log).hasSize(2);
@@ -94,32 +97,34 @@ class CommandQueueTest {
                 .as("the applying thread does not answer many")
                 .noneMatch(CompletableFuture::isDone);
         runAll();
-        assertThat(gathered.stream().map(each -> ((CommandOutcome.Succeeded) each.join()).revision()))
+        assertThat(
+                        gathered.stream()
+                                .map(each -> ((CommandOutcome.Succeeded) each.join()).revision()))
                 .containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
     }
 
     @Test
-    void aFailureIsForThoseInTheEntryAlone() {
+    void aFailureAffectsOnlyTheCommandsInThatEntry() {
         submit(2);
         var failing = submit(3);
         log.get(0).succeed();
         runAll();
         var others = submit(3);
-        log.get(2).answer().completeExceptionally(ReplicatedLogException.timeout(null));
+        log.get(2).response().completeExceptionally(ReplicatedLogException.timeout(null));
         runAll();
         assertThat(failing)
-                .allSatisfy(
-                        each -> assertThat(each.exceptionNow()).isInstanceOf(ReplicatedLogException.class));
+                .allSatisfy(each ->
+                        assertThat(each.exceptionNow()).isInstanceOf(ReplicatedLogException.class));
         log.get(1).succeed();
         runAll();
         log.getLast().succeed();
         runAll();
         assertThat(others).allMatch(each -> each.state() == CompletableFuture.State.SUCCESS);
-        assertThat(activity.failed()).isEqualTo(3);
-        assertThat(activity.pending()).isZero();
+        assertThat(commandStats.failed()).isEqualTo(3);
+        assertThat(commandStats.pending()).isZero();
     }
 
-    /** Else each entry that times out makes the next ones wait for as long again. */
+    /** Otherwise each entry that times out would delay the following ones by another timeout. */
     @Test
     void aCommandThatHasWaitedTooLongFailsWithoutBeingExecuted() {
         submit(2);
@@ -127,18 +132,18 @@ class CommandQueueTest {
         now += TimeUnit.SECONDS.toNanos(5);
         var others = submit(1);
         now += TimeUnit.SECONDS.toNanos(3);
-        log.getFirst().answer().completeExceptionally(ReplicatedLogException.timeout(null));
+        log.getFirst().response().completeExceptionally(ReplicatedLogException.timeout(null));
         runAll();
         assertThat(overdue)
-                .allSatisfy(
-                        each -> assertThat(each.exceptionNow()).isInstanceOf(ReplicatedLogException.class));
+                .allSatisfy(each ->
+                        assertThat(each.exceptionNow()).isInstanceOf(ReplicatedLogException.class));
         assertThat(log.getLast().commands()).isEqualTo(1);
         log.getLast().succeed();
         runAll();
         assertThat(others).allMatch(each -> each.state() == CompletableFuture.State.SUCCESS);
         log.get(1).succeed();
         runAll();
-        assertThat(activity.pending()).isZero();
+        assertThat(commandStats.pending()).isZero();
     }
 
     @Test
@@ -146,10 +151,10 @@ class CommandQueueTest {
         submit(2);
         var waiting = submit(3);
         closing = true;
-        log.get(0).answer().completeExceptionally(ReplicatedLogException.timeout(null));
-        log.get(1).answer().completeExceptionally(ReplicatedLogException.timeout(null));
+        log.get(0).response().completeExceptionally(ReplicatedLogException.timeout(null));
+        log.get(1).response().completeExceptionally(ReplicatedLogException.timeout(null));
         assertThat(log).hasSize(3);
-        log.get(2).answer().completeExceptionally(ReplicatedLogException.timeout(null));
+        log.get(2).response().completeExceptionally(ReplicatedLogException.timeout(null));
         assertThat(waiting).allMatch(CompletableFuture::isCompletedExceptionally);
     }
 }

@@ -1,14 +1,14 @@
 package dev.kaptan.state.store;
 
+import static dev.kaptan.state.TestBytes.bytes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.state.log.ReplicatedStateMachine;
 import dev.kaptan.state.mvcc.KvOperation;
 import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.ratis.RatisLog;
 import dev.kaptan.state.ratis.TestRatisLogs;
-import static dev.kaptan.state.TestBytes.bytes;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a start has to read goes by the size of the data, not by how often it was changed. */
+/** Tests that startup cost depends on the size of the data, not on the number of past changes. */
 @Tag("proof")
 class RestartOnRatisTest {
 
@@ -28,30 +28,30 @@ class RestartOnRatisTest {
     private static final int VALUE_BYTES = 20_000;
     private static final long SNAPSHOT_EVERY = 2 << 20;
 
-    /** The open log file, what is logged between two snapshots, two snapshots, and the reserve. */
-    private static final long MOST_BYTES = 12 << 20;
+    /** Covers the open log file, the log between two snapshots, two snapshots, and the reserve. */
+    private static final long MAX_BYTES = 12 << 20;
 
     @TempDir private Path directory;
 
     @Test
-    void readsNoMoreAfterALongHistory() throws Exception {
+    void replayStaysBoundedAfterALongHistory() throws Exception {
         long revision = write(1_200);
-        assertThat(bytesOnDisk()).as("of 24 MB that were logged").isLessThan(MOST_BYTES);
-        var machine = new CountingStateMachine();
-        try (var log = open(machine)) {
+        assertThat(bytesOnDisk()).as("of 24 MB that were logged").isLessThan(MAX_BYTES);
+        var host = new CountingStateMachine();
+        try (var log = open(host)) {
             assertThat(log.status().appliedIndex()).isPositive();
-            assertThat(machine.replayed)
+            assertThat(host.replayed)
                     .as("entries replayed")
                     .isLessThan((int) (2 * SNAPSHOT_EVERY / VALUE_BYTES));
-            assertThat(machine.store.store().revision()).isEqualTo(revision);
-            assertThat(machine.store.store().view().keyCount()).isEqualTo(KEYS);
+            assertThat(host.store.store().revision()).isEqualTo(revision);
+            assertThat(host.store.store().view().keyCount()).isEqualTo(KEYS);
         }
     }
 
     private long write(int puts) throws Exception {
-        var machine = new StoreStateMachine();
-        try (var log = open(machine)) {
-            var store = new StateStore(log, machine, Runnable::run);
+        var host = new StoreStateMachine();
+        try (var log = open(host)) {
+            var store = new StateStore(log, host, Runnable::run);
             for (int i = 0; i < puts; i++) {
                 var key = bytes("key-" + i % KEYS);
                 long revision =
@@ -64,13 +64,13 @@ class RestartOnRatisTest {
                 }
             }
             awaitPurge();
-            return machine.store().revision();
+            return host.store().revision();
         }
     }
 
-    /** Snapshots and purges go on beside the writes. */
+    /** Snapshots and purges run concurrently with the writes. */
     private void awaitPurge() throws IOException, InterruptedException {
-        for (int wait = 0; wait < 200 && bytesOnDisk() >= MOST_BYTES; wait++) {
+        for (int wait = 0; wait < 200 && bytesOnDisk() >= MAX_BYTES; wait++) {
             Thread.sleep(50);
         }
     }
@@ -84,11 +84,12 @@ class RestartOnRatisTest {
         }
     }
 
-    private <R> RatisLog<R> open(ReplicatedStateMachine<R> machine) throws IOException {
-        return TestRatisLogs.open(directory, SNAPSHOT_EVERY, machine);
+    private <R> RatisLog<R> open(ReplicatedStateMachine<R> host) throws IOException {
+        return TestRatisLogs.open(directory, SNAPSHOT_EVERY, host);
     }
 
-    private static final class CountingStateMachine implements ReplicatedStateMachine<List<CommandOutcome>> {
+    private static final class CountingStateMachine
+            implements ReplicatedStateMachine<List<CommandOutcome>> {
 
         private final StoreStateMachine store = new StoreStateMachine();
         private int replayed;

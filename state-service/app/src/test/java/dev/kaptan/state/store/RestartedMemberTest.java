@@ -1,13 +1,13 @@
 package dev.kaptan.state.store;
 
-import dev.kaptan.state.log.ReplicatedLogException;
-import dev.kaptan.state.mvcc.KvOperation;
-import dev.kaptan.state.ratis.TestRaftGroup;
 import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.ratis.TestRaftGroup;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** What a member of three may say of its own before the others tell it what to apply. */
+/** Tests what a restarted member of three may serve before it has caught up with the others. */
 @Tag("proof")
 class RestartedMemberTest {
 
@@ -45,7 +45,7 @@ class RestartedMemberTest {
             group.stop(name);
         }
         var restarted = group.restart("a");
-        assertThat(restarted.machine().store().revision())
+        assertThat(restarted.host().store().revision())
                 .as("what is in its log need not be committed")
                 .isLessThan(written);
         var store = store(restarted);
@@ -60,7 +60,8 @@ class RestartedMemberTest {
         return store.execute(new KvOperation.Put(KEY, KEY, 0, false, false, false)).revision();
     }
 
-    private StateStore store(TestRaftGroup.RunningMember<List<CommandOutcome>, StoreStateMachine> member) {
-        return new StateStore(member.log(), member.machine(), executor);
+    private StateStore store(
+            TestRaftGroup.RunningMember<List<CommandOutcome>, StoreStateMachine> member) {
+        return new StateStore(member.log(), member.host(), executor);
     }
 }

@@ -1,5 +1,10 @@
 package dev.kaptan.state.store;
 
+import static dev.kaptan.state.TestBytes.bytes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
 import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.mvcc.CommandResult;
 import dev.kaptan.state.mvcc.KeyRange;
@@ -11,11 +16,6 @@ import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.mvcc.TxnComparison;
 import dev.kaptan.state.watch.WatchHub;
 import dev.kaptan.state.watch.WatchSubscriber;
-import static dev.kaptan.state.TestBytes.bytes;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 
-/** What the store owes its clients over any log. */
+/** The contract that the store must satisfy on any log. */
 abstract class StateStoreContract {
 
     private static final int CLIENTS = 8;
@@ -41,16 +41,17 @@ abstract class StateStoreContract {
     private ReplicatedLog<List<CommandOutcome>> log;
     private StateStore store;
 
-    /** Opens the log over the test's disk, which is empty at first and kept between openings. */
-    protected abstract ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine machine) throws IOException;
+    /** Opens the log on the test's storage, which starts empty and is kept across reopens. */
+    protected abstract ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine host)
+            throws IOException;
 
     @BeforeEach
     void openStore() throws IOException {
-        var machine = new StoreStateMachine();
+        var host = new StoreStateMachine();
         hub = new WatchHub();
-        machine.listen(hub);
-        log = open(machine);
-        store = new StateStore(log, machine, threads);
+        host.addListener(hub);
+        log = open(host);
+        store = new StateStore(log, host, threads);
     }
 
     @AfterEach
@@ -68,15 +69,17 @@ abstract class StateStoreContract {
     }
 
     @Test
-    void throwsWhatTheStateForbidsAndGoesOn() {
+    void throwsForARejectedCommandAndKeepsWorking() {
         assertThatExceptionOfType(RequestRejectedException.class)
                 .isThrownBy(() -> store.execute(new StoreCommand.LeaseRevoke(7)))
-                .returns(RequestRejectedException.Reason.LEASE_NOT_FOUND, RequestRejectedException::reason);
+                .returns(
+                        RequestRejectedException.Reason.LEASE_NOT_FOUND,
+                        RequestRejectedException::reason);
         assertThat(store.execute(put("a", "1")).revision()).isEqualTo(2);
     }
 
     @Test
-    void noIncrementOfManyClientsIsLost() throws Exception {
+    void concurrentIncrementsAreNotLost() throws Exception {
         store.execute(put("counter", "0"));
         inParallel(() -> {
             for (int round = 0; round < ROUNDS; round++) {
@@ -112,16 +115,17 @@ abstract class StateStoreContract {
     }
 
     @Test
-    void whatIsDueCoversEverythingAcknowledged() {
+    void pendingWatchReadsCoverEverythingAcknowledged() {
         var subscriber = hub.subscribe(() -> {});
         var watch = subscriber.watch(KeyRange.single(bytes("a")), 0);
         for (int round = 0; round < ROUNDS; round++) {
             long revision = store.execute(put("a", "v")).revision();
             var due = subscriber.take();
             assertThat(due.upTo()).isGreaterThanOrEqualTo(revision);
-            assertThat(due.readings()).containsExactly(new WatchSubscriber.PendingRead(watch, revision));
+            assertThat(due.reads())
+                    .containsExactly(new WatchSubscriber.PendingRead(watch, revision));
         }
-        assertThat(subscriber.take().readings()).isEmpty();
+        assertThat(subscriber.take().reads()).isEmpty();
         subscriber.close();
         assertThat(hub.watchers()).isZero();
     }
@@ -144,21 +148,25 @@ abstract class StateStoreContract {
     }
 
     @Test
-    void compactionForgetsTheOldAndKeepsTheNew() {
+    void compactionDiscardsOldRevisionsAndKeepsNewOnes() {
         LongStream.range(0, 10).forEach(i -> store.execute(put("a", "" + i)));
         store.execute(new StoreCommand.Compact(8));
         assertThat(text(get("a", 8).value())).isEqualTo("6");
         assertThatExceptionOfType(RequestRejectedException.class)
                 .isThrownBy(() -> get("a", 7))
-                .returns(RequestRejectedException.Reason.COMPACTED, RequestRejectedException::reason);
+                .returns(
+                        RequestRejectedException.Reason.COMPACTED,
+                        RequestRejectedException::reason);
         assertThatExceptionOfType(RequestRejectedException.class)
                 .isThrownBy(() -> store.execute(new StoreCommand.Compact(100)))
-                .returns(RequestRejectedException.Reason.FUTURE_REVISION, RequestRejectedException::reason);
+                .returns(
+                        RequestRejectedException.Reason.FUTURE_REVISION,
+                        RequestRejectedException::reason);
     }
 
     private void read(WatchSubscriber subscriber, List<Long> seen) {
         var due = subscriber.take();
-        for (var reading : due.readings()) {
+        for (var reading : due.reads()) {
             for (long revision = reading.from(); revision <= due.upTo(); revision++) {
                 long number = revision;
                 store.local()

@@ -10,7 +10,7 @@ class StateStoreInMemoryTest extends StateStoreContract {
     private final InMemoryLog.SimulatedDisk disk = new InMemoryLog.SimulatedDisk();
 
     @Override
-    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine machine) {
-        return new InMemoryLog<>(machine, disk);
+    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine host) {
+        return new InMemoryLog<>(host, disk);
     }
 }

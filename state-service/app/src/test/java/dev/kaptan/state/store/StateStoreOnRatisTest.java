@@ -16,7 +16,7 @@ class StateStoreOnRatisTest extends StateStoreContract {
     @TempDir private Path directory;
 
     @Override
-    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine machine) throws IOException {
+    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine host) throws IOException {
         return new RatisLog<>(
                 new RatisSettings(
                         directory,
@@ -26,7 +26,7 @@ class StateStoreOnRatisTest extends StateStoreContract {
                         8 << 20,
                         32 << 20,
                         Duration.ofSeconds(20)),
-                machine,
+                host,
                 message -> {});
     }
 }

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The contract on one of three members, of which the other two go on while it restarts. */
+/** Runs the contract on one of three members. The other two keep running while it restarts. */
 @Tag("proof")
 class StateStoreOnThreeMembersTest extends StateStoreContract {
 
@@ -19,14 +19,14 @@ class StateStoreOnThreeMembersTest extends StateStoreContract {
     private TestRaftGroup<List<CommandOutcome>, StoreStateMachine> group;
 
     @Override
-    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine machine) throws IOException {
+    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine host) throws IOException {
         if (group == null) {
             group = new TestRaftGroup<>(directory, 32 << 20, StoreStateMachine::new);
-            group.know("a", "b", "c");
+            group.assignAddresses("a", "b", "c");
             group.open("b", new StoreStateMachine());
             group.open("c", new StoreStateMachine());
         }
-        return group.open("a", machine);
+        return group.open("a", host);
     }
 
     @AfterEach

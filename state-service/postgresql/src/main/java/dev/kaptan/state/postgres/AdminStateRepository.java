@@ -6,7 +6,7 @@ import org.springframework.data.repository.Repository;
 
 import java.util.Optional;
 
-/** The one row of users, roles and alarms, once there are any. */
+/** Repository for the single row of users, roles and alarms. The row exists once there are any. */
 interface AdminStateRepository extends Repository<AdminStateRow, Boolean> {
 
     @Query("SELECT * FROM administration WHERE batch > :batch")

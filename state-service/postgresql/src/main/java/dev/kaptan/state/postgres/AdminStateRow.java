@@ -3,6 +3,6 @@ package dev.kaptan.state.postgres;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.relational.core.mapping.Table;
 
-/** Users, roles and alarms. */
+/** The database row that holds the encoded users, roles and alarms. */
 @Table("administration")
 record AdminStateRow(@Id boolean onlyRow, long batch, byte[] content) {}

@@ -6,8 +6,9 @@ import org.springframework.data.repository.Repository;
 
 import java.util.List;
 
-/** Commands that instances hear of as they follow the log. */
-interface AnnouncementRepository extends Repository<AnnouncementRow, AnnouncementRow.AnnouncementId> {
+/** Repository of the commands that instances receive as they follow the log. */
+interface AnnouncementRepository
+        extends Repository<AnnouncementRow, AnnouncementRow.AnnouncementId> {
 
     @Query("SELECT * FROM announcement WHERE batch > :batch ORDER BY batch, ordinal")
     List<AnnouncementRow> after(long batch);

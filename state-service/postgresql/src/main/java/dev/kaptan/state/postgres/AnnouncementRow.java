@@ -4,11 +4,11 @@ import org.springframework.data.annotation.Id;
 import org.springframework.data.relational.core.mapping.Embedded;
 import org.springframework.data.relational.core.mapping.Table;
 
-/** A command that every instance hears of. */
+/** A stored command that is delivered to every instance. */
 @Table("announcement")
 record AnnouncementRow(
         @Id @Embedded(onEmpty = Embedded.OnEmpty.USE_NULL) AnnouncementId place, byte[] command) {
 
-    /** Which entry it belongs to, and after how many of the same. */
+    /** The log entry that the announcement belongs to, and its position within that entry. */
     record AnnouncementId(long batch, int ordinal) {}
 }

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Appends a batch: waits for the lock that all instances share, catches up, plans, writes the rows
- * and commits. The replica shows them after the commit. Not thread-safe.
+ * Appends a batch: takes the lock shared by all instances, catches up, stages the changes, writes
+ * the rows and commits. The replica publishes them after the commit. Not thread-safe.
  *
- * <p>If the answer to a commit is lost, the commit may or may not have happened. The next
- * transaction that holds the lock finds out, because the lost one has ended by then: an entry with
- * its id is at its index, or never will be.
+ * <p>If the response to a commit is lost, the commit may or may not have happened. The next
+ * transaction that holds the lock can tell, because the earlier one has ended by then: either an
+ * entry with its ID exists at its index, or it never will.
  */
 final class BatchAppender {
 
@@ -27,7 +27,7 @@ final class BatchAppender {
     private final BatchRepository batches;
     private final DatabaseRetry retry;
 
-    /** Commit was demanded and not answered. */
+    /** Thrown when a commit was sent but no response arrived. */
     private static final class UnknownCommitException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -39,7 +39,7 @@ final class BatchAppender {
         }
     }
 
-    private record AppendAttempt(StagedBatch planned, @Nullable BatchRow batch) {}
+    private record AppendAttempt(StagedBatch stagedBatch, @Nullable BatchRow batch) {}
 
     BatchAppender(PostgresDatabase database, InMemoryReplica replica, DatabaseRetry retry) {
         this.database = database;
@@ -54,7 +54,7 @@ final class BatchAppender {
             try {
                 return publish(retry.withRetries(() -> attempt(entry)));
             } catch (UnknownCommitException unknown) {
-                if (tookPlace(unknown)) {
+                if (wasCommitted(unknown)) {
                     return publish(unknown.attempt);
                 }
             }
@@ -81,10 +81,10 @@ final class BatchAppender {
     private AppendAttempt write(byte[] entry) {
         var newest = writer.lockNewest();
         replica.catchUp(newest);
-        var planned = replica.plan(entry);
-        var plan = planned.plan();
-        if (plan.isEmpty() && planned.announcements().isEmpty()) {
-            return new AppendAttempt(planned, null);
+        var stagedBatch = replica.plan(entry);
+        var plan = stagedBatch.stagedChanges();
+        if (plan.isEmpty() && stagedBatch.announcements().isEmpty()) {
+            return new AppendAttempt(stagedBatch, null);
         }
         var batch =
                 new BatchRow(
@@ -92,27 +92,27 @@ final class BatchAppender {
                         UUID.randomUUID(),
                         plan.revision(),
                         plan.compactedRevision());
-        writer.write(batch, planned);
-        return new AppendAttempt(planned, batch);
+        writer.write(batch, stagedBatch);
+        return new AppendAttempt(stagedBatch, batch);
     }
 
     private List<CommandOutcome> publish(AppendAttempt attempt) {
         if (attempt.batch() != null) {
-            replica.publish(attempt.planned(), attempt.batch());
+            replica.publish(attempt.stagedBatch(), attempt.batch());
         }
-        return attempt.planned().outcomes();
+        return attempt.stagedBatch().outcomes();
     }
 
-    private boolean tookPlace(UnknownCommitException unknown) {
+    private boolean wasCommitted(UnknownCommitException unknown) {
         var batch = unknown.attempt.batch();
         try {
-            return batch != null && retry.withRetries(() -> stands(batch));
+            return batch != null && retry.withRetries(() -> exists(batch));
         } catch (ReplicatedLogException stillUnknown) {
             throw ReplicatedLogException.timeout(unknown);
         }
     }
 
-    private boolean stands(BatchRow batch) {
+    private boolean exists(BatchRow batch) {
         return database.write(() -> {
             writer.lockNewest();
             return batches.findById(batch.index())

@@ -6,7 +6,7 @@ import org.springframework.data.repository.Repository;
 
 import java.util.Optional;
 
-/** The log's entries. */
+/** Repository of log entries. */
 interface BatchRepository extends Repository<BatchRow, Long> {
 
     Optional<BatchRow> findById(long index);

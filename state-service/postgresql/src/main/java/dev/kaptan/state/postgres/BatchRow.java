@@ -5,6 +5,6 @@ import org.springframework.data.relational.core.mapping.Table;
 
 import java.util.UUID;
 
-/** An entry of the log, and where the store stands after it. */
+/** A log entry, with the store's revision and compacted revision after it. */
 @Table("batch")
 record BatchRow(@Id long index, UUID id, long revision, long compacted) {}

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The statements of an append. They are written by hand, for each costs all writers a round trip to
- * the database.
+ * Executes the SQL of an append. The statements are handwritten because each round trip to the
+ * database delays all writers.
  */
 final class BatchWriter {
 
     /**
-     * Two statements on one trip. They cannot be one: a statement sees what was committed when it
-     * began, and the lock may have been waited for since.
+     * Two statements in one round trip. They cannot be merged: a statement sees only what was
+     * committed when it began, and it may then wait for the lock.
      */
     private static final String LOCK =
             "SELECT pg_advisory_xact_lock(?); SELECT index, id, revision, compacted FROM batch"
@@ -50,13 +50,10 @@ final class BatchWriter {
         this.administrations = database.repository(AdminStateRepository.class);
         this.announcements = database.repository(AnnouncementRepository.class);
         this.channel = database.channel();
-        this.lock = database.lock("append");
+        this.lock = database.advisoryLockId("append");
     }
 
-    /**
-     * Waits until this transaction is the only one that may append, until its end, and answers the
-     * newest entry.
-     */
+    /** Takes the append lock for the rest of the transaction, and returns the newest entry. */
     BatchRow lockNewest() {
         PreparedStatementCallback<BatchRow> callback =
                 statement -> {
@@ -72,27 +69,27 @@ final class BatchWriter {
         return newest;
     }
 
-    void write(BatchRow batch, StagedBatch planned) {
-        var plan = planned.plan();
+    void write(BatchRow batch, StagedBatch stagedBatch) {
+        var stagedChanges = stagedBatch.stagedChanges();
         PreparedStatementCallback<Boolean> callback =
                 statement -> {
-                    fill(statement, batch, plan.events());
+                    fill(statement, batch, stagedChanges.events());
                     return statement.execute();
                 };
         jdbc.execute(WRITE, callback);
-        writeLeases(batch, plan);
-        byte[] administration = plan.changedAdministration();
+        writeLeases(batch, stagedChanges);
+        byte[] administration = stagedChanges.changedAdminState();
         if (administration != null) {
             administrations.put(batch.index(), administration);
         }
         int ordinal = 0;
-        for (var command : planned.announcements()) {
+        for (var command : stagedBatch.announcements()) {
             announcements.add(batch.index(), ordinal++, command);
         }
     }
 
-    private void writeLeases(BatchRow batch, StagedChanges plan) {
-        for (var change : plan.leaseChanges()) {
+    private void writeLeases(BatchRow batch, StagedChanges stagedChanges) {
+        for (var change : stagedChanges.leaseChanges()) {
             switch (change) {
                 case LeaseChange.Granted(long id, long ttl) -> leases.grant(id, ttl, batch.index());
                 case LeaseChange.Revoked(long id) -> leases.revoke(id, batch.index());
@@ -122,7 +119,7 @@ final class BatchWriter {
         statement.setString(15, "" + batch.index());
     }
 
-    /** The rows of some revisions, turned into an array for each column. */
+    /** The rows of several revisions, transposed into one array per column. */
     private static final class ColumnArrays {
 
         private final Long[] revisions;

@@ -4,7 +4,7 @@ import org.springframework.data.jdbc.repository.query.Modifying;
 import org.springframework.data.jdbc.repository.query.Query;
 import org.springframework.data.repository.Repository;
 
-/** The one row about the cluster. */
+/** Repository for the single cluster row. */
 interface ClusterRepository extends Repository<ClusterRow, Boolean> {
 
     @Query("SELECT * FROM cluster")
@@ -16,5 +16,5 @@ interface ClusterRepository extends Repository<ClusterRow, Boolean> {
 
     @Modifying
     @Query("UPDATE cluster SET term = term + 1, leader = :member")
-    int lead(long member);
+    int becomeLeader(long member);
 }

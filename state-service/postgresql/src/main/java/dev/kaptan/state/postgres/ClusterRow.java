@@ -4,9 +4,9 @@ import org.springframework.data.annotation.Id;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * What is true of all instances.
+ * The cluster-wide state shared by all instances.
  *
- * @param swept the revision up to which superseded rows are deleted
+ * @param swept the revision up to which superseded rows have been deleted
  */
 @Table("cluster")
 record ClusterRow(@Id boolean onlyRow, long id, long term, long leader, long swept) {}

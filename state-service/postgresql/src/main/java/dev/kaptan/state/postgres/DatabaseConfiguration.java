@@ -13,7 +13,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 
 import javax.sql.DataSource;
 
-/** The repositories over a data source, in an application context of their own. */
+/** Configures the repositories for a data source, in their own application context. */
 @Configuration
 @EnableJdbcRepositories(basePackageClasses = DatabaseConfiguration.class)
 class DatabaseConfiguration extends AbstractJdbcConfiguration {
@@ -21,7 +21,7 @@ class DatabaseConfiguration extends AbstractJdbcConfiguration {
     @Bean
     JdbcTemplate jdbcTemplate(DataSource dataSource) {
         var template = new JdbcTemplate(dataSource);
-        // A long table is streamed, not gathered.
+        // Stream large tables instead of loading them into memory.
         template.setFetchSize(1_000);
         return template;
     }
@@ -36,7 +36,7 @@ class DatabaseConfiguration extends AbstractJdbcConfiguration {
         return new JdbcTransactionManager(dataSource);
     }
 
-    /** Said, so that a start need not ask the database what it is. */
+    /** Fixed, so that startup need not query the database for its dialect. */
     @Bean
     @Override
     public JdbcDialect jdbcDialect(NamedParameterJdbcOperations operations) {

@@ -9,13 +9,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Properties;
 
-/** How connections are made, in the pool and beside it. */
+/** Creates the connection pool and dedicated session connections. */
 final class DatabaseConnections {
 
     /**
      * An append, a barrier, a catch-up, renewals, an expiry and a sweep may run at the same time.
      */
-    private static final int POOLED = 6;
+    private static final int POOL_SIZE = 6;
 
     private DatabaseConnections() {}
 
@@ -25,7 +25,7 @@ final class DatabaseConnections {
         config.setJdbcUrl(settings.url());
         config.setUsername(settings.username());
         config.setPassword(settings.password());
-        config.setMaximumPoolSize(POOLED);
+        config.setMaximumPoolSize(POOL_SIZE);
         config.setMinimumIdle(1);
         config.setConnectionTimeout(1_000);
         config.setInitializationFailTimeout(settings.requestTimeout().toMillis());
@@ -33,8 +33,8 @@ final class DatabaseConnections {
         return new HikariDataSource(config);
     }
 
-    /** A connection for what lives as long as its session: locks, LISTEN, heartbeats. */
-    static Connection session(PostgresSettings settings) throws SQLException {
+    /** Opens a dedicated connection for session-scoped state: locks, LISTEN and heartbeats. */
+    static Connection openSession(PostgresSettings settings) throws SQLException {
         var properties = properties(settings);
         properties.setProperty("user", settings.username());
         properties.setProperty("password", settings.password());
@@ -42,8 +42,8 @@ final class DatabaseConnections {
     }
 
     /**
-     * Limits every wait on both sides to about the request timeout. A transaction whose client is
-     * gone must not keep the lock that all writers need.
+     * Limits every client-side and server-side wait to about the request timeout. A transaction
+     * whose client is gone must not keep the lock that all writers need.
      */
     private static Properties properties(PostgresSettings settings) {
         Duration timeout = settings.requestTimeout();

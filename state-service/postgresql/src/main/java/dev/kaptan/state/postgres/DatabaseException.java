@@ -2,7 +2,7 @@ package dev.kaptan.state.postgres;
 
 import java.io.IOException;
 
-/** The database cannot be used; the message is the driver's, in one line. */
+/** Thrown when the database is unusable. The message is the first line of the driver's message. */
 public final class DatabaseException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -16,6 +16,6 @@ public final class DatabaseException extends IOException {
         while (root.getCause() != null) {
             root = root.getCause();
         }
-        return String.valueOf(root.getMessage()).lines().findFirst().orElse("no reason is known");
+        return String.valueOf(root.getMessage()).lines().findFirst().orElse("unknown cause");
     }
 }

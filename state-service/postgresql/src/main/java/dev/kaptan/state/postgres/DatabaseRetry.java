@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Retries while the database is unreachable, for as long as a request may take. A restart of the
- * database is then a pause for clients, not an error. After a longer outage every call gets one
- * attempt, until one succeeds.
+ * Retries while the database is unreachable, up to the request timeout. A database restart is then
+ * a pause for clients, not an error. After a longer outage, every call gets a single attempt until
+ * one succeeds.
  */
 final class DatabaseRetry {
 
@@ -28,7 +28,9 @@ final class DatabaseRetry {
         this.timeout = timeout;
     }
 
-    /** The work must have changed nothing when it throws what the database throws. */
+    /**
+     * Runs the work with retries. It must have had no effect when it throws a database exception.
+     */
     <T> T withRetries(Supplier<T> work) {
         long deadline = System.nanoTime() + timeout.toNanos();
         for (; ; ) {
@@ -46,7 +48,7 @@ final class DatabaseRetry {
         }
     }
 
-    /** From now on nothing is tried any more. */
+    /** Makes all further attempts fail. */
     void close() {
         closed = true;
     }
@@ -59,7 +61,7 @@ final class DatabaseRetry {
 
     private ReplicatedLogException giveUp(RuntimeException cause) {
         if (!exhausted) {
-            LOG.warn("the database does not answer: {}", cause.getMessage());
+            LOG.warn("the database is not responding: {}", cause.getMessage());
         }
         exhausted = true;
         requireOpen();

@@ -2,12 +2,12 @@ package dev.kaptan.state.postgres;
 
 import java.io.IOException;
 
-/** Another instance on the same schema goes by this one's name. */
+/** Thrown when another instance on the same schema uses this instance's name. */
 public final class DuplicateInstanceNameException extends IOException {
 
     private static final long serialVersionUID = 1L;
 
     DuplicateInstanceNameException(String name) {
-        super("another instance goes by the name '" + name + "'");
+        super("another instance uses the name '" + name + "'");
     }
 }

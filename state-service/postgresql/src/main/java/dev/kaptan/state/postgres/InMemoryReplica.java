@@ -20,15 +20,15 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The store in the heap, and up to which entry it repeats the tables. It moves from entry to entry,
- * so that every revision passes by in order; one thread at a time moves it.
+ * The in-memory copy of the tables, and the last log entry applied to it. It advances entry by
+ * entry, so every revision is published in order. Only one thread advances it at a time.
  */
 final class InMemoryReplica {
 
     private static final Logger LOG = LoggerFactory.getLogger(InMemoryReplica.class);
     private static final UUID NONE = new UUID(0, 0);
 
-    private final StoreStateMachine machine;
+    private final StoreStateMachine host;
     private final BatchRepository batches;
     private final RevisionRepository revisions;
     private final LeaseRepository leases;
@@ -36,8 +36,8 @@ final class InMemoryReplica {
     private final AnnouncementRepository announcements;
     private volatile BatchRow applied = new BatchRow(-1, NONE, 0, 0);
 
-    InMemoryReplica(StoreStateMachine machine, PostgresDatabase database) {
-        this.machine = machine;
+    InMemoryReplica(StoreStateMachine host, PostgresDatabase database) {
+        this.host = host;
         this.batches = database.repository(BatchRepository.class);
         this.revisions = database.repository(RevisionRepository.class);
         this.leases = database.repository(LeaseRepository.class);
@@ -49,48 +49,51 @@ final class InMemoryReplica {
         return applied.index();
     }
 
-    /** What a lease was granted for; null if this instance, which may be behind, knows none. */
+    /**
+     * Returns a lease's granted TTL, or null if this instance, which may lag, does not know the
+     * lease.
+     */
     @Nullable Long leaseTtlSeconds(long id) {
-        return machine.store().view().leaseTtlSeconds(id);
+        return host.store().view().leaseTtlSeconds(id);
     }
 
     int leases() {
-        return machine.store().view().leases().size();
+        return host.store().view().leases().size();
     }
 
     /**
-     * Takes over what others have appended up to {@code newest}; to be called within a transaction
-     * that sees it.
+     * Applies the entries that other instances appended, up to {@code newest}. Must be called in a
+     * transaction that sees that entry.
      */
     void catchUp(BatchRow newest) {
         if (newest.id().equals(applied.id())) {
             return;
         }
-        var announced = announced();
-        if (continues(newest)) {
-            machine.publish(repeat(newest), announced);
+        var announced = pendingAnnouncements();
+        if (canCatchUpIncrementally(newest)) {
+            host.publish(replay(newest), announced);
         } else {
-            machine.replace(load(newest));
-            machine.tell(announced);
+            host.replace(load(newest));
+            host.deliverAnnouncements(announced);
         }
         applied = newest;
     }
 
     StagedBatch plan(byte[] entry) {
-        return machine.plan(entry);
+        return host.plan(entry);
     }
 
-    /** Makes what this instance has appended the truth. */
-    void publish(StagedBatch planned, BatchRow batch) {
-        machine.publish(planned);
+    /** Publishes a batch that this instance has committed. */
+    void publish(StagedBatch stagedBatch, BatchRow batch) {
+        host.publish(stagedBatch);
         applied = batch;
     }
 
     /**
-     * Whether the tables still have everything after what is applied. Compaction may have taken
-     * some of it, and a database that was restored from a backup has another past.
+     * Returns whether the tables still hold everything after the applied entry. Compaction may have
+     * removed some of it, and a database restored from a backup has a different history.
      */
-    private boolean continues(BatchRow newest) {
+    private boolean canCatchUpIncrementally(BatchRow newest) {
         if (applied.index() < 0) {
             return false;
         }
@@ -100,8 +103,8 @@ final class InMemoryReplica {
                         .isPresent();
         if (!samePast && newest.index() <= applied.index()) {
             LOG.error(
-                    "the database has lost entries: it ends at {}, {} was applied; all is loaded"
-                            + " anew, and revisions may be given out again",
+                    "the database has lost entries: it ends at {}, but {} was applied; reloading"
+                            + " everything, and revisions may be reused",
                     newest.index(),
                     applied.index());
         }
@@ -109,7 +112,7 @@ final class InMemoryReplica {
     }
 
     /** An instance that has just started has missed no announcements. */
-    private List<byte[]> announced() {
+    private List<byte[]> pendingAnnouncements() {
         return applied.index() < 0
                 ? List.of()
                 : announcements.after(applied.index()).stream()
@@ -117,36 +120,41 @@ final class InMemoryReplica {
                         .toList();
     }
 
-    private StagedChanges repeat(BatchRow newest) {
-        var plan = machine.store().plan();
-        try (var rows = revisions.between(plan.revision(), newest.revision())) {
-            new RevisionReplayer(plan).of(rows);
+    private StagedChanges replay(BatchRow newest) {
+        var stagedChanges = host.store().plan();
+        try (var rows = revisions.between(stagedChanges.revision(), newest.revision())) {
+            new RevisionReplayer(stagedChanges).replayAll(rows);
         }
-        leases.changedAfter(applied.index()).forEach(row -> plan.replay(row.change()));
+        leases.changedAfter(applied.index()).forEach(row -> stagedChanges.replay(row.change()));
         administrations
                 .changedAfter(applied.index())
-                .ifPresent(row -> plan.replayAdministration(row.content()));
-        plan.replayCompaction(newest.compacted());
-        requireRevision(plan, newest);
-        return plan;
+                .ifPresent(row -> stagedChanges.replayAdminState(row.content()));
+        stagedChanges.replayCompaction(newest.compacted());
+        requireRevision(stagedChanges, newest);
+        return stagedChanges;
     }
 
     private MvccStore load(BatchRow newest) {
         var store = base(newest.compacted());
-        var plan = store.plan();
-        try (var rows = revisions.between(plan.revision(), newest.revision())) {
-            new RevisionReplayer(plan).of(rows);
+        var stagedChanges = store.plan();
+        try (var rows = revisions.between(stagedChanges.revision(), newest.revision())) {
+            new RevisionReplayer(stagedChanges).replayAll(rows);
         }
         leases.changedAfter(-1).stream()
                 .filter(row -> !row.revoked())
-                .forEach(row -> plan.replay(row.change()));
-        administrations.changedAfter(-1).ifPresent(row -> plan.replayAdministration(row.content()));
-        requireRevision(plan, newest);
-        store.publish(plan);
+                .forEach(row -> stagedChanges.replay(row.change()));
+        administrations
+                .changedAfter(-1)
+                .ifPresent(row -> stagedChanges.replayAdminState(row.content()));
+        requireRevision(stagedChanges, newest);
+        store.publish(stagedChanges);
         return store;
     }
 
-    /** The store at the compacted revision; superseded rows before it need not be swept yet. */
+    /**
+     * Loads the store at the compacted revision. Superseded rows before it may not have been swept
+     * yet.
+     */
     private MvccStore base(long compacted) {
         if (compacted == 0) {
             return new MvccStore();
@@ -166,43 +174,44 @@ final class InMemoryReplica {
                 }
             });
         }
-        return MvccStore.beginningAt(compacted, List.copyOf(live.values()), last);
+        return MvccStore.startingAt(compacted, List.copyOf(live.values()), last);
     }
 
-    private static void requireRevision(StagedChanges plan, BatchRow newest) {
-        if (plan.revision() != newest.revision()) {
+    private static void requireRevision(StagedChanges stagedChanges, BatchRow newest) {
+        if (stagedChanges.revision() != newest.revision()) {
             throw new DataRetrievalFailureException(
                     "the tables end at revision %d, entry %d at %d"
-                            .formatted(plan.revision(), newest.index(), newest.revision()));
+                            .formatted(
+                                    stagedChanges.revision(), newest.index(), newest.revision()));
         }
     }
 
-    /** Gathers the rows of each revision and repeats one after another, without gaps. */
+    /** Groups rows by revision and replays the revisions in order, without gaps. */
     private static final class RevisionReplayer {
 
-        private final StagedChanges plan;
-        private final List<KeyChange> gathered = new ArrayList<>(1);
+        private final StagedChanges stagedChanges;
+        private final List<KeyChange> pendingChanges = new ArrayList<>(1);
 
-        RevisionReplayer(StagedChanges plan) {
-            this.plan = plan;
+        RevisionReplayer(StagedChanges stagedChanges) {
+            this.stagedChanges = stagedChanges;
         }
 
-        void of(Stream<RevisionRow> rows) {
+        void replayAll(Stream<RevisionRow> rows) {
             rows.forEach(row -> {
-                long gathering = plan.revision() + 1;
+                long gathering = stagedChanges.revision() + 1;
                 if (row.place().revision() > gathering) {
                     finish();
-                    require(plan.revision() + 1, row.place().revision());
+                    require(stagedChanges.revision() + 1, row.place().revision());
                 }
-                gathered.add(row.change());
+                pendingChanges.add(row.change());
             });
             finish();
         }
 
         private void finish() {
-            if (!gathered.isEmpty()) {
-                plan.replay(List.copyOf(gathered));
-                gathered.clear();
+            if (!pendingChanges.isEmpty()) {
+                stagedChanges.replay(List.copyOf(pendingChanges));
+                pendingChanges.clear();
             }
         }
 

@@ -14,16 +14,16 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /**
- * What an instance is as long as one connection lasts: the only one of its name, a listener, a
- * member that beats and, if it holds the lock, the leader. The database takes all of it back when
- * the connection ends, however it ends.
+ * The state that an instance holds for the life of one database connection: its unique name, its
+ * LISTEN subscription, its heartbeat and, if it holds the lock, leadership. The database releases
+ * all of it when the connection ends for any reason.
  */
 final class InstanceRegistration implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InstanceRegistration.class);
 
-    /** An instance without a heartbeat for this many intervals is gone. */
-    private static final int BEATS_UNTIL_GONE = 5;
+    /** An instance is considered gone after this many intervals without a heartbeat. */
+    private static final int MAX_MISSED_HEARTBEATS = 5;
 
     private final Connection connection;
     private final JdbcClient jdbc;
@@ -32,7 +32,7 @@ final class InstanceRegistration implements AutoCloseable {
     private final MemberRepository members;
     private final LeaseRepository leases;
     private final LogStatus.Member self;
-    private boolean leads;
+    private boolean isLeader;
 
     InstanceRegistration(PostgresDatabase database, LogStatus.Member self) throws SQLException {
         this.database = database;
@@ -40,14 +40,14 @@ final class InstanceRegistration implements AutoCloseable {
         this.members = database.repository(MemberRepository.class);
         this.leases = database.repository(LeaseRepository.class);
         this.self = self;
-        this.connection = DatabaseConnections.session(database.settings());
+        this.connection = DatabaseConnections.openSession(database.settings());
         this.jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
-        // A heartbeat need not outlive a crash: the next one replaces it.
+        // A heartbeat need not survive a crash, because the next one replaces it.
         jdbc.sql("SET synchronous_commit = off").update();
     }
 
-    /** Takes this instance's name; answers false if another session has it. */
-    boolean claim() {
+    /** Claims this instance's name. Returns false if another session holds it. */
+    boolean claimName() {
         return tryLock("member/" + database.settings().name());
     }
 
@@ -55,15 +55,16 @@ final class InstanceRegistration implements AutoCloseable {
         jdbc.sql("LISTEN \"" + database.channel() + "\"").update();
     }
 
-    /** Waits for news at most so long; answers whether there are any. */
-    boolean awaitNews(Duration atMost) throws SQLException {
-        // 0 would mean for ever.
+    /** Waits up to the given time for a notification, and returns whether one arrived. */
+    boolean awaitNotification(Duration atMost) throws SQLException {
+        // A timeout of 0 would wait indefinitely.
         int millis = Math.max(1, Math.toIntExact(atMost.toMillis()));
-        PGNotification[] news = connection.unwrap(PGConnection.class).getNotifications(millis);
-        return news != null && news.length > 0;
+        PGNotification[] notifications =
+                connection.unwrap(PGConnection.class).getNotifications(millis);
+        return notifications != null && notifications.length > 0;
     }
 
-    InstancesStatus beat() {
+    InstancesStatus heartbeat() {
         jdbc.sql(
                         """
                         INSERT INTO member (id, name, address) VALUES (?, ?, ?)
@@ -72,11 +73,11 @@ final class InstanceRegistration implements AutoCloseable {
                         """)
                 .params(self.id(), database.settings().name(), database.settings().address())
                 .update();
-        if (!leads && tryLock("leader")) {
-            lead();
+        if (!isLeader && tryLock("leader")) {
+            becomeLeader();
         }
-        if (leads) {
-            forgetTheGone();
+        if (isLeader) {
+            removeStaleMembers();
         }
         var cluster = clusters.read();
         return new InstancesStatus(
@@ -85,7 +86,7 @@ final class InstanceRegistration implements AutoCloseable {
                 members.all().stream().map(MemberRow::member).toList());
     }
 
-    /** Says goodbye, which saves the others the wait. */
+    /** Deregisters this instance so that the others need not wait for a timeout. */
     void leave() {
         jdbc.sql("DELETE FROM member WHERE id = ?").param(self.id()).update();
         jdbc.sql("UPDATE cluster SET leader = 0 WHERE leader = ?").param(self.id()).update();
@@ -96,33 +97,33 @@ final class InstanceRegistration implements AutoCloseable {
         try {
             connection.close();
         } catch (SQLException e) {
-            LOG.debug("a broken connection was not closed", e);
+            LOG.debug("failed to close a broken connection", e);
         }
     }
 
     /**
-     * The crash of the last leader's database may have lost renewals. No lease may expire too
-     * early, so all are renewed.
+     * A database crash under the previous leader may have lost renewals. All leases are renewed so
+     * that none expires early.
      */
-    private void lead() {
-        leads = true;
+    private void becomeLeader() {
+        isLeader = true;
         database.write(() -> {
-            clusters.lead(self.id());
+            clusters.becomeLeader(self.id());
             return leases.renewAll();
         });
-        LOG.info("leads the instances on schema {}", database.settings().schema());
+        LOG.info("became leader of the instances on schema {}", database.settings().schema());
     }
 
-    private void forgetTheGone() {
-        var limit = database.settings().pollInterval().multipliedBy(BEATS_UNTIL_GONE);
+    private void removeStaleMembers() {
+        var limit = database.settings().pollInterval().multipliedBy(MAX_MISSED_HEARTBEATS);
         jdbc.sql("DELETE FROM member WHERE seen < now() - ? * interval '1 millisecond'")
                 .param(limit.toMillis())
                 .update();
     }
 
-    private boolean tryLock(String thing) {
+    private boolean tryLock(String name) {
         return jdbc.sql("SELECT pg_try_advisory_lock(?)")
-                .param(database.lock(thing))
+                .param(database.advisoryLockId(name))
                 .query(Boolean.class)
                 .single();
     }

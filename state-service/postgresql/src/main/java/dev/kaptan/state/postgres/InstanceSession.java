@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * This instance among the others: follows what they append when it is notified, and at every
- * heartbeat though it is not. When its connection breaks it begins anew with another.
+ * Keeps this instance registered and follows the other instances' appends, on every notification
+ * and every heartbeat. Reconnects when its connection breaks.
  */
 final class InstanceSession implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InstanceSession.class);
 
-    /** A namesake that was killed is gone by then. */
-    private static final Duration NAME_WAIT = Duration.ofSeconds(3);
+    /** Long enough for the session of a killed instance with the same name to end. */
+    private static final Duration NAME_CLAIM_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final PostgresDatabase database;
-    private final BooleanSupplier follow;
+    private final BooleanSupplier tryCatchUp;
     private final long clusterId;
     private final LogStatus.Member self;
     private volatile InstancesStatus instances;
@@ -35,35 +35,41 @@ final class InstanceSession implements AutoCloseable {
     private @Nullable Thread thread;
 
     /**
-     * @param follow catches up with the tables if it can soon; answers whether it did
+     * @param tryCatchUp catches up with the tables if it can do so promptly, and returns whether it
+     *     did
      */
-    InstanceSession(PostgresDatabase database, BooleanSupplier follow) {
+    InstanceSession(PostgresDatabase database, BooleanSupplier tryCatchUp) {
         this.database = database;
-        this.follow = follow;
+        this.tryCatchUp = tryCatchUp;
         this.clusterId = database.repository(ClusterRepository.class).read().id();
         var name = database.settings().name();
         this.self =
-                new MemberRow(NameHash.of(clusterId + "/" + name), name, database.settings().address())
+                new MemberRow(
+                                NameHash.of(clusterId + "/" + name),
+                                name,
+                                database.settings().address())
                         .member();
         this.instances = new InstancesStatus(0, 0, List.of(self));
     }
 
-    /** Returns once this instance is a member. */
+    /** Blocks until this instance is registered as a member. */
     void join() throws SQLException, DuplicateInstanceNameException {
-        var presence = new InstanceRegistration(database, self);
+        var instanceRegistration = new InstanceRegistration(database, self);
         try {
-            for (long wait = NAME_WAIT.toMillis(); !presence.claim(); wait -= PAUSE.toMillis()) {
+            for (long wait = NAME_CLAIM_TIMEOUT.toMillis();
+                    !instanceRegistration.claimName();
+                    wait -= PAUSE.toMillis()) {
                 if (wait <= 0) {
                     throw new DuplicateInstanceNameException(database.settings().name());
                 }
                 pause();
             }
-            enter(presence);
+            activate(instanceRegistration);
         } catch (RuntimeException | DuplicateInstanceNameException e) {
-            presence.close();
+            instanceRegistration.close();
             throw e;
         }
-        thread = Thread.ofVirtual().name("state-session").start(() -> live(presence));
+        thread = Thread.ofVirtual().name("state-session").start(() -> run(instanceRegistration));
     }
 
     LogStatus status(long appliedIndex) {
@@ -89,19 +95,19 @@ final class InstanceSession implements AutoCloseable {
         }
     }
 
-    private void enter(InstanceRegistration presence) {
-        presence.listen();
-        instances = presence.beat();
+    private void activate(InstanceRegistration instanceRegistration) {
+        instanceRegistration.listen();
+        instances = instanceRegistration.heartbeat();
     }
 
-    private void live(InstanceRegistration first) {
+    private void run(InstanceRegistration first) {
         @Nullable InstanceRegistration current = first;
         while (!closed) {
-            try (var lasting = current == null ? reconnect() : current) {
-                attend(lasting);
-                lasting.leave();
+            try (var registration = current == null ? reconnect() : current) {
+                followLog(registration);
+                registration.leave();
             } catch (DataAccessException | TransactionException | SQLException e) {
-                report(e);
+                onConnectionLost(e);
                 pause();
             }
             current = null;
@@ -109,41 +115,41 @@ final class InstanceSession implements AutoCloseable {
     }
 
     private InstanceRegistration reconnect() throws SQLException {
-        var presence = new InstanceRegistration(database, self);
+        var instanceRegistration = new InstanceRegistration(database, self);
         try {
-            if (!presence.claim()) {
+            if (!instanceRegistration.claimName()) {
                 throw new SQLException(
-                        "another instance goes by the name " + database.settings().name());
+                        "another instance uses the name " + database.settings().name());
             }
-            enter(presence);
+            activate(instanceRegistration);
         } catch (DataAccessException | TransactionException | SQLException e) {
-            presence.close();
+            instanceRegistration.close();
             throw e;
         }
-        LOG.info("is with the database again");
-        return presence;
+        LOG.info("reconnected to the database");
+        return instanceRegistration;
     }
 
-    /** Until this is closed, or the connection breaks. */
-    private void attend(InstanceRegistration presence) throws SQLException {
+    /** Runs until this session is closed or the connection breaks. */
+    private void followLog(InstanceRegistration instanceRegistration) throws SQLException {
         long interval = database.settings().pollInterval().toNanos();
         long nextBeat = System.nanoTime() + interval;
         boolean behind = true;
         while (!closed) {
             long wait = behind ? 0 : Math.max(0, nextBeat - System.nanoTime());
-            behind |= presence.awaitNews(Duration.ofNanos(wait));
+            behind |= instanceRegistration.awaitNotification(Duration.ofNanos(wait));
             if (System.nanoTime() - nextBeat >= 0) {
-                instances = presence.beat();
+                instances = instanceRegistration.heartbeat();
                 nextBeat = System.nanoTime() + interval;
                 behind = true;
             }
-            behind = behind && !follow.getAsBoolean();
+            behind = behind && !tryCatchUp.getAsBoolean();
         }
     }
 
-    private void report(Exception failure) {
+    private void onConnectionLost(Exception failure) {
         if (instances.leader() != 0 && !closed) {
-            LOG.warn("has lost the database: {}", failure.getMessage());
+            LOG.warn("lost the database connection: {}", failure.getMessage());
         }
         instances = instances.withoutLeader();
     }

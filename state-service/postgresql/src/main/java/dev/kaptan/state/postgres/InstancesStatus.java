@@ -5,9 +5,9 @@ import dev.kaptan.state.log.LogStatus;
 import java.util.List;
 
 /**
- * What an instance knows of all of them since its last heartbeat.
+ * The term, leader and members as of this instance's last heartbeat.
  *
- * @param leader 0 if none is known
+ * @param leader the leader's ID, or 0 if unknown
  */
 record InstancesStatus(long term, long leader, List<LogStatus.Member> members) {
 

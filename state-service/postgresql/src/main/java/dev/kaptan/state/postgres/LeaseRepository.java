@@ -8,7 +8,7 @@ import org.springframework.data.repository.Repository;
 import java.util.Collection;
 import java.util.List;
 
-/** Leases, and by the database's clock when they end. */
+/** Repository of leases. Expiry is based on the database's clock. */
 interface LeaseRepository extends Repository<LeaseRow, Long> {
 
     @Query("SELECT id, ttl, batch, revoked FROM lease WHERE batch > :batch ORDER BY batch, id")
@@ -28,8 +28,8 @@ interface LeaseRepository extends Repository<LeaseRow, Long> {
     void revoke(long id, long batch);
 
     /**
-     * Renews the leases and returns those that still existed. The update is not synced to disk: a
-     * new leader renews all leases after a crash.
+     * Renews the leases and returns those that still exist. The update is not synced to disk,
+     * because a new leader renews all leases after a crash.
      */
     @Query(
             """
@@ -44,7 +44,7 @@ interface LeaseRepository extends Repository<LeaseRow, Long> {
     int renewAll();
 
     /**
-     * Marks expired leases as ended. A concurrent renewal either comes first and keeps the lease,
+     * Marks overdue leases as expired. A concurrent renewal either comes first and keeps the lease,
      * or comes later and fails.
      */
     @Modifying

@@ -6,9 +6,9 @@ import org.springframework.data.annotation.Id;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * A lease.
+ * A lease row.
  *
- * @param batch the entry that granted or revoked it last
+ * @param batch the log entry that last granted or revoked it
  */
 @Table("lease")
 record LeaseRow(@Id long id, long ttl, long batch, boolean revoked) {

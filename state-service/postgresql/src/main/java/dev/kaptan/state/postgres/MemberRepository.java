@@ -5,7 +5,7 @@ import org.springframework.data.repository.Repository;
 
 import java.util.List;
 
-/** The instances with a recent heartbeat. */
+/** Repository of the instances with a recent heartbeat. */
 interface MemberRepository extends Repository<MemberRow, Long> {
 
     @Query("SELECT id, name, address FROM member ORDER BY name")

@@ -8,9 +8,9 @@ import org.springframework.data.relational.core.mapping.Table;
 import java.util.List;
 
 /**
- * An instance that runs.
+ * A running instance.
  *
- * @param address the URL by which clients reach it; its peers reach it through the database alone
+ * @param address its client URL; other instances communicate with it only through the database
  */
 @Table("member")
 record MemberRow(@Id long id, String name, String address) {

@@ -3,7 +3,7 @@ package dev.kaptan.state.postgres;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** Numbers for names. */
+/** Hashes a name to a 64-bit ID. */
 final class NameHash {
 
     private NameHash() {}

@@ -13,9 +13,7 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
-/**
- * The migrated schema: repositories over a pool of connections, and the transactions around them.
- */
+/** Provides the repositories, connection pool and transactions for the migrated schema. */
 final class PostgresDatabase implements AutoCloseable {
 
     private final PostgresSettings settings;
@@ -24,7 +22,9 @@ final class PostgresDatabase implements AutoCloseable {
     private final TransactionTemplate writing;
     private final TransactionTemplate reading;
 
-    /** Connects and migrates; instances that start at the same time take turns (Flyway's lock). */
+    /**
+     * Connects and migrates the schema. Flyway's lock serializes instances that start concurrently.
+     */
     PostgresDatabase(PostgresSettings settings) {
         this.settings = settings;
         this.pool = DatabaseConnections.pool(settings);
@@ -54,24 +54,27 @@ final class PostgresDatabase implements AutoCloseable {
         return context.getBean(JdbcTemplate.class);
     }
 
-    /** Every statement sees what was committed before it began, so that a lock can come first. */
+    /**
+     * Runs work in a transaction in which each statement sees everything committed before it began,
+     * so a lock can be taken first.
+     */
     <T> T write(Supplier<T> work) {
         return writing.execute(status -> work.get());
     }
 
-    /** Everything read within it was true at one moment. */
+    /** Runs work in a transaction that reads one consistent snapshot. */
     <T> T read(Supplier<T> work) {
         return reading.execute(status -> work.get());
     }
 
-    /** What instances on this schema tell each other by. */
+    /** Returns the LISTEN/NOTIFY channel of the instances on this schema. */
     String channel() {
         return "kaptan " + settings.schema();
     }
 
-    /** The number that stands for a thing of this schema among the database's advisory locks. */
-    long lock(String thing) {
-        return NameHash.of(channel() + "/" + thing);
+    /** Returns the advisory lock ID for a name within this schema. */
+    long advisoryLockId(String name) {
+        return NameHash.of(channel() + "/" + name);
     }
 
     @Override

@@ -9,15 +9,18 @@ import org.springframework.transaction.TransactionException;
 import java.io.IOException;
 import java.sql.SQLException;
 
-/** One of any number of instances on a PostgreSQL schema; it keeps nothing on this machine. */
+/**
+ * The storage engine for one of any number of instances on a PostgreSQL schema. It stores nothing
+ * on the local host.
+ */
 public record PostgresEngine(PostgresSettings settings) implements StorageEngine {
 
-    /** Throws {@link DatabaseException} where the database cannot be used. */
+    /** Throws {@link DatabaseException} if the database is unusable. */
     @Override
-    public RunningEngine start(StoreStateMachine machine) throws IOException {
+    public RunningEngine start(StoreStateMachine host) throws IOException {
         var database = open();
         try {
-            var log = new PostgresLog(database, machine);
+            var log = new PostgresLog(database, host);
             return new RunningEngine(log, log.leases(), log::close);
         } catch (SQLException | DataAccessException | TransactionException e) {
             database.close();
@@ -32,7 +35,7 @@ public record PostgresEngine(PostgresSettings settings) implements StorageEngine
         try {
             return new PostgresDatabase(settings);
         } catch (RuntimeException e) {
-            // Pool, migration and repositories have each their own exceptions for it.
+            // The pool, the migration and the repositories each throw their own exception types.
             throw new DatabaseException(e);
         }
     }

@@ -19,20 +19,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When leases end is a column of their table, told by the database's clock: a lease may be kept
- * alive at any instance and is ended by the one that leads. Keep-alives that come at the same time
- * share a statement, and one that comes soon after another of the same lease needs none: so much
- * longer than promised does every lease live.
+ * Tracks lease expiry in a table column, using the database's clock. Any instance can renew a
+ * lease, and the leader expires it. Concurrent keep-alives share one statement. A keep-alive soon
+ * after the previous one for the same lease is skipped, and every lease is extended by that
+ * interval to compensate.
  */
 final class PostgresLeaseTracker implements LeaseTracker {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresLeaseTracker.class);
 
-    /** Part of a lease's time, at most a second, by which its end may be late. */
+    /** The fraction of a lease's TTL, capped at one second, by which its expiry may be late. */
     private static final double SLACK = 0.1;
 
-    /** Leases that are not worth a search. */
-    private static final int FEW = 1_000;
+    /** Below this many leases, pruning is not worth a scan. */
+    private static final int CLEANUP_THRESHOLD = 1_000;
 
     private final LeaseRepository rows;
     private final PostgresLog log;
@@ -42,7 +42,11 @@ final class PostgresLeaseTracker implements LeaseTracker {
     private final ConcurrentLinkedQueue<Long> waiting = new ConcurrentLinkedQueue<>();
     private final CoalescedCall<Set<Long>> renewals = CoalescedCall.ofBlocking(this::renewWaiting);
 
-    PostgresLeaseTracker(PostgresDatabase database, PostgresLog log, InMemoryReplica replica, DatabaseRetry retry) {
+    PostgresLeaseTracker(
+            PostgresDatabase database,
+            PostgresLog log,
+            InMemoryReplica replica,
+            DatabaseRetry retry) {
         this.rows = database.repository(LeaseRepository.class);
         this.log = log;
         this.replica = replica;
@@ -61,13 +65,13 @@ final class PostgresLeaseTracker implements LeaseTracker {
         if (before != null && now - before < slackNanos(ttl)) {
             return ttl;
         }
-        boolean lives = retry.withRetries(() -> renewed(id));
+        boolean lives = retry.withRetries(() -> renew(id));
         if (!lives) {
             renewedAt.remove(id);
             return null;
         }
         renewedAt.put(id, now);
-        forgetEnded();
+        pruneRenewalTimes();
         return ttl;
     }
 
@@ -84,7 +88,7 @@ final class PostgresLeaseTracker implements LeaseTracker {
             rows.expire(SLACK);
             return rows.expired();
         } catch (DataAccessException | TransactionException e) {
-            LOG.debug("no lease expires while the database is away", e);
+            LOG.debug("leases cannot expire while the database is unavailable", e);
             return List.of();
         }
     }
@@ -94,7 +98,7 @@ final class PostgresLeaseTracker implements LeaseTracker {
         return replica.leases();
     }
 
-    /** Another instance may have granted it a moment ago. */
+    /** Catches up on a miss, because another instance may have just granted the lease. */
     private @Nullable Long ttl(long id) {
         var known = replica.leaseTtlSeconds(id);
         if (known == null) {
@@ -104,7 +108,7 @@ final class PostgresLeaseTracker implements LeaseTracker {
         return known;
     }
 
-    private boolean renewed(long id) {
+    private boolean renew(long id) {
         waiting.add(id);
         return renewals.get().contains(id);
     }
@@ -117,9 +121,9 @@ final class PostgresLeaseTracker implements LeaseTracker {
         return ids.isEmpty() ? Set.of() : new HashSet<>(rows.renew(ids));
     }
 
-    /** Forgets the renewal times of leases that no longer exist. */
-    private void forgetEnded() {
-        if (renewedAt.size() > 2 * (replica.leases() + FEW)) {
+    /** Removes the renewal times of leases that no longer exist. */
+    private void pruneRenewalTimes() {
+        if (renewedAt.size() > 2 * (replica.leases() + CLEANUP_THRESHOLD)) {
             renewedAt.keySet().removeIf(id -> replica.leaseTtlSeconds(id) == null);
         }
     }

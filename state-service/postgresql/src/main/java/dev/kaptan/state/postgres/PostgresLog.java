@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The log of one instance among those that share a schema. What the tables say is the truth; the
- * store in the heap follows.
+ * The log of one of the instances that share a schema. The tables are the source of truth, and the
+ * in-memory store follows them.
  */
 final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
 
@@ -44,31 +44,32 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
      * Held while the replica changes. Appends hold it during their whole transaction, since the
      * database admits one appending instance at a time anyway. Reads never take it.
      */
-    private final ReentrantLock turn = new ReentrantLock();
+    private final ReentrantLock replicaLock = new ReentrantLock();
 
-    /** Loads what the tables hold, and joins the instances. */
-    PostgresLog(PostgresDatabase database, StoreStateMachine machine) throws SQLException, DuplicateInstanceNameException {
+    /** Loads the store from the tables and registers this instance. */
+    PostgresLog(PostgresDatabase database, StoreStateMachine host)
+            throws SQLException, DuplicateInstanceNameException {
         this.database = database;
         this.batches = database.repository(BatchRepository.class);
-        this.replica = new InMemoryReplica(machine, database);
+        this.replica = new InMemoryReplica(host, database);
         this.retry = new DatabaseRetry(database.settings().requestTimeout());
         this.appender = new BatchAppender(database, replica, retry);
         this.newest = CoalescedCall.ofBlocking(batches::newest);
         this.sweeper = new RowSweeper(database);
         this.leases = new PostgresLeaseTracker(database, this, replica, retry);
-        this.session = new InstanceSession(database, this::follow);
+        this.session = new InstanceSession(database, this::tryCatchUp);
         catchUp();
         session.join();
-        this.sweeping = Thread.ofVirtual().name("state-sweeper").start(this::sweepNowAndThen);
+        this.sweeping = Thread.ofVirtual().name("state-sweeper").start(this::sweepPeriodically);
     }
 
     @Override
     public List<CommandOutcome> append(byte[] entry) {
-        turn.lock();
+        replicaLock.lock();
         try {
             return appender.append(entry);
         } finally {
-            turn.unlock();
+            replicaLock.unlock();
         }
     }
 
@@ -77,20 +78,20 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         return CompletableFuture.supplyAsync(() -> append(entry), Thread::startVirtualThread);
     }
 
-    /** Whatever was acknowledged anywhere is committed, and so in the newest entry. */
+    /** Every write acknowledged by any instance is committed, so the newest entry covers it. */
     @Override
     public void barrier() {
         retry.withRetries(() -> {
             var seen = newest.get();
             if (seen.index() != replica.appliedIndex()) {
-                turn.lock();
+                replicaLock.lock();
                 try {
-                    // An append of this instance may have published it while the turn was awaited.
+                    // An append by this instance may have published it while waiting for the lock.
                     if (seen.index() != replica.appliedIndex()) {
                         catchUp();
                     }
                 } finally {
-                    turn.unlock();
+                    replicaLock.unlock();
                 }
             }
             return true;
@@ -102,7 +103,9 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         return CompletableFuture.runAsync(this::barrier, Thread::startVirtualThread);
     }
 
-    /** The tables are always on disk; what compaction has superseded is deleted now. */
+    /**
+     * The tables are always durable, so this only deletes the rows that compaction has superseded.
+     */
     @Override
     public void snapshot() {
         retry.withRetries(() -> {
@@ -111,21 +114,21 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         });
     }
 
-    /** Instances come and go by themselves. */
+    /** Instances join and leave on their own, so the membership cannot be changed by calls. */
     @Override
     public Membership membership() {
         return Membership.fixed();
     }
 
-    /** Nothing is known to the leader alone: the tables know it. */
+    /** Unsupported: there is no leader-only state, because everything is in the tables. */
     @Override
-    public byte[] askLeader(byte[] question) {
-        throw new UnsupportedOperationException("the leader of this log knows nothing of its own");
+    public byte[] queryLeader(byte[] request) {
+        throw new UnsupportedOperationException("this log has no leader-only state");
     }
 
-    /** What a database lacks comes back by itself. */
+    /** Always true, because database failures are recoverable without a restart. */
     @Override
-    public boolean works() {
+    public boolean isOperational() {
         return true;
     }
 
@@ -139,9 +142,9 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         return session.term();
     }
 
-    /** Others may write at any time. */
+    /** Always false, because other instances may write at any time. */
     @Override
-    public boolean alone() {
+    public boolean isSingleMember() {
         return false;
     }
 
@@ -157,10 +160,10 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         return leases;
     }
 
-    /** Catches up without waiting long for a turn; answers whether it had one. */
-    private boolean follow() {
+    /** Catches up if the lock is available within a short wait. Returns whether it was. */
+    private boolean tryCatchUp() {
         try {
-            if (!turn.tryLock(20, TimeUnit.MILLISECONDS)) {
+            if (!replicaLock.tryLock(20, TimeUnit.MILLISECONDS)) {
                 return false;
             }
         } catch (InterruptedException e) {
@@ -171,7 +174,7 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
             catchUp();
             return true;
         } finally {
-            turn.unlock();
+            replicaLock.unlock();
         }
     }
 
@@ -182,7 +185,7 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         });
     }
 
-    private void sweepNowAndThen() {
+    private void sweepPeriodically() {
         try {
             while (true) {
                 Thread.sleep(SWEEP_INTERVAL);
@@ -199,7 +202,7 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         try {
             sweeper.sweep();
         } catch (DataAccessException | TransactionException e) {
-            LOG.debug("what is compacted is swept later", e);
+            LOG.debug("sweeping compacted rows failed and will be retried", e);
         }
     }
 }

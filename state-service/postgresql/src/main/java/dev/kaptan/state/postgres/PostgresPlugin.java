@@ -22,7 +22,7 @@ public final class PostgresPlugin implements StorageEnginePlugin {
     public StorageEngine engine(StateProperties properties, Binder binder) {
         var database = binder.bindOrCreate("kaptan.state.postgresql", PostgresProperties.class);
         var engine = new PostgresEngine(settings(properties, database));
-        return machine -> start(engine, machine);
+        return host -> start(engine, host);
     }
 
     static PostgresSettings settings(StateProperties properties, PostgresProperties database) {
@@ -37,18 +37,18 @@ public final class PostgresPlugin implements StorageEnginePlugin {
                 database.pollInterval());
     }
 
-    private static StorageEngine.RunningEngine start(PostgresEngine engine, StoreStateMachine machine)
+    private static StorageEngine.RunningEngine start(PostgresEngine engine, StoreStateMachine host)
             throws IOException {
         try {
-            return engine.start(machine);
+            return engine.start(host);
         } catch (DatabaseException e) {
             throw new InvalidSettingException(
                     "postgresql.url",
-                    e.getMessage() + "; start the database or mend url, username, password",
+                    e.getMessage() + "; start the database or correct url, username, password",
                     e);
         } catch (DuplicateInstanceNameException e) {
             throw new InvalidSettingException(
-                    "name", e.getMessage() + "; give every instance a name of its own", e);
+                    "name", e.getMessage() + "; give every instance a unique name", e);
         }
     }
 }

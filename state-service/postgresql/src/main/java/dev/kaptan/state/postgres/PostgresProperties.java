@@ -9,13 +9,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import java.time.Duration;
 
 /**
- * The database of the engine {@code postgresql}; with another engine nothing of it is read.
+ * The database settings of the {@code postgresql} engine; ignored by other engines.
  *
- * @param url {@code jdbc:postgresql://host:port/database}, with the driver's options such as {@code
+ * @param url {@code jdbc:postgresql://host:port/database}, with driver options such as {@code
  *     sslmode}
- * @param schema where the tables are; one for each cluster
- * @param pollInterval how often an instance beats, and looks for entries that it was not notified
- *     of
+ * @param schema the schema for the tables, one per cluster
+ * @param pollInterval how often an instance sends a heartbeat and polls for entries that it was not
+ *     notified of
  */
 @ConfigurationProperties("kaptan.state.postgresql")
 record PostgresProperties(
@@ -26,7 +26,8 @@ record PostgresProperties(
         @DefaultValue("1s") Duration pollInterval) {
 
     private static final String PREFIX = "jdbc:postgresql:";
-    private static final String ADVICE = "give one such as jdbc:postgresql://127.0.0.1:5432/kaptan";
+    private static final String ADVICE =
+            "use a URL such as jdbc:postgresql://127.0.0.1:5432/kaptan";
 
     public PostgresProperties {
         if (url != null && !url.startsWith(PREFIX)) {
@@ -37,23 +38,24 @@ record PostgresProperties(
                     "schema",
                     "'"
                             + schema
-                            + "' is no plain name; use small letters, digits and '_', 48 at most");
+                            + "' is not a valid name; use at most 48 lowercase letters, digits and"
+                            + " '_'");
         }
         if (!pollInterval.isPositive() || pollInterval.compareTo(Duration.ofSeconds(10)) > 0) {
             throw invalid(
                     "poll-interval",
-                    pollInterval + " is not within 10 seconds; give a duration such as 1s");
+                    pollInterval + " is not within 10 seconds; use a duration such as 1s");
         }
     }
 
-    /** A password has no place in a log. */
+    /** Omits the password so that it is never logged. */
     @Override
     public String toString() {
         return "PostgresProperties[url=%s, username=%s, schema=%s, pollInterval=%s]"
                 .formatted(url, username, schema, pollInterval);
     }
 
-    /** The URL, which must be there when the engine is chosen. */
+    /** Returns the URL, which is required when this engine is selected. */
     String requiredUrl() {
         if (url == null) {
             throw invalid("url", "is missing; " + ADVICE);

@@ -3,14 +3,15 @@ package dev.kaptan.state.postgres;
 import java.time.Duration;
 
 /**
- * Where the database is and how this instance behaves towards it.
+ * The database connection and behavior settings of one instance.
  *
  * @param url {@code jdbc:postgresql://...}
- * @param schema holds all tables; is made if it does not exist
- * @param name this instance's, unlike every other's on the same schema
- * @param address {@code host:port} where clients reach this instance, told to the others
- * @param requestTimeout how long a write or a read that must be current may take
- * @param pollInterval how often the tables are looked at without being notified; also the heartbeat
+ * @param schema holds all tables; created if it does not exist
+ * @param name this instance's name, unique within the schema
+ * @param address the {@code host:port} for clients, advertised to the other instances
+ * @param requestTimeout how long a write or linearizable read may take
+ * @param pollInterval how often the tables are polled without a notification; also the heartbeat
+ *     interval
  */
 public record PostgresSettings(
         String url,
@@ -22,7 +23,7 @@ public record PostgresSettings(
         Duration requestTimeout,
         Duration pollInterval) {
 
-    /** A password has no place in a log. */
+    /** Omits the password so that it is never logged. */
     @Override
     public String toString() {
         return "PostgresSettings[" + url + ", schema " + schema + ", name " + name + "]";

@@ -6,18 +6,18 @@ import org.springframework.data.repository.Repository;
 
 import java.util.stream.Stream;
 
-/** The changes of keys, which are never changed themselves. */
+/** Repository of key changes. Rows are never updated. */
 interface RevisionRepository extends Repository<RevisionRow, RevisionRow.RevisionId> {
 
-    /** Streams off the connection: to be read within a transaction, and closed. */
+    /** Streams rows from the connection. Read the stream within a transaction and close it. */
     @Query(
             "SELECT * FROM revision WHERE revision > :after AND revision <= :upTo"
                     + " ORDER BY revision, ordinal")
     Stream<RevisionRow> between(long after, long upTo);
 
     /**
-     * Deletes what changes of revisions in ({@code after}, {@code upTo}] have superseded, and
-     * deletions before {@code upTo}.
+     * Deletes the rows superseded by revisions in ({@code after}, {@code upTo}], and deletions
+     * before {@code upTo}.
      */
     @Modifying
     @Query(
@@ -30,7 +30,9 @@ interface RevisionRepository extends Repository<RevisionRow, RevisionRow.Revisio
             """)
     int deleteSuperseded(long after, long upTo);
 
-    /** To be called once {@link #deleteSuperseded} has deleted what came before them. */
+    /**
+     * Deletes tombstones. Call it after {@link #deleteSuperseded} has deleted the rows before them.
+     */
     @Modifying
     @Query("DELETE FROM revision WHERE revision >= :after AND revision < :before AND deleted")
     int deleteTombstones(long after, long before);

@@ -7,7 +7,7 @@ import org.springframework.data.annotation.Id;
 import org.springframework.data.relational.core.mapping.Embedded;
 import org.springframework.data.relational.core.mapping.Table;
 
-/** A change of a key. */
+/** A row that records one change to a key. */
 @Table("revision")
 record RevisionRow(
         @Id @Embedded(onEmpty = Embedded.OnEmpty.USE_NULL) RevisionId place,
@@ -19,7 +19,7 @@ record RevisionRow(
         boolean deleted,
         long supersedes) {
 
-    /** Which revision it belongs to, and after how many of the same. */
+    /** The revision that the change belongs to, and its position within that revision. */
     record RevisionId(long revision, int ordinal) {}
 
     KeyChange change() {

@@ -1,13 +1,13 @@
 package dev.kaptan.state.postgres;
 
 /**
- * Deletes rows that are no longer needed: compacted versions, old entries, revoked leases. Works in
- * small complete steps, so that it blocks no writer and can be interrupted.
+ * Deletes rows that are no longer needed: compacted versions, old entries and revoked leases. Works
+ * in small transactions, so it blocks no writer and can be interrupted.
  */
 final class RowSweeper {
 
-    /** Revisions at a time. */
-    private static final int STEP = 2_000;
+    /** The number of revisions swept per transaction. */
+    private static final int REVISIONS_PER_STEP = 2_000;
 
     /** An instance that is further behind reloads everything. */
     private static final int KEPT_ENTRIES = 10_000;
@@ -28,12 +28,12 @@ final class RowSweeper {
         this.announcements = database.repository(AnnouncementRepository.class);
     }
 
-    /** Throws what the database throws; what was swept until then is done. */
+    /** Propagates database exceptions. Steps completed before the failure stay committed. */
     void sweep() {
         var newest = batches.newest();
         for (long swept = clusters.read().swept(); swept < newest.compacted(); ) {
             long from = swept;
-            long to = Math.min(from + STEP, newest.compacted());
+            long to = Math.min(from + REVISIONS_PER_STEP, newest.compacted());
             database.write(() -> step(from, to));
             swept = to;
         }

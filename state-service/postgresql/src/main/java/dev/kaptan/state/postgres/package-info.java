@@ -1,7 +1,7 @@
 /**
- * The log on PostgreSQL: an append-only table of revisions, of which the store in the heap is a
- * replica. Spring Data stays in here; several instances share a database and know each other by it
- * alone.
+ * The PostgreSQL storage engine: an append-only table of revisions, replicated by the in-memory
+ * store. Spring Data is confined to this package. Several instances share one database and
+ * communicate only through it.
  */
 @NullMarked
 package dev.kaptan.state.postgres;

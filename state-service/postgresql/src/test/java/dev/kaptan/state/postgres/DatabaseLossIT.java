@@ -1,9 +1,9 @@
 package dev.kaptan.state.postgres;
 
-import dev.kaptan.state.log.ReplicatedLogException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** The database is killed under load and started again. */
+/** Kills the database under load and restarts it. */
 @Tag("proof")
 @NeedsPostgres
 class DatabaseLossIT {
@@ -26,19 +26,19 @@ class DatabaseLossIT {
     private static final int CLIENTS = 4;
     private static final int ROUNDS = 3;
     private static final int WRITES = 150;
-    private static final int LONGER_THAN_PATIENCE = 4_000;
+    private static final int LONGER_THAN_TIMEOUT = 4_000;
 
     private final String schema = PostgresServer.newSchema();
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
-    private final Set<String> refused = ConcurrentHashMap.newKeySet();
+    private final Set<String> rejected = ConcurrentHashMap.newKeySet();
     private final Set<String> unknown = ConcurrentHashMap.newKeySet();
-    private volatile boolean enough;
+    private volatile boolean stopped;
 
     @Test
-    void nothingAcknowledgedIsLostAndNothingRefusedAppears() throws Exception {
+    void noAcknowledgedWriteIsLostAndNoRejectedWriteAppears() throws Exception {
         try (var server = PostgresServer.start();
-                var a = TestStoreInstance.start(impatient(server, "a"));
-                var b = TestStoreInstance.start(impatient(server, "b"));
+                var a = TestStoreInstance.start(withShortTimeout(server, "a"));
+                var b = TestStoreInstance.start(withShortTimeout(server, "b"));
                 var atA = new EventCollector(a);
                 var atB = new EventCollector(b)) {
             var writers = new ArrayList<Future<?>>();
@@ -51,44 +51,50 @@ class DatabaseLossIT {
                 for (int round = 1; round <= ROUNDS; round++) {
                     awaitWrites(round * WRITES);
                     server.kill();
-                    Thread.sleep(round == ROUNDS ? LONGER_THAN_PATIENCE : 300);
-                    server.startAgain();
+                    Thread.sleep(round == ROUNDS ? LONGER_THAN_TIMEOUT : 300);
+                    server.restart();
                 }
                 awaitWrites((ROUNDS + 1) * WRITES);
-                enough = true;
+                stopped = true;
             }
             for (var writer : writers) {
                 writer.get();
             }
-            InstancesIT.await(() -> reads(a) && reads(b));
+            InstancesIT.await(() -> canRead(a) && canRead(b));
             assertHistory(a, atA, b, atB);
         }
     }
 
     @Test
-    void whileItIsAwayOnlyWhatMayBeOldIsReadAndAfterwardsAllIsWell() throws Exception {
+    void servesOnlySerializableReadsDuringAnOutageAndThenRecovers() throws Exception {
         try (var server = PostgresServer.start();
-                var a = TestStoreInstance.start(impatient(server, "a"))) {
+                var a = TestStoreInstance.start(withShortTimeout(server, "a"))) {
             a.put("k", "1");
             server.kill();
-            assertThatExceptionOfType(ReplicatedLogException.class).isThrownBy(() -> a.put("k", "2"));
+            assertThatExceptionOfType(ReplicatedLogException.class)
+                    .isThrownBy(() -> a.put("k", "2"));
             assertThatExceptionOfType(ReplicatedLogException.class)
                     .isThrownBy(() -> a.store().read())
-                    .returns(ReplicatedLogException.Reason.NO_LEADER, ReplicatedLogException::reason);
+                    .returns(
+                            ReplicatedLogException.Reason.NO_LEADER,
+                            ReplicatedLogException::reason);
             assertThatExceptionOfType(ReplicatedLogException.class)
                     .isThrownBy(() -> a.leases().remainingSeconds(1));
             assertThat(a.leases().expired()).isEmpty();
             assertThat(TestStoreInstance.entries(a.store().readLocally(), "k")).hasSize(1);
             InstancesIT.await(() -> a.log().status().leader() == 0);
-            server.startAgain();
+            server.restart();
             InstancesIT.await(() -> a.log().status().isLeader());
             long revision = a.put("k", "3");
             assertThat(a.store().read().revision()).isEqualTo(revision);
         }
     }
 
-    /** Whether it has a connection again: the other one's writes may have been enough. */
-    private static boolean reads(TestStoreInstance instance) {
+    /**
+     * Returns whether the instance has reconnected. The other instance's writes alone may have
+     * reached the target count.
+     */
+    private static boolean canRead(TestStoreInstance instance) {
         try {
             instance.store().read();
             return true;
@@ -98,17 +104,20 @@ class DatabaseLossIT {
     }
 
     private void write(TestStoreInstance instance, String client) {
-        for (int i = 0; !enough; i++) {
+        for (int i = 0; !stopped; i++) {
             var key = client + "/" + i;
             try {
                 acknowledged.put(key, instance.put(key, "v"));
             } catch (ReplicatedLogException e) {
-                (e.reason() == ReplicatedLogException.Reason.NO_LEADER ? refused : unknown).add(key);
+                (e.reason() == ReplicatedLogException.Reason.NO_LEADER ? rejected : unknown)
+                        .add(key);
             }
         }
     }
 
-    private void assertHistory(TestStoreInstance a, EventCollector atA, TestStoreInstance b, EventCollector atB) throws Exception {
+    private void assertHistory(
+            TestStoreInstance a, EventCollector atA, TestStoreInstance b, EventCollector atB)
+            throws Exception {
         var view = a.store().read();
         b.store().read();
         var present = new HashSet<String>();
@@ -123,7 +132,7 @@ class DatabaseLossIT {
             }
         }
         assertThat(present).containsAll(acknowledged.keySet());
-        assertThat(refused).isNotEmpty().noneMatch(present::contains);
+        assertThat(rejected).isNotEmpty().noneMatch(present::contains);
         InstancesIT.await(
                 () -> atA.seen().size() == present.size() && atB.seen().size() == present.size());
         assertThat(atA.seen()).isEqualTo(atB.seen()).doesNotHaveDuplicates();
@@ -137,8 +146,8 @@ class DatabaseLossIT {
         assertThat(acknowledged).hasSizeGreaterThanOrEqualTo(count);
     }
 
-    /** Gives up so soon that refusals are seen too. */
-    private PostgresSettings impatient(PostgresServer server, String name) {
+    /** Uses a timeout short enough that some writes are rejected. */
+    private PostgresSettings withShortTimeout(PostgresServer server, String name) {
         var settings = server.settings(schema, name);
         return new PostgresSettings(
                 settings.url(),

@@ -6,7 +6,10 @@ import dev.kaptan.state.watch.WatchSubscriber;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads every event of an instance as a gRPC stream does: by signals, up to what is due. */
+/**
+ * Reads every event of an instance as a gRPC watch stream does: on each signal, up to the pending
+ * revision.
+ */
 final class EventCollector implements AutoCloseable {
 
     private final TestStoreInstance instance;
@@ -21,7 +24,7 @@ final class EventCollector implements AutoCloseable {
 
     private synchronized void read() {
         var due = subscriber.take();
-        for (var reading : due.readings()) {
+        for (var reading : due.reads()) {
             for (long revision = reading.from(); revision <= due.upTo(); revision++) {
                 long number = revision;
                 instance.store()
@@ -32,14 +35,16 @@ final class EventCollector implements AutoCloseable {
                                         seen.add(
                                                 number
                                                         + " "
-                                                        + TestStoreInstance.text(event.entry().key())
+                                                        + TestStoreInstance.text(
+                                                                event.entry().key())
                                                         + "="
-                                                        + TestStoreInstance.text(event.entry().value())));
+                                                        + TestStoreInstance.text(
+                                                                event.entry().value())));
             }
         }
     }
 
-    /** Every event as "revision key=value", in the order of arrival. */
+    /** Returns every event as "revision key=value", in arrival order. */
     synchronized List<String> seen() {
         read();
         return List.copyOf(seen);

@@ -1,5 +1,10 @@
 package dev.kaptan.state.postgres;
 
+import static dev.kaptan.state.TestBytes.bytes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
 import dev.kaptan.state.auth.AuthChange;
 import dev.kaptan.state.mvcc.Alarms;
 import dev.kaptan.state.mvcc.KeyRange;
@@ -8,11 +13,6 @@ import dev.kaptan.state.mvcc.RequestRejectedException;
 import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StoreStateMachine;
-import static dev.kaptan.state.TestBytes.bytes;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +31,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** Several instances on one database. */
+/** Tests several instances on one database. */
 @Tag("proof")
 @NeedsPostgres
 class InstancesIT {
@@ -62,7 +62,7 @@ class InstancesIT {
     }
 
     @Test
-    void aReadAtOneFollowsWhatTheOtherHasAcknowledged() throws Exception {
+    void aReadSeesWritesAcknowledgedByAnotherInstance() throws Exception {
         var a = start("a");
         var b = start("b");
         for (int i = 0; i < 100; i++) {
@@ -71,7 +71,9 @@ class InstancesIT {
             long revision = writer.put("k", "" + i);
             var read = reader.store().read();
             assertThat(read.revision()).isGreaterThanOrEqualTo(revision);
-            assertThat(TestStoreInstance.text(TestStoreInstance.entries(read, "k").getFirst().value()))
+            assertThat(
+                            TestStoreInstance.text(
+                                    TestStoreInstance.entries(read, "k").getFirst().value()))
                     .isEqualTo("" + i);
         }
     }
@@ -79,7 +81,7 @@ class InstancesIT {
     @Test
     void pollingFindsEntriesWithoutANotification() throws Exception {
         var a = start("a");
-        try (var watcher = new EventCollector(a)) {
+        try (var eventCollector = new EventCollector(a)) {
             a.put("k", "1");
             try (var connection = PostgresServer.shared().connect(schema);
                     var statement = connection.createStatement()) {
@@ -90,25 +92,26 @@ class InstancesIT {
                                 + UUID.randomUUID()
                                 + "', 3, 0 FROM batch ORDER BY index DESC LIMIT 1");
             }
-            await(() -> watcher.seen().size() == 2);
-            assertThat(watcher.seen()).containsExactly("2 k=1", "3 k=unannounced");
+            await(() -> eventCollector.seen().size() == 2);
+            assertThat(eventCollector.seen()).containsExactly("2 k=1", "3 k=unannounced");
         }
     }
 
     @Test
-    void anEmptyDatabaseIsMigratedByOneOfManyThatStartAtOnce() throws Exception {
+    void oneOfSeveralConcurrentInstancesMigratesAnEmptyDatabase() throws Exception {
         var starting =
                 inParallel(() -> start("a"), () -> start("b"), () -> start("c"), () -> start("d"));
         for (var instance : starting) {
             assertThat(instance.put("from/" + instance.log().status().self().name(), "1"))
                     .isPositive();
         }
-        assertThat(TestStoreInstance.entries(starting.getFirst().store().read(), "from/")).hasSize(4);
+        assertThat(TestStoreInstance.entries(starting.getFirst().store().read(), "from/"))
+                .hasSize(4);
         await(() -> starting.getFirst().log().status().members().size() == 4);
     }
 
     @Test
-    void oneLeadsAndAnotherTakesOverWhenItLeaves() throws Exception {
+    void anotherInstanceBecomesLeaderWhenTheLeaderLeaves() throws Exception {
         var a = start("a");
         var b = start("b");
         assertThat(a.log().status().isLeader()).isTrue();
@@ -121,24 +124,24 @@ class InstancesIT {
     }
 
     @Test
-    void aNameIsForOneInstance() throws Exception {
+    void rejectsADuplicateInstanceName() throws Exception {
         start("a");
         assertThatExceptionOfType(DuplicateInstanceNameException.class)
                 .isThrownBy(() -> start("a"))
-                .withMessage("another instance goes by the name 'a'");
+                .withMessage("another instance uses the name 'a'");
     }
 
     @Test
-    void aSessionThatIsCutOffIsReplacedAndMissesNothing() throws Exception {
+    void aTerminatedSessionIsReplacedAndMissesNothing() throws Exception {
         var a = start("a");
         var b = start("b");
-        try (var watcher = new EventCollector(b)) {
+        try (var eventCollector = new EventCollector(b)) {
             for (int round = 1; round <= 5; round++) {
                 a.put("k", "" + round);
-                cutOff("b");
+                terminateSession("b");
                 b.put("l", "" + round);
             }
-            await(() -> watcher.seen().size() == 10);
+            await(() -> eventCollector.seen().size() == 10);
             await(() -> b.log().status().leader() != 0);
         }
     }
@@ -164,7 +167,7 @@ class InstancesIT {
     }
 
     @Test
-    void aLeaseCanBeKeptAliveElsewhereTheMomentItIsGranted() throws Exception {
+    void aNewLeaseCanBeRenewedImmediatelyOnAnotherInstance() throws Exception {
         var a = start("a");
         var b = start("b");
         for (long id = 1; id <= 50; id++) {
@@ -175,7 +178,7 @@ class InstancesIT {
     }
 
     @Test
-    void compactionDeletesWhatIsSupersededAndNothingElse() throws Exception {
+    void compactionDeletesOnlySupersededRows() throws Exception {
         var a = start("a");
         for (int i = 0; i < 100; i++) {
             a.put("k" + i % 10, "" + i);
@@ -201,8 +204,8 @@ class InstancesIT {
         var a = start("a");
         var settings = PostgresServer.shared().settings(schema, "late");
         var database = new PostgresDatabase(settings);
-        var machine = new StoreStateMachine();
-        var replica = new InMemoryReplica(machine, database);
+        var host = new StoreStateMachine();
+        var replica = new InMemoryReplica(host, database);
         Runnable catchUp =
                 () ->
                         database.read(() -> {
@@ -211,22 +214,23 @@ class InstancesIT {
                         });
         a.put("k", "1");
         catchUp.run();
-        var first = machine.store();
+        var first = host.store();
         a.put("k", "2");
         catchUp.run();
-        assertThat(machine.store()).isSameAs(first);
+        assertThat(host.store()).isSameAs(first);
         a.put("k", "3");
         a.store().execute(new StoreCommand.Compact(a.put("k", "4")));
         a.log().snapshot();
         a.put("k", "5");
         catchUp.run();
-        assertThat(machine.store()).isNotSameAs(first);
-        assertThat(TestStoreInstance.entries(machine.store().view(), "k").getFirst().version()).isEqualTo(5);
+        assertThat(host.store()).isNotSameAs(first);
+        assertThat(TestStoreInstance.entries(host.store().view(), "k").getFirst().version())
+                .isEqualTo(5);
         database.close();
     }
 
     @Test
-    void usersAlarmsAndTokensOfOneAreKnownToAll() throws Exception {
+    void usersAlarmsAndTokensAreSharedByAllInstances() throws Exception {
         var a = start("a");
         var heard = new TestStoreInstance.RecordingListener();
         var b = TestStoreInstance.start(PostgresServer.shared().settings(schema, "b"), heard);
@@ -240,7 +244,9 @@ class InstancesIT {
                         new StoreCommand.ChangeAuth(new AuthChange.Enable()),
                         new StoreCommand.SetAlarm(alarm, true));
         commands.forEach(a.store()::execute);
-        var token = new StoreCommand.IssueToken("root", "secret", a.store().read().auth().revision(), 1);
+        var token =
+                new StoreCommand.IssueToken(
+                        "root", "secret", a.store().read().auth().revision(), 1);
         a.store().execute(token);
         b.log().barrier();
         assertThat(heard.commands()).containsAll(commands).endsWith(token);
@@ -251,7 +257,7 @@ class InstancesIT {
     }
 
     @Test
-    void aRefusalIsAnsweredAndWritesNothing() throws Exception {
+    void aRejectedCommandReturnsItsErrorAndWritesNothing() throws Exception {
         var a = start("a");
         long entries = count("batch");
         assertThatExceptionOfType(RequestRejectedException.class)
@@ -259,7 +265,7 @@ class InstancesIT {
         assertThat(count("batch")).isEqualTo(entries);
     }
 
-    private void cutOff(String name) throws SQLException {
+    private void terminateSession(String name) throws SQLException {
         try (var connection = PostgresServer.shared().connect(schema);
                 var statement =
                         connection.prepareStatement(

@@ -12,7 +12,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Skips a test, with the reason, where no container engine or no image of PostgreSQL is. CI fails
+ * Skips a test, stating the reason, if there is no container engine or PostgreSQL image. CI fails
  * on any skipped test ({@code tools/none-skipped}).
  */
 @Target(ElementType.TYPE)
@@ -26,7 +26,7 @@ public @interface NeedsPostgres {
 
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            var problem = PostgresServer.problem();
+            var problem = PostgresServer.unavailableReason();
             if (problem == null) {
                 return ConditionEvaluationResult.enabled("PostgreSQL runs");
             }

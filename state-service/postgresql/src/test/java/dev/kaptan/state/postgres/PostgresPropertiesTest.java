@@ -1,11 +1,11 @@
 package dev.kaptan.state.postgres;
 
-import dev.kaptan.state.InvalidSettingException;
-import dev.kaptan.state.StateProperties;
-import dev.kaptan.state.StorageEnginePlugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.InvalidSettingException;
+import dev.kaptan.state.StateProperties;
+import dev.kaptan.state.StorageEnginePlugin;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +19,7 @@ import java.util.Map;
 
 class PostgresPropertiesTest {
 
-    private static final Binder NOTHING = binder(Map.of());
+    private static final Binder EMPTY_BINDER = binder(Map.of());
 
     @Test
     void theStateServiceFindsTheEngineByItsName() {
@@ -27,7 +27,7 @@ class PostgresPropertiesTest {
     }
 
     @Test
-    void hasTheseDefaultsForADatabase() {
+    void hasTheExpectedDatabaseDefaults() {
         assertThat(bindDatabase(Map.of()))
                 .isEqualTo(
                         new PostgresProperties(
@@ -39,14 +39,14 @@ class PostgresPropertiesTest {
             delimiter = '|',
             value = {
                 "url|postgres://db|kaptan.state.postgresql.url: 'postgres://db' does not begin with"
-                        + " jdbc:postgresql:; give one such as"
+                        + " jdbc:postgresql:; use a URL such as"
                         + " jdbc:postgresql://127.0.0.1:5432/kaptan",
-                "schema|My Schema|kaptan.state.postgresql.schema: 'My Schema' is no plain name; use"
-                        + " small letters, digits and '_', 48 at most",
+                "schema|My Schema|kaptan.state.postgresql.schema: 'My Schema' is not a valid name;"
+                        + " use at most 48 lowercase letters, digits and '_'",
                 "poll-interval|1m|kaptan.state.postgresql.poll-interval: PT1M is not within 10"
-                        + " seconds; give a duration such as 1s",
+                        + " seconds; use a duration such as 1s",
             })
-    void saysWhatIsWrongWithTheDatabasesSettings(String property, String value, String message) {
+    void explainsInvalidDatabaseSettings(String property, String value, String message) {
         assertThatExceptionOfType(BindException.class)
                 .isThrownBy(
                         () -> bindDatabase(Map.of("kaptan.state.postgresql." + property, value)))
@@ -54,11 +54,11 @@ class PostgresPropertiesTest {
     }
 
     @Test
-    void wantsAUrlOnceTheDatabaseIsChosen() {
+    void requiresAUrlWhenTheEngineIsSelected() {
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> new PostgresPlugin().engine(common(), NOTHING))
+                .isThrownBy(() -> new PostgresPlugin().engine(common(), EMPTY_BINDER))
                 .withMessage(
-                        "kaptan.state.postgresql.url: is missing; give one such as"
+                        "kaptan.state.postgresql.url: is missing; use a URL such as"
                                 + " jdbc:postgresql://127.0.0.1:5432/kaptan");
     }
 
@@ -67,7 +67,7 @@ class PostgresPropertiesTest {
     }
 
     private static StateProperties common() {
-        return NOTHING.bindOrCreate("kaptan.state", StateProperties.class);
+        return EMPTY_BINDER.bindOrCreate("kaptan.state", StateProperties.class);
     }
 
     private static Binder binder(Map<String, String> properties) {

@@ -1,9 +1,9 @@
 package dev.kaptan.state.postgres;
 
-import dev.kaptan.state.FreePort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 
+import dev.kaptan.state.FreePort;
 
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** PostgreSQL in a container, on a port that it keeps when it is killed and started again. */
+/** PostgreSQL in a container. It keeps its port when it is killed and restarted. */
 public final class PostgresServer implements AutoCloseable {
 
     private static final AtomicInteger SCHEMAS = new AtomicInteger();
@@ -40,18 +40,18 @@ public final class PostgresServer implements AutoCloseable {
         container.start();
     }
 
-    /** A server of the test's own, to be treated badly. */
+    /** Starts a dedicated server that the test may kill. */
     public static PostgresServer start() {
         return new PostgresServer();
     }
 
-    /** The server that tests share, each with schemas of its own; it ends with the JVM. */
+    /** Returns the server that tests share, each with its own schemas. It stops with the JVM. */
     public static PostgresServer shared() {
         return SharedServerHolder.SERVER;
     }
 
-    /** Why there is none, null if there is. */
-    static String problem() {
+    /** Returns why the shared server is unavailable, or null if it is available. */
+    static String unavailableReason() {
         return SharedServerHolder.PROBLEM;
     }
 
@@ -77,7 +77,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** A name that no other test uses. */
+    /** Returns a schema name that no other test uses. */
     public static String newSchema() {
         return "test_" + SCHEMAS.incrementAndGet();
     }
@@ -94,7 +94,7 @@ public final class PostgresServer implements AutoCloseable {
                 Duration.ofMillis(500));
     }
 
-    /** The same as arguments of the service. */
+    /** Returns the same settings as command-line arguments for the service. */
     public List<String> arguments(String schema, String name) {
         return List.of(
                 "--kaptan.state.engine=postgresql",
@@ -109,12 +109,12 @@ public final class PostgresServer implements AutoCloseable {
         return DriverManager.getConnection(url + "?currentSchema=" + schema, "kaptan", "secret");
     }
 
-    /** Like a loss of power: the data directory stays. */
+    /** Simulates a power loss. The data directory is kept. */
     public void kill() {
         container.getDockerClient().killContainerCmd(container.getContainerId()).exec();
     }
 
-    public void startAgain() {
+    public void restart() {
         container.getDockerClient().startContainerCmd(container.getContainerId()).exec();
     }
 

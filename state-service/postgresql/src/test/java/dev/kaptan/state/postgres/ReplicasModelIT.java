@@ -1,5 +1,7 @@
 package dev.kaptan.state.postgres;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.state.mvcc.Alarms;
 import dev.kaptan.state.mvcc.KeyRange;
 import dev.kaptan.state.mvcc.KvOperation;
@@ -10,8 +12,6 @@ import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.mvcc.TxnComparison;
 import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StoreStateMachine;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -22,9 +22,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Random commands at two instances, beside a store that gets the same commands without any
- * database: their answers and all that they hold are the same, and so is what a third instance
- * loads from the tables.
+ * Sends random commands to two instances and to a reference store without a database. Their results
+ * and contents must match, as must what a third instance loads from the tables.
  */
 @Tag("proof")
 @NeedsPostgres
@@ -39,7 +38,7 @@ class ReplicasModelIT {
     private final String schema = PostgresServer.newSchema();
 
     @RepeatedTest(3)
-    void holdTheSameAsAStoreWithoutADatabase() throws Exception {
+    void replicasMatchAStoreWithoutADatabase() throws Exception {
         System.out.println("seed: -Dkaptan.seed=" + seed);
         var alone = new MvccStore();
         var server = PostgresServer.shared();
@@ -48,10 +47,10 @@ class ReplicasModelIT {
             for (int i = 0; i < COMMANDS; i++) {
                 var command = command(alone.revision());
                 var at = random.nextBoolean() ? a : b;
-                assertThat(answer(at, command))
+                assertThat(execute(at, command))
                         .as("command %d with seed %d: %s", i, seed, command)
                         .usingRecursiveComparison()
-                        .isEqualTo(answer(alone, command));
+                        .isEqualTo(execute(alone, command));
                 if (random.nextInt(40) == 0) {
                     at.log().snapshot();
                 }
@@ -72,20 +71,20 @@ class ReplicasModelIT {
         }
     }
 
-    private static Object answer(TestStoreInstance instance, StoreCommand command) {
+    private static Object execute(TestStoreInstance instance, StoreCommand command) {
         try {
             return instance.store().execute(command);
-        } catch (RequestRejectedException refused) {
-            return refused.reason();
+        } catch (RequestRejectedException rejectedException) {
+            return rejectedException.reason();
         }
     }
 
-    private static Object answer(MvccStore store, StoreCommand command) {
+    private static Object execute(MvccStore store, StoreCommand command) {
         try {
             var result = store.apply(command);
             return new CommandOutcome.Succeeded(store.revision(), result);
-        } catch (RequestRejectedException refused) {
-            return refused.reason();
+        } catch (RequestRejectedException rejectedException) {
+            return rejectedException.reason();
         }
     }
 
@@ -134,14 +133,15 @@ class ReplicasModelIT {
     }
 
     private KvOperation.Range read() {
-        return new KvOperation.Range(range(), 0, 0, RangeSort.NONE, false, false, KvOperation.RevisionBounds.NONE);
+        return new KvOperation.Range(
+                range(), 0, 0, RangeSort.NONE, false, false, KvOperation.RevisionBounds.NONE);
     }
 
     private KeyRange range() {
         return random.nextBoolean() ? KeyRange.single(key()) : new KeyRange(key(), key());
     }
 
-    /** Keys with every byte, and one longer than an index takes. */
+    /** Returns keys with arbitrary bytes, including one too long for a database index. */
     private byte[] key() {
         int which = random.nextInt(12);
         return which == 11 ? new byte[9_000] : new byte[] {(byte) (which * 23), (byte) which};

@@ -1,5 +1,7 @@
 package dev.kaptan.state.postgres;
 
+import static dev.kaptan.state.TestBytes.bytes;
+
 import dev.kaptan.state.lease.LeaseTracker;
 import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.mvcc.KeyRange;
@@ -13,8 +15,6 @@ import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StateStore;
 import dev.kaptan.state.store.StoreStateMachine;
 import dev.kaptan.state.watch.WatchHub;
-import static dev.kaptan.state.TestBytes.bytes;
-
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 
-/** An instance of the store without its gRPC server. */
+/** A store instance without its gRPC server. */
 record TestStoreInstance(
-        StoreStateMachine machine,
+        StoreStateMachine host,
         WatchHub hub,
         ReplicatedLog<List<CommandOutcome>> log,
         LeaseTracker leases,
@@ -36,15 +36,15 @@ record TestStoreInstance(
         return start(settings, new RecordingListener());
     }
 
-    /** Whatever commands listeners are told of. */
+    /** Records the commands that are passed to listeners. */
     static final class RecordingListener implements StoreStateMachine.ApplyListener {
         private final List<StoreCommand> commands = new CopyOnWriteArrayList<>();
 
         @Override
-        public void applied(MvccStore store, long revision) {}
+        public void onApplied(MvccStore store, long revision) {}
 
         @Override
-        public void executed(StoreCommand command, CommandOutcome outcome) {
+        public void onExecuted(StoreCommand command, CommandOutcome outcome) {
             commands.add(command);
         }
 
@@ -53,15 +53,16 @@ record TestStoreInstance(
         }
     }
 
-    static TestStoreInstance start(PostgresSettings settings, RecordingListener heard) throws IOException {
-        var machine = new StoreStateMachine();
+    static TestStoreInstance start(PostgresSettings settings, RecordingListener recordingListener)
+            throws IOException {
+        var host = new StoreStateMachine();
         var hub = new WatchHub();
-        machine.listen(hub);
-        machine.listen(heard);
-        var running = new PostgresEngine(settings).start(machine);
+        host.addListener(hub);
+        host.addListener(recordingListener);
+        var running = new PostgresEngine(settings).start(host);
         var store =
-                new StateStore(running.log(), machine, Executors.newVirtualThreadPerTaskExecutor());
-        return new TestStoreInstance(machine, hub, running.log(), running.leases(), store);
+                new StateStore(running.log(), host, Executors.newVirtualThreadPerTaskExecutor());
+        return new TestStoreInstance(host, hub, running.log(), running.leases(), store);
     }
 
     long put(String key, String value) {
@@ -74,10 +75,10 @@ record TestStoreInstance(
                 .revision();
     }
 
-    /** All that the heap holds, in bytes that are equal where the stores are. */
+    /** Returns the in-memory state as bytes. Equal stores give equal bytes. */
     byte[] content() throws IOException {
         var out = new ByteArrayOutputStream();
-        machine.freeze().writeTo(out);
+        host.freeze().writeTo(out);
         return out.toByteArray();
     }
 
@@ -87,7 +88,13 @@ record TestStoreInstance(
                         bytes(prefix), bytes(prefix + Character.toString(Character.MAX_VALUE)));
         return view.range(
                         new KvOperation.Range(
-                                range, 0, 0, RangeSort.NONE, false, false, KvOperation.RevisionBounds.NONE))
+                                range,
+                                0,
+                                0,
+                                RangeSort.NONE,
+                                false,
+                                false,
+                                KvOperation.RevisionBounds.NONE))
                 .entries();
     }
 

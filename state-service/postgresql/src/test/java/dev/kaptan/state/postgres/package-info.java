@@ -1,2 +1,2 @@
-/** The PostgreSQL engine on a real PostgreSQL in a container. */
+/** Tests the PostgreSQL engine against a real PostgreSQL in a container. */
 package dev.kaptan.state.postgres;

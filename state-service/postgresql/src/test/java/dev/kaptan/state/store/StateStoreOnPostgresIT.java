@@ -17,8 +17,8 @@ class StateStoreOnPostgresIT extends StateStoreContract {
     private final String schema = PostgresServer.newSchema();
 
     @Override
-    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine machine) throws IOException {
+    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine host) throws IOException {
         var settings = PostgresServer.shared().settings(schema, "one");
-        return new PostgresEngine(settings).start(machine).log();
+        return new PostgresEngine(settings).start(host).log();
     }
 }

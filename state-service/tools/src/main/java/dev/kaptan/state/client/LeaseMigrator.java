@@ -10,14 +10,13 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The leases that keys are attached to. Each is granted in the target under its old id and for all
- * of its time: what is kept alive stays so, what is not expires later than it would have, never
- * earlier.
+ * Migrates the leases that keys are attached to. Each is granted in the target with its original ID
+ * and full TTL, so a lease may expire later than it would have, but never earlier.
  */
 final class LeaseMigrator {
 
-    /** The lease of a key may expire between two calls; the key is then about to be deleted. */
-    private static final long SHORTEST_SECONDS = 1;
+    /** A key's lease may expire between two calls, in which case the key is about to be deleted. */
+    private static final long MIN_TTL_SECONDS = 1;
 
     private final MigrationStore source;
     private final MigrationStore target;
@@ -28,7 +27,7 @@ final class LeaseMigrator {
         this.target = target;
     }
 
-    void require(long id) {
+    void add(long id) {
         if (id != 0) {
             ids.add(id);
         }
@@ -43,17 +42,17 @@ final class LeaseMigrator {
     }
 
     private void grant(long id) {
-        var asked = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-        long seconds = source.leases().leaseTimeToLive(asked).getGrantedTTL();
-        var wanted =
+        var requested = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+        long seconds = source.leases().leaseTimeToLive(requested).getGrantedTTL();
+        var desired =
                 LeaseGrantRequest.newBuilder()
                         .setID(id)
-                        .setTTL(Math.max(SHORTEST_SECONDS, seconds))
+                        .setTTL(Math.max(MIN_TTL_SECONDS, seconds))
                         .build();
         try {
-            target.leases().leaseGrant(wanted);
+            target.leases().leaseGrant(desired);
         } catch (StatusRuntimeException e) {
-            // An earlier attempt has left it.
+            // The lease already exists from an earlier attempt.
             if (e.getStatus().getCode() != Status.Code.FAILED_PRECONDITION) {
                 throw e;
             }

@@ -1,6 +1,6 @@
 package dev.kaptan.state.client;
 
-/** A migration that did not come to its end; the message says why and what to do. */
+/** Thrown when a migration cannot complete. The message explains the cause and the fix. */
 public final class MigrationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

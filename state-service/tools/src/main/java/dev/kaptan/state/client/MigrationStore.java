@@ -1,13 +1,13 @@
 package dev.kaptan.state.client;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.KeyValue;
 import dev.kaptan.etcd.api.LeaseGrpc;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RangeResponse;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.ManagedChannel;
 
@@ -17,19 +17,19 @@ import java.util.NoSuchElementException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One of the two stores of a migration. */
+/** The source or target store of a migration. */
 final class MigrationStore {
 
-    /** As a key the first of all, as the end of a range "every key from there on". */
-    static final ByteString FIRST = ByteString.copyFrom(new byte[1]);
+    /** As a key, the lowest possible key; as a range end, "all keys from the start key onwards". */
+    static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
 
-    private static final int PAGE = 200;
+    private static final int PAGE_SIZE = 200;
     private static final long CALL_SECONDS = 60;
 
     private final ManagedChannel channel;
 
     MigrationStore(StoreClient client) {
-        channel = client.any();
+        channel = client.anyChannel();
     }
 
     KVGrpc.KVBlockingStub kv() {
@@ -41,19 +41,19 @@ final class MigrationStore {
     }
 
     long clusterId() {
-        return counted().getHeader().getClusterId();
+        return countAll().getHeader().getClusterId();
     }
 
     long revision() {
-        return counted().getHeader().getRevision();
+        return countAll().getHeader().getRevision();
     }
 
     long count() {
-        return counted().getCount();
+        return countAll().getCount();
     }
 
-    /** Whether the key is there, as a linearizable read tells. */
-    boolean holds(ByteString key) {
+    /** Returns whether the key exists, using a linearizable read. */
+    boolean containsKey(ByteString key) {
         var range = RangeRequest.newBuilder().setKey(key).setCountOnly(true).build();
         return kv().range(range).getCount() == 1;
     }
@@ -62,27 +62,27 @@ final class MigrationStore {
         kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(key).build());
     }
 
-    private RangeResponse counted() {
-        return kv().range(everythingFrom(FIRST).setCountOnly(true).build());
+    private RangeResponse countAll() {
+        return kv().range(everythingFrom(ZERO_BYTE).setCountOnly(true).build());
     }
 
     void entries(long revision, Consumer<KeyValue> consumer) {
         iterator(revision).forEachRemaining(consumer);
     }
 
-    /** Every key in order, as it was at a revision, read page by page. */
+    /** Iterates over all keys at a revision, in order, one page at a time. */
     Iterator<KeyValue> iterator(long revision) {
         return new PagingIterator(revision);
     }
 
     private static RangeRequest.Builder everythingFrom(ByteString key) {
-        return RangeRequest.newBuilder().setKey(key).setRangeEnd(FIRST);
+        return RangeRequest.newBuilder().setKey(key).setRangeEnd(ZERO_BYTE);
     }
 
     private final class PagingIterator implements Iterator<KeyValue> {
 
         private final long revision;
-        private ByteString next = FIRST;
+        private ByteString next = ZERO_BYTE;
         private Iterator<KeyValue> page = List.<KeyValue>of().iterator();
         private boolean more = true;
 
@@ -104,12 +104,12 @@ final class MigrationStore {
                 throw new NoSuchElementException();
             }
             var entry = page.next();
-            next = entry.getKey().concat(FIRST);
+            next = entry.getKey().concat(ZERO_BYTE);
             return entry;
         }
 
         private void read() {
-            var request = everythingFrom(next).setRevision(revision).setLimit(PAGE).build();
+            var request = everythingFrom(next).setRevision(revision).setLimit(PAGE_SIZE).build();
             var response = kv().range(request);
             page = response.getKvsList().iterator();
             more = response.getMore();

@@ -1,16 +1,16 @@
 package dev.kaptan.state.client;
 
-import dev.kaptan.etcd.api.KeyValue;
 import com.google.protobuf.ByteString;
 
+import dev.kaptan.etcd.api.KeyValue;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Iterator;
 
 /**
- * Compares target and source key by key. Finds faults of the copy as well as later writes to the
- * source. Only a key whose lease has expired in the source may exist in the target alone.
+ * Compares target and source key by key. Detects copy errors as well as later writes to the source.
+ * A key may exist only in the target if its lease has expired in the source.
  */
 final class MigrationVerifier {
 
@@ -22,30 +22,34 @@ final class MigrationVerifier {
         this.target = target;
     }
 
-    /** How many keys the target has; throws {@link MigrationException} on the first difference. */
+    /**
+     * Returns the number of keys in the target. Throws {@link MigrationException} at the first
+     * difference.
+     */
     long run() {
         var expected = source.iterator(source.revision());
         var found = target.iterator(target.revision());
         long keys = 0;
-        var wanted = next(expected);
+        var desired = next(expected);
         for (var entry = next(found); entry != null; entry = next(found)) {
             keys++;
-            if (wanted != null && wanted.getKey().equals(entry.getKey())) {
-                requireSame(wanted, entry);
-                wanted = next(expected);
+            if (desired != null && desired.getKey().equals(entry.getKey())) {
+                requireSame(desired, entry);
+                desired = next(expected);
             } else if (entry.getLease() == 0) {
-                throw differs(entry.getKey(), "is in the target only");
+                throw mismatch(entry.getKey(), "is in the target only");
             }
         }
-        if (wanted != null) {
-            throw differs(wanted.getKey(), "is in the source only");
+        if (desired != null) {
+            throw mismatch(desired.getKey(), "is in the source only");
         }
         return keys;
     }
 
-    private static void requireSame(KeyValue wanted, KeyValue found) {
-        if (!wanted.getValue().equals(found.getValue()) || wanted.getLease() != found.getLease()) {
-            throw differs(found.getKey(), "differs");
+    private static void requireSame(KeyValue desired, KeyValue found) {
+        if (!desired.getValue().equals(found.getValue())
+                || desired.getLease() != found.getLease()) {
+            throw mismatch(found.getKey(), "differs");
         }
     }
 
@@ -53,13 +57,13 @@ final class MigrationVerifier {
         return entries.hasNext() ? entries.next() : null;
     }
 
-    private static MigrationException differs(ByteString key, String how) {
+    private static MigrationException mismatch(ByteString key, String how) {
         return new MigrationException(
                 "the key "
                         + key.toStringUtf8()
                         + " "
                         + how
-                        + ": somebody writes to one of the stores. Stop every gateway and begin"
-                        + " again with --overwrite");
+                        + ": a client is still writing to one of the stores. Stop every gateway and"
+                        + " start again with --overwrite");
     }
 }

@@ -7,16 +7,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** The same write many times over, so many at once that the store can sync them together. */
+/** Repeats a write many times, concurrently enough that the store can batch the disk syncs. */
 record ParallelWrites(long count) {
 
-    private static final int AT_ONCE = 64;
+    private static final int CONCURRENCY = 64;
 
     void run(Callable<?> write) {
         var left = new AtomicLong(count);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var writers =
-                    IntStream.range(0, AT_ONCE)
+                    IntStream.range(0, CONCURRENCY)
                             .mapToObj(each ->
                                     threads.submit(() -> {
                                         while (left.getAndDecrement() > 0) {

@@ -16,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** Writes a store's state, consistent at one revision, into a file. */
+/** Writes a store's state, consistent at one revision, to a file. */
 public final class StoreBackup {
 
     private static final int BUFFER = 1 << 16;
@@ -29,20 +29,22 @@ public final class StoreBackup {
     }
 
     /**
-     * Writes the file, reads it again to verify it, and only then gives it its name.
+     * Writes a temporary file, verifies it, and only then renames it.
      *
-     * @throws IOException if the stream breaks off, or what arrived is damaged; no file is left
+     * @throws IOException if the stream is interrupted or the data is corrupt; no file is left
+     *     behind
      */
     public static BackupFile.Summary take(StoreClient store, Path file) throws IOException {
         return take(target -> stream(store, target), file);
     }
 
     /**
-     * As {@link #take(StoreClient, Path)}, of a member that does not run.
+     * Like {@link #take(StoreClient, Path)}, for a stopped member.
      *
-     * @throws IOException if the member runs, or its files are damaged; no file is left
+     * @throws IOException if the member is running or its files are corrupt; no file is left behind
      */
-    public static BackupFile.Summary take(MemberDataDirectory member, Path file) throws IOException {
+    public static BackupFile.Summary take(MemberDataDirectory member, Path file)
+            throws IOException {
         var state = StoreSnapshot.of(member.read());
         return take(target -> BackupFile.write(state, target), file);
     }
@@ -63,7 +65,10 @@ public final class StoreBackup {
         }
     }
 
-    /** A backup contains Secrets: only its owner may read the file, from the first byte on. */
+    /**
+     * A backup contains Secrets, so the file is readable only by its owner from the moment it is
+     * created.
+     */
     private static void write(BackupSource source, Path target) throws IOException {
         Files.deleteIfExists(target);
         OwnerOnlyFiles.create(target);
@@ -77,14 +82,14 @@ public final class StoreBackup {
 
     private static void stream(StoreClient store, OutputStream target) throws IOException {
         var chunks =
-                MaintenanceGrpc.newBlockingStub(store.any())
+                MaintenanceGrpc.newBlockingStub(store.anyChannel())
                         .snapshot(SnapshotRequest.getDefaultInstance());
         try {
             while (chunks.hasNext()) {
                 chunks.next().getBlob().writeTo(target);
             }
         } catch (StatusRuntimeException e) {
-            throw new IOException("the backup broke off: " + StoreClient.reason(e), e);
+            throw new IOException("the backup was interrupted: " + StoreClient.reason(e), e);
         }
     }
 }

@@ -1,12 +1,12 @@
 package dev.kaptan.state.client;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.MaintenanceGrpc;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.StatusRequest;
 import dev.kaptan.etcd.api.StatusResponse;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
@@ -26,11 +26,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Channels to the members of a store, for one command. */
+/** Holds the gRPC channels to a store's members for the duration of one command. */
 public final class StoreClient implements AutoCloseable {
 
-    /** Enough for a handshake of two cold processes on a machine that has other things to do. */
-    static final long QUICK_SECONDS = 15;
+    /** Long enough for a handshake between two freshly started processes on a busy host. */
+    static final long STATUS_TIMEOUT_SECONDS = 15;
 
     private final StoreEndpoints endpoints;
     private final ChannelCredentials credentials;
@@ -42,58 +42,61 @@ public final class StoreClient implements AutoCloseable {
     }
 
     /**
-     * Opens no connection yet.
+     * Creates a client without connecting.
      *
-     * @throws IOException naming a PEM file that cannot be used
+     * @throws IOException if a PEM file is unusable
      */
     public static StoreClient of(StoreEndpoints endpoints) throws IOException {
         return new StoreClient(endpoints, credentials(endpoints));
     }
 
     /**
-     * A channel to the first member that answers.
+     * Returns a channel to the first member that responds.
      *
-     * @throws StoreUnreachableException with what each endpoint said
+     * @throws StoreUnreachableException if none responds
      */
-    ManagedChannel any() {
+    ManagedChannel anyChannel() {
         var reasons = new ArrayList<String>();
         for (var uri : endpoints.uris()) {
             try {
                 status(uri);
-                return to(uri);
+                return channelTo(uri);
             } catch (StatusRuntimeException e) {
                 reasons.add(uri + ": " + reason(e));
             }
         }
         throw new StoreUnreachableException(
-                "the store does not answer: " + String.join("; ", reasons));
+                "the store does not respond: " + String.join("; ", reasons));
     }
 
     /**
-     * What a key has now; null if there is no such key.
+     * Returns the key's current value, or null if the key does not exist.
      *
-     * @throws StoreUnreachableException with what each endpoint said
+     * @throws StoreUnreachableException if no member responds
      */
     public byte @Nullable [] value(byte[] key) {
         var request = RangeRequest.newBuilder().setKey(ByteString.copyFrom(key)).build();
-        var found = KVGrpc.newBlockingStub(any()).range(request);
+        var found = KVGrpc.newBlockingStub(anyChannel()).range(request);
         return found.getKvsCount() == 0 ? null : found.getKvs(0).getValue().toByteArray();
     }
 
-    /** The members that this client was given, in their order. */
+    /** Returns the configured endpoints, in order. */
     public List<URI> uris() {
         return endpoints.uris();
     }
 
-    /** What one member says of itself. */
+    /** Requests the status of one member. */
     StatusResponse status(URI uri) {
-        return MaintenanceGrpc.newBlockingStub(to(uri))
-                .withDeadlineAfter(QUICK_SECONDS, TimeUnit.SECONDS)
+        return MaintenanceGrpc.newBlockingStub(channelTo(uri))
+                .withDeadlineAfter(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .status(StatusRequest.getDefaultInstance());
     }
 
-    /** A channel to one member, whether it answers or not; it ends with this client. */
-    public ManagedChannel to(URI uri) {
+    /**
+     * Returns a channel to one member, without checking that it responds. The channel is closed
+     * with this client.
+     */
+    public ManagedChannel channelTo(URI uri) {
         return channels.computeIfAbsent(
                 uri,
                 each ->

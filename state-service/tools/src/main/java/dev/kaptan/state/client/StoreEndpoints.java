@@ -9,26 +9,26 @@ import java.util.List;
 /**
  * The client URLs of a store's members, and the credentials for them.
  *
- * @param uris {@code https://host:port} or {@code http://host:port}, all of one scheme
- * @param tls absent for plain HTTP
+ * @param uris {@code https://host:port} or {@code http://host:port}, all with the same scheme
+ * @param tls null for plain HTTP
  */
 public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
 
     /**
-     * How the servers are known, and we to them.
+     * The TLS settings of a store client.
      *
-     * @param ca PEM file of the servers' authority
-     * @param identity null for a store that demands no certificates
+     * @param ca PEM file of the servers' CA
+     * @param identity null if the store requires no client certificate
      */
     public record Tls(Path ca, @Nullable ClientIdentity identity) {}
 
-    /** PEM files: a certificate and its key. */
+    /** The PEM files of a client certificate and its key. */
     public record ClientIdentity(Path certificate, Path key) {}
 
     public StoreEndpoints {
         uris = List.copyOf(uris);
         if (uris.isEmpty()) {
-            throw new IllegalArgumentException("no endpoint of a store is given");
+            throw new IllegalArgumentException("no store endpoint was specified");
         }
         for (var uri : uris) {
             check(uri, tls != null);
@@ -36,8 +36,8 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
     }
 
     /**
-     * As users name the files: the CA alone, all three where the store demands certificates, or
-     * none for plain HTTP.
+     * Creates endpoints from user-supplied files: only the CA, all three if the store requires
+     * client certificates, or none for plain HTTP.
      */
     public static StoreEndpoints of(
             List<URI> uris, @Nullable Path ca, @Nullable Path certificate, @Nullable Path key) {
@@ -47,18 +47,19 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
         }
         if (identity != null) {
             throw new IllegalArgumentException(
-                    "a client's certificate is for TLS, which needs the CA of the servers as well:"
-                            + " give it too, or none of them for plain HTTP");
+                    "a client certificate requires TLS, which also needs the CA of the servers:"
+                            + " specify it too, or no files for plain HTTP");
         }
         return new StoreEndpoints(uris, null);
     }
 
-    /** The client's certificate and key; null if the store requires none. */
+    /** Returns the client certificate and key, or null if the store requires none. */
     public @Nullable ClientIdentity identity() {
         return tls == null ? null : tls.identity();
     }
 
-    private static @Nullable ClientIdentity identity(@Nullable Path certificate, @Nullable Path key) {
+    private static @Nullable ClientIdentity identity(
+            @Nullable Path certificate, @Nullable Path key) {
         if (certificate == null && key == null) {
             return null;
         }
@@ -66,7 +67,7 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
             throw new IllegalArgumentException(
                     "the client's "
                             + (key == null ? "certificate has no key" : "key has no certificate")
-                            + ": give both, or neither if the store demands none");
+                            + ": specify both, or neither if the store requires no certificate");
         }
         return new ClientIdentity(certificate.toAbsolutePath(), key.toAbsolutePath());
     }
@@ -80,8 +81,8 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
             throw new IllegalArgumentException(
                     "the endpoint '"
                             + uri
-                            + "' does not fit: https needs the CA of the servers, http takes"
-                            + " neither a CA nor a certificate");
+                            + "' does not match the TLS settings: https needs the CA of the"
+                            + " servers, http takes neither a CA nor a certificate");
         }
     }
 }

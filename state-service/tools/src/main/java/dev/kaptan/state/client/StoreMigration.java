@@ -1,13 +1,13 @@
 package dev.kaptan.state.client;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.KeyValue;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
-import com.google.protobuf.ByteString;
-
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,52 +15,55 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Copies all keys of one store into another. Either may be a real etcd.
+ * Copies all keys from one store to another. Either may be upstream etcd.
  *
  * <p>Resource versions never decrease. The migration first raises the target's revision to the
- * source's, so that every copied key gets a higher modification revision than before. At the end it
- * compacts the target; clients that watch from an older revision are told so and list again.
+ * source's, so every copied key gets a higher mod revision than before. Finally it compacts the
+ * target, so clients that watch from an older revision get a compaction error and relist.
  *
- * @param mostWrites limit of writes for raising the revision, which the API offers no other way to
- *     do
+ * @param maxWrites the maximum number of writes used to raise the revision; the API offers no other
+ *     way to do so
  * @param overwrite whether keys in the target may be deleted
  */
 public record StoreMigration(
         StoreClient from,
         StoreClient to,
-        long mostWrites,
+        long maxWrites,
         boolean overwrite,
         Consumer<String> progress) {
 
-    public static final long USUAL_MOST_WRITES = 1_000_000;
+    public static final long DEFAULT_MAX_WRITES = 1_000_000;
 
-    /** A transaction of etcd may have 128 operations, a request 1.5 MiB. */
+    /** etcd limits a transaction to 128 operations and a request to 1.5 MiB. */
     private static final int BATCH_KEYS = 100;
 
     private static final int BATCH_BYTES = 1 << 20;
     private static final ByteString SCRATCH = ByteString.copyFromUtf8("kaptan/migrate-state");
 
     /**
-     * What was done.
+     * The result of a migration.
      *
-     * @param keys in the target, compared one by one with the source
-     * @param leases that the keys are attached to, under their old ids
+     * @param keys the number of keys in the target, each verified against the source
+     * @param leases the number of leases migrated with their original IDs
      */
     public record MigrationResult(long keys, int leases, long fromRevision, long toRevision) {}
 
     /**
-     * @throws MigrationException saying what stands in the way or what differs, and what to do
+     * Runs the migration.
+     *
+     * @throws MigrationException if it cannot start or the stores differ afterwards; the message
+     *     explains the fix
      */
     public MigrationResult run() {
         var source = new MigrationStore(from);
         var target = new MigrationStore(to);
         requireDifferent(source, target);
         long revision = source.revision();
-        requireWithinReach(target, revision);
+        requireRevisionGapWithinLimit(target, revision);
         clear(target);
-        raise(target, revision);
+        raiseRevision(target, revision);
         var leases = new LeaseMigrator(source, target);
-        source.entries(revision, entry -> leases.require(entry.getLease()));
+        source.entries(revision, entry -> leases.add(entry.getLease()));
         leases.grant();
         copy(source, target, revision);
         long keys = new MigrationVerifier(source, target).run();
@@ -69,59 +72,59 @@ public record StoreMigration(
     }
 
     /**
-     * Two stores may share a cluster id, since it follows from settings that they may share, in
-     * etcd as in ours. What tells them apart is a key that is written to one of them.
+     * Two stores can share a cluster ID, because both etcd and Kaptan derive it from settings.
+     * Writing a marker key to one of them tells them apart.
      */
     private void requireDifferent(MigrationStore source, MigrationStore target) {
-        if (source.clusterId() == target.clusterId() && areOne(source, target)) {
+        if (source.clusterId() == target.clusterId() && isSameCluster(source, target)) {
             throw new MigrationException(
-                    from + " and " + to + " are one cluster: give two different ones");
+                    from + " and " + to + " are the same cluster: specify two different ones");
         }
     }
 
-    private static boolean areOne(MigrationStore source, MigrationStore target) {
+    private static boolean isSameCluster(MigrationStore source, MigrationStore target) {
         var mark = SCRATCH.concat(ByteString.copyFromUtf8("/" + UUID.randomUUID()));
         target.kv().put(PutRequest.newBuilder().setKey(mark).build());
         try {
-            return source.holds(mark);
+            return source.containsKey(mark);
         } finally {
             target.delete(mark);
         }
     }
 
     private void clear(MigrationStore target) {
-        long there = target.count();
-        if (there == 0) {
+        long existingKeys = target.count();
+        if (existingKeys == 0) {
             return;
         }
         if (!overwrite) {
             throw new MigrationException(
                     to
                             + " holds "
-                            + there
-                            + " keys already: give an empty store, or --overwrite to delete them");
+                            + existingKeys
+                            + " keys already: use an empty store, or --overwrite to delete them");
         }
-        progress.accept("deleting " + there + " keys of the target");
+        progress.accept("deleting " + existingKeys + " keys of the target");
         target.kv()
                 .deleteRange(
                         DeleteRangeRequest.newBuilder()
-                                .setKey(MigrationStore.FIRST)
-                                .setRangeEnd(MigrationStore.FIRST)
+                                .setKey(MigrationStore.ZERO_BYTE)
+                                .setRangeEnd(MigrationStore.ZERO_BYTE)
                                 .build());
     }
 
-    private void requireWithinReach(MigrationStore target, long revision) {
+    private void requireRevisionGapWithinLimit(MigrationStore target, long revision) {
         long missing = revision - target.revision();
-        if (missing > mostWrites) {
+        if (missing > maxWrites) {
             throw new MigrationException(
-                    ("the target stands %d revisions behind the source, and raising it would take"
-                         + " as many writes. Raise it offline (docs/runbooks/move-to-etcd.md says"
-                         + " how), or allow them with --most-writes %d")
+                    ("the target is %d revisions behind the source, and raising it would take as"
+                         + " many writes. Raise it offline (see docs/runbooks/move-to-etcd.md), or"
+                         + " allow the writes with --most-writes %d")
                             .formatted(missing, missing));
         }
     }
 
-    private void raise(MigrationStore target, long revision) {
+    private void raiseRevision(MigrationStore target, long revision) {
         long missing = revision - target.revision();
         if (missing <= 0) {
             return;

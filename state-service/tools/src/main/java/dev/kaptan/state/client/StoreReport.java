@@ -20,21 +20,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** How the members of a store are, each in its own words. */
+/** The status of each member of a store, as reported by that member. */
 public record StoreReport(List<MemberReport> members) {
 
     private static final List<String> UNKNOWN = List.of("UNKNOWN");
 
     /**
-     * One member.
+     * The status of one member.
      *
-     * @param id as etcdctl prints it
-     * @param endpoint where its clients reach it, empty if it never said
+     * @param id the member ID as etcdctl prints it
+     * @param endpoint its client URL, empty if it never advertised one
      * @param role leader, follower, learner, or unreachable
-     * @param lag log entries that the furthest member has applied and this one has not
-     * @param dbBytes what it holds
-     * @param alarms raised by it, NOSPACE or CORRUPT; UNKNOWN without a quorum
-     * @param problem why it does not answer; empty if it does
+     * @param lag log entries that the most advanced member has applied and this one has not
+     * @param dbBytes the size of its data
+     * @param alarms its alarms, NOSPACE or CORRUPT; UNKNOWN without a quorum
+     * @param problem why it does not respond; empty if it does
      */
     public record MemberReport(
             String id,
@@ -50,7 +50,7 @@ public record StoreReport(List<MemberReport> members) {
             List<String> alarms,
             String problem) {
 
-        MemberReport behind(long furthest) {
+        MemberReport withLag(long furthest) {
             return new MemberReport(
                     id,
                     name,
@@ -72,32 +72,31 @@ public record StoreReport(List<MemberReport> members) {
     }
 
     /**
-     * Asks every member that any of them knows, under the endpoint given for it or else where it
-     * says that it listens.
+     * Queries every known member, at its configured endpoint or else at its advertised URL.
      *
-     * @throws StoreUnreachableException if none answers
+     * @throws StoreUnreachableException if none responds
      */
     public static StoreReport of(StoreClient store) {
-        var any = store.any();
+        var any = store.anyChannel();
         var alarms = alarms(any);
-        var given = given(store);
+        var given = configuredEndpoints(store);
         var reports = new ArrayList<MemberReport>();
         for (var member : members(any)) {
             var endpoint = given.getOrDefault(member.getID(), advertised(member));
-            var raised = alarms == null ? UNKNOWN : raised(alarms, member);
+            var raised = alarms == null ? UNKNOWN : alarmsOf(alarms, member);
             reports.add(report(store, member, endpoint, raised));
         }
         long furthest = reports.stream().mapToLong(MemberReport::appliedIndex).max().orElse(0);
-        return new StoreReport(reports.stream().map(each -> each.behind(furthest)).toList());
+        return new StoreReport(reports.stream().map(each -> each.withLag(furthest)).toList());
     }
 
-    private static Map<Long, String> given(StoreClient store) {
+    private static Map<Long, String> configuredEndpoints(StoreClient store) {
         var given = new HashMap<Long, String>();
         for (var uri : store.uris()) {
             try {
                 given.put(store.status(uri).getHeader().getMemberId(), uri.toString());
             } catch (StatusRuntimeException silent) {
-                // It is asked again under the address that it advertises.
+                // The member is queried again at its advertised URL.
             }
         }
         return given;
@@ -107,7 +106,7 @@ public record StoreReport(List<MemberReport> members) {
         return member.getClientURLsCount() == 0 ? "" : member.getClientURLs(0);
     }
 
-    /** Whether every member answers and none raises an alarm. */
+    /** Returns whether every member responds and none has an alarm. */
     public boolean healthy() {
         return members.stream()
                 .allMatch(each -> each.problem().isEmpty() && each.alarms().isEmpty());
@@ -115,24 +114,24 @@ public record StoreReport(List<MemberReport> members) {
 
     private static List<Member> members(Channel channel) {
         return ClusterGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(StoreClient.QUICK_SECONDS, TimeUnit.SECONDS)
+                .withDeadlineAfter(StoreClient.STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .memberList(MemberListRequest.getDefaultInstance())
                 .getMembersList();
     }
 
-    private static List<String> raised(List<AlarmMember> alarms, Member member) {
+    private static List<String> alarmsOf(List<AlarmMember> alarms, Member member) {
         return alarms.stream()
                 .filter(each -> each.getMemberID() == member.getID())
                 .map(each -> each.getAlarm().name())
                 .toList();
     }
 
-    /** Null without a quorum: etcd answers this from its log. */
+    /** Returns null without a quorum, because etcd serves this request through its log. */
     private static @Nullable List<AlarmMember> alarms(Channel channel) {
         var every = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
         try {
             return MaintenanceGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(StoreClient.QUICK_SECONDS, TimeUnit.SECONDS)
+                    .withDeadlineAfter(StoreClient.STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .alarm(every)
                     .getAlarmsList();
         } catch (StatusRuntimeException e) {
@@ -143,16 +142,17 @@ public record StoreReport(List<MemberReport> members) {
     private static MemberReport report(
             StoreClient store, Member member, String endpoint, List<String> alarms) {
         if (endpoint.isEmpty()) {
-            return silent(member, endpoint, alarms, "it has not told where it listens");
+            return unreachableReport(
+                    member, endpoint, alarms, "it has not advertised a client URL");
         }
         try {
-            return answering(member, endpoint, store.status(URI.create(endpoint)), alarms);
+            return reachableReport(member, endpoint, store.status(URI.create(endpoint)), alarms);
         } catch (StatusRuntimeException e) {
-            return silent(member, endpoint, alarms, StoreClient.reason(e));
+            return unreachableReport(member, endpoint, alarms, StoreClient.reason(e));
         }
     }
 
-    private static MemberReport answering(
+    private static MemberReport reachableReport(
             Member member, String endpoint, StatusResponse status, List<String> alarms) {
         boolean leads = status.getLeader() == status.getHeader().getMemberId();
         long applied = status.getRaftAppliedIndex();
@@ -171,7 +171,7 @@ public record StoreReport(List<MemberReport> members) {
                 "");
     }
 
-    private static MemberReport silent(
+    private static MemberReport unreachableReport(
             Member member, String endpoint, List<String> alarms, String problem) {
         return new MemberReport(
                 Long.toHexString(member.getID()),

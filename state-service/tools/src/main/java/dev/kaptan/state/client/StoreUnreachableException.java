@@ -1,6 +1,6 @@
 package dev.kaptan.state.client;
 
-/** No member answers; the message names the endpoints and what each said. */
+/** Thrown when no member responds. The message lists each endpoint with its error. */
 public final class StoreUnreachableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -1,27 +1,29 @@
 package dev.kaptan.state.client;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
-import com.google.protobuf.ByteString;
-
 
 import java.io.IOException;
 
-/** The calls of a gateway, to train the store's class cache. */
+/** Sends the calls that a gateway would send, to train the store's JVM class cache. */
 public final class StoreWarmup {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("/registry/exercise");
 
     private StoreWarmup() {}
 
-    /** So many creations and reads of one object, of which the first creates it. */
-    public static void of(StoreEndpoints store, int calls) throws IOException {
+    /**
+     * Sends the given number of create and read calls for one key. Only the first create succeeds.
+     */
+    public static void run(StoreEndpoints store, int calls) throws IOException {
         try (var client = StoreClient.of(store)) {
-            var kv = KVGrpc.newBlockingStub(client.any());
+            var kv = KVGrpc.newBlockingStub(client.anyChannel());
             for (int i = 0; i < calls; i++) {
                 kv.txn(creation());
                 kv.range(RangeRequest.newBuilder().setKey(KEY).build());

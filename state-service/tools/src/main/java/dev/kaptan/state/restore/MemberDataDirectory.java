@@ -8,18 +8,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The data directory of a member that does not run, be it stopped, or the last one that is left.
+ * The data directory of a member that is not running: a stopped member, or the last survivor of a
+ * cluster.
  */
 public record MemberDataDirectory(Path directory) {
 
     /**
-     * The store with everything that has reached this member.
+     * Reads the store with every entry that reached this member.
      *
-     * @throws IOException if a process uses the directory, it holds no member, or it is damaged
+     * @throws IOException if the directory is in use, holds no member data or is corrupt
      */
     public MvccStore read() throws IOException {
-        var machine = new StoreStateMachine();
-        OfflineLogReader.replay(directory, machine);
-        return machine.store();
+        var host = new StoreStateMachine();
+        OfflineLogReader.replay(directory, host);
+        return host.store();
     }
 }

@@ -8,30 +8,32 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * What every member of a new cluster starts from.
+ * The initial state of every member of a restored cluster.
  *
- * @param clusterToken of the new cluster; another one than the old cluster's, so that members of
- *     that cannot join
+ * @param clusterToken the new cluster's token; it differs from the old one so that old members
+ *     cannot join
  */
 public record RestoredMember(MvccStore store, String clusterToken) {
 
-    /** As the guides of Kubernetes recommend for {@code etcdutl snapshot restore}. */
-    public static final long USUAL_LEAP = 1_000_000_000;
+    /**
+     * The value that the Kubernetes documentation recommends for {@code etcdutl snapshot restore}.
+     */
+    public static final long DEFAULT_REVISION_BUMP = 1_000_000_000;
 
     /**
      * Prepares a backup for a new cluster.
      *
-     * @param leap how far the revision jumps ahead. Choose more than the old cluster can have
-     *     written after the backup, so that no resourceVersion is used twice. Everything before is
-     *     compacted, so that old watches end and list again.
+     * @param revisionBump the amount added to the revision. Choose more than the old cluster can
+     *     have written after the backup, so that no resourceVersion is reused. All earlier
+     *     revisions are compacted, so old watches end and relist.
      */
-    public static RestoredMember of(MvccStore backup, long leap, String clusterToken) {
-        return new RestoredMember(backup.leapt(leap), clusterToken);
+    public static RestoredMember of(MvccStore backup, long revisionBump, String clusterToken) {
+        return new RestoredMember(backup.withRevisionBump(revisionBump), clusterToken);
     }
 
     /**
-     * Writes the data directory of a member and syncs it. All members get the same content; their
-     * settings make them different.
+     * Writes and syncs a member's data directory. All members get the same content and differ only
+     * in their settings.
      */
     public void write(Path directory) throws IOException {
         InitialSnapshotWriter.write(directory, clusterToken, StoreSnapshot.of(store)::writeTo);

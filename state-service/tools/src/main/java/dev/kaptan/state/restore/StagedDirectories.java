@@ -13,13 +13,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Replaces directories below a parent all together, whatever happens meanwhile: each new one is
- * written as {@code NAME.restoring}; once the file {@code restore-committed} is there, all of them
- * count, and {@link #finish} goes on where a crash interrupted it. Before, none does.
+ * Replaces several directories under one parent atomically, even across a crash. Each new directory
+ * is written as {@code NAME.restoring}. Once the file {@code restore-committed} exists, all of them
+ * take effect and {@link #finish} resumes an interrupted replacement; before that, none does.
  *
- * <p>What is replaced stays beside as {@code NAME.replaced} until the next replacement.
+ * <p>Each old directory is kept as {@code NAME.replaced} until the next replacement.
  *
- * @param names of all directories that may be replaced; nothing else below the parent is touched
+ * @param names all directories that may be replaced; nothing else under the parent is touched
  */
 public record StagedDirectories(Path parent, List<String> names) {
 
@@ -27,12 +27,12 @@ public record StagedDirectories(Path parent, List<String> names) {
     private static final String RESTORING = ".restoring";
     private static final String REPLACED = ".replaced";
 
-    /** A change of the file system that is atomic, or that may be done again. */
+    /** A file system change that is atomic or idempotent. */
     interface FileSystemStep {
         void run() throws IOException;
     }
 
-    /** Where the directory that is to become {@code name} is written; it exists and is empty. */
+    /** Creates and returns the empty staging directory that will become {@code name}. */
     public Path stage(String name) throws IOException {
         var staged = parent.resolve(name + RESTORING);
         delete(staged);
@@ -40,9 +40,9 @@ public record StagedDirectories(Path parent, List<String> names) {
     }
 
     /**
-     * Puts what is staged in the place of the directories of these names.
+     * Replaces the named directories with their staged versions.
      *
-     * @throws IOException if a member runs on one of them
+     * @throws IOException if a member is running on one of them
      */
     public void commit(List<String> names) throws IOException {
         for (var name : names) {
@@ -57,16 +57,16 @@ public record StagedDirectories(Path parent, List<String> names) {
     }
 
     /**
-     * Brings an interrupted replacement to its end, if it was committed, and else removes what it
-     * left. To be called before anything below the parent is used.
+     * Completes an interrupted replacement if it was committed, and otherwise removes its
+     * leftovers. Call this before using anything under the parent.
      */
     public void finish() throws IOException {
-        for (var step : remaining()) {
+        for (var step : remainingSteps()) {
             step.run();
         }
     }
 
-    List<FileSystemStep> remaining() throws IOException {
+    List<FileSystemStep> remainingSteps() throws IOException {
         var steps = new ArrayList<FileSystemStep>();
         var committed = parent.resolve(COMMITTED);
         if (Files.exists(committed)) {
@@ -112,7 +112,7 @@ public record StagedDirectories(Path parent, List<String> names) {
         }
         try (var channel = FileChannel.open(lock, StandardOpenOption.WRITE)) {
             if (channel.tryLock() == null) {
-                throw new IOException("a member runs on " + directory + ": stop it first");
+                throw new IOException("a member is running on " + directory + ": stop it first");
             }
         }
     }

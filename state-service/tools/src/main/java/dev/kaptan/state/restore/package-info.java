@@ -1,5 +1,5 @@
 /**
- * Data directories of members that do not run: reads one for a backup, writes new ones from a
+ * Offline access to member data directories: reads one for a backup, and writes new ones from a
  * backup.
  */
 @NullMarked

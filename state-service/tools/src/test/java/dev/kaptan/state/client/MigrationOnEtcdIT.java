@@ -1,5 +1,10 @@
 package dev.kaptan.state.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.KeyValue;
 import dev.kaptan.etcd.api.LeaseGrantRequest;
@@ -8,11 +13,6 @@ import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.state.FreePort;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Channel;
 import io.grpc.ManagedChannelBuilder;
@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** From ours to a real etcd 3.5 and back into a fresh one of ours. */
+/** Migrates from Kaptan's store to etcd 3.5 and back into a fresh Kaptan store. */
 @Tag("proof")
 class MigrationOnEtcdIT {
 
@@ -42,19 +42,22 @@ class MigrationOnEtcdIT {
     private @TempDir Path directory;
 
     @Test
-    void thereAndBackNothingChangesAndRevisionsOnlyGrow() throws Exception {
+    void aRoundTripKeepsTheDataAndRevisionsOnlyIncrease() throws Exception {
         assumeTrue(Files.isExecutable(ETCD), "no etcd 3.5; tools/install-test-tools installs it");
         int port = FreePort.any();
         var etcd = start(port);
         var plain = ManagedChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
-        try (var first = TestStateNode.start(Files.createDirectories(directory.resolve("first")), "a");
+        try (var first =
+                        TestStateNode.start(
+                                Files.createDirectories(directory.resolve("first")), "a");
                 var second =
-                        TestStateNode.start(Files.createDirectories(directory.resolve("second")), "b");
+                        TestStateNode.start(
+                                Files.createDirectories(directory.resolve("second")), "b");
                 var ours = client(first.node().port());
                 var real = client(port);
                 var fresh = client(second.node().port())) {
             fill(first.channel());
-            awaitAnswer(real, etcd);
+            awaitReady(real, etcd);
 
             var there = migrate(ours, real);
             var onEtcd = all(plain);
@@ -121,10 +124,10 @@ class MigrationOnEtcdIT {
         return StoreClient.of(new StoreEndpoints(List.of(uri), null));
     }
 
-    private static void awaitAnswer(StoreClient store, Process etcd) throws InterruptedException {
+    private static void awaitReady(StoreClient store, Process etcd) throws InterruptedException {
         for (int attempt = 0; attempt < 300 && etcd.isAlive(); attempt++) {
             try {
-                store.any().resetConnectBackoff();
+                store.anyChannel().resetConnectBackoff();
                 return;
             } catch (StoreUnreachableException notYet) {
                 TimeUnit.MILLISECONDS.sleep(100);

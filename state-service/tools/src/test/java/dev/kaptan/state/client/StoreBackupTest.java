@@ -1,5 +1,11 @@
 package dev.kaptan.state.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.MaintenanceGrpc;
 import dev.kaptan.etcd.api.PutRequest;
@@ -7,12 +13,6 @@ import dev.kaptan.etcd.api.SnapshotRequest;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.node.TestStateNode;
 import dev.kaptan.state.restore.MemberDataDirectory;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import com.google.protobuf.ByteString;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +61,7 @@ class StoreBackupTest {
     }
 
     @Test
-    void isConsistentAtOneRevisionWhileWritesGoOn() throws Exception {
+    void isConsistentAtOneRevisionDuringConcurrentWrites() throws Exception {
         for (int i = 0; i < 500; i++) {
             put(i);
         }
@@ -76,7 +76,7 @@ class StoreBackupTest {
                 var file = directory.resolve("backup-" + round);
                 var summary = StoreBackup.take(client, file);
 
-                // Every write has made one key, from revision 2 on.
+                // Each write created one key, starting at revision 2.
                 assertThat(summary.keys()).isEqualTo((int) summary.revision() - 1);
                 assertThat(summary.keys()).isGreaterThanOrEqualTo(500);
                 assertThat(new BackupFile(file).verify()).isEqualTo(summary);
@@ -86,7 +86,7 @@ class StoreBackupTest {
     }
 
     @Test
-    void aStoppedMemberGivesTheSame() throws Exception {
+    void aStoppedMemberYieldsTheSameBackup() throws Exception {
         put(1);
         put(2);
         var running = StoreBackup.take(client, directory.resolve("running"));
@@ -104,7 +104,7 @@ class StoreBackupTest {
     }
 
     @Test
-    void isForItsOwnerAlone() throws Exception {
+    void isReadableOnlyByItsOwner() throws Exception {
         var file = directory.resolve("backup");
 
         StoreBackup.take(client, file);
@@ -117,7 +117,7 @@ class StoreBackupTest {
     }
 
     @Test
-    void theStreamSaysHowMuchIsToCome() {
+    void theStreamReportsTheRemainingBytes() {
         put(1);
         var chunks =
                 MaintenanceGrpc.newBlockingStub(node.channel())
@@ -131,18 +131,18 @@ class StoreBackupTest {
             previous = chunk.getRemainingBytes();
         }
         assertThat(previous).isZero();
-        // By this etcdctl knows a whole stream.
+        // etcdctl uses this to recognize a complete stream.
         assertThat(received % 512).isEqualTo(32);
     }
 
     @Test
-    void leavesNothingBehindWhereTheFileCannotBeWritten() {
+    void leavesNothingBehindIfTheFileCannotBeWritten() {
         assertThatIOException()
                 .isThrownBy(() -> StoreBackup.take(client, directory.resolve("none/backup")));
     }
 
     @Test
-    void saysWhatEachEndpointAnswered() throws Exception {
+    void reportsTheErrorOfEachEndpoint() throws Exception {
         try (var nobody = StoreClient.of(endpoints(1))) {
             assertThatThrownBy(() -> StoreBackup.take(nobody, directory.resolve("backup")))
                     .isInstanceOf(StoreUnreachableException.class)

@@ -1,10 +1,10 @@
 package dev.kaptan.state.client;
 
-import dev.kaptan.state.TestPki;
-import dev.kaptan.state.node.TestStateNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kaptan.state.TestPki;
+import dev.kaptan.state.node.TestStateNode;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -19,78 +19,80 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Clients with and without a certificate, against stores with and without a client CA. */
+/** Tests clients with and without a certificate against stores with and without a client CA. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StoreClientTest {
 
     private Path directory;
     private TestPki pki;
     private TestPki others;
-    private TestStateNode askingNobody;
-    private TestStateNode demanding;
+    private TestStateNode serverTlsOnly;
+    private TestStateNode mutualTls;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         directory = folder;
         pki = new TestPki(Files.createDirectory(folder.resolve("pki")));
         others = new TestPki(Files.createDirectory(folder.resolve("other-pki")));
-        askingNobody =
-                TestStateNode.startAskingNobody(Files.createDirectory(folder.resolve("asking")), pki);
-        demanding = TestStateNode.start(Files.createDirectory(folder.resolve("demanding")), pki);
+        serverTlsOnly =
+                TestStateNode.startWithServerTlsOnly(
+                        Files.createDirectory(folder.resolve("asking")), pki);
+        mutualTls = TestStateNode.start(Files.createDirectory(folder.resolve("demanding")), pki);
     }
 
     @AfterAll
     void stop() throws Exception {
-        askingNobody.close();
-        demanding.close();
+        serverTlsOnly.close();
+        mutualTls.close();
     }
 
     @Test
-    void theCaIsEnoughWhereNoCertificateIsDemanded() throws Exception {
-        try (var client = client(askingNobody, pki, null)) {
+    void theCaIsEnoughIfNoClientCertificateIsRequired() throws Exception {
+        try (var client = client(serverTlsOnly, pki, null)) {
             assertThat(StoreReport.of(client).healthy()).isTrue();
-            assertThat(StoreBackup.take(client, directory.resolve("backup")).revision()).isPositive();
+            assertThat(StoreBackup.take(client, directory.resolve("backup")).revision())
+                    .isPositive();
         }
     }
 
     @Test
     void anUnneededCertificateDoesNoHarm() throws Exception {
         for (var issuer : List.of(pki, others)) {
-            try (var client = client(askingNobody, pki, issuer)) {
-                assertThat(client.any()).isNotNull();
+            try (var client = client(serverTlsOnly, pki, issuer)) {
+                assertThat(client.anyChannel()).isNotNull();
             }
         }
     }
 
     @Test
     void aClientThatDoesNotTrustTheServersCaFails() throws Exception {
-        for (var node : List.of(askingNobody, demanding)) {
-            assertRefused(node, others, pki, "PKIX path validation failed");
+        for (var node : List.of(serverTlsOnly, mutualTls)) {
+            assertRejected(node, others, pki, "PKIX path validation failed");
         }
-        assertRefused(askingNobody, others, null, "PKIX path validation failed");
+        assertRejected(serverTlsOnly, others, null, "PKIX path validation failed");
     }
 
     @Test
-    void aCertificateOfTheClientsCaIsNeededWhereOneIsDemanded() throws Exception {
-        assertRefused(demanding, pki, null, "UNAVAILABLE");
-        assertRefused(demanding, pki, others, "UNAVAILABLE");
-        try (var client = client(demanding, pki, pki)) {
-            assertThat(client.any()).isNotNull();
+    void mutualTlsRequiresACertificateFromTheClientCa() throws Exception {
+        assertRejected(mutualTls, pki, null, "UNAVAILABLE");
+        assertRejected(mutualTls, pki, others, "UNAVAILABLE");
+        try (var client = client(mutualTls, pki, pki)) {
+            assertThat(client.anyChannel()).isNotNull();
         }
     }
 
-    private static void assertRefused(
+    private static void assertRejected(
             TestStateNode node, TestPki trusted, @Nullable TestPki issuer, String reason)
             throws IOException {
         try (var client = client(node, trusted, issuer)) {
             assertThatExceptionOfType(StoreUnreachableException.class)
-                    .isThrownBy(client::any)
+                    .isThrownBy(client::anyChannel)
                     .withMessageContaining(reason);
         }
     }
 
     /**
-     * @param issuer of the client's certificate; null for none
+     * @param issuer the issuer of the client certificate, or null for none
      */
     private static StoreClient client(TestStateNode node, TestPki trusted, @Nullable TestPki issuer)
             throws IOException {

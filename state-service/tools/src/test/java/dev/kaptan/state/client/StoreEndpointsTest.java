@@ -1,10 +1,10 @@
 package dev.kaptan.state.client;
 
-import dev.kaptan.state.client.StoreEndpoints.ClientIdentity;
-import dev.kaptan.state.client.StoreEndpoints.Tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.kaptan.state.client.StoreEndpoints.ClientIdentity;
+import dev.kaptan.state.client.StoreEndpoints.Tls;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -18,31 +18,34 @@ import java.util.List;
 class StoreEndpointsTest {
 
     @Test
-    void takesNoFileOrTheCaOrAllThree() {
+    void acceptsNoFilesOnlyTheCaOrAllThree() {
         assertThat(of("http://h:1", null, null, null).tls()).isNull();
         assertThat(of("https://h:1", "/ca", null, null).tls())
                 .isEqualTo(new Tls(Path.of("/ca"), null));
         assertThat(of("https://h:1", "/ca", "/crt", "/key").tls())
-                .isEqualTo(new Tls(Path.of("/ca"), new ClientIdentity(Path.of("/crt"), Path.of("/key"))));
+                .isEqualTo(
+                        new Tls(
+                                Path.of("/ca"),
+                                new ClientIdentity(Path.of("/crt"), Path.of("/key"))));
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "https://h:1|/ca|/crt||the client's certificate has no key: give both, or neither"
-                        + " if the store demands none",
-                "https://h:1|/ca||/key|the client's key has no certificate: give both, or neither"
-                        + " if the store demands none",
-                "https://h:1||/crt|/key|a client's certificate is for TLS, which needs the CA of"
-                        + " the servers as well: give it too, or none of them for plain HTTP",
-                "https://h:1||||the endpoint 'https://h:1' does not fit: https needs the CA of the"
-                        + " servers, http takes neither a CA nor a certificate",
-                "http://h:1|/ca|||the endpoint 'http://h:1' does not fit: https needs the CA of the"
-                        + " servers, http takes neither a CA nor a certificate",
+                "https://h:1|/ca|/crt||the client's certificate has no key: specify both, or"
+                        + " neither if the store requires no certificate",
+                "https://h:1|/ca||/key|the client's key has no certificate: specify both, or"
+                        + " neither if the store requires no certificate",
+                "https://h:1||/crt|/key|a client certificate requires TLS, which also needs the CA"
+                        + " of the servers: specify it too, or no files for plain HTTP",
+                "https://h:1||||the endpoint 'https://h:1' does not match the TLS settings: https"
+                        + " needs the CA of the servers, http takes neither a CA nor a certificate",
+                "http://h:1|/ca|||the endpoint 'http://h:1' does not match the TLS settings: https"
+                        + " needs the CA of the servers, http takes neither a CA nor a certificate",
                 "https://h|/ca|||the endpoint 'https://h' is not of the form https://host:port",
             })
-    void saysWhatDoesNotBelongTogether(
+    void explainsInconsistentTlsSettings(
             String uri,
             @Nullable String ca,
             @Nullable String certificate,

@@ -1,5 +1,10 @@
 package dev.kaptan.state.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.KeyValue;
 import dev.kaptan.etcd.api.LeaseGrantRequest;
@@ -8,11 +13,6 @@ import dev.kaptan.etcd.api.LeaseTimeToLiveRequest;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.state.node.TestStateNode;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Channel;
 
@@ -80,12 +80,12 @@ class StoreMigrationTest {
                 .getKvsList();
     }
 
-    private StoreMigration migration(long mostWrites, boolean overwrite) {
-        return new StoreMigration(from, to, mostWrites, overwrite, text -> {});
+    private StoreMigration migration(long maxWrites, boolean overwrite) {
+        return new StoreMigration(from, to, maxWrites, overwrite, text -> {});
     }
 
     @Test
-    void everyKeyIsThereAndNoRevisionIsOlderThanItWas() {
+    void copiesEveryKeyWithoutLoweringAnyRevision() {
         long revision = source.node().store().local().revision();
 
         var outcome = migration(10_000, false).run();
@@ -112,7 +112,7 @@ class StoreMigrationTest {
     }
 
     @Test
-    void leasesKeepTheirIdsTheirTimeAndTheirKeys() {
+    void leasesKeepTheirIdsTtlsAndKeys() {
         LeaseGrpc.newBlockingStub(source.channel())
                 .leaseGrant(LeaseGrantRequest.newBuilder().setID(77).setTTL(600).build());
         put(source.channel(), "event", "soon gone", 77);
@@ -132,7 +132,7 @@ class StoreMigrationTest {
     }
 
     @Test
-    void aTargetThatHoldsKeysIsLeftAloneUnlessTold() {
+    void leavesANonEmptyTargetAloneUnlessOverwriteIsSet() {
         put(target.channel(), "precious", "1", 0);
 
         assertThatThrownBy(() -> migration(10_000, false).run())
@@ -145,7 +145,7 @@ class StoreMigrationTest {
     }
 
     @Test
-    void aTargetThatIsTooFarBehindIsRefusedWithWhatToDo() {
+    void rejectsATargetThatIsTooFarBehindAndExplainsTheFix() {
         assertThatThrownBy(() -> migration(10, false).run())
                 .isInstanceOf(MigrationException.class)
                 .hasMessageContaining("stands 500 revisions behind")
@@ -153,15 +153,15 @@ class StoreMigrationTest {
     }
 
     @Test
-    void theSameClusterOnBothSidesIsRefused() {
+    void rejectsTheSameClusterAsSourceAndTarget() {
         assertThatThrownBy(() -> new StoreMigration(from, from, 10, true, text -> {}).run())
                 .isInstanceOf(MigrationException.class)
-                .hasMessageContaining("are one cluster");
+                .hasMessageContaining("are the same cluster");
         assertThat(all(source.channel())).hasSize(KEYS);
     }
 
     @Test
-    void twoStoresThatShareTheirClusterIdAreTwo() throws Exception {
+    void distinguishesTwoStoresWithTheSameClusterId() throws Exception {
         var twin = Files.createDirectories(directory.resolve("twin"));
         try (var third = TestStateNode.start(twin, "old");
                 var another = client(third)) {
@@ -176,7 +176,7 @@ class StoreMigrationTest {
     }
 
     @Test
-    void aWriteToTheSourceMeanwhileIsFound() {
+    void detectsAConcurrentWriteToTheSource() {
         var writing =
                 new StoreMigration(
                         from,

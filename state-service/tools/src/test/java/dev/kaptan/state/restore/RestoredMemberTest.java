@@ -1,5 +1,11 @@
 package dev.kaptan.state.restore;
 
+import static dev.kaptan.state.TestBytes.bytes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.mvcc.KeyRange;
@@ -16,12 +22,6 @@ import dev.kaptan.state.ratis.RatisSettings;
 import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StateStore;
 import dev.kaptan.state.store.StoreStateMachine;
-import static dev.kaptan.state.TestBytes.bytes;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +40,7 @@ import java.util.SplittableRandom;
 
 class RestoredMemberTest {
 
-    private static final long LEAP = 1_000;
+    private static final long REVISION_BUMP = 1_000;
 
     private @TempDir Path directory;
 
@@ -67,7 +67,7 @@ class RestoredMemberTest {
     }
 
     @Test
-    void aBackupSaysWhatItHolds() throws Exception {
+    void aBackupSummarizesItsContents() throws Exception {
         var backup = backupOf(filled());
 
         assertThat(backup.verify())
@@ -77,7 +77,7 @@ class RestoredMemberTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void aDamagedBackupIsRefused(long seed) throws Exception {
+    void aCorruptBackupIsRejected(long seed) throws Exception {
         var backup = backupOf(filled());
         var content = Files.readAllBytes(backup.path());
         var random = new SplittableRandom(seed);
@@ -94,46 +94,46 @@ class RestoredMemberTest {
     }
 
     @Test
-    void aMemberStartsFromItWithTheSameKeysAndARevisionFarAhead() throws Exception {
+    void aRestoredMemberHasTheSameKeysAndABumpedRevision() throws Exception {
         var store = filled();
         var data = restored(store);
 
         try (var log = open(data, "new")) {
-            var machine = this.machine;
-            assertThat(texts(machine.store())).isEqualTo(texts(store));
-            assertThat(machine.store().revision()).isEqualTo(store.revision() + LEAP);
-            assertThat(machine.store().view().leaseTtlSeconds(7)).isEqualTo(60);
-            assertThatThrownBy(() -> machine.store().events(store.revision(), event -> {}))
+            var host = this.host;
+            assertThat(texts(host.store())).isEqualTo(texts(store));
+            assertThat(host.store().revision()).isEqualTo(store.revision() + REVISION_BUMP);
+            assertThat(host.store().view().leaseTtlSeconds(7)).isEqualTo(60);
+            assertThatThrownBy(() -> host.store().events(store.revision(), event -> {}))
                     .isInstanceOf(RequestRejectedException.class);
-            var revoked = new StateStore(log, machine, Runnable::run);
+            var revoked = new StateStore(log, host, Runnable::run);
             revoked.execute(new StoreCommand.LeaseRevoke(7));
-            assertThat(texts(machine.store())).noneMatch(text -> text.startsWith("key3 "));
+            assertThat(texts(host.store())).noneMatch(text -> text.startsWith("key3 "));
             revoked.execute(put("later", "1", 0));
         }
 
         try (var log = open(data, "new")) {
-            assertThat(log.alone()).isTrue();
-            assertThat(machine.store().revision()).isEqualTo(store.revision() + LEAP + 2);
-            assertThat(texts(machine.store())).anyMatch(text -> text.startsWith("later "));
+            assertThat(log.isSingleMember()).isTrue();
+            assertThat(host.store().revision()).isEqualTo(store.revision() + REVISION_BUMP + 2);
+            assertThat(texts(host.store())).anyMatch(text -> text.startsWith("later "));
         }
     }
 
     @Test
-    void theNewClustersTokenCountsMoreThanTheSetting() throws Exception {
+    void theRestoredClusterTokenOverridesTheSetting() throws Exception {
         assertThat(ClusterToken.of(directory, "setting")).isEqualTo("setting");
         assertThat(ClusterToken.of(restored(filled()), "setting")).isEqualTo("new");
     }
 
     private Path restored(MvccStore store) throws IOException {
         var data = Files.createDirectories(directory.resolve("data"));
-        RestoredMember.of(backupOf(store).read(), LEAP, "new").write(data);
+        RestoredMember.of(backupOf(store).read(), REVISION_BUMP, "new").write(data);
         return data;
     }
 
-    private StoreStateMachine machine = new StoreStateMachine();
+    private StoreStateMachine host = new StoreStateMachine();
 
     private ReplicatedLog<List<CommandOutcome>> open(Path data, String token) throws IOException {
-        machine = new StoreStateMachine();
+        host = new StoreStateMachine();
         var settings =
                 new RatisSettings(
                         data,
@@ -143,7 +143,7 @@ class RestoredMemberTest {
                         1 << 20,
                         4 << 20,
                         Duration.ofSeconds(20));
-        return new RatisLog<>(settings, machine, message -> {});
+        return new RatisLog<>(settings, host, message -> {});
     }
 
     private static List<String> texts(MvccStore store) {

@@ -16,7 +16,7 @@ class StagedDirectoriesTest {
 
     private @TempDir Path scratch;
 
-    /** Two directories with old content, two staged with new. */
+    /** Creates two directories with old content and stages two with new content. */
     private StagedDirectories staged(Path parent) throws IOException {
         var directories = new StagedDirectories(Files.createDirectories(parent), NAMES);
         for (var name : NAMES) {
@@ -31,7 +31,7 @@ class StagedDirectoriesTest {
     }
 
     @Test
-    void whatWasNotCommittedLeavesTheOldDirectories() throws Exception {
+    void anUncommittedReplacementKeepsTheOldDirectories() throws Exception {
         var directories = staged(scratch);
 
         directories.finish();
@@ -54,13 +54,13 @@ class StagedDirectoriesTest {
     }
 
     @Test
-    void aCrashBehindAnyStepEndsWithTheNewDirectoriesAndTheOldOnesBeside() throws Exception {
-        int steps = committed(scratch.resolve("count")).remaining().size();
+    void aCrashAfterAnyStepEndsWithTheNewDirectoriesAndKeepsTheOld() throws Exception {
+        int steps = committed(scratch.resolve("count")).remainingSteps().size();
         assertThat(steps).isGreaterThan(5);
         for (int done = 0; done <= steps; done++) {
             var parent = scratch.resolve("crash-" + done);
             var directories = committed(parent);
-            for (var step : directories.remaining().subList(0, done)) {
+            for (var step : directories.remainingSteps().subList(0, done)) {
                 step.run();
             }
 
@@ -70,11 +70,11 @@ class StagedDirectoriesTest {
                 assertThat(content(parent.resolve(name))).as("after " + done).isEqualTo("new");
                 assertThat(content(parent.resolve(name + ".replaced"))).isEqualTo("old");
             }
-            assertThat(directories.remaining()).as("after " + done).isEmpty();
+            assertThat(directories.remainingSteps()).as("after " + done).isEmpty();
         }
     }
 
-    /** As a crash right after the commit leaves it. */
+    /** Creates the state left by a crash right after the commit. */
     private StagedDirectories committed(Path parent) throws IOException {
         var directories = staged(parent);
         Files.write(parent.resolve("restore-committed"), NAMES);
@@ -94,7 +94,7 @@ class StagedDirectoriesTest {
     }
 
     @Test
-    void aDirectoryThatWasNotThereIsSimplyMade() throws Exception {
+    void createsADirectoryThatDidNotExist() throws Exception {
         var directories = new StagedDirectories(scratch, NAMES);
         Files.writeString(directories.stage("state").resolve("file"), "new");
 

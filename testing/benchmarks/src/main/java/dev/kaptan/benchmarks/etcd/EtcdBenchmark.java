@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One store alone, or ours and a real etcd in alternating rounds. */
+/** Benchmarks one store, or compares Kaptan's store with upstream etcd in alternating rounds. */
 public final class EtcdBenchmark implements Benchmark {
 
     private static final String ENDPOINT = "127.0.0.1:2379";
-    private static final String FOLDER = "kaptan-benchmark";
-    private static final int PORTS_OF_A_MEMBER = 3;
+    private static final String DIRECTORY_PREFIX = "kaptan-benchmark";
+    private static final int PORTS_PER_MEMBER = 3;
 
     @Override
     public String name() {
@@ -32,34 +32,36 @@ public final class EtcdBenchmark implements Benchmark {
                 + " clients; two running stores: --endpoint="
                 + ENDPOINT
                 + " --beside= --ca= --cert= --key=; or members of the built tree and of a real"
-                + " etcd, all started here: --etcd=BINARY --members=1"
-                + " --lib=cli/target/kaptan/lib --java-options= --class-cache=true"
-                + " --directory= --port=22379; --what=put,txn,get,range,watch,rest"
-                + " --clients=1,16,64,256 --rounds=3 --seconds=4 --warm-up=15 --channels=4"
-                + " --watchers=1000 --keys=100000 --settle=3 (minutes before rest)";
+                + " etcd, all started here: --etcd=BINARY --members=1 --lib=cli/target/kaptan/lib"
+                + " --java-options= --class-cache=true --directory= --port=22379;"
+                + " --what=put,txn,get,range,watch,rest --clients=1,16,64,256 --rounds=3"
+                + " --seconds=4 --warm-up=15 --channels=4 --watchers=1000 --keys=100000 --settle=3"
+                + " (minutes before the idle measurement)";
     }
 
     @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws IOException, InterruptedException {
-        var contestants = new ArrayList<StoreUnderTest>();
+    public BenchmarkReport run(BenchmarkArguments arguments)
+            throws IOException, InterruptedException {
+        var stores = new ArrayList<StoreUnderTest>();
         var directory = directory(arguments.text("directory", ""));
         try {
-            enlist(contestants, arguments, directory);
-            return new StoreBenchmarkSuite(arguments).run(contestants);
+            addStores(stores, arguments, directory);
+            return new StoreBenchmarkSuite(arguments).run(stores);
         } finally {
-            contestants.forEach(StoreUnderTest::close);
+            stores.forEach(StoreUnderTest::close);
             Directories.delete(directory);
         }
     }
 
-    private static void enlist(List<StoreUnderTest> contestants, BenchmarkArguments arguments, Path directory)
+    private static void addStores(
+            List<StoreUnderTest> stores, BenchmarkArguments arguments, Path directory)
             throws IOException, InterruptedException {
         String etcd = arguments.text("etcd", "");
         if (etcd.isEmpty()) {
-            contestants.add(running(arguments.text("endpoint", ENDPOINT), arguments));
+            stores.add(connect(arguments.text("endpoint", ENDPOINT), arguments));
             String beside = arguments.text("beside", "");
             if (!beside.isEmpty()) {
-                contestants.add(running(beside, arguments));
+                stores.add(connect(beside, arguments));
             }
             return;
         }
@@ -75,30 +77,38 @@ public final class EtcdBenchmark implements Benchmark {
                 MemberCommandLine.etcd(
                         Path.of(etcd),
                         directory,
-                        ports(port + members * PORTS_OF_A_MEMBER, members));
-        contestants.add(started("kaptan", ours, directory, arguments));
-        contestants.add(started("etcd", theirs, directory, arguments));
+                        ports(port + members * PORTS_PER_MEMBER, members));
+        stores.add(launch("kaptan", ours, directory, arguments));
+        stores.add(launch("etcd", theirs, directory, arguments));
     }
 
     private static List<Integer> ports(int first, int members) {
-        return IntStream.range(0, members).mapToObj(i -> first + i * PORTS_OF_A_MEMBER).toList();
+        return IntStream.range(0, members).mapToObj(i -> first + i * PORTS_PER_MEMBER).toList();
     }
 
-    /** A new folder, within the chosen one or where the system keeps what is temporary. */
+    /** Creates a new directory inside the chosen one, or in the system's temporary directory. */
     private static Path directory(String chosen) throws IOException {
         return chosen.isEmpty()
-                ? Files.createTempDirectory(FOLDER)
-                : Files.createTempDirectory(Files.createDirectories(Path.of(chosen)), FOLDER);
+                ? Files.createTempDirectory(DIRECTORY_PREFIX)
+                : Files.createTempDirectory(
+                        Files.createDirectories(Path.of(chosen)), DIRECTORY_PREFIX);
     }
 
-    private static StoreUnderTest running(String endpoints, BenchmarkArguments arguments) throws IOException {
+    private static StoreUnderTest connect(String endpoints, BenchmarkArguments arguments)
+            throws IOException {
         var channels = EtcdChannels.open(endpoints, arguments);
         return new StoreUnderTest(
-                endpoints, channels, new StoreOperations(channels, mostClients(arguments)), List.of());
+                endpoints,
+                channels,
+                new StoreOperations(channels, maxClients(arguments)),
+                List.of());
     }
 
-    private static StoreUnderTest started(
-            String name, List<MemberCommandLine> commands, Path directory, BenchmarkArguments arguments)
+    private static StoreUnderTest launch(
+            String name,
+            List<MemberCommandLine> commands,
+            Path directory,
+            BenchmarkArguments arguments)
             throws IOException, InterruptedException {
         var processes = new ArrayList<StoreProcess>();
         try {
@@ -106,7 +116,7 @@ public final class EtcdBenchmark implements Benchmark {
                 processes.add(StoreProcess.start(command, directory));
             }
             for (var process : processes) {
-                process.awaitAnswer();
+                process.awaitReady();
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             processes.forEach(StoreProcess::close);
@@ -116,10 +126,10 @@ public final class EtcdBenchmark implements Benchmark {
                 commands.stream().map(MemberCommandLine::endpoint).collect(Collectors.joining(","));
         var channels = EtcdChannels.open(endpoints, arguments);
         return new StoreUnderTest(
-                name, channels, new StoreOperations(channels, mostClients(arguments)), processes);
+                name, channels, new StoreOperations(channels, maxClients(arguments)), processes);
     }
 
-    private static int mostClients(BenchmarkArguments arguments) {
+    private static int maxClients(BenchmarkArguments arguments) {
         return Math.max(64, Collections.max(arguments.numbers("clients", "1,16,64,256")));
     }
 }

@@ -16,11 +16,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A few connections, spread over the endpoints of one store and shared by all clients. */
+/**
+ * A small pool of connections, spread over the endpoints of one store and shared by all clients.
+ */
 record EtcdChannels(List<ManagedChannel> channels) implements AutoCloseable {
 
     /**
-     * @param endpoints {@code host:port}, several separated by commas
+     * @param endpoints a comma-separated list of {@code host:port}
      */
     static EtcdChannels open(String endpoints, BenchmarkArguments arguments) throws IOException {
         String[] targets = endpoints.split(",", -1);

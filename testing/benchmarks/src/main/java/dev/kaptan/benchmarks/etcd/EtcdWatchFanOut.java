@@ -1,11 +1,11 @@
 package dev.kaptan.benchmarks.etcd;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.etcd.api.WatchResponse;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.stub.StreamObserver;
 
@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** One write to many watchers, each with a stream of its own: how long until all have heard. */
+/** Measures how long one write takes to reach many watchers, each on its own stream. */
 final class EtcdWatchFanOut implements AutoCloseable {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("/benchmark-watched/key");
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final EtcdChannels channels;
     private final int watchers;
-    private final Semaphore heard = new Semaphore(0);
+    private final Semaphore received = new Semaphore(0);
     private final List<StreamObserver<WatchRequest>> streams = new ArrayList<>();
 
     private EtcdWatchFanOut(EtcdChannels channels, int watchers) {
@@ -40,7 +40,7 @@ final class EtcdWatchFanOut implements AutoCloseable {
         return fanOut;
     }
 
-    /** Writes one after another; the time of each is until the last watcher has its event. */
+    /** Writes sequentially. Each latency runs until the last watcher has received the event. */
     ClosedLoopLoad.LoadResult run(Duration time) throws InterruptedException {
         return ClosedLoopLoad.during(
                 time,
@@ -52,8 +52,8 @@ final class EtcdWatchFanOut implements AutoCloseable {
     }
 
     private void awaitAll() throws InterruptedException {
-        if (!heard.tryAcquire(watchers, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException("a watcher has heard nothing for a minute");
+        if (!received.tryAcquire(watchers, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            throw new IllegalStateException("a watcher received no event for a minute");
         }
     }
 
@@ -74,7 +74,7 @@ final class EtcdWatchFanOut implements AutoCloseable {
     private final class EventCounter implements StreamObserver<WatchResponse> {
         @Override
         public void onNext(WatchResponse response) {
-            heard.release(response.getCreated() ? 1 : response.getEventsCount());
+            received.release(response.getCreated() ? 1 : response.getEventsCount());
         }
 
         @Override

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** What stores take that are full and left alone, and how fast they are back after a kill. */
+/** Measures the memory and CPU usage of full, idle stores, and their restart time after a kill. */
 final class IdleStoreMeasurement {
 
-    private static final Duration REST = Duration.ofMinutes(1);
+    private static final Duration IDLE_PERIOD = Duration.ofMinutes(1);
     private static final int RESTARTS = 3;
 
     private final int keys;
@@ -22,13 +22,13 @@ final class IdleStoreMeasurement {
                     "store",
                     "keys",
                     "resident, MB",
-                    "most resident, MB",
-                    "CPU at rest, % of a core",
+                    "peak resident, MB",
+                    "idle CPU, % of a core",
                     "restart, s",
-                    "resident after that, MB");
+                    "resident after restart, MB");
 
     /**
-     * @param settling for how long the full stores are left alone before they are looked at
+     * @param settling how long the filled stores stay idle before they are measured
      */
     IdleStoreMeasurement(int keys, Duration settling) {
         this.keys = keys;
@@ -36,31 +36,31 @@ final class IdleStoreMeasurement {
     }
 
     BenchmarkReport run(List<StoreUnderTest> contestants) throws IOException, InterruptedException {
-        for (var contestant : contestants) {
-            contestant.calls().clear();
-            ClosedLoopLoad.times(keys, 64, contestant.calls()::fill);
+        for (var underTest : contestants) {
+            underTest.calls().clear();
+            ClosedLoopLoad.times(keys, 64, underTest.calls()::fill);
         }
         Thread.sleep(settling);
-        for (var contestant : contestants) {
-            measure(contestant, contestant.members().getFirst());
+        for (var underTest : contestants) {
+            measure(underTest, underTest.members().getFirst());
         }
         return report;
     }
 
-    private void measure(StoreUnderTest contestant, StoreProcess process)
+    private void measure(StoreUnderTest underTest, StoreProcess process)
             throws IOException, InterruptedException {
         var usage = process.usage();
         double before = usage.cpuSeconds();
-        Thread.sleep(REST);
-        double cpu = (usage.cpuSeconds() - before) / REST.toSeconds() * 100;
+        Thread.sleep(IDLE_PERIOD);
+        double cpu = (usage.cpuSeconds() - before) / IDLE_PERIOD.toSeconds() * 100;
         long resident = usage.residentMegabytes();
-        long most = usage.mostResidentMegabytes();
+        long most = usage.peakResidentMegabytes();
         var seconds = new double[RESTARTS];
         for (int i = 0; i < RESTARTS; i++) {
             seconds[i] = process.restart().toMillis() / 1e3;
         }
         report.row(
-                contestant.name(),
+                underTest.name(),
                 keys,
                 resident,
                 most,

@@ -11,35 +11,35 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Java as the container image runs the state service of the built tree: its options, and the cache
- * of classes that is trained for the store alone.
+ * Builds the JVM command that runs the state service as the container image does: with its options
+ * and the AOT class cache trained for the store.
  *
- * @param lib the folder of the jars
- * @param options instead of the image's, if not empty
- * @param classCache whether to use the cache, which is made where there is none of these jars
+ * @param lib the directory of the jars
+ * @param options JVM options that replace the image's, if not empty
+ * @param classCache whether to use the cache, which is created if there is none for these jars
  */
 record ImageJvmCommand(Path lib, String options, boolean classCache) {
 
     private static final String STATE_SERVICE = "dev.kaptan.state.StateApplication";
 
-    /** The words that start the service, to which its own arguments are added. */
+    /** Returns the command that starts the service, without the service's own arguments. */
     List<String> stateService() throws IOException, InterruptedException {
-        var words = java();
+        var args = java();
         if (classCache) {
             var cache = lib.resolveSibling(STATE_SERVICE + ".aot");
             if (!Files.exists(cache) || modified(cache).compareTo(newestJar()) < 0) {
                 train(cache);
             }
-            words.add("-XX:AOTCache=" + cache);
+            args.add("-XX:AOTCache=" + cache);
         }
-        words.addAll(List.of("-cp", classPath(), STATE_SERVICE));
-        return words;
+        args.addAll(List.of("-cp", classPath(), STATE_SERVICE));
+        return args;
     }
 
     private void train(Path cache) throws IOException, InterruptedException {
         System.err.println("training " + cache);
-        var words = java();
-        words.addAll(
+        var args = java();
+        args.addAll(
                 List.of(
                         "-XX:AOTCacheOutput=" + cache,
                         "-cp",
@@ -47,14 +47,14 @@ record ImageJvmCommand(Path lib, String options, boolean classCache) {
                         "dev.kaptan.cli.Main",
                         "train",
                         "--store"));
-        Shell.run(words);
+        Shell.run(args);
     }
 
     private List<String> java() throws IOException {
-        var words = new ArrayList<String>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.addAll(List.of((options.isEmpty() ? imageOptions() : options).split(" ", -1)));
-        return words;
+        var args = new ArrayList<String>();
+        args.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        args.addAll(List.of((options.isEmpty() ? imageOptions() : options).split(" ", -1)));
+        return args;
     }
 
     private String classPath() {

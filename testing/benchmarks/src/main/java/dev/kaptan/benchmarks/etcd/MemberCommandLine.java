@@ -7,20 +7,21 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * How a member of a store is started.
+ * The command line that starts a store member.
  *
- * @param endpoint {@code host:port} that clients connect to
+ * @param endpoint the {@code host:port} that clients connect to
  */
-record MemberCommandLine(String name, String endpoint, List<String> words) {
+record MemberCommandLine(String name, String endpoint, List<String> args) {
 
     MemberCommandLine {
-        words = List.copyOf(words);
+        args = List.copyOf(args);
     }
 
     /**
-     * Members of etcd with its defaults: every write is synced to disk before it is acknowledged.
+     * Returns commands for etcd members with default settings, which sync every write before
+     * acknowledging it.
      *
-     * @param ports what they listen on; each has the next one for its peers
+     * @param ports the client ports; each member uses the next port for peers
      */
     static List<MemberCommandLine> etcd(Path binary, Path data, List<Integer> ports) {
         String cluster = cluster("etcd", ports);
@@ -43,16 +44,17 @@ record MemberCommandLine(String name, String endpoint, List<String> words) {
                         "--listen-peer-urls=" + peer,
                         "--initial-advertise-peer-urls=" + peer,
                         "--initial-cluster=" + cluster,
-                        // kube-apiserver asks for a compaction every five minutes.
+                        // kube-apiserver requests a compaction every five minutes.
                         "--auto-compaction-retention=5m",
                         "--log-level=error"));
     }
 
     /**
-     * State members of the built tree with the Java options of their container image.
+     * Returns commands for members of the locally built state service, with the JVM options of its
+     * container image.
      *
-     * @param java what they are run by
-     * @param ports what they listen on; each has the next two for its peers and its meters
+     * @param java builds the JVM command
+     * @param ports the client ports; each member uses the next two for peers and metrics
      */
     static List<MemberCommandLine> state(ImageJvmCommand java, Path data, List<Integer> ports)
             throws IOException, InterruptedException {
@@ -60,20 +62,20 @@ record MemberCommandLine(String name, String endpoint, List<String> words) {
         var run = java.stateService();
         var commands = new ArrayList<MemberCommandLine>();
         for (int port : ports) {
-            var words = new ArrayList<>(run);
-            words.addAll(
+            var args = new ArrayList<>(run);
+            args.addAll(
                     List.of(
                             "--server.port=" + (port + 2),
                             "--kaptan.state.data-dir=" + data.resolve("state-" + port),
                             "--kaptan.state.listen=127.0.0.1:" + port));
             if (ports.size() > 1) {
-                words.addAll(
+                args.addAll(
                         List.of(
                                 "--kaptan.state.name=state-" + port,
                                 "--kaptan.state.peer-listen=127.0.0.1:" + (port + 1),
                                 "--kaptan.state.initial-cluster=" + cluster));
             }
-            commands.add(new MemberCommandLine("kaptan-" + port, "127.0.0.1:" + port, words));
+            commands.add(new MemberCommandLine("kaptan-" + port, "127.0.0.1:" + port, args));
         }
         return commands;
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** What is measured, one thing after another. */
+/** Runs the selected store measurements in sequence. */
 final class StoreBenchmarkSuite {
 
     private static final String ALL = "put,txn,get,range,watch,rest";
@@ -21,7 +21,7 @@ final class StoreBenchmarkSuite {
     private final Duration time;
     private final Duration warmUp;
     private final int watchers;
-    private final int keysAtRest;
+    private final int idleKeys;
     private final Duration settling;
 
     StoreBenchmarkSuite(BenchmarkArguments arguments) {
@@ -31,57 +31,63 @@ final class StoreBenchmarkSuite {
         time = Duration.ofSeconds(arguments.number("seconds", 4));
         warmUp = Duration.ofSeconds(arguments.number("warm-up", 15));
         watchers = arguments.number("watchers", 1000);
-        keysAtRest = arguments.number("keys", 100_000);
+        idleKeys = arguments.number("keys", 100_000);
         settling = Duration.ofMinutes(arguments.number("settle", 3));
     }
 
-    BenchmarkReport run(List<StoreUnderTest> contestants) throws IOException, InterruptedException {
-        for (var contestant : contestants) {
-            prepare(contestant.calls());
+    BenchmarkReport run(List<StoreUnderTest> stores) throws IOException, InterruptedException {
+        for (var store : stores) {
+            prepare(store.calls());
         }
-        var sideBySide = new StoreComparison(contestants, rounds, time);
-        for (int atOnce : clients) {
-            for (var kind : CallType.values()) {
-                if (what.contains(kind.word())) {
-                    sideBySide.compare(kind.word(), atOnce, round(kind, atOnce));
+        var storeComparison = new StoreComparison(stores, rounds, time);
+        for (int concurrency : clients) {
+            for (var callType : CallType.values()) {
+                if (what.contains(callType.argumentName())) {
+                    storeComparison.compare(
+                            callType.argumentName(), concurrency, round(callType, concurrency));
                 }
             }
         }
         if (what.contains("watch")) {
-            sideBySide.compare("write to %d watchers".formatted(watchers), 1, this::fanOut);
+            storeComparison.compare("write to %d watchers".formatted(watchers), 1, this::fanOut);
         }
-        var report = sideBySide.report();
+        var report = storeComparison.report();
         if (what.contains("rest")) {
-            report.followedBy(atRest(contestants));
+            report.addTable(measureIdle(stores));
         }
-        for (var contestant : contestants) {
-            contestant.calls().clear();
+        for (var store : stores) {
+            store.calls().clear();
         }
         return report;
     }
 
-    /** Fills the store and lets both ends' compilers see every call. */
+    /** Fills the store and runs every call to warm up the JIT compilers of client and server. */
     private void prepare(StoreOperations calls) throws InterruptedException {
         calls.clear();
         ClosedLoopLoad.times(StoreOperations.KEYS, WARM_UP_CLIENTS, calls::fill);
-        for (var kind : CallType.values()) {
-            ClosedLoopLoad.during(warmUp.dividedBy(CallType.values().length), WARM_UP_CLIENTS, kind.of(calls));
+        for (var callType : CallType.values()) {
+            ClosedLoopLoad.during(
+                    warmUp.dividedBy(CallType.values().length),
+                    WARM_UP_CLIENTS,
+                    callType.of(calls));
         }
     }
 
-    private static StoreUnderTest.StoreWorkload round(CallType kind, int clients) {
-        return (contestant, time) -> ClosedLoopLoad.during(time, clients, kind.of(contestant.calls()));
+    private static StoreUnderTest.StoreWorkload round(CallType callType, int clients) {
+        return (store, time) -> ClosedLoopLoad.during(time, clients, callType.of(store.calls()));
     }
 
-    private ClosedLoopLoad.LoadResult fanOut(StoreUnderTest contestant, Duration time) throws InterruptedException {
-        try (var fanOut = EtcdWatchFanOut.open(contestant.channels(), watchers)) {
+    private ClosedLoopLoad.LoadResult fanOut(StoreUnderTest store, Duration time)
+            throws InterruptedException {
+        try (var fanOut = EtcdWatchFanOut.open(store.channels(), watchers)) {
             return fanOut.run(time);
         }
     }
 
-    private BenchmarkReport atRest(List<StoreUnderTest> contestants) throws IOException, InterruptedException {
-        var alone = contestants.stream().filter(each -> each.members().size() == 1).toList();
-        return new IdleStoreMeasurement(keysAtRest, settling).run(alone);
+    private BenchmarkReport measureIdle(List<StoreUnderTest> stores)
+            throws IOException, InterruptedException {
+        var alone = stores.stream().filter(each -> each.members().size() == 1).toList();
+        return new IdleStoreMeasurement(idleKeys, settling).run(alone);
     }
 
     private enum CallType {
@@ -90,7 +96,7 @@ final class StoreBenchmarkSuite {
         GET,
         RANGE;
 
-        String word() {
+        String argumentName() {
             return name().toLowerCase(Locale.ROOT);
         }
 

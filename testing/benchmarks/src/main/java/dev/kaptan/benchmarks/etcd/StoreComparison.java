@@ -12,18 +12,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Measures one or two stores in turn, so that whatever else the machine does meets both, and
- * reports medians over the rounds and their ratio.
+ * Measures one or two stores in alternating rounds, so that background load affects both equally.
+ * Reports the medians over the rounds and their ratio.
  */
 final class StoreComparison {
 
-    private final List<StoreUnderTest> contestants;
+    private final List<StoreUnderTest> stores;
     private final int rounds;
     private final Duration time;
     private final BenchmarkReport report;
 
-    StoreComparison(List<StoreUnderTest> contestants, int rounds, Duration time) {
-        this.contestants = List.copyOf(contestants);
+    StoreComparison(List<StoreUnderTest> stores, int rounds, Duration time) {
+        this.stores = List.copyOf(stores);
         this.rounds = rounds;
         this.time = time;
         this.report = BenchmarkReport.of(columns().toArray(String[]::new));
@@ -35,37 +35,40 @@ final class StoreComparison {
 
     private List<String> columns() {
         var columns = new ArrayList<>(List.of("what", "clients"));
-        names("%s, per second", columns);
-        if (contestants.size() > 1) {
+        addColumns("%s, per second", columns);
+        if (stores.size() > 1) {
             columns.add("times [rounds]");
         }
-        names("%s, p50 / p99, ms", columns);
-        names("%s, server's CPU, us a call", columns);
+        addColumns("%s, p50 / p99, ms", columns);
+        addColumns("%s, server CPU, us per call", columns);
         return columns;
     }
 
-    private void names(String format, List<String> columns) {
-        contestants.forEach(each -> columns.add(format.formatted(each.name())));
+    private void addColumns(String format, List<String> columns) {
+        stores.forEach(each -> columns.add(format.formatted(each.name())));
     }
 
-    void compare(String what, int clients, StoreUnderTest.StoreWorkload round) throws InterruptedException {
+    void compare(String what, int clients, StoreUnderTest.StoreWorkload round)
+            throws InterruptedException {
         var measured = new ArrayList<List<StoreUnderTest.RoundMeasurement>>();
-        contestants.forEach(each -> measured.add(new ArrayList<>()));
+        stores.forEach(each -> measured.add(new ArrayList<>()));
         for (int i = 0; i < rounds; i++) {
-            for (int j = 0; j < contestants.size(); j++) {
-                // Who goes first changes, for the second finds dirty pages of the first.
-                int turn = (i + j) % contestants.size();
-                measured.get(turn).add(contestants.get(turn).measure(round, time));
+            for (int j = 0; j < stores.size(); j++) {
+                // Alternate the order, because the second store inherits the first one's dirty
+                // pages.
+                int index = (i + j) % stores.size();
+                measured.get(index).add(stores.get(index).measure(round, time));
             }
         }
         row(what, clients, measured);
     }
 
-    private void row(String what, int clients, List<List<StoreUnderTest.RoundMeasurement>> measured) {
+    private void row(
+            String what, int clients, List<List<StoreUnderTest.RoundMeasurement>> measured) {
         var cells = new ArrayList<Object>(List.of(what, clients));
         measured.forEach(
                 each -> cells.add(number("%.0f", median(each, one -> one.load().perSecond()))));
-        if (contestants.size() > 1) {
+        if (stores.size() > 1) {
             cells.add(ratios(measured.getFirst(), measured.getLast()));
         }
         measured.forEach(each ->
@@ -73,15 +76,17 @@ final class StoreComparison {
                         latency(
                                 median(each, one -> one.load().p50Millis()),
                                 median(each, one -> one.load().p99Millis()))));
-        measured.forEach(
-                each -> cells.add(number("%.0f", median(each, StoreUnderTest.RoundMeasurement::cpuMicros))));
+        measured.forEach(each ->
+                cells.add(
+                        number("%.0f", median(each, StoreUnderTest.RoundMeasurement::cpuMicros))));
         report.row(cells.toArray());
         System.err.println(cells.stream().map(Object::toString).collect(Collectors.joining(" | ")));
     }
 
-    /** The ratio of the medians, and the least and the most of all rounds. */
+    /** Returns the ratio of the medians, and the minimum and maximum ratio over all rounds. */
     private static String ratios(
-            List<StoreUnderTest.RoundMeasurement> first, List<StoreUnderTest.RoundMeasurement> second) {
+            List<StoreUnderTest.RoundMeasurement> first,
+            List<StoreUnderTest.RoundMeasurement> second) {
         ToDoubleFunction<StoreUnderTest.RoundMeasurement> rate = one -> one.load().perSecond();
         var each =
                 IntStream.range(0, first.size())
@@ -99,7 +104,8 @@ final class StoreComparison {
     }
 
     private static double median(
-            List<StoreUnderTest.RoundMeasurement> all, ToDoubleFunction<StoreUnderTest.RoundMeasurement> what) {
+            List<StoreUnderTest.RoundMeasurement> all,
+            ToDoubleFunction<StoreUnderTest.RoundMeasurement> what) {
         return MeasurementSample.of(all.stream().mapToDouble(what).toArray()).median();
     }
 

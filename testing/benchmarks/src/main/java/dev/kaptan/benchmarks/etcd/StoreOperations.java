@@ -1,5 +1,7 @@
 package dev.kaptan.benchmarks.etcd;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
@@ -7,16 +9,14 @@ import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
-import com.google.protobuf.ByteString;
-
 
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** The requests that are measured, and what is needed around them. */
+/** The store requests that are measured, with their setup and cleanup. */
 final class StoreOperations {
 
-    /** Keys that puts, gets and ranges are spread over. */
+    /** The number of keys that puts, gets and ranges are spread over. */
     static final int KEYS = 10_000;
 
     static final String PREFIX = "/benchmark/";
@@ -24,11 +24,11 @@ final class StoreOperations {
     private static final ByteString PREFIX_END = ByteString.copyFromUtf8("/benchmark0");
     private static final ByteString VALUE =
             ByteString.copyFrom(bytes(new SplittableRandom(1), 1500));
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
 
     private final EtcdChannels channels;
 
-    /** Of the key that each client updates, 0 before it is there. */
+    /** The mod revision of the key that each client updates, or 0 before it exists. */
     private final AtomicLongArray revisions;
 
     StoreOperations(EtcdChannels channels, int clients) {
@@ -53,19 +53,19 @@ final class StoreOperations {
     void get(int client, int number) {
         var request = RangeRequest.newBuilder().setKey(anyKey(client, number)).build();
         if (channels.kv(client).range(request).getKvsCount() != 1) {
-            throw new IllegalStateException("a key that was written is not there");
+            throw new IllegalStateException("a key that was written is missing");
         }
     }
 
-    /** A page of {@value #PAGE} keys of an API server's list. */
+    /** Reads a page of {@value #PAGE_SIZE} keys, as an API server's list does. */
     void range(int client, int number) {
         var request =
                 RangeRequest.newBuilder()
-                        .setKey(key(Math.floorMod(client * 7919 + number * 31, KEYS - PAGE)))
+                        .setKey(key(Math.floorMod(client * 7919 + number * 31, KEYS - PAGE_SIZE)))
                         .setRangeEnd(PREFIX_END)
-                        .setLimit(PAGE)
+                        .setLimit(PAGE_SIZE)
                         .build();
-        if (channels.kv(client).range(request).getKvsCount() != PAGE) {
+        if (channels.kv(client).range(request).getKvsCount() != PAGE_SIZE) {
             throw new IllegalStateException("a page is not full");
         }
     }
@@ -83,14 +83,14 @@ final class StoreOperations {
                 TxnRequest.newBuilder()
                         .addCompare(unchanged)
                         .addSuccess(RequestOp.newBuilder().setRequestPut(putOf(key)));
-        var answer = channels.kv(client).txn(update.build());
-        if (!answer.getSucceeded()) {
-            throw new IllegalStateException("a key that nobody else writes has changed");
+        var response = channels.kv(client).txn(update.build());
+        if (!response.getSucceeded()) {
+            throw new IllegalStateException("a key with a single writer has changed unexpectedly");
         }
-        revisions.set(client, answer.getHeader().getRevision());
+        revisions.set(client, response.getHeader().getRevision());
     }
 
-    /** Removes every key of the benchmark, and the history that it has made. */
+    /** Deletes all benchmark keys and compacts their history. */
     void clear() {
         var kv = channels.kv(0);
         var request =

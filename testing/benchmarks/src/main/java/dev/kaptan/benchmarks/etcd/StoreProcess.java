@@ -1,10 +1,10 @@
 package dev.kaptan.benchmarks.etcd;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.benchmarks.process.ProcessUsage;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.RangeRequest;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -17,12 +17,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A member of a store that the benchmark starts itself, on loopback and in a directory of its own.
- */
+/** A store member that the benchmark starts itself, on loopback and in its own directory. */
 final class StoreProcess implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final MemberCommandLine command;
     private final Path log;
@@ -31,10 +29,10 @@ final class StoreProcess implements AutoCloseable {
     private StoreProcess(MemberCommandLine command, Path log) throws IOException {
         this.command = command;
         this.log = log;
-        this.process = begin();
+        this.process = launch();
     }
 
-    /** Begins to start it; it may need others before it answers. */
+    /** Starts the process without waiting, because it may need other members before it responds. */
     static StoreProcess start(MemberCommandLine command, Path directory) throws IOException {
         return new StoreProcess(command, directory.resolve(command.name() + ".log"));
     }
@@ -43,12 +41,14 @@ final class StoreProcess implements AutoCloseable {
         return new ProcessUsage(process.pid());
     }
 
-    /** Kills it, starts it again on the same data, and returns how long until it answers a read. */
+    /**
+     * Kills the member, restarts it on the same data, and returns the time until it serves a read.
+     */
     Duration restart() throws IOException, InterruptedException {
         process.destroyForcibly().waitFor();
         long begin = System.nanoTime();
-        process = begin();
-        awaitAnswer();
+        process = launch();
+        awaitReady();
         return Duration.ofNanos(System.nanoTime() - begin);
     }
 
@@ -65,23 +65,23 @@ final class StoreProcess implements AutoCloseable {
         }
     }
 
-    private Process begin() throws IOException {
-        return new ProcessBuilder(command.words())
+    private Process launch() throws IOException {
+        return new ProcessBuilder(command.args())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
     }
 
-    void awaitAnswer() throws InterruptedException, IOException {
+    void awaitReady() throws InterruptedException, IOException {
         var channel =
                 Grpc.newChannelBuilder(command.endpoint(), InsecureChannelCredentials.create())
                         .build();
         try {
-            long end = System.nanoTime() + PATIENCE.toNanos();
-            while (!answers(KVGrpc.newBlockingStub(channel))) {
+            long end = System.nanoTime() + TIMEOUT.toNanos();
+            while (!responds(KVGrpc.newBlockingStub(channel))) {
                 if (!process.isAlive() || System.nanoTime() > end) {
                     throw new IllegalStateException(
-                            command.name() + " does not answer: " + lastLines());
+                            command.name() + " does not respond: " + lastLines());
                 }
                 Thread.sleep(20);
                 channel.resetConnectBackoff();
@@ -91,7 +91,7 @@ final class StoreProcess implements AutoCloseable {
         }
     }
 
-    private static boolean answers(KVGrpc.KVBlockingStub kv) {
+    private static boolean responds(KVGrpc.KVBlockingStub kv) {
         try {
             kv.withDeadlineAfter(10, TimeUnit.SECONDS)
                     .range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("x")).build());

@@ -6,30 +6,35 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A store under load.
+ * A store being benchmarked.
  *
- * @param members none where they were not started by the benchmark
+ * @param members its processes; empty if the benchmark did not start them
  */
-record StoreUnderTest(String name, EtcdChannels channels, StoreOperations calls, List<StoreProcess> members)
+record StoreUnderTest(
+        String name, EtcdChannels channels, StoreOperations calls, List<StoreProcess> members)
         implements AutoCloseable {
 
     StoreUnderTest {
         members = List.copyOf(members);
     }
 
-    /** A load on it and what that took. */
+    /** A workload that runs against a store for one round. */
     interface StoreWorkload {
-        ClosedLoopLoad.LoadResult run(StoreUnderTest contestant, Duration time) throws InterruptedException;
+        ClosedLoopLoad.LoadResult run(StoreUnderTest store, Duration time)
+                throws InterruptedException;
     }
 
     /**
-     * @param cpuMicros of all members' CPU time for each call, NaN where that is not known
+     * The result of one round.
+     *
+     * @param cpuMicros the CPU time of all members per call, or NaN if unknown
      */
     record RoundMeasurement(ClosedLoopLoad.LoadResult load, double cpuMicros) {}
 
-    RoundMeasurement measure(StoreWorkload round, Duration time) throws InterruptedException {
+    RoundMeasurement measure(StoreWorkload storeWorkload, Duration time)
+            throws InterruptedException {
         double before = cpuSeconds();
-        var load = round.run(this, time);
+        var load = storeWorkload.run(this, time);
         double calls = load.perSecond() * time.toNanos() / 1e9;
         return new RoundMeasurement(load, (cpuSeconds() - before) * 1e6 / calls);
     }

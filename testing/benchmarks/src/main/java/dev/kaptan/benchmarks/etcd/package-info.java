@@ -1,4 +1,7 @@
-/** Loads any etcd v3 endpoint through plain generated stubs. Knows nothing of how it is built. */
+/**
+ * Benchmarks any etcd v3 endpoint through plain generated stubs, independently of its
+ * implementation.
+ */
 @NullMarked
 package dev.kaptan.benchmarks.etcd;
 

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What authorization and admission cost the creation of a Pod: namespaces with and without each
- * part take turns. No scheduler looks at the Pods.
+ * Measures the cost of authorization and admission for Pod creation, alternating between namespaces
+ * with and without each feature. The Pods are never scheduled.
  */
 public final class AdmissionCostBenchmark implements Benchmark {
 
@@ -47,12 +47,13 @@ public final class AdmissionCostBenchmark implements Benchmark {
                 spaces.add(BenchmarkNamespace.create(api, "benchmark-roles"));
                 createRoles(api);
                 AdmissionScenario.createPolicies(api);
-                var guarded = new EnumMap<AdmissionScenario, BenchmarkNamespace>(AdmissionScenario.class);
-                for (AdmissionScenario guards : AdmissionScenario.values()) {
-                    var space = BenchmarkNamespace.create(api, guards.namespace());
+                var guarded =
+                        new EnumMap<AdmissionScenario, BenchmarkNamespace>(AdmissionScenario.class);
+                for (AdmissionScenario admissionScenario : AdmissionScenario.values()) {
+                    var space = BenchmarkNamespace.create(api, admissionScenario.namespace());
                     spaces.add(space);
-                    guards.prepare(api, space);
-                    guarded.put(guards, space);
+                    admissionScenario.prepare(api, space);
+                    guarded.put(admissionScenario, space);
                 }
                 return report(measure(api, guarded, server, rounds, requests));
             } finally {
@@ -67,7 +68,7 @@ public final class AdmissionCostBenchmark implements Benchmark {
                 ROLES,
                 CLIENTS,
                 (_, number) ->
-                        api.ignoringRepetition(() ->
+                        api.ignoringNotFoundOrConflict(() ->
                                 api.post(
                                         RBAC + "roles",
                                         """
@@ -78,7 +79,7 @@ public final class AdmissionCostBenchmark implements Benchmark {
                 2 * ROLES,
                 CLIENTS,
                 (_, number) ->
-                        api.ignoringRepetition(() ->
+                        api.ignoringNotFoundOrConflict(() ->
                                 api.post(
                                         RBAC + "rolebindings",
                                         """
@@ -88,7 +89,7 @@ public final class AdmissionCostBenchmark implements Benchmark {
                                                 .formatted(number, number % ROLES))));
     }
 
-    /** What the turns of one namespace came to. */
+    /** The accumulated results of one namespace's rounds. */
     private static final class RoundResults {
         private final List<Double> medians = new ArrayList<>();
         private double cpuSeconds;
@@ -101,7 +102,8 @@ public final class AdmissionCostBenchmark implements Benchmark {
         }
 
         MeasurementSample latency() {
-            return MeasurementSample.of(medians.stream().mapToDouble(Double::doubleValue).toArray());
+            return MeasurementSample.of(
+                    medians.stream().mapToDouble(Double::doubleValue).toArray());
         }
 
         double cpuMillis() {
@@ -110,30 +112,35 @@ public final class AdmissionCostBenchmark implements Benchmark {
     }
 
     private static Map<AdmissionScenario, RoundResults> measure(
-            RawApiClient api, Map<AdmissionScenario, BenchmarkNamespace> spaces, ProcessUsage server, int rounds, int requests)
+            RawApiClient api,
+            Map<AdmissionScenario, BenchmarkNamespace> spaces,
+            ProcessUsage server,
+            int rounds,
+            int requests)
             throws InterruptedException {
-        var turns = new EnumMap<AdmissionScenario, RoundResults>(AdmissionScenario.class);
+        var roundResults = new EnumMap<AdmissionScenario, RoundResults>(AdmissionScenario.class);
         List<AdmissionScenario> order = new ArrayList<>(spaces.keySet());
         for (int round = 0; round <= rounds; round++) {
-            for (AdmissionScenario guards : order) {
+            for (AdmissionScenario admissionScenario : order) {
                 String prefix = "p" + round + "-";
-                String pods = Objects.requireNonNull(spaces.get(guards)).core("pods");
+                String pods = Objects.requireNonNull(spaces.get(admissionScenario)).core("pods");
                 ClosedLoopLoad.LoadOperation create =
                         (_, number) ->
                                 api.postAs(
-                                        guards.asksRoles() ? "" : "system:masters",
+                                        admissionScenario.usesRbac() ? "" : "system:masters",
                                         pods,
                                         pod(prefix + number));
                 double before = server.cpuSeconds();
                 double median = ClosedLoopLoad.times(requests, 1, create).p50Millis();
-                if (round > 0) { // the first one warms up
-                    turns.computeIfAbsent(guards, _ -> new RoundResults())
+                if (round > 0) { // the first round is a warm-up
+                    roundResults
+                            .computeIfAbsent(admissionScenario, _ -> new RoundResults())
                             .add(median, server.cpuSeconds() - before, requests);
                 }
             }
-            Collections.rotate(order, 1); // none is always first
+            Collections.rotate(order, 1); // rotate so that no namespace is always first
         }
-        return turns;
+        return roundResults;
     }
 
     private static String pod(String name) {
@@ -145,11 +152,11 @@ public final class AdmissionCostBenchmark implements Benchmark {
     }
 
     private static BenchmarkReport report(Map<AdmissionScenario, RoundResults> turns) {
-        var report = BenchmarkReport.of("with", "create, ms", "ratio", "server's CPU, ms", "ratio");
+        var report = BenchmarkReport.of("with", "create, ms", "ratio", "server CPU, ms", "ratio");
         RoundResults plain = Objects.requireNonNull(turns.get(AdmissionScenario.NOTHING));
-        turns.forEach((guards, each) ->
+        turns.forEach((admissionScenario, each) ->
                 report.row(
-                        guards.title(),
+                        admissionScenario.title(),
                         each.latency().summary(2),
                         "%.2f".formatted(each.latency().median() / plain.latency().median()),
                         "%.2f".formatted(each.cpuMillis()),

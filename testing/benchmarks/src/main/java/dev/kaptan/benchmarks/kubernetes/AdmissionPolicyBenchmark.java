@@ -1,5 +1,7 @@
 package dev.kaptan.benchmarks.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.ApiServerConfig;
 import dev.kaptan.api.engine.ApiServerConfig.PortRange;
@@ -21,8 +23,6 @@ import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
@@ -32,8 +32,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one admission policy costs: rehearsed creations of a Pod under many policies in turn with
- * the same under none, by an API server within this process.
+ * Measures the cost of one admission policy on an in-process API server, by alternating dry-run Pod
+ * creations with many policies and with none.
  */
 public final class AdmissionPolicyBenchmark implements Benchmark {
 
@@ -77,16 +77,16 @@ public final class AdmissionPolicyBenchmark implements Benchmark {
             for (int i = 0; i < policies; i++) {
                 create(server, i);
             }
-            requireRefusal(server);
+            requireRejection(server);
             double[] costs = new double[rounds];
-            for (int round = -rounds; round < rounds; round++) { // half of them warm up
+            for (int round = -rounds; round < rounds; round++) { // half of the rounds are warm-up
                 double free = median(server, "free", requests);
                 double bound = median(server, "bound", requests);
                 if (round >= 0) {
                     costs[round] = (bound - free) / policies;
                 }
             }
-            return BenchmarkReport.of("policies", "cost of each, us")
+            return BenchmarkReport.of("policies", "cost per policy, us")
                     .row(policies, MeasurementSample.of(costs).summary(1));
         }
     }
@@ -114,8 +114,8 @@ public final class AdmissionPolicyBenchmark implements Benchmark {
                 false);
     }
 
-    /** Policies are read from a cache, which hears of new ones a moment later. */
-    private static void requireRefusal(ApiServer server) {
+    /** Policies are read from a cache, which sees new ones after a short delay. */
+    private static void requireRejection(ApiServer server) {
         server.serve(request("GET", GROUP + "validatingadmissionpolicybindings", "", false));
         try {
             post(
@@ -123,13 +123,13 @@ public final class AdmissionPolicyBenchmark implements Benchmark {
                     "/api/v1/namespaces/bound/pods",
                     POD.replace("\"app\"", "\"forbidden-0\""),
                     true);
-        } catch (ApiException refused) {
+        } catch (ApiException rejected) {
             return;
         }
-        throw new IllegalStateException("the policies are not at work");
+        throw new IllegalStateException("the policies are not enforced");
     }
 
-    /** In microseconds. */
+    /** Returns the median latency in microseconds. */
     private static double median(ApiServer server, String namespace, int requests) {
         double[] micros = new double[requests];
         for (int i = 0; i < requests; i++) {
@@ -140,12 +140,12 @@ public final class AdmissionPolicyBenchmark implements Benchmark {
         return MeasurementSample.of(micros).median();
     }
 
-    private static void post(ApiServer server, String path, String body, boolean rehearsed) {
-        server.serve(request("POST", path, body, rehearsed));
+    private static void post(ApiServer server, String path, String body, boolean dryRun) {
+        server.serve(request("POST", path, body, dryRun));
     }
 
-    private static ApiRequest request(String method, String path, String body, boolean rehearsed) {
-        var query = new QueryParameters(rehearsed ? Map.of("dryRun", List.of("All")) : Map.of());
+    private static ApiRequest request(String method, String path, String body, boolean dryRun) {
+        var query = new QueryParameters(dryRun ? Map.of("dryRun", List.of("All")) : Map.of());
         return new ApiRequest(
                 method,
                 RequestInfoFactory.parse(method, path, query),
@@ -176,7 +176,7 @@ public final class AdmissionPolicyBenchmark implements Benchmark {
                         new ServiceAccountKeys(
                                 keys.getPrivate(), keys.getPublic(), "https://localhost"),
                         List.of(),
-                        AuthorizerOrder.USUAL,
+                        AuthorizerOrder.NODE_RBAC,
                         AdmissionConfig.BUILT_IN,
                         WebhookCaller.NONE,
                         KubeletStatsReader.NONE,

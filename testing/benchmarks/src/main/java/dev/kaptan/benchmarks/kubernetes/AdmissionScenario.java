@@ -2,14 +2,14 @@ package dev.kaptan.benchmarks.kubernetes;
 
 import java.util.Set;
 
-/** Namespaces with different parts of admission and authorization at work. */
+/** The benchmark namespaces, each with different admission and authorization features enabled. */
 enum AdmissionScenario {
     NOTHING("nothing", Set.of()),
     ROLES("1,000 roles and 2,000 bindings", Set.of(AdmissionFeature.ROLES)),
     SECURITY("PodSecurity", Set.of(AdmissionFeature.SECURITY)),
     QUOTA("a quota", Set.of(AdmissionFeature.QUOTA)),
     POLICIES("ten policies", Set.of(AdmissionFeature.POLICIES)),
-    ALL("all of it", Set.of(AdmissionFeature.values()));
+    ALL("all features", Set.of(AdmissionFeature.values()));
 
     enum AdmissionFeature {
         ROLES,
@@ -33,8 +33,11 @@ enum AdmissionScenario {
         return title;
     }
 
-    /** Without this a request is made in the name of an administrator, whom no role holds back. */
-    boolean asksRoles() {
+    /**
+     * Returns whether requests go through RBAC. Otherwise they are sent as an administrator, who
+     * bypasses it.
+     */
+    boolean usesRbac() {
         return parts.contains(AdmissionFeature.ROLES);
     }
 
@@ -42,8 +45,8 @@ enum AdmissionScenario {
         return "benchmark-guards-" + ordinal();
     }
 
-    /** Prepares the namespace, which is there. */
-    void prepare(RawApiClient api, BenchmarkNamespace workspace) {
+    /** Configures the scenario's namespace, which must already exist. */
+    void prepare(RawApiClient api, BenchmarkNamespace benchmarkNamespace) {
         String label = parts.contains(AdmissionFeature.POLICIES) ? "yes" : "no";
         String level = parts.contains(AdmissionFeature.SECURITY) ? "baseline" : "privileged";
         api.patch(
@@ -54,15 +57,15 @@ enum AdmissionScenario {
                 """
                         .formatted(label, level));
         if (parts.contains(AdmissionFeature.QUOTA)) {
-            api.ignoringRepetition(() ->
+            api.ignoringNotFoundOrConflict(() ->
                     api.post(
-                            workspace.core("resourcequotas"),
+                            benchmarkNamespace.core("resourcequotas"),
                             """
                             {"metadata":{"name":"q"},"spec":{"hard":{"pods":"1000000","requests.cpu":"1000000"}}}\
                             """));
         }
-        if (asksRoles()) {
-            api.ignoringRepetition(() ->
+        if (usesRbac()) {
+            api.ignoringNotFoundOrConflict(() ->
                     api.post(
                             "/apis/rbac.authorization.k8s.io/v1/namespaces/"
                                     + namespace()
@@ -74,7 +77,7 @@ enum AdmissionScenario {
         }
     }
 
-    /** Policies for the namespaces that want them. */
+    /** Creates the policies for the namespaces that opt in. */
     static void createPolicies(RawApiClient api) {
         for (int i = 0; i < POLICY_COUNT; i++) {
             String policy =
@@ -91,8 +94,9 @@ enum AdmissionScenario {
                      "matchResources":{"namespaceSelector":{"matchLabels":{"benchmark-policies":"yes"}}}}}\
                     """
                             .formatted(i);
-            api.ignoringRepetition(() -> api.post(GROUP + "validatingadmissionpolicies", policy));
-            api.ignoringRepetition(
+            api.ignoringNotFoundOrConflict(
+                    () -> api.post(GROUP + "validatingadmissionpolicies", policy));
+            api.ignoringNotFoundOrConflict(
                     () -> api.post(GROUP + "validatingadmissionpolicybindings", binding));
         }
     }
@@ -100,9 +104,10 @@ enum AdmissionScenario {
     static void removePolicies(RawApiClient api) {
         for (int i = 0; i < POLICY_COUNT; i++) {
             String name = "/benchmark-" + i;
-            api.ignoringRepetition(
+            api.ignoringNotFoundOrConflict(
                     () -> api.delete(GROUP + "validatingadmissionpolicybindings" + name));
-            api.ignoringRepetition(() -> api.delete(GROUP + "validatingadmissionpolicies" + name));
+            api.ignoringNotFoundOrConflict(
+                    () -> api.delete(GROUP + "validatingadmissionpolicies" + name));
         }
     }
 }

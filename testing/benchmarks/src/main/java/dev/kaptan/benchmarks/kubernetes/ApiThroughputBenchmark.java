@@ -7,11 +7,11 @@ import dev.kaptan.benchmarks.ClosedLoopLoad;
 
 import java.time.Duration;
 
-/** Requests per second on ConfigMaps of one kibibyte, by verb and number of clients. */
+/** Measures requests per second on 1 KiB ConfigMaps, by verb and number of clients. */
 public final class ApiThroughputBenchmark implements Benchmark {
 
-    private static final String FILLING = "x".repeat(1024);
-    private static final int LISTED = 100;
+    private static final String PAYLOAD = "x".repeat(1024);
+    private static final int LIST_LIMIT = 100;
 
     @Override
     public String name() {
@@ -30,26 +30,37 @@ public final class ApiThroughputBenchmark implements Benchmark {
         int watchers = arguments.number("watchers", 100);
         var report = BenchmarkReport.of("what", "clients", "per second", "p50 / p99, ms");
         try (RawApiClient api = RawApiClient.open(arguments);
-                var workspace = BenchmarkNamespace.create(api, "benchmark-api")) {
+                var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-api")) {
             for (int clients : arguments.numbers("clients", "1,16,64")) {
-                measure(new ConfigMapRequests(api, workspace, clients), time, clients, report);
+                measure(
+                        new ConfigMapRequests(api, benchmarkNamespace, clients),
+                        time,
+                        clients,
+                        report);
             }
             if (watchers > 0) {
-                var fanOut = new ApiWatchFanOut(api, workspace, watchers).measure(time);
+                var fanOut = new ApiWatchFanOut(api, benchmarkNamespace, watchers).measure(time);
                 report.row("watch events to " + watchers + " watchers", 1, fanOut, "-");
             }
         }
         return report;
     }
 
-    private static void measure(ConfigMapRequests verbs, Duration time, int clients, BenchmarkReport report)
+    private static void measure(
+            ConfigMapRequests mapRequests, Duration time, int clients, BenchmarkReport report)
             throws InterruptedException {
-        row(report, "create", ClosedLoopLoad.during(time, clients, verbs::create));
-        row(report, "get", ClosedLoopLoad.during(time, clients, verbs::get));
-        row(report, "list of " + LISTED, ClosedLoopLoad.during(time, clients, verbs::list));
-        row(report, "patch", ClosedLoopLoad.during(time, clients, verbs::patch));
-        row(report, "update", ClosedLoopLoad.during(time, clients, verbs::update));
-        row(report, "delete", ClosedLoopLoad.times(verbs.created(), clients, verbs::delete));
+        row(report, "create", ClosedLoopLoad.during(time, clients, mapRequests::create));
+        row(report, "get", ClosedLoopLoad.during(time, clients, mapRequests::get));
+        row(
+                report,
+                "list of " + LIST_LIMIT,
+                ClosedLoopLoad.during(time, clients, mapRequests::list));
+        row(report, "patch", ClosedLoopLoad.during(time, clients, mapRequests::patch));
+        row(report, "update", ClosedLoopLoad.during(time, clients, mapRequests::update));
+        row(
+                report,
+                "delete",
+                ClosedLoopLoad.times(mapRequests.created(), clients, mapRequests::delete));
     }
 
     private static void row(BenchmarkReport report, String verb, ClosedLoopLoad.LoadResult result) {
@@ -62,26 +73,26 @@ public final class ApiThroughputBenchmark implements Benchmark {
         {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s"},"data":{"filling":"%s",\
         "value":"%s"}}\
         """
-                .formatted(name, FILLING, value);
+                .formatted(name, PAYLOAD, value);
     }
 
-    /** The requests; each client works on names of its own. */
+    /** The measured requests. Each client uses its own object names. */
     private static final class ConfigMapRequests {
 
         private final RawApiClient api;
-        private final BenchmarkNamespace workspace;
+        private final BenchmarkNamespace benchmarkNamespace;
         private final int clients;
         private final int[] created;
 
-        ConfigMapRequests(RawApiClient api, BenchmarkNamespace workspace, int clients) {
+        ConfigMapRequests(RawApiClient api, BenchmarkNamespace benchmarkNamespace, int clients) {
             this.api = api;
-            this.workspace = workspace;
+            this.benchmarkNamespace = benchmarkNamespace;
             this.clients = clients;
             this.created = new int[clients];
         }
 
         void create(int client, int number) {
-            api.post(workspace.core("configmaps"), configMap(name(client, number), "new"));
+            api.post(benchmarkNamespace.core("configmaps"), configMap(name(client, number), "new"));
             created[client] = number + 1;
         }
 
@@ -90,7 +101,7 @@ public final class ApiThroughputBenchmark implements Benchmark {
         }
 
         void list(int client, int number) {
-            api.get(workspace.core("configmaps?limit=" + LISTED));
+            api.get(benchmarkNamespace.core("configmaps?limit=" + LIST_LIMIT));
         }
 
         void patch(int client, int number) {
@@ -106,7 +117,8 @@ public final class ApiThroughputBenchmark implements Benchmark {
         }
 
         void delete(int client, int number) {
-            api.ignoringRepetition(() -> api.delete(path(number % clients, number / clients)));
+            api.ignoringNotFoundOrConflict(
+                    () -> api.delete(path(number % clients, number / clients)));
         }
 
         int created() {
@@ -122,7 +134,7 @@ public final class ApiThroughputBenchmark implements Benchmark {
         }
 
         private String path(int client, int number) {
-            return workspace.core("configmaps/" + name(client, number % created[client]));
+            return benchmarkNamespace.core("configmaps/" + name(client, number % created[client]));
         }
     }
 }

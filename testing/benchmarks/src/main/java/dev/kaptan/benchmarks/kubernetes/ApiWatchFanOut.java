@@ -11,30 +11,31 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One writer, many watchers: how many events arrive at all of them together per second. */
+/** Measures the total events per second that many watchers receive from one writer. */
 final class ApiWatchFanOut {
 
     private final RawApiClient api;
-    private final BenchmarkNamespace workspace;
+    private final BenchmarkNamespace benchmarkNamespace;
     private final int watchers;
     private final AtomicLong events = new AtomicLong();
 
-    ApiWatchFanOut(RawApiClient api, BenchmarkNamespace workspace, int watchers) {
+    ApiWatchFanOut(RawApiClient api, BenchmarkNamespace benchmarkNamespace, int watchers) {
         this.api = api;
-        this.workspace = workspace;
+        this.benchmarkNamespace = benchmarkNamespace;
         this.watchers = watchers;
     }
 
     String measure(Duration time) throws InterruptedException {
         String watched = ApiThroughputBenchmark.configMap("watched", "0");
-        api.ignoringRepetition(() -> api.post(workspace.core("configmaps"), watched));
+        api.ignoringNotFoundOrConflict(
+                () -> api.post(benchmarkNamespace.core("configmaps"), watched));
         var streams = new ArrayList<InputStream>();
         var readers = new ArrayList<Thread>();
         try {
             for (int i = 0; i < watchers; i++) {
                 InputStream stream =
                         api.watch(
-                                workspace.core("configmaps")
+                                benchmarkNamespace.core("configmaps")
                                         + "?watch=true&fieldSelector=metadata.name%3Dwatched");
                 streams.add(stream);
                 readers.add(Thread.ofVirtual().start(() -> count(stream)));
@@ -49,7 +50,7 @@ final class ApiWatchFanOut {
     }
 
     private double eventsPerSecond(Duration time) {
-        String path = workspace.core("configmaps/watched");
+        String path = benchmarkNamespace.core("configmaps/watched");
         long start = System.nanoTime();
         long before = events.get();
         for (int i = 0; System.nanoTime() - start < time.toNanos(); i++) {
@@ -69,7 +70,7 @@ final class ApiWatchFanOut {
         }
     }
 
-    /** The streams, not their readers, whose lock is held while they wait for a line. */
+    /** Closes the streams rather than their readers, which hold a lock while waiting for a line. */
     private static void close(List<InputStream> streams) {
         for (InputStream stream : streams) {
             try {

@@ -2,14 +2,16 @@ package dev.kaptan.benchmarks.kubernetes;
 
 import java.util.concurrent.TimeUnit;
 
-/** The Deployments that benchmarks apply. */
+/** Creates and removes the Deployments that benchmarks use. */
 final class BenchmarkDeployments {
 
     private static final int TRIES = 600;
 
     private BenchmarkDeployments() {}
 
-    /** For simulated Nodes only; its Pods go at once when they are deleted. */
+    /**
+     * Returns a Deployment for simulated Nodes only. Its Pods disappear immediately when deleted.
+     */
     static String simulated(String name, int replicas) {
         return deployment(
                 name,
@@ -22,7 +24,7 @@ final class BenchmarkDeployments {
                         .formatted(SimulatedNodes.LABEL));
     }
 
-    /** For real nodes. */
+    /** Returns a Deployment of sleeping containers for real nodes. */
     static String sleeping(String name, int replicas, String image) {
         return deployment(
                 name,
@@ -44,15 +46,18 @@ final class BenchmarkDeployments {
                 .formatted(name, replicas, name, name, podSpec);
     }
 
-    /** Returns when no Pod of the namespace is left. */
-    static void remove(RawApiClient api, BenchmarkNamespace workspace, String name) throws InterruptedException {
-        api.delete(workspace.apps("deployments/" + name) + "?propagationPolicy=Background");
+    /** Deletes the Deployment and waits until the namespace has no Pods. */
+    static void remove(RawApiClient api, BenchmarkNamespace benchmarkNamespace, String name)
+            throws InterruptedException {
+        api.delete(
+                benchmarkNamespace.apps("deployments/" + name) + "?propagationPolicy=Background");
         for (int i = 0; i < TRIES; i++) {
-            if (!api.get(workspace.core("pods?limit=1")).contains("\"uid\"")) {
+            if (!api.get(benchmarkNamespace.core("pods?limit=1")).contains("\"uid\"")) {
                 return;
             }
             TimeUnit.MILLISECONDS.sleep(200);
         }
-        throw new IllegalStateException("Pods are left two minutes after their Deployment");
+        throw new IllegalStateException(
+                "Pods remain two minutes after their Deployment was deleted");
     }
 }

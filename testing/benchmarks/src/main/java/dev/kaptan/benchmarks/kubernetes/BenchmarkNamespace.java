@@ -2,7 +2,7 @@ package dev.kaptan.benchmarks.kubernetes;
 
 import java.util.concurrent.TimeUnit;
 
-/** A namespace of its own, removed at the end. */
+/** A dedicated namespace that is deleted on close. */
 final class BenchmarkNamespace implements AutoCloseable {
 
     private static final int TRIES = 300;
@@ -15,14 +15,16 @@ final class BenchmarkNamespace implements AutoCloseable {
         this.name = name;
     }
 
-    /** Returns when Pods can be created in it, which takes a service account. */
+    /**
+     * Creates the namespace and waits for its default ServiceAccount, which Pod creation requires.
+     */
     static BenchmarkNamespace create(RawApiClient api, String name) throws InterruptedException {
         var body =
                 """
                 {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"%s"}}\
                 """
                         .formatted(name);
-        api.ignoringRepetition(() -> api.post("/api/v1/namespaces", body));
+        api.ignoringNotFoundOrConflict(() -> api.post("/api/v1/namespaces", body));
         var workspace = new BenchmarkNamespace(api, name);
         workspace.awaitServiceAccount();
         return workspace;
@@ -58,6 +60,6 @@ final class BenchmarkNamespace implements AutoCloseable {
 
     @Override
     public void close() {
-        api.ignoringRepetition(() -> api.delete("/api/v1/namespaces/" + name));
+        api.ignoringNotFoundOrConflict(() -> api.delete("/api/v1/namespaces/" + name));
     }
 }

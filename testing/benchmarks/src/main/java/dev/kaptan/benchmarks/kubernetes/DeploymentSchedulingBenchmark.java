@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** A Deployment over simulated Nodes, from apply until every Pod is bound. */
+/** Measures the time from applying a Deployment on simulated Nodes until every Pod is bound. */
 public final class DeploymentSchedulingBenchmark implements Benchmark {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     @Override
     public String name() {
@@ -32,14 +32,18 @@ public final class DeploymentSchedulingBenchmark implements Benchmark {
         var rounds = new RoundTimes[arguments.number("rounds", 1)];
         try (RawApiClient api = RawApiClient.open(arguments);
                 var simulated = SimulatedNodes.create(api, nodes)) {
-            System.err.println(nodes + " Nodes are there");
+            System.err.println(nodes + " Nodes are registered");
             for (int i = 0; i < rounds.length; i++) {
                 rounds[i] = measure(api, "benchmark-schedule-" + i, replicas);
                 System.err.println(rounds[i]);
             }
         }
-        MeasurementSample bound = MeasurementSample.of(Arrays.stream(rounds).mapToDouble(RoundTimes::bound).toArray());
-        MeasurementSample created = MeasurementSample.of(Arrays.stream(rounds).mapToDouble(RoundTimes::created).toArray());
+        MeasurementSample bound =
+                MeasurementSample.of(
+                        Arrays.stream(rounds).mapToDouble(RoundTimes::bound).toArray());
+        MeasurementSample created =
+                MeasurementSample.of(
+                        Arrays.stream(rounds).mapToDouble(RoundTimes::created).toArray());
         String rate = String.format(Locale.ROOT, "%.0f", replicas / bound.median());
         return BenchmarkReport.of("nodes", "pods", "all created, s", "all bound, s", "pods/s")
                 .row(nodes, replicas, created.summary(1), bound.summary(1), rate);
@@ -49,16 +53,18 @@ public final class DeploymentSchedulingBenchmark implements Benchmark {
 
     private static RoundTimes measure(RawApiClient api, String namespace, int replicas)
             throws InterruptedException {
-        try (var workspace = BenchmarkNamespace.create(api, namespace);
+        try (var benchmarkNamespace = BenchmarkNamespace.create(api, namespace);
                 var watch = new PodConditionWaiter(api, namespace)) {
             var created = watch.counting(replicas, PodConditionWaiter.CREATED);
             var bound = watch.counting(replicas, PodConditionWaiter.BOUND);
             watch.start();
             long start = System.nanoTime();
-            api.post(workspace.apps("deployments"), BenchmarkDeployments.simulated("load", replicas));
-            double createdAfter = PodConditionWaiter.await(created, start, PATIENCE, "created");
-            double boundAfter = PodConditionWaiter.await(bound, start, PATIENCE, "bound");
-            BenchmarkDeployments.remove(api, workspace, "load");
+            api.post(
+                    benchmarkNamespace.apps("deployments"),
+                    BenchmarkDeployments.simulated("load", replicas));
+            double createdAfter = PodConditionWaiter.await(created, start, TIMEOUT, "created");
+            double boundAfter = PodConditionWaiter.await(bound, start, TIMEOUT, "bound");
+            BenchmarkDeployments.remove(api, benchmarkNamespace, "load");
             return new RoundTimes(createdAfter, boundAfter);
         }
     }

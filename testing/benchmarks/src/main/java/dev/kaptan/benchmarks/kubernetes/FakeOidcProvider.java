@@ -32,8 +32,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * An identity provider on loopback that signs whatever it is asked for. It shows the certificate of
- * the cluster's API server, which lies in the data directory.
+ * An OIDC provider on loopback that signs a token for any user. It presents the cluster's API
+ * server certificate, read from the data directory.
  */
 final class FakeOidcProvider implements AutoCloseable {
 
@@ -89,7 +89,7 @@ final class FakeOidcProvider implements AutoCloseable {
                 .formatted(number(open.getModulus()), number(open.getPublicExponent()));
     }
 
-    /** Without the sign that Java puts in front. */
+    /** Encodes the number without the leading sign byte that Java adds. */
     private static String number(BigInteger value) {
         byte[] bytes = value.toByteArray();
         int from = bytes[0] == 0 ? 1 : 0;
@@ -110,8 +110,8 @@ final class FakeOidcProvider implements AutoCloseable {
         return signed + "." + BASE64.encodeToString(signature.sign());
     }
 
-    /** For clients of the cluster without a certificate. */
-    SSLContext clients() {
+    /** Returns a TLS context for cluster clients without a certificate. */
+    SSLContext clientTls() {
         return clients;
     }
 

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What Jobs that have finished and CronJobs that are not due cost a server that runs as one
- * process: its CPU without them, with them, and after they are gone.
+ * Measures the CPU cost of finished Jobs and of CronJobs that are not due, on a single-process
+ * server: before they exist, with them, and after their deletion.
  */
 public final class IdleJobsBenchmark implements Benchmark {
 
@@ -26,9 +26,9 @@ public final class IdleJobsBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "CPU of a resting server without and with CronJobs and finished Jobs: --pid=PID (of"
-                + " the server) --kubeconfig=FILE --count=1000 (of each) --rest=60 (seconds before"
-                + " each figure) --seconds=60";
+        return "CPU of an idle server with and without CronJobs and finished Jobs: --pid=PID (of"
+                + " the server) --kubeconfig=FILE --count=1000 (of each) --rest=60 (seconds"
+                + " before each measurement) --seconds=60";
     }
 
     @Override
@@ -37,12 +37,17 @@ public final class IdleJobsBenchmark implements Benchmark {
         int rest = arguments.number("rest", 60);
         int seconds = arguments.number("seconds", 60);
         var process = new ProcessUsage(Long.parseLong(arguments.required("pid")));
-        var report = BenchmarkReport.of("CronJobs and finished Jobs", "CPU, % of a core", "resident, MB");
+        var report =
+                BenchmarkReport.of(
+                        "CronJobs and finished Jobs", "CPU, % of a core", "resident, MB");
         try (RawApiClient api = RawApiClient.open(arguments)) {
             measure("none", rest, seconds, process, report);
-            try (var workspace = BenchmarkNamespace.create(api, "benchmark-jobs")) {
-                ClosedLoopLoad.times(count, CLIENTS, (client, number) -> create(api, workspace, number));
-                awaitJobs(api, workspace, count);
+            try (var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-jobs")) {
+                ClosedLoopLoad.times(
+                        count,
+                        CLIENTS,
+                        (client, number) -> create(api, benchmarkNamespace, number));
+                awaitJobs(api, benchmarkNamespace, count);
                 measure(count + " of each", rest, seconds, process, report);
             }
             awaitNone(api);
@@ -52,17 +57,18 @@ public final class IdleJobsBenchmark implements Benchmark {
     }
 
     /** The CronJob is due once a year. */
-    private static void create(RawApiClient api, BenchmarkNamespace workspace, int number) {
+    private static void create(
+            RawApiClient api, BenchmarkNamespace benchmarkNamespace, int number) {
         var job =
                 """
                 {"template":{"spec":{"restartPolicy":"Never","containers":[\
                 {"name":"c","image":"busybox:1.36","command":["true"]}]}}}\
                 """;
         api.post(
-                workspace.batch("jobs"),
+                benchmarkNamespace.batch("jobs"),
                 "{\"metadata\":{\"name\":\"job-%d\"},\"spec\":%s}".formatted(number, job));
         api.post(
-                workspace.batch("cronjobs"),
+                benchmarkNamespace.batch("cronjobs"),
                 """
                 {"metadata":{"name":"cron-%d"},"spec":{"schedule":"0 0 1 1 *",\
                 "jobTemplate":{"spec":%s}}}\
@@ -70,11 +76,12 @@ public final class IdleJobsBenchmark implements Benchmark {
                         .formatted(number, job));
     }
 
-    private static void awaitJobs(RawApiClient api, BenchmarkNamespace workspace, int count)
+    private static void awaitJobs(
+            RawApiClient api, BenchmarkNamespace benchmarkNamespace, int count)
             throws InterruptedException {
         int finished = 0;
         for (int i = 0; i < TRIES; i++) {
-            finished = api.get(workspace.batch("jobs")).split(FINISHED, -1).length - 1;
+            finished = api.get(benchmarkNamespace.batch("jobs")).split(FINISHED, -1).length - 1;
             if (finished == count) {
                 return;
             }
@@ -90,7 +97,7 @@ public final class IdleJobsBenchmark implements Benchmark {
             }
             TimeUnit.SECONDS.sleep(1);
         }
-        throw new IllegalStateException("the Jobs' namespace does not go");
+        throw new IllegalStateException("the Jobs' namespace was not deleted");
     }
 
     private static void measure(

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Locale;
 
-/** What idle watches cost: memory of the server, and gets per second of everybody else. */
+/** Measures the cost of idle watches in server memory and in other clients' GET throughput. */
 public final class IdleWatchBenchmark implements Benchmark {
 
     @Override
@@ -22,17 +22,25 @@ public final class IdleWatchBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "gets/s and memory without and beside idle watches and bodies that never end:"
+        return "gets/s and memory with and without idle watches and unfinished request bodies:"
                 + " --pid=PID (of the server) --kubeconfig=FILE --watches=10000 --bodies=0"
                 + " --clients=4 --rounds=5 --seconds=3";
     }
 
-    /** What was measured either without watches or beside them. */
+    /** The measurements of one phase, with or without watches. */
     private record PhaseResult(
-            String name, MeasurementSample rates, MeasurementSample cpuMicros, long aliveBytes, long resident) {
+            String name,
+            MeasurementSample rates,
+            MeasurementSample cpuMicros,
+            long liveHeapBytes,
+            long resident) {
         void addTo(BenchmarkReport report) {
             report.row(
-                    name, rates.summary(0), cpuMicros.summary(0), aliveBytes / 1_000_000, resident);
+                    name,
+                    rates.summary(0),
+                    cpuMicros.summary(0),
+                    liveHeapBytes / 1_000_000,
+                    resident);
         }
     }
 
@@ -45,48 +53,54 @@ public final class IdleWatchBenchmark implements Benchmark {
                 BenchmarkReport.of(
                         "idle watches",
                         "gets per second",
-                        "server's CPU, us a get",
-                        "heap alive, MB",
+                        "server CPU, us per get",
+                        "live heap, MB",
                         "resident, MB");
         try (RawApiClient api = RawApiClient.open(arguments);
-                var workspace = BenchmarkNamespace.create(api, "benchmark-watches")) {
+                var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-watches")) {
             var body = ApiThroughputBenchmark.configMap("read", "0");
-            api.ignoringRepetition(() -> api.post(workspace.core("configmaps"), body));
-            String path = workspace.core("configmaps/read");
+            api.ignoringNotFoundOrConflict(
+                    () -> api.post(benchmarkNamespace.core("configmaps"), body));
+            String path = benchmarkNamespace.core("configmaps/read");
             measure("warm-up", process, api, path, arguments);
             PhaseResult before = measure("none", process, api, path, arguments);
             PhaseResult beside;
             try (var open =
                     IdleWatches.open(
                             api.client().getConfiguration(),
-                            workspace.core("configmaps"),
+                            benchmarkNamespace.core("configmaps"),
                             watches,
                             bodies)) {
                 beside = measure(Integer.toString(watches), process, api, path, arguments);
             }
             PhaseResult after = measure("none again", process, api, path, arguments);
-            for (PhaseResult side : new PhaseResult[] {before, beside, after}) {
-                side.addTo(report);
+            for (PhaseResult phaseResult : new PhaseResult[] {before, beside, after}) {
+                phaseResult.addTo(report);
             }
-            report.followedBy(ratios(watches + bodies, before, beside, after));
+            report.addTable(ratios(watches + bodies, before, beside, after));
         }
         return report;
     }
 
-    private static BenchmarkReport ratios(int connections, PhaseResult before, PhaseResult beside, PhaseResult after) {
+    private static BenchmarkReport ratios(
+            int connections, PhaseResult before, PhaseResult beside, PhaseResult after) {
         double without = (before.rates.median() + after.rates.median()) / 2;
         return BenchmarkReport.of(
-                        "gets beside them, times",
-                        "heap a connection, KB",
-                        "resident a connection, KB")
+                        "get rate with watches, ratio",
+                        "heap per connection, KB",
+                        "resident per connection, KB")
                 .row(
                         String.format(Locale.ROOT, "%.2f", beside.rates.median() / without),
-                        (beside.aliveBytes - before.aliveBytes) / 1000 / connections,
+                        (beside.liveHeapBytes - before.liveHeapBytes) / 1000 / connections,
                         (beside.resident - before.resident) * 1000 / connections);
     }
 
     private static PhaseResult measure(
-            String name, ProcessUsage process, RawApiClient api, String path, BenchmarkArguments arguments)
+            String name,
+            ProcessUsage process,
+            RawApiClient api,
+            String path,
+            BenchmarkArguments arguments)
             throws InterruptedException, IOException {
         var time = Duration.ofSeconds(arguments.number("seconds", 3));
         int clients = arguments.number("clients", 4);
@@ -104,7 +118,7 @@ public final class IdleWatchBenchmark implements Benchmark {
                 name,
                 sample(rates),
                 sample(cpu),
-                process.aliveHeapBytes(),
+                process.liveHeapBytes(),
                 process.residentMegabytes());
     }
 

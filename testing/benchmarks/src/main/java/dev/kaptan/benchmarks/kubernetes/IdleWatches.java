@@ -14,8 +14,7 @@ import java.util.List;
 import javax.net.SocketFactory;
 
 /**
- * Watches over HTTP/1.1 that nobody reads, each on a connection of its own, and requests whose body
- * never ends.
+ * Holds unread HTTP/1.1 watches, each on its own connection, and requests whose body never ends.
  */
 final class IdleWatches implements AutoCloseable {
 
@@ -30,7 +29,7 @@ final class IdleWatches implements AutoCloseable {
         this.path = path;
     }
 
-    /** Returns when the server has answered to all watches and has the beginning of each body. */
+    /** Returns once the server has responded to all watches and received the start of each body. */
     static IdleWatches open(Config server, String path, int count, int bodies)
             throws IOException, GeneralSecurityException {
         var watches = new IdleWatches(server, path);
@@ -53,7 +52,7 @@ final class IdleWatches implements AutoCloseable {
     private Socket send(String method, String query, String rest) throws IOException {
         var socket = factory.createSocket(server.getHost(), server.getPort());
         sockets.add(socket);
-        // Else the request waits 40 ms for the acknowledgement of the handshake's last message.
+        // Otherwise the request waits 40 ms for the ACK of the last handshake message.
         socket.setTcpNoDelay(true);
         var request =
                 "%s %s%s HTTP/1.1\r\nHost: %s\r\n%s"

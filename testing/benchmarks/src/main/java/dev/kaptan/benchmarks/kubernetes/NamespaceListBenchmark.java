@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Lists one small namespace while the number of Pods elsewhere grows: its time should not. */
+/**
+ * Measures listing one small namespace while the number of Pods in another grows. The latency
+ * should stay constant.
+ */
 public final class NamespaceListBenchmark implements Benchmark {
 
     private static final int CREATORS = 16;
@@ -23,8 +26,8 @@ public final class NamespaceListBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "one namespace listed among ever more Pods elsewhere:"
-                + " --kubeconfig=FILE --size=50 --totals=50,2000,10000 --seconds=5";
+        return "list of one namespace as the number of Pods elsewhere grows: --kubeconfig=FILE"
+                + " --size=50 --totals=50,2000,10000 --seconds=5";
     }
 
     @Override
@@ -32,7 +35,7 @@ public final class NamespaceListBenchmark implements Benchmark {
         int size = arguments.number("size", 50);
         List<Integer> totals = arguments.numbers("totals", "50,2000,10000");
         var time = Duration.ofSeconds(arguments.number("seconds", 5));
-        var report = BenchmarkReport.of("listed", "pods in all", "lists/s", "p50 / p99, ms");
+        var report = BenchmarkReport.of("listed", "total pods", "lists/s", "p50 / p99, ms");
         try (RawApiClient api = RawApiClient.open(arguments);
                 var small = BenchmarkNamespace.create(api, "benchmark-list");
                 var large = BenchmarkNamespace.create(api, ELSEWHERE)) {
@@ -42,29 +45,32 @@ public final class NamespaceListBenchmark implements Benchmark {
             for (int total : totals) {
                 create(api, large, there - size, total - size);
                 there = Math.max(there, total);
-                var result = ClosedLoopLoad.during(time, 1, (client, number) -> api.get(small.core("pods")));
+                var result =
+                        ClosedLoopLoad.during(
+                                time, 1, (client, number) -> api.get(small.core("pods")));
                 report.row(size, there, result.rate(), result.latency());
                 System.err.println(there + " pods: " + result);
             }
-            for (var workspace : new ArrayList<>(List.of(small, large))) {
-                api.delete(workspace.core("pods") + "?gracePeriodSeconds=0");
+            for (var benchmarkNamespace : new ArrayList<>(List.of(small, large))) {
+                api.delete(benchmarkNamespace.core("pods") + "?gracePeriodSeconds=0");
             }
         }
         return report;
     }
 
-    private static void create(RawApiClient api, BenchmarkNamespace workspace, int from, int to)
+    private static void create(
+            RawApiClient api, BenchmarkNamespace benchmarkNamespace, int from, int to)
             throws InterruptedException {
         if (to > from) {
             ClosedLoopLoad.times(
                     to - from,
                     CREATORS,
                     (client, number) ->
-                            api.post(workspace.core("pods"), pod("p-" + (from + number))));
+                            api.post(benchmarkNamespace.core("pods"), pod("p-" + (from + number))));
         }
     }
 
-    /** A Pod that no scheduler takes. */
+    /** Returns a Pod that no scheduler picks up. */
     private static String pod(String name) {
         return String.format(
                 Locale.ROOT,

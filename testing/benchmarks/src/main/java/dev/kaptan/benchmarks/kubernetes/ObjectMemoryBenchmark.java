@@ -9,7 +9,7 @@ import dev.kaptan.benchmarks.process.ProcessUsage;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** What stored objects cost a server that runs as one process. */
+/** Measures the memory that stored objects use in a single-process server. */
 public final class ObjectMemoryBenchmark implements Benchmark {
 
     private static final int CLIENTS = 16;
@@ -33,19 +33,16 @@ public final class ObjectMemoryBenchmark implements Benchmark {
         var process = new ProcessUsage(Long.parseLong(arguments.required("pid")));
         var report =
                 BenchmarkReport.of(
-                        "ConfigMaps",
-                        "resident, MB",
-                        "resident after a collection, MB",
-                        "heap alive, MB");
+                        "ConfigMaps", "resident, MB", "resident after GC, MB", "live heap, MB");
         try (RawApiClient api = RawApiClient.open(arguments);
-                var workspace = BenchmarkNamespace.create(api, "benchmark-objects")) {
+                var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-objects")) {
             measure(0, rest, process, report);
             ClosedLoopLoad.times(
                     count,
                     CLIENTS,
                     (client, number) ->
                             api.post(
-                                    workspace.core("configmaps"),
+                                    benchmarkNamespace.core("configmaps"),
                                     "{\"metadata\":{\"name\":\"m%d\"},\"data\":{\"d\":\"%s\"}}"
                                             .formatted(number, value)));
             measure(count, rest, process, report);
@@ -57,7 +54,7 @@ public final class ObjectMemoryBenchmark implements Benchmark {
             throws IOException, InterruptedException {
         TimeUnit.SECONDS.sleep(rest);
         long resident = process.residentMegabytes();
-        long alive = process.aliveHeapBytes() / 1_000_000;
+        long alive = process.liveHeapBytes() / 1_000_000;
         TimeUnit.SECONDS.sleep(rest);
         report.row(count, resident, process.residentMegabytes(), alive);
     }

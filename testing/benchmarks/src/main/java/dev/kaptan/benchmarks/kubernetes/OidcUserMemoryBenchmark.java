@@ -15,9 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-/**
- * What a server keeps of many users of an identity provider, each of whom asks for something once.
- */
+/** Measures the memory that a server retains for many OIDC users who each send one request. */
 public final class OidcUserMemoryBenchmark implements Benchmark {
 
     private static final int CLIENTS = 4;
@@ -40,21 +38,21 @@ public final class OidcUserMemoryBenchmark implements Benchmark {
         int port = arguments.number("port", 18_443);
         int count = arguments.number("count", 10_000);
         String server = arguments.text("server", "https://127.0.0.1:6443");
-        requireKnown(data, port);
+        requireIssuerConfigured(data, port);
         var process = new ProcessUsage(Long.parseLong(arguments.required("pid")));
-        var report = BenchmarkReport.of("users", "heap alive, MB", "resident, MB");
+        var report = BenchmarkReport.of("users", "live heap, MB", "resident, MB");
         try (var provider = new FakeOidcProvider(data.resolve("pki"), port);
-                var client = HttpClient.newBuilder().sslContext(provider.clients()).build()) {
-            ask(client, provider, server, "warm-up-", count / 10);
+                var client = HttpClient.newBuilder().sslContext(provider.clientTls()).build()) {
+            sendRequests(client, provider, server, "warm-up-", count / 10);
             measure(0, process, report);
-            ask(client, provider, server, "user-", count);
+            sendRequests(client, provider, server, "user-", count);
             measure(count, process, report);
         }
         return report;
     }
 
-    /** The server reads the file when it starts. */
-    private static void requireKnown(Path data, int port) throws IOException {
+    /** The server reads the authentication file only at startup. */
+    private static void requireIssuerConfigured(Path data, int port) throws IOException {
         Path file = data.resolve("authentication.yaml");
         String issuer = FakeOidcProvider.issuer(port);
         if (!Files.exists(file)) {
@@ -82,11 +80,11 @@ public final class OidcUserMemoryBenchmark implements Benchmark {
             return;
         }
         throw new IllegalArgumentException(
-                "start the server again, with %s for the issuer %s and nothing else"
+                "restart the server with %s configuring only the issuer %s"
                         .formatted(file, issuer));
     }
 
-    private static void ask(
+    private static void sendRequests(
             HttpClient client, FakeOidcProvider provider, String server, String prefix, int count)
             throws InterruptedException {
         ClosedLoopLoad.times(
@@ -101,7 +99,7 @@ public final class OidcUserMemoryBenchmark implements Benchmark {
                                     .build();
                     int code = client.send(request, BodyHandlers.discarding()).statusCode();
                     if (code == UNAUTHORIZED) {
-                        throw new IllegalStateException("the server does not know the user");
+                        throw new IllegalStateException("the server did not authenticate the user");
                     }
                 });
     }
@@ -110,7 +108,7 @@ public final class OidcUserMemoryBenchmark implements Benchmark {
             throws IOException, InterruptedException {
         report.row(
                 users,
-                "%.1f".formatted(process.aliveHeapBytes() / 1e6),
+                "%.1f".formatted(process.liveHeapBytes() / 1e6),
                 process.residentMegabytes());
     }
 }

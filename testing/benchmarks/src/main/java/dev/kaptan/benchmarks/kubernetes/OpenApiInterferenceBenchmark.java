@@ -22,7 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** The latency of a get while clients download OpenAPI documents of many CRDs. */
+/** Measures GET latency while clients download the OpenAPI documents of many CRDs. */
 public final class OpenApiInterferenceBenchmark implements Benchmark {
 
     private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
@@ -33,7 +33,7 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration BASELINE = Duration.ofSeconds(5);
 
-    /** Its deletion is the change after which the documents are built again. */
+    /** A CRD that is deleted to force a rebuild of the documents. */
     private static final String SPARE = "things.spare.example.com";
 
     private static final String SPARE_CRD =
@@ -61,8 +61,8 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "latency of gets beside OpenAPI downloads; the CRDs stay in the cluster:"
-                + " --kubeconfig=FILE --crds=FILE (one JSON object a line) --clients=3";
+        return "latency of gets during OpenAPI downloads; the CRDs stay in the cluster:"
+                + " --kubeconfig=FILE --crds=FILE (one JSON object per line) --clients=3";
     }
 
     @Override
@@ -70,10 +70,11 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
         Path crds = Path.of(arguments.required("crds"));
         int clients = arguments.number("clients", 3);
         var report =
-                BenchmarkReport.of("beside", "seconds", "MB each", "gets", "p50, ms", "p99, ms", "max, ms");
+                BenchmarkReport.of(
+                        "beside", "seconds", "MB each", "gets", "p50, ms", "p99, ms", "max, ms");
         try (RawApiClient api = RawApiClient.open(arguments);
                 RawApiClient downloader = RawApiClient.open(arguments)) {
-            api.ignoringRepetition(() -> api.post(CRDS, SPARE_CRD));
+            api.ignoringNotFoundOrConflict(() -> api.post(CRDS, SPARE_CRD));
             install(api, crds);
             Callable<Long> pause =
                     () -> {
@@ -99,14 +100,15 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
         return report;
     }
 
-    private static void install(RawApiClient api, Path crds) throws IOException, InterruptedException {
+    private static void install(RawApiClient api, Path crds)
+            throws IOException, InterruptedException {
         String last = SPARE;
         int installed = 0;
         try (var lines = Files.newBufferedReader(crds)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 String crd = line;
                 try {
-                    api.ignoringRepetition(() -> api.post(CRDS, crd));
+                    api.ignoringNotFoundOrConflict(() -> api.post(CRDS, crd));
                     installed++;
                     last =
                             api.client()
@@ -114,8 +116,8 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
                                     .unmarshal(crd, GenericKubernetesResource.class)
                                     .getMetadata()
                                     .getName();
-                } catch (RawApiClient.RequestFailedException refused) {
-                    System.err.println(refused.getMessage());
+                } catch (RawApiClient.RequestFailedException rejected) {
+                    System.err.println(rejected.getMessage());
                 }
             }
         }
@@ -131,7 +133,7 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
         }
     }
 
-    /** Returns the bytes on the wire, which it does not keep. */
+    /** Downloads and discards a document, and returns its size on the wire. */
     private static long download(RawApiClient api, OpenApiDownload download) throws Exception {
         var http = api.client().getHttpClient();
         var request =
@@ -155,8 +157,9 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
         }
     }
 
-    /** Gets start at a fixed rate, so that a stall counts for every get that it delays. */
-    private static void measure(BenchmarkReport report, String name, RawApiClient api, List<Callable<Long>> work)
+    /** Starts GETs at a fixed rate, so that a stall counts against every request it delays. */
+    private static void measure(
+            BenchmarkReport report, String name, RawApiClient api, List<Callable<Long>> work)
             throws Exception {
         try (var threads = Executors.newCachedThreadPool()) {
             long start = System.nanoTime();

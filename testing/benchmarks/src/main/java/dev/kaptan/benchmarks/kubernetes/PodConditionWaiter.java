@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Watches the Pods of a namespace until enough of them have come to where one waits for. */
+/** Watches the Pods of a namespace until enough of them meet a condition. */
 final class PodConditionWaiter implements AutoCloseable {
 
     static final Predicate<Pod> CREATED = pod -> true;
@@ -34,7 +34,10 @@ final class PodConditionWaiter implements AutoCloseable {
         this.namespace = namespace;
     }
 
-    /** Counts down once for each Pod that the predicate holds for; to be called before start. */
+    /**
+     * Returns a latch that counts down once for each Pod that matches the predicate. Call this
+     * before {@link #start}.
+     */
     CountDownLatch counting(int pods, Predicate<Pod> predicate) {
         var latch = new CountDownLatch(pods);
         Set<String> seen = ConcurrentHashMap.newKeySet();
@@ -56,7 +59,7 @@ final class PodConditionWaiter implements AutoCloseable {
         }
     }
 
-    /** Seconds since {@code startNanos} when the latch opened. */
+    /** Waits for the latch and returns the seconds since {@code startNanos}. */
     static double await(CountDownLatch latch, long startNanos, Duration atMost, String what)
             throws InterruptedException {
         if (!latch.await(atMost.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -14,12 +14,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Pods from apply until all are ready, beside {@code docker run} of as many containers: for each
- * Pod one that holds the network and one that joins it. Both in turn, several rounds.
+ * Compares the time from applying Pods until all are ready with {@code docker run} of as many
+ * containers: per Pod, one that holds the network and one that joins it. The two alternate over
+ * several rounds.
  */
 public final class PodStartupBenchmark implements Benchmark {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Override
     public String name() {
@@ -28,8 +29,8 @@ public final class PodStartupBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "Pods until ready beside plain docker run: --kubeconfig=FILE --pods=10 --rounds=5"
-                + " --parallel=4 --image=busybox:1.36 --sandbox=kaptan.dev/pause:3";
+        return "Pods until ready, compared with plain docker run: --kubeconfig=FILE --pods=10"
+                + " --rounds=5 --parallel=4 --image=busybox:1.36 --sandbox=kaptan.dev/pause:3";
     }
 
     @Override
@@ -42,9 +43,9 @@ public final class PodStartupBenchmark implements Benchmark {
         var ours = new double[rounds];
         var docker = new double[rounds];
         try (RawApiClient api = RawApiClient.open(arguments);
-                var workspace = BenchmarkNamespace.create(api, "benchmark-pods")) {
+                var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-pods")) {
             for (int i = 0; i < rounds; i++) {
-                ours[i] = pods(api, workspace, pods, image, "round-" + i);
+                ours[i] = pods(api, benchmarkNamespace, pods, image, "round-" + i);
                 docker[i] = containers(pods, parallel, sandbox, image);
                 System.err.printf("round %d: %.2f s, docker %.2f s%n", i, ours[i], docker[i]);
             }
@@ -52,25 +53,33 @@ public final class PodStartupBenchmark implements Benchmark {
         return report(pods, parallel, MeasurementSample.of(ours), MeasurementSample.of(docker));
     }
 
-    private static BenchmarkReport report(int pods, int parallel, MeasurementSample ours, MeasurementSample docker) {
+    private static BenchmarkReport report(
+            int pods, int parallel, MeasurementSample ours, MeasurementSample docker) {
         String ratio = String.format(Locale.ROOT, "%.2f", ours.median() / docker.median());
         return BenchmarkReport.of(
                         "pods",
                         "apply to all ready, s",
-                        "docker run of " + 2 * pods + ", " + parallel + " at once, s",
+                        "docker run of " + 2 * pods + ", " + parallel + " in parallel, s",
                         "ratio of medians")
                 .row(pods, ours.summary(2), docker.summary(2), ratio);
     }
 
-    private static double pods(RawApiClient api, BenchmarkNamespace workspace, int pods, String image, String name)
+    private static double pods(
+            RawApiClient api,
+            BenchmarkNamespace benchmarkNamespace,
+            int pods,
+            String image,
+            String name)
             throws InterruptedException {
-        try (var watch = new PodConditionWaiter(api, workspace.name())) {
+        try (var watch = new PodConditionWaiter(api, benchmarkNamespace.name())) {
             var ready = watch.counting(pods, PodConditionWaiter.READY);
             watch.start();
             long start = System.nanoTime();
-            api.post(workspace.apps("deployments"), BenchmarkDeployments.sleeping(name, pods, image));
-            double seconds = PodConditionWaiter.await(ready, start, PATIENCE, "ready");
-            BenchmarkDeployments.remove(api, workspace, name);
+            api.post(
+                    benchmarkNamespace.apps("deployments"),
+                    BenchmarkDeployments.sleeping(name, pods, image));
+            double seconds = PodConditionWaiter.await(ready, start, TIMEOUT, "ready");
+            BenchmarkDeployments.remove(api, benchmarkNamespace, name);
             return seconds;
         }
     }
@@ -79,23 +88,24 @@ public final class PodStartupBenchmark implements Benchmark {
             throws InterruptedException, IOException {
         try {
             long start = System.nanoTime();
-            ClosedLoopLoad.times(pods, parallel, (client, number) -> pair(number, sandbox, image));
+            ClosedLoopLoad.times(
+                    pods, parallel, (client, number) -> runPair(number, sandbox, image));
             return (System.nanoTime() - start) / 1e9;
         } finally {
             remove(pods);
         }
     }
 
-    private static void pair(int number, String sandbox, String image) throws Exception {
-        Shell.run("docker", "run", "-d", "--name", holder(number), sandbox);
+    private static void runPair(int number, String sandbox, String image) throws Exception {
+        Shell.run("docker", "run", "-d", "--name", sandboxName(number), sandbox);
         Shell.run(
                 "docker",
                 "run",
                 "-d",
                 "--name",
-                app(number),
+                appName(number),
                 "--network",
-                "container:" + holder(number),
+                "container:" + sandboxName(number),
                 image,
                 "sleep",
                 "3600");
@@ -104,17 +114,17 @@ public final class PodStartupBenchmark implements Benchmark {
     private static void remove(int pods) throws InterruptedException, IOException {
         var command = new ArrayList<>(List.of("docker", "rm", "-f"));
         for (int i = 0; i < pods; i++) {
-            command.add(app(i));
-            command.add(holder(i));
+            command.add(appName(i));
+            command.add(sandboxName(i));
         }
         Shell.run(command);
     }
 
-    private static String holder(int number) {
+    private static String sandboxName(int number) {
         return "benchmark-holder-" + number;
     }
 
-    private static String app(int number) {
+    private static String appName(int number) {
         return "benchmark-app-" + number;
     }
 }

@@ -15,15 +15,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Plain requests on the API that a kubeconfig points at; answers are text. */
+/** Sends raw HTTP requests to the API server of a kubeconfig and returns responses as text. */
 final class RawApiClient implements AutoCloseable {
 
     static final String MERGE_PATCH = "application/merge-patch+json";
 
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
-    private static final Set<Integer> FINE_TO_REPEAT = Set.of(NOT_FOUND, CONFLICT);
-    private static final long ANSWER_WITHIN_SECONDS = 60;
+    private static final Set<Integer> IGNORED_CODES = Set.of(NOT_FOUND, CONFLICT);
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final KubernetesClient client;
     private final String server;
@@ -33,18 +33,19 @@ final class RawApiClient implements AutoCloseable {
         this.server = client.getMasterUrl().toString().replaceAll("/+$", "");
     }
 
-    /** From {@code --kubeconfig}, else KUBECONFIG. */
+    /** Opens a client from {@code --kubeconfig}, or else from KUBECONFIG. */
     static RawApiClient open(BenchmarkArguments arguments) {
         String fromEnvironment = System.getenv("KUBECONFIG");
         String file = arguments.text("kubeconfig", fromEnvironment == null ? "" : fromEnvironment);
         if (file.isEmpty()) {
-            throw new IllegalArgumentException("say --kubeconfig=FILE or set KUBECONFIG");
+            throw new IllegalArgumentException("specify --kubeconfig=FILE or set KUBECONFIG");
         }
         return open(Path.of(file));
     }
 
     static RawApiClient open(Path kubeconfig) {
-        return new RawApiClient(ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "benchmark"));
+        return new RawApiClient(
+                ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "benchmark"));
     }
 
     KubernetesClient client() {
@@ -60,9 +61,9 @@ final class RawApiClient implements AutoCloseable {
     }
 
     /**
-     * In the name of the user {@code benchmark}.
+     * Sends a POST that impersonates the user {@code benchmark}.
      *
-     * @param group of that user; empty for none
+     * @param group the impersonated group, or empty for none
      */
     String postAs(String group, String path, String body) {
         HttpRequest.Builder request =
@@ -87,18 +88,18 @@ final class RawApiClient implements AutoCloseable {
         return send(builder(path).method("DELETE", "application/json", "").build());
     }
 
-    /** Creates what may be there, or removes what may be gone. */
-    void ignoringRepetition(Runnable request) {
+    /** Runs a create or delete, ignoring 409 Conflict and 404 Not Found. */
+    void ignoringNotFoundOrConflict(Runnable request) {
         try {
             request.run();
-        } catch (RequestFailedException refused) {
-            if (!FINE_TO_REPEAT.contains(refused.code)) {
-                throw refused;
+        } catch (RequestFailedException failedException) {
+            if (!IGNORED_CODES.contains(failedException.code)) {
+                throw failedException;
             }
         }
     }
 
-    /** The lines of a watch; closing the stream ends it. */
+    /** Opens a watch and returns its response body. Closing the stream ends the watch. */
     InputStream watch(String path) throws InterruptedException {
         HttpRequest request = builder(path).forStreaming().build();
         return await(request, InputStream.class).body();
@@ -110,12 +111,12 @@ final class RawApiClient implements AutoCloseable {
 
     private String send(HttpRequest request) {
         try {
-            HttpResponse<String> answer = await(request, String.class);
-            if (!answer.isSuccessful()) {
+            HttpResponse<String> response = await(request, String.class);
+            if (!response.isSuccessful()) {
                 throw new RequestFailedException(
-                        answer.code(), request.method() + " " + request.uri(), answer.body());
+                        response.code(), request.method() + " " + request.uri(), response.body());
             }
-            return answer.body();
+            return response.body();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", stopped);
@@ -127,7 +128,7 @@ final class RawApiClient implements AutoCloseable {
         try {
             return client.getHttpClient()
                     .sendAsync(request, type)
-                    .get(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS);
+                    .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException failed) {
             throw new IllegalStateException(request.method() + " " + request.uri(), failed);
         }
@@ -138,7 +139,7 @@ final class RawApiClient implements AutoCloseable {
         client.close();
     }
 
-    /** The API's answer was no success. */
+    /** Thrown when the API server returns an error status. */
     static final class RequestFailedException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;

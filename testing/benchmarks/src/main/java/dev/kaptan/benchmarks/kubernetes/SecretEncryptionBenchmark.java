@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What encryption costs: Secrets, which lie encrypted in the store, in turn with ConfigMaps of the
- * same size, which do not.
+ * Measures the cost of encryption at rest by alternating between Secrets, which are encrypted, and
+ * ConfigMaps of the same size, which are not.
  */
 public final class SecretEncryptionBenchmark implements Benchmark {
 
-    /** Base64, as Secrets have it. */
-    private static final String FILLING = "eHh4".repeat(256);
+    /** Valid base64, as Secrets require. */
+    private static final String PAYLOAD = "eHh4".repeat(256);
 
     @Override
     public String name() {
@@ -26,7 +26,7 @@ public final class SecretEncryptionBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "cost of encryption, Secrets in turn with ConfigMaps of 1 KB: --pid=PID (of the"
+        return "cost of encryption, Secrets compared with ConfigMaps of 1 KB: --pid=PID (of the"
                 + " server) --kubeconfig=FILE --rounds=20 --requests=300 --clients=1";
     }
 
@@ -42,22 +42,27 @@ public final class SecretEncryptionBenchmark implements Benchmark {
                         "ConfigMap, ms",
                         "Secret, ms",
                         "ratio of the medians",
-                        "ratio of the server's CPU");
+                        "ratio of server CPU");
         try (RawApiClient api = RawApiClient.open(arguments);
-                var workspace = BenchmarkNamespace.create(api, "benchmark-secrets")) {
+                var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-secrets")) {
             var kinds =
                     List.of(
-                            new ResourceRequests(api, workspace, "configmaps", "ConfigMap"),
-                            new ResourceRequests(api, workspace, "secrets", "Secret"));
+                            new ResourceRequests(
+                                    api, benchmarkNamespace, "configmaps", "ConfigMap"),
+                            new ResourceRequests(api, benchmarkNamespace, "secrets", "Secret"));
             for (String verb : List.of("create", "get", "update")) {
                 var medians = List.of(new ArrayList<Double>(), new ArrayList<Double>());
                 double[] cpu = new double[kinds.size()];
                 for (int round = 0; round < rounds; round++) {
                     for (int turn = 0; turn < kinds.size(); turn++) {
-                        int kind = (turn + round) % kinds.size(); // neither is always first
-                        var asked = kinds.get(kind).operation(verb, round);
+                        // alternate so that neither is always first
+                        int kind = (turn + round) % kinds.size();
+                        var requested = kinds.get(kind).operation(verb, round);
                         double before = server.cpuSeconds();
-                        medians.get(kind).add(ClosedLoopLoad.times(requests, clients, asked).p50Millis());
+                        medians.get(kind)
+                                .add(
+                                        ClosedLoopLoad.times(requests, clients, requested)
+                                                .p50Millis());
                         cpu[kind] += server.cpuSeconds() - before;
                     }
                 }
@@ -75,17 +80,19 @@ public final class SecretEncryptionBenchmark implements Benchmark {
     }
 
     private static double median(List<Double> values) {
-        return MeasurementSample.of(values.stream().mapToDouble(Double::doubleValue).toArray()).median();
+        return MeasurementSample.of(values.stream().mapToDouble(Double::doubleValue).toArray())
+                .median();
     }
 
-    private record ResourceRequests(RawApiClient api, BenchmarkNamespace workspace, String plural, String kind) {
+    private record ResourceRequests(
+            RawApiClient api, BenchmarkNamespace benchmarkNamespace, String plural, String kind) {
 
         ClosedLoopLoad.LoadOperation operation(String verb, int round) {
             return switch (verb) {
                 case "create" ->
                         (_, number) ->
                                 api.post(
-                                        workspace.core(plural),
+                                        benchmarkNamespace.core(plural),
                                         object(name(round, number), "bmV3"));
                 case "get" -> (_, number) -> api.get(path(round, number));
                 default ->
@@ -99,7 +106,7 @@ public final class SecretEncryptionBenchmark implements Benchmark {
         }
 
         private String path(int round, int number) {
-            return workspace.core(plural + "/" + name(round, number));
+            return benchmarkNamespace.core(plural + "/" + name(round, number));
         }
 
         private String object(String name, String value) {
@@ -107,7 +114,7 @@ public final class SecretEncryptionBenchmark implements Benchmark {
             {"apiVersion":"v1","kind":"%s","metadata":{"name":"%s"},"data":{"filling":"%s",\
             "value":"%s"}}\
             """
-                    .formatted(kind, name, FILLING, value);
+                    .formatted(kind, name, PAYLOAD, value);
         }
     }
 }

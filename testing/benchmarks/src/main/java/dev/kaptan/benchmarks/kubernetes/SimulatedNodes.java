@@ -7,8 +7,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Node objects without a node behind them, labelled {@value #LABEL}, whose leases are renewed every
- * ten seconds as the kubelet does. Pods bound to them never start.
+ * Node objects without a real node, labelled {@value #LABEL}. Their Leases are renewed every ten
+ * seconds, as the kubelet does. Pods bound to them never start.
  */
 final class SimulatedNodes implements AutoCloseable {
 
@@ -44,26 +44,26 @@ final class SimulatedNodes implements AutoCloseable {
                 {"kubernetes.io/hostname":"%s","%s":"true"}},"status":%s}\
                 """
                         .formatted(name, name, LABEL, status());
-        api.ignoringRepetition(() -> api.post("/api/v1/nodes", node));
+        api.ignoringNotFoundOrConflict(() -> api.post("/api/v1/nodes", node));
         var patch = "{\"status\":" + status() + "}";
         api.patch("/api/v1/nodes/" + name + "/status", RawApiClient.MERGE_PATCH, patch);
-        api.ignoringRepetition(() -> api.post(LEASES, lease(name)));
+        api.ignoringNotFoundOrConflict(() -> api.post(LEASES, lease(name)));
     }
 
     private static String name(int number) {
         return "benchmark-" + number;
     }
 
-    /** As kwok's nodes: 32 cores, 256 GiB, 110 Pods. */
+    /** The same capacity as kwok's nodes: 32 cores, 256 GiB, 110 Pods. */
     private static String status() {
-        var room = "{\"cpu\":\"32\",\"memory\":\"256Gi\",\"pods\":\"110\"}";
+        var capacity = "{\"cpu\":\"32\",\"memory\":\"256Gi\",\"pods\":\"110\"}";
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         return """
         {"capacity":%s,"allocatable":%s,"conditions":[{"type":"Ready","status":"True",\
         "reason":"Simulated","message":"no kubelet","lastHeartbeatTime":"%s",\
         "lastTransitionTime":"%s"}]}\
         """
-                .formatted(room, room, now, now);
+                .formatted(capacity, capacity, now, now);
     }
 
     private static String lease(String name) {
@@ -92,7 +92,8 @@ final class SimulatedNodes implements AutoCloseable {
 
     private void renew(String name) {
         var patch = "{\"spec\":{\"renewTime\":\"" + microTime() + "\"}}";
-        api.ignoringRepetition(() -> api.patch(LEASES + "/" + name, RawApiClient.MERGE_PATCH, patch));
+        api.ignoringNotFoundOrConflict(
+                () -> api.patch(LEASES + "/" + name, RawApiClient.MERGE_PATCH, patch));
     }
 
     @Override
@@ -103,7 +104,7 @@ final class SimulatedNodes implements AutoCloseable {
     }
 
     private void remove(String name) {
-        api.ignoringRepetition(() -> api.delete("/api/v1/nodes/" + name));
-        api.ignoringRepetition(() -> api.delete(LEASES + "/" + name));
+        api.ignoringNotFoundOrConflict(() -> api.delete("/api/v1/nodes/" + name));
+        api.ignoringNotFoundOrConflict(() -> api.delete(LEASES + "/" + name));
     }
 }

@@ -1,4 +1,4 @@
-/** Loads any Kubernetes endpoint through its HTTP API. Knows nothing of how it is built. */
+/** Benchmarks any Kubernetes endpoint through its HTTP API, independently of its implementation. */
 @NullMarked
 package dev.kaptan.benchmarks.kubernetes;
 

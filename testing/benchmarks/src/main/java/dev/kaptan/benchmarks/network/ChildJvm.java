@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Programs of this module that need a process of their own. */
+/** Starts programs of this module in their own JVM. */
 final class ChildJvm {
 
     private ChildJvm() {}
 
-    /** With the heap that {@code ./kaptan} has, but smaller. */
-    static List<String> command(Class<?> main, String... words) {
+    /** Returns the command line, with heap settings like those of {@code ./kaptan} but smaller. */
+    static List<String> command(Class<?> main, String... args) {
         var command =
                 new ArrayList<>(
                         List.of(
@@ -23,19 +23,19 @@ final class ChildJvm {
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 main.getName()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         return command;
     }
 
-    /** What follows on the line that begins so; others are of the log. */
-    static String read(Process process, String begin) throws IOException {
+    /** Returns the rest of the first output line with the given prefix, skipping log lines. */
+    static String readLineAfter(Process process, String prefix) throws IOException {
         for (var line = process.inputReader().readLine();
                 line != null;
                 line = process.inputReader().readLine()) {
-            if (line.startsWith(begin)) {
-                return line.substring(begin.length());
+            if (line.startsWith(prefix)) {
+                return line.substring(prefix.length());
             }
         }
-        throw new IllegalStateException("the server ended before it answered");
+        throw new IllegalStateException("the server exited before it was ready");
     }
 }

@@ -19,25 +19,27 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Asks for the addresses of Services by UDP, each client for another name after each answer. */
+/**
+ * Clients that resolve Service names over UDP. Each queries a different name after every response.
+ */
 final class DnsClients implements AutoCloseable {
 
-    private static final int ANSWER_BYTES = 512;
+    private static final int RESPONSE_BYTES = 512;
     private static final int ATTEMPTS = 50;
-    private static final int ANSWER_WITHIN_MILLIS = 2_000;
+    private static final int TIMEOUT_MILLIS = 2_000;
 
     private final DnsServerProcess server;
-    private final List<byte[]> questions;
+    private final List<byte[]> queries;
     private final List<DatagramSocket> sockets = new ArrayList<>();
 
     DnsClients(DnsServerProcess server, SampleServices services, int clients) throws IOException {
         this.server = server;
-        this.questions =
-                IntStream.range(0, services.count()).mapToObj(DnsClients::question).toList();
+        this.queries =
+                IntStream.range(0, services.count()).mapToObj(DnsClients::buildQuery).toList();
         for (int i = 0; i < clients; i++) {
             var socket = new DatagramSocket();
             socket.connect(server.address());
-            socket.setSoTimeout(ANSWER_WITHIN_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             sockets.add(socket);
         }
     }
@@ -46,55 +48,55 @@ final class DnsClients implements AutoCloseable {
         return server;
     }
 
-    private static byte[] question(int service) {
+    private static byte[] buildQuery(int service) {
         var name = Name.fromConstantString(SampleServices.domainName(service) + ".");
         return Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)).toWire();
     }
 
-    /** Returns when the server gives the address of the last Service. */
-    void awaitAnswer() throws IOException, InterruptedException {
-        int last = questions.size() - 1;
+    /** Waits until the server returns the address of the last Service. */
+    void awaitReady() throws IOException, InterruptedException {
+        int last = queries.size() - 1;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
-                var answers = new Message(ask(0, last)).getSection(Section.ANSWER);
-                if (answers.size() == 1
-                        && answers.getFirst() instanceof ARecord found
+                var responses = new Message(query(0, last)).getSection(Section.ANSWER);
+                if (responses.size() == 1
+                        && responses.getFirst() instanceof ARecord found
                         && found.getAddress()
                                 .getHostAddress()
                                 .equals(SampleServices.address(last))) {
                     return;
                 }
             } catch (IOException notYet) {
-                // it still starts
+                // the server is still starting
             }
             Thread.sleep(100);
         }
-        throw new IllegalStateException(server.name() + " does not know the Services");
+        throw new IllegalStateException(server.name() + " does not resolve the Services");
     }
 
-    /** Any answer that is lost or has no address ends the benchmark. */
+    /** Runs the load. A lost response, or one without an address, aborts the benchmark. */
     ClosedLoopLoad.LoadResult during(Duration time) throws InterruptedException {
         return ClosedLoopLoad.during(
                 time,
                 sockets.size(),
                 (client, number) -> {
-                    byte[] answer =
-                            ask(client, (number * sockets.size() + client) % questions.size());
-                    if (answer[7] != 1) {
-                        throw new IllegalStateException(server.name() + " gives no address");
+                    byte[] response =
+                            query(client, (number * sockets.size() + client) % queries.size());
+                    if (response[7] != 1) {
+                        throw new IllegalStateException(server.name() + " returned no address");
                     }
                 });
     }
 
-    private byte[] ask(int client, int question) throws IOException {
-        byte[] bytes = questions.get(question);
+    private byte[] query(int client, int queryIndex) throws IOException {
+        byte[] bytes = queries.get(queryIndex);
         var socket = sockets.get(client);
         socket.send(new DatagramPacket(bytes, bytes.length));
-        var answer = new DatagramPacket(new byte[ANSWER_BYTES], ANSWER_BYTES);
+        var response = new DatagramPacket(new byte[RESPONSE_BYTES], RESPONSE_BYTES);
         do {
-            socket.receive(answer);
-        } while (answer.getData()[0] != bytes[0] || answer.getData()[1] != bytes[1]);
-        return Arrays.copyOf(answer.getData(), answer.getLength());
+            socket.receive(response);
+        } while (response.getData()[0] != bytes[0] || response.getData()[1] != bytes[1]);
+        return Arrays.copyOf(response.getData(), response.getLength());
     }
 
     @Override

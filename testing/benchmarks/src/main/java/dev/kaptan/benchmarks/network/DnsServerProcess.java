@@ -1,8 +1,8 @@
 package dev.kaptan.benchmarks.network;
 
-import dev.kaptan.benchmarks.process.ProcessUsage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.benchmarks.process.ProcessUsage;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -14,28 +14,28 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A DNS server in a process of its own, which answers on loopback.
+ * A DNS server that runs in its own process and listens on loopback.
  *
- * @param port of UDP
+ * @param port its UDP port
  */
 record DnsServerProcess(String name, Process process, int port) implements AutoCloseable {
 
     /**
-     * Ours, with the Services of an API server.
+     * Starts Kaptan's DNS server with the Services of an API server.
      *
-     * @param api its address
+     * @param api the API server's address
      */
-    static DnsServerProcess own(String api) throws IOException {
+    static DnsServerProcess kaptan(String api) throws IOException {
         var process =
                 new ProcessBuilder(ChildJvm.command(NodeDnsProcess.class, api))
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
-        int port = Integer.parseInt(ChildJvm.read(process, NodeDnsProcess.READY));
+        int port = Integer.parseInt(ChildJvm.readLineAfter(process, NodeDnsProcess.READY));
         return new DnsServerProcess("kaptan", process, port);
     }
 
     /**
-     * Debian's dnsmasq, which reads the same names from a file.
+     * Starts Debian's dnsmasq, which reads the same names from a file.
      *
      * @param program its name or path
      */

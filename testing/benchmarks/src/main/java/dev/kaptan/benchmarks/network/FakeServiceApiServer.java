@@ -1,12 +1,12 @@
 package dev.kaptan.benchmarks.network;
 
-import dev.kaptan.client.connect.ApiConnection;
-import dev.kaptan.client.connect.Credentials;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.Credentials;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -20,15 +20,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** As much of an API server as informers of Services ask: two lists, and watches of them. */
+/**
+ * A minimal API server for the Service and EndpointSlice informers: two lists and their watches.
+ */
 final class FakeServiceApiServer implements AutoCloseable {
 
     private static final String SLICES = "/apis/discovery.k8s.io/v1/endpointslices";
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final List<OutputStream> watchesOfSlices = new CopyOnWriteArrayList<>();
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final List<OutputStream> sliceWatches = new CopyOnWriteArrayList<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
     private int version = 1;
 
     private FakeServiceApiServer(HttpServer server) {
@@ -36,20 +38,20 @@ final class FakeServiceApiServer implements AutoCloseable {
     }
 
     static FakeServiceApiServer of(SampleServices services) throws IOException {
-        System.setProperty("sun.net.httpserver.nodelay", "true"); // else events wait for ACKs
+        System.setProperty("sun.net.httpserver.nodelay", "true"); // otherwise events wait for ACKs
         var server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         var api = new FakeServiceApiServer(server);
         server.setExecutor(api.threads);
         byte[] list = services.services().getBytes(UTF_8);
         byte[] slices = services.slices().getBytes(UTF_8);
-        server.createContext("/api/v1/services", exchange -> api.answer(exchange, list));
-        server.createContext(SLICES, exchange -> api.answer(exchange, slices));
+        server.createContext("/api/v1/services", exchange -> api.handle(exchange, list));
+        server.createContext(SLICES, exchange -> api.handle(exchange, slices));
         server.start();
         return api;
     }
 
-    /** A client of such a server, whatever process it is in. */
+    /** Returns a client for such a server, which may run in another process. */
     static KubernetesClient connect(String url) {
         return ApiConnection.open(
                 new Credentials.Explicit(url, null, null, null, null), "benchmark");
@@ -59,7 +61,7 @@ final class FakeServiceApiServer implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    private void answer(HttpExchange exchange, byte[] list) throws IOException {
+    private void handle(HttpExchange exchange, byte[] list) throws IOException {
         try (exchange) {
             if (exchange.getRequestURI().getQuery().contains("watch=true")) {
                 watch(exchange);
@@ -70,25 +72,25 @@ final class FakeServiceApiServer implements AutoCloseable {
         }
     }
 
-    /** Begins with a bookmark, which also sends the headers. */
+    /** Starts with a bookmark, which also flushes the headers. */
     private void watch(HttpExchange exchange) throws IOException {
         exchange.sendResponseHeaders(200, 0);
         var body = exchange.getResponseBody();
         send(body, "BOOKMARK", "{\"metadata\":{\"resourceVersion\":\"1\"}}");
         if (exchange.getRequestURI().getPath().equals(SLICES)) {
-            watchesOfSlices.add(body);
+            sliceWatches.add(body);
         }
         try {
-            over.await();
+            closed.await();
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Tells everybody that another Pod is the first endpoint of a Service. */
+    /** Notifies all watchers that a different Pod is now a Service's first endpoint. */
     void replaceEndpoint(int service, String address) throws IOException {
         var slice = SampleServices.slice(service, address, ++version);
-        for (var watch : watchesOfSlices) {
+        for (var watch : sliceWatches) {
             send(watch, "MODIFIED", slice);
         }
     }
@@ -100,7 +102,7 @@ final class FakeServiceApiServer implements AutoCloseable {
 
     @Override
     public void close() {
-        over.countDown();
+        closed.countDown();
         server.stop(0);
         threads.shutdownNow();
     }

@@ -1,8 +1,8 @@
 package dev.kaptan.benchmarks.network;
 
-import dev.kaptan.benchmarks.ClosedLoopLoad;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.benchmarks.ClosedLoopLoad;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Ask a server again after each answer, each on one connection. */
+/** Closed-loop HTTP clients, each with one connection to the server. */
 final class HttpLoadClients implements AutoCloseable {
 
     private static final byte[] REQUEST =
@@ -23,25 +23,26 @@ final class HttpLoadClients implements AutoCloseable {
 
     private static final String LENGTH = "content-length: ";
     private static final int ATTEMPTS = 100;
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     private record Connection(Socket socket, InputStream input) {}
 
     private final HttpServerProcess server;
     private final List<Connection> connections = new ArrayList<>();
 
-    HttpLoadClients(HttpServerProcess server, int clients) throws IOException, InterruptedException {
+    HttpLoadClients(HttpServerProcess server, int clients)
+            throws IOException, InterruptedException {
         this.server = server;
         for (int i = 0; i < clients; i++) {
             var socket = connect(server.port());
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             connections.add(
                     new Connection(socket, new BufferedInputStream(socket.getInputStream())));
         }
     }
 
-    /** The server may still start. */
+    /** Retries, because the server may still be starting. */
     private static Socket connect(int port) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -55,18 +56,21 @@ final class HttpLoadClients implements AutoCloseable {
         }
     }
 
-    /** Lets the server get ready for what is measured: a JVM compiles what it does often. */
+    /** Sends unmeasured requests so that the server's JIT compiler warms up. */
     void warmUp(int requests) throws InterruptedException {
-        ClosedLoopLoad.times(requests, connections.size(), (client, number) -> ask(connections.get(client)));
+        ClosedLoopLoad.times(
+                requests,
+                connections.size(),
+                (client, number) -> sendRequest(connections.get(client)));
     }
 
-    /** Any answer but 200 ends the benchmark. */
+    /** Runs the load. Any status other than 200 aborts the benchmark. */
     ClosedLoopLoad.LoadResult during(Duration time) throws InterruptedException {
         return ClosedLoopLoad.during(
-                time, connections.size(), (client, number) -> ask(connections.get(client)));
+                time, connections.size(), (client, number) -> sendRequest(connections.get(client)));
     }
 
-    private void ask(Connection connection) throws IOException {
+    private void sendRequest(Connection connection) throws IOException {
         connection.socket().getOutputStream().write(REQUEST);
         var status = line(connection.input());
         if (!status.startsWith("HTTP/1.1 200 ")) {

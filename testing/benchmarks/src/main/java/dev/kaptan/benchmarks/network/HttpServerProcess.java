@@ -1,8 +1,8 @@
 package dev.kaptan.benchmarks.network;
 
-import dev.kaptan.benchmarks.process.ProcessUsage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.benchmarks.process.ProcessUsage;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,14 +13,14 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * An HTTP server in processes of its own, which answers on loopback.
+ * An HTTP server that runs in its own processes and listens on loopback.
  *
- * @param idleMegabytes that its process had before it was a server
+ * @param idleMegabytes the memory that its process used before the server started
  */
 record HttpServerProcess(String name, Process process, int port, double idleMegabytes)
         implements AutoCloseable {
 
-    /** What Debian's package has, but for the parts that need its directories. */
+    /** The configuration of Debian's package, without the parts that need its directories. */
     private static final String NGINX =
             """
             daemon off;
@@ -70,16 +70,18 @@ record HttpServerProcess(String name, Process process, int port, double idleMega
             """;
 
     /**
-     * Stands for two Pods, whose answers have a kilobyte.
+     * Starts nginx as a stand-in for two Pods with 1 KB responses.
      *
-     * @param program nginx, by its name or path
+     * @param program the name or path of nginx
      */
-    static HttpServerProcess pods(String program, Path directory, int port, int other) throws IOException {
+    static HttpServerProcess pods(String program, Path directory, int port, int other)
+            throws IOException {
         return nginx(program, directory, PODS.formatted(port, other, "x".repeat(1_000)), port);
     }
 
-    /** A reverse proxy to them. */
-    static HttpServerProcess nginx(String program, Path directory, int port, int other) throws IOException {
+    /** Starts nginx as a reverse proxy to the Pods. */
+    static HttpServerProcess nginx(String program, Path directory, int port, int other)
+            throws IOException {
         int own = freePort();
         return nginx(program, directory, PROXY.formatted(port, other, own), own);
     }
@@ -102,16 +104,17 @@ record HttpServerProcess(String name, Process process, int port, double idleMega
         return new HttpServerProcess("nginx", process, port, 0);
     }
 
-    /** The proxy of Ingresses and Gateways to the same Pods. */
-    static HttpServerProcess own(int port, int other) throws IOException {
+    /** Starts Kaptan's Ingress and Gateway proxy for the same Pods. */
+    static HttpServerProcess kaptan(int port, int other) throws IOException {
         var process =
-                new ProcessBuilder(ChildJvm.command(IngressProxyProcess.class, port + "", other + ""))
+                new ProcessBuilder(
+                                ChildJvm.command(IngressProxyProcess.class, port + "", other + ""))
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
-        ChildJvm.read(process, IngressProxyProcess.STARTED);
+        ChildJvm.readLineAfter(process, IngressProxyProcess.STARTED);
         double idle = new ProcessUsage(process.pid()).residentMegabytes();
         process.outputWriter().append('\n').flush();
-        int own = Integer.parseInt(ChildJvm.read(process, IngressProxyProcess.READY));
+        int own = Integer.parseInt(ChildJvm.readLineAfter(process, IngressProxyProcess.READY));
         return new HttpServerProcess("kaptan", process, own, idle);
     }
 
@@ -125,16 +128,16 @@ record HttpServerProcess(String name, Process process, int port, double idleMega
         return sum(ProcessUsage::cpuSeconds);
     }
 
-    /** That it has for being a server. */
+    /** Returns the memory attributable to the server, excluding the idle baseline. */
     double megabytes() {
         return sum(ProcessUsage::residentMegabytes) - idleMegabytes;
     }
 
-    private double sum(ToDoubleFunction<ProcessUsage> figure) {
+    private double sum(ToDoubleFunction<ProcessUsage> metric) {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .map(ProcessHandle::pid)
                 .map(ProcessUsage::new)
-                .mapToDouble(figure)
+                .mapToDouble(metric)
                 .sum();
     }
 

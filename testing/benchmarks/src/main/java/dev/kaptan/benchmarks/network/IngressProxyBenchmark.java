@@ -14,14 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Requests through the proxy of Ingresses, in turn with nginx as a reverse proxy to the same Pods.
+ * Compares Kaptan's Ingress proxy with nginx as a reverse proxy to the same Pods, in alternating
+ * rounds.
  */
 public final class IngressProxyBenchmark implements Benchmark {
 
-    /** What a proxy came to in one round. */
+    /** The result of one proxy in one round. */
     private record RoundResult(ClosedLoopLoad.LoadResult load, double cpuMicros, double megabytes) {
 
-        /** With connections of its own: servers end those that rest for long. */
+        /**
+         * Runs a round on new connections, because servers close connections that are idle for
+         * long.
+         */
         static RoundResult of(HttpServerProcess server, int clients, Duration time)
                 throws IOException, InterruptedException {
             try (var connected = new HttpLoadClients(server, clients)) {
@@ -41,9 +45,8 @@ public final class IngressProxyBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "requests through the proxy of Ingresses beside nginx in turn: --nginx=nginx"
-                + " --clients=32 --rounds=7 --seconds=3 --warm-up=50000 (requests that do not"
-                + " count)";
+        return "requests through the Ingress proxy, compared with nginx: --nginx=nginx --clients=32"
+                + " --rounds=7 --seconds=3 --warm-up=50000 (unmeasured requests)";
     }
 
     @Override
@@ -61,10 +64,14 @@ public final class IngressProxyBenchmark implements Benchmark {
         while (second == port) {
             second = HttpServerProcess.freePort();
         }
-        try (var pods = HttpServerProcess.pods(program, sub(directory, "pods"), port, second);
+        try (var pods =
+                        HttpServerProcess.pods(
+                                program, subdirectory(directory, "pods"), port, second);
                 var listening = new HttpLoadClients(pods, 1);
-                var kaptan = HttpServerProcess.own(port, second);
-                var nginx = HttpServerProcess.nginx(program, sub(directory, "proxy"), port, second)) {
+                var kaptan = HttpServerProcess.kaptan(port, second);
+                var nginx =
+                        HttpServerProcess.nginx(
+                                program, subdirectory(directory, "proxy"), port, second)) {
             warmUp(kaptan, clients, warmUp);
             warmUp(nginx, clients, warmUp);
             for (int i = 0; i < rounds; i++) {
@@ -87,7 +94,7 @@ public final class IngressProxyBenchmark implements Benchmark {
         }
     }
 
-    private static Path sub(Path directory, String name) throws IOException {
+    private static Path subdirectory(Path directory, String name) throws IOException {
         return Files.createDirectory(directory.resolve(name));
     }
 
@@ -96,7 +103,7 @@ public final class IngressProxyBenchmark implements Benchmark {
                 .compare("requests per second", own, others, round -> round.load().perSecond(), 0)
                 .compare("p50, ms", own, others, round -> round.load().p50Millis(), 2)
                 .compare("p99, ms", own, others, round -> round.load().p99Millis(), 2)
-                .compare("proxy's CPU, us a request", own, others, RoundResult::cpuMicros, 1)
-                .compare("memory for the proxy, MB", own, others, RoundResult::megabytes, 0);
+                .compare("proxy CPU, us per request", own, others, RoundResult::cpuMicros, 1)
+                .compare("proxy memory, MB", own, others, RoundResult::megabytes, 0);
     }
 }

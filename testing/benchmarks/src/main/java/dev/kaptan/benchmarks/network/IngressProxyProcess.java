@@ -9,31 +9,33 @@ import dev.kaptan.network.http.ServiceBackend;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The proxy of Ingresses and Gateways by itself; ends with its standard input. */
+/** Runs the Ingress and Gateway proxy standalone. Exits when its standard input is closed. */
 public final class IngressProxyProcess {
 
-    static final String STARTED = "the process runs";
+    static final String STARTED = "the process has started";
 
-    /** Stands before the port on standard output, where log lines may be, too. */
-    static final String READY = "answers at port ";
+    /** The prefix of the port on standard output, which may also contain log lines. */
+    static final String READY = "listening on port ";
 
     private IngressProxyProcess() {}
 
     /**
-     * @param words the ports of Pods at loopback addresses
+     * @param args the loopback ports of the backend Pods
      */
-    public static void main(String[] words) throws Exception {
+    public static void main(String[] args) throws Exception {
         var pods =
-                Arrays.stream(words)
+                Arrays.stream(args)
                         .map(port -> new BackendEndpoint("127.0.0.1", Integer.parseInt(port)))
                         .toList();
         System.out.println(STARTED);
         System.in.read();
         var next = new AtomicInteger();
-        var everywhere = RoutingDecision.to(new ServiceBackend(new ObjectKey("default", "web"), null, 80));
+        var everywhere =
+                RoutingDecision.forwardTo(
+                        new ServiceBackend(new ObjectKey("default", "web"), null, 80));
         try (var proxy =
                 new HttpProxyServer(
-                        (target, tried) ->
+                        (serviceBackend, tried) ->
                                 pods.get(Math.floorMod(next.getAndIncrement(), pods.size())),
                         (from, to, port) -> true)) {
             System.out.println(READY + proxy.open(request -> everywhere, null));

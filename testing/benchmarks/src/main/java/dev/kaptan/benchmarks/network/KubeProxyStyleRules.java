@@ -1,8 +1,8 @@
 package dev.kaptan.benchmarks.network;
 
 /**
- * The same Services in kube-proxy's manner (KEP-3866): a chain for each Service, which chooses
- * among its endpoints, and one for each endpoint.
+ * Generates nftables rules for the sample Services in kube-proxy's layout (KEP-3866): one chain per
+ * Service, which selects an endpoint, and one chain per endpoint.
  */
 final class KubeProxyStyleRules {
 
@@ -42,7 +42,7 @@ final class KubeProxyStyleRules {
 
     private KubeProxyStyleRules() {}
 
-    /** One transaction that replaces the table. */
+    /** Returns one transaction that replaces the table. */
     static String of(SampleServices services) {
         var text = new StringBuilder(FRAME.formatted(TABLE));
         for (int i = 0; i < services.count(); i++) {

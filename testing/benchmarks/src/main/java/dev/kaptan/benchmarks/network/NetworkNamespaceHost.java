@@ -1,9 +1,9 @@
 package dev.kaptan.benchmarks.network;
 
-import dev.kaptan.benchmarks.process.Shell;
-import dev.kaptan.network.proxy.HostAccess;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.benchmarks.process.Shell;
+import dev.kaptan.network.proxy.HostAccess;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,18 +13,18 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A network namespace with rules of its own, which takes root. */
+/** A network namespace with its own nftables rules that acts as a host. Requires root. */
 final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
 
-    private static final long PATIENCE_SECONDS = 300;
+    private static final long TIMEOUT_SECONDS = 300;
 
     private final String name;
     private final BlockingQueue<AppliedScript> changes = new LinkedBlockingQueue<>();
 
     /**
-     * A script that the kernel has taken.
+     * An nftables script that the kernel has accepted.
      *
-     * @param begun by {@link System#nanoTime()}, as is {@code ended}
+     * @param begun the start time from {@link System#nanoTime()}, like {@code ended}
      */
     record AppliedScript(String script, long begun, long ended) {
 
@@ -33,12 +33,12 @@ final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
         }
     }
 
-    /** Ctrl-C leaves no namespace behind. */
-    private final Thread interrupted = new Thread(this::delete);
+    /** Deletes the namespace on Ctrl-C. */
+    private final Thread shutdownHook = new Thread(this::delete);
 
     private NetworkNamespaceHost(String name) {
         this.name = name;
-        Runtime.getRuntime().addShutdownHook(interrupted);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
     static NetworkNamespaceHost create(String name) throws IOException, InterruptedException {
@@ -53,29 +53,29 @@ final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
         return name;
     }
 
-    /** What runs a command within the namespace. */
-    List<String> within(List<String> command) {
+    /** Wraps a command so that it runs inside the namespace. */
+    List<String> inNamespace(List<String> command) {
         var whole = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + name));
         whole.addAll(command);
         return whole;
     }
 
-    /** Runs a shell's script within the namespace. */
+    /** Runs a shell script inside the namespace. */
     void sh(String script) throws IOException, InterruptedException {
-        Shell.run(within(List.of("sh", "-ec", script)));
+        Shell.run(inNamespace(List.of("sh", "-ec", script)));
     }
 
     @Override
-    public String changeRules(String script) throws IOException, InterruptedException {
+    public String runNft(String script) throws IOException, InterruptedException {
         changes.add(load(script));
         return "";
     }
 
-    /** The same, but not noted for {@link #await}. */
+    /** Loads a script without recording it for {@link #await}. */
     AppliedScript load(String script) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         var nft =
-                new ProcessBuilder(within(List.of("nft", "-f", "-")))
+                new ProcessBuilder(inNamespace(List.of("nft", "-f", "-")))
                         .redirectErrorStream(true)
                         .start();
         try (var input = nft.getOutputStream()) {
@@ -88,15 +88,15 @@ final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
         return new AppliedScript(script, begun, System.nanoTime());
     }
 
-    /** The next change whose script has a word; those before it are forgotten. */
-    AppliedScript await(String word) throws InterruptedException {
+    /** Returns the next applied script that contains the text, discarding earlier ones. */
+    AppliedScript await(String text) throws InterruptedException {
         while (true) {
-            var change = changes.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-            if (change == null) {
-                throw new IllegalStateException("no rule has " + word);
+            var appliedScript = changes.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            if (appliedScript == null) {
+                throw new IllegalStateException("no rule contains " + text);
             }
-            if (change.script().contains(word)) {
-                return change;
+            if (appliedScript.script().contains(text)) {
+                return appliedScript;
             }
         }
     }
@@ -104,20 +104,20 @@ final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
     @Override
     public boolean run(List<String> command) throws InterruptedException {
         try {
-            Shell.run(within(command));
+            Shell.run(inNamespace(command));
             return true;
         } catch (IOException | IllegalStateException failed) {
             return false;
         }
     }
 
-    /** The paths would be the machine's own. */
+    /** Does nothing, because the paths would be those of the real host. */
     @Override
-    public void setSwitch(Path file, boolean on) {}
+    public void setKernelFlag(Path file, boolean on) {}
 
     @Override
     public void close() {
-        Runtime.getRuntime().removeShutdownHook(interrupted);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
         delete();
     }
 
@@ -125,7 +125,7 @@ final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
         try {
             Shell.run("ip", "netns", "delete", name);
         } catch (IOException | InterruptedException | IllegalStateException failed) {
-            System.err.println(name + " is left: " + failed.getMessage());
+            System.err.println(name + " was not deleted: " + failed.getMessage());
         }
     }
 }

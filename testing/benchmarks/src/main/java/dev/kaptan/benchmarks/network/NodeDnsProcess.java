@@ -7,25 +7,25 @@ import dev.kaptan.network.dns.NodeDns;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The DNS server of a node by itself; ends with its standard input. */
+/** Runs a node's DNS server standalone. Exits when its standard input is closed. */
 public final class NodeDnsProcess {
 
-    /** Stands before the port on standard output, where log lines may be, too. */
-    static final String READY = "answers at port ";
+    /** The prefix of the port on standard output, which may also contain log lines. */
+    static final String READY = "listening on port ";
 
-    private static final Duration LISTS_WITHIN = Duration.ofMinutes(1);
+    private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(1);
 
     private NodeDnsProcess() {}
 
     /**
-     * @param words the address of an API server
+     * @param args the address of an API server
      */
-    public static void main(String[] words) throws Exception {
-        try (var client = FakeServiceApiServer.connect(words[0]);
+    public static void main(String[] args) throws Exception {
+        try (var client = FakeServiceApiServer.connect(args[0]);
                 var informers = new SharedInformers(client, SkippedObjectListener.toLog());
                 var dns = NodeDns.start(informers, "cluster.local", Path.of("/dev/null"))) {
             informers.start();
-            if (informers.awaitSync(LISTS_WITHIN)) {
+            if (informers.awaitSync(SYNC_TIMEOUT)) {
                 System.out.println(READY + dns.port());
                 System.in.readAllBytes();
             }

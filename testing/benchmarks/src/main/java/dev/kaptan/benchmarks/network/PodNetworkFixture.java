@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A host with a bridge and two Pods: a client, and a server that has the addresses of all endpoints
- * of the first Service.
+ * A simulated host with a bridge and two Pods: a client, and a server that has all endpoint
+ * addresses of the first Service.
  */
 final class PodNetworkFixture implements AutoCloseable {
 
@@ -57,19 +57,20 @@ final class PodNetworkFixture implements AutoCloseable {
         return pod;
     }
 
-    private Process start(NetworkNamespaceHost pod, Class<?> main, String... words) throws IOException {
+    private Process start(NetworkNamespaceHost pod, Class<?> main, String... args)
+            throws IOException {
         var process =
-                new ProcessBuilder(pod.within(ChildJvm.command(main, words)))
+                new ProcessBuilder(pod.inNamespace(ChildJvm.command(main, args)))
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         open(process::destroy);
         return process;
     }
 
-    /** How many there are in a second, as the client counts them. */
+    /** Returns the rate per second, as measured by the client. */
     double rate(TrafficPattern traffic, String address, int port, long millis) throws IOException {
-        var order = new PrintWriter(client.outputWriter(), true);
-        order.println(traffic.name() + " " + address + " " + port + " " + millis);
+        var commands = new PrintWriter(client.outputWriter(), true);
+        commands.println(traffic.name() + " " + address + " " + port + " " + millis);
         var line = client.inputReader().readLine();
         if (line == null) {
             throw new IOException("the client has failed");

@@ -5,14 +5,14 @@ import java.net.InetSocketAddress;
 import java.util.Scanner;
 
 /**
- * Counts what each line of its standard input says, such as {@code ROUND_TRIPS 10.96.0.1 80 1000}
- * (milliseconds), and prints how many there were in a second.
+ * Generates the traffic that each line of standard input specifies, such as {@code ROUND_TRIPS
+ * 10.96.0.1 80 1000} (milliseconds), and prints the rate per second.
  */
 public final class PodTrafficClient {
 
     private PodTrafficClient() {}
 
-    public static void main(String[] words) throws IOException {
+    public static void main(String[] args) throws IOException {
         try (var input = new Scanner(System.in)) {
             while (input.hasNext()) {
                 var traffic = TrafficPattern.valueOf(input.next());

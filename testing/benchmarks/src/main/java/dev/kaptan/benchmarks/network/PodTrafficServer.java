@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** Gives each client of its port bytes without end, or its own bytes back. */
+/** Either streams bytes endlessly to each client or echoes the client's bytes. */
 public final class PodTrafficServer {
 
     private PodTrafficServer() {}
 
     /**
-     * @param words the port
+     * @param args the port
      */
-    public static void main(String[] words) throws IOException {
-        try (var server = new ServerSocket(Integer.parseInt(words[0]))) {
+    public static void main(String[] args) throws IOException {
+        try (var server = new ServerSocket(Integer.parseInt(args[0]))) {
             while (true) {
                 var client = server.accept();
                 Thread.ofVirtual().start(() -> serve(client));
@@ -27,7 +27,7 @@ public final class PodTrafficServer {
             var input = client.getInputStream();
             var output = client.getOutputStream();
             if (input.read() == TrafficPattern.MEGABYTES.ordinal()) {
-                var part = new byte[TrafficPattern.PART];
+                var part = new byte[TrafficPattern.CHUNK_BYTES];
                 while (true) {
                     output.write(part);
                 }
@@ -36,7 +36,7 @@ public final class PodTrafficServer {
                 output.write(next);
             }
         } catch (IOException left) {
-            // the client has what it wants
+            // the client has finished
         }
     }
 }

@@ -4,8 +4,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Services with one port and two endpoints each, as the API server writes them. Their Pods have
- * addresses that no real network has (RFC 2544).
+ * Services with one port and two endpoints each, as the API server writes them. Their Pod addresses
+ * come from the benchmarking range (RFC 2544).
  *
  * @param count at most 10,000
  */
@@ -17,15 +17,16 @@ record SampleServices(int count) {
     static final int TARGET_PORT = 8080;
     static final int ENDPOINTS = 2;
 
-    /** Of the agent whose rules are written. */
+    /** The node whose rules are written. */
     static final String NODE = "node-1";
 
-    private static final int MOST = 10_000;
+    private static final int MAX_COUNT = 10_000;
     private static final int NAMESPACES = 100;
 
     SampleServices {
-        if (count < 1 || count > MOST) {
-            throw new IllegalArgumentException("services must be 1 to " + MOST + ", is " + count);
+        if (count < 1 || count > MAX_COUNT) {
+            throw new IllegalArgumentException(
+                    "services must be 1 to " + MAX_COUNT + ", is " + count);
         }
     }
 
@@ -37,9 +38,9 @@ record SampleServices(int count) {
         return address("198.18", number * ENDPOINTS + index);
     }
 
-    /** Of a Pod that takes the place of another one. */
+    /** Returns the address of a replacement Pod. */
     static String spareEndpoint(int number) {
-        return address("198.18", MOST * ENDPOINTS + number);
+        return address("198.18", MAX_COUNT * ENDPOINTS + number);
     }
 
     private static String address(String network, int number) {
@@ -82,7 +83,7 @@ record SampleServices(int count) {
                 .formatted(namespace(number), number, address(number), PORT, TARGET_PORT);
     }
 
-    /** The EndpointSlice of a Service, on one line. */
+    /** Returns a Service's EndpointSlice as one line of JSON. */
     static String slice(int number, String firstEndpoint, int version) {
         return """
         {"metadata":{"namespace":"%1$s","name":"web-%2$d-x","uid":"e%2$d","resourceVersion":"%3$d",\

@@ -12,18 +12,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers to questions for Services, in turn with dnsmasq, which has the same names in a file. */
+/**
+ * Compares DNS lookups of Services with dnsmasq serving the same names from a file, in alternating
+ * rounds.
+ */
 public final class ServiceDnsBenchmark implements Benchmark {
 
-    /** What a server came to in one round. */
+    /** The result of one server in one round. */
     private record RoundResult(ClosedLoopLoad.LoadResult load, double cpuMicros) {
 
         static RoundResult of(DnsClients clients, Duration time) throws InterruptedException {
             double before = clients.server().cpuSeconds();
             var load = clients.during(time);
             double cpu = clients.server().cpuSeconds() - before;
-            double answers = load.perSecond() * time.toMillis() / 1e3;
-            return new RoundResult(load, cpu / answers * 1e6);
+            double responses = load.perSecond() * time.toMillis() / 1e3;
+            return new RoundResult(load, cpu / responses * 1e6);
         }
     }
 
@@ -34,9 +37,8 @@ public final class ServiceDnsBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "answers for names of Services beside dnsmasq in turn: --dnsmasq=dnsmasq"
-                + " --services=1000 --clients=16 --rounds=5 --seconds=3 --warm-up=8 (rounds that"
-                + " do not count)";
+        return "DNS lookups of Services, compared with dnsmasq: --dnsmasq=dnsmasq --services=1000"
+                + " --clients=16 --rounds=5 --seconds=3 --warm-up=8 (unmeasured rounds)";
     }
 
     @Override
@@ -51,12 +53,12 @@ public final class ServiceDnsBenchmark implements Benchmark {
         var own = new ArrayList<RoundResult>();
         var others = new ArrayList<RoundResult>();
         try (var api = FakeServiceApiServer.of(services);
-                var kaptan = DnsServerProcess.own(api.url());
+                var kaptan = DnsServerProcess.kaptan(api.url());
                 var dnsmasq = DnsServerProcess.dnsmasq(program, services, directory);
                 var here = new DnsClients(kaptan, services, clients);
                 var there = new DnsClients(dnsmasq, services, clients)) {
-            here.awaitAnswer();
-            there.awaitAnswer();
+            here.awaitReady();
+            there.awaitReady();
             for (int i = -warmUp; i < rounds; i++) {
                 var round = RoundResult.of(here, time);
                 var other = RoundResult.of(there, time);
@@ -79,9 +81,9 @@ public final class ServiceDnsBenchmark implements Benchmark {
 
     private static BenchmarkReport report(List<RoundResult> own, List<RoundResult> others) {
         return BenchmarkReport.of("what", "kaptan", "dnsmasq", "times")
-                .compare("answers per second", own, others, round -> round.load().perSecond(), 0)
+                .compare("responses per second", own, others, round -> round.load().perSecond(), 0)
                 .compare("p50, ms", own, others, round -> round.load().p50Millis(), 2)
                 .compare("p99, ms", own, others, round -> round.load().p99Millis(), 2)
-                .compare("server's CPU, us an answer", own, others, RoundResult::cpuMicros, 1);
+                .compare("server CPU, us per response", own, others, RoundResult::cpuMicros, 1);
     }
 }

@@ -16,12 +16,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Set;
 
-/** The service proxy as a node's agent has it, which knows all Services before it starts. */
+/**
+ * The service proxy as the node agent runs it, with its informer caches synced before it starts.
+ */
 final class ServiceProxyFixture implements AutoCloseable {
 
     static final String TABLE = "kaptan";
 
-    private static final Duration LISTS_WITHIN = Duration.ofMinutes(2);
+    private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(2);
 
     private final KubernetesClient client;
     private final SharedInformers informers;
@@ -51,8 +53,8 @@ final class ServiceProxyFixture implements AutoCloseable {
                         () -> "",
                         new WarningEvents((object, reason, message) -> {}, clock));
         informers.start();
-        if (!informers.awaitSync(LISTS_WITHIN)) {
-            throw new IllegalStateException("no lists within " + LISTS_WITHIN);
+        if (!informers.awaitSync(SYNC_TIMEOUT)) {
+            throw new IllegalStateException("the informers did not sync within " + SYNC_TIMEOUT);
         }
     }
 
@@ -60,7 +62,7 @@ final class ServiceProxyFixture implements AutoCloseable {
         proxy.start();
     }
 
-    /** The rules stay, as they do when an agent ends. */
+    /** Leaves the rules in place, as an agent does when it exits. */
     @Override
     public void close() {
         proxy.close();

@@ -12,12 +12,12 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How soon the rules of Services are in place: all of them after a restart of the machine, in turn
- * with the same Services in kube-proxy's manner, and one endpoint that changes.
+ * Measures how quickly Service rules are programmed: a full sync after a host restart, compared
+ * with the same Services in kube-proxy's layout, and a single endpoint change.
  */
 public final class ServiceRulesBenchmark implements Benchmark {
 
-    /** Longer than a change takes, so that each has a transaction of its own. */
+    /** Longer than a change takes, so that each gets its own transaction. */
     private static final long PAUSE_MILLIS = 30;
 
     @Override
@@ -27,8 +27,8 @@ public final class ServiceRulesBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "rules of Services after a restart and after a change, in a network namespace of"
-                + " its own, as root: --services=10000 --rounds=3 --few=100 --changes=100";
+        return "Service rules after a restart and after a change, in a separate network namespace,"
+                + " as root: --services=10000 --rounds=3 --few=100 --changes=100";
     }
 
     @Override
@@ -43,11 +43,11 @@ public final class ServiceRulesBenchmark implements Benchmark {
                         "Services",
                         "from the watch event of one endpoint to its rule, ms",
                         "p99, ms",
-                        "of it nft, ms");
+                        "of which nft, ms");
         for (var services : List.of(few, many)) {
             change(services, changes, changed);
         }
-        report.followedBy(changed);
+        report.addTable(changed);
         return report;
     }
 
@@ -83,12 +83,12 @@ public final class ServiceRulesBenchmark implements Benchmark {
         }
         return BenchmarkReport.of(
                         "Services",
-                        "from known lists to rules, s",
-                        "of it nft, s",
-                        "the agent's CPU, s",
-                        "the same the first time, s",
-                        "nft with a chain for each Service, s",
-                        "times as long")
+                        "from synced caches to rules, s",
+                        "of which nft, s",
+                        "agent CPU, s",
+                        "same, first run, s",
+                        "nft with a chain per Service, s",
+                        "ratio")
                 .row(
                         services.count(),
                         MeasurementSample.of(whole).summary(2),
@@ -108,7 +108,7 @@ public final class ServiceRulesBenchmark implements Benchmark {
                 var proxy = new ServiceProxyFixture(api.url(), host)) {
             proxy.start();
             host.await(SampleServices.address(services.count() - 1) + " ");
-            for (int i = -changes; i < changes; i++) { // half of them warm up
+            for (int i = -changes; i < changes; i++) { // half of the changes are warm-up
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 String endpoint = SampleServices.spareEndpoint(i + changes);
                 long begun = System.nanoTime();

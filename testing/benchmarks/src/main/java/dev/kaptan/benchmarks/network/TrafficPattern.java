@@ -5,15 +5,16 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 
 /**
- * What a client counts at a {@link PodTrafficServer}, by plain blocking sockets.
+ * The kinds of traffic that a client measures against a {@link PodTrafficServer}, using plain
+ * blocking sockets.
  */
 enum TrafficPattern {
-    /** Of 10^6 bytes, which one connection brings. */
+    /** Megabytes (10^6 bytes) received over one connection. */
     MEGABYTES {
         @Override
         double until(long end, InetSocketAddress server) throws IOException {
             long bytes = 0;
-            var part = new byte[PART];
+            var part = new byte[CHUNK_BYTES];
             try (var socket = connect(server)) {
                 while (System.nanoTime() < end) {
                     bytes += socket.getInputStream().read(part);
@@ -22,7 +23,7 @@ enum TrafficPattern {
             return bytes / 1e6;
         }
     },
-    /** A byte there and back, one after the other on one connection. */
+    /** Sequential one-byte round trips on one connection. */
     ROUND_TRIPS {
         @Override
         double until(long end, InetSocketAddress server) throws IOException {
@@ -35,7 +36,7 @@ enum TrafficPattern {
             return trips;
         }
     },
-    /** The same with a connection for each byte. */
+    /** One-byte round trips, each on a new connection. */
     CONNECTIONS {
         @Override
         double until(long end, InetSocketAddress server) throws IOException {
@@ -43,30 +44,30 @@ enum TrafficPattern {
             for (; System.nanoTime() < end; connections++) {
                 try (var socket = connect(server)) {
                     exchange(socket);
-                    socket.setSoLinger(true, 0); // leaves no port behind that has to rest
+                    socket.setSoLinger(true, 0); // leaves no port in TIME_WAIT
                 }
             }
             return connections;
         }
     };
 
-    static final int PART = 1 << 16;
+    static final int CHUNK_BYTES = 1 << 16;
 
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     /**
-     * How many there were.
+     * Generates traffic and returns the count.
      *
-     * @param end by {@link System#nanoTime()}
+     * @param end the deadline from {@link System#nanoTime()}
      */
     abstract double until(long end, InetSocketAddress server) throws IOException;
 
-    /** Tells the server what is counted. */
+    /** Connects and tells the server which pattern is measured. */
     Socket connect(InetSocketAddress server) throws IOException {
         var socket = new Socket();
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(PATIENCE_MILLIS);
-        socket.connect(server, PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
+        socket.connect(server, TIMEOUT_MILLIS);
         socket.getOutputStream().write(ordinal());
         return socket;
     }
@@ -74,7 +75,7 @@ enum TrafficPattern {
     private static void exchange(Socket socket) throws IOException {
         socket.getOutputStream().write(1);
         if (socket.getInputStream().read() != 1) {
-            throw new IOException("no answer");
+            throw new IOException("no response");
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Measures what a node's agent does for the network of Pods: rules of Services and names. Works in
- * network namespaces and on loopback; never touches the rules of the machine.
+ * Benchmarks the node agent's Pod networking: Service rules and DNS. Runs in network namespaces and
+ * on loopback, and never changes the host's rules.
  */
 @NullMarked
 package dev.kaptan.benchmarks.network;

@@ -5,15 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** The folders of processes that a benchmark starts. */
+/** Deletes the directories of processes that a benchmark starts. */
 public final class Directories {
 
     private Directories() {}
 
-    /** Deletes a folder with all that is in it, if it is there. */
-    public static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (var files = Files.walk(folder)) {
+    /** Deletes a directory recursively, if it exists. */
+    public static void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (var files = Files.walk(directory)) {
                 for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                     Files.delete(file);
                 }

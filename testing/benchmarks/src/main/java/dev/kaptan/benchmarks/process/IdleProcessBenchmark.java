@@ -7,7 +7,7 @@ import dev.kaptan.benchmarks.BenchmarkReport;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Memory and CPU of a process that is left alone. */
+/** Measures the memory and CPU usage of an idle process. */
 public final class IdleProcessBenchmark implements Benchmark {
 
     @Override
@@ -27,11 +27,12 @@ public final class IdleProcessBenchmark implements Benchmark {
         double before = process.cpuSeconds();
         TimeUnit.SECONDS.sleep(seconds);
         double cpu = (process.cpuSeconds() - before) / seconds * 100;
-        return BenchmarkReport.of("seconds", "resident, MB", "most resident, MB", "CPU, % of a core")
+        return BenchmarkReport.of(
+                        "seconds", "resident, MB", "peak resident, MB", "CPU, % of a core")
                 .row(
                         seconds,
                         process.residentMegabytes(),
-                        process.mostResidentMegabytes(),
+                        process.peakResidentMegabytes(),
                         String.format(Locale.ROOT, "%.2f", cpu));
     }
 }

@@ -8,29 +8,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The command {@code ./kaptan} for a cluster of a benchmark.
+ * Runs the {@code ./kaptan} command for a benchmark's cluster.
  *
- * @param script the file {@code kaptan} of a checkout
+ * @param script the {@code kaptan} script of a checkout
  * @param data the cluster's data directory
  */
 public record KaptanLauncher(Path script, Path data, int port, int statePort) {
 
     /** The launcher of the checkout that the benchmark runs in. */
-    public static final Path OWN = Path.of("./kaptan");
+    public static final Path LOCAL_SCRIPT = Path.of("./kaptan");
 
     /**
-     * Runs a command, such as {@code up}, to its end.
+     * Runs a command, such as {@code up}, to completion.
      *
-     * @throws IllegalStateException with its output where it fails
+     * @throws IllegalStateException with the command's output if it fails
      */
     public void run(String... command) throws IOException, InterruptedException {
-        var words = new ArrayList<>(List.of(script.toString()));
-        words.addAll(List.of(command));
-        words.addAll(List.of("--data-dir=" + data, "--port=" + port, "--state-port=" + statePort));
-        Shell.run(words);
+        var args = new ArrayList<>(List.of(script.toString()));
+        args.addAll(List.of(command));
+        args.addAll(List.of("--data-dir=" + data, "--port=" + port, "--state-port=" + statePort));
+        Shell.run(args);
     }
 
-    /** The process of the cluster that runs. */
+    /** Returns the process of the running cluster. */
     public ProcessUsage process() {
         try {
             String pid = Files.readString(data.resolve("run/kaptan.pid"));

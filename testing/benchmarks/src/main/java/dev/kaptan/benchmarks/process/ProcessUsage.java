@@ -5,10 +5,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What a process of this machine takes (proc(5)). */
+/** Reads the CPU and memory usage of a local process (proc(5)). */
 public record ProcessUsage(long pid) {
 
-    /** The kernel counts CPU time in hundredths of a second on every Linux of today (USER_HZ). */
+    /**
+     * The kernel reports CPU time in hundredths of a second on all current Linux systems (USER_HZ).
+     */
     private static final double TICKS_PER_SECOND = 100;
 
     public ProcessUsage {
@@ -17,25 +19,28 @@ public record ProcessUsage(long pid) {
         }
     }
 
-    /** User and system time so far; the fields after the name in parentheses. */
+    /**
+     * Returns the user and system time so far, from the fields after the parenthesized process
+     * name.
+     */
     public double cpuSeconds() {
         String stat = read("stat");
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
     }
 
-    /** Megabytes (10^6 bytes) of main memory now. */
+    /** Returns the current resident set size in megabytes (10^6 bytes). */
     public long residentMegabytes() {
         return megabytes("VmRSS");
     }
 
-    /** The most that it ever had. */
-    public long mostResidentMegabytes() {
+    /** Returns the peak resident set size. */
+    public long peakResidentMegabytes() {
         return megabytes("VmHWM");
     }
 
-    /** Of a JVM, after a full collection, which the histogram begins with. */
-    public long aliveHeapBytes() throws IOException, InterruptedException {
+    /** Returns a JVM's live heap size. The class histogram triggers a full GC first. */
+    public long liveHeapBytes() throws IOException, InterruptedException {
         String histogram = Shell.run("jcmd", Long.toString(pid), "GC.class_histogram");
         String total = histogram.substring(histogram.lastIndexOf("Total")).strip();
         return Long.parseLong(total.split("\\s+")[2]);

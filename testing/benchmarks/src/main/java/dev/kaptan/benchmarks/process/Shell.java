@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Runs commands of this machine. */
+/** Runs local commands. */
 public final class Shell {
 
     private Shell() {}
 
-    /** The command's output. */
+    /** Runs the command and returns its output. */
     public static String run(String... command) throws IOException, InterruptedException {
         return run(List.of(command));
     }
@@ -21,7 +21,7 @@ public final class Shell {
         int code = process.waitFor();
         if (code != 0) {
             throw new IllegalStateException(
-                    String.join(" ", command) + " ended with " + code + ": " + output);
+                    String.join(" ", command) + " exited with " + code + ": " + output);
         }
         return output.strip();
     }

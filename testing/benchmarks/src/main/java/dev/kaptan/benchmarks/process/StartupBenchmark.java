@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** How long {@code ./kaptan up} takes until it says that the cluster is ready. */
+/** Measures how long {@code ./kaptan up} takes to report that the cluster is ready. */
 public final class StartupBenchmark implements Benchmark {
 
     @Override
@@ -20,8 +20,8 @@ public final class StartupBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "./kaptan up until ready, in a data directory of its own:"
-                + " --rounds=5 --port=16443 --state-port=12379";
+        return "./kaptan up until ready, in a temporary data directory: --rounds=5 --port=16443"
+                + " --state-port=12379";
     }
 
     @Override
@@ -30,7 +30,7 @@ public final class StartupBenchmark implements Benchmark {
         Path data = Files.createTempDirectory("kaptan-benchmark");
         var launcher =
                 new KaptanLauncher(
-                        KaptanLauncher.OWN,
+                        KaptanLauncher.LOCAL_SCRIPT,
                         data,
                         arguments.number("port", 16443),
                         arguments.number("state-port", 12379));
@@ -44,8 +44,9 @@ public final class StartupBenchmark implements Benchmark {
         } finally {
             launcher.run("reset");
         }
-        MeasurementSample again = MeasurementSample.of(Arrays.copyOfRange(seconds, 1, seconds.length));
-        return BenchmarkReport.of("first up, new data, s", "further ups, s")
+        MeasurementSample again =
+                MeasurementSample.of(Arrays.copyOfRange(seconds, 1, seconds.length));
+        return BenchmarkReport.of("first up, new data, s", "later ups, s")
                 .row(MeasurementSample.of(seconds[0]).summary(2), again.summary(2));
     }
 

@@ -1,4 +1,4 @@
-/** Watches processes and containers of this machine from outside. */
+/** Observes the host's processes and containers from outside. */
 @NullMarked
 package dev.kaptan.benchmarks.process;
 

@@ -6,7 +6,10 @@ import dev.kaptan.benchmarks.BenchmarkReport;
 
 import java.util.ArrayList;
 
-/** Pods per second of the loop alone: its bindings succeed at once, and their news come back. */
+/**
+ * Measures the Pods per second of the scheduling loop alone. Bindings succeed immediately and are
+ * fed back as informer events.
+ */
 public final class SchedulerLoopBenchmark implements Benchmark {
 
     @Override
@@ -16,9 +19,9 @@ public final class SchedulerLoopBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "pods/s of the scheduler's loop in this process:"
-                + " --nodes=5000 --pods=10000 --zones=3 --rounds=5 --heartbeats=0 (Node news/s)"
-                + " --apart=0 (10: also with every tenth Pod off Nodes that have another such)";
+        return "pods/s of the scheduler's loop in this process: --nodes=5000 --pods=10000 --zones=3"
+                + " --rounds=5 --heartbeats=0 (Node updates/s) --apart=0 (10: also run with"
+                + " anti-affinity on every tenth Pod)";
     }
 
     @Override
@@ -32,10 +35,12 @@ public final class SchedulerLoopBenchmark implements Benchmark {
         var rounds = new ArrayList<SchedulingRounds>();
         rounds.add(new SchedulingRounds(new SchedulingWorkload(nodes, pods, zones, heartbeats, 0)));
         if (apart > 0) {
-            rounds.add(new SchedulingRounds(new SchedulingWorkload(nodes, pods, zones, heartbeats, apart)));
+            rounds.add(
+                    new SchedulingRounds(
+                            new SchedulingWorkload(nodes, pods, zones, heartbeats, apart)));
         }
         for (int round = 0; round <= count; round++) {
-            for (var each : rounds) { // in turn
+            for (var each : rounds) { // alternate between the workloads
                 each.run(round);
             }
         }
@@ -43,11 +48,11 @@ public final class SchedulerLoopBenchmark implements Benchmark {
                 BenchmarkReport.of(
                         "nodes",
                         "pods",
-                        "of them with anti-affinity",
+                        "with anti-affinity",
                         "zones",
-                        "Node news/s",
-                        "pods/s [least..most]",
-                        "pods in a second of CPU");
+                        "Node updates/s",
+                        "pods/s [min..max]",
+                        "pods per CPU second");
         rounds.forEach(each -> each.report(report));
         return report;
     }

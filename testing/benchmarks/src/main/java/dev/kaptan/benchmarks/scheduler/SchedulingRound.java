@@ -37,15 +37,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Schedules a number of Pods once. */
+/** One benchmark round that schedules a number of Pods. */
 final class SchedulingRound {
 
     private static final int OWNERS = 20;
 
-    /** Pods that must be apart have "yes" here. */
-    private static final String APART = "apart";
+    /** The label that is set to "yes" on Pods with anti-affinity. */
+    private static final String ANTI_AFFINITY_LABEL = "apart";
 
-    private static final SchedulingConstraints APART_FROM_OTHERS =
+    private static final SchedulingConstraints ANTI_AFFINITY_RULES =
             new SchedulingConstraints(
                     Map.of(),
                     null,
@@ -58,7 +58,7 @@ final class SchedulingRound {
                                             new PodSelector(
                                                     List.of(
                                                             new SelectorRequirement(
-                                                                    APART,
+                                                                    ANTI_AFFINITY_LABEL,
                                                                     SelectorRequirement.Operator.IN,
                                                                     Set.of("yes")))),
                                             Set.of("default"),
@@ -91,7 +91,8 @@ final class SchedulingRound {
                                 StandardPlugins.filters(),
                                 DisruptionBudgetLookup.NONE,
                                 new SplittableRandom(seed)),
-                        new SchedulerPorts(this::confirm, (victim, preemptor) -> {}, new ErrorOnlyReporter()),
+                        new SchedulerPorts(
+                                this::confirm, (victim, preemptor) -> {}, new ErrorOnlyReporter()),
                         new ApiExecutor(Executors.newVirtualThreadPerTaskExecutor(), 32),
                         new SchedulerMetrics(
                                 new SimpleMeterRegistry(),
@@ -102,30 +103,30 @@ final class SchedulingRound {
 
     double podsPerSecond() throws InterruptedException {
         for (int i = 0; i < shape.nodes(); i++) {
-            scheduler.intake().nodeSeen(node(i, 0));
+            scheduler.eventHandlers().nodeUpdated(node(i, 0));
         }
-        pods.values().forEach(scheduler.intake()::podSeen);
-        Thread news = Thread.ofPlatform().daemon().start(this::sendHeartbeats);
+        pods.values().forEach(scheduler.eventHandlers()::podUpdated);
+        Thread heartbeats = Thread.ofPlatform().daemon().start(this::sendHeartbeats);
         long start = System.nanoTime();
         Thread loop = Thread.ofPlatform().daemon().start(scheduler::run);
         bound.await();
         double seconds = (System.nanoTime() - start) / 1e9;
         loop.interrupt();
-        news.interrupt();
+        heartbeats.interrupt();
         loop.join();
         return pods.size() / seconds;
     }
 
-    /** What the informer does when the API has taken a binding. */
+    /** Simulates the informer event that follows a successful binding. */
     private void confirm(PodId name, String nodeName) {
         PodInfo pod = Objects.requireNonNull(pods.get(name.uid()));
-        scheduler.intake().podSeen(pod.boundTo(nodeName));
+        scheduler.eventHandlers().podUpdated(pod.boundTo(nodeName));
         bound.countDown();
     }
 
     private void sendHeartbeats() {
         for (int i = 0; shape.heartbeats() > 0; i++) {
-            scheduler.intake().nodeSeen(node(i % shape.nodes(), i % 2));
+            scheduler.eventHandlers().nodeUpdated(node(i % shape.nodes(), i % 2));
             try {
                 TimeUnit.NANOSECONDS.sleep(1_000_000_000L / shape.heartbeats());
             } catch (InterruptedException over) {
@@ -134,7 +135,10 @@ final class SchedulingRound {
         }
     }
 
-    /** As kwok's: 32 cores, 256 GiB, 110 Pods. A changed label is news that others must hear. */
+    /**
+     * The same capacity as kwok's nodes: 32 cores, 256 GiB, 110 Pods. Changing a label makes the
+     * update relevant to the scheduler.
+     */
     private NodeDescription node(int number, int generation) {
         String name = "node-" + number;
         return new NodeDescription(
@@ -155,17 +159,17 @@ final class SchedulingRound {
     }
 
     private PodInfo pod(int number) {
-        boolean apart = shape.isApart(number);
+        boolean apart = shape.hasAntiAffinity(number);
         var requests = new Resources(100, 500L << 20, 0, Map.of());
         return new PodInfo(
                 new PodId("default", "pod-" + number, "uid-" + number),
-                Map.of("app", "app-" + number % OWNERS, APART, apart ? "yes" : "no"),
+                Map.of("app", "app-" + number % OWNERS, ANTI_AFFINITY_LABEL, apart ? "yes" : "no"),
                 "owner-" + number % OWNERS,
                 0,
                 true,
                 "default-scheduler",
                 new PodResourceDemand(requests, 100, 500L << 20, List.of(), List.of("nginx:1.27")),
-                apart ? APART_FROM_OTHERS : SchedulingConstraints.NONE,
+                apart ? ANTI_AFFINITY_RULES : SchedulingConstraints.NONE,
                 PodSchedulingState.NEW);
     }
 

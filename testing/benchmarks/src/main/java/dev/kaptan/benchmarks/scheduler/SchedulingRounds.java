@@ -7,13 +7,13 @@ import dev.kaptan.benchmarks.process.ProcessUsage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rounds of one shape, of which the first warms up. */
+/** Runs the rounds of one workload. The first round is a warm-up. */
 final class SchedulingRounds {
 
     private final SchedulingWorkload shape;
     private final ProcessUsage process = new ProcessUsage(ProcessHandle.current().pid());
     private final List<Double> rates = new ArrayList<>();
-    private final List<Double> ratesOfCpu = new ArrayList<>();
+    private final List<Double> ratesPerCpuSecond = new ArrayList<>();
 
     SchedulingRounds(SchedulingWorkload shape) {
         this.shape = shape;
@@ -25,11 +25,11 @@ final class SchedulingRounds {
         double rate = round.podsPerSecond();
         double cpu = process.cpuSeconds() - before;
         System.err.printf(
-                "round %d, %d apart: %.0f pods/s, %.2f s of CPU%n",
-                number, shape.podsApart(), rate, cpu);
+                "round %d, %d with anti-affinity: %.0f pods/s, %.2f s of CPU%n",
+                number, shape.antiAffinityPods(), rate, cpu);
         if (number > 0) {
             rates.add(rate);
-            ratesOfCpu.add(shape.pods() / cpu);
+            ratesPerCpuSecond.add(shape.pods() / cpu);
         }
     }
 
@@ -37,14 +37,15 @@ final class SchedulingRounds {
         report.row(
                 shape.nodes(),
                 shape.pods(),
-                shape.podsApart(),
+                shape.antiAffinityPods(),
                 shape.zones(),
                 shape.heartbeats(),
                 summary(rates),
-                summary(ratesOfCpu));
+                summary(ratesPerCpuSecond));
     }
 
     private static String summary(List<Double> values) {
-        return MeasurementSample.of(values.stream().mapToDouble(Double::doubleValue).toArray()).summary(0);
+        return MeasurementSample.of(values.stream().mapToDouble(Double::doubleValue).toArray())
+                .summary(0);
     }
 }

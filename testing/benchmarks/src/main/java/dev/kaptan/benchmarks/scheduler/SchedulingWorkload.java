@@ -1,26 +1,31 @@
 package dev.kaptan.benchmarks.scheduler;
 
 /**
- * What a round schedules.
+ * The workload that a round schedules.
  *
- * @param heartbeats changes of Nodes in a second
- * @param apart every how many-th Pod requires a Node without another such Pod; 0 for none
+ * @param heartbeats Node updates per second
+ * @param antiAffinityInterval every n-th Pod requires a Node without another such Pod; 0 for none
  */
-record SchedulingWorkload(int nodes, int pods, int zones, int heartbeats, int apart) {
+record SchedulingWorkload(
+        int nodes, int pods, int zones, int heartbeats, int antiAffinityInterval) {
 
     SchedulingWorkload {
-        if (apart < 0 || (apart > 0 && (pods + apart - 1) / apart > nodes)) {
+        if (antiAffinityInterval < 0
+                || (antiAffinityInterval > 0
+                        && (pods + antiAffinityInterval - 1) / antiAffinityInterval > nodes)) {
             throw new IllegalArgumentException(
                     "--apart=%d leaves some of %d Pods without one of %d Nodes"
-                            .formatted(apart, pods, nodes));
+                            .formatted(antiAffinityInterval, pods, nodes));
         }
     }
 
-    boolean isApart(int pod) {
-        return apart > 0 && pod % apart == 0;
+    boolean hasAntiAffinity(int pod) {
+        return antiAffinityInterval > 0 && pod % antiAffinityInterval == 0;
     }
 
-    int podsApart() {
-        return apart == 0 ? 0 : (pods + apart - 1) / apart;
+    int antiAffinityPods() {
+        return antiAffinityInterval == 0
+                ? 0
+                : (pods + antiAffinityInterval - 1) / antiAffinityInterval;
     }
 }

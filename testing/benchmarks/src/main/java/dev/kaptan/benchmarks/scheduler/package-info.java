@@ -1,4 +1,4 @@
-/** Measures the scheduler's loop in this process. Never talks to an API server. */
+/** Benchmarks the scheduling loop in-process, without an API server. */
 @NullMarked
 package dev.kaptan.benchmarks.scheduler;
 

@@ -7,39 +7,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** What two servers gave in rounds of the same work, in which neither was always first. */
+/**
+ * The results of two servers over rounds of the same work, with the order alternating between
+ * rounds.
+ */
 record AlternatingRounds<T>(List<T> own, List<T> other) {
 
     /** The work of one server in one round. */
     @FunctionalInterface
     interface RoundTask<T> {
         /**
-         * @param server 0 for the own one, 1 for the other
+         * @param server 0 for this checkout's server, 1 for the other
          */
-        T take(int server, int round) throws IOException, InterruptedException;
+        T run(int server, int round) throws IOException, InterruptedException;
     }
 
     /**
-     * @param warmUp how many rounds go before and do not count
+     * @param warmUp the number of unmeasured rounds that run first
      */
-    static <T> AlternatingRounds<T> of(String what, int warmUp, int rounds, RoundTask<T> turn)
+    static <T> AlternatingRounds<T> of(String what, int warmUp, int rounds, RoundTask<T> task)
             throws IOException, InterruptedException {
-        var turns = new AlternatingRounds<T>(new ArrayList<>(), new ArrayList<>());
+        var alternatingRounds = new AlternatingRounds<T>(new ArrayList<>(), new ArrayList<>());
         for (int round = 0; round < warmUp + rounds; round++) {
             for (int server : round % 2 == 0 ? List.of(0, 1) : List.of(1, 0)) {
-                T result = turn.take(server, round);
+                T result = task.run(server, round);
                 System.err.println(
                         what + ", round " + round + ", server " + server + ": " + result);
                 if (round >= warmUp) {
-                    (server == 0 ? turns.own : turns.other).add(result);
+                    (server == 0 ? alternatingRounds.own : alternatingRounds.other).add(result);
                 }
             }
         }
-        return turns;
+        return alternatingRounds;
     }
 
-    /** How many times the other server's figure the own one is, round by round. */
-    String ratio(ToDoubleFunction<T> figure) {
-        return MeasurementSample.ofRatios(own, other, figure).summary(2);
+    /** Returns a summary of the per-round ratio of this checkout's metric to the other server's. */
+    String ratio(ToDoubleFunction<T> metric) {
+        return MeasurementSample.ofRatios(own, other, metric).summary(2);
     }
 }

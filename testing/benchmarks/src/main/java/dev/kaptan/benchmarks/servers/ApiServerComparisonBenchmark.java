@@ -12,11 +12,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** This checkout's cluster in turn with kube-apiserver and etcd, or with another checkout's. */
+/**
+ * Compares this checkout's cluster with kube-apiserver and etcd, or with another checkout, in
+ * alternating rounds.
+ */
 public final class ApiServerComparisonBenchmark implements Benchmark {
 
     private static final String PARTS = "configmaps,custom,cold,restart";
-    private static final int PORTS_OF_A_SERVER = 100;
+    private static final int PORTS_PER_SERVER = 100;
 
     @Override
     public String name() {
@@ -25,50 +28,53 @@ public final class ApiServerComparisonBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "requests, watches and starts in turn with another server, both started here:"
+        return "requests, watches and starts compared with another server, both started here:"
                 + " --apiserver=BINARY --etcd=BINARY, or --launcher=FILE (kaptan of another"
                 + " checkout); --what="
                 + PARTS
-                + " --rounds=3 --warm-up=4 (rounds that do not count) --requests=4000 --clients=16"
+                + " --rounds=3 --warm-up=4 (unmeasured rounds) --requests=4000 --clients=16"
                 + " --watchers=100 --objects=100000 --port=16443";
     }
 
     @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws IOException, InterruptedException {
-        Path folder = Files.createTempDirectory("kaptan-benchmark");
+    public BenchmarkReport run(BenchmarkArguments arguments)
+            throws IOException, InterruptedException {
+        Path directory = Files.createTempDirectory("kaptan-benchmark");
         try {
             int port = arguments.number("port", 16443);
-            var own = kaptan(KaptanLauncher.OWN, folder.resolve("own"), port);
-            var other = other(arguments, folder, port + PORTS_OF_A_SERVER);
+            var own = kaptan(KaptanLauncher.LOCAL_SCRIPT, directory.resolve("own"), port);
+            var other = other(arguments, directory, port + PORTS_PER_SERVER);
             return measure(List.of(own, other), arguments);
         } finally {
-            Directories.delete(folder);
+            Directories.delete(directory);
         }
     }
 
     private static ServerUnderTest kaptan(Path script, Path data, int port) {
-        return new KaptanServer(new KaptanLauncher(script, data, port, port + PORTS_OF_A_SERVER / 2));
+        return new KaptanServer(
+                new KaptanLauncher(script, data, port, port + PORTS_PER_SERVER / 2));
     }
 
-    private static ServerUnderTest other(BenchmarkArguments arguments, Path folder, int port)
+    private static ServerUnderTest other(BenchmarkArguments arguments, Path directory, int port)
             throws IOException, InterruptedException {
         String launcher = arguments.text("launcher", "");
         if (!launcher.isEmpty()) {
-            return kaptan(Path.of(launcher), folder.resolve("other"), port);
+            return kaptan(Path.of(launcher), directory.resolve("other"), port);
         }
         var apiServer = Path.of(arguments.required("apiserver"));
         var etcd = Path.of(arguments.required("etcd"));
-        var certificates = folder.resolve("certificates");
-        var issuer = kaptan(KaptanLauncher.OWN, certificates, port);
+        var certificates = directory.resolve("certificates");
+        var issuer = kaptan(KaptanLauncher.LOCAL_SCRIPT, certificates, port);
         try {
             issuer.start();
         } finally {
             issuer.stop();
         }
-        return new UpstreamServer(apiServer, etcd, certificates, folder.resolve("other"), port);
+        return new UpstreamServer(apiServer, etcd, certificates, directory.resolve("other"), port);
     }
 
-    private static BenchmarkReport measure(List<ServerUnderTest> servers, BenchmarkArguments arguments)
+    private static BenchmarkReport measure(
+            List<ServerUnderTest> servers, BenchmarkArguments arguments)
             throws IOException, InterruptedException {
         var warm = new WarmRequestMeasurements(servers, arguments);
         var starts = new ColdStartMeasurements(servers, arguments);
@@ -79,8 +85,8 @@ public final class ApiServerComparisonBenchmark implements Benchmark {
                         switch (part) {
                             case "configmaps" -> warm.measure(BenchmarkResource.CONFIG_MAPS);
                             case "custom" -> warm.measure(BenchmarkResource.CUSTOM);
-                            case "cold" -> starts.cold();
-                            case "restart" -> starts.full();
+                            case "cold" -> starts.measureColdStart();
+                            case "restart" -> starts.measureRestart();
                             default ->
                                     throw new IllegalArgumentException(
                                             "--what takes " + PARTS + ", not " + part);
@@ -91,7 +97,7 @@ public final class ApiServerComparisonBenchmark implements Benchmark {
                 }
             }
         }
-        reports.stream().skip(1).forEach(reports.getFirst()::followedBy);
+        reports.stream().skip(1).forEach(reports.getFirst()::addTable);
         return reports.getFirst();
     }
 }

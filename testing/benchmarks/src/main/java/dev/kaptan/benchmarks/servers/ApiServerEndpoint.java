@@ -13,10 +13,10 @@ import java.time.Duration;
 
 import javax.net.ssl.SSLContext;
 
-/** A port on loopback, and the certificates by which a client is let in there. */
+/** An API server's loopback port and the TLS context that authenticates a client there. */
 record ApiServerEndpoint(int port, SSLContext tls) {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     static ApiServerEndpoint of(int port, Path kubeconfig) throws IOException {
@@ -33,13 +33,13 @@ record ApiServerEndpoint(int port, SSLContext tls) {
     RawHttpConnection connect() throws IOException {
         var socket = tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         return new RawHttpConnection(socket);
     }
 
-    /** Returns the size of the first answer with a status of 2xx. */
+    /** Retries a GET until it returns 2xx, and returns the response size. */
     long await(String path) throws IOException, InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try (var connection = connect()) {
                 return connection.get(path);

@@ -2,13 +2,13 @@ package dev.kaptan.benchmarks.servers;
 
 import java.io.IOException;
 
-/** A kind whose objects of 1.5 KB the servers are asked for, in the namespace {@code default}. */
+/** A resource whose 1.5 KB objects the benchmark requests, in the {@code default} namespace. */
 enum BenchmarkResource {
     CONFIG_MAPS("ConfigMaps", "/api", "v1", "ConfigMap", "configmaps", "data"),
     CUSTOM("custom objects", "/apis", "benchmark.kaptan.dev/v1", "Thing", "things", "spec");
 
-    private static final String FILLING = "x".repeat(1400);
-    private static final String DEFINITION =
+    private static final String PAYLOAD = "x".repeat(1400);
+    private static final String CRD =
             """
             {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",
             "metadata":{"name":"things.benchmark.kaptan.dev"},
@@ -24,19 +24,20 @@ enum BenchmarkResource {
     private final String head;
     private final String content;
 
-    BenchmarkResource(String title, String root, String version, String kind, String plural, String content) {
+    BenchmarkResource(
+            String title, String root, String version, String kind, String plural, String content) {
         this.title = title;
         this.path = root + "/" + version + "/namespaces/default/" + plural;
         this.head = "{\"apiVersion\":\"" + version + "\",\"kind\":\"" + kind + "\",";
         this.content = "\"" + content + "\":{";
     }
 
-    /** Returns when a new server serves the kind. */
-    void define(ApiServerEndpoint server) throws IOException, InterruptedException {
+    /** Creates the CRD if needed and waits until a new server serves the resource. */
+    void install(ApiServerEndpoint server) throws IOException, InterruptedException {
         if (this == CUSTOM) {
             try (var connection = server.connect()) {
                 var definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-                connection.send("POST", definitions, "application/json", DEFINITION);
+                connection.send("POST", definitions, "application/json", CRD);
             }
         }
         server.await(path);
@@ -46,7 +47,7 @@ enum BenchmarkResource {
         return title;
     }
 
-    /** The path of the collection. */
+    /** Returns the collection path. */
     String path() {
         return path;
     }
@@ -75,6 +76,6 @@ enum BenchmarkResource {
     private String object(String name, String value) {
         return head
                 + ("\"metadata\":{\"name\":\"" + name + "\"},")
-                + (content + "\"filling\":\"" + FILLING + "\",\"value\":\"" + value + "\"}}");
+                + (content + "\"filling\":\"" + PAYLOAD + "\",\"value\":\"" + value + "\"}}");
     }
 }

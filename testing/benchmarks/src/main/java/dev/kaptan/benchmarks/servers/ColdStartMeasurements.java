@@ -8,10 +8,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** What servers do right after they were started. Only one of them runs at a time. */
+/** Measures servers right after startup. Only one server runs at a time. */
 final class ColdStartMeasurements {
 
-    private static final Duration FIRST = Duration.ofSeconds(20);
+    private static final Duration COLD_PERIOD = Duration.ofSeconds(20);
     private static final BenchmarkResource KIND = BenchmarkResource.CONFIG_MAPS;
 
     private final List<ServerUnderTest> servers;
@@ -28,41 +28,69 @@ final class ColdStartMeasurements {
         objects = arguments.number("objects", 100_000);
     }
 
-    /** Creates on a new server, from the moment that it is ready. */
-    BenchmarkReport cold() throws IOException, InterruptedException {
-        var turns = AlternatingRounds.of("cold", 0, rounds, (server, _) -> firstCreates(servers.get(server)));
-        return BenchmarkReport.of("the first " + FIRST.toSeconds() + " s", "Kaptan", "the other", "times")
-                .compare("creates a second", turns.own(), turns.other(), ClosedLoopLoad.LoadResult::perSecond, 0)
-                .compare("p99, ms", turns.own(), turns.other(), ClosedLoopLoad.LoadResult::p99Millis, 1);
+    /** Measures creates on a new server from the moment it is ready. */
+    BenchmarkReport measureColdStart() throws IOException, InterruptedException {
+        var alternatingRounds =
+                AlternatingRounds.of(
+                        "cold", 0, rounds, (server, _) -> firstCreates(servers.get(server)));
+        return BenchmarkReport.of(
+                        "the first " + COLD_PERIOD.toSeconds() + " s", "Kaptan", "other", "times")
+                .compare(
+                        "creates per second",
+                        alternatingRounds.own(),
+                        alternatingRounds.other(),
+                        ClosedLoopLoad.LoadResult::perSecond,
+                        0)
+                .compare(
+                        "p99, ms",
+                        alternatingRounds.own(),
+                        alternatingRounds.other(),
+                        ClosedLoopLoad.LoadResult::p99Millis,
+                        1);
     }
 
-    private ClosedLoopLoad.LoadResult firstCreates(ServerUnderTest server) throws IOException, InterruptedException {
+    private ClosedLoopLoad.LoadResult firstCreates(ServerUnderTest server)
+            throws IOException, InterruptedException {
         try (var all = new ConnectedClients(server.start(), clients)) {
-            return all.during(FIRST, ColdStartMeasurements::create);
+            return all.during(COLD_PERIOD, ColdStartMeasurements::create);
         } finally {
             server.reset();
         }
     }
 
-    /** Starts servers that have many objects, until a list has looked at all of them. */
-    BenchmarkReport full() throws IOException, InterruptedException {
+    /** Measures a restart with many objects, until a list request has scanned all of them. */
+    BenchmarkReport measureRestart() throws IOException, InterruptedException {
         for (var server : servers) {
             try (var all = new ConnectedClients(server.start(), clients)) {
                 all.times(objects, ColdStartMeasurements::create);
             }
             server.stop();
         }
-        var turns = AlternatingRounds.of("restart", 0, rounds, (server, _) -> restart(servers.get(server)));
-        return BenchmarkReport.of("a restart with " + objects + " objects", "Kaptan", "the other", "times")
+        var alternatingRounds =
+                AlternatingRounds.of(
+                        "restart", 0, rounds, (server, _) -> restart(servers.get(server)));
+        return BenchmarkReport.of(
+                        "a restart with " + objects + " objects", "Kaptan", "other", "times")
                 .compare(
-                        "until they are listed, s", turns.own(), turns.other(), RestartResult::seconds, 1)
-                .compare("resident memory, MB", turns.own(), turns.other(), RestartResult::megabytes, 0);
+                        "until they are listed, s",
+                        alternatingRounds.own(),
+                        alternatingRounds.other(),
+                        RestartResult::seconds,
+                        1)
+                .compare(
+                        "resident memory, MB",
+                        alternatingRounds.own(),
+                        alternatingRounds.other(),
+                        RestartResult::megabytes,
+                        0);
     }
 
-    private static RestartResult restart(ServerUnderTest server) throws IOException, InterruptedException {
+    private static RestartResult restart(ServerUnderTest server)
+            throws IOException, InterruptedException {
         long begin = System.nanoTime();
         server.start().await(KIND.path() + "?labelSelector=of-no-object");
-        var restart = new RestartResult((System.nanoTime() - begin) / 1e9, server.residentMegabytes());
+        var restart =
+                new RestartResult((System.nanoTime() - begin) / 1e9, server.residentMegabytes());
         server.stop();
         return restart;
     }

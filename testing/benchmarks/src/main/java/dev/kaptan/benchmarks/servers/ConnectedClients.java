@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Clients of one server, each on a connection of its own that is open before the clock runs. */
+/** Clients of one server, each with its own connection that is opened before timing starts. */
 final class ConnectedClients implements AutoCloseable {
 
-    /** One request; no two of a load have the same number. */
+    /** One request. Its number is unique within a load run. */
     @FunctionalInterface
     interface NumberedRequest {
         void send(RawHttpConnection connection, int number) throws IOException;
@@ -31,14 +31,16 @@ final class ConnectedClients implements AutoCloseable {
     }
 
     /** Sends the requests with the numbers 0 to {@code total - 1}. */
-    ClosedLoopLoad.LoadResult times(int total, NumberedRequest request) throws InterruptedException {
+    ClosedLoopLoad.LoadResult times(int total, NumberedRequest request)
+            throws InterruptedException {
         return ClosedLoopLoad.times(
                 total,
                 connections.size(),
                 (client, number) -> request.send(connections.get(client), number));
     }
 
-    ClosedLoopLoad.LoadResult during(Duration time, NumberedRequest request) throws InterruptedException {
+    ClosedLoopLoad.LoadResult during(Duration time, NumberedRequest request)
+            throws InterruptedException {
         int count = connections.size();
         return ClosedLoopLoad.during(
                 time,

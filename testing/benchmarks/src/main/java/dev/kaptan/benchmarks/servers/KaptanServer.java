@@ -6,7 +6,9 @@ import dev.kaptan.benchmarks.process.ProcessUsage;
 import java.io.IOException;
 import java.util.List;
 
-/** A whole cluster of {@code ./kaptan up}: with scheduler, controllers and a simulated node. */
+/**
+ * A full cluster started by {@code ./kaptan up}, with scheduler, controllers and a simulated node.
+ */
 record KaptanServer(KaptanLauncher launcher) implements ServerUnderTest {
 
     @Override

@@ -8,9 +8,9 @@ import java.net.Socket;
 import java.util.Locale;
 
 /**
- * One HTTP/1.1 connection (RFC 9112) for one thread. It keeps only the beginning of each answer: a
- * general client takes as much CPU as the server, on the same cores, and hides the difference
- * between two servers.
+ * A single-threaded HTTP/1.1 connection (RFC 9112) that keeps only the start of each response. A
+ * general-purpose client would use as much CPU as the server, on the same cores, and hide the
+ * difference between two servers.
  */
 final class RawHttpConnection implements AutoCloseable {
 
@@ -27,14 +27,14 @@ final class RawHttpConnection implements AutoCloseable {
     private int limit;
     private long bodyBytes;
 
-    /** Hears of the lines of a stream. */
+    /** Is notified of each line of a streamed response. */
     @FunctionalInterface
     interface LineListener {
-        /** Called at the end of each line; false ends the reading. */
-        boolean ended();
+        /** Called at the end of each line. Returns false to stop reading. */
+        boolean onLine();
     }
 
-    /** The server's answer was no success. */
+    /** Thrown when the server returns an error status. */
     static final class HttpStatusException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -48,13 +48,14 @@ final class RawHttpConnection implements AutoCloseable {
         this.input = socket.getInputStream();
     }
 
-    /** Returns the size of the answer's body in bytes. */
+    /** Sends a GET and returns the size of the response body in bytes. */
     long get(String path) throws IOException {
         return send("GET", path, "application/json", "");
     }
 
     /**
-     * Returns the size of the answer's body in bytes.
+     * Sends a request and returns the size of the response body in bytes.
+     *
      * @throws HttpStatusException unless the status is 2xx; the connection stays usable
      */
     long send(String method, String path, String type, String body) throws IOException {
@@ -78,7 +79,7 @@ final class RawHttpConnection implements AutoCloseable {
         return bodyBytes;
     }
 
-    /** Reads a watch until the listener has enough. The connection is of no use afterwards. */
+    /** Reads a watch until the listener returns false. The connection is unusable afterwards. */
     void watch(String path, LineListener lines) throws IOException {
         write("GET", path, "application/json", "");
         String status = line();
@@ -87,7 +88,7 @@ final class RawHttpConnection implements AutoCloseable {
         }
         for (long size = chunkSize(); size > 0; size = chunkSize()) {
             for (long i = 0; i < size; i++) {
-                if (next() == '\n' && !lines.ended()) {
+                if (next() == '\n' && !lines.onLine()) {
                     return;
                 }
             }

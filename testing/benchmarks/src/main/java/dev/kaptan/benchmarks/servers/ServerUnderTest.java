@@ -8,16 +8,19 @@ import java.util.List;
 /** An API server with its store, in processes that the benchmark starts. */
 interface ServerUnderTest {
 
-    /** Returns when the server is ready. It has the objects that it had when it was stopped. */
+    /**
+     * Starts the server and waits until it is ready. It keeps the objects that it had when it was
+     * stopped.
+     */
     ApiServerEndpoint start() throws IOException, InterruptedException;
 
-    /** Does nothing where the server does not run. */
+    /** Stops the server. Does nothing if it is not running. */
     void stop() throws IOException, InterruptedException;
 
     /** Stops the server and removes its objects. */
     void reset() throws IOException, InterruptedException;
 
-    /** The processes that run now. */
+    /** Returns the currently running processes. */
     List<ProcessUsage> processes();
 
     default double cpuSeconds() {

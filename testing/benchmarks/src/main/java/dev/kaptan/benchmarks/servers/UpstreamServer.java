@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * kube-apiserver on one member of etcd, with their defaults. It talks to etcd without TLS and has
- * no controllers, scheduler or node beside it.
+ * kube-apiserver with one etcd member, both with default settings. It connects to etcd without TLS
+ * and runs without controllers, scheduler or node.
  */
 final class UpstreamServer implements ServerUnderTest {
 
@@ -21,37 +21,37 @@ final class UpstreamServer implements ServerUnderTest {
     private final Path apiServer;
     private final Path etcd;
     private final Path certificates;
-    private final Path folder;
+    private final Path directory;
     private final int port;
     private final List<Process> running = new ArrayList<>();
 
     /**
-     * @param certificates the data directory of a Kaptan, so that both have the same kind of keys
-     * @param port of the API; etcd has the next two
+     * @param certificates a Kaptan data directory, so that both servers use the same kind of keys
+     * @param port the API port; etcd uses the next two
      */
-    UpstreamServer(Path apiServer, Path etcd, Path certificates, Path folder, int port) {
+    UpstreamServer(Path apiServer, Path etcd, Path certificates, Path directory, int port) {
         this.apiServer = apiServer;
         this.etcd = etcd;
         this.certificates = certificates;
-        this.folder = folder;
+        this.directory = directory;
         this.port = port;
     }
 
     @Override
     public ApiServerEndpoint start() throws IOException, InterruptedException {
-        Files.createDirectories(folder);
+        Files.createDirectories(directory);
         String store = "http://127.0.0.1:" + (port + 1);
         String peer = "http://127.0.0.1:" + (port + 2);
-        begin(
+        launch(
                 etcd,
-                "--data-dir=" + folder.resolve("etcd"),
+                "--data-dir=" + directory.resolve("etcd"),
                 "--listen-client-urls=" + store,
                 "--advertise-client-urls=" + store,
                 "--listen-peer-urls=" + peer,
                 "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster=default=" + peer);
         Path pki = certificates.resolve("pki");
-        begin(
+        launch(
                 apiServer,
                 "--etcd-servers=" + store,
                 "--bind-address=127.0.0.1",
@@ -72,12 +72,11 @@ final class UpstreamServer implements ServerUnderTest {
         return endpoint;
     }
 
-    private void begin(Path program, String... options) throws IOException {
-        var words = new ArrayList<>(List.of(program.toString()));
-        words.addAll(List.of(options));
-        var log = folder.resolve(program.getFileName() + ".log").toFile();
-        running.add(
-                new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log).start());
+    private void launch(Path program, String... options) throws IOException {
+        var args = new ArrayList<>(List.of(program.toString()));
+        args.addAll(List.of(options));
+        var log = directory.resolve(program.getFileName() + ".log").toFile();
+        running.add(new ProcessBuilder(args).redirectErrorStream(true).redirectOutput(log).start());
     }
 
     @Override
@@ -94,7 +93,7 @@ final class UpstreamServer implements ServerUnderTest {
     @Override
     public void reset() throws IOException, InterruptedException {
         stop();
-        Directories.delete(folder);
+        Directories.delete(directory);
     }
 
     @Override

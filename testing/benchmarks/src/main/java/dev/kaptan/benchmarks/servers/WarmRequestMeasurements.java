@@ -9,11 +9,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Requests on one kind while both servers run. Each round has objects of its own. */
+/**
+ * Measures requests on one resource while both servers are running. Each round uses its own
+ * objects.
+ */
 final class WarmRequestMeasurements {
 
     private static final int LISTS = 3;
-    private static final int GETS_OF_AN_OBJECT = 4;
+    private static final int GETS_PER_OBJECT = 4;
     private static final int CHANGES = 200;
 
     private final List<ServerUnderTest> servers;
@@ -25,13 +28,16 @@ final class WarmRequestMeasurements {
     private List<ApiServerEndpoint> endpoints = List.of();
 
     /**
-     * @param cpuMicros of all the server's processes, for each request
+     * The result of one round.
+     *
+     * @param cpuMicros the CPU time of all the server's processes per request
      */
     private record RoundMeasurement(ClosedLoopLoad.LoadResult load, double cpuMicros) {}
 
     @FunctionalInterface
     private interface RoundWorkload {
-        ClosedLoopLoad.LoadResult run(ApiServerEndpoint server, int round) throws IOException, InterruptedException;
+        ClosedLoopLoad.LoadResult run(ApiServerEndpoint server, int round)
+                throws IOException, InterruptedException;
     }
 
     @FunctionalInterface
@@ -48,37 +54,42 @@ final class WarmRequestMeasurements {
         watchers = arguments.number("watchers", 100);
     }
 
-    BenchmarkReport measure(BenchmarkResource kind) throws IOException, InterruptedException {
+    BenchmarkReport measure(BenchmarkResource benchmarkResource)
+            throws IOException, InterruptedException {
         endpoints = List.of(servers.getFirst().start(), servers.getLast().start());
         for (var endpoint : endpoints) {
-            kind.define(endpoint);
+            benchmarkResource.install(endpoint);
         }
         var report =
                 BenchmarkReport.of(
-                        kind.title(),
+                        benchmarkResource.title(),
                         "Kaptan, per second",
-                        "the other",
-                        "times as many",
-                        "times the p99",
-                        "times the CPU");
-        onObjects(report, "create", 1, kind::create);
-        onObjects(report, "get", GETS_OF_AN_OBJECT, kind::get);
-        onObjects(report, "merge patch", 1, (to, name) -> kind.patch(to, name, "patched"));
-        onObjects(report, "server-side apply", 1, kind::apply);
+                        "other",
+                        "rate ratio",
+                        "p99 ratio",
+                        "CPU ratio");
+        onObjects(report, "create", 1, benchmarkResource::create);
+        onObjects(report, "get", GETS_PER_OBJECT, benchmarkResource::get);
+        onObjects(
+                report,
+                "merge patch",
+                1,
+                (to, name) -> benchmarkResource.patch(to, name, "patched"));
+        onObjects(report, "server-side apply", 1, benchmarkResource::apply);
         compare(
                 report,
                 "list of " + (warmUp + rounds) * requests,
                 LISTS,
-                (server, _) -> load(server, 1, LISTS, (to, _) -> to.get(kind.path())));
+                (server, _) -> load(server, 1, LISTS, (to, _) -> to.get(benchmarkResource.path())));
         compare(
                 report,
                 "events at " + watchers + " watchers",
                 CHANGES * watchers,
                 (server, round) ->
-                        new WatchLatencyMeasurement(kind, "watched-" + round, CHANGES)
+                        new WatchLatencyMeasurement(benchmarkResource, "watched-" + round, CHANGES)
                                 .measure(server, watchers));
-        report.followedBy(
-                BenchmarkReport.of("after these requests", "Kaptan", "the other", "times")
+        report.addTable(
+                BenchmarkReport.of("after these requests", "Kaptan", "other", "times")
                         .compare(
                                 "resident memory, MB",
                                 List.of(servers.getFirst()),
@@ -88,7 +99,8 @@ final class WarmRequestMeasurements {
         return report;
     }
 
-    private void onObjects(BenchmarkReport report, String verb, int timesEach, ObjectRequest request)
+    private void onObjects(
+            BenchmarkReport report, String verb, int timesEach, ObjectRequest request)
             throws IOException, InterruptedException {
         int total = timesEach * requests;
         compare(
@@ -103,7 +115,11 @@ final class WarmRequestMeasurements {
                                 (to, n) -> request.send(to, "o" + round + "-" + n % requests)));
     }
 
-    private static ClosedLoopLoad.LoadResult load(ApiServerEndpoint server, int count, int total, ConnectedClients.NumberedRequest request)
+    private static ClosedLoopLoad.LoadResult load(
+            ApiServerEndpoint server,
+            int count,
+            int total,
+            ConnectedClients.NumberedRequest request)
             throws IOException, InterruptedException {
         try (var clients = new ConnectedClients(server, count)) {
             return clients.times(total, request);
@@ -112,7 +128,7 @@ final class WarmRequestMeasurements {
 
     private void compare(BenchmarkReport report, String what, int total, RoundWorkload work)
             throws IOException, InterruptedException {
-        var turns =
+        var alternatingRounds =
                 AlternatingRounds.of(
                         what,
                         warmUp,
@@ -127,10 +143,10 @@ final class WarmRequestMeasurements {
         int decimals = total == LISTS ? 1 : 0;
         report.row(
                 what,
-                MeasurementSample.of(turns.own(), rate).summary(decimals),
-                MeasurementSample.of(turns.other(), rate).summary(decimals),
-                turns.ratio(rate),
-                turns.ratio(each -> each.load().p99Millis()),
-                turns.ratio(RoundMeasurement::cpuMicros));
+                MeasurementSample.of(alternatingRounds.own(), rate).summary(decimals),
+                MeasurementSample.of(alternatingRounds.other(), rate).summary(decimals),
+                alternatingRounds.ratio(rate),
+                alternatingRounds.ratio(each -> each.load().p99Millis()),
+                alternatingRounds.ratio(RoundMeasurement::cpuMicros));
     }
 }

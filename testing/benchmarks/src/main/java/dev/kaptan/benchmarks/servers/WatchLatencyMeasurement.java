@@ -15,41 +15,42 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * How long a change takes from its request to each of many watchers. The next change is sent when
- * all of them have the last one, so that no queue is measured.
+ * Measures the latency from a write request to each of many watchers. The next write is sent only
+ * when all watchers have the previous event, so queueing is not measured.
  */
 final class WatchLatencyMeasurement {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private final BenchmarkResource kind;
+    private final BenchmarkResource benchmarkResource;
     private final String name;
     private final int changes;
     private final long[] sent;
     private final Semaphore arrived = new Semaphore(0);
 
     /**
-     * @param name of an object that is not there yet
+     * @param name the name of an object that does not exist yet
      */
-    WatchLatencyMeasurement(BenchmarkResource kind, String name, int changes) {
-        this.kind = kind;
+    WatchLatencyMeasurement(BenchmarkResource benchmarkResource, String name, int changes) {
+        this.benchmarkResource = benchmarkResource;
         this.name = name;
         this.changes = changes;
         this.sent = new long[changes];
     }
 
-    /** The rate is that of events at all watchers together. */
-    ClosedLoopLoad.LoadResult measure(ApiServerEndpoint server, int watchers) throws IOException, InterruptedException {
+    /** The reported rate is the total number of events per second over all watchers. */
+    ClosedLoopLoad.LoadResult measure(ApiServerEndpoint server, int watchers)
+            throws IOException, InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 var writer = server.connect();
                 var clients = new ConnectedClients(server, watchers)) {
-            kind.create(writer, name);
+            benchmarkResource.create(writer, name);
             var arrivals = new ArrayList<Future<long[]>>();
             clients.connections().forEach(each -> arrivals.add(threads.submit(() -> watch(each))));
             awaitAll(watchers);
             for (int i = 0; i < changes; i++) {
                 sent[i] = System.nanoTime();
-                kind.patch(writer, name, Integer.toString(i));
+                benchmarkResource.patch(writer, name, Integer.toString(i));
                 awaitAll(watchers);
             }
             double seconds = (System.nanoTime() - sent[0]) / 1e9;
@@ -69,7 +70,7 @@ final class WatchLatencyMeasurement {
         var times = new long[changes + 1];
         var events = new AtomicInteger();
         connection.watch(
-                kind.path() + "?watch=true&fieldSelector=metadata.name%3D" + name,
+                benchmarkResource.path() + "?watch=true&fieldSelector=metadata.name%3D" + name,
                 () -> {
                     times[events.get()] = System.nanoTime();
                     arrived.release();
@@ -79,8 +80,8 @@ final class WatchLatencyMeasurement {
     }
 
     private void awaitAll(int watchers) throws IOException, InterruptedException {
-        if (!arrived.tryAcquire(watchers, PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-            throw new IOException("an event has not reached every watcher within " + PATIENCE);
+        if (!arrived.tryAcquire(watchers, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            throw new IOException("an event has not reached every watcher within " + TIMEOUT);
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * Compares two API servers that it starts itself, with a client that takes little of the machine.
- * Never touches a cluster that runs already.
+ * Compares two API servers that the benchmark starts itself, using a lightweight client. Never
+ * touches an existing cluster.
  */
 @NullMarked
 package dev.kaptan.benchmarks.servers;

@@ -5,16 +5,16 @@ import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 
 import org.junit.jupiter.api.Test;
 
-/** The same on fabric8's mock of an API server, which keeps objects and runs nothing. */
+/** The same sample test on fabric8's mock API server, which stores objects but runs nothing. */
 @EnableKubernetesMockClient(crud = true)
 class Fabric8MockSample {
-    @SuppressWarnings("NullAway.Init") // the extension sets it
+    @SuppressWarnings("NullAway.Init") // injected by the extension
     private KubernetesClient client;
 
     @Test
-    void answers() {
-        var times = TestClassTimer.answered(client);
+    void responds() {
+        var times = TestClassTimer.awaitFirstResponse(client);
         client.resource(TestClassTimer.deployment()).create();
-        times.ready();
+        times.printTimings();
     }
 }

@@ -16,10 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Test classes on {@code kaptan-junit}, in turn with the same on fabric8's mock. */
+/**
+ * Compares test classes on {@code kaptan-junit} with the same tests on fabric8's mock, in
+ * alternating rounds.
+ */
 public final class JunitStartupBenchmark implements Benchmark {
-    /** What services need and no test of a small project has. */
-    private static final Pattern FOREIGN =
+    /** Matches the jars that the services need but a small project's tests would not have. */
+    private static final Pattern EXCLUDED_JARS =
             Pattern.compile(
                     "spring|logback|log4j|jetty|grpc|opentelemetry|docker|protobuf|dnsjava");
 
@@ -30,12 +33,13 @@ public final class JunitStartupBenchmark implements Benchmark {
 
     @Override
     public String summary() {
-        return "test classes on kaptan-junit beside fabric8's mock, each round in a JVM of its own:"
-                + " --rounds=5 --classes=6";
+        return "test classes on kaptan-junit compared with fabric8's mock, each round in its own"
+                + " JVM: --rounds=5 --classes=6";
     }
 
     @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws IOException, InterruptedException {
+    public BenchmarkReport run(BenchmarkArguments arguments)
+            throws IOException, InterruptedException {
         int rounds = arguments.number("rounds", 5);
         int classes = arguments.number("classes", 6);
         if (classes < 2) {
@@ -50,49 +54,65 @@ public final class JunitStartupBenchmark implements Benchmark {
         var report =
                 BenchmarkReport.of("", "kaptan-junit", "fabric8's mock", "times")
                         .compare(
-                                "first answer, first class, ms",
+                                "first response, first class, ms",
                                 own,
                                 mock,
-                                first(TestClassTimings::answer),
+                                first(TestClassTimings::firstResponse),
                                 0)
-                        .compare("the same, CPU ms", own, mock, first(TestClassTimings::answerCpu), 0)
                         .compare(
-                                "first answer, further classes, ms",
+                                "the same, CPU ms",
                                 own,
                                 mock,
-                                later(TestClassTimings::answer),
+                                first(TestClassTimings::firstResponseCpu),
                                 0)
-                        .compare("the same, CPU ms", own, mock, later(TestClassTimings::answerCpu), 0)
                         .compare(
-                                "heap alive, last class, MB",
+                                "first response, later classes, ms",
+                                own,
+                                mock,
+                                later(TestClassTimings::firstResponse),
+                                0)
+                        .compare(
+                                "the same, CPU ms",
+                                own,
+                                mock,
+                                later(TestClassTimings::firstResponseCpu),
+                                0)
+                        .compare(
+                                "live heap, last class, MB",
                                 own,
                                 mock,
                                 all -> all.getLast().heap(),
                                 0);
-        report.followedBy(
-                BenchmarkReport.of("a Deployment of three on kaptan-junit until ready", "ms", "CPU ms")
+        report.addTable(
+                BenchmarkReport.of(
+                                "a Deployment of three Pods on kaptan-junit until ready",
+                                "ms",
+                                "CPU ms")
                         .row(
                                 "first class",
                                 summary(own, first(TestClassTimings::ready)),
                                 summary(own, first(TestClassTimings::readyCpu)))
                         .row(
-                                "further classes",
+                                "later classes",
                                 summary(own, later(TestClassTimings::ready)),
                                 summary(own, later(TestClassTimings::readyCpu))));
         return report;
     }
 
-    private static ToDoubleFunction<List<TestClassTimings>> first(ToDoubleFunction<TestClassTimings> figure) {
-        return all -> figure.applyAsDouble(all.getFirst());
+    private static ToDoubleFunction<List<TestClassTimings>> first(
+            ToDoubleFunction<TestClassTimings> metric) {
+        return all -> metric.applyAsDouble(all.getFirst());
     }
 
-    private static ToDoubleFunction<List<TestClassTimings>> later(ToDoubleFunction<TestClassTimings> figure) {
-        return all -> MeasurementSample.of(all.stream().skip(1).mapToDouble(figure).toArray()).median();
+    private static ToDoubleFunction<List<TestClassTimings>> later(
+            ToDoubleFunction<TestClassTimings> metric) {
+        return all ->
+                MeasurementSample.of(all.stream().skip(1).mapToDouble(metric).toArray()).median();
     }
 
     private static String summary(
-            List<List<TestClassTimings>> rounds, ToDoubleFunction<List<TestClassTimings>> figure) {
-        return MeasurementSample.of(rounds.stream().mapToDouble(figure).toArray()).summary(0);
+            List<List<TestClassTimings>> rounds, ToDoubleFunction<List<TestClassTimings>> metric) {
+        return MeasurementSample.of(rounds.stream().mapToDouble(metric).toArray()).summary(0);
     }
 
     private static List<TestClassTimings> measure(Class<?> tests, int classes)
@@ -105,19 +125,20 @@ public final class JunitStartupBenchmark implements Benchmark {
                         TestClassTimer.class.getName(),
                         tests.getName(),
                         Integer.toString(classes));
-        var figures =
+        var classTimings =
                 output.lines()
                         .filter(line -> line.startsWith(TestClassTimer.RESULT))
                         .map(line -> line.substring(TestClassTimer.RESULT.length()))
                         .map(TestClassTimings::parse)
                         .toList();
-        System.err.println(tests.getSimpleName() + " " + figures);
-        return figures;
+        System.err.println(tests.getSimpleName() + " " + classTimings);
+        return classTimings;
     }
 
     private static String classPath() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !FOREIGN.matcher(Path.of(entry).getFileName().toString()).find())
+                .filter(entry ->
+                        !EXCLUDED_JARS.matcher(Path.of(entry).getFileName().toString()).find())
                 .collect(Collectors.joining(File.pathSeparator));
     }
 }

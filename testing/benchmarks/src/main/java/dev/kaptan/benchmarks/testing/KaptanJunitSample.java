@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;
 
-/** A test class as users of {@code kaptan-junit} write them. */
+/** A sample test class as users of {@code kaptan-junit} write them. */
 @KaptanTest
 class KaptanJunitSample {
     @Test
-    void answersAndRunsPods(KubernetesClient client) {
-        var times = TestClassTimer.answered(client);
+    void respondsAndRunsPods(KubernetesClient client) {
+        var times = TestClassTimer.awaitFirstResponse(client);
         client.resource(TestClassTimer.deployment()).create();
         client.apps().deployments().withName("web").waitUntilReady(5, TimeUnit.MINUTES);
-        times.ready();
+        times.printTimings();
     }
 }

@@ -20,16 +20,14 @@ import java.lang.management.ManagementFactory;
 import java.util.Map;
 
 /**
- * Runs a test class several times in this JVM, each time on a cluster of its own, and prints what
- * each took. Its arguments are the class and how often.
+ * Runs a test class several times in this JVM, each time on its own cluster, and prints the
+ * timings. The arguments are the class name and the number of runs.
  */
 final class TestClassTimer {
-    /**
-     * How lines begin that hold {@link TestClassTimings}.
-     */
+    /** The prefix of output lines that contain {@link TestClassTimings}. */
     static final String RESULT = "result ";
 
-    /** Wall clock and CPU of the whole process at the same moment. */
+    /** The wall-clock time and the process CPU time at one instant. */
     private record TimeSample(long nanos, long cpuNanos) {
         static TimeSample now() {
             var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
@@ -37,15 +35,15 @@ final class TestClassTimer {
         }
     }
 
-    /** Nanoseconds of a millisecond, and bytes of a megabyte. */
+    /** Nanoseconds per millisecond, and bytes per megabyte. */
     private static final double MILLION = 1e6;
 
     private static volatile TimeSample begun = TimeSample.now();
 
-    private final TimeSample answered;
+    private final TimeSample responded;
 
-    private TestClassTimer(TimeSample answered) {
-        this.answered = answered;
+    private TestClassTimer(TimeSample responded) {
+        this.responded = responded;
     }
 
     public static void main(String... arguments) throws ClassNotFoundException {
@@ -53,11 +51,11 @@ final class TestClassTimer {
         for (int i = 0; i < Integer.parseInt(arguments[1]); i++) {
             run(Class.forName(arguments[0]));
         }
-        // Libraries leave threads behind, which builds end in the same way.
+        // Libraries leave threads running, so exit explicitly, as build tools do.
         System.exit(0);
     }
 
-    /** JUnit's own start is not what is measured. */
+    /** Runs first so that JUnit's own startup is not measured. */
     static final class JunitWarmup {
         @Test
         void starts() {}
@@ -85,13 +83,13 @@ final class TestClassTimer {
         }
     }
 
-    /** Asks for something; what came before the answer is the start. */
-    static TestClassTimer answered(KubernetesClient client) {
+    /** Sends a first request. The time until its response counts as startup. */
+    static TestClassTimer awaitFirstResponse(KubernetesClient client) {
         client.configMaps().list();
         return new TestClassTimer(TimeSample.now());
     }
 
-    /** Three Pods. */
+    /** Returns a Deployment with three replicas. */
     static Deployment deployment() {
         var app = Map.of("app", "web");
         return new DeploymentBuilder()
@@ -118,18 +116,18 @@ final class TestClassTimer {
                 .build();
     }
 
-    /** Prints the figures of this class, now that its Deployment is as ready as it gets. */
-    void ready() {
+    /** Prints this class's timings. Call it once the Deployment is as ready as it can get. */
+    void printTimings() {
         var ready = TimeSample.now();
         System.gc();
         var heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-        var figures =
+        var classTimings =
                 new TestClassTimings(
-                        (answered.nanos - begun.nanos) / MILLION,
-                        (answered.cpuNanos - begun.cpuNanos) / MILLION,
-                        (ready.nanos - answered.nanos) / MILLION,
-                        (ready.cpuNanos - answered.cpuNanos) / MILLION,
+                        (responded.nanos - begun.nanos) / MILLION,
+                        (responded.cpuNanos - begun.cpuNanos) / MILLION,
+                        (ready.nanos - responded.nanos) / MILLION,
+                        (ready.cpuNanos - responded.cpuNanos) / MILLION,
                         heap / MILLION);
-        System.out.println(RESULT + figures.line());
+        System.out.println(RESULT + classTimings.line());
     }
 }

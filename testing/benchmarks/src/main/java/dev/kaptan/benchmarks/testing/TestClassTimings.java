@@ -3,13 +3,14 @@ package dev.kaptan.benchmarks.testing;
 import java.util.Arrays;
 
 /**
- * What one test class took: milliseconds of time and of the process's CPU.
+ * The wall-clock and process CPU time of one test class, in milliseconds.
  *
- * @param answer from the start of the class to the first answer of its API server
- * @param ready from there until a Deployment is ready; on a mock, until it is created
- * @param heap megabytes that are alive then
+ * @param firstResponse from the start of the class to its API server's first response
+ * @param ready from then until a Deployment is ready, or on a mock until it is created
+ * @param heap the live heap at that point, in megabytes
  */
-record TestClassTimings(double answer, double answerCpu, double ready, double readyCpu, double heap) {
+record TestClassTimings(
+        double firstResponse, double firstResponseCpu, double ready, double readyCpu, double heap) {
 
     static TestClassTimings parse(String line) {
         var values = Arrays.stream(line.split(" ")).mapToDouble(Double::parseDouble).toArray();
@@ -17,6 +18,6 @@ record TestClassTimings(double answer, double answerCpu, double ready, double re
     }
 
     String line() {
-        return answer + " " + answerCpu + " " + ready + " " + readyCpu + " " + heap;
+        return firstResponse + " " + firstResponseCpu + " " + ready + " " + readyCpu + " " + heap;
     }
 }

@@ -1,4 +1,4 @@
-/** Measures clusters inside of tests, in JVMs of their own. */
+/** Benchmarks clusters embedded in tests, in separate JVMs. */
 @NullMarked
 package dev.kaptan.benchmarks.testing;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.benchmarks.network;
 
-import dev.kaptan.network.proxy.HostAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.network.proxy.HostAccess;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** What is measured is what a node's agent does: otherwise the figures say nothing. */
+/**
+ * Verifies that the benchmark exercises what the node agent really does; otherwise its results
+ * would be meaningless.
+ */
 @Timeout(120)
 class ServiceProxyFixtureTest {
 
@@ -21,7 +24,7 @@ class ServiceProxyFixtureTest {
     private final HostAccess host =
             new HostAccess() {
                 @Override
-                public String changeRules(String script) {
+                public String runNft(String script) {
                     scripts.add(script);
                     return "";
                 }
@@ -32,18 +35,18 @@ class ServiceProxyFixtureTest {
                 }
 
                 @Override
-                public void setSwitch(Path file, boolean on) {}
+                public void setKernelFlag(Path file, boolean on) {}
             };
 
     @Test
-    void writesTheRulesOfAllServicesAtOnceAndAChangedEndpointAlone() throws Exception {
+    void writesAllRulesInOneTransactionAndThenOnlyTheChangedEndpoint() throws Exception {
         var services = new SampleServices(300);
         try (var api = FakeServiceApiServer.of(services);
                 var proxy = new ServiceProxyFixture(api.url(), host)) {
             proxy.start();
             var whole = scripts.take();
             while (whole.startsWith("list ")) {
-                whole = scripts.take(); // what an earlier proxy has left
+                whole = scripts.take(); // leftovers of an earlier proxy
             }
             for (int i = 0; i < services.count(); i++) {
                 assertThat(whole)
@@ -55,7 +58,7 @@ class ServiceProxyFixtureTest {
             api.replaceEndpoint(7, SampleServices.spareEndpoint(0));
             var change = scripts.take();
             while (!change.contains(SampleServices.spareEndpoint(0))) {
-                change = scripts.take(); // a look whether the table is there
+                change = scripts.take(); // a check whether the table exists
             }
             assertThat(change).hasSizeLessThan(1_000);
         }

@@ -10,17 +10,18 @@ import java.util.stream.IntStream;
 class SchedulingWorkloadTest {
 
     @Test
-    void countsThePodsThatMustBeApart() {
+    void countsThePodsWithAntiAffinity() {
         for (int apart : new int[] {0, 1, 3, 10}) {
             var shape = new SchedulingWorkload(100, 98, 3, 0, apart);
-            assertThat(IntStream.range(0, 98).filter(shape::isApart).count())
-                    .isEqualTo(shape.podsApart());
+            assertThat(IntStream.range(0, 98).filter(shape::hasAntiAffinity).count())
+                    .isEqualTo(shape.antiAffinityPods());
         }
     }
 
-    /** They would wait for ever. */
+    /** The extra Pods would stay pending indefinitely. */
     @Test
-    void refusesMorePodsThatMustBeApartThanNodes() {
-        assertThatThrownBy(() -> new SchedulingWorkload(9, 98, 3, 0, 10)).hasMessageContaining("--apart=10");
+    void rejectsMoreAntiAffinityPodsThanNodes() {
+        assertThatThrownBy(() -> new SchedulingWorkload(9, 98, 3, 0, 10))
+                .hasMessageContaining("--apart=10");
     }
 }

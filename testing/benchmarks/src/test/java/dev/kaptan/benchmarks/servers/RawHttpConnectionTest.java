@@ -28,14 +28,14 @@ class RawHttpConnectionTest {
     void start() throws IOException {
         var loopback = InetAddress.getLoopbackAddress();
         server = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
-        answer("/counted", 200, LONG, LONG.length());
-        answer("/chunked", 200, LONG.repeat(3), 0);
-        answer("/refused", 409, "it exists", 0);
+        stubResponse("/counted", 200, LONG, LONG.length());
+        stubResponse("/chunked", 200, LONG.repeat(3), 0);
+        stubResponse("/refused", 409, "it exists", 0);
         server.start();
         connection = new RawHttpConnection(new Socket(loopback, server.getAddress().getPort()));
     }
 
-    private void answer(String path, int code, String body, int length) {
+    private void stubResponse(String path, int code, String body, int length) {
         server.createContext(
                 path,
                 exchange -> {
@@ -54,7 +54,7 @@ class RawHttpConnectionTest {
     }
 
     @Test
-    void readsEveryAnswerToItsEndAndTakesNoRefusalForASuccess() throws IOException {
+    void readsEveryResponseFullyAndThrowsOnAnErrorStatus() throws IOException {
         assertThat(connection.get("/chunked")).isEqualTo(300_000);
         assertThatThrownBy(() -> connection.send("POST", "/refused", "text/plain", "ä"))
                 .hasMessageContainingAll("409", "it exists");

@@ -6,13 +6,14 @@ import dev.kaptan.robustness.model.ModelState;
 import java.util.List;
 
 /**
- * The result of a check.
+ * The result of checking a history.
  *
- * @param after the state at the end, where the next history starts
+ * @param after the final state, where the next history starts
  * @param pending calls that have had no effect yet but still may
- * @param recovered number of calls without an answer that did take effect
+ * @param recovered the number of calls without a response that did take effect
  */
-public record CheckResult(List<Violation> violations, ModelState after, List<RecordedCall> pending, int recovered) {
+public record CheckResult(
+        List<Violation> violations, ModelState after, List<RecordedCall> pending, int recovered) {
 
     public CheckResult {
         violations = List.copyOf(violations);

@@ -7,7 +7,7 @@ import dev.kaptan.robustness.model.ModelRequest;
 
 import java.util.stream.Stream;
 
-/** Bounds the compacted revision at a given time. */
+/** Computes lower and upper bounds of the compacted revision at a given time. */
 final class CompactionBounds {
 
     private CompactionBounds() {}
@@ -21,7 +21,9 @@ final class CompactionBounds {
                 .reduce(history.before().compacted(), Math::max);
     }
 
-    /** Requests answered by {@code time} may find everything below this revision compacted. */
+    /**
+     * Requests that completed by {@code time} may find everything below this revision compacted.
+     */
     static long possible(OperationHistory history, long time) {
         return Stream.concat(history.pending().stream(), history.calls().stream())
                 .filter(call -> call.start() <= time)

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.stream.Stream;
 
 /**
- * The entry point. Replays a history by revision, then checks every call and every watch against
- * the replay.
+ * Checks a history: replays it by revision, then verifies every call and every watch against the
+ * replay.
  */
 public final class HistoryChecker {
 

@@ -17,25 +17,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Applies the writes to the model in the order of their revisions and compares the answers. */
+/** Applies the writes to the model in revision order and compares the responses. */
 final class HistoryReplayer {
 
     private final OperationHistory history;
     private final LeaseLifetimes leases;
     private final ViolationCollector violations;
-    private final ObservedRevisions witness;
+    private final ObservedRevisions observedRevisions;
     private final UnacknowledgedCallMatcher lost;
     private final Map<Long, RecordedCall> writers = new HashMap<>();
     private final Map<Long, List<RecordedCall>> revokes = new HashMap<>();
     private final List<ModelState> states = new ArrayList<>();
     private final List<List<ModelEvent>> changes = new ArrayList<>();
 
-    HistoryReplayer(OperationHistory history, LeaseLifetimes leases, ViolationCollector violations) {
+    HistoryReplayer(
+            OperationHistory history, LeaseLifetimes leases, ViolationCollector violations) {
         this.history = history;
         this.leases = leases;
         this.violations = violations;
-        this.witness = new ObservedRevisions(history);
-        this.lost = new UnacknowledgedCallMatcher(history, leases, witness);
+        this.observedRevisions = new ObservedRevisions(history);
+        this.lost = new UnacknowledgedCallMatcher(history, leases, observedRevisions);
     }
 
     RevisionTimeline run() {
@@ -51,12 +52,12 @@ final class HistoryReplayer {
     }
 
     private void index(RecordedCall call) {
-        if (!(call.outcome() instanceof CallOutcome.Succeeded(long revision, var answer))) {
+        if (!(call.outcome() instanceof CallOutcome.Succeeded(long revision, var response))) {
             return;
         }
         if (call.request() instanceof ModelRequest.LeaseRevoke) {
             revokes.computeIfAbsent(revision, each -> new ArrayList<>()).add(call);
-        } else if (answer.changedKeys()) {
+        } else if (response.changedKeys()) {
             var other = writers.putIfAbsent(revision, call);
             if (other != null) {
                 violations.add(Violation.Kind.TWO_WRITERS, "%s and %s", other, call);
@@ -67,17 +68,17 @@ final class HistoryReplayer {
     private void replay(long revision, ModelState before) {
         var writer = writers.get(revision);
         if (writer == null) {
-            writer = revoke(revision, before);
+            writer = findRevocation(revision, before);
         }
-        var seen = witness.changes(revision);
-        if (writer != null && carryOut(writer, before)) {
+        var seen = observedRevisions.changes(revision);
+        if (writer != null && applyCall(writer, before)) {
             return;
         }
         if (seen == null) {
             if (writer == null) {
                 violations.add(
                         Violation.Kind.MISSING_REVISION,
-                        "no call and no event made revision %d",
+                        "no call or event produced revision %d",
                         revision);
             }
             append(skip(before), List.of());
@@ -88,13 +89,14 @@ final class HistoryReplayer {
         append(left.after(seen), restorePrevious(before, seen));
     }
 
-    /** The answer to a revocation does not say whether keys were deleted; the state does. */
-    private @Nullable RecordedCall revoke(long revision, ModelState before) {
+    /** A revoke response does not say whether keys were deleted, so the state is used to decide. */
+    private @Nullable RecordedCall findRevocation(long revision, ModelState before) {
         for (var call : revokes.getOrDefault(revision, List.of())) {
-            var seen = witness.changes(revision);
+            var seen = observedRevisions.changes(revision);
             if (call.request() instanceof ModelRequest.LeaseRevoke(long lease)) {
-                var removal = EtcdModel.removal(before, lease);
-                boolean fits = seen == null || seen.equals(ObservedRevisions.withoutPrevious(removal));
+                var removal = EtcdModel.leaseDeletions(before, lease);
+                boolean fits =
+                        seen == null || seen.equals(ObservedRevisions.withoutPrevious(removal));
                 if (!removal.isEmpty() && fits) {
                     return call;
                 }
@@ -103,31 +105,33 @@ final class HistoryReplayer {
         return null;
     }
 
-    private boolean carryOut(RecordedCall call, ModelState before) {
+    private boolean applyCall(RecordedCall call, ModelState before) {
         var expected = EtcdModel.apply(before, call.request());
-        if (!(expected instanceof ModelTransition.Applied(var next, var answer, var made)) || made.isEmpty()) {
+        if (!(expected instanceof ModelTransition.Applied(var next, var response, var created))
+                || created.isEmpty()) {
             violations.add(
                     Violation.Kind.WRONG_ANSWER,
-                    "%s; by the keys before it that is %s",
+                    "%s; given the preceding state, expected %s",
                     call,
                     expected);
             return false;
         }
         if (call.outcome() instanceof CallOutcome.Succeeded(long revision, var actual)
-                && !actual.equals(answer)) {
-            violations.add(Violation.Kind.WRONG_ANSWER, "%s; expected %s", call, answer);
+                && !actual.equals(response)) {
+            violations.add(Violation.Kind.WRONG_ANSWER, "%s; expected %s", call, response);
         }
-        append(next, made);
+        append(next, created);
         return true;
     }
 
-    private void append(ModelState state, List<ModelEvent> made) {
+    private void append(ModelState state, List<ModelEvent> created) {
         states.add(state);
-        changes.add(made);
+        changes.add(created);
     }
 
     private static ModelState skip(ModelState state) {
-        return new ModelState(state.revision() + 1, state.compacted(), state.items(), state.leases());
+        return new ModelState(
+                state.revision() + 1, state.compacted(), state.items(), state.leases());
     }
 
     private static ModelState withoutLease(ModelState state, long lease) {
@@ -137,12 +141,12 @@ final class HistoryReplayer {
     }
 
     private static List<ModelEvent> restorePrevious(ModelState before, List<ModelEvent> seen) {
-        return seen.stream().map(change -> withPrevious(change, before)).toList();
+        return seen.stream().map(modelEvent -> withPrevious(modelEvent, before)).toList();
     }
 
-    private static ModelEvent withPrevious(ModelEvent change, ModelState before) {
-        var previous = before.items().get(change.key());
-        return switch (change) {
+    private static ModelEvent withPrevious(ModelEvent modelEvent, ModelState before) {
+        var previous = before.items().get(modelEvent.key());
+        return switch (modelEvent) {
             case ModelEvent.Written(var item, var none) -> new ModelEvent.Written(item, previous);
             case ModelEvent.Removed(var key, long revision, var none) ->
                     new ModelEvent.Removed(key, revision, previous);

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Decides when a lease was certainly alive and when certainly expired. */
+/** Determines when a lease was certainly alive and when it may have expired. */
 final class LeaseLifetimes {
 
     private final Map<Long, List<RecordedCall>> calls = new HashMap<>();
@@ -26,40 +26,41 @@ final class LeaseLifetimes {
         Stream.concat(history.pending().stream(), history.calls().stream()).forEach(this::index);
     }
 
-    /** All possibly existing leases with their time to live in seconds. */
+    /** Returns all leases that may exist, with their TTL in seconds. */
     Map<Long, Long> granted() {
         return granted;
     }
 
     /**
-     * Whether the lease may have expired by {@code time}, since no renewal is known for its time to
-     * live.
+     * Returns whether the lease may have expired by {@code time}, because no renewal is known
+     * within its TTL.
      */
     boolean mayHaveExpired(long lease, long time) {
-        return of(lease).stream()
+        return callsOf(lease).stream()
                 .filter(call -> call.end() <= time)
                 .mapToLong(LeaseLifetimes::aliveUntil)
                 .allMatch(until -> until <= time);
     }
 
-    /** Whether the lease certainly existed from {@code start} to {@code end}. */
-    boolean surelyAlive(long lease, long start, long end) {
-        boolean known = of(lease).stream().anyMatch(call -> isGrant(call) && call.end() < start);
+    /** Returns whether the lease certainly existed from {@code start} to {@code end}. */
+    boolean isCertainlyAlive(long lease, long start, long end) {
+        boolean known =
+                callsOf(lease).stream().anyMatch(call -> isGrant(call) && call.end() < start);
         boolean revoked =
-                of(lease).stream()
+                callsOf(lease).stream()
                         .filter(call -> call.request() instanceof ModelRequest.LeaseRevoke)
                         .filter(call -> !(call.outcome() instanceof CallOutcome.Rejected))
                         .anyMatch(call -> call.start() <= end);
         return known
                 && !revoked
-                && of(lease).stream()
+                && callsOf(lease).stream()
                         .filter(call -> call.end() < start)
                         .anyMatch(call -> aliveUntil(call) > end);
     }
 
-    /** The acknowledged revocation of the lease before {@code time}, if any. */
+    /** Returns the acknowledged revocation of the lease before {@code time}, if any. */
     @Nullable RecordedCall revokedBefore(long lease, long time) {
-        return of(lease).stream()
+        return callsOf(lease).stream()
                 .filter(call -> call.request() instanceof ModelRequest.LeaseRevoke)
                 .filter(call -> call.outcome() instanceof CallOutcome.Succeeded)
                 .filter(call -> call.end() < time)
@@ -84,21 +85,19 @@ final class LeaseLifetimes {
         calls.computeIfAbsent(lease, each -> new ArrayList<>()).add(call);
     }
 
-    private List<RecordedCall> of(long lease) {
+    private List<RecordedCall> callsOf(long lease) {
         return calls.getOrDefault(lease, List.of());
     }
 
     private static boolean isGrant(RecordedCall call) {
-        return call.outcome() instanceof CallOutcome.Succeeded(var revision, ModelResponse.LeaseGranted done);
+        return call.outcome()
+                instanceof CallOutcome.Succeeded(var revision, ModelResponse.LeaseGranted done);
     }
 
-    /**
-     * The renewal happened after the call began, so the lease lives at least one time to live from
-     * then.
-     */
+    /** The renewal happened after the call began, so the lease lives at least one TTL from then. */
     private static long aliveUntil(RecordedCall call) {
-        if (call.outcome() instanceof CallOutcome.Succeeded(long revision, var answer)) {
-            return switch (answer) {
+        if (call.outcome() instanceof CallOutcome.Succeeded(long revision, var modelResponse)) {
+            return switch (modelResponse) {
                 case ModelResponse.LeaseGranted(long id, long ttl) ->
                         call.start() + TimeUnit.SECONDS.toNanos(ttl);
                 case ModelResponse.LeaseKeptAlive(long ttl) when ttl > 0 ->

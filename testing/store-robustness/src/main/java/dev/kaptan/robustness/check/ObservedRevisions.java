@@ -16,27 +16,30 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Merges the events of watches that cover all keys, and when each revision was first seen. */
+/**
+ * Merges the events of watches that cover all keys, and records when each revision was first
+ * observed.
+ */
 final class ObservedRevisions {
 
     private final Map<Long, List<ModelEvent>> changes = new HashMap<>();
     private final TreeMap<Long, Long> firstSeen = new TreeMap<>();
 
     ObservedRevisions(OperationHistory history) {
-        history.watches().forEach(this::listen);
-        history.calls().forEach(this::listen);
-        spread();
+        history.watches().forEach(this::observe);
+        history.calls().forEach(this::observe);
+        propagateFirstSeen();
     }
 
     /**
-     * The changes of a revision without previous values, which may be compacted; null if no watch
-     * saw it.
+     * Returns a revision's changes without previous values, which may be compacted, or null if no
+     * watch saw it.
      */
     @Nullable List<ModelEvent> changes(long revision) {
         return changes.get(revision);
     }
 
-    /** The earliest time at which this or a later revision was observed. */
+    /** Returns the earliest time at which this or a later revision was observed. */
     long seenBy(long revision) {
         var seen = firstSeen.ceilingEntry(revision);
         return seen == null ? Long.MAX_VALUE : seen.getValue();
@@ -46,25 +49,25 @@ final class ObservedRevisions {
         return changes.stream().map(ModelEvent::withoutPrevious).toList();
     }
 
-    private void listen(WatchSession watch) {
+    private void observe(WatchSession watch) {
         for (var delivery : watch.deliveries()) {
             if (delivery instanceof WatchDelivery.Events(long at, var events)) {
                 events.forEach(event -> firstSeen.merge(event.revision(), at, Math::min));
-                if (watch.seesAll()) {
-                    remember(events);
+                if (watch.coversAllKeys()) {
+                    mergeEvents(events);
                 }
             }
         }
     }
 
-    private void listen(RecordedCall call) {
-        if (call.outcome() instanceof CallOutcome.Succeeded(long revision, var answer)) {
+    private void observe(RecordedCall call) {
+        if (call.outcome() instanceof CallOutcome.Succeeded(long revision, var response)) {
             firstSeen.merge(revision, call.end(), Math::min);
         }
     }
 
     /** Observing a revision implies that all earlier ones exist. */
-    private void spread() {
+    private void propagateFirstSeen() {
         long earliest = Long.MAX_VALUE;
         for (var seen : firstSeen.descendingMap().entrySet()) {
             earliest = Math.min(earliest, seen.getValue());
@@ -72,14 +75,15 @@ final class ObservedRevisions {
         }
     }
 
-    /** If watches disagree, the longer list counts; the shorter one is reported as partial. */
-    private void remember(List<ModelEvent> events) {
+    /** If watches disagree, the longer list wins and the shorter one is reported as partial. */
+    private void mergeEvents(List<ModelEvent> events) {
         var byRevision =
                 events.stream()
                         .map(ModelEvent::withoutPrevious)
                         .collect(
                                 Collectors.groupingBy(
-                                        ModelEvent::revision, Collectors.toCollection(ArrayList::new)));
+                                        ModelEvent::revision,
+                                        Collectors.toCollection(ArrayList::new)));
         byRevision.forEach((revision, seen) ->
                 changes.merge(
                         revision, seen, (old, other) -> other.size() > old.size() ? other : old));

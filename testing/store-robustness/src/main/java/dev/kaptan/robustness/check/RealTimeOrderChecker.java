@@ -22,7 +22,8 @@ final class RealTimeOrderChecker {
     private final ViolationCollector violations;
     private final List<TimedOperation> points = new ArrayList<>();
 
-    RealTimeOrderChecker(OperationHistory history, RevisionTimeline timeline, ViolationCollector violations) {
+    RealTimeOrderChecker(
+            OperationHistory history, RevisionTimeline timeline, ViolationCollector violations) {
         this.timeline = timeline;
         this.violations = violations;
         points.add(
@@ -30,22 +31,24 @@ final class RealTimeOrderChecker {
                         Long.MIN_VALUE,
                         Long.MIN_VALUE,
                         2 * timeline.first() + 1,
-                        "what was there before"));
+                        "the initial state"));
         history.calls().forEach(this::add);
         timeline.recovered()
                 .forEach((revision, call) ->
-                        points.add(new TimedOperation(call.start(), Long.MAX_VALUE, 2 * revision, call)));
+                        points.add(
+                                new TimedOperation(
+                                        call.start(), Long.MAX_VALUE, 2 * revision, call)));
         for (var watch : history.watches()) {
             watch.deliveries().forEach(delivery -> add(watch, delivery));
         }
     }
 
-    /** The highest revision observed before {@code time}. */
+    /** Returns the highest revision observed before {@code time}. */
     static long knownBefore(OperationHistory history, long time) {
         return history.calls().stream()
                 .filter(call -> call.end() < time)
                 .mapToLong(call ->
-                        call.outcome() instanceof CallOutcome.Succeeded(long revision, var answer)
+                        call.outcome() instanceof CallOutcome.Succeeded(long revision, var response)
                                 ? revision
                                 : 0)
                 .reduce(history.before().revision(), Math::max);
@@ -57,38 +60,44 @@ final class RealTimeOrderChecker {
         points.sort(Comparator.comparingLong(TimedOperation::end));
         int ended = 0;
         @Nullable TimedOperation furthest = null;
-        for (var point : byStart) {
-            while (points.get(ended).end() < point.start()) {
+        for (var timedOperation : byStart) {
+            while (points.get(ended).end() < timedOperation.start()) {
                 var other = points.get(ended++);
                 if (furthest == null || other.position() > furthest.position()) {
                     furthest = other;
                 }
             }
-            if (furthest != null && furthest.position() > point.position()) {
-                violations.add(Violation.Kind.STALE, "%s, after %s", point.what(), furthest.what());
+            if (furthest != null && furthest.position() > timedOperation.position()) {
+                violations.add(
+                        Violation.Kind.STALE,
+                        "%s, after %s",
+                        timedOperation.what(),
+                        furthest.what());
             }
         }
     }
 
     private void add(RecordedCall call) {
-        if (!(call.outcome() instanceof CallOutcome.Succeeded(long revision, var answer))) {
+        if (!(call.outcome() instanceof CallOutcome.Succeeded(long revision, var response))) {
             return;
         }
         switch (call.request()) {
             // Serializable reads may be stale, but whatever they returned must have existed.
             case ModelRequest.LeaseKeepAlive keepAlive -> {}
             case ModelRequest.Get get when get.serializable() ->
-                    points.add(new TimedOperation(Long.MIN_VALUE, call.end(), 2 * revision + 1, call));
+                    points.add(
+                            new TimedOperation(Long.MIN_VALUE, call.end(), 2 * revision + 1, call));
             default ->
                     points.add(
                             new TimedOperation(
                                     call.start(),
                                     call.end(),
-                                    answer.changedKeys() ? 2 * revision : 2 * revision + 1,
+                                    response.changedKeys() ? 2 * revision : 2 * revision + 1,
                                     call));
         }
         if (revision > timeline.last()) {
-            violations.add(Violation.Kind.STALE, "%s, but in the end the store had less", call);
+            violations.add(
+                    Violation.Kind.STALE, "%s, but the store ended at a lower revision", call);
         }
     }
 
@@ -104,7 +113,9 @@ final class RealTimeOrderChecker {
     }
 
     private void addSeen(Object watch, WatchDelivery delivery, long at, long revision) {
-        points.add(new TimedOperation(Long.MIN_VALUE, at, 2 * revision + 1, watch + " saw " + delivery));
+        points.add(
+                new TimedOperation(
+                        Long.MIN_VALUE, at, 2 * revision + 1, watch + " saw " + delivery));
     }
 
     /** An operation with its start, end and position. */

@@ -9,7 +9,9 @@ import dev.kaptan.robustness.model.ModelResponse;
 import dev.kaptan.robustness.model.ModelTransition;
 import dev.kaptan.robustness.model.RejectionReason;
 
-/** Checks reads, failed transactions and refusals against the state at the answer's revision. */
+/**
+ * Checks reads, failed transactions and rejections against the state at the response's revision.
+ */
 final class ResponseChecker {
 
     private final OperationHistory history;
@@ -17,7 +19,11 @@ final class ResponseChecker {
     private final LeaseLifetimes leases;
     private final ViolationCollector violations;
 
-    ResponseChecker(OperationHistory history, RevisionTimeline timeline, LeaseLifetimes leases, ViolationCollector violations) {
+    ResponseChecker(
+            OperationHistory history,
+            RevisionTimeline timeline,
+            LeaseLifetimes leases,
+            ViolationCollector violations) {
         this.history = history;
         this.timeline = timeline;
         this.leases = leases;
@@ -30,58 +36,66 @@ final class ResponseChecker {
 
     private void check(RecordedCall call) {
         switch (call.outcome()) {
-            case CallOutcome.Succeeded(long revision, var answer) -> answered(call, revision, answer);
-            case CallOutcome.Rejected(var reason) -> refused(call, reason);
+            case CallOutcome.Succeeded(long revision, var modelResponse) ->
+                    checkResponse(call, revision, modelResponse);
+            case CallOutcome.Rejected(var reason) -> checkRejection(call, reason);
             case CallOutcome.Unknown unknown -> {}
         }
     }
 
-    private void answered(RecordedCall call, long revision, ModelResponse answer) {
+    private void checkResponse(RecordedCall call, long revision, ModelResponse modelResponse) {
         switch (call.request()) {
-            case ModelRequest.Get get -> got(call, get, revision, answer);
-            case ModelRequest.Put put -> leaseLives(call, put.lease());
+            case ModelRequest.Get get -> checkGet(call, get, revision, modelResponse);
+            case ModelRequest.Put put -> checkLeaseNotRevoked(call, put.lease());
             case ModelRequest.Operation operation
-                    when !answer.changedKeys() && timeline.covers(revision) ->
-                    same(call, EtcdModel.apply(timeline.at(revision), operation), answer);
+                    when !modelResponse.changedKeys() && timeline.covers(revision) ->
+                    checkMatchesModel(
+                            call, EtcdModel.apply(timeline.at(revision), operation), modelResponse);
             case ModelRequest.Operation operation -> {}
             case ModelRequest.LeaseGrant(long id, long ttl) ->
-                    expect(call, answer, new ModelResponse.LeaseGranted(id, ttl));
-            case ModelRequest.LeaseRevoke(long id) -> leaseLives(call, id);
-            case ModelRequest.LeaseKeepAlive(long id) -> keptAlive(call, id, answer);
+                    expect(call, modelResponse, new ModelResponse.LeaseGranted(id, ttl));
+            case ModelRequest.LeaseRevoke(long id) -> checkLeaseNotRevoked(call, id);
+            case ModelRequest.LeaseKeepAlive(long id) -> checkKeepAlive(call, id, modelResponse);
             case ModelRequest.Compact compact -> {}
         }
     }
 
-    private void got(RecordedCall call, ModelRequest.Get get, long revision, ModelResponse answer) {
+    private void checkGet(
+            RecordedCall call, ModelRequest.Get get, long revision, ModelResponse modelResponse) {
         long read = get.revision() == 0 ? revision : get.revision();
         if (read > revision || !timeline.covers(revision)) {
-            violations.add(Violation.Kind.WRONG_ANSWER, "%s is of no known revision", call);
-        } else if (get.revision() != 0 && read < CompactionBounds.acknowledged(history, call.start())) {
-            violations.add(Violation.Kind.WRONG_ANSWER, "%s was compacted before", call);
+            violations.add(Violation.Kind.WRONG_ANSWER, "%s refers to an unknown revision", call);
+        } else if (get.revision() != 0
+                && read < CompactionBounds.acknowledged(history, call.start())) {
+            violations.add(
+                    Violation.Kind.WRONG_ANSWER,
+                    "%s reads a revision that was already compacted",
+                    call);
         } else if (timeline.covers(read)) {
-            expect(call, answer, EtcdModel.read(timeline.at(read), get));
+            expect(call, modelResponse, EtcdModel.read(timeline.at(read), get));
         }
     }
 
-    private void keptAlive(RecordedCall call, long lease, ModelResponse answer) {
-        if (answer instanceof ModelResponse.LeaseKeptAlive(long ttl) && ttl > 0) {
-            leaseLives(call, lease);
-        } else if (leases.surelyAlive(lease, call.start(), call.end())) {
-            violations.add(Violation.Kind.LEASE, "%s, but the lease must live", call);
+    private void checkKeepAlive(RecordedCall call, long lease, ModelResponse modelResponse) {
+        if (modelResponse instanceof ModelResponse.LeaseKeptAlive(long ttl) && ttl > 0) {
+            checkLeaseNotRevoked(call, lease);
+        } else if (leases.isCertainlyAlive(lease, call.start(), call.end())) {
+            violations.add(Violation.Kind.LEASE, "%s, but the lease must be alive", call);
         }
     }
 
-    private void leaseLives(RecordedCall call, long lease) {
+    private void checkLeaseNotRevoked(RecordedCall call, long lease) {
         var end = leases.revokedBefore(lease, call.start());
         if (end != null) {
             violations.add(Violation.Kind.LEASE, "%s, but %s", call, end);
         }
     }
 
-    private void same(RecordedCall call, ModelTransition expected, ModelResponse actual) {
-        if (!(expected instanceof ModelTransition.Applied(var next, var answer, var changes))
+    private void checkMatchesModel(
+            RecordedCall call, ModelTransition expected, ModelResponse actual) {
+        if (!(expected instanceof ModelTransition.Applied(var next, var modelResponse, var changes))
                 || !changes.isEmpty()
-                || !answer.equals(actual)) {
+                || !modelResponse.equals(actual)) {
             violations.add(Violation.Kind.WRONG_ANSWER, "%s; expected %s", call, expected);
         }
     }
@@ -92,11 +106,11 @@ final class ResponseChecker {
         }
     }
 
-    private void refused(RecordedCall call, RejectionReason reason) {
+    private void checkRejection(RecordedCall call, RejectionReason reason) {
         boolean justified =
                 switch (reason) {
                     case COMPACTED -> mayBeCompacted(call);
-                    case FUTURE_REVISION -> mayBeAhead(call);
+                    case FUTURE_REVISION -> mayBeFutureRevision(call);
                     case LEASE_NOT_FOUND -> mayLackLease(call);
                     case NO_SPACE -> true;
                     case LEASE_EXISTS, DUPLICATE_KEY -> false;
@@ -110,13 +124,13 @@ final class ResponseChecker {
         long floor = CompactionBounds.possible(history, call.end());
         return switch (call.request()) {
             case ModelRequest.Get get -> get.revision() != 0 && get.revision() < floor;
-            // Ignores the refused request itself.
+            // Ignores the rejected request itself.
             case ModelRequest.Compact(long revision) -> revision <= floor;
             default -> false;
         };
     }
 
-    private boolean mayBeAhead(RecordedCall call) {
+    private boolean mayBeFutureRevision(RecordedCall call) {
         long known = RealTimeOrderChecker.knownBefore(history, call.start());
         return switch (call.request()) {
             case ModelRequest.Get get -> get.serializable() || get.revision() > known;
@@ -128,8 +142,10 @@ final class ResponseChecker {
     private boolean mayLackLease(RecordedCall call) {
         return switch (call.request()) {
             case ModelRequest.Put put ->
-                    put.lease() != 0 && !leases.surelyAlive(put.lease(), call.start(), call.end());
-            case ModelRequest.LeaseRevoke(long id) -> !leases.surelyAlive(id, call.start(), call.end());
+                    put.lease() != 0
+                            && !leases.isCertainlyAlive(put.lease(), call.start(), call.end());
+            case ModelRequest.LeaseRevoke(long id) ->
+                    !leases.isCertainlyAlive(id, call.start(), call.end());
             default -> false;
         };
     }

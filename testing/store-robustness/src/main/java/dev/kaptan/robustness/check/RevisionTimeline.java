@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The state at every revision of a history, and the changes of each revision.
+ * The state and the changes at every revision of a history.
  *
  * @param states by index; the first one precedes the history
  * @param changes by the same index as the states
- * @param recovered calls without an answer, by the revision they produced
+ * @param recovered calls without a response, by the revision they produced
  */
-record RevisionTimeline(List<ModelState> states, List<List<ModelEvent>> changes, Map<Long, RecordedCall> recovered) {
+record RevisionTimeline(
+        List<ModelState> states,
+        List<List<ModelEvent>> changes,
+        Map<Long, RecordedCall> recovered) {
 
     RevisionTimeline {
         states = List.copyOf(states);

@@ -21,22 +21,23 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Assigns each revision without an acknowledged writer to a call without an answer. Unique values
- * identify puts. Equal deletions are matched so that each call is used at most once. An expired
- * lease may explain a revision, too.
+ * Attributes each revision without an acknowledged writer to a call that got no response. Unique
+ * values identify puts. Identical deletions are matched so that each call is used at most once. An
+ * expired lease can also explain a revision.
  */
 final class UnacknowledgedCallMatcher {
 
     private final LeaseLifetimes leases;
-    private final ObservedRevisions witness;
+    private final ObservedRevisions observedRevisions;
     private final Map<String, List<RecordedCall>> byValue = new HashMap<>();
     private final List<RecordedCall> removals = new ArrayList<>();
 
-    private final Map<Long, UnmatchedRevision> open = new TreeMap<>();
+    private final Map<Long, UnmatchedRevision> unmatched = new TreeMap<>();
 
-    UnacknowledgedCallMatcher(OperationHistory history, LeaseLifetimes leases, ObservedRevisions witness) {
+    UnacknowledgedCallMatcher(
+            OperationHistory history, LeaseLifetimes leases, ObservedRevisions observedRevisions) {
         this.leases = leases;
-        this.witness = witness;
+        this.observedRevisions = observedRevisions;
         Stream.concat(history.pending().stream(), history.calls().stream())
                 .filter(call -> call.outcome() instanceof CallOutcome.Unknown)
                 .forEach(this::index);
@@ -85,32 +86,35 @@ final class UnacknowledgedCallMatcher {
     @Nullable Long explain(long revision, ModelState before, List<ModelEvent> changes) {
         var calls =
                 candidates(changes).stream()
-                        .filter(call -> call.start() <= witness.seenBy(revision))
-                        .filter(call -> makes(call, before, changes))
+                        .filter(call -> call.start() <= observedRevisions.seenBy(revision))
+                        .filter(call -> produces(call, before, changes))
                         .toList();
-        var ended = endedLease(before, changes);
-        if (ended != null && leases.mayHaveExpired(ended, witness.seenBy(revision))) {
+        var ended = expiredLease(before, changes);
+        if (ended != null && leases.mayHaveExpired(ended, observedRevisions.seenBy(revision))) {
             return calls.isEmpty() ? ended : null;
         }
-        open.put(revision, new UnmatchedRevision(revision, changes, calls));
+        unmatched.put(revision, new UnmatchedRevision(revision, changes, calls));
         return null;
     }
 
-    /** The lease whose keys are exactly the deleted ones, if any. */
-    private static @Nullable Long endedLease(ModelState before, List<ModelEvent> changes) {
+    /** Returns the lease whose keys are exactly the deleted ones, if any. */
+    private static @Nullable Long expiredLease(ModelState before, List<ModelEvent> changes) {
         var first = before.items().get(changes.getFirst().key());
         if (first == null || first.lease() == 0) {
             return null;
         }
-        var removal = ObservedRevisions.withoutPrevious(EtcdModel.removal(before, first.lease()));
+        var removal =
+                ObservedRevisions.withoutPrevious(EtcdModel.leaseDeletions(before, first.lease()));
         return removal.equals(changes) ? first.lease() : null;
     }
 
-    /** Assigns a separate call to each open revision, if possible (Kuhn's algorithm). */
+    /**
+     * Assigns a distinct call to each unmatched revision, if possible (Kuhn's bipartite matching).
+     */
     Map<Long, RecordedCall> match(ViolationCollector violations) {
-        var made = new HashMap<RecordedCall, UnmatchedRevision>();
-        for (var each : open.values()) {
-            if (!place(each, made, new HashSet<>())) {
+        var assigned = new HashMap<RecordedCall, UnmatchedRevision>();
+        for (var each : unmatched.values()) {
+            if (!tryAssign(each, assigned, new HashSet<>())) {
                 violations.add(
                         Violation.Kind.UNEXPLAINED_REVISION,
                         "no call explains revision %d: %s",
@@ -119,16 +123,19 @@ final class UnacknowledgedCallMatcher {
             }
         }
         var calls = new HashMap<Long, RecordedCall>();
-        made.forEach((call, each) -> calls.put(each.revision(), call));
+        assigned.forEach((call, each) -> calls.put(each.revision(), call));
         return calls;
     }
 
-    private static boolean place(UnmatchedRevision revision, Map<RecordedCall, UnmatchedRevision> made, Set<RecordedCall> tried) {
+    private static boolean tryAssign(
+            UnmatchedRevision revision,
+            Map<RecordedCall, UnmatchedRevision> assigned,
+            Set<RecordedCall> tried) {
         for (var call : revision.candidates()) {
             if (tried.add(call)) {
-                var other = made.get(call);
-                if (other == null || place(other, made, tried)) {
-                    made.put(call, revision);
+                var other = assigned.get(call);
+                if (other == null || tryAssign(other, assigned, tried)) {
+                    assigned.put(call, revision);
                     return true;
                 }
             }
@@ -137,20 +144,22 @@ final class UnacknowledgedCallMatcher {
     }
 
     private List<RecordedCall> candidates(List<ModelEvent> changes) {
-        for (var change : changes) {
-            if (change instanceof ModelEvent.Written(var item, var previous)) {
+        for (var modelEvent : changes) {
+            if (modelEvent instanceof ModelEvent.Written(var item, var previous)) {
                 return byValue.getOrDefault(item.value(), List.of());
             }
         }
         return removals;
     }
 
-    private static boolean makes(RecordedCall call, ModelState before, List<ModelEvent> changes) {
+    private static boolean produces(
+            RecordedCall call, ModelState before, List<ModelEvent> changes) {
         return EtcdModel.apply(before, call.request())
-                        instanceof ModelTransition.Applied(var next, var answer, var made)
-                && ObservedRevisions.withoutPrevious(made).equals(changes);
+                        instanceof ModelTransition.Applied(var next, var response, var assigned)
+                && ObservedRevisions.withoutPrevious(assigned).equals(changes);
     }
 
-    /** A revision that must come from a call without an answer. */
-    private record UnmatchedRevision(long revision, List<ModelEvent> changes, List<RecordedCall> candidates) {}
+    /** A revision that must come from a call without a response. */
+    private record UnmatchedRevision(
+            long revision, List<ModelEvent> changes, List<RecordedCall> candidates) {}
 }

@@ -11,25 +11,25 @@ public record Violation(Kind kind, String text) {
         UNEXPLAINED_REVISION,
         /** A revision exists without a change. */
         MISSING_REVISION,
-        /** An answer contradicts the state at its revision. */
+        /** A response contradicts the state at its revision. */
         WRONG_ANSWER,
-        /** The reason of a refusal did not exist. */
+        /** A request was rejected for a reason that did not apply. */
         WRONG_REFUSAL,
         /** A call observed a state older than one known before it began. */
         STALE,
-        /** A lease expired too early, or was used after its end. */
+        /** A lease expired too early, or was used after it ended. */
         LEASE,
         /** A watch delivered events out of order or twice. */
         WATCH_ORDER,
         /** A watch missed an event. */
         WATCH_GAP,
-        /** A watch delivered a revision partially. */
+        /** A watch delivered only part of a revision. */
         WATCH_SPLIT,
         /** A watch delivered a wrong event. */
         WATCH_EVENT,
         /** A progress notification preceded an event that it covers. */
         WATCH_BOOKMARK,
-        /** The store cancelled a watch as compacted without a compaction. */
+        /** The store cancelled a watch as compacted although no compaction applied. */
         WATCH_CANCEL
     }
 

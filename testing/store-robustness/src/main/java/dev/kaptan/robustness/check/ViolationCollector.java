@@ -6,12 +6,12 @@ import java.util.List;
 /** Collects the first hundred violations. */
 final class ViolationCollector {
 
-    private static final int ENOUGH = 100;
+    private static final int MAX_VIOLATIONS = 100;
 
     private final List<Violation> found = new ArrayList<>();
 
     void add(Violation.Kind kind, String text, Object... arguments) {
-        if (found.size() < ENOUGH) {
+        if (found.size() < MAX_VIOLATIONS) {
             found.add(new Violation(kind, text.formatted(arguments)));
         }
     }

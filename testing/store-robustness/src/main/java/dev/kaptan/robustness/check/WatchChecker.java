@@ -21,7 +21,11 @@ final class WatchChecker {
 
     private boolean created;
 
-    WatchChecker(WatchSession watch, RevisionTimeline timeline, OperationHistory history, ViolationCollector violations) {
+    WatchChecker(
+            WatchSession watch,
+            RevisionTimeline timeline,
+            OperationHistory history,
+            ViolationCollector violations) {
         this.watch = watch;
         this.timeline = timeline;
         this.history = history;
@@ -39,7 +43,7 @@ final class WatchChecker {
                         canceled(at, compacted);
             }
         }
-        require(Math.min(watch.complete(), timeline.last()), Violation.Kind.WATCH_GAP);
+        reportMissed(Math.min(watch.complete(), timeline.last()), Violation.Kind.WATCH_GAP);
     }
 
     private void create(long revision) {
@@ -51,12 +55,12 @@ final class WatchChecker {
 
     private void events(long at, List<ModelEvent> changes) {
         var revision = new ArrayList<ModelEvent>();
-        for (var change : changes) {
-            if (!revision.isEmpty() && revision.getFirst().revision() != change.revision()) {
+        for (var modelEvent : changes) {
+            if (!revision.isEmpty() && revision.getFirst().revision() != modelEvent.revision()) {
                 revision(at, revision);
                 revision.clear();
             }
-            revision.add(change);
+            revision.add(modelEvent);
         }
         revision(at, revision);
     }
@@ -74,9 +78,9 @@ final class WatchChecker {
             outOfOrder(revision, changes);
             return;
         }
-        require(revision - 1, Violation.Kind.WATCH_GAP);
+        reportMissed(revision - 1, Violation.Kind.WATCH_GAP);
         delivered = revision;
-        var expected = wanted(revision);
+        var expected = expectedChanges(revision);
         if (!sameApartFromCompacted(at, changes, expected)) {
             var kind =
                     expected.size() > changes.size() && expected.containsAll(changes)
@@ -89,14 +93,14 @@ final class WatchChecker {
     private void outOfOrder(long revision, List<ModelEvent> changes) {
         violations.add(
                 Violation.Kind.WATCH_ORDER,
-                "%s saw %s after it had all up to revision %d",
+                "%s saw %s after it had received everything up to revision %d",
                 watch,
                 changes,
                 delivered);
     }
 
     private void progress(long revision) {
-        require(Math.min(revision, timeline.last()), Violation.Kind.WATCH_BOOKMARK);
+        reportMissed(Math.min(revision, timeline.last()), Violation.Kind.WATCH_BOOKMARK);
     }
 
     private void canceled(long at, long compacted) {
@@ -106,7 +110,7 @@ final class WatchChecker {
         if (compacted <= delivered + 1 || compacted > CompactionBounds.possible(history, at)) {
             violations.add(
                     Violation.Kind.WATCH_CANCEL,
-                    "%s was told that %d is compacted when it had all up to %d",
+                    "%s was told that %d is compacted after it had received everything up to %d",
                     watch,
                     compacted,
                     delivered);
@@ -114,11 +118,11 @@ final class WatchChecker {
     }
 
     /** Reports changes up to {@code upTo} that the watch missed. */
-    private void require(long upTo, Violation.Kind kind) {
+    private void reportMissed(long upTo, Violation.Kind kind) {
         for (long revision = Math.max(delivered, timeline.first()) + 1;
                 revision <= upTo;
                 revision++) {
-            var missing = wanted(revision);
+            var missing = expectedChanges(revision);
             if (!missing.isEmpty()) {
                 violations.add(kind, "%s missed %s", watch, missing);
             }
@@ -126,12 +130,16 @@ final class WatchChecker {
         delivered = Math.max(delivered, upTo);
     }
 
-    private List<ModelEvent> wanted(long revision) {
-        return timeline.changes(revision).stream().filter(watch::wants).map(watch::view).toList();
+    private List<ModelEvent> expectedChanges(long revision) {
+        return timeline.changes(revision).stream()
+                .filter(watch::matches)
+                .map(watch::asDelivered)
+                .toList();
     }
 
     /** Compaction removes the previous values of changes. */
-    private boolean sameApartFromCompacted(long at, List<ModelEvent> actual, List<ModelEvent> expected) {
+    private boolean sameApartFromCompacted(
+            long at, List<ModelEvent> actual, List<ModelEvent> expected) {
         if (actual.equals(expected)) {
             return true;
         }
@@ -140,10 +148,10 @@ final class WatchChecker {
         }
         long floor = CompactionBounds.possible(history, at);
         for (int i = 0; i < actual.size(); i++) {
-            var change = actual.get(i);
-            boolean forgotten = change.previous() == null && change.revision() <= floor;
+            var modelEvent = actual.get(i);
+            boolean forgotten = modelEvent.previous() == null && modelEvent.revision() <= floor;
             var best = forgotten ? expected.get(i).withoutPrevious() : expected.get(i);
-            if (!change.equals(best)) {
+            if (!modelEvent.equals(best)) {
                 return false;
             }
         }

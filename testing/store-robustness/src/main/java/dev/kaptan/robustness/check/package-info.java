@@ -1,11 +1,9 @@
 /**
- * Decides whether a history is one that a store with etcd's guarantees could have given: strict
- * serializability of keys, and ordered, unique, complete, atomic, resumable, bookmarkable watches.
- * Pure.
+ * Checks whether a recorded history satisfies etcd's guarantees: strict serializability of keys,
+ * and ordered, unique, complete, atomic, resumable and bookmarkable watches. Has no side effects.
  *
- * <p>etcd's revisions make this a linear check: each write names its place in the order, so the
- * order need not be searched for. Only calls without an answer must be found a place, by what
- * watchers saw.
+ * <p>Revisions make this a linear check: each write states its position in the order, so no search
+ * is needed. Only calls without a response must be placed, using the events that watchers saw.
  */
 @NullMarked
 package dev.kaptan.robustness.check;

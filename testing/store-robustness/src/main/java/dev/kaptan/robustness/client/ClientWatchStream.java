@@ -19,7 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** One watch on its own stream. Messages get their timestamps on arrival. */
+/** One watch on its own stream. Messages are timestamped on arrival. */
 public final class ClientWatchStream
         implements ClientResponseObserver<WatchRequest, WatchResponse>, AutoCloseable {
 
@@ -28,20 +28,20 @@ public final class ClientWatchStream
     private final ClientCallStreamObserver<WatchRequest> requests;
     private volatile boolean ended;
 
-    public ClientWatchStream(MemberClient client, LongSupplier clock, WatchOptions wanted) {
+    public ClientWatchStream(MemberClient client, LongSupplier clock, WatchOptions watchOptions) {
         this.clock = clock;
         requests =
                 (ClientCallStreamObserver<WatchRequest>)
                         WatchGrpc.newStub(client.channel()).watch(this);
-        requests.onNext(WatchRequest.newBuilder().setCreateRequest(create(wanted)).build());
+        requests.onNext(WatchRequest.newBuilder().setCreateRequest(create(watchOptions)).build());
     }
 
-    /** The next message, or null after the timeout; see {@link #hasEnded}. */
+    /** Returns the next message, or null after the timeout; see {@link #hasEnded}. */
     public @Nullable WatchDelivery poll(long millis) throws InterruptedException {
         return deliveries.poll(millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Whether the stream has ended and all its messages were taken. */
+    /** Returns whether the stream has ended and all its messages were consumed. */
     public boolean hasEnded() {
         return ended && deliveries.isEmpty();
     }
@@ -53,18 +53,18 @@ public final class ClientWatchStream
 
     @Override
     public void close() {
-        requests.cancel("the watcher goes away", null);
+        requests.cancel("the watcher is closing", null);
     }
 
-    private static WatchCreateRequest create(WatchOptions wanted) {
+    private static WatchCreateRequest create(WatchOptions watchOptions) {
         var message =
                 WatchCreateRequest.newBuilder()
-                        .setKey(RequestEncoder.bytes(wanted.span().key()))
-                        .setRangeEnd(RequestEncoder.bytes(wanted.span().end()))
-                        .setStartRevision(wanted.start())
-                        .setPrevKv(wanted.previous())
+                        .setKey(RequestEncoder.bytes(watchOptions.span().key()))
+                        .setRangeEnd(RequestEncoder.bytes(watchOptions.span().end()))
+                        .setStartRevision(watchOptions.start())
+                        .setPrevKv(watchOptions.previous())
                         .setProgressNotify(true);
-        return switch (wanted.filter()) {
+        return switch (watchOptions.filter()) {
             case NONE -> message.build();
             case NO_PUT -> message.addFilters(WatchCreateRequest.FilterType.NOPUT).build();
             case NO_DELETE -> message.addFilters(WatchCreateRequest.FilterType.NODELETE).build();
@@ -89,6 +89,6 @@ public final class ClientWatchStream
         ended = true;
     }
 
-    /** The watched span and its first revision; 0 starts at the current one. */
+    /** The key range to watch and the start revision; 0 starts at the current revision. */
     public record WatchOptions(KeySpan span, long start, EventFilter filter, boolean previous) {}
 }

@@ -43,7 +43,7 @@ final class LeaseKeepAliveCall implements StreamObserver<LeaseKeepAliveResponse>
     @Override
     public void onNext(LeaseKeepAliveResponse reply) {
         outcome.complete(
-                MemberClient.answered(
+                MemberClient.succeeded(
                         reply.getHeader().getRevision(),
                         new ModelResponse.LeaseKeptAlive(reply.getTTL())));
     }

@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Maintenance and cluster calls to one member. Maintenance calls ignore a member that is down.
- * Membership changes throw, since half a replacement is worse than none.
+ * Sends maintenance and cluster calls to one member. Maintenance calls ignore a member that is
+ * down. Membership changes throw, because a partial replacement is worse than none.
  */
 public final class MaintenanceClient {
 
-    private static final int PATIENCE_SECONDS = 5;
+    private static final int TIMEOUT_SECONDS = 5;
 
     private final MemberClient client;
 
@@ -40,8 +40,8 @@ public final class MaintenanceClient {
         }
     }
 
-    /** The member's id; 0 if it does not answer. */
-    public long member() {
+    /** Returns the member's ID, or 0 if it does not respond. */
+    public long memberId() {
         try {
             return stub().status(StatusRequest.getDefaultInstance()).getHeader().getMemberId();
         } catch (StatusRuntimeException down) {
@@ -59,12 +59,12 @@ public final class MaintenanceClient {
         }
     }
 
-    /** Whether all added members have joined. A member without a name has not. */
+    /** Returns whether all added members have joined. A member without a name has not. */
     public boolean allStarted() {
         return list().stream().noneMatch(member -> member.getName().isEmpty());
     }
 
-    /** The ids of the members with a peer URL, by a linearizable read. */
+    /** Returns the IDs of the members with the given peer URL, using a linearizable read. */
     public List<Long> membersAt(String peerUrl) {
         return list().stream()
                 .filter(member -> member.getPeerURLsList().contains(peerUrl))
@@ -80,7 +80,7 @@ public final class MaintenanceClient {
         members().memberAdd(MemberAddRequest.newBuilder().addPeerURLs(peerUrl).build());
     }
 
-    public void move(long member, String peerUrl) {
+    public void updatePeerUrl(long member, String peerUrl) {
         members()
                 .memberUpdate(
                         MemberUpdateRequest.newBuilder()
@@ -119,11 +119,11 @@ public final class MaintenanceClient {
 
     private ClusterGrpc.ClusterBlockingStub members() {
         return ClusterGrpc.newBlockingStub(client.channel())
-                .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private MaintenanceGrpc.MaintenanceBlockingStub stub() {
         return MaintenanceGrpc.newBlockingStub(client.channel())
-                .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /** A client of one member. It never retries, since a retried call could take effect twice. */
 public final class MemberClient implements AutoCloseable {
 
-    private static final int LARGEST_MESSAGE = 64 << 20;
+    private static final int MAX_MESSAGE_BYTES = 64 << 20;
 
     private final ManagedChannel channel;
 
@@ -28,7 +28,7 @@ public final class MemberClient implements AutoCloseable {
                 ManagedChannelBuilder.forAddress("127.0.0.1", port)
                         .usePlaintext()
                         .disableRetry()
-                        .maxInboundMessageSize(LARGEST_MESSAGE)
+                        .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                         .build();
     }
 
@@ -36,51 +36,52 @@ public final class MemberClient implements AutoCloseable {
         return channel;
     }
 
-    /** Sends the request and waits for the answer until the timeout. */
+    /** Sends the request and waits for the response until the timeout. */
     public CallOutcome call(ModelRequest request, Duration timeout) {
         try {
-            return answer(request, timeout.toMillis());
+            return send(request, timeout.toMillis());
         } catch (StatusRuntimeException e) {
             return ResponseDecoder.failure(e.getStatus());
         }
     }
 
-    /** Reconnects now and resets gRPC's back-off. */
+    /** Resets gRPC's backoff so that the channel reconnects immediately. */
     public void reconnect() {
         channel.resetConnectBackoff();
     }
 
-    private CallOutcome answer(ModelRequest request, long millis) {
+    private CallOutcome send(ModelRequest request, long millis) {
         var kv = KVGrpc.newBlockingStub(channel).withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
         return switch (request) {
             case ModelRequest.Put put -> {
                 var reply = kv.put(RequestEncoder.put(put));
-                yield answered(reply.getHeader().getRevision(), ResponseDecoder.put(reply));
+                yield succeeded(reply.getHeader().getRevision(), ResponseDecoder.put(reply));
             }
             case ModelRequest.Delete delete -> {
                 var reply = kv.deleteRange(RequestEncoder.delete(delete));
-                yield answered(reply.getHeader().getRevision(), ResponseDecoder.deleted(reply));
+                yield succeeded(reply.getHeader().getRevision(), ResponseDecoder.deleted(reply));
             }
             case ModelRequest.Get get -> {
                 var reply = kv.range(RequestEncoder.get(get));
-                yield answered(reply.getHeader().getRevision(), ResponseDecoder.got(reply));
+                yield succeeded(reply.getHeader().getRevision(), ResponseDecoder.got(reply));
             }
             case ModelRequest.Txn txn -> {
                 var reply = kv.txn(RequestEncoder.txn(txn));
-                yield answered(reply.getHeader().getRevision(), ResponseDecoder.txn(reply));
+                yield succeeded(reply.getHeader().getRevision(), ResponseDecoder.txn(reply));
             }
             case ModelRequest.Compact(long revision) -> {
                 var message = CompactionRequest.newBuilder().setRevision(revision).build();
                 var reply = kv.compact(message);
-                yield answered(reply.getHeader().getRevision(), new ModelResponse.Compacted());
+                yield succeeded(reply.getHeader().getRevision(), new ModelResponse.Compacted());
             }
             case ModelRequest.LeaseGrant grant -> grant(grant, millis);
             case ModelRequest.LeaseRevoke(long id) -> {
                 var message = LeaseRevokeRequest.newBuilder().setID(id).build();
                 var reply = leases(millis).leaseRevoke(message);
-                yield answered(reply.getHeader().getRevision(), new ModelResponse.LeaseRevoked());
+                yield succeeded(reply.getHeader().getRevision(), new ModelResponse.LeaseRevoked());
             }
-            case ModelRequest.LeaseKeepAlive(long id) -> LeaseKeepAliveCall.once(channel, id, millis);
+            case ModelRequest.LeaseKeepAlive(long id) ->
+                    LeaseKeepAliveCall.once(channel, id, millis);
         };
     }
 
@@ -88,7 +89,7 @@ public final class MemberClient implements AutoCloseable {
         var message =
                 LeaseGrantRequest.newBuilder().setID(grant.id()).setTTL(grant.ttlSeconds()).build();
         var reply = leases(millis).leaseGrant(message);
-        return answered(
+        return succeeded(
                 reply.getHeader().getRevision(),
                 new ModelResponse.LeaseGranted(reply.getID(), reply.getTTL()));
     }
@@ -97,8 +98,8 @@ public final class MemberClient implements AutoCloseable {
         return LeaseGrpc.newBlockingStub(channel).withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
     }
 
-    static CallOutcome answered(long revision, ModelResponse answer) {
-        return new CallOutcome.Succeeded(revision, answer);
+    static CallOutcome succeeded(long revision, ModelResponse modelResponse) {
+        return new CallOutcome.Succeeded(revision, modelResponse);
     }
 
     @Override

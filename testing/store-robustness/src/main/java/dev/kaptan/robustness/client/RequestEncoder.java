@@ -1,5 +1,7 @@
 package dev.kaptan.robustness.client;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.PutRequest;
@@ -8,10 +10,8 @@ import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.robustness.model.ModelComparison;
 import dev.kaptan.robustness.model.ModelRequest;
-import com.google.protobuf.ByteString;
 
-
-/** Converts requests to messages. */
+/** Converts model requests to protobuf messages. */
 final class RequestEncoder {
 
     private RequestEncoder() {}
@@ -44,8 +44,8 @@ final class RequestEncoder {
                 .setRevision(get.revision())
                 .setLimit(get.limit())
                 .setSerializable(get.serializable())
-                .setKeysOnly(get.part() == ModelRequest.ReadProjection.KEYS)
-                .setCountOnly(get.part() == ModelRequest.ReadProjection.COUNT)
+                .setKeysOnly(get.readProjection() == ModelRequest.ReadProjection.KEYS)
+                .setCountOnly(get.readProjection() == ModelRequest.ReadProjection.COUNT)
                 .build();
     }
 
@@ -61,7 +61,8 @@ final class RequestEncoder {
         var message = RequestOp.newBuilder();
         return switch (operation) {
             case ModelRequest.Put put -> message.setRequestPut(put(put)).build();
-            case ModelRequest.Delete delete -> message.setRequestDeleteRange(delete(delete)).build();
+            case ModelRequest.Delete delete ->
+                    message.setRequestDeleteRange(delete(delete)).build();
             case ModelRequest.Get get -> message.setRequestRange(get(get)).build();
             case ModelRequest.Txn txn -> message.setRequestTxn(txn(txn)).build();
         };
@@ -82,7 +83,8 @@ final class RequestEncoder {
         return operand(message, comparison.operand()).build();
     }
 
-    private static Compare.Builder operand(Compare.Builder message, ModelComparison.Operand operand) {
+    private static Compare.Builder operand(
+            Compare.Builder message, ModelComparison.Operand operand) {
         return switch (operand) {
             case ModelComparison.Operand.Value(var value) ->
                     message.setTarget(Compare.CompareTarget.VALUE).setValue(bytes(value));

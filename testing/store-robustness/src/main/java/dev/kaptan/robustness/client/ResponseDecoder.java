@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Converts messages to answers. */
+/** Converts protobuf messages to model responses. */
 final class ResponseDecoder {
 
     private ResponseDecoder() {}
@@ -35,7 +35,8 @@ final class ResponseDecoder {
     }
 
     static ModelResponse.Range got(RangeResponse message) {
-        return new ModelResponse.Range(items(message.getKvsList()), message.getCount(), message.getMore());
+        return new ModelResponse.Range(
+                items(message.getKvsList()), message.getCount(), message.getMore());
     }
 
     static ModelResponse.Txn txn(TxnResponse message) {
@@ -51,7 +52,7 @@ final class ResponseDecoder {
             case RESPONSE_RANGE -> got(message.getResponseRange());
             case RESPONSE_TXN -> txn(message.getResponseTxn());
             case RESPONSE_NOT_SET ->
-                    throw new IllegalStateException("an operation was answered with nothing");
+                    throw new IllegalStateException("a transaction operation has no response");
         };
     }
 
@@ -94,17 +95,18 @@ final class ResponseDecoder {
                 message.getLease());
     }
 
-    /** Errors that guarantee no effect are refusals. All others leave the outcome unknown. */
+    /** Errors that guarantee no effect are rejections. All others leave the outcome unknown. */
     static CallOutcome failure(Status status) {
-        var reason = refusal(String.valueOf(status.getDescription()));
+        var reason = rejection(String.valueOf(status.getDescription()));
         return reason == null
                 ? new CallOutcome.Unknown(status.getCode() + ": " + status.getDescription())
                 : new CallOutcome.Rejected(reason);
     }
 
-    private static @Nullable RejectionReason refusal(String text) {
+    private static @Nullable RejectionReason rejection(String text) {
         return switch (text) {
-            case "etcdserver: mvcc: required revision has been compacted" -> RejectionReason.COMPACTED;
+            case "etcdserver: mvcc: required revision has been compacted" ->
+                    RejectionReason.COMPACTED;
             case "etcdserver: mvcc: required revision is a future revision" ->
                     RejectionReason.FUTURE_REVISION;
             case "etcdserver: requested lease not found" -> RejectionReason.LEASE_NOT_FOUND;

@@ -1,5 +1,6 @@
 /**
- * A client of etcd's v3 gRPC API. Converts the model's requests and answers to messages and back.
+ * A client of etcd's v3 gRPC API. Converts between the model's requests and responses and protobuf
+ * messages.
  */
 @NullMarked
 package dev.kaptan.robustness.client;

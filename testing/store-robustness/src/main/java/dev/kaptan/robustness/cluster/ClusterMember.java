@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** One member: its process, the proxies before its ports, and its optional disk. */
+/** One member: its process, the proxies in front of its ports, and its optional disk. */
 public final class ClusterMember implements AutoCloseable {
 
-    private static final long END_SECONDS = 20;
+    private static final long KILL_TIMEOUT_SECONDS = 20;
 
-    /** Limits a clean shutdown, generously for loaded machines. */
-    private static final long STOP_SECONDS = 60;
+    /** The timeout for a clean shutdown, generous enough for loaded hosts. */
+    private static final long STOP_TIMEOUT_SECONDS = 60;
 
     private final String name;
     private final Path directory;
@@ -24,18 +24,18 @@ public final class ClusterMember implements AutoCloseable {
     private final int peerPort;
     private final TcpProxy clients;
 
-    /** The proxy from the other members, or to the database. */
+    /** The proxy for connections from other members, or to the database. */
     private volatile TcpProxy links;
 
     /** The proxy for a second peer URL; null without peers. */
-    private volatile @Nullable TcpProxy elsewhere;
+    private volatile @Nullable TcpProxy alternateProxy;
 
     private final @Nullable LoopbackDisk disk;
     private final boolean onDatabase;
     private volatile @Nullable Process process;
 
-    /** Whether this program ended the process or filled its disk. */
-    private volatile boolean excused;
+    /** Whether this program killed the process or filled its disk, so that an exit is expected. */
+    private volatile boolean exitExpected;
 
     private volatile boolean joining;
 
@@ -47,7 +47,7 @@ public final class ClusterMember implements AutoCloseable {
             int peerPort,
             TcpProxy clients,
             TcpProxy links,
-            @Nullable TcpProxy elsewhere,
+            @Nullable TcpProxy alternateProxy,
             boolean onDatabase) {
         this.name = name;
         this.directory = directory;
@@ -57,17 +57,17 @@ public final class ClusterMember implements AutoCloseable {
         this.peerPort = peerPort;
         this.clients = clients;
         this.links = links;
-        this.elsewhere = elsewhere;
+        this.alternateProxy = alternateProxy;
         this.onDatabase = onDatabase;
     }
 
     /** Maps a proxy connection to the member that opened it. */
     interface ConnectionOwnerResolver {
-        String opener(int localPort, int remotePort);
+        String ownerOf(int localPort, int remotePort);
     }
 
     /** Creates a member that replicates with others. */
-    static ClusterMember among(
+    static ClusterMember withPeers(
             ConnectionOwnerResolver others,
             String name,
             Path directory,
@@ -77,28 +77,50 @@ public final class ClusterMember implements AutoCloseable {
             throws IOException, InterruptedException {
         int clientPort = ports.next();
         int peerPort = ports.next();
-        var clients = new TcpProxy(ports.next(), name, clientPort, port -> SimulatedNetwork.CLIENTS, network);
+        var clients =
+                new TcpProxy(
+                        ports.next(), name, clientPort, port -> SimulatedNetwork.CLIENTS, network);
         var links = links(others, name, ports.next(), peerPort, network);
-        var elsewhere = links(others, name, ports.next(), peerPort, network);
-        elsewhere.desert();
-        // Mounts the disk last, so that no earlier failure leaves it mounted.
-        var disk = ownDisk ? new LoopbackDisk(directory.resolveSibling(name + ".img"), directory) : null;
+        var alternateProxy = links(others, name, ports.next(), peerPort, network);
+        alternateProxy.disable();
+        // Mount the disk last, so that an earlier failure cannot leave it mounted.
+        var disk =
+                ownDisk
+                        ? new LoopbackDisk(directory.resolveSibling(name + ".img"), directory)
+                        : null;
         return new ClusterMember(
-                name, directory, disk, clientPort, peerPort, clients, links, elsewhere, false);
+                name, directory, disk, clientPort, peerPort, clients, links, alternateProxy, false);
     }
 
-    private static TcpProxy links(ConnectionOwnerResolver others, String name, int port, int peerPort, SimulatedNetwork network)
+    private static TcpProxy links(
+            ConnectionOwnerResolver others,
+            String name,
+            int port,
+            int peerPort,
+            SimulatedNetwork network)
             throws IOException {
-        return new TcpProxy(port, name, peerPort, from -> others.opener(from, port), network);
+        return new TcpProxy(port, name, peerPort, from -> others.ownerOf(from, port), network);
     }
 
     /** Creates an instance that uses a database. */
-    static ClusterMember on(PostgresContainer database, String name, Path directory, PortAllocator ports, SimulatedNetwork network)
+    static ClusterMember withDatabase(
+            PostgresContainer postgresContainer,
+            String name,
+            Path directory,
+            PortAllocator ports,
+            SimulatedNetwork network)
             throws IOException {
         int clientPort = ports.next();
-        var clients = new TcpProxy(ports.next(), name, clientPort, port -> SimulatedNetwork.CLIENTS, network);
+        var clients =
+                new TcpProxy(
+                        ports.next(), name, clientPort, port -> SimulatedNetwork.CLIENTS, network);
         var links =
-                new TcpProxy(ports.next(), SimulatedNetwork.DATABASE, database.port(), port -> name, network);
+                new TcpProxy(
+                        ports.next(),
+                        SimulatedNetwork.DATABASE,
+                        postgresContainer.port(),
+                        port -> name,
+                        network);
         return new ClusterMember(name, directory, null, clientPort, 0, clients, links, null, true);
     }
 
@@ -106,29 +128,29 @@ public final class ClusterMember implements AutoCloseable {
         return name;
     }
 
-    /** The client endpoint, behind the proxy. */
+    /** Returns the proxied client port. */
     public int port() {
         return clients.port();
     }
 
-    /** The peer URL, behind the proxy. */
+    /** Returns the proxied peer address. */
     public MemberLaunchSpec.Peer peer() {
         return new MemberLaunchSpec.Peer(name, links.port());
     }
 
-    /** The peer URL after a relocation. */
-    public MemberLaunchSpec.Peer peerElsewhere() {
-        return new MemberLaunchSpec.Peer(name, elsewhere().port());
+    /** Returns the peer address that the member has after a relocation. */
+    public MemberLaunchSpec.Peer alternatePeer() {
+        return new MemberLaunchSpec.Peer(name, requireAlternateProxy().port());
     }
 
     /** Kills the member and moves it to its other peer URL. The old one refuses connections. */
     public void move() throws InterruptedException {
         kill();
         var left = links;
-        links = elsewhere();
-        elsewhere = left;
-        left.desert();
-        links.settle();
+        links = requireAlternateProxy();
+        alternateProxy = left;
+        left.disable();
+        links.enable();
     }
 
     public boolean isRunning() {
@@ -136,14 +158,14 @@ public final class ClusterMember implements AutoCloseable {
         return running != null && running.isAlive();
     }
 
-    /** Whether the process ended unexpectedly. */
+    /** Returns whether the process exited unexpectedly. */
     public boolean hasDied() {
-        return process != null && !isRunning() && !excused;
+        return process != null && !isRunning() && !exitExpected;
     }
 
-    boolean holds(int localPort, int remotePort) {
+    boolean ownsConnection(int localPort, int remotePort) {
         var running = process;
-        return running != null && TcpConnectionOwners.holds(running.pid(), localPort, remotePort);
+        return running != null && TcpConnectionOwners.owns(running.pid(), localPort, remotePort);
     }
 
     void start(EngineUnderTest engine, List<MemberLaunchSpec.Peer> cluster) throws IOException {
@@ -157,7 +179,7 @@ public final class ClusterMember implements AutoCloseable {
                         cluster,
                         joining,
                         onDatabase ? links.port() : 0);
-        excused = false;
+        exitExpected = false;
         process =
                 new ProcessBuilder(engine.command(launch))
                         .directory(directory.toFile())
@@ -169,20 +191,20 @@ public final class ClusterMember implements AutoCloseable {
     /** Kills the process as {@code kill -9} does. */
     public void kill() throws InterruptedException {
         var running = process;
-        excused = true;
+        exitExpected = true;
         if (running != null) {
             running.destroyForcibly().waitFor();
         }
     }
 
-    /** Stops the process cleanly by SIGTERM. */
+    /** Stops the process cleanly with SIGTERM. */
     public void stop() throws InterruptedException {
         var running = process;
-        excused = true;
+        exitExpected = true;
         if (running != null) {
             running.destroy();
-            if (!running.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException(name + " does not end");
+            if (!running.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IllegalStateException(name + " did not exit");
             }
         }
     }
@@ -198,13 +220,13 @@ public final class ClusterMember implements AutoCloseable {
             disk.heal();
         }
         if (isRunning()) {
-            excused = false;
+            exitExpected = false;
         }
     }
 
     /** Fills the disk. The member may crash. */
     public void fillDisk() throws IOException, InterruptedException {
-        excused = true;
+        exitExpected = true;
         disk().fill();
     }
 
@@ -213,7 +235,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /** Deletes all data. The next start joins the existing cluster. */
-    public void loseData() throws IOException, InterruptedException {
+    public void deleteData() throws IOException, InterruptedException {
         kill();
         joining = true;
         var data = directory.resolve(MemberLaunchSpec.DATA);
@@ -228,8 +250,8 @@ public final class ClusterMember implements AutoCloseable {
         links.reset();
     }
 
-    private TcpProxy elsewhere() {
-        return Objects.requireNonNull(elsewhere, () -> name + " is known to no other member");
+    private TcpProxy requireAlternateProxy() {
+        return Objects.requireNonNull(alternateProxy, () -> name + " has no peers");
     }
 
     private LoopbackDisk disk() {
@@ -252,7 +274,7 @@ public final class ClusterMember implements AutoCloseable {
     public void close() throws IOException {
         clients.close();
         links.close();
-        var other = elsewhere;
+        var other = alternateProxy;
         if (other != null) {
             other.close();
         }
@@ -262,12 +284,12 @@ public final class ClusterMember implements AutoCloseable {
             }
             var running = process;
             if (running != null) {
-                // Works on a stopped process, too.
-                running.destroyForcibly().waitFor(END_SECONDS, TimeUnit.SECONDS);
+                // This also works on a paused process.
+                running.destroyForcibly().waitFor(KILL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException(name + " may still run", e);
+            throw new IOException(name + " may still be running", e);
         } finally {
             if (disk != null) {
                 disk.close();

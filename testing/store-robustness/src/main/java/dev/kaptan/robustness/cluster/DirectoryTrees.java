@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** Operations on directory trees. */
+/** Deletes directory trees. */
 public final class DirectoryTrees {
 
     private DirectoryTrees() {}

@@ -9,28 +9,28 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** A store whose members run as processes. */
+/** A store implementation whose members run as processes. */
 public interface EngineUnderTest {
 
-    /** The command line of a member. */
+    /** Returns the command line that starts a member. */
     List<String> command(MemberLaunchSpec launch);
 
-    /** Whether the members replicate by themselves instead of through a database. */
-    default boolean elects() {
+    /** Returns whether the members replicate among themselves rather than through a database. */
+    default boolean usesRaft() {
         return true;
     }
 
-    private static String members(MemberLaunchSpec launch) {
+    private static String initialCluster(MemberLaunchSpec launch) {
         return launch.peers().stream()
                 .map(peer -> peer.name() + "=" + peer.url())
                 .collect(Collectors.joining(","));
     }
 
-    private static String state(MemberLaunchSpec launch) {
+    private static String initialClusterState(MemberLaunchSpec launch) {
         return launch.joining() ? "existing" : "new";
     }
 
-    /** A real etcd, as the control group. */
+    /** Upstream etcd, used as the control. */
     record EtcdEngine(Path binary) implements EngineUnderTest {
 
         /** The directory used by {@code tools/install-test-tools}. */
@@ -44,7 +44,7 @@ public interface EngineUnderTest {
         public EtcdEngine {
             if (!Files.isExecutable(binary)) {
                 throw new IllegalArgumentException(
-                        "there is no etcd at " + binary + "; name one with --etcd");
+                        "there is no etcd at " + binary + "; specify one with --etcd");
             }
         }
 
@@ -58,14 +58,14 @@ public interface EngineUnderTest {
                     "--listen-client-urls=" + client,
                     "--advertise-client-urls=" + client,
                     "--listen-peer-urls=http://127.0.0.1:" + launch.peerPort(),
-                    "--initial-advertise-peer-urls=" + own(launch).url(),
-                    "--initial-cluster=" + members(launch),
-                    "--initial-cluster-state=" + state(launch),
+                    "--initial-advertise-peer-urls=" + ownPeer(launch).url(),
+                    "--initial-cluster=" + initialCluster(launch),
+                    "--initial-cluster-state=" + initialClusterState(launch),
                     "--snapshot-count=1000",
                     "--logger=zap");
         }
 
-        private static MemberLaunchSpec.Peer own(MemberLaunchSpec launch) {
+        private static MemberLaunchSpec.Peer ownPeer(MemberLaunchSpec launch) {
             return launch.peers().stream()
                     .filter(peer -> peer.name().equals(launch.name()))
                     .findFirst()
@@ -87,7 +87,7 @@ public interface EngineUnderTest {
             settings = Map.copyOf(settings);
         }
 
-        /** Instances on a new schema of an existing PostgreSQL database. */
+        /** Creates an engine that uses a new schema in an existing PostgreSQL database. */
         public static KaptanEngine onPostgresql(
                 String classPath, String url, String username, String password) {
             var settings = new HashMap<>(postgresql(username, password));
@@ -96,10 +96,11 @@ public interface EngineUnderTest {
         }
 
         /**
-         * Instances on a new schema of the cluster's own {@link PostgresContainer}.
+         * Creates an engine that uses a new schema in the cluster's own {@link PostgresContainer}.
          */
         public static KaptanEngine onDatabase(String classPath) {
-            return new KaptanEngine(classPath, postgresql(PostgresContainer.NAME, PostgresContainer.NAME));
+            return new KaptanEngine(
+                    classPath, postgresql(PostgresContainer.NAME, PostgresContainer.NAME));
         }
 
         private static Map<String, String> postgresql(String username, String password) {
@@ -112,7 +113,7 @@ public interface EngineUnderTest {
         }
 
         @Override
-        public boolean elects() {
+        public boolean usesRaft() {
             return !settings.containsKey("engine");
         }
 
@@ -139,13 +140,15 @@ public interface EngineUnderTest {
                                     "--kaptan.state.history-retention=24h",
                                     "--kaptan.state.segment-size=8MB",
                                     "--kaptan.state.snapshot-every=1MB"));
-            if (launch.peers().size() > 1 && elects()) {
+            if (launch.peers().size() > 1 && usesRaft()) {
                 command.add("--kaptan.state.peer-listen=127.0.0.1:" + launch.peerPort());
-                command.add("--kaptan.state.initial-cluster=" + members(launch));
-                command.add("--kaptan.state.initial-cluster-state=" + state(launch));
+                command.add("--kaptan.state.initial-cluster=" + initialCluster(launch));
+                command.add("--kaptan.state.initial-cluster-state=" + initialClusterState(launch));
             }
             if (launch.databasePort() != 0) {
-                command.add("--kaptan.state.postgresql.url=" + PostgresContainer.url(launch.databasePort()));
+                command.add(
+                        "--kaptan.state.postgresql.url="
+                                + PostgresContainer.url(launch.databasePort()));
             }
             settings.forEach((name, value) -> command.add("--kaptan.state." + name + "=" + value));
             return command;

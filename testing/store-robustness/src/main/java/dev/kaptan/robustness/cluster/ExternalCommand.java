@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs short-lived local programs. */
 final class ExternalCommand {
 
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private ExternalCommand() {}
 
@@ -16,9 +16,9 @@ final class ExternalCommand {
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
         var printed = new String(process.getInputStream().readAllBytes()).strip();
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new IOException(List.of(command) + " does not end");
+            throw new IOException(List.of(command) + " did not exit");
         }
         if (process.exitValue() != 0) {
             throw new IOException(List.of(command) + " failed: " + printed);

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An ext4 file system in a file, mounted by loop device (loop(4)). It can be filled or slowed down
- * without harm to others.
+ * An ext4 file system in a file, mounted through a loop device (loop(4)). It can be filled or
+ * slowed down without affecting other processes.
  *
- * <p>The file remains after a failed run, for inspection.
+ * <p>The file is kept after a failed run for inspection.
  *
- * <p>A slow disk is one that is frozen again and again (ioctl_fs(2), FIFREEZE): writes and syncs
- * wait in the kernel until it is thawed.
+ * <p>A slow disk is simulated by repeated freezing (ioctl_fs(2), FIFREEZE): writes and syncs wait
+ * in the kernel until it is thawed.
  */
 final class LoopbackDisk implements AutoCloseable {
 
@@ -31,25 +31,25 @@ final class LoopbackDisk implements AutoCloseable {
 
     private final Path image;
     private final Path directory;
-    private final Path hog;
-    private final Path rest;
-    private @Nullable Thread brake;
+    private final Path filler;
+    private final Path remainderFiller;
+    private @Nullable Thread throttleThread;
     private volatile boolean slow;
 
     /** Creates the file system and mounts it. Errors carry the system's message. */
     LoopbackDisk(Path image, Path directory) throws IOException, InterruptedException {
         this.image = image;
         this.directory = directory;
-        this.hog = directory.resolve("hog");
-        this.rest = directory.resolve("hog-rest");
+        this.filler = directory.resolve("hog");
+        this.remainderFiller = directory.resolve("hog-rest");
         Files.createDirectories(directory);
         ExternalCommand.run("truncate", "--size=" + SIZE, image.toString());
         ExternalCommand.run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
         ExternalCommand.run("mount", "-o", "loop", image.toString(), directory.toString());
     }
 
-    /** The reason why this machine cannot mount such disks, or null. */
-    static @Nullable String problem() throws IOException, InterruptedException {
+    /** Returns why this host cannot mount such disks, or null if it can. */
+    static @Nullable String unavailableReason() throws IOException, InterruptedException {
         var scratch = Files.createTempDirectory("state-proof-disk");
         try (var disk = new LoopbackDisk(scratch.resolve("image"), scratch.resolve("mounted"))) {
             disk.freeze();
@@ -68,9 +68,9 @@ final class LoopbackDisk implements AutoCloseable {
     void fill() throws IOException, InterruptedException {
         long free = Files.getFileStore(directory).getUsableSpace() - MARGIN;
         if (free > 0) {
-            ExternalCommand.run("fallocate", "--length=" + free, hog.toString());
+            ExternalCommand.run("fallocate", "--length=" + free, filler.toString());
         }
-        try (OutputStream out = Files.newOutputStream(rest)) {
+        try (OutputStream out = Files.newOutputStream(remainderFiller)) {
             while (true) {
                 out.write(new byte[PAGE]);
             }
@@ -81,24 +81,27 @@ final class LoopbackDisk implements AutoCloseable {
 
     void slowDown() {
         slow = true;
-        var thread = new Thread(this::brake, "slow disk");
+        var thread = new Thread(this::throttle, "slow disk");
         thread.start();
-        brake = thread;
+        throttleThread = thread;
     }
 
     void heal() throws IOException, InterruptedException {
         slow = false;
-        var thread = brake;
+        var thread = throttleThread;
         if (thread != null) {
             thread.join();
-            brake = null;
+            throttleThread = null;
         }
-        Files.deleteIfExists(rest);
-        Files.deleteIfExists(hog);
+        Files.deleteIfExists(remainderFiller);
+        Files.deleteIfExists(filler);
     }
 
-    /** Ends thawed, since processes that wait for a frozen disk cannot be killed. */
-    private void brake() {
+    /**
+     * Always ends with the disk thawed, because processes waiting on a frozen disk cannot be
+     * killed.
+     */
+    private void throttle() {
         try {
             while (slow) {
                 freeze();

@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The parameters of a member's start.
+ * The parameters for starting a member.
  *
- * @param clientPort where it listens for clients
- * @param peerPort where it listens for members
- * @param peers all members, itself included, by the ports at which others reach them
- * @param joining whether it joins a cluster that is there already
- * @param databasePort where it reaches the database of the run, 0 if there is none
+ * @param clientPort the port on which it listens for clients
+ * @param peerPort the port on which it listens for peers
+ * @param peers all members, including itself, with the ports at which others reach them
+ * @param joining whether it joins an existing cluster
+ * @param databasePort the port of the run's database, or 0 if there is none
  */
 public record MemberLaunchSpec(
         String name,
@@ -21,7 +21,7 @@ public record MemberLaunchSpec(
         boolean joining,
         int databasePort) {
 
-    /** The member's data directory, below its own directory. */
+    /** The name of the data directory within the member's directory. */
     static final String DATA = "data";
 
     public MemberLaunchSpec {

@@ -6,15 +6,15 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Loopback ports: consecutive ones, or any free ones. */
+/** Allocates loopback ports, either consecutively from a range or from any free ones. */
 public final class PortAllocator {
 
-    /** Below those that Linux gives to connections, and to whoever asks for any. */
+    /** Below Linux's ephemeral port range. */
     private static final int FIRST = 22_000;
 
     private static final int COUNT = 8_000;
 
-    /** Begins elsewhere in each JVM. */
+    /** Starts at a random offset in each JVM. */
     private static final AtomicInteger NEXT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
 
@@ -44,14 +44,16 @@ public final class PortAllocator {
         return next++;
     }
 
-    /** One that the next calls do not return, for its server may begin later. */
+    /**
+     * Returns a free port that subsequent calls do not return, since its server may start later.
+     */
     private static int any() throws IOException {
         for (int tried = 0; tried < COUNT; tried++) {
             int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
             try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (IOException taken) {
-                // The next one may be free.
+                // In use; try the next port.
             }
         }
         throw new IOException("no port is free");

@@ -10,7 +10,7 @@ public final class PostgresContainer implements AutoCloseable {
 
     private static final String IMAGE = "postgres:16";
 
-    /** The name of the database and its user, and the password. */
+    /** Used as the database name, user name and password. */
     static final String NAME = "kaptan";
 
     private static final int TRIES = 600;
@@ -23,8 +23,9 @@ public final class PostgresContainer implements AutoCloseable {
         this.port = port;
     }
 
-    /** Starts a database and waits until it answers. */
-    public static PostgresContainer start(PortAllocator ports) throws IOException, InterruptedException {
+    /** Starts a database and waits until it is ready. */
+    public static PostgresContainer start(PortAllocator ports)
+            throws IOException, InterruptedException {
         int port = ports.next();
         var container =
                 ExternalCommand.run(
@@ -36,18 +37,18 @@ public final class PostgresContainer implements AutoCloseable {
                         "--env=POSTGRES_USER=" + NAME,
                         "--env=POSTGRES_PASSWORD=" + NAME,
                         IMAGE);
-        var database = new PostgresContainer(container, port);
+        var postgresContainer = new PostgresContainer(container, port);
         try {
-            database.awaitReady();
+            postgresContainer.awaitReady();
         } catch (IOException | InterruptedException e) {
-            database.close();
+            postgresContainer.close();
             throw e;
         }
-        return database;
+        return postgresContainer;
     }
 
-    /** The reason why no container can run here, or null. */
-    public static @Nullable String problem() throws InterruptedException {
+    /** Returns why no container can run on this host, or null if one can. */
+    public static @Nullable String unavailableReason() throws InterruptedException {
         try {
             ExternalCommand.run("docker", "image", "inspect", "--format={{.Id}}", IMAGE);
             return null;
@@ -60,12 +61,12 @@ public final class PostgresContainer implements AutoCloseable {
         return port;
     }
 
-    /** The JDBC URL for a port, which may belong to a proxy. */
+    /** Returns the JDBC URL for a port, which may belong to a proxy. */
     static String url(int port) {
         return "jdbc:postgresql://127.0.0.1:" + port + "/" + NAME;
     }
 
-    /** kill -9 of the container. */
+    /** Kills the container with SIGKILL. */
     public void kill() throws IOException, InterruptedException {
         ExternalCommand.run("docker", "kill", container);
     }
@@ -77,7 +78,8 @@ public final class PostgresContainer implements AutoCloseable {
 
     /** Unfreezes or restarts the container. */
     public void heal() throws IOException, InterruptedException {
-        var status = ExternalCommand.run("docker", "inspect", "--format={{.State.Status}}", container);
+        var status =
+                ExternalCommand.run("docker", "inspect", "--format={{.State.Status}}", container);
         switch (status) {
             case "running" -> {}
             case "paused" -> ExternalCommand.run("docker", "unpause", container);
@@ -86,7 +88,8 @@ public final class PostgresContainer implements AutoCloseable {
     }
 
     /**
-     * Connects by TCP, since PostgreSQL answers on its unix socket already while it initialises.
+     * Connects over TCP, because PostgreSQL already responds on its Unix socket while it
+     * initializes.
      */
     private void awaitReady() throws IOException, InterruptedException {
         for (int attempt = 0; attempt < TRIES; attempt++) {
@@ -97,7 +100,7 @@ public final class PostgresContainer implements AutoCloseable {
                 TimeUnit.MILLISECONDS.sleep(100);
             }
         }
-        throw new IOException("PostgreSQL in container " + container + " does not answer");
+        throw new IOException("PostgreSQL in container " + container + " does not respond");
     }
 
     @Override
@@ -106,7 +109,7 @@ public final class PostgresContainer implements AutoCloseable {
             ExternalCommand.run("docker", "rm", "--force", "--volumes", container);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("container " + container + " is left", e);
+            throw new IOException("container " + container + " was not removed", e);
         }
     }
 }

@@ -7,16 +7,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The members of one store with their data and the network between them. */
+/** The member processes of one store, with their data and the network between them. */
 public final class ProcessCluster implements AutoCloseable {
 
     private final EngineUnderTest engine;
-    private final @Nullable PostgresContainer database;
+    private final @Nullable PostgresContainer postgresContainer;
     private final SimulatedNetwork network = new SimulatedNetwork();
     private final List<ClusterMember> members = new ArrayList<>();
-    private final Thread lastResort = new Thread(this::destroy);
+    private final Thread shutdownHook = new Thread(this::destroy);
 
-    /** Creates members with data in a local directory, or wherever the engine keeps it. */
+    /** Creates members whose data is in a local directory, or wherever the engine stores it. */
     public ProcessCluster(EngineUnderTest engine, int size, Path directory, PortAllocator ports)
             throws IOException, InterruptedException {
         this(engine, size, directory, ports, false, null);
@@ -24,7 +24,8 @@ public final class ProcessCluster implements AutoCloseable {
 
     /**
      * @param disks whether each member gets its own file system
-     * @param database of the engine {@link EngineUnderTest.KaptanEngine#onDatabase}; it belongs to the caller
+     * @param postgresContainer the database for {@link EngineUnderTest.KaptanEngine#onDatabase};
+     *     the caller owns it
      */
     public ProcessCluster(
             EngineUnderTest engine,
@@ -32,28 +33,31 @@ public final class ProcessCluster implements AutoCloseable {
             Path directory,
             PortAllocator ports,
             boolean disks,
-            @Nullable PostgresContainer database)
+            @Nullable PostgresContainer postgresContainer)
             throws IOException, InterruptedException {
         this.engine = engine;
-        this.database = database;
-        // An interrupted run leaves no processes behind, either.
-        Runtime.getRuntime().addShutdownHook(lastResort);
+        this.postgresContainer = postgresContainer;
+        // Ensure that an interrupted run also leaves no processes behind.
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
         for (int i = 1; i <= size; i++) {
             var name = "m" + i;
             var home = directory.resolve(name);
             members.add(
-                    database == null
-                            ? ClusterMember.among(this::opener, name, home, disks, ports, network)
-                            : ClusterMember.on(database, name, home, ports, network));
+                    postgresContainer == null
+                            ? ClusterMember.withPeers(
+                                    this::connectionOwner, name, home, disks, ports, network)
+                            : ClusterMember.withDatabase(
+                                    postgresContainer, name, home, ports, network));
         }
         for (var member : members) {
             start(member);
         }
     }
 
-    /** The reason why members cannot have their own disks here, or null. */
-    public static @Nullable String noDisks() throws IOException, InterruptedException {
-        return LoopbackDisk.problem();
+    /** Returns why members cannot have their own disks on this host, or null if they can. */
+    public static @Nullable String diskUnsupportedReason()
+            throws IOException, InterruptedException {
+        return LoopbackDisk.unavailableReason();
     }
 
     public List<ClusterMember> members() {
@@ -65,18 +69,21 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     public @Nullable PostgresContainer database() {
-        return database;
+        return postgresContainer;
     }
 
-    /** The names of a member's link partners. */
-    public List<String> neighbours(ClusterMember member) {
-        if (!engine.elects()) {
+    /** Returns the names of the endpoints that a member is linked to. */
+    public List<String> linkedPeers(ClusterMember member) {
+        if (!engine.usesRaft()) {
             return List.of(SimulatedNetwork.DATABASE);
         }
         return members.stream().filter(other -> other != member).map(ClusterMember::name).toList();
     }
 
-    /** Starts the member unless it runs or has crashed. Crashed members stay for inspection. */
+    /**
+     * Starts the member unless it is running or has crashed. Crashed members are left for
+     * inspection.
+     */
     public void start(ClusterMember member) throws IOException {
         if (!member.isRunning() && !member.hasDied()) {
             member.start(engine, members.stream().map(ClusterMember::peer).toList());
@@ -86,8 +93,8 @@ public final class ProcessCluster implements AutoCloseable {
     /** Ends every fault: restores links, restarts members, frees disks. */
     public void heal() throws IOException, InterruptedException {
         network.heal();
-        if (database != null) {
-            database.heal();
+        if (postgresContainer != null) {
+            postgresContainer.heal();
         }
         for (var member : members) {
             member.resume();
@@ -95,9 +102,9 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    private String opener(int localPort, int remotePort) {
+    private String connectionOwner(int localPort, int remotePort) {
         return members.stream()
-                .filter(member -> member.holds(localPort, remotePort))
+                .filter(member -> member.ownsConnection(localPort, remotePort))
                 .map(ClusterMember::name)
                 .findFirst()
                 .orElse(SimulatedNetwork.CLIENTS);
@@ -108,7 +115,7 @@ public final class ProcessCluster implements AutoCloseable {
             try {
                 member.close();
             } catch (IOException e) {
-                System.err.println(member.name() + " is left behind: " + e.getMessage());
+                System.err.println(member.name() + " could not be cleaned up: " + e.getMessage());
             }
         }
     }
@@ -116,6 +123,6 @@ public final class ProcessCluster implements AutoCloseable {
     @Override
     public void close() {
         destroy();
-        Runtime.getRuntime().removeShutdownHook(lastResort);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
     }
 }

@@ -8,15 +8,15 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Controls each direction of each link. A cut direction holds bytes back, as a broken cable does,
- * and delivers them after healing.
+ * Controls each direction of each network link. A cut direction holds bytes back, like a broken
+ * cable, and delivers them after healing.
  */
 public final class SimulatedNetwork {
 
-    /** The name for all clients. */
+    /** The endpoint name that represents all clients. */
     public static final String CLIENTS = "clients";
 
-    /** The name of the database. */
+    /** The endpoint name of the database. */
     public static final String DATABASE = "database";
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -40,15 +40,15 @@ public final class SimulatedNetwork {
     }
 
     /** Blocks while the direction is cut. */
-    void pass(String from, String to) throws InterruptedException {
-        var way = new DirectedLink(from, to);
+    void awaitDelivery(String from, String to) throws InterruptedException {
+        var directedLink = new DirectedLink(from, to);
         long delay;
         lock.lockInterruptibly();
         try {
-            while (cuts.contains(way)) {
+            while (cuts.contains(directedLink)) {
                 changed.await();
             }
-            delay = delays.getOrDefault(way, 0L);
+            delay = delays.getOrDefault(directedLink, 0L);
         } finally {
             lock.unlock();
         }

@@ -18,8 +18,8 @@ final class TcpConnectionOwners {
 
     private TcpConnectionOwners() {}
 
-    /** Whether the process owns the connection with these local and remote ports. */
-    static boolean holds(long pid, int localPort, int remotePort) {
+    /** Returns whether the process owns the connection with these local and remote ports. */
+    static boolean owns(long pid, int localPort, int remotePort) {
         var inode = inode(localPort, remotePort);
         return inode != null && descriptors(pid).contains("socket:[" + inode + "]");
     }

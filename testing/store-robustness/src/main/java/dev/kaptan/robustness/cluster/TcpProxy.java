@@ -13,7 +13,8 @@ import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 
 /**
- * A TCP proxy before a member's port. Forwards bytes while the {@link SimulatedNetwork} allows it.
+ * A TCP proxy in front of a member's port. Forwards bytes while the {@link SimulatedNetwork} allows
+ * it.
  */
 final class TcpProxy implements AutoCloseable {
 
@@ -26,12 +27,17 @@ final class TcpProxy implements AutoCloseable {
     private final SimulatedNetwork network;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private volatile boolean deserted;
+    private volatile boolean disabled;
 
     /**
-     * @param sender maps a connection's port to the name of its opener
+     * @param sender maps a connection's source port to the name of the endpoint that opened it
      */
-    TcpProxy(int port, String target, int targetPort, IntFunction<String> sender, SimulatedNetwork network)
+    TcpProxy(
+            int port,
+            String target,
+            int targetPort,
+            IntFunction<String> sender,
+            SimulatedNetwork network)
             throws IOException {
         this.listener = new ServerSocket(port, 128, InetAddress.getLoopbackAddress());
         this.target = target;
@@ -47,55 +53,56 @@ final class TcpProxy implements AutoCloseable {
 
     /** Closes every connection. */
     void reset() {
-        open.forEach(TcpProxy::shut);
+        open.forEach(TcpProxy::closeQuietly);
     }
 
     /** Refuses connections from now on. */
-    void desert() {
-        deserted = true;
+    void disable() {
+        disabled = true;
         reset();
     }
 
     /** Accepts connections from now on. */
-    void settle() {
-        deserted = false;
+    void enable() {
+        disabled = false;
     }
 
     private void accept() {
         while (!listener.isClosed()) {
             try {
                 var socket = listener.accept();
-                if (deserted) {
-                    shut(socket);
+                if (disabled) {
+                    closeQuietly(socket);
                 } else {
                     threads.submit(() -> connect(socket));
                 }
             } catch (IOException closed) {
-                // The socket was closed, or descriptors ran out; the loop's condition decides.
+                // The socket was closed or file descriptors ran out; the loop condition decides
+                // whether to continue.
             }
         }
     }
 
-    private void connect(Socket near) {
-        open.add(near);
-        var far = new Socket();
-        open.add(far);
+    private void connect(Socket inbound) {
+        open.add(inbound);
+        var outbound = new Socket();
+        open.add(outbound);
         try {
-            var from = sender.apply(near.getPort());
-            network.pass(from, target);
-            far.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort));
-            near.setTcpNoDelay(true);
-            far.setTcpNoDelay(true);
-            var back = threads.submit(() -> copy(far, near, target, from));
-            copy(near, far, from, target);
+            var from = sender.apply(inbound.getPort());
+            network.awaitDelivery(from, target);
+            outbound.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort));
+            inbound.setTcpNoDelay(true);
+            outbound.setTcpNoDelay(true);
+            var back = threads.submit(() -> copy(outbound, inbound, target, from));
+            copy(inbound, outbound, from, target);
             back.get();
         } catch (IOException | InterruptedException | java.util.concurrent.ExecutionException e) {
-            // The member is down or the run has ended: the opener's connection ends, too.
+            // The member is down or the run has ended, so the inbound connection is closed too.
         } finally {
-            shut(near);
-            shut(far);
-            open.remove(near);
-            open.remove(far);
+            closeQuietly(inbound);
+            closeQuietly(outbound);
+            open.remove(inbound);
+            open.remove(outbound);
         }
     }
 
@@ -103,19 +110,20 @@ final class TcpProxy implements AutoCloseable {
         var buffer = new byte[BUFFER];
         try {
             for (int length; (length = in.getInputStream().read(buffer)) > 0; ) {
-                network.pass(from, to);
+                network.awaitDelivery(from, to);
                 out.getOutputStream().write(buffer, 0, length);
             }
-            // The end of a connection carries information, so it must not cross a cut either.
-            network.pass(from, to);
+            // Closing a connection also conveys information, so it must not cross a cut link
+            // either.
+            network.awaitDelivery(from, to);
         } catch (IOException | InterruptedException broken) {
-            // Ends both directions below.
+            // Both directions are closed below.
         }
-        shut(in);
-        shut(out);
+        closeQuietly(in);
+        closeQuietly(out);
     }
 
-    private static void shut(Socket socket) {
+    private static void closeQuietly(Socket socket) {
         try {
             socket.close();
         } catch (SocketException alreadyBroken) {

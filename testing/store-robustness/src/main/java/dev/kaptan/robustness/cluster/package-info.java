@@ -1,6 +1,6 @@
 /**
- * Runs members as local processes; kills, pauses and disconnects them. All links run through
- * proxies of this package, which needs no privileges.
+ * Runs members as local processes and kills, pauses and disconnects them. All connections go
+ * through this package's proxies, so no privileges are needed.
  */
 @NullMarked
 package dev.kaptan.robustness.cluster;

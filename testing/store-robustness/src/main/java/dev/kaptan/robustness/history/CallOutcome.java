@@ -3,15 +3,15 @@ package dev.kaptan.robustness.history;
 import dev.kaptan.robustness.model.ModelResponse;
 import dev.kaptan.robustness.model.RejectionReason;
 
-/** How a call ended. */
+/** The outcome of a call. */
 public sealed interface CallOutcome {
 
-    /** The store answered, with this revision in the header. */
-    record Succeeded(long revision, ModelResponse answer) implements CallOutcome {}
+    /** The store responded, with this revision in the header. */
+    record Succeeded(long revision, ModelResponse modelResponse) implements CallOutcome {}
 
-    /** The store refused the call and changed nothing. */
+    /** The store rejected the call and changed nothing. */
     record Rejected(RejectionReason reason) implements CallOutcome {}
 
-    /** The answer was lost: the call took effect, will take effect, or never does. */
+    /** The response was lost. The call may have taken effect, may do so later, or never will. */
     record Unknown(String text) implements CallOutcome {}
 }

@@ -5,10 +5,10 @@ import dev.kaptan.robustness.model.ModelState;
 import java.util.List;
 
 /**
- * All observations between two moments without writes in flight.
+ * All observations between two points in time with no writes in flight.
  *
- * @param before the state at the first moment
- * @param lastRevision the store's revision at the second moment
+ * @param before the state at the start
+ * @param lastRevision the store's revision at the end
  * @param pending earlier calls with unknown outcome that may have taken effect since
  */
 public record OperationHistory(

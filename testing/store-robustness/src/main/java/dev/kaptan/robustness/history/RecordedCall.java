@@ -3,15 +3,20 @@ package dev.kaptan.robustness.history;
 import dev.kaptan.robustness.model.ModelRequest;
 
 /**
- * One call of one client.
+ * One call by one client.
  *
- * @param client name of the client, for reports
- * @param member name of the called member, for reports
- * @param start nanoseconds on the clock that all calls and deliveries of a history share
- * @param end likewise; meaningless for a call without an answer
+ * @param client the client's name, for reports
+ * @param member the called member's name, for reports
+ * @param start nanoseconds on the clock shared by all calls and deliveries of a history
+ * @param end nanoseconds on the same clock; meaningless for a call without a response
  */
 public record RecordedCall(
-        String client, String member, ModelRequest request, long start, long end, CallOutcome outcome) {
+        String client,
+        String member,
+        ModelRequest request,
+        long start,
+        long end,
+        CallOutcome outcome) {
 
     @Override
     public String toString() {

@@ -7,7 +7,7 @@ import java.util.List;
 /** One message received by a watcher. */
 public sealed interface WatchDelivery {
 
-    /** The time of arrival in nanoseconds of the history's clock. */
+    /** Returns the arrival time in nanoseconds on the history's clock. */
     long at();
 
     /** The store created the watch at this revision. */
@@ -22,6 +22,6 @@ public sealed interface WatchDelivery {
     /** A progress notification: all events up to this revision have been delivered. */
     record Progress(long at, long revision) implements WatchDelivery {}
 
-    /** The store cancelled the watch. A revision other than 0 names compaction as the reason. */
+    /** The store cancelled the watch. A non-zero revision means that compaction was the cause. */
     record Canceled(long at, long compactRevision, String reason) implements WatchDelivery {}
 }

@@ -26,23 +26,26 @@ public record WatchSession(
         deliveries = List.copyOf(deliveries);
     }
 
-    /** Whether the watch covers the change. */
-    public boolean wants(ModelEvent change) {
-        return span.contains(change.key())
+    /** Returns whether the watch covers the change. */
+    public boolean matches(ModelEvent modelEvent) {
+        return span.contains(modelEvent.key())
                 && switch (filter) {
                     case NONE -> true;
-                    case NO_PUT -> change instanceof ModelEvent.Removed;
-                    case NO_DELETE -> change instanceof ModelEvent.Written;
+                    case NO_PUT -> modelEvent instanceof ModelEvent.Removed;
+                    case NO_DELETE -> modelEvent instanceof ModelEvent.Written;
                 };
     }
 
-    /** The change as this watch must deliver it. */
-    public ModelEvent view(ModelEvent change) {
-        return previous ? change : change.withoutPrevious();
+    /** Returns the change as this watch must deliver it. */
+    public ModelEvent asDelivered(ModelEvent modelEvent) {
+        return previous ? modelEvent : modelEvent.withoutPrevious();
     }
 
-    /** Whether it receives every change of the store, so that others can be checked against it. */
-    public boolean seesAll() {
+    /**
+     * Returns whether the watch receives every change in the store, so that others can be checked
+     * against it.
+     */
+    public boolean coversAllKeys() {
         return span.equals(KeySpan.ALL) && filter == EventFilter.NONE;
     }
 
@@ -51,7 +54,7 @@ public record WatchSession(
         return "watch %s at %s of %s from %d".formatted(watcher, member, span, start);
     }
 
-    /** The filters of a watch. */
+    /** The event filter of a watch. */
     public enum EventFilter {
         NONE,
         NO_PUT,

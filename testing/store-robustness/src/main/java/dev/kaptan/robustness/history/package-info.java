@@ -1,4 +1,4 @@
-/** Records what clients and watchers observed, with times. Contains values only. */
+/** Timestamped records of what clients and watchers observed. Contains only value types. */
 @NullMarked
 package dev.kaptan.robustness.history;
 

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * etcd's semantics of keys: one revision for whatever a request changes, versions that start at 1 after each creation, transactions whose operations see each other's effects, leases that take their keys with them. The model has no clock: leases end by {@link ModelRequest.LeaseRevoke} only.
+ * Models etcd's key semantics: each request creates at most one revision, versions restart at 1
+ * when a key is recreated, operations in a transaction see each other's effects, and revoking a
+ * lease deletes its keys. The model has no clock, so leases end only through {@link
+ * ModelRequest.LeaseRevoke}.
  */
 public final class EtcdModel {
 
@@ -18,19 +21,21 @@ public final class EtcdModel {
             case ModelRequest.LeaseRevoke(long id) -> revoke(state, id);
             case ModelRequest.LeaseKeepAlive(long id) -> {
                 long ttl = state.leases().getOrDefault(id, 0L);
-                yield new ModelTransition.Applied(state, new ModelResponse.LeaseKeptAlive(ttl), List.of());
+                yield new ModelTransition.Applied(
+                        state, new ModelResponse.LeaseKeptAlive(ttl), List.of());
             }
             case ModelRequest.Compact(long revision) -> compact(state, revision);
         };
     }
 
     private static ModelTransition execute(ModelState state, ModelRequest.Operation operation) {
-        var writing = new AtomicUpdate(state);
+        var atomicUpdate = new AtomicUpdate(state);
         try {
-            var answer = writing.execute(operation);
-            return new ModelTransition.Applied(writing.result(), answer, writing.changes());
-        } catch (RejectedException refused) {
-            return new ModelTransition.Rejected(refused.reason);
+            var modelResponse = atomicUpdate.execute(operation);
+            return new ModelTransition.Applied(
+                    atomicUpdate.result(), modelResponse, atomicUpdate.changes());
+        } catch (RejectedException rejected) {
+            return new ModelTransition.Rejected(rejected.reason);
         }
     }
 
@@ -40,7 +45,8 @@ public final class EtcdModel {
         }
         var leases = new TreeMap<>(state.leases());
         leases.put(id, ttl);
-        return new ModelTransition.Applied(state.withLeases(leases), new ModelResponse.LeaseGranted(id, ttl), List.of());
+        return new ModelTransition.Applied(
+                state.withLeases(leases), new ModelResponse.LeaseGranted(id, ttl), List.of());
     }
 
     private static ModelTransition revoke(ModelState state, long id) {
@@ -49,15 +55,16 @@ public final class EtcdModel {
         }
         var leases = new TreeMap<>(state.leases());
         leases.remove(id);
-        var changes = removal(state, id);
+        var changes = leaseDeletions(state, id);
         return new ModelTransition.Applied(
                 state.withLeases(leases).after(changes), new ModelResponse.LeaseRevoked(), changes);
     }
 
-    /** Deletes the keys of an ended lease in one revision, in key order. */
-    public static List<ModelEvent> removal(ModelState state, long lease) {
+    /** Returns the deletions of an ended lease's keys, in one revision and in key order. */
+    public static List<ModelEvent> leaseDeletions(ModelState state, long lease) {
         return state.attachedTo(lease).stream()
-                .<ModelEvent>map(item -> new ModelEvent.Removed(item.key(), state.revision() + 1, item))
+                .<ModelEvent>map(keyValue ->
+                        new ModelEvent.Removed(keyValue.key(), state.revision() + 1, keyValue))
                 .toList();
     }
 
@@ -68,7 +75,8 @@ public final class EtcdModel {
         if (revision > state.revision()) {
             return new ModelTransition.Rejected(RejectionReason.FUTURE_REVISION);
         }
-        return new ModelTransition.Applied(state.withCompacted(revision), new ModelResponse.Compacted(), List.of());
+        return new ModelTransition.Applied(
+                state.withCompacted(revision), new ModelResponse.Compacted(), List.of());
     }
 
     /** Applies operations atomically. */
@@ -101,13 +109,13 @@ public final class EtcdModel {
         }
 
         private ModelResponse run(ModelRequest.Txn txn) {
-            // Nested transactions are decided before any write, too.
-            boolean holds = txn.compare().stream().allMatch(each -> each.holds(before));
-            var answers = new ArrayList<ModelResponse>();
+            // Conditions of nested transactions are also evaluated before any write.
+            boolean holds = txn.compare().stream().allMatch(each -> each.matches(before));
+            var responses = new ArrayList<ModelResponse>();
             for (var operation : holds ? txn.success() : txn.failure()) {
-                answers.add(execute(operation));
+                responses.add(execute(operation));
             }
-            return new ModelResponse.Txn(holds, answers);
+            return new ModelResponse.Txn(holds, responses);
         }
 
         private ModelResponse put(ModelRequest.Put put) {
@@ -116,9 +124,10 @@ public final class EtcdModel {
             }
             long revision = before.revision() + 1;
             var previous = now.items().get(put.key());
-            var item =
+            var keyValue =
                     previous == null
-                            ? new ModelKeyValue(put.key(), put.value(), revision, revision, 1, put.lease())
+                            ? new ModelKeyValue(
+                                    put.key(), put.value(), revision, revision, 1, put.lease())
                             : new ModelKeyValue(
                                     put.key(),
                                     put.value(),
@@ -126,14 +135,14 @@ public final class EtcdModel {
                                     revision,
                                     previous.version() + 1,
                                     put.lease());
-            record(new ModelEvent.Written(item, previous));
+            record(new ModelEvent.Written(keyValue, previous));
             return new ModelResponse.Put(put.previous() ? previous : null);
         }
 
         private ModelResponse delete(KeySpan span, boolean previous) {
             var found = now.in(span);
-            for (var item : found) {
-                record(new ModelEvent.Removed(item.key(), before.revision() + 1, item));
+            for (var keyValue : found) {
+                record(new ModelEvent.Removed(keyValue.key(), before.revision() + 1, keyValue));
             }
             return new ModelResponse.Deleted(found.size(), previous ? found : List.of());
         }
@@ -143,27 +152,30 @@ public final class EtcdModel {
                 throw new RejectedException(RejectionReason.FUTURE_REVISION);
             }
             if (get.revision() != 0 && get.revision() < now.revision()) {
-                throw new IllegalArgumentException("the model keeps no history: ask the state");
+                throw new IllegalArgumentException(
+                        "the model keeps no history: read from the state at that revision");
             }
             return read(now, get);
         }
 
-        private void record(ModelEvent change) {
-            changes.add(change);
-            now = now.after(List.of(change));
+        private void record(ModelEvent modelEvent) {
+            changes.add(modelEvent);
+            now = now.after(List.of(modelEvent));
         }
     }
 
-    /** Answers a read from this state and ignores its revision. */
+    /** Serves a read from the given state, ignoring the request's revision. */
     public static ModelResponse.Range read(ModelState state, ModelRequest.Get get) {
         var found = state.in(get.span());
         boolean limited = get.limit() > 0 && found.size() > get.limit();
         var items = limited ? found.subList(0, (int) get.limit()) : found;
-        return switch (get.part()) {
+        return switch (get.readProjection()) {
             case WHOLE -> new ModelResponse.Range(items, found.size(), limited);
             case KEYS ->
                     new ModelResponse.Range(
-                            items.stream().map(ModelKeyValue::withoutValue).toList(), found.size(), limited);
+                            items.stream().map(ModelKeyValue::withoutValue).toList(),
+                            found.size(),
+                            limited);
             case COUNT -> new ModelResponse.Range(List.of(), found.size(), false);
         };
     }

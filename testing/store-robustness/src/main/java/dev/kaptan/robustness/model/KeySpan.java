@@ -1,9 +1,9 @@
 package dev.kaptan.robustness.model;
 
 /**
- * The keys of a request as the wire has them: one key when {@code end} is empty, all from {@code
- * key} on when it is a single zero byte, else those from {@code key} to before {@code end}. Keys
- * are ASCII, whose order as characters is their order as bytes.
+ * A key range in its wire form: a single key if {@code end} is empty, all keys from {@code key}
+ * onwards if it is one zero byte, and otherwise {@code key} inclusive to {@code end} exclusive.
+ * Keys are ASCII, so character order equals byte order.
  */
 public record KeySpan(String key, String end) {
 
@@ -16,7 +16,7 @@ public record KeySpan(String key, String end) {
         return new KeySpan(key, "");
     }
 
-    /** Keys that begin with the prefix, whose last character must have a successor. */
+    /** Returns the range of keys with the prefix, whose last character must have a successor. */
     public static KeySpan prefix(String prefix) {
         int last = prefix.length() - 1;
         return new KeySpan(prefix, prefix.substring(0, last) + (char) (prefix.charAt(last) + 1));

@@ -1,36 +1,38 @@
 package dev.kaptan.robustness.model;
 
 /**
- * One condition of a transaction. It holds for a span when it holds for every key in it; a span
- * without keys is compared as one absent key (etcd's {@code applyCompare}).
+ * One condition of a transaction. It is true for a range if it is true for every key in it. An
+ * empty range is compared as one absent key (etcd's {@code applyCompare}).
  */
 public record ModelComparison(KeySpan span, Relation relation, Operand operand) {
 
     public static ModelComparison modRevision(String key, long revision) {
-        return new ModelComparison(KeySpan.one(key), Relation.EQUAL, new Operand.ModRevision(revision));
+        return new ModelComparison(
+                KeySpan.one(key), Relation.EQUAL, new Operand.ModRevision(revision));
     }
 
-    boolean holds(ModelState state) {
+    boolean matches(ModelState state) {
         var items = state.in(span);
         return items.isEmpty()
-                ? holds(ModelKeyValue.absent(span.key()))
-                : items.stream().allMatch(this::holds);
+                ? matches(ModelKeyValue.absent(span.key()))
+                : items.stream().allMatch(this::matches);
     }
 
-    private boolean holds(ModelKeyValue item) {
+    private boolean matches(ModelKeyValue keyValue) {
         return switch (operand) {
-            // A value is compared only where there is one.
+            // A value comparison fails for an absent key.
             case Operand.Value(var value) ->
-                    !item.isAbsent() && relation.holds(item.value().compareTo(value));
-            case Operand.Version(long version) -> holds(item.version(), version);
-            case Operand.CreateRevision(long revision) -> holds(item.createRevision(), revision);
-            case Operand.ModRevision(long revision) -> holds(item.modRevision(), revision);
-            case Operand.Lease(long lease) -> holds(item.lease(), lease);
+                    !keyValue.isAbsent() && relation.matches(keyValue.value().compareTo(value));
+            case Operand.Version(long version) -> matches(keyValue.version(), version);
+            case Operand.CreateRevision(long revision) ->
+                    matches(keyValue.createRevision(), revision);
+            case Operand.ModRevision(long revision) -> matches(keyValue.modRevision(), revision);
+            case Operand.Lease(long lease) -> matches(keyValue.lease(), lease);
         };
     }
 
-    private boolean holds(long actual, long expected) {
-        return relation.holds(Long.compare(actual, expected));
+    private boolean matches(long actual, long expected) {
+        return relation.matches(Long.compare(actual, expected));
     }
 
     /** The comparison operator. */
@@ -40,7 +42,7 @@ public record ModelComparison(KeySpan span, Relation relation, Operand operand) 
         LESS,
         NOT_EQUAL;
 
-        boolean holds(int order) {
+        boolean matches(int order) {
             return switch (this) {
                 case EQUAL -> order == 0;
                 case GREATER -> order > 0;

@@ -2,37 +2,41 @@ package dev.kaptan.robustness.model;
 
 import org.jspecify.annotations.Nullable;
 
-/** The change of one key in a revision, as in a watch event. */
+/** A change to one key in a revision, as in a watch event. */
 public sealed interface ModelEvent {
 
     String key();
 
     long revision();
 
-    /** The previous key and value; null when the key was absent or the watch did not request it. */
+    /**
+     * Returns the previous key-value, or null if the key was absent or the watch did not request
+     * it.
+     */
     @Nullable ModelKeyValue previous();
 
-    /** This change without the previous key and value. */
+    /** Returns this change without the previous key-value. */
     ModelEvent withoutPrevious();
 
-    record Written(ModelKeyValue item, @Nullable ModelKeyValue previous) implements ModelEvent {
+    record Written(ModelKeyValue keyValue, @Nullable ModelKeyValue previous) implements ModelEvent {
         @Override
         public String key() {
-            return item.key();
+            return keyValue.key();
         }
 
         @Override
         public long revision() {
-            return item.modRevision();
+            return keyValue.modRevision();
         }
 
         @Override
         public ModelEvent withoutPrevious() {
-            return new Written(item, null);
+            return new Written(keyValue, null);
         }
     }
 
-    record Removed(String key, long revision, @Nullable ModelKeyValue previous) implements ModelEvent {
+    record Removed(String key, long revision, @Nullable ModelKeyValue previous)
+            implements ModelEvent {
         @Override
         public ModelEvent withoutPrevious() {
             return new Removed(key, revision, null);

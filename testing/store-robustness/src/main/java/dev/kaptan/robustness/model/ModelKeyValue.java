@@ -4,7 +4,7 @@ package dev.kaptan.robustness.model;
 public record ModelKeyValue(
         String key, String value, long createRevision, long modRevision, long version, long lease) {
 
-    /** An absent key, whose fields compare as zeros. */
+    /** Returns an absent key, whose fields compare as zeros. */
     static ModelKeyValue absent(String key) {
         return new ModelKeyValue(key, "", 0, 0, 0, 0);
     }
@@ -13,7 +13,7 @@ public record ModelKeyValue(
         return version == 0;
     }
 
-    /** The same without its value, as {@code keys_only} asks for. */
+    /** Returns a copy without the value, as for {@code keys_only}. */
     ModelKeyValue withoutValue() {
         return new ModelKeyValue(key, "", createRevision, modRevision, version, lease);
     }

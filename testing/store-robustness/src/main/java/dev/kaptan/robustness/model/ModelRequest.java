@@ -13,11 +13,18 @@ public sealed interface ModelRequest {
     record Delete(KeySpan span, boolean previous) implements Operation {}
 
     /**
+     * A range read.
+     *
      * @param revision 0 reads the latest revision
      * @param limit 0 means unlimited
-     * @param serializable one member answers from its own, possibly stale state
+     * @param serializable whether one member responds from its own, possibly stale, state
      */
-    record Get(KeySpan span, long revision, long limit, boolean serializable, ReadProjection part)
+    record Get(
+            KeySpan span,
+            long revision,
+            long limit,
+            boolean serializable,
+            ReadProjection readProjection)
             implements Operation {
 
         public static Get newest(KeySpan span) {

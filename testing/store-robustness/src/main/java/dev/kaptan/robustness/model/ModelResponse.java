@@ -16,8 +16,10 @@ public sealed interface ModelResponse {
     }
 
     /**
-     * @param count keys in the span, returned or not
-     * @param more whether the limit left some out
+     * A range response.
+     *
+     * @param count the number of keys in the range, whether returned or not
+     * @param more whether the limit omitted some
      */
     record Range(List<ModelKeyValue> items, long count, boolean more) implements ModelResponse {
         public Range {
@@ -25,9 +27,9 @@ public sealed interface ModelResponse {
         }
     }
 
-    record Txn(boolean succeeded, List<ModelResponse> answers) implements ModelResponse {
+    record Txn(boolean succeeded, List<ModelResponse> responses) implements ModelResponse {
         public Txn {
-            answers = List.copyOf(answers);
+            responses = List.copyOf(responses);
         }
     }
 
@@ -35,18 +37,19 @@ public sealed interface ModelResponse {
 
     record LeaseRevoked() implements ModelResponse {}
 
-    /** The renewed time to live; 0 when the lease does not exist. */
+    /** A keep-alive response with the renewed TTL, or 0 if the lease does not exist. */
     record LeaseKeptAlive(long ttlSeconds) implements ModelResponse {}
 
     record Compacted() implements ModelResponse {}
 
-    /** Whether the answer shows that a key changed. */
+    /** Returns whether the response shows that a key changed. */
     default boolean changedKeys() {
         return switch (this) {
             case Put put -> true;
             case Deleted(long count, var previous) -> count > 0;
-            case Txn(var succeeded, var answers) -> answers.stream().anyMatch(ModelResponse::changedKeys);
-            case Range got -> false;
+            case Txn(var succeeded, var responses) ->
+                    responses.stream().anyMatch(ModelResponse::changedKeys);
+            case Range range -> false;
             case LeaseGranted granted -> false;
             case LeaseRevoked revoked -> false;
             case LeaseKeptAlive kept -> false;

@@ -7,36 +7,40 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The keys as of a revision, and the leases by identifier with their time to live in seconds.
- * Immutable.
+ * The immutable model state: the keys at a revision, and each lease's TTL in seconds by ID.
  *
- * @param compacted reads below this revision are refused
+ * @param compacted reads below this revision are rejected
  */
 public record ModelState(
-        long revision, long compacted, SortedMap<String, ModelKeyValue> items, Map<Long, Long> leases) {
+        long revision,
+        long compacted,
+        SortedMap<String, ModelKeyValue> items,
+        Map<Long, Long> leases) {
 
     public ModelState {
         items = Collections.unmodifiableSortedMap(new TreeMap<>(items));
         leases = Map.copyOf(leases);
     }
 
-    /** A store that was never written to: its first revision is 1, its first write 2. */
-    public static ModelState fresh() {
+    /**
+     * Returns the state of an empty store. Its revision is 1, and its first write gets revision 2.
+     */
+    public static ModelState initial() {
         return new ModelState(1, 0, new TreeMap<>(), Map.of());
     }
 
     public List<ModelKeyValue> in(KeySpan span) {
         if (span.end().isEmpty()) {
-            var item = items.get(span.key());
-            return item == null ? List.of() : List.of(item);
+            var keyValue = items.get(span.key());
+            return keyValue == null ? List.of() : List.of(keyValue);
         }
         return items.tailMap(span.key()).values().stream()
-                .takeWhile(item -> span.contains(item.key()))
+                .takeWhile(keyValue -> span.contains(keyValue.key()))
                 .toList();
     }
 
     public List<ModelKeyValue> attachedTo(long lease) {
-        return items.values().stream().filter(item -> item.lease() == lease).toList();
+        return items.values().stream().filter(keyValue -> keyValue.lease() == lease).toList();
     }
 
     public ModelState withLeases(Map<Long, Long> others) {
@@ -51,10 +55,11 @@ public record ModelState(
     public ModelState after(List<ModelEvent> changes) {
         var next = new TreeMap<>(items);
         long newest = revision;
-        for (var change : changes) {
-            newest = Math.max(newest, change.revision());
-            switch (change) {
-                case ModelEvent.Written(var item, var before) -> next.put(item.key(), item);
+        for (var modelEvent : changes) {
+            newest = Math.max(newest, modelEvent.revision());
+            switch (modelEvent) {
+                case ModelEvent.Written(var keyValue, var before) ->
+                        next.put(keyValue.key(), keyValue);
                 case ModelEvent.Removed(var key, var at, var before) -> next.remove(key);
             }
         }

@@ -5,8 +5,9 @@ import java.util.List;
 /** The effect of a request on a state. */
 public sealed interface ModelTransition {
 
-    /** The request succeeded; {@code next} is the same state when it changed nothing. */
-    record Applied(ModelState next, ModelResponse answer, List<ModelEvent> changes) implements ModelTransition {
+    /** The request succeeded. {@code next} is the same state if nothing changed. */
+    record Applied(ModelState next, ModelResponse modelResponse, List<ModelEvent> changes)
+            implements ModelTransition {
         public Applied {
             changes = List.copyOf(changes);
         }

@@ -1,12 +1,12 @@
 package dev.kaptan.robustness.model;
 
-/** The reason for refusing a valid request. A refused request changes nothing. */
+/** The reason for rejecting a well-formed request. A rejected request changes nothing. */
 public enum RejectionReason {
     COMPACTED,
     FUTURE_REVISION,
     LEASE_NOT_FOUND,
     LEASE_EXISTS,
     DUPLICATE_KEY,
-    /** The quota is used up. */
+    /** The quota is exceeded. */
     NO_SPACE
 }

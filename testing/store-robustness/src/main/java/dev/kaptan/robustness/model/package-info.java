@@ -1,6 +1,6 @@
 /**
  * A reference model of etcd: a pure function from state and request to the next state and the
- * answer. It follows etcd's documented API guarantees.
+ * response. It follows etcd's documented API guarantees.
  */
 @NullMarked
 package dev.kaptan.robustness.model;

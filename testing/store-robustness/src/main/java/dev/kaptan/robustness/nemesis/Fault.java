@@ -1,10 +1,10 @@
 package dev.kaptan.robustness.nemesis;
 
-/** A temporary failure, or an operator's action at a bad time. */
+/** A temporary failure, or an operator action at an inconvenient time. */
 public enum Fault {
-    /** kill -9; the member restarts at the end. */
+    /** Kills the member with SIGKILL. It restarts when the fault ends. */
     KILL(FaultRequirement.NOTHING),
-    /** kill -9 of all members at once, as in a power failure. */
+    /** Kills all members simultaneously with SIGKILL, as in a power failure. */
     KILL_ALL(FaultRequirement.NOTHING),
     /** SIGSTOP: the process exists but does not respond. */
     PAUSE(FaultRequirement.NOTHING),
@@ -28,7 +28,7 @@ public enum Fault {
     SNAPSHOT(FaultRequirement.NOTHING),
     /** Compacts the whole history. */
     COMPACT(FaultRequirement.NOTHING),
-    /** Transfers leadership to this member, or away from it if it leads. */
+    /** Transfers leadership to this member, or away from it if it is the leader. */
     MOVE_LEADER(FaultRequirement.QUORUM),
     /** Deletes the member with its data and adds a new one, which receives a snapshot. */
     REPLACE(FaultRequirement.QUORUM),
@@ -36,29 +36,29 @@ public enum Fault {
     RELOCATE(FaultRequirement.QUORUM),
     /** Fills the member's disk completely. */
     FULL_DISK(FaultRequirement.DISKS),
-    /** Freezes the member's file system again and again. */
+    /** Freezes the member's file system repeatedly. */
     SLOW_DISK(FaultRequirement.DISKS),
-    /** kill -9 of the database. */
+    /** Kills the database with SIGKILL. */
     KILL_DATABASE(FaultRequirement.DATABASE),
     /** Freezes the database. */
     PAUSE_DATABASE(FaultRequirement.DATABASE);
 
-    private final FaultRequirement need;
+    private final FaultRequirement requirement;
 
-    Fault(FaultRequirement need) {
-        this.need = need;
+    Fault(FaultRequirement requirement) {
+        this.requirement = requirement;
     }
 
-    public FaultRequirement need() {
-        return need;
+    public FaultRequirement requirement() {
+        return requirement;
     }
 
-    /** What the fault requires. */
+    /** The precondition for injecting a fault. */
     public enum FaultRequirement {
         NOTHING("nothing"),
         LINKS("several members, or a database that the run starts"),
         QUORUM("several members that elect a leader"),
-        DISKS("the right to mount file systems, for every member one of its own"),
+        DISKS("permission to mount a file system for each member"),
         DATABASE("a database that the run starts");
 
         private final String text;

@@ -24,28 +24,29 @@ import java.util.function.Function;
 public final class FaultInjector {
 
     private static final long SLOW_MILLIS = 80;
-    private static final Duration CALL = Duration.ofSeconds(5);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
     private final ProcessCluster cluster;
     private final HistoryRecorder recorder;
     private final Consumer<String> report;
-    private final List<Fault> done = new ArrayList<>();
+    private final List<Fault> injected = new ArrayList<>();
 
     /**
      * @param recorder records the operator's requests that change keys
      */
-    public FaultInjector(ProcessCluster cluster, HistoryRecorder recorder, Consumer<String> report) {
+    public FaultInjector(
+            ProcessCluster cluster, HistoryRecorder recorder, Consumer<String> report) {
         this.cluster = cluster;
         this.recorder = recorder;
         this.report = report;
     }
 
-    /** The injected faults. */
-    public List<Fault> done() {
-        return done;
+    /** Returns the injected faults. */
+    public List<Fault> injected() {
+        return injected;
     }
 
-    /** Returns the error of an operation that must succeed, or null. */
+    /** Runs the plan. Returns the error of an operation that had to succeed, or null. */
     public @Nullable String run(FaultPlan plan, BooleanSupplier stop)
             throws IOException, InterruptedException {
         try {
@@ -58,11 +59,11 @@ public final class FaultInjector {
                 report.accept(
                         "%s %s for %d ms"
                                 .formatted(step.fault(), target.name(), step.length().toMillis()));
-                var problem = start(step.fault(), target);
+                var problem = inject(step.fault(), target);
                 if (problem != null) {
                     return problem;
                 }
-                done.add(step.fault());
+                injected.add(step.fault());
                 Thread.sleep(step.length());
                 cluster.heal();
             }
@@ -82,14 +83,14 @@ public final class FaultInjector {
 
     private @Nullable ClusterMember leader() {
         for (var member : cluster.members()) {
-            if (with(member, MaintenanceClient::isLeader)) {
+            if (withClient(member, MaintenanceClient::isLeader)) {
                 return member;
             }
         }
         return null;
     }
 
-    private @Nullable String start(Fault fault, ClusterMember target)
+    private @Nullable String inject(Fault fault, ClusterMember target)
             throws IOException, InterruptedException {
         switch (fault) {
             case KILL -> target.kill();
@@ -100,26 +101,26 @@ public final class FaultInjector {
             }
             case PAUSE -> target.pause();
             case ISOLATE -> {
-                fromOthers(target);
-                toOthers(target);
+                cutInbound(target);
+                cutOutbound(target);
             }
-            case DEAFEN -> fromOthers(target);
-            case SILENCE -> toOthers(target);
+            case DEAFEN -> cutInbound(target);
+            case SILENCE -> cutOutbound(target);
             case CUT_CLIENTS -> {
                 cluster.network().cut(SimulatedNetwork.CLIENTS, target.name());
                 cluster.network().cut(target.name(), SimulatedNetwork.CLIENTS);
             }
             case SLOW_LINKS -> slow(target);
             case RESET_CONNECTIONS -> target.resetConnections();
-            case DEFRAGMENT -> with(target, MaintenanceClient::defragment);
-            case SNAPSHOT -> with(target, MaintenanceClient::snapshot);
+            case DEFRAGMENT -> withClient(target, MaintenanceClient::defragment);
+            case SNAPSHOT -> withClient(target, MaintenanceClient::snapshot);
             case COMPACT -> compact(target);
             case MOVE_LEADER -> moveLeader(target);
             case REPLACE -> {
-                return new MemberReplacement(cluster, target).carryOut();
+                return new MemberReplacement(cluster, target).execute();
             }
             case RELOCATE -> {
-                return new MemberRelocation(cluster, target).carryOut();
+                return new MemberRelocation(cluster, target).execute();
             }
             case FULL_DISK -> target.fillDisk();
             case SLOW_DISK -> target.slowDisk();
@@ -129,16 +130,16 @@ public final class FaultInjector {
         return null;
     }
 
-    private void fromOthers(ClusterMember target) {
-        cluster.neighbours(target).forEach(other -> cluster.network().cut(other, target.name()));
+    private void cutInbound(ClusterMember target) {
+        cluster.linkedPeers(target).forEach(other -> cluster.network().cut(other, target.name()));
     }
 
-    private void toOthers(ClusterMember target) {
-        cluster.neighbours(target).forEach(other -> cluster.network().cut(target.name(), other));
+    private void cutOutbound(ClusterMember target) {
+        cluster.linkedPeers(target).forEach(other -> cluster.network().cut(target.name(), other));
     }
 
     private void slow(ClusterMember target) {
-        for (var other : cluster.neighbours(target)) {
+        for (var other : cluster.linkedPeers(target)) {
             cluster.network().delay(other, target.name(), SLOW_MILLIS);
             cluster.network().delay(target.name(), other, SLOW_MILLIS);
         }
@@ -147,7 +148,7 @@ public final class FaultInjector {
     private void compact(ClusterMember target) {
         try (var client = new MemberClient(target.port())) {
             var request = new ModelRequest.Compact(recorder.newestRevision());
-            recorder.call("operator", target.name(), client, request, CALL);
+            recorder.call("operator", target.name(), client, request, CALL_TIMEOUT);
         }
     }
 
@@ -157,8 +158,8 @@ public final class FaultInjector {
             return;
         }
         var next = target == leader ? other(leader) : target;
-        long id = with(next, MaintenanceClient::member);
-        with(leader, upkeep -> upkeep.moveLeader(id));
+        long id = withClient(next, MaintenanceClient::memberId);
+        withClient(leader, maintenanceClient -> maintenanceClient.moveLeader(id));
     }
 
     private ClusterMember other(ClusterMember member) {
@@ -169,7 +170,7 @@ public final class FaultInjector {
         return Objects.requireNonNull(cluster.database(), "the run has no database");
     }
 
-    private static <T> T with(ClusterMember target, Function<MaintenanceClient, T> action) {
+    private static <T> T withClient(ClusterMember target, Function<MaintenanceClient, T> action) {
         try (var client = new MemberClient(target.port())) {
             return action.apply(new MaintenanceClient(client));
         }

@@ -9,18 +9,20 @@ import java.util.SplittableRandom;
 /** The faults of one round. The same seed gives the same plan. */
 public record FaultPlan(List<PlannedFault> steps) {
 
-    private static final int AT_LEAST_MILLIS = 300;
+    private static final int MIN_MILLIS = 300;
 
     public FaultPlan {
         steps = List.copyOf(steps);
     }
 
     /**
-     * @param after time without faults before it
-     * @param target number of a member, or {@link PlannedFault#LEADER}
+     * One fault in the plan.
+     *
+     * @param after the fault-free time before it
+     * @param target the index of a member, or {@link PlannedFault#LEADER}
      */
     public record PlannedFault(Duration after, Fault fault, int target, Duration length) {
-        /** The leader at that time. */
+        /** Targets the member that is the leader at that time. */
         public static final int LEADER = -1;
     }
 
@@ -30,8 +32,8 @@ public record FaultPlan(List<PlannedFault> steps) {
         var choice = List.copyOf(new java.util.TreeSet<>(faults));
         var steps = new ArrayList<PlannedFault>();
         for (long left = time.toMillis(); left > 0 && !choice.isEmpty(); ) {
-            long after = AT_LEAST_MILLIS + random.nextLong(1_500);
-            long length = AT_LEAST_MILLIS + random.nextLong(4_000);
+            long after = MIN_MILLIS + random.nextLong(1_500);
+            long length = MIN_MILLIS + random.nextLong(4_000);
             steps.add(
                     new PlannedFault(
                             Duration.ofMillis(after),

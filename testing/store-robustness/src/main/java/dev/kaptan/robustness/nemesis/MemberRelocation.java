@@ -12,30 +12,33 @@ import java.io.IOException;
 final class MemberRelocation {
 
     private final ProcessCluster cluster;
-    private final ClusterMember mover;
-    private final MembershipStepRunner operator;
+    private final ClusterMember member;
+    private final MembershipStepRunner stepRunner;
 
-    MemberRelocation(ProcessCluster cluster, ClusterMember mover) {
+    MemberRelocation(ProcessCluster cluster, ClusterMember member) {
         this.cluster = cluster;
-        this.mover = mover;
-        this.operator = new MembershipStepRunner(cluster, mover);
+        this.member = member;
+        this.stepRunner = new MembershipStepRunner(cluster, member);
     }
 
-    /** Why it could not be done, null if it was. */
-    @Nullable String carryOut() throws IOException, InterruptedException {
-        var here = mover.peer().url();
-        var there = mover.peerElsewhere().url();
-        var problem = operator.until("moved", upkeep -> isMoved(upkeep, here, there));
+    /** Returns the failure reason, or null on success. */
+    @Nullable String execute() throws IOException, InterruptedException {
+        var oldUrl = member.peer().url();
+        var newUrl = member.alternatePeer().url();
+        var problem =
+                stepRunner.retryUntilDone(
+                        "moved", maintenanceClient -> isMoved(maintenanceClient, oldUrl, newUrl));
         if (problem == null) {
-            mover.move();
-            cluster.start(mover);
+            member.move();
+            cluster.start(member);
         }
         return problem;
     }
 
-    private static boolean isMoved(MaintenanceClient upkeep, String here, String there) {
-        var left = upkeep.membersAt(here);
-        left.forEach(member -> upkeep.move(member, there));
+    private static boolean isMoved(
+            MaintenanceClient maintenanceClient, String oldUrl, String newUrl) {
+        var left = maintenanceClient.membersAt(oldUrl);
+        left.forEach(member -> maintenanceClient.updatePeerUrl(member, newUrl));
         return left.isEmpty();
     }
 }

@@ -18,25 +18,29 @@ final class MemberReplacement {
 
     private final ProcessCluster cluster;
     private final ClusterMember lost;
-    private final MembershipStepRunner operator;
+    private final MembershipStepRunner stepRunner;
 
     MemberReplacement(ProcessCluster cluster, ClusterMember lost) {
         this.cluster = cluster;
         this.lost = lost;
-        this.operator = new MembershipStepRunner(cluster, lost);
+        this.stepRunner = new MembershipStepRunner(cluster, lost);
     }
 
-    /** Why it could not be done, null if it was. */
-    @Nullable String carryOut() throws IOException, InterruptedException {
-        var problem = operator.until("spared", MaintenanceClient::allStarted);
+    /** Returns the failure reason, or null on success. */
+    @Nullable String execute() throws IOException, InterruptedException {
+        var problem = stepRunner.retryUntilDone("spared", MaintenanceClient::allStarted);
         if (problem != null) {
             return problem;
         }
         var url = lost.peer().url();
-        lost.loseData();
-        problem = operator.until("removed", upkeep -> isRemoved(upkeep, url));
+        lost.deleteData();
+        problem =
+                stepRunner.retryUntilDone(
+                        "removed", maintenanceClient -> isRemoved(maintenanceClient, url));
         if (problem == null) {
-            problem = operator.until("added", upkeep -> isAdded(upkeep, url));
+            problem =
+                    stepRunner.retryUntilDone(
+                            "added", maintenanceClient -> isAdded(maintenanceClient, url));
         }
         if (problem == null) {
             cluster.start(lost);
@@ -44,15 +48,15 @@ final class MemberReplacement {
         return problem;
     }
 
-    private static boolean isRemoved(MaintenanceClient upkeep, String url) {
-        var left = upkeep.membersAt(url);
-        left.forEach(upkeep::remove);
+    private static boolean isRemoved(MaintenanceClient maintenanceClient, String url) {
+        var left = maintenanceClient.membersAt(url);
+        left.forEach(maintenanceClient::remove);
         return left.isEmpty();
     }
 
-    private static boolean isAdded(MaintenanceClient upkeep, String url) {
-        if (upkeep.membersAt(url).isEmpty()) {
-            upkeep.add(url);
+    private static boolean isAdded(MaintenanceClient maintenanceClient, String url) {
+        if (maintenanceClient.membersAt(url).isEmpty()) {
+            maintenanceClient.add(url);
             return false;
         }
         return true;

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Changes the membership of one member through the others. It repeats each step until the member
- * list shows it, since answers may be lost.
+ * Changes one member's membership through the other members. Repeats each step until the member
+ * list shows it, since responses may be lost.
  */
 final class MembershipStepRunner {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final long PAUSE_MILLIS = 300;
 
     private final ClusterMember subject;
@@ -30,19 +30,19 @@ final class MembershipStepRunner {
         this.others = cluster.members().stream().filter(member -> member != subject).toList();
     }
 
-    /** A step that one of the other members carries out. */
+    /** A step that is executed through one of the other members. */
     interface MembershipStep {
-        boolean isDone(MaintenanceClient upkeep);
+        boolean isDone(MaintenanceClient maintenanceClient);
     }
 
     /**
-     * Tries the step at the other members in turn.
+     * Tries the step on each of the other members in rotation.
      *
-     * @param what is done to the subject
+     * @param what the action, for the error message
      * @return the last error, or null on success
      */
-    @Nullable String until(String what, MembershipStep step) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+    @Nullable String retryUntilDone(String what, MembershipStep step) throws InterruptedException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         var last = "";
         for (int attempt = 0; System.nanoTime() < deadline; attempt++) {
             var member = others.get(attempt % others.size());
@@ -56,6 +56,6 @@ final class MembershipStepRunner {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
         return "%s could not be %s within %s, last %s"
-                .formatted(subject.name(), what, PATIENCE, last);
+                .formatted(subject.name(), what, TIMEOUT, last);
     }
 }

@@ -5,17 +5,17 @@ import java.time.Duration;
 /**
  * The amount of traffic in a round.
  *
- * @param clients number of concurrent clients
- * @param pause mean time between a client's answer and its next call
- * @param watchers in addition to one at each member that watches everything
- * @param time of traffic and faults, without recovery and checks
+ * @param clients the number of concurrent clients
+ * @param pause the mean time between a client's response and its next call
+ * @param watchers the number of watchers in addition to one per member that watches everything
+ * @param time the duration of traffic and faults, excluding recovery and checks
  */
 public record LoadProfile(int clients, Duration pause, int watchers, Duration time) {
 
     public LoadProfile {
         if (clients < 1 || watchers < 0 || !time.isPositive()) {
             throw new IllegalArgumentException(
-                    "a round needs a client and a time: "
+                    "a round needs a client and a positive duration: "
                             + clients
                             + " clients, "
                             + watchers
@@ -24,12 +24,12 @@ public record LoadProfile(int clients, Duration pause, int watchers, Duration ti
         }
     }
 
-    /** Enough for conflicts on every key, yet bearable for two cores. */
-    public static LoadProfile usual() {
+    /** Enough load for conflicts on every key, yet light enough for two cores. */
+    public static LoadProfile defaults() {
         return new LoadProfile(8, Duration.ofMillis(30), 4, Duration.ofSeconds(20));
     }
 
-    public LoadProfile lasting(Duration other) {
+    public LoadProfile withDuration(Duration other) {
         return new LoadProfile(clients, pause, watchers, other);
     }
 }

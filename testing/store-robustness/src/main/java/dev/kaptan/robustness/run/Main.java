@@ -11,7 +11,10 @@ import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/** {@code testing/store-robustness/run}: runs rounds until the time is over or a check fails. */
+/**
+ * The entry point of {@code testing/store-robustness/run}. Runs rounds until the time is up or a
+ * check fails.
+ */
 public final class Main {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
@@ -34,18 +37,19 @@ public final class Main {
         var kept = options.directory();
         var directory = kept == null ? Files.createTempDirectory("state-proof") : kept;
         Files.createDirectories(directory);
-        say(options.toString());
-        var problems = prove(options, directory);
-        problems.forEach(Main::say);
+        print(options.toString());
+        var problems = runOnCluster(options, directory);
+        problems.forEach(Main::print);
         if (problems.isEmpty() && kept == null) {
             DirectoryTrees.delete(directory);
         }
         return problems.isEmpty();
     }
 
-    private static List<String> prove(RobustnessOptions options, Path directory)
+    private static List<String> runOnCluster(RobustnessOptions options, Path directory)
             throws IOException, InterruptedException {
-        try (var database = options.ownDatabase() ? PostgresContainer.start(options.ports()) : null;
+        try (var postgresContainer =
+                        options.ownDatabase() ? PostgresContainer.start(options.ports()) : null;
                 var cluster =
                         new ProcessCluster(
                                 options.engine(),
@@ -53,31 +57,31 @@ public final class Main {
                                 directory,
                                 options.ports(),
                                 options.disks(),
-                                database)) {
-            var proof =
+                                postgresContainer)) {
+            var robustnessRun =
                     new RobustnessRun(
                             cluster,
                             options.load(),
                             options.faults(),
                             options.seed(),
                             directory,
-                            Main::say);
-            var problems = rounds(proof, System.nanoTime() + options.time().toNanos());
-            say(proof.totals().toString());
+                            Main::print);
+            var problems = rounds(robustnessRun, System.nanoTime() + options.time().toNanos());
+            print(robustnessRun.totals().toString());
             return problems;
         }
     }
 
-    private static List<String> rounds(RobustnessRun proof, long end)
+    private static List<String> rounds(RobustnessRun robustnessRun, long end)
             throws IOException, InterruptedException {
         var problems = List.<String>of();
         while (problems.isEmpty() && System.nanoTime() < end) {
-            problems = proof.round();
+            problems = robustnessRun.round();
         }
         return problems;
     }
 
-    private static void say(String text) {
+    private static void print(String text) {
         System.out.println(LocalTime.now().format(TIME) + " " + text);
     }
 }

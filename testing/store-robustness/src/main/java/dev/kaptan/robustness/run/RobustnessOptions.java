@@ -38,8 +38,7 @@ record RobustnessOptions(
                 [--round-seconds 20] [--clients 8] [--pause-millis 30] [--watchers 4]
                 [--faults kill,pause,isolate,...] [--etcd PROGRAM]
                 [--database JDBC-URL] [--database-user NAME] [--database-password PASSWORD] [--ports FIRST-LAST] [--directory KEPT]
-            Without --database the run starts a PostgreSQL of its own, which faults may meet as well. Without --faults it is all
-            that are possible: some need links between members, a database of the run's own, or the right to mount file systems.
+            Without --database the run starts its own PostgreSQL, which is also subject to faults. Without --faults all possible faults are used: some need links between members, the run's own database, or permission to mount file systems.
             faults:\
             """
                     + String.join(
@@ -49,25 +48,27 @@ record RobustnessOptions(
                                     .toList());
 
     static RobustnessOptions parse(String... arguments) throws IOException, InterruptedException {
-        var given = read(arguments);
-        int members = Integer.parseInt(given.take("members", "1"));
-        boolean ownDatabase = given.has("engine", "postgresql") && !given.has("database");
-        var engine = engine(given, ownDatabase);
-        var wanted = faults(given.take("faults", ""));
-        var possible = possible(engine, members, ownDatabase, wanted);
+        var parsedArguments = read(arguments);
+        int members = Integer.parseInt(parsedArguments.take("members", "1"));
+        boolean ownDatabase =
+                parsedArguments.has("engine", "postgresql") && !parsedArguments.has("database");
+        var engine = engine(parsedArguments, ownDatabase);
+        var desired = faults(parsedArguments.take("faults", ""));
+        var possible = possible(engine, members, ownDatabase, desired);
         var options =
                 new RobustnessOptions(
                         engine,
                         members,
-                        Duration.ofMillis((long) (60_000 * given.takeDouble("minutes", 10))),
-                        Long.parseLong(given.take("seed", randomSeed())),
-                        load(given),
-                        wanted == null ? possible : wanted,
+                        Duration.ofMillis(
+                                (long) (60_000 * parsedArguments.takeDouble("minutes", 10))),
+                        Long.parseLong(parsedArguments.take("seed", randomSeed())),
+                        load(parsedArguments),
+                        desired == null ? possible : desired,
                         possible.contains(Fault.FULL_DISK),
                         ownDatabase,
-                        ports(given.take("ports", "")),
-                        directory(given.take("directory", "")));
-        given.requireEmpty();
+                        ports(parsedArguments.take("ports", "")),
+                        directory(parsedArguments.take("directory", "")));
+        parsedArguments.requireEmpty();
         options.requirePossible(possible);
         return options;
     }
@@ -76,22 +77,27 @@ record RobustnessOptions(
         return Long.toString(ThreadLocalRandom.current().nextLong(1_000_000));
     }
 
-    private static LoadProfile load(ParsedArguments given) {
-        var usual = LoadProfile.usual();
+    private static LoadProfile load(ParsedArguments parsedArguments) {
+        var usual = LoadProfile.defaults();
         return new LoadProfile(
-                (int) given.takeDouble("clients", usual.clients()),
+                (int) parsedArguments.takeDouble("clients", usual.clients()),
                 Duration.ofMillis(
-                        (long) given.takeDouble("pause-millis", usual.pause().toMillis())),
-                (int) given.takeDouble("watchers", usual.watchers()),
-                Duration.ofSeconds((long) given.takeDouble("round-seconds", 20)));
+                        (long)
+                                parsedArguments.takeDouble(
+                                        "pause-millis", usual.pause().toMillis())),
+                (int) parsedArguments.takeDouble("watchers", usual.watchers()),
+                Duration.ofSeconds((long) parsedArguments.takeDouble("round-seconds", 20)));
     }
 
     private void requirePossible(Set<Fault> possible) throws IOException, InterruptedException {
         for (var fault : faults) {
             if (!possible.contains(fault)) {
-                var why = fault.need() == FaultRequirement.DISKS ? ProcessCluster.noDisks() : null;
+                var why =
+                        fault.requirement() == FaultRequirement.DISKS
+                                ? ProcessCluster.diskUnsupportedReason()
+                                : null;
                 throw new IllegalArgumentException(
-                        fault + " needs " + fault.need() + (why == null ? "" : ": " + why));
+                        fault + " needs " + fault.requirement() + (why == null ? "" : ": " + why));
             }
         }
     }
@@ -102,10 +108,13 @@ record RobustnessOptions(
                 .formatted(seed, members, engine.getClass().getSimpleName(), load, faults);
     }
 
-    private static EngineUnderTest engine(ParsedArguments given, boolean ownDatabase) {
-        var etcd = Path.of(given.take("etcd", EngineUnderTest.EtcdEngine.INSTALLED.toString()));
+    private static EngineUnderTest engine(ParsedArguments parsedArguments, boolean ownDatabase) {
+        var etcd =
+                Path.of(
+                        parsedArguments.take(
+                                "etcd", EngineUnderTest.EtcdEngine.INSTALLED.toString()));
         var classPath = System.getProperty("java.class.path");
-        return switch (given.take("engine", "ratis")) {
+        return switch (parsedArguments.take("engine", "ratis")) {
             case "etcd" -> new EngineUnderTest.EtcdEngine(etcd);
             case "ratis" -> new EngineUnderTest.KaptanEngine(classPath, Map.of());
             case "postgresql" ->
@@ -113,14 +122,14 @@ record RobustnessOptions(
                             ? EngineUnderTest.KaptanEngine.onDatabase(classPath)
                             : EngineUnderTest.KaptanEngine.onPostgresql(
                                     classPath,
-                                    given.take("database", ""),
-                                    given.take("database-user", "kaptan"),
-                                    given.take("database-password", "kaptan"));
-            case String other -> throw new IllegalArgumentException("no engine is called " + other);
+                                    parsedArguments.take("database", ""),
+                                    parsedArguments.take("database-user", "kaptan"),
+                                    parsedArguments.take("database-password", "kaptan"));
+            case String other -> throw new IllegalArgumentException("unknown engine " + other);
         };
     }
 
-    /** Null selects all possible faults. */
+    /** Returns null, meaning all possible faults, if no names are given. */
     private static @Nullable Set<Fault> faults(String names) {
         if (names.isEmpty()) {
             return null;
@@ -136,10 +145,10 @@ record RobustnessOptions(
      * Probes for disk support only if a selected fault needs it, since the probe takes a moment.
      */
     private static Set<Fault> possible(
-            EngineUnderTest engine, int members, boolean ownDatabase, @Nullable Set<Fault> wanted)
+            EngineUnderTest engine, int members, boolean ownDatabase, @Nullable Set<Fault> desired)
             throws IOException, InterruptedException {
         var met = EnumSet.of(FaultRequirement.NOTHING);
-        boolean quorum = engine.elects() && members > 1;
+        boolean quorum = engine.usesRaft() && members > 1;
         if (quorum) {
             met.add(FaultRequirement.QUORUM);
         }
@@ -150,12 +159,14 @@ record RobustnessOptions(
             met.add(FaultRequirement.DATABASE);
         }
         boolean disks =
-                wanted == null || wanted.stream().anyMatch(each -> each.need() == FaultRequirement.DISKS);
-        if (disks && engine.elects() && ProcessCluster.noDisks() == null) {
+                desired == null
+                        || desired.stream()
+                                .anyMatch(each -> each.requirement() == FaultRequirement.DISKS);
+        if (disks && engine.usesRaft() && ProcessCluster.diskUnsupportedReason() == null) {
             met.add(FaultRequirement.DISKS);
         }
         var possible = EnumSet.allOf(Fault.class);
-        possible.removeIf(fault -> !met.contains(fault.need()));
+        possible.removeIf(fault -> !met.contains(fault.requirement()));
         return possible;
     }
 
@@ -203,7 +214,7 @@ record RobustnessOptions(
 
         void requireEmpty() {
             if (!values.isEmpty()) {
-                throw new IllegalArgumentException("no option is called " + values.keySet());
+                throw new IllegalArgumentException("unknown options " + values.keySet());
             }
         }
     }

@@ -33,10 +33,10 @@ import java.util.function.Consumer;
 /** One round: traffic with faults, then recovery, then the check of the history. */
 final class RobustnessRound {
 
-    /** Limits the recovery. It allows for slow starts of JVMs on a busy machine. */
-    private static final Duration HEALING = Duration.ofMinutes(3);
+    /** Allows for slow JVM starts on a busy host. */
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
 
-    private static final Duration CALL = Duration.ofSeconds(5);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
     private static final KeySpan TRAFFIC = KeySpan.prefix("k");
 
     private final ProcessCluster cluster;
@@ -45,10 +45,15 @@ final class RobustnessRound {
     private final String name;
     private final SplittableRandom random;
     private final AtomicBoolean stop = new AtomicBoolean();
-    private final List<Fault> done = new ArrayList<>();
+    private final List<Fault> injected = new ArrayList<>();
     private final List<String> stuck = new ArrayList<>();
 
-    RobustnessRound(ProcessCluster cluster, LoadProfile load, HistoryRecorder recorder, String name, long seed) {
+    RobustnessRound(
+            ProcessCluster cluster,
+            LoadProfile load,
+            HistoryRecorder recorder,
+            String name,
+            long seed) {
         this.cluster = cluster;
         this.load = load;
         this.recorder = recorder;
@@ -56,23 +61,28 @@ final class RobustnessRound {
         this.random = new SplittableRandom(seed);
     }
 
-    RoundResult run(ModelState before, List<RecordedCall> pending, Set<Fault> faults, Consumer<String> report)
+    RoundResult run(
+            ModelState before,
+            List<RecordedCall> pending,
+            Set<Fault> faults,
+            Consumer<String> report)
             throws IOException, InterruptedException {
         var plan = FaultPlan.random(random.split(), faults, cluster.members().size(), load.time());
         var watchers = watchers(before.revision() + 1);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
                 watchers.forEach(threads::submit);
-                // Faults start only after all members have answered once.
-                settle("begun");
-                disturb(threads, plan, report);
+                // Faults start only after all members have responded once.
+                awaitWritable("begun");
+                runTrafficAndFaults(threads, plan, report);
                 if (stuck.isEmpty()) {
-                    settle("healed");
+                    awaitWritable("healed");
                 }
                 if (stuck.isEmpty()) {
-                    converge();
+                    awaitConvergence();
                 }
-                // Watchers end last: leases may end at any time, and their events must be recorded.
+                // Stop the watchers last: leases may expire at any time, and their events must be
+                // recorded.
                 if (stuck.isEmpty()) {
                     drain(watchers);
                 }
@@ -88,19 +98,20 @@ final class RobustnessRound {
                         pending,
                         recorder.calls(),
                         recorder.watches());
-        return new RoundResult(history, HistoryChecker.check(history), done, stuck);
+        return new RoundResult(history, HistoryChecker.check(history), injected, stuck);
     }
 
-    private void disturb(ExecutorService threads, FaultPlan plan, Consumer<String> report)
+    private void runTrafficAndFaults(
+            ExecutorService threads, FaultPlan plan, Consumer<String> report)
             throws IOException, InterruptedException {
         var traffic = new ArrayList<java.util.concurrent.Future<?>>();
         for (int i = 0; i < load.clients(); i++) {
             traffic.add(threads.submit(client(i)));
         }
         long end = System.nanoTime() + load.time().toNanos();
-        var nemesis = new FaultInjector(cluster, recorder, report);
-        var problem = nemesis.run(plan, () -> System.nanoTime() > end);
-        done.addAll(nemesis.done());
+        var faultInjector = new FaultInjector(cluster, recorder, report);
+        var problem = faultInjector.run(plan, () -> System.nanoTime() > end);
+        injected.addAll(faultInjector.injected());
         if (problem != null) {
             stuck.add(problem);
         }
@@ -125,7 +136,7 @@ final class RobustnessRound {
     }
 
     /**
-     * One watcher of everything at each member, and others that filter, reconnect and change
+     * Creates one watcher of all keys per member, and others that filter, reconnect and switch
      * members.
      */
     private List<ResumingWatcher> watchers(long next) {
@@ -137,7 +148,8 @@ final class RobustnessRound {
         }
         for (int i = 0; i < load.watchers(); i++) {
             var filter = EventFilter.values()[random.nextInt(EventFilter.values().length)];
-            var span = random.nextBoolean() ? TRAFFIC : KeySpan.prefix("k" + random.nextInt(4) + "/");
+            var span =
+                    random.nextBoolean() ? TRAFFIC : KeySpan.prefix("k" + random.nextInt(4) + "/");
             var sight = new ResumingWatcher.WatchBehavior(filter, random.nextBoolean(), true);
             watchers.add(watcher("watcher" + i, span, sight, cluster.members(), next));
         }
@@ -145,22 +157,30 @@ final class RobustnessRound {
     }
 
     private ResumingWatcher watcher(
-            String watcher, KeySpan span, ResumingWatcher.WatchBehavior sight, List<ClusterMember> members, long next) {
+            String watcher,
+            KeySpan span,
+            ResumingWatcher.WatchBehavior sight,
+            List<ClusterMember> members,
+            long next) {
         return new ResumingWatcher(watcher, span, sight, members, next, recorder, random.split());
     }
 
-    /** Writes through each member until it answers. After that, every call must succeed. */
-    private void settle(String phase) throws InterruptedException {
+    /** Writes through each member until it succeeds. After that, every call must succeed. */
+    private void awaitWritable(String phase) throws InterruptedException {
         for (var member : cluster.members()) {
-            long deadline = System.nanoTime() + HEALING.toNanos();
+            long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
             int attempt = 0;
             while (!write(member, phase + attempt++)) {
                 if (member.hasDied()) {
-                    stuck.add(member.name() + " has ended by itself, see its log");
+                    stuck.add(member.name() + " exited unexpectedly, see its log");
                     return;
                 }
                 if (System.nanoTime() > deadline) {
-                    stuck.add(member.name() + " answers no write " + HEALING + " after healing");
+                    stuck.add(
+                            member.name()
+                                    + " accepts no write "
+                                    + RECOVERY_TIMEOUT
+                                    + " after healing");
                     return;
                 }
                 TimeUnit.MILLISECONDS.sleep(300);
@@ -171,33 +191,33 @@ final class RobustnessRound {
     private boolean write(ClusterMember member, String attempt) {
         var value = "%s/settled/%s/%s".formatted(name, member.name(), attempt);
         var put = new ModelRequest.Put("settled/" + member.name(), value, 0, true);
-        return ask(member, put) instanceof CallOutcome.Succeeded;
+        return call(member, put) instanceof CallOutcome.Succeeded;
     }
 
     private void drain(List<ResumingWatcher> watchers) throws InterruptedException {
         long goal = recorder.newestRevision();
         watchers.forEach(watcher -> watcher.finishAt(goal));
-        long deadline = System.nanoTime() + HEALING.toNanos();
+        long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
         while (!watchers.stream().allMatch(ResumingWatcher::isComplete)) {
             if (System.nanoTime() > deadline) {
                 watchers.stream()
                         .filter(watcher -> !watcher.isComplete())
                         .forEach(watcher ->
-                                stuck.add(watcher.name() + " was not shown revision " + goal));
+                                stuck.add(watcher.name() + " did not receive revision " + goal));
                 return;
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }
     }
 
-    /** Waits until each member by itself has applied every revision. */
-    private void converge() throws InterruptedException {
+    /** Waits until each member has applied every revision locally. */
+    private void awaitConvergence() throws InterruptedException {
         long goal = recorder.newestRevision();
         for (var member : cluster.members()) {
-            long deadline = System.nanoTime() + HEALING.toNanos();
-            while (!knows(member, goal)) {
+            long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
+            while (!hasApplied(member, goal)) {
                 if (System.nanoTime() > deadline) {
-                    stuck.add(member.name() + " did not come to know revision " + goal);
+                    stuck.add(member.name() + " did not apply revision " + goal);
                     break;
                 }
                 TimeUnit.MILLISECONDS.sleep(200);
@@ -205,15 +225,15 @@ final class RobustnessRound {
         }
     }
 
-    private boolean knows(ClusterMember member, long goal) {
-        return ask(member, ModelRequest.Get.serializable(KeySpan.ALL))
-                        instanceof CallOutcome.Succeeded(long revision, var answer)
+    private boolean hasApplied(ClusterMember member, long goal) {
+        return call(member, ModelRequest.Get.serializable(KeySpan.ALL))
+                        instanceof CallOutcome.Succeeded(long revision, var response)
                 && revision >= goal;
     }
 
-    private CallOutcome ask(ClusterMember member, ModelRequest request) {
+    private CallOutcome call(ClusterMember member, ModelRequest request) {
         try (var client = new MemberClient(member.port())) {
-            return recorder.call("settle", member.name(), client, request, CALL);
+            return recorder.call("settle", member.name(), client, request, CALL_TIMEOUT);
         }
     }
 }

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Runs rounds on one cluster. Each round starts from the verified state of the last. */
+/** Runs rounds on one cluster. Each round starts from the verified state of the previous one. */
 public final class RobustnessRun {
 
-    /** After this many rounds a call without an answer can no longer take effect. */
-    private static final int ROUNDS_TO_COME_THROUGH = 2;
+    /** After this many rounds, a call without a response can no longer take effect. */
+    private static final int MAX_PENDING_ROUNDS = 2;
 
     private final ProcessCluster cluster;
     private final LoadProfile load;
@@ -28,7 +28,7 @@ public final class RobustnessRun {
     private final long origin = System.nanoTime();
     private final List<List<RecordedCall>> pending = new ArrayList<>();
     private final RunTotals totals = new RunTotals();
-    private ModelState state = ModelState.fresh();
+    private ModelState state = ModelState.initial();
     private int rounds;
 
     /**
@@ -50,7 +50,7 @@ public final class RobustnessRun {
     }
 
     /**
-     * One round.
+     * Runs one round.
      *
      * @return the violations; empty for a clean round
      */
@@ -59,19 +59,20 @@ public final class RobustnessRun {
         var recorder = new HistoryRecorder(origin, state.revision());
         var round = new RobustnessRound(cluster, load, recorder, name, seed + rounds);
         var carried = pending.stream().flatMap(List::stream).toList();
-        var outcomes = round.run(state, carried, faults, text -> report.accept(name + " " + text));
+        var roundResult =
+                round.run(state, carried, faults, text -> report.accept(name + " " + text));
         double loadAverage = RunTotals.load();
-        report.accept("%s %s, load %.1f".formatted(name, outcomes.summary(), loadAverage));
-        totals.add(outcomes, loadAverage);
-        carryOn(outcomes);
-        if (outcomes.isClean()) {
+        report.accept("%s %s, load %.1f".formatted(name, roundResult.summary(), loadAverage));
+        totals.add(roundResult, loadAverage);
+        carryOver(roundResult);
+        if (roundResult.isClean()) {
             return List.of();
         }
         var file = directory.resolve("history-" + name + ".txt");
-        outcomes.writeTo(file);
+        roundResult.writeTo(file);
         var problems = new ArrayList<String>();
-        outcomes.verdict().violations().forEach(each -> problems.add(each.toString()));
-        problems.addAll(outcomes.stuck());
+        roundResult.checkResult().violations().forEach(each -> problems.add(each.toString()));
+        problems.addAll(roundResult.stuck());
         problems.add("seed " + seed + ", round " + name + ", history in " + file);
         return problems;
     }
@@ -80,13 +81,13 @@ public final class RobustnessRun {
         return totals;
     }
 
-    private void carryOn(RoundResult outcomes) {
-        state = outcomes.verdict().after();
-        var still = Set.copyOf(outcomes.verdict().pending());
+    private void carryOver(RoundResult roundResult) {
+        state = roundResult.checkResult().after();
+        var still = Set.copyOf(roundResult.checkResult().pending());
         pending.replaceAll(calls -> calls.stream().filter(still::contains).toList());
-        var earlier = Set.copyOf(outcomes.history().pending());
+        var earlier = Set.copyOf(roundResult.history().pending());
         pending.add(still.stream().filter(call -> !earlier.contains(call)).toList());
-        if (pending.size() > ROUNDS_TO_COME_THROUGH) {
+        if (pending.size() > MAX_PENDING_ROUNDS) {
             pending.removeFirst();
         }
     }

@@ -18,7 +18,8 @@ import java.util.List;
  *
  * @param stuck components that did not recover in time
  */
-record RoundResult(OperationHistory history, CheckResult verdict, List<Fault> faults, List<String> stuck) {
+record RoundResult(
+        OperationHistory history, CheckResult checkResult, List<Fault> faults, List<String> stuck) {
 
     private static final double NANOS = 1e9;
 
@@ -28,17 +29,17 @@ record RoundResult(OperationHistory history, CheckResult verdict, List<Fault> fa
     }
 
     boolean isClean() {
-        return verdict.isClean() && stuck.isEmpty();
+        return checkResult.isClean() && stuck.isEmpty();
     }
 
     String summary() {
-        return "%d calls (%d answered, %d refused, %d lost of which %d happened), %d watches with %d messages, up to revision %d, longest without a write %.1f s: %s"
+        return "%d calls (%d succeeded, %d rejected, %d lost of which %d took effect), %d watches with %d messages, up to revision %d, longest without a write %.1f s: %s"
                 .formatted(
                         history.calls().size(),
-                        answered(),
-                        refused(),
+                        succeeded(),
+                        rejected(),
                         lost(),
-                        verdict.recovered(),
+                        checkResult.recovered(),
                         history.watches().size(),
                         messages(),
                         history.lastRevision(),
@@ -46,11 +47,11 @@ record RoundResult(OperationHistory history, CheckResult verdict, List<Fault> fa
                         isClean() ? "clean" : "NOT CLEAN");
     }
 
-    long answered() {
+    long succeeded() {
         return count(CallOutcome.Succeeded.class);
     }
 
-    long refused() {
+    long rejected() {
         return count(CallOutcome.Rejected.class);
     }
 
@@ -69,7 +70,7 @@ record RoundResult(OperationHistory history, CheckResult verdict, List<Fault> fa
     double secondsWithoutWrite() {
         var ends =
                 history.calls().stream()
-                        .filter(RoundResult::wrote)
+                        .filter(RoundResult::isWrite)
                         .mapToLong(RecordedCall::end)
                         .sorted()
                         .toArray();
@@ -80,15 +81,15 @@ record RoundResult(OperationHistory history, CheckResult verdict, List<Fault> fa
         return longest / NANOS;
     }
 
-    private static boolean wrote(RecordedCall call) {
-        return call.outcome() instanceof CallOutcome.Succeeded(long revision, var answer)
-                && answer.changedKeys();
+    private static boolean isWrite(RecordedCall call) {
+        return call.outcome() instanceof CallOutcome.Succeeded(long revision, var response)
+                && response.changedKeys();
     }
 
-    /** A readable report. */
+    /** Writes a human-readable report. */
     void writeTo(Path file) throws IOException {
         try (var out = new PrintWriter(Files.newBufferedWriter(file))) {
-            verdict.violations().forEach(out::println);
+            checkResult.violations().forEach(out::println);
             stuck.forEach(out::println);
             out.println("before: " + history.before());
             history.calls().stream()

@@ -7,38 +7,38 @@ import java.util.DoubleSummaryStatistics;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The totals of a run. */
+/** Aggregated statistics of a robustness run. */
 public final class RunTotals {
 
     private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
     private final DoubleSummaryStatistics loads = new DoubleSummaryStatistics();
     private long rounds;
     private long calls;
-    private long answered;
-    private long refused;
+    private long succeeded;
+    private long rejected;
     private long lost;
     private long recovered;
     private long messages;
     private long revision;
     private double longestWithoutWrite;
 
-    /** The machine's load average over one minute. */
+    /** Returns the host's one-minute load average. */
     static double load() {
         return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     }
 
-    void add(RoundResult outcomes, double load) {
+    void add(RoundResult roundResult, double load) {
         rounds++;
         loads.accept(load);
-        calls += outcomes.history().calls().size();
-        answered += outcomes.answered();
-        refused += outcomes.refused();
-        lost += outcomes.lost();
-        recovered += outcomes.verdict().recovered();
-        messages += outcomes.messages();
-        revision = outcomes.history().lastRevision();
-        longestWithoutWrite = Math.max(longestWithoutWrite, outcomes.secondsWithoutWrite());
-        outcomes.faults().forEach(fault -> faults.merge(fault, 1, Integer::sum));
+        calls += roundResult.history().calls().size();
+        succeeded += roundResult.succeeded();
+        rejected += roundResult.rejected();
+        lost += roundResult.lost();
+        recovered += roundResult.checkResult().recovered();
+        messages += roundResult.messages();
+        revision = roundResult.history().lastRevision();
+        longestWithoutWrite = Math.max(longestWithoutWrite, roundResult.secondsWithoutWrite());
+        roundResult.faults().forEach(fault -> faults.merge(fault, 1, Integer::sum));
     }
 
     @Override
@@ -46,12 +46,12 @@ public final class RunTotals {
         if (rounds == 0) {
             return "0 rounds";
         }
-        return "%d rounds, %d calls (%d answered, %d refused, %d lost of which %d happened), %d messages of watches, up to revision %d, longest without a write %.1f s, load %.1f to %.1f, mean %.1f; %d faults: %s"
+        return "%d rounds, %d calls (%d succeeded, %d rejected, %d lost of which %d took effect), %d watch messages, up to revision %d, longest without a write %.1f s, load %.1f to %.1f, mean %.1f; %d faults: %s"
                 .formatted(
                         rounds,
                         calls,
-                        answered,
-                        refused,
+                        succeeded,
+                        rejected,
                         lost,
                         recovered,
                         messages,

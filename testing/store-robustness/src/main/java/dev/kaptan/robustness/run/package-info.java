@@ -1,4 +1,4 @@
-/** The robustness run: rounds of traffic and faults, each checked before the next begins. */
+/** Runs robustness tests: rounds of traffic and faults, each checked before the next begins. */
 @NullMarked
 package dev.kaptan.robustness.run;
 

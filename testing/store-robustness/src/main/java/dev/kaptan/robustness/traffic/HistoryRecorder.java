@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Records the history of a round. Clients stop when it is full. */
 public final class HistoryRecorder {
 
-    private static final int FULL = 50_000;
+    private static final int MAX_CALLS = 50_000;
 
     private final long origin;
     private final ConcurrentLinkedQueue<RecordedCall> calls = new ConcurrentLinkedQueue<>();
@@ -24,7 +24,7 @@ public final class HistoryRecorder {
     private final AtomicLong newestRevision;
 
     /**
-     * @param origin of the clock that all rounds of a run share
+     * @param origin the origin of the clock that all rounds of a run share
      */
     public HistoryRecorder(long origin, long revision) {
         this.origin = origin;
@@ -37,13 +37,17 @@ public final class HistoryRecorder {
 
     /** Sends the request and records the call. */
     public CallOutcome call(
-            String name, String member, MemberClient client, ModelRequest request, Duration timeout) {
+            String name,
+            String member,
+            MemberClient client,
+            ModelRequest request,
+            Duration timeout) {
         long start = now();
         var outcome = client.call(request, timeout);
         calls.add(new RecordedCall(name, member, request, start, now(), outcome));
         size.incrementAndGet();
-        if (outcome instanceof CallOutcome.Succeeded(long revision, var answer)) {
-            saw(revision);
+        if (outcome instanceof CallOutcome.Succeeded(long revision, var response)) {
+            observeRevision(revision);
         }
         return outcome;
     }
@@ -52,17 +56,17 @@ public final class HistoryRecorder {
         watches.add(watch);
     }
 
-    void saw(long revision) {
+    void observeRevision(long revision) {
         newestRevision.accumulateAndGet(revision, Math::max);
     }
 
-    /** The highest revision in any answer so far. */
+    /** Returns the highest revision in any response so far. */
     public long newestRevision() {
         return newestRevision.get();
     }
 
     boolean isFull() {
-        return size.get() >= FULL;
+        return size.get() >= MAX_CALLS;
     }
 
     public List<RecordedCall> calls() {

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Generates the requests of one client from a seed. Only revisions and leases come from the store's
- * answers. Every value of a run is unique, which identifies each write.
+ * Generates one client's requests from a seed. Only revisions and leases come from the store's
+ * responses. Every value in a run is unique, which identifies each write.
  */
 final class RequestGenerator {
 
     private static final int GROUPS = 4;
     private static final int KEYS = 6;
-    private static final long SHORTEST_TTL = 3;
+    private static final long MIN_TTL = 3;
 
     private final SplittableRandom random;
     private final String prefix;
@@ -31,8 +31,8 @@ final class RequestGenerator {
     private int counter;
 
     /**
-     * @param prefix of all values, unique to this client and round
-     * @param base revision at the start of the round; no request reads an older one
+     * @param prefix the prefix of all values, unique to this client and round
+     * @param base the revision at the start of the round; no request reads an older one
      */
     RequestGenerator(SplittableRandom random, String prefix, long base) {
         this.random = random;
@@ -65,22 +65,22 @@ final class RequestGenerator {
 
     /** Remembers revisions for the comparisons of later requests. */
     void learn(CallOutcome outcome) {
-        if (outcome instanceof CallOutcome.Succeeded(long revision, var answer)) {
+        if (outcome instanceof CallOutcome.Succeeded(long revision, var modelResponse)) {
             newest = Math.max(newest, revision);
-            learn(answer);
+            learn(modelResponse);
         }
     }
 
-    private void learn(ModelResponse answer) {
-        switch (answer) {
+    private void learn(ModelResponse modelResponse) {
+        switch (modelResponse) {
             case ModelResponse.Range got -> got.items().forEach(this::learn);
-            case ModelResponse.Txn txn -> txn.answers().forEach(this::learn);
+            case ModelResponse.Txn txn -> txn.responses().forEach(this::learn);
             default -> {}
         }
     }
 
-    private void learn(ModelKeyValue item) {
-        known.put(item.key(), item.modRevision());
+    private void learn(ModelKeyValue keyValue) {
+        known.put(keyValue.key(), keyValue.modRevision());
     }
 
     /** Optimistic concurrency as in a controller: writes if the key is unchanged, else reads it. */
@@ -100,7 +100,7 @@ final class RequestGenerator {
                 List.of(ModelRequest.Get.newest(KeySpan.one(key))));
     }
 
-    /** Keys of different groups that one transaction changes together. */
+    /** Returns a transaction that changes keys of different groups together. */
     private ModelRequest severalKeys() {
         return new ModelRequest.Txn(
                 List.of(),
@@ -118,16 +118,20 @@ final class RequestGenerator {
             case 3, 4 -> ModelRequest.Get.newest(group());
             case 5 -> ModelRequest.Get.newest(KeySpan.prefix("k"));
             case 6 -> ModelRequest.Get.serializable(KeySpan.prefix("k"));
-            case 7 -> new ModelRequest.Get(KeySpan.prefix("k"), 0, 5, false, ModelRequest.ReadProjection.KEYS);
+            case 7 ->
+                    new ModelRequest.Get(
+                            KeySpan.prefix("k"), 0, 5, false, ModelRequest.ReadProjection.KEYS);
             case 8 -> new ModelRequest.Get(group(), 0, 0, false, ModelRequest.ReadProjection.COUNT);
-            default -> ModelRequest.Get.at(KeySpan.prefix("k"), base + random.nextLong(newest - base + 1));
+            default ->
+                    ModelRequest.Get.at(
+                            KeySpan.prefix("k"), base + random.nextLong(newest - base + 1));
         };
     }
 
     private ModelRequest leased() {
         if (lease == 0 || random.nextInt(12) == 0) {
             lease = 1 + random.nextLong(Long.MAX_VALUE - 1);
-            return new ModelRequest.LeaseGrant(lease, SHORTEST_TTL + random.nextInt(3));
+            return new ModelRequest.LeaseGrant(lease, MIN_TTL + random.nextInt(3));
         }
         return switch (random.nextInt(6)) {
             case 0 -> new ModelRequest.LeaseRevoke(lease);

@@ -14,57 +14,62 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Watches at one member after the other. It drops connections at random and resumes after the last
- * revision that it received. It ends once it has received everything up to a given revision.
+ * Watches each member in rotation. Drops connections at random and resumes after the last revision
+ * it received. Stops once it has received everything up to a given revision.
  */
 public final class ResumingWatcher implements Runnable {
 
     private static final long POLL_MILLIS = 200;
 
-    /** A stream that answers no progress request for this long counts as cut off. */
-    private static final long SILENCE = TimeUnit.SECONDS.toNanos(3);
+    /**
+     * A stream that does not respond to progress requests for this long is considered disconnected.
+     */
+    private static final long PROGRESS_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final String name;
-    private final WatchBehavior sight;
+    private final WatchBehavior watchBehavior;
     private final List<ClusterMember> members;
     private final HistoryRecorder recorder;
     private final SplittableRandom random;
     private final KeySpan span;
     private long next;
-    private int asked;
+    private int memberIndex;
     private volatile long goal = Long.MAX_VALUE;
     private volatile boolean complete;
     private volatile boolean abandoned;
 
     /**
-     * @param members to watch at, in turn
-     * @param next first revision to watch from
+     * @param members the members to watch, in rotation
+     * @param next the first revision to watch from
      */
     public ResumingWatcher(
             String name,
             KeySpan span,
-            WatchBehavior sight,
+            WatchBehavior watchBehavior,
             List<ClusterMember> members,
             long next,
             HistoryRecorder recorder,
             SplittableRandom random) {
         this.name = name;
         this.span = span;
-        this.sight = sight;
+        this.watchBehavior = watchBehavior;
         this.members = members;
         this.next = next;
         this.recorder = recorder;
         this.random = random;
     }
 
-    /** The watched span, and whether the watcher drops connections by itself. */
-    public record WatchBehavior(EventFilter filter, boolean previous, boolean restless) {}
+    /**
+     * A watcher's event filter, whether it requests previous values, and whether it drops
+     * connections deliberately.
+     */
+    public record WatchBehavior(EventFilter filter, boolean previous, boolean dropsConnections) {}
 
     public String name() {
         return name;
     }
 
-    /** Ends the watcher once it has received everything up to the revision. */
+    /** Stops the watcher once it has received everything up to the revision. */
     public void finishAt(long revision) {
         goal = revision;
     }
@@ -73,7 +78,7 @@ public final class ResumingWatcher implements Runnable {
         return complete;
     }
 
-    /** Ends the watcher immediately. */
+    /** Stops the watcher immediately. */
     public void abandon() {
         abandoned = true;
     }
@@ -82,8 +87,8 @@ public final class ResumingWatcher implements Runnable {
     public void run() {
         try {
             while (!complete && !abandoned) {
-                watchOnce(members.get(asked));
-                asked = (asked + 1) % members.size();
+                watchOnce(members.get(memberIndex));
+                memberIndex = (memberIndex + 1) % members.size();
                 Thread.sleep(100);
             }
         } catch (InterruptedException e) {
@@ -94,9 +99,11 @@ public final class ResumingWatcher implements Runnable {
     private void watchOnce(ClusterMember member) throws InterruptedException {
         long start = next;
         var deliveries = new ArrayList<WatchDelivery>();
-        var wanted = new ClientWatchStream.WatchOptions(span, start, sight.filter(), sight.previous());
+        var desired =
+                new ClientWatchStream.WatchOptions(
+                        span, start, watchBehavior.filter(), watchBehavior.previous());
         try (var client = new MemberClient(member.port());
-                var stream = new ClientWatchStream(client, recorder::now, wanted)) {
+                var stream = new ClientWatchStream(client, recorder::now, desired)) {
             follow(stream, deliveries);
         }
         if (!deliveries.isEmpty()) {
@@ -106,26 +113,27 @@ public final class ResumingWatcher implements Runnable {
                             member.name(),
                             span,
                             start,
-                            sight.filter(),
-                            sight.previous(),
+                            watchBehavior.filter(),
+                            watchBehavior.previous(),
                             complete ? goal : 0,
                             deliveries));
         }
     }
 
-    private void follow(ClientWatchStream stream, List<WatchDelivery> deliveries) throws InterruptedException {
-        long heard = recorder.now();
-        long limit = sight.restless() ? 1 + random.nextInt(60) : Integer.MAX_VALUE;
+    private void follow(ClientWatchStream stream, List<WatchDelivery> deliveries)
+            throws InterruptedException {
+        long lastMessageAt = recorder.now();
+        long limit = watchBehavior.dropsConnections() ? 1 + random.nextInt(60) : Integer.MAX_VALUE;
         while (!abandoned && !stream.hasEnded() && deliveries.size() < limit) {
             var delivery = stream.poll(POLL_MILLIS);
             if (delivery == null) {
-                if (recorder.now() - heard > SILENCE) {
+                if (recorder.now() - lastMessageAt > PROGRESS_TIMEOUT_NANOS) {
                     return;
                 }
                 stream.requestProgress();
                 continue;
             }
-            heard = recorder.now();
+            lastMessageAt = recorder.now();
             deliveries.add(delivery);
             if (advance(delivery)) {
                 return;
@@ -133,19 +141,20 @@ public final class ResumingWatcher implements Runnable {
         }
     }
 
-    /** Whether the watch is over. */
+    /** Processes a message and returns whether the watch has ended. */
     private boolean advance(WatchDelivery delivery) {
         switch (delivery) {
             case WatchDelivery.Created created -> {}
             case WatchDelivery.Events(long at, var changes) ->
                     next = Math.max(next, changes.getLast().revision() + 1);
-            case WatchDelivery.Progress(long at, long revision) -> next = Math.max(next, revision + 1);
+            case WatchDelivery.Progress(long at, long revision) ->
+                    next = Math.max(next, revision + 1);
             case WatchDelivery.Canceled(long at, long compacted, var reason) -> {
                 next = Math.max(next, compacted);
                 return true;
             }
         }
-        recorder.saw(next - 1);
+        recorder.observeRevision(next - 1);
         // Only a progress notification proves completeness: more events of the same revision may
         // follow.
         complete = next > goal;

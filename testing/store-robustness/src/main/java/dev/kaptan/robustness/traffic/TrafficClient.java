@@ -10,15 +10,15 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /**
- * One client: sends a request, waits for the answer, pauses. Without an answer it turns to the next
- * member.
+ * One client that sends a request, waits for the response and pauses. If there is no response, it
+ * switches to the next member.
  */
 public final class TrafficClient implements Runnable {
 
-    /** Exceeds the time of an election, so that most calls survive one. */
+    /** Longer than an election, so that most calls survive one. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Duration DOWN = Duration.ofMillis(150);
+    private static final Duration FAILURE_BACKOFF = Duration.ofMillis(150);
 
     private final String name;
     private final List<ClusterMember> members;
@@ -27,7 +27,7 @@ public final class TrafficClient implements Runnable {
     private final SplittableRandom random;
     private final Duration pause;
     private final BooleanSupplier stop;
-    private int asked;
+    private int memberIndex;
 
     public TrafficClient(
             int number,
@@ -43,34 +43,35 @@ public final class TrafficClient implements Runnable {
         this.random = random;
         this.pause = pause;
         this.stop = stop;
-        this.asked = number % members.size();
-        this.requests = new RequestGenerator(random.split(), valuePrefix, recorder.newestRevision());
+        this.memberIndex = number % members.size();
+        this.requests =
+                new RequestGenerator(random.split(), valuePrefix, recorder.newestRevision());
     }
 
     @Override
     public void run() {
         while (!stop.getAsBoolean() && !recorder.isFull()) {
-            var member = members.get(asked);
+            var member = members.get(memberIndex);
             try (var client = new MemberClient(member.port())) {
-                callUntilUnanswered(member, client);
+                callUntilFailure(member, client);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
             }
-            asked = (asked + 1) % members.size();
+            memberIndex = (memberIndex + 1) % members.size();
         }
     }
 
-    private void callUntilUnanswered(ClusterMember member, MemberClient client)
+    private void callUntilFailure(ClusterMember member, MemberClient client)
             throws InterruptedException {
         while (!stop.getAsBoolean() && !recorder.isFull()) {
             var outcome = recorder.call(name, member.name(), client, requests.next(), TIMEOUT);
             requests.learn(outcome);
             Thread.sleep(random.nextLong(2 * pause.toMillis() + 1));
             if (outcome instanceof CallOutcome.Unknown) {
-                // A stopped member refuses at once. Without a pause its refusals would fill the
-                // history.
-                Thread.sleep(DOWN);
+                // A stopped member refuses connections immediately. Without a pause, these failures
+                // would fill the history.
+                Thread.sleep(FAILURE_BACKOFF);
                 return;
             }
         }

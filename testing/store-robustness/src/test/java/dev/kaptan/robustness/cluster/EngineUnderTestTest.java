@@ -14,8 +14,10 @@ class EngineUnderTestTest {
     }
 
     @Test
-    void whatTheUserSaysOfADatabaseIsPassedOnAsItIs() {
-        var engine = EngineUnderTest.KaptanEngine.onPostgresql("jars", "jdbc:postgresql://PORT/a", "b", "PORT");
+    void passesUserDatabaseSettingsThroughUnchanged() {
+        var engine =
+                EngineUnderTest.KaptanEngine.onPostgresql(
+                        "jars", "jdbc:postgresql://PORT/a", "b", "PORT");
 
         assertThat(engine.command(launch(0)))
                 .contains(
@@ -24,7 +26,7 @@ class EngineUnderTestTest {
     }
 
     @Test
-    void theDatabaseOfTheRunIsReachedThroughThePortOfTheLaunch() {
+    void connectsToTheRunsDatabaseOnTheLaunchPort() {
         assertThat(EngineUnderTest.KaptanEngine.onDatabase("jars").command(launch(5)))
                 .contains("--kaptan.state.postgresql.url=" + PostgresContainer.url(5));
     }

@@ -18,13 +18,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
-/** The faults of disks are faults indeed; skipped where no file system may be mounted. */
+/** Tests that the injected disk faults take effect. Skipped if mounting is not permitted. */
 @Timeout(120)
 class LoopbackDiskTest {
 
     private static final int WRITES = 10_000;
 
-    /** Less than a freeze lasts, and more than a write takes that waits for nothing. */
+    /** Shorter than a freeze, and longer than an unblocked write. */
     private static final long NOTICEABLE = TimeUnit.MILLISECONDS.toNanos(100);
 
     @TempDir private Path directory;
@@ -33,7 +33,7 @@ class LoopbackDiskTest {
 
     @BeforeEach
     void mount() throws Exception {
-        var problem = LoopbackDisk.problem();
+        var problem = LoopbackDisk.unavailableReason();
         assumeTrue(problem == null, "file systems cannot be mounted here: " + problem);
         mounted = directory.resolve("mounted");
         disk = new LoopbackDisk(directory.resolve("image"), mounted);
@@ -47,7 +47,7 @@ class LoopbackDiskTest {
     }
 
     @Test
-    void aFullOneTakesNothingUntilItIsHealed() throws Exception {
+    void aFullDiskRejectsWritesUntilItIsHealed() throws Exception {
         disk.fill();
         var file = mounted.resolve("file");
         assertThatExceptionOfType(IOException.class)
@@ -59,7 +59,7 @@ class LoopbackDiskTest {
     }
 
     @Test
-    void onASlowOneWritesWaitUntilItIsHealed() throws Exception {
+    void aSlowDiskDelaysWritesUntilItIsHealed() throws Exception {
         disk.slowDown();
         try (var file =
                 FileChannel.open(

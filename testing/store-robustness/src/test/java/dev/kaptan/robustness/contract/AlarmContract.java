@@ -1,5 +1,9 @@
 package dev.kaptan.robustness.contract;
 
+import static dev.kaptan.robustness.contract.StoreFixture.putOf;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.etcd.api.AlarmMember;
 import dev.kaptan.etcd.api.AlarmRequest;
 import dev.kaptan.etcd.api.AlarmResponse;
@@ -9,23 +13,19 @@ import dev.kaptan.etcd.api.LeaseGrantRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.StatusRequest;
 import dev.kaptan.etcd.api.TxnRequest;
-import static dev.kaptan.robustness.contract.StoreFixture.putOf;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.grpc.Status;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** What a store that has outgrown its quota does, as whoever raises the alarm by hand sees it. */
+/** Tests the behavior of a store over its quota, by raising the alarm manually. */
 abstract class AlarmContract extends ContractSupport {
 
     private static final long MEMBER = 4711;
 
     @Test
-    void withoutSpaceItReadsAndDeletesButTakesNothing() {
+    void allowsReadsAndDeletesButRejectsNewDataWithoutSpace() {
         store().put(key("a"), "1");
         var raised = alarm(AlarmRequest.AlarmAction.ACTIVATE, AlarmType.NOSPACE);
         assertThat(raised.getAlarmsList())
@@ -39,9 +39,9 @@ abstract class AlarmContract extends ContractSupport {
                     .isEqualTo(raised.getAlarmsList());
             assertThat(status()).singleElement().asString().contains("alarm:NOSPACE");
             assertFull(() -> store().put(key("b"), "1"));
-            assertFull(() -> store().kv().txn(putting().build()));
-            assertFull(() -> store().leases().leaseGrant(leasing()));
-            assertThat(store().kv().txn(comparing()).getSucceeded()).isTrue();
+            assertFull(() -> store().kv().txn(putTxn().build()));
+            assertFull(() -> store().leases().leaseGrant(leaseGrant()));
+            assertThat(store().kv().txn(compareTxn()).getSucceeded()).isTrue();
             assertThat(store().has(key("a"))).isTrue();
             store().delete(key("a"));
             assertThat(store().has(key("a"))).isFalse();
@@ -52,12 +52,12 @@ abstract class AlarmContract extends ContractSupport {
         assertThat(status()).isEmpty();
     }
 
-    private TxnRequest.Builder putting() {
+    private TxnRequest.Builder putTxn() {
         return TxnRequest.newBuilder()
                 .addSuccess(RequestOp.newBuilder().setRequestPut(putOf(key("b"), "1")));
     }
 
-    private TxnRequest comparing() {
+    private TxnRequest compareTxn() {
         var version =
                 Compare.newBuilder()
                         .setKey(StoreFixture.bytes(key("a")))
@@ -66,7 +66,7 @@ abstract class AlarmContract extends ContractSupport {
         return TxnRequest.newBuilder().addCompare(version).build();
     }
 
-    private static LeaseGrantRequest leasing() {
+    private static LeaseGrantRequest leaseGrant() {
         return LeaseGrantRequest.newBuilder().setTTL(60).build();
     }
 
@@ -85,7 +85,7 @@ abstract class AlarmContract extends ContractSupport {
     }
 
     private static void assertFull(ThrowingCallable call) {
-        assertRefused(
+        assertRejected(
                 call, Status.Code.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded");
     }
 }

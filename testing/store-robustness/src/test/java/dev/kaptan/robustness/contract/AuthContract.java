@@ -1,5 +1,12 @@
 package dev.kaptan.robustness.contract;
 
+import static dev.kaptan.robustness.contract.StoreFixture.bytes;
+import static dev.kaptan.robustness.contract.StoreFixture.endOf;
+import static dev.kaptan.robustness.contract.StoreFixture.putOf;
+import static dev.kaptan.robustness.contract.StoreFixture.rangeOf;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.etcd.api.AuthDisableRequest;
 import dev.kaptan.etcd.api.AuthEnableRequest;
 import dev.kaptan.etcd.api.AuthGrpc;
@@ -15,13 +22,6 @@ import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.Permission;
 import dev.kaptan.etcd.api.WatchCreateRequest;
-import static dev.kaptan.robustness.contract.StoreFixture.bytes;
-import static dev.kaptan.robustness.contract.StoreFixture.endOf;
-import static dev.kaptan.robustness.contract.StoreFixture.putOf;
-import static dev.kaptan.robustness.contract.StoreFixture.rangeOf;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -33,45 +33,45 @@ import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;
 
-/** Who may do what; off unless it is switched on, and off again after each test. */
+/** Tests authentication and permissions. Auth is disabled by default and again after each test. */
 abstract class AuthContract extends ContractSupport {
 
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     @Test
-    void isOffAndCannotBeUsedUntilThereIsARoot() {
+    void isDisabledAndUnusableUntilARootUserExists() {
         var status = auth(store().channel()).authStatus(AuthStatusRequest.getDefaultInstance());
         assertThat(status.getEnabled()).isFalse();
-        assertRefused(
+        assertRejected(
                 () -> auth(store().channel()).authEnable(AuthEnableRequest.getDefaultInstance()),
                 Status.Code.FAILED_PRECONDITION,
                 "etcdserver: root user does not exist");
-        assertRefused(
+        assertRejected(
                 () -> token("root", "r"),
                 Status.Code.FAILED_PRECONDITION,
                 "etcdserver: authentication is not enabled");
     }
 
     @Test
-    void usersAndRolesExistOnceAndAreNamed() {
+    void usersAndRolesMustHaveUniqueNonEmptyNames() {
         var plain = auth(store().channel());
         var user = AuthUserAddRequest.newBuilder().setName("bob").setPassword("b").build();
         plain.userAdd(user);
-        assertRefused(
+        assertRejected(
                 () -> plain.userAdd(user),
                 Status.Code.FAILED_PRECONDITION,
                 "etcdserver: user name already exists");
-        assertRefused(
+        assertRejected(
                 () -> plain.userAdd(AuthUserAddRequest.getDefaultInstance()),
                 Status.Code.INVALID_ARGUMENT,
                 "etcdserver: user name is empty");
-        assertRefused(
+        assertRejected(
                 () -> plain.userGrantRole(grant("bob", "nobody")),
                 Status.Code.FAILED_PRECONDITION,
                 "etcdserver: role name not found");
         plain.userDelete(AuthUserDeleteRequest.newBuilder().setName("bob").build());
-        assertRefused(
+        assertRejected(
                 () -> plain.userDelete(AuthUserDeleteRequest.newBuilder().setName("bob").build()),
                 Status.Code.FAILED_PRECONDITION,
                 "etcdserver: user name not found");
@@ -79,17 +79,17 @@ abstract class AuthContract extends ContractSupport {
 
     @Test
     void usersMayDoWhatTheirRolesGrantAndNoMore() throws Exception {
-        switchOn();
+        enableAuth();
         try {
-            assertRefused(
+            assertRejected(
                     () -> store().put(key("a"), "nobody"),
                     Status.Code.INVALID_ARGUMENT,
                     "etcdserver: user name is empty");
-            assertRefused(
+            assertRejected(
                     () -> token("ann", "wrong"),
                     Status.Code.INVALID_ARGUMENT,
                     "etcdserver: authentication failed, invalid user ID or password");
-            assertRefused(
+            assertRejected(
                     () -> as("forged.1").put(putOf(key("a"), "1").build()),
                     Status.Code.UNAUTHENTICATED,
                     "etcdserver: invalid auth token");
@@ -104,26 +104,26 @@ abstract class AuthContract extends ContractSupport {
                                     .setKey(bytes(prefix))
                                     .setRangeEnd(bytes("\0"))
                                     .build()));
-            assertWatchesWhatIsItsOwn();
+            assertCanWatchOnlyOwnKeys();
         } finally {
-            switchOff();
+            disableAuth();
         }
         store().put("elsewhere", "everybody again");
     }
 
-    private void assertWatchesWhatIsItsOwn() throws InterruptedException {
+    private void assertCanWatchOnlyOwnKeys() throws InterruptedException {
         try (var watch = new BlockingWatchStream(with(token("ann", "a")))) {
             var all = WatchCreateRequest.newBuilder().setKey(bytes("\0")).setRangeEnd(bytes("\0"));
-            var refused = watch.create(all);
-            assertThat(refused.getCanceled()).isTrue();
-            assertThat(refused.getCancelReason()).contains("permission denied");
+            var rejected = watch.create(all);
+            assertThat(rejected.getCanceled()).isTrue();
+            assertThat(rejected.getCancelReason()).contains("permission denied");
             var own = WatchCreateRequest.newBuilder().setKey(bytes(key("a")));
             assertThat(watch.create(own).getCanceled()).isFalse();
         }
     }
 
-    /** The user {@code ann} owns what is below the prefix of this test. */
-    private void switchOn() {
+    /** Enables auth. The user {@code ann} has access to this test's key prefix. */
+    private void enableAuth() {
         var plain = auth(store().channel());
         for (var name : new String[] {"root", "ann"}) {
             plain.userAdd(
@@ -147,7 +147,7 @@ abstract class AuthContract extends ContractSupport {
         plain.authEnable(AuthEnableRequest.getDefaultInstance());
     }
 
-    private void switchOff() {
+    private void disableAuth() {
         auth(with(token("root", "r"))).authDisable(AuthDisableRequest.getDefaultInstance());
         var plain = auth(store().channel());
         for (var name : new String[] {"root", "ann"}) {
@@ -159,7 +159,7 @@ abstract class AuthContract extends ContractSupport {
     }
 
     private static void assertDenied(org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
-        assertRefused(call, Status.Code.PERMISSION_DENIED, "etcdserver: permission denied");
+        assertRejected(call, Status.Code.PERMISSION_DENIED, "etcdserver: permission denied");
     }
 
     private String token(String name, String password) {

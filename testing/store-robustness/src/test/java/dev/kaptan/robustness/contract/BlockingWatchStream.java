@@ -1,5 +1,7 @@
 package dev.kaptan.robustness.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.etcd.api.Event;
 import dev.kaptan.etcd.api.WatchCancelRequest;
 import dev.kaptan.etcd.api.WatchCreateRequest;
@@ -7,8 +9,6 @@ import dev.kaptan.etcd.api.WatchGrpc;
 import dev.kaptan.etcd.api.WatchProgressRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.etcd.api.WatchResponse;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.grpc.Channel;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -21,10 +21,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** A watch stream whose responses are taken one by one. */
+/** A watch stream whose responses are consumed one at a time. */
 final class BlockingWatchStream implements StreamObserver<WatchResponse>, AutoCloseable {
 
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final BlockingQueue<WatchResponse> responses = new LinkedBlockingQueue<>();
     private final ClientCallStreamObserver<WatchRequest> requests;
@@ -33,7 +33,7 @@ final class BlockingWatchStream implements StreamObserver<WatchResponse>, AutoCl
         requests = (ClientCallStreamObserver<WatchRequest>) WatchGrpc.newStub(channel).watch(this);
     }
 
-    /** Creates a watch and returns the answer to that. */
+    /** Creates a watch and returns the create response. */
     WatchResponse create(WatchCreateRequest.Builder request) throws InterruptedException {
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(request).build());
         return next();
@@ -50,12 +50,12 @@ final class BlockingWatchStream implements StreamObserver<WatchResponse>, AutoCl
     }
 
     WatchResponse next() throws InterruptedException {
-        var response = responses.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        assertThat(response).as("a response within " + PATIENCE_SECONDS + " s").isNotNull();
+        var response = responses.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        assertThat(response).as("a response within " + TIMEOUT_SECONDS + " s").isNotNull();
         return response;
     }
 
-    /** Events from the responses that fit, until there are so many. */
+    /** Collects events from matching responses until it has the given number. */
     List<Event> events(int count, Predicate<WatchResponse> which) throws InterruptedException {
         var events = new ArrayList<Event>();
         while (events.size() < count) {
@@ -83,7 +83,7 @@ final class BlockingWatchStream implements StreamObserver<WatchResponse>, AutoCl
 
     @Override
     public void onError(Throwable cause) {
-        // The test ends it, or misses the next response and says so.
+        // Either the test cancelled the stream, or it fails on the next missing response.
     }
 
     @Override

@@ -1,13 +1,13 @@
 package dev.kaptan.robustness.contract;
 
-import dev.kaptan.etcd.api.CompactionRequest;
-import dev.kaptan.etcd.api.RequestOp;
-import dev.kaptan.etcd.api.TxnRequest;
 import static dev.kaptan.robustness.contract.StoreFixture.bytes;
 import static dev.kaptan.robustness.contract.StoreFixture.rangeOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.etcd.api.CompactionRequest;
+import dev.kaptan.etcd.api.RequestOp;
+import dev.kaptan.etcd.api.TxnRequest;
 
 import io.grpc.Status;
 
@@ -19,14 +19,14 @@ abstract class CompactionContract extends ContractSupport {
             "etcdserver: mvcc: required revision has been compacted";
 
     @Test
-    void keepsTheRevisionItselfAndForgetsWhatIsBelow() {
+    void keepsTheCompactedRevisionAndDiscardsOlderOnes() {
         store().put(key("a"), "1");
         long kept = store().put(key("a"), "2");
         store().put(key("a"), "3");
         compact(kept, false);
         var past = store().range(rangeOf(key("a")).setRevision(kept));
         assertThat(past.getKvs(0).getValue()).isEqualTo(bytes("2"));
-        assertRefused(
+        assertRejected(
                 () -> store().range(rangeOf(key("a")).setRevision(kept - 1)),
                 Status.Code.OUT_OF_RANGE,
                 COMPACTED);
@@ -34,7 +34,7 @@ abstract class CompactionContract extends ContractSupport {
     }
 
     @Test
-    void isNoRevision() {
+    void createsNoRevision() {
         long revision = store().put(key("a"), "1");
         compact(revision, true);
         assertThat(store().revision()).isEqualTo(revision);
@@ -42,25 +42,26 @@ abstract class CompactionContract extends ContractSupport {
     }
 
     @Test
-    void happensOnceAndNotBeyondNow() {
+    void rejectsRepeatedAndFutureCompactions() {
         long revision = store().put(key("a"), "1");
         compact(revision, false);
-        assertRefused(() -> compact(revision, false), Status.Code.OUT_OF_RANGE, COMPACTED);
-        assertRefused(() -> compact(revision - 1, false), Status.Code.OUT_OF_RANGE, COMPACTED);
-        assertRefused(
+        assertRejected(() -> compact(revision, false), Status.Code.OUT_OF_RANGE, COMPACTED);
+        assertRejected(() -> compact(revision - 1, false), Status.Code.OUT_OF_RANGE, COMPACTED);
+        assertRejected(
                 () -> compact(revision + 100, false),
                 Status.Code.OUT_OF_RANGE,
                 "etcdserver: mvcc: required revision is a future revision");
     }
 
     @Test
-    void isRefusedInTransactionsToo() {
+    void compactedReadsAreAlsoRejectedInTransactions() {
         long revision = store().put(key("a"), "1");
         compact(revision, false);
         var read = rangeOf(key("a")).setRevision(revision - 1);
         var request =
                 TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(read));
-        assertRefused(() -> store().kv().txn(request.build()), Status.Code.OUT_OF_RANGE, COMPACTED);
+        assertRejected(
+                () -> store().kv().txn(request.build()), Status.Code.OUT_OF_RANGE, COMPACTED);
     }
 
     private void compact(long revision, boolean physical) {

@@ -1,9 +1,9 @@
 package dev.kaptan.robustness.contract;
 
-import dev.kaptan.etcd.api.LeaseRevokeRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.kaptan.etcd.api.LeaseRevokeRequest;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -13,12 +13,15 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Part of the contract. Tests share a store, so each works below a prefix of its own. */
+/**
+ * Base class for the parts of the store contract. Tests share one store, so each uses its own key
+ * prefix.
+ */
 abstract class ContractSupport {
 
     private static final AtomicInteger COUNTER = new AtomicInteger();
 
-    /** JUnit makes an instance for each test. */
+    /** Unique per test, because JUnit creates an instance for each test. */
     final String prefix = "t" + COUNTER.incrementAndGet() + "/";
 
     abstract StoreFixture store();
@@ -27,7 +30,10 @@ abstract class ContractSupport {
         return prefix + name;
     }
 
-    /** One that outlives all tests: where it ends, a revision is made that others would see. */
+    /**
+     * Grants a lease that outlives all tests. An expiry would create a revision that other tests
+     * would see.
+     */
     final long longLease() {
         return store().grant(600);
     }
@@ -36,23 +42,23 @@ abstract class ContractSupport {
         store().leases().leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
     }
 
-    static void assertRefused(ThrowingCallable call, Status.Code code, String text) {
+    static void assertRejected(ThrowingCallable call, Status.Code code, String text) {
         var failure = catchThrowableOfType(StatusRuntimeException.class, call);
         assertThat(failure).as("refusal with: " + text).isNotNull();
         assertThat(failure.getStatus().getDescription()).isEqualTo(text);
         assertThat(failure.getStatus().getCode()).isEqualTo(code);
     }
 
-    /** Waits until so many keys begin with a text. */
-    final void awaitKeys(String begin, int count) throws InterruptedException {
-        for (int attempt = 0; attempt < 1_200 && keys(begin).size() != count; attempt++) {
+    /** Waits until the given number of keys have the prefix. */
+    final void awaitKeys(String keyPrefix, int count) throws InterruptedException {
+        for (int attempt = 0; attempt < 1_200 && keys(keyPrefix).size() != count; attempt++) {
             Thread.sleep(50);
         }
-        assertThat(keys(begin)).hasSize(count);
+        assertThat(keys(keyPrefix)).hasSize(count);
     }
 
-    final List<String> keys(String begin) {
-        return store().range(StoreFixture.prefixOf(begin)).getKvsList().stream()
+    final List<String> keys(String keyPrefix) {
+        return store().range(StoreFixture.prefixOf(keyPrefix)).getKvsList().stream()
                 .map(each -> each.getKey().toStringUtf8())
                 .toList();
     }

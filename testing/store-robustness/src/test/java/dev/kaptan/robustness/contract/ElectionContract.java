@@ -1,5 +1,9 @@
 package dev.kaptan.robustness.contract;
 
+import static dev.kaptan.robustness.contract.StoreFixture.bytes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.etcd.api.CampaignRequest;
 import dev.kaptan.etcd.api.CampaignResponse;
 import dev.kaptan.etcd.api.ElectionGrpc;
@@ -7,10 +11,6 @@ import dev.kaptan.etcd.api.LeaderKey;
 import dev.kaptan.etcd.api.LeaderRequest;
 import dev.kaptan.etcd.api.ProclaimRequest;
 import dev.kaptan.etcd.api.ResignRequest;
-import static dev.kaptan.robustness.contract.StoreFixture.bytes;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.grpc.Status;
 
@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Elections that the server carries out. */
+/** Tests the server-side election API. */
 abstract class ElectionContract extends ContractSupport {
 
     @Test
     void aLeaderIsElectedProclaimsAndResigns() throws Exception {
         var name = bytes(key("office"));
         var request = LeaderRequest.newBuilder().setName(name).build();
-        assertRefused(
+        assertRejected(
                 () -> elections().leader(request), Status.Code.UNKNOWN, "election: no leader");
 
         var first =
@@ -48,7 +48,7 @@ abstract class ElectionContract extends ContractSupport {
         assertThat(next.getKv().getValue().toStringUtf8()).isEqualTo("two");
         assertThat(next.getKv().getKey())
                 .isEqualTo(second.get(30, TimeUnit.SECONDS).getLeader().getKey());
-        assertRefused(() -> proclaim(first, "late"), Status.Code.UNKNOWN, "election: not leader");
+        assertRejected(() -> proclaim(first, "late"), Status.Code.UNKNOWN, "election: not leader");
         elections().resign(ResignRequest.newBuilder().setLeader(first).build());
         assertThat(elections().leader(request).getKv().getValue().toStringUtf8()).isEqualTo("two");
     }
@@ -64,13 +64,13 @@ abstract class ElectionContract extends ContractSupport {
     }
 
     @Test
-    void aLeaderHasToBeNamed() {
+    void requiresALeaderKey() {
         var text = "\"leader\" field must be provided";
-        assertRefused(
+        assertRejected(
                 () -> elections().proclaim(ProclaimRequest.getDefaultInstance()),
                 Status.Code.UNKNOWN,
                 text);
-        assertRefused(
+        assertRejected(
                 () -> elections().resign(ResignRequest.getDefaultInstance()),
                 Status.Code.UNKNOWN,
                 text);

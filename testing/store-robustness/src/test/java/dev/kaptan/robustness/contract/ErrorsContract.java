@@ -1,11 +1,5 @@
 package dev.kaptan.robustness.contract;
 
-import dev.kaptan.etcd.api.Compare;
-import dev.kaptan.etcd.api.DeleteRangeRequest;
-import dev.kaptan.etcd.api.LeaseGrantRequest;
-import dev.kaptan.etcd.api.LeaseRevokeRequest;
-import dev.kaptan.etcd.api.RequestOp;
-import dev.kaptan.etcd.api.TxnRequest;
 import static dev.kaptan.robustness.contract.StoreFixture.putOf;
 import static dev.kaptan.robustness.contract.StoreFixture.rangeOf;
 
@@ -13,18 +7,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
+import dev.kaptan.etcd.api.Compare;
+import dev.kaptan.etcd.api.DeleteRangeRequest;
+import dev.kaptan.etcd.api.LeaseGrantRequest;
+import dev.kaptan.etcd.api.LeaseRevokeRequest;
+import dev.kaptan.etcd.api.RequestOp;
+import dev.kaptan.etcd.api.TxnRequest;
 
 import io.grpc.Status;
 
 import org.junit.jupiter.api.Test;
 
-/** etcd's codes and texts (api/v3rpc/rpctypes/error.go), which clients compare. */
+/**
+ * Tests etcd's status codes and error messages (api/v3rpc/rpctypes/error.go), which clients match
+ * on.
+ */
 abstract class ErrorsContract extends ContractSupport {
 
     private static final String NO_KEY = "etcdserver: key is not provided";
 
     @Test
-    void aKeyIsNeeded() {
+    void requiresAKey() {
         assertInvalid(() -> store().put(putOf("", "1")), NO_KEY);
         assertInvalid(() -> store().range(rangeOf("")), NO_KEY);
         var delete = DeleteRangeRequest.getDefaultInstance();
@@ -38,7 +41,7 @@ abstract class ErrorsContract extends ContractSupport {
     }
 
     @Test
-    void whatIsIgnoredMustNotBeGiven() {
+    void rejectsAValueOrLeaseThatIsAlsoIgnored() {
         assertInvalid(
                 () -> store().put(putOf(key("a"), "1").setIgnoreValue(true)),
                 "etcdserver: value is provided");
@@ -48,7 +51,7 @@ abstract class ErrorsContract extends ContractSupport {
     }
 
     @Test
-    void aRequestHasOneAndAHalfMegabytes() {
+    void limitsRequestsToOneAndAHalfMegabytes() {
         var large = ByteString.copyFrom(new byte[1_600_000]);
         assertInvalid(
                 () -> store().put(putOf(key("a"), "").setValue(large)),
@@ -59,51 +62,51 @@ abstract class ErrorsContract extends ContractSupport {
     }
 
     @Test
-    void revisionsMustBeThere() {
+    void rejectsUnavailableRevisions() {
         long beyond = store().revision() + 1000;
-        assertRefused(
+        assertRejected(
                 () -> store().range(rangeOf(key("a")).setRevision(beyond)),
                 Status.Code.OUT_OF_RANGE,
                 "etcdserver: mvcc: required revision is a future revision");
     }
 
     @Test
-    void leasesMustBeThere() {
+    void rejectsUnknownLeases() {
         var text = "etcdserver: requested lease not found";
-        assertRefused(
+        assertRejected(
                 () -> store().put(putOf(key("a"), "1").setLease(424242)),
                 Status.Code.NOT_FOUND,
                 text);
         var revoke = LeaseRevokeRequest.newBuilder().setID(424242).build();
-        assertRefused(() -> store().leases().leaseRevoke(revoke), Status.Code.NOT_FOUND, text);
+        assertRejected(() -> store().leases().leaseRevoke(revoke), Status.Code.NOT_FOUND, text);
     }
 
     @Test
-    void leasesAreGrantedOnceAndNotForEver() {
+    void rejectsDuplicateLeasesAndExcessiveTtls() {
         long lease = store().grant(100);
         var again = LeaseGrantRequest.newBuilder().setID(lease).setTTL(100).build();
-        assertRefused(
+        assertRejected(
                 () -> store().leases().leaseGrant(again),
                 Status.Code.FAILED_PRECONDITION,
                 "etcdserver: lease already exists");
         var forEver = LeaseGrantRequest.newBuilder().setTTL(9_000_000_001L).build();
-        assertRefused(
+        assertRejected(
                 () -> store().leases().leaseGrant(forEver),
                 Status.Code.OUT_OF_RANGE,
                 "etcdserver: too large lease TTL");
     }
 
     @Test
-    void nothingIsDoneForWhatIsRefused() {
+    void aRejectedRequestChangesNothing() {
         long before = store().revision();
-        aKeyIsNeeded();
-        leasesMustBeThere();
+        requiresAKey();
+        rejectsUnknownLeases();
         assertThat(store().revision()).isEqualTo(before);
         assertThat(store().range(rangeOf(key("a"))).getKvsList()).isEmpty();
     }
 
     private static void assertInvalid(
             org.assertj.core.api.ThrowableAssert.ThrowingCallable call, String text) {
-        assertRefused(call, Status.Code.INVALID_ARGUMENT, text);
+        assertRejected(call, Status.Code.INVALID_ARGUMENT, text);
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The control: a test that a real etcd fails is a wrong test. */
+/** Runs the contract against upstream etcd as a control. A test that etcd fails is wrong. */
 @Tag("proof")
 @EnabledIf(
         value = "isInstalled",
@@ -24,6 +24,10 @@ class EtcdContractIT extends StoreFixtureContract {
     @Override
     StoreFixture start(Path directory) throws Exception {
         return new StoreFixture(
-                new ProcessCluster(new EngineUnderTest.EtcdEngine(EngineUnderTest.EtcdEngine.INSTALLED), 3, directory, PortAllocator.anyFree()));
+                new ProcessCluster(
+                        new EngineUnderTest.EtcdEngine(EngineUnderTest.EtcdEngine.INSTALLED),
+                        3,
+                        directory,
+                        PortAllocator.anyFree()));
     }
 }

@@ -1,7 +1,5 @@
 package dev.kaptan.robustness.contract;
 
-import dev.kaptan.etcd.api.DeleteRangeRequest;
-import dev.kaptan.etcd.api.PutRequest;
 import static dev.kaptan.robustness.contract.StoreFixture.bytes;
 import static dev.kaptan.robustness.contract.StoreFixture.putOf;
 import static dev.kaptan.robustness.contract.StoreFixture.rangeOf;
@@ -10,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
+import dev.kaptan.etcd.api.DeleteRangeRequest;
+import dev.kaptan.etcd.api.PutRequest;
 
 import io.grpc.Status;
 
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 abstract class KeysContract extends ContractSupport {
 
     @Test
-    void everyWriteHasTheNextRevision() {
+    void everyWriteGetsTheNextRevision() {
         long first = store().put(key("a"), "1");
         assertThat(store().put(key("b"), "1")).isEqualTo(first + 1);
         assertThat(store().delete(key("a"))).isEqualTo(first + 2);
@@ -40,7 +40,7 @@ abstract class KeysContract extends ContractSupport {
     }
 
     @Test
-    void keysAndValuesAreAnyBytes() {
+    void keysAndValuesMayBeArbitraryBytes() {
         var odd = bytes(prefix).concat(ByteString.copyFrom(new byte[] {0, -1, 7, 0}));
         store().kv().put(PutRequest.newBuilder().setKey(odd).setValue(odd).build());
         store().put(key("empty"), "");
@@ -49,7 +49,7 @@ abstract class KeysContract extends ContractSupport {
     }
 
     @Test
-    void aPutTellsWhatWasBeforeIfAsked() {
+    void aPutReturnsThePreviousValueIfRequested() {
         var put = putOf(key("a"), "1").setPrevKv(true);
         assertThat(store().kv().put(put.build()).hasPrevKv()).isFalse();
         assertThat(store().kv().put(putOf(key("a"), "2").build()).hasPrevKv()).isFalse();
@@ -59,7 +59,7 @@ abstract class KeysContract extends ContractSupport {
     }
 
     @Test
-    void aPutMayLeaveValueOrLeaseAsTheyAre() {
+    void aPutCanKeepTheCurrentValueOrLease() {
         long lease = store().grant(100);
         store().put(putOf(key("a"), "1").setLease(lease));
         store().put(putOf(key("a"), "2").setIgnoreLease(true));
@@ -70,13 +70,13 @@ abstract class KeysContract extends ContractSupport {
     }
 
     @Test
-    void thereMustBeSomethingToLeaveAsItIs() {
+    void ignoringValueOrLeaseRequiresAnExistingKey() {
         for (var put :
                 new PutRequest.Builder[] {
                     putOf(key("a"), "").setIgnoreValue(true),
                     putOf(key("a"), "v").setIgnoreLease(true)
                 }) {
-            assertRefused(
+            assertRejected(
                     () -> store().put(put),
                     Status.Code.INVALID_ARGUMENT,
                     "etcdserver: key not found");
@@ -84,7 +84,7 @@ abstract class KeysContract extends ContractSupport {
     }
 
     @Test
-    void aRemovalCountsAndTellsWhatItRemoved() {
+    void aDeleteReturnsTheCountAndTheDeletedKeys() {
         store().put(key("a"), "1");
         store().put(key("b"), "2");
         store().put(key("c"), "3");
@@ -102,15 +102,15 @@ abstract class KeysContract extends ContractSupport {
     }
 
     @Test
-    void aRemovalOfNothingIsNoRevision() {
+    void deletingNothingCreatesNoRevision() {
         long before = store().put(key("a"), "1");
         assertThat(store().delete(key("none"))).isEqualTo(before);
         assertThat(store().revision()).isEqualTo(before);
     }
 
     @Test
-    void aRemovalFromAKeyOnGoesToTheEnd() {
-        // The last prefix of all, which no other test uses.
+    void aDeleteFromAKeyRemovesAllFollowingKeys() {
+        // The highest prefix, which no other test uses.
         store().put("~" + key("a"), "1");
         store().put("~" + key("b"), "1");
         var request =
@@ -122,7 +122,7 @@ abstract class KeysContract extends ContractSupport {
     }
 
     @Test
-    void everyAnswerNamesClusterMemberTermAndRevision() {
+    void everyResponseHasClusterMemberTermAndRevision() {
         var header = store().kv().put(putOf(key("a"), "1").build()).getHeader();
         assertThat(header.getClusterId()).isNotZero();
         assertThat(header.getMemberId()).isNotZero();

@@ -1,5 +1,11 @@
 package dev.kaptan.robustness.contract;
 
+import static dev.kaptan.robustness.contract.StoreFixture.bytes;
+import static dev.kaptan.robustness.contract.StoreFixture.endOf;
+import static dev.kaptan.robustness.contract.StoreFixture.putOf;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.etcd.api.Event;
 import dev.kaptan.etcd.api.LeaseGrantRequest;
 import dev.kaptan.etcd.api.LeaseLeasesRequest;
@@ -11,12 +17,6 @@ import dev.kaptan.robustness.client.MemberClient;
 import dev.kaptan.robustness.history.CallOutcome;
 import dev.kaptan.robustness.model.ModelRequest;
 import dev.kaptan.robustness.model.ModelResponse;
-import static dev.kaptan.robustness.contract.StoreFixture.bytes;
-import static dev.kaptan.robustness.contract.StoreFixture.endOf;
-import static dev.kaptan.robustness.contract.StoreFixture.putOf;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ import java.time.Duration;
 abstract class LeaseContract extends ContractSupport {
 
     @Test
-    void areGrantedUnderAGivenOrAnyIdentifier() {
+    void areGrantedWithAGivenOrGeneratedId() {
         var given =
                 LeaseGrantRequest.newBuilder().setID(987_654_321 + prefix.hashCode()).setTTL(50);
         assertThat(store().leases().leaseGrant(given.build()).getID()).isEqualTo(given.getID());
@@ -35,7 +35,7 @@ abstract class LeaseContract extends ContractSupport {
     }
 
     @Test
-    void areNoRevision() {
+    void createNoRevision() {
         long before = store().put(key("a"), "1");
         long lease = store().grant(100);
         assertThat(store().revision()).isEqualTo(before);
@@ -44,7 +44,7 @@ abstract class LeaseContract extends ContractSupport {
     }
 
     @Test
-    void takeTheirKeysAlongInOneRevision() throws Exception {
+    void deleteTheirKeysInOneRevision() throws Exception {
         long lease = store().grant(100);
         store().put(putOf(key("b"), "1").setLease(lease));
         store().put(putOf(key("a"), "1").setLease(lease));
@@ -82,7 +82,7 @@ abstract class LeaseContract extends ContractSupport {
     }
 
     @Test
-    void endAfterTheirTimeAndNotBefore() throws Exception {
+    void expireAfterTheirTtlAndNotBefore() throws Exception {
         long begin = System.nanoTime();
         long lease = store().grant(3);
         store().put(putOf(key("a"), "1").setLease(lease));
@@ -97,7 +97,7 @@ abstract class LeaseContract extends ContractSupport {
     }
 
     @Test
-    void liveOnWhileTheyAreKeptAlive() throws Exception {
+    void surviveWhileTheyAreKeptAlive() throws Exception {
         long lease = store().grant(5);
         store().put(putOf(key("a"), "1").setLease(lease));
         for (int i = 0; i < 8; i++) {
@@ -109,7 +109,7 @@ abstract class LeaseContract extends ContractSupport {
     }
 
     @Test
-    void theDeadAreKeptAliveForNothing() {
+    void keepAliveOfAnEndedLeaseReturnsZeroTtl() {
         assertThat(keepAlive(434343)).isZero();
         long lease = store().grant(100);
         revoke(lease);
@@ -117,14 +117,15 @@ abstract class LeaseContract extends ContractSupport {
     }
 
     @Test
-    void tellTimeAndKeys() {
+    void reportTtlAndKeys() {
         long lease = store().grant(100);
         store().put(putOf(key("b"), "1").setLease(lease));
         store().put(putOf(key("a"), "1").setLease(lease));
-        var told = timeToLive(lease, true);
-        assertThat(told.getGrantedTTL()).isEqualTo(100);
-        assertThat(told.getTTL()).isBetween(80L, 100L);
-        assertThat(told.getKeysList()).containsExactlyInAnyOrder(bytes(key("a")), bytes(key("b")));
+        var reported = timeToLive(lease, true);
+        assertThat(reported.getGrantedTTL()).isEqualTo(100);
+        assertThat(reported.getTTL()).isBetween(80L, 100L);
+        assertThat(reported.getKeysList())
+                .containsExactlyInAnyOrder(bytes(key("a")), bytes(key("b")));
         assertThat(timeToLive(lease, false).getKeysList()).isEmpty();
         revoke(lease);
         assertThat(timeToLive(lease, true).getTTL()).isEqualTo(-1);
@@ -142,17 +143,18 @@ abstract class LeaseContract extends ContractSupport {
     }
 
     @Test
-    void theShortestLastsAsLongAsAnElection() {
+    void theMinimumTtlCoversAnElection() {
         var shortest = LeaseGrantRequest.newBuilder().setTTL(1).build();
         assertThat(store().leases().leaseGrant(shortest).getTTL()).isEqualTo(2);
     }
 
     private long keepAlive(long lease) {
         try (var client = new MemberClient(store().members().getLast().port())) {
-            var outcome = client.call(new ModelRequest.LeaseKeepAlive(lease), Duration.ofSeconds(10));
+            var outcome =
+                    client.call(new ModelRequest.LeaseKeepAlive(lease), Duration.ofSeconds(10));
             assertThat(outcome).isInstanceOf(CallOutcome.Succeeded.class);
-            var answer = ((CallOutcome.Succeeded) outcome).answer();
-            return ((ModelResponse.LeaseKeptAlive) answer).ttlSeconds();
+            var modelResponse = ((CallOutcome.Succeeded) outcome).modelResponse();
+            return ((ModelResponse.LeaseKeptAlive) modelResponse).ttlSeconds();
         }
     }
 

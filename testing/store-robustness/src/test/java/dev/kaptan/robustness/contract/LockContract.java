@@ -1,9 +1,5 @@
 package dev.kaptan.robustness.contract;
 
-import dev.kaptan.etcd.api.LockGrpc;
-import dev.kaptan.etcd.api.LockRequest;
-import dev.kaptan.etcd.api.LockResponse;
-import dev.kaptan.etcd.api.UnlockRequest;
 import static dev.kaptan.robustness.contract.StoreFixture.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.protobuf.ByteString;
 
+import dev.kaptan.etcd.api.LockGrpc;
+import dev.kaptan.etcd.api.LockRequest;
+import dev.kaptan.etcd.api.LockResponse;
+import dev.kaptan.etcd.api.UnlockRequest;
 
 import io.grpc.StatusRuntimeException;
 
@@ -20,11 +20,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Locks that the server carries out. */
+/** Tests the server-side lock API. */
 abstract class LockContract extends ContractSupport {
 
     @Test
-    void aLockIsHeldByOneAtATimeAndInTurn() throws Exception {
+    void aLockIsExclusiveAndGrantedInOrder() throws Exception {
         long one = longLease();
         long two = longLease();
         long three = longLease();
@@ -72,7 +72,7 @@ abstract class LockContract extends ContractSupport {
     }
 
     @Test
-    void aLockEndsWithItsLease() throws Exception {
+    void aLockIsReleasedWhenItsLeaseEnds() throws Exception {
         long lease = longLease();
         lock(key("ends"), lease).get(30, TimeUnit.SECONDS);
         var next = lock(key("ends"), longLease());
@@ -82,7 +82,7 @@ abstract class LockContract extends ContractSupport {
     }
 
     @Test
-    void aPlaceIsLostWithItsLease() throws Exception {
+    void aWaiterLeavesTheQueueWhenItsLeaseEnds() throws Exception {
         var first = lock(key("lost"), longLease()).get(30, TimeUnit.SECONDS);
         long lease = longLease();
         var second = lock(key("lost"), lease);
@@ -97,7 +97,7 @@ abstract class LockContract extends ContractSupport {
     }
 
     @Test
-    void aLeaseThatIsNotThereIsRefused() {
+    void rejectsAnUnknownLease() {
         // The code is NOT_FOUND or, in etcd, UNKNOWN.
         assertThatExceptionOfType(StatusRuntimeException.class)
                 .isThrownBy(() -> locks().lock(lockRequest(key("unknown"), 4711)))

@@ -1,5 +1,9 @@
 package dev.kaptan.robustness.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.AlarmRequest;
 import dev.kaptan.etcd.api.ClusterGrpc;
 import dev.kaptan.etcd.api.DefragmentRequest;
@@ -13,16 +17,12 @@ import dev.kaptan.etcd.api.MemberListRequest;
 import dev.kaptan.etcd.api.SnapshotRequest;
 import dev.kaptan.etcd.api.SnapshotResponse;
 import dev.kaptan.etcd.api.StatusRequest;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-
 
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 
-/** Maintenance, Cluster and Health, as far as they change nothing for others. */
+/** Tests the Maintenance, Cluster and Health calls that do not affect other tests. */
 abstract class MaintenanceContract extends ContractSupport {
 
     @Test
@@ -40,7 +40,7 @@ abstract class MaintenanceContract extends ContractSupport {
     }
 
     @Test
-    void membersAreListedWithTheLeaderAmongThem() {
+    void theMemberListIncludesTheLeader() {
         var leader = store().maintenance().status(StatusRequest.getDefaultInstance()).getLeader();
         var members =
                 ClusterGrpc.newBlockingStub(store().channel())
@@ -54,7 +54,7 @@ abstract class MaintenanceContract extends ContractSupport {
     }
 
     @Test
-    void aHashIsThatOfTheKeysUpToARevision() {
+    void aHashCoversTheKeysUpToARevision() {
         long revision = store().put(key("a"), "1");
         var first = hash(revision);
         assertThat(first.getHash()).isNotZero();
@@ -70,7 +70,7 @@ abstract class MaintenanceContract extends ContractSupport {
     }
 
     @Test
-    void aSnapshotComesInPartsThatTellHowMuchIsLeft() {
+    void aSnapshotIsStreamedInChunksWithTheRemainingSize() {
         store().put(key("a"), "1");
         var parts = new ArrayList<SnapshotResponse>();
         store().maintenance()
@@ -95,7 +95,7 @@ abstract class MaintenanceContract extends ContractSupport {
     }
 
     @Test
-    void thereIsNoAlarm() {
+    void hasNoAlarms() {
         var request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
         assertThat(store().maintenance().alarm(request).getAlarmsList()).isEmpty();
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.robustness.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.etcd.api.ClusterGrpc;
 import dev.kaptan.etcd.api.HashKVRequest;
 import dev.kaptan.etcd.api.HashKVResponse;
@@ -12,8 +14,6 @@ import dev.kaptan.etcd.api.MemberRemoveRequest;
 import dev.kaptan.etcd.api.MemberUpdateRequest;
 import dev.kaptan.etcd.api.MoveLeaderRequest;
 import dev.kaptan.etcd.api.StatusRequest;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -26,19 +26,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Who belongs to the store; nobody comes or goes here. */
+/** Tests the membership API without actually adding or removing members. */
 abstract class MembersContract extends ContractSupport {
 
-    private static final long NOBODY = 424242;
-    private static final String NOWHERE = "http://127.0.0.1:1";
+    private static final long UNKNOWN_MEMBER_ID = 424242;
+    private static final String UNREACHABLE_URL = "http://127.0.0.1:1";
     private static final int TRIES = 100;
 
-    /** Of a store which has no members to change. */
-    private static final String NEVER =
-            "kaptan: the members of this engine are not changed by calls";
+    /** The error of an engine that does not support membership changes. */
+    private static final String UNSUPPORTED_MESSAGE =
+            "kaptan: this engine does not support membership changes";
 
     @Test
-    void areListedTheSameByAMajority() {
+    void aLinearizableListReturnsTheSameMembers() {
         var request = MemberListRequest.newBuilder().setLinearizable(true).build();
         assertThat(members()).isNotEmpty();
         var channels = channels();
@@ -53,29 +53,35 @@ abstract class MembersContract extends ContractSupport {
     }
 
     @Test
-    void mustBeKnownToBeChanged() {
-        assertChangeRefused(
-                () -> move(NOBODY, NOWHERE), Status.Code.NOT_FOUND, "etcdserver: member not found");
-        assertChangeRefused(
+    void rejectsChangesToUnknownMembers() {
+        assertChangeRejected(
+                () -> updatePeerUrl(UNKNOWN_MEMBER_ID, UNREACHABLE_URL),
+                Status.Code.NOT_FOUND,
+                "etcdserver: member not found");
+        assertChangeRejected(
                 () ->
                         cluster()
                                 .memberRemove(
-                                        MemberRemoveRequest.newBuilder().setID(NOBODY).build()),
+                                        MemberRemoveRequest.newBuilder()
+                                                .setID(UNKNOWN_MEMBER_ID)
+                                                .build()),
                 Status.Code.NOT_FOUND,
                 "etcdserver: member not found");
-        assertChangeRefused(
+        assertChangeRejected(
                 () ->
                         cluster()
                                 .memberPromote(
-                                        MemberPromoteRequest.newBuilder().setID(NOBODY).build()),
+                                        MemberPromoteRequest.newBuilder()
+                                                .setID(UNKNOWN_MEMBER_ID)
+                                                .build()),
                 Status.Code.NOT_FOUND,
                 "etcdserver: member not found");
     }
 
     @Test
-    void areAddedOnceAndPromotedOnlyIfTheyLearn() {
+    void rejectsDuplicateAddsAndPromotionOfNonLearners() {
         var one = members().getFirst();
-        assertChangeRefused(
+        assertChangeRejected(
                 () ->
                         cluster()
                                 .memberAdd(
@@ -84,7 +90,7 @@ abstract class MembersContract extends ContractSupport {
                                                 .build()),
                 Status.Code.FAILED_PRECONDITION,
                 "etcdserver: Peer URLs already exists");
-        assertChangeRefused(
+        assertChangeRejected(
                 () ->
                         cluster()
                                 .memberPromote(
@@ -96,36 +102,39 @@ abstract class MembersContract extends ContractSupport {
     }
 
     @Test
-    void haveAPeerUrlOfTheirOwn() {
+    void requiresUniquePeerUrls() {
         var all = members();
         var one = all.getFirst();
         for (var other : all.subList(1, all.size())) {
-            assertChangeRefused(
-                    () -> move(one.getID(), other.getPeerURLs(0)),
+            assertChangeRejected(
+                    () -> updatePeerUrl(one.getID(), other.getPeerURLs(0)),
                     Status.Code.FAILED_PRECONDITION,
                     "etcdserver: Peer URLs already exists");
         }
-        if (store().membersChange()) {
-            assertThat(move(one.getID(), one.getPeerURLs(0)))
+        if (store().supportsMembershipChanges()) {
+            assertThat(updatePeerUrl(one.getID(), one.getPeerURLs(0)))
                     .containsExactlyInAnyOrderElementsOf(all);
         }
     }
 
-    /** The others find nobody where it is said to be, and find it again. */
+    /** The other members cannot reach it at the new URL, and reconnect once the URL is restored. */
     @Test
-    void mayBeSaidToBeElsewhere() throws InterruptedException {
+    void aPeerUrlCanBeUpdated() throws InterruptedException {
         var before = members();
         var mover = before.getFirst();
-        if (!store().membersChange()) {
-            assertRefused(() -> move(mover.getID(), NOWHERE), Status.Code.UNIMPLEMENTED, NEVER);
+        if (!store().supportsMembershipChanges()) {
+            assertRejected(
+                    () -> updatePeerUrl(mover.getID(), UNREACHABLE_URL),
+                    Status.Code.UNIMPLEMENTED,
+                    UNSUPPORTED_MESSAGE);
             return;
         }
-        assertThat(move(mover.getID(), NOWHERE))
-                .filteredOn(each -> each.getPeerURLsList().contains(NOWHERE))
+        assertThat(updatePeerUrl(mover.getID(), UNREACHABLE_URL))
+                .filteredOn(each -> each.getPeerURLsList().contains(UNREACHABLE_URL))
                 .extracting(Member::getID)
                 .containsExactly(mover.getID());
         store().put(key("a"), "without it");
-        assertThat(move(mover.getID(), mover.getPeerURLs(0)))
+        assertThat(updatePeerUrl(mover.getID(), mover.getPeerURLs(0)))
                 .containsExactlyInAnyOrderElementsOf(before);
         var revision = store().put(key("a"), "with it");
         for (var channel : channels()) {
@@ -136,8 +145,8 @@ abstract class MembersContract extends ContractSupport {
     }
 
     @Test
-    void leadershipIsMovedByTheLeaderAloneAndToMembersAlone() {
-        var request = MoveLeaderRequest.newBuilder().setTargetID(NOBODY).build();
+    void onlyTheLeaderMovesLeadershipAndOnlyToMembers() {
+        var request = MoveLeaderRequest.newBuilder().setTargetID(UNKNOWN_MEMBER_ID).build();
         int leaders = 0;
         var channels = channels();
         try {
@@ -146,12 +155,12 @@ abstract class MembersContract extends ContractSupport {
                 var status = maintenance.status(StatusRequest.getDefaultInstance());
                 if (status.getLeader() == status.getHeader().getMemberId()) {
                     leaders++;
-                    assertChangeRefused(
+                    assertChangeRejected(
                             () -> maintenance.moveLeader(request),
                             Status.Code.FAILED_PRECONDITION,
                             "etcdserver: bad leader transferee");
                 } else {
-                    assertRefused(
+                    assertRejected(
                             () -> maintenance.moveLeader(request),
                             Status.Code.FAILED_PRECONDITION,
                             "etcdserver: not leader");
@@ -164,7 +173,7 @@ abstract class MembersContract extends ContractSupport {
     }
 
     @Test
-    void holdTheSame() throws InterruptedException {
+    void allMembersHoldTheSameData() throws InterruptedException {
         long revision = store().put(key("a"), "1");
         var hashes = new ArrayList<Integer>();
         for (var channel : channels()) {
@@ -174,15 +183,15 @@ abstract class MembersContract extends ContractSupport {
         assertThat(hashes).hasSize(store().members().size()).containsOnly(hashes.getFirst());
     }
 
-    private void assertChangeRefused(ThrowingCallable call, Status.Code code, String text) {
-        if (store().membersChange()) {
-            assertRefused(call, code, text);
+    private void assertChangeRejected(ThrowingCallable call, Status.Code code, String text) {
+        if (store().supportsMembershipChanges()) {
+            assertRejected(call, code, text);
         } else {
-            assertRefused(call, Status.Code.UNIMPLEMENTED, NEVER);
+            assertRejected(call, Status.Code.UNIMPLEMENTED, UNSUPPORTED_MESSAGE);
         }
     }
 
-    /** A member may not have come to the revision yet. */
+    /** Retries, because a member may not have applied the revision yet. */
     private static HashKVResponse hash(
             MaintenanceGrpc.MaintenanceBlockingStub maintenance, long revision)
             throws InterruptedException {
@@ -195,7 +204,7 @@ abstract class MembersContract extends ContractSupport {
         }
     }
 
-    private List<Member> move(long member, String peerUrl) {
+    private List<Member> updatePeerUrl(long member, String peerUrl) {
         var request = MemberUpdateRequest.newBuilder().setID(member).addPeerURLs(peerUrl).build();
         return cluster().memberUpdate(request).getMembersList();
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.robustness.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.robustness.client.MemberClient;
 import dev.kaptan.robustness.history.CallOutcome;
 import dev.kaptan.robustness.model.EtcdModel;
@@ -9,8 +11,6 @@ import dev.kaptan.robustness.model.ModelKeyValue;
 import dev.kaptan.robustness.model.ModelRequest;
 import dev.kaptan.robustness.model.ModelState;
 import dev.kaptan.robustness.model.ModelTransition;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +22,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * More than a thousand random requests of one client, each answered exactly as the model answers.
+ * Sends over a thousand random requests from one client. Each response must exactly match the
+ * model's.
  */
 abstract class ModelContract extends ContractSupport {
 
@@ -34,7 +35,7 @@ abstract class ModelContract extends ContractSupport {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void answersAsTheModelDoes(long seed) {
+    void responsesMatchTheModel(long seed) {
         random = new SplittableRandom(seed);
         try (var client = new MemberClient(store().members().getLast().port())) {
             state = new ModelState(store().revision(), 0, new TreeMap<>(), new TreeMap<>());
@@ -45,17 +46,18 @@ abstract class ModelContract extends ContractSupport {
                         .as("seed " + seed + ", request " + i + ": " + request)
                         .isEqualTo(expected(request));
             }
-            // Leases that are left would take keys along while other tests run.
+            // Leftover leases would delete keys while other tests run.
             List.copyOf(state.leases().keySet())
-                    .forEach(id -> client.call(new ModelRequest.LeaseRevoke(id), Duration.ofSeconds(9)));
+                    .forEach(id ->
+                            client.call(new ModelRequest.LeaseRevoke(id), Duration.ofSeconds(9)));
         }
     }
 
     private CallOutcome expected(ModelRequest request) {
         return switch (EtcdModel.apply(state, request)) {
-            case ModelTransition.Applied(var next, var answer, var changes) -> {
+            case ModelTransition.Applied(var next, var response, var changes) -> {
                 state = next;
-                yield new CallOutcome.Succeeded(next.revision(), answer);
+                yield new CallOutcome.Succeeded(next.revision(), response);
             }
             case ModelTransition.Rejected(var reason) -> new CallOutcome.Rejected(reason);
         };
@@ -89,7 +91,7 @@ abstract class ModelContract extends ContractSupport {
                 key(), "v" + counter++, random.nextInt(3) == 0 ? lease() : 0, random.nextBoolean());
     }
 
-    /** Some write a key twice, which is refused: such are drawn anew. */
+    /** Transactions that write a key twice would be rejected, so they are regenerated. */
     private ModelRequest.Operation transaction() {
         var compare = new ArrayList<ModelComparison>();
         for (int i = random.nextInt(3); i > 0; i--) {

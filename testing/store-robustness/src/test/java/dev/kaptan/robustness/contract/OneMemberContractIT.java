@@ -11,7 +11,8 @@ class OneMemberContractIT extends StoreFixtureContract {
 
     @Override
     StoreFixture start(Path directory) throws Exception {
-        var engine = new EngineUnderTest.KaptanEngine(System.getProperty("java.class.path"), Map.of());
+        var engine =
+                new EngineUnderTest.KaptanEngine(System.getProperty("java.class.path"), Map.of());
         return new StoreFixture(new ProcessCluster(engine, 1, directory, PortAllocator.anyFree()));
     }
 }

@@ -15,24 +15,27 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** Instances on a schema of their own, in a database that the tests of this JVM share. */
+/**
+ * Runs the contract on instances with their own schema, in a database shared by the tests of this
+ * JVM.
+ */
 @ExtendWith(PostgresContract.DatabaseAvailableCondition.class)
 abstract class PostgresContract extends StoreFixtureContract {
 
-    /** Reports every test as skipped where no database can be started. */
+    /** Reports every test as skipped if no database can be started. */
     static final class DatabaseAvailableCondition implements ExecutionCondition {
 
-        /** Looked for once, for a condition is asked before every test. */
-        private static final ConditionEvaluationResult RESULT = look();
+        /** Evaluated once, because JUnit checks the condition before every test. */
+        private static final ConditionEvaluationResult RESULT = evaluate();
 
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             return RESULT;
         }
 
-        private static ConditionEvaluationResult look() {
+        private static ConditionEvaluationResult evaluate() {
             try {
-                var problem = PostgresContainer.problem();
+                var problem = PostgresContainer.unavailableReason();
                 return problem == null
                         ? ConditionEvaluationResult.enabled("PostgreSQL can be started")
                         : ConditionEvaluationResult.disabled(problem);
@@ -42,7 +45,7 @@ abstract class PostgresContract extends StoreFixtureContract {
         }
     }
 
-    private static @Nullable PostgresContainer database;
+    private static @Nullable PostgresContainer postgresContainer;
 
     private final int instances;
 
@@ -56,22 +59,23 @@ abstract class PostgresContract extends StoreFixtureContract {
         var ports = PortAllocator.anyFree();
         return new StoreFixture(
                 new ProcessCluster(engine, instances, directory, ports, false, database()),
-                // Instances come and go by themselves, and the database decides who leads.
+                // Instances join and leave on their own, and the database determines the leader.
                 false);
     }
 
-    private static synchronized PostgresContainer database() throws IOException, InterruptedException {
-        if (database == null) {
+    private static synchronized PostgresContainer database()
+            throws IOException, InterruptedException {
+        if (postgresContainer == null) {
             var started = PostgresContainer.start(PortAllocator.anyFree());
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> end(started)));
-            database = started;
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> closeDatabase(started)));
+            postgresContainer = started;
         }
-        return database;
+        return postgresContainer;
     }
 
-    private static void end(PostgresContainer database) {
+    private static void closeDatabase(PostgresContainer postgresContainer) {
         try {
-            database.close();
+            postgresContainer.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

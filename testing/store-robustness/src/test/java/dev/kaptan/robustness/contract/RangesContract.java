@@ -1,13 +1,13 @@
 package dev.kaptan.robustness.contract;
 
-import dev.kaptan.etcd.api.RangeRequest;
-import dev.kaptan.etcd.api.RangeResponse;
 import static dev.kaptan.robustness.contract.StoreFixture.bytes;
 import static dev.kaptan.robustness.contract.StoreFixture.prefixOf;
 import static dev.kaptan.robustness.contract.StoreFixture.rangeOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.etcd.api.RangeRequest;
+import dev.kaptan.etcd.api.RangeResponse;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,10 @@ abstract class RangesContract extends ContractSupport {
 
     private long first;
 
-    /** By key a b c, by value c a b, by creation b c a, by change c b a, by version c a b. */
+    /**
+     * Sort orders: by key a b c, by value c a b, by create revision b c a, by mod revision c b a,
+     * by version c a b.
+     */
     @BeforeEach
     void fill() {
         first = store().put(key("b"), "2");
@@ -30,7 +33,7 @@ abstract class RangesContract extends ContractSupport {
     }
 
     @Test
-    void spansAreHalfOpen() {
+    void rangesAreHalfOpen() {
         assertThat(names(rangeOf(key("a")).setRangeEnd(bytes(key("c"))))).containsExactly("a", "b");
         assertThat(names(rangeOf(key("a")))).containsExactly("a");
         assertThat(names(rangeOf(key("b")).setRangeEnd(bytes(key("a"))))).isEmpty();
@@ -38,7 +41,7 @@ abstract class RangesContract extends ContractSupport {
     }
 
     @Test
-    void aZeroByteMeansAllThatFollow() {
+    void aZeroByteRangeEndSelectsAllFollowingKeys() {
         var from = store().range(rangeOf(key("b")).setRangeEnd(bytes("\0")));
         assertThat(from.getKvsList())
                 .extracting(entry -> entry.getKey().toStringUtf8())
@@ -48,7 +51,7 @@ abstract class RangesContract extends ContractSupport {
     }
 
     @Test
-    void aLimitTellsOfMoreAndCountsAll() {
+    void aLimitSetsMoreAndStillCountsAllKeys() {
         var limited = store().range(prefixOf(prefix).setLimit(2));
         assertThat(limited.getKvsCount()).isEqualTo(2);
         assertThat(limited.getMore()).isTrue();
@@ -57,7 +60,7 @@ abstract class RangesContract extends ContractSupport {
     }
 
     @Test
-    void sortsByEveryTargetBothWays() {
+    void sortsByEveryTargetInBothDirections() {
         assertSorted(RangeRequest.SortTarget.KEY, "a", "b", "c");
         assertSorted(RangeRequest.SortTarget.VALUE, "c", "a", "b");
         assertSorted(RangeRequest.SortTarget.CREATE, "b", "c", "a");
@@ -77,7 +80,7 @@ abstract class RangesContract extends ContractSupport {
     }
 
     @Test
-    void sortsBeforeItLimits() {
+    void sortsBeforeApplyingTheLimit() {
         var last =
                 prefixOf(prefix)
                         .setSortTarget(RangeRequest.SortTarget.KEY)
@@ -87,7 +90,7 @@ abstract class RangesContract extends ContractSupport {
     }
 
     @Test
-    void boundsOnRevisionsLeaveEntriesOutButCountThem() {
+    void revisionFiltersOmitEntriesButStillCountThem() {
         var created = store().range(prefixOf(prefix).setMinCreateRevision(first + 1));
         assertThat(names(created)).containsExactly("a", "c");
         assertThat(created.getCount()).isEqualTo(3);
@@ -98,7 +101,7 @@ abstract class RangesContract extends ContractSupport {
     }
 
     @Test
-    void returnsKeysOrCountAlone() {
+    void supportsKeysOnlyAndCountOnly() {
         var keys = store().range(prefixOf(prefix).setKeysOnly(true));
         assertThat(keys.getKvsCount()).isEqualTo(3);
         assertThat(keys.getKvsList()).allMatch(entry -> entry.getValue().isEmpty());
@@ -110,7 +113,7 @@ abstract class RangesContract extends ContractSupport {
     }
 
     @Test
-    void readsWhatWasAtARevisionUnderTheHeaderOfNow() {
+    void readsAPastRevisionWithTheCurrentHeader() {
         long now = store().revision();
         var past = store().range(prefixOf(prefix).setRevision(first + 1));
         assertThat(names(past)).containsExactly("b", "c");
@@ -119,7 +122,7 @@ abstract class RangesContract extends ContractSupport {
     }
 
     @Test
-    void readsOfAMemberAloneSeeAllInTheEnd() throws InterruptedException {
+    void serializableReadsEventuallySeeEverything() throws InterruptedException {
         var request = prefixOf(prefix).setSerializable(true);
         for (int wait = 0; wait < 100 && store().range(request).getCount() < 3; wait++) {
             Thread.sleep(50);

@@ -1,5 +1,7 @@
 package dev.kaptan.robustness.contract;
 
+import com.google.protobuf.ByteString;
+
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.KeyValue;
@@ -11,8 +13,6 @@ import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RangeResponse;
 import dev.kaptan.robustness.cluster.ClusterMember;
 import dev.kaptan.robustness.cluster.ProcessCluster;
-import com.google.protobuf.ByteString;
-
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -21,39 +21,38 @@ import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A running store and plain calls to its last member, which in a cluster need not be the leader.
- */
+/** A running store with helpers that call its last member, which need not be the leader. */
 final class StoreFixture implements AutoCloseable {
 
-    private static final int LARGEST_MESSAGE = 64 << 20;
+    private static final int MAX_MESSAGE_BYTES = 64 << 20;
 
     private final ProcessCluster cluster;
     private final ManagedChannel channel;
-    private final boolean membersChange;
+    private final boolean supportsMembershipChanges;
 
-    /** A store whose members can be changed through it. */
+    /** Wraps a store that supports membership changes. */
     StoreFixture(ProcessCluster cluster) throws InterruptedException {
         this(cluster, true);
     }
 
     /**
-     * @param membersChange whether it refuses a change of its members for what is wrong with the
-     *     change, not because it never changes them
+     * @param supportsMembershipChanges whether the store validates membership changes, rather than
+     *     rejecting all of them as unsupported
      */
-    StoreFixture(ProcessCluster cluster, boolean membersChange) throws InterruptedException {
+    StoreFixture(ProcessCluster cluster, boolean supportsMembershipChanges)
+            throws InterruptedException {
         this.cluster = cluster;
-        this.membersChange = membersChange;
+        this.supportsMembershipChanges = supportsMembershipChanges;
         this.channel =
                 ManagedChannelBuilder.forAddress("127.0.0.1", cluster.members().getLast().port())
                         .usePlaintext()
-                        .maxInboundMessageSize(LARGEST_MESSAGE)
+                        .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                         .build();
         awaitWrites();
     }
 
-    boolean membersChange() {
-        return membersChange;
+    boolean supportsMembershipChanges() {
+        return supportsMembershipChanges;
     }
 
     ManagedChannel channel() {
@@ -76,7 +75,7 @@ final class StoreFixture implements AutoCloseable {
         return MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(60, TimeUnit.SECONDS);
     }
 
-    /** Writes and returns the revision. */
+    /** Writes a key and returns the revision. */
     long put(String key, String value) {
         return put(putOf(key, value));
     }
@@ -123,7 +122,9 @@ final class StoreFixture implements AutoCloseable {
         return RangeRequest.newBuilder().setKey(bytes(key));
     }
 
-    /** Keys that begin with the text, whose last character is no border. */
+    /**
+     * Returns a request for all keys with the prefix, whose last character must have a successor.
+     */
     static RangeRequest.Builder prefixOf(String prefix) {
         return rangeOf(prefix).setRangeEnd(bytes(endOf(prefix)));
     }

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 
-/** Everything that a store promises; one subclass an engine. */
+/** The full store contract, with one subclass per engine. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class StoreFixtureContract {
 
     private StoreFixture store;
 
-    /** Starts it; what that needs of the machine is a condition of the subclass. */
+    /** Starts the store. Subclasses declare their host requirements as test conditions. */
     abstract StoreFixture start(Path directory) throws Exception;
 
     @BeforeAll

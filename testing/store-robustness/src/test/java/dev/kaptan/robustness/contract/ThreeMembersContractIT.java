@@ -9,13 +9,14 @@ import org.junit.jupiter.api.Tag;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Asks the member that was started last, which is rarely the leader. */
+/** Runs the contract against the last-started of three members, which is rarely the leader. */
 @Tag("proof")
 class ThreeMembersContractIT extends StoreFixtureContract {
 
     @Override
     StoreFixture start(Path directory) throws Exception {
-        var engine = new EngineUnderTest.KaptanEngine(System.getProperty("java.class.path"), Map.of());
+        var engine =
+                new EngineUnderTest.KaptanEngine(System.getProperty("java.class.path"), Map.of());
         return new StoreFixture(new ProcessCluster(engine, 3, directory, PortAllocator.anyFree()));
     }
 }

@@ -1,5 +1,13 @@
 package dev.kaptan.robustness.contract;
 
+import static dev.kaptan.robustness.contract.StoreFixture.bytes;
+import static dev.kaptan.robustness.contract.StoreFixture.endOf;
+import static dev.kaptan.robustness.contract.StoreFixture.prefixOf;
+import static dev.kaptan.robustness.contract.StoreFixture.putOf;
+import static dev.kaptan.robustness.contract.StoreFixture.rangeOf;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.Compare.CompareResult;
 import dev.kaptan.etcd.api.Compare.CompareTarget;
@@ -9,14 +17,6 @@ import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.etcd.api.TxnResponse;
-import static dev.kaptan.robustness.contract.StoreFixture.bytes;
-import static dev.kaptan.robustness.contract.StoreFixture.endOf;
-import static dev.kaptan.robustness.contract.StoreFixture.prefixOf;
-import static dev.kaptan.robustness.contract.StoreFixture.putOf;
-import static dev.kaptan.robustness.contract.StoreFixture.rangeOf;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.grpc.Status;
 
@@ -60,7 +60,7 @@ abstract class TransactionsContract extends ContractSupport {
     }
 
     @Test
-    void withoutAWriteIsNoRevision() {
+    void createsNoRevisionWithoutAWrite() {
         long before = store().put(key("a"), "1");
         var read = run(TxnRequest.newBuilder().addSuccess(range(rangeOf(key("a")))));
         assertThat(read.getHeader().getRevision()).isEqualTo(before);
@@ -84,7 +84,7 @@ abstract class TransactionsContract extends ContractSupport {
     }
 
     @Test
-    void comparesEveryTargetInEveryWay() {
+    void comparesEveryTargetWithEveryOperator() {
         long lease = longLease();
         long created = store().put(key("a"), "m");
         long changed = store().put(putOf(key("a"), "m").setLease(lease));
@@ -94,25 +94,29 @@ abstract class TransactionsContract extends ContractSupport {
         assertOrder(target(CompareTarget.LEASE).setLease(lease));
         assertOrder(target(CompareTarget.VALUE).setValue(bytes("m")));
 
-        assertHolds(target(CompareTarget.VALUE).setValue(bytes("l")), CompareResult.GREATER);
-        assertHolds(target(CompareTarget.VALUE).setValue(bytes("ma")), CompareResult.LESS);
-        assertHolds(target(CompareTarget.MOD).setModRevision(created), CompareResult.GREATER);
-        assertHolds(target(CompareTarget.MOD).setModRevision(changed + 1), CompareResult.LESS);
+        assertCompareSucceeds(
+                target(CompareTarget.VALUE).setValue(bytes("l")), CompareResult.GREATER);
+        assertCompareSucceeds(
+                target(CompareTarget.VALUE).setValue(bytes("ma")), CompareResult.LESS);
+        assertCompareSucceeds(
+                target(CompareTarget.MOD).setModRevision(created), CompareResult.GREATER);
+        assertCompareSucceeds(
+                target(CompareTarget.MOD).setModRevision(changed + 1), CompareResult.LESS);
     }
 
     @Test
-    void anAbsentKeyComparesAsZerosAndItsValueNever() {
+    void anAbsentKeyComparesAsZerosAndFailsValueComparisons() {
         var absent = Compare.newBuilder().setKey(bytes(key("none")));
-        assertHolds(absent.clone().setTarget(CompareTarget.VERSION), CompareResult.EQUAL);
-        assertHolds(absent.clone().setTarget(CompareTarget.MOD), CompareResult.EQUAL);
-        assertHolds(absent.clone().setTarget(CompareTarget.CREATE), CompareResult.EQUAL);
+        assertCompareSucceeds(absent.clone().setTarget(CompareTarget.VERSION), CompareResult.EQUAL);
+        assertCompareSucceeds(absent.clone().setTarget(CompareTarget.MOD), CompareResult.EQUAL);
+        assertCompareSucceeds(absent.clone().setTarget(CompareTarget.CREATE), CompareResult.EQUAL);
         var value = absent.setTarget(CompareTarget.VALUE).setValue(bytes("x"));
-        assertThat(holds(value.clone().setResult(CompareResult.NOT_EQUAL))).isFalse();
-        assertThat(holds(value.clone().setResult(CompareResult.EQUAL))).isFalse();
+        assertThat(compareSucceeds(value.clone().setResult(CompareResult.NOT_EQUAL))).isFalse();
+        assertThat(compareSucceeds(value.clone().setResult(CompareResult.EQUAL))).isFalse();
     }
 
     @Test
-    void aSpanComparesAllItsKeys() {
+    void aRangeComparisonCoversAllItsKeys() {
         store().put(key("a"), "1");
         store().put(key("b"), "1");
         var all =
@@ -122,13 +126,13 @@ abstract class TransactionsContract extends ContractSupport {
                         .setTarget(CompareTarget.VERSION)
                         .setVersion(1)
                         .setResult(CompareResult.EQUAL);
-        assertThat(holds(all)).isTrue();
+        assertThat(compareSucceeds(all)).isTrue();
         store().put(key("b"), "2");
-        assertThat(holds(all)).isFalse();
+        assertThat(compareSucceeds(all)).isFalse();
     }
 
     @Test
-    void nestsAndDecidesInnerConditionsBeforeItWrites() {
+    void evaluatesNestedConditionsBeforeAnyWrite() {
         var inner =
                 TxnRequest.newBuilder()
                         .addCompare(version(key("a"), CompareResult.EQUAL, 0))
@@ -146,7 +150,7 @@ abstract class TransactionsContract extends ContractSupport {
     }
 
     @Test
-    void refusesToWriteAKeyTwice() {
+    void rejectsWritingAKeyTwice() {
         assertDuplicate(
                 TxnRequest.newBuilder()
                         .addSuccess(put(putOf(key("a"), "1")))
@@ -179,9 +183,9 @@ abstract class TransactionsContract extends ContractSupport {
     }
 
     @Test
-    void doesNothingIfOneOperationCannotBeDone() {
+    void changesNothingIfOneOperationFails() {
         long before = store().revision();
-        assertRefused(
+        assertRejected(
                 () ->
                         run(
                                 TxnRequest.newBuilder()
@@ -194,9 +198,9 @@ abstract class TransactionsContract extends ContractSupport {
     }
 
     @Test
-    void readsNoFuture() {
+    void rejectsReadsOfAFutureRevision() {
         long beyond = store().revision() + 1000;
-        assertRefused(
+        assertRejected(
                 () ->
                         run(
                                 TxnRequest.newBuilder()
@@ -206,13 +210,13 @@ abstract class TransactionsContract extends ContractSupport {
     }
 
     @Test
-    void takesAHundredAndTwentyEightOperations() {
+    void allowsUpTo128Operations() {
         var most = TxnRequest.newBuilder();
         for (int i = 0; i < 128; i++) {
             most.addSuccess(put(putOf(key("k" + i), "1")));
         }
         assertThat(run(most.clone()).getResponsesCount()).isEqualTo(128);
-        assertRefused(
+        assertRejected(
                 () -> run(most.addSuccess(put(putOf(key("more"), "1")))),
                 Status.Code.INVALID_ARGUMENT,
                 "etcdserver: too many operations in txn request");
@@ -220,32 +224,36 @@ abstract class TransactionsContract extends ContractSupport {
         for (int i = 0; i < 129; i++) {
             never.addFailure(range(rangeOf(key("k" + i))));
         }
-        assertRefused(
+        assertRejected(
                 () -> run(never),
                 Status.Code.INVALID_ARGUMENT,
                 "etcdserver: too many operations in txn request");
     }
 
     private void assertDuplicate(TxnRequest.Builder request) {
-        assertRefused(() -> run(request), Status.Code.INVALID_ARGUMENT, DUPLICATE);
+        assertRejected(() -> run(request), Status.Code.INVALID_ARGUMENT, DUPLICATE);
     }
 
-    /** What is compared equals the operand. */
+    /** Asserts that the compared field equals the operand. */
     private void assertOrder(Compare.Builder compare) {
-        assertHolds(compare, CompareResult.EQUAL);
+        assertCompareSucceeds(compare, CompareResult.EQUAL);
         for (var other :
                 new CompareResult[] {
                     CompareResult.NOT_EQUAL, CompareResult.GREATER, CompareResult.LESS
                 }) {
-            assertThat(holds(compare.clone().setResult(other))).as(compare + " " + other).isFalse();
+            assertThat(compareSucceeds(compare.clone().setResult(other)))
+                    .as(compare + " " + other)
+                    .isFalse();
         }
     }
 
-    private void assertHolds(Compare.Builder compare, CompareResult result) {
-        assertThat(holds(compare.clone().setResult(result))).as(compare + " " + result).isTrue();
+    private void assertCompareSucceeds(Compare.Builder compare, CompareResult result) {
+        assertThat(compareSucceeds(compare.clone().setResult(result)))
+                .as(compare + " " + result)
+                .isTrue();
     }
 
-    private boolean holds(Compare.Builder compare) {
+    private boolean compareSucceeds(Compare.Builder compare) {
         return run(TxnRequest.newBuilder().addCompare(compare)).getSucceeded();
     }
 

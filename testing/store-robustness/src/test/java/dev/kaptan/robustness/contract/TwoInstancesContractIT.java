@@ -2,7 +2,7 @@ package dev.kaptan.robustness.contract;
 
 import org.junit.jupiter.api.Tag;
 
-/** Asks the instance that was started last, which does not lead. */
+/** Runs the contract against the last-started of two instances, which is not the leader. */
 @Tag("proof")
 class TwoInstancesContractIT extends PostgresContract {
 

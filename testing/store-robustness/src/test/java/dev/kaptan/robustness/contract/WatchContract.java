@@ -1,12 +1,5 @@
 package dev.kaptan.robustness.contract;
 
-import dev.kaptan.etcd.api.CompactionRequest;
-import dev.kaptan.etcd.api.Event;
-import dev.kaptan.etcd.api.RequestOp;
-import dev.kaptan.etcd.api.TxnRequest;
-import dev.kaptan.etcd.api.WatchCreateRequest;
-import dev.kaptan.etcd.api.WatchCreateRequest.FilterType;
-import dev.kaptan.etcd.api.WatchResponse;
 import static dev.kaptan.robustness.contract.StoreFixture.bytes;
 import static dev.kaptan.robustness.contract.StoreFixture.endOf;
 import static dev.kaptan.robustness.contract.StoreFixture.putOf;
@@ -15,6 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
+import dev.kaptan.etcd.api.CompactionRequest;
+import dev.kaptan.etcd.api.Event;
+import dev.kaptan.etcd.api.RequestOp;
+import dev.kaptan.etcd.api.TxnRequest;
+import dev.kaptan.etcd.api.WatchCreateRequest;
+import dev.kaptan.etcd.api.WatchCreateRequest.FilterType;
+import dev.kaptan.etcd.api.WatchResponse;
 
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ import java.util.List;
 abstract class WatchContract extends ContractSupport {
 
     @Test
-    void showsWhatHappensAfterItsCreation() throws Exception {
+    void deliversEventsAfterItsCreation() throws Exception {
         store().put(key("a"), "before");
         try (var watch = new BlockingWatchStream(store().channel())) {
             var created = watch.create(all());
@@ -51,7 +51,7 @@ abstract class WatchContract extends ContractSupport {
     }
 
     @Test
-    void goesOnFromARevisionWithoutGapOrRepetition() throws Exception {
+    void resumesFromARevisionWithoutGapsOrDuplicates() throws Exception {
         long first = store().put(key("k"), "0");
         for (int i = 1; i < 50; i++) {
             store().put(key("k"), "" + i);
@@ -76,7 +76,7 @@ abstract class WatchContract extends ContractSupport {
     }
 
     @Test
-    void waitsForARevisionOfTheFuture() throws Exception {
+    void waitsForAFutureRevision() throws Exception {
         long start = store().put(key("a"), "0") + 2;
         try (var watch = new BlockingWatchStream(store().channel())) {
             watch.create(all().setStartRevision(start));
@@ -87,7 +87,7 @@ abstract class WatchContract extends ContractSupport {
     }
 
     @Test
-    void aRevisionComesInOneMessageInTheOrderOfTheTransaction() throws Exception {
+    void deliversARevisionInOneMessageInTransactionOrder() throws Exception {
         try (var watch = new BlockingWatchStream(store().channel())) {
             watch.create(all());
             var txn = TxnRequest.newBuilder();
@@ -102,7 +102,7 @@ abstract class WatchContract extends ContractSupport {
     }
 
     @Test
-    void filtersAndTellsWhatWasBefore() throws Exception {
+    void filtersEventsAndReturnsPreviousValues() throws Exception {
         try (var watch = new BlockingWatchStream(store().channel())) {
             long puts = watch.create(all().addFilters(FilterType.NODELETE)).getWatchId();
             long deletes =
@@ -112,7 +112,7 @@ abstract class WatchContract extends ContractSupport {
             store().delete(key("a"));
             store().put(key("a"), "2");
             store().delete(key("a"));
-            // Each watch has its own order; between watches of a stream there is none.
+            // Events are ordered per watch, but not across the watches of a stream.
             var byWatch = new ArrayList<WatchResponse>();
             for (int seen = 0; seen < 4; ) {
                 var response = watch.next();
@@ -148,12 +148,12 @@ abstract class WatchContract extends ContractSupport {
     }
 
     @Test
-    void clientsMayChooseIdentifiersOnce() throws Exception {
+    void aClientChosenWatchIdMustBeUnique() throws Exception {
         try (var watch = new BlockingWatchStream(store().channel())) {
             assertThat(watch.create(all().setWatchId(77)).getWatchId()).isEqualTo(77);
-            var refused = watch.create(all().setWatchId(77));
-            assertThat(refused.getCanceled()).isTrue();
-            assertThat(refused.getCancelReason())
+            var rejected = watch.create(all().setWatchId(77));
+            assertThat(rejected.getCanceled()).isTrue();
+            assertThat(rejected.getCancelReason())
                     .isEqualTo("mvcc: duplicate watch ID provided on the WatchStream");
             store().put(key("a"), "1");
             assertThat(watch.next().getWatchId()).isEqualTo(77);
@@ -161,7 +161,7 @@ abstract class WatchContract extends ContractSupport {
     }
 
     @Test
-    void aCanceledWatchSaysSoAndIsQuiet() throws Exception {
+    void aCanceledWatchConfirmsAndSendsNoMoreEvents() throws Exception {
         try (var watch = new BlockingWatchStream(store().channel())) {
             long first = watch.create(all()).getWatchId();
             long second = watch.create(all()).getWatchId();
@@ -177,7 +177,7 @@ abstract class WatchContract extends ContractSupport {
     }
 
     @Test
-    void aCompactedStartIsRefusedWithWhereToBegin() throws Exception {
+    void aCompactedStartIsRejectedWithTheCompactRevision() throws Exception {
         store().put(key("a"), "1");
         long kept = store().put(key("a"), "2");
         store().kv().compact(CompactionRequest.newBuilder().setRevision(kept).build());
@@ -193,7 +193,7 @@ abstract class WatchContract extends ContractSupport {
     }
 
     @Test
-    void progressIsTheRevisionUpToWhichAllIsKnown() throws Exception {
+    void progressReportsTheRevisionUpToWhichAllEventsWereSent() throws Exception {
         try (var watch = new BlockingWatchStream(store().channel())) {
             watch.create(all());
             long revision = store().put(key("a"), "1");
@@ -202,7 +202,7 @@ abstract class WatchContract extends ContractSupport {
             WatchResponse progress;
             int attempts = 0;
             do {
-                // A follower may not know of the write yet.
+                // A follower may not have applied the write yet.
                 Thread.sleep(100);
                 watch.requestProgress();
                 progress = watch.next();

@@ -1,5 +1,5 @@
 /**
- * One contract, through gRPC alone, for every engine and for a real etcd, which says whether a test
- * is right.
+ * One gRPC-only contract for every engine. It also runs against upstream etcd, which validates the
+ * tests themselves.
  */
 package dev.kaptan.robustness.contract;

@@ -1,11 +1,11 @@
 package dev.kaptan.robustness.faults;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.robustness.client.MemberClient;
 import dev.kaptan.robustness.cluster.ClusterMember;
 import dev.kaptan.robustness.history.CallOutcome;
 import dev.kaptan.robustness.model.ModelRequest;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,14 +20,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Clients that write all the time, each trying the next member where one does not answer. */
+/** Clients that write continuously and fail over to the next member when one does not respond. */
 final class ContinuousWriters implements AutoCloseable {
 
     static final String PREFIX = "w/";
 
     private static final AtomicInteger RUN = new AtomicInteger();
-    private static final Duration QUICK = Duration.ofSeconds(5);
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration DEFAULT_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int PAUSE_MILLIS = 5;
 
     private final String prefix = PREFIX + RUN.incrementAndGet() + "/";
@@ -35,20 +35,20 @@ final class ContinuousWriters implements AutoCloseable {
     private final Duration attempt;
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private final AtomicIntegerArray written;
-    private final AtomicInteger unanswered = new AtomicInteger();
-    private final AtomicInteger givenUp = new AtomicInteger();
+    private final AtomicInteger retried = new AtomicInteger();
+    private final AtomicInteger abandoned = new AtomicInteger();
     private final AtomicLong longestStall = new AtomicLong();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Future<?>> running = new ArrayList<>();
-    private volatile boolean enough;
+    private volatile boolean stopped;
 
-    /** Clients that soon try another member. */
+    /** Creates clients with a short per-attempt timeout. */
     ContinuousWriters(List<ClusterMember> members, int clients) {
-        this(members, clients, QUICK);
+        this(members, clients, DEFAULT_ATTEMPT_TIMEOUT);
     }
 
     /**
-     * @param attempt how long a member has for an answer
+     * @param attempt how long to wait for a member's response
      */
     ContinuousWriters(List<ClusterMember> members, int clients, Duration attempt) {
         this.members = List.copyOf(members);
@@ -64,33 +64,33 @@ final class ContinuousWriters implements AutoCloseable {
         }
     }
 
-    /** The revision of every write that was answered. */
+    /** Returns the revision of every acknowledged write. */
     Map<String, Long> acknowledged() {
         return Map.copyOf(acknowledged);
     }
 
-    /** Calls that were not answered and were made again. */
-    int unanswered() {
-        return unanswered.get();
+    /** Returns the number of calls that got no response and were retried. */
+    int retried() {
+        return retried.get();
     }
 
-    /** Writes that nobody answered, however often they were tried. */
-    int givenUp() {
-        return givenUp.get();
+    /** Returns the number of writes that failed despite all retries. */
+    int abandoned() {
+        return abandoned.get();
     }
 
-    /** The longest that any client waited from one answer to the next. */
+    /** Returns the longest time that any client waited between two responses. */
     long longestStallMillis() {
         return TimeUnit.NANOSECONDS.toMillis(longestStall.get());
     }
 
-    /** Waits until each client has written so many more. */
+    /** Waits until each client has made the given number of further writes. */
     void awaitEach(int more) throws InterruptedException {
         int[] goals = new int[written.length()];
         for (int i = 0; i < goals.length; i++) {
             goals[i] = written.get(i) + more;
         }
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (int i = 0; i < goals.length; i++) {
             while (written.get(i) < goals[i]) {
                 assertThat(System.nanoTime()).as("client %d goes on", i).isLessThan(deadline);
@@ -99,10 +99,10 @@ final class ContinuousWriters implements AutoCloseable {
         }
     }
 
-    /** Fails where a client ended by a failure of its own. */
+    /** Stops the clients, and fails if any of them threw an exception. */
     @Override
     public void close() {
-        enough = true;
+        stopped = true;
         threads.close();
         for (var each : running) {
             if (each.state() == Future.State.FAILED) {
@@ -117,20 +117,20 @@ final class ContinuousWriters implements AutoCloseable {
         try {
             int at = number;
             long before = System.nanoTime();
-            for (int i = 0; !enough; i++) {
+            for (int i = 0; !stopped; i++) {
                 var key = prefix + number + "/" + i;
                 var put = new ModelRequest.Put(key, key, 0, false);
-                long deadline = System.nanoTime() + PATIENCE.toNanos();
+                long deadline = System.nanoTime() + TIMEOUT.toNanos();
                 while (!acknowledged.containsKey(key)) {
                     var client = clients.get(at % clients.size());
                     if (client.call(put, attempt)
-                            instanceof CallOutcome.Succeeded(long revision, var answer)) {
+                            instanceof CallOutcome.Succeeded(long revision, var response)) {
                         acknowledged.put(key, revision);
                     } else if (System.nanoTime() > deadline) {
-                        givenUp.incrementAndGet();
+                        abandoned.incrementAndGet();
                         return;
                     } else {
-                        unanswered.incrementAndGet();
+                        retried.incrementAndGet();
                         client.reconnect();
                         at++;
                         Thread.sleep(PAUSE_MILLIS);

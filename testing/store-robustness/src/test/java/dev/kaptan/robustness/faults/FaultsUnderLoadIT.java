@@ -1,5 +1,7 @@
 package dev.kaptan.robustness.faults;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.robustness.client.MaintenanceClient;
 import dev.kaptan.robustness.client.MemberClient;
 import dev.kaptan.robustness.cluster.ClusterMember;
@@ -11,8 +13,6 @@ import dev.kaptan.robustness.model.KeySpan;
 import dev.kaptan.robustness.model.ModelKeyValue;
 import dev.kaptan.robustness.model.ModelRequest;
 import dev.kaptan.robustness.model.ModelResponse;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,9 +31,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Three members as processes, and clients that write all the time. How long these stand still is
- * printed, not judged: a busy machine says nothing of that. {@code RobustnessIT} judges the answers
- * under random faults; here it is counted what each fault costs.
+ * Runs three member processes under continuous writes. Client stall times are printed but not
+ * asserted, because they are meaningless on a busy host. {@code RobustnessIT} checks responses
+ * under random faults; this test measures the cost of each fault.
  */
 @Tag("proof")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -41,14 +41,15 @@ import java.util.stream.Collectors;
 class FaultsUnderLoadIT {
 
     private static final int CLIENTS = 8;
-    private static final int SOME = 50;
-    private static final Duration CALL = Duration.ofSeconds(30);
+    private static final int WRITES_PER_PHASE = 50;
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
 
     private ProcessCluster cluster;
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        var engine = new EngineUnderTest.KaptanEngine(System.getProperty("java.class.path"), Map.of());
+        var engine =
+                new EngineUnderTest.KaptanEngine(System.getProperty("java.class.path"), Map.of());
         cluster = new ProcessCluster(engine, 3, directory, PortAllocator.anyFree());
     }
 
@@ -56,7 +57,7 @@ class FaultsUnderLoadIT {
     void awaitAll() throws Exception {
         cluster.heal();
         for (var member : cluster.members()) {
-            awaitAnswer(member);
+            awaitReady(member);
         }
     }
 
@@ -68,71 +69,73 @@ class FaultsUnderLoadIT {
     }
 
     @Test
-    void theEndOfTheLeaderCostsAnElectionAndNothingThatWasAcknowledged() throws Exception {
+    void leaderFailureCostsAnElectionButNoAcknowledgedWrite() throws Exception {
         var leader = leader();
         try (var writers = new ContinuousWriters(cluster.members(), CLIENTS)) {
-            writers.awaitEach(SOME);
+            writers.awaitEach(WRITES_PER_PHASE);
             leader.kill();
-            writers.awaitEach(SOME);
-            assertThat(writers.givenUp()).isZero();
+            writers.awaitEach(WRITES_PER_PHASE);
+            assertThat(writers.abandoned()).isZero();
             finish("kill -9 of the leader", writers, others(leader));
             cluster.start(leader);
-            awaitAnswer(leader);
+            awaitReady(leader);
             assertHas(leader, writers.acknowledged());
         }
     }
 
-    /** Nobody's call fails; clients wait so long that a busy machine alone fails none either. */
+    /**
+     * No call may fail. The client timeout is long enough that a busy host alone causes no failure.
+     */
     @Test
-    void theEndOfAFollowerIsNotNoticedByClientsOfTheOthers() throws Exception {
+    void followerFailureDoesNotAffectClientsOfOtherMembers() throws Exception {
         var leader = leader();
         var follower = others(leader).getFirst();
-        try (var writers = new ContinuousWriters(others(follower), CLIENTS, CALL)) {
-            writers.awaitEach(SOME);
-            int before = writers.unanswered();
+        try (var writers = new ContinuousWriters(others(follower), CLIENTS, CALL_TIMEOUT)) {
+            writers.awaitEach(WRITES_PER_PHASE);
+            int before = writers.retried();
             follower.kill();
-            writers.awaitEach(SOME);
-            assertThat(writers.unanswered()).as("calls that were made again").isEqualTo(before);
-            assertThat(leads(leader)).as("nobody else was elected").isTrue();
+            writers.awaitEach(WRITES_PER_PHASE);
+            assertThat(writers.retried()).as("calls that were made again").isEqualTo(before);
+            assertThat(isLeader(leader)).as("nobody else was elected").isTrue();
             finish("kill -9 of a follower", writers, others(follower));
         }
     }
 
     @Test
-    void aLeaderWithoutAMajorityRefusesWhatTheOthersGoOnWith() throws Exception {
+    void anIsolatedLeaderRejectsWritesWhileTheOthersContinue() throws Exception {
         var lonely = leader();
         var majority = others(lonely);
         try (var writers = new ContinuousWriters(majority, CLIENTS);
                 var client = new MemberClient(lonely.port())) {
-            writers.awaitEach(SOME);
+            writers.awaitEach(WRITES_PER_PHASE);
             for (var other : majority) {
                 cluster.network().cut(lonely.name(), other.name());
                 cluster.network().cut(other.name(), lonely.name());
             }
-            writers.awaitEach(SOME);
+            writers.awaitEach(WRITES_PER_PHASE);
             var all = KeySpan.prefix(ContinuousWriters.PREFIX);
-            assertThat(client.call(ModelRequest.Get.newest(all), CALL))
+            assertThat(client.call(ModelRequest.Get.newest(all), CALL_TIMEOUT))
                     .isInstanceOf(CallOutcome.Unknown.class);
-            assertThat(client.call(new ModelRequest.Put("lonely", "1", 0, false), CALL))
+            assertThat(client.call(new ModelRequest.Put("lonely", "1", 0, false), CALL_TIMEOUT))
                     .isInstanceOf(CallOutcome.Unknown.class);
-            assertThat(client.call(ModelRequest.Get.serializable(all), CALL))
+            assertThat(client.call(ModelRequest.Get.serializable(all), CALL_TIMEOUT))
                     .as("what it has, it shows to those who do not mind")
                     .isInstanceOf(CallOutcome.Succeeded.class);
-            assertThat(writers.givenUp()).isZero();
+            assertThat(writers.abandoned()).isZero();
             finish("the leader cut off from the others", writers, majority);
             cluster.network().heal();
-            awaitAnswer(lonely);
+            awaitReady(lonely);
             assertHas(lonely, writers.acknowledged());
         }
     }
 
-    /** Its connections stay open, so that nobody hears of it. */
+    /** The frozen leader's connections stay open, so its peers get no error. */
     @Test
-    void aFrozenLeaderIsSucceededAndItsFollowersGoOnReading() throws Exception {
+    void aFrozenLeaderIsReplacedAndItsFollowersKeepServingReads() throws Exception {
         var frozen = leader();
         var others = others(frozen);
         try (var writers = new ContinuousWriters(others, CLIENTS)) {
-            writers.awaitEach(SOME);
+            writers.awaitEach(WRITES_PER_PHASE);
             frozen.pause();
             for (var other : others) {
                 long begin = System.nanoTime();
@@ -141,26 +144,26 @@ class FaultsUnderLoadIT {
                         "a read of %s after the leader froze: %d ms%n",
                         other.name(), (System.nanoTime() - begin) / 1_000_000);
             }
-            writers.awaitEach(SOME);
-            assertThat(writers.givenUp()).isZero();
+            writers.awaitEach(WRITES_PER_PHASE);
+            assertThat(writers.abandoned()).isZero();
             finish("the leader frozen", writers, others);
             cluster.heal();
-            awaitAnswer(frozen);
+            awaitReady(frozen);
             assertHas(frozen, writers.acknowledged());
         }
     }
 
     @Test
-    void oneAfterTheOtherIsRestartedAndNoWriteIsGivenUp() throws Exception {
+    void aRollingRestartFailsNoWrite() throws Exception {
         try (var writers = new ContinuousWriters(cluster.members(), CLIENTS)) {
-            writers.awaitEach(SOME);
+            writers.awaitEach(WRITES_PER_PHASE);
             for (var member : cluster.members()) {
                 member.stop();
                 cluster.start(member);
-                awaitAnswer(member);
-                writers.awaitEach(SOME);
+                awaitReady(member);
+                writers.awaitEach(WRITES_PER_PHASE);
             }
-            assertThat(writers.givenUp()).isZero();
+            assertThat(writers.abandoned()).isZero();
             finish("a restart of each member in turn", writers, cluster.members());
         }
     }
@@ -172,13 +175,14 @@ class FaultsUnderLoadIT {
         System.out.printf(
                 "%s: %d writes acknowledged, %d calls made again, longest stall of a client %d"
                         + " ms%n",
-                fault, acknowledged.size(), writers.unanswered(), writers.longestStallMillis());
+                fault, acknowledged.size(), writers.retried(), writers.longestStallMillis());
     }
 
-    /** A write that was made again may have been made twice. */
+    /** A retried write may have been applied twice. */
     private static void assertHas(ClusterMember member, Map<String, Long> acknowledged) {
         var revisions =
-                items(member).stream().collect(Collectors.toMap(ModelKeyValue::key, ModelKeyValue::modRevision));
+                items(member).stream()
+                        .collect(Collectors.toMap(ModelKeyValue::key, ModelKeyValue::modRevision));
         assertThat(acknowledged).isNotEmpty();
         acknowledged.forEach((key, revision) ->
                 assertThat(revisions.getOrDefault(key, 0L))
@@ -188,16 +192,20 @@ class FaultsUnderLoadIT {
 
     private static List<ModelKeyValue> items(ClusterMember member) {
         try (var client = new MemberClient(member.port())) {
-            var outcome = client.call(ModelRequest.Get.newest(KeySpan.prefix(ContinuousWriters.PREFIX)), CALL);
+            var outcome =
+                    client.call(
+                            ModelRequest.Get.newest(KeySpan.prefix(ContinuousWriters.PREFIX)),
+                            CALL_TIMEOUT);
             assertThat(outcome).isInstanceOf(CallOutcome.Succeeded.class);
-            return ((ModelResponse.Range) ((CallOutcome.Succeeded) outcome).answer()).items();
+            return ((ModelResponse.Range) ((CallOutcome.Succeeded) outcome).modelResponse())
+                    .items();
         }
     }
 
     private ClusterMember leader() throws InterruptedException {
         for (int attempt = 0; attempt < 1_200; attempt++) {
             for (var member : cluster.members()) {
-                if (leads(member)) {
+                if (isLeader(member)) {
                     return member;
                 }
             }
@@ -206,7 +214,7 @@ class FaultsUnderLoadIT {
         throw new AssertionError("nobody leads");
     }
 
-    private static boolean leads(ClusterMember member) {
+    private static boolean isLeader(ClusterMember member) {
         try (var client = new MemberClient(member.port())) {
             return new MaintenanceClient(client).isLeader();
         }
@@ -218,7 +226,7 @@ class FaultsUnderLoadIT {
         return others;
     }
 
-    private static void awaitAnswer(ClusterMember member) throws InterruptedException {
+    private static void awaitReady(ClusterMember member) throws InterruptedException {
         var put = new ModelRequest.Put("answers/" + member.name(), "yes", 0, false);
         for (int attempt = 0; attempt < 300; attempt++) {
             assertThat(member.hasDied()).as("%s has ended by itself", member.name()).isFalse();
@@ -229,6 +237,6 @@ class FaultsUnderLoadIT {
             }
             Thread.sleep(200);
         }
-        throw new AssertionError(member.name() + " answers no write");
+        throw new AssertionError(member.name() + " accepts no write");
     }
 }

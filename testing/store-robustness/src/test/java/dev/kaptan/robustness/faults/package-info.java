@@ -1,4 +1,4 @@
-/** What clients that try again notice of a member's end, of a partition and of an upgrade. */
+/** Tests what retrying clients observe during a member failure, a partition and an upgrade. */
 @NullMarked
 package dev.kaptan.robustness.faults;
 

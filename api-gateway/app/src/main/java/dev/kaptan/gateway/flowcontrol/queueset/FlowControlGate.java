@@ -10,9 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
-/**
- * Lets the threads of requests run or wait as {@link SeatDispatcher} decides. Thread-safe.
- */
+/** Admits or blocks request threads as {@link SeatDispatcher} decides. Thread-safe. */
 public final class FlowControlGate {
 
     private static final long FNV_PRIME = 0x100000001b3L;
@@ -23,8 +21,8 @@ public final class FlowControlGate {
     private @Nullable FlowControlRules configured;
 
     /**
-     * @param total how many requests may run at a time
-     * @param secret keeps clients from choosing names that share the queues of a victim
+     * @param total the maximum number of concurrent requests
+     * @param secret a hash seed that stops clients from choosing names that share a victim's queues
      */
     public FlowControlGate(int total, LongSupplier nanoClock, long secret) {
         this.seats = new SeatDispatcher(total);
@@ -33,14 +31,16 @@ public final class FlowControlGate {
     }
 
     /**
-     * A request comes; its ticket says whether it may run at once, else it is to {@link #await}.
+     * Registers a request. If its ticket may not run immediately, the caller must {@link #await}
+     * it.
      *
-     * @param flow is of a level with limits
-     * @param rules that the flow is by
-     * @return null where it is refused
+     * @param requestClassification a flow of a limited priority level
+     * @param rules the rules that classified the flow
+     * @return null if the request is rejected
      */
-    public @Nullable SeatTicket arrive(FlowControlRules rules, RequestClassification flow) {
-        long hash = hash(flow);
+    public @Nullable SeatTicket arrive(
+            FlowControlRules rules, RequestClassification requestClassification) {
+        long hash = hash(requestClassification);
         List<SeatTicket> started = List.of();
         try {
             synchronized (seats) {
@@ -49,16 +49,22 @@ public final class FlowControlGate {
                     started = seats.configure(rules.levels(), now);
                     configured = rules;
                 }
-                return seats.arrive(flow.level().name(), hash, now);
+                return seats.arrive(requestClassification.level().name(), hash, now);
             }
         } finally {
             wake(started);
         }
     }
 
-    /** FNV-1a over the names, then a finalizer that brings every bit into the hand. */
-    private long hash(RequestClassification flow) {
-        long hash = mixed(mixed(secret, flow.schema()) * FNV_PRIME, flow.distinguisher());
+    /**
+     * FNV-1a over the names, followed by a mixing step so that every bit affects the shuffle
+     * sharding hand.
+     */
+    private long hash(RequestClassification requestClassification) {
+        long hash =
+                mixed(
+                        mixed(secret, requestClassification.schema()) * FNV_PRIME,
+                        requestClassification.distinguisher());
         hash = (hash ^ (hash >>> 33)) * 0xff51afd7ed558ccdL;
         return hash ^ (hash >>> 33);
     }
@@ -74,7 +80,7 @@ public final class FlowControlGate {
     /**
      * Waits until the ticket's request may run.
      *
-     * @return false where that took too long; the ticket is then void
+     * @return false on timeout, which invalidates the ticket
      */
     public boolean await(SeatTicket ticket, long nanos) throws InterruptedException {
         ticket.thread = Thread.currentThread();
@@ -82,19 +88,19 @@ public final class FlowControlGate {
         while (!ticket.mayRun()) {
             long left = end - System.nanoTime();
             if (left <= 0) {
-                return !leaveWaiting(ticket);
+                return !cancelIfWaiting(ticket);
             }
             LockSupport.parkNanos(ticket, left);
             if (Thread.interrupted()) {
-                leave(ticket);
+                release(ticket);
                 throw new InterruptedException();
             }
         }
         return true;
     }
 
-    /** Whether the ticket was still waiting, and waits no longer. */
-    private boolean leaveWaiting(SeatTicket ticket) {
+    /** Dequeues the ticket and returns whether it was still waiting. */
+    private boolean cancelIfWaiting(SeatTicket ticket) {
         synchronized (seats) {
             if (ticket.mayRun()) {
                 return false;
@@ -104,8 +110,8 @@ public final class FlowControlGate {
         }
     }
 
-    /** The request is over; calling it again does nothing. */
-    public void leave(SeatTicket ticket) {
+    /** Releases the ticket of a finished request. Idempotent. */
+    public void release(SeatTicket ticket) {
         List<SeatTicket> started;
         synchronized (seats) {
             started = seats.leave(ticket, nanoClock.getAsLong());
@@ -119,12 +125,12 @@ public final class FlowControlGate {
         }
     }
 
-    /** How many requests of a level run now. */
+    /** Returns the number of executing requests of a priority level. */
     public int running(String level) {
         return count(level, PriorityLevelQueues::running);
     }
 
-    /** How many requests of a level wait now. */
+    /** Returns the number of queued requests of a priority level. */
     public int waiting(String level) {
         return count(level, PriorityLevelQueues::waiting);
     }

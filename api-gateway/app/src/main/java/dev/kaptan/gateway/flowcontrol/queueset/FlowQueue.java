@@ -2,40 +2,43 @@ package dev.kaptan.gateway.flowcontrol.queueset;
 
 import java.util.ArrayDeque;
 
-/** Requests of a few flows that wait for a seat, with the service that its flows got so far. */
+/**
+ * A queue of requests that wait for a seat. It is shared by a few flows and tracks the service time
+ * that they have received.
+ */
 final class FlowQueue {
 
-    /** How long a request is taken to run until it is known; upstream's estimate. */
+    /** Upstream's estimate of a request's duration, used until the actual one is known. */
     private static final long ESTIMATED_NANOS = 3_000_000;
 
     final ArrayDeque<SeatTicket> waiting = new ArrayDeque<>();
     private int running;
 
-    /** Nanoseconds of seats that were used; what is waiting longest without any goes first. */
-    private long served;
+    /** The seat time used so far, in nanoseconds. The least served queue goes first. */
+    private long serviceNanos;
 
     int load() {
         return waiting.size() + running;
     }
 
-    long served() {
-        return served;
+    long serviceNanos() {
+        return serviceNanos;
     }
 
-    /** A queue that had nothing to do gets no advantage over those that had. */
-    void begin(long servedOfOthers) {
+    /** Ensures that an idle queue gains no advantage over busy ones. */
+    void syncVirtualTime(long virtualTime) {
         if (load() == 0) {
-            served = Math.max(served, servedOfOthers);
+            serviceNanos = Math.max(serviceNanos, virtualTime);
         }
     }
 
     void run() {
         running++;
-        served += ESTIMATED_NANOS;
+        serviceNanos += ESTIMATED_NANOS;
     }
 
     void end(long nanos) {
         running--;
-        served += nanos - ESTIMATED_NANOS;
+        serviceNanos += nanos - ESTIMATED_NANOS;
     }
 }

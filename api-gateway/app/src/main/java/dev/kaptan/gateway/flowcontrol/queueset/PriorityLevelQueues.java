@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The seats and queues of one priority level. Flows are spread over its queues by shuffle sharding
- * (KEP-1040): each chooses among a hand of its own, so that two flows rarely share all of them.
+ * The seats and queues of one priority level. Flows are spread over the queues by shuffle sharding
+ * (KEP-1040): each flow chooses from its own hand, so two flows rarely share all their queues.
  */
 final class PriorityLevelQueues {
 
@@ -22,31 +22,31 @@ final class PriorityLevelQueues {
     private @Nullable QueuingConfig queuing;
     private FlowQueue[] queues = {};
 
-    /** The seats that are this level's while all levels have enough to do. */
+    /** The level's share of seats when all levels are busy. */
     private int nominal;
 
-    /** Those of them that it never lends. */
+    /** The nominal seats that the level never lends. */
     private int guaranteed;
 
-    /** How many it may have together with what others lend. */
-    private int most;
+    /** The maximum number of seats, including borrowed ones. */
+    private int maxSeats;
 
     private int running;
     private int waiting;
 
-    /** What the queue had been served whose request ran last. */
-    private long served;
+    /** The service time of the queue whose request was dispatched last. */
+    private long virtualTime;
 
     PriorityLevelQueues(String name) {
         this.name = name;
     }
 
-    /** Requests that wait keep waiting, in the new queues. */
+    /** Applies new limits. Waiting requests move to the new queues. */
     void configure(ConcurrencyLimits limits, int nominal) {
         this.nominal = nominal;
         guaranteed = nominal - Math.round(nominal * limits.lendablePercent() / 100f);
         Integer borrowing = limits.borrowingPercent();
-        most =
+        maxSeats =
                 borrowing == null
                         ? Integer.MAX_VALUE
                         : Math.clamp(nominal * (100L + borrowing) / 100, 0, Integer.MAX_VALUE);
@@ -58,11 +58,12 @@ final class PriorityLevelQueues {
     }
 
     private void replaceQueues(int count) {
-        List<SeatTicket> left = Arrays.stream(queues).flatMap(queue -> queue.waiting.stream()).toList();
+        List<SeatTicket> left =
+                Arrays.stream(queues).flatMap(queue -> queue.waiting.stream()).toList();
         queues = Stream.generate(FlowQueue::new).limit(count).toArray(FlowQueue[]::new);
         for (SeatTicket ticket : left) {
             ticket.queue = queue(ticket.flow);
-            ticket.queue.begin(served);
+            ticket.queue.syncVirtualTime(virtualTime);
             ticket.queue.waiting.add(ticket);
         }
     }
@@ -79,22 +80,24 @@ final class PriorityLevelQueues {
         return waiting;
     }
 
-    /** The seats that no other level can have now. */
-    int taken() {
+    /** Returns the number of seats that are currently unavailable to other levels. */
+    int reservedSeats() {
         return Math.max(running, guaranteed);
     }
 
-    /** Whether one more request may run, given whether any seat is left to those who borrow. */
+    /** Returns whether another request may run, given whether any seats are left to borrow. */
     boolean mayRun(boolean seatsLeft) {
-        return running < guaranteed || (seatsLeft && running < most);
+        return running < guaranteed || (seatsLeft && running < maxSeats);
     }
 
-    /** How much of its own it uses: the level with the least is served first. */
-    double use() {
+    /**
+     * Returns the fraction of its nominal seats in use. The level with the lowest is served first.
+     */
+    double utilization() {
         return nominal == 0 ? Double.MAX_VALUE : (double) running / nominal;
     }
 
-    /** The least busy queue of the flow's hand. */
+    /** Returns the least loaded queue in the flow's hand. */
     FlowQueue queue(long flow) {
         QueuingConfig dealt = queuing == null ? ONE_QUEUE : queuing;
         int[] hand = ShuffleShardingDealer.deal(flow, queues.length, dealt.handSize());
@@ -110,11 +113,11 @@ final class PriorityLevelQueues {
 
     SeatTicket arrive(long flow) {
         FlowQueue queue = queue(flow);
-        queue.begin(served);
+        queue.syncVirtualTime(virtualTime);
         return new SeatTicket(this, queue, flow);
     }
 
-    /** Whether the ticket may wait; false where it is to be refused. */
+    /** Queues the ticket. Returns false if the request must be rejected. */
     boolean enqueue(SeatTicket ticket) {
         if (queuing == null || ticket.queue.waiting.size() >= queuing.queueLength()) {
             return false;
@@ -124,14 +127,14 @@ final class PriorityLevelQueues {
         return true;
     }
 
-    void giveUp(SeatTicket ticket) {
+    void dequeue(SeatTicket ticket) {
         if (ticket.queue.waiting.remove(ticket)) {
             waiting--;
         }
     }
 
     void run(SeatTicket ticket, long now) {
-        served = Math.max(served, ticket.queue.served());
+        virtualTime = Math.max(virtualTime, ticket.queue.serviceNanos());
         ticket.queue.run();
         ticket.startedAt = now;
         ticket.state = SeatTicket.TicketState.RUNNING;
@@ -143,16 +146,17 @@ final class PriorityLevelQueues {
         running--;
     }
 
-    /** Takes the first ticket of the queue that was served least; one must be waiting. */
+    /** Dequeues the first ticket of the least served queue. At least one ticket must be waiting. */
     SeatTicket next() {
         FlowQueue least = null;
         for (FlowQueue queue : queues) {
-            if (!queue.waiting.isEmpty() && (least == null || queue.served() < least.served())) {
+            if (!queue.waiting.isEmpty()
+                    && (least == null || queue.serviceNanos() < least.serviceNanos())) {
                 least = queue;
             }
         }
         if (least == null) {
-            throw new IllegalStateException("nothing waits at priority level " + name);
+            throw new IllegalStateException("no request is queued at priority level " + name);
         }
         waiting--;
         return least.waiting.remove();

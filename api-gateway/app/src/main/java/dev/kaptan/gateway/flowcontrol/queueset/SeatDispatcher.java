@@ -12,44 +12,45 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides which requests run at a time. A level always gets the seats that it does not lend; the
- * rest goes to the levels that use the least of their own. Within a level the flow is next that was
- * served least (start-time fair queuing; Goyal, Vin and Cheng, 1996). No seat stays free while a
- * request waits that may have it.
+ * Decides which requests run concurrently. A priority level always gets the seats that it does not
+ * lend, and the rest go to the least utilized levels. Within a level, the least served flow goes
+ * next (start-time fair queuing; Goyal, Vin and Cheng, 1996). No seat stays free while an eligible
+ * request waits.
  *
- * <p>Holds no threads and no clock, and is not thread-safe.
+ * <p>Has no threads and no clock, and is not thread-safe.
  */
 final class SeatDispatcher {
 
-    /** What a level gets that was deleted while requests of it are left. */
-    private static final ConcurrencyLimits REMAINDER = new ConcurrencyLimits(1, 0, 0, null);
+    /** The limits of a deleted priority level that still has requests. */
+    private static final ConcurrencyLimits DELETED_LEVEL_LIMITS =
+            new ConcurrencyLimits(1, 0, 0, null);
 
     private final int total;
     private final Map<String, PriorityLevelQueues> levels = new HashMap<>();
 
-    /** The sum of all nominal seats; rounding makes it a few more than the total. */
+    /** The sum of all nominal seats, which slightly exceeds the total because of rounding. */
     private int seats;
 
-    /** The sum of what each level runs or keeps to itself. */
+    /** The sum of the seats that each level uses or reserves. */
     private int taken;
 
     private int waiting;
 
     /**
-     * @param total how many requests may run at a time
+     * @param total the maximum number of concurrent requests
      */
     SeatDispatcher(int total) {
         this.total = total;
     }
 
     /**
-     * Takes other limits over.
+     * Applies new priority level limits.
      *
-     * @return waiting tickets that run from now on
+     * @return the waiting tickets that may now run
      */
-    List<SeatTicket> configure(List<PriorityLevel> wanted, long now) {
+    List<SeatTicket> configure(List<PriorityLevel> desired, long now) {
         var limits = new HashMap<String, ConcurrencyLimits>();
-        for (PriorityLevel level : wanted) {
+        for (PriorityLevel level : desired) {
             if (level.limits() != null) {
                 limits.put(level.name(), level.limits());
             }
@@ -57,14 +58,15 @@ final class SeatDispatcher {
         levels.values()
                 .removeIf(level ->
                         !limits.containsKey(level.name) && level.running() + level.waiting() == 0);
-        levels.keySet().forEach(name -> limits.putIfAbsent(name, REMAINDER));
-        long shares = Math.max(1, limits.values().stream().mapToLong(ConcurrencyLimits::shares).sum());
+        levels.keySet().forEach(name -> limits.putIfAbsent(name, DELETED_LEVEL_LIMITS));
+        long shares =
+                Math.max(1, limits.values().stream().mapToLong(ConcurrencyLimits::shares).sum());
         limits.forEach((name, each) ->
                 levels.computeIfAbsent(name, PriorityLevelQueues::new)
                         .configure(each, nominal(each.shares(), shares)));
         seats = levels.values().stream().mapToInt(PriorityLevelQueues::nominal).sum();
-        taken = levels.values().stream().mapToInt(PriorityLevelQueues::taken).sum();
-        return next(now);
+        taken = levels.values().stream().mapToInt(PriorityLevelQueues::reservedSeats).sum();
+        return dispatch(now);
     }
 
     private int nominal(long own, long all) {
@@ -72,9 +74,9 @@ final class SeatDispatcher {
     }
 
     /**
-     * A request comes.
+     * Registers a new request.
      *
-     * @return null where it is refused
+     * @return null if it is rejected
      */
     @Nullable SeatTicket arrive(String levelName, long flow, long now) {
         PriorityLevelQueues level = levels.get(levelName);
@@ -94,55 +96,55 @@ final class SeatDispatcher {
     }
 
     private void run(SeatTicket ticket, long now) {
-        int before = ticket.level.taken();
+        int before = ticket.level.reservedSeats();
         ticket.level.run(ticket, now);
-        taken += ticket.level.taken() - before;
+        taken += ticket.level.reservedSeats() - before;
     }
 
     /**
-     * A request is over, or does not want to wait any longer.
+     * Removes a request that has finished or stopped waiting.
      *
-     * @return waiting tickets that run from now on
+     * @return the waiting tickets that may now run
      */
     List<SeatTicket> leave(SeatTicket ticket, long now) {
         switch (ticket.state) {
-            case OVER -> {}
+            case FINISHED -> {}
             case WAITING -> {
-                ticket.level.giveUp(ticket);
+                ticket.level.dequeue(ticket);
                 waiting--;
             }
             case RUNNING -> {
-                int before = ticket.level.taken();
+                int before = ticket.level.reservedSeats();
                 ticket.level.end(ticket, now);
-                taken += ticket.level.taken() - before;
+                taken += ticket.level.reservedSeats() - before;
             }
         }
-        ticket.state = SeatTicket.TicketState.OVER;
-        return next(now);
+        ticket.state = SeatTicket.TicketState.FINISHED;
+        return dispatch(now);
     }
 
-    private List<SeatTicket> next(long now) {
+    private List<SeatTicket> dispatch(long now) {
         if (waiting == 0) {
             return List.of();
         }
         var started = new ArrayList<SeatTicket>();
-        PriorityLevelQueues level = neediest();
+        PriorityLevelQueues level = leastUtilized();
         while (level != null) {
             SeatTicket ticket = level.next();
             waiting--;
             run(ticket, now);
             started.add(ticket);
-            level = neediest();
+            level = leastUtilized();
         }
         return started;
     }
 
-    private @Nullable PriorityLevelQueues neediest() {
+    private @Nullable PriorityLevelQueues leastUtilized() {
         PriorityLevelQueues neediest = null;
         for (PriorityLevelQueues level : levels.values()) {
             if (level.waiting() > 0
                     && level.mayRun(taken < seats)
-                    && (neediest == null || level.use() < neediest.use())) {
+                    && (neediest == null || level.utilization() < neediest.utilization())) {
                 neediest = level;
             }
         }

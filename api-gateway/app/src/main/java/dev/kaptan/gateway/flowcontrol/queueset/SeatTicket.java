@@ -3,26 +3,27 @@ package dev.kaptan.gateway.flowcontrol.queueset;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request's place: it runs, waits, or was refused. Only {@link SeatDispatcher} changes it.
+ * The flow control state of one request: running, waiting or finished. Only {@link SeatDispatcher}
+ * modifies it.
  */
 public final class SeatTicket {
 
     enum TicketState {
         WAITING,
         RUNNING,
-        OVER
+        FINISHED
     }
 
     final PriorityLevelQueues level;
 
-    /** Which flow it is of. */
+    /** The hash of the request's flow. */
     final long flow;
 
     FlowQueue queue;
     long startedAt;
     volatile TicketState state = TicketState.WAITING;
 
-    /** The thread to wake when it may run. */
+    /** The thread to wake when the request may run. */
     volatile @Nullable Thread thread;
 
     SeatTicket(PriorityLevelQueues level, FlowQueue queue, long flow) {

@@ -1,16 +1,16 @@
 package dev.kaptan.gateway.flowcontrol.queueset;
 
-/** Deals queues to flows. */
+/** Deals a hand of queues to a flow for shuffle sharding. */
 final class ShuffleShardingDealer {
 
     private ShuffleShardingDealer() {}
 
     /**
-     * Distinct numbers below {@code deck} that the flow alone decides. Each draw counts only the
-     * cards that are still there, so that all hands are equally likely.
+     * Returns distinct numbers below {@code deck}, determined only by the flow. Each draw considers
+     * only the remaining cards, so all hands are equally likely.
      */
     static int[] deal(long flow, int deck, int size) {
-        var hand = new int[size];
+        var shardingDealer = new int[size];
         var sorted = new int[size];
         long entropy = flow >>> 1;
         for (int dealt = 0; dealt < size; dealt++) {
@@ -24,8 +24,8 @@ final class ShuffleShardingDealer {
             }
             System.arraycopy(sorted, at, sorted, at + 1, dealt - at);
             sorted[at] = card;
-            hand[dealt] = card;
+            shardingDealer[dealt] = card;
         }
-        return hand;
+        return shardingDealer;
     }
 }

@@ -1,6 +1,7 @@
 /**
- * Shares the seats of the server among priority levels, and each level's seats among its flows. It
- * knows neither HTTP nor how requests are assigned to flows.
+ * Fair queuing for API Priority and Fairness: divides the server's seats among priority levels, and
+ * each level's seats among its flows. This package is independent of HTTP and of request
+ * classification.
  */
 @NullMarked
 package dev.kaptan.gateway.flowcontrol.queueset;

@@ -1,10 +1,10 @@
 package dev.kaptan.gateway.flowcontrol.queueset;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.endpoints.flowcontrol.PriorityLevel;
 import dev.kaptan.api.engine.endpoints.flowcontrol.PriorityLevel.ConcurrencyLimits;
 import dev.kaptan.api.engine.endpoints.flowcontrol.PriorityLevel.QueuingConfig;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +21,8 @@ class SeatDispatcherTest {
 
     private static final long MILLI = 1_000_000;
 
-    private static PriorityLevel level(String name, int shares, int lendable, QueuingConfig queuing) {
+    private static PriorityLevel level(
+            String name, int shares, int lendable, QueuingConfig queuing) {
         return new PriorityLevel(name, "", new ConcurrencyLimits(shares, lendable, null, queuing));
     }
 
@@ -31,8 +32,9 @@ class SeatDispatcherTest {
         return seats;
     }
 
-    /** Lets requests of 10 ms run one after another and counts whose they were. */
-    private static Map<Long, Integer> served(SeatDispatcher seats, List<SeatTicket> running, int steps) {
+    /** Runs 10 ms requests one after another and counts them per flow. */
+    private static Map<Long, Integer> served(
+            SeatDispatcher seats, List<SeatTicket> running, int steps) {
         var served = new HashMap<Long, Integer>();
         long now = 0;
         for (int i = 0; i < steps; i++) {
@@ -45,7 +47,7 @@ class SeatDispatcherTest {
     }
 
     @Test
-    void aFlowOfAFewRequestsIsServedWhileAnotherFloodsItsQueues() {
+    void aLightFlowIsServedWhileAnotherFloodsItsQueues() {
         SeatDispatcher seats = seats(4, level("one", 1, 0, new QueuingConfig(64, 6, 50)));
         var running = new ArrayList<SeatTicket>();
         for (int i = 0; i < 300; i++) {
@@ -62,7 +64,7 @@ class SeatDispatcherTest {
     }
 
     @Test
-    void refusesWhatFindsNoPlaceInAQueue() {
+    void rejectsRequestsWhenTheQueueIsFull() {
         SeatDispatcher seats = seats(1, level("one", 1, 0, new QueuingConfig(1, 1, 2)));
         assertThat(seats.arrive("one", 1, 0).mayRun()).isTrue();
         SeatTicket second = seats.arrive("one", 1, 0);
@@ -74,7 +76,7 @@ class SeatDispatcherTest {
     }
 
     @Test
-    void aLevelWithoutQueuesRefusesWhatDoesNotFit() {
+    void aLevelWithoutQueuesRejectsExcessRequests() {
         SeatDispatcher seats = seats(1, level("one", 1, 0, null));
         SeatTicket first = seats.arrive("one", 1, 0);
         assertThat(seats.arrive("one", 2, 0)).isNull();
@@ -85,12 +87,15 @@ class SeatDispatcherTest {
     @Test
     void anIdleLevelLendsAndIsTheFirstToGetItsSeatsBack() {
         var queuing = new QueuingConfig(4, 1, 50);
-        SeatDispatcher seats = seats(10, level("busy", 1, 0, queuing), level("idle", 1, 60, queuing));
+        SeatDispatcher seats =
+                seats(10, level("busy", 1, 0, queuing), level("idle", 1, 60, queuing));
         var busy = new ArrayList<SeatTicket>();
         for (int i = 0; i < 20; i++) {
             busy.add(seats.arrive("busy", i, 0));
         }
-        assertThat(busy.stream().filter(SeatTicket::mayRun)).as("5 of its own, 3 borrowed").hasSize(8);
+        assertThat(busy.stream().filter(SeatTicket::mayRun))
+                .as("5 of its own, 3 borrowed")
+                .hasSize(8);
         var idle = new ArrayList<SeatTicket>();
         for (int i = 0; i < 3; i++) {
             idle.add(seats.arrive("idle", i, 0));
@@ -110,7 +115,7 @@ class SeatDispatcherTest {
         assertThat(seats.arrive("bounded", 6, 0)).isNull();
     }
 
-    /** Arrivals, ends, changes of mind and of configuration in any order. */
+    /** Mixes arrivals, completions, cancellations and reconfigurations in random order. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void neverRunsTooManyAndLeavesNoSeatUnused(long seed) {
@@ -146,7 +151,7 @@ class SeatDispatcherTest {
         assertThat(present.stream().filter(SeatTicket::mayRun)).hasSize(running);
         assertThat(present).hasSize(running + waiting);
         int all = seats.levels().stream().mapToInt(PriorityLevelQueues::nominal).sum();
-        int taken = seats.levels().stream().mapToInt(PriorityLevelQueues::taken).sum();
+        int taken = seats.levels().stream().mapToInt(PriorityLevelQueues::reservedSeats).sum();
         assertThat(seats.levels())
                 .filteredOn(level -> level.waiting() > 0)
                 .noneMatch(level -> level.mayRun(taken < all));

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** All plug-ins in their order; the first that refuses decides. */
+/** Runs the admission plugins in order; the first rejection ends the request. */
 public final class AdmissionChain {
 
     private final List<AdmissionPlugin> plugins;
@@ -17,11 +17,11 @@ public final class AdmissionChain {
     }
 
     /**
-     * The chain that a server is configured with.
+     * Builds the chain from the configuration.
      *
-     * @param builtIn plug-ins that can be enabled and disabled, in their order
-     * @param always plug-ins that no configuration leaves out
-     * @throws IllegalArgumentException where the configuration names a plug-in that does not exist
+     * @param builtIn the plugins that can be enabled and disabled, in order
+     * @param always the plugins that cannot be disabled
+     * @throws IllegalArgumentException if the configuration names an unknown plugin
      */
     public static AdmissionChain of(
             AdmissionConfig config, List<AdmissionPlugin> builtIn, List<AdmissionPlugin> always) {
@@ -34,37 +34,38 @@ public final class AdmissionChain {
         var plugins = new ArrayList<AdmissionPlugin>();
         builtIn.stream().filter(config::includes).forEach(plugins::add);
         plugins.addAll(always);
-        plugins.addAll(config.further());
+        plugins.addAll(config.additional());
         return new AdmissionChain(plugins);
     }
 
-    private static void requireKnown(String what, Set<String> wanted, Set<String> known) {
-        for (String name : wanted) {
+    private static void requireKnown(String what, Set<String> desired, Set<String> known) {
+        for (String name : desired) {
             if (!known.contains(name)) {
                 throw new IllegalArgumentException(
-                        "cannot %s the admission plug-in %s: the plug-ins are %s"
+                        "cannot %s unknown admission plugin %s: the known plugins are %s"
                                 .formatted(what, name, known));
             }
         }
     }
 
-    /** Begins an attempt to write. */
+    /** Runs the mutating phase, which starts each write attempt. */
     public void mutate(AdmissionRequest request) {
         AdmissionTrace trace = AdmissionTrace.current();
         if (trace != null) {
             trace.begin();
         }
-        ask(request, AdmissionPlugin::mutate);
+        invokePlugins(request, AdmissionPlugin::mutate);
         if (request.reinvocation().begin()) {
-            ask(request, AdmissionPlugin::mutate);
+            invokePlugins(request, AdmissionPlugin::mutate);
         }
     }
 
     public void validate(AdmissionRequest request) {
-        ask(request, AdmissionPlugin::validate);
+        invokePlugins(request, AdmissionPlugin::validate);
     }
 
-    private void ask(AdmissionRequest request, BiConsumer<AdmissionPlugin, AdmissionRequest> what) {
+    private void invokePlugins(
+            AdmissionRequest request, BiConsumer<AdmissionPlugin, AdmissionRequest> what) {
         AdmissionTrace trace = AdmissionTrace.current();
         for (AdmissionPlugin plugin : plugins) {
             if (!plugin.handles(request.operation())) {
@@ -73,7 +74,7 @@ public final class AdmissionChain {
             if (trace == null) {
                 what.accept(plugin, request);
             } else {
-                trace.follow(plugin, request, () -> what.accept(plugin, request));
+                trace.tracePlugin(plugin, request, () -> what.accept(plugin, request));
             }
         }
     }

@@ -6,44 +6,44 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which plug-ins a server's admission chain has.
+ * Selects the plugins of the admission chain.
  *
- * @param enabled names of built-in plug-ins that are off by default
- * @param disabled names of built-in plug-ins that are left out
- * @param further plug-ins behind the built-in ones
- * @param podSecurity for Namespaces that say nothing, and who is exempt
+ * @param enabled built-in plugins to enable that are off by default
+ * @param disabled built-in plugins to disable
+ * @param additional plugins that run after the built-in ones
+ * @param podSecurity the Pod Security defaults for unlabelled Namespaces, and the exemptions
  */
 public record AdmissionConfig(
         Set<String> enabled,
         Set<String> disabled,
-        List<AdmissionPlugin> further,
+        List<AdmissionPlugin> additional,
         PodSecurityConfig podSecurity) {
 
-    /** The built-in plug-ins that are on by default, and no others. */
+    /** Only the built-in plugins that are enabled by default. */
     public static final AdmissionConfig BUILT_IN = new AdmissionConfig(Set.of(), List.of());
 
     /**
-     * @throws IllegalArgumentException where a plug-in is both enabled and disabled
+     * @throws IllegalArgumentException if a plugin is both enabled and disabled
      */
     public AdmissionConfig {
         enabled = Set.copyOf(enabled);
         disabled = Set.copyOf(disabled);
-        further = List.copyOf(further);
+        additional = List.copyOf(additional);
         for (String name : enabled) {
             if (disabled.contains(name)) {
                 throw new IllegalArgumentException(
-                        "the admission plug-in " + name + " cannot be enabled and disabled");
+                        "the admission plugin " + name + " cannot be both enabled and disabled");
             }
         }
     }
 
-    public AdmissionConfig(Set<String> disabled, List<AdmissionPlugin> further) {
-        this(Set.of(), disabled, further, PodSecurityConfig.PRIVILEGED);
+    public AdmissionConfig(Set<String> disabled, List<AdmissionPlugin> additional) {
+        this(Set.of(), disabled, additional, PodSecurityConfig.PRIVILEGED);
     }
 
-    /** Whether a built-in plug-in takes part. */
+    /** Returns whether a built-in plugin is enabled. */
     boolean includes(AdmissionPlugin plugin) {
-        return plugin.onByDefault()
+        return plugin.isEnabledByDefault()
                 ? !disabled.contains(plugin.name())
                 : enabled.contains(plugin.name());
     }

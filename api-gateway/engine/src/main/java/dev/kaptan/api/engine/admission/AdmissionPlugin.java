@@ -4,38 +4,40 @@ import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.model.status.ApiException;
 
 /**
- * One rule of the chain. Implementations are safe for many threads. Both methods may warn the
- * client and take things by the request, and both may be called again for the same write, with what
- * the last attempt took given back.
+ * An admission controller in the chain. Implementations must be thread-safe. Both methods may add
+ * warnings and reservations to the request. Both may be called again for the same write, after the
+ * previous attempt's reservations have been released.
  */
 public interface AdmissionPlugin {
 
-    /** Upstream's name of the plug-in, by which the configuration enables and disables it. */
+    /**
+     * Returns upstream's name for the plugin, which the configuration uses to enable or disable it.
+     */
     default String name() {
         return getClass().getSimpleName();
     }
 
-    /** Whether it is asked where the configuration does not name it. */
-    default boolean onByDefault() {
+    /** Returns whether the plugin runs when the configuration does not mention it. */
+    default boolean isEnabledByDefault() {
         return true;
     }
 
-    /** Whether it is asked about an operation. Most plug-ins are about writes only. */
+    /** Returns whether the plugin handles an operation. Most plugins handle only writes. */
     default boolean handles(Operation operation) {
         return operation != Operation.CONNECT;
     }
 
     /**
-     * Changes the object of the request, or refuses it.
+     * Mutates the request's object.
      *
-     * @throws ApiException what the client is told
+     * @throws ApiException to reject the request
      */
     default void mutate(AdmissionRequest request) {}
 
     /**
-     * Refuses what must not be; sees the object as it would be stored.
+     * Validates the object as it would be stored.
      *
-     * @throws ApiException what the client is told
+     * @throws ApiException to reject the request
      */
     default void validate(AdmissionRequest request) {}
 }

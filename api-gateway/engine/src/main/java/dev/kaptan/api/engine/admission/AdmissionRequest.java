@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A write on its way to the store, or a connection.
+ * A write or connect request under admission.
  *
- * @param subresource empty for the object itself
- * @param name empty where the server is to make one
- * @param object the object as it shall become, null for deletions; mutating plug-ins change it. Of
- *     a connection it is what the client says of it, and of some subresources it has {@link
- *     #subresourceKind another kind}
- * @param old the object as it is, null for creations; never changed
- * @param options what the client says of the write ({@code CreateOptions} and others), with kind
- *     and version; never changed
- * @param effects what the attempt does beside writing
+ * @param subresource empty for the main resource
+ * @param name empty if the server will generate one
+ * @param object the new object, which mutating plugins modify; null for deletions. For a connection
+ *     it holds the connect options, and for some subresources it has {@link #subresourceKind
+ *     another kind}
+ * @param old the existing object, never modified; null for creations
+ * @param options the request options ({@code CreateOptions} etc.) with kind and version, never
+ *     modified
+ * @param effects the side effects of this attempt
  */
 public record AdmissionRequest(
         Operation operation,
@@ -36,7 +36,7 @@ public record AdmissionRequest(
         ObjectNode options,
         WriteSideEffects effects) {
 
-    /** What is done to the object; {@code CONNECT} opens a stream or a proxy and writes nothing. */
+    /** The admission operation. {@code CONNECT} opens a stream or proxy and writes nothing. */
     public enum Operation {
         CREATE,
         UPDATE,
@@ -44,31 +44,34 @@ public record AdmissionRequest(
         CONNECT
     }
 
-    /** Tells the client something in a Warning header, if the write succeeds. */
+    /** Adds a Warning header to the response if the write succeeds. */
     public void warn(String text) {
         effects.warn(text);
     }
 
-    /** Whether plug-ins look at the object a second time. */
+    /** Returns the state that controls the second round of mutating plugins. */
     public Reinvocation reinvocation() {
         return effects.reinvocation();
     }
 
-    /** Has a reservation kept when the write has happened, and given back when it has not. */
+    /** Registers a reservation, which is committed if the write succeeds and released otherwise. */
     public void reserve(Reservation reservation) {
         effects.add(reservation);
     }
 
-    /** Whether it is about this resource itself, of the core group where {@code group} is empty. */
-    public boolean isAbout(String group, String plural) {
+    /**
+     * Returns whether the request targets this resource and not a subresource. An empty {@code
+     * group} is the core group.
+     */
+    public boolean isFor(String group, String plural) {
         return subresource.isEmpty()
                 && resource.kind().group().equals(group)
                 && resource.kind().plural().equals(plural);
     }
 
     /**
-     * The subresource, where the objects are of its kind instead of the resource's: Scale, Binding,
-     * Eviction, TokenRequest or the options of a connection. Else null.
+     * Returns the subresource if it has its own kind (Scale, Binding, Eviction, TokenRequest or
+     * connect options), otherwise null.
      */
     public @Nullable Subresource subresourceKind() {
         Subresource own = subresource.isEmpty() ? null : resource.kind().subresource(subresource);
@@ -77,8 +80,8 @@ public record AdmissionRequest(
                 : null;
     }
 
-    /** The same request with the objects that a subresource makes of these. */
-    public AdmissionRequest showing(ObjectNode shown, ObjectNode shownOld) {
+    /** Returns a copy with the subresource's representation of the new and old objects. */
+    public AdmissionRequest withObjects(ObjectNode shown, ObjectNode shownOld) {
         return new AdmissionRequest(
                 operation,
                 resource,
@@ -93,7 +96,11 @@ public record AdmissionRequest(
                 effects);
     }
 
-    /** The object, for operations that have one. */
+    /**
+     * Returns the object.
+     *
+     * @throws IllegalStateException if the operation has none
+     */
     public ObjectNode requireObject() {
         if (object == null) {
             throw new IllegalStateException(operation + " has no object");
@@ -101,7 +108,7 @@ public record AdmissionRequest(
         return object;
     }
 
-    /** A refusal; of an object that has no name yet it names what the name will begin with. */
+    /** Returns a Forbidden error, which uses the generateName if the object has no name yet. */
     public ApiException forbidden(String explanation) {
         var kind = resource.kind();
         String shown =

@@ -12,30 +12,34 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Writes down what each plug-in did to a write. Nothing is written down unless somebody asked for
- * it by {@link #during}. For one thread.
+ * Records what each admission plugin did to a write. Recording is active only inside {@link
+ * #record}. Not thread-safe.
  */
 public final class AdmissionTrace {
 
     /**
-     * What a plug-in did. One that neither changed, warned nor refused has no step.
+     * The effect of one plugin. Plugins that did not mutate, warn or reject have no step.
      *
-     * @param plugin upstream's name
-     * @param by the webhook or policy, of plug-ins that ask several; else empty
-     * @param changes a line a field
-     * @param warnings that the client gets, or that a webhook was done without
-     * @param refusal empty where the write went on
+     * @param plugin upstream's plugin name
+     * @param by the webhook or policy, for plugins that call several; otherwise empty
+     * @param changes one line per changed field
+     * @param warnings the client's warnings, or a note that a webhook failed open
+     * @param rejection the rejection message; empty if the write continued
      */
     public record PluginStep(
-            String plugin, String by, List<String> changes, List<String> warnings, String refusal) {
+            String plugin,
+            String by,
+            List<String> changes,
+            List<String> warnings,
+            String rejection) {
         public PluginStep {
             changes = List.copyOf(changes);
             warnings = List.copyOf(warnings);
         }
     }
 
-    private static final String UNREACHED =
-            "it could not be asked, and its failurePolicy lets writes pass";
+    private static final String FAILED_OPEN_MESSAGE =
+            "the call failed, and its failurePolicy allows the write";
 
     private static final ScopedThreadLocal<AdmissionTrace> CURRENT = new ScopedThreadLocal<>();
 
@@ -44,31 +48,32 @@ public final class AdmissionTrace {
     private @Nullable ObjectNode before;
     private int warned;
 
-    /** Follows the write that {@code writing} makes on this thread. */
-    public <T> T during(Supplier<T> writing) {
-        return CURRENT.during(this, writing);
+    /** Traces the write that {@code writing} performs on this thread. */
+    public <T> T record(Supplier<T> writing) {
+        return CURRENT.callWith(this, writing);
     }
 
-    /** In their order; of a write that had to begin again those of the last attempt. */
+    /** Returns the steps in order. For a retried write, they are those of the last attempt. */
     public List<PluginStep> steps() {
         return List.copyOf(steps);
     }
 
     /**
-     * Names the webhook or policy behind all that the current plug-in has done since the last call.
+     * Attributes everything the current plugin has done since the last call to a webhook or policy.
      */
-    public static void credit(String by, AdmissionRequest request) {
+    public static void attributeTo(String by, AdmissionRequest request) {
         AdmissionTrace trace = current();
         if (trace != null) {
-            trace.note(by, request);
+            trace.recordStep(by, request);
         }
     }
 
-    /** Says that a webhook could not be asked, and that its failure policy lets writes pass. */
-    public static void creditSilence(String by) {
+    /** Records that a webhook call failed and that its failure policy allows the write. */
+    public static void recordFailedOpen(String by) {
         AdmissionTrace trace = current();
         if (trace != null) {
-            trace.steps.add(new PluginStep(trace.plugin, by, List.of(), List.of(UNREACHED), ""));
+            trace.steps.add(
+                    new PluginStep(trace.plugin, by, List.of(), List.of(FAILED_OPEN_MESSAGE), ""));
         }
     }
 
@@ -76,39 +81,39 @@ public final class AdmissionTrace {
         return CURRENT.get();
     }
 
-    /** An attempt begins. */
+    /** Starts a new attempt. */
     void begin() {
         steps.clear();
     }
 
-    void follow(AdmissionPlugin asked, AdmissionRequest request, Runnable asking) {
-        plugin = asked.name();
-        look(request);
+    void tracePlugin(AdmissionPlugin tracedPlugin, AdmissionRequest request, Runnable invocation) {
+        plugin = tracedPlugin.name();
+        snapshot(request);
         try {
-            asking.run();
+            invocation.run();
         } catch (ApiException e) {
-            note("", request);
-            steps.add(new PluginStep(plugin, "", List.of(), List.of(), String.valueOf(e.getMessage())));
+            recordStep("", request);
+            steps.add(
+                    new PluginStep(
+                            plugin, "", List.of(), List.of(), String.valueOf(e.getMessage())));
             throw e;
         }
-        note("", request);
+        recordStep("", request);
     }
 
-    private void note(String by, AdmissionRequest request) {
+    private void recordStep(String by, AdmissionRequest request) {
         ObjectNode object = request.object();
         List<String> changes =
-                before == null || object == null
-                        ? List.of()
-                        : FieldDiff.between(before, object);
+                before == null || object == null ? List.of() : FieldDiff.between(before, object);
         List<String> warnings = request.effects().warnings();
         List<String> recent = warnings.subList(Math.min(warned, warnings.size()), warnings.size());
         if (!changes.isEmpty() || !recent.isEmpty()) {
             steps.add(new PluginStep(plugin, by, changes, recent, ""));
         }
-        look(request);
+        snapshot(request);
     }
 
-    private void look(AdmissionRequest request) {
+    private void snapshot(AdmissionRequest request) {
         ObjectNode object = request.object();
         before = object == null ? null : object.deepCopy();
         warned = request.effects().warnings().size();

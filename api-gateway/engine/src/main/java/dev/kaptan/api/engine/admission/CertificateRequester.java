@@ -18,7 +18,7 @@ public final class CertificateRequester implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         if (request.operation() != Operation.CREATE
-                || !request.isAbout("certificates.k8s.io", "certificatesigningrequests")) {
+                || !request.isFor("certificates.k8s.io", "certificatesigningrequests")) {
             return;
         }
         User user = request.user();

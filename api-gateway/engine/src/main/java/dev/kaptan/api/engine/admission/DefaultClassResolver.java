@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Comparator;
 
-/** The class that objects get which name none. */
+/** Finds the default StorageClass or IngressClass for objects that specify none. */
 final class DefaultClassResolver {
 
     private static final Comparator<ObjectNode> PREFERRED =
@@ -23,16 +23,16 @@ final class DefaultClassResolver {
     private DefaultClassResolver() {}
 
     /**
-     * The name of the newest class whose annotation is {@code true}, and of several that are as old
-     * the first by name, as upstream; null where there is none.
+     * Returns the name of the newest class whose annotation is {@code true}, breaking ties by name
+     * as upstream does, or null if there is none.
      *
-     * @param classes null where the server does not know the kind
+     * @param classes null if the server does not serve the kind
      */
-    static @Nullable String among(@Nullable ServedResource classes, String annotation) {
+    static @Nullable String find(@Nullable ServedResource classes, String annotation) {
         if (classes == null) {
             return null;
         }
-        // One that was made a moment ago counts: manifests have a class and its first user.
+        // Reads consistently, because manifests often contain a class together with its first user.
         return classes.cache().consistent().all(classes.prefix("")).stream()
                 .map(CachedObject::tree)
                 .filter(each ->

@@ -15,8 +15,8 @@ public final class DefaultIngressClass implements AdmissionPlugin {
     private static final String GROUP = "networking.k8s.io";
     private static final String IS_DEFAULT = "ingressclass.kubernetes.io/is-default-class";
 
-    /** The way of naming a class from before there were any. */
-    private static final String OLD_CLASS = "kubernetes.io/ingress.class";
+    /** The annotation that predates IngressClass objects. */
+    private static final String LEGACY_CLASS_ANNOTATION = "kubernetes.io/ingress.class";
 
     private final @Nullable ServedResource classes;
 
@@ -26,15 +26,16 @@ public final class DefaultIngressClass implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {
-        if (!request.isAbout(GROUP, "ingresses") || request.operation() != Operation.CREATE) {
+        if (!request.isFor(GROUP, "ingresses") || request.operation() != Operation.CREATE) {
             return;
         }
         ObjectNode ingress = request.requireObject();
         if (!Json.at(ingress, "spec", "ingressClassName").isMissingNode()
-                || !Json.at(ingress, "metadata", "annotations", OLD_CLASS).isMissingNode()) {
+                || !Json.at(ingress, "metadata", "annotations", LEGACY_CLASS_ANNOTATION)
+                        .isMissingNode()) {
             return;
         }
-        String standard = DefaultClassResolver.among(classes, IS_DEFAULT);
+        String standard = DefaultClassResolver.find(classes, IS_DEFAULT);
         if (standard != null) {
             Json.ensureObject(ingress, "spec").put("ingressClassName", standard);
         }

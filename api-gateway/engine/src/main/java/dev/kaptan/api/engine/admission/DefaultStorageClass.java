@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** Gives new claims that name no StorageClass the cluster's default one, as upstream. */
+/**
+ * Sets the default StorageClass on new PersistentVolumeClaims that specify none, as upstream does.
+ */
 public final class DefaultStorageClass implements AdmissionPlugin {
 
     private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
-    private static final String OLD_FIELD = "volume.beta.kubernetes.io/storage-class";
+    private static final String LEGACY_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
     private final @Nullable ServedResource classes;
 
@@ -24,16 +26,16 @@ public final class DefaultStorageClass implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         if (request.operation() != Operation.CREATE
-                || !request.isAbout("", "persistentvolumeclaims")) {
+                || !request.isFor("", "persistentvolumeclaims")) {
             return;
         }
         ObjectNode claim = request.requireObject();
         ObjectNode spec = Json.ensureObject(claim, "spec");
         if (spec.has("storageClassName")
-                || Json.at(claim, "metadata", "annotations").has(OLD_FIELD)) {
+                || Json.at(claim, "metadata", "annotations").has(LEGACY_CLASS_ANNOTATION)) {
             return;
         }
-        String standard = DefaultClassResolver.among(classes, IS_DEFAULT);
+        String standard = DefaultClassResolver.find(classes, IS_DEFAULT);
         if (standard != null) {
             spec.put("storageClassName", standard);
         }

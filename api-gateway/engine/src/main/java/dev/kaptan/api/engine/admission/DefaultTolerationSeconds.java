@@ -6,7 +6,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Adds tolerations for unreachable and unready nodes for five minutes to Pods that have none. */
+/** Adds five-minute tolerations for not-ready and unreachable nodes to Pods that lack them. */
 public final class DefaultTolerationSeconds implements AdmissionPlugin {
 
     private static final int SECONDS = 300;
@@ -15,15 +15,15 @@ public final class DefaultTolerationSeconds implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {
-        if (request.object() == null || !request.isAbout("", "pods")) {
+        if (request.object() == null || !request.isFor("", "pods")) {
             return;
         }
         ObjectNode spec = Json.ensureObject(request.requireObject(), "spec");
         for (String taint : TAINTS) {
-            boolean borne =
+            boolean tolerated =
                     Json.objectsAt(spec, "tolerations").stream()
-                            .anyMatch(toleration -> bears(toleration, taint));
-            if (!borne) {
+                            .anyMatch(toleration -> tolerates(toleration, taint));
+            if (!tolerated) {
                 spec.withArray("tolerations")
                         .addObject()
                         .put("key", taint)
@@ -34,7 +34,7 @@ public final class DefaultTolerationSeconds implements AdmissionPlugin {
         }
     }
 
-    private static boolean bears(ObjectNode toleration, String taint) {
+    private static boolean tolerates(ObjectNode toleration, String taint) {
         String key = Json.text(toleration, "key");
         String effect = Json.text(toleration, "effect");
         return (key.equals(taint) || key.isEmpty())

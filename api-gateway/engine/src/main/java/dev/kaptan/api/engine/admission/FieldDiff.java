@@ -9,22 +9,25 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Says how two objects differ, a line a field: {@code spec.priority: 0}. For people. */
+/**
+ * Produces a human-readable diff of two objects with one line per field, such as {@code
+ * spec.priority: 0}.
+ */
 final class FieldDiff {
 
-    private static final int MOST = 20;
-    private static final int LONGEST_VALUE = 200;
+    private static final int MAX_LINES = 20;
+    private static final int MAX_VALUE_LENGTH = 200;
 
     private final List<String> lines = new ArrayList<>();
-    private int further;
+    private int omitted;
 
     private FieldDiff() {}
 
     static List<String> between(ObjectNode before, ObjectNode after) {
         var changed = new FieldDiff();
         changed.compareObjects("", before, after);
-        if (changed.further > 0) {
-            changed.lines.add("and " + changed.further + " more");
+        if (changed.omitted > 0) {
+            changed.lines.add("and " + changed.omitted + " more");
         }
         return changed.lines;
     }
@@ -37,7 +40,7 @@ final class FieldDiff {
             compareObjects(path, old, now);
         } else if (before instanceof ArrayNode old
                 && after instanceof ArrayNode now
-                && isContinued(old, now)) {
+                && isUpdatedInPlaceOrAppended(old, now)) {
             compareItems(path, old, now);
         } else {
             add(path, after);
@@ -52,8 +55,8 @@ final class FieldDiff {
         }
     }
 
-    /** Whether items were changed in their places or added behind them. */
-    private static boolean isContinued(ArrayNode before, ArrayNode after) {
+    /** Returns whether items were only changed in place or appended. */
+    private static boolean isUpdatedInPlaceOrAppended(ArrayNode before, ArrayNode after) {
         if (before.size() == after.size()) {
             return true;
         }
@@ -72,16 +75,16 @@ final class FieldDiff {
     }
 
     private void add(String path, JsonNode value) {
-        if (lines.size() == MOST) {
-            further++;
+        if (lines.size() == MAX_LINES) {
+            omitted++;
             return;
         }
         String text = value.isMissingNode() ? "removed" : value.toString();
         lines.add(
                 path
                         + ": "
-                        + (text.length() > LONGEST_VALUE
-                                ? text.substring(0, LONGEST_VALUE) + "…"
+                        + (text.length() > MAX_VALUE_LENGTH
+                                ? text.substring(0, MAX_VALUE_LENGTH) + "…"
                                 : text));
     }
 }

@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Which labels a node's agent may give its own node; upstream's {@code IsKubeletLabel}. */
+/**
+ * Determines which labels a kubelet may set on its own Node, like upstream's {@code
+ * IsKubeletLabel}.
+ */
 final class KubeletLabels {
 
     private static final String RESTRICTED = "node-restriction.kubernetes.io";
-    private static final List<String> OF_KUBERNETES = List.of("kubernetes.io", "k8s.io");
-    private static final List<String> OF_AGENTS =
+    private static final List<String> KUBERNETES_DOMAINS = List.of("kubernetes.io", "k8s.io");
+    private static final List<String> KUBELET_DOMAINS =
             List.of("kubelet.kubernetes.io", "node.kubernetes.io");
     private static final Set<String> KNOWN =
             Set.of(
@@ -28,21 +31,24 @@ final class KubeletLabels {
 
     private KubeletLabels() {}
 
-    /** Labels that differ and that an agent may not change, in their order. */
+    /** Returns the changed labels that a kubelet may not modify, sorted. */
     static Set<String> forbidden(JsonNode before, JsonNode after) {
         var changed = new TreeSet<>(before.propertyNames());
         changed.addAll(after.propertyNames());
-        changed.removeIf(label -> before.path(label).equals(after.path(label)) || isAgents(label));
+        changed.removeIf(label ->
+                before.path(label).equals(after.path(label)) || isAllowedForKubelet(label));
         return changed;
     }
 
-    private static boolean isAgents(String label) {
+    private static boolean isAllowedForKubelet(String label) {
         int slash = label.indexOf('/');
         String domain = slash < 0 ? "" : label.substring(0, slash);
         if (isIn(domain, List.of(RESTRICTED))) {
             return false;
         }
-        return !isIn(domain, OF_KUBERNETES) || KNOWN.contains(label) || isIn(domain, OF_AGENTS);
+        return !isIn(domain, KUBERNETES_DOMAINS)
+                || KNOWN.contains(label)
+                || isIn(domain, KUBELET_DOMAINS);
     }
 
     private static boolean isIn(String domain, List<String> parents) {

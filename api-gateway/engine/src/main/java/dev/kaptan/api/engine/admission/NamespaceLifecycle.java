@@ -18,12 +18,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** New objects need a Namespace that stays; the first Namespaces stay for ever. */
+/**
+ * Rejects new objects in missing or terminating Namespaces, and prevents deletion of the system
+ * Namespaces.
+ */
 public final class NamespaceLifecycle implements AdmissionPlugin {
 
     private static final Set<String> UNDELETABLE = Set.of("default", "kube-system", "kube-public");
 
-    /** Upstream's {@code forceLiveLookupTTL}: caches have heard of a deletion by then. */
+    /** Upstream's {@code forceLiveLookupTTL}: the time after which caches have seen a deletion. */
     private static final Duration CACHE_DELAY = Duration.ofSeconds(30);
 
     private final ServedResource namespaces;
@@ -42,13 +45,13 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         if (request.operation() == Operation.CREATE && request.resource().kind().namespaced()) {
-            requireLiving(request);
+            requireActiveNamespace(request);
         }
     }
 
     @Override
     public void validate(AdmissionRequest request) {
-        if (request.operation() != Operation.DELETE || !request.isAbout("", "namespaces")) {
+        if (request.operation() != Operation.DELETE || !request.isFor("", "namespaces")) {
             return;
         }
         if (UNDELETABLE.contains(request.name())) {
@@ -59,16 +62,16 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
         deletions.put(request.name(), now);
     }
 
-    private void requireLiving(AdmissionRequest request) {
+    private void requireActiveNamespace(AdmissionRequest request) {
         String name = request.namespace();
         StoredObject namespace =
-                namespaces.accepted(
+                namespaces.readCachedIf(
                         namespaces.key("", name),
-                        known -> !MetadataFields.deleting(known) && !deletions.containsKey(name));
+                        known -> !MetadataFields.isDeleting(known) && !deletions.containsKey(name));
         if (namespace == null) {
             throw ApiException.notFound("", "namespaces", name);
         }
-        if (MetadataFields.deleting(namespace.object())) {
+        if (MetadataFields.isDeleting(namespace.object())) {
             throw terminating(request, name);
         }
     }

@@ -17,9 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Keeps what a node's agent writes to its own Node, Lease and Pods, and its tokens to those Pods;
- * <a href="https://kubernetes.io/docs/reference/access-authn-authz/node/">node authorization</a>
- * decides what it may write at all.
+ * Restricts a kubelet to writing its own Node, Lease and Pods, and to requesting tokens for those
+ * Pods; <a href="https://kubernetes.io/docs/reference/access-authn-authz/node/">node
+ * authorization</a> decides what it may write at all.
  */
 public final class NodeRestriction implements AdmissionPlugin {
 
@@ -65,7 +65,10 @@ public final class NodeRestriction implements AdmissionPlugin {
         }
     }
 
-    /** The authorizer does not see what is created, nor each object that a collection deletes. */
+    /**
+     * The authorizer sees neither the created object nor the individual objects of a
+     * deletecollection.
+     */
     private static void slice(AdmissionRequest request, String node) {
         var slice =
                 switch (request.operation()) {
@@ -81,9 +84,9 @@ public final class NodeRestriction implements AdmissionPlugin {
     }
 
     private static void require(
-            boolean met, AdmissionRequest request, String refusal, Object... arguments) {
+            boolean met, AdmissionRequest request, String rejection, Object... arguments) {
         if (!met) {
-            throw request.forbidden(refusal.formatted(arguments));
+            throw request.forbidden(rejection.formatted(arguments));
         }
     }
 
@@ -117,9 +120,10 @@ public final class NodeRestriction implements AdmissionPlugin {
                     String.join(", ", labels));
             return;
         }
-        String refusal = "node \"%s\" is not allowed to modify ";
-        requireSame(request, old, refusal + "taints", node, "spec", "taints");
-        requireSame(request, old, refusal + "ownerReferences", node, "metadata", "ownerReferences");
+        String rejection = "node \"%s\" is not allowed to modify ";
+        requireSame(request, old, rejection + "taints", node, "spec", "taints");
+        requireSame(
+                request, old, rejection + "ownerReferences", node, "metadata", "ownerReferences");
         require(
                 labels.isEmpty(),
                 request,
@@ -127,15 +131,19 @@ public final class NodeRestriction implements AdmissionPlugin {
                 String.join(", ", labels));
     }
 
-    /** With other taints a node would draw Pods to it; with an owner it could be deleted. */
+    /** Changing taints would let a node attract Pods, and adding an owner could get it deleted. */
     private static void requireSame(
-            AdmissionRequest request, ObjectNode old, String refusal, String node, String... path) {
+            AdmissionRequest request,
+            ObjectNode old,
+            String rejection,
+            String node,
+            String... path) {
         JsonNode before = Json.at(old, path);
         JsonNode after = Json.at(request.requireObject(), path);
         require(
                 before.equals(after) || before.isEmpty() && after.isEmpty(),
                 request,
-                refusal,
+                rejection,
                 node);
     }
 
@@ -179,28 +187,29 @@ public final class NodeRestriction implements AdmissionPlugin {
                 request,
                 "node \"%s\" can only update pod status for pods with spec.nodeName set to itself",
                 node);
-        String refusal = "node \"%s\" cannot update ";
+        String rejection = "node \"%s\" cannot update ";
         requireSame(
-                request, old, refusal + "labels through pod status", node, "metadata", "labels");
-        // They decide which claims the node may read (CVE-2025-4563). The words are upstream's.
+                request, old, rejection + "labels through pod status", node, "metadata", "labels");
+        // These fields determine which claims the node may read (CVE-2025-4563). The messages are
+        // upstream's.
         requireSame(
                 request,
                 old,
-                refusal + "resource claim statues",
+                rejection + "resource claim statues",
                 node,
                 "status",
                 "resourceClaimStatuses");
         requireSame(
                 request,
                 old,
-                refusal + "extended resource claim status",
+                rejection + "extended resource claim status",
                 node,
                 "status",
                 "extendedResourceClaimStatus");
         requireSame(
                 request,
                 old,
-                refusal + "node allocatable resource claim statuses",
+                rejection + "node allocatable resource claim statuses",
                 node,
                 "status",
                 "nodeAllocatableResourceClaimStatuses");
@@ -225,7 +234,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         return stored.object();
     }
 
-    /** An agent shows the static Pods of its node; they may use nothing of the API. */
+    /** A kubelet creates mirror Pods for its static Pods, which may not reference API objects. */
     private void mirrorPod(AdmissionRequest request, ObjectNode pod, String node) {
         require(
                 Json.at(pod, "metadata", "annotations").has(MIRROR),

@@ -21,8 +21,8 @@ import java.util.Set;
  * Upstream's <a
  * href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#ownerreferencespermissionenforcement">OwnerReferencesPermissionEnforcement</a>:
  * a user who changes the owners of an object must be able to delete it, and one who lets an object
- * block the deletion of its owner must be able to set finalizers on the owner. Off by default, as
- * upstream has it.
+ * block the deletion of its owner must be able to set finalizers on the owner. Disabled by default,
+ * as upstream.
  */
 public final class OwnerReferencesPermissionEnforcement implements AdmissionPlugin {
 
@@ -40,7 +40,7 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
     }
 
     @Override
-    public boolean onByDefault() {
+    public boolean isEnabledByDefault() {
         return false;
     }
 
@@ -62,12 +62,14 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
                     "cannot set an ownerRef on a resource you can't delete");
         }
         List<JsonNode> blocking = newlyBlocking(owners, before);
-        if (!blocking.isEmpty() && !may(request, finalizers("*", "*", "*", "", "*"))) {
+        if (!blocking.isEmpty() && !isAllowed(request, finalizers("*", "*", "*", "", "*"))) {
             blocking.forEach(owner -> requireFinalizers(request, owner));
         }
     }
 
-    /** The kind's own rules keep the owners of a Pod whose status is written. */
+    /**
+     * A Pod status update cannot change owner references, because the kind's strategy resets them.
+     */
     private static boolean isPodStatus(AdmissionRequest request) {
         Kind kind = request.resource().kind();
         return kind.group().isEmpty()
@@ -138,15 +140,15 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
                 request.name());
     }
 
-    private boolean may(AdmissionRequest request, RequestInfo asked) {
-        return authorizer.authorize(request.user(), asked) instanceof Decision.Allowed;
+    private boolean isAllowed(AdmissionRequest request, RequestInfo requested) {
+        return authorizer.authorize(request.user(), requested) instanceof Decision.Allowed;
     }
 
-    /** Upstream ends the text with the error of the authorizer, which is none. */
-    private void require(AdmissionRequest request, RequestInfo asked, String refusal) {
-        Decision decision = authorizer.authorize(request.user(), asked);
+    /** Upstream appends the authorizer's error to the message, which is nil here. */
+    private void require(AdmissionRequest request, RequestInfo requested, String rejection) {
+        Decision decision = authorizer.authorize(request.user(), requested);
         if (!(decision instanceof Decision.Allowed)) {
-            throw request.forbidden(refusal + ": " + decision.reason() + ", <nil>");
+            throw request.forbidden(rejection + ": " + decision.reason() + ", <nil>");
         }
     }
 }

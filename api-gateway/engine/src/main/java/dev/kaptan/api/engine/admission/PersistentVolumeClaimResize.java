@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets a bound claim ask for more only where its StorageClass says that volumes can grow. The
- * kind's own rules refuse it for others.
+ * Allows a bound PersistentVolumeClaim to grow only if its StorageClass allows volume expansion.
+ * Validation rejects resizing unbound claims.
  */
 public final class PersistentVolumeClaimResize implements AdmissionPlugin {
 
@@ -32,7 +32,7 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
         ObjectNode old = request.old();
         if (request.operation() != Operation.UPDATE
                 || old == null
-                || !request.isAbout("", "persistentvolumeclaims")
+                || !request.isFor("", "persistentvolumeclaims")
                 || size(request.requireObject()).compareTo(size(old)) <= 0) {
             return;
         }
@@ -49,7 +49,10 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
     }
 
     private boolean canGrow(String name) {
-        var found = classes == null || name.isEmpty() ? null : classes.base(classes.key("", name));
+        var found =
+                classes == null || name.isEmpty()
+                        ? null
+                        : classes.readCached(classes.key("", name));
         return found != null && found.object().path("allowVolumeExpansion").asBoolean(false);
     }
 }

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Objects;
 
-/** Refuses to resize a Pod beyond what its node has at all (KEP-1287). */
+/** Rejects resizing a Pod beyond its node's allocatable resources (KEP-1287). */
 public final class PodResizeValidator implements AdmissionPlugin {
 
     private final @Nullable ServedResource nodes;
@@ -39,34 +39,37 @@ public final class PodResizeValidator implements AdmissionPlugin {
         }
         ObjectNode pod = request.requireObject();
         String node = Json.text(pod, "spec", "nodeName");
-        ResourceAmounts wanted = requests(pod);
-        if (node.isEmpty() || wanted.equals(requests(old))) {
+        ResourceAmounts desired = requests(pod);
+        if (node.isEmpty() || desired.equals(requests(old))) {
             return;
         }
-        var found = nodes == null ? null : nodes.base(nodes.key("", node));
+        var found = nodes == null ? null : nodes.readCached(nodes.key("", node));
         if (found == null) {
             throw request.forbidden("node \"%s\" not found".formatted(node));
         }
         String excess =
-                excess(wanted, ResourceAmounts.of(Json.at(found.object(), "status", "allocatable")));
+                excess(
+                        desired,
+                        ResourceAmounts.of(Json.at(found.object(), "status", "allocatable")));
         if (!excess.isEmpty()) {
             throw request.forbidden("node didn't have enough allocatable resources: " + excess);
         }
     }
 
     private static ResourceAmounts requests(ObjectNode pod) {
-        return EffectivePodResources.of(pod, "requests").plus(ResourceAmounts.of(Json.at(pod, "spec", "overhead")));
+        return EffectivePodResources.of(pod, "requests")
+                .plus(ResourceAmounts.of(Json.at(pod, "spec", "overhead")));
     }
 
-    private static String excess(ResourceAmounts wanted, ResourceAmounts allocatable) {
+    private static String excess(ResourceAmounts desired, ResourceAmounts allocatable) {
         var parts = new ArrayList<String>();
-        Quantity cpu = amount(wanted, "cpu");
+        Quantity cpu = amount(desired, "cpu");
         if (cpu.compareTo(amount(allocatable, "cpu")) > 0) {
             parts.add(
                     "cpu, requested: %d, allocatable: %d"
                             .formatted(cpu.milliValue(), amount(allocatable, "cpu").milliValue()));
         }
-        Quantity memory = amount(wanted, "memory");
+        Quantity memory = amount(desired, "memory");
         if (memory.compareTo(amount(allocatable, "memory")) > 0) {
             parts.add(
                     "memory, requested: %d, allocatable: %d"

@@ -20,12 +20,12 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
 /**
- * Holds Pods to the level that the labels of their Namespace ask for; upstream's PodSecurity. It
- * warns of workloads whose Pods would be refused.
+ * Enforces the Pod Security level set by Namespace labels, like upstream's PodSecurity plugin. Also
+ * warns about workloads whose Pods would be rejected.
  */
 public final class PodSecurityAdmission implements AdmissionPlugin {
 
-    /** Where the template of the Pods stands, by resource and group. */
+    /** The path of the Pod template, by resource and group. */
     private static final Map<String, String[]> WORKLOADS =
             Map.of(
                     "podtemplates.", new String[] {"template"},
@@ -60,7 +60,7 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         var kind = request.resource().kind();
         if (kind.group().isEmpty() && kind.plural().equals("pods")) {
             pod(request, request.requireObject());
-        } else if (request.isAbout("", "namespaces")) {
+        } else if (request.isFor("", "namespaces")) {
             namespace(request, request.requireObject());
         } else if (request.subresource().isEmpty()) {
             String[] place = WORKLOADS.get(kind.plural() + "." + kind.group());
@@ -80,7 +80,8 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
 
     private void pod(AdmissionRequest request, ObjectNode pod) {
         ObjectNode old = request.old();
-        if (old == null || PodSecurityEvaluator.matters(request.subresource(), pod, old)) {
+        if (old == null
+                || PodSecurityEvaluator.isSignificantUpdate(request.subresource(), pod, old)) {
             String user = request.user().name();
             apply(request, security.pod(request.namespace(), labels(request), user, pod));
         }
@@ -106,8 +107,8 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         verdict.auditAnnotations()
                 .forEach((name, value) ->
                         AuditAnnotations.add("pod-security.kubernetes.io/" + name, value));
-        if (!verdict.refusal().isEmpty()) {
-            throw request.forbidden(verdict.refusal());
+        if (!verdict.rejection().isEmpty()) {
+            throw request.forbidden(verdict.rejection());
         }
         if (!verdict.invalid().isEmpty()) {
             var kind = request.resource().kind();

@@ -15,14 +15,17 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Map;
 
-/** Turns {@code priorityClassName} of new Pods into a number; upstream's Priority. */
+/**
+ * Resolves the {@code priorityClassName} of new Pods to a priority value, like upstream's Priority
+ * plugin.
+ */
 public final class PriorityAdmission implements AdmissionPlugin {
 
     private static final String PREEMPT = "PreemptLowerPriority";
     private static final Map<String, Integer> SYSTEM_CLASSES =
             Map.of("system-node-critical", 2_000_001_000, "system-cluster-critical", 2_000_000_000);
 
-    /** What a Pod gets. */
+    /** The priority fields to set on a Pod. */
     private record ResolvedPriority(String className, int value, String preemptionPolicy) {
         static ResolvedPriority of(ObjectNode priorityClass) {
             String policy = Json.text(priorityClass, "preemptionPolicy");
@@ -48,7 +51,7 @@ public final class PriorityAdmission implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {
-        if (!request.isAbout("", "pods")) {
+        if (!request.isFor("", "pods")) {
             return;
         }
         if (request.operation() == Operation.CREATE) {
@@ -60,7 +63,7 @@ public final class PriorityAdmission implements AdmissionPlugin {
 
     private void resolve(AdmissionRequest request, ObjectNode spec) {
         String name = Json.text(spec, "priorityClassName");
-        ResolvedPriority priority = name.isEmpty() ? usual() : named(request, name);
+        ResolvedPriority priority = name.isEmpty() ? globalDefault() : named(request, name);
         JsonNode given = spec.path("priority");
         if (given.isNumber() && given.asInt() != priority.value()) {
             throw request.forbidden(
@@ -89,15 +92,17 @@ public final class PriorityAdmission implements AdmissionPlugin {
         if (system != null) {
             return new ResolvedPriority(name, system, PREEMPT);
         }
-        StoredObject found = classes == null ? null : classes.base(classes.key("", name));
+        StoredObject found = classes == null ? null : classes.readCached(classes.key("", name));
         if (found == null) {
             throw request.forbidden("no PriorityClass with name " + name + " was found");
         }
         return ResolvedPriority.of(found.object());
     }
 
-    /** That of the PriorityClass that is the global default, the lowest if there are several. */
-    private ResolvedPriority usual() {
+    /**
+     * Returns the priority of the global default PriorityClass, or the lowest if there are several.
+     */
+    private ResolvedPriority globalDefault() {
         ResolvedPriority usual = null;
         if (classes != null) {
             for (CachedObject object : classes.cache().withOwnWrites().all(classes.prefix(""))) {

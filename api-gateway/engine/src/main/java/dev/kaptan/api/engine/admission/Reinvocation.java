@@ -5,37 +5,37 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Lets all mutating plug-ins look at an object once more that one of them changed late; upstream's
- * {@code ReinvocationContext}. Belongs to one attempt to write. For one thread.
+ * Runs all mutating plugins a second time after a late mutation, like upstream's {@code
+ * ReinvocationContext}. Belongs to one write attempt. Not thread-safe.
  */
 public final class Reinvocation {
 
-    private final Map<Class<?>, Object> memories = new HashMap<>();
-    private boolean wanted;
-    private boolean again;
+    private final Map<Class<?>, Object> pluginStates = new HashMap<>();
+    private boolean requested;
+    private boolean reinvoking;
 
-    /** Whether this is the second look. */
-    public boolean again() {
-        return again;
+    /** Returns whether this is the second round. */
+    public boolean isReinvocation() {
+        return reinvoking;
     }
 
-    /** Asks for a second look. There is never a third. */
-    public void want() {
-        wanted = true;
+    /** Requests a second round. There is never a third. */
+    public void request() {
+        requested = true;
     }
 
-    public boolean wanted() {
-        return wanted;
+    public boolean isRequested() {
+        return requested;
     }
 
-    /** Whether a second look is due; it begins with this call. */
+    /** Starts the second round if one is due, and returns whether it did. */
     boolean begin() {
-        again = wanted && !again;
-        return again;
+        reinvoking = requested && !reinvoking;
+        return reinvoking;
     }
 
-    /** What a plug-in remembers from the first look to the second. */
-    public <T> T memory(Class<T> type, Supplier<T> first) {
-        return type.cast(memories.computeIfAbsent(type, absent -> first.get()));
+    /** Returns the state that a plugin keeps between the two rounds. */
+    public <T> T pluginState(Class<T> type, Supplier<T> first) {
+        return type.cast(pluginStates.computeIfAbsent(type, absent -> first.get()));
     }
 }

@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine.admission;
 
 /**
- * What a write has taken beside its object: an address, a port, a share of a quota. One of the two
- * methods is called, once; none where the store gave no answer.
+ * A resource that a write reserves in addition to its object, such as an IP, a port or quota.
+ * Exactly one of the two methods is called, or neither if the store did not respond.
  */
 @FunctionalInterface
 public interface Reservation {
 
-    /** The write has happened: what it took stays taken. */
-    default void keep() {}
+    /** Called after a successful write; the resource stays allocated. */
+    default void commit() {}
 
-    /** The write has not happened. */
-    void giveBack();
+    /** Called when the write did not happen. */
+    void release();
 }

@@ -14,8 +14,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives new Pods what their RuntimeClass says about overhead and nodes. It refuses Pods whose
- * RuntimeClass does not exist, because another runtime would protect them less.
+ * Applies the overhead and scheduling settings of the RuntimeClass to new Pods. Rejects Pods whose
+ * RuntimeClass does not exist, because another runtime could isolate them less.
  */
 public final class RuntimeClassAdmission implements AdmissionPlugin {
 
@@ -66,10 +66,10 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
     }
 
     private static boolean isNewPod(AdmissionRequest request) {
-        return request.operation() == Operation.CREATE && request.isAbout("", "pods");
+        return request.operation() == Operation.CREATE && request.isFor("", "pods");
     }
 
-    /** Null where the Pod names none. */
+    /** Returns the Pod's RuntimeClass, or null if it specifies none. */
     private @Nullable ObjectNode runtimeClass(AdmissionRequest request) {
         String name = Json.text(request.requireObject(), "spec", "runtimeClassName");
         if (name.isEmpty()) {
@@ -93,15 +93,15 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
         spec.set("overhead", overhead.deepCopy());
     }
 
-    /** Compares amounts, not texts: {@code 0.1} is {@code 100m}. */
+    /** Compares quantities numerically, so {@code 0.1} equals {@code 100m}. */
     private static boolean isSame(JsonNode some, JsonNode other) {
         return ResourceAmounts.of(some).equals(ResourceAmounts.of(other));
     }
 
     private static void addNodeSelector(
             AdmissionRequest request, ObjectNode spec, ObjectNode runtimeClass) {
-        JsonNode wanted = Json.at(runtimeClass, "scheduling", "nodeSelector");
-        for (var label : wanted.properties()) {
+        JsonNode desired = Json.at(runtimeClass, "scheduling", "nodeSelector");
+        for (var label : desired.properties()) {
             ObjectNode selector = Json.ensureObject(spec, "nodeSelector");
             String value = label.getValue().asString();
             String own = selector.path(label.getKey()).asString(value);
@@ -115,8 +115,8 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
         }
     }
 
-    private static void addTolerations(ObjectNode spec, JsonNode wanted) {
-        for (JsonNode toleration : wanted) {
+    private static void addTolerations(ObjectNode spec, JsonNode desired) {
+        for (JsonNode toleration : desired) {
             ArrayNode tolerations = spec.withArray("tolerations");
             if (tolerations.valueStream().noneMatch(toleration::equals)) {
                 tolerations.add(toleration.deepCopy());

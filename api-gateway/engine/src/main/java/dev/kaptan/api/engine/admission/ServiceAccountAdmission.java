@@ -19,17 +19,18 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Gives new Pods their ServiceAccount, its token and its pull secrets; upstream's ServiceAccount.
+ * Sets the ServiceAccount, token volume and image pull secrets of new Pods, like upstream's
+ * ServiceAccount plugin.
  */
 public final class ServiceAccountAdmission implements AdmissionPlugin {
 
     private static final String MIRROR = "kubernetes.io/config.mirror";
-    private static final String USUAL = "default";
+    private static final String DEFAULT_ACCOUNT = "default";
     private static final String MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
     private static final int TOKEN_SECONDS = 3607;
     private static final int READ_ONLY_MODE = 0644;
 
-    /** The account "default" of a new Namespace may be a moment late. */
+    /** The "default" ServiceAccount of a new Namespace may be created slightly later. */
     private static final int ATTEMPTS = 10;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -49,18 +50,18 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {
-        if (request.operation() != Operation.CREATE || !request.isAbout("", "pods")) {
+        if (request.operation() != Operation.CREATE || !request.isFor("", "pods")) {
             return;
         }
         ObjectNode pod = request.requireObject();
         if (Json.at(pod, "metadata", "annotations").has(MIRROR)) {
-            mirror(request, pod);
+            validateMirrorPod(request, pod);
             return;
         }
         ObjectNode spec = Json.ensureObject(pod, "spec");
         String name = Json.text(spec, "serviceAccountName");
         if (name.isEmpty()) {
-            name = USUAL;
+            name = DEFAULT_ACCOUNT;
             spec.put("serviceAccountName", name);
         }
         spec.put("serviceAccount", name);
@@ -74,8 +75,10 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
         }
     }
 
-    /** It runs from a file of its node: what it names would be taken past this plugin. */
-    private static void mirror(AdmissionRequest request, ObjectNode pod) {
+    /**
+     * A mirror Pod runs from a file on its node, so any references in it would bypass this plugin.
+     */
+    private static void validateMirrorPod(AdmissionRequest request, ObjectNode pod) {
         var references = PodReferences.of(pod);
         if (!references.serviceAccount().isEmpty()) {
             throw request.forbidden("a mirror pod may not reference service accounts");
@@ -95,9 +98,9 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
 
     private ObjectNode require(AdmissionRequest request, String name) {
         String key = accounts.key(request.namespace(), name);
-        int attempts = name.equals(USUAL) ? ATTEMPTS : 1;
+        int attempts = name.equals(DEFAULT_ACCOUNT) ? ATTEMPTS : 1;
         for (int attempt = 1; ; attempt++) {
-            @Nullable StoredObject account = accounts.base(key);
+            @Nullable StoredObject account = accounts.readCached(key);
             if (account != null) {
                 return account.object();
             }

@@ -4,8 +4,8 @@ import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.model.json.Json;
 
 /**
- * Gives new claims and volumes the finalizers that keep them while they are used. Controllers take
- * them away again.
+ * Adds the in-use protection finalizers to new PersistentVolumeClaims and PersistentVolumes.
+ * Controllers remove them later.
  */
 public final class StorageObjectInUseProtection implements AdmissionPlugin {
 
@@ -19,9 +19,9 @@ public final class StorageObjectInUseProtection implements AdmissionPlugin {
         if (request.operation() != Operation.CREATE) {
             return;
         }
-        if (request.isAbout("", "persistentvolumeclaims")) {
+        if (request.isFor("", "persistentvolumeclaims")) {
             protect(request, "kubernetes.io/pvc-protection");
-        } else if (request.isAbout("", "persistentvolumes")) {
+        } else if (request.isFor("", "persistentvolumes")) {
             protect(request, "kubernetes.io/pv-protection");
         }
     }

@@ -5,14 +5,17 @@ import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** New Nodes take no Pods until a controller has seen them ready. */
+/**
+ * Taints new Nodes as not ready, so that no Pods are scheduled until a controller has observed them
+ * ready.
+ */
 public final class TaintNodesByCondition implements AdmissionPlugin {
 
     private static final String NOT_READY = "node.kubernetes.io/not-ready";
 
     @Override
     public void mutate(AdmissionRequest request) {
-        if (request.operation() != Operation.CREATE || !request.isAbout("", "nodes")) {
+        if (request.operation() != Operation.CREATE || !request.isFor("", "nodes")) {
             return;
         }
         ObjectNode spec = Json.ensureObject(request.requireObject(), "spec");

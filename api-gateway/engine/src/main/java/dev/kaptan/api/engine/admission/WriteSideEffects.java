@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What one attempt to write does beside writing: it warns the client, and takes things. Closing it
- * gives back whatever was not kept.
+ * The warnings and reservations of one write attempt. Closing it releases all uncommitted
+ * reservations.
  */
 public final class WriteSideEffects implements AutoCloseable {
 
@@ -31,28 +31,28 @@ public final class WriteSideEffects implements AutoCloseable {
         reservations.add(reservation);
     }
 
-    /** Texts for Warning headers, each once. */
+    /** Returns the deduplicated messages for Warning headers. */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }
 
-    /** The write has happened. */
-    public void keep() {
-        reservations.forEach(Reservation::keep);
+    /** Commits the reservations after a successful write. */
+    public void commit() {
+        reservations.forEach(Reservation::commit);
         reservations.clear();
     }
 
     /**
-     * Nobody knows whether the write has happened, or still will: what it took stays taken until
-     * those who compare it with the objects free it.
+     * Keeps the reservations when the outcome of the write is unknown. They stay allocated until a
+     * later repair against the stored objects frees them.
      */
-    public void leave() {
+    public void retainReservations() {
         reservations.clear();
     }
 
     @Override
     public void close() {
-        reservations.reversed().forEach(Reservation::giveBack);
+        reservations.reversed().forEach(Reservation::release);
         reservations.clear();
     }
 }

@@ -1,4 +1,7 @@
-/** What a write must pass beyond its kind's own rules; it never writes the object itself. */
+/**
+ * Admission control: the checks that a write must pass in addition to its kind's validation.
+ * Plugins never store the object themselves.
+ */
 @NullMarked
 package dev.kaptan.api.engine.admission;
 

@@ -17,7 +17,7 @@ public interface TokenAuthenticator {
      */
     @Nullable Identity authenticate(String token, List<String> audiences);
 
-    /** Asks one after the other until one knows the kind of token. */
+    /** Tries the authenticators in order until one recognizes the kind of token. */
     static TokenAuthenticator union(List<TokenAuthenticator> members) {
         var all = List.copyOf(members);
         return (token, audiences) -> {
@@ -32,13 +32,13 @@ public interface TokenAuthenticator {
     }
 
     /**
-     * Answers for tokens that name no audience. They are meant for this server alone: another one,
-     * which has them reviewed for an audience of its own, must not let them in.
+     * Restricts tokens without an audience to this API server, so that another server cannot accept
+     * them through a review for its own audience.
      *
-     * @param audience of this server
-     * @param agnostic does not look at audiences
+     * @param audience this server's audience
+     * @param agnostic an authenticator that ignores audiences
      */
-    static TokenAuthenticator ofServer(String audience, TokenAuthenticator agnostic) {
+    static TokenAuthenticator withAudience(String audience, TokenAuthenticator agnostic) {
         return (token, audiences) -> {
             Identity identity =
                     audiences.isEmpty() || audiences.contains(audience)
@@ -59,7 +59,7 @@ public interface TokenAuthenticator {
         }
     }
 
-    /** A token that is forged, expired, or bound to something that is gone. */
+    /** Thrown when a token is forged, expired or bound to a deleted object. */
     final class InvalidTokenException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

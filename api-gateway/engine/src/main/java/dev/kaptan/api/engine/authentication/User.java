@@ -37,7 +37,7 @@ public record User(String name, String uid, List<String> groups, Map<String, Lis
         return of(ANONYMOUS, UNAUTHENTICATED_GROUP);
     }
 
-    /** The same user in the group of all whose credentials were verified. */
+    /** Returns this user with the {@code system:authenticated} group added. */
     public User authenticated() {
         if (groups.contains(AUTHENTICATED_GROUP) || groups.contains(UNAUTHENTICATED_GROUP)) {
             return this;

@@ -3,16 +3,19 @@ package dev.kaptan.api.engine.authorization;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 
-/** Decides whether a user may do what a request asks for. */
+/** Decides whether a user may perform a request. */
 @FunctionalInterface
 public interface Authorizer {
 
     Decision authorize(User user, RequestInfo request);
 
-    /** The outcome; {@code NoOpinion} of every authorizer of a union means denied. */
+    /**
+     * An authorization decision. If every authorizer in a union returns {@code NoOpinion}, the
+     * request is denied.
+     */
     sealed interface Decision {
 
-        /** For people; may be empty. */
+        /** Returns a human-readable reason, which may be empty. */
         String reason();
 
         record Allowed(String reason) implements Decision {}

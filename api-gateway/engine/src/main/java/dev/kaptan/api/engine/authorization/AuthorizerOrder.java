@@ -2,17 +2,17 @@ package dev.kaptan.api.engine.authorization;
 
 import java.util.List;
 
-/** Which authorizers a server asks, and in which order. */
+/** Selects the authorizers that a server uses, and their order. */
 @FunctionalInterface
 public interface AuthorizerOrder {
 
     /** Upstream's usual {@code Node,RBAC}. */
-    AuthorizerOrder USUAL = List::of;
+    AuthorizerOrder NODE_RBAC = List::of;
 
     /**
-     * @param node the rights of nodes
-     * @param rbac the rights by roles
-     * @return all that are asked; the first that has an opinion decides
+     * @param node the Node authorizer
+     * @param rbac the RBAC authorizer
+     * @return the authorizers in order; the first one with an opinion decides
      */
     List<Authorizer> of(Authorizer node, Authorizer rbac);
 }

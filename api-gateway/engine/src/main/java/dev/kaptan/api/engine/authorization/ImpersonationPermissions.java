@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What somebody needs to act as another user: the verb {@code impersonate} on each of its <a
+ * Lists the permissions required to impersonate a user: the verb {@code impersonate} on each of its
+ * <a
  * href="https://kubernetes.io/docs/reference/access-authn-authz/user-impersonation/">attributes</a>.
  */
 public final class ImpersonationPermissions {
@@ -18,7 +19,8 @@ public final class ImpersonationPermissions {
     private ImpersonationPermissions() {}
 
     /**
-     * @param groups that were asked for; those that follow from the user's name need no right
+     * @param groups the explicitly requested groups; those implied by the user name need no
+     *     permission
      */
     public static List<RequestInfo> of(User user, List<String> groups) {
         var needed = new ArrayList<RequestInfo>();

@@ -7,31 +7,31 @@ import dev.kaptan.api.model.status.ApiException;
 
 import org.jspecify.annotations.Nullable;
 
-/** Asks an authorizer, and refuses in upstream's words. */
+/** Checks permissions with an authorizer and builds upstream's Forbidden errors. */
 public record PermissionChecker(Authorizer authorizer) {
 
     /**
-     * Requires a right beyond that of the request itself.
+     * Requires a permission in addition to that of the request itself.
      *
-     * @throws ApiException Forbidden
+     * @throws ApiException Forbidden if the user lacks it
      */
     public void require(User user, RequestInfo request) {
-        ApiException refusal = refusal(user, request);
-        if (refusal != null) {
-            throw refusal;
+        ApiException rejection = denial(user, request);
+        if (rejection != null) {
+            throw rejection;
         }
     }
 
     /** The error for a user without permission for a request; null if the user has it. */
-    public @Nullable ApiException refusal(User user, RequestInfo request) {
+    public @Nullable ApiException denial(User user, RequestInfo request) {
         return switch (authorizer.authorize(user, request)) {
             case Decision.Allowed(var reason) -> null;
-            case Decision.Denied(var reason) -> refusal(user, request, reason);
-            case Decision.NoOpinion(var reason) -> refusal(user, request, reason);
+            case Decision.Denied(var reason) -> denial(user, request, reason);
+            case Decision.NoOpinion(var reason) -> denial(user, request, reason);
         };
     }
 
-    private static ApiException refusal(User user, RequestInfo request, String reason) {
+    private static ApiException denial(User user, RequestInfo request, String reason) {
         if (!request.resourceRequest()) {
             return ApiException.pathDenied(user.name(), request.verb(), request.path(), reason);
         }

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks authorizers in their order: the first that has an opinion decides. The group {@code
- * system:masters} may do everything before anybody is asked, as upstream has it: a webhook that is
- * gone must not lock administrators out.
+ * Calls authorizers in order; the first one with an opinion decides. As upstream, {@code
+ * system:masters} is always allowed before any authorizer is called, so that an unavailable webhook
+ * cannot lock out administrators.
  */
 public final class UnionAuthorizer implements Authorizer {
 

@@ -8,7 +8,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Files beside this class that say which objects every cluster has. */
+/** Reads the class path resources that define every cluster's default objects. */
 final class BootstrapManifestLoader {
 
     private BootstrapManifestLoader() {}

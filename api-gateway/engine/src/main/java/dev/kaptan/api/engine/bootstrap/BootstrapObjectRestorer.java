@@ -8,30 +8,34 @@ import org.slf4j.LoggerFactory;
 import java.time.Duration;
 import java.util.List;
 
-/** Makes again, from time to time, what a cluster cannot do without and somebody deleted. */
+/** Periodically recreates essential cluster objects that have been deleted. */
 public final class BootstrapObjectRestorer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapObjectRestorer.class);
 
-    /** A look reads some 200 objects from memory. Upstream's servers look every 10 s to 60 s. */
+    /**
+     * One check reads about 200 objects from memory. Upstream's servers check every 10 s to 60 s.
+     */
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
-    /** A store that does not answer must not keep the server from ending. */
-    private static final Duration FAREWELL = Duration.ofSeconds(2);
+    /** An unresponsive store must not block server shutdown. */
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
     private final List<Thread> threads;
-    private final Runnable farewell;
+    private final Runnable onShutdown;
 
     /** Each task has its own thread, so that one that waits for a webhook delays no other. */
-    BootstrapObjectRestorer(List<Runnable> tasks, Runnable farewell) {
-        this.farewell = farewell;
+    BootstrapObjectRestorer(List<Runnable> tasks, Runnable onShutdown) {
+        this.onShutdown = onShutdown;
         this.threads =
                 tasks.stream()
                         .map(task ->
-                                BlockingIoThreads.builder().name("restorer").start(() -> keep(task)))
+                                BlockingIoThreads.builder()
+                                        .name("restorer")
+                                        .start(() -> runPeriodically(task)))
                         .toList();
     }
 
-    private static void keep(Runnable restore) {
+    private static void runPeriodically(Runnable restore) {
         try {
             while (true) {
                 Thread.sleep(PERIOD);
@@ -39,7 +43,8 @@ public final class BootstrapObjectRestorer implements AutoCloseable {
                     restore.run();
                 } catch (RuntimeException away) {
                     LOG.debug(
-                            "objects of every cluster are looked at again: {}", away.getMessage());
+                            "Failed to restore bootstrap objects, will retry: {}",
+                            away.getMessage());
                 }
             }
         } catch (InterruptedException stopping) {
@@ -51,7 +56,7 @@ public final class BootstrapObjectRestorer implements AutoCloseable {
     public void close() {
         threads.forEach(Thread::interrupt);
         try {
-            BlockingIoThreads.builder().name("farewell").start(farewell).join(FAREWELL);
+            BlockingIoThreads.builder().name("farewell").start(onShutdown).join(SHUTDOWN_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

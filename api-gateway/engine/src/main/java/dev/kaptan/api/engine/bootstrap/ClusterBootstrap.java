@@ -26,7 +26,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Brings the first objects about; several servers may do so at the same time. */
+/** Creates a cluster's initial objects. Several servers may do so concurrently. */
 public final class ClusterBootstrap {
 
     static final List<String> NAMESPACES =
@@ -48,11 +48,11 @@ public final class ClusterBootstrap {
     private final int port;
     private final LeaseEndpointReconciler servers;
     private final FlowControlDefaults flows = FlowControlDefaults.read();
-    private final FlowSchemaStatusUpdater missingLevels;
+    private final FlowSchemaStatusUpdater statusUpdater;
 
     /**
-     * @param range of the addresses of Services; the Service {@code kubernetes} has its first
-     * @param advertiseAddress where this server is reached
+     * @param range the Service IP range, whose first address goes to the {@code kubernetes} Service
+     * @param advertiseAddress the address at which this server is reachable
      * @param hostLocal whether only this host and its Pods reach that address
      */
     public ClusterBootstrap(
@@ -68,8 +68,9 @@ public final class ClusterBootstrap {
         this.pipeline = pipeline;
         this.range = range;
         this.port = advertisePort;
-        this.servers = new LeaseEndpointReconciler(store, advertiseAddress, advertisePort, hostLocal);
-        this.missingLevels =
+        this.servers =
+                new LeaseEndpointReconciler(store, advertiseAddress, advertisePort, hostLocal);
+        this.statusUpdater =
                 new FlowSchemaStatusUpdater(
                         resources.require(FLOWS, "v1", SCHEMAS),
                         resources.require(FLOWS, "v1", LEVELS),
@@ -80,16 +81,18 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * @param extensions what extension servers have to know; empty where there are none
+     * Creates or updates the bootstrap objects.
+     *
+     * @param extensions the authentication data for extension servers; empty if there are none
      */
     public void run(Map<String, String> extensions) {
-        together(NAMESPACES.stream().map(this::ensureNamespace));
-        together(rbac());
-        together(flowControl());
-        together(Stream.concat(extensions(extensions), missingLevels.due()));
-        together(Stream.concat(kubernetes(service()), Stream.of(this::serviceRange)));
+        runConcurrently(NAMESPACES.stream().map(this::ensureNamespace));
+        runConcurrently(rbac());
+        runConcurrently(flowControl());
+        runConcurrently(Stream.concat(extensions(extensions), statusUpdater.pendingUpdates()));
+        runConcurrently(Stream.concat(kubernetes(service()), Stream.of(this::serviceRange)));
         if (resources.find("scheduling.k8s.io", "v1", "priorityclasses") != null) {
-            together(SystemPriorityClasses.all().stream().map(this::ensurePriorityClass));
+            runConcurrently(SystemPriorityClasses.all().stream().map(this::ensurePriorityClass));
         }
     }
 
@@ -98,15 +101,16 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * Keeps there until it is closed what upstream's servers keep there: the Service of {@link
-     * #run}, which {@code kubectl delete all --all} takes away and Pods need to reach the API, with
-     * the servers that live as its endpoints, and what requests share the server by.
+     * Starts maintaining, until closed, the objects that upstream's servers maintain: the {@code
+     * kubernetes} Service with the live servers as endpoints, and the API Priority and Fairness
+     * defaults. {@code kubectl delete all --all} deletes that Service, but Pods need it to reach
+     * the API.
      *
      * <p>Unlike upstream, it also recreates deleted default roles and bindings, and everything else
      * that {@link #run} creates (ADR 44).
      *
      * @param extensions as for {@link #run}
-     * @param others what else is to be looked at every few seconds
+     * @param others an additional task to run every few seconds
      */
     public BootstrapObjectRestorer restore(Map<String, String> extensions, Runnable others) {
         var levels = flows.priorityLevels();
@@ -118,7 +122,7 @@ public final class ClusterBootstrap {
                             kubernetes(service()).forEach(Runnable::run);
                             levels.forEach(level -> ensure(FLOWS, "v1", LEVELS, level));
                             schemas.forEach(schema -> ensure(FLOWS, "v1", SCHEMAS, schema));
-                            missingLevels.due().forEach(Runnable::run);
+                            statusUpdater.pendingUpdates().forEach(Runnable::run);
                             serviceRange();
                             others.run();
                         }),
@@ -154,16 +158,17 @@ public final class ClusterBootstrap {
     }
 
     private Stream<BuiltInObject> defaults(String group, String plural, List<ObjectNode> objects) {
-        return objects.stream().map(each -> new BuiltInObject(target(group, "v1", plural, each), each));
+        return objects.stream()
+                .map(each -> new BuiltInObject(target(group, "v1", plural, each), each));
     }
 
-    /** The ServiceCIDR that users may delete, but not miss. */
+    /** Ensures the default ServiceCIDR, which is recreated if users delete it. */
     private void serviceRange() {
-        ObjectNode wanted = DefaultServiceCidr.object(range.toString());
-        ensure(NETWORKING, "v1", RANGES, wanted);
-        WriteTarget status = target(NETWORKING, "v1", RANGES, wanted).part("status");
+        ObjectNode desired = DefaultServiceCidr.object(range.toString());
+        ensure(NETWORKING, "v1", RANGES, desired);
+        WriteTarget status = target(NETWORKING, "v1", RANGES, desired).withSubresource("status");
         UnaryOperator<ObjectNode> change = old -> DefaultServiceCidr.ready(old.deepCopy());
-        if (changes(status, change)) {
+        if (wouldChange(status, change)) {
             pipeline.write(status, WriteScope.STATUS, UpdateFunction.ofExisting(status, change));
         }
     }
@@ -190,8 +195,8 @@ public final class ClusterBootstrap {
     }
 
     private Stream<Runnable> rbac(
-            String plural, List<ObjectNode> wanted, BinaryOperator<ObjectNode> merge) {
-        return wanted.stream().map(each -> () -> reconcile(RBAC, "v1", plural, each, merge));
+            String plural, List<ObjectNode> desired, BinaryOperator<ObjectNode> merge) {
+        return desired.stream().map(each -> () -> reconcile(RBAC, "v1", plural, each, merge));
     }
 
     private Stream<Runnable> retire(List<String> names) {
@@ -202,9 +207,9 @@ public final class ClusterBootstrap {
 
     private static void retire(ServedResource resource, String name) {
         String key = resource.key("", name);
-        var known = resource.base(key);
-        if (known != null && RbacDefaults.isKeptUpToDate(known.object())) {
-            // Where this fails another server was faster.
+        var known = resource.readCached(key);
+        if (known != null && RbacDefaults.isAutoUpdated(known.object())) {
+            // If this fails, another server has already deleted it.
             resource.delete(key, known.object(), known.revision());
         }
     }
@@ -215,8 +220,8 @@ public final class ClusterBootstrap {
                 flows.flowSchemas().stream().map(schema -> () -> flowControl(SCHEMAS, schema)));
     }
 
-    private void flowControl(String plural, ObjectNode wanted) {
-        reconcile(FLOWS, "v1", plural, wanted, FlowControlDefaults::withSpec);
+    private void flowControl(String plural, ObjectNode desired) {
+        reconcile(FLOWS, "v1", plural, desired, FlowControlDefaults::withSpec);
     }
 
     private Stream<Runnable> extensions(Map<String, String> authentication) {
@@ -257,8 +262,8 @@ public final class ClusterBootstrap {
                                 KubernetesService::withEndpoints));
     }
 
-    /** Does them at the same time: each waits for the store, which takes them together. */
-    private static void together(Stream<Runnable> steps) {
+    /** Runs the steps concurrently, so that the store can batch their writes. */
+    private static void runConcurrently(Stream<Runnable> steps) {
         var failures = new ConcurrentLinkedQueue<RuntimeException>();
         try (var executor = BlockingIoThreads.perTask("bootstrap")) {
             steps.forEach(step ->
@@ -283,37 +288,37 @@ public final class ClusterBootstrap {
         return namespace;
     }
 
-    /** Creates an object, or changes the one that is there. */
+    /** Creates an object or updates the existing one. */
     private void reconcile(
             String group,
             String version,
             String plural,
-            ObjectNode wanted,
+            ObjectNode desired,
             BinaryOperator<ObjectNode> merge) {
-        WriteTarget target = target(group, version, plural, wanted);
-        UnaryOperator<ObjectNode> change = old -> merge.apply(old.deepCopy(), wanted);
-        if (!ensure(target, wanted) && changes(target, change)) {
+        WriteTarget target = target(group, version, plural, desired);
+        UnaryOperator<ObjectNode> change = old -> merge.apply(old.deepCopy(), desired);
+        if (!ensure(target, desired) && wouldChange(target, change)) {
             pipeline.write(target, WriteScope.MAIN, UpdateFunction.ofExisting(target, change));
         }
     }
 
-    /** A write asks policies and webhooks, also where it changes nothing. */
-    private static boolean changes(WriteTarget target, UnaryOperator<ObjectNode> change) {
-        var known = target.resource().base(target.key());
+    /** Avoids no-op writes, which would still invoke policies and webhooks. */
+    private static boolean wouldChange(WriteTarget target, UnaryOperator<ObjectNode> change) {
+        var known = target.resource().readCached(target.key());
         return known == null || !change.apply(known.object()).equals(known.object());
     }
 
-    private void ensure(String group, String version, String plural, ObjectNode wanted) {
-        ensure(target(group, version, plural, wanted), wanted);
+    private void ensure(String group, String version, String plural, ObjectNode desired) {
+        ensure(target(group, version, plural, desired), desired);
     }
 
-    /** Whether the object was created; false where it is there already. */
-    private boolean ensure(WriteTarget target, ObjectNode wanted) {
+    /** Returns true if the object was created, false if it already exists. */
+    private boolean ensure(WriteTarget target, ObjectNode desired) {
         if (target.resource().cache().any().get(target.key()) != null) {
             return false;
         }
         try {
-            pipeline.create(target, wanted.deepCopy());
+            pipeline.create(target, desired.deepCopy());
             return true;
         } catch (ApiException e) {
             if (e.reason().equals("AlreadyExists")) {
@@ -323,9 +328,15 @@ public final class ClusterBootstrap {
         }
     }
 
-    private WriteTarget target(String group, String version, String plural, ObjectNode wanted) {
+    private WriteTarget target(String group, String version, String plural, ObjectNode desired) {
         ServedResource resource = resources.require(group, version, plural);
         return new WriteTarget(
-                resource, "", MetadataFields.namespace(wanted), MetadataFields.name(wanted), SELF, MANAGER, false);
+                resource,
+                "",
+                MetadataFields.namespace(desired),
+                MetadataFields.name(desired),
+                SELF,
+                MANAGER,
+                false);
     }
 }

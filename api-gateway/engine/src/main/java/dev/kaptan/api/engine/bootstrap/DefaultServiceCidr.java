@@ -4,7 +4,7 @@ import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** The ServiceCIDR {@code kubernetes}, which shows the range that Services get addresses from. */
+/** Builds the {@code kubernetes} ServiceCIDR, which publishes the Service IP range. */
 final class DefaultServiceCidr {
 
     private DefaultServiceCidr() {}
@@ -20,7 +20,7 @@ final class DefaultServiceCidr {
         return range;
     }
 
-    /** The range that is there with upstream's condition. Changes {@code existing}. */
+    /** Adds upstream's Ready condition to {@code existing} in place. */
     static ObjectNode ready(ObjectNode existing) {
         if (Json.at(existing, "status", "conditions").isEmpty()) {
             Json.ensureObject(existing, "status")

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Recreates built-in objects that were deleted, and never changes one that exists. An object must
- * be missing in two runs in a row, which leaves a user the time to replace it.
+ * be missing in two runs in a row, which gives users time to replace it.
  */
 final class DeletedDefaultsRestorer implements Runnable {
 
@@ -33,8 +33,8 @@ final class DeletedDefaultsRestorer implements Runnable {
     private Set<String> missingBefore = new HashSet<>();
 
     /**
-     * @param defaults called again when an object is due, so that the objects are not kept in
-     *     memory
+     * @param defaults called again when an object must be recreated, so that the objects are not
+     *     kept in memory
      */
     DeletedDefaultsRestorer(Supplier<Stream<BuiltInObject>> defaults, WritePipeline pipeline) {
         this.defaults = defaults;
@@ -63,8 +63,8 @@ final class DeletedDefaultsRestorer implements Runnable {
             pipeline.create(missing.target(), missing.object());
             missingBefore.remove(key);
             LOG.info("recreated the built-in object {}, which was deleted", key);
-        } catch (ApiException refused) {
-            LOG.debug("{} is not recreated yet: {}", key, refused.getMessage());
+        } catch (ApiException rejected) {
+            LOG.debug("{} is not recreated yet: {}", key, rejected.getMessage());
         }
     }
 }

@@ -7,7 +7,10 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The ConfigMap by which extension servers know whose word on users they may trust. */
+/**
+ * Builds the ConfigMap that tells extension servers which front proxies to trust for user
+ * identities.
+ */
 final class ExtensionAuthConfigMap {
 
     private static final String NAME = "extension-apiserver-authentication";
@@ -23,9 +26,9 @@ final class ExtensionAuthConfigMap {
         return map;
     }
 
-    /** The ConfigMap that is there with what holds now. Changes {@code existing}. */
-    static ObjectNode withData(ObjectNode existing, ObjectNode wanted) {
-        existing.set("data", wanted.path("data").deepCopy());
+    /** Updates {@code existing} in place with the current data and returns it. */
+    static ObjectNode withData(ObjectNode existing, ObjectNode desired) {
+        existing.set("data", desired.path("data").deepCopy());
         return existing;
     }
 }

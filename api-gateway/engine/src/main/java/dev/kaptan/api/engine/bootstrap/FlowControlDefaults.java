@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The FlowSchemas and priority levels that every cluster has, read off {@code flowcontrol.yaml}
- * beside this class.
+ * The default FlowSchemas and priority levels, read from the {@code flowcontrol.yaml} class path
+ * resource.
  */
 final class FlowControlDefaults {
 
     private static final String API = "flowcontrol.apiserver.k8s.io/v1";
 
-    /** Where it is not {@code true}, an administrator has taken the object over. */
+    /** Any value other than {@code true} means that an administrator manages the object. */
     private static final String AUTO_UPDATE = "apf.kubernetes.io/autoupdate-spec";
 
     private static final Set<String> MANDATORY = Set.of("exempt", "catch-all");
@@ -133,14 +133,13 @@ final class FlowControlDefaults {
     }
 
     /**
-     * The object that is there with this version's spec, unless an administrator has taken it over.
-     * Nobody can take over those without which requests would match nothing. Changes {@code
-     * existing}.
+     * Updates {@code existing} in place with this version's spec, unless an administrator manages
+     * it. Mandatory objects are always updated, because requests would match nothing without them.
      */
-    static ObjectNode withSpec(ObjectNode existing, ObjectNode wanted) {
+    static ObjectNode withSpec(ObjectNode existing, ObjectNode desired) {
         if (MANDATORY.contains(Json.text(existing, "metadata", "name"))
                 || Json.text(existing, "metadata", "annotations", AUTO_UPDATE).equals("true")) {
-            existing.set("spec", wanted.path("spec").deepCopy());
+            existing.set("spec", desired.path("spec").deepCopy());
         }
         return existing;
     }

@@ -25,8 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Says in the status of each FlowSchema whether the priority level that it names is missing, with
- * upstream's condition {@code Dangling}. Several servers may do so at the same time.
+ * Sets upstream's {@code Dangling} condition on each FlowSchema, which reports whether its priority
+ * level is missing. Several servers may do so concurrently.
  */
 final class FlowSchemaStatusUpdater {
 
@@ -40,9 +40,9 @@ final class FlowSchemaStatusUpdater {
     private final String manager;
 
     /**
-     * The revisions of schemas whose status a policy or their own errors did not let be written.
+     * The revisions of FlowSchemas whose status update was rejected by a policy or by validation.
      */
-    private final Map<String, Long> refused = new ConcurrentHashMap<>();
+    private final Map<String, Long> rejected = new ConcurrentHashMap<>();
 
     FlowSchemaStatusUpdater(
             ServedResource schemas,
@@ -60,19 +60,20 @@ final class FlowSchemaStatusUpdater {
     }
 
     /**
-     * The writes that are due, in any order; one that is refused waits until its schema changes.
+     * Returns the pending status updates in any order. A rejected update is not retried until its
+     * FlowSchema changes.
      */
-    Stream<Runnable> due() {
+    Stream<Runnable> pendingUpdates() {
         List<CachedObject> all = schemas.cache().withOwnWrites().all(schemas.prefix(""));
         Set<String> present = new HashSet<>();
         all.forEach(schema -> present.add(schema.key()));
-        refused.keySet().retainAll(present);
+        rejected.keySet().retainAll(present);
         return all.stream()
                 .filter(schema ->
-                        !Long.valueOf(schema.revision()).equals(refused.get(schema.key())))
+                        !Long.valueOf(schema.revision()).equals(rejected.get(schema.key())))
                 .filter(schema -> {
                     ObjectNode tree = schema.tree();
-                    return !condition(tree).isIn(tree);
+                    return !condition(tree).isPresentIn(tree);
                 })
                 .map(schema -> () -> write(schema));
     }
@@ -93,18 +94,21 @@ final class FlowSchemaStatusUpdater {
         String name = Json.text(schema.tree(), "metadata", "name");
         var target = new WriteTarget(schemas, "status", "", name, self, manager, false);
         try {
-            pipeline.write(target, WriteScope.STATUS, UpdateFunction.ofExisting(target, this::reported));
+            pipeline.write(
+                    target,
+                    WriteScope.STATUS,
+                    UpdateFunction.ofExisting(target, this::withCondition));
         } catch (ApiException e) {
-            LOG.debug("the status of the FlowSchema {} is not written: {}", name, e.getMessage());
+            LOG.debug("Failed to update the status of FlowSchema {}: {}", name, e.getMessage());
             if (e.code() < 500) {
-                refused.put(schema.key(), schema.revision());
+                rejected.put(schema.key(), schema.revision());
             }
         }
     }
 
-    private ObjectNode reported(ObjectNode old) {
+    private ObjectNode withCondition(ObjectNode old) {
         ObjectNode schema = old.deepCopy();
-        condition(schema).putInto(schema, clock.instant());
+        condition(schema).setOn(schema, clock.instant());
         return schema;
     }
 }

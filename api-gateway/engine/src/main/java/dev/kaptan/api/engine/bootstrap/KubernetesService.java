@@ -7,9 +7,9 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The Service {@code kubernetes}, through which pods reach the API servers, and its endpoints.
+ * The {@code kubernetes} Service and its endpoints, through which Pods reach the API servers.
  *
- * @param addresses of all servers, which share a port
+ * @param addresses the addresses of all servers, which share a port
  */
 record KubernetesService(String clusterIp, List<String> addresses, int port) {
 
@@ -72,16 +72,16 @@ record KubernetesService(String clusterIp, List<String> addresses, int port) {
         Json.ensureObject(object, "metadata", "labels").put(key, value);
     }
 
-    /** The Endpoints that are there with the addresses of today. Changes {@code existing}. */
-    static ObjectNode withSubsets(ObjectNode existing, ObjectNode wanted) {
-        existing.set("subsets", wanted.path("subsets").deepCopy());
+    /** Updates the {@code existing} Endpoints in place with the current addresses. */
+    static ObjectNode withSubsets(ObjectNode existing, ObjectNode desired) {
+        existing.set("subsets", desired.path("subsets").deepCopy());
         return existing;
     }
 
-    /** The slice that is there with the addresses of today. Changes {@code existing}. */
-    static ObjectNode withEndpoints(ObjectNode existing, ObjectNode wanted) {
-        existing.set("endpoints", wanted.path("endpoints").deepCopy());
-        existing.set("ports", wanted.path("ports").deepCopy());
+    /** Updates the {@code existing} EndpointSlice in place with the current addresses. */
+    static ObjectNode withEndpoints(ObjectNode existing, ObjectNode desired) {
+        existing.set("endpoints", desired.path("endpoints").deepCopy());
+        existing.set("ports", desired.path("ports").deepCopy());
         return existing;
     }
 }

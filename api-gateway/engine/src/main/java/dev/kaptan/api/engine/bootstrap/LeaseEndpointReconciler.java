@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The addresses of all API servers that share a store. Each server keeps a key with its own
- * address, as upstream's lease reconciler does; the store deletes the key of a server that has
- * died. A server that only its own host reaches has no others beside it, and writes nothing.
+ * Tracks the addresses of all API servers that share a store. As in upstream's lease reconciler,
+ * each server renews a key with its address, and the key of a dead server expires. A server that is
+ * reachable only from its own host has no peers and writes nothing.
  */
 final class LeaseEndpointReconciler {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseEndpointReconciler.class);
 
-    /** Upstream's keys and their time to live. */
+    /** The same key prefix and TTL as upstream. */
     private static final String PREFIX = "/registry/masterleases/";
 
-    private static final long LIFE_SECONDS = 15;
+    private static final long TTL_SECONDS = 15;
 
     private final KeyValueStore store;
     private final String address;
@@ -30,7 +30,7 @@ final class LeaseEndpointReconciler {
     private final boolean hostLocal;
 
     /**
-     * @param address of this server, as Pods and other machines reach it
+     * @param address this server's address, as Pods and other hosts reach it
      * @param hostLocal whether only this host and its Pods reach that address
      */
     LeaseEndpointReconciler(KeyValueStore store, String address, int port, boolean hostLocal) {
@@ -40,40 +40,40 @@ final class LeaseEndpointReconciler {
         this.hostLocal = hostLocal;
     }
 
-    /** Whether no other server can be there. */
+    /** Returns whether this server cannot have peers. */
     boolean isAlone() {
         return hostLocal || address.startsWith("127.") || address.equals("::1");
     }
 
     /**
-     * Says that this server lives, for 15 s more.
+     * Renews this server's lease for 15 s.
      *
-     * @return the addresses of all that do, in order
+     * @return the sorted addresses of all live servers
      */
     List<String> renew() {
-        var living = new TreeSet<>(List.of(address));
+        var live = new TreeSet<>(List.of(address));
         if (isAlone()) {
             return List.of(address);
         }
         long known = 0;
         for (var entry : store.list(PREFIX, null, 0, 0).entries()) {
             var each = entry.key().substring(PREFIX.length());
-            living.add(each);
+            live.add(each);
             if (each.equals(address)) {
                 known = entry.modRevision();
             }
         }
-        // Overtaken only by its own expiry: the next call writes it anew.
-        store.putExpiring(PREFIX + address, value(), known, LIFE_SECONDS);
-        return List.copyOf(living);
+        // Only the key's own expiry can cause a conflict, and the next call then recreates it.
+        store.putExpiring(PREFIX + address, value(), known, TTL_SECONDS);
+        return List.copyOf(live);
     }
 
-    /** Upstream keeps an Endpoints object there. */
+    /** Upstream stores an Endpoints object under the key. */
     private byte[] value() {
         return Json.bytes(new KubernetesService("", List.of(address), port).endpoints());
     }
 
-    /** Tells the others at once that this server ends. */
+    /** Deletes this server's lease, so that the others notice its shutdown immediately. */
     void leave() {
         if (isAlone()) {
             return;
@@ -84,7 +84,9 @@ final class LeaseEndpointReconciler {
                 store.delete(own.key(), own.modRevision());
             }
         } catch (StoreException away) {
-            LOG.debug("other servers learn later that this one ends: {}", away.getMessage());
+            LOG.debug(
+                    "Failed to delete this server's lease, which will expire instead: {}",
+                    away.getMessage());
         }
     }
 }

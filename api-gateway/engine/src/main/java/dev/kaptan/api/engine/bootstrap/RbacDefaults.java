@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The default roles and bindings, read off {@code rbac.yaml} beside this class. */
+/** The default roles and bindings, read from the {@code rbac.yaml} class path resource. */
 final class RbacDefaults {
 
     private static final String API = "rbac.authorization.k8s.io";
@@ -42,7 +42,7 @@ final class RbacDefaults {
         return roles;
     }
 
-    /** Of single namespaces. */
+    /** Returns the namespaced Roles. */
     List<ObjectNode> roles() {
         var roles = new ArrayList<ObjectNode>();
         for (ObjectNode entry : Json.objectsAt(document, "roles")) {
@@ -95,7 +95,7 @@ final class RbacDefaults {
         return bindings;
     }
 
-    /** The names of ClusterRoles, and of their bindings, that earlier builds made. */
+    /** Returns the names of obsolete ClusterRoles and bindings that earlier versions created. */
     List<String> retired() {
         return document.path("retiredControllerRoles")
                 .valueStream()
@@ -111,7 +111,7 @@ final class RbacDefaults {
         return binding;
     }
 
-    /** Of single namespaces. */
+    /** Returns the namespaced RoleBindings. */
     List<ObjectNode> roleBindings() {
         var bindings = new ArrayList<ObjectNode>();
         for (ObjectNode entry : Json.objectsAt(document, "roles")) {
@@ -162,25 +162,26 @@ final class RbacDefaults {
         return object;
     }
 
-    /** The role that is there with the default rules that it lacks. Changes {@code existing}. */
-    static ObjectNode withMissingRules(ObjectNode existing, ObjectNode wanted) {
-        return withMissing("rules", existing, wanted);
+    /** Adds the missing default rules to the {@code existing} role in place. */
+    static ObjectNode withMissingRules(ObjectNode existing, ObjectNode desired) {
+        return withMissing("rules", existing, desired);
     }
 
-    /** The binding that is there with the subjects that it lacks. Changes {@code existing}. */
-    static ObjectNode withMissingSubjects(ObjectNode existing, ObjectNode wanted) {
-        return withoutFormer(withMissing("subjects", existing, wanted));
+    /** Adds the missing default subjects to the {@code existing} binding in place. */
+    static ObjectNode withMissingSubjects(ObjectNode existing, ObjectNode desired) {
+        return withoutLegacySubjects(withMissing("subjects", existing, desired));
     }
 
     /**
-     * Removes subjects of earlier builds: the nodes, which could read all Secrets and request all
-     * tokens before there was the node authorizer, and the one user that all controllers were.
+     * Removes the subjects of earlier versions: the nodes group, which could read all Secrets and
+     * request all tokens before the Node authorizer existed, and the user that all controllers
+     * shared.
      */
-    private static ObjectNode withoutFormer(ObjectNode binding) {
+    private static ObjectNode withoutLegacySubjects(ObjectNode binding) {
         String name = Json.text(binding, "metadata", "name");
         if (NODE_BINDINGS.contains(name)) {
             remove(binding, "system:nodes");
-        } else if (name.startsWith(CONTROLLER_PREFIX) && isKeptUpToDate(binding)) {
+        } else if (name.startsWith(CONTROLLER_PREFIX) && isAutoUpdated(binding)) {
             remove(binding, CONTROLLER_USER);
         }
         return binding;
@@ -190,18 +191,20 @@ final class RbacDefaults {
         binding.withArray("subjects").removeIf(each -> Json.text(each, "name").equals(subject));
     }
 
-    /** Whether servers may change a default object; its owner can forbid it. */
-    static boolean isKeptUpToDate(ObjectNode object) {
+    /**
+     * Returns whether servers may update a default object. Users can opt out with an annotation.
+     */
+    static boolean isAutoUpdated(ObjectNode object) {
         return !Json.text(object, "metadata", "annotations", AUTO_UPDATE).equals("false");
     }
 
-    private static ObjectNode withMissing(String field, ObjectNode existing, ObjectNode wanted) {
-        if (!isKeptUpToDate(existing)) {
+    private static ObjectNode withMissing(String field, ObjectNode existing, ObjectNode desired) {
+        if (!isAutoUpdated(existing)) {
             return existing;
         }
         var known = existing.path(field).valueStream().toList();
         ArrayNode entries = existing.withArray(field);
-        for (JsonNode entry : wanted.path(field)) {
+        for (JsonNode entry : desired.path(field)) {
             if (!known.contains(entry)) {
                 entries.add(entry.deepCopy());
             }

@@ -6,7 +6,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The PriorityClasses that users cannot take away. */
+/** The built-in PriorityClasses, which users cannot remove. */
 final class SystemPriorityClasses {
 
     private SystemPriorityClasses() {}

@@ -1,4 +1,4 @@
-/** What every cluster has from its first moment; it never takes away what users added. */
+/** Creates the objects that every cluster starts with. Never removes what users have added. */
 @NullMarked
 package dev.kaptan.api.engine.bootstrap;
 

@@ -2,12 +2,14 @@ package dev.kaptan.api.engine.registry;
 
 import org.jspecify.annotations.Nullable;
 
-/** What became of a compare-and-set write. */
+/** The result of a compare-and-set write. */
 public sealed interface ConditionalWriteResult {
 
-    /** Written; {@code stored} is the object with its new resourceVersion. */
+    /** The write succeeded; {@code stored} is the object with its new resourceVersion. */
     record Done(StoredObject stored) implements ConditionalWriteResult {}
 
-    /** Someone else was faster; {@code current} is the object by then, null if there is none. */
+    /**
+     * A concurrent write won; {@code current} is the latest object, or null if it does not exist.
+     */
     record Conflict(@Nullable StoredObject current) implements ConditionalWriteResult {}
 }

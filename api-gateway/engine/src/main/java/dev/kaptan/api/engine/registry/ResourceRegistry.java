@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The resources that are served, which change while the server runs. Each change replaces the whole
- * snapshot: a request that took one works on it to its end.
+ * Holds the served resources, which can change at run time. Each change replaces the whole
+ * snapshot, and a request uses one snapshot until it completes.
  */
 public final class ResourceRegistry implements AutoCloseable {
 
@@ -27,17 +27,17 @@ public final class ResourceRegistry implements AutoCloseable {
         this.current = ServedResources.of(kinds, storage, null);
     }
 
-    /** The resources at this moment. */
+    /** Returns the current snapshot. */
     public ServedResources current() {
         return current;
     }
 
     /**
-     * Serves other kinds from now on. Resources whose declarations stay the same objects keep their
-     * caches and watches; watches of all others end, so that their clients list again.
+     * Changes the served kinds. Resources whose declarations are the same instances keep their
+     * caches and watches. All other watches end, so that their clients relist.
      *
-     * @param change of the kinds that are served now; is called once
-     * @throws IllegalArgumentException where two kinds have the same group, version and kind
+     * @param change transforms the current kinds; called once
+     * @throws IllegalArgumentException if two kinds have the same group, version and kind
      */
     public synchronized void change(UnaryOperator<Kinds> change) {
         ServedResources before = current;
@@ -53,9 +53,9 @@ public final class ResourceRegistry implements AutoCloseable {
     }
 
     /**
-     * Works on the objects of a kind that is not served.
+     * Runs a function on the objects of a kind that is not served.
      *
-     * @param work must not keep the resource
+     * @param work must not retain the resource
      */
     public <T> T withUnserved(Kind kind, Function<ServedResource, T> work) {
         ServedResources alone = ServedResources.of(new Kinds(List.of(kind)), storage, null);
@@ -66,7 +66,7 @@ public final class ResourceRegistry implements AutoCloseable {
         }
     }
 
-    /** Waits until other resources than {@code known} are served, or the time is over. */
+    /** Waits until the snapshot differs from {@code known} or the timeout expires. */
     public synchronized ServedResources awaitOtherThan(ServedResources known, Duration atMost)
             throws InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();

@@ -22,17 +22,20 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Objects as one version serves them; versions of a kind share what is stored and cached. */
+/**
+ * Reads and writes the objects of one served version of a kind. All versions share the same storage
+ * and cache.
+ */
 public final class ServedResource {
 
     private final Kind kind;
-    private final StoredResource stored;
+    private final StoredResource storedResource;
     private final @Nullable StorageConversion form;
 
-    ServedResource(Kind kind, StoredResource stored) {
+    ServedResource(Kind kind, StoredResource storedResource) {
         this.kind = kind;
-        this.stored = stored;
-        this.form = kind.strategy().storedForm();
+        this.storedResource = storedResource;
+        this.form = kind.strategy().storageConversion();
     }
 
     public Kind kind() {
@@ -40,17 +43,22 @@ public final class ServedResource {
     }
 
     StoredResource stored() {
-        return stored;
+        return storedResource;
     }
 
-    /** Whether its kind changed or went, so that its cache hears of nothing any more. */
-    public boolean retired() {
-        return stored.closed();
+    /**
+     * Returns whether the kind has changed or been removed, so that this cache no longer receives
+     * updates.
+     */
+    public boolean isRetired() {
+        return storedResource.closed();
     }
 
-    /** The prefix of all keys, or of those of one namespace where it is not empty. */
+    /**
+     * Returns the storage key prefix for a namespace, or for all objects if the namespace is empty.
+     */
     public String prefix(String namespace) {
-        String prefix = stored.prefix();
+        String prefix = storedResource.prefix();
         return namespace.isEmpty() || !kind.namespaced() ? prefix : prefix + namespace + "/";
     }
 
@@ -59,21 +67,25 @@ public final class ServedResource {
     }
 
     /**
-     * What a list or watch is about.
+     * Builds the selection for a list or watch.
      *
      * @param namespace empty for all
-     * @throws IllegalArgumentException where the version has no such field
+     * @throws IllegalArgumentException if the version does not support a selected field
      */
     public ObjectSelection selection(String namespace, LabelSelector labels, FieldSelector fields) {
         return ObjectSelection.of(
-                stored.fields(), kind, prefix(namespace) + only(namespace, fields), labels, fields);
+                storedResource.fields(),
+                kind,
+                prefix(namespace) + selectedName(namespace, fields),
+                labels,
+                fields);
     }
 
     /**
-     * The name that all selected objects have, so that no others are looked at; empty where there
-     * is none, or objects of that name are in several namespaces.
+     * Returns the name that the selector requires, which narrows the key range. Empty if there is
+     * none or the name could occur in several namespaces.
      */
-    private String only(String namespace, FieldSelector fields) {
+    private String selectedName(String namespace, FieldSelector fields) {
         return kind.namespaced() && namespace.isEmpty()
                 ? ""
                 : fields.requirements().stream()
@@ -83,20 +95,23 @@ public final class ServedResource {
                         .orElse("");
     }
 
-    /** The cache, which starts to fill itself on first use. It holds objects as they are stored. */
+    /**
+     * Returns the watch cache, which starts filling on first use and holds objects in their stored
+     * form.
+     */
     public WatchCache cache() {
-        return stored.cache();
+        return storedResource.cache();
     }
 
-    /** An object of the cache as this version serves it. */
+    /** Converts a cached object to this version. */
     public CachedObject served(CachedObject cached) {
         return form == null || isServedForm(cached.stored())
                 ? cached
-                : cached.as(StoredJson.toStore(form.fromStored(cached.tree())));
+                : cached.withBytes(StoredJson.toStore(form.fromStored(cached.tree())));
     }
 
     private boolean isServedForm(byte[] json) {
-        return StoredJson.isIn(json, kind.apiVersion());
+        return StoredJson.hasApiVersion(json, kind.apiVersion());
     }
 
     public List<CachedObject> served(List<CachedObject> cached) {
@@ -114,50 +129,56 @@ public final class ServedResource {
                 .map(each ->
                         isServedForm(each.stored())
                                 ? each
-                                : each.as(StoredJson.toStore(converted.next())))
+                                : each.withBytes(StoredJson.toStore(converted.next())))
                 .toList();
     }
 
-    /** An object of any version of the kind in another; null where one of both is not served. */
+    /**
+     * Converts an object between versions of the kind; returns null if either version is not
+     * served.
+     */
     public @Nullable TypedObject convert(ObjectNode object, String apiVersion) {
-        return stored.convert(object, apiVersion);
+        return storedResource.convert(object, apiVersion);
     }
 
     private byte[] servedJson(Entry entry) {
-        byte[] json = stored.json(entry);
+        byte[] json = storedResource.json(entry);
         return form == null || isServedForm(json)
                 ? json
                 : StoredJson.toStore(form.fromStored(Json.parseObject(json)));
     }
 
-    /** The newest JSON of an object, from the store, with its resourceVersion; null if none. */
+    /**
+     * Reads an object's latest JSON from the store, with its resourceVersion; returns null if it
+     * does not exist.
+     */
     public byte @Nullable [] json(String key) {
-        Entry entry = stored.get(key);
+        Entry entry = storedResource.get(key);
         return entry == null
                 ? null
                 : StoredJson.withRevision(servedJson(entry), entry.modRevision());
     }
 
-    /** The newest state of an object, from the store. */
+    /** Reads an object's latest state from the store. */
     public @Nullable StoredObject read(String key) {
-        Entry entry = stored.get(key);
+        Entry entry = storedResource.get(key);
         return entry == null ? null : stored(entry);
     }
 
     /**
-     * A state of an object to base a compare-and-set write on: that of the cache where it has one,
-     * which may be a moment old, else that of the store.
+     * Returns a state on which to base a compare-and-set write: the cached one, which may be
+     * slightly stale, or else the store's.
      */
-    public @Nullable StoredObject base(String key) {
-        return accepted(key, object -> true);
+    public @Nullable StoredObject readCached(String key) {
+        return readCachedIf(key, object -> true);
     }
 
     /**
-     * The state of the cache where that is accepted, else the newest, whatever it is: so that no
-     * request is refused for a state that is a moment old.
+     * Returns the cached state if the predicate accepts it, otherwise the latest state from the
+     * store. No request is thus rejected because of a stale cache.
      */
-    public @Nullable StoredObject accepted(String key, Predicate<ObjectNode> accepts) {
-        WatchCache filled = stored.filledCache();
+    public @Nullable StoredObject readCachedIf(String key, Predicate<ObjectNode> accepts) {
+        WatchCache filled = storedResource.filledCache();
         CachedObject object = filled == null ? null : filled.any().get(key);
         if (object == null) {
             return read(key);
@@ -167,11 +188,11 @@ public final class ServedResource {
     }
 
     /**
-     * The labels of an object as the cache knows them, without reading the whole object; missing
-     * where there are none. The cache may be a moment behind.
+     * Returns an object's cached labels without parsing the whole object, or a missing node if it
+     * has none. The cache may be slightly stale.
      */
     public JsonNode labels(String key) {
-        WatchCache filled = stored.filledCache();
+        WatchCache filled = storedResource.filledCache();
         CachedObject object = filled == null ? null : filled.any().get(key);
         if (object == null) {
             StoredObject newest = read(key);
@@ -185,26 +206,25 @@ public final class ServedResource {
 
     private StoredObject stored(Entry entry) {
         return new StoredObject(
-                StoredJson.fromStored(servedJson(entry), entry.modRevision()),
-                entry.modRevision());
+                StoredJson.fromStored(servedJson(entry), entry.modRevision()), entry.modRevision());
     }
 
     /**
      * Writes an object if its revision in the store is still {@code expected}.
      *
-     * @param expected 0 where there must be none
+     * @param expected 0 if the object must not exist
      */
     public ConditionalWriteResult write(String key, ObjectNode object, long expected) {
-        byte[] json = StoredJson.written(form == null ? object : form.toStored(object));
-        return written(stored.put(key, json, expected), object);
+        byte[] json = StoredJson.clientObjectToStore(form == null ? object : form.toStored(object));
+        return toResult(storedResource.put(key, json, expected), object);
     }
 
     /** Deletes an object if its revision is still {@code expected}. */
     public ConditionalWriteResult delete(String key, ObjectNode object, long expected) {
-        return written(stored.delete(key, expected), object);
+        return toResult(storedResource.delete(key, expected), object);
     }
 
-    private ConditionalWriteResult written(WriteOutcome outcome, ObjectNode object) {
+    private ConditionalWriteResult toResult(WriteOutcome outcome, ObjectNode object) {
         return switch (outcome) {
             case WriteOutcome.Done(long revision) -> {
                 StoredJson.setRevision(object, revision);

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All resources that are served at one moment. Immutable; {@link ResourceRegistry} has the next.
+ * An immutable snapshot of all served resources. {@link ResourceRegistry} holds the current one.
  */
 public final class ServedResources {
 
@@ -27,29 +27,34 @@ public final class ServedResources {
     private final Map<String, StoredResource> stored;
     private final Map<GroupVersionResource, ServedResource> served = new HashMap<>();
 
-    /** By what they store. */
+    /** The served versions of each stored resource. */
     private final Map<StoredResource, List<ServedResource>> versions = new IdentityHashMap<>();
 
     private ServedResources(Kinds kinds, Map<String, StoredResource> stored) {
         this.kinds = kinds;
         this.stored = stored;
         for (Kind kind : resourcesOf(kinds)) {
-            StoredResource objects = stored.get(place(kind));
+            StoredResource objects = stored.get(storageKey(kind));
             if (objects != null) {
                 var resource = new ServedResource(kind, objects);
-                served.put(new GroupVersionResource(kind.group(), kind.version(), kind.plural()), resource);
+                served.put(
+                        new GroupVersionResource(kind.group(), kind.version(), kind.plural()),
+                        resource);
                 versions.computeIfAbsent(objects, absent -> new ArrayList<>()).add(resource);
             }
         }
     }
 
-    /** Resources of kinds; those whose declarations are the previous ones keep their caches. */
-    static ServedResources of(Kinds kinds, StorageContext storage, @Nullable ServedResources previous) {
+    /** Creates the resources for the kinds. Those with unchanged declarations keep their caches. */
+    static ServedResources of(
+            Kinds kinds, StorageContext storage, @Nullable ServedResources previous) {
         Map<String, List<Kind>> versions =
                 resourcesOf(kinds).stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        ServedResources::place, LinkedHashMap::new, Collectors.toList()));
+                                        ServedResources::storageKey,
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
         var stored = new LinkedHashMap<String, StoredResource>();
         versions.forEach((place, all) -> {
             StoredResource known = previous == null ? null : previous.stored.get(place);
@@ -66,8 +71,11 @@ public final class ServedResources {
         return kinds.all().stream().filter(kind -> !kind.plural().isEmpty()).toList();
     }
 
-    /** Versions with the same place in the store are one resource; without one each is its own. */
-    private static String place(Kind kind) {
+    /**
+     * Versions with the same storage path share one stored resource. A version without a storage
+     * path has its own.
+     */
+    private static String storageKey(Kind kind) {
         return kind.storagePath().isEmpty()
                 ? kind.apiVersion() + ":" + kind.plural()
                 : kind.storagePath();
@@ -89,7 +97,7 @@ public final class ServedResources {
     }
 
     /**
-     * @throws ApiException NotFound where no such resource is served
+     * @throws ApiException NotFound if the resource is not served
      */
     public ServedResource require(String group, String version, String plural) {
         ServedResource resource = find(group, version, plural);
@@ -100,15 +108,15 @@ public final class ServedResources {
     }
 
     /**
-     * Starts to fill the caches of all resources, so that watches can begin at any later revision.
-     * Events are left out: clients rarely read them and never resume their watches.
+     * Starts filling the caches of all resources, so that watches can start at any later revision.
+     * Skips Events, because clients rarely read them and never resume their watches.
      */
     public void warmUp() {
         warmed().forEach(ServedResource::cache);
     }
 
-    /** Names of resources with an unfilled cache. */
-    public List<String> cold() {
+    /** Returns the names of the resources whose caches have not synced yet. */
+    public List<String> unsynced() {
         return warmed().filter(resource -> !resource.cache().ready())
                 .map(resource -> resource.kind().qualifiedResource())
                 .toList();

@@ -5,9 +5,12 @@ import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.storage.cache.EventMemoryBudget;
 import dev.kaptan.api.engine.storage.cache.RevisionBarrier;
 
-/** What all stored resources share. */
+/** The storage dependencies that all stored resources share. */
 record StorageContext(
-        KeyValueStore store, ValueTransformer values, RevisionBarrier barrier, EventMemoryBudget events) {
+        KeyValueStore store,
+        ValueTransformer values,
+        RevisionBarrier barrier,
+        EventMemoryBudget events) {
 
     StorageContext(KeyValueStore store, ValueTransformer values) {
         this(store, values, new RevisionBarrier(store), EventMemoryBudget.ofHeap());

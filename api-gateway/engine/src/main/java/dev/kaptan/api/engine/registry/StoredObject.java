@@ -3,9 +3,9 @@ package dev.kaptan.api.engine.registry;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An object as it is served, parsed.
+ * A parsed object in its served version, with its store revision.
  *
- * @param object with the resourceVersion; the holder may change it
- * @param revision the store's revision that wrote it
+ * @param object includes the resourceVersion; the holder may modify it
+ * @param revision the store revision of its last write
  */
 public record StoredObject(ObjectNode object, long revision) {}

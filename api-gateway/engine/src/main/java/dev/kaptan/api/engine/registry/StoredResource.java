@@ -22,13 +22,15 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 
-/** The objects below one prefix of the store, with one cache for all versions that serve them. */
+/**
+ * The objects under one key prefix of the store, with one cache for all versions that serve them.
+ */
 final class StoredResource implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoredResource.class);
 
     /** Upstream's {@code --event-ttl}. */
-    private static final Duration EVENT_LIFE = Duration.ofHours(1);
+    private static final Duration EVENT_TTL = Duration.ofHours(1);
 
     private final List<Kind> versions;
     private final StorageContext storage;
@@ -39,7 +41,7 @@ final class StoredResource implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param versions that serve it, at least one
+     * @param versions the kinds that serve it; at least one
      */
     StoredResource(List<Kind> versions, StorageContext storage) {
         this.versions = List.copyOf(versions);
@@ -49,7 +51,7 @@ final class StoredResource implements AutoCloseable {
         this.fields = new SelectableFieldIndex(versions);
     }
 
-    /** Whether it is the resource of these very declarations. */
+    /** Returns whether the resource was built from exactly these declaration instances. */
     boolean hasVersions(List<Kind> others) {
         boolean same = versions.size() == others.size();
         for (int i = 0; same && i < versions.size(); i++) {
@@ -58,7 +60,7 @@ final class StoredResource implements AutoCloseable {
         return same;
     }
 
-    /** An object of any version in another; null where one of both is not served. */
+    /** Converts an object between versions; returns null if either version is not served. */
     @Nullable TypedObject convert(ObjectNode object, String apiVersion) {
         Kind from = version(object.path("apiVersion").asString(""));
         Kind to = version(apiVersion);
@@ -68,10 +70,10 @@ final class StoredResource implements AutoCloseable {
         if (from == to) {
             return new TypedObject(object, to.schema());
         }
-        StorageConversion served = from.strategy().storedForm();
-        StorageConversion wanted = to.strategy().storedForm();
+        StorageConversion served = from.strategy().storageConversion();
+        StorageConversion desired = to.strategy().storageConversion();
         ObjectNode stored = served == null ? object : served.toStored(object);
-        return new TypedObject(wanted == null ? stored : wanted.fromStored(stored), to.schema());
+        return new TypedObject(desired == null ? stored : desired.fromStored(stored), to.schema());
     }
 
     private @Nullable Kind version(String apiVersion) {
@@ -89,7 +91,7 @@ final class StoredResource implements AutoCloseable {
         return fields;
     }
 
-    /** The cache, which starts to fill itself on first use. */
+    /** Returns the cache, which starts filling on first use. */
     WatchCache cache() {
         WatchCache started = cache;
         return started == null ? startCache() : started;
@@ -113,7 +115,7 @@ final class StoredResource implements AutoCloseable {
         return started;
     }
 
-    /** The cache if it is filled already. */
+    /** Returns the cache if it has already synced, otherwise null. */
     @Nullable WatchCache filledCache() {
         WatchCache started = cache;
         return started != null && !closed && started.ready() ? started : null;
@@ -121,9 +123,9 @@ final class StoredResource implements AutoCloseable {
 
     private @Nullable CachedObject cached(Entry entry) {
         try {
-            byte[] json = opened(entry);
+            byte[] json = decrypt(entry);
             ObjectNode tree = Json.parseObject(json);
-            boolean revised = versions.getFirst().strategy().revise(tree);
+            boolean revised = versions.getFirst().strategy().coerceStored(tree);
             return CachedObject.of(
                     fields,
                     entry.key(),
@@ -133,14 +135,14 @@ final class StoredResource implements AutoCloseable {
         } catch (RuntimeException e) {
             if (e instanceof StoreException away
                     && away.reason() == StoreException.Reason.UNAVAILABLE) {
-                throw e; // the object is there: nobody must take it for deleted
+                throw e; // the object exists, so it must not be treated as deleted
             }
             LOG.error("{} cannot be read and is left out: {}", entry.key(), e.toString());
             return null;
         }
     }
 
-    private byte[] opened(Entry entry) {
+    private byte[] decrypt(Entry entry) {
         return storage.values().open(resource, entry.key(), entry.value());
     }
 
@@ -148,9 +150,9 @@ final class StoredResource implements AutoCloseable {
         return storage.store().get(key);
     }
 
-    /** An object's JSON in its stored form, as its schema wants it today. */
+    /** Returns an object's JSON in its stored form, updated to the current schema. */
     byte[] json(Entry entry) {
-        byte[] json = opened(entry);
+        byte[] json = decrypt(entry);
         KindStrategy strategy = versions.getFirst().strategy();
         if (strategy.customSchema() == null) {
             return json;
@@ -161,26 +163,26 @@ final class StoredResource implements AutoCloseable {
             return known.stored();
         }
         ObjectNode tree = Json.parseObject(json);
-        return strategy.revise(tree) ? StoredJson.toStore(tree) : json;
+        return strategy.coerceStored(tree) ? StoredJson.toStore(tree) : json;
     }
 
     WriteOutcome put(String key, byte[] json, long expected) {
         byte[] value = storage.values().seal(resource, key, json);
-        return noted(
+        return recordWrite(
                 versions.getFirst().kind().equals("Event")
-                        ? storage.store().putExpiring(key, value, expected, EVENT_LIFE.toSeconds())
+                        ? storage.store().putExpiring(key, value, expected, EVENT_TTL.toSeconds())
                         : storage.store().put(key, value, expected));
     }
 
     WriteOutcome delete(String key, long expected) {
-        return noted(storage.store().delete(key, expected));
+        return recordWrite(storage.store().delete(key, expected));
     }
 
-    /** A cache that starts after the write lists what was written. */
-    private WriteOutcome noted(WriteOutcome outcome) {
+    /** A cache that starts after the write sees it in its initial list. */
+    private WriteOutcome recordWrite(WriteOutcome outcome) {
         WatchCache started = cache;
         if (started != null && outcome instanceof WriteOutcome.Done(long revision)) {
-            started.wrote(revision);
+            started.recordWrite(revision);
         }
         return outcome;
     }
@@ -189,7 +191,7 @@ final class StoredResource implements AutoCloseable {
         return closed;
     }
 
-    /** Ends its watches; reads through the cache are refused from then on. */
+    /** Ends all watches. Later reads through the cache are rejected. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -1,6 +1,5 @@
 /**
- * Kinds with a place in the store: reads and compare-and-set writes; it never decides what to
- * write.
+ * Storage access for kinds: reads and compare-and-set writes. What to write is decided elsewhere.
  */
 @NullMarked
 package dev.kaptan.api.engine.registry;

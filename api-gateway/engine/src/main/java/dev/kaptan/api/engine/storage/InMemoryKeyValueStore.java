@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A store of one process for tests and embedded servers. It keeps every revision until {@link
- * #compact}; expired entries go when {@link #expire} is called or anything is written.
+ * An in-process store for tests and embedded servers. It keeps every revision until {@link
+ * #compact}. Expired entries are removed by {@link #expire} and on every write.
  */
 public final class InMemoryKeyValueStore implements KeyValueStore {
 
-    /** What happened at a revision, with the entries before it. */
+    /** The event at one revision, including the previous entry. */
     private record HistoryEntry(long revision, Event event) {}
 
     private final Clock clock;
@@ -63,15 +63,15 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
                 : from.subMap(startAfter, false, end, false);
     }
 
-    /** Goes back from now: undoes every change after the revision. */
-    private NavigableMap<String, Entry> entriesAt(long wanted) {
-        requireKept(wanted);
+    /** Reconstructs a past state by undoing every change after the revision. */
+    private NavigableMap<String, Entry> entriesAt(long desired) {
+        requireRetained(desired);
         var past = new TreeMap<>(entries);
-        for (HistoryEntry change : history.reversed()) {
-            if (change.revision() <= wanted) {
+        for (HistoryEntry historyEntry : history.reversed()) {
+            if (historyEntry.revision() <= desired) {
                 break;
             }
-            undo(past, change.event());
+            undo(past, historyEntry.event());
         }
         return past;
     }
@@ -89,12 +89,12 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
         }
     }
 
-    private void requireKept(long wanted) {
-        if (wanted < compacted) {
-            throw StoreException.compacted(wanted, null);
+    private void requireRetained(long desired) {
+        if (desired < compacted) {
+            throw StoreException.compacted(desired, null);
         }
-        if (wanted > revision) {
-            throw StoreException.rejected("revision " + wanted + " is in the future", null);
+        if (desired > revision) {
+            throw StoreException.rejected("revision " + desired + " is in the future", null);
         }
     }
 
@@ -116,7 +116,7 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
         Entry entry = new Entry(key, value, created, revision);
         entries.put(key, entry);
         expiries.remove(key);
-        happened(new Event.Put(entry, previous));
+        recordEvent(new Event.Put(entry, previous));
         return new WriteOutcome.Done(revision);
     }
 
@@ -145,14 +145,14 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
         revision++;
         entries.remove(previous.key());
         expiries.remove(previous.key());
-        happened(new Event.Delete(previous.key(), revision, previous));
+        recordEvent(new Event.Delete(previous.key(), revision, previous));
     }
 
     private static long revisionOf(@Nullable Entry entry) {
         return entry == null ? 0 : entry.modRevision();
     }
 
-    /** Deletes what has outlived its time. */
+    /** Deletes the entries whose TTL has expired. */
     public synchronized void expire() {
         if (expiries.isEmpty()) {
             return;
@@ -171,14 +171,14 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
         dead.forEach(this::remove);
     }
 
-    /** Forgets what was before a revision: lists and watches from before it fail. */
+    /** Discards the history before a revision, so that older lists and watches fail. */
     public synchronized void compact(long before) {
-        requireKept(before);
+        requireRetained(before);
         compacted = before;
-        history.removeIf(change -> change.revision() <= before);
+        history.removeIf(historyEntry -> historyEntry.revision() <= before);
     }
 
-    /** Ends all watches as a lost connection does. */
+    /** Fails all watches, simulating a lost connection. */
     public void disconnect() {
         for (InMemoryWatch watch : watches) {
             watches.remove(watch);
@@ -186,7 +186,7 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
         }
     }
 
-    private void happened(Event event) {
+    private void recordEvent(Event event) {
         history.add(new HistoryEntry(revision, event));
         watches.forEach(watch -> watch.offer(revision, event));
     }
@@ -199,8 +199,9 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
             return watch;
         }
         history.stream()
-                .filter(change -> change.revision() >= startRevision)
-                .forEach(change -> watch.offer(change.revision(), change.event()));
+                .filter(historyEntry -> historyEntry.revision() >= startRevision)
+                .forEach(
+                        historyEntry -> watch.offer(historyEntry.revision(), historyEntry.event()));
         watches.add(watch);
         return () -> {
             watches.remove(watch);

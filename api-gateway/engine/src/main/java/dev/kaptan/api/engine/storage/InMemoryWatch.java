@@ -5,7 +5,7 @@ import dev.kaptan.service.concurrent.BlockingIoThreads;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Carries events to a listener on a thread of its own, in order. */
+/** Delivers events to a listener in order, on its own thread. */
 final class InMemoryWatch implements AutoCloseable {
 
     private final String prefix;

@@ -5,26 +5,26 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The port to the replicated store: etcd v3's guarantees (strictly serializable writes, revisions,
- * watches that are ordered, complete and resumable) in Java terms. Calls block; they throw {@link
+ * The interface to the replicated store, with etcd v3's guarantees: strictly serializable writes,
+ * revisions, and ordered, complete, resumable watches. Calls block and throw {@link
  * StoreException}.
  *
- * <p>Every implementation runs {@code KeyValueStoreContract}.
+ * <p>Every implementation must pass {@code KeyValueStoreContract}.
  */
 public interface KeyValueStore extends AutoCloseable {
 
-    /** The entry of a key now, linearizably, or null. */
+    /** Returns the key's current entry with a linearizable read, or null. */
     @Nullable Entry get(String key);
 
     /**
-     * Entries whose key starts with {@code prefix}, in key order, after {@code startAfter}
-     * (exclusive, null from the beginning), at most {@code limit} (0: all).
+     * Lists the entries whose key starts with {@code prefix}, in key order, after {@code
+     * startAfter} (exclusive, null from the beginning), at most {@code limit} (0: all).
      *
-     * @param revision the revision to read at; 0 for now
+     * @param revision the revision to read at; 0 for the latest
      */
     RangeResult list(String prefix, @Nullable String startAfter, int limit, long revision);
 
-    /** The store's current revision, linearizably. */
+    /** Returns the store's current revision with a linearizable read. */
     long currentRevision();
 
     /**
@@ -33,21 +33,21 @@ public interface KeyValueStore extends AutoCloseable {
      */
     WriteOutcome put(String key, byte[] value, long expectedModRevision);
 
-    /** As {@link #put} with a time to live, after which the entry is deleted. */
+    /** Like {@link #put}, with a TTL after which the entry is deleted. */
     WriteOutcome putExpiring(String key, byte[] value, long expectedModRevision, long ttlSeconds);
 
     /** Deletes the key if its mod revision is {@code expectedModRevision}. */
     WriteOutcome delete(String key, long expectedModRevision);
 
     /**
-     * Watches a prefix from {@code startRevision} (inclusive) on. Events reach the listener in
-     * order, those of one revision together, on one thread at a time.
+     * Watches a prefix from {@code startRevision} (inclusive). The listener receives events in
+     * order, grouped by revision, on one thread at a time.
      */
     AutoCloseable watch(String prefix, long startRevision, Listener listener);
 
     /**
-     * Asks for a progress report on every watch: each listener gets {@link Listener#progress} with
-     * a revision not below the store's current one, after all events up to it.
+     * Requests a progress notification on every watch. Each listener receives {@link
+     * Listener#progress} with at least the store's current revision, after all events up to it.
      */
     void requestProgress();
 
@@ -57,9 +57,11 @@ public interface KeyValueStore extends AutoCloseable {
     record Entry(String key, byte[] value, long createRevision, long modRevision) {}
 
     /**
-     * @param revision the store's revision that the page was read at
-     * @param more whether entries remain behind the last one
-     * @param remaining how many entries remain, 0 if none
+     * One page of a key range.
+     *
+     * @param revision the store revision at which the page was read
+     * @param more whether more entries follow
+     * @param remaining the number of remaining entries; 0 if none
      */
     record RangeResult(List<Entry> entries, long revision, boolean more, long remaining) {}
 
@@ -78,7 +80,8 @@ public interface KeyValueStore extends AutoCloseable {
         record Put(Entry entry, @Nullable Entry previous) implements Event {}
 
         /**
-         * {@code previous} is the entry as it was before; {@code revision} that of the deletion.
+         * A deletion; {@code previous} is the deleted entry and {@code revision} is the revision of
+         * the deletion.
          */
         record Delete(String key, long revision, Entry previous) implements Event {}
     }
@@ -88,7 +91,10 @@ public interface KeyValueStore extends AutoCloseable {
 
         void progress(long revision);
 
-        /** The watch ended and will deliver nothing more: compacted, or the connection was lost. */
+        /**
+         * Called when the watch has ended because of compaction or a lost connection. No further
+         * events follow.
+         */
         void failed(StoreException cause);
     }
 }

@@ -2,18 +2,18 @@ package dev.kaptan.api.engine.storage;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the store could not do, and why. */
+/** Thrown when a store operation fails. */
 public final class StoreException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** What the caller can do about it. */
+    /** The failure category, which determines how the caller can recover. */
     public enum Reason {
-        /** The revision asked for has been compacted: list again. */
+        /** The requested revision has been compacted; the caller must relist. */
         COMPACTED,
-        /** No answer, no leader, connection lost: the outcome of a write is unknown. */
+        /** No response, no leader or a lost connection. The outcome of a write is unknown. */
         UNAVAILABLE,
-        /** The store refused: too large, no space, or a defect. */
+        /** The store rejected the request: too large, out of space, or an internal error. */
         REJECTED
     }
 

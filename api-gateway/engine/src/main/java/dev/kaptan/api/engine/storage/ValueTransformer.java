@@ -2,7 +2,10 @@ package dev.kaptan.api.engine.storage;
 
 import org.jspecify.annotations.Nullable;
 
-/** How values lie in the store: as they are, or encrypted. All methods are thread-safe. */
+/**
+ * Transforms values on their way to and from the store, for encryption at rest. All methods are
+ * thread-safe.
+ */
 public interface ValueTransformer {
 
     ValueTransformer PLAIN =
@@ -19,29 +22,27 @@ public interface ValueTransformer {
             };
 
     /**
-     * The bytes to store under a key; they may differ each time.
+     * Returns the bytes to store under a key, which may differ on each call.
      *
-     * @param resource of the object, for example {@code secrets} or {@code deployments.apps}
+     * @param resource the object's resource, for example {@code secrets} or {@code
+     *     deployments.apps}
      */
     byte[] seal(String resource, String key, byte[] plain);
 
     /**
-     * The bytes that were sealed under the same key.
+     * Returns the original bytes of a value sealed under the same key.
      *
-     * @throws StoreException REJECTED, naming what is missing, where they cannot be read;
-     *     UNAVAILABLE where they can be read later
+     * @throws StoreException REJECTED, naming what is missing, if the value is unreadable;
+     *     UNAVAILABLE if it may become readable later
      */
     byte[] open(String resource, String key, byte[] stored);
 
-    /**
-     * What is wrong with plug-ins that keep keys; empty where they are well, null where there are
-     * none.
-     */
+    /** Returns the KMS plugins' errors: empty if they are healthy, null if there are no plugins. */
     default @Nullable String pluginFailure() {
         return null;
     }
 
-    /** Whether a plug-in that keeps a resource's keys was ill when it was last asked. */
+    /** Returns whether a KMS plugin for the resource was unhealthy at the last call. */
     default boolean waitsForPlugin(String resource) {
         return false;
     }

@@ -1,4 +1,6 @@
-/** The port to the store, etcd's semantics in Java terms; it never knows objects, only bytes. */
+/**
+ * The key-value store interface, with etcd's semantics. It handles only bytes, never API objects.
+ */
 @NullMarked
 package dev.kaptan.api.engine.storage;
 

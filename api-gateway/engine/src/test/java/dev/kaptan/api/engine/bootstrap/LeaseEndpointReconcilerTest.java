@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.bootstrap;
 
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 
 import org.junit.jupiter.api.Test;
 
@@ -22,33 +22,33 @@ class LeaseEndpointReconcilerTest {
         return new LeaseEndpointReconciler(store, address, 6443, false);
     }
 
-    private void pass(int seconds) {
+    private void advance(int seconds) {
         now.updateAndGet(before -> before.plus(Duration.ofSeconds(seconds)));
     }
 
     @Test
-    void everyServerSeesAllThatLive() {
+    void everyServerSeesAllLiveServers() {
         var first = server("192.0.2.1");
         var second = server("192.0.2.2");
         assertThat(first.renew()).containsExactly("192.0.2.1");
         assertThat(second.renew()).containsExactly("192.0.2.1", "192.0.2.2");
         for (int i = 0; i < 10; i++) {
-            pass(10);
+            advance(10);
             second.renew();
             assertThat(first.renew()).containsExactly("192.0.2.1", "192.0.2.2");
         }
     }
 
     @Test
-    void aServerThatDiedIsForgotten() {
+    void aDeadServerExpires() {
         var first = server("192.0.2.1");
         server("192.0.2.2").renew();
-        pass(16);
+        advance(16);
         assertThat(first.renew()).containsExactly("192.0.2.1");
     }
 
     @Test
-    void aServerThatEndsIsForgottenAtOnce() {
+    void aStoppingServerIsRemovedImmediately() {
         var first = server("192.0.2.1");
         var second = server("192.0.2.2");
         second.renew();

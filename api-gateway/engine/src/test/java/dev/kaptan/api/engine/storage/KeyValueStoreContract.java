@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine.storage;
 
-import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
-import dev.kaptan.api.engine.storage.KeyValueStore.Event;
-import dev.kaptan.api.engine.storage.KeyValueStore.RangeResult;
-import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
+import dev.kaptan.api.engine.storage.KeyValueStore.Event;
+import dev.kaptan.api.engine.storage.KeyValueStore.RangeResult;
+import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,17 +21,20 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What every store does. Each test has a store of its own, which may hold other keys already. */
+/**
+ * The contract tests that every store must pass. Each test gets its own store, which may already
+ * hold other keys.
+ */
 public abstract class KeyValueStoreContract {
 
     private static final String PREFIX = "/contract/";
 
     private KeyValueStore store;
 
-    /** A store that holds no key below {@code /contract/}. */
+    /** Creates a store with no keys under {@code /contract/}. */
     protected abstract KeyValueStore create() throws Exception;
 
-    /** Forgets all history up to the revision. */
+    /** Compacts the history up to the revision. */
     protected abstract void compact(KeyValueStore store, long revision) throws Exception;
 
     @BeforeEach
@@ -52,11 +55,11 @@ public abstract class KeyValueStoreContract {
         return ((WriteOutcome.Done) store.put(PREFIX + key, bytes(value), expected)).revision();
     }
 
-    private static List<String> keys(RangeResult page) {
-        return page.entries().stream().map(e -> e.key().substring(PREFIX.length())).toList();
+    private static List<String> keys(RangeResult rangeResult) {
+        return rangeResult.entries().stream().map(e -> e.key().substring(PREFIX.length())).toList();
     }
 
-    /** What a watch delivered, in order. */
+    /** Records what a watch delivers, in order. */
     private static final class RecordingListener implements KeyValueStore.Listener {
         final LinkedBlockingQueue<String> seen = new LinkedBlockingQueue<>();
         final LinkedBlockingQueue<Long> progress = new LinkedBlockingQueue<>();
@@ -112,7 +115,7 @@ public abstract class KeyValueStoreContract {
     }
 
     @Test
-    void showsWhatWasPutWithItsRevisions() {
+    void returnsAPutValueWithItsRevisions() {
         long created = put("a", "1", 0);
         long changed = put("a", "2", created);
         Entry entry = store.get(PREFIX + "a");
@@ -124,7 +127,7 @@ public abstract class KeyValueStoreContract {
     }
 
     @Test
-    void refusesToCreateWhatExistsAndTellsWhatIsThere() {
+    void creatingAnExistingKeyConflictsAndReturnsItsEntry() {
         put("a", "1", 0);
         var outcome = (WriteOutcome.Conflict) store.put(PREFIX + "a", bytes("2"), 0);
         assertThat(outcome.current().value()).isEqualTo(bytes("1"));
@@ -132,23 +135,24 @@ public abstract class KeyValueStoreContract {
     }
 
     @Test
-    void refusesAWriteThatIsBasedOnAnOldRevision() {
+    void rejectsAWriteBasedOnAStaleRevision() {
         long first = put("a", "1", 0);
         put("a", "2", first);
-        assertThat(store.put(PREFIX + "a", bytes("3"), first)).isInstanceOf(WriteOutcome.Conflict.class);
+        assertThat(store.put(PREFIX + "a", bytes("3"), first))
+                .isInstanceOf(WriteOutcome.Conflict.class);
         assertThat(store.delete(PREFIX + "a", first)).isInstanceOf(WriteOutcome.Conflict.class);
         assertThat(store.get(PREFIX + "a").value()).isEqualTo(bytes("2"));
     }
 
     @Test
-    void tellsThatNothingIsThereToChange() {
+    void updatingAMissingKeyConflictsWithoutAnEntry() {
         var outcome = (WriteOutcome.Conflict) store.put(PREFIX + "a", bytes("1"), 7);
         assertThat(outcome.current()).isNull();
         assertThat(((WriteOutcome.Conflict) store.delete(PREFIX + "a", 7)).current()).isNull();
     }
 
     @Test
-    void forgetsWhatIsDeletedAndCreatesItAnew() {
+    void deletesAKeyAndCreatesItAgain() {
         long first = put("a", "1", 0);
         assertThat(store.delete(PREFIX + "a", first)).isInstanceOf(WriteOutcome.Done.class);
         assertThat(store.get(PREFIX + "a")).isNull();
@@ -186,7 +190,7 @@ public abstract class KeyValueStoreContract {
     }
 
     @Test
-    void letsEntriesExpire() throws Exception {
+    void expiresEntriesAfterTheirTtl() throws Exception {
         store.putExpiring(PREFIX + "a", bytes("1"), 0, 1);
         assertThat(store.get(PREFIX + "a")).isNotNull();
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
@@ -238,7 +242,7 @@ public abstract class KeyValueStoreContract {
     }
 
     @Test
-    void tellsAWatcherThatItsPastIsCompacted() throws Exception {
+    void failsAWatchFromACompactedRevision() throws Exception {
         long first = put("a", "1", 0);
         long second = put("a", "2", first);
         put("a", "3", second);
@@ -251,7 +255,7 @@ public abstract class KeyValueStoreContract {
     }
 
     @Test
-    void refusesToListACompactedRevision() throws Exception {
+    void rejectsAListAtACompactedRevision() throws Exception {
         long first = put("a", "1", 0);
         long second = put("a", "2", first);
         put("a", "3", second);
@@ -263,7 +267,7 @@ public abstract class KeyValueStoreContract {
     }
 
     @Test
-    void losesNoWriteOfManyAtOnce() throws Exception {
+    void losesNoConcurrentWrite() throws Exception {
         put("n", "0", 0);
         var conflicts = new AtomicInteger();
         var done = new CountDownLatch(4);

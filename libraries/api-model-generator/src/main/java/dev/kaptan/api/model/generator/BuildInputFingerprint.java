@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an index was compiled from: path, size and time of every declaration and of everything on
- * the class path, in a file beside the build's results.
+ * Records the inputs of an index build in a file next to the build output: the path, size and
+ * modification time of every declaration and class path entry.
  */
 record BuildInputFingerprint(Path file, String inputs) {
 
@@ -43,7 +43,7 @@ record BuildInputFingerprint(Path file, String inputs) {
         return path + " " + file.length() + " " + file.lastModified() + "\n";
     }
 
-    /** Whether the last index was compiled from the same. */
+    /** Returns whether the last index was compiled from the same inputs. */
     boolean isCurrent() throws IOException {
         return Files.exists(file) && Files.readString(file).equals(inputs);
     }

@@ -16,12 +16,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All files of the declarations folder: {@code groups.yaml}, {@code types.*.yaml} and one a kind.
+ * The parsed files of the declarations directory: {@code groups.yaml}, {@code types.*.yaml} and one
+ * file per kind.
  *
- * @param packages upstream's package of a {@code group/version}, in discovery order
- * @param kinds declarations of kinds, in discovery order
- * @param types what is said about each definition, by its full name
- * @param references what is said about fields that refer to a type
+ * @param packages the upstream package of each {@code group/version}, in discovery order
+ * @param kinds the kind declarations, in discovery order
+ * @param types the overlay of each OpenAPI definition, by its full name
+ * @param references the descriptions of fields that refer to a type
  */
 record KindDeclarations(
         Map<String, String> packages,
@@ -52,7 +53,8 @@ record KindDeclarations(
             }
         }
         kinds.sort(discoveryOrder(new ArrayList<>(packages.keySet())));
-        return new KindDeclarations(packages, kinds, types, ReferenceFieldDescriptions.read(folder));
+        return new KindDeclarations(
+                packages, kinds, types, ReferenceFieldDescriptions.read(folder));
     }
 
     private static String packageOf(Map<String, String> packages, ObjectNode content, Path file) {
@@ -100,14 +102,17 @@ record KindDeclarations(
         return goPackage(packages, kind);
     }
 
-    /** The package of a declaration's group, unless it says that its types live in another. */
+    /**
+     * Returns the package of the declaration's group, unless the declaration names another package
+     * for its types.
+     */
     private static String goPackage(Map<String, String> packages, ObjectNode declaration) {
         return declaration
                 .path("package")
                 .asString(packages.getOrDefault(groupVersion(declaration), ""));
     }
 
-    /** What the server reads at start: the declarations without their types. */
+    /** Returns the index that the server reads at startup: the declarations without their types. */
     ArrayNode index() {
         ArrayNode index = JsonNodeFactory.instance.arrayNode();
         for (ObjectNode kind : kinds) {

@@ -9,10 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Entry point of the build: reads declarations, writes {@code kinds.json}, one file a definition
- * and one a protobuf message.
+ * Build entry point: reads the kind declarations and writes {@code kinds.json}, one file per
+ * OpenAPI definition and one per protobuf message.
  *
- * <p>A definition is its own file, so that a running server reads what it uses and nothing else.
+ * <p>Separate files let a running server read only the definitions that it uses.
  */
 public final class KindIndexCompiler {
 
@@ -21,10 +21,10 @@ public final class KindIndexCompiler {
     private KindIndexCompiler() {}
 
     /**
-     * Does nothing where the index is there and everything that it was compiled from is unchanged.
+     * Compiles the index, unless it exists and its inputs are unchanged.
      *
-     * @param args the folder of declarations, that of what protobuf's descriptors do not say, the
-     *     folder to write to, the file that records what the index was compiled from
+     * @param args the declarations directory, the directory of data that protobuf descriptors lack,
+     *     the output directory, and the file that records the inputs
      */
     public static void main(String... args) throws IOException {
         if (args.length != 4) {
@@ -34,7 +34,8 @@ public final class KindIndexCompiler {
         Path declarations = Path.of(args[0]);
         Path protobuf = Path.of(args[1]);
         Path output = Path.of(args[2]);
-        BuildInputFingerprint inputs = BuildInputFingerprint.of(Path.of(args[3]), declarations, protobuf);
+        BuildInputFingerprint inputs =
+                BuildInputFingerprint.of(Path.of(args[3]), declarations, protobuf);
         if (!inputs.isCurrent() || !Files.exists(output.resolve("kinds.json"))) {
             compile(declarations, protobuf, output);
             inputs.write();
@@ -44,7 +45,9 @@ public final class KindIndexCompiler {
     static void compile(Path declarations, Path protobuf, Path output) {
         var input = KindDeclarations.read(declarations);
         var definitions = new OpenApiDefinitionCompiler(input).compile();
-        var zeroValues = new SignificantZeroValues(KindDeclarations.parse(protobuf.resolve("zero-values.yaml")));
+        var zeroValues =
+                new SignificantZeroValues(
+                        KindDeclarations.parse(protobuf.resolve("zero-values.yaml")));
         definitions.forEach(zeroValues::addOmitted);
         write(output.resolve("kinds.json"), input.index());
         definitions.forEach((name, definition) ->

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads field types, required fields and descriptions off classes of the published model. */
+/**
+ * Reads field types, required fields and descriptions from the classes of the published Kubernetes
+ * Java model.
+ */
 final class ModelClassIntrospector {
 
     static final String TIME = "io.k8s.apimachinery.pkg.apis.meta.v1.Time";
@@ -34,7 +37,7 @@ final class ModelClassIntrospector {
         this.definitionName = definitionName;
     }
 
-    /** Properties by JSON name, in alphabetical order. */
+    /** Returns the properties by JSON name, in alphabetical order. */
     Map<String, ObjectNode> properties(Class<?> model) {
         Map<String, String> descriptions = descriptions(model);
         var properties = new TreeMap<String, ObjectNode>();
@@ -42,7 +45,7 @@ final class ModelClassIntrospector {
             SerializedName name = field.getAnnotation(SerializedName.class);
             if (name != null) {
                 ObjectNode property = JsonNodeFactory.instance.objectNode();
-                // Fields whose names are words of Java begin with an underscore, their getters do
+                // Fields named after Java keywords start with an underscore, but their getters do
                 // not.
                 String stem = field.getName().replaceFirst("^_", "").toLowerCase();
                 String description = descriptions.get("get" + stem);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Walks from the declared kinds through everything they refer to and writes definitions. */
+/** Generates OpenAPI definitions for the declared kinds and all types that they refer to. */
 final class OpenApiDefinitionCompiler {
 
     private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1";
@@ -42,15 +42,16 @@ final class OpenApiDefinitionCompiler {
             Task task = tasks.removeFirst();
             definitions.put(task.name(), definition(task));
         }
-        declarations.types().forEach(this::addWritten);
+        declarations.types().forEach(this::addInlineSchema);
         addGroupVersionKinds();
         definitions.forEach(this::describeReferences);
         return definitions;
     }
 
     /**
-     * The published model has no text for a field that refers to another type, or that of the type.
-     * Where upstream has none either, the type's first sentence stands there.
+     * Adds descriptions to fields that refer to another type, for which the published model has
+     * none or only the type's. If upstream has none either, uses the first sentence of the type's
+     * description.
      */
     private void describeReferences(String name, ObjectNode definition) {
         for (var field : definition.path("properties").properties()) {
@@ -74,13 +75,16 @@ final class OpenApiDefinitionCompiler {
         String goPackage = declarations.goPackage(kind);
         String name = kind.path("kind").asString();
         String model = kind.path("model").asString(modelName(kind, name));
-        root(model, goPackage + "." + name);
+        addRoot(model, goPackage + "." + name);
         if (kind.path("verbs").isMissingNode() || contains(kind, "list")) {
-            root(listModel(kind, model, name), goPackage + "." + name + "List");
+            addRoot(listModel(kind, model, name), goPackage + "." + name + "List");
         }
     }
 
-    /** A kind whose class carries its package may have a list whose class does not. */
+    /**
+     * Returns the list's model class name, which may lack the package prefix that the kind's class
+     * has.
+     */
     private static String listModel(ObjectNode kind, String model, String name) {
         return OpenApiDefinitionNames.exists(model + "List")
                 ? model + "List"
@@ -96,7 +100,7 @@ final class OpenApiDefinitionCompiler {
         return Character.toUpperCase(version.charAt(0)) + version.substring(1) + name;
     }
 
-    private void root(String model, String name) {
+    private void addRoot(String model, String name) {
         Class<?> type = OpenApiDefinitionNames.model(model);
         names.assign(type, name);
         enqueue(type, name);
@@ -114,7 +118,7 @@ final class OpenApiDefinitionCompiler {
         if (description != null) {
             definition.put("description", description.description());
         }
-        var shape = new ModelClassIntrospector(type -> refer(type, task.name()));
+        var shape = new ModelClassIntrospector(type -> addReference(type, task.name()));
         Map<String, ObjectNode> properties = shape.properties(task.model());
         if (!properties.isEmpty()) {
             ObjectNode json = definition.putObject("properties");
@@ -133,14 +137,14 @@ final class OpenApiDefinitionCompiler {
         return declarations.types().get(name);
     }
 
-    private String refer(Class<?> model, String from) {
+    private String addReference(Class<?> model, String from) {
         String name = names.of(model, OpenApiDefinitionNames.goPackage(from));
         enqueue(model, name);
         return name;
     }
 
-    /** Types that the model has no class for are written out in the declarations. */
-    private void addWritten(String name, ObjectNode type) {
+    /** Adds a type that has no model class and whose schema is written out in the declarations. */
+    private void addInlineSchema(String name, ObjectNode type) {
         if (type.has("schema") && !definitions.containsKey(name)) {
             definitions.put(name, (ObjectNode) type.get("schema"));
         }
@@ -160,7 +164,7 @@ final class OpenApiDefinitionCompiler {
                         .putArray("x-kubernetes-group-version-kind")
                         .addObject()
                         .put("group", kind.path("group").asString(""))
-                        .put("kind", OpenApiDefinitionNames.simple(name))
+                        .put("kind", OpenApiDefinitionNames.simpleName(name))
                         .put("version", kind.path("version").asString());
             }
         });

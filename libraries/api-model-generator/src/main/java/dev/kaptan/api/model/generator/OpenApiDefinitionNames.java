@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Upstream's definition names for classes of the published model, whose names lack the package: a
- * class belongs to the package of the first class that refers to it, unless a declaration of types
- * names it. Classes whose type name several packages have carry the package as a prefix ({@code
- * EventsV1EventSeries}); those always belong to the package that refers to them.
+ * Maps classes of the published model, whose names lack the package, to upstream's OpenAPI
+ * definition names. A class belongs to the package of the first class that refers to it, unless a
+ * type declaration names it. Classes whose type name occurs in several packages have the package as
+ * a prefix ({@code EventsV1EventSeries}) and always belong to the referring package.
  */
 final class OpenApiDefinitionNames {
 
@@ -18,20 +18,20 @@ final class OpenApiDefinitionNames {
     private final Map<String, String> declared = new HashMap<>();
 
     /**
-     * @param known full names that types are declared for
-     * @param shared packages whose types others refer to, the most general first
+     * @param known the full names of the declared types
+     * @param shared packages whose types other packages refer to, the most general first
      */
     OpenApiDefinitionNames(Set<String> known, Iterable<String> shared) {
         for (String goPackage : shared) {
             for (String name : known) {
                 if (name.startsWith(goPackage + ".")) {
-                    declared.putIfAbsent(simple(name), name);
+                    declared.putIfAbsent(simpleName(name), name);
                 }
             }
         }
     }
 
-    /** The definition name of a class that a type of {@code goPackage} refers to. */
+    /** Returns the definition name of a class that a type in {@code goPackage} refers to. */
     String of(Class<?> model, String goPackage) {
         return names.computeIfAbsent(
                 model,
@@ -47,7 +47,7 @@ final class OpenApiDefinitionNames {
         names.putIfAbsent(model, name);
     }
 
-    static String simple(String name) {
+    static String simpleName(String name) {
         return name.substring(name.lastIndexOf('.') + 1);
     }
 
@@ -55,13 +55,17 @@ final class OpenApiDefinitionNames {
         return name.substring(0, name.lastIndexOf('.'));
     }
 
-    /** {@code PodSpec} of {@code V1PodSpec}, {@code EventSeries} of {@code CoreV1EventSeries}. */
+    /**
+     * Returns {@code PodSpec} for {@code V1PodSpec} and {@code EventSeries} for {@code
+     * CoreV1EventSeries}.
+     */
     private static String typeName(Class<?> model) {
         return model.getSimpleName().replaceFirst("^[A-Z]?[a-z]*V[0-9]+((alpha|beta)[0-9]+)?", "");
     }
 
     static boolean exists(String name) {
-        return OpenApiDefinitionNames.class.getResource("/" + (MODELS + name).replace('.', '/') + ".class")
+        return OpenApiDefinitionNames.class.getResource(
+                        "/" + (MODELS + name).replace('.', '/') + ".class")
                 != null;
     }
 

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Field numbers of the protobuf form of each definition, by message name. A field whose message is
- * inlined in JSON ({@code Volume.volumeSource}) has an empty name.
+ * Collects the protobuf field numbers of each OpenAPI definition, by message name. A field whose
+ * message is inlined in JSON ({@code Volume.volumeSource}) has an empty name.
  */
 final class ProtobufMessageCompiler {
 
@@ -34,9 +34,11 @@ final class ProtobufMessageCompiler {
         this.zeroValues = zeroValues;
     }
 
-    /** Messages of all definitions and of whatever they hold. */
+    /** Returns the messages of all definitions and of the types nested in them. */
     Map<String, ObjectNode> compile() {
-        definitions.keySet().stream().map(ProtobufMessageCompiler::descriptor).forEach(this::enqueue);
+        definitions.keySet().stream()
+                .map(ProtobufMessageCompiler::descriptor)
+                .forEach(this::enqueue);
         enqueue(descriptor(META + ".PartialObjectMetadata"));
         while (!tasks.isEmpty()) {
             var message = tasks.removeFirst();
@@ -71,7 +73,7 @@ final class ProtobufMessageCompiler {
         }
         if (field.isRepeated()) {
             json.put("shape", "list");
-        } else if (zeroValues.matter(owner.getFullName(), name, required(owner))) {
+        } else if (zeroValues.isSignificant(owner.getFullName(), name, required(owner))) {
             json.put("zero", true);
         }
         return describe(json, field);
@@ -87,8 +89,8 @@ final class ProtobufMessageCompiler {
     }
 
     /**
-     * The property that a field is in JSON. Upstream's generator spells some otherwise: {@code
-     * Webhooks}, {@code aPIGroup}, {@code xKubernetesListType}, {@code ref}.
+     * Returns the JSON property name of a field. Upstream's generator spells some differently:
+     * {@code Webhooks}, {@code aPIGroup}, {@code xKubernetesListType}, {@code ref}.
      */
     private String jsonName(Descriptor owner, FieldDescriptor field) {
         var properties = properties(owner);
@@ -99,7 +101,7 @@ final class ProtobufMessageCompiler {
         return properties
                 .propertyStream()
                 .map(Map.Entry::getKey)
-                .filter(property -> letters(property).equals(letters(field.getName())))
+                .filter(property -> normalize(property).equals(normalize(field.getName())))
                 .findFirst()
                 .orElse(inlined ? "" : field.getName());
     }
@@ -109,7 +111,7 @@ final class ProtobufMessageCompiler {
         return definition == null ? null : definition.get("properties");
     }
 
-    private static String letters(String name) {
+    private static String normalize(String name) {
         return name.replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
     }
 
@@ -120,24 +122,29 @@ final class ProtobufMessageCompiler {
                 : definition.path("required");
     }
 
-    /** {@code io.k8s.api.core.v1.PodSpec} of {@code k8s.io.api.core.v1.PodSpec}. */
+    /** Returns {@code io.k8s.api.core.v1.PodSpec} for {@code k8s.io.api.core.v1.PodSpec}. */
     private static String definitionName(Descriptor message) {
         return message.getFullName().replaceFirst("^k8s\\.io\\.", "io.k8s.").replace('_', '-');
     }
 
-    /** The message of a definition; null where upstream has no protobuf form of it. */
+    /** Returns the message of a definition, or null if upstream has no protobuf encoding for it. */
     private static @Nullable Descriptor descriptor(String definition) {
         var file = file(OpenApiDefinitionNames.goPackage(definition));
-        return file == null ? null : file.findMessageTypeByName(OpenApiDefinitionNames.simple(definition));
+        return file == null
+                ? null
+                : file.findMessageTypeByName(OpenApiDefinitionNames.simpleName(definition));
     }
 
-    /** {@code V1Apps} holds {@code io.k8s.api.apps.v1}, {@code V1} the core group. */
+    /**
+     * Returns the descriptor of a package: {@code V1Apps} holds {@code io.k8s.api.apps.v1}, and
+     * {@code V1} holds the core group.
+     */
     private static @Nullable FileDescriptor file(String goPackage) {
         var parts = goPackage.split("\\.");
         var version = parts[parts.length - 1];
         var group = parts[parts.length - 2];
-        var suffix = group.equals("core") ? "" : capital(group);
-        var type = goPackage.equals(META) ? "Meta" : capital(version) + suffix;
+        var suffix = group.equals("core") ? "" : capitalize(group);
+        var type = goPackage.equals(META) ? "Meta" : capitalize(version) + suffix;
         try {
             return (FileDescriptor)
                     Class.forName(MODELS + type).getMethod("getDescriptor").invoke(null);
@@ -146,7 +153,7 @@ final class ProtobufMessageCompiler {
         }
     }
 
-    private static String capital(String word) {
+    private static String capitalize(String word) {
         return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 }

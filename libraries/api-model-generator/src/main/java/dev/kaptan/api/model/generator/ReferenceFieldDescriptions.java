@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What upstream says of fields that refer to a type. The published model lacks these texts, so that
- * {@code references.json} beside the declarations has them: each text with its fields. They come
+ * Upstream's descriptions of fields that refer to a type. The published model lacks them, so {@code
+ * references.json} in the declarations directory lists each description with its fields. They come
  * from the OpenAPI document of Kubernetes v1.36, which is under the Apache License 2.0.
  */
 public final class ReferenceFieldDescriptions {
@@ -31,7 +31,10 @@ public final class ReferenceFieldDescriptions {
 
     private ReferenceFieldDescriptions() {}
 
-    /** The texts of a declarations folder; none where it has no such file. */
+    /**
+     * Reads the descriptions from a declarations directory. The result is empty if the file does
+     * not exist.
+     */
     static ReferenceFieldDescriptions read(Path declarations) {
         var texts = new ReferenceFieldDescriptions();
         Path file = declarations.resolve(FILE);
@@ -44,21 +47,23 @@ public final class ReferenceFieldDescriptions {
         return texts;
     }
 
-    /** The text of a definition's field, or another where upstream says nothing. */
-    String of(String definition, String field, String otherwise) {
-        return byField.getOrDefault(definition + "." + field, otherwise);
+    /** Returns the description of a definition's field, or the fallback if upstream has none. */
+    String of(String definition, String field, String fallback) {
+        return byField.getOrDefault(definition + "." + field, fallback);
     }
 
     /**
-     * Renews the file for another version of Kubernetes.
+     * Regenerates the file for another Kubernetes version.
      *
-     * @param args the folder of declarations, and what {@code kubectl get --raw /openapi/v2} prints
-     *     on upstream's API server
+     * @param args the declarations directory, and the output of {@code kubectl get --raw
+     *     /openapi/v2} on upstream's API server
      */
     public static void main(String... args) throws IOException {
         Path declarations = Path.of(args[0]);
         Set<String> known =
-                new OpenApiDefinitionCompiler(KindDeclarations.read(declarations)).compile().keySet();
+                new OpenApiDefinitionCompiler(KindDeclarations.read(declarations))
+                        .compile()
+                        .keySet();
         Map<String, List<String>> fields = new TreeMap<>();
         for (var definition : parse(Path.of(args[1])).path("definitions").properties()) {
             if (known.contains(definition.getKey())) {

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Adds to a definition what the published model lacks, as a {@code types} entry says it:
+ * Adds schema details that the published model lacks to an OpenAPI definition, from a {@code types}
+ * entry:
  *
  * <pre>
  * PodSpec:
@@ -39,30 +40,44 @@ final class SchemaOverlay {
         if (overlay.path("atomic").asBoolean(false)) {
             definition.put("x-kubernetes-map-type", "atomic");
         }
-        each(overlay, "lists", definition, name, SchemaOverlay::list);
-        each(overlay, "maps", definition, name, SchemaOverlay::map);
-        each(
+        applySection(overlay, "lists", definition, name, SchemaOverlay::list);
+        applySection(overlay, "maps", definition, name, SchemaOverlay::map);
+        applySection(
                 overlay,
                 "defaults",
                 definition,
                 name,
                 (property, value) -> property.set("default", value));
-        each(overlay, "enums", definition, name, (property, value) -> property.set("enum", value));
-        each(
+        applySection(
+                overlay,
+                "enums",
+                definition,
+                name,
+                (property, value) -> property.set("enum", value));
+        applySection(
                 overlay,
                 "formats",
                 definition,
                 name,
                 (property, value) -> property.set("format", value));
-        each(overlay, "refs", definition, name, (property, value) -> ref(property, value, types));
+        applySection(
+                overlay,
+                "refs",
+                definition,
+                name,
+                (property, value) -> ref(property, value, types));
     }
 
     private interface PropertyEditor {
         void apply(ObjectNode property, JsonNode value);
     }
 
-    private static void each(
-            ObjectNode overlay, String section, ObjectNode definition, String name, PropertyEditor step) {
+    private static void applySection(
+            ObjectNode overlay,
+            String section,
+            ObjectNode definition,
+            String name,
+            PropertyEditor propertyEditor) {
         for (Map.Entry<String, JsonNode> entry : overlay.path(section).properties()) {
             if (!(definition.path("properties").path(entry.getKey())
                     instanceof ObjectNode property)) {
@@ -70,7 +85,7 @@ final class SchemaOverlay {
                         "%s: %s names %s, which the published model does not have"
                                 .formatted(name, section, entry.getKey()));
             }
-            step.apply(property, entry.getValue());
+            propertyEditor.apply(property, entry.getValue());
         }
     }
 
@@ -91,7 +106,10 @@ final class SchemaOverlay {
         strategy(property, rule);
     }
 
-    /** Maps and objects can have a strategy of their own, such as a Deployment's strategy. */
+    /**
+     * Maps and objects can have their own patch strategy, as a Deployment's {@code strategy} field
+     * does.
+     */
     private static void map(ObjectNode property, JsonNode rule) {
         if (rule.isString()) {
             property.put("x-kubernetes-map-type", rule.asString());

@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which fields mean something when they are zero or empty. Go writes a zero into protobuf for a
- * plain field that JSON omits and for a pointer that JSON keeps; descriptors do not tell them
- * apart.
+ * Lists the fields whose zero or empty value is significant. Go writes a zero to protobuf both for
+ * a plain field, which JSON omits, and for a pointer, which JSON keeps. Protobuf descriptors do not
+ * distinguish the two.
  */
 final class SignificantZeroValues {
 
     private final Map<String, Set<String>> pointers = new HashMap<>();
 
     /**
-     * @param pointersByType names of such fields, by simple type name ({@code PodSpec}), or by that
-     *     with group and version where two types share it ({@code core.v1.EndpointPort})
+     * @param pointersByType the names of such fields, by simple type name ({@code PodSpec}), or
+     *     with group and version if two types share the name ({@code core.v1.EndpointPort})
      */
     SignificantZeroValues(ObjectNode pointersByType) {
         pointersByType
@@ -34,8 +34,8 @@ final class SignificantZeroValues {
     }
 
     /**
-     * Names the fields of a definition that upstream leaves out when they are empty, in {@code
-     * x-kaptan-omitempty}. Objects are never left out: {@code emptyDir: {}} is a choice.
+     * Lists in {@code x-kaptan-omitempty} the fields that upstream omits when they are empty.
+     * Objects are never omitted, because {@code emptyDir: {}} is significant.
      */
     void addOmitted(String definition, ObjectNode schema) {
         var omitted = JsonNodeFactory.instance.arrayNode();
@@ -43,7 +43,8 @@ final class SignificantZeroValues {
             JsonNode value = property.getValue();
             boolean map = value.has("additionalProperties");
             boolean plain = value.has("type") && !value.path("type").asString().equals("object");
-            if ((map || plain) && !matter(definition, property.getKey(), schema.path("required"))) {
+            if ((map || plain)
+                    && !isSignificant(definition, property.getKey(), schema.path("required"))) {
                 omitted.add(property.getKey());
             }
         }
@@ -52,15 +53,15 @@ final class SignificantZeroValues {
         }
     }
 
-    boolean matter(String message, String field, JsonNode required) {
-        var type = pointers.get(qualified(message));
-        var known = type == null ? pointers.get(OpenApiDefinitionNames.simple(message)) : type;
+    boolean isSignificant(String message, String field, JsonNode required) {
+        var type = pointers.get(qualifiedName(message));
+        var known = type == null ? pointers.get(OpenApiDefinitionNames.simpleName(message)) : type;
         return known != null && known.contains(field)
                 || required.valueStream().anyMatch(name -> name.asString().equals(field));
     }
 
-    /** The last three parts of a name. */
-    private static String qualified(String name) {
+    /** Returns the last three segments of a name. */
+    private static String qualifiedName(String name) {
         var parts = name.split("\\.");
         return String.join(".", Arrays.copyOfRange(parts, parts.length - 3, parts.length));
     }

@@ -1,6 +1,6 @@
 /**
  * Compiles kind declarations and the published Kubernetes model into the index that api-model
- * ships. It runs at build time only and never ships itself.
+ * ships. It runs only at build time and is not part of the product.
  */
 @NullMarked
 package dev.kaptan.api.model.generator;

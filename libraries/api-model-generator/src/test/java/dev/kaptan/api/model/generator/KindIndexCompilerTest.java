@@ -45,7 +45,7 @@ class KindIndexCompilerTest {
     }
 
     @Test
-    void readsTypesRequiredFieldsAndDescriptionsOffThePublishedModel() throws IOException {
+    void readsTypesRequiredFieldsAndDescriptionsFromThePublishedModel() throws IOException {
         var definitions = compile("{group: '', version: v1, kind: Pod, plural: pods, types: {}}");
         ObjectNode container = definitions.get("io.k8s.api.core.v1.Container");
         assertThat(container.at("/properties/image/type").asString()).isEqualTo("string");
@@ -62,7 +62,7 @@ class KindIndexCompilerTest {
     }
 
     @Test
-    void addsWhatDeclarationsSay() throws IOException {
+    void appliesTheDeclaredOverlays() throws IOException {
         var definitions =
                 compile(
                         """
@@ -94,7 +94,7 @@ class KindIndexCompilerTest {
     }
 
     @Test
-    void saysOfAFieldWhatUpstreamSaysOfItRatherThanOfItsType() throws IOException {
+    void prefersUpstreamsFieldDescriptionToTheTypeDescription() throws IOException {
         Files.writeString(
                 folder.resolve("references.json"),
                 "{\"What is wanted.\": [\"io.k8s.api.core.v1.Pod.spec\"]}");
@@ -123,7 +123,7 @@ class KindIndexCompilerTest {
     }
 
     @Test
-    void namesADeclaredFieldThatTheModelDoesNotHave() {
+    void reportsADeclaredFieldThatTheModelLacks() {
         assertThatThrownBy(() ->
                         compile(
                                 "{group: '', version: v1, kind: Pod, plural: pods, types: {PodSpec:"
@@ -134,7 +134,7 @@ class KindIndexCompilerTest {
     }
 
     @Test
-    void namesAKindThatTheModelDoesNotHave() {
+    void reportsAKindThatTheModelLacks() {
         assertThatThrownBy(
                         () -> compile("{group: '', version: v1, kind: Unicorn, plural: unicorns}"))
                 .hasMessageContaining("V1Unicorn")
@@ -142,7 +142,7 @@ class KindIndexCompilerTest {
     }
 
     @Test
-    void namesAGroupThatIsNotListed() {
+    void reportsAnUnlistedGroup() {
         assertThatThrownBy(() -> compile("{group: none, version: v1, kind: Pod, plural: pods}"))
                 .hasMessageContaining("groups.yaml does not list none/v1");
     }

@@ -12,23 +12,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Merges a configuration into an object without owners of fields, as MutatingAdmissionPolicies do
- * (KEP-3962). What is replaced as a whole may not be in the configuration: it would delete what it
- * does not name.
+ * Merges a configuration into an object without tracking field ownership, as
+ * MutatingAdmissionPolicies do (KEP-3962). The configuration may not contain atomic values, because
+ * replacing them would delete the fields that it omits.
  */
 public final class AdmissionPolicyMerge {
 
     private AdmissionPolicyMerge() {}
 
     /**
-     * The merged object; the inputs stay as they are.
+     * Returns the merged object without modifying the inputs.
      *
-     * @param config in the object's version
-     * @throws IllegalArgumentException in upstream's words where the configuration does not fit
+     * @param config a configuration in the object's API version
+     * @throws IllegalArgumentException with upstream's message if the configuration does not match
+     *     the schema
      */
-    public static ObjectNode of(ObjectNode object, ObjectNode config, Schema schema) {
+    public static ObjectNode merge(ObjectNode object, ObjectNode config, Schema schema) {
         try {
-            ApplyConfigurationValidator.require(config, schema);
+            ApplyConfigurationValidator.validate(config, schema);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "failed to convert patch object to typed object: " + e.getMessage(), e);
@@ -40,7 +41,7 @@ public final class AdmissionPolicyMerge {
                     "invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: "
                             + String.join(", ", atomic));
         }
-        return StructuredMerge.of(object, config, schema);
+        return StructuredMerge.merge(object, config, schema);
     }
 
     private static void findAtomic(
@@ -53,7 +54,11 @@ public final class AdmissionPolicyMerge {
                 found.add(path);
             }
             value.forEachEntry((name, field) ->
-                    findAtomic(field, OwnershipGranularity.field(schema, name), path + "." + name, found));
+                    findAtomic(
+                            field,
+                            OwnershipGranularity.field(schema, name),
+                            path + "." + name,
+                            found));
         } else if (value.isArray()) {
             if (schema.listType() == ListType.ATOMIC) {
                 found.add(path);

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Whether a configuration can be applied: everything in it is declared and has its type, and items
- * of lists can be told apart. Texts are those of upstream's structured-merge-diff.
+ * Validates an apply configuration: all fields are declared and have the right type, and list items
+ * have distinct keys. The messages match upstream's structured-merge-diff.
  */
 final class ApplyConfigurationValidator {
 
@@ -24,11 +24,11 @@ final class ApplyConfigurationValidator {
     private ApplyConfigurationValidator() {}
 
     /**
-     * @throws IllegalArgumentException that names whatever is wrong, with its path
+     * @throws IllegalArgumentException listing every error with its path
      */
-    static void require(JsonNode config, Schema schema) {
+    static void validate(JsonNode config, Schema schema) {
         var check = new ApplyConfigurationValidator();
-        check.value(config, schema, "");
+        check.validateValue(config, schema, "");
         if (check.errors.size() == 1) {
             throw new IllegalArgumentException(check.errors.getFirst());
         }
@@ -37,16 +37,16 @@ final class ApplyConfigurationValidator {
         }
     }
 
-    private void value(JsonNode value, @Nullable Schema schema, String path) {
+    private void validateValue(JsonNode value, @Nullable Schema schema, String path) {
         if (schema == null || value.isNull() || schema.intOrString()) {
             return;
         }
         switch (schema.type()) {
-            case OBJECT -> object(value, schema, path);
-            case ARRAY -> list(value, schema, path);
+            case OBJECT -> validateObject(value, schema, path);
+            case ARRAY -> validateList(value, schema, path);
             case INTEGER, NUMBER ->
-                    expect(value.isNumber(), "numeric (int or float)", type(value), path);
-            case BOOLEAN -> expect(value.isBoolean(), "boolean", type(value), path);
+                    expect(value.isNumber(), "numeric (int or float)", goTypeName(value), path);
+            case BOOLEAN -> expect(value.isBoolean(), "boolean", goTypeName(value), path);
             case STRING -> {
                 boolean free = schema.definition().endsWith(".Quantity");
                 expect(value.isString() || free, "string", value.toString(), path);
@@ -55,14 +55,14 @@ final class ApplyConfigurationValidator {
         }
     }
 
-    private void expect(boolean fits, String wanted, String found, String path) {
+    private void expect(boolean fits, String expected, String found, String path) {
         if (!fits) {
-            errors.add(path + ": expected " + wanted + ", got " + found);
+            errors.add(path + ": expected " + expected + ", got " + found);
         }
     }
 
-    /** As Go names the type of a decoded value. */
-    private static String type(JsonNode value) {
+    /** Returns Go's name for the type of a decoded value. */
+    private static String goTypeName(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING -> "string";
             case BOOLEAN -> "bool";
@@ -72,7 +72,7 @@ final class ApplyConfigurationValidator {
         };
     }
 
-    private void object(JsonNode value, Schema schema, String path) {
+    private void validateObject(JsonNode value, Schema schema, String path) {
         if (!value.isObject()) {
             expect(false, "map", value.toString(), path);
             return;
@@ -81,14 +81,14 @@ final class ApplyConfigurationValidator {
             String place = path + "." + entry.getKey();
             Schema field = OwnershipGranularity.field(schema, entry.getKey());
             if (field != null) {
-                value(entry.getValue(), field, place);
+                validateValue(entry.getValue(), field, place);
             } else if (!schema.preservesUnknownFields()) {
                 errors.add(place + ": field not declared in schema");
             }
         }
     }
 
-    private void list(JsonNode value, Schema schema, String path) {
+    private void validateList(JsonNode value, Schema schema, String path) {
         if (!value.isArray()) {
             expect(false, "list", value.toString(), path);
             return;
@@ -102,11 +102,11 @@ final class ApplyConfigurationValidator {
                     continue;
                 }
                 if (!seen.add(element)) {
-                    errors.add(path + ": duplicate entries for key " + element.shown());
+                    errors.add(path + ": duplicate entries for key " + element.displayName());
                 }
-                place = path + element.shown();
+                place = path + element.displayName();
             }
-            value(value.get(i), schema.items(), place);
+            validateValue(value.get(i), schema.items(), place);
         }
     }
 

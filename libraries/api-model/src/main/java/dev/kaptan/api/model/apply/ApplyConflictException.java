@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** An applied configuration changes fields that others own; the message is upstream's. */
+/**
+ * Thrown when an applied configuration changes fields that other managers own. The message matches
+ * upstream's.
+ */
 public final class ApplyConflictException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -23,27 +26,31 @@ public final class ApplyConflictException extends RuntimeException {
         this(conflicts, paths(conflicts));
     }
 
-    private ApplyConflictException(Map<FieldOwner, FieldSet> conflicts, TreeMap<String, List<String>> paths) {
+    private ApplyConflictException(
+            Map<FieldOwner, FieldSet> conflicts, TreeMap<String, List<String>> paths) {
         super(message(paths), null, false, false);
         var all = new ArrayList<Cause>();
-        paths.forEach((manager, fields) ->
+        paths.forEach((fieldOwner, fields) ->
                 fields.forEach(field ->
                         all.add(
                                 new Cause(
                                         "FieldManagerConflict",
-                                        "conflict with " + manager,
+                                        "conflict with " + fieldOwner,
                                         field))));
         this.conflicts = Map.copyOf(conflicts);
         this.causes = List.copyOf(all);
     }
 
-    /** What is left of the conflict where some fields may be taken; null for nothing. */
+    /**
+     * Returns the conflict that remains after excluding the permitted fields, or null if none
+     * remains.
+     */
     @Nullable ApplyConflictException without(FieldSet permitted) {
         var left = new HashMap<FieldOwner, FieldSet>();
-        conflicts.forEach((manager, fields) -> {
-            FieldSet others = fields.minus(permitted);
+        conflicts.forEach((fieldOwner, fields) -> {
+            FieldSet others = fields.difference(permitted);
             if (!others.isEmpty()) {
-                left.put(manager, others);
+                left.put(fieldOwner, others);
             }
         });
         return left.isEmpty() ? null : new ApplyConflictException(left);
@@ -51,12 +58,13 @@ public final class ApplyConflictException extends RuntimeException {
 
     private static TreeMap<String, List<String>> paths(Map<FieldOwner, FieldSet> conflicts) {
         var paths = new TreeMap<String, List<String>>();
-        conflicts.forEach((manager, fields) ->
+        conflicts.forEach((fieldOwner, fields) ->
                 fields.forEach(path ->
-                        paths.computeIfAbsent(manager.shown(), missing -> new ArrayList<>())
+                        paths.computeIfAbsent(
+                                        fieldOwner.displayName(), missing -> new ArrayList<>())
                                 .add(
                                         path.stream()
-                                                .map(PathElement::shown)
+                                                .map(PathElement::displayName)
                                                 .collect(Collectors.joining()))));
         return paths;
     }
@@ -80,7 +88,7 @@ public final class ApplyConflictException extends RuntimeException {
                         .collect(Collectors.joining("\n"));
     }
 
-    /** One cause for each field and owner. */
+    /** Returns one cause per field and owner. */
     public List<Cause> causes() {
         return causes;
     }

@@ -6,14 +6,18 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** The versions that an object is served in; managers own fields in the version they used. */
+/**
+ * Converts an object between its served versions. Managers own fields in the API version that they
+ * used.
+ */
 public interface ApplyVersionConverter {
 
     /** An object and the schema of its version. */
     record TypedObject(ObjectNode object, Schema schema) {
 
         FieldSet fields() {
-            return FieldSetExtractor.withDeclaredParents(FieldSetExtractor.of(object, schema), schema);
+            return FieldSetExtractor.withDeclaredParents(
+                    FieldSetExtractor.of(object, schema), schema);
         }
 
         FieldSet declared(FieldSet fields) {
@@ -21,14 +25,17 @@ public interface ApplyVersionConverter {
         }
 
         TypedObject without(FieldSet fields) {
-            return new TypedObject(FieldRemover.of(object, fields, schema), schema);
+            return new TypedObject(FieldRemover.remove(object, fields, schema), schema);
         }
     }
 
-    /** The object in another version, which is its own where it is the same; null if not served. */
+    /**
+     * Returns the object in the given version (unchanged if it already has that version), or null
+     * if the version is not served.
+     */
     @Nullable TypedObject convert(ObjectNode object, String apiVersion);
 
-    /** A kind with one version. */
+    /** Returns a converter for a kind with a single version. */
     static ApplyVersionConverter only(String served, Schema schema) {
         return (object, apiVersion) ->
                 apiVersion.equals(served) ? new TypedObject(object, schema) : null;

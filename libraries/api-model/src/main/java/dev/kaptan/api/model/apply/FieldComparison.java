@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What differs between two states of an object.
+ * The fields that differ between two states of an object.
  *
- * @param changed what the newer state has added or has with another value
- * @param removed what only the older state has
+ * @param changed the fields that the newer state adds or modifies
+ * @param removed the fields that only the older state has
  */
 record FieldComparison(FieldSet changed, FieldSet removed) {
 
@@ -29,50 +29,53 @@ record FieldComparison(FieldSet changed, FieldSet removed) {
     static FieldComparison of(JsonNode old, JsonNode object, @Nullable Schema schema) {
         var changed = new FieldSet.Builder();
         var removed = new FieldSet.Builder();
-        inside(old, object, schema, changed, removed);
+        compareChildren(old, object, schema, changed, removed);
         return new FieldComparison(changed.build(), removed.build());
     }
 
     FieldComparison without(FieldSet ignored) {
-        return new FieldComparison(changed.minusAllBelow(ignored), removed.minusAllBelow(ignored));
+        return new FieldComparison(
+                changed.recursiveDifference(ignored), removed.recursiveDifference(ignored));
     }
 
-    static boolean same(JsonNode one, JsonNode other) {
+    static boolean isEqual(JsonNode one, JsonNode other) {
         return one.equals(BY_VALUE, other);
     }
 
-    private static void inside(
+    private static void compareChildren(
             @Nullable JsonNode old,
             @Nullable JsonNode object,
             @Nullable Schema schema,
             FieldSet.Builder changed,
             FieldSet.Builder removed) {
-        Map<PathElement, JsonNode> before = parts(old, schema);
-        Map<PathElement, JsonNode> now = parts(object, schema);
+        Map<PathElement, JsonNode> before = children(old, schema);
+        Map<PathElement, JsonNode> now = children(object, schema);
         Set<PathElement> elements = new LinkedHashSet<>(before.keySet());
         elements.addAll(now.keySet());
         for (PathElement element : elements) {
             JsonNode one = before.get(element);
             JsonNode other = now.get(element);
-            Schema part = OwnershipGranularity.part(schema, element);
-            boolean leaf = OwnershipGranularity.of(part, one, other) == OwnershipGranularity.LEAF || empty(one) && empty(other);
+            Schema part = OwnershipGranularity.childSchema(schema, element);
+            boolean leaf =
+                    OwnershipGranularity.of(part, one, other) == OwnershipGranularity.LEAF
+                            || isEmpty(one) && isEmpty(other);
             if (other == null) {
                 removed.add(element);
-            } else if (one == null || leaf && !same(one, other)) {
+            } else if (one == null || leaf && !isEqual(one, other)) {
                 changed.add(element);
             }
             if (!leaf) {
-                inside(one, other, part, changed.below(element), removed.below(element));
+                compareChildren(one, other, part, changed.below(element), removed.below(element));
             }
         }
     }
 
-    private static boolean empty(@Nullable JsonNode value) {
+    private static boolean isEmpty(@Nullable JsonNode value) {
         return value == null || value.isNull() || value.isContainer() && value.isEmpty();
     }
 
-    /** Fields or items; of items with the same key the first counts. */
-    private static Map<PathElement, JsonNode> parts(
+    /** Returns the fields or list items of a value. Of items with the same key, the first wins. */
+    private static Map<PathElement, JsonNode> children(
             @Nullable JsonNode value, @Nullable Schema schema) {
         var parts = new LinkedHashMap<PathElement, JsonNode>();
         if (value == null) {

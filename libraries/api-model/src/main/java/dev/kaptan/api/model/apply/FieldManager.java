@@ -14,13 +14,14 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Keeps {@code metadata.managedFields} of an object, and applies configurations, as upstream's
- * field manager does. All methods are pure but for the argument that they name.
+ * Maintains an object's {@code metadata.managedFields} and applies configurations, like upstream's
+ * field manager. Methods have no side effects except on the arguments that they document as
+ * modified.
  */
 public final class FieldManager {
 
     /** Metadata fields that have no owners. */
-    private static final FieldSet OF_THE_SYSTEM =
+    private static final FieldSet UNMANAGED_FIELDS =
             FieldSet.of(
                     "apiVersion",
                     "kind",
@@ -34,19 +35,19 @@ public final class FieldManager {
                     "metadata.managedFields",
                     "metadata.resourceVersion");
 
-    /** The owner of fields that existed before owners were recorded. */
-    private static final String BEFORE = "before-first-apply";
+    /** The manager name for fields that existed before field ownership was tracked. */
+    private static final String BEFORE_FIRST_APPLY = "before-first-apply";
 
     private final ApplyVersionConverter versions;
     private final WriteInfo writer;
     private final FieldSet ignored;
 
     /**
-     * The writer of a change.
+     * Identifies who makes a write, and when.
      *
-     * @param subresource empty for the object itself
-     * @param apiVersion of the written object
-     * @param time RFC 3339, in seconds
+     * @param subresource empty for the main resource
+     * @param apiVersion the version of the written object
+     * @param time RFC 3339, with second precision
      */
     public record WriteInfo(String manager, String subresource, String apiVersion, String time) {}
 
@@ -60,58 +61,61 @@ public final class FieldManager {
     }
 
     /**
-     * Records a write that is no apply. The owners stay as they are where items of a list lack
-     * their keys: validation comes later.
+     * Records a write other than an apply. Ownership is left unchanged if list items lack their
+     * keys, because validation runs later.
      *
-     * @param live the object before, null for creations
-     * @param object as it shall become; its {@code managedFields} change
+     * @param live the current object, or null on create
+     * @param object the new object; its {@code managedFields} are modified
      */
     public void update(@Nullable ObjectNode live, ObjectNode object) {
-        ManagedFields owners = owners(live, object);
-        if (!owners.isEmpty() || live == null) {
-            ObjectNode before = live == null ? empty(object) : withoutOwners(live);
+        ManagedFields managedFields = managedFields(live, object);
+        if (!managedFields.isEmpty() || live == null) {
+            ObjectNode before = live == null ? empty(object) : withoutManagedFields(live);
             try {
-                record(owners, before, withoutOwners(object), writer.manager());
+                record(managedFields, before, withoutManagedFields(object), writer.manager());
             } catch (IllegalArgumentException itemWithoutKey) {
-                owners = owners(live, object);
+                managedFields = managedFields(live, object);
             }
         }
-        owners.writeTo(object);
+        managedFields.writeTo(object);
     }
 
-    /** The object's own list where it brings one, else that of the live object. */
-    private ManagedFields owners(@Nullable ObjectNode live, ObjectNode object) {
+    /**
+     * Returns the new object's managed fields if it has any, otherwise those of the live object.
+     */
+    private ManagedFields managedFields(@Nullable ObjectNode live, ObjectNode object) {
         JsonNode given = Json.at(object, "metadata", "managedFields");
         if (!writer.subresource().isEmpty()) {
             return ManagedFields.of(live);
         }
-        if (resets(given)) {
+        if (isReset(given)) {
             return new ManagedFields();
         }
         ManagedFields own = ManagedFields.of(object);
         return own.isEmpty() ? ManagedFields.of(live) : own;
     }
 
-    /** An empty list, or one with an empty entry, removes all owners. */
-    private static boolean resets(JsonNode given) {
+    /** An empty list, or a list with one empty entry, clears the managed fields. */
+    private static boolean isReset(JsonNode given) {
         return given.isArray() && (given.isEmpty() || given.size() == 1 && given.get(0).isEmpty());
     }
 
-    private void record(ManagedFields owners, ObjectNode live, ObjectNode object, String name) {
+    private void record(
+            ManagedFields managedFields, ObjectNode live, ObjectNode object, String name) {
         FieldOwner self = FieldOwner.updater(name, writer.apiVersion(), writer.subresource());
         FieldComparison own = compare(live, object, writer.apiVersion());
-        followSchema(owners);
-        takeAway(owners, live, object, null, true);
-        FieldSet taken = own.changed().minusAllBelow(ignored).minus(OF_THE_SYSTEM);
+        reconcileWithSchema(managedFields);
+        removeChangedFields(managedFields, live, object, null, true);
+        FieldSet taken = own.changed().recursiveDifference(ignored).difference(UNMANAGED_FIELDS);
         if (!taken.isEmpty()) {
-            VersionedFieldSet before = owners.get(self);
-            FieldSet all = before == null ? taken : before.fields().plus(taken);
-            owners.put(self, new VersionedFieldSet(all, writer.apiVersion(), writer.time()));
+            VersionedFieldSet before = managedFields.get(self);
+            FieldSet all = before == null ? taken : before.fields().union(taken);
+            managedFields.put(self, new VersionedFieldSet(all, writer.apiVersion(), writer.time()));
         }
-        owners.mergeOldest();
+        managedFields.mergeOldest();
     }
 
-    private static ObjectNode withoutOwners(ObjectNode object) {
+    private static ObjectNode withoutManagedFields(ObjectNode object) {
         ObjectNode copy = object.deepCopy();
         Json.ensureObject(copy, "metadata").remove("managedFields");
         return copy;
@@ -134,52 +138,59 @@ public final class FieldManager {
                 .without(ignored);
     }
 
-    /** Schemas of custom kinds, and built-in ones of another release, may have changed. */
-    private void followSchema(ManagedFields owners) {
-        for (var owner : owners.all().entrySet()) {
+    /**
+     * Updates ownership for schema changes: a custom kind's schema may have changed, and so may a
+     * built-in one between releases.
+     */
+    private void reconcileWithSchema(ManagedFields managedFields) {
+        for (var owner : managedFields.all().entrySet()) {
             VersionedFieldSet owned = owner.getValue();
-            // It is in the version already: no webhook converts anything for the schema alone.
+            // The object already has this version, so no conversion webhook is called just to get
+            // the schema.
             ObjectNode own = Json.object().put("apiVersion", owned.apiVersion());
             TypedObject known = versions.convert(own, owned.apiVersion());
             if (known != null) {
-                FieldSet fields = FieldSetSchemaReconciler.follow(owned.fields(), known.schema());
-                owners.put(owner.getKey(), owned.with(fields));
+                FieldSet fields =
+                        FieldSetSchemaReconciler.reconcile(owned.fields(), known.schema());
+                managedFields.put(owner.getKey(), owned.with(fields));
             }
         }
     }
 
     /**
      * Removes changed and deleted fields from all managers.
-     * @param applier keeps its fields
-     * @throws ApplyConflictException if another manager owns a changed field and the apply is not forced
+     *
+     * @param applier the manager that keeps its fields
+     * @throws ApplyConflictException if another manager owns a changed field and the apply is not
+     *     forced
      */
-    private void takeAway(
-            ManagedFields owners,
+    private void removeChangedFields(
+            ManagedFields managedFields,
             ObjectNode old,
             ObjectNode object,
             @Nullable FieldOwner applier,
             boolean force) {
         Map<String, FieldComparison> comparisons = new HashMap<>();
         Map<FieldOwner, FieldSet> conflicts = new HashMap<>();
-        for (var owner : owners.all().entrySet()) {
+        for (var owner : managedFields.all().entrySet()) {
             String version = owner.getValue().apiVersion();
             if (owner.getKey().equals(applier)) {
                 continue;
             }
             if (versions.convert(object, version) == null) {
-                owners.remove(owner.getKey());
+                managedFields.remove(owner.getKey());
                 continue;
             }
             FieldComparison changes =
                     comparisons.computeIfAbsent(version, each -> compare(old, object, each));
             FieldSet fields = owner.getValue().fields();
-            FieldSet taken = fields.and(changes.changed());
+            FieldSet taken = fields.intersection(changes.changed());
             if (!taken.isEmpty()) {
                 conflicts.put(owner.getKey(), taken);
             }
-            owners.put(
+            managedFields.put(
                     owner.getKey(),
-                    owner.getValue().with(fields.minus(taken).minus(changes.removed())));
+                    owner.getValue().with(fields.difference(taken).difference(changes.removed())));
         }
         if (!force && !conflicts.isEmpty()) {
             throw new ApplyConflictException(conflicts);
@@ -187,22 +198,25 @@ public final class FieldManager {
     }
 
     /**
-     * Applies a configuration. The manager {@code kubectl} may take over what client-side apply wrote and nobody changed since.
-     * @param live the object before; for creations one without fields
-     * @param config not to be changed
-     * @param force whether fields that others own are taken from them
-     * @return the merged object, with its owners
-     * @throws ApplyConflictException where others own what the configuration changes
-     * @throws IllegalArgumentException where the configuration has fields that are not declared or of another type, or items that cannot be told apart
+     * Applies a configuration. The {@code kubectl} manager may take over fields that client-side
+     * apply wrote and that are unchanged since.
+     *
+     * @param live the current object; on create, an object without fields
+     * @param config the configuration, which is not modified
+     * @param force whether to take over fields that other managers own
+     * @return the merged object with its managed fields
+     * @throws ApplyConflictException if the configuration changes fields that other managers own
+     * @throws IllegalArgumentException if the configuration has undeclared or mistyped fields, or
+     *     list items without distinct keys
      */
     public ObjectNode apply(ObjectNode live, ObjectNode config, boolean force) {
         if (!writer.manager().equals(LastAppliedAnnotation.MANAGER)) {
             return merge(live, config, force);
         }
         ObjectNode object = mergeOverLastApplied(live, config, force);
-        // A subresource's configuration is not the one that client-side apply compares with.
+        // Client-side apply does not compare against the configuration of a subresource.
         if (writer.subresource().isEmpty()) {
-            LastAppliedAnnotation.renew(object, config);
+            LastAppliedAnnotation.update(object, config);
         }
         return object;
     }
@@ -212,7 +226,7 @@ public final class FieldManager {
             return merge(live, config, force);
         } catch (ApplyConflictException e) {
             TypedObject before = versioned(live, writer.apiVersion());
-            ApplyConflictException left = e.without(LastAppliedAnnotation.unchanged(before));
+            ApplyConflictException left = e.without(LastAppliedAnnotation.unchangedFields(before));
             if (left != null) {
                 throw left;
             }
@@ -221,63 +235,67 @@ public final class FieldManager {
     }
 
     private ObjectNode merge(ObjectNode live, ObjectNode config, boolean force) {
-        ManagedFields owners = ManagedFields.of(live);
-        ObjectNode plain = withoutOwners(live);
-        if (owners.isEmpty()) {
-            record(owners, empty(live), plain, BEFORE);
+        ManagedFields managedFields = ManagedFields.of(live);
+        ObjectNode plain = withoutManagedFields(live);
+        if (managedFields.isEmpty()) {
+            record(managedFields, empty(live), plain, BEFORE_FIRST_APPLY);
         }
-        followSchema(owners);
+        reconcileWithSchema(managedFields);
         FieldOwner self = FieldOwner.applier(writer.manager(), writer.subresource());
-        VersionedFieldSet last = owners.get(self);
-        TypedObject wanted = versioned(config, writer.apiVersion());
-        ApplyConfigurationValidator.require(config, wanted.schema());
-        FieldSet fields = FieldSetExtractor.of(config, wanted.schema()).minusAllBelow(ignored);
+        VersionedFieldSet last = managedFields.get(self);
+        TypedObject retained = versioned(config, writer.apiVersion());
+        ApplyConfigurationValidator.validate(config, retained.schema());
+        FieldSet fields =
+                FieldSetExtractor.of(config, retained.schema()).recursiveDifference(ignored);
         String before = last == null ? "" : last.time();
-        owners.put(self, new VersionedFieldSet(fields, writer.apiVersion(), before));
-        ObjectNode merged = StructuredMerge.of(plain, config, wanted.schema());
-        ObjectNode object = last == null ? merged : prune(merged, owners, last);
-        takeAway(owners, plain, object, self, force);
-        boolean changed = !FieldComparison.same(plain, object);
-        owners.put(
+        managedFields.put(self, new VersionedFieldSet(fields, writer.apiVersion(), before));
+        ObjectNode merged = StructuredMerge.merge(plain, config, retained.schema());
+        ObjectNode object = last == null ? merged : prune(merged, managedFields, last);
+        removeChangedFields(managedFields, plain, object, self, force);
+        boolean changed = !FieldComparison.isEqual(plain, object);
+        managedFields.put(
                 self,
                 new VersionedFieldSet(
-                        fields.minus(OF_THE_SYSTEM),
+                        fields.difference(UNMANAGED_FIELDS),
                         writer.apiVersion(),
                         changed ? writer.time() : before));
-        owners.writeTo(object);
+        managedFields.writeTo(object);
         return object;
     }
 
     /** Deletes fields that the manager no longer applies and that have no other owner. */
-    private ObjectNode prune(ObjectNode merged, ManagedFields owners, VersionedFieldSet last) {
+    private ObjectNode prune(
+            ObjectNode merged, ManagedFields managedFields, VersionedFieldSet last) {
         TypedObject whole = versions.convert(merged, last.apiVersion());
         if (whole == null) {
             return merged;
         }
         TypedObject pruned = whole.without(whole.declared(last.fields()));
-        Map<String, FieldSet> wanted = new TreeMap<>();
-        owners.all()
+        Map<String, FieldSet> retained = new TreeMap<>();
+        managedFields
+                .all()
                 .values()
-                .forEach(owned -> wanted.merge(owned.apiVersion(), owned.fields(), FieldSet::plus));
-        for (var version : wanted.entrySet()) {
-            pruned = withWanted(whole, pruned, version.getKey(), version.getValue());
+                .forEach(owned ->
+                        retained.merge(owned.apiVersion(), owned.fields(), FieldSet::union));
+        for (var version : retained.entrySet()) {
+            pruned = addBackOwnedFields(whole, pruned, version.getKey(), version.getValue());
         }
         TypedObject left = versioned(pruned.object(), last.apiVersion());
         FieldSet gone =
                 whole.fields()
-                        .minus(left.fields())
-                        .and(whole.declared(last.fields()))
-                        .minus(wanted.getOrDefault(last.apiVersion(), FieldSet.EMPTY));
+                        .difference(left.fields())
+                        .intersection(whole.declared(last.fields()))
+                        .difference(retained.getOrDefault(last.apiVersion(), FieldSet.EMPTY));
         return versioned(whole.without(gone).object(), writer.apiVersion()).object();
     }
 
-    /** Puts back what managers of a version own. */
-    private TypedObject withWanted(
-            TypedObject whole, TypedObject pruned, String apiVersion, FieldSet wanted) {
+    /** Restores the fields that the managers of one API version own. */
+    private TypedObject addBackOwnedFields(
+            TypedObject whole, TypedObject pruned, String apiVersion, FieldSet retained) {
         TypedObject all = versions.convert(whole.object(), apiVersion);
         TypedObject left = versions.convert(pruned.object(), apiVersion);
         return all == null || left == null
                 ? pruned
-                : all.without(all.fields().minus(left.fields().plus(all.declared(wanted))));
+                : all.without(all.fields().difference(left.fields().union(all.declared(retained))));
     }
 }

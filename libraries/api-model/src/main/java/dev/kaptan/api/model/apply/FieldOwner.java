@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.apply;
 
 /**
- * Identifies a writer in {@code managedFields}.
+ * Identifies a field manager in {@code managedFields}.
  *
- * @param apiVersion empty for appliers, which are the same in every version
- * @param subresource empty for the object itself
+ * @param apiVersion empty for appliers, whose identity does not depend on the version
+ * @param subresource empty for the main resource
  */
 record FieldOwner(String name, Operation operation, String apiVersion, String subresource) {
 
@@ -31,17 +31,17 @@ record FieldOwner(String name, Operation operation, String apiVersion, String su
         return new FieldOwner(name, Operation.UPDATE, apiVersion, subresource);
     }
 
-    boolean applies() {
+    boolean isApplier() {
         return operation == Operation.APPLY;
     }
 
-    /** As conflicts name it. */
-    String shown() {
+    /** Returns the name used in conflict messages. */
+    String displayName() {
         var text = new StringBuilder("\"" + name + "\"");
         if (!subresource.isEmpty()) {
             text.append(" with subresource \"").append(subresource).append('"');
         }
-        if (!applies()) {
+        if (!isApplier()) {
             text.append(" using ").append(apiVersion);
         }
         return text.toString();

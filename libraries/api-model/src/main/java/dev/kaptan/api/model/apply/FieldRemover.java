@@ -9,26 +9,31 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Takes fields and items out of an object. */
+/** Removes fields and list items from an object. */
 final class FieldRemover {
 
     private FieldRemover() {}
 
-    /** The object without the paths; what is left empty by that goes too. */
-    static ObjectNode of(ObjectNode object, FieldSet paths, @Nullable Schema schema) {
-        return inside(object, paths, schema) instanceof ObjectNode left ? left : Json.object();
+    /**
+     * Returns the object without the given paths and without the containers that become empty as a
+     * result.
+     */
+    static ObjectNode remove(ObjectNode object, FieldSet paths, @Nullable Schema schema) {
+        return removeFromValue(object, paths, schema) instanceof ObjectNode left
+                ? left
+                : Json.object();
     }
 
-    private static @Nullable JsonNode inside(
+    private static @Nullable JsonNode removeFromValue(
             JsonNode value, FieldSet paths, @Nullable Schema schema) {
         return switch (OwnershipGranularity.of(schema, value, null)) {
             case LEAF -> value.isContainer() ? null : value;
-            case MAP -> fields(value, paths, schema);
-            case LIST -> schema == null ? value : items(value, paths, schema);
+            case MAP -> removeFields(value, paths, schema);
+            case LIST -> schema == null ? value : removeItems(value, paths, schema);
         };
     }
 
-    private static @Nullable JsonNode fields(
+    private static @Nullable JsonNode removeFields(
             JsonNode value, FieldSet paths, @Nullable Schema schema) {
         ObjectNode left = Json.object();
         for (var entry : value.properties()) {
@@ -38,7 +43,7 @@ final class FieldRemover {
                 JsonNode child =
                         below.isEmpty()
                                 ? entry.getValue()
-                                : inside(
+                                : removeFromValue(
                                         entry.getValue(),
                                         below,
                                         OwnershipGranularity.field(schema, entry.getKey()));
@@ -50,13 +55,14 @@ final class FieldRemover {
         return left.isEmpty() ? null : left;
     }
 
-    private static @Nullable JsonNode items(JsonNode value, FieldSet paths, Schema schema) {
+    private static @Nullable JsonNode removeItems(JsonNode value, FieldSet paths, Schema schema) {
         ArrayNode left = Json.array();
         for (JsonNode item : value) {
             var element = PathElement.ofItem(schema, item);
             if (!paths.has(element)) {
                 FieldSet below = paths.below(element);
-                JsonNode child = below.isEmpty() ? item : inside(item, below, schema.items());
+                JsonNode child =
+                        below.isEmpty() ? item : removeFromValue(item, below, schema.items());
                 if (child != null) {
                     left.add(child);
                 }

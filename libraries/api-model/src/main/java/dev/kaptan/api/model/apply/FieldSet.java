@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** A set of paths into an object, which {@code managedFields} holds as {@code fieldsV1}. */
+/** A set of field paths, stored in {@code managedFields} as {@code fieldsV1}. */
 final class FieldSet {
 
     static final FieldSet EMPTY = new FieldSet(new TreeSet<>(), new TreeMap<>());
@@ -28,7 +28,7 @@ final class FieldSet {
         this.children = children;
     }
 
-    /** Collects paths on the way through an object. */
+    /** Collects paths while traversing an object. */
     static final class Builder {
         private final SortedSet<PathElement> members = new TreeSet<>();
         private final SortedMap<PathElement, Builder> children = new TreeMap<>();
@@ -63,7 +63,7 @@ final class FieldSet {
         }
     }
 
-    /** Paths of fields, with dots. */
+    /** Creates a set from dotted field paths. */
     static FieldSet of(String... paths) {
         var builder = new Builder();
         for (String path : paths) {
@@ -77,7 +77,7 @@ final class FieldSet {
     }
 
     /**
-     * @throws IllegalArgumentException where a name is no path element
+     * @throws IllegalArgumentException if a key is not a valid path element
      */
     static FieldSet fromJson(JsonNode fields) {
         var members = new TreeSet<PathElement>();
@@ -119,7 +119,7 @@ final class FieldSet {
         return members.contains(element);
     }
 
-    /** The paths below an element, without it. */
+    /** Returns the paths below an element, relative to it. */
     FieldSet below(PathElement element) {
         return children.getOrDefault(element, EMPTY);
     }
@@ -129,7 +129,7 @@ final class FieldSet {
     }
 
     /**
-     * With other paths below an element.
+     * Returns a copy with the paths below an element replaced.
      *
      * @param member whether the element itself belongs to the set
      */
@@ -144,52 +144,53 @@ final class FieldSet {
         return new FieldSet(all, others);
     }
 
-    FieldSet plus(FieldSet other) {
+    FieldSet union(FieldSet other) {
         var all = new TreeSet<>(members);
         all.addAll(other.members);
         var together = new TreeMap<>(children);
-        other.children.forEach((element, child) -> together.merge(element, child, FieldSet::plus));
+        other.children.forEach((element, child) -> together.merge(element, child, FieldSet::union));
         return new FieldSet(all, together);
     }
 
-    FieldSet and(FieldSet other) {
+    FieldSet intersection(FieldSet other) {
         var both = new TreeSet<>(members);
         both.retainAll(other.members);
         var shared = new TreeMap<PathElement, FieldSet>();
-        children.forEach((element, child) -> put(shared, element, child.and(other.below(element))));
+        children.forEach(
+                (element, child) -> put(shared, element, child.intersection(other.below(element))));
         return new FieldSet(both, shared);
     }
 
-    /** Without the other's paths; what is below one of them stays. */
-    FieldSet minus(FieldSet other) {
-        return minus(other, false);
+    /** Returns this set without the other's paths, keeping their descendants. */
+    FieldSet difference(FieldSet other) {
+        return difference(other, false);
     }
 
-    /** Without the other's paths and all that is below them. */
-    FieldSet minusAllBelow(FieldSet other) {
-        return minus(other, true);
+    /** Returns this set without the other's paths and their descendants. */
+    FieldSet recursiveDifference(FieldSet other) {
+        return difference(other, true);
     }
 
-    private FieldSet minus(FieldSet other, boolean below) {
+    private FieldSet difference(FieldSet other, boolean below) {
         var left = new TreeSet<>(members);
         left.removeAll(other.members);
         var rest = new TreeMap<PathElement, FieldSet>();
         children.forEach((element, child) -> {
             if (!below || !other.members.contains(element)) {
-                put(rest, element, child.minus(other.below(element), below));
+                put(rest, element, child.difference(other.below(element), below));
             }
         });
         return new FieldSet(left, rest);
     }
 
-    /** With further members at the top, and the children given. */
+    /** Returns a copy with additional top-level members and the given children. */
     FieldSet with(SortedSet<PathElement> more, SortedMap<PathElement, FieldSet> others) {
         var all = new TreeSet<>(members);
         all.addAll(more);
         return new FieldSet(all, others);
     }
 
-    /** Calls back with each path, parents first. */
+    /** Calls the action for each path, parents first. */
     void forEach(Consumer<List<PathElement>> action) {
         walk(List.of(), action);
     }

@@ -9,23 +9,23 @@ import tools.jackson.databind.JsonNode;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The paths that a value has. */
+/** Extracts the set of field paths that a value contains. */
 final class FieldSetExtractor {
 
     private FieldSetExtractor() {}
 
     /**
-     * The paths of whatever is in an object.
+     * Returns the paths of all fields in an object.
      *
-     * @throws IllegalArgumentException where an item of a list lacks its keys
+     * @throws IllegalArgumentException if a list item lacks its keys
      */
     static FieldSet of(JsonNode object, @Nullable Schema schema) {
         var builder = new FieldSet.Builder();
-        inside(object, schema, builder);
+        collect(object, schema, builder);
         return builder.build();
     }
 
-    private static void inside(JsonNode value, @Nullable Schema schema, FieldSet.Builder set) {
+    private static void collect(JsonNode value, @Nullable Schema schema, FieldSet.Builder set) {
         switch (OwnershipGranularity.of(schema, value, null)) {
             case LEAF -> {}
             case MAP -> {
@@ -33,7 +33,7 @@ final class FieldSetExtractor {
                     Schema field = OwnershipGranularity.field(schema, entry.getKey());
                     var element = PathElement.field(entry.getKey());
                     JsonNode child = entry.getValue();
-                    inside(child, field, set.below(element));
+                    collect(child, field, set.below(element));
                     boolean whole =
                             OwnershipGranularity.of(field, child, null) == OwnershipGranularity.LEAF
                                     || child.isNull()
@@ -47,7 +47,7 @@ final class FieldSetExtractor {
                 if (schema != null) {
                     for (JsonNode item : value) {
                         var element = PathElement.ofItem(schema, item);
-                        inside(item, schema.items(), set.below(element));
+                        collect(item, schema.items(), set.below(element));
                         set.add(element);
                     }
                 }
@@ -55,7 +55,7 @@ final class FieldSetExtractor {
         }
     }
 
-    /** A set that also has the declared fields above its paths. */
+    /** Returns the set extended with the declared parent fields of its paths. */
     static FieldSet withDeclaredParents(FieldSet set, @Nullable Schema schema) {
         var parents = new TreeSet<PathElement>();
         var children = new TreeMap<PathElement, FieldSet>();
@@ -66,7 +66,9 @@ final class FieldSetExtractor {
                 parents.add(element);
             }
             Schema below =
-                    field ? OwnershipGranularity.field(schema, name) : schema == null ? null : schema.items();
+                    field
+                            ? OwnershipGranularity.field(schema, name)
+                            : schema == null ? null : schema.items();
             children.put(element, withDeclaredParents(set.below(element), below));
         }
         return set.with(parents, children);

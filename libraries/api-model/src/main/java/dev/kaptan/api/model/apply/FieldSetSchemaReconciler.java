@@ -3,24 +3,25 @@ package dev.kaptan.api.model.apply;
 import dev.kaptan.api.model.schema.Schema;
 
 /**
- * Brings what a manager owns in line with a schema that has changed since it was recorded, as
- * upstream's {@code ReconcileFieldSetWithSchema} does. Who owned a part of a list or map that has
- * become atomic owns the whole. Who owned the whole of one that was atomic gets none of its parts:
- * the owner of an empty one that never was atomic looks the same.
+ * Updates a manager's field set after a schema change, like upstream's {@code
+ * ReconcileFieldSetWithSchema}. If a list or map becomes atomic, the owner of a part owns the
+ * whole. If it becomes granular, the owner of the whole gets none of its parts, because that case
+ * is indistinguishable from owning an empty list or map that was never atomic.
  */
 final class FieldSetSchemaReconciler {
 
     private FieldSetSchemaReconciler() {}
 
-    /** The same instance where nothing changes. */
-    static FieldSet follow(FieldSet owned, Schema schema) {
+    /** Returns the same instance if nothing changes. */
+    static FieldSet reconcile(FieldSet owned, Schema schema) {
         FieldSet now = owned;
         for (PathElement element : owned.parents()) {
-            Schema part = OwnershipGranularity.part(schema, element);
+            Schema part = OwnershipGranularity.childSchema(schema, element);
             if (part != null && OwnershipGranularity.isComposite(part)) {
                 FieldSet before = owned.below(element);
-                boolean atomic = OwnershipGranularity.of(part, null, null) == OwnershipGranularity.LEAF;
-                FieldSet below = atomic ? FieldSet.EMPTY : follow(before, part);
+                boolean atomic =
+                        OwnershipGranularity.of(part, null, null) == OwnershipGranularity.LEAF;
+                FieldSet below = atomic ? FieldSet.EMPTY : reconcile(before, part);
                 if (below != before) {
                     now = now.with(element, atomic || owned.has(element), below);
                 }

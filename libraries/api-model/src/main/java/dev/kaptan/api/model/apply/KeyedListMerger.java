@@ -18,25 +18,25 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Merges two lists whose items have keys. Items that both have come in the order of the
- * configuration; items of the object alone stay between those that they stood between.
+ * Merges two lists of keyed items. Shared items follow the configuration's order. Items that only
+ * the live object has stay between their previous neighbors.
  */
 final class KeyedListMerger {
 
     private final Schema schema;
     private final @Nullable JsonNode live;
-    private final List<PathElement> ours = new ArrayList<>();
-    private final List<PathElement> theirs = new ArrayList<>();
+    private final List<PathElement> liveKeys = new ArrayList<>();
+    private final List<PathElement> configKeys = new ArrayList<>();
     private final Map<PathElement, JsonNode> liveItems = new HashMap<>();
     private final Map<PathElement, JsonNode> configItems = new HashMap<>();
 
-    /** Items of both lists that are still to come, in the configuration's order. */
+    /** The shared items that are not merged yet, in the configuration's order. */
     private final Deque<PathElement> shared = new ArrayDeque<>();
 
     private final Set<PathElement> done = new HashSet<>();
     private final ArrayNode merged = Json.array();
-    private int mine;
-    private int next;
+    private int liveIndex;
+    private int configIndex;
 
     KeyedListMerger(Schema schema, @Nullable JsonNode live, @Nullable JsonNode config) {
         this.schema = schema;
@@ -49,71 +49,76 @@ final class KeyedListMerger {
         }
     }
 
-    /** Of two live items with the same key neither is merged: the configuration replaces them. */
+    /**
+     * Indexes the live items. Items with a duplicate key are not merged: the configuration replaces
+     * them.
+     */
     private void indexLive() {
         if (live == null) {
             return;
         }
         for (JsonNode item : live) {
             PathElement element = PathElement.ofItem(schema, item);
-            if (ours.contains(element)) {
+            if (liveKeys.contains(element)) {
                 liveItems.remove(element);
             } else {
                 liveItems.put(element, item);
             }
-            ours.add(element);
+            liveKeys.add(element);
         }
     }
 
     private void indexConfig(JsonNode item) {
         PathElement element = PathElement.ofItem(schema, item);
         if (configItems.put(element, item) != null) {
-            throw new IllegalArgumentException("duplicate entries for key " + element.shown());
+            throw new IllegalArgumentException(
+                    "duplicate entries for key " + element.displayName());
         }
-        theirs.add(element);
-        if (ours.contains(element)) {
+        configKeys.add(element);
+        if (liveKeys.contains(element)) {
             shared.add(element);
         }
     }
 
     @Nullable JsonNode merged() {
-        while (mine < ours.size() || next < theirs.size()) {
+        while (liveIndex < liveKeys.size() || configIndex < configKeys.size()) {
             step(
-                    mine < ours.size() ? ours.get(mine) : null,
-                    next < theirs.size() ? theirs.get(next) : null);
+                    liveIndex < liveKeys.size() ? liveKeys.get(liveIndex) : null,
+                    configIndex < configKeys.size() ? configKeys.get(configIndex) : null);
         }
         return merged.isEmpty() ? null : merged;
     }
 
-    private void step(@Nullable PathElement own, @Nullable PathElement wanted) {
-        if (own != null && own.equals(wanted)) {
-            mine++;
+    private void step(@Nullable PathElement own, @Nullable PathElement desired) {
+        if (own != null && own.equals(desired)) {
+            liveIndex++;
         } else if (own != null && !configItems.containsKey(own)) {
-            merged.add(live == null ? null : live.get(mine));
-            mine++;
+            merged.add(live == null ? null : live.get(liveIndex));
+            liveIndex++;
             return;
-        } else if (own != null && wanted != null && comesElsewhere(own)) {
-            mine++;
+        } else if (own != null && desired != null && isOutOfOrder(own)) {
+            liveIndex++;
             return;
         } else if (own != null && done.contains(own)) {
-            mine++;
+            liveIndex++;
         }
-        if (wanted != null) {
-            take(wanted);
-            next++;
+        if (desired != null) {
+            appendMerged(desired);
+            configIndex++;
         }
     }
 
-    /** Whether another shared item has to come before. */
-    private boolean comesElsewhere(PathElement own) {
+    /** Returns whether another shared item must come first. */
+    private boolean isOutOfOrder(PathElement own) {
         return !shared.isEmpty() && !own.equals(shared.peek());
     }
 
-    private void take(PathElement element) {
+    private void appendMerged(PathElement element) {
         done.add(element);
         shared.remove(element);
         JsonNode item =
-                StructuredMerge.value(liveItems.get(element), configItems.get(element), schema.items());
+                StructuredMerge.mergeValue(
+                        liveItems.get(element), configItems.get(element), schema.items());
         if (item != null) {
             merged.add(item);
         }

@@ -10,13 +10,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The configuration that client-side {@code kubectl apply} keeps in an annotation. It lets users
- * change to {@code kubectl apply --server-side} and back (KEP-555, "Upgrade from client-side
+ * The annotation in which client-side {@code kubectl apply} stores its configuration. It lets users
+ * switch to {@code kubectl apply --server-side} and back (KEP-555, "Upgrade from client-side
  * apply").
  */
 final class LastAppliedAnnotation {
 
-    /** The only manager that the annotation is read and kept for; another name opts out. */
+    /**
+     * The only manager for which the annotation is read and updated. Using another name opts out.
+     */
     static final String MANAGER = "kubectl";
 
     private static final String ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
@@ -24,12 +26,13 @@ final class LastAppliedAnnotation {
     private LastAppliedAnnotation() {}
 
     /**
-     * The fields that the annotation has and that still have its values.
+     * Returns the fields whose live values still match the annotation.
      *
-     * @param live in the version of the apply
-     * @return none where the annotation is missing, of another version or does not fit the schema
+     * @param live the object in the API version of the apply
+     * @return an empty set if the annotation is missing, has another version or does not match the
+     *     schema
      */
-    static FieldSet unchanged(TypedObject live) {
+    static FieldSet unchangedFields(TypedObject live) {
         String text = annotation(live.object());
         if (text.isEmpty()) {
             return FieldSet.EMPTY;
@@ -39,24 +42,24 @@ final class LastAppliedAnnotation {
             if (!config.path("apiVersion").equals(live.object().path("apiVersion"))) {
                 return FieldSet.EMPTY;
             }
-            ApplyConfigurationValidator.require(config, live.schema());
+            ApplyConfigurationValidator.validate(config, live.schema());
             FieldComparison since = FieldComparison.of(config, live.object(), live.schema());
             return FieldSetExtractor.of(config, live.schema())
-                    .minus(since.changed())
-                    .minus(since.removed());
+                    .difference(since.changed())
+                    .difference(since.removed());
         } catch (MalformedBodyException | IllegalArgumentException e) {
             return FieldSet.EMPTY;
         }
     }
 
     /**
-     * Brings the annotation of an object up to date where it has one, so that a later client-side
-     * apply knows what to delete. An annotation that would be too large is removed.
+     * Updates the annotation, if the object has it, so that a later client-side apply knows which
+     * fields to delete. Removes it if it would be too large.
      *
-     * @param object changes
-     * @param config what was applied
+     * @param object modified in place
+     * @param config the applied configuration
      */
-    static void renew(ObjectNode object, ObjectNode config) {
+    static void update(ObjectNode object, ObjectNode config) {
         if (annotation(object).isEmpty()) {
             return;
         }
@@ -67,7 +70,7 @@ final class LastAppliedAnnotation {
         }
         ObjectNode annotations = Json.ensureObject(object, "metadata", "annotations");
         annotations.put(ANNOTATION, GoJson.of(plain) + "\n");
-        if (!ObjectMetaValidation.fits(annotations)) {
+        if (!ObjectMetaValidation.annotationsFit(annotations)) {
             annotations.remove(ANNOTATION);
         }
     }

@@ -13,13 +13,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The owners of an object's fields: its {@code metadata.managedFields}, parsed. */
+/** The parsed {@code metadata.managedFields} of an object. */
 final class ManagedFields {
 
-    /** Of more updaters than these the oldest become one. */
-    private static final int MOST_UPDATERS = 10;
+    /** Above this number of updaters, the oldest are merged into one entry. */
+    private static final int MAX_UPDATERS = 10;
 
-    private static final String OLDEST = "ancient-changes";
+    private static final String OLD_UPDATES_MANAGER = "ancient-changes";
 
     private static final Comparator<Map.Entry<FieldOwner, VersionedFieldSet>> ORDER =
             Comparator.<Map.Entry<FieldOwner, VersionedFieldSet>, String>comparing(
@@ -31,18 +31,18 @@ final class ManagedFields {
 
     private final Map<FieldOwner, VersionedFieldSet> owners = new HashMap<>();
 
-    /** The owners that an object names; none where its list cannot be read. */
+    /** Parses an object's managed fields. The result is empty if the list is malformed. */
     static ManagedFields of(@Nullable JsonNode object) {
-        var owners = new ManagedFields();
+        var managedFields = new ManagedFields();
         if (object == null) {
-            return owners;
+            return managedFields;
         }
         for (ObjectNode entry : Json.objectsAt(object, "metadata", "managedFields")) {
-            if (!owners.read(entry)) {
+            if (!managedFields.read(entry)) {
                 return new ManagedFields();
             }
         }
-        return owners;
+        return managedFields;
     }
 
     private boolean read(ObjectNode entry) {
@@ -84,16 +84,16 @@ final class ManagedFields {
                 .forEach(entry -> write(list.addObject(), entry.getKey(), entry.getValue()));
     }
 
-    private static void write(ObjectNode entry, FieldOwner manager, VersionedFieldSet owned) {
-        entry.put("manager", manager.name())
-                .put("operation", manager.operation().text())
+    private static void write(ObjectNode entry, FieldOwner fieldOwner, VersionedFieldSet owned) {
+        entry.put("manager", fieldOwner.name())
+                .put("operation", fieldOwner.operation().text())
                 .put("apiVersion", owned.apiVersion());
         if (!owned.time().isEmpty()) {
             entry.put("time", owned.time());
         }
         entry.put("fieldsType", "FieldsV1").set("fieldsV1", owned.fields().toJson());
-        if (!manager.subresource().isEmpty()) {
-            entry.put("subresource", manager.subresource());
+        if (!fieldOwner.subresource().isEmpty()) {
+            entry.put("subresource", fieldOwner.subresource());
         }
     }
 
@@ -105,48 +105,48 @@ final class ManagedFields {
         return Map.copyOf(owners);
     }
 
-    @Nullable VersionedFieldSet get(FieldOwner manager) {
-        return owners.get(manager);
+    @Nullable VersionedFieldSet get(FieldOwner fieldOwner) {
+        return owners.get(fieldOwner);
     }
 
-    /** Drops managers without fields. */
-    void put(FieldOwner manager, VersionedFieldSet owned) {
+    /** Sets a manager's fields, or removes the manager if it has none. */
+    void put(FieldOwner fieldOwner, VersionedFieldSet owned) {
         if (owned.fields().isEmpty()) {
-            owners.remove(manager);
+            owners.remove(fieldOwner);
         } else {
-            owners.put(manager, owned);
+            owners.put(fieldOwner, owned);
         }
     }
 
-    void remove(FieldOwner manager) {
-        owners.remove(manager);
+    void remove(FieldOwner fieldOwner) {
+        owners.remove(fieldOwner);
     }
 
     /** Merges the oldest updaters, so that a list cannot grow without bound. */
     void mergeOldest() {
         var updaters =
                 owners.entrySet().stream()
-                        .filter(entry -> !entry.getKey().applies())
+                        .filter(entry -> !entry.getKey().isApplier())
                         .sorted(ORDER)
                         .toList();
         int left = updaters.size();
         Map<String, FieldOwner> first = new HashMap<>();
-        for (int i = 0; i < updaters.size() && left > MOST_UPDATERS; i++) {
-            FieldOwner manager = updaters.get(i).getKey();
-            FieldOwner before = first.putIfAbsent(manager.apiVersion(), manager);
+        for (int i = 0; i < updaters.size() && left > MAX_UPDATERS; i++) {
+            FieldOwner fieldOwner = updaters.get(i).getKey();
+            FieldOwner before = first.putIfAbsent(fieldOwner.apiVersion(), fieldOwner);
             if (before != null) {
-                merge(before, manager);
+                merge(before, fieldOwner);
                 left--;
             }
         }
     }
 
-    private void merge(FieldOwner before, FieldOwner manager) {
-        var together = FieldOwner.updater(OLDEST, manager.apiVersion(), "");
+    private void merge(FieldOwner before, FieldOwner fieldOwner) {
+        var together = FieldOwner.updater(OLD_UPDATES_MANAGER, fieldOwner.apiVersion(), "");
         VersionedFieldSet old = owners.remove(owners.containsKey(together) ? together : before);
-        VersionedFieldSet young = owners.remove(manager);
+        VersionedFieldSet young = owners.remove(fieldOwner);
         if (old != null && young != null) {
-            put(together, young.with(old.fields().plus(young.fields())));
+            put(together, young.with(old.fields().union(young.fields())));
         }
     }
 }

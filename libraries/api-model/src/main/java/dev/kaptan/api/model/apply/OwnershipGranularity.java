@@ -15,19 +15,20 @@ enum OwnershipGranularity {
     MAP,
     LIST;
 
-    /** Types whose content belongs to somebody else. */
+    /** Types whose content the schema does not describe. */
     private static final List<String> OPAQUE = List.of(".RawExtension", ".FieldsV1");
 
     /**
-     * @param schema null below fields that no schema knows, where the values tell
+     * @param schema null below fields without a schema; the values then determine the result
      */
-    static OwnershipGranularity of(@Nullable Schema schema, @Nullable JsonNode one, @Nullable JsonNode other) {
+    static OwnershipGranularity of(
+            @Nullable Schema schema, @Nullable JsonNode one, @Nullable JsonNode other) {
         if (schema == null || schema.type() == Schema.ValueType.ANY) {
             boolean object = isObject(one) || isObject(other);
             return object && (schema == null || !schema.atomicMap()) ? MAP : LEAF;
         }
         return switch (schema.type()) {
-            case OBJECT -> schema.atomicMap() || opaque(schema) ? LEAF : MAP;
+            case OBJECT -> schema.atomicMap() || isOpaque(schema) ? LEAF : MAP;
             case ARRAY -> schema.listType() == ListType.ATOMIC ? LEAF : LIST;
             default -> LEAF;
         };
@@ -37,29 +38,29 @@ enum OwnershipGranularity {
         return value != null && value.isObject();
     }
 
-    private static boolean opaque(Schema schema) {
+    private static boolean isOpaque(Schema schema) {
         return OPAQUE.stream().anyMatch(schema.definition()::endsWith);
     }
 
-    /** The schema of a field; null where none knows it. */
+    /** Returns the schema of a field, or null if it has none. */
     static @Nullable Schema field(@Nullable Schema schema, String name) {
         Schema property = schema == null ? null : schema.property(name);
         return property != null || schema == null ? property : schema.additionalProperties();
     }
 
-    /** The schema of what an element leads to; null where none knows it. */
-    static @Nullable Schema part(@Nullable Schema schema, PathElement element) {
+    /** Returns the schema of the value at a path element, or null if it has none. */
+    static @Nullable Schema childSchema(@Nullable Schema schema, PathElement element) {
         return element.text().startsWith("f:")
                 ? field(schema, element.text().substring(2))
                 : schema == null ? null : schema.items();
     }
 
-    /** Whether a schema says that its values have parts. */
+    /** Returns whether the schema describes an object or an array. */
     static boolean isComposite(Schema schema) {
         return schema.type() == Schema.ValueType.OBJECT || schema.type() == Schema.ValueType.ARRAY;
     }
 
-    /** Whether a type declares the field, as opposed to a map that may have it. */
+    /** Returns whether the field is a declared property rather than a map key. */
     static boolean declares(@Nullable Schema schema, String name) {
         return schema != null && schema.property(name) != null;
     }

@@ -15,10 +15,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * One step of a path, in the form that {@code fieldsV1} has.
+ * One step of a field path, in {@code fieldsV1} notation.
  *
- * @param text {@code f:name} for a field, {@code k:{"port":80}} for the item of a list with keys,
- *     {@code v:"a"} for an element of a set
+ * @param text {@code f:name} for a field, {@code k:{"port":80}} for an item of a keyed list, {@code
+ *     v:"a"} for an element of a set
  */
 record PathElement(String text) implements Comparable<PathElement> {
 
@@ -38,14 +38,14 @@ record PathElement(String text) implements Comparable<PathElement> {
     }
 
     /**
-     * What tells an item of a list from its neighbours; a key that is missing has its default.
+     * Returns the element that identifies a list item. A missing key takes its default value.
      *
-     * @param list the schema of the list, which is no atomic one
-     * @throws IllegalArgumentException where the item lacks all keys
+     * @param list the schema of the list, which must not be atomic
+     * @throws IllegalArgumentException if the item lacks all keys
      */
     static PathElement ofItem(Schema list, JsonNode item) {
         if (list.listType() == ListType.SET) {
-            return new PathElement("v:" + GoJson.escaped(plain(item)));
+            return new PathElement("v:" + GoJson.escaped(normalize(item)));
         }
         ObjectNode key = Json.object();
         for (String name : new TreeSet<>(list.listMapKeys())) {
@@ -68,21 +68,23 @@ record PathElement(String text) implements Comparable<PathElement> {
     private static @Nullable JsonNode keyValue(@Nullable Schema items, String name, JsonNode item) {
         JsonNode value = item.get(name);
         if (value != null) {
-            return plain(value);
+            return normalize(value);
         }
         Schema field = items == null ? null : items.property(name);
         return field == null ? null : field.defaultValue();
     }
 
-    /** 1.0 and 1 are the same key. */
-    private static JsonNode plain(JsonNode value) {
+    /** Normalizes numbers so that 1.0 and 1 are the same key. */
+    private static JsonNode normalize(JsonNode value) {
         return value.isNumber() && value.decimalValue().stripTrailingZeros().scale() <= 0
                 ? Json.number(value.decimalValue().longValue())
                 : value;
     }
 
-    /** The element as conflicts show it: {@code .name}, {@code [port=80,protocol="TCP"]}. */
-    String shown() {
+    /**
+     * Formats the element for conflict messages: {@code .name}, {@code [port=80,protocol="TCP"]}.
+     */
+    String displayName() {
         String rest = text.substring(2);
         return switch (text.charAt(0)) {
             case 'f' -> "." + rest;

@@ -11,35 +11,37 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Lays an applied configuration over an object: leaves of the configuration win. */
+/** Merges an applied configuration into an object. The configuration's leaf values win. */
 final class StructuredMerge {
 
     private StructuredMerge() {}
 
     /**
-     * @throws IllegalArgumentException where an item of a list lacks its keys, or two have the same
+     * @throws IllegalArgumentException if a list item lacks its keys or two items have the same key
      */
-    static ObjectNode of(ObjectNode live, ObjectNode config, @Nullable Schema schema) {
-        return value(live, config, schema) instanceof ObjectNode merged ? merged : Json.object();
+    static ObjectNode merge(ObjectNode live, ObjectNode config, @Nullable Schema schema) {
+        return mergeValue(live, config, schema) instanceof ObjectNode merged
+                ? merged
+                : Json.object();
     }
 
-    /** The merged value, null where nothing is left. */
-    static @Nullable JsonNode value(
+    /** Returns the merged value, or null if it is empty. */
+    static @Nullable JsonNode mergeValue(
             @Nullable JsonNode live, @Nullable JsonNode config, @Nullable Schema schema) {
-        OwnershipGranularity shape = OwnershipGranularity.of(schema, live, config);
-        if (shape == OwnershipGranularity.LEAF || empty(live) && empty(config)) {
+        OwnershipGranularity ownershipGranularity = OwnershipGranularity.of(schema, live, config);
+        if (ownershipGranularity == OwnershipGranularity.LEAF || isEmpty(live) && isEmpty(config)) {
             return config == null ? live : config;
         }
-        return shape == OwnershipGranularity.MAP || schema == null
-                ? fields(live, config, schema)
+        return ownershipGranularity == OwnershipGranularity.MAP || schema == null
+                ? mergeFields(live, config, schema)
                 : new KeyedListMerger(schema, live, config).merged();
     }
 
-    private static boolean empty(@Nullable JsonNode value) {
+    private static boolean isEmpty(@Nullable JsonNode value) {
         return value == null || value.isNull() || value.isEmpty();
     }
 
-    private static @Nullable JsonNode fields(
+    private static @Nullable JsonNode mergeFields(
             @Nullable JsonNode live, @Nullable JsonNode config, @Nullable Schema schema) {
         Set<String> names = new LinkedHashSet<>();
         if (live != null) {
@@ -51,7 +53,7 @@ final class StructuredMerge {
         ObjectNode merged = Json.object();
         for (String name : names) {
             JsonNode child =
-                    value(
+                    mergeValue(
                             live == null ? null : live.get(name),
                             config == null ? null : config.get(name),
                             OwnershipGranularity.field(schema, name));

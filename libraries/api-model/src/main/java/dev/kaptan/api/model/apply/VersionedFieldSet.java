@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.apply;
 
 /**
- * What a manager owns.
+ * The fields that one manager owns.
  *
- * @param apiVersion in which the paths are said
- * @param time of the manager's last change, RFC 3339; empty where it changed nothing
+ * @param apiVersion the version that the paths refer to
+ * @param time the time of the manager's last change in RFC 3339, or empty if it changed nothing
  */
 record VersionedFieldSet(FieldSet fields, String apiVersion, String time) {
 

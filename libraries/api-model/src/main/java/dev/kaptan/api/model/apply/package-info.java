@@ -1,6 +1,6 @@
 /**
- * Server-side apply (KEP-555): which manager owns which field, and how an applied configuration is
- * merged into an object; it knows schemas but no kind, and never stores anything.
+ * Server-side apply (KEP-555): tracks field ownership and merges applied configurations into
+ * objects. It depends on schemas but not on specific kinds, and stores nothing.
  */
 @NullMarked
 package dev.kaptan.api.model.apply;

@@ -3,17 +3,20 @@ package dev.kaptan.api.model.builtin;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kinds;
 
-/** The kinds that every cluster has. */
+/** Provides the built-in Kubernetes kinds. */
 public final class BuiltInKinds {
 
     private BuiltInKinds() {}
 
-    /** All of them; cheap after the first call, schemas are read on first use. */
+    /**
+     * Returns all built-in kinds. Only the first call is expensive, and schemas are loaded on first
+     * use.
+     */
     public static Kinds kinds() {
         return LazyHolder.KINDS;
     }
 
-    /** Read once, when it is first asked for. */
+    /** Loads the index once, on first use. */
     private static final class LazyHolder {
         static final Kinds KINDS =
                 new Kinds(

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Reads kinds off the index that the declarations are compiled to. */
+/** Reads kinds from the index that is compiled from the kind declarations. */
 final class KindIndexReader {
 
     private static final List<String> ALL_VERBS =
@@ -46,11 +46,11 @@ final class KindIndexReader {
                 name,
                 json.path("plural").asString(""),
                 json.path("singular").asString(""),
-                texts(json.path("shortNames")),
-                texts(json.path("categories")),
+                strings(json.path("shortNames")),
+                strings(json.path("categories")),
                 namespaced,
                 name + "List",
-                json.has("verbs") ? texts(json.path("verbs")) : ALL_VERBS,
+                json.has("verbs") ? strings(json.path("verbs")) : ALL_VERBS,
                 json.path("storage").asString(""),
                 json.path("showsDeleted").asBoolean(false),
                 subresources(json),
@@ -62,10 +62,10 @@ final class KindIndexReader {
                 strategy(json));
     }
 
-    /** A declaration has a strategy, or names immutable fields, or says everything itself. */
+    /** A declaration names a strategy, lists immutable fields, or needs neither. */
     private static KindStrategy strategy(JsonNode json) {
         return json.has("immutable")
-                ? new ImmutableFieldsStrategy(texts(json.path("immutable")))
+                ? new ImmutableFieldsStrategy(strings(json.path("immutable")))
                 : KindStrategyFactory.named(json.path("strategy").asString(""));
     }
 
@@ -87,7 +87,7 @@ final class KindIndexReader {
                 ownKind ? kind.path("group").asString("") : group,
                 ownKind ? kind.path("version").asString() : version,
                 scale ? "Scale" : json.path("kind").asString(kind.path("kind").asString()),
-                json.has("verbs") ? texts(json.path("verbs")) : SUBRESOURCE_VERBS,
+                json.has("verbs") ? strings(json.path("verbs")) : SUBRESOURCE_VERBS,
                 scalePaths(json, scale));
     }
 
@@ -104,7 +104,8 @@ final class KindIndexReader {
         CellSource source =
                 json.has("computed")
                         ? new CellSource.ComputedValue(json.path("computed").asString())
-                        : new CellSource.BuiltInPath(json.path("path").asString(), json.get("otherwise"));
+                        : new CellSource.BuiltInPath(
+                                json.path("path").asString(), json.get("otherwise"));
         return new PrinterColumn(
                 json.path("name").asString(),
                 json.path("type").asString("string"),
@@ -126,13 +127,13 @@ final class KindIndexReader {
             fields.add(
                     new SelectableField(
                             label,
-                            field.has("paths") ? texts(field.path("paths")) : List.of(label),
+                            field.has("paths") ? strings(field.path("paths")) : List.of(label),
                             field.path("otherwise").asString("")));
         }
         return fields;
     }
 
-    private static List<String> texts(JsonNode array) {
+    private static List<String> strings(JsonNode array) {
         return array.valueStream().map(JsonNode::asString).toList();
     }
 }

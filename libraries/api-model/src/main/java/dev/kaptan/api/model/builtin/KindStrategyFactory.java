@@ -56,13 +56,13 @@ import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.rule.RejectingRuleCompiler;
 
-/** The strategies that declarations name. */
+/** Creates the strategy that a kind declaration names. */
 final class KindStrategyFactory {
 
     private KindStrategyFactory() {}
 
     /**
-     * @throws IllegalArgumentException where no strategy has the name: the declaration is wrong
+     * @throws IllegalArgumentException if the declaration names an unknown strategy
      */
     static KindStrategy named(String name) {
         return switch (name) {
@@ -78,8 +78,7 @@ final class KindStrategyFactory {
             case "CronJobStrategy" -> new CronJobStrategy();
             case "CsiDriverStrategy" -> new CsiDriverStrategy();
             case "DaemonSetStrategy" -> new DaemonSetStrategy();
-            case "DefinitionStrategy" ->
-                    new CrdStrategy(new CrdValidator(new RejectingRuleCompiler()));
+            case "CrdStrategy" -> new CrdStrategy(new CrdValidator(new RejectingRuleCompiler()));
             case "ComponentStatusStrategy" -> new ComponentStatusStrategy();
             case "DeploymentStrategy" -> new DeploymentStrategy();
             case "EndpointSliceStrategy" -> new EndpointSliceStrategy();

@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Upstream's type definitions, each read from the jar when it is first used. */
+/** Upstream's OpenAPI type definitions, each loaded from the jar on first use. */
 public final class OpenApiDefinitions {
 
     private static final ConcurrentHashMap<String, Schema> SCHEMAS = new ConcurrentHashMap<>();
@@ -19,12 +19,12 @@ public final class OpenApiDefinitions {
 
     private OpenApiDefinitions() {}
 
-    /** The schema of {@code io.k8s.api.core.v1.PodSpec} and the like. */
+    /** Returns the schema of a definition such as {@code io.k8s.api.core.v1.PodSpec}. */
     public static Schema schema(String name) {
         return SCHEMAS.computeIfAbsent(name, missing -> READER.read(missing, definition(missing)));
     }
 
-    /** The definition's OpenAPI v2 form, with descriptions, read anew on each call. */
+    /** Returns the OpenAPI v2 definition with its descriptions. Each call reads it again. */
     public static ObjectNode openApi(String name) {
         ObjectNode definition = definition(name);
         definition.remove(Schema.OMITTED_WHEN_EMPTY);
@@ -40,7 +40,10 @@ public final class OpenApiDefinitions {
         return (ObjectNode) Json.parse(resource("definitions/" + name + ".json"));
     }
 
-    /** Field numbers of a protobuf message, {@code k8s.io.api.core.v1.PodSpec}, by number. */
+    /**
+     * Returns the fields of a protobuf message such as {@code k8s.io.api.core.v1.PodSpec}, by field
+     * number.
+     */
     public static ObjectNode message(String name) {
         return (ObjectNode) Json.parse(resource("messages/" + name + ".json"));
     }

@@ -1,5 +1,5 @@
 /**
- * The kinds that every cluster has, read off the index that the build compiles; it never serves
+ * The built-in kinds, loaded from the index that the build compiles. This package does not serve
  * them.
  */
 @NullMarked

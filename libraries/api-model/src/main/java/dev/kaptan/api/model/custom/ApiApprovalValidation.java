@@ -9,7 +9,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.net.URI;
 
-/** Groups of the Kubernetes project need a word that its API review knows the definition. */
+/**
+ * Requires the API review approval annotation on CRDs in the Kubernetes project's protected groups.
+ */
 final class ApiApprovalValidation {
 
     private static final String ANNOTATION = "api-approved.kubernetes.io";
@@ -24,21 +26,21 @@ final class ApiApprovalValidation {
         INVALID
     }
 
-    /** A definition that had no approval may go on without. */
-    static void check(ObjectNode definition, @Nullable ObjectNode old, SchemaFieldErrors faults) {
-        String group = Json.text(definition, "spec", "group");
-        ApprovalState state = state(definition);
+    /** An existing CRD without approval may be updated without one. */
+    static void validate(ObjectNode crd, @Nullable ObjectNode old, SchemaFieldErrors fieldErrors) {
+        String group = Json.text(crd, "spec", "group");
+        ApprovalState state = state(crd);
         if (!isProtected(group) || old != null && state(old) == state) {
             return;
         }
         String needed = "protected groups must have approval annotation \"" + ANNOTATION + "\"";
         switch (state) {
             case GIVEN -> {}
-            case MISSING -> faults.required(FIELD, needed + SEE);
+            case MISSING -> fieldErrors.required(FIELD, needed + SEE);
             case INVALID ->
-                    faults.invalid(
+                    fieldErrors.invalid(
                             FIELD,
-                            annotation(definition),
+                            annotation(crd),
                             needed
                                     + " with either a URL or a reason starting with"
                                     + " \"unapproved\""
@@ -50,16 +52,18 @@ final class ApiApprovalValidation {
         return ("." + group).endsWith(".k8s.io") || ("." + group).endsWith(".kubernetes.io");
     }
 
-    private static String annotation(ObjectNode definition) {
-        return Json.text(definition, "metadata", "annotations", ANNOTATION);
+    private static String annotation(ObjectNode crd) {
+        return Json.text(crd, "metadata", "annotations", ANNOTATION);
     }
 
-    private static ApprovalState state(ObjectNode definition) {
-        String text = annotation(definition);
+    private static ApprovalState state(ObjectNode crd) {
+        String text = annotation(crd);
         if (text.isEmpty()) {
             return ApprovalState.MISSING;
         }
-        return text.startsWith("unapproved") || isUrl(text) ? ApprovalState.GIVEN : ApprovalState.INVALID;
+        return text.startsWith("unapproved") || isUrl(text)
+                ? ApprovalState.GIVEN
+                : ApprovalState.INVALID;
     }
 
     private static boolean isUrl(String text) {

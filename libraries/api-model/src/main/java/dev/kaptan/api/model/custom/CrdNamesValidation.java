@@ -8,15 +8,15 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
 
-/** The names of a custom kind, as they are wanted and as they were given. */
+/** Validates a CRD's requested names ({@code spec.names}) and accepted names. */
 final class CrdNamesValidation {
 
     private CrdNamesValidation() {}
 
-    static void required(JsonNode names, SchemaFieldErrors faults) {
+    static void validateRequired(JsonNode names, SchemaFieldErrors fieldErrors) {
         for (String field : List.of("plural", "singular", "kind", "listKind")) {
             if (names.path(field).asString("").isEmpty()) {
-                faults.required("spec.names." + field, "");
+                fieldErrors.required("spec.names." + field, "");
             }
         }
     }
@@ -24,41 +24,42 @@ final class CrdNamesValidation {
     /**
      * @param owner {@code spec} or {@code status}
      */
-    static void check(JsonNode names, String owner, SchemaFieldErrors faults) {
+    static void validate(JsonNode names, String owner, SchemaFieldErrors fieldErrors) {
         String path = owner + (owner.equals("spec") ? ".names." : ".acceptedNames.");
         for (String field : List.of("plural", "singular")) {
-            label(names.path(field).asString(""), "", path + field, faults);
+            validateLabel(names.path(field).asString(""), "", path + field, fieldErrors);
         }
         for (String field : List.of("kind", "listKind")) {
             String hint = "may have mixed case, but should otherwise match: ";
-            label(names.path(field).asString(""), hint, path + field, faults);
+            validateLabel(names.path(field).asString(""), hint, path + field, fieldErrors);
         }
-        labels(names.path("shortNames"), path + "shortNames", faults);
+        validateLabels(names.path("shortNames"), path + "shortNames", fieldErrors);
         String kind = names.path("kind").asString("");
         if (!kind.isEmpty() && kind.equals(names.path("listKind").asString(""))) {
-            faults.invalid(path + "listKind", kind, "kind and listKind may not be the same");
+            fieldErrors.invalid(path + "listKind", kind, "kind and listKind may not be the same");
         }
-        labels(names.path("categories"), path + "categories", faults);
+        validateLabels(names.path("categories"), path + "categories", fieldErrors);
     }
 
-    private static void labels(JsonNode names, String path, SchemaFieldErrors faults) {
+    private static void validateLabels(JsonNode names, String path, SchemaFieldErrors fieldErrors) {
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i).asString("");
             List<String> wrong = NameValidation.dns1035Label(name);
             if (!wrong.isEmpty()) {
-                faults.invalid(path + "[" + i + "]", name, String.join(",", wrong));
+                fieldErrors.invalid(path + "[" + i + "]", name, String.join(",", wrong));
             }
         }
     }
 
     /**
-     * @param hint for names that may have capital letters; empty for others
+     * @param hint the message prefix for names that may have uppercase letters, otherwise empty
      */
-    private static void label(String name, String hint, String path, SchemaFieldErrors faults) {
+    private static void validateLabel(
+            String name, String hint, String path, SchemaFieldErrors fieldErrors) {
         List<String> wrong =
                 NameValidation.dns1035Label(hint.isEmpty() ? name : name.toLowerCase(Locale.ROOT));
         if (!name.isEmpty() && !wrong.isEmpty()) {
-            faults.invalid(path, name, hint + String.join(",", wrong));
+            fieldErrors.invalid(path, name, hint + String.join(",", wrong));
         }
     }
 }

@@ -4,36 +4,41 @@ import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
-/** The paths of the {@code scale} subresource. */
+/** Validates the JSON paths of a CRD's {@code scale} subresource. */
 final class CrdScaleValidation {
 
     private CrdScaleValidation() {}
 
-    static void check(JsonNode scale, String path, SchemaFieldErrors faults) {
+    static void validate(JsonNode scale, String path, SchemaFieldErrors fieldErrors) {
         if (!scale.isObject()) {
             return;
         }
-        replicas(scale, "specReplicasPath", ".spec", path, faults);
-        replicas(scale, "statusReplicasPath", ".status", path, faults);
+        validateReplicasPath(scale, "specReplicasPath", ".spec", path, fieldErrors);
+        validateReplicasPath(scale, "statusReplicasPath", ".status", path, fieldErrors);
         String selector = scale.path("labelSelectorPath").asString("");
         String field = path + ".labelSelectorPath";
         if (!selector.isEmpty()
-                && PrinterColumnValidation.isSimplePath(selector, field, faults)
+                && PrinterColumnValidation.isSimplePath(selector, field, fieldErrors)
                 && !selector.startsWith(".spec.")
                 && !selector.startsWith(".status.")) {
-            faults.invalid(field, selector, "should be a json path under either .spec or .status");
+            fieldErrors.invalid(
+                    field, selector, "should be a json path under either .spec or .status");
         }
     }
 
-    private static void replicas(
-            JsonNode scale, String name, String parent, String path, SchemaFieldErrors faults) {
+    private static void validateReplicasPath(
+            JsonNode scale,
+            String name,
+            String parent,
+            String path,
+            SchemaFieldErrors fieldErrors) {
         String value = scale.path(name).asString("");
         String field = path + "." + name;
         if (value.isEmpty()) {
-            faults.required(field, "");
-        } else if (PrinterColumnValidation.isSimplePath(value, field, faults)
+            fieldErrors.required(field, "");
+        } else if (PrinterColumnValidation.isSimplePath(value, field, fieldErrors)
                 && !value.startsWith(parent + ".")) {
-            faults.invalid(field, value, "should be a json path under " + parent);
+            fieldErrors.invalid(field, value, "should be a json path under " + parent);
         }
     }
 }

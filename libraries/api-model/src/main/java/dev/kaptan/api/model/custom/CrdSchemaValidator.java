@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Which schemas a definition may have. */
+/** Validates the OpenAPI schemas of a CRD. */
 final class CrdSchemaValidator {
 
     /**
-     * What the root may say where the status has a path of its own, so that its schema can be taken
-     * out; the names are those of upstream's structure, which its message lists.
+     * The keywords allowed at the root if the status subresource is enabled, so that the status
+     * schema can be extracted. These are upstream's Go field names, which its error message lists.
      */
-    private static final List<String> AT_THE_ROOT =
+    private static final List<String> ALLOWED_AT_ROOT =
             List.of(
                     "Description",
                     "Type",
@@ -60,16 +60,17 @@ final class CrdSchemaValidator {
         this.rules = rules;
     }
 
-    void check(CrdSpec spec, @Nullable CrdSpec old, SchemaFieldErrors faults) {
+    void validate(CrdSpec spec, @Nullable CrdSpec old, SchemaFieldErrors fieldErrors) {
         boolean status =
                 spec.versions().stream()
                         .anyMatch(each -> Json.at(each, "subresources", "status").isObject());
-        for (VersionField part : spec.schemas()) {
-            ObjectNode schema = Json.objectAt(part.value(), "openAPIV3Schema");
-            ObjectNode stored = old == null ? null : schema(old, part.version().path("name"));
-            if (schema != null && !(stored != null && SemanticEquality.of(schema, stored))) {
-                String path = part.path() + ".openAPIV3Schema";
-                faults.addAll(check(schema, path, status, stored));
+        for (VersionField versionField : spec.schemas()) {
+            ObjectNode schema = Json.objectAt(versionField.value(), "openAPIV3Schema");
+            ObjectNode stored =
+                    old == null ? null : schema(old, versionField.version().path("name"));
+            if (schema != null && !(stored != null && SemanticEquality.isEqual(schema, stored))) {
+                String path = versionField.path() + ".openAPIV3Schema";
+                fieldErrors.addAll(validate(schema, path, status, stored));
             }
         }
     }
@@ -82,38 +83,39 @@ final class CrdSchemaValidator {
                 .orElse(null);
     }
 
-    private List<Cause> check(
+    private List<Cause> validate(
             ObjectNode schema, String path, boolean status, @Nullable ObjectNode stored) {
-        var faults = new SchemaFieldErrors();
+        var fieldErrors = new SchemaFieldErrors();
         if (status) {
-            root(schema, path, faults);
+            validateRoot(schema, path, fieldErrors);
         }
         if (schema.path("nullable").asBoolean(false)) {
-            faults.forbidden(path + ".nullable", "nullable cannot be true at the root");
+            fieldErrors.forbidden(path + ".nullable", "nullable cannot be true at the root");
         }
-        String unsupported = UnsupportedSchemaKeywords.in(schema);
+        String unsupported = UnsupportedSchemaKeywords.findError(schema);
         if (unsupported == null) {
-            List<Cause> structural = StructuralSchemaValidation.check(schema, path);
-            faults.addAll(structural);
+            List<Cause> structural = StructuralSchemaValidation.validate(schema, path);
+            fieldErrors.addAll(structural);
             if (structural.isEmpty()) {
-                faults.addAll(SchemaDefaultValidation.check(schema, path, rules));
+                fieldErrors.addAll(SchemaDefaultValidation.validate(schema, path, rules));
             }
         }
-        faults.addAll(SchemaKeywordValidation.check(schema, path));
-        faults.addAll(rules.malformed(schema, path));
-        if (faults.isEmpty() && unsupported != null) {
-            faults.invalid(path, "", unsupported);
+        fieldErrors.addAll(SchemaKeywordValidation.validate(schema, path));
+        fieldErrors.addAll(rules.validateDeclarations(schema, path));
+        if (fieldErrors.isEmpty() && unsupported != null) {
+            fieldErrors.invalid(path, "", unsupported);
         }
-        if (faults.isEmpty()) {
-            faults.addAll(rules.objections(schema, path, stored));
+        if (fieldErrors.isEmpty()) {
+            fieldErrors.addAll(rules.validateExpressions(schema, path, stored));
         }
-        return faults.causes();
+        return fieldErrors.causes();
     }
 
-    private static void root(ObjectNode schema, String path, SchemaFieldErrors faults) {
+    private static void validateRoot(
+            ObjectNode schema, String path, SchemaFieldErrors fieldErrors) {
         String type = schema.path("type").asString("");
         if (!type.isEmpty() && !type.equals("object")) {
-            faults.invalid(
+            fieldErrors.invalid(
                     path + ".type",
                     type,
                     "only \"object\" is allowed as the type at the root of the schema if the status"
@@ -123,11 +125,11 @@ final class CrdSchemaValidator {
         schema.properties().forEach(each -> fields.put(each.getKey(), each.getValue()));
         fields.values().removeIf(CrdSchemaValidator::isZero);
         if (!fields.keySet().stream().allMatch(CrdSchemaValidator::allowedAtRoot)) {
-            faults.invalidShown(
+            fieldErrors.invalidFormatted(
                     path,
                     ErrorValueFormatter.json(schema),
                     "only [%s] fields are allowed at the root of the schema if the status subresource is enabled"
-                            .formatted(String.join(" ", AT_THE_ROOT)));
+                            .formatted(String.join(" ", ALLOWED_AT_ROOT)));
         }
     }
 
@@ -140,6 +142,6 @@ final class CrdSchemaValidator {
 
     private static boolean allowedAtRoot(String name) {
         String capital = name.substring(0, 1).toUpperCase(java.util.Locale.ROOT);
-        return AT_THE_ROOT.contains(EXTENSIONS.getOrDefault(name, capital + name.substring(1)));
+        return ALLOWED_AT_ROOT.contains(EXTENSIONS.getOrDefault(name, capital + name.substring(1)));
     }
 }

@@ -7,24 +7,28 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Group and scope of a custom kind. */
+/** Validates the group and scope of a CRD. */
 final class CrdScopeValidation {
 
     private CrdScopeValidation() {}
 
-    static void check(CrdSpec spec, SchemaFieldErrors faults) {
+    static void validate(CrdSpec spec, SchemaFieldErrors fieldErrors) {
         String group = spec.json().path("group").asString("");
         List<String> wrong = NameValidation.dnsSubdomain(group);
         if (group.isEmpty()) {
-            faults.required("spec.group", "");
+            fieldErrors.required("spec.group", "");
         } else if (!wrong.isEmpty()) {
-            faults.invalid("spec.group", group, String.join(",", wrong));
+            fieldErrors.invalid("spec.group", group, String.join(",", wrong));
         } else if (!group.contains(".")) {
-            faults.invalid("spec.group", group, "should be a domain with at least one dot");
+            fieldErrors.invalid("spec.group", group, "should be a domain with at least one dot");
         }
-        oneOf(spec.json().path("scope"), List.of("Cluster", "Namespaced"), "spec.scope", faults);
+        requireOneOf(
+                spec.json().path("scope"),
+                List.of("Cluster", "Namespaced"),
+                "spec.scope",
+                fieldErrors);
         if (spec.json().path("preserveUnknownFields").asBoolean(false)) {
-            faults.invalidShown(
+            fieldErrors.invalidFormatted(
                     "spec.preserveUnknownFields",
                     "true",
                     "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in"
@@ -32,12 +36,13 @@ final class CrdScopeValidation {
         }
     }
 
-    /** Asks for one of a few values. */
-    static void oneOf(JsonNode value, List<String> supported, String field, SchemaFieldErrors faults) {
+    /** Requires the value to be one of the supported values. */
+    static void requireOneOf(
+            JsonNode value, List<String> supported, String field, SchemaFieldErrors fieldErrors) {
         if (value.asString("").isEmpty()) {
-            faults.required(field, "");
+            fieldErrors.required(field, "");
         } else if (!supported.contains(value.asString())) {
-            faults.notSupported(field, value, supported);
+            fieldErrors.notSupported(field, value, supported);
         }
     }
 }

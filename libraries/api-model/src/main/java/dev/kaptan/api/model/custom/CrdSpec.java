@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The spec of a definition with the paths that upstream's errors name. Upstream moves what all
- * versions have in common to the top of the spec before it validates: {@code
- * spec.versions[0].schema} becomes {@code spec.validation}.
+ * A CRD spec with the field paths that upstream's errors use. Before validating, upstream moves
+ * fields that are equal in all versions to the top of the spec: {@code spec.versions[0].schema}
+ * becomes {@code spec.validation}.
  */
 record CrdSpec(JsonNode json) {
 
     /**
-     * Something that a version declares.
+     * A per-version field of the spec.
      *
      * @param version the first version that has it
      */
@@ -28,23 +28,23 @@ record CrdSpec(JsonNode json) {
     }
 
     List<VersionField> schemas() {
-        return parts("schema", "validation");
+        return versionFields("schema", "validation");
     }
 
     List<VersionField> subresources() {
-        return parts("subresources", "subresources");
+        return versionFields("subresources", "subresources");
     }
 
     List<VersionField> columns() {
-        return parts("additionalPrinterColumns", "additionalPrinterColumns");
+        return versionFields("additionalPrinterColumns", "additionalPrinterColumns");
     }
 
     List<VersionField> selectableFields() {
-        return parts("selectableFields", "selectableFields");
+        return versionFields("selectableFields", "selectableFields");
     }
 
-    /** What the versions say in one field: once where all say the same. */
-    private List<VersionField> parts(String field, String common) {
+    /** Returns each version's value of a field, or a single entry if all are equal. */
+    private List<VersionField> versionFields(String field, String common) {
         List<ObjectNode> versions = versions();
         if (isCommon(field)) {
             return versions.isEmpty()
@@ -58,7 +58,9 @@ record CrdSpec(JsonNode json) {
         var parts = new ArrayList<VersionField>();
         for (int i = 0; i < versions.size(); i++) {
             ObjectNode version = versions.get(i);
-            parts.add(new VersionField(version, "spec.versions[" + i + "]." + field, version.path(field)));
+            parts.add(
+                    new VersionField(
+                            version, "spec.versions[" + i + "]." + field, version.path(field)));
         }
         return parts;
     }
@@ -66,6 +68,7 @@ record CrdSpec(JsonNode json) {
     boolean isCommon(String field) {
         List<ObjectNode> versions = versions();
         return versions.stream()
-                .allMatch(each -> SemanticEquality.of(each.path(field), versions.get(0).path(field)));
+                .allMatch(each ->
+                        SemanticEquality.isEqual(each.path(field), versions.get(0).path(field)));
     }
 }

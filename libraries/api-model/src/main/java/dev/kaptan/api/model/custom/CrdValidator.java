@@ -15,21 +15,21 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 
-/** Which CustomResourceDefinitions are accepted, and what they say where nothing is said. */
+/** Defaults and validates CustomResourceDefinitions. */
 public final class CrdValidator {
 
     private final CrdSchemaValidator schemas;
 
     /**
-     * @param rules understands {@code x-kubernetes-validations}
+     * @param rules compiles {@code x-kubernetes-validations}
      */
     public CrdValidator(ValidationRuleCompiler rules) {
         this.schemas = new CrdSchemaValidator(rules);
     }
 
-    /** Sets names, conversion and the port of a webhook in {@code definition} itself. */
-    public void applyDefaults(ObjectNode definition) {
-        ObjectNode spec = Json.ensureObject(definition, "spec");
+    /** Defaults the names, the conversion strategy and the webhook port of a CRD in place. */
+    public void applyDefaults(ObjectNode crd) {
+        ObjectNode spec = Json.ensureObject(crd, "spec");
         ObjectNode names = Json.ensureObject(spec, "names");
         String kind = names.path("kind").asString("");
         if (names.path("singular").asString("").isEmpty() && !kind.isEmpty()) {
@@ -49,13 +49,13 @@ public final class CrdValidator {
     }
 
     /**
-     * Adds the storage version to {@code status.storedVersions} of {@code definition} itself.
-     * Belongs to the preparation of each create and update, which leave the status alone otherwise.
+     * Adds the storage version to the CRD's {@code status.storedVersions} in place. Called when
+     * preparing each create and update, which otherwise leave the status unchanged.
      */
-    public void recordStorageVersion(ObjectNode definition) {
-        for (ObjectNode version : Json.objectsAt(definition, "spec", "versions")) {
+    public void recordStorageVersion(ObjectNode crd) {
+        for (ObjectNode version : Json.objectsAt(crd, "spec", "versions")) {
             if (version.path("storage").asBoolean(false)) {
-                ObjectNode status = Json.ensureObject(definition, "status");
+                ObjectNode status = Json.ensureObject(crd, "status");
                 ArrayNode stored =
                         status.get("storedVersions") instanceof ArrayNode known
                                 ? known
@@ -68,80 +68,81 @@ public final class CrdValidator {
         }
     }
 
-    /** What is wrong with a new definition, which has its defaults, beside its metadata. */
-    public List<Cause> validateCreate(ObjectNode definition) {
-        return validate(definition, null);
+    /** Validates a new, defaulted CRD, except for its metadata. */
+    public List<Cause> validateCreate(ObjectNode crd) {
+        return validate(crd, null);
     }
 
-    /**
-     * What is wrong with a changed definition. A schema that was accepted before may stay as it is.
-     */
-    public List<Cause> validateUpdate(ObjectNode definition, ObjectNode old) {
-        return validate(definition, old);
+    /** Validates an updated CRD. A previously accepted schema may remain unchanged. */
+    public List<Cause> validateUpdate(ObjectNode crd, ObjectNode old) {
+        return validate(crd, old);
     }
 
-    /** What is wrong with a definition of which only the status changed. */
-    public List<Cause> validateStatusUpdate(ObjectNode definition) {
-        var faults = new SchemaFieldErrors();
-        CrdNamesValidation.check(Json.at(definition, "status", "acceptedNames"), "status", faults);
-        return faults.causes();
+    /** Validates a status update of a CRD. */
+    public List<Cause> validateStatusUpdate(ObjectNode crd) {
+        var fieldErrors = new SchemaFieldErrors();
+        CrdNamesValidation.validate(Json.at(crd, "status", "acceptedNames"), "status", fieldErrors);
+        return fieldErrors.causes();
     }
 
-    /** Texts for Warning headers: formats that mean nothing, unless they were there before. */
-    public List<String> warnings(ObjectNode definition, @Nullable ObjectNode old) {
+    /** Returns warnings for unrecognized formats that the old CRD did not have. */
+    public List<String> warnings(ObjectNode crd, @Nullable ObjectNode old) {
         List<String> known = old == null ? List.of() : UnknownSchemaFormats.of(old);
-        return UnknownSchemaFormats.of(definition).stream()
+        return UnknownSchemaFormats.of(crd).stream()
                 .filter(format -> !known.contains(format))
                 .map(format -> "unrecognized format \"" + format + "\"")
                 .toList();
     }
 
-    private List<Cause> validate(ObjectNode definition, @Nullable ObjectNode old) {
-        var faults = new SchemaFieldErrors();
-        var spec = new CrdSpec(definition.path("spec"));
-        name(definition, faults);
-        CrdScopeValidation.check(spec, faults);
-        CrdVersionValidation.check(spec, faults);
-        schemas.check(spec, old == null ? null : new CrdSpec(old.path("spec")), faults);
-        CrdNamesValidation.required(spec.json().path("names"), faults);
-        CrdNamesValidation.check(spec.json().path("names"), "spec", faults);
-        CrdConversionValidation.check(spec.json().path("conversion"), faults);
+    private List<Cause> validate(ObjectNode crd, @Nullable ObjectNode old) {
+        var fieldErrors = new SchemaFieldErrors();
+        var spec = new CrdSpec(crd.path("spec"));
+        validateName(crd, fieldErrors);
+        CrdScopeValidation.validate(spec, fieldErrors);
+        CrdVersionValidation.validate(spec, fieldErrors);
+        schemas.validate(spec, old == null ? null : new CrdSpec(old.path("spec")), fieldErrors);
+        CrdNamesValidation.validateRequired(spec.json().path("names"), fieldErrors);
+        CrdNamesValidation.validate(spec.json().path("names"), "spec", fieldErrors);
+        CrdConversionValidation.validate(spec.json().path("conversion"), fieldErrors);
         if (old != null) {
-            immutable(definition, old, faults);
+            validateImmutableFields(crd, old, fieldErrors);
         }
-        CrdNamesValidation.check(Json.at(definition, "status", "acceptedNames"), "status", faults);
-        StoredVersionsValidation.check(definition, faults);
-        ApiApprovalValidation.check(definition, old, faults);
-        return faults.causes();
+        CrdNamesValidation.validate(Json.at(crd, "status", "acceptedNames"), "status", fieldErrors);
+        StoredVersionsValidation.validate(crd, fieldErrors);
+        ApiApprovalValidation.validate(crd, old, fieldErrors);
+        return fieldErrors.causes();
     }
 
-    private static void name(ObjectNode definition, SchemaFieldErrors faults) {
-        String name = Json.text(definition, "metadata", "name");
-        String plural = Json.text(definition, "spec", "names", "plural");
-        if (!name.equals(plural + "." + Json.text(definition, "spec", "group"))) {
-            faults.invalid("metadata.name", name, "must be spec.names.plural+\".\"+spec.group");
+    private static void validateName(ObjectNode crd, SchemaFieldErrors fieldErrors) {
+        String name = Json.text(crd, "metadata", "name");
+        String plural = Json.text(crd, "spec", "names", "plural");
+        if (!name.equals(plural + "." + Json.text(crd, "spec", "group"))) {
+            fieldErrors.invalid(
+                    "metadata.name", name, "must be spec.names.plural+\".\"+spec.group");
         }
     }
 
-    /** What names the stored objects, and their paths, stays. */
-    private static void immutable(ObjectNode definition, ObjectNode old, SchemaFieldErrors faults) {
+    /** The fields that determine the names and paths of stored objects are immutable. */
+    private static void validateImmutableFields(
+            ObjectNode crd, ObjectNode old, SchemaFieldErrors fieldErrors) {
         boolean established =
                 Json.objectsAt(old, "status", "conditions").stream()
                         .anyMatch(each ->
                                 each.path("type").asString("").equals("Established")
                                         && each.path("status").asString("").equals("True"));
         if (established) {
-            same(definition, old, faults, "spec", "scope");
-            same(definition, old, faults, "spec", "names", "kind");
+            requireUnchanged(crd, old, fieldErrors, "spec", "scope");
+            requireUnchanged(crd, old, fieldErrors, "spec", "names", "kind");
         }
-        same(definition, old, faults, "spec", "group");
-        same(definition, old, faults, "spec", "names", "plural");
+        requireUnchanged(crd, old, fieldErrors, "spec", "group");
+        requireUnchanged(crd, old, fieldErrors, "spec", "names", "plural");
     }
 
-    private static void same(ObjectNode one, ObjectNode other, SchemaFieldErrors faults, String... path) {
+    private static void requireUnchanged(
+            ObjectNode one, ObjectNode other, SchemaFieldErrors fieldErrors, String... path) {
         JsonNode value = Json.at(one, path);
-        if (!SemanticEquality.of(value, Json.at(other, path))) {
-            faults.invalid(String.join(".", path), value.asString(""), "field is immutable");
+        if (!SemanticEquality.isEqual(value, Json.at(other, path))) {
+            fieldErrors.invalid(String.join(".", path), value.asString(""), "field is immutable");
         }
     }
 }

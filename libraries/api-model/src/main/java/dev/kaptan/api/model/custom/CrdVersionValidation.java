@@ -10,44 +10,49 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Versions of a custom kind, beside their schemas. */
+/** Validates the versions of a CRD, except for their schemas. */
 final class CrdVersionValidation {
 
-    private static final int LONGEST_WARNING = 256;
+    private static final int MAX_WARNING_LENGTH = 256;
 
     private CrdVersionValidation() {}
 
-    static void check(CrdSpec spec, SchemaFieldErrors faults) {
+    static void validate(CrdSpec spec, SchemaFieldErrors fieldErrors) {
         List<ObjectNode> versions = spec.versions();
         for (int i = 0; i < versions.size(); i++) {
             String path = "spec.versions[" + i + "]";
-            name(versions.get(i), path + ".name", faults);
+            validateName(versions.get(i), path + ".name", fieldErrors);
             if (!versions.get(i).path("schema").path("openAPIV3Schema").isObject()) {
-                faults.required(path + ".schema.openAPIV3Schema", "");
+                fieldErrors.required(path + ".schema.openAPIV3Schema", "");
             }
-            deprecation(versions.get(i), path + ".deprecationWarning", faults);
+            validateDeprecation(versions.get(i), path + ".deprecationWarning", fieldErrors);
         }
         if (!versions.isEmpty()) {
-            name(versions.get(0), "spec.version", faults);
+            validateName(versions.get(0), "spec.version", fieldErrors);
         }
         long names = versions.stream().map(each -> each.path("name")).distinct().count();
         if (names < versions.size()) {
-            faults.invalidShown("spec.versions", shown(spec), "must contain unique version names");
+            fieldErrors.invalidFormatted(
+                    "spec.versions", format(spec), "must contain unique version names");
         }
         if (versions.stream().filter(each -> flag(each, "storage")).count() != 1) {
-            faults.invalidShown(
+            fieldErrors.invalidFormatted(
                     "spec.versions",
-                    shown(spec),
+                    format(spec),
                     "must have exactly one version marked as storage version");
         }
-        for (VersionField part : spec.subresources()) {
-            CrdScaleValidation.check(part.value().path("scale"), part.path() + ".scale", faults);
+        for (VersionField versionField : spec.subresources()) {
+            CrdScaleValidation.validate(
+                    versionField.value().path("scale"),
+                    versionField.path() + ".scale",
+                    fieldErrors);
         }
-        for (VersionField part : spec.columns()) {
-            PrinterColumnValidation.check(part.value(), part.path(), faults);
+        for (VersionField versionField : spec.columns()) {
+            PrinterColumnValidation.validate(
+                    versionField.value(), versionField.path(), fieldErrors);
         }
-        for (VersionField part : spec.selectableFields()) {
-            SelectableFieldValidation.check(part, faults);
+        for (VersionField versionField : spec.selectableFields()) {
+            SelectableFieldValidation.validate(versionField, fieldErrors);
         }
     }
 
@@ -55,33 +60,35 @@ final class CrdVersionValidation {
         return version.path(name).asBoolean(false);
     }
 
-    private static void name(ObjectNode version, String path, SchemaFieldErrors faults) {
+    private static void validateName(
+            ObjectNode version, String path, SchemaFieldErrors fieldErrors) {
         String name = version.path("name").asString("");
         List<String> wrong = NameValidation.dns1035Label(name);
         if (!wrong.isEmpty()) {
-            faults.invalid(path, name, String.join(",", wrong));
+            fieldErrors.invalid(path, name, String.join(",", wrong));
         }
     }
 
-    private static void deprecation(ObjectNode version, String path, SchemaFieldErrors faults) {
+    private static void validateDeprecation(
+            ObjectNode version, String path, SchemaFieldErrors fieldErrors) {
         JsonNode warning = version.path("deprecationWarning");
         if (!warning.isString()) {
             return;
         }
         String text = warning.asString();
         if (!flag(version, "deprecated")) {
-            faults.invalid(path, text, "can only be set for deprecated versions");
+            fieldErrors.invalid(path, text, "can only be set for deprecated versions");
             return;
         }
-        if (text.length() > LONGEST_WARNING) {
-            faults.invalid(path, text, "must be <= 256 characters long");
+        if (text.length() > MAX_WARNING_LENGTH) {
+            fieldErrors.invalid(path, text, "must be <= 256 characters long");
         }
         if (text.isEmpty()) {
-            faults.invalid(path, text, "must not be an empty string");
+            fieldErrors.invalid(path, text, "must not be an empty string");
         }
         for (int i = 0; i < text.length(); i++) {
             if (Character.isISOControl(text.charAt(i))) {
-                faults.invalid(
+                fieldErrors.invalid(
                         path,
                         text,
                         "must only contain printable UTF-8 characters; non-printable character"
@@ -92,14 +99,17 @@ final class CrdVersionValidation {
         }
     }
 
-    /** The versions as upstream's Go structures print, without what all of them have in common. */
-    private static String shown(CrdSpec spec) {
+    /**
+     * Formats the versions like upstream's Go structs, without the fields that all versions share.
+     */
+    private static String format(CrdSpec spec) {
         return "["
-                + String.join(",", spec.versions().stream().map(each -> shown(spec, each)).toList())
+                + String.join(
+                        ",", spec.versions().stream().map(each -> format(spec, each)).toList())
                 + "]";
     }
 
-    private static String shown(CrdSpec spec, ObjectNode version) {
+    private static String format(CrdSpec spec, ObjectNode version) {
         return "{\"Name\":"
                 + ErrorValueFormatter.json(version.path("name"))
                 + ",\"Served\":"
@@ -111,17 +121,17 @@ final class CrdVersionValidation {
                 + ",\"DeprecationWarning\":"
                 + ErrorValueFormatter.json(version.path("deprecationWarning"))
                 + ",\"Schema\":"
-                + own(spec, version, "schema")
+                + formatPerVersionField(spec, version, "schema")
                 + ",\"Subresources\":"
-                + own(spec, version, "subresources")
+                + formatPerVersionField(spec, version, "subresources")
                 + ",\"AdditionalPrinterColumns\":"
-                + own(spec, version, "additionalPrinterColumns")
+                + formatPerVersionField(spec, version, "additionalPrinterColumns")
                 + ",\"SelectableFields\":"
-                + own(spec, version, "selectableFields")
+                + formatPerVersionField(spec, version, "selectableFields")
                 + "}";
     }
 
-    private static String own(CrdSpec spec, ObjectNode version, String field) {
+    private static String formatPerVersionField(CrdSpec spec, ObjectNode version, String field) {
         return spec.isCommon(field) ? "null" : ErrorValueFormatter.json(version.path(field));
     }
 }

@@ -22,12 +22,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The schema of one version of a custom kind, made ready for its objects. Immutable and
- * thread-safe.
+ * The compiled schema of one CRD version, which prunes, defaults and validates custom resources.
+ * Immutable and thread-safe.
  */
 public final class CustomResourceSchema {
 
-    /** Faults after which upstream evaluates no rules, because they could not rely on the types. */
+    /**
+     * Error types after which upstream skips CEL rules, because the rules could not rely on the
+     * value types.
+     */
     private static final Set<String> BLOCKING =
             Set.of(
                     "FieldValueNotSupported",
@@ -48,7 +51,8 @@ public final class CustomResourceSchema {
     private final StructuralSchema resource;
     private final @Nullable CelRuleValidator rules;
 
-    private CustomResourceSchema(Schema schema, StructuralSchema root, @Nullable CelRuleValidator rules) {
+    private CustomResourceSchema(
+            Schema schema, StructuralSchema root, @Nullable CelRuleValidator rules) {
         this.schema = schema;
         this.root = root;
         this.resource = root.asResource();
@@ -56,35 +60,35 @@ public final class CustomResourceSchema {
     }
 
     /**
-     * @param openApi the {@code openAPIV3Schema} of a version whose definition was accepted
-     * @param rules understands {@code x-kubernetes-validations}
+     * @param openApi the {@code openAPIV3Schema} of a version of a valid CRD
+     * @param rules compiles {@code x-kubernetes-validations}
      */
     public static CustomResourceSchema of(ObjectNode openApi, ValidationRuleCompiler rules) {
         boolean ruled = !openApi.findValues("x-kubernetes-validations").isEmpty();
         return new CustomResourceSchema(
                 ObjectMetaSchema.resource(openApi),
                 StructuralSchema.of(openApi),
-                ruled ? rules.checker(openApi) : null);
+                ruled ? rules.compile(openApi) : null);
     }
 
-    /** The schema with {@code apiVersion}, {@code kind} and {@code metadata}. */
+    /** Returns the schema including {@code apiVersion}, {@code kind} and {@code metadata}. */
     public Schema schema() {
         return schema;
     }
 
     /**
-     * Removes what the schema does not know, and nulls that are neither allowed nor replaced by a
-     * default, from {@code object} itself. For what clients send, but not for the outcome of
-     * server-side apply, which may not have such nulls.
+     * Prunes {@code object} in place: removes unknown fields, and nulls that are neither allowed
+     * nor defaulted. Use it for client input, but not for the result of server-side apply, where
+     * such nulls are not allowed.
      *
      * @return the paths of unknown fields, such as {@code spec.ports[0].foo}, in alphabetical order
      */
     public List<String> prune(ObjectNode object) {
-        return StructuralPruning.clean(resource, object);
+        return StructuralPruning.prune(resource, object);
     }
 
     /**
-     * Sets defaults in {@code object} itself.
+     * Applies defaults to {@code object} in place.
      *
      * @return whether anything changed
      */
@@ -92,41 +96,41 @@ public final class CustomResourceSchema {
         return StructuralDefaulting.apply(root, object);
     }
 
-    /** What is wrong with a new object, beside its metadata. */
+    /** Validates a new object, except for its metadata. */
     public List<Cause> validateCreate(ObjectNode object) {
         return check(object, null).causes();
     }
 
     /**
-     * What is wrong with a changed object, beside its metadata. Values that were wrong before and
-     * did not change are let through (KEP-4008), so that this serves writes of the status as well.
+     * Validates an updated object, except for its metadata. Invalid values that did not change are
+     * accepted (ratcheting, KEP-4008), so this also works for status updates.
      */
     public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
         return check(object, old).causes();
     }
 
     /**
-     * As {@link #validateCreate} and {@link #validateUpdate}, with warnings of rules that unchanged
-     * values break.
+     * Like {@link #validateCreate} and {@link #validateUpdate}, but also returns warnings for CEL
+     * rules that unchanged values violate.
      *
      * @param old null for a new object
      */
     public ValidationResult check(ObjectNode object, @Nullable ObjectNode old) {
-        var faults = new SchemaFieldErrors();
-        faults.addAll(SchemaValueValidator.check(root, object, old, ""));
-        faults.addAll(EmbeddedResourceValidation.check(root, object, ""));
-        if (old == null || ListUniquenessValidation.check(root, old, "").isEmpty()) {
-            faults.addAll(ListUniquenessValidation.check(root, object, ""));
+        var fieldErrors = new SchemaFieldErrors();
+        fieldErrors.addAll(SchemaValueValidator.validate(root, object, old, ""));
+        fieldErrors.addAll(EmbeddedResourceValidation.validate(root, object, ""));
+        if (old == null || ListUniquenessValidation.validate(root, old, "").isEmpty()) {
+            fieldErrors.addAll(ListUniquenessValidation.validate(root, object, ""));
         }
         if (rules == null) {
-            return new ValidationResult(faults.causes(), List.of());
+            return new ValidationResult(fieldErrors.causes(), List.of());
         }
-        if (faults.causes().stream().anyMatch(cause -> BLOCKING.contains(cause.reason()))) {
-            faults.addAll(List.of(NOT_CHECKED));
-            return new ValidationResult(faults.causes(), List.of());
+        if (fieldErrors.causes().stream().anyMatch(cause -> BLOCKING.contains(cause.reason()))) {
+            fieldErrors.addAll(List.of(NOT_CHECKED));
+            return new ValidationResult(fieldErrors.causes(), List.of());
         }
-        ValidationResult verdict = rules.check(object, old);
-        faults.addAll(verdict.causes());
-        return new ValidationResult(faults.causes(), verdict.warnings());
+        ValidationResult validationResult = rules.check(object, old);
+        fieldErrors.addAll(validationResult.causes());
+        return new ValidationResult(fieldErrors.causes(), validationResult.warnings());
     }
 }

@@ -9,9 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * How lists and maps are merged ({@code x-kubernetes-list-type}, {@code x-kubernetes-map-type}).
- */
+/** Validates {@code x-kubernetes-list-type} and {@code x-kubernetes-map-type} in a CRD schema. */
 final class ListTypeValidation {
 
     private static final String LIST_TYPE = "x-kubernetes-list-type";
@@ -20,21 +18,21 @@ final class ListTypeValidation {
 
     private final JsonNode schema;
     private final String path;
-    private final SchemaFieldErrors faults;
+    private final SchemaFieldErrors fieldErrors;
 
-    private ListTypeValidation(JsonNode schema, String path, SchemaFieldErrors faults) {
+    private ListTypeValidation(JsonNode schema, String path, SchemaFieldErrors fieldErrors) {
         this.schema = schema;
         this.path = path;
-        this.faults = faults;
+        this.fieldErrors = fieldErrors;
     }
 
-    static void check(JsonNode schema, String path, SchemaFieldErrors faults) {
-        var rules = new ListTypeValidation(schema, path, faults);
+    static void validate(JsonNode schema, String path, SchemaFieldErrors fieldErrors) {
+        var rules = new ListTypeValidation(schema, path, fieldErrors);
         if (schema.hasNonNull(MAP_TYPE)) {
-            rules.kind(MAP_TYPE, "object", List.of("atomic", "granular"));
+            rules.validateExtension(MAP_TYPE, "object", List.of("atomic", "granular"));
         }
         if (schema.hasNonNull(LIST_TYPE)) {
-            rules.kind(LIST_TYPE, "array", List.of("atomic", "set", "map"));
+            rules.validateExtension(LIST_TYPE, "array", List.of("atomic", "set", "map"));
         }
         JsonNode items = schema.path("items");
         String type = schema.path(LIST_TYPE).asString("");
@@ -44,61 +42,63 @@ final class ListTypeValidation {
         }
         if (type.equals("set") || type.equals("map")) {
             if (items.path("nullable").asBoolean(false)) {
-                faults.forbidden(
+                fieldErrors.forbidden(
                         path + ".items.nullable",
                         "cannot be nullable when x-kubernetes-list-type is " + type);
             }
         }
         if (type.equals("set") && schema.path("type").asString("").equals("array")) {
-            rules.set(items);
+            rules.validateSetItems(items);
         } else if (type.equals("map")) {
-            rules.map(items);
+            rules.validateMapItems(items);
         }
     }
 
-    private void kind(String extension, String type, List<String> supported) {
+    private void validateExtension(String extension, String type, List<String> supported) {
         String found = schema.path("type").asString("");
         if (!found.equals(type)) {
             typeOrRequired("type", found, "must be " + type + " if " + extension + " is specified");
         }
         if (!supported.contains(schema.path(extension).asString(""))) {
-            faults.notSupported(path + "." + extension, schema.path(extension), supported);
+            fieldErrors.notSupported(path + "." + extension, schema.path(extension), supported);
         }
     }
 
     private void typeOrRequired(String field, String found, String detail) {
         if (found.isEmpty()) {
-            faults.required(path + "." + field, detail);
+            fieldErrors.required(path + "." + field, detail);
         } else {
-            faults.invalid(path + "." + field, found, detail);
+            fieldErrors.invalid(path + "." + field, found, detail);
         }
     }
 
-    private void set(JsonNode items) {
+    private void validateSetItems(JsonNode items) {
         String detail = "must be atomic as item of a list with x-kubernetes-list-type=set";
         String type = items.path("type").asString("");
         if (type.equals("array") && !items.path(LIST_TYPE).asString("atomic").equals("atomic")) {
-            faults.invalid(
+            fieldErrors.invalid(
                     path + ".items." + LIST_TYPE, items.path(LIST_TYPE).asString(""), detail);
         } else if (type.equals("object") && !items.path(MAP_TYPE).asString("").equals("atomic")) {
             JsonNode shown = items.path(LIST_TYPE);
-            faults.invalidShown(path + ".items." + MAP_TYPE, ErrorValueFormatter.shown(shown), detail);
+            fieldErrors.invalidFormatted(
+                    path + ".items." + MAP_TYPE, ErrorValueFormatter.format(shown), detail);
         }
     }
 
-    private void map(JsonNode items) {
+    private void validateMapItems(JsonNode items) {
         JsonNode keys = schema.path(KEYS);
         if (keys.isEmpty()) {
-            faults.required(
+            fieldErrors.required(
                     path + "." + KEYS, "must not be empty if x-kubernetes-list-type is map");
         }
         if (!items.isObject()) {
-            faults.required(path + ".items", "must have a schema if x-kubernetes-list-type is map");
+            fieldErrors.required(
+                    path + ".items", "must have a schema if x-kubernetes-list-type is map");
             return;
         }
         String type = items.path("type").asString("");
         if (!type.equals("object")) {
-            faults.invalid(
+            fieldErrors.invalid(
                     path + ".items.type",
                     type,
                     "must be object if parent array's x-kubernetes-list-type is map");
@@ -107,27 +107,27 @@ final class ListTypeValidation {
         Set<String> seen = new HashSet<>();
         for (JsonNode key : keys) {
             if (!seen.add(key.asString(""))) {
-                faults.invalidShown(
+                fieldErrors.invalidFormatted(
                         path + "." + KEYS,
                         ErrorValueFormatter.json(keys),
                         "must not contain duplicate entries");
             }
-            key(items, key.asString(""), keys);
+            validateMapKey(items, key.asString(""), keys);
         }
     }
 
-    private void key(JsonNode items, String name, JsonNode keys) {
+    private void validateMapKey(JsonNode items, String name, JsonNode keys) {
         JsonNode property = items.path("properties").path(name);
         String field = path + ".items.properties[" + name + "]";
         if (property.isMissingNode()) {
-            faults.invalidShown(
+            fieldErrors.invalidFormatted(
                     path + "." + KEYS,
                     ErrorValueFormatter.json(keys),
                     "entries must all be names of item properties");
             return;
         }
         if (List.of("array", "object").contains(property.path("type").asString(""))) {
-            faults.invalid(
+            fieldErrors.invalid(
                     field + ".type",
                     items.path("type").asString(""),
                     "must be a scalar type if parent array's x-kubernetes-list-type is map");
@@ -137,13 +137,13 @@ final class ListTypeValidation {
                         .valueStream()
                         .anyMatch(each -> each.asString("").equals(name));
         if (!required && !property.hasNonNull("default")) {
-            faults.required(
+            fieldErrors.required(
                     field + ".default",
                     "this property is in x-kubernetes-list-map-keys, so it must have a default or"
                             + " be a required property");
         }
         if (property.path("nullable").asBoolean(false)) {
-            faults.forbidden(
+            fieldErrors.forbidden(
                     field + ".nullable",
                     "this property is in x-kubernetes-list-map-keys, so it cannot be nullable");
         }

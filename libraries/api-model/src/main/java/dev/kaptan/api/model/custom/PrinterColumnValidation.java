@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** The columns that {@code kubectl get} prints. */
+/** Validates a CRD's additional printer columns, which {@code kubectl get} shows. */
 final class PrinterColumnValidation {
 
     private static final List<String> TYPES =
@@ -16,39 +16,41 @@ final class PrinterColumnValidation {
 
     private PrinterColumnValidation() {}
 
-    static void check(JsonNode columns, String path, SchemaFieldErrors faults) {
+    static void validate(JsonNode columns, String path, SchemaFieldErrors fieldErrors) {
         for (int i = 0; i < columns.size(); i++) {
-            column(columns.get(i), path + "[" + i + "]", faults);
+            validateColumn(columns.get(i), path + "[" + i + "]", fieldErrors);
         }
     }
 
-    private static void column(JsonNode column, String path, SchemaFieldErrors faults) {
+    private static void validateColumn(
+            JsonNode column, String path, SchemaFieldErrors fieldErrors) {
         if (column.path("name").asString("").isEmpty()) {
-            faults.required(path + ".name", "");
+            fieldErrors.required(path + ".name", "");
         }
         String type = column.path("type").asString("");
         String types = "must be one of " + String.join(",", TYPES);
         if (type.isEmpty()) {
-            faults.required(path + ".type", types);
+            fieldErrors.required(path + ".type", types);
         } else if (!TYPES.contains(type)) {
-            faults.invalid(path + ".type", type, types);
+            fieldErrors.invalid(path + ".type", type, types);
         }
         String format = column.path("format").asString("");
         if (!format.isEmpty() && !FORMATS.contains(format)) {
-            faults.invalid(path + ".format", format, "must be one of " + String.join(",", FORMATS));
+            fieldErrors.invalid(
+                    path + ".format", format, "must be one of " + String.join(",", FORMATS));
         }
         String jsonPath = column.path("jsonPath").asString("");
         if (jsonPath.isEmpty()) {
-            faults.required(path + ".JSONPath", "");
+            fieldErrors.required(path + ".JSONPath", "");
         } else {
-            isSimplePath(jsonPath, path + ".JSONPath", faults);
+            isSimplePath(jsonPath, path + ".JSONPath", fieldErrors);
         }
     }
 
-    /** Whether a path that is not empty starts with a dot; reports it where it does not. */
-    static boolean isSimplePath(String path, String field, SchemaFieldErrors faults) {
+    /** Returns whether a non-empty path starts with a dot, and reports an error if not. */
+    static boolean isSimplePath(String path, String field, SchemaFieldErrors fieldErrors) {
         if (!path.startsWith(".")) {
-            faults.invalid(field, path, "must be a simple json path starting with .");
+            fieldErrors.invalid(field, path, "must be a simple json path starting with .");
             return false;
         }
         return true;

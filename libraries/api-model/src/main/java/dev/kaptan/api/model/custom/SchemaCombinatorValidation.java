@@ -8,13 +8,15 @@ import tools.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Map;
 
-/** What {@code anyOf}, {@code allOf}, {@code oneOf} and {@code not} may say in a schema. */
+/**
+ * Validates the use of {@code anyOf}, {@code allOf}, {@code oneOf} and {@code not} in a CRD schema.
+ */
 final class SchemaCombinatorValidation {
 
     private static final List<String> LISTS = List.of("anyOf", "allOf", "oneOf");
 
-    /** What belongs to the structure, with the reason that upstream gives. */
-    private static final Map<String, String> STRUCTURE =
+    /** The structural keywords that combinators may not use, with upstream's message for each. */
+    private static final Map<String, String> STRUCTURAL_KEYWORDS =
             Map.ofEntries(
                     Map.entry("type", "must be empty to be structural"),
                     Map.entry("additionalProperties", "must be undefined to be structural"),
@@ -34,92 +36,106 @@ final class SchemaCombinatorValidation {
     private SchemaCombinatorValidation() {}
 
     /**
-     * @param skipAnyOf whether {@code anyOf} names the types of an int-or-string
+     * @param skipAnyOf whether {@code anyOf} lists the types of an int-or-string
      * @param skipFirst whether the {@code anyOf} in the first {@code allOf} does
      */
-    static void check(
-            JsonNode schema, boolean skipAnyOf, boolean skipFirst, String path, SchemaFieldErrors faults) {
+    static void validate(
+            JsonNode schema,
+            boolean skipAnyOf,
+            boolean skipFirst,
+            String path,
+            SchemaFieldErrors fieldErrors) {
         for (String list : LISTS) {
             JsonNode alternatives = schema.path(list);
             for (int i = 0; i < alternatives.size(); i++) {
                 if (!(skipAnyOf && list.equals("anyOf"))) {
                     boolean skip = skipFirst && list.equals("allOf") && i == 0;
                     String place = path + "." + list + "[" + i + "]";
-                    alternative(alternatives.get(i), skip, place, faults);
+                    validateAlternative(alternatives.get(i), skip, place, fieldErrors);
                 }
             }
         }
         if (schema.path("not").isObject()) {
-            alternative(schema.get("not"), false, path + ".not", faults);
+            validateAlternative(schema.get("not"), false, path + ".not", fieldErrors);
         }
     }
 
-    private static void alternative(
-            JsonNode schema, boolean skipAnyOf, String path, SchemaFieldErrors faults) {
-        check(schema, skipAnyOf, false, path, faults);
-        StructuralSchemaValidation.pattern(schema, path, faults);
+    private static void validateAlternative(
+            JsonNode schema, boolean skipAnyOf, String path, SchemaFieldErrors fieldErrors) {
+        validate(schema, skipAnyOf, false, path, fieldErrors);
+        StructuralSchemaValidation.validatePattern(schema, path, fieldErrors);
         if (schema.path("items").isObject()) {
-            alternative(schema.get("items"), false, path + ".items", faults);
+            validateAlternative(schema.get("items"), false, path + ".items", fieldErrors);
         }
         for (Map.Entry<String, JsonNode> entry : schema.path("properties").properties()) {
             String place = path + ".properties[" + entry.getKey() + "]";
-            alternative(entry.getValue(), false, place, faults);
+            validateAlternative(entry.getValue(), false, place, fieldErrors);
             if (entry.getKey().equals("metadata")) {
-                faults.forbidden(place, "must not be specified in a nested context");
+                fieldErrors.forbidden(place, "must not be specified in a nested context");
             }
         }
-        STRUCTURE.forEach((keyword, reason) -> {
+        STRUCTURAL_KEYWORDS.forEach((keyword, reason) -> {
             JsonNode value = schema.path(keyword);
             boolean off = value.isBoolean() && !value.booleanValue();
             boolean always = keyword.equals("additionalProperties") && !value.isMissingNode();
-            if (always || !off && UnsupportedSchemaKeywords.isThere(value)) {
-                faults.forbidden(path + "." + keyword, reason);
+            if (always || !off && UnsupportedSchemaKeywords.isPresent(value)) {
+                fieldErrors.forbidden(path + "." + keyword, reason);
             }
         });
     }
 
-    /** What alternatives of the root speak of has to be declared outside of them. */
-    static void declared(JsonNode schema, String path, SchemaFieldErrors faults) {
-        declared(schema, schema, path, path, faults);
+    /** Requires every field that the root's combinators mention to be declared outside them too. */
+    static void requireDeclared(JsonNode schema, String path, SchemaFieldErrors fieldErrors) {
+        requireDeclared(schema, schema, path, path, fieldErrors);
     }
 
-    private static void declared(
-            JsonNode rules, JsonNode schema, String schemaPath, String path, SchemaFieldErrors faults) {
+    private static void requireDeclared(
+            JsonNode rules,
+            JsonNode schema,
+            String schemaPath,
+            String path,
+            SchemaFieldErrors fieldErrors) {
         for (String list : LISTS) {
             JsonNode alternatives = rules.path(list);
             for (int i = 0; i < alternatives.size(); i++) {
                 String place = path + "." + list + "[" + i + "]";
-                parts(alternatives.get(i), schema, schemaPath, place, faults);
+                requireChildrenDeclared(
+                        alternatives.get(i), schema, schemaPath, place, fieldErrors);
             }
         }
         if (rules.path("not").isObject()) {
-            parts(rules.get("not"), schema, schemaPath, path + ".not", faults);
+            requireChildrenDeclared(
+                    rules.get("not"), schema, schemaPath, path + ".not", fieldErrors);
         }
     }
 
-    private static void parts(
-            JsonNode rules, JsonNode schema, String schemaPath, String path, SchemaFieldErrors faults) {
+    private static void requireChildrenDeclared(
+            JsonNode rules,
+            JsonNode schema,
+            String schemaPath,
+            String path,
+            SchemaFieldErrors fieldErrors) {
         if (schema instanceof MissingNode) {
-            faults.required(schemaPath, "because it is defined in " + path);
+            fieldErrors.required(schemaPath, "because it is defined in " + path);
             return;
         }
-        declared(rules, schema, schemaPath, path, faults);
+        requireDeclared(rules, schema, schemaPath, path, fieldErrors);
         if (rules.path("items").isObject()) {
-            parts(
+            requireChildrenDeclared(
                     rules.get("items"),
                     schema.path("items"),
                     schemaPath + ".items",
                     path + ".items",
-                    faults);
+                    fieldErrors);
         }
         for (Map.Entry<String, JsonNode> entry : rules.path("properties").properties()) {
             String place = ".properties[" + entry.getKey() + "]";
-            parts(
+            requireChildrenDeclared(
                     entry.getValue(),
                     schema.path("properties").path(entry.getKey()),
                     schemaPath + place,
                     path + place,
-                    faults);
+                    fieldErrors);
         }
     }
 }

@@ -17,57 +17,62 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
-/** Defaults have to be values that their own schema accepts, without fields that it prunes. */
+/**
+ * Validates that each default in a CRD schema satisfies its own schema and has no fields that would
+ * be pruned.
+ */
 final class SchemaDefaultValidation {
 
-    private final SchemaFieldErrors faults = new SchemaFieldErrors();
+    private final SchemaFieldErrors fieldErrors = new SchemaFieldErrors();
     private final ValidationRuleCompiler rules;
 
     private SchemaDefaultValidation(ValidationRuleCompiler rules) {
         this.rules = rules;
     }
 
-    static List<Cause> check(JsonNode schema, String path, ValidationRuleCompiler rules) {
+    static List<Cause> validate(JsonNode schema, String path, ValidationRuleCompiler rules) {
         var defaults = new SchemaDefaultValidation(rules);
-        defaults.schema(schema, path);
-        return defaults.faults.causes();
+        defaults.validateSchema(schema, path);
+        return defaults.fieldErrors.causes();
     }
 
-    private void schema(JsonNode schema, String path) {
+    private void validateSchema(JsonNode schema, String path) {
         if (schema.hasNonNull("default")) {
-            value(schema, schema.get("default"), path + ".default");
+            validateDefault(schema, schema.get("default"), path + ".default");
         }
         if (schema.path("items").isObject()) {
-            schema(schema.get("items"), path + ".items");
+            validateSchema(schema.get("items"), path + ".items");
         }
         for (Map.Entry<String, JsonNode> entry : schema.path("properties").properties()) {
-            schema(entry.getValue(), path + ".properties[" + entry.getKey() + "]");
+            validateSchema(entry.getValue(), path + ".properties[" + entry.getKey() + "]");
         }
     }
 
-    private void value(JsonNode json, JsonNode value, String field) {
+    private void validateDefault(JsonNode json, JsonNode value, String field) {
         StructuralSchema schema = StructuralSchema.of(json);
-        int before = faults.size();
-        if (!StructuralPruning.unknown(schema, value.deepCopy()).isEmpty()) {
-            faults.invalidShown(field, ErrorValueFormatter.shown(value), "must not have unknown fields");
+        int before = fieldErrors.size();
+        if (!StructuralPruning.pruneUnknown(schema, value.deepCopy()).isEmpty()) {
+            fieldErrors.invalidFormatted(
+                    field, ErrorValueFormatter.format(value), "must not have unknown fields");
         }
-        faults.addAll(EmbeddedResourceValidation.check(schema, value, field));
-        faults.addAll(ListUniquenessValidation.check(schema, value, field));
-        faults.addAll(SchemaValueValidator.check(schema, value, null, field));
-        if (faults.size() == before && !json.findValues("x-kubernetes-validations").isEmpty()) {
-            expressions(json, value, field);
+        fieldErrors.addAll(EmbeddedResourceValidation.validate(schema, value, field));
+        fieldErrors.addAll(ListUniquenessValidation.validate(schema, value, field));
+        fieldErrors.addAll(SchemaValueValidator.validate(schema, value, null, field));
+        if (fieldErrors.size() == before
+                && !json.findValues("x-kubernetes-validations").isEmpty()) {
+            validateCelRules(json, value, field);
         }
     }
 
-    /** Rules are asked about whole objects, so that the value is put into one. */
-    private void expressions(JsonNode schema, JsonNode value, String field) {
+    /** CEL rules are evaluated on whole objects, so the value is wrapped in one. */
+    private void validateCelRules(JsonNode schema, JsonNode value, String field) {
         ObjectNode whole = Json.object().put("type", "object");
         whole.putObject("properties").set("value", schema);
         ObjectNode object = Json.object();
         object.set("value", value);
-        for (Cause cause : rules.checker(whole).check(object, null).causes()) {
+        for (Cause cause : rules.compile(whole).check(object, null).causes()) {
             String place = cause.field().replaceFirst("^value", "");
-            faults.addAll(List.of(new Cause(cause.reason(), cause.message(), field + place)));
+            fieldErrors.addAll(List.of(new Cause(cause.reason(), cause.message(), field + place)));
         }
     }
 }

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 
-/** Keywords of schemas that upstream forbids, or allows in some places only. */
+/** Rejects schema keywords that upstream forbids entirely or in certain positions. */
 final class SchemaKeywordValidation {
 
     private static final List<String> TYPES =
@@ -23,12 +23,13 @@ final class SchemaKeywordValidation {
                     "$ref");
 
     /**
-     * Where a schema stands.
+     * The position of a subschema.
      *
-     * @param noDefaults why defaults are not allowed here; empty where they are
-     * @param inMetadata whether it describes type or metadata of an object
+     * @param noDefaults why defaults are not allowed here, or empty if they are
+     * @param inMetadata whether it describes an object's type or metadata fields
      */
-    private record SchemaLocation(String path, boolean root, String noDefaults, boolean inMetadata) {
+    private record SchemaLocation(
+            String path, boolean root, String noDefaults, boolean inMetadata) {
 
         SchemaLocation of(String step) {
             return new SchemaLocation(path + step, false, noDefaults, inMetadata);
@@ -43,104 +44,111 @@ final class SchemaKeywordValidation {
         }
     }
 
-    private final SchemaFieldErrors faults = new SchemaFieldErrors();
+    private final SchemaFieldErrors fieldErrors = new SchemaFieldErrors();
 
     private SchemaKeywordValidation() {}
 
-    static List<Cause> check(JsonNode schema, String path) {
+    static List<Cause> validate(JsonNode schema, String path) {
         var rules = new SchemaKeywordValidation();
-        rules.schema(schema, new SchemaLocation(path, true, "", false));
-        return rules.faults.causes();
+        rules.validateSchema(schema, new SchemaLocation(path, true, "", false));
+        return rules.fieldErrors.causes();
     }
 
-    private void schema(JsonNode schema, SchemaLocation place) {
-        keywords(schema, place);
+    private void validateSchema(JsonNode schema, SchemaLocation schemaLocation) {
+        validateKeywords(schema, schemaLocation);
         JsonNode values = schema.path("additionalProperties");
         if (!schema.path("properties").isEmpty()
                 && (values.isObject() || values.isBoolean() && !values.booleanValue())) {
-            faults.forbidden(
-                    place.path() + ".additionalProperties",
+            fieldErrors.forbidden(
+                    schemaLocation.path() + ".additionalProperties",
                     "additionalProperties and properties are mutual exclusive");
         }
         if (values.isObject()) {
-            SchemaLocation below = place.of(".additionalProperties");
-            schema(
+            SchemaLocation below = schemaLocation.of(".additionalProperties");
+            validateSchema(
                     values,
-                    place.inMetadata()
+                    schemaLocation.inMetadata()
                             ? below.withoutDefaults(
                                     " inside additionalProperties applying to object metadata")
                             : below);
         }
         for (Map.Entry<String, JsonNode> entry : schema.path("properties").properties()) {
-            schema(entry.getValue(), property(schema, entry.getKey(), place));
+            validateSchema(entry.getValue(), property(schema, entry.getKey(), schemaLocation));
         }
         for (String list : List.of("allOf", "oneOf", "anyOf")) {
             JsonNode alternatives = schema.path(list);
             for (int i = 0; i < alternatives.size(); i++) {
-                schema(alternatives.get(i), place.of("." + list + "[" + i + "]"));
+                validateSchema(alternatives.get(i), schemaLocation.of("." + list + "[" + i + "]"));
             }
         }
         for (String each : List.of("not", "items")) {
             if (schema.path(each).isObject()) {
-                schema(schema.get(each), place.of("." + each));
+                validateSchema(schema.get(each), schemaLocation.of("." + each));
             }
         }
-        ListTypeValidation.check(schema, place.path(), faults);
+        ListTypeValidation.validate(schema, schemaLocation.path(), fieldErrors);
     }
 
-    private static SchemaLocation property(JsonNode schema, String name, SchemaLocation place) {
-        SchemaLocation below = place.of(".properties[" + name + "]");
+    private static SchemaLocation property(
+            JsonNode schema, String name, SchemaLocation schemaLocation) {
+        SchemaLocation below = schemaLocation.of(".properties[" + name + "]");
         boolean resource =
-                place.root() || schema.path("x-kubernetes-embedded-resource").asBoolean(false);
+                schemaLocation.root()
+                        || schema.path("x-kubernetes-embedded-resource").asBoolean(false);
         if (!resource || !List.of("metadata", "kind", "apiVersion").contains(name)) {
             return below;
         }
-        return place.root()
+        return schemaLocation.root()
                 ? below.metadata().withoutDefaults(" in top-level " + name)
                 : below.metadata();
     }
 
-    private void keywords(JsonNode schema, SchemaLocation place) {
+    private void validateKeywords(JsonNode schema, SchemaLocation schemaLocation) {
         JsonNode type = schema.path("type");
         if (!type.asString("").isEmpty() && !TYPES.contains(type.asString())) {
-            faults.notSupported(place.path() + ".type", type, TYPES);
+            fieldErrors.notSupported(schemaLocation.path() + ".type", type, TYPES);
         }
         if (type.asString("").equals("null")) {
-            faults.forbidden(
-                    place.path() + ".type",
+            fieldErrors.forbidden(
+                    schemaLocation.path() + ".type",
                     "type cannot be set to null, use nullable as an alternative");
         }
-        if (schema.hasNonNull("default") && !place.noDefaults().isEmpty()) {
-            faults.forbidden(place.path() + ".default", "must not be set" + place.noDefaults());
+        if (schema.hasNonNull("default") && !schemaLocation.noDefaults().isEmpty()) {
+            fieldErrors.forbidden(
+                    schemaLocation.path() + ".default",
+                    "must not be set" + schemaLocation.noDefaults());
         }
         for (String keyword : FORBIDDEN) {
-            if (UnsupportedSchemaKeywords.isThere(schema.path(keyword))) {
-                faults.forbidden(place.path() + "." + keyword, keyword + " is not supported");
+            if (UnsupportedSchemaKeywords.isPresent(schema.path(keyword))) {
+                fieldErrors.forbidden(
+                        schemaLocation.path() + "." + keyword, keyword + " is not supported");
             }
         }
         if (schema.path("items").isArray() && !schema.path("items").isEmpty()) {
-            faults.forbidden(
-                    place.path() + ".items", "items must be a schema object and not an array");
+            fieldErrors.forbidden(
+                    schemaLocation.path() + ".items",
+                    "items must be a schema object and not an array");
         }
-        extensions(schema, place);
+        validateExtensions(schema, schemaLocation);
     }
 
-    private void extensions(JsonNode schema, SchemaLocation place) {
-        if (place.inMetadata() && schema.path("x-kubernetes-embedded-resource").asBoolean(false)) {
-            faults.forbidden(
-                    place.path() + ".x-kubernetes-embedded-resource",
+    private void validateExtensions(JsonNode schema, SchemaLocation schemaLocation) {
+        if (schemaLocation.inMetadata()
+                && schema.path("x-kubernetes-embedded-resource").asBoolean(false)) {
+            fieldErrors.forbidden(
+                    schemaLocation.path() + ".x-kubernetes-embedded-resource",
                     "must not be used inside of resource meta");
         }
         if (schema.path("uniqueItems").asBoolean(false)) {
-            faults.forbidden(
-                    place.path() + ".uniqueItems",
+            fieldErrors.forbidden(
+                    schemaLocation.path() + ".uniqueItems",
                     "uniqueItems cannot be set to true since the runtime complexity becomes"
                             + " quadratic");
         }
         JsonNode preserve = schema.path("x-kubernetes-preserve-unknown-fields");
         if (preserve.isBoolean() && !preserve.booleanValue()) {
-            faults.invalidShown(
-                    place.path() + ".x-kubernetes-preserve-unknown-fields",
+            fieldErrors.invalidFormatted(
+                    schemaLocation.path() + ".x-kubernetes-preserve-unknown-fields",
                     "false",
                     "must be true or undefined");
         }

@@ -10,52 +10,54 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The fields that field selectors may name (KEP-4358). */
+/** Validates a CRD's selectable fields, which field selectors may use (KEP-4358). */
 final class SelectableFieldValidation {
 
-    private static final int MOST = 8;
+    private static final int MAX_FIELDS = 8;
     private static final List<String> TYPES = List.of("string", "boolean", "integer");
 
     private SelectableFieldValidation() {}
 
-    static void check(VersionField part, SchemaFieldErrors faults) {
-        JsonNode fields = part.value();
-        if (fields.size() > MOST) {
-            faults.tooMany(part.path(), fields.size(), MOST);
+    static void validate(VersionField versionField, SchemaFieldErrors fieldErrors) {
+        JsonNode fields = versionField.value();
+        if (fields.size() > MAX_FIELDS) {
+            fieldErrors.tooMany(versionField.path(), fields.size(), MAX_FIELDS);
         }
-        JsonNode schema = Json.at(part.version(), "schema", "openAPIV3Schema");
+        JsonNode schema = Json.at(versionField.version(), "schema", "openAPIV3Schema");
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < fields.size(); i++) {
             JsonNode jsonPath = fields.get(i).path("jsonPath");
-            String field = part.path() + "[" + i + "].jsonPath";
+            String field = versionField.path() + "[" + i + "].jsonPath";
             if (jsonPath.asString("").isEmpty()) {
-                faults.required(field, "");
+                fieldErrors.required(field, "");
             } else if (!seen.add(jsonPath.asString())) {
-                faults.duplicate(field, jsonPath);
+                fieldErrors.duplicate(field, jsonPath);
             } else {
-                path(jsonPath.asString(), schema, field, faults);
+                validatePath(jsonPath.asString(), schema, field, fieldErrors);
             }
         }
     }
 
-    private static void path(String path, JsonNode schema, String field, SchemaFieldErrors faults) {
+    private static void validatePath(
+            String path, JsonNode schema, String field, SchemaFieldErrors fieldErrors) {
         JsonNode place = schema;
         if (path.contains("[")) {
-            faults.invalid(field, path, "is an invalid path: array notation is not allowed");
+            fieldErrors.invalid(field, path, "is an invalid path: array notation is not allowed");
             return;
         }
         if (!path.startsWith(".")) {
             String start = path.split("\\.", 2)[0];
-            faults.invalid(field, path, "is an invalid path: expected [ or . but got: " + start);
+            fieldErrors.invalid(
+                    field, path, "is an invalid path: expected [ or . but got: " + start);
             return;
         }
         for (String name : path.substring(1).split("\\.", -1)) {
             place = place.path("properties").path(name);
         }
         if (place.isMissingNode()) {
-            faults.invalid(field, path, "is an invalid path: does not refer to a valid field");
+            fieldErrors.invalid(field, path, "is an invalid path: does not refer to a valid field");
         } else if (!TYPES.contains(place.path("type").asString(""))) {
-            faults.invalid(
+            fieldErrors.invalid(
                     field,
                     path,
                     "must point to a field of type string, boolean or integer. Enum string fields"

@@ -9,31 +9,35 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The versions in which objects may be stored: none of them may leave the spec. */
+/**
+ * Validates a CRD's {@code status.storedVersions}: every stored version must remain in the spec.
+ */
 final class StoredVersionsValidation {
 
     private static final String FIELD = "status.storedVersions";
 
     private StoredVersionsValidation() {}
 
-    static void check(ObjectNode definition, SchemaFieldErrors faults) {
-        JsonNode stored = Json.at(definition, "status", "storedVersions");
+    static void validate(ObjectNode crd, SchemaFieldErrors fieldErrors) {
+        JsonNode stored = Json.at(crd, "status", "storedVersions");
         if (stored.isEmpty()) {
-            faults.invalidShown(FIELD, "null", "must have at least one stored version");
+            fieldErrors.invalidFormatted(FIELD, "null", "must have at least one stored version");
             return;
         }
-        List<ObjectNode> versions = Json.objectsAt(definition, "spec", "versions");
+        List<ObjectNode> versions = Json.objectsAt(crd, "spec", "versions");
         for (ObjectNode version : versions) {
             String name = version.path("name").asString("");
             if (version.path("storage").asBoolean(false) && !has(stored, name)) {
-                faults.invalidShown(
-                        FIELD, ErrorValueFormatter.shown(stored), "must have the storage version " + name);
+                fieldErrors.invalidFormatted(
+                        FIELD,
+                        ErrorValueFormatter.format(stored),
+                        "must have the storage version " + name);
             }
         }
         for (int i = 0; i < stored.size(); i++) {
             String name = stored.get(i).asString("");
             if (versions.stream().noneMatch(each -> each.path("name").asString("").equals(name))) {
-                faults.invalid(FIELD + "[" + i + "]", name, "must appear in spec.versions");
+                fieldErrors.invalid(FIELD + "[" + i + "]", name, "must appear in spec.versions");
             }
         }
     }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What makes a schema <a
+ * Validates that a schema is <a
  * href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema">structural</a>:
- * each place has a type, and alternatives only restrict what is declared outside of them.
+ * every node has a type, and combinators only restrict fields that are declared outside them.
  */
 final class StructuralSchemaValidation {
 
@@ -34,16 +34,16 @@ final class StructuralSchemaValidation {
         }
     }
 
-    private final SchemaFieldErrors faults = new SchemaFieldErrors();
+    private final SchemaFieldErrors fieldErrors = new SchemaFieldErrors();
 
     private StructuralSchemaValidation() {}
 
-    /** In alphabetical order. */
-    static List<Cause> check(JsonNode schema, String path) {
+    /** Returns the errors in alphabetical order. */
+    static List<Cause> validate(JsonNode schema, String path) {
         var rules = new StructuralSchemaValidation();
-        rules.place(schema, SchemaLevel.ROOT, path);
-        SchemaCombinatorValidation.declared(schema, path, rules.faults);
-        return rules.faults.causes().stream()
+        rules.validateNode(schema, SchemaLevel.ROOT, path);
+        SchemaCombinatorValidation.requireDeclared(schema, path, rules.fieldErrors);
+        return rules.fieldErrors.causes().stream()
                 .sorted(Comparator.comparing(cause -> cause.field() + ": " + cause.message()))
                 .toList();
     }
@@ -52,51 +52,55 @@ final class StructuralSchemaValidation {
         return schema.path(name).asBoolean(false);
     }
 
-    private void place(JsonNode schema, SchemaLevel level, String path) {
+    private void validateNode(JsonNode schema, SchemaLevel level, String path) {
         String type = schema.path("type").asString("");
         JsonNode items = schema.path("items");
         if (items.isObject()) {
-            place(items, SchemaLevel.ITEM, path + ".items");
+            validateNode(items, SchemaLevel.ITEM, path + ".items");
         } else if (type.equals("array")) {
-            faults.required(path + ".items", "must be specified");
+            fieldErrors.required(path + ".items", "must be specified");
         }
         for (Map.Entry<String, JsonNode> entry : schema.path("properties").properties()) {
-            place(entry.getValue(), SchemaLevel.FIELD, path + ".properties[" + entry.getKey() + "]");
+            validateNode(
+                    entry.getValue(),
+                    SchemaLevel.FIELD,
+                    path + ".properties[" + entry.getKey() + "]");
         }
-        additionalProperties(schema, level, path);
-        extensions(schema, path);
-        alternatives(schema, path);
-        type(schema, type, level, path);
+        validateAdditionalProperties(schema, level, path);
+        validateExtensions(schema, path);
+        validateCombinators(schema, path);
+        validateType(schema, type, level, path);
         if (level == SchemaLevel.ROOT || flag(schema, "x-kubernetes-embedded-resource")) {
-            resource(schema.path("properties"), level, path);
+            validateResourceFields(schema.path("properties"), level, path);
         }
     }
 
-    private void additionalProperties(JsonNode schema, SchemaLevel level, String path) {
+    private void validateAdditionalProperties(JsonNode schema, SchemaLevel level, String path) {
         JsonNode values = schema.path("additionalProperties");
         String field = path + ".additionalProperties";
         if (values.isMissingNode() || values.isNull()) {
             return;
         }
         if (level == SchemaLevel.ROOT) {
-            faults.forbidden(field, "must not be used at the root");
+            fieldErrors.forbidden(field, "must not be used at the root");
         }
         if (flag(schema, "x-kubernetes-embedded-resource")) {
-            faults.forbidden(field, "must not be used if x-kubernetes-embedded-resource is set");
+            fieldErrors.forbidden(
+                    field, "must not be used if x-kubernetes-embedded-resource is set");
         }
         if (values.isObject()) {
-            place(values, SchemaLevel.FIELD, field);
+            validateNode(values, SchemaLevel.FIELD, field);
         }
     }
 
-    private void extensions(JsonNode schema, String path) {
+    private void validateExtensions(JsonNode schema, String path) {
         if (flag(schema, "x-kubernetes-int-or-string")) {
             for (String other :
                     List.of(
                             "x-kubernetes-preserve-unknown-fields",
                             "x-kubernetes-embedded-resource")) {
                 if (flag(schema, other)) {
-                    faults.invalidShown(
+                    fieldErrors.invalidFormatted(
                             path + "." + other,
                             "true",
                             "must be false if x-kubernetes-int-or-string is true");
@@ -106,75 +110,78 @@ final class StructuralSchemaValidation {
         if (flag(schema, "x-kubernetes-embedded-resource")
                 && !flag(schema, "x-kubernetes-preserve-unknown-fields")
                 && schema.path("properties").isEmpty()) {
-            faults.required(
+            fieldErrors.required(
                     path + ".properties",
                     "must not be empty if x-kubernetes-embedded-resource is true without"
                             + " x-kubernetes-preserve-unknown-fields");
         }
     }
 
-    /** The alternatives of an int-or-string may name its two types, in one of two places. */
-    private void alternatives(JsonNode schema, String path) {
+    /**
+     * An int-or-string may list its two types in {@code anyOf}, either directly or in the first
+     * {@code allOf}.
+     */
+    private void validateCombinators(JsonNode schema, String path) {
         boolean any = schema.path("anyOf").equals(INT_OR_STRING);
         boolean first = schema.path("allOf").path(0).path("anyOf").equals(INT_OR_STRING);
-        SchemaCombinatorValidation.check(schema, any, first, path, faults);
-        pattern(schema, path, faults);
+        SchemaCombinatorValidation.validate(schema, any, first, path, fieldErrors);
+        validatePattern(schema, path, fieldErrors);
     }
 
-    static void pattern(JsonNode schema, String path, SchemaFieldErrors faults) {
+    static void validatePattern(JsonNode schema, String path, SchemaFieldErrors fieldErrors) {
         String pattern = schema.path("pattern").asString("");
         try {
             Re2Patterns.compile(pattern);
         } catch (IllegalArgumentException e) {
-            faults.invalid(
+            fieldErrors.invalid(
                     path + ".pattern",
                     pattern,
                     "must be a valid regular expression, but isn't: " + e.getMessage());
         }
     }
 
-    private void type(JsonNode schema, String type, SchemaLevel level, String path) {
+    private void validateType(JsonNode schema, String type, SchemaLevel level, String path) {
         String field = path + ".type";
         if (flag(schema, "x-kubernetes-embedded-resource") && !type.equals("object")) {
             String detail = "must be object if x-kubernetes-embedded-resource is true";
             if (type.isEmpty()) {
-                faults.required(field, detail);
+                fieldErrors.required(field, detail);
             } else {
-                faults.invalid(field, type, detail);
+                fieldErrors.invalid(field, type, detail);
             }
         } else if (type.isEmpty()
                 && !flag(schema, "x-kubernetes-int-or-string")
                 && !flag(schema, "x-kubernetes-preserve-unknown-fields")) {
-            faults.required(field, level.untyped);
+            fieldErrors.required(field, level.untyped);
         }
         if (level == SchemaLevel.ROOT && !type.isEmpty() && !type.equals("object")) {
-            faults.invalid(field, type, "must be object at the root");
+            fieldErrors.invalid(field, type, "must be object at the root");
         }
     }
 
-    private void resource(JsonNode properties, SchemaLevel level, String path) {
+    private void validateResourceFields(JsonNode properties, SchemaLevel level, String path) {
         Map<String, String> types =
                 Map.of("kind", "string", "apiVersion", "string", "metadata", "object");
         types.forEach((name, type) -> {
             JsonNode found = properties.path(name).path("type");
             if (properties.has(name) && !found.asString("").equals(type)) {
-                faults.invalidShown(
+                fieldErrors.invalidFormatted(
                         path + ".properties[" + name + "].type",
                         ErrorValueFormatter.quoted(found.asString("")),
                         "must be " + type);
             }
         });
         JsonNode metadata = properties.path("metadata");
-        if (level == SchemaLevel.ROOT && !onlyNames(metadata)) {
-            faults.forbidden(
+        if (level == SchemaLevel.ROOT && !restrictsOnlyNames(metadata)) {
+            fieldErrors.forbidden(
                     path + ".properties[metadata]",
                     "must not specify anything other than name and generateName, but metadata is"
                             + " implicitly specified");
         }
     }
 
-    /** Rules of values beside the two names are let pass, as upstream does. */
-    private static boolean onlyNames(JsonNode metadata) {
+    /** Like upstream, tolerates value validations next to {@code name} and {@code generateName}. */
+    private static boolean restrictsOnlyNames(JsonNode metadata) {
         List<String> names = List.of("name", "generateName");
         return metadata.path("properties").propertyNames().stream().allMatch(names::contains)
                 && !metadata.has("additionalProperties")

@@ -5,7 +5,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The schemas that stand directly within another. */
+/** Lists the direct subschemas of a schema. */
 final class SubSchemas {
 
     private SubSchemas() {}

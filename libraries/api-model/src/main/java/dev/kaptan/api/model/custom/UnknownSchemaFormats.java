@@ -8,26 +8,30 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats in schemas that are checked nowhere, which upstream warns of. */
+/**
+ * Finds unrecognized formats in a CRD's schemas. They are never validated, and upstream warns about
+ * them.
+ */
 final class UnknownSchemaFormats {
 
     private final List<String> found = new ArrayList<>();
 
     private UnknownSchemaFormats() {}
 
-    static List<String> of(ObjectNode definition) {
+    static List<String> of(ObjectNode crd) {
         var formats = new UnknownSchemaFormats();
-        new CrdSpec(definition.path("spec"))
+        new CrdSpec(crd.path("spec"))
                 .schemas()
-                .forEach(part -> formats.schema(part.value().path("openAPIV3Schema")));
+                .forEach(part -> formats.collect(part.value().path("openAPIV3Schema")));
         return List.copyOf(formats.found);
     }
 
-    private void schema(JsonNode schema) {
+    private void collect(JsonNode schema) {
         String format = schema.path("format").asString("");
-        if (!format.isEmpty() && !OpenApiFormats.isKnown(schema.path("type").asString(""), format)) {
+        if (!format.isEmpty()
+                && !OpenApiFormats.isKnown(schema.path("type").asString(""), format)) {
             found.add(format);
         }
-        SubSchemas.of(schema).forEach(this::schema);
+        SubSchemas.of(schema).forEach(this::collect);
     }
 }

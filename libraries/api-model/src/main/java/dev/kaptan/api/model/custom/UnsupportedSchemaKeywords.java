@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Keywords of JSON Schema that a structural schema cannot have at all. */
+/** Finds JSON Schema keywords that a structural schema may never use. */
 final class UnsupportedSchemaKeywords {
 
     private static final List<String> KEYWORDS =
@@ -21,10 +21,10 @@ final class UnsupportedSchemaKeywords {
 
     private UnsupportedSchemaKeywords() {}
 
-    /** What is wrong with the first place that has one; null where none has. */
-    static @Nullable String in(JsonNode schema) {
+    /** Returns the error for the first unsupported keyword, or null if there is none. */
+    static @Nullable String findError(JsonNode schema) {
         for (String keyword : KEYWORDS) {
-            if (isThere(schema.path(keyword))) {
+            if (isPresent(schema.path(keyword))) {
                 return "OpenAPIV3Schema '"
                         + keyword.replace("$schema", "schema")
                         + "' is not supported";
@@ -34,7 +34,7 @@ final class UnsupportedSchemaKeywords {
             return "OpenAPIV3Schema 'items' must be a schema, but is an array";
         }
         for (JsonNode each : SubSchemas.of(schema)) {
-            String found = in(each);
+            String found = findError(each);
             if (found != null) {
                 return found;
             }
@@ -42,7 +42,7 @@ final class UnsupportedSchemaKeywords {
         return null;
     }
 
-    static boolean isThere(JsonNode value) {
+    static boolean isPresent(JsonNode value) {
         return value.isContainer() ? !value.isEmpty() : !value.asString("").isEmpty();
     }
 }

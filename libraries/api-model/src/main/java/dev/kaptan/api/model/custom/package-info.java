@@ -1,6 +1,6 @@
 /**
- * What a CustomResourceDefinition may say and what the objects of its kind have to look like. Pure
- * functions over trees; the package never knows which definitions there are.
+ * Validation of CustomResourceDefinitions and of their custom resources. These are pure functions
+ * over JSON trees that do not know which CRDs exist.
  */
 @NullMarked
 package dev.kaptan.api.model.custom;

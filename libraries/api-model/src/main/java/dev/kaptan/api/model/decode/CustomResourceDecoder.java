@@ -15,22 +15,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decoding of objects that have no type, only the schema of a CustomResourceDefinition: the
- * metadata is typed as everywhere.
+ * Decodes custom resources, which have a CRD schema instead of a Go type. Their metadata is typed
+ * like that of any object.
  */
 final class CustomResourceDecoder {
 
     private CustomResourceDecoder() {}
 
     /**
-     * Drops unknown fields. Changes {@code tree}.
+     * Drops unknown fields from {@code tree} in place.
+     *
      * @param metadata the schema of ObjectMeta
-     * @return paths of the unknown fields, in alphabetical order
-     * @throws dev.kaptan.api.model.schema.TypeMismatchException where the metadata has wrong types
-     * @throws dev.kaptan.api.model.json.MalformedBodyException where a number is too large
+     * @return the paths of the unknown fields, in alphabetical order
+     * @throws dev.kaptan.api.model.schema.TypeMismatchException if a metadata field has the wrong
+     *     type
+     * @throws dev.kaptan.api.model.json.MalformedBodyException if a number is too large
      */
-    static List<String> decode(ObjectNode tree, CustomResourceSchema rules, @Nullable Schema metadata) {
-        GoValueNormalizer.limitNumbers(tree);
+    static List<String> decode(
+            ObjectNode tree, CustomResourceSchema rules, @Nullable Schema metadata) {
+        GoValueNormalizer.normalizeNumbers(tree);
         var unknown = new ArrayList<String>();
         if (metadata != null && tree.get("metadata") instanceof ObjectNode typed) {
             FieldTypeChecker.check(typed, metadata);

@@ -2,16 +2,16 @@ package dev.kaptan.api.model.decode;
 
 import dev.kaptan.api.model.status.ApiException;
 
-/** What a write says about fields that its kind does not have ({@code fieldValidation=}). */
+/** How a write handles unknown fields: the {@code fieldValidation} query parameter. */
 public enum FieldValidation {
     IGNORE,
     WARN,
     STRICT;
 
     /**
-     * Reads the query parameter; empty means {@code Warn}.
+     * Parses the query parameter. An empty value means {@code Warn}.
      *
-     * @throws ApiException BadRequest for another value
+     * @throws ApiException BadRequest for an unknown value
      */
     public static FieldValidation of(String parameter) {
         return switch (parameter) {

@@ -5,13 +5,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamReadConstraints;
 
 /**
- * Finds the first error of a JSON text and names it as Go's {@code encoding/json} does: upstream
- * hands its words on to users.
+ * Finds the first syntax error in JSON text and describes it as Go's {@code encoding/json} does,
+ * because upstream passes those messages to users.
  */
 final class GoJsonSyntaxChecker {
 
-    /** Deeper texts are refused for their depth, which is no error of syntax. */
-    private static final int DEEPEST = StreamReadConstraints.DEFAULT_MAX_DEPTH;
+    /** Deeper documents are rejected for their depth, which is not a syntax error. */
+    private static final int MAX_DEPTH = StreamReadConstraints.DEFAULT_MAX_DEPTH;
 
     private final byte[] text;
     private int at;
@@ -20,7 +20,7 @@ final class GoJsonSyntaxChecker {
         this.text = text;
     }
 
-    /** Ends the scan; without a message where nothing is wrong with the syntax. */
+    /** Aborts the scan. It has no message if the syntax is valid. */
     private static final class SyntaxException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -29,7 +29,7 @@ final class GoJsonSyntaxChecker {
         }
     }
 
-    /** Null where none is found. */
+    /** Returns the first syntax error, or null if there is none. */
     static @Nullable String error(byte[] text) {
         var scan = new GoJsonSyntaxChecker(text);
         try {
@@ -55,7 +55,7 @@ final class GoJsonSyntaxChecker {
     }
 
     private void container(boolean object, int depth) throws SyntaxException {
-        if (depth > DEEPEST) {
+        if (depth > MAX_DEPTH) {
             throw new SyntaxException(null);
         }
         byte end = (byte) (object ? '}' : ']');
@@ -71,7 +71,8 @@ final class GoJsonSyntaxChecker {
             }
             value(depth);
             skipSpace();
-        } while (goesOn(end, object ? "after object key:value pair" : "after array element"));
+        } while (hasNextElement(
+                end, object ? "after object key:value pair" : "after array element"));
     }
 
     private void key() throws SyntaxException {
@@ -84,7 +85,7 @@ final class GoJsonSyntaxChecker {
         expect(peek() == ':', "after object key");
     }
 
-    private boolean goesOn(byte end, String context) throws SyntaxException {
+    private boolean hasNextElement(byte end, String context) throws SyntaxException {
         boolean comma = peek() == ',';
         expect(comma || peek() == end, context);
         return comma;
@@ -102,20 +103,20 @@ final class GoJsonSyntaxChecker {
     }
 
     private void escape() throws SyntaxException {
-        boolean unicode = peekWithin() == 'u';
-        expect("bfnrt\\/\"u".indexOf(peekWithin()) >= 0, "in string escape code");
+        boolean unicode = peekInToken() == 'u';
+        expect("bfnrt\\/\"u".indexOf(peekInToken()) >= 0, "in string escape code");
         for (int digit = 0; unicode && digit < 4; digit++) {
-            expect(Character.digit(peekWithin(), 16) >= 0, "in \\u hexadecimal character escape");
+            expect(Character.digit(peekInToken(), 16) >= 0, "in \\u hexadecimal character escape");
         }
     }
 
     private void literal(String word) throws SyntaxException {
         at++;
         for (int i = 1; i < word.length(); i++) {
-            char wanted = word.charAt(i);
+            char expected = word.charAt(i);
             expect(
-                    peekWithin() == wanted,
-                    "in literal %s (expecting '%s')".formatted(word, wanted));
+                    peekInToken() == expected,
+                    "in literal %s (expecting '%s')".formatted(word, expected));
         }
     }
 
@@ -124,7 +125,7 @@ final class GoJsonSyntaxChecker {
         if (negative) {
             at++;
         }
-        boolean zero = peekWithin() == '0';
+        boolean zero = peekInToken() == '0';
         digit(negative ? "in numeric literal" : "looking for beginning of value");
         if (!zero) {
             digits();
@@ -145,7 +146,7 @@ final class GoJsonSyntaxChecker {
     }
 
     private void digit(String context) throws SyntaxException {
-        expect(isDigit(peekWithin()), context);
+        expect(isDigit(peekInToken()), context);
     }
 
     private void digits() {
@@ -158,8 +159,8 @@ final class GoJsonSyntaxChecker {
         return next >= '0' && next <= '9';
     }
 
-    private boolean is(char wanted) {
-        return at < text.length && text[at] == wanted;
+    private boolean is(char expected) {
+        return at < text.length && text[at] == expected;
     }
 
     private void skipSpace() {
@@ -175,12 +176,15 @@ final class GoJsonSyntaxChecker {
         return text[at];
     }
 
-    /** Within a number, word or escape Go takes the end for a space, which cannot stand there. */
-    private byte peekWithin() {
+    /**
+     * Inside a number, literal or escape, Go treats the end of input as a space, which is invalid
+     * there.
+     */
+    private byte peekInToken() {
         return at == text.length ? (byte) ' ' : text[at];
     }
 
-    /** Takes the next byte, which must be as it should. */
+    /** Consumes the next byte, or throws if it is not the expected one. */
     private void expect(boolean fits, String context) throws SyntaxException {
         if (!fits) {
             throw unexpected(context);
@@ -193,10 +197,10 @@ final class GoJsonSyntaxChecker {
     }
 
     private String invalid(String context) {
-        return "invalid character " + quoted(peekWithin()) + " " + context;
+        return "invalid character " + quoted(peekInToken()) + " " + context;
     }
 
-    /** One byte as a character, as Go's {@code strconv.Quote} writes it. */
+    /** Quotes one byte as a character, like Go's {@code strconv.Quote}. */
     private static String quoted(byte next) {
         char c = (char) (next & 0xff);
         String shown =

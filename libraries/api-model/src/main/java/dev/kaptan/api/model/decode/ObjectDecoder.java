@@ -27,10 +27,10 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Makes objects out of request bodies. */
+/** Decodes request bodies into API objects. */
 public final class ObjectDecoder {
 
-    /** How many bytes of a body are shown that cannot be read. */
+    /** The number of bytes of an undecodable body to show in the error. */
     private static final int EXCERPT = 30;
 
     private static final String YAML_ERRORS = "yaml: unmarshal errors:\n  ";
@@ -38,12 +38,12 @@ public final class ObjectDecoder {
     private ObjectDecoder() {}
 
     /**
-     * @param object the object, without unknown fields and nulls, in canonical form, not defaulted
-     * @param warnings one for each unknown or duplicate field where the validation warns
+     * @param object the object in canonical form, without unknown fields, nulls or defaults
+     * @param warnings one per unknown or duplicate field if field validation is {@code Warn}
      */
     public record DecodedObject(ObjectNode object, List<String> warnings) {}
 
-    /** How a body is written. */
+    /** The encoding of a request body. */
     public enum BodyFormat {
         JSON,
         YAML,
@@ -51,17 +51,17 @@ public final class ObjectDecoder {
     }
 
     /**
-     * Decodes a body that must hold an object of {@code kind}; {@code apiVersion} and {@code kind}
-     * may be missing and are then set.
+     * Decodes a body that must contain an object of {@code kind}. Missing {@code apiVersion} and
+     * {@code kind} fields are filled in.
      *
-     * @throws ApiException BadRequest, in upstream's words
+     * @throws ApiException BadRequest with upstream's message
      */
     public static DecodedObject decode(
             Kind kind, byte[] body, BodyFormat format, FieldValidation validation) {
         return decode(kind, kind.apiVersion(), body, format, validation);
     }
 
-    /** As {@link #decode}, where {@code formerVersion} stands for the kind's own. */
+    /** Like {@link #decode}, but also accepts {@code formerVersion} as the kind's API version. */
     public static DecodedObject decode(
             Kind kind,
             String formerVersion,
@@ -72,10 +72,10 @@ public final class ObjectDecoder {
         if (tree.path("apiVersion").asString("").equals(formerVersion)) {
             tree.put("apiVersion", kind.apiVersion());
         }
-        return finish(kind, tree, validation, unknown -> complaints(body, format, unknown));
+        return finish(kind, tree, validation, unknown -> strictErrors(body, format, unknown));
     }
 
-    /** As {@link #decode}, for the result of a patch. Changes {@code tree}. */
+    /** Like {@link #decode}, for the result of a patch. Modifies {@code tree}. */
     public static DecodedObject check(Kind kind, ObjectNode tree, FieldValidation validation) {
         return finish(
                 kind,
@@ -89,7 +89,7 @@ public final class ObjectDecoder {
         try {
             tree =
                     switch (format) {
-                        case JSON -> kind.typed() ? Json.parseMerging(body) : Json.parse(body);
+                        case JSON -> kind.isTyped() ? Json.parseMerging(body) : Json.parse(body);
                         case YAML -> Yaml.parse(body);
                         case PROTOBUF -> ProtobufDecoder.read(kind.definition(), body);
                     };
@@ -111,15 +111,19 @@ public final class ObjectDecoder {
         }
         throw ApiException.badRequest(
                 "the object provided is unrecognized (must be of type %s): couldn't get version/kind; json parse error: json: cannot unmarshal %s into Go value of type struct { APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; Kind string \"json:\\\"kind,omitempty\\\"\" } (%s)"
-                        .formatted(kind.kind(), TypeMismatchException.jsonType(tree), excerpt(body)));
+                        .formatted(
+                                kind.kind(), TypeMismatchException.jsonType(tree), excerpt(body)));
     }
 
-    private static @Nullable String syntaxError(byte[] body, MalformedBodyException refusal) {
+    private static @Nullable String syntaxError(byte[] body, MalformedBodyException rejection) {
         var error = GoJsonSyntaxChecker.error(body);
-        return error == null ? refusal.getMessage() : error;
+        return error == null ? rejection.getMessage() : error;
     }
 
-    /** The beginning, in hexadecimal unless it looks like JSON, as upstream shows it. */
+    /**
+     * Returns the start of the body as upstream shows it: in hexadecimal, unless it looks like
+     * JSON.
+     */
     private static String excerpt(byte[] body) {
         if (body.length == 0) {
             return "<empty>";
@@ -132,24 +136,24 @@ public final class ObjectDecoder {
         return body.length > EXCERPT ? text + " ..." : text;
     }
 
-    /** What to say of unknown fields and of keys that occur twice, in the body's order. */
-    private static List<String> complaints(byte[] body, BodyFormat format, List<String> unknown) {
+    /** Returns the messages for unknown and duplicate fields, in document order. */
+    private static List<String> strictErrors(byte[] body, BodyFormat format, List<String> unknown) {
         return switch (format) {
             case JSON ->
-                    Json.remarkableFields(body, Set.copyOf(unknown)).stream()
+                    Json.flaggedFields(body, Set.copyOf(unknown)).stream()
                             .map(field ->
-                                    field.repeated()
+                                    field.duplicate()
                                             ? "duplicate field \"" + field.path() + "\""
                                             : unknown(field.path()))
                             .toList();
             case YAML -> {
                 var lines = Yaml.duplicateKeys(body);
-                var complaints = new ArrayList<String>();
+                var strictErrors = new ArrayList<String>();
                 if (!lines.isEmpty()) {
-                    complaints.add(YAML_ERRORS + String.join("\n  ", lines));
+                    strictErrors.add(YAML_ERRORS + String.join("\n  ", lines));
                 }
-                unknown.forEach(path -> complaints.add(unknown(path)));
-                yield complaints;
+                unknown.forEach(path -> strictErrors.add(unknown(path)));
+                yield strictErrors;
             }
             case PROTOBUF -> unknown.stream().map(ObjectDecoder::unknown).toList();
         };
@@ -163,14 +167,14 @@ public final class ObjectDecoder {
             Kind kind,
             ObjectNode tree,
             FieldValidation validation,
-            UnaryOperator<List<String>> complaints) {
+            UnaryOperator<List<String>> strictErrors) {
         setKind(kind, tree);
         CustomResourceSchema schema = kind.strategy().customSchema();
         List<String> unknown;
         try {
             unknown =
                     schema == null
-                            ? fitToType(kind, tree)
+                            ? decodeTyped(kind, tree)
                             : CustomResourceDecoder.decode(
                                     tree, schema, kind.schema().property("metadata"));
         } catch (TypeMismatchException | MalformedBodyException e) {
@@ -181,8 +185,8 @@ public final class ObjectDecoder {
         }
         List<String> found =
                 schema == null
-                        ? complaints.apply(unknown)
-                        : repeatedFirst(complaints.apply(List.of()), unknown);
+                        ? strictErrors.apply(unknown)
+                        : repeatedFirst(strictErrors.apply(List.of()), unknown);
         if (validation == FieldValidation.STRICT && !found.isEmpty()) {
             throw ApiException.badRequest(
                     cannotBeHandled(kind) + "strict decoding error: " + String.join(", ", found));
@@ -190,16 +194,16 @@ public final class ObjectDecoder {
         return new DecodedObject(tree, found.stream().flatMap(ObjectDecoder::warnings).toList());
     }
 
-    /** Upstream joins the errors of YAML in one, and warns of each. */
-    private static Stream<String> warnings(String complaint) {
-        return complaint.startsWith(YAML_ERRORS)
-                ? complaint.substring(YAML_ERRORS.length()).lines().map(String::strip)
-                : Stream.of(complaint);
+    /** Upstream joins YAML errors into one error, but returns a separate warning for each. */
+    private static Stream<String> warnings(String strictError) {
+        return strictError.startsWith(YAML_ERRORS)
+                ? strictError.substring(YAML_ERRORS.length()).lines().map(String::strip)
+                : Stream.of(strictError);
     }
 
-    private static List<String> fitToType(Kind kind, ObjectNode tree) {
-        if (!kind.typed()) {
-            GoValueNormalizer.limitNumbers(tree);
+    private static List<String> decodeTyped(Kind kind, ObjectNode tree) {
+        if (!kind.isTyped()) {
+            GoValueNormalizer.normalizeNumbers(tree);
         }
         FieldTypeChecker.check(tree, kind.schema());
         List<String> unknown = UnknownFieldPruner.removeFrom(tree, kind.schema());
@@ -207,11 +211,11 @@ public final class ObjectDecoder {
         return unknown;
     }
 
-    /** Upstream's order where an object has no type. */
+    /** Lists duplicate fields first, as upstream does for unstructured objects. */
     private static List<String> repeatedFirst(List<String> repeated, List<String> unknown) {
-        var complaints = new ArrayList<>(repeated);
-        unknown.forEach(path -> complaints.add(unknown(path)));
-        return complaints;
+        var strictErrors = new ArrayList<>(repeated);
+        unknown.forEach(path -> strictErrors.add(unknown(path)));
+        return strictErrors;
     }
 
     private static String cannotBeHandled(Kind kind) {

@@ -1,4 +1,7 @@
-/** Request bodies to objects of a kind, with upstream's complaints; it never sets defaults. */
+/**
+ * Decodes request bodies into objects of a kind, with upstream's errors and warnings. This package
+ * does not apply defaults.
+ */
 @NullMarked
 package dev.kaptan.api.model.decode;
 

@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds fields that occur twice in one object, and named ones, by one pass over the tokens. */
+/** Finds duplicate fields, and fields at given paths, in one pass over the JSON tokens. */
 final class DuplicateFieldScanner {
 
     private static final class ContainerFrame {
@@ -43,7 +43,7 @@ final class DuplicateFieldScanner {
         this.paths = paths;
     }
 
-    static List<FlaggedField> of(JsonParser parser, Set<String> paths) {
+    static List<FlaggedField> scan(JsonParser parser, Set<String> paths) {
         var scan = new DuplicateFieldScanner(paths);
         for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
             scan.accept(token, parser);

@@ -6,17 +6,19 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Map;
 
-/** JSON text as Go's {@code encoding/json} writes it, for texts that upstream's clients compare. */
+/**
+ * Writes JSON like Go's {@code encoding/json}, for output that upstream's clients compare as text.
+ */
 public final class GoJson {
 
     private GoJson() {}
 
-    /** Compact text with the fields of each object in alphabetical order. */
+    /** Returns compact JSON with each object's fields in alphabetical order. */
     public static String of(JsonNode tree) {
         return escaped(sorted(tree));
     }
 
-    /** Compact text with the fields in their own order; what HTML could misread is escaped. */
+    /** Returns compact JSON in the original field order, with HTML-sensitive characters escaped. */
     public static String escaped(JsonNode tree) {
         return tree.toString()
                 .replace("<", "\\u003c")

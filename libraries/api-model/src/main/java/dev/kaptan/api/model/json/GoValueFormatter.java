@@ -4,12 +4,15 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.stream.Collectors;
 
-/** Trees as Go's {@code fmt} prints them with {@code %v}; upstream's errors show values so. */
+/**
+ * Formats trees like the {@code %v} verb of Go's {@code fmt}, which upstream's errors use for
+ * values.
+ */
 public final class GoValueFormatter {
 
     private GoValueFormatter() {}
 
-    /** {@code map[a:1 b:[x y]]}: keys in alphabetical order, texts without quotes. */
+    /** Formats a value as {@code map[a:1 b:[x y]]}, with sorted keys and unquoted strings. */
     public static String of(JsonNode value) {
         return switch (value.getNodeType()) {
             case OBJECT ->
@@ -18,7 +21,9 @@ public final class GoValueFormatter {
                             .map(entry -> entry.getKey() + ":" + of(entry.getValue()))
                             .collect(Collectors.joining(" ", "map[", "]"));
             case ARRAY ->
-                    value.valueStream().map(GoValueFormatter::of).collect(Collectors.joining(" ", "[", "]"));
+                    value.valueStream()
+                            .map(GoValueFormatter::of)
+                            .collect(Collectors.joining(" ", "[", "]"));
             case NULL, MISSING -> "<nil>";
             default -> value.asString();
         };

@@ -11,19 +11,21 @@ import java.math.BigDecimal;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Values as Go's decoder keeps them where no type tells more. */
+/** Normalizes values to match how Go's decoder represents unstructured JSON. */
 public final class GoValueNormalizer {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    private static final double LARGEST_WRITTEN_OUT = 1e21;
+    private static final double MAX_WITHOUT_EXPONENT = 1e21;
 
     private GoValueNormalizer() {}
 
     /**
-     * Makes numbers what {@code int64} and {@code float64} hold: {@code 1.0} becomes 1. Changes {@code tree}.
-     * @throws MalformedBodyException where a number is too large
+     * Converts numbers to the precision of {@code int64} and {@code float64}, so that {@code 1.0}
+     * becomes 1. Modifies {@code tree}.
+     *
+     * @throws MalformedBodyException if a number is too large
      */
-    public static void limitNumbers(ObjectNode tree) {
+    public static void normalizeNumbers(ObjectNode tree) {
         rewrite(tree, value -> value.isNumber() ? number(value) : value);
     }
 
@@ -35,10 +37,10 @@ public final class GoValueNormalizer {
         if (Double.isInfinite(number)) {
             throw MalformedBodyException.of(
                     "json: cannot unmarshal number %s into Go value of type float64"
-                            .formatted(written(value.decimalValue())));
+                            .formatted(format(value.decimalValue())));
         }
         var exact = new BigDecimal(Double.toString(number));
-        boolean whole = number == Math.rint(number) && Math.abs(number) < LARGEST_WRITTEN_OUT;
+        boolean whole = number == Math.rint(number) && Math.abs(number) < MAX_WITHOUT_EXPONENT;
         if (!whole) {
             return NODES.numberNode(exact);
         }
@@ -47,25 +49,27 @@ public final class GoValueNormalizer {
                 : NODES.numberNode(exact.toBigInteger());
     }
 
-    /** A number as a person writes it, never digit by digit where there are too many. */
-    public static String written(BigDecimal number) {
+    /**
+     * Formats a number in plain notation, or with an exponent if that would need too many digits.
+     */
+    public static String format(BigDecimal number) {
         boolean plain = number.scale() >= 0 && number.scale() < 100;
         return plain ? number.toPlainString() : number.unscaledValue() + "e" + -number.scale();
     }
 
-    /** Replaces halves of surrogate pairs, which no UTF-8 text can hold. Changes {@code tree}. */
+    /** Replaces unpaired surrogates, which UTF-8 cannot encode. Modifies {@code tree}. */
     static JsonNode replaceLoneSurrogates(JsonNode tree) {
         return rewritten(
                 tree,
                 value -> {
                     String text = value.isString() ? value.stringValue() : "";
-                    String whole = whole(text);
+                    String whole = withoutLoneSurrogates(text);
                     return whole == null ? value : NODES.stringNode(whole);
                 });
     }
 
-    /** The text with each lone surrogate replaced; null where it has none. */
-    private static @Nullable String whole(String text) {
+    /** Returns the text with each unpaired surrogate replaced, or null if it has none. */
+    private static @Nullable String withoutLoneSurrogates(String text) {
         boolean broken =
                 text.codePoints()
                         .anyMatch(

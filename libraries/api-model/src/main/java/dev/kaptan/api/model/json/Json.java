@@ -23,7 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** JSON text to trees and back, and short ways into trees. All methods are thread-safe. */
+/**
+ * Parses and writes JSON and provides shorthand accessors for trees. All methods are thread-safe.
+ */
 public final class Json {
 
     private static final JsonMapper MAPPER =
@@ -38,40 +40,41 @@ public final class Json {
     private static final ObjectWriter WRITER = MAPPER.writer();
     private static final ObjectWriter PRETTY = MAPPER.writerWithDefaultPrettyPrinter();
 
-    /** Lists, tables and reviews put so many levels around an object, or fewer. */
-    private static final int AROUND = 10;
+    /** The maximum number of nesting levels that lists, tables and reviews add around an object. */
+    private static final int MAX_WRAPPER_DEPTH = 10;
 
-    private static final ObjectWriter INNER =
+    private static final ObjectWriter EMBEDDABLE =
             JsonMapper.builder(
                             JsonFactory.builder()
                                     .streamWriteConstraints(
                                             StreamWriteConstraints.builder()
                                                     .maxNestingDepth(
                                                             StreamReadConstraints.DEFAULT_MAX_DEPTH
-                                                                    - AROUND)
+                                                                    - MAX_WRAPPER_DEPTH)
                                                     .build())
                                     .build())
                     .build()
                     .writer();
 
-    /** The first of three bytes; Jackson skips the mark, upstream refuses it. */
+    /** The first of the mark's three bytes. Jackson skips the mark, but upstream rejects it. */
     private static final byte BYTE_ORDER_MARK = (byte) 0xef;
 
     private Json() {}
 
     /**
-     * Parses a whole document; of a field that occurs twice the last one counts.
-     * @throws MalformedBodyException where the text is no JSON, naming line, column and offset
+     * Parses a complete document. If a field occurs twice, the last one wins.
+     *
+     * @throws MalformedBodyException if the text is not JSON, with the line, column and offset
      */
     public static JsonNode parse(byte[] json) {
         try {
-            return whole(READER.readTree(json), json);
+            return checkDocument(READER.readTree(json), json);
         } catch (JacksonException e) {
             throw MalformedBodyException.of(e);
         }
     }
 
-    private static JsonNode whole(JsonNode tree, byte[] json) {
+    private static JsonNode checkDocument(JsonNode tree, byte[] json) {
         if (json.length > 0 && json[0] == BYTE_ORDER_MARK) {
             throw new MalformedBodyException("a byte order mark is no JSON", 0);
         }
@@ -94,12 +97,12 @@ public final class Json {
     }
 
     /**
-     * As {@link #parse(byte[])}, but objects under a name that occurs twice are merged, as typed
+     * Like {@link #parse(byte[])}, but merges objects under a duplicate field name, as typed
      * decoding does.
      */
     public static JsonNode parseMerging(byte[] json) {
         try {
-            return whole(STRICT.readTree(json), json);
+            return checkDocument(STRICT.readTree(json), json);
         } catch (MismatchedInputException e) {
             JsonNode plain = parse(json);
             try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {
@@ -111,7 +114,7 @@ public final class Json {
         }
     }
 
-    /** As {@link #parse(byte[])}, for text. */
+    /** Like {@link #parse(byte[])}, for a string. */
     public static JsonNode parse(String json) {
         return parse(json.getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }
@@ -124,23 +127,23 @@ public final class Json {
         throw new MalformedBodyException("the document is not a JSON object", 0);
     }
 
-    /** Paths of fields that occur more than once in one object. */
+    /** Returns the paths of fields that occur more than once in the same object. */
     public static List<String> duplicateFields(byte[] json) {
-        return remarkableFields(json, Set.of()).stream().map(FlaggedField::path).toList();
+        return flaggedFields(json, Set.of()).stream().map(FlaggedField::path).toList();
     }
 
     /**
-     * A field to tell the user of.
+     * A field to report to the user.
      *
      * @param path for example {@code spec.containers[0].image}
-     * @param repeated whether it occurred in the same object before
+     * @param duplicate whether it already occurred in the same object
      */
-    public record FlaggedField(String path, boolean repeated) {}
+    public record FlaggedField(String path, boolean duplicate) {}
 
-    /** Fields that occur again in one object, and those of {@code paths}, in the text's order. */
-    public static List<FlaggedField> remarkableFields(byte[] json, Set<String> paths) {
+    /** Returns the duplicate fields and the fields listed in {@code paths}, in document order. */
+    public static List<FlaggedField> flaggedFields(byte[] json, Set<String> paths) {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {
-            return DuplicateFieldScanner.of(parser, paths);
+            return DuplicateFieldScanner.scan(parser, paths);
         } catch (JacksonException e) {
             throw MalformedBodyException.of(e);
         }
@@ -148,24 +151,25 @@ public final class Json {
 
     private static final JsonFactory FACTORY = new JsonFactory();
 
-    /** Compact UTF-8. */
+    /** Serializes a tree as compact UTF-8. */
     public static byte[] bytes(JsonNode tree) {
         return WRITER.writeValueAsBytes(tree);
     }
 
     /**
-     * As {@link #bytes}, for an object that others shall be able to read in a list.
-     * @throws MalformedBodyException where it is too deep for that
+     * Like {@link #bytes}, for an object that must remain parseable when embedded in a list.
+     *
+     * @throws MalformedBodyException if it is nested too deeply for that
      */
-    public static byte[] innerBytes(JsonNode tree) {
+    public static byte[] embeddableBytes(JsonNode tree) {
         try {
-            return INNER.writeValueAsBytes(tree);
+            return EMBEDDABLE.writeValueAsBytes(tree);
         } catch (JacksonException e) {
             throw MalformedBodyException.of("exceeded max depth");
         }
     }
 
-    /** Indented text for people. */
+    /** Serializes a tree as indented, human-readable JSON. */
     public static String pretty(JsonNode tree) {
         return PRETTY.writeValueAsString(tree);
     }
@@ -178,7 +182,10 @@ public final class Json {
         return JsonNodeFactory.instance.arrayNode();
     }
 
-    /** The node that parsing the number makes; Jackson's int and long nodes are never equal. */
+    /**
+     * Returns the node that the parser would create for the number. Jackson's int and long nodes
+     * are never equal.
+     */
     public static JsonNode number(long value) {
         boolean small = value >= Integer.MIN_VALUE && value <= Integer.MAX_VALUE;
         return small
@@ -186,7 +193,7 @@ public final class Json {
                 : JsonNodeFactory.instance.numberNode(value);
     }
 
-    /** The node at a path of field names; a missing node where there is none. */
+    /** Returns the node at a path of field names, or a missing node. */
     public static JsonNode at(JsonNode tree, String... path) {
         JsonNode node = tree;
         for (String name : path) {
@@ -195,17 +202,17 @@ public final class Json {
         return node;
     }
 
-    /** The text at a path, empty where there is none. */
+    /** Returns the string at a path, or an empty string. */
     public static String text(JsonNode tree, String... path) {
         return at(tree, path).asString("");
     }
 
-    /** The object at a path, or null. */
+    /** Returns the object at a path, or null. */
     public static @Nullable ObjectNode objectAt(JsonNode tree, String... path) {
         return at(tree, path) instanceof ObjectNode object ? object : null;
     }
 
-    /** The elements of an array at a path that are objects. */
+    /** Returns the object elements of the array at a path. */
     public static List<ObjectNode> objectsAt(JsonNode tree, String... path) {
         var found = new ArrayList<ObjectNode>();
         for (JsonNode element : at(tree, path)) {
@@ -216,7 +223,9 @@ public final class Json {
         return found;
     }
 
-    /** The object at a path, made where it is missing or null. Changes {@code tree}. */
+    /**
+     * Returns the object at a path, creating it if it is missing or null. Modifies {@code tree}.
+     */
     public static ObjectNode ensureObject(ObjectNode tree, String... path) {
         ObjectNode node = tree;
         for (String name : path) {

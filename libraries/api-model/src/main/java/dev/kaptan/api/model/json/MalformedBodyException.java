@@ -2,7 +2,7 @@ package dev.kaptan.api.model.json;
 
 import tools.jackson.core.JacksonException;
 
-/** A body in no form that can be read; the message says what was expected and where. */
+/** Thrown when a body cannot be parsed. The message says what was expected and where. */
 public final class MalformedBodyException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -29,7 +29,7 @@ public final class MalformedBodyException extends RuntimeException {
         return new MalformedBodyException(cause.getOriginalMessage() + where, offset);
     }
 
-    /** Where reading stopped, in bytes from the start; 0 where it is not known. */
+    /** Returns the byte offset at which parsing stopped, or 0 if it is unknown. */
     public long offset() {
         return offset;
     }

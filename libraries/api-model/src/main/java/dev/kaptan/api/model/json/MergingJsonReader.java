@@ -7,15 +7,15 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads a text whose objects have fields that occur twice, and merges those that are objects. */
+/** Reads JSON that has duplicate fields, merging the duplicates whose values are objects. */
 final class MergingJsonReader {
 
     private MergingJsonReader() {}
 
-    /** Reads the value that the parser stands at. */
+    /** Reads the value at the parser's current token. */
     static JsonNode read(JsonParser parser) {
         return switch (parser.currentToken()) {
-            case START_OBJECT -> into(Json.object(), parser);
+            case START_OBJECT -> readInto(Json.object(), parser);
             case START_ARRAY -> array(parser);
             case VALUE_STRING -> JsonNodeFactory.instance.stringNode(parser.getString());
             case VALUE_NUMBER_INT -> integer(parser);
@@ -27,13 +27,14 @@ final class MergingJsonReader {
         };
     }
 
-    private static JsonNode into(ObjectNode object, JsonParser parser) {
+    private static JsonNode readInto(ObjectNode object, JsonParser parser) {
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = parser.currentName();
             boolean merges =
                     parser.nextToken() == JsonToken.START_OBJECT
                             && object.get(name) instanceof ObjectNode;
-            object.set(name, merges ? into((ObjectNode) object.get(name), parser) : read(parser));
+            object.set(
+                    name, merges ? readInto((ObjectNode) object.get(name), parser) : read(parser));
         }
         return object;
     }

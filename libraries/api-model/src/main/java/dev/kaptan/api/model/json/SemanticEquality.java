@@ -8,45 +8,45 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Equality as upstream's {@code equality.Semantic}: what is empty is the same as what is missing,
- * and numbers are compared by value. Clients drop empty lists and maps when they write back what
- * they read, and that must not count as a change.
+ * Compares trees like upstream's {@code equality.Semantic}: empty equals missing, and numbers are
+ * compared by value. Clients drop empty lists and maps in a read-modify-write, and that must not
+ * count as a change.
  */
 public final class SemanticEquality {
 
     private SemanticEquality() {}
 
-    public static boolean of(@Nullable JsonNode one, @Nullable JsonNode other) {
-        if (one == null || nothing(one)) {
-            return other == null || nothing(other);
+    public static boolean isEqual(@Nullable JsonNode one, @Nullable JsonNode other) {
+        if (one == null || isEmpty(one)) {
+            return other == null || isEmpty(other);
         }
         if (other == null || one.getNodeType() != other.getNodeType()) {
             return false;
         }
         return switch (one.getNodeType()) {
-            case OBJECT -> objects(one, other);
-            case ARRAY -> arrays(one, other);
+            case OBJECT -> objectsEqual(one, other);
+            case ARRAY -> arraysEqual(one, other);
             case NUMBER -> one.decimalValue().compareTo(other.decimalValue()) == 0;
             default -> one.equals(other);
         };
     }
 
-    private static boolean nothing(JsonNode node) {
+    private static boolean isEmpty(JsonNode node) {
         return node.isMissingNode() || node.isNull() || node.isContainer() && node.isEmpty();
     }
 
-    private static boolean objects(JsonNode one, JsonNode other) {
+    private static boolean objectsEqual(JsonNode one, JsonNode other) {
         Set<String> names = new HashSet<>(one.propertyNames());
         names.addAll(other.propertyNames());
-        return names.stream().allMatch(name -> of(one.get(name), other.get(name)));
+        return names.stream().allMatch(name -> isEqual(one.get(name), other.get(name)));
     }
 
-    private static boolean arrays(JsonNode one, JsonNode other) {
+    private static boolean arraysEqual(JsonNode one, JsonNode other) {
         if (one.size() != other.size()) {
             return false;
         }
         for (int i = 0; i < one.size(); i++) {
-            if (!of(one.get(i), other.get(i))) {
+            if (!isEqual(one.get(i), other.get(i))) {
                 return false;
             }
         }

@@ -9,11 +9,14 @@ import tools.jackson.dataformat.yaml.util.StringQuotingChecker;
 
 import java.util.List;
 
-/** YAML text to trees and back. All methods are thread-safe. */
+/** Parses and writes YAML. All methods are thread-safe. */
 public final class Yaml {
 
     private static final YAMLMapper MAPPER =
-            YAMLMapper.builder(YAMLFactory.builder().stringQuotingChecker(new Yaml11QuotingChecker()).build())
+            YAMLMapper.builder(
+                            YAMLFactory.builder()
+                                    .stringQuotingChecker(new Yaml11QuotingChecker())
+                                    .build())
                     .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
                     .enable(YAMLWriteFeature.MINIMIZE_QUOTES)
                     .enable(YAMLWriteFeature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
@@ -22,9 +25,7 @@ public final class Yaml {
 
     private Yaml() {}
 
-    /**
-     * Quotes what {@link YamlScalarResolver} would not take for a text.
-     */
+    /** Quotes strings that {@link YamlScalarResolver} would parse as another type. */
     private static final class Yaml11QuotingChecker extends StringQuotingChecker.Default {
         private static final long serialVersionUID = 1L;
 
@@ -42,8 +43,8 @@ public final class Yaml {
     }
 
     /**
-     * @param duplicateKeys lines such as {@code line 4: key "a" already set in map}, for every
-     *     repeated key
+     * @param duplicateKeys one message per repeated key, such as {@code line 4: key "a" already set
+     *     in map}
      */
     public record ParsedYaml(JsonNode tree, List<String> duplicateKeys) {
         public ParsedYaml {
@@ -51,14 +52,16 @@ public final class Yaml {
         }
     }
 
-    /** As {@link #parse}, with what is odd about the text. */
+    /** Like {@link #parse}, but also returns the duplicate keys. */
     public static ParsedYaml read(byte[] yaml) {
         return YamlReader.read(yaml);
     }
 
     /**
-     * Parses the first document, by YAML 1.1 as upstream does. Of a key that occurs twice the last one counts.
-     * @throws MalformedBodyException where the text is no YAML
+     * Parses the first document as YAML 1.1, like upstream. If a key occurs twice, the last one
+     * wins.
+     *
+     * @throws MalformedBodyException if the text is not YAML
      */
     public static JsonNode parse(byte[] yaml) {
         return YamlReader.read(yaml).tree();
@@ -72,14 +75,12 @@ public final class Yaml {
         throw new MalformedBodyException("the document is not a YAML mapping", 0);
     }
 
-    /**
-     * Those of {@link ParsedYaml}.
-     */
+    /** Returns the duplicate key messages described in {@link ParsedYaml}. */
     public static List<String> duplicateKeys(byte[] yaml) {
         return YamlReader.read(yaml).duplicateKeys();
     }
 
-    /** Block-style UTF-8. */
+    /** Serializes a tree as block-style UTF-8 YAML. */
     public static byte[] bytes(JsonNode tree) {
         return MAPPER.writeValueAsBytes(tree);
     }

@@ -27,16 +27,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the first document of a text, with anchors and merge keys, as upstream's parser does. */
+/**
+ * Reads the first document of a YAML stream, with anchors and merge keys, as upstream's parser
+ * does.
+ */
 final class YamlReader {
 
     private static final String TAGS = "tag:yaml.org,2002:";
 
-    /** How many characters aliases may bring; a few hundred bytes could ask for gigabytes. */
-    private static final long MOST_REPEATED = 3 * 1024 * 1024;
+    /**
+     * The maximum number of characters that aliases may expand to. Otherwise a few hundred bytes
+     * could expand to gigabytes.
+     */
+    private static final long MAX_ALIAS_EXPANSION = 3 * 1024 * 1024;
 
-    /** What a node costs beside its text. */
-    private static final int NODE = 16;
+    /** The cost of a node in addition to its text. */
+    private static final int NODE_OVERHEAD = 16;
 
     private final Iterator<Event> events;
     private final Map<Anchor, JsonNode> anchors = new HashMap<>();
@@ -50,7 +56,7 @@ final class YamlReader {
     }
 
     /**
-     * @throws MalformedBodyException where the text is no YAML
+     * @throws MalformedBodyException if the text is not YAML
      */
     static Yaml.ParsedYaml read(byte[] yaml) {
         var reader = new YamlReader(yaml);
@@ -92,7 +98,8 @@ final class YamlReader {
                     case ScalarEvent scalar -> scalar(scalar);
                     case SequenceStartEvent start -> sequence();
                     case MappingStartEvent start -> mapping();
-                    default -> throw MalformedBodyException.of("did not find expected node content");
+                    default ->
+                            throw MalformedBodyException.of("did not find expected node content");
                 };
         ((NodeEvent) event).getAnchor().ifPresent(anchor -> anchors.put(anchor, node));
         return node;
@@ -108,8 +115,8 @@ final class YamlReader {
     }
 
     private void count(JsonNode node) {
-        repeated += NODE + (node.isString() ? node.stringValue().length() : 0);
-        if (repeated > MOST_REPEATED) {
+        repeated += NODE_OVERHEAD + (node.isString() ? node.stringValue().length() : 0);
+        if (repeated > MAX_ALIAS_EXPANSION) {
             throw MalformedBodyException.of("document contains excessive aliasing");
         }
         for (Map.Entry<String, JsonNode> entry : node.properties()) {
@@ -181,7 +188,8 @@ final class YamlReader {
         } else if (value.isArray() && value.valueStream().allMatch(JsonNode::isObject)) {
             value.valueStream().toList().reversed().forEach(each -> merge(object, each));
         } else {
-            throw MalformedBodyException.of("map merge requires map or sequence of maps as the value");
+            throw MalformedBodyException.of(
+                    "map merge requires map or sequence of maps as the value");
         }
     }
 }

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a plain scalar means. Upstream reads YAML 1.1: {@code yes} is true, {@code 010} is 8. Times
- * and sexagesimal numbers are texts to it.
+ * Resolves plain scalars by the YAML 1.1 rules that upstream uses: {@code yes} is true and {@code
+ * 010} is 8. Timestamps and sexagesimal numbers remain strings.
  */
 final class YamlScalarResolver {
 
@@ -29,8 +29,8 @@ final class YamlScalarResolver {
     private static final Pattern FLOAT =
             Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
 
-    /** Nobody means more; reading thousands of digits takes long. */
-    private static final int LONGEST_NUMBER = 400;
+    /** No real number is longer, and parsing thousands of digits is slow. */
+    private static final int MAX_NUMBER_LENGTH = 400;
 
     private YamlScalarResolver() {}
 
@@ -47,17 +47,17 @@ final class YamlScalarResolver {
 
     private static @Nullable JsonNode number(String text) {
         String plain = text.replace("_", "");
-        if (plain.length() > LONGEST_NUMBER) {
+        if (plain.length() > MAX_NUMBER_LENGTH) {
             return null;
         }
         Matcher integer = INTEGER.matcher(plain);
         if (integer.matches()) {
-            return whole(integer);
+            return parseInteger(integer);
         }
-        return FLOAT.matcher(plain).matches() ? fraction(Double.parseDouble(plain)) : null;
+        return FLOAT.matcher(plain).matches() ? floatNode(Double.parseDouble(plain)) : null;
     }
 
-    private static JsonNode whole(Matcher integer) {
+    private static JsonNode parseInteger(Matcher integer) {
         BigInteger value = BigInteger.ZERO;
         for (int i = 0; i < RADIX.length; i++) {
             if (integer.group(i + 2) != null) {
@@ -67,15 +67,15 @@ final class YamlScalarResolver {
         return node(integer.group(1).equals("-") ? value.negate() : value);
     }
 
-    /** The node that parsing the same number in JSON makes. */
+    /** Returns the node that parsing the same number as JSON would create. */
     private static JsonNode node(BigInteger value) {
         return value.bitLength() < Long.SIZE
                 ? Json.number(value.longValue())
                 : NODES.numberNode(value);
     }
 
-    /** A floating-point number without a fraction is written as an integer on the way to JSON. */
-    private static @Nullable JsonNode fraction(double value) {
+    /** A floating-point number without a fraction becomes an integer in JSON. */
+    private static @Nullable JsonNode floatNode(double value) {
         if (Double.isInfinite(value)) {
             return null;
         }

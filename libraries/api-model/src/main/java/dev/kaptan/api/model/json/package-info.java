@@ -1,4 +1,4 @@
-/** JSON and YAML text to trees and back; it never knows what a tree means. */
+/** Converts between JSON or YAML text and trees. This package knows nothing about API semantics. */
 @NullMarked
 package dev.kaptan.api.model.json;
 

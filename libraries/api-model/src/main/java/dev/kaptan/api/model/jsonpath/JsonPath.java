@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The JSONPath of printer columns: {@code .spec.replicas}, {@code .items[0]}, {@code [*]}, {@code
- * ['a.b']}, negative indices, {@code ..name} and filters such as {@code
+ * A compiled JSONPath for printer columns. Supports {@code .spec.replicas}, {@code .items[0]},
+ * {@code [*]}, {@code ['a.b']}, negative indexes, {@code ..name} and filters such as {@code
  * [?(@.type=="Ready")].status}.
  */
 public final class JsonPath {
@@ -19,27 +19,30 @@ public final class JsonPath {
     }
 
     /**
-     * @throws IllegalArgumentException where the path is malformed; says where
+     * @throws IllegalArgumentException if the path is malformed, with the offset of the error
      */
     public static JsonPath compile(String path) {
         return new JsonPath(new JsonPathParser(path).parse());
     }
 
-    /** All values that the path finds, in document order, without nulls. */
+    /** Returns all matching values in document order, excluding nulls. */
     public List<JsonNode> find(JsonNode tree) {
         return findAll(tree).stream().filter(node -> !node.isNull()).toList();
     }
 
-    /** As {@link #find}, with nulls. */
+    /** Like {@link #find}, but includes nulls. */
     public List<JsonNode> findAll(JsonNode tree) {
         List<JsonNode> found = List.of(tree);
         for (JsonPathStep step : steps) {
-            found = found.stream().flatMap(step::of).toList();
+            found = found.stream().flatMap(step::select).toList();
         }
         return found;
     }
 
-    /** What is found as kubectl prints it: scalars as text, others as JSON, joined by commas. */
+    /**
+     * Formats the matches as kubectl does: scalars as text and other values as JSON, joined by
+     * commas.
+     */
     public String print(JsonNode tree) {
         return find(tree).stream()
                 .map(node -> node.isContainer() ? node.toString() : node.asString(""))

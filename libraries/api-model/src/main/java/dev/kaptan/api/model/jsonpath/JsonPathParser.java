@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a path's steps off its text. */
+/** Parses a JSONPath expression into steps. */
 final class JsonPathParser {
 
     private static final Pattern FILTER =
@@ -57,7 +57,7 @@ final class JsonPathParser {
         return name.equals("*") ? new JsonPathStep.Wildcard() : new JsonPathStep.Field(name);
     }
 
-    /** A name up to the next dot or bracket; a backslash escapes a dot. */
+    /** Reads a name up to the next dot or bracket. A backslash escapes a dot. */
     private String name() {
         var name = new StringBuilder();
         while (at < text.length() && ".[".indexOf(text.charAt(at)) < 0) {

@@ -7,14 +7,14 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One step from a value to values within it. */
+/** One step of a JSONPath, which selects values nested in a value. */
 sealed interface JsonPathStep {
 
-    Stream<JsonNode> of(JsonNode node);
+    Stream<JsonNode> select(JsonNode node);
 
     record Field(String name) implements JsonPathStep {
         @Override
-        public Stream<JsonNode> of(JsonNode node) {
+        public Stream<JsonNode> select(JsonNode node) {
             JsonNode value = node.get(name);
             return value == null ? Stream.empty() : Stream.of(value);
         }
@@ -22,40 +22,47 @@ sealed interface JsonPathStep {
 
     record Index(int index) implements JsonPathStep {
         @Override
-        public Stream<JsonNode> of(JsonNode node) {
+        public Stream<JsonNode> select(JsonNode node) {
             JsonNode value =
                     node.isArray() ? node.get(index < 0 ? node.size() + index : index) : null;
             return value == null ? Stream.empty() : Stream.of(value);
         }
     }
 
-    /** All elements of an array or values of an object. */
+    /** Selects all elements of an array or all values of an object. */
     record Wildcard() implements JsonPathStep {
         @Override
-        public Stream<JsonNode> of(JsonNode node) {
+        public Stream<JsonNode> select(JsonNode node) {
             return node.valueStream();
         }
     }
 
-    /** The node and everything within it. */
+    /** Selects the node and all its descendants. */
     record Descendants() implements JsonPathStep {
         @Override
-        public Stream<JsonNode> of(JsonNode node) {
-            return Stream.concat(Stream.of(node), node.valueStream().flatMap(this::of));
+        public Stream<JsonNode> select(JsonNode node) {
+            return Stream.concat(Stream.of(node), node.valueStream().flatMap(this::select));
         }
     }
 
-    /** Elements for which a comparison holds; without an operator, those that have the path. */
-    record Filter(List<JsonPathStep> path, String operator, @Nullable JsonNode expected) implements JsonPathStep {
+    /**
+     * Selects the elements that satisfy a comparison or, without an operator, that have the path.
+     */
+    record Filter(List<JsonPathStep> path, String operator, @Nullable JsonNode expected)
+            implements JsonPathStep {
         @Override
-        public Stream<JsonNode> of(JsonNode node) {
-            return node.valueStream().filter(this::holds);
+        public Stream<JsonNode> select(JsonNode node) {
+            return node.valueStream().filter(this::matches);
         }
 
-        private boolean holds(JsonNode element) {
+        private boolean matches(JsonNode element) {
             List<JsonNode> found = List.of(element);
             for (JsonPathStep step : path) {
-                found = found.stream().flatMap(step::of).filter(node -> !node.isNull()).toList();
+                found =
+                        found.stream()
+                                .flatMap(step::select)
+                                .filter(node -> !node.isNull())
+                                .toList();
             }
             return found.stream().anyMatch(this::compares);
         }

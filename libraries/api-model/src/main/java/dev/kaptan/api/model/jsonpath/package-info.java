@@ -1,6 +1,4 @@
-/**
- * The part of JSONPath that printer columns and subresource paths need; it never changes a tree.
- */
+/** The read-only subset of JSONPath that printer columns and subresource paths need. */
 @NullMarked
 package dev.kaptan.api.model.jsonpath;
 

@@ -14,80 +14,82 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Finds values that do not look as upstream wants them in fields of a type. */
+/** Validates fields of built-in types against the formats that upstream requires. */
 final class FieldFormatValidation {
 
     private static final FieldRuleTable FIELDS = FieldRuleTable.read("field-formats.txt");
 
-    private static final int LONGEST_DRIVER_NAME = 63;
+    private static final int MAX_DRIVER_NAME_LENGTH = 63;
 
     private FieldFormatValidation() {}
 
-    /** The fields that have a format, as {@code io.k8s.api.core.v1.HostAlias.ip}. */
+    /** Returns the fields that have a format, such as {@code io.k8s.api.core.v1.HostAlias.ip}. */
     static Set<String> known() {
         return FIELDS.names();
     }
 
     /**
      * @param type the full name of the object's type
-     * @param prefix of the object's fields, {@code spec.}
+     * @param prefix the path prefix of the object's fields, such as {@code spec.}
      */
-    static void check(String type, ObjectNode object, String prefix, FieldErrors errors) {
+    static void validate(String type, ObjectNode object, String prefix, FieldErrors errors) {
         for (FieldRule field : FIELDS.of(type)) {
             JsonNode value = object.path(field.name());
             if (!value.isMissingNode()) {
-                check(field.word(), value, prefix + field.name(), errors);
+                validate(field.qualifier(), value, prefix + field.name(), errors);
             }
         }
     }
 
-    private static void check(String format, JsonNode value, String path, FieldErrors errors) {
+    private static void validate(String format, JsonNode value, String path, FieldErrors errors) {
         switch (format) {
-            case "labels" -> errors.addAll(ObjectMetaValidation.labels(value, path));
+            case "labels" -> errors.addAll(ObjectMetaValidation.validateLabels(value, path));
             case "pairs" -> {
                 if (value.isEmpty()) {
                     errors.required(path, "must contain at least one key/value pair");
                 }
             }
-            case "secret" -> secret(value, path, errors);
-            case "selector" -> LabelSelectorValidation.check(value, path, errors);
-            case "volume-mode" -> volumeMode(value.asString(""), path, errors);
-            default -> text(format, value.asString(""), path, errors);
+            case "secret" -> validateSecretReference(value, path, errors);
+            case "selector" -> LabelSelectorValidation.validate(value, path, errors);
+            case "volume-mode" -> validateVolumeMode(value.asString(""), path, errors);
+            default -> validateString(format, value.asString(""), path, errors);
         }
     }
 
-    private static void secret(JsonNode reference, String path, FieldErrors errors) {
+    private static void validateSecretReference(
+            JsonNode reference, String path, FieldErrors errors) {
         for (String field : List.of("name", "namespace")) {
             String value = reference.path(field).asString("");
             if (value.isEmpty()) {
                 errors.required(path + "." + field);
             } else {
                 String format = field.equals("name") ? "subdomain" : "label";
-                errors.invalid(path + "." + field, value, objections(format, value));
+                errors.invalid(path + "." + field, value, formatErrors(format, value));
             }
         }
     }
 
-    private static void volumeMode(String mode, String path, FieldErrors errors) {
+    private static void validateVolumeMode(String mode, String path, FieldErrors errors) {
         List<String> modes = List.of("Block", "Filesystem");
         if (!modes.contains(mode)) {
             errors.notSupported(path, mode, modes);
         }
     }
 
-    private static void text(String format, String value, String path, FieldErrors errors) {
+    private static void validateString(
+            String format, String value, String path, FieldErrors errors) {
         boolean alsoEmpty = format.endsWith("!");
         if (value.isEmpty() && !alsoEmpty) {
             return;
         }
-        if (format.equals("driver") && value.length() > LONGEST_DRIVER_NAME) {
-            errors.tooLong(path, LONGEST_DRIVER_NAME);
+        if (format.equals("driver") && value.length() > MAX_DRIVER_NAME_LENGTH) {
+            errors.tooLong(path, MAX_DRIVER_NAME_LENGTH);
         }
         String name = alsoEmpty ? format.substring(0, format.length() - 1) : format;
-        errors.invalid(path, value, objections(name, value));
+        errors.invalid(path, value, formatErrors(name, value));
     }
 
-    private static List<String> objections(String format, String value) {
+    private static List<String> formatErrors(String format, String value) {
         return switch (format) {
             case "absolute-path" ->
                     value.startsWith("/") ? List.of() : List.of("must be an absolute path");

@@ -13,19 +13,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Facts about fields, read off a file beside this class. Each line names a type and its fields; a
- * word behind a colon says more about a field.
+ * Per-field validation rules, loaded from a class path resource. Each line lists a type and its
+ * fields, each with an optional qualifier after a colon.
  *
- * @param fields by the full name of the type, {@code io.k8s.api.core.v1.HostAlias}
+ * @param fields the rules by full type name, such as {@code io.k8s.api.core.v1.HostAlias}
  */
 record FieldRuleTable(Map<String, List<FieldRule>> fields) {
 
     /**
-     * A field of a type.
+     * The entry for one field.
      *
-     * @param word what the line says about it; empty where it says nothing
+     * @param qualifier the qualifier after the colon, or empty
      */
-    record FieldRule(String name, String word) {
+    record FieldRule(String name, String qualifier) {
         private static FieldRule read(String text) {
             int colon = text.indexOf(':');
             return colon < 0
@@ -51,7 +51,7 @@ record FieldRuleTable(Map<String, List<FieldRule>> fields) {
     private static void read(String line, Map<String, List<FieldRule>> fields) {
         List<String> words = List.of(line.split(" "));
         var found = new ArrayList<FieldRule>();
-        words.subList(1, words.size()).forEach(word -> found.add(FieldRule.read(word)));
+        words.subList(1, words.size()).forEach(qualifier -> found.add(FieldRule.read(qualifier)));
         String type = words.getFirst();
         String owner = type.startsWith("meta.") ? "io.k8s.apimachinery.pkg.apis." : "io.k8s.api.";
         fields.put(owner + type, List.copyOf(found));
@@ -61,7 +61,7 @@ record FieldRuleTable(Map<String, List<FieldRule>> fields) {
         return fields.getOrDefault(type, List.of());
     }
 
-    /** All fields, as {@code io.k8s.api.core.v1.HostAlias.ip}. */
+    /** Returns all field names, such as {@code io.k8s.api.core.v1.HostAlias.ip}. */
     Set<String> names() {
         return fields.entrySet().stream()
                 .flatMap(type -> type.getValue().stream().map(f -> type.getKey() + "." + f.name()))

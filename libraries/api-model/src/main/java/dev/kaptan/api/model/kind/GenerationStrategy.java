@@ -2,16 +2,19 @@ package dev.kaptan.api.model.kind;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** The kind without status whose generation counts the changes of everything but metadata. */
+/**
+ * The strategy for kinds without a status whose generation increments on every change outside the
+ * metadata.
+ */
 public class GenerationStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        StrategySteps.firstGeneration(object);
+        StrategySteps.initGeneration(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        StrategySteps.countGeneration(object, old);
+        StrategySteps.bumpGenerationIfChanged(object, old);
     }
 }

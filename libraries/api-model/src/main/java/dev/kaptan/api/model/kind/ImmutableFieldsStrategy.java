@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The strategy of a kind whose declaration names fields that never change.
+ * The strategy for a kind whose declaration lists immutable fields.
  *
  * @param paths dotted paths, for example {@code spec.selector}
  */
@@ -27,7 +27,7 @@ public record ImmutableFieldsStrategy(List<String> paths) implements KindStrateg
         for (String path : paths) {
             String[] names = path.split("\\.");
             JsonNode value = Json.at(object, names);
-            if (!SemanticEquality.of(value, Json.at(old, names))) {
+            if (!SemanticEquality.isEqual(value, Json.at(old, names))) {
                 errors.immutable(path, value.isString() ? value.asString() : value);
             }
         }

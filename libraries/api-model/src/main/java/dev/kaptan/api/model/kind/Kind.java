@@ -9,15 +9,17 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * A kind of object, declared as a CustomResourceDefinition is.
+ * Describes an API kind, with much the same information as a CustomResourceDefinition.
  *
  * @param group empty for the core group
- * @param plural the resource's name in paths; empty for kinds that are only bodies (DeleteOptions)
- * @param verbs {@code create delete deletecollection get list patch update watch}, those it has
+ * @param plural the resource name in URL paths; empty for kinds that are only used as bodies
+ *     (DeleteOptions)
+ * @param verbs the supported subset of {@code create delete deletecollection get list patch update
+ *     watch}
  * @param storagePath the part of storage keys between {@code /registry/} and the namespace, for
- *     example {@code services/specs}; empty where nothing is stored
- * @param showsDeleted whether a deletion answers with the object rather than a Status
- * @param schema reads itself on first use
+ *     example {@code services/specs}; empty if the kind is not stored
+ * @param returnsDeletedObject whether a delete returns the object instead of a Status
+ * @param schema loaded on first use
  */
 public record Kind(
         String group,
@@ -31,7 +33,7 @@ public record Kind(
         String listKind,
         List<String> verbs,
         String storagePath,
-        boolean showsDeleted,
+        boolean returnsDeletedObject,
         List<Subresource> subresources,
         List<PrinterColumn> columns,
         List<SelectableField> selectableFields,
@@ -48,7 +50,7 @@ public record Kind(
         selectableFields = List.copyOf(selectableFields);
     }
 
-    /** The same declaration with another strategy. */
+    /** Returns a copy with another strategy. */
     public Kind with(KindStrategy other) {
         return new Kind(
                 group,
@@ -62,7 +64,7 @@ public record Kind(
                 listKind,
                 verbs,
                 storagePath,
-                showsDeleted,
+                returnsDeletedObject,
                 subresources,
                 columns,
                 selectableFields,
@@ -71,22 +73,28 @@ public record Kind(
                 other);
     }
 
-    /** {@code apps/v1}, or {@code v1} in the core group. */
+    /** Returns the API version, such as {@code apps/v1}, or {@code v1} for the core group. */
     public String apiVersion() {
         return group.isEmpty() ? version : group + "/" + version;
     }
 
-    /** {@code deployments.apps}, or {@code pods} in the core group. */
+    /**
+     * Returns the group-qualified resource, such as {@code deployments.apps}, or {@code pods} for
+     * the core group.
+     */
     public String qualifiedResource() {
         return group.isEmpty() ? plural : plural + "." + group;
     }
 
-    /** Whether upstream decodes objects into a Go type; those of custom kinds stay trees. */
-    public boolean typed() {
+    /**
+     * Returns whether upstream decodes this kind into a Go type. Custom resources stay
+     * unstructured.
+     */
+    public boolean isTyped() {
         return !schema.definition().isEmpty();
     }
 
-    public boolean has(String verb) {
+    public boolean supportsVerb(String verb) {
         return verbs.contains(verb);
     }
 
@@ -101,7 +109,7 @@ public record Kind(
                 .orElse(null);
     }
 
-    /** Whether the object is of this kind by its {@code apiVersion} and {@code kind}. */
+    /** Returns whether the object's {@code apiVersion} and {@code kind} match this kind. */
     public boolean describes(ObjectNode object) {
         return object.path("kind").asString("").equals(kind)
                 && object.path("apiVersion").asString("").equals(apiVersion());

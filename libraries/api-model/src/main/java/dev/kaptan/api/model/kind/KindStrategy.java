@@ -13,46 +13,51 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the declaration of a kind cannot say: upstream's registry strategies. Implementations have
- * no state. Methods named {@code prepare...} and {@code applyDefaults} change their first argument;
- * {@code old} is never changed. Validation sees defaulted objects.
+ * Kind-specific behavior that a declaration cannot express, like upstream's registry strategies.
+ * Implementations are stateless. The {@code prepare...} methods and {@code applyDefaults} modify
+ * their first argument, but never {@code old}. Validation receives defaulted objects.
  */
 public interface KindStrategy {
 
-    /** The strategy of a kind whose declaration says everything. */
+    /** The strategy for kinds that need no specific behavior. */
     KindStrategy PLAIN = new KindStrategy() {};
 
-    /** Defaults that depend on other fields; runs after those of the schema. */
+    /** Applies defaults that depend on other fields. Runs after the schema's defaults. */
     default void applyDefaults(ObjectNode object) {}
 
-    /** Drops what users may not set on creation (status), sets the first generation. */
+    /**
+     * Drops fields that users may not set on create, such as the status, and initializes the
+     * generation.
+     */
     default void prepareForCreate(ObjectNode object) {}
 
     /**
-     * Keeps what users may not change through the main resource (status), counts the generation.
+     * Restores fields that users may not change through the main resource, such as the status, and
+     * increments the generation.
      */
     default void prepareForUpdate(ObjectNode object, ObjectNode old) {}
 
-    /** Keeps everything but status. */
+    /** Restores everything except the status. */
     default void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {}
 
     /**
-     * What a subresource may change of the object that it shows, for example {@code approval}; null
-     * where it shows something else, or is not served.
+     * Returns the strategy of a subresource that exposes the object itself, such as {@code
+     * approval}. Returns null if the subresource exposes another kind or is not served.
      */
-    default @Nullable SubresourceStrategy part(String subresource) {
+    default @Nullable SubresourceStrategy subresourceStrategy(String subresource) {
         return null;
     }
 
-    /** What is wrong with a name; most kinds take DNS subdomains. */
-    default List<String> nameObjections(String name) {
+    /** Returns the validation errors of a name. Most kinds require a DNS subdomain. */
+    default List<String> validateName(String name) {
         return NameValidation.dnsSubdomain(name);
     }
 
     /**
-     * Whether an object without a name gets one that says nothing, as upstream's LimitRanges do.
+     * Returns whether the server generates an arbitrary name for an object without one, as upstream
+     * does for LimitRanges.
      */
-    default boolean namedByServer() {
+    default boolean generatesMissingName() {
         return false;
     }
 
@@ -69,44 +74,43 @@ public interface KindStrategy {
     }
 
     /**
-     * Gives an object that was found valid the form in which it is stored. Changes {@code object};
-     * is not called for writes to subresources.
+     * Converts a validated object to its canonical stored form. Modifies {@code object}. Not called
+     * for subresource writes.
      */
     default void canonicalize(ObjectNode object) {}
 
-    /** Texts for Warning headers on writes that succeed. */
+    /** Returns the messages for the Warning headers of a successful write. */
     default List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
         return List.of();
     }
 
     /** Whether a PUT of an object that does not exist creates it. */
-    default boolean createsOnUpdate() {
+    default boolean allowsCreateOnUpdate() {
         return false;
     }
 
-    /** Whether an update without resourceVersion is taken. */
-    default boolean updatesUnconditionally() {
+    /** Returns whether an update without a resourceVersion is accepted. */
+    default boolean allowsUnconditionalUpdate() {
         return true;
     }
 
     /**
-     * How long a deletion waits for someone else to finish the object, in seconds; null where
-     * objects are deleted at once. 0 deletes at once as well.
+     * Returns the deletion grace period in seconds. Null or 0 means immediate deletion.
      *
-     * @param requested the client's {@code gracePeriodSeconds}, null where it gave none
+     * @param requested the client's {@code gracePeriodSeconds}, or null if it gave none
      */
     default @Nullable Long gracePeriodSeconds(ObjectNode object, @Nullable Long requested) {
         return null;
     }
 
     /**
-     * Shows on an object that a client deletes it, or holds it until something is done. Changes
-     * {@code object}, which has its deletion timestamp; is called for the first deletion only.
+     * Marks an object as being deleted or adds a finalizer to it. Modifies {@code object}, whose
+     * deletion timestamp is already set. Called only for the first delete request.
      */
     default void prepareForDeletion(ObjectNode object, ObjectNode old, Instant now) {}
 
     /**
-     * What happens to dependents where a deletion does not say ({@code background}, {@code
+     * Returns the propagation policy for deletes that specify none ({@code background} or {@code
      * orphan}).
      */
     default PropagationPolicy defaultPropagation() {
@@ -121,40 +125,41 @@ public interface KindStrategy {
     }
 
     /**
-     * The form that another group or version shares storage in; see {@link StorageConversion}.
+     * Returns the conversion to the group and version that this kind is stored as. See {@link
+     * StorageConversion}.
      */
-    default @Nullable StorageConversion storedForm() {
+    default @Nullable StorageConversion storageConversion() {
         return null;
     }
 
-    /** Whether finalizers must be standard ones or name a domain. */
-    default boolean qualifiesFinalizers() {
+    /** Returns whether finalizers must be standard or domain-qualified names. */
+    default boolean requiresQualifiedFinalizers() {
         return true;
     }
 
-    /** What every client of a version hears that should use another; empty for most. */
-    default String deprecation() {
+    /** Returns the warning sent to every client of a deprecated version, or an empty string. */
+    default String deprecationWarning() {
         return "";
     }
 
-    /** The schema that users wrote; null for built-in kinds, whose objects have types. */
+    /** Returns the schema from the CRD, or null for built-in kinds. */
     default @Nullable CustomResourceSchema customSchema() {
         return null;
     }
 
     /**
-     * Brings an object from the store to what its schema says today. Changes {@code stored}.
+     * Adapts an object read from storage to the current schema. Modifies {@code stored}.
      *
      * @return whether anything changed
      */
-    default boolean revise(ObjectNode stored) {
+    default boolean coerceStored(ObjectNode stored) {
         return false;
     }
 
     /**
-     * OpenAPI definitions that the kind brings along, by name, with references to built-in ones.
+     * Returns the kind's own OpenAPI definitions by name. They may refer to built-in definitions.
      */
-    default Map<String, ObjectNode> definitions() {
+    default Map<String, ObjectNode> openApiDefinitions() {
         return Map.of();
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** A set of kinds, in the order that discovery shows them. Immutable. */
+/** An immutable set of kinds, in discovery order. */
 public final class Kinds {
 
     private record ResourceKey(String group, String version, String plural) {}
@@ -22,7 +22,7 @@ public final class Kinds {
     private final Map<String, List<String>> versions = new LinkedHashMap<>();
 
     /**
-     * @throws IllegalArgumentException where two kinds have the same group, version and kind
+     * @throws IllegalArgumentException if two kinds have the same group, version and kind
      */
     public Kinds(Collection<Kind> kinds) {
         all = List.copyOf(kinds);
@@ -43,33 +43,33 @@ public final class Kinds {
         }
     }
 
-    /** These kinds and further ones, for example those of CustomResourceDefinitions. */
+    /** Returns a set with additional kinds, such as those of CRDs. */
     public Kinds plus(Collection<Kind> more) {
         var together = new ArrayList<>(all);
         together.addAll(more);
         return new Kinds(together);
     }
 
-    /** These kinds but those that the predicate finds. */
-    public Kinds without(Predicate<Kind> gone) {
-        return new Kinds(all.stream().filter(gone.negate()).toList());
+    /** Returns a set without the kinds that match the predicate. */
+    public Kinds without(Predicate<Kind> excluded) {
+        return new Kinds(all.stream().filter(excluded.negate()).toList());
     }
 
     public List<Kind> all() {
         return all;
     }
 
-    /** The kind behind a path, or null. */
+    /** Returns the kind with this group, version and resource name, or null. */
     public @Nullable Kind byResource(String group, String version, String plural) {
         return byResource.get(new ResourceKey(group, version, plural));
     }
 
-    /** The kind of a body, or null. */
+    /** Returns the kind with this group, version and kind name, or null. */
     public @Nullable Kind byKind(String group, String version, String kind) {
         return byKind.get(new KindKey(group, version, kind));
     }
 
-    /** The kind of a body by its {@code apiVersion}, or null. */
+    /** Returns the kind with this {@code apiVersion} and kind name, or null. */
     public @Nullable Kind byApiVersion(String apiVersion, String kind) {
         int slash = apiVersion.indexOf('/');
         return slash < 0
@@ -77,17 +77,19 @@ public final class Kinds {
                 : byKind(apiVersion.substring(0, slash), apiVersion.substring(slash + 1), kind);
     }
 
-    /** Groups that have resources, upstream's most preferred first; the core group is "". */
+    /**
+     * Returns the groups that have resources, in upstream's priority order. The core group is "".
+     */
     public List<String> groups() {
         return List.copyOf(versions.keySet());
     }
 
-    /** Versions of a group that have resources, the preferred one first. */
+    /** Returns the versions of a group that have resources, the preferred one first. */
     public List<String> versions(String group) {
         return List.copyOf(versions.getOrDefault(group, List.of()));
     }
 
-    /** Kinds of a group and version that have a resource. */
+    /** Returns the kinds of a group and version that are served as resources. */
     public List<Kind> resources(String group, String version) {
         return byResource.values().stream()
                 .filter(kind -> kind.group().equals(group) && kind.version().equals(version))

@@ -14,12 +14,15 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** The steps of a write that the engine takes for every kind: metadata, schema, then strategy. */
+/**
+ * Runs the defaulting and validation steps of a write for any kind: metadata, then schema, then
+ * strategy.
+ */
 public final class ObjectValidation {
 
     private ObjectValidation() {}
 
-    /** Sets all defaults. Changes {@code object}. */
+    /** Applies all defaults. Modifies {@code object}. */
     public static void applyDefaults(Kind kind, ObjectNode object) {
         CustomResourceSchema rules = kind.strategy().customSchema();
         if (rules == null) {
@@ -30,11 +33,11 @@ public final class ObjectValidation {
         kind.strategy().applyDefaults(object);
     }
 
-    /** What is wrong with a new object, which has its defaults, name and namespace. */
+    /** Validates a new object whose defaults, name and namespace are already set. */
     public static List<Cause> validateCreate(Kind kind, ObjectNode object) {
         var errors = new FieldErrors();
         ObjectMetaValidation.validateCreate(
-                object, kind.namespaced(), kind.strategy()::nameObjections, errors);
+                object, kind.namespaced(), kind.strategy()::validateName, errors);
         checkFinalizers(kind, object, errors);
         checkSchema(kind, object, null, errors);
         errors.addAll(kind.strategy().validateCreate(object));
@@ -42,29 +45,29 @@ public final class ObjectValidation {
         return errors.causes();
     }
 
-    /** What is wrong with a changed object. */
+    /** Validates an updated object. */
     public static List<Cause> validateUpdate(Kind kind, ObjectNode object, ObjectNode old) {
         var errors = new FieldErrors();
         ObjectMetaValidation.validateUpdate(object, old, errors);
         checkFinalizers(kind, object, errors);
         checkSchema(kind, object, old, errors);
-        errors.addAll(added(kind, kind.strategy().validateUpdate(object, old), old));
+        errors.addAll(newErrors(kind, kind.strategy().validateUpdate(object, old), old));
         checkRequired(kind, object, old, errors);
         return errors.causes();
     }
 
     /**
-     * Leaves out what is wrong with the stored object as well: it is older than the rule, and its
-     * owner must be able to change, repair and delete it.
+     * Omits errors that the stored object has too. Such an object predates the rule, and its owner
+     * must still be able to update, fix and delete it.
      */
-    private static List<Cause> added(Kind kind, List<Cause> causes, ObjectNode old) {
+    private static List<Cause> newErrors(Kind kind, List<Cause> causes, ObjectNode old) {
         if (causes.isEmpty() || kind.strategy().customSchema() != null) {
             return causes;
         }
         return without(causes, kind.strategy().validateCreate(old));
     }
 
-    /** What is wrong with an object whose status changed. */
+    /** Validates a status update. */
     public static List<Cause> validateStatusUpdate(Kind kind, ObjectNode object, ObjectNode old) {
         var errors = new FieldErrors();
         ObjectMetaValidation.validateUpdate(object, old, errors);
@@ -78,25 +81,25 @@ public final class ObjectValidation {
     }
 
     private static void checkFinalizers(Kind kind, ObjectNode object, FieldErrors errors) {
-        if (kind.strategy().qualifiesFinalizers()) {
-            ObjectMetaValidation.fullyQualifiedFinalizers(object, errors);
+        if (kind.strategy().requiresQualifiedFinalizers()) {
+            ObjectMetaValidation.requireQualifiedFinalizers(object, errors);
         }
     }
 
     private static void checkRequired(
             Kind kind, ObjectNode object, @Nullable ObjectNode old, FieldErrors errors) {
         if (kind.strategy().customSchema() == null) {
-            RequiredFieldValidation.check(kind.schema(), object, old, errors);
+            RequiredFieldValidation.validate(kind.schema(), object, old, errors);
         }
     }
 
-    private static List<Cause> enumerated(Kind kind, ObjectNode object) {
+    private static List<Cause> enumErrors(Kind kind, ObjectNode object) {
         var errors = new FieldErrors();
-        EnumValidation.check(object, kind.schema(), errors);
+        EnumValidation.validate(object, kind.schema(), errors);
         return errors.causes();
     }
 
-    /** The causes that are not known yet. */
+    /** Returns the causes that are not in {@code known}. */
     public static List<Cause> without(List<Cause> causes, List<Cause> known) {
         var old = new HashSet<>(known);
         return causes.stream().filter(cause -> !old.contains(cause)).toList();
@@ -106,11 +109,11 @@ public final class ObjectValidation {
             Kind kind, ObjectNode object, @Nullable ObjectNode old, FieldErrors errors) {
         CustomResourceSchema rules = kind.strategy().customSchema();
         if (rules == null) {
-            List<Cause> unknown = enumerated(kind, object);
+            List<Cause> unknown = enumErrors(kind, object);
             errors.addAll(
                     old == null || unknown.isEmpty()
                             ? unknown
-                            : without(unknown, enumerated(kind, old)));
+                            : without(unknown, enumErrors(kind, old)));
         } else {
             errors.addAll(
                     old == null ? rules.validateCreate(object) : rules.validateUpdate(object, old));

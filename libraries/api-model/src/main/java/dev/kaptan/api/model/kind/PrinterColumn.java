@@ -7,27 +7,35 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A column of a kind's Table.
+ * A column of a kind's Table output.
  *
- * @param type {@code string}, {@code integer}, {@code number}, {@code boolean}, {@code date}
- * @param format OpenAPI format, {@code name} for the column that identifies the row
- * @param priority 0 always shown, 1 shown in wide output
+ * @param type {@code string}, {@code integer}, {@code number}, {@code boolean} or {@code date}
+ * @param format the OpenAPI format, or {@code name} for the column that identifies the row
+ * @param priority 0 to always show the column, 1 to show it only in wide output
  */
 public record PrinterColumn(
-        String name, String type, String format, String description, int priority, CellSource source) {
+        String name,
+        String type,
+        String format,
+        String description,
+        int priority,
+        CellSource source) {
 
-    /** Where a cell's value comes from. */
+    /** The source of a cell's value. */
     public sealed interface CellSource {
         /**
-         * A JSONPath such as {@code .spec.replicas}, and what is shown where it finds nothing; null
-         * for nothing.
+         * A JSONPath such as {@code .spec.replicas}, with an optional fallback that is shown if the
+         * path matches nothing.
          */
-        record BuiltInPath(String jsonPath, @Nullable JsonNode otherwise) implements CellSource {}
+        record BuiltInPath(String jsonPath, @Nullable JsonNode fallback) implements CellSource {}
 
-        /** A JSONPath of a CustomResourceDefinition; the column's type decides what is shown. */
+        /**
+         * A JSONPath from a CustomResourceDefinition. The column's type determines how the value is
+         * shown.
+         */
         record CrdPath(JsonPath path) implements CellSource {}
 
-        /** A function of the table package, by name. */
+        /** A named function from the table package. */
         record ComputedValue(String function) implements CellSource {}
     }
 }

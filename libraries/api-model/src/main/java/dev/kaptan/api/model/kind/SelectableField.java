@@ -4,19 +4,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A field that field selectors may name.
+ * A field that field selectors may use.
  *
- * @param label what selectors say, for example {@code spec.nodeName}
- * @param paths dotted paths tried in this order; the first value that is not empty counts
- * @param otherwise the value where no path has one
+ * @param label the name used in selectors, for example {@code spec.nodeName}
+ * @param paths dotted paths, tried in order until one has a non-empty value
+ * @param fallback the value to use if none has
  */
-public record SelectableField(String label, java.util.List<String> paths, String otherwise) {
+public record SelectableField(String label, java.util.List<String> paths, String fallback) {
 
     public SelectableField {
         paths = java.util.List.copyOf(paths);
     }
 
-    /** The field's value as selectors compare it. */
+    /** Returns the field's value for selector matching. */
     public String valueOf(ObjectNode object) {
         for (String path : paths) {
             JsonNode node = object;
@@ -28,6 +28,6 @@ public record SelectableField(String label, java.util.List<String> paths, String
                 return text;
             }
         }
-        return otherwise;
+        return fallback;
     }
 }

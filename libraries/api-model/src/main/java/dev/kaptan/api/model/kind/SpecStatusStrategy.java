@@ -2,18 +2,21 @@ package dev.kaptan.api.model.kind;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** The ordinary kind with spec and status, whose generation counts the changes of its spec. */
+/**
+ * The strategy for ordinary kinds with a spec and a status. The generation increments when the spec
+ * changes.
+ */
 public class SpecStatusStrategy extends StatusStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
         super.prepareForCreate(object);
-        StrategySteps.firstGeneration(object);
+        StrategySteps.initGeneration(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         super.prepareForUpdate(object, old);
-        StrategySteps.countGeneration(object, old);
+        StrategySteps.bumpGenerationIfChanged(object, old);
     }
 }

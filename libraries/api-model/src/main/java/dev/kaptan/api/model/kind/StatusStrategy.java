@@ -3,8 +3,8 @@ package dev.kaptan.api.model.kind;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The kind whose status has a path of its own: status is dropped on creation and kept on updates,
- * and a status update changes nothing else but metadata.
+ * The strategy for kinds with a status subresource. A create drops the status, an update keeps the
+ * old status, and a status update changes only the status and metadata.
  */
 public class StatusStrategy implements KindStrategy {
 
@@ -15,13 +15,13 @@ public class StatusStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        StrategySteps.keep(object, old, "status");
+        StrategySteps.restoreField(object, old, "status");
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
-        StrategySteps.keep(object, old, "spec");
-        StrategySteps.keepMetadata(object, old, "labels");
-        StrategySteps.keepMetadata(object, old, "generation");
+        StrategySteps.restoreField(object, old, "spec");
+        StrategySteps.restoreMetadataField(object, old, "labels");
+        StrategySteps.restoreMetadataField(object, old, "generation");
     }
 }

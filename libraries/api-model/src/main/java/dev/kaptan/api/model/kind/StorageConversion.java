@@ -5,8 +5,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * How a kind that shares storage with another is written there: {@code events.k8s.io/v1} events are
- * stored as core {@code v1} events. Functions are pure.
+ * Converts a kind to and from the group and version that it is stored as. For example, {@code
+ * events.k8s.io/v1} Events are stored as core {@code v1} Events. The methods are pure.
  */
 public interface StorageConversion {
 
@@ -14,14 +14,17 @@ public interface StorageConversion {
 
     String version();
 
-    /** The served form of a stored object. */
+    /** Converts a stored object to the served version. */
     ObjectNode fromStored(ObjectNode stored);
 
-    /** Many at once, in their order: some forms ask somebody else for each conversion. */
+    /**
+     * Converts several objects in one batch and keeps their order, because some conversions need an
+     * external call.
+     */
     default List<ObjectNode> fromStored(List<ObjectNode> stored) {
         return stored.stream().map(this::fromStored).toList();
     }
 
-    /** The stored form of a served object. */
+    /** Converts a served object to the storage version. */
     ObjectNode toStored(ObjectNode served);
 }

@@ -6,18 +6,18 @@ import dev.kaptan.api.model.json.SemanticEquality;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Steps that strategies of kinds with spec and status share. */
+/** Common steps of the strategies for kinds with a spec and a status. */
 public final class StrategySteps {
 
     private StrategySteps() {}
 
-    /** Drops a status that the client sent; types with a status always show one. */
+    /** Replaces the client's status with an empty one, because such kinds always have a status. */
     public static void resetStatus(ObjectNode object) {
         object.putObject("status");
     }
 
-    /** Puts a field back to what it was. */
-    public static void keep(ObjectNode object, ObjectNode old, String field) {
+    /** Restores a field to its old value. */
+    public static void restoreField(ObjectNode object, ObjectNode old, String field) {
         JsonNode value = old.get(field);
         if (value == null) {
             object.remove(field);
@@ -26,28 +26,32 @@ public final class StrategySteps {
         }
     }
 
-    /** Puts a field of the metadata back to what it was. */
-    public static void keepMetadata(ObjectNode object, ObjectNode old, String field) {
+    /** Restores a metadata field to its old value. */
+    public static void restoreMetadataField(ObjectNode object, ObjectNode old, String field) {
         ObjectNode before = Json.objectAt(old, "metadata");
         if (before != null || object.has("metadata")) {
-            keep(
+            restoreField(
                     Json.ensureObject(object, "metadata"),
                     before == null ? Json.object() : before,
                     field);
         }
     }
 
-    public static void firstGeneration(ObjectNode object) {
+    public static void initGeneration(ObjectNode object) {
         setGeneration(object, 1);
     }
 
-    /** Counts the generation up where a field other than metadata and status changed. */
-    public static void countGeneration(ObjectNode object, ObjectNode old) {
+    /** Increments the generation if a field other than the metadata and status changed. */
+    public static void bumpGenerationIfChanged(ObjectNode object, ObjectNode old) {
         long before = Json.at(old, "metadata", "generation").asLong(0);
-        setGeneration(object, SemanticEquality.of(wishes(object), wishes(old)) ? before : before + 1);
+        setGeneration(
+                object,
+                SemanticEquality.isEqual(desiredState(object), desiredState(old))
+                        ? before
+                        : before + 1);
     }
 
-    private static ObjectNode wishes(ObjectNode object) {
+    private static ObjectNode desiredState(ObjectNode object) {
         ObjectNode copy = Json.object();
         copy.setAll(object);
         return copy.without(java.util.List.of("metadata", "status", "apiVersion", "kind"));

@@ -3,14 +3,15 @@ package dev.kaptan.api.model.kind;
 import java.util.List;
 
 /**
- * A path below an object such as {@code pods/log}.
+ * A subresource such as {@code pods/log}.
  *
- * @param name {@code status}, {@code scale}, {@code log} ...
- * @param group group of the kind that it takes and answers; empty for core and for the parent's
- * @param version version of that kind
- * @param kind the kind that it takes and answers, for discovery
- * @param verbs {@code get}, {@code patch}, {@code update}, {@code create}
- * @param scale the paths that {@code scale} works on; null for others
+ * @param name for example {@code status}, {@code scale} or {@code log}
+ * @param group the group of its request and response kind; empty for the core group and for the
+ *     parent's group
+ * @param version the version of that kind
+ * @param kind its request and response kind, for discovery
+ * @param verbs any of {@code get}, {@code patch}, {@code update} and {@code create}
+ * @param scale the field paths of the {@code scale} subresource; null for others
  */
 public record Subresource(
         String name,
@@ -25,10 +26,10 @@ public record Subresource(
     }
 
     /**
-     * Where {@code scale} finds its figures, as dotted paths without a leading dot.
+     * The fields that the {@code scale} subresource uses, as dotted paths without a leading dot.
      *
-     * @param selector path of a LabelSelector object, of a map of labels, or of its string form;
-     *     empty where there is none
+     * @param selector the path of a LabelSelector, a label map or a selector string; empty if there
+     *     is none
      */
     public record ScalePaths(String specReplicas, String statusReplicas, String selector) {}
 }

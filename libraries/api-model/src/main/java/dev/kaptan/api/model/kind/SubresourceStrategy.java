@@ -6,10 +6,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Rules of a subresource that shows its object and takes changes of a part of it. */
+/**
+ * The strategy for a subresource that returns the whole object but accepts changes to only part of
+ * it.
+ */
 public interface SubresourceStrategy {
 
-    /** Keeps everything but the part. Changes {@code object}. */
+    /** Restores the fields that the subresource may not change. Modifies {@code object}. */
     void prepare(ObjectNode object, ObjectNode old);
 
     default List<Cause> validate(ObjectNode object, ObjectNode old) {

@@ -1,6 +1,6 @@
 /**
- * Kinds as data, with a small strategy where data is not enough; it never stores or serves an
- * object.
+ * Declarative descriptions of kinds, with a small strategy for behavior that data cannot express.
+ * This package neither stores nor serves objects.
  */
 @NullMarked
 package dev.kaptan.api.model.kind;

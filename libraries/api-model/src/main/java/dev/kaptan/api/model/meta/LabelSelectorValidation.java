@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
 
-/** Rules of LabelSelector objects, wherever they stand. */
+/** Validates LabelSelector fields of any object. */
 public final class LabelSelectorValidation {
 
     private static final Set<String> OPERATORS = Set.of("In", "NotIn", "Exists", "DoesNotExist");
@@ -16,34 +16,36 @@ public final class LabelSelectorValidation {
     private LabelSelectorValidation() {}
 
     /**
-     * @param path of the selector in its object
+     * @param path the field path of the selector
      */
-    public static void check(JsonNode selector, String path, FieldErrors errors) {
-        errors.addAll(ObjectMetaValidation.labels(selector.path("matchLabels"), path + ".matchLabels"));
+    public static void validate(JsonNode selector, String path, FieldErrors errors) {
+        errors.addAll(
+                ObjectMetaValidation.validateLabels(
+                        selector.path("matchLabels"), path + ".matchLabels"));
         List<JsonNode> expressions = selector.path("matchExpressions").valueStream().toList();
         for (int i = 0; i < expressions.size(); i++) {
-            expression(expressions.get(i), path + ".matchExpressions[" + i + "]", errors);
+            validateExpression(expressions.get(i), path + ".matchExpressions[" + i + "]", errors);
         }
     }
 
-    private static void expression(JsonNode expression, String path, FieldErrors errors) {
+    private static void validateExpression(JsonNode expression, String path, FieldErrors errors) {
         String operator = expression.path("operator").asString("");
         if (!OPERATORS.contains(operator)) {
             errors.invalid(path + ".operator", operator, "not a valid selector operator");
         }
-        requirement(expression, path, errors);
+        validateRequirement(expression, path, errors);
     }
 
-    /** Checks an expression whose operator may be one of a later version. */
-    public static void requirement(JsonNode expression, String path, FieldErrors errors) {
-        countOfValues(expression, path, errors);
+    /** Validates an expression, tolerating operators from later versions. */
+    public static void validateRequirement(JsonNode expression, String path, FieldErrors errors) {
+        validateValueCount(expression, path, errors);
         String key = expression.path("key").asString("");
         errors.invalid(path + ".key", key, NameValidation.qualifiedName(key));
-        values(expression, path, errors);
+        validateValues(expression, path, errors);
     }
 
-    /** Checks that there are values where the operator takes some, and none elsewhere. */
-    public static void countOfValues(JsonNode expression, String path, FieldErrors errors) {
+    /** Checks that values are present exactly if the operator takes values. */
+    public static void validateValueCount(JsonNode expression, String path, FieldErrors errors) {
         boolean hasValues = !expression.path("values").isEmpty();
         switch (expression.path("operator").asString("")) {
             case "In", "NotIn" -> {
@@ -64,8 +66,8 @@ public final class LabelSelectorValidation {
         }
     }
 
-    /** Checks the values of an expression, each of which is that of a label. */
-    public static void values(JsonNode expression, String path, FieldErrors errors) {
+    /** Validates each value of an expression as a label value. */
+    public static void validateValues(JsonNode expression, String path, FieldErrors errors) {
         JsonNode values = expression.path("values");
         for (int i = 0; i < values.size(); i++) {
             String value = values.get(i).asString("");

@@ -13,24 +13,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 
-/** What upstream asks of every object's metadata. */
+/** Validates object metadata as upstream does. */
 public final class ObjectMetaValidation {
 
-    /** The sum of keys and values of all annotations. */
-    private static final int MOST_ANNOTATION_BYTES = 256 * 1024;
+    /** The limit on the total size of all annotation keys and values. */
+    private static final int MAX_ANNOTATION_BYTES = 256 * 1024;
 
-    private static final int LONGEST_FIELD_MANAGER = 128;
+    private static final int MAX_FIELD_MANAGER_LENGTH = 128;
 
     private ObjectMetaValidation() {}
 
-    /** Rules of a new object, which has its name. */
+    /** Validates the metadata of a new object whose name is already set. */
     public static void validateCreate(
             ObjectNode object,
             boolean namespaced,
             Function<String, List<String>> nameRule,
             FieldErrors errors) {
         JsonNode metadata = object.path("metadata");
-        name(metadata, nameRule, errors);
+        validateName(metadata, nameRule, errors);
         String namespace = metadata.path("namespace").asString("");
         if (!namespaced && !namespace.isEmpty()) {
             errors.forbidden("metadata.namespace", "not allowed on this type");
@@ -39,10 +39,10 @@ public final class ObjectMetaValidation {
         } else if (namespaced) {
             errors.invalid("metadata.namespace", namespace, NameValidation.dnsLabel(namespace));
         }
-        common(metadata, errors);
+        validateCommon(metadata, errors);
     }
 
-    private static void name(
+    private static void validateName(
             JsonNode metadata, Function<String, List<String>> nameRule, FieldErrors errors) {
         String prefix = metadata.path("generateName").asString("");
         String name = metadata.path("name").asString("");
@@ -61,22 +61,23 @@ public final class ObjectMetaValidation {
         return prefix.endsWith("-") ? prefix.substring(0, prefix.length() - 1) + "a" : prefix;
     }
 
-    private static void common(JsonNode metadata, FieldErrors errors) {
-        errors.addAll(labels(metadata.path("labels"), "metadata.labels"));
-        annotations(metadata.path("annotations"), errors);
+    private static void validateCommon(JsonNode metadata, FieldErrors errors) {
+        errors.addAll(validateLabels(metadata.path("labels"), "metadata.labels"));
+        validateAnnotations(metadata.path("annotations"), errors);
         OwnerReferenceValidation.validate(metadata.path("ownerReferences"), errors);
-        finalizers(metadata.path("finalizers"), errors);
+        validateFinalizers(metadata.path("finalizers"), errors);
         int i = 0;
         for (JsonNode entry : metadata.path("managedFields")) {
-            if (entry.path("manager").asString("").length() > LONGEST_FIELD_MANAGER) {
-                errors.tooLong("metadata.managedFields[" + i + "].manager", LONGEST_FIELD_MANAGER);
+            if (entry.path("manager").asString("").length() > MAX_FIELD_MANAGER_LENGTH) {
+                errors.tooLong(
+                        "metadata.managedFields[" + i + "].manager", MAX_FIELD_MANAGER_LENGTH);
             }
             i++;
         }
     }
 
-    /** Rules of label keys and values wherever labels stand. */
-    public static List<Cause> labels(JsonNode labels, String path) {
+    /** Validates the keys and values of a label map. */
+    public static List<Cause> validateLabels(JsonNode labels, String path) {
         var errors = new FieldErrors();
         for (Map.Entry<String, JsonNode> label : labels.properties()) {
             errors.invalid(path, label.getKey(), NameValidation.qualifiedName(label.getKey()));
@@ -86,7 +87,7 @@ public final class ObjectMetaValidation {
         return errors.causes();
     }
 
-    private static void annotations(JsonNode annotations, FieldErrors errors) {
+    private static void validateAnnotations(JsonNode annotations, FieldErrors errors) {
         for (Map.Entry<String, JsonNode> entry : annotations.properties()) {
             String key = entry.getKey();
             errors.invalid(
@@ -94,29 +95,31 @@ public final class ObjectMetaValidation {
                     key,
                     NameValidation.qualifiedName(key.toLowerCase(Locale.ROOT)));
         }
-        if (!fits(annotations)) {
-            errors.tooLong("metadata.annotations", MOST_ANNOTATION_BYTES);
+        if (!annotationsFit(annotations)) {
+            errors.tooLong("metadata.annotations", MAX_ANNOTATION_BYTES);
         }
     }
 
-    /** Whether annotations are small enough for an object to have them. */
-    public static boolean fits(JsonNode annotations) {
+    /** Returns whether the annotations are within the size limit. */
+    public static boolean annotationsFit(JsonNode annotations) {
         long size = 0;
         for (Map.Entry<String, JsonNode> entry : annotations.properties()) {
             size += entry.getKey().length() + entry.getValue().asString("").length();
         }
-        return size <= MOST_ANNOTATION_BYTES;
+        return size <= MAX_ANNOTATION_BYTES;
     }
 
-    private static void finalizers(JsonNode finalizers, FieldErrors errors) {
+    private static void validateFinalizers(JsonNode finalizers, FieldErrors errors) {
         for (JsonNode finalizer : finalizers) {
             String name = finalizer.asString("");
             errors.invalid("metadata.finalizers", name, NameValidation.qualifiedName(name));
         }
     }
 
-    /** Finalizers of built-in kinds need a domain; those of custom kinds only get a warning. */
-    public static void fullyQualifiedFinalizers(ObjectNode object, FieldErrors errors) {
+    /**
+     * Requires domain-qualified finalizers on built-in kinds. Custom resources only get a warning.
+     */
+    public static void requireQualifiedFinalizers(ObjectNode object, FieldErrors errors) {
         JsonNode finalizers = Json.at(object, "metadata", "finalizers");
         for (int i = 0; i < finalizers.size(); i++) {
             String name = finalizers.get(i).asString("");
@@ -130,10 +133,10 @@ public final class ObjectMetaValidation {
         }
     }
 
-    /** Rules of a changed object. */
+    /** Validates the metadata of an updated object. */
     public static void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         JsonNode metadata = object.path("metadata");
-        common(metadata, errors);
+        validateCommon(metadata, errors);
         for (String field : List.of("name", "namespace", "uid", "creationTimestamp")) {
             String before = Json.text(old, "metadata", field);
             String after = metadata.path(field).asString("");
@@ -141,16 +144,17 @@ public final class ObjectMetaValidation {
                 errors.immutable("metadata." + field, after);
             }
         }
-        addedFinalizers(metadata, old.path("metadata"), errors);
+        validateNoNewFinalizers(metadata, old.path("metadata"), errors);
     }
 
-    private static void addedFinalizers(JsonNode metadata, JsonNode old, FieldErrors errors) {
+    private static void validateNoNewFinalizers(
+            JsonNode metadata, JsonNode old, FieldErrors errors) {
         if (old.path("deletionTimestamp").isMissingNode()) {
             return;
         }
-        List<String> before = texts(old.path("finalizers"));
+        List<String> before = strings(old.path("finalizers"));
         List<String> added =
-                texts(metadata.path("finalizers")).stream()
+                strings(metadata.path("finalizers")).stream()
                         .filter(name -> !before.contains(name))
                         .toList();
         if (!added.isEmpty()) {
@@ -166,7 +170,7 @@ public final class ObjectMetaValidation {
         }
     }
 
-    private static List<String> texts(JsonNode array) {
+    private static List<String> strings(JsonNode array) {
         return array.valueStream().map(node -> node.asString("")).toList();
     }
 }

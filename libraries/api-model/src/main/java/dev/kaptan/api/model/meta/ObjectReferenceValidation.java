@@ -7,24 +7,24 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** What upstream asks of references to objects of any kind. */
+/** Validates references to objects of any kind as upstream does. */
 public final class ObjectReferenceValidation {
 
     private ObjectReferenceValidation() {}
 
-    /** A reference with the group of its kind. */
-    public static void typed(JsonNode reference, String path, FieldErrors errors) {
+    /** Validates a reference that includes the API group of its kind. */
+    public static void validateTyped(JsonNode reference, String path, FieldErrors errors) {
         if (reference.has("apiGroup")) {
             String group = reference.path("apiGroup").asString("");
             errors.invalid(path + ".apiGroup", group, NameValidation.dnsSubdomain(group));
         }
-        named(reference, path, errors);
+        validateKindAndName(reference, path, errors);
     }
 
-    public static void named(JsonNode reference, String path, FieldErrors errors) {
+    public static void validateKindAndName(JsonNode reference, String path, FieldErrors errors) {
         for (String field : List.of("kind", "name")) {
             String value = reference.path(field).asString("");
-            errors.name(path + "." + field, value, NameValidation::pathSegment);
+            errors.requireValidName(path + "." + field, value, NameValidation::pathSegment);
         }
     }
 }

@@ -4,7 +4,7 @@ import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
-/** What upstream asks of owner references. */
+/** Validates owner references as upstream does. */
 final class OwnerReferenceValidation {
 
     private static final String PATH = "metadata.ownerReferences";
@@ -14,7 +14,7 @@ final class OwnerReferenceValidation {
     static void validate(JsonNode owners, FieldErrors errors) {
         String controller = "";
         for (JsonNode owner : owners) {
-            reference(owner, errors);
+            validateReference(owner, errors);
             if (owner.path("controller").asBoolean(false)) {
                 String name =
                         owner.path("kind").asString("") + "/" + owner.path("name").asString("");
@@ -30,7 +30,7 @@ final class OwnerReferenceValidation {
         }
     }
 
-    private static void reference(JsonNode owner, FieldErrors errors) {
+    private static void validateReference(JsonNode owner, FieldErrors errors) {
         if (owner.path("apiVersion").asString("").isEmpty()) {
             errors.invalid(PATH + ".apiVersion", "", "version must not be empty");
         }

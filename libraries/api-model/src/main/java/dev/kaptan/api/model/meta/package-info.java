@@ -1,4 +1,6 @@
-/** What all objects have in common: metadata and its rules; it never knows a kind. */
+/**
+ * Validation of the metadata that all objects have. This package is independent of specific kinds.
+ */
 @NullMarked
 package dev.kaptan.api.model.meta;
 

@@ -4,25 +4,26 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Rules of names that are built on DNS names, as {@link NameValidation} answers them.
+ * Validates names that are based on DNS names. Returns error messages in the same way as {@link
+ * NameValidation}.
  */
 public final class DomainNameValidation {
 
-    private static final int LONGEST = 253;
+    private static final int MAX_LENGTH = 253;
     private static final String LABEL = "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?";
     private static final Pattern SEARCH = Pattern.compile(LABEL + "(\\." + LABEL + ")*");
     private static final Pattern PATH = Pattern.compile("[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+");
 
     private DomainNameValidation() {}
 
-    /** Domains in which a resolver searches for short names (KEP-4427). */
-    public static List<String> searched(String domain) {
+    /** Validates a DNS search domain (KEP-4427). */
+    public static List<String> searchDomain(String domain) {
         String name = domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain;
         if (domain.equals(".")) {
             return List.of();
         }
-        if (name.length() > LONGEST) {
-            return List.of("must be no more than " + LONGEST + " characters");
+        if (name.length() > MAX_LENGTH) {
+            return List.of("must be no more than " + MAX_LENGTH + " characters");
         }
         return SEARCH.matcher(name).matches()
                 ? List.of()
@@ -35,7 +36,9 @@ public final class DomainNameValidation {
                                 + "')");
     }
 
-    /** Names of implementations, such as {@code acme.io/foo}. */
+    /**
+     * Validates a domain-prefixed path such as {@code acme.io/foo}, which names an implementation.
+     */
     public static List<String> prefixedPath(String text) {
         int slash = text.indexOf('/');
         if (slash <= 0 || slash == text.length() - 1) {
@@ -47,7 +50,7 @@ public final class DomainNameValidation {
                 : List.of("Invalid path (regex used for validation is '" + PATH + "')");
     }
 
-    /** Hosts that a certificate or a rule is for, each a name or a wildcard. */
+    /** Validates the host of a certificate or rule, which may be a wildcard. */
     public static List<String> host(String name) {
         return name.contains("*")
                 ? NameValidation.wildcardSubdomain(name)

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What names, keys and values may look like. Each rule answers what is wrong, in the words of
- * upstream's <a href="https://pkg.go.dev/k8s.io/apimachinery/pkg/util/validation">validation</a>;
- * an empty list is no objection.
+ * Validates names, keys and values. Each method returns the error messages of upstream's <a
+ * href="https://pkg.go.dev/k8s.io/apimachinery/pkg/util/validation">validation</a> package, or an
+ * empty list if the value is valid.
  */
 public final class NameValidation {
 
@@ -20,7 +20,7 @@ public final class NameValidation {
     private static final String PORT_LETTERS = "[-a-z0-9]+";
     private static final String RELAXED_ENV = "[ -<>-~]+";
 
-    /** What the longest length counts, in upstream's words. */
+    /** The unit of the maximum length in upstream's messages. */
     private static final String CHARACTERS = "characters";
 
     private static final String BYTES = "bytes";
@@ -102,9 +102,9 @@ public final class NameValidation {
 
     private NameValidation() {}
 
-    private record NameFormat(int longest, String unit, Pattern pattern, String text) {
-        NameFormat(int longest, String unit, String pattern, String text, String... examples) {
-            this(longest, unit, Pattern.compile(pattern), text + explained(pattern, examples));
+    private record NameFormat(int maxLength, String unit, Pattern pattern, String text) {
+        NameFormat(int maxLength, String unit, String pattern, String text, String... examples) {
+            this(maxLength, unit, Pattern.compile(pattern), text + explained(pattern, examples));
         }
 
         private static String explained(String pattern, String... examples) {
@@ -119,8 +119,8 @@ public final class NameValidation {
 
         List<String> check(String value) {
             var wrong = new ArrayList<String>();
-            if (value.length() > longest) {
-                wrong.add("must be no more than " + longest + " " + unit);
+            if (value.length() > maxLength) {
+                wrong.add("must be no more than " + maxLength + " " + unit);
             }
             if (!pattern.matcher(value).matches()) {
                 wrong.add(text);
@@ -143,7 +143,7 @@ public final class NameValidation {
         return DNS_SUBDOMAIN.check(value);
     }
 
-    /** Hosts of Ingresses that stand for all names one label longer. */
+    /** Validates a wildcard Ingress host, which matches all names with one more label. */
     public static List<String> wildcardSubdomain(String value) {
         return WILDCARD.check(value);
     }
@@ -152,7 +152,10 @@ public final class NameValidation {
         return HEADER.check(value);
     }
 
-    /** Names of Services before 1.34's relaxation, and of ports. */
+    /**
+     * Validates a DNS-1035 label, used for port names and, before 1.34 relaxed them, for Service
+     * names.
+     */
     public static List<String> dns1035Label(String value) {
         return DNS_1035.check(value);
     }
@@ -161,7 +164,7 @@ public final class NameValidation {
         return LABEL_VALUE.check(value);
     }
 
-    /** Keys of labels and annotations: a name with an optional DNS prefix and a slash. */
+    /** Validates a label or annotation key: a name with an optional DNS prefix and slash. */
     public static List<String> qualifiedName(String value) {
         String[] parts = value.split("/", -1);
         if (parts.length > 2) {
@@ -196,7 +199,7 @@ public final class NameValidation {
         }
     }
 
-    /** Keys of ConfigMaps and Secrets. */
+    /** Validates a ConfigMap or Secret key. */
     public static List<String> configKey(String value) {
         var wrong = new ArrayList<>(KEY.check(value));
         if (value.equals(".")) {
@@ -209,7 +212,7 @@ public final class NameValidation {
         return wrong;
     }
 
-    /** Names of environment variables: printable ASCII without {@code =}. */
+    /** Validates an environment variable name: printable ASCII without {@code =}. */
     public static List<String> environmentVariable(String value) {
         if (value.isEmpty()) {
             return List.of("environment variable name must be non-empty");
@@ -221,7 +224,7 @@ public final class NameValidation {
                                 + " characters other than '='");
     }
 
-    /** Names of container and service ports that probes and services refer to. */
+    /** Validates a port name that probes and Services can refer to. */
     public static List<String> portName(String value) {
         var wrong = new ArrayList<String>();
         if (value.length() > 15) {
@@ -248,7 +251,9 @@ public final class NameValidation {
                 : List.of("must be between 1 and 65535, inclusive");
     }
 
-    /** Names that become a part of a path, as RBAC objects have. */
+    /**
+     * Validates a name that must be usable as a URL path segment, such as that of an RBAC object.
+     */
     public static List<String> pathSegment(String value) {
         if (value.equals(".") || value.equals("..")) {
             return List.of("may not be '" + value + "'");

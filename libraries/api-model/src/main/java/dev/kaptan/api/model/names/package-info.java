@@ -1,4 +1,7 @@
-/** What names, keys and values may look like, in upstream's words; it never touches an object. */
+/**
+ * Validation of names, keys and values, with upstream's messages. This package works on strings,
+ * not objects.
+ */
 @NullMarked
 package dev.kaptan.api.model.names;
 

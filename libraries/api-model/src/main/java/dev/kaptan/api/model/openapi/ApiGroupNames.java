@@ -2,18 +2,21 @@ package dev.kaptan.api.model.openapi;
 
 import java.util.Locale;
 
-/** How groups are written in paths, tags and operation ids. */
+/** Formats API group names for OpenAPI paths, tags and operation IDs. */
 final class ApiGroupNames {
 
     private ApiGroupNames() {}
 
-    /** {@code /api/v1} or {@code /apis/apps/v1}. */
+    /** Returns a path such as {@code /api/v1} or {@code /apis/apps/v1}. */
     static String path(String group, String version) {
         return group.isEmpty() ? "/api/" + version : "/apis/" + group + "/" + version;
     }
 
-    /** {@code core}, {@code apps}, {@code rbacAuthorization}: without the domain k8s.io. */
-    static String camel(String group) {
+    /**
+     * Returns the camel-case name without the k8s.io domain: {@code core}, {@code apps}, {@code
+     * rbacAuthorization}.
+     */
+    static String camelCase(String group) {
         if (group.isEmpty()) {
             return "core";
         }

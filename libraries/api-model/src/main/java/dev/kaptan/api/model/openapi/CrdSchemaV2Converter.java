@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Schemas of custom kinds in Swagger 2.0, which cannot say all that they say. Clients check objects
- * by this document: where it cannot tell, it must not refuse.
+ * Converts CRD schemas to Swagger 2.0, which cannot express all their features. Clients validate
+ * objects against the result, so it must be permissive wherever information is lost.
  */
 final class CrdSchemaV2Converter {
 
-    private static final List<String> UNKNOWN =
+    private static final List<String> UNSUPPORTED =
             List.of("allOf", "anyOf", "oneOf", "not", "nullable");
     private static final List<String> STRUCTURE =
             List.of("properties", "items", "additionalProperties", "required");
 
     private CrdSchemaV2Converter() {}
 
-    static ObjectNode of(ObjectNode schema) {
+    static ObjectNode convert(ObjectNode schema) {
         if (schema.path("x-kubernetes-preserve-unknown-fields").asBoolean(false)) {
             ObjectNode open = Json.object().put("type", "object");
             open.set(
@@ -55,6 +55,6 @@ final class CrdSchemaV2Converter {
         if (source.path("x-kubernetes-preserve-unknown-fields").asBoolean(false)) {
             schema.remove(STRUCTURE);
         }
-        return schema.remove(UNKNOWN);
+        return schema.remove(UNSUPPORTED);
     }
 }

@@ -10,7 +10,10 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A protobuf message as a table: which member of a JSON object goes into which field, and how. */
+/**
+ * Maps the members of a JSON object to the fields of a protobuf message and defines how each is
+ * encoded.
+ */
 final class JsonToProtobufMapping {
 
     /** Writes a JSON value into a field. */
@@ -18,42 +21,46 @@ final class JsonToProtobufMapping {
         void write(CodedOutputStream out, int field, JsonNode value) throws IOException;
     }
 
-    static final FieldEncoder TEXT = (out, field, value) -> out.writeString(field, value.stringValue());
-    static final FieldEncoder FLAG = (out, field, value) -> out.writeBool(field, value.booleanValue());
-    static final FieldEncoder WHOLE = (out, field, value) -> out.writeInt64(field, value.longValue());
-    static final FieldEncoder NUMBER = (out, field, value) -> out.writeDouble(field, value.doubleValue());
+    static final FieldEncoder TEXT =
+            (out, field, value) -> out.writeString(field, value.stringValue());
+    static final FieldEncoder BOOLEAN =
+            (out, field, value) -> out.writeBool(field, value.booleanValue());
+    static final FieldEncoder INTEGER =
+            (out, field, value) -> out.writeInt64(field, value.longValue());
+    static final FieldEncoder NUMBER =
+            (out, field, value) -> out.writeDouble(field, value.doubleValue());
 
-    /** Anything, as YAML (of which JSON is a part) in the second field of a message. */
+    /** Encodes any value as YAML (a superset of JSON) in the second field of a message. */
     static final FieldEncoder ANY =
             (out, field, value) ->
                     wrap(out, field, inner -> inner.writeString(2, value.toString()));
 
     private static final String EXTENSION = "x-";
 
-    /** Every message within another has a buffer of its own, and most are small. */
+    /** Each nested message has its own buffer, and most are small. */
     private static final int BUFFER = 64;
 
     private interface BodyWriter {
         void write(CodedOutputStream out) throws IOException;
     }
 
-    private record FieldMapping(int field, FieldEncoder form) {}
+    private record FieldMapping(int field, FieldEncoder fieldEncoder) {}
 
     private final Map<String, FieldMapping> members = new HashMap<>();
 
-    JsonToProtobufMapping member(String name, int field, FieldEncoder form) {
-        members.put(name, new FieldMapping(field, form));
+    JsonToProtobufMapping member(String name, int field, FieldEncoder fieldEncoder) {
+        members.put(name, new FieldMapping(field, fieldEncoder));
         return this;
     }
 
-    /** Where members that begin with {@code x-} go, by name. */
+    /** Sets the field that receives the {@code x-} extension members as named values. */
     JsonToProtobufMapping extensions(int field) {
         return member(EXTENSION, field, ANY);
     }
 
     /**
-     * Throws {@link IllegalArgumentException} for a member that the table lacks: nothing is left
-     * out silently.
+     * Throws {@link IllegalArgumentException} for an unmapped member, so that nothing is dropped
+     * silently.
      */
     byte[] encode(JsonNode object) {
         return bytes(out -> write(out, object));
@@ -63,34 +70,39 @@ final class JsonToProtobufMapping {
         return (out, field, value) -> wrap(out, field, inner -> shape.write(inner, value));
     }
 
-    /** Each element of an array, or the one value there is. */
-    static FieldEncoder each(FieldEncoder form) {
+    /** Encodes each element of an array, or a single value. */
+    static FieldEncoder each(FieldEncoder fieldEncoder) {
         return (out, field, value) -> {
             if (!value.isArray()) {
-                form.write(out, field, value);
+                fieldEncoder.write(out, field, value);
                 return;
             }
             for (JsonNode element : value) {
-                form.write(out, field, element);
+                fieldEncoder.write(out, field, element);
             }
         };
     }
 
-    /** A message whose only field is the value. */
-    static FieldEncoder within(int innerField, FieldEncoder form) {
+    /** Wraps the value in a message with a single field. */
+    static FieldEncoder within(int innerField, FieldEncoder fieldEncoder) {
         return (out, field, value) ->
-                wrap(out, field, inner -> form.write(inner, innerField, value));
+                wrap(out, field, inner -> fieldEncoder.write(inner, innerField, value));
     }
 
-    /** A message whose field repeats the members of an object as pairs of name and value. */
-    static FieldEncoder map(int innerField, FieldEncoder form) {
+    /** Encodes an object as a message with a repeated field of name-value pairs. */
+    static FieldEncoder map(int innerField, FieldEncoder fieldEncoder) {
         return (out, field, value) ->
                 wrap(
                         out,
                         field,
                         inner -> {
                             for (var entry : value.properties()) {
-                                named(inner, innerField, entry.getKey(), form, entry.getValue());
+                                named(
+                                        inner,
+                                        innerField,
+                                        entry.getKey(),
+                                        fieldEncoder,
+                                        entry.getValue());
                             }
                         });
     }
@@ -99,39 +111,49 @@ final class JsonToProtobufMapping {
         for (var property : object.properties()) {
             String name = property.getKey();
             boolean extension = name.startsWith(EXTENSION);
-            var member = members.get(extension ? EXTENSION : name);
-            if (member == null) {
+            var fieldMapping = members.get(extension ? EXTENSION : name);
+            if (fieldMapping == null) {
                 throw new IllegalArgumentException("no field is known for the member " + name);
             }
             if (extension) {
-                named(out, member.field, name, member.form, property.getValue());
+                named(
+                        out,
+                        fieldMapping.field,
+                        name,
+                        fieldMapping.fieldEncoder,
+                        property.getValue());
             } else {
-                member.form.write(out, member.field, property.getValue());
+                fieldMapping.fieldEncoder.write(out, fieldMapping.field, property.getValue());
             }
         }
     }
 
     private static void named(
-            CodedOutputStream out, int field, String name, FieldEncoder form, JsonNode value)
+            CodedOutputStream out,
+            int field,
+            String name,
+            FieldEncoder fieldEncoder,
+            JsonNode value)
             throws IOException {
         wrap(
                 out,
                 field,
                 inner -> {
                     inner.writeString(1, name);
-                    form.write(inner, 2, value);
+                    fieldEncoder.write(inner, 2, value);
                 });
     }
 
-    private static void wrap(CodedOutputStream out, int field, BodyWriter content) throws IOException {
-        out.writeByteArray(field, bytes(content));
+    private static void wrap(CodedOutputStream out, int field, BodyWriter bodyWriter)
+            throws IOException {
+        out.writeByteArray(field, bytes(bodyWriter));
     }
 
-    private static byte[] bytes(BodyWriter content) {
+    private static byte[] bytes(BodyWriter bodyWriter) {
         var bytes = new ByteArrayOutputStream();
         var out = CodedOutputStream.newInstance(bytes, BUFFER);
         try {
-            content.write(out);
+            bodyWriter.write(out);
             out.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -10,13 +10,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Definitions and everything that they refer to. */
+/** Collects OpenAPI definitions together with all definitions that they refer to, transitively. */
 final class OpenApiDefinitionClosure {
 
     private OpenApiDefinitionClosure() {}
 
     /**
-     * @param source a definition's OpenAPI v2 form by its name
+     * @param source looks up an OpenAPI v2 definition by name
      */
     static Map<String, ObjectNode> of(
             Collection<String> roots, Function<String, ObjectNode> source) {

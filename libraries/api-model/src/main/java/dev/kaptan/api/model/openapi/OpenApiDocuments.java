@@ -16,11 +16,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Documents under {@code /openapi} for a set of kinds, as fragments that the caller caches. */
+/**
+ * Builds the {@code /openapi} documents for a set of kinds, as fragments that the caller caches.
+ */
 public final class OpenApiDocuments {
 
     /**
-     * All that the schema of a CRD can refer to. It is not searched: {@code $ref} is data there.
+     * The only definitions that a CRD schema can refer to. Such a schema is not searched, because
+     * {@code $ref} is plain data in it.
      */
     private static final List<String> METADATA =
             List.of(
@@ -44,17 +47,20 @@ public final class OpenApiDocuments {
         }
     }
 
-    /** {@code /openapi/v2}: everything in one JSON document. */
+    /** Returns the {@code /openapi/v2} JSON document, which covers all kinds. */
     public List<OpenApiFragment> v2() {
         return document(OpenApiFormat.V2_JSON, kinds.all());
     }
 
-    /** {@link #v2} as the message {@code openapi.v2.Document} of the gnostic project. */
+    /** Returns {@link #v2} as the gnostic project's {@code openapi.v2.Document} message. */
     public List<OpenApiFragment> v2Protobuf() {
         return document(OpenApiFormat.V2_PROTOBUF, kinds.all());
     }
 
-    /** Paths below {@code /openapi/v3/}, for example {@code api/v1} and {@code apis/apps/v1}. */
+    /**
+     * Returns the paths below {@code /openapi/v3/}, for example {@code api/v1} and {@code
+     * apis/apps/v1}.
+     */
     public List<String> v3Paths() {
         var paths = new ArrayList<String>();
         for (String group : kinds.groups()) {
@@ -64,9 +70,9 @@ public final class OpenApiDocuments {
     }
 
     /**
-     * The JSON document of one of {@link #v3Paths}.
+     * Returns the JSON document for one of {@link #v3Paths}.
      *
-     * @throws IllegalArgumentException for another path
+     * @throws IllegalArgumentException for any other path
      */
     public List<OpenApiFragment> v3(String path) {
         List<Kind> served = byV3Path.get(path);
@@ -76,7 +82,7 @@ public final class OpenApiDocuments {
         return document(OpenApiFormat.V3_JSON, served);
     }
 
-    /** Whether the document at one of {@link #v3Paths} is the same as that of other kinds. */
+    /** Returns whether {@code other} has the same document at one of {@link #v3Paths}. */
     public boolean hasSameV3(String path, OpenApiDocuments other) {
         return Objects.equals(byV3Path.get(path), other.byV3Path.get(path));
     }
@@ -100,7 +106,8 @@ public final class OpenApiDocuments {
             }
         }
         fragments.add(new OpenApiFragment.SharedFragment(format::middle));
-        fragments.add(new OpenApiFragment.SharedFragment(() -> format.definitions(builtIn(described))));
+        fragments.add(
+                new OpenApiFragment.SharedFragment(() -> format.definitions(builtIn(described))));
         Set<String> taken = new HashSet<>();
         for (Kind kind : described) {
             List<String> names = customNames(kind, taken);
@@ -115,7 +122,7 @@ public final class OpenApiDocuments {
         return fragments;
     }
 
-    /** The built-in definitions that kinds and their paths refer to. */
+    /** Returns the built-in definitions that the kinds and their paths refer to. */
     private Map<String, ObjectNode> builtIn(List<Kind> described) {
         Set<String> roots = new HashSet<>();
         for (Kind kind : described) {
@@ -136,7 +143,8 @@ public final class OpenApiDocuments {
     }
 
     /**
-     * The definitions that a CRD adds. It replaces neither a built-in one nor that of another CRD.
+     * Returns the definitions that a CRD adds. They never replace a built-in definition or that of
+     * another CRD.
      */
     private static List<String> customNames(Kind kind, Set<String> taken) {
         return isCustom(kind)
@@ -147,7 +155,7 @@ public final class OpenApiDocuments {
     }
 
     private static byte[] custom(OpenApiFormat format, Kind kind, List<String> names) {
-        Map<String, ObjectNode> all = kind.strategy().definitions();
+        Map<String, ObjectNode> all = kind.strategy().openApiDefinitions();
         var definitions = new TreeMap<String, ObjectNode>();
         names.forEach(name ->
                 definitions.put(name, format.custom(Objects.requireNonNull(all.get(name), name))));
@@ -163,7 +171,9 @@ public final class OpenApiDocuments {
     }
 
     private List<PathItem> paths(Kind kind) {
-        return kind.plural().isEmpty() ? List.of() : new OpenApiPathBuilder(kind, this::definition).all();
+        return kind.plural().isEmpty()
+                ? List.of()
+                : new OpenApiPathBuilder(kind, this::definition).all();
     }
 
     private String definition(GroupVersionKind about) {

@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.openapi;
 
-import dev.kaptan.api.model.json.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -10,13 +10,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** How the header, paths and definitions of a document become bytes that can be concatenated. */
+/**
+ * Encodes the header, paths and definitions of an OpenAPI document as byte fragments that can be
+ * concatenated.
+ */
 enum OpenApiFormat {
     V2_JSON,
     /**
-     * Each fragment is a message {@code openapi.v2.Document} of its own. Concatenated messages
-     * parse as one, with their repeated fields appended ("Last One Wins" in protobuf's encoding
-     * guide).
+     * Each fragment is a separate {@code openapi.v2.Document} message. Concatenated messages parse
+     * as one, with their repeated fields appended ("Last One Wins" in protobuf's encoding guide).
      */
     V2_PROTOBUF,
     V3_JSON;
@@ -29,7 +31,7 @@ enum OpenApiFormat {
     private static final String SECURITY = "\"security\":[{\"BearerToken\":[]}]}";
     private static final String V2_END = "\"securityDefinitions\":" + SCHEMES + "," + SECURITY;
 
-    /** Everything before the first path. */
+    /** Returns the bytes before the first path. */
     byte[] start(String gitVersion) {
         ObjectNode header =
                 this == V3_JSON
@@ -41,7 +43,7 @@ enum OpenApiFormat {
                 : utf8("{" + new String(members(header), UTF_8) + ",\"paths\":{");
     }
 
-    /** What stands between two runs of paths, or of definitions. */
+    /** Returns the separator between two fragments of paths or of definitions. */
     byte[] separator() {
         return utf8(this == V2_PROTOBUF ? "" : ",");
     }
@@ -58,7 +60,7 @@ enum OpenApiFormat {
         return section("paths", paths);
     }
 
-    /** What stands between the last path and the first definition. */
+    /** Returns the bytes between the last path and the first definition. */
     byte[] middle() {
         return utf8(
                 switch (this) {
@@ -69,21 +71,21 @@ enum OpenApiFormat {
     }
 
     /**
-     * @param definitions by name, in the form of Swagger 2.0
+     * @param definitions Swagger 2.0 definitions by name
      */
     byte[] definitions(Map<String, ObjectNode> definitions) {
         ObjectNode all = Json.object();
-        definitions.forEach(
-                (name, each) -> all.set(name, this == V3_JSON ? OpenApiV3SchemaConverter.of(name, each) : each));
+        definitions.forEach((name, each) ->
+                all.set(name, this == V3_JSON ? OpenApiV3SchemaConverter.of(name, each) : each));
         return section("definitions", all);
     }
 
-    /** A schema of a CRD, reduced to what this format can express. */
+    /** Reduces a CRD schema to what this format can express. */
     ObjectNode custom(ObjectNode schema) {
-        return this == V3_JSON ? schema : CrdSchemaV2Converter.of(schema);
+        return this == V3_JSON ? schema : CrdSchemaV2Converter.convert(schema);
     }
 
-    /** Everything after the last definition. */
+    /** Returns the bytes after the last definition. */
     byte[] end() {
         return switch (this) {
             case V2_JSON -> utf8("}," + V2_END);
@@ -98,7 +100,7 @@ enum OpenApiFormat {
                 : members(content);
     }
 
-    /** The JSON of an object without its braces. */
+    /** Returns an object's JSON without the enclosing braces. */
     private static byte[] members(ObjectNode object) {
         byte[] json = Json.bytes(object);
         return Arrays.copyOfRange(json, 1, json.length - 1);

@@ -5,8 +5,8 @@ import dev.kaptan.api.model.kind.Kind;
 import java.util.function.Supplier;
 
 /**
- * A run of bytes of an OpenAPI document. A document is the concatenation of its fragments, so it is
- * never in memory as a whole, and a change of one CRD changes only the fragments of its kinds.
+ * A byte range of an OpenAPI document. A document is the concatenation of its fragments, so it is
+ * never fully in memory, and changing a CRD affects only the fragments of its kinds.
  */
 public sealed interface OpenApiFragment {
 
@@ -14,7 +14,7 @@ public sealed interface OpenApiFragment {
     Supplier<byte[]> bytes();
 
     /**
-     * Bytes that depend on one kind only.
+     * A fragment that depends on only one kind.
      *
      * @param key equal for two fragments of the same kind exactly if their bytes are equal
      */

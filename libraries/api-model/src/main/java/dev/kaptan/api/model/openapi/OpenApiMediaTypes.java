@@ -2,7 +2,7 @@ package dev.kaptan.api.model.openapi;
 
 import java.util.List;
 
-/** Media types and status texts of the documents. */
+/** The media types and HTTP reason phrases used in OpenAPI documents. */
 final class OpenApiMediaTypes {
 
     private static final List<String> PATCHES =
@@ -15,7 +15,7 @@ final class OpenApiMediaTypes {
     private OpenApiMediaTypes() {}
 
     static List<String> consumed(OpenApiOperation operation) {
-        if (!operation.patches()) {
+        if (!operation.isPatch()) {
             return List.of("*/*");
         }
         return operation.typed()
@@ -23,7 +23,7 @@ final class OpenApiMediaTypes {
                 : PATCHES.stream().filter(each -> !each.contains("strategic")).toList();
     }
 
-    static String phrase(int code) {
+    static String reasonPhrase(int code) {
         return switch (code) {
             case 201 -> "Created";
             case 202 -> "Accepted";

@@ -3,14 +3,15 @@ package dev.kaptan.api.model.openapi;
 import java.util.List;
 
 /**
- * What one HTTP method does on one path.
+ * An OpenAPI operation: one HTTP method on one path.
  *
- * @param method lower-case
- * @param id upstream's operationId, by which generated clients name their methods
- * @param action {@code x-kubernetes-action}, empty for paths that serve no object
- * @param request definition of the body, empty where there is none
- * @param response definition of the answer, empty for plain text
- * @param typed whether a strategic merge patch is taken; kubectl sends what the document names
+ * @param method in lowercase
+ * @param id upstream's operationId, from which generated clients derive their method names
+ * @param action {@code x-kubernetes-action}; empty for paths that serve no object
+ * @param request the definition of the request body, or empty if there is none
+ * @param response the definition of the response, or empty for plain text
+ * @param typed whether strategic merge patches are accepted; kubectl chooses its patch type from
+ *     the document
  */
 record OpenApiOperation(
         String method,
@@ -41,15 +42,15 @@ record OpenApiOperation(
         this(method, id, action, tag, description, parameters, request, response, kind, true);
     }
 
-    /** Group, version and kind that an operation is about. */
+    /** The group, version and kind that an operation applies to. */
     record GroupVersionKind(String group, String version, String kind) {}
 
-    boolean patches() {
+    boolean isPatch() {
         return action.equals("patch");
     }
 
-    /** Status codes of success, as upstream documents them. */
-    List<Integer> codes() {
+    /** Returns the success status codes that upstream documents. */
+    List<Integer> successCodes() {
         return switch (action) {
             case "post" -> List.of(200, 201, 202);
             case "put", "patch" -> List.of(200, 201);

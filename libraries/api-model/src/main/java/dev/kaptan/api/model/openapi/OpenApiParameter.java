@@ -3,10 +3,10 @@ package dev.kaptan.api.model.openapi;
 import java.util.List;
 
 /**
- * A parameter of a path or query.
+ * An OpenAPI path or query parameter.
  *
  * @param in {@code path} or {@code query}
- * @param type {@code string}, {@code integer}, {@code boolean}
+ * @param type {@code string}, {@code integer} or {@code boolean}
  */
 record OpenApiParameter(String name, String in, String type, String description) {
 
@@ -26,7 +26,7 @@ record OpenApiParameter(String name, String in, String type, String description)
                     "string",
                     "What happens to unknown and duplicate fields: Ignore, Warn or Strict.");
 
-    /** Of every operation on a path. */
+    /** The parameters shared by all operations on a path. */
     static final List<OpenApiParameter> COMMON = List.of(PRETTY);
 
     static final List<OpenApiParameter> WRITE = List.of(DRY_RUN, FIELD_MANAGER, FIELD_VALIDATION);

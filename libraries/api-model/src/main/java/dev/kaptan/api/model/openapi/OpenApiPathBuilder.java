@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** The paths of one kind. */
+/** Builds the OpenAPI paths and operations of one kind. */
 final class OpenApiPathBuilder {
 
     private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
@@ -22,13 +22,13 @@ final class OpenApiPathBuilder {
     private final GroupVersionKind own;
 
     /**
-     * @param definitions the definition of a kind; empty where none is known
+     * @param definitions returns the definition name of a kind, or an empty string if it is unknown
      */
     OpenApiPathBuilder(Kind kind, Function<GroupVersionKind, String> definitions) {
         this.kind = kind;
         this.definitions = definitions;
-        String camel = ApiGroupNames.camel(kind.group());
-        this.group = capital(camel) + capital(kind.version());
+        String camel = ApiGroupNames.camelCase(kind.group());
+        this.group = capitalize(camel) + capitalize(kind.version());
         this.tag = camel + "_" + kind.version();
         this.base = ApiGroupNames.path(kind.group(), kind.version());
         this.own = new GroupVersionKind(kind.group(), kind.version(), kind.kind());
@@ -42,7 +42,7 @@ final class OpenApiPathBuilder {
                         ? base + "/namespaces/{namespace}/" + kind.plural()
                         : base + "/" + kind.plural();
         items.add(new PathItem(collection, common(false), collectionOperations(scope)));
-        if (kind.namespaced() && kind.has("list")) {
+        if (kind.namespaced() && kind.supportsVerb("list")) {
             items.add(
                     new PathItem(
                             base + "/" + kind.plural(),
@@ -75,13 +75,13 @@ final class OpenApiPathBuilder {
 
     private List<OpenApiOperation> collectionOperations(String scope) {
         var operations = new ArrayList<OpenApiOperation>();
-        if (kind.has("list")) {
+        if (kind.supportsVerb("list")) {
             operations.add(list(group + scope + kind.kind()));
         }
-        if (kind.has("create")) {
+        if (kind.supportsVerb("create")) {
             operations.add(write("post", "create" + group + scope + kind.kind(), "create a"));
         }
-        if (kind.has("deletecollection")) {
+        if (kind.supportsVerb("deletecollection")) {
             operations.add(
                     operation(
                             "delete",
@@ -98,16 +98,16 @@ final class OpenApiPathBuilder {
     private List<OpenApiOperation> itemOperations(String scope) {
         var operations = new ArrayList<OpenApiOperation>();
         String name = group + scope + kind.kind();
-        if (kind.has("get")) {
+        if (kind.supportsVerb("get")) {
             operations.add(read(name, kind.definition(), own));
         }
-        if (kind.has("update")) {
+        if (kind.supportsVerb("update")) {
             operations.add(write("put", "replace" + name, "replace the specified"));
         }
-        if (kind.has("patch")) {
+        if (kind.supportsVerb("patch")) {
             operations.add(patch(name, kind.definition(), own));
         }
-        if (kind.has("delete")) {
+        if (kind.supportsVerb("delete")) {
             operations.add(
                     operation(
                             "delete",
@@ -116,7 +116,7 @@ final class OpenApiPathBuilder {
                             "delete a " + kind.kind(),
                             OpenApiParameter.DELETE,
                             META + "DeleteOptions",
-                            kind.showsDeleted() ? kind.definition() : META + "Status"));
+                            kind.returnsDeletedObject() ? kind.definition() : META + "Status"));
         }
         return operations;
     }
@@ -183,8 +183,10 @@ final class OpenApiPathBuilder {
     }
 
     private List<OpenApiOperation> subresourceOperations(String scope, Subresource subresource) {
-        var about = new GroupVersionKind(subresource.group(), subresource.version(), subresource.kind());
-        String name = group + scope + kind.kind() + capital(subresource.name());
+        var about =
+                new GroupVersionKind(
+                        subresource.group(), subresource.version(), subresource.kind());
+        String name = group + scope + kind.kind() + capitalize(subresource.name());
         String definition = definitions.apply(about);
         if (definition.isEmpty() || subresource.name().equals("log")) {
             return streams(name, subresource, about);
@@ -211,7 +213,8 @@ final class OpenApiPathBuilder {
         return operations;
     }
 
-    private List<OpenApiOperation> streams(String name, Subresource subresource, GroupVersionKind about) {
+    private List<OpenApiOperation> streams(
+            String name, Subresource subresource, GroupVersionKind about) {
         boolean log = subresource.name().equals("log");
         var parameters =
                 switch (subresource.name()) {
@@ -226,7 +229,7 @@ final class OpenApiPathBuilder {
                                 method(verb),
                                 log
                                         ? "read" + name
-                                        : "connect" + group + capital(method(verb)) + rest,
+                                        : "connect" + group + capitalize(method(verb)) + rest,
                                 log ? "get" : "connect",
                                 tag,
                                 subresource.name() + " of the specified " + kind.kind(),
@@ -245,13 +248,14 @@ final class OpenApiPathBuilder {
         };
     }
 
-    private static List<OpenApiParameter> joined(List<OpenApiParameter> some, List<OpenApiParameter> more) {
+    private static List<OpenApiParameter> joined(
+            List<OpenApiParameter> some, List<OpenApiParameter> more) {
         var all = new ArrayList<>(some);
         all.addAll(more);
         return all;
     }
 
-    private static String capital(String word) {
+    private static String capitalize(String word) {
         return word.isEmpty()
                 ? word
                 : word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);

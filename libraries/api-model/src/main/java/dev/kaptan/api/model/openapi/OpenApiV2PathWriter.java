@@ -44,7 +44,7 @@ final class OpenApiV2PathWriter {
                 .addAll(texts(operation.response().isEmpty() ? List.of("text/plain") : PRODUCED));
         ObjectNode responses = json.putObject("responses");
         operation
-                .codes()
+                .successCodes()
                 .forEach(code -> responses.set(code.toString(), response(operation, code)));
         responses.putObject("401").put("description", "Unauthorized");
         json.putArray("schemes").add("https");
@@ -54,7 +54,7 @@ final class OpenApiV2PathWriter {
     }
 
     private static ObjectNode response(OpenApiOperation operation, int code) {
-        ObjectNode json = Json.object().put("description", OpenApiMediaTypes.phrase(code));
+        ObjectNode json = Json.object().put("description", OpenApiMediaTypes.reasonPhrase(code));
         ObjectNode schema = json.putObject("schema");
         if (operation.response().isEmpty()) {
             schema.put("type", "string");

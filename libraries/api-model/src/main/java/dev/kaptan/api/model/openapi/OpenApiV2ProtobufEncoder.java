@@ -1,30 +1,30 @@
 package dev.kaptan.api.model.openapi;
 
-import dev.kaptan.api.model.openapi.JsonToProtobufMapping.FieldEncoder;
 import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.ANY;
-import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.FLAG;
+import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.BOOLEAN;
+import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.INTEGER;
 import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.NUMBER;
 import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.TEXT;
-import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.WHOLE;
 import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.each;
 import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.map;
 import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.message;
 import static dev.kaptan.api.model.openapi.JsonToProtobufMapping.within;
 
+import dev.kaptan.api.model.openapi.JsonToProtobufMapping.FieldEncoder;
 
 import tools.jackson.databind.JsonNode;
 
 /**
- * The Swagger document as a protobuf message, which kubectl asks for when it meets a kind that no
- * other document names. The field numbers are those of {@code OpenAPIv2.proto} of the gnostic
- * project, for the members that our document has.
+ * Encodes the Swagger document as protobuf, which kubectl requests for a kind that no other
+ * document describes. The field numbers come from the gnostic project's {@code OpenAPIv2.proto} and
+ * cover the members that our document uses.
  */
 final class OpenApiV2ProtobufEncoder {
 
     private static final JsonToProtobufMapping SCHEMA = new JsonToProtobufMapping();
     private static final FieldEncoder SCHEMA_OR_FLAG =
             (out, field, value) ->
-                    (value.isBoolean() ? within(2, FLAG) : within(1, message(SCHEMA)))
+                    (value.isBoolean() ? within(2, BOOLEAN) : within(1, message(SCHEMA)))
                             .write(out, field, value);
 
     static {
@@ -35,17 +35,17 @@ final class OpenApiV2ProtobufEncoder {
                 .member("default", 5, ANY)
                 .member("multipleOf", 6, NUMBER)
                 .member("maximum", 7, NUMBER)
-                .member("exclusiveMaximum", 8, FLAG)
+                .member("exclusiveMaximum", 8, BOOLEAN)
                 .member("minimum", 9, NUMBER)
-                .member("exclusiveMinimum", 10, FLAG)
-                .member("maxLength", 11, WHOLE)
-                .member("minLength", 12, WHOLE)
+                .member("exclusiveMinimum", 10, BOOLEAN)
+                .member("maxLength", 11, INTEGER)
+                .member("minLength", 12, INTEGER)
                 .member("pattern", 13, TEXT)
-                .member("maxItems", 14, WHOLE)
-                .member("minItems", 15, WHOLE)
-                .member("uniqueItems", 16, FLAG)
-                .member("maxProperties", 17, WHOLE)
-                .member("minProperties", 18, WHOLE)
+                .member("maxItems", 14, INTEGER)
+                .member("minItems", 15, INTEGER)
+                .member("uniqueItems", 16, BOOLEAN)
+                .member("maxProperties", 17, INTEGER)
+                .member("minProperties", 18, INTEGER)
                 .member("required", 19, each(TEXT))
                 .member("enum", 20, each(ANY))
                 .member("additionalProperties", 21, SCHEMA_OR_FLAG)
@@ -69,19 +69,23 @@ final class OpenApiV2ProtobufEncoder {
                     .member("description", 1, TEXT)
                     .member("name", 2, TEXT)
                     .member("in", 3, TEXT)
-                    .member("required", 4, FLAG)
+                    .member("required", 4, BOOLEAN)
                     .member("schema", 5, message(SCHEMA));
 
     private static final JsonToProtobufMapping QUERY =
-            parameter().member("type", 6, TEXT).member("uniqueItems", 20, FLAG);
+            parameter().member("type", 6, TEXT).member("uniqueItems", 20, BOOLEAN);
 
     private static final JsonToProtobufMapping PATH =
-            parameter().member("type", 5, TEXT).member("uniqueItems", 19, FLAG);
+            parameter().member("type", 5, TEXT).member("uniqueItems", 19, BOOLEAN);
 
-    /** A parameter is wrapped by what it may be: itself or a reference, body or not, its place. */
+    /**
+     * A parameter is nested in three choice messages: inline or reference, body or non-body, and
+     * its location.
+     */
     private static final FieldEncoder PARAMETER =
             (out, field, value) ->
-                    within(1, placed(value.path("in").stringValue())).write(out, field, value);
+                    within(1, parameterEncoder(value.path("in").stringValue()))
+                            .write(out, field, value);
 
     private static final JsonToProtobufMapping RESPONSE =
             new JsonToProtobufMapping()
@@ -143,13 +147,13 @@ final class OpenApiV2ProtobufEncoder {
 
     private static JsonToProtobufMapping parameter() {
         return new JsonToProtobufMapping()
-                .member("required", 1, FLAG)
+                .member("required", 1, BOOLEAN)
                 .member("in", 2, TEXT)
                 .member("description", 3, TEXT)
                 .member("name", 4, TEXT);
     }
 
-    private static FieldEncoder placed(String place) {
+    private static FieldEncoder parameterEncoder(String place) {
         return switch (place) {
             case "body" -> within(1, message(BODY));
             case "query" -> within(2, within(3, message(QUERY)));

@@ -35,11 +35,11 @@ final class OpenApiV3PathWriter {
             body.put("required", !operation.method().equals("delete"));
             ObjectNode content = body.putObject("content");
             OpenApiMediaTypes.consumed(operation)
-                    .forEach(type -> refer(content.putObject(type), operation.request()));
+                    .forEach(type -> setReference(content.putObject(type), operation.request()));
         }
         ObjectNode responses = json.putObject("responses");
         operation
-                .codes()
+                .successCodes()
                 .forEach(code -> responses.set(code.toString(), response(operation, code)));
         responses.putObject("401").put("description", "Unauthorized");
         OperationVendorExtensions.add(json, operation);
@@ -47,17 +47,17 @@ final class OpenApiV3PathWriter {
     }
 
     private static ObjectNode response(OpenApiOperation operation, int code) {
-        ObjectNode json = Json.object().put("description", OpenApiMediaTypes.phrase(code));
+        ObjectNode json = Json.object().put("description", OpenApiMediaTypes.reasonPhrase(code));
         ObjectNode content = json.putObject("content");
         if (operation.response().isEmpty()) {
             content.putObject("text/plain").putObject("schema").put("type", "string");
         } else {
-            PRODUCED.forEach(type -> refer(content.putObject(type), operation.response()));
+            PRODUCED.forEach(type -> setReference(content.putObject(type), operation.response()));
         }
         return json;
     }
 
-    private static void refer(ObjectNode media, String definition) {
+    private static void setReference(ObjectNode media, String definition) {
         media.putObject("schema").put("$ref", OpenApiV3SchemaConverter.REF + definition);
     }
 

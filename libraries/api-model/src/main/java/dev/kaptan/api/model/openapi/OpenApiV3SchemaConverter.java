@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Map;
 
-/** Turns definitions of Swagger 2.0 into component schemas of OpenAPI 3.0. */
+/** Converts Swagger 2.0 definitions to OpenAPI 3.0 component schemas. */
 final class OpenApiV3SchemaConverter {
 
     static final String REF = "#/components/schemas/";
@@ -50,12 +50,15 @@ final class OpenApiV3SchemaConverter {
                 default -> schema.set(entry.getKey(), value);
             }
         }
-        refer(schema, source.path("$ref").asString(""));
+        setReference(schema, source.path("$ref").asString(""));
         return schema;
     }
 
-    /** A reference may have no neighbours in 3.0, so that it stands in an allOf beside them. */
-    private static void refer(ObjectNode schema, String ref) {
+    /**
+     * OpenAPI 3.0 does not allow siblings of a reference, so it is wrapped in {@code allOf} if it
+     * has any.
+     */
+    private static void setReference(ObjectNode schema, String ref) {
         if (ref.isEmpty()) {
             return;
         }

@@ -2,7 +2,10 @@ package dev.kaptan.api.model.openapi;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** The extensions by which clients find the operations of a kind. */
+/**
+ * Adds the {@code x-kubernetes-*} extensions that clients use to find the OpenAPI operations of a
+ * kind.
+ */
 final class OperationVendorExtensions {
 
     private OperationVendorExtensions() {}

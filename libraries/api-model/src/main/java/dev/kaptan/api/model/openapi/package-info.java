@@ -1,4 +1,4 @@
-/** OpenAPI documents of a set of kinds; it never serves them. */
+/** Generates the OpenAPI documents for a set of kinds. This package does not serve them. */
 @NullMarked
 package dev.kaptan.api.model.openapi;
 

@@ -4,7 +4,7 @@ import dev.kaptan.api.model.schema.Schema;
 
 import org.jspecify.annotations.Nullable;
 
-/** Schemas of places within a document, null where nothing is known. */
+/** Looks up the schema of a field in its parent's schema, returning null if it is unknown. */
 final class FieldSchemaLookup {
 
     private FieldSchemaLookup() {}

@@ -11,14 +11,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.math.BigDecimal;
 
-/** <a href="https://www.rfc-editor.org/rfc/rfc6902">RFC 6902</a>. */
+/** Applies JSON Patches (<a href="https://www.rfc-editor.org/rfc/rfc6902">RFC 6902</a>). */
 public final class JsonPatch {
 
-    /** Upstream's limit; more in one request would be a way to keep a server busy. */
-    private static final int MOST_OPERATIONS = 10_000;
+    /** Upstream's limit, which stops a single request from tying up the server. */
+    private static final int MAX_OPERATIONS = 10_000;
 
     /** Upstream's {@code JSONPatchMaxCopyBytes}: each copy may double the document. */
-    private static final long MOST_COPIED_BYTES = 3 * 1024 * 1024;
+    private static final long MAX_COPIED_BYTES = 3 * 1024 * 1024;
 
     private final boolean replaceAdds;
     private JsonNode document;
@@ -29,7 +29,7 @@ public final class JsonPatch {
         this.replaceAdds = replaceAdds;
     }
 
-    /** An operation {@code test} found another value; without a stack trace. */
+    /** Thrown, without a stack trace, when a {@code test} operation finds a different value. */
     private static final class TestOperationFailedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -39,32 +39,32 @@ public final class JsonPatch {
     }
 
     /**
-     * A new document with all operations done, or none: the inputs stay as they are.
+     * Applies all operations atomically and returns a new document. The inputs are not modified.
      *
-     * @throws ApiException BadRequest where the patch is malformed, Invalid where it cannot be
-     *     applied, RequestEntityTooLarge over 10,000 operations
+     * @throws ApiException BadRequest if the patch is malformed, Invalid if it cannot be applied,
+     *     RequestEntityTooLarge for more than 10,000 operations
      */
     public static JsonNode apply(JsonNode document, JsonNode patch) {
-        return applyOrRefuse(document, patch, false);
+        return applyOrThrow(document, patch, false);
     }
 
     /**
-     * As {@link #apply}, for patches of admission webhooks: {@code replace} adds a key that an
-     * object lacks. Upstream's library does so, and webhooks rely on it.
+     * Like {@link #apply}, for admission webhook patches: {@code replace} adds a missing key.
+     * Upstream's library does this, and webhooks rely on it.
      *
-     * @throws ApiException as {@link #apply}
+     * @throws ApiException as for {@link #apply}
      */
-    public static JsonNode applyOfWebhook(JsonNode document, JsonNode patch) {
-        return applyOrRefuse(document, patch, true);
+    public static JsonNode applyWebhookPatch(JsonNode document, JsonNode patch) {
+        return applyOrThrow(document, patch, true);
     }
 
     /**
-     * As {@link #applyOfWebhook}, for patches of admission policies, whose tests are conditions:
-     * null where one of them fails.
+     * Like {@link #applyWebhookPatch}, for admission policy patches, whose {@code test} operations
+     * are conditions. Returns null if one fails.
      *
-     * @throws ApiException as {@link #apply}
+     * @throws ApiException as for {@link #apply}
      */
-    public static @Nullable JsonNode applyIfTestsHold(JsonNode document, JsonNode patch) {
+    public static @Nullable JsonNode applyIfTestsPass(JsonNode document, JsonNode patch) {
         try {
             return run(document, patch, true);
         } catch (TestOperationFailedException failed) {
@@ -72,7 +72,7 @@ public final class JsonPatch {
         }
     }
 
-    private static JsonNode applyOrRefuse(JsonNode document, JsonNode patch, boolean replaceAdds) {
+    private static JsonNode applyOrThrow(JsonNode document, JsonNode patch, boolean replaceAdds) {
         try {
             return run(document, patch, replaceAdds);
         } catch (TestOperationFailedException e) {
@@ -86,8 +86,8 @@ public final class JsonPatch {
                     "error decoding patch: json: cannot unmarshal object into Go value of type"
                             + " jsonpatch.Patch");
         }
-        if (operations.size() > MOST_OPERATIONS) {
-            throw ApiException.tooManyOperations(operations.size(), MOST_OPERATIONS);
+        if (operations.size() > MAX_OPERATIONS) {
+            throw ApiException.tooManyOperations(operations.size(), MAX_OPERATIONS);
         }
         var run = new JsonPatch(document.deepCopy(), replaceAdds);
         operations.forEach(run::step);
@@ -127,11 +127,11 @@ public final class JsonPatch {
     }
 
     private void add(JsonPointer path, JsonNode value) {
-        if (path.root()) {
+        if (path.isRoot()) {
             document = value;
             return;
         }
-        switch (path.parent().in(document)) {
+        switch (path.parent().resolve(document)) {
             case ObjectNode object -> object.set(path.last(), value);
             case ArrayNode array -> insert(array, path, value);
             default -> throw missing("add", path);
@@ -149,10 +149,10 @@ public final class JsonPatch {
     }
 
     private void remove(JsonPointer path, String operation) {
-        if (path.root() || path.in(document).isMissingNode()) {
+        if (path.isRoot() || path.resolve(document).isMissingNode()) {
             throw missing(operation, path);
         }
-        switch (path.parent().in(document)) {
+        switch (path.parent().resolve(document)) {
             case ObjectNode object -> object.remove(path.last());
             case ArrayNode array -> array.remove(JsonPointer.index(path.last()));
             default -> throw missing(operation, path);
@@ -160,15 +160,15 @@ public final class JsonPatch {
     }
 
     private void replace(JsonPointer path, JsonNode value) {
-        boolean added = replaceAdds && !path.root() && path.parent().in(document).isObject();
-        if (path.in(document).isMissingNode() && !added) {
+        boolean added = replaceAdds && !path.isRoot() && path.parent().resolve(document).isObject();
+        if (path.resolve(document).isMissingNode() && !added) {
             throw missing("replace", path);
         }
-        if (path.root()) {
+        if (path.isRoot()) {
             document = value;
             return;
         }
-        switch (path.parent().in(document)) {
+        switch (path.parent().resolve(document)) {
             case ObjectNode object -> object.set(path.last(), value);
             case ArrayNode array -> array.set(JsonPointer.index(path.last()), value);
             default -> throw missing("replace", path);
@@ -176,7 +176,7 @@ public final class JsonPatch {
     }
 
     private void move(JsonPointer from, JsonPointer to) {
-        if (to.within(from) && !to.equals(from)) {
+        if (to.isWithin(from) && !to.equals(from)) {
             throw ApiException.unprocessable(
                     "move operation does not apply: \"%s\" lies within \"%s\""
                             .formatted(to.text(), from.text()));
@@ -189,16 +189,16 @@ public final class JsonPatch {
     private void copy(JsonPointer from, JsonPointer to) {
         JsonNode value = source(from, "copy");
         copiedBytes += Json.bytes(value).length;
-        if (copiedBytes > MOST_COPIED_BYTES) {
+        if (copiedBytes > MAX_COPIED_BYTES) {
             throw ApiException.unprocessable(
                     "Unable to complete the copy, the accumulated size increase of copy is %d, exceeding the limit %d"
-                            .formatted(copiedBytes, MOST_COPIED_BYTES));
+                            .formatted(copiedBytes, MAX_COPIED_BYTES));
         }
         add(to, value.deepCopy());
     }
 
     private JsonNode source(JsonPointer from, String operation) {
-        JsonNode value = from.in(document);
+        JsonNode value = from.resolve(document);
         if (value.isMissingNode()) {
             throw missing(operation, from);
         }
@@ -206,15 +206,16 @@ public final class JsonPatch {
     }
 
     private void test(JsonPointer path, JsonNode expected) {
-        JsonNode found = path.in(document);
+        JsonNode found = path.resolve(document);
         boolean bothNull = found.isMissingNode() && expected.isNull();
-        if (!bothNull && !same(found, expected)) {
-            throw new TestOperationFailedException("testing value " + path.text() + " failed: test failed");
+        if (!bothNull && !isEqual(found, expected)) {
+            throw new TestOperationFailedException(
+                    "testing value " + path.text() + " failed: test failed");
         }
     }
 
-    /** JSON equality: numbers by value, whatever their notation. */
-    private static boolean same(JsonNode one, JsonNode other) {
+    /** Compares JSON values, with numbers compared by value regardless of notation. */
+    private static boolean isEqual(JsonNode one, JsonNode other) {
         return one.equals(
                 (a, b) -> a.isNumber() && b.isNumber() ? compare(a, b) : a.equals(b) ? 0 : 1,
                 other);
@@ -225,9 +226,12 @@ public final class JsonPatch {
         return left.compareTo(other.decimalValue());
     }
 
-    /** What upstream's library says where a path leads nowhere: it tells parent and key apart. */
+    /**
+     * Creates the error of upstream's library for a missing path, which distinguishes a missing
+     * parent from a missing key.
+     */
     private ApiException missing(String operation, JsonPointer path) {
-        boolean parentThere = !path.root() && path.parent().in(document).isContainer();
+        boolean parentThere = !path.isRoot() && path.parent().resolve(document).isContainer();
         return ApiException.unprocessable(
                 switch (parentThere ? operation : "") {
                     case "remove", "move" ->

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * <a href="https://www.rfc-editor.org/rfc/rfc6901">RFC 6901</a>, with JSON Patch's array index
- * rules.
+ * A JSON Pointer (<a href="https://www.rfc-editor.org/rfc/rfc6901">RFC 6901</a>), with JSON Patch's
+ * rules for array indexes.
  */
 record JsonPointer(String text, List<String> tokens) {
 
@@ -30,7 +30,7 @@ record JsonPointer(String text, List<String> tokens) {
         return new JsonPointer(text, List.copyOf(tokens));
     }
 
-    boolean root() {
+    boolean isRoot() {
         return tokens.isEmpty();
     }
 
@@ -43,14 +43,14 @@ record JsonPointer(String text, List<String> tokens) {
                 text.substring(0, text.lastIndexOf('/')), tokens.subList(0, tokens.size() - 1));
     }
 
-    /** Whether this place is {@code other} or within it. */
-    boolean within(JsonPointer other) {
+    /** Returns whether this pointer equals {@code other} or points inside it. */
+    boolean isWithin(JsonPointer other) {
         return tokens.size() >= other.tokens.size()
                 && tokens.subList(0, other.tokens.size()).equals(other.tokens);
     }
 
-    /** The node at this place, a missing one where there is none. */
-    JsonNode in(JsonNode document) {
+    /** Returns the node at this pointer, or a missing node. */
+    JsonNode resolve(JsonNode document) {
         JsonNode node = document;
         for (String token : tokens) {
             node = node instanceof ArrayNode array ? element(array, token) : node.path(token);
@@ -63,7 +63,7 @@ record JsonPointer(String text, List<String> tokens) {
         return index < 0 ? MissingNode.getInstance() : array.path(index);
     }
 
-    /** An array index, or -1 where the token is none: no sign, no leading zero. */
+    /** Parses an array index without a sign or leading zeros, or returns -1. */
     static int index(String token) {
         if (!token.matches("0|[1-9][0-9]{0,8}")) {
             return -1;

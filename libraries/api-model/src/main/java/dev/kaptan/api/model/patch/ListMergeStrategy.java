@@ -16,33 +16,37 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/** How a list takes a strategic merge patch: as a whole, as a set, or element by element. */
+/**
+ * How a strategic merge patch applies to a list: by replacing it, merging it as a set, or merging
+ * its elements by key.
+ */
 sealed interface ListMergeStrategy {
 
     /**
-     * @param order keys or values in the order wanted, missing where the patch has none
-     * @param deletions primitives to remove, missing where the patch has none
+     * @param order the keys or values in the requested order, or a missing node
+     * @param deletions the primitives to remove, or a missing node
      */
     record ListDirectives(JsonNode order, JsonNode deletions) {
 
         /**
-         * @throws ApiException BadRequest where the patch's elements are not in the order that it
-         *     asks for itself
+         * @throws ApiException BadRequest if the patch's elements contradict its own order
+         *     directive
          */
-        void checkOrder(ArrayNode changes, List<JsonNode> found, List<JsonNode> wanted) {
+        void checkOrder(ArrayNode changes, List<JsonNode> found, List<JsonNode> desired) {
             int next = 0;
-            for (int i = 0; i < wanted.size() && next < found.size(); i++) {
-                next += found.get(next).equals(wanted.get(i)) ? 1 : 0;
+            for (int i = 0; i < desired.size() && next < found.size(); i++) {
+                next += found.get(next).equals(desired.get(i)) ? 1 : 0;
             }
-            if (!wanted.isEmpty() && next < found.size()) {
+            if (!desired.isEmpty() && next < found.size()) {
                 throw ApiException.badRequest(
                         "The order in patch list:\n%s\n doesn't match $setElementOrder list:\n%s\n"
-                                .formatted(GoValueFormatter.of(changes), GoValueFormatter.of(order)));
+                                .formatted(
+                                        GoValueFormatter.of(changes), GoValueFormatter.of(order)));
             }
         }
     }
 
-    /** The merged list; the inputs stay as they are. */
+    /** Returns the merged list without modifying the inputs. */
     ArrayNode apply(JsonNode before, ArrayNode changes, ListDirectives directives, String name);
 
     static ListMergeStrategy of(@Nullable Schema schema) {
@@ -54,8 +58,11 @@ sealed interface ListMergeStrategy {
                 : new MergeByKey(schema.patchMergeKey(), schema.items());
     }
 
-    /** The list that a key such as {@code $setElementOrder/containers} is about, or null. */
-    static @Nullable String listOf(String key) {
+    /**
+     * Returns the name of the list that a directive such as {@code $setElementOrder/containers}
+     * targets, or null.
+     */
+    static @Nullable String targetList(String key) {
         for (String prefix :
                 List.of(StrategicMergePatch.ORDER, StrategicMergePatch.DELETE_PRIMITIVES)) {
             if (key.startsWith(prefix)) {
@@ -65,7 +72,7 @@ sealed interface ListMergeStrategy {
         return null;
     }
 
-    /** The patch takes the list's place. */
+    /** Replaces the list with the one in the patch. */
     record ReplaceList() implements ListMergeStrategy {
         @Override
         public ArrayNode apply(
@@ -74,39 +81,39 @@ sealed interface ListMergeStrategy {
         }
     }
 
-    /** A set of primitives: new ones are added, named ones removed. */
+    /** Merges a set of primitives: adds new values and removes those listed for deletion. */
     record MergeAsSet() implements ListMergeStrategy {
         private static final MergedListOrder ORDER = new MergedListOrder(element -> element);
 
         @Override
         public ArrayNode apply(
                 JsonNode before, ArrayNode changes, ListDirectives directives, String name) {
-            List<JsonNode> wanted = directives.order().valueStream().toList();
+            List<JsonNode> desired = directives.order().valueStream().toList();
             List<JsonNode> added = changes.valueStream().toList();
-            directives.checkOrder(changes, added, wanted);
+            directives.checkOrder(changes, added, desired);
             List<JsonNode> old = before.valueStream().toList();
             var merged = new LinkedHashSet<>(old);
             merged.removeAll(directives.deletions().valueStream().toList());
             merged.addAll(added);
             List<JsonNode> sorted = ORDER.sort(List.copyOf(merged), added, old);
-            return array(wanted.isEmpty() ? sorted : ORDER.sort(sorted, wanted, old));
+            return array(desired.isEmpty() ? sorted : ORDER.sort(sorted, desired, old));
         }
     }
 
-    /** Objects told apart by a field. */
+    /** Merges objects that a key field identifies. */
     record MergeByKey(String key, @Nullable Schema schema) implements ListMergeStrategy {
 
         @Override
         public ArrayNode apply(
                 JsonNode before, ArrayNode changes, ListDirectives directives, String name) {
             var plain = changes.valueStream().filter(each -> directive(each).isEmpty()).toList();
-            List<JsonNode> wanted = keys(directives.order().valueStream().toList());
-            directives.checkOrder(changes, keys(plain), wanted);
+            List<JsonNode> desired = keys(directives.order().valueStream().toList());
+            directives.checkOrder(changes, keys(plain), desired);
             var merged = new ArrayList<JsonNode>();
             before.forEach(element -> merged.add(element.deepCopy()));
             boolean replaced = false;
             for (JsonNode change : changes) {
-                replaced |= obey(merged, change);
+                replaced |= applyDirective(merged, change);
             }
             if (replaced) {
                 merged.clear();
@@ -116,7 +123,7 @@ sealed interface ListMergeStrategy {
             List<JsonNode> old = keys(before.valueStream().toList());
             List<JsonNode> sorted =
                     replaced ? merged : order.sort(List.copyOf(merged), keys(plain), old);
-            return array(wanted.isEmpty() ? sorted : order.sort(sorted, wanted, old));
+            return array(desired.isEmpty() ? sorted : order.sort(sorted, desired, old));
         }
 
         private List<JsonNode> keys(List<JsonNode> elements) {
@@ -127,8 +134,10 @@ sealed interface ListMergeStrategy {
             return change.path(StrategicMergePatch.DIRECTIVE).asString("");
         }
 
-        /** Deletes what a directive names; answers whether one replaces the whole list. */
-        private boolean obey(List<JsonNode> merged, JsonNode change) {
+        /**
+         * Applies a delete directive, and returns whether the directive replaces the whole list.
+         */
+        private boolean applyDirective(List<JsonNode> merged, JsonNode change) {
             switch (directive(change)) {
                 case "" -> {}
                 case "replace" -> {
@@ -155,7 +164,7 @@ sealed interface ListMergeStrategy {
             return change.path(key);
         }
 
-        /** Merges each change into the first element that has its key, or adds it. */
+        /** Merges each change into the first element with the same key, or appends it. */
         private void merge(List<JsonNode> merged, List<JsonNode> changes) {
             Map<JsonNode, Integer> places = MergedListOrder.positions(keys(merged));
             for (JsonNode change : changes) {

@@ -7,12 +7,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Map;
 
-/** <a href="https://www.rfc-editor.org/rfc/rfc7396">RFC 7396</a>. */
+/** Applies JSON Merge Patches (<a href="https://www.rfc-editor.org/rfc/rfc7396">RFC 7396</a>). */
 public final class MergePatch {
 
     private MergePatch() {}
 
-    /** A new document with the patch merged in. */
+    /** Returns a new document with the patch merged in. */
     public static JsonNode apply(JsonNode document, JsonNode patch) {
         return merge(document.deepCopy(), patch);
     }

@@ -10,26 +10,26 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The order of a merged list: elements that the patch names come in its order; the others, which
- * only the server has, keep theirs, and stand before a named one where they stood before it.
+ * Orders a list after a strategic merge. Elements in the patch follow the patch's order.
+ * Server-only elements keep their order and stay before the patched elements that they preceded.
  *
- * @param key what tells elements apart
+ * @param key extracts the key that identifies an element
  */
 record MergedListOrder(Function<JsonNode, JsonNode> key) {
 
     /**
-     * @param named keys in the order that the patch wants
-     * @param before keys in the order of the list before the patch
+     * @param named the keys in the order that the patch requests
+     * @param before the keys in their order before the patch
      */
     List<JsonNode> sort(List<JsonNode> merged, List<JsonNode> named, List<JsonNode> before) {
-        Map<JsonNode, Integer> wanted = positions(named);
+        Map<JsonNode, Integer> desired = positions(named);
         Map<JsonNode, Integer> old = positions(before);
         var fromPatch = new ArrayList<JsonNode>();
         var fromServer = new ArrayList<JsonNode>();
         for (JsonNode element : merged) {
-            (wanted.containsKey(key.apply(element)) ? fromPatch : fromServer).add(element);
+            (desired.containsKey(key.apply(element)) ? fromPatch : fromServer).add(element);
         }
-        fromPatch.sort(Comparator.comparingInt(element -> position(wanted, element)));
+        fromPatch.sort(Comparator.comparingInt(element -> position(desired, element)));
         fromServer.sort(Comparator.comparingInt(element -> position(old, element)));
         return interleaved(fromServer, fromPatch, old);
     }
@@ -49,7 +49,7 @@ record MergedListOrder(Function<JsonNode, JsonNode> key) {
         return sorted;
     }
 
-    /** The first place of each key. */
+    /** Returns the first index of each key. */
     static Map<JsonNode, Integer> positions(List<JsonNode> keys) {
         var positions = new HashMap<JsonNode, Integer>();
         for (int i = 0; i < keys.size(); i++) {

@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A merge patch that merges lists by key where the schema says so, with upstream's <a
+ * Applies strategic merge patches, which merge lists by key as the schema specifies and support
+ * upstream's <a
  * href="https://github.com/kubernetes/community/blob/main/contributors/devel/sig-api-machinery/strategic-merge-patch.md">directives</a>.
  */
 public final class StrategicMergePatch {
@@ -30,15 +31,15 @@ public final class StrategicMergePatch {
     private StrategicMergePatch() {}
 
     /**
-     * A new object with the patch merged in.
+     * Returns a new object with the patch merged in.
      *
-     * @throws ApiException BadRequest where the patch does not fit the schema
+     * @throws ApiException BadRequest if the patch does not match the schema
      */
     public static ObjectNode apply(ObjectNode document, ObjectNode patch, Schema schema) {
         return merge(document.deepCopy(), patch, schema);
     }
 
-    /** Merges into {@code document} and returns it, or what takes its place. */
+    /** Merges into {@code document} and returns it or its replacement. */
     static ObjectNode merge(ObjectNode document, ObjectNode patch, @Nullable Schema schema) {
         switch (patch.path(DIRECTIVE).asString("")) {
             case "replace" -> {
@@ -53,7 +54,7 @@ public final class StrategicMergePatch {
         retainKeys(document, patch);
         for (Map.Entry<String, JsonNode> change : patch.properties()) {
             if (!change.getKey().startsWith("$")) {
-                field(document, change.getKey(), change.getValue(), patch, schema);
+                mergeField(document, change.getKey(), change.getValue(), patch, schema);
             }
         }
         orphanedListDirectives(document, patch, schema);
@@ -63,7 +64,9 @@ public final class StrategicMergePatch {
     static ApiException unknownDirective(JsonNode patch) {
         return ApiException.badRequest(
                 "unknown patch type: %s in map: %s"
-                        .formatted(GoValueFormatter.of(patch.path(DIRECTIVE)), GoValueFormatter.of(patch)));
+                        .formatted(
+                                GoValueFormatter.of(patch.path(DIRECTIVE)),
+                                GoValueFormatter.of(patch)));
     }
 
     private static void retainKeys(ObjectNode document, ObjectNode patch) {
@@ -85,7 +88,7 @@ public final class StrategicMergePatch {
         document.retain(kept);
     }
 
-    private static void field(
+    private static void mergeField(
             ObjectNode document,
             String name,
             JsonNode value,
@@ -95,7 +98,7 @@ public final class StrategicMergePatch {
         if (value.isNull()) {
             document.remove(name);
         } else if (value instanceof ObjectNode changes) {
-            object(document, name, changes, schema);
+            mergeObject(document, name, changes, schema);
         } else if (value instanceof ArrayNode changes) {
             document.set(
                     name,
@@ -106,7 +109,7 @@ public final class StrategicMergePatch {
         }
     }
 
-    private static void object(
+    private static void mergeObject(
             ObjectNode document, String name, ObjectNode changes, @Nullable Schema schema) {
         boolean replaces =
                 schema != null && schema.patchStrategies().contains("replace")
@@ -120,11 +123,11 @@ public final class StrategicMergePatch {
                 patch.path(ORDER + name), patch.path(DELETE_PRIMITIVES + name));
     }
 
-    /** List directives may come without the list itself, when nothing in it changes. */
+    /** A patch may contain list directives without the list itself if no element changes. */
     private static void orphanedListDirectives(
             ObjectNode document, ObjectNode patch, @Nullable Schema parent) {
         for (String key : patch.propertyNames()) {
-            String name = ListMergeStrategy.listOf(key);
+            String name = ListMergeStrategy.targetList(key);
             if (name != null && !patch.has(name) && document.get(name) instanceof ArrayNode list) {
                 document.set(
                         name,
@@ -134,7 +137,7 @@ public final class StrategicMergePatch {
         }
     }
 
-    /** What a patch says where there is nothing to merge with. */
+    /** Returns the patch's plain content, for use when there is nothing to merge with. */
     static ObjectNode withoutDirectives(ObjectNode patch) {
         ObjectNode clean = Json.object();
         for (Map.Entry<String, JsonNode> entry : patch.properties()) {

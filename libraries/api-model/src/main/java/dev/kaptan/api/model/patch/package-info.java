@@ -1,4 +1,4 @@
-/** JSON, merge and strategic merge patches; they never change their inputs. */
+/** JSON Patch, JSON Merge Patch and strategic merge patch. They never modify their inputs. */
 @NullMarked
 package dev.kaptan.api.model.patch;
 

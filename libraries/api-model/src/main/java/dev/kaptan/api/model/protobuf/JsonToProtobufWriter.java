@@ -11,8 +11,8 @@ import tools.jackson.core.JsonToken;
 import java.util.List;
 
 /**
- * Writes the JSON object that a parser reads as a message, in one pass. Fields that the message
- * does not have are left out, as are nulls.
+ * Encodes a JSON object from a streaming parser as a protobuf message, in one pass. Omits nulls and
+ * fields that the message does not have.
  */
 final class JsonToProtobufWriter {
 
@@ -21,7 +21,7 @@ final class JsonToProtobufWriter {
     private final ProtobufWireBuffer out;
 
     /**
-     * @param json parser of {@code source}
+     * @param json a parser that reads {@code source}
      */
     JsonToProtobufWriter(JsonParser json, byte[] source, ProtobufWireBuffer out) {
         this.json = json;
@@ -30,45 +30,45 @@ final class JsonToProtobufWriter {
     }
 
     /** Writes the fields of the object that the parser has just entered. */
-    void fields(MessageType message) {
+    void writeFields(MessageType message) {
         List<Integer> within = List.of();
         for (String name = json.nextName(); name != null; name = json.nextName()) {
             JsonToken value = json.nextToken();
-            FieldLocation place = message.place(name);
-            if (place == null || value == JsonToken.VALUE_NULL) {
+            FieldLocation fieldLocation = message.location(name);
+            if (fieldLocation == null || value == JsonToken.VALUE_NULL) {
                 json.skipChildren();
                 continue;
             }
-            if (!within.equals(place.within())) {
+            if (!within.equals(fieldLocation.within())) {
                 within.forEach(inlined -> out.close());
-                within = place.within();
+                within = fieldLocation.within();
                 within.forEach(out::open);
             }
-            field(place);
+            writeField(fieldLocation);
         }
         within.forEach(inlined -> out.close());
     }
 
-    private void field(FieldLocation place) {
-        MessageField field = place.field();
-        switch (field.shape()) {
-            case ONE -> value(place.number(), field);
-            case LIST -> elements(place.number(), field);
-            case MAP -> entries(place.number(), field);
+    private void writeField(FieldLocation fieldLocation) {
+        MessageField field = fieldLocation.field();
+        switch (field.cardinality()) {
+            case ONE -> writeValue(fieldLocation.number(), field);
+            case LIST -> writeElements(fieldLocation.number(), field);
+            case MAP -> writeMapEntries(fieldLocation.number(), field);
         }
     }
 
-    private void elements(int number, MessageField field) {
+    private void writeElements(int number, MessageField field) {
         if (json.currentToken() != JsonToken.START_ARRAY) {
             json.skipChildren();
             return;
         }
         while (json.nextToken() != JsonToken.END_ARRAY) {
-            value(number, field);
+            writeValue(number, field);
         }
     }
 
-    private void entries(int number, MessageField field) {
+    private void writeMapEntries(int number, MessageField field) {
         if (json.currentToken() != JsonToken.START_OBJECT) {
             json.skipChildren();
             return;
@@ -77,65 +77,65 @@ final class JsonToProtobufWriter {
             json.nextToken();
             out.open(number);
             out.text(1, key);
-            value(2, field);
+            writeValue(2, field);
             out.close();
         }
     }
 
-    private void value(int number, MessageField field) {
+    private void writeValue(int number, MessageField field) {
         switch (field.type()) {
             case BOOL -> out.number(number, json.getValueAsBoolean() ? 1 : 0);
             case INT32, INT64 -> out.number(number, json.getValueAsLong());
             case DOUBLE -> out.real(number, json.getValueAsDouble());
-            case STRING -> text(number);
+            case STRING -> writeString(number);
             case BYTES -> out.bytes(number, json.getBinaryValue());
-            case MESSAGE -> message(number, field.message());
+            case MESSAGE -> writeMessage(number, field.message());
         }
     }
 
-    private void text(int number) {
+    private void writeString(int number) {
         out.text(
                 number, json.getStringCharacters(), json.getStringOffset(), json.getStringLength());
     }
 
-    private void message(int number, String name) {
+    private void writeMessage(int number, String name) {
         out.open(number);
-        if (ScalarMessageCodec.areWritten(name)) {
+        if (ScalarMessageCodec.isScalar(name)) {
             ScalarMessageCodec.write(name, json, source, out);
         } else {
-            object(MessageTypeRegistry.named(name));
+            writeObject(MessageTypeRegistry.forName(name));
         }
         out.close();
     }
 
-    private void object(MessageType message) {
-        if (SchemaUnionMessages.is(message)) {
-            choice(message);
+    private void writeObject(MessageType message) {
+        if (SchemaUnionMessages.isUnion(message)) {
+            writeSchemaUnion(message);
         } else if (json.currentToken() == JsonToken.START_OBJECT) {
-            fields(message);
-        } else if (json.currentToken() == JsonToken.START_ARRAY && message.isNamedList()) {
-            place(message.place("items"));
+            writeFields(message);
+        } else if (json.currentToken() == JsonToken.START_ARRAY && message.isListWrapper()) {
+            writeIfMapped(message.location("items"));
         } else {
             json.skipChildren();
         }
     }
 
-    /** A schema, or what may stand in its place. */
-    private void choice(MessageType message) {
+    /** Writes a value that is either a schema or its alternative type. */
+    private void writeSchemaUnion(MessageType message) {
         if (json.currentToken() == JsonToken.START_OBJECT) {
-            FieldLocation allows = message.place(SchemaUnionMessages.ALLOWS);
+            FieldLocation allows = message.location(SchemaUnionMessages.ALLOWS);
             if (allows != null) {
                 out.number(allows.number(), 1);
             }
-            place(message.place(SchemaUnionMessages.SCHEMA));
+            writeIfMapped(message.location(SchemaUnionMessages.SCHEMA));
         } else {
-            place(message.place(SchemaUnionMessages.otherThanSchema(message)));
+            writeIfMapped(message.location(SchemaUnionMessages.alternativeField(message)));
         }
     }
 
-    private void place(@Nullable FieldLocation place) {
-        if (place != null) {
-            field(place);
+    private void writeIfMapped(@Nullable FieldLocation fieldLocation) {
+        if (fieldLocation != null) {
+            writeField(fieldLocation);
         }
     }
 }

@@ -12,12 +12,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The fields of a message by number, and by the name that they have in JSON.
+ * Describes the fields of a protobuf message, by number and by JSON name.
  *
- * @param name full name, {@code k8s.io.api.core.v1.PodSpec}
- * @param places where each JSON field is written, those of inlined messages too
+ * @param name the full name, such as {@code k8s.io.api.core.v1.PodSpec}
+ * @param places the location of each JSON field, including those of inlined messages
  */
-record MessageType(String name, Map<Integer, MessageField> fields, Map<String, FieldLocation> places) {
+record MessageType(
+        String name, Map<Integer, MessageField> fields, Map<String, FieldLocation> places) {
 
     enum Cardinality {
         ONE,
@@ -25,7 +26,7 @@ record MessageType(String name, Map<Integer, MessageField> fields, Map<String, F
         MAP
     }
 
-    /** Wire types of scalars, as descriptors call them. */
+    /** Protobuf field types, named as in descriptors. */
     enum FieldType {
         BOOL,
         INT32,
@@ -37,35 +38,45 @@ record MessageType(String name, Map<Integer, MessageField> fields, Map<String, F
     }
 
     /**
-     * @param name JSON name; empty where the fields of the message stand in the outer object
-     * @param message name of the field's message; empty for scalars
-     * @param zeroMatters whether zero is a value and not the absence of one
+     * @param name the JSON name; empty if the message's fields are inlined into the enclosing
+     *     object
+     * @param message the name of the field's message type; empty for scalars
+     * @param zeroMatters whether zero is a value rather than unset
      */
-    record MessageField(String name, Cardinality shape, FieldType type, String message, boolean zeroMatters) {
+    record MessageField(
+            String name,
+            Cardinality cardinality,
+            FieldType type,
+            String message,
+            boolean zeroMatters) {
 
         static MessageField read(JsonNode json) {
             return new MessageField(
                     json.path("name").asString(),
-                    Cardinality.valueOf(json.path("shape").asString("one").toUpperCase(Locale.ROOT)),
+                    Cardinality.valueOf(
+                            json.path("shape").asString("one").toUpperCase(Locale.ROOT)),
                     FieldType.valueOf(json.path("type").asString().toUpperCase(Locale.ROOT)),
                     json.path("message").asString(""),
                     json.path("zero").asBoolean(false));
         }
 
-        boolean inlined() {
+        boolean isInlined() {
             return name.isEmpty();
         }
 
-        /** A default of a schema: {@code false} there is not the absence of one. */
+        /**
+         * Returns whether the field holds embedded JSON, such as a schema default, where {@code
+         * false} is a real value.
+         */
         boolean embedsJson() {
             return message.endsWith(".JSON");
         }
     }
 
     /**
-     * Where a JSON field is written.
+     * The location of a JSON field in the message.
      *
-     * @param within numbers of the inlined messages around it, the outermost first
+     * @param within the field numbers of the enclosing inlined messages, outermost first
      */
     record FieldLocation(List<Integer> within, int number, MessageField field) {
 
@@ -81,22 +92,24 @@ record MessageType(String name, Map<Integer, MessageField> fields, Map<String, F
         var fields = new HashMap<Integer, MessageField>();
         json.properties()
                 .forEach(entry ->
-                        fields.put(Integer.parseInt(entry.getKey()), MessageField.read(entry.getValue())));
+                        fields.put(
+                                Integer.parseInt(entry.getKey()),
+                                MessageField.read(entry.getValue())));
         return new MessageType(name, Map.copyOf(fields), Map.copyOf(places(fields)));
     }
 
-    /** A field of the message itself hides one of the same name that is inlined. */
+    /** A message's own field hides an inlined field of the same name. */
     private static Map<String, FieldLocation> places(Map<Integer, MessageField> fields) {
         var places = new HashMap<String, FieldLocation>();
         fields.forEach((number, field) -> {
-            if (field.inlined()) {
+            if (field.isInlined()) {
                 MessageType inlined = MessageTypeRegistry.read(field.message());
-                inlined.places.forEach(
-                        (name, place) -> places.putIfAbsent(name, place.inside(number)));
+                inlined.places.forEach((name, fieldLocation) ->
+                        places.putIfAbsent(name, fieldLocation.inside(number)));
             }
         });
         fields.forEach((number, field) -> {
-            if (!field.inlined()) {
+            if (!field.isInlined()) {
                 places.put(field.name(), new FieldLocation(List.of(), number, field));
             }
         });
@@ -107,16 +120,16 @@ record MessageType(String name, Map<Integer, MessageField> fields, Map<String, F
         return fields.get(number);
     }
 
-    @Nullable FieldLocation place(String jsonName) {
+    @Nullable FieldLocation location(String jsonName) {
         return places.get(jsonName);
     }
 
-    /** {@code ExtraValue} and its like: a list that protobuf needs a message for. */
-    boolean isNamedList() {
+    /** Returns whether the message only wraps a list of strings, as {@code ExtraValue} does. */
+    boolean isListWrapper() {
         var only = fields.size() == 1 ? field(1) : null;
         return only != null
                 && only.name().equals("items")
-                && only.shape() == Cardinality.LIST
+                && only.cardinality() == Cardinality.LIST
                 && only.type() == FieldType.STRING;
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.protobuf;
 
-import dev.kaptan.api.model.json.MalformedBodyException;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 
+import dev.kaptan.api.model.json.MalformedBodyException;
 
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,8 +13,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * The envelope around an object: four magic bytes and {@code runtime.Unknown}; see <a
- * href="https://kubernetes.io/docs/reference/using-api/api-concepts/#protobuf-encoding">protobuf
+ * Decodes an object from its protobuf envelope: four magic bytes and a {@code runtime.Unknown}. See
+ * <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#protobuf-encoding">protobuf
  * encoding</a>.
  */
 public final class ProtobufDecoder {
@@ -26,9 +26,11 @@ public final class ProtobufDecoder {
     private ProtobufDecoder() {}
 
     /**
-     * The object, with its {@code apiVersion} and {@code kind} where the envelope names them.
-     * @param definition of the kind expected, {@code io.k8s.api.core.v1.Pod}
-     * @throws MalformedBodyException if it is not protobuf, or not of that shape
+     * Decodes the object, with the {@code apiVersion} and {@code kind} from the envelope if
+     * present.
+     *
+     * @param definition the expected kind's definition, such as {@code io.k8s.api.core.v1.Pod}
+     * @throws MalformedBodyException if the body is not protobuf or not of that type
      */
     public static ObjectNode read(String definition, byte[] body) {
         if (body.length < MAGIC.length
@@ -38,7 +40,7 @@ public final class ProtobufDecoder {
                             + " 56 115 0]");
         }
         try {
-            return envelope(MessageTypeRegistry.ofDefinition(definition), body);
+            return envelope(MessageTypeRegistry.forDefinition(definition), body);
         } catch (InvalidProtocolBufferException e) {
             throw MalformedBodyException.of("proto: " + e.getMessage());
         } catch (IOException e) {

@@ -9,12 +9,14 @@ import tools.jackson.core.json.JsonFactory;
 import java.util.List;
 
 /**
- * How objects of one built-in kind are written for clients that ask for {@code application/vnd.kubernetes.protobuf}; {@link ProtobufDecoder} reads the same. Objects go in as the JSON that is stored, and no tree is made of them.
- * @param definition of the kind, {@code io.k8s.api.core.v1.Pod}
+ * Encodes objects of one built-in kind as {@code application/vnd.kubernetes.protobuf}, which {@link
+ * ProtobufDecoder} decodes. It streams the stored JSON without building a tree.
+ *
+ * @param definition the kind's OpenAPI definition, such as {@code io.k8s.api.core.v1.Pod}
  */
 public record ProtobufEncoder(String apiVersion, String kind, String definition) {
 
-    /** An object's metadata alone, whatever its kind. */
+    /** Encodes only the metadata of an object of any kind. */
     public static final ProtobufEncoder METADATA =
             new ProtobufEncoder(
                     "meta.k8s.io/v1",
@@ -24,8 +26,8 @@ public record ProtobufEncoder(String apiVersion, String kind, String definition)
     private static final String LIST_META = "io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta";
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** An object in its envelope, as a response is and as a watch event holds it. */
-    public byte[] object(byte[] json) {
+    /** Encodes an object in its envelope, as used in responses and watch events. */
+    public byte[] encodeObject(byte[] json) {
         var out = new ProtobufWireBuffer();
         begin(out, kind);
         out.open(ProtobufDecoder.RAW);
@@ -34,16 +36,14 @@ public record ProtobufEncoder(String apiVersion, String kind, String definition)
         return out.toBytes();
     }
 
-    /** Writes the items of a list, one after the other. Not thread-safe. */
+    /** Encodes the items of a list one at a time. Not thread-safe. */
     public final class ListItemEncoder {
 
         private static final int FIELD = 2;
 
         private final ProtobufWireBuffer out = new ProtobufWireBuffer();
 
-        /**
-         * The next item, as {@link ProtobufEncoder#list} wants it.
-         */
+        /** Encodes the next item for {@link ProtobufEncoder#encodeListHeader}. */
         public byte[] next(byte[] json) {
             out.clear();
             out.open(FIELD);
@@ -54,11 +54,12 @@ public record ProtobufEncoder(String apiVersion, String kind, String definition)
     }
 
     /**
-     * What stands before the items of a list.
-     * @param metadata ListMeta as JSON
-     * @param items what {@link ListItemEncoder} made of the objects
+     * Encodes the part of a list that precedes its items.
+     *
+     * @param metadata the ListMeta as JSON
+     * @param items the items as encoded by {@link ListItemEncoder}
      */
-    public byte[] list(String listKind, byte[] metadata, List<byte[]> items) {
+    public byte[] encodeListHeader(String listKind, byte[] metadata, List<byte[]> items) {
         var meta = new ProtobufWireBuffer();
         meta.open(1);
         write(LIST_META, metadata, meta);
@@ -73,11 +74,11 @@ public record ProtobufEncoder(String apiVersion, String kind, String definition)
     }
 
     /**
-     * A watch event, without the length that goes before it on the wire.
+     * Encodes a watch event without its length prefix.
      *
-     * @param object in its envelope
+     * @param object the encoded object in its envelope
      */
-    public static byte[] event(String type, byte[] object) {
+    public static byte[] encodeWatchEvent(String type, byte[] object) {
         var out = new ProtobufWireBuffer();
         out.bytes(1, type.getBytes(US_ASCII));
         out.open(2);
@@ -97,7 +98,8 @@ public record ProtobufEncoder(String apiVersion, String kind, String definition)
     private static void write(String definition, byte[] json, ProtobufWireBuffer out) {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
             parser.nextToken();
-            new JsonToProtobufWriter(parser, json, out).fields(MessageTypeRegistry.ofDefinition(definition));
+            new JsonToProtobufWriter(parser, json, out)
+                    .writeFields(MessageTypeRegistry.forDefinition(definition));
         }
     }
 }

@@ -7,20 +7,20 @@ import com.google.protobuf.WireFormat;
 import java.util.Arrays;
 
 /**
- * Bytes of the protobuf wire format, written from front to back. A message gets one byte for its
- * length, and is moved when it turns out to need more: its length is known only at its end.
+ * A buffer that writes the protobuf wire format front to back. A message's length is known only at
+ * its end, so one byte is reserved for it and the message is shifted if it needs more.
  */
 final class ProtobufWireBuffer {
 
-    private static final int FIRST_BYTES = 4 * 1024;
-    private static final int LONGEST_VARINT = 10;
+    private static final int INITIAL_CAPACITY = 4 * 1024;
+    private static final int MAX_VARINT_BYTES = 10;
 
-    private byte[] bytes = new byte[FIRST_BYTES];
+    private byte[] bytes = new byte[INITIAL_CAPACITY];
     private int size;
     private int[] open = new int[16];
     private int depth;
 
-    /** Forgets what was written and keeps the memory. */
+    /** Discards the content but keeps the allocated buffer. */
     void clear() {
         size = 0;
         depth = 0;
@@ -59,7 +59,9 @@ final class ProtobufWireBuffer {
         size += length;
     }
 
-    /** Begins a message of a known length, whose bytes follow elsewhere. */
+    /**
+     * Writes only the header of a message with a known length, whose content is written separately.
+     */
     void lengthOnly(int field, long length) {
         tag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
         varint(length);
@@ -93,7 +95,10 @@ final class ProtobufWireBuffer {
         bytes(field, value.getBytes(UTF_8));
     }
 
-    /** As {@link #text(int, String)}; most texts are ASCII and need no string. */
+    /**
+     * Like {@link #text(int, String)}, but avoids allocating a string for ASCII text, the common
+     * case.
+     */
     void text(int field, char[] source, int from, int length) {
         for (int i = 0; i < length; i++) {
             if (source[from + i] >= 0x80) {
@@ -115,7 +120,7 @@ final class ProtobufWireBuffer {
     }
 
     private void varint(long value) {
-        reserve(LONGEST_VARINT);
+        reserve(MAX_VARINT_BYTES);
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
             bytes[size++] = (byte) ((rest & 0x7f) | 0x80);

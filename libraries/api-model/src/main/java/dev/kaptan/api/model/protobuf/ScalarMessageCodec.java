@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.protobuf;
 
-import dev.kaptan.api.model.json.Json;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** Messages that JSON writes as one scalar, or as JSON of its own. */
+/**
+ * Encodes and decodes protobuf messages that appear in JSON as a single scalar or as embedded JSON.
+ */
 final class ScalarMessageCodec {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -27,11 +29,11 @@ final class ScalarMessageCodec {
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
     private static final String WHOLE_SECONDS = "2026-01-01T00:00:00Z";
-    private static final long SECONDS_A_DAY = 86_400;
+    private static final long SECONDS_PER_DAY = 86_400;
 
     private ScalarMessageCodec() {}
 
-    static boolean areWritten(String message) {
+    static boolean isScalar(String message) {
         return switch (message) {
             case META + "Time",
                     META + "MicroTime",
@@ -45,7 +47,7 @@ final class ScalarMessageCodec {
         };
     }
 
-    /** Null where the message says that there is no value. */
+    /** Returns null if the message holds no value. */
     static @Nullable JsonNode read(String message, byte[] bytes) throws IOException {
         var content = ScalarContent.read(bytes);
         return switch (message) {
@@ -62,7 +64,7 @@ final class ScalarMessageCodec {
         };
     }
 
-    /** Writes the value that the parser is at. */
+    /** Writes the value at the parser's current token. */
     static void write(String message, JsonParser json, byte[] source, ProtobufWireBuffer out) {
         switch (message) {
             case META + "Time", META + "MicroTime" -> {
@@ -84,7 +86,7 @@ final class ScalarMessageCodec {
         }
     }
 
-    /** Most times have whole seconds in UTC, and are read without a formatter. */
+    /** Fast path: most timestamps are whole seconds in UTC and need no formatter. */
     private static Instant time(String text) {
         if (text.length() != WHOLE_SECONDS.length() || !text.endsWith("Z")) {
             return Instant.parse(text);
@@ -94,14 +96,14 @@ final class ScalarMessageCodec {
                         .toEpochDay();
         long second =
                 number(text, 11, 13) * 3600L + number(text, 14, 16) * 60L + number(text, 17, 19);
-        return Instant.ofEpochSecond(day * SECONDS_A_DAY + second);
+        return Instant.ofEpochSecond(day * SECONDS_PER_DAY + second);
     }
 
     private static int number(String text, int from, int to) {
         return Integer.parseInt(text, from, to, 10);
     }
 
-    /** JSON within protobuf: the text as it stands. */
+    /** Writes embedded JSON verbatim. */
     private static void text(JsonParser json, byte[] source, ProtobufWireBuffer out) {
         int start = (int) json.currentTokenLocation().getByteOffset();
         json.finishToken();
@@ -111,10 +113,10 @@ final class ScalarMessageCodec {
     }
 
     /**
-     * The two numbers or the bytes that such a message holds.
+     * The two numbers or the bytes in a scalar message.
      *
-     * @param first field 1 where it is a number: seconds, or the type of an IntOrString
-     * @param second field 2 where it is a number: nanoseconds, or the number of an IntOrString
+     * @param first field 1 if it is numeric: the seconds, or the type of an IntOrString
+     * @param second field 2 if it is numeric: the nanoseconds, or the integer of an IntOrString
      */
     private record ScalarContent(long first, long second, byte[] bytes, boolean empty) {
 

@@ -5,9 +5,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Places in a CustomResourceDefinition's schema where JSON has a schema or something else: {@code
- * additionalProperties} may be a truth value, {@code items} a list. Protobuf has a message with a
- * field for each.
+ * Handles the union fields of a CRD schema: in JSON, {@code additionalProperties} is a schema or a
+ * boolean, and {@code items} is a schema or a list. Protobuf uses a message with one field per
+ * alternative.
  */
 final class SchemaUnionMessages {
 
@@ -19,23 +19,23 @@ final class SchemaUnionMessages {
 
     private SchemaUnionMessages() {}
 
-    static boolean is(MessageType message) {
+    static boolean isUnion(MessageType message) {
         return message.name().contains(".JSONSchemaPropsOr");
     }
 
-    static String otherThanSchema(MessageType message) {
-        if (message.place(ALLOWS) != null) {
+    static String alternativeField(MessageType message) {
+        if (message.location(ALLOWS) != null) {
             return ALLOWS;
         }
-        return message.place(SCHEMAS) != null ? SCHEMAS : PROPERTIES;
+        return message.location(SCHEMAS) != null ? SCHEMAS : PROPERTIES;
     }
 
-    /** The JSON of such a message, whose fields have been read. */
-    static JsonNode chosen(MessageType message, ObjectNode read) {
+    /** Returns the JSON value of a union message from its decoded fields. */
+    static JsonNode toJson(MessageType message, ObjectNode read) {
         if (read.has(SCHEMA)) {
             return read.path(SCHEMA);
         }
-        String other = otherThanSchema(message);
+        String other = alternativeField(message);
         return other.equals(ALLOWS)
                 ? JsonNodeFactory.instance.booleanNode(read.has(ALLOWS))
                 : read.withArray(other);

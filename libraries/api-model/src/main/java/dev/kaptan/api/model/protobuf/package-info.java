@@ -1,7 +1,7 @@
 /**
- * The protobuf form of built-in kinds ({@code application/vnd.kubernetes.protobuf}), which
- * client-go prefers: reads bodies into JSON trees, and writes stored JSON without making trees of
- * it.
+ * The protobuf encoding of built-in kinds ({@code application/vnd.kubernetes.protobuf}), which
+ * client-go prefers. Decodes bodies into JSON trees, and encodes stored JSON without building
+ * trees.
  */
 @NullMarked
 package dev.kaptan.api.model.protobuf;

@@ -5,14 +5,14 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 
 /**
- * An amount of a resource, exactly. Immutable; equal if the amounts are the same number, whatever
- * their notation.
+ * An exact, immutable resource quantity. Two quantities are equal if their numeric values are,
+ * regardless of notation.
  */
 public final class Quantity implements Comparable<Quantity> {
 
     public static final Quantity ZERO = new Quantity(BigDecimal.ZERO, Notation.DECIMAL_SI);
 
-    /** How an amount is written, which sums inherit from their first term. */
+    /** The format of a quantity. A sum inherits it from its first term. */
     public enum Notation {
         /** {@code 250m}, {@code 4k}. */
         DECIMAL_SI,
@@ -22,34 +22,34 @@ public final class Quantity implements Comparable<Quantity> {
         DECIMAL_EXPONENT
     }
 
-    /** Suffixes for exponents of 1000 from -3 (nano) on. */
+    /** The suffixes for powers of 1000, starting at -3 (nano). */
     static final String[] DECIMAL = {"n", "u", "m", "", "k", "M", "G", "T", "P", "E"};
 
     static final String[] BINARY = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
     static final BigDecimal KIBI = BigDecimal.valueOf(1024);
-    static final int FINEST = 9;
+    static final int MAX_SCALE = 9;
 
     private final BigDecimal amount;
     private final Notation notation;
 
-    /** The text that it was read from, where upstream gives that back; else empty. */
-    private final String written;
+    /** The original text if upstream would preserve it, otherwise empty. */
+    private final String originalText;
 
     private Quantity(BigDecimal amount, Notation notation) {
         this(amount, notation, "");
     }
 
-    Quantity(BigDecimal amount, Notation notation, String written) {
+    Quantity(BigDecimal amount, Notation notation, String originalText) {
         this.amount = amount.signum() == 0 ? BigDecimal.ZERO : amount.stripTrailingZeros();
         this.notation = notation;
-        this.written = written;
+        this.originalText = originalText;
     }
 
     /**
-     * Parses {@code 250m}, {@code 1.5Gi}, {@code 2e3} and the like; what is finer than nano is
+     * Parses a quantity such as {@code 250m}, {@code 1.5Gi} or {@code 2e3}. Precision below nano is
      * rounded away from zero.
      *
-     * @throws IllegalArgumentException in upstream's words
+     * @throws IllegalArgumentException with upstream's message if the text is invalid
      */
     public static Quantity parse(String text) {
         return QuantityLiteral.parse(text);
@@ -59,7 +59,7 @@ public final class Quantity implements Comparable<Quantity> {
         return new Quantity(BigDecimal.valueOf(amount), Notation.DECIMAL_SI);
     }
 
-    /** An amount of thousandths, as CPU is counted. */
+    /** Creates a quantity from milli-units, as used for CPU. */
     public static Quantity ofMilli(long amount) {
         return new Quantity(BigDecimal.valueOf(amount, 3), Notation.DECIMAL_SI);
     }
@@ -78,14 +78,14 @@ public final class Quantity implements Comparable<Quantity> {
     }
 
     /**
-     * Whole units, rounded up as upstream's {@code Value()} does; the nearest long beyond its
-     * range.
+     * Returns the value in whole units, rounded up like upstream's {@code Value()} and clamped to
+     * the range of long.
      */
     public long value() {
         return clamp(amount.setScale(0, RoundingMode.UP).toBigInteger());
     }
 
-    /** Thousandths, rounded up; the nearest long beyond its range. */
+    /** Returns the value in milli-units, rounded up and clamped to the range of long. */
     public long milliValue() {
         return clamp(amount.scaleByPowerOfTen(3).setScale(0, RoundingMode.UP).toBigInteger());
     }
@@ -95,15 +95,15 @@ public final class Quantity implements Comparable<Quantity> {
         return number.min(most).max(most.negate()).longValue();
     }
 
-    /** The same amount, or the next greater one in whole thousandths. */
+    /** Returns this quantity rounded up to whole milli-units. */
     public Quantity roundedToMilli() {
         return amount.scale() <= 3
                 ? this
                 : new Quantity(amount.setScale(3, RoundingMode.UP), notation);
     }
 
-    /** Whether the amount has no fraction. */
-    public boolean whole() {
+    /** Returns whether the amount has no fractional part. */
+    public boolean isWhole() {
         return amount.scale() <= 0;
     }
 
@@ -131,16 +131,16 @@ public final class Quantity implements Comparable<Quantity> {
     }
 
     /**
-     * The canonical form: no fraction, the greatest suffix that allows it. As upstream does, gives
-     * back what was read where only the notation differs ({@code +5}, {@code 1E3}).
+     * Returns the canonical form: no fraction and the largest possible suffix. Like upstream,
+     * returns the original text if it differs only in notation ({@code +5}, {@code 1E3}).
      */
     @Override
     public String toString() {
-        return written.isEmpty() ? canonical() : written;
+        return originalText.isEmpty() ? canonical() : originalText;
     }
 
     private String canonical() {
-        boolean tooSmall = amount.abs().compareTo(KIBI) < 0 || !whole();
+        boolean tooSmall = amount.abs().compareTo(KIBI) < 0 || !isWhole();
         return switch (notation) {
             case BINARY_SI -> tooSmall ? decimal() : binary();
             case DECIMAL_SI -> decimal();
@@ -171,7 +171,7 @@ public final class Quantity implements Comparable<Quantity> {
         return power == 0 ? digits : digits + "e" + 3 * power;
     }
 
-    /** The greatest power of 1000 that leaves no fraction. */
+    /** Returns the largest power of 1000 that leaves no fraction. */
     private int power() {
         if (amount.signum() == 0) {
             return 0;

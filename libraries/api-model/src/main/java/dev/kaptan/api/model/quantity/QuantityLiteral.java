@@ -9,14 +9,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The text of a quantity in its parts. Never writes out the digits of an amount that is far too
- * large or too small: a few characters could ask for gigabytes.
+ * The parsed parts of a quantity string. Extremely large or small amounts are never expanded to
+ * their digits, because a few characters could need gigabytes.
  *
- * @param whole digits before the point, without leading zeros
- * @param fraction digits behind the point
+ * @param whole the digits before the decimal point, without leading zeros
+ * @param fraction the digits after the decimal point
  * @param suffix a unit, or an exponent such as {@code e3}
  */
-record QuantityLiteral(String text, boolean negative, String whole, String fraction, String suffix) {
+record QuantityLiteral(
+        String text, boolean negative, String whole, String fraction, String suffix) {
 
     private static final String FORMAT =
             "quantities must match the regular expression"
@@ -26,14 +27,14 @@ record QuantityLiteral(String text, boolean negative, String whole, String fract
             Pattern.compile(
                     "([+-]?+)0*+([0-9]*+)(?:\\.([0-9]*+))?+([eEinumkKMGTP]*+[-+]?+[0-9]*+)");
 
-    /** More digits are never kept; larger amounts are capped. */
-    private static final int MOST_DIGITS = 100;
+    /** At most this many digits are kept. Larger amounts are capped. */
+    private static final int MAX_DIGITS = 100;
 
-    private static final int LARGEST_EXPONENT = 100_000_000;
-    private static final BigDecimal LARGEST = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final int MAX_EXPONENT = 100_000_000;
+    private static final BigDecimal MAX_VALUE = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    /** Upstream writes longer numbers anew, since they may not fit into 64 bits. */
-    private static final int MOST_DIGITS_KEPT = 18;
+    /** Upstream reformats longer numbers, because they may not fit into 64 bits. */
+    private static final int MAX_PRESERVED_DIGITS = 18;
 
     static Quantity parse(String text) {
         Matcher matcher = SYNTAX.matcher(text);
@@ -54,7 +55,7 @@ record QuantityLiteral(String text, boolean negative, String whole, String fract
         int binary = Arrays.asList(Quantity.BINARY).indexOf(suffix);
         if (binary > 0) {
             BigDecimal amount = number().multiply(Quantity.KIBI.pow(binary));
-            return quantity(amount.min(LARGEST), Notation.BINARY_SI, binary);
+            return quantity(amount.min(MAX_VALUE), Notation.BINARY_SI, binary);
         }
         int decimal = Arrays.asList(Quantity.DECIMAL).indexOf(suffix);
         if (decimal >= 0) {
@@ -65,34 +66,39 @@ record QuantityLiteral(String text, boolean negative, String whole, String fract
         return quantity(number().scaleByPowerOfTen(exponent), Notation.DECIMAL_EXPONENT, exponent);
     }
 
-    /** Beyond {@link #LARGEST_EXPONENT} any amount that fits into a request is capped alike. */
+    /**
+     * Clamps to {@link #MAX_EXPONENT}, beyond which every amount that fits into a request is capped
+     * anyway.
+     */
     private int exponent() {
         try {
             if (suffix.startsWith("e") || suffix.startsWith("E")) {
                 long exponent = Long.parseLong(suffix.substring(1));
-                return Math.clamp(exponent, -LARGEST_EXPONENT, LARGEST_EXPONENT);
+                return Math.clamp(exponent, -MAX_EXPONENT, MAX_EXPONENT);
             }
         } catch (NumberFormatException e) {
-            // The same answer as for any other suffix that is none.
+            // Report the same error as for any other invalid suffix.
         }
         throw new IllegalArgumentException("unable to parse quantity's suffix");
     }
 
-    /** Without its sign. What lies behind the digits that are kept rounds up. */
+    /** Returns the unsigned number, rounded up if digits are dropped. */
     private BigDecimal number() {
         String digits = whole + fraction;
-        if (digits.length() <= MOST_DIGITS) {
+        if (digits.length() <= MAX_DIGITS) {
             return new BigDecimal("0" + digits).movePointLeft(fraction.length());
         }
-        boolean more = digits.chars().skip(MOST_DIGITS).anyMatch(digit -> digit != '0');
-        return new BigDecimal(digits.substring(0, MOST_DIGITS) + (more ? "1" : "0"))
-                .scaleByPowerOfTen(whole.length() - MOST_DIGITS - 1);
+        boolean more = digits.chars().skip(MAX_DIGITS).anyMatch(digit -> digit != '0');
+        return new BigDecimal(digits.substring(0, MAX_DIGITS) + (more ? "1" : "0"))
+                .scaleByPowerOfTen(whole.length() - MAX_DIGITS - 1);
     }
 
     private Quantity quantity(BigDecimal amount, Notation notation, int exponent) {
         BigDecimal bounded = negative ? bounded(amount).negate() : bounded(amount);
         boolean kept =
-                notation == Notation.BINARY_SI ? isKeptBinary(exponent) : isKeptDecimal(exponent);
+                notation == Notation.BINARY_SI
+                        ? isCanonicalBinary(exponent)
+                        : isCanonicalDecimal(exponent);
         return new Quantity(bounded, notation, kept ? text : "");
     }
 
@@ -101,28 +107,28 @@ record QuantityLiteral(String text, boolean negative, String whole, String fract
         if (amount.signum() == 0) {
             return BigDecimal.ZERO;
         }
-        if (digits > MOST_DIGITS) {
-            return LARGEST;
+        if (digits > MAX_DIGITS) {
+            return MAX_VALUE;
         }
-        if (digits < -Quantity.FINEST) {
-            return BigDecimal.valueOf(1, Quantity.FINEST);
+        if (digits < -Quantity.MAX_SCALE) {
+            return BigDecimal.valueOf(1, Quantity.MAX_SCALE);
         }
-        return amount.scale() > Quantity.FINEST
-                ? amount.setScale(Quantity.FINEST, RoundingMode.UP)
+        return amount.scale() > Quantity.MAX_SCALE
+                ? amount.setScale(Quantity.MAX_SCALE, RoundingMode.UP)
                 : amount;
     }
 
-    /** Whether upstream takes the text for canonical: no greater unit would do. */
-    private boolean isKeptDecimal(int exponent) {
+    /** Returns whether upstream considers the text canonical, meaning that no larger unit fits. */
+    private boolean isCanonicalDecimal(int exponent) {
         int scale = exponent - fraction.length();
         return !whole.isEmpty()
-                && whole.length() + fraction.length() <= MOST_DIGITS_KEPT
-                && scale >= -Quantity.FINEST
+                && whole.length() + fraction.length() <= MAX_PRESERVED_DIGITS
+                && scale >= -Quantity.MAX_SCALE
                 && scale % 3 == 0
                 && !(whole + fraction).endsWith("000");
     }
 
-    private boolean isKeptBinary(int unit) {
+    private boolean isCanonicalBinary(int unit) {
         return !whole.isEmpty()
                 && fraction.isEmpty()
                 && whole.length() + 3 * unit < 15

@@ -1,4 +1,4 @@
-/** Resource quantities such as 250m and 1Gi, exactly; never floating point. */
+/** Exact resource quantities such as 250m and 1Gi, without floating point. */
 @NullMarked
 package dev.kaptan.api.model.quantity;
 

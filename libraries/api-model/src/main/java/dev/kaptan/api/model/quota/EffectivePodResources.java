@@ -5,16 +5,16 @@ import dev.kaptan.api.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a Pod asks for as a whole: the sum of its containers, or more where an init container needs
- * more beside the sidecars that run by then (KEP-753). Amounts of the Pod itself take the place of
- * that sum (KEP-2837).
+ * Computes a Pod's effective requests or limits: the sum over its containers or, if larger, an init
+ * container plus the sidecars started before it (KEP-753). Pod-level resources override that result
+ * (KEP-2837).
  */
 public final class EffectivePodResources {
 
     private EffectivePodResources() {}
 
     /**
-     * Without the Pod's overhead.
+     * Returns the amounts without the Pod's overhead.
      *
      * @param list {@code requests} or {@code limits}
      */
@@ -39,7 +39,8 @@ public final class EffectivePodResources {
     }
 
     /**
-     * With the Pod's overhead, which raises limits only where there are some.
+     * Returns the amounts including the Pod's overhead, which is added to a limit only if that
+     * limit is set.
      *
      * @param list {@code requests} or {@code limits}
      */
@@ -47,7 +48,7 @@ public final class EffectivePodResources {
         ResourceAmounts own = of(pod, list);
         ResourceAmounts overhead = ResourceAmounts.of(Json.at(pod, "spec", "overhead"));
         return list.equals("limits")
-                ? own.plus(overhead.only(own.withoutZeros().names()::contains))
+                ? own.plus(overhead.filter(own.withoutZeros().names()::contains))
                 : own.plus(overhead);
     }
 

@@ -6,26 +6,28 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * Counts objects of a resource that has no measure of its own.
+ * Counts the objects of a resource that has no dedicated quota evaluator.
  *
- * @param names of the amounts that are their number
+ * @param names the quota resource names for the count
  */
 record ObjectCountEvaluator(Set<String> names) implements QuotaEvaluator {
 
     private static final String PREFIX = "count/";
 
-    /** What could be limited by its plain name before there was {@code count/}. */
-    private static final Set<String> OLD =
+    /** Resources that quotas could limit by their plain name before {@code count/} existed. */
+    private static final Set<String> LEGACY_RESOURCES =
             Set.of("configmaps", "replicationcontrollers", "resourcequotas", "secrets");
 
     static ObjectCountEvaluator of(String group, String plural) {
         String name = PREFIX + plural + (group.isEmpty() ? "" : "." + group);
         return new ObjectCountEvaluator(
-                group.isEmpty() && OLD.contains(plural) ? Set.of(name, plural) : Set.of(name));
+                group.isEmpty() && LEGACY_RESOURCES.contains(plural)
+                        ? Set.of(name, plural)
+                        : Set.of(name));
     }
 
     @Override
-    public boolean measures(String amount) {
+    public boolean matchesResource(String amount) {
         return names.contains(amount);
     }
 
@@ -35,7 +37,7 @@ record ObjectCountEvaluator(Set<String> names) implements QuotaEvaluator {
     }
 
     @Override
-    public boolean changes(ObjectNode object, ObjectNode old) {
+    public boolean mayChangeUsage(ObjectNode object, ObjectNode old) {
         return false;
     }
 }

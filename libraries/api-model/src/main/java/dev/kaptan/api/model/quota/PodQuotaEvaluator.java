@@ -13,18 +13,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Pods and what they ask for. */
+/** Computes the quota usage of Pods: their count, requests and limits. */
 record PodQuotaEvaluator() implements QuotaEvaluator {
 
     private static final String REQUESTS = "requests.";
     private static final String LIMITS = "limits.";
     private static final String HUGE_PAGES = "hugepages-";
 
-    /** Resources of nodes that can be limited by requests and by limits. */
+    /** Node resources whose requests and limits can both be restricted by a quota. */
     private static final Set<String> COMPUTE = Set.of("cpu", "ephemeral-storage", "memory");
 
-    /** Amounts that every container must name once a quota limits them; upstream adds no more. */
-    private static final Set<String> DEMANDED =
+    /**
+     * Resources that every container must specify if a quota limits them. Upstream does not extend
+     * this list.
+     */
+    private static final Set<String> REQUIRED_IF_LIMITED =
             Set.of(
                     "cpu",
                     "memory",
@@ -34,7 +37,7 @@ record PodQuotaEvaluator() implements QuotaEvaluator {
                     "limits.memory");
 
     @Override
-    public boolean measures(String amount) {
+    public boolean matchesResource(String amount) {
         return amount.equals("pods")
                 || amount.equals("count/pods")
                 || COMPUTE.contains(amount)
@@ -49,27 +52,30 @@ record PodQuotaEvaluator() implements QuotaEvaluator {
                 || isExtended(resource);
     }
 
-    /** Whether a resource is none of Kubernetes' own, such as {@code example.com/gpu}. */
+    /** Returns whether a resource is an extended resource, such as {@code example.com/gpu}. */
     private static boolean isExtended(String resource) {
         return resource.contains("/") && !resource.contains("kubernetes.io/");
     }
 
-    /** A Pod that has ended, or that should have, still counts as an object. */
+    /**
+     * A Pod that has terminated or is past its grace period still counts towards the object count.
+     */
     @Override
     public ResourceAmounts usage(ObjectNode pod, Instant now) {
         ResourceAmounts number = ResourceAmounts.one("count/pods");
-        if (PodQuotaScopes.isOver(pod, now)) {
+        if (PodQuotaScopes.isTerminatedOrOverdue(pod, now)) {
             return number;
         }
         return number.plus(ResourceAmounts.one("pods"))
                 .plus(
-                        named(
+                        toQuotaResources(
                                 EffectivePodResources.withOverhead(pod, "requests"),
                                 EffectivePodResources.withOverhead(pod, "limits")));
     }
 
-    /** What requests and limits are called in quotas. */
-    private static ResourceAmounts named(ResourceAmounts requests, ResourceAmounts limits) {
+    /** Maps requests and limits to their quota resource names. */
+    private static ResourceAmounts toQuotaResources(
+            ResourceAmounts requests, ResourceAmounts limits) {
         var values = new TreeMap<String, Quantity>();
         requests.values()
                 .forEach((resource, amount) -> {
@@ -80,26 +86,28 @@ record PodQuotaEvaluator() implements QuotaEvaluator {
                         values.put(REQUESTS + resource, amount);
                     }
                 });
-        limits.only(COMPUTE::contains)
+        limits.filter(COMPUTE::contains)
                 .values()
                 .forEach((resource, amount) -> values.put(LIMITS + resource, amount));
         return new ResourceAmounts(values);
     }
 
     @Override
-    public boolean changes(ObjectNode pod, ObjectNode old) {
+    public boolean mayChangeUsage(ObjectNode pod, ObjectNode old) {
         return PodQuotaScopes.hasDeadline(pod) != PodQuotaScopes.hasDeadline(old)
-                || !EffectivePodResources.of(pod, "requests").equals(EffectivePodResources.of(old, "requests"))
-                || !EffectivePodResources.of(pod, "limits").equals(EffectivePodResources.of(old, "limits"));
+                || !EffectivePodResources.of(pod, "requests")
+                        .equals(EffectivePodResources.of(old, "requests"))
+                || !EffectivePodResources.of(pod, "limits")
+                        .equals(EffectivePodResources.of(old, "limits"));
     }
 
     @Override
-    public boolean isIn(QuotaScope scope, ObjectNode pod) {
-        return PodQuotaScopes.isIn(scope, pod);
+    public boolean matchesScope(QuotaScope scope, ObjectNode pod) {
+        return PodQuotaScopes.matchesScope(scope, pod);
     }
 
     @Override
-    public String missing(Set<String> limited, ObjectNode pod) {
+    public String missingResourcesError(Set<String> limited, ObjectNode pod) {
         if (!Json.at(pod, "spec", "resources").isEmpty()) {
             return "";
         }
@@ -108,11 +116,11 @@ record PodQuotaEvaluator() implements QuotaEvaluator {
         Map<String, Set<String>> missing = new TreeMap<>();
         for (ObjectNode container : containers) {
             ResourceAmounts given =
-                    named(
+                    toQuotaResources(
                             EffectivePodResources.ofContainer(container, "requests"),
                             EffectivePodResources.ofContainer(container, "limits"));
             for (String amount : limited) {
-                if (DEMANDED.contains(amount) && given.get(amount) == null) {
+                if (REQUIRED_IF_LIMITED.contains(amount) && given.get(amount) == null) {
                     missing.computeIfAbsent(amount, absent -> new TreeSet<>())
                             .add(Json.text(container, "name"));
                 }

@@ -9,16 +9,16 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 
-/** What scopes ask of a Pod, and whether it still uses anything. */
+/** Matches Pods against quota scopes and determines whether they still consume quota. */
 final class PodQuotaScopes {
 
     private PodQuotaScopes() {}
 
     /**
-     * Whether a Pod has ended, or should have: one that hangs on a lost node must not keep its
-     * owner from making another.
+     * Returns whether a Pod has terminated or is past its grace period. A Pod that is stuck on a
+     * lost node must not stop its owner from creating a replacement.
      */
-    static boolean isOver(ObjectNode pod, Instant now) {
+    static boolean isTerminatedOrOverdue(ObjectNode pod, Instant now) {
         String phase = Json.text(pod, "status", "phase");
         if (phase.equals("Succeeded") || phase.equals("Failed")) {
             return true;
@@ -36,14 +36,14 @@ final class PodQuotaScopes {
         return seconds.isNumber() && seconds.asLong() >= 0;
     }
 
-    static boolean isIn(QuotaScope scope, ObjectNode pod) {
+    static boolean matchesScope(QuotaScope scope, ObjectNode pod) {
         return switch (scope.name()) {
             case "Terminating" -> hasDeadline(pod);
             case "NotTerminating" -> !hasDeadline(pod);
             case "BestEffort" -> QosClass.of(pod) == QosClass.BEST_EFFORT;
             case "NotBestEffort" -> QosClass.of(pod) != QosClass.BEST_EFFORT;
             case "PriorityClass" -> scope.selects(priorityClass(pod));
-            case "CrossNamespacePodAffinity" -> looksIntoOtherNamespaces(pod);
+            case "CrossNamespacePodAffinity" -> usesCrossNamespaceAffinity(pod);
             default -> false;
         };
     }
@@ -53,7 +53,7 @@ final class PodQuotaScopes {
         return name.isEmpty() ? List.of() : List.of(name);
     }
 
-    private static boolean looksIntoOtherNamespaces(ObjectNode pod) {
+    private static boolean usesCrossNamespaceAffinity(ObjectNode pod) {
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
             JsonNode affinity = Json.at(pod, "spec", "affinity", kind);
             for (JsonNode term : affinity.path("requiredDuringSchedulingIgnoredDuringExecution")) {

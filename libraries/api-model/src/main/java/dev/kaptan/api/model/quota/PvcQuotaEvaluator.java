@@ -12,20 +12,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** PersistentVolumeClaims and the storage that they ask for, in all and by StorageClass. */
+/**
+ * Computes the quota usage of PersistentVolumeClaims: their count and requested storage, in total
+ * and per StorageClass.
+ */
 record PvcQuotaEvaluator() implements QuotaEvaluator {
 
     private static final String CLAIMS = "persistentvolumeclaims";
     private static final String STORAGE = "requests.storage";
-    private static final String OF_CLASS = ".storageclass.storage.k8s.io/";
-    private static final String OLD_FIELD = "volume.beta.kubernetes.io/storage-class";
+    private static final String STORAGE_CLASS_INFIX = ".storageclass.storage.k8s.io/";
+    private static final String LEGACY_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
     private static final Set<String> MEASURED = Set.of("count/" + CLAIMS, CLAIMS, STORAGE);
 
     @Override
-    public boolean measures(String amount) {
+    public boolean matchesResource(String amount) {
         return MEASURED.contains(amount)
-                || amount.endsWith(OF_CLASS + CLAIMS)
-                || amount.endsWith(OF_CLASS + STORAGE);
+                || amount.endsWith(STORAGE_CLASS_INFIX + CLAIMS)
+                || amount.endsWith(STORAGE_CLASS_INFIX + STORAGE);
     }
 
     @Override
@@ -34,7 +37,7 @@ record PvcQuotaEvaluator() implements QuotaEvaluator {
         Quantity storage = storage(claim);
         String name = className(claim);
         if (!name.isEmpty()) {
-            usage = usage.plus(ResourceAmounts.one(name + OF_CLASS + CLAIMS));
+            usage = usage.plus(ResourceAmounts.one(name + STORAGE_CLASS_INFIX + CLAIMS));
         }
         if (storage == null) {
             return usage;
@@ -42,37 +45,41 @@ record PvcQuotaEvaluator() implements QuotaEvaluator {
         return usage.plus(
                 name.isEmpty()
                         ? ResourceAmounts.each(storage, STORAGE)
-                        : ResourceAmounts.each(storage, STORAGE, name + OF_CLASS + STORAGE));
+                        : ResourceAmounts.each(
+                                storage, STORAGE, name + STORAGE_CLASS_INFIX + STORAGE));
     }
 
     private static String className(ObjectNode claim) {
-        String old = Json.text(claim, "metadata", "annotations", OLD_FIELD);
+        String old = Json.text(claim, "metadata", "annotations", LEGACY_CLASS_ANNOTATION);
         return old.isEmpty() ? Json.text(claim, "spec", "storageClassName") : old;
     }
 
-    /** In whole bytes. A claim that is made smaller again keeps what it was given. */
+    /**
+     * Returns the storage in whole bytes. A claim whose request was lowered still counts its
+     * allocated size.
+     */
     private static @Nullable Quantity storage(ObjectNode claim) {
-        String asked = Json.text(claim, "spec", "resources", "requests", "storage");
-        if (asked.isEmpty()) {
+        String requested = Json.text(claim, "spec", "resources", "requests", "storage");
+        if (requested.isEmpty()) {
             return null;
         }
         String given = Json.text(claim, "status", "allocatedResources", "storage");
-        Quantity request = whole(Quantity.parse(asked));
-        Quantity allocated = given.isEmpty() ? Quantity.ZERO : whole(Quantity.parse(given));
+        Quantity request = roundUp(Quantity.parse(requested));
+        Quantity allocated = given.isEmpty() ? Quantity.ZERO : roundUp(Quantity.parse(given));
         return allocated.compareTo(request) > 0 ? allocated : request;
     }
 
-    private static Quantity whole(Quantity amount) {
-        return amount.whole() ? amount : Quantity.of(amount.value());
+    private static Quantity roundUp(Quantity amount) {
+        return amount.isWhole() ? amount : Quantity.of(amount.value());
     }
 
     @Override
-    public boolean changes(ObjectNode claim, ObjectNode old) {
+    public boolean mayChangeUsage(ObjectNode claim, ObjectNode old) {
         return !claim.path("spec").equals(old.path("spec"));
     }
 
     @Override
-    public boolean isIn(QuotaScope scope, ObjectNode claim) {
+    public boolean matchesScope(QuotaScope scope, ObjectNode claim) {
         return scope.name().equals("VolumeAttributesClass")
                 && scope.selects(attributesClasses(claim));
     }

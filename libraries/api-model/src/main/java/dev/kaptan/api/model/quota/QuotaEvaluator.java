@@ -5,9 +5,16 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Set;
 
-/** How the objects of one resource count towards quotas; upstream's {@code quota.Evaluator}. */
+/**
+ * Computes how the objects of one resource count towards quotas, like upstream's {@code
+ * quota.Evaluator}.
+ */
 public sealed interface QuotaEvaluator
-        permits PodQuotaEvaluator, ServiceQuotaEvaluator, PvcQuotaEvaluator, ResourceClaimQuotaEvaluator, ObjectCountEvaluator {
+        permits PodQuotaEvaluator,
+                ServiceQuotaEvaluator,
+                PvcQuotaEvaluator,
+                ResourceClaimQuotaEvaluator,
+                ObjectCountEvaluator {
 
     /**
      * @param group empty for the core group
@@ -22,24 +29,24 @@ public sealed interface QuotaEvaluator
         };
     }
 
-    /** Whether an amount that a quota limits is one of this resource. */
-    boolean measures(String amount);
+    /** Returns whether this evaluator measures the given quota resource name. */
+    boolean matchesResource(String amount);
 
-    /** What an object uses now, of all that can be limited. */
+    /** Returns the object's current usage of all resources that a quota can limit. */
     ResourceAmounts usage(ObjectNode object, Instant now);
 
-    /** Whether an update may change what the object uses. */
-    boolean changes(ObjectNode object, ObjectNode old);
+    /** Returns whether an update may change the object's usage. */
+    boolean mayChangeUsage(ObjectNode object, ObjectNode old);
 
-    default boolean isIn(QuotaScope scope, ObjectNode object) {
+    default boolean matchesScope(QuotaScope scope, ObjectNode object) {
         return false;
     }
 
     /**
-     * What the object leaves open although a quota limits it, in upstream's words; empty where
-     * nothing is missing.
+     * Returns upstream's message for quota-limited resources that the object does not specify, or
+     * an empty string.
      */
-    default String missing(Set<String> limited, ObjectNode object) {
+    default String missingResourcesError(Set<String> limited, ObjectNode object) {
         return "";
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One condition that a ResourceQuota makes of the objects that it counts.
+ * One scope requirement that objects must match to count towards a ResourceQuota.
  *
  * @param name such as {@code BestEffort} or {@code PriorityClass}
  * @param operator {@code In}, {@code NotIn}, {@code Exists} or {@code DoesNotExist}
@@ -22,7 +22,7 @@ public record QuotaScope(String name, String operator, Set<String> values) {
         values = Set.copyOf(values);
     }
 
-    /** Those of {@code spec.scopes} and {@code spec.scopeSelector}. */
+    /** Returns the scopes from {@code spec.scopes} and {@code spec.scopeSelector}. */
     static List<QuotaScope> of(ObjectNode quota) {
         var scopes = new ArrayList<QuotaScope>();
         for (JsonNode name : Json.at(quota, "spec", "scopes")) {
@@ -39,7 +39,7 @@ public record QuotaScope(String name, String operator, Set<String> values) {
         return scopes;
     }
 
-    /** Whether the names that an object gives for this scope are selected; it may have none. */
+    /** Returns whether the scope matches an object's values for it, which may be empty. */
     boolean selects(Collection<String> names) {
         return switch (operator) {
             case "Exists" -> !names.isEmpty();

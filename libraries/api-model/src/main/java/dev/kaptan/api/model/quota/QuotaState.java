@@ -7,19 +7,20 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * A ResourceQuota.
+ * The limits, usage and scopes of a ResourceQuota.
  *
- * @param hard what its namespace may use
- * @param used what it uses, as far as that is known
+ * @param hard the limits of its namespace
+ * @param used the usage, as far as it is known
  */
-public record QuotaState(String name, ResourceAmounts hard, ResourceAmounts used, List<QuotaScope> scopes) {
+public record QuotaState(
+        String name, ResourceAmounts hard, ResourceAmounts used, List<QuotaScope> scopes) {
 
     public QuotaState {
         scopes = List.copyOf(scopes);
     }
 
-    /** As it is enforced: by its status, whose limits are the ones that the usage belongs to. */
-    public static QuotaState enforced(ObjectNode quota) {
+    /** Reads the enforced quota from the status, whose limits correspond to the recorded usage. */
+    public static QuotaState fromStatus(ObjectNode quota) {
         return new QuotaState(
                 Json.text(quota, "metadata", "name"),
                 ResourceAmounts.of(Json.at(quota, "status", "hard")),
@@ -27,8 +28,8 @@ public record QuotaState(String name, ResourceAmounts hard, ResourceAmounts used
                 QuotaScope.of(quota));
     }
 
-    /** As its specification wants it, with nothing used. */
-    public static QuotaState wanted(ObjectNode quota) {
+    /** Reads the desired quota from the spec, with no usage. */
+    public static QuotaState fromSpec(ObjectNode quota) {
         return new QuotaState(
                 Json.text(quota, "metadata", "name"),
                 ResourceAmounts.of(Json.at(quota, "spec", "hard")),
@@ -36,14 +37,17 @@ public record QuotaState(String name, ResourceAmounts hard, ResourceAmounts used
                 QuotaScope.of(quota));
     }
 
-    /** Whether an object counts: the quota limits something of it, and it is in every scope. */
-    public boolean counts(QuotaEvaluator evaluator, ObjectNode object) {
-        return hard.names().stream().anyMatch(evaluator::measures)
-                && scopes.stream().allMatch(scope -> evaluator.isIn(scope, object));
+    /**
+     * Returns whether the quota limits one of the object's resources and the object matches all its
+     * scopes.
+     */
+    public boolean matches(QuotaEvaluator evaluator, ObjectNode object) {
+        return hard.names().stream().anyMatch(evaluator::matchesResource)
+                && scopes.stream().allMatch(scope -> evaluator.matchesScope(scope, object));
     }
 
-    /** The same quota with another usage. */
-    public QuotaState using(ResourceAmounts other) {
+    /** Returns a copy with another usage. */
+    public QuotaState withUsed(ResourceAmounts other) {
         return new QuotaState(name, hard, other, scopes);
     }
 }

@@ -19,9 +19,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Amounts by the name of their resource; upstream's {@code ResourceList}.
+ * Quantities by resource name, like upstream's {@code ResourceList}.
  *
- * @param values sorted by name, never changed
+ * @param values sorted by name and never modified
  */
 public record ResourceAmounts(SortedMap<String, Quantity> values) {
 
@@ -32,9 +32,9 @@ public record ResourceAmounts(SortedMap<String, Quantity> values) {
     }
 
     /**
-     * Reads an object such as {@code {"cpu": "100m"}}; a missing node has no amounts.
+     * Parses an object such as {@code {"cpu": "100m"}}. A missing node gives an empty result.
      *
-     * @throws IllegalArgumentException where a value is no quantity
+     * @throws IllegalArgumentException if a value is not a quantity
      */
     public static ResourceAmounts of(JsonNode list) {
         if (list.isEmpty()) {
@@ -47,7 +47,7 @@ public record ResourceAmounts(SortedMap<String, Quantity> values) {
         return new ResourceAmounts(values);
     }
 
-    /** The same amount of several resources. */
+    /** Returns the same quantity for each of the named resources. */
     public static ResourceAmounts each(Quantity amount, String... names) {
         var values = new TreeMap<String, Quantity>();
         for (String name : names) {
@@ -56,7 +56,7 @@ public record ResourceAmounts(SortedMap<String, Quantity> values) {
         return new ResourceAmounts(values);
     }
 
-    /** One of each resource. */
+    /** Returns a quantity of one for each of the named resources. */
     public static ResourceAmounts one(String... names) {
         return each(Quantity.of(1), names);
     }
@@ -77,12 +77,12 @@ public record ResourceAmounts(SortedMap<String, Quantity> values) {
         return merge(other, Quantity::plus);
     }
 
-    /** The larger of both amounts of each resource. */
+    /** Returns the larger of the two quantities for each resource. */
     public ResourceAmounts max(ResourceAmounts other) {
         return merge(other, (one, two) -> one.compareTo(two) < 0 ? two : one);
     }
 
-    /** These amounts, with those of {@code others} in place of the ones of the same name. */
+    /** Returns these amounts, overridden by those in {@code others}. */
     public ResourceAmounts with(ResourceAmounts others) {
         return merge(others, (mine, other) -> other);
     }
@@ -97,7 +97,7 @@ public record ResourceAmounts(SortedMap<String, Quantity> values) {
     }
 
     /**
-     * What is left of each resource, at least 0; resources of the other side alone are left out.
+     * Subtracts per resource, with a floor of 0. Resources that only {@code other} has are ignored.
      */
     public ResourceAmounts minus(ResourceAmounts other) {
         var left = new TreeMap<>(values);
@@ -108,7 +108,7 @@ public record ResourceAmounts(SortedMap<String, Quantity> values) {
         return new ResourceAmounts(left);
     }
 
-    public ResourceAmounts only(Predicate<String> names) {
+    public ResourceAmounts filter(Predicate<String> names) {
         var kept = new TreeMap<>(values);
         kept.keySet().removeIf(names.negate());
         return new ResourceAmounts(kept);
@@ -120,7 +120,7 @@ public record ResourceAmounts(SortedMap<String, Quantity> values) {
         return new ResourceAmounts(kept);
     }
 
-    /** Names of resources of which there is more here than there; what is not there is no bound. */
+    /** Returns the resources that exceed their bounds. A resource without a bound is unlimited. */
     public Set<String> exceeding(ResourceAmounts bounds) {
         var names = new TreeSet<String>();
         values.forEach((name, amount) -> {
@@ -138,7 +138,7 @@ public record ResourceAmounts(SortedMap<String, Quantity> values) {
         return json;
     }
 
-    /** {@code cpu=100m,pods=1}, as upstream shows it to clients. */
+    /** Formats as {@code cpu=100m,pods=1}, like upstream's messages. */
     @Override
     public String toString() {
         return values.entrySet().stream().map(Map.Entry::toString).collect(Collectors.joining(","));

@@ -9,18 +9,21 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 
-/** ResourceClaims and the devices that they may get at most, by DeviceClass. */
+/**
+ * Computes the quota usage of ResourceClaims: their count and the maximum number of devices per
+ * DeviceClass.
+ */
 record ResourceClaimQuotaEvaluator() implements QuotaEvaluator {
 
     private static final String CLAIMS = "count/resourceclaims.resource.k8s.io";
-    private static final String OF_CLASS = ".deviceclass.resource.k8s.io/devices";
+    private static final String DEVICE_CLASS_SUFFIX = ".deviceclass.resource.k8s.io/devices";
 
-    /** Upstream's AllocationResultsMaxSize: a claim for all devices gets no more. */
-    private static final long MOST = 32;
+    /** Upstream's AllocationResultsMaxSize, the most that a claim for all devices can get. */
+    private static final long MAX_DEVICES = 32;
 
     @Override
-    public boolean measures(String amount) {
-        return amount.equals(CLAIMS) || amount.endsWith(OF_CLASS);
+    public boolean matchesResource(String amount) {
+        return amount.equals(CLAIMS) || amount.endsWith(DEVICE_CLASS_SUFFIX);
     }
 
     @Override
@@ -43,12 +46,13 @@ record ResourceClaimQuotaEvaluator() implements QuotaEvaluator {
         return name.isEmpty()
                 ? ResourceAmounts.NONE
                 : ResourceAmounts.each(
-                        Quantity.of(all ? MOST : request.path("count").asLong(0)), name + OF_CLASS);
+                        Quantity.of(all ? MAX_DEVICES : request.path("count").asLong(0)),
+                        name + DEVICE_CLASS_SUFFIX);
     }
 
-    /** The spec of a claim never changes. */
+    /** A claim's spec is immutable. */
     @Override
-    public boolean changes(ObjectNode claim, ObjectNode old) {
+    public boolean mayChangeUsage(ObjectNode claim, ObjectNode old) {
         return false;
     }
 }

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Set;
 
-/** Services, their load balancers and their node ports. */
+/** Computes the quota usage of Services: their count, load balancers and node ports. */
 record ServiceQuotaEvaluator() implements QuotaEvaluator {
 
     private static final String BALANCERS = "services.loadbalancers";
@@ -18,7 +18,7 @@ record ServiceQuotaEvaluator() implements QuotaEvaluator {
             Set.of("count/services", "services", BALANCERS, NODE_PORTS);
 
     @Override
-    public boolean measures(String amount) {
+    public boolean matchesResource(String amount) {
         return MEASURED.contains(amount);
     }
 
@@ -46,7 +46,7 @@ record ServiceQuotaEvaluator() implements QuotaEvaluator {
     }
 
     @Override
-    public boolean changes(ObjectNode service, ObjectNode old) {
+    public boolean mayChangeUsage(ObjectNode service, ObjectNode old) {
         return !service.path("spec").equals(old.path("spec"));
     }
 }

@@ -1,6 +1,6 @@
 /**
- * What objects use of a ResourceQuota, and which quotas concern them; never decides a request and
- * never writes.
+ * Computes the ResourceQuota usage of objects and which quotas match them. This package neither
+ * admits requests nor writes objects.
  */
 @NullMarked
 package dev.kaptan.api.model.quota;

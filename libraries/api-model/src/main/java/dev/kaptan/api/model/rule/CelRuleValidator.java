@@ -8,15 +8,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The rules of one schema. Safe for use by several threads. */
+/** Evaluates the compiled CEL validation rules of one schema. Thread-safe. */
 public interface CelRuleValidator {
 
     /**
-     * What the rules say about an object.
+     * The result of validating an object.
      *
-     * @param causes why it is refused; empty where it is not
-     * @param warnings broken rules about values that did not change, which are let pass
-     *     (ratcheting)
+     * @param causes the reasons for rejecting it, or empty if it is valid
+     * @param warnings violations by unchanged values, which are tolerated (ratcheting)
      */
     record ValidationResult(List<Cause> causes, List<String> warnings) {
         public static final ValidationResult ACCEPTED = new ValidationResult(List.of(), List.of());
@@ -28,10 +27,10 @@ public interface CelRuleValidator {
     }
 
     /**
-     * Evaluates every rule that concerns the object.
+     * Evaluates every rule that applies to the object.
      *
-     * @param object pruned, with its defaults, and valid by its schema
-     * @param old the stored object in the same version; null for a creation
+     * @param object a pruned, defaulted and schema-valid object
+     * @param old the stored object in the same version, or null on create
      */
     ValidationResult check(ObjectNode object, @Nullable ObjectNode old);
 }

@@ -9,11 +9,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Refuses schemas with rules, because nothing evaluates them. */
+/** Rejects schemas that have CEL rules, for use when no evaluator is available. */
 public final class RejectingRuleCompiler implements ValidationRuleCompiler {
 
     @Override
-    public List<Cause> malformed(ObjectNode schema, String path) {
+    public List<Cause> validateDeclarations(ObjectNode schema, String path) {
         return schema.findValues("x-kubernetes-validations").isEmpty()
                 ? List.of()
                 : List.of(
@@ -25,12 +25,13 @@ public final class RejectingRuleCompiler implements ValidationRuleCompiler {
     }
 
     @Override
-    public List<Cause> objections(ObjectNode schema, String path, @Nullable ObjectNode stored) {
+    public List<Cause> validateExpressions(
+            ObjectNode schema, String path, @Nullable ObjectNode stored) {
         return List.of();
     }
 
     @Override
-    public CelRuleValidator checker(ObjectNode schema) {
+    public CelRuleValidator compile(ObjectNode schema) {
         return (object, old) -> ValidationResult.ACCEPTED;
     }
 }

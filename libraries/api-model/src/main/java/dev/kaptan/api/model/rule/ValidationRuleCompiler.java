@@ -9,32 +9,32 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Understands {@code x-kubernetes-validations} (<a
+ * Validates and compiles the CEL rules in {@code x-kubernetes-validations} (<a
  * href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-api-machinery/2876-crd-validation-expression-language">KEP-2876</a>).
  */
 public interface ValidationRuleCompiler {
 
     /**
-     * What is wrong with how rules are written in a schema, without reading an expression: a rule
-     * that is missing, messages with line breaks, unknown reasons, field paths that lead nowhere.
+     * Validates the rule declarations of a schema without parsing their expressions. Reports
+     * missing rules, messages with line breaks, unknown reasons and unresolvable field paths.
      *
-     * @param schema {@code openAPIV3Schema} of a version
-     * @param path where it stands, {@code spec.validation.openAPIV3Schema}
+     * @param schema the {@code openAPIV3Schema} of a version
+     * @param path its field path, such as {@code spec.validation.openAPIV3Schema}
      */
-    List<Cause> malformed(ObjectNode schema, String path);
+    List<Cause> validateDeclarations(ObjectNode schema, String path);
 
     /**
-     * What is wrong with the expressions of a schema: those that do not compile, have another type
-     * than needed, or may cost too much. Call it for a schema without other errors only.
+     * Reports expressions that do not compile, have the wrong type or may exceed the cost limit.
+     * Call it only for a schema without other errors.
      *
-     * @param stored the schema that the definition had before; null where it is new. What has been
-     *     accepted once may cost what it costs.
+     * @param stored the CRD's previous schema, or null if it is new; previously accepted rules are
+     *     exempt from the cost limit
      */
-    List<Cause> objections(ObjectNode schema, String path, @Nullable ObjectNode stored);
+    List<Cause> validateExpressions(ObjectNode schema, String path, @Nullable ObjectNode stored);
 
     /**
-     * The rules of a schema that was accepted. Cheap: expressions are compiled when the first
-     * object is checked.
+     * Returns the validator for an accepted schema. This is cheap, because expressions are compiled
+     * when the first object is validated.
      */
-    CelRuleValidator checker(ObjectNode schema);
+    CelRuleValidator compile(ObjectNode schema);
 }

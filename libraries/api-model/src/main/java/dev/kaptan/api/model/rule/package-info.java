@@ -1,7 +1,7 @@
 /**
- * The port through which custom resources are checked against the rules ({@code
- * x-kubernetes-validations}) of their schema. The module {@code cel} evaluates them; this package
- * knows no expression language.
+ * The interfaces for validating custom resources against the CEL rules ({@code
+ * x-kubernetes-validations}) of their schema. The {@code cel} module implements them, and this
+ * package has no dependency on CEL.
  */
 @NullMarked
 package dev.kaptan.api.model.rule;

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Quantities and times in the one form that upstream's types write: {@code 0.5} becomes {@code
- * 500m}, {@code 2026-01-01T02:00:00+02:00} becomes {@code 2026-01-01T00:00:00Z}. A null in a map or
- * list becomes the empty value: {@code tier:} is a label with the value {@code ""}. Fields that
- * upstream leaves out when they are empty are dropped.
+ * Rewrites quantities and timestamps in upstream's canonical form: {@code 0.5} becomes {@code
+ * 500m}, and {@code 2026-01-01T02:00:00+02:00} becomes {@code 2026-01-01T00:00:00Z}. A null in a
+ * map or list becomes the zero value, so {@code tier:} is a label with the value {@code ""}. Empty
+ * fields that upstream omits are dropped.
  */
 public final class Canonicalizer {
 
@@ -30,13 +30,17 @@ public final class Canonicalizer {
     private static final DateTimeFormatter MICROS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
 
-    /** What upstream writes of every condition, be it empty; clients compare it unseen. */
-    private static final List<String> OF_CONDITIONS = List.of("type", "status");
+    /**
+     * The fields that upstream writes for every condition, even if empty. Clients compare them
+     * without a null check.
+     */
+    private static final List<String> CONDITION_FIELDS = List.of("type", "status");
 
     private Canonicalizer() {}
 
     /**
-     * Rewrites values in {@code tree} itself, which {@link FieldTypeChecker} has passed and which has no null fields.
+     * Rewrites {@code tree} in place. It must have passed {@link FieldTypeChecker} and have no null
+     * fields.
      */
     public static void apply(ObjectNode tree, Schema schema) {
         Iterator<Map.Entry<String, JsonNode>> entries = tree.properties().iterator();
@@ -49,13 +53,13 @@ public final class Canonicalizer {
                     && schema.omitsEmpty(entry.getKey())) {
                 entries.remove();
             } else if (property == null && isQuantity(child)) {
-                entry.setValue(amount(entry.getValue()));
+                entry.setValue(resourceAmount(entry.getValue()));
             } else if (child != null) {
                 entry.setValue(value(entry.getValue(), child));
             }
         }
         if (schema.definition().endsWith("Condition")) {
-            for (String field : OF_CONDITIONS) {
+            for (String field : CONDITION_FIELDS) {
                 if (schema.required().contains(field) && !tree.has(field)) {
                     tree.put(field, "");
                 }
@@ -64,11 +68,11 @@ public final class Canonicalizer {
     }
 
     private static boolean isQuantity(@Nullable Schema schema) {
-        return schema != null && GoTypeNames.simple(schema.definition()).equals("Quantity");
+        return schema != null && GoTypeNames.simpleName(schema.definition()).equals("Quantity");
     }
 
-    /** Amounts of resources by name have no parts finer than a thousandth. */
-    private static JsonNode amount(JsonNode value) {
+    /** Quantities in resource lists are rounded to milli-units. */
+    private static JsonNode resourceAmount(JsonNode value) {
         String text = value.isNull() ? "0" : quantityText(value);
         return text(value, Quantity.parse(text).roundedToMilli().toString());
     }
@@ -96,7 +100,7 @@ public final class Canonicalizer {
         } else if (value instanceof ArrayNode array) {
             elements(array, schema.items());
         } else if (schema.type() == Schema.ValueType.STRING && !schema.definition().isEmpty()) {
-            return scalar(value, GoTypeNames.simple(schema.definition()));
+            return scalar(value, GoTypeNames.simpleName(schema.definition()));
         } else if (schema.format().equals("byte")) {
             return text(value, GoBase64.canonical(value.asString("")));
         }
@@ -128,12 +132,15 @@ public final class Canonicalizer {
         return same ? value : JsonNodeFactory.instance.stringNode(canonical);
     }
 
-    /** What a quantity is read from; a number as it may have been written. */
+    /**
+     * Returns the text to parse a quantity from. A number is formatted as the client may have
+     * written it.
+     */
     static String quantityText(JsonNode value) {
         if (!value.isNumber()) {
             return value.isString() ? value.stringValue().strip() : "?";
         }
-        return GoValueNormalizer.written(value.decimalValue());
+        return GoValueNormalizer.format(value.decimalValue());
     }
 
     private static String time(String text, DateTimeFormatter format) {

@@ -16,17 +16,17 @@ public final class FieldTypeChecker {
     private FieldTypeChecker() {}
 
     /**
-     * @throws TypeMismatchException for the first value that does not fit
+     * @throws TypeMismatchException for the first value of the wrong type
      */
     public static void check(ObjectNode tree, Schema schema) {
-        object(tree, schema, new GoFieldLocation("", ""));
+        checkObject(tree, schema, new GoFieldLocation("", ""));
     }
 
     /**
-     * Where a value is.
+     * The location of a value in Go's error messages.
      *
-     * @param struct name of the type whose field it is
-     * @param path names of the fields from the root, without indices, as Go says it
+     * @param struct the name of the type that declares the field
+     * @param path the field names from the root, without indexes
      */
     private record GoFieldLocation(String struct, String path) {
         GoFieldLocation field(String type, String name) {
@@ -34,58 +34,59 @@ public final class FieldTypeChecker {
         }
     }
 
-    private static void value(JsonNode value, Schema schema, GoFieldLocation place) {
+    private static void checkValue(JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
         if (value.isNull()) {
             return;
         }
         switch (schema.type()) {
-            case OBJECT -> object(value, schema, place);
-            case ARRAY -> array(value, schema, place);
-            case STRING -> string(value, schema, place);
-            case INTEGER -> integer(value, schema, place);
-            case NUMBER -> require(value.isNumber(), value, schema, place);
-            case BOOLEAN -> require(value.isBoolean(), value, schema, place);
+            case OBJECT -> checkObject(value, schema, fieldLocation);
+            case ARRAY -> checkArray(value, schema, fieldLocation);
+            case STRING -> checkString(value, schema, fieldLocation);
+            case INTEGER -> checkInteger(value, schema, fieldLocation);
+            case NUMBER -> require(value.isNumber(), value, schema, fieldLocation);
+            case BOOLEAN -> require(value.isBoolean(), value, schema, fieldLocation);
             case ANY -> {
                 if (schema.intOrString()) {
-                    intOrString(value, schema, place);
+                    checkIntOrString(value, schema, fieldLocation);
                 }
             }
         }
     }
 
-    private static void object(JsonNode value, Schema schema, GoFieldLocation place) {
-        require(value.isObject(), value, schema, place);
-        String struct = GoTypeNames.simple(schema.definition());
+    private static void checkObject(JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
+        require(value.isObject(), value, schema, fieldLocation);
+        String struct = GoTypeNames.simpleName(schema.definition());
         for (Map.Entry<String, JsonNode> entry : value.properties()) {
             Schema property = schema.property(entry.getKey());
             if (property != null) {
-                value(entry.getValue(), property, place.field(struct, entry.getKey()));
+                checkValue(entry.getValue(), property, fieldLocation.field(struct, entry.getKey()));
             } else {
-                mapValue(entry.getValue(), schema.additionalProperties(), place);
+                checkMapValue(entry.getValue(), schema.additionalProperties(), fieldLocation);
             }
         }
     }
 
-    private static void mapValue(JsonNode value, @Nullable Schema schema, GoFieldLocation place) {
+    private static void checkMapValue(
+            JsonNode value, @Nullable Schema schema, GoFieldLocation fieldLocation) {
         if (schema != null) {
-            value(value, schema, place);
+            checkValue(value, schema, fieldLocation);
         }
     }
 
-    private static void array(JsonNode value, Schema schema, GoFieldLocation place) {
-        require(value.isArray(), value, schema, place);
+    private static void checkArray(JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
+        require(value.isArray(), value, schema, fieldLocation);
         Schema items = schema.items();
         if (items != null) {
-            value.forEach(element -> value(element, items, place));
+            value.forEach(element -> checkValue(element, items, fieldLocation));
         }
     }
 
-    private static void string(JsonNode value, Schema schema, GoFieldLocation place) {
-        if (GoTypeNames.simple(schema.definition()).equals("Quantity")) {
-            quantity(value);
+    private static void checkString(JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
+        if (GoTypeNames.simpleName(schema.definition()).equals("Quantity")) {
+            checkQuantity(value);
             return;
         }
-        require(value.isString(), value, schema, place);
+        require(value.isString(), value, schema, fieldLocation);
         switch (schema.format()) {
             case "date-time" -> GoTime.check(value.asString(), schema.definition());
             case "byte" -> GoBase64.check(value.asString());
@@ -93,7 +94,7 @@ public final class FieldTypeChecker {
         }
     }
 
-    private static void quantity(JsonNode value) {
+    private static void checkQuantity(JsonNode value) {
         try {
             Quantity.parse(Canonicalizer.quantityText(value));
         } catch (IllegalArgumentException e) {
@@ -101,17 +102,18 @@ public final class FieldTypeChecker {
         }
     }
 
-    private static void integer(JsonNode value, Schema schema, GoFieldLocation place) {
-        require(value.isNumber(), value, schema, place);
+    private static void checkInteger(JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
+        require(value.isNumber(), value, schema, fieldLocation);
         BigDecimal number = value.decimalValue();
         boolean whole = value.isIntegralNumber();
         int bits = schema.format().equals("int32") ? 31 : 63;
         if (!whole || number.toBigInteger().bitLength() > bits) {
-            throw mismatch("number " + value.asString(), schema, place);
+            throw mismatch("number " + value.asString(), schema, fieldLocation);
         }
     }
 
-    private static void intOrString(JsonNode value, Schema schema, GoFieldLocation place) {
+    private static void checkIntOrString(
+            JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
         if (value.isNumber()) {
             if (!value.isIntegralNumber() || !value.canConvertToInt()) {
                 throw new TypeMismatchException(
@@ -126,23 +128,25 @@ public final class FieldTypeChecker {
                     "json: cannot unmarshal %s into Go value of type int32"
                             .formatted(TypeMismatchException.jsonType(value)));
         }
-        require(value.isString(), value, schema, place);
+        require(value.isString(), value, schema, fieldLocation);
     }
 
-    private static void require(boolean fits, JsonNode value, Schema schema, GoFieldLocation place) {
+    private static void require(
+            boolean fits, JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
         if (!fits) {
-            throw mismatch(TypeMismatchException.jsonType(value), schema, place);
+            throw mismatch(TypeMismatchException.jsonType(value), schema, fieldLocation);
         }
     }
 
-    private static TypeMismatchException mismatch(String found, Schema schema, GoFieldLocation place) {
+    private static TypeMismatchException mismatch(
+            String found, Schema schema, GoFieldLocation fieldLocation) {
         String type = GoTypeNames.of(schema);
-        if (place.path().isEmpty()) {
+        if (fieldLocation.path().isEmpty()) {
             return new TypeMismatchException(
                     "json: cannot unmarshal " + found + " into Go value of type " + type);
         }
         return new TypeMismatchException(
                 "json: cannot unmarshal %s into Go struct field %s.%s of type %s"
-                        .formatted(found, place.struct(), place.path(), type));
+                        .formatted(found, fieldLocation.struct(), fieldLocation.path(), type));
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.api.model.schema;
 
 import java.util.Base64;
 
-/** Base64 as Go reads it: padded, with line breaks anywhere. */
+/** Validates base64 as Go does: padding is required, and line breaks are allowed anywhere. */
 final class GoBase64 {
 
     private static final int QUANTUM = 4;
@@ -10,7 +10,7 @@ final class GoBase64 {
     private GoBase64() {}
 
     /**
-     * @throws TypeMismatchException naming the first character that does not fit
+     * @throws TypeMismatchException with the offset of the first invalid character
      */
     static void check(String text) {
         int inQuantum = 0;
@@ -22,7 +22,7 @@ final class GoBase64 {
             }
             start = inQuantum == 0 ? i : start;
             if (c == '=') {
-                padding(text, i, inQuantum);
+                checkPadding(text, i, inQuantum);
                 return;
             }
             if (!isDigit(c)) {
@@ -35,8 +35,8 @@ final class GoBase64 {
         }
     }
 
-    /** One sign ends three digits, two signs end two, and nothing follows. */
-    private static void padding(String text, int at, int digits) {
+    /** Three digits need one padding character, two digits need two, and nothing may follow. */
+    private static void checkPadding(String text, int at, int digits) {
         if (digits < 2) {
             throw illegal(at);
         }
@@ -76,7 +76,10 @@ final class GoBase64 {
         return new TypeMismatchException("illegal base64 data at input byte " + at);
     }
 
-    /** What writing the same bytes makes: no line breaks, no stray bits in the last digit. */
+    /**
+     * Returns the text that re-encoding the bytes would give: no line breaks and no stray bits in
+     * the last digit.
+     */
     static String canonical(String text) {
         String line =
                 text.indexOf('\n') < 0 && text.indexOf('\r') < 0

@@ -3,7 +3,7 @@ package dev.kaptan.api.model.schema;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 
-/** RFC 3339 as upstream's {@code Time} and {@code MicroTime} read it. */
+/** Validates RFC 3339 timestamps like upstream's {@code Time} and {@code MicroTime}. */
 final class GoTime {
 
     private static final String SECONDS = "2006-01-02T15:04:05Z07:00";
@@ -14,12 +14,12 @@ final class GoTime {
     static void check(String text, String definition) {
         try {
             if (text.startsWith("+") || text.startsWith("-")) {
-                // Java reads longer years, and no client in Go could read the object again.
+                // Java accepts longer years, but Go clients could then no longer decode the object.
                 throw new DateTimeParseException("a year has four digits", text, 0);
             }
             OffsetDateTime.parse(text);
         } catch (DateTimeParseException e) {
-            boolean micro = GoTypeNames.simple(definition).equals("MicroTime");
+            boolean micro = GoTypeNames.simpleName(definition).equals("MicroTime");
             int wrong = Math.min(e.getErrorIndex(), text.length());
             throw new TypeMismatchException(
                     "parsing time \"%s\" as \"%s\": cannot parse \"%s\" as \"%s\""
@@ -31,7 +31,7 @@ final class GoTime {
         }
     }
 
-    /** The part of the layout that stands where reading stopped. */
+    /** Returns the layout element at the position where parsing failed. */
     private static String expected(int index) {
         String[] parts = {"2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05"};
         int[] ends = {4, 5, 7, 8, 10, 11, 13, 14, 16, 17, 19};

@@ -1,12 +1,12 @@
 package dev.kaptan.api.model.schema;
 
-/** The names that upstream's decoder gives to types in its errors. */
+/** Provides the Go type names that appear in upstream's decoding errors. */
 final class GoTypeNames {
 
     private GoTypeNames() {}
 
-    /** {@code PodSpec} of {@code io.k8s.api.core.v1.PodSpec}. */
-    static String simple(String definition) {
+    /** Returns {@code PodSpec} for {@code io.k8s.api.core.v1.PodSpec}. */
+    static String simpleName(String definition) {
         return definition.substring(definition.lastIndexOf('.') + 1);
     }
 
@@ -31,7 +31,7 @@ final class GoTypeNames {
         return schema.definition().isEmpty() ? "string" : struct(schema);
     }
 
-    /** {@code v1.PodSpec}: the last two parts of the definition's name. */
+    /** Returns the last two segments of the definition's name, such as {@code v1.PodSpec}. */
     private static String struct(Schema schema) {
         String name = schema.definition();
         int last = name.lastIndexOf('.');

@@ -3,7 +3,10 @@ package dev.kaptan.api.model.schema;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** What a null in a map or list is to upstream's typed decoding: Go's zero value of the type. */
+/**
+ * Provides Go's zero value of a type, which upstream's typed decoding uses for a null in a map or
+ * list.
+ */
 final class GoZeroValue {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -22,6 +25,6 @@ final class GoZeroValue {
     }
 
     private static String text(Schema schema) {
-        return GoTypeNames.simple(schema.definition()).equals("Quantity") ? "0" : "";
+        return GoTypeNames.simpleName(schema.definition()).equals("Quantity") ? "0" : "";
     }
 }

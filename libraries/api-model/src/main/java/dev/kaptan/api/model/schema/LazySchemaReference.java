@@ -4,7 +4,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Supplier;
 
-/** A schema that is read when it is first asked for. Reading twice is harmless, so no lock. */
+/**
+ * A schema reference that is resolved on first use. Resolving it twice is harmless, so there is no
+ * lock.
+ */
 final class LazySchemaReference {
 
     private final Supplier<Schema> source;

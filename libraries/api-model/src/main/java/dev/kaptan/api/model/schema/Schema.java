@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A structural schema: what OpenAPI and the {@code x-kubernetes-*} extensions say about one value.
- * Immutable; references are read on first use, so that a schema costs what is used of it.
+ * A structural schema: the OpenAPI description of one value, including the {@code x-kubernetes-*}
+ * extensions. Immutable. References are resolved on first use, so unused parts are never loaded.
  */
 public final class Schema {
 
-    /** What kind of value a schema describes; {@code ANY} takes everything. */
+    /** The type of value that a schema describes. {@code ANY} accepts all values. */
     public enum ValueType {
         OBJECT,
         ARRAY,
@@ -26,52 +26,61 @@ public final class Schema {
         ANY
     }
 
-    /** How elements of an array are told apart ({@code x-kubernetes-list-type}). */
+    /** How the elements of an array are identified ({@code x-kubernetes-list-type}). */
     public enum ListType {
         ATOMIC,
         SET,
         MAP
     }
 
-    /** Lists {@link #omitsEmpty} in definitions of the index; no document shows it. */
+    /**
+     * The extension that lists the {@link #omitsEmpty} fields in the compiled index. It is never
+     * published.
+     */
     public static final String OMITTED_WHEN_EMPTY = "x-kaptan-omitempty";
 
-    private final SchemaAttributes facts;
+    private final SchemaAttributes attributes;
     private final @Nullable LazySchemaReference reference;
 
-    Schema(SchemaAttributes facts, @Nullable LazySchemaReference reference) {
-        this.facts = facts;
+    Schema(SchemaAttributes attributes, @Nullable LazySchemaReference reference) {
+        this.attributes = attributes;
         this.reference = reference;
     }
 
-    /**
-     * The schema of a CustomResourceDefinition's {@code openAPIV3Schema}; it may not have
-     * references.
-     */
+    /** Parses a CRD's {@code openAPIV3Schema}, which must not contain references. */
     public static Schema of(ObjectNode openApi) {
         return SchemaReader.withoutReferences().read(openApi);
     }
 
-    /** A schema that takes every object as it is. */
+    /** Returns a schema that accepts any object unchanged. */
     public static Schema anyObject() {
         return new Schema(SchemaAttributes.anyObject(), null);
     }
 
-    /** The facts that hold where the schema is used: those beside a reference win. */
+    /**
+     * Returns the attributes of the referenced schema, or this schema's own if it is not a
+     * reference.
+     */
     private SchemaAttributes target() {
-        return reference == null ? facts : reference.schema().target();
+        return reference == null ? attributes : reference.schema().target();
     }
 
     public ValueType type() {
         return target().type();
     }
 
-    /** OpenAPI's format such as {@code int32}, {@code date-time}, {@code byte}; or empty. */
+    /**
+     * Returns the OpenAPI format, such as {@code int32}, {@code date-time} or {@code byte}, or an
+     * empty string.
+     */
     public String format() {
         return target().format();
     }
 
-    /** The full name of the definition, {@code io.k8s.api.core.v1.PodSpec}; empty within one. */
+    /**
+     * Returns the full definition name, such as {@code io.k8s.api.core.v1.PodSpec}, or an empty
+     * string for an inline schema.
+     */
     public String definition() {
         return target().definition();
     }
@@ -84,12 +93,12 @@ public final class Schema {
         return target().properties().get(name);
     }
 
-    /** The schema of an array's elements. */
+    /** Returns the schema of an array's elements. */
     public @Nullable Schema items() {
         return target().items();
     }
 
-    /** The schema of a map's values; null where only {@link #properties} are known. */
+    /** Returns the schema of a map's values, or null if only {@link #properties} are declared. */
     public @Nullable Schema additionalProperties() {
         return target().additionalProperties();
     }
@@ -98,20 +107,20 @@ public final class Schema {
         return target().required();
     }
 
-    /** The values allowed; empty where there is no such rule. */
+    /** Returns the allowed values, or an empty list if they are unrestricted. */
     public List<JsonNode> enumeration() {
         return target().enumeration();
     }
 
-    /** The default where this schema is used, else that of the referenced one. */
+    /** Returns this schema's own default, or else that of the referenced schema. */
     public @Nullable JsonNode defaultValue() {
-        JsonNode own = facts.defaultValue();
+        JsonNode own = attributes.defaultValue();
         return own != null || reference == null ? own : reference.schema().defaultValue();
     }
 
     /**
-     * Whether upstream's Go type leaves the field out when it is empty, zero or false ({@code
-     * omitempty}). Never so in custom kinds.
+     * Returns whether upstream's Go type omits the field if it is empty, zero or false ({@code
+     * omitempty}). Always false for custom resources.
      */
     boolean omitsEmpty(String field) {
         return target().omittedWhenEmpty().contains(field);
@@ -121,37 +130,44 @@ public final class Schema {
         return target().intOrString();
     }
 
-    /** Whether fields that are not declared are kept. */
+    /** Returns whether undeclared fields are preserved. */
     public boolean preservesUnknownFields() {
-        return facts.preservesUnknownFields() || target().preservesUnknownFields();
+        return attributes.preservesUnknownFields() || target().preservesUnknownFields();
     }
 
-    /** How the elements of this array are told apart; {@code ATOMIC} where nothing is said. */
+    /** Returns how the elements of this array are identified. The default is {@code ATOMIC}. */
     public ListType listType() {
-        return facts.listType();
+        return attributes.listType();
     }
 
     public List<String> listMapKeys() {
-        return facts.listMapKeys();
-    }
-
-    /** {@code merge}, {@code replace}, {@code retainKeys}: strategic merge patch at this place. */
-    public Set<String> patchStrategies() {
-        return facts.patchStrategies();
-    }
-
-    /** The field that tells elements apart in a strategic merge patch; empty for primitives. */
-    public String patchMergeKey() {
-        return facts.patchMergeKey();
-    }
-
-    /** Whether a map or object is replaced as a whole by server-side apply. */
-    public boolean atomicMap() {
-        return facts.atomicMap() || target().atomicMap();
+        return attributes.listMapKeys();
     }
 
     /**
-     * What a JSON schema says beyond structure (minimum, pattern ...), as it was written; a copy.
+     * Returns this field's strategic merge patch strategies: {@code merge}, {@code replace} or
+     * {@code retainKeys}.
+     */
+    public Set<String> patchStrategies() {
+        return attributes.patchStrategies();
+    }
+
+    /**
+     * Returns the field that identifies elements in a strategic merge patch, or an empty string for
+     * primitives.
+     */
+    public String patchMergeKey() {
+        return attributes.patchMergeKey();
+    }
+
+    /** Returns whether server-side apply replaces this map or object as a whole. */
+    public boolean atomicMap() {
+        return attributes.atomicMap() || target().atomicMap();
+    }
+
+    /**
+     * Returns a copy of the schema's value constraints, such as minimum and pattern, as they were
+     * written.
      */
     public ObjectNode constraints() {
         return target().constraints().deepCopy();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What one schema says itself, without what it refers to. */
+/** The attributes that one schema declares itself, excluding those of a referenced schema. */
 record SchemaAttributes(
         ValueType type,
         String format,

@@ -7,12 +7,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Map;
 
-/** Sets the defaults that a schema declares. */
+/** Applies the defaults that a schema declares. */
 public final class SchemaDefaulting {
 
     private SchemaDefaulting() {}
 
-    /** A copy of {@code tree} with all defaults set. */
+    /** Returns a copy of {@code tree} with all defaults applied. */
     public static ObjectNode defaulted(ObjectNode tree, Schema schema) {
         ObjectNode copy = tree.deepCopy();
         apply(copy, schema);
@@ -20,37 +20,37 @@ public final class SchemaDefaulting {
     }
 
     /**
-     * Sets all defaults in {@code tree} itself. A field that is missing, or null with a default,
-     * gets the default; what a default brings is defaulted in turn.
+     * Applies all defaults to {@code tree} in place. A missing or null field gets its default,
+     * which is then defaulted recursively.
      */
     public static void apply(ObjectNode tree, Schema schema) {
-        object(tree, schema);
+        applyToObject(tree, schema);
     }
 
-    private static void any(@Nullable JsonNode node, Schema schema) {
+    private static void applyToValue(@Nullable JsonNode node, Schema schema) {
         if (node instanceof ObjectNode object) {
-            object(object, schema);
+            applyToObject(object, schema);
         } else if (node != null && node.isArray()) {
             Schema items = schema.items();
             if (items != null) {
-                node.forEach(element -> any(element, items));
+                node.forEach(element -> applyToValue(element, items));
             }
         }
     }
 
-    private static void object(ObjectNode object, Schema schema) {
+    private static void applyToObject(ObjectNode object, Schema schema) {
         for (Map.Entry<String, Schema> property : schema.properties().entrySet()) {
             JsonNode value = object.get(property.getKey());
             if (value == null || value.isNull()) {
                 value = setDefault(object, property.getKey(), property.getValue());
             }
             if (value != null && value.isContainer()) {
-                any(value, property.getValue());
+                applyToValue(value, property.getValue());
             }
         }
         Schema values = schema.additionalProperties();
         if (values != null) {
-            object.values().forEach(value -> any(value, values));
+            object.values().forEach(value -> applyToValue(value, values));
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Reads schemas off their OpenAPI form. */
+/** Parses schemas from their OpenAPI JSON. */
 public final class SchemaReader {
 
     private static final List<String> CONSTRAINTS =
@@ -36,14 +36,16 @@ public final class SchemaReader {
                     "nullable",
                     "x-kubernetes-validations");
 
-    /** Shared, because nearly all of thousands of schemas have none; never handed out to change. */
+    /**
+     * Shared, because almost none of the thousands of schemas have constraints. Never exposed for
+     * modification.
+     */
     private static final ObjectNode UNCONSTRAINED = JsonNodeFactory.instance.objectNode();
 
     private final Function<String, Schema> definitions;
 
     /**
-     * @param definitions the schema of a definition by the text behind the last slash of {@code
-     *     $ref}
+     * @param definitions resolves a definition by the last path segment of its {@code $ref}
      */
     public SchemaReader(Function<String, Schema> definitions) {
         this.definitions = definitions;
@@ -59,9 +61,9 @@ public final class SchemaReader {
         return read("", json);
     }
 
-    /** As {@link #read(JsonNode)}, for a definition that has a name. */
+    /** Like {@link #read(JsonNode)}, for a named definition. */
     public Schema read(String definition, JsonNode json) {
-        return new Schema(facts(definition, json), reference(json));
+        return new Schema(attributes(definition, json), reference(json));
     }
 
     private @Nullable LazySchemaReference reference(JsonNode json) {
@@ -73,7 +75,7 @@ public final class SchemaReader {
         return new LazySchemaReference(() -> definitions.apply(name));
     }
 
-    private SchemaAttributes facts(String definition, JsonNode json) {
+    private SchemaAttributes attributes(String definition, JsonNode json) {
         boolean intOrString =
                 json.path("x-kubernetes-int-or-string").asBoolean(false)
                         || json.path("format").asString("").equals("int-or-string");
@@ -84,17 +86,17 @@ public final class SchemaReader {
                 properties(json.path("properties")),
                 json.has("items") ? read(json.get("items")) : null,
                 additionalProperties(json.path("additionalProperties")),
-                texts(json.path("required")),
+                strings(json.path("required")),
                 json.path("enum").valueStream().toList(),
                 json.get("default"),
                 intOrString,
                 json.path("x-kubernetes-preserve-unknown-fields").asBoolean(false),
                 listType(json.path("x-kubernetes-list-type").asString("")),
-                texts(json.path("x-kubernetes-list-map-keys")),
+                strings(json.path("x-kubernetes-list-map-keys")),
                 patchStrategies(json.path("x-kubernetes-patch-strategy").asString("")),
                 json.path("x-kubernetes-patch-merge-key").asString(""),
                 json.path("x-kubernetes-map-type").asString("").equals("atomic"),
-                Set.copyOf(texts(json.path(Schema.OMITTED_WHEN_EMPTY))),
+                Set.copyOf(strings(json.path(Schema.OMITTED_WHEN_EMPTY))),
                 constraints(json));
     }
 
@@ -135,7 +137,7 @@ public final class SchemaReader {
         return list.isEmpty() ? Set.of() : Set.of(list.split(","));
     }
 
-    private static List<String> texts(JsonNode array) {
+    private static List<String> strings(JsonNode array) {
         return array.valueStream().map(node -> node.asString("")).toList();
     }
 

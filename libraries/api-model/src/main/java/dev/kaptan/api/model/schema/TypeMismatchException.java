@@ -2,7 +2,7 @@ package dev.kaptan.api.model.schema;
 
 import tools.jackson.databind.JsonNode;
 
-/** A value of another type than its field has; the message is what Go's decoder says. */
+/** Thrown when a value does not have its field's type. The message matches that of Go's decoder. */
 public final class TypeMismatchException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -11,7 +11,7 @@ public final class TypeMismatchException extends RuntimeException {
         super(message, null, false, false);
     }
 
-    /** {@code string}, {@code number}, {@code bool}, {@code array} or {@code object}. */
+    /** Returns {@code string}, {@code number}, {@code bool}, {@code array} or {@code object}. */
     public static String jsonType(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING, BINARY -> "string";

@@ -10,7 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/** Finds and prunes what a schema does not know. Field names are compared exactly. */
+/** Finds and removes fields that a schema does not declare. Field names must match exactly. */
 public final class UnknownFieldPruner {
 
     private final List<String> found = new ArrayList<>();
@@ -18,30 +18,31 @@ public final class UnknownFieldPruner {
     private UnknownFieldPruner() {}
 
     /**
-     * Removes unknown fields, and null values of known ones, from {@code tree} itself.
+     * Removes unknown fields and null-valued known fields from {@code tree} in place.
      *
-     * @return paths of the unknown fields such as {@code spec.containers[0].foo}, in document order
+     * @return the paths of the unknown fields, such as {@code spec.containers[0].foo}, in document
+     *     order
      */
     public static List<String> removeFrom(ObjectNode tree, Schema schema) {
         var pruning = new UnknownFieldPruner();
-        pruning.object(tree, schema, "");
+        pruning.pruneObject(tree, schema, "");
         return pruning.found;
     }
 
-    private void value(JsonNode value, @Nullable Schema schema, String path) {
+    private void pruneValue(JsonNode value, @Nullable Schema schema, String path) {
         if (schema == null) {
             return;
         }
         if (value instanceof ObjectNode object) {
-            object(object, schema, path);
+            pruneObject(object, schema, path);
         } else if (value.isArray() && schema.items() != null) {
             for (int i = 0; i < value.size(); i++) {
-                value(value.get(i), schema.items(), path + "[" + i + "]");
+                pruneValue(value.get(i), schema.items(), path + "[" + i + "]");
             }
         }
     }
 
-    private void object(ObjectNode object, Schema schema, String path) {
+    private void pruneObject(ObjectNode object, Schema schema, String path) {
         boolean open = schema.preservesUnknownFields() || schema.type() == Schema.ValueType.ANY;
         Iterator<Map.Entry<String, JsonNode>> entries = object.properties().iterator();
         while (entries.hasNext()) {
@@ -49,9 +50,9 @@ public final class UnknownFieldPruner {
             String child = path.isEmpty() ? entry.getKey() : path + "." + entry.getKey();
             Schema property = schema.property(entry.getKey());
             if (property != null) {
-                known(entries, entry.getValue(), property, child);
+                pruneKnownField(entries, entry.getValue(), property, child);
             } else if (schema.additionalProperties() != null) {
-                value(entry.getValue(), schema.additionalProperties(), child);
+                pruneValue(entry.getValue(), schema.additionalProperties(), child);
             } else if (!open) {
                 found.add(child);
                 entries.remove();
@@ -59,7 +60,7 @@ public final class UnknownFieldPruner {
         }
     }
 
-    private void known(
+    private void pruneKnownField(
             Iterator<Map.Entry<String, JsonNode>> entries,
             JsonNode value,
             Schema schema,
@@ -67,7 +68,7 @@ public final class UnknownFieldPruner {
         if (value.isNull()) {
             entries.remove();
         } else {
-            value(value, schema, path);
+            pruneValue(value, schema, path);
         }
     }
 }

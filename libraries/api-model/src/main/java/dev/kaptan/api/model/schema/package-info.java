@@ -1,5 +1,5 @@
 /**
- * Structural schemas and the pure functions over them; they never know which kind they describe.
+ * Structural schemas and pure functions over them. This package is independent of specific kinds.
  */
 @NullMarked
 package dev.kaptan.api.model.schema;

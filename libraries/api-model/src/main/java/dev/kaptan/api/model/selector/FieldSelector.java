@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A conjunction of requirements on selectable fields. */
+/** A field selector: a set of requirements on selectable fields that must all be met. */
 public record FieldSelector(List<Requirement> requirements) {
 
     public static final FieldSelector EVERYTHING = new FieldSelector(List.of());
@@ -18,9 +18,9 @@ public record FieldSelector(List<Requirement> requirements) {
         requirements = List.copyOf(requirements);
     }
 
-    /** {@code field=value}, or {@code field!=value} where {@code negated}. */
+    /** A requirement {@code field=value}, or {@code field!=value} if {@code negated}. */
     public record Requirement(String field, boolean negated, String value) {
-        /** The form that {@link FieldSelector#parse} reads. */
+        /** Returns the syntax that {@link FieldSelector#parse} accepts. */
         @Override
         public String toString() {
             return field + (negated ? "!=" : "=") + value.replaceAll("[\\\\,=]", "\\\\$0");
@@ -28,21 +28,21 @@ public record FieldSelector(List<Requirement> requirements) {
     }
 
     /**
-     * Parses {@code fieldSelector=} and checks that the kind has the fields.
+     * Parses the {@code fieldSelector} parameter and checks that the kind supports its fields.
      *
-     * @throws IllegalArgumentException in upstream's words
+     * @throws IllegalArgumentException with upstream's message if the selector is invalid
      */
     public static FieldSelector parse(String text, Kind kind) {
         FieldSelector selector = parse(text);
         for (Requirement requirement : selector.requirements()) {
             if (kind.selectableField(requirement.field()) == null) {
-                throw new IllegalArgumentException(unknown(requirement.field(), kind));
+                throw new IllegalArgumentException(unknownFieldMessage(requirement.field(), kind));
             }
         }
         return selector;
     }
 
-    /** As {@link #parse(String, Kind)}, for any fields. */
+    /** Like {@link #parse(String, Kind)}, but accepts any field. */
     public static FieldSelector parse(String text) {
         return new FieldSelector(
                 terms(text).stream()
@@ -52,7 +52,7 @@ public record FieldSelector(List<Requirement> requirements) {
                         .toList());
     }
 
-    private static String unknown(String field, Kind kind) {
+    private static String unknownFieldMessage(String field, Kind kind) {
         boolean onlyMetadata =
                 kind.selectableFields().stream()
                         .allMatch(known -> known.label().startsWith("metadata."));
@@ -62,7 +62,7 @@ public record FieldSelector(List<Requirement> requirements) {
                 : "field label not supported: " + field;
     }
 
-    /** Parts between commas that no backslash escapes, without empty ones. */
+    /** Splits at unescaped commas and drops empty terms. */
     private static List<String> terms(String text) {
         var terms = new ArrayList<String>();
         var term = new StringBuilder();
@@ -116,8 +116,8 @@ public record FieldSelector(List<Requirement> requirements) {
         return plain.toString();
     }
 
-    /** Selects what this selects and has the value in the field. */
-    public FieldSelector requiring(String field, String value) {
+    /** Returns a selector that also requires the field to have the value. */
+    public FieldSelector withRequirement(String field, String value) {
         var requirement = new Requirement(field, false, value);
         if (requirements.contains(requirement)) {
             return this;
@@ -127,7 +127,7 @@ public record FieldSelector(List<Requirement> requirements) {
         return new FieldSelector(all);
     }
 
-    public boolean everything() {
+    public boolean matchesEverything() {
         return requirements.isEmpty();
     }
 

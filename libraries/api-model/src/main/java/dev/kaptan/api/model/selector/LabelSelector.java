@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A conjunction of requirements on labels, by the alphabet of their keys. */
+/** A label selector: a set of requirements that must all be met, sorted by key. */
 public record LabelSelector(List<Requirement> requirements) {
 
     public static final LabelSelector EVERYTHING = new LabelSelector(List.of());
@@ -18,7 +18,7 @@ public record LabelSelector(List<Requirement> requirements) {
                 requirements.stream().sorted(Comparator.comparing(Requirement::key)).toList();
     }
 
-    /** What a label must be. */
+    /** The operator of a label requirement. */
     public enum Operator {
         EQUALS,
         NOT_EQUALS,
@@ -35,7 +35,7 @@ public record LabelSelector(List<Requirement> requirements) {
             values = List.copyOf(values);
         }
 
-        /** Whether an object's labels fulfil the requirement; a missing node has no labels. */
+        /** Returns whether the labels satisfy the requirement. A missing node means no labels. */
         boolean matches(JsonNode labels) {
             JsonNode label = labels.path(key);
             boolean present = label.isString();
@@ -50,7 +50,10 @@ public record LabelSelector(List<Requirement> requirements) {
             };
         }
 
-        /** Compares as integers; 0, which fulfils nothing, where either is none. */
+        /**
+         * Compares as integers. Returns 0, which satisfies neither operator, if either value is not
+         * an integer.
+         */
         private int compare(String value) {
             try {
                 return Long.compare(Long.parseLong(value), Long.parseLong(values.getFirst()));
@@ -59,7 +62,7 @@ public record LabelSelector(List<Requirement> requirements) {
             }
         }
 
-        /** The form that {@link LabelSelector#parse} reads. */
+        /** Returns the syntax that {@link LabelSelector#parse} accepts. */
         @Override
         public String toString() {
             String list = String.join(",", values.stream().sorted().toList());
@@ -77,21 +80,22 @@ public record LabelSelector(List<Requirement> requirements) {
     }
 
     /**
-     * Parses {@code labelSelector=}, for example {@code app=web,tier in (a,b),!legacy}.
+     * Parses the {@code labelSelector} parameter, for example {@code app=web,tier in
+     * (a,b),!legacy}.
      *
-     * @throws IllegalArgumentException in upstream's words
+     * @throws IllegalArgumentException with upstream's message if the selector is invalid
      */
     public static LabelSelector parse(String text) {
         return new LabelSelector(new LabelSelectorParser(text).parse());
     }
 
     /**
-     * Reads a {@code LabelSelector} object; an empty one selects everything.
+     * Converts a {@code LabelSelector} API object. An empty one selects everything.
      *
-     * @throws IllegalArgumentException where an operator is wrong
+     * @throws IllegalArgumentException if an operator is invalid
      */
     public static LabelSelector of(JsonNode selector) {
-        var requirements = new ArrayList<>(exactly(selector.path("matchLabels")));
+        var requirements = new ArrayList<>(equalityRequirements(selector.path("matchLabels")));
         for (JsonNode expression : selector.path("matchExpressions")) {
             requirements.add(
                     new Requirement(
@@ -106,7 +110,7 @@ public record LabelSelector(List<Requirement> requirements) {
         return new LabelSelector(requirements);
     }
 
-    private static List<Requirement> exactly(JsonNode labels) {
+    private static List<Requirement> equalityRequirements(JsonNode labels) {
         var requirements = new ArrayList<Requirement>();
         labels.properties()
                 .forEach(label ->
@@ -130,7 +134,7 @@ public record LabelSelector(List<Requirement> requirements) {
         };
     }
 
-    /** Requires each label to be as it is in the map. */
+    /** Returns a selector that requires every label in the map. */
     public static LabelSelector ofLabels(Map<String, String> labels) {
         var requirements = new ArrayList<Requirement>();
         new TreeMap<>(labels)
@@ -139,12 +143,12 @@ public record LabelSelector(List<Requirement> requirements) {
         return new LabelSelector(requirements);
     }
 
-    /** As {@link #ofLabels(Map)}, for a JSON object of strings. */
+    /** Like {@link #ofLabels(Map)}, for a JSON object of strings. */
     public static LabelSelector ofLabels(JsonNode labels) {
-        return new LabelSelector(exactly(labels));
+        return new LabelSelector(equalityRequirements(labels));
     }
 
-    public boolean everything() {
+    public boolean matchesEverything() {
         return requirements.isEmpty();
     }
 
@@ -160,7 +164,7 @@ public record LabelSelector(List<Requirement> requirements) {
         return true;
     }
 
-    /** The string form, as {@code status.selector} of Scale shows it. */
+    /** Returns the string form, as used in the {@code status.selector} of a Scale. */
     @Override
     public String toString() {
         return String.join(",", requirements.stream().map(Requirement::toString).toList());

@@ -9,13 +9,13 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Upstream's grammar of label selectors, with its error texts. */
+/** Parses label selectors with upstream's grammar and error messages. */
 final class LabelSelectorParser {
 
     private static final String SPECIAL = "=!(),><";
     private static final String END = "";
 
-    /** Stands before what is wrong within a requirement, and not between them. */
+    /** The prefix for errors inside a requirement, but not for those between requirements. */
     private static final String REQUIREMENT = "unable to parse requirement: ";
 
     private final List<String> tokens = new ArrayList<>();
@@ -144,7 +144,7 @@ final class LabelSelectorParser {
         return value;
     }
 
-    /** As it was written: leading zeros stay. */
+    /** Returns the integer as written, including leading zeros. */
     private String integer() {
         String value = value();
         try {

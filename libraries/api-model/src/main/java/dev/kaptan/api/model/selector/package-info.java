@@ -1,4 +1,4 @@
-/** Label and field selectors; they never look an object up. */
+/** Parsing and matching of label and field selectors. This package does not look up objects. */
 @NullMarked
 package dev.kaptan.api.model.selector;
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A request that failed, carrying the Status that its client will see. Texts and codes are those of
- * upstream's <a
+ * Thrown when an API request fails, with the Status to return to the client. Messages and codes
+ * match upstream's <a
  * href="https://pkg.go.dev/k8s.io/apimachinery/pkg/api/errors">apimachinery/pkg/api/errors</a>.
  */
 public final class ApiException extends RuntimeException {
@@ -29,7 +29,7 @@ public final class ApiException extends RuntimeException {
         this.status = status;
     }
 
-    /** Wraps a Status that another component answered with. */
+    /** Wraps a Status that another component returned. */
     public static ApiException of(Status status) {
         return new ApiException(status);
     }
@@ -51,11 +51,11 @@ public final class ApiException extends RuntimeException {
         return new ApiException(Status.failure(code, reason, message, details));
     }
 
-    private static Details about(String group, String resource, String name) {
+    private static Details details(String group, String resource, String name) {
         return Details.of(group, resource, name, List.of());
     }
 
-    /** {@code deployments.apps}, or {@code pods} in the core group. */
+    /** Returns {@code deployments.apps}, or {@code pods} for the core group. */
     private static String qualified(String group, String resource) {
         return group.isEmpty() ? resource : resource + "." + group;
     }
@@ -65,10 +65,10 @@ public final class ApiException extends RuntimeException {
                 404,
                 "NotFound",
                 qualified(group, resource) + " \"" + name + "\" not found",
-                about(group, resource, name));
+                details(group, resource, name));
     }
 
-    /** A path that the server does not serve. */
+    /** Creates the 404 error for a path that the server does not serve. */
     public static ApiException unknownPath() {
         return failure(
                 404,
@@ -82,10 +82,10 @@ public final class ApiException extends RuntimeException {
                 409,
                 "AlreadyExists",
                 qualified(group, resource) + " \"" + name + "\" already exists",
-                about(group, resource, name));
+                details(group, resource, name));
     }
 
-    /** Every name tried for a {@code generateName} was taken. */
+    /** Creates the 409 error for a {@code generateName} whose generated names were all taken. */
     public static ApiException generateNameConflict(String group, String resource, String name) {
         return failure(
                 409,
@@ -95,7 +95,7 @@ public final class ApiException extends RuntimeException {
                         + name
                         + "\" already exists, the server was not able to generate a unique name for"
                         + " the object",
-                about(group, resource, name));
+                details(group, resource, name));
     }
 
     public static ApiException conflict(
@@ -109,11 +109,11 @@ public final class ApiException extends RuntimeException {
                         + name
                         + "\": "
                         + explanation,
-                about(group, resource, name));
+                details(group, resource, name));
     }
 
-    /** The caller's {@code resourceVersion} is not the newest. */
-    public static ApiException modified(String group, String resource, String name) {
+    /** Creates the 409 error for a stale {@code resourceVersion}. */
+    public static ApiException staleResourceVersion(String group, String resource, String name) {
         return conflict(
                 group,
                 resource,
@@ -122,7 +122,7 @@ public final class ApiException extends RuntimeException {
                         + " try again");
     }
 
-    /** The object breaks rules of its kind; the message joins all causes. */
+    /** Creates the 422 error for an object that fails validation. The message joins all causes. */
     public static ApiException invalid(String group, String kind, String name, List<Cause> causes) {
         String subject = qualified(group, kind) + " \"" + name + "\" is invalid";
         String message = causes.isEmpty() ? subject : subject + ": " + joined(causes);
@@ -140,7 +140,7 @@ public final class ApiException extends RuntimeException {
                 : texts.stream().collect(Collectors.joining(", ", "[", "]"));
     }
 
-    /** A patch that was well-formed and could not be applied. */
+    /** Creates the 422 error for a well-formed patch that cannot be applied. */
     public static ApiException unprocessable(String explanation) {
         var cause = new Cause("UnexpectedServerResponse", explanation, "");
         return failure(
@@ -158,7 +158,10 @@ public final class ApiException extends RuntimeException {
         return failure(401, "Unauthorized", "Unauthorized", null);
     }
 
-    /** An object that admission refuses, for example {@code pods "x" is forbidden: ...}. */
+    /**
+     * Creates the 403 error for an object that admission rejects, for example {@code pods "x" is
+     * forbidden: ...}.
+     */
     public static ApiException forbidden(
             String group, String resource, String name, String explanation) {
         String subject = qualified(group, resource);
@@ -166,13 +169,13 @@ public final class ApiException extends RuntimeException {
                 name.isEmpty()
                         ? subject + " is forbidden: " + explanation
                         : subject + " \"" + name + "\" is forbidden: " + explanation;
-        return failure(403, "Forbidden", message, about(group, resource, name));
+        return failure(403, "Forbidden", message, details(group, resource, name));
     }
 
     /**
-     * A user who may not do what the request asks for.
+     * Creates the 403 error for an unauthorized resource request.
      *
-     * @param explanation what the authorizers said, may be empty
+     * @param explanation the authorizers' reason, which may be empty
      */
     public static ApiException accessDenied(String user, DeniedAccess access, String explanation) {
         String reason = explanation.isEmpty() ? "" : ": " + explanation;
@@ -183,7 +186,7 @@ public final class ApiException extends RuntimeException {
                 ForbiddenMessages.ofResource(user, access) + reason);
     }
 
-    /** A user who may not use a path that names no resource. */
+    /** Creates the 403 error for an unauthorized non-resource request. */
     public static ApiException pathDenied(String user, String verb, String path, String reason) {
         String message =
                 "forbidden: "
@@ -193,7 +196,8 @@ public final class ApiException extends RuntimeException {
     }
 
     /**
-     * What a user was denied; {@code subresource}, {@code namespace} and {@code name} may be empty.
+     * The attributes of a denied request. {@code subresource}, {@code namespace} and {@code name}
+     * may be empty.
      */
     public record DeniedAccess(
             String verb,
@@ -202,7 +206,7 @@ public final class ApiException extends RuntimeException {
             String subresource,
             String namespace,
             String name) {
-        String sentence() {
+        String describe() {
             String whole = subresource.isEmpty() ? resource : resource + "/" + subresource;
             String scope =
                     namespace.isEmpty()
@@ -213,7 +217,10 @@ public final class ApiException extends RuntimeException {
         }
     }
 
-    /** A verb that the resource does not have, for example {@code update} of {@code bindings}. */
+    /**
+     * Creates the 405 error for a verb that the resource does not support, such as {@code update}
+     * on {@code bindings}.
+     */
     public static ApiException methodNotSupported(String group, String resource, String action) {
         return failure(
                 405,
@@ -225,7 +232,7 @@ public final class ApiException extends RuntimeException {
                 Details.of(group, resource, "", List.of()));
     }
 
-    /** The HTTP method does not exist on the path. */
+    /** Creates the 405 error for an HTTP method that the path does not support. */
     public static ApiException methodNotAllowed() {
         return failure(
                 405,
@@ -251,20 +258,20 @@ public final class ApiException extends RuntimeException {
                 null);
     }
 
-    /** The resourceVersion asked for is no longer kept; 410 with reason {@code Expired}. */
+    /** Creates the 410 {@code Expired} error for a resourceVersion that is no longer retained. */
     public static ApiException expired(String message) {
         return failure(410, "Expired", message, null);
     }
 
-    /** A watch that starts before the history that is kept. */
-    public static ApiException tooOldResourceVersion(long asked, long oldest) {
-        return expired("too old resource version: " + asked + " (" + oldest + ")");
+    /** Creates the 410 error for a watch that starts before the retained history. */
+    public static ApiException tooOldResourceVersion(long requested, long oldest) {
+        return expired("too old resource version: " + requested + " (" + oldest + ")");
     }
 
     /**
-     * A continue token whose snapshot is gone.
+     * Creates the 410 error for a continue token whose snapshot has expired.
      *
-     * @param next a token that goes on with the newest state
+     * @param next a token that continues the list from the latest state
      */
     public static ApiException continueExpired(String next) {
         return of(
@@ -291,13 +298,13 @@ public final class ApiException extends RuntimeException {
                 null);
     }
 
-    /** A JSON patch that would keep the server busy for too long. */
-    public static ApiException tooManyOperations(int found, int most) {
+    /** Creates the 413 error for a JSON patch with too many operations. */
+    public static ApiException tooManyOperations(int found, int max) {
         return failure(
                 413,
                 "RequestEntityTooLarge",
                 "Request entity too large: The allowed maximum operations in a JSON patch is "
-                        + most
+                        + max
                         + ", got "
                         + found,
                 null);
@@ -307,7 +314,10 @@ public final class ApiException extends RuntimeException {
         return failure(429, "TooManyRequests", message, Details.retryAfter(retryAfterSeconds));
     }
 
-    /** The operation may or may not have happened; the client should try again. */
+    /**
+     * Creates the {@code ServerTimeout} error: the operation may or may not have been applied, and
+     * the client should retry.
+     */
     public static ApiException serverTimeout(
             String group, String resource, String operation, int retryAfterSeconds) {
         return failure(
@@ -321,7 +331,10 @@ public final class ApiException extends RuntimeException {
                 new Details("", group, resource, "", List.of(), retryAfterSeconds));
     }
 
-    /** The resourceVersion asked for is newer than the server's; 504 with a retry time. */
+    /**
+     * Creates the 504 error, with a retry delay, for a resourceVersion that is newer than the
+     * server's.
+     */
     public static ApiException tooLargeResourceVersion(
             long minimum, long current, int retryAfterSeconds) {
         var cause = new Cause("ResourceVersionTooLarge", "Too large resource version", "");
@@ -345,8 +358,11 @@ public final class ApiException extends RuntimeException {
                 cause);
     }
 
-    /** What the store refused, in the store's own words and without a reason, as upstream does. */
-    public static ApiException storeRefused(String message) {
+    /**
+     * Creates the 500 error for a storage rejection, with the store's own message and no reason, as
+     * upstream does.
+     */
+    public static ApiException storageError(String message) {
         return failure(500, "", message, null);
     }
 
@@ -354,7 +370,10 @@ public final class ApiException extends RuntimeException {
         return failure(503, "ServiceUnavailable", message, null);
     }
 
-    /** A feature that this server lacks; the message says which and what to do instead. */
+    /**
+     * Creates the 501 error for an unsupported feature. The message names it and suggests an
+     * alternative.
+     */
     public static ApiException notImplemented(String message) {
         return failure(501, "NotImplemented", message, null);
     }

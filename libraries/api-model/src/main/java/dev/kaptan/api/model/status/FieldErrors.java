@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Collects what is wrong with an object, in the words of upstream's <a
+ * Collects the validation errors of an object, with the messages of upstream's <a
  * href="https://pkg.go.dev/k8s.io/apimachinery/pkg/util/validation/field">field errors</a>. Paths
  * are written as {@code spec.containers[0].name}.
  */
@@ -19,7 +19,7 @@ public final class FieldErrors {
 
     private final List<Cause> causes = new ArrayList<>();
 
-    /** What has been collected so far. */
+    /** Returns the errors collected so far. */
     public List<Cause> causes() {
         return List.copyOf(causes);
     }
@@ -32,7 +32,7 @@ public final class FieldErrors {
         causes.addAll(more);
     }
 
-    /** Text in quotes, with line breaks and quotes escaped. */
+    /** Quotes a string, escaping line breaks and quotes. */
     private static String quoted(String text) {
         return StringNode.valueOf(text).toString();
     }
@@ -49,7 +49,7 @@ public final class FieldErrors {
         required(path, "");
     }
 
-    /** A string value that breaks a rule. */
+    /** Adds an error for an invalid string value. */
     public void invalid(String path, String value, String detail) {
         add("FieldValueInvalid", path, "Invalid value: " + quoted(value), detail);
     }
@@ -58,18 +58,18 @@ public final class FieldErrors {
         add("FieldValueInvalid", path, "Invalid value: " + value, detail);
     }
 
-    /** A value shown as it is, such as a JSON object. */
+    /** Adds an error for an invalid value that is printed unquoted, such as a JSON object. */
     public void invalidValue(String path, Object value, String detail) {
         add("FieldValueInvalid", path, "Invalid value: " + value, detail);
     }
 
-    /** One error for each objection of a name rule. */
-    public void invalid(String path, String value, List<String> objections) {
-        objections.forEach(objection -> invalid(path, value, objection));
+    /** Adds one error for each message from a name validation. */
+    public void invalid(String path, String value, List<String> messages) {
+        messages.forEach(message -> invalid(path, value, message));
     }
 
-    /** A name that must be there and keep to a rule. */
-    public void name(String path, String value, Function<String, List<String>> rule) {
+    /** Requires a name to be present and to pass the given validation. */
+    public void requireValidName(String path, String value, Function<String, List<String>> rule) {
         if (value.isEmpty()) {
             required(path);
         } else {
@@ -77,8 +77,8 @@ public final class FieldErrors {
         }
     }
 
-    /** An object whose parts do not go together; it is not shown. */
-    public void contradictory(String path, String detail) {
+    /** Adds an error for an object with conflicting fields, without printing the object. */
+    public void invalidWithoutValue(String path, String detail) {
         add("FieldValueInvalid", path, "Invalid value", detail);
     }
 
@@ -100,7 +100,7 @@ public final class FieldErrors {
                 "supported values: " + known);
     }
 
-    /** A value shown as it is, such as a JSON list. */
+    /** Adds an error for an unsupported value that is printed unquoted, such as a JSON list. */
     public void notSupportedValue(String path, Object value, Collection<String> supported) {
         String known =
                 supported.stream().map(FieldErrors::quoted).collect(Collectors.joining(", "));
@@ -115,7 +115,7 @@ public final class FieldErrors {
         duplicateValue(path, quoted(value));
     }
 
-    /** A value shown as it is, such as a number. */
+    /** Adds an error for a duplicate value that is printed unquoted, such as a number. */
     public void duplicateValue(String path, Object value) {
         duplicateValue(path, value, "");
     }
@@ -132,18 +132,18 @@ public final class FieldErrors {
         add("FieldValueNotFound", path, "Not found: " + quoted(value), "");
     }
 
-    /** Text or data of more than {@code longest} bytes. */
-    public void tooLong(String path, long longest) {
-        add("FieldValueTooLong", path, "Too long", "may not be more than " + longest + " bytes");
+    /** Adds an error for a value of more than {@code maxBytes} bytes. */
+    public void tooLong(String path, long maxBytes) {
+        add("FieldValueTooLong", path, "Too long", "may not be more than " + maxBytes + " bytes");
     }
 
-    /** A list of more than {@code most} items. */
-    public void tooMany(String path, int count, int most) {
+    /** Adds an error for a list of more than {@code max} items. */
+    public void tooMany(String path, int count, int max) {
         String message = "Too many: " + count;
-        add("FieldValueTooMany", path, message, "must have at most " + most + " items");
+        add("FieldValueTooMany", path, message, "must have at most " + max + " items");
     }
 
-    public void negative(String path, long value) {
+    public void requireNonNegative(String path, long value) {
         if (value < 0) {
             invalid(path, value, "must be greater than or equal to 0");
         }

@@ -1,24 +1,24 @@
 package dev.kaptan.api.model.status;
 
-/** The words of authorization refusals, which repeat what a stranger sent. */
+/** Builds the messages for authorization failures, which echo untrusted client input. */
 final class ForbiddenMessages {
 
     private ForbiddenMessages() {}
 
     static String ofResource(String user, ApiException.DeniedAccess access) {
-        return sanitized("User " + quoted(user) + " " + access.sentence());
+        return sanitized("User " + quoted(user) + " " + access.describe());
     }
 
     static String ofPath(String user, String verb, String path) {
         return sanitized("User %s cannot %s path %s".formatted(quoted(user), verb, quoted(path)));
     }
 
-    /** Browsers must not take the message for HTML. */
+    /** Escapes the message so that browsers do not interpret it as HTML. */
     private static String sanitized(String message) {
         return message.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 
-    /** As Go's {@code %q} prints a string. */
+    /** Quotes a string like Go's {@code %q}. */
     private static String quoted(String text) {
         var quoted = new StringBuilder("\"");
         for (char c : text.toCharArray()) {

@@ -9,15 +9,15 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The outcome of a request as <a
+ * The outcome of a request as a <a
  * href="https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/status/">meta/v1
  * Status</a>.
  *
  * @param status {@code Success} or {@code Failure}
- * @param reason the machine-readable reason, empty where there is none
+ * @param reason the machine-readable reason, or empty
  * @param code the HTTP status code
- * @param next a continue token for the rest of a list that is too old to go on with; empty for all
- *     else
+ * @param continueToken a continue token for the rest of a list whose previous token expired,
+ *     otherwise empty
  */
 public record Status(
         String status,
@@ -25,7 +25,7 @@ public record Status(
         String reason,
         @Nullable Details details,
         int code,
-        String next) {
+        String continueToken) {
 
     public static final String SUCCESS = "Success";
     public static final String FAILURE = "Failure";
@@ -35,7 +35,7 @@ public record Status(
         this(status, message, reason, details, code, "");
     }
 
-    /** What the request was about; strings and the retry time that do not apply are empty and 0. */
+    /** Identifies the object of the request. Fields that do not apply are empty or 0. */
     public record Details(
             String name,
             String group,
@@ -72,7 +72,7 @@ public record Status(
         }
     }
 
-    /** One thing that was wrong; {@code field} is a path such as {@code spec.ports[0].name}. */
+    /** One cause of a failure. {@code field} is a path such as {@code spec.ports[0].name}. */
     public record Cause(String reason, String message, String field) {
         ObjectNode toJson() {
             ObjectNode json = JsonNodeFactory.instance.objectNode();
@@ -90,7 +90,7 @@ public record Status(
         }
     }
 
-    /** The answer to a deletion that left nothing to show. */
+    /** Creates the response to a delete that returns no object. */
     public static Status success(String group, String resource, String name, String uid) {
         return new Status(
                 SUCCESS, "", "", new Details(name, group, resource, uid, List.of(), 0), 200);
@@ -100,7 +100,7 @@ public record Status(
         return new Status(FAILURE, message, reason, details, code);
     }
 
-    /** Reads a Status off its JSON form, as an upstream component sent it. */
+    /** Parses a Status from the JSON that an upstream component sent. */
     public static Status of(ObjectNode json) {
         JsonNode details = json.path("details");
         return new Status(
@@ -125,7 +125,7 @@ public record Status(
     public ObjectNode toJson() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("kind", "Status").put("apiVersion", "v1");
-        putText(json.putObject("metadata"), "continue", next);
+        putText(json.putObject("metadata"), "continue", continueToken);
         putText(json, "status", status);
         putText(json, "message", message);
         putText(json, "reason", reason);

@@ -1,6 +1,6 @@
 /**
- * The API's only error: what went wrong, in upstream's words; it never decides that something is
- * wrong.
+ * The API's error model: Status objects and field errors with upstream's messages. This package
+ * describes errors but does not detect them.
  */
 @NullMarked
 package dev.kaptan.api.model.status;

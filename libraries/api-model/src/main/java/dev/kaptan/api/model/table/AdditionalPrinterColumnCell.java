@@ -14,41 +14,42 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * A cell of {@code additionalPrinterColumns}: the first value that the path finds, in the column's
- * type; null where it has another.
+ * Computes a cell of a CRD's {@code additionalPrinterColumns}: the first value that the path
+ * matches, or null if it does not have the column's type.
  */
 final class AdditionalPrinterColumnCell {
 
-    private static final JsonNode NOTHING = JsonNodeFactory.instance.nullNode();
+    private static final JsonNode NULL_CELL = JsonNodeFactory.instance.nullNode();
 
-    /** Go prints larger exponents than this as {@code 1e+21}. */
-    private static final int LONGEST_NUMBER = 21;
+    /** Go prints numbers with more digits in exponent form, such as {@code 1e+21}. */
+    private static final int MAX_PLAIN_DIGITS = 21;
 
     private AdditionalPrinterColumnCell() {}
 
     static JsonNode of(JsonPath path, String type, ObjectNode object, Instant now) {
         List<JsonNode> found = path.findAll(object);
         if (found.isEmpty()) {
-            return NOTHING;
+            return NULL_CELL;
         }
         JsonNode value = found.getFirst();
         return switch (type) {
             case "string" -> JsonNodeFactory.instance.stringNode(text(value));
-            case "integer" -> value.isNumber() ? whole(value.decimalValue()) : NOTHING;
-            case "number" -> value.isNumber() ? value : NOTHING;
-            case "boolean" -> value.isBoolean() ? value : NOTHING;
-            case "date" -> value.isString() ? age(value.asString(), now) : NOTHING;
-            default -> NOTHING;
+            case "integer" -> value.isNumber() ? truncate(value.decimalValue()) : NULL_CELL;
+            case "number" -> value.isNumber() ? value : NULL_CELL;
+            case "boolean" -> value.isBoolean() ? value : NULL_CELL;
+            case "date" -> value.isString() ? age(value.asString(), now) : NULL_CELL;
+            default -> NULL_CELL;
         };
     }
 
-    private static JsonNode whole(BigDecimal number) {
+    private static JsonNode truncate(BigDecimal number) {
         return Json.number(number.setScale(0, RoundingMode.DOWN).longValue());
     }
 
     private static JsonNode age(String text, Instant now) {
         boolean malformed = !text.isEmpty() && HumanDuration.instant(text) == null;
-        return JsonNodeFactory.instance.stringNode(malformed ? "<invalid>" : HumanDuration.since(text, now));
+        return JsonNodeFactory.instance.stringNode(
+                malformed ? "<invalid>" : HumanDuration.since(text, now));
     }
 
     private static String text(JsonNode value) {
@@ -64,7 +65,7 @@ final class AdditionalPrinterColumnCell {
     private static String number(BigDecimal number) {
         BigDecimal shortest = number.stripTrailingZeros();
         int digitsBeforePoint = shortest.precision() - shortest.scale();
-        return digitsBeforePoint > LONGEST_NUMBER
+        return digitsBeforePoint > MAX_PLAIN_DIGITS
                 ? shortest.toString().toLowerCase(java.util.Locale.ROOT)
                 : shortest.toPlainString();
     }

@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Map;
 
-/** Cells of APIServices. */
+/** Computes the Table cells of APIServices. */
 final class ApiServiceCells {
 
     static final Map<String, CellFunction> ALL =
@@ -30,11 +30,11 @@ final class ApiServiceCells {
         return Json.objectsAt(apiService, "status", "conditions").stream()
                 .filter(each -> Json.text(each, "type").equals("Available"))
                 .findFirst()
-                .map(ApiServiceCells::shown)
+                .map(ApiServiceCells::format)
                 .orElse("Unknown");
     }
 
-    private static String shown(ObjectNode condition) {
+    private static String format(ObjectNode condition) {
         String status = Json.text(condition, "status");
         return status.equals("True")
                 ? status

@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Cells of HorizontalPodAutoscalers. */
+/** Computes the Table cells of HorizontalPodAutoscalers. */
 final class AutoscalerCells {
 
-    private static final int SHOWN = 2;
+    private static final int MAX_SHOWN = 2;
 
     static final Map<String, CellFunction> ALL =
             Map.of(
@@ -29,14 +29,14 @@ final class AutoscalerCells {
 
     private AutoscalerCells() {}
 
-    /** Metrics stand in fields in one version only. */
+    /** Converts to the storage version, the only one that has fields for the metrics. */
     private static ObjectNode stored(ObjectNode autoscaler) {
         Kind kind =
                 BuiltInKinds.kinds()
                         .byApiVersion(
                                 autoscaler.path("apiVersion").asString(""),
                                 "HorizontalPodAutoscaler");
-        StorageConversion form = kind == null ? null : kind.strategy().storedForm();
+        StorageConversion form = kind == null ? null : kind.strategy().storageConversion();
         return form == null ? autoscaler : form.toStored(autoscaler);
     }
 
@@ -51,8 +51,10 @@ final class AutoscalerCells {
             texts.add(
                     target(metrics.get(i), i < measured.size() ? measured.get(i) : Json.object()));
         }
-        String shown = String.join(", ", texts.subList(0, Math.min(SHOWN, texts.size())));
-        return texts.size() > SHOWN ? shown + " + " + (texts.size() - SHOWN) + " more..." : shown;
+        String shown = String.join(", ", texts.subList(0, Math.min(MAX_SHOWN, texts.size())));
+        return texts.size() > MAX_SHOWN
+                ? shown + " + " + (texts.size() - MAX_SHOWN) + " more..."
+                : shown;
     }
 
     private static String target(ObjectNode metric, ObjectNode status) {
@@ -72,12 +74,12 @@ final class AutoscalerCells {
         if (metric.path("target").has("averageValue")) {
             return name + values(metric, status, "averageValue");
         }
-        JsonNode wanted = metric.path("target").path("averageUtilization");
+        JsonNode desired = metric.path("target").path("averageUtilization");
         JsonNode current = status.path("current").path("averageUtilization");
         return name
                 + (current.isNumber() ? current.asInt() + "%" : HumanDuration.UNKNOWN)
                 + "/"
-                + (wanted.isNumber() ? wanted.asInt() + "%" : "<auto>");
+                + (desired.isNumber() ? desired.asInt() + "%" : "<auto>");
     }
 
     private static String valueOrAverage(JsonNode metric, JsonNode status) {
@@ -87,7 +89,8 @@ final class AutoscalerCells {
     }
 
     private static String values(JsonNode metric, JsonNode status, String field) {
-        return CellFunction.or(status.path("current").path(field).asString(""), HumanDuration.UNKNOWN)
+        return CellFunction.orElse(
+                        status.path("current").path(field).asString(""), HumanDuration.UNKNOWN)
                 + "/"
                 + metric.path("target").path(field).asString("");
     }

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** A cell's value, computed from an object at a moment. */
+/** Computes the value of a Table cell from an object and the current time. */
 @FunctionalInterface
 interface CellFunction {
 
@@ -24,8 +24,8 @@ interface CellFunction {
         return (object, now) -> JsonNodeFactory.instance.numberNode(function.applyAsLong(object));
     }
 
-    /** The text, or another one where it is empty. */
-    static String or(String text, String otherwise) {
-        return text.isEmpty() ? otherwise : text;
+    /** Returns the text, or the fallback if it is empty. */
+    static String orElse(String text, String fallback) {
+        return text.isEmpty() ? fallback : text;
     }
 }

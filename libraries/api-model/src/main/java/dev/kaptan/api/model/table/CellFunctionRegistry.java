@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The functions that declarations of columns name. */
+/** The Table cell functions that column declarations refer to by name. */
 final class CellFunctionRegistry {
 
     private static final Map<String, CellFunction> GENERAL =
@@ -22,7 +22,8 @@ final class CellFunctionRegistry {
                     "createdAt",
                     CellFunction.text(object -> Json.text(object, "metadata", "creationTimestamp")),
                     "configMapData",
-                    CellFunction.number(map -> map.path("data").size() + map.path("binaryData").size()),
+                    CellFunction.number(
+                            map -> map.path("data").size() + map.path("binaryData").size()),
                     "secretData",
                     CellFunction.number(secret -> secret.path("data").size()),
                     "serviceAccountSecrets",
@@ -50,7 +51,7 @@ final class CellFunctionRegistry {
     private CellFunctionRegistry() {}
 
     /**
-     * @throws IllegalArgumentException where no function has the name: the declaration is wrong
+     * @throws IllegalArgumentException if a declaration names an unknown function
      */
     static CellFunction named(String name) {
         CellFunction cell = ALL.get(name);

@@ -6,7 +6,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Map;
 
-/** Cells of components' health. */
+/** Computes the Table cells of ComponentStatuses. */
 final class ComponentStatusCells {
 
     static final Map<String, CellFunction> ALL =
@@ -14,22 +14,22 @@ final class ComponentStatusCells {
                     "componentStatus",
                     CellFunction.text(ComponentStatusCells::status),
                     "componentMessage",
-                    CellFunction.text(component -> healthy(component, "message")),
+                    CellFunction.text(component -> healthyConditionField(component, "message")),
                     "componentError",
-                    CellFunction.text(component -> healthy(component, "error")));
+                    CellFunction.text(component -> healthyConditionField(component, "error")));
 
     private ComponentStatusCells() {}
 
     private static String status(ObjectNode component) {
-        return switch (healthy(component, "status")) {
+        return switch (healthyConditionField(component, "status")) {
             case "" -> "Unknown";
             case "True" -> "Healthy";
             default -> "Unhealthy";
         };
     }
 
-    /** A field of the condition {@code Healthy}. */
-    private static String healthy(ObjectNode component, String field) {
+    /** Returns a field of the {@code Healthy} condition. */
+    private static String healthyConditionField(ObjectNode component, String field) {
         return Json.objectsAt(component, "conditions").stream()
                 .filter(each -> Json.text(each, "type").equals("Healthy"))
                 .map(each -> Json.text(each, field))

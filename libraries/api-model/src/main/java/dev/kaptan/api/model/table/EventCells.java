@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 
-/** Cells of events, of core's shape and of that of events.k8s.io. */
+/** Computes the Table cells of core and events.k8s.io Events. */
 final class EventCells {
 
     static final Map<String, CellFunction> ALL =
@@ -22,11 +22,13 @@ final class EventCells {
                     "eventObject",
                     CellFunction.text(EventCells::object),
                     "eventSubobject",
-                    CellFunction.text(event -> about(event).path("fieldPath").asString("")),
+                    CellFunction.text(
+                            event -> involvedObject(event).path("fieldPath").asString("")),
                     "eventSource",
                     CellFunction.text(EventCells::source),
                     "eventMessage",
-                    CellFunction.text(event -> either(event, "message", "note").asString("").strip()),
+                    CellFunction.text(
+                            event -> either(event, "message", "note").asString("").strip()),
                     "eventCount",
                     CellFunction.number(EventCells::count));
 
@@ -40,13 +42,14 @@ final class EventCells {
         return event.has(core) ? event.path(core) : event.path(events);
     }
 
-    private static JsonNode about(ObjectNode event) {
+    private static JsonNode involvedObject(ObjectNode event) {
         return either(event, "involvedObject", "regarding");
     }
 
     private static String firstSeen(ObjectNode event, Instant now) {
         String first = either(event, "firstTimestamp", "deprecatedFirstTimestamp").asString("");
-        return HumanDuration.since(CellFunction.or(first, event.path("eventTime").asString("")), now);
+        return HumanDuration.since(
+                CellFunction.orElse(first, event.path("eventTime").asString("")), now);
     }
 
     private static String lastSeen(ObjectNode event, Instant now) {
@@ -59,19 +62,20 @@ final class EventCells {
     }
 
     private static String object(ObjectNode event) {
-        String kind = about(event).path("kind").asString("").toLowerCase(Locale.ROOT);
-        String name = about(event).path("name").asString("");
+        String kind = involvedObject(event).path("kind").asString("").toLowerCase(Locale.ROOT);
+        String name = involvedObject(event).path("name").asString("");
         return name.isEmpty() ? kind : kind + "/" + name;
     }
 
     private static String source(ObjectNode event) {
         JsonNode source = either(event, "source", "deprecatedSource");
         String component =
-                CellFunction.or(
+                CellFunction.orElse(
                         source.path("component").asString(""),
                         either(event, "reportingComponent", "reportingController").asString(""));
         String instance =
-                CellFunction.or(source.path("host").asString(""), Json.text(event, "reportingInstance"));
+                CellFunction.orElse(
+                        source.path("host").asString(""), Json.text(event, "reportingInstance"));
         return instance.isEmpty() ? component : component + ", " + instance;
     }
 

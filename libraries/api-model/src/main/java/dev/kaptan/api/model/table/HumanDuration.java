@@ -7,17 +7,22 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 
-/** Durations as kubectl shows them: two units at most, the coarser the longer. */
+/**
+ * Formats durations as kubectl does: with at most two units, which get coarser as the duration
+ * grows.
+ */
 final class HumanDuration {
 
     static final String UNKNOWN = "<unknown>";
 
     private HumanDuration() {}
 
-    /** Time since an RFC 3339 time stamp, {@code <unknown>} where it is empty. */
+    /**
+     * Formats the time since an RFC 3339 timestamp, or returns {@code <unknown>} if it is empty.
+     */
     static String since(String timestamp, Instant now) {
         Instant then = instant(timestamp);
-        return then == null ? UNKNOWN : human(Duration.between(then, now));
+        return then == null ? UNKNOWN : format(Duration.between(then, now));
     }
 
     static @Nullable Instant instant(String timestamp) {
@@ -28,7 +33,7 @@ final class HumanDuration {
         }
     }
 
-    static String human(Duration duration) {
+    static String format(Duration duration) {
         long seconds = duration.toMillis() / 1000;
         if (duration.toMillis() < 0) {
             return seconds < -1 ? "<invalid>" : "0s";

@@ -11,13 +11,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Cells of Jobs and CronJobs. */
+/** Computes the Table cells of Jobs and CronJobs. */
 final class JobCells {
 
-    /** Conditions that are a Job's state, the strongest first. */
-    private static final List<String> ENDED = List.of("Complete", "Failed");
+    /** The conditions that determine a Job's displayed status, in order of precedence. */
+    private static final List<String> FINISHED = List.of("Complete", "Failed");
 
-    private static final List<String> UNDER_WAY =
+    private static final List<String> UNFINISHED =
             List.of("Suspended", "FailureTarget", "SuccessCriteriaMet");
 
     static final Map<String, CellFunction> ALL =
@@ -39,18 +39,21 @@ final class JobCells {
     private JobCells() {}
 
     private static String status(ObjectNode job) {
-        for (String condition : ENDED) {
-            if (holds(job, condition)) {
+        for (String condition : FINISHED) {
+            if (hasCondition(job, condition)) {
                 return condition;
             }
         }
         if (!Json.text(job, "metadata", "deletionTimestamp").isEmpty()) {
             return "Terminating";
         }
-        return UNDER_WAY.stream().filter(each -> holds(job, each)).findFirst().orElse("Running");
+        return UNFINISHED.stream()
+                .filter(each -> hasCondition(job, each))
+                .findFirst()
+                .orElse("Running");
     }
 
-    private static boolean holds(ObjectNode job, String condition) {
+    private static boolean hasCondition(ObjectNode job, String condition) {
         return Json.objectsAt(job, "status", "conditions").stream()
                 .anyMatch(each ->
                         each.path("type").asString("").equals(condition)
@@ -59,9 +62,9 @@ final class JobCells {
 
     private static String completions(ObjectNode job) {
         long succeeded = Json.at(job, "status", "succeeded").asLong(0);
-        JsonNode wanted = Json.at(job, "spec", "completions");
-        if (wanted.isNumber()) {
-            return succeeded + "/" + wanted.asLong();
+        JsonNode desired = Json.at(job, "spec", "completions");
+        if (desired.isNumber()) {
+            return succeeded + "/" + desired.asLong();
         }
         long parallel = Json.at(job, "spec", "parallelism").asLong(0);
         return succeeded + (parallel > 1 ? "/1 of " + parallel : "/1");
@@ -70,7 +73,9 @@ final class JobCells {
     private static String duration(ObjectNode job, Instant now) {
         Instant start = HumanDuration.instant(Json.text(job, "status", "startTime"));
         Instant end = HumanDuration.instant(Json.text(job, "status", "completionTime"));
-        return start == null ? "" : HumanDuration.human(Duration.between(start, end == null ? now : end));
+        return start == null
+                ? ""
+                : HumanDuration.format(Duration.between(start, end == null ? now : end));
     }
 
     private static String suspend(ObjectNode cronJob) {

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Cells of Ingresses, network policies and addresses. */
+/** Computes the Table cells of Ingresses, NetworkPolicies and IPAddresses. */
 final class NetworkCells {
 
     private static final int HOSTS_SHOWN = 3;
-    private static final int LONGEST_ADDRESS = 16;
+    private static final int MAX_ADDRESS_LENGTH = 16;
 
     static final Map<String, CellFunction> ALL =
             Map.of(
@@ -51,22 +51,22 @@ final class NetworkCells {
         boolean more = !hosts.isEmpty() && rules.size() > HOSTS_SHOWN;
         return more
                 ? hosts + " + " + (rules.size() - HOSTS_SHOWN) + " more..."
-                : CellFunction.or(hosts, "*");
+                : CellFunction.orElse(hosts, "*");
     }
 
     private static String address(ObjectNode ingress) {
         String address =
                 Json.objectsAt(ingress, "status", "loadBalancer", "ingress").stream()
                         .map(point ->
-                                CellFunction.or(
+                                CellFunction.orElse(
                                         point.path("ip").asString(""),
                                         point.path("hostname").asString("")))
                         .filter(point -> !point.isEmpty())
                         .sorted()
                         .distinct()
                         .collect(Collectors.joining(","));
-        return address.length() > LONGEST_ADDRESS
-                ? address.substring(0, LONGEST_ADDRESS - 3) + "..."
+        return address.length() > MAX_ADDRESS_LENGTH
+                ? address.substring(0, MAX_ADDRESS_LENGTH - 3) + "..."
                 : address;
     }
 
@@ -82,7 +82,10 @@ final class NetworkCells {
                 + parameters.path("name").asString("");
     }
 
-    /** {@code services/default/web}, as a resource of the core group or with its group. */
+    /**
+     * Formats the parent reference as {@code services/default/web}, including the group unless it
+     * is the core group.
+     */
     private static String parent(ObjectNode address) {
         JsonNode parent = Json.at(address, "spec", "parentRef");
         String group = Json.text(parent, "group");

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Cells of nodes. */
+/** Computes the Table cells of Nodes. */
 final class NodeCells {
 
     private static final String ROLE_PREFIX = "node-role.kubernetes.io/";
@@ -55,7 +55,7 @@ final class NodeCells {
                 roles.add(label.getValue().asString(""));
             }
         }
-        return CellFunction.or(String.join(",", roles), CellFunction.NONE);
+        return CellFunction.orElse(String.join(",", roles), CellFunction.NONE);
     }
 
     private static String address(ObjectNode node, String type) {
@@ -67,6 +67,7 @@ final class NodeCells {
     }
 
     private static String info(ObjectNode node, String field) {
-        return CellFunction.or(Json.text(node, "status", "nodeInfo", field), HumanDuration.UNKNOWN);
+        return CellFunction.orElse(
+                Json.text(node, "status", "nodeInfo", field), HumanDuration.UNKNOWN);
     }
 }

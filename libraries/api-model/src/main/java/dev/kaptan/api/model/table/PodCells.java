@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Map;
 
-/** Cells of pods. */
+/** Computes the Table cells of Pods. */
 final class PodCells {
 
     static final Map<String, CellFunction> ALL =
@@ -23,10 +23,14 @@ final class PodCells {
                     "podIp",
                     CellFunction.text(PodCells::address),
                     "podNode",
-                    CellFunction.text(pod -> CellFunction.or(Json.text(pod, "spec", "nodeName"), CellFunction.NONE)),
+                    CellFunction.text(pod ->
+                            CellFunction.orElse(
+                                    Json.text(pod, "spec", "nodeName"), CellFunction.NONE)),
                     "podNominatedNode",
                     CellFunction.text(pod ->
-                            CellFunction.or(Json.text(pod, "status", "nominatedNodeName"), CellFunction.NONE)),
+                            CellFunction.orElse(
+                                    Json.text(pod, "status", "nominatedNodeName"),
+                                    CellFunction.NONE)),
                     "podReadinessGates",
                     CellFunction.text(PodCells::readinessGates));
 
@@ -38,7 +42,8 @@ final class PodCells {
 
     private static String address(ObjectNode pod) {
         String first = Json.at(pod, "status", "podIPs").path(0).path("ip").asString("");
-        return CellFunction.or(CellFunction.or(first, Json.text(pod, "status", "podIP")), CellFunction.NONE);
+        return CellFunction.orElse(
+                CellFunction.orElse(first, Json.text(pod, "status", "podIP")), CellFunction.NONE);
     }
 
     private static String readinessGates(ObjectNode pod) {

@@ -12,7 +12,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What kubectl's READY, STATUS and RESTARTS say of a pod, by upstream's {@code printPod}. */
+/**
+ * Computes kubectl's READY, STATUS and RESTARTS columns for a Pod, like upstream's {@code
+ * printPod}.
+ */
 final class PodStatusSummary {
 
     private final ObjectNode pod;
@@ -28,7 +31,8 @@ final class PodStatusSummary {
     private PodStatusSummary(ObjectNode pod) {
         this.pod = pod;
         this.reason =
-                CellFunction.or(Json.text(pod, "status", "reason"), Json.text(pod, "status", "phase"));
+                CellFunction.orElse(
+                        Json.text(pod, "status", "reason"), Json.text(pod, "status", "phase"));
     }
 
     static PodStatusSummary of(ObjectNode pod) {
@@ -54,7 +58,8 @@ final class PodStatusSummary {
     String restarts(Instant now) {
         return restarts == 0 || lastRestart == null
                 ? Long.toString(restarts)
-                : "%d (%s ago)".formatted(restarts, HumanDuration.since(lastRestart.toString(), now));
+                : "%d (%s ago)"
+                        .formatted(restarts, HumanDuration.since(lastRestart.toString(), now));
     }
 
     private void gates() {
@@ -125,11 +130,11 @@ final class PodStatusSummary {
                 signal != 0
                         ? "Signal:" + signal
                         : "ExitCode:" + terminated.path("exitCode").asInt(0);
-        return CellFunction.or(terminated.path("reason").asString(""), code);
+        return CellFunction.orElse(terminated.path("reason").asString(""), code);
     }
 
     private void mainContainers() {
-        forgetFinishedInitContainers();
+        resetInitContainerRestarts();
         for (ObjectNode status : Json.objectsAt(pod, "status", "containerStatuses").reversed()) {
             count(status);
             state(status);
@@ -139,8 +144,8 @@ final class PodStatusSummary {
         }
     }
 
-    /** Restarts of ordinary init containers count only while they run. */
-    private void forgetFinishedInitContainers() {
+    /** Restarts of regular init containers count only during initialization. */
+    private void resetInitContainerRestarts() {
         restarts = 0;
         lastRestart = null;
         Json.objectsAt(pod, "status", "initContainerStatuses").stream()
@@ -164,7 +169,8 @@ final class PodStatusSummary {
 
     private void count(ObjectNode status) {
         restarts += status.path("restartCount").asLong(0);
-        Instant finished = HumanDuration.instant(Json.text(status, "lastState", "terminated", "finishedAt"));
+        Instant finished =
+                HumanDuration.instant(Json.text(status, "lastState", "terminated", "finishedAt"));
         if (finished != null && (lastRestart == null || lastRestart.isBefore(finished))) {
             lastRestart = finished;
         }

@@ -11,13 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Cells of what bounds or decides: budgets, quotas, admission, certificates, claims. */
+/**
+ * Computes the Table cells of disruption budgets, quotas, admission policies, certificate requests
+ * and ResourceClaims.
+ */
 final class PolicyCells {
 
     static final Map<String, CellFunction> ALL =
             Map.ofEntries(
                     Map.entry(
-                            "budgetMinAvailable", CellFunction.text(each -> amount(each, "minAvailable"))),
+                            "budgetMinAvailable",
+                            CellFunction.text(each -> amount(each, "minAvailable"))),
                     Map.entry(
                             "budgetMaxUnavailable",
                             CellFunction.text(each -> amount(each, "maxUnavailable"))),
@@ -25,8 +29,10 @@ final class PolicyCells {
                     Map.entry("quotaLimits", CellFunction.text(quota -> usage(quota, true))),
                     Map.entry(
                             "creationTime",
-                            CellFunction.text(each -> Json.text(each, "metadata", "creationTimestamp"))),
-                    Map.entry("webhooks", CellFunction.number(each -> each.path("webhooks").size())),
+                            CellFunction.text(
+                                    each -> Json.text(each, "metadata", "creationTimestamp"))),
+                    Map.entry(
+                            "webhooks", CellFunction.number(each -> each.path("webhooks").size())),
                     Map.entry("policyValidations", size("validations")),
                     Map.entry("policyMutations", size("mutations")),
                     Map.entry("policyParameters", CellFunction.text(PolicyCells::parameterKind)),
@@ -43,10 +49,13 @@ final class PolicyCells {
     }
 
     private static String amount(ObjectNode budget, String field) {
-        return CellFunction.or(Json.at(budget, "spec", field).asString(""), "N/A");
+        return CellFunction.orElse(Json.at(budget, "spec", field).asString(""), "N/A");
     }
 
-    /** {@code cpu: 1/2, pods: 3/10}; what begins with {@code limits.} has a column of its own. */
+    /**
+     * Formats usage as {@code cpu: 1/2, pods: 3/10}. Resources that start with {@code limits.} go
+     * in a separate column.
+     */
     private static String usage(ObjectNode quota, boolean limits) {
         JsonNode used = Json.at(quota, "status", "used");
         return Json.at(quota, "status", "hard").properties().stream()
@@ -82,7 +91,9 @@ final class PolicyCells {
 
     private static String duration(ObjectNode request) {
         JsonNode seconds = Json.at(request, "spec", "expirationSeconds");
-        return seconds.isNumber() ? HumanDuration.human(Duration.ofSeconds(seconds.asLong())) : CellFunction.NONE;
+        return seconds.isNumber()
+                ? HumanDuration.format(Duration.ofSeconds(seconds.asLong()))
+                : CellFunction.NONE;
     }
 
     private static String condition(ObjectNode request) {

@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Cells of role bindings. */
+/** Computes the Table cells of role bindings. */
 final class RoleBindingCells {
 
     static final Map<String, CellFunction> ALL =

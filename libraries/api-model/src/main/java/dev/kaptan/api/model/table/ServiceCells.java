@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Cells of services, endpoints and endpoint slices. */
+/** Computes the Table cells of Services, Endpoints and EndpointSlices. */
 final class ServiceCells {
 
-    private static final int SHOWN = 3;
+    private static final int MAX_SHOWN = 3;
     private static final String UNSET = "<unset>";
 
     static final Map<String, CellFunction> ALL =
@@ -38,7 +38,9 @@ final class ServiceCells {
 
     private static String clusterIp(ObjectNode service) {
         String first = Json.at(service, "spec", "clusterIPs").path(0).asString("");
-        return CellFunction.or(CellFunction.or(first, Json.text(service, "spec", "clusterIP")), CellFunction.NONE);
+        return CellFunction.orElse(
+                CellFunction.orElse(first, Json.text(service, "spec", "clusterIP")),
+                CellFunction.NONE);
     }
 
     private static String externalIp(ObjectNode service) {
@@ -52,11 +54,12 @@ final class ServiceCells {
             for (ObjectNode ingress :
                     Json.objectsAt(service, "status", "loadBalancer", "ingress")) {
                 String address = ingress.path("ip").asString("");
-                addresses.add(CellFunction.or(address, ingress.path("hostname").asString("")));
+                addresses.add(CellFunction.orElse(address, ingress.path("hostname").asString("")));
             }
         }
         Json.at(service, "spec", "externalIPs").forEach(ip -> addresses.add(ip.asString("")));
-        return CellFunction.or(String.join(",", addresses), balanced ? "<pending>" : CellFunction.NONE);
+        return CellFunction.orElse(
+                String.join(",", addresses), balanced ? "<pending>" : CellFunction.NONE);
     }
 
     private static String ports(ObjectNode service) {
@@ -64,7 +67,7 @@ final class ServiceCells {
                 Json.objectsAt(service, "spec", "ports").stream()
                         .map(ServiceCells::port)
                         .collect(Collectors.joining(","));
-        return CellFunction.or(ports, CellFunction.NONE);
+        return CellFunction.orElse(ports, CellFunction.NONE);
     }
 
     private static String port(ObjectNode port) {
@@ -101,7 +104,7 @@ final class ServiceCells {
 
     private static String slicePort(JsonNode port) {
         String name = port.path("name").asString("");
-        return port.path("port").asString(CellFunction.or(name, "*"));
+        return port.path("port").asString(CellFunction.orElse(name, "*"));
     }
 
     private static String sliceEndpoints(ObjectNode slice) {
@@ -114,11 +117,14 @@ final class ServiceCells {
         return shortened(addresses, UNSET);
     }
 
-    /** The first three, and how many more there are. */
+    /** Lists the first three values and the number of remaining ones. */
     private static String shortened(List<String> all, String none) {
-        if (all.size() <= SHOWN) {
-            return CellFunction.or(String.join(",", all), none);
+        if (all.size() <= MAX_SHOWN) {
+            return CellFunction.orElse(String.join(",", all), none);
         }
-        return String.join(",", all.subList(0, SHOWN)) + " + " + (all.size() - SHOWN) + " more...";
+        return String.join(",", all.subList(0, MAX_SHOWN))
+                + " + "
+                + (all.size() - MAX_SHOWN)
+                + " more...";
     }
 }

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Columns and cells of <a
+ * Produces the columns and cells of <a
  * href="https://kubernetes.io/docs/reference/using-api/api-concepts/#receiving-resources-as-tables">Table</a>
  * output.
  */
 public final class TableConverter {
 
     /** The columns of kinds that declare none. */
-    private static final List<PrinterColumn> ORDINARY =
+    private static final List<PrinterColumn> DEFAULT_COLUMNS =
             List.of(
                     new PrinterColumn(
                             "Name",
@@ -44,7 +44,7 @@ public final class TableConverter {
 
     private TableConverter() {}
 
-    /** The {@code columnDefinitions} of a kind. */
+    /** Returns the {@code columnDefinitions} of a kind. */
     public static ArrayNode columnDefinitions(Kind kind) {
         ArrayNode definitions = Json.array();
         for (PrinterColumn column : columns(kind)) {
@@ -59,7 +59,7 @@ public final class TableConverter {
         return definitions;
     }
 
-    /** The cells of an object's row, one for each column. */
+    /** Returns the cells of an object's row, one per column. */
     public static ArrayNode cells(Kind kind, ObjectNode object, Instant now) {
         ArrayNode cells = Json.array();
         for (PrinterColumn column : columns(kind)) {
@@ -69,19 +69,20 @@ public final class TableConverter {
     }
 
     private static List<PrinterColumn> columns(Kind kind) {
-        return kind.columns().isEmpty() ? ORDINARY : kind.columns();
+        return kind.columns().isEmpty() ? DEFAULT_COLUMNS : kind.columns();
     }
 
     private static JsonNode cell(PrinterColumn column, ObjectNode object, Instant now) {
         return switch (column.source()) {
             case CellSource.ComputedValue computed ->
                     CellFunctionRegistry.named(computed.function()).of(object, now);
-            case CellSource.BuiltInPath path -> found(column, path, object, now);
-            case CellSource.CrdPath(JsonPath path) -> AdditionalPrinterColumnCell.of(path, column.type(), object, now);
+            case CellSource.BuiltInPath path -> pathCell(column, path, object, now);
+            case CellSource.CrdPath(JsonPath path) ->
+                    AdditionalPrinterColumnCell.of(path, column.type(), object, now);
         };
     }
 
-    private static JsonNode found(
+    private static JsonNode pathCell(
             PrinterColumn column, CellSource.BuiltInPath path, ObjectNode object, Instant now) {
         var compiled = PATHS.computeIfAbsent(path.jsonPath(), JsonPath::compile);
         var values = compiled.find(object);
@@ -89,8 +90,8 @@ public final class TableConverter {
             String text = values.isEmpty() ? "" : values.getFirst().asString("");
             return JsonNodeFactory.instance.stringNode(HumanDuration.since(text, now));
         }
-        if (values.isEmpty() && path.otherwise() != null) {
-            return path.otherwise();
+        if (values.isEmpty() && path.fallback() != null) {
+            return path.fallback();
         }
         boolean single = values.size() == 1 && values.getFirst().isValueNode();
         return single

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Cells of volumes, claims and what makes them. */
+/** Computes the Table cells of PersistentVolumes, their claims and other storage kinds. */
 final class VolumeCells {
 
     private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
-    private static final String OLD_CLASS = "volume.beta.kubernetes.io/storage-class";
+    private static final String LEGACY_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
     /** Access modes in the order and form in which upstream prints them. */
     private static final List<List<String>> MODES =
@@ -28,19 +28,20 @@ final class VolumeCells {
                     Map.entry("volumePhase", CellFunction.text(VolumeCells::phase)),
                     Map.entry(
                             "volumeAccessModes",
-                            CellFunction.text(volume -> modes(Json.at(volume, "spec", "accessModes")))),
+                            CellFunction.text(
+                                    volume -> modes(Json.at(volume, "spec", "accessModes")))),
                     Map.entry("volumeClaim", CellFunction.text(VolumeCells::claim)),
                     Map.entry("storageClassName", CellFunction.text(VolumeCells::storageClass)),
                     Map.entry(
                             "claimCapacity",
                             CellFunction.text(claim ->
-                                    bound(claim)
+                                    isBound(claim)
                                             ? Json.text(claim, "status", "capacity", "storage")
                                             : "")),
                     Map.entry(
                             "claimAccessModes",
                             CellFunction.text(claim ->
-                                    bound(claim)
+                                    isBound(claim)
                                             ? modes(Json.at(claim, "status", "accessModes"))
                                             : "")),
                     Map.entry("storageClassTitle", CellFunction.text(VolumeCells::title)),
@@ -48,7 +49,7 @@ final class VolumeCells {
                     Map.entry(
                             "driverModes",
                             CellFunction.text(driver ->
-                                    CellFunction.or(
+                                    CellFunction.orElse(
                                             texts(Json.at(driver, "spec", "volumeLifecycleModes")),
                                             CellFunction.NONE))),
                     Map.entry(
@@ -78,12 +79,12 @@ final class VolumeCells {
     }
 
     private static String storageClass(ObjectNode object) {
-        return CellFunction.or(
-                Json.text(object, "metadata", "annotations", OLD_CLASS),
+        return CellFunction.orElse(
+                Json.text(object, "metadata", "annotations", LEGACY_CLASS_ANNOTATION),
                 Json.text(object, "spec", "storageClassName"));
     }
 
-    private static boolean bound(ObjectNode claim) {
+    private static boolean isBound(ObjectNode claim) {
         return !Json.text(claim, "spec", "volumeName").isEmpty();
     }
 
@@ -98,7 +99,7 @@ final class VolumeCells {
                 Json.objectsAt(driver, "spec", "tokenRequests").stream()
                         .map(request -> request.path("audience").asString(""))
                         .collect(Collectors.joining(","));
-        return CellFunction.or(audiences, "<unset>");
+        return CellFunction.orElse(audiences, "<unset>");
     }
 
     private static String texts(JsonNode array) {

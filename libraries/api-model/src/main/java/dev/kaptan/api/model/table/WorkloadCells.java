@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Cells of what owns pods through a template. */
+/** Computes the Table cells of workload kinds, which create Pods from a template. */
 final class WorkloadCells {
 
     static final Map<String, CellFunction> ALL =
@@ -22,16 +22,23 @@ final class WorkloadCells {
                                             + "/"
                                             + desired(deployment))),
                     Map.entry("desiredReplicas", CellFunction.number(WorkloadCells::desired)),
-                    Map.entry("currentReplicas", CellFunction.number(each -> status(each, "replicas"))),
-                    Map.entry("readyReplicas", CellFunction.number(each -> status(each, "readyReplicas"))),
+                    Map.entry(
+                            "currentReplicas",
+                            CellFunction.number(each -> status(each, "replicas"))),
+                    Map.entry(
+                            "readyReplicas",
+                            CellFunction.number(each -> status(each, "readyReplicas"))),
                     Map.entry(
                             "updatedReplicas",
                             CellFunction.number(each -> status(each, "updatedReplicas"))),
                     Map.entry(
                             "availableReplicas",
                             CellFunction.number(each -> status(each, "availableReplicas"))),
-                    Map.entry("containerNames", CellFunction.text(each -> containers(each, "name"))),
-                    Map.entry("containerImages", CellFunction.text(each -> containers(each, "image"))),
+                    Map.entry(
+                            "containerNames", CellFunction.text(each -> containers(each, "name"))),
+                    Map.entry(
+                            "containerImages",
+                            CellFunction.text(each -> containers(each, "image"))),
                     Map.entry("labelSelector", CellFunction.text(WorkloadCells::selector)),
                     Map.entry(
                             "templateLabels",
@@ -53,7 +60,7 @@ final class WorkloadCells {
         return Json.at(object, "status", field).asLong(0);
     }
 
-    /** The template of pods: a PodTemplate's own, that of a spec, or that of a CronJob's jobs. */
+    /** Returns the Pod template of a PodTemplate, a workload's spec or a CronJob's Job template. */
     private static JsonNode template(ObjectNode object) {
         if (object.has("template")) {
             return object.path("template");
@@ -80,7 +87,7 @@ final class WorkloadCells {
 
     static String expressions(JsonNode selector) {
         try {
-            return CellFunction.or(LabelSelector.of(selector).toString(), CellFunction.NONE);
+            return CellFunction.orElse(LabelSelector.of(selector).toString(), CellFunction.NONE);
         } catch (IllegalArgumentException e) {
             return "<error>";
         }
@@ -92,10 +99,10 @@ final class WorkloadCells {
                         .map(label -> label.getKey() + "=" + label.getValue().asString(""))
                         .sorted()
                         .collect(Collectors.joining(","));
-        return CellFunction.or(text, CellFunction.NONE);
+        return CellFunction.orElse(text, CellFunction.NONE);
     }
 
-    /** {@code deployment.apps/web}. */
+    /** Formats the controller reference as {@code deployment.apps/web}. */
     private static String controller(ObjectNode object) {
         return Json.objectsAt(object, "metadata", "ownerReferences").stream()
                 .filter(owner -> owner.path("controller").asBoolean(false))

@@ -1,4 +1,4 @@
-/** Objects as the rows that kubectl prints; it never reads a clock. */
+/** Converts objects to the Table rows that kubectl prints. The current time is always passed in. */
 @NullMarked
 package dev.kaptan.api.model.table;
 

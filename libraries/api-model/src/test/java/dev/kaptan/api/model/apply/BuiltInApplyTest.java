@@ -1,12 +1,12 @@
 package dev.kaptan.api.model.apply;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.apply.FieldManager.WriteInfo;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
@@ -21,13 +21,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Sequences of writes to built-in kinds, with the outcome of upstream's field manager. */
+/**
+ * Replays sequences of writes to built-in kinds and compares the results with upstream's field
+ * manager.
+ */
 class BuiltInApplyTest {
 
     private static final Path CASES = Path.of("src/test/resources/truth/apply-builtin-cases.json");
 
     @TestFactory
-    Stream<DynamicTest> ownsWhatUpstreamOwns() throws IOException {
+    Stream<DynamicTest> matchesUpstreamsFieldOwnership() throws IOException {
         return Json.parse(Files.readAllBytes(CASES))
                 .path("cases")
                 .valueStream()

@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.apply;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.apply.FieldManager.WriteInfo;
 import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.custom.NoOpRuleCompiler;
@@ -8,8 +10,6 @@ import dev.kaptan.api.model.patch.JsonPatch;
 import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.status.Status.Cause;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
@@ -27,15 +27,18 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Sequences of writes to a custom resource, with the outcome of upstream's API server. */
+/**
+ * Replays sequences of writes to a custom resource and compares the results with upstream's API
+ * server.
+ */
 class CustomResourceApplyTest {
 
-    private static final Path TRUTH = Path.of("src/test/resources/truth");
+    private static final Path FIXTURES = Path.of("src/test/resources/truth");
     private static final String API_VERSION = "t.example.com/v1";
     private static final String TIME = "2026-01-01T00:00:00Z";
 
-    /** Sequences in which upstream leaves a null behind that no manager asked for. */
-    private static final Map<String, String> ELSEWHERE =
+    /** Sequences in which upstream leaves a null that no manager applied. */
+    private static final Map<String, String> KNOWN_DIFFERENCES =
             Map.of(
                     "empty set stays after another manager",
                     "giving up the last element makes the set null, which validation then refuses;"
@@ -46,24 +49,25 @@ class CustomResourceApplyTest {
 
     private final CustomResourceSchema custom =
             CustomResourceSchema.of(
-                    (ObjectNode) read("apply-cases-schema.json").path("schema"), new NoOpRuleCompiler());
+                    (ObjectNode) read("apply-cases-schema.json").path("schema"),
+                    new NoOpRuleCompiler());
     private final Schema schema = custom.schema();
 
     private static JsonNode read(String file) {
         try {
-            return Json.parse(Files.readAllBytes(TRUTH.resolve(file)));
+            return Json.parse(Files.readAllBytes(FIXTURES.resolve(file)));
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }
     }
 
     @TestFactory
-    Stream<DynamicTest> ownsWhatUpstreamOwns() {
+    Stream<DynamicTest> matchesUpstreamsFieldOwnership() {
         return read("apply-cases.json")
                 .path("cases")
                 .valueStream()
                 .filter(each -> each.path("steps").path(0).path("request").has("kind"))
-                .filter(each -> !ELSEWHERE.containsKey(each.path("title").asString()))
+                .filter(each -> !KNOWN_DIFFERENCES.containsKey(each.path("title").asString()))
                 .map(each ->
                         DynamicTest.dynamicTest(each.path("title").asString(), () -> run(each)));
     }
@@ -81,7 +85,9 @@ class CustomResourceApplyTest {
                     continue;
                 }
                 assertThat(step.path("code").asInt()).as(step.toString()).isLessThan(300);
-                assertThat(written.path("spec").equals(FieldComparison.BY_VALUE, expected.path("spec")))
+                assertThat(
+                                written.path("spec")
+                                        .equals(FieldComparison.BY_VALUE, expected.path("spec")))
                         .as("%s became %s", expected.path("spec"), written.path("spec"))
                         .isTrue();
                 assertThat(owners(written)).isEqualTo(owners(expected));
@@ -149,7 +155,7 @@ class CustomResourceApplyTest {
         return body;
     }
 
-    /** Owners without the times, of which only the presence counts. */
+    /** Returns the managed fields, with each timestamp reduced to whether it is present. */
     private static Set<List<Object>> owners(JsonNode object) {
         JsonNode entries =
                 object.has("managedFields")

@@ -1,5 +1,8 @@
 package dev.kaptan.api.model.apply;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.apply.FieldManager.WriteInfo;
 import dev.kaptan.api.model.custom.CustomResourceSchema;
@@ -7,9 +10,6 @@ import dev.kaptan.api.model.custom.NoOpRuleCompiler;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.status.Status.Cause;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What managers own of a list or map that becomes atomic, or granular, as upstream decides. */
+/** Tests that ownership matches upstream when a list or map becomes atomic or granular. */
 class FieldSetSchemaReconcilerTest {
 
     private static final Schema GRANULAR =
@@ -58,7 +58,7 @@ class FieldSetSchemaReconcilerTest {
                 "{apiVersion: t/v1, kind: Thing, metadata: {name: t}, " + content + "}");
     }
 
-    private static ObjectNode nothing() {
+    private static ObjectNode emptyThing() {
         return SampleObjects.tree("{apiVersion: t/v1, kind: Thing, metadata: {name: t}}");
     }
 
@@ -70,7 +70,8 @@ class FieldSetSchemaReconcilerTest {
     private static List<String> conflicts(
             Schema schema, String manager, ObjectNode live, String content) {
         return catchThrowableOfType(
-                        ApplyConflictException.class, () -> apply(schema, manager, live, content, false))
+                        ApplyConflictException.class,
+                        () -> apply(schema, manager, live, content, false))
                 .causes()
                 .stream()
                 .map(Cause::field)
@@ -86,30 +87,30 @@ class FieldSetSchemaReconcilerTest {
     }
 
     @Test
-    void ofAPartTheManagerGetsTheWholeThatIsAtomicNow() {
-        ObjectNode live = apply(GRANULAR, "one", nothing(), "map: {a: x}", true);
+    void theOwnerOfAPartOwnsTheWholeOnceItIsAtomic() {
+        ObjectNode live = apply(GRANULAR, "one", emptyThing(), "map: {a: x}", true);
         assertThat(conflicts(ATOMIC, "two", live, "map: {b: x}")).containsExactly(".map");
         ObjectNode taken = apply(ATOMIC, "two", live, "map: {b: x}", true);
         assertThat(taken.path("map")).hasToString("{\"b\":\"x\"}");
         assertThat(owned(taken, "one")).isEqualTo("nothing");
         assertThat(owned(taken, "two")).isEqualTo("{\"f:map\":{}}");
 
-        ObjectNode items = apply(GRANULAR, "one", nothing(), "list: [{name: a, port: 1}]", true);
+        ObjectNode items = apply(GRANULAR, "one", emptyThing(), "list: [{name: a, port: 1}]", true);
         assertThat(conflicts(ATOMIC, "two", items, "list: [{name: b}]")).containsExactly(".list");
     }
 
     @Test
-    void ofTheWholeTheManagerKeepsNoPartThatIsGranularNow() {
-        ObjectNode live = apply(ATOMIC, "one", nothing(), "map: {a: x, b: x}", true);
+    void theOwnerOfTheWholeOwnsNoPartOnceItIsGranular() {
+        ObjectNode live = apply(ATOMIC, "one", emptyThing(), "map: {a: x, b: x}", true);
         ObjectNode both = apply(GRANULAR, "two", live, "map: {b: z}", false);
         assertThat(both.path("map")).hasToString("{\"a\":\"x\",\"b\":\"z\"}");
         assertThat(owned(both, "one")).isEqualTo("{\"f:map\":{}}");
         assertThat(owned(both, "two")).isEqualTo("{\"f:map\":{\"f:b\":{}}}");
     }
 
-    /** As {@code kubectl create deployment} does with {@code resources}. */
+    /** {@code kubectl create deployment} does this with {@code resources}. */
     @Test
-    void whoMadeAnEmptyPartDoesNotGetWhatOthersPutThere() {
+    void theCreatorOfAnEmptyFieldDoesNotOwnWhatOthersAdd() {
         ObjectNode live = thing("map: {}");
         manager(GRANULAR, "creator").update(null, live);
         ObjectNode first = apply(GRANULAR, "two", live, "map: {a: x}", false);
@@ -118,19 +119,19 @@ class FieldSetSchemaReconcilerTest {
         assertThat(owned(second, "creator")).isEqualTo("{\"f:map\":{}}");
     }
 
-    /** As a Job's template gets labels from the server. */
+    /** For example, the server adds labels to a Job's template. */
     @Test
-    void whoAppliesAnEmptyPartAgainDeletesNothingThere() {
-        ObjectNode live = apply(GRANULAR, "one", nothing(), "map: {}", false);
+    void reapplyingAnEmptyFieldDeletesNothingInIt() {
+        ObjectNode live = apply(GRANULAR, "one", emptyThing(), "map: {}", false);
         Json.ensureObject(live, "map").put("a", "the server's");
         ObjectNode again = apply(GRANULAR, "one", live, "map: {}", false);
         assertThat(again.path("map").path("a").asString("")).isEqualTo("the server's");
     }
 
-    /** Else the parts would stay with their manager, and conflict for ever. */
+    /** Otherwise the parts would stay with their manager and conflict forever. */
     @Test
-    void otherWritesFollowTheSchemaToo() {
-        ObjectNode live = apply(GRANULAR, "one", nothing(), "map: {a: x}", true);
+    void updatesAlsoReconcileWithTheSchema() {
+        ObjectNode live = apply(GRANULAR, "one", emptyThing(), "map: {a: x}", true);
         ObjectNode object = live.deepCopy();
         Json.ensureObject(object, "map").put("b", "x");
         manager(ATOMIC, "editor").update(live, object);

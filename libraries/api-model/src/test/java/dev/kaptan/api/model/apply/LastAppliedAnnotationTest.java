@@ -1,14 +1,14 @@
 package dev.kaptan.api.model.apply;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.apply.FieldManager.WriteInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.Status.Cause;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** The step from client-side to server-side apply, with the outcomes of upstream's manager. */
+/**
+ * Tests the migration from client-side to server-side apply against the results of upstream's field
+ * manager.
+ */
 class LastAppliedAnnotationTest {
 
     private static final String ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
@@ -43,7 +46,7 @@ class LastAppliedAnnotationTest {
         return SampleObjects.tree(DEPLOYMENT.formatted(label, replicas, image));
     }
 
-    /** As client-side apply leaves an object that has become another since. */
+    /** Returns an object that was modified after a client-side apply. */
     private static ObjectNode written(ObjectNode object, String lastApplied) {
         Json.ensureObject(object, "metadata", "annotations").put(ANNOTATION, lastApplied);
         manager("kubectl-client-side-apply", "").update(null, object);
@@ -61,9 +64,9 @@ class LastAppliedAnnotationTest {
 
     @Test
     void kubectlTakesOverWhatClientSideApplyWrote() {
-        ObjectNode wanted = deployment("b", 2, "two");
-        ObjectNode object = manager("kubectl", "").apply(unchanged("a", 1, "one"), wanted, false);
-        assertThat(object.path("spec")).isEqualTo(wanted.path("spec"));
+        ObjectNode desired = deployment("b", 2, "two");
+        ObjectNode object = manager("kubectl", "").apply(unchanged("a", 1, "one"), desired, false);
+        assertThat(object.path("spec")).isEqualTo(desired.path("spec"));
         assertThat(lastApplied(object))
                 .as("sorted, as client-side apply writes it")
                 .startsWith("{\"apiVersion\":\"apps/v1\",\"kind\":\"Deployment\",\"metadata\":{")
@@ -72,7 +75,7 @@ class LastAppliedAnnotationTest {
     }
 
     @Test
-    void whatHasChangedSinceIsAConflictStill() {
+    void fieldsChangedSinceStillConflict() {
         String before = deployment("a", 1, "one").toString();
         ObjectNode live = written(deployment("a", 5, "other"), before);
         var conflict =
@@ -87,7 +90,7 @@ class LastAppliedAnnotationTest {
     }
 
     @Test
-    void otherManagersHaveNoRightFromIt() {
+    void otherManagersCannotTakeOverThroughTheAnnotation() {
         ObjectNode live = unchanged("a", 1, "one");
         var conflict =
                 catchThrowableOfType(
@@ -116,7 +119,7 @@ class LastAppliedAnnotationTest {
                 "{\"apiVersion\":\"apps/v1\",\"spec\":{\"replicas\":1,\"nothing\":1}}",
                 "{\"apiVersion\":\"apps/v1\",\"spec\":\"of another type\"}",
             })
-    void anAnnotationThatCannotBeUsedPermitsNothing(String text) {
+    void anUnusableAnnotationPermitsNoTakeover(String text) {
         ObjectNode live = written(deployment("a", 1, "one"), text);
         assertThatThrownBy(
                         () -> manager("kubectl", "").apply(live, deployment("a", 2, "one"), false))
@@ -134,15 +137,15 @@ class LastAppliedAnnotationTest {
 
     @Test
     void anAnnotationThatWouldBeTooLargeIsRemoved() {
-        ObjectNode wanted = deployment("a", 1, "one");
-        Json.ensureObject(wanted, "metadata", "annotations").put("more", "x".repeat(200_000));
-        ObjectNode object = manager("kubectl", "").apply(unchanged("a", 1, "one"), wanted, false);
+        ObjectNode desired = deployment("a", 1, "one");
+        Json.ensureObject(desired, "metadata", "annotations").put("more", "x".repeat(200_000));
+        ObjectNode object = manager("kubectl", "").apply(unchanged("a", 1, "one"), desired, false);
         assertThat(Json.at(object, "metadata", "annotations").propertyNames())
                 .containsExactly("more");
     }
 
     @Test
-    void aSubresourcesConfigurationDoesNotReplaceIt() {
+    void applyingASubresourceKeepsTheAnnotation() {
         ObjectNode live = unchanged("a", 1, "one");
         ObjectNode status =
                 SampleObjects.tree(

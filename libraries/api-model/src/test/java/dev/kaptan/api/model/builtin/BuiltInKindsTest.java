@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.builtin;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.schema.Schema;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +35,7 @@ class BuiltInKindsTest {
     }
 
     @Test
-    void everyWholeSchemaCanBeRead() {
+    void everySchemaLoadsCompletely() {
         for (Kind kind : kinds.all()) {
             walk(kind.schema(), new HashSet<>());
         }
@@ -61,9 +61,9 @@ class BuiltInKindsTest {
                         "{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name:"
                                 + " high}, value: 1000}");
         assertThat(old.path("preemptionPolicy").asString()).isEqualTo("PreemptLowerPriority");
-        assertThat(SampleObjects.objections(old)).isEmpty();
+        assertThat(SampleObjects.validationErrors(old)).isEmpty();
         ObjectNode changed = old.deepCopy().put("value", 5);
-        assertThat(SampleObjects.objections(changed, old))
+        assertThat(SampleObjects.validationErrors(changed, old))
                 .isEqualTo("value: Invalid value: 5: field is immutable");
     }
 }

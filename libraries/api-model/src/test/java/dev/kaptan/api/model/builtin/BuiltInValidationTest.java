@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.builtin;
 
-import dev.kaptan.api.model.SampleObjects;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.SampleObjects;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,14 +11,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Map;
 
-/** Rules of kinds other than Pod, in upstream's words. */
+/** Tests the validation of kinds other than Pod against upstream's messages. */
 class BuiltInValidationTest {
 
     private static final String TEMPLATE =
             "template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: x}]}}";
 
     private static ObjectNode object(String apiVersion, String kind, String rest) {
-        String place = SampleObjects.kind(apiVersion, kind).namespaced() ? ", namespace: default" : "";
+        String place =
+                SampleObjects.kind(apiVersion, kind).namespaced() ? ", namespace: default" : "";
         return SampleObjects.defaulted(
                 "{apiVersion: %s, kind: %s, metadata: {name: x%s}, %s}"
                         .formatted(apiVersion, kind, place, rest.replace("TEMPLATE", TEMPLATE)));
@@ -57,12 +58,12 @@ class BuiltInValidationTest {
                 "v1|Endpoints|subsets: [{addresses: [{ip: 10.0.0.1}], ports: [{port: 80}]}]",
                 "apps/v1|ControllerRevision|{data: {a: 1}, revision: 1}",
             })
-    void takesOrdinaryObjects(String apiVersion, String kind, String rest) {
+    void acceptsOrdinaryObjects(String apiVersion, String kind, String rest) {
         String bare = rest.startsWith("{") ? rest.substring(1, rest.length() - 1) : rest;
-        assertThat(SampleObjects.objections(object(apiVersion, kind, bare))).isEmpty();
+        assertThat(SampleObjects.validationErrors(object(apiVersion, kind, bare))).isEmpty();
     }
 
-    /** Upstream's {@code ValidateEndpointIP}: such addresses lead to the machine itself. */
+    /** See upstream's {@code ValidateEndpointIP}: such addresses point to the local host. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -81,7 +82,7 @@ class BuiltInValidationTest {
                 "192.0.2.1|",
                 "2001:db8::1|"
             })
-    void noServiceTakesOrLeadsToTheMachineItself(String address, String objection) {
+    void rejectsServiceAndEndpointAddressesOfTheLocalHost(String address, String objection) {
         String type = address.contains(":") ? "IPv6" : "IPv4";
         var places =
                 Map.of(
@@ -97,7 +98,7 @@ class BuiltInValidationTest {
                         "endpoints[0].addresses[0]");
         places.forEach((object, path) -> {
             var words = object.formatted(address).split("\\|");
-            var objections = SampleObjects.objections(object(words[0], words[1], words[2]));
+            var objections = SampleObjects.validationErrors(object(words[0], words[1], words[2]));
             if (objection == null) {
                 assertThat(objections).as(object).isEmpty();
             } else {
@@ -185,8 +186,9 @@ class BuiltInValidationTest {
                 "v1|Event|involvedObject: {namespace: other}|involvedObject.namespace: Invalid"
                         + " value: \"other\": does not match event.namespace",
             })
-    void refusesWhatUpstreamRefuses(String apiVersion, String kind, String rest, String objection) {
-        assertThat(SampleObjects.objections(object(apiVersion, kind, rest))).contains(objection);
+    void rejectsWhatUpstreamRejects(String apiVersion, String kind, String rest, String objection) {
+        assertThat(SampleObjects.validationErrors(object(apiVersion, kind, rest)))
+                .contains(objection);
     }
 
     @ParameterizedTest
@@ -212,10 +214,10 @@ class BuiltInValidationTest {
                 "apps/v1|ControllerRevision|data: {a: 1}|data: {a: 2}|data: Invalid value:"
                         + " {\"a\":2}: field is immutable",
             })
-    void refusesToChangeWhatIsImmutable(
+    void rejectsChangesToImmutableFields(
             String apiVersion, String kind, String before, String after, String objection) {
         assertThat(
-                        SampleObjects.objections(
+                        SampleObjects.validationErrors(
                                 object(apiVersion, kind, after), object(apiVersion, kind, before)))
                 .contains(objection);
     }

@@ -1,12 +1,12 @@
 package dev.kaptan.api.model.builtin;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.GoldenFiles;
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.kind.ObjectValidation;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +21,7 @@ import java.nio.charset.StandardCharsets;
 class DefaultsTest {
 
     @Test
-    void aPodHasTheDefaultsOfUpstream() throws IOException {
+    void aPodGetsUpstreamsDefaults() throws IOException {
         check(
                 "pod",
                 """
@@ -43,9 +43,9 @@ class DefaultsTest {
                 """);
     }
 
-    /** It selects all Pods and has no rules: nothing reaches them. */
+    /** Such a policy selects all Pods and has no rules, so it denies all ingress. */
     @Test
-    void aNetworkPolicyWithoutASpecIsAboutTrafficIn() {
+    void aNetworkPolicyWithoutASpecDefaultsToIngress() {
         var policy =
                 SampleObjects.defaulted(
                         "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name:"
@@ -63,7 +63,7 @@ class DefaultsTest {
     }
 
     @Test
-    void aDeploymentHasTheDefaultsOfUpstream() throws IOException {
+    void aDeploymentGetsUpstreamsDefaults() throws IOException {
         check(
                 "deployment",
                 """
@@ -79,7 +79,7 @@ class DefaultsTest {
     }
 
     @Test
-    void aServiceHasTheDefaultsOfUpstream() throws IOException {
+    void aServiceGetsUpstreamsDefaults() throws IOException {
         check(
                 "service",
                 """
@@ -118,7 +118,7 @@ class DefaultsTest {
     }
 
     @Test
-    void aTemplateDoesNotGetWhatOnlyPodsGet() {
+    void aTemplateDoesNotGetPodOnlyDefaults() {
         ObjectNode deployment =
                 SampleObjects.defaulted(
                         "{apiVersion: apps/v1, kind: Deployment, spec: {template: {spec:"
@@ -153,7 +153,7 @@ class DefaultsTest {
     }
 
     @Test
-    void whatIsEmptyCountsAsMissing() {
+    void emptyValuesCountAsUnset() {
         ObjectNode pod =
                 SampleObjects.defaulted(
                         """
@@ -181,7 +181,7 @@ class DefaultsTest {
     }
 
     @Test
-    void secretsTakeTextsAndForgetThem() {
+    void secretsMergeAndDropStringData() {
         ObjectNode secret =
                 SampleObjects.defaulted(
                         "{apiVersion: v1, kind: Secret, data: {a: b2xk}, stringData: {a: new, b:"
@@ -194,7 +194,8 @@ class DefaultsTest {
     @Test
     void namespacesCarryTheirNameAsALabelAndAFinalizer() {
         ObjectNode namespace =
-                SampleObjects.defaulted("{apiVersion: v1, kind: Namespace, metadata: {name: prod}}");
+                SampleObjects.defaulted(
+                        "{apiVersion: v1, kind: Namespace, metadata: {name: prod}}");
         SampleObjects.kindOf(namespace).strategy().prepareForCreate(namespace);
         assertThat(Json.text(namespace, "metadata", "labels", "kubernetes.io/metadata.name"))
                 .isEqualTo("prod");

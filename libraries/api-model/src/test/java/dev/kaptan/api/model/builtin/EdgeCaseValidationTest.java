@@ -1,18 +1,18 @@
 package dev.kaptan.api.model.builtin;
 
-import dev.kaptan.api.model.SampleObjects;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Values that controllers or clients could not live with. */
+/** Tests values that would break controllers or clients. */
 class EdgeCaseValidationTest {
 
     private static final String JOB =
@@ -35,20 +35,25 @@ class EdgeCaseValidationTest {
         "a23456789-123456789-123456789-123456789-123456789-123456789-1, 11,"
                 + " a23456789-123456789-123456789-123456789-123456789-123456789-1-10"
     })
-    void refusesAnIndexedJobWhosePodsHaveNoHostName(String name, int completions, String last) {
-        assertThat(SampleObjects.objections(SampleObjects.defaulted(JOB.formatted(name, completions))))
+    void rejectsAnIndexedJobWhosePodsHaveNoValidHostname(
+            String name, int completions, String last) {
+        assertThat(
+                        SampleObjects.validationErrors(
+                                SampleObjects.defaulted(JOB.formatted(name, completions))))
                 .contains("will not able to create pod with invalid DNS label: " + last);
     }
 
     @Test
-    void takesAnIndexedJobWhosePodsHaveHostNames() {
-        assertThat(SampleObjects.objections(SampleObjects.defaulted(JOB.formatted("a-b", 11))))
+    void acceptsAnIndexedJobWhosePodsHaveValidHostnames() {
+        assertThat(
+                        SampleObjects.validationErrors(
+                                SampleObjects.defaulted(JOB.formatted("a-b", 11))))
                 .doesNotContain("DNS label");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"+12026-01-01T00:00:00Z", "-0001-01-01T00:00:00Z"})
-    void refusesTimesThatNoClientInGoReads(String time) {
+    void rejectsTimestampsThatGoClientsCannotParse(String time) {
         var pod = pod("type: Ready, lastTransitionTime: '%s'", time);
         assertThatThrownBy(() -> SampleObjects.defaulted(pod))
                 .isInstanceOf(ApiException.class)
@@ -56,7 +61,7 @@ class EdgeCaseValidationTest {
     }
 
     @Test
-    void everyConditionHasATypeAndAStatusBeTheyEmpty() {
+    void everyConditionHasATypeAndAStatusEvenIfEmpty() {
         var pod = SampleObjects.defaulted(pod("reason: %s", "Odd"));
         var condition = Json.objectsAt(pod, "status", "conditions").getFirst();
         assertThat(condition.path("type").stringValue()).isEmpty();

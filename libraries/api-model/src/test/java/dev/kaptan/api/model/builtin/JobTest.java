@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.builtin;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.patch.MergePatch;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +31,7 @@ class JobTest {
     }
 
     @Test
-    void runsOncePerDefaultAndRetriesSixTimes() {
+    void defaultsToOneCompletionAndSixRetries() {
         ObjectNode spec = (ObjectNode) job(TEMPLATE).path("spec");
         assertThat(spec.path("completions").asInt()).isEqualTo(1);
         assertThat(spec.path("parallelism").asInt()).isEqualTo(1);
@@ -43,7 +43,7 @@ class JobTest {
     @Test
     void selectsItsPodsByItsUid() {
         ObjectNode job = job(TEMPLATE);
-        assertThat(SampleObjects.objections(job)).isEmpty();
+        assertThat(SampleObjects.validationErrors(job)).isEmpty();
         String label = "batch.kubernetes.io/controller-uid";
         assertThat(Json.text(job, "spec", "selector", "matchLabels", label)).isEqualTo("u-1");
         var labels = Json.at(job, "spec", "template", "metadata", "labels");
@@ -52,23 +52,24 @@ class JobTest {
     }
 
     @Test
-    void refusesASelectorOfTheClientsOwnUnlessItIsManual() {
+    void rejectsACustomSelectorUnlessItIsManual() {
         String own = "selector: {matchLabels: {a: b}}, ";
-        assertThat(SampleObjects.objections(job(own + LABELLED)))
+        assertThat(SampleObjects.validationErrors(job(own + LABELLED)))
                 .contains("`selector` not auto-generated");
-        assertThat(SampleObjects.objections(job("manualSelector: true, " + own + LABELLED))).isEmpty();
+        assertThat(SampleObjects.validationErrors(job("manualSelector: true, " + own + LABELLED)))
+                .isEmpty();
     }
 
     @Test
-    void refusesPodsThatAreStartedForEver() {
+    void rejectsRestartPolicyAlways() {
         String always = TEMPLATE.replace("Never", "Always");
-        assertThat(SampleObjects.objections(job(always)))
+        assertThat(SampleObjects.validationErrors(job(always)))
                 .isEqualTo(
                         "spec.template.spec.restartPolicy: Required value: valid values:"
                                 + " \"OnFailure\", \"Never\"");
     }
 
-    /** The rows are what kube-apiserver 1.34 answers. */
+    /** The rows are the responses of kube-apiserver 1.34. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -83,13 +84,13 @@ class JobTest {
                     false | {matchLabels: {a: x}}                                       | spec.selector spec.template.metadata.labels
                     false | {matchExpressions: [{key: c, operator: DoesNotExist}]}      |
                     """)
-    void selectsThePodsThatItMakes(boolean manual, String selector, String refused) {
+    void requiresTheSelectorToMatchItsPods(boolean manual, String selector, String rejected) {
         String own = selector == null ? "" : "selector: %s, ".formatted(selector);
         ObjectNode job = job("manualSelector: %s, %s%s".formatted(manual, own, LABELLED));
-        assertThat(fields(SampleObjects.objections(job))).isEqualTo(refused);
+        assertThat(fields(SampleObjects.validationErrors(job))).isEqualTo(rejected);
     }
 
-    /** As kube-apiserver 1.34, but for resources, which may change since 1.36. */
+    /** Matches kube-apiserver 1.34, except for resources, which are mutable since 1.36. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -107,12 +108,12 @@ class JobTest {
                     {"spec":{"containers":[{"name":"c","image":"nginx"}]}} | spec.template
                     {"spec":{"priorityClassName":"x"}} | spec.template
                     """)
-    void takesOtherPlacesAndResourcesWhileItIsSuspended(String change, String refused) {
+    void allowsSchedulingAndResourceChangesWhileSuspended(String change, String rejected) {
         ObjectNode old = job("suspend: true, " + LABELLED);
         ObjectNode job = patched(old, "{\"template\":%s}".formatted(change));
-        assertThat(fields(SampleObjects.objections(job, old))).isEqualTo(refused);
-        if (refused == null) {
-            assertThat(SampleObjects.objections(old, job)).as("and back").isEmpty();
+        assertThat(fields(SampleObjects.validationErrors(job, old))).isEqualTo(rejected);
+        if (rejected == null) {
+            assertThat(SampleObjects.validationErrors(old, job)).as("and back").isEmpty();
         }
     }
 
@@ -128,17 +129,17 @@ class JobTest {
                     true  | {"startTime":"2026-01-01T00:00:00Z","conditions":[{"type":"Suspended","status":"True"}],"active":1} | spec.template
                     true  | {"startTime":"2026-01-01T00:00:00Z","conditions":[{"type":"Suspended","status":"True"}]} |
                     """)
-    void changesItsTemplateOnlyAtRest(boolean suspend, String status, String refused) {
+    void allowsTemplateChangesOnlyWhileIdle(boolean suspend, String status, String rejected) {
         ObjectNode old = job("suspend: %s, %s".formatted(suspend, TEMPLATE));
         old.set("status", Json.parse(status));
         ObjectNode job = patched(old, "{\"template\":{\"spec\":{\"nodeSelector\":{\"a\":\"b\"}}}}");
-        assertThat(fields(SampleObjects.objections(job, old))).isEqualTo(refused);
+        assertThat(fields(SampleObjects.validationErrors(job, old))).isEqualTo(rejected);
     }
 
     @Test
-    void callsTheTemplateOfARunningJobImmutable() {
+    void reportsTheTemplateOfARunningJobAsImmutable() {
         ObjectNode changed = job(TEMPLATE.replace("busybox", "nginx"));
-        assertThat(SampleObjects.objections(changed, job(TEMPLATE)))
+        assertThat(SampleObjects.validationErrors(changed, job(TEMPLATE)))
                 .startsWith("spec.template: Invalid value")
                 .endsWith("field is immutable");
     }
@@ -150,11 +151,14 @@ class JobTest {
                         "suspend: true, manualSelector: true, selector: {matchLabels: {a: b}}, "
                                 + LABELLED);
         var relabelled = patched(old, "{\"template\":{\"metadata\":{\"labels\":{\"a\":\"c\"}}}}");
-        assertThat(SampleObjects.objections(relabelled, old))
+        assertThat(SampleObjects.validationErrors(relabelled, old))
                 .isEqualTo(
                         "spec.template.metadata.labels: Invalid value: {\"a\":\"c\"}: `selector`"
                                 + " does not match template `labels`");
-        assertThat(SampleObjects.objections(patched(old, "{\"manualSelector\":false}"), old).lines())
+        assertThat(
+                        SampleObjects.validationErrors(
+                                        patched(old, "{\"manualSelector\":false}"), old)
+                                .lines())
                 .containsExactly(
                         "spec.template.metadata.labels[controller-uid]: Required value: must be"
                                 + " 'u-1'",
@@ -164,11 +168,11 @@ class JobTest {
     }
 
     @Test
-    void mayLoseItsFinalizersWhereItWasStoredWithASelectorThatSelectsNothing() {
+    void allowsRemovingFinalizersWhenTheStoredSelectorMatchesNothing() {
         ObjectNode old = job("manualSelector: true, selector: {matchLabels: {a: x}}, " + LABELLED);
         ObjectNode job = old.deepCopy();
         Json.ensureObject(old, "metadata").putArray("finalizers").add("foregroundDeletion");
-        assertThat(SampleObjects.objections(job, old)).isEmpty();
+        assertThat(SampleObjects.validationErrors(job, old)).isEmpty();
     }
 
     private static ObjectNode patched(ObjectNode job, String spec) {
@@ -177,7 +181,7 @@ class JobTest {
                         .toString());
     }
 
-    /** The fields that are objected to, or null. */
+    /** Returns the fields that have errors, or null. */
     private static String fields(String objections) {
         return objections.isEmpty()
                 ? null
@@ -188,15 +192,17 @@ class JobTest {
     }
 
     @Test
-    void asksCronJobsForAScheduleThatCanBeReadAndAKnownZone() {
+    void requiresAValidCronJobScheduleAndAKnownTimeZone() {
         String cronJob =
                 "{apiVersion: batch/v1, kind: CronJob, metadata: {name: c, namespace: d}, spec:"
                         + " {schedule: '%s', timeZone: %s, jobTemplate: {spec: {%s}}}}";
-        var good = SampleObjects.defaulted(cronJob.formatted("0 3 * * *", "Europe/Berlin", TEMPLATE));
-        assertThat(SampleObjects.objections(good)).isEmpty();
+        var good =
+                SampleObjects.defaulted(cronJob.formatted("0 3 * * *", "Europe/Berlin", TEMPLATE));
+        assertThat(SampleObjects.validationErrors(good)).isEmpty();
         assertThat(Json.at(good, "spec", "jobTemplate", "spec").has("completions")).isFalse();
-        var wrong = SampleObjects.defaulted(cronJob.formatted("61 * * * *", "Europe/Bonn", TEMPLATE));
-        assertThat(SampleObjects.objections(wrong))
+        var wrong =
+                SampleObjects.defaulted(cronJob.formatted("61 * * * *", "Europe/Bonn", TEMPLATE));
+        assertThat(SampleObjects.validationErrors(wrong))
                 .contains("end of range (61) above maximum (59): 61")
                 .contains("unknown time zone Europe/Bonn");
     }

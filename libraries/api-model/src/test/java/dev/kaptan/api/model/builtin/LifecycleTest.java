@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.builtin;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy.PropagationPolicy;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +20,7 @@ class LifecycleTest {
     private final Kind pods = SampleObjects.kind("v1", "Pod");
 
     @Test
-    void creationDropsTheStatusAndStartsTheGeneration() {
+    void creationDropsTheStatusAndInitializesTheGeneration() {
         ObjectNode object = SampleObjects.tree("{spec: {replicas: 1}, status: {replicas: 7}}");
         deployments.strategy().prepareForCreate(object);
         assertThat(object)
@@ -29,16 +29,16 @@ class LifecycleTest {
                                 "{spec: {replicas: 1}, status: {}, metadata: {generation: 1}}"));
     }
 
-    /** Clients look into it unseen, as upstream always writes it. */
+    /** Clients read the field without a null check, because upstream always writes it. */
     @Test
-    void anEventAboutNothingSaysSo() {
+    void anEventAlwaysHasAnInvolvedObject() {
         ObjectNode event = SampleObjects.tree("{metadata: {name: a, namespace: default}}");
         SampleObjects.kind("v1", "Event").strategy().applyDefaults(event);
         assertThat(event.path("involvedObject").isObject()).isTrue();
     }
 
     @Test
-    void aChangedSpecCountsTheGenerationUp() {
+    void aSpecChangeIncrementsTheGeneration() {
         ObjectNode old =
                 SampleObjects.tree(
                         "{metadata: {generation: 4}, spec: {replicas: 1}, status: {replicas: 1}}");
@@ -53,7 +53,7 @@ class LifecycleTest {
                                         + " {replicas: 1}}"));
     }
 
-    /** Who deletes its content looks into the status. */
+    /** The controller that deletes a namespace's content reads the status. */
     @Test
     void aNamespaceAlwaysHasAStatus() {
         ObjectNode old = SampleObjects.tree("{spec: {}, status: {phase: Terminating}}");
@@ -63,9 +63,10 @@ class LifecycleTest {
     }
 
     @Test
-    void changedLabelsDoNot() {
+    void aLabelChangeKeepsTheGeneration() {
         ObjectNode old = SampleObjects.tree("{metadata: {generation: 4}, spec: {replicas: 1}}");
-        ObjectNode changed = SampleObjects.tree("{metadata: {labels: {a: b}}, spec: {replicas: 1}}");
+        ObjectNode changed =
+                SampleObjects.tree("{metadata: {labels: {a: b}}, spec: {replicas: 1}}");
         deployments.strategy().prepareForUpdate(changed, old);
         assertThat(changed.at("/metadata/generation").asInt()).isEqualTo(4);
     }
@@ -73,7 +74,8 @@ class LifecycleTest {
     @Test
     void aStatusUpdateChangesNothingElse() {
         ObjectNode old =
-                SampleObjects.tree("{metadata: {generation: 4, labels: {a: b}}, spec: {replicas: 1}}");
+                SampleObjects.tree(
+                        "{metadata: {generation: 4, labels: {a: b}}, spec: {replicas: 1}}");
         ObjectNode changed =
                 SampleObjects.tree(
                         "{metadata: {generation: 9, labels: {c: d}}, spec: {replicas: 5}, status:"
@@ -94,7 +96,7 @@ class LifecycleTest {
         "'',BestEffort",
         "'limits: {example.com/gpu: 1}',BestEffort",
     })
-    void newPodsAreRankedByTheirResources(String resources, String expected) {
+    void newPodsGetAQosClassFromTheirResources(String resources, String expected) {
         ObjectNode pod =
                 SampleObjects.tree(
                         "spec: {containers: [{name: c, resources: {%s}}]}".formatted(resources));
@@ -123,14 +125,18 @@ class LifecycleTest {
     }
 
     @Test
-    void controllersLeaveTheirPodsBehindByDefault() {
-        assertThat(SampleObjects.kind("v1", "ReplicationController").strategy().defaultPropagation())
+    void controllersOrphanTheirPodsByDefault() {
+        assertThat(
+                        SampleObjects.kind("v1", "ReplicationController")
+                                .strategy()
+                                .defaultPropagation())
                 .isEqualTo(PropagationPolicy.ORPHAN);
-        assertThat(deployments.strategy().defaultPropagation()).isEqualTo(PropagationPolicy.BACKGROUND);
+        assertThat(deployments.strategy().defaultPropagation())
+                .isEqualTo(PropagationPolicy.BACKGROUND);
     }
 
     @Test
-    void aServiceKeepsWhatWasAllocatedForIt() {
+    void aServiceKeepsItsAllocations() {
         ObjectNode old =
                 SampleObjects.tree(
                         "spec: {type: NodePort, clusterIP: 10.96.0.9, clusterIPs: [10.96.0.9],"
@@ -150,7 +156,9 @@ class LifecycleTest {
     void eventsOfBothGroupsAreOneObject() {
         var form =
                 Objects.requireNonNull(
-                        SampleObjects.kind("events.k8s.io/v1", "Event").strategy().storedForm());
+                        SampleObjects.kind("events.k8s.io/v1", "Event")
+                                .strategy()
+                                .storageConversion());
         ObjectNode served =
                 SampleObjects.tree(
                         "{apiVersion: events.k8s.io/v1, kind: Event, regarding: {kind: Pod, name:"

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.builtin;
 
-import dev.kaptan.api.model.SampleObjects;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,8 +23,9 @@ class PodValidationTest {
     }
 
     @Test
-    void takesAnOrdinaryPod() {
-        assertThat(SampleObjects.objections(pod("containers: [{name: c, image: nginx}]"))).isEmpty();
+    void acceptsAnOrdinaryPod() {
+        assertThat(SampleObjects.validationErrors(pod("containers: [{name: c, image: nginx}]")))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -124,8 +125,8 @@ class PodValidationTest {
                 "nodeSelector: {a: 'b c'}, containers: [{name: c, image: x}]|spec.nodeSelector:"
                         + " Invalid value: \"b c\": a valid label must be an empty string",
             })
-    void refusesWhatUpstreamRefuses(String spec, String objection) {
-        assertThat(SampleObjects.objections(pod(spec))).contains(objection);
+    void rejectsWhatUpstreamRejects(String spec, String objection) {
+        assertThat(SampleObjects.validationErrors(pod(spec))).contains(objection);
     }
 
     @ParameterizedTest
@@ -148,12 +149,12 @@ class PodValidationTest {
                 "podAntiAffinity: {P: [{weight: 1}]}|podAffinityTerm.topologyKey: Required value:"
                         + " can not be empty",
             })
-    void affinityThatTheSchedulerCannotReadIsRefused(String affinity, String objection) {
+    void rejectsAffinityThatTheSchedulerCannotParse(String affinity, String objection) {
         String written =
                 affinity.replace("R:", "requiredDuringSchedulingIgnoredDuringExecution:")
                         .replace("P:", "preferredDuringSchedulingIgnoredDuringExecution:");
         ObjectNode pod = pod("containers: [{name: c, image: x}], affinity: {" + written + "}");
-        assertThat(SampleObjects.objections(pod)).contains(objection);
+        assertThat(SampleObjects.validationErrors(pod)).contains(objection);
     }
 
     @ParameterizedTest
@@ -169,7 +170,7 @@ class PodValidationTest {
         String nulls = list.equals("containers") ? "" : ", " + list + ": [null]";
         String more = list.equals("containers") ? ", null" : "";
         ObjectNode pod = pod("containers: [{name: c, image: x}" + more + "]" + nulls);
-        assertThat(SampleObjects.objections(pod)).contains(objection);
+        assertThat(SampleObjects.validationErrors(pod)).contains(objection);
     }
 
     @Test
@@ -180,7 +181,7 @@ class PodValidationTest {
                             + " labels: {a b: c}, annotations: {'/x': z}, finalizers: [mine],"
                             + " ownerReferences: [{kind: A}]}, spec: {containers: [{name: c, image:"
                             + " x}]}}");
-        assertThat(SampleObjects.objections(pod))
+        assertThat(SampleObjects.validationErrors(pod))
                 .contains("metadata.name: Invalid value: \"Web\"")
                 .contains("metadata.labels: Invalid value: \"a b\"")
                 .contains(
@@ -200,11 +201,11 @@ class PodValidationTest {
                                 + " operator: Exists}]");
         ObjectNode image = old.deepCopy();
         Json.objectsAt(image, "spec", "containers").getFirst().put("image", "y");
-        assertThat(SampleObjects.objections(image, old)).isEmpty();
+        assertThat(SampleObjects.validationErrors(image, old)).isEmpty();
 
         ObjectNode moved = old.deepCopy();
         Json.ensureObject(moved, "spec").put("nodeName", "m");
-        assertThat(SampleObjects.objections(moved, old))
+        assertThat(SampleObjects.validationErrors(moved, old))
                 .startsWith(
                         "spec: Forbidden: pod updates may not change fields other than"
                                 + " `spec.containers[*].image`,")
@@ -212,32 +213,35 @@ class PodValidationTest {
 
         ObjectNode more = old.deepCopy();
         more.withArray("/spec/containers").addObject().put("name", "d").put("image", "z");
-        assertThat(SampleObjects.objections(more, old))
+        assertThat(SampleObjects.validationErrors(more, old))
                 .contains(
                         "spec.containers: Forbidden: pod updates may not add or remove containers");
 
         ObjectNode mirror = old.deepCopy();
         mirror.withObject("/metadata/annotations").put("kubernetes.io/config.mirror", "uid");
         var annotation = "metadata.annotations[kubernetes.io/config.mirror]: Forbidden: may not ";
-        assertThat(SampleObjects.objections(mirror, old))
+        assertThat(SampleObjects.validationErrors(mirror, old))
                 .isEqualTo(annotation + "add mirror pod annotation");
-        assertThat(SampleObjects.objections(old, mirror))
+        assertThat(SampleObjects.validationErrors(old, mirror))
                 .isEqualTo(annotation + "remove or update mirror pod annotation");
 
         ObjectNode intolerant = old.deepCopy();
         Json.ensureObject(intolerant, "spec").remove("tolerations");
-        assertThat(SampleObjects.objections(intolerant, old))
+        assertThat(SampleObjects.validationErrors(intolerant, old))
                 .contains("existing toleration can not be modified except its tolerationSeconds");
     }
 
     @Test
-    void anEndedContainerStaysEnded() {
+    void aTerminatedContainerStaysTerminated() {
         ObjectNode old = pod("restartPolicy: Never, containers: [{name: c, image: x}]");
         old.set(
                 "status",
-                SampleObjects.tree("containerStatuses: [{name: c, state: {terminated: {exitCode: 1}}}]"));
+                SampleObjects.tree(
+                        "containerStatuses: [{name: c, state: {terminated: {exitCode: 1}}}]"));
         ObjectNode now = old.deepCopy();
-        now.set("status", SampleObjects.tree("containerStatuses: [{name: c, state: {running: {}}}]"));
+        now.set(
+                "status",
+                SampleObjects.tree("containerStatuses: [{name: c, state: {running: {}}}]"));
         assertThat(SampleObjects.kindOf(now).strategy().validateStatusUpdate(now, old).toString())
                 .contains("may not be transitioned to non-terminated state");
     }
@@ -253,7 +257,7 @@ class PodValidationTest {
                 "restartPolicy: Never, restartPolicyRules: [{action: RestartAllContainers,"
                         + " exitCodes: {operator: In, values: [7]}}]|0",
             })
-    void aContainerWithAPolicyOfItsOwnMayBeginAgain(String policy, int code) {
+    void aContainerWithItsOwnRestartPolicyMayRestart(String policy, int code) {
         ObjectNode old =
                 pod(
                         "restartPolicy: Never, containers: [{name: c, image: x, %s}]"
@@ -264,12 +268,14 @@ class PodValidationTest {
                         "containerStatuses: [{name: c, state: {terminated: {exitCode: %d}}}]"
                                 .formatted(code)));
         ObjectNode now = old.deepCopy();
-        now.set("status", SampleObjects.tree("containerStatuses: [{name: c, state: {running: {}}}]"));
+        now.set(
+                "status",
+                SampleObjects.tree("containerStatuses: [{name: c, state: {running: {}}}]"));
         assertThat(SampleObjects.kindOf(now).strategy().validateStatusUpdate(now, old)).isEmpty();
     }
 
     @Test
-    void warnsOfWhatWorksInSurprisingWays() {
+    void warnsAboutSurprisingSettings() {
         ObjectNode pod =
                 pod(
                         "nodeSelector: {beta.kubernetes.io/os: linux}, containers: [{name: c,"
@@ -287,17 +293,17 @@ class PodValidationTest {
                                 + " \"100m\" is invalid, must be an integer",
                         "spec.containers[0].resources.requests[memory]: fractional byte value"
                                 + " \"100m\" is invalid, must be an integer");
-        assertThat(SampleObjects.objections(pod)).isEmpty();
+        assertThat(SampleObjects.validationErrors(pod)).isEmpty();
     }
 
     @Test
-    void aClientThatDropsWhatIsEmptyChangesNothing() {
+    void droppingEmptyFieldsIsNotAChange() {
         ObjectNode old =
                 pod(
                         "nodeSelector: {}, tolerations: [], containers: [{name: c, image: x, args:"
                                 + " []}]");
         ObjectNode written = pod("containers: [{name: c, image: x}]");
-        assertThat(SampleObjects.objections(written, old)).isEmpty();
+        assertThat(SampleObjects.validationErrors(written, old)).isEmpty();
         old.withObject("/metadata").put("generation", 3);
         SampleObjects.kindOf(written).strategy().prepareForUpdate(written, old);
         assertThat(written.at("/metadata/generation").asInt()).isEqualTo(3);
@@ -320,6 +326,6 @@ class PodValidationTest {
             ports.addObject();
             policies.addObject();
         }
-        assertThat(SampleObjects.objections(pod)).isNotEmpty();
+        assertThat(SampleObjects.validationErrors(pod)).isNotEmpty();
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.Status.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.Status.Cause;
 
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What holds for every schema and object. */
+/** Checks invariants of pruning, defaulting and validation against random schemas and objects. */
 class CustomResourceSchemaPropertiesTest {
 
     private static final int RUNS = 3000;
@@ -37,7 +37,7 @@ class CustomResourceSchemaPropertiesTest {
     }
 
     @Test
-    void pruningAndDefaultingTwiceIsAsOnce() {
+    void pruningAndDefaultingAreIdempotent() {
         forAll((schema, object, run) -> {
             schema.prune(object);
             schema.applyDefaults(object);
@@ -49,7 +49,7 @@ class CustomResourceSchemaPropertiesTest {
     }
 
     @Test
-    void anAcceptedObjectComesBackEqual() {
+    void aValidObjectRoundTripsUnchanged() {
         int[] accepted = {0};
         forAll((schema, object, run) -> {
             schema.prune(object);
@@ -66,9 +66,9 @@ class CustomResourceSchemaPropertiesTest {
         assertThat(accepted[0]).isBetween(RUNS / 10, RUNS * 9 / 10);
     }
 
-    /** Whatever was stored under another schema may be written back as it is. */
+    /** An object that was stored under another schema can be written back unchanged. */
     @Test
-    void anUnchangedObjectIsNeverRefused() {
+    void anUnchangedObjectIsNeverRejected() {
         forAll((schema, object, run) -> {
             List<Cause> causes = schema.validateUpdate(object, object.deepCopy());
             assertThat(causes).as(run).isEmpty();

@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.Status.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status.Cause;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,12 +17,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Schemas and objects that ask for too much are refused, not carried out. */
+/** Tests that schemas and objects that would take excessive work are rejected. */
 class HostileSchemaTest {
 
-    private static final CrdValidator DEFINITIONS = new CrdValidator(new NoOpRuleCompiler());
+    private static final CrdValidator CRD_VALIDATOR = new CrdValidator(new NoOpRuleCompiler());
 
-    private static ObjectNode definition(JsonNode spec) {
+    private static ObjectNode crd(JsonNode spec) {
         ObjectNode definition =
                 (ObjectNode)
                         Json.parse(
@@ -36,29 +36,29 @@ class HostileSchemaTest {
         ObjectNode root =
                 version.putObject("schema").putObject("openAPIV3Schema").put("type", "object");
         root.putObject("properties").set("spec", spec);
-        DEFINITIONS.applyDefaults(definition);
-        DEFINITIONS.recordStorageVersion(definition);
+        CRD_VALIDATOR.applyDefaults(definition);
+        CRD_VALIDATOR.recordStorageVersion(definition);
         return definition;
     }
 
     private static List<Cause> causes(JsonNode spec) {
-        return DEFINITIONS.validateCreate(definition(spec));
+        return CRD_VALIDATOR.validateCreate(crd(spec));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"(a{500}){3}", "((a{20}){20}){3}", "a{1001}", "x{2,1}"})
-    void repetitionsOfRepetitionsAreRefused(String pattern) {
-        assertRefused(pattern);
+    void rejectsNestedRepetitions(String pattern) {
+        assertRejected(pattern);
     }
 
     @Test
-    void longPatternsAreRefused() {
-        assertRefused("a".repeat(5001));
-        assertRefused("[" + "ab".repeat(10_100) + "]");
-        assertRefused("(".repeat(1000) + "a" + ")".repeat(1000));
+    void rejectsLongPatterns() {
+        assertRejected("a".repeat(5001));
+        assertRejected("[" + "ab".repeat(10_100) + "]");
+        assertRejected("(".repeat(1000) + "a" + ")".repeat(1000));
     }
 
-    private static void assertRefused(String pattern) {
+    private static void assertRejected(String pattern) {
         ObjectNode schema = Json.object().put("type", "string").put("pattern", pattern);
         assertThat(causes(schema))
                 .singleElement()
@@ -69,7 +69,7 @@ class HostileSchemaTest {
     }
 
     @Test
-    void whatTakesTooLongToMatchIsRefused() {
+    void rejectsValuesThatTakeTooLongToMatch() {
         ObjectNode schema = Json.object().put("type", "array");
         schema.putObject("items").put("type", "string").put("pattern", "b");
         ObjectNode object = Json.object();
@@ -83,7 +83,7 @@ class HostileSchemaTest {
     }
 
     @Test
-    void alternativesThatMultiplyAreRefused() {
+    void rejectsCombinatorsThatMultiply() {
         ObjectNode schema = Json.object().put("type", "array");
         ObjectNode items = schema.putObject("items").put("type", "integer");
         ArrayNode alternatives = items.putArray("allOf");
@@ -101,7 +101,7 @@ class HostileSchemaTest {
     }
 
     @Test
-    void defaultsThatMultiplyAreRefused() {
+    void rejectsDefaultsThatMultiply() {
         ObjectNode schema = Json.object().put("type", "array");
         ObjectNode items = schema.putObject("items").put("type", "object");
         items.putObject("properties")
@@ -137,7 +137,7 @@ class HostileSchemaTest {
 
     private static CustomResourceSchema custom(JsonNode spec) {
         return CustomResourceSchema.of(
-                (ObjectNode) definition(spec).at("/spec/versions/0/schema/openAPIV3Schema"),
+                (ObjectNode) crd(spec).at("/spec/versions/0/schema/openAPIV3Schema"),
                 new NoOpRuleCompiler());
     }
 

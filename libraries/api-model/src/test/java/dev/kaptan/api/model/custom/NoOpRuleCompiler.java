@@ -12,22 +12,24 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Accepts every rule and finds every object to fulfil it; the module {@code cel} evaluates them.
+ * A stub that accepts every CEL rule and every object. The {@code cel} module has the real
+ * implementation.
  */
 public final class NoOpRuleCompiler implements ValidationRuleCompiler {
 
     @Override
-    public List<Cause> malformed(ObjectNode schema, String path) {
+    public List<Cause> validateDeclarations(ObjectNode schema, String path) {
         return List.of();
     }
 
     @Override
-    public List<Cause> objections(ObjectNode schema, String path, @Nullable ObjectNode stored) {
+    public List<Cause> validateExpressions(
+            ObjectNode schema, String path, @Nullable ObjectNode stored) {
         return List.of();
     }
 
     @Override
-    public CelRuleValidator checker(ObjectNode schema) {
+    public CelRuleValidator compile(ObjectNode schema) {
         return (object, old) -> ValidationResult.ACCEPTED;
     }
 }

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Structural schemas, and values that more or less fit them. */
+/** Generates random structural schemas and values that mostly match them. */
 final class RandomSchemas {
 
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "é", "x-y");
@@ -30,7 +30,7 @@ final class RandomSchemas {
         return list.get(random.nextInt(list.size()));
     }
 
-    /** A schema of an object with fields, of at most {@code depth} levels. */
+    /** Returns an object schema with properties, at most {@code depth} levels deep. */
     ObjectNode object(int depth) {
         ObjectNode schema = Json.object().put("type", "object");
         if (chance(15)) {
@@ -82,7 +82,10 @@ final class RandomSchemas {
         return schema;
     }
 
-    /** A value for a schema; now and then it has fields too many, or is null or of another type. */
+    /**
+     * Returns a value for a schema. Occasionally it has extra fields, is null or has the wrong
+     * type.
+     */
     JsonNode value(JsonNode schema) {
         JsonNodeFactory nodes = JsonNodeFactory.instance;
         return switch (schema.path("type").asString("")) {

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.UpstreamFixtures;
-import dev.kaptan.api.model.status.Status.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.UpstreamFixtures;
+import dev.kaptan.api.model.status.Status.Cause;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -14,22 +14,23 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Definitions that upstream's API server accepted or refused. */
+/** Tests CRD validation against the CRDs that upstream's API server accepted or rejected. */
 class UpstreamCrdValidationTest {
 
     private final CrdValidator rules = new CrdValidator(new NoOpRuleCompiler());
 
     @TestFactory
-    Stream<DynamicTest> acceptsAndRefusesAsUpstream() {
+    Stream<DynamicTest> acceptsAndRejectsTheSameCrdsAsUpstream() {
         return UpstreamFixtures.cases("crd-definition.json")
                 .filter(row -> row.path("code").asInt() != 400)
-                .filter(row -> expected(row).stream().noneMatch(UpstreamCrdValidationTest::isOfRules))
+                .filter(row ->
+                        expected(row).stream().noneMatch(UpstreamCrdValidationTest::isCelError))
                 .map(row ->
                         DynamicTest.dynamicTest(row.path("title").asString(), () -> check(row)));
     }
 
-    /** What is wrong with rules is found by the module {@code cel}, and tested there. */
-    private static boolean isOfRules(Cause cause) {
+    /** Errors in CEL rules are found and tested in the {@code cel} module. */
+    private static boolean isCelError(Cause cause) {
         return cause.field().contains("x-kubernetes-validations[");
     }
 
@@ -46,7 +47,7 @@ class UpstreamCrdValidationTest {
         }
     }
 
-    /** Unknown fields are found when the definition is decoded. */
+    /** Unknown fields are reported earlier, when the CRD is decoded. */
     private static List<String> warnings(JsonNode row) {
         return row.path("warnings")
                 .valueStream()

@@ -1,12 +1,12 @@
 package dev.kaptan.api.model.custom;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.UpstreamFixtures;
 import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.status.Status.Cause;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -19,11 +19,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Objects of a custom kind, with what upstream's API server stored or refused. */
+/**
+ * Tests custom resource validation against the objects that upstream's API server stored or
+ * rejected.
+ */
 class UpstreamCustomResourceValidationTest {
 
-    /** Fields whose faults are found by rules, which the module {@code cel} tests. */
-    private static final Set<String> RULED =
+    /** Fields that are validated by CEL rules, which the {@code cel} module tests. */
+    private static final Set<String> CEL_FIELDS =
             Set.of(
                     "rep",
                     "repm",
@@ -45,15 +48,16 @@ class UpstreamCustomResourceValidationTest {
     private final CustomResourceSchema schema =
             CustomResourceSchema.of(
                     (ObjectNode)
-                            Json.parse(UpstreamFixtures.bytes("crd-validation-schema.json")).path("schema"),
+                            Json.parse(UpstreamFixtures.bytes("crd-validation-schema.json"))
+                                    .path("schema"),
                     new NoOpRuleCompiler());
 
     @TestFactory
-    Stream<DynamicTest> storesAndRefusesAsUpstream() {
+    Stream<DynamicTest> storesAndRejectsTheSameObjectsAsUpstream() {
         return UpstreamFixtures.cases("crd-validation.json")
                 .filter(row -> row.path("code").asInt() != 400)
                 .filter(row -> !row.path("query").asString("").endsWith("Other"))
-                .filter(row -> !refusedByRule(row))
+                .filter(row -> !isRejectedByCel(row))
                 .map(row -> DynamicTest.dynamicTest(text(row), () -> check(row)));
     }
 
@@ -61,11 +65,11 @@ class UpstreamCustomResourceValidationTest {
         return row.path("contentType").asString("").contains("yaml");
     }
 
-    private static boolean refusedByRule(JsonNode row) {
+    private static boolean isRejectedByCel(JsonNode row) {
         List<Cause> causes = expected(row);
         return !causes.isEmpty()
                 && causes.stream().noneMatch(cause -> cause.field().equals("<nil>"))
-                && Json.parse(text(row)).propertyNames().stream().anyMatch(RULED::contains);
+                && Json.parse(text(row)).propertyNames().stream().anyMatch(CEL_FIELDS::contains);
     }
 
     private static String text(JsonNode row) {
@@ -80,21 +84,25 @@ class UpstreamCustomResourceValidationTest {
         object.putObject("metadata").put("name", "a").put("namespace", "default");
         byte[] text = text(row).getBytes(java.nio.charset.StandardCharsets.UTF_8);
         object.set("spec", isYaml(row) ? Yaml.parse(text) : Json.parse(text));
-        GoValueNormalizer.limitNumbers(object);
+        GoValueNormalizer.normalizeNumbers(object);
         schema.prune(object);
         schema.applyDefaults(object);
         List<Cause> causes = schema.validateCreate(object);
         if (row.path("code").asInt() == 201) {
             assertThat(causes).isEmpty();
-            assertThat(Json.parse(Json.bytes(shown(object.path("spec"), row.path("stored")))))
+            assertThat(
+                            Json.parse(
+                                    Json.bytes(
+                                            withoutUnrecordedDefaults(
+                                                    object.path("spec"), row.path("stored")))))
                     .isEqualTo(row.path("stored"));
         } else {
             assertThat(causes).containsExactlyInAnyOrderElementsOf(expected(row));
         }
     }
 
-    /** The table leaves out the defaults of fields that the request did not name. */
-    private static JsonNode shown(JsonNode spec, JsonNode stored) {
+    /** The fixture omits the defaults of fields that the request did not set. */
+    private static JsonNode withoutUnrecordedDefaults(JsonNode spec, JsonNode stored) {
         if (spec instanceof ObjectNode object) {
             for (String name : List.of("de", "dnul")) {
                 if (!stored.has(name)) {

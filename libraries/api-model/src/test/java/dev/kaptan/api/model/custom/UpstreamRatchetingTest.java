@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.custom;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.UpstreamFixtures;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.status.Status.Cause;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -16,7 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Updates of objects that were stored before their schema was tightened, as upstream decides. */
+/**
+ * Tests updates of objects that were stored before their schema was tightened, against upstream's
+ * results.
+ */
 class UpstreamRatchetingTest {
 
     private static final String SCHEMA =
@@ -44,7 +47,7 @@ class UpstreamRatchetingTest {
             CustomResourceSchema.of((ObjectNode) Json.parse(SCHEMA), new NoOpRuleCompiler());
 
     @TestFactory
-    Stream<DynamicTest> letsUnchangedFaultsPass() {
+    Stream<DynamicTest> acceptsUnchangedInvalidValues() {
         return UpstreamFixtures.cases("crd-ratcheting.json")
                 .filter(row -> !row.path("message").asString("").contains("failed rule"))
                 .filter(row -> !row.path("title").asString().equals("and back to bad"))
@@ -54,9 +57,9 @@ class UpstreamRatchetingTest {
                                 () -> check(row.path("stored"), row)));
     }
 
-    /** The one row that starts where the row before it ended. */
+    /** The only row that starts from the result of the previous row. */
     @TestFactory
-    Stream<DynamicTest> refusesAFaultThatComesBack() {
+    Stream<DynamicTest> rejectsAReintroducedInvalidValue() {
         return UpstreamFixtures.cases("crd-ratcheting.json")
                 .filter(row -> row.path("title").asString().equals("and back to bad"))
                 .map(row ->

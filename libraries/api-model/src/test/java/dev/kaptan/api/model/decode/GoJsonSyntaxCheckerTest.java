@@ -1,12 +1,12 @@
 package dev.kaptan.api.model.decode;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedBodyException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.MalformedBodyException;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class GoJsonSyntaxCheckerTest {
                     "\\u12g4" | invalid character 'g' in \\u hexadecimal character escape
                     'a' | invalid character '\\'' looking for beginning of value
                     """)
-    void namesWhatItDidNotExpect(String text, String message) {
+    void reportsTheUnexpectedCharacter(String text, String message) {
         assertThat(error(text)).isEqualTo(message);
     }
 
@@ -64,12 +64,12 @@ class GoJsonSyntaxCheckerTest {
                     [1,
                     "abc
                     """)
-    void namesAnEndThatComesTooEarly(String text) {
+    void reportsAnUnexpectedEndOfInput(String text) {
         assertThat(error(text)).isEqualTo(END);
     }
 
     @Test
-    void takesTheEndWithinANumberOrWordForASpace() {
+    void treatsTheEndInsideANumberOrLiteralAsASpace() {
         assertThat(error("tru")).isEqualTo("invalid character ' ' in literal true (expecting 'e')");
         assertThat(error("-")).isEqualTo("invalid character ' ' in numeric literal");
         assertThat(error("1."))
@@ -79,7 +79,7 @@ class GoJsonSyntaxCheckerTest {
     }
 
     @Test
-    void showsBytesThatCannotBePrinted() {
+    void escapesUnprintableBytes() {
         assertThat(error("")).isEqualTo(END);
         assertThat(error("\"a\nb\"")).isEqualTo("invalid character '\\n' in string literal");
         assertThat(error("\u0000"))
@@ -91,22 +91,22 @@ class GoJsonSyntaxCheckerTest {
     }
 
     @Test
-    void leavesDepthToTheReader() {
+    void leavesDepthErrorsToTheParser() {
         assertThat(error("[".repeat(100_000))).isNull();
     }
 
     @Test
-    void looksAsDeepAsTheReader() {
+    void scansAsDeepAsTheParser() {
         int deepest = 500;
-        assertThat(isRefused("[".repeat(deepest) + "]".repeat(deepest))).isFalse();
+        assertThat(isRejected("[".repeat(deepest) + "]".repeat(deepest))).isFalse();
         assertThat(error("[".repeat(deepest))).isEqualTo(END);
-        assertThat(isRefused("[".repeat(deepest + 1) + "]".repeat(deepest + 1))).isTrue();
+        assertThat(isRejected("[".repeat(deepest + 1) + "]".repeat(deepest + 1))).isTrue();
         assertThat(error("[".repeat(deepest + 1))).isNull();
     }
 
-    /** Whoever reads bodies and whoever explains them must agree on what is JSON. */
+    /** The parser and the syntax checker must agree on what is valid JSON. */
     @Test
-    void findsAnErrorWhereAndOnlyWhereTheReaderRefuses() {
+    void findsAnErrorExactlyWhenTheParserRejectsTheText() {
         long seed = Long.getLong("kaptan.seed", 1);
         var random = new SplittableRandom(seed);
         var whole =
@@ -122,11 +122,11 @@ class GoJsonSyntaxCheckerTest {
             }
             assertThat(error(text.toString()) != null)
                     .as("seed %d: %s", seed, text)
-                    .isEqualTo(isRefused(text.toString()));
+                    .isEqualTo(isRejected(text.toString()));
         }
     }
 
-    private static boolean isRefused(String text) {
+    private static boolean isRejected(String text) {
         try {
             Json.parse(text.getBytes(UTF_8));
             return false;

@@ -1,13 +1,13 @@
 package dev.kaptan.api.model.decode;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.decode.ObjectDecoder.BodyFormat;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +45,7 @@ class ObjectDecoderTest {
                 "{'spec':{'template':{'spec':{'containers':[{'resources':{'limits':{'cpu':'much'}}}]}}}}|quantities"
                     + " must match the regular expression",
             })
-    void refusesValuesOfAnotherTypeInGosWords(String body, String text) {
+    void rejectsMistypedValuesWithGosMessages(String body, String text) {
         assertThatThrownBy(() -> decode(body, FieldValidation.WARN))
                 .isInstanceOfSatisfying(
                         ApiException.class, e -> assertThat(e.code()).isEqualTo(400))
@@ -55,7 +55,7 @@ class ObjectDecoderTest {
     }
 
     @Test
-    void takesTheWholeRangeOfAnInteger() {
+    void acceptsTheFullIntegerRange() {
         for (int extreme : new int[] {Integer.MIN_VALUE, Integer.MAX_VALUE}) {
             String body = "{'spec':{'replicas':%d}}".formatted(extreme);
             assertThat(decode(body, FieldValidation.STRICT).object().at("/spec/replicas").asInt())
@@ -78,7 +78,7 @@ class ObjectDecoderTest {
     }
 
     @Test
-    void refusesThemWhereValidationIsStrict() {
+    void rejectsUnknownAndDuplicateFieldsInStrictMode() {
         assertThatThrownBy(() -> decode("{'spec':{'foo':1},'x':2}", FieldValidation.STRICT))
                 .hasMessage(
                         "Deployment in version \"v1\" cannot be handled as a Deployment: strict"
@@ -86,24 +86,26 @@ class ObjectDecoderTest {
     }
 
     @Test
-    void dropsThemSilentlyWhereValidationIgnores() {
+    void dropsUnknownAndDuplicateFieldsSilentlyInIgnoreMode() {
         DecodedObject decoded = decode("{'spec':{'foo':1}}", FieldValidation.IGNORE);
         assertThat(decoded.warnings()).isEmpty();
         assertThat(decoded.object().path("spec").isEmpty()).isTrue();
     }
 
     @Test
-    void dropsNullsAndCompletesTheKind() {
+    void dropsNullsAndFillsInTheKind() {
         DecodedObject decoded =
                 decode(
                         "{'metadata':{'creationTimestamp':null},'spec':null}",
                         FieldValidation.STRICT);
         assertThat(decoded.object())
-                .isEqualTo(SampleObjects.tree("{metadata: {}, kind: Deployment, apiVersion: apps/v1}"));
+                .isEqualTo(
+                        SampleObjects.tree(
+                                "{metadata: {}, kind: Deployment, apiVersion: apps/v1}"));
     }
 
     @Test
-    void writesQuantitiesAndTimesInOneForm() {
+    void canonicalizesQuantitiesAndTimes() {
         DecodedObject decoded =
                 decode(
                         "{'metadata':{'creationTimestamp':'2026-01-01T02:00:00.5+02:00'},'spec':{'template':{'spec':{'containers':[{'resources':{'limits':{'cpu':0.5,'memory':'1024Mi'}}}]}}}}",
@@ -115,13 +117,13 @@ class ObjectDecoderTest {
     }
 
     @Test
-    void refusesAnotherKindThanThePathNames() {
+    void rejectsAKindThatDiffersFromThePath() {
         assertThatThrownBy(() -> decode("{'kind':'Pod','apiVersion':'v1'}", FieldValidation.WARN))
                 .hasMessageContaining("does not match the expected API version");
     }
 
     @Test
-    void saysThatABodyIsMalformed() {
+    void reportsAMalformedBody() {
         assertThatThrownBy(() -> decode("{'spec'", FieldValidation.WARN))
                 .isInstanceOfSatisfying(
                         ApiException.class, e -> assertThat(e.code()).isEqualTo(400))
@@ -140,7 +142,7 @@ class ObjectDecoderTest {
     }
 
     @Test
-    void refusesOtherValidationsThanUpstreamKnows() {
+    void rejectsUnknownFieldValidationModes() {
         assertThat(FieldValidation.of("")).isEqualTo(FieldValidation.WARN);
         assertThatThrownBy(() -> FieldValidation.of("strict"))
                 .isInstanceOf(ApiException.class)

@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.decode;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.UpstreamFixtures;
 import dev.kaptan.api.model.decode.ObjectDecoder.BodyFormat;
 import dev.kaptan.api.model.status.ApiException;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -18,12 +18,13 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * What upstream's serializer answers to bodies; rows with {@code differs} say why ours does not.
+ * Tests decoding against upstream's serializer. Rows with {@code differs} explain why our result is
+ * different.
  */
 class UpstreamDecodingTest {
 
     @TestFactory
-    Stream<DynamicTest> decodesAsUpstream() {
+    Stream<DynamicTest> decodesLikeUpstream() {
         return UpstreamFixtures.cases("decode-builtin.json")
                 .map(row ->
                         DynamicTest.dynamicTest(
@@ -31,7 +32,7 @@ class UpstreamDecodingTest {
     }
 
     private static void check(JsonNode row) {
-        var found = List.of(answer(row, FieldValidation.WARN), answer(row, FieldValidation.STRICT));
+        var found = List.of(decode(row, FieldValidation.WARN), decode(row, FieldValidation.STRICT));
         var expected = List.of(expected(row, "lenientError"), expected(row, "strictError"));
         if (row.has("differs")) {
             assertThat(found).as("no longer differs").isNotEqualTo(expected);
@@ -47,7 +48,7 @@ class UpstreamDecodingTest {
         return UpstreamFixtures.withoutEmpty(row.path("result")).toString();
     }
 
-    private static String answer(JsonNode row, FieldValidation validation) {
+    private static String decode(JsonNode row, FieldValidation validation) {
         var kind =
                 SampleObjects.kind(
                         row.path("kind").asString().equals("Deployment") ? "apps/v1" : "v1",
@@ -57,8 +58,8 @@ class UpstreamDecodingTest {
         try {
             var decoded = ObjectDecoder.decode(kind, body, format, validation);
             return UpstreamFixtures.withoutEmpty(decoded.object()).toString();
-        } catch (ApiException refused) {
-            return String.valueOf(refused.getMessage())
+        } catch (ApiException rejected) {
+            return String.valueOf(rejected.getMessage())
                     .replaceFirst("^.* cannot be handled as a \\w+: ", "")
                     .replaceFirst("(?s)^the object .* of type \\w+\\): (.*) \\(.*\\)$", "$1");
         }

@@ -14,21 +14,22 @@ import java.nio.charset.StandardCharsets;
 class JsonTest {
 
     @Test
-    void saysWhereTextIsMalformed() {
+    void reportsWhereTextIsMalformed() {
         assertThatThrownBy(() -> Json.parse("{\"a\": tru}"))
                 .isInstanceOfSatisfying(
-                        MalformedBodyException.class, e -> assertThat(e.offset()).isBetween(6L, 10L))
+                        MalformedBodyException.class,
+                        e -> assertThat(e.offset()).isBetween(6L, 10L))
                 .hasMessageContaining("line 1, column");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "{\"a\":1}{}", "{'a':1}", "{\"a\":1,}", "nul", "[1,]"})
-    void refusesWhatIsNotOneDocument(String text) {
+    void rejectsAnythingButASingleDocument(String text) {
         assertThatThrownBy(() -> Json.parse(text)).isInstanceOf(MalformedBodyException.class);
     }
 
     @Test
-    void refusesAbsurdNesting() {
+    void rejectsExcessiveNesting() {
         String deep = "[".repeat(100_000);
         assertThatThrownBy(() -> Json.parse(deep)).isInstanceOf(MalformedBodyException.class);
     }
@@ -102,14 +103,14 @@ class JsonTest {
                 "1.",
                 "\u0007"
             })
-    void yamlKeepsTextsAsTheyAre(String text) {
+    void yamlPreservesStrings(String text) {
         var tree = Json.object().put(text, text);
         tree.putArray("list").add(text);
         assertThat(Yaml.parse(Yaml.bytes(tree))).isEqualTo(tree);
     }
 
     @Test
-    void yamlRepeatsWhatAliasesAskForUpToABound() {
+    void yamlExpandsAliasesUpToALimit() {
         assertThat(yaml("a: &x {b: 1}\nc: *x\nd:\n  <<: *x\n  e: 2\n"))
                 .isEqualTo(Json.parse("{\"a\":{\"b\":1},\"c\":{\"b\":1},\"d\":{\"b\":1,\"e\":2}}"));
         var laughs = new StringBuilder("a0: &a0 ha\n");
@@ -120,7 +121,8 @@ class JsonTest {
                 .isInstanceOf(MalformedBodyException.class)
                 .hasMessage("document contains excessive aliasing");
         assertThatThrownBy(() -> yaml("a: &a [*a]")).isInstanceOf(MalformedBodyException.class);
-        assertThatThrownBy(() -> yaml("[".repeat(100_000))).isInstanceOf(MalformedBodyException.class);
+        assertThatThrownBy(() -> yaml("[".repeat(100_000)))
+                .isInstanceOf(MalformedBodyException.class);
     }
 
     private static JsonNode yaml(String text) {
@@ -128,7 +130,7 @@ class JsonTest {
     }
 
     @Test
-    void makesObjectsOnTheWayToAPath() {
+    void createsMissingObjectsAlongAPath() {
         var tree = Json.object();
         Json.ensureObject(tree, "spec", "template").put("x", 1);
         assertThat(Json.at(tree, "spec", "template", "x").asInt()).isOne();

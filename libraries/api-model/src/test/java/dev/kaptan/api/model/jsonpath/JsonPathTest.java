@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.jsonpath;
 
-import dev.kaptan.api.model.SampleObjects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.SampleObjects;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,14 +44,14 @@ class JsonPathTest {
                 ".nothing.here|''",
                 ".status.conditions[7].type|''",
             })
-    void findsWhatColumnsAskFor(String path, String expected) {
+    void evaluatesPrinterColumnPaths(String path, String expected) {
         assertThat(JsonPath.compile(path).print(object))
                 .isEqualTo(expected == null ? "" : expected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {".a[", ".a[x]", ".a[?(]", ".a[?(b)]"})
-    void saysWhereAPathIsMalformed(String path) {
+    void reportsWhereAPathIsMalformed(String path) {
         assertThatThrownBy(() -> JsonPath.compile(path))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("offset");

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.kind;
 
-import dev.kaptan.api.model.SampleObjects;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Objects;
 
-/** Objects that were stored before a rule existed. */
+/** Tests updates of objects that were stored before a validation rule existed. */
 class PreexistingErrorsTest {
 
     private static final String DEPLOYMENT =
@@ -29,25 +29,30 @@ class PreexistingErrorsTest {
             """;
 
     @Test
-    void doNotStandInTheWayOfOtherChanges() {
+    void doNotBlockOtherChanges() {
         ObjectNode old = SampleObjects.defaulted(DEPLOYMENT.formatted("nowhere"));
-        assertThat(SampleObjects.objections(old)).contains("nameservers[0]: Invalid value: \"nowhere\"");
+        assertThat(SampleObjects.validationErrors(old))
+                .contains("nameservers[0]: Invalid value: \"nowhere\"");
         ObjectNode changed = old.deepCopy();
         Json.ensureObject(changed, "spec").put("replicas", 3);
-        assertThat(SampleObjects.objections(changed, old)).isEmpty();
+        assertThat(SampleObjects.validationErrors(changed, old)).isEmpty();
     }
 
     @Test
-    void areNotReplacedByNewOnes() {
+    void cannotBeReplacedByNewErrors() {
         ObjectNode old = SampleObjects.defaulted(DEPLOYMENT.formatted("nowhere"));
-        assertThat(SampleObjects.objections(SampleObjects.defaulted(DEPLOYMENT.formatted("elsewhere")), old))
+        assertThat(
+                        SampleObjects.validationErrors(
+                                SampleObjects.defaulted(DEPLOYMENT.formatted("elsewhere")), old))
                 .contains("nameservers[0]: Invalid value: \"elsewhere\"");
-        assertThat(SampleObjects.objections(SampleObjects.defaulted(DEPLOYMENT.formatted("10.0.0.1")), old))
+        assertThat(
+                        SampleObjects.validationErrors(
+                                SampleObjects.defaulted(DEPLOYMENT.formatted("10.0.0.1")), old))
                 .isEmpty();
     }
 
     @Test
-    void doNotKeepDebuggersOut() {
+    void doNotBlockDebugContainers() {
         ObjectNode old =
                 SampleObjects.defaulted(
                         "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: default}, spec:"
@@ -59,7 +64,10 @@ class PreexistingErrorsTest {
                 .addObject()
                 .put("name", "debug")
                 .put("image", "b");
-        var part = SampleObjects.kind("v1", "Pod").strategy().part("ephemeralcontainers");
+        var part =
+                SampleObjects.kind("v1", "Pod")
+                        .strategy()
+                        .subresourceStrategy("ephemeralcontainers");
         assertThat(Objects.requireNonNull(part).validate(debugged, old)).isEmpty();
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.kind;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.schema.Schema;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,38 +28,42 @@ class RequiredFieldValidationTest {
             """;
 
     @Test
-    void volumesSayWhereTheyAre() {
-        assertThat(SampleObjects.objections(SampleObjects.defaulted(VOLUME.formatted("path: /a"))))
+    void volumesMustSpecifyTheirLocation() {
+        assertThat(
+                        SampleObjects.validationErrors(
+                                SampleObjects.defaulted(VOLUME.formatted("path: /a"))))
                 .isEqualTo("spec.nfs.server: Required value");
-        assertThat(SampleObjects.objections(SampleObjects.defaulted(VOLUME.formatted("path: /a, server: b"))))
+        assertThat(
+                        SampleObjects.validationErrors(
+                                SampleObjects.defaulted(VOLUME.formatted("path: /a, server: b"))))
                 .isEmpty();
     }
 
     @Test
-    void whatWasMissingBeforeMayStayMissing() {
+    void previouslyMissingFieldsMayStayMissing() {
         ObjectNode old = SampleObjects.defaulted(VOLUME.formatted("path: /a"));
         ObjectNode changed = old.deepCopy();
         ((ObjectNode) changed.path("metadata")).putObject("labels").put("a", "b");
-        assertThat(SampleObjects.objections(changed, old)).isEmpty();
+        assertThat(SampleObjects.validationErrors(changed, old)).isEmpty();
     }
 
     @Test
-    void whatWasWrongBeforeMayStayWrong() {
+    void previouslyInvalidFieldsMayStayInvalid() {
         ObjectNode old = SampleObjects.defaulted(VOLUME.formatted("path: a, server: b"));
         ((ObjectNode) old.path("spec"))
                 .put("volumeAttributesClassName", "A b")
                 .put("persistentVolumeReclaimPolicy", "Odd");
         ObjectNode changed = old.deepCopy();
         ((ObjectNode) changed.path("metadata")).putObject("labels").put("a", "b");
-        assertThat(SampleObjects.objections(old))
+        assertThat(SampleObjects.validationErrors(old))
                 .contains("spec.csi: Required value", "spec.nfs.path: Invalid value");
-        assertThat(SampleObjects.objections(changed, old)).isEmpty();
+        assertThat(SampleObjects.validationErrors(changed, old)).isEmpty();
     }
 
     @Test
-    void structuresThatAreNotThereAreEmpty() {
+    void missingStructsAreValidatedAsEmpty() {
         assertThat(
-                        SampleObjects.objections(
+                        SampleObjects.validationErrors(
                                 SampleObjects.defaulted(
                                         """
                                         apiVersion: resource.k8s.io/v1
@@ -71,9 +75,9 @@ class RequiredFieldValidationTest {
     }
 
     @Test
-    void emptyNamesAreRefusedAsWrongOnes() {
+    void emptyNamesAreRejectedAsInvalid() {
         assertThat(
-                        SampleObjects.objections(
+                        SampleObjects.validationErrors(
                                 SampleObjects.defaulted(
                                         """
                                         apiVersion: node.k8s.io/v1
@@ -85,11 +89,13 @@ class RequiredFieldValidationTest {
     }
 
     @Test
-    void everyFieldThatIsAskedForExists() {
+    void everyRequiredFieldExistsInTheSchema() {
         var fields = new HashSet<String>();
         var seen = new HashSet<String>();
         BuiltInKinds.kinds().all().forEach(kind -> collect(kind.schema(), fields, seen));
-        assertThat(fields).containsAll(RequiredFieldValidation.known()).containsAll(FieldFormatValidation.known());
+        assertThat(fields)
+                .containsAll(RequiredFieldValidation.known())
+                .containsAll(FieldFormatValidation.known());
     }
 
     private static void collect(@Nullable Schema schema, Set<String> fields, Set<String> seen) {

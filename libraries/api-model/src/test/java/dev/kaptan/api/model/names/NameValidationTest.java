@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.names;
 
-import dev.kaptan.api.model.UpstreamFixtures;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.UpstreamFixtures;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -31,13 +31,15 @@ class NameValidationTest {
                     Map.entry("wildcardDns1123Subdomain", NameValidation::wildcardSubdomain),
                     Map.entry("pathSegment", NameValidation::pathSegment));
 
-    /** Percentages have a rule of their own; variables take relaxed names since 1.34. */
-    private static final Set<String> ELSEWHERE = Set.of("percent", "envVarName");
+    /**
+     * Percentages are validated elsewhere, and environment variable names are relaxed since 1.34.
+     */
+    private static final Set<String> EXCLUDED = Set.of("percent", "envVarName");
 
     @TestFactory
-    Stream<DynamicTest> saysOfNamesWhatUpstreamSays() {
+    Stream<DynamicTest> reportsTheSameErrorsAsUpstream() {
         return UpstreamFixtures.rows("names.tsv")
-                .filter(row -> !ELSEWHERE.contains(row.getFirst()))
+                .filter(row -> !EXCLUDED.contains(row.getFirst()))
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 row.get(0) + " '" + row.get(1) + "'",
@@ -68,7 +70,7 @@ class NameValidationTest {
     }
 
     @Test
-    void takesPrefixedKeys() {
+    void acceptsPrefixedKeys() {
         assertThat(NameValidation.qualifiedName("app.kubernetes.io/name")).isEmpty();
         assertThat(NameValidation.qualifiedName("name")).isEmpty();
         assertThat(NameValidation.qualifiedName("/name"))
@@ -78,7 +80,7 @@ class NameValidationTest {
     }
 
     @Test
-    void takesEmptyLabelValues() {
+    void acceptsEmptyLabelValues() {
         assertThat(NameValidation.labelValue("")).isEmpty();
         assertThat(NameValidation.labelValue("a b")).hasSize(1);
     }
@@ -86,12 +88,14 @@ class NameValidationTest {
     @Test
     void portNamesNeedALetter() {
         assertThat(NameValidation.portName("http")).isEmpty();
-        assertThat(NameValidation.portName("80")).contains("must contain at least one letter (a-z)");
-        assertThat(NameValidation.portName("a--b")).contains("must not contain consecutive hyphens");
+        assertThat(NameValidation.portName("80"))
+                .contains("must contain at least one letter (a-z)");
+        assertThat(NameValidation.portName("a--b"))
+                .contains("must not contain consecutive hyphens");
     }
 
     @Test
-    void configKeysAreNoPaths() {
+    void configKeysCannotBePaths() {
         assertThat(NameValidation.configKey("app.yaml")).isEmpty();
         assertThat(NameValidation.configKey("..")).contains("must not be '..'");
         assertThat(NameValidation.configKey("a/b")).hasSize(1);

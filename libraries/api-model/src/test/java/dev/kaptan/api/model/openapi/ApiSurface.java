@@ -21,13 +21,15 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * What a Swagger 2.0 document says of stable versions, without its words.
+ * The resources and types of the stable versions in a Swagger 2.0 document, without descriptions.
  *
  * @param resources by version and path, for example {@code apps/v1 deployments/scale}
- * @param types fields by their type's name, with the type that they refer to; empty for plain ones
+ * @param types the fields of each type, each with the type that it refers to, or empty for plain
+ *     fields
  */
 record ApiSurface(
-        SortedMap<String, ResourceSurface> resources, SortedMap<String, Map<String, String>> types) {
+        SortedMap<String, ResourceSurface> resources,
+        SortedMap<String, Map<String, String>> types) {
 
     private static final Pattern PATH =
             Pattern.compile(
@@ -42,7 +44,7 @@ record ApiSurface(
     private static final Map<String, String> VERBS = Map.of("post", "create", "put", "update");
 
     /**
-     * @param type of its objects; {@code -} where the document has none
+     * @param type the type of its objects, or {@code -} if the document has none
      */
     record ResourceSurface(String type, SortedSet<String> verbs) {}
 
@@ -95,7 +97,7 @@ record ApiSurface(
         return definition == null ? "-" : PACKAGE.matcher(definition).replaceFirst("");
     }
 
-    /** The types of objects, and those that they are made of. */
+    /** Returns the root types and all types that they contain. */
     private static SortedMap<String, Map<String, String>> types(
             JsonNode definitions, SortedSet<String> roots) {
         var types = new TreeMap<String, Map<String, String>>();
@@ -128,7 +130,7 @@ record ApiSurface(
         return "";
     }
 
-    /** A resource or a type a line; a line of a type begins with {@code :}. */
+    /** Formats one resource or type per line. Type lines start with {@code :}. */
     String text() {
         var lines = new ArrayList<String>();
         resources.forEach((name, resource) ->

@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 
-/** Joins the fragments of a document. */
+/** Concatenates the fragments of an OpenAPI document. */
 final class FragmentJoiner {
 
     private FragmentJoiner() {}

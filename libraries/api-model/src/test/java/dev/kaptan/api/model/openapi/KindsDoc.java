@@ -10,26 +10,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** {@code docs/kinds.md}: a row for each resource of upstream's stable versions. */
+/** Generates {@code docs/kinds.md}, with one row per resource of upstream's stable versions. */
 final class KindsDoc {
 
     private static final Set<String> ALL =
             Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update");
 
-    /** What usual subresources have; others say what they take. */
-    private static final Set<String> USUAL = Set.of("get", "patch", "update");
+    /** The verbs of a typical subresource. For others, the verbs are listed. */
+    private static final Set<String> DEFAULT_SUBRESOURCE_VERBS = Set.of("get", "patch", "update");
 
-    /** It has a row of its own, and is part of many kinds. */
+    /** This type has its own row, because many kinds embed it. */
     private static final String PODS = "core.v1.PodTemplateSpec";
 
     private final ApiSurface upstream;
     private final ApiSurface own;
-    private final UnsupportedApiList leftOut;
+    private final UnsupportedApiList apiList;
 
-    KindsDoc(ApiSurface upstream, ApiSurface own, UnsupportedApiList leftOut) {
+    KindsDoc(ApiSurface upstream, ApiSurface own, UnsupportedApiList apiList) {
         this.upstream = upstream;
         this.own = own;
-        this.leftOut = leftOut;
+        this.apiList = apiList;
     }
 
     String text(String introduction) {
@@ -40,8 +40,8 @@ final class KindsDoc {
                 .filter(name -> !name.substring(name.indexOf(" ")).contains("/"))
                 .forEach(name -> page.append(row(name)));
         page.append("\n## Why\n");
-        for (int i = 0; i < leftOut.reasons().size(); i++) {
-            page.append(i + 1).append(". ").append(leftOut.reasons().get(i)).append('\n');
+        for (int i = 0; i < apiList.reasons().size(); i++) {
+            page.append(i + 1).append(". ").append(apiList.reasons().get(i)).append('\n');
         }
         return page.toString();
     }
@@ -51,30 +51,30 @@ final class KindsDoc {
         var kind = type.substring(type.lastIndexOf('.') + 1);
         var version = name.substring(0, name.indexOf(' '));
         return "| `%s` %s | %s | %s | %s |\n"
-                .formatted(version, kind, operations(name, ALL), parts(name), fields(type));
+                .formatted(version, kind, operations(name, ALL), subresources(name), fields(type));
     }
 
     private String operations(String name, Set<String> usual) {
-        var wanted = upstream.resources().get(name).verbs();
-        var served = new TreeSet<>(wanted);
+        var desired = upstream.resources().get(name).verbs();
+        var served = new TreeSet<>(desired);
         var resource = own.resources().get(name);
         served.retainAll(resource == null ? Set.of() : resource.verbs());
-        var missing = new TreeSet<>(wanted);
+        var missing = new TreeSet<>(desired);
         missing.removeAll(served);
         var text = served.equals(usual) ? "all" : String.join(", ", served);
         return missing.isEmpty()
                 ? text
                 : text
                         + missing.stream()
-                                .map(verb -> verb + " (" + leftOut.reason(name, verb) + ")")
+                                .map(verb -> verb + " (" + apiList.reason(name, verb) + ")")
                                 .collect(Collectors.joining(", ", "; not served: ", ""));
     }
 
-    private String parts(String name) {
+    private String subresources(String name) {
         return upstream.resources().keySet().stream()
                 .filter(each -> each.startsWith(name + "/"))
                 .map(each -> {
-                    var operations = operations(each, USUAL);
+                    var operations = operations(each, DEFAULT_SUBRESOURCE_VERBS);
                     var part = "`" + each.substring(name.length() + 1) + "`";
                     return operations.equals("all") || operations.equals("connect")
                             ? part
@@ -93,7 +93,7 @@ final class KindsDoc {
                 .collect(Collectors.joining("; "));
     }
 
-    /** Fields within those that do nothing are left out. */
+    /** Skips fields that are nested in fields without effect. */
     private void collect(
             String type, String path, Set<String> above, Map<Integer, List<String>> found) {
         if (!above.add(type)) {
@@ -102,7 +102,7 @@ final class KindsDoc {
         upstream.types()
                 .getOrDefault(type, Map.of())
                 .forEach((field, target) -> {
-                    var reason = leftOut.reason(type, field);
+                    var reason = apiList.reason(type, field);
                     if (reason != null) {
                         add(found, reason, "`" + path + field + "`");
                     } else if (target.equals(PODS)) {

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.openapi;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.GoldenFiles;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -15,10 +15,10 @@ import java.util.ArrayList;
 import java.util.Map;
 
 /**
- * Compares what is served with Kubernetes, and writes the comparison down. {@code upstream/api.txt}
- * is an extract of Kubernetes' {@code api/openapi-spec/swagger.json}: {@code -Dkaptan.swagger=FILE}
- * writes it anew. What {@code upstream/left-out.txt} names was found by looking for the name of
- * each field in the sources.
+ * Compares the served API with that of Kubernetes and documents the result. {@code
+ * upstream/api.txt} is an extract of Kubernetes' {@code api/openapi-spec/swagger.json}, and {@code
+ * -Dkaptan.swagger=FILE} regenerates it. The entries of {@code upstream/left-out.txt} were found by
+ * searching the sources for each field name.
  */
 class KindsDocTest {
 
@@ -42,9 +42,10 @@ class KindsDocTest {
 
     private final ApiSurface own =
             ApiSurface.of(
-                    FragmentJoiner.tree(new OpenApiDocuments(BuiltInKinds.kinds(), "v1.36.0").v2()));
+                    FragmentJoiner.tree(
+                            new OpenApiDocuments(BuiltInKinds.kinds(), "v1.36.0").v2()));
     private final ApiSurface upstream = upstream();
-    private final UnsupportedApiList leftOut = leftOut();
+    private final UnsupportedApiList apiList = leftOut();
 
     private static ApiSurface upstream() {
         try {
@@ -69,14 +70,14 @@ class KindsDocTest {
     }
 
     @Test
-    void nothingIsMissingWithoutAReason() {
+    void everyOmissionHasAReason() {
         var missing = new ArrayList<String>();
         upstream.resources()
                 .forEach((name, resource) -> {
                     var served = own.resources().get(name);
                     for (var verb : resource.verbs()) {
                         if ((served == null || !served.verbs().contains(verb))
-                                && leftOut.reason(name, verb) == null) {
+                                && apiList.reason(name, verb) == null) {
                             missing.add(name + " " + verb);
                         }
                     }
@@ -85,7 +86,7 @@ class KindsDocTest {
                 .forEach((type, fields) -> {
                     var known = own.types().getOrDefault(type, Map.of());
                     for (var field : fields.keySet()) {
-                        if (!known.containsKey(field) && leftOut.reason(type, field) == null) {
+                        if (!known.containsKey(field) && apiList.reason(type, field) == null) {
                             missing.add(type + " " + field);
                         }
                     }
@@ -94,8 +95,8 @@ class KindsDocTest {
     }
 
     @Test
-    void reasonsAreAboutWhatThereIs() {
-        assertThat(leftOut.entries().keySet())
+    void everyReasonRefersToAnExistingApi() {
+        assertThat(apiList.entries().keySet())
                 .allSatisfy(each -> {
                     int space = each.lastIndexOf(' ');
                     var what = each.substring(0, space);
@@ -116,7 +117,7 @@ class KindsDocTest {
     }
 
     @Test
-    void thePageIsUpToDate() throws IOException {
-        GoldenFiles.check(PAGE, new KindsDoc(upstream, own, leftOut).text(INTRODUCTION));
+    void theDocumentIsUpToDate() throws IOException {
+        GoldenFiles.check(PAGE, new KindsDoc(upstream, own, apiList).text(INTRODUCTION));
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.openapi;
 
-import dev.kaptan.api.model.GoldenFiles;
-import dev.kaptan.api.model.builtin.BuiltInKinds;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.GoldenFiles;
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,7 @@ class OpenApiDocumentsTest {
             new OpenApiDocuments(BuiltInKinds.kinds(), "v1.36.0");
 
     @Test
-    void describesASmallGroupAsTheGoldenFileDoes() throws IOException {
+    void matchesTheGoldenFileForASmallGroup() throws IOException {
         GoldenFiles.check(
                 "openapi/v3-coordination.json",
                 Json.pretty(FragmentJoiner.tree(documents.v3("apis/coordination.k8s.io/v1"))));
@@ -53,7 +53,7 @@ class OpenApiDocumentsTest {
     }
 
     @Test
-    void containersSayHowTheyMerge() {
+    void containersDeclareTheirMergeStrategy() {
         JsonNode containers =
                 FragmentJoiner.tree(documents.v2())
                         .at("/definitions/io.k8s.api.core.v1.PodSpec/properties/containers");
@@ -62,8 +62,8 @@ class OpenApiDocumentsTest {
     }
 
     /**
-     * {@code kubectl explain} shows it, also for fields that refer to another type. Upstream has no
-     * text for the fields of these three types either.
+     * {@code kubectl explain} shows the descriptions, including those of fields that refer to
+     * another type. Upstream has none for the fields of these three types either.
      */
     @Test
     void fieldsAreDescribed() {
@@ -84,7 +84,7 @@ class OpenApiDocumentsTest {
     }
 
     @Test
-    void namesTheKindOfEveryDefinitionThatIsOne() {
+    void everyTopLevelDefinitionNamesItsKind() {
         JsonNode kind =
                 FragmentJoiner.tree(documents.v2())
                         .at(
@@ -94,7 +94,7 @@ class OpenApiDocumentsTest {
     }
 
     @Test
-    void refusesPathsThatNoKindIsServedBelow() {
+    void rejectsPathsThatServeNoKind() {
         assertThatThrownBy(() -> documents.v3("apis/none/v1"))
                 .isInstanceOf(IllegalArgumentException.class);
     }

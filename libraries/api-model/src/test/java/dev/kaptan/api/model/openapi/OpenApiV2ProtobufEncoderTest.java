@@ -1,7 +1,5 @@
 package dev.kaptan.api.model.openapi;
 
-import dev.kaptan.api.model.builtin.BuiltInKinds;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -9,6 +7,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +40,7 @@ class OpenApiV2ProtobufEncoderTest {
         return outer.getField(field).getLengthDelimitedList().getFirst().toStringUtf8();
     }
 
-    /** Pairs of name (1) and value (2). */
+    /** Decodes pairs of name (field 1) and value (field 2). */
     private static Map<String, UnknownFieldSet> named(UnknownFieldSet outer, int field) {
         var values = new TreeMap<String, UnknownFieldSet>();
         for (var pair : outer.getField(field).getLengthDelimitedList()) {
@@ -77,7 +77,7 @@ class OpenApiV2ProtobufEncoderTest {
     }
 
     @Test
-    void saysWhatAnOperationIsAboutAndTakes() {
+    void encodesTheKindAndParametersOfAnOperation() {
         var pods = named(message(document, 8), 2).get("/api/v1/namespaces/{namespace}/pods");
         var create = message(pods, 4);
         var kind = named(create, 13).get("x-kubernetes-group-version-kind");
@@ -92,7 +92,7 @@ class OpenApiV2ProtobufEncoderTest {
     }
 
     @Test
-    void leavesNothingOutSilently() {
+    void dropsNothingSilently() {
         var unknown = Json.object().put("swagger", "2.0").put("surprise", 1);
 
         assertThatIllegalArgumentException()

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What Kaptan does not do with upstream's API, and why. A line that begins with {@code #} is the
- * reason for those below it: a type with fields that nothing acts on ({@code *} for all), or a
- * resource with operations that are not served.
+ * The parts of upstream's API that Kaptan does not implement, with reasons. A line that starts with
+ * {@code #} gives the reason for the lines below it. Each of those lists a type with its ignored
+ * fields ({@code *} for all) or a resource with its unserved operations.
  *
- * @param entries numbers of reasons by type and field, or by resource and verb
+ * @param entries reason numbers by type and field, or by resource and verb
  */
 record UnsupportedApiList(List<String> reasons, Map<String, Integer> entries) {
 
@@ -35,7 +35,7 @@ record UnsupportedApiList(List<String> reasons, Map<String, Integer> entries) {
         return new UnsupportedApiList(reasons, entries);
     }
 
-    /** The number of the reason, from 1 on; null where it is served, or acts. */
+    /** Returns the 1-based number of the reason, or null if the field or operation is supported. */
     @Nullable Integer reason(String of, String part) {
         var all = entries.get(of + " *");
         return all == null ? entries.get(of + " " + part) : all;

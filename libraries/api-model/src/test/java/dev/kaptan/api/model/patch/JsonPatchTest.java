@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.patch;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Examples of RFC 6902, appendix A, and upstream's error texts. */
+/** Tests the examples of RFC 6902, appendix A, and upstream's error messages. */
 class JsonPatchTest {
 
     @ParameterizedTest
@@ -36,7 +36,7 @@ class JsonPatchTest {
                 "{'f':[1]}|[{'op':'add','path':'/f/-','value':2}]|{'f':[1,2]}",
                 "{}|[{'op':'add','path':'','value':{'x':1}}]|{'x':1}",
             })
-    void appliesWhatTheRfcShows(String document, String patch, String expected) {
+    void appliesTheRfcExamples(String document, String patch, String expected) {
         JsonNode before = json(document);
         JsonNode result = JsonPatch.apply(before, json(patch));
         assertThat(result).isEqualTo(json(expected));
@@ -45,69 +45,69 @@ class JsonPatchTest {
 
     /** RFC 6902, section 4.3: the target of {@code replace} must exist. */
     @Test
-    void addsByReplacingForAdmissionAlone() {
+    void replaceAddsAMissingKeyOnlyForAdmission() {
         String patch = "[{'op':'replace','path':'/a/b','value':1}]";
-        assertRefused("{'a':{}}", patch, "doc is missing key: /a/b");
+        assertRejected("{'a':{}}", patch, "doc is missing key: /a/b");
 
-        assertThat(JsonPatch.applyOfWebhook(json("{'a':{}}"), json(patch)))
+        assertThat(JsonPatch.applyWebhookPatch(json("{'a':{}}"), json(patch)))
                 .isEqualTo(json("{'a':{'b':1}}"));
-        assertThat(JsonPatch.applyIfTestsHold(json("{'a':{}}"), json(patch)))
+        assertThat(JsonPatch.applyIfTestsPass(json("{'a':{}}"), json(patch)))
                 .isEqualTo(json("{'a':{'b':1}}"));
     }
 
     @Test
-    void saysWhichTestFailed() {
-        assertRefused(
+    void reportsWhichTestFailed() {
+        assertRejected(
                 "{'a':1}",
                 "[{'op':'test','path':'/a','value':2}]",
                 "testing value /a failed: test failed");
     }
 
     @Test
-    void refusesToRemoveWhatIsNotThere() {
-        assertRefused(
+    void rejectsRemovingAMissingValue() {
+        assertRejected(
                 "{}",
                 "[{'op':'remove','path':'/a/b'}]",
                 "remove operation does not apply: doc is missing path: \"/a/b\": missing value");
     }
 
     @Test
-    void tellsAMissingKeyFromAMissingParent() {
-        assertRefused(
+    void distinguishesAMissingKeyFromAMissingParent() {
+        assertRejected(
                 "{'a':{}}",
                 "[{'op':'remove','path':'/a/b'}]",
                 "error in remove for path: '/a/b': Unable to remove nonexistent key: b");
-        assertRefused(
+        assertRejected(
                 "{'a':{}}",
                 "[{'op':'replace','path':'/a/b/c','value':1}]",
                 "replace operation does not apply: doc is missing path: \"/a/b/c\": missing value");
     }
 
     @Test
-    void refusesIndicesBeyondTheEnd() {
-        assertRefused(
+    void rejectsOutOfRangeIndexes() {
+        assertRejected(
                 "{'f':[1]}",
                 "[{'op':'add','path':'/f/3','value':1}]",
                 "invalid index referenced: 3");
-        assertRefused("{'f':[1]}", "[{'op':'replace','path':'/f/01','value':1}]", "missing value");
+        assertRejected("{'f':[1]}", "[{'op':'replace','path':'/f/01','value':1}]", "missing value");
     }
 
     @Test
-    void refusesOperationsItDoesNotKnow() {
-        assertRefused("{}", "[{'op':'merge','path':'/a'}]", "Unexpected kind: merge");
+    void rejectsUnknownOperations() {
+        assertRejected("{}", "[{'op':'merge','path':'/a'}]", "Unexpected kind: merge");
     }
 
     @Test
-    void boundsWhatCopiesAddUpTo() {
+    void limitsTheTotalSizeOfCopies() {
         String copies =
                 IntStream.range(0, 60)
                         .mapToObj("{'op':'copy','from':'/a','path':'/a/%d'}"::formatted)
                         .collect(Collectors.joining(",", "[", "]"));
-        assertRefused("{'a':{'b':'c'}}", copies, "exceeding the limit 3145728");
+        assertRejected("{'a':{'b':'c'}}", copies, "exceeding the limit 3145728");
     }
 
     @Test
-    void changesNothingWhereALaterOperationFails() {
+    void changesNothingIfALaterOperationFails() {
         JsonNode before = json("{'a':1}");
         JsonNode patch =
                 json("[{'op':'replace','path':'/a','value':2},{'op':'remove','path':'/b'}]");
@@ -115,7 +115,7 @@ class JsonPatchTest {
         assertThat(before).isEqualTo(json("{'a':1}"));
     }
 
-    private static void assertRefused(String document, String patch, String text) {
+    private static void assertRejected(String document, String patch, String text) {
         assertThatThrownBy(() -> JsonPatch.apply(json(document), json(patch)))
                 .isInstanceOfSatisfying(
                         ApiException.class,

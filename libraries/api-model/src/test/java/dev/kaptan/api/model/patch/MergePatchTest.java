@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tools.jackson.databind.JsonNode;
 
-/** Examples of RFC 7396, appendix A, and laws. */
+/** Tests the examples of RFC 7396, appendix A, and idempotence. */
 class MergePatchTest {
 
     @ParameterizedTest
@@ -32,12 +32,12 @@ class MergePatchTest {
                 "[1,2]|{'a':'b','c':null}|{'a':'b'}",
                 "{}|{'a':{'bb':{'ccc':null}}}|{'a':{'bb':{}}}",
             })
-    void mergesWhatTheRfcShows(String document, String patch, String expected) {
+    void appliesTheRfcExamples(String document, String patch, String expected) {
         assertThat(MergePatch.apply(json(document), json(patch))).isEqualTo(json(expected));
     }
 
     @RepeatedTest(200)
-    void mergingTwiceIsMergingOnce(RepetitionInfo info) {
+    void mergingIsIdempotent(RepetitionInfo info) {
         var trees = new RandomTrees(info.getCurrentRepetition());
         JsonNode document = trees.object(3);
         JsonNode patch = trees.object(3);

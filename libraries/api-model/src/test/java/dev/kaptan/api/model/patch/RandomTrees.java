@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.SplittableRandom;
 
-/** Small random documents over few names, so that documents and patches meet. */
+/** Generates small random documents from few field names, so that documents and patches overlap. */
 final class RandomTrees {
 
     private final SplittableRandom random;
@@ -35,7 +35,7 @@ final class RandomTrees {
         };
     }
 
-    /** A pod spec with containers, finalizer-like primitives and maps. */
+    /** Returns a Pod spec with containers, maps and a finalizer-like list of primitives. */
     ObjectNode podSpec() {
         ObjectNode spec = Json.object();
         var containers = spec.putArray("containers");

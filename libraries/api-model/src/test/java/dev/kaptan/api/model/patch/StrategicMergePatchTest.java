@@ -1,13 +1,13 @@
 package dev.kaptan.api.model.patch;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.builtin.OpenApiDefinitions;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.status.ApiException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -45,7 +45,7 @@ class StrategicMergePatchTest {
     }
 
     @Test
-    void replacesAListOrAMapWhereThePatchSaysSo() {
+    void replacesAListOrMapWithTheReplaceDirective() {
         assertMerge(
                 POD_SPEC,
                 "containers: [{name: a, image: x}, {name: b, image: y}]",
@@ -73,7 +73,7 @@ class StrategicMergePatchTest {
     }
 
     @Test
-    void ordersElementsAsKubectlApplyAsks() {
+    void ordersElementsAsKubectlApplyRequests() {
         assertMerge(
                 POD_SPEC,
                 "containers: [{name: server, image: s}, {name: a, image: x}, {name: b, image: y}]",
@@ -147,32 +147,32 @@ class StrategicMergePatchTest {
     }
 
     @Test
-    void refusesElementsWithoutTheirKey() {
+    void rejectsElementsWithoutTheirMergeKey() {
         assertThatThrownBy(() -> merge(POD_SPEC, "{}", "containers: [{image: x}]"))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("does not contain declared merge key: name");
     }
 
     @Test
-    void refusesDirectivesItDoesNotKnow() {
+    void rejectsUnknownDirectives() {
         assertThatThrownBy(() -> merge(POD_SPEC, "{}", "{$patch: rename}"))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("unknown patch type");
     }
 
     @RepeatedTest(300)
-    void mergingTwiceIsMergingOnce(RepetitionInfo info) {
+    void mergingIsIdempotent(RepetitionInfo info) {
         var trees = new RandomTrees(info.getCurrentRepetition());
         ObjectNode document = trees.podSpec();
         ObjectNode patch = trees.podSpec();
         ObjectNode before = document.deepCopy();
-        ObjectNode asked = patch.deepCopy();
+        ObjectNode requested = patch.deepCopy();
         ObjectNode once = StrategicMergePatch.apply(document, patch, POD_SPEC);
         assertThat(StrategicMergePatch.apply(once, patch, POD_SPEC))
                 .as("seed %d", info.getCurrentRepetition())
                 .isEqualTo(once);
         assertThat(document).isEqualTo(before);
-        assertThat(patch).isEqualTo(asked);
+        assertThat(patch).isEqualTo(requested);
     }
 
     @RepeatedTest(300)
@@ -193,7 +193,8 @@ class StrategicMergePatchTest {
     }
 
     private static ObjectNode merge(Schema schema, String document, String patch) {
-        return StrategicMergePatch.apply(SampleObjects.tree(document), SampleObjects.tree(patch), schema);
+        return StrategicMergePatch.apply(
+                SampleObjects.tree(document), SampleObjects.tree(patch), schema);
     }
 
     private static void assertMerge(Schema schema, String document, String patch, String expected) {

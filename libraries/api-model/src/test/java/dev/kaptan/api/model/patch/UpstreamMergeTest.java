@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.patch;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.UpstreamFixtures;
 import dev.kaptan.api.model.status.ApiException;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -14,16 +14,18 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.stream.Stream;
 
-/** What upstream's strategic merge makes of objects, and of the patches of kubectl apply. */
+/**
+ * Tests strategic merge patches, including those from kubectl apply, against upstream's results.
+ */
 class UpstreamMergeTest {
 
     @TestFactory
-    Stream<DynamicTest> mergesAsUpstream() {
+    Stream<DynamicTest> mergesLikeUpstream() {
         return UpstreamFixtures.cases("strategic-merge.json").map(row -> test(row, "object"));
     }
 
     @TestFactory
-    Stream<DynamicTest> takesThePatchesOfKubectlApply() {
+    Stream<DynamicTest> appliesPatchesFromKubectlApply() {
         return UpstreamFixtures.cases("three-way-merge.json").map(row -> test(row, "current"));
     }
 
@@ -31,19 +33,20 @@ class UpstreamMergeTest {
         return DynamicTest.dynamicTest(
                 row.path("title").asString(),
                 () ->
-                        assertThat(answer(row, before))
+                        assertThat(merge(row, before))
                                 .isEqualTo(
                                         row.has("error") ? row.get("error") : row.get("result")));
     }
 
-    private static JsonNode answer(JsonNode row, String before) {
+    private static JsonNode merge(JsonNode row, String before) {
         String kind = row.path("kind").asString();
-        var schema = SampleObjects.kind(kind.equals("Deployment") ? "apps/v1" : "v1", kind).schema();
+        var schema =
+                SampleObjects.kind(kind.equals("Deployment") ? "apps/v1" : "v1", kind).schema();
         try {
             return StrategicMergePatch.apply(
                     (ObjectNode) row.get(before), (ObjectNode) row.get("patch"), schema);
-        } catch (ApiException refused) {
-            return tools.jackson.databind.node.StringNode.valueOf(refused.getMessage());
+        } catch (ApiException rejected) {
+            return tools.jackson.databind.node.StringNode.valueOf(rejected.getMessage());
         }
     }
 }

@@ -1,14 +1,14 @@
 package dev.kaptan.api.model.protobuf;
 
-import dev.kaptan.api.model.SampleObjects;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedBodyException;
-import dev.kaptan.api.model.kind.ObjectValidation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.api.model.kind.ObjectValidation;
 
 import io.kubernetes.client.proto.IntStr;
 import io.kubernetes.client.proto.Meta;
@@ -97,7 +97,7 @@ class ProtobufDecoderTest {
                                 """));
     }
 
-    /** Go writes texts that are empty, unless they are pointers. */
+    /** Go encodes empty strings unless the field is a pointer. */
     @Test
     void anEmptyProtocolOfAnEndpointIsTcp() {
         var port = V1.EndpointPort.newBuilder().setName("").setPort(80).setProtocol("");
@@ -114,7 +114,7 @@ class ProtobufDecoderTest {
     }
 
     @Test
-    void fieldsThatGoInlinesStandInTheOuterObject() {
+    void inlinedFieldsAppearInTheEnclosingObject() {
         var pod =
                 V1.Pod.newBuilder()
                         .setSpec(
@@ -186,7 +186,7 @@ class ProtobufDecoderTest {
     }
 
     @Test
-    void everyTruncationIsRefusedOrReadAndNeverFailsOtherwise() {
+    void truncatedInputIsEitherDecodedOrRejectedAsMalformed() {
         var body =
                 envelope(
                         "v1",
@@ -210,7 +210,7 @@ class ProtobufDecoderTest {
     }
 
     @Test
-    void jsonUnderTheNameOfProtobufIsRefused() {
+    void rejectsJsonSentAsProtobuf() {
         assertThatThrownBy(() -> ProtobufDecoder.read("io.k8s.api.core.v1.Pod", "{}".getBytes()))
                 .isInstanceOf(MalformedBodyException.class)
                 .hasMessageContaining("expected prefix [107 56 115 0]");

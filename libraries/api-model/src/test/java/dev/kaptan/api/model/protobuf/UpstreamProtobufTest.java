@@ -1,12 +1,5 @@
 package dev.kaptan.api.model.protobuf;
 
-import dev.kaptan.api.model.UpstreamFixtures;
-import dev.kaptan.api.model.builtin.BuiltInKinds;
-import dev.kaptan.api.model.decode.FieldValidation;
-import dev.kaptan.api.model.decode.ObjectDecoder;
-import dev.kaptan.api.model.decode.ObjectDecoder.BodyFormat;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.kind.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.Descriptor;
@@ -15,6 +8,13 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 
+import dev.kaptan.api.model.UpstreamFixtures;
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.decode.FieldValidation;
+import dev.kaptan.api.model.decode.ObjectDecoder;
+import dev.kaptan.api.model.decode.ObjectDecoder.BodyFormat;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
 
 import io.kubernetes.client.proto.Runtime;
 
@@ -30,43 +30,44 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Objects of 50 kinds as a kube-apiserver answered them in both forms. */
+/** Tests against objects of 50 kinds that a kube-apiserver returned as both JSON and protobuf. */
 class UpstreamProtobufTest {
 
-    /** The official Java client has no protobuf messages of this group. */
+    /** The official Java client has no protobuf messages for this group. */
     private static final String NOT_PUBLISHED = "apiregistration.k8s.io";
 
     private static final String MODELS = "io.kubernetes.client.proto.";
 
     @TestFactory
-    Stream<DynamicTest> readsTheSameFromBothForms() {
-        return answers(
+    Stream<DynamicTest> decodesTheSameObjectFromBothEncodings() {
+        return responses(
                 kind -> true,
-                (kind, answer) ->
-                        assertThat(decoded(kind, protobuf(answer), BodyFormat.PROTOBUF))
-                                .isEqualTo(decoded(kind, json(answer), BodyFormat.JSON)));
+                (kind, response) ->
+                        assertThat(decoded(kind, protobuf(response), BodyFormat.PROTOBUF))
+                                .isEqualTo(decoded(kind, json(response), BodyFormat.JSON)));
     }
 
     @TestFactory
-    Stream<DynamicTest> writesWhatTheOfficialJavaClientReadsAsUpstreams() {
-        return answers(
+    Stream<DynamicTest> encodingMatchesUpstreamsWhenReadByTheOfficialJavaClient() {
+        return responses(
                 kind -> !kind.group().equals(NOT_PUBLISHED),
-                (kind, answer) -> {
-                    var form = new ProtobufEncoder(kind.apiVersion(), kind.kind(), kind.definition());
-                    byte[] written = form.object(json(answer));
+                (kind, response) -> {
+                    var form =
+                            new ProtobufEncoder(kind.apiVersion(), kind.kind(), kind.definition());
+                    byte[] written = form.encodeObject(json(response));
                     Descriptor type = official(kind);
                     assertThat(withoutZeros(contents(written, type)))
-                            .isEqualTo(withoutZeros(contents(protobuf(answer), type)));
+                            .isEqualTo(withoutZeros(contents(protobuf(response), type)));
                 });
     }
 
-    private static Stream<DynamicTest> answers(
+    private static Stream<DynamicTest> responses(
             Predicate<Kind> checked, BiConsumer<Kind, JsonNode> check) {
         return Json.parse(UpstreamFixtures.bytes("protobuf.json"))
                 .path("answers")
                 .valueStream()
-                .flatMap(answer -> {
-                    JsonNode json = answer.path("json");
+                .flatMap(response -> {
+                    JsonNode json = response.path("json");
                     Kind kind =
                             BuiltInKinds.kinds()
                                     .byApiVersion(
@@ -76,21 +77,21 @@ class UpstreamProtobufTest {
                             ? Stream.empty()
                             : Stream.of(
                                     DynamicTest.dynamicTest(
-                                            answer.path("path").asString(),
-                                            () -> check.accept(kind, answer)));
+                                            response.path("path").asString(),
+                                            () -> check.accept(kind, response)));
                 });
     }
 
-    private static byte[] json(JsonNode answer) {
-        return Json.bytes(answer.path("json"));
+    private static byte[] json(JsonNode response) {
+        return Json.bytes(response.path("json"));
     }
 
-    private static byte[] protobuf(JsonNode answer) {
-        return Base64.getDecoder().decode(answer.path("protobuf").asString());
+    private static byte[] protobuf(JsonNode response) {
+        return Base64.getDecoder().decode(response.path("protobuf").asString());
     }
 
     private static JsonNode decoded(Kind kind, byte[] body, BodyFormat format) {
-        return UpstreamFixtures.asProtobufKeepsIt(
+        return UpstreamFixtures.normalizeForProtobuf(
                 ObjectDecoder.decode(kind, body, format, FieldValidation.STRICT).object());
     }
 
@@ -126,7 +127,7 @@ class UpstreamProtobufTest {
         }
     }
 
-    /** Go writes plain fields even where they are zero, which says nothing. */
+    /** Go encodes non-pointer fields even if they are zero, which carries no information. */
     private static Message withoutZeros(Message message) {
         Message.Builder kept = message.newBuilderForType();
         message.getAllFields()

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.quantity;
 
-import dev.kaptan.api.model.UpstreamFixtures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.UpstreamFixtures;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.RepeatedTest;
@@ -47,19 +47,19 @@ class QuantityTest {
         assertThat(Quantity.parse(text)).hasToString(canonical);
     }
 
-    /** Upstream's answers, with those of fields of a Pod, which are rounded to thousandths. */
+    /** Upstream's results, including those for Pod fields, which are rounded to milli-units. */
     @TestFactory
-    Stream<DynamicTest> readsAndWritesAsUpstream() {
+    Stream<DynamicTest> parsesAndFormatsLikeUpstream() {
         return UpstreamFixtures.rows("quantity.tsv")
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 "'" + row.getFirst() + "'",
                                 () -> {
-                                    assertThat(answer(row.getFirst().strip(), Quantity::toString))
+                                    assertThat(evaluate(row.getFirst().strip(), Quantity::toString))
                                             .isEqualTo(row.get(1));
                                     if (!row.get(2).equals("-")) {
                                         assertThat(
-                                                        answer(
+                                                        evaluate(
                                                                 row.getFirst(),
                                                                 q -> q.roundedToMilli().toString()))
                                                 .isEqualTo(row.get(2));
@@ -71,17 +71,17 @@ class QuantityTest {
                                 }));
     }
 
-    private static String answer(String text, Function<Quantity, String> question) {
+    private static String evaluate(String text, Function<Quantity, String> operation) {
         try {
-            return question.apply(Quantity.parse(text));
-        } catch (IllegalArgumentException refused) {
-            return "error: " + refused.getMessage();
+            return operation.apply(Quantity.parse(text));
+        } catch (IllegalArgumentException rejected) {
+            return "error: " + rejected.getMessage();
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "abc", "1.2.3", "1 Gi", "1gi", "1Kii", "--1"})
-    void refusesWhatIsNoQuantity(String text) {
+    void rejectsInvalidQuantities(String text) {
         assertThatThrownBy(() -> Quantity.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -100,14 +100,14 @@ class QuantityTest {
         "1e-2000000000,1",
         "0e2000000000,0"
     })
-    void capsWhatWouldTakeGigabytesToWriteOut(String text, long value) {
+    void capsAmountsThatWouldExpandToGigabytes(String text, long value) {
         Quantity quantity = Quantity.parse(text);
         assertThat(quantity.value()).isEqualTo(value);
         assertThat(quantity.plus(Quantity.of(1)).toString()).hasSizeLessThan(30);
     }
 
     @RepeatedTest(200)
-    void sumsAreExactAndPrintedOnesParseBack(RepetitionInfo info) {
+    void sumsAreExactAndRoundTripThroughText(RepetitionInfo info) {
         var random = new SplittableRandom(info.getCurrentRepetition());
         long a = random.nextLong(1_000_000_000L);
         long b = random.nextLong(1_000_000_000L);

@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.quota;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 
@@ -12,9 +12,9 @@ import java.time.Instant;
 
 class ResourceClaimQuotaEvaluatorTest {
 
-    /** Of alternatives only one is taken: for each class the largest counts. */
+    /** Only one alternative is allocated, so the largest counts for each class. */
     @Test
-    void countsTheMostDevicesOfEachClassThatAClaimMayGet() {
+    void countsTheMaximumDevicesPerClassThatAClaimCanGet() {
         var claim =
                 (ObjectNode)
                         Json.parse(
@@ -36,6 +36,6 @@ class ResourceClaimQuotaEvaluatorTest {
                                  "nic.deviceclass.resource.k8s.io/devices": "32", "cpu.deviceclass.resource.k8s.io/devices": "3"}
                                 """));
         assertThat(evaluator.usage(claim, Instant.EPOCH)).isEqualTo(expected);
-        assertThat(expected.names()).allMatch(evaluator::measures);
+        assertThat(expected.names()).allMatch(evaluator::matchesResource);
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.quota;
 
-import dev.kaptan.api.model.UpstreamFixtures;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.UpstreamFixtures;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What upstream counts, and which quotas it counts it for. */
+/** Tests quota usage and scope matching against upstream's results. */
 class UpstreamQuotaUsageTest {
     private static final Instant NOW = Instant.parse("2026-12-17T12:00:00Z");
 
@@ -35,7 +35,7 @@ class UpstreamQuotaUsageTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> usage() {
+    Stream<DynamicTest> computesUsageLikeUpstream() {
         return rows(
                 "quota-usage.json",
                 row -> {
@@ -46,20 +46,22 @@ class UpstreamQuotaUsageTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> scopes() {
+    Stream<DynamicTest> matchesScopesLikeUpstream() {
         return rows(
                 "quota-scopes.json",
                 row -> {
                     var quota = Json.object();
                     quota.set("spec", row.path("quota"));
                     ObjectNode pod = (ObjectNode) row.path("pod");
-                    assertThat(QuotaState.wanted(quota).counts(QuotaEvaluator.of("", "pods"), pod))
+                    assertThat(
+                                    QuotaState.fromSpec(quota)
+                                            .matches(QuotaEvaluator.of("", "pods"), pod))
                             .isEqualTo(row.path("matches").asBoolean());
                 });
     }
 
     @TestFactory
-    Stream<DynamicTest> requestsAndLimitsOfWholePods() {
+    Stream<DynamicTest> computesEffectivePodRequestsAndLimits() {
         return UpstreamFixtures.rows("pod-requests.tsv")
                 .map(cells ->
                         DynamicTest.dynamicTest(
@@ -68,9 +70,11 @@ class UpstreamQuotaUsageTest {
                                     ObjectNode pod = Json.object();
                                     pod.set("spec", Json.parse(cells.getFirst()));
                                     assertThat(EffectivePodResources.withOverhead(pod, "requests"))
-                                            .isEqualTo(ResourceAmounts.of(Json.parse(cells.get(1))));
+                                            .isEqualTo(
+                                                    ResourceAmounts.of(Json.parse(cells.get(1))));
                                     assertThat(EffectivePodResources.withOverhead(pod, "limits"))
-                                            .isEqualTo(ResourceAmounts.of(Json.parse(cells.get(2))));
+                                            .isEqualTo(
+                                                    ResourceAmounts.of(Json.parse(cells.get(2))));
                                 }));
     }
 }

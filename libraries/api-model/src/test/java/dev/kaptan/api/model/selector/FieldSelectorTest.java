@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.selector;
 
-import dev.kaptan.api.model.SampleObjects;
-import dev.kaptan.api.model.kind.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.kind.Kind;
 
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ class FieldSelectorTest {
     }
 
     @Test
-    void takesEscapedCharactersAsTheyAre() {
+    void treatsEscapedCharactersLiterally() {
         assertThat(
                         FieldSelector.parse("metadata.name=a\\,b\\=c", pods)
                                 .requirements()
@@ -39,17 +39,18 @@ class FieldSelectorTest {
     }
 
     @Test
-    void refusesFieldsThatTheKindDoesNotHave() {
+    void rejectsFieldsThatTheKindDoesNotSupport() {
         assertThatThrownBy(() -> FieldSelector.parse("spec.foo=x", pods))
                 .hasMessage("field label not supported: spec.foo");
-        assertThatThrownBy(() -> FieldSelector.parse("spec.foo=x", SampleObjects.kind("v1", "ConfigMap")))
+        assertThatThrownBy(() ->
+                        FieldSelector.parse("spec.foo=x", SampleObjects.kind("v1", "ConfigMap")))
                 .hasMessage(
                         "\"spec.foo\" is not a known field selector: only \"metadata.name\","
                                 + " \"metadata.namespace\"");
     }
 
     @Test
-    void refusesTermsWithoutAnOperator() {
+    void rejectsTermsWithoutAnOperator() {
         assertThatThrownBy(() -> FieldSelector.parse("metadata.name", pods))
                 .hasMessage("invalid selector: 'metadata.name'; can't understand 'metadata.name'");
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.selector;
 
-import dev.kaptan.api.model.SampleObjects;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -41,7 +41,7 @@ class LabelSelectorTest {
                 "empty=|true",
                 "in=x|false",
             })
-    void selectsByTheSyntaxOfKubectl(String selector, boolean expected) {
+    void supportsKubectlsSelectorSyntax(String selector, boolean expected) {
         ObjectNode labels = SampleObjects.tree("{app: web, size: '4', empty: ''}");
         assertThat(LabelSelector.parse(selector).matches(labels)).isEqualTo(expected);
     }
@@ -49,7 +49,7 @@ class LabelSelectorTest {
     @Test
     void theEmptySelectorSelectsEverything() {
         assertThat(LabelSelector.parse("").matches(MissingNode.getInstance())).isTrue();
-        assertThat(LabelSelector.of(Json.object()).everything()).isTrue();
+        assertThat(LabelSelector.of(Json.object()).matchesEverything()).isTrue();
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class LabelSelectorTest {
                 "size>many|the value must be an integer",
                 "a/b/c=d|a valid label key must consist of",
             })
-    void saysWhatItDoesNotUnderstand(String selector, String text) {
+    void reportsSyntaxErrors(String selector, String text) {
         assertThatThrownBy(() -> LabelSelector.parse(selector))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(text);

@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.selector;
 
-import dev.kaptan.api.model.UpstreamFixtures;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.UpstreamFixtures;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What upstream's parsers make of selectors, and how they refuse them. */
+/** Tests selector parsing and its errors against upstream's parsers. */
 class UpstreamSelectorsTest {
 
     @TestFactory
@@ -35,20 +35,23 @@ class UpstreamSelectorsTest {
                         DynamicTest.dynamicTest(
                                 "'" + row.getFirst() + "'",
                                 () ->
-                                        assertThat(answer(row.getFirst(), parser))
+                                        assertThat(parse(row.getFirst(), parser))
                                                 .isEqualTo(expected(row.getLast()))));
     }
 
-    /** Upstream remembers whether a selector had one sign of equality or two; ours has one. */
+    /**
+     * Upstream preserves the difference between {@code =} and {@code ==}, but we always print
+     * {@code =}.
+     */
     private static String expected(String text) {
         return text.startsWith("error") ? text : text.replace("==", "=");
     }
 
-    private static String answer(String text, UnaryOperator<String> parser) {
+    private static String parse(String text, UnaryOperator<String> parser) {
         try {
             return parser.apply(text);
-        } catch (IllegalArgumentException refused) {
-            return "error: " + refused.getMessage();
+        } catch (IllegalArgumentException rejected) {
+            return "error: " + rejected.getMessage();
         }
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.status;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.GoldenFiles;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException.DeniedAccess;
 import dev.kaptan.api.model.status.Status.Cause;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,9 @@ class StatusTest {
                     new Sample(
                             "generateNameConflict",
                             ApiException.generateNameConflict("", "pods", "web-x")),
-                    new Sample("modified", ApiException.modified("apps", "deployments", "web")),
+                    new Sample(
+                            "modified",
+                            ApiException.staleResourceVersion("apps", "deployments", "web")),
                     new Sample("invalidOne", ApiException.invalid("", "Pod", "x", List.of(NAME))),
                     new Sample(
                             "invalidTwo",
@@ -43,19 +45,22 @@ class StatusTest {
                     new Sample("badRequest", ApiException.badRequest("what?")),
                     new Sample(
                             "storeRefused",
-                            ApiException.storeRefused("etcdserver: mvcc: database space exceeded")),
+                            ApiException.storageError("etcdserver: mvcc: database space exceeded")),
                     new Sample("unauthorized", ApiException.unauthorized()),
                     new Sample(
                             "forbidden", ApiException.forbidden("", "pods", "x", "exceeded quota")),
                     new Sample(
                             "accessDenied",
                             ApiException.accessDenied(
-                                    "jane", new DeniedAccess("list", "", "pods", "", "default", ""), "")),
+                                    "jane",
+                                    new DeniedAccess("list", "", "pods", "", "default", ""),
+                                    "")),
                     new Sample(
                             "accessDeniedCluster",
                             ApiException.accessDenied(
                                     "jane",
-                                    new DeniedAccess("update", "apps", "deployments", "scale", "", "web"),
+                                    new DeniedAccess(
+                                            "update", "apps", "deployments", "scale", "", "web"),
                                     "no rule")),
                     new Sample(
                             "pathDenied", ApiException.pathDenied("jane", "get", "/metrics", "")),
@@ -88,7 +93,7 @@ class StatusTest {
                             ApiException.serviceUnavailable("the store is down")));
 
     @TestFactory
-    Stream<DynamicTest> saysWhatKubectlUsersKnow() {
+    Stream<DynamicTest> matchesTheErrorsThatKubectlUsersExpect() {
         return SAMPLES.stream()
                 .map(each -> DynamicTest.dynamicTest(each.name(), () -> check(each)));
     }
@@ -99,7 +104,7 @@ class StatusTest {
     }
 
     @Test
-    void readsWhatItWrites() {
+    void roundTripsThroughJson() {
         for (Sample sample : SAMPLES) {
             Status status = sample.error().status();
             assertThat(Status.of(status.toJson())).as(sample.name()).isEqualTo(status);

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.table;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.UpstreamFixtures;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.jsonpath.JsonPath;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -17,12 +17,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The cells of custom objects in upstream's tables. */
+/** Tests the cells of custom resources against upstream's Table output. */
 class AdditionalPrinterColumnCellTest {
 
     private record Column(String type, String path) {}
 
-    /** As the file's first field describes them. */
+    /** The columns as described in the first field of the fixture. */
     private static final List<Column> COLUMNS =
             List.of(
                     new Column("integer", ".spec.i"),
@@ -40,11 +40,11 @@ class AdditionalPrinterColumnCellTest {
                     new Column("integer", ".spec.s"),
                     new Column("string", ".metadata.labels.a\\.b/c"));
 
-    /** The moment of the requests, as the row with an age of 90 seconds tells. */
+    /** The time of the recorded requests, derived from the row with an age of 90 seconds. */
     private static final Instant NOW = Instant.parse("2026-12-17T18:06:09Z");
 
     @TestFactory
-    Stream<DynamicTest> showsWhatUpstreamShows() {
+    Stream<DynamicTest> matchesUpstreamsCells() {
         return UpstreamFixtures.cases("crd-table.json")
                 .map(row ->
                         DynamicTest.dynamicTest(
@@ -60,7 +60,8 @@ class AdditionalPrinterColumnCellTest {
         for (int i = 0; i < COLUMNS.size(); i++) {
             Column column = COLUMNS.get(i);
             JsonNode cell =
-                    AdditionalPrinterColumnCell.of(JsonPath.compile(column.path()), column.type(), object, NOW);
+                    AdditionalPrinterColumnCell.of(
+                            JsonPath.compile(column.path()), column.type(), object, NOW);
             JsonNode expected = row.path("cells").path(i + 1);
             assertThat(cell.equals(BY_VALUE, expected))
                     .as("%s: %s, not %s", column.path(), expected, cell)

@@ -1,13 +1,13 @@
 package dev.kaptan.api.model.table;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.GoldenFiles;
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.UpstreamFixtures;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -28,14 +28,17 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/** Rows of the objects in {@code src/test/resources/table}, which stand for what kubectl shows. */
+/**
+ * Tests the rows of the objects in {@code src/test/resources/table}, which represent kubectl's
+ * output.
+ */
 class TableConverterTest {
 
     private static final Instant NOW = Instant.parse("2026-01-02T00:00:00Z");
     private static final Path INPUT = Path.of("src/test/resources/table");
 
     @TestFactory
-    Stream<DynamicTest> showsWhatKubectlShows() throws IOException {
+    Stream<DynamicTest> matchesKubectlsOutput() throws IOException {
         List<Path> files;
         try (var list = Files.list(INPUT)) {
             files = list.sorted().toList();
@@ -79,7 +82,7 @@ class TableConverterTest {
     }
 
     @Test
-    void everyKindHasACellForEachColumnEvenOfAnEmptyObject() {
+    void everyKindHasACellPerColumnEvenForAnEmptyObject() {
         for (Kind kind : BuiltInKinds.kinds().all()) {
             assertThat(TableConverter.cells(kind, Json.object(), NOW).size())
                     .as(kind.kind())
@@ -110,7 +113,7 @@ class TableConverterTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> showsAgesAsUpstream() {
+    Stream<DynamicTest> formatsAgesLikeUpstream() {
         return UpstreamFixtures.rows("human-duration.tsv")
                 .map(row ->
                         DynamicTest.dynamicTest(
@@ -120,7 +123,8 @@ class TableConverterTest {
                                     var duration =
                                             Duration.ofMillis(
                                                     seconds.movePointRight(3).longValue());
-                                    assertThat(HumanDuration.human(duration)).isEqualTo(row.get(1));
+                                    assertThat(HumanDuration.format(duration))
+                                            .isEqualTo(row.get(1));
                                 }));
     }
 }

@@ -12,11 +12,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A driver whose volumes are directories, together with its registrar: both serve their sockets as usual manifests have them. {@link FakeCsiNodeService} tells what it was asked.
+ * A CSI driver for tests whose volumes are directories, with its registrar. Both use the socket
+ * paths of typical manifests. {@link FakeCsiNodeService} records the requests.
  */
 public final class FakeCsiDriver implements AutoCloseable {
 
-    /** Where manifests mount the kubelet's directory. */
+    /** The path at which manifests mount the kubelet's directory. */
     static final Path KUBELET = Path.of("/var/lib/kubelet");
 
     private final UnixSocketServers servers = new UnixSocketServers();
@@ -28,9 +29,9 @@ public final class FakeCsiDriver implements AutoCloseable {
     private Server registrar;
 
     /**
-     * Serves nothing before {@link #start}.
+     * Does not serve until {@link #start}.
      *
-     * @param kubelet where {@code /var/lib/kubelet} lies for this process
+     * @param kubelet the location of {@code /var/lib/kubelet} for this process
      */
     public FakeCsiDriver(String name, Path kubelet, FakeCsiNodeService volumes) {
         this.name = name;
@@ -38,14 +39,15 @@ public final class FakeCsiDriver implements AutoCloseable {
         this.volumes = volumes;
     }
 
-    /** Serves and registers, also after {@link #stop}. */
+    /** Starts serving and registers; may be called again after {@link #stop}. */
     public FakeCsiDriver start() {
         node = servers.serve(kubelet.resolve("plugins/" + name + "/csi.sock"), volumes);
         var endpoint = KUBELET.resolve("plugins/" + name + "/csi.sock").toString();
         registrar =
                 servers.serve(
                         registration(),
-                        new FakeRegistrationService("CSIPlugin", name, endpoint, "1.0.0", statuses::add));
+                        new FakeRegistrationService(
+                                "CSIPlugin", name, endpoint, "1.0.0", statuses::add));
         return this;
     }
 
@@ -53,33 +55,33 @@ public final class FakeCsiDriver implements AutoCloseable {
         return kubelet.resolve("plugins_registry/" + name + "-reg.sock");
     }
 
-    /** What the kubelet said last of the registration; null if nothing came within a minute. */
-    public RegistrationStatus registered() throws InterruptedException {
+    /** Returns the kubelet's next registration status, or null if none arrives within a minute. */
+    public RegistrationStatus awaitRegistrationStatus() throws InterruptedException {
         return statuses.poll(1, TimeUnit.MINUTES);
     }
 
-    /** Answers no more. */
+    /** Stops serving. */
     public void stop() {
         registrar.shutdownNow();
         node.shutdownNow();
     }
 
-    /** Leaves as an uninstalled driver does. */
-    public void leave() throws IOException {
+    /** Stops serving and removes the registration socket, like an uninstalled driver. */
+    public void uninstall() throws IOException {
         stop();
         Files.deleteIfExists(registration());
     }
 
     @Override
     public void close() throws IOException {
-        leave();
+        uninstall();
         servers.close();
     }
 
     /**
      * Runs in a container with the usual mounts until it is killed.
      *
-     * @param args name of the driver, id of the node, directory of the volumes
+     * @param args the driver name, the node ID and the volumes directory
      */
     public static void main(String[] args) throws InterruptedException {
         var volumes = new FakeCsiNodeService(args[1], KUBELET, Path.of(args[2]), true);

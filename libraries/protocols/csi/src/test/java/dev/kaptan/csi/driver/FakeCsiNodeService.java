@@ -1,5 +1,7 @@
 package dev.kaptan.csi.driver;
 
+import com.google.protobuf.Message;
+
 import dev.kaptan.csi.api.Csi.NodeExpandVolumeRequest;
 import dev.kaptan.csi.api.Csi.NodeExpandVolumeResponse;
 import dev.kaptan.csi.api.Csi.NodeGetCapabilitiesRequest;
@@ -21,8 +23,6 @@ import dev.kaptan.csi.api.Csi.NodeUnstageVolumeResponse;
 import dev.kaptan.csi.api.Csi.Topology;
 import dev.kaptan.csi.api.Csi.VolumeUsage;
 import dev.kaptan.csi.api.NodeGrpc.NodeImplBase;
-import com.google.protobuf.Message;
-
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -38,13 +38,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The node service: each volume is a directory named by its handle. It is as strict as the
- * specification lets a driver be: nothing is published that was not staged, and nothing staged
- * twice to different places.
+ * A CSI Node service in which each volume is a directory named after its handle. It is as strict as
+ * the specification allows: a volume must be staged before it is published, and cannot be staged at
+ * two paths.
  */
 public final class FakeCsiNodeService extends NodeImplBase {
 
-    /** Label by which the driver tells its nodes apart. */
+    /** The topology label with which the driver distinguishes its nodes. */
     public static final String TOPOLOGY = "topology.directory.example/node";
 
     private static final String INLINE = "csi.storage.k8s.io/ephemeral";
@@ -55,7 +55,7 @@ public final class FakeCsiNodeService extends NodeImplBase {
     private final boolean mounts;
     private final List<Message> calls = new CopyOnWriteArrayList<>();
     private final Map<String, String> staged = new ConcurrentHashMap<>();
-    private final Set<Class<?>> silent = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> hanging = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, Status> failures = new ConcurrentHashMap<>();
     private final Set<RPC.Type> capabilities =
             EnumSet.of(
@@ -65,9 +65,9 @@ public final class FakeCsiNodeService extends NodeImplBase {
     private long maxVolumes;
 
     /**
-     * @param kubelet where {@code /var/lib/kubelet} lies for this process
-     * @param root where the volumes lie
-     * @param mounts whether volumes are mounted, as usual; else links lead to them
+     * @param kubelet the location of {@code /var/lib/kubelet} for this process
+     * @param root the directory of the volumes
+     * @param mounts whether volumes are mounted as usual, rather than symlinked
      */
     public FakeCsiNodeService(String nodeId, Path kubelet, Path root, boolean mounts) {
         this.nodeId = nodeId;
@@ -81,28 +81,28 @@ public final class FakeCsiNodeService extends NodeImplBase {
         return this;
     }
 
-    /** As a driver that cannot say how full its volumes are. */
+    /** Simulates a driver without volume stats. */
     public FakeCsiNodeService withoutStats() {
         capabilities.remove(RPC.Type.GET_VOLUME_STATS);
         return this;
     }
 
-    /** Answers requests of that type no more. */
+    /** Stops responding to requests of that type. */
     public void hangOn(Class<? extends Message> request) {
-        silent.add(request);
+        hanging.add(request);
     }
 
-    /** Refuses requests of that type. */
-    public void refuse(Class<? extends Message> request, Status why) {
+    /** Fails requests of that type. */
+    public void failOn(Class<? extends Message> request, Status why) {
         failures.put(request, why);
     }
 
-    /** All requests of that type so far, refused ones among them. */
-    public <T extends Message> List<T> asked(Class<T> request) {
+    /** Returns all requests of that type so far, including failed ones. */
+    public <T extends Message> List<T> requests(Class<T> request) {
         return calls.stream().filter(request::isInstance).map(request::cast).toList();
     }
 
-    /** What a volume holds. */
+    /** Returns the directory with a volume's contents. */
     public Path directory(String handle) {
         return root.resolve(handle);
     }
@@ -115,35 +115,36 @@ public final class FakeCsiNodeService extends NodeImplBase {
         T run() throws IOException;
     }
 
-    private <T> void answer(Message request, StreamObserver<T> answer, RequestHandler<T> work) {
+    private <T> void respond(
+            Message request, StreamObserver<T> observer, RequestHandler<T> requestHandler) {
         calls.add(request);
-        if (silent.contains(request.getClass())) {
+        if (hanging.contains(request.getClass())) {
             return;
         }
         var failure = failures.get(request.getClass());
         if (failure != null) {
-            answer.onError(failure.asRuntimeException());
+            observer.onError(failure.asRuntimeException());
             return;
         }
         try {
-            answer.onNext(work.run());
-            answer.onCompleted();
+            observer.onNext(requestHandler.run());
+            observer.onCompleted();
         } catch (IOException e) {
-            answer.onError(Status.INTERNAL.withDescription(e.toString()).asRuntimeException());
+            observer.onError(Status.INTERNAL.withDescription(e.toString()).asRuntimeException());
         }
     }
 
-    /** Where a path that the kubelet names lies for this process. */
-    private Path here(String path) {
+    /** Translates a kubelet path to its location for this process. */
+    private Path localPath(String path) {
         return kubelet.resolve(FakeCsiDriver.KUBELET.relativize(Path.of(path)));
     }
 
     @Override
     public void nodeGetInfo(
-            NodeGetInfoRequest request, StreamObserver<NodeGetInfoResponse> answer) {
-        answer(
+            NodeGetInfoRequest request, StreamObserver<NodeGetInfoResponse> observer) {
+        respond(
                 request,
-                answer,
+                observer,
                 () ->
                         NodeGetInfoResponse.newBuilder()
                                 .setNodeId(nodeId)
@@ -156,36 +157,36 @@ public final class FakeCsiNodeService extends NodeImplBase {
     @Override
     public void nodeGetCapabilities(
             NodeGetCapabilitiesRequest request,
-            StreamObserver<NodeGetCapabilitiesResponse> answer) {
+            StreamObserver<NodeGetCapabilitiesResponse> observer) {
         var all = NodeGetCapabilitiesResponse.newBuilder();
         capabilities.forEach(each ->
                 all.addCapabilities(
                         NodeServiceCapability.newBuilder().setRpc(RPC.newBuilder().setType(each))));
-        answer(request, answer, all::build);
+        respond(request, observer, all::build);
     }
 
     @Override
     public void nodeStageVolume(
-            NodeStageVolumeRequest request, StreamObserver<NodeStageVolumeResponse> answer) {
-        answer(
+            NodeStageVolumeRequest request, StreamObserver<NodeStageVolumeResponse> observer) {
+        respond(
                 request,
-                answer,
+                observer,
                 () -> {
                     Files.createDirectories(directory(request.getVolumeId()));
                     var place = request.getStagingTargetPath();
                     var before = staged.putIfAbsent(request.getVolumeId(), place);
                     require(before == null || before.equals(place), "staged at " + before);
-                    require(Files.isDirectory(here(place)), "no directory at " + place);
+                    require(Files.isDirectory(localPath(place)), "no directory at " + place);
                     return NodeStageVolumeResponse.getDefaultInstance();
                 });
     }
 
     @Override
     public void nodeUnstageVolume(
-            NodeUnstageVolumeRequest request, StreamObserver<NodeUnstageVolumeResponse> answer) {
-        answer(
+            NodeUnstageVolumeRequest request, StreamObserver<NodeUnstageVolumeResponse> observer) {
+        respond(
                 request,
-                answer,
+                observer,
                 () -> {
                     staged.remove(request.getVolumeId());
                     return NodeUnstageVolumeResponse.getDefaultInstance();
@@ -194,10 +195,10 @@ public final class FakeCsiNodeService extends NodeImplBase {
 
     @Override
     public void nodePublishVolume(
-            NodePublishVolumeRequest request, StreamObserver<NodePublishVolumeResponse> answer) {
-        answer(
+            NodePublishVolumeRequest request, StreamObserver<NodePublishVolumeResponse> observer) {
+        respond(
                 request,
-                answer,
+                observer,
                 () -> {
                     boolean stages =
                             capabilities.contains(RPC.Type.STAGE_UNSTAGE_VOLUME)
@@ -208,36 +209,36 @@ public final class FakeCsiNodeService extends NodeImplBase {
                                             .equals(staged.get(request.getVolumeId())),
                             "not staged");
                     var volume = Files.createDirectories(directory(request.getVolumeId()));
-                    show(volume, here(request.getTargetPath()));
+                    publish(volume, localPath(request.getTargetPath()));
                     return NodePublishVolumeResponse.getDefaultInstance();
                 });
     }
 
-    private void show(Path volume, Path target) throws IOException {
+    private void publish(Path volume, Path target) throws IOException {
         require(Files.isDirectory(target.getParent()), "no directory " + target.getParent());
         if (!mounts) {
             Files.deleteIfExists(target);
             Files.createSymbolicLink(target, volume);
-        } else if (!isShown(volume, target)) {
+        } else if (!isPublished(volume, target)) {
             Files.createDirectories(target);
             run("mount", "--bind", volume.toString(), target.toString());
         }
     }
 
-    private static boolean isShown(Path volume, Path target) throws IOException {
+    private static boolean isPublished(Path volume, Path target) throws IOException {
         return Files.exists(target) && Files.isSameFile(volume, target);
     }
 
     @Override
     public void nodeUnpublishVolume(
             NodeUnpublishVolumeRequest request,
-            StreamObserver<NodeUnpublishVolumeResponse> answer) {
-        answer(
+            StreamObserver<NodeUnpublishVolumeResponse> observer) {
+        respond(
                 request,
-                answer,
+                observer,
                 () -> {
-                    var target = here(request.getTargetPath());
-                    if (mounts && isShown(directory(request.getVolumeId()), target)) {
+                    var target = localPath(request.getTargetPath());
+                    if (mounts && isPublished(directory(request.getVolumeId()), target)) {
                         run("umount", target.toString());
                     }
                     Files.deleteIfExists(target);
@@ -247,25 +248,26 @@ public final class FakeCsiNodeService extends NodeImplBase {
 
     @Override
     public void nodeExpandVolume(
-            NodeExpandVolumeRequest request, StreamObserver<NodeExpandVolumeResponse> answer) {
-        answer(
+            NodeExpandVolumeRequest request, StreamObserver<NodeExpandVolumeResponse> observer) {
+        respond(
                 request,
-                answer,
+                observer,
                 () ->
                         NodeExpandVolumeResponse.newBuilder()
                                 .setCapacityBytes(request.getCapacityRange().getRequiredBytes())
                                 .build());
     }
 
-    /** A volume of 1000 bytes, of which its files take their sizes. Inodes are not counted. */
+    /** Reports a capacity of 1000 bytes, with the file sizes as usage. Inodes are not counted. */
     @Override
     public void nodeGetVolumeStats(
-            NodeGetVolumeStatsRequest request, StreamObserver<NodeGetVolumeStatsResponse> answer) {
-        answer(
+            NodeGetVolumeStatsRequest request,
+            StreamObserver<NodeGetVolumeStatsResponse> observer) {
+        respond(
                 request,
-                answer,
+                observer,
                 () -> {
-                    require(Files.isDirectory(here(request.getVolumePath())), "not published");
+                    require(Files.isDirectory(localPath(request.getVolumePath())), "not published");
                     long used = 0;
                     try (var files = Files.newDirectoryStream(directory(request.getVolumeId()))) {
                         for (var file : files) {
@@ -292,8 +294,8 @@ public final class FakeCsiNodeService extends NodeImplBase {
     private static void run(String... command) throws IOException {
         try {
             var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            var said = new String(process.getInputStream().readAllBytes());
-            require(process.waitFor() == 0, String.join(" ", command) + ": " + said.strip());
+            var output = new String(process.getInputStream().readAllBytes());
+            require(process.waitFor() == 0, String.join(" ", command) + ": " + output.strip());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -10,47 +10,47 @@ import io.grpc.stub.StreamObserver;
 
 import java.util.function.Consumer;
 
-/** Answers for a plug-in that registers. */
+/** Serves the kubelet's plugin registration API for a test plugin. */
 public final class FakeRegistrationService extends RegistrationImplBase {
     private final String type;
     private final String name;
     private final String endpoint;
     private final String version;
-    private final Consumer<RegistrationStatus> told;
+    private final Consumer<RegistrationStatus> onStatus;
 
     /**
-     * @param told what the kubelet says of the registration
+     * @param onStatus receives the kubelet's registration status
      */
     public FakeRegistrationService(
             String type,
             String name,
             String endpoint,
             String version,
-            Consumer<RegistrationStatus> told) {
+            Consumer<RegistrationStatus> onStatus) {
         this.type = type;
         this.name = name;
         this.endpoint = endpoint;
         this.version = version;
-        this.told = told;
+        this.onStatus = onStatus;
     }
 
     @Override
-    public void getInfo(InfoRequest request, StreamObserver<PluginInfo> answer) {
-        answer.onNext(
+    public void getInfo(InfoRequest request, StreamObserver<PluginInfo> observer) {
+        observer.onNext(
                 PluginInfo.newBuilder()
                         .setType(type)
                         .setName(name)
                         .setEndpoint(endpoint)
                         .addSupportedVersions(version)
                         .build());
-        answer.onCompleted();
+        observer.onCompleted();
     }
 
     @Override
     public void notifyRegistrationStatus(
-            RegistrationStatus status, StreamObserver<RegistrationStatusResponse> answer) {
-        told.accept(status);
-        answer.onNext(RegistrationStatusResponse.getDefaultInstance());
-        answer.onCompleted();
+            RegistrationStatus status, StreamObserver<RegistrationStatusResponse> observer) {
+        onStatus.accept(status);
+        observer.onNext(RegistrationStatusResponse.getDefaultInstance());
+        observer.onCompleted();
     }
 }

@@ -17,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Servers behind unix sockets. */
+/** Runs gRPC servers on Unix sockets. */
 public final class UnixSocketServers implements AutoCloseable {
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -26,7 +26,7 @@ public final class UnixSocketServers implements AutoCloseable {
         return serve(socket, service.bindService());
     }
 
-    /** Takes the place of a socket that is there. */
+    /** Replaces an existing socket. */
     public Server serve(Path socket, ServerServiceDefinition service) {
         try {
             Files.createDirectories(socket.getParent());
@@ -35,7 +35,7 @@ public final class UnixSocketServers implements AutoCloseable {
                     .channelType(NioServerDomainSocketChannel.class)
                     .bossEventLoopGroup(loop)
                     .workerEventLoopGroup(loop)
-                    .withChildOption(ChannelOption.SO_KEEPALIVE, null) // for TCP alone
+                    .withChildOption(ChannelOption.SO_KEEPALIVE, null) // applies only to TCP
                     .addService(service)
                     .build()
                     .start();

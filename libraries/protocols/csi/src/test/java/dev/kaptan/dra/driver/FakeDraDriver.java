@@ -17,7 +17,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A driver with its registrar, with the sockets that upstream's library for such drivers makes. {@link FakeDraService} tells what it was asked.
+ * A DRA driver for tests with its registrar, using the same sockets as upstream's driver library.
+ * {@link FakeDraService} records the requests.
  */
 public final class FakeDraDriver implements AutoCloseable {
     private static final String PACKAGE = "k8s.io.kubelet.pkg.apis.dra.";
@@ -32,10 +33,10 @@ public final class FakeDraDriver implements AutoCloseable {
     private Server registrar;
 
     /**
-     * Serves nothing before {@link #start}.
+     * Does not serve until {@link #start}.
      *
-     * @param service that it offers, for example {@code v1.DRAPlugin}
-     * @param kubelet where {@code /var/lib/kubelet} lies for this process
+     * @param service the offered service, for example {@code v1.DRAPlugin}
+     * @param kubelet the location of {@code /var/lib/kubelet} for this process
      */
     public FakeDraDriver(String name, String service, Path kubelet, FakeDraService devices) {
         this.name = name;
@@ -44,7 +45,7 @@ public final class FakeDraDriver implements AutoCloseable {
         this.devices = devices;
     }
 
-    /** Serves and registers, also after {@link #stop}. */
+    /** Starts serving and registers; may be called again after {@link #stop}. */
     public FakeDraDriver start() {
         node =
                 servers.serve(
@@ -81,26 +82,26 @@ public final class FakeDraDriver implements AutoCloseable {
                 method.getServerCallHandler());
     }
 
-    /** What the kubelet said last of the registration; null if nothing came within a minute. */
-    public RegistrationStatus registered() throws InterruptedException {
+    /** Returns the kubelet's next registration status, or null if none arrives within a minute. */
+    public RegistrationStatus awaitRegistrationStatus() throws InterruptedException {
         return statuses.poll(1, TimeUnit.MINUTES);
     }
 
-    /** Answers no more. */
+    /** Stops serving. */
     public void stop() {
         registrar.shutdownNow();
         node.shutdownNow();
     }
 
-    /** Leaves as an uninstalled driver does. */
-    public void leave() throws IOException {
+    /** Stops serving and removes the registration socket, like an uninstalled driver. */
+    public void uninstall() throws IOException {
         stop();
         Files.deleteIfExists(registration());
     }
 
     @Override
     public void close() throws IOException {
-        leave();
+        uninstall();
         servers.close();
     }
 }

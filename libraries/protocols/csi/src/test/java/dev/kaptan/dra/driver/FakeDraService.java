@@ -22,17 +22,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Each claim has one device: the variable {@code DEVICE}, whose value is the claim's name. It is
- * described by a CDI specification as upstream's library writes one, in YAML.
+ * A DRA service in which each claim has one device: the variable {@code DEVICE}, set to the claim's
+ * name. It writes a YAML CDI specification like upstream's library does.
  */
 public final class FakeDraService extends DRAPluginImplBase {
     private final Path cdi;
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final Set<String> hanging = ConcurrentHashMap.newKeySet();
-    private volatile String refusal = "";
+    private volatile String error = "";
 
     /**
-     * @param cdi directory for specifications
+     * @param cdi the directory for CDI specifications
      */
     public FakeDraService(Path cdi) {
         this.cdi = cdi;
@@ -43,23 +43,23 @@ public final class FakeDraService extends DRAPluginImplBase {
         return List.copyOf(calls);
     }
 
-    /** Answers no more for a claim. */
+    /** Stops responding for a claim. */
     public void hangOn(String claim) {
         hanging.add(claim);
     }
 
-    /** Answers again for all claims. */
+    /** Resumes responding for all claims. */
     public void recover() {
         hanging.clear();
     }
 
-    /** Refuses to make anything ready; "" to go on. */
-    public void refuse(String why) {
-        refusal = why;
+    /** Fails all preparations with this message; "" to succeed again. */
+    public void failWith(String why) {
+        error = why;
     }
 
-    /** Files that describe devices which are ready. */
-    public List<Path> ready() throws IOException {
+    /** Returns the CDI specifications of the prepared devices. */
+    public List<Path> preparedSpecs() throws IOException {
         try (var files = Files.list(cdi)) {
             return files.toList();
         }
@@ -76,7 +76,7 @@ public final class FakeDraService extends DRAPluginImplBase {
     @Override
     public void nodePrepareResources(
             NodePrepareResourcesRequest request,
-            StreamObserver<NodePrepareResourcesResponse> answer) {
+            StreamObserver<NodePrepareResourcesResponse> observer) {
         var all = NodePrepareResourcesResponse.newBuilder();
         for (var claim : request.getClaimsList()) {
             calls.add("prepare " + claim.getName());
@@ -85,13 +85,13 @@ public final class FakeDraService extends DRAPluginImplBase {
             }
             all.putClaims(claim.getUid(), prepare(claim));
         }
-        answer.onNext(all.build());
-        answer.onCompleted();
+        observer.onNext(all.build());
+        observer.onCompleted();
     }
 
     private NodePrepareResourceResponse prepare(Claim claim) {
-        if (!refusal.isEmpty()) {
-            return NodePrepareResourceResponse.newBuilder().setError(refusal).build();
+        if (!error.isEmpty()) {
+            return NodePrepareResourceResponse.newBuilder().setError(error).build();
         }
         write(
                 specification(claim),
@@ -126,7 +126,7 @@ public final class FakeDraService extends DRAPluginImplBase {
     @Override
     public void nodeUnprepareResources(
             NodeUnprepareResourcesRequest request,
-            StreamObserver<NodeUnprepareResourcesResponse> answer) {
+            StreamObserver<NodeUnprepareResourcesResponse> observer) {
         var all = NodeUnprepareResourcesResponse.newBuilder();
         for (var claim : request.getClaimsList()) {
             calls.add("unprepare " + claim.getName());
@@ -140,7 +140,7 @@ public final class FakeDraService extends DRAPluginImplBase {
             }
             all.putClaims(claim.getUid(), NodeUnprepareResourceResponse.getDefaultInstance());
         }
-        answer.onNext(all.build());
-        answer.onCompleted();
+        observer.onNext(all.build());
+        observer.onCompleted();
     }
 }

@@ -1,2 +1,2 @@
-/** A driver of devices for tests, whose devices are variables. */
+/** A DRA driver for tests, whose devices are environment variables. */
 package dev.kaptan.dra.driver;

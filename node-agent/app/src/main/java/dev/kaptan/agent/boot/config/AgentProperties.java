@@ -14,40 +14,42 @@ import java.util.Map;
 /**
  * Settings of the node agent.
  *
- * @param nodeName under which the node registers; lower case, as a DNS name
- * @param nodeAddress that Pods and others reach the node at; the address of {@code listen} if
- *     absent
- * @param dataDir where volumes and files of Pods lie; must be visible to the engine at this path
+ * @param nodeName name that the node registers with; a lower-case DNS name
+ * @param nodeAddress address at which Pods and other clients reach the node; defaults to the
+ *     address of {@code listen}
+ * @param dataDir directory for Pod volumes and files; must be visible to the container engine at
+ *     the same path
  * @param dockerHost {@code unix:///path} or {@code tcp://host:port}
- * @param containerRuntimeEndpoint {@code unix:///path} of an engine that speaks the CRI and has a
- *     CNI network, such as containerd or CRI-O; takes the place of {@code dockerHost}
- * @param engineDir directory of an engine that Kaptan brings itself, as {@code ./kaptan up} does
- *     where there is no Docker; takes the place of both
- * @param simulated whether containers only seem to run: their Pods get ready, and nothing is
- *     executed; takes the place of every engine
+ * @param containerRuntimeEndpoint {@code unix:///path} of a CRI runtime with a CNI network, such as
+ *     containerd or CRI-O; overrides {@code dockerHost}
+ * @param engineDir directory of Kaptan's bundled container engine, which {@code ./kaptan up} uses
+ *     when Docker is missing; overrides both
+ * @param simulated whether containers are simulated: Pods become ready, but nothing is executed;
+ *     overrides all engine settings
  * @param listen host and port of the kubelet API
- * @param tls the API's certificate and whom it trusts
- * @param allowedClients common names of the certificates that may use the API
- * @param network name of the bridge that Pods of all nodes of this engine share
- * @param clusterCidr range of all Pods: the subnet of the bridge
- * @param nodeLabels beside the well-known ones
- * @param maxPods how many Pods the node takes
- * @param nodesOnEngine how many nodes use the engine; Pods of this one may request its part
- * @param containerLogMaxSize at which a container's log begins a new file; the kubelet's
+ * @param tls serving certificate and client CA of the kubelet API
+ * @param allowedClients common names of the client certificates that may use the API
+ * @param network name of the bridge shared by the Pods of all nodes on this engine
+ * @param clusterCidr Pod CIDR of the cluster, used as the bridge's subnet
+ * @param nodeLabels labels in addition to the well-known ones
+ * @param maxPods maximum number of Pods on the node
+ * @param nodesOnEngine number of nodes that share the engine; this node's Pods may request its
+ *     share
+ * @param containerLogMaxSize size at which a container log is rotated; the kubelet's
  *     containerLogMaxSize in the engine's notation
- * @param containerLogMaxFiles how many files of a container's log are kept
- * @param clusterDns addresses of the cluster's DNS servers; Pods use the node's if absent
- * @param clusterDomain that Services are named below
- * @param hostPortAddress where host ports of Pods listen that name no address: of its own for each
- *     node of one machine; all addresses of the machine if absent
- * @param staticPodPath directory with manifests of Pods that this node runs by itself; {@code
- *     manifests} in {@code dataDir} if absent
- * @param allowedUnsafeSysctls kernel parameters that Pods may set beside the safe ones, such as
- *     {@code net.core.somaxconn} or {@code kernel.msg*}; the kubelet's option of this name
- * @param pullRecordsDir records which credentials pulled each image; agents that share an engine
- *     need the same one. {@code image-pulls} in {@code dataDir} if absent
- * @param toolsDir where {@code ./kaptan up} unpacks {@code nft} and other programs that the host
- *     lacks
+ * @param containerLogMaxFiles number of log files kept per container
+ * @param clusterDns addresses of the cluster DNS servers; Pods use the node's servers if absent
+ * @param clusterDomain DNS domain of Services
+ * @param hostPortAddress listen address for host ports without a hostIP, distinct for each node on
+ *     one host; defaults to all addresses of the host
+ * @param staticPodPath directory with static Pod manifests; defaults to {@code manifests} in {@code
+ *     dataDir}
+ * @param allowedUnsafeSysctls sysctls that Pods may set in addition to the safe ones, such as
+ *     {@code net.core.somaxconn} or {@code kernel.msg*}; same as the kubelet option
+ * @param pullRecordsDir directory that records which credentials pulled each image; agents that
+ *     share an engine must share it. Defaults to {@code image-pulls} in {@code dataDir}
+ * @param toolsDir directory where {@code ./kaptan up} unpacks {@code nft} and other programs that
+ *     the host lacks
  */
 @ConfigurationProperties("kaptan.agent")
 public record AgentProperties(
@@ -80,9 +82,12 @@ public record AgentProperties(
 
     private static final String DNS_NAME = "[a-z0-9]([-a-z0-9.]*[a-z0-9])?";
 
-    /** PEM files: without them anybody on the machine could run commands in every container. */
+    /**
+     * The PEM files for TLS. Without them, any user on the host could run commands in every
+     * container.
+     */
     public record Tls(Path certificate, Path key, Path clientCa) {
-        @SuppressWarnings("ConstantValue") // the binder passes null for what is absent
+        @SuppressWarnings("ConstantValue") // the binder passes null for absent properties
         public Tls {
             require("tls.certificate", certificate != null, "a PEM file");
             require("tls.key", key != null, "a PEM file (PKCS#8)");
@@ -90,7 +95,7 @@ public record AgentProperties(
         }
     }
 
-    @SuppressWarnings("ConstantValue") // the binder passes null for what is absent
+    @SuppressWarnings("ConstantValue") // the binder passes null for absent properties
     public AgentProperties {
         require(
                 "node-name",
@@ -117,8 +122,7 @@ public record AgentProperties(
         require(
                 "allowed-unsafe-sysctls",
                 allowedUnsafeSysctls.stream().allMatch(SysctlAllowlist::isNamespaced),
-                "parameters that each Pod has for itself: kernel.shm*, kernel.msg*, kernel.sem,"
-                        + " fs.mqueue.* and net.*");
+                "namespaced sysctls: kernel.shm*, kernel.msg*, kernel.sem, fs.mqueue.* and net.*");
     }
 
     private static void require(String property, boolean met, String what) {
@@ -128,7 +132,7 @@ public record AgentProperties(
         }
     }
 
-    /** Of the engine that speaks the CRI. */
+    /** Returns the socket of the CRI runtime, or null if none is configured. */
     public @Nullable Path criSocket() {
         return containerRuntimeEndpoint == null
                 ? null
@@ -147,7 +151,7 @@ public record AgentProperties(
         return Integer.parseInt(listen.substring(listen.lastIndexOf(':') + 1));
     }
 
-    /** Where others reach the node. */
+    /** Returns the address at which clients reach the node. */
     public String address() {
         return nodeAddress == null ? listenHost() : nodeAddress;
     }

@@ -8,10 +8,10 @@ import java.nio.file.Path;
 /**
  * Settings for CSI drivers.
  *
- * @param kubeletDir what Pods of this node see as {@code /var/lib/kubelet}; {@code kubelet} in the
- *     agent's data directory if absent. Drivers that work in the host's own view of its files, such
- *     as those that call {@code nsenter}, need {@code /var/lib/kubelet} itself, which only one node
- *     of a machine can have
+ * @param kubeletDir directory that this node's Pods see as {@code /var/lib/kubelet}; defaults to
+ *     {@code kubelet} in the agent's data directory. Drivers that work in the host's mount
+ *     namespace, for example through {@code nsenter}, need {@code /var/lib/kubelet} itself, which
+ *     only one node per host can use
  */
 @ConfigurationProperties("kaptan.agent.csi")
 public record CsiProperties(@Nullable Path kubeletDir) {}

@@ -9,14 +9,13 @@ import java.util.List;
 /**
  * Settings for devices of ResourceClaims.
  *
- * @param cdiSpecDirs directories with CDI specifications, for engines that do not read them
- *     themselves; a later one wins over an earlier one. {@code /etc/cdi} and {@code /var/run/cdi}
- *     if absent
+ * @param cdiSpecDirs directories with CDI specifications, for engines without native CDI support;
+ *     later directories take precedence. Defaults to {@code /etc/cdi} and {@code /var/run/cdi}
  */
 @ConfigurationProperties("kaptan.agent.devices")
 public record DeviceProperties(@Nullable List<Path> cdiSpecDirs) {
 
-    /** Those of every engine that reads specifications itself, unless others are set. */
+    /** Returns the configured directories, or the defaults of engines with native CDI support. */
     public List<Path> specifications() {
         return cdiSpecDirs == null
                 ? List.of(Path.of("/etc/cdi"), Path.of("/var/run/cdi"))

@@ -8,19 +8,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import java.time.Duration;
 
 /**
- * When the agent makes room on its node: the kubelet's settings, under nearly the same names, with
- * its defaults.
+ * Eviction and image garbage collection settings, with nearly the kubelet's names and with its
+ * defaults.
  *
- * @param evictionHard what must be left, or else Pods go at once; empty for never
- * @param evictionSoft what may be missing for {@code evictionSoftGracePeriod}
- * @param evictionMinimumReclaim how much more than a threshold there must be before pressure counts
- *     as gone, such as {@code nodefs.available=500Mi,imagefs.available=2Gi}
- * @param evictionMaxPodGracePeriod that Pods get because of {@code evictionSoft}
- * @param evictionPressureTransitionPeriod how long the Node shows pressure after it has gone
- * @param imageGcHighThresholdPercent of the images' disk, from which on unused ones are removed;
- *     100 for only when Pods would have to go
- * @param imageGcLowThresholdPercent down to which they are
- * @param imageMinimumGcAge that unused images reach in any case
+ * @param evictionHard thresholds below which Pods are evicted immediately; empty to disable
+ * @param evictionSoft thresholds that may be crossed for up to {@code evictionSoftGracePeriod}
+ * @param evictionMinimumReclaim the margin above a threshold that ends the pressure, such as {@code
+ *     nodefs.available=500Mi,imagefs.available=2Gi}
+ * @param evictionMaxPodGracePeriod the grace period of Pods evicted for {@code evictionSoft}
+ * @param evictionPressureTransitionPeriod how long the Node keeps reporting pressure after it has
+ *     ended
+ * @param imageGcHighThresholdPercent usage of the image file system at which unused images are
+ *     removed; 100 to remove them only to avoid evictions
+ * @param imageGcLowThresholdPercent usage down to which images are removed
+ * @param imageMinimumGcAge minimum age of an unused image before it is removed
  */
 @ConfigurationProperties("kaptan.agent.room")
 public record EvictionProperties(

@@ -8,25 +8,26 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * Settings of the host's service proxy. Of several agents on one host one has it.
+ * Settings of the host's service proxy. Only one of several agents on a host runs it.
  *
- * @param enabled needs the command {@code nft}, and root or a Docker engine
- * @param table name of the nftables table that holds the rules; clusters on one host need one each
- * @param serviceCidr range of the Services' own addresses, as the gateway has it
- * @param loadBalancerCidr range that Services of type LoadBalancer get an address from, as the
- *     controllers have it; null leaves its routes to others
- * @param dnsAddress of the cluster's DNS Service, at which the host's own server answers where the
- *     Service has no endpoints
- * @param nodes that this host has; the agent's own if none is named
- * @param kubeconfig of a user who may read what the agent may not, the Pods of other nodes among
- *     it; without one the host enforces no NetworkPolicies
- * @param otherMachines whether the cluster has nodes on other machines, to whose Pods routes are
- *     kept; takes a {@code kubeconfig} that may read Nodes
- * @param allowExternalTraffic whether new connections from other interfaces than the Pod bridge
+ * @param enabled requires the {@code nft} command, and root or a Docker engine
+ * @param table name of the nftables table with the rules; must differ between clusters on one host
+ * @param serviceCidr range of cluster IPs, as configured in the gateway
+ * @param loadBalancerCidr address range for LoadBalancer Services, as configured in the
+ *     controllers; null to leave its routes unmanaged
+ * @param dnsAddress address of the cluster DNS Service; the host's own server responds there while
+ *     the Service has no endpoints
+ * @param nodes the nodes on this host; defaults to the agent's own
+ * @param kubeconfig credentials that may read more than the agent, including the Pods of other
+ *     nodes; without them the host enforces no NetworkPolicies
+ * @param otherMachines whether the cluster has nodes on other hosts, whose Pods need routes;
+ *     requires a {@code kubeconfig} that may read Nodes
+ * @param allowExternalTraffic whether new connections from interfaces other than the Pod bridge
  *     reach Pods, Services, node ports and host ports; implied by {@code otherMachines}
- * @param inContainer whether the agent itself runs in a container, which has the host's network:
- *     the host is then changed through the engine, and is as before once the agent has ended
- * @param readsSecrets whether that user may read Secrets; else Ingresses are served without HTTPS
+ * @param inContainer whether the agent runs in a container on the host network; it then configures
+ *     the host through the engine and reverts the changes on exit
+ * @param readsSecrets whether the {@code kubeconfig} user may read Secrets; otherwise Ingresses are
+ *     served without HTTPS
  */
 @ConfigurationProperties("kaptan.agent.service-proxy")
 public record ServiceProxyProperties(

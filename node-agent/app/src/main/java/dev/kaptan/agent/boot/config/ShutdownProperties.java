@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What becomes of Pods when the agent stops: by default they go on, and the next agent adopts them.
+ * Graceful node shutdown settings. By default Pods keep running when the agent stops, and the next
+ * agent adopts them.
  *
- * @param gracePeriod how long all Pods have to end before the machine goes down; zero to leave them
- *     to the container engine. The kubelet's {@code shutdownGracePeriod}
- * @param gracePeriodCriticalPods the part of it for critical Pods, which end last
- * @param gracePeriodByPodPriority in place of both: periods by the least priority of their Pods
- * @param onEveryStop whether Pods end with the agent's process, too, though the machine stays up
+ * @param gracePeriod total time for Pods to terminate before the host shuts down; zero to leave
+ *     them to the container engine. The kubelet's {@code shutdownGracePeriod}
+ * @param gracePeriodCriticalPods the part of it reserved for critical Pods, which terminate last
+ * @param gracePeriodByPodPriority alternative to both: grace periods by minimum Pod priority
+ * @param onEveryStop whether Pods also terminate when the agent process exits while the host stays
+ *     up
  */
 @ConfigurationProperties("kaptan.agent.shutdown")
 public record ShutdownProperties(
@@ -32,8 +34,8 @@ public record ShutdownProperties(
                 || gracePeriodCriticalPods.isNegative()
                 || gracePeriodCriticalPods.compareTo(gracePeriod) > 0) {
             throw new IllegalArgumentException(
-                    "set kaptan.agent.shutdown.grace-period to at least the"
-                            + " grace-period-critical-pods, which is a part of it");
+                    "set kaptan.agent.shutdown.grace-period to at least grace-period-critical-pods,"
+                            + " which it includes");
         }
         if (!gracePeriodByPodPriority.isEmpty() && !gracePeriod.isZero()) {
             throw new IllegalArgumentException(
@@ -48,7 +50,7 @@ public record ShutdownProperties(
                 : new ShutdownGracePeriods(new TreeMap<>(gracePeriodByPodPriority));
     }
 
-    public HostShutdownDetector machine() {
+    public HostShutdownDetector shutdownDetector() {
         return onEveryStop ? HostShutdownDetector::byProcess : HostShutdownDetector::bySystemd;
     }
 }

@@ -20,26 +20,27 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * What dashboards read of {@code /metrics/cadvisor}, under cAdvisor's names. Figures of the network
- * belong to Pods; those on the host's network have none of their own.
+ * Renders {@code /metrics/cadvisor} with cAdvisor's metric names. Network metrics are reported per
+ * Pod, except for Pods on the host network.
  */
 public final class CadvisorMetrics {
 
     private static final double NANOS = 1e9;
 
     /**
-     * A container that runs.
+     * The usage of a running container.
      *
-     * @param details null where the kernel's files are not seen
+     * @param details null if the kernel's files are not accessible
      */
-    public record ContainerSample(Container container, ContainerUsage usage, @Nullable ExtendedContainerStats details) {}
+    public record ContainerSample(
+            Container container, ContainerUsage usage, @Nullable ExtendedContainerStats details) {}
 
     private final PrometheusTextWriter text = new PrometheusTextWriter();
     private final List<ContainerSample> containers;
     private final Map<Sandbox, ContainerSample> networks = new LinkedHashMap<>();
 
     /**
-     * @param sandboxes of the Pods by their uids
+     * @param sandboxes the Pod sandboxes by Pod UID
      */
     public CadvisorMetrics(List<ContainerSample> containers, Map<String, Sandbox> sandboxes) {
         this.containers = containers;
@@ -72,28 +73,28 @@ public final class CadvisorMetrics {
         network("transmit_packets", each -> each.sent().packets());
         network("transmit_errors", each -> each.sent().errors());
         network("transmit_packets_dropped", each -> each.sent().dropped());
-        machine("machine_cpu_cores", Runtime.getRuntime().availableProcessors());
-        machine("machine_memory_bytes", HostMemory.bytes());
+        hostGauge("machine_cpu_cores", Runtime.getRuntime().availableProcessors());
+        hostGauge("machine_memory_bytes", HostMemory.bytes());
         return text.toString();
     }
 
-    private void machine(String name, double value) {
-        text.head(name, "gauge");
+    private void hostGauge(String name, double value) {
+        text.header(name, "gauge");
         text.sample(name, "", value, null);
     }
 
     private void counter(String name, ToDoubleFunction<ContainerUsage> amount) {
-        text.head(name, "counter");
+        text.header(name, "counter");
         containers.forEach(each -> sample(name, each, "", amount.applyAsDouble(each.usage())));
     }
 
     private void usage(String name, ToLongFunction<ContainerUsage> amount) {
-        text.head(name, "gauge");
+        text.header(name, "gauge");
         containers.forEach(each -> sample(name, each, "", amount.applyAsLong(each.usage())));
     }
 
     private void details(String name, ToLongFunction<ExtendedContainerStats> amount) {
-        text.head(name, "gauge");
+        text.header(name, "gauge");
         for (var each : containers) {
             if (each.details() != null) {
                 sample(name, each, "", amount.applyAsLong(each.details()));
@@ -102,7 +103,7 @@ public final class CadvisorMetrics {
     }
 
     private void limit(String name, ToDoubleFunction<CpuThrottling> amount) {
-        text.head(name, "counter");
+        text.header(name, "counter");
         for (var each : containers) {
             var throttling = each.details() == null ? null : each.details().throttling();
             if (throttling != null) {
@@ -112,7 +113,7 @@ public final class CadvisorMetrics {
     }
 
     private void disks(String name, ToLongFunction<DiskIoStats> amount) {
-        text.head(name, "counter");
+        text.header(name, "counter");
         for (var each : containers) {
             if (each.details() != null) {
                 for (var disk : each.details().disks()) {
@@ -124,32 +125,32 @@ public final class CadvisorMetrics {
 
     private void network(String what, ToLongFunction<InterfaceStats> amount) {
         var name = "container_network_" + what + "_total";
-        text.head(name, "counter");
-        networks.forEach((sandbox, seen) -> {
-            if (seen.details() != null) {
-                for (var device : seen.details().interfaces()) {
+        text.header(name, "counter");
+        networks.forEach((sandbox, containerSample) -> {
+            if (containerSample.details() != null) {
+                for (var device : containerSample.details().interfaces()) {
                     text.sample(
                             name,
                             labels(sandbox, device.name()),
                             amount.applyAsLong(device),
-                            seen.usage().at());
+                            containerSample.usage().at());
                 }
             }
         });
     }
 
-    private void sample(String name, ContainerSample seen, String device, double value) {
-        Instant at = seen.usage().at();
-        text.sample(name, labels(seen.container(), device), value, at);
+    private void sample(String name, ContainerSample containerSample, String device, double value) {
+        Instant at = containerSample.usage().at();
+        text.sample(name, labels(containerSample.container(), device), value, at);
     }
 
-    /** A label without a value is as good as none. */
+    /** An empty label value is equivalent to an absent label. */
     private static String labels(Container container, String device) {
         var pod = container.pod();
         return PrometheusTextWriter.labels(
                 "container", container.name(),
                 "device", device,
-                "id", group(pod, container.id()),
+                "id", cgroupPath(pod, container.id()),
                 "image", container.imageReference(),
                 "name", container.id(),
                 "namespace", pod.namespace(),
@@ -160,7 +161,7 @@ public final class CadvisorMetrics {
         var pod = sandbox.pod();
         return PrometheusTextWriter.labels(
                 "container", "",
-                "id", group(pod, sandbox.id()),
+                "id", cgroupPath(pod, sandbox.id()),
                 "image", "",
                 "interface", device,
                 "name", sandbox.id(),
@@ -168,7 +169,7 @@ public final class CadvisorMetrics {
                 "pod", pod.name());
     }
 
-    private static String group(PodIdentity pod, String id) {
+    private static String cgroupPath(PodIdentity pod, String id) {
         return "/kubepods/pod%s/%s".formatted(pod.uid(), id);
     }
 }

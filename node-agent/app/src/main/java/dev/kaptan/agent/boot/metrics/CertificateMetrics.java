@@ -21,8 +21,8 @@ import java.util.Base64;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How long the node's certificates last, and how often they could not be renewed, under upstream's
- * names. Whoever starts the agent renews them, and starts it again with new ones.
+ * Exposes the remaining lifetime and the renewal failures of the node's certificates under
+ * upstream's metric names. The agent's launcher renews the certificates and restarts the agent.
  */
 public final class CertificateMetrics implements MeterBinder {
 
@@ -33,8 +33,8 @@ public final class CertificateMetrics implements MeterBinder {
     private final AtomicLong servingErrors = new AtomicLong();
 
     /**
-     * @param client how the agent reaches the API server
-     * @param serving PEM file of the certificate that it shows to others
+     * @param client the agent's API client configuration
+     * @param serving PEM file of the serving certificate
      */
     public CertificateMetrics(Config client, Path serving, InstantSource clock) {
         this.client = client;
@@ -42,15 +42,18 @@ public final class CertificateMetrics implements MeterBinder {
         this.clock = clock;
     }
 
-    public void clientNotRenewed() {
+    public void recordClientRenewalFailure() {
         clientErrors.incrementAndGet();
     }
 
-    public void servingNotRenewed() {
+    public void recordServingRenewalFailure() {
         servingErrors.incrementAndGet();
     }
 
-    /** Upstream's counters have no {@code _total}, which Prometheus' library gives to all. */
+    /**
+     * Uses gauges: upstream's counters lack the {@code _total} suffix that the Prometheus library
+     * adds.
+     */
     @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder(
@@ -61,18 +64,20 @@ public final class CertificateMetrics implements MeterBinder {
         Gauge.builder("kubelet.server.expiration.renew.errors", servingErrors::get)
                 .description("Counter of certificate renewal errors")
                 .register(registry);
-        timeLeft(registry, "client", end(clientCertificate()));
-        timeLeft(registry, "server", end(read(serving)));
+        registerTtlGauge(registry, "client", expiry(clientCertificate()));
+        registerTtlGauge(registry, "server", expiry(read(serving)));
     }
 
-    private void timeLeft(MeterRegistry registry, String whose, @Nullable Instant end) {
+    private void registerTtlGauge(MeterRegistry registry, String whose, @Nullable Instant end) {
         Gauge.builder(
                         "kubelet.certificate.manager." + whose + ".ttl.seconds",
                         () ->
                                 end == null
                                         ? Double.POSITIVE_INFINITY
                                         : Duration.between(clock.instant(), end).toSeconds())
-                .description("Seconds until the certificate ends; infinite without one")
+                .description(
+                        "Seconds until the certificate expires; infinite if there is no"
+                                + " certificate")
                 .register(registry);
     }
 
@@ -93,7 +98,7 @@ public final class CertificateMetrics implements MeterBinder {
         }
     }
 
-    private static @Nullable Instant end(byte @Nullable [] pem) {
+    private static @Nullable Instant expiry(byte @Nullable [] pem) {
         try {
             return pem != null
                             && CertificateFactory.getInstance("X.509")

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts and times what an engine does, under the kubelet's {@code kubelet_runtime_operations_*}.
+ * Counts and times container runtime calls as the kubelet's {@code kubelet_runtime_operations_*}.
  */
 public final class InstrumentedRuntime {
 
     private static final String METER = "kubelet.runtime.operations";
 
-    /** Methods by the kubelet's {@code operation_type}. */
+    /** Maps method names to the kubelet's {@code operation_type} label. */
     private static final Map<String, String> TYPES =
             Map.ofEntries(
                     Map.entry("info", "status"),
@@ -65,7 +65,8 @@ public final class InstrumentedRuntime {
     }
 
     private static @Nullable Object timed(
-            MeterRegistry registry, String type, RuntimeProxyFactory.Invocation call) throws Throwable {
+            MeterRegistry registry, String type, RuntimeProxyFactory.Invocation call)
+            throws Throwable {
         long start = System.nanoTime();
         registry.counter(METER, "operation_type", type).increment();
         var errors = registry.counter(METER + ".errors", "operation_type", type);

@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
-/** The kubelet's meters that dashboards know. */
+/** Registers the standard kubelet metrics that dashboards use. */
 public final class KubeletMetrics implements MeterBinder {
     private final String node;
     private final NodePodSource pods;
@@ -34,7 +34,7 @@ public final class KubeletMetrics implements MeterBinder {
                 .register(registry);
         Gauge.builder("kubelet.running.containers", view, KubeletMetrics::runningContainers)
                 .tag("container_state", "running")
-                .description("Containers that run")
+                .description("Running containers")
                 .register(registry);
     }
 

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Looks at the engine under the names of the kubelet's Pod lifecycle event generator: {@code
- * kubelet_pleg_relist_*}. An idle node looks once a minute, where upstream's looks every second.
+ * Records relists under the names of the kubelet's Pod lifecycle event generator: {@code
+ * kubelet_pleg_relist_*}. An idle node relists once a minute; upstream relists every second.
  */
 public final class PlegMetrics implements Consumer<Duration> {
 
@@ -31,9 +31,9 @@ public final class PlegMetrics implements Consumer<Duration> {
 
     public PlegMetrics(MeterRegistry registry) {
         this.durations =
-                timer(registry, "kubelet.pleg.relist.duration", "Time to look at all containers");
+                timer(registry, "kubelet.pleg.relist.duration", "Time to relist all containers");
         this.intervals =
-                timer(registry, "kubelet.pleg.relist.interval", "Time between two such looks");
+                timer(registry, "kubelet.pleg.relist.interval", "Interval between two relists");
     }
 
     private static Timer timer(MeterRegistry registry, String name, String description) {

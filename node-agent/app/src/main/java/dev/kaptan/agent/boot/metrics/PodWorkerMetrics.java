@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Times each round of work on a Pod, under the kubelet's {@code kubelet_pod_worker_duration_*}. */
-public record PodWorkerMetrics(PodTracer trace, Timer rounds) implements PodTracer {
+/** Times each Pod sync as the kubelet's {@code kubelet_pod_worker_duration_*}. */
+public record PodWorkerMetrics(PodTracer trace, Timer syncTimer) implements PodTracer {
 
     private static final Duration[] BUCKETS = {
         Duration.ofMillis(5),
@@ -24,7 +24,7 @@ public record PodWorkerMetrics(PodTracer trace, Timer rounds) implements PodTrac
         Duration.ofSeconds(30)
     };
 
-    private static final Duration[] STARTS = {
+    private static final Duration[] START_BUCKETS = {
         Duration.ofMillis(500),
         Duration.ofSeconds(1),
         Duration.ofSeconds(2),
@@ -40,34 +40,34 @@ public record PodWorkerMetrics(PodTracer trace, Timer rounds) implements PodTrac
         return new PodWorkerMetrics(
                 trace,
                 Timer.builder("kubelet.pod.worker.duration")
-                        .description("Time of a round of work on a Pod")
+                        .description("Time to sync a Pod")
                         .tag("operation_type", "sync")
                         .serviceLevelObjectives(BUCKETS)
                         .register(registry));
     }
 
     /** The kubelet's {@code kubelet_pod_start_duration_seconds}. */
-    public static Timer starts(MeterRegistry registry) {
+    public static Timer startTimer(MeterRegistry registry) {
         return Timer.builder("kubelet.pod.start.duration")
-                .description("Time from the first sight of a Pod until it runs")
-                .serviceLevelObjectives(STARTS)
+                .description("Time from first seeing a Pod until it is running")
+                .serviceLevelObjectives(START_BUCKETS)
                 .register(registry);
     }
 
     @Override
-    public <T extends @Nullable Object, X extends Throwable> T of(
-            TracedPod pod, String name, TracedOperation<T, X> work) throws X {
+    public <T extends @Nullable Object, X extends Throwable> T trace(
+            TracedPod pod, String name, TracedOperation<T, X> tracedOperation) throws X {
         long start = System.nanoTime();
         try {
-            return trace.of(pod, name, work);
+            return trace.trace(pod, name, tracedOperation);
         } finally {
-            rounds.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
+            syncTimer.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
         }
     }
 
     @Override
-    public <T extends @Nullable Object, X extends Throwable> T part(String name, TracedOperation<T, X> work)
-            throws X {
-        return trace.part(name, work);
+    public <T extends @Nullable Object, X extends Throwable> T traceChild(
+            String name, TracedOperation<T, X> tracedOperation) throws X {
+        return trace.traceChild(name, tracedOperation);
     }
 }

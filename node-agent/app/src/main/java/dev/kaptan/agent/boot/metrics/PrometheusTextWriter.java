@@ -4,13 +4,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 
-/** Writes Prometheus' text format, with the times of the samples. */
+/** Writes the Prometheus text format, with sample timestamps. */
 final class PrometheusTextWriter {
 
     private final StringBuilder text = new StringBuilder();
 
-    /** Begins a metric; its samples follow. */
-    void head(String name, String type) {
+    /** Writes the TYPE line of a metric; its samples follow. */
+    void header(String name, String type) {
         text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
     }
 
@@ -27,9 +27,9 @@ final class PrometheusTextWriter {
     }
 
     /**
-     * Labels in braces.
+     * Formats labels in braces.
      *
-     * @param pairs name, value, name, value...
+     * @param pairs alternating names and values
      */
     static String labels(String... pairs) {
         var labels = new StringBuilder("{");
@@ -40,7 +40,7 @@ final class PrometheusTextWriter {
         return labels.append('}').toString();
     }
 
-    /** Containers may name their network's interfaces as they like. */
+    /** Containers can give their network interfaces arbitrary names. */
     private static String escaped(String value) {
         return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }

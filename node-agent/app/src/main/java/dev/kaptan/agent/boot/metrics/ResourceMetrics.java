@@ -13,8 +13,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * The text of {@code /metrics/resource}, with upstream's names and times: metrics-server counts no
- * container whose start it does not know.
+ * Renders {@code /metrics/resource} with upstream's names and timestamps: metrics-server ignores
+ * containers without a start time.
  */
 public final class ResourceMetrics {
     private static final double NANOS = 1e9;
@@ -34,28 +34,28 @@ public final class ResourceMetrics {
     private String of(HostUsage host, Instant now) {
         each("container_cpu_usage_seconds_total", "counter", use -> use.cpuNanos() / NANOS);
         each("container_memory_working_set_bytes", "gauge", ContainerUsage::memoryWorkingSetBytes);
-        text.head("container_start_time_seconds", "gauge");
+        text.header("container_start_time_seconds", "gauge");
         usages.keySet().forEach(this::start);
-        text.head("node_cpu_usage_seconds_total", "counter");
+        text.header("node_cpu_usage_seconds_total", "counter");
         text.sample("node_cpu_usage_seconds_total", "", host.cpuNanos() / NANOS, now);
-        text.head("node_memory_working_set_bytes", "gauge");
+        text.header("node_memory_working_set_bytes", "gauge");
         text.sample("node_memory_working_set_bytes", "", host.memoryWorkingSetBytes(), now);
-        text.head("pod_cpu_usage_seconds_total", "counter");
+        text.header("pod_cpu_usage_seconds_total", "counter");
         byPod(ContainerUsage::cpuNanos)
                 .forEach((pod, nanos) ->
                         text.sample(
                                 "pod_cpu_usage_seconds_total", labels(pod), nanos / NANOS, now));
-        text.head("pod_memory_working_set_bytes", "gauge");
+        text.header("pod_memory_working_set_bytes", "gauge");
         byPod(ContainerUsage::memoryWorkingSetBytes)
                 .forEach((pod, bytes) ->
                         text.sample("pod_memory_working_set_bytes", labels(pod), bytes, now));
-        text.head("resource_scrape_error", "gauge");
+        text.header("resource_scrape_error", "gauge");
         text.sample("resource_scrape_error", "", 0, null);
         return text.toString();
     }
 
     private void each(String name, String type, ToDoubleFunction<ContainerUsage> amount) {
-        text.head(name, type);
+        text.header(name, type);
         usages.forEach((container, usage) ->
                 text.sample(name, labels(container), amount.applyAsDouble(usage), usage.at()));
     }

@@ -8,30 +8,30 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 
-/** An engine whose calls something else sees. */
+/** Creates container runtime proxies that pass every call through an interceptor. */
 final class RuntimeProxyFactory {
 
-    /** A call of a method of the engine, which may answer nothing. */
+    /** An invocation of a runtime method; the result may be null. */
     @FunctionalInterface
     interface Invocation {
         @Nullable Object run() throws Throwable;
     }
 
-    /** Makes a call, and has it back with its answer. */
+    /** Intercepts a runtime call: runs the invocation and returns its result. */
     @FunctionalInterface
     interface Interceptor {
-        @Nullable Object see(String method, Invocation call) throws Throwable;
+        @Nullable Object intercept(String method, Invocation invocation) throws Throwable;
     }
 
     private RuntimeProxyFactory() {}
 
-    static ContainerRuntime of(ContainerRuntime runtime, Interceptor observer) {
+    static ContainerRuntime of(ContainerRuntime runtime, Interceptor interceptor) {
         return (ContainerRuntime)
                 Proxy.newProxyInstance(
                         ContainerRuntime.class.getClassLoader(),
                         new Class<?>[] {ContainerRuntime.class},
                         (_, method, arguments) ->
-                                observer.see(
+                                interceptor.intercept(
                                         method.getName(), () -> call(runtime, method, arguments)));
     }
 

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Upstream's {@code volume_manager_total_volumes}, counted when somebody asks. The volumes of a Pod
- * are all there before it gets its sandbox.
+ * Computes upstream's {@code volume_manager_total_volumes} on each scrape. All volumes of a Pod are
+ * set up before its sandbox is created.
  */
 public final class TotalVolumesCollector implements MultiCollector {
 
@@ -30,8 +30,8 @@ public final class TotalVolumesCollector implements MultiCollector {
     private final Function<Volume, String> type;
 
     /**
-     * @param pods of this node
-     * @param type of a volume, as {@code PodVolumes.type}
+     * @param pods the Pods of this node
+     * @param type returns a volume's type, like {@code PodVolumes.type}
      */
     public TotalVolumesCollector(
             Supplier<? extends Collection<Pod>> pods,
@@ -49,7 +49,7 @@ public final class TotalVolumesCollector implements MultiCollector {
                         .name("volume_manager_total_volumes")
                         .help("Number of volumes in Volume Manager");
         add(gauge, "actual_state_of_world", pod -> view.of(PodAccessors.uid(pod)).runsAnything());
-        add(gauge, "desired_state_of_world", pod -> !PodAccessors.terminal(pod));
+        add(gauge, "desired_state_of_world", pod -> !PodAccessors.isTerminal(pod));
         return MetricSnapshots.of(gauge.build());
     }
 
@@ -58,7 +58,7 @@ public final class TotalVolumesCollector implements MultiCollector {
         pods.get().stream()
                 .filter(counts)
                 .flatMap(pod -> pod.getSpec().getVolumes().stream())
-                .forEach(volume -> byType.merge(known(volume), 1, Integer::sum));
+                .forEach(volume -> byType.merge(typeOf(volume), 1, Integer::sum));
         for (Map.Entry<String, Integer> each : byType.entrySet()) {
             gauge.dataPoint(
                     GaugeDataPointSnapshot.builder()
@@ -68,7 +68,7 @@ public final class TotalVolumesCollector implements MultiCollector {
         }
     }
 
-    private String known(Volume volume) {
+    private String typeOf(Volume volume) {
         try {
             return type.apply(volume);
         } catch (PodConfigException unsupported) {

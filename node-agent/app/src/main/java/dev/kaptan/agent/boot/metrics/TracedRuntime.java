@@ -8,13 +8,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Notes what an engine does for a Pod in the Pod's trace. */
+/** Records container runtime calls as spans in the Pod's trace. */
 public final class TracedRuntime {
 
-    /**
-     * Methods by the call of the CRI that does the same, after which upstream's spans are named.
-     */
-    private static final Map<String, String> NAMES =
+    /** Maps method names to the equivalent CRI calls, which name upstream's spans. */
+    private static final Map<String, String> SPAN_NAMES =
             Map.of(
                     "runSandbox", "runtime.v1.RuntimeService/RunPodSandbox",
                     "stopSandbox", "runtime.v1.RuntimeService/StopPodSandbox",
@@ -29,20 +27,20 @@ public final class TracedRuntime {
         return RuntimeProxyFactory.of(
                 runtime,
                 (method, call) -> {
-                    String name = NAMES.get(method);
-                    return name == null ? call.run() : noted(trace, name, call);
+                    String name = SPAN_NAMES.get(method);
+                    return name == null ? call.run() : traced(trace, name, call);
                 });
     }
 
-    private static @Nullable Object noted(PodTracer trace, String name, RuntimeProxyFactory.Invocation call)
-            throws Throwable {
-        var answer = new AtomicReference<@Nullable Object>();
-        trace.part(
+    private static @Nullable Object traced(
+            PodTracer trace, String name, RuntimeProxyFactory.Invocation call) throws Throwable {
+        var response = new AtomicReference<@Nullable Object>();
+        trace.traceChild(
                 name,
                 () -> {
-                    answer.set(call.run());
+                    response.set(call.run());
                     return name;
                 });
-        return answer.get();
+        return response.get();
     }
 }

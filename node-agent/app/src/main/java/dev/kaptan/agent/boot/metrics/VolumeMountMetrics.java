@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.Timer;
 
 import java.time.Duration;
 
-/** Upstream's {@code storage_operation_duration_seconds}, of volumes that are made or updated. */
+/** Records upstream's {@code storage_operation_duration_seconds} for volume setups and updates. */
 public record VolumeMountMetrics(MeterRegistry registry) implements VolumeOperationListener {
 
     private static final Duration[] BUCKETS = {
@@ -21,9 +21,9 @@ public record VolumeMountMetrics(MeterRegistry registry) implements VolumeOperat
     };
 
     @Override
-    public void tried(String plugin, Duration took, boolean succeeded) {
+    public void onAttempt(String plugin, Duration took, boolean succeeded) {
         Timer.builder("storage.operation.duration")
-                .description("Time to make a volume")
+                .description("Time to set up a volume")
                 .tag("migrated", "false")
                 .tag("operation_name", "volume_mount")
                 .tag("status", succeeded ? "success" : "fail-unknown")

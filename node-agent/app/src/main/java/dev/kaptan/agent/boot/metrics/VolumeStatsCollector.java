@@ -20,15 +20,16 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The kubelet's {@code kubelet_volume_stats_*}, which dashboards and alerts read. Micrometer has no
- * gauges that come and go with what they measure.
+ * Exports the kubelet's {@code kubelet_volume_stats_*} metrics. Micrometer has no gauges that
+ * appear and disappear with the measured object.
  */
 public final class VolumeStatsCollector implements MultiCollector {
 
-    /** One of upstream's gauges. */
-    private record VolumeGauge(String name, String help, Function<VolumeStats, @Nullable Long> of) {}
+    /** The definition of one {@code kubelet_volume_stats_*} gauge. */
+    private record VolumeGauge(
+            String name, String help, Function<VolumeStats, @Nullable Long> of) {}
 
-    private static final List<VolumeGauge> FIGURES =
+    private static final List<VolumeGauge> GAUGES =
             List.of(
                     new VolumeGauge(
                             "capacity_bytes",
@@ -64,12 +65,12 @@ public final class VolumeStatsCollector implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
         var each = new LinkedHashMap<ObjectKey, PvcStats>(); // several Pods may share a claim
-        for (var measured : claims.look()) {
-            each.putIfAbsent(new ObjectKey(measured.namespace(), measured.claim()), measured);
+        for (var pvcStats : claims.snapshot()) {
+            each.putIfAbsent(new ObjectKey(pvcStats.namespace(), pvcStats.claim()), pvcStats);
         }
         var all = MetricSnapshots.builder();
-        for (var figure : FIGURES) {
-            var gauge = gauge(figure, each.values());
+        for (var volumeGauge : GAUGES) {
+            var gauge = gauge(volumeGauge, each.values());
             if (!gauge.getDataPoints().isEmpty()) {
                 all.metricSnapshot(gauge);
             }
@@ -77,13 +78,13 @@ public final class VolumeStatsCollector implements MultiCollector {
         return all.build();
     }
 
-    private static GaugeSnapshot gauge(VolumeGauge figure, Collection<PvcStats> claims) {
+    private static GaugeSnapshot gauge(VolumeGauge volumeGauge, Collection<PvcStats> claims) {
         var gauge =
                 GaugeSnapshot.builder()
-                        .name("kubelet_volume_stats_" + figure.name())
-                        .help(figure.help());
+                        .name("kubelet_volume_stats_" + volumeGauge.name())
+                        .help(volumeGauge.help());
         for (var claim : claims) {
-            var value = figure.of().apply(claim.stats());
+            var value = volumeGauge.of().apply(claim.stats());
             if (value != null) {
                 gauge.dataPoint(
                         GaugeDataPointSnapshot.builder()
@@ -100,7 +101,7 @@ public final class VolumeStatsCollector implements MultiCollector {
         return gauge.build();
     }
 
-    /** As {@code volume} of a Pod in {@code /stats/summary}. */
+    /** Renders an entry of a Pod's {@code volume} list in {@code /stats/summary}. */
     public static Map<String, Object> summary(PvcStats claim) {
         var shown = new LinkedHashMap<String, Object>();
         var stats = claim.stats();

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 
 /**
- * Reads what the agent itself may not. It connects when it is asked for the first time: most
- * clusters never need it.
+ * Informers for objects that the agent's own user may not read. Connects on first use, because most
+ * clusters never need them.
  */
 final class ClusterWideInformers implements AutoCloseable {
 

@@ -45,7 +45,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a host does for the network of its Pods: Services, NetworkPolicyRuleSource, Ingresses and names.
+ * The per-host networking components for Pods: service proxy, NetworkPolicyRuleSource, Ingresses
+ * and DNS.
  */
 public final class HostNetworkServices implements PodNetworkRules, AutoCloseable {
 
@@ -56,20 +57,20 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     private final NetworkRulesGate enforcement;
     private final String dnsAddress;
 
-    /** In the order in which they end. */
-    private final List<AutoCloseable> parts;
+    /** In shutdown order. */
+    private final List<AutoCloseable> closeables;
 
     private HostNetworkServices(
             ServiceProxy proxy,
             @Nullable NetworkPolicyRuleSource policies,
             NetworkRulesGate enforcement,
             String dnsAddress,
-            List<AutoCloseable> parts) {
+            List<AutoCloseable> closeables) {
         this.proxy = proxy;
         this.policies = policies;
         this.enforcement = enforcement;
         this.dnsAddress = dnsAddress;
-        this.parts = parts;
+        this.closeables = closeables;
     }
 
     static HostNetworkServices start(
@@ -102,7 +103,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                                 agent.dataDir().resolve("host"),
                                 agent.toolsDir());
         var host = engine == null ? HostRulesCleaner.localHost(agent.toolsDir()) : engine;
-        var node = informers.of(WatchedResource.of(Node.class, "metadata.name=" + agent.nodeName()));
+        var node =
+                informers.of(WatchedResource.of(Node.class, "metadata.name=" + agent.nodeName()));
         var kubeconfig = properties.kubeconfig();
         var view = kubeconfig == null ? null : new ClusterWideInformers(kubeconfig, events.skips());
         var policies =
@@ -149,12 +151,14 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                         routes.restore();
                     }
                 });
-        NetworkPolicyCheck guard = policies == null ? (client, server, port) -> true : policies::lets;
+        NetworkPolicyCheck policyCheck =
+                policies == null ? (client, server, port) -> true : policies::allows;
         var secrets =
                 view == null || !properties.readsSecrets()
                         ? null
                         : new TlsSecretCache(view::informers);
-        var ingresses = new IngressProxy(informers, secrets, controllers, events, proxy, guard);
+        var ingresses =
+                new IngressProxy(informers, secrets, controllers, events, proxy, policyCheck);
         ingresses.start();
         var gateways =
                 view == null
@@ -166,7 +170,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                                 controllers,
                                 events,
                                 proxy,
-                                guard);
+                                policyCheck);
         if (gateways != null) {
             gateways.start();
         }
@@ -174,7 +178,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                 engine != null && properties.inContainer()
                         ? () -> removeRules(engine, properties, agent)
                         : null;
-        var parts =
+        var closeables =
                 Stream.of(probe, gateways, ingresses, routes, proxy, view, dns, rules, engine)
                         .filter(Objects::nonNull);
         var enforcement =
@@ -184,10 +188,14 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                         policies == null ? null : informers.of(NetworkPolicy.class),
                         agent.toolsDir());
         return new HostNetworkServices(
-                proxy, policies, enforcement, properties.dnsAddress(), List.copyOf(parts.toList()));
+                proxy,
+                policies,
+                enforcement,
+                properties.dnsAddress(),
+                List.copyOf(closeables.toList()));
     }
 
-    /** What ends next must end also where the host refuses. */
+    /** Logs failures instead of throwing, so that the rest of the shutdown still runs. */
     private static void removeRules(
             EngineHostAccess host, ServiceProxyProperties properties, AgentProperties agent)
             throws InterruptedException {
@@ -196,9 +204,10 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                         .filter(Objects::nonNull)
                         .toList();
         try {
-            HostRulesCleaner.remove(host, properties.table(), agent.clusterCidr().toString(), networks);
+            HostRulesCleaner.remove(
+                    host, properties.table(), agent.clusterCidr().toString(), networks);
         } catch (IOException e) {
-            LOG.warn("rules of Services may be left on this host: {}", e.getMessage());
+            LOG.warn("Service rules may remain on this host: {}", e.getMessage());
         }
     }
 
@@ -211,17 +220,20 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                 .orElse("");
     }
 
-    public void hostPorts(String podUid, List<PodHostPort> ports) {
+    public void setHostPorts(String podUid, List<PodHostPort> ports) {
         proxy.hostPorts(podUid, ports);
     }
 
-    /** None where no packet would reach them: Pods then ask the host's own servers. */
+    /**
+     * Returns no servers if the service proxy is not working; Pods then use the host's DNS servers.
+     */
     public List<String> dnsServers() {
-        return proxy.works() ? List.of(dnsAddress) : List.of();
+        return proxy.awaitWorking() ? List.of(dnsAddress) : List.of();
     }
 
     /**
-     * Why Services and NetworkPolicyRuleSource do not work on this host; null if they do.
+     * Returns why Services and NetworkPolicyRuleSource do not work on this host, or null if they
+     * do.
      */
     public @Nullable String rulesFailure() {
         return enforcement.failure();
@@ -233,9 +245,9 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
         try {
             proxy.prepareBridge();
             if (policies != null
-                    && policies.starts(pod, address)
+                    && policies.onPodStarting(pod, address)
                     && !enforcement.isolates(pod)
-                    && !proxy.settle()) {
+                    && !proxy.awaitSync()) {
                 LOG.warn(
                         "pod {} starts before the NetworkPolicies of its peers allow it",
                         pod.getMetadata().getName());
@@ -257,7 +269,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
 
     @Override
     public void close() throws Exception {
-        for (var part : parts) {
+        for (var part : closeables) {
             part.close();
         }
     }

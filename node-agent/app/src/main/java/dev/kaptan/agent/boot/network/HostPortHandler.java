@@ -13,13 +13,14 @@ import java.util.Locale;
 import java.util.function.BiConsumer;
 
 /**
- * Reports changes of the host ports of a node's Pods. A Pod has its ports while it has an address,
- * which it gets only after the engine has granted them.
+ * Reports changes to the host ports of a node's Pods. A Pod holds its ports while it has an IP
+ * address, which it gets only after the engine has granted them.
  *
- * @param hostAddress for ports that name none; null for everywhere
- * @param sink takes a Pod's UID and all of its ports
+ * @param hostAddress address for ports without a hostIP; null for all addresses
+ * @param sink receives a Pod's UID and all of its ports
  */
-public record HostPortHandler(@Nullable String hostAddress, BiConsumer<String, List<PodHostPort>> sink)
+public record HostPortHandler(
+        @Nullable String hostAddress, BiConsumer<String, List<PodHostPort>> sink)
         implements InformerEventHandler<Pod> {
 
     @Override

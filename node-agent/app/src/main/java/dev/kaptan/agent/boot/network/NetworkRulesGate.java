@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Reports whether the host's packet rules are installed, and holds back Pods that depend on them.
+ * Reports whether the host's packet rules are installed, and delays Pods that depend on them.
  *
- * @param policies null if this host is not configured to enforce any
- * @param cache of the policies; null likewise
- * @param tools the directory of the {@link NetworkTools}; null for none
+ * @param policies null if this host is not configured to enforce NetworkPolicyRuleSource
+ * @param cache the NetworkPolicy informer; null in the same case
+ * @param tools the directory of the {@link NetworkTools}, or null
  */
 record NetworkRulesGate(
         ServiceProxy proxy,
@@ -30,9 +30,12 @@ record NetworkRulesGate(
         @Nullable Informer<NetworkPolicy> cache,
         @Nullable Path tools) {
 
-    /** Why the rules are not installed; null if they are. Waits a while for the first attempt. */
+    /**
+     * Returns why the rules are not installed, or null if they are. Waits briefly for the first
+     * attempt.
+     */
     @Nullable String failure() {
-        if (proxy.failure() == null && proxy.works()) {
+        if (proxy.failure() == null && proxy.awaitWorking()) {
             return null;
         }
         var reason = proxy.failure();
@@ -43,9 +46,11 @@ record NetworkRulesGate(
         return fetch == null ? reason : reason + "; " + fetch;
     }
 
-    /** Whether a policy selects the Pod, or may do so because the policies are not known yet. */
+    /**
+     * Returns whether a policy selects the Pod, or might because the policies have not synced yet.
+     */
     boolean isolates(Pod pod) {
-        if (cache == null || PodAccessors.hostNetwork(pod)) {
+        if (cache == null || PodAccessors.usesHostNetwork(pod)) {
             return false;
         }
         if (!cache.synced()) {
@@ -75,8 +80,8 @@ record NetworkRulesGate(
         if (policies == null || !isolates(pod)) {
             return null;
         }
-        policies.starts(pod, address);
-        if (proxy.settle() || !isolates(pod)) {
+        policies.onPodStarting(pod, address);
+        if (proxy.awaitSync() || !isolates(pod)) {
             return null;
         }
         return Objects.requireNonNullElse(failure(), NetworkRulesCondition.PENDING);

@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Configuration;
 import java.io.IOException;
 import java.time.InstantSource;
 
-/** Composes the host's service proxy, its policies and its DNS server. */
+/** Wires the host's service proxy, NetworkPolicy enforcement and DNS server. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnBooleanProperty("kaptan.agent.service-proxy.enabled")
 @EnableConfigurationProperties(ServiceProxyProperties.class)
@@ -36,7 +36,7 @@ public class ServiceProxyConfiguration {
         var services =
                 HostNetworkServices.start(
                         informers, controllers, runtime, properties, agent, events, clock);
-        host.ifAvailable(shared -> shared.serve(services));
+        host.ifAvailable(shared -> shared.publish(services));
         return services;
     }
 }

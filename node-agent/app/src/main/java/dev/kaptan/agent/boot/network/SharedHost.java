@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The machine of several agents in one JVM. One of them has the service proxy, which makes the
- * rules and answers the names for the Pods of all.
+ * A host shared by several agents in one JVM. One of them runs the service proxy, which programs
+ * the rules and serves DNS for the Pods of all.
  */
 public final class SharedHost {
 
@@ -19,17 +19,18 @@ public final class SharedHost {
 
     private final CompletableFuture<HostNetworkServices> services = new CompletableFuture<>();
 
-    void serve(HostNetworkServices started) {
+    void publish(HostNetworkServices started) {
         services.complete(started);
     }
 
-    /** Waits until the agent that has the service proxy has started it. */
+    /** Waits until the agent that runs the service proxy has started it. */
     public HostNetworkServices services() {
         return services.join();
     }
 
     /**
-     * As {@link HostNetworkServices#rulesFailure}; waits a while for the service proxy to start.
+     * Like {@link HostNetworkServices#rulesFailure}, but waits briefly for the service proxy to
+     * start.
      */
     public @Nullable String rulesFailure() {
         try {

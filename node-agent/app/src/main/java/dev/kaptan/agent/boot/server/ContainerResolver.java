@@ -16,23 +16,23 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.List;
 
-/** Finds the container that a request means. */
+/** Resolves the container that a request refers to. */
 final class ContainerResolver {
     private final NodePodSource pods;
     private final RuntimePodCache view;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
-     * @param patience how long a request waits, after a start, for the first word of API and
-     *     runtime: until then, what is missing may be there all the same
+     * @param timeout how long a request waits after startup for the first data from the API and the
+     *     runtime; until then a missing object may still exist
      */
-    ContainerResolver(NodePodSource pods, RuntimePodCache view, Duration patience) {
+    ContainerResolver(NodePodSource pods, RuntimePodCache view, Duration timeout) {
         this.pods = pods;
         this.view = view;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
-    /** The Pod as the API has it, and the container as the runtime has it. */
+    /** A container's spec from the API, together with its runtime state. */
     record ResolvedContainer(PodContainer spec, Container container) {}
 
     ResolvedContainer running(String namespace, String name, String container) {
@@ -45,7 +45,7 @@ final class ContainerResolver {
         return new ResolvedContainer(spec(pod, container), latest);
     }
 
-    /** The id of a Pod's running sandbox. */
+    /** Returns the ID of a Pod's running sandbox. */
     String sandbox(String namespace, String name) {
         var sandbox = view.of(pod(namespace, name).getMetadata().getUid()).latestSandbox();
         if (sandbox == null || !sandbox.running()) {
@@ -56,15 +56,15 @@ final class ContainerResolver {
     }
 
     /**
-     * @param previous the run that the status shows as the last state: while a container waits for
-     *     its back-off, that is the run which has just ended
+     * @param previous selects the instance that the status shows as the last state; during backoff,
+     *     that is the one that just exited
      */
-    ResolvedContainer logged(String namespace, String name, String container, boolean previous) {
+    ResolvedContainer forLogs(String namespace, String name, String container, boolean previous) {
         var pod = pod(namespace, name);
         var spec = spec(pod, container);
-        var runs = view.of(pod.getMetadata().getUid()).runs(container);
+        var runs = view.of(pod.getMetadata().getUid()).instances(container);
         if (previous) {
-            return new ResolvedContainer(spec, lastRun(pod, container, runs));
+            return new ResolvedContainer(spec, previousInstance(pod, container, runs));
         }
         if (runs.isEmpty()) {
             throw NoSuchTargetException.badRequest(
@@ -74,7 +74,7 @@ final class ContainerResolver {
         return new ResolvedContainer(spec, runs.getFirst());
     }
 
-    private static Container lastRun(Pod pod, String container, List<Container> runs) {
+    private static Container previousInstance(Pod pod, String container, List<Container> runs) {
         var id =
                 PodAccessors.status(pod, container)
                         .map(ContainerStatus::getLastState)
@@ -91,7 +91,7 @@ final class ContainerResolver {
     }
 
     private Pod pod(String namespace, String name) {
-        awaitKnowledge();
+        awaitInitialSync();
         var pod = pods.pod(namespace, name);
         if (pod == null) {
             throw NoSuchTargetException.notFound(
@@ -100,17 +100,17 @@ final class ContainerResolver {
         return pod;
     }
 
-    private void awaitKnowledge() {
-        long end = System.nanoTime() + patience.toNanos();
+    private void awaitInitialSync() {
+        long end = System.nanoTime() + timeout.toNanos();
         try {
-            if (!pods.awaitSync(patience)
-                    || !view.awaitLook(Duration.ofNanos(end - System.nanoTime()))) {
-                throw NoSuchTargetException.unknown(
+            if (!pods.awaitSync(timeout)
+                    || !view.awaitFirstRelist(Duration.ofNanos(end - System.nanoTime()))) {
+                throw NoSuchTargetException.unavailable(
                         "the node agent has just started and does not know its containers yet");
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw NoSuchTargetException.unknown("the node agent is stopping");
+            throw NoSuchTargetException.unavailable("the node agent is stopping");
         }
     }
 

@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What an exec or attach asks for.
+ * The parameters of an exec or attach request.
  *
- * @param command empty to attach
- * @param hangUp whether the command ends when its client leaves; upstream's goes on
+ * @param command empty for attach
+ * @param hangUp whether the command is terminated when its client disconnects; upstream lets it
+ *     continue
  */
 record ExecRequest(
         String namespace,
@@ -46,7 +47,7 @@ record ExecRequest(
                 exec && flag(query, "hangUp", "hangUp"));
     }
 
-    boolean attaches() {
+    boolean isAttach() {
         return command.isEmpty();
     }
 
@@ -61,7 +62,7 @@ record ExecRequest(
                 .toList();
     }
 
-    /** The kubelet's own API calls its parameters otherwise than the API server does. */
+    /** The kubelet API and the API server use different parameter names. */
     private static boolean flag(MultiValueMap<String, String> query, String name, String own) {
         return isSet(query.getFirst(name)) || isSet(query.getFirst(own));
     }

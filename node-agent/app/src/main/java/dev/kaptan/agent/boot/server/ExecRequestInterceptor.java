@@ -9,7 +9,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 
 import java.util.Map;
 
-/** Reads what a stream is asked for off the request, before the WebSocket opens. */
+/** Parses the exec or attach parameters before the WebSocket opens. */
 final class ExecRequestInterceptor implements HandshakeInterceptor {
 
     @Override

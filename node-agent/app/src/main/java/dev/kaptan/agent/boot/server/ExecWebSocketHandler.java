@@ -15,18 +15,19 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 
-/** Connects WebSockets with commands in containers. */
+/** Connects WebSockets to exec and attach sessions in containers. */
 final class ExecWebSocketHandler extends AbstractWebSocketHandler {
-    private final StreamSessionOpener commands;
+    private final StreamSessionOpener sessionOpener;
     private final ExecutorService threads;
     private final Map<String, ExecSession> sessions = new ConcurrentHashMap<>();
 
-    ExecWebSocketHandler(StreamSessionOpener commands, ExecutorService threads) {
-        this.commands = commands;
+    ExecWebSocketHandler(StreamSessionOpener sessionOpener, ExecutorService threads) {
+        this.sessionOpener = sessionOpener;
         this.threads = threads;
     }
 
-    private record ExecSession(WebSocketSender client, RemoteCommandSession remote, boolean hangUp) {}
+    private record ExecSession(
+            WebSocketSender client, RemoteCommandSession remote, boolean hangUp) {}
 
     @Override
     public void afterConnectionEstablished(WebSocketSession socket) throws Exception {
@@ -36,7 +37,7 @@ final class ExecWebSocketHandler extends AbstractWebSocketHandler {
                         Objects.requireNonNull(socket.getAttributes().get(ExecRequest.ATTRIBUTE));
         var protocol = ChannelProtocol.of(socket.getAcceptedProtocol());
         var channels = new ExecChannels(protocol, frame -> client.send(protocol, frame));
-        var session = commands.open(request, channels);
+        var session = sessionOpener.open(request, channels);
         if (session == null) {
             client.close();
             return;

@@ -49,13 +49,13 @@ import java.util.concurrent.TimeUnit;
 @EnableWebSocket
 public class KubeletApiConfiguration {
 
-    /** Of volumes at a time: more would only be in each other's way. */
-    private static final int COPIES = 4;
+    /** Limit on concurrent volume copies; more would only slow each other down. */
+    private static final int MAX_CONCURRENT_COPIES = 4;
 
-    private static final long STACK_OF_DEEP_TREES = 8 << 20;
+    private static final long COPY_THREAD_STACK_SIZE = 8 << 20;
 
-    /** Less than the gateway waits for an answer. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** Shorter than the gateway's response timeout. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Bean
     WebServerFactoryCustomizer<ConfigurableServletWebServerFactory> kubeletServer(
@@ -67,9 +67,7 @@ public class KubeletApiConfiguration {
         };
     }
 
-    /**
-     * An agent that listens on loopback also serves Pods, at the node's address on their bridge.
-     */
+    /** An agent that listens on loopback also listens on the node's address on the Pod bridge. */
     @Bean
     WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> bridgeListener(
             AgentProperties properties) {
@@ -77,7 +75,8 @@ public class KubeletApiConfiguration {
             var bridge = Cidr.parse(properties.clusterCidr()).gateway().toString();
             if (address(properties).isLoopbackAddress() && properties.address().equals(bridge)) {
                 factory.addServerCustomizers(server ->
-                        SecondaryAddressListener.add((ServerConnector) server.getConnectors()[0], bridge));
+                        SecondaryAddressListener.add(
+                                (ServerConnector) server.getConnectors()[0], bridge));
             }
         };
     }
@@ -87,13 +86,13 @@ public class KubeletApiConfiguration {
             return InetAddress.getByName(properties.listenHost());
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(
-                    "set kaptan.agent.listen to host:port of this machine, '%s' is not known"
+                    "set kaptan.agent.listen to a host:port of this host, '%s' is unknown"
                             .formatted(properties.listenHost()),
                     e);
         }
     }
 
-    /** Clients without a certificate get as far as the filter, which tells them why they fail. */
+    /** Client certificates are optional in TLS, so that the filter can explain a rejection. */
     private static Ssl ssl(AgentProperties.Tls tls) {
         var ssl = new Ssl();
         ssl.setCertificate(tls.certificate().toUri().toString());
@@ -147,9 +146,7 @@ public class KubeletApiConfiguration {
                 clock);
     }
 
-    /**
-     * Platform threads: what a server or driver holds for ever is no processor's carrier thread.
-     */
+    /** Uses platform threads, so that a hanging server or driver cannot pin a carrier thread. */
     @Bean
     VolumeStatsCache claimStats(NodePodSource pods, VolumeManager volumes, InstantSource clock) {
         var threads = Thread.ofPlatform().daemon().name("volume-stats-", 0).factory();
@@ -166,7 +163,10 @@ public class KubeletApiConfiguration {
 
     @Bean
     TotalVolumesCollector volumeMetrics(
-            PrometheusRegistry registry, NodePodSource pods, RuntimePodCache view, VolumeManager volumes) {
+            PrometheusRegistry registry,
+            NodePodSource pods,
+            RuntimePodCache view,
+            VolumeManager volumes) {
         var metrics = new TotalVolumesCollector(pods::all, view, volumes::type);
         registry.register(metrics);
         return metrics;
@@ -180,30 +180,31 @@ public class KubeletApiConfiguration {
     }
 
     @Bean
-    VolumeEndpoint volumeEndpoint(AgentProperties properties, EvictionProperties room) {
+    VolumeEndpoint volumeEndpoint(AgentProperties properties, EvictionProperties capacity) {
         var data = properties.dataDir();
         var threads =
                 new ThreadPoolExecutor(
-                        COPIES,
-                        COPIES,
+                        MAX_CONCURRENT_COPIES,
+                        MAX_CONCURRENT_COPIES,
                         1,
                         TimeUnit.MINUTES,
                         new LinkedBlockingQueue<>(),
                         Thread.ofPlatform()
                                 .daemon()
                                 .name("copy-", 0)
-                                .stackSize(STACK_OF_DEEP_TREES)
+                                .stackSize(COPY_THREAD_STACK_SIZE)
                                 .factory());
         threads.allowCoreThreadTimeOut(true);
-        var pressure = room.pressure();
+        var pressure = capacity.pressure();
         return new VolumeEndpoint(
                 new VolumeDirectoryStore(data),
                 VolumeDirectoryStore.ofSnapshots(data),
-                new VolumeCopier(threads, () -> pressure.isShortOfDisk(data), PATIENCE));
+                new VolumeCopier(threads, () -> pressure.isLowOnDisk(data), TIMEOUT));
     }
 
     @Bean
-    KubeletMetrics agentMeters(AgentProperties properties, NodePodSource pods, RuntimePodCache view) {
+    KubeletMetrics agentMeters(
+            AgentProperties properties, NodePodSource pods, RuntimePodCache view) {
         return new KubeletMetrics(properties.nodeName(), pods, view);
     }
 
@@ -217,7 +218,8 @@ public class KubeletApiConfiguration {
             ContainerResolver targets, ContainerRuntime runtime, ExecutorService agentThreads) {
         return registry -> {
             registry.addHandler(
-                            new ExecWebSocketHandler(new StreamSessionOpener(targets, runtime), agentThreads),
+                            new ExecWebSocketHandler(
+                                    new StreamSessionOpener(targets, runtime), agentThreads),
                             "/exec/{namespace}/{pod}/{container}",
                             "/attach/{namespace}/{pod}/{container}")
                     .setHandshakeHandler(handshake(ChannelProtocol.names()))

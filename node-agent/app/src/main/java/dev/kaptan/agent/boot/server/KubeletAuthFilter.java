@@ -19,14 +19,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Admits clients whose verified certificate has an allowed common name, and to metrics whoever has
- * a bearer token with the right {@code get} on {@code nodes/metrics} or {@code nodes/stats}.
+ * Accepts clients whose verified certificate has an allowed common name. The metrics endpoints also
+ * accept bearer tokens with {@code get} permission on {@code nodes/metrics} or {@code nodes/stats}.
  */
 final class KubeletAuthFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
 
-    /** The parts of a Node that upstream asks for, by path. */
-    private static final Map<String, String> PARTS =
+    /** The Node subresource that upstream authorizes for each path. */
+    private static final Map<String, String> SUBRESOURCES =
             Map.of(
                     "/metrics", "metrics",
                     "/metrics/cadvisor", "metrics",
@@ -53,16 +53,16 @@ final class KubeletAuthFilter extends HttpFilter {
         if (request.getRequestURI().equals("/healthz") || isAllowed(client)) {
             chain.doFilter(request, response);
         } else if (client == null) {
-            int verdict = verdict(request);
+            int verdict = authorizeToken(request);
             switch (verdict) {
                 case HttpServletResponse.SC_OK -> chain.doFilter(request, response);
-                case HttpServletResponse.SC_FORBIDDEN -> answer(response, verdict, "Forbidden");
+                case HttpServletResponse.SC_FORBIDDEN -> respond(response, verdict, "Forbidden");
                 case HttpServletResponse.SC_UNAUTHORIZED ->
-                        answer(response, verdict, "Unauthorized");
-                default -> answer(response, verdict, "the API server does not answer");
+                        respond(response, verdict, "Unauthorized");
+                default -> respond(response, verdict, "the API server is not responding");
             }
         } else {
-            answer(
+            respond(
                     response,
                     HttpServletResponse.SC_FORBIDDEN,
                     "Forbidden (user=%s, verb=%s, resource=nodes, subresource(s)=[proxy])"
@@ -70,13 +70,13 @@ final class KubeletAuthFilter extends HttpFilter {
         }
     }
 
-    /** Tokens read figures and do nothing else. */
-    private int verdict(HttpServletRequest request) {
-        var subresource = PARTS.get(request.getRequestURI());
+    /** Bearer tokens grant read access to metrics only. */
+    private int authorizeToken(HttpServletRequest request) {
+        var subresource = SUBRESOURCES.get(request.getRequestURI());
         if (subresource == null || !request.getMethod().equals("GET")) {
             return HttpServletResponse.SC_UNAUTHORIZED;
         }
-        return tokens.verdict(
+        return tokens.authorize(
                 request,
                 user ->
                         user.withNewResourceAttributes()
@@ -93,7 +93,7 @@ final class KubeletAuthFilter extends HttpFilter {
         return client != null && allowed.contains(client);
     }
 
-    private static void answer(HttpServletResponse response, int code, String text)
+    private static void respond(HttpServletResponse response, int code, String text)
             throws IOException {
         response.setStatus(code);
         response.setContentType("text/plain");

@@ -21,7 +21,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 
-/** {@code /containerLogs}: the log of a container, followed if asked for. */
+/** Serves {@code /containerLogs}: the log of a container, optionally followed. */
 @RestController
 final class LogEndpoint {
     private static final Logger log = LoggerFactory.getLogger(LogEndpoint.class);
@@ -49,13 +49,14 @@ final class LogEndpoint {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        var target = targets.logged(namespace, pod, container, previous);
+        var target = targets.forLogs(namespace, pod, container, previous);
         var since = since(sinceSeconds, sinceTime);
         response.setContentType("text/plain");
         response.flushBuffer();
         var out = response.getOutputStream();
         var options = new LogOptions(follow && !previous, timestamps, since, tailLines, limitBytes);
-        try (var departure = ClientDisconnectDetector.of(request, Thread.currentThread()::interrupt)) {
+        try (var disconnectDetector =
+                ClientDisconnectDetector.of(request, Thread.currentThread()::interrupt)) {
             runtime.readLogs(
                     target.container().id(),
                     options,
@@ -64,7 +65,7 @@ final class LogEndpoint {
                         out.flush();
                     });
         } catch (InterruptedException e) {
-            log.debug("nobody reads the log of {}/{} any more", namespace, pod);
+            log.debug("The client stopped reading the log of {}/{}", namespace, pod);
         }
     }
 
@@ -76,12 +77,12 @@ final class LogEndpoint {
             return time == null ? null : Instant.parse(time);
         } catch (DateTimeParseException e) {
             throw NoSuchTargetException.badRequest(
-                    "sinceTime '%s' is no RFC 3339 time".formatted(time));
+                    "sinceTime '%s' is not an RFC 3339 time".formatted(time));
         }
     }
 
     @ExceptionHandler
-    ResponseEntity<String> refused(NoSuchTargetException e) {
+    ResponseEntity<String> handleNoSuchTarget(NoSuchTargetException e) {
         return ResponseEntity.status(e.status()).body(e.getMessage());
     }
 }

@@ -3,8 +3,8 @@ package dev.kaptan.agent.boot.server;
 import org.springframework.http.HttpStatus;
 
 /**
- * A request names a Pod or container that is not there, or not in the right state, or of which
- * neither can be told yet.
+ * Thrown when a request names a Pod or container that does not exist, is in the wrong state, or
+ * whose state is not known yet.
  */
 final class NoSuchTargetException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -24,8 +24,8 @@ final class NoSuchTargetException extends RuntimeException {
         return new NoSuchTargetException(HttpStatus.BAD_REQUEST, message);
     }
 
-    /** Whether there is such a target cannot be told. */
-    static NoSuchTargetException unknown(String message) {
+    /** Returns a 503 error: it is not known whether the target exists. */
+    static NoSuchTargetException unavailable(String message) {
         return new NoSuchTargetException(HttpStatus.SERVICE_UNAVAILABLE, message);
     }
 

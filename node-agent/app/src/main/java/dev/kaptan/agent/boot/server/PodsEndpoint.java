@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
 
-/** {@code /pods} and {@code /runningpods/}: what the node shall run, and what it does run. */
+/** Serves {@code /pods} and {@code /runningpods/}: the node's desired Pods and its running Pods. */
 @RestController
 final class PodsEndpoint {
     private final NodePodSource pods;

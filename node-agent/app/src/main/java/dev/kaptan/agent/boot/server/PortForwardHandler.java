@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 
-/** Connects WebSockets with ports of Pods. */
+/** Connects WebSockets to Pod ports. */
 final class PortForwardHandler extends AbstractWebSocketHandler {
 
     static final String[] PROTOCOLS = {
@@ -44,7 +44,8 @@ final class PortForwardHandler extends AbstractWebSocketHandler {
                         Objects.requireNonNull(
                                 socket.getAttributes().get(PortForwardRequest.ATTRIBUTE));
         var client = new WebSocketSender(socket, threads);
-        sessions.put(socket.getId(), new PortForwardSession(client, forwards(socket, request, client)));
+        sessions.put(
+                socket.getId(), new PortForwardSession(client, forwards(socket, request, client)));
     }
 
     private PortForwarder forwards(

@@ -1,8 +1,8 @@
 package dev.kaptan.agent.boot.server;
 
-import dev.kaptan.agent.portforward.SpdyPortForwarder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.agent.portforward.SpdyPortForwarder;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.ServerHttpRequest;
@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the Pod before the WebSocket opens, so that a refusal is an HTTP status. */
+/** Resolves the Pod before the WebSocket opens, so that a rejection is an HTTP status. */
 final class PortForwardInterceptor implements HandshakeInterceptor {
 
     private final ContainerResolver targets;

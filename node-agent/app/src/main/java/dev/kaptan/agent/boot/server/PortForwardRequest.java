@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Which ports a client asks for.
+ * The ports that a client wants forwarded.
  *
- * @param ports empty where the client names them later, by SPDY
+ * @param ports empty if the client names them later over SPDY
  */
 record PortForwardRequest(String sandboxId, List<Integer> ports) {
 
@@ -20,7 +20,7 @@ record PortForwardRequest(String sandboxId, List<Integer> ports) {
         ports = List.copyOf(ports);
     }
 
-    /** The kubelet's parameter is {@code port}; clients of the API server write {@code ports}. */
+    /** The kubelet's parameter is {@code port}; clients of the API server send {@code ports}. */
     static List<Integer> ports(UriComponents uri) {
         return Stream.of("port", "ports")
                 .flatMap(name -> uri.getQueryParams().getOrDefault(name, List.of()).stream())

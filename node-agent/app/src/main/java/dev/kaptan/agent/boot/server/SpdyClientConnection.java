@@ -17,60 +17,63 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One client whose connection was upgraded to SPDY/3.1. Pings find out whether it is still there, as those of {@link WebSocketSender} do.
+ * A client connection that was upgraded to SPDY/3.1. Pings detect a disconnected client, as in
+ * {@link WebSocketSender}.
  */
 final class SpdyClientConnection implements TunnelConnection.Backend {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpdyClientConnection.class);
     private static final int SECONDS_BETWEEN_PINGS = 30;
-    private static final int SECONDS_TO_LEAVE = 10;
+    private static final int LINGER_SECONDS = 10;
 
     private final ExecutorService threads;
-    private final BoundedPipe answers = new BoundedPipe();
-    private final CountDownLatch left = new CountDownLatch(1);
-    private final SpdySession frames = new SpdySession(answers::write);
+    private final BoundedPipe responses = new BoundedPipe();
+    private final CountDownLatch disconnected = new CountDownLatch(1);
+    private final SpdySession frames = new SpdySession(responses::write);
     private final ClientStreamHandler streams;
 
-    /** Serves what the client asks for. */
+    /** Creates the handler for the client's streams. */
     @FunctionalInterface
     interface StreamsFactory {
 
         /**
-         * @param frames to the client
-         * @param ended to be run once the client has been sent everything
+         * @param frames writes frames to the client
+         * @param ended to be run once everything has been sent to the client
          */
         ClientStreamHandler begin(SpdySession frames, Runnable ended);
     }
 
-    SpdyClientConnection(StreamsFactory service, ExecutorService threads) {
+    SpdyClientConnection(StreamsFactory streamsFactory, ExecutorService threads) {
         this.threads = threads;
-        this.streams = service.begin(frames, this::dismiss);
+        this.streams = streamsFactory.begin(frames, this::closeGracefully);
     }
 
     /**
-     * Lets the client read to the end and leave first: to close a connection on which something
-     * unread lies breaks what is on its way to the client, too.
+     * Waits for the client to finish reading and disconnect first: closing a connection with unread
+     * input also discards data in flight to the client.
      */
-    private void dismiss() {
+    private void closeGracefully() {
         threads.execute(() -> {
             try {
-                if (!left.await(SECONDS_TO_LEAVE, TimeUnit.SECONDS)) {
-                    LOG.debug("a client has all answers and stays: closing its connection");
+                if (!disconnected.await(LINGER_SECONDS, TimeUnit.SECONDS)) {
+                    LOG.debug(
+                            "Closing the connection of a client that did not disconnect after the"
+                                    + " last response");
                 }
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             }
-            answers.end();
+            responses.end();
         });
     }
 
     private void ping() {
         try {
-            while (!left.await(SECONDS_BETWEEN_PINGS, TimeUnit.SECONDS)) {
+            while (!disconnected.await(SECONDS_BETWEEN_PINGS, TimeUnit.SECONDS)) {
                 frames.ping();
             }
         } catch (IOException gone) {
-            LOG.debug("The client left: {}", gone.getMessage());
+            LOG.debug("The client disconnected: {}", gone.getMessage());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
@@ -78,7 +81,7 @@ final class SpdyClientConnection implements TunnelConnection.Backend {
 
     @Override
     public InputStream in() {
-        return answers.input();
+        return responses.input();
     }
 
     @Override
@@ -95,7 +98,7 @@ final class SpdyClientConnection implements TunnelConnection.Backend {
                 try {
                     streams.received(ByteBuffer.wrap(bytes, offset, length));
                 } catch (RuntimeException e) {
-                    throw new IOException("cannot serve what the client sent", e);
+                    throw new IOException("failed to process the client's data", e);
                 }
             }
         };
@@ -103,11 +106,11 @@ final class SpdyClientConnection implements TunnelConnection.Backend {
 
     @Override
     public void end() {
-        left.countDown();
-        try (var unsent = answers.input()) {
+        disconnected.countDown();
+        try (var unsent = responses.input()) {
             threads.execute(streams::close);
         } catch (IOException e) {
-            throw new IllegalStateException("a pipe in memory can be closed", e);
+            throw new IllegalStateException("failed to close an in-memory pipe", e);
         }
     }
 }

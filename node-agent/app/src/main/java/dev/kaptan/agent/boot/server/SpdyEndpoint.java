@@ -26,9 +26,9 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Exec, attach and port-forward for clients that speak SPDY/3.1: most tools built on client-go, and
- * kubectl before it took to WebSockets. As upstream's {@code httpstream.Handshake}, it agrees on
- * the first protocol of the client's that it knows.
+ * Serves exec, attach and port-forward over SPDY/3.1, which most client-go tools and older kubectl
+ * versions use. Like upstream's {@code httpstream.Handshake}, it picks the first client protocol
+ * that it supports.
  */
 @RestController
 final class SpdyEndpoint {
@@ -36,7 +36,7 @@ final class SpdyEndpoint {
     private static final String PROTOCOLS = "X-Stream-Protocol-Version";
     private static final String ACCEPTED = "X-Accepted-Stream-Protocol-Versions";
     private static final String SPDY = "SPDY/3.1";
-    private static final String ASKED = "Upgrade=" + SPDY;
+    private static final String UPGRADE_HEADER = "Upgrade=" + SPDY;
 
     private final ContainerResolver targets;
     private final ContainerRuntime runtime;
@@ -50,34 +50,34 @@ final class SpdyEndpoint {
 
     @RequestMapping(
             path = {"/exec/{namespace}/{pod}/{container}", "/attach/{namespace}/{pod}/{container}"},
-            headers = ASKED)
+            headers = UPGRADE_HEADER)
     void command(HttpServletRequest request, HttpServletResponse response) throws IOException {
         var uri = new ServletServerHttpRequest(request).getURI();
-        var asked = ExecRequest.of(UriComponentsBuilder.fromUri(uri).build());
-        if (!asked.stdin() && !asked.stdout() && !asked.stderr()) {
+        var requested = ExecRequest.of(UriComponentsBuilder.fromUri(uri).build());
+        if (!requested.stdin() && !requested.stdout() && !requested.stderr()) {
             throw NoSuchTargetException.badRequest(
                     "you must specify at least 1 of stdin, stdout, stderr");
         }
-        var name = agreed(request, response, SpdyProtocol.names());
+        var name = negotiateProtocol(request, response, SpdyProtocol.names());
         if (name == null) {
             return;
         }
         var protocol = SpdyProtocol.of(name);
-        var commands = new StreamSessionOpener(targets, runtime);
+        var sessionOpener = new StreamSessionOpener(targets, runtime);
         upgrade(
                 request,
                 response,
                 (frames, ended) ->
                         new SpdyExecHandler(
                                 protocol,
-                                asked.options(),
-                                channels -> commands.open(asked, channels),
+                                requested.options(),
+                                channels -> sessionOpener.open(requested, channels),
                                 frames,
                                 threads,
                                 ended));
     }
 
-    @RequestMapping(path = "/portForward/{namespace}/{pod}", headers = ASKED)
+    @RequestMapping(path = "/portForward/{namespace}/{pod}", headers = UPGRADE_HEADER)
     void portForward(
             @PathVariable String namespace,
             @PathVariable String pod,
@@ -85,7 +85,7 @@ final class SpdyEndpoint {
             HttpServletResponse response)
             throws IOException {
         var sandbox = targets.sandbox(namespace, pod);
-        if (agreed(request, response, List.of(SpdyPortForwarder.PROTOCOL)) != null) {
+        if (negotiateProtocol(request, response, List.of(SpdyPortForwarder.PROTOCOL)) != null) {
             upgrade(
                     request,
                     response,
@@ -95,8 +95,10 @@ final class SpdyEndpoint {
         }
     }
 
-    /** Returns null after it has refused the client, which speaks none of the protocols. */
-    private static @Nullable String agreed(
+    /**
+     * Returns the agreed protocol, or null after rejecting a client that offers no supported one.
+     */
+    private static @Nullable String negotiateProtocol(
             HttpServletRequest request, HttpServletResponse response, List<String> served)
             throws IOException {
         var offered =
@@ -127,7 +129,9 @@ final class SpdyEndpoint {
     }
 
     private void upgrade(
-            HttpServletRequest request, HttpServletResponse response, SpdyClientConnection.StreamsFactory service)
+            HttpServletRequest request,
+            HttpServletResponse response,
+            SpdyClientConnection.StreamsFactory service)
             throws IOException {
         response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
         response.setHeader("Connection", "Upgrade");
@@ -139,7 +143,7 @@ final class SpdyEndpoint {
     }
 
     @ExceptionHandler
-    ResponseEntity<String> refused(NoSuchTargetException e) {
+    ResponseEntity<String> handleNoSuchTarget(NoSuchTargetException e) {
         return ResponseEntity.status(e.status()).body(e.getMessage());
     }
 }

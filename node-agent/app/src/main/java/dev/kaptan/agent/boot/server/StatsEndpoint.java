@@ -30,29 +30,30 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * {@code /metrics/resource} and {@code /stats/summary}: CPU and memory of node, Pods and
- * containers, as metrics-server and its like read them, and how full the Pods' claims are.
+ * Serves {@code /metrics/resource} and {@code /stats/summary}: CPU and memory usage of the node,
+ * Pods and containers for metrics-server and similar tools, and the usage of the Pods'
+ * PersistentVolumeClaims.
  */
 @RestController
 final class StatsEndpoint {
     private final RuntimePodCache view;
     private final ContainerRuntime runtime;
     private final String node;
-    private final boolean alone;
+    private final boolean onlyNodeOnHost;
     private final VolumeStatsCache claims;
     private final InstantSource clock;
 
     /**
-     * @param alone whether no other node runs on the machine
+     * @param onlyNodeOnHost whether this is the only node on the host
      */
     StatsEndpoint(
             RuntimePodCache view,
             ContainerRuntime runtime,
             String node,
-            boolean alone,
+            boolean onlyNodeOnHost,
             VolumeStatsCache claims,
             InstantSource clock) {
-        this.alone = alone;
+        this.onlyNodeOnHost = onlyNodeOnHost;
         this.claims = claims;
         this.clock = clock;
         this.view = view;
@@ -74,9 +75,10 @@ final class StatsEndpoint {
 
     @GetMapping(value = "/metrics/cadvisor", produces = MediaType.TEXT_PLAIN_VALUE)
     String cadvisor() {
-        var seen = new ArrayList<ContainerSample>();
+        var containerSample = new ArrayList<ContainerSample>();
         usages().forEach((container, usage) ->
-                seen.add(new ContainerSample(container, usage, runtime.details(container.id()))));
+                containerSample.add(
+                        new ContainerSample(container, usage, runtime.details(container.id()))));
         var sandboxes = new HashMap<String, Sandbox>();
         view.all()
                 .forEach((uid, pod) -> {
@@ -85,12 +87,12 @@ final class StatsEndpoint {
                         sandboxes.put(uid, latest);
                     }
                 });
-        return new CadvisorMetrics(seen, sandboxes).text();
+        return new CadvisorMetrics(containerSample, sandboxes).text();
     }
 
-    /** Of several nodes on one machine each uses what its own containers use. */
+    /** With several nodes on one host, each reports the sum of its own containers. */
     private HostUsage host(Map<Container, ContainerUsage> usages) {
-        if (alone) {
+        if (onlyNodeOnHost) {
             return HostUsage.now();
         }
         long cpu = 0;
@@ -111,7 +113,7 @@ final class StatsEndpoint {
         usages.forEach((container, usage) ->
                 pods.computeIfAbsent(container.pod(), pod -> new ArrayList<>())
                         .add(stats(container, usage)));
-        var volumes = claims.look().stream().collect(Collectors.groupingBy(PvcStats::podUid));
+        var volumes = claims.snapshot().stream().collect(Collectors.groupingBy(PvcStats::podUid));
         return Map.of(
                 "node",
                         Map.of(

@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 
-/** Starts commands in containers, or attaches to what runs there. */
+/** Opens exec and attach sessions in containers. */
 record StreamSessionOpener(ContainerResolver targets, ContainerRuntime runtime) {
 
-    /** Returns null after it has told the client why there is no session. */
+    /** Returns the session, or null after sending the error to the client. */
     @Nullable StreamSession open(ExecRequest request, ExecChannels channels) throws IOException {
         try {
             var target = targets.running(request.namespace(), request.pod(), request.container());
             var id = target.container().id();
-            return request.attaches()
+            return request.isAttach()
                     ? runtime.openAttach(id, request.options())
                     : runtime.openExec(id, request.command(), request.options());
         } catch (ContainerRuntimeException | NoSuchTargetException e) {
-            channels.failed(String.valueOf(e.getMessage()));
+            channels.sendFailure(String.valueOf(e.getMessage()));
             return null;
         }
     }

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.Map;
 
-/** What a kubelet serves and this agent does not: said clearly instead of "not found". */
+/** Responds with 501 instead of 404 to kubelet endpoints that this agent does not support. */
 @RestController
 final class UnsupportedEndpoint {
 

@@ -22,9 +22,10 @@ import java.nio.file.NoSuchFileException;
 import java.util.Map;
 
 /**
- * {@code /volumes/NAME} and {@code /snapshots/NAME}: make and remove the directory of a
- * PersistentVolume or of a snapshot for the controllers, which ask through {@code nodes/proxy}. All
- * may be repeated. A copy is made in the background: {@code ready} is false until it is whole.
+ * Serves {@code /volumes/NAME} and {@code /snapshots/NAME}, which the controllers call through
+ * {@code nodes/proxy} to create and remove the directory of a PersistentVolume or snapshot. All
+ * calls are idempotent. Copies run in the background; {@code ready} is false until a copy is
+ * complete.
  */
 @RestController
 final class VolumeEndpoint {
@@ -32,31 +33,36 @@ final class VolumeEndpoint {
     private final VolumeDirectoryStore snapshots;
     private final VolumeCopier copies;
 
-    VolumeEndpoint(VolumeDirectoryStore volumes, VolumeDirectoryStore snapshots, VolumeCopier copies) {
+    VolumeEndpoint(
+            VolumeDirectoryStore volumes, VolumeDirectoryStore snapshots, VolumeCopier copies) {
         this.volumes = volumes;
         this.snapshots = snapshots;
         this.copies = copies;
     }
 
     /**
-     * @param snapshot that fills the volume; null for none
-     * @param volume that does; null for none
+     * @param snapshot the snapshot to restore from, or null
+     * @param volume the volume to clone, or null
      */
     @PutMapping(
             value = {"/volumes/{name}", "/volumes/{name}/content"},
             produces = MediaType.APPLICATION_JSON_VALUE)
-    Map<String, Object> make(
+    Map<String, Object> createVolume(
             @PathVariable String name,
             @RequestParam(required = false) @Nullable String snapshot,
             @RequestParam(required = false) @Nullable String volume)
             throws IOException {
         boolean ready = true;
         if (snapshot != null) {
-            ready = copies.isDone(new DirectoryRef(snapshots, snapshot), new DirectoryRef(volumes, name));
+            ready =
+                    copies.ensureCopied(
+                            new DirectoryRef(snapshots, snapshot), new DirectoryRef(volumes, name));
         } else if (volume != null) {
-            ready = copies.isDone(new DirectoryRef(volumes, volume), new DirectoryRef(volumes, name));
+            ready =
+                    copies.ensureCopied(
+                            new DirectoryRef(volumes, volume), new DirectoryRef(volumes, name));
         } else {
-            var made = volumes.make(name);
+            var created = volumes.create(name);
         }
         return Map.of("path", volumes.path(name).toString(), "ready", ready);
     }
@@ -68,16 +74,18 @@ final class VolumeEndpoint {
     }
 
     /**
-     * @param volume that it is taken of; null only asks whether the snapshot is there
+     * @param volume the source volume; null to only check whether the snapshot exists
      */
     @PutMapping(value = "/snapshots/{name}", produces = MediaType.APPLICATION_JSON_VALUE)
-    Map<String, Boolean> take(
+    Map<String, Boolean> createSnapshot(
             @PathVariable String name, @RequestParam(required = false) @Nullable String volume)
             throws IOException {
         boolean ready =
                 volume == null
                         ? Files.isDirectory(snapshots.path(name))
-                        : copies.isDone(new DirectoryRef(volumes, volume), new DirectoryRef(snapshots, name));
+                        : copies.ensureCopied(
+                                new DirectoryRef(volumes, volume),
+                                new DirectoryRef(snapshots, name));
         return Map.of("ready", ready);
     }
 

@@ -18,12 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Sends to one client, from any thread. A client that went away shows only when something is read
- * or written, and neither happens while a server takes nothing and says nothing: pings find out.
+ * Sends WebSocket messages to one client from any thread. Periodic pings detect a disconnected
+ * client, which would otherwise go unnoticed while the stream is idle.
  */
 final class WebSocketSender {
     private static final Logger LOG = LoggerFactory.getLogger(WebSocketSender.class);
-    private static final int LARGEST_MESSAGE = 1 << 20;
+    private static final int MAX_MESSAGE_BYTES = 1 << 20;
     private static final int SECONDS_BETWEEN_PINGS = 30;
 
     private final WebSocketSession socket;
@@ -32,13 +32,13 @@ final class WebSocketSender {
 
     WebSocketSender(WebSocketSession socket, ExecutorService threads) {
         this.socket = socket;
-        socket.setBinaryMessageSizeLimit(LARGEST_MESSAGE);
-        socket.setTextMessageSizeLimit(LARGEST_MESSAGE);
+        socket.setBinaryMessageSizeLimit(MAX_MESSAGE_BYTES);
+        socket.setTextMessageSizeLimit(MAX_MESSAGE_BYTES);
         threads.execute(this::ping);
     }
 
     void send(ChannelProtocol protocol, ByteBuffer frame) throws IOException {
-        send(protocol.text() ? new TextMessage(frame.array()) : new BinaryMessage(frame));
+        send(protocol.isText() ? new TextMessage(frame.array()) : new BinaryMessage(frame));
     }
 
     void send(WebSocketMessage<?> message) throws IOException {
@@ -62,13 +62,13 @@ final class WebSocketSender {
         }
     }
 
-    /** Idempotent; to be called when the client left, too. */
+    /** Idempotent. Must also be called after the client has disconnected. */
     void close() {
         closed.countDown();
         try {
             socket.close();
         } catch (IOException gone) {
-            LOG.debug("The client left first: {}", gone.getMessage());
+            LOG.debug("The client had already disconnected: {}", gone.getMessage());
         }
     }
 }

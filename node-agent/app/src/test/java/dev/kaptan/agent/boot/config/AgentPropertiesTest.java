@@ -45,7 +45,7 @@ class AgentPropertiesTest {
     }
 
     @Test
-    void namesTheBadPropertyAndWhatToPutThere() {
+    void namesTheInvalidPropertyAndTheExpectedValue() {
         assertThatThrownBy(() -> bind(Map.of("kaptan.agent.node-name", "No Name")))
                 .rootCause()
                 .hasMessageStartingWith("set kaptan.agent.node-name to the node's name");

@@ -13,23 +13,23 @@ class ShutdownPropertiesTest {
     private static final ShutdownProperties EVERY_STOP =
             new ShutdownProperties(Duration.ofSeconds(9), Duration.ZERO, Map.of(), true);
 
-    /** A process that asks before its end and at its end. */
+    /** A process that prints the shutdown state before and during its exit. */
     static final class ShutdownProbeProcess {
         private ShutdownProbeProcess() {}
 
         public static void main(String[] args) {
-            Runtime.getRuntime().addShutdownHook(new Thread(ShutdownProbeProcess::tell));
-            tell();
+            Runtime.getRuntime().addShutdownHook(new Thread(ShutdownProbeProcess::printState));
+            printState();
         }
 
-        private static void tell() {
-            System.out.print(EVERY_STOP.machine().goesDown() + " ");
+        private static void printState() {
+            System.out.print(EVERY_STOP.shutdownDetector().isShuttingDown() + " ");
         }
     }
 
-    /** An agent begins again within its process when its certificates are renewed. */
+    /** An agent restarts within its process when its certificates are renewed. */
     @Test
-    void everyStopIsEveryEndOfTheProcess() throws Exception {
+    void onEveryStopAppliesOnlyToProcessExit() throws Exception {
         var process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -38,7 +38,7 @@ class ShutdownPropertiesTest {
                                 ShutdownProbeProcess.class.getName())
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(said).isEqualTo("false true ");
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(output).isEqualTo("false true ");
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.boot.metrics;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.boot.metrics.CadvisorMetrics.ContainerSample;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
@@ -11,8 +13,6 @@ import dev.kaptan.runtime.ExtendedContainerStats.InterfaceStats;
 import dev.kaptan.runtime.ExtendedContainerStats.TrafficCounters;
 import dev.kaptan.runtime.PodIdentity;
 import dev.kaptan.runtime.Sandbox;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,8 +28,8 @@ class CadvisorMetricsTest {
     private static final ContainerUsage USAGE = new ContainerUsage(NOW, 2_000_000_000, 3, 4);
 
     @Test
-    void trafficBelongsToThePodAndStandsThereOnce() {
-        var text = text("10.0.0.2", seen("a", details("eth0")), seen("b", details("eth0")));
+    void reportsNetworkTrafficOncePerPod() {
+        var text = text("10.0.0.2", sample("a", details("eth0")), sample("b", details("eth0")));
         assertThat(text.lines())
                 .filteredOn(line -> line.startsWith("container_network_receive_bytes_total"))
                 .containsExactly(
@@ -44,22 +44,24 @@ class CadvisorMetricsTest {
 
     @Test
     void aPodOnTheHostsNetworkHasNoTrafficOfItsOwn() {
-        assertThat(text(null, seen("a", details("eth0"))))
+        assertThat(text(null, sample("a", details("eth0"))))
                 .doesNotContain("interface=")
                 .contains("container_memory_cache{container=\"a\"");
     }
 
     @Test
-    void containersWithoutDetailsAreShownAllTheSame() {
-        assertThat(text("10.0.0.2", seen("a", null)))
+    void reportsContainersWithoutDetails() {
+        assertThat(text("10.0.0.2", sample("a", null)))
                 .contains("container_cpu_usage_seconds_total{container=\"a\"")
                 .doesNotContain("container_memory_cache{");
     }
 
-    /** A container with the right to do so renames its interfaces: other Pods' figures stay. */
+    /**
+     * A container that is allowed to rename its interfaces must not corrupt other Pods' metrics.
+     */
     @Test
-    void namesOfInterfacesBreakNothing() {
-        assertThat(text("10.0.0.2", seen("a", details("a\"b\\"))))
+    void escapesInterfaceNames() {
+        assertThat(text("10.0.0.2", sample("a", details("a\"b\\"))))
                 .contains("interface=\"a\\\"b\\\\\",");
     }
 
@@ -68,7 +70,7 @@ class CadvisorMetricsTest {
         return new CadvisorMetrics(List.of(containers), Map.of("u1", sandbox)).text();
     }
 
-    private static ContainerSample seen(String name, @Nullable ExtendedContainerStats details) {
+    private static ContainerSample sample(String name, @Nullable ExtendedContainerStats details) {
         var container =
                 new Container(
                         "id-" + name,
@@ -90,6 +92,8 @@ class CadvisorMetricsTest {
                 6,
                 new CpuThrottling(7, 8, 9),
                 List.of(new DiskIoStats("/dev/sda", 1, 2, 3, 4)),
-                List.of(new InterfaceStats(device, new TrafficCounters(1, 2, 3, 4), TrafficCounters.NONE)));
+                List.of(
+                        new InterfaceStats(
+                                device, new TrafficCounters(1, 2, 3, 4), TrafficCounters.NONE)));
     }
 }

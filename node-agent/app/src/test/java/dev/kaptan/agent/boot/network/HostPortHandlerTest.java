@@ -1,8 +1,8 @@
 package dev.kaptan.agent.boot.network;
 
-import dev.kaptan.network.proxy.PodHostPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.network.proxy.PodHostPort;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -33,7 +33,7 @@ class HostPortHandlerTest {
     }
 
     @Test
-    void aPodHasItsPortsFromItsAddressUntilItTerminates() {
+    void podHoldsItsPortsFromGettingAnIpUntilItTerminates() {
         var pending = pod("a", "phase: Pending");
         var running = pod("a", "phase: Running, podIP: 10.244.0.7");
         var failed = pod("a", "phase: Failed, podIP: 10.244.0.7");

@@ -1,5 +1,10 @@
 package dev.kaptan.agent.boot.server;
 
+import static dev.kaptan.agent.testing.AgentUnderTest.NODE;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.container.ContainerSpecFactory;
 import dev.kaptan.agent.container.SeccompProfileLoader;
@@ -16,11 +21,6 @@ import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import static dev.kaptan.agent.testing.AgentUnderTest.NODE;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -39,7 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** Requests that come while the agent has just started. */
+/** Tests requests that arrive right after the agent has started. */
 @Timeout(60)
 class ContainerResolverTest {
 
@@ -58,7 +58,8 @@ class ContainerResolverTest {
                         informers.of(WatchedResource.of(Pod.class, "spec.nodeName=" + NODE)),
                         new StaticPodSource(Path.of("none"), NODE, uid -> false));
         var runtime =
-                new InMemoryContainerRuntime(Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
+                new InMemoryContainerRuntime(
+                        Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
         view = new RuntimePodCache(runtime, uid -> true, took -> {});
     }
 
@@ -68,9 +69,9 @@ class ContainerResolverTest {
         api.close();
     }
 
-    private NoSuchTargetException refusal(Duration patience) {
+    private NoSuchTargetException rejection(Duration timeout) {
         try {
-            new ContainerResolver(pods, view, patience).running("default", "one", "app");
+            new ContainerResolver(pods, view, timeout).running("default", "one", "app");
             throw new AssertionError("there is no such container");
         } catch (NoSuchTargetException e) {
             return e;
@@ -78,25 +79,25 @@ class ContainerResolverTest {
     }
 
     @Test
-    void waitForTheFirstWordOfApiAndRuntime() {
-        var answer =
+    void waitsForTheInitialSyncOfApiAndRuntime() {
+        var response =
                 CompletableFuture.supplyAsync(
-                        () -> refusal(Duration.ofMinutes(1)), Thread::startVirtualThread);
+                        () -> rejection(Duration.ofMinutes(1)), Thread::startVirtualThread);
         informers.start();
         view.relist();
-        assertThat(answer.join()).hasMessage("container not found (\"app\")");
+        assertThat(response.join()).hasMessage("container not found (\"app\")");
     }
 
     @Test
-    void areUnavailableWhileThePodsAreUnknown() {
-        assertThat(refusal(Duration.ZERO).status()).isEqualTo(HttpStatus.SERVICE_UNAVAILABLE);
+    void isUnavailableWhileThePodsAreUnknown() {
+        assertThat(rejection(Duration.ZERO).status()).isEqualTo(HttpStatus.SERVICE_UNAVAILABLE);
         view.relist();
-        assertThat(refusal(Duration.ZERO).status()).isEqualTo(HttpStatus.SERVICE_UNAVAILABLE);
+        assertThat(rejection(Duration.ZERO).status()).isEqualTo(HttpStatus.SERVICE_UNAVAILABLE);
     }
 
-    /** Or else a user could enter any Pod of the node. */
+    /** Otherwise a user could exec into any Pod on the node. */
     @Test
-    void areNotThoseOfAPodThatAnAnnotationNames() throws Exception {
+    void doesNotResolveToAPodNamedByAnAnnotation() throws Exception {
         informers.start();
         assertThat(pods.awaitSync(Duration.ofSeconds(30))).isTrue();
         var one = pods.pod("default", "one");
@@ -113,14 +114,14 @@ class ContainerResolverTest {
     }
 
     private Pod object(String name) {
-        return pods.objects().stream()
+        return pods.apiObjects().stream()
                 .filter(pod -> pod.getMetadata().getName().equals(name))
                 .findFirst()
                 .orElse(null);
     }
 
     @Test
-    void findThePreviousRunInTheStatusOfTheirContainer() throws Exception {
+    void findsThePreviousInstanceFromTheContainerStatus() throws Exception {
         informers.start();
         assertThat(pods.awaitSync(Duration.ofSeconds(30))).isTrue();
         var pod = pods.pod("default", "one");
@@ -136,17 +137,18 @@ class ContainerResolverTest {
             var run = new ContainerSpecFactory.InstanceConfig(attempt, image, Map.of(), List.of());
             runtime.startContainer(
                     runtime.createContainer(
-                            sandbox, specs.of(pod, PodContainer.mains(pod).getFirst(), run)));
+                            sandbox,
+                            specs.of(pod, PodContainer.mainContainers(pod).getFirst(), run)));
         }
         view = new RuntimePodCache(runtime, uid -> true, took -> {});
         view.relist();
-        var runs = view.of(identity.uid()).runs("app");
+        var runs = view.of(identity.uid()).instances("app");
         var targets = new ContainerResolver(pods, view, Duration.ZERO);
-        assertThatThrownBy(() -> targets.logged("default", "one", "app", true))
+        assertThatThrownBy(() -> targets.forLogs("default", "one", "app", true))
                 .hasMessage("previous terminated container \"app\" in pod \"one\" not found");
-        // In its back-off a container has no other run to show than the one that just ended.
+        // During backoff, the only instance to show is the one that just exited.
         for (var last : runs) {
-            api.report(
+            api.updateStatus(
                     new PodBuilder(api.pod("one"))
                             .withNewStatus()
                             .addNewContainerStatus()
@@ -168,7 +170,7 @@ class ContainerResolverTest {
                     Duration.ofSeconds(30),
                     () -> {
                         try {
-                            var found = targets.logged("default", "one", "app", true);
+                            var found = targets.forLogs("default", "one", "app", true);
                             return found.container().id().equals(last.id());
                         } catch (NoSuchTargetException notYet) {
                             return false;

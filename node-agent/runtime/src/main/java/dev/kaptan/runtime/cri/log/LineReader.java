@@ -6,12 +6,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Reads lines from a file that may grow: a line without its end yet is kept for later. */
+/** Reads lines from a file that may grow; an incomplete last line is buffered for later. */
 final class LineReader {
 
     private final InputStream in;
     private final byte[] buffer = new byte[64 * 1024];
-    private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
     private int start;
     private int end;
 
@@ -19,19 +19,19 @@ final class LineReader {
         this.in = in;
     }
 
-    /** The next line without its end, or null if there is none for now. */
+    /** Returns the next line without its terminator, or null if none is available yet. */
     byte @Nullable [] next() throws IOException {
         while (true) {
             for (int i = start; i < end; i++) {
                 if (buffer[i] == '\n') {
-                    begun.write(buffer, start, i - start);
+                    partialLine.write(buffer, start, i - start);
                     start = i + 1;
-                    byte[] line = begun.toByteArray();
-                    begun.reset();
+                    byte[] line = partialLine.toByteArray();
+                    partialLine.reset();
                     return line;
                 }
             }
-            begun.write(buffer, start, end - start);
+            partialLine.write(buffer, start, end - start);
             start = 0;
             end = Math.max(0, in.read(buffer));
             if (end == 0) {

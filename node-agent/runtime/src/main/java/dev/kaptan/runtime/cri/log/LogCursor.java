@@ -11,33 +11,33 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Objects;
 
-/** Reads a container's log through its files, also while they are rotated. */
+/** Reads a container's log across its files, even while they are rotated. */
 final class LogCursor implements AutoCloseable {
 
     /**
-     * An open file.
+     * An open log file.
      *
-     * @param key names it also after it was renamed
+     * @param key identifies the file even after a rename
      */
     private record OpenLogFile(InputStream in, LineReader lines, @Nullable Object key) {}
 
     private final Path log;
-    private @Nullable OpenLogFile part;
+    private @Nullable OpenLogFile logFile;
     private boolean complete;
 
     LogCursor(Path log) {
         this.log = log;
     }
 
-    /** Goes on with the first line of a file. */
+    /** Continues with the first line of a file. */
     void moveTo(Path file) throws IOException {
         close();
         try {
             InputStream in = Files.newInputStream(file);
-            part = new OpenLogFile(in, new LineReader(in), key(file));
+            logFile = new OpenLogFile(in, new LineReader(in), key(file));
             complete = false;
         } catch (NoSuchFileException e) {
-            part = null; // renamed or dropped meanwhile: the next look finds its successor
+            logFile = null; // renamed or deleted in the meantime: the next read finds its successor
         }
     }
 
@@ -49,10 +49,10 @@ final class LogCursor implements AutoCloseable {
         }
     }
 
-    /** Null if there is no more for now; what is no log line is left out. */
+    /** Returns the next line, or null if none is available yet. Skips malformed lines. */
     @Nullable LogLine next() throws IOException {
         while (true) {
-            byte[] line = part == null ? null : part.lines().next();
+            byte[] line = logFile == null ? null : logFile.lines().next();
             if (line != null) {
                 LogLine parsed = LogLine.parse(line);
                 if (parsed != null) {
@@ -65,15 +65,15 @@ final class LogCursor implements AutoCloseable {
     }
 
     /**
-     * The engine goes on writing to a renamed file until it has opened the new one: that there is
-     * one means that this one is complete, and has to be read once more.
+     * The engine keeps writing to a renamed file until it has opened the new one. Once a successor
+     * exists, this file is complete and must be read one more time.
      */
     private boolean advance() throws IOException {
         Path successor = successor();
         if (successor == null) {
             return false;
         }
-        if (part != null && !complete) {
+        if (logFile != null && !complete) {
             complete = true;
         } else {
             moveTo(successor);
@@ -83,11 +83,11 @@ final class LogCursor implements AutoCloseable {
 
     private @Nullable Path successor() throws IOException {
         List<Path> parts = LogFiles.parts(log);
-        if (part == null) {
+        if (logFile == null) {
             return parts.isEmpty() ? null : parts.getFirst();
         }
         for (int i = parts.size() - 1; i >= 0; i--) {
-            if (Objects.equals(key(parts.get(i)), part.key())) {
+            if (Objects.equals(key(parts.get(i)), logFile.key())) {
                 return i + 1 < parts.size() ? parts.get(i + 1) : null;
             }
         }
@@ -96,8 +96,8 @@ final class LogCursor implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (part != null) {
-            part.in().close();
+        if (logFile != null) {
+            logFile.in().close();
         }
     }
 }

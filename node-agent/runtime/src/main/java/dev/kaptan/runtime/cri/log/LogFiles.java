@@ -1,9 +1,9 @@
 package dev.kaptan.runtime.cri.log;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.PodIdentity;
 import static java.util.Objects.requireNonNull;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.PodIdentity;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +21,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Where logs are, as the kubelet lays them out: {@code NAMESPACE_NAME_UID/CONTAINER/ATTEMPT.log},
- * with rotated files beside it.
+ * The kubelet's log layout: {@code NAMESPACE_NAME_UID/CONTAINER/ATTEMPT.log}, with rotated files
+ * next to it.
  */
 public final class LogFiles {
 
@@ -38,31 +38,33 @@ public final class LogFiles {
         return root.resolve(String.join("_", pod.namespace(), pod.name(), pod.uid()));
     }
 
-    /** Relative to the pod's directory. */
+    /** Returns the log path relative to the Pod's directory. */
     public static String path(String container, int attempt) {
         return container + "/" + attempt + ".log";
     }
 
-    /** The engine makes the file, but no directories. */
-    public static void makeDirectories(Path log) {
+    /** The engine creates the file, but not its directories. */
+    public static void createDirectories(Path log) {
         try {
             Files.createDirectories(directoryOf(log));
         } catch (IOException e) {
             throw ContainerRuntimeException.of(
-                    ContainerRuntimeException.Kind.CREATE, "the log cannot be kept: " + e.getMessage(), e);
+                    ContainerRuntimeException.Kind.CREATE,
+                    "cannot create the log directory: " + e.getMessage(),
+                    e);
         }
     }
 
     private static Path directoryOf(Path file) {
-        return requireNonNull(file.getParent(), "a log is in a directory of a pod's");
+        return requireNonNull(file.getParent(), "a log must be inside a Pod's directory");
     }
 
-    /** Those that the engine writes to and that have more bytes. */
+    /** Returns the active log files that exceed the given size. */
     List<Path> largerThan(long bytes) throws IOException {
         return find((file, is) -> is.size() > bytes && file.toString().endsWith(".log"));
     }
 
-    /** Those that were renamed, but that the engine has not opened anew. */
+    /** Returns the logs that were renamed but not yet reopened by the engine. */
     List<Path> missing() throws IOException {
         return find((file, is) -> file.toString().contains(".log.")).stream()
                 .map(file -> file.toString().replaceFirst("\\.log\\.[^/]*$", ".log"))
@@ -78,12 +80,12 @@ public final class LogFiles {
         }
         try (Stream<Path> files = Files.find(root, 3, which)) {
             return files.toList();
-        } catch (UncheckedIOException e) { // a directory that was removed meanwhile
+        } catch (UncheckedIOException e) { // a directory was removed in the meantime
             throw e.getCause();
         }
     }
 
-    /** A log's files, oldest first; the engine writes to the last. */
+    /** Returns a log's files, oldest first; the engine writes to the last. */
     static List<Path> parts(Path log) throws IOException {
         var parts = new ArrayList<>(rotated(log));
         if (Files.exists(log)) {
@@ -92,7 +94,7 @@ public final class LogFiles {
         return parts;
     }
 
-    /** Oldest first, since their names end with the time. */
+    /** Returns the rotated files, oldest first; their names end with a timestamp. */
     static List<Path> rotated(Path log) throws IOException {
         var rotated = new ArrayList<Path>();
         try (var files = Files.newDirectoryStream(directoryOf(log), log.getFileName() + ".*")) {
@@ -104,27 +106,29 @@ public final class LogFiles {
         return rotated;
     }
 
-    /** Removes a log with what was rotated, and the directories that are empty without it. */
+    /** Removes a log with its rotated files, and any directories that become empty. */
     public static void remove(Path log) {
         try {
             for (Path part : parts(log)) {
                 Files.deleteIfExists(part);
             }
         } catch (IOException e) {
-            LOG.warn("The log {} is left behind: {}", log, e.toString());
+            LOG.warn("Failed to remove the log {}: {}", log, e.toString());
         }
         removeDirectories(log);
     }
 
-    /** Those that {@link #makeDirectories} made for a log, unless there are others in them. */
+    /**
+     * Removes the directories that {@link #createDirectories} created for a log, if they are empty.
+     */
     public static void removeDirectories(Path log) {
         try {
             Files.delete(directoryOf(log));
             Files.delete(directoryOf(directoryOf(log)));
         } catch (NoSuchFileException | DirectoryNotEmptyException e) {
-            return; // somebody else's logs stay
+            return; // other logs remain in the directory
         } catch (IOException e) {
-            LOG.warn("The directory of {} is left behind: {}", log, e.toString());
+            LOG.warn("Failed to remove the directory of {}: {}", log, e.toString());
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.cri.log;
 
-import dev.kaptan.runtime.LogSink.LogStream;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.kaptan.runtime.LogSink.LogStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +15,12 @@ import java.util.Arrays;
  * design-proposals-archive/node/kubelet-cri-logging.md}).
  *
  * @param time RFC 3339, as the engine wrote it
- * @param complete false if the container's line goes on in the next of its stream
+ * @param complete false if the container's line continues in the next entry of its stream
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by nobody; copies would only cost
+@SuppressWarnings("ArrayRecordComponent") // never compared; copying would be wasteful
 record LogLine(String time, LogStream stream, boolean complete, byte[] content) {
 
-    /** Null for what is no such line: the end of a file may be lost with the machine's power. */
+    /** Returns null for a malformed line; a power failure can truncate the file. */
     static @Nullable LogLine parse(byte[] line) {
         int time = space(line, 0);
         int stream = space(line, time + 1);

@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.cri.log;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.LogSink.LogStream;
 import dev.kaptan.runtime.adapter.LogFilters.LimitingLogSink;
 import dev.kaptan.runtime.adapter.LogFilters.StopCopyException;
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,18 +18,18 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** Copies a log as it was asked for. */
+/** Copies a container log according to the log options. */
 public final class LogReader {
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    /** So many pauses between two questions whether the container goes on. */
-    private static final int PATIENCE = 5;
+    /** The number of polls between two checks of whether the container is still running. */
+    private static final int POLLS_PER_STATUS_CHECK = 5;
 
     private final Path log;
     private final LogOptions options;
     private final LogSink sink;
-    private final Set<LogStream> begun = EnumSet.noneOf(LogStream.class);
+    private final Set<LogStream> midLine = EnumSet.noneOf(LogStream.class);
 
     private LogReader(Path log, LogOptions options, LogSink sink) {
         this.log = log;
@@ -38,18 +38,19 @@ public final class LogReader {
     }
 
     /**
-     * @param goesOn whether the container may yet write; asked while nothing comes
+     * @param mayStillWrite whether the container may still write; called while there is no new data
      */
-    public static void copy(Path log, LogOptions options, LogSink sink, BooleanSupplier goesOn)
+    public static void copy(
+            Path log, LogOptions options, LogSink sink, BooleanSupplier mayStillWrite)
             throws IOException, InterruptedException {
         Long limit = options.limitBytes();
-        var counting = new LimitingLogSink(sink, limit == null ? Long.MAX_VALUE : limit);
+        var logSink = new LimitingLogSink(sink, limit == null ? Long.MAX_VALUE : limit);
         try (var cursor = new LogCursor(log)) {
-            var reader = new LogReader(log, options, counting);
+            var reader = new LogReader(log, options, logSink);
             reader.moveToTail(cursor);
-            reader.copy(cursor, goesOn);
+            reader.copy(cursor, mayStillWrite);
         } catch (StopCopyException e) {
-            return; // as the caller wanted it
+            return; // the caller requested the stop
         } catch (ClosedByInterruptException e) {
             Thread.interrupted();
             throw new InterruptedException("interrupted while reading a log");
@@ -74,7 +75,7 @@ public final class LogReader {
         }
     }
 
-    private void copy(LogCursor cursor, BooleanSupplier goesOn)
+    private void copy(LogCursor cursor, BooleanSupplier mayStillWrite)
             throws IOException, InterruptedException {
         boolean ended = false;
         for (int pauses = 0; ; pauses++) {
@@ -84,14 +85,14 @@ public final class LogReader {
                 pauses = -1;
                 continue;
             }
-            if (!options.follow() || (ended && pauses >= PATIENCE)) {
+            if (!options.follow() || (ended && pauses >= POLLS_PER_STATUS_CHECK)) {
                 return;
             }
-            if (!ended && pauses % PATIENCE == 0 && !goesOn.getAsBoolean()) {
+            if (!ended && pauses % POLLS_PER_STATUS_CHECK == 0 && !mayStillWrite.getAsBoolean()) {
                 ended = true; // containerd writes its last lines a moment later
                 pauses = 0;
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
@@ -101,15 +102,15 @@ public final class LogReader {
             return;
         }
         var text = new ByteArrayOutputStream(line.content().length + 40);
-        if (options.timestamps() && !begun.contains(line.stream())) {
+        if (options.timestamps() && !midLine.contains(line.stream())) {
             text.writeBytes((line.time() + " ").getBytes(US_ASCII));
         }
         text.writeBytes(line.content());
         if (line.complete()) {
             text.write('\n');
-            begun.remove(line.stream());
+            midLine.remove(line.stream());
         } else {
-            begun.add(line.stream());
+            midLine.add(line.stream());
         }
         sink.write(text.toByteArray(), line.stream());
     }

@@ -16,7 +16,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.function.Function;
 
-/** Keeps logs from growing for ever: the engine writes to them, but leaves their size to others. */
+/** Rotates container logs, which the engine writes without limiting their size. */
 public final class LogRotator {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogRotator.class);
@@ -35,14 +35,14 @@ public final class LogRotator {
     }
 
     /**
-     * Looks at all logs once.
+     * Checks all logs once.
      *
-     * @param writer of the log with a path: has the engine open it anew; null if nothing runs that
-     *     writes to it
+     * @param writer returns an action that makes the engine reopen a log; null if no running
+     *     container writes to it
      */
     public void rotate(Function<Path, @Nullable Runnable> writer) {
         try {
-            for (Path log : files.missing()) { // a crash came between renaming and opening
+            for (Path log : files.missing()) { // a crash occurred between the rename and the reopen
                 Runnable reopen = writer.apply(log);
                 if (reopen != null) {
                     reopen.run();
@@ -55,7 +55,7 @@ public final class LogRotator {
                 }
             }
         } catch (IOException | ContainerRuntimeException e) {
-            LOG.debug("Logs are rotated later", e);
+            LOG.debug("Log rotation failed, will retry", e);
         }
     }
 
@@ -65,7 +65,7 @@ public final class LogRotator {
         try {
             reopen.run();
         } catch (ContainerRuntimeException e) {
-            Files.move(rotated, log); // the engine goes on writing there
+            Files.move(rotated, log); // the engine keeps writing to this file
             throw e;
         }
         List<Path> old = LogFiles.rotated(log);

@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Where the last lines of a log begin.
+ * The position at which the last lines of a log start.
  *
  * @param file null if there is none
- * @param skipped lines of the container to leave out at its beginning
+ * @param skipped the number of container lines to skip at the start of the file
  */
 record LogTail(@Nullable Path file, long skipped) {
 
-    /** Counts from the newest file backwards, so that old ones are not read in vain. */
+    /** Counts backwards from the newest file, to avoid reading old ones unnecessarily. */
     static LogTail of(Path log, long lines) throws IOException {
         List<Path> parts = LogFiles.parts(log);
         long missing = lines;
@@ -40,7 +40,7 @@ record LogTail(@Nullable Path file, long skipped) {
                 count += parsed != null && parsed.complete() ? 1 : 0;
             }
         } catch (NoSuchFileException e) {
-            return count; // it was dropped meanwhile
+            return count; // the file was deleted in the meantime
         }
         return count;
     }

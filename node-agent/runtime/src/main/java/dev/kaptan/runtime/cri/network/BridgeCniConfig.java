@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.cri.network;
 
-import dev.kaptan.runtime.address.Cidr;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import dev.kaptan.runtime.address.Cidr;
 
-/** Writes the bridge as a CNI network configuration list (CNI specification 1.0, section 1). */
+/** Generates the bridge's CNI network configuration list (CNI specification 1.0, section 1). */
 final class BridgeCniConfig {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -13,8 +13,8 @@ final class BridgeCniConfig {
     private BridgeCniConfig() {}
 
     /**
-     * Masquerading is the host's: the plug-in would call iptables a dozen times for each sandbox. A
-     * Pod that calls itself through a Service needs hairpin mode.
+     * Masquerading is left to the host, because the plugin would call iptables a dozen times per
+     * sandbox. A Pod that calls itself through a Service needs hairpin mode.
      */
     static String text(String node, CniSettings.Bridge settings, Cidr podCidr) {
         return """
@@ -60,7 +60,7 @@ final class BridgeCniConfig {
         try {
             return JSON.writeValueAsString(text);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a string can be written as JSON", e);
+            throw new IllegalStateException("failed to serialize a string as JSON", e);
         }
     }
 }

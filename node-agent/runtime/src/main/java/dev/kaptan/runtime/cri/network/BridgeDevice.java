@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.cri.network;
 
-import dev.kaptan.runtime.address.Cidr;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
+import dev.kaptan.runtime.address.Cidr;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -16,8 +16,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.ByteOrder;
 
 /**
- * Makes and removes a bridge by the kernel's own calls (netdevice(7), {@code linux/sockios.h}): a
- * small machine has neither {@code ip} nor {@code brctl}.
+ * Creates and removes a bridge with ioctls (netdevice(7), {@code linux/sockios.h}), because a
+ * minimal host has neither {@code ip} nor {@code brctl}.
  */
 public final class BridgeDevice {
 
@@ -40,16 +40,16 @@ public final class BridgeDevice {
 
     private static final int VALUE = 16;
 
-    /** Behind the family and the port of a {@code sockaddr_in}. */
+    /** The offset after the family and the port of a {@code sockaddr_in}. */
     private static final int ADDRESS_OF_VALUE = VALUE + 4;
 
     private static final ValueLayout.OfInt NETWORK_ORDER = JAVA_INT.withOrder(ByteOrder.BIG_ENDIAN);
 
     private BridgeDevice() {}
 
-    /** Calls of the kernel about one interface. */
+    /** Issues ioctls for one network interface. */
     private interface InterfaceIoctl {
-        /** False where the kernel refuses. */
+        /** Returns false if the ioctl fails. */
         boolean call(long operation) throws Throwable;
     }
 
@@ -58,13 +58,13 @@ public final class BridgeDevice {
     }
 
     /**
-     * Makes a bridge whose own address is the first one of a range. It keeps its hardware address
-     * when interfaces join and leave: the others would lose it for some seconds.
+     * Creates a bridge with the first address of a range. Its MAC address is fixed, because a
+     * change when interfaces join or leave would disconnect the others for some seconds.
      *
-     * @return false if there was one of that name, or it cannot be made
+     * @return false if a bridge of that name exists or it cannot be created
      */
     static boolean create(String name, Cidr range) {
-        return about(
+        return withInterface(
                 name,
                 (request, kernel) ->
                         kernel.call(SIOCBRADDBR)
@@ -90,9 +90,9 @@ public final class BridgeDevice {
         return SIOCSIFFLAGS;
     }
 
-    /** False if there was none of that name, or it cannot be removed. */
+    /** Returns false if there is no bridge of that name or it cannot be removed. */
     public static boolean remove(String name) {
-        return about(
+        return withInterface(
                 name,
                 (request, kernel) -> {
                     kernel.call(SIOCSIFFLAGS); // down: all flags are 0
@@ -100,7 +100,7 @@ public final class BridgeDevice {
                 });
     }
 
-    private static boolean about(String name, InterfaceOperation work) {
+    private static boolean withInterface(String name, InterfaceOperation interfaceOperation) {
         try (var arena = Arena.ofConfined()) {
             int socket =
                     (int)
@@ -109,12 +109,13 @@ public final class BridgeDevice {
             try {
                 MemorySegment request = arena.allocate(IFREQ_SIZE);
                 request.setString(0, name);
-                return work.run(request, operation -> ioctl(socket, operation, request) == 0);
+                return interfaceOperation.run(
+                        request, operation -> ioctl(socket, operation, request) == 0);
             } finally {
                 int ignored = (int) function("close", JAVA_INT).invokeExact(socket);
             }
         } catch (Throwable e) {
-            throw new IllegalStateException("the kernel cannot be called", e);
+            throw new IllegalStateException("the system call could not be made", e);
         }
     }
 

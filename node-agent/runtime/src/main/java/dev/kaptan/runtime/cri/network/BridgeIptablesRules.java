@@ -13,24 +13,26 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The host's rules for packets of Pods: a Docker engine on the same host drops what it does not
- * know, and packets to other hosts need the host's address.
+ * Maintains the host's iptables rules for Pod traffic: a Docker engine on the same host drops
+ * unknown traffic, and packets to other hosts must be masqueraded.
  */
 final class BridgeIptablesRules {
 
     private static final Logger LOG = LoggerFactory.getLogger(BridgeIptablesRules.class);
 
-    /** Firewalls drop foreign rules when they are reloaded. */
-    private static final Duration LONGEST_TRUST = Duration.ofMinutes(5);
+    /** Firewalls drop other programs' rules when they are reloaded. */
+    private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(5);
 
     /**
-     * @param options behind the name of the chain
+     * One iptables rule.
+     *
+     * @param options the arguments after the chain name
      */
     private record IptablesRule(String table, String chain, List<String> options) {}
 
     private final Path iptables;
     private final List<IptablesRule> rules;
-    private final AtomicLong trustedUntil = new AtomicLong(System.nanoTime());
+    private final AtomicLong nextCheck = new AtomicLong(System.nanoTime());
 
     BridgeIptablesRules(CniSettings.Bridge settings) {
         var bridge = settings.bridge();
@@ -60,16 +62,16 @@ final class BridgeIptablesRules {
     }
 
     /**
-     * Puts back what is missing; cheap when it was called a moment ago. What fails is tried again
-     * by the next call: an engine of Kaptan's own brings the command some seconds after the start.
+     * Restores missing rules; cheap if it was called recently. The next call retries failures,
+     * because the bundled engine provides the command only some seconds after startup.
      */
-    void keep() {
+    void ensurePeriodically() {
         long now = System.nanoTime();
-        long until = trustedUntil.get();
+        long until = nextCheck.get();
         if (now - until >= 0
-                && trustedUntil.compareAndSet(until, now + LONGEST_TRUST.toNanos())
+                && nextCheck.compareAndSet(until, now + RECHECK_INTERVAL.toNanos())
                 && !ensureAll()) {
-            trustedUntil.set(now);
+            nextCheck.set(now);
         }
     }
 

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * One bridge for all nodes of one engine, by the CNI plug-ins {@code bridge}, {@code host-local}
- * and {@code portmap}: each node gives addresses of its own range.
+ * One bridge for all nodes of an engine, using the CNI plugins {@code bridge}, {@code host-local}
+ * and {@code portmap}. Each node assigns addresses from its own range.
  */
 public final class CniBridgeNetwork implements CniNetwork {
 
@@ -35,9 +35,9 @@ public final class CniBridgeNetwork implements CniNetwork {
     }
 
     @Override
-    public void useRange(Cidr podCidr) {
+    public void setPodCidr(Cidr podCidr) {
         if (!settings.clusterCidr().contains(podCidr)) {
-            throw network(
+            throw networkFailure(
                     "the node's range %s is not a part of %s, the subnet of bridge %s"
                             .formatted(podCidr, settings.clusterCidr(), settings.bridge()));
         }
@@ -45,23 +45,26 @@ public final class CniBridgeNetwork implements CniNetwork {
             configure(podCidr);
             range.set(podCidr);
         }
-        stand();
-        rules.keep();
+        ensureBridge();
+        rules.ensurePeriodically();
     }
 
     /**
-     * The plug-in would make the bridge with the first Pod that it gives an address. But the
-     * bridge's own address is the node's, which Pods of the host's network listen at before that.
+     * The plugin would create the bridge for the first Pod that gets an address. But the bridge's
+     * address is the node's, on which host-network Pods may listen earlier.
      */
-    private void stand() {
+    private void ensureBridge() {
         String name = settings.bridge();
         if (!Files.exists(Path.of("/sys/class/net", name))
                 && !BridgeDevice.create(name, settings.clusterCidr())) {
-            LOG.debug("bridge {} is left to the CNI plug-in", name);
+            LOG.debug("Bridge {} is left for the CNI plugin to create", name);
         }
     }
 
-    /** In place: containerd does not notice a file that is renamed into the directory. */
+    /**
+     * Writes in place, because containerd does not notice a file that is renamed into the
+     * directory.
+     */
     private void configure(Cidr podCidr) {
         Path file = settings.configDirectory().resolve("10-kaptan.conflist");
         String text = BridgeCniConfig.text(node, settings, podCidr);
@@ -72,19 +75,19 @@ public final class CniBridgeNetwork implements CniNetwork {
             }
         } catch (IOException e) {
             throw ContainerRuntimeException.of(
-                    Kind.NETWORK, "the network of Pods cannot be configured: " + e.getMessage(), e);
+                    Kind.NETWORK, "the Pod network cannot be configured: " + e.getMessage(), e);
         }
     }
 
     @Override
     public void prepare(SandboxSpec spec) {
         if (range.get() == null) {
-            throw network("the node has no range of pod addresses yet");
+            throw networkFailure("the node has no pod CIDR yet");
         }
         if (!spec.hostPorts().isEmpty() && !rules.canMapPorts()) {
-            throw network("host ports need the command iptables on this host");
+            throw networkFailure("host ports require the iptables command on this host");
         }
-        rules.keep();
+        rules.ensurePeriodically();
     }
 
     @Override
@@ -93,7 +96,7 @@ public final class CniBridgeNetwork implements CniNetwork {
         return now != null && now.contains(Ipv4.parse(address));
     }
 
-    private static ContainerRuntimeException network(String message) {
+    private static ContainerRuntimeException networkFailure(String message) {
         return ContainerRuntimeException.of(Kind.NETWORK, message);
     }
 }

@@ -3,20 +3,20 @@ package dev.kaptan.runtime.cri.network;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.address.Cidr;
 
-/** What gives addresses to sandboxes that have no share in the host's network. */
+/** The network that assigns addresses to sandboxes without host networking. */
 public interface CniNetwork {
 
-    /** The node's range; throws if it does not fit this network. */
-    void useRange(Cidr podCidr);
+    /** Sets the node's Pod CIDR; throws if it does not fit this network. */
+    void setPodCidr(Cidr podCidr);
 
-    /** Everything that the sandbox needs is there when this returns; throws if it cannot be. */
+    /** Prepares everything that the sandbox needs, or throws. */
     void prepare(SandboxSpec spec);
 
     /**
-     * Whether the engine follows the configuration: it notices changes a moment after they are
-     * made.
+     * Returns whether the engine already uses the current configuration, which it picks up with a
+     * short delay.
      *
-     * @param address that a sandbox got
+     * @param address the address that a sandbox received
      */
     boolean isCurrent(String address);
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.cri.network;
 
-import dev.kaptan.runtime.address.Cidr;
 import static java.util.Objects.requireNonNull;
 
+import dev.kaptan.runtime.address.Cidr;
 
 import java.nio.file.Path;
 
@@ -10,14 +10,15 @@ import java.nio.file.Path;
 public sealed interface CniSettings {
 
     /**
-     * This node: a bridge that all nodes on the engine share, each with a part of its addresses.
+     * A bridge that this node configures and all nodes on the engine share, each with a part of its
+     * addresses.
      *
-     * @param configDirectory {@code cni_conf_dir} of the node's runtime handler, for this node
-     *     alone
-     * @param addressDirectory where the addresses in use are noted
-     * @param bridge name of the host's interface, made by the first sandbox
+     * @param configDirectory the {@code cni_conf_dir} of the node's runtime handler, exclusive to
+     *     this node
+     * @param addressDirectory the directory that records the addresses in use
+     * @param bridge the name of the host interface, created by the first sandbox
      * @param clusterCidr the bridge's subnet; its first address is the host's
-     * @param iptables the program, which is found by its name where that is all there is
+     * @param iptables the iptables program; a bare name is looked up on the path
      */
     record Bridge(
             Path configDirectory,
@@ -27,7 +28,7 @@ public sealed interface CniSettings {
             Path iptables)
             implements CniSettings {
 
-        /** With the host's own iptables. */
+        /** Creates settings that use the host's iptables. */
         public Bridge(
                 Path configDirectory, Path addressDirectory, String bridge, Cidr clusterCidr) {
             this(configDirectory, addressDirectory, bridge, clusterCidr, Path.of("iptables"));
@@ -44,6 +45,6 @@ public sealed interface CniSettings {
         }
     }
 
-    /** The engine's owner: its CNI configuration is taken as it is. */
+    /** The engine's existing CNI configuration is used unchanged. */
     record EngineManaged() implements CniSettings {}
 }

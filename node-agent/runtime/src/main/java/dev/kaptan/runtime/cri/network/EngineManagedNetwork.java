@@ -6,30 +6,34 @@ import dev.kaptan.runtime.address.Cidr;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** The network that the engine's owner configured; the engine is only told the node's range. */
+/**
+ * The network that the engine's administrator has configured; the engine only receives the node's
+ * Pod CIDR.
+ */
 public final class EngineManagedNetwork implements CniNetwork {
 
-    private final Consumer<Cidr> tellEngine;
-    private final AtomicReference<Object> told = new AtomicReference<>(new Object());
+    private final Consumer<Cidr> updateEngine;
+    private final AtomicReference<Object> lastSent = new AtomicReference<>(new Object());
 
     /**
-     * @param tellEngine of the range, which it may put into a template of its configuration
+     * @param updateEngine passes the Pod CIDR to the engine, which may use it in a configuration
+     *     template
      */
-    public EngineManagedNetwork(Consumer<Cidr> tellEngine) {
-        this.tellEngine = tellEngine;
+    public EngineManagedNetwork(Consumer<Cidr> updateEngine) {
+        this.updateEngine = updateEngine;
     }
 
     @Override
-    public void useRange(Cidr podCidr) {
-        if (!podCidr.equals(told.get())) {
-            tellEngine.accept(podCidr);
-            told.set(podCidr);
+    public void setPodCidr(Cidr podCidr) {
+        if (!podCidr.equals(lastSent.get())) {
+            updateEngine.accept(podCidr);
+            lastSent.set(podCidr);
         }
     }
 
     @Override
     public void prepare(SandboxSpec spec) {
-        // the engine says what is missing
+        // the engine reports anything that is missing
     }
 
     @Override

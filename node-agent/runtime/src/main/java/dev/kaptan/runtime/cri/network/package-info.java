@@ -1,4 +1,4 @@
-/** Configures the network that sandboxes get from CNI plug-ins. It never calls the engine. */
+/** Configures the CNI network of sandboxes. It never calls the engine. */
 @NullMarked
 package dev.kaptan.runtime.cri.network;
 

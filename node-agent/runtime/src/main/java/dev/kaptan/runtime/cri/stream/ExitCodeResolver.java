@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.cri.stream;
 
-/** Finds the exit code of what a session was connected with. */
+/** Determines the exit code of the process behind a session. */
 @FunctionalInterface
 public interface ExitCodeResolver {
 
     /**
-     * @param status of the connection, which has ended
+     * @param status the final status of the connection
      */
     int code(RemoteExitStatus status) throws InterruptedException;
 }

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * How a remote command ended: a {@code Status} object in the error stream of {@code
+ * The exit status of a remote command, from the {@code Status} object in the error stream of {@code
  * v4.channel.k8s.io}.
  *
- * @param exitCode null if there was no command to end
+ * @param exitCode null if no command ran
  * @param message why it could not be started, or empty
  */
 public record RemoteExitStatus(@Nullable Integer exitCode, String message) {
@@ -28,7 +28,7 @@ public record RemoteExitStatus(@Nullable Integer exitCode, String message) {
                 return new RemoteExitStatus(Integer.valueOf(cause.path("message").asText()), "");
             }
         }
-        String message = status.path("message").asText("the engine did not say how it ended");
+        String message = status.path("message").asText("the engine did not report an exit status");
         return new RemoteExitStatus(ExecStartErrors.exitCode(message), message);
     }
 }

@@ -6,10 +6,10 @@ import dev.kaptan.runtime.spdy.SpdySession;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The client's side of SPDY/3.1 on a connection to the engine that was upgraded to it. */
+/** The client side of an engine connection that was upgraded to SPDY/3.1. */
 final class SpdyConnection {
 
-    private static final int PIECE = 32 * 1024;
+    private static final int CHUNK_BYTES = 32 * 1024;
 
     private final EngineStream connection;
     private final SpdySession frames;
@@ -23,10 +23,12 @@ final class SpdyConnection {
         return frames;
     }
 
-    /** Hands over everything until the other side says goodbye; then frees what it took. */
+    /**
+     * Passes frames to the receiver until the peer ends the session, then releases its resources.
+     */
     void receive(SpdySession.FrameListener receiver) throws IOException {
         InputStream in = connection.in();
-        byte[] buffer = new byte[PIECE];
+        byte[] buffer = new byte[CHUNK_BYTES];
         try (frames) {
             int count = in.read(buffer);
             while (count >= 0 && frames.receive(buffer, count, receiver)) {

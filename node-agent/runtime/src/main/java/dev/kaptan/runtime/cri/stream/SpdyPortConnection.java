@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.cri.stream;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.runtime.PortConnection;
 import dev.kaptan.runtime.adapter.BoundedPipe;
 import dev.kaptan.runtime.http.EngineStream;
 import dev.kaptan.runtime.spdy.SpdySession;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A connection by the protocol {@code portforward.k8s.io}: one stream for the bytes and one for the
- * words of a failure. The engine ends both with the connection.
+ * A connection using the {@code portforward.k8s.io} protocol: one stream for data and one for an
+ * error message. The engine closes both when the connection ends.
  */
 final class SpdyPortConnection implements PortConnection {
 
@@ -29,7 +29,7 @@ final class SpdyPortConnection implements PortConnection {
     private final SpdyConnection connection;
     private final int errorStream;
     private final int dataStream;
-    private final BoundedPipe answers = new BoundedPipe();
+    private final BoundedPipe responses = new BoundedPipe();
     private final ByteArrayOutputStream error = new ByteArrayOutputStream();
     private final CountDownLatch ends = new CountDownLatch(2);
 
@@ -46,17 +46,17 @@ final class SpdyPortConnection implements PortConnection {
 
     static SpdyPortConnection start(EngineStream upgraded, int port) throws IOException {
         var remote = new SpdyPortConnection(new SpdyConnection(upgraded), port);
-        Thread.ofVirtual().name("port-streams").start(remote::takeApart);
+        Thread.ofVirtual().name("port-streams").start(remote::demultiplex);
         return remote;
     }
 
-    private void takeApart() {
+    private void demultiplex() {
         try {
             connection.receive(new ResponseReceiver());
         } catch (IOException e) {
             LOG.debug("The streams of a port ended", e);
         } finally {
-            answers.end();
+            responses.end();
             connection.close();
             ends.countDown();
             ends.countDown();
@@ -67,7 +67,7 @@ final class SpdyPortConnection implements PortConnection {
         @Override
         public void data(int stream, byte[] bytes) {
             if (stream == dataStream) {
-                answers.write(bytes);
+                responses.write(bytes);
             } else if (stream == errorStream) {
                 error.writeBytes(bytes);
             }
@@ -76,7 +76,7 @@ final class SpdyPortConnection implements PortConnection {
         @Override
         public void ended(int stream) {
             if (stream == dataStream) {
-                answers.end();
+                responses.end();
             }
             ends.countDown();
             if (ends.getCount() == 0) {
@@ -92,7 +92,7 @@ final class SpdyPortConnection implements PortConnection {
 
     @Override
     public InputStream in() {
-        return answers.input();
+        return responses.input();
     }
 
     @Override
@@ -125,9 +125,9 @@ final class SpdyPortConnection implements PortConnection {
     public void close() {
         connection.close();
         try {
-            answers.input().close();
+            responses.input().close();
         } catch (IOException e) {
-            throw new IllegalStateException("a pipe in memory can be closed", e);
+            throw new IllegalStateException("failed to close an in-memory pipe", e);
         }
     }
 }

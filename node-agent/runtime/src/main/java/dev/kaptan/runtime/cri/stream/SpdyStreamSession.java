@@ -1,13 +1,13 @@
 package dev.kaptan.runtime.cri.stream;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.adapter.BoundedPipe;
 import dev.kaptan.runtime.http.EngineStream;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A session by the protocol {@code v4.channel.k8s.io}: one stream for each of the command's, one
- * for its end and one for the terminal's size. A thread of its own takes them apart.
+ * A session using the {@code v4.channel.k8s.io} protocol: one stream for each standard stream, one
+ * for the exit status and one for terminal resizes. A dedicated thread demultiplexes them.
  */
 final class SpdyStreamSession implements StreamSession {
 
@@ -44,7 +44,8 @@ final class SpdyStreamSession implements StreamSession {
     private final CompletableFuture<RemoteExitStatus> end = new CompletableFuture<>();
 
     /** Opens all streams: the server waits for them before it starts the command. */
-    private SpdyStreamSession(SpdyConnection connection, StreamOptions options, ExitCodeResolver exit)
+    private SpdyStreamSession(
+            SpdyConnection connection, StreamOptions options, ExitCodeResolver exit)
             throws IOException {
         this.connection = connection;
         this.options = options;
@@ -60,14 +61,15 @@ final class SpdyStreamSession implements StreamSession {
         return connection.frames().open(Map.of("streamtype", type));
     }
 
-    static SpdyStreamSession start(EngineStream upgraded, StreamOptions options, ExitCodeResolver exit)
+    static SpdyStreamSession start(
+            EngineStream upgraded, StreamOptions options, ExitCodeResolver exit)
             throws IOException {
         var session = new SpdyStreamSession(new SpdyConnection(upgraded), options, exit);
-        Thread.ofVirtual().name("container-streams").start(session::takeApart);
+        Thread.ofVirtual().name("container-streams").start(session::demultiplex);
         return session;
     }
 
-    private void takeApart() {
+    private void demultiplex() {
         try {
             connection.receive(this::receive);
             RemoteExitStatus status = RemoteExitStatus.parse(error.toByteArray());
@@ -128,7 +130,7 @@ final class SpdyStreamSession implements StreamSession {
     @Override
     public void closeStdin() {
         if (options.stdin()) {
-            tell("end of input", () -> connection.frames().end(stdinStream));
+            sendQuietly("end of input", () -> connection.frames().end(stdinStream));
         }
     }
 
@@ -136,7 +138,8 @@ final class SpdyStreamSession implements StreamSession {
     public void resize(int width, int height) {
         if (options.tty()) {
             byte[] size = "{\"Width\":%d,\"Height\":%d}\n".formatted(width, height).getBytes(UTF_8);
-            tell("size", () -> connection.frames().write(resizeStream, size, 0, size.length));
+            sendQuietly(
+                    "size", () -> connection.frames().write(resizeStream, size, 0, size.length));
         }
     }
 
@@ -144,11 +147,11 @@ final class SpdyStreamSession implements StreamSession {
         void send() throws IOException;
     }
 
-    private static void tell(String what, SendAction message) {
+    private static void sendQuietly(String what, SendAction sendAction) {
         try {
-            message.send();
+            sendAction.send();
         } catch (IOException e) {
-            LOG.debug("The command was gone before it was told the {}", what, e);
+            LOG.debug("The command exited before it received the {}", what, e);
         }
     }
 
@@ -171,7 +174,7 @@ final class SpdyStreamSession implements StreamSession {
             stdout.input().close();
             stderr.input().close();
         } catch (IOException e) {
-            throw new IllegalStateException("a pipe in memory can be closed", e);
+            throw new IllegalStateException("failed to close an in-memory pipe", e);
         }
     }
 }

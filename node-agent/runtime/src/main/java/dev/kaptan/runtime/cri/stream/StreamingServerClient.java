@@ -16,15 +16,15 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** Where the engine serves the streams that its CRI answers have the URLs of. */
+/** Connects to the engine's streaming server at the URLs from CRI responses. */
 public final class StreamingServerClient {
 
     private final Duration timeout;
     private final ScheduledExecutorService watchdog;
 
     /**
-     * @param timeout for the server to answer
-     * @param watchdog ends calls that take too long
+     * @param timeout the timeout for the server's response
+     * @param watchdog aborts calls that take too long
      */
     public StreamingServerClient(Duration timeout, ScheduledExecutorService watchdog) {
         this.timeout = timeout;
@@ -32,7 +32,7 @@ public final class StreamingServerClient {
     }
 
     /**
-     * @param url that the engine gave for one session
+     * @param url the URL that the engine returned for one session
      */
     public StreamSession connect(String url, StreamOptions options, ExitCodeResolver exit) {
         return upgraded(
@@ -40,17 +40,18 @@ public final class StreamingServerClient {
     }
 
     /**
-     * @param url that the engine gave for a sandbox
+     * @param url the URL that the engine returned for a sandbox
      */
     public PortConnection connectPort(String url, int port) {
-        return upgraded(url, "portforward.k8s.io", stream -> SpdyPortConnection.start(stream, port));
+        return upgraded(
+                url, "portforward.k8s.io", stream -> SpdyPortConnection.start(stream, port));
     }
 
     private interface SessionFactory<T> {
-        T on(EngineStream stream) throws IOException;
+        T create(EngineStream stream) throws IOException;
     }
 
-    private <T> T upgraded(String url, String protocol, SessionFactory<T> start) {
+    private <T> T upgraded(String url, String protocol, SessionFactory<T> sessionFactory) {
         URI address = URI.create(url);
         if (!"http".equals(address.getScheme())) {
             throw ContainerRuntimeException.of(
@@ -59,7 +60,7 @@ public final class StreamingServerClient {
         var engine = new EngineAddress("tcp://" + address.getRawAuthority());
         var http = new EngineHttpClient(engine, timeout, 1, watchdog);
         try {
-            return start.on(http.upgrade(address.getRawPath(), headers(protocol)));
+            return sessionFactory.create(http.upgrade(address.getRawPath(), headers(protocol)));
         } catch (EngineHttpException e) {
             throw ContainerRuntimeException.of(Kind.EXEC, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

@@ -1,6 +1,6 @@
 /**
- * Connects with the engine's streaming server: the streams of commands over SPDY/3.1, whose
- * half-close a WebSocket there lacks. It never calls the CRI.
+ * Connects to the engine's streaming server. It uses SPDY/3.1, because the server's WebSocket
+ * protocol lacks half-close. It never calls the CRI.
  */
 @NullMarked
 package dev.kaptan.runtime.cri.stream;

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.docker.network;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.address.Ipv4;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Network;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.runtime.address.Ipv4;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
     }
 
     @Override
-    public void useRange(Cidr podCidr) {
+    public void setPodCidr(Cidr podCidr) {
         if (!podCidr.equals(range.getAndSet(podCidr))) {
             checked.set(false);
         }
@@ -41,7 +41,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
         Cidr podCidr = range.get();
         if (podCidr == null) {
             throw ContainerRuntimeException.of(
-                    ContainerRuntimeException.Kind.NETWORK, "the node has no range of pod addresses yet");
+                    ContainerRuntimeException.Kind.NETWORK, "the node has no pod CIDR yet");
         }
         if (!checked.get()) {
             check(podCidr);
@@ -63,13 +63,13 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
     }
 
     @Override
-    public void settle(NetworkAssignment placement) {
-        // the engine keeps the addresses
+    public void confirm(NetworkAssignment networkAssignment) {
+        // the engine manages the addresses
     }
 
     @Override
     public void release(Ipv4 address) {
-        // the engine keeps the addresses
+        // the engine manages the addresses
     }
 
     @Override
@@ -77,7 +77,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
         checked.set(false);
     }
 
-    /** The engine's own bridge stays. */
+    /** Does nothing: the engine's default bridge is never removed. */
     @Override
     public void remove() {}
 }

@@ -1,13 +1,13 @@
 package dev.kaptan.runtime.docker.network;
 
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.address.Ipv4;
-import dev.kaptan.runtime.http.DockerErrors;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Network;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.runtime.http.DockerErrors;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,17 +18,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Makes the bridge, or accepts one that is as it would have made it. */
+/** Creates the bridge network, or accepts an existing one with the same settings. */
 public final class DockerBridgeProvisioner {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerBridgeProvisioner.class);
 
     private static final String LABEL = "dev.kaptan.network";
 
-    /** Ten seconds: a busy engine takes more than one to make a network. */
-    private static final int LOOKS = 100;
+    /** Ten seconds in total: a busy engine needs more than one to create a network. */
+    private static final int MAX_POLLS = 100;
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final DockerClient engine;
 
@@ -37,66 +37,71 @@ public final class DockerBridgeProvisioner {
     }
 
     /**
-     * Makes the bridge where there is none, and waits for nobody. Its own address is the node's,
-     * which Pods of the host's network listen at, also before another Pod needs the bridge. That
-     * Pod is told what is wrong.
+     * Creates the bridge if it is missing, without waiting for other agents. Its address is the
+     * node's, on which host-network Pods listen even before another Pod needs the bridge. Errors
+     * are reported to that Pod later.
      */
-    void offer(NetworkSettings.SharedNetwork wanted) {
+    void tryCreate(NetworkSettings.SharedNetwork desired) {
         try {
-            if (find(wanted.name()) == null) {
-                create(wanted);
+            if (find(desired.name()) == null) {
+                create(desired);
             }
         } catch (RuntimeException e) {
-            LOG.debug("network {} is not there yet", wanted.name(), e);
+            LOG.debug("Network {} is not available yet", desired.name(), e);
         }
     }
 
-    void ensure(NetworkSettings.SharedNetwork wanted) {
-        Network found = find(wanted.name());
-        check(wanted, found == null ? make(wanted) : found);
+    void ensure(NetworkSettings.SharedNetwork desired) {
+        Network found = find(desired.name());
+        check(desired, found == null ? createOrAwait(desired) : found);
     }
 
-    private Network make(NetworkSettings.SharedNetwork wanted) {
+    private Network createOrAwait(NetworkSettings.SharedNetwork desired) {
         try {
-            create(wanted);
+            create(desired);
         } catch (DockerException e) {
-            return awaitOthers(wanted, e);
+            return awaitConcurrentCreation(desired, e);
         }
-        Network made = find(wanted.name());
-        if (made == null) {
-            throw failure("network %s vanished while it was made".formatted(wanted.name()));
+        Network created = find(desired.name());
+        if (created == null) {
+            throw failure(
+                    "network %s disappeared while it was being created".formatted(desired.name()));
         }
-        return made;
+        return created;
     }
 
     /**
-     * If several agents create the network at once, one succeeds. The subnet is taken before the
-     * network is visible.
+     * If several agents create the network concurrently, one succeeds. The subnet is taken before
+     * the network is visible.
      */
-    private Network awaitOthers(NetworkSettings.SharedNetwork wanted, DockerException refusal) {
-        for (int i = 0; i < LOOKS; i++) {
-            Network made = find(wanted.name());
-            if (made != null) {
-                return made;
+    private Network awaitConcurrentCreation(
+            NetworkSettings.SharedNetwork desired, DockerException rejection) {
+        for (int i = 0; i < MAX_POLLS; i++) {
+            Network created = find(desired.name());
+            if (created != null) {
+                return created;
             }
             pause();
         }
         throw failure(
-                ("network %s with subnet %s cannot be made, another network may have these"
+                ("network %s with subnet %s cannot be created, another network may have these"
                                 + " addresses: %s")
-                        .formatted(wanted.name(), wanted.clusterCidr(), DockerErrors.of(refusal)));
+                        .formatted(
+                                desired.name(),
+                                desired.clusterCidr(),
+                                DockerErrors.message(rejection)));
     }
 
     private static void pause() {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure("interrupted while waiting for the network");
         }
     }
 
-    /** The addresses of whatever runs on the network, whosever it is. */
+    /** Returns the addresses of all containers on the network, regardless of owner. */
     Set<Ipv4> addressesInUse(NetworkSettings.SharedNetwork network) {
         Network found = find(network.name());
         if (found == null || found.getContainers() == null) {
@@ -109,19 +114,20 @@ public final class DockerBridgeProvisioner {
                 .collect(Collectors.toSet());
     }
 
-    void remove(NetworkSettings.SharedNetwork wanted) {
-        Network found = find(wanted.name());
+    void remove(NetworkSettings.SharedNetwork desired) {
+        Network found = find(desired.name());
         if (found == null
                 || found.getLabels() == null
                 || !found.getLabels().containsKey(LABEL)
-                || !addressesInUse(wanted).isEmpty()) {
+                || !addressesInUse(desired).isEmpty()) {
             return;
         }
         try {
             engine.removeNetworkCmd(found.getId()).exec();
         } catch (DockerException e) {
             throw failure(
-                    "network %s cannot be removed: %s".formatted(wanted.name(), DockerErrors.of(e)));
+                    "network %s cannot be removed: %s"
+                            .formatted(desired.name(), DockerErrors.message(e)));
         }
     }
 
@@ -133,32 +139,32 @@ public final class DockerBridgeProvisioner {
         }
     }
 
-    private void create(NetworkSettings.SharedNetwork wanted) {
+    private void create(NetworkSettings.SharedNetwork desired) {
         var config =
                 new Network.Ipam.Config()
-                        .withSubnet(wanted.clusterCidr().toString())
-                        .withGateway(wanted.clusterCidr().gateway().toString());
+                        .withSubnet(desired.clusterCidr().toString())
+                        .withGateway(desired.clusterCidr().gateway().toString());
         engine.createNetworkCmd()
-                .withName(wanted.name())
+                .withName(desired.name())
                 .withDriver("bridge")
                 .withCheckDuplicate(true)
                 .withIpam(new Network.Ipam().withConfig(config))
-                .withLabels(Map.of(LABEL, wanted.name()))
+                .withLabels(Map.of(LABEL, desired.name()))
                 .exec();
     }
 
-    private static void check(NetworkSettings.SharedNetwork wanted, Network found) {
+    private static void check(NetworkSettings.SharedNetwork desired, Network found) {
         String subnet = subnet(found);
         if (!"bridge".equals(found.getDriver())
-                || !wanted.clusterCidr().toString().equals(subnet)) {
+                || !desired.clusterCidr().toString().equals(subnet)) {
             throw failure(
                     ("network %s exists with driver %s and subnet %s, but pods need driver bridge"
                                     + " and subnet %s: remove it, or name another network")
                             .formatted(
-                                    wanted.name(),
+                                    desired.name(),
                                     found.getDriver(),
                                     subnet,
-                                    wanted.clusterCidr()));
+                                    desired.clusterCidr()));
         }
     }
 

@@ -3,24 +3,24 @@ package dev.kaptan.runtime.docker.network;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.address.Ipv4;
 
-/** Where sandboxes that have no share in the host's network live. */
+/** The Docker network of sandboxes without host networking. */
 public interface DockerPodNetwork {
 
-    /** The node's range; throws if it does not fit this network. */
-    void useRange(Cidr podCidr);
+    /** Sets the node's Pod CIDR; throws if it does not fit this network. */
+    void setPodCidr(Cidr podCidr);
 
-    /** A place for one more sandbox; the network is there when this returns. */
+    /** Reserves an assignment for a new sandbox, creating the network if necessary. */
     NetworkAssignment reserve();
 
-    /** The engine knows a container with the placement's address now. */
-    void settle(NetworkAssignment placement);
+    /** Confirms that the engine now has a container with the assigned address. */
+    void confirm(NetworkAssignment networkAssignment);
 
-    /** The sandbox is gone, or never came to be. Idempotent. */
+    /** Releases the address of a sandbox that was removed or never created. Idempotent. */
     void release(Ipv4 address);
 
     /** Makes the next start check the network again, after a sandbox has failed to start. */
     void invalidate();
 
-    /** Removes the network from the engine if it was made for Pods and no container uses it. */
+    /** Removes the network from the engine if it was created for Pods and no container uses it. */
     void remove();
 }

@@ -5,8 +5,8 @@ import dev.kaptan.runtime.address.Ipv4;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Network and address of a sandbox to be.
+ * The network and address for a new sandbox.
  *
- * @param address null where the engine gives one
+ * @param address null if the engine assigns one
  */
 public record NetworkAssignment(String networkName, @Nullable Ipv4 address) {}

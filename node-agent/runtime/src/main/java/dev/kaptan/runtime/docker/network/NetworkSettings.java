@@ -2,13 +2,13 @@ package dev.kaptan.runtime.docker.network;
 
 import dev.kaptan.runtime.address.Cidr;
 
-/** Which network of the engine pods live in. */
+/** Selects the Docker network that Pods use. */
 public sealed interface NetworkSettings {
 
     /**
      * A bridge that all nodes on this engine share.
      *
-     * @param name of the engine's network; made if there is none
+     * @param name the name of the Docker network, which is created if missing
      * @param clusterCidr its subnet, of which every node has a part; its first address is the
      *     host's
      */
@@ -21,6 +21,6 @@ public sealed interface NetworkSettings {
         }
     }
 
-    /** The default bridge of an engine that belongs to this node alone. */
+    /** The default bridge of an engine that is dedicated to this node. */
     record DefaultBridge() implements NetworkSettings {}
 }

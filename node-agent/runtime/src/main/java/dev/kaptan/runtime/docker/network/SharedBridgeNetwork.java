@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * One user-defined bridge for all nodes of one engine: addresses are given explicitly, each node's
- * from its own range, so that nothing needs to be set up in the user's daemon.
+ * One user-defined bridge for all nodes of an engine. Each node assigns addresses explicitly from
+ * its own range, so the user's daemon needs no configuration.
  */
 public final class SharedBridgeNetwork implements DockerPodNetwork {
 
@@ -28,56 +28,58 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     private final AtomicBoolean ready = new AtomicBoolean();
 
     /**
-     * @param taken the addresses of this node's live sandboxes by the engine's own records
+     * @param taken the addresses of this node's live sandboxes according to the engine
      */
     public SharedBridgeNetwork(
-            NetworkSettings.SharedNetwork settings, DockerBridgeProvisioner setup, Supplier<Set<Ipv4>> taken) {
+            NetworkSettings.SharedNetwork settings,
+            DockerBridgeProvisioner setup,
+            Supplier<Set<Ipv4>> taken) {
         this.settings = settings;
         this.setup = setup;
         this.taken = taken;
     }
 
     @Override
-    public void useRange(Cidr podCidr) {
+    public void setPodCidr(Cidr podCidr) {
         if (!settings.clusterCidr().contains(podCidr)) {
-            throw network(
+            throw networkFailure(
                     "the node's range %s is not a part of %s, the subnet of network %s"
                             .formatted(podCidr, settings.clusterCidr(), settings.name()));
         }
         if (!podCidr.equals(range.getAndSet(podCidr))) {
             pool.set(null);
         }
-        setup.offer(settings);
+        setup.tryCreate(settings);
     }
 
     @Override
     public NetworkAssignment reserve() {
         Cidr podCidr = range.get();
         if (podCidr == null) {
-            throw network("the node has no range of pod addresses yet");
+            throw networkFailure("the node has no pod CIDR yet");
         }
         if (!ready.get()) {
             setup.ensure(settings);
             refresh();
             ready.set(true);
         }
-        Ipv4 address = take(podCidr);
+        Ipv4 address = allocate(podCidr);
         return new NetworkAssignment(settings.name(), address);
     }
 
-    private Ipv4 take(Cidr podCidr) {
-        Ipv4 address = takeFree(podCidr);
+    private Ipv4 allocate(Cidr podCidr) {
+        Ipv4 address = tryAllocate(podCidr);
         if (address == null) {
             refresh();
-            address = takeFree(podCidr);
+            address = tryAllocate(podCidr);
         }
         if (address == null) {
-            throw network("no free pod address is left in " + podCidr);
+            throw networkFailure("no free pod address is left in " + podCidr);
         }
         return address;
     }
 
-    private @Nullable Ipv4 takeFree(Cidr podCidr) {
+    private @Nullable Ipv4 tryAllocate(Cidr podCidr) {
         while (true) {
             AddressPool now = loaded(podCidr);
             Ipv4 address = now.next();
@@ -98,7 +100,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         return now == null ? loaded : now;
     }
 
-    /** Strangers on the network have addresses, too: say, a second cluster of the same user. */
+    /** Other containers on the network also have addresses, such as those of a second cluster. */
     private Set<Ipv4> listed() {
         Set<Ipv4> all = new HashSet<>(setup.addressesInUse(settings));
         all.addAll(taken.get());
@@ -114,10 +116,10 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     }
 
     @Override
-    public void settle(NetworkAssignment placement) {
-        Ipv4 address = placement.address();
+    public void confirm(NetworkAssignment networkAssignment) {
+        Ipv4 address = networkAssignment.address();
         if (address != null) {
-            update(now -> now.settled(address));
+            update(now -> now.confirmed(address));
         }
     }
 
@@ -135,14 +137,14 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         ready.set(false);
     }
 
-    /** Nodes that need it again make it again. */
+    /** Nodes that still need the network recreate it. */
     @Override
     public void remove() {
         setup.remove(settings);
         invalidate();
     }
 
-    private static ContainerRuntimeException network(String message) {
+    private static ContainerRuntimeException networkFailure(String message) {
         return ContainerRuntimeException.of(ContainerRuntimeException.Kind.NETWORK, message);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Gives each sandbox its address out of the node's range, and makes the engine's network that
- * carries it. It never touches containers.
+ * Assigns each sandbox an address from the node's Pod CIDR, and creates the Docker network for it.
+ * It never touches containers.
  */
 @NullMarked
 package dev.kaptan.runtime.docker.network;

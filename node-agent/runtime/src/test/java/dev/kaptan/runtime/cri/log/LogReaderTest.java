@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.cri.log;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.runtime.CollectingLogSink;
 import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogRotation;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Files as engines write them, without an engine. */
+/** Tests log files in the engines' format, without an engine. */
 class LogReaderTest {
 
     private static final String TIME = "2026-12-17T20:00:0%d.000000001+01:00";
@@ -32,7 +32,7 @@ class LogReaderTest {
     }
 
     @Test
-    void joinsPartialLinesAndStampsTheirBeginning() throws Exception {
+    void joinsPartialLinesAndTimestampsTheirStart() throws Exception {
         write("stdout P one ", "stderr F warning", "stdout P line", "stdout F ", "stdout F two");
         assertThat(read(LogOptions.all()).stdout()).isEqualTo("one line\ntwo\n");
         var stamped = read(new LogOptions(false, true, null, null, null));
@@ -42,7 +42,7 @@ class LogReaderTest {
     }
 
     @Test
-    void passesOverWhatIsNoLogLine() throws Exception {
+    void skipsMalformedLines() throws Exception {
         write("stdout F good");
         Files.writeString(log, "\n\0\0\0\nstdout\na b c d\n", StandardOpenOption.APPEND);
         write("stdout F again");
@@ -50,7 +50,7 @@ class LogReaderTest {
     }
 
     @Test
-    void readsNothingWhereThereIsNoFileYet() throws Exception {
+    void readsNothingIfTheFileDoesNotExistYet() throws Exception {
         assertThat(read(LogOptions.all()).stdout()).isEmpty();
         assertThat(read(new LogOptions(false, false, null, 3L, null)).stdout()).isEmpty();
     }
@@ -80,20 +80,23 @@ class LogReaderTest {
                 .isEqualTo("1\n2\n");
     }
 
-    /** Whatever happens between two looks: a rotation, two, or one while a line is half written. */
+    /**
+     * Covers what can happen between two polls: one rotation, two, or one during a half-written
+     * line.
+     */
     @Test
     void followsThroughRotations() throws Exception {
         write("stdout F begin");
         var log = new CollectingLogSink();
-        var looks = new AtomicInteger();
+        var syncs = new AtomicInteger();
         LogReader.copy(
-                this.log, LogOptions.following(), log, () -> change(looks.incrementAndGet()));
+                this.log, LogOptions.following(), log, () -> change(syncs.incrementAndGet()));
         assertThat(log.stdout()).isEqualTo("begin\none\ntwo\nthree\nfour\nfive\nlast\n");
     }
 
-    private boolean change(int look) {
+    private boolean change(int poll) {
         try {
-            switch (look) {
+            switch (poll) {
                 case 1 -> {
                     write("stdout F one");
                     rotate();
@@ -109,14 +112,14 @@ class LogReaderTest {
                 case 4 -> Files.writeString(log, " stdout F five\n", StandardOpenOption.APPEND);
                 default -> write("stdout F last");
             }
-            return look < 5;
+            return poll < 5;
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
     }
 
     @Test
-    void keepsSoManyFilesAndLeavesThemAloneWhereNothingWrites() throws Exception {
+    void keepsMaxFilesAndSkipsLogsWithoutAWriter() throws Exception {
         var clock = new AtomicInteger();
         var rotator =
                 new LogRotator(

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.cri.log;
 
-import dev.kaptan.runtime.LogRotation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.LogRotation;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,9 +16,9 @@ class LogRotatorTest {
 
     @TempDir Path directory;
 
-    /** The engine would write to the renamed file for ever, which nothing bounds. */
+    /** Otherwise the engine would keep writing to the renamed file without any limit. */
     @Test
-    void finishesARotationThatACrashCutShort() throws Exception {
+    void finishesARotationInterruptedByACrash() throws Exception {
         var folder = Files.createDirectories(directory.resolve("ns_pod_uid/main"));
         Files.writeString(folder.resolve("0.log.20260101-000000.000"), "a line\n");
         Files.writeString(folder.resolve("1.log"), "a line\n");
@@ -26,7 +26,7 @@ class LogRotatorTest {
         var rotator =
                 new LogRotator(
                         new LogFiles(directory),
-                        LogRotation.kubelets(),
+                        LogRotation.kubeletDefaults(),
                         () -> Instant.parse("2026-01-01T00:00:00Z"));
         rotator.rotate(log -> () -> reopened.add(log));
         assertThat(reopened).containsExactly(folder.resolve("0.log"));

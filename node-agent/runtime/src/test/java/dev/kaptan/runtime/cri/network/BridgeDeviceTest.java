@@ -1,9 +1,9 @@
 package dev.kaptan.runtime.cri.network;
 
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.embedded.NeedsRoot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.runtime.embedded.NeedsRoot;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class BridgeDeviceTest {
                 .filteredOn(each -> each.getAddress().getHostAddress().equals("198.19.64.1"))
                 .singleElement()
                 .satisfies(each -> assertThat(each.getNetworkPrefixLength()).isEqualTo((short) 18));
-        // NET_ADDR_SET of include/uapi/linux/netdevice.h: it was given, not taken from a port
+        // NET_ADDR_SET in include/uapi/linux/netdevice.h: set explicitly, not inherited from a port
         assertThat(Files.readString(Path.of("/sys/class/net", name, "addr_assign_type")).strip())
                 .isEqualTo("3");
         assertThat(BridgeDevice.create(name, Cidr.parse("198.19.64.0/18")))

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.cri.network;
 
-import dev.kaptan.runtime.address.Cidr;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.address.Cidr;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +17,7 @@ class BridgeIptablesRulesTest {
 
     @TempDir Path directory;
 
-    /** Remembers the rules that it is told to insert, and cannot do so while there is "locked". */
+    /** A fake iptables that records inserted rules, and fails while the file "locked" exists. */
     private static final String COMMAND =
             """
             #!/bin/sh
@@ -34,9 +34,9 @@ class BridgeIptablesRulesTest {
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }
 
-    /** On a new machine the engine that brings the command is still being fetched. */
+    /** On a new host, the engine that provides the command is still being downloaded. */
     @Test
-    void whatCannotBeSetYetIsSetByTheNextCall() throws IOException {
+    void retriesFailedRulesOnTheNextCall() throws IOException {
         var iptables = directory.resolve("iptables");
         var rules =
                 new BridgeIptablesRules(
@@ -46,15 +46,15 @@ class BridgeIptablesRulesTest {
                                 "br0",
                                 Cidr.parse("10.244.0.0/16"),
                                 iptables));
-        rules.keep();
+        rules.ensurePeriodically();
         Files.writeString(iptables, COMMAND);
         Files.setPosixFilePermissions(iptables, PosixFilePermissions.fromString("rwx------"));
         var locked = Files.createFile(directory.resolve("locked"));
-        rules.keep();
+        rules.ensurePeriodically();
         assertThat(rules()).isEmpty();
         Files.delete(locked);
-        rules.keep();
-        rules.keep();
+        rules.ensurePeriodically();
+        rules.ensurePeriodically();
         assertThat(rules())
                 .containsExactly(
                         "FORWARD -i br0 -j ACCEPT",

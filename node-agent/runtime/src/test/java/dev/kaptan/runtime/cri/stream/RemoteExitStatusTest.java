@@ -26,7 +26,7 @@ class RemoteExitStatusTest {
     }
 
     @Test
-    void hasNoExitCodeWhereThereWasNoCommand() throws IOException {
+    void hasNoExitCodeIfNoCommandRan() throws IOException {
         assertThat(parse("{\"status\":\"Failure\",\"message\":\"container not running\"}"))
                 .isEqualTo(new RemoteExitStatus(null, "container not running"));
         assertThat(parse("").exitCode()).isNull();
@@ -46,7 +46,7 @@ class RemoteExitStatusTest {
                 "exec: \"/etc/passwd\": permission denied: unknown | 126",
                 "container is in CONTAINER_EXITED state |"
             })
-    void knowsWhyARuntimeCannotStartACommand(String words, Integer exitCode) {
+    void classifiesCommandStartErrors(String words, Integer exitCode) {
         assertThat(ExecStartErrors.exitCode(words)).isEqualTo(exitCode);
     }
 }

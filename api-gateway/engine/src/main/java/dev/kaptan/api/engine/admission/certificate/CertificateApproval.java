@@ -4,19 +4,22 @@ import dev.kaptan.api.engine.admission.AdmissionPlugin;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.authorization.Authorizer;
 
-/** Lets only those approve or deny a certificate request who may {@code approve} for its signer. */
+/**
+ * Allows only users with the {@code approve} permission for its signer to approve or deny a
+ * CertificateSigningRequest.
+ */
 public final class CertificateApproval implements AdmissionPlugin {
 
-    private final SignerPermissions rights;
+    private final SignerPermissions permissions;
 
     public CertificateApproval(Authorizer authorizer) {
-        this.rights = new SignerPermissions(authorizer);
+        this.permissions = new SignerPermissions(authorizer);
     }
 
     @Override
     public void validate(AdmissionRequest request) {
-        if (SignerPermissions.isAbout(request, "approval")) {
-            rights.require(request, "approve");
+        if (SignerPermissions.isUpdateOf(request, "approval")) {
+            permissions.require(request, "approve");
         }
     }
 }

@@ -11,22 +11,22 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets only those write a certificate, or the conditions beside it, who may {@code sign} for the
- * request's signer.
+ * Allows only users with the {@code sign} permission for its signer to write a
+ * CertificateSigningRequest's certificate or conditions.
  */
 public final class CertificateSigning implements AdmissionPlugin {
 
-    private final SignerPermissions rights;
+    private final SignerPermissions permissions;
 
     public CertificateSigning(Authorizer authorizer) {
-        this.rights = new SignerPermissions(authorizer);
+        this.permissions = new SignerPermissions(authorizer);
     }
 
     @Override
     public void validate(AdmissionRequest request) {
-        if (SignerPermissions.isAbout(request, "status")
+        if (SignerPermissions.isUpdateOf(request, "status")
                 && (changes(request, "certificate") || changes(request, "conditions"))) {
-            rights.require(request, "sign");
+            permissions.require(request, "sign");
         }
     }
 

@@ -10,7 +10,7 @@ import dev.kaptan.service.certificate.MalformedCsrException;
 
 import java.util.Base64;
 
-/** Refuses requests for client certificates of the group {@code system:masters}. */
+/** Rejects requests for client certificates in the group {@code system:masters}. */
 public final class CertificateSubjectRestriction implements AdmissionPlugin {
 
     private static final String SIGNER = "kubernetes.io/kube-apiserver-client";
@@ -18,12 +18,12 @@ public final class CertificateSubjectRestriction implements AdmissionPlugin {
     @Override
     public void validate(AdmissionRequest request) {
         if (request.operation() != Operation.CREATE
-                || !request.isAbout(SignerPermissions.GROUP, "certificatesigningrequests")
+                || !request.isFor(SignerPermissions.GROUP, "certificatesigningrequests")
                 || !Json.text(request.requireObject(), "spec", "signerName").equals(SIGNER)) {
             return;
         }
         String base64 = Json.text(request.requireObject(), "spec", "request");
-        if (parse(request, base64).named().organizations().contains(User.MASTERS_GROUP)) {
+        if (parse(request, base64).identity().organizations().contains(User.MASTERS_GROUP)) {
             throw request.forbidden(
                     "use of " + SIGNER + " signer with system:masters group is not allowed");
         }

@@ -13,8 +13,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Writes the time into conditions of CertificateSigningRequests that come without one; old requests
- * are deleted by it. Cannot be disabled, as in upstream, whose registry does this.
+ * Fills in missing timestamps on CertificateSigningRequest conditions, which are used to delete old
+ * requests. Cannot be disabled; upstream does this in its registry.
  */
 public final class ConditionTimes implements AdmissionPlugin {
 
@@ -29,8 +29,8 @@ public final class ConditionTimes implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {
-        if (!SignerPermissions.isAbout(request, "approval")
-                && !SignerPermissions.isAbout(request, "status")) {
+        if (!SignerPermissions.isUpdateOf(request, "approval")
+                && !SignerPermissions.isUpdateOf(request, "status")) {
             return;
         }
         String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
@@ -45,7 +45,10 @@ public final class ConditionTimes implements AdmissionPlugin {
         }
     }
 
-    /** When the condition became what it is; empty where it is new. */
+    /**
+     * Returns the existing transition time of an unchanged condition, or an empty string for a new
+     * one.
+     */
     private static String transition(ObjectNode condition, @Nullable ObjectNode old) {
         return old == null
                 ? ""

@@ -8,8 +8,11 @@ public final class Pkcs10Validator {
 
     private Pkcs10Validator() {}
 
-    /** What is wrong with a request; empty where it is whole and signed with its own key. */
-    public static String objection(byte[] pem) {
+    /**
+     * Returns an error message, or an empty string if the request is well-formed and signed with
+     * its own key.
+     */
+    public static String validate(byte[] pem) {
         try {
             CertificateRequest.parse(pem);
             return "";

@@ -9,15 +9,15 @@ import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
 
 /**
- * Rights on the resource {@code signers}, which exists in roles only: for one signer, or for all of
- * a domain ({@code kubernetes.io/*}).
+ * Checks permissions on the virtual resource {@code signers}, for one signer or a whole domain
+ * ({@code kubernetes.io/*}).
  */
 record SignerPermissions(Authorizer authorizer) {
 
     static final String GROUP = "certificates.k8s.io";
 
-    /** Whether a write is an update of this part of a CertificateSigningRequest. */
-    static boolean isAbout(AdmissionRequest request, String subresource) {
+    /** Returns whether the request updates the given subresource of a CertificateSigningRequest. */
+    static boolean isUpdateOf(AdmissionRequest request, String subresource) {
         var kind = request.resource().kind();
         return request.operation() == Operation.UPDATE
                 && request.subresource().equals(subresource)
@@ -26,7 +26,7 @@ record SignerPermissions(Authorizer authorizer) {
     }
 
     /**
-     * Refuses users without the right for the signer of the stored request.
+     * Rejects users without permission for the signer of the stored request.
      *
      * @param verb {@code approve} or {@code sign}
      */
@@ -34,15 +34,16 @@ record SignerPermissions(Authorizer authorizer) {
         var old = request.old();
         String signer = old == null ? "" : Json.text(old, "spec", "signerName");
         String domain = signer.substring(0, Math.max(signer.indexOf('/'), 0));
-        if (!may(request.user(), verb, signer) && !may(request.user(), verb, domain + "/*")) {
+        if (!isAllowed(request.user(), verb, signer)
+                && !isAllowed(request.user(), verb, domain + "/*")) {
             throw request.forbidden(
                     "user not permitted to %s requests with signerName \"%s\""
                             .formatted(verb, signer));
         }
     }
 
-    private boolean may(User user, String verb, String signer) {
-        var asked = new RequestInfo(true, verb, "", GROUP, "*", "", "signers", "", signer);
-        return authorizer.authorize(user, asked) instanceof Decision.Allowed;
+    private boolean isAllowed(User user, String verb, String signer) {
+        var requested = new RequestInfo(true, verb, "", GROUP, "*", "", "signers", "", signer);
+        return authorizer.authorize(user, requested) instanceof Decision.Allowed;
     }
 }

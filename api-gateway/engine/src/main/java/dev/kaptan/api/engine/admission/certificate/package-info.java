@@ -1,6 +1,6 @@
 /**
- * What the API server asks of CertificateSigningRequests: requests that their senders signed, and
- * the right to approve or sign for a signer. It never signs itself.
+ * Admission for CertificateSigningRequests: verifies their signatures and the permission to approve
+ * or sign for a signer. Signing happens elsewhere.
  */
 @NullMarked
 package dev.kaptan.api.engine.admission.certificate;

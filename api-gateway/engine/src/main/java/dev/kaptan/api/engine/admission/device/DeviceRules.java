@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Refuses selectors that do not compile or cost too much, and access to devices in use outside of
- * Namespaces that are labelled for it.
+ * Rejects device selectors that do not compile or are too costly, and admin access to devices
+ * outside Namespaces labelled for it.
  */
 public final class DeviceRules implements AdmissionPlugin {
 
@@ -25,7 +25,7 @@ public final class DeviceRules implements AdmissionPlugin {
     private static final String ADMIN = "resource.kubernetes.io/admin-access";
 
     /** Upstream's CELSelectorExpressionMaxLength. */
-    private static final int LONGEST = 10 * 1024;
+    private static final int MAX_EXPRESSION_LENGTH = 10 * 1024;
 
     private final ServedResource namespaces;
 
@@ -48,7 +48,7 @@ public final class DeviceRules implements AdmissionPlugin {
             case "resourceclaims" -> claim(request, spec, "spec", errors);
             case "resourceclaimtemplates" -> claim(request, spec.path("spec"), "spec.spec", errors);
             default -> {
-                // Drivers write the others.
+                // The other kinds are written by drivers.
             }
         }
         if (!errors.isEmpty()) {
@@ -56,7 +56,7 @@ public final class DeviceRules implements AdmissionPlugin {
         }
     }
 
-    /** What is there stays, even if it would not be accepted now. */
+    /** Unchanged selectors are not validated again, even if they would now be rejected. */
     private static void deviceClass(AdmissionRequest request, JsonNode spec, FieldErrors errors) {
         ObjectNode old = request.old();
         if (old == null || !Json.at(old, "spec", "selectors").equals(spec.path("selectors"))) {
@@ -64,7 +64,7 @@ public final class DeviceRules implements AdmissionPlugin {
         }
     }
 
-    /** The spec of a claim never changes. */
+    /** Validates only creations, because a claim's spec is immutable. */
     private void claim(AdmissionRequest request, JsonNode spec, String path, FieldErrors errors) {
         if (request.old() != null) {
             return;
@@ -81,13 +81,13 @@ public final class DeviceRules implements AdmissionPlugin {
             }
             if (!admin && exactly.path("adminAccess").asBoolean(false)) {
                 admin = true;
-                administrators(request.namespace(), i, errors);
+                requireAdminAccessLabel(request.namespace(), i, errors);
             }
         }
     }
 
-    /** Upstream says the same path for templates. */
-    private void administrators(String namespace, int index, FieldErrors errors) {
+    /** Upstream reports the same field path for templates. */
+    private void requireAdminAccessLabel(String namespace, int index, FieldErrors errors) {
         JsonNode labels = namespaces.labels(namespaces.key("", namespace));
         if (!labels.path(ADMIN).asString("").equals("true")) {
             errors.forbidden(
@@ -111,12 +111,12 @@ public final class DeviceRules implements AdmissionPlugin {
     }
 
     private static void expression(String expression, String path, FieldErrors errors) {
-        if (expression.length() > LONGEST) {
-            errors.tooLong(path, LONGEST);
+        if (expression.length() > MAX_EXPRESSION_LENGTH) {
+            errors.tooLong(path, MAX_EXPRESSION_LENGTH);
             return;
         }
         try {
-            if (DeviceSelector.compile(expression).isTooCostly()) {
+            if (DeviceSelector.compile(expression).exceedsCostLimit()) {
                 errors.forbidden(path, "too complex, exceeds cost limit");
             }
         } catch (DeviceSelectorException failure) {

@@ -1,6 +1,6 @@
 /**
- * What upstream's rules ask of requests for devices (KEP-4381) beyond their shape. It never
- * allocates devices.
+ * Upstream's validation of device requests (KEP-4381) beyond their structure. Devices are allocated
+ * elsewhere.
  */
 @NullMarked
 package dev.kaptan.api.engine.admission.device;

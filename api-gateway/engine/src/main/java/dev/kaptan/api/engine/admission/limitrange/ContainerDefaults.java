@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What containers get that ask for nothing. */
+/** The default requests and limits that a LimitRange gives to containers. */
 record ContainerDefaults(ResourceAmounts requests, ResourceAmounts limits) {
 
     private static final String ANNOTATION = "kubernetes.io/limit-ranger";
@@ -25,7 +25,7 @@ record ContainerDefaults(ResourceAmounts requests, ResourceAmounts limits) {
         return new ContainerDefaults(requests, limits);
     }
 
-    /** Fills in what containers leave open, and notes on the Pod what that was. */
+    /** Fills in missing requests and limits, and records them in a Pod annotation. */
     void addTo(ObjectNode pod) {
         var notes = new ArrayList<String>();
         Json.objectsAt(pod, "spec", "containers")

@@ -11,41 +11,43 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
- * What something asks for, to be compared with the bounds of one item.
+ * Checks resource requests and limits against the bounds of one LimitRange item.
  *
- * @param type of the item, as texts name it
+ * @param type the item's type, as used in messages
  */
 record LimitRangeItemCheck(String type, ResourceAmounts requests, ResourceAmounts limits) {
 
-    /** Adds what breaks the item's {@code min}, {@code max} and {@code maxLimitRequestRatio}. */
-    void check(ObjectNode item, Set<String> objections) {
-        each(item, "min", this::least, objections);
-        each(item, "max", this::most, objections);
-        each(item, "maxLimitRequestRatio", this::ratio, objections);
+    /**
+     * Adds the violations of the item's {@code min}, {@code max} and {@code maxLimitRequestRatio}.
+     */
+    void check(ObjectNode item, Set<String> violations) {
+        each(item, "min", this::checkMin, violations);
+        each(item, "max", this::checkMax, violations);
+        each(item, "maxLimitRequestRatio", this::checkRatio, violations);
     }
 
-    /** The same for what has no limits. */
-    void checkRequests(ObjectNode item, Set<String> objections) {
-        each(item, "min", this::least, objections);
-        each(item, "max", this::mostRequested, objections);
+    /** Checks only the requests, for objects that have no limits. */
+    void checkRequests(ObjectNode item, Set<String> violations) {
+        each(item, "min", this::checkMin, violations);
+        each(item, "max", this::checkMaxRequest, violations);
     }
 
     private static void each(
             ObjectNode item,
             String field,
             BiFunction<String, Quantity, String> rule,
-            Set<String> objections) {
+            Set<String> violations) {
         ResourceAmounts.of(item.path(field))
                 .values()
                 .forEach((resource, bound) -> {
-                    String objection = rule.apply(resource, bound);
-                    if (!objection.isEmpty()) {
-                        objections.add(objection);
+                    String violation = rule.apply(resource, bound);
+                    if (!violation.isEmpty()) {
+                        violations.add(violation);
                     }
                 });
     }
 
-    private String least(String resource, Quantity bound) {
+    private String checkMin(String resource, Quantity bound) {
         Quantity request = requests.get(resource);
         Quantity limit = limits.get(resource);
         String rule = "minimum %s usage per %s is %s".formatted(resource, type, bound);
@@ -58,7 +60,7 @@ record LimitRangeItemCheck(String type, ResourceAmounts requests, ResourceAmount
         return limit != null && limit.compareTo(bound) < 0 ? rule + ", but limit is " + limit : "";
     }
 
-    private String most(String resource, Quantity bound) {
+    private String checkMax(String resource, Quantity bound) {
         Quantity limit = limits.get(resource);
         String rule = "maximum %s usage per %s is %s".formatted(resource, type, bound);
         if (limit == null) {
@@ -73,7 +75,7 @@ record LimitRangeItemCheck(String type, ResourceAmounts requests, ResourceAmount
                 : "";
     }
 
-    private String mostRequested(String resource, Quantity bound) {
+    private String checkMaxRequest(String resource, Quantity bound) {
         Quantity request = requests.get(resource);
         String rule = "maximum %s usage per %s is %s".formatted(resource, type, bound);
         if (request == null) {
@@ -82,7 +84,7 @@ record LimitRangeItemCheck(String type, ResourceAmounts requests, ResourceAmount
         return request.compareTo(bound) > 0 ? rule + ", but request is " + request : "";
     }
 
-    private String ratio(String resource, Quantity bound) {
+    private String checkRatio(String resource, Quantity bound) {
         Quantity request = requests.get(resource);
         Quantity limit = limits.get(resource);
         String rule = "%s max limit to request ratio per %s is %s".formatted(resource, type, bound);

@@ -10,28 +10,28 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** The bounds of one LimitRange, and what it says to objects beyond them. */
+/** Validates objects against the bounds of one LimitRange. */
 record LimitRangeValidator(ObjectNode range) {
 
-    /** In upstream's words, each once. */
-    Set<String> objectionsToPod(ObjectNode pod) {
-        var objections = new LinkedHashSet<String>();
+    /** Returns the distinct violations, with upstream's messages. */
+    Set<String> validatePod(ObjectNode pod) {
+        var violations = new LinkedHashSet<String>();
         for (ObjectNode item : Json.objectsAt(range, "spec", "limits")) {
             switch (Json.text(item, "type")) {
-                case "Container" -> containers(item, pod, objections);
+                case "Container" -> containers(item, pod, violations);
                 case "Pod" ->
                         new LimitRangeItemCheck(
                                         "Pod",
                                         EffectivePodResources.of(pod, "requests"),
                                         EffectivePodResources.of(pod, "limits"))
-                                .check(item, objections);
+                                .check(item, violations);
                 default -> {}
             }
         }
-        return objections;
+        return violations;
     }
 
-    private static void containers(ObjectNode item, ObjectNode pod, Set<String> objections) {
+    private static void containers(ObjectNode item, ObjectNode pod, Set<String> violations) {
         var containers = new ArrayList<>(Json.objectsAt(pod, "spec", "containers"));
         containers.addAll(Json.objectsAt(pod, "spec", "initContainers"));
         for (ObjectNode container : containers) {
@@ -39,20 +39,21 @@ record LimitRangeValidator(ObjectNode range) {
                             "Container",
                             EffectivePodResources.ofContainer(container, "requests"),
                             EffectivePodResources.ofContainer(container, "limits"))
-                    .check(item, objections);
+                    .check(item, violations);
         }
     }
 
-    /** In upstream's words, each once. */
-    Set<String> objectionsToClaim(ObjectNode claim) {
-        ResourceAmounts requests = ResourceAmounts.of(Json.at(claim, "spec", "resources", "requests"));
-        var objections = new LinkedHashSet<String>();
+    /** Returns the distinct violations, with upstream's messages. */
+    Set<String> validateClaim(ObjectNode claim) {
+        ResourceAmounts requests =
+                ResourceAmounts.of(Json.at(claim, "spec", "resources", "requests"));
+        var violations = new LinkedHashSet<String>();
         for (ObjectNode item : Json.objectsAt(range, "spec", "limits")) {
             if (Json.text(item, "type").equals("PersistentVolumeClaim")) {
                 new LimitRangeItemCheck("PersistentVolumeClaim", requests, ResourceAmounts.NONE)
-                        .checkRequests(item, objections);
+                        .checkRequests(item, violations);
             }
         }
-        return objections;
+        return violations;
     }
 }

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Upstream's LimitRanger: gives containers their default requests and limits, and refuses Pods and
- * claims beyond the bounds of their namespace. Containers never change with their Pod, so only new
- * Pods and resized ones are looked at. LimitRanges are taken from the watch cache: a new one holds
- * a moment after it was created.
+ * Upstream's LimitRanger: sets default container requests and limits, and rejects Pods and
+ * PersistentVolumeClaims outside their namespace's bounds. Only Pod creations and resizes are
+ * checked, because other updates cannot change container resources. LimitRanges are read from the
+ * watch cache, so a new one takes effect shortly after its creation.
  */
 public final class LimitRanger implements AdmissionPlugin {
 
@@ -27,7 +27,7 @@ public final class LimitRanger implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {
-        if (isAboutPod(request)) {
+        if (isPodCreateOrResize(request)) {
             for (CachedObject range : ranges(request)) {
                 ContainerDefaults.of(range.tree()).addTo(request.requireObject());
             }
@@ -36,18 +36,18 @@ public final class LimitRanger implements AdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest request) {
-        boolean claim = isAboutClaim(request);
-        if (!claim && !isAboutPod(request)) {
+        boolean claim = isClaimWrite(request);
+        if (!claim && !isPodCreateOrResize(request)) {
             return;
         }
         for (CachedObject range : ranges(request)) {
-            var bounds = new LimitRangeValidator(range.tree());
-            Set<String> objections =
+            var rangeValidator = new LimitRangeValidator(range.tree());
+            Set<String> violations =
                     claim
-                            ? bounds.objectionsToClaim(request.requireObject())
-                            : bounds.objectionsToPod(request.requireObject());
-            if (!objections.isEmpty()) {
-                throw request.forbidden(text(objections));
+                            ? rangeValidator.validateClaim(request.requireObject())
+                            : rangeValidator.validatePod(request.requireObject());
+            if (!violations.isEmpty()) {
+                throw request.forbidden(text(violations));
             }
         }
     }
@@ -56,22 +56,22 @@ public final class LimitRanger implements AdmissionPlugin {
         return ranges.cache().withOwnWrites().all(ranges.prefix(request.namespace()));
     }
 
-    private static boolean isAboutPod(AdmissionRequest request) {
-        return request.operation() == Operation.CREATE && request.isAbout("", "pods")
+    private static boolean isPodCreateOrResize(AdmissionRequest request) {
+        return request.operation() == Operation.CREATE && request.isFor("", "pods")
                 || request.operation() == Operation.UPDATE
                         && request.subresource().equals("resize")
-                        && !MetadataFields.deleting(request.requireObject());
+                        && !MetadataFields.isDeleting(request.requireObject());
     }
 
-    private static boolean isAboutClaim(AdmissionRequest request) {
+    private static boolean isClaimWrite(AdmissionRequest request) {
         return request.operation() != Operation.DELETE
-                && request.isAbout("", "persistentvolumeclaims")
-                && !MetadataFields.deleting(request.requireObject());
+                && request.isFor("", "persistentvolumeclaims")
+                && !MetadataFields.isDeleting(request.requireObject());
     }
 
-    /** As upstream joins errors. */
-    static String text(Set<String> objections) {
-        String all = String.join(", ", objections);
-        return objections.size() > 1 ? "[" + all + "]" : all;
+    /** Joins the messages like upstream's aggregate errors. */
+    static String text(Set<String> violations) {
+        String all = String.join(", ", violations);
+        return violations.size() > 1 ? "[" + all + "]" : all;
     }
 }

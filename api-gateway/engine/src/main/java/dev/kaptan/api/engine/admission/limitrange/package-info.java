@@ -1,4 +1,7 @@
-/** What LimitRanges make of Pods and claims; never looks at what a namespace uses as a whole. */
+/**
+ * Applies LimitRanges to Pods and PersistentVolumeClaims. Total namespace usage is handled by
+ * quotas.
+ */
 @NullMarked
 package dev.kaptan.api.engine.admission.limitrange;
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Compiles expressions about writes and notes what is wrong with them. */
+/** Compiles admission CEL expressions and collects their errors. */
 public final class AdmissionCelCompiler {
 
     private final FieldErrors errors;
@@ -22,20 +22,22 @@ public final class AdmissionCelCompiler {
     }
 
     /**
-     * What expressions can name: the variables of {@link AdmissionMatchContext#values} and others.
-     * @param further types by name
+     * Returns an environment with the variables of {@link AdmissionMatchContext#values} and
+     * additional ones.
+     *
+     * @param extraVariables the additional variables' types by name
      */
-    public static ExpressionEnvironment environment(Map<String, DeclaredType> further) {
-        return new ExpressionEnvironment(declared(further));
+    public static ExpressionEnvironment environment(Map<String, DeclaredType> extraVariables) {
+        return new ExpressionEnvironment(declared(extraVariables));
     }
 
-    /** As {@link #environment}, for expressions that make patches. */
-    public static ExpressionEnvironment ofPatches(Map<String, DeclaredType> further) {
-        return ExpressionEnvironment.ofPatches(declared(further));
+    /** Like {@link #environment}, for expressions that produce patches. */
+    public static ExpressionEnvironment patchEnvironment(Map<String, DeclaredType> extraVariables) {
+        return ExpressionEnvironment.forPatches(declared(extraVariables));
     }
 
-    private static Map<String, DeclaredType> declared(Map<String, DeclaredType> further) {
-        var declared = new HashMap<>(further);
+    private static Map<String, DeclaredType> declared(Map<String, DeclaredType> extraVariables) {
+        var declared = new HashMap<>(extraVariables);
         declared.put("object", DeclaredType.DYN);
         declared.put("oldObject", DeclaredType.DYN);
         declared.put("namespaceObject", DeclaredType.DYN);
@@ -45,15 +47,16 @@ public final class AdmissionCelCompiler {
         return declared;
     }
 
-    /** A condition; null where the expression is none. */
-    public @Nullable CelProgram bool(ExpressionEnvironment environment, String text, String path) {
-        return ofType("bool", environment, text, path);
+    /** Compiles a boolean expression; returns null if it is invalid. */
+    public @Nullable CelProgram compileBoolean(
+            ExpressionEnvironment environment, String text, String path) {
+        return compileTyped("bool", environment, text, path);
     }
 
-    /** An expression of a type; null where it is none. */
-    public @Nullable CelProgram ofType(
+    /** Compiles an expression of the given type; returns null if it is invalid. */
+    public @Nullable CelProgram compileTyped(
             String type, ExpressionEnvironment environment, String text, String path) {
-        CelProgram program = any(environment, text, path);
+        CelProgram program = compile(environment, text, path);
         if (program != null && !program.resultType().equals(type)) {
             errors.invalid(
                     path, text, "must evaluate to " + type + " but got " + program.resultType());
@@ -62,8 +65,9 @@ public final class AdmissionCelCompiler {
         return program;
     }
 
-    /** An expression of any type; null where it does not compile. */
-    public @Nullable CelProgram any(ExpressionEnvironment environment, String text, String path) {
+    /** Compiles an expression of any type; returns null if it does not compile. */
+    public @Nullable CelProgram compile(
+            ExpressionEnvironment environment, String text, String path) {
         if (text.isBlank()) {
             errors.required(path, "expression is not specified");
             return null;

@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A write as rules, selectors and conditions look at it. What they need beside it is found when one
- * first asks, and once. For one thread; a new one is needed when the object changes.
+ * An admission request with the lazily computed, cached data that rules, selectors and conditions
+ * need. Not thread-safe. Create a new one when the object changes.
  */
 public final class AdmissionMatchContext {
 
@@ -37,7 +37,8 @@ public final class AdmissionMatchContext {
     private @Nullable Object namespaceValue;
     private final Map<ServedResource, Map<String, Object>> values = new HashMap<>();
 
-    public AdmissionMatchContext(AdmissionRequest request, ServedResources resources, Authorizer authorizer) {
+    public AdmissionMatchContext(
+            AdmissionRequest request, ServedResources resources, Authorizer authorizer) {
         this.request = request;
         this.resources = resources;
         this.authorizer = authorizer;
@@ -47,17 +48,17 @@ public final class AdmissionMatchContext {
         return request;
     }
 
-    /** Other versions of the resource, also of other groups. */
+    /** Returns the equivalent versions of the resource, including those in other groups. */
     List<ServedResource> equivalents() {
         return resources.equivalents(request.resource());
     }
 
     /**
-     * The labels by which a {@code namespaceSelector} chooses; null for objects that it is not
-     * about. A Namespace is chosen by its own.
+     * Returns the labels that a {@code namespaceSelector} matches against, or null if it does not
+     * apply. For a Namespace, these are its own labels.
      */
     @Nullable JsonNode namespaceLabels() {
-        if (request.isAbout("", "namespaces")) {
+        if (request.isFor("", "namespaces")) {
             ObjectNode namespace = request.object() == null ? request.old() : request.object();
             return namespace == null
                     ? MissingNode.getInstance()
@@ -73,7 +74,10 @@ public final class AdmissionMatchContext {
         return namespaceLabels;
     }
 
-    /** The kind of {@link #object} and {@link #old}. Not for connections: options have none. */
+    /**
+     * Returns the kind of {@link #object} and {@link #old}. Not available for connect options,
+     * which have no kind.
+     */
     public Kind kind(ServedResource version) {
         Subresource own = request.subresourceKind();
         if (own == null) {
@@ -84,13 +88,14 @@ public final class AdmissionMatchContext {
     }
 
     /**
-     * The object in a version that {@link AdmissionRuleMatcher} found; null for deletions.
+     * Returns the object in the version that {@link AdmissionRuleMatcher} matched; null for
+     * deletions.
      */
     public @Nullable ObjectNode object(ServedResource version) {
         return converted(request.object(), version);
     }
 
-    /** The object as it was; null for creations. */
+    /** Returns the existing object; null for creations. */
     public @Nullable ObjectNode old(ServedResource version) {
         return converted(request.old(), version);
     }
@@ -108,7 +113,7 @@ public final class AdmissionMatchContext {
         return found.object();
     }
 
-    /** The variables that every expression has. */
+    /** Returns the CEL variables available to every expression. */
     public Map<String, Object> values(ServedResource version) {
         return values.computeIfAbsent(version, this::compute);
     }
@@ -129,7 +134,7 @@ public final class AdmissionMatchContext {
             StoredObject stored =
                     request.namespace().isEmpty()
                             ? null
-                            : namespaces.base(namespaces.key("", request.namespace()));
+                            : namespaces.readCached(namespaces.key("", request.namespace()));
             namespaceValue = value(stored == null ? null : stored.object());
         }
         return namespaceValue;

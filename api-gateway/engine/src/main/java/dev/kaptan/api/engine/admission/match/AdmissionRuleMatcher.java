@@ -11,8 +11,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The rules and selectors of a policy, a binding or a webhook. Where it asks for it, a write is
- * found by the rules for another version of its resource, too.
+ * Matches requests against the rules and selectors of a policy, binding or webhook. With an
+ * equivalent match policy, rules for other versions of the resource also match.
  */
 public final class AdmissionRuleMatcher {
 
@@ -23,7 +23,8 @@ public final class AdmissionRuleMatcher {
     private final LabelSelector namespaces;
     private final LabelSelector objects;
 
-    private AdmissionRuleMatcher(JsonNode json, JsonNode rules, JsonNode excluded, boolean everyResource) {
+    private AdmissionRuleMatcher(
+            JsonNode json, JsonNode rules, JsonNode excluded, boolean everyResource) {
         this.rules = rules;
         this.excluded = excluded;
         this.everyResource = everyResource;
@@ -33,43 +34,45 @@ public final class AdmissionRuleMatcher {
     }
 
     /**
-     * The {@code MatchResources} of a policy or a binding; one without rules is about everything.
+     * Parses the {@code MatchResources} of a policy or binding. Without rules, it matches every
+     * resource.
      *
-     * @param json missing where everything matches
+     * @param json a missing node to match everything
      */
     public static AdmissionRuleMatcher ofPolicy(JsonNode json) {
         JsonNode rules = json.path("resourceRules");
-        return new AdmissionRuleMatcher(json, rules, json.path("excludeResourceRules"), rules.isEmpty());
+        return new AdmissionRuleMatcher(
+                json, rules, json.path("excludeResourceRules"), rules.isEmpty());
     }
 
-    /** A webhook of a configuration; one without rules is about nothing. */
+    /** Parses the rules of a webhook. Without rules, it matches nothing. */
     public static AdmissionRuleMatcher ofWebhook(JsonNode json) {
         return new AdmissionRuleMatcher(json, json.path("rules"), json.path("none"), false);
     }
 
     /**
-     * The version of the resource that the rules are about: that of the request, or an equivalent.
-     * Null where the write does not match.
+     * Returns the matching resource version, either the request's or an equivalent one, or null if
+     * the request does not match.
      */
-    public @Nullable ServedResource match(AdmissionMatchContext subject) {
-        AdmissionRequest request = subject.request();
-        ServedResource version = everyResource ? request.resource() : version(subject);
+    public @Nullable ServedResource match(AdmissionMatchContext matchContext) {
+        AdmissionRequest request = matchContext.request();
+        ServedResource version = everyResource ? request.resource() : version(matchContext);
         return version != null
                         && !any(excluded, version, request)
-                        && selectsNamespace(subject)
+                        && selectsNamespace(matchContext)
                         && selectsObject(request)
                 ? version
                 : null;
     }
 
-    private @Nullable ServedResource version(AdmissionMatchContext subject) {
-        AdmissionRequest request = subject.request();
+    private @Nullable ServedResource version(AdmissionMatchContext matchContext) {
+        AdmissionRequest request = matchContext.request();
         if (any(rules, request.resource(), request)) {
             return request.resource();
         }
         if (!exact) {
             for (JsonNode rule : rules) {
-                for (ServedResource other : subject.equivalents()) {
+                for (ServedResource other : matchContext.equivalents()) {
                     if (matches(rule, other, request)) {
                         return other;
                     }
@@ -79,16 +82,16 @@ public final class AdmissionRuleMatcher {
         return null;
     }
 
-    private boolean selectsNamespace(AdmissionMatchContext subject) {
-        if (namespaces.everything()) {
+    private boolean selectsNamespace(AdmissionMatchContext matchContext) {
+        if (namespaces.matchesEverything()) {
             return true;
         }
-        JsonNode labels = subject.namespaceLabels();
+        JsonNode labels = matchContext.namespaceLabels();
         return labels == null || namespaces.matches(labels);
     }
 
     private boolean selectsObject(AdmissionRequest request) {
-        return objects.everything() || selects(request.object()) || selects(request.old());
+        return objects.matchesEverything() || selects(request.object()) || selects(request.old());
     }
 
     private boolean selects(@Nullable ObjectNode object) {
@@ -104,7 +107,8 @@ public final class AdmissionRuleMatcher {
         return false;
     }
 
-    private static boolean matches(JsonNode rule, ServedResource resource, AdmissionRequest request) {
+    private static boolean matches(
+            JsonNode rule, ServedResource resource, AdmissionRequest request) {
         var kind = resource.kind();
         return has(rule.path("apiGroups"), kind.group())
                 && has(rule.path("apiVersions"), kind.version())
@@ -115,16 +119,18 @@ public final class AdmissionRuleMatcher {
                 && hasScope(rule.path("scope").asString("*"), request);
     }
 
-    /** A Namespace has no namespace, although requests for one name it. */
+    /**
+     * A Namespace is cluster-scoped, although requests for it carry its name as their namespace.
+     */
     private static boolean hasScope(String scope, AdmissionRequest request) {
         boolean namespaced = request.resource().kind().namespaced();
         return scope.equals("*") || scope.equals(namespaced ? "Namespaced" : "Cluster");
     }
 
-    private static boolean has(JsonNode values, String wanted) {
+    private static boolean has(JsonNode values, String desired) {
         for (JsonNode value : values) {
             String text = value.asString("");
-            if (text.equals("*") || text.equals(wanted)) {
+            if (text.equals("*") || text.equals(desired)) {
                 return true;
             }
         }

@@ -10,15 +10,15 @@ import dev.kaptan.cel.library.AuthorizationCheck.Decision;
 
 import java.util.Map;
 
-/** The variables {@code authorizer} and {@code authorizer.requestResource}. */
+/** Provides the CEL variables {@code authorizer} and {@code authorizer.requestResource}. */
 final class CelAuthorizerVariables {
 
     private CelAuthorizerVariables() {}
 
     static void addTo(Map<String, Object> values, AdmissionRequest request, Authorizer authorizer) {
         AuthorizationCheck check =
-                AuthorizationCheck.authorizer(
-                        (asked, verb) -> ask(asked, verb, request.user(), authorizer));
+                AuthorizationCheck.authorizer((requested, verb) ->
+                        authorize(requested, verb, request.user(), authorizer));
         var kind = request.resource().kind();
         values.put("authorizer", check);
         values.put(
@@ -30,9 +30,10 @@ final class CelAuthorizerVariables {
                         .with(Attribute.NAME, request.name()));
     }
 
-    private static Decision ask(AuthorizationCheck check, String verb, User user, Authorizer authorizer) {
+    private static Decision authorize(
+            AuthorizationCheck check, String verb, User user, Authorizer authorizer) {
         String account = check.get(Attribute.SERVICE_ACCOUNT);
-        User asked = account.isEmpty() ? user : account(account);
+        User requested = account.isEmpty() ? user : account(account);
         var info =
                 new RequestInfo(
                                 check.get(Attribute.PATH).isEmpty(),
@@ -44,8 +45,10 @@ final class CelAuthorizerVariables {
                                 check.get(Attribute.RESOURCE),
                                 check.get(Attribute.SUBRESOURCE),
                                 check.get(Attribute.NAME))
-                        .selecting(check.get(Attribute.FIELD_SELECTOR), check.get(Attribute.LABEL_SELECTOR));
-        return switch (authorizer.authorize(asked, info)) {
+                        .selecting(
+                                check.get(Attribute.FIELD_SELECTOR),
+                                check.get(Attribute.LABEL_SELECTOR));
+        return switch (authorizer.authorize(requested, info)) {
             case Authorizer.Decision.Allowed(var reason) -> new Decision(true, reason);
             case Authorizer.Decision.Denied(var reason) -> new Decision(false, reason);
             case Authorizer.Decision.NoOpinion(var reason) -> new Decision(false, reason);

@@ -10,22 +10,22 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Evaluates expressions about one write within a common cost limit. For one thread. */
+/** Evaluates the CEL expressions for one request within a shared cost budget. Not thread-safe. */
 public final class CelEvaluator {
 
     /** Upstream's {@code PerCallLimit}. */
-    private static final long LIMIT_OF_CALL = 1_000_000;
+    private static final long PER_CALL_LIMIT = 1_000_000;
 
     private final Map<String, Object> values;
-    private long left;
+    private long remainingBudget;
 
     /**
-     * @param values of the variables; copied
-     * @param limit of the cost of all expressions together
+     * @param values the variable values, which are copied
+     * @param limit the total cost budget for all expressions
      */
     public CelEvaluator(Map<String, Object> values, long limit) {
         this.values = new HashMap<>(values);
-        this.left = limit;
+        this.remainingBudget = limit;
     }
 
     public void put(String variable, Object value) {
@@ -33,30 +33,30 @@ public final class CelEvaluator {
     }
 
     /**
-     * @param program null where the expression does not compile
-     * @throws CelException where there is no value
+     * @param program null if the expression did not compile
+     * @throws CelException if the evaluation fails
      */
     public Object evaluate(@Nullable CelProgram program) {
         if (program == null) {
             throw new CelException("the expression does not compile");
         }
-        if (left <= 0) {
+        if (remainingBudget <= 0) {
             throw new CelException(
                     "validation failed due to running out of cost budget, no further validation"
                             + " rules will be run");
         }
-        var budget = new CostBudget(Math.min(LIMIT_OF_CALL, left));
+        var budget = new CostBudget(Math.min(PER_CALL_LIMIT, remainingBudget));
         try {
             return program.evaluate(values, budget);
         } catch (CostExceededException e) {
             throw new CelException(String.valueOf(e.getMessage()));
         } finally {
-            left -= budget.cost();
+            remainingBudget -= budget.cost();
         }
     }
 
-    /** What users hear of an expression without a value. */
-    public static String failed(String expression, CelException error) {
+    /** Returns the user-facing message for a failed expression. */
+    public static String errorMessage(String expression, CelException error) {
         return "expression '%s' resulted in error: %s".formatted(expression, error.getMessage());
     }
 }

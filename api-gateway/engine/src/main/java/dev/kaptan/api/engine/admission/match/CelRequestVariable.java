@@ -13,7 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 
 /**
- * The variable {@code request}: an {@code admission.k8s.io/v1 AdmissionRequest} without objects.
+ * Builds the CEL variable {@code request}: an {@code admission.k8s.io/v1 AdmissionRequest} without
+ * the objects.
  */
 public final class CelRequestVariable {
 
@@ -57,9 +58,9 @@ public final class CelRequestVariable {
     }
 
     /**
-     * The fields without uid and objects, also those that are empty.
+     * Returns all fields except the UID and objects, including empty ones.
      *
-     * @param version of the resource that the rules are about
+     * @param version the resource version that the rules matched
      */
     public static ObjectNode json(AdmissionRequest request, ServedResource version) {
         ObjectNode json = Json.object();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Keeps what is made of cached objects until they change. */
+/** Caches values compiled from API objects until those objects change. */
 public final class CompilationCache<T> {
 
     private record CompiledEntry<T>(long revision, T value) {}
@@ -22,16 +22,16 @@ public final class CompilationCache<T> {
     }
 
     public T get(CachedObject object) {
-        CompiledEntry<T> made = known.get(object.key());
-        if (made == null || made.revision() != object.revision()) {
-            made = new CompiledEntry<>(object.revision(), reader.apply(object.tree()));
-            known.put(object.key(), made);
+        CompiledEntry<T> compiledEntry = known.get(object.key());
+        if (compiledEntry == null || compiledEntry.revision() != object.revision()) {
+            compiledEntry = new CompiledEntry<>(object.revision(), reader.apply(object.tree()));
+            known.put(object.key(), compiledEntry);
         }
-        return made.value();
+        return compiledEntry.value();
     }
 
-    /** Forgets what is made of objects that are gone. */
-    public void keep(List<CachedObject> objects) {
+    /** Evicts the entries of deleted objects. */
+    public void retainOnly(List<CachedObject> objects) {
         if (known.size() > objects.size()) {
             known.keySet().retainAll(objects.stream().map(CachedObject::key).toList());
         }

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The {@code matchConditions} of a policy or a webhook (KEP-3716): all must hold. */
+/** The {@code matchConditions} of a policy or webhook (KEP-3716), all of which must be true. */
 public final class MatchConditions {
 
     private record MatchCondition(String expression, @Nullable CelProgram program) {}
@@ -25,17 +25,21 @@ public final class MatchConditions {
     }
 
     /**
-     * @param owner whose field {@code matchConditions} has them
-     * @param path of the owner; empty for none
+     * @param owner the object that has the {@code matchConditions} field
+     * @param path the owner's field path; may be empty
      */
     public static MatchConditions read(
-            JsonNode owner, String path, ExpressionEnvironment environment, AdmissionCelCompiler expressions) {
+            JsonNode owner,
+            String path,
+            ExpressionEnvironment environment,
+            AdmissionCelCompiler celCompiler) {
         var conditions = new ArrayList<MatchCondition>();
         String list = path.isEmpty() ? "matchConditions" : path + ".matchConditions";
         for (ObjectNode json : Json.objectsAt(owner, "matchConditions")) {
             String text = Json.text(json, "expression");
             String place = "%s[%d].expression".formatted(list, conditions.size());
-            conditions.add(new MatchCondition(text, expressions.bool(environment, text, place)));
+            conditions.add(
+                    new MatchCondition(text, celCompiler.compileBoolean(environment, text, place)));
         }
         return new MatchConditions(conditions);
     }
@@ -45,19 +49,20 @@ public final class MatchConditions {
     }
 
     /**
-     * Whether all hold. One that does not hold outweighs others that fail.
+     * Returns whether all conditions are true. A false condition takes precedence over evaluation
+     * errors.
      *
-     * @throws CelException where some fail and the others hold
+     * @throws CelException if some fail to evaluate and all others are true
      */
-    public boolean hold(CelEvaluator computation) {
+    public boolean allMatch(CelEvaluator celEvaluator) {
         var failures = new ArrayList<String>();
         for (MatchCondition condition : conditions) {
             try {
-                if (!Boolean.TRUE.equals(computation.evaluate(condition.program()))) {
+                if (!Boolean.TRUE.equals(celEvaluator.evaluate(condition.program()))) {
                     return false;
                 }
             } catch (CelException e) {
-                failures.add(CelEvaluator.failed(condition.expression(), e));
+                failures.add(CelEvaluator.errorMessage(condition.expression(), e));
             }
         }
         if (failures.isEmpty()) {

@@ -1,6 +1,6 @@
 /**
- * Which writes a policy or a webhook of users is about: rules, selectors and conditions in CEL. It
- * never refuses or changes a write.
+ * Matches requests against the rules, selectors and CEL conditions of admission policies and
+ * webhooks. It neither rejects nor mutates requests.
  */
 @NullMarked
 package dev.kaptan.api.engine.admission.match;

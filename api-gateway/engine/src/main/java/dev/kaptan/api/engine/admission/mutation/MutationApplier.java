@@ -13,10 +13,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Puts what a webhook or a policy made of an object in its place. */
+/** Replaces the object under admission with the result of a mutating webhook or policy. */
 public final class MutationApplier {
 
-    /** What is the server's own, whatever others say. */
+    /** Server-managed metadata fields, which mutations cannot change. */
     private static final List<String> SYSTEM_FIELDS =
             List.of(
                     "uid",
@@ -30,17 +30,19 @@ public final class MutationApplier {
     private MutationApplier() {}
 
     /**
-     * @param made the whole object in {@code version}; not to be used any more
-     * @return whether it differs from what was there
-     * @throws ApiException BadRequest where the object would be another one
+     * @param mutated the whole mutated object in {@code version}; the caller must not use it
+     *     afterwards
+     * @return whether the object changed
+     * @throws ApiException BadRequest if the mutation changes the object's identity
      */
-    public static boolean replace(ObjectNode made, AdmissionMatchContext subject, ServedResource version) {
-        AdmissionRequest request = subject.request();
+    public static boolean replace(
+            ObjectNode mutated, AdmissionMatchContext matchContext, ServedResource version) {
+        AdmissionRequest request = matchContext.request();
         ObjectNode object = request.requireObject();
-        ObjectNode patched = served(made, request, version);
+        ObjectNode patched = served(mutated, request, version);
         keepSystemFields(patched, object);
-        requirePlace(patched, request);
-        ObjectValidation.applyDefaults(subject.kind(request.resource()), patched);
+        requireSameIdentity(patched, request);
+        ObjectValidation.applyDefaults(matchContext.kind(request.resource()), patched);
         if (patched.equals(object)) {
             return false;
         }
@@ -51,15 +53,15 @@ public final class MutationApplier {
 
     private static ObjectNode served(
             ObjectNode patched, AdmissionRequest request, ServedResource version) {
-        ServedResource wanted = request.resource();
-        if (wanted == version || request.subresourceKind() != null) {
+        ServedResource desired = request.resource();
+        if (desired == version || request.subresourceKind() != null) {
             return patched;
         }
-        TypedObject converted = wanted.convert(patched, wanted.kind().apiVersion());
+        TypedObject converted = desired.convert(patched, desired.kind().apiVersion());
         if (converted == null) {
             throw ApiException.internalError(
                     new IllegalStateException(
-                            "unable to convert to " + wanted.kind().apiVersion()));
+                            "unable to convert to " + desired.kind().apiVersion()));
         }
         return converted.object();
     }
@@ -76,10 +78,13 @@ public final class MutationApplier {
         }
     }
 
-    /** An object stays where its client put it; only a new one may get another name. */
-    private static void requirePlace(ObjectNode patched, AdmissionRequest request) {
-        boolean renamed = request.old() != null && !MetadataFields.name(patched).equals(request.name());
-        if (renamed || !MetadataFields.namespace(patched).equals(MetadataFields.namespace(request.requireObject()))) {
+    /** The namespace cannot change, and only a new object may be renamed. */
+    private static void requireSameIdentity(ObjectNode patched, AdmissionRequest request) {
+        boolean renamed =
+                request.old() != null && !MetadataFields.name(patched).equals(request.name());
+        if (renamed
+                || !MetadataFields.namespace(patched)
+                        .equals(MetadataFields.namespace(request.requireObject()))) {
             throw ApiException.badRequest(
                     renamed
                             ? "the name of the object (%s) does not match the name on the URL (%s)"

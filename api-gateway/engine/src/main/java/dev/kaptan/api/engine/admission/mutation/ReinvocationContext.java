@@ -11,54 +11,56 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Which webhooks or policies see one write again: those that want to and saw it before somebody
- * else changed the object. For one thread.
+ * Tracks which webhooks or policies must be reinvoked for one write: those that allow reinvocation
+ * and ran before a later mutation. Not thread-safe.
  */
 public final class ReinvocationContext {
 
-    private final Set<String> asked = new HashSet<>();
+    private final Set<String> invoked = new HashSet<>();
     private final Set<String> due = new HashSet<>();
     private @Nullable Reinvocation reinvocation;
     private @Nullable ObjectNode object;
     private @Nullable ObjectNode last;
 
-    /** Begins the first or the second look at a write. */
+    /** Starts the first or second round for a write. */
     public void begin(AdmissionRequest request) {
         reinvocation = request.reinvocation();
         object = request.object();
-        if (reinvocation.again() && last != null && !last.equals(object)) {
-            askAgain();
+        if (reinvocation.isReinvocation() && last != null && !last.equals(object)) {
+            markForReinvocation();
         }
     }
 
-    private void askAgain() {
-        due.addAll(asked);
-        asked.clear();
+    private void markForReinvocation() {
+        due.addAll(invoked);
+        invoked.clear();
     }
 
     /**
-     * @param id of a webhook or policy
+     * Returns whether to invoke a webhook or policy in this round.
+     *
+     * @param id its ID
      */
-    public boolean includes(String id) {
-        return reinvocation == null || !reinvocation.again() || due.contains(id);
+    public boolean shouldInvoke(String id) {
+        return reinvocation == null || !reinvocation.isReinvocation() || due.contains(id);
     }
 
-    /** A webhook or policy that wants to look again has seen the object. */
-    public void asked(String id) {
-        asked.add(id);
+    /** Records that a reinvocable webhook or policy has seen the object. */
+    public void recordInvocation(String id) {
+        invoked.add(id);
     }
 
-    /** One of them changed the object, which all plug-ins look at once more. */
-    public void changed() {
-        askAgain();
+    /** Records a mutation, which triggers a second round of all plugins. */
+    public void recordMutation() {
+        markForReinvocation();
         if (reinvocation != null) {
-            reinvocation.want();
+            reinvocation.request();
         }
     }
 
-    /** What plug-ins change from here on is a reason to look again. */
+    /** Ends the round. Later mutations by other plugins trigger reinvocation. */
     public void end() {
-        if (!asked.isEmpty() && object != null) {
+        if (!invoked.isEmpty() && object != null) {
             last = object.deepCopy();
         }
     }

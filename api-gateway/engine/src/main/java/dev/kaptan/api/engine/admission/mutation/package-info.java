@@ -1,6 +1,6 @@
 /**
- * How webhooks and policies of users change the object of a write, and which of them look at it
- * again when others have changed it. It never decides what the change is.
+ * Applies the mutations of webhooks and policies to an object, and tracks which of them must be
+ * reinvoked. The mutations themselves are computed elsewhere.
  */
 @NullMarked
 package dev.kaptan.api.engine.admission.mutation;

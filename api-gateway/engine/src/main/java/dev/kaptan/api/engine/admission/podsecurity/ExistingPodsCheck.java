@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.admission.podsecurity;
 
-import dev.kaptan.api.model.json.Json;
 import static java.util.stream.Collectors.joining;
 
+import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -11,13 +11,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Says which Pods of a Namespace would not be created any more under a new level. */
+/** Warns about the existing Pods of a Namespace that violate a new enforce level. */
 final class ExistingPodsCheck {
 
-    /** Upstream's. */
-    private static final int MOST_CHECKED = 3000;
+    /** The same limit as upstream. */
+    private static final int MAX_PODS_CHECKED = 3000;
 
-    /** The first Pod by name of those that break the same rules, and their number. */
+    /** Pods that violate the same rules: the first by name, and their count. */
     private record ViolationGroup(String first, int size) {
 
         ViolationGroup and(ViolationGroup other) {
@@ -37,7 +37,7 @@ final class ExistingPodsCheck {
     private ExistingPodsCheck() {}
 
     static List<String> warnings(String namespace, LevelVersion level, List<ObjectNode> pods) {
-        List<ObjectNode> checked = mostTelling(pods);
+        List<ObjectNode> checked = prioritizePods(pods);
         var groups = new TreeMap<String, ViolationGroup>();
         for (ObjectNode pod : checked) {
             String reasons =
@@ -45,7 +45,10 @@ final class ExistingPodsCheck {
                             .map(PodSecurityViolation::reason)
                             .collect(joining(", "));
             if (!reasons.isEmpty()) {
-                groups.merge(reasons, new ViolationGroup(Json.text(pod, "metadata", "name"), 1), ViolationGroup::and);
+                groups.merge(
+                        reasons,
+                        new ViolationGroup(Json.text(pod, "metadata", "name"), 1),
+                        ViolationGroup::and);
             }
         }
         var warnings = new ArrayList<String>();
@@ -66,9 +69,9 @@ final class ExistingPodsCheck {
         return warnings;
     }
 
-    /** One Pod of each controller first: its others are alike. */
-    private static List<ObjectNode> mostTelling(List<ObjectNode> pods) {
-        if (pods.size() <= MOST_CHECKED) {
+    /** Puts one Pod per controller first, since its other Pods are alike. */
+    private static List<ObjectNode> prioritizePods(List<ObjectNode> pods) {
+        if (pods.size() <= MAX_PODS_CHECKED) {
             return pods;
         }
         var controllers = new HashSet<String>();
@@ -79,7 +82,7 @@ final class ExistingPodsCheck {
             (controller.isEmpty() || controllers.add(controller) ? first : others).add(pod);
         }
         first.addAll(others);
-        return first.subList(0, MOST_CHECKED);
+        return first.subList(0, MAX_PODS_CHECKED);
     }
 
     private static String controller(ObjectNode pod) {

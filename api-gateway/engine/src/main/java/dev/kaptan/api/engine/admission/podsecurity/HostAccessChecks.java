@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.admission.podsecurity;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.containers;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.plural;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.quoted;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.setters;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What a Pod may not take of its node, and reach from it. */
+/**
+ * Pod Security checks that restrict access to the host: namespaces, paths, ports, probe hosts and
+ * HostProcess.
+ */
 final class HostAccessChecks {
 
     private HostAccessChecks() {}
@@ -70,7 +73,9 @@ final class HostAccessChecks {
                                         String.join(", ", ports)));
     }
 
-    /** KEP-4559: the node asks from its own network, so that a Pod could reach with its probes. */
+    /**
+     * KEP-4559: probes run from the node's network, so a Pod could use them to reach other hosts.
+     */
     static @Nullable PodSecurityViolation probes(PodSecurityView pod, int minor) {
         Set<String> names = new TreeSet<>();
         Set<String> hosts = new TreeSet<>();

@@ -3,9 +3,9 @@ package dev.kaptan.api.engine.admission.podsecurity;
 import java.util.regex.Pattern;
 
 /**
- * A level as a release of Kubernetes defined it, for example {@code baseline:v1.30}.
+ * A Pod Security level as defined by a Kubernetes release, for example {@code baseline:v1.30}.
  *
- * @param version {@code latest}, or {@code v1.} with the minor version of a release
+ * @param version {@code latest}, or {@code v1.} followed by a minor version
  */
 public record LevelVersion(PodSecurityLevel level, String version) {
 
@@ -14,7 +14,7 @@ public record LevelVersion(PodSecurityLevel level, String version) {
     private static final Pattern RELEASE = Pattern.compile("v1\\.(0|[1-9][0-9]{0,8})");
 
     /**
-     * @throws IllegalArgumentException where the version is none
+     * @throws IllegalArgumentException if the version is malformed
      */
     public LevelVersion {
         if (!isVersion(version)) {
@@ -23,9 +23,9 @@ public record LevelVersion(PodSecurityLevel level, String version) {
     }
 
     /**
-     * Reads the form that {@link #toString} writes.
+     * Parses the format of {@link #toString}.
      *
-     * @throws IllegalArgumentException with what to write instead
+     * @throws IllegalArgumentException if the text is malformed; the message shows the valid form
      */
     public static LevelVersion parse(String text) {
         String[] parts = text.split(":", 2);
@@ -35,7 +35,7 @@ public record LevelVersion(PodSecurityLevel level, String version) {
             }
         }
         throw new IllegalArgumentException(
-                "'%s' is no level: write privileged, baseline or restricted with a version, for example baseline:latest or baseline:v1.30"
+                "'%s' is not a valid level: write privileged, baseline or restricted with a version, for example baseline:latest or baseline:v1.30"
                         .formatted(text));
     }
 

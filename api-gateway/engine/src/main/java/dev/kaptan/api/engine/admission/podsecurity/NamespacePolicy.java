@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine.admission.podsecurity;
 
 /**
- * What a Namespace asks of its Pods.
+ * The Pod Security levels of a Namespace, one per mode.
  *
- * @param enforce Pods that break it are refused
- * @param audit Pods that break it are noted in the audit log
- * @param warn clients that create Pods that break it are warned
+ * @param enforce violating Pods are rejected
+ * @param audit violations are recorded in the audit log
+ * @param warn violations produce a warning for the client
  */
 public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion warn) {
 
-    /** The same for all three modes. */
+    /** Uses the same level for all three modes. */
     public static NamespacePolicy of(LevelVersion level) {
         return new NamespacePolicy(level, level, level);
     }

@@ -9,23 +9,23 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Processes must not be root, unless their Pod has users of its own. */
+/** Pod Security checks that forbid running as root, unless the Pod has its own user namespace. */
 final class NonRootChecks {
 
-    /** The first version that lets Pods with users of their own do as they like. */
-    private static final int OWN_USERS_EXCEPTED = 35;
+    /** The first minor version that exempts Pods with their own user namespace. */
+    private static final int USER_NAMESPACE_EXEMPT_SINCE = 35;
 
     private static final String FIELD = "runAsNonRoot";
     private static final String REASON = "runAsNonRoot != true";
 
     private NonRootChecks() {}
 
-    private static boolean rootDoesNotMatter(PodSecurityView pod, int minor) {
-        return minor >= OWN_USERS_EXCEPTED && pod.hasOwnUsers();
+    private static boolean isExemptByUserNamespace(PodSecurityView pod, int minor) {
+        return minor >= USER_NAMESPACE_EXEMPT_SINCE && pod.usesUserNamespace();
     }
 
     static @Nullable PodSecurityViolation nonRoot(PodSecurityView pod, int minor) {
-        if (rootDoesNotMatter(pod, minor)) {
+        if (isExemptByUserNamespace(pod, minor)) {
             return null;
         }
         String culprits =
@@ -48,7 +48,7 @@ final class NonRootChecks {
     }
 
     static @Nullable PodSecurityViolation notUserZero(PodSecurityView pod, int minor) {
-        return rootDoesNotMatter(pod, minor)
+        return isExemptByUserNamespace(pod, minor)
                 ? null
                 : PodSecurityViolation.by(
                         "runAsUser=0",

@@ -16,7 +16,7 @@ public record PodSecurityConfig(
         Set<String> exemptUsers,
         Set<String> exemptRuntimeClasses) {
 
-    /** Upstream's defaults: everything is allowed until a Namespace asks for more. */
+    /** Upstream's defaults, which allow everything unless a Namespace sets a stricter level. */
     public static final PodSecurityConfig PRIVILEGED =
             new PodSecurityConfig(
                     NamespacePolicy.of(LevelVersion.latest(PodSecurityLevel.PRIVILEGED)),

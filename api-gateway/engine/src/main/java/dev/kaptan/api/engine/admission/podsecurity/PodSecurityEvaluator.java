@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.admission.podsecurity;
 
-import dev.kaptan.api.model.json.Json;
 import static java.util.stream.Collectors.joining;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Decides on Pods, on workloads that will make some, and on Namespaces that set levels; upstream's
- * {@code pod-security-admission}.
+ * Evaluates Pods, workload templates and Namespace labels, like upstream's {@code
+ * pod-security-admission}.
  */
 public final class PodSecurityEvaluator {
 
@@ -28,7 +28,7 @@ public final class PodSecurityEvaluator {
     }
 
     /** Subresources that cannot change what a Pod runs. */
-    private static final Set<String> HARMLESS =
+    private static final Set<String> IGNORED_SUBRESOURCES =
             Set.of(
                     "attach",
                     "binding",
@@ -39,9 +39,12 @@ public final class PodSecurityEvaluator {
                     "proxy",
                     "status");
 
-    /** Whether a change of a Pod has to be decided on: it brings another image or container. */
-    public static boolean matters(String subresource, JsonNode pod, JsonNode old) {
-        return !HARMLESS.contains(subresource)
+    /**
+     * Returns whether a Pod update must be evaluated, because it changes an image or adds a
+     * container.
+     */
+    public static boolean isSignificantUpdate(String subresource, JsonNode pod, JsonNode old) {
+        return !IGNORED_SUBRESOURCES.contains(subresource)
                 && !images(pod.path("spec")).equals(images(old.path("spec")));
     }
 
@@ -55,21 +58,22 @@ public final class PodSecurityEvaluator {
     }
 
     /**
-     * A Pod that is created or changed in a way that {@linkplain #matters matters}.
+     * Evaluates a Pod creation or {@linkplain #isSignificantUpdate significant update}.
      *
-     * @param labels of its Namespace; missing where there are none
+     * @param labels the Namespace's labels; a missing node if there are none
      */
     public PodSecurityVerdict pod(String namespace, JsonNode labels, String user, JsonNode pod) {
         return decide(namespace, labels, user, pod, true);
     }
 
     /**
-     * A workload whose Pods would have this template. It is never refused: its Pods will be.
+     * Evaluates a workload's Pod template. The workload itself is never rejected, only its Pods.
      *
-     * @param labels of its Namespace; missing where there are none
+     * @param labels the Namespace's labels; a missing node if there are none
      * @param template with {@code metadata} and {@code spec}
      */
-    public PodSecurityVerdict workload(String namespace, JsonNode labels, String user, JsonNode template) {
+    public PodSecurityVerdict workload(
+            String namespace, JsonNode labels, String user, JsonNode template) {
         return decide(namespace, labels, user, template, false);
     }
 
@@ -98,26 +102,31 @@ public final class PodSecurityEvaluator {
                 .contains(pod.path("spec").path("runtimeClassName").asString(""));
     }
 
-    private static PodSecurityVerdict evaluate(PodSecurityLabels read, JsonNode pod, boolean enforced) {
+    private static PodSecurityVerdict evaluate(
+            PodSecurityLabels read, JsonNode pod, boolean enforced) {
         NamespacePolicy policy = read.policy();
         var annotations = new LinkedHashMap<String, String>();
         if (!read.errors().isEmpty()) {
             annotations.put("error", "Failed to parse policy: " + read.errorText());
         }
-        String refusal = "";
+        String rejection = "";
         if (enforced) {
             annotations.put("enforce-policy", policy.enforce().toString());
-            refusal = violated("violates", policy.enforce(), pod);
+            rejection = violated("violates", policy.enforce(), pod);
         }
         String audited = violated("would violate", policy.audit(), pod);
         if (!audited.isEmpty()) {
             annotations.put("audit-violations", audited);
         }
-        String warning = refusal.isEmpty() ? violated("would violate", policy.warn(), pod) : "";
-        return PodSecurityVerdict.of(refusal, warning.isEmpty() ? List.of() : List.of(warning), annotations);
+        String warning = rejection.isEmpty() ? violated("would violate", policy.warn(), pod) : "";
+        return PodSecurityVerdict.of(
+                rejection, warning.isEmpty() ? List.of() : List.of(warning), annotations);
     }
 
-    /** {@code violates PodSecurity "baseline:latest": ...}; empty where nothing is violated. */
+    /**
+     * Returns a message such as {@code violates PodSecurity "baseline:latest": ...}, or an empty
+     * string if there are no violations.
+     */
     private static String violated(String verb, LevelVersion level, JsonNode pod) {
         List<PodSecurityViolation> violations = PodSecurityStandards.violations(level, pod);
         return violations.isEmpty()
@@ -132,12 +141,12 @@ public final class PodSecurityEvaluator {
     }
 
     /**
-     * A Namespace that is created or changed. Pods that are there already are not harmed by its new
-     * level, but whoever sets it is told of them.
+     * Evaluates a Namespace creation or update. Existing Pods are unaffected by a new level, but
+     * the client is warned about those that violate it.
      *
-     * @param labels as they shall become; missing where there are none
+     * @param labels the new labels; a missing node if there are none
      * @param oldLabels null for a new Namespace
-     * @param pods those of the Namespace; asked for only where its level rises
+     * @param pods supplies the Namespace's Pods; called only if the level becomes stricter
      */
     public PodSecurityVerdict namespace(
             String name,

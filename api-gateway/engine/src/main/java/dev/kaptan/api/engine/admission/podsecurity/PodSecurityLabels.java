@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The labels {@code pod-security.kubernetes.io/*} of a Namespace. Where one is wrong, {@code
- * enforce} becomes as strict as can be, and the two others harmless.
+ * The parsed {@code pod-security.kubernetes.io/*} labels of a Namespace. An invalid label makes
+ * {@code enforce} as strict as possible, and the other two modes permissive.
  *
- * @param errors what is wrong with the labels
+ * @param errors the label validation errors
  */
 record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
 
     private static final String PREFIX = "pod-security.kubernetes.io/";
 
     /**
-     * @param labels an object of strings; missing where there are none
+     * @param labels a JSON object of strings; a missing node if there are none
      */
     static PodSecurityLabels read(JsonNode labels, NamespacePolicy defaults) {
         if (labels.isEmpty()) {
@@ -32,8 +32,10 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
         LevelVersion enforce =
                 mode("enforce", labels, defaults.enforce(), PodSecurityLevel.RESTRICTED, errors);
         boolean wrongLevel = errors.causes().stream().anyMatch(PodSecurityLabels::isEnforceLevel);
-        LevelVersion audit = mode("audit", labels, defaults.audit(), PodSecurityLevel.PRIVILEGED, errors);
-        LevelVersion warn = mode("warn", labels, defaults.warn(), PodSecurityLevel.PRIVILEGED, errors);
+        LevelVersion audit =
+                mode("audit", labels, defaults.audit(), PodSecurityLevel.PRIVILEGED, errors);
+        LevelVersion warn =
+                mode("warn", labels, defaults.warn(), PodSecurityLevel.PRIVILEGED, errors);
         boolean warnsAsEnforced =
                 labels.has(PREFIX + "enforce")
                         && !wrongLevel
@@ -52,10 +54,10 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
     private static LevelVersion mode(
             String mode,
             JsonNode labels,
-            LevelVersion usual,
-            PodSecurityLevel whereWrong,
+            LevelVersion defaultLevel,
+            PodSecurityLevel fallback,
             FieldErrors errors) {
-        LevelVersion found = usual;
+        LevelVersion found = defaultLevel;
         JsonNode level = labels.path(PREFIX + mode);
         if (level.isString()) {
             PodSecurityLevel known = level(level.asString());
@@ -65,7 +67,7 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
                         level.asString(),
                         "must be one of privileged, baseline, restricted");
             }
-            found = found.with(known == null ? whereWrong : known);
+            found = found.with(known == null ? fallback : known);
         }
         JsonNode version = labels.path(PREFIX + mode + "-version");
         if (version.isString()) {
@@ -94,7 +96,7 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
         return "metadata.labels[" + PREFIX + label + "]";
     }
 
-    /** The errors as one text, as upstream writes them into the audit log. */
+    /** Joins the errors as upstream writes them to the audit log. */
     String errorText() {
         String all =
                 errors.stream()
@@ -103,7 +105,10 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
         return errors.size() == 1 ? all : "[" + all + "]";
     }
 
-    /** The modes that these labels set to more than nothing: {@code enforce=baseline:latest}. */
+    /**
+     * Lists the modes that the labels set above privileged, such as {@code
+     * enforce=baseline:latest}.
+     */
     String shown(JsonNode labels) {
         var parts = new ArrayList<String>();
         show("enforce", policy.enforce(), labels, parts);

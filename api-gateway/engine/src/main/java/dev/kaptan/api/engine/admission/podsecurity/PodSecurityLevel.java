@@ -2,13 +2,13 @@ package dev.kaptan.api.engine.admission.podsecurity;
 
 import java.util.Locale;
 
-/** How much the Pods of a Namespace may do; later levels allow less. */
+/** A Pod Security level, from least to most restrictive. */
 public enum PodSecurityLevel {
     PRIVILEGED,
     BASELINE,
     RESTRICTED;
 
-    /** As labels and messages write it. */
+    /** Returns the name used in labels and messages. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -7,26 +7,31 @@ import tools.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All rules of the levels in the order in which upstream reports them. */
+/** All Pod Security checks, in the order in which upstream reports them. */
 final class PodSecurityStandards {
 
     private static final int NEVER = Integer.MAX_VALUE;
 
-    /** One rule; it may depend on the minor version that is asked for. */
+    /** One check, which may depend on the requested minor version. */
     interface PodCheck {
         @Nullable PodSecurityViolation check(PodSecurityView pod, int minor);
     }
 
     /**
-     * @param since the first minor version that has the rule
-     * @param replacedSince from which on the level restricted has a rule of its own instead
+     * A check and the versions it applies to.
+     *
+     * @param since the first minor version that has the check
+     * @param replacedSince the minor version from which the restricted level uses its own check
+     *     instead
      */
-    private record VersionedCheck(PodSecurityLevel level, int since, int replacedSince, PodCheck rule) {
+    private record VersionedCheck(
+            PodSecurityLevel level, int since, int replacedSince, PodCheck podCheck) {
 
-        boolean holdsFor(LevelVersion asked) {
-            return asked.minor() >= since
-                    && asked.level().compareTo(level) >= 0
-                    && (asked.level() != PodSecurityLevel.RESTRICTED || asked.minor() < replacedSince);
+        boolean appliesTo(LevelVersion requested) {
+            return requested.minor() >= since
+                    && requested.level().compareTo(level) >= 0
+                    && (requested.level() != PodSecurityLevel.RESTRICTED
+                            || requested.minor() < replacedSince);
         }
     }
 
@@ -45,37 +50,39 @@ final class PodSecurityStandards {
                     baseline(0, NEVER, SysctlCheck::check),
                     baseline(0, NEVER, HostAccessChecks::windowsProcess),
                     restricted(8, PrivilegeChecks::escalation),
-                    restricted(22, PrivilegeChecks::fewCapabilities),
+                    restricted(22, PrivilegeChecks::restrictedCapabilities),
                     restricted(35, SecurityProfileChecks::maskedProcMount),
                     restricted(0, VolumeTypeCheck::check),
                     restricted(0, NonRootChecks::nonRoot),
                     restricted(23, NonRootChecks::notUserZero),
-                    restricted(19, SecurityProfileChecks::someSeccomp));
+                    restricted(19, SecurityProfileChecks::restrictedSeccomp));
 
     private PodSecurityStandards() {}
 
-    private static VersionedCheck baseline(int since, int replacedSince, PodCheck rule) {
-        return new VersionedCheck(PodSecurityLevel.BASELINE, since, replacedSince, rule);
+    private static VersionedCheck baseline(int since, int replacedSince, PodCheck podCheck) {
+        return new VersionedCheck(PodSecurityLevel.BASELINE, since, replacedSince, podCheck);
     }
 
-    private static VersionedCheck restricted(int since, PodCheck rule) {
-        return new VersionedCheck(PodSecurityLevel.RESTRICTED, since, NEVER, rule);
+    private static VersionedCheck restricted(int since, PodCheck podCheck) {
+        return new VersionedCheck(PodSecurityLevel.RESTRICTED, since, NEVER, podCheck);
     }
 
     /**
-     * What of a Pod breaks a level.
+     * Returns a Pod's violations of a level.
      *
      * @param pod with {@code metadata} and {@code spec}
      */
-    static List<PodSecurityViolation> violations(LevelVersion asked, JsonNode pod) {
-        if (asked.privileged()) {
+    static List<PodSecurityViolation> violations(LevelVersion requested, JsonNode pod) {
+        if (requested.privileged()) {
             return List.of();
         }
         PodSecurityView shape = PodSecurityView.of(pod);
         var violations = new ArrayList<PodSecurityViolation>();
-        for (VersionedCheck entry : ENTRIES) {
+        for (VersionedCheck versionedCheck : ENTRIES) {
             PodSecurityViolation violation =
-                    entry.holdsFor(asked) ? entry.rule().check(shape, asked.minor()) : null;
+                    versionedCheck.appliesTo(requested)
+                            ? versionedCheck.podCheck().check(shape, requested.minor())
+                            : null;
             if (violation != null) {
                 violations.add(violation);
             }

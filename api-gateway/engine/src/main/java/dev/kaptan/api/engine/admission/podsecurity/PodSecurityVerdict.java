@@ -7,14 +7,15 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /**
- * What is said to a write.
+ * The result of a Pod Security evaluation.
  *
- * @param refusal why it is forbidden; empty where it is not
- * @param invalid what is wrong with a Namespace's labels; empty where nothing is
- * @param auditAnnotations by upstream's names, without {@code pod-security.kubernetes.io/}
+ * @param rejection why the write is forbidden; empty if it is allowed
+ * @param invalid the errors in a Namespace's labels; empty if there are none
+ * @param auditAnnotations keyed by upstream's names, without the {@code
+ *     pod-security.kubernetes.io/} prefix
  */
 public record PodSecurityVerdict(
-        String refusal,
+        String rejection,
         List<Cause> invalid,
         List<String> warnings,
         Map<String, String> auditAnnotations) {
@@ -40,7 +41,7 @@ public record PodSecurityVerdict(
     }
 
     static PodSecurityVerdict of(
-            String refusal, List<String> warnings, SequencedMap<String, String> annotations) {
-        return new PodSecurityVerdict(refusal, List.of(), warnings, annotations);
+            String rejection, List<String> warnings, SequencedMap<String, String> annotations) {
+        return new PodSecurityVerdict(rejection, List.of(), warnings, annotations);
     }
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A Pod, or the template of one, as the checks look at it.
+ * The parts of a Pod or Pod template that the Pod Security checks read.
  *
- * @param containers init, main and ephemeral ones, in this order
+ * @param containers the init, regular and ephemeral containers, in that order
  */
 record PodSecurityView(JsonNode annotations, JsonNode spec, List<ObjectNode> containers) {
 
@@ -24,7 +24,8 @@ record PodSecurityView(JsonNode annotations, JsonNode spec, List<ObjectNode> con
         var containers = new ArrayList<>(Json.objectsAt(spec, "initContainers"));
         containers.addAll(Json.objectsAt(spec, "containers"));
         containers.addAll(Json.objectsAt(spec, "ephemeralContainers"));
-        return new PodSecurityView(Json.at(pod, "metadata", "annotations"), spec, List.copyOf(containers));
+        return new PodSecurityView(
+                Json.at(pod, "metadata", "annotations"), spec, List.copyOf(containers));
     }
 
     /** The security context of the Pod. */
@@ -32,13 +33,13 @@ record PodSecurityView(JsonNode annotations, JsonNode spec, List<ObjectNode> con
         return spec.path("securityContext");
     }
 
-    /** The names of the containers whose security context is such. */
+    /** Returns the names of the containers whose security context matches the predicate. */
     List<String> containersWith(Predicate<JsonNode> securityContext) {
         return containersThat(each -> securityContext.test(each.path("securityContext")));
     }
 
-    List<String> containersThat(Predicate<JsonNode> wanted) {
-        return containers.stream().filter(wanted).map(PodSecurityView::name).toList();
+    List<String> containersThat(Predicate<JsonNode> desired) {
+        return containers.stream().filter(desired).map(PodSecurityView::name).toList();
     }
 
     static String name(JsonNode container) {
@@ -49,8 +50,11 @@ record PodSecurityView(JsonNode annotations, JsonNode spec, List<ObjectNode> con
         return Json.text(spec, "os", "name").equals("windows");
     }
 
-    /** Whether root in a container is nobody on the node. */
-    boolean hasOwnUsers() {
+    /**
+     * Returns whether the Pod has its own user namespace, in which root is unprivileged on the
+     * node.
+     */
+    boolean usesUserNamespace() {
         JsonNode hostUsers = spec.path("hostUsers");
         return hostUsers.isBoolean() && !hostUsers.asBoolean();
     }

@@ -3,16 +3,18 @@ package dev.kaptan.api.engine.admission.podsecurity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rule that a Pod breaks.
+ * A Pod Security check that a Pod fails.
  *
- * @param reason names the rule
- * @param detail says what of the Pod breaks it
+ * @param reason names the check
+ * @param detail describes the offending settings
  */
 record PodSecurityViolation(String reason, String detail) {
 
-    /** None where nothing is to blame. */
-    static @Nullable PodSecurityViolation by(String reason, String culprits, String deed) {
-        return culprits.isEmpty() ? null : new PodSecurityViolation(reason, culprits + " " + deed);
+    /** Returns null if there are no offenders. */
+    static @Nullable PodSecurityViolation by(String reason, String offenders, String requirement) {
+        return offenders.isEmpty()
+                ? null
+                : new PodSecurityViolation(reason, offenders + " " + requirement);
     }
 
     @Override

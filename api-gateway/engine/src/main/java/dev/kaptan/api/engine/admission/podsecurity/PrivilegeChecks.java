@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine.admission.podsecurity;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.containers;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.quoted;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.setters;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the processes of a container may do. */
+/** Pod Security checks for privileged mode, privilege escalation and capabilities. */
 final class PrivilegeChecks {
 
-    private static final Set<String> USUAL_CAPABILITIES =
+    private static final Set<String> DEFAULT_CAPABILITIES =
             Set.of(
                     "AUDIT_WRITE",
                     "CHOWN",
@@ -34,7 +34,7 @@ final class PrivilegeChecks {
                     "SETUID",
                     "SYS_CHROOT");
 
-    private static final int WINDOWS_EXCEPTED = 25;
+    private static final int WINDOWS_EXEMPT_SINCE = 25;
 
     private PrivilegeChecks() {}
 
@@ -48,7 +48,7 @@ final class PrivilegeChecks {
     }
 
     static @Nullable PodSecurityViolation escalation(PodSecurityView pod, int minor) {
-        return linuxDoesNotMatter(pod, minor)
+        return isExemptWindowsPod(pod, minor)
                 ? null
                 : PodSecurityViolation.by(
                         "allowPrivilegeEscalation != false",
@@ -56,9 +56,9 @@ final class PrivilegeChecks {
                         "must set securityContext.allowPrivilegeEscalation=false");
     }
 
-    /** Whether a rule about Linux does not apply since nothing of the Pod runs on it. */
-    static boolean linuxDoesNotMatter(PodSecurityView pod, int minor) {
-        return minor >= WINDOWS_EXCEPTED && pod.windows();
+    /** Returns whether Linux-specific checks are skipped because the Pod runs on Windows. */
+    static boolean isExemptWindowsPod(PodSecurityView pod, int minor) {
+        return minor >= WINDOWS_EXEMPT_SINCE && pod.windows();
     }
 
     private static boolean mayEscalate(JsonNode securityContext) {
@@ -66,12 +66,12 @@ final class PrivilegeChecks {
     }
 
     static @Nullable PodSecurityViolation capabilities(PodSecurityView pod, int minor) {
-        String added = added(pod, USUAL_CAPABILITIES);
+        String added = added(pod, DEFAULT_CAPABILITIES);
         return added.isEmpty() ? null : new PodSecurityViolation("non-default capabilities", added);
     }
 
-    static @Nullable PodSecurityViolation fewCapabilities(PodSecurityView pod, int minor) {
-        if (linuxDoesNotMatter(pod, minor)) {
+    static @Nullable PodSecurityViolation restrictedCapabilities(PodSecurityView pod, int minor) {
+        if (isExemptWindowsPod(pod, minor)) {
             return null;
         }
         var details = new ArrayList<String>();
@@ -89,7 +89,10 @@ final class PrivilegeChecks {
                 : new PodSecurityViolation("unrestricted capabilities", String.join("; ", details));
     }
 
-    /** Who adds other capabilities than these; empty where nobody does. */
+    /**
+     * Describes the containers that add capabilities beyond the allowed ones; empty if there are
+     * none.
+     */
     private static String added(PodSecurityView pod, Set<String> allowed) {
         var others = new TreeSet<String>();
         List<String> adding =

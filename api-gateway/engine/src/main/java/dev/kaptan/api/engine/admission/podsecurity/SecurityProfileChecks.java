@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.admission.podsecurity;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.containers;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.plural;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.quoted;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.setters;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The node's protections that a Pod may not switch off. */
+/**
+ * Pod Security checks that keep Pods from disabling AppArmor, seccomp, SELinux or /proc masking.
+ */
 final class SecurityProfileChecks {
 
     private static final String APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/";
@@ -26,7 +28,7 @@ final class SecurityProfileChecks {
 
     private static final Set<String> PROFILES = Set.of("RuntimeDefault", "Localhost");
     private static final int SECCOMP_IN_FIELDS = 19;
-    private static final int OWN_USERS_EXCEPTED = 35;
+    private static final int USER_NAMESPACE_EXEMPT_SINCE = 35;
 
     private static final String ENGINE_TYPE = "container_engine_t";
     private static final int ENGINE_TYPE_ALLOWED = 31;
@@ -69,7 +71,9 @@ final class SecurityProfileChecks {
                 || profile.startsWith("localhost/");
     }
 
-    /** Who sets another type of profile than is allowed; notes the types. */
+    /**
+     * Describes the Pod and containers that set a forbidden profile type, and collects those types.
+     */
     private static String profileSetters(PodSecurityView pod, String field, Set<String> forbidden) {
         Predicate<JsonNode> wrong =
                 securityContext -> {
@@ -124,8 +128,8 @@ final class SecurityProfileChecks {
                 || profile.startsWith("localhost/");
     }
 
-    static @Nullable PodSecurityViolation someSeccomp(PodSecurityView pod, int minor) {
-        if (PrivilegeChecks.linuxDoesNotMatter(pod, minor)) {
+    static @Nullable PodSecurityViolation restrictedSeccomp(PodSecurityView pod, int minor) {
+        if (PrivilegeChecks.isExemptWindowsPod(pod, minor)) {
             return null;
         }
         PodSecurityViolation wrong = seccomp(pod, minor);
@@ -142,7 +146,7 @@ final class SecurityProfileChecks {
     }
 
     static @Nullable PodSecurityViolation procMount(PodSecurityView pod, int minor) {
-        return minor >= OWN_USERS_EXCEPTED && pod.hasOwnUsers()
+        return minor >= USER_NAMESPACE_EXEMPT_SINCE && pod.usesUserNamespace()
                 ? null
                 : maskedProcMount(pod, minor);
     }

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/** Pods may set those kernel parameters that affect nobody else. */
+/** The Pod Security check that allows only safe sysctls, which affect no other Pod. */
 final class SysctlCheck {
 
-    /** The first minor version that allows each. */
+    /** The first minor version that allows each sysctl. */
     private static final Map<String, Integer> ALLOWED =
             Map.ofEntries(
                     Map.entry("kernel.shm_rmid_forced", 0),

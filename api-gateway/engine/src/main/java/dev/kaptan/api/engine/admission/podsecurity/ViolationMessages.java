@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** How upstream names what breaks a rule. */
+/** Formats the parts of Pod Security violation messages like upstream. */
 final class ViolationMessages {
 
     private ViolationMessages() {}
@@ -22,7 +22,9 @@ final class ViolationMessages {
         return plural("container", names) + " " + quoted(names);
     }
 
-    /** {@code pod and container "a"}; empty where it is neither. */
+    /**
+     * Returns text such as {@code pod and container "a"}, or an empty string if neither applies.
+     */
     static String setters(boolean pod, List<String> containers) {
         var parts = new ArrayList<String>();
         if (pod) {

@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine.admission.podsecurity;
 
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.plural;
 import static dev.kaptan.api.engine.admission.podsecurity.ViolationMessages.quoted;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Pods mount what the cluster manages for them, and nothing by themselves. */
+/** The Pod Security check that allows only cluster-managed volume types. */
 final class VolumeTypeCheck {
 
     private static final Set<String> ALLOWED =

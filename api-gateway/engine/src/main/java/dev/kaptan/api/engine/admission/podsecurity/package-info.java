@@ -1,7 +1,7 @@
 /**
  * The <a href="https://kubernetes.io/docs/concepts/security/pod-security-standards/">Pod Security
- * Standards</a>: which level a Namespace asks for, and what of a Pod breaks it. Pure: it never
- * reads or writes the API.
+ * Standards</a>: determines a Namespace's level and a Pod's violations of it. Never reads from or
+ * writes to the API.
  */
 @NullMarked
 package dev.kaptan.api.engine.admission.podsecurity;

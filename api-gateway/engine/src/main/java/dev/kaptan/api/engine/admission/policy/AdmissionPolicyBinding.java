@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 /**
  * A ValidatingAdmissionPolicyBinding or MutatingAdmissionPolicyBinding.
  *
- * @param paramRef missing where the binding names no parameters
- * @param actions what a failed validation leads to; none for mutating policies
+ * @param paramRef a missing node if the binding has no parameters
+ * @param actions the actions on a failed validation; empty for mutating policies
  */
 record AdmissionPolicyBinding(
         String name,

@@ -20,14 +20,16 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
- * The policies of one kind with their bindings. They are taken from the watch cache: a new one
- * holds a moment after it was created.
+ * Provides the policies of one kind with their bindings. They are read from the watch cache, so a
+ * new policy takes effect shortly after its creation.
  */
 final class AdmissionPolicySource<P> {
 
     private static final String GROUP = "admissionregistration.k8s.io";
 
-    /** What no policy may be about: a bad one could not be removed any more. */
+    /**
+     * The resources that policies never apply to, so that a broken policy can always be removed.
+     */
     private static final Set<String> EXEMPT =
             Set.of(
                     "validatingadmissionpolicies",
@@ -36,11 +38,12 @@ final class AdmissionPolicySource<P> {
                     "mutatingadmissionpolicybindings");
 
     /**
-     * A policy that is about a write.
+     * A policy and binding that match a request.
      *
-     * @param version of the resource that its rules are about
+     * @param version the resource version that the rules matched
      */
-    record BoundPolicy<P>(String policyName, P policy, AdmissionPolicyBinding binding, ServedResource version) {}
+    record BoundPolicy<P>(
+            String policyName, P policy, AdmissionPolicyBinding binding, ServedResource version) {}
 
     private record PolicyWithMatcher<P>(AdmissionRuleMatcher match, P policy) {}
 
@@ -48,13 +51,14 @@ final class AdmissionPolicySource<P> {
     private final String policies;
     private final String bindings;
     private final BiFunction<ObjectNode, FieldErrors, P> compiler;
-    private final CompilationCache<AdmissionPolicyBinding> knownBindings = new CompilationCache<>(AdmissionPolicyBinding::of);
+    private final CompilationCache<AdmissionPolicyBinding> knownBindings =
+            new CompilationCache<>(AdmissionPolicyBinding::of);
     private final CompilationCache<PolicyWithMatcher<P>> knownPolicies;
 
     /**
-     * @param plural of the policies
-     * @param bindings plural of their bindings
-     * @param compiler adds to the errors what is wrong with expressions
+     * @param plural the policy resource
+     * @param bindings the binding resource
+     * @param compiler compiles a policy and collects its expression errors
      */
     AdmissionPolicySource(
             ResourceRegistry registry,
@@ -74,22 +78,22 @@ final class AdmissionPolicySource<P> {
                 compiler.apply(policy, new FieldErrors()));
     }
 
-    /** Whether a write is about policies themselves. */
+    /** Returns whether the request targets a policy or binding. */
     static boolean isExempt(AdmissionRequest request) {
         var kind = request.resource().kind();
         return kind.group().equals(GROUP) && EXEMPT.contains(kind.plural());
     }
 
     /**
-     * Refuses policies of this kind whose expressions mean nothing.
+     * Validates the expressions of a policy of this kind.
      *
-     * @throws ApiException Invalid
+     * @throws ApiException Invalid if one does not compile
      */
     void check(AdmissionRequest request) {
         ObjectNode policy = request.object();
         ObjectNode old = request.old();
         if (policy == null
-                || !request.isAbout(GROUP, policies)
+                || !request.isFor(GROUP, policies)
                 || old != null && old.path("spec").equals(policy.path("spec"))) {
             return;
         }
@@ -102,28 +106,30 @@ final class AdmissionPolicySource<P> {
         }
     }
 
-    /** The policies about a write, by their names and those of their bindings. */
-    List<BoundPolicy<P>> find(AdmissionMatchContext subject) {
+    /** Returns the policies that match a request, ordered by policy and binding name. */
+    List<BoundPolicy<P>> find(AdmissionMatchContext matchContext) {
         ServedResource resource = registry.current().require(GROUP, "v1", bindings);
         List<CachedObject> all = resource.cache().withOwnWrites().all(resource.prefix(""));
-        knownBindings.keep(all);
+        knownBindings.retainOnly(all);
         if (all.isEmpty()) {
             return List.of();
         }
         ServedResource holder = registry.current().require(GROUP, "v1", policies);
         var snapshot = holder.cache().withOwnWrites();
-        knownPolicies.keep(snapshot.all(holder.prefix("")));
+        knownPolicies.retainOnly(snapshot.all(holder.prefix("")));
         var found = new ArrayList<BoundPolicy<P>>();
         for (CachedObject each : all) {
             AdmissionPolicyBinding binding = knownBindings.get(each);
             CachedObject policy = snapshot.get(holder.key("", binding.policyName()));
-            if (policy == null || binding.match().match(subject) == null) {
+            if (policy == null || binding.match().match(matchContext) == null) {
                 continue;
             }
             PolicyWithMatcher<P> matched = knownPolicies.get(policy);
-            ServedResource version = matched.match().match(subject);
+            ServedResource version = matched.match().match(matchContext);
             if (version != null) {
-                found.add(new BoundPolicy<>(binding.policyName(), matched.policy(), binding, version));
+                found.add(
+                        new BoundPolicy<>(
+                                binding.policyName(), matched.policy(), binding, version));
             }
         }
         found.sort(Comparator.comparing(BoundPolicy::policyName));

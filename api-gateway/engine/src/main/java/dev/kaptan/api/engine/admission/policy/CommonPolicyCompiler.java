@@ -21,68 +21,71 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compiles the conditions and variables of a policy, and tells what its other expressions can name.
+ * Compiles a policy's match conditions and variables, and provides the declarations for its other
+ * expressions.
  */
 final class CommonPolicyCompiler {
 
     private static final Set<String> SCALARS = Set.of("bool", "int", "uint", "double", "string");
 
-    /** Reads an element of a list of the spec. */
+    /** Reads one element of a list in the spec. */
     interface ElementReader {
         void read(String path, ObjectNode json);
     }
 
     private final String name;
     private final ObjectNode spec;
-    private final AdmissionCelCompiler expressions;
+    private final AdmissionCelCompiler celCompiler;
     private final Map<String, DeclaredType> known = new LinkedHashMap<>();
 
     /**
-     * @param errors what is wrong with expressions is added
+     * @param errors collects the expression errors
      */
     CommonPolicyCompiler(ObjectNode policy, FieldErrors errors) {
         this.name = MetadataFields.name(policy);
         this.spec = Json.ensureObject(policy, "spec");
-        this.expressions = new AdmissionCelCompiler(errors);
+        this.celCompiler = new AdmissionCelCompiler(errors);
     }
 
     AdmissionCelCompiler expressions() {
-        return expressions;
+        return celCompiler;
     }
 
-    /** To be called once, before {@link #declared}. */
+    /** Must be called once, before {@link #declared}. */
     CommonPolicyParts definition() {
         ExpressionEnvironment plain = AdmissionCelCompiler.environment(parameters());
-        var conditions = MatchConditions.read(spec, "spec", plain, expressions);
+        var conditions = MatchConditions.read(spec, "spec", plain, celCompiler);
         var variables = new ArrayList<NamedProgram>();
-        each(
+        forEachElement(
                 "variables",
                 (path, variable) -> {
                     String variableName = Json.text(variable, "name");
                     String text = Json.text(variable, "expression");
-                    ExpressionEnvironment environment = AdmissionCelCompiler.environment(declared());
-                    CelProgram program = expressions.any(environment, text, path + ".expression");
+                    ExpressionEnvironment environment =
+                            AdmissionCelCompiler.environment(declared());
+                    CelProgram program =
+                            celCompiler.compile(environment, text, path + ".expression");
                     variables.add(new NamedProgram(variableName, program));
                     known.put(variableName, type(program));
                 });
         return new CommonPolicyParts(name, spec, conditions, variables);
     }
 
-    /** A validation may be nothing but a variable: its type must be known, then. */
+    /** Keeps scalar types, because a validation that is just a variable needs a known type. */
     private static DeclaredType type(@Nullable CelProgram program) {
         return program != null && SCALARS.contains(program.resultType())
                 ? DeclaredType.scalar(program.resultType(), 0, 1)
                 : DeclaredType.DYN;
     }
 
-    void each(String list, ElementReader part) {
+    void forEachElement(String list, ElementReader elementReader) {
         int index = 0;
         for (ObjectNode json : Json.objectsAt(spec, list)) {
-            part.read("spec." + list + "[" + index++ + "]", json);
+            elementReader.read("spec." + list + "[" + index++ + "]", json);
         }
     }
 
-    /** The parameters and all variables that were compiled so far. */
+    /** Returns the declarations of the parameters and of all variables compiled so far. */
     Map<String, DeclaredType> declared() {
         Map<String, DeclaredType> declared = parameters();
         declared.put("variables", DeclaredType.object("kubernetes.variables", known, 0));

@@ -12,16 +12,17 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * What validating and mutating policies have in common.
+ * The parts common to validating and mutating admission policies.
  *
- * @param spec of the policy
+ * @param spec the policy's spec
  */
-record CommonPolicyParts(String name, ObjectNode spec, MatchConditions conditions, List<NamedProgram> variables) {
+record CommonPolicyParts(
+        String name, ObjectNode spec, MatchConditions conditions, List<NamedProgram> variables) {
 
     /**
      * A variable or an audit annotation.
      *
-     * @param program null where the expression does not compile
+     * @param program null if the expression does not compile
      */
     record NamedProgram(String name, @Nullable CelProgram program) {}
 
@@ -29,12 +30,14 @@ record CommonPolicyParts(String name, ObjectNode spec, MatchConditions condition
         variables = List.copyOf(variables);
     }
 
-    /** Whether an expression that fails lets the write pass. */
+    /**
+     * Returns whether the failure policy is Ignore, so that a failing expression allows the write.
+     */
     boolean ignoresFailures() {
         return Json.text(spec, "failurePolicy").equals("Ignore");
     }
 
-    /** The kind of the parameters; missing where there are none. */
+    /** Returns the kind of the parameters, or a missing node if there are none. */
     JsonNode paramKind() {
         return spec.path("paramKind");
     }

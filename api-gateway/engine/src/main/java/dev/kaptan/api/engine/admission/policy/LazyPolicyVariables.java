@@ -13,31 +13,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The variables of a policy, each computed when an expression first asks for it. */
+/** The CEL {@code variables} of a policy, each evaluated on first use. */
 final class LazyPolicyVariables implements ObjectValue {
 
     /** Upstream's {@code RuntimeCELCostBudget}. */
     private static final long COST_LIMIT = 10_000_000;
 
     private final List<NamedProgram> variables;
-    private final CelEvaluator computation;
+    private final CelEvaluator celEvaluator;
     private final Map<String, Object> known = new HashMap<>();
-    private final Set<String> begun = new HashSet<>();
+    private final Set<String> inProgress = new HashSet<>();
 
-    private LazyPolicyVariables(List<NamedProgram> variables, CelEvaluator computation) {
+    private LazyPolicyVariables(List<NamedProgram> variables, CelEvaluator celEvaluator) {
         this.variables = variables;
-        this.computation = computation;
+        this.celEvaluator = celEvaluator;
     }
 
     /**
-     * Evaluates the expressions of a policy.
+     * Returns an evaluator for a policy's expressions.
      *
-     * @param values of the variables that all policies have
+     * @param values the values of the variables common to all policies
      */
     static CelEvaluator computation(CommonPolicyParts policy, Map<String, Object> values) {
-        var computation = new CelEvaluator(values, COST_LIMIT);
-        computation.put("variables", new LazyPolicyVariables(policy.variables(), computation));
-        return computation;
+        var celEvaluator = new CelEvaluator(values, COST_LIMIT);
+        celEvaluator.put("variables", new LazyPolicyVariables(policy.variables(), celEvaluator));
+        return celEvaluator;
     }
 
     @Override
@@ -52,20 +52,23 @@ final class LazyPolicyVariables implements ObjectValue {
         return value;
     }
 
-    /** The checker lets variables name themselves in values of the dynamic type. */
+    /**
+     * Detects cycles, because the type checker allows a variable to reference itself through the
+     * dynamic type.
+     */
     private Object compute(NamedProgram variable) {
-        if (!begun.add(variable.name())) {
+        if (!inProgress.add(variable.name())) {
             throw new CelException(
                     "composited variable \"%s\" depends on itself".formatted(variable.name()));
         }
         try {
-            return computation.evaluate(variable.program());
+            return celEvaluator.evaluate(variable.program());
         } catch (CelException e) {
             throw new CelException(
                     "composited variable \"%s\" fails to evaluate: %s"
                             .formatted(variable.name(), e.getMessage()));
         } finally {
-            begun.remove(variable.name());
+            inProgress.remove(variable.name());
         }
     }
 

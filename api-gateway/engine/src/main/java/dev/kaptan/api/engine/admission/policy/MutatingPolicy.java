@@ -7,18 +7,19 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * A MutatingAdmissionPolicy with its programs.
+ * A compiled MutatingAdmissionPolicy.
  *
- * @param reinvocable whether it wants to see what others change behind it
+ * @param reinvocable whether it runs again after later mutations
  */
-record MutatingPolicy(CommonPolicyParts definition, boolean reinvocable, List<Mutation> mutations) {
+record MutatingPolicy(
+        CommonPolicyParts policyParts, boolean reinvocable, List<Mutation> mutations) {
 
     /**
-     * One change.
+     * One mutation.
      *
-     * @param applied whether the expression makes a configuration to apply; else it makes the
-     *     operations of a JSON patch
-     * @param program null where the expression does not compile
+     * @param applied whether the expression produces an apply configuration rather than JSON Patch
+     *     operations
+     * @param program null if the expression does not compile
      */
     record Mutation(boolean applied, String expression, @Nullable CelProgram program) {}
 

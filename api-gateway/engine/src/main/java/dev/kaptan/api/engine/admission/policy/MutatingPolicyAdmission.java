@@ -10,7 +10,7 @@ import dev.kaptan.api.engine.registry.ResourceRegistry;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Upstream's plug-in MutatingAdmissionPolicy. */
+/** Upstream's MutatingAdmissionPolicy admission plugin. */
 public final class MutatingPolicyAdmission implements AdmissionPlugin {
 
     private final ResourceRegistry registry;
@@ -20,8 +20,7 @@ public final class MutatingPolicyAdmission implements AdmissionPlugin {
     private final AdmissionPolicySource<MutatingPolicy> policies;
 
     /**
-     * @param serving false while the server makes what every cluster has: a bad policy must not
-     *     keep it from starting
+     * @param serving false during cluster bootstrap, so that a broken policy cannot prevent startup
      */
     public MutatingPolicyAdmission(
             ResourceRegistry registry, Authorizer authorizer, BooleanSupplier serving) {

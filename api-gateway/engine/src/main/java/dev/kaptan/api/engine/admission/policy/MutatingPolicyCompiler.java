@@ -17,33 +17,37 @@ final class MutatingPolicyCompiler {
     private MutatingPolicyCompiler() {}
 
     /**
-     * @param errors what is wrong with expressions is added
+     * @param errors collects the expression errors
      */
     static MutatingPolicy compile(ObjectNode json, FieldErrors errors) {
         var compiler = new CommonPolicyCompiler(json, errors);
-        CommonPolicyParts definition = compiler.definition();
-        ExpressionEnvironment environment = AdmissionCelCompiler.ofPatches(compiler.declared());
+        CommonPolicyParts policyParts = compiler.definition();
+        ExpressionEnvironment environment =
+                AdmissionCelCompiler.patchEnvironment(compiler.declared());
         var mutations = new ArrayList<Mutation>();
-        compiler.each(
+        compiler.forEachElement(
                 "mutations",
                 (path, each) ->
                         mutations.add(mutation(path, each, environment, compiler.expressions())));
         return new MutatingPolicy(
-                definition,
-                Json.text(definition.spec(), "reinvocationPolicy").equals("IfNeeded"),
+                policyParts,
+                Json.text(policyParts.spec(), "reinvocationPolicy").equals("IfNeeded"),
                 mutations);
     }
 
     private static Mutation mutation(
-            String path, ObjectNode json, ExpressionEnvironment environment, AdmissionCelCompiler expressions) {
+            String path,
+            ObjectNode json,
+            ExpressionEnvironment environment,
+            AdmissionCelCompiler celCompiler) {
         boolean applied = Json.text(json, "patchType").equals("ApplyConfiguration");
         String field = applied ? "applyConfiguration" : "jsonPatch";
         String type = applied ? "Object" : "list(JSONPatch)";
         String text = Json.text(json, field, "expression");
         String place = path + "." + field + ".expression";
-        // The rules of the kind say what is missing where there is no such field.
+        // If the field is absent, the kind's own validation reports it.
         CelProgram program =
-                json.has(field) ? expressions.ofType(type, environment, text, place) : null;
+                json.has(field) ? celCompiler.compileTyped(type, environment, text, place) : null;
         return new Mutation(applied, text, program);
     }
 }

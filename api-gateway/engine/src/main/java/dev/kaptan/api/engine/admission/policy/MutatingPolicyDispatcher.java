@@ -22,70 +22,75 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * Mutating policies applied to one write, each to what the last one made of the object. For one
- * thread.
+ * Applies mutating policies to one write in sequence, each to the result of the previous one. Not
+ * thread-safe.
  */
 final class MutatingPolicyDispatcher {
 
-    /** What the policies remember from the first look at a write to the second. */
-    private record PolicyReinvocationState(ReinvocationContext rounds) {}
+    /** The state that policies keep between the first round and reinvocation. */
+    private record PolicyReinvocationState(ReinvocationContext reinvocationContext) {}
 
     private final AdmissionRequest request;
     private final Supplier<AdmissionMatchContext> subjects;
     private final PolicyParamResolver parameters;
-    private final ReinvocationContext rounds;
+    private final ReinvocationContext reinvocationContext;
     private final MutationFailures failures;
-    private AdmissionMatchContext subject;
+    private AdmissionMatchContext matchContext;
 
     /**
-     * @param subjects shows the object as it is when it is asked
+     * @param subjects supplies a match context for the object's current state
      */
-    MutatingPolicyDispatcher(AdmissionRequest request, Supplier<AdmissionMatchContext> subjects, PolicyParamResolver parameters) {
+    MutatingPolicyDispatcher(
+            AdmissionRequest request,
+            Supplier<AdmissionMatchContext> subjects,
+            PolicyParamResolver parameters) {
         this.request = request;
         this.subjects = subjects;
         this.parameters = parameters;
-        this.rounds =
+        this.reinvocationContext =
                 request.reinvocation()
-                        .memory(PolicyReinvocationState.class, () -> new PolicyReinvocationState(new ReinvocationContext()))
-                        .rounds();
+                        .pluginState(
+                                PolicyReinvocationState.class,
+                                () -> new PolicyReinvocationState(new ReinvocationContext()))
+                        .reinvocationContext();
         this.failures = new MutationFailures(request);
-        this.subject = subjects.get();
+        this.matchContext = subjects.get();
     }
 
     /**
-     * Changes the object of the request.
+     * Mutates the request's object.
      *
-     * @throws ApiException Forbidden where a policy fails and failures count
+     * @throws ApiException Forbidden if a policy fails and does not ignore failures
      */
     void apply(List<BoundPolicy<MutatingPolicy>> policies) {
-        rounds.begin(request);
+        reinvocationContext.begin(request);
         for (BoundPolicy<MutatingPolicy> bound : policies) {
-            CommonPolicyParts definition = bound.policy().definition();
+            CommonPolicyParts policyParts = bound.policy().policyParts();
             try {
                 parameters
-                        .find(definition, bound.binding(), request.namespace())
+                        .find(policyParts, bound.binding(), request.namespace())
                         .forEach(parameter -> apply(bound, parameter));
             } catch (PolicyParamResolver.ParamsNotFoundException e) {
-                failures.add(definition, bound.binding(), e);
+                failures.add(policyParts, bound.binding(), e);
             }
         }
-        rounds.end();
-        failures.end();
+        reinvocationContext.end();
+        failures.throwIfAny();
     }
 
     private void apply(BoundPolicy<MutatingPolicy> bound, PolicyParameter parameter) {
         MutatingPolicy policy = bound.policy();
-        CommonPolicyParts definition = policy.definition();
+        CommonPolicyParts policyParts = policy.policyParts();
         try {
-            if (!definition.conditions().hold(computation(bound, parameter))) {
+            if (!policyParts.conditions().allMatch(computation(bound, parameter))) {
                 return;
             }
         } catch (CelException e) {
-            failures.add(definition, bound.binding(), e);
+            failures.add(policyParts, bound.binding(), e);
             return;
         }
-        String id = definition.name() + " " + bound.binding().name() + " " + parameter.key();
-        if (!rounds.includes(id)) {
+        String id = policyParts.name() + " " + bound.binding().name() + " " + parameter.key();
+        if (!reinvocationContext.shouldInvoke(id)) {
             return;
         }
         boolean changed = false;
@@ -93,45 +98,46 @@ final class MutatingPolicyDispatcher {
             try {
                 changed |= change(mutation, bound, parameter);
             } catch (CelException e) {
-                failures.add(definition, bound.binding(), e);
+                failures.add(policyParts, bound.binding(), e);
             }
         }
         if (changed) {
-            rounds.changed();
-            AdmissionTrace.credit(definition.name(), request);
+            reinvocationContext.recordMutation();
+            AdmissionTrace.attributeTo(policyParts.name(), request);
         }
         if (policy.reinvocable()) {
-            rounds.asked(id);
+            reinvocationContext.recordInvocation(id);
         }
     }
 
     private CelEvaluator computation(BoundPolicy<MutatingPolicy> bound, PolicyParameter parameter) {
-        Map<String, Object> values = new HashMap<>(subject.values(bound.version()));
+        Map<String, Object> values = new HashMap<>(matchContext.values(bound.version()));
         values.put("params", parameter.value());
-        return LazyPolicyVariables.computation(bound.policy().definition(), values);
+        return LazyPolicyVariables.computation(bound.policy().policyParts(), values);
     }
 
-    /** Whether the object differs afterwards. */
-    private boolean change(Mutation mutation, BoundPolicy<MutatingPolicy> bound, PolicyParameter parameter) {
-        ObjectNode before = Objects.requireNonNull(subject.object(bound.version()));
-        Object made = evaluate(mutation, computation(bound, parameter));
-        Kind kind = subject.kind(bound.version());
+    /** Applies one mutation and returns whether the object changed. */
+    private boolean change(
+            Mutation mutation, BoundPolicy<MutatingPolicy> bound, PolicyParameter parameter) {
+        ObjectNode before = Objects.requireNonNull(matchContext.object(bound.version()));
+        Object result = evaluate(mutation, computation(bound, parameter));
+        Kind kind = matchContext.kind(bound.version());
         ObjectNode after =
                 mutation.applied()
-                        ? PolicyPatchApplier.applied(made, before, kind)
-                        : PolicyPatchApplier.patched(made, before, kind);
-        if (!MutationApplier.replace(after, subject, bound.version())) {
+                        ? PolicyPatchApplier.applyConfiguration(result, before, kind)
+                        : PolicyPatchApplier.applyJsonPatch(result, before, kind);
+        if (!MutationApplier.replace(after, matchContext, bound.version())) {
             return false;
         }
-        subject = subjects.get();
+        matchContext = subjects.get();
         return true;
     }
 
-    private static Object evaluate(Mutation mutation, CelEvaluator computation) {
+    private static Object evaluate(Mutation mutation, CelEvaluator celEvaluator) {
         try {
-            return computation.evaluate(mutation.program());
+            return celEvaluator.evaluate(mutation.program());
         } catch (CelException e) {
-            throw new CelException(CelEvaluator.failed(mutation.expression(), e));
+            throw new CelException(CelEvaluator.errorMessage(mutation.expression(), e));
         }
     }
 }

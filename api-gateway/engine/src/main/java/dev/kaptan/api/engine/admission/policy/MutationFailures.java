@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Failures of mutating policies that do not ignore them; together they refuse the write. */
+/**
+ * Collects the failures of mutating policies with failure policy Fail, and then rejects the write.
+ */
 final class MutationFailures {
 
     private final AdmissionRequest request;
@@ -22,16 +24,19 @@ final class MutationFailures {
         this.request = request;
     }
 
-    /** An expression has no value, or one that cannot be carried out. */
+    /** Records an expression that failed to evaluate, or whose result could not be applied. */
     void add(CommonPolicyParts policy, AdmissionPolicyBinding binding, CelException failure) {
         String source = "policy '%s' with binding '%s'".formatted(policy.name(), binding.name());
         add(policy, source, "Invalid", String.valueOf(failure.getMessage()));
     }
 
-    /** There are no parameters. */
-    void add(CommonPolicyParts policy, AdmissionPolicyBinding binding, PolicyParamResolver.ParamsNotFoundException failure) {
+    /** Records missing parameters. */
+    void add(
+            CommonPolicyParts policy,
+            AdmissionPolicyBinding binding,
+            PolicyParamResolver.ParamsNotFoundException failure) {
         String message = String.valueOf(failure.getMessage());
-        if (failure.ofPolicy()) {
+        if (failure.causedByPolicy()) {
             add(policy, "policy \"" + policy.name() + "\"", "", message);
         } else {
             String source =
@@ -51,9 +56,9 @@ final class MutationFailures {
     }
 
     /**
-     * @throws ApiException in the words of the first failure, if there are any
+     * @throws ApiException with the first failure's message, if there are any failures
      */
-    void end() {
+    void throwIfAny() {
         if (causes.isEmpty()) {
             return;
         }

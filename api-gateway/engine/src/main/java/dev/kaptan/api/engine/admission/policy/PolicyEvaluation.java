@@ -10,17 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** One policy applied to one write with one object of parameters. For one thread. */
+/**
+ * Evaluates one validating policy against one request and one parameter object. Not thread-safe.
+ */
 final class PolicyEvaluation {
 
-    /** Characters; upstream's. */
-    private static final int LONGEST_ANNOTATION = 10 * 1024;
+    /** In characters; the same limit as upstream. */
+    private static final int MAX_ANNOTATION_LENGTH = 10 * 1024;
 
     /**
-     * Something that a policy objects to.
+     * A failed validation or evaluation error.
      *
-     * @param reason as the validation gives it; empty where it gives none
-     * @param index of the validation; 0 where it was none
+     * @param reason the validation's reason; empty if it has none
+     * @param index the validation's index; 0 if the failure is not from a validation
      */
     record ValidationFailure(String message, String reason, int index) {
         ValidationFailure(String message) {
@@ -29,24 +31,24 @@ final class PolicyEvaluation {
     }
 
     private final ValidatingPolicy policy;
-    private final CelEvaluator computation;
+    private final CelEvaluator celEvaluator;
 
     /**
-     * @param values of the variables that all policies have
+     * @param values the values of the variables common to all policies
      */
     PolicyEvaluation(ValidatingPolicy policy, Map<String, Object> values) {
         this.policy = policy;
-        this.computation = LazyPolicyVariables.computation(policy.definition(), values);
+        this.celEvaluator = LazyPolicyVariables.computation(policy.policyParts(), values);
     }
 
-    /** What the policy objects to; nothing if its match conditions do not hold. */
-    List<ValidationFailure> objections() {
+    /** Returns the policy's failures; none if its match conditions are false. */
+    List<ValidationFailure> failures() {
         try {
-            if (!policy.definition().conditions().hold(computation)) {
+            if (!policy.policyParts().conditions().allMatch(celEvaluator)) {
                 return List.of();
             }
         } catch (CelException e) {
-            return policy.definition().ignoresFailures()
+            return policy.policyParts().ignoresFailures()
                     ? List.of()
                     : List.of(new ValidationFailure(String.valueOf(e.getMessage())));
         }
@@ -58,17 +60,17 @@ final class PolicyEvaluation {
         return objections;
     }
 
-    /** An expression that gives null or an empty text adds nothing. */
+    /** An expression that evaluates to null or an empty string adds no annotation. */
     private void annotate(NamedProgram annotation, List<ValidationFailure> objections) {
         try {
-            if (computation.evaluate(annotation.program()) instanceof String value
+            if (celEvaluator.evaluate(annotation.program()) instanceof String value
                     && !value.isBlank()) {
                 AuditAnnotations.add(
-                        policy.definition().name() + "/" + annotation.name(),
-                        value.substring(0, Math.min(value.length(), LONGEST_ANNOTATION)));
+                        policy.policyParts().name() + "/" + annotation.name(),
+                        value.substring(0, Math.min(value.length(), MAX_ANNOTATION_LENGTH)));
             }
         } catch (CelException e) {
-            if (!policy.definition().ignoresFailures()) {
+            if (!policy.policyParts().ignoresFailures()) {
                 objections.add(
                         new ValidationFailure(
                                 "audit annotation '%s' resulted in error: %s"
@@ -79,24 +81,29 @@ final class PolicyEvaluation {
 
     private void apply(Validation validation, int index, List<ValidationFailure> objections) {
         try {
-            if (!Boolean.TRUE.equals(computation.evaluate(validation.program()))) {
-                objections.add(new ValidationFailure(message(validation), validation.reason(), index));
+            if (!Boolean.TRUE.equals(celEvaluator.evaluate(validation.program()))) {
+                objections.add(
+                        new ValidationFailure(message(validation), validation.reason(), index));
             }
         } catch (CelException e) {
-            if (!policy.definition().ignoresFailures()) {
+            if (!policy.policyParts().ignoresFailures()) {
                 objections.add(
-                        new ValidationFailure(CelEvaluator.failed(validation.expression(), e), "", index));
+                        new ValidationFailure(
+                                CelEvaluator.errorMessage(validation.expression(), e), "", index));
             }
         }
     }
 
     private String message(Validation validation) {
-        if (validation.said() == null) {
+        if (validation.messageProgram() == null) {
             return validation.messageOrDefault();
         }
         try {
-            String said = String.valueOf(computation.evaluate(validation.said())).strip();
-            return said.isEmpty() || said.contains("\n") ? validation.messageOrDefault() : said;
+            String message =
+                    String.valueOf(celEvaluator.evaluate(validation.messageProgram())).strip();
+            return message.isEmpty() || message.contains("\n")
+                    ? validation.messageOrDefault()
+                    : message;
         } catch (CelException failed) {
             return validation.messageOrDefault();
         }

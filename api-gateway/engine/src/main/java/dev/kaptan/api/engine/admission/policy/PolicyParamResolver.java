@@ -19,36 +19,37 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Finds the objects that a binding names as the parameters of its policy. */
+/** Resolves the parameter objects that a binding references for its policy. */
 final class PolicyParamResolver {
 
-    /** The parameters cannot be found; the message says why. */
+    /** Thrown when the parameters cannot be found; the message says why. */
     static final class ParamsNotFoundException extends Exception {
-        private final boolean ofPolicy;
+        private final boolean causedByPolicy;
 
-        ParamsNotFoundException(String message, boolean ofPolicy) {
+        ParamsNotFoundException(String message, boolean causedByPolicy) {
             super(message, null, false, false);
-            this.ofPolicy = ofPolicy;
+            this.causedByPolicy = causedByPolicy;
         }
 
-        /** Whether the policy is to blame, whatever its binding says. */
-        boolean ofPolicy() {
-            return ofPolicy;
+        /** Returns whether the error lies in the policy rather than its binding. */
+        boolean causedByPolicy() {
+            return causedByPolicy;
         }
     }
 
     /**
-     * An object of parameters.
+     * A parameter object.
      *
-     * @param key tells it from others; empty where a policy has none
-     * @param value of the variable {@code params}
+     * @param key identifies the object; empty if the policy has no parameters
+     * @param value the value of the {@code params} variable
      */
     record PolicyParameter(String key, Object value) {
         static final PolicyParameter NONE = new PolicyParameter("", CelNull.NULL);
 
         static PolicyParameter of(ObjectNode object) {
             return new PolicyParameter(
-                    MetadataFields.namespace(object) + "/" + MetadataFields.name(object), JsonValues.of(object));
+                    MetadataFields.namespace(object) + "/" + MetadataFields.name(object),
+                    JsonValues.of(object));
         }
     }
 
@@ -59,11 +60,13 @@ final class PolicyParamResolver {
     }
 
     /**
-     * By what the policy is applied, once for each.
-     * @param namespace of the request; empty for objects without one
-     * @throws ParamsNotFoundException if there is nothing and the binding does not allow that
+     * Returns the parameter objects; the policy is evaluated once for each.
+     *
+     * @param namespace the request's namespace; empty for cluster-scoped objects
+     * @throws ParamsNotFoundException if none is found and the binding does not allow that
      */
-    List<PolicyParameter> find(CommonPolicyParts policy, AdmissionPolicyBinding binding, String namespace)
+    List<PolicyParameter> find(
+            CommonPolicyParts policy, AdmissionPolicyBinding binding, String namespace)
             throws ParamsNotFoundException {
         return policy.paramKind().isObject() && binding.paramRef().isObject()
                 ? find(policy.paramKind(), binding.paramRef(), namespace).stream()
@@ -115,10 +118,11 @@ final class PolicyParamResolver {
         return resource;
     }
 
-    private static List<ObjectNode> find(ServedResource resource, JsonNode reference, String namespace) {
+    private static List<ObjectNode> find(
+            ServedResource resource, JsonNode reference, String namespace) {
         String name = Json.text(reference, "name");
         if (!name.isEmpty()) {
-            @Nullable StoredObject stored = resource.base(resource.key(namespace, name));
+            @Nullable StoredObject stored = resource.readCached(resource.key(namespace, name));
             return stored == null ? List.of() : List.of(stored.object());
         }
         LabelSelector selector = LabelSelector.of(reference.path("selector"));

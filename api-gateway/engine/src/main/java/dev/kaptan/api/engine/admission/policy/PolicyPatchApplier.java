@@ -16,24 +16,24 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Carries out what the expression of a mutation made, in upstream's words where it fails. */
+/** Applies the result of a mutation expression to an object, failing with upstream's messages. */
 final class PolicyPatchApplier {
 
     private PolicyPatchApplier() {}
 
     /**
-     * Merges an {@code Object} as server-side apply does.
+     * Merges an {@code Object} like server-side apply.
      *
-     * @param before of {@code kind}; stays as it is
-     * @throws CelException where it does not fit
+     * @param before an object of {@code kind}; not modified
+     * @throws CelException if the merge fails
      */
-    static ObjectNode applied(Object made, ObjectNode before, Kind kind) {
-        var config = (ObjectNode) CelJsonConverter.of(made);
-        requireTypes((ConstructedObject) made);
+    static ObjectNode applyConfiguration(Object result, ObjectNode before, Kind kind) {
+        var config = (ObjectNode) CelJsonConverter.of(result);
+        requireTypes((ConstructedObject) result);
         config.set("apiVersion", before.path("apiVersion"));
         config.set("kind", before.path("kind"));
         try {
-            ObjectNode merged = AdmissionPolicyMerge.of(before, config, kind.schema());
+            ObjectNode merged = AdmissionPolicyMerge.merge(before, config, kind.schema());
             return decoded(kind, merged.deepCopy(), FieldValidation.IGNORE);
         } catch (IllegalArgumentException e) {
             throw new CelException("error applying patch: " + e.getMessage());
@@ -41,22 +41,22 @@ final class PolicyPatchApplier {
     }
 
     /**
-     * Carries out a list of {@code JSONPatch}; none where one of their tests fails.
+     * Applies a list of {@code JSONPatch} operations, or none if a test operation fails.
      *
-     * @param before stays as it is
-     * @throws CelException where they cannot be carried out
-     * @throws ApiException InternalError where they leave no object of the kind
+     * @param before not modified
+     * @throws CelException if the operations cannot be applied
+     * @throws ApiException InternalError if the result is not a valid object of the kind
      */
-    static ObjectNode patched(Object made, ObjectNode before, Kind kind) {
-        JsonNode patch = CelJsonConverter.of(made);
-        for (Object each : (List<?>) made) {
+    static ObjectNode applyJsonPatch(Object result, ObjectNode before, Kind kind) {
+        JsonNode patch = CelJsonConverter.of(result);
+        for (Object each : (List<?>) result) {
             if (((ConstructedObject) each).field("value") instanceof ConstructedObject value) {
                 requireTypes(value);
             }
         }
         JsonNode after;
         try {
-            after = JsonPatch.applyIfTestsHold(before, patch);
+            after = JsonPatch.applyIfTestsPass(before, patch);
         } catch (ApiException e) {
             throw new CelException("JSON Patch: " + reason(e));
         }
@@ -69,15 +69,20 @@ final class PolicyPatchApplier {
         throw new CelException("JSON Patch: the patch leaves no object");
     }
 
-    /** To be called for what has a form in JSON: larger values would take too long. */
-    private static void requireTypes(ConstructedObject made) {
-        List<String> misplaced = made.misplacedTypes();
+    /**
+     * Call only after the value has been converted to JSON, because larger values would take too
+     * long.
+     */
+    private static void requireTypes(ConstructedObject result) {
+        List<String> misplaced = result.typeErrors();
         if (!misplaced.isEmpty()) {
             throw new CelException("type mismatch: " + String.join("\n", misplaced));
         }
     }
 
-    /** Custom objects lose unknown fields, as upstream refuses only those of its own kinds. */
+    /**
+     * Prunes unknown fields from custom resources; upstream rejects them only for built-in kinds.
+     */
     private static ObjectNode decoded(Kind kind, ObjectNode object, FieldValidation validation) {
         boolean custom = kind.strategy().customSchema() != null;
         try {
@@ -88,10 +93,10 @@ final class PolicyPatchApplier {
         }
     }
 
-    private static String reason(ApiException refusal) {
-        Details details = refusal.status().details();
+    private static String reason(ApiException rejection) {
+        Details details = rejection.status().details();
         return details == null || details.causes().isEmpty()
-                ? String.valueOf(refusal.getMessage())
+                ? String.valueOf(rejection.getMessage())
                 : details.causes().getFirst().message();
     }
 }

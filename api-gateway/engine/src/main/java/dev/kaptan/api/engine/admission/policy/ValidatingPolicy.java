@@ -7,19 +7,24 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** A ValidatingAdmissionPolicy with its programs. */
-record ValidatingPolicy(CommonPolicyParts definition, List<Validation> validations, List<NamedProgram> auditAnnotations) {
+/** A compiled ValidatingAdmissionPolicy. */
+record ValidatingPolicy(
+        CommonPolicyParts policyParts,
+        List<Validation> validations,
+        List<NamedProgram> auditAnnotations) {
 
     /**
-     * @param program null where the expression does not compile
-     * @param said the program of the message, where there is one
-     * @param reason of the refusal; empty for {@code Invalid}
+     * One validation.
+     *
+     * @param program null if the expression does not compile
+     * @param messageProgram the compiled messageExpression, if any
+     * @param reason the rejection reason; empty for {@code Invalid}
      */
     record Validation(
             String expression,
             @Nullable CelProgram program,
             String message,
-            @Nullable CelProgram said,
+            @Nullable CelProgram messageProgram,
             String reason) {
 
         String messageOrDefault() {

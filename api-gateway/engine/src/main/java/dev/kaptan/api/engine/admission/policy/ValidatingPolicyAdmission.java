@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** Upstream's plug-in ValidatingAdmissionPolicy. */
+/** Upstream's ValidatingAdmissionPolicy admission plugin. */
 public final class ValidatingPolicyAdmission implements AdmissionPlugin {
 
-    /** Upstream's annotation of audit events, for bindings with the action {@code Audit}. */
+    /** Upstream's audit annotation for bindings with the {@code Audit} action. */
     private static final String FAILURES = "validation.policy.admission.k8s.io/validation_failure";
 
     private final ResourceRegistry registry;
@@ -32,8 +32,7 @@ public final class ValidatingPolicyAdmission implements AdmissionPlugin {
     private final AdmissionPolicySource<ValidatingPolicy> policies;
 
     /**
-     * @param serving false while the server makes what every cluster has: a bad policy must not
-     *     keep it from starting
+     * @param serving false during cluster bootstrap, so that a broken policy cannot prevent startup
      */
     public ValidatingPolicyAdmission(
             ResourceRegistry registry, Authorizer authorizer, BooleanSupplier serving) {
@@ -68,11 +67,11 @@ public final class ValidatingPolicyAdmission implements AdmissionPlugin {
         if (!serving.getAsBoolean()) {
             return;
         }
-        var subject = new AdmissionMatchContext(request, registry.current(), authorizer);
-        List<BoundPolicy<ValidatingPolicy>> found = policies.find(subject);
+        var matchContext = new AdmissionMatchContext(request, registry.current(), authorizer);
+        List<BoundPolicy<ValidatingPolicy>> found = policies.find(matchContext);
         ArrayNode audited = Json.array();
         try {
-            found.forEach(each -> apply(each, subject, audited));
+            found.forEach(each -> apply(each, matchContext, audited));
         } finally {
             if (!audited.isEmpty()) {
                 AuditAnnotations.add(FAILURES, audited.toString());
@@ -80,20 +79,25 @@ public final class ValidatingPolicyAdmission implements AdmissionPlugin {
         }
     }
 
-    private void apply(BoundPolicy<ValidatingPolicy> bound, AdmissionMatchContext subject, ArrayNode audited) {
-        CommonPolicyParts definition = bound.policy().definition();
-        AdmissionRequest request = subject.request();
-        var refusals = new ValidationActions(request, bound.binding(), audited);
+    private void apply(
+            BoundPolicy<ValidatingPolicy> bound,
+            AdmissionMatchContext matchContext,
+            ArrayNode audited) {
+        CommonPolicyParts policyParts = bound.policy().policyParts();
+        AdmissionRequest request = matchContext.request();
+        var validationActions = new ValidationActions(request, bound.binding(), audited);
         try {
             for (PolicyParameter parameter :
-                    parameters.find(definition, bound.binding(), request.namespace())) {
-                Map<String, Object> values = new HashMap<>(subject.values(bound.version()));
+                    parameters.find(policyParts, bound.binding(), request.namespace())) {
+                Map<String, Object> values = new HashMap<>(matchContext.values(bound.version()));
                 values.put("params", parameter.value());
-                new PolicyEvaluation(bound.policy(), values).objections().forEach(refusals::add);
+                new PolicyEvaluation(bound.policy(), values)
+                        .failures()
+                        .forEach(validationActions::add);
             }
         } catch (PolicyParamResolver.ParamsNotFoundException e) {
-            if (!definition.ignoresFailures()) {
-                refusals.add(new ValidationFailure(String.valueOf(e.getMessage())));
+            if (!policyParts.ignoresFailures()) {
+                validationActions.add(new ValidationFailure(String.valueOf(e.getMessage())));
             }
         }
     }

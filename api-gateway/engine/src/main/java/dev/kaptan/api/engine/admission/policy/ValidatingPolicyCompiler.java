@@ -17,41 +17,47 @@ final class ValidatingPolicyCompiler {
     private ValidatingPolicyCompiler() {}
 
     /**
-     * @param errors what is wrong with expressions is added
+     * @param errors collects the expression errors
      */
     static ValidatingPolicy compile(ObjectNode json, FieldErrors errors) {
         var compiler = new CommonPolicyCompiler(json, errors);
-        CommonPolicyParts definition = compiler.definition();
+        CommonPolicyParts policyParts = compiler.definition();
         ExpressionEnvironment whole = AdmissionCelCompiler.environment(compiler.declared());
-        AdmissionCelCompiler expressions = compiler.expressions();
+        AdmissionCelCompiler celCompiler = compiler.expressions();
         var validations = new ArrayList<ValidatingPolicy.Validation>();
-        compiler.each(
+        compiler.forEachElement(
                 "validations",
-                (path, each) -> validations.add(validation(path, each, whole, expressions)));
+                (path, each) -> validations.add(validation(path, each, whole, celCompiler)));
         var annotations = new ArrayList<NamedProgram>();
-        compiler.each(
+        compiler.forEachElement(
                 "auditAnnotations",
                 (path, each) -> {
                     String text = Json.text(each, "valueExpression");
-                    CelProgram program = expressions.any(whole, text, path + ".valueExpression");
+                    CelProgram program =
+                            celCompiler.compile(whole, text, path + ".valueExpression");
                     annotations.add(new NamedProgram(Json.text(each, "key"), program));
                 });
-        return new ValidatingPolicy(definition, validations, annotations);
+        return new ValidatingPolicy(policyParts, validations, annotations);
     }
 
     private static ValidatingPolicy.Validation validation(
-            String path, ObjectNode json, ExpressionEnvironment environment, AdmissionCelCompiler expressions) {
+            String path,
+            ObjectNode json,
+            ExpressionEnvironment environment,
+            AdmissionCelCompiler celCompiler) {
         String text = Json.text(json, "expression");
         String message = Json.text(json, "messageExpression");
-        CelProgram said = null;
+        CelProgram messageProgram = null;
         if (!message.isBlank()) {
-            said = expressions.ofType("string", environment, message, path + ".messageExpression");
+            messageProgram =
+                    celCompiler.compileTyped(
+                            "string", environment, message, path + ".messageExpression");
         }
         return new ValidatingPolicy.Validation(
                 text,
-                expressions.bool(environment, text, path + ".expression"),
+                celCompiler.compileBoolean(environment, text, path + ".expression"),
                 Json.text(json, "message"),
-                said,
+                messageProgram,
                 Json.text(json, "reason"));
     }
 }

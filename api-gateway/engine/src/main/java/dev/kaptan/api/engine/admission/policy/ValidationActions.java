@@ -15,37 +15,39 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Carries out what a binding says about objections: warn, tell the audit log, and refuse with the
- * first.
+ * Applies a binding's validation actions to failures: warn, audit, and deny on the first failure.
  *
- * @param audited what the audit log shall know of all bindings
+ * @param audited collects the audit entries of all bindings
  */
-record ValidationActions(AdmissionRequest request, AdmissionPolicyBinding binding, ArrayNode audited) {
+record ValidationActions(
+        AdmissionRequest request, AdmissionPolicyBinding binding, ArrayNode audited) {
 
     /**
      * @throws ApiException if the binding denies
      */
-    void add(ValidationFailure objection) {
+    void add(ValidationFailure validationFailure) {
         String source =
                 "ValidatingAdmissionPolicy '%s' with binding '%s'"
                         .formatted(binding.policyName(), binding.name());
         if (binding.warns()) {
-            request.warn("Validation failed for " + source + ": " + objection.message());
+            request.warn("Validation failed for " + source + ": " + validationFailure.message());
         }
         if (binding.audits()) {
             ObjectNode failure = audited.addObject();
-            failure.put("message", objection.message())
+            failure.put("message", validationFailure.message())
                     .put("policy", binding.policyName())
                     .put("binding", binding.name())
-                    .put("expressionIndex", objection.index());
+                    .put("expressionIndex", validationFailure.index());
             binding.actions().stream().sorted().forEach(failure.putArray("validationActions")::add);
         }
         if (binding.denies()) {
-            throw refusal(source + " denied request: " + objection.message(), objection.reason());
+            throw rejection(
+                    source + " denied request: " + validationFailure.message(),
+                    validationFailure.reason());
         }
     }
 
-    private ApiException refusal(String message, String reason) {
+    private ApiException rejection(String message, String reason) {
         Status forbidden = request.forbidden(message).status();
         Details details = Objects.requireNonNull(forbidden.details());
         List<Cause> causes = new ArrayList<>(details.causes());

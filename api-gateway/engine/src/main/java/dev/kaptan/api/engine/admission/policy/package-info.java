@@ -1,7 +1,7 @@
 /**
- * Admission policies in CEL, applied by their bindings to the writes that both match.
- * ValidatingAdmissionPolicies (KEP-3488) refuse and warn, MutatingAdmissionPolicies (KEP-3962)
- * change objects. It never calls anybody.
+ * CEL admission policies, applied to the requests that both a policy and its binding match.
+ * ValidatingAdmissionPolicies (KEP-3488) reject and warn; MutatingAdmissionPolicies (KEP-3962)
+ * mutate objects. Makes no external calls.
  */
 @NullMarked
 package dev.kaptan.api.engine.admission.policy;

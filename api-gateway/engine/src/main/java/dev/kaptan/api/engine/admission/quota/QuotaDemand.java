@@ -13,23 +13,25 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What a request would take of a quota. Pure: the answer depends on the quota's state alone. */
-record QuotaDemand(AdmissionRequest request, QuotaEvaluator evaluator, Instant now) implements QuotaUsageChange {
+/** The usage that a request would add to a quota. The result depends only on the quota's state. */
+record QuotaDemand(AdmissionRequest request, QuotaEvaluator evaluator, Instant now)
+        implements QuotaUsageChange {
 
     /**
-     * @throws ApiException Forbidden, in upstream's words, where the quota does not allow it
+     * @throws ApiException Forbidden with upstream's message if the quota does not allow the
+     *     request
      */
     @Override
     public QuotaState applyTo(QuotaState quota) {
         ObjectNode object = request.requireObject();
-        if (!quota.counts(evaluator, object)) {
+        if (!quota.matches(evaluator, object)) {
             return quota;
         }
         Set<String> limited =
                 quota.hard().names().stream()
-                        .filter(evaluator::measures)
+                        .filter(evaluator::matchesResource)
                         .collect(Collectors.toCollection(TreeSet::new));
-        String missing = evaluator.missing(limited, object);
+        String missing = evaluator.missingResourcesError(limited, object);
         if (!missing.isEmpty()) {
             throw request.forbidden("failed quota: %s: %s".formatted(quota.name(), missing));
         }
@@ -39,30 +41,30 @@ record QuotaDemand(AdmissionRequest request, QuotaEvaluator evaluator, Instant n
                     "status unknown for quota: %s, resources: %s"
                             .formatted(quota.name(), String.join(",", limited)));
         }
-        return charged(quota, usage(quota, object).only(limited::contains).withoutZeros());
+        return charged(quota, usage(quota, object).filter(limited::contains).withoutZeros());
     }
 
-    /** All of a new object; of a changed one what it uses more than before. */
+    /** Returns the full usage of a new object, or the increase for an updated one. */
     private ResourceAmounts usage(QuotaState quota, ObjectNode object) {
         ResourceAmounts usage = evaluator.usage(object, now);
         ObjectNode old = request.old();
-        return old != null && quota.counts(evaluator, old)
+        return old != null && quota.matches(evaluator, old)
                 ? usage.minus(evaluator.usage(old, now))
                 : usage;
     }
 
     private QuotaState charged(QuotaState quota, ResourceAmounts requested) {
         ResourceAmounts after = quota.used().plus(requested);
-        Set<String> exceeded = after.only(requested.names()::contains).exceeding(quota.hard());
+        Set<String> exceeded = after.filter(requested.names()::contains).exceeding(quota.hard());
         if (!exceeded.isEmpty()) {
             throw request.forbidden(
                     "exceeded quota: %s, requested: %s, used: %s, limited: %s"
                             .formatted(
                                     quota.name(),
-                                    requested.only(exceeded::contains),
-                                    quota.used().only(exceeded::contains),
-                                    quota.hard().only(exceeded::contains)));
+                                    requested.filter(exceeded::contains),
+                                    quota.used().filter(exceeded::contains),
+                                    quota.hard().filter(exceeded::contains)));
         }
-        return quota.using(after);
+        return quota.withUsed(after);
     }
 }

@@ -18,21 +18,21 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Charges quotas by their keys in the store. */
+/** Charges usage to ResourceQuotas, identified by their storage keys. */
 final class QuotaLedger {
 
     private static final Logger LOG = LoggerFactory.getLogger(QuotaLedger.class);
 
     /**
-     * A charge is given back within this time only. The controller, which waits longer before it
-     * takes a charge for lost, corrects the others; giving back after it would count one twice.
+     * A charge is refunded only within this time. The controller waits longer before it corrects a
+     * lost charge, and a refund after that correction would subtract it twice.
      */
-    private static final Duration GIVEN_BACK_WITHIN = Duration.ofSeconds(1);
+    private static final Duration REFUND_WINDOW = Duration.ofSeconds(1);
 
     private final ServedResource quotas;
     private final Clock clock;
 
-    /** Of the quotas that are being charged right now. */
+    /** The quotas that are currently being charged. */
     private final Map<String, QuotaUsageBatcher> accounts = new ConcurrentHashMap<>();
 
     QuotaLedger(ServedResource quotas, Clock clock) {
@@ -41,82 +41,84 @@ final class QuotaLedger {
     }
 
     /**
-     * Asks whether an entry could be made where none follows.
+     * Checks a change that will not be applied.
      *
-     * @throws ApiException as the entry says of the newest state
+     * @throws ApiException if the change is rejected against the latest state
      */
-    void rehearse(String key, QuotaUsageChange entry) {
-        apply(quotas.read(key), entry);
+    void dryRun(String key, QuotaUsageChange usageChange) {
+        apply(quotas.read(key), usageChange);
     }
 
     /**
-     * Asks whether an entry could be made that follows: it is let through by a state that may be a
-     * moment old.
+     * Pre-checks a change that will be applied next, so slightly stale state may allow it.
      *
-     * @throws ApiException as the entry says of the newest state
+     * @throws ApiException if the change is rejected against the latest state
      */
-    void check(String key, QuotaUsageChange entry) {
-        StoredObject known = quotas.base(key);
+    void check(String key, QuotaUsageChange usageChange) {
+        StoredObject known = quotas.readCached(key);
         try {
-            apply(known, entry);
-        } catch (ApiException refusal) {
+            apply(known, usageChange);
+        } catch (ApiException rejection) {
             StoredObject newest = quotas.read(key);
             if (known != null && newest != null && newest.revision() == known.revision()) {
-                throw refusal;
+                throw rejection;
             }
-            apply(newest, entry);
+            apply(newest, usageChange);
         }
     }
 
-    private static void apply(@Nullable StoredObject quota, QuotaUsageChange entry) {
+    private static void apply(@Nullable StoredObject quota, QuotaUsageChange usageChange) {
         if (quota != null) {
-            entry.applyTo(QuotaState.enforced(quota.object()));
+            usageChange.applyTo(QuotaState.fromStatus(quota.object()));
         }
     }
 
     /**
-     * Makes an entry.
+     * Applies a change.
      *
-     * @return what gives back what was charged
-     * @throws ApiException as the entry says of the newest state
+     * @return a reservation that refunds the charge
+     * @throws ApiException if the change is rejected against the latest state
      */
-    Reservation charge(String key, QuotaUsageChange entry) {
-        Instant until = clock.instant().plus(GIVEN_BACK_WITHIN);
-        ResourceAmounts charged = make(key, entry);
-        return () -> giveBack(key, charged, until);
+    Reservation charge(String key, QuotaUsageChange usageChange) {
+        Instant until = clock.instant().plus(REFUND_WINDOW);
+        ResourceAmounts charged = submit(key, usageChange);
+        return () -> refund(key, charged, until);
     }
 
-    private ResourceAmounts make(String key, QuotaUsageChange entry) {
-        QuotaUsageBatcher account =
+    private ResourceAmounts submit(String key, QuotaUsageChange usageChange) {
+        QuotaUsageBatcher batcher =
                 accounts.compute(
                         key,
-                        (same, open) -> (open == null ? new QuotaUsageBatcher(quotas, key) : open).entered());
+                        (same, open) ->
+                                (open == null ? new QuotaUsageBatcher(quotas, key) : open)
+                                        .retain());
         try {
-            return account.make(entry);
+            return batcher.submit(usageChange);
         } finally {
-            accounts.computeIfPresent(key, (same, open) -> open.left() ? null : open);
+            accounts.computeIfPresent(
+                    key, (same, open) -> open.releaseAndCheckUnused() ? null : open);
         }
     }
 
-    private void giveBack(String key, ResourceAmounts charged, Instant until) {
+    private void refund(String key, ResourceAmounts charged, Instant until) {
         if (charged.isEmpty() || clock.instant().isAfter(until)) {
             return;
         }
         try {
-            make(key, quota -> reversed(quota, charged));
+            submit(key, quota -> reversed(quota, charged));
         } catch (ApiException | StoreException e) {
             LOG.debug("{} keeps {} until it is counted again: {}", key, charged, e.toString());
         }
     }
 
     /**
-     * Refuses a state from before the charge, of which there is nothing to take back: the account
-     * then looks for the newest.
+     * Rejects a state from before the charge, which has nothing to refund, so that the batcher
+     * retries with the latest state.
      */
     private static QuotaState reversed(QuotaState quota, ResourceAmounts charged) {
         if (!charged.exceeding(quota.used()).isEmpty()) {
-            throw ApiException.modified("", "resourcequotas", quota.name());
+            throw ApiException.staleResourceVersion("", "resourcequotas", quota.name());
         }
-        return quota.using(quota.used().minus(charged));
+        return quota.withUsed(quota.used().minus(charged));
     }
 }

@@ -21,20 +21,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The usage of one quota. Entries that come while others are written are written together, so that
- * a namespace takes as many objects at once as one without a quota.
+ * Updates the usage of one ResourceQuota. Changes that arrive during a write are batched into the
+ * next, so a quota does not reduce a namespace's write throughput.
  */
 final class QuotaUsageBatcher {
 
-    /** Only other gateways compete, each with one write at a time. */
+    /** Conflicts come only from other gateways, each with one write at a time. */
     private static final int ATTEMPTS = 50;
 
-    private record PendingCharge(QuotaUsageChange entry, CompletableFuture<ResourceAmounts> answer) {}
+    private record PendingCharge(
+            QuotaUsageChange usageChange, CompletableFuture<ResourceAmounts> response) {}
 
     private final ServedResource quotas;
     private final String key;
     private final Queue<PendingCharge> queue = new ConcurrentLinkedQueue<>();
-    private final CoalescedCall<Boolean> settlement = CoalescedCall.ofBlocking(this::settle);
+    private final CoalescedCall<Boolean> flush = CoalescedCall.ofBlocking(this::flushBatch);
 
     /** Guarded by the ledger's map. */
     private int users;
@@ -44,30 +45,30 @@ final class QuotaUsageBatcher {
         this.key = key;
     }
 
-    QuotaUsageBatcher entered() {
+    QuotaUsageBatcher retain() {
         users++;
         return this;
     }
 
-    /** Whether nobody is left. */
-    boolean left() {
+    /** Returns whether this was the last user. */
+    boolean releaseAndCheckUnused() {
         return --users == 0;
     }
 
     /**
-     * Makes an entry and waits until it is in the store.
+     * Submits a change and waits until it is stored.
      *
-     * @return what it added
-     * @throws ApiException as the entry says of the newest state
+     * @return the amounts that it added
+     * @throws ApiException if the change is rejected against the latest state
      */
-    ResourceAmounts make(QuotaUsageChange entry) {
-        var waiting = new PendingCharge(entry, new CompletableFuture<>());
-        queue.add(waiting);
-        settlement.get();
-        return Futures.join(waiting.answer());
+    ResourceAmounts submit(QuotaUsageChange usageChange) {
+        var pendingCharge = new PendingCharge(usageChange, new CompletableFuture<>());
+        queue.add(pendingCharge);
+        flush.get();
+        return Futures.join(pendingCharge.response());
     }
 
-    private boolean settle() {
+    private boolean flushBatch() {
         var batch = new ArrayList<PendingCharge>();
         for (PendingCharge next = queue.poll(); next != null; next = queue.poll()) {
             batch.add(next);
@@ -76,37 +77,38 @@ final class QuotaUsageBatcher {
             try {
                 write(batch);
             } catch (RuntimeException e) {
-                batch.forEach(each -> each.answer().completeExceptionally(e));
+                batch.forEach(each -> each.response().completeExceptionally(e));
             }
         }
         return true;
     }
 
     private void write(List<PendingCharge> batch) {
-        StoredObject base = quotas.base(key);
+        StoredObject base = quotas.readCached(key);
         boolean newest = false;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             if (base == null) {
-                batch.forEach(each -> each.answer().complete(ResourceAmounts.NONE));
+                batch.forEach(each -> each.response().complete(ResourceAmounts.NONE));
                 return;
             }
-            BatchResult round = BatchResult.of(QuotaState.enforced(base.object()), batch);
-            if (round.changesNothing() && (newest || !round.refuses())) {
-                round.answer();
+            BatchResult batchResult = BatchResult.of(QuotaState.fromStatus(base.object()), batch);
+            if (batchResult.changesNothing() && (newest || !batchResult.hasRejections())) {
+                batchResult.completeAll();
                 return;
             }
-            if (round.changesNothing()) {
+            if (batchResult.changesNothing()) {
                 base = quotas.read(key);
-            } else if (quotas.write(key, with(base, round.quota().used()), base.revision())
+            } else if (quotas.write(key, with(base, batchResult.quota().used()), base.revision())
                     instanceof ConditionalWriteResult.Conflict(@Nullable StoredObject current)) {
                 base = current;
             } else {
-                round.answer();
+                batchResult.completeAll();
                 return;
             }
             newest = true;
         }
-        throw ApiException.modified("", "resourcequotas", key.substring(key.lastIndexOf('/') + 1));
+        throw ApiException.staleResourceVersion(
+                "", "resourcequotas", key.substring(key.lastIndexOf('/') + 1));
     }
 
     private static ObjectNode with(StoredObject base, ResourceAmounts used) {
@@ -116,37 +118,41 @@ final class QuotaUsageBatcher {
     }
 
     /**
-     * All entries of a batch on one state of the quota.
+     * The result of applying a batch to one state of the quota.
      *
-     * @param quota as it is afterwards
-     * @param answers tell each caller what its entry added, or why it was refused
+     * @param quota the resulting state
+     * @param completions complete each caller's future with its added amounts or its rejection
      */
-    private record BatchResult(QuotaState before, QuotaState quota, List<Runnable> answers, boolean refuses) {
+    private record BatchResult(
+            QuotaState before,
+            QuotaState quota,
+            List<Runnable> completions,
+            boolean hasRejections) {
 
         static BatchResult of(QuotaState before, List<PendingCharge> batch) {
             QuotaState quota = before;
-            boolean refuses = false;
-            var answers = new ArrayList<Runnable>();
+            boolean hasRejections = false;
+            var completions = new ArrayList<Runnable>();
             for (PendingCharge each : batch) {
                 try {
-                    QuotaState next = each.entry().applyTo(quota);
+                    QuotaState next = each.usageChange().applyTo(quota);
                     ResourceAmounts added = next.used().minus(quota.used()).withoutZeros();
-                    answers.add(() -> each.answer().complete(added));
+                    completions.add(() -> each.response().complete(added));
                     quota = next;
-                } catch (ApiException refusal) {
-                    refuses = true;
-                    answers.add(() -> each.answer().completeExceptionally(refusal));
+                } catch (ApiException rejection) {
+                    hasRejections = true;
+                    completions.add(() -> each.response().completeExceptionally(rejection));
                 }
             }
-            return new BatchResult(before, quota, answers, refuses);
+            return new BatchResult(before, quota, completions, hasRejections);
         }
 
         boolean changesNothing() {
             return quota.used().equals(before.used());
         }
 
-        void answer() {
-            answers.forEach(Runnable::run);
+        void completeAll() {
+            completions.forEach(Runnable::run);
         }
     }
 }

@@ -3,14 +3,14 @@ package dev.kaptan.api.engine.admission.quota;
 import dev.kaptan.api.model.quota.QuotaState;
 import dev.kaptan.api.model.status.ApiException;
 
-/** A change of a quota's usage; computed again where another writer was faster. */
+/** A change to a quota's usage, which is recomputed after a write conflict. */
 @FunctionalInterface
 interface QuotaUsageChange {
 
     /**
-     * The quota with its usage afterwards.
+     * Returns the quota with the updated usage.
      *
-     * @throws ApiException where the quota does not allow it
+     * @throws ApiException if the quota does not allow the change
      */
     QuotaState applyTo(QuotaState quota);
 }

@@ -16,9 +16,10 @@ import java.time.Clock;
 import java.util.List;
 
 /**
- * Upstream's ResourceQuota: refuses what would take more than the quotas of a namespace leave.
- * Quotas are found in the watch cache, so a new one holds a moment after its first usage is known;
- * their usage is compared and set in the store, so that any number of gateways may write at once.
+ * Upstream's ResourceQuota plugin: rejects requests that would exceed a namespace's quotas. Quotas
+ * are found in the watch cache, so a new one takes effect shortly after its usage is first
+ * computed. Usage is updated by compare-and-set in the store, so any number of gateways can write
+ * concurrently.
  */
 public final class ResourceQuotaAdmission implements AdmissionPlugin {
 
@@ -50,12 +51,13 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         Kind kind = request.resource().kind();
         QuotaEvaluator evaluator = QuotaEvaluator.of(kind.group(), kind.plural());
         ObjectNode object = request.requireObject();
-        if (request.old() != null && !evaluator.changes(object, request.old())) {
+        if (request.old() != null && !evaluator.mayChangeUsage(object, request.old())) {
             return;
         }
         List<String> counting =
                 all.stream()
-                        .filter(each -> QuotaState.enforced(each.tree()).counts(evaluator, object))
+                        .filter(each ->
+                                QuotaState.fromStatus(each.tree()).matches(evaluator, object))
                         .map(CachedObject::key)
                         .toList();
         charge(request, counting, new QuotaDemand(request, evaluator, clock.instant()));
@@ -70,14 +72,14 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
                 && !request.namespace().isEmpty()
                 && kind.namespaced()
                 && !kind.plural().equals("events")
-                && !request.isAbout("", "bindings")
+                && !request.isFor("", "bindings")
                 && (request.subresource().isEmpty() || request.subresource().equals("resize"));
     }
 
-    /** Of several quotas none is charged where one of them refuses. */
+    /** If one of several quotas rejects the request, none is charged. */
     private void charge(AdmissionRequest request, List<String> quotas, QuotaDemand demand) {
         if (request.dryRun()) {
-            quotas.forEach(quota -> ledger.rehearse(quota, demand));
+            quotas.forEach(quota -> ledger.dryRun(quota, demand));
             return;
         }
         if (quotas.size() > 1) {

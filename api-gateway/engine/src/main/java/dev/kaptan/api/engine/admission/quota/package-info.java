@@ -1,6 +1,6 @@
 /**
- * Enforces ResourceQuotas. It raises the usage in their status before an object is written, and
- * never lowers it but for writes that failed: the controller does that.
+ * Enforces ResourceQuotas by raising the usage in their status before an object is written. It
+ * lowers usage only for failed writes; the quota controller does the rest.
  */
 @NullMarked
 package dev.kaptan.api.engine.admission.quota;

@@ -20,13 +20,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a webhook says to a {@link AdmissionReviewRequest}.
- * @param refusal null where the write is allowed
- * @param patch of RFC 6902; missing where nothing is to change
- * @param annotations for the audit log, by keys that begin with the webhook's name
+ * A webhook's response to an {@link AdmissionReviewRequest}.
+ *
+ * @param rejection null if the write is allowed
+ * @param patch an RFC 6902 JSON Patch; a missing node if there are no changes
+ * @param annotations audit annotations, with keys prefixed by the webhook's name
  */
 record AdmissionResponse(
-        @Nullable ApiException refusal,
+        @Nullable ApiException rejection,
         JsonNode patch,
         List<String> warnings,
         Map<String, String> annotations) {
@@ -34,10 +35,12 @@ record AdmissionResponse(
     private static final int BAD_REQUEST = 400;
 
     /**
-     * Reads the body of an answer.
-     * @throws WebhookCallException in upstream's words where it is no answer to the question
+     * Parses a response body.
+     *
+     * @throws WebhookCallException with upstream's message if the body is not a valid response to
+     *     the request
      */
-    static AdmissionResponse read(byte[] body, AdmissionReviewRequest question) {
+    static AdmissionResponse read(byte[] body, AdmissionReviewRequest reviewRequest) {
         JsonNode review = review(body);
         JsonNode response = review.path("response");
         if (!response.isObject()) {
@@ -45,9 +48,9 @@ record AdmissionResponse(
         }
         String patchType = response.path("patchType").asString("");
         String patch = response.path("patch").asString("");
-        if (question.hook().reviewVersion().equals("v1")) {
-            requireAnswerTo(question, review, response);
-            requireFitting(question, response, patch);
+        if (reviewRequest.hook().reviewVersion().equals("v1")) {
+            requireResponseTo(reviewRequest, review, response);
+            requireConsistentPatch(reviewRequest, response, patch);
         }
         List<String> warnings =
                 response.path("warnings").valueStream().map(each -> each.asString("")).toList();
@@ -56,16 +59,16 @@ record AdmissionResponse(
                 .properties()
                 .forEach(each ->
                         annotations.put(
-                                question.hook().name() + "/" + each.getKey(),
+                                reviewRequest.hook().name() + "/" + each.getKey(),
                                 each.getValue().asString("")));
         if (!response.path("allowed").asBoolean(false)) {
             return new AdmissionResponse(
-                    refusal(question.hook().name(), response.path("status")),
+                    rejection(reviewRequest.hook().name(), response.path("status")),
                     MissingNode.getInstance(),
                     warnings,
                     annotations);
         }
-        boolean changes = question.mutating() && !patch.isEmpty();
+        boolean changes = reviewRequest.mutating() && !patch.isEmpty();
         if (changes && !patchType.isEmpty() && !patchType.equals("JSONPatch")) {
             throw new WebhookCallException("unsupported patch type \"" + patchType + "\"");
         }
@@ -73,7 +76,7 @@ record AdmissionResponse(
                 null, changes ? decoded(patch) : MissingNode.getInstance(), warnings, annotations);
     }
 
-    /** Passes on what the webhook says to the client and to the audit log. */
+    /** Passes the webhook's warnings to the client and its annotations to the audit log. */
     void report(AdmissionRequest request) {
         warnings.forEach(request::warn);
         annotations.forEach(AuditAnnotations::add);
@@ -93,22 +96,25 @@ record AdmissionResponse(
         return new WebhookCallException("received invalid webhook response: " + what);
     }
 
-    private static void requireAnswerTo(AdmissionReviewRequest question, JsonNode review, JsonNode response) {
+    private static void requireResponseTo(
+            AdmissionReviewRequest reviewRequest, JsonNode review, JsonNode response) {
         String uid = response.path("uid").asString("");
-        if (!uid.equals(question.uid())) {
+        if (!uid.equals(reviewRequest.uid())) {
             throw invalid(
-                    "expected response.uid=\"%s\", got \"%s\"".formatted(question.uid(), uid));
+                    "expected response.uid=\"%s\", got \"%s\"".formatted(reviewRequest.uid(), uid));
         }
-        String expected = AdmissionReviewRequest.apiVersion(question.hook()) + ", Kind=AdmissionReview";
+        String expected =
+                AdmissionReviewRequest.apiVersion(reviewRequest.hook()) + ", Kind=AdmissionReview";
         String found = Json.text(review, "apiVersion") + ", Kind=" + Json.text(review, "kind");
         if (!found.equals(expected)) {
             throw invalid("expected webhook response of %s, got %s".formatted(expected, found));
         }
     }
 
-    private static void requireFitting(AdmissionReviewRequest question, JsonNode response, String patch) {
+    private static void requireConsistentPatch(
+            AdmissionReviewRequest reviewRequest, JsonNode response, String patch) {
         boolean typed = response.path("patchType").isString();
-        if (!question.mutating()) {
+        if (!reviewRequest.mutating()) {
             if (!patch.isEmpty()) {
                 throw invalid("validating webhook may not return response.patch");
             }
@@ -130,7 +136,7 @@ record AdmissionResponse(
         }
     }
 
-    private static ApiException refusal(String webhook, JsonNode json) {
+    private static ApiException rejection(String webhook, JsonNode json) {
         Status given =
                 json instanceof ObjectNode object ? Status.of(object) : Status.of(Json.object());
         String denied = "admission webhook \"" + webhook + "\" denied the request";

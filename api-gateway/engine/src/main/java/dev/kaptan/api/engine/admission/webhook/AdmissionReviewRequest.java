@@ -13,10 +13,10 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * An {@code AdmissionReview} of {@code admission.k8s.io} for one webhook.
+ * An {@code admission.k8s.io} {@code AdmissionReview} request for one webhook.
  *
- * @param uid that the answer must repeat
- * @param mutating whether the answer may change the object
+ * @param uid the UID that the response must echo
+ * @param mutating whether the response may patch the object
  */
 record AdmissionReviewRequest(AdmissionWebhook hook, String uid, boolean mutating, byte[] body) {
 
@@ -24,18 +24,23 @@ record AdmissionReviewRequest(AdmissionWebhook hook, String uid, boolean mutatin
             List.of("subResource", "requestSubResource", "name", "namespace");
 
     /**
-     * @param version of the resource that the webhook is asked about
+     * @param version the resource version to send to the webhook
      */
-    static AdmissionReviewRequest of(AdmissionWebhook hook, String uid, boolean mutating, AdmissionMatchContext subject, ServedResource version) {
+    static AdmissionReviewRequest of(
+            AdmissionWebhook hook,
+            String uid,
+            boolean mutating,
+            AdmissionMatchContext matchContext,
+            ServedResource version) {
         ObjectNode review = Json.object();
         review.put("kind", "AdmissionReview").put("apiVersion", apiVersion(hook));
         ObjectNode request = review.putObject("request").put("uid", uid);
-        request.setAll(CelRequestVariable.json(subject.request(), version));
+        request.setAll(CelRequestVariable.json(matchContext.request(), version));
         OMITTED_WHEN_EMPTY.forEach(field -> omitEmpty(request, field));
         ObjectNode user = Json.ensureObject(request, "userInfo");
         List.of("uid", "groups", "extra").forEach(field -> omitEmpty(user, field));
-        request.set("object", orNull(subject.object(version)));
-        request.set("oldObject", orNull(subject.old(version)));
+        request.set("object", orNull(matchContext.object(version)));
+        request.set("oldObject", orNull(matchContext.old(version)));
         return new AdmissionReviewRequest(hook, uid, mutating, Json.bytes(review));
     }
 

@@ -27,13 +27,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One webhook of a configuration.
+ * One webhook of a webhook configuration.
  *
- * @param id differs for all webhooks of a kind of configuration
- * @param ignoresFailures whether writes pass when it cannot be asked
- * @param harmless whether it may be asked about a dry run
- * @param reinvocable whether it wants to see what others change behind it
- * @param reviewVersion of the questions that it understands: {@code v1} or {@code v1beta1}
+ * @param id unique among all webhooks of this configuration kind
+ * @param ignoresFailures whether writes are allowed when the call fails
+ * @param supportsDryRun whether it may be called for a dry run
+ * @param reinvocable whether it is called again after later mutations
+ * @param reviewVersion the AdmissionReview version that it supports: {@code v1} or {@code v1beta1}
  */
 record AdmissionWebhook(
         String id,
@@ -43,49 +43,56 @@ record AdmissionWebhook(
         JsonNode clientConfig,
         boolean ignoresFailures,
         Duration timeout,
-        boolean harmless,
+        boolean supportsDryRun,
         boolean reinvocable,
         String reviewVersion) {
 
     /** Upstream's {@code RuntimeCELCostBudgetMatchConditions}. */
-    private static final long CONDITIONS_LIMIT = 2_500_000;
+    private static final long MATCH_CONDITIONS_COST_BUDGET = 2_500_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionWebhook.class);
     private static final long TIMEOUT_SECONDS = 10;
-    private static final Set<String> HARMLESS = Set.of("None", "NoneOnDryRun");
-    private static final ExpressionEnvironment ENVIRONMENT = AdmissionCelCompiler.environment(Map.of());
+    private static final Set<String> DRY_RUN_SIDE_EFFECTS = Set.of("None", "NoneOnDryRun");
+    private static final ExpressionEnvironment ENVIRONMENT =
+            AdmissionCelCompiler.environment(Map.of());
 
     /**
-     * The webhooks of a configuration in its order, without those that cannot be understood: such
-     * configurations are left from versions that neither checked them nor asked webhooks.
+     * Returns the webhooks of a configuration in order, skipping invalid ones. Those can remain
+     * from versions that neither validated nor called webhooks.
      */
     static List<AdmissionWebhook> all(ObjectNode configuration) {
         var hooks = new ArrayList<AdmissionWebhook>();
         int index = 0;
         for (ObjectNode webhook : Json.objectsAt(configuration, "webhooks")) {
-            String id = MetadataFields.name(configuration) + "/" + Json.text(webhook, "name") + "/" + index++;
+            String id =
+                    MetadataFields.name(configuration)
+                            + "/"
+                            + Json.text(webhook, "name")
+                            + "/"
+                            + index++;
             try {
                 hooks.add(of(webhook, id));
             } catch (IllegalArgumentException e) {
-                LOG.error("webhook {} is never asked: {}", id, e.getMessage());
+                LOG.error("Ignoring invalid webhook {}: {}", id, e.getMessage());
             }
         }
         return List.copyOf(hooks);
     }
 
     /**
-     * @throws IllegalArgumentException where a selector means nothing
+     * @throws IllegalArgumentException if a selector is invalid
      */
     private static AdmissionWebhook of(ObjectNode webhook, String id) {
         return new AdmissionWebhook(
                 id,
                 Json.text(webhook, "name"),
                 AdmissionRuleMatcher.ofWebhook(webhook),
-                MatchConditions.read(webhook, "", ENVIRONMENT, new AdmissionCelCompiler(new FieldErrors())),
+                MatchConditions.read(
+                        webhook, "", ENVIRONMENT, new AdmissionCelCompiler(new FieldErrors())),
                 webhook.path("clientConfig"),
                 Json.text(webhook, "failurePolicy").equals("Ignore"),
                 Duration.ofSeconds(webhook.path("timeoutSeconds").asLong(TIMEOUT_SECONDS)),
-                HARMLESS.contains(Json.text(webhook, "sideEffects")),
+                DRY_RUN_SIDE_EFFECTS.contains(Json.text(webhook, "sideEffects")),
                 Json.text(webhook, "reinvocationPolicy").equals("IfNeeded"),
                 reviewVersion(webhook));
     }
@@ -99,35 +106,36 @@ record AdmissionWebhook(
                 .orElse("v1");
     }
 
-    /** What is wrong with the conditions of a configuration's webhooks. */
+    /** Validates the match conditions of a configuration's webhooks. */
     static FieldErrors checkConditions(ObjectNode configuration) {
         var errors = new FieldErrors();
-        var expressions = new AdmissionCelCompiler(errors);
+        var celCompiler = new AdmissionCelCompiler(errors);
         int index = 0;
         for (ObjectNode webhook : Json.objectsAt(configuration, "webhooks")) {
-            MatchConditions.read(webhook, "webhooks[" + index++ + "]", ENVIRONMENT, expressions);
+            MatchConditions.read(webhook, "webhooks[" + index++ + "]", ENVIRONMENT, celCompiler);
         }
         return errors;
     }
 
     /**
-     * The version of the resource to ask about; null where the write is none of its business.
+     * Returns the resource version to send to the webhook, or null if the write does not match.
      *
-     * @throws ApiException Forbidden where a condition fails and failures count
+     * @throws ApiException Forbidden if a condition fails to evaluate and failures are not ignored
      */
-    @Nullable ServedResource match(AdmissionMatchContext subject) {
-        ServedResource version = matcher.match(subject);
+    @Nullable ServedResource match(AdmissionMatchContext matchContext) {
+        ServedResource version = matcher.match(matchContext);
         if (version == null || conditions.isEmpty()) {
             return version;
         }
         try {
-            var computation = new CelEvaluator(subject.values(version), CONDITIONS_LIMIT);
-            return conditions.hold(computation) ? version : null;
+            var celEvaluator =
+                    new CelEvaluator(matchContext.values(version), MATCH_CONDITIONS_COST_BUDGET);
+            return conditions.allMatch(celEvaluator) ? version : null;
         } catch (CelException e) {
             if (ignoresFailures) {
                 return null;
             }
-            throw subject.request().forbidden(String.valueOf(e.getMessage()));
+            throw matchContext.request().forbidden(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/** Asks webhooks, and does as they say where they cannot be asked. */
+/** Calls admission webhooks and applies their failure policy when a call fails. */
 public final class AdmissionWebhookInvoker {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionWebhookInvoker.class);
@@ -29,15 +29,18 @@ public final class AdmissionWebhookInvoker {
     private final RandomGenerator random;
     private final BooleanSupplier serving;
 
-    private static final int MOST_SILENT = 1000;
-
-    /** Webhooks that were done without since they answered last, by their ids; some may be gone. */
-    private final Set<String> silent = ConcurrentHashMap.newKeySet();
+    private static final int MAX_FAILING = 1000;
 
     /**
-     * @param random for the uids of reviews
-     * @param serving false while the server makes what every cluster has: a webhook that is gone
-     *     must not keep it from starting
+     * The IDs of webhooks that have failed open since their last successful call; some may have
+     * been deleted.
+     */
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param random generates the UIDs of reviews
+     * @param serving false during cluster bootstrap, so that an unavailable webhook cannot prevent
+     *     startup
      */
     public AdmissionWebhookInvoker(
             WebhookEndpointResolver addresses,
@@ -50,46 +53,57 @@ public final class AdmissionWebhookInvoker {
         this.serving = serving;
     }
 
-    /** Whether webhooks are asked yet. */
-    boolean serving() {
+    /** Returns whether bootstrap has finished, so that webhooks are called. */
+    boolean isServing() {
         return serving.getAsBoolean();
     }
 
     /**
-     * What to ask a webhook.
+     * Builds the review request for a webhook.
      *
-     * @param version of the resource that it is asked about
-     * @throws ApiException BadRequest where the write is a dry run, and asking has side effects
+     * @param version the resource version to send
+     * @throws ApiException BadRequest if the write is a dry run and the webhook has side effects
      */
-    AdmissionReviewRequest question(AdmissionWebhook hook, boolean mutating, AdmissionMatchContext subject, ServedResource version) {
-        if (subject.request().dryRun() && !hook.harmless()) {
+    AdmissionReviewRequest buildReview(
+            AdmissionWebhook hook,
+            boolean mutating,
+            AdmissionMatchContext matchContext,
+            ServedResource version) {
+        if (matchContext.request().dryRun() && !hook.supportsDryRun()) {
             throw ApiException.badRequest(
                     "admission webhook \"" + hook.name() + "\" does not support dry run");
         }
-        return AdmissionReviewRequest.of(hook, Uids.next(random), mutating, subject, version);
+        return AdmissionReviewRequest.of(hook, Uids.next(random), mutating, matchContext, version);
     }
 
     /**
-     * The answer; null where there is none and the webhook can be done without.
+     * Returns the response, or null if the call failed and the webhook fails open.
      *
-     * @throws ApiException InternalError where there is none, in upstream's words
+     * @throws ApiException InternalError with upstream's message if the call failed and the webhook
+     *     fails closed
      */
-    @Nullable AdmissionResponse ask(AdmissionReviewRequest question) {
-        AdmissionWebhook hook = question.hook();
+    @Nullable AdmissionResponse call(AdmissionReviewRequest reviewRequest) {
+        AdmissionWebhook hook = reviewRequest.hook();
         try {
-            AdmissionResponse answer = AdmissionResponse.read(post(question), question);
-            silent.remove(hook.id());
-            return answer;
+            AdmissionResponse admissionResponse =
+                    AdmissionResponse.read(post(reviewRequest), reviewRequest);
+            failing.remove(hook.id());
+            return admissionResponse;
         } catch (WebhookCallException e) {
-            if (Thread.currentThread().isInterrupted()) { // clients choose the time of a request
+            if (Thread.currentThread()
+                    .isInterrupted()) { // clients control the request timeout, so it must not make
+                // a webhook fail open
                 throw ApiException.timeout("request did not complete within requested timeout", 0);
             }
             if (hook.ignoresFailures()) {
-                if (silent.size() >= MOST_SILENT) {
-                    silent.clear();
+                if (failing.size() >= MAX_FAILING) {
+                    failing.clear();
                 }
-                if (silent.add(hook.id())) {
-                    LOG.warn("writes pass without webhook {}: {}", hook.name(), e.getMessage());
+                if (failing.add(hook.id())) {
+                    LOG.warn(
+                            "Webhook {} failed, allowing writes without it: {}",
+                            hook.name(),
+                            e.getMessage());
                 }
                 return null;
             }
@@ -101,25 +115,25 @@ public final class AdmissionWebhookInvoker {
     }
 
     /**
-     * Tells the audit log, as upstream does, that a write passed without a webhook.
+     * Adds upstream's failed-open audit annotation.
      *
      * @param kind {@code mutation} or {@code validating}
-     * @param round 1 where webhooks are asked again
-     * @param index among the webhooks of the round
+     * @param round 1 for a reinvocation
+     * @param index the webhook's position in the round
      */
-    static void note(String kind, int round, int index, AdmissionWebhook hook) {
+    static void recordFailedOpen(String kind, int round, int index, AdmissionWebhook hook) {
         AuditAnnotations.add(
                 "failed-open.%s.webhook.admission.k8s.io/round_%d_index_%d"
                         .formatted(kind, round, index),
                 hook.name());
-        AdmissionTrace.creditSilence(hook.name());
+        AdmissionTrace.recordFailedOpen(hook.name());
     }
 
-    private byte[] post(AdmissionReviewRequest question) {
-        AdmissionWebhook hook = question.hook();
+    private byte[] post(AdmissionReviewRequest reviewRequest) {
+        AdmissionWebhook hook = reviewRequest.hook();
         try {
             var endpoint = addresses.find(hook.clientConfig(), hook.timeout());
-            return caller.post(endpoint, question.body(), hook.timeout());
+            return caller.post(endpoint, reviewRequest.body(), hook.timeout());
         } catch (WebhookCallException e) {
             throw new WebhookCallException("failed to call webhook: " + e.getMessage());
         }

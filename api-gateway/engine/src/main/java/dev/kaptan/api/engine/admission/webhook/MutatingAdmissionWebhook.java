@@ -14,8 +14,8 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import java.util.List;
 
 /**
- * Upstream's MutatingAdmissionWebhook: webhooks that match are asked one after the other, each
- * about what the last one made of the object.
+ * Upstream's MutatingAdmissionWebhook: calls the matching webhooks in sequence, each with the
+ * object as mutated by the previous one.
  */
 public final class MutatingAdmissionWebhook implements AdmissionPlugin {
 
@@ -24,11 +24,13 @@ public final class MutatingAdmissionWebhook implements AdmissionPlugin {
     private final AdmissionWebhookInvoker caller;
     private final WebhookConfigurationSource source;
 
-    public MutatingAdmissionWebhook(ResourceRegistry registry, Authorizer authorizer, AdmissionWebhookInvoker caller) {
+    public MutatingAdmissionWebhook(
+            ResourceRegistry registry, Authorizer authorizer, AdmissionWebhookInvoker caller) {
         this.registry = registry;
         this.authorizer = authorizer;
         this.caller = caller;
-        this.source = new WebhookConfigurationSource(registry.current(), "mutatingwebhookconfigurations");
+        this.source =
+                new WebhookConfigurationSource(registry.current(), "mutatingwebhookconfigurations");
     }
 
     @Override
@@ -44,43 +46,52 @@ public final class MutatingAdmissionWebhook implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         List<AdmissionWebhook> hooks = source.hooks(request);
-        if (hooks.isEmpty() || !caller.serving()) {
+        if (hooks.isEmpty() || !caller.isServing()) {
             return;
         }
-        ReinvocationContext rounds = request.reinvocation().memory(ReinvocationContext.class, ReinvocationContext::new);
-        rounds.begin(request);
-        var subject = new AdmissionMatchContext(request, registry.current(), authorizer);
+        ReinvocationContext reinvocationContext =
+                request.reinvocation()
+                        .pluginState(ReinvocationContext.class, ReinvocationContext::new);
+        reinvocationContext.begin(request);
+        var matchContext = new AdmissionMatchContext(request, registry.current(), authorizer);
         for (int index = 0; index < hooks.size(); index++) {
             AdmissionWebhook hook = hooks.get(index);
-            ServedResource version = hook.match(subject);
-            if (version == null || !rounds.includes(hook.id())) {
+            ServedResource version = hook.match(matchContext);
+            if (version == null || !reinvocationContext.shouldInvoke(hook.id())) {
                 continue;
             }
-            AdmissionReviewRequest question = caller.question(hook, true, subject, version);
-            AdmissionResponse answer = WebhookLatencyTracker.of(() -> caller.ask(question));
-            if (answer == null) {
-                int round = request.reinvocation().again() ? 1 : 0;
-                AdmissionWebhookInvoker.note("mutation", round, index, hook);
-            } else if (carryOut(answer, hook, subject, version)) {
-                rounds.changed();
-                subject = new AdmissionMatchContext(request, registry.current(), authorizer);
+            AdmissionReviewRequest reviewRequest =
+                    caller.buildReview(hook, true, matchContext, version);
+            AdmissionResponse admissionResponse =
+                    WebhookLatencyTracker.measure(() -> caller.call(reviewRequest));
+            if (admissionResponse == null) {
+                int round = request.reinvocation().isReinvocation() ? 1 : 0;
+                AdmissionWebhookInvoker.recordFailedOpen("mutation", round, index, hook);
+            } else if (applyResponse(admissionResponse, hook, matchContext, version)) {
+                reinvocationContext.recordMutation();
+                matchContext = new AdmissionMatchContext(request, registry.current(), authorizer);
             }
-            AdmissionTrace.credit(hook.name(), request);
+            AdmissionTrace.attributeTo(hook.name(), request);
             if (hook.reinvocable()) {
-                rounds.asked(hook.id());
+                reinvocationContext.recordInvocation(hook.id());
             }
         }
-        rounds.end();
+        reinvocationContext.end();
     }
 
-    /** Whether the object changed. */
-    private static boolean carryOut(AdmissionResponse answer, AdmissionWebhook hook, AdmissionMatchContext subject, ServedResource version) {
-        answer.report(subject.request());
-        if (answer.refusal() != null) {
-            throw answer.refusal();
+    /** Applies a response and returns whether the object changed. */
+    private static boolean applyResponse(
+            AdmissionResponse admissionResponse,
+            AdmissionWebhook hook,
+            AdmissionMatchContext matchContext,
+            ServedResource version) {
+        admissionResponse.report(matchContext.request());
+        if (admissionResponse.rejection() != null) {
+            throw admissionResponse.rejection();
         }
-        return !answer.patch().isEmpty()
-                && WebhookPatchApplier.apply(answer.patch(), hook, subject, version);
+        return !admissionResponse.patch().isEmpty()
+                && WebhookPatchApplier.apply(
+                        admissionResponse.patch(), hook, matchContext, version);
     }
 
     @Override

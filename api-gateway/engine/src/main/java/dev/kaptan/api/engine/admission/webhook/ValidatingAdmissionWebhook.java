@@ -20,8 +20,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
 /**
- * Upstream's ValidatingAdmissionWebhook: all webhooks that match are asked at the same time, and
- * any of them may refuse the write.
+ * Upstream's ValidatingAdmissionWebhook: calls all matching webhooks concurrently. Any of them may
+ * reject the write.
  */
 public final class ValidatingAdmissionWebhook implements AdmissionPlugin {
 
@@ -30,11 +30,14 @@ public final class ValidatingAdmissionWebhook implements AdmissionPlugin {
     private final AdmissionWebhookInvoker caller;
     private final WebhookConfigurationSource source;
 
-    public ValidatingAdmissionWebhook(ResourceRegistry registry, Authorizer authorizer, AdmissionWebhookInvoker caller) {
+    public ValidatingAdmissionWebhook(
+            ResourceRegistry registry, Authorizer authorizer, AdmissionWebhookInvoker caller) {
         this.registry = registry;
         this.authorizer = authorizer;
         this.caller = caller;
-        this.source = new WebhookConfigurationSource(registry.current(), "validatingwebhookconfigurations");
+        this.source =
+                new WebhookConfigurationSource(
+                        registry.current(), "validatingwebhookconfigurations");
     }
 
     @Override
@@ -51,55 +54,58 @@ public final class ValidatingAdmissionWebhook implements AdmissionPlugin {
     public void validate(AdmissionRequest request) {
         source.check(request);
         List<AdmissionWebhook> hooks = source.hooks(request);
-        if (hooks.isEmpty() || !caller.serving()) {
+        if (hooks.isEmpty() || !caller.isServing()) {
             return;
         }
-        var subject = new AdmissionMatchContext(request, registry.current(), authorizer);
-        var questions = new ArrayList<AdmissionReviewRequest>();
+        var matchContext = new AdmissionMatchContext(request, registry.current(), authorizer);
+        var reviewRequests = new ArrayList<AdmissionReviewRequest>();
         for (AdmissionWebhook hook : hooks) {
-            ServedResource version = hook.match(subject);
+            ServedResource version = hook.match(matchContext);
             if (version != null) {
-                questions.add(caller.question(hook, false, subject, version));
+                reviewRequests.add(caller.buildReview(hook, false, matchContext, version));
             }
         }
-        List<@Nullable AdmissionResponse> answers = WebhookLatencyTracker.of(() -> answers(questions));
-        for (int index = 0; index < answers.size(); index++) {
-            AdmissionResponse answer = answers.get(index);
-            if (answer == null) {
-                AdmissionWebhookInvoker.note("validating", 0, index, questions.get(index).hook());
+        List<@Nullable AdmissionResponse> responses =
+                WebhookLatencyTracker.measure(() -> callAll(reviewRequests));
+        for (int index = 0; index < responses.size(); index++) {
+            AdmissionResponse admissionResponse = responses.get(index);
+            if (admissionResponse == null) {
+                AdmissionWebhookInvoker.recordFailedOpen(
+                        "validating", 0, index, reviewRequests.get(index).hook());
                 continue;
             }
-            answer.report(request);
-            AdmissionTrace.credit(questions.get(index).hook().name(), request);
-            if (answer.refusal() != null) {
-                throw answer.refusal();
+            admissionResponse.report(request);
+            AdmissionTrace.attributeTo(reviewRequests.get(index).hook().name(), request);
+            if (admissionResponse.rejection() != null) {
+                throw admissionResponse.rejection();
             }
         }
     }
 
-    /** One for each question; null where there is none and the webhook can be done without. */
-    private List<@Nullable AdmissionResponse> answers(List<AdmissionReviewRequest> questions) {
-        var answers = new ArrayList<@Nullable AdmissionResponse>();
-        if (questions.size() < 2) {
-            questions.forEach(question -> answers.add(caller.ask(question)));
-            return answers;
+    /** Returns one response per request; null for a webhook that failed open. */
+    private List<@Nullable AdmissionResponse> callAll(List<AdmissionReviewRequest> reviewRequests) {
+        var responses = new ArrayList<@Nullable AdmissionResponse>();
+        if (reviewRequests.size() < 2) {
+            reviewRequests.forEach(reviewRequest -> responses.add(caller.call(reviewRequest)));
+            return responses;
         }
         try (var threads = BlockingIoThreads.perTask("webhook")) {
-            List<Future<@Nullable AdmissionResponse>> asked =
-                    questions.stream()
-                            .map(question -> threads.submit(() -> caller.ask(question)))
+            List<Future<@Nullable AdmissionResponse>> requested =
+                    reviewRequests.stream()
+                            .map(reviewRequest -> threads.submit(() -> caller.call(reviewRequest)))
                             .toList();
-            asked.forEach(each -> answers.add(result(each)));
-            return answers;
+            requested.forEach(each -> responses.add(result(each)));
+            return responses;
         }
     }
 
-    private static @Nullable AdmissionResponse result(Future<@Nullable AdmissionResponse> asked) {
+    private static @Nullable AdmissionResponse result(
+            Future<@Nullable AdmissionResponse> requested) {
         try {
-            return asked.get();
+            return requested.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof ApiException refusal
-                    ? refusal
+            throw e.getCause() instanceof ApiException rejection
+                    ? rejection
                     : new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The webhooks of one kind of configuration, by the configurations' names. They are taken from the
- * watch cache: a new one is asked a moment after it was created.
+ * Provides the webhooks of one configuration kind, ordered by configuration name. They are read
+ * from the watch cache, so a new webhook takes effect shortly after its creation.
  */
 final class WebhookConfigurationSource {
 
     private static final String GROUP = "admissionregistration.k8s.io";
 
-    /** What no webhook is asked about. */
+    /** The resources for which webhooks are never called. */
     private static final Set<String> EXEMPT =
             Set.of(
                     "mutatingwebhookconfigurations",
@@ -35,13 +35,14 @@ final class WebhookConfigurationSource {
                     "validatingadmissionpolicybindings");
 
     private final ServedResource configurations;
-    private final CompilationCache<List<AdmissionWebhook>> memory = new CompilationCache<>(AdmissionWebhook::all);
+    private final CompilationCache<List<AdmissionWebhook>> compilationCache =
+            new CompilationCache<>(AdmissionWebhook::all);
 
     WebhookConfigurationSource(ServedResources resources, String plural) {
         this.configurations = resources.require(GROUP, "v1", plural);
     }
 
-    /** All webhooks that could be about a write. */
+    /** Returns all webhooks that could match a write. */
     List<AdmissionWebhook> hooks(AdmissionRequest request) {
         var kind = request.resource().kind();
         if (kind.group().equals(GROUP) && EXEMPT.contains(kind.plural())) {
@@ -49,22 +50,22 @@ final class WebhookConfigurationSource {
         }
         List<CachedObject> all =
                 configurations.cache().withOwnWrites().all(configurations.prefix(""));
-        memory.keep(all);
+        compilationCache.retainOnly(all);
         return all.isEmpty()
                 ? List.of()
-                : all.stream().flatMap(each -> memory.get(each).stream()).toList();
+                : all.stream().flatMap(each -> compilationCache.get(each).stream()).toList();
     }
 
     /**
-     * Refuses configurations whose conditions mean nothing.
+     * Validates a configuration's match conditions.
      *
-     * @throws ApiException Invalid
+     * @throws ApiException Invalid if one does not compile
      */
     void check(AdmissionRequest request) {
         ObjectNode configuration = request.object();
         if (configuration == null
                 || !request.resource().kind().equals(configurations.kind())
-                || isOld(configuration.path("webhooks"), request.old())) {
+                || isUnchanged(configuration.path("webhooks"), request.old())) {
             return;
         }
         FieldErrors errors = AdmissionWebhook.checkConditions(configuration);
@@ -74,7 +75,7 @@ final class WebhookConfigurationSource {
         }
     }
 
-    private static boolean isOld(JsonNode webhooks, @Nullable ObjectNode old) {
+    private static boolean isUnchanged(JsonNode webhooks, @Nullable ObjectNode old) {
         return old != null && old.path("webhooks").equals(webhooks);
     }
 }

@@ -14,20 +14,24 @@ import dev.kaptan.api.model.status.ApiException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Changes the object of a write as a webhook says. */
+/** Applies a webhook's JSON Patch to the object under admission. */
 final class WebhookPatchApplier {
 
     private WebhookPatchApplier() {}
 
     /**
-     * @param version of the resource that the patch is for
-     * @return whether it changed anything
-     * @throws ApiException InternalError where the patch cannot be applied, or its result is no
-     *     object of the kind
+     * @param version the resource version that the patch refers to
+     * @return whether the object changed
+     * @throws ApiException InternalError if the patch cannot be applied or the result is not a
+     *     valid object of the kind
      */
-    static boolean apply(JsonNode patch, AdmissionWebhook hook, AdmissionMatchContext subject, ServedResource version) {
-        AdmissionRequest request = subject.request();
-        ObjectNode before = subject.object(version);
+    static boolean apply(
+            JsonNode patch,
+            AdmissionWebhook hook,
+            AdmissionMatchContext matchContext,
+            ServedResource version) {
+        AdmissionRequest request = matchContext.request();
+        ObjectNode before = matchContext.object(version);
         if (before == null || request.object() == null) {
             throw ApiException.internalError(
                     new IllegalStateException(
@@ -38,10 +42,10 @@ final class WebhookPatchApplier {
             return change(request.object(), patch);
         }
         return MutationApplier.replace(
-                patched(before, patch, subject.kind(version)), subject, version);
+                patched(before, patch, matchContext.kind(version)), matchContext, version);
     }
 
-    /** The options of a connection are no object of the resource. */
+    /** Patches connect options, which are not an object of the resource. */
     private static boolean change(ObjectNode options, JsonNode patch) {
         ObjectNode changed = patched(options, patch);
         boolean differs = !changed.equals(options);
@@ -61,10 +65,10 @@ final class WebhookPatchApplier {
 
     private static ObjectNode patched(ObjectNode before, JsonNode patch) {
         try {
-            if (JsonPatch.applyOfWebhook(before, patch) instanceof ObjectNode result) {
+            if (JsonPatch.applyWebhookPatch(before, patch) instanceof ObjectNode result) {
                 return result;
             }
-            throw new IllegalStateException("the patch leaves no object");
+            throw new IllegalStateException("the patch result is not an object");
         } catch (ApiException | IllegalStateException e) {
             throw ApiException.internalError(e);
         }

@@ -1,7 +1,7 @@
 /**
- * Admission webhooks: asks servers of users about writes, which they may refuse or change ({@code
- * MutatingWebhookConfiguration}, {@code ValidatingWebhookConfiguration}). It never asks about the
- * configurations themselves: a bad webhook could not be removed any more.
+ * Admission webhooks, which may reject or mutate writes ({@code MutatingWebhookConfiguration},
+ * {@code ValidatingWebhookConfiguration}). They are never called for the configurations themselves,
+ * so that a broken webhook can always be removed.
  */
 @NullMarked
 package dev.kaptan.api.engine.admission.webhook;

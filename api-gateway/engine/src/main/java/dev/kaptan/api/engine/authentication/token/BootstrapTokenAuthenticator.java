@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 /**
  * Verifies <a
  * href="https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/">bootstrap
- * tokens</a> by the Secrets of {@code kube-system} that hold them.
+ * tokens</a> against their Secrets in {@code kube-system}.
  */
 public final class BootstrapTokenAuthenticator implements TokenAuthenticator {
 
@@ -49,11 +49,11 @@ public final class BootstrapTokenAuthenticator implements TokenAuthenticator {
             return null;
         }
         String key = secrets.key("kube-system", BootstrapToken.SECRET_PREFIX + token.id());
-        StoredObject stored = secrets.accepted(key, known -> refusal(known, token).isEmpty());
+        StoredObject stored = secrets.readCachedIf(key, known -> rejection(known, token).isEmpty());
         ObjectNode secret = stored == null ? Json.object() : stored.object();
-        String refusal = refusal(secret, token);
-        if (!refusal.isEmpty()) {
-            throw new InvalidTokenException(refusal);
+        String rejection = rejection(secret, token);
+        if (!rejection.isEmpty()) {
+            throw new InvalidTokenException(rejection);
         }
         var groups = new TreeSet<>(List.of(BootstrapToken.GROUP));
         groups.addAll(extraGroups(secret));
@@ -61,9 +61,9 @@ public final class BootstrapTokenAuthenticator implements TokenAuthenticator {
         return new Identity(user, audiences);
     }
 
-    /** Why a Secret does not let a token in; empty where it does. */
-    private String refusal(ObjectNode secret, BootstrapToken token) {
-        if (!holds(secret, token)) {
+    /** Returns why the Secret does not authenticate the token, or an empty string if it does. */
+    private String rejection(ObjectNode secret, BootstrapToken token) {
+        if (!containsToken(secret, token)) {
             return "unknown bootstrap token";
         }
         String named = "bootstrap token " + token.id();
@@ -80,14 +80,14 @@ public final class BootstrapTokenAuthenticator implements TokenAuthenticator {
                 .orElse("");
     }
 
-    private static boolean holds(ObjectNode secret, BootstrapToken token) {
-        return !MetadataFields.deleting(secret)
+    private static boolean containsToken(ObjectNode secret, BootstrapToken token) {
+        return !MetadataFields.isDeleting(secret)
                 && Json.text(secret, "type").equals(BootstrapToken.SECRET_TYPE)
                 && token.matches(data(secret, "token-secret"))
                 && data(secret, "token-id").equals(token.id());
     }
 
-    /** A time that cannot be read counts as past. */
+    /** An unparsable expiration counts as expired. */
     private boolean hasExpired(ObjectNode secret) {
         String expiration = data(secret, "expiration");
         if (expiration.isEmpty()) {

@@ -9,7 +9,10 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
-/** OpenID Connect discovery of the issuer, with which others verify service accounts' tokens. */
+/**
+ * Serves the issuer's OpenID Connect discovery documents, which third parties use to verify
+ * ServiceAccount tokens.
+ */
 public final class OidcDiscoveryHandler {
 
     private static final String CONFIGURATION = "/.well-known/openid-configuration";
@@ -23,7 +26,7 @@ public final class OidcDiscoveryHandler {
         this.issuer = issuer;
     }
 
-    public static boolean answers(String path) {
+    public static boolean handles(String path) {
         return path.equals(CONFIGURATION) || path.equals(KEYS);
     }
 

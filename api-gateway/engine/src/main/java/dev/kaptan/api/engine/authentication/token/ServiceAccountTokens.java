@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine.authentication.token;
 
+import com.nimbusds.jwt.SignedJWT;
+
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authentication.token.TokenClaims.BoundObjectRef;
@@ -8,8 +10,6 @@ import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.service.Sha256;
-import com.nimbusds.jwt.SignedJWT;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +25,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** Signs tokens and verifies them, with everything that they are bound to. */
+/** Signs ServiceAccount tokens and verifies them, including the objects that they are bound to. */
 public final class ServiceAccountTokens implements TokenAuthenticator {
 
-    /** How long a token outlives the end of its Pod's grace period, as upstream allows. */
+    /** How long a token stays valid after its Pod's grace period ends, as upstream. */
     private static final Duration LEEWAY = Duration.ofSeconds(60);
 
-    private static final int REMEMBERED = 1_000;
+    private static final int CACHE_SIZE = 1_000;
 
     private static final String EXTRA = "authentication.kubernetes.io/";
 
@@ -40,17 +40,20 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
     private final String issuer;
     private final Clock clock;
 
-    /** By the token's hash: verifying a signature costs more than many a request. */
+    /**
+     * Verified claims by token hash, because a signature check costs more than many requests do.
+     */
     private final Map<String, TokenClaims> verified = new ConcurrentHashMap<>();
 
-    public ServiceAccountTokens(ServedResources resources, TokenKeys keys, String issuer, Clock clock) {
+    public ServiceAccountTokens(
+            ServedResources resources, TokenKeys keys, String issuer, Clock clock) {
         this.resources = resources;
         this.keys = keys;
         this.issuer = issuer;
         this.clock = clock;
     }
 
-    /** The {@code iss} claim, and the audience where none is asked for. */
+    /** Returns the {@code iss} claim, which is also the default audience. */
     public String issuer() {
         return issuer;
     }
@@ -65,9 +68,10 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
         if (claims == null) {
             return null;
         }
-        requireInTime(claims);
-        List<String> meant = meant(claims, audiences.isEmpty() ? List.of(issuer) : audiences);
-        requireLiving(claims);
+        requireValidPeriod(claims);
+        List<String> meant =
+                matchingAudiences(claims, audiences.isEmpty() ? List.of(issuer) : audiences);
+        requireBoundObjectsExist(claims);
         return new Identity(user(claims), meant);
     }
 
@@ -79,7 +83,7 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
         }
         TokenClaims claims = verified(token);
         if (claims != null) {
-            if (verified.size() >= REMEMBERED) {
+            if (verified.size() >= CACHE_SIZE) {
                 verified.clear();
             }
             verified.put(hash, claims);
@@ -93,7 +97,7 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
             if (jwt == null || !issuer.equals(jwt.getJWTClaimsSet().getIssuer())) {
                 return null;
             }
-            if (!keys.signed(jwt)) {
+            if (!keys.hasValidSignature(jwt)) {
                 throw new InvalidTokenException("invalid signature");
             }
             return TokenClaims.of(jwt.getJWTClaimsSet());
@@ -102,7 +106,7 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
         }
     }
 
-    private void requireInTime(TokenClaims claims) {
+    private void requireValidPeriod(TokenClaims claims) {
         Instant now = clock.instant();
         if (!claims.expiresAt().isAfter(now)) {
             throw new InvalidTokenException("service account token has expired");
@@ -112,17 +116,17 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
         }
     }
 
-    private static List<String> meant(TokenClaims claims, List<String> wanted) {
-        List<String> meant = wanted.stream().filter(claims.audiences()::contains).toList();
+    private static List<String> matchingAudiences(TokenClaims claims, List<String> desired) {
+        List<String> meant = desired.stream().filter(claims.audiences()::contains).toList();
         if (meant.isEmpty()) {
             throw new InvalidTokenException(
                     "token audiences %s is invalid for the target audiences %s"
-                            .formatted(claims.audiences(), wanted));
+                            .formatted(claims.audiences(), desired));
         }
         return meant;
     }
 
-    private void requireLiving(TokenClaims claims) {
+    private void requireBoundObjectsExist(TokenClaims claims) {
         String namespace = claims.namespace();
         require("serviceaccounts", namespace, claims.serviceAccount());
         if (claims.secret() != null) {
@@ -135,20 +139,21 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
         }
     }
 
-    private void require(String plural, String namespace, BoundObjectRef reference) {
+    private void require(String plural, String namespace, BoundObjectRef objectRef) {
         ServedResource resource = resources.require("", "v1", plural);
-        Predicate<ObjectNode> meant = object -> MetadataFields.uid(object).equals(reference.uid());
-        StoredObject stored = resource.accepted(resource.key(namespace, reference.name()), meant);
+        Predicate<ObjectNode> meant = object -> MetadataFields.uid(object).equals(objectRef.uid());
+        StoredObject stored =
+                resource.readCachedIf(resource.key(namespace, objectRef.name()), meant);
         if (stored == null || !meant.test(stored.object())) {
             throw new InvalidTokenException(
                     "%s \"%s\" that the token is bound to is gone"
-                            .formatted(plural, reference.name()));
+                            .formatted(plural, objectRef.name()));
         }
         Instant deletion = MetadataFields.time(stored.object(), "deletionTimestamp");
         if (deletion != null && clock.instant().isAfter(deletion.plus(LEEWAY))) {
             throw new InvalidTokenException(
                     "%s \"%s\" that the token is bound to has been deleted"
-                            .formatted(plural, reference.name()));
+                            .formatted(plural, objectRef.name()));
         }
     }
 
@@ -168,10 +173,10 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
     }
 
     private static void putIfKnown(
-            Map<String, List<String>> extra, String kind, @Nullable BoundObjectRef reference) {
-        if (reference != null) {
-            extra.put(EXTRA + kind + "-name", List.of(reference.name()));
-            extra.put(EXTRA + kind + "-uid", List.of(reference.uid()));
+            Map<String, List<String>> extra, String kind, @Nullable BoundObjectRef objectRef) {
+        if (objectRef != null) {
+            extra.put(EXTRA + kind + "-name", List.of(objectRef.name()));
+            extra.put(EXTRA + kind + "-uid", List.of(objectRef.uid()));
         }
     }
 }

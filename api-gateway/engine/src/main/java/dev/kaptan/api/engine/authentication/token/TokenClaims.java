@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a token of a service account says (KEP-1205, KEP-4193).
+ * The claims of a ServiceAccount token (KEP-1205, KEP-4193).
  *
- * @param pod the Pod that the token dies with, null if there is none
- * @param secret the Secret that the token dies with, null if there is none
- * @param node the Pod's node, or the Node that the token dies with where there is no Pod
+ * @param pod the Pod that the token is bound to, or null
+ * @param secret the Secret that the token is bound to, or null
+ * @param node the Pod's node, or the Node that the token is bound to if there is no Pod
  */
 public record TokenClaims(
         String id,
@@ -31,7 +31,7 @@ public record TokenClaims(
 
     private static final String PRIVATE_CLAIM = "kubernetes.io";
 
-    /** An object by name and uid. */
+    /** A reference to an object by name and UID. */
     public record BoundObjectRef(String name, String uid) {
 
         Map<String, Object> toMap() {
@@ -40,7 +40,8 @@ public record TokenClaims(
 
         static @Nullable BoundObjectRef of(@Nullable Object claim) {
             return claim instanceof Map<?, ?> map
-                    ? new BoundObjectRef(String.valueOf(map.get("name")), String.valueOf(map.get("uid")))
+                    ? new BoundObjectRef(
+                            String.valueOf(map.get("name")), String.valueOf(map.get("uid")))
                     : null;
         }
     }
@@ -69,13 +70,13 @@ public record TokenClaims(
     }
 
     private static void putIfKnown(
-            Map<String, Object> claims, String name, @Nullable BoundObjectRef reference) {
-        if (reference != null) {
-            claims.put(name, reference.toMap());
+            Map<String, Object> claims, String name, @Nullable BoundObjectRef objectRef) {
+        if (objectRef != null) {
+            claims.put(name, objectRef.toMap());
         }
     }
 
-    /** Null where the claims are not those of a service account's token. */
+    /** Returns null if the claims are not those of a ServiceAccount token. */
     static @Nullable TokenClaims of(JWTClaimsSet jwt) {
         if (!(jwt.getClaim(PRIVATE_CLAIM) instanceof Map<?, ?> kubernetes)
                 || !(kubernetes.get("namespace") instanceof String namespace)

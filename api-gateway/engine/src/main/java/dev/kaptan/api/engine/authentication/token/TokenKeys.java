@@ -1,6 +1,5 @@
 package dev.kaptan.api.engine.authentication.token;
 
-import dev.kaptan.service.Sha256;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -18,6 +17,7 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 
+import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,10 @@ import java.text.ParseException;
 import java.util.Base64;
 import java.util.Map;
 
-/** One pair of keys; its type alone decides the algorithm, never the token's header. */
+/**
+ * The key pair that signs and verifies tokens. The key type determines the algorithm, never the
+ * token's header.
+ */
 public final class TokenKeys {
 
     private final JWSHeader header;
@@ -39,7 +42,7 @@ public final class TokenKeys {
     private final JWK jwk;
 
     /**
-     * @throws IllegalArgumentException where the keys are neither EC P-256 nor RSA
+     * @throws IllegalArgumentException if the keys are neither EC P-256 nor RSA
      */
     public TokenKeys(PrivateKey signing, PublicKey verification) {
         String id = keyId(verification);
@@ -90,7 +93,7 @@ public final class TokenKeys {
         return jwt.serialize();
     }
 
-    /** The claims of a token, null where it is no JWT. */
+    /** Parses a token; returns null if it is not a JWT. */
     static @Nullable SignedJWT parse(String token) {
         try {
             return SignedJWT.parse(token);
@@ -99,7 +102,7 @@ public final class TokenKeys {
         }
     }
 
-    boolean signed(SignedJWT jwt) {
+    boolean hasValidSignature(SignedJWT jwt) {
         try {
             return jwt.getHeader().getAlgorithm().equals(header.getAlgorithm())
                     && jwt.verify(verifier);
@@ -108,7 +111,7 @@ public final class TokenKeys {
         }
     }
 
-    /** The public half, for {@code /openid/v1/jwks}. */
+    /** Returns the public key, for {@code /openid/v1/jwks}. */
     public Map<String, Object> toJwk() {
         return jwk.toPublicJWK().toJSONObject();
     }

@@ -1,4 +1,4 @@
-/** Signs and verifies tokens of service accounts; never decides who may request one. */
+/** Signs and verifies ServiceAccount tokens. Who may request one is decided elsewhere. */
 @NullMarked
 package dev.kaptan.api.engine.authentication.token;
 

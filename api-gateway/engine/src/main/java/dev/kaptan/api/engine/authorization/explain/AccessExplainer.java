@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine.authorization.explain;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.authorization.Authorizer.Decision;
@@ -18,8 +20,6 @@ import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.status.ApiException;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +29,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Answers {@link #PATH}. Users who may use the path may ask about themselves. Questions about
- * others need the right to create SubjectAccessReviews. Roles that would help are named to users
- * who may list roles.
+ * Serves {@link #PATH}. Users with access to the path may query their own access. Queries about
+ * other users require permission to create SubjectAccessReviews. Candidate roles are shown only to
+ * users who may list roles.
  *
- * <p>A POST also tells what admission makes of a write, which needs a rehearsal in the other user's
- * name and therefore the right to impersonate that user.
+ * <p>A POST also explains admission. That runs a dry run as the other user, and therefore requires
+ * permission to impersonate them.
  */
 public final class AccessExplainer {
 
@@ -43,8 +43,8 @@ public final class AccessExplainer {
      */
     public static final String PATH = "/kaptan/why";
 
-    /** Roles for the parts of a cluster, which are nothing for people. */
-    private static final String OF_SERVERS = "system:";
+    /** The prefix of roles meant for cluster components, not for people. */
+    private static final String SYSTEM_ROLE_PREFIX = "system:";
 
     private static final RequestInfo REVIEW =
             new RequestInfo(
@@ -58,8 +58,8 @@ public final class AccessExplainer {
                     "",
                     "");
 
-    private static final int MOST_CLOSE = 5;
-    private static final int MOST_OFFERS = 3;
+    private static final int MAX_NEAR_MISSES = 5;
+    private static final int MAX_CANDIDATE_ROLES = 3;
 
     private final Authorizer authorizer;
     private final RbacAuthorizer roles;
@@ -67,8 +67,7 @@ public final class AccessExplainer {
     private final AdmissionExplainer admission;
 
     /**
-     * @param requests answers those about resources as it does for clients, without asking whether
-     *     the user may
+     * @param requests serves resource requests as for clients, but without authorization
      */
     public AccessExplainer(
             Authorizer authorizer,
@@ -82,39 +81,39 @@ public final class AccessExplainer {
     }
 
     /**
-     * @throws ApiException BadRequest for questions that mean nothing, Forbidden for those about
-     *     others
+     * @throws ApiException BadRequest for an invalid query, Forbidden for an unauthorized query
+     *     about another user
      */
     public ApiResponse serve(ApiRequest request) {
         Kinds kinds = registry.current().kinds();
-        boolean rehearses = request.method().equals("POST");
-        SubmittedManifest manifest = rehearses ? SubmittedManifest.of(request, kinds) : null;
-        ApiRequest asked = manifest == null ? request : manifest.completed(request);
-        var question = AccessQuery.of(asked, kinds);
-        if (!question.user().equals(request.user())) {
-            requireRights(request, question.user(), rehearses);
+        boolean dryRun = request.method().equals("POST");
+        SubmittedManifest manifest = dryRun ? SubmittedManifest.of(request, kinds) : null;
+        ApiRequest requested = manifest == null ? request : manifest.completed(request);
+        var query = AccessQuery.of(requested, kinds);
+        if (!query.user().equals(request.user())) {
+            requirePermissions(request, query.user(), dryRun);
         }
-        AccessExplanation explanation = explain(question, request.user());
+        AccessExplanation explanation = explain(query, request.user());
         AdmissionQuery write =
-                rehearses && explanation.allowed()
-                        ? AdmissionQuery.of(question, asked.query().first("name"), manifest)
+                dryRun && explanation.allowed()
+                        ? AdmissionQuery.of(query, requested.query().first("name"), manifest)
                         : null;
-        return answer(
+        return respond(
                 explanation,
                 write == null ? null : admission.explain(write, request.user()),
                 request.query().first("output").equals("json"));
     }
 
-    private void requireRights(ApiRequest request, User other, boolean rehearses) {
+    private void requirePermissions(ApiRequest request, User other, boolean dryRun) {
         var permissions = new PermissionChecker(authorizer);
         permissions.require(request.user(), REVIEW);
-        if (rehearses) {
+        if (dryRun) {
             ImpersonationPermissions.of(other, request.query().all("group"))
                     .forEach(needed -> permissions.require(request.user(), needed));
         }
     }
 
-    private static ApiResponse answer(
+    private static ApiResponse respond(
             AccessExplanation explanation, @Nullable AdmissionOutcome outcome, boolean json) {
         byte[] body =
                 json
@@ -131,7 +130,7 @@ public final class AccessExplainer {
     /**
      * @param namespace of the roles; empty for ClusterRoles
      */
-    private boolean seesRoles(User user, String namespace) {
+    private boolean mayListRoles(User user, String namespace) {
         String plural = namespace.isEmpty() ? "clusterroles" : "roles";
         var listing =
                 new RequestInfo(
@@ -147,40 +146,43 @@ public final class AccessExplainer {
         return authorizer.authorize(user, listing) instanceof Decision.Allowed;
     }
 
-    private List<CandidateRole> offers(RequestInfo request, User asker) {
-        boolean everywhere = seesRoles(asker, "");
-        boolean here = !request.namespace().isEmpty() && seesRoles(asker, request.namespace());
+    private List<CandidateRole> candidateRoles(RequestInfo request, User requester) {
+        boolean everywhere = mayListRoles(requester, "");
+        boolean here =
+                !request.namespace().isEmpty() && mayListRoles(requester, request.namespace());
         return roles.rolesAllowing(request).stream()
                 .filter(role -> role.namespace().isEmpty() ? everywhere : here)
-                .filter(role -> !role.name().startsWith(OF_SERVERS))
-                .limit(MOST_OFFERS)
+                .filter(role -> !role.name().startsWith(SYSTEM_ROLE_PREFIX))
+                .limit(MAX_CANDIDATE_ROLES)
                 .toList();
     }
 
-    private AccessExplanation explain(AccessQuery question, User asker) {
-        RequestInfo request = question.request();
-        Decision decision = authorizer.authorize(question.user(), request);
+    private AccessExplanation explain(AccessQuery query, User requester) {
+        RequestInfo request = query.request();
+        Decision decision = authorizer.authorize(query.user(), request);
         var allowing = new ArrayList<AccessExplanation.RoleMatch>();
         var close = new ArrayList<AccessExplanation.RoleMatch>();
-        for (GrantedRole role : roles.rolesOf(question.user())) {
+        for (GrantedRole role : roles.rolesOf(query.user())) {
             PolicyRule rule = allowing(role, request);
             String objection =
-                    role.exists() ? RoleNearMiss.objection(role, request) : "it is not there";
+                    role.exists()
+                            ? RoleNearMiss.mismatch(role, request)
+                            : "the role does not exist";
             if (rule != null) {
                 allowing.add(new AccessExplanation.RoleMatch(role, rule, ""));
-            } else if (!objection.isEmpty() && close.size() < MOST_CLOSE) {
+            } else if (!objection.isEmpty() && close.size() < MAX_NEAR_MISSES) {
                 close.add(new AccessExplanation.RoleMatch(role, null, objection));
             }
         }
         boolean allowed = decision instanceof Decision.Allowed;
         return new AccessExplanation(
-                question,
+                query,
                 allowed,
                 decision instanceof Decision.Denied,
                 decision.reason(),
                 allowing,
                 allowed ? List.of() : close,
-                allowed ? List.of() : offers(request, asker));
+                allowed ? List.of() : candidateRoles(request, requester));
     }
 
     private static @Nullable PolicyRule allowing(GrantedRole role, RequestInfo request) {

@@ -15,72 +15,78 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The answer to a question.
+ * The explanation of an authorization decision.
  *
- * @param denied whether an authorizer denies it, so that later ones are not asked
- * @param reason of the authorizer that decided; may be empty
- * @param allowing the roles that allow it
- * @param close those that almost do; none where it is allowed
- * @param offers roles that would allow it if they were bound
+ * @param denied whether an authorizer denies the request, so that later ones are not called
+ * @param reason the deciding authorizer's reason; may be empty
+ * @param allowing the roles that allow the request
+ * @param nearMisses the roles that almost allow it; empty if it is allowed
+ * @param candidateRoles the roles that would allow it if they were bound
  */
 record AccessExplanation(
-        AccessQuery question,
+        AccessQuery query,
         boolean allowed,
         boolean denied,
         String reason,
         List<RoleMatch> allowing,
-        List<RoleMatch> close,
-        List<CandidateRole> offers) {
+        List<RoleMatch> nearMisses,
+        List<CandidateRole> candidateRoles) {
 
     /**
-     * @param rule that allows it; null where none does
-     * @param objection what keeps the role from allowing it; empty where it does
+     * A role that allows or almost allows the request.
+     *
+     * @param rule the rule that allows it, or null
+     * @param mismatch why the role does not allow it; empty if it does
      */
-    record RoleMatch(GrantedRole role, @Nullable PolicyRule rule, String objection) {}
+    record RoleMatch(GrantedRole role, @Nullable PolicyRule rule, String mismatch) {}
 
     AccessExplanation {
         allowing = List.copyOf(allowing);
-        close = List.copyOf(close);
-        offers = List.copyOf(offers);
-    }
-
-    /** Whether the user may do everything, whatever roles say. */
-    boolean ofMaster() {
-        return question.user().groups().contains(User.MASTERS_GROUP);
+        nearMisses = List.copyOf(nearMisses);
+        candidateRoles = List.copyOf(candidateRoles);
     }
 
     /**
-     * @param outcome null where admission was not asked
+     * Returns whether the user is in {@code system:masters} and may do everything regardless of
+     * roles.
+     */
+    boolean isMaster() {
+        return query.user().groups().contains(User.MASTERS_GROUP);
+    }
+
+    /**
+     * @param outcome null if admission was not run
      */
     ObjectNode json(@Nullable AdmissionOutcome outcome) {
         ObjectNode json = Json.object().put("allowed", allowed);
         json.put("denied", denied).put("reason", reason);
-        json.put("user", question.user().name());
-        question.user().groups().forEach(json.putArray("groups")::add);
-        RequestInfo request = question.request();
-        ObjectNode asked = json.putObject("request").put("verb", request.verb());
+        json.put("user", query.user().name());
+        query.user().groups().forEach(json.putArray("groups")::add);
+        RequestInfo request = query.request();
+        ObjectNode requested = json.putObject("request").put("verb", request.verb());
         if (request.resourceRequest()) {
-            asked.put("group", request.apiGroup())
+            requested
+                    .put("group", request.apiGroup())
                     .put("resource", request.resource())
                     .put("subresource", request.subresource())
                     .put("namespace", request.namespace())
                     .put("name", request.name());
         } else {
-            asked.put("path", request.path());
+            requested.put("path", request.path());
         }
         sources(json.putArray("allowedBy"), allowing);
-        sources(json.putArray("almostAllowedBy"), close);
+        sources(json.putArray("almostAllowedBy"), nearMisses);
         ArrayNode grants = json.putArray("wouldAllow");
         if (!allowed) {
-            var commands = new GrantCommands(question);
-            offers.forEach(role ->
+            var commands = new GrantCommands(query);
+            candidateRoles.forEach(role ->
                     grants.addObject()
                             .put("role", role.name())
                             .put("roleNamespace", role.namespace())
                             .putArray("commands")
                             .add(commands.of(role)));
             ArrayNode exactly = grants.addObject().putArray("commands");
-            commands.exactly().forEach(exactly::add);
+            commands.leastPrivilegeCommands().forEach(exactly::add);
         }
         if (outcome != null) {
             json.set("admission", outcome.json());
@@ -89,8 +95,8 @@ record AccessExplanation(
     }
 
     private static void sources(ArrayNode array, List<RoleMatch> sources) {
-        for (RoleMatch source : sources) {
-            GrantedRole role = source.role();
+        for (RoleMatch roleMatch : sources) {
+            GrantedRole role = roleMatch.role();
             ObjectNode json =
                     array.addObject()
                             .put("binding", role.binding())
@@ -98,10 +104,10 @@ record AccessExplanation(
                             .put("subject", role.subject())
                             .put("roleKind", role.roleKind())
                             .put("role", role.role());
-            if (source.rule() != null) {
-                rule(json.putObject("rule"), source.rule());
+            if (roleMatch.rule() != null) {
+                rule(json.putObject("rule"), roleMatch.rule());
             } else {
-                json.put("objection", source.objection());
+                json.put("objection", roleMatch.mismatch());
             }
         }
     }

@@ -16,9 +16,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What somebody wants to know.
+ * A query about whether a user may perform a request.
  *
- * @param kind of the resource; null for paths and for resources that are not served
+ * @param kind the resource's kind; null for non-resource paths and resources that are not served
  */
 record AccessQuery(User user, RequestInfo request, @Nullable Kind kind) {
 
@@ -26,26 +26,26 @@ record AccessQuery(User user, RequestInfo request, @Nullable Kind kind) {
 
     /**
      * Reads the parameters {@code user}, {@code group}, {@code verb}, {@code resource}, {@code
-     * subresource}, {@code name}, {@code namespace} and {@code path}. Requests that create objects
-     * name none, as far as authorizers know.
+     * subresource}, {@code name}, {@code namespace} and {@code path}. Authorizers see no name for
+     * create requests.
      *
-     * @throws ApiException BadRequest where one is missing or means nothing
+     * @throws ApiException BadRequest if a parameter is missing or invalid
      */
-    static AccessQuery of(ApiRequest asked, Kinds kinds) {
-        QueryParameters query = asked.query();
+    static AccessQuery of(ApiRequest requested, Kinds kinds) {
+        QueryParameters query = requested.query();
         for (List<String> values : query.values().values()) {
             if (values.stream().anyMatch(text -> text.chars().anyMatch(Character::isISOControl))) {
                 throw ApiException.badRequest("parameters must be plain text");
             }
         }
-        User user = user(asked.user(), query);
+        User user = user(requested.user(), query);
         String verb = query.first("verb");
         String path = query.first("path");
         String resource = query.first("resource");
         if (verb.isEmpty() || path.isEmpty() == resource.isEmpty()) {
             throw ApiException.badRequest(
-                    "say verb=get and resource=pods, or verb=get and path=/metrics; user, group,"
-                            + " namespace, name and subresource are optional");
+                    "specify verb=get and resource=pods, or verb=get and path=/metrics; user,"
+                            + " group, namespace, name and subresource are optional");
         }
         if (resource.isEmpty()) {
             var request = new RequestInfo(false, verb, path, "", "", "", "", "", "");
@@ -87,25 +87,27 @@ record AccessQuery(User user, RequestInfo request, @Nullable Kind kind) {
         return new User(name.isEmpty() ? self.name() : name, "", all, Map.of()).authenticated();
     }
 
-    /** By plural, singular, short name or kind, with or without its group. */
+    /** Finds a kind by plural, singular, short name or kind, with or without its group. */
     private static @Nullable Kind kind(String text, Kinds kinds) {
-        String wanted = text.toLowerCase(Locale.ROOT);
+        String desired = text.toLowerCase(Locale.ROOT);
         for (Kind kind : kinds.all()) {
             String group = kind.group().isEmpty() ? "" : "." + kind.group();
             var names = new ArrayList<>(kind.shortNames());
             names.add(kind.plural());
             names.add(kind.singular());
             names.add(kind.kind().toLowerCase(Locale.ROOT));
-            if (names.contains(wanted)
-                    || names.stream().anyMatch(name -> (name + group).equals(wanted))) {
+            if (names.contains(desired)
+                    || names.stream().anyMatch(name -> (name + group).equals(desired))) {
                 return kind;
             }
         }
         return null;
     }
 
-    /** What is asked about, such as {@code delete deployments.apps "web" in the namespace shop}. */
-    String words() {
+    /**
+     * Describes the request, such as {@code delete deployments.apps "web" in the namespace shop}.
+     */
+    String describe() {
         if (!request.resourceRequest()) {
             return request.verb() + " the path " + request.path();
         }
@@ -119,7 +121,7 @@ record AccessQuery(User user, RequestInfo request, @Nullable Kind kind) {
         return request.verb() + " " + resource() + name + place;
     }
 
-    /** As kubectl takes it: {@code deployments.apps/scale}. */
+    /** Returns the resource in kubectl syntax, such as {@code deployments.apps/scale}. */
     String resource() {
         String group = request.apiGroup().isEmpty() ? "" : "." + request.apiGroup();
         String part = request.subresource().isEmpty() ? "" : "/" + request.subresource();

@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Finds out what admission makes of a write by rehearsing it (a dry run) in its user's name, with
- * that user's rights.
+ * Determines what admission would do to a write by running it as a dry run, with its user's
+ * identity and permissions.
  */
 final class AdmissionExplainer {
 
-    /** What somebody must be able to list to hear which of several webhooks or policies it was. */
+    /** The resources that a user must be able to list to see which webhook or policy acted. */
     private static final Map<String, String> SOURCES =
             Map.of(
                     "MutatingAdmissionWebhook", "mutatingwebhookconfigurations",
@@ -38,8 +38,7 @@ final class AdmissionExplainer {
     private final Function<ApiRequest, ApiResponse> requests;
 
     /**
-     * @param requests answers those about resources as it does for clients, without asking whether
-     *     the user may
+     * @param requests serves resource requests as for clients, but without authorization
      */
     AdmissionExplainer(
             Authorizer authorizer,
@@ -51,53 +50,52 @@ final class AdmissionExplainer {
     }
 
     /**
-     * The outcome of the write that the question is about; null where that is no write to an
-     * object, or not all of it is known.
+     * Returns the outcome of the queried write, or null if it is not a write to an object or is not
+     * fully specified.
      */
-    @Nullable AdmissionOutcome explain(AdmissionQuery question, User asker) {
-        Kind kind = question.kind();
+    @Nullable AdmissionOutcome explain(AdmissionQuery query, User requester) {
+        Kind kind = query.kind();
         if (kind.storagePath().isEmpty()) {
             return null;
         }
         var trace = new AdmissionTrace();
         String failure = "";
         try {
-            ApiRequest write = write(question);
+            ApiRequest write = write(query);
             if (write == null) {
                 return null;
             }
-            new PermissionChecker(authorizer).require(question.user(), write.info());
-            trace.during(() -> requests.apply(write));
+            new PermissionChecker(authorizer).require(query.user(), write.info());
+            trace.record(() -> requests.apply(write));
         } catch (ApiException e) {
             failure = String.valueOf(e.getMessage());
         }
         return new AdmissionOutcome(
-                trace.steps().stream().map(step -> visible(step, asker)).toList(), failure);
+                trace.steps().stream().map(step -> visible(step, requester)).toList(), failure);
     }
 
-    private @Nullable ApiRequest write(AdmissionQuery question) {
+    private @Nullable ApiRequest write(AdmissionQuery query) {
         var writes =
-                new DryRunRequests(
-                        question.kind(), question.user(), question.namespace(), question.name());
-        var manifest = question.manifest();
-        if (question.verb().equals("create")) {
+                new DryRunRequests(query.kind(), query.user(), query.namespace(), query.name());
+        var manifest = query.manifest();
+        if (query.verb().equals("create")) {
             return manifest == null ? null : writes.create(manifest);
         }
-        if (question.name().isEmpty()) {
+        if (query.name().isEmpty()) {
             return null;
         }
-        return switch (question.verb()) {
+        return switch (query.verb()) {
             case "update" ->
-                    writes.update(manifest == null ? current(question) : Json.bytes(manifest));
-            case "patch" -> manifest == null ? writes.patchNothing() : writes.apply(manifest);
+                    writes.update(manifest == null ? current(query) : Json.bytes(manifest));
+            case "patch" -> manifest == null ? writes.emptyPatch() : writes.apply(manifest);
             case "delete" -> writes.delete();
             default -> null;
         };
     }
 
-    /** The object as it is, where the user may read it. */
-    private byte[] current(AdmissionQuery question) {
-        Kind kind = question.kind();
+    /** Returns the current object, provided that the user may read it. */
+    private byte[] current(AdmissionQuery query) {
+        Kind kind = query.kind();
         var reading =
                 new RequestInfo(
                         true,
@@ -105,20 +103,21 @@ final class AdmissionExplainer {
                         "",
                         kind.group(),
                         kind.version(),
-                        question.namespace(),
+                        query.namespace(),
                         kind.plural(),
                         "",
-                        question.name());
-        new PermissionChecker(authorizer).require(question.user(), reading);
-        ServedResource resource = registry.current().require(kind.group(), kind.version(), kind.plural());
-        byte[] json = resource.json(resource.key(question.namespace(), question.name()));
+                        query.name());
+        new PermissionChecker(authorizer).require(query.user(), reading);
+        ServedResource resource =
+                registry.current().require(kind.group(), kind.version(), kind.plural());
+        byte[] json = resource.json(resource.key(query.namespace(), query.name()));
         if (json == null) {
-            throw ApiException.notFound(kind.group(), kind.plural(), question.name());
+            throw ApiException.notFound(kind.group(), kind.plural(), query.name());
         }
         return json;
     }
 
-    private PluginStep visible(PluginStep step, User asker) {
+    private PluginStep visible(PluginStep step, User requester) {
         String plural = SOURCES.get(step.plugin());
         if (plural == null || step.by().isEmpty()) {
             return step;
@@ -126,8 +125,9 @@ final class AdmissionExplainer {
         var listing =
                 new RequestInfo(
                         true, "list", "", "admissionregistration.k8s.io", "v1", "", plural, "", "");
-        return authorizer.authorize(asker, listing) instanceof Decision.Allowed
+        return authorizer.authorize(requester, listing) instanceof Decision.Allowed
                 ? step
-                : new PluginStep(step.plugin(), "", step.changes(), step.warnings(), step.refusal());
+                : new PluginStep(
+                        step.plugin(), "", step.changes(), step.warnings(), step.rejection());
     }
 }

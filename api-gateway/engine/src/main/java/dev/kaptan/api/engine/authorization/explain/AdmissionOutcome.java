@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What became of a write that was rehearsed.
+ * The outcome of a dry-run write.
  *
- * @param steps what plug-ins did, in their order
- * @param failure the text that the client would get; empty where the write succeeds
+ * @param steps what each plugin did, in order
+ * @param failure the error message that the client would get; empty if the write succeeds
  */
 record AdmissionOutcome(List<PluginStep> steps, String failure) {
 
@@ -28,23 +28,23 @@ record AdmissionOutcome(List<PluginStep> steps, String failure) {
             ObjectNode entry = array.addObject().put("plugin", step.plugin()).put("by", step.by());
             step.changes().forEach(entry.putArray("changes")::add);
             step.warnings().forEach(entry.putArray("warnings")::add);
-            entry.put("refusal", step.refusal());
+            entry.put("refusal", step.rejection());
         }
         return json;
     }
 
-    /** For people, in their own lines. */
-    List<String> words() {
+    /** Returns the outcome as human-readable lines. */
+    List<String> describe() {
         var lines = new ArrayList<String>();
         lines.add("");
         if (steps.isEmpty() && failure.isEmpty()) {
-            lines.add("Admission lets it pass as it is.");
+            lines.add("Admission would accept it unchanged.");
             return lines;
         }
         if (!steps.isEmpty()) {
             lines.add("What admission would do:");
         }
-        boolean refused = false;
+        boolean rejected = false;
         for (PluginStep step : steps) {
             String who = step.by().isEmpty() ? step.plugin() : step.plugin() + " " + step.by();
             if (!step.changes().isEmpty()) {
@@ -52,12 +52,12 @@ record AdmissionOutcome(List<PluginStep> steps, String failure) {
                 step.changes().forEach(each -> lines.add("    " + each));
             }
             step.warnings().forEach(each -> lines.add("  " + who + " warns: " + each));
-            if (!step.refusal().isEmpty()) {
-                refused = true;
-                lines.add("  " + who + " refuses it: " + step.refusal());
+            if (!step.rejection().isEmpty()) {
+                rejected = true;
+                lines.add("  " + who + " rejects it: " + step.rejection());
             }
         }
-        if (!failure.isEmpty() && !refused) {
+        if (!failure.isEmpty() && !rejected) {
             lines.add("It would fail: " + failure);
         }
         return lines;

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A write to an object that somebody asks about.
+ * A write whose admission outcome is queried.
  *
- * @param name empty where the server is to make one
- * @param manifest the object as it shall become; null where it stays as it is, or goes
+ * @param name empty if the server will generate one
+ * @param manifest the desired object; null if it is unchanged or deleted
  */
 record AdmissionQuery(
         User user,
@@ -24,7 +24,7 @@ record AdmissionQuery(
         @Nullable ObjectNode manifest) {
 
     /**
-     * @throws ApiException BadRequest for names that would lead to another path
+     * @throws ApiException BadRequest for names that would change the request path
      */
     AdmissionQuery {
         for (String segment : new String[] {namespace, name}) {
@@ -36,20 +36,20 @@ record AdmissionQuery(
     }
 
     /**
-     * Null for what is no write to a whole object: a subresource, a path, an object whose namespace
-     * is not named.
+     * Returns null unless the query is a write to a whole object; that excludes subresources, paths
+     * and objects without their namespace.
      */
     static @Nullable AdmissionQuery of(
-            AccessQuery question, String name, @Nullable SubmittedManifest manifest) {
-        Kind kind = manifest == null ? question.kind() : manifest.kind();
-        var request = question.request();
+            AccessQuery query, String name, @Nullable SubmittedManifest manifest) {
+        Kind kind = manifest == null ? query.kind() : manifest.kind();
+        var request = query.request();
         if (kind == null
                 || !request.subresource().isEmpty()
                 || kind.namespaced() && request.namespace().isEmpty()) {
             return null;
         }
         return new AdmissionQuery(
-                question.user(),
+                query.user(),
                 request.verb(),
                 kind,
                 request.namespace(),

@@ -13,13 +13,13 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
-/** Makes requests as a user's client sends them with {@code --dry-run=server}. */
+/** Builds the requests that a user's client would send with {@code --dry-run=server}. */
 record DryRunRequests(Kind kind, User user, String namespace, String name) {
 
     private static final String JSON = "application/json";
     private static final String APPLY = "application/apply-patch+yaml";
     private static final String MERGE = "application/merge-patch+json";
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_BODY = {};
     private static final byte[] NO_CHANGE = {'{', '}'};
 
     ApiRequest create(ObjectNode manifest) {
@@ -32,19 +32,19 @@ record DryRunRequests(Kind kind, User user, String namespace, String name) {
         return request("PUT", path(), JSON, object);
     }
 
-    /** As {@code kubectl apply --server-side --force-conflicts}. */
+    /** Equivalent to {@code kubectl apply --server-side --force-conflicts}. */
     ApiRequest apply(ObjectNode manifest) {
         ObjectNode object = manifest.deepCopy();
         MetadataFields.of(object).remove(List.of("resourceVersion", "uid", "managedFields"));
         return request("PATCH", path(), APPLY, Json.bytes(object));
     }
 
-    ApiRequest patchNothing() {
+    ApiRequest emptyPatch() {
         return request("PATCH", path(), MERGE, NO_CHANGE);
     }
 
     ApiRequest delete() {
-        return request("DELETE", path(), JSON, NOTHING);
+        return request("DELETE", path(), JSON, EMPTY_BODY);
     }
 
     private String path() {

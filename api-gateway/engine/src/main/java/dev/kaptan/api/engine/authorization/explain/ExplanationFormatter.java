@@ -8,7 +8,7 @@ import dev.kaptan.api.model.kind.Kind;
 
 import org.jspecify.annotations.Nullable;
 
-/** Writes an explanation for people. */
+/** Formats an access explanation as human-readable text. */
 final class ExplanationFormatter {
 
     private final AccessExplanation explanation;
@@ -19,35 +19,37 @@ final class ExplanationFormatter {
     }
 
     /**
-     * @param outcome null where admission was not asked
+     * @param outcome null if admission was not run
      */
     static String of(AccessExplanation explanation, @Nullable AdmissionOutcome outcome) {
-        var words = new ExplanationFormatter(explanation);
-        AccessQuery question = explanation.question();
-        words.line(
+        var formatter = new ExplanationFormatter(explanation);
+        AccessQuery query = explanation.query();
+        formatter.line(
                 (explanation.allowed() ? "Yes: " : "No: ")
-                        + question.user().name()
+                        + query.user().name()
                         + (explanation.allowed() ? " may " : " may not ")
-                        + question.words()
+                        + query.describe()
                         + ".");
         if (explanation.allowed()) {
-            words.allowed();
+            formatter.writeAllowed();
         } else {
-            words.refused();
+            formatter.writeDenied();
         }
         if (outcome != null) {
-            outcome.words().forEach(words::line);
+            outcome.describe().forEach(formatter::line);
         }
-        return words.text.toString();
+        return formatter.text.toString();
     }
 
-    /** Names of roles and bindings may have any character, and users choose them. */
+    /**
+     * Sanitizes each line, because user-chosen role and binding names may contain any character.
+     */
     private void line(String line) {
         text.append(TerminalSanitizer.of(line)).append('\n');
     }
 
-    private void allowed() {
-        if (explanation.ofMaster()) {
+    private void writeAllowed() {
+        if (explanation.isMaster()) {
             line("The group system:masters may do everything, and no role can take that away.");
         } else if (explanation.allowing().isEmpty()) {
             line(
@@ -56,17 +58,17 @@ final class ExplanationFormatter {
                             : "No role allows it, but another authorizer says: "
                                     + explanation.reason());
         }
-        for (RoleMatch source : explanation.allowing()) {
+        for (RoleMatch roleMatch : explanation.allowing()) {
             line("");
-            line(given(source.role()) + ", which has this rule:");
-            if (source.rule() != null) {
-                line("  " + rule(source.rule()));
+            line(describeGrant(roleMatch.role()) + ", which has this rule:");
+            if (roleMatch.rule() != null) {
+                line("  " + rule(roleMatch.rule()));
             }
         }
     }
 
     private String rule(PolicyRule rule) {
-        var request = explanation.question().request();
+        var request = explanation.query().request();
         String verbs = RoleNearMiss.shortened(rule.verbs(), request.verb());
         if (!request.resourceRequest()) {
             return verbs + " on " + RoleNearMiss.shortened(rule.nonResourceUrls(), request.path());
@@ -76,7 +78,8 @@ final class ExplanationFormatter {
                 rule.resourceNames().isEmpty()
                         ? ""
                         : ", named " + RoleNearMiss.shortened(rule.resourceNames(), request.name());
-        String groups = String.join(", ", rule.apiGroups().stream().map(RoleNearMiss::shown).toList());
+        String groups =
+                String.join(", ", rule.apiGroups().stream().map(RoleNearMiss::shown).toList());
         return "%s on %s%s (API group %s)"
                 .formatted(
                         verbs,
@@ -85,7 +88,7 @@ final class ExplanationFormatter {
                         groups);
     }
 
-    private static String given(GrantedRole role) {
+    private static String describeGrant(GrantedRole role) {
         String binding =
                 role.namespace().isEmpty()
                         ? "ClusterRoleBinding " + role.binding()
@@ -94,37 +97,40 @@ final class ExplanationFormatter {
                 .formatted(binding, role.subject(), role.roleKind(), role.role());
     }
 
-    private void refused() {
-        unknownVerb();
+    private void writeDenied() {
+        writeUnknownVerb();
         if (!explanation.allowing().isEmpty()) {
-            line("Roles allow it, but an authorizer that is asked before them does not.");
+            line("Roles allow it, but an authorizer that runs before RBAC does not.");
         }
         if (!explanation.reason().isEmpty()) {
             line("The reason given: " + explanation.reason());
         }
         if (explanation.denied() && explanation.allowing().isEmpty()) {
-            line("An authorizer denies it: roles help only where they are asked before that one.");
+            line("An authorizer denies it: roles help only if RBAC runs before that authorizer.");
         }
-        if (!explanation.close().isEmpty()) {
+        if (!explanation.nearMisses().isEmpty()) {
             line("");
             line("Close, but not enough:");
             explanation
-                    .close()
-                    .forEach(each -> line("  " + given(each.role()) + ": " + each.objection()));
+                    .nearMisses()
+                    .forEach(each ->
+                            line("  " + describeGrant(each.role()) + ": " + each.mismatch()));
         }
         if (explanation.allowing().isEmpty()) {
-            grants();
+            writeGrants();
         }
     }
 
-    private void unknownVerb() {
-        Kind kind = explanation.question().kind();
-        var request = explanation.question().request();
+    private void writeUnknownVerb() {
+        Kind kind = explanation.query().kind();
+        var request = explanation.query().request();
         if (request.resourceRequest() && kind == null) {
-            line("This server has no resource " + explanation.question().resource() + ".");
-        } else if (kind != null && request.subresource().isEmpty() && !kind.has(request.verb())) {
+            line("This server has no resource " + explanation.query().resource() + ".");
+        } else if (kind != null
+                && request.subresource().isEmpty()
+                && !kind.supportsVerb(request.verb())) {
             line(
-                    "No request has the verb %s for %s; theirs are %s."
+                    "The verb %s does not apply to %s; the supported verbs are %s."
                             .formatted(
                                     request.verb(),
                                     request.resource(),
@@ -132,17 +138,17 @@ final class ExplanationFormatter {
         }
     }
 
-    private void grants() {
-        var grants = new GrantCommands(explanation.question());
-        if (!explanation.offers().isEmpty()) {
+    private void writeGrants() {
+        var grants = new GrantCommands(explanation.query());
+        if (!explanation.candidateRoles().isEmpty()) {
             line("");
             line("Each of these roles would allow it, and more:");
-            for (CandidateRole role : explanation.offers()) {
+            for (CandidateRole role : explanation.candidateRoles()) {
                 line("  " + grants.of(role));
             }
         }
         line("");
-        line("This would allow nothing else:");
-        grants.exactly().forEach(command -> line("  " + command));
+        line("To grant only this permission:");
+        grants.leastPrivilegeCommands().forEach(command -> line("  " + command));
     }
 }

@@ -7,52 +7,52 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The commands of kubectl that would allow what is asked about. */
+/** Builds the kubectl commands that would grant the queried permission. */
 final class GrantCommands {
 
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9@%+=:,./_-]+");
-    private static final Pattern UNUSUAL = Pattern.compile("[^a-z0-9.]+");
+    private static final Pattern SHELL_SAFE = Pattern.compile("[A-Za-z0-9@%+=:,./_-]+");
+    private static final Pattern INVALID_NAME_CHARS = Pattern.compile("[^a-z0-9.]+");
     private static final String ACCOUNT = "system:serviceaccount:";
 
-    private final AccessQuery question;
+    private final AccessQuery query;
     private final RequestInfo request;
 
-    GrantCommands(AccessQuery question) {
-        this.question = question;
-        this.request = question.request();
+    GrantCommands(AccessQuery query) {
+        this.query = query;
+        this.request = query.request();
     }
 
-    /** Binds a role that exists. */
+    /** Returns the command that binds an existing role. */
     String of(CandidateRole role) {
         String kind = role.namespace().isEmpty() ? "clusterrole" : "role";
         return bind(kind, role.name());
     }
 
-    /** Makes a role for nothing else, and binds it. */
-    List<String> exactly() {
-        boolean local = isLocal();
+    /** Returns the commands that create and bind a role with only this permission. */
+    List<String> leastPrivilegeCommands() {
+        boolean local = isNamespaced();
         String what = request.resourceRequest() ? request.resource() : request.path();
         String name = name(request.verb() + "-" + what + "-" + request.subresource());
         var role = new StringBuilder("kubectl create ");
         role.append(local ? "role " : "clusterrole ").append(name);
         role.append(" --verb=").append(quoted(request.verb()));
         if (request.resourceRequest()) {
-            role.append(" --resource=").append(quoted(question.resource()));
+            role.append(" --resource=").append(quoted(query.resource()));
             if (!request.name().isEmpty()) {
                 role.append(" --resource-name=").append(quoted(request.name()));
             }
         } else {
             role.append(" --non-resource-url=").append(quoted(request.path()));
         }
-        return List.of(role + place(local), bind(local ? "role" : "clusterrole", name));
+        return List.of(role + namespaceFlag(local), bind(local ? "role" : "clusterrole", name));
     }
 
-    private boolean isLocal() {
+    private boolean isNamespaced() {
         return !request.namespace().isEmpty();
     }
 
     private String bind(String roleKind, String role) {
-        boolean local = isLocal();
+        boolean local = isNamespaced();
         return "kubectl create %s %s --%s=%s %s%s"
                 .formatted(
                         local ? "rolebinding" : "clusterrolebinding",
@@ -60,33 +60,35 @@ final class GrantCommands {
                         roleKind,
                         quoted(role),
                         subject(),
-                        place(local));
+                        namespaceFlag(local));
     }
 
-    private String place(boolean local) {
+    private String namespaceFlag(boolean local) {
         return local ? " -n " + quoted(request.namespace()) : "";
     }
 
     private String subjectName() {
-        String user = question.user().name();
+        String user = query.user().name();
         return user.substring(user.lastIndexOf(':') + 1);
     }
 
     private String subject() {
-        String user = question.user().name();
+        String user = query.user().name();
         return user.startsWith(ACCOUNT)
                 ? "--serviceaccount=" + quoted(user.substring(ACCOUNT.length()))
                 : "--user=" + quoted(user);
     }
 
-    /** A name that Kubernetes takes. */
+    /** Converts text to a valid Kubernetes name. */
     private static String name(String text) {
-        String plain = UNUSUAL.matcher(text.toLowerCase(Locale.ROOT)).replaceAll("-");
+        String plain = INVALID_NAME_CHARS.matcher(text.toLowerCase(Locale.ROOT)).replaceAll("-");
         return plain.replaceAll("^[.-]+|[.-]+$", "");
     }
 
-    /** For a shell: people paste these lines, and names may be of others' choice. */
+    /**
+     * Quotes for a shell, because users paste these commands and other users may control the names.
+     */
     private static String quoted(String text) {
-        return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+        return SHELL_SAFE.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

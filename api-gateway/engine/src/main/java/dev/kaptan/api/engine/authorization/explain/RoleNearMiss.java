@@ -6,16 +6,17 @@ import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 
 import java.util.List;
 
-/** Finds what keeps a role from allowing a request that it almost allows. */
+/** Explains why a role almost allows a request but does not. */
 final class RoleNearMiss {
 
     private RoleNearMiss() {}
 
-    /** The one thing that is missing; empty where there is more than one. */
-    static String objection(GrantedRole role, RequestInfo request) {
+    /** Returns the single mismatch, or an empty string if there is more than one. */
+    static String mismatch(GrantedRole role, RequestInfo request) {
         boolean here = role.namespace().isEmpty() || role.namespace().equals(request.namespace());
         for (PolicyRule rule : role.rules()) {
-            String objection = here ? objection(rule, request) : elsewhere(role, rule, request);
+            String objection =
+                    here ? mismatch(rule, request) : namespaceMismatch(role, rule, request);
             if (!objection.isEmpty()) {
                 return objection;
             }
@@ -23,13 +24,14 @@ final class RoleNearMiss {
         return "";
     }
 
-    private static String elsewhere(GrantedRole role, PolicyRule rule, RequestInfo request) {
+    private static String namespaceMismatch(
+            GrantedRole role, PolicyRule rule, RequestInfo request) {
         return request.resourceRequest() && rule.allows(request)
                 ? "only in the namespace " + role.namespace()
                 : "";
     }
 
-    private static String objection(PolicyRule rule, RequestInfo request) {
+    private static String mismatch(PolicyRule rule, RequestInfo request) {
         if (rule.verbs().stream().anyMatch(verb -> rule.allows(request.withVerb(verb)))) {
             return "only " + String.join(", ", rule.verbs()) + ", not " + request.verb();
         }
@@ -75,12 +77,14 @@ final class RoleNearMiss {
                 name);
     }
 
-    /** For people: rules of default roles name dozens of resources. */
-    static String shortened(List<String> texts, String wanted) {
+    /**
+     * Shortens long lists for display, because the rules of default roles name dozens of resources.
+     */
+    static String shortened(List<String> texts, String desired) {
         if (texts.size() <= 4) {
             return String.join(", ", texts);
         }
-        String first = texts.contains(wanted) ? wanted : texts.getFirst();
+        String first = texts.contains(desired) ? desired : texts.getFirst();
         return first + " and " + (texts.size() - 1) + " others";
     }
 }

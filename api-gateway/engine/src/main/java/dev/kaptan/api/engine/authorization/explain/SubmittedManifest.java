@@ -18,16 +18,16 @@ import java.util.HashMap;
 import java.util.List;
 
 /**
- * An object as somebody wants to write it.
+ * An object that a user submits for an admission explanation.
  *
- * @param namespace empty for kinds without namespaces
+ * @param namespace empty for cluster-scoped kinds
  */
 record SubmittedManifest(ObjectNode object, Kind kind, String namespace) {
 
     /**
-     * The object in the body of a request, in YAML or JSON; null where there is none.
+     * Parses the YAML or JSON request body; returns null if it is empty.
      *
-     * @throws ApiException BadRequest for what is no object of a kind that is served here
+     * @throws ApiException BadRequest if it is not an object of a served kind
      */
     static @Nullable SubmittedManifest of(ApiRequest request, Kinds kinds) {
         byte[] body = request.body().read();
@@ -51,13 +51,13 @@ record SubmittedManifest(ObjectNode object, Kind kind, String namespace) {
                     "no matches for kind \"%s\" in version \"%s\"".formatted(name, apiVersion));
         }
         String own = MetadataFields.namespace(object);
-        String wanted = query.first("namespace");
-        if (!own.isEmpty() && !wanted.isEmpty() && !own.equals(wanted)) {
+        String desired = query.first("namespace");
+        if (!own.isEmpty() && !desired.isEmpty() && !own.equals(desired)) {
             throw ApiException.badRequest(
                     "the namespace from the provided object \"%s\" does not match the namespace \"%s\""
-                            .formatted(own, wanted));
+                            .formatted(own, desired));
         }
-        String namespace = own.isEmpty() ? wanted : own;
+        String namespace = own.isEmpty() ? desired : own;
         return new SubmittedManifest(
                 object,
                 kind,
@@ -68,7 +68,7 @@ record SubmittedManifest(ObjectNode object, Kind kind, String namespace) {
         return MetadataFields.name(object);
     }
 
-    /** The request with parameters that ask about this object. */
+    /** Returns the request with query parameters that refer to this object. */
     ApiRequest completed(ApiRequest request) {
         var values = new HashMap<>(request.query().values());
         values.put("resource", List.of(kind.qualifiedResource()));

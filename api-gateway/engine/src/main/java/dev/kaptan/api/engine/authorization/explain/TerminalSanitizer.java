@@ -2,10 +2,10 @@ package dev.kaptan.api.engine.authorization.explain;
 
 import java.util.regex.Pattern;
 
-/** Texts of others on an administrator's terminal: names of roles may have any character. */
+/** Makes untrusted text, such as role names, safe to print on an administrator's terminal. */
 public final class TerminalSanitizer {
 
-    /** What would begin a line, move the cursor or turn the direction of a text. */
+    /** Characters that could start a new line, move the cursor or change the text direction. */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private TerminalSanitizer() {}

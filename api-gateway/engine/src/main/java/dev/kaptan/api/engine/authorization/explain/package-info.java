@@ -1,6 +1,7 @@
 /**
- * Tells people why a user may do something, what would have to be granted, and what admission makes
- * of a write. It decides nothing: the authorizers and the admission chain do. It writes nothing.
+ * Explains why a user may or may not perform an action, which grants would allow it, and what
+ * admission would do to a write. It is read-only and only reports the decisions of the authorizers
+ * and the admission chain.
  */
 @NullMarked
 package dev.kaptan.api.engine.authorization.explain;

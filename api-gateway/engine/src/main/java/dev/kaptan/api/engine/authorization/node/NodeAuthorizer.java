@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Allows a node's agent to read what the Pods on its node use and to write the node's own objects
- * (<a href="https://kubernetes.io/docs/reference/access-authn-authz/node/">node authorization</a>).
+ * Allows a kubelet to read what the Pods on its node use and to write the node's own objects (<a
+ * href="https://kubernetes.io/docs/reference/access-authn-authz/node/">node authorization</a>).
  * {@code NodeRestriction} checks the written content.
  */
 public final class NodeAuthorizer implements Authorizer {
 
     private static final Set<String> READS = Set.of("get", "list", "watch");
-    private static final Set<String> OF_ONE_LEASE =
+    private static final Set<String> LEASE_VERBS =
             Set.of("get", "create", "update", "patch", "delete");
     private static final Decision ALLOWED = new Decision.Allowed("");
 
@@ -26,7 +26,8 @@ public final class NodeAuthorizer implements Authorizer {
     private final Predicate<RequestInfo> general;
 
     /**
-     * @param general whether all agents may do it, as far as no rule of a resource's own holds
+     * @param general whether the static rules for all kubelets allow a request that no
+     *     resource-specific rule covers
      */
     public NodeAuthorizer(ServedResources resources, Predicate<RequestInfo> general) {
         this.pods = new PodsOnNode(resources);
@@ -39,20 +40,20 @@ public final class NodeAuthorizer implements Authorizer {
     public Decision authorize(User user, RequestInfo request) {
         String node = NodeIdentity.nodeOf(user);
         if (node == null) {
-            return refused("");
+            return noOpinion("");
         }
         if (node.isEmpty()) {
-            return refused("unknown node for user \"" + user.name() + "\"");
+            return noOpinion("unknown node for user \"" + user.name() + "\"");
         }
-        return request.resourceRequest() ? resource(node, request) : refused("");
+        return request.resourceRequest() ? resource(node, request) : noOpinion("");
     }
 
-    private static Decision refused(String reason) {
+    private static Decision noOpinion(String reason) {
         return new Decision.NoOpinion(reason);
     }
 
-    private static Decision decided(boolean allowed, String otherwise) {
-        return allowed ? ALLOWED : refused(otherwise);
+    private static Decision allowIf(boolean allowed, String otherwise) {
+        return allowed ? ALLOWED : noOpinion(otherwise);
     }
 
     private Decision resource(String node, RequestInfo request) {
@@ -61,9 +62,10 @@ public final class NodeAuthorizer implements Authorizer {
             case "/configmaps" ->
                     read(node, request, pod -> pod.configMaps().contains(request.name()));
             case "/persistentvolumeclaims" -> claim(node, request);
-            case "/persistentvolumes" -> one(node, request, volumes.usedOn(node, request.name()));
+            case "/persistentvolumes" ->
+                    getOnly(node, request, volumes.usedOn(node, request.name()));
             case "storage.k8s.io/volumeattachments" ->
-                    one(node, request, volumes.attachedTo(node, request.name()));
+                    getOnly(node, request, volumes.attachedTo(node, request.name()));
             case "resource.k8s.io/resourceclaims" -> deviceClaim(node, request);
             case "resource.k8s.io/resourceslices" -> slice(node, request);
             case "/serviceaccounts" -> account(node, request);
@@ -71,23 +73,23 @@ public final class NodeAuthorizer implements Authorizer {
             case "/nodes" -> node(node, request);
             case "coordination.k8s.io/leases" -> lease(node, request);
             case "storage.k8s.io/csinodes" -> csiNode(node, request);
-            default -> decided(general.test(request), "");
+            default -> allowIf(general.test(request), "");
         };
     }
 
     private Decision read(String node, RequestInfo request, Predicate<PodReferences> uses) {
         if (!READS.contains(request.verb()) || !request.subresource().isEmpty()) {
-            return refused("can only read resources of this type");
+            return noOpinion("can only read resources of this type");
         }
         if (request.namespace().isEmpty()) {
-            return refused("can only read namespaced object of this type");
+            return noOpinion("can only read namespaced object of this type");
         }
         return request.name().isEmpty()
-                ? refused("No Object name found")
-                : related(node, pods.use(node, request.namespace(), uses));
+                ? noOpinion("No Object name found")
+                : allowIfRelated(node, pods.anyUses(node, request.namespace(), uses));
     }
 
-    /** One that no Pod names may be for the driver of a volume. */
+    /** A Secret that no Pod references may still be needed by a volume's CSI driver. */
     private Decision secret(String node, RequestInfo request) {
         var direct = read(node, request, pod -> pod.secrets().contains(request.name()));
         return direct instanceof Decision.Allowed
@@ -99,111 +101,113 @@ public final class NodeAuthorizer implements Authorizer {
                 : ALLOWED;
     }
 
-    private static Decision related(String node, boolean related) {
-        return decided(
+    private static Decision allowIfRelated(String node, boolean related) {
+        return allowIf(
                 related, "no relationship found between node '" + node + "' and this object");
     }
 
     /** Whether a Pod on the node uses the object that the request names. */
-    private boolean used(String node, RequestInfo request, Predicate<PodReferences> uses) {
-        return !request.name().isEmpty() && pods.use(node, request.namespace(), uses);
+    private boolean isUsedByPod(String node, RequestInfo request, Predicate<PodReferences> uses) {
+        return !request.name().isEmpty() && pods.anyUses(node, request.namespace(), uses);
     }
 
     private Decision claim(String node, RequestInfo request) {
-        boolean used = used(node, request, pod -> pod.claims().contains(request.name()));
+        boolean used = isUsedByPod(node, request, pod -> pod.claims().contains(request.name()));
         if (!request.subresource().equals("status")) {
-            return one(node, request, used);
+            return getOnly(node, request, used);
         }
         return Set.of("update", "patch").contains(request.verb())
-                ? related(node, used)
-                : refused("can only get/update/patch this type");
+                ? allowIfRelated(node, used)
+                : noOpinion("can only get/update/patch this type");
     }
 
     private Decision deviceClaim(String node, RequestInfo request) {
-        boolean used = used(node, request, pod -> pod.deviceClaims().contains(request.name()));
-        return one(node, request, used);
+        boolean used =
+                isUsedByPod(node, request, pod -> pod.deviceClaims().contains(request.name()));
+        return getOnly(node, request, used);
     }
 
-    /** {@code NodeRestriction} checks whose slices are made. */
+    /** {@code NodeRestriction} checks the node name of created slices. */
     private Decision slice(String node, RequestInfo request) {
         if (!request.subresource().isEmpty()) {
-            return refused("cannot authorize ResourceSlice subresources");
+            return noOpinion("cannot authorize ResourceSlice subresources");
         }
         return switch (request.verb()) {
             case "create" -> ALLOWED;
             case "get", "update", "patch", "delete" ->
                     request.name().isEmpty()
-                            ? refused("No Object name found")
-                            : related(node, slices.has(node, request.name()));
+                            ? noOpinion("No Object name found")
+                            : allowIfRelated(node, slices.has(node, request.name()));
             case "watch", "list", "deletecollection" ->
-                    decided(
+                    allowIf(
                             request.selects("spec.nodeName", node),
                             "can only list/watch/deletecollection resourceslices with nodeName"
                                     + " field selector");
             default ->
-                    refused(
+                    noOpinion(
                             "only the following verbs are allowed for a ResourceSlice: get, watch,"
                                     + " list, create, update, patch, delete, deletecollection");
         };
     }
 
-    private static Decision one(String node, RequestInfo request, boolean used) {
+    private static Decision getOnly(String node, RequestInfo request, boolean used) {
         if (!request.verb().equals("get")) {
-            return refused("can only get individual resources of this type");
+            return noOpinion("can only get individual resources of this type");
         }
         return request.subresource().isEmpty()
-                ? related(node, used)
-                : refused("cannot get subresource");
+                ? allowIfRelated(node, used)
+                : noOpinion("cannot get subresource");
     }
 
     private Decision account(String node, RequestInfo request) {
-        boolean used = used(node, request, pod -> pod.serviceAccount().equals(request.name()));
+        boolean used =
+                isUsedByPod(node, request, pod -> pod.serviceAccount().equals(request.name()));
         if (request.subresource().isEmpty()) {
-            return one(node, request, used);
+            return getOnly(node, request, used);
         }
         return request.subresource().equals("token") && request.verb().equals("create")
-                ? related(node, used)
-                : refused("can only create tokens for individual service accounts");
+                ? allowIfRelated(node, used)
+                : noOpinion("can only create tokens for individual service accounts");
     }
 
     private Decision pod(String node, RequestInfo request) {
         if (request.subresource().isEmpty() && READS.contains(request.verb())) {
             return request.verb().equals("get")
-                    ? related(node, pods.has(node, request.namespace(), request.name()))
-                    : decided(
+                    ? allowIfRelated(node, pods.has(node, request.namespace(), request.name()))
+                    : allowIf(
                             request.selects("spec.nodeName", node),
                             "can only list/watch pods with spec.nodeName field selector");
         }
-        return decided(general.test(request), "");
+        return allowIf(general.test(request), "");
     }
 
     private Decision node(String node, RequestInfo request) {
         if (!request.subresource().isEmpty() || !READS.contains(request.verb())) {
-            return decided(general.test(request), "");
+            return allowIf(general.test(request), "");
         }
-        String asked = request.name().isEmpty() ? "all nodes" : "'" + request.name() + "'";
-        return decided(
+        String requested = request.name().isEmpty() ? "all nodes" : "'" + request.name() + "'";
+        return allowIf(
                 request.name().equals(node),
-                "node '%s' cannot read %s, only its own Node object".formatted(node, asked));
+                "node '%s' cannot read %s, only its own Node object".formatted(node, requested));
     }
 
     private static Decision lease(String node, RequestInfo request) {
-        if (!OF_ONE_LEASE.contains(request.verb())) {
-            return refused("can only get, create, update, patch, or delete a node lease");
+        if (!LEASE_VERBS.contains(request.verb())) {
+            return noOpinion("can only get, create, update, patch, or delete a node lease");
         }
         if (!request.namespace().equals("kube-node-lease")) {
-            return refused("can only access leases in the \"kube-node-lease\" system namespace");
+            return noOpinion("can only access leases in the \"kube-node-lease\" system namespace");
         }
-        return decided(
+        return allowIf(
                 request.verb().equals("create") || request.name().equals(node),
                 "can only access node lease with the same name as the requesting node");
     }
 
     private static Decision csiNode(String node, RequestInfo request) {
-        if (!OF_ONE_LEASE.contains(request.verb()) || !request.subresource().isEmpty()) {
-            return refused("can only get, create, update, patch, or delete a CSINode");
+        if (!LEASE_VERBS.contains(request.verb()) || !request.subresource().isEmpty()) {
+            return noOpinion("can only get, create, update, patch, or delete a CSINode");
         }
-        return decided(
+        return allowIf(
                 request.verb().equals("create") || request.name().equals(node),
                 "can only access CSINode with the same name as the requesting node");
     }

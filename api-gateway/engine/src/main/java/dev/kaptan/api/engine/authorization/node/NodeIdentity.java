@@ -4,7 +4,7 @@ import dev.kaptan.api.engine.authentication.User;
 
 import org.jspecify.annotations.Nullable;
 
-/** The identity of a node's agent. */
+/** Identifies kubelet users. */
 public final class NodeIdentity {
 
     private static final String PREFIX = "system:node:";
@@ -13,7 +13,8 @@ public final class NodeIdentity {
     private NodeIdentity() {}
 
     /**
-     * The node of an agent's user; null for other users, empty if the user name contains no node.
+     * Returns a kubelet user's node name: null for other users, empty if the user name contains
+     * none.
      */
     public static @Nullable String nodeOf(User user) {
         return user.groups().contains(GROUP) && user.name().startsWith(PREFIX)

@@ -4,7 +4,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
 
-/** The ResourceSlices that tell of a node's own devices. */
+/** Looks up the ResourceSlices that describe a node's own devices. */
 final class NodeResourceSlices {
 
     private final ServedResource slices;

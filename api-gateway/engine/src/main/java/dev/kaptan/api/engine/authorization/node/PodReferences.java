@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Names of the objects in its namespace that a Pod uses. */
+/** The names of the objects in its namespace that a Pod references. */
 public record PodReferences(
         Set<String> secrets,
         Set<String> configMaps,
@@ -21,7 +21,7 @@ public record PodReferences(
     private static final List<String> CONTAINERS =
             List.of("containers", "initContainers", "ephemeralContainers");
 
-    /** Where volume sources name Secrets, beside {@code secret} itself. */
+    /** The fields in which volume sources reference Secrets, besides {@code secret} itself. */
     private static final List<String> SECRET_REFERENCES =
             List.of("secretRef", "nodePublishSecretRef");
 
@@ -35,7 +35,8 @@ public record PodReferences(
                         Json.text(pod, "spec", "serviceAccountName"));
         JsonNode spec = pod.path("spec");
         add(references.secrets, spec.path("imagePullSecrets"), "name");
-        spec.path("volumes").forEach(volume -> references.addVolume(MetadataFields.name(pod), volume));
+        spec.path("volumes")
+                .forEach(volume -> references.addVolume(MetadataFields.name(pod), volume));
         for (String list : CONTAINERS) {
             spec.path(list).forEach(references::addContainer);
         }
@@ -43,7 +44,7 @@ public record PodReferences(
         return references;
     }
 
-    /** ResourceClaims that are made for the Pod have their names in its status alone. */
+    /** The names of ResourceClaims generated for the Pod appear only in its status. */
     private void addDeviceClaims(JsonNode spec, JsonNode status) {
         add(deviceClaims, spec.path("resourceClaims"), "resourceClaimName");
         add(deviceClaims, status.path("resourceClaimStatuses"), "resourceClaimName");

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** The Pods that are bound to a node. */
+/** Looks up the Pods that are bound to a node. */
 final class PodsOnNode {
 
     private static final String MIRROR = "kubernetes.io/config.mirror";
@@ -30,14 +30,14 @@ final class PodsOnNode {
         return any(node, namespace, pod -> Json.text(pod, "metadata", "name").equals(name));
     }
 
-    boolean use(String node, String namespace, Predicate<PodReferences> wanted) {
-        return any(node, namespace, pod -> uses(pod, wanted));
+    boolean anyUses(String node, String namespace, Predicate<PodReferences> predicate) {
+        return any(node, namespace, pod -> uses(pod, predicate));
     }
 
     /**
-     * @param wanted takes the namespace and the name of a claim
+     * @param predicate tests the namespace and name of a claim
      */
-    boolean useClaim(String node, BiPredicate<String, String> wanted) {
+    boolean anyUsesClaim(String node, BiPredicate<String, String> predicate) {
         return any(
                 node,
                 "",
@@ -47,28 +47,34 @@ final class PodsOnNode {
                             pod,
                             names ->
                                     names.claims().stream()
-                                            .anyMatch(claim -> wanted.test(namespace, claim)));
+                                            .anyMatch(claim -> predicate.test(namespace, claim)));
                 });
     }
 
-    /** Mirror Pods may name anything, and use nothing of it. */
-    private static boolean uses(ObjectNode pod, Predicate<PodReferences> wanted) {
+    /** References in mirror Pods grant no access. */
+    private static boolean uses(ObjectNode pod, Predicate<PodReferences> predicate) {
         return !Json.at(pod, "metadata", "annotations").has(MIRROR)
-                && wanted.test(PodReferences.of(pod));
+                && predicate.test(PodReferences.of(pod));
     }
 
-    /** A Pod that this server has not heard of yet may have been bound through another one. */
-    private boolean any(String node, String namespace, Predicate<ObjectNode> wanted) {
-        return any(pods.cache().any(), node, namespace, wanted)
-                || any(pods.cache().consistent(), node, namespace, wanted);
+    /**
+     * Falls back to a consistent read, because the Pod may have just been bound through another
+     * server.
+     */
+    private boolean any(String node, String namespace, Predicate<ObjectNode> predicate) {
+        return any(pods.cache().any(), node, namespace, predicate)
+                || any(pods.cache().consistent(), node, namespace, predicate);
     }
 
     private boolean any(
-            CacheSnapshot snapshot, String node, String namespace, Predicate<ObjectNode> wanted) {
+            CacheSnapshot snapshot,
+            String node,
+            String namespace,
+            Predicate<ObjectNode> predicate) {
         var bound = new FieldSelector(List.of(new Requirement("spec.nodeName", false, node)));
         var selection = pods.selection(namespace, LabelSelector.EVERYTHING, bound);
         return snapshot.list(selection, "", 0).objects().stream()
                 .map(CachedObject::tree)
-                .anyMatch(wanted);
+                .anyMatch(predicate);
     }
 }

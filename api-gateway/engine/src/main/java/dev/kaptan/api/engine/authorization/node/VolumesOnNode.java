@@ -8,10 +8,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The PersistentVolumes whose claims the Pods of a node use. */
+/** Looks up the PersistentVolumes whose claims are used by a node's Pods. */
 final class VolumesOnNode {
 
-    /** Those of a driver's Secrets that it needs on nodes. */
+    /** The CSI Secret references that are needed on nodes. */
     private static final List<String> SECRETS =
             List.of("nodeStageSecretRef", "nodePublishSecretRef", "nodeExpandSecretRef");
 
@@ -34,22 +34,25 @@ final class VolumesOnNode {
         return stored != null && Json.text(stored.object(), "spec", "nodeName").equals(node);
     }
 
-    /** Whether the driver of a volume that Pods of the node use gets that Secret there. */
+    /**
+     * Returns whether a volume used by the node's Pods passes the Secret to its CSI driver on the
+     * node.
+     */
     boolean name(String node, String namespace, String secret) {
-        return pods.useClaim(
+        return pods.anyUsesClaim(
                 node,
                 (place, claim) -> {
-                    var stored = claims.base(claims.key(place, claim));
+                    var stored = claims.readCached(claims.key(place, claim));
                     return stored != null
-                            && names(
+                            && referencesSecret(
                                     Json.text(stored.object(), "spec", "volumeName"),
                                     place + "/" + claim,
                                     namespace + "/" + secret);
                 });
     }
 
-    private boolean names(String volume, String claim, String secret) {
-        var stored = volume.isEmpty() ? null : volumes.base(volumes.key("", volume));
+    private boolean referencesSecret(String volume, String claim, String secret) {
+        var stored = volume.isEmpty() ? null : volumes.readCached(volumes.key("", volume));
         if (stored == null || !claim.equals(name(stored.object(), "spec", "claimRef"))) {
             return false;
         }
@@ -69,7 +72,7 @@ final class VolumesOnNode {
         }
         String claim = Json.text(stored.object(), "spec", "claimRef", "name");
         return !claim.isEmpty()
-                && pods.use(
+                && pods.anyUses(
                         node,
                         Json.text(stored.object(), "spec", "claimRef", "namespace"),
                         pod -> pod.claims().contains(claim));

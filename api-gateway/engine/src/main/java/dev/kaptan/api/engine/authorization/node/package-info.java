@@ -1,4 +1,7 @@
-/** Limits each node's agent to what the Pods on its node need. Ignores roles. */
+/**
+ * The Node authorizer, which limits each kubelet to what the Pods on its node need. Independent of
+ * RBAC.
+ */
 @NullMarked
 package dev.kaptan.api.engine.authorization.node;
 

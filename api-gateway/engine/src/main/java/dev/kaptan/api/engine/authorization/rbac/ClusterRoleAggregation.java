@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The rules of <a
+ * Computes the rules of <a
  * href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#aggregated-clusterroles">aggregated
  * ClusterRoles</a>: those of the ClusterRoles that they select, in the order of selectors and
  * names.
@@ -23,14 +23,14 @@ final class ClusterRoleAggregation {
         byName = clusterRoles.stream().sorted(Comparator.comparing(RbacRole::name)).toList();
     }
 
-    /** What a ClusterRole allows; its own rules where it aggregates none. */
+    /** Returns a ClusterRole's effective rules, which are its own unless it is aggregated. */
     List<PolicyRule> rules(RbacRole role) {
         var rules = new LinkedHashSet<PolicyRule>();
         collect(role, rules, new HashSet<>());
         return List.copyOf(rules);
     }
 
-    /** Aggregated roles may select each other: admin has edit, which has view. */
+    /** Aggregation can be nested: admin includes edit, which includes view. */
     private void collect(RbacRole role, Set<PolicyRule> rules, Set<String> seen) {
         if (!seen.add(role.name())) {
             return;

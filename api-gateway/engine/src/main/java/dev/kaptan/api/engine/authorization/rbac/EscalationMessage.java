@@ -10,25 +10,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Tells users in upstream's words what they would grant without having it. */
+/**
+ * Builds upstream's error message for a user who tries to grant permissions that they do not hold.
+ */
 final class EscalationMessage {
 
-    /** What rules must share so that one rule can say them all. */
+    /** The fields that rules must share to be merged into one. */
     private record RuleMergeKey(List<String> groups, List<String> resources, List<String> names) {}
 
     private EscalationMessage() {}
 
     /**
-     * Why a user may not grant rules; empty where they hold all of them.
+     * Returns why a user may not grant the rules, or an empty string if they hold all of them.
      *
-     * @param held what the user may do where the rules will hold
+     * @param effectiveRules the user's permissions in the scope of the rules
      */
-    static String refusal(User user, EffectiveRules held, Collection<PolicyRule> granted) {
+    static String describe(
+            User user, EffectiveRules effectiveRules, Collection<PolicyRule> granted) {
         var missing =
                 granted.stream()
                         .flatMap(rule -> rule.atoms().stream())
                         .filter(atom ->
-                                held.rules().stream().noneMatch(own -> own.coversAtom(atom)))
+                                effectiveRules.rules().stream()
+                                        .noneMatch(own -> own.coversAtom(atom)))
                         .toList();
         if (missing.isEmpty()) {
             return "";
@@ -40,9 +44,11 @@ final class EscalationMessage {
                         .distinct()
                         .collect(Collectors.joining("\n"));
         String errors =
-                held.missingRoles().isEmpty()
+                effectiveRules.missingRoles().isEmpty()
                         ? ""
-                        : "; resolution errors: [" + String.join(" ", held.missingRoles()) + "]";
+                        : "; resolution errors: ["
+                                + String.join(" ", effectiveRules.missingRoles())
+                                + "]";
         return "user \"%s\" (groups=%s) is attempting to grant RBAC permissions not currently held:\n%s%s"
                 .formatted(user.name(), quoted(user.groups()), rules, errors);
     }
@@ -53,26 +59,26 @@ final class EscalationMessage {
                 .collect(Collectors.joining(" ", "[", "]"));
     }
 
-    /** One rule for all verbs on a resource. */
+    /** Merges the verbs for each resource into one rule. */
     private static List<PolicyRule> merged(List<PolicyRule> atoms) {
         var merged = new ArrayList<PolicyRule>();
         Map<RuleMergeKey, List<String>> verbs = new LinkedHashMap<>();
         for (PolicyRule atom : atoms) {
             if (atom.nonResourceUrls().isEmpty()) {
-                var resource =
+                var mergeKey =
                         new RuleMergeKey(atom.apiGroups(), atom.resources(), atom.resourceNames());
-                verbs.computeIfAbsent(resource, key -> new ArrayList<>()).addAll(atom.verbs());
+                verbs.computeIfAbsent(mergeKey, key -> new ArrayList<>()).addAll(atom.verbs());
             } else {
                 merged.add(atom);
             }
         }
-        verbs.forEach((resource, all) ->
+        verbs.forEach((mergeKey, all) ->
                 merged.add(
                         new PolicyRule(
                                 all,
-                                resource.groups,
-                                resource.resources,
-                                resource.names,
+                                mergeKey.groups,
+                                mergeKey.resources,
+                                mergeKey.names,
                                 List.of())));
         return merged;
     }

@@ -3,12 +3,12 @@ package dev.kaptan.api.engine.authorization.rbac;
 import java.util.List;
 
 /**
- * A role that a binding gives a user.
+ * A role that a binding grants to a user.
  *
- * @param namespace of the binding; empty for a ClusterRoleBinding
- * @param subject as which the user has it, such as {@code Group "dev"}
+ * @param namespace the binding's namespace; empty for a ClusterRoleBinding
+ * @param subject the subject that matched the user, such as {@code Group "dev"}
  * @param roleKind {@code Role} or {@code ClusterRole}
- * @param exists whether there is such a role; one that is not there has no rules
+ * @param exists whether the role exists; a missing role has no rules
  */
 public record GrantedRole(
         String namespace,

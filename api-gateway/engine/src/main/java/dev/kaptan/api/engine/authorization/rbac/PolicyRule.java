@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What a role allows; <a
+ * One rule of a role; see <a
  * href="https://kubernetes.io/docs/reference/kubernetes-api/authorization-resources/role-v1/">PolicyRule</a>.
  */
 public record PolicyRule(
@@ -40,7 +40,7 @@ public record PolicyRule(
         return List.copyOf(texts);
     }
 
-    /** How much the rule allows, for comparisons: a wildcard is more than any list. */
+    /** Measures how much the rule allows, for comparisons. A wildcard counts more than any list. */
     long breadth() {
         return breadth(verbs)
                 * Math.max(breadth(resources), breadth(nonResourceUrls))
@@ -56,8 +56,8 @@ public record PolicyRule(
                 && (request.resourceRequest() ? allowsResource(request) : allowsPath(request));
     }
 
-    private static boolean allows(List<String> allowed, String wanted) {
-        return allowed.contains(ALL) || allowed.contains(wanted);
+    private static boolean allows(List<String> allowed, String desired) {
+        return allowed.contains(ALL) || allowed.contains(desired);
     }
 
     private boolean allowsResource(RequestInfo request) {
@@ -84,7 +84,10 @@ public record PolicyRule(
                 || (url.endsWith(ALL) && path.startsWith(url.substring(0, url.length() - 1)));
     }
 
-    /** Rules of one verb, group, resource and name each, or of one verb and path each. */
+    /**
+     * Splits the rule into atomic rules with one verb and either one group, resource and name, or
+     * one path.
+     */
     List<PolicyRule> atoms() {
         var atoms = new ArrayList<PolicyRule>();
         for (String verb : verbs) {
@@ -115,7 +118,7 @@ public record PolicyRule(
         return names.stream().map(List::of).toList();
     }
 
-    /** Whether this rule allows all that an atom allows (upstream's {@code ruleCovers}). */
+    /** Returns whether this rule covers an atomic rule (upstream's {@code ruleCovers}). */
     boolean coversAtom(PolicyRule atom) {
         if (!allows(verbs, atom.verbs.getFirst())) {
             return false;
@@ -132,7 +135,7 @@ public record PolicyRule(
                                 && resourceNames.containsAll(atom.resourceNames)));
     }
 
-    /** As upstream prints rules in escalation errors. */
+    /** Formats the rule as upstream does in escalation errors. */
     String text() {
         var parts = new ArrayList<String>();
         part(parts, "NonResourceURLs", nonResourceUrls);

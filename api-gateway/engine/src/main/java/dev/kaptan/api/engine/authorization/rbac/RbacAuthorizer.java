@@ -7,7 +7,9 @@ import dev.kaptan.api.engine.registry.ServedResources;
 
 import java.util.List;
 
-/** Allows what roles allow, and {@code system:masters} everything. */
+/**
+ * The RBAC authorizer: allows what a user's roles allow, and everything for {@code system:masters}.
+ */
 public final class RbacAuthorizer implements Authorizer {
 
     private static final List<String> ALL = List.of("*");
@@ -35,21 +37,19 @@ public final class RbacAuthorizer implements Authorizer {
         return rules != null && rules.stream().anyMatch(rule -> rule.allows(request));
     }
 
-    /** All rules that hold for a user in a namespace. */
+    /** Returns all rules that apply to a user in a namespace. */
     public List<PolicyRule> rulesFor(User user, String namespace) {
         return user.groups().contains(User.MASTERS_GROUP)
                 ? EVERYTHING
                 : List.copyOf(policy().held(user, namespace).rules());
     }
 
-    /** All roles that a user has, in whatever namespace. */
+    /** Returns all of a user's roles, across all namespaces. */
     public List<GrantedRole> rolesOf(User user) {
-        return policy().everywhere(user);
+        return policy().allRolesOf(user);
     }
 
-    /**
-     * The roles that would allow a request if they were bound, those that allow the least first.
-     */
+    /** Returns the roles that would allow a request if they were bound, least permissive first. */
     public List<CandidateRole> rolesAllowing(RequestInfo request) {
         return policy().allowing(request);
     }

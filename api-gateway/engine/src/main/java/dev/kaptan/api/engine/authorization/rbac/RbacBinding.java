@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A RoleBinding or, where {@code namespace} is empty, a ClusterRoleBinding.
+ * A RoleBinding, or a ClusterRoleBinding if {@code namespace} is empty.
  *
  * @param roleKind {@code Role} or {@code ClusterRole}
  */
 record RbacBinding(
-        String namespace, String name, String roleKind, String roleName, List<RbacSubject> subjects) {
+        String namespace,
+        String name,
+        String roleKind,
+        String roleName,
+        List<RbacSubject> subjects) {
 
     /**
      * A subject of a binding.
@@ -32,7 +36,7 @@ record RbacBinding(
             return new RbacSubject("Group", "", name);
         }
 
-        /** As upstream prints subjects in reasons. */
+        /** Formats the subject as upstream does in authorization reasons. */
         String text() {
             String whole = namespace.isEmpty() ? name : name + "/" + namespace;
             return kind + " \"" + whole + "\"";
@@ -57,7 +61,7 @@ record RbacBinding(
                 kind, kind.equals("ServiceAccount") ? namespace : "", Json.text(subject, "name"));
     }
 
-    /** As upstream prints the grant in reasons. */
+    /** Formats the grant as upstream does in authorization reasons. */
     String reason(RbacSubject subject) {
         String own =
                 namespace.isEmpty()
@@ -67,7 +71,7 @@ record RbacBinding(
                 .formatted(own, roleKind, roleName, subject.text());
     }
 
-    /** The error of a binding whose role does not exist. */
+    /** Returns the error message for a binding whose role does not exist. */
     String missingRole() {
         return "%s.%s \"%s\" not found"
                 .formatted(roleKind.toLowerCase(Locale.ROOT), RbacPolicyCache.GROUP, roleName);

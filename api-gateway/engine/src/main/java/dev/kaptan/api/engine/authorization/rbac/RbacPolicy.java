@@ -17,18 +17,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** All roles and bindings at one moment, indexed by subject. Immutable. */
+/** An immutable snapshot of all roles and bindings, indexed by subject. */
 final class RbacPolicy {
 
     private record BindingIndexKey(String namespace, RbacSubject subject) {}
 
-    /** A binding that is about a user, and as which subject. */
+    /** A binding that applies to a user, and the subject that matched. */
     private record Grant(RbacBinding binding, RbacSubject subject) {}
 
     /**
-     * What a user may do in a namespace.
+     * A user's permissions in a namespace.
      *
-     * @param missingRoles errors of bindings to roles that do not exist
+     * @param missingRoles the errors for bindings to roles that do not exist
      */
     record EffectiveRules(Set<PolicyRule> rules, List<String> missingRoles) {}
 
@@ -37,14 +37,16 @@ final class RbacPolicy {
     private final ClusterRoleAggregation aggregation;
     private final Map<String, RbacRole> clusterRoles = new HashMap<>();
 
-    /** Of the ClusterRoles that somebody has: what others aggregate costs nobody anything. */
+    /** Computed on demand, so ClusterRoles that no user holds cost nothing to aggregate. */
     private final Map<String, List<PolicyRule>> clusterRules = new ConcurrentHashMap<>();
 
     private final Map<String, List<PolicyRule>> roles = new HashMap<>();
     private final Map<BindingIndexKey, List<RbacBinding>> bindings = new HashMap<>();
 
     RbacPolicy(
-            Collection<RbacRole> clusterRoles, Collection<RbacRole> roles, Collection<RbacBinding> bindings) {
+            Collection<RbacRole> clusterRoles,
+            Collection<RbacRole> roles,
+            Collection<RbacBinding> bindings) {
         this.aggregation = new ClusterRoleAggregation(clusterRoles);
         clusterRoles.forEach(role -> this.clusterRoles.put(role.name(), role));
         roles.forEach(role -> this.roles.put(role.namespace() + "/" + role.name(), role.rules()));
@@ -52,7 +54,8 @@ final class RbacPolicy {
             for (RbacSubject subject : binding.subjects()) {
                 this.bindings
                         .computeIfAbsent(
-                                new BindingIndexKey(binding.namespace(), subject), key -> new ArrayList<>())
+                                new BindingIndexKey(binding.namespace(), subject),
+                                key -> new ArrayList<>())
                         .add(binding);
             }
         }
@@ -71,7 +74,7 @@ final class RbacPolicy {
         return new Decision.NoOpinion(missing.isEmpty() ? "" : "RBAC: " + joined(missing));
     }
 
-    /** As Go prints several errors as one. */
+    /** Joins the messages like Go's aggregate errors. */
     private static String joined(List<String> errors) {
         return errors.size() == 1 ? errors.getFirst() : "[" + String.join(", ", errors) + "]";
     }
@@ -109,17 +112,18 @@ final class RbacPolicy {
         }
     }
 
-    /** All roles that a user has anywhere, by the bindings' places and names. */
-    List<GrantedRole> everywhere(User user) {
+    /** Returns all of a user's roles, sorted by binding namespace and name. */
+    List<GrantedRole> allRolesOf(User user) {
         var subjects = subjects(user);
-        var held = new ArrayList<GrantedRole>();
-        bindings.forEach((place, all) -> {
-            if (subjects.contains(place.subject())) {
-                all.forEach(each -> held.add(held(each, place.subject())));
+        var effectiveRules = new ArrayList<GrantedRole>();
+        bindings.forEach((indexKey, all) -> {
+            if (subjects.contains(indexKey.subject())) {
+                all.forEach(each -> effectiveRules.add(held(each, indexKey.subject())));
             }
         });
-        held.sort(Comparator.comparing(GrantedRole::namespace).thenComparing(GrantedRole::binding));
-        return held;
+        effectiveRules.sort(
+                Comparator.comparing(GrantedRole::namespace).thenComparing(GrantedRole::binding));
+        return effectiveRules;
     }
 
     private GrantedRole held(RbacBinding binding, RbacSubject subject) {
@@ -134,22 +138,26 @@ final class RbacPolicy {
                 rules == null ? List.of() : rules);
     }
 
-    /** The roles that allow a request, those that allow the least first. */
+    /** Returns the roles that allow a request, least permissive first. */
     List<CandidateRole> allowing(RequestInfo request) {
         var found = new ArrayList<CandidateRole>();
-        clusterRoles.values().forEach(role -> offer("", role.name(), rules(role), request, found));
+        clusterRoles
+                .values()
+                .forEach(role -> addIfAllows("", role.name(), rules(role), request, found));
         String place = request.namespace() + "/";
         roles.forEach((key, rules) -> {
             if (place.length() > 1 && key.startsWith(place)) {
                 String name = key.substring(place.length());
-                offer(request.namespace(), name, rules, request, found);
+                addIfAllows(request.namespace(), name, rules, request, found);
             }
         });
-        found.sort(Comparator.comparingLong(CandidateRole::breadth).thenComparing(CandidateRole::name));
+        found.sort(
+                Comparator.comparingLong(CandidateRole::breadth)
+                        .thenComparing(CandidateRole::name));
         return found;
     }
 
-    private static void offer(
+    private static void addIfAllows(
             String namespace,
             String name,
             List<PolicyRule> rules,
@@ -165,7 +173,7 @@ final class RbacPolicy {
         return rules(binding.namespace(), binding.roleKind(), binding.roleName());
     }
 
-    /** The rules of a role; null where it does not exist. */
+    /** Returns the rules of a role, or null if it does not exist. */
     @Nullable List<PolicyRule> rules(String namespace, String roleKind, String roleName) {
         if (!roleKind.equals("ClusterRole")) {
             return roles.get(namespace + "/" + roleName);

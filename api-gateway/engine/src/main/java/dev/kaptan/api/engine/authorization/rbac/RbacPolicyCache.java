@@ -18,16 +18,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** The policy that the cached roles and bindings make, built again only when one changed. */
+/**
+ * Builds the RBAC policy from the cached roles and bindings, and rebuilds it only when one changes.
+ */
 final class RbacPolicyCache {
 
     private static final Logger LOG = LoggerFactory.getLogger(RbacPolicyCache.class);
 
     static final String GROUP = "rbac.authorization.k8s.io";
 
-    /** Parses objects of a resource, each revision of an object once. */
+    /** Parses the objects of a resource, once per revision. */
     private static final class ParsedObjectCache<T> {
-        /** The value is null where the object cannot be parsed: it then grants nothing. */
+        /** The value is null if the object cannot be parsed, in which case it grants nothing. */
         private record ParsedRevision<T>(long revision, @Nullable T value) {}
 
         private final ServedResource resource;
@@ -50,7 +52,10 @@ final class RbacPolicyCache {
                                 : new ParsedRevision<>(object.revision(), parse(object)));
             }
             versions = next;
-            return next.values().stream().map(ParsedRevision::value).filter(Objects::nonNull).toList();
+            return next.values().stream()
+                    .map(ParsedRevision::value)
+                    .filter(Objects::nonNull)
+                    .toList();
         }
 
         private @Nullable T parse(CachedObject object) {
@@ -69,13 +74,16 @@ final class RbacPolicyCache {
     private final ParsedObjectCache<RbacRole> roles;
     private final ParsedObjectCache<RbacBinding> clusterRoleBindings;
     private final ParsedObjectCache<RbacBinding> roleBindings;
-    private volatile @Nullable CachedPolicy built;
+    private volatile @Nullable CachedPolicy cachedPolicy;
 
     RbacPolicyCache(ServedResources resources) {
         clusterRoles = new ParsedObjectCache<>(resource(resources, "clusterroles"), RbacRole::of);
         roles = new ParsedObjectCache<>(resource(resources, "roles"), RbacRole::of);
-        clusterRoleBindings = new ParsedObjectCache<>(resource(resources, "clusterrolebindings"), RbacBinding::of);
-        roleBindings = new ParsedObjectCache<>(resource(resources, "rolebindings"), RbacBinding::of);
+        clusterRoleBindings =
+                new ParsedObjectCache<>(
+                        resource(resources, "clusterrolebindings"), RbacBinding::of);
+        roleBindings =
+                new ParsedObjectCache<>(resource(resources, "rolebindings"), RbacBinding::of);
     }
 
     private static ServedResource resource(ServedResources resources, String plural) {
@@ -89,7 +97,7 @@ final class RbacPolicyCache {
                         roles.resource.cache().withOwnWrites(),
                         clusterRoleBindings.resource.cache().withOwnWrites(),
                         roleBindings.resource.cache().withOwnWrites());
-        CachedPolicy current = built;
+        CachedPolicy current = cachedPolicy;
         return current != null && same(current.from(), now) ? current.policy() : build(now);
     }
 
@@ -106,7 +114,7 @@ final class RbacPolicyCache {
         var bindings = new ArrayList<>(clusterRoleBindings.of(now.get(2)));
         bindings.addAll(roleBindings.of(now.get(3)));
         var policy = new RbacPolicy(clusterRoles.of(now.get(0)), roles.of(now.get(1)), bindings);
-        built = new CachedPolicy(now, policy);
+        cachedPolicy = new CachedPolicy(now, policy);
         return policy;
     }
 }

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A Role or, where {@code namespace} is empty, a ClusterRole.
+ * A Role, or a ClusterRole if {@code namespace} is empty.
  *
- * @param rules its own
- * @param aggregated whether the rules of other ClusterRoles take the place of its own
- * @param selectors of those ClusterRoles
+ * @param rules the role's own rules
+ * @param aggregated whether the rules of other ClusterRoles replace its own
+ * @param selectors the selectors for those ClusterRoles
  */
 record RbacRole(
         String namespace,
@@ -35,7 +35,7 @@ record RbacRole(
                 selectors(aggregation.path("clusterRoleSelectors")));
     }
 
-    /** A selector that cannot be read selects nothing: one bad role must not end authorization. */
+    /** An invalid selector selects nothing, so that one bad role cannot break authorization. */
     private static List<LabelSelector> selectors(JsonNode selectors) {
         var readable = new ArrayList<LabelSelector>();
         for (JsonNode selector : selectors) {

@@ -23,7 +23,7 @@ import java.util.List;
  */
 public final class RoleEscalation implements AdmissionPlugin {
 
-    /** The garbage collector changes these without any right on the rules. */
+    /** The garbage collector changes these fields without holding the role's permissions. */
     private static final List<String> COLLECTOR_FIELDS =
             List.of("ownerReferences", "finalizers", "managedFields");
 
@@ -61,11 +61,13 @@ public final class RoleEscalation implements AdmissionPlugin {
         return copy;
     }
 
-    /** Any change needs the rules: a label may add them to an aggregated role. */
+    /**
+     * Any change requires holding the rules, because a label can add them to an aggregated role.
+     */
     private void checkRole(AdmissionRequest request, ObjectNode role) {
         String plural = request.resource().kind().plural();
         String name = request.operation() == Operation.CREATE ? "" : request.name();
-        if (may(request, "escalate", plural, name)) {
+        if (isAllowed(request, "escalate", plural, name)) {
             return;
         }
         requireHeld(request, PolicyRule.all(role));
@@ -84,12 +86,12 @@ public final class RoleEscalation implements AdmissionPlugin {
         return rules == null ? List.of() : rules;
     }
 
-    /** An aggregated role may gather anything, now or later. */
+    /** Requires full permissions, because an aggregated role can collect any rule, now or later. */
     private void requireAggregation(AdmissionRequest request, ObjectNode role) {
         ObjectNode old = request.old();
         boolean same =
                 old != null && old.path("aggregationRule").equals(role.path("aggregationRule"));
-        if (!same && !refusal(request, RbacAuthorizer.EVERYTHING).isEmpty()) {
+        if (!same && !rejection(request, RbacAuthorizer.EVERYTHING).isEmpty()) {
             throw request.forbidden(
                     "must have cluster-admin privileges to use the aggregationRule");
         }
@@ -100,7 +102,7 @@ public final class RoleEscalation implements AdmissionPlugin {
         String kind = role.path("kind").asString("");
         String name = role.path("name").asString("");
         String plural = kind.equals("ClusterRole") ? "clusterroles" : "roles";
-        if (may(request, "bind", plural, name)) {
+        if (isAllowed(request, "bind", plural, name)) {
             return;
         }
         List<PolicyRule> rules = authorizer.policy().rules(request.namespace(), kind, name);
@@ -110,8 +112,8 @@ public final class RoleEscalation implements AdmissionPlugin {
         requireHeld(request, rules);
     }
 
-    private boolean may(AdmissionRequest request, String verb, String plural, String name) {
-        var asked =
+    private boolean isAllowed(AdmissionRequest request, String verb, String plural, String name) {
+        var requested =
                 new RequestInfo(
                         true,
                         verb,
@@ -122,18 +124,18 @@ public final class RoleEscalation implements AdmissionPlugin {
                         plural,
                         "",
                         name);
-        return authorizer.authorize(request.user(), asked) instanceof Decision.Allowed;
+        return authorizer.authorize(request.user(), requested) instanceof Decision.Allowed;
     }
 
     private void requireHeld(AdmissionRequest request, List<PolicyRule> rules) {
-        String refusal = refusal(request, rules);
-        if (!refusal.isEmpty()) {
-            throw request.forbidden(refusal);
+        String rejection = rejection(request, rules);
+        if (!rejection.isEmpty()) {
+            throw request.forbidden(rejection);
         }
     }
 
-    private String refusal(AdmissionRequest request, List<PolicyRule> rules) {
+    private String rejection(AdmissionRequest request, List<PolicyRule> rules) {
         var held = authorizer.policy().held(request.user(), request.namespace());
-        return EscalationMessage.refusal(request.user(), held, rules);
+        return EscalationMessage.describe(request.user(), held, rules);
     }
 }

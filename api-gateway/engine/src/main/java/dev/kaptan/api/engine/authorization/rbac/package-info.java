@@ -1,4 +1,6 @@
-/** Role-based access control over the roles and bindings in the cache; it never asks the store. */
+/**
+ * Role-based access control, evaluated from cached roles and bindings without reading the store.
+ */
 @NullMarked
 package dev.kaptan.api.engine.authorization.rbac;
 

@@ -12,16 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What an access review asks about.
+ * The attributes that an access review checks.
  *
- * @param ignored the selectors that mean nothing, for {@code evaluationError}
+ * @param ignored the selectors that could not be parsed, for {@code evaluationError}
  */
 record AccessAttributes(RequestInfo request, List<String> ignored) {
 
     /**
-     * @param kind of the review; only one for oneself names no user
-     * @param namespace of the review, empty where it has none
-     * @throws ApiException in upstream's words, which leave out the kind
+     * Validates and parses a review's spec.
+     *
+     * @param kind the review's kind; only self reviews name no user
+     * @param namespace the review's namespace; empty if it has none
+     * @throws ApiException with upstream's message, which omits the kind
      */
     static AccessAttributes of(ObjectNode spec, String kind, String namespace) {
         var errors = new FieldErrors();

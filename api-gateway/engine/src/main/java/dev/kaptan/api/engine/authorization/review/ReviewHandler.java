@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
 
-/** The kinds of {@code authentication.k8s.io} and {@code authorization.k8s.io}. */
+/** Serves the review kinds of {@code authentication.k8s.io} and {@code authorization.k8s.io}. */
 public final class ReviewHandler {
 
     private static final Set<String> GROUPS =
@@ -37,14 +37,15 @@ public final class ReviewHandler {
     /**
      * @param roles the source of the rules in SelfSubjectRulesReviews
      */
-    public ReviewHandler(Authorizer authorizer, RbacAuthorizer roles, TokenAuthenticator authenticator) {
+    public ReviewHandler(
+            Authorizer authorizer, RbacAuthorizer roles, TokenAuthenticator authenticator) {
         this.authorizer = authorizer;
         this.roles = roles;
         this.authenticator = authenticator;
     }
 
-    /** Whether a kind is one of these. */
-    public static boolean answers(Kind kind) {
+    /** Returns whether this class serves the kind. */
+    public static boolean handles(Kind kind) {
         return GROUPS.contains(kind.group());
     }
 
@@ -77,23 +78,25 @@ public final class ReviewHandler {
     }
 
     private ObjectNode access(String kind, ApiRequest request, ObjectNode spec) {
-        var asked = AccessAttributes.of(spec, kind, request.info().namespace());
+        var requested = AccessAttributes.of(spec, kind, request.info().namespace());
         User user = kind.startsWith("Self") ? request.user() : ReviewUserInfo.ofSpec(spec);
         ObjectNode status = Json.object();
-        switch (authorizer.authorize(user, asked.request())) {
-            case Decision.Allowed(String reason) -> answer(status, true, false, reason);
-            case Decision.Denied(String reason) -> answer(status, false, true, reason);
-            case Decision.NoOpinion(String reason) -> answer(status, false, false, reason);
+        switch (authorizer.authorize(user, requested.request())) {
+            case Decision.Allowed(String reason) -> setDecision(status, true, false, reason);
+            case Decision.Denied(String reason) -> setDecision(status, false, true, reason);
+            case Decision.NoOpinion(String reason) -> setDecision(status, false, false, reason);
         }
-        if (!asked.ignored().isEmpty()) {
-            String errors = String.join(", ", asked.ignored());
+        if (!requested.ignored().isEmpty()) {
+            String errors = String.join(", ", requested.ignored());
             status.put(
-                    "evaluationError", asked.ignored().size() == 1 ? errors : "[" + errors + "]");
+                    "evaluationError",
+                    requested.ignored().size() == 1 ? errors : "[" + errors + "]");
         }
         return status;
     }
 
-    private static void answer(ObjectNode status, boolean allowed, boolean denied, String reason) {
+    private static void setDecision(
+            ObjectNode status, boolean allowed, boolean denied, String reason) {
         status.put("allowed", allowed);
         if (denied) {
             status.put("denied", true);
@@ -113,15 +116,15 @@ public final class ReviewHandler {
         ArrayNode paths = status.putArray("nonResourceRules");
         for (PolicyRule rule : roles.rulesFor(user, namespace)) {
             ObjectNode entry = Json.object();
-            texts(entry, "verbs", rule.verbs());
+            putStrings(entry, "verbs", rule.verbs());
             if (rule.resources().isEmpty()) {
-                texts(entry, "nonResourceURLs", rule.nonResourceUrls());
+                putStrings(entry, "nonResourceURLs", rule.nonResourceUrls());
                 paths.add(entry);
             } else {
-                texts(entry, "apiGroups", rule.apiGroups());
-                texts(entry, "resources", rule.resources());
+                putStrings(entry, "apiGroups", rule.apiGroups());
+                putStrings(entry, "resources", rule.resources());
                 if (!rule.resourceNames().isEmpty()) {
-                    texts(entry, "resourceNames", rule.resourceNames());
+                    putStrings(entry, "resourceNames", rule.resourceNames());
                 }
                 resources.add(entry);
             }
@@ -129,7 +132,7 @@ public final class ReviewHandler {
         return status.put("incomplete", false);
     }
 
-    private static void texts(ObjectNode node, String field, List<String> texts) {
+    private static void putStrings(ObjectNode node, String field, List<String> texts) {
         ArrayNode array = node.putArray(field);
         texts.forEach(array::add);
     }
@@ -147,7 +150,7 @@ public final class ReviewHandler {
             if (identity != null) {
                 status.put("authenticated", true);
                 status.set("user", ReviewUserInfo.toJson(identity.user().authenticated()));
-                texts(status, "audiences", identity.audiences());
+                putStrings(status, "audiences", identity.audiences());
             }
         } catch (InvalidTokenException e) {
             status.put("error", "[invalid bearer token, " + e.getMessage() + "]");

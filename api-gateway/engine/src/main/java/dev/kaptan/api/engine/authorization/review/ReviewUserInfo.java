@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
 
-/** Users as they stand in reviews. */
+/** Converts users to and from their JSON form in reviews. */
 final class ReviewUserInfo {
 
     private ReviewUserInfo() {}
@@ -34,7 +34,7 @@ final class ReviewUserInfo {
         return info;
     }
 
-    /** The user that a SubjectAccessReview asks about. */
+    /** Returns the user that a SubjectAccessReview checks. */
     static User ofSpec(ObjectNode spec) {
         String name = Json.text(spec, "user");
         List<String> groups = texts(spec.path("groups"));

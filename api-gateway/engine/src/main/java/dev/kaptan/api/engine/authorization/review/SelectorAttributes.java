@@ -14,9 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * What the {@code resourceAttributes} of a review say of selectors (<a
- * href="https://github.com/kubernetes/enhancements/issues/4601">KEP-4601</a>): the text of one, or
- * its requirements.
+ * Reads and writes the selectors in a review's {@code resourceAttributes} (<a
+ * href="https://github.com/kubernetes/enhancements/issues/4601">KEP-4601</a>): either raw text or
+ * requirements.
  */
 public final class SelectorAttributes {
 
@@ -25,20 +25,20 @@ public final class SelectorAttributes {
 
     private SelectorAttributes() {}
 
-    /** Adds those of a request, as far as they mean something. */
+    /** Adds a request's selectors, skipping invalid ones. */
     public static void add(ObjectNode attributes, RequestInfo request) {
         if (!request.fieldSelector().isEmpty()) {
             try {
                 add(attributes, FieldSelector.parse(request.fieldSelector()));
-            } catch (IllegalArgumentException refusedLater) {
+            } catch (IllegalArgumentException rejectedLater) {
                 // The request itself will fail.
             }
         }
         if (!request.labelSelector().isEmpty()) {
             try {
                 add(attributes, LabelSelector.parse(request.labelSelector()));
-            } catch (IllegalArgumentException refusedLater) {
-                // The same.
+            } catch (IllegalArgumentException rejectedLater) {
+                // The request itself will fail.
             }
         }
     }
@@ -50,7 +50,9 @@ public final class SelectorAttributes {
         }
     }
 
-    /** Numbers are not compared in reviews: a selector that does so is left out as a whole. */
+    /**
+     * Reviews do not support numeric comparisons, so a selector that uses one is omitted entirely.
+     */
     private static void add(ObjectNode attributes, LabelSelector selector) {
         boolean comparing =
                 selector.requirements().stream().anyMatch(each -> operator(each).isEmpty());
@@ -108,9 +110,9 @@ public final class SelectorAttributes {
             JsonNode requirement = requirements.get(i);
             String place = path + ".requirements[" + i + "]";
             if (name.equals(LABELS)) {
-                LabelSelectorValidation.requirement(requirement, place, errors);
+                LabelSelectorValidation.validateRequirement(requirement, place, errors);
             } else {
-                LabelSelectorValidation.countOfValues(requirement, place, errors);
+                LabelSelectorValidation.validateValueCount(requirement, place, errors);
                 if (Json.text(requirement, "key").isEmpty()) {
                     errors.required(place + ".key", "must be specified");
                 }
@@ -119,9 +121,10 @@ public final class SelectorAttributes {
     }
 
     /**
-     * The text of one of them, as it stands in a request; empty where there is none.
+     * Returns one selector in query syntax, or an empty string if it is absent.
      *
-     * @throws IllegalArgumentException where it means nothing here, as a newer client's may
+     * @throws IllegalArgumentException if it is not understood, for example because it comes from a
+     *     newer client
      */
     static String text(JsonNode attributes, String name) {
         JsonNode selector = attributes.path(name);

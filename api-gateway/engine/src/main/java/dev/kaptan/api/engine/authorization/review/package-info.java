@@ -1,4 +1,4 @@
-/** Reviews: questions about users, permissions and tokens, which are answered and not stored. */
+/** The review APIs for users, permissions and tokens. Reviews are evaluated and never stored. */
 @NullMarked
 package dev.kaptan.api.engine.authorization.review;
 

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Annotations of one request's audit events. Authorization and admission add theirs by {@link #add}
- * from wherever they are; where the request is not audited, that does nothing.
+ * The annotations of one request's audit events. Authorization and admission call {@link #add} from
+ * anywhere on the request thread; it does nothing if the request is not audited.
  */
 public final class AuditAnnotations {
 
@@ -19,7 +19,7 @@ public final class AuditAnnotations {
     private final Map<String, String> values = new TreeMap<>();
 
     /**
-     * Adds an annotation to the request that this thread serves. The first value of a key stays.
+     * Adds an annotation to the request that this thread serves. The first value for a key wins.
      *
      * @param key as upstream names it, for example {@code authorization.k8s.io/decision}
      */
@@ -34,13 +34,13 @@ public final class AuditAnnotations {
         values.putIfAbsent(key, value);
     }
 
-    /** Those that were added so far. */
+    /** Returns the annotations added so far. */
     public synchronized Map<String, String> values() {
         return new TreeMap<>(values);
     }
 
-    /** Collects what is added while {@code serving} runs. */
+    /** Collects the annotations that are added while {@code serving} runs. */
     public <T extends @Nullable Object> T during(Supplier<T> serving) {
-        return CURRENT.during(this, serving);
+        return CURRENT.callWith(this, serving);
     }
 }

@@ -1,4 +1,4 @@
-/** What the engine tells the audit log about a request; it never writes the log. */
+/** Audit annotations that the engine attaches to a request. The audit log is written elsewhere. */
 @NullMarked
 package dev.kaptan.api.engine.endpoints.audit;
 

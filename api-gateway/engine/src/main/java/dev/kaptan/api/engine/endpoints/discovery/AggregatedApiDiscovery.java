@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What extension servers said of themselves last, for the documents about the whole cluster. A
- * server that cannot be reached is shown as stale, and delays nobody.
+ * The last known discovery and OpenAPI data of extension servers, for merging into the cluster-wide
+ * documents. An unreachable server is shown as stale and delays no request.
  */
 final class AggregatedApiDiscovery {
 
@@ -26,7 +26,7 @@ final class AggregatedApiDiscovery {
     private final Map<String, OpenApiCache.HashedDocument> openApi = new HashMap<>();
 
     /**
-     * @param versions the most important first
+     * @param versions highest priority first
      */
     AggregatedApiDiscovery(List<AggregatedGroupVersion> versions) {
         this.versions = versions;
@@ -42,8 +42,8 @@ final class AggregatedApiDiscovery {
         return "apis/" + version.group() + "/" + version.version();
     }
 
-    /** Whether these are the documents about them. */
-    boolean areOf(List<AggregatedGroupVersion> others) {
+    /** Returns whether this instance was built from the given list. */
+    boolean isBuiltFrom(List<AggregatedGroupVersion> others) {
         return versions == others;
     }
 
@@ -61,7 +61,7 @@ final class AggregatedApiDiscovery {
     /**
      * Describes a version in an APIGroupDiscoveryList.
      *
-     * @return false where no extension server answers for it
+     * @return false if no extension server serves it
      */
     boolean describe(ObjectNode node, String group, String version) {
         return versions.stream()
@@ -105,7 +105,10 @@ final class AggregatedApiDiscovery {
     }
 
     private static void subresource(
-            @Nullable ObjectNode owner, AggregatedGroupVersion known, JsonNode resource, String name) {
+            @Nullable ObjectNode owner,
+            AggregatedGroupVersion known,
+            JsonNode resource,
+            String name) {
         if (owner != null) {
             ObjectNode node = owner.withArray("subresources").addObject();
             node.put("subresource", name.substring(name.indexOf('/') + 1));
@@ -114,8 +117,9 @@ final class AggregatedApiDiscovery {
         }
     }
 
-    /** Group and version are given where they are not those of the list. */
-    private static void responseKind(ObjectNode node, AggregatedGroupVersion known, JsonNode resource) {
+    /** A resource specifies its group and version only if they differ from those of the list. */
+    private static void responseKind(
+            ObjectNode node, AggregatedGroupVersion known, JsonNode resource) {
         String version = Json.text(resource, "version");
         node.putObject("responseKind")
                 .put("group", version.isEmpty() ? known.group() : Json.text(resource, "group"))
@@ -123,7 +127,10 @@ final class AggregatedApiDiscovery {
                 .put("kind", Json.text(resource, "kind"));
     }
 
-    /** Puts the paths of their schemas, and no others of theirs, into {@code /openapi/v3}. */
+    /**
+     * Updates the {@code /openapi/v3} index so that it lists only the aggregated group versions
+     * that published schemas.
+     */
     void putInto(ObjectNode index) {
         ObjectNode paths = Json.ensureObject(index, "paths");
         versions.forEach(each -> paths.remove(path(each)));
@@ -133,9 +140,9 @@ final class AggregatedApiDiscovery {
     }
 
     /**
-     * The schemas at a path; null where this server has to know them.
+     * Returns the aggregated OpenAPI document at a path, or null if the path is local.
      *
-     * @throws ApiException NotFound where an extension server never gave any
+     * @throws ApiException NotFound if the extension server never provided one
      */
     OpenApiCache.@Nullable HashedDocument openApi(String path) {
         OpenApiCache.HashedDocument document = openApi.get(path);

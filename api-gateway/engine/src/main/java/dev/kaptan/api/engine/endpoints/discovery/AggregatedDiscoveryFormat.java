@@ -3,13 +3,13 @@ package dev.kaptan.api.engine.endpoints.discovery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Discovery in one document (KEP-3352).
+ * The media type of aggregated discovery (KEP-3352).
  *
- * @param version of the group {@code apidiscovery.k8s.io}
+ * @param version the {@code apidiscovery.k8s.io} version
  */
 record AggregatedDiscoveryFormat(String version) {
 
-    /** The form that the Accept header puts first, null where it asks for the old one. */
+    /** Returns the format that the Accept header prefers, or null for legacy discovery. */
     static @Nullable AggregatedDiscoveryFormat accepted(String accept) {
         for (String clause : accept.split(",")) {
             String type = clause.replace(" ", "");

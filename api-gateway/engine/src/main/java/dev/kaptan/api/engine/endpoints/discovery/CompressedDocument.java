@@ -14,7 +14,7 @@ import java.util.zip.CheckedOutputStream;
 
 /**
  * A large document that is kept as compressed fragments. All responses stream from the same
- * fragments: with gzip as they are, otherwise through a small buffer.
+ * fragments: directly for gzip, otherwise inflated through a small buffer.
  */
 final class CompressedDocument implements Content {
 
@@ -67,7 +67,7 @@ final class CompressedDocument implements Content {
         DeflatedFragment.inflate(fragments, out);
     }
 
-    /** The fragments belong to the cache. */
+    /** Returns 0, because the fragments are owned by the cache. */
     @Override
     public long memory() {
         return 0;

@@ -10,7 +10,7 @@ import java.util.zip.Inflater;
 
 /**
  * Bytes compressed into deflate blocks (RFC 1951) that end on a byte boundary, refer to no earlier
- * data and are not final. The blocks of several fragments in a row therefore form one stream.
+ * data and are not final. Concatenated fragments therefore form one valid stream.
  *
  * @param length of the bytes before compression
  */
@@ -36,7 +36,7 @@ record DeflatedFragment(byte[] blocks, int length) {
         }
     }
 
-    /** Writes the uncompressed bytes of fragments in a row. */
+    /** Writes the uncompressed bytes of the fragments in order. */
     static void inflate(List<DeflatedFragment> fragments, OutputStream out) throws IOException {
         var inflater = new Inflater(true);
         try {

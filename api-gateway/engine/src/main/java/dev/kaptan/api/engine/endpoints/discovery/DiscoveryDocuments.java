@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.endpoints.discovery;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.kind.StorageConversion;
 import dev.kaptan.api.model.kind.Subresource;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/">discovery</a>
- * documents of a set of kinds, one function each.
+ * Builds the <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/">discovery</a>
+ * documents for a set of kinds.
  */
 final class DiscoveryDocuments {
 
@@ -28,7 +28,7 @@ final class DiscoveryDocuments {
     private final AggregatedApiDiscovery remote;
 
     /**
-     * @param remote versions that extension servers answer
+     * @param remote the group versions that extension servers serve
      */
     DiscoveryDocuments(Kinds kinds, AggregatedApiDiscovery remote) {
         this.kinds = kinds;
@@ -39,7 +39,7 @@ final class DiscoveryDocuments {
     ObjectNode coreVersions(String serverAddress) {
         ObjectNode versions = Json.object();
         versions.put("kind", "APIVersions");
-        texts(versions, "versions", kinds.versions(""));
+        putStrings(versions, "versions", kinds.versions(""));
         versions.putArray("serverAddressByClientCIDRs")
                 .addObject()
                 .put("clientCIDR", "0.0.0.0/0")
@@ -63,7 +63,7 @@ final class DiscoveryDocuments {
                 .toList();
     }
 
-    /** The preferred one first. */
+    /** Returns the group's versions, preferred version first. */
     private List<String> versions(String group) {
         return Stream.concat(kinds.versions(group).stream(), remote.versions(group).stream())
                 .distinct()
@@ -105,23 +105,25 @@ final class DiscoveryDocuments {
                 .put("singularName", kind.singular())
                 .put("namespaced", kind.namespaced())
                 .put("kind", kind.kind());
-        texts(node, "verbs", kind.verbs());
-        textsIfAny(node, "shortNames", kind.shortNames());
-        textsIfAny(node, "categories", kind.categories());
+        putStrings(node, "verbs", kind.verbs());
+        putStringsIfAny(node, "shortNames", kind.shortNames());
+        putStringsIfAny(node, "categories", kind.categories());
         if (!kind.storagePath().isEmpty()) {
             node.put("storageVersionHash", storageVersionHash(kind));
         }
     }
 
     /**
-     * Changes with the group, version or kind that objects are stored as; storage migrators ask.
+     * Returns the hash that storage migrators use to detect a change of the stored group, version
+     * or kind.
      */
     private static String storageVersionHash(Kind kind) {
-        StorageConversion stored = kind.strategy().storedForm();
+        StorageConversion stored = kind.strategy().storageConversion();
         String group = stored == null ? kind.group() : stored.group();
         String version = stored == null ? kind.version() : stored.version();
         byte[] hash =
-                DocumentHashes.of("SHA-256", (group + "/" + version + "/" + kind.kind()).getBytes(UTF_8));
+                DocumentHashes.of(
+                        "SHA-256", (group + "/" + version + "/" + kind.kind()).getBytes(UTF_8));
         return Base64.getEncoder().encodeToString(Arrays.copyOf(hash, STORAGE_HASH_BYTES));
     }
 
@@ -133,7 +135,7 @@ final class DiscoveryDocuments {
             node.put("group", sub.group()).put("version", sub.version());
         }
         node.put("kind", sub.kind());
-        texts(node, "verbs", sub.verbs());
+        putStrings(node, "verbs", sub.verbs());
     }
 
     /** {@code /api} or {@code /apis} as {@code apidiscovery.k8s.io} APIGroupDiscoveryList. */
@@ -168,9 +170,9 @@ final class DiscoveryDocuments {
         responseKind(node, kind.group(), kind.version(), kind.kind());
         node.put("scope", kind.namespaced() ? "Namespaced" : "Cluster");
         node.put("singularResource", kind.singular());
-        texts(node, "verbs", kind.verbs());
-        textsIfAny(node, "shortNames", kind.shortNames());
-        textsIfAny(node, "categories", kind.categories());
+        putStrings(node, "verbs", kind.verbs());
+        putStringsIfAny(node, "shortNames", kind.shortNames());
+        putStringsIfAny(node, "categories", kind.categories());
         if (kind.subresources().isEmpty()) {
             return;
         }
@@ -183,7 +185,7 @@ final class DiscoveryDocuments {
                     own ? kind.group() : sub.group(),
                     own ? kind.version() : sub.version(),
                     sub.kind());
-            texts(entry, "verbs", sub.verbs());
+            putStrings(entry, "verbs", sub.verbs());
         }
     }
 
@@ -194,13 +196,13 @@ final class DiscoveryDocuments {
                 .put("kind", kind);
     }
 
-    private static void textsIfAny(ObjectNode node, String field, List<String> texts) {
+    private static void putStringsIfAny(ObjectNode node, String field, List<String> texts) {
         if (!texts.isEmpty()) {
-            texts(node, field, texts);
+            putStrings(node, field, texts);
         }
     }
 
-    private static void texts(ObjectNode node, String field, List<String> texts) {
+    private static void putStrings(ObjectNode node, String field, List<String> texts) {
         ArrayNode array = node.putArray(field);
         texts.forEach(array::add);
     }

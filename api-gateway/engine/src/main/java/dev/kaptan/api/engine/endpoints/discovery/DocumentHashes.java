@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Digests that clients compare documents by. */
+/** Computes the hashes that clients use to compare documents, such as ETags. */
 final class DocumentHashes {
 
     private DocumentHashes() {}
@@ -20,7 +20,7 @@ final class DocumentHashes {
         return digest("SHA-512");
     }
 
-    /** The entity tag of what an {@link #entityTagDigest} has read. */
+    /** Returns the entity tag for the bytes fed to an {@link #entityTagDigest}. */
     static String entityTag(MessageDigest digest) {
         return HexFormat.of().withUpperCase().formatHex(digest.digest());
     }
@@ -33,7 +33,7 @@ final class DocumentHashes {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has " + algorithm, e);
+            throw new IllegalStateException("the JDK does not support " + algorithm, e);
         }
     }
 }

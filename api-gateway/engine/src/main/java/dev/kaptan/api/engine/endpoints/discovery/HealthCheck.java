@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine.endpoints.discovery;
 
 /**
- * One line of {@code /readyz?verbose}.
+ * The result of one health check, shown as a line of {@code /readyz?verbose}.
  *
- * @param failure what is wrong, empty where the check passes
+ * @param failure the error message; empty if the check passes
  */
 public record HealthCheck(String name, String failure) {
 

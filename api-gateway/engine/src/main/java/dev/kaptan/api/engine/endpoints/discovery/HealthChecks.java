@@ -9,59 +9,66 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Looks how the server is. Nothing is looked at but what is asked for: a plug-in may be slow. */
+/**
+ * Runs the server's health checks. Only the requested checks run, because a KMS plugin may be slow.
+ */
 public final class HealthChecks {
 
     static final String PING = "ping";
     static final String STORE = "etcd";
-    static final String PLUGINS = "kms-providers";
+    static final String KMS_PROVIDERS = "kms-providers";
     static final String SHUTDOWN = "shutdown";
 
     private final KeyValueStore store;
     private final ValueTransformer values;
-    private final Supplier<List<String>> cold;
+    private final Supplier<List<String>> unsyncedResources;
     private volatile boolean stopping;
 
     /**
-     * @param cold resources that are not in memory yet
+     * @param unsyncedResources supplies the resources whose caches have not synced yet
      */
-    public HealthChecks(KeyValueStore store, ValueTransformer values, Supplier<List<String>> cold) {
+    public HealthChecks(
+            KeyValueStore store,
+            ValueTransformer values,
+            Supplier<List<String>> unsyncedResources) {
         this.store = store;
         this.values = values;
-        this.cold = cold;
+        this.unsyncedResources = unsyncedResources;
     }
 
     /**
-     * @param asked of a check's name
+     * Runs the selected checks.
+     *
+     * @param selected selects checks by name
      */
-    public List<HealthCheck> of(Predicate<String> asked) {
+    public List<HealthCheck> of(Predicate<String> selected) {
         var checks = new ArrayList<HealthCheck>();
-        if (asked.test(PING)) {
+        if (selected.test(PING)) {
             checks.add(new HealthCheck(PING, ""));
         }
-        if (asked.test(STORE)) {
+        if (selected.test(STORE)) {
             checks.add(new HealthCheck(STORE, storeFailure()));
         }
-        String plugins = asked.test(PLUGINS) ? values.pluginFailure() : null;
+        String plugins = selected.test(KMS_PROVIDERS) ? values.pluginFailure() : null;
         if (plugins != null) {
-            // Anybody may ask, and the plug-in's own words are for the log.
-            checks.add(new HealthCheck(PLUGINS, plugins.isEmpty() ? "" : "reason withheld"));
+            // The endpoint is public, so the plugin's error message goes only to the log.
+            checks.add(new HealthCheck(KMS_PROVIDERS, plugins.isEmpty() ? "" : "reason withheld"));
         }
-        if (asked.test("informer-sync")) {
-            checks.add(new HealthCheck("informer-sync", missing()));
+        if (selected.test("informer-sync")) {
+            checks.add(new HealthCheck("informer-sync", cacheSyncFailure()));
         }
-        if (asked.test(SHUTDOWN)) {
+        if (selected.test(SHUTDOWN)) {
             checks.add(new HealthCheck(SHUTDOWN, stopping ? "process is shutting down" : ""));
         }
         return checks;
     }
 
-    /** Lets {@link #SHUTDOWN} fail from now on. */
+    /** Makes the {@link #SHUTDOWN} check fail from now on. */
     public void announceShutdown() {
         stopping = true;
     }
 
-    /** Why the store does not answer; empty where it does. */
+    /** Returns the store's error, or an empty string if it responds. */
     public String storeFailure() {
         try {
             store.currentRevision();
@@ -71,10 +78,15 @@ public final class HealthChecks {
         }
     }
 
-    /** What waits for a plug-in is the plug-in's failure: all the rest is served. */
-    private String missing() {
+    /**
+     * Ignores caches that wait for a KMS plugin: the plugin's check reports that, and other
+     * resources are still served.
+     */
+    private String cacheSyncFailure() {
         List<String> missing =
-                cold.get().stream().filter(resource -> !values.waitsForPlugin(resource)).toList();
+                unsyncedResources.get().stream()
+                        .filter(resource -> !values.waitsForPlugin(resource))
+                        .toList();
         return missing.isEmpty() ? "" : "not filled yet: " + missing;
     }
 }

@@ -1,24 +1,25 @@
 package dev.kaptan.api.engine.endpoints.discovery;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.model.status.ApiException;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code /healthz}, {@code /livez} and {@code /readyz} in upstream's text form. */
+/** Serves {@code /healthz}, {@code /livez} and {@code /readyz} in upstream's text format. */
 final class HealthEndpoints {
 
-    /** What a restart may cure; upstream has the plug-ins here, too. */
-    private static final Set<String> OF_LIFE = Set.of(HealthChecks.PING, HealthChecks.STORE);
+    /** The checks that a restart might fix. Upstream also includes the KMS plugins. */
+    private static final Set<String> LIVENESS_CHECKS =
+            Set.of(HealthChecks.PING, HealthChecks.STORE);
 
-    private static final Set<String> OF_READINESS =
-            Set.of(HealthChecks.PLUGINS, HealthChecks.SHUTDOWN);
+    private static final Set<String> READINESS_ONLY_CHECKS =
+            Set.of(HealthChecks.KMS_PROVIDERS, HealthChecks.SHUTDOWN);
 
     private final HealthChecks checks;
 
@@ -28,27 +29,27 @@ final class HealthEndpoints {
 
     /**
      * @param endpoint {@code healthz}, {@code livez} or {@code readyz}
-     * @param only the one check asked for, empty for all
+     * @param only the name of a single check; empty for all
      */
     Document serve(String endpoint, String only, QueryParameters query) {
         var excluded = query.all("exclude");
-        List<HealthCheck> asked =
+        List<HealthCheck> requested =
                 checks.of(name ->
                         belongs(name, endpoint)
                                 && (only.isEmpty() || name.equals(only))
                                 && !excluded.contains(name));
-        if (!only.isEmpty() && asked.isEmpty()) {
+        if (!only.isEmpty() && requested.isEmpty()) {
             throw ApiException.unknownPath();
         }
-        boolean healthy = asked.stream().allMatch(HealthCheck::passed);
+        boolean healthy = requested.stream().allMatch(HealthCheck::passed);
         boolean verbose = query.values().containsKey("verbose") || !healthy;
-        return text(healthy ? 200 : 500, verbose ? lines(endpoint, asked, healthy) : "ok");
+        return text(healthy ? 200 : 500, verbose ? lines(endpoint, requested, healthy) : "ok");
     }
 
     private static boolean belongs(String check, String endpoint) {
         return switch (endpoint) {
-            case "livez" -> OF_LIFE.contains(check);
-            case "healthz" -> !OF_READINESS.contains(check);
+            case "livez" -> LIVENESS_CHECKS.contains(check);
+            case "healthz" -> !READINESS_ONLY_CHECKS.contains(check);
             default -> true;
         };
     }

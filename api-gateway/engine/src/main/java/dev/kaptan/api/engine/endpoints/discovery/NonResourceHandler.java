@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Answers requests for paths that name no resource. */
+/** Serves non-resource paths: discovery, OpenAPI, version and health. */
 public final class NonResourceHandler {
 
     private static final List<String> FIXED_PATHS =
@@ -36,7 +36,8 @@ public final class NonResourceHandler {
                     "/version");
 
     /**
-     * The Swagger document's other form, under the name it has now and the one kubectl asks for.
+     * The protobuf media types of the Swagger document: the current name and the one that kubectl
+     * requests.
      */
     private static final List<String> PROTOBUF_FORMS =
             List.of(
@@ -45,11 +46,11 @@ public final class NonResourceHandler {
 
     private static final Map<String, String> PUBLIC = Map.of("Cache-Control", "public");
 
-    /** For a year, which is the longest that RFC 2616 knows. */
+    /** One year, the maximum that RFC 2616 allows. */
     private static final Map<String, String> IMMUTABLE =
             Map.of("Cache-Control", "public, immutable, max-age=31536000");
 
-    /** The documents about one set of kinds. */
+    /** The discovery and OpenAPI documents for one set of kinds. */
     private record ApiDocuments(
             Kinds kinds,
             AggregatedApiDiscovery remote,
@@ -67,17 +68,18 @@ public final class NonResourceHandler {
         }
 
         static ApiDocuments of(Kinds kinds) {
-            return new ApiDocuments(kinds, new AggregatedApiDiscovery(List.of()), new OpenApiCache(kinds));
+            return new ApiDocuments(
+                    kinds, new AggregatedApiDiscovery(List.of()), new OpenApiCache(kinds));
         }
 
         boolean isOf(Kinds served, List<AggregatedGroupVersion> versions) {
-            return kinds == served && remote.areOf(versions);
+            return kinds == served && remote.isBuiltFrom(versions);
         }
 
         ApiDocuments with(Kinds served, List<AggregatedGroupVersion> versions) {
             return new ApiDocuments(
                     served,
-                    remote.areOf(versions) ? remote : new AggregatedApiDiscovery(versions),
+                    remote.isBuiltFrom(versions) ? remote : new AggregatedApiDiscovery(versions),
                     kinds == served ? openApi : openApi.with(served));
         }
 
@@ -98,7 +100,10 @@ public final class NonResourceHandler {
             return known == null ? openApi.v3(path) : known;
         }
 
-        /** {@code /api} or {@code /apis} in one document, encoded once. */
+        /**
+         * Returns the aggregated discovery document for {@code /api} or {@code /apis}, encoded
+         * once.
+         */
         ApiResponse aggregated(AggregatedDiscoveryFormat form, List<String> groups) {
             var document =
                     merged.computeIfAbsent(
@@ -115,12 +120,12 @@ public final class NonResourceHandler {
     private final Supplier<List<AggregatedGroupVersion>> remote;
     private final HealthEndpoints health;
     private final String serverAddress;
-    private ApiDocuments described;
+    private ApiDocuments apiDocuments;
 
     /**
-     * @param kinds that are served now
-     * @param remote versions that extension servers answer now; the same list until they change
-     * @param serverAddress host and port that {@code /api} tells clients
+     * @param kinds supplies the currently served kinds
+     * @param remote supplies the aggregated group versions; the same list until they change
+     * @param serverAddress the host and port that {@code /api} advertises
      */
     public NonResourceHandler(
             Supplier<Kinds> kinds,
@@ -131,23 +136,23 @@ public final class NonResourceHandler {
         this.remote = remote;
         this.health = new HealthEndpoints(checks);
         this.serverAddress = serverAddress;
-        this.described = ApiDocuments.of(kinds.get());
+        this.apiDocuments = ApiDocuments.of(kinds.get());
     }
 
     /** Synchronized so that concurrent requests share one cache, and so one build of a document. */
-    private synchronized ApiDocuments described() {
-        ApiDocuments known = described;
+    private synchronized ApiDocuments currentDocuments() {
+        ApiDocuments known = apiDocuments;
         Kinds served = kinds.get();
         List<AggregatedGroupVersion> versions = remote.get();
         if (!known.isOf(served, versions)) {
             known = known.with(served, versions);
-            described = known;
+            apiDocuments = known;
         }
         return known;
     }
 
     /**
-     * @throws ApiException NotFound where nothing is at the path
+     * @throws ApiException NotFound if the path does not exist
      */
     public ApiResponse serve(ApiRequest request) {
         List<String> parts =
@@ -156,11 +161,11 @@ public final class NonResourceHandler {
             throw ApiException.methodNotAllowed();
         }
         return switch (parts.isEmpty() ? "" : parts.getFirst()) {
-            case "" -> json(paths(described()));
+            case "" -> json(paths(currentDocuments()));
             case "version" -> only(parts, 1, json(ServerVersion.toJson()));
-            case "api" -> core(described(), request, parts);
-            case "apis" -> named(described(), request, parts);
-            case "openapi" -> openApi(described(), request, parts);
+            case "api" -> core(currentDocuments(), request, parts);
+            case "apis" -> named(currentDocuments(), request, parts);
+            case "openapi" -> openApi(currentDocuments(), request, parts);
             case "healthz", "livez", "readyz" ->
                     health.serve(
                             parts.getFirst(),
@@ -177,25 +182,26 @@ public final class NonResourceHandler {
         return response;
     }
 
-    private ApiResponse core(ApiDocuments described, ApiRequest request, List<String> parts) {
-        DiscoveryDocuments discovery = described.discovery();
+    private ApiResponse core(ApiDocuments apiDocuments, ApiRequest request, List<String> parts) {
+        DiscoveryDocuments discovery = apiDocuments.discovery();
         if (parts.size() == 1) {
             AggregatedDiscoveryFormat form = AggregatedDiscoveryFormat.accepted(request.accept());
             return form == null
                     ? json(discovery.coreVersions(serverAddress))
-                    : described.aggregated(form, List.of(""));
+                    : apiDocuments.aggregated(form, List.of(""));
         }
-        requireVersion(described.kinds(), "", parts.get(1), parts.size() == 2);
+        requireVersion(apiDocuments.kinds(), "", parts.get(1), parts.size() == 2);
         return json(discovery.resources("", parts.get(1)));
     }
 
-    private static ApiResponse named(ApiDocuments described, ApiRequest request, List<String> parts) {
-        DiscoveryDocuments discovery = described.discovery();
+    private static ApiResponse named(
+            ApiDocuments apiDocuments, ApiRequest request, List<String> parts) {
+        DiscoveryDocuments discovery = apiDocuments.discovery();
         if (parts.size() == 1) {
             AggregatedDiscoveryFormat form = AggregatedDiscoveryFormat.accepted(request.accept());
             return form == null
                     ? json(discovery.groups())
-                    : described.aggregated(form, discovery.namedGroups());
+                    : apiDocuments.aggregated(form, discovery.namedGroups());
         }
         String group = parts.get(1);
         if (!discovery.namedGroups().contains(group)) {
@@ -204,7 +210,7 @@ public final class NonResourceHandler {
         if (parts.size() == 2) {
             return json(discovery.group(group));
         }
-        requireVersion(described.kinds(), group, parts.get(2), parts.size() == 3);
+        requireVersion(apiDocuments.kinds(), group, parts.get(2), parts.size() == 3);
         return json(discovery.resources(group, parts.get(2)));
     }
 
@@ -216,8 +222,8 @@ public final class NonResourceHandler {
     }
 
     private static ApiResponse openApi(
-            ApiDocuments described, ApiRequest request, List<String> parts) {
-        OpenApiCache openApi = described.openApi();
+            ApiDocuments apiDocuments, ApiRequest request, List<String> parts) {
+        OpenApiCache openApi = apiDocuments.openApi();
         if (parts.size() == 2 && parts.get(1).equals("v2")) {
             return PROTOBUF_FORMS.stream().anyMatch(request.accept()::contains)
                     ? encoded(openApi.v2Protobuf(), PROTOBUF_FORMS.getFirst(), Map.of())
@@ -228,13 +234,11 @@ public final class NonResourceHandler {
         }
         String path = String.join("/", parts.subList(2, parts.size()));
         return path.isEmpty()
-                ? encoded(described.v3Index(), "application/json", Map.of())
-                : v3(described.v3(path), path, request.query().first("hash"));
+                ? encoded(apiDocuments.v3Index(), "application/json", Map.of())
+                : v3(apiDocuments.v3(path), path, request.query().first("hash"));
     }
 
-    /**
-     * A document asked for by its hash never changes; where the hash is old, the new one is told.
-     */
+    /** A document requested by its hash is immutable. A stale hash redirects to the current one. */
     private static ApiResponse v3(OpenApiCache.HashedDocument document, String path, String hash) {
         if (hash.isEmpty() || hash.equals(document.hash())) {
             return encoded(document, "application/json", hash.isEmpty() ? Map.of() : IMMUTABLE);
@@ -259,8 +263,8 @@ public final class NonResourceHandler {
         return ResponseEncoder.tree(200, tree, OutputFormat.JSON, List.of());
     }
 
-    private static ObjectNode paths(ApiDocuments described) {
-        Kinds kinds = described.kinds();
+    private static ObjectNode paths(ApiDocuments apiDocuments) {
+        Kinds kinds = apiDocuments.kinds();
         var paths = new ArrayList<>(List.of("/api", "/apis"));
         for (String group : kinds.groups()) {
             String base = group.isEmpty() ? "/api" : "/apis/" + group;
@@ -269,9 +273,9 @@ public final class NonResourceHandler {
             }
             kinds.versions(group).forEach(version -> paths.add(base + "/" + version));
         }
-        for (String group : described.remote().groups()) {
+        for (String group : apiDocuments.remote().groups()) {
             paths.add("/apis/" + group);
-            described
+            apiDocuments
                     .remote()
                     .versions(group)
                     .forEach(version -> paths.add("/apis/" + group + "/" + version));

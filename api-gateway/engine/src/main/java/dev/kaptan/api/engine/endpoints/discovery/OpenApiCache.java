@@ -28,12 +28,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The OpenAPI documents of one set of kinds. Each is built once, at its first request, and from the
- * fragments of earlier documents where a kind has not changed (ADR 45).
+ * Caches the OpenAPI documents of one set of kinds. Each is built on first request, reusing the
+ * fragments of unchanged kinds from earlier documents (ADR 45).
  */
 final class OpenApiCache {
 
-    /** A document; the hash is upstream's: upper-case hexadecimal SHA-512. */
+    /** A document and its hash, which is upper-case hex SHA-512 as upstream. */
     record HashedDocument(Content content, String hash) {
         static HashedDocument of(byte[] bytes) {
             return new HashedDocument(Content.of(bytes), DocumentHashes.entityTag(bytes));
@@ -52,7 +52,8 @@ final class OpenApiCache {
     private final Map<String, Future<HashedDocument>> built = new ConcurrentHashMap<>();
 
     /**
-     * By kind and {@link OpenApiFragment.KindFragment#key}. The outer map is filled by the constructor only.
+     * By kind and {@link OpenApiFragment.KindFragment#key}. The outer map is filled by the
+     * constructor only.
      */
     private final IdentityHashMap<Kind, Map<String, DeflatedFragment>> fragments =
             new IdentityHashMap<>();
@@ -71,8 +72,9 @@ final class OpenApiCache {
     }
 
     /**
-     * One platform thread: only one fragment at a time is a tree in the heap, and the operating
-     * system preempts the work, which on a virtual thread would keep a carrier from other requests.
+     * Uses one platform thread, so only one fragment at a time is held as a tree. The operating
+     * system preempts this thread, whereas a virtual thread would keep its carrier from other
+     * requests.
      */
     private static Executor builder(String name) {
         return new ThreadPoolExecutor(
@@ -84,7 +86,9 @@ final class OpenApiCache {
                 Thread.ofPlatform().daemon().name(name).factory());
     }
 
-    /** A cache for other kinds, which keeps the fragments and v3 documents that stay the same. */
+    /**
+     * Returns a cache for a new set of kinds that reuses the unchanged fragments and v3 documents.
+     */
     OpenApiCache with(Kinds others) {
         var next = new OpenApiCache(others, fragments);
         for (String path : v3Paths) {
@@ -105,7 +109,7 @@ final class OpenApiCache {
     }
 
     /**
-     * @throws ApiException NotFound where there is no such path
+     * @throws ApiException NotFound if the path does not exist
      */
     HashedDocument v3(String path) {
         if (!v3Paths.contains(path)) {
@@ -114,7 +118,9 @@ final class OpenApiCache {
         return encoded(path, V3_BUILDER, () -> documents.v3(path));
     }
 
-    /** {@code /openapi/v3}: where the documents are, with a hash that changes when they do. */
+    /**
+     * Returns the {@code /openapi/v3} index: the URL of each document, including a content hash.
+     */
     ObjectNode v3Index() {
         ObjectNode index = Json.object();
         ObjectNode paths = index.putObject("paths");
@@ -125,7 +131,8 @@ final class OpenApiCache {
         return index;
     }
 
-    private HashedDocument encoded(String name, Executor builder, Supplier<List<OpenApiFragment>> document) {
+    private HashedDocument encoded(
+            String name, Executor builder, Supplier<List<OpenApiFragment>> document) {
         Future<HashedDocument> pending =
                 built.computeIfAbsent(
                         name,

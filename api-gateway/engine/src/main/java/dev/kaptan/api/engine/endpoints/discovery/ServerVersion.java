@@ -4,10 +4,10 @@ import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** What {@code /version} says. */
+/** The content of {@code /version}. */
 public final class ServerVersion {
 
-    /** The API level, and which of our releases serves it. */
+    /** The Kubernetes API version, with the Kaptan release as build metadata. */
     public static final String GIT_VERSION = "v1.36.0+kaptan.1";
 
     private ServerVersion() {}

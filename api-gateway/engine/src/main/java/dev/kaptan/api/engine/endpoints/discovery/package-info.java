@@ -1,6 +1,4 @@
-/**
- * What the server has: discovery, OpenAPI, version and health documents; it never touches objects.
- */
+/** Serves the discovery, OpenAPI, version and health documents. Does not access stored objects. */
 @NullMarked
 package dev.kaptan.api.engine.endpoints.discovery;
 

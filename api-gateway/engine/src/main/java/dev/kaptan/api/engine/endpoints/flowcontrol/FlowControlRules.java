@@ -16,13 +16,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * All FlowSchemas and priority levels at one moment, as <a
+ * A snapshot of all FlowSchemas and priority levels, as <a
  * href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/">API Priority and
- * Fairness</a> defines them. Immutable; a change makes a new instance.
+ * Fairness</a> defines them. Immutable; a change creates a new instance.
  */
 public final class FlowControlRules {
 
-    /** Knows no schema. */
+    /** Rules without any FlowSchema. */
     public static final FlowControlRules NONE = new FlowControlRules(List.of(), List.of());
 
     private record SchemaWithLevel(FlowSchema schema, PriorityLevel level) {}
@@ -47,7 +47,7 @@ public final class FlowControlRules {
         this.schemas = List.copyOf(known);
     }
 
-    /** Reads objects as they are stored. */
+    /** Parses the stored objects. */
     public static FlowControlRules of(List<ObjectNode> schemas, List<ObjectNode> levels) {
         return new FlowControlRules(
                 schemas.stream().map(FlowSchema::of).toList(),
@@ -59,12 +59,12 @@ public final class FlowControlRules {
     }
 
     /**
-     * The flow of a request, by the first schema that matches. A schema whose level does not exist
-     * matches nothing.
+     * Classifies a request by the first matching schema. A schema whose priority level does not
+     * exist matches nothing.
      *
-     * @return null where no schema matches, which upstream's mandatory {@code catch-all} prevents
+     * @return null if no schema matches, which upstream's mandatory {@code catch-all} prevents
      */
-    public @Nullable RequestClassification flow(User user, RequestInfo request) {
+    public @Nullable RequestClassification classify(User user, RequestInfo request) {
         for (SchemaWithLevel entry : schemas) {
             FlowSchema schema = entry.schema();
             if (schema.matches(user, request)) {

@@ -11,14 +11,17 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The rules that the cached objects make, built again only when one of them changed. */
+/**
+ * Builds the flow control rules from the cached objects, and rebuilds them only when one changes.
+ */
 public final class FlowRulesCache {
 
-    private record CachedRules(CacheSnapshot schemas, CacheSnapshot levels, FlowControlRules rules) {}
+    private record CachedRules(
+            CacheSnapshot schemas, CacheSnapshot levels, FlowControlRules rules) {}
 
     private final ServedResource schemas;
     private final ServedResource levels;
-    private volatile @Nullable CachedRules built;
+    private volatile @Nullable CachedRules cachedRules;
 
     public FlowRulesCache(ServedResources resources) {
         schemas = resources.require("flowcontrol.apiserver.k8s.io", "v1", "flowschemas");
@@ -27,18 +30,18 @@ public final class FlowRulesCache {
                         "flowcontrol.apiserver.k8s.io", "v1", "prioritylevelconfigurations");
     }
 
-    /** The same instance until an object changes. */
+    /** Returns the current rules; the same instance until an object changes. */
     public FlowControlRules rules() {
         CacheSnapshot schemasNow = schemas.cache().any();
         CacheSnapshot levelsNow = levels.cache().any();
-        CachedRules current = built;
+        CachedRules current = cachedRules;
         if (current != null
                 && current.schemas().hasSameObjects(schemasNow)
                 && current.levels().hasSameObjects(levelsNow)) {
             return current.rules();
         }
         var rules = FlowControlRules.of(all(schemas, schemasNow), all(levels, levelsNow));
-        built = new CachedRules(schemasNow, levelsNow, rules);
+        cachedRules = new CachedRules(schemasNow, levelsNow, rules);
         return rules;
     }
 

@@ -11,9 +11,9 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * A FlowSchema: which requests it is about, and what tells their flows apart.
+ * A parsed FlowSchema: which requests it matches and how it separates them into flows.
  *
- * @param precedence among several that match, the lowest decides
+ * @param precedence the lowest value wins if several schemas match
  * @param level the name of its PriorityLevelConfiguration
  */
 record FlowSchema(
@@ -24,7 +24,10 @@ record FlowSchema(
         Distinguisher distinguisher,
         List<PolicyRules> rules) {
 
-    /** Requests of one schema with the same value here are one flow. */
+    /**
+     * The distinguisher method. Requests of one schema with the same distinguisher value form one
+     * flow.
+     */
     enum Distinguisher {
         NONE,
         BY_USER,
@@ -47,18 +50,19 @@ record FlowSchema(
         }
     }
 
-    /** Subjects together with what they ask for. */
-    record PolicyRules(List<FlowSubject> subjects, List<ResourceRule> resources, List<NonResourceRule> paths) {
+    /** A set of subjects and the resource and non-resource rules that apply to them. */
+    record PolicyRules(
+            List<FlowSubject> subjects, List<ResourceRule> resources, List<NonResourceRule> paths) {
 
-        /** Asked of every request for each schema: streams would take most of the time. */
+        /** Runs for every request and schema, so it uses loops; streams would dominate the cost. */
         boolean matches(User user, RequestInfo request) {
-            return isAbout(user)
+            return matchesSubject(user)
                     && (request.resourceRequest() ? hasResource(request) : hasPath(request));
         }
 
-        private boolean isAbout(User user) {
+        private boolean matchesSubject(User user) {
             for (FlowSubject subject : subjects) {
-                if (subject.is(user)) {
+                if (subject.matches(user)) {
                     return true;
                 }
             }
@@ -85,9 +89,9 @@ record FlowSchema(
     }
 
     /**
-     * Requests for resources.
+     * Matches resource requests.
      *
-     * @param clusterScope whether requests outside namespaces match, too
+     * @param clusterScope whether cluster-scoped requests also match
      */
     record ResourceRule(
             List<String> verbs,
@@ -112,7 +116,7 @@ record FlowSchema(
         }
     }
 
-    /** Requests for paths that name no resource. */
+    /** Matches non-resource requests. */
     record NonResourceRule(List<String> verbs, List<String> paths) {
 
         boolean matches(RequestInfo request) {

@@ -5,21 +5,21 @@ import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.JsonNode;
 
-/** Whom a rule of a FlowSchema is about; the name {@code *} means all. */
+/** The subject of a FlowSchema rule. The name {@code *} matches all. */
 sealed interface FlowSubject {
 
-    boolean is(User user);
+    boolean matches(User user);
 
     record UserSubject(String name) implements FlowSubject {
         @Override
-        public boolean is(User user) {
+        public boolean matches(User user) {
             return name.equals("*") || name.equals(user.name());
         }
     }
 
     record GroupSubject(String name) implements FlowSubject {
         @Override
-        public boolean is(User user) {
+        public boolean matches(User user) {
             return name.equals("*") || user.groups().contains(name);
         }
     }
@@ -27,15 +27,15 @@ sealed interface FlowSubject {
     /** All service accounts of a namespace. */
     record NamespaceServiceAccounts(String prefix) implements FlowSubject {
         @Override
-        public boolean is(User user) {
+        public boolean matches(User user) {
             return user.name().startsWith(prefix);
         }
     }
 
-    /** A subject of an unknown kind is nobody. */
+    /** A subject of an unknown kind, which matches no user. */
     record UnknownSubject() implements FlowSubject {
         @Override
-        public boolean is(User user) {
+        public boolean matches(User user) {
             return false;
         }
     }
@@ -52,6 +52,8 @@ sealed interface FlowSubject {
     private static FlowSubject account(JsonNode account) {
         String prefix = "system:serviceaccount:" + Json.text(account, "namespace") + ":";
         String name = Json.text(account, "name");
-        return name.equals("*") ? new NamespaceServiceAccounts(prefix) : new UserSubject(prefix + name);
+        return name.equals("*")
+                ? new NamespaceServiceAccounts(prefix)
+                : new UserSubject(prefix + name);
     }
 }

@@ -9,20 +9,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A PriorityLevelConfiguration.
+ * A parsed PriorityLevelConfiguration.
  *
- * @param limits null where its requests are exempt from limits
+ * @param limits null if the level is exempt
  */
 public record PriorityLevel(String name, String uid, @Nullable ConcurrencyLimits limits) {
 
     /**
-     * How the requests of a level share the server.
+     * The concurrency limits of a level.
      *
-     * @param shares its part of the server's seats, relative to the shares of all levels
-     * @param lendablePercent how much of that part others may use while this level does not
-     * @param borrowingPercent how much it may use beyond its part, in percent of it; null: all that
-     *     others lend
-     * @param queuing null where requests are refused that find no seat
+     * @param shares its share of the server's seats, relative to all levels
+     * @param lendablePercent the percentage of its seats that other levels may borrow while they
+     *     are unused
+     * @param borrowingPercent how many seats it may borrow, as a percentage of its own; null for no
+     *     limit
+     * @param queuing null if requests without a seat are rejected
      */
     public record ConcurrencyLimits(
             int shares,
@@ -36,18 +37,21 @@ public record PriorityLevel(String name, String uid, @Nullable ConcurrencyLimits
     }
 
     /**
-     * Where requests wait.
+     * The queuing configuration.
      *
-     * @param handSize among how many queues a flow chooses
-     * @param queueLength how many requests may wait in one queue
+     * @param handSize the number of queues that a flow chooses from
+     * @param queueLength the maximum number of requests per queue
      */
     public record QueuingConfig(int queues, int handSize, int queueLength) {
 
-        /** Ten million are allowed; beyond this they cost memory and tell no more flows apart. */
-        private static final int MOST_QUEUES = 10_000;
+        /**
+         * The API allows ten million, but more queues than this only cost memory without isolating
+         * flows better.
+         */
+        private static final int MAX_QUEUES = 10_000;
 
         public QueuingConfig {
-            queues = Math.clamp(queues, 1, MOST_QUEUES);
+            queues = Math.clamp(queues, 1, MAX_QUEUES);
             handSize = Math.clamp(handSize, 1, queues);
             queueLength = Math.max(1, queueLength);
         }
@@ -57,7 +61,9 @@ public record PriorityLevel(String name, String uid, @Nullable ConcurrencyLimits
         JsonNode limited = level.path("spec").path("limited");
         boolean exempt = Json.text(level, "spec", "type").equals("Exempt");
         return new PriorityLevel(
-                MetadataFields.name(level), Json.text(level, "metadata", "uid"), exempt ? null : of(limited));
+                MetadataFields.name(level),
+                Json.text(level, "metadata", "uid"),
+                exempt ? null : of(limited));
     }
 
     /** Defaults are upstream's; stored objects have them already. */

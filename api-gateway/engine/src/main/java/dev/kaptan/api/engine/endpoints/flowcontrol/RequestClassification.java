@@ -1,10 +1,11 @@
 package dev.kaptan.api.engine.endpoints.flowcontrol;
 
 /**
- * What a request belongs to.
+ * The API Priority and Fairness classification of a request.
  *
- * @param schemaUid the uid of the FlowSchema that matched
+ * @param schemaUid the UID of the matching FlowSchema
  * @param schema its name
- * @param distinguisher tells the flows of one schema apart: a user, a namespace or nothing
+ * @param distinguisher separates the flows of one schema: a user, a namespace or empty
  */
-public record RequestClassification(PriorityLevel level, String schema, String schemaUid, String distinguisher) {}
+public record RequestClassification(
+        PriorityLevel level, String schema, String schemaUid, String distinguisher) {}

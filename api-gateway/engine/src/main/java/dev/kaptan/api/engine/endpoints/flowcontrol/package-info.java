@@ -1,6 +1,6 @@
 /**
- * Reads FlowSchemas and PriorityLevelConfigurations and tells which of them a request belongs to;
- * it never delays or refuses one.
+ * Classifies requests by FlowSchema and PriorityLevelConfiguration. Queuing and rejection happen
+ * elsewhere.
  */
 @NullMarked
 package dev.kaptan.api.engine.endpoints.flowcontrol;

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.Queue;
 
 /**
- * An error that a test asked for.
+ * An error response that a test injects.
  *
- * @param method of the request that gets it
- * @param path how the path of that request ends
- * @param code of the answer, 400 to 599
+ * @param method the method of the request to fail
+ * @param path the suffix of that request's path
+ * @param code the response status, 400 to 599
  */
 record InjectedError(String method, String path, int code) {
     InjectedError {
@@ -21,11 +21,11 @@ record InjectedError(String method, String path, int code) {
         }
     }
 
-    /** Removes the first fault for a request; null if there is none. */
-    static @Nullable InjectedError take(Queue<InjectedError> faults, LoopbackExchange call) {
-        for (var fault : faults) {
-            if (fault.isFor(call) && faults.remove(fault)) {
-                return fault;
+    /** Removes and returns the first injected error that matches the request, or null. */
+    static @Nullable InjectedError take(Queue<InjectedError> errors, LoopbackExchange call) {
+        for (var injectedError : errors) {
+            if (injectedError.isFor(call) && errors.remove(injectedError)) {
+                return injectedError;
             }
         }
         return null;
@@ -37,7 +37,7 @@ record InjectedError(String method, String path, int code) {
 
     ApiException failure() {
         return ApiException.of(
-                new Status(Status.FAILURE, "the test asked for this error", reason(), null, code));
+                new Status(Status.FAILURE, "error injected by the test", reason(), null, code));
     }
 
     /** Upstream's <a href="https://pkg.go.dev/k8s.io/apimachinery/pkg/apis/meta/v1">reasons</a>. */

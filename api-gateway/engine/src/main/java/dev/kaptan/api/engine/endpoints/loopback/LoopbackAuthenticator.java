@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine.endpoints.loopback;
 
+import com.sun.net.httpserver.Headers;
+
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.status.ApiException;
-import com.sun.net.httpserver.Headers;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Authenticates requests as {@code kubectl proxy} does: without a token the caller is the
- * administrator. Tokens that the cluster issued and impersonation make another user of it.
+ * Authenticates requests like {@code kubectl proxy}: a caller without a token is the administrator.
+ * Cluster-issued tokens and impersonation select another user.
  */
 final class LoopbackAuthenticator {
     private static final String BEARER = "Bearer ";
@@ -34,9 +34,9 @@ final class LoopbackAuthenticator {
     }
 
     /**
-     * The user to act as.
+     * Returns the effective user.
      *
-     * @throws ApiException for an unknown token, or an impersonation that no role allows
+     * @throws ApiException if the token is unknown or the impersonation is not authorized
      */
     User of(Headers headers) {
         var caller = authenticated(headers.getFirst("Authorization"));
@@ -44,10 +44,10 @@ final class LoopbackAuthenticator {
         if (name == null || name.isEmpty()) {
             return caller;
         }
-        var asked = headers.getOrDefault("Impersonate-Group", List.of());
+        var requested = headers.getOrDefault("Impersonate-Group", List.of());
         permissions.require(caller, impersonation(name));
-        asked.forEach(group -> permissions.require(caller, impersonation("groups", "", group)));
-        return User.of(name, groups(name, asked));
+        requested.forEach(group -> permissions.require(caller, impersonation("groups", "", group)));
+        return User.of(name, groups(name, requested));
     }
 
     private User authenticated(@Nullable String authorization) {
@@ -77,9 +77,9 @@ final class LoopbackAuthenticator {
         return new RequestInfo(true, "impersonate", "", "", "", namespace, resource, "", name);
     }
 
-    /** Those that a token of the user would give, where none are asked for. */
-    private static String[] groups(String name, List<String> asked) {
-        var groups = new ArrayList<>(asked);
+    /** If no groups are requested, uses those that the user's token would provide. */
+    private static String[] groups(String name, List<String> requested) {
+        var groups = new ArrayList<>(requested);
         var parts = name.split(":", -1);
         if (groups.isEmpty() && name.startsWith(SERVICE_ACCOUNT) && parts.length == 4) {
             groups.add("system:serviceaccounts");

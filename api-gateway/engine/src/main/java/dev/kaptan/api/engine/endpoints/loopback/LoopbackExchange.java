@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.endpoints.loopback;
 
+import com.sun.net.httpserver.HttpExchange;
+
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.model.status.ApiException;
-import com.sun.net.httpserver.HttpExchange;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One HTTP request as the engine reads it, and the engine's answer as HTTP carries it. */
+/** Adapts one HTTP exchange to the engine's request and response types. */
 record LoopbackExchange(HttpExchange exchange) {
     private static final int LIMIT_BYTES = 3 * 1024 * 1024;
     private static final int NO_BODY = -1;
@@ -37,7 +37,7 @@ record LoopbackExchange(HttpExchange exchange) {
         return value == null ? otherwise : value;
     }
 
-    boolean asksForWebSocket() {
+    boolean isWebSocketUpgrade() {
         return header("Upgrade", "").equalsIgnoreCase("websocket");
     }
 
@@ -63,7 +63,7 @@ record LoopbackExchange(HttpExchange exchange) {
         return URLDecoder.decode(raw, StandardCharsets.UTF_8);
     }
 
-    /** The body, at most upstream's 3 MiB. */
+    /** Returns the body, limited to upstream's 3 MiB. */
     ApiRequest.Body body() {
         return () -> {
             try {
@@ -79,7 +79,7 @@ record LoopbackExchange(HttpExchange exchange) {
         };
     }
 
-    void answer(ApiResponse.Document document) throws IOException {
+    void respond(ApiResponse.Document document) throws IOException {
         var headers = exchange.getResponseHeaders();
         headers.set("Content-Type", document.contentType());
         document.headers().forEach(headers::set);
@@ -97,17 +97,17 @@ record LoopbackExchange(HttpExchange exchange) {
         return text.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ");
     }
 
-    void answer(ApiException refusal) throws IOException {
-        var json = refusal.status().toJson().toString().getBytes(StandardCharsets.UTF_8);
+    void respond(ApiException rejection) throws IOException {
+        var json = rejection.status().toJson().toString().getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(
-                refusal.code(), method().equals("HEAD") ? NO_BODY : json.length);
+                rejection.code(), method().equals("HEAD") ? NO_BODY : json.length);
         if (!method().equals("HEAD")) {
             exchange.getResponseBody().write(json);
         }
     }
 
-    void answer(ApiResponse.Watch watch) throws IOException, InterruptedException {
+    void respond(ApiResponse.Watch watch) throws IOException, InterruptedException {
         exchange.getResponseHeaders().set("Content-Type", watch.contentType());
         exchange.sendResponseHeaders(200, 0);
         var out = exchange.getResponseBody();
@@ -115,8 +115,9 @@ record LoopbackExchange(HttpExchange exchange) {
         watch.frames().copyTo(new WatchEventWriter(out, watch.text()));
     }
 
-    /** Events as lines, or in a binary form behind their length. */
-    private record WatchEventWriter(OutputStream out, boolean text) implements ApiResponse.Frames.Sink {
+    /** Writes watch events as lines, or as length-prefixed binary frames. */
+    private record WatchEventWriter(OutputStream out, boolean text)
+            implements ApiResponse.Frames.Sink {
         @Override
         public void frame(byte[] event) throws IOException {
             if (text) {

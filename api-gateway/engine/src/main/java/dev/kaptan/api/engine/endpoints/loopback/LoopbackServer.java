@@ -1,5 +1,8 @@
 package dev.kaptan.api.engine.endpoints.loopback;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.ApiServerConfig;
 import dev.kaptan.api.engine.ApiServerConfig.PortRange;
@@ -23,9 +26,6 @@ import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,57 +45,61 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An API server of its own, with a store in memory. */
+/** A self-contained API server with an in-memory store, for tests. */
 public final class LoopbackServer implements AutoCloseable {
-    /** How the User-Agent of the cluster's own components begins. */
-    private static final String COMPONENTS = "kaptan-components/";
+    /** The User-Agent prefix of the cluster's own components. */
+    private static final String COMPONENT_USER_AGENT_PREFIX = "kaptan-components/";
 
     /**
-     * All informers connect at once; a connection that finds no room tries again a second later.
+     * All informers connect simultaneously, and a connection that overflows the backlog is retried
+     * only after a second.
      */
     private static final int BACKLOG = 1024;
 
     private static final String ACCOUNTS = "/api/v1/namespaces/default/serviceaccounts";
 
-    /** With a token, Pods would wait for a certificate that controllers write. */
+    /**
+     * Disables token mounting, which would make Pods wait for a CA certificate that controllers
+     * write.
+     */
     private static final String ACCOUNT =
             "{\"metadata\":{\"name\":\"default\"},\"automountServiceAccountToken\":false}";
 
-    private static final long READY_WITHIN_NANOS = 60_000_000_000L;
+    private static final long READY_TIMEOUT_NANOS = 60_000_000_000L;
 
     private final InMemoryKeyValueStore store;
     private final WebhookClient webhooks = new WebhookClient();
     private final ApiServer engine;
     private final PermissionChecker permissions;
-    private final LoopbackAuthenticator callers;
+    private final LoopbackAuthenticator loopbackAuthenticator;
     private final boolean rbac;
     private final HttpServer http;
     private final AtomicLong requests = new AtomicLong();
-    private final Queue<InjectedError> faults = new ConcurrentLinkedQueue<>();
+    private final Queue<InjectedError> injectedErrors = new ConcurrentLinkedQueue<>();
     private final ExecutorService threads = BlockingIoThreads.perTask("api");
     private final ProxiedRequestHandler others;
 
     /**
-     * Takes a free port of loopback, where clients may connect from now on. They get answers when
-     * there is a server.
+     * Binds a free loopback port. Clients can connect immediately and get responses once a server
+     * has started on it.
      */
     public static HttpServer bind() {
         try {
             return HttpServer.create(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
-        } catch (IOException refused) {
-            throw new UncheckedIOException("no port of the loopback address is free", refused);
+        } catch (IOException rejected) {
+            throw new UncheckedIOException("no port of the loopback address is free", rejected);
         }
     }
 
-    /** Where a port is reached, such as {@code http://127.0.0.1:40123}. */
+    /** Returns the URL of a bound port, such as {@code http://127.0.0.1:40123}. */
     public static String url(HttpServer http) {
         return "http://127.0.0.1:" + http.getAddress().getPort();
     }
 
     /**
-     * Starts a server on a free port and returns when it answers. Roles decide. Its namespace
-     * {@code default} takes Pods without any controller.
+     * Starts a server with RBAC on a free port and waits until it is ready. Its {@code default}
+     * namespace accepts Pods without any controller running.
      */
     public LoopbackServer(Clock clock) {
         this(bind(), clock, true, ProxiedRequestHandler.NONE);
@@ -113,25 +117,26 @@ public final class LoopbackServer implements AutoCloseable {
     }
 
     /**
-     * Starts a server and returns when it answers.
+     * Starts a server and waits until it is ready.
      *
-     * @param http its port
-     * @param rbac whether roles decide; without, every user is an administrator
+     * @param http the bound port
+     * @param rbac whether to enforce RBAC; otherwise every user is an administrator
      */
-    public LoopbackServer(HttpServer http, Clock clock, boolean rbac, ProxiedRequestHandler others) {
+    public LoopbackServer(
+            HttpServer http, Clock clock, boolean rbac, ProxiedRequestHandler others) {
         this.http = http;
         this.rbac = rbac;
         this.others = others;
         store = new InMemoryKeyValueStore(clock);
-        // In a JVM's first cluster each of the two takes a tenth of the start.
+        // In a JVM's first cluster, each of these two steps takes a tenth of the startup time.
         var keys = CompletableFuture.supplyAsync(LoopbackServer::keys);
         BuiltInKinds.kinds();
         engine = ApiServer.start(config(clock, keys.join()));
         permissions = new PermissionChecker(engine.authorizer());
-        callers = new LoopbackAuthenticator(engine.tokens(), permissions);
+        loopbackAuthenticator = new LoopbackAuthenticator(engine.tokens(), permissions);
         awaitReadiness();
         http.setExecutor(threads);
-        http.createContext("/", this::answer);
+        http.createContext("/", this::handle);
         http.start();
     }
 
@@ -151,7 +156,7 @@ public final class LoopbackServer implements AutoCloseable {
                         keys.getPublic(),
                         "https://kubernetes.default.svc.cluster.local"),
                 List.of(),
-                AuthorizerOrder.USUAL,
+                AuthorizerOrder.NODE_RBAC,
                 AdmissionConfig.BUILT_IN,
                 webhooks,
                 KubeletStatsReader.NONE,
@@ -165,12 +170,12 @@ public final class LoopbackServer implements AutoCloseable {
             generator.initialize(256);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JDK makes EC keys", impossible);
+            throw new IllegalStateException("the JDK does not support EC keys", impossible);
         }
     }
 
     private void awaitReadiness() {
-        long end = System.nanoTime() + READY_WITHIN_NANOS;
+        long end = System.nanoTime() + READY_TIMEOUT_NANOS;
         while (!engine.readiness().stream().allMatch(HealthCheck::passed)) {
             if (System.nanoTime() > end) {
                 throw new IllegalStateException("not ready in time: " + engine.readiness());
@@ -179,74 +184,79 @@ public final class LoopbackServer implements AutoCloseable {
         }
     }
 
-    /** Such as {@code http://127.0.0.1:40123}. */
+    /** Returns the server's URL, such as {@code http://127.0.0.1:40123}. */
     public String url() {
         return url(http);
     }
 
     /**
-     * Answers the next request of the method with an error, unless a component of kaptan-junit
-     * sends it.
+     * Fails the next request with this method, except requests from kaptan-junit's components.
      *
-     * @param path how the request's path ends; empty for any
+     * @param path the suffix of the request's path; empty for any
      */
     public void failNext(String method, String path, int code) {
-        faults.add(new InjectedError(method, path, code));
+        injectedErrors.add(new InjectedError(method, path, code));
     }
 
-    /** How many of these errors nobody has had yet. */
-    public int faultsLeft() {
-        return faults.size();
+    /** Returns the number of injected errors that have not been delivered yet. */
+    public int pendingInjectedErrors() {
+        return injectedErrors.size();
     }
 
-    /** How many requests have come, of whomever. */
+    /** Returns the total number of requests received. */
     public long requests() {
         return requests.get();
     }
 
-    /** Everything that it holds. Only objects written around the API may be odd. */
+    /**
+     * Returns the backing store, through which tests can write invalid objects that bypass the API.
+     */
     public KeyValueStore store() {
         return store;
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         requests.incrementAndGet();
         try (exchange) {
             var call = new LoopbackExchange(exchange);
             try {
-                answer(call);
-            } catch (ApiException refusal) {
-                call.answer(refusal);
+                handle(call);
+            } catch (ApiException rejection) {
+                call.respond(rejection);
             } catch (RuntimeException bug) {
-                call.answer(ApiException.internalError(bug));
+                call.respond(ApiException.internalError(bug));
             }
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void answer(LoopbackExchange call) throws IOException, InterruptedException {
-        if (call.asksForWebSocket()) {
-            // The JDK's server cannot upgrade; fabric8 watches over plain HTTP after this answer.
-            throw ApiException.serviceUnavailable("this port speaks no WebSocket");
+    private void handle(LoopbackExchange call) throws IOException, InterruptedException {
+        if (call.isWebSocketUpgrade()) {
+            // The JDK's server cannot upgrade; after this response, fabric8 watches over plain
+            // HTTP.
+            throw ApiException.serviceUnavailable("this port does not support WebSocket");
         }
-        var fault = faults.isEmpty() || isOwn(call) ? null : InjectedError.take(faults, call);
-        if (fault != null) {
-            throw fault.failure();
+        var injectedError =
+                injectedErrors.isEmpty() || isFromComponent(call)
+                        ? null
+                        : InjectedError.take(injectedErrors, call);
+        if (injectedError != null) {
+            throw injectedError.failure();
         }
         switch (serve(call)) {
-            case ApiResponse.Document document -> call.answer(document);
-            case ApiResponse.Watch watch -> call.answer(watch);
-            case ApiResponse other -> call.answer(others.answer(other, call.method()));
+            case ApiResponse.Document document -> call.respond(document);
+            case ApiResponse.Watch watch -> call.respond(watch);
+            case ApiResponse other -> call.respond(others.handle(other, call.method()));
         }
     }
 
-    private static boolean isOwn(LoopbackExchange call) {
-        return call.header("User-Agent", "").startsWith(COMPONENTS);
+    private static boolean isFromComponent(LoopbackExchange call) {
+        return call.header("User-Agent", "").startsWith(COMPONENT_USER_AGENT_PREFIX);
     }
 
     private ApiResponse serve(LoopbackExchange call) {
-        var user = rights(callers.of(call.exchange().getRequestHeaders()));
+        var user = effectiveUser(loopbackAuthenticator.of(call.exchange().getRequestHeaders()));
         var query = call.query();
         var info = RequestInfoFactory.parse(call.method(), call.path(), query);
         permissions.require(user, info);
@@ -262,11 +272,11 @@ public final class LoopbackServer implements AutoCloseable {
                         call.body()));
     }
 
-    private User rights(User user) {
+    private User effectiveUser(User user) {
         return rbac ? user : User.of(user.name(), User.MASTERS_GROUP, User.AUTHENTICATED_GROUP);
     }
 
-    /** Ends all requests, watches too, and forgets everything. */
+    /** Ends all requests, including watches, and discards all data. */
     @Override
     public void close() {
         http.stop(0);

@@ -3,7 +3,7 @@ package dev.kaptan.api.engine.endpoints.loopback;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.status.ApiException;
 
-/** Answers requests that the engine would have a gateway pass on to a node, Pod or extension. */
+/** Handles requests that a gateway would proxy to a node, Pod or extension API server. */
 @FunctionalInterface
 public interface ProxiedRequestHandler {
     ProxiedRequestHandler NONE =
@@ -12,10 +12,11 @@ public interface ProxiedRequestHandler {
             };
 
     /**
-     * The answer of such a server.
+     * Returns the target server's response.
      *
-     * @param request any but a {@link ApiResponse.Document} or {@link ApiResponse.Watch}
-     * @throws ApiException where there is none
+     * @param request any response type except {@link ApiResponse.Document} and {@link
+     *     ApiResponse.Watch}
+     * @throws ApiException if there is no such server
      */
-    ApiResponse.Document answer(ApiResponse request, String method);
+    ApiResponse.Document handle(ApiResponse request, String method);
 }

@@ -1,6 +1,6 @@
 /**
- * An API server on a plain HTTP port of the loopback interface: the one of kaptan-junit's clusters,
- * and of tests of everything that is a client. It never serves anybody else.
+ * An API server on a plain HTTP loopback port, used only by kaptan-junit clusters and by tests of
+ * API clients.
  */
 @NullMarked
 package dev.kaptan.api.engine.endpoints.loopback;

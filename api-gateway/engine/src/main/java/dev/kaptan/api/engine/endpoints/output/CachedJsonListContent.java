@@ -13,11 +13,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A list that is written object by object from the bytes that the cache holds.
+ * A list response that is streamed object by object from the cached bytes.
  *
- * @param length in bytes; kept, since counting them reads every object
+ * @param length the size in bytes, precomputed because counting reads every object
  */
-record CachedJsonListContent(byte[] head, List<CachedObject> objects, long length) implements Content {
+record CachedJsonListContent(byte[] head, List<CachedObject> objects, long length)
+        implements Content {
 
     private static final byte[] TAIL = {']', '}'};
 
@@ -33,7 +34,7 @@ record CachedJsonListContent(byte[] head, List<CachedObject> objects, long lengt
         return new CachedJsonListContent(head, objects, empty.length + bytes + commas);
     }
 
-    /** The objects are the cache's own. */
+    /** Excludes the objects, which the cache owns. */
     @Override
     public long memory() {
         return head.length;

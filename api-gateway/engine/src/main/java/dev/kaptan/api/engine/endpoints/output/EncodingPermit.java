@@ -4,43 +4,43 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The right to compute a long answer, for a moment.
+ * A time-sliced permit to encode a large response.
  *
- * <p>Requests run on virtual threads, which share a carrier for each processor and are not
- * interrupted while they compute. Long answers are therefore made on fewer threads than there are
- * processors, and in turn: as many of them as processors would else stop all other clients.
+ * <p>Requests run on virtual threads, which share one carrier per CPU and are not preempted. With
+ * as many large responses as CPUs, all other clients would stall. There are therefore fewer permits
+ * than CPUs, and holders take turns.
  */
 final class EncodingPermit implements AutoCloseable {
 
-    private static final long LONGEST = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long TIME_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** The one that has waited longest is next. */
-    private static final Semaphore TURNS =
+    /** Fair, so that the longest waiter is next. */
+    private static final Semaphore PERMITS =
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() - 1), true);
 
-    private long begun;
+    private long acquiredAt;
 
-    /** Waits for it. */
+    /** Blocks until a permit is available. */
     EncodingPermit() {
-        begin();
+        acquire();
     }
 
-    private void begin() {
-        TURNS.acquireUninterruptibly();
-        begun = System.nanoTime();
+    private void acquire() {
+        PERMITS.acquireUninterruptibly();
+        acquiredAt = System.nanoTime();
     }
 
-    /** To be called between two items: lets others go on where this turn was long enough. */
-    void passOn() {
-        if (System.nanoTime() - begun > LONGEST) {
-            TURNS.release();
+    /** Call between items: hands the permit to other waiters if the time slice has expired. */
+    void yieldIfExpired() {
+        if (System.nanoTime() - acquiredAt > TIME_SLICE_NANOS) {
+            PERMITS.release();
             Thread.yield();
-            begin();
+            acquire();
         }
     }
 
     @Override
     public void close() {
-        TURNS.release();
+        PERMITS.release();
     }
 }

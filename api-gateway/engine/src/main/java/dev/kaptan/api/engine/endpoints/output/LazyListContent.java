@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A list whose items are not the bytes of the cache. It is made when it is first needed, item by
- * item: its memory can be counted before, and one object at a time is a tree.
+ * Base class for list responses whose items differ from the cached bytes. They are encoded on first
+ * use, item by item, so memory can be accounted in advance and only one object is parsed at a time.
  */
 abstract class LazyListContent implements Content {
 
@@ -23,26 +23,26 @@ abstract class LazyListContent implements Content {
         this.objects = objects;
     }
 
-    /** Makes the whole answer; called once. */
-    abstract List<byte[]> make();
+    /** Encodes the whole response; called once. */
+    abstract List<byte[]> encode();
 
-    /** Makes the items, in turn with other long answers. */
+    /** Encodes the items, sharing CPU time fairly with other large responses. */
     final void forEachObject(Consumer<CachedObject> item) {
-        try (var turn = new EncodingPermit()) {
+        try (var permit = new EncodingPermit()) {
             for (CachedObject object : objects) {
                 item.accept(object);
-                turn.passOn();
+                permit.yieldIfExpired();
             }
         }
     }
 
     private List<byte[]> parts() {
-        List<byte[]> made = parts;
-        if (made == null) {
-            made = make();
-            parts = made;
+        List<byte[]> encoded = parts;
+        if (encoded == null) {
+            encoded = encode();
+            parts = encoded;
         }
-        return made;
+        return encoded;
     }
 
     @Override

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Clock;
 import java.util.List;
 
-/** Objects as other documents: PartialObjectMetadata and Table of {@code meta.k8s.io/v1}. */
+/** Renders objects as {@code meta.k8s.io/v1} PartialObjectMetadata or Table. */
 final class ObjectViews {
 
     private static final String API_VERSION = "meta.k8s.io/v1";
@@ -38,7 +38,7 @@ final class ObjectViews {
         return table;
     }
 
-    /** A table whose last field is the array for its rows. */
+    /** Returns a table whose last field is the empty rows array. */
     static ObjectNode emptyTable(Kind kind, ObjectNode metadata) {
         ObjectNode table = Json.object();
         table.put("kind", "Table").put("apiVersion", API_VERSION);

@@ -16,13 +16,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What the client accepts, of the things we can write.
+ * The negotiated response format.
  *
- * @param include how much of each object a table's rows carry
+ * @param include how much of each object a table row contains
  */
 public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include) {
 
-    /** How trees become text. */
+    /** The serialization format. */
     public enum Syntax {
         JSON("application/json"),
         YAML("application/yaml"),
@@ -39,7 +39,7 @@ public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include
         }
     }
 
-    /** What is shown of objects. */
+    /** The representation of objects. */
     public enum View {
         OBJECT,
         TABLE,
@@ -65,27 +65,27 @@ public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include
             List.of(Syntax.JSON.mediaType() + STREAM, Syntax.PROTOBUF.mediaType() + STREAM);
 
     /**
-     * Picks the first clause of the Accept header that can be served. Objects of custom kinds have
-     * no protobuf form, their metadata has.
+     * Picks the first clause of the Accept header that can be served. Custom resources have no
+     * protobuf form, but their metadata does.
      *
-     * @throws ApiException NotAcceptable where there is none
+     * @throws ApiException NotAcceptable if no clause can be served
      */
     public static OutputFormat negotiate(Kind kind, ApiRequest request) {
-        return negotiate(request, format -> kind.typed() || !format.objectInProtobuf());
+        return negotiate(request, format -> kind.isTyped() || !format.objectInProtobuf());
     }
 
     /**
-     * As {@link #negotiate(Kind, ApiRequest)}, for answers that have no table: reviews, tokens,
-     * evictions.
+     * Like {@link #negotiate(Kind, ApiRequest)}, for responses without a table form: reviews,
+     * tokens and evictions.
      */
     public static OutputFormat negotiateObject(ApiRequest request) {
         return negotiate(request, format -> format.view() != View.TABLE);
     }
 
     /**
-     * As {@link #negotiate(Kind, ApiRequest)}, for the events of a watch.
+     * Like {@link #negotiate(Kind, ApiRequest)}, for watch events.
      *
-     * @throws ApiException NotAcceptable where the client wants what has no events: YAML
+     * @throws ApiException NotAcceptable for YAML, which has no watch format
      */
     public static OutputFormat negotiateWatch(Kind kind, ApiRequest request) {
         OutputFormat format = negotiate(kind, request);
@@ -96,9 +96,9 @@ public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include
     }
 
     /**
-     * How a Status is written that ends a request.
+     * Returns the format for an error Status.
      *
-     * @param accept the Accept header; JSON answers one that asks for nothing that there is
+     * @param accept the Accept header; JSON is used if it lists no supported format
      */
     public static OutputFormat ofStatus(String accept) {
         return accepted(accept, IncludeObjectPolicy.METADATA)
@@ -115,7 +115,7 @@ public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include
                 .orElseThrow(() -> ApiException.notAcceptable(OFFERED));
     }
 
-    /** What there is of what a client accepts, the most wanted first. */
+    /** Returns the supported formats that the client accepts, most preferred first. */
     private static Stream<OutputFormat> accepted(String accept, IncludeObjectPolicy include) {
         return Arrays.stream(accept.split(","))
                 .map(AcceptClause::parse)

@@ -16,12 +16,14 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers to clients that prefer protobuf. */
+/** Encodes responses for clients that prefer protobuf. */
 final class ProtobufResponses {
 
     private ProtobufResponses() {}
 
-    /** How objects of a kind are written; those of custom kinds show their metadata alone. */
+    /**
+     * Returns the protobuf encoding for a kind. Custom resources support only the metadata view.
+     */
     static ProtobufEncoder form(Kind kind, View view) {
         return view == View.METADATA
                 ? ProtobufEncoder.METADATA
@@ -29,9 +31,9 @@ final class ProtobufResponses {
     }
 
     /**
-     * A document that says of which kind it is.
+     * Encodes a document that declares its own kind.
      *
-     * @throws ApiException NotAcceptable where it is of no built-in kind
+     * @throws ApiException NotAcceptable if the kind is not built in
      */
     static byte[] document(JsonNode tree) {
         String apiVersion = tree.path("apiVersion").asString("");
@@ -41,25 +43,29 @@ final class ProtobufResponses {
             throw ApiException.notAcceptable(
                     List.of(Syntax.JSON.mediaType(), Syntax.YAML.mediaType()));
         }
-        return form(kind, View.OBJECT).object(Json.bytes(tree));
+        return form(kind, View.OBJECT).encodeObject(Json.bytes(tree));
     }
 
     static String listKind(Kind kind, View view) {
         return view == View.METADATA ? ProtobufEncoder.METADATA.kind() + "List" : kind.listKind();
     }
 
-    /** A short list of objects that are not stored. */
+    /** Encodes a short list of computed objects that are not stored. */
     static byte[] list(Kind kind, View view, List<ObjectNode> objects) {
         var form = form(kind, view);
         var items = form.new ListItemEncoder();
-        var made = objects.stream().map(each -> items.next(Json.bytes(each))).toList();
+        var encoded = objects.stream().map(each -> items.next(Json.bytes(each))).toList();
         var all = new ByteArrayOutputStream();
-        all.writeBytes(form.list(listKind(kind, view), Json.bytes(Json.object()), made));
-        made.forEach(all::writeBytes);
+        all.writeBytes(
+                form.encodeListHeader(listKind(kind, view), Json.bytes(Json.object()), encoded));
+        encoded.forEach(all::writeBytes);
         return all.toByteArray();
     }
 
-    /** A list, each item made from its stored bytes. The length of all stands before the first. */
+    /**
+     * A protobuf list whose items are encoded from their stored bytes. The total length precedes
+     * the first item.
+     */
     static final class ProtobufListContent extends LazyListContent {
 
         private final ProtobufEncoder form;
@@ -78,12 +84,12 @@ final class ProtobufResponses {
         }
 
         @Override
-        List<byte[]> make() {
+        List<byte[]> encode() {
             var items = form.new ListItemEncoder();
-            var made = new ArrayList<byte[]>();
-            forEachObject(object -> made.add(items.next(object.json().bytes())));
-            made.addFirst(form.list(listKind, Json.bytes(metadata), made));
-            return made;
+            var encoded = new ArrayList<byte[]>();
+            forEachObject(object -> encoded.add(items.next(object.json().bytes())));
+            encoded.addFirst(form.encodeListHeader(listKind, Json.bytes(metadata), encoded));
+            return encoded;
         }
     }
 }

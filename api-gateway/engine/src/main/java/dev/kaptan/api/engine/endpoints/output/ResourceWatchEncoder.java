@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine.endpoints.output;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.kaptan.api.engine.endpoints.output.OutputFormat.Syntax;
 import dev.kaptan.api.engine.endpoints.output.OutputFormat.View;
 import dev.kaptan.api.engine.registry.ServedResource;
@@ -11,8 +13,6 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.protobuf.ProtobufEncoder;
 import dev.kaptan.api.model.status.Status;
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Clock;
 import java.util.List;
 
-/** Watch events of one version of a resource in one format. */
+/** Encodes the watch events of one resource version in one format. */
 public final class ResourceWatchEncoder implements WatchEventEncoder {
 
     private static final String INITIAL_EVENTS_END = "k8s.io/initial-events-end";
@@ -47,7 +47,8 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
     public byte[] frame(WatchEventType type, CachedObject object) {
         CachedObject served = resource.served(object);
         if (protobuf != null) {
-            return ProtobufEncoder.event(type.name(), protobuf.object(served.json().bytes()));
+            return ProtobufEncoder.encodeWatchEvent(
+                    type.name(), protobuf.encodeObject(served.json().bytes()));
         }
         return switch (format.view()) {
             case OBJECT -> frame(type, served.json());
@@ -100,22 +101,27 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
             metadata.putObject("annotations").put(INITIAL_EVENTS_END, "true");
         }
         if (protobuf != null) {
-            return ProtobufEncoder.event("BOOKMARK", protobuf.object(Json.bytes(object)));
+            return ProtobufEncoder.encodeWatchEvent(
+                    "BOOKMARK", protobuf.encodeObject(Json.bytes(object)));
         }
         boolean partial = format.view() == View.METADATA;
-        return frame("BOOKMARK", Json.bytes(partial ? ObjectViews.partialMetadata(object) : object));
+        return frame(
+                "BOOKMARK", Json.bytes(partial ? ObjectViews.partialMetadata(object) : object));
     }
 
     @Override
     public byte[] error(Status status) {
         return protobuf == null
                 ? frame("ERROR", Json.bytes(status.toJson()))
-                : ProtobufEncoder.event("ERROR", ProtobufResponses.document(status.toJson()));
+                : ProtobufEncoder.encodeWatchEvent(
+                        "ERROR", ProtobufResponses.document(status.toJson()));
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ResourceWatchEncoder form && form.kind == kind && form.format.equals(format);
+        return other instanceof ResourceWatchEncoder form
+                && form.kind == kind
+                && form.format.equals(format);
     }
 
     @Override

@@ -28,7 +28,7 @@ public final class ResponseEncoder {
         this.clock = clock;
     }
 
-    /** An object by its JSON, which is sent as it is where the format allows. */
+    /** Encodes an object from its JSON, which is sent unchanged if the format allows. */
     public Document object(Kind kind, byte[] json, OutputFormat format) {
         if (format.view() == View.OBJECT && format.syntax() == Syntax.JSON) {
             return document(200, Syntax.JSON, Content.of(json), List.of());
@@ -48,7 +48,7 @@ public final class ResponseEncoder {
 
     private static Document protobuf(
             int code, Kind kind, byte[] json, OutputFormat format, List<String> warnings) {
-        byte[] bytes = ProtobufResponses.form(kind, format.view()).object(json);
+        byte[] bytes = ProtobufResponses.form(kind, format.view()).encodeObject(json);
         return document(code, Syntax.PROTOBUF, Content.of(bytes), warnings);
     }
 
@@ -72,7 +72,7 @@ public final class ResponseEncoder {
         return kept;
     }
 
-    /** A document that no view applies to. */
+    /** Encodes a document to which no view applies. */
     public static Document tree(
             int code, JsonNode tree, OutputFormat format, List<String> warnings) {
         byte[] bytes =
@@ -89,43 +89,46 @@ public final class ResponseEncoder {
     }
 
     /**
-     * A list.
+     * Encodes a list.
      *
-     * @param metadata ListMeta: resourceVersion, continue, remainingItemCount
+     * @param metadata the ListMeta: resourceVersion, continue, remainingItemCount
      */
     public Document list(
             Kind kind, List<CachedObject> objects, ObjectNode metadata, OutputFormat format) {
         if (format.view() == View.OBJECT && format.syntax() == Syntax.JSON) {
-            return document(200, Syntax.JSON, CachedJsonListContent.of(kind, metadata, objects), List.of());
+            return document(
+                    200, Syntax.JSON, CachedJsonListContent.of(kind, metadata, objects), List.of());
         }
         if (format.syntax() == Syntax.PROTOBUF) {
             var form = ProtobufResponses.form(kind, format.view());
             String listKind = ProtobufResponses.listKind(kind, format.view());
-            var content = new ProtobufResponses.ProtobufListContent(form, listKind, metadata, objects);
+            var content =
+                    new ProtobufResponses.ProtobufListContent(form, listKind, metadata, objects);
             return document(200, Syntax.PROTOBUF, content, List.of());
         }
-        ObjectNode shell = shell(kind, metadata, format.view());
+        ObjectNode shell = emptyList(kind, metadata, format.view());
         if (objects.isEmpty()) {
             return tree(200, shell, format, List.of());
         }
-        var content = new TranscodedListContent(shell, objects, item(kind, format), format.syntax());
+        var content =
+                new TranscodedListContent(shell, objects, item(kind, format), format.syntax());
         return document(200, format.syntax(), content, List.of());
     }
 
-    /** A list of objects that are not stored. */
+    /** Encodes a list of computed objects that are not stored. */
     public Document computedList(Kind kind, List<ObjectNode> objects, OutputFormat format) {
         if (format.syntax() == Syntax.PROTOBUF) {
             byte[] bytes = ProtobufResponses.list(kind, format.view(), objects);
             return document(200, Syntax.PROTOBUF, Content.of(bytes), List.of());
         }
-        ObjectNode list = shell(kind, Json.object(), format.view());
+        ObjectNode list = emptyList(kind, Json.object(), format.view());
         ArrayNode items = list.withArray(format.view() == View.TABLE ? "rows" : "items");
         objects.stream().map(item(kind, format)).forEach(items::add);
         return tree(200, list, format, List.of());
     }
 
-    /** A list without items, whose last field is the array for them. */
-    private static ObjectNode shell(Kind kind, ObjectNode metadata, View view) {
+    /** Returns a list whose last field is the empty items array. */
+    private static ObjectNode emptyList(Kind kind, ObjectNode metadata, View view) {
         return switch (view) {
             case OBJECT -> list(kind.listKind(), kind.apiVersion(), metadata);
             case METADATA -> list("PartialObjectMetadataList", "meta.k8s.io/v1", metadata);

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.endpoints.output;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.endpoints.output.OutputFormat.Syntax;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A list in another view, or in YAML. */
+/** A list response in YAML or in another view, such as a table. */
 final class TranscodedListContent extends LazyListContent {
 
     private static final String NO_JSON_ITEMS = "[]}";
@@ -25,9 +25,9 @@ final class TranscodedListContent extends LazyListContent {
     private final Syntax syntax;
 
     /**
-     * @param shell the list without items; its last field is the empty array for them
+     * @param shell the list without items, whose last field is the empty items array
      * @param objects at least one
-     * @param item what stands in the list for an object
+     * @param item converts an object to its list item
      */
     TranscodedListContent(
             ObjectNode shell,
@@ -41,28 +41,28 @@ final class TranscodedListContent extends LazyListContent {
     }
 
     @Override
-    List<byte[]> make() {
+    List<byte[]> encode() {
         return syntax == Syntax.YAML ? yaml() : json();
     }
 
     private List<byte[]> json() {
-        var made = new ArrayList<byte[]>();
-        made.add(without(Json.bytes(shell), NO_JSON_ITEMS, "["));
+        var chunks = new ArrayList<byte[]>();
+        chunks.add(without(Json.bytes(shell), NO_JSON_ITEMS, "["));
         forEachObject(object -> {
-            if (made.size() > 1) {
-                made.add(new byte[] {','});
+            if (chunks.size() > 1) {
+                chunks.add(new byte[] {','});
             }
-            made.add(Json.bytes(item.apply(object.tree())));
+            chunks.add(Json.bytes(item.apply(object.tree())));
         });
-        made.add(new byte[] {']', '}'});
-        return made;
+        chunks.add(new byte[] {']', '}'});
+        return chunks;
     }
 
     private List<byte[]> yaml() {
-        var made = new ArrayList<byte[]>();
-        made.add(without(Yaml.bytes(shell), NO_YAML_ITEMS, "\n"));
-        forEachObject(object -> made.add(sequenceItem(Yaml.bytes(item.apply(object.tree())))));
-        return made;
+        var chunks = new ArrayList<byte[]>();
+        chunks.add(without(Yaml.bytes(shell), NO_YAML_ITEMS, "\n"));
+        forEachObject(object -> chunks.add(sequenceItem(Yaml.bytes(item.apply(object.tree())))));
+        return chunks;
     }
 
     private static byte[] without(byte[] text, String end, String instead) {
@@ -70,7 +70,7 @@ final class TranscodedListContent extends LazyListContent {
         return (new String(kept, UTF_8) + instead).getBytes(UTF_8);
     }
 
-    /** A block mapping as an item of a block sequence: two columns further to the right. */
+    /** Indents a block mapping by two columns to make it an item of a block sequence. */
     private static byte[] sequenceItem(byte[] mapping) {
         String text = new String(mapping, UTF_8);
         return ("- " + text.replaceAll("\n(?=[^\n])", "\n  ")).getBytes(UTF_8);

@@ -1,5 +1,5 @@
 /**
- * How answers are written: JSON, YAML, tables, metadata alone; it never decides what is answered.
+ * Encodes responses as JSON, YAML, tables or partial metadata. Their content is decided elsewhere.
  */
 @NullMarked
 package dev.kaptan.api.engine.endpoints.output;

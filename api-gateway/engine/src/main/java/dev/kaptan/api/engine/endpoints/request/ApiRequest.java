@@ -7,9 +7,9 @@ import dev.kaptan.api.engine.authentication.User;
  *
  * @param method the HTTP method, upper-case
  * @param query decoded query parameters
- * @param accept the Accept header, {@code *}{@code /*} where the client sent none
- * @param contentType the Content-Type header, empty where the client sent none
- * @param userAgent the User-Agent header, empty where the client sent none
+ * @param accept the Accept header, {@code *}{@code /*} if the client sent none
+ * @param contentType the Content-Type header, empty if the client sent none
+ * @param userAgent the User-Agent header, empty if the client sent none
  */
 public record ApiRequest(
         String method,
@@ -21,7 +21,7 @@ public record ApiRequest(
         User user,
         Body body) {
 
-    /** The same request for something else. */
+    /** Returns a copy with a different target and query. */
     public ApiRequest with(RequestInfo otherInfo, QueryParameters otherQuery) {
         return new ApiRequest(
                 method, otherInfo, otherQuery, accept, contentType, userAgent, user, body);

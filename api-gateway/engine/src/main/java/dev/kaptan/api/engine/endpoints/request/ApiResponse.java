@@ -8,19 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The engine's answer to an {@link ApiRequest}; the HTTP shell carries it out. */
+/** The engine's response to an {@link ApiRequest}, which the HTTP layer sends or proxies. */
 public sealed interface ApiResponse {
 
-    /** The response with a further warning, where it is one that has some. */
+    /** Returns the response with an additional warning, if its type supports warnings. */
     default ApiResponse warning(String text) {
         return this;
     }
 
     /**
-     * A whole document.
+     * A complete response body.
      *
-     * @param warnings texts for {@code Warning: 299 - "..."} headers
-     * @param headers further headers, for example {@code ETag}
+     * @param warnings the messages for {@code Warning: 299 - "..."} headers
+     * @param headers additional headers, for example {@code ETag}
      */
     record Document(
             int code,
@@ -43,8 +43,8 @@ public sealed interface ApiResponse {
     }
 
     /**
-     * A watch: HTTP writes each frame as a line, or in a binary form behind its length; WebSocket
-     * sends each as one message.
+     * A watch stream. HTTP sends each frame as a line or as length-prefixed binary; WebSocket sends
+     * each as one message.
      */
     record Watch(String contentType, Frames frames) implements ApiResponse {
 
@@ -55,26 +55,26 @@ public sealed interface ApiResponse {
     }
 
     /**
-     * A stream of the kubelet's API that the shell connects with the client ({@code pods/log},
-     * {@code pods/exec}, {@code pods/attach}, {@code pods/portforward}).
+     * A kubelet API stream that the HTTP layer connects to the client ({@code pods/log}, {@code
+     * pods/exec}, {@code pods/attach}, {@code pods/portforward}).
      *
-     * @param host address of the node agent
-     * @param port port of the node agent's HTTPS API
-     * @param nodeName name that the agent's serving certificate must carry
+     * @param host the kubelet's address
+     * @param port the kubelet's HTTPS port
+     * @param nodeName the name that the kubelet's serving certificate must contain
      * @param pathAndQuery for example {@code /containerLogs/default/web/app?follow=true}
-     * @param upgrade whether client and agent speak WebSocket
+     * @param upgrade whether the client and the kubelet use WebSocket
      */
     record NodeStream(String host, int port, String nodeName, String pathAndQuery, boolean upgrade)
             implements ApiResponse {}
 
     /**
-     * A request that another server answers. Method, headers, query and body are the client's.
+     * A request to proxy to another server, with the client's method, headers, query and body.
      *
-     * @param host an address in numbers, or the name of a node
-     * @param nodeName name that the certificate of a node's agent must carry; null for any other
-     *     server, which is not asked who it is
-     * @param prefix of the client's path that the server does not see, encoded
-     * @param path on that server, encoded; empty where the client's path ended before it
+     * @param host an IP address or a node name
+     * @param nodeName the name that a kubelet's certificate must contain; null for other servers,
+     *     whose identity is not verified
+     * @param prefix the encoded prefix that is stripped from the client's path
+     * @param path the encoded path on that server; empty if the client's path ended before it
      */
     record Proxy(
             boolean tls,
@@ -86,16 +86,20 @@ public sealed interface ApiResponse {
             implements ApiResponse {}
 
     /**
-     * A request that an extension server answers (an APIService with a Service). It is the client's
-     * as it is, under the name of the user that the shell authenticated.
+     * A request to proxy to an extension API server (an APIService with a Service). It is forwarded
+     * unchanged, as the authenticated user.
      *
-     * @param host an address in numbers, or a name
-     * @param serverName that the server's certificate must carry
-     * @param authorities PEM certificates of those who may sign it; empty for those of this machine
-     * @param anyCertificate whether nothing is asked of the certificate
+     * @param host an IP address or host name
+     * @param serverName the name that the server's certificate must contain
+     * @param caBundle the PEM CA bundle; empty for the host's trust store
+     * @param insecureSkipTlsVerify whether to skip certificate verification
      */
     record ExtensionServer(
-            String host, int port, String serverName, String authorities, boolean anyCertificate)
+            String host,
+            int port,
+            String serverName,
+            String caBundle,
+            boolean insecureSkipTlsVerify)
             implements ApiResponse {}
 
     /** Bytes whose length is known before they are written. */
@@ -105,15 +109,16 @@ public sealed interface ApiResponse {
         void writeTo(OutputStream out) throws IOException;
 
         /**
-         * Bytes of memory that this answer takes until it is written, roughly. Asked before {@link
-         * #length}.
+         * Returns the approximate bytes of memory that this response holds until it is written.
+         * Called before {@link #length}.
          */
         default long memory() {
             return length();
         }
 
         /**
-         * The same bytes in the gzip format, if they are kept so; such content is never indented.
+         * Returns the gzip form of the same bytes if it is precomputed. Such content is never
+         * pretty-printed.
          */
         default @Nullable Content gzipped() {
             return null;
@@ -138,12 +143,12 @@ public sealed interface ApiResponse {
     @FunctionalInterface
     interface Frames {
         /**
-         * Hands events to the sink until the watch ends (time-out, error event written) or the sink
-         * throws. Blocks the calling thread; an interrupt ends it.
+         * Passes events to the sink until the watch ends (on timeout or after an error event) or
+         * the sink throws. Blocks the calling thread; an interrupt ends it.
          */
         void copyTo(Sink sink) throws IOException, InterruptedException;
 
-        /** Where frames go; {@code flush} is called when no further frame is at hand. */
+        /** Receives frames. {@code flush} is called when no further frame is ready. */
         interface Sink {
             void frame(byte[] event) throws IOException;
 

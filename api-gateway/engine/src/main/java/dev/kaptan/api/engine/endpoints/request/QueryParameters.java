@@ -12,7 +12,7 @@ public record QueryParameters(Map<String, List<String>> values) {
         values = Map.copyOf(values);
     }
 
-    /** The first value of a parameter, empty where it is absent. */
+    /** Returns the first value of a parameter, or an empty string if it is absent. */
     public String first(String name) {
         var all = values.getOrDefault(name, List.of());
         return all.isEmpty() ? "" : all.getFirst();

@@ -3,22 +3,23 @@ package dev.kaptan.api.engine.endpoints.request;
 import java.util.Arrays;
 
 /**
- * What a request is about, read off method, path and query alone; upstream's {@code RequestInfo}.
+ * The attributes of a request, derived only from its method, path and query, like upstream's {@code
+ * RequestInfo}.
  *
- * <p>Strings that do not apply are empty, as on the wire ({@code SubjectAccessReview} attributes).
+ * <p>Strings that do not apply are empty, as in {@code SubjectAccessReview} attributes.
  *
- * @param resourceRequest whether the path lies below {@code /api/<version>/} or {@code
+ * @param resourceRequest whether the path is under {@code /api/<version>/} or {@code
  *     /apis/<group>/<version>/} and names a resource
  * @param verb {@code get list watch create update patch delete deletecollection} for resources
- *     (also {@code bind}-like special verbs are not made here); the lower-case HTTP method
- *     otherwise
+ *     (special verbs such as {@code bind} are not derived from requests); otherwise the lower-case
+ *     HTTP method
  * @param path the decoded path, without the query
  * @param apiGroup empty for the core group
- * @param subresource the segment after the name; what follows it, as in {@code
- *     nodes/n/proxy/stats}, stands in {@code path} alone
- * @param name empty for requests on collections
- * @param fieldSelector what a request on a collection is restricted to, as the client wrote it
- * @param labelSelector the same for labels
+ * @param subresource the segment after the name; anything after it, as in {@code
+ *     nodes/n/proxy/stats}, appears only in {@code path}
+ * @param name empty for collection requests
+ * @param fieldSelector the unparsed field selector of a collection request
+ * @param labelSelector the unparsed label selector of a collection request
  */
 public record RequestInfo(
         boolean resourceRequest,
@@ -58,8 +59,8 @@ public record RequestInfo(
     }
 
     /**
-     * Whether the path leads into a namespace, as {@code /api/v1/namespaces/a/pods} does and {@code
-     * /api/v1/namespaces/a} does not.
+     * Returns whether the path addresses something inside a namespace, as {@code
+     * /api/v1/namespaces/a/pods} does and {@code /api/v1/namespaces/a} does not.
      */
     public boolean insideNamespace() {
         if (namespace.isEmpty() || !resource.equals("namespaces")) {
@@ -68,7 +69,7 @@ public record RequestInfo(
         return !namespace.equals(name) || path.contains("/" + namespace + "/namespaces");
     }
 
-    /** The same request for a part of the collection alone. */
+    /** Returns a copy with the given field and label selectors. */
     public RequestInfo selecting(String fields, String labels) {
         return new RequestInfo(
                 resourceRequest,
@@ -89,7 +90,7 @@ public record RequestInfo(
         return with(other, path);
     }
 
-    /** The same request with another path, whose object is the same. */
+    /** Returns a copy with another path to the same object. */
     public RequestInfo withPath(String other) {
         return with(verb, other);
     }

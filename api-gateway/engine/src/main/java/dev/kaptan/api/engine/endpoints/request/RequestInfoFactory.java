@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads {@link RequestInfo} off a request line by the rules of upstream's <a
+ * Parses a request line into a {@link RequestInfo}, following upstream's <a
  * href="https://pkg.go.dev/k8s.io/apiserver/pkg/endpoints/request#RequestInfoFactory">RequestInfoFactory</a>.
  */
 public final class RequestInfoFactory {
@@ -98,8 +98,8 @@ public final class RequestInfoFactory {
     }
 
     /**
-     * The object that {@code fieldSelector=metadata.name=x} of a list or watch names; rules with
-     * {@code resourceNames} allow such requests.
+     * Returns the name that a list or watch selects with {@code fieldSelector=metadata.name=x}.
+     * Rules with {@code resourceNames} allow such requests.
      */
     private static String nameSelected(QueryParameters query) {
         String selector = query.first("fieldSelector");
@@ -113,7 +113,7 @@ public final class RequestInfoFactory {
                     .findFirst()
                     .filter(name -> NameValidation.pathSegment(name).isEmpty())
                     .orElse("");
-        } catch (IllegalArgumentException refusedLater) {
+        } catch (IllegalArgumentException rejectedLater) {
             return "";
         }
     }

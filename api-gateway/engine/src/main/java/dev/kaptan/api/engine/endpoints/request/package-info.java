@@ -1,4 +1,4 @@
-/** What the HTTP shell and the engine say to each other; it never names a transport. */
+/** The transport-independent request and response types between the HTTP layer and the engine. */
 @NullMarked
 package dev.kaptan.api.engine.endpoints.request;
 

@@ -5,12 +5,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What is known of a version of a group that a Service answers.
+ * The last known state of a group version that an extension API server serves.
  *
- * @param groupPriority a group with a higher one is shown first
- * @param current whether the server could be reached when it was last looked at
- * @param resources its APIResourceList, null where it never gave one; not to be changed
- * @param openApi its OpenAPI v3 document, null where it never gave one; not to be changed
+ * @param groupPriority groups with a higher value are listed first
+ * @param current whether the server was reachable at the last check
+ * @param resources its APIResourceList, or null if never received; must not be modified
+ * @param openApi its OpenAPI v3 document, or null if never received; must not be modified
  */
 public record AggregatedGroupVersion(
         String group,

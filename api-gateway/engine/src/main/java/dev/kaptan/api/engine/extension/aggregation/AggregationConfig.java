@@ -3,15 +3,15 @@ package dev.kaptan.api.engine.extension.aggregation;
 import java.util.Map;
 
 /**
- * What the server needs to have others behind it.
+ * The configuration of the aggregation layer.
  *
- * @param authentication what extension servers have to know to trust this one's word on who a user
- *     is: the data of the ConfigMap {@code extension-apiserver-authentication}; empty where they
- *     cannot
+ * @param authentication the data of the {@code extension-apiserver-authentication} ConfigMap, which
+ *     extension servers need to trust the user identities that this server forwards; empty if
+ *     unavailable
  */
 public record AggregationConfig(ExtensionServerInvoker caller, Map<String, String> authentication) {
 
-    /** No extension server can be reached. */
+    /** A configuration in which no extension server is reachable. */
     public static final AggregationConfig NONE =
             new AggregationConfig(ExtensionServerInvoker.NONE, Map.of());
 

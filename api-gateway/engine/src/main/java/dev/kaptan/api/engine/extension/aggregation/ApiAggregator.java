@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine.extension.aggregation;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
@@ -13,8 +15,6 @@ import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.ObjectSelection;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.builtin.extension.ApiServiceStrategy;
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,17 +27,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Follows the APIServices, and knows which requests go to the Service of one. */
+/** Watches APIServices and determines which requests go to an extension API server. */
 public final class ApiAggregator implements AutoCloseable {
 
-    private static final Duration IDLE = Duration.ofMinutes(10);
+    private static final Duration RESYNC_PERIOD = Duration.ofMinutes(10);
 
-    private static final Comparator<AggregatedGroupVersion> MOST_IMPORTANT_FIRST =
+    private static final Comparator<AggregatedGroupVersion> HIGHEST_PRIORITY_FIRST =
             Comparator.comparingInt(AggregatedGroupVersion::groupPriority)
                     .reversed()
                     .thenComparing(AggregatedGroupVersion::group)
                     .thenComparing(
-                            Comparator.comparingInt(AggregatedGroupVersion::versionPriority).reversed());
+                            Comparator.comparingInt(AggregatedGroupVersion::versionPriority)
+                                    .reversed());
 
     private final ServedResource apiServices;
     private final ApiServiceEndpointResolver services;
@@ -46,7 +47,7 @@ public final class ApiAggregator implements AutoCloseable {
     private final CrdRegistrationController custom;
     private final CacheSyncLoop follower;
 
-    /** By the path of the version; replaced as a whole. */
+    /** Keyed by the group version's path; replaced as a whole. */
     private volatile Map<String, ApiServiceMonitor> remote = Map.of();
 
     private volatile List<AggregatedGroupVersion> versions = List.of();
@@ -66,23 +67,29 @@ public final class ApiAggregator implements AutoCloseable {
         this.follower =
                 new CacheSyncLoop(
                         "APIServices",
-                        () -> apiServices.cache().watch(ObjectSelection.all(apiServices.prefix("")), 0),
+                        () ->
+                                apiServices
+                                        .cache()
+                                        .watch(ObjectSelection.all(apiServices.prefix("")), 0),
                         () -> {
                             reconcile();
                             reportLocal();
-                            return IDLE;
+                            return RESYNC_PERIOD;
                         });
     }
 
-    /** Knows all APIServices that are there, and follows their changes from then on. */
+    /** Loads all existing APIServices, then watches them for changes. */
     public void start() {
         reconcile();
         follower.start();
         custom.start();
     }
 
-    /** Where a request goes that another server answers; null for all others. */
-    public @Nullable ApiResponse answer(RequestInfo request) {
+    /**
+     * Returns the target for a request that an extension server handles, or null for all other
+     * requests.
+     */
+    public @Nullable ApiResponse route(RequestInfo request) {
         Map<String, ApiServiceMonitor> known = remote;
         if (known.isEmpty() || request.apiVersion().isEmpty()) {
             return null;
@@ -101,12 +108,15 @@ public final class ApiAggregator implements AutoCloseable {
                 503, "text/plain; charset=utf-8", Content.of(text), List.of(), Map.of());
     }
 
-    /** What is known of the versions that others answer; the same list until that changes. */
+    /**
+     * Returns the state of the aggregated group versions. The same list instance is returned until
+     * it changes.
+     */
     public List<AggregatedGroupVersion> versions() {
         return versions;
     }
 
-    /** Begins to look after new and changed APIServices, and ends with those that are gone. */
+    /** Starts monitoring new and changed APIServices, and stops monitoring deleted ones. */
     private void reconcile() {
         Map<String, ApiServiceMonitor> before = remote;
         Map<String, ApiServiceMonitor> now = new HashMap<>();
@@ -126,14 +136,15 @@ public final class ApiAggregator implements AutoCloseable {
         now.values().stream()
                 .filter(each -> before.get(each.api().path()) != each)
                 .forEach(ApiServiceMonitor::start);
-        describe();
+        publishVersions();
     }
 
-    /** An APIService whose Service was taken away is this server's own again. */
+    /** Marks APIServices without a Service as served locally. */
     private void reportLocal() {
         for (CachedObject object : apiServices.cache().any().all(apiServices.prefix(""))) {
             ObjectNode apiService = object.tree();
-            if (RemoteApiServiceSpec.of(apiService) == null && !ApiServiceStrategy.LOCAL.isIn(apiService)) {
+            if (RemoteApiServiceSpec.of(apiService) == null
+                    && !ApiServiceStrategy.LOCAL.isPresentIn(apiService)) {
                 writer.report(MetadataFields.name(apiService), ApiServiceStrategy.LOCAL);
             }
         }
@@ -145,14 +156,14 @@ public final class ApiAggregator implements AutoCloseable {
                 services,
                 new ExtensionDiscoveryCheck(caller, api),
                 condition -> writer.report(api.name(), condition),
-                this::describe);
+                this::publishVersions);
     }
 
-    private synchronized void describe() {
+    private synchronized void publishVersions() {
         List<AggregatedGroupVersion> now =
                 remote.values().stream()
                         .map(ApiServiceMonitor::version)
-                        .sorted(MOST_IMPORTANT_FIRST)
+                        .sorted(HIGHEST_PRIORITY_FIRST)
                         .toList();
         if (!now.equals(versions)) {
             versions = now;

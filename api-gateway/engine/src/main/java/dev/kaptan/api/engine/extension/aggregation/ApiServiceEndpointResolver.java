@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds a server behind the Service of an APIService: one of its ready endpoints, so that this
- * server needs neither the cluster's DNS nor its service proxy.
+ * Resolves an APIService's Service to one of its ready endpoints, so that the API server needs
+ * neither cluster DNS nor the service proxy.
  */
 final class ApiServiceEndpointResolver {
 
@@ -38,13 +38,13 @@ final class ApiServiceEndpointResolver {
 
         record Resolved(ExtensionServer extension) implements Resolution {}
 
-        /** Reason and message of the condition, upstream's. */
+        /** No endpoint was found; carries upstream's condition reason and message. */
         record Unresolved(String reason, String message) implements Resolution {}
     }
 
     Resolution find(RemoteApiServiceSpec api) {
         String shown = "service/%s in \"%s\"".formatted(api.service(), api.namespace());
-        StoredObject stored = services.base(services.key(api.namespace(), api.service()));
+        StoredObject stored = services.readCached(services.key(api.namespace(), api.service()));
         if (stored == null) {
             return new Resolution.Unresolved("ServiceNotFound", shown + " is not present");
         }
@@ -81,7 +81,8 @@ final class ApiServiceEndpointResolver {
                 .orElse(null);
     }
 
-    private static @Nullable Resolution ready(RemoteApiServiceSpec api, ObjectNode slice, String portName) {
+    private static @Nullable Resolution ready(
+            RemoteApiServiceSpec api, ObjectNode slice, String portName) {
         int port =
                 Json.objectsAt(slice, "ports").stream()
                         .filter(each -> Json.text(each, "name").equals(portName))
@@ -104,11 +105,11 @@ final class ApiServiceEndpointResolver {
                         host,
                         port,
                         api.service() + "." + api.namespace() + ".svc",
-                        api.authorities(),
-                        api.anyCertificate()));
+                        api.caBundle(),
+                        api.insecureSkipTlsVerify()));
     }
 
-    /** Tells of every change of the Service's endpoints. */
+    /** Watches the Service's endpoints. */
     CacheWatcher watch(RemoteApiServiceSpec api) {
         return slices.cache().watch(selection(api), 0);
     }

@@ -14,18 +14,18 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Looks after one APIService that a Service answers, on a thread of its own: a server that hangs
- * holds up nothing but the next look at it. It looks again when the endpoints change, and from time
- * to time.
+ * Monitors the availability of one remote APIService, periodically and when its endpoints change.
+ * It has its own thread, so a hanging server delays only its own next check.
  */
 final class ApiServiceMonitor implements AutoCloseable {
 
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofSeconds(30);
-    private static final int MOST_DOUBLINGS = 5;
+    private static final Duration MIN_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(30);
+    private static final int MAX_DOUBLINGS = 5;
 
-    /** What is known; {@code server} is null while none can be reached. */
-    private record AvailabilityState(@Nullable ExtensionServer server, AggregatedGroupVersion version) {}
+    /** The last observed state; {@code server} is null while no server is reachable. */
+    private record AvailabilityState(
+            @Nullable ExtensionServer server, AggregatedGroupVersion version) {}
 
     private final RemoteApiServiceSpec api;
     private final ApiServiceEndpointResolver services;
@@ -51,14 +51,14 @@ final class ApiServiceMonitor implements AutoCloseable {
         this.check = check;
         this.report = report;
         this.changed = changed;
-        this.state = new AvailabilityState(null, known(false, null, null));
+        this.state = new AvailabilityState(null, versionOf(false, null, null));
         this.follower =
                 new CacheSyncLoop(
                         "endpoints of the APIService " + api.name(),
                         () -> services.watch(api),
                         () -> {
-                            look();
-                            return pause();
+                            checkAvailability();
+                            return nextCheckDelay();
                         });
     }
 
@@ -70,7 +70,7 @@ final class ApiServiceMonitor implements AutoCloseable {
         return api;
     }
 
-    /** The server to pass requests to, null while none can be reached. */
+    /** Returns the server to proxy requests to, or null while none is reachable. */
     @Nullable ExtensionServer server() {
         return state.server();
     }
@@ -79,30 +79,31 @@ final class ApiServiceMonitor implements AutoCloseable {
         return state.version();
     }
 
-    private void look() throws InterruptedException {
+    private void checkAvailability() throws InterruptedException {
         switch (services.find(api)) {
-            case Resolution.Unresolved(String reason, String message) -> unavailable(reason, message);
-            case Resolution.Resolved(ExtensionServer server) -> ask(server);
+            case Resolution.Unresolved(String reason, String message) ->
+                    unavailable(reason, message);
+            case Resolution.Resolved(ExtensionServer server) -> checkServer(server);
         }
     }
 
-    private void ask(ExtensionServer server) throws InterruptedException {
+    private void checkServer(ExtensionServer server) throws InterruptedException {
         DiscoveryResult result = check.resources(server);
         if (result.resources() == null) {
             unavailable("FailedDiscoveryCheck", result.failure());
             return;
         }
         AggregatedGroupVersion known = state.version();
-        update(server, known(true, result.resources(), known.openApi()));
+        update(server, versionOf(true, result.resources(), known.openApi()));
         report.accept(condition(true, "Passed", "all checks passed"));
         byte[] openApi = check.openApi(server);
         if (openApi != null) {
-            update(server, known(true, result.resources(), openApi));
+            update(server, versionOf(true, result.resources(), openApi));
         }
         failures = 0;
     }
 
-    private AggregatedGroupVersion known(
+    private AggregatedGroupVersion versionOf(
             boolean current, @Nullable ObjectNode resources, byte @Nullable [] openApi) {
         return new AggregatedGroupVersion(
                 api.group(),
@@ -114,22 +115,24 @@ final class ApiServiceMonitor implements AutoCloseable {
                 openApi);
     }
 
-    /** What the server said last stays known. */
+    /** Marks the APIService unavailable but keeps its last discovery documents. */
     private void unavailable(String reason, String message) {
         AggregatedGroupVersion known = state.version();
-        update(null, known(false, known.resources(), known.openApi()));
+        update(null, versionOf(false, known.resources(), known.openApi()));
         report.accept(condition(false, reason, message));
         failures++;
     }
 
-    /** Until the next look where no endpoint changes: longer after each failure. */
-    private Duration pause() {
-        Duration longer = SHORTEST.multipliedBy(1L << Math.min(failures, MOST_DOUBLINGS));
-        return failures == 0 || longer.compareTo(LONGEST) > 0 ? LONGEST : longer;
+    /**
+     * Returns the delay before the next check if no endpoint changes. It grows with each failure.
+     */
+    private Duration nextCheckDelay() {
+        Duration longer = MIN_DELAY.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS));
+        return failures == 0 || longer.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : longer;
     }
 
-    private static CrdCondition condition(boolean holds, String reason, String message) {
-        return new CrdCondition("Available", holds, reason, message);
+    private static CrdCondition condition(boolean available, String reason, String message) {
+        return new CrdCondition("Available", available, reason, message);
     }
 
     private void update(@Nullable ExtensionServer server, AggregatedGroupVersion version) {

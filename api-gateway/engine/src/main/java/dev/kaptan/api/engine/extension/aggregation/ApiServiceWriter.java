@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
 
-/** Writes APIServices as the API server itself; several servers may do so at the same time. */
+/** Writes APIServices as the API server's own user. Several servers may do so concurrently. */
 final class ApiServiceWriter {
 
     private static final User SELF = User.of("system:apiserver", User.MASTERS_GROUP);
@@ -28,17 +28,20 @@ final class ApiServiceWriter {
     private final Clock clock;
 
     ApiServiceWriter(
-            ServedResource apiServices, WritePipeline pipeline, ObjectDeletion deletion, Clock clock) {
+            ServedResource apiServices,
+            WritePipeline pipeline,
+            ObjectDeletion deletion,
+            Clock clock) {
         this.apiServices = apiServices;
         this.pipeline = pipeline;
         this.deletion = deletion;
         this.clock = clock;
     }
 
-    /** Sets a condition; nothing happens where it is there, or the APIService is gone. */
+    /** Sets a condition. Does nothing if it is already set or the APIService has been deleted. */
     void report(String name, CrdCondition condition) {
         WriteTarget target = target("status", name);
-        tolerating(
+        ignoringReason(
                 "NotFound",
                 () ->
                         pipeline.write(
@@ -49,14 +52,14 @@ final class ApiServiceWriter {
 
     private ObjectNode with(CrdCondition condition, ObjectNode old) {
         ObjectNode apiService = old.deepCopy();
-        if (!condition.isIn(apiService)) {
-            condition.putInto(apiService, clock.instant());
+        if (!condition.isPresentIn(apiService)) {
+            condition.setOn(apiService, clock.instant());
         }
         return apiService;
     }
 
     void create(ObjectNode apiService) {
-        tolerating(
+        ignoringReason(
                 "AlreadyExists",
                 () ->
                         pipeline.create(
@@ -64,14 +67,14 @@ final class ApiServiceWriter {
     }
 
     void delete(String name) {
-        tolerating("NotFound", () -> deletion.delete(target("", name), DeletionOptions.NONE));
+        ignoringReason("NotFound", () -> deletion.delete(target("", name), DeletionOptions.NONE));
     }
 
     private WriteTarget target(String subresource, String name) {
         return new WriteTarget(apiServices, subresource, "", name, SELF, MANAGER, false);
     }
 
-    private static void tolerating(String reason, Runnable write) {
+    private static void ignoringReason(String reason, Runnable write) {
         try {
             write.run();
         } catch (ApiException e) {

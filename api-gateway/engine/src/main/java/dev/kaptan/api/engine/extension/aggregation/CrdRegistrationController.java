@@ -18,15 +18,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps an APIService for each served version of a group that CustomResourceDefinitions define.
- * Users may take one over by its label.
+ * Maintains an APIService for each served group version of the CustomResourceDefinitions. Users can
+ * take one over by changing its label.
  */
 final class CrdRegistrationController implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CrdRegistrationController.class);
 
-    /** Until those are made again that somebody deleted. */
-    private static final Duration IDLE = Duration.ofMinutes(1);
+    /** The longest time before a deleted APIService is recreated. */
+    private static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
 
     private final ResourceRegistry registry;
     private final ServedResource apiServices;
@@ -38,7 +38,8 @@ final class CrdRegistrationController implements AutoCloseable {
         this.registry = registry;
         this.apiServices = apiServices;
         this.writer = writer;
-        this.thread = BlockingIoThreads.builder().name("custom-api-services").unstarted(this::follow);
+        this.thread =
+                BlockingIoThreads.builder().name("custom-api-services").unstarted(this::follow);
     }
 
     void start() {
@@ -51,12 +52,12 @@ final class CrdRegistrationController implements AutoCloseable {
                 try {
                     register(served);
                 } catch (RuntimeException e) {
-                    LOG.warn("APIServices of custom groups are not written: {}", e.toString());
+                    LOG.warn("Failed to write the APIServices of CRD groups: {}", e.toString());
                 }
-                served = registry.awaitOtherThan(served, IDLE);
+                served = registry.awaitOtherThan(served, RESYNC_PERIOD);
             }
         } catch (InterruptedException closed) {
-            LOG.debug("custom groups are not registered any more");
+            LOG.debug("Stopped registering CRD groups");
         }
     }
 
@@ -77,7 +78,8 @@ final class CrdRegistrationController implements AutoCloseable {
     private static boolean isManaged(CachedObject object) {
         ObjectNode labels = object.labels();
         return labels != null
-                && Json.text(labels, LocalApiServices.MANAGED).equals(LocalApiServices.WHILE_SERVED);
+                && Json.text(labels, LocalApiServices.MANAGED)
+                        .equals(LocalApiServices.WHILE_SERVED);
     }
 
     @Override

@@ -12,13 +12,16 @@ import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Asks an extension server for its resources, which shows that it answers, and for its schemas. */
+/**
+ * Fetches an extension server's resource list, which also serves as its availability check, and its
+ * OpenAPI document.
+ */
 final class ExtensionDiscoveryCheck {
 
-    /** Upstream's. */
-    private static final Duration RESOURCES = Duration.ofSeconds(5);
+    /** The same timeout as upstream. */
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration SCHEMAS = Duration.ofSeconds(30);
+    private static final Duration OPENAPI_TIMEOUT = Duration.ofSeconds(30);
 
     private final ExtensionServerInvoker caller;
     private final RemoteApiServiceSpec api;
@@ -29,16 +32,17 @@ final class ExtensionDiscoveryCheck {
         this.api = api;
     }
 
-    /** Its APIResourceList, or why there is none. */
+    /** The server's APIResourceList, or the reason for the failure. */
     record DiscoveryResult(@Nullable ObjectNode resources, String failure) {}
 
     DiscoveryResult resources(ExtensionServer server) throws InterruptedException {
         String url = "https://" + authority(server) + api.path();
         try {
-            ExtensionResponse answer = caller.get(server, api.path(), RESOURCES);
-            return answer.successful()
-                    ? new DiscoveryResult(list(answer), "")
-                    : failed(url, "bad status from %s: %d".formatted(url, answer.code()));
+            ExtensionResponse extensionResponse = caller.get(server, api.path(), DISCOVERY_TIMEOUT);
+            return extensionResponse.successful()
+                    ? new DiscoveryResult(list(extensionResponse), "")
+                    : failed(
+                            url, "bad status from %s: %d".formatted(url, extensionResponse.code()));
         } catch (IOException e) {
             return failed(url, "Get \"%s\": %s".formatted(url, e.getMessage()));
         }
@@ -53,19 +57,25 @@ final class ExtensionDiscoveryCheck {
         return new DiscoveryResult(null, "failing or missing response from " + url + ": " + reason);
     }
 
-    /** Any successful answer counts, as upstream; one that is no list names no resources. */
-    private static ObjectNode list(ExtensionResponse answer) {
+    /**
+     * As upstream, any successful response passes the check. A body that is not a list yields no
+     * resources.
+     */
+    private static ObjectNode list(ExtensionResponse extensionResponse) {
         try {
-            return Json.parseObject(answer.body());
+            return Json.parseObject(extensionResponse.body());
         } catch (MalformedBodyException e) {
             return Json.object();
         }
     }
 
-    /** Its OpenAPI v3 document where that changed since it was last asked for; else null. */
+    /**
+     * Returns the server's OpenAPI v3 document if it has changed since the last call, otherwise
+     * null.
+     */
     byte @Nullable [] openApi(ExtensionServer server) throws InterruptedException {
         try {
-            ExtensionResponse index = caller.get(server, "/openapi/v3", SCHEMAS);
+            ExtensionResponse index = caller.get(server, "/openapi/v3", OPENAPI_TIMEOUT);
             String path =
                     index.successful()
                             ? Json.text(
@@ -77,7 +87,7 @@ final class ExtensionDiscoveryCheck {
             if (!path.startsWith("/") || path.equals(openApiPath)) {
                 return null;
             }
-            ExtensionResponse document = caller.get(server, path, SCHEMAS);
+            ExtensionResponse document = caller.get(server, path, OPENAPI_TIMEOUT);
             if (!document.successful()) {
                 return null;
             }

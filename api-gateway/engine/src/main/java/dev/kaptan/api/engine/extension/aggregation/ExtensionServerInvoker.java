@@ -5,17 +5,20 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Asks extension servers about themselves. Implementations are safe for many threads. */
+/**
+ * Fetches discovery and OpenAPI documents from extension API servers. Implementations must be
+ * thread-safe.
+ */
 @FunctionalInterface
 public interface ExtensionServerInvoker {
 
-    /** Where nothing can be called: an engine without a gateway around it. */
+    /** Fails every call; for an engine that runs without a gateway. */
     ExtensionServerInvoker NONE =
             (server, path, timeout) -> {
-                throw new IOException("this server calls no others");
+                throw new IOException("this server cannot call extension servers");
             };
 
-    /** What a server said, whatever it was. */
+    /** A server's response, with any status code. */
     record ExtensionResponse(int code, byte[] body) {
 
         boolean successful() {
@@ -24,10 +27,10 @@ public interface ExtensionServerInvoker {
     }
 
     /**
-     * Gets a JSON document, as the API server itself.
+     * Fetches a JSON document as the API server's own user.
      *
-     * @param path with its query
-     * @throws IOException where there is no answer in time
+     * @param path the path and query
+     * @throws IOException if there is no response in time
      */
     ExtensionResponse get(ExtensionServer server, String path, Duration timeout)
             throws IOException, InterruptedException;

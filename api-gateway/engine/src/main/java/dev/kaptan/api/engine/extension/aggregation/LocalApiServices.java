@@ -9,18 +9,20 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
-/** APIServices of what this server answers itself: tools list them to see what there is. */
+/** Builds the APIServices for locally served group versions, which tools list to discover APIs. */
 public final class LocalApiServices {
 
     static final String MANAGED = "kube-aggregator.kubernetes.io/automanaged";
 
-    /** The value of {@link #MANAGED} for versions that come and go with their definitions. */
+    /**
+     * The value of {@link #MANAGED} for group versions that are added and removed with their CRDs.
+     */
     static final String WHILE_SERVED = "true";
 
     private static final String GROUP = "apiregistration.k8s.io";
 
-    /** Upstream's importance of a group, and of each version where it is not 15. */
-    private static final Map<String, Integer> GROUPS =
+    /** Upstream's group priorities, and the version priorities that differ from 15. */
+    private static final Map<String, Integer> GROUP_PRIORITIES =
             Map.ofEntries(
                     Map.entry("", 18_000),
                     Map.entry("apps", 17_800),
@@ -43,20 +45,20 @@ public final class LocalApiServices {
                     Map.entry("resource.k8s.io", 16_200),
                     Map.entry("flowcontrol.apiserver.k8s.io", 16_100));
 
-    private static final Map<String, Integer> VERSIONS =
+    private static final Map<String, Integer> VERSION_PRIORITIES =
             Map.of(
                     "v1.", 1,
                     "v2.autoscaling", 30,
                     "v1.resource.k8s.io", 21,
                     "v1.flowcontrol.apiserver.k8s.io", 21);
 
-    private static final int VERSION = 15;
-    private static final int CUSTOM_GROUP = 1_000;
-    private static final int CUSTOM_VERSION = 100;
+    private static final int DEFAULT_VERSION_PRIORITY = 15;
+    private static final int CRD_GROUP_PRIORITY = 1_000;
+    private static final int CRD_VERSION_PRIORITY = 100;
 
     private LocalApiServices() {}
 
-    /** Those of built-in groups, which are made when the server starts. */
+    /** Returns the APIServices of built-in groups, which are created at startup. */
     public static List<ObjectNode> ofBuiltIn(Kinds kinds) {
         return kinds.groups().stream()
                 .filter(group -> !group.equals(GROUP))
@@ -64,19 +66,21 @@ public final class LocalApiServices {
                         kinds.versions(group).stream()
                                 .filter(version ->
                                         kinds.resources(group, version).stream()
-                                                .anyMatch(Kind::typed))
+                                                .anyMatch(Kind::isTyped))
                                 .map(version ->
                                         apiService(
                                                 group,
                                                 version,
-                                                GROUPS.getOrDefault(group, CUSTOM_GROUP),
-                                                VERSIONS.getOrDefault(
-                                                        version + "." + group, VERSION),
+                                                GROUP_PRIORITIES.getOrDefault(
+                                                        group, CRD_GROUP_PRIORITY),
+                                                VERSION_PRIORITIES.getOrDefault(
+                                                        version + "." + group,
+                                                        DEFAULT_VERSION_PRIORITY),
                                                 "onstart")))
                 .toList();
     }
 
-    /** Those of CustomResourceDefinitions. */
+    /** Returns the APIServices of CustomResourceDefinitions. */
     static List<ObjectNode> ofCustom(Kinds kinds) {
         return kinds.groups().stream()
                 .flatMap(group ->
@@ -86,18 +90,18 @@ public final class LocalApiServices {
                                         apiService(
                                                 group,
                                                 version,
-                                                CUSTOM_GROUP,
-                                                CUSTOM_VERSION,
+                                                CRD_GROUP_PRIORITY,
+                                                CRD_VERSION_PRIORITY,
                                                 WHILE_SERVED)))
                 .toList();
     }
 
     /**
-     * Metrics are neither: nothing of them is stored, and whoever installs a metrics server brings
-     * the APIService along.
+     * The metrics API is neither built-in nor custom: it stores nothing, and a metrics-server
+     * installation brings its own APIService.
      */
     private static boolean isCustom(List<Kind> resources) {
-        return resources.stream().noneMatch(kind -> kind.typed() || kind.storagePath().isEmpty());
+        return resources.stream().noneMatch(kind -> kind.isTyped() || kind.storagePath().isEmpty());
     }
 
     private static ObjectNode apiService(

@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.extension.aggregation;
 
-import dev.kaptan.api.model.json.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +11,11 @@ import tools.jackson.databind.JsonNode;
 import java.util.Base64;
 
 /**
- * The spec of an APIService that a Service answers.
+ * The spec of an APIService that is backed by a Service.
  *
- * @param name of the APIService
- * @param authorities PEM certificates of those who may sign the server's; empty for this machine's
- * @param anyCertificate {@code insecureSkipTLSVerify}
+ * @param name the APIService name
+ * @param caBundle the PEM CA bundle for the server's certificate; empty for the host's trust store
+ * @param insecureSkipTlsVerify {@code insecureSkipTLSVerify}
  */
 record RemoteApiServiceSpec(
         String name,
@@ -26,12 +26,12 @@ record RemoteApiServiceSpec(
         String namespace,
         String service,
         int port,
-        String authorities,
-        boolean anyCertificate) {
+        String caBundle,
+        boolean insecureSkipTlsVerify) {
 
     private static final int HTTPS = 443;
 
-    /** Null where this server answers itself, as it always does for the core group. */
+    /** Returns null for a local APIService, which the core group always is. */
     static @Nullable RemoteApiServiceSpec of(JsonNode apiService) {
         JsonNode spec = apiService.path("spec");
         JsonNode service = spec.path("service");
@@ -51,7 +51,7 @@ record RemoteApiServiceSpec(
                 spec.path("insecureSkipTLSVerify").asBoolean(false));
     }
 
-    /** {@code /apis/metrics.k8s.io/v1beta1}. */
+    /** Returns the group version's path, such as {@code /apis/metrics.k8s.io/v1beta1}. */
     String path() {
         return "/apis/" + group + "/" + version;
     }

@@ -1,6 +1,6 @@
 /**
- * Versions of API groups that Services answer (APIServices): finds their servers, sees whether they
- * can be reached, and keeps what they said of themselves last. It passes no request on itself.
+ * The API aggregation layer: resolves the servers behind APIServices, checks their availability and
+ * caches their discovery documents. It does not proxy requests itself.
  */
 @NullMarked
 package dev.kaptan.api.engine.extension.aggregation;

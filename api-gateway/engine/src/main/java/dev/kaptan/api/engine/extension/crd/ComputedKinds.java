@@ -12,13 +12,13 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
-/** Kinds with a schema of our own whose objects are computed when they are read. */
+/** Creates kinds that have a Kaptan-defined schema and whose objects are computed on read. */
 public final class ComputedKinds {
 
     private record SchemaOnlyStrategy(CustomResourceSchema customSchema, CrdOpenApiSchemas openApi)
             implements KindStrategy {
         @Override
-        public Map<String, ObjectNode> definitions() {
+        public Map<String, ObjectNode> openApiDefinitions() {
             return openApi.all();
         }
     }
@@ -26,8 +26,8 @@ public final class ComputedKinds {
     private ComputedKinds() {}
 
     /**
-     * @param names as a CustomResourceDefinition has them
-     * @param schema of an object, without its metadata
+     * @param names the names in CustomResourceDefinition format
+     * @param schema the object schema, without metadata
      */
     public static Kind of(
             String group,

@@ -7,15 +7,16 @@ import dev.kaptan.api.model.json.Json;
 import java.util.random.RandomGenerator;
 
 /**
- * What conversions by webhook need.
+ * Creates the converter of a CRD, with the dependencies that conversion webhooks need.
  *
- * @param random for the uids of reviews
+ * @param random generates the UIDs of reviews
  */
-public record ConversionWebhookFactory(WebhookEndpointResolver addresses, WebhookCaller caller, RandomGenerator random) {
+public record ConversionWebhookFactory(
+        WebhookEndpointResolver addresses, WebhookCaller caller, RandomGenerator random) {
 
-    /** How a definition converts its objects. */
-    CustomResourceConverter conversion(Crd definition) {
-        var conversion = definition.spec().path("conversion");
+    /** Returns the converter for the CRD's conversion strategy. */
+    CustomResourceConverter conversion(Crd crd) {
+        var conversion = crd.spec().path("conversion");
         return conversion.path("strategy").asString("").equals("Webhook")
                 ? new WebhookConverter(
                         Json.at(conversion, "webhook", "clientConfig"), addresses, caller, random)

@@ -10,17 +10,20 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
-/** What a conversion webhook made of an object, with the metadata that it may not change. */
+/**
+ * Validates an object returned by a conversion webhook and restores the metadata that the webhook
+ * may not change.
+ */
 final class ConvertedObjectValidator {
 
     private ConvertedObjectValidator() {}
 
     /**
-     * @param original not to be changed
-     * @throws WebhookCallException where it is another object, or none of the wanted version
+     * @param original must not be modified
+     * @throws WebhookCallException if the result is a different object or has the wrong version
      */
-    static ObjectNode checked(ObjectNode original, JsonNode answer, String apiVersion) {
-        if (!(answer instanceof ObjectNode converted)) {
+    static ObjectNode validate(ObjectNode original, JsonNode response, String apiVersion) {
+        if (!(response instanceof ObjectNode converted)) {
             throw new WebhookCallException("invalid type, expected an object");
         }
         String version = converted.path("apiVersion").asString("");
@@ -36,14 +39,14 @@ final class ConvertedObjectValidator {
                     Json.at(original, "metadata", field),
                     Json.at(converted, "metadata", field));
         }
-        if (!(converted.get("metadata") instanceof ObjectNode answered)) {
+        if (!(converted.get("metadata") instanceof ObjectNode returnedMetadata)) {
             throw new WebhookCallException("missing metadata in converted object");
         }
         ObjectNode metadata = Json.ensureObject(original.deepCopy(), "metadata");
         for (String field : List.of("labels", "annotations")) {
             metadata.remove(field);
-            if (answered.get(field) instanceof ObjectNode texts) {
-                requireTexts(field, texts);
+            if (returnedMetadata.get(field) instanceof ObjectNode texts) {
+                requireStringValues(field, texts);
                 metadata.set(field, texts);
             }
         }
@@ -59,7 +62,7 @@ final class ConvertedObjectValidator {
         }
     }
 
-    private static void requireTexts(String field, ObjectNode texts) {
+    private static void requireStringValues(String field, ObjectNode texts) {
         for (Map.Entry<String, JsonNode> entry : texts.properties()) {
             if (!entry.getValue().isString()) {
                 throw new WebhookCallException(
@@ -69,10 +72,11 @@ final class ConvertedObjectValidator {
         }
         var wrong =
                 field.equals("labels")
-                        ? ObjectMetaValidation.labels(texts, "metadata.labels")
+                        ? ObjectMetaValidation.validateLabels(texts, "metadata.labels")
                         : List.<dev.kaptan.api.model.status.Status.Cause>of();
         if (!wrong.isEmpty()) {
-            throw new WebhookCallException(wrong.getFirst().field() + ": " + wrong.getFirst().message());
+            throw new WebhookCallException(
+                    wrong.getFirst().field() + ": " + wrong.getFirst().message());
         }
     }
 }

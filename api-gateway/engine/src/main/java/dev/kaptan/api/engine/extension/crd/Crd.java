@@ -12,13 +12,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A CustomResourceDefinition.
+ * A read-only view of a CustomResourceDefinition.
  *
- * @param tree not to be changed
+ * @param tree must not be modified
  */
 record Crd(ObjectNode tree) {
 
-    /** The older one first: it keeps a name that both want. */
+    /** Orders oldest first, because the older CRD wins a name conflict. */
     static final Comparator<Crd> BY_AGE =
             Comparator.<Crd, String>comparing(
                             each -> Json.text(each.tree, "metadata", "creationTimestamp"))
@@ -40,7 +40,7 @@ record Crd(ObjectNode tree) {
         return tree.path("spec");
     }
 
-    /** The names that it is served under, which may lag behind those that it asks for. */
+    /** Returns the names that the CRD is served under, which may lag behind the requested ones. */
     JsonNode acceptedNames() {
         return Json.at(tree, "status", "acceptedNames");
     }
@@ -53,12 +53,12 @@ record Crd(ObjectNode tree) {
         return Json.text(tree, "status", "acceptedNames", "kind");
     }
 
-    /** Counts the changes of its spec. */
+    /** Returns the generation, which counts spec changes. */
     long generation() {
         return Json.at(tree, "metadata", "generation").asLong(0);
     }
 
-    /** The definition without its schemas and the owners of its fields. */
+    /** Returns a copy without schemas and managedFields. */
     Crd withoutVersions() {
         ObjectNode small = Json.object();
         small.setAll(tree);
@@ -91,7 +91,7 @@ record Crd(ObjectNode tree) {
         return has(CrdCondition.ESTABLISHED);
     }
 
-    /** Whether its objects are served. */
+    /** Returns whether the CRD's objects are served. */
     boolean served() {
         return has(CrdCondition.NAMES_ACCEPTED) || established();
     }
@@ -100,8 +100,9 @@ record Crd(ObjectNode tree) {
         return has(CrdCondition.TERMINATING);
     }
 
-    /** Whether it waits for the deletion of its objects. */
-    boolean cleansUp() {
-        return MetadataFields.deleting(tree) && MetadataFields.finalizers(tree).contains(CrdStrategy.CLEANUP);
+    /** Returns whether the CRD is waiting for its objects to be deleted. */
+    boolean awaitsCleanup() {
+        return MetadataFields.isDeleting(tree)
+                && MetadataFields.finalizers(tree).contains(CrdStrategy.CLEANUP_FINALIZER);
     }
 }

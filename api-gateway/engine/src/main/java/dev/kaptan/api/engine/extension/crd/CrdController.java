@@ -33,18 +33,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the registry as the CustomResourceDefinitions in the store say. Several servers may follow
- * the same definitions: each decides alike, and writes what is not written yet.
+ * Keeps the resource registry in sync with the stored CustomResourceDefinitions. Several servers
+ * may run it concurrently: all reach the same decisions, and each writes only what is still
+ * missing.
  */
 public final class CrdController implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CrdController.class);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** Each waits for the cache as long as a request does, some seconds. */
+    /** Each attempt waits for the cache as long as a request does, which is a few seconds. */
     private static final int START_ATTEMPTS = 20;
 
-    private static final Duration IDLE = Duration.ofMinutes(10);
+    private static final Duration RESYNC_PERIOD = Duration.ofMinutes(10);
 
     /** How long a request for a custom resource waits until its CRD is served. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
@@ -52,16 +53,19 @@ public final class CrdController implements AutoCloseable {
     /** How long discovery waits for the newest CRDs before it responds without them. */
     private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(2);
 
-    /** A definition; its schemas are large, and needed only until kinds are made of them. */
-    private record ObservedCrd(long revision, Crd definition) {
+    /**
+     * A CRD at one revision. Its schemas are large and are needed only until its kinds have been
+     * built.
+     */
+    private record ObservedCrd(long revision, Crd crd) {
         ObservedCrd withoutVersions() {
-            return definition.versions().isEmpty()
+            return crd.versions().isEmpty()
                     ? this
-                    : new ObservedCrd(revision, definition.withoutVersions());
+                    : new ObservedCrd(revision, crd.withoutVersions());
         }
     }
 
-    private final ServedResource definitions;
+    private final ServedResource crds;
     private final ResourceRegistry registry;
     private final CrdStatusWriter writer;
     private final CrdKindCache served;
@@ -69,8 +73,8 @@ public final class CrdController implements AutoCloseable {
     private final Clock clock;
     private Map<String, ObservedCrd> known = new HashMap<>();
 
-    /** Groups with a change that is not settled yet. Definitions of others need no look. */
-    private final Set<String> unsettled = new HashSet<>();
+    /** The groups with unreconciled changes. CRDs in other groups need no sync. */
+    private final Set<String> dirtyGroups = new HashSet<>();
 
     private List<Kind> kinds = List.of();
     private volatile Set<String> terminating = Set.of();
@@ -78,13 +82,13 @@ public final class CrdController implements AutoCloseable {
     private final CacheSyncLoop follower;
 
     private CrdController(
-            ServedResource definitions,
+            ServedResource crds,
             ResourceRegistry registry,
             CrdStatusWriter writer,
             CrdKindFactory factory,
             CrdFinalizer cleanup,
             Clock clock) {
-        this.definitions = definitions;
+        this.crds = crds;
         this.registry = registry;
         this.writer = writer;
         this.served = new CrdKindCache(factory);
@@ -93,13 +97,13 @@ public final class CrdController implements AutoCloseable {
         this.follower =
                 new CacheSyncLoop(
                         "CustomResourceDefinitions",
-                        () -> definitions.cache().watch(ObjectSelection.all(definitions.prefix("")), 0),
-                        () -> reconcile(definitions.cache().consistent()) ? IDLE : PAUSE);
+                        () -> crds.cache().watch(ObjectSelection.all(crds.prefix("")), 0),
+                        () -> reconcile(crds.cache().consistent()) ? RESYNC_PERIOD : RETRY_DELAY);
     }
 
     /**
-     * @param registry that has the kind CustomResourceDefinition
-     * @param rules understands {@code x-kubernetes-validations}
+     * @param registry a registry that serves CustomResourceDefinitions
+     * @param rules compiles {@code x-kubernetes-validations}
      */
     public static CrdController of(
             ResourceRegistry registry,
@@ -108,14 +112,15 @@ public final class CrdController implements AutoCloseable {
             ValidationRuleCompiler rules,
             ConversionWebhookFactory webhooks,
             Clock clock) {
-        ServedResource definitions =
+        ServedResource crds =
                 registry.current()
                         .require("apiextensions.k8s.io", "v1", "customresourcedefinitions");
-        var writer = new CrdStatusWriter(definitions, pipeline);
+        var writer = new CrdStatusWriter(crds, pipeline);
         var factory =
-                new CrdKindFactory(schema -> CustomResourceSchema.of(schema, rules), webhooks::conversion);
+                new CrdKindFactory(
+                        schema -> CustomResourceSchema.of(schema, rules), webhooks::conversion);
         return new CrdController(
-                definitions,
+                crds,
                 registry,
                 writer,
                 factory,
@@ -123,38 +128,39 @@ public final class CrdController implements AutoCloseable {
                 clock);
     }
 
-    /** Serves all definitions that are there, then follows their changes. */
+    /** Serves all existing CRDs, then watches them for changes. */
     public void start() {
-        CacheSnapshot first = firstState();
+        CacheSnapshot first = initialSnapshot();
         serve(read(first));
         servedRevision.advance(first.revision());
         follower.start();
     }
 
-    /** Many large definitions may take longer to read than any request would wait. */
-    private CacheSnapshot firstState() {
+    /** Retries, because loading many large CRDs can exceed the request timeout. */
+    private CacheSnapshot initialSnapshot() {
         for (int attempt = 1; ; attempt++) {
             try {
-                return definitions.cache().any();
+                return crds.cache().any();
             } catch (ApiException e) {
                 if (attempt == START_ATTEMPTS) {
                     throw e;
                 }
-                LOG.info("still reading the definitions: {}", e.getMessage());
+                LOG.info("Still loading CRDs: {}", e.getMessage());
             }
         }
     }
 
     /**
-     * Returns when this server serves the stored revision of a CRD, at once if there is no such
-     * CRD. Another server of the same store may have reported it as Established already (ADR 44).
+     * Waits until this server serves the stored revision of a CRD; returns immediately if the CRD
+     * does not exist. Another server of the same store may have reported it as Established already
+     * (ADR 44).
      *
      * @param name of the CRD, such as {@code crontabs.example.com}
      * @throws ApiException Timeout if the server does not catch up within ten seconds
      * @throws StoreException if the store is unavailable
      */
     public void awaitServed(String name) {
-        CachedObject stored = definitions.cache().consistent().get(definitions.key("", name));
+        CachedObject stored = crds.cache().consistent().get(crds.key("", name));
         if (stored != null && !awaitRevision(stored.revision(), REQUEST_TIMEOUT)) {
             throw ApiException.timeout(
                     "CustomResourceDefinition " + name + " is still being loaded", 1);
@@ -179,7 +185,7 @@ public final class CrdController implements AutoCloseable {
     private void catchUp() {
         try {
             long newest =
-                    definitions.cache().consistent().all(definitions.prefix("")).stream()
+                    crds.cache().consistent().all(crds.prefix("")).stream()
                             .mapToLong(CachedObject::revision)
                             .max()
                             .orElse(0);
@@ -198,7 +204,7 @@ public final class CrdController implements AutoCloseable {
         }
     }
 
-    /** Whether new objects of a resource are refused, because its definition is being deleted. */
+    /** Returns whether a resource's CRD is being deleted, so that new objects are rejected. */
     public boolean isTerminating(String qualifiedResource) {
         return terminating.contains(qualifiedResource);
     }
@@ -210,58 +216,61 @@ public final class CrdController implements AutoCloseable {
     }
 
     /**
-     * Decides names, serves what has some, and says so.
+     * Resolves names, serves the CRDs that have accepted names, and updates their status.
      *
-     * @param state must have the statuses that were written before: without its accepted names, a
-     *     kind that is served already would be taken away again
-     * @return false where something has to be tried again
+     * @param state must include earlier status writes; without its accepted names, an already
+     *     served kind would be removed
+     * @return false if a retry is needed
      */
     private boolean reconcile(CacheSnapshot state) {
         var all = new ArrayList<>(read(state));
-        if (unsettled.isEmpty()) {
+        if (dirtyGroups.isEmpty()) {
             servedRevision.advance(state.revision());
             return true;
         }
-        boolean settled = writeAll(all, each -> CrdStatusCalculator.named(each, all, clock.instant()));
+        boolean settled =
+                writeAll(
+                        all,
+                        each -> CrdStatusCalculator.withAcceptedNames(each, all, clock.instant()));
         serve(all);
         servedRevision.advance(state.revision());
         settled &=
                 writeAll(
                         all,
-                        each -> CrdStatusCalculator.served(each, served.failure(each), clock.instant()));
-        all.stream().filter(Crd::cleansUp).forEach(cleanup::begin);
+                        each ->
+                                CrdStatusCalculator.withServingCondition(
+                                        each, served.failure(each), clock.instant()));
+        all.stream().filter(Crd::awaitsCleanup).forEach(cleanup::begin);
         if (settled) {
-            unsettled.clear();
+            dirtyGroups.clear();
         }
         return settled;
     }
 
     /**
-     * Writes each status that a plan changes; false where one has to be tried again. A change
-     * concerns its own group only, within which names are taken.
+     * Writes each status that the plan changes; returns false if a retry is needed. A change
+     * affects only its own group, since names conflict only within a group.
      */
     private boolean writeAll(List<Crd> all, Function<Crd, ObjectNode> plan) {
         boolean settled = true;
         for (int i = 0; i < all.size(); i++) {
-            Crd definition = all.get(i);
-            if (unsettled.contains(definition.group())
-                    && !plan.apply(definition).equals(definition.tree())) {
+            Crd crd = all.get(i);
+            if (dirtyGroups.contains(crd.group()) && !plan.apply(crd).equals(crd.tree())) {
                 settled &= write(all, i, plan);
             }
         }
         return settled;
     }
 
-    /** Writes a status and takes the result over; false where that has to be tried again. */
-    private boolean write(
-            List<Crd> all, int index, Function<Crd, ObjectNode> change) {
-        Crd definition = all.get(index);
+    /** Writes a status and stores the result in the list; returns false if a retry is needed. */
+    private boolean write(List<Crd> all, int index, Function<Crd, ObjectNode> change) {
+        Crd crd = all.get(index);
         try {
-            all.set(index, writer.write(definition, change));
+            all.set(index, writer.write(crd, change));
             return true;
         } catch (ApiException | StoreException e) {
-            LOG.debug("the status of {} is not written: {}", definition.name(), e.getMessage());
-            return e instanceof ApiException refusal && refusal.reason().equals("NotFound");
+            LOG.debug("Failed to write the status of CRD {}: {}", crd.name(), e.getMessage());
+            return e instanceof ApiException rejection && rejection.reason().equals("NotFound");
         }
     }
 
@@ -283,19 +292,19 @@ public final class CrdController implements AutoCloseable {
         return kinds.without(kind -> kind.strategy() instanceof CustomResourceStrategy);
     }
 
-    /** All definitions, the oldest first; each revision of one is parsed once. */
+    /** Returns all CRDs, oldest first. Each revision is parsed only once. */
     private List<Crd> read(CacheSnapshot state) {
         Map<String, ObservedCrd> next = new HashMap<>();
-        for (CachedObject object : state.all(definitions.prefix(""))) {
+        for (CachedObject object : state.all(crds.prefix(""))) {
             ObservedCrd current = known.remove(object.key());
             if (current == null || current.revision() != object.revision()) {
                 current = new ObservedCrd(object.revision(), new Crd(object.tree()));
-                unsettled.add(current.definition().group());
+                dirtyGroups.add(current.crd().group());
             }
             next.put(object.key(), current);
         }
-        known.values().forEach(gone -> unsettled.add(gone.definition().group()));
+        known.values().forEach(gone -> dirtyGroups.add(gone.crd().group()));
         known = next;
-        return next.values().stream().map(ObservedCrd::definition).sorted(Crd.BY_AGE).toList();
+        return next.values().stream().map(ObservedCrd::crd).sorted(Crd.BY_AGE).toList();
     }
 }

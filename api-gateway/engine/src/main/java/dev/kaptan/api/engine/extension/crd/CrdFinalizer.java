@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine.extension.crd;
 
+import static dev.kaptan.api.model.builtin.extension.CrdCondition.TERMINATING;
+
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
@@ -13,8 +15,6 @@ import dev.kaptan.api.model.builtin.extension.CrdCondition;
 import dev.kaptan.api.model.builtin.extension.CrdStrategy;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
-import static dev.kaptan.api.model.builtin.extension.CrdCondition.TERMINATING;
-
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,15 +30,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Deletes all objects of a definition that is being deleted, waits until they are gone, and lets
- * the definition go. Each definition has a thread of its own: finalizers of objects may hold it for
- * as long as they like.
+ * Deletes all objects of a terminating CRD, waits until they are gone, and then removes the CRD's
+ * finalizer. Each CRD has its own thread, because its objects' finalizers can block it
+ * indefinitely.
  */
 final class CrdFinalizer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CrdFinalizer.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
     private static final CrdCondition IN_PROGRESS =
             new CrdCondition(
@@ -73,14 +73,14 @@ final class CrdFinalizer implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Begins with a definition unless that has happened already. */
-    void begin(Crd definition) {
+    /** Starts the cleanup of a CRD unless it is already running. */
+    void begin(Crd crd) {
         running.computeIfAbsent(
-                definition.uid(),
+                crd.uid(),
                 uid ->
                         BlockingIoThreads.builder()
-                                .name("cleanup " + definition.name())
-                                .start(() -> run(definition)));
+                                .name("cleanup " + crd.name())
+                                .start(() -> run(crd)));
     }
 
     @Override
@@ -88,63 +88,67 @@ final class CrdFinalizer implements AutoCloseable {
         running.values().forEach(Thread::interrupt);
     }
 
-    private void run(Crd definition) {
+    private void run(Crd crd) {
         try {
-            Duration pause = FIRST_PAUSE;
-            while (!attempted(definition)) {
+            Duration pause = INITIAL_BACKOFF;
+            while (!tryFinalize(crd)) {
                 Thread.sleep(pause);
                 pause = pause.multipliedBy(2);
-                pause = pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+                pause = pause.compareTo(MAX_BACKOFF) < 0 ? pause : MAX_BACKOFF;
             }
         } catch (InterruptedException closed) {
-            LOG.debug("the cleanup of {} is interrupted", definition.name());
+            LOG.debug("the cleanup of {} is interrupted", crd.name());
         } finally {
-            running.remove(definition.uid());
+            running.remove(crd.uid());
         }
     }
 
-    /** Whether nothing is left to do. */
-    private boolean attempted(Crd definition) {
+    /** Makes one cleanup attempt; returns whether the cleanup is complete. */
+    private boolean tryFinalize(Crd crd) {
         try {
-            if (!definition.established()) {
-                release(definition, NEVER_ESTABLISHED);
+            if (!crd.established()) {
+                removeFinalizer(crd, NEVER_ESTABLISHED);
                 return true;
             }
-            if (deletedAll(report(definition, IN_PROGRESS))) {
-                release(definition, COMPLETED);
+            if (deleteAllInstances(report(crd, IN_PROGRESS))) {
+                removeFinalizer(crd, COMPLETED);
                 return true;
             }
             return false;
         } catch (ApiException e) {
-            return e.reason().equals("NotFound") || failed(definition, e);
+            return e.reason().equals("NotFound") || failed(crd, e);
         } catch (StoreException e) {
-            return failed(definition, e);
+            return failed(crd, e);
         }
     }
 
-    private boolean deletedAll(Crd definition) {
-        return served(definition)
-                .map(this::deletedAll)
-                .orElseGet(() -> registry.withUnserved(kinds.stored(definition), this::deletedAll));
+    private boolean deleteAllInstances(Crd crd) {
+        return served(crd)
+                .map(this::deleteAllInstances)
+                .orElseGet(
+                        () -> registry.withUnserved(kinds.stored(crd), this::deleteAllInstances));
     }
 
-    /** Deletes what is not being deleted yet; whether there was nothing at all. */
-    private boolean deletedAll(ServedResource resource) {
+    /**
+     * Deletes the objects that are not already terminating; returns true if there were no objects
+     * at all.
+     */
+    private boolean deleteAllInstances(ServedResource resource) {
         List<CachedObject> left = resource.cache().consistent().all(resource.prefix(""));
         for (CachedObject object : left) {
             ObjectNode tree = object.tree();
-            if (!MetadataFields.deleting(tree)) {
+            if (!MetadataFields.isDeleting(tree)) {
                 delete(resource, tree);
             }
         }
         return left.isEmpty();
     }
 
-    /** Any version will do; a definition may have none that is served. */
-    private Optional<ServedResource> served(Crd definition) {
+    /** Returns the resource of any served version; a CRD may have none. */
+    private Optional<ServedResource> served(Crd crd) {
         ServedResources served = registry.current();
-        return served.kinds().versions(definition.group()).stream()
-                .map(version -> served.find(definition.group(), version, definition.plural()))
+        return served.kinds().versions(crd.group()).stream()
+                .map(version -> served.find(crd.group(), version, crd.plural()))
                 .filter(Objects::nonNull)
                 .findFirst();
     }
@@ -168,44 +172,46 @@ final class CrdFinalizer implements AutoCloseable {
         }
     }
 
-    private boolean failed(Crd definition, RuntimeException cause) {
-        LOG.warn("objects of {} are not deleted yet: {}", definition.name(), cause.getMessage());
+    private boolean failed(Crd crd, RuntimeException cause) {
+        LOG.warn("Failed to delete the objects of CRD {}: {}", crd.name(), cause.getMessage());
         try {
             report(
-                    definition,
+                    crd,
                     new CrdCondition(
                             TERMINATING,
                             true,
                             "InstanceDeletionFailed",
                             "could not issue all deletes: " + cause.getMessage()));
         } catch (ApiException | StoreException e) {
-            LOG.debug("the status of {} is not written: {}", definition.name(), e.getMessage());
+            LOG.debug("Failed to write the status of CRD {}: {}", crd.name(), e.getMessage());
         }
         return false;
     }
 
-    /** Returns the whole definition as it is then. */
-    private Crd report(Crd definition, CrdCondition condition) {
+    /** Sets the condition and returns the whole updated CRD. */
+    private Crd report(Crd crd, CrdCondition condition) {
         return writer.write(
-                definition,
+                crd,
                 now -> {
                     ObjectNode changed = now.tree().deepCopy();
-                    condition.putInto(changed, clock.instant());
+                    condition.setOn(changed, clock.instant());
                     return changed;
                 });
     }
 
-    /** Takes the finalizer off, after which the definition goes, unless others hold it. */
-    private void release(Crd definition, CrdCondition condition) {
+    /**
+     * Removes the cleanup finalizer, after which the CRD is deleted unless it has other finalizers.
+     */
+    private void removeFinalizer(Crd crd, CrdCondition condition) {
         writer.write(
-                definition,
+                crd,
                 now -> {
                     ObjectNode changed = now.tree().deepCopy();
-                    condition.putInto(changed, clock.instant());
+                    condition.setOn(changed, clock.instant());
                     MetadataFields.setFinalizers(
                             changed,
                             MetadataFields.finalizers(changed).stream()
-                                    .filter(each -> !each.equals(CrdStrategy.CLEANUP))
+                                    .filter(each -> !each.equals(CrdStrategy.CLEANUP_FINALIZER))
                                     .toList());
                     return changed;
                 });

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The kinds of all definitions. Those of a definition that did not change stay the same objects, so
- * that their caches and watches live on. Is used by one thread at a time.
+ * Caches the kinds of all CRDs. Unchanged CRDs keep the same kind instances, so that their caches
+ * and watches survive. Not thread-safe.
  */
 final class CrdKindCache {
 
@@ -30,74 +30,70 @@ final class CrdKindCache {
                     .thenComparing(Kind::plural);
 
     /**
-     * What was made of a definition.
+     * The kinds built from one CRD.
      *
-     * @param generation tells its specs apart
-     * @param failure why it cannot be served; empty where it can
+     * @param generation identifies the spec that they were built from
+     * @param failure why the CRD cannot be served; empty if it can
      */
     private record CompiledCrd(
             String uid, long generation, JsonNode names, List<Kind> kinds, String failure) {
-        boolean isOf(Crd definition) {
-            return uid.equals(definition.uid())
-                    && generation == definition.generation()
-                    && names.equals(definition.acceptedNames());
+        boolean isOf(Crd crd) {
+            return uid.equals(crd.uid())
+                    && generation == crd.generation()
+                    && names.equals(crd.acceptedNames());
         }
     }
 
     private final CrdKindFactory factory;
-    private Map<String, CompiledCrd> made = Map.of();
+    private Map<String, CompiledCrd> compiled = Map.of();
 
     CrdKindCache(CrdKindFactory factory) {
         this.factory = factory;
     }
 
     /**
-     * The kinds of definitions, in the order of discovery. A definition that cannot be served is
-     * left out, and so is a kind whose name is taken.
+     * Returns the kinds of the CRDs in discovery order. Omits CRDs that cannot be served and kinds
+     * whose name is taken.
      *
-     * @param definitions the oldest first
+     * @param definitions the CRDs, oldest first
      */
     List<Kind> of(List<Crd> definitions) {
         Map<String, CompiledCrd> next = new HashMap<>();
         var kinds = new ArrayList<Kind>();
         Set<List<String>> taken = new HashSet<>();
-        for (Crd definition : definitions) {
-            CompiledCrd known = made.get(definition.name());
-            CompiledCrd now = known != null && known.isOf(definition) ? known : make(definition);
-            next.put(definition.name(), now);
+        for (Crd crd : definitions) {
+            CompiledCrd known = compiled.get(crd.name());
+            CompiledCrd now = known != null && known.isOf(crd) ? known : compile(crd);
+            next.put(crd.name(), now);
             now.kinds().stream().filter(kind -> isFree(kind, taken)).forEach(kinds::add);
         }
-        made = next;
+        compiled = next;
         kinds.sort(DISCOVERY_ORDER);
         return kinds;
     }
 
-    /** Built-in groups and versions are not added to, as upstream. */
+    /** As upstream, CRDs cannot add to built-in group versions. */
     private static boolean isFree(Kind kind, Set<List<String>> taken) {
         return !BuiltInKinds.kinds().versions(kind.group()).contains(kind.version())
                 && taken.add(List.of(kind.group(), kind.version(), kind.kind()));
     }
 
-    private CompiledCrd make(Crd definition) {
+    private CompiledCrd compile(Crd crd) {
         List<Kind> kinds = List.of();
         String failure = "";
         try {
-            kinds = factory.of(definition);
+            kinds = factory.of(crd);
         } catch (RuntimeException e) {
-            LOG.error("the definition {} cannot be served", definition.name(), e);
+            LOG.error("CRD {} cannot be served", crd.name(), e);
             failure = String.valueOf(e.getMessage());
         }
         return new CompiledCrd(
-                definition.uid(),
-                definition.generation(),
-                definition.acceptedNames().deepCopy(),
-                kinds,
-                failure);
+                crd.uid(), crd.generation(), crd.acceptedNames().deepCopy(), kinds, failure);
     }
 
-    /** Why a definition cannot be served; empty where it can. */
-    String failure(Crd definition) {
-        CompiledCrd known = made.get(definition.name());
+    /** Returns why a CRD cannot be served, or an empty string if it can. */
+    String failure(Crd crd) {
+        CompiledCrd known = compiled.get(crd.name());
         return known == null ? "" : known.failure();
     }
 }

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Makes kinds of a definition, one for each version that is served. */
+/** Creates one kind for each served version of a CRD. */
 final class CrdKindFactory {
 
     private static final List<String> VERBS =
@@ -39,7 +39,7 @@ final class CrdKindFactory {
     private final Function<Crd, CustomResourceConverter> conversions;
 
     /**
-     * @param schemas the rules of an {@code openAPIV3Schema}
+     * @param schemas compiles an {@code openAPIV3Schema}
      */
     CrdKindFactory(
             Function<ObjectNode, CustomResourceSchema> schemas,
@@ -49,35 +49,34 @@ final class CrdKindFactory {
     }
 
     /**
-     * @throws IllegalArgumentException or another RuntimeException where the definition cannot be
-     *     served
+     * Returns the kinds of the served versions.
+     *
+     * @throws IllegalArgumentException or another RuntimeException if the CRD cannot be served
      */
-    List<Kind> of(Crd definition) {
-        return of(definition, version -> version.path("served").asBoolean(false));
+    List<Kind> of(Crd crd) {
+        return of(crd, version -> version.path("served").asBoolean(false));
     }
 
-    /** The kind of the version that objects are stored in, whether or not it is served. */
-    Kind stored(Crd definition) {
-        return of(definition, version -> version.path("storage").asBoolean(false)).getFirst();
+    /** Returns the kind of the storage version, whether or not it is served. */
+    Kind stored(Crd crd) {
+        return of(crd, version -> version.path("storage").asBoolean(false)).getFirst();
     }
 
-    private List<Kind> of(Crd definition, Predicate<ObjectNode> wanted) {
+    private List<Kind> of(Crd crd, Predicate<ObjectNode> desired) {
         Map<String, CustomResourceSchema> rules = new HashMap<>();
         String storage = "";
-        for (ObjectNode version : definition.versions()) {
-            String apiVersion = definition.group() + "/" + name(version);
+        for (ObjectNode version : crd.versions()) {
+            String apiVersion = crd.group() + "/" + name(version);
             rules.put(apiVersion, schemas.apply(schema(version)));
             storage = version.path("storage").asBoolean(false) ? apiVersion : storage;
         }
-        if (storage.isEmpty() || definition.plural().isEmpty()) {
+        if (storage.isEmpty() || crd.plural().isEmpty()) {
             throw new IllegalArgumentException("it has no storage version or no name");
         }
-        var versions =
-                new CrdVersions(
-                        definition.group(), storage, rules, conversions.apply(definition));
-        return definition.versions().stream()
-                .filter(wanted)
-                .map(version -> kind(definition, version, versions))
+        var versions = new CrdVersions(crd.group(), storage, rules, conversions.apply(crd));
+        return crd.versions().stream()
+                .filter(desired)
+                .map(version -> kind(crd, version, versions))
                 .toList();
     }
 
@@ -93,42 +92,42 @@ final class CrdKindFactory {
                         .put("x-kubernetes-preserve-unknown-fields", true);
     }
 
-    private static Kind kind(Crd definition, ObjectNode version, CrdVersions versions) {
-        String group = definition.group();
+    private static Kind kind(Crd crd, ObjectNode version, CrdVersions versions) {
+        String group = crd.group();
         String name = name(version);
         String apiVersion = group + "/" + name;
-        ObjectNode names = (ObjectNode) definition.acceptedNames();
+        ObjectNode names = (ObjectNode) crd.acceptedNames();
         var definitions = new CrdOpenApiSchemas(group, name, names, schema(version));
         var strategy =
                 new CustomResourceStrategy(
                         new CustomResourceStoredForm(versions, apiVersion),
                         versions.rulesOf(apiVersion),
                         Json.at(version, "subresources").has("status"),
-                        deprecation(definition, version),
+                        deprecation(crd, version),
                         definitions);
         return new Kind(
                 group,
                 name,
-                definition.kind(),
-                definition.plural(),
+                crd.kind(),
+                crd.plural(),
                 names.path("singular").asString(""),
                 texts(names.path("shortNames")),
                 texts(names.path("categories")),
-                definition.namespaced(),
-                names.path("listKind").asString(definition.kind() + "List"),
+                crd.namespaced(),
+                names.path("listKind").asString(crd.kind() + "List"),
                 VERBS,
-                group + "/" + definition.plural(),
+                group + "/" + crd.plural(),
                 false,
-                subresources(definition, version),
+                subresources(crd, version),
                 CrdPrinterColumns.of(version),
-                selectableFields(definition, version),
+                selectableFields(crd, version),
                 new SchemaReader(OpenApiDefinitions::schema).read(definitions.object()),
                 definitions.name(),
                 strategy);
     }
 
-    /** The text of the definition, else one that names the best version instead. */
-    private static String deprecation(Crd definition, ObjectNode version) {
+    /** Returns the CRD's deprecation warning, or a default one that names the preferred version. */
+    private static String deprecation(Crd crd, ObjectNode version) {
         if (!version.path("deprecated").asBoolean(false)) {
             return "";
         }
@@ -136,19 +135,14 @@ final class CrdKindFactory {
         if (!given.isEmpty()) {
             return given;
         }
-        String text =
-                "%s/%s %s is deprecated"
-                        .formatted(definition.group(), name(version), definition.kind());
-        return definition.versions().stream()
+        String text = "%s/%s %s is deprecated".formatted(crd.group(), name(version), crd.kind());
+        return crd.versions().stream()
                 .filter(other -> other.path("served").asBoolean(false))
                 .filter(other -> !other.path("deprecated").asBoolean(false))
                 .map(CrdKindFactory::name)
                 .filter(other -> ORDER.compare(other, name(version)) < 0)
                 .min(ORDER)
-                .map(other ->
-                        text
-                                + "; use %s/%s %s"
-                                        .formatted(definition.group(), other, definition.kind()))
+                .map(other -> text + "; use %s/%s %s".formatted(crd.group(), other, crd.kind()))
                 .orElse(text);
     }
 
@@ -156,16 +150,16 @@ final class CrdKindFactory {
         return array.valueStream().map(each -> each.asString("")).toList();
     }
 
-    private static List<Subresource> subresources(Crd definition, ObjectNode version) {
+    private static List<Subresource> subresources(Crd crd, ObjectNode version) {
         var all = new ArrayList<Subresource>();
         JsonNode declared = version.path("subresources");
         if (declared.has("status")) {
             all.add(
                     new Subresource(
                             "status",
-                            definition.group(),
+                            crd.group(),
                             name(version),
-                            definition.kind(),
+                            crd.kind(),
                             SUBRESOURCE_VERBS,
                             null));
         }
@@ -188,11 +182,10 @@ final class CrdKindFactory {
         return path.startsWith(".") ? path.substring(1) : path;
     }
 
-    private static List<SelectableField> selectableFields(
-            Crd definition, ObjectNode version) {
+    private static List<SelectableField> selectableFields(Crd crd, ObjectNode version) {
         var fields = new ArrayList<SelectableField>();
         fields.add(field("metadata.name"));
-        if (definition.namespaced()) {
+        if (crd.namespaced()) {
             fields.add(field("metadata.namespace"));
         }
         Json.objectsAt(version, "selectableFields")

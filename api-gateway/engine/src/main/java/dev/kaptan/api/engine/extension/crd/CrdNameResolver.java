@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The names that a definition asks for, beside those that others in its group have. A name that is
- * taken is refused, and the definition keeps the one it had.
+ * Checks a CRD's requested names against those accepted for other CRDs in its group. A conflicting
+ * name is rejected, and the CRD keeps its previous one.
  */
 final class CrdNameResolver {
 
-    private final JsonNode wanted;
+    private final JsonNode desired;
     private final ObjectNode accepted;
     private final Set<String> resources = new HashSet<>();
     private final Set<String> kinds = new HashSet<>();
@@ -28,23 +28,21 @@ final class CrdNameResolver {
                     CrdCondition.NAMES_ACCEPTED, true, "NoConflicts", "no conflicts found");
 
     /**
-     * @param others definitions, of which only those in the same group count
+     * @param others other CRDs; only those in the same group are considered
      */
-    CrdNameResolver(Crd definition, Collection<Crd> others) {
-        this.wanted = definition.spec().path("names");
+    CrdNameResolver(Crd crd, Collection<Crd> others) {
+        this.desired = crd.spec().path("names");
         this.accepted =
-                definition.acceptedNames() instanceof ObjectNode known
-                        ? known.deepCopy()
-                        : Json.object();
+                crd.acceptedNames() instanceof ObjectNode known ? known.deepCopy() : Json.object();
         others.stream()
-                .filter(other -> other.group().equals(definition.group()))
-                .filter(other -> !other.name().equals(definition.name()))
+                .filter(other -> other.group().equals(crd.group()))
+                .filter(other -> !other.name().equals(crd.name()))
                 .map(Crd::acceptedNames)
-                .forEach(this::take);
+                .forEach(this::markTaken);
         decide();
     }
 
-    private void take(JsonNode names) {
+    private void markTaken(JsonNode names) {
         resources.add(names.path("plural").asString(""));
         resources.add(names.path("singular").asString(""));
         texts(names.path("shortNames")).forEach(resources::add);
@@ -66,9 +64,9 @@ final class CrdNameResolver {
     }
 
     private void decide(String field, String reason, Set<String> taken) {
-        String name = wanted.path(field).asString("");
+        String name = desired.path(field).asString("");
         if (!name.equals(accepted.path(field).asString("")) && taken.contains(name)) {
-            refuse(reason, inUse(name));
+            reject(reason, inUse(name));
         } else {
             copy(field);
         }
@@ -77,13 +75,13 @@ final class CrdNameResolver {
     private void decideShortNames() {
         List<String> known = texts(accepted.path("shortNames")).toList();
         var conflicts = new ArrayList<String>();
-        texts(wanted.path("shortNames"))
+        texts(desired.path("shortNames"))
                 .filter(name -> !known.contains(name) && resources.contains(name))
                 .forEach(name -> conflicts.add(inUse(name)));
         if (conflicts.isEmpty()) {
             copy("shortNames");
         } else {
-            refuse(
+            reject(
                     "ShortNamesConflict",
                     conflicts.size() == 1
                             ? conflicts.getFirst()
@@ -95,13 +93,12 @@ final class CrdNameResolver {
         return "\"" + name + "\" is already in use";
     }
 
-    private void refuse(String reason, String message) {
-        condition =
-                new CrdCondition(CrdCondition.NAMES_ACCEPTED, false, reason, message);
+    private void reject(String reason, String message) {
+        condition = new CrdCondition(CrdCondition.NAMES_ACCEPTED, false, reason, message);
     }
 
     private void copy(String field) {
-        JsonNode value = wanted.get(field);
+        JsonNode value = desired.get(field);
         if (value == null) {
             accepted.remove(field);
         } else {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The OpenAPI definitions of one version of a custom kind: of its objects and of their lists. They
- * are large and seldom read, so that only the JSON of the schema is kept.
+ * Builds the OpenAPI definitions for the objects and lists of one CRD version. They are large and
+ * rarely read, so only the schema's JSON is kept in memory.
  */
 final class CrdOpenApiSchemas {
 
@@ -27,7 +27,7 @@ final class CrdOpenApiSchemas {
     private final byte[] schema;
 
     /**
-     * @param names accepted names of the definition
+     * @param names the CRD's accepted names
      * @param schema {@code openAPIV3Schema}
      */
     CrdOpenApiSchemas(String group, String version, ObjectNode names, ObjectNode schema) {
@@ -46,7 +46,7 @@ final class CrdOpenApiSchemas {
         return String.join(".", parts) + "." + version + "." + kind;
     }
 
-    /** Both definitions by name, made anew on each call. */
+    /** Returns both definitions by name, rebuilt on each call. */
     Map<String, ObjectNode> all() {
         return Map.of(name(), object(), name() + "List", list());
     }
@@ -87,7 +87,7 @@ final class CrdOpenApiSchemas {
         return definition;
     }
 
-    /** {@code apiVersion} and {@code kind} are described as everywhere. */
+    /** Uses the standard descriptions of {@code apiVersion} and {@code kind}. */
     private static void describeType(ObjectNode properties) {
         var known = OpenApiDefinitions.openApi("io.k8s.api.core.v1.ConfigMap").path("properties");
         properties.set("apiVersion", known.path("apiVersion"));

@@ -10,7 +10,10 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The columns of a version: the name, then those of {@code additionalPrinterColumns}. */
+/**
+ * Builds the table columns of a CRD version: the name, followed by {@code
+ * additionalPrinterColumns}.
+ */
 final class CrdPrinterColumns {
 
     private static final PrinterColumn NAME =
@@ -33,7 +36,7 @@ final class CrdPrinterColumns {
 
     private CrdPrinterColumns() {}
 
-    /** A version with a column that has no valid path shows the name alone, as upstream. */
+    /** As upstream, only the name is shown if any column has an invalid path. */
     static List<PrinterColumn> of(ObjectNode version) {
         List<ObjectNode> additional = Json.objectsAt(version, "additionalPrinterColumns");
         if (additional.isEmpty()) {

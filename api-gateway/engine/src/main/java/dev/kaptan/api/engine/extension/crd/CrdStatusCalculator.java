@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import dev.kaptan.api.model.builtin.extension.CrdCondition;
-import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.model.builtin.extension.CrdCondition.APPROVED;
 import static dev.kaptan.api.model.builtin.extension.CrdCondition.ESTABLISHED;
 import static dev.kaptan.api.model.builtin.extension.CrdCondition.NAMES_ACCEPTED;
 import static dev.kaptan.api.model.builtin.extension.CrdCondition.NON_STRUCTURAL;
 
+import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ import java.net.URISyntaxException;
 import java.time.Instant;
 import java.util.Collection;
 
-/** Computes the status that a definition should have. Pure; the argument is never changed. */
+/** Computes the desired status of a CRD. Has no side effects and never modifies its argument. */
 final class CrdStatusCalculator {
 
     private static final String APPROVAL = "api-approved.kubernetes.io";
@@ -25,20 +25,20 @@ final class CrdStatusCalculator {
     private CrdStatusCalculator() {}
 
     /**
-     * The definition with its names decided. It is established in a second step, when its objects
-     * are served.
+     * Returns the CRD with its names resolved. It becomes Established in a second step, once its
+     * objects are served.
      */
-    static ObjectNode named(Crd definition, Collection<Crd> others, Instant now) {
-        CrdCondition approval = approval(definition);
-        if (isNamed(definition, approval)) {
-            return definition.tree();
+    static ObjectNode withAcceptedNames(Crd crd, Collection<Crd> others, Instant now) {
+        CrdCondition approval = approval(crd);
+        if (hasAcceptedNames(crd, approval)) {
+            return crd.tree();
         }
-        ObjectNode planned = definition.tree().deepCopy();
-        var names = new CrdNameResolver(definition, others);
+        ObjectNode planned = crd.tree().deepCopy();
+        var names = new CrdNameResolver(crd, others);
         Json.ensureObject(planned, "status").set("acceptedNames", names.acceptedNames());
-        names.condition().putInto(planned, now);
-        if (!definition.established()) {
-            boolean accepted = names.condition().holds();
+        names.condition().setOn(planned, now);
+        if (!crd.established()) {
+            boolean accepted = names.condition().active();
             new CrdCondition(
                             ESTABLISHED,
                             false,
@@ -46,28 +46,28 @@ final class CrdStatusCalculator {
                             accepted
                                     ? "the initial names have been accepted"
                                     : "not all names are accepted")
-                    .putInto(planned, now);
+                    .setOn(planned, now);
         }
         if (approval != null) {
-            approval.putInto(planned, now);
+            approval.setOn(planned, now);
         }
         return planned;
     }
 
-    private static boolean isNamed(Crd definition, @Nullable CrdCondition approval) {
-        return definition.acceptedNames().equals(definition.spec().path("names"))
-                && CrdCondition.isTrue(definition.tree(), NAMES_ACCEPTED)
-                && (approval == null || approval.isIn(definition.tree()));
+    private static boolean hasAcceptedNames(Crd crd, @Nullable CrdCondition approval) {
+        return crd.acceptedNames().equals(crd.spec().path("names"))
+                && CrdCondition.isTrue(crd.tree(), NAMES_ACCEPTED)
+                && (approval == null || approval.isPresentIn(crd.tree()));
     }
 
     /**
-     * The definition as it is once its objects are served, or found not to be servable; the same
-     * tree where its status says so already.
+     * Returns the CRD with the condition for being served or unservable; the same tree if it is
+     * already set.
      *
-     * @param failure why it cannot be served; empty where it can
+     * @param failure why the CRD cannot be served; empty if it can
      */
-    static ObjectNode served(Crd definition, String failure, Instant now) {
-        CrdCondition wanted =
+    static ObjectNode withServingCondition(Crd crd, String failure, Instant now) {
+        CrdCondition desired =
                 failure.isEmpty()
                         ? new CrdCondition(
                                 ESTABLISHED,
@@ -75,22 +75,24 @@ final class CrdStatusCalculator {
                                 "InitialNamesAccepted",
                                 "the initial names have been accepted")
                         : new CrdCondition(NON_STRUCTURAL, true, "Violations", failure);
-        boolean healed =
-                failure.isEmpty() && CrdCondition.isTrue(definition.tree(), NON_STRUCTURAL);
-        if (!definition.served() || (wanted.isIn(definition.tree()) && !healed)) {
-            return definition.tree();
+        boolean healed = failure.isEmpty() && CrdCondition.isTrue(crd.tree(), NON_STRUCTURAL);
+        if (!crd.served() || (desired.isPresentIn(crd.tree()) && !healed)) {
+            return crd.tree();
         }
-        ObjectNode planned = definition.tree().deepCopy();
+        ObjectNode planned = crd.tree().deepCopy();
         if (healed) {
             CrdCondition.remove(planned, NON_STRUCTURAL);
         }
-        wanted.putInto(planned, now);
+        desired.setOn(planned, now);
         return planned;
     }
 
-    /** Groups of the Kubernetes project need an approval (KEP-1111); null for all others. */
-    private static @Nullable CrdCondition approval(Crd definition) {
-        String group = definition.group();
+    /**
+     * Returns the approval condition for Kubernetes project groups (KEP-1111), or null for other
+     * groups.
+     */
+    private static @Nullable CrdCondition approval(Crd crd) {
+        String group = crd.group();
         boolean isProtected =
                 group.endsWith(".k8s.io")
                         || group.endsWith(".kubernetes.io")
@@ -99,7 +101,7 @@ final class CrdStatusCalculator {
         if (!isProtected) {
             return null;
         }
-        String text = Json.text(definition.tree(), "metadata", "annotations", APPROVAL);
+        String text = Json.text(crd.tree(), "metadata", "annotations", APPROVAL);
         if (text.isEmpty()) {
             return new CrdCondition(
                     APPROVED,
@@ -114,8 +116,7 @@ final class CrdStatusCalculator {
                     APPROVED, false, "UnapprovedAnnotation", "not approved: \"" + text + "\"");
         }
         return isUrl(text)
-                ? new CrdCondition(
-                        APPROVED, true, "ApprovedAnnotation", "approved in " + text)
+                ? new CrdCondition(APPROVED, true, "ApprovedAnnotation", "approved in " + text)
                 : new CrdCondition(
                         APPROVED,
                         false,

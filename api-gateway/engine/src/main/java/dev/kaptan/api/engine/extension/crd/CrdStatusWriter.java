@@ -11,30 +11,30 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.function.Function;
 
-/** Writes the status of definitions, as any client does. */
+/** Writes the status of CRDs through the regular write pipeline. */
 final class CrdStatusWriter {
 
     static final User SELF = User.of("system:apiserver", User.MASTERS_GROUP);
     static final String MANAGER = "kube-apiserver";
 
-    private final ServedResource definitions;
+    private final ServedResource crds;
     private final WritePipeline pipeline;
 
-    CrdStatusWriter(ServedResource definitions, WritePipeline pipeline) {
-        this.definitions = definitions;
+    CrdStatusWriter(ServedResource crds, WritePipeline pipeline) {
+        this.crds = crds;
         this.pipeline = pipeline;
     }
 
     /**
-     * Changes a definition; nothing is written where nothing changes or another definition has the
-     * name by now.
+     * Updates a CRD. Writes nothing if nothing changes or the CRD has been replaced by another with
+     * the same name.
      *
-     * @param change pure, is called again where it was overtaken
-     * @return the definition as it is then
-     * @throws dev.kaptan.api.model.status.ApiException NotFound where it is gone
+     * @param change a pure function, called again on conflict
+     * @return the resulting CRD
+     * @throws dev.kaptan.api.model.status.ApiException NotFound if the CRD has been deleted
      */
-    Crd write(Crd definition, Function<Crd, ObjectNode> change) {
-        var target = new WriteTarget(definitions, "status", "", definition.name(), SELF, MANAGER, false);
+    Crd write(Crd crd, Function<Crd, ObjectNode> change) {
+        var target = new WriteTarget(crds, "status", "", crd.name(), SELF, MANAGER, false);
         return new Crd(
                 pipeline.write(
                                 target,
@@ -44,7 +44,7 @@ final class CrdStatusWriter {
                                         old -> {
                                             var now = new Crd(old);
                                             ObjectNode changed =
-                                                    now.uid().equals(definition.uid())
+                                                    now.uid().equals(crd.uid())
                                                             ? change.apply(now)
                                                             : old;
                                             return changed.deepCopy();

@@ -12,20 +12,23 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * All versions of one definition, also those that are not served: objects may be stored in them.
+ * All versions of one CRD, including unserved ones, in which objects may still be stored.
  *
- * @param storage {@code apiVersion} of the version in which objects are written
- * @param rules of each version by its {@code apiVersion}
+ * @param storage the {@code apiVersion} of the storage version
+ * @param rules the schema of each version by {@code apiVersion}
  */
 record CrdVersions(
-        String group, String storage, Map<String, CustomResourceSchema> rules, CustomResourceConverter conversion) {
+        String group,
+        String storage,
+        Map<String, CustomResourceSchema> rules,
+        CustomResourceConverter conversion) {
 
     CrdVersions {
         rules = Map.copyOf(rules);
     }
 
     /**
-     * @param apiVersion of a version that the definition has
+     * @param apiVersion a version that the CRD defines
      */
     CustomResourceSchema rulesOf(String apiVersion) {
         return Objects.requireNonNull(rules.get(apiVersion), apiVersion);
@@ -36,7 +39,7 @@ record CrdVersions(
     }
 
     /**
-     * Prunes and defaults a stored object as its own version says today. Changes {@code stored}.
+     * Prunes and defaults {@code stored} in place, using the current schema of its own version.
      *
      * @return whether anything changed
      */
@@ -53,7 +56,10 @@ record CrdVersions(
         return convert(List.of(object), apiVersion).getFirst();
     }
 
-    /** The objects in a version, in their order; those that are in it already stay as they are. */
+    /**
+     * Converts the objects to a version, preserving their order. Objects already in that version
+     * are unchanged.
+     */
     List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion) {
         var others = objects.stream().filter(each -> !isIn(each, apiVersion)).toList();
         if (others.isEmpty()) {

@@ -4,11 +4,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Brings custom objects from one version to another. */
+/** Converts custom resources between versions. */
 @FunctionalInterface
 interface CustomResourceConverter {
 
-    /** Strategy {@code None}: versions differ in nothing but their name. */
+    /** The {@code None} strategy, which changes only {@code apiVersion}. */
     CustomResourceConverter NONE =
             (objects, apiVersion) ->
                     objects.stream()
@@ -16,10 +16,10 @@ interface CustomResourceConverter {
                             .toList();
 
     /**
-     * The objects in another version, in their order.
+     * Converts the objects to a version, preserving their order.
      *
-     * @param objects of other versions; not to be changed
-     * @throws dev.kaptan.api.model.status.ApiException InternalError where they cannot be converted
+     * @param objects objects of other versions; must not be modified
+     * @throws dev.kaptan.api.model.status.ApiException InternalError if the conversion fails
      */
     List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion);
 }

@@ -7,9 +7,9 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * How a version of a custom kind reads what is stored, in whichever version that was.
+ * Converts between one served version of a custom resource and any version that it is stored in.
  *
- * @param served {@code apiVersion} of the version
+ * @param served the served {@code apiVersion}
  */
 record CustomResourceStoredForm(CrdVersions versions, String served) implements StorageConversion {
 

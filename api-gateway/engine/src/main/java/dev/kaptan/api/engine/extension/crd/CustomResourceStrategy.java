@@ -16,7 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
-/** Custom objects of one version: their schema, and upstream's custom resource strategy. */
+/**
+ * The strategy for one version of a custom resource: its schema plus the rules of upstream's custom
+ * resource strategy.
+ */
 final class CustomResourceStrategy implements KindStrategy {
 
     private final CrdVersions versions;
@@ -27,9 +30,9 @@ final class CustomResourceStrategy implements KindStrategy {
     private final CrdOpenApiSchemas definitions;
 
     /**
-     * @param hasStatus whether the status has a path of its own
-     * @param deprecation empty for versions that may be used
-     * @param definitions for OpenAPI documents
+     * @param hasStatus whether the status subresource is enabled
+     * @param deprecation the deprecation warning; empty if the version is not deprecated
+     * @param definitions the definitions for OpenAPI documents
      */
     CustomResourceStrategy(
             CustomResourceStoredForm form,
@@ -51,22 +54,22 @@ final class CustomResourceStrategy implements KindStrategy {
     }
 
     @Override
-    public String deprecation() {
+    public String deprecationWarning() {
         return deprecation;
     }
 
     @Override
-    public boolean revise(ObjectNode stored) {
+    public boolean coerceStored(ObjectNode stored) {
         return versions.revise(stored);
     }
 
     @Override
-    public StorageConversion storedForm() {
+    public StorageConversion storageConversion() {
         return form;
     }
 
     @Override
-    public Map<String, ObjectNode> definitions() {
+    public Map<String, ObjectNode> openApiDefinitions() {
         return definitions.all();
     }
 
@@ -75,18 +78,19 @@ final class CustomResourceStrategy implements KindStrategy {
         if (hasStatus) {
             object.remove("status");
         }
-        StrategySteps.firstGeneration(object);
+        StrategySteps.initGeneration(object);
     }
 
-    /** Every change but one of the metadata counts. */
+    /** Any change outside the metadata increments the generation. */
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         if (hasStatus) {
-            StrategySteps.keep(object, old, "status");
+            StrategySteps.restoreField(object, old, "status");
         }
-        boolean same = SemanticEquality.of(withoutMetadata(object), withoutMetadata(old));
+        boolean same = SemanticEquality.isEqual(withoutMetadata(object), withoutMetadata(old));
         long generation = Json.at(old, "metadata", "generation").asLong(0);
-        MetadataFields.of(object).set("generation", Json.number(same ? generation : generation + 1));
+        MetadataFields.of(object)
+                .set("generation", Json.number(same ? generation : generation + 1));
     }
 
     private static ObjectNode withoutMetadata(ObjectNode object) {
@@ -96,7 +100,7 @@ final class CustomResourceStrategy implements KindStrategy {
         return rest;
     }
 
-    /** Nothing but the status changes, and who owns its fields. */
+    /** Only the status and managedFields may change. */
     @Override
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
         JsonNode status = object.get("status");
@@ -116,12 +120,12 @@ final class CustomResourceStrategy implements KindStrategy {
     }
 
     @Override
-    public boolean qualifiesFinalizers() {
+    public boolean requiresQualifiedFinalizers() {
         return false;
     }
 
     @Override
-    public boolean updatesUnconditionally() {
+    public boolean allowsUnconditionalUpdate() {
         return false;
     }
 

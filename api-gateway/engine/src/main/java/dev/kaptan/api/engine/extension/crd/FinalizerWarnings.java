@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Tells clients of finalizers that others may confuse with their own. */
+/** Warns about finalizer names that could conflict with those of other writers. */
 final class FinalizerWarnings {
 
     private static final Set<String> STANDARD =
@@ -20,7 +20,7 @@ final class FinalizerWarnings {
 
     private FinalizerWarnings() {}
 
-    /** One for each objection to a finalizer that the old object does not have. */
+    /** Returns one warning for each problem with a newly added finalizer. */
     static List<String> of(ObjectNode object, @Nullable ObjectNode old) {
         var added = new TreeSet<>(MetadataFields.finalizers(object));
         if (old != null) {

@@ -14,9 +14,9 @@ final class ServedRevision {
     }
 
     /** Returns false if the revision is not served within the timeout. */
-    synchronized boolean await(long wanted, Duration timeout) throws InterruptedException {
+    synchronized boolean await(long desired, Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
-        for (long left = timeout.toNanos(); revision < wanted; left = end - System.nanoTime()) {
+        for (long left = timeout.toNanos(); revision < desired; left = end - System.nanoTime()) {
             if (left <= 0) {
                 return false;
             }

@@ -10,13 +10,13 @@ import dev.kaptan.api.model.status.Status.Details;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Refuses new objects of a definition that is being deleted. */
+/** Rejects new objects whose CRD is being deleted. */
 public final class TerminatingCrdAdmission implements AdmissionPlugin {
 
     private final Predicate<String> terminating;
 
     /**
-     * @param terminating whether the definition of a name such as {@code widgets.example.com} is
+     * @param terminating tests whether the CRD with a name such as {@code widgets.example.com} is
      *     being deleted
      */
     public TerminatingCrdAdmission(Predicate<String> terminating) {

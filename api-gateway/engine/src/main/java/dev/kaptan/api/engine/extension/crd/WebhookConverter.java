@@ -19,15 +19,16 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Strategy {@code Webhook}: a server of the user's converts, by {@code ConversionReview} of {@code
- * apiextensions.k8s.io/v1}. It may change labels and annotations, and no other metadata.
+ * The {@code Webhook} conversion strategy, which sends {@code apiextensions.k8s.io/v1} {@code
+ * ConversionReview}s to a user's server. The webhook may change labels and annotations but no other
+ * metadata.
  */
 final class WebhookConverter implements CustomResourceConverter {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** How many objects a review has at most: lists may be long, answers have to come in time. */
-    private static final int MOST_OBJECTS = 500;
+    /** The maximum number of objects per review, so that long lists do not cause timeouts. */
+    private static final int MAX_OBJECTS = 500;
 
     private static final String REVIEW = "apiextensions.k8s.io/v1";
 
@@ -50,36 +51,38 @@ final class WebhookConverter implements CustomResourceConverter {
     @Override
     public List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion) {
         var converted = new ArrayList<ObjectNode>(objects.size());
-        for (int from = 0; from < objects.size(); from += MOST_OBJECTS) {
-            int to = Math.min(objects.size(), from + MOST_OBJECTS);
+        for (int from = 0; from < objects.size(); from += MAX_OBJECTS) {
+            int to = Math.min(objects.size(), from + MAX_OBJECTS);
             converted.addAll(review(objects.subList(from, to), apiVersion));
         }
         return converted;
     }
 
     private List<ObjectNode> review(List<ObjectNode> objects, String apiVersion) {
-        String about = about(objects.getFirst());
+        String about = describe(objects.getFirst());
         String uid = Uids.next(random);
-        JsonNode answers;
+        JsonNode responses;
         try {
-            byte[] answer =
+            byte[] response =
                     caller.post(
                             addresses.find(clientConfig, TIMEOUT),
                             Json.bytes(request(objects, apiVersion, uid)),
                             TIMEOUT);
-            answers = answers(Json.parse(answer), uid);
+            responses = convertedObjects(Json.parse(response), uid);
         } catch (WebhookCallException | MalformedBodyException e) {
             throw failure("conversion webhook for " + about + " failed: " + e.getMessage());
         }
-        if (answers.size() != objects.size()) {
+        if (responses.size() != objects.size()) {
             throw failure(
                     "conversion webhook for %s returned %d objects, expected %d"
-                            .formatted(about, answers.size(), objects.size()));
+                            .formatted(about, responses.size(), objects.size()));
         }
         var converted = new ArrayList<ObjectNode>(objects.size());
         for (int i = 0; i < objects.size(); i++) {
             try {
-                converted.add(ConvertedObjectValidator.checked(objects.get(i), answers.get(i), apiVersion));
+                converted.add(
+                        ConvertedObjectValidator.validate(
+                                objects.get(i), responses.get(i), apiVersion));
             } catch (WebhookCallException e) {
                 throw failure(
                         "conversion webhook for %s returned invalid converted object at index %d: %s"
@@ -89,7 +92,7 @@ final class WebhookConverter implements CustomResourceConverter {
         return converted;
     }
 
-    private static String about(ObjectNode object) {
+    private static String describe(ObjectNode object) {
         return object.path("apiVersion").asString("")
                 + ", Kind="
                 + object.path("kind").asString("");
@@ -105,8 +108,10 @@ final class WebhookConverter implements CustomResourceConverter {
         return review;
     }
 
-    /** The converted objects of an answer that is one to the question of this uid. */
-    private static JsonNode answers(JsonNode review, String uid) {
+    /**
+     * Returns the converted objects, after checking that the response matches the request's UID.
+     */
+    private static JsonNode convertedObjects(JsonNode review, String uid) {
         if (!review.path("kind").asString("").equals("ConversionReview")
                 || !review.path("apiVersion").asString("").equals(REVIEW)) {
             throw new WebhookCallException(
@@ -120,10 +125,10 @@ final class WebhookConverter implements CustomResourceConverter {
         if (!response.isObject()) {
             throw new WebhookCallException("no response provided");
         }
-        String answered = response.path("uid").asString("");
-        if (!answered.equals(uid)) {
+        String responseUid = response.path("uid").asString("");
+        if (!responseUid.equals(uid)) {
             throw new WebhookCallException(
-                    "expected response.uid=\"%s\", got \"%s\"".formatted(uid, answered));
+                    "expected response.uid=\"%s\", got \"%s\"".formatted(uid, responseUid));
         }
         String status = Json.text(response, "result", "status");
         if (!status.equals("Success")) {

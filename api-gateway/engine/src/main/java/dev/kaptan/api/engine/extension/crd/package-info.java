@@ -1,6 +1,6 @@
 /**
- * Kinds that users define: follows CustomResourceDefinitions, decides their names, serves their
- * versions and deletes their objects; it never looks into other kinds.
+ * Custom resources: watches CustomResourceDefinitions, resolves their names, serves their versions
+ * and cleans up their objects. Built-in kinds are handled elsewhere.
  */
 @NullMarked
 package dev.kaptan.api.engine.extension.crd;

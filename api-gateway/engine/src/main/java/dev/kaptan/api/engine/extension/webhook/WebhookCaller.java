@@ -3,11 +3,11 @@ package dev.kaptan.api.engine.extension.webhook;
 import java.net.URI;
 import java.time.Duration;
 
-/** Sends documents to webhooks over HTTPS. Implementations are safe for many threads. */
+/** Posts JSON to webhooks over HTTPS. Implementations must be thread-safe. */
 @FunctionalInterface
 public interface WebhookCaller {
 
-    /** Where nothing can be called: an engine without a gateway around it. */
+    /** Fails every call; for an engine that runs without a gateway. */
     WebhookCaller NONE =
             (endpoint, json, timeout) -> {
                 throw new WebhookCallException("webhooks are not called by this server");
@@ -16,16 +16,18 @@ public interface WebhookCaller {
     /**
      * A webhook's address.
      *
-     * @param uri {@code https}, with the address to connect to
-     * @param serverName that the certificate must carry
-     * @param authorities PEM certificates of those who may sign it; empty for the system's
-     * @param url as users know it: with the name of a Service, not the address of a Pod
+     * @param uri the {@code https} URI to connect to
+     * @param serverName the name that the certificate must contain
+     * @param caBundle the PEM CA bundle; empty for the system trust store
+     * @param url the URL for messages, with the Service name instead of a Pod IP
      */
-    record WebhookEndpoint(URI uri, String serverName, String authorities, String url) {}
+    record WebhookEndpoint(URI uri, String serverName, String caBundle, String url) {}
 
     /**
-     * Posts JSON and returns the body of a successful answer.
-     * @throws WebhookCallException with a text for clients where there is none in time
+     * Posts JSON and returns the body of a successful response.
+     *
+     * @throws WebhookCallException with a client-facing message if there is no successful response
+     *     in time
      */
     byte[] post(WebhookEndpoint endpoint, byte[] json, Duration timeout);
 }

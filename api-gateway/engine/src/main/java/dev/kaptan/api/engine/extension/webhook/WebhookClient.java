@@ -19,19 +19,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Posts to webhooks with the JDK's client. Connections are kept: there is a client for each name
- * and set of authorities, and the one that was unused for longest goes when there are too many.
+ * Calls webhooks with the JDK's HTTP client. To reuse connections, it keeps one client per server
+ * name and CA bundle in an LRU cache.
  */
 public final class WebhookClient implements WebhookCaller, AutoCloseable {
 
-    /** How the system names it (EPIPE), for which the JDK has no type. */
+    /** The system's message for EPIPE, for which the JDK has no exception type. */
     private static final String BROKEN_PIPE = "Broken pipe";
 
-    private static final Duration CONNECT = Duration.ofSeconds(10);
-    private static final int MOST_CLIENTS = 64;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_CLIENTS = 64;
 
-    /** A webhook may not fill the heap. */
-    private static final long LONGEST_ANSWER = 64L << 20;
+    /** Keeps a webhook from exhausting the heap. */
+    private static final long MAX_RESPONSE_BYTES = 64L << 20;
 
     private static final int SERVER_ERROR = 500;
 
@@ -40,13 +40,13 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
     private final Map<ClientKey, HttpClient> clients = new LinkedHashMap<>(16, 0.75f, true);
     private final ProxyEnvironment proxies;
 
-    /** With the proxies of this process. */
+    /** Uses the proxy settings of this process. */
     public WebhookClient() {
-        this(ProxyEnvironment.OF_PROCESS);
+        this(ProxyEnvironment.FROM_PROCESS_ENV);
     }
 
     /**
-     * @param proxies on the way to webhooks that are no Service
+     * @param proxies the proxy settings for webhooks that are not Services
      */
     public WebhookClient(ProxyEnvironment proxies) {
         this.proxies = proxies;
@@ -75,36 +75,36 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
     }
 
     /**
-     * A server may close a kept connection just when it is used again. Then there is another one,
-     * as with upstream's client; the JDK's does that for GET alone.
+     * Retries on a new connection if the server closes a kept-alive one just as it is reused, like
+     * upstream's client. The JDK's client does this only for GET.
      */
     private static HttpResponse<byte[]> send(
             HttpClient client, HttpRequest request, Duration timeout)
             throws IOException, InterruptedException {
         long start = System.nanoTime();
         try {
-            return BoundedHttpCall.send(client, request, LONGEST_ANSWER, timeout);
+            return BoundedHttpCall.send(client, request, MAX_RESPONSE_BYTES, timeout);
         } catch (IOException e) {
             var left = timeout.minusNanos(System.nanoTime() - start);
-            if (!isCut(e) || left.toMillis() <= 0) {
+            if (!isConnectionDropped(e) || left.toMillis() <= 0) {
                 throw e;
             }
-            return BoundedHttpCall.send(client, request, LONGEST_ANSWER, left);
+            return BoundedHttpCall.send(client, request, MAX_RESPONSE_BYTES, left);
         }
     }
 
     /**
-     * Whether a connection that was there ended without a word, which the first write meets or the
-     * next read.
+     * Returns whether an established connection was dropped without a response, as detected by the
+     * first write or the next read.
      */
-    private static boolean isCut(Throwable failure) {
+    private static boolean isConnectionDropped(Throwable failure) {
         return failure instanceof EOFException
                 || (failure instanceof SocketException && !(failure instanceof ConnectException))
                 || BROKEN_PIPE.equals(failure.getMessage())
-                || (failure.getCause() != null && isCut(failure.getCause()));
+                || (failure.getCause() != null && isConnectionDropped(failure.getCause()));
     }
 
-    /** The innermost message: a TLS failure hides its reason in its causes. */
+    /** Returns the innermost message, because a TLS failure carries its reason in its causes. */
     private static String reason(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null && cause.getCause() != cause) {
@@ -113,11 +113,11 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 
-    /** Upstream's words for answers that are none. */
-    private static byte[] body(HttpResponse<byte[]> answer) {
-        int code = answer.statusCode();
+    /** Returns the body, or fails with upstream's message for an unsuccessful status. */
+    private static byte[] body(HttpResponse<byte[]> response) {
+        int code = response.statusCode();
         if (code >= SERVER_ERROR) {
-            String text = new String(answer.body(), StandardCharsets.UTF_8).strip();
+            String text = new String(response.body(), StandardCharsets.UTF_8).strip();
             throw new WebhookCallException(
                     "an error on the server (\"%s\") has prevented the request from succeeding"
                             .formatted(text.isEmpty() ? "unknown" : text));
@@ -130,37 +130,37 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
                     "the server responded with the status code %d but did not return more information"
                             .formatted(code));
         }
-        return answer.body();
+        return response.body();
     }
 
-    /** A Service leads to the address of a Pod, which may be any. */
+    /** Services bypass the proxy, because they resolve to Pod IPs in any range. */
     private ProxyEnvironment proxies(WebhookEndpoint endpoint) {
         return endpoint.serverName().endsWith(".svc") ? ProxyEnvironment.NONE : proxies;
     }
 
     private HttpClient client(WebhookEndpoint endpoint) {
-        var wanted = new ClientKey(endpoint.serverName(), endpoint.authorities());
+        var desired = new ClientKey(endpoint.serverName(), endpoint.caBundle());
         synchronized (clients) {
-            HttpClient known = clients.get(wanted);
+            HttpClient known = clients.get(desired);
             if (known != null) {
                 return known;
             }
-            if (clients.size() == MOST_CLIENTS) {
+            if (clients.size() == MAX_CLIENTS) {
                 var oldest = clients.entrySet().iterator();
                 oldest.next().getValue().shutdown();
                 oldest.remove();
             }
-            HttpClient made =
+            HttpClient created =
                     HttpClient.newBuilder()
-                            .connectTimeout(CONNECT)
+                            .connectTimeout(CONNECT_TIMEOUT)
                             .followRedirects(HttpClient.Redirect.NEVER)
                             .proxy(proxies(endpoint))
                             .sslContext(
                                     CaBundleSslContexts.forServer(
-                                            endpoint.serverName(), endpoint.authorities()))
+                                            endpoint.serverName(), endpoint.caBundle()))
                             .build();
-            clients.put(wanted, made);
-            return made;
+            clients.put(desired, created);
+            return created;
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine.extension.webhook;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.extension.webhook.WebhookCaller.WebhookEndpoint;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.model.json.Json;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.Base64;
 
 /**
- * Finds webhooks by their {@code clientConfig}. A Service leads straight to one of its ready Pods,
- * so that the server needs neither the cluster's DNS nor its service proxy.
+ * Resolves a webhook's {@code clientConfig} to an endpoint. A Service resolves directly to one of
+ * its ready Pods, so the server needs neither cluster DNS nor the service proxy.
  */
 public final class WebhookEndpointResolver {
 
@@ -36,8 +36,8 @@ public final class WebhookEndpointResolver {
 
     /**
      * @param clientConfig with {@code url} or {@code service}
-     * @param timeout of the call, which the webhook is told in the query as upstream does
-     * @throws WebhookCallException where the Service does not exist or has no ready endpoint
+     * @param timeout the call's timeout, which is passed in the query as upstream does
+     * @throws WebhookCallException if the Service does not exist or has no ready endpoint
      */
     public WebhookEndpoint find(JsonNode clientConfig, Duration timeout) {
         String authorities = decoded(clientConfig.path("caBundle").asString(""));
@@ -45,7 +45,8 @@ public final class WebhookEndpointResolver {
         String url = clientConfig.path("url").asString("");
         if (!url.isEmpty()) {
             URI uri = uri(url + query);
-            return new WebhookEndpoint(uri, String.valueOf(uri.getHost()), authorities, uri.toString());
+            return new WebhookEndpoint(
+                    uri, String.valueOf(uri.getHost()), authorities, uri.toString());
         }
         JsonNode service = clientConfig.path("service");
         String namespace = service.path("namespace").asString("");
@@ -76,7 +77,7 @@ public final class WebhookEndpointResolver {
     }
 
     private String address(String namespace, String name, int port) {
-        StoredObject service = services.base(services.key(namespace, name));
+        StoredObject service = services.readCached(services.key(namespace, name));
         if (service == null) {
             throw new WebhookCallException("service \"" + name + "\" not found");
         }
@@ -96,7 +97,8 @@ public final class WebhookEndpointResolver {
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElseThrow(() ->
-                        new WebhookCallException("no endpoints available for service \"" + name + "\""));
+                        new WebhookCallException(
+                                "no endpoints available for service \"" + name + "\""));
     }
 
     private static boolean isOf(CachedObject slice, String service) {
@@ -104,7 +106,7 @@ public final class WebhookEndpointResolver {
                 && slice.labels().path(SERVICE_NAME).asString("").equals(service);
     }
 
-    /** Host and port of a ready endpoint; empty where there is none. */
+    /** Returns the host and port of a ready endpoint, or an empty string if there is none. */
     private static String ready(ObjectNode slice, String portName) {
         int port =
                 Json.objectsAt(slice, "ports").stream()

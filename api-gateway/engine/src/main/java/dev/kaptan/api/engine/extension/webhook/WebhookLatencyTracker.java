@@ -8,8 +8,8 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * How long a request waits for webhooks of admission. That is not the server's own time: upstream
- * leaves it out of {@code apiserver_request_sli_duration_seconds}.
+ * Measures how long a request waits for admission webhooks. Upstream excludes that time from {@code
+ * apiserver_request_sli_duration_seconds}.
  */
 public final class WebhookLatencyTracker {
 
@@ -23,18 +23,18 @@ public final class WebhookLatencyTracker {
      * @param waited receives each wait in nanoseconds
      */
     public static <T extends @Nullable Object> T during(LongConsumer waited, Supplier<T> serving) {
-        return CURRENT.during(waited, serving);
+        return CURRENT.callWith(waited, serving);
     }
 
-    /** Waits for an answer, or for several at a time. */
-    public static <T extends @Nullable Object> T of(Supplier<T> asking) {
+    /** Measures one webhook call, or several concurrent ones. */
+    public static <T extends @Nullable Object> T measure(Supplier<T> call) {
         var current = CURRENT.get();
         if (current == null) {
-            return asking.get();
+            return call.get();
         }
         long start = System.nanoTime();
         try {
-            return asking.get();
+            return call.get();
         } finally {
             current.accept(System.nanoTime() - start);
         }

@@ -1,4 +1,4 @@
-/** How webhooks that users run are found and called; it never knows what they are asked. */
+/** Resolves and calls user-run webhooks, independent of the payload. */
 @NullMarked
 package dev.kaptan.api.engine.extension.webhook;
 

@@ -2,21 +2,21 @@ package dev.kaptan.api.engine.registry.componentstatus;
 
 import java.util.List;
 
-/** The port to the components beside the API server and its store. */
+/** Reads the health of the control plane components other than the API server and its store. */
 @FunctionalInterface
 public interface ComponentHealthReader {
 
-    /** Of a server that knows of none. */
+    /** Reports no components. */
     ComponentHealthReader NONE = List::of;
 
     /**
-     * What became of a question after a component's health.
+     * The result of a component's health check.
      *
      * @param name for example {@code scheduler}
-     * @param answer its own words, or why there are none
+     * @param message the component's response, or the reason why there is none
      */
-    record ComponentCheckResult(String name, boolean healthy, String answer) {}
+    record ComponentCheckResult(String name, boolean healthy, String message) {}
 
-    /** Blocks for some seconds at most. */
+    /** Checks all components; blocks for a few seconds at most. */
     List<ComponentCheckResult> read();
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Answers requests for ComponentStatus by asking the components each time. */
+/** Serves ComponentStatus requests by checking the components on each request. */
 public final class ComponentStatusHandler {
 
     private static final String STORE = "etcd-0";
@@ -28,7 +28,7 @@ public final class ComponentStatusHandler {
     private final ResponseEncoder encoder;
 
     /**
-     * @param storeFailure why the store does not answer; empty if it does
+     * @param storeFailure supplies the store's error; empty if it is healthy
      */
     public ComponentStatusHandler(
             Supplier<String> storeFailure, ComponentHealthReader others, ResponseEncoder encoder) {
@@ -37,8 +37,8 @@ public final class ComponentStatusHandler {
         this.encoder = encoder;
     }
 
-    /** Whether the kind is the one that this answers for. */
-    public static boolean answers(Kind kind) {
+    /** Returns whether the kind is ComponentStatus. */
+    public static boolean handles(Kind kind) {
         return kind.group().isEmpty() && kind.kind().equals("ComponentStatus");
     }
 
@@ -70,7 +70,9 @@ public final class ComponentStatusHandler {
 
     private Stream<ComponentCheckResult> all() {
         var failure = storeFailure.get();
-        var store = new ComponentCheckResult(STORE, failure.isEmpty(), failure.isEmpty() ? "ok" : failure);
+        var store =
+                new ComponentCheckResult(
+                        STORE, failure.isEmpty(), failure.isEmpty() ? "ok" : failure);
         return Stream.concat(Stream.of(store), others.read().stream());
     }
 
@@ -82,7 +84,7 @@ public final class ComponentStatusHandler {
                 .addObject()
                 .put("type", "Healthy")
                 .put("status", component.healthy() ? "True" : "False")
-                .put("message", component.answer());
+                .put("message", component.message());
         return tree;
     }
 }

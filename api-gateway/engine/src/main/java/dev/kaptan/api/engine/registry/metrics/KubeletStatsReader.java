@@ -2,20 +2,20 @@ package dev.kaptan.api.engine.registry.metrics;
 
 import java.io.IOException;
 
-/** The port to the agents of nodes. */
+/** Reads usage statistics from kubelets. */
 @FunctionalInterface
 public interface KubeletStatsReader {
 
-    /** Of a server that reaches no node. */
+    /** For a server that cannot reach any node. */
     KubeletStatsReader NONE =
             (nodeName, host, port) -> {
                 throw new IOException("this server has no credentials for node agents");
             };
 
     /**
-     * The kubelet's {@code /stats/summary}; blocks for some seconds at most.
+     * Fetches the kubelet's {@code /stats/summary}; blocks for a few seconds at most.
      *
-     * @param nodeName that the agent's certificate must carry
+     * @param nodeName the name that the kubelet's certificate must contain
      */
     byte[] summary(String nodeName, String host, int port) throws IOException;
 }

@@ -26,20 +26,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Answers requests for NodeMetrics and PodMetrics as upstream's metrics-server does. */
+/** Serves NodeMetrics and PodMetrics like upstream's metrics-server. */
 public final class MetricsApi {
     private final ServedResource nodes;
     private final ServedResource pods;
-    private final NodeMetricsCollector measurements;
+    private final NodeMetricsCollector metricsCollector;
 
     public MetricsApi(ServedResources resources, KubeletStatsReader reader, Clock clock) {
         this.nodes = resources.require("", "v1", "nodes");
         this.pods = resources.require("", "v1", "pods");
-        this.measurements = new NodeMetricsCollector(resources, reader, clock);
+        this.metricsCollector = new NodeMetricsCollector(resources, reader, clock);
     }
 
-    /** Whether the kind is one of those that this answers for. */
-    public static boolean answers(Kind kind) {
+    /** Returns whether this class serves the kind. */
+    public static boolean handles(Kind kind) {
         return kind.group().equals(MetricsKinds.GROUP) && kind.storagePath().isEmpty();
     }
 
@@ -84,9 +84,9 @@ public final class MetricsApi {
     private List<ObjectNode> ofNodes(List<ObjectNode> objects, ApiRequest request) {
         var names = objects.stream().map(MetadataFields::name).toList();
         if (request.info().name().isEmpty() && request.query().first("labelSelector").isEmpty()) {
-            measurements.keep(names);
+            metricsCollector.retainOnly(names);
         }
-        var measured = measurements.of(names);
+        var measured = metricsCollector.of(names);
         return objects.stream()
                 .map(node -> node(node, measured.get(MetadataFields.name(node))))
                 .filter(Objects::nonNull)
@@ -108,7 +108,7 @@ public final class MetricsApi {
                         .filter(pod -> Json.text(pod, "status", "phase").equals("Running"))
                         .toList();
         var measured =
-                measurements.of(
+                metricsCollector.of(
                         running.stream().map(MetricsApi::nodeOf).collect(Collectors.toSet()));
         return running.stream()
                 .map(pod -> pod(pod, measured.get(nodeOf(pod))))
@@ -121,7 +121,8 @@ public final class MetricsApi {
     }
 
     private static @Nullable ObjectNode pod(ObjectNode pod, @Nullable NodeMeasurement measured) {
-        Map<String, ResourceUsage> usages = measured == null ? null : measured.pod(MetadataFields.uid(pod));
+        Map<String, ResourceUsage> usages =
+                measured == null ? null : measured.pod(MetadataFields.uid(pod));
         if (measured == null || usages == null) {
             return null;
         }
@@ -149,11 +150,11 @@ public final class MetricsApi {
         if (Json.at(object, "metadata", "labels") instanceof ObjectNode labels) {
             metadata.set("labels", labels);
         }
-        return item.put("timestamp", time).put("window", goText(measured.window()));
+        return item.put("timestamp", time).put("window", formatGoDuration(measured.window()));
     }
 
-    /** As Go writes a duration of less than an hour, in milliseconds. */
-    private static String goText(Duration window) {
+    /** Formats a duration under one hour like Go, with millisecond precision. */
+    private static String formatGoDuration(Duration window) {
         double seconds = window.toMillis() % 60_000 / 1000.0;
         var text = seconds == Math.rint(seconds) ? "" + (long) seconds : "" + seconds;
         return (window.toMinutes() == 0 ? "" : window.toMinutes() + "m") + text + "s";

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** NodeMetrics and PodMetrics, which upstream's published model lacks. */
+/** Defines the NodeMetrics and PodMetrics kinds, which upstream's published model lacks. */
 public final class MetricsKinds {
     static final String GROUP = "metrics.k8s.io";
     static final String VERSION = "v1beta1";

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Metrics as {@code kubectl get} shows them, with metrics-server's columns. */
+/** Renders metrics as a table for {@code kubectl get}, with metrics-server's columns. */
 final class MetricsTable {
 
     private MetricsTable() {}

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The usage of a node and its Pods between two moments. */
+/** The usage of a node and its Pods between two samples. */
 record NodeMeasurement(NodeSample before, NodeSample now) {
 
     Instant at() {
@@ -19,16 +19,16 @@ record NodeMeasurement(NodeSample before, NodeSample now) {
     }
 
     /**
-     * Of a node whose counter went back, as where it counts its containers and one has ended, what
-     * its Pods use.
+     * Falls back to the sum of the Pods if the node's counter decreased, as happens when it sums
+     * containers and one has exited.
      */
     ResourceUsage node() {
         var usage = now.node().since(before.node());
-        return usage == null ? ofPods() : usage;
+        return usage == null ? sumOfPods() : usage;
     }
 
-    private ResourceUsage ofPods() {
-        var sum = ResourceUsage.NOTHING;
+    private ResourceUsage sumOfPods() {
+        var sum = ResourceUsage.ZERO;
         for (var uid : now.pods().keySet()) {
             var pod = pod(uid);
             if (pod != null) {
@@ -41,8 +41,8 @@ record NodeMeasurement(NodeSample before, NodeSample now) {
     }
 
     /**
-     * The usage of a Pod by container; null where it is not known of all, as half a Pod would
-     * mislead an autoscaler.
+     * Returns a Pod's usage by container, or null unless all containers are known, because partial
+     * data would mislead an autoscaler.
      */
     @Nullable Map<String, ResourceUsage> pod(String uid) {
         var counters = now.pods().get(uid);

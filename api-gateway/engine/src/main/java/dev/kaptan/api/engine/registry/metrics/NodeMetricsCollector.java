@@ -16,12 +16,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Measures several nodes at the same time; one that does not answer is left out. */
+/** Scrapes several nodes concurrently and omits those that do not respond. */
 final class NodeMetricsCollector {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMetricsCollector.class);
 
-    /** Nobody waits longer for nodes that do not answer. */
-    private static final long LONGEST_SECONDS = 5;
+    /** The maximum time to wait for unresponsive nodes. */
+    private static final long TIMEOUT_SECONDS = 5;
 
     private final ServedResources resources;
     private final KubeletStatsReader reader;
@@ -38,7 +38,7 @@ final class NodeMetricsCollector {
         var measured = new ConcurrentHashMap<String, NodeMeasurement>();
         var calls = names.stream().map(name -> measuring(name, measured)).toList();
         try (var threads = BlockingIoThreads.perTask("measurement")) {
-            threads.invokeAll(calls, LONGEST_SECONDS, TimeUnit.SECONDS);
+            threads.invokeAll(calls, TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
@@ -68,8 +68,8 @@ final class NodeMetricsCollector {
                                 clock));
     }
 
-    /** Forgets nodes that are gone. */
-    void keep(Collection<String> present) {
+    /** Drops the state of deleted nodes. */
+    void retainOnly(Collection<String> present) {
         nodes.keySet().retainAll(present);
     }
 }

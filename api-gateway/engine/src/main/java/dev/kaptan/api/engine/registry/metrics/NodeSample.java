@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What an agent said at one moment.
+ * A kubelet's usage counters at one point in time.
  *
- * @param pods counters by uid of the Pod and name of the container
+ * @param pods the counters by Pod UID and container name
  */
 record NodeSample(Instant at, UsageCounters node, Map<String, Map<String, UsageCounters>> pods) {
 

@@ -12,16 +12,16 @@ import java.time.Instant;
 import java.util.function.Supplier;
 
 /**
- * Measures one node when asked. The last answer serves for some seconds; of a node that nobody
- * asked about for long two samples are taken a second apart.
+ * Measures one node on demand and caches the result for a few seconds. Without a recent sample, it
+ * takes two samples one second apart.
  */
 final class NodeUsageScraper {
-    private static final Duration FRESH = Duration.ofSeconds(5);
-    private static final Duration SHORTEST_WINDOW = Duration.ofSeconds(1);
-    private static final Duration LONGEST_WINDOW = Duration.ofMinutes(2);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(5);
+    private static final Duration MIN_WINDOW = Duration.ofSeconds(1);
+    private static final Duration MAX_WINDOW = Duration.ofMinutes(2);
 
-    /** A node that did not answer is not waited for again so soon. */
-    private static final Duration SPARED = Duration.ofSeconds(30);
+    /** How long an unresponsive node is skipped. */
+    private static final Duration FAILURE_BACKOFF = Duration.ofSeconds(30);
 
     private final Clock clock;
     private final CoalescedCall<NodeMeasurement> call;
@@ -40,7 +40,7 @@ final class NodeUsageScraper {
     }
 
     /**
-     * @throws UncheckedIOException if the node does not answer
+     * @throws UncheckedIOException if the node does not respond
      */
     NodeMeasurement get() {
         var known = recent();
@@ -48,23 +48,26 @@ final class NodeUsageScraper {
     }
 
     /**
-     * What was measured a moment ago; null if that is long past.
+     * Returns the cached measurement, or null if it has expired.
      *
-     * @throws UncheckedIOException if the node did not answer then
+     * @throws UncheckedIOException if the last scrape failed recently
      */
     private @Nullable NodeMeasurement recent() {
-        if (failedAt.plus(SPARED).isAfter(clock.instant())) {
-            throw new UncheckedIOException(new IOException("it did not answer a moment ago"));
+        if (failedAt.plus(FAILURE_BACKOFF).isAfter(clock.instant())) {
+            throw new UncheckedIOException(new IOException("the node recently failed to respond"));
         }
         var known = last;
-        return known != null && age(known).compareTo(FRESH) < 0 ? known : null;
+        return known != null && age(known).compareTo(CACHE_TTL) < 0 ? known : null;
     }
 
     private Duration age(NodeMeasurement known) {
         return Duration.between(known.at(), clock.instant());
     }
 
-    /** Runs once at a time; others may have asked the node since the caller looked. */
+    /**
+     * Never runs concurrently. Checks the cache again, because another caller may have just scraped
+     * the node.
+     */
     private NodeMeasurement measure(SummarySource source) {
         var recent = recent();
         if (recent != null) {
@@ -72,9 +75,7 @@ final class NodeUsageScraper {
         }
         var known = last;
         var before =
-                known != null && age(known).compareTo(LONGEST_WINDOW) < 0
-                        ? known.now()
-                        : first(source);
+                known != null && age(known).compareTo(MAX_WINDOW) < 0 ? known.now() : first(source);
         var measured = new NodeMeasurement(before, sample(source));
         last = measured;
         return measured;
@@ -83,7 +84,7 @@ final class NodeUsageScraper {
     private NodeSample first(SummarySource source) {
         var sample = sample(source);
         try {
-            Thread.sleep(SHORTEST_WINDOW);
+            Thread.sleep(MIN_WINDOW);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new UncheckedIOException(new IOException("interrupted", stopping));

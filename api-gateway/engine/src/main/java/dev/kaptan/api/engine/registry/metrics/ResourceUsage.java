@@ -5,7 +5,7 @@ import dev.kaptan.api.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What is used.
+ * CPU and memory usage.
  *
  * @param cpuNanoCores billionths of a CPU
  */
@@ -13,10 +13,11 @@ record ResourceUsage(long cpuNanoCores, long memoryBytes) {
     private static final String[] CPU = {"n", "u", "m", ""};
     private static final String[] MEMORY = {"", "Ki", "Mi", "Gi", "Ti"};
 
-    static final ResourceUsage NOTHING = new ResourceUsage(0, 0);
+    static final ResourceUsage ZERO = new ResourceUsage(0, 0);
 
     ResourceUsage plus(ResourceUsage other) {
-        return new ResourceUsage(cpuNanoCores + other.cpuNanoCores, memoryBytes + other.memoryBytes);
+        return new ResourceUsage(
+                cpuNanoCores + other.cpuNanoCores, memoryBytes + other.memoryBytes);
     }
 
     String cpu() {
@@ -27,7 +28,7 @@ record ResourceUsage(long cpuNanoCores, long memoryBytes) {
         return shortest(memoryBytes, 1024, MEMORY);
     }
 
-    /** A quantity as upstream writes it: the largest unit that leaves no fraction. */
+    /** Formats a quantity like upstream, with the largest unit that leaves no fraction. */
     private static String shortest(long amount, int step, String[] units) {
         int unit = 0;
         while (amount != 0 && amount % step == 0 && unit < units.length - 1) {

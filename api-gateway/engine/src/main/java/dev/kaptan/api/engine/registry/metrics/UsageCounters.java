@@ -10,17 +10,17 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * What a container or node had used at a moment.
+ * The usage counters of a container or node at one point in time.
  *
- * @param start when it began to count; null if unknown
- * @param cpuNanos CPU time since then
- * @param memoryBytes in use at the moment
+ * @param start when counting started; null if unknown
+ * @param cpuNanos the CPU time since then
+ * @param memoryBytes the memory currently in use
  */
 record UsageCounters(Instant at, @Nullable Instant start, long cpuNanos, long memoryBytes) {
 
     /**
-     * @param stats with the kubelet's {@code cpu} and {@code memory}
-     * @param otherwise when it was read, for agents that do not say
+     * @param stats the kubelet's stats with {@code cpu} and {@code memory}
+     * @param otherwise the read time, used if the kubelet provides no timestamp
      */
     static UsageCounters of(ObjectNode stats, Instant otherwise) {
         var at = time(Json.text(stats, "cpu", "time"));
@@ -35,7 +35,10 @@ record UsageCounters(Instant at, @Nullable Instant start, long cpuNanos, long me
         return text.isEmpty() ? null : Instant.parse(text);
     }
 
-    /** The usage since an earlier moment, or since it started; null if too little is known. */
+    /**
+     * Returns the usage since an earlier sample or since the start, or null if there is not enough
+     * data.
+     */
     @Nullable ResourceUsage since(@Nullable UsageCounters before) {
         if (before != null && before.cpuNanos <= cpuNanos && before.at.isBefore(at)) {
             return usage(cpuNanos - before.cpuNanos, Duration.between(before.at, at));

@@ -10,7 +10,10 @@ import dev.kaptan.api.model.status.ApiException;
 
 import org.jspecify.annotations.Nullable;
 
-/** One object: the newest, or with a {@code resourceVersion} one that is not older. */
+/**
+ * Serves get requests: the latest state, or one at least as new as the given {@code
+ * resourceVersion}.
+ */
 public final class GetHandler {
 
     private final ResponseEncoder encoder;

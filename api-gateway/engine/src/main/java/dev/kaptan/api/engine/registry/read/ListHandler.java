@@ -17,11 +17,11 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Clock;
 import java.time.Duration;
 
-/** The objects of a resource or of one namespace, from the cache, at the revision asked for. */
+/** Serves list requests from the watch cache, at the requested revision. */
 public final class ListHandler {
 
-    /** Upstream forgets old states of its store every five minutes, whatever happens in them. */
-    private static final Duration LIFETIME = Duration.ofMinutes(5);
+    /** Upstream compacts its store every five minutes, regardless of write activity. */
+    private static final Duration CONTINUE_TOKEN_LIFETIME = Duration.ofMinutes(5);
 
     private final ResponseEncoder encoder;
     private final Clock clock;
@@ -45,7 +45,8 @@ public final class ListHandler {
         return new ContinueToken(state.revision(), start, clock.instant().getEpochSecond());
     }
 
-    private ApiResponse continued(ServedResource resource, ListOptions options, OutputFormat format) {
+    private ApiResponse continued(
+            ServedResource resource, ListOptions options, OutputFormat format) {
         ContinueToken token = ContinueToken.parse(options.continueToken());
         if (token.revision() == ContinueToken.NEWEST) {
             CacheSnapshot newest = resource.cache().consistent();
@@ -53,7 +54,7 @@ public final class ListHandler {
         }
         long now = clock.instant().getEpochSecond();
         CacheSnapshot state =
-                now - token.since() > LIFETIME.toSeconds()
+                now - token.since() > CONTINUE_TOKEN_LIFETIME.toSeconds()
                         ? null
                         : resource.cache().exactly(token.revision());
         if (state == null) {

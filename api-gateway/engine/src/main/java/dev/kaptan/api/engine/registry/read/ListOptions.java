@@ -15,14 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a list or watch asks for, checked; <a
+ * The validated options of a list or watch; <a
  * href="https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions">Resource
- * versions</a> says what the combinations mean.
+ * versions</a> explains the combinations.
  *
- * @param revision the resourceVersion, null where the client gave none
+ * @param revision the resourceVersion, null if unset
  * @param limit 0 for all
- * @param timeoutSeconds 0 where the client gave none
- * @param sendInitialEvents null where the client said nothing
+ * @param timeoutSeconds 0 if unset
+ * @param sendInitialEvents null if unset
  */
 public record ListOptions(
         ObjectSelection selection,
@@ -42,15 +42,21 @@ public record ListOptions(
     }
 
     /**
-     * @throws ApiException BadRequest or Invalid, in upstream's words
+     * Parses the options of a list.
+     *
+     * @throws ApiException BadRequest or Invalid, with upstream's messages
      */
-    public static ListOptions forList(ServedResource resource, RequestInfo info, QueryParameters query) {
+    public static ListOptions forList(
+            ServedResource resource, RequestInfo info, QueryParameters query) {
         ListOptions options = parse(resource, info, query);
         options.requireListRules();
         return options.fromCache() ? options.withoutLimit() : options;
     }
 
-    /** Version 0 asks for what is at hand, which is all of it: upstream's cache knows no pages. */
+    /**
+     * resourceVersion 0 requests the cached state, which is returned in full because upstream's
+     * cache does not paginate.
+     */
     private boolean fromCache() {
         return revision != null && revision == 0;
     }
@@ -68,15 +74,19 @@ public record ListOptions(
     }
 
     /**
-     * @throws ApiException BadRequest or Invalid, in upstream's words
+     * Parses the options of a watch.
+     *
+     * @throws ApiException BadRequest or Invalid, with upstream's messages
      */
-    public static ListOptions forWatch(ServedResource resource, RequestInfo info, QueryParameters query) {
+    public static ListOptions forWatch(
+            ServedResource resource, RequestInfo info, QueryParameters query) {
         ListOptions options = parse(resource, info, query);
         options.requireWatchRules();
         return options;
     }
 
-    private static ListOptions parse(ServedResource resource, RequestInfo info, QueryParameters query) {
+    private static ListOptions parse(
+            ServedResource resource, RequestInfo info, QueryParameters query) {
         ResourceVersionMatch match = match(query.first("resourceVersionMatch"));
         return new ListOptions(
                 selection(resource, info, query),
@@ -91,12 +101,13 @@ public record ListOptions(
                         : query.flag("sendInitialEvents"));
     }
 
-    private static ObjectSelection selection(ServedResource resource, RequestInfo info, QueryParameters query) {
+    private static ObjectSelection selection(
+            ServedResource resource, RequestInfo info, QueryParameters query) {
         try {
             var labels = LabelSelector.parse(query.first("labelSelector"));
             var fields = FieldSelector.parse(query.first("fieldSelector"), resource.kind());
             if (!info.name().isEmpty()) {
-                fields = fields.requiring("metadata.name", info.name());
+                fields = fields.withRequirement("metadata.name", info.name());
             }
             return resource.selection(info.namespace(), labels, fields);
         } catch (IllegalArgumentException e) {

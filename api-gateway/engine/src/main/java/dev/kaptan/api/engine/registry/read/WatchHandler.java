@@ -17,14 +17,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
-/** Changes of a resource from a revision on. */
+/** Serves watch requests, which stream a resource's changes after a revision. */
 public final class WatchHandler {
 
-    /** Upstream's {@code --min-request-timeout}: watches live between this and twice this. */
-    private static final int SHORTEST_SECONDS = 1800;
+    /**
+     * Upstream's {@code --min-request-timeout}: watches last between one and two times this value.
+     */
+    private static final int MIN_TIMEOUT_SECONDS = 1800;
 
-    /** A year: clients that want no end ask for any number. */
-    private static final long LONGEST_SECONDS = 31_536_000;
+    /** One year. Clients that want no timeout request arbitrarily large values. */
+    private static final long MAX_TIMEOUT_SECONDS = 31_536_000;
 
     private final Clock clock;
     private final RandomGenerator random;
@@ -40,12 +42,12 @@ public final class WatchHandler {
         OutputFormat format = OutputFormat.negotiateWatch(resource.kind(), request);
         ListOptions options = ListOptions.forWatch(resource, request.info(), request.query());
         var form = new ResourceWatchEncoder(resource, format, clock);
-        var life = Duration.ofSeconds(Math.min(seconds(options), LONGEST_SECONDS));
+        var timeout = Duration.ofSeconds(Math.min(seconds(options), MAX_TIMEOUT_SECONDS));
         return new ApiResponse.Watch(
-                format.streamType(), sink -> copy(resource.cache(), options, form, life, sink));
+                format.streamType(), sink -> copy(resource.cache(), options, form, timeout, sink));
     }
 
-    /** Ends all watches; those that begin later end when they have shown what is there. */
+    /** Ends all watches. Later watches end after sending the current state. */
     public void endAll() {
         ending = true;
         running.forEach(CacheWatcher::end);
@@ -54,29 +56,33 @@ public final class WatchHandler {
     private long seconds(ListOptions options) {
         return options.timeoutSeconds() > 0
                 ? options.timeoutSeconds()
-                : SHORTEST_SECONDS + random.nextInt(SHORTEST_SECONDS);
+                : MIN_TIMEOUT_SECONDS + random.nextInt(MIN_TIMEOUT_SECONDS);
     }
 
-    /** Subscribes only now: a watch that the shell never begins leaves nothing behind. */
+    /** Subscribes only here, so that a watch that the HTTP layer never starts leaks nothing. */
     private void copy(
-            WatchCache cache, ListOptions options, ResourceWatchEncoder form, Duration life, Sink sink)
+            WatchCache cache,
+            ListOptions options,
+            ResourceWatchEncoder form,
+            Duration timeout,
+            Sink sink)
             throws IOException, InterruptedException {
-        CacheWatcher subscription;
+        CacheWatcher cacheWatcher;
         try {
-            subscription = subscribe(cache, options);
+            cacheWatcher = subscribe(cache, options);
         } catch (ApiException expired) {
             sink.frame(form.error(expired.status()));
             sink.flush();
             return;
         }
-        try (subscription) {
-            running.add(subscription);
+        try (cacheWatcher) {
+            running.add(cacheWatcher);
             if (ending) {
-                subscription.end();
+                cacheWatcher.end();
             }
-            new WatchStream(subscription, options, form, life).copyTo(sink);
+            new WatchStream(cacheWatcher, options, form, timeout).copyTo(sink);
         } finally {
-            running.remove(subscription);
+            running.remove(cacheWatcher);
         }
     }
 

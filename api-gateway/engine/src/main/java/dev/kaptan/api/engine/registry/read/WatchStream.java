@@ -12,44 +12,48 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Writes a subscription's events, with bookmarks in between, until its time is over. */
+/** Writes a watch's events and periodic bookmarks until the watch times out. */
 final class WatchStream {
 
     private static final long BOOKMARK_NANOS = Duration.ofMinutes(1).toNanos();
 
-    private final CacheWatcher subscription;
+    private final CacheWatcher cacheWatcher;
     private final ListOptions options;
     private final ResourceWatchEncoder form;
-    private final Duration life;
+    private final Duration timeout;
 
-    WatchStream(CacheWatcher subscription, ListOptions options, ResourceWatchEncoder form, Duration life) {
-        this.subscription = subscription;
+    WatchStream(
+            CacheWatcher cacheWatcher,
+            ListOptions options,
+            ResourceWatchEncoder form,
+            Duration timeout) {
+        this.cacheWatcher = cacheWatcher;
         this.options = options;
         this.form = form;
-        this.life = life;
+        this.timeout = timeout;
     }
 
     void copyTo(Sink sink) throws IOException, InterruptedException {
         writeInitial(sink);
-        long end = System.nanoTime() + life.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         long nextBookmark = System.nanoTime() + BOOKMARK_NANOS;
-        while (!subscription.ended() && System.nanoTime() - end < 0) {
+        while (!cacheWatcher.ended() && System.nanoTime() - end < 0) {
             long now = System.nanoTime();
             if (now - nextBookmark >= 0) {
                 bookmark(sink);
                 nextBookmark = now + BOOKMARK_NANOS;
             }
-            write(subscription.poll(Math.min(end, nextBookmark) - now), sink);
+            write(cacheWatcher.poll(Math.min(end, nextBookmark) - now), sink);
         }
         bookmark(sink);
     }
 
     private void writeInitial(Sink sink) throws IOException {
-        for (CachedObject object : subscription.takeInitial()) {
+        for (CachedObject object : cacheWatcher.takeInitial()) {
             sink.frame(form.frame(WatchEventType.ADDED, object));
         }
         if (Boolean.TRUE.equals(options.sendInitialEvents()) && options.bookmarks()) {
-            sink.frame(form.bookmark(subscription.start(), true));
+            sink.frame(form.bookmark(cacheWatcher.start(), true));
         }
         sink.flush();
     }
@@ -57,14 +61,14 @@ final class WatchStream {
     private void write(@Nullable DeliveredEvent delivery, Sink sink) throws IOException {
         if (delivery != null) {
             sink.frame(delivery.event().frame(form));
-            if (subscription.idle()) {
+            if (cacheWatcher.idle()) {
                 sink.flush();
             }
         }
     }
 
     private void bookmark(Sink sink) throws IOException {
-        long revision = options.bookmarks() ? subscription.caughtUpTo() : 0;
+        long revision = options.bookmarks() ? cacheWatcher.caughtUpTo() : 0;
         if (revision > 0) {
             sink.frame(form.bookmark(revision, false));
             sink.flush();

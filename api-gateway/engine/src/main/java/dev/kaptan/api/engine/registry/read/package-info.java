@@ -1,4 +1,4 @@
-/** Get, list and watch, answered from the cache; it never writes. */
+/** The read-only verbs get, list and watch, served from the watch cache. */
 @NullMarked
 package dev.kaptan.api.engine.registry.read;
 

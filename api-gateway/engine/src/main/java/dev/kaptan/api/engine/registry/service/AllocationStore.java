@@ -5,52 +5,54 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Things that one owner at a time may hold, one key of the store each: two servers cannot give the
- * same address away, and nothing needs to be counted at start.
+ * Stores exclusive allocations of IPs or ports, one store key each. Two servers thus cannot
+ * allocate the same value, and no state has to be rebuilt at startup.
  */
 interface AllocationStore {
 
     /**
-     * A claim in the store.
+     * A stored allocation.
      *
-     * @param owner {@code namespace/name} of the Service; empty where something else holds it
+     * @param owner the Service's {@code namespace/name}; empty if something else holds the value
      */
-    record Allocation(String thing, String owner, String since, long revision) {}
+    record Allocation(String value, String owner, String since, long revision) {}
 
-    /** What became of an attempt to take something. */
+    /** The outcome of an allocation attempt. */
     enum AllocationOutcome {
-        TAKEN,
-        /** The owner had it already. */
-        HELD,
-        /** Someone else has it. */
-        REFUSED
+        ALLOCATED,
+        /** The owner already held the value. */
+        ALREADY_HELD,
+        /** Another owner holds the value. */
+        UNAVAILABLE
     }
 
-    AllocationOutcome take(String thing, String owner);
+    AllocationOutcome allocate(String value, String owner);
 
-    /** The newest claim of a thing; null if it is free. */
-    @Nullable Allocation find(String thing);
+    /** Returns the latest allocation of a value, or null if it is free. */
+    @Nullable Allocation find(String value);
 
-    /** Releases a claim as it was read, regardless of its owner. */
-    void release(Allocation claim);
+    /** Releases an allocation at the revision that was read, regardless of its owner. */
+    void release(Allocation allocation);
 
-    /** All that Services hold. */
+    /** Returns all allocations that Services hold. */
     List<Allocation> all();
 
-    /** What {@link #take} would answer; takes nothing. */
-    default AllocationOutcome peek(String thing, String owner) {
-        Allocation claim = find(thing);
-        if (claim == null) {
-            return AllocationOutcome.TAKEN;
+    /** Returns the outcome that {@link #allocate} would have, without allocating. */
+    default AllocationOutcome peek(String value, String owner) {
+        Allocation allocation = find(value);
+        if (allocation == null) {
+            return AllocationOutcome.ALLOCATED;
         }
-        return claim.owner().equals(owner) ? AllocationOutcome.HELD : AllocationOutcome.REFUSED;
+        return allocation.owner().equals(owner)
+                ? AllocationOutcome.ALREADY_HELD
+                : AllocationOutcome.UNAVAILABLE;
     }
 
-    /** Gives a thing back, if the owner holds it. */
-    default void release(String thing, String owner) {
-        Allocation claim = find(thing);
-        if (claim != null && claim.owner().equals(owner)) {
-            release(claim);
+    /** Releases a value if the owner holds it. */
+    default void release(String value, String owner) {
+        Allocation allocation = find(value);
+        if (allocation != null && allocation.owner().equals(owner)) {
+            release(allocation);
         }
     }
 }

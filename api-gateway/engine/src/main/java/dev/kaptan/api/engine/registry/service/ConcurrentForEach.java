@@ -7,20 +7,20 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
-/** Does the same for many things at once: each waits for the store, which takes them together. */
+/** Runs a store operation for many items concurrently, so that the store can batch them. */
 final class ConcurrentForEach {
 
-    /** Leaves the store room for requests. */
-    private static final int MOST = 64;
+    /** Leaves store capacity for client requests. */
+    private static final int MAX_CONCURRENCY = 64;
 
     private ConcurrentForEach() {}
 
-    /** Ends early where a step fails, and throws that. */
+    /** Stops at the first failure and rethrows it. */
     static <T> void forEach(Collection<T> all, Consumer<T> step) {
         var left = new ConcurrentLinkedQueue<T>(all);
         var failures = new ConcurrentLinkedQueue<RuntimeException>();
         try (var threads = BlockingIoThreads.perTask("claims")) {
-            for (int i = 0; i < Math.min(MOST, all.size()); i++) {
+            for (int i = 0; i < Math.min(MAX_CONCURRENCY, all.size()); i++) {
                 threads.execute(() -> work(left, step, failures));
             }
         }

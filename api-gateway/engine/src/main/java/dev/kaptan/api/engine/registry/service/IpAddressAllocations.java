@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Addresses of Services. The claim is the IPAddress object that users see (KEP-1880), so that it
- * costs no write of its own.
+ * Allocates Service IPs. The allocation record is the user-visible IPAddress object (KEP-1880), so
+ * it needs no extra write.
  */
 final class IpAddressAllocations implements AllocationStore {
 
@@ -26,40 +26,46 @@ final class IpAddressAllocations implements AllocationStore {
     private static final String SERVICES = "services";
 
     private final ServedResource addresses;
-    private final LegacyIpAllocations earlier;
+    private final LegacyIpAllocations legacy;
     private final Clock clock;
     private final RandomGenerator random;
 
-    IpAddressAllocations(ServedResource addresses, LegacyIpAllocations earlier, Clock clock, RandomGenerator random) {
+    IpAddressAllocations(
+            ServedResource addresses,
+            LegacyIpAllocations legacy,
+            Clock clock,
+            RandomGenerator random) {
         this.addresses = addresses;
-        this.earlier = earlier;
+        this.legacy = legacy;
         this.clock = clock;
         this.random = random;
     }
 
     @Override
-    public AllocationOutcome take(String ip, String owner) {
+    public AllocationOutcome allocate(String ip, String owner) {
         return switch (addresses.write(key(ip), object(ip, owner), 0)) {
             case ConditionalWriteResult.Done(StoredObject done) -> {
-                if (earlier.take(ip, owner)) {
-                    yield AllocationOutcome.TAKEN;
+                if (legacy.allocate(ip, owner)) {
+                    yield AllocationOutcome.ALLOCATED;
                 }
                 release(claim(done.object(), done.revision()));
-                yield AllocationOutcome.REFUSED;
+                yield AllocationOutcome.UNAVAILABLE;
             }
             case ConditionalWriteResult.Conflict(@Nullable StoredObject current) ->
                     current != null && owner(current.object()).equals(owner)
-                            ? AllocationOutcome.HELD
-                            : AllocationOutcome.REFUSED;
+                            ? AllocationOutcome.ALREADY_HELD
+                            : AllocationOutcome.UNAVAILABLE;
         };
     }
 
-    /** Whether somebody had the address a moment ago, without a question to the store. */
-    boolean seemsTaken(String ip) {
+    /** Returns whether the cache shows the IP as allocated, without reading the store. */
+    boolean isAllocatedInCache(String ip) {
         return addresses.cache().any().get(key(ip)) != null;
     }
 
-    /** Lets {@link #seemsTaken} know of every address that is free by now. */
+    /**
+     * Updates the cache, so that {@link #isAllocatedInCache} sees all IPs that have been released.
+     */
     void catchUp() {
         addresses.cache().consistent();
     }
@@ -71,16 +77,16 @@ final class IpAddressAllocations implements AllocationStore {
     }
 
     @Override
-    public void release(Allocation claim) {
-        addresses.delete(key(claim.thing()), Json.object(), claim.revision());
-        earlier.release(claim.thing(), claim.owner());
+    public void release(Allocation allocation) {
+        addresses.delete(key(allocation.value()), Json.object(), allocation.revision());
+        legacy.release(allocation.value(), allocation.owner());
     }
 
     @Override
     public List<Allocation> all() {
         return addresses.cache().consistent().all(addresses.prefix("")).stream()
                 .map(cached -> claim(cached.tree(), cached.revision()))
-                .filter(claim -> !claim.owner().isEmpty())
+                .filter(allocation -> !allocation.owner().isEmpty())
                 .toList();
     }
 
@@ -96,7 +102,10 @@ final class IpAddressAllocations implements AllocationStore {
                 revision);
     }
 
-    /** The Service that has an address; empty where users gave the address to something else. */
+    /**
+     * Returns the Service that owns an IP, or an empty string if a user assigned the IP to
+     * something else.
+     */
     static String owner(ObjectNode address) {
         var parent = Json.at(address, "spec", "parentRef");
         return Json.at(address, "metadata", "labels")

@@ -8,7 +8,7 @@ import dev.kaptan.api.model.status.FieldErrors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Refuses Services that insist on IPv6, as upstream does in a cluster with IPv4 alone. */
+/** Rejects Services that require IPv6, as upstream does in an IPv4-only cluster. */
 final class IpFamilyValidator {
 
     private IpFamilyValidator() {}

@@ -14,7 +14,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Claims that only servers see. */
+/** Allocations stored as internal keys, which are not visible through the API. */
 final class KeyValueAllocations implements AllocationStore {
 
     private final KeyValueStore store;
@@ -28,34 +28,36 @@ final class KeyValueAllocations implements AllocationStore {
     }
 
     @Override
-    public AllocationOutcome take(String thing, String owner) {
+    public AllocationOutcome allocate(String value, String owner) {
         ObjectNode claim = Json.object();
         claim.put("owner", owner).put("since", MetadataFields.format(clock.instant()));
-        return switch (store.put(prefix + thing, Json.bytes(claim), 0)) {
-            case WriteOutcome.Done done -> AllocationOutcome.TAKEN;
+        return switch (store.put(prefix + value, Json.bytes(claim), 0)) {
+            case WriteOutcome.Done done -> AllocationOutcome.ALLOCATED;
             case WriteOutcome.Conflict(@Nullable Entry current) ->
                     current != null && claim(current).owner().equals(owner)
-                            ? AllocationOutcome.HELD
-                            : AllocationOutcome.REFUSED;
+                            ? AllocationOutcome.ALREADY_HELD
+                            : AllocationOutcome.UNAVAILABLE;
         };
     }
 
     @Override
-    public @Nullable Allocation find(String thing) {
-        Entry entry = store.get(prefix + thing);
+    public @Nullable Allocation find(String value) {
+        Entry entry = store.get(prefix + value);
         return entry == null ? null : claim(entry);
     }
 
     @Override
-    public void release(Allocation claim) {
-        store.delete(prefix + claim.thing(), claim.revision());
+    public void release(Allocation allocation) {
+        store.delete(prefix + allocation.value(), allocation.revision());
     }
 
     @Override
     public List<Allocation> all() {
-        var claims = new ArrayList<Allocation>();
-        store.list(prefix, null, 0, 0).entries().forEach(entry -> claims.add(claim(entry)));
-        return claims;
+        var allocationStore = new ArrayList<Allocation>();
+        store.list(prefix, null, 0, 0)
+                .entries()
+                .forEach(entry -> allocationStore.add(claim(entry)));
+        return allocationStore;
     }
 
     boolean isEmpty() {

@@ -5,14 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Claims of addresses in the form of servers from before IPAddress objects. While such servers may
- * still run, which is for an hour from the start of a server that finds claims of theirs, both
- * forms are written, so that no server gives an address away that one of the other version has
- * given.
+ * IP allocations in the format of servers that predate IPAddress objects. Such servers may still
+ * run for an hour after a server that finds their allocations has started. During that time both
+ * formats are written, so that neither version allocates an IP that the other has assigned.
  */
 final class LegacyIpAllocations {
 
-    private static final Duration UPGRADE = Duration.ofHours(1);
+    private static final Duration UPGRADE_PERIOD = Duration.ofHours(1);
 
     private final KeyValueAllocations claims;
     private final Clock clock;
@@ -23,27 +22,28 @@ final class LegacyIpAllocations {
         this.claims = claims;
         this.clock = clock;
         this.left = !claims.isEmpty();
-        this.end = left ? clock.instant().plus(UPGRADE) : Instant.MIN;
+        this.end = left ? clock.instant().plus(UPGRADE_PERIOD) : Instant.MIN;
     }
 
-    private boolean matter() {
+    private boolean isUpgradeInProgress() {
         return clock.instant().isBefore(end);
     }
 
-    /** Whether no other Service has the address. */
-    boolean take(String ip, String owner) {
-        return !matter() || claims.take(ip, owner) != AllocationStore.AllocationOutcome.REFUSED;
+    /** Allocates the IP; returns false if another Service holds it. */
+    boolean allocate(String ip, String owner) {
+        return !isUpgradeInProgress()
+                || claims.allocate(ip, owner) != AllocationStore.AllocationOutcome.UNAVAILABLE;
     }
 
     void release(String ip, String owner) {
-        if (matter()) {
+        if (isUpgradeInProgress()) {
             claims.release(ip, owner);
         }
     }
 
-    /** Removes them once nobody needs them. */
+    /** Deletes the legacy allocations once the upgrade period has ended. */
     synchronized void retire() {
-        if (left && !matter()) {
+        if (left && !isUpgradeInProgress()) {
             ConcurrentForEach.forEach(claims.all(), claims::release);
             left = false;
         }

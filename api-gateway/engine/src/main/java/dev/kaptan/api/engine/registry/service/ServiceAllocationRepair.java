@@ -12,13 +12,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Brings claims back to what Services say. */
+/** Reconciles IP and node port allocations with the Services that exist. */
 final class ServiceAllocationRepair {
 
-    /** A claim without its Service may belong to a creation that is under way elsewhere. */
+    /** An allocation without a Service may belong to a creation in progress on another server. */
     private static final Duration GRACE = Duration.ofMinutes(1);
 
-    /** As often as upstream's {@code repairip}. */
+    /** The same interval as upstream's {@code repairip}. */
     private static final Duration PERIOD = Duration.ofMinutes(3);
 
     private final AllocationStore addresses;
@@ -32,7 +32,7 @@ final class ServiceAllocationRepair {
         this.clock = clock;
     }
 
-    /** Whether some time has passed since the last repair. */
+    /** Returns whether the repair interval has elapsed. */
     boolean isDue() {
         return last.plus(PERIOD).isBefore(clock.instant());
     }
@@ -51,20 +51,22 @@ final class ServiceAllocationRepair {
         repair(nodePorts, portOwners);
     }
 
-    private void repair(AllocationStore claims, Map<String, String> owners) {
+    private void repair(AllocationStore allocationStore, Map<String, String> owners) {
         Map<String, String> missing = new HashMap<>(owners);
-        for (Allocation claim : claims.all()) {
-            boolean held = claim.owner().equals(owners.get(claim.thing()));
+        for (Allocation allocation : allocationStore.all()) {
+            boolean held = allocation.owner().equals(owners.get(allocation.value()));
             if (held) {
-                missing.remove(claim.thing());
-            } else if (old(claim)) {
-                claims.release(claim);
+                missing.remove(allocation.value());
+            } else if (isPastGracePeriod(allocation)) {
+                allocationStore.release(allocation);
             }
         }
-        ConcurrentForEach.forEach(missing.entrySet(), each -> claims.take(each.getKey(), each.getValue()));
+        ConcurrentForEach.forEach(
+                missing.entrySet(),
+                each -> allocationStore.allocate(each.getKey(), each.getValue()));
     }
 
-    private boolean old(Allocation claim) {
-        return Instant.parse(claim.since()).plus(GRACE).isBefore(clock.instant());
+    private boolean isPastGracePeriod(Allocation allocation) {
+        return Instant.parse(allocation.since()).plus(GRACE).isBefore(clock.instant());
     }
 }

@@ -10,14 +10,14 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** What a Service holds by its own words. */
+/** The IPs and node ports in a Service's spec. */
 record ServiceAllocations(Set<String> addresses, Set<String> nodePorts) {
 
-    static final ServiceAllocations NOTHING = new ServiceAllocations(Set.of(), Set.of());
+    static final ServiceAllocations NONE = new ServiceAllocations(Set.of(), Set.of());
 
     static ServiceAllocations of(@Nullable ObjectNode service) {
         if (service == null) {
-            return NOTHING;
+            return NONE;
         }
         var addresses = new LinkedHashSet<String>();
         addresses.add(Json.text(service, "spec", "clusterIP"));

@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine.registry.service;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.Reservation;
@@ -12,8 +14,6 @@ import dev.kaptan.api.model.builtin.service.IpLiterals;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
-import static java.util.stream.Collectors.joining;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +25,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Cluster addresses and node ports of Services. */
+/** Allocates the cluster IPs and node ports of Services. */
 public final class ServiceAllocator implements Allocator {
 
     private static final String NETWORKING = "networking.k8s.io";
 
     private final ServedResource services;
-    private final LegacyIpAllocations earlier;
+    private final LegacyIpAllocations legacy;
     private final IpAddressAllocations addresses;
     private final AllocationStore nodePorts;
     private final ServiceRanges ranges;
@@ -39,7 +39,7 @@ public final class ServiceAllocator implements Allocator {
     private final RandomGenerator random;
     private final ServiceAllocationRepair repair;
 
-    /** Ports that Services may take, both ends inclusive. */
+    /** The node port range, inclusive at both ends. */
     public record NodePortRange(int first, int last) {
         boolean contains(int port) {
             return first <= port && port <= last;
@@ -47,7 +47,7 @@ public final class ServiceAllocator implements Allocator {
     }
 
     /**
-     * @param range of the cluster; ServiceCIDRs may add others
+     * @param range the cluster's primary range; ServiceCIDRs may add others
      */
     public ServiceAllocator(
             KeyValueStore store,
@@ -57,13 +57,15 @@ public final class ServiceAllocator implements Allocator {
             Clock clock,
             RandomGenerator random) {
         this.services = resources.require("", "v1", "services");
-        this.earlier =
+        this.legacy =
                 new LegacyIpAllocations(
-                        new KeyValueAllocations(store, "/registry/ranges/serviceips/", clock), clock);
+                        new KeyValueAllocations(store, "/registry/ranges/serviceips/", clock),
+                        clock);
         this.addresses =
                 new IpAddressAllocations(
-                        resources.require(NETWORKING, "v1", "ipaddresses"), earlier, clock, random);
-        this.nodePorts = new KeyValueAllocations(store, "/registry/ranges/servicenodeports/", clock);
+                        resources.require(NETWORKING, "v1", "ipaddresses"), legacy, clock, random);
+        this.nodePorts =
+                new KeyValueAllocations(store, "/registry/ranges/servicenodeports/", clock);
         this.ranges = new ServiceRanges(range, resources.require(NETWORKING, "v1", "servicecidrs"));
         this.ports = ports;
         this.random = random;
@@ -73,56 +75,65 @@ public final class ServiceAllocator implements Allocator {
     @Override
     public void allocate(AdmissionRequest request) {
         ObjectNode old = request.old();
-        if (request.isAbout(NETWORKING, "ipaddresses")
+        if (request.isFor(NETWORKING, "ipaddresses")
                 && request.operation() == Operation.DELETE
                 && old != null
                 && !request.dryRun()) {
             request.reserve(new IpAddressRestoration(old));
         }
-        if (!request.isAbout("", "services")) {
+        if (!request.isFor("", "services")) {
             return;
         }
         if (request.operation() == Operation.DELETE && old != null) {
-            request.reserve(new PendingAllocations(ServiceAllocations.owner(old), ServiceAllocations.of(old), request.dryRun()));
+            request.reserve(
+                    new PendingAllocations(
+                            ServiceAllocations.owner(old),
+                            ServiceAllocations.of(old),
+                            request.dryRun()));
             return;
         }
         ObjectNode service = request.requireObject();
-        var taken = new PendingAllocations(ServiceAllocations.owner(service), ServiceAllocations.of(old), request.dryRun());
-        request.reserve(taken);
+        var pendingAllocations =
+                new PendingAllocations(
+                        ServiceAllocations.owner(service),
+                        ServiceAllocations.of(old),
+                        request.dryRun());
+        request.reserve(pendingAllocations);
         ObjectNode spec = Json.ensureObject(service, "spec");
         IpFamilyValidator.require(spec, request);
-        allocateAddress(spec, taken, request);
-        allocatePorts(spec, taken, request);
-        allocateHealthCheck(spec, taken, request);
-        taken.wanted = ServiceAllocations.of(service);
+        allocateAddress(spec, pendingAllocations, request);
+        allocatePorts(spec, pendingAllocations, request);
+        allocateHealthCheck(spec, pendingAllocations, request);
+        pendingAllocations.desired = ServiceAllocations.of(service);
     }
 
-    private void allocateAddress(ObjectNode spec, PendingAllocations taken, AdmissionRequest request) {
+    private void allocateAddress(
+            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionRequest request) {
         String ip = Json.text(spec, "clusterIP");
         if (Json.text(spec, "type").equals("ExternalName")) {
             return;
         }
         if (ip.equals("None")) {
-            sayFamilies(spec, ip, spec.path("selector").isEmpty());
+            setIpFamilyDefaults(spec, ip, spec.path("selector").isEmpty());
             return;
         }
         if (ip.isEmpty()) {
-            ip = freeAddress(taken);
-        } else if (!IpLiterals.valid(ip)) {
-            return; // validation says so
-        } else if (taken.old.addresses().isEmpty()) {
-            requireAddress(ip, taken, request);
+            ip = freeAddress(pendingAllocations);
+        } else if (!IpLiterals.isValid(ip)) {
+            return; // validation reports this
+        } else if (pendingAllocations.old.addresses().isEmpty()) {
+            requireAddress(ip, pendingAllocations, request);
         }
         spec.put("clusterIP", ip);
-        sayFamilies(spec, ip, false);
+        setIpFamilyDefaults(spec, ip, false);
     }
 
     /**
-     * What clients count on, upstream's endpoints controller among them.
+     * Sets the IP family fields that clients rely on, including upstream's endpoints controller.
      *
-     * @param any whether somebody else writes the endpoints, which then may have any address
+     * @param any whether the endpoints are managed externally and may have addresses of any family
      */
-    private static void sayFamilies(ObjectNode spec, String ip, boolean any) {
+    private static void setIpFamilyDefaults(ObjectNode spec, String ip, boolean any) {
         if (spec.path("clusterIPs").isEmpty()) {
             spec.putArray("clusterIPs").add(ip);
         }
@@ -137,9 +148,10 @@ public final class ServiceAllocator implements Allocator {
         }
     }
 
-    private void requireAddress(String ip, PendingAllocations taken, AdmissionRequest request) {
+    private void requireAddress(
+            String ip, PendingAllocations pendingAllocations, AdmissionRequest request) {
         String failure = "failed to allocate IP " + ip + ": ";
-        if (!ranges.contain(ip)) {
+        if (!ranges.contains(ip)) {
             throw invalid(
                     request,
                     "spec.clusterIPs",
@@ -152,7 +164,7 @@ public final class ServiceAllocator implements Allocator {
                                                     .map(ServiceIpRange::toString)
                                                     .collect(joining(", "))));
         }
-        if (!taken.takeAddress(ip)) {
+        if (!pendingAllocations.reserveAddress(ip)) {
             throw invalid(
                     request,
                     "spec.clusterIPs",
@@ -161,11 +173,11 @@ public final class ServiceAllocator implements Allocator {
         }
     }
 
-    private String freeAddress(PendingAllocations taken) {
-        String ip = anyAddress(taken);
+    private String freeAddress(PendingAllocations pendingAllocations) {
+        String ip = anyAddress(pendingAllocations);
         if (ip == null) {
             addresses.catchUp();
-            ip = anyAddress(taken);
+            ip = anyAddress(pendingAllocations);
         }
         if (ip == null) {
             throw ApiException.internalError(
@@ -174,10 +186,10 @@ public final class ServiceAllocator implements Allocator {
         return ip;
     }
 
-    /** Null where every range seems full. */
-    private @Nullable String anyAddress(PendingAllocations taken) {
+    /** Returns null if all ranges appear full. */
+    private @Nullable String anyAddress(PendingAllocations pendingAllocations) {
         for (ServiceIpRange range : ranges.ready()) {
-            String ip = freeAddress(range, taken);
+            String ip = freeAddress(range, pendingAllocations);
             if (ip != null) {
                 return ip;
             }
@@ -187,9 +199,10 @@ public final class ServiceAllocator implements Allocator {
 
     /**
      * Chooses from the upper part of the range, so that the lower part stays free for static
-     * addresses (KEP-3070). Null where it is full.
+     * addresses (KEP-3070). Returns null if the range is full.
      */
-    private @Nullable String freeAddress(ServiceIpRange range, PendingAllocations taken) {
+    private @Nullable String freeAddress(
+            ServiceIpRange range, PendingAllocations pendingAllocations) {
         int size = range.size();
         int lower = Math.min(Math.max(16, size / 16), 256) % size;
         int start = random.nextInt(size - lower);
@@ -197,14 +210,15 @@ public final class ServiceAllocator implements Allocator {
             int place =
                     i < size - lower ? lower + (start + i) % (size - lower) : i - (size - lower);
             String ip = range.at(place);
-            if (!addresses.seemsTaken(ip) && taken.takeAddress(ip)) {
+            if (!addresses.isAllocatedInCache(ip) && pendingAllocations.reserveAddress(ip)) {
                 return ip;
             }
         }
         return null;
     }
 
-    private void allocatePorts(ObjectNode spec, PendingAllocations taken, AdmissionRequest request) {
+    private void allocatePorts(
+            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionRequest request) {
         String type = Json.text(spec, "type");
         boolean balanced = type.equals("LoadBalancer");
         if (!balanced && !type.equals("NodePort")) {
@@ -213,40 +227,47 @@ public final class ServiceAllocator implements Allocator {
         boolean needed = !balanced || spec.path("allocateLoadBalancerNodePorts").asBoolean(true);
         List<ObjectNode> all = Json.objectsAt(spec, "ports");
         for (int i = 0; i < all.size(); i++) {
-            int asked = all.get(i).path("nodePort").asInt(0);
-            if (asked != 0) {
-                requirePort(asked, "spec.ports[" + i + "].nodePort", taken, request);
+            int requested = all.get(i).path("nodePort").asInt(0);
+            if (requested != 0) {
+                requirePort(
+                        requested, "spec.ports[" + i + "].nodePort", pendingAllocations, request);
             } else if (needed) {
-                all.get(i).put("nodePort", freePort(taken));
+                all.get(i).put("nodePort", freePort(pendingAllocations));
             }
         }
     }
 
-    /** The port where a load balancer asks each node whether it has endpoints. */
-    private void allocateHealthCheck(ObjectNode spec, PendingAllocations taken, AdmissionRequest request) {
+    /** Allocates the port on which a load balancer checks whether each node has endpoints. */
+    private void allocateHealthCheck(
+            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionRequest request) {
         String field = "healthCheckNodePort";
-        int asked = spec.path(field).asInt(0);
+        int requested = spec.path(field).asInt(0);
         boolean needed =
                 Json.text(spec, "type").equals("LoadBalancer")
                         && Json.text(spec, "externalTrafficPolicy").equals("Local");
-        if (needed && asked == 0) {
-            spec.put(field, freePort(taken));
+        if (needed && requested == 0) {
+            spec.put(field, freePort(pendingAllocations));
         } else if (needed) {
-            requirePort(asked, "spec." + field, taken, request);
-        } else if (asked == 0 || taken.old.nodePorts().contains(Integer.toString(asked))) {
+            requirePort(requested, "spec." + field, pendingAllocations, request);
+        } else if (requested == 0
+                || pendingAllocations.old.nodePorts().contains(Integer.toString(requested))) {
             spec.remove(field);
         } else {
             throw invalid(
                     request,
                     "spec." + field,
-                    Integer.toString(asked),
+                    Integer.toString(requested),
                     "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is"
                             + " 'Local'");
         }
     }
 
-    private void requirePort(int port, String field, PendingAllocations taken, AdmissionRequest request) {
-        if (taken.old.nodePorts().contains(Integer.toString(port))) {
+    private void requirePort(
+            int port,
+            String field,
+            PendingAllocations pendingAllocations,
+            AdmissionRequest request) {
+        if (pendingAllocations.old.nodePorts().contains(Integer.toString(port))) {
             return;
         }
         if (!ports.contains(port)) {
@@ -257,18 +278,18 @@ public final class ServiceAllocator implements Allocator {
                     "provided port is not in the valid range. The range of valid ports is %d-%d"
                             .formatted(ports.first(), ports.last()));
         }
-        if (!taken.takePort(port)) {
+        if (!pendingAllocations.reservePort(port)) {
             throw invalid(
                     request, field, Integer.toString(port), "provided port is already allocated");
         }
     }
 
-    private int freePort(PendingAllocations taken) {
+    private int freePort(PendingAllocations pendingAllocations) {
         int size = ports.last() - ports.first() + 1;
         int start = random.nextInt(size);
         for (int i = 0; i < size; i++) {
             int port = ports.first() + (start + i) % size;
-            if (!taken.holds(port) && taken.takePort(port)) {
+            if (!pendingAllocations.holds(port) && pendingAllocations.reservePort(port)) {
                 return port;
             }
         }
@@ -284,18 +305,21 @@ public final class ServiceAllocator implements Allocator {
         return ApiException.invalid("", "Service", request.name(), List.of(cause));
     }
 
-    /** But for what another write has given the Service in the meantime. */
-    private void releaseAll(ServiceAllocations holdings, String owner) {
-        if (holdings.equals(ServiceAllocations.NOTHING)) {
+    /**
+     * Releases the allocations, except those that a concurrent write has assigned to the Service.
+     */
+    private void releaseAll(ServiceAllocations serviceAllocations, String owner) {
+        if (serviceAllocations.equals(ServiceAllocations.NONE)) {
             return;
         }
         var kept = heldBy(owner);
-        without(holdings.addresses(), kept.addresses()).forEach(ip -> addresses.release(ip, owner));
-        without(holdings.nodePorts(), kept.nodePorts())
+        without(serviceAllocations.addresses(), kept.addresses())
+                .forEach(ip -> addresses.release(ip, owner));
+        without(serviceAllocations.nodePorts(), kept.nodePorts())
                 .forEach(port -> nodePorts.release(port, owner));
     }
 
-    /** What a Service holds now; nothing if there is none. */
+    /** Returns the Service's current allocations; none if it does not exist. */
     private ServiceAllocations heldBy(String owner) {
         int slash = owner.indexOf('/');
         var key = services.key(owner.substring(0, slash), owner.substring(slash + 1));
@@ -304,17 +328,17 @@ public final class ServiceAllocator implements Allocator {
     }
 
     /**
-     * Makes claims and Services agree after a crash between the two, and gives the Services of an
-     * earlier version their IPAddresses. Later calls do so every few minutes.
+     * Reconciles allocations with Services after a crash between the two writes, and creates
+     * IPAddresses for Services of earlier versions. Later calls repair only every few minutes.
      */
     public void repair() {
         if (repair.isDue()) {
             repair.repair(services);
-            earlier.retire();
+            legacy.retire();
         }
     }
 
-    /** An address that a Service still has is taken again at once when somebody deletes it. */
+    /** Immediately recreates a deleted IPAddress that a Service still uses. */
     private final class IpAddressRestoration implements Reservation {
         private final String ip;
         private final String owner;
@@ -325,24 +349,24 @@ public final class ServiceAllocator implements Allocator {
         }
 
         @Override
-        public void keep() {
+        public void commit() {
             if (owner.indexOf('/') > 0 && heldBy(owner).addresses().contains(ip)) {
-                addresses.take(ip, owner);
+                addresses.allocate(ip, owner);
             }
         }
 
         @Override
-        public void giveBack() {}
+        public void release() {}
     }
 
-    /** What one write took so far. */
+    /** The allocations that one write has made so far. */
     private final class PendingAllocations implements Reservation {
         private final String owner;
         private final ServiceAllocations old;
         private final Set<String> newAddresses = new LinkedHashSet<>();
         private final Set<String> newPorts = new LinkedHashSet<>();
         private final boolean dryRun;
-        private ServiceAllocations wanted = ServiceAllocations.NOTHING;
+        private ServiceAllocations desired = ServiceAllocations.NONE;
 
         PendingAllocations(String owner, ServiceAllocations old, boolean dryRun) {
             this.dryRun = dryRun;
@@ -350,19 +374,21 @@ public final class ServiceAllocator implements Allocator {
             this.old = old;
         }
 
-        boolean takeAddress(String ip) {
+        boolean reserveAddress(String ip) {
             return take(addresses, ip, newAddresses);
         }
 
-        boolean takePort(int port) {
+        boolean reservePort(int port) {
             return take(nodePorts, Integer.toString(port), newPorts);
         }
 
-        private boolean take(AllocationStore claims, String thing, Set<String> taken) {
-            return switch (dryRun ? claims.peek(thing, owner) : claims.take(thing, owner)) {
-                case TAKEN -> taken.add(thing);
-                case HELD -> true;
-                case REFUSED -> false;
+        private boolean take(AllocationStore allocationStore, String value, Set<String> taken) {
+            return switch (dryRun
+                    ? allocationStore.peek(value, owner)
+                    : allocationStore.allocate(value, owner)) {
+                case ALLOCATED -> taken.add(value);
+                case ALREADY_HELD -> true;
+                case UNAVAILABLE -> false;
             };
         }
 
@@ -371,20 +397,20 @@ public final class ServiceAllocator implements Allocator {
             return newPorts.contains(number) || old.nodePorts().contains(number);
         }
 
-        /** What the old object held and the new one does not goes. */
+        /** Releases the allocations that the old object had and the new one does not. */
         @Override
-        public void keep() {
+        public void commit() {
             if (!dryRun) {
                 var left =
                         new ServiceAllocations(
-                                without(old.addresses(), wanted.addresses()),
-                                without(old.nodePorts(), wanted.nodePorts()));
+                                without(old.addresses(), desired.addresses()),
+                                without(old.nodePorts(), desired.nodePorts()));
                 releaseAll(left, owner);
             }
         }
 
         @Override
-        public void giveBack() {
+        public void release() {
             if (!dryRun) {
                 releaseAll(new ServiceAllocations(newAddresses, newPorts), owner);
             }

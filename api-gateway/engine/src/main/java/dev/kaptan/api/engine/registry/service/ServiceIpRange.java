@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The IPv4 range of Services. Its first and last address are never assigned.
+ * An IPv4 Service range. Its first and last addresses are never assigned.
  *
  * @param base the network address as a number
- * @param prefixLength bits of the network, for example 16
+ * @param prefixLength the number of network bits, for example 16
  */
 public record ServiceIpRange(long base, int prefixLength) {
 
@@ -24,10 +24,10 @@ public record ServiceIpRange(long base, int prefixLength) {
     }
 
     /**
-     * The cluster's own range, with a prefix length from 12 to 30.
+     * Parses the cluster's primary range, with a prefix length from 12 to 30.
      *
      * @param cidr for example {@code 10.96.0.0/16}
-     * @throws IllegalArgumentException where it is no such range
+     * @throws IllegalArgumentException if the text is not such a range
      */
     public static ServiceIpRange parse(String cidr) {
         var found = ofIpv4(cidr);
@@ -41,7 +41,7 @@ public record ServiceIpRange(long base, int prefixLength) {
         return found.getFirst();
     }
 
-    /** The range of a ServiceCIDR; none where it is of IPv6 or has no room. */
+    /** Parses the range of a ServiceCIDR; returns none if it is IPv6 or has no usable address. */
     static List<ServiceIpRange> ofIpv4(String cidr) {
         int slash = cidr.indexOf('/');
         Long address = slash < 0 ? null : number(cidr.substring(0, slash));
@@ -72,22 +72,22 @@ public record ServiceIpRange(long base, int prefixLength) {
         return number;
     }
 
-    /** How many addresses Services may have. */
+    /** Returns the number of assignable addresses. */
     public int size() {
         return (1 << (32 - prefixLength)) - 2;
     }
 
     /**
-     * An address by its place, from 0.
+     * Returns the address at a zero-based index.
      *
-     * @throws IllegalArgumentException where there is no such place
+     * @throws IllegalArgumentException if the index is out of range
      */
-    public String at(int place) {
-        if (place < 0 || place >= size()) {
+    public String at(int index) {
+        if (index < 0 || index >= size()) {
             throw new IllegalArgumentException(
-                    "place " + place + " is outside of a range of " + size());
+                    "place " + index + " is outside of a range of " + size());
         }
-        long ip = base + 1 + place;
+        long ip = base + 1 + index;
         return "%d.%d.%d.%d".formatted(ip >> 24 & 255, ip >> 16 & 255, ip >> 8 & 255, ip & 255);
     }
 

@@ -11,29 +11,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ranges that Services get addresses from: that of the cluster, and those of further
- * ServiceCIDRs (KEP-1880).
+ * The ranges from which Service IPs are allocated: the cluster's primary range and those of
+ * additional ServiceCIDRs (KEP-1880).
  */
 final class ServiceRanges {
 
-    /** The ServiceCIDR that shows the cluster's own range. */
-    private static final String OWN = "kubernetes";
+    /** The name of the ServiceCIDR for the primary range. */
+    private static final String DEFAULT_CIDR_NAME = "kubernetes";
 
-    private final ServiceIpRange own;
+    private final ServiceIpRange primary;
     private final ServedResource cidrs;
 
-    ServiceRanges(ServiceIpRange own, ServedResource cidrs) {
-        this.own = own;
+    ServiceRanges(ServiceIpRange primary, ServedResource cidrs) {
+        this.primary = primary;
         this.cidrs = cidrs;
     }
 
-    /** Those of ServiceCIDRs that stay, the cluster's own first. */
+    /** Returns the ranges of the ready ServiceCIDRs, primary range first. */
     List<ServiceIpRange> ready() {
         var ranges = new ArrayList<ServiceIpRange>();
-        ranges.add(own);
+        ranges.add(primary);
         for (CachedObject cached : cidrs.cache().withOwnWrites().all(cidrs.prefix(""))) {
             ObjectNode cidr = cached.tree();
-            boolean isOwn = MetadataFields.name(cidr).equals(OWN);
+            boolean isOwn = MetadataFields.name(cidr).equals(DEFAULT_CIDR_NAME);
             if (isOwn && !isReady(cidr)) {
                 ranges.removeFirst();
             } else if (!isOwn && isReady(cidr)) {
@@ -45,16 +45,19 @@ final class ServiceRanges {
     }
 
     /**
-     * Whether a Service may ask for an address. One of the cluster's own range always may: without
-     * the Service {@code kubernetes}, which has the first, Pods do not find the API.
+     * Returns whether a Service may request an IP. IPs in the primary range are always allowed,
+     * because Pods need the {@code kubernetes} Service, which has its first IP.
      */
-    boolean contain(String ip) {
-        return own.contains(ip) || ready().stream().anyMatch(range -> range.contains(ip));
+    boolean contains(String ip) {
+        return primary.contains(ip) || ready().stream().anyMatch(range -> range.contains(ip));
     }
 
-    /** One without conditions is ready: its controller may not run (upstream's isReady). */
+    /**
+     * As in upstream's isReady, a ServiceCIDR without conditions is ready, because its controller
+     * may not be running.
+     */
     private static boolean isReady(ObjectNode cidr) {
-        return !MetadataFields.deleting(cidr)
+        return !MetadataFields.isDeleting(cidr)
                 && Json.objectsAt(cidr, "status", "conditions").stream()
                         .filter(condition -> Json.text(condition, "type").equals("Ready"))
                         .allMatch(condition -> Json.text(condition, "status").equals("True"));

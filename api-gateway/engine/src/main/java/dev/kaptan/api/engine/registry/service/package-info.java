@@ -1,7 +1,4 @@
-/**
- * Addresses and ports that Services hold exclusively, cluster-wide; it never routes anything to
- * them.
- */
+/** Cluster-wide allocation of Service IPs and node ports. Traffic routing happens elsewhere. */
 @NullMarked
 package dev.kaptan.api.engine.registry.service;
 

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Clock;
 import java.util.List;
 
-/** Gives a Pod its node, once: {@code pods/binding} and {@code bindings}. */
+/** Serves {@code pods/binding} and {@code bindings}, which assign a Pod to a node exactly once. */
 public final class BindingSubresource {
 
     private final ServedResource bindings;
@@ -36,7 +36,10 @@ public final class BindingSubresource {
     private final Clock clock;
 
     public BindingSubresource(
-            ServedResources resources, AdmissionChain admission, WritePipeline pipeline, Clock clock) {
+            ServedResources resources,
+            AdmissionChain admission,
+            WritePipeline pipeline,
+            Clock clock) {
         this.bindings = resources.require("", "v1", "bindings");
         this.pods = resources.require("", "v1", "pods");
         this.admission = new SubresourceCreateAdmission(admission);
@@ -50,9 +53,10 @@ public final class BindingSubresource {
         ObjectNode binding = body.object();
         WriteTarget pod = WriteTarget.of(pods, request);
         WriteTarget target = pod.name().isEmpty() ? pod.named(MetadataFields.name(binding)) : pod;
-        WriteTarget asked =
+        WriteTarget requested =
                 pod.name().isEmpty() ? WriteTarget.of(bindings, request).named(target.name()) : pod;
-        List<String> warnings = admission.admit(asked, body, made -> check(target.name(), made));
+        List<String> warnings =
+                admission.admit(requested, body, created -> check(target.name(), created));
         pipeline.write(
                 target,
                 WriteScope.AS_COMPUTED,
@@ -67,7 +71,8 @@ public final class BindingSubresource {
         }
         requireNode(pod, binding);
         var causes =
-                ObjectMetaValidation.labels(Json.at(binding, "metadata", "labels"), "metadata.labels");
+                ObjectMetaValidation.validateLabels(
+                        Json.at(binding, "metadata", "labels"), "metadata.labels");
         if (!causes.isEmpty()) {
             throw ApiException.invalid("", "Binding", pod, causes);
         }
@@ -95,7 +100,7 @@ public final class BindingSubresource {
     private ObjectNode bound(WriteTarget target, ObjectNode pod, ObjectNode binding) {
         requireBindable(target, pod);
         ObjectNode bound = pod.deepCopy();
-        // Either may be missing; else the Pod must be the one that the client saw.
+        // Both are optional; if set, they act as preconditions on the Pod.
         MetadataFields.of(bound)
                 .put("uid", MetadataFields.uid(binding))
                 .put("resourceVersion", Json.text(binding, "metadata", "resourceVersion"));
@@ -107,7 +112,7 @@ public final class BindingSubresource {
     }
 
     private static void requireBindable(WriteTarget target, ObjectNode pod) {
-        if (MetadataFields.deleting(pod)) {
+        if (MetadataFields.isDeleting(pod)) {
             throw conflict(
                     target,
                     "pod " + target.name() + " is being deleted, cannot be assigned to a host");

@@ -17,9 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 
 /**
- * Asks admission before a client is connected with a Pod, a Service or a Node, as upstream's {@code
- * ConnectResource} does. The object of the question is what the client's query says: {@code
- * PodExecOptions} and others.
+ * Runs admission before a client is connected to a Pod, Service or Node, like upstream's {@code
+ * ConnectResource}. The admitted object holds the client's query options, such as {@code
+ * PodExecOptions}.
  */
 public final class ConnectAdmission {
 
@@ -32,20 +32,21 @@ public final class ConnectAdmission {
     }
 
     /**
-     * @return the request with what webhooks have changed of its options
-     * @throws ApiException where a webhook or a policy refuses
+     * @return the request with its options as mutated by webhooks
+     * @throws ApiException if a webhook or policy rejects it
      */
     ApiRequest admit(ServedResource resource, Subresource subresource, ApiRequest request) {
         ObjectNode options = Json.object().put("kind", subresource.kind()).put("apiVersion", "v1");
         QueryParameters query = request.query();
         switch (subresource.name()) {
-            case "proxy" -> options.put("path", ProxySubresource.pathBehind(request.info()));
+            case "proxy" -> options.put("path", ProxySubresource.backendPath(request.info()));
             case "portforward" -> copyPorts(query, options);
             default -> copyStreams(query, options);
         }
-        ObjectNode asked = options.deepCopy();
+        ObjectNode requested = options.deepCopy();
         var info = request.info();
-        // The query is for the other side: no dryRun in it makes a connection a rehearsal.
+        // The query is meant for the backend, so a dryRun parameter does not make the connection a
+        // dry run.
         var target =
                 new WriteTarget(
                         resource,
@@ -60,14 +61,14 @@ public final class ConnectAdmission {
             admission.mutate(connection);
             admission.validate(connection);
         }
-        return options.equals(asked) ? request : changed(request, subresource, options);
+        return options.equals(requested) ? request : changed(request, subresource, options);
     }
 
     private static ApiRequest changed(
             ApiRequest request, Subresource subresource, ObjectNode options) {
         if (subresource.name().equals("proxy")) {
             String path = request.info().path();
-            int end = path.length() - ProxySubresource.pathBehind(request.info()).length();
+            int end = path.length() - ProxySubresource.backendPath(request.info()).length();
             return request.with(
                     request.info().withPath(path.substring(0, end) + Json.text(options, "path")),
                     request.query());

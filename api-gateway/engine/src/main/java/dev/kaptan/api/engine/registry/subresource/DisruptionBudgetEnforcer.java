@@ -21,12 +21,15 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Clock;
 import java.util.List;
 
-/** Takes an eviction out of the PodDisruptionBudget of a Pod, or refuses it. */
+/** Charges an eviction to the Pod's PodDisruptionBudget, or rejects it. */
 final class DisruptionBudgetEnforcer {
     private static final int ATTEMPTS = 50;
 
-    /** Evictions that the disruption controller has not confirmed; more mean that it is down. */
-    private static final int MOST_UNCONFIRMED = 2000;
+    /**
+     * The limit on evictions that the disruption controller has not confirmed; exceeding it means
+     * that the controller is down.
+     */
+    private static final int MAX_DISRUPTED_PODS = 2000;
 
     private final ServedResources resources;
     private final Clock clock;
@@ -37,11 +40,11 @@ final class DisruptionBudgetEnforcer {
     }
 
     /**
-     * Lets the Pod go as far as budgets are concerned.
+     * Checks the Pod's budget and records the eviction.
      *
-     * @throws ApiException TooManyRequests where its budget allows no disruption now
+     * @throws ApiException TooManyRequests if the budget currently allows no disruption
      */
-    void take(ObjectNode pod, boolean dryRun) {
+    void checkAndDecrement(ObjectNode pod, boolean dryRun) {
         if (needsNoBudget(pod)) {
             return;
         }
@@ -55,7 +58,7 @@ final class DisruptionBudgetEnforcer {
                         .map(MetadataFields::name)
                         .toList();
         if (names.size() > 1) {
-            throw refusal(
+            throw rejection(
                     500,
                     "",
                     "This pod has more than one PodDisruptionBudget, which the eviction"
@@ -63,12 +66,12 @@ final class DisruptionBudgetEnforcer {
                     new Details("", "", "", "", List.of(), 0));
         }
         if (!names.isEmpty()) {
-            take(budgets, budgets.key(namespace, names.getFirst()), pod, dryRun);
+            checkAndDecrement(budgets, budgets.key(namespace, names.getFirst()), pod, dryRun);
         }
     }
 
     private static boolean needsNoBudget(ObjectNode pod) {
-        return MetadataFields.deleting(pod)
+        return MetadataFields.isDeleting(pod)
                 || List.of("Pending", "Succeeded", "Failed")
                         .contains(Json.text(pod, "status", "phase"));
     }
@@ -81,10 +84,11 @@ final class DisruptionBudgetEnforcer {
                 && LabelSelector.of(selector).matches(labels);
     }
 
-    private void take(ServedResource budgets, String key, ObjectNode pod, boolean dryRun) {
+    private void checkAndDecrement(
+            ServedResource budgets, String key, ObjectNode pod, boolean dryRun) {
         StoredObject old = budgets.read(key);
         for (int attempt = 0; attempt < ATTEMPTS && old != null; attempt++) {
-            ObjectNode next = taken(old.object(), pod);
+            ObjectNode next = afterEviction(old.object(), pod);
             if (next == null || dryRun) {
                 return;
             }
@@ -92,17 +96,19 @@ final class DisruptionBudgetEnforcer {
                 case ConditionalWriteResult.Done done -> {
                     return;
                 }
-                case ConditionalWriteResult.Conflict(@Nullable StoredObject current) -> old = current;
+                case ConditionalWriteResult.Conflict(@Nullable StoredObject current) ->
+                        old = current;
             }
         }
         if (old != null) {
-            throw ApiException.modified("policy", "poddisruptionbudgets", MetadataFields.name(old.object()));
+            throw ApiException.staleResourceVersion(
+                    "policy", "poddisruptionbudgets", MetadataFields.name(old.object()));
         }
     }
 
-    /** The budget after the eviction, or null where the eviction costs it nothing. */
-    private @Nullable ObjectNode taken(ObjectNode budget, ObjectNode pod) {
-        if (!ready(pod) && spares(budget)) {
+    /** Returns the budget after the eviction, or null if the eviction does not count against it. */
+    private @Nullable ObjectNode afterEviction(ObjectNode budget, ObjectNode pod) {
+        if (!ready(pod) && allowsUnhealthyEviction(budget)) {
             return null;
         }
         String name = MetadataFields.name(budget);
@@ -119,7 +125,7 @@ final class DisruptionBudgetEnforcer {
             throw tooMany(reason(name, status), 0);
         }
         ObjectNode disrupted = Json.ensureObject(status, "disruptedPods");
-        if (disrupted.size() > MOST_UNCONFIRMED) {
+        if (disrupted.size() > MAX_DISRUPTED_PODS) {
             throw ApiException.forbidden(
                     "policy",
                     "poddisruptionbudget",
@@ -132,8 +138,8 @@ final class DisruptionBudgetEnforcer {
         return next;
     }
 
-    /** A Pod that is not ready may go where that takes nothing from the healthy ones. */
-    private static boolean spares(ObjectNode budget) {
+    /** Returns whether an unready Pod may be evicted without using the budget. */
+    private static boolean allowsUnhealthyEviction(ObjectNode budget) {
         JsonNode status = budget.path("status");
         int desired = status.path("desiredHealthy").asInt(0);
         return Json.text(budget, "spec", "unhealthyPodEvictionPolicy").equals("AlwaysAllow")
@@ -163,14 +169,15 @@ final class DisruptionBudgetEnforcer {
 
     private static ApiException tooMany(String why, int retryAfterSeconds) {
         var cause = new Cause("DisruptionBudget", why, "");
-        return refusal(
+        return rejection(
                 429,
                 "TooManyRequests",
                 "Cannot evict pod as it would violate the pod's disruption budget.",
                 new Details("", "", "", "", List.of(cause), retryAfterSeconds));
     }
 
-    private static ApiException refusal(int code, String reason, String message, Details details) {
+    private static ApiException rejection(
+            int code, String reason, String message, Details details) {
         return ApiException.of(new Status(Status.FAILURE, message, reason, details, code));
     }
 }

@@ -29,11 +29,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 
-/** {@code pods/eviction}: a deletion that asks the Pod's disruption budget first. */
+/** Serves {@code pods/eviction}, which deletes a Pod if its PodDisruptionBudget allows it. */
 public final class EvictionSubresource {
 
-    /** The fabric8 client sends it without asking what there is. */
-    private static final String FORMER_VERSION = "policy/v1beta1";
+    /** The fabric8 client sends this version without checking discovery. */
+    private static final String LEGACY_VERSION = "policy/v1beta1";
 
     private final Kind evictionKind;
     private final SubresourceCreateAdmission admission;
@@ -42,7 +42,10 @@ public final class EvictionSubresource {
     private final Clock clock;
 
     public EvictionSubresource(
-            ServedResources resources, AdmissionChain admission, ObjectDeletion deletion, Clock clock) {
+            ServedResources resources,
+            AdmissionChain admission,
+            ObjectDeletion deletion,
+            Clock clock) {
         this.evictionKind =
                 Objects.requireNonNull(resources.kinds().byKind("policy", "v1", "Eviction"));
         this.admission = new SubresourceCreateAdmission(admission);
@@ -53,12 +56,12 @@ public final class EvictionSubresource {
 
     public ApiResponse serve(ServedResource pods, ApiRequest request) {
         OutputFormat format = OutputFormat.negotiateObject(request);
-        DecodedObject body = RequestBodies.object(evictionKind, FORMER_VERSION, request);
+        DecodedObject body = RequestBodies.object(evictionKind, LEGACY_VERSION, request);
         WriteTarget target = WriteTarget.of(pods, request);
         if (MetadataFields.name(body.object()).isEmpty()) {
             MetadataFields.of(body.object()).put("name", target.name());
         }
-        List<String> warnings = admission.admit(target, body, made -> prepare(target, made));
+        List<String> warnings = admission.admit(target, body, created -> prepare(target, created));
         evict(target, DeletionOptions.of(body.object().path("deleteOptions"), target.dryRun()));
         ObjectNode status = Json.object();
         status.put("kind", "Status").put("apiVersion", "v1").putObject("metadata");
@@ -66,7 +69,7 @@ public final class EvictionSubresource {
         return ResponseEncoder.tree(201, status, format, warnings);
     }
 
-    /** Webhooks find a dry run in {@code deleteOptions} too, as with upstream. */
+    /** As upstream, webhooks also see a dry run in {@code deleteOptions}. */
     private static void prepare(WriteTarget target, ObjectNode eviction) {
         if (!MetadataFields.name(eviction).equals(target.name())) {
             throw ApiException.badRequest("name in URL does not match name in Eviction object");
@@ -82,18 +85,19 @@ public final class EvictionSubresource {
             throw target.notFound();
         }
         options.requirePreconditions(target, pod);
-        budgets.take(pod.object(), options.dryRun());
+        budgets.checkAndDecrement(pod.object(), options.dryRun());
         deletion.delete(
                 target,
-                options.dryRun() ? options : marked(target, pod, options),
+                options.dryRun() ? options : addDisruptionCondition(target, pod, options),
                 AdmissionView.NOTHING);
     }
 
     /**
-     * Tells in the Pod's conditions that it did not end by itself (KEP-3329). Returns the options
-     * for the Pod as it is then.
+     * Adds the condition that marks the Pod as disrupted (KEP-3329), and returns the delete options
+     * for the updated Pod.
      */
-    private DeletionOptions marked(WriteTarget target, StoredObject pod, DeletionOptions options) {
+    private DeletionOptions addDisruptionCondition(
+            WriteTarget target, StoredObject pod, DeletionOptions options) {
         StoredObject old = pod;
         while (old != null) {
             options.requirePreconditions(target, old);
@@ -111,7 +115,8 @@ public final class EvictionSubresource {
                 case ConditionalWriteResult.Done(StoredObject done) -> {
                     return options.after(done);
                 }
-                case ConditionalWriteResult.Conflict(@Nullable StoredObject current) -> old = current;
+                case ConditionalWriteResult.Conflict(@Nullable StoredObject current) ->
+                        old = current;
             }
         }
         throw target.notFound();

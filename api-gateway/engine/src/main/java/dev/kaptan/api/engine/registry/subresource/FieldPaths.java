@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Arrays;
 
-/** Values at dotted paths such as {@code spec.replicas}. */
+/** Reads and writes values at dotted field paths such as {@code spec.replicas}. */
 final class FieldPaths {
 
     private FieldPaths() {}

@@ -19,7 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Takes {@code spec.finalizers} off a Namespace; without any, a deleted one goes. */
+/**
+ * Serves {@code namespaces/finalize}, which updates {@code spec.finalizers}. A terminating
+ * Namespace is removed once none remain.
+ */
 public final class FinalizeSubresource {
 
     private final WritePipeline pipeline;
@@ -52,7 +55,8 @@ public final class FinalizeSubresource {
         } else {
             spec.set("finalizers", finalizers.deepCopy());
         }
-        MetadataFields.of(namespace).put("resourceVersion", Json.text(body, "metadata", "resourceVersion"));
+        MetadataFields.of(namespace)
+                .put("resourceVersion", Json.text(body, "metadata", "resourceVersion"));
         return namespace;
     }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A selector in the string form that {@code labelSelector=} takes. */
+/** Formats a selector in the string syntax of the {@code labelSelector} query parameter. */
 final class LabelSelectorFormatter {
 
     private LabelSelectorFormatter() {}

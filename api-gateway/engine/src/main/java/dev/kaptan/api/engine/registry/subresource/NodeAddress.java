@@ -11,31 +11,33 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Where a node is.
+ * The addresses of a node.
  *
- * @param host that its agent listens at
- * @param port of the agent
- * @param machine address of everything else on the node
+ * @param host the address on which its kubelet listens
+ * @param port the kubelet's port
+ * @param nodeHost the address for all other ports on the node
  */
-public record NodeAddress(String name, String host, int port, String machine) {
+public record NodeAddress(String name, String host, int port, String nodeHost) {
 
     /**
-     * An agent on the gateway's own machine may listen at a loopback address alone, which means
-     * another place to Pods. Only these are taken from here: any other address is in the status.
+     * A kubelet on the gateway's host may listen only on loopback, which Pods cannot use to reach
+     * it. Only loopback addresses are read from this annotation; all others come from the Node's
+     * status.
      */
     private static final String AGENT_ADDRESS = "kaptan.dev/agent-address";
 
-    private static final int USUAL_PORT = 10250;
+    private static final int DEFAULT_KUBELET_PORT = 10250;
 
     /** Upstream's default of {@code --kubelet-preferred-address-types}. */
     private static final List<String> PREFERRED =
             List.of("Hostname", "InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP");
 
-    /** A Hostname is what people call the node; only an address surely leads there. */
+    /** Preferred because a Hostname may not resolve, whereas an IP address needs no lookup. */
     private static final List<String> RESOLVABLE = List.of("InternalIP", "ExternalIP");
 
     /**
-     * @throws ApiException NotFound where the node is gone, InternalError where it tells no address
+     * @throws ApiException NotFound if the Node does not exist, InternalError if it reports no
+     *     address
      */
     public static NodeAddress of(ServedResources resources, String nodeName) {
         ServedResource nodes = resources.require("", "v1", "nodes");
@@ -46,11 +48,11 @@ public record NodeAddress(String name, String host, int port, String machine) {
         ObjectNode node = stored.object();
         int port =
                 Json.at(node, "status", "daemonEndpoints", "kubeletEndpoint", "Port")
-                        .asInt(USUAL_PORT);
+                        .asInt(DEFAULT_KUBELET_PORT);
         String agent = Json.text(node, "metadata", "annotations", AGENT_ADDRESS);
-        String machine = host(node, nodeName);
+        String nodeHost = host(node, nodeName);
         return new NodeAddress(
-                nodeName, agent.matches("127(\\.\\d{1,3}){3}") ? agent : machine, port, machine);
+                nodeName, agent.matches("127(\\.\\d{1,3}){3}") ? agent : nodeHost, port, nodeHost);
     }
 
     private static String host(ObjectNode node, String nodeName) {

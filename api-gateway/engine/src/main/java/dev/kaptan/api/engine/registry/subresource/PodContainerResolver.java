@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which container of a Pod a request means. */
+/** Determines which container of a Pod a request targets. */
 final class PodContainerResolver {
 
     private static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
@@ -16,23 +16,23 @@ final class PodContainerResolver {
     private PodContainerResolver() {}
 
     /**
-     * The container asked for; the annotated default or the only one where none was.
+     * Returns the requested container, or else the annotated default or the only one.
      *
-     * @throws ApiException BadRequest where it does not exist or the choice is open
+     * @throws ApiException BadRequest if it does not exist or the choice is ambiguous
      */
-    static String choose(ObjectNode pod, String asked) {
+    static String choose(ObjectNode pod, String requested) {
         List<String> containers = names(pod, "containers");
         List<String> init = names(pod, "initContainers");
         List<String> all = new ArrayList<>(containers);
         all.addAll(init);
         all.addAll(names(pod, "ephemeralContainers"));
         String podName = Json.text(pod, "metadata", "name");
-        if (!asked.isEmpty()) {
-            if (!all.contains(asked)) {
+        if (!requested.isEmpty()) {
+            if (!all.contains(requested)) {
                 throw ApiException.badRequest(
-                        "container %s is not valid for pod %s".formatted(asked, podName));
+                        "container %s is not valid for pod %s".formatted(requested, podName));
             }
-            return asked;
+            return requested;
         }
         String annotated = Json.text(pod, "metadata", "annotations", DEFAULT_CONTAINER);
         if (all.contains(annotated)) {
@@ -41,10 +41,11 @@ final class PodContainerResolver {
         if (containers.size() == 1) {
             return containers.getFirst();
         }
-        throw ApiException.badRequest(openChoice(podName, containers, init));
+        throw ApiException.badRequest(ambiguousContainerMessage(podName, containers, init));
     }
 
-    private static String openChoice(String pod, List<String> containers, List<String> init) {
+    private static String ambiguousContainerMessage(
+            String pod, List<String> containers, List<String> init) {
         String message =
                 "a container name must be specified for pod %s, choose one of: %s"
                         .formatted(pod, listed(containers));
@@ -64,7 +65,7 @@ final class PodContainerResolver {
     }
 
     /**
-     * @throws ApiException BadRequest where the Pod has run to its end
+     * @throws ApiException BadRequest if the Pod has completed
      */
     static void requireNotCompleted(ObjectNode pod) {
         String phase = Json.text(pod, "status", "phase");

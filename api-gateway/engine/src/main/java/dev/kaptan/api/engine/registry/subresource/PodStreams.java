@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine.registry.subresource;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
@@ -10,8 +12,6 @@ import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,13 +20,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the streams of Pods are: the kubelet's paths on the Pod's node, as upstream's {@code
- * LogLocation}, {@code ExecLocation}, {@code AttachLocation} and {@code PortForwardLocation} make
- * them.
+ * Resolves Pod log, exec, attach and port-forward requests to kubelet paths on the Pod's node, like
+ * upstream's {@code LogLocation}, {@code ExecLocation}, {@code AttachLocation} and {@code
+ * PortForwardLocation}.
  */
 public final class PodStreams {
 
-    /** Query parameters of {@code pods/log} that the kubelet's {@code containerLogs} takes. */
+    /**
+     * The query parameters of {@code pods/log} that the kubelet's {@code containerLogs} accepts.
+     */
     private static final List<String> LOG_PARAMETERS =
             List.of(
                     "follow",
@@ -83,10 +85,7 @@ public final class PodStreams {
         }
     }
 
-    /**
-     * Opens a stream that clients write to, too: {@code exec}, {@code attach} or {@code
-     * portforward}.
-     */
+    /** Opens a bidirectional stream: {@code exec}, {@code attach} or {@code portforward}. */
     ApiResponse open(ServedResource pods, String subresource, ApiRequest request) {
         requireCreate(request);
         return switch (subresource) {
@@ -128,7 +127,10 @@ public final class PodStreams {
         return onNode(pod, path, parameters, true);
     }
 
-    /** WebSockets begin with GET, which read-only roles allow (KEP-4006). */
+    /**
+     * Also requires the create verb, because WebSockets start with GET, which read-only roles allow
+     * (KEP-4006).
+     */
     private void requireCreate(ApiRequest request) {
         if (!request.info().verb().equals("create")) {
             permissions.require(request.user(), request.info().withVerb("create"));

@@ -19,9 +19,9 @@ import java.net.URI;
 import java.net.URISyntaxException;
 
 /**
- * {@code pods/proxy}, {@code services/proxy} and {@code nodes/proxy}: which server a request goes
- * to, as upstream's {@code ResourceLocation} of each kind decides. Loopback, link-local and
- * multicast addresses are refused, so that nobody reaches the API server's own machine this way.
+ * Resolves the targets of {@code pods/proxy}, {@code services/proxy} and {@code nodes/proxy}, like
+ * upstream's {@code ResourceLocation} for each kind. Rejects loopback, link-local and multicast
+ * addresses, so that clients cannot reach the API server's own host.
  */
 public final class ProxySubresource {
 
@@ -45,11 +45,11 @@ public final class ProxySubresource {
     }
 
     private static Proxy pod(ServedResource pods, RequestInfo info) {
-        var asked = SchemeNamePort.parse(info.name(), "pod");
-        ObjectNode pod = object(pods, info.namespace(), asked.name());
-        int port = asked.port().isEmpty() ? firstPort(pod) : asked.portNumber();
+        var requested = SchemeNamePort.parse(info.name(), "pod");
+        ObjectNode pod = object(pods, info.namespace(), requested.name());
+        int port = requested.port().isEmpty() ? firstPort(pod) : requested.portNumber();
         String address = Json.text(pod, "status", "podIP");
-        return proxy(asked.tls(), allowed(address), port, null, info);
+        return proxy(requested.tls(), requireAllowedIp(address), port, null, info);
     }
 
     private static int firstPort(ObjectNode pod) {
@@ -61,19 +61,25 @@ public final class ProxySubresource {
     }
 
     private Proxy service(ServedResource services, RequestInfo info) {
-        var asked = SchemeNamePort.parse(info.name(), "service");
-        ObjectNode service = object(services, info.namespace(), asked.name());
-        var endpoint = endpoints.choose(service, asked, info.name());
-        return proxy(asked.tls(), allowed(endpoint.address()), endpoint.port(), null, info);
+        var requested = SchemeNamePort.parse(info.name(), "service");
+        ObjectNode service = object(services, info.namespace(), requested.name());
+        var endpoint = endpoints.choose(service, requested, info.name());
+        return proxy(
+                requested.tls(), requireAllowedIp(endpoint.address()), endpoint.port(), null, info);
     }
 
     private Proxy node(RequestInfo info) {
-        var asked = SchemeNamePort.parse(info.name(), "node");
-        NodeAddress node = NodeAddress.of(resources, asked.name());
-        if (asked.port().isEmpty() || asked.portNumber() == node.port()) {
+        var requested = SchemeNamePort.parse(info.name(), "node");
+        NodeAddress node = NodeAddress.of(resources, requested.name());
+        if (requested.port().isEmpty() || requested.portNumber() == node.port()) {
             return proxy(true, node.host(), node.port(), node.name(), info);
         }
-        return proxy(asked.tls(), allowed(node.machine()), asked.portNumber(), null, info);
+        return proxy(
+                requested.tls(),
+                requireAllowedIp(node.nodeHost()),
+                requested.portNumber(),
+                null,
+                info);
     }
 
     private static ObjectNode object(ServedResource resource, String namespace, String name) {
@@ -84,8 +90,8 @@ public final class ProxySubresource {
         return stored.object();
     }
 
-    /** An address in numbers that may be reached for a client. */
-    static String allowed(String address) {
+    /** Returns the IP address if it may be proxied to. */
+    static String requireAllowedIp(String address) {
         try {
             var ip = IpLiterals.parse(address);
             if (!ip.isLoopbackAddress()
@@ -102,7 +108,7 @@ public final class ProxySubresource {
     }
 
     /**
-     * @param port 0 for the scheme's own
+     * @param port 0 for the scheme's default
      */
     private static Proxy proxy(
             boolean tls, String host, int port, @Nullable String nodeName, RequestInfo info) {
@@ -117,17 +123,15 @@ public final class ProxySubresource {
                 used,
                 nodeName,
                 encoded(info.path().substring(0, end)),
-                encoded(pathBehind(info)));
+                encoded(backendPath(info)));
     }
 
-    /**
-     * The path that the server behind the proxy is asked for; empty where the client names none.
-     */
-    static String pathBehind(RequestInfo info) {
+    /** Returns the path to request from the backend; empty if the client gave none. */
+    static String backendPath(RequestInfo info) {
         return info.path().substring(endOfPrefix(info));
     }
 
-    /** Behind {@code proxy} in the path, where the slash of the server's own path may follow. */
+    /** Returns the index after {@code proxy} in the path, where the backend's path starts. */
     private static int endOfPrefix(RequestInfo info) {
         int segments = info.namespace().isEmpty() ? 5 : 7;
         String path = info.path();

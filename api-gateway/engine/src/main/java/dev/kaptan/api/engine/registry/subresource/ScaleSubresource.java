@@ -33,7 +33,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** {@code autoscaling/v1} Scale: the replicas of whatever has some. */
+/** Serves the {@code autoscaling/v1} Scale subresource of all scalable kinds. */
 public final class ScaleSubresource {
 
     private final Kind scaleKind;
@@ -42,7 +42,10 @@ public final class ScaleSubresource {
     private final ResponseEncoder encoder;
 
     public ScaleSubresource(
-            ServedResources resources, WritePipeline pipeline, ResponseEncoder encoder, Clock clock) {
+            ServedResources resources,
+            WritePipeline pipeline,
+            ResponseEncoder encoder,
+            Clock clock) {
         this.scaleKind =
                 Objects.requireNonNull(resources.kinds().byKind("autoscaling", "v1", "Scale"));
         this.pipeline = pipeline;
@@ -59,7 +62,7 @@ public final class ScaleSubresource {
                     case "get" -> read(target);
                     case "update" -> replace(target, view, request);
                     case "patch" ->
-                            ServerSideApplyHandler.asked(request)
+                            ServerSideApplyHandler.isApplyRequest(request)
                                     ? apply(resource, view, request)
                                     : patch(target, view, request);
                     default -> throw ApiException.methodNotAllowed();
@@ -76,8 +79,8 @@ public final class ScaleSubresource {
     }
 
     private WriteResult replace(WriteTarget target, ScaleView view, ApiRequest request) {
-        DecodedObject wanted = RequestBodies.object(scaleKind, request);
-        return change(target, view, old -> wanted);
+        DecodedObject desired = RequestBodies.object(scaleKind, request);
+        return change(target, view, old -> desired);
     }
 
     private WriteResult patch(WriteTarget target, ScaleView view, ApiRequest request) {
@@ -93,7 +96,10 @@ public final class ScaleSubresource {
                                 validation));
     }
 
-    /** The client owns the replicas of the object, so conflicts are found among its managers. */
+    /**
+     * Applies to the parent object's replicas field, so conflicts are checked against that object's
+     * field managers.
+     */
     private WriteResult apply(ServedResource resource, ScaleView view, ApiRequest request) {
         var form =
                 new ServerSideApplyHandler.ApplyConversion(
@@ -102,7 +108,7 @@ public final class ScaleSubresource {
     }
 
     private ObjectNode configuration(Kind kind, ScaleView view, ObjectNode scale) {
-        // Decoding drops zero replicas, which a configuration may well own.
+        // Decoding drops a zero replica count, which an apply configuration may still own.
         boolean counts = Json.at(scale, "spec", "replicas").isNumber();
         ObjectNode checked = ObjectDecoder.check(scaleKind, scale, FieldValidation.IGNORE).object();
         ObjectNode config =
@@ -119,19 +125,20 @@ public final class ScaleSubresource {
     }
 
     /**
-     * @param wanted the Scale that the client wants of an object
+     * @param desired computes the desired Scale from the current object
      */
     private WriteResult change(
-            WriteTarget target, ScaleView view, Function<ObjectNode, DecodedObject> wanted) {
+            WriteTarget target, ScaleView view, Function<ObjectNode, DecodedObject> desired) {
         var warnings = new LinkedHashSet<String>();
         UnaryOperator<ObjectNode> change =
                 old -> {
-                    DecodedObject scale = wanted.apply(old);
+                    DecodedObject scale = desired.apply(old);
                     warnings.addAll(scale.warnings());
                     return scaled(target, view, old, scale.object());
                 };
         WriteResult result =
-                pipeline.write(target, WriteScope.MAIN, view, UpdateFunction.ofExisting(target, change));
+                pipeline.write(
+                        target, WriteScope.MAIN, view, UpdateFunction.ofExisting(target, change));
         warnings.addAll(result.warnings());
         return new WriteResult(result.stored(), false, List.copyOf(warnings));
     }

@@ -46,12 +46,14 @@ record ScaleView(ScalePaths paths) implements AdmissionView {
         return Json.number(FieldPaths.at(object, path).asLong(0));
     }
 
-    /** Gives an object the replicas of a Scale. */
+    /** Copies a Scale's replica count to the object. */
     void copyReplicas(ObjectNode scale, ObjectNode object) {
         FieldPaths.put(object, paths.specReplicas(), replicas(scale));
     }
 
-    /** Gives an object the uid and resourceVersion that a client's Scale relies on, if any. */
+    /**
+     * Copies the UID and resourceVersion preconditions of a client's Scale to the object, if set.
+     */
     static void copyPreconditions(ObjectNode scale, ObjectNode object) {
         for (String field : List.of("uid", "resourceVersion")) {
             String value = Json.text(scale, "metadata", field);
@@ -79,11 +81,11 @@ record ScaleView(ScalePaths paths) implements AdmissionView {
     }
 
     private AdmissionRequest shown(AdmissionRequest write) {
-        return write.showing(
+        return write.withObjects(
                 shown(write.requireObject()), shown(Objects.requireNonNull(write.old())));
     }
 
-    /** Upstream leaves out zero replicas, and policies test for that with {@code has()}. */
+    /** Upstream omits a zero replica count, and policies test for that with {@code has()}. */
     private ObjectNode shown(ObjectNode object) {
         ObjectNode scale = of(object);
         if (replicas(scale) == 0) {
@@ -100,7 +102,8 @@ record ScaleView(ScalePaths paths) implements AdmissionView {
                             "Invalid value: %d: must be greater than or equal to 0"
                                     .formatted(replicas(scale)),
                             "spec.replicas");
-            throw ApiException.invalid("autoscaling", "Scale", MetadataFields.name(scale), List.of(cause));
+            throw ApiException.invalid(
+                    "autoscaling", "Scale", MetadataFields.name(scale), List.of(cause));
         }
     }
 }

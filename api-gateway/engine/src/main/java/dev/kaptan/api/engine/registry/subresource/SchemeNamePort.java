@@ -5,18 +5,18 @@ import dev.kaptan.api.model.status.ApiException;
 import java.util.List;
 
 /**
- * What the name in a path to a proxy means: {@code name}, {@code name:port} or {@code
- * scheme:name:port}, as upstream's {@code SplitSchemeNamePort} reads it.
+ * The target in a proxy path: {@code name}, {@code name:port} or {@code scheme:name:port}, as
+ * parsed by upstream's {@code SplitSchemeNamePort}.
  *
  * @param scheme {@code http}, {@code https} or empty
- * @param port a number or a name; empty where none was given
+ * @param port a number or a name; empty if none was given
  */
 record SchemeNamePort(String scheme, String name, String port) {
 
     private static final List<String> SCHEMES = List.of("", "http", "https");
 
     /**
-     * @param kind what the error calls it
+     * @param kind the kind to name in error messages
      */
     static SchemeNamePort parse(String id, String kind) {
         var parts = id.split(":", -1);
@@ -37,7 +37,7 @@ record SchemeNamePort(String scheme, String name, String port) {
         return scheme.equals("https");
     }
 
-    /** The port that was given as a number, or -1. */
+    /** Returns the port if it is numeric, otherwise -1. */
     int portNumber() {
         if (!port.matches("\\d{1,5}")) {
             return -1;

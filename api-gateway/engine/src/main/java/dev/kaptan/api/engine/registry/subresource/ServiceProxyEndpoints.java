@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Finds a Pod behind a Service. Anybody may write Endpoints: only addresses of Pods are taken. */
+/**
+ * Picks a Pod behind a Service for proxying. Only Pod IPs are accepted, because users can write
+ * arbitrary Endpoints.
+ */
 final class ServiceProxyEndpoints {
 
     private final ServedResources resources;
@@ -24,20 +27,20 @@ final class ServiceProxyEndpoints {
     record Endpoint(String address, int port) {}
 
     /**
-     * @param id as the client wrote it
-     * @throws ApiException ServiceUnavailable where there is no such port, or nothing behind it
+     * @param id the target as the client wrote it
+     * @throws ApiException ServiceUnavailable if the port does not exist or has no endpoints
      */
-    Endpoint choose(ObjectNode service, SchemeNamePort asked, String id) {
-        String name = portName(service, asked);
+    Endpoint choose(ObjectNode service, SchemeNamePort requested, String id) {
+        String name = portName(service, requested);
         List<Endpoint> found = new ArrayList<>();
         ServedResource endpoints = resources.require("", "v1", "endpoints");
         String namespace = Json.text(service, "metadata", "namespace");
-        StoredObject stored = endpoints.read(endpoints.key(namespace, asked.name()));
+        StoredObject stored = endpoints.read(endpoints.key(namespace, requested.name()));
         List<ObjectNode> subsets =
                 stored == null ? List.of() : Json.objectsAt(stored.object(), "subsets");
         if (subsets.isEmpty()) {
             throw ApiException.serviceUnavailable(
-                    "no endpoints available for service \"%s\"".formatted(asked.name()));
+                    "no endpoints available for service \"%s\"".formatted(requested.name()));
         }
         for (ObjectNode subset : subsets) {
             for (ObjectNode port : Json.objectsAt(subset, "ports")) {
@@ -53,10 +56,10 @@ final class ServiceProxyEndpoints {
         return found.get(ThreadLocalRandom.current().nextInt(found.size()));
     }
 
-    private static String portName(ObjectNode service, SchemeNamePort asked) {
-        int number = asked.portNumber();
+    private static String portName(ObjectNode service, SchemeNamePort requested) {
+        int number = requested.portNumber();
         if (number < 0) {
-            return asked.port();
+            return requested.port();
         }
         return Json.objectsAt(service, "spec", "ports").stream()
                 .filter(port -> port.path("port").asInt(0) == number)
@@ -65,7 +68,7 @@ final class ServiceProxyEndpoints {
                 .orElseThrow(() ->
                         ApiException.serviceUnavailable(
                                 "no service port %d found for service \"%s\""
-                                        .formatted(number, asked.name())));
+                                        .formatted(number, requested.name())));
     }
 
     private void addPods(ObjectNode subset, int port, String namespace, List<Endpoint> found) {

@@ -14,16 +14,16 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Shows admission a Binding, an Eviction or a TokenRequest as a {@code CREATE}, as upstream's
- * create handler does. The request has no effect before admission accepts it.
+ * Runs admission for a Binding, Eviction or TokenRequest as a {@code CREATE}, like upstream's
+ * create handler. The request has no effect until admission accepts it.
  */
 record SubresourceCreateAdmission(AdmissionChain admission) {
 
     /**
-     * @param body mutating admission changes its object
+     * @param body the decoded object, which mutating admission modifies
      * @param preparation checks and completes the object between mutation and validation
-     * @return the warnings of decoding and admission
-     * @throws ApiException where the preparation or admission refuses
+     * @return the warnings from decoding and admission
+     * @throws ApiException if the preparation or admission rejects the request
      */
     List<String> admit(WriteTarget target, DecodedObject body, Consumer<ObjectNode> preparation) {
         ObjectNode object = body.object();

@@ -6,7 +6,9 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
 
-/** All subresources but status, which is the object itself. */
+/**
+ * Dispatches requests for all subresources except status, which is handled as the object itself.
+ */
 public record SubresourceDispatcher(
         ScaleSubresource scale,
         BindingSubresource binding,
@@ -17,7 +19,7 @@ public record SubresourceDispatcher(
         PodStreams streams,
         ProxySubresource proxy) {
 
-    /** Serves a subresource that the kind has, with a verb that it has. */
+    /** Serves a request whose subresource and verb the kind is known to support. */
     public ApiResponse serve(ServedResource resource, Subresource subresource, ApiRequest request) {
         if (subresource.scale() != null) {
             return scale.serve(resource, subresource.scale(), request);
@@ -42,7 +44,7 @@ public record SubresourceDispatcher(
         };
     }
 
-    /** POST to {@code bindings}, the old form of {@code pods/binding}. */
+    /** Serves a POST to {@code bindings}, the legacy form of {@code pods/binding}. */
     public ApiResponse serveBinding(ApiRequest request) {
         return binding.serve(request);
     }

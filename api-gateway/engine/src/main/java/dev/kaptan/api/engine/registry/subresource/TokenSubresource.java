@@ -35,9 +35,9 @@ import java.util.random.RandomGenerator;
 /** {@code serviceaccounts/token}: issues tokens (TokenRequest). */
 public final class TokenSubresource {
 
-    private static final long USUAL_SECONDS = 3600;
-    private static final long SHORTEST_SECONDS = 600;
-    private static final long LONGEST_SECONDS = 1L << 32;
+    private static final long DEFAULT_SECONDS = 3600;
+    private static final long MIN_SECONDS = 600;
+    private static final long MAX_SECONDS = 1L << 32;
 
     private final ServedResources resources;
     private final Kind requestKind;
@@ -69,37 +69,40 @@ public final class TokenSubresource {
         DecodedObject decoded = RequestBodies.object(requestKind, request);
         ObjectNode body = decoded.object();
         WriteTarget target = WriteTarget.of(serviceAccounts, request);
-        complete(body);
-        List<String> warnings = admission.admit(target, decoded, this::complete);
+        applyDefaults(body);
+        List<String> warnings = admission.admit(target, decoded, this::applyDefaults);
         Instant now = clock.instant();
         TokenClaims claims = claims(account, body, now);
-        ObjectNode answer = body.deepCopy();
-        fill(answer, account, claims);
-        return ResponseEncoder.tree(201, answer, format, warnings);
+        ObjectNode response = body.deepCopy();
+        fill(response, account, claims);
+        return ResponseEncoder.tree(201, response, format, warnings);
     }
 
-    /** Policies that bound the life or the audiences of tokens see the defaults, too. */
-    private void complete(ObjectNode body) {
+    /**
+     * Applies the defaults before validation, so that policies that limit token lifetime or
+     * audiences see them.
+     */
+    private void applyDefaults(ObjectNode body) {
         ObjectNode spec = Json.ensureObject(body, "spec");
         if (!spec.has("expirationSeconds")) {
-            spec.set("expirationSeconds", Json.number(USUAL_SECONDS));
+            spec.set("expirationSeconds", Json.number(DEFAULT_SECONDS));
         }
         if (spec.path("audiences").isEmpty()) {
             spec.putArray("audiences").add(tokens.issuer());
         }
     }
 
-    private void fill(ObjectNode answer, ObjectNode account, TokenClaims claims) {
-        ObjectNode metadata = answer.putObject("metadata");
+    private void fill(ObjectNode response, ObjectNode account, TokenClaims claims) {
+        ObjectNode metadata = response.putObject("metadata");
         metadata.put("name", MetadataFields.name(account)).put("namespace", claims.namespace());
         metadata.put("creationTimestamp", MetadataFields.format(claims.issuedAt()));
-        ObjectNode spec = Json.ensureObject(answer, "spec");
+        ObjectNode spec = Json.ensureObject(response, "spec");
         var audiences = spec.putArray("audiences");
         claims.audiences().forEach(audiences::add);
         spec.put(
                 "expirationSeconds",
                 claims.expiresAt().getEpochSecond() - claims.issuedAt().getEpochSecond());
-        answer.putObject("status")
+        response.putObject("status")
                 .put("token", tokens.sign(claims))
                 .put("expirationTimestamp", MetadataFields.format(claims.expiresAt()));
     }
@@ -124,10 +127,10 @@ public final class TokenSubresource {
 
     private static long seconds(ObjectNode body) {
         long seconds = Json.at(body, "spec", "expirationSeconds").asLong(0);
-        if (seconds < SHORTEST_SECONDS) {
+        if (seconds < MIN_SECONDS) {
             throw invalid(seconds, "may not specify a duration less than 10 minutes");
         }
-        if (seconds > LONGEST_SECONDS) {
+        if (seconds > MAX_SECONDS) {
             throw invalid(seconds, "may not specify a duration larger than 2^32 seconds");
         }
         return seconds;
@@ -142,9 +145,11 @@ public final class TokenSubresource {
         return ApiException.invalid("authentication.k8s.io", "TokenRequest", "", List.of(cause));
     }
 
-    /** What the token dies with. */
+    /** The objects that a token is bound to; deleting them invalidates it. */
     private record BoundObjects(
-            @Nullable BoundObjectRef pod, @Nullable BoundObjectRef secret, @Nullable BoundObjectRef node) {}
+            @Nullable BoundObjectRef pod,
+            @Nullable BoundObjectRef secret,
+            @Nullable BoundObjectRef node) {}
 
     private BoundObjects bound(ObjectNode account, JsonNode ref) {
         String namespace = MetadataFields.namespace(account);
@@ -153,7 +158,8 @@ public final class TokenSubresource {
             case "" -> new BoundObjects(null, null, null);
             case "Pod" -> boundToPod(account, object("pods", namespace, name, ref));
             case "Secret" ->
-                    new BoundObjects(null, reference(object("secrets", namespace, name, ref)), null);
+                    new BoundObjects(
+                            null, reference(object("secrets", namespace, name, ref)), null);
             case "Node" -> new BoundObjects(null, null, reference(object("nodes", "", name, ref)));
             default ->
                     throw ApiException.badRequest(
@@ -170,7 +176,8 @@ public final class TokenSubresource {
         String nodeName = Json.text(pod, "spec", "nodeName");
         ServedResource nodes = resources.require("", "v1", "nodes");
         StoredObject node = nodeName.isEmpty() ? null : nodes.read(nodes.key("", nodeName));
-        return new BoundObjects(reference(pod), null, node == null ? null : reference(node.object()));
+        return new BoundObjects(
+                reference(pod), null, node == null ? null : reference(node.object()));
     }
 
     private ObjectNode object(String plural, String namespace, String name, JsonNode ref) {

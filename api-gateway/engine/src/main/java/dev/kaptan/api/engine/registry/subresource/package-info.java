@@ -1,6 +1,6 @@
 /**
- * What hangs below objects: scale, binding, finalize, tokens, streams; it never serves the objects
- * themselves.
+ * Serves subresources: scale, binding, finalize, tokens and streams. The main resources are served
+ * elsewhere.
  */
 @NullMarked
 package dev.kaptan.api.engine.registry.subresource;

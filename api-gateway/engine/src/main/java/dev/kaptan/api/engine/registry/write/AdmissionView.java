@@ -4,15 +4,15 @@ import dev.kaptan.api.engine.admission.AdmissionChain;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
 
 /**
- * What admission sees of a write. Most writes show the object. A subresource with a kind of its own
- * shows that kind instead.
+ * Determines which object admission sees for a write. Usually it is the object itself, but a
+ * subresource with its own kind presents that kind instead.
  */
 public interface AdmissionView {
 
-    /** Shows the object itself. */
+    /** Presents the object itself. */
     AdmissionView OBJECT = new AdmissionView() {};
 
-    /** Shows nothing: admission has already accepted the Binding or Eviction behind the write. */
+    /** Skips admission, which has already accepted the Binding or Eviction behind the write. */
     AdmissionView NOTHING =
             new AdmissionView() {
                 @Override
@@ -22,12 +22,12 @@ public interface AdmissionView {
                 public void validate(AdmissionChain admission, AdmissionRequest write) {}
             };
 
-    /** Asks mutating admission, and leaves its changes in the object of {@code write}. */
+    /** Runs mutating admission and leaves its changes in the object of {@code write}. */
     default void mutate(AdmissionChain admission, AdmissionRequest write) {
         admission.mutate(write);
     }
 
-    /** Asks validating admission. */
+    /** Runs validating admission. */
     default void validate(AdmissionChain admission, AdmissionRequest write) {
         admission.validate(write);
     }

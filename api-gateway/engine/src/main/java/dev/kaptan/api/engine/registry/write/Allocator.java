@@ -2,17 +2,17 @@ package dev.kaptan.api.engine.registry.write;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest;
 
-/** Gives objects what they hold exclusively in the whole cluster: addresses and ports. */
+/** Allocates cluster-wide exclusive values to objects, namely IPs and ports. */
 @FunctionalInterface
 public interface Allocator {
 
     /**
-     * Takes what the object shall hold, writes it into the object, and {@linkplain
-     * AdmissionRequest#reserve reserves} it. Where the object goes, what it held goes with it.
+     * Allocates the object's values, writes them into the object and {@linkplain
+     * AdmissionRequest#reserve reserves} them. Deleting the object releases them.
      *
-     * @param request whose object is prepared but not yet validated
-     * @throws dev.kaptan.api.model.status.ApiException Invalid where something is taken or out of
-     *     range
+     * @param request a request whose object is prepared but not yet validated
+     * @throws dev.kaptan.api.model.status.ApiException Invalid if a value is already allocated or
+     *     out of range
      */
     void allocate(AdmissionRequest request);
 }

@@ -8,7 +8,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 
 import java.util.ArrayList;
 
-/** POST to a collection. */
+/** Serves create requests (POST to a collection). */
 public final class CreateHandler {
 
     private final WritePipeline pipeline;

@@ -13,7 +13,10 @@ import dev.kaptan.api.model.status.ApiException;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** DELETE of a collection: every object that a list with the same parameters shows. */
+/**
+ * Serves deletecollection requests: deletes every object that a list with the same parameters
+ * returns.
+ */
 public final class DeleteCollectionHandler {
 
     private final ObjectDeletion deletion;
@@ -37,7 +40,7 @@ public final class DeleteCollectionHandler {
         return encoder.list(resource.kind(), resource.served(page.objects()), metadata, format);
     }
 
-    /** One that is gone meanwhile is as good as deleted. */
+    /** Ignores objects that have been deleted in the meantime. */
     private void delete(WriteTarget target, CachedObject object, DeletionOptions options) {
         String[] place = object.key().split("/");
         String name = place[place.length - 1];

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** DELETE of one object. */
+/** Serves delete requests for a single object. */
 public final class DeleteHandler {
 
     private final ObjectDeletion deletion;
@@ -43,11 +43,15 @@ public final class DeleteHandler {
     private ApiResponse gone(
             ServedResource resource, ObjectNode last, OutputFormat format, List<String> warnings) {
         var kind = resource.kind();
-        if (kind.showsDeleted()) {
+        if (kind.returnsDeletedObject()) {
             return encoder.object(200, kind, last, format, warnings);
         }
         Status status =
-                Status.success(kind.group(), kind.plural(), MetadataFields.name(last), MetadataFields.uid(last));
+                Status.success(
+                        kind.group(),
+                        kind.plural(),
+                        MetadataFields.name(last),
+                        MetadataFields.uid(last));
         return ResponseEncoder.tree(status.code(), status.toJson(), format, warnings);
     }
 }

@@ -23,12 +23,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * {@code DeleteOptions}, from the body or, where there is none, from the query.
+ * The {@code DeleteOptions} of a request, from its body or else from its query.
  *
- * @param gracePeriodSeconds null where the client says nothing
- * @param propagation null where the client says nothing
- * @param uid the object must have; empty for any
- * @param resourceVersion the object must have; empty for any
+ * @param gracePeriodSeconds null if unset
+ * @param propagation null if unset
+ * @param uid the UID precondition; empty for none
+ * @param resourceVersion the resourceVersion precondition; empty for none
  */
 public record DeletionOptions(
         @Nullable Long gracePeriodSeconds,
@@ -40,11 +40,11 @@ public record DeletionOptions(
 
     private static final String DEFINITION = "io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions";
 
-    /** Options that say nothing. */
+    /** Options with all fields unset. */
     public static final DeletionOptions NONE = new DeletionOptions(null, null, null, "", "", false);
 
     /**
-     * @throws ApiException BadRequest or Invalid, in upstream's words
+     * @throws ApiException BadRequest or Invalid, with upstream's messages
      */
     public static DeletionOptions of(ApiRequest request) {
         byte[] body = request.body().read();
@@ -54,15 +54,15 @@ public record DeletionOptions(
         return options;
     }
 
-    /** Options that stand inside another body. */
+    /** Parses options that are embedded in another request body. */
     public static DeletionOptions of(JsonNode tree, boolean dryRun) {
         DeletionOptions options = of(tree, QueryParameters.NONE);
         options.validate();
-        return dryRun ? options.rehearsed() : options;
+        return dryRun ? options.asDryRun() : options;
     }
 
     /**
-     * @throws ApiException Conflict where the object is not the one that the client knows
+     * @throws ApiException Conflict if the UID or resourceVersion precondition fails
      */
     public void requirePreconditions(WriteTarget target, StoredObject object) {
         String found = MetadataFields.uid(object.object());
@@ -79,7 +79,10 @@ public record DeletionOptions(
         }
     }
 
-    /** The same after the server itself has changed the object that the client knows. */
+    /**
+     * Returns the options with the resourceVersion precondition advanced past the server's own
+     * update.
+     */
     public DeletionOptions after(StoredObject change) {
         return resourceVersion.isEmpty()
                 ? this
@@ -92,7 +95,7 @@ public record DeletionOptions(
                         dryRun);
     }
 
-    /** As upstream shows it to webhooks. */
+    /** Returns the JSON form that upstream sends to webhooks. */
     ObjectNode toJson() {
         ObjectNode json = WriteOptions.ofKind("DeleteOptions");
         if (gracePeriodSeconds != null) {
@@ -119,7 +122,7 @@ public record DeletionOptions(
         return json;
     }
 
-    private DeletionOptions rehearsed() {
+    private DeletionOptions asDryRun() {
         return new DeletionOptions(
                 gracePeriodSeconds, propagation, orphanDependents, uid, resourceVersion, true);
     }
@@ -204,7 +207,7 @@ public record DeletionOptions(
     }
 
     /**
-     * What is to happen to dependents: what the client says, else what the object's finalizers say,
+     * Returns the effective propagation policy: the client's, else that of the object's finalizers,
      * else the kind's default (upstream's {@code deletionFinalizersForGarbageCollection}).
      */
     PropagationPolicy propagation(List<String> finalizers, PropagationPolicy otherwise) {
@@ -217,6 +220,8 @@ public record DeletionOptions(
         if (finalizers.contains(ObjectDeletion.ORPHAN)) {
             return PropagationPolicy.ORPHAN;
         }
-        return finalizers.contains(ObjectDeletion.FOREGROUND) ? PropagationPolicy.FOREGROUND : otherwise;
+        return finalizers.contains(ObjectDeletion.FOREGROUND)
+                ? PropagationPolicy.FOREGROUND
+                : otherwise;
     }
 }

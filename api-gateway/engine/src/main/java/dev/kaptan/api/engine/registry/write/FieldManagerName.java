@@ -1,33 +1,33 @@
 package dev.kaptan.api.engine.registry.write;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import java.util.List;
 
-/** The field manager that a request writes as. */
+/** Determines the field manager name of a request. */
 final class FieldManagerName {
 
-    private static final int LONGEST_BYTES = 128;
+    private static final int MAX_BYTES = 128;
 
     private FieldManagerName() {}
 
     /**
-     * What the client calls itself, else the program that its User-Agent names.
+     * Returns the client's {@code fieldManager}, or else the program name in its User-Agent.
      *
-     * @throws ApiException Invalid where the name is too long
+     * @throws ApiException Invalid if the name is too long
      */
     static String of(ApiRequest request) {
         String given = request.query().first("fieldManager");
-        if (given.getBytes(UTF_8).length > LONGEST_BYTES) {
+        if (given.getBytes(UTF_8).length > MAX_BYTES) {
             throw invalid(
                     request,
                     "fieldManager",
                     "FieldValueTooLong",
-                    "Too long: may not be more than " + LONGEST_BYTES + " bytes");
+                    "Too long: may not be more than " + MAX_BYTES + " bytes");
         }
         return given.isEmpty() ? program(request.userAgent()) : given;
     }
@@ -37,10 +37,10 @@ final class FieldManagerName {
         String name = slash < 0 ? userAgent : userAgent.substring(0, slash);
         String printable = name.replaceAll("[^\\x20-\\x7e]", "");
         String shown = printable.isBlank() ? "unknown" : printable;
-        return shown.substring(0, Math.min(shown.length(), LONGEST_BYTES));
+        return shown.substring(0, Math.min(shown.length(), MAX_BYTES));
     }
 
-    /** What is wrong with the query of a write, as upstream validates its options. */
+    /** Returns the error for an invalid write option, in upstream's format. */
     static ApiException invalid(ApiRequest request, String field, String reason, String message) {
         String options =
                 switch (request.info().verb()) {

@@ -6,20 +6,20 @@ import dev.kaptan.api.model.kind.Kind;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** When a deleted object may go. */
+/** Decides when a terminating object may be removed from the store. */
 final class Finalization {
 
     private Finalization() {}
 
-    /** Whether nothing holds a deleted object any longer: no finalizer, no grace period. */
-    static boolean isOver(Kind kind, ObjectNode object) {
-        return MetadataFields.deleting(object)
+    /** Returns whether a terminating object has no finalizers and no grace period left. */
+    static boolean isComplete(Kind kind, ObjectNode object) {
+        return MetadataFields.isDeleting(object)
                 && Json.at(object, "metadata", "deletionGracePeriodSeconds").asLong(0) == 0
-                && !held(kind, object);
+                && !hasFinalizers(kind, object);
     }
 
-    /** Whether finalizers hold an object: its own, and of a Namespace those of its content. */
-    static boolean held(Kind kind, ObjectNode object) {
+    /** Returns whether an object has metadata finalizers or, for a Namespace, spec finalizers. */
+    static boolean hasFinalizers(Kind kind, ObjectNode object) {
         return !MetadataFields.finalizers(object).isEmpty()
                 || (kind.group().isEmpty()
                         && kind.plural().equals("namespaces")

@@ -12,7 +12,7 @@ final class ManagedFieldsRecorder {
     private ManagedFieldsRecorder() {}
 
     /** The field manager for one write. */
-    static FieldManager manager(WriteTarget target, WriteScope part, Clock clock) {
+    static FieldManager manager(WriteTarget target, WriteScope writeScope, Clock clock) {
         var resource = target.resource();
         var writer =
                 new WriteInfo(
@@ -20,23 +20,24 @@ final class ManagedFieldsRecorder {
                         target.subresource(),
                         resource.kind().apiVersion(),
                         MetadataFields.format(clock.instant()));
-        return new FieldManager(resource::convert, writer, ignored(target, part));
+        return new FieldManager(resource::convert, writer, ignored(target, writeScope));
     }
 
     /** Fields that this write cannot change are restored later, so it must not own them. */
-    private static String[] ignored(WriteTarget target, WriteScope part) {
+    private static String[] ignored(WriteTarget target, WriteScope writeScope) {
         boolean separate = target.resource().kind().subresource("status") != null;
-        return switch (part) {
+        return switch (writeScope) {
             case MAIN -> separate ? new String[] {"status"} : new String[0];
             case STATUS -> new String[] {"spec", "metadata.labels"};
             case SUBRESOURCE, AS_COMPUTED -> new String[0];
         };
     }
 
-    /** A subresource that computes one change itself leaves the owners as they are. */
-    static void update(PendingWrite draft, Clock clock) {
-        if (!draft.recorded() && draft.part() != WriteScope.AS_COMPUTED) {
-            manager(draft.target(), draft.part(), clock).update(draft.oldObject(), draft.object());
+    /** A subresource that computes its own change leaves the field owners unchanged. */
+    static void update(PendingWrite pendingWrite, Clock clock) {
+        if (!pendingWrite.recorded() && pendingWrite.writeScope() != WriteScope.AS_COMPUTED) {
+            manager(pendingWrite.target(), pendingWrite.writeScope(), clock)
+                    .update(pendingWrite.oldObject(), pendingWrite.object());
         }
     }
 }

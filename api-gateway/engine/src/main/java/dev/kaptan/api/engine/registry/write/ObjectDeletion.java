@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Deletes objects at once, or marks them where a grace period or finalizers hold them; upstream's
- * {@code rest.BeforeDelete} and {@code Store.Delete}.
+ * Deletes objects immediately, or marks them for deletion if they have a grace period or
+ * finalizers, like upstream's {@code rest.BeforeDelete} and {@code Store.Delete}.
  */
 public final class ObjectDeletion {
 
@@ -31,21 +31,22 @@ public final class ObjectDeletion {
     private static final int ATTEMPTS = 50;
 
     /**
-     * A hundred years, in seconds. Clients may ask for any number of them, but none in Go reads a
-     * year beyond 9999; upstream's time stamp overflows into some other year.
+     * A hundred years, in seconds. Clients may request any grace period, but Go clients cannot
+     * parse a year after 9999. Upstream's timestamp overflows into some other year instead.
      */
-    private static final long LONGEST_GRACE = 3_155_760_000L;
+    private static final long MAX_GRACE_SECONDS = 3_155_760_000L;
 
-    /** What became of the object. */
+    /** The result of a delete request. */
     public sealed interface DeletionResult {
-        /** Texts for Warning headers. */
+        /** Returns the messages for Warning headers. */
         List<String> warnings();
 
-        /** It is gone; {@code last} is what it was. */
+        /** The object was removed; {@code last} is its final state. */
         record Removed(ObjectNode last, List<String> warnings) implements DeletionResult {}
 
-        /** Marks the object; it is deleted when its last finalizer is removed. */
-        record MarkedForDeletion(ObjectNode object, List<String> warnings) implements DeletionResult {}
+        /** The object was marked for deletion and is removed with its last finalizer. */
+        record MarkedForDeletion(ObjectNode object, List<String> warnings)
+                implements DeletionResult {}
     }
 
     private final AdmissionChain admission;
@@ -61,15 +62,13 @@ public final class ObjectDeletion {
     /**
      * Deletes an object.
      *
-     * @throws ApiException NotFound, Conflict where a precondition fails, and what admission throws
+     * @throws ApiException NotFound, Conflict if a precondition fails, or an admission error
      */
     public DeletionResult delete(WriteTarget target, DeletionOptions options) {
         return delete(target, options, AdmissionView.OBJECT);
     }
 
-    /**
-     * As {@link #delete(WriteTarget, DeletionOptions)}, where admission sees another kind.
-     */
+    /** Like {@link #delete(WriteTarget, DeletionOptions)}, with admission seeing another kind. */
     public DeletionResult delete(WriteTarget target, DeletionOptions options, AdmissionView view) {
         StoredObject old = target.resource().read(target.key());
         for (int attempt = 0; attempt < ATTEMPTS && old != null; attempt++) {
@@ -81,32 +80,34 @@ public final class ObjectDeletion {
                 view.validate(admission, request);
                 switch (attempt(target, plan, old, request)) {
                     case ConditionalWriteResult.Done(StoredObject done) -> {
-                        effects.keep();
+                        effects.commit();
                         return plan.gone()
                                 ? new DeletionResult.Removed(done.object(), effects.warnings())
-                                : new DeletionResult.MarkedForDeletion(done.object(), effects.warnings());
+                                : new DeletionResult.MarkedForDeletion(
+                                        done.object(), effects.warnings());
                     }
-                    case ConditionalWriteResult.Conflict(@Nullable StoredObject current) -> old = current;
+                    case ConditionalWriteResult.Conflict(@Nullable StoredObject current) ->
+                            old = current;
                 }
             }
         }
         throw old == null ? target.notFound() : target.modified();
     }
 
-    /** What the object becomes, and whether it goes. */
+    /** The object's next state, and whether it is removed. */
     private record DeletionPlan(ObjectNode object, boolean gone) {}
 
     private DeletionPlan plan(Kind kind, DeletionOptions options, ObjectNode old) {
         ObjectNode object = old.deepCopy();
         adjustFinalizers(kind, options, object);
         Long grace = kind.strategy().gracePeriodSeconds(object, options.gracePeriodSeconds());
-        if (MetadataFields.deleting(object)) {
+        if (MetadataFields.isDeleting(object)) {
             shortenGrace(object, options.gracePeriodSeconds());
         } else {
-            mark(object, grace == null ? 0 : Math.min(grace, LONGEST_GRACE));
+            mark(object, grace == null ? 0 : Math.min(grace, MAX_GRACE_SECONDS));
             kind.strategy().prepareForDeletion(object, old, clock.instant());
         }
-        return new DeletionPlan(object, Finalization.isOver(kind, object));
+        return new DeletionPlan(object, Finalization.isComplete(kind, object));
     }
 
     private static void adjustFinalizers(Kind kind, DeletionOptions options, ObjectNode object) {
@@ -127,7 +128,9 @@ public final class ObjectDeletion {
 
     private void mark(ObjectNode object, long graceSeconds) {
         ObjectNode metadata = MetadataFields.of(object);
-        metadata.put("deletionTimestamp", MetadataFields.format(clock.instant().plusSeconds(graceSeconds)));
+        metadata.put(
+                "deletionTimestamp",
+                MetadataFields.format(clock.instant().plusSeconds(graceSeconds)));
         metadata.put("deletionGracePeriodSeconds", graceSeconds);
         long generation = metadata.path("generation").asLong(0);
         if (generation > 0) {
@@ -135,7 +138,7 @@ public final class ObjectDeletion {
         }
     }
 
-    /** A second deletion may only shorten the time that is left. */
+    /** A repeated delete may only shorten the remaining grace period. */
     private static void shortenGrace(ObjectNode object, @Nullable Long requested) {
         ObjectNode metadata = MetadataFields.of(object);
         long period = metadata.path("deletionGracePeriodSeconds").asLong(0);
@@ -149,7 +152,8 @@ public final class ObjectDeletion {
         metadata.put("deletionGracePeriodSeconds", seconds);
     }
 
-    private ConditionalWriteResult attempt(WriteTarget target, DeletionPlan plan, StoredObject old, AdmissionRequest request) {
+    private ConditionalWriteResult attempt(
+            WriteTarget target, DeletionPlan plan, StoredObject old, AdmissionRequest request) {
         if (plan.object().equals(old.object()) && !plan.gone()) {
             return new ConditionalWriteResult.Done(old);
         }

@@ -20,14 +20,14 @@ final class OwnerReferenceDeduplicator {
                 + " references in 1.20+, and may reject such requests as early as 1.24; please fix"
                 + " your requests; duplicate UID(s) observed: ";
 
-    /** A warning is a header, and headers are short. */
-    private static final int MOST_NAMED = 10;
+    /** Keeps the Warning header short. */
+    private static final int MAX_LISTED_UIDS = 10;
 
     private OwnerReferenceDeduplicator() {}
 
-    static void drop(PendingWrite draft) {
-        if (!draft.target().subresource().isEmpty()
-                || !(Json.at(draft.object(), "metadata", "ownerReferences")
+    static void drop(PendingWrite pendingWrite) {
+        if (!pendingWrite.target().subresource().isEmpty()
+                || !(Json.at(pendingWrite.object(), "metadata", "ownerReferences")
                         instanceof ArrayNode owners)
                 || owners.size() < 2) {
             return;
@@ -45,8 +45,8 @@ final class OwnerReferenceDeduplicator {
         }
         if (!repeated.isEmpty()) {
             String uids =
-                    String.join(", ", repeated.stream().distinct().limit(MOST_NAMED).toList());
-            draft.effects().warn(List.of(WARNING + uids));
+                    String.join(", ", repeated.stream().distinct().limit(MAX_LISTED_UIDS).toList());
+            pendingWrite.effects().warn(List.of(WARNING + uids));
         }
     }
 }

@@ -15,16 +15,16 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The body of a PATCH. */
+/** The parsed body of a PATCH request. */
 public sealed interface Patch {
 
-    /** RFC 6902. */
+    /** A JSON Patch (RFC 6902). */
     record JsonPatchBody(JsonNode patch) implements Patch {}
 
-    /** RFC 7396. */
+    /** A JSON Merge Patch (RFC 7396). */
     record MergePatchBody(ObjectNode patch) implements Patch {}
 
-    /** Merges lists by key. */
+    /** A strategic merge patch, which merges lists by key. */
     record StrategicMergePatchBody(ObjectNode patch) implements Patch {}
 
     String STRATEGIC = "application/strategic-merge-patch+json";
@@ -37,10 +37,10 @@ public sealed interface Patch {
                     ServerSideApplyHandler.MEDIA_TYPE);
 
     /**
-     * Reads the body as its media type says. Custom kinds take no strategic merge patch: nothing
-     * says how their lists merge.
+     * Parses the body according to its media type. Custom resources do not support strategic merge
+     * patch, because their lists have no merge strategy.
      *
-     * @throws ApiException UnsupportedMediaType for others; BadRequest for what is no JSON
+     * @throws ApiException UnsupportedMediaType for other types; BadRequest for invalid JSON
      */
     static Patch of(Kind kind, ApiRequest request) {
         String type = RequestBodies.mediaType(request.contentType());
@@ -80,9 +80,9 @@ public sealed interface Patch {
     }
 
     /**
-     * The patched object; neither input is changed.
+     * Returns the patched object without modifying either input.
      *
-     * @throws ApiException BadRequest or Invalid where the patch cannot be applied
+     * @throws ApiException BadRequest or Invalid if the patch cannot be applied
      */
     default ObjectNode apply(ObjectNode object, Schema schema) {
         JsonNode result =
@@ -95,6 +95,6 @@ public sealed interface Patch {
         if (result instanceof ObjectNode patched) {
             return patched;
         }
-        throw ApiException.unprocessable("the patch leaves no object");
+        throw ApiException.unprocessable("the patch result is not an object");
     }
 }

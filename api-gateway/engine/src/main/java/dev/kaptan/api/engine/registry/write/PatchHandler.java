@@ -17,7 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** PATCH of an object or of its status. */
+/** Serves patch requests for an object or its status. */
 public final class PatchHandler {
 
     private final ServerSideApplyHandler applying;
@@ -30,9 +30,9 @@ public final class PatchHandler {
         this.encoder = encoder;
     }
 
-    public ApiResponse serve(ServedResource resource, ApiRequest request, WriteScope part) {
-        if (ServerSideApplyHandler.asked(request)) {
-            return applying.serve(resource, request, part);
+    public ApiResponse serve(ServedResource resource, ApiRequest request, WriteScope writeScope) {
+        if (ServerSideApplyHandler.isApplyRequest(request)) {
+            return applying.serve(resource, request, writeScope);
         }
         OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
         if (!request.query().first("force").isEmpty()) {
@@ -49,7 +49,7 @@ public final class PatchHandler {
         WriteResult result =
                 pipeline.write(
                         target,
-                        part,
+                        writeScope,
                         UpdateFunction.ofExisting(
                                 target,
                                 old -> {

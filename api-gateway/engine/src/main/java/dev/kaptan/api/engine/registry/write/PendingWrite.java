@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An object on its way through the pipeline.
+ * An object passing through the write pipeline.
  *
- * @param object as it shall become; the steps change it
+ * @param object the new state, which the steps modify
  * @param old null for creations
  * @param recorded whether {@code managedFields} are up to date
  */
 record PendingWrite(
         WriteTarget target,
-        WriteScope part,
+        WriteScope writeScope,
         AdmissionView view,
         ObjectNode object,
         @Nullable StoredObject old,
@@ -35,7 +35,8 @@ record PendingWrite(
     }
 
     PendingWrite named(String name) {
-        return new PendingWrite(target.named(name), part, view, object, old, recorded, effects);
+        return new PendingWrite(
+                target.named(name), writeScope, view, object, old, recorded, effects);
     }
 
     AdmissionRequest admission() {
@@ -43,8 +44,8 @@ record PendingWrite(
         return target.admission(operation, object, oldObject(), effects);
     }
 
-    /** Whether it was all that a deleted object still waited for. */
+    /** Returns whether this write removes the last thing that blocks a pending deletion. */
     boolean finishesDeletion() {
-        return old != null && !target.dryRun() && Finalization.isOver(kind(), object);
+        return old != null && !target.dryRun() && Finalization.isComplete(kind(), object);
     }
 }

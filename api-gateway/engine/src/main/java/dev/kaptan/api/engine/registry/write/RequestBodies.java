@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 
-/** Request bodies as objects. */
+/** Decodes request bodies into objects. */
 public final class RequestBodies {
 
     private static final List<String> ACCEPTED =
@@ -25,28 +25,28 @@ public final class RequestBodies {
     private RequestBodies() {}
 
     /**
-     * The object in the body.
+     * Decodes the object in the body.
      *
-     * @throws ApiException UnsupportedMediaType, or BadRequest in upstream's words
+     * @throws ApiException UnsupportedMediaType, or BadRequest with upstream's message
      */
     public static DecodedObject object(Kind kind, ApiRequest request) {
         return object(kind, kind.apiVersion(), request);
     }
 
     /**
-     * As {@link #object(Kind, ApiRequest)}, where bodies may also name a former version that has
-     * the same fields.
+     * Like {@link #object(Kind, ApiRequest)}, but also accepts an older version with the same
+     * fields.
      */
-    public static DecodedObject object(Kind kind, String formerVersion, ApiRequest request) {
+    public static DecodedObject object(Kind kind, String legacyVersion, ApiRequest request) {
         BodyFormat format = format(request.contentType());
         var validation = validation(request);
-        return ObjectDecoder.decode(kind, formerVersion, request.body().read(), format, validation);
+        return ObjectDecoder.decode(kind, legacyVersion, request.body().read(), format, validation);
     }
 
     /**
-     * What the client wants to hear of fields that its object should not have.
+     * Returns the client's {@code fieldValidation} mode.
      *
-     * @throws ApiException Invalid for a value that is none
+     * @throws ApiException Invalid for an unsupported value
      */
     public static FieldValidation validation(ApiRequest request) {
         String value = request.query().first("fieldValidation");
@@ -70,7 +70,7 @@ public final class RequestBodies {
         };
     }
 
-    /** The header without parameters, in lower case. */
+    /** Returns the Content-Type without parameters, in lower case. */
     static String mediaType(String contentType) {
         int semicolon = contentType.indexOf(';');
         String type = semicolon < 0 ? contentType : contentType.substring(0, semicolon);
@@ -78,9 +78,9 @@ public final class RequestBodies {
     }
 
     /**
-     * Makes the body's namespace that of the path.
+     * Sets the body's namespace to that of the path.
      *
-     * @throws ApiException BadRequest where it names another
+     * @throws ApiException BadRequest if the body names a different one
      */
     public static void alignNamespace(ObjectNode object, WriteTarget target) {
         String own = MetadataFields.namespace(object);
@@ -96,9 +96,9 @@ public final class RequestBodies {
     }
 
     /**
-     * Makes the body's name that of the path.
+     * Sets the body's name to that of the path.
      *
-     * @throws ApiException BadRequest where it names another
+     * @throws ApiException BadRequest if the body names a different one
      */
     public static void alignName(ObjectNode object, WriteTarget target) {
         String own = MetadataFields.name(object);

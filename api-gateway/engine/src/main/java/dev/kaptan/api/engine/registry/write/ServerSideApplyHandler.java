@@ -29,7 +29,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Server-side apply (KEP-555): a PATCH whose body is the part of the object that a client wants.
+ * Serves server-side apply (KEP-555): a PATCH whose body contains the fields that the client wants
+ * to own.
  */
 public final class ServerSideApplyHandler {
 
@@ -45,38 +46,49 @@ public final class ServerSideApplyHandler {
         this.clock = clock;
     }
 
-    public static boolean asked(ApiRequest request) {
+    public static boolean isApplyRequest(ApiRequest request) {
         return RequestBodies.mediaType(request.contentType()).equals(MEDIA_TYPE);
     }
 
-    ApiResponse serve(ServedResource resource, ApiRequest request, WriteScope part) {
+    ApiResponse serve(ServedResource resource, ApiRequest request, WriteScope writeScope) {
         OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
-        var form = new ApplyConversion(resource.kind(), UnaryOperator.identity(), AdmissionView.OBJECT);
-        WriteResult result = apply(resource, request, part, form);
+        var applyConversion =
+                new ApplyConversion(
+                        resource.kind(), UnaryOperator.identity(), AdmissionView.OBJECT);
+        WriteResult result = apply(resource, request, writeScope, applyConversion);
         return encoder.object(
                 result.code(), resource.kind(), result.object(), format, result.warnings());
     }
 
     /**
-     * The kind that a client applies.
+     * The kind that a client applies and how it maps to the stored object.
      *
-     * @param conversion makes the configuration of the stored object of the client's
+     * @param conversion converts the client's configuration to one for the stored object
      */
-    public record ApplyConversion(Kind kind, UnaryOperator<ObjectNode> conversion, AdmissionView view) {}
+    public record ApplyConversion(
+            Kind kind, UnaryOperator<ObjectNode> conversion, AdmissionView view) {}
 
     /** Applies the body of a request. */
-    public WriteResult apply(ServedResource resource, ApiRequest request, WriteScope part, ApplyConversion form) {
+    public WriteResult apply(
+            ServedResource resource,
+            ApiRequest request,
+            WriteScope writeScope,
+            ApplyConversion applyConversion) {
         requireManager(request);
         WriteTarget target = WriteTarget.of(resource, request);
         FieldValidation validation = RequestBodies.validation(request);
         Yaml.ParsedYaml document = parse(request);
-        ObjectNode config = form.conversion().apply(config(target, form.kind(), document.tree()));
+        ObjectNode config =
+                applyConversion
+                        .conversion()
+                        .apply(config(target, applyConversion.kind(), document.tree()));
         boolean force = request.query().flag("force");
         List<String> duplicates =
                 validation == FieldValidation.IGNORE ? List.of() : document.duplicateKeys();
         List<String> forbidden = validation == FieldValidation.STRICT ? duplicates : List.of();
-        var change = new ApplyChange(target, part, config, force, forbidden);
-        WriteResult result = pipeline.write(target, part, form.view(), change);
+        var updateFunction = new ApplyChange(target, writeScope, config, force, forbidden);
+        WriteResult result =
+                pipeline.write(target, writeScope, applyConversion.view(), updateFunction);
         var warnings = new ArrayList<>(result.warnings());
         warnings.addAll(duplicates);
         return new WriteResult(result.stored(), result.created(), warnings);
@@ -123,16 +135,16 @@ public final class ServerSideApplyHandler {
     private static Yaml.ParsedYaml parse(ApiRequest request) {
         byte[] body = request.body().read();
         try {
-            return body.length == 0 ? new Yaml.ParsedYaml(Json.object(), List.of()) : Yaml.read(body);
+            return body.length == 0
+                    ? new Yaml.ParsedYaml(Json.object(), List.of())
+                    : Yaml.read(body);
         } catch (MalformedBodyException e) {
             throw ApiException.badRequest(
                     "error decoding YAML: error converting YAML to JSON: yaml: " + e.getMessage());
         }
     }
 
-    /**
-     * Merges the configuration into the newest state, which makes an object where there is none.
-     */
+    /** Merges the configuration into the latest state, creating the object if it does not exist. */
     private final class ApplyChange implements UpdateFunction {
         private final WriteTarget target;
         private final FieldManager manager;
@@ -141,17 +153,17 @@ public final class ServerSideApplyHandler {
         private final List<String> forbidden;
 
         /**
-         * @param forbidden what is wrong with the text of a configuration that could be applied
+         * @param forbidden strict decoding errors in a configuration that is otherwise applicable
          */
         ApplyChange(
                 WriteTarget target,
-                WriteScope part,
+                WriteScope writeScope,
                 ObjectNode config,
                 boolean force,
                 List<String> forbidden) {
             this.forbidden = forbidden;
             this.target = target;
-            this.manager = ManagedFieldsRecorder.manager(target, part, clock);
+            this.manager = ManagedFieldsRecorder.manager(target, writeScope, clock);
             this.config = config;
             this.force = force;
         }
@@ -164,7 +176,7 @@ public final class ServerSideApplyHandler {
                         "uid mismatch: the provided object specified uid %s, and no existing object was found"
                                 .formatted(uid));
             }
-            ObjectNode live = old == null ? nothing() : old;
+            ObjectNode live = old == null ? emptyObject() : old;
             Kind kind = target.resource().kind();
             ObjectNode merged = merged(live);
             if (!forbidden.isEmpty()) {
@@ -178,7 +190,7 @@ public final class ServerSideApplyHandler {
                     : merged;
         }
 
-        private ObjectNode nothing() {
+        private ObjectNode emptyObject() {
             ObjectNode empty = Json.object();
             empty.set("apiVersion", config.path("apiVersion"));
             empty.set("kind", config.path("kind"));

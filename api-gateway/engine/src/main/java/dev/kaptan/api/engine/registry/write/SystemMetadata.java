@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The metadata that the server alone sets. */
+/** Protects the metadata fields that only the server may set. */
 final class SystemMetadata {
 
     private static final List<String> SYSTEM_FIELDS =
@@ -23,7 +23,10 @@ final class SystemMetadata {
 
     private SystemMetadata() {}
 
-    /** Takes off a new object what clients cannot set; upstream's WipeObjectMetaSystemFields. */
+    /**
+     * Removes the fields that clients cannot set from a new object, like upstream's
+     * WipeObjectMetaSystemFields.
+     */
     static void wipe(ObjectNode object) {
         MetadataFields.of(object)
                 .remove(
@@ -37,12 +40,12 @@ final class SystemMetadata {
     }
 
     /**
-     * Gives a changed object the system's metadata of the old one.
+     * Copies the system metadata from the old object to the updated one.
      *
-     * @throws dev.kaptan.api.model.status.ApiException Conflict where the client relies on another
-     *     object or state
+     * @throws dev.kaptan.api.model.status.ApiException Conflict if the client's UID or
+     *     resourceVersion does not match
      */
-    static void keep(WriteTarget target, ObjectNode object, StoredObject old) {
+    static void preserve(WriteTarget target, ObjectNode object, StoredObject old) {
         ObjectNode metadata = MetadataFields.of(object);
         ObjectNode oldMetadata = MetadataFields.of(old.object());
         requireSameUid(target, metadata.path("uid"), oldMetadata.path("uid"));
@@ -70,7 +73,7 @@ final class SystemMetadata {
     private static void requireRevision(WriteTarget target, ObjectNode object, StoredObject old) {
         long given = StoredJson.revisionOf(object);
         if (given == 0) {
-            if (!target.resource().kind().strategy().updatesUnconditionally()) {
+            if (!target.resource().kind().strategy().allowsUnconditionalUpdate()) {
                 throw target.invalid(
                         List.of(
                                 new Cause(

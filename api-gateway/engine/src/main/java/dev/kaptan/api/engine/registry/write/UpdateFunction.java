@@ -6,14 +6,17 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.function.UnaryOperator;
 
-/** Computes the state that a write wants; called again with a newer one where it was overtaken. */
+/**
+ * Computes the desired state of an object from its current state. Called again with the newer state
+ * after a conflict.
+ */
 @FunctionalInterface
 public interface UpdateFunction {
 
     /**
-     * @param old not to be changed; null where there is no object
-     * @return a tree of its own, with the resourceVersion that the client relies on, if any
-     * @throws dev.kaptan.api.model.status.ApiException where the change cannot be made
+     * @param old must not be modified; null if the object does not exist
+     * @return a new tree, with the client's resourceVersion precondition, if any
+     * @throws dev.kaptan.api.model.status.ApiException if the change cannot be made
      */
     ObjectNode apply(@Nullable ObjectNode old);
 
@@ -22,7 +25,7 @@ public interface UpdateFunction {
         return false;
     }
 
-    /** A change that needs an object; without one the client is told that it is not found. */
+    /** Returns an update that requires an existing object and otherwise fails with NotFound. */
     static UpdateFunction ofExisting(WriteTarget target, UnaryOperator<ObjectNode> change) {
         return old -> {
             if (old == null) {

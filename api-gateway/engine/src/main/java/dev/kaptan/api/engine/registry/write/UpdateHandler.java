@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 
-/** PUT of an object or of its status. */
+/** Serves update requests (PUT) for an object or its status. */
 public final class UpdateHandler {
 
     private final WritePipeline pipeline;
@@ -24,18 +24,18 @@ public final class UpdateHandler {
         this.encoder = encoder;
     }
 
-    public ApiResponse serve(ServedResource resource, ApiRequest request, WriteScope part) {
+    public ApiResponse serve(ServedResource resource, ApiRequest request, WriteScope writeScope) {
         OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
         WriteTarget target = WriteTarget.of(resource, request);
         DecodedObject decoded = RequestBodies.object(resource.kind(), request);
         ObjectNode body = decoded.object();
         RequestBodies.alignNamespace(body, target);
         RequestBodies.alignName(body, target);
-        boolean creates = part == WriteScope.MAIN && mayCreate(resource, body);
+        boolean creates = writeScope == WriteScope.MAIN && mayCreate(resource, body);
         WriteResult result =
                 pipeline.write(
                         target,
-                        part,
+                        writeScope,
                         old -> {
                             if (old == null && !creates) {
                                 throw target.notFound();
@@ -49,7 +49,7 @@ public final class UpdateHandler {
 
     /** A request with a resourceVersion or uid refers to an existing object. */
     private static boolean mayCreate(ServedResource resource, ObjectNode body) {
-        return resource.kind().strategy().createsOnUpdate()
+        return resource.kind().strategy().allowsCreateOnUpdate()
                 && StoredJson.revisionOf(body) == 0
                 && MetadataFields.uid(body).isEmpty();
     }

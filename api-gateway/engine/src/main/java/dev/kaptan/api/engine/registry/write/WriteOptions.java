@@ -9,15 +9,15 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * What the query of a write says, as admission shows it to webhooks and policies.
+ * The query options of a write, as admission presents them to webhooks and policies.
  *
- * @param fields those of upstream's options that are there; never changed
+ * @param fields the upstream options that are set; never modified
  */
 record WriteOptions(ObjectNode fields) {
 
     private static final String VERSION = "meta.k8s.io/v1";
 
-    /** Those of the server's own writes. */
+    /** The options of the server's own writes. */
     static final WriteOptions NONE = new WriteOptions(Json.object());
 
     static WriteOptions of(ApiRequest request) {
@@ -36,8 +36,8 @@ record WriteOptions(ObjectNode fields) {
     }
 
     /**
-     * A patch has the options of the update or creation that it causes, as upstream shows it; a
-     * connection has none.
+     * As upstream, a patch gets the options of the update or create that it causes. A connection
+     * has none.
      */
     ObjectNode json(Operation operation) {
         if (operation == Operation.CONNECT) {

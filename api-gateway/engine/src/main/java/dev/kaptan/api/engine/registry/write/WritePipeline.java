@@ -17,17 +17,17 @@ import java.time.Clock;
 import java.util.random.RandomGenerator;
 
 /**
- * The one way of objects into the store: change, defaults, field managers, mutating admission,
- * preparation by the kind, allocation, validation, validating admission, compare-and-set. A write
- * that was overtaken begins again with the newest state; a client that names a resourceVersion is
- * told instead.
+ * The single path by which objects are written: update function, defaulting, field management,
+ * mutating admission, strategy preparation, allocation, validation, validating admission and
+ * compare-and-set. On a conflict the write is retried with the latest state, unless the client
+ * specified a resourceVersion, in which case it fails.
  */
 public final class WritePipeline {
 
     /** Upstream's {@code MaxRetryWhenPatchConflicts} is 5; writes here are cheaper to repeat. */
     private static final int ATTEMPTS = 50;
 
-    /** Upstream's number of names that are tried for a {@code generateName} (KEP-4420). */
+    /** The number of names tried for a {@code generateName}, as upstream (KEP-4420). */
     private static final int NAME_ATTEMPTS = 8;
 
     private final PermissionChecker permissions;
@@ -46,17 +46,18 @@ public final class WritePipeline {
     /**
      * Creates an object.
      *
-     * @param aim the body names the object
-     * @param object decoded, in the target's namespace; not to be used any more
-     * @throws ApiException AlreadyExists, and as the steps say
+     * @param collectionTarget the target, whose name comes from the body
+     * @param object the decoded object in the target's namespace; the caller must not use it
+     *     afterwards
+     * @throws ApiException AlreadyExists, or an error from a pipeline step
      */
-    public WriteResult create(WriteTarget aim, ObjectNode object) {
+    public WriteResult create(WriteTarget collectionTarget, ObjectNode object) {
         if (!MetadataFields.of(object).path("resourceVersion").asString("").isEmpty()) {
             throw ApiException.badRequest(
                     "resourceVersion should not be set on objects to be created");
         }
         SystemMetadata.wipe(object);
-        WriteTarget target = aim.named(MetadataFields.name(object));
+        WriteTarget target = collectionTarget.named(MetadataFields.name(object));
         boolean generated =
                 target.name().isEmpty()
                         && !MetadataFields.of(object).path("generateName").asString("").isEmpty();
@@ -83,10 +84,18 @@ public final class WritePipeline {
 
     private WriteResult createOnce(WriteTarget target, ObjectNode object) {
         var effects = new WriteSideEffects();
-        var draft =
-                new PendingWrite(target, WriteScope.MAIN, AdmissionView.OBJECT, object, null, false, effects);
-        return switch (steps.run(draft)) {
-            case ConditionalWriteResult.Done(StoredObject stored) -> new WriteResult(stored, true, effects.warnings());
+        var pendingWrite =
+                new PendingWrite(
+                        target,
+                        WriteScope.MAIN,
+                        AdmissionView.OBJECT,
+                        object,
+                        null,
+                        false,
+                        effects);
+        return switch (steps.run(pendingWrite)) {
+            case ConditionalWriteResult.Done(StoredObject stored) ->
+                    new WriteResult(stored, true, effects.warnings());
             case ConditionalWriteResult.Conflict(@Nullable StoredObject current) ->
                     throw alreadyExists(target.named(MetadataFields.name(object)), current);
         };
@@ -95,7 +104,7 @@ public final class WritePipeline {
     private static ApiException alreadyExists(WriteTarget target, @Nullable StoredObject current) {
         var kind = target.resource().kind();
         var error = ApiException.alreadyExists(kind.group(), kind.plural(), target.name());
-        if (current == null || !MetadataFields.deleting(current.object())) {
+        if (current == null || !MetadataFields.isDeleting(current.object())) {
             return error;
         }
         Status status = error.status();
@@ -109,28 +118,35 @@ public final class WritePipeline {
     }
 
     /**
-     * Changes an object, or creates it where the change makes one of none and the user may create
-     * it. Subresources create nothing.
+     * Updates an object, or creates it if the change allows that and the user has create
+     * permission. Subresources never create.
      *
-     * @throws ApiException NotFound, Forbidden, Conflict, Invalid, and what the change and
-     *     admission throw
+     * @throws ApiException NotFound, Forbidden, Conflict, Invalid, or an error from the change or
+     *     admission
      */
-    public WriteResult write(WriteTarget target, WriteScope part, UpdateFunction change) {
-        return write(target, part, AdmissionView.OBJECT, change);
+    public WriteResult write(
+            WriteTarget target, WriteScope writeScope, UpdateFunction updateFunction) {
+        return write(target, writeScope, AdmissionView.OBJECT, updateFunction);
     }
 
     /**
-     * As {@link #write(WriteTarget, WriteScope, UpdateFunction)}, where admission sees another kind.
+     * Like {@link #write(WriteTarget, WriteScope, UpdateFunction)}, with admission seeing another
+     * kind.
      */
-    public WriteResult write(WriteTarget target, WriteScope part, AdmissionView view, UpdateFunction change) {
-        StoredObject old = target.resource().base(target.key());
+    public WriteResult write(
+            WriteTarget target,
+            WriteScope writeScope,
+            AdmissionView view,
+            UpdateFunction updateFunction) {
+        StoredObject old = target.resource().readCached(target.key());
         boolean newest = old == null;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
                 var effects = new WriteSideEffects();
-                switch (attempt(target, part, view, change, old, effects)) {
+                switch (attempt(target, writeScope, view, updateFunction, old, effects)) {
                     case ConditionalWriteResult.Done(StoredObject stored) -> {
-                        // Where nothing is written, no comparison tells how old the base is.
+                        // A no-op write does no compare-and-set, so its base state may have been
+                        // stale.
                         boolean sure = newest || stored.revision() != revision(old);
                         StoredObject now = sure ? old : target.resource().read(target.key());
                         if (revision(now) == revision(old)) {
@@ -138,7 +154,8 @@ public final class WritePipeline {
                         }
                         old = now;
                     }
-                    case ConditionalWriteResult.Conflict(@Nullable StoredObject current) -> old = current;
+                    case ConditionalWriteResult.Conflict(@Nullable StoredObject current) ->
+                            old = current;
                 }
             } catch (ApiException e) {
                 StoredObject now = newest ? old : target.resource().read(target.key());
@@ -154,23 +171,30 @@ public final class WritePipeline {
 
     private ConditionalWriteResult attempt(
             WriteTarget target,
-            WriteScope part,
+            WriteScope writeScope,
             AdmissionView view,
-            UpdateFunction change,
+            UpdateFunction updateFunction,
             @Nullable StoredObject old,
             WriteSideEffects effects) {
-        ObjectNode object = change.apply(old == null ? null : old.object());
+        ObjectNode object = updateFunction.apply(old == null ? null : old.object());
         if (old == null) {
-            if (part != WriteScope.MAIN || !target.subresource().isEmpty()) {
+            if (writeScope != WriteScope.MAIN || !target.subresource().isEmpty()) {
                 throw target.notFound();
             }
             permissions.require(target.user(), target.access("create"));
             SystemMetadata.wipe(object);
         } else {
-            SystemMetadata.keep(target, object, old);
+            SystemMetadata.preserve(target, object, old);
         }
         return steps.run(
-                new PendingWrite(target, part, view, object, old, change.recordsFields(), effects));
+                new PendingWrite(
+                        target,
+                        writeScope,
+                        view,
+                        object,
+                        old,
+                        updateFunction.recordsFields(),
+                        effects));
     }
 
     private static long revision(@Nullable StoredObject stored) {

@@ -7,10 +7,10 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * A write that succeeded.
+ * The result of a successful write.
  *
- * @param created whether there was no object before
- * @param warnings for the client
+ * @param created whether the object was created
+ * @param warnings the warnings for the client
  */
 public record WriteResult(StoredObject stored, boolean created, List<String> warnings) {
 
@@ -22,7 +22,7 @@ public record WriteResult(StoredObject stored, boolean created, List<String> war
         return stored.object();
     }
 
-    /** The code of the answer: 201 for a creation. */
+    /** Returns the HTTP status: 201 for a creation, otherwise 200. */
     int code() {
         return created ? 201 : 200;
     }

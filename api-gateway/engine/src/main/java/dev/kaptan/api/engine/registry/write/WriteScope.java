@@ -4,11 +4,16 @@ import dev.kaptan.api.model.kind.KindStrategy;
 
 /** Which part of an object a write may change. */
 public enum WriteScope {
-    /** All but status. */
+    /** Everything except the status. */
     MAIN,
     STATUS,
-    /** What the target's subresource shows of it: {@link KindStrategy#part}. */
+    /**
+     * The fields that the target's subresource exposes; see {@link
+     * KindStrategy#subresourceStrategy}.
+     */
     SUBRESOURCE,
-    /** Whatever the change function changed: subresources that change one thing themselves. */
+    /**
+     * Any field that the update function changes; for subresources that compute their own change.
+     */
     AS_COMPUTED
 }

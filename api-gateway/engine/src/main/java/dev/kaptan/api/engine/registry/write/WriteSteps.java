@@ -26,9 +26,9 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /**
- * The steps of a write behind the client's change, in their order. Policies see an object that is
- * complete: what the kind prepares and the cluster allocates is in it. Owners of fields are
- * recorded before admission, as upstream does, so that clients do not own what it adds.
+ * The ordered steps of a write that follow the client's change. Policies see the complete object,
+ * including prepared and allocated fields. As upstream, field owners are recorded before admission,
+ * so that clients do not own what admission adds.
  */
 final class WriteSteps {
 
@@ -44,143 +44,150 @@ final class WriteSteps {
         this.random = random;
     }
 
-    /** Writes the draft if the object is still as it was. */
-    ConditionalWriteResult run(PendingWrite draft) {
-        try (WriteSideEffects effects = draft.effects()) {
-            applyDefaults(draft);
-            OwnerReferenceDeduplicator.drop(draft);
-            ManagedFieldsRecorder.update(draft, clock);
-            draft.view().mutate(admission, draft.admission());
-            PendingWrite prepared = prepare(draft);
+    /** Runs the steps and stores the result if the object has not changed in the meantime. */
+    ConditionalWriteResult run(PendingWrite pendingWrite) {
+        try (WriteSideEffects effects = pendingWrite.effects()) {
+            applyDefaults(pendingWrite);
+            OwnerReferenceDeduplicator.drop(pendingWrite);
+            ManagedFieldsRecorder.update(pendingWrite, clock);
+            pendingWrite.view().mutate(admission, pendingWrite.admission());
+            PendingWrite prepared = prepare(pendingWrite);
             allocate(prepared);
             validate(prepared);
-            draft.view().validate(admission, prepared.admission());
-            if (prepared.part() == WriteScope.MAIN) {
+            pendingWrite.view().validate(admission, prepared.admission());
+            if (prepared.writeScope() == WriteScope.MAIN) {
                 prepared.kind().strategy().canonicalize(prepared.object());
             }
-            ConditionalWriteResult written = write(prepared);
-            if (written instanceof ConditionalWriteResult.Done) {
-                effects.keep();
+            ConditionalWriteResult writeResult = write(prepared);
+            if (writeResult instanceof ConditionalWriteResult.Done) {
+                effects.commit();
             }
-            return written;
+            return writeResult;
         }
     }
 
-    private static ConditionalWriteResult write(PendingWrite draft) {
+    private static ConditionalWriteResult write(PendingWrite pendingWrite) {
         try {
-            return attempt(draft);
+            return attempt(pendingWrite);
         } catch (StoreException e) {
             if (e.reason() == StoreException.Reason.UNAVAILABLE) {
-                draft.effects().leave();
+                pendingWrite.effects().retainReservations();
             }
             throw e;
         }
     }
 
-    private static void applyDefaults(PendingWrite draft) {
-        if (draft.part() != WriteScope.AS_COMPUTED) {
-            ObjectValidation.applyDefaults(draft.kind(), draft.object());
+    private static void applyDefaults(PendingWrite pendingWrite) {
+        if (pendingWrite.writeScope() != WriteScope.AS_COMPUTED) {
+            ObjectValidation.applyDefaults(pendingWrite.kind(), pendingWrite.object());
         }
     }
 
-    private PendingWrite prepare(PendingWrite draft) {
-        KindStrategy strategy = draft.kind().strategy();
-        ObjectNode object = draft.object();
-        ObjectNode old = draft.oldObject();
+    private PendingWrite prepare(PendingWrite pendingWrite) {
+        KindStrategy strategy = pendingWrite.kind().strategy();
+        ObjectNode object = pendingWrite.object();
+        ObjectNode old = pendingWrite.oldObject();
         if (old == null) {
-            PendingWrite identified = identify(draft);
+            PendingWrite identified = identify(pendingWrite);
             strategy.prepareForCreate(object);
             return identified;
         }
-        switch (draft.part()) {
+        switch (pendingWrite.writeScope()) {
             case MAIN -> strategy.prepareForUpdate(object, old);
             case STATUS -> strategy.prepareForStatusUpdate(object, old);
-            case SUBRESOURCE -> subresource(draft).prepare(object, old);
+            case SUBRESOURCE -> subresource(pendingWrite).prepare(object, old);
             case AS_COMPUTED -> {}
         }
-        return draft;
+        return pendingWrite;
     }
 
-    private PendingWrite identify(PendingWrite draft) {
-        ObjectNode metadata = MetadataFields.of(draft.object());
+    private PendingWrite identify(PendingWrite pendingWrite) {
+        ObjectNode metadata = MetadataFields.of(pendingWrite.object());
         metadata.put("uid", Uids.next(random));
         metadata.put("creationTimestamp", MetadataFields.format(clock.instant()));
         String prefix = metadata.path("generateName").asString("");
-        if (MetadataFields.name(draft.object()).isEmpty()) {
+        if (MetadataFields.name(pendingWrite.object()).isEmpty()) {
             if (!prefix.isEmpty()) {
                 metadata.put("name", NameGenerator.generate(prefix, random));
-            } else if (draft.kind().strategy().namedByServer()) {
+            } else if (pendingWrite.kind().strategy().generatesMissingName()) {
                 metadata.put("name", Uids.next(random));
             }
         }
-        return draft.named(MetadataFields.name(draft.object()));
+        return pendingWrite.named(MetadataFields.name(pendingWrite.object()));
     }
 
-    private void allocate(PendingWrite draft) {
+    private void allocate(PendingWrite pendingWrite) {
         allocator.allocate(
-                draft.finishesDeletion()
-                        ? draft.target()
+                pendingWrite.finishesDeletion()
+                        ? pendingWrite
+                                .target()
                                 .admission(
-                                        Operation.DELETE, null, draft.oldObject(), draft.effects())
-                        : draft.admission());
+                                        Operation.DELETE,
+                                        null,
+                                        pendingWrite.oldObject(),
+                                        pendingWrite.effects())
+                        : pendingWrite.admission());
     }
 
-    private static void validate(PendingWrite draft) {
-        Kind kind = draft.kind();
-        ObjectNode object = draft.object();
-        ObjectNode old = draft.oldObject();
-        List<Cause> causes = causes(draft, object, old);
+    private static void validate(PendingWrite pendingWrite) {
+        Kind kind = pendingWrite.kind();
+        ObjectNode object = pendingWrite.object();
+        ObjectNode old = pendingWrite.oldObject();
+        List<Cause> causes = causes(pendingWrite, object, old);
         if (!causes.isEmpty()) {
-            throw draft.target().invalid(causes);
+            throw pendingWrite.target().invalid(causes);
         }
-        if (draft.part() == WriteScope.MAIN) {
-            draft.effects().warn(kind.strategy().warnings(object, old));
+        if (pendingWrite.writeScope() == WriteScope.MAIN) {
+            pendingWrite.effects().warn(kind.strategy().warnings(object, old));
         }
     }
 
-    private static SubresourceStrategy subresource(PendingWrite draft) {
-        String name = draft.target().subresource();
-        return Objects.requireNonNull(draft.kind().strategy().part(name), name);
+    private static SubresourceStrategy subresource(PendingWrite pendingWrite) {
+        String name = pendingWrite.target().subresource();
+        return Objects.requireNonNull(
+                pendingWrite.kind().strategy().subresourceStrategy(name), name);
     }
 
-    private static List<Cause> causes(PendingWrite draft, ObjectNode object, @Nullable ObjectNode old) {
-        Kind kind = draft.kind();
+    private static List<Cause> causes(
+            PendingWrite pendingWrite, ObjectNode object, @Nullable ObjectNode old) {
+        Kind kind = pendingWrite.kind();
         if (old == null) {
             return ObjectValidation.validateCreate(kind, object);
         }
-        return switch (draft.part()) {
+        return switch (pendingWrite.writeScope()) {
             case MAIN -> ObjectValidation.validateUpdate(kind, object, old);
             case STATUS -> ObjectValidation.validateStatusUpdate(kind, object, old);
-            case SUBRESOURCE -> subresource(draft).validate(object, old);
+            case SUBRESOURCE -> subresource(pendingWrite).validate(object, old);
             case AS_COMPUTED -> List.of();
         };
     }
 
-    private static ConditionalWriteResult attempt(PendingWrite draft) {
-        WriteTarget target = draft.target();
+    private static ConditionalWriteResult attempt(PendingWrite pendingWrite) {
+        WriteTarget target = pendingWrite.target();
         ServedResource resource = target.resource();
-        ObjectNode object = draft.object();
-        StoredObject old = draft.old();
+        ObjectNode object = pendingWrite.object();
+        StoredObject old = pendingWrite.old();
         if (old != null && object.equals(old.object())) {
             return new ConditionalWriteResult.Done(old);
         }
         if (target.dryRun()) {
-            return rehearse(draft);
+            return dryRun(pendingWrite);
         }
         long expected = old == null ? 0 : old.revision();
-        return draft.finishesDeletion()
+        return pendingWrite.finishesDeletion()
                 ? resource.delete(target.key(), object, expected)
                 : resource.write(target.key(), object, expected);
     }
 
-    private static ConditionalWriteResult rehearse(PendingWrite draft) {
-        StoredObject old = draft.old();
+    private static ConditionalWriteResult dryRun(PendingWrite pendingWrite) {
+        StoredObject old = pendingWrite.old();
         if (old != null) {
-            return new ConditionalWriteResult.Done(new StoredObject(draft.object(), old.revision()));
+            return new ConditionalWriteResult.Done(
+                    new StoredObject(pendingWrite.object(), old.revision()));
         }
-        StoredObject existing = draft.target().resource().read(draft.target().key());
+        StoredObject existing = pendingWrite.target().resource().read(pendingWrite.target().key());
         return existing == null
-                ? new ConditionalWriteResult.Done(new StoredObject(draft.object(), 0))
+                ? new ConditionalWriteResult.Done(new StoredObject(pendingWrite.object(), 0))
                 : new ConditionalWriteResult.Conflict(existing);
     }
 }

@@ -17,12 +17,12 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * What a write is aimed at.
+ * The object that a write addresses, with the user and options of the write.
  *
- * @param name empty where the body tells it
- * @param manager the field manager that the client writes as
- * @param dryRun whether all is done but the writing
- * @param options what the client says of the write
+ * @param name empty if the body provides it
+ * @param manager the client's field manager
+ * @param dryRun whether to run every step except storing
+ * @param options the request's write options
  */
 public record WriteTarget(
         ServedResource resource,
@@ -34,7 +34,7 @@ public record WriteTarget(
         boolean dryRun,
         WriteOptions options) {
 
-    /** The aim of a write of the server's own. */
+    /** Creates the target of a write by the server itself. */
     public WriteTarget(
             ServedResource resource,
             String subresource,
@@ -47,7 +47,7 @@ public record WriteTarget(
     }
 
     /**
-     * @throws ApiException Invalid where {@code dryRun} is anything but {@code All}
+     * @throws ApiException Invalid if {@code dryRun} has any value other than {@code All}
      */
     public static WriteTarget of(ServedResource resource, ApiRequest request) {
         var info = request.info();
@@ -77,19 +77,21 @@ public record WriteTarget(
     }
 
     public WriteTarget named(String other) {
-        return new WriteTarget(resource, subresource, namespace, other, user, manager, dryRun, options);
+        return new WriteTarget(
+                resource, subresource, namespace, other, user, manager, dryRun, options);
     }
 
-    /** The same aim of a write through a subresource. */
-    public WriteTarget part(String name) {
-        return new WriteTarget(resource, name, namespace, this.name, user, manager, dryRun, options);
+    /** Returns the same target for a write through a subresource. */
+    public WriteTarget withSubresource(String name) {
+        return new WriteTarget(
+                resource, name, namespace, this.name, user, manager, dryRun, options);
     }
 
     public String key() {
         return resource.key(namespace, name);
     }
 
-    /** What authorization is asked for another verb on the same object. */
+    /** Returns the authorization attributes for another verb on the same object. */
     RequestInfo access(String verb) {
         var kind = resource.kind();
         return new RequestInfo(
@@ -104,7 +106,7 @@ public record WriteTarget(
                 name);
     }
 
-    /** What admission is told of a write. */
+    /** Builds the admission request for a write. */
     public AdmissionRequest admission(
             Operation operation,
             @Nullable ObjectNode object,
@@ -113,7 +115,7 @@ public record WriteTarget(
         return admission(operation, object, old, options.json(operation), dryRun, effects);
     }
 
-    /** What admission is told of a deletion, whose options stand in its body. */
+    /** Builds the admission request for a deletion, whose options come from its body. */
     AdmissionRequest deletion(ObjectNode old, DeletionOptions deletion, WriteSideEffects effects) {
         return admission(
                 Operation.DELETE, null, old, deletion.toJson(), deletion.dryRun(), effects);
@@ -123,8 +125,8 @@ public record WriteTarget(
             Operation operation,
             @Nullable ObjectNode object,
             @Nullable ObjectNode old,
-            ObjectNode said,
-            boolean rehearsed,
+            ObjectNode optionsJson,
+            boolean isDryRun,
             WriteSideEffects effects) {
         return new AdmissionRequest(
                 operation,
@@ -135,8 +137,8 @@ public record WriteTarget(
                 object,
                 old,
                 user,
-                rehearsed,
-                said,
+                isDryRun,
+                optionsJson,
                 effects);
     }
 
@@ -150,7 +152,8 @@ public record WriteTarget(
     }
 
     ApiException modified() {
-        return ApiException.modified(resource.kind().group(), resource.kind().plural(), name);
+        return ApiException.staleResourceVersion(
+                resource.kind().group(), resource.kind().plural(), name);
     }
 
     ApiException invalid(List<Cause> causes) {

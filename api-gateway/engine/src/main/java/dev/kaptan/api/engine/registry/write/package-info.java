@@ -1,6 +1,6 @@
 /**
- * Create, update, patch and delete: a write's way from its body to the store; it never answers from
- * the cache.
+ * The write path for create, update, patch and delete, from request body to store. Responses never
+ * come from the cache.
  */
 @NullMarked
 package dev.kaptan.api.engine.registry.write;

@@ -5,22 +5,25 @@ import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import java.util.List;
 
 /**
- * How many entries to ask the store for at once. The store limits a page by number only, and an
- * entry may have 1.5 MB: a fixed number would be slow for small ones, or too much for the heap.
+ * Chooses how many entries to request from the store per page. The store limits pages only by
+ * count, and an entry can be 1.5 MB, so a fixed limit would be slow for small entries or exhaust
+ * the heap for large ones.
  */
 final class AdaptivePageSize {
 
-    static final int FIRST = 16;
+    static final int INITIAL_LIMIT = 16;
 
-    private static final int MOST = 500;
-    private static final long BYTES = 4L << 20;
+    private static final int MAX_LIMIT = 500;
+    private static final long TARGET_BYTES = 4L << 20;
 
     private AdaptivePageSize() {}
 
-    /** The limit after a page: for some megabytes, should the next entries be like the last. */
+    /**
+     * Returns the next limit, aiming for a few megabytes if the next entries are similar in size.
+     */
     static int after(int limit, List<Entry> page) {
         long bytes = page.stream().mapToLong(entry -> entry.value().length).sum();
-        long fitting = BYTES * page.size() / Math.max(1, bytes);
-        return (int) Math.clamp(fitting, 1, Math.min(MOST, 8L * limit));
+        long fitting = TARGET_BYTES * page.size() / Math.max(1, bytes);
+        return (int) Math.clamp(fitting, 1, Math.min(MAX_LIMIT, 8L * limit));
     }
 }

@@ -8,30 +8,33 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A change of one object. Frames are encoded once for all watchers. Its memory counts from its
- * creation until the window and all queues have let go of it.
+ * A change to one object. Its frames are encoded once for all watchers. Its memory is accounted
+ * from creation until the event window and all queues have released it.
  */
 final class CacheEvent {
 
     private record FrameKey(WatchEventType type, WatchEventEncoder form) {}
 
-    /** The event itself, and the way to the object that the tree copies for each change. */
-    private static final int OWN_BYTES = 1024;
+    /** The size of the event itself plus the tree path that each change copies. */
+    private static final int OVERHEAD_BYTES = 1024;
 
     private final long revision;
     private final @Nullable CachedObject previous;
     private final @Nullable CachedObject current;
     private final EventMemoryBudget.ResourceShare memory;
-    private final AtomicInteger holders = new AtomicInteger(1);
+    private final AtomicInteger refCount = new AtomicInteger(1);
 
-    /** Weak: frames live while a watcher writes them, not as long as the window. */
+    /**
+     * Weak references, so that frames live only while a watcher writes them and not as long as the
+     * window.
+     */
     private final Map<FrameKey, WeakReference<byte[]>> frames = HashMap.newHashMap(1);
 
     /**
-     * An event that its maker holds.
+     * Creates an event with one reference, which the caller holds.
      *
-     * @param current null where the object was deleted
-     * @param previous null where the object was created
+     * @param current null if the object was deleted
+     * @param previous null if the object was created
      */
     CacheEvent(
             long revision,
@@ -42,25 +45,25 @@ final class CacheEvent {
         this.previous = previous;
         this.current = current;
         this.memory = memory;
-        memory.take(bytes());
+        memory.allocate(bytes());
     }
 
-    /** What it keeps from being collected, roughly. */
+    /** Returns the approximate retained size. */
     long bytes() {
-        return OWN_BYTES + bytes(previous) + bytes(current);
+        return OVERHEAD_BYTES + bytes(previous) + bytes(current);
     }
 
     private static long bytes(@Nullable CachedObject object) {
         return object == null ? 0 : object.stored().length;
     }
 
-    void hold() {
-        holders.incrementAndGet();
+    void retain() {
+        refCount.incrementAndGet();
     }
 
     void release() {
-        if (holders.decrementAndGet() == 0) {
-            memory.giveBack(bytes());
+        if (refCount.decrementAndGet() == 0) {
+            memory.release(bytes());
         }
     }
 
@@ -76,7 +79,10 @@ final class CacheEvent {
         return current;
     }
 
-    /** What the event is to a watcher of the selection, null where it is nothing. */
+    /**
+     * Returns the event type for a watcher of the selection, or null if the event does not concern
+     * it.
+     */
     @Nullable WatchEventType typeFor(ObjectSelection selection) {
         boolean before = previous != null && selection.contains(previous);
         boolean now = current != null && selection.contains(current);
@@ -102,7 +108,7 @@ final class CacheEvent {
             return previous.deletedAt(revision);
         }
         if (current == null) {
-            throw new IllegalStateException("a deletion is shown as DELETED only");
+            throw new IllegalStateException("a deletion can only be sent as DELETED");
         }
         return current;
     }

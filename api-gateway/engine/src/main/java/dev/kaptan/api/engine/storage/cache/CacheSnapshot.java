@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The state of a resource at a revision; never changes. */
+/** The immutable state of a resource at one revision. */
 public record CacheSnapshot(long revision, PersistentSortedMap<CachedObject> objects) {
 
     /**
-     * Part of a list.
+     * One page of a list.
      *
-     * @param next the key of the first object that was left out, null where nothing was
-     * @param remaining how many were left out; only known where the selection is everything
+     * @param next the key of the first omitted object, or null if none was omitted
+     * @param remaining the number of omitted objects; known only if there are no selectors
      */
     public record ListSlice(List<CachedObject> objects, @Nullable String next, long remaining) {}
 
@@ -20,7 +20,7 @@ public record CacheSnapshot(long revision, PersistentSortedMap<CachedObject> obj
         return objects.get(key);
     }
 
-    /** Whether both states have the same objects, whatever their revisions. */
+    /** Returns whether both snapshots have the same objects, regardless of their revisions. */
     public boolean hasSameObjects(CacheSnapshot other) {
         return objects == other.objects;
     }
@@ -31,14 +31,14 @@ public record CacheSnapshot(long revision, PersistentSortedMap<CachedObject> obj
     }
 
     /**
-     * The selected objects in key order.
+     * Returns the selected objects in key order.
      *
-     * @param from the first key, empty to begin at the first
-     * @param limit how many at most, 0 for all
+     * @param from the first key; empty to start at the beginning
+     * @param limit the maximum number of objects; 0 for all
      */
     public ListSlice list(ObjectSelection selection, String from, int limit) {
         String start = from.compareTo(selection.prefix()) < 0 ? selection.prefix() : from;
-        var page = new ArrayList<CachedObject>();
+        var listSlice = new ArrayList<CachedObject>();
         var next = new String[1];
         objects.visit(
                 start,
@@ -47,14 +47,14 @@ public record CacheSnapshot(long revision, PersistentSortedMap<CachedObject> obj
                     if (!selection.contains(object)) {
                         return true;
                     }
-                    if (limit > 0 && page.size() == limit) {
+                    if (limit > 0 && listSlice.size() == limit) {
                         next[0] = object.key();
                         return false;
                     }
-                    page.add(object);
+                    listSlice.add(object);
                     return true;
                 });
-        return new ListSlice(page, next[0], remaining(selection, next[0]));
+        return new ListSlice(listSlice, next[0], remaining(selection, next[0]));
     }
 
     private long remaining(ObjectSelection selection, @Nullable String next) {

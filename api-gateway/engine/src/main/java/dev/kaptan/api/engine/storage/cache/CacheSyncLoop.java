@@ -9,54 +9,54 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Looks at cached objects whenever they change, and from time to time, on a thread of its own.
- * Changes that come together cause one look. After a failure it waits a second and begins anew.
+ * Runs a sync function on its own thread, periodically and whenever cached objects change. Changes
+ * that arrive together cause one sync. After a failure, the loop restarts after one second.
  */
 public final class CacheSyncLoop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CacheSyncLoop.class);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** Looks at the state as it is now. */
+    /** Reconciles the current state. */
     @FunctionalInterface
     public interface SyncFunction {
 
-        /** Returns how long to wait for a change before the next look. */
-        Duration look() throws InterruptedException;
+        /** Returns how long to wait for a change before the next sync. */
+        Duration sync() throws InterruptedException;
     }
 
     private final String name;
     private final Supplier<CacheWatcher> changes;
-    private final SyncFunction look;
+    private final SyncFunction sync;
     private final Thread thread;
     private volatile boolean closed;
 
     /**
-     * @param name of what is followed, for the log
-     * @param changes opens a watch; called again where one ends
+     * @param name what is watched, for log messages
+     * @param changes opens a watch; called again when one ends
      */
-    public CacheSyncLoop(String name, Supplier<CacheWatcher> changes, SyncFunction look) {
+    public CacheSyncLoop(String name, Supplier<CacheWatcher> changes, SyncFunction sync) {
         this.name = name;
         this.changes = changes;
-        this.look = look;
-        this.thread = BlockingIoThreads.builder().name(name).unstarted(this::follow);
+        this.sync = sync;
+        this.thread = BlockingIoThreads.builder().name(name).unstarted(this::runLoop);
     }
 
     public void start() {
         thread.start();
     }
 
-    private void follow() {
+    private void runLoop() {
         try {
             while (true) {
-                try (CacheWatcher subscription = changes.get()) {
-                    lookWhile(subscription);
+                try (CacheWatcher cacheWatcher = changes.get()) {
+                    syncUntilEnded(cacheWatcher);
                 } catch (RuntimeException e) {
                     if (closed) {
                         return;
                     }
                     LOG.warn("{} are not followed for a moment: {}", name, e.toString());
-                    Thread.sleep(PAUSE);
+                    Thread.sleep(RETRY_DELAY);
                 }
             }
         } catch (InterruptedException closed) {
@@ -64,11 +64,11 @@ public final class CacheSyncLoop implements AutoCloseable {
         }
     }
 
-    private void lookWhile(CacheWatcher subscription) throws InterruptedException {
-        while (!subscription.ended()) {
-            subscription.poll(look.look().toNanos());
-            while (!subscription.idle()) {
-                subscription.poll(0);
+    private void syncUntilEnded(CacheWatcher cacheWatcher) throws InterruptedException {
+        while (!cacheWatcher.ended()) {
+            cacheWatcher.poll(sync.sync().toNanos());
+            while (!cacheWatcher.idle()) {
+                cacheWatcher.poll(0);
             }
         }
     }

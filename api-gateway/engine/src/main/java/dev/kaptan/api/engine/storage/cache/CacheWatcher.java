@@ -9,9 +9,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
- * The events of one watcher. A watcher that lags by more than {@value #CAPACITY} events, or whose
- * events take memory that others need, is cut off rather than waited for; its client resumes from
- * the last event it saw, or lists again.
+ * The event queue of one watcher. A watcher is terminated if it lags by more than {@value
+ * #CAPACITY} events or its events use memory that others need. Its client then resumes from the
+ * last event it saw, or relists.
  */
 public final class CacheWatcher implements AutoCloseable {
 
@@ -38,10 +38,14 @@ public final class CacheWatcher implements AutoCloseable {
     private boolean ended;
 
     /**
-     * @param initial the state to hand out first, null where only events were asked for
+     * @param initial the state to send first; null if only events were requested
      * @param start only events after this revision are delivered
      */
-    CacheWatcher(WatchCache cache, ObjectSelection selection, @Nullable CacheSnapshot initial, long start) {
+    CacheWatcher(
+            WatchCache cache,
+            ObjectSelection selection,
+            @Nullable CacheSnapshot initial,
+            long start) {
         this.cache = cache;
         this.selection = selection;
         this.initial = initial;
@@ -50,8 +54,8 @@ public final class CacheWatcher implements AutoCloseable {
     }
 
     /**
-     * Objects that exist at the beginning, if they were asked for. They are handed out once: a
-     * watch that runs for hours keeps no old state.
+     * Returns the initial objects, if requested. They are returned only once, so that a
+     * long-running watch does not retain old state.
      */
     public List<CachedObject> takeInitial() {
         CacheSnapshot state = initial;
@@ -59,7 +63,7 @@ public final class CacheWatcher implements AutoCloseable {
         return state == null ? List.of() : state.list(selection, "", 0).objects();
     }
 
-    /** The revision that the watch begins after; that of the state which is handed out first. */
+    /** Returns the revision after which the watch starts, which is that of the initial state. */
     public long start() {
         return shownStart;
     }
@@ -68,7 +72,7 @@ public final class CacheWatcher implements AutoCloseable {
         return selection;
     }
 
-    /** Events that happened before the subscription; they do not count as lag. */
+    /** Enqueues events from before the watch started; they do not count as lag. */
     void backlog(List<CacheEvent> events) {
         events.forEach(event -> enqueue(event, Integer.MAX_VALUE));
     }
@@ -90,7 +94,7 @@ public final class CacheWatcher implements AutoCloseable {
             if (queue.size() >= capacity) {
                 end();
             } else if (!ended) {
-                event.hold();
+                event.retain();
                 queue.add(new QueuedEvent(type, event));
                 arrived.signal();
             }
@@ -99,7 +103,7 @@ public final class CacheWatcher implements AutoCloseable {
         }
     }
 
-    /** The next event; null where none came in time or the subscription ended. */
+    /** Returns the next event, or null on timeout or if the watch has ended. */
     public @Nullable DeliveredEvent poll(long nanos) throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -107,13 +111,13 @@ public final class CacheWatcher implements AutoCloseable {
             while (queue.isEmpty() && !ended && left > 0) {
                 left = arrived.awaitNanos(left);
             }
-            return taken(queue.poll());
+            return deliver(queue.poll());
         } finally {
             lock.unlock();
         }
     }
 
-    private static @Nullable DeliveredEvent taken(@Nullable QueuedEvent next) {
+    private static @Nullable DeliveredEvent deliver(@Nullable QueuedEvent next) {
         if (next == null) {
             return null;
         }
@@ -121,22 +125,22 @@ public final class CacheWatcher implements AutoCloseable {
         return new DeliveredEvent(next.type(), form -> next.event().frame(next.type(), form));
     }
 
-    /** Ends the watch where its next event is of this revision or an older one. */
-    void cutOffBehind(long revision) {
+    /** Ends the watch if its next event is at or before this revision. */
+    void terminateIfBehind(long revision) {
         lock.lock();
         try {
             QueuedEvent next = queue.peek();
             if (next != null && next.event().revision() <= revision) {
                 end();
-                forget();
+                clearQueue();
             }
         } finally {
             lock.unlock();
         }
     }
 
-    private void forget() {
-        queue.forEach(waiting -> waiting.event().release());
+    private void clearQueue() {
+        queue.forEach(queuedEvent -> queuedEvent.event().release());
         queue.clear();
     }
 
@@ -149,7 +153,7 @@ public final class CacheWatcher implements AutoCloseable {
         }
     }
 
-    /** Whether no further event will come. */
+    /** Returns whether the watch has ended and no events remain. */
     public boolean ended() {
         lock.lock();
         try {
@@ -160,15 +164,15 @@ public final class CacheWatcher implements AutoCloseable {
     }
 
     /**
-     * The revision up to which everything was polled; 0 while events are waiting, and once it has
-     * ended: events that came since are unknown here. Bookmarks carry it.
+     * Returns the revision up to which all events have been polled, for bookmarks. Returns 0 while
+     * events are queued, and after the watch has ended, since later events are unknown.
      */
     public long caughtUpTo() {
         return cache.withRevision(
                 (LongSupplier revision) -> idle() && !ended() ? revision.getAsLong() : 0L);
     }
 
-    /** Takes no further events; those that came are still handed out. */
+    /** Stops accepting events. Queued events are still delivered. */
     public void end() {
         lock.lock();
         try {
@@ -184,7 +188,7 @@ public final class CacheWatcher implements AutoCloseable {
         cache.unsubscribe(this);
         lock.lock();
         try {
-            forget();
+            clearQueue();
         } finally {
             lock.unlock();
         }

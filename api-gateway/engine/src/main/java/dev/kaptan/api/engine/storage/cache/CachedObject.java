@@ -11,11 +11,13 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * An object as the cache keeps it: its stored bytes and the few values that selectors look at.
- * @param key its storage key
- * @param stored its JSON as the store has it; never changed
- * @param labels the object's labels, null if it has none
- * @param fields values of the selectable fields in the order of {@link SelectableFieldIndex}; never changed
+ * A cached object: its stored bytes and the values that selectors need.
+ *
+ * @param key the storage key
+ * @param stored the stored JSON; never modified
+ * @param labels the object's labels, or null if it has none
+ * @param fields the values of the selectable fields in {@link SelectableFieldIndex} order; never
+ *     modified
  */
 public record CachedObject(
         String key,
@@ -26,11 +28,15 @@ public record CachedObject(
 
     /**
      * @param stored the object's JSON, with or without a resourceVersion
-     * @param object the tree of {@code stored}; only labels and fields of it are kept
-     * @throws IllegalArgumentException where the JSON has no metadata
+     * @param object the parsed {@code stored}, of which only labels and fields are kept
+     * @throws IllegalArgumentException if the JSON has no metadata
      */
     public static CachedObject of(
-            SelectableFieldIndex index, String key, long revision, byte[] stored, ObjectNode object) {
+            SelectableFieldIndex index,
+            String key,
+            long revision,
+            byte[] stored,
+            ObjectNode object) {
         JsonWithResourceVersion.requireMetadata(stored);
         JsonNode labels = Json.at(object, "metadata", "labels");
         return new CachedObject(
@@ -41,7 +47,7 @@ public record CachedObject(
                 index.valuesOf(object));
     }
 
-    /** Its JSON with the resourceVersion. */
+    /** Returns the JSON including the resourceVersion. */
     public JsonWithResourceVersion json() {
         return new JsonWithResourceVersion(stored, revision);
     }
@@ -50,12 +56,12 @@ public record CachedObject(
         return Json.parseObject(json().bytes());
     }
 
-    /** The same object in another form. */
-    public CachedObject as(byte[] other) {
+    /** Returns a copy with another serialized form. */
+    public CachedObject withBytes(byte[] other) {
         return new CachedObject(key, revision, other, labels, fields);
     }
 
-    /** The same object as its deletion shows it: with the revision of the deletion. */
+    /** Returns a copy with the revision of the deletion, as a DELETED event shows it. */
     CachedObject deletedAt(long deletion) {
         return new CachedObject(key, deletion, stored, labels, fields);
     }

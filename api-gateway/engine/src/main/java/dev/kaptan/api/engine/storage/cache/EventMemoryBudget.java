@@ -3,52 +3,52 @@ package dev.kaptan.api.engine.storage.cache;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Memory that the recent events of all resources share: those that new watches may begin with, and
- * those that slow watchers have not taken yet. Events of one resource may take as much as is still
- * free, so that a flood of one kind takes half at most and leaves room for the others (dynamic
+ * The memory budget shared by the recent watch events of all resources: those that new watches can
+ * resume from, and those that slow watchers have not consumed. One resource may use as much as is
+ * still free, so a flood of one kind takes at most half and leaves headroom for the others (dynamic
  * queue length thresholds, Choudhury and Hahne, IEEE/ACM Transactions on Networking, 1998).
  */
 public final class EventMemoryBudget {
 
-    private static final int PART_OF_HEAP = 8;
+    private static final int HEAP_DIVISOR = 8;
 
     private final long totalBytes;
-    private final AtomicLong taken = new AtomicLong();
+    private final AtomicLong used = new AtomicLong();
 
     public EventMemoryBudget(long totalBytes) {
         this.totalBytes = totalBytes;
     }
 
-    /** An eighth of the heap. */
+    /** Creates a budget of one eighth of the heap. */
     public static EventMemoryBudget ofHeap() {
-        return new EventMemoryBudget(Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+        return new EventMemoryBudget(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     }
 
-    /** What the events of all resources take, in bytes. */
-    long taken() {
-        return taken.get();
+    /** Returns the bytes used by the events of all resources. */
+    long used() {
+        return used.get();
     }
 
-    /** What the events of one resource take. Safe for use by several threads. */
+    /** The memory used by the events of one resource. Thread-safe. */
     final class ResourceShare {
 
         private final AtomicLong own = new AtomicLong();
 
-        void take(long bytes) {
+        void allocate(long bytes) {
             own.addAndGet(bytes);
-            taken.addAndGet(bytes);
+            used.addAndGet(bytes);
         }
 
-        void giveBack(long bytes) {
-            take(-bytes);
+        void release(long bytes) {
+            allocate(-bytes);
         }
 
         long bytes() {
             return own.get();
         }
 
-        boolean tooLarge() {
-            return own.get() > totalBytes - taken.get();
+        boolean isOverBudget() {
+            return own.get() > totalBytes - used.get();
         }
     }
 }

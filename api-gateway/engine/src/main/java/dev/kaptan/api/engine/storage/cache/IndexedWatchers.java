@@ -12,12 +12,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Indexes watches, so that an event only visits those that it may concern: five thousand agents
- * that watch the Pods of their own node cost nothing for Pods of other nodes. Not thread-safe.
+ * Indexes watchers so that an event is offered only to those it may concern. For example, 5,000
+ * kubelets that each watch their own node's Pods add no cost for other nodes' Pods. Not
+ * thread-safe.
  */
 final class IndexedWatchers {
 
-    /** Subscribers that require a field to have a value, or that share a prefix. */
+    /** A group of watchers that require the same field value or share a key prefix. */
     private sealed interface WatcherBucket {
         record ByField(int index, String value) implements WatcherBucket {}
 
@@ -31,38 +32,38 @@ final class IndexedWatchers {
         this.resourcePrefix = resourcePrefix;
     }
 
-    void add(CacheWatcher subscription) {
-        buckets.computeIfAbsent(bucketOf(subscription), bucket -> new LinkedHashSet<>())
-                .add(subscription);
+    void add(CacheWatcher cacheWatcher) {
+        buckets.computeIfAbsent(bucketOf(cacheWatcher), bucket -> new LinkedHashSet<>())
+                .add(cacheWatcher);
     }
 
-    void remove(CacheWatcher subscription) {
-        WatcherBucket bucket = bucketOf(subscription);
+    void remove(CacheWatcher cacheWatcher) {
+        WatcherBucket bucket = bucketOf(cacheWatcher);
         Set<CacheWatcher> members = buckets.get(bucket);
-        if (members != null && members.remove(subscription) && members.isEmpty()) {
+        if (members != null && members.remove(cacheWatcher) && members.isEmpty()) {
             buckets.remove(bucket);
         }
     }
 
-    private static WatcherBucket bucketOf(CacheWatcher subscription) {
-        for (FieldRequirement term : subscription.selection().fields()) {
+    private static WatcherBucket bucketOf(CacheWatcher cacheWatcher) {
+        for (FieldRequirement term : cacheWatcher.selection().fields()) {
             if (!term.negated()) {
                 return new WatcherBucket.ByField(term.index(), term.value());
             }
         }
-        return new WatcherBucket.ByPrefix(subscription.selection().prefix());
+        return new WatcherBucket.ByPrefix(cacheWatcher.selection().prefix());
     }
 
     void offer(CacheEvent event) {
         if (buckets.isEmpty()) {
             return;
         }
-        for (WatcherBucket bucket : concerned(event)) {
+        for (WatcherBucket bucket : affectedBuckets(event)) {
             buckets.getOrDefault(bucket, Set.of()).forEach(member -> member.offer(event));
         }
     }
 
-    private Set<WatcherBucket> concerned(CacheEvent event) {
+    private Set<WatcherBucket> affectedBuckets(CacheEvent event) {
         var concerned = new LinkedHashSet<WatcherBucket>();
         concerned.add(new WatcherBucket.ByPrefix(resourcePrefix));
         for (CachedObject object : states(event)) {
@@ -88,10 +89,10 @@ final class IndexedWatchers {
         }
     }
 
-    /** Cuts off watchers whose next event is of this revision or an older one. */
-    void cutOffBehind(long revision) {
+    /** Terminates the watchers whose next event is at or before this revision. */
+    void terminateIfBehind(long revision) {
         buckets.values()
-                .forEach(members -> members.forEach(member -> member.cutOffBehind(revision)));
+                .forEach(members -> members.forEach(member -> member.terminateIfBehind(revision)));
     }
 
     void endAll() {

@@ -10,16 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of a resource that a list or watch is about.
+ * The subset of a resource that a list or watch selects.
  *
- * @param prefix of the storage keys: that of the resource or of one namespace in it, or the whole
- *     key where {@code fields} name an object
+ * @param prefix the storage key prefix of the resource or of one namespace, or the whole key if
+ *     {@code fields} select an object by name
  * @param fields requirements on the values of {@link CachedObject#fields}
  */
 public record ObjectSelection(String prefix, LabelSelector labels, List<FieldRequirement> fields) {
 
     /**
-     * @param index of the field in the {@link SelectableFieldIndex}
+     * A requirement on one field's value.
+     *
+     * @param index the field's position in the {@link SelectableFieldIndex}
      */
     public record FieldRequirement(int index, boolean negated, String value) {
         boolean matches(CachedObject object) {
@@ -31,7 +33,7 @@ public record ObjectSelection(String prefix, LabelSelector labels, List<FieldReq
         fields = List.copyOf(fields);
     }
 
-    /** All objects below a prefix. */
+    /** Selects all objects under a key prefix. */
     public static ObjectSelection all(String prefix) {
         return new ObjectSelection(prefix, LabelSelector.EVERYTHING, List.of());
     }
@@ -49,29 +51,29 @@ public record ObjectSelection(String prefix, LabelSelector labels, List<FieldReq
         for (FieldSelector.Requirement requirement : fields.requirements()) {
             terms.add(
                     new FieldRequirement(
-                            index.placeOf(version, requirement.field()),
+                            index.indexOf(version, requirement.field()),
                             requirement.negated(),
                             requirement.value()));
         }
         return new ObjectSelection(prefix, labels, terms);
     }
 
-    /** Whether nothing but the prefix restricts it. */
+    /** Returns whether only the prefix restricts the selection. */
     public boolean everything() {
-        return labels.everything() && fields.isEmpty();
+        return labels.matchesEverything() && fields.isEmpty();
     }
 
     boolean contains(CachedObject object) {
         return object.key().startsWith(prefix)
                 && fields.stream().allMatch(term -> term.matches(object))
-                && (labels.everything() || labels.matches(labelsOf(object)));
+                && (labels.matchesEverything() || labels.matches(labelsOf(object)));
     }
 
     private static tools.jackson.databind.JsonNode labelsOf(CachedObject object) {
         return object.labels() == null ? MissingNode.getInstance() : object.labels();
     }
 
-    /** The smallest string behind all keys of the prefix. */
+    /** Returns the smallest string that sorts after all keys with the prefix. */
     String end() {
         int last = prefix.length() - 1;
         return prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);

@@ -33,7 +33,7 @@ final class PersistentSortedMap<V> {
         return size(root);
     }
 
-    /** The length of the longest way down. */
+    /** Returns the height of the tree. */
     int height() {
         return height(root);
     }
@@ -62,7 +62,7 @@ final class PersistentSortedMap<V> {
         return new PersistentSortedMap<>(remove(root, key));
     }
 
-    /** How many keys are smaller. */
+    /** Returns the number of keys smaller than the given one. */
     int rank(String key) {
         int rank = 0;
         Node<V> node = root;
@@ -78,7 +78,7 @@ final class PersistentSortedMap<V> {
     }
 
     /**
-     * Visits values in key order until the visitor answers false.
+     * Visits values in key order until the visitor returns false.
      *
      * @param from inclusive
      * @param to exclusive
@@ -138,7 +138,7 @@ final class PersistentSortedMap<V> {
                 : balanced(node.key, node.value, node.left, remove(node.right, key));
     }
 
-    /** Two neighbouring trees as one. */
+    /** Joins two adjacent subtrees. */
     private static <V> @Nullable Node<V> joined(@Nullable Node<V> left, @Nullable Node<V> right) {
         if (left == null || right == null) {
             return left == null ? right : left;

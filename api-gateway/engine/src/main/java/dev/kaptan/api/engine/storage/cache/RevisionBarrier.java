@@ -5,8 +5,8 @@ import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.service.concurrent.CoalescedCall;
 
 /**
- * Reads the store's current revision, once for all requests that arrive together. Caches learn of
- * the revision from the progress report that follows.
+ * Reads the store's current revision, once for all concurrent requests. Caches learn the revision
+ * from the progress notification that follows.
  */
 public final class RevisionBarrier {
 
@@ -22,15 +22,15 @@ public final class RevisionBarrier {
     }
 
     /**
-     * The store's revision at some moment after the call.
+     * Returns the store's revision at some time after this call started.
      *
-     * @throws StoreException where the store does not answer
+     * @throws StoreException if the store does not respond
      */
     public long read() {
         try {
             return current.get();
         } catch (StoreException e) {
-            // Callers share the failure: each throws one with its own stack trace.
+            // Callers share the failure, so each throws a new exception with its own stack trace.
             throw StoreException.unavailable(String.valueOf(e.getMessage()), e);
         }
     }

@@ -18,22 +18,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The selectable fields of all versions of a resource, in the order in which {@link
- * CachedObject#fields} has their values. A field that several versions read alike is there once.
+ * The selectable fields of all versions of a resource, in the order of the values in {@link
+ * CachedObject#fields}. A field that is identical in several versions appears once.
  */
 public final class SelectableFieldIndex {
 
     private static final Logger LOG = LoggerFactory.getLogger(SelectableFieldIndex.class);
 
     /**
-     * A field, and the form of the object that it is read from.
+     * A field and the version conversion used to read it.
      *
-     * @param form null for the form in which the object is stored
+     * @param form null to read the stored form
      */
     private record IndexedField(@Nullable StorageConversion form, SelectableField field) {
         static IndexedField of(Kind version, SelectableField field) {
             boolean inEveryForm = field.label().startsWith("metadata.");
-            return new IndexedField(inEveryForm ? null : version.strategy().storedForm(), field);
+            return new IndexedField(
+                    inEveryForm ? null : version.strategy().storageConversion(), field);
         }
     }
 
@@ -49,37 +50,37 @@ public final class SelectableFieldIndex {
                         .toList();
     }
 
-    /** The values of all fields. */
+    /** Returns the values of all fields. */
     List<String> valuesOf(ObjectNode stored) {
         Map<StorageConversion, ObjectNode> converted = new HashMap<>();
         var values = new ArrayList<String>(columns.size());
-        for (IndexedField column : columns) {
-            StorageConversion form = column.form();
+        for (IndexedField indexedField : columns) {
+            StorageConversion form = indexedField.form();
             ObjectNode object =
                     form == null
                             ? stored
                             : converted.computeIfAbsent(form, each -> served(each, stored));
-            values.add(column.field().valueOf(object));
+            values.add(indexedField.field().valueOf(object));
         }
         return List.copyOf(values);
     }
 
-    /** An object that cannot be converted is there for all other selectors. */
+    /** An object that cannot be converted still matches selectors on other fields. */
     private static ObjectNode served(StorageConversion form, ObjectNode stored) {
         try {
             return form.fromStored(stored);
         } catch (ApiException e) {
-            LOG.warn("fields of an object cannot be selected: {}", e.getMessage());
+            LOG.warn("Failed to read the selectable fields of an object: {}", e.getMessage());
             return Json.object();
         }
     }
 
     /**
-     * The place of a version's field.
+     * Returns the index of a version's field.
      *
-     * @throws IllegalArgumentException where the version has no such field
+     * @throws IllegalArgumentException if the version has no such field
      */
-    int placeOf(Kind version, String label) {
+    int indexOf(Kind version, String label) {
         SelectableField field = version.selectableField(label);
         int place = field == null ? -1 : columns.indexOf(IndexedField.of(version, field));
         if (place < 0) {

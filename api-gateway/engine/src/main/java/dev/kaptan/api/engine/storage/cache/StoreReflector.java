@@ -15,26 +15,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps a target up to date with a prefix of the store: lists once, then watches; after a lost
- * connection it watches on from where it was, and only lists again where that is compacted or has
- * changes that cannot be read yet.
+ * Keeps a sink in sync with a key prefix of the store by listing once and then watching. After a
+ * lost connection it resumes the watch, and relists only if the revision was compacted or a change
+ * cannot be read yet.
  */
 final class StoreReflector implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreReflector.class);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
 
     /** The receiver of all changes. Calls come from one thread at a time. */
     interface ChangeSink {
-        /** The revision up to which everything is known. */
+        /** Returns the revision up to which the sink is current. */
         long revision();
 
         /**
-         * @throws StoreException where entries cannot be read yet; they come again
+         * Replaces the contents.
+         *
+         * @throws StoreException if entries cannot be read yet; they are delivered again
          */
         void replace(long revision, List<Entry> entries);
 
-        /** As {@link #replace}. */
+        /** Applies the events of one revision; throws like {@link #replace}. */
         void apply(long revision, List<Event> events);
 
         void progressed(long revision);
@@ -42,17 +44,17 @@ final class StoreReflector implements AutoCloseable {
 
     private final KeyValueStore store;
     private final String prefix;
-    private final ChangeSink target;
+    private final ChangeSink changeSink;
     private volatile boolean closed;
     private volatile boolean listed;
     private volatile int failures;
     private volatile int pages;
     private @Nullable AutoCloseable watch;
 
-    StoreReflector(KeyValueStore store, String prefix, ChangeSink target) {
+    StoreReflector(KeyValueStore store, String prefix, ChangeSink changeSink) {
         this.store = store;
         this.prefix = prefix;
-        this.target = target;
+        this.changeSink = changeSink;
     }
 
     void start() {
@@ -66,37 +68,37 @@ final class StoreReflector implements AutoCloseable {
 
     private void connect() {
         try {
-            while (!closed && !connected()) {
-                Thread.sleep(pause(failures));
+            while (!closed && !tryConnect()) {
+                Thread.sleep(backoff(failures));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static Duration pause(int failures) {
+    private static Duration backoff(int failures) {
         Duration pause = Duration.ofMillis(25L << Math.min(failures, 10));
-        return pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+        return pause.compareTo(MAX_BACKOFF) < 0 ? pause : MAX_BACKOFF;
     }
 
-    private synchronized boolean connected() {
+    private synchronized boolean tryConnect() {
         try {
             if (!listed) {
                 list();
                 listed = true;
             }
-            watch = store.watch(prefix, target.revision() + 1, new WatchListener());
+            watch = store.watch(prefix, changeSink.revision() + 1, new WatchListener());
             return true;
         } catch (StoreException e) {
             failures++;
-            LOG.debug("no watch of {} yet: {}", prefix, e.getMessage());
+            LOG.debug("Failed to start the watch of {}: {}", prefix, e.getMessage());
             return false;
         }
     }
 
     private void list() {
         var entries = new ArrayList<Entry>();
-        int limit = AdaptivePageSize.FIRST;
+        int limit = AdaptivePageSize.INITIAL_LIMIT;
         var page = page(null, limit, 0);
         long revision = page.revision();
         entries.addAll(page.entries());
@@ -105,7 +107,7 @@ final class StoreReflector implements AutoCloseable {
             page = page(entries.getLast().key(), limit, revision);
             entries.addAll(page.entries());
         }
-        target.replace(revision, entries);
+        changeSink.replace(revision, entries);
     }
 
     @SuppressWarnings("NonAtomicOperationOnVolatileField") // only the listing thread writes it
@@ -132,7 +134,10 @@ final class StoreReflector implements AutoCloseable {
         }
     }
 
-    /** One watch; what comes after its end is dropped, so that nothing is applied twice. */
+    /**
+     * Receives the events of one watch. Events after its end are dropped, so that none is applied
+     * twice.
+     */
     private final class WatchListener implements KeyValueStore.Listener {
         private volatile boolean ended;
 
@@ -142,10 +147,11 @@ final class StoreReflector implements AutoCloseable {
                 return;
             }
             try {
-                target.apply(revision, events);
+                changeSink.apply(revision, events);
                 failures = 0;
             } catch (StoreException unreadable) {
-                listed = false; // a key may take long: no other watch shall wait for it again
+                // fetching an encryption key can be slow, and must not block other watches again
+                listed = false;
                 failed(unreadable);
             }
         }
@@ -154,7 +160,7 @@ final class StoreReflector implements AutoCloseable {
         public void progress(long revision) {
             if (!ended) {
                 failures = 0;
-                target.progressed(revision);
+                changeSink.progressed(revision);
             }
         }
 
@@ -165,16 +171,16 @@ final class StoreReflector implements AutoCloseable {
             }
             ended = true;
             failures++;
-            LOG.warn("lost the watch of {}, connecting again: {}", prefix, cause.getMessage());
+            LOG.warn("Lost the watch of {}, reconnecting: {}", prefix, cause.getMessage());
             if (cause.reason() == StoreException.Reason.COMPACTED) {
                 listed = false;
             }
-            BlockingIoThreads.builder().name("feed " + prefix).start(this::again);
+            BlockingIoThreads.builder().name("feed " + prefix).start(this::reconnect);
         }
 
-        private void again() {
+        private void reconnect() {
             try {
-                Thread.sleep(pause(failures));
+                Thread.sleep(backoff(failures));
                 synchronized (StoreReflector.this) {
                     disconnect();
                 }

@@ -16,20 +16,22 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
- * The newest state of one resource and its recent events, fed by one watch of the store. Lists and
- * watches never reach the store, consistent ones only ask it how far it is.
+ * The latest state of one resource and its recent events, fed by a single store watch. Lists and
+ * watches are served from memory; consistent ones only read the store's current revision.
  */
 public final class WatchCache implements AutoCloseable {
 
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
-    private static final Duration LONGEST_LAG = Duration.ofSeconds(27);
-    private static final Duration NUDGE = Duration.ofMillis(100);
+    private static final Duration FRESHNESS_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration MAX_CACHE_LAG = Duration.ofSeconds(27);
+    private static final Duration PROGRESS_REQUEST_INTERVAL = Duration.ofMillis(100);
     private static final int RETRY_AFTER_SECONDS = 1;
 
-    /** The new state of a key, null where it is gone. */
+    /** The new state of a key; null if it was deleted. */
     private record KeyChange(String key, @Nullable CachedObject current) {}
 
-    /** Makes cached objects of stored entries; null for entries that are no objects. */
+    /**
+     * Decodes stored entries into cached objects. Returns null for entries that are not objects.
+     */
     @FunctionalInterface
     public interface EntryDecoder {
         @Nullable CachedObject decode(Entry entry);
@@ -42,22 +44,23 @@ public final class WatchCache implements AutoCloseable {
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced = lock.newCondition();
-    private final IndexedWatchers subscriptions;
+    private final IndexedWatchers indexedWatchers;
     private final EventMemoryBudget.ResourceShare memory;
     private PersistentSortedMap<CachedObject> objects = PersistentSortedMap.empty();
     private long revision;
 
     /**
-     * The revision of the newest event. Only this tells repetitions apart: etcd before 3.4.25 and
-     * 3.5.8 may report progress ahead of events that are still to come.
+     * The revision of the newest event. Only this can detect duplicates, because etcd before 3.4.25
+     * and 3.5.8 may report progress ahead of pending events.
      */
     private long newestEvent;
 
-    /** The newest revision that this process wrote, while it is worth waiting for. */
+    /** The newest revision that this process has written and that readers should still wait for. */
     private long written;
 
     private boolean closed;
-    private WatchEventHistory window = new WatchEventHistory(new CacheSnapshot(0, PersistentSortedMap.empty()));
+    private WatchEventHistory window =
+            new WatchEventHistory(new CacheSnapshot(0, PersistentSortedMap.empty()));
 
     private WatchCache(
             KeyValueStore store,
@@ -71,11 +74,11 @@ public final class WatchCache implements AutoCloseable {
         this.store = store;
         this.barrier = barrier;
         this.decoder = decoder;
-        this.subscriptions = new IndexedWatchers(prefix);
+        this.indexedWatchers = new IndexedWatchers(prefix);
         this.feed = new StoreReflector(store, prefix, new CacheUpdater());
     }
 
-    /** A cache that fills itself from now on. */
+    /** Creates a cache and starts filling it. */
     public static WatchCache start(
             KeyValueStore store,
             RevisionBarrier barrier,
@@ -97,13 +100,13 @@ public final class WatchCache implements AutoCloseable {
         return cache;
     }
 
-    /** The state at hand, whatever its age, once the first list is there. */
+    /** Returns the current state, however stale, once the initial list has completed. */
     public CacheSnapshot any() {
         return notOlderThan(1);
     }
 
-    /** Tells the cache of a write by this process, for {@link #withOwnWrites}. */
-    public void wrote(long newest) {
+    /** Records a write by this process, for {@link #withOwnWrites}. */
+    public void recordWrite(long newest) {
         lock.lock();
         try {
             written = Math.max(written, newest);
@@ -113,20 +116,20 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /**
-     * The state at hand with all that this process has written. Rules that requests are judged by
-     * are read so: they hold from the answer to their write on, also for the next request. Where
-     * the store's events stay out for three seconds, the state without them has to do.
+     * Returns the current state including all writes by this process. Authorization and admission
+     * rules are read this way, so they apply as soon as their write is acknowledged. Falls back to
+     * the state without those writes if the store's events do not arrive within three seconds.
      */
     public CacheSnapshot withOwnWrites() {
         lock.lock();
         try {
             await(1);
-            long left = LONGEST_WAIT.toNanos();
+            long left = FRESHNESS_TIMEOUT.toNanos();
             while (revision < written && left > 0 && !closed) {
                 left = advanced.awaitNanos(left);
             }
             if (left <= 0) {
-                written = revision; // whoever asks next does not wait for it once more
+                written = revision; // later callers do not wait for this write again
             }
             return new CacheSnapshot(revision, objects);
         } catch (InterruptedException e) {
@@ -137,21 +140,21 @@ public final class WatchCache implements AutoCloseable {
         }
     }
 
-    /** A state from after the call. */
+    /** Returns a state that is at least as new as the store was when this call started. */
     public CacheSnapshot consistent() {
         return notOlderThan(barrier.read());
     }
 
     /**
-     * The state at hand when it has reached a revision.
+     * Returns the current state once it has reached a revision.
      *
-     * @throws ApiException Timeout, "Too large resource version", where it does not in time;
-     *     ServiceUnavailable where the cache is closed
+     * @throws ApiException Timeout ("Too large resource version") if it does not in time;
+     *     ServiceUnavailable if the cache is closed
      */
-    public CacheSnapshot notOlderThan(long wanted) {
+    public CacheSnapshot notOlderThan(long targetRevision) {
         lock.lock();
         try {
-            await(wanted);
+            await(targetRevision);
             return new CacheSnapshot(revision, objects);
         } finally {
             lock.unlock();
@@ -159,21 +162,21 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /**
-     * The state at a revision; null where that is older than what is kept.
+     * Returns the state at a revision, or null if the revision is no longer retained.
      *
      * @throws ApiException as {@link #notOlderThan}
      */
-    public @Nullable CacheSnapshot exactly(long wanted) {
+    public @Nullable CacheSnapshot exactly(long targetRevision) {
         lock.lock();
         try {
-            await(wanted);
-            return window.at(wanted);
+            await(targetRevision);
+            return window.at(targetRevision);
         } finally {
             lock.unlock();
         }
     }
 
-    /** Whether the first list is there. */
+    /** Returns whether the initial list has completed. */
     public boolean ready() {
         lock.lock();
         try {
@@ -184,64 +187,67 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /**
-     * The wait ends after three seconds where the store has not reached the revision either, else
-     * after half a minute: then the revision is real and only this cache is late, for example on a
-     * machine with too much to do. Every page of the first list begins the wait anew, for a full
-     * store takes longer than that to list.
+     * Times out after three seconds if the store has not reached the revision either. Otherwise
+     * only this cache is behind, for example on an overloaded host, and the timeout is 30 seconds.
+     * Each page of the initial list resets the timeout, because listing a full store takes longer.
      */
-    private void await(long wanted) {
+    private void await(long targetRevision) {
         requireOpen();
         int pages = feed.pages();
-        long deadline = nanoClock.getAsLong() + LONGEST_WAIT.toNanos();
+        long deadline = nanoClock.getAsLong() + FRESHNESS_TIMEOUT.toNanos();
         boolean late = false;
-        while (revision < wanted) {
+        while (revision < targetRevision) {
             long now = nanoClock.getAsLong();
             if (pages != feed.pages()) {
                 pages = feed.pages();
-                deadline = now + LONGEST_WAIT.toNanos();
+                deadline = now + FRESHNESS_TIMEOUT.toNanos();
             }
-            if (now - deadline > 0 && revision > 0 && !late && storeHasReached(wanted)) {
+            if (now - deadline > 0 && revision > 0 && !late && storeHasReached(targetRevision)) {
                 late = true;
-                deadline = now + LONGEST_LAG.toNanos();
+                deadline = now + MAX_CACHE_LAG.toNanos();
             } else if (now - deadline > 0) {
-                throw ApiException.tooLargeResourceVersion(wanted, revision, RETRY_AFTER_SECONDS);
+                throw ApiException.tooLargeResourceVersion(
+                        targetRevision, revision, RETRY_AFTER_SECONDS);
             }
             if (!sleepUntilAdvanced() && revision > 0) {
-                nudge();
+                requestProgress();
             }
             requireOpen();
         }
     }
 
-    /** A closed cache hears of nothing: the resource has another one, or is no longer served. */
+    /** A closed cache receives no updates: its resource has a new cache or is no longer served. */
     private void requireOpen() {
         if (closed) {
             throw ApiException.serviceUnavailable(
-                    "the resource is no longer served as it was, try again");
+                    "the resource has changed or is no longer served, try again");
         }
     }
 
     private boolean sleepUntilAdvanced() {
         try {
-            return advanced.await(NUDGE.toMillis(), TimeUnit.MILLISECONDS);
+            return advanced.await(PROGRESS_REQUEST_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ApiException.timeout("interrupted", RETRY_AFTER_SECONDS);
         }
     }
 
-    /** Asks without the lock. */
-    private boolean storeHasReached(long wanted) {
+    /** Queries the store with the lock released. */
+    private boolean storeHasReached(long targetRevision) {
         lock.unlock();
         try {
-            return barrier.read() >= wanted;
+            return barrier.read() >= targetRevision;
         } finally {
             lock.lock();
         }
     }
 
-    /** A report may have been lost with a connection: ask again, without the lock. */
-    private void nudge() {
+    /**
+     * Requests progress again, with the lock released, in case a notification was lost with a
+     * connection.
+     */
+    private void requestProgress() {
         lock.unlock();
         try {
             store.requestProgress();
@@ -251,10 +257,10 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /**
-     * Watches from a revision on.
+     * Starts a watch after a revision.
      *
-     * @param after 0 for now
-     * @throws ApiException Expired where the revision is older than what is kept
+     * @param after 0 to start now
+     * @throws ApiException Expired if the revision is no longer retained
      */
     public CacheWatcher watch(ObjectSelection selection, long after) {
         any();
@@ -264,45 +270,45 @@ public final class WatchCache implements AutoCloseable {
             if (start < window.oldest()) {
                 throw ApiException.tooOldResourceVersion(start, window.oldest());
             }
-            var subscription = new CacheWatcher(this, selection, null, start);
-            subscription.backlog(window.since(start));
-            subscriptions.add(subscription);
-            return subscription;
+            var cacheWatcher = new CacheWatcher(this, selection, null, start);
+            cacheWatcher.backlog(window.since(start));
+            indexedWatchers.add(cacheWatcher);
+            return cacheWatcher;
         } finally {
             lock.unlock();
         }
     }
 
-    /** Watches from a state on that has reached a revision, and hands that state out first. */
+    /** Starts a watch that first sends a state at least as new as the given revision. */
     public CacheWatcher watchWithState(ObjectSelection selection, long notOlderThan) {
         lock.lock();
         try {
             await(Math.max(1, notOlderThan));
             var state = new CacheSnapshot(revision, objects);
-            var subscription = new CacheWatcher(this, selection, state, newestEvent);
-            subscriptions.add(subscription);
-            return subscription;
+            var cacheWatcher = new CacheWatcher(this, selection, state, newestEvent);
+            indexedWatchers.add(cacheWatcher);
+            return cacheWatcher;
         } finally {
             lock.unlock();
         }
     }
 
-    /** The store's revision now, for consistent reads. */
+    /** Returns the store's current revision, for consistent reads. */
     public long storeRevision() {
         return barrier.read();
     }
 
-    void unsubscribe(CacheWatcher subscription) {
+    void unsubscribe(CacheWatcher cacheWatcher) {
         lock.lock();
         try {
-            subscriptions.remove(subscription);
+            indexedWatchers.remove(cacheWatcher);
         } finally {
             lock.unlock();
         }
-        subscription.end();
+        cacheWatcher.end();
     }
 
-    /** Runs a short function while no event can come. */
+    /** Runs a short function while no event can be applied. */
     long withRevision(ToLongFunction<LongSupplier> function) {
         lock.lock();
         try {
@@ -319,14 +325,14 @@ public final class WatchCache implements AutoCloseable {
         try {
             closed = true;
             advanced.signalAll();
-            subscriptions.endAll();
-            window.forgetAll();
+            indexedWatchers.endAll();
+            window.clear();
         } finally {
             lock.unlock();
         }
     }
 
-    /** The side that the feed sees. */
+    /** Applies the changes from the store to this cache. */
     private final class CacheUpdater implements StoreReflector.ChangeSink {
 
         @Override
@@ -334,7 +340,7 @@ public final class WatchCache implements AutoCloseable {
             return withRevision(LongSupplier::getAsLong);
         }
 
-        /** What happened meanwhile is unknown: watches end, their clients list again. */
+        /** Ends all watches, because the intervening events are unknown. Their clients relist. */
         @Override
         public void replace(long listed, List<Entry> entries) {
             PersistentSortedMap<CachedObject> fresh = PersistentSortedMap.empty();
@@ -344,9 +350,9 @@ public final class WatchCache implements AutoCloseable {
             }
             lock.lock();
             try {
-                subscriptions.endAll();
+                indexedWatchers.endAll();
                 objects = fresh;
-                window.forgetAll();
+                window.clear();
                 window = new WatchEventHistory(new CacheSnapshot(listed, fresh));
                 newestEvent = listed;
                 advance(listed);
@@ -357,14 +363,14 @@ public final class WatchCache implements AutoCloseable {
 
         /** Events are decoded before the lock is taken; those of one revision appear together. */
         @Override
-        public void apply(long happened, List<Event> events) {
+        public void apply(long eventRevision, List<Event> events) {
             List<KeyChange> changes = events.stream().map(this::decoded).toList();
             lock.lock();
             try {
-                if (happened > newestEvent) {
-                    changes.forEach(change -> make(change, happened));
-                    newestEvent = happened;
-                    advance(Math.max(revision, happened));
+                if (eventRevision > newestEvent) {
+                    changes.forEach(change -> applyChange(change, eventRevision));
+                    newestEvent = eventRevision;
+                    advance(Math.max(revision, eventRevision));
                 }
             } finally {
                 lock.unlock();
@@ -375,11 +381,12 @@ public final class WatchCache implements AutoCloseable {
             return switch (event) {
                 case Event.Put(Entry entry, var previous) ->
                         new KeyChange(entry.key(), decoder.decode(entry));
-                case Event.Delete(String key, long revision, var previous) -> new KeyChange(key, null);
+                case Event.Delete(String key, long revision, var previous) ->
+                        new KeyChange(key, null);
             };
         }
 
-        private void make(KeyChange change, long happened) {
+        private void applyChange(KeyChange change, long eventRevision) {
             CachedObject previous = objects.get(change.key());
             CachedObject current = change.current();
             if (current == null && previous == null) {
@@ -389,17 +396,20 @@ public final class WatchCache implements AutoCloseable {
                     current == null
                             ? objects.without(change.key())
                             : objects.with(change.key(), current);
-            var event = new CacheEvent(happened, previous, current, memory);
-            subscriptions.offer(event);
+            var event = new CacheEvent(eventRevision, previous, current, memory);
+            indexedWatchers.offer(event);
             window.add(event, objects, System.nanoTime());
-            makeRoom();
+            evictUntilWithinBudget();
         }
 
-        /** Where memory is short the past goes, and with it watchers that are still there. */
-        private void makeRoom() {
-            while (memory.tooLarge() && window.forgetOldest()) {
+        /**
+         * Under memory pressure, drops the oldest events and terminates the watchers that still
+         * need them.
+         */
+        private void evictUntilWithinBudget() {
+            while (memory.isOverBudget() && window.evictOldest()) {
                 if (memory.bytes() > window.bytes()) {
-                    subscriptions.cutOffBehind(window.oldest());
+                    indexedWatchers.terminateIfBehind(window.oldest());
                 }
             }
         }

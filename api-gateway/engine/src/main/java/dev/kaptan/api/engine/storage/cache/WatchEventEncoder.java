@@ -2,13 +2,13 @@ package dev.kaptan.api.engine.storage.cache;
 
 import dev.kaptan.api.model.status.Status;
 
-/** How watch events are written. Equal forms write equal bytes. */
+/** Encodes watch events. Equal encoders produce equal bytes. */
 public interface WatchEventEncoder {
 
     byte[] frame(WatchEventType type, CachedObject object);
 
     /**
-     * A {@code BOOKMARK}.
+     * Encodes a {@code BOOKMARK}.
      *
      * @param initialEventsEnd whether it ends the initial events of {@code sendInitialEvents}
      */

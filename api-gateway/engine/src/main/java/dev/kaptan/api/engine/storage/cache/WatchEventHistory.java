@@ -8,23 +8,25 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The recent events of a resource with the state after each. The newest {@value #ALWAYS} are kept,
- * further ones for {@value #SECONDS} seconds (upstream's {@code eventFreshDuration}), never more
- * than {@value #MOST}; fewer where memory is short. Not safe for use by several threads.
+ * The recent events of a resource, with the state after each. Keeps the newest {@value #MIN_EVENTS}
+ * events, and older ones for {@value #FRESH_SECONDS} seconds (upstream's {@code
+ * eventFreshDuration}), up to {@value #MAX_EVENTS} in total. Keeps fewer under memory pressure. Not
+ * thread-safe.
  */
 final class WatchEventHistory {
 
-    static final int ALWAYS = 100;
-    static final int MOST = 5_000;
-    static final long SECONDS = 75;
+    static final int MIN_EVENTS = 100;
+    static final int MAX_EVENTS = 5_000;
+    static final long FRESH_SECONDS = 75;
 
-    private record HistoryEntry(CacheEvent event, PersistentSortedMap<CachedObject> after, long nanoTime) {
+    private record HistoryEntry(
+            CacheEvent event, PersistentSortedMap<CachedObject> after, long nanoTime) {
         CacheSnapshot state() {
             return new CacheSnapshot(event.revision(), after);
         }
     }
 
-    private final ArrayDeque<HistoryEntry> moments = new ArrayDeque<>();
+    private final ArrayDeque<HistoryEntry> entries = new ArrayDeque<>();
     private CacheSnapshot start;
     private long bytes;
 
@@ -35,30 +37,30 @@ final class WatchEventHistory {
         this.start = start;
     }
 
-    /** Watches may begin after this revision or a later one. */
+    /** Returns the oldest revision from which a watch can start. */
     long oldest() {
         return start.revision();
     }
 
-    /** What its events keep from being collected, roughly. */
+    /** Returns the approximate retained size of the events. */
     long bytes() {
         return bytes;
     }
 
-    /** Takes over the event that the caller holds. */
+    /** Adds an event and takes over the caller's reference to it. */
     void add(CacheEvent event, PersistentSortedMap<CachedObject> after, long nanoTime) {
-        moments.addLast(new HistoryEntry(event, after, nanoTime));
+        entries.addLast(new HistoryEntry(event, after, nanoTime));
         bytes += event.bytes();
-        long stale = nanoTime - SECONDS * 1_000_000_000L;
-        while (moments.size() > MOST
-                || (moments.size() > ALWAYS && moments.element().nanoTime() - stale < 0)) {
-            forgetOldest();
+        long stale = nanoTime - FRESH_SECONDS * 1_000_000_000L;
+        while (entries.size() > MAX_EVENTS
+                || (entries.size() > MIN_EVENTS && entries.element().nanoTime() - stale < 0)) {
+            evictOldest();
         }
     }
 
-    /** Begins one event later; false where it has none. */
-    boolean forgetOldest() {
-        HistoryEntry oldest = moments.poll();
+    /** Drops the oldest event; returns false if there is none. */
+    boolean evictOldest() {
+        HistoryEntry oldest = entries.poll();
         if (oldest == null) {
             return false;
         }
@@ -68,13 +70,13 @@ final class WatchEventHistory {
         return true;
     }
 
-    void forgetAll() {
-        while (forgetOldest()) {}
+    void clear() {
+        while (evictOldest()) {}
     }
 
     List<CacheEvent> since(long revision) {
         var newer = new ArrayList<CacheEvent>();
-        Iterator<HistoryEntry> backwards = moments.descendingIterator();
+        Iterator<HistoryEntry> backwards = entries.descendingIterator();
         while (backwards.hasNext()) {
             CacheEvent event = backwards.next().event();
             if (event.revision() <= revision) {
@@ -85,16 +87,16 @@ final class WatchEventHistory {
         return newer.reversed();
     }
 
-    /** The state at a revision; null where it is older than the window. */
+    /** Returns the state at a revision, or null if the revision is older than the history. */
     @Nullable CacheSnapshot at(long revision) {
         if (revision < start.revision()) {
             return null;
         }
-        Iterator<HistoryEntry> backwards = moments.descendingIterator();
+        Iterator<HistoryEntry> backwards = entries.descendingIterator();
         while (backwards.hasNext()) {
-            HistoryEntry moment = backwards.next();
-            if (moment.event().revision() <= revision) {
-                return new CacheSnapshot(revision, moment.after());
+            HistoryEntry historyEntry = backwards.next();
+            if (historyEntry.event().revision() <= revision) {
+                return new CacheSnapshot(revision, historyEntry.after());
             }
         }
         return new CacheSnapshot(revision, start.objects());

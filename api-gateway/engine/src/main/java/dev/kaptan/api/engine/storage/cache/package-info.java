@@ -1,7 +1,6 @@
 /**
- * The newest state of one resource in memory, with the events that led to it: lists and watches are
- * answered from here. It never writes, and never knows what an object means beyond labels and
- * selectable fields.
+ * The watch cache: the latest state of one resource and its recent events, from which lists and
+ * watches are served. It is read-only, and knows only the labels and selectable fields of objects.
  */
 @NullMarked
 package dev.kaptan.api.engine.storage.cache;

@@ -9,8 +9,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.IvParameterSpec;
 
 /**
- * Upstream's {@code aescbc}: a random initialization vector of 16 bytes, then the ciphertext. It
- * does not notice changes, so it is for stores that have such values already.
+ * Upstream's {@code aescbc} provider: a random 16-byte initialization vector, then the ciphertext.
+ * It does not detect tampering, so it is meant for stores that already contain such values.
  */
 record AesCbcKey(String prefix, SecretKey key, SecureRandom random) implements EncryptionKey {
 

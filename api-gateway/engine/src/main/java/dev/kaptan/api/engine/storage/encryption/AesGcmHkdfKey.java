@@ -12,9 +12,9 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Our own {@code aesgcmhkdf}: every write has a data key and a nonce of its own, derived from the
- * key and 32 random bytes (HKDF, RFC 5869), as upstream does for KMS v2 (KEP-3299). No number of
- * writes wears the key out.
+ * Kaptan's own {@code aesgcmhkdf} provider. Every write uses its own data key and nonce, derived
+ * from the key and 32 random bytes (HKDF, RFC 5869), as upstream does for KMS v2 (KEP-3299). There
+ * is therefore no limit on writes per key.
  */
 record AesGcmHkdfKey(String prefix, SecretKey key, SecureRandom random) implements EncryptionKey {
 

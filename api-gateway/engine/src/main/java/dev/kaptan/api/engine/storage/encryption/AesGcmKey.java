@@ -9,8 +9,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Upstream's {@code aesgcm}: a random nonce of 12 bytes, then the ciphertext. One key must not
- * encrypt more than 2^32 values, for a repeated nonce gives it away.
+ * Upstream's {@code aesgcm} provider: a random 12-byte nonce, then the ciphertext. One key must not
+ * encrypt more than 2^32 values, because a repeated nonce compromises it.
  */
 record AesGcmKey(String prefix, SecretKey key, SecureRandom random) implements EncryptionKey {
 
@@ -30,7 +30,7 @@ record AesGcmKey(String prefix, SecretKey key, SecureRandom random) implements E
         return open(key, nonce, stored, from + NONCE, context);
     }
 
-    /** The ciphertext behind what it begins with. */
+    /** Returns {@code head} followed by the ciphertext. */
     static byte[] seal(SecretKey key, byte[] nonce, byte[] head, byte[] plain, byte[] context)
             throws GeneralSecurityException {
         Cipher cipher = cipher(Cipher.ENCRYPT_MODE, key, nonce, context);

@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine.storage.encryption;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.Yaml;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Makes and changes the text of an encryption file. Pure but for the keys, which are random. */
+/**
+ * Creates and edits the text of an encryption configuration file. Deterministic except for the
+ * random keys.
+ */
 public final class EncryptionConfigEditor {
 
     private static final String PLUGIN = "kms";
@@ -30,8 +33,10 @@ public final class EncryptionConfigEditor {
 
     private EncryptionConfigEditor() {}
 
-    /** The file of a new cluster: Secrets are encrypted, plain ones of before are read. */
-    public static String first(Instant now) {
+    /**
+     * Returns the file for a new cluster, which encrypts Secrets and still reads unencrypted ones.
+     */
+    public static String initialConfig(Instant now) {
         ObjectNode file = Json.object();
         file.put("apiVersion", EncryptionConfigParser.API_VERSION);
         file.put("kind", EncryptionConfigParser.KIND);
@@ -44,11 +49,11 @@ public final class EncryptionConfigEditor {
     }
 
     /**
-     * Whether only plug-ins write, which get new keys by their own means.
+     * Returns whether only KMS plugins encrypt writes, which rotate keys on their own.
      *
-     * @throws IllegalArgumentException where the file is wrong
+     * @throws IllegalArgumentException if the file is invalid
      */
-    public static boolean areElsewhere(String yaml) {
+    public static boolean usesOnlyKms(String yaml) {
         ObjectNode file = tree(yaml);
         EncryptionConfigParser.read(file, KmsPluginConnector.UNREACHABLE);
         return providers(file).noneMatch(ProviderKeys::writes)
@@ -57,10 +62,10 @@ public final class EncryptionConfigEditor {
     }
 
     /**
-     * The file with a new key of its own in front of each provider that writes; the keys of before
-     * stay, so that what they encrypted can be read.
+     * Returns the file with a new first key in each provider that encrypts writes. The old keys
+     * remain, so that existing values stay readable.
      *
-     * @throws IllegalArgumentException where the file is wrong or encrypts nothing
+     * @throws IllegalArgumentException if the file is invalid or encrypts nothing
      */
     public static String withNewKey(String yaml, Instant now) {
         ObjectNode file = tree(yaml);
@@ -72,11 +77,11 @@ public final class EncryptionConfigEditor {
     }
 
     /**
-     * The file without the keys that nothing needs; the first of each provider stays.
+     * Returns the file without unused keys, always keeping each provider's first key.
      *
-     * @param used names as {@link #of} tells them
+     * @param used key names as returned by {@link #keyNameOf}
      */
-    public static String without(String yaml, Set<String> used) {
+    public static String withoutUnusedKeys(String yaml, Set<String> used) {
         ObjectNode file = tree(yaml);
         providers(file)
                 .forEach(provider -> {
@@ -90,9 +95,10 @@ public final class EncryptionConfigEditor {
     }
 
     /**
-     * The file with keys of another one behind its own, so that what they encrypted can be read.
+     * Returns the file with keys from another file appended, so that values encrypted with them are
+     * readable.
      *
-     * @param needed names as {@link #of} tells them
+     * @param needed key names as returned by {@link #keyNameOf}
      */
     public static String withKeysOf(String yaml, String other, Set<String> needed) {
         ObjectNode file = tree(yaml);
@@ -101,17 +107,22 @@ public final class EncryptionConfigEditor {
                 .forEach(source ->
                         own.stream()
                                 .filter(each -> each.provider().equals(source.provider()))
-                                .forEach(each -> each.take(source, needed)));
+                                .forEach(each -> each.addKeysFrom(source, needed)));
         return text(file);
     }
 
-    /** Provider and name of the key that a stored value needs, null for a plain one. */
-    public static @Nullable String of(byte[] stored) {
-        return EncryptionProviderChain.isEncrypted(stored) ? EncryptionProviderChain.keyName(stored) : null;
+    /**
+     * Returns the provider and name of the key that a stored value needs, or null if it is
+     * unencrypted.
+     */
+    public static @Nullable String keyNameOf(byte[] stored) {
+        return EncryptionProviderChain.isEncrypted(stored)
+                ? EncryptionProviderChain.keyName(stored)
+                : null;
     }
 
-    /** Provider and name of every key in a file; all those of a plug-in count as one. */
-    public static Set<String> in(String yaml) {
+    /** Returns the provider and name of every key in a file. A KMS plugin counts as one key. */
+    public static Set<String> keyNamesIn(String yaml) {
         ObjectNode file = tree(yaml);
         var names =
                 providers(file)
@@ -129,15 +140,17 @@ public final class EncryptionConfigEditor {
     }
 
     /**
-     * @param writes whether it stands first among its resources' providers
+     * The keys of one provider.
+     *
+     * @param writes whether it is the first provider for its resources
      */
     private record ProviderKeys(String provider, ArrayNode keys, boolean writes) {
         String name(int index) {
             return provider + "/" + Json.text(keys.get(index), "name");
         }
 
-        /** Two keys may have the same name. */
-        void take(ProviderKeys source, Set<String> needed) {
+        /** Compares whole keys, because two keys may have the same name. */
+        void addKeysFrom(ProviderKeys source, Set<String> needed) {
             for (int i = 0; i < source.keys.size(); i++) {
                 var key = source.keys.get(i);
                 if (needed.contains(source.name(i)) && keys.valueStream().noneMatch(key::equals)) {
@@ -147,7 +160,7 @@ public final class EncryptionConfigEditor {
         }
     }
 
-    /** Those that have keys. */
+    /** Returns the providers that have keys. */
     private static Stream<ProviderKeys> providers(ObjectNode file) {
         var found = new ArrayList<ProviderKeys>();
         for (ObjectNode entry : Json.objectsAt(file, "resources")) {
@@ -172,7 +185,7 @@ public final class EncryptionConfigEditor {
         return new String(Yaml.bytes(file), UTF_8);
     }
 
-    /** The name tells its day and never comes twice. */
+    /** Generates a key with a unique name that contains its creation date. */
     private static ObjectNode key(Instant now) {
         byte[] secret = new byte[AesGcmHkdfKey.KEY];
         RANDOM.nextBytes(secret);

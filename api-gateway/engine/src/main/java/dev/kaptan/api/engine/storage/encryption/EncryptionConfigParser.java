@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads upstream's <a
+ * Parses upstream's <a
  * href="https://kubernetes.io/docs/reference/config-api/apiserver-config.v1/">EncryptionConfiguration</a>.
- * Messages name the field and never a key.
+ * Error messages name the field and never contain a key.
  */
 final class EncryptionConfigParser {
 
@@ -31,7 +31,7 @@ final class EncryptionConfigParser {
     }
 
     /**
-     * @throws IllegalArgumentException naming the field that is wrong
+     * @throws IllegalArgumentException if the configuration is invalid; the message names the field
      */
     static EncryptionRules parse(byte[] yaml, KmsPluginConnector plugins) {
         return read(Yaml.parseObject(yaml), plugins);
@@ -49,7 +49,8 @@ final class EncryptionConfigParser {
             reader.add(entries.get(i), "resources[" + i + "]");
         }
         var rules = new LinkedHashMap<String, EncryptionProviderChain>();
-        reader.providers.forEach((resource, all) -> rules.put(resource, EncryptionProvider.joined(all)));
+        reader.providers.forEach(
+                (resource, all) -> rules.put(resource, EncryptionProvider.chain(all)));
         return new EncryptionRules(rules);
     }
 
@@ -95,8 +96,8 @@ final class EncryptionConfigParser {
         }
     }
 
-    static void require(boolean holds, String message) {
-        if (!holds) {
+    static void require(boolean condition, String message) {
+        if (!condition) {
             throw new IllegalArgumentException(message);
         }
     }

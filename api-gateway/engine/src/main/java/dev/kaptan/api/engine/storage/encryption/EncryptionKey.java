@@ -3,45 +3,46 @@ package dev.kaptan.api.engine.storage.encryption;
 import java.security.GeneralSecurityException;
 
 /**
- * One key of a provider, or all those of a plug-in. The context, which is the object's place in the
- * store, is authenticated where the cipher can: a value that was copied to another place cannot be
- * read there.
+ * One key of a provider, or all keys of a KMS plugin. If the cipher supports it, the context (the
+ * object's storage key) is authenticated, so a value copied to another key cannot be decrypted.
  */
 public interface EncryptionKey {
 
-    /** What its values begin with, for example {@code k8s:enc:aesgcm:v1:key1:}. */
+    /** Returns the prefix of this key's values, for example {@code k8s:enc:aesgcm:v1:key1:}. */
     String prefix();
 
-    /** Encrypts without the prefix. */
+    /** Encrypts a value; the result does not include the prefix. */
     byte[] seal(byte[] plain, byte[] context) throws GeneralSecurityException;
 
     /**
-     * @param from where the ciphertext begins, behind the prefix
-     * @throws GeneralSecurityException where it was changed, or made with another key
+     * Decrypts a value.
+     *
+     * @param from the offset of the ciphertext, after the prefix
+     * @throws GeneralSecurityException if the value was tampered with or encrypted with another key
      */
     byte[] open(byte[] stored, int from, byte[] context) throws GeneralSecurityException;
 
     /**
-     * Whether a value that it opens would be written otherwise today.
+     * Returns whether a value that this key decrypts needs re-encryption.
      *
-     * @throws GeneralSecurityException where it is none of its values
+     * @throws GeneralSecurityException if the value does not belong to this key
      */
     default boolean isStale(byte[] stored, int from) throws GeneralSecurityException {
         return false;
     }
 
-    /** Whether something outside of this server keeps it. */
+    /** Returns whether a KMS plugin holds the key. */
     default boolean isPlugin() {
         return false;
     }
 
-    /** Why a plug-in cannot be used now; empty where all is well. */
+    /** Returns why the KMS plugin is currently unusable, or an empty string if it is healthy. */
     default String failure() {
         return "";
     }
 
-    /** Whether a plug-in could not be used when it was last asked. Asks nobody. */
-    default boolean wasIll() {
+    /** Returns whether the KMS plugin was unusable at the last call, without calling it again. */
+    default boolean wasUnhealthy() {
         return false;
     }
 }

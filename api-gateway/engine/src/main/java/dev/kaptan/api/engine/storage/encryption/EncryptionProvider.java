@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine.storage.encryption;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.cel.library.GoDurations;
 import static dev.kaptan.api.engine.storage.encryption.EncryptionConfigParser.require;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.cel.library.GoDurations;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,9 +19,9 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * One element of {@code providers}.
+ * One element of an encryption configuration's {@code providers}.
  *
- * @param keys none for {@code identity}
+ * @param keys empty for {@code identity}
  */
 record EncryptionProvider(List<EncryptionKey> keys) {
 
@@ -48,13 +48,15 @@ record EncryptionProvider(List<EncryptionKey> keys) {
             case "identity" -> new EncryptionProvider(List.of());
             case "aesgcm", "aescbc", "secretbox", DERIVING ->
                     new EncryptionProvider(keys(provider, name, field + "." + name + ".keys"));
-            case "kms" -> new EncryptionProvider(List.of(plugin(provider, field + ".kms.", plugins)));
+            case "kms" ->
+                    new EncryptionProvider(List.of(plugin(provider, field + ".kms.", plugins)));
             default ->
                     throw new IllegalArgumentException(field + ": unknown provider '" + name + "'");
         };
     }
 
-    private static EncryptionKey plugin(ObjectNode provider, String field, KmsPluginConnector plugins) {
+    private static EncryptionKey plugin(
+            ObjectNode provider, String field, KmsPluginConnector plugins) {
         String name = Json.text(provider, "kms", "name");
         String endpoint = Json.text(provider, "kms", "endpoint");
         String timeout = Json.text(provider, "kms", "timeout");
@@ -65,14 +67,14 @@ record EncryptionProvider(List<EncryptionKey> keys) {
         require(
                 endpoint.startsWith(SOCKET),
                 field + "endpoint: must be a socket such as unix:///run/kms.sock");
-        Duration patience;
+        Duration maxWait;
         try {
-            patience = GoDurations.parse(timeout.isEmpty() ? "3s" : timeout);
+            maxWait = GoDurations.parse(timeout.isEmpty() ? "3s" : timeout);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(field + "timeout: must be such as 3s", e);
         }
-        require(patience.isPositive(), field + "timeout: should be a positive value");
-        return plugins.key(name, Path.of(endpoint.substring(SOCKET.length() - 1)), patience);
+        require(maxWait.isPositive(), field + "timeout: should be a positive value");
+        return plugins.key(name, Path.of(endpoint.substring(SOCKET.length() - 1)), maxWait);
     }
 
     private static void requireName(String name, String field) {
@@ -95,7 +97,7 @@ record EncryptionProvider(List<EncryptionKey> keys) {
         String name = Json.text(key, "name");
         requireName(name, field + ".name");
         SecretKey secret = secret(Json.text(key, "secret"), provider, field + ".secret");
-        String prefix = EncryptionProviderChain.MARK + provider + ":v1:" + name + ":";
+        String prefix = EncryptionProviderChain.ENCRYPTED_PREFIX + provider + ":v1:" + name + ":";
         return switch (provider) {
             case "aesgcm" -> new AesGcmKey(prefix, secret, RANDOM);
             case "aescbc" -> new AesCbcKey(prefix, secret, RANDOM);
@@ -125,9 +127,10 @@ record EncryptionProvider(List<EncryptionKey> keys) {
         return new SecretKeySpec(secret, "AES");
     }
 
-    /** The first provider writes with its first key. */
-    static EncryptionProviderChain joined(List<EncryptionProvider> providers) {
-        List<EncryptionKey> keys = providers.stream().flatMap(each -> each.keys().stream()).toList();
+    /** Combines the providers. Writes use the first key of the first provider. */
+    static EncryptionProviderChain chain(List<EncryptionProvider> providers) {
+        List<EncryptionKey> keys =
+                providers.stream().flatMap(each -> each.keys().stream()).toList();
         List<EncryptionKey> writing = providers.getFirst().keys();
         return new EncryptionProviderChain(
                 writing.isEmpty() ? null : writing.getFirst(),

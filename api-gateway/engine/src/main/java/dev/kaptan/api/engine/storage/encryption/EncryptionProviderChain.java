@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine.storage.encryption;
 
-import dev.kaptan.api.engine.storage.StoreException;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.storage.StoreException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,56 +12,59 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 
 /**
- * The keys of some resources in their order.
+ * The ordered encryption keys of a set of resources.
  *
- * @param writer encrypts what is written; null stores it plainly
- * @param keys open what is read, {@code writer} among them
- * @param readsPlain whether plain values are read; where not, nobody can slip one into the store
+ * @param writer the key that encrypts writes; null to store plaintext
+ * @param keys the keys that decrypt reads, including {@code writer}
+ * @param readsPlain whether plaintext values are accepted; if not, an attacker cannot inject one
+ *     into the store
  */
-record EncryptionProviderChain(@Nullable EncryptionKey writer, List<EncryptionKey> keys, boolean readsPlain) {
+record EncryptionProviderChain(
+        @Nullable EncryptionKey writer, List<EncryptionKey> keys, boolean readsPlain) {
 
-    /** Of resources that no rule names. */
+    /** For resources that no rule covers. */
     static final EncryptionProviderChain NONE = new EncryptionProviderChain(null, List.of(), true);
 
-    /** What every encrypted value begins with, whoever wrote it. */
-    static final String MARK = "k8s:enc:";
+    /** The prefix of every encrypted value, regardless of the provider. */
+    static final String ENCRYPTED_PREFIX = "k8s:enc:";
 
-    private static final int LONGEST_PREFIX = 256;
+    private static final int MAX_PREFIX_LENGTH = 256;
 
     EncryptionProviderChain {
         keys = List.copyOf(keys);
     }
 
-    byte[] seal(String place, byte[] plain) {
+    byte[] seal(String storageKey, byte[] plain) {
         if (writer == null) {
             return plain;
         }
         try {
-            byte[] sealed = writer.seal(plain, place.getBytes(UTF_8));
+            byte[] sealed = writer.seal(plain, storageKey.getBytes(UTF_8));
             byte[] prefix = writer.prefix().getBytes(US_ASCII);
             byte[] value = new byte[prefix.length + sealed.length];
             System.arraycopy(prefix, 0, value, 0, prefix.length);
             System.arraycopy(sealed, 0, value, prefix.length, sealed.length);
             return value;
         } catch (GeneralSecurityException e) {
-            throw StoreException.rejected(place + " cannot be encrypted: " + e.getMessage(), e);
+            throw StoreException.rejected(
+                    storageKey + " cannot be encrypted: " + e.getMessage(), e);
         }
     }
 
-    /** Whether there is a key for a value, or it needs none. */
-    boolean knows(byte[] stored) {
+    /** Returns whether the value's key is configured, or the value is acceptable plaintext. */
+    boolean canDecrypt(byte[] stored) {
         return isEncrypted(stored)
                 ? keys.stream().anyMatch(key -> startsWith(stored, key.prefix()))
                 : readsPlain;
     }
 
-    /** Whether a value would be written otherwise today. */
-    boolean isStale(String place, byte[] stored) {
+    /** Returns whether the value needs re-encryption under the current configuration. */
+    boolean isStale(String storageKey, byte[] stored) {
         if (writer == null || !startsWith(stored, writer.prefix())) {
             return writer != null || isEncrypted(stored);
         }
         try {
-            open(writer, place, stored);
+            open(writer, storageKey, stored);
             return writer.isStale(stored, writer.prefix().length());
         } catch (StoreException away) {
             throw away;
@@ -70,36 +73,37 @@ record EncryptionProviderChain(@Nullable EncryptionKey writer, List<EncryptionKe
         }
     }
 
-    private static byte[] open(EncryptionKey key, String place, byte[] stored)
+    private static byte[] open(EncryptionKey key, String storageKey, byte[] stored)
             throws GeneralSecurityException {
-        return key.open(stored, key.prefix().length(), place.getBytes(UTF_8));
+        return key.open(stored, key.prefix().length(), storageKey.getBytes(UTF_8));
     }
 
-    byte[] open(String place, byte[] stored) {
+    byte[] open(String storageKey, byte[] stored) {
         if (!isEncrypted(stored)) {
             if (readsPlain) {
                 return stored;
             }
-            throw unreadable(place, "it is not encrypted, and there is no provider identity", null);
+            throw unreadable(
+                    storageKey, "it is not encrypted, and there is no provider identity", null);
         }
         Exception failure = null;
         for (EncryptionKey key : keys) {
             if (startsWith(stored, key.prefix())) {
                 try {
-                    return open(key, place, stored);
+                    return open(key, storageKey, stored);
                 } catch (StoreException away) {
-                    throw away; // it may be opened later
+                    throw away; // decryption may succeed later
                 } catch (LostKeyException e) {
-                    throw unreadable(place, String.valueOf(e.getMessage()), e);
+                    throw unreadable(storageKey, String.valueOf(e.getMessage()), e);
                 } catch (GeneralSecurityException | RuntimeException e) {
                     failure = e; // another key may have the same name
                 }
             }
         }
         throw failure == null
-                ? unreadable(place, "no key " + keyName(stored) + " is configured", null)
+                ? unreadable(storageKey, "no key " + keyName(stored) + " is configured", null)
                 : unreadable(
-                        place,
+                        storageKey,
                         "it was changed, or another key had the name "
                                 + keyName(stored)
                                 + " before",
@@ -107,17 +111,17 @@ record EncryptionProviderChain(@Nullable EncryptionKey writer, List<EncryptionKe
     }
 
     private static StoreException unreadable(
-            String place, String reason, @Nullable Exception cause) {
-        return StoreException.rejected(place + " cannot be decrypted: " + reason, cause);
+            String storageKey, String reason, @Nullable Exception cause) {
+        return StoreException.rejected(storageKey + " cannot be decrypted: " + reason, cause);
     }
 
     static boolean isEncrypted(byte[] stored) {
-        return startsWith(stored, MARK);
+        return startsWith(stored, ENCRYPTED_PREFIX);
     }
 
-    /** The provider and the key that made a value, for example {@code aesgcm/key1}. */
+    /** Returns the provider and key that encrypted a value, for example {@code aesgcm/key1}. */
     static String keyName(byte[] stored) {
-        int length = Math.min(stored.length, LONGEST_PREFIX);
+        int length = Math.min(stored.length, MAX_PREFIX_LENGTH);
         String[] parts = new String(stored, 0, length, ISO_8859_1).split(":", 6);
         return parts.length < 6 ? "of an unknown provider" : parts[2] + "/" + parts[4];
     }

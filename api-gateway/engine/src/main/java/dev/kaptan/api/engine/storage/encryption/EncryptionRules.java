@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which keys each resource has. Names are those of the file: {@code secrets}, {@code
- * deployments.apps}, {@code *.apps}, {@code *.} (the core group) or {@code *.*}.
+ * Maps resources to their encryption providers. Resources are named as in the file: {@code
+ * secrets}, {@code deployments.apps}, {@code *.apps}, {@code *.} (the core group) or {@code *.*}.
  */
 record EncryptionRules(Map<String, EncryptionProviderChain> resources) {
 
@@ -23,10 +23,12 @@ record EncryptionRules(Map<String, EncryptionProviderChain> resources) {
         if (named == null) {
             named = resources.get(groupOf(resource));
         }
-        return named == null ? resources.getOrDefault(EVERYTHING, EncryptionProviderChain.NONE) : named;
+        return named == null
+                ? resources.getOrDefault(EVERYTHING, EncryptionProviderChain.NONE)
+                : named;
     }
 
-    /** What is wrong with the plug-ins; empty where they are well, null where there are none. */
+    /** Returns the KMS plugins' errors: empty if they are healthy, null if there are no plugins. */
     @Nullable String pluginFailure() {
         Set<EncryptionKey> plugins = plugins();
         return plugins.isEmpty()
@@ -44,7 +46,7 @@ record EncryptionRules(Map<String, EncryptionProviderChain> resources) {
                 .collect(Collectors.toSet());
     }
 
-    /** The name that stands for all resources of the same group. */
+    /** Returns the wildcard for all resources in the same group. */
     static String groupOf(String resource) {
         int dot = resource.indexOf('.');
         return dot < 0 ? "*." : "*" + resource.substring(dot);

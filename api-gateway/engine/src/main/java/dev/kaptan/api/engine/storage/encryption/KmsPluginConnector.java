@@ -3,18 +3,18 @@ package dev.kaptan.api.engine.storage.encryption;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Reaches plug-ins that keep keys outside of the server, the provider {@code kms}. */
+/** Connects to KMS plugins, which hold keys outside the server (the {@code kms} provider). */
 @FunctionalInterface
 public interface KmsPluginConnector {
 
-    /** For those who read a file and need none of its plug-ins. */
+    /** For callers that read a configuration without using its plugins. */
     KmsPluginConnector UNREACHABLE = (name, socket, timeout) -> new UnreachableKmsKey(name);
 
     /**
-     * The key of a plug-in, which need not be there yet; an equal one for the same settings.
+     * Returns the key of a plugin, which need not be running yet. Equal settings yield equal keys.
      *
-     * @param name of the provider, which all its values carry
-     * @param timeout of each call
+     * @param name the provider name, which is part of every value's prefix
+     * @param timeout the timeout per call
      */
     EncryptionKey key(String name, Path socket, Duration timeout);
 }

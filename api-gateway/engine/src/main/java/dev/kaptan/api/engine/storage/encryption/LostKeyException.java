@@ -2,7 +2,7 @@ package dev.kaptan.api.engine.storage.encryption;
 
 import java.security.GeneralSecurityException;
 
-/** The key of a value is gone; the message says which, for people. */
+/** Thrown when the key that encrypted a value no longer exists. The message identifies the key. */
 public final class LostKeyException extends GeneralSecurityException {
 
     private static final long serialVersionUID = 1L;

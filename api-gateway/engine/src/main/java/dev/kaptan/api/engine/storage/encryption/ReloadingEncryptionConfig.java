@@ -19,67 +19,77 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * Encrypts values by a file that may change while the server runs. The file is looked at once a
- * second at most, and at once where a value has a key that is not known yet: another server was
- * faster. What cannot be read changes nothing, and neither does a file with a new plug-in that does
- * not answer, unless a value needs it.
+ * Encrypts values according to a configuration file that may change at run time. The file is
+ * checked at most once a second, and immediately if a value uses an unknown key because another
+ * server reloaded first. An unreadable file is ignored. So is a file with a new, unresponsive KMS
+ * plugin, unless a value needs that plugin.
  */
 public final class ReloadingEncryptionConfig implements ValueTransformer {
 
-    /** How long a server may go on writing with the keys of before. */
-    public static final Duration TAKEN_UP_WITHIN = Duration.ofSeconds(1);
+    /** How long a server may keep writing with the previous keys. */
+    public static final Duration RELOAD_INTERVAL = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ReloadingEncryptionConfig.class);
 
-    /** A file's content and what it says; one reference, so that both change together. */
+    /**
+     * The file's content and its parsed rules, held in one reference so that they change
+     * atomically.
+     */
     private record LoadedConfig(byte[] content, EncryptionRules rules) {}
 
-    /** Hears of changes of the file. */
+    /** Notified when the file changes. */
     @FunctionalInterface
     public interface ReloadListener {
 
         /**
-         * @param usable whether the keys that it has now are in force
+         * @param usable whether the file's current keys are in effect
          */
         void changed(boolean usable);
     }
 
     private final Path file;
     private final KmsPluginConnector plugins;
-    private final ReloadListener observer;
-    private final AtomicLong looked;
+    private final ReloadListener reloadListener;
+    private final AtomicLong lastCheckNanos;
     private volatile LoadedConfig current;
-    private String complaint = "";
+    private String lastFailure = "";
 
-    /** Whose new plug-ins are asked just now. */
-    private @Nullable LoadedConfig trial;
+    /** The pending configuration whose new KMS plugins are being probed. */
+    private @Nullable LoadedConfig candidate;
 
-    private ReloadingEncryptionConfig(Path file, LoadedConfig first, KmsPluginConnector plugins, ReloadListener observer) {
+    private ReloadingEncryptionConfig(
+            Path file,
+            LoadedConfig first,
+            KmsPluginConnector plugins,
+            ReloadListener reloadListener) {
         this.file = file;
         this.plugins = plugins;
-        this.observer = observer;
+        this.reloadListener = reloadListener;
         this.current = first;
-        this.looked = new AtomicLong(System.nanoTime());
+        this.lastCheckNanos = new AtomicLong(System.nanoTime());
     }
 
     /**
-     * @throws IllegalArgumentException naming the file and the field, where it cannot be used
+     * @throws IllegalArgumentException if the file is unusable; the message names the file and the
+     *     field
      */
     public static ReloadingEncryptionConfig read(Path file) {
         return read(file, KmsPluginConnector.UNREACHABLE, usable -> {});
     }
 
     /**
-     * @throws IllegalArgumentException naming the file and the field, where it cannot be used
+     * @throws IllegalArgumentException if the file is unusable; the message names the file and the
+     *     field
      */
-    public static ReloadingEncryptionConfig read(Path file, KmsPluginConnector plugins, ReloadListener observer) {
+    public static ReloadingEncryptionConfig read(
+            Path file, KmsPluginConnector plugins, ReloadListener reloadListener) {
         try {
             byte[] content = Files.readAllBytes(file);
             return new ReloadingEncryptionConfig(
                     file,
                     new LoadedConfig(content, EncryptionConfigParser.parse(content, plugins)),
                     plugins,
-                    observer);
+                    reloadListener);
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException | MalformedBodyException e) {
@@ -89,15 +99,15 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
 
     @Override
     public byte[] seal(String resource, String key, byte[] plain) {
-        lookAgain();
+        reloadIfDue();
         return current.rules().of(resource).seal(key, plain);
     }
 
     @Override
     public byte[] open(String resource, String key, byte[] stored) {
         EncryptionProviderChain providers = current.rules().of(resource);
-        if (!providers.knows(stored)) {
-            reload(rules -> rules.of(resource).knows(stored));
+        if (!providers.canDecrypt(stored)) {
+            reload(rules -> rules.of(resource).canDecrypt(stored));
             providers = current.rules().of(resource);
         }
         return providers.open(key, stored);
@@ -110,46 +120,46 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
 
     @Override
     public boolean waitsForPlugin(String resource) {
-        return current.rules().of(resource).keys().stream().anyMatch(EncryptionKey::wasIll);
+        return current.rules().of(resource).keys().stream().anyMatch(EncryptionKey::wasUnhealthy);
     }
 
-    /** Whether what is written of a resource is encrypted. */
+    /** Returns whether new writes of the resource are encrypted. */
     public boolean encrypts(String resource) {
         return current.rules().of(resource).writer() != null;
     }
 
-    /** Whether a value would be written otherwise today. */
+    /** Returns whether the value needs re-encryption under the current configuration. */
     public boolean isStale(String resource, String key, byte[] stored) {
         return current.rules().of(resource).isStale(key, stored);
     }
 
-    private void lookAgain() {
+    private void reloadIfDue() {
         long now = System.nanoTime();
-        long last = looked.get();
-        if (now - last >= TAKEN_UP_WITHIN.toNanos() && looked.compareAndSet(last, now)) {
+        long last = lastCheckNanos.get();
+        if (now - last >= RELOAD_INTERVAL.toNanos() && lastCheckNanos.compareAndSet(last, now)) {
             reload(rules -> false);
         }
     }
 
     /**
-     * @param needed whether rules count whatever their plug-ins say
+     * @param needed whether to activate new rules regardless of the health of their plugins
      */
     private synchronized void reload(Predicate<EncryptionRules> needed) {
         try {
             byte[] content = Files.readAllBytes(file);
-            LoadedConfig asked = trial;
+            LoadedConfig requested = candidate;
             if (Arrays.equals(content, current.content())) {
-                trial = null;
-                complaint = "";
-            } else if (asked == null || !Arrays.equals(content, asked.content())) {
+                candidate = null;
+                lastFailure = "";
+            } else if (requested == null || !Arrays.equals(content, requested.content())) {
                 consider(
                         new LoadedConfig(content, EncryptionConfigParser.parse(content, plugins)),
                         needed);
-            } else if (needed.test(asked.rules())) {
-                takeUp(asked);
+            } else if (needed.test(requested.rules())) {
+                activate(requested);
             }
         } catch (IOException | IllegalArgumentException | MalformedBodyException e) {
-            complain(String.valueOf(e.getMessage()));
+            reportFailure(String.valueOf(e.getMessage()));
         }
     }
 
@@ -157,39 +167,39 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
         var added = new HashSet<>(next.rules().plugins());
         added.removeAll(current.rules().plugins());
         if (added.isEmpty() || needed.test(next.rules())) {
-            takeUp(next);
+            activate(next);
         } else {
-            trial = next;
-            BlockingIoThreads.builder().name("new kms").start(() -> tryOut(next, added));
+            candidate = next;
+            BlockingIoThreads.builder().name("new kms").start(() -> probeAndActivate(next, added));
         }
     }
 
-    /** No write waits for it. */
-    private void tryOut(LoadedConfig next, Set<EncryptionKey> added) {
-        boolean well = added.stream().allMatch(plugin -> plugin.failure().isEmpty());
+    /** Probes the new plugins in the background, so that no write waits for them. */
+    private void probeAndActivate(LoadedConfig next, Set<EncryptionKey> added) {
+        boolean healthy = added.stream().allMatch(plugin -> plugin.failure().isEmpty());
         synchronized (this) {
-            if (trial == next && well) {
-                takeUp(next);
-            } else if (trial == next) {
-                trial = null;
-                complain("a new KMS plug-in does not answer as it should");
+            if (candidate == next && healthy) {
+                activate(next);
+            } else if (candidate == next) {
+                candidate = null;
+                reportFailure("a new KMS plugin failed its health check");
             }
         }
     }
 
-    private void takeUp(LoadedConfig next) {
+    private void activate(LoadedConfig next) {
         current = next;
-        trial = null;
-        complaint = "";
-        LOG.info("took up the changed keys of {}", file);
-        observer.changed(true);
+        candidate = null;
+        lastFailure = "";
+        LOG.info("Reloaded the encryption keys from {}", file);
+        reloadListener.changed(true);
     }
 
-    private void complain(String reason) {
-        if (!reason.equals(complaint)) {
+    private void reportFailure(String reason) {
+        if (!reason.equals(lastFailure)) {
             LOG.error("{} cannot be used, the keys of before go on: {}", file, reason);
-            complaint = reason;
-            observer.changed(false);
+            lastFailure = reason;
+            reloadListener.changed(false);
         }
     }
 }

@@ -13,15 +13,15 @@ import java.util.Arrays;
 import javax.crypto.SecretKey;
 
 /**
- * Upstream's {@code secretbox}, which is that of NaCl: a random nonce of 24 bytes, a tag by
- * Poly1305, and the ciphertext by XSalsa20. The value's place is not authenticated.
+ * Upstream's {@code secretbox} provider, which is NaCl's: a random 24-byte nonce, a Poly1305 tag
+ * and the XSalsa20 ciphertext. The storage key is not authenticated.
  */
 record SecretboxKey(String prefix, SecretKey key, SecureRandom random) implements EncryptionKey {
 
     private static final int NONCE = 24;
     private static final int TAG = 16;
 
-    /** The first bytes of the key stream, which authenticate and encrypt nothing. */
+    /** The first bytes of the key stream form the Poly1305 key and are not used for encryption. */
     private static final int TAG_KEY = 32;
 
     @Override

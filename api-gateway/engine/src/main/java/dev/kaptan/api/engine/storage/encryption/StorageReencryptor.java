@@ -18,20 +18,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Writes objects anew that lie in the store otherwise than the file says today. It works while
- * servers run: an object that somebody changes at the same time is looked at again.
+ * Rewrites stored objects whose encryption does not match the current configuration. Safe while
+ * servers run: an object that is modified concurrently is checked again.
  */
 public final class StorageReencryptor {
 
     private static final String REGISTRY = "/registry/";
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
 
     private final KeyValueStore store;
     private final ReloadingEncryptionConfig values;
-    private final Map<String, String> places = new HashMap<>();
+    private final Map<String, String> resourcesByPath = new HashMap<>();
 
     /**
-     * @param unreadable what is left as it is, each with its reason
+     * The result of a pass.
+     *
+     * @param unreadable the objects that were skipped, each with its reason
      */
     public record ReencryptionResult(int rewritten, List<String> unreadable) {
         public ReencryptionResult {
@@ -43,17 +45,17 @@ public final class StorageReencryptor {
         this.store = store;
         this.values = values;
         for (Kind kind : BuiltInKinds.kinds().all()) {
-            // Events expire, and soon: to write them anew would keep them for ever.
+            // Skip Events: they expire soon, and rewriting them would remove their TTL.
             if (!kind.storagePath().isEmpty() && !kind.kind().equals("Event")) {
-                places.putIfAbsent(kind.storagePath(), kind.qualifiedResource());
+                resourcesByPath.putIfAbsent(kind.storagePath(), kind.qualifiedResource());
             }
         }
     }
 
     /**
-     * Looks at everything once, in pages.
+     * Scans all objects once, page by page.
      *
-     * @throws StoreException where the store does not answer
+     * @throws StoreException if the store does not respond
      */
     public ReencryptionResult run() {
         var rewritten = new AtomicInteger();
@@ -72,12 +74,12 @@ public final class StorageReencryptor {
     }
 
     /**
-     * How many objects need which key, named as {@link EncryptionConfigEditor#of} does.
+     * Returns the number of objects per key, named as in {@link EncryptionConfigEditor#keyNameOf}.
      */
-    public Map<String, Integer> keys() {
+    public Map<String, Integer> keyUsage() {
         var used = new TreeMap<String, Integer>();
         forEach(entry -> {
-            String key = EncryptionConfigEditor.of(entry.value());
+            String key = EncryptionConfigEditor.keyNameOf(entry.value());
             if (key != null) {
                 used.merge(key, 1, Integer::sum);
             }
@@ -85,13 +87,16 @@ public final class StorageReencryptor {
         return used;
     }
 
-    /** How many objects lie plainly in the store although the file wants them encrypted. */
-    public int plain() {
+    /**
+     * Returns the number of objects that are stored unencrypted although the configuration requires
+     * encryption.
+     */
+    public int countUnencrypted() {
         var plain = new AtomicInteger();
         forEach(entry -> {
             String resource = resource(entry.key());
             if (resource != null
-                    && EncryptionConfigEditor.of(entry.value()) == null
+                    && EncryptionConfigEditor.keyNameOf(entry.value()) == null
                     && values.isStale(resource, entry.key(), entry.value())) {
                 plain.incrementAndGet();
             }
@@ -103,7 +108,7 @@ public final class StorageReencryptor {
         String last = null;
         KeyValueStore.RangeResult page;
         do {
-            page = store.list(REGISTRY, last, PAGE, 0);
+            page = store.list(REGISTRY, last, PAGE_SIZE, 0);
             page.entries().forEach(action);
             last = page.entries().isEmpty() ? last : page.entries().getLast().key();
         } while (page.more());
@@ -127,14 +132,14 @@ public final class StorageReencryptor {
         return false;
     }
 
-    /** The resource of an object's key; null where the key is none of an object. */
+    /** Returns the resource for a storage key, or null if the key does not belong to an object. */
     private @Nullable String resource(String key) {
         String[] parts = key.substring(REGISTRY.length()).split("/", 3);
         if (parts.length < 2) {
             return null;
         }
-        String alone = places.get(parts[0]);
-        String grouped = places.get(parts[0] + "/" + parts[1]);
+        String alone = resourcesByPath.get(parts[0]);
+        String grouped = resourcesByPath.get(parts[0] + "/" + parts[1]);
         if (alone != null || grouped != null) {
             return grouped == null ? alone : grouped;
         }

@@ -2,12 +2,12 @@ package dev.kaptan.api.engine.storage.encryption;
 
 import dev.kaptan.api.engine.storage.StoreException;
 
-/** Stands for the keys of a plug-in where nothing can reach it. */
+/** A placeholder for a KMS plugin's keys in a process that cannot reach the plugin. */
 record UnreachableKmsKey(String name) implements EncryptionKey {
 
     @Override
     public String prefix() {
-        return EncryptionProviderChain.MARK + "kms:v2:" + name + ":";
+        return EncryptionProviderChain.ENCRYPTED_PREFIX + "kms:v2:" + name + ":";
     }
 
     @Override
@@ -27,11 +27,11 @@ record UnreachableKmsKey(String name) implements EncryptionKey {
 
     @Override
     public String failure() {
-        return "the KMS plug-in " + name + " cannot be reached from here";
+        return "the KMS plugin " + name + " cannot be reached from here";
     }
 
     @Override
-    public boolean wasIll() {
+    public boolean wasUnhealthy() {
         return true;
     }
 

@@ -1,6 +1,6 @@
 /**
- * Encrypts objects on their way to the store as upstream's {@code EncryptionConfiguration} says. It
- * never writes keys to the store and never logs them.
+ * Encryption at rest, configured by upstream's {@code EncryptionConfiguration}. Keys are never
+ * stored in the store or logged.
  */
 @NullMarked
 package dev.kaptan.api.engine.storage.encryption;

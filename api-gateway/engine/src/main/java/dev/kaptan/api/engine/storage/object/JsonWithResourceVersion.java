@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * An object's JSON with a resourceVersion that is set in on output. The kept bytes are the stored
- * ones, so that a cache holds no copy of what the store holds already.
+ * An object's stored JSON, into which the resourceVersion is inserted on output. It shares the
+ * stored bytes, so that caches do not duplicate them.
  */
 public final class JsonWithResourceVersion {
 
@@ -16,18 +16,18 @@ public final class JsonWithResourceVersion {
 
     private final byte[] stored;
 
-    /** Where {@code metadata} opens: the resourceVersion goes here. */
+    /** The offset at which {@code metadata} opens and the resourceVersion is inserted. */
     private final int open;
 
-    /** Where the rest begins, behind a resourceVersion of the stored bytes' own. */
+    /** The offset of the remaining bytes, after any existing resourceVersion. */
     private final int rest;
 
     private final byte[] inserted;
 
     /**
-     * @param stored JSON of an object, never changed; a resourceVersion in front of its metadata is
-     *     replaced
-     * @throws IllegalArgumentException where it has no metadata
+     * @param stored the object's JSON, never modified; a resourceVersion at the start of its
+     *     metadata is replaced
+     * @throws IllegalArgumentException if it has no metadata
      */
     public JsonWithResourceVersion(byte[] stored, long revision) {
         this.stored = stored;
@@ -37,7 +37,7 @@ public final class JsonWithResourceVersion {
     }
 
     /**
-     * @throws IllegalArgumentException where JSON has no place for a resourceVersion
+     * @throws IllegalArgumentException if the JSON has no metadata to hold a resourceVersion
      */
     public static void requireMetadata(byte[] stored) {
         indexAfterMetadata(stored);
@@ -65,7 +65,7 @@ public final class JsonWithResourceVersion {
         out.write(stored, rest, stored.length - rest);
     }
 
-    /** Copies all of it into a larger array. */
+    /** Copies the full JSON into a larger array. */
     public void copyTo(byte[] target, int at) {
         System.arraycopy(stored, 0, target, at, open);
         System.arraycopy(inserted, 0, target, at + open, inserted.length);

@@ -14,7 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Short ways to an object's {@code metadata}. */
+/** Accessors for an object's {@code metadata}. */
 public final class MetadataFields {
 
     private MetadataFields() {}
@@ -35,7 +35,7 @@ public final class MetadataFields {
         return Json.text(object, "metadata", "uid");
     }
 
-    public static boolean deleting(JsonNode object) {
+    public static boolean isDeleting(JsonNode object) {
         return !Json.text(object, "metadata", "deletionTimestamp").isEmpty();
     }
 
@@ -44,7 +44,7 @@ public final class MetadataFields {
         return text.isEmpty() ? null : Instant.parse(text);
     }
 
-    /** Times on the wire have whole seconds. */
+    /** Formats a timestamp in whole seconds, as the API does. */
     public static String format(Instant time) {
         return DateTimeFormatter.ISO_INSTANT.format(time.truncatedTo(ChronoUnit.SECONDS));
     }

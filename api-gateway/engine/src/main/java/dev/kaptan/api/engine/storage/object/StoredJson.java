@@ -1,16 +1,18 @@
 package dev.kaptan.api.engine.storage.object;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.status.ApiException;
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON of objects as it is stored and sent. Stored JSON begins with {@code apiVersion}, {@code kind} and {@code metadata} and has no {@code resourceVersion}: that is the store's revision, which {@link JsonWithResourceVersion} sets in without parsing.
+ * Converts objects to and from their stored JSON. Stored JSON starts with {@code apiVersion},
+ * {@code kind} and {@code metadata}. It has no {@code resourceVersion}; {@link
+ * JsonWithResourceVersion} inserts the store's revision without parsing.
  */
 public final class StoredJson {
 
@@ -18,20 +20,20 @@ public final class StoredJson {
 
     private StoredJson() {}
 
-    /** The JSON to store; {@code object} keeps its resourceVersion. */
+    /** Returns the JSON to store, without modifying {@code object}. */
     public static byte[] toStore(ObjectNode object) {
         return Json.bytes(ordered(object));
     }
 
     /**
-     * As {@link #toStore}, for what a client writes. One object that cannot be read within a list
-     * or an event would end the lists and watches of everybody.
+     * Like {@link #toStore}, for objects written by clients. One object that is nested too deeply
+     * to be read inside a list or event would break all lists and watches.
      *
-     * @throws ApiException BadRequest where it is too deep
+     * @throws ApiException BadRequest if the object is nested too deeply
      */
-    public static byte[] written(ObjectNode object) {
+    public static byte[] clientObjectToStore(ObjectNode object) {
         try {
-            return Json.innerBytes(ordered(object));
+            return Json.embeddableBytes(ordered(object));
         } catch (MalformedBodyException e) {
             throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
@@ -55,7 +57,7 @@ public final class StoredJson {
         return ordered;
     }
 
-    /** The tree of stored JSON, with the resourceVersion. */
+    /** Parses stored JSON and sets the resourceVersion. */
     public static ObjectNode fromStored(byte[] stored, long revision) {
         ObjectNode object = Json.parseObject(stored);
         setRevision(object, revision);
@@ -66,13 +68,13 @@ public final class StoredJson {
         Json.ensureObject(object, "metadata").put("resourceVersion", Long.toString(revision));
     }
 
-    /** Stored or served JSON with this resourceVersion in place of its own, if it has one. */
+    /** Returns stored or served JSON with its resourceVersion set or replaced. */
     public static byte[] withRevision(byte[] json, long revision) {
         return new JsonWithResourceVersion(json, revision).bytes();
     }
 
     /** Whether stored or served JSON begins with this {@code apiVersion}. */
-    public static boolean isIn(byte[] json, String apiVersion) {
+    public static boolean hasApiVersion(byte[] json, String apiVersion) {
         byte[] version = apiVersion.getBytes(US_ASCII);
         int end = API_VERSION.length + version.length;
         return JsonWithResourceVersion.startsWith(json, API_VERSION, 0)
@@ -81,7 +83,7 @@ public final class StoredJson {
                 && json[end] == '"';
     }
 
-    /** The resourceVersion of an object as a number; 0 where it has none or no number. */
+    /** Returns an object's resourceVersion as a number, or 0 if it is missing or not numeric. */
     public static long revisionOf(JsonNode object) {
         String text = Json.text(object, "metadata", "resourceVersion");
         try {

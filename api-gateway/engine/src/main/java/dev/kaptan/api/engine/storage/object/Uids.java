@@ -3,7 +3,7 @@ package dev.kaptan.api.engine.storage.object;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/** Random UUIDs (RFC 9562, version 4) from a source of one's choice. */
+/** Generates random UUIDs (RFC 9562, version 4) from a given random source. */
 public final class Uids {
 
     private Uids() {}

@@ -1,4 +1,4 @@
-/** Objects as bytes: what is stored, what is sent, and the little in between; it knows no kind. */
+/** Kind-independent utilities for the stored and wire JSON of objects. */
 @NullMarked
 package dev.kaptan.api.engine.storage.object;
 

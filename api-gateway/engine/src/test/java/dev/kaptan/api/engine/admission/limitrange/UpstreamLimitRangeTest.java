@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.admission.limitrange;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.ObjectValidation;
 import dev.kaptan.api.model.quota.EffectivePodResources;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What upstream's LimitRanger makes of Pods and claims, and what it refuses them with. */
+/** Compares defaulting and rejection of Pods and claims with upstream's LimitRanger. */
 class UpstreamLimitRangeTest {
 
     @TestFactory
@@ -34,12 +34,12 @@ class UpstreamLimitRangeTest {
         applyDefaults("LimitRange", range);
         Set<String> objections;
         if (row.path("claim") instanceof ObjectNode claim) {
-            objections = new LimitRangeValidator(range).objectionsToClaim(claim);
+            objections = new LimitRangeValidator(range).validateClaim(claim);
         } else {
             ObjectNode pod = (ObjectNode) row.path("pod");
             applyDefaults("Pod", pod);
             ContainerDefaults.of(range).addTo(pod);
-            objections = new LimitRangeValidator(range).objectionsToPod(pod);
+            objections = new LimitRangeValidator(range).validatePod(pod);
             JsonNode annotations = Json.at(pod, "metadata", "annotations");
             assertThat(Json.text(annotations, "kubernetes.io/limit-ranger"))
                     .isEqualTo(Json.text(row, "annotation"));
@@ -53,11 +53,11 @@ class UpstreamLimitRangeTest {
     }
 
     private static void checkResources(ObjectNode container, JsonNode expected) {
-        ObjectNode wanted = Json.object();
-        wanted.set("resources", expected.path(Json.text(container, "name")));
+        ObjectNode desired = Json.object();
+        desired.set("resources", expected.path(Json.text(container, "name")));
         for (String list : new String[] {"requests", "limits"}) {
             assertThat(EffectivePodResources.ofContainer(container, list))
-                    .isEqualTo(EffectivePodResources.ofContainer(wanted, list));
+                    .isEqualTo(EffectivePodResources.ofContainer(desired, list));
         }
     }
 

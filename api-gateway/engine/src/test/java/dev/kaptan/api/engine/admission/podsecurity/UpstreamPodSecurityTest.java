@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine.admission.podsecurity;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What upstream's {@code pod-security-admission} answers, row by row. */
+/** Compares results with recorded responses of upstream's {@code pod-security-admission}. */
 class UpstreamPodSecurityTest {
 
-    /** That of the rows; later releases have more rules. */
+    /** The release of the recorded rows; later releases have more checks. */
     private static final int NEWEST_MINOR = 36;
 
     private static List<ObjectNode> rows(String file) throws IOException {
@@ -39,21 +39,21 @@ class UpstreamPodSecurityTest {
                                 Json.text(row, "title"),
                                 () ->
                                         Json.objectsAt(row, "answers")
-                                                .forEach(
-                                                        answer -> check(row.path("pod"), answer))));
+                                                .forEach(response ->
+                                                        check(row.path("pod"), response))));
     }
 
-    private static void check(JsonNode pod, ObjectNode answer) {
-        var level = PodSecurityLevel.valueOf(Json.text(answer, "level").toUpperCase(Locale.ROOT));
-        String expected = Json.text(answer, "answer").replaceFirst("^allowed$", "");
-        versions(Json.text(answer, "versions"))
+    private static void check(JsonNode pod, ObjectNode response) {
+        var level = PodSecurityLevel.valueOf(Json.text(response, "level").toUpperCase(Locale.ROOT));
+        String expected = Json.text(response, "answer").replaceFirst("^allowed$", "");
+        versions(Json.text(response, "versions"))
                 .map(version -> new LevelVersion(level, version))
-                .forEach(asked ->
+                .forEach(requested ->
                         assertThat(
-                                        PodSecurityStandards.violations(asked, pod).stream()
+                                        PodSecurityStandards.violations(requested, pod).stream()
                                                 .map(PodSecurityViolation::toString)
                                                 .collect(Collectors.joining(", ")))
-                                .as(asked.toString())
+                                .as(requested.toString())
                                 .isEqualTo(expected));
     }
 
@@ -77,7 +77,7 @@ class UpstreamPodSecurityTest {
                         DynamicTest.dynamicTest(
                                 Json.text(row, "title"),
                                 () ->
-                                        assertThat(answer(row, decide(row)))
+                                        assertThat(toRecordedForm(row, decide(row)))
                                                 .isEqualTo(row.path("answer"))));
     }
 
@@ -115,7 +115,7 @@ class UpstreamPodSecurityTest {
                             object.path("oldLabels"),
                             () -> existing(object.path("existingPods")));
             default ->
-                    PodSecurityEvaluator.matters(
+                    PodSecurityEvaluator.isSignificantUpdate(
                                     request.replaceFirst("update pods/?", ""),
                                     pod(object.path("new")),
                                     pod(object.path("old")))
@@ -140,30 +140,30 @@ class UpstreamPodSecurityTest {
                 .toList();
     }
 
-    /** The verdict as the file writes answers. */
-    private static ObjectNode answer(ObjectNode row, PodSecurityVerdict verdict) {
-        ObjectNode answer = Json.object();
-        boolean allowed = verdict.refusal().isEmpty() && verdict.invalid().isEmpty();
-        answer.put("allowed", allowed);
+    /** Converts a verdict to the format of the recorded responses. */
+    private static ObjectNode toRecordedForm(ObjectNode row, PodSecurityVerdict verdict) {
+        ObjectNode response = Json.object();
+        boolean allowed = verdict.rejection().isEmpty() && verdict.invalid().isEmpty();
+        response.put("allowed", allowed);
         if (!allowed) {
-            var status = refusal(row, verdict).status();
-            answer.set("code", Json.number(status.code()));
-            answer.put("message", status.message()).put("reason", status.reason());
+            var status = rejection(row, verdict).status();
+            response.set("code", Json.number(status.code()));
+            response.put("message", status.message()).put("reason", status.reason());
         }
         if (!verdict.auditAnnotations().isEmpty()) {
-            ObjectNode annotations = answer.putObject("auditAnnotations");
+            ObjectNode annotations = response.putObject("auditAnnotations");
             verdict.auditAnnotations().forEach(annotations::put);
         }
         if (!verdict.warnings().isEmpty()) {
-            verdict.warnings().forEach(answer.putArray("warnings")::add);
+            verdict.warnings().forEach(response.putArray("warnings")::add);
         }
-        return answer;
+        return response;
     }
 
-    private static ApiException refusal(ObjectNode row, PodSecurityVerdict verdict) {
+    private static ApiException rejection(ObjectNode row, PodSecurityVerdict verdict) {
         String name = Json.text(row, "title").startsWith("generateName") ? "" : "p";
         return verdict.invalid().isEmpty()
-                ? ApiException.forbidden("", "pods", name, verdict.refusal())
+                ? ApiException.forbidden("", "pods", name, verdict.rejection())
                 : ApiException.invalid(
                         "", "Namespace", Json.text(row, "namespace"), verdict.invalid());
     }

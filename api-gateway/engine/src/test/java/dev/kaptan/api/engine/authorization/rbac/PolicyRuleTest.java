@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine.authorization.rbac;
 
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
-import dev.kaptan.api.model.json.Yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.model.json.Yaml;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +43,7 @@ class PolicyRuleTest {
                 "{apiGroups: [''], resources: [pods], resourceNames: [p], verbs:"
                         + " [list]}|list||pods|''|''|false",
             })
-    void allowsWhatItSays(
+    void allowsMatchingResourceRequests(
             String rule,
             String verb,
             String group,

@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine.authorization.rbac;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.model.json.Json;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,17 +26,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What Kubernetes answered; the first line or field of each file says how it was asked. */
+/**
+ * Compares RBAC with recorded Kubernetes responses. The first line or field of each file describes
+ * how it was recorded.
+ */
 class UpstreamRbacTest {
 
-    /** Upstream's controller needs another pass for it; ours has the outcome of the last one. */
+    /**
+     * Upstream's controller needs a second pass for this case; Kaptan computes the final result
+     * directly.
+     */
     private static final String PASSES = "an aggregated role within another: its rules so far";
 
     private static final RbacPolicy POLICY = policy(json("rbac-objects.json").path("objects"));
 
     private static RbacPolicy policy(JsonNode objects) {
         var bindings = new ArrayList<RbacBinding>();
-        Json.objectsAt(objects, "clusterRoleBindings").forEach(b -> bindings.add(RbacBinding.of(b)));
+        Json.objectsAt(objects, "clusterRoleBindings")
+                .forEach(b -> bindings.add(RbacBinding.of(b)));
         Json.objectsAt(objects, "roleBindings").forEach(b -> bindings.add(RbacBinding.of(b)));
         return new RbacPolicy(roles(objects, "clusterRoles"), roles(objects, "roles"), bindings);
     }
@@ -86,9 +93,12 @@ class UpstreamRbacTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("requests")
-    void allowsAndRefusesAsUpstream(RecordedRequest asked) {
-        var refusal = new PermissionChecker(POLICY::decide).refusal(asked.user, asked.info());
-        assertThat(refusal == null ? "" : refusal.getMessage()).isEqualTo(asked.message);
+    void allowsAndDeniesLikeUpstream(RecordedRequest recordedRequest) {
+        var rejection =
+                new PermissionChecker(POLICY::decide)
+                        .denial(recordedRequest.user, recordedRequest.info());
+        assertThat(rejection == null ? "" : rejection.getMessage())
+                .isEqualTo(recordedRequest.message);
     }
 
     static Stream<JsonNode> grants() {
@@ -101,8 +111,8 @@ class UpstreamRbacTest {
         var groups = grant.path("groups").valueStream().map(JsonNode::asString);
         var user = User.of(grant.path("user").asString(), groups.toArray(String[]::new));
         var held = POLICY.held(user, grant.path("namespace").asString());
-        var refusal = EscalationMessage.refusal(user, held, PolicyRule.all(grant));
-        assertThat(refusal.isEmpty() ? "granted" : refusal)
+        var rejection = EscalationMessage.describe(user, held, PolicyRule.all(grant));
+        assertThat(rejection.isEmpty() ? "granted" : rejection)
                 .isEqualTo(grant.path("answer").asString());
     }
 
@@ -115,9 +125,10 @@ class UpstreamRbacTest {
     @MethodSource("aggregations")
     void aggregatesClusterRoles(JsonNode example) {
         List<RbacRole> all = roles(example, "clusterRoles");
-        RbacRole sum = all.stream().filter(role -> role.name().equals("sum")).findFirst().orElseThrow();
-        JsonNode answer = example.path("answer");
+        RbacRole sum =
+                all.stream().filter(role -> role.name().equals("sum")).findFirst().orElseThrow();
+        JsonNode response = example.path("answer");
         assertThat(new ClusterRoleAggregation(all).rules(sum))
-                .isEqualTo(answer.isObject() ? PolicyRule.all(answer) : sum.rules());
+                .isEqualTo(response.isObject() ? PolicyRule.all(response) : sum.rules());
     }
 }

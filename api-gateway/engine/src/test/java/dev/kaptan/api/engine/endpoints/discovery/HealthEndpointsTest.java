@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine.endpoints.discovery;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
-import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.engine.storage.ValueTransformer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.storage.ValueTransformer;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,10 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A server whose plug-in is gone serves all but what the plug-in has encrypted. */
+/**
+ * Verifies that a server with an unavailable KMS plugin serves everything except what the plugin
+ * encrypted.
+ */
 class HealthEndpointsTest {
 
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger pluginCalls = new AtomicInteger();
     private final InMemoryKeyValueStore store = new InMemoryKeyValueStore(Clock.systemUTC());
 
     private final ValueTransformer values =
@@ -41,7 +44,7 @@ class HealthEndpointsTest {
 
                 @Override
                 public String pluginFailure() {
-                    asked.incrementAndGet();
+                    pluginCalls.incrementAndGet();
                     return "no token for vault.example";
                 }
 
@@ -62,27 +65,27 @@ class HealthEndpointsTest {
         return new HealthEndpoints(checks).serve(endpoint, "", query);
     }
 
-    /** Else a restart would follow, which cures nothing. */
+    /** Otherwise the server would be restarted, which fixes nothing. */
     @ParameterizedTest
     @CsvSource({"livez, ''", "healthz, ''", "readyz, kms-providers"})
-    void nobodyWaitsForThePluginWhoDoesNotAskForIt(String endpoint, String excluded) {
+    void doesNotCallThePluginUnlessItsCheckIsRequested(String endpoint, String excluded) {
         assertThat(serve(endpoint, excluded, "secrets").code()).isEqualTo(200);
-        assertThat(asked).hasValue(0);
+        assertThat(pluginCalls).hasValue(0);
     }
 
     @Test
-    void itIsNotReadyAndDoesNotSayWhy() throws IOException {
-        Document answer = serve("readyz", "", "secrets");
-        assertThat(answer.code()).isEqualTo(500);
+    void isNotReadyAndWithholdsTheReason() throws IOException {
+        Document response = serve("readyz", "", "secrets");
+        assertThat(response.code()).isEqualTo(500);
         var text = new ByteArrayOutputStream();
-        answer.content().writeTo(text);
+        response.content().writeTo(text);
         assertThat(text.toString(UTF_8))
                 .contains("[-]kms-providers failed: reason withheld\n", "[+]informer-sync ok\n")
                 .doesNotContain("vault");
     }
 
     @Test
-    void whatWaitsForNoPluginMustBeThere() {
+    void requiresSyncedCachesForResourcesWithoutAPlugin() {
         assertThat(serve("readyz", "kms-providers", "secrets", "pods").code()).isEqualTo(500);
         assertThat(serve("livez", "", "pods").code()).isEqualTo(200);
     }

@@ -1,5 +1,9 @@
 package dev.kaptan.api.engine.endpoints.discovery;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
 import dev.kaptan.api.engine.extension.crd.ComputedKinds;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
@@ -9,10 +13,6 @@ import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.cel.CustomResourceRules;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -50,9 +50,9 @@ class OpenApiCacheTest {
         }
 
         @Override
-        public Map<String, ObjectNode> definitions() {
+        public Map<String, ObjectNode> openApiDefinitions() {
             builds.incrementAndGet();
-            return real.definitions();
+            return real.openApiDefinitions();
         }
     }
 
@@ -107,7 +107,7 @@ class OpenApiCacheTest {
     }
 
     @Test
-    void theGzipFormAndTheHashAreThoseOfThePlainBytes() throws IOException {
+    void theGzipFormAndTheHashMatchThePlainBytes() throws IOException {
         var cache =
                 new OpenApiCache(
                         BuiltInKinds.kinds().plus(List.of(kind("example.com", "First", SCHEMA))));
@@ -122,7 +122,7 @@ class OpenApiCacheTest {
     }
 
     @Test
-    void oneValidCrdBreaksNoDocument() throws IOException {
+    void noValidCrdBreaksTheDocuments() throws IOException {
         String unusual =
                 """
                 {"type": "object", "externalDocs": {"url": "https://example.com/docs"},

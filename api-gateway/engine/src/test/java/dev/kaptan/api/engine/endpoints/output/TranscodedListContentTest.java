@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine.endpoints.output;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.endpoints.output.OutputFormat.Syntax;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.SelectableFieldIndex;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
-/** Lists that are made item by item are those that would be made at once. */
+/** Verifies that encoding a list item by item gives the same result as encoding it in one piece. */
 class TranscodedListContentTest {
 
     private static final String ITEM =
@@ -46,10 +46,11 @@ class TranscodedListContentTest {
     }
 
     private static CachedObject cached(ObjectNode object) {
-        return CachedObject.of(new SelectableFieldIndex(List.of()), "/a", 7, Json.bytes(object), object);
+        return CachedObject.of(
+                new SelectableFieldIndex(List.of()), "/a", 7, Json.bytes(object), object);
     }
 
-    private static byte[] made(List<ObjectNode> objects, Syntax syntax) throws IOException {
+    private static byte[] encode(List<ObjectNode> objects, Syntax syntax) throws IOException {
         var cached = objects.stream().map(TranscodedListContentTest::cached).toList();
         var content = new TranscodedListContent(shell(), cached, object -> object, syntax);
         var out = new ByteArrayOutputStream();
@@ -59,23 +60,23 @@ class TranscodedListContentTest {
     }
 
     @Test
-    void areTheSameInJsonAndYaml() throws IOException {
+    void matchesWholeListEncodingInJsonAndYaml() throws IOException {
         var objects =
                 DATA.stream()
                         .map(data -> Json.parseObject(ITEM.formatted(data).getBytes(UTF_8)))
                         .toList();
         ObjectNode whole = shell();
         objects.forEach(object -> whole.withArray("items").add(object));
-        assertThat(made(objects, Syntax.JSON)).isEqualTo(Json.bytes(whole));
-        byte[] yaml = made(objects, Syntax.YAML);
+        assertThat(encode(objects, Syntax.JSON)).isEqualTo(Json.bytes(whole));
+        byte[] yaml = encode(objects, Syntax.YAML);
         assertThat(Yaml.parse(yaml)).isEqualTo(whole);
         assertThat(new String(yaml, UTF_8)).isEqualTo(new String(Yaml.bytes(whole), UTF_8));
     }
 
-    /** Of virtual threads only as many compute at a time as there are processors. */
+    /** Only as many virtual threads run at a time as there are CPUs. */
     @ParameterizedTest
     @EnumSource(names = {"JSON", "YAML"})
-    void lettingOthersGoOnWhileTheyAreMade(Syntax syntax) throws Exception {
+    void letsOtherThreadsRunWhileEncoding(Syntax syntax) throws Exception {
         int processors = Runtime.getRuntime().availableProcessors();
         var object = Json.parseObject(ITEM.formatted("{}").getBytes(UTF_8));
         var objects = Collections.nCopies(5_000, cached(object));
@@ -110,7 +111,9 @@ class TranscodedListContentTest {
         }
     }
 
-    /** The lists would take seconds, and need no more time once another thread has run. */
+    /**
+     * Simulates slow encoding until another thread has run; otherwise the lists would take seconds.
+     */
     private static void computeForAMillisecondUntil(CountDownLatch another) {
         long end = System.nanoTime() + 1_000_000;
         while (another.getCount() > 0 && System.nanoTime() < end) {

@@ -37,7 +37,7 @@ class RequestInfoFactoryTest {
                 "GET,/api/v1/proxy/nodes/n,proxy,'',v1,'',nodes,'',n",
                 "GET,/api/v1/nodes/n,get,'',v1,'',nodes,'',n",
             })
-    void readsResourceRequests(
+    void parsesResourceRequests(
             String method,
             String path,
             String verb,
@@ -72,7 +72,7 @@ class RequestInfoFactoryTest {
         "/healthz,get",
         "/openapi/v3/apis/apps/v1,get"
     })
-    void leavesOtherPathsAlone(String path, String verb) {
+    void treatsOtherPathsAsNonResourceRequests(String path, String verb) {
         var info = RequestInfoFactory.parse("GET", path, QueryParameters.NONE);
         assertThat(info.resourceRequest()).isFalse();
         assertThat(info.verb()).isEqualTo(verb);
@@ -81,7 +81,7 @@ class RequestInfoFactoryTest {
 
     @ParameterizedTest(name = "watch={0}")
     @CsvSource({"true,watch", "1,watch", "false,list", "0,list", "'',watch"})
-    void seesAWatchInTheQuery(String value, String verb) {
+    void detectsAWatchInTheQuery(String value, String verb) {
         var query = new QueryParameters(Map.of("watch", List.of(value)));
         assertThat(RequestInfoFactory.parse("GET", "/api/v1/pods", query).verb()).isEqualTo(verb);
     }
@@ -96,7 +96,7 @@ class RequestInfoFactoryTest {
         "metadata.name=a=b,''",
         "spec.nodeName=n,''"
     })
-    void takesTheNameOfAFieldSelector(String selector, String name) {
+    void takesTheNameFromAFieldSelector(String selector, String name) {
         var query =
                 new QueryParameters(
                         Map.of("watch", List.of("1"), "fieldSelector", List.of(selector)));

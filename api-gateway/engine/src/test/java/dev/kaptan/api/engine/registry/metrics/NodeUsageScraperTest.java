@@ -15,16 +15,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 class NodeUsageScraperTest {
 
-    /** A call for the second caller would hang as the first one did, and nobody would end it. */
+    /**
+     * A scrape for the second caller would hang like the first, with no caller left to cancel it.
+     */
     @Test
-    void aNodeThatHangsIsNotAskedAgainForThoseWhoWaitedMeanwhile() throws Exception {
-        var asked = new AtomicInteger();
+    void aHangingNodeIsNotScrapedAgainForWaitingCallers() throws Exception {
+        var requested = new AtomicInteger();
         var hangs = new CountDownLatch(1);
         var givenUp = new CountDownLatch(1);
         var usage =
                 new NodeUsageScraper(
                         () -> {
-                            asked.incrementAndGet();
+                            requested.incrementAndGet();
                             hangs.countDown();
                             awaitUninterrupted(givenUp);
                             throw new IOException("timed out");
@@ -45,7 +47,7 @@ class NodeUsageScraperTest {
             assertThatThrownBy(() -> caller.get(30, TimeUnit.SECONDS))
                     .hasCauseInstanceOf(UncheckedIOException.class);
         }
-        assertThat(asked).hasValue(1);
+        assertThat(requested).hasValue(1);
     }
 
     private static void awaitUninterrupted(CountDownLatch latch) throws IOException {

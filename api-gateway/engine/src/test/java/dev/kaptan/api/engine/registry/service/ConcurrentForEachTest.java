@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 
 class ConcurrentForEachTest {
 
-    /** Else the first start after an upgrade takes as long as all writes one after the other. */
+    /** Otherwise the first start after an upgrade would take as long as all writes in sequence. */
     @Test
-    void waitsForManyThingsTogether() {
+    void runsStepsConcurrently() {
         var ten = new CyclicBarrier(10);
         var met = new AtomicInteger();
         ConcurrentForEach.forEach(
@@ -32,7 +32,7 @@ class ConcurrentForEachTest {
     }
 
     @Test
-    void tellsWhatFailed() {
+    void rethrowsAFailure() {
         assertThatThrownBy(() ->
                         ConcurrentForEach.forEach(
                                 List.of(1, 2),

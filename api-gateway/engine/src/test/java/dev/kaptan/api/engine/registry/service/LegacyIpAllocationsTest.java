@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.registry.service;
 
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 
 import org.junit.jupiter.api.Test;
 
@@ -33,32 +33,33 @@ class LegacyIpAllocationsTest {
         }
     }
 
-    private final MutableClock time = new MutableClock();
+    private final MutableClock mutableClock = new MutableClock();
     private final KeyValueAllocations claims =
-            new KeyValueAllocations(new InMemoryKeyValueStore(time), "/claims/", time);
+            new KeyValueAllocations(
+                    new InMemoryKeyValueStore(mutableClock), "/claims/", mutableClock);
 
     @Test
-    void holdWhileServersOfBothVersionsMayRun() {
-        claims.take("10.96.0.5", "default/old");
-        var earlier = new LegacyIpAllocations(claims, time);
-        assertThat(earlier.take("10.96.0.5", "default/new")).isFalse();
-        assertThat(earlier.take("10.96.0.6", "default/new")).isTrue();
+    void areEnforcedWhileServersOfBothVersionsMayRun() {
+        claims.allocate("10.96.0.5", "default/old");
+        var earlier = new LegacyIpAllocations(claims, mutableClock);
+        assertThat(earlier.allocate("10.96.0.5", "default/new")).isFalse();
+        assertThat(earlier.allocate("10.96.0.6", "default/new")).isTrue();
         assertThat(claims.find("10.96.0.6")).as("an earlier server sees it").isNotNull();
         earlier.release("10.96.0.6", "default/new");
         assertThat(claims.find("10.96.0.6")).isNull();
         earlier.retire();
         assertThat(claims.all()).hasSize(1);
 
-        time.now = time.now.plus(Duration.ofMinutes(61));
-        assertThat(earlier.take("10.96.0.5", "default/new")).isTrue();
+        mutableClock.now = mutableClock.now.plus(Duration.ofMinutes(61));
+        assertThat(earlier.allocate("10.96.0.5", "default/new")).isTrue();
         earlier.retire();
         assertThat(claims.all()).isEmpty();
     }
 
     @Test
-    void costNothingWhereThereAreNone() {
-        var earlier = new LegacyIpAllocations(claims, time);
-        assertThat(earlier.take("10.96.0.5", "default/new")).isTrue();
+    void costNothingWhenNoneExist() {
+        var earlier = new LegacyIpAllocations(claims, mutableClock);
+        assertThat(earlier.allocate("10.96.0.5", "default/new")).isTrue();
         assertThat(claims.all()).isEmpty();
     }
 }

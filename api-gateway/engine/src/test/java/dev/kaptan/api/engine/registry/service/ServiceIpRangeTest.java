@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServiceIpRangeTest {
 
     @Test
-    void countsWithoutNetworkAndBroadcast() {
+    void excludesTheNetworkAndBroadcastAddresses() {
         var range = ServiceIpRange.parse("10.96.0.7/24");
         assertThat(range.size()).isEqualTo(254);
         assertThat(range.at(0)).isEqualTo("10.96.0.1");
@@ -19,7 +19,7 @@ class ServiceIpRangeTest {
     }
 
     @Test
-    void knowsItsOwn() {
+    void containsOnlyItsOwnAddresses() {
         var range = ServiceIpRange.parse("10.96.0.0/16");
         assertThat(range.contains("10.96.255.254")).isTrue();
         assertThat(range.contains("10.96.0.0")).isFalse();
@@ -31,7 +31,7 @@ class ServiceIpRangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "10.96.0.0", "10.96.0.0/", "10.96.0.0/31", "10.96.0.0/8", "x/16"})
-    void refusesWhatIsNoRange(String text) {
+    void rejectsInvalidRanges(String text) {
         assertThatThrownBy(() -> ServiceIpRange.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("service range");

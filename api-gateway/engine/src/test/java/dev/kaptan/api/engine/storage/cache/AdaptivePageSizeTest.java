@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.storage.cache;
 
-import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,7 @@ class AdaptivePageSizeTest {
     }
 
     @Test
-    void pagesOfLargeEntriesHoldSomeMegabytes() {
+    void pagesOfLargeEntriesAreLimitedToAFewMegabytes() {
         assertThat(AdaptivePageSize.after(16, page(16, 1 << 20))).isEqualTo(4);
         assertThat(AdaptivePageSize.after(4, page(4, 1 << 20))).isEqualTo(4);
         assertThat(AdaptivePageSize.after(500, page(500, 10 << 20))).isEqualTo(1);

@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine.storage.cache;
 
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
-import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
+import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Large objects that change often, beside watchers that do not read. */
+/** Tests large, frequently changing objects with watchers that do not read. */
 class EventMemoryBudgetTest {
 
     private static final int TOTAL_BYTES = 4 << 20;
@@ -55,7 +55,7 @@ class EventMemoryBudgetTest {
     }
 
     @Test
-    void cutsOffAWatcherThatKeepsOthersFromMemoryAndServesTheRest() throws Exception {
+    void terminatesAWatcherThatHogsMemoryAndServesTheRest() throws Exception {
         flooded.consistent();
         quiet.consistent();
         try (var stalled = flooded.watch(ObjectSelection.all("/flooded/"), 0);
@@ -64,7 +64,7 @@ class EventMemoryBudgetTest {
             for (int i = 0; i < 100; i++) {
                 put("/flooded/a", BIG);
                 flooded.consistent();
-                assertThat(memory.taken()).isLessThanOrEqualTo(TOTAL_BYTES);
+                assertThat(memory.used()).isLessThanOrEqualTo(TOTAL_BYTES);
             }
             assertThat(stalled.ended()).isTrue();
             assertThat(stalled.poll(1)).isNull();
@@ -76,9 +76,9 @@ class EventMemoryBudgetTest {
         }
     }
 
-    /** Its client would resume behind events that it never saw. */
+    /** Otherwise its client would resume after events that it never received. */
     @Test
-    void tellsAWatcherThatWasCutOffNoRevision() throws Exception {
+    void aTerminatedWatcherReportsNoRevision() throws Exception {
         flooded.consistent();
         try (var stalled = flooded.watch(ObjectSelection.all("/flooded/"), 0)) {
             assertThat(stalled.caughtUpTo()).isPositive();
@@ -92,15 +92,15 @@ class EventMemoryBudgetTest {
     }
 
     @Test
-    void givesAllMemoryBackWhenWatchersAndCachesAreClosed() throws Exception {
+    void releasesAllMemoryWhenWatchersAndCachesAreClosed() throws Exception {
         flooded.consistent();
         var stalled = flooded.watch(ObjectSelection.all("/flooded/"), 0);
         put("/flooded/a", BIG);
         flooded.consistent();
-        assertThat(memory.taken()).isPositive();
+        assertThat(memory.used()).isPositive();
         flooded.close();
-        assertThat(memory.taken()).isPositive();
+        assertThat(memory.used()).isPositive();
         stalled.close();
-        assertThat(memory.taken()).isZero();
+        assertThat(memory.used()).isZero();
     }
 }

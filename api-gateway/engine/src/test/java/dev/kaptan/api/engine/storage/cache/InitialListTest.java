@@ -1,5 +1,10 @@
 package dev.kaptan.api.engine.storage.cache;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore.Event;
@@ -7,11 +12,6 @@ import dev.kaptan.api.engine.storage.KeyValueStore.Listener;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Requests that arrive while the cache of a resource is still being filled. */
+/** Tests requests that arrive while a resource's cache is still being filled. */
 class InitialListTest {
 
     private static final String PREFIX = "/registry/configmaps/";
@@ -34,7 +34,7 @@ class InitialListTest {
 
     private final InMemoryKeyValueStore store = new InMemoryKeyValueStore(Clock.systemUTC());
     private final AtomicLong clock = new AtomicLong();
-    private final AtomicLong looks = new AtomicLong();
+    private final AtomicLong clockReads = new AtomicLong();
     private volatile boolean over;
     private volatile CountDownLatch gate = new CountDownLatch(0);
 
@@ -67,7 +67,7 @@ class InitialListTest {
         }
     }
 
-    /** A machine with too much to do delivers events late; the revision is real all the same. */
+    /** An overloaded host delivers events late, but the revision does exist. */
     @Test
     void aListWaitsForAWatchThatIsLate() throws Exception {
         store.put(PREFIX + "ns/a", OBJECT, 0);
@@ -76,9 +76,9 @@ class InitialListTest {
             gate = new CountDownLatch(1);
             store.put(PREFIX + "ns/b", OBJECT, 0);
             var listed = CompletableFuture.supplyAsync(cache::consistent);
-            awaitLooks(2);
+            awaitClockReads(2);
             clock.addAndGet(TimeUnit.SECONDS.toNanos(4));
-            awaitLooks(2);
+            awaitClockReads(2);
             assertThat(listed).isNotDone();
             gate.countDown();
             assertThat(listed.get(30, TimeUnit.SECONDS).objects().size()).isEqualTo(2);
@@ -134,12 +134,12 @@ class InitialListTest {
                                 entry.value(),
                                 Json.parseObject(entry.value())),
                 () -> {
-                    looks.incrementAndGet();
+                    clockReads.incrementAndGet();
                     return clock.get();
                 });
     }
 
-    /** Moves the clock in the middle of every list, and lets a waiting request look at it. */
+    /** Advances the clock during every list call, and lets a waiting request read it. */
     private KeyValueStore slow(long nanosForAPage) {
         return (KeyValueStore)
                 Proxy.newProxyInstance(
@@ -147,9 +147,9 @@ class InitialListTest {
                         new Class<?>[] {KeyValueStore.class},
                         (proxy, method, arguments) -> {
                             if (method.getName().equals("list")) {
-                                awaitLooks(2);
+                                awaitClockReads(2);
                                 clock.addAndGet(nanosForAPage);
-                                awaitLooks(2);
+                                awaitClockReads(2);
                             }
                             if (method.getName().equals("watch")) {
                                 arguments[2] = new GatedListener((Listener) arguments[2]);
@@ -162,8 +162,8 @@ class InitialListTest {
                         });
     }
 
-    private void awaitLooks(int more) {
-        for (long wanted = looks.get() + more; !over && looks.get() < wanted; ) {
+    private void awaitClockReads(int more) {
+        for (long desired = clockReads.get() + more; !over && clockReads.get() < desired; ) {
             Thread.onSpinWait();
         }
     }

@@ -15,7 +15,8 @@ class PersistentSortedMapTest {
         return "k" + random.nextInt(300);
     }
 
-    private static ArrayList<Integer> values(PersistentSortedMap<Integer> tree, String from, String to) {
+    private static ArrayList<Integer> values(
+            PersistentSortedMap<Integer> tree, String from, String to) {
         var values = new ArrayList<Integer>();
         tree.visit(from, to, values::add);
         return values;
@@ -23,7 +24,7 @@ class PersistentSortedMapTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void behavesAsATreeMapWhoseOldStatesStay(long seed) {
+    void behavesLikeATreeMapAndPreservesOldVersions(long seed) {
         var random = new SplittableRandom(seed);
         var model = new TreeMap<String, Integer>();
         PersistentSortedMap<Integer> tree = PersistentSortedMap.empty();

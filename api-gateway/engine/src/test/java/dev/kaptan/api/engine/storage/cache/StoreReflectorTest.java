@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.storage.cache;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import dev.kaptan.api.engine.storage.KeyValueStore.Event;
 import dev.kaptan.api.engine.storage.StoreException;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ class StoreReflectorTest {
 
     private static final String PREFIX = "/registry/secrets/";
 
-    /** Reads no event, as if a plug-in that keeps the key did not answer. */
+    /** Fails on every event, as if the KMS plugin were not responding. */
     private static final class UnreadableEventsSink implements StoreReflector.ChangeSink {
 
         private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
@@ -50,9 +50,9 @@ class StoreReflectorTest {
         }
     }
 
-    /** All watches of a store share a thread, which a slow key must not hold up again and again. */
+    /** All watches of a store share a thread, which a slow key lookup must not block repeatedly. */
     @Test
-    void whatCannotBeReadYetIsListedByTheFeedItself() throws Exception {
+    void relistsWhenAnEventCannotBeReadYet() throws Exception {
         var target = new UnreadableEventsSink();
         try (var store = new InMemoryKeyValueStore(Clock.systemUTC());
                 var feed = new StoreReflector(store, PREFIX, target)) {

@@ -1,5 +1,10 @@
 package dev.kaptan.api.engine.storage.cache;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
@@ -12,11 +17,6 @@ import dev.kaptan.api.model.selector.FieldSelector;
 import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -104,8 +104,8 @@ class WatchCacheTest {
                 .toList();
     }
 
-    private static String next(CacheWatcher subscription) throws InterruptedException {
-        DeliveredEvent delivery = subscription.poll(TimeUnit.MINUTES.toNanos(1));
+    private static String next(CacheWatcher cacheWatcher) throws InterruptedException {
+        DeliveredEvent delivery = cacheWatcher.poll(TimeUnit.MINUTES.toNanos(1));
         return delivery == null ? "nothing" : new String(delivery.event().frame(FORM), UTF_8);
     }
 
@@ -125,7 +125,7 @@ class WatchCacheTest {
     }
 
     @Test
-    void tellsThatARevisionIsInTheFuture() {
+    void reportsAFutureRevision() {
         long current = put("ns/a", "red");
         assertThatThrownBy(() -> cache.notOlderThan(current + 100))
                 .isInstanceOfSatisfying(
@@ -169,9 +169,9 @@ class WatchCacheTest {
     }
 
     @Test
-    void refusesToWatchFromBeforeItsWindow() {
+    void rejectsAWatchFromBeforeItsHistory() {
         long first = put("ns/a", "red");
-        for (int i = 0; i < WatchEventHistory.ALWAYS + 5; i++) {
+        for (int i = 0; i < WatchEventHistory.MIN_EVENTS + 5; i++) {
             put("ns/a", "red");
         }
         put("ns/b", "red");
@@ -185,7 +185,7 @@ class WatchCacheTest {
     }
 
     @Test
-    void cutsOffAWatcherThatLagsAndServesTheOthers() throws Exception {
+    void terminatesALaggingWatcherAndServesTheOthers() throws Exception {
         cache.consistent();
         var slow = cache.watch(all(""), 0);
         for (int i = 0; i < CacheWatcher.CAPACITY + 10; i++) {
@@ -205,7 +205,7 @@ class WatchCacheTest {
         }
     }
 
-    /** A busy machine takes longer over thousands of events than a client is made to wait. */
+    /** On a busy host, thousands of events can take longer than the client timeout. */
     private void awaitAll() {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
         while (true) {
@@ -221,7 +221,7 @@ class WatchCacheTest {
     }
 
     @Test
-    void goesOnAfterALostConnectionWithoutLossOrRepetition() throws Exception {
+    void resumesAfterALostConnectionWithoutLossOrDuplicates() throws Exception {
         cache.consistent();
         try (var watch = cache.watch(all(""), 0)) {
             long r1 = put("ns/a", "red");
@@ -236,7 +236,7 @@ class WatchCacheTest {
     }
 
     @Test
-    void endsItsWatchesWhenThePastWasCompactedMeanwhile() throws Exception {
+    void endsWatchesWhenMissedEventsWereCompacted() throws Exception {
         cache.consistent();
         var watch = watchOverACompaction();
         for (int again = 0; again < 20 && !watch.ended(); again++) {
@@ -249,7 +249,7 @@ class WatchCacheTest {
         assertThat(names(cache.consistent(), all(""))).containsExactly("ns/a", "ns/b", "ns/c");
     }
 
-    /** It goes on where a slow machine compacts only once the cache has connected again. */
+    /** Retries if a slow host compacts only after the cache has reconnected. */
     private CacheWatcher watchOverACompaction() {
         var watch = cache.watch(all(""), 0);
         store.disconnect();
@@ -317,7 +317,7 @@ class WatchCacheTest {
     }
 
     @Test
-    void takesEventsThatComeAfterTheirProgress() throws Exception {
+    void acceptsEventsThatArriveAfterTheirProgressNotification() throws Exception {
         var hasty = new EarlyProgressStore(store);
         var behind =
                 WatchCache.start(hasty, new RevisionBarrier(hasty), memory, PREFIX, this::decode);
@@ -338,23 +338,23 @@ class WatchCacheTest {
         behind.close();
     }
 
-    /** A watcher of a selection that keeps what it was told. */
+    /** A watcher that builds its own view from the events it receives. */
     private static final class RecordingWatcher {
         final ObjectSelection selection;
-        final CacheWatcher subscription;
+        final CacheWatcher cacheWatcher;
         final Map<String, Long> view = new TreeMap<>();
         long last;
 
-        RecordingWatcher(ObjectSelection selection, CacheWatcher subscription) {
+        RecordingWatcher(ObjectSelection selection, CacheWatcher cacheWatcher) {
             this.selection = selection;
-            this.subscription = subscription;
-            this.last = subscription.start();
-            subscription.takeInitial().forEach(o -> view.put(o.key(), o.revision()));
+            this.cacheWatcher = cacheWatcher;
+            this.last = cacheWatcher.start();
+            cacheWatcher.takeInitial().forEach(o -> view.put(o.key(), o.revision()));
         }
 
         void catchUp(long until) throws InterruptedException {
-            while (subscription.caughtUpTo() < until) {
-                DeliveredEvent delivery = subscription.poll(TimeUnit.MILLISECONDS.toNanos(20));
+            while (cacheWatcher.caughtUpTo() < until) {
+                DeliveredEvent delivery = cacheWatcher.poll(TimeUnit.MILLISECONDS.toNanos(20));
                 if (delivery != null) {
                     accept(new String(delivery.event().frame(FORM), UTF_8).split(" "));
                 }
@@ -395,20 +395,21 @@ class WatchCacheTest {
                 past.put(state.revision(), names(state, all("")));
                 ObjectSelection selection = all(selectors[random.nextInt(selectors.length)]);
                 followers.add(
-                        new RecordingWatcher(selection, cache.watchWithState(selection, state.revision())));
+                        new RecordingWatcher(
+                                selection, cache.watchWithState(selection, state.revision())));
             }
             if (random.nextInt(150) == 0) {
                 store.disconnect();
             }
         }
         CacheSnapshot end = cache.consistent();
-        for (RecordingWatcher follower : followers) {
-            follower.catchUp(end.revision());
+        for (RecordingWatcher recordingWatcher : followers) {
+            recordingWatcher.catchUp(end.revision());
             var listed = new TreeMap<String, Long>();
-            end.list(follower.selection, "", 0)
+            end.list(recordingWatcher.selection, "", 0)
                     .objects()
                     .forEach(object -> listed.put(object.key(), object.revision()));
-            assertThat(follower.view).isEqualTo(listed);
+            assertThat(recordingWatcher.view).isEqualTo(listed);
         }
         for (var moment : past.entrySet()) {
             assertThat(names(cache.exactly(moment.getKey()), all(""))).isEqualTo(moment.getValue());

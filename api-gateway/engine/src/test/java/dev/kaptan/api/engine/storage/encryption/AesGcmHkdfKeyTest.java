@@ -25,9 +25,9 @@ class AesGcmHkdfKeyTest {
         key = new AesGcmHkdfKey("", new SecretKeySpec(secret, "AES"), new SecureRandom());
     }
 
-    /** Made with the JDK's own HKDF, which wrote the values of earlier versions. */
+    /** The expected value comes from the JDK's HKDF, which earlier versions used. */
     @Test
-    void opensWhatTheJdksDerivationSealed() throws GeneralSecurityException {
+    void decryptsValuesFromTheJdksHkdf() throws GeneralSecurityException {
         byte[] sealed =
                 HexFormat.of()
                         .parseHex("02".repeat(32) + "79e1b271970df656fe206d6249ff52e8b2323797f768");
@@ -35,7 +35,7 @@ class AesGcmHkdfKeyTest {
     }
 
     @Test
-    void opensWhatItSealed() throws GeneralSecurityException {
+    void decryptsItsOwnValues() throws GeneralSecurityException {
         byte[] sealed = key.seal("secret".getBytes(UTF_8), PLACE);
         assertThat(key.open(sealed, 0, PLACE)).asString(UTF_8).isEqualTo("secret");
     }

@@ -17,7 +17,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Upstream's file means here what it means there. */
+/** Verifies that upstream's configuration file has the same meaning here. */
 class EncryptionConfigParserTest {
 
     /** 16 bytes, "0123456789abcdef". */
@@ -52,9 +52,9 @@ class EncryptionConfigParserTest {
         return Arrays.copyOfRange(value, prefix.length(), value.length);
     }
 
-    /** A nonce of 12 bytes in front, and the object's place as associated data. */
+    /** The format is a 12-byte nonce first, with the storage key as associated data. */
     @Test
-    void aesgcmHasUpstreamsForm() throws Exception {
+    void aesgcmUsesUpstreamsFormat() throws Exception {
         byte[] value = sealed("aesgcm", "k8s:enc:aesgcm:v1:k:");
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(Cipher.DECRYPT_MODE, KEY, new GCMParameterSpec(128, value, 0, 12));
@@ -63,7 +63,7 @@ class EncryptionConfigParserTest {
     }
 
     @Test
-    void aescbcHasUpstreamsForm() throws Exception {
+    void aescbcUsesUpstreamsFormat() throws Exception {
         byte[] value = sealed("aescbc", "k8s:enc:aescbc:v1:k:");
         Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
         cipher.init(Cipher.DECRYPT_MODE, KEY, new IvParameterSpec(value, 0, 16));
@@ -74,13 +74,14 @@ class EncryptionConfigParserTest {
     @ValueSource(strings = {"aesgcm", "aescbc"})
     void theFirstProviderWritesAndAllRead(String old) {
         byte[] value = rules(secrets(provider(old))).of("secrets").seal(PLACE, PLAIN);
-        EncryptionProviderChain now = rules(secrets("{identity: {}}, " + provider(old))).of("secrets");
+        EncryptionProviderChain now =
+                rules(secrets("{identity: {}}, " + provider(old))).of("secrets");
         assertThat(now.open(PLACE, value)).isEqualTo(PLAIN);
         assertThat(now.isStale(PLACE, value)).isTrue();
         assertThat(now.seal(PLACE, PLAIN)).isEqualTo(PLAIN);
     }
 
-    /** Upstream allows it, and finds the key by trying. */
+    /** Upstream allows this, and finds the right key by trying each. */
     @Test
     void aNewKeyMayHaveTheNameOfTheOldOne() {
         String old = provider("aesgcm");
@@ -93,7 +94,7 @@ class EncryptionConfigParserTest {
     }
 
     @Test
-    void withoutIdentityAPlainValueIsRefused() {
+    void rejectsPlaintextWithoutTheIdentityProvider() {
         EncryptionProviderChain strict = rules(secrets(provider("aesgcm"))).of("secrets");
         assertThatThrownBy(() -> strict.open(PLACE, PLAIN))
                 .hasMessage(
@@ -110,7 +111,7 @@ class EncryptionConfigParserTest {
         "leases.coordination.k8s.io, all",
         "widgets.shop.example, all"
     })
-    void theNarrowestRuleCounts(String resource, String key) {
+    void theMostSpecificRuleApplies(String resource, String key) {
         var rules =
                 rules(
                         "[%s, %s, %s, %s]"
@@ -164,7 +165,7 @@ class EncryptionConfigParserTest {
                         + " 'unix:///b', timeout: 0s}}]}] | resources[0].providers[0].kms.timeout:"
                         + " should be a positive value"
             })
-    void whatIsWrongIsNamed(String resources, String message) {
+    void errorsNameTheInvalidField(String resources, String message) {
         assertThatThrownBy(() -> rules(resources)).hasMessage(message);
     }
 }

@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A file that changes may name a plug-in that is not there. */
+/** Tests reloading a configuration that names an unavailable KMS plugin. */
 class KmsPluginReloadTest {
 
     private static final String KEY = "/registry/secrets/default/a";
     private static final byte[] PLAIN = "{}".getBytes(UTF_8);
     private static final long A_MINUTE = 60_000_000_000L;
 
-    /** Encrypts nothing, but says by whom a value was written. */
+    /** Does not encrypt, but marks which plugin wrote a value. */
     private static final class FakePlugin implements EncryptionKey {
 
         private final String name;
@@ -59,21 +59,21 @@ class KmsPluginReloadTest {
         }
     }
 
-    private @TempDir Path folder;
+    private @TempDir Path directory;
     private Path file;
     private ReloadingEncryptionConfig values;
     private final Map<String, FakePlugin> plugins = new ConcurrentHashMap<>();
-    private final AtomicInteger refused = new AtomicInteger();
+    private final AtomicInteger rejected = new AtomicInteger();
 
     @BeforeEach
     void startWithTheFirst() throws IOException {
-        file = folder.resolve("encryption.yaml");
+        file = directory.resolve("encryption.yaml");
         name("first");
         values =
                 ReloadingEncryptionConfig.read(
                         file,
                         (name, socket, timeout) -> plugin(name),
-                        usable -> refused.addAndGet(usable ? 0 : 1));
+                        usable -> rejected.addAndGet(usable ? 0 : 1));
     }
 
     private FakePlugin plugin(String name) {
@@ -95,33 +95,33 @@ class KmsPluginReloadTest {
     }
 
     private String writer() {
-        return EncryptionConfigEditor.of(values.seal("secrets", KEY, PLAIN));
+        return EncryptionConfigEditor.keyNameOf(values.seal("secrets", KEY, PLAIN));
     }
 
     private interface AwaitedCondition {
-        boolean holds();
+        boolean isMet();
     }
 
-    private static void await(AwaitedCondition check) throws InterruptedException {
+    private static void await(AwaitedCondition awaitedCondition) throws InterruptedException {
         long end = System.nanoTime() + A_MINUTE;
-        while (!check.holds()) {
+        while (!awaitedCondition.isMet()) {
             assertThat(System.nanoTime()).isLessThan(end);
             Thread.sleep(100);
         }
     }
 
     @Test
-    void theFileOfBeforeHoldsUntilTheNewPluginAnswers() throws Exception {
+    void keepsThePreviousConfigUntilTheNewPluginResponds() throws Exception {
         plugin("second").failure = "no such socket";
         name("second");
         await(() -> {
             assertThat(writer()).isEqualTo("kms/first");
-            return refused.get() > 0;
+            return rejected.get() > 0;
         });
         assertThat(writer()).isEqualTo("kms/first");
         plugin("second").failure = "";
         await(() -> writer().equals("kms/second"));
-        assertThat(refused).as("complaints about the same").hasValue(1);
+        assertThat(rejected).as("complaints about the same").hasValue(1);
     }
 
     @Test

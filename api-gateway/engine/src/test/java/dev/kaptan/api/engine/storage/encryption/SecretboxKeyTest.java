@@ -25,7 +25,10 @@ class SecretboxKeyTest {
         return bytes;
     }
 
-    /** What the reference implementation of NaCl makes of the same key, nonce and text. */
+    /**
+     * The expected value is the output of NaCl's reference implementation for the same key, nonce
+     * and plaintext.
+     */
     @Test
     void encryptsAsNaClDoes() {
         byte[] nonce = filled(24, 2);
@@ -39,7 +42,7 @@ class SecretboxKeyTest {
     }
 
     @Test
-    void opensWhatItSealedAndNothingThatWasChanged() throws GeneralSecurityException {
+    void decryptsItsOwnValuesAndRejectsTamperedOnes() throws GeneralSecurityException {
         for (int length : new int[] {0, 1, 31, 32, 33, 64, 1000}) {
             byte[] plain = filled(length, 7);
             byte[] sealed = key.seal(plain, PLACE);

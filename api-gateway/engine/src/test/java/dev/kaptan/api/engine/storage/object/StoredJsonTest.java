@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine.storage.object;
 
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ class StoredJsonTest {
     }
 
     @Test
-    void setsTheRevisionWhereMetadataOpens() {
+    void insertsTheRevisionAtTheStartOfMetadata() {
         assertThat(set(STORED, 7))
                 .isEqualTo(
                         STORED.replace(
@@ -27,7 +27,7 @@ class StoredJsonTest {
     }
 
     @Test
-    void replacesARevisionThatIsThere() {
+    void replacesAnExistingRevision() {
         assertThat(set(set(STORED, 7), 1234567)).isEqualTo(set(STORED, 1234567));
     }
 

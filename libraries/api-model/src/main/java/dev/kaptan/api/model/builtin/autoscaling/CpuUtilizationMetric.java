@@ -7,19 +7,19 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The one metric that {@code autoscaling/v1} has fields for: utilisation of CPU in percent. */
+/** CPU utilization in percent, the only metric that {@code autoscaling/v1} has fields for. */
 final class CpuUtilizationMetric {
 
-    /** What an autoscaler aims at that names no metric. */
-    static final int USUAL_PERCENT = 80;
+    /** The target of an autoscaler that specifies no metric. */
+    static final int DEFAULT_PERCENT = 80;
 
     private CpuUtilizationMetric() {}
 
-    static ObjectNode usual() {
-        return wanted(USUAL_PERCENT);
+    static ObjectNode defaultSpec() {
+        return spec(DEFAULT_PERCENT);
     }
 
-    static ObjectNode wanted(int percent) {
+    static ObjectNode spec(int percent) {
         ObjectNode metric = Json.object();
         metric.put("type", "Resource");
         metric.putObject("resource")
@@ -30,7 +30,7 @@ final class CpuUtilizationMetric {
         return metric;
     }
 
-    static ObjectNode measured(int percent) {
+    static ObjectNode status(int percent) {
         ObjectNode metric = Json.object();
         metric.put("type", "Resource");
         metric.putObject("resource")
@@ -41,7 +41,7 @@ final class CpuUtilizationMetric {
     }
 
     /**
-     * The percentage of a metric or of its status; null where it is about something else.
+     * Returns the percentage in a metric or its status, or null if it is not CPU utilization.
      *
      * @param part {@code target} or {@code current}
      */

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Autoscalers of {@code autoscaling/v2}, the form in which they are stored. */
+/** The strategy for HorizontalPodAutoscalers in {@code autoscaling/v2}, the storage version. */
 public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
 
     private static final int PERIOD_SECONDS = 15;
@@ -20,41 +20,43 @@ public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
             return;
         }
         if (spec.path("metrics").isEmpty()) {
-            spec.putArray("metrics").add(CpuUtilizationMetric.usual());
+            spec.putArray("metrics").add(CpuUtilizationMetric.defaultSpec());
         }
         if (spec.get("behavior") instanceof ObjectNode behavior) {
-            scaleUp(Json.ensureObject(behavior, "scaleUp"));
-            scaleDown(Json.ensureObject(behavior, "scaleDown"));
+            defaultScaleUp(Json.ensureObject(behavior, "scaleUp"));
+            defaultScaleDown(Json.ensureObject(behavior, "scaleDown"));
         }
     }
 
-    private static void scaleUp(ObjectNode rules) {
+    private static void defaultScaleUp(ObjectNode rules) {
         if (!rules.has("stabilizationWindowSeconds")) {
             rules.put("stabilizationWindowSeconds", 0);
         }
-        select(rules);
+        defaultSelectPolicy(rules);
         if (!rules.has("policies")) {
             ArrayNode policies = rules.putArray("policies");
-            policy(policies, "Pods", 4);
-            policy(policies, "Percent", 100);
+            addPolicy(policies, "Pods", 4);
+            addPolicy(policies, "Percent", 100);
         }
     }
 
-    /** How long it waits is a setting of the controller where the rules do not say. */
-    private static void scaleDown(ObjectNode rules) {
-        select(rules);
+    /**
+     * The stabilization window is not defaulted here, because its default is a controller setting.
+     */
+    private static void defaultScaleDown(ObjectNode rules) {
+        defaultSelectPolicy(rules);
         if (!rules.has("policies")) {
-            policy(rules.putArray("policies"), "Percent", 100);
+            addPolicy(rules.putArray("policies"), "Percent", 100);
         }
     }
 
-    private static void select(ObjectNode rules) {
+    private static void defaultSelectPolicy(ObjectNode rules) {
         if (!rules.has("selectPolicy")) {
             rules.put("selectPolicy", "Max");
         }
     }
 
-    private static void policy(ArrayNode policies, String type, int value) {
+    private static void addPolicy(ArrayNode policies, String type, int value) {
         policies.addObject()
                 .put("type", type)
                 .put("value", value)

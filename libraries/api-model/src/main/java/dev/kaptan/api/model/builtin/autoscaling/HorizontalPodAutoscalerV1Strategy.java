@@ -9,16 +9,19 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Autoscalers of {@code autoscaling/v1}, which are stored as v2. */
+/** The strategy for HorizontalPodAutoscalers in {@code autoscaling/v1}, which are stored as v2. */
 public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
 
-    /** As upstream's conversion does, which knows the metrics that stand in the annotation. */
+    /**
+     * Defaults the CPU target like upstream's conversion, which takes the metrics annotation into
+     * account.
+     */
     @Override
     public void applyDefaults(ObjectNode autoscaler) {
         if (autoscaler.get("spec") instanceof ObjectNode spec
                 && !spec.has("targetCPUUtilizationPercentage")
                 && !HpaV1Conversion.hasOtherMetrics(autoscaler)) {
-            spec.put("targetCPUUtilizationPercentage", CpuUtilizationMetric.USUAL_PERCENT);
+            spec.put("targetCPUUtilizationPercentage", CpuUtilizationMetric.DEFAULT_PERCENT);
         }
     }
 
@@ -36,7 +39,7 @@ public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
 
     @Override
     public List<Cause> validateCreate(ObjectNode autoscaler) {
-        // The rules of metrics and behavior are about the form that is stored.
+        // Metrics and behavior are validated in the storage version.
         return HpaValidation.validate(new HpaV1Conversion().toStored(autoscaler));
     }
 
@@ -46,7 +49,7 @@ public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
     }
 
     @Override
-    public StorageConversion storedForm() {
+    public StorageConversion storageConversion() {
         return new HpaV1Conversion();
     }
 }

@@ -8,23 +8,24 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What upstream asks of how fast an autoscaler may change a count. */
+/** Validates the scaling behavior of a HorizontalPodAutoscaler as upstream does. */
 final class HpaBehaviorValidation {
 
-    private static final int LONGEST_WINDOW_SECONDS = 3600;
-    private static final int LONGEST_PERIOD_SECONDS = 1800;
+    private static final int MAX_WINDOW_SECONDS = 3600;
+    private static final int MAX_PERIOD_SECONDS = 1800;
 
     private HpaBehaviorValidation() {}
 
     static void validate(JsonNode behavior, FieldErrors errors) {
         for (String direction : List.of("scaleUp", "scaleDown")) {
             if (behavior.has(direction)) {
-                rules(behavior.path(direction), "spec.behavior." + direction, errors);
+                validateScalingRules(
+                        behavior.path(direction), "spec.behavior." + direction, errors);
             }
         }
     }
 
-    private static void rules(JsonNode rules, String path, FieldErrors errors) {
+    private static void validateScalingRules(JsonNode rules, String path, FieldErrors errors) {
         long window = rules.path("stabilizationWindowSeconds").asLong(0);
         if (window < 0) {
             errors.invalid(
@@ -32,7 +33,7 @@ final class HpaBehaviorValidation {
                     window,
                     "must be greater than or equal to zero");
         }
-        most(window, LONGEST_WINDOW_SECONDS, path + ".stabilizationWindowSeconds", errors);
+        validateMax(window, MAX_WINDOW_SECONDS, path + ".stabilizationWindowSeconds", errors);
         List<ObjectNode> policies = Json.objectsAt(rules, "policies");
         if (policies.isEmpty()) {
             errors.required(path + ".policies", "must specify at least one Policy");
@@ -46,13 +47,13 @@ final class HpaBehaviorValidation {
                 }
             }
             long period = policies.get(i).path("periodSeconds").asLong(0);
-            most(period, LONGEST_PERIOD_SECONDS, place + ".periodSeconds", errors);
+            validateMax(period, MAX_PERIOD_SECONDS, place + ".periodSeconds", errors);
         }
     }
 
-    private static void most(long value, int most, String path, FieldErrors errors) {
-        if (value > most) {
-            errors.invalid(path, value, "must be less than or equal to " + most);
+    private static void validateMax(long value, int max, String path, FieldErrors errors) {
+        if (value > max) {
+            errors.invalid(path, value, "must be less than or equal to " + max);
         }
     }
 }

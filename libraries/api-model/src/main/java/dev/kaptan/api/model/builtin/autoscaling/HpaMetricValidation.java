@@ -13,10 +13,10 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
-/** What upstream asks of the metrics that an autoscaler follows. */
+/** Validates the metrics of a HorizontalPodAutoscaler as upstream does. */
 final class HpaMetricValidation {
 
-    /** The field that each type needs, and has alone. */
+    /** The one source field that each metric type requires. */
     private static final Map<String, String> SOURCES =
             Map.of(
                     "ContainerResource", "containerResource",
@@ -37,11 +37,11 @@ final class HpaMetricValidation {
         var rules = new HpaMetricValidation(errors);
         List<ObjectNode> metrics = Json.objectsAt(spec, "metrics");
         for (int i = 0; i < metrics.size(); i++) {
-            rules.metric(metrics.get(i), "spec.metrics[" + i + "]");
+            rules.validateMetric(metrics.get(i), "spec.metrics[" + i + "]");
         }
     }
 
-    private void metric(ObjectNode metric, String path) {
+    private void validateMetric(ObjectNode metric, String path) {
         String type = metric.path("type").asString("");
         if (type.isEmpty()) {
             errors.required(path + ".type", "must specify a metric source type");
@@ -57,7 +57,7 @@ final class HpaMetricValidation {
         }
         for (String source : SOURCES.values()) {
             if (metric.has(source)) {
-                source(source, metric.path(source), path + "." + source);
+                validateSource(source, metric.path(source), path + "." + source);
                 if (!source.equals(needed)) {
                     errors.forbidden(
                             path + "." + source, "must populate the given metric source only");
@@ -66,13 +66,13 @@ final class HpaMetricValidation {
         }
     }
 
-    private void source(String kind, JsonNode source, String path) {
+    private void validateSource(String kind, JsonNode source, String path) {
         JsonNode target = source.path("target");
         String place = path + ".target";
-        target(target, place);
+        validateTarget(target, place);
         switch (kind) {
             case "resource", "containerResource" -> {
-                resource(kind, source, path);
+                validateResource(kind, source, path);
                 if (!target.has("averageUtilization") && !target.has("averageValue")) {
                     errors.required(
                             place + ".averageUtilization",
@@ -84,21 +84,21 @@ final class HpaMetricValidation {
                 }
             }
             case "pods" -> {
-                metricName(source, path);
+                validateMetricName(source, path);
                 if (!target.has("averageValue")) {
                     errors.required(
                             place + ".averageValue", "must specify a positive target averageValue");
                 }
             }
             case "object" -> {
-                ObjectReferenceValidation.named(
+                ObjectReferenceValidation.validateKindAndName(
                         source.path("describedObject"), path + ".describedObject", errors);
-                metricName(source, path);
-                amount(target, place, "must set either a target value or averageValue");
+                validateMetricName(source, path);
+                requireTargetValue(target, place, "must set either a target value or averageValue");
             }
             default -> {
-                metricName(source, path);
-                amount(
+                validateMetricName(source, path);
+                requireTargetValue(
                         target,
                         place,
                         "must set either a target value for metric or a per-pod target");
@@ -106,12 +106,12 @@ final class HpaMetricValidation {
         }
     }
 
-    private void resource(String kind, JsonNode source, String path) {
+    private void validateResource(String kind, JsonNode source, String path) {
         String name = source.path("name").asString("");
         if (name.isEmpty()) {
             errors.required(path + ".name", "must specify a resource name");
         } else if (kind.equals("containerResource")) {
-            ResourceRequirementsValidation.name(name, path + ".name", errors);
+            ResourceRequirementsValidation.validateResourceName(name, path + ".name", errors);
         }
         if (kind.equals("containerResource")) {
             String container = source.path("container").asString("");
@@ -123,7 +123,7 @@ final class HpaMetricValidation {
         }
     }
 
-    private void metricName(JsonNode source, String path) {
+    private void validateMetricName(JsonNode source, String path) {
         String place = path + ".metric.name";
         String name = source.path("metric").path("name").asString("");
         if (name.isEmpty()) {
@@ -133,13 +133,13 @@ final class HpaMetricValidation {
         }
     }
 
-    private void amount(JsonNode target, String path, String missing) {
+    private void requireTargetValue(JsonNode target, String path, String missing) {
         if (!target.has("value") && !target.has("averageValue")) {
             errors.required(path + ".averageValue", missing);
         }
     }
 
-    private void target(JsonNode target, String path) {
+    private void validateTarget(JsonNode target, String path) {
         String type = target.path("type").asString("");
         if (type.isEmpty()) {
             errors.required(path + ".type", "must specify a metric target type");

@@ -10,32 +10,32 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Reads what clients of {@code autoscaling/v1} write into annotations. Metrics may be in the words
- * of v1, as upstream and old charts have them, or of v2. No schema has checked any of it, so only
- * what has the type of its field is taken.
+ * Parses the annotations that {@code autoscaling/v1} clients write. Metrics may use the v1 format,
+ * as upstream and old charts do, or the v2 format. No schema validates annotations, so only values
+ * of the right type are accepted.
  */
 final class HpaV1AnnotationReader {
 
-    private static final List<String> OF_RESOURCES = List.of("containerResource", "resource");
-    private static final List<String> OF_OTHERS = List.of("external", "object", "pods");
+    private static final List<String> RESOURCE_SOURCES = List.of("containerResource", "resource");
+    private static final List<String> OTHER_SOURCES = List.of("external", "object", "pods");
 
     private HpaV1AnnotationReader() {}
 
     /**
-     * The value of the field of v2 that an annotation stands for.
+     * Returns the value of the v2 field that an annotation represents.
      *
-     * @param word the last one of the annotation's name
-     * @throws IllegalArgumentException where the text has another type
+     * @param suffix the last segment of the annotation's name
+     * @throws IllegalArgumentException if the value has the wrong type
      */
-    static JsonNode read(String word, JsonNode written) {
-        if (word.equals("behavior")) {
+    static JsonNode read(String suffix, JsonNode written) {
+        if (suffix.equals("behavior")) {
             return behavior(written);
         }
         require(written.isArray(), written);
         ArrayNode list = Json.array();
         for (JsonNode item : written) {
             require(item.isObject(), item);
-            list.add(word.equals("metrics") ? metric(item) : item);
+            list.add(suffix.equals("metrics") ? metric(item) : item);
         }
         return list;
     }
@@ -48,34 +48,34 @@ final class HpaV1AnnotationReader {
 
     private static ObjectNode metric(JsonNode written) {
         ObjectNode metric = Json.object();
-        text(written.path("type"), "type", metric);
-        for (String source : OF_RESOURCES) {
+        copyString(written.path("type"), "type", metric);
+        for (String source : RESOURCE_SOURCES) {
             if (written.path(source).isObject()) {
-                metric.set(source, ofResource(written.path(source)));
+                metric.set(source, resourceSource(written.path(source)));
             }
         }
-        for (String source : OF_OTHERS) {
+        for (String source : OTHER_SOURCES) {
             if (written.path(source).isObject()) {
-                metric.set(source, ofOther(written.path(source)));
+                metric.set(source, otherSource(written.path(source)));
             }
         }
         return metric;
     }
 
-    private static ObjectNode ofResource(JsonNode written) {
+    private static ObjectNode resourceSource(JsonNode written) {
         ObjectNode source = Json.object();
-        text(written.path("name"), "name", source);
-        text(written.path("container"), "container", source);
+        copyString(written.path("name"), "name", source);
+        copyString(written.path("container"), "container", source);
         source.set("target", target(written.has("target") ? written.path("target") : written));
         return source;
     }
 
-    private static ObjectNode ofOther(JsonNode written) {
+    private static ObjectNode otherSource(JsonNode written) {
         boolean old = written.has("metricName");
         JsonNode named = written.path("metric");
         ObjectNode source = Json.object();
         ObjectNode metric = source.putObject("metric");
-        text(old ? written.path("metricName") : named.path("name"), "name", metric);
+        copyString(old ? written.path("metricName") : named.path("name"), "name", metric);
         JsonNode selector = either(old ? written : named, "selector", "metricSelector");
         if (selector.isObject()) {
             metric.set("selector", selector);
@@ -84,19 +84,22 @@ final class HpaV1AnnotationReader {
         if (about.isObject()) {
             ObjectNode described = source.putObject("describedObject");
             for (String field : List.of("apiVersion", "kind", "name")) {
-                text(about.path(field), field, described);
+                copyString(about.path(field), field, described);
             }
         }
         source.set("target", target(old ? written : written.path("target")));
         return source;
     }
 
-    /** In v1 the amounts stand beside the metric, and say by their names of what type they are. */
+    /**
+     * In v1 the target values are siblings of the metric, and their field names determine the
+     * target type.
+     */
     private static ObjectNode target(JsonNode written) {
         ObjectNode target = Json.object();
-        amount(either(written, "value", "targetValue"), "value", target);
-        amount(either(written, "averageValue", "targetAverageValue"), "averageValue", target);
-        number(
+        copyQuantity(either(written, "value", "targetValue"), "value", target);
+        copyQuantity(either(written, "averageValue", "targetAverageValue"), "averageValue", target);
+        copyInteger(
                 either(written, "averageUtilization", "targetAverageUtilization"),
                 "averageUtilization",
                 target);
@@ -107,7 +110,7 @@ final class HpaV1AnnotationReader {
         return target.put("type", written.path("type").asString(type));
     }
 
-    /** Upstream writes it with capitals, and reads either. */
+    /** Upstream writes these field names capitalized and reads either spelling. */
     private static ObjectNode behavior(JsonNode written) {
         require(written.isObject(), written);
         ObjectNode behavior = Json.object();
@@ -122,15 +125,15 @@ final class HpaV1AnnotationReader {
 
     private static ObjectNode rules(JsonNode written) {
         ObjectNode rules = Json.object();
-        number(at(written, "stabilizationWindowSeconds"), "stabilizationWindowSeconds", rules);
-        text(at(written, "selectPolicy"), "selectPolicy", rules);
-        amount(at(written, "tolerance"), "tolerance", rules);
+        copyInteger(at(written, "stabilizationWindowSeconds"), "stabilizationWindowSeconds", rules);
+        copyString(at(written, "selectPolicy"), "selectPolicy", rules);
+        copyQuantity(at(written, "tolerance"), "tolerance", rules);
         ArrayNode policies = rules.putArray("policies");
         for (JsonNode each : at(written, "policies")) {
             ObjectNode policy = policies.addObject();
-            text(at(each, "type"), "type", policy);
-            number(at(each, "value"), "value", policy);
-            number(at(each, "periodSeconds"), "periodSeconds", policy);
+            copyString(at(each, "type"), "type", policy);
+            copyInteger(at(each, "value"), "value", policy);
+            copyInteger(at(each, "periodSeconds"), "periodSeconds", policy);
         }
         return rules;
     }
@@ -147,21 +150,21 @@ final class HpaV1AnnotationReader {
         return value.isMissingNode() || value.isNull();
     }
 
-    private static void text(JsonNode value, String field, ObjectNode object) {
+    private static void copyString(JsonNode value, String field, ObjectNode object) {
         if (!isAbsent(value)) {
             require(value.isString(), value);
             object.put(field, value.stringValue());
         }
     }
 
-    private static void number(JsonNode value, String field, ObjectNode object) {
+    private static void copyInteger(JsonNode value, String field, ObjectNode object) {
         if (!isAbsent(value)) {
             require(value.isIntegralNumber() && value.canConvertToInt(), value);
             object.set(field, value);
         }
     }
 
-    private static void amount(JsonNode value, String field, ObjectNode object) {
+    private static void copyQuantity(JsonNode value, String field, ObjectNode object) {
         if (!isAbsent(value)) {
             object.put(field, Quantity.parse(value.asString("")).toString());
         }

@@ -13,17 +13,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * {@code autoscaling/v1} over objects that are stored as v2. What v1 has no field for stands in
- * upstream's annotations, so that a client of v1 loses nothing when it writes back what it read.
+ * Converts HorizontalPodAutoscalers between {@code autoscaling/v1} and the stored v2. Fields that
+ * v1 lacks are kept in upstream's annotations, so a read-modify-write by a v1 client loses nothing.
  */
 record HpaV1Conversion() implements StorageConversion {
 
     private static final String ANNOTATION = "autoscaling.alpha.kubernetes.io/";
 
-    /** Fields of v2 that v1 keeps as annotations, by the annotation's last word. */
-    private static final Map<String, String[]> KEPT = kept();
+    /**
+     * The v2 fields that v1 stores as annotations, by the last segment of the annotation's name.
+     */
+    private static final Map<String, String[]> ANNOTATED_FIELDS = annotatedFields();
 
-    private static Map<String, String[]> kept() {
+    private static Map<String, String[]> annotatedFields() {
         var kept = new LinkedHashMap<String, String[]>();
         kept.put("behavior", new String[] {"spec", "behavior"});
         kept.put("conditions", new String[] {"status", "conditions"});
@@ -46,9 +48,9 @@ record HpaV1Conversion() implements StorageConversion {
         ObjectNode served = stored.deepCopy();
         served.put("apiVersion", "autoscaling/v1");
         JsonNode measured = Json.at(served, "status", "currentMetrics").deepCopy();
-        KEPT.forEach((word, path) -> toAnnotation(served, word, path));
+        ANNOTATED_FIELDS.forEach((suffix, path) -> toAnnotation(served, suffix, path));
         if (served.get("spec") instanceof ObjectNode spec) {
-            ArrayNode others = takeTarget(spec);
+            ArrayNode others = extractCpuTarget(spec);
             if (!others.isEmpty()) {
                 annotate(served, "metrics", others);
             }
@@ -62,8 +64,8 @@ record HpaV1Conversion() implements StorageConversion {
         return served;
     }
 
-    /** Turns the first metric of CPU into the field of v1 and returns all others. */
-    private static ArrayNode takeTarget(ObjectNode spec) {
+    /** Moves the first CPU metric into the v1 field and returns the remaining metrics. */
+    private static ArrayNode extractCpuTarget(ObjectNode spec) {
         ArrayNode others = Json.array();
         for (JsonNode metric : spec.path("metrics")) {
             Integer percent = CpuUtilizationMetric.percent(metric, "target");
@@ -81,30 +83,31 @@ record HpaV1Conversion() implements StorageConversion {
         return !Json.text(object, "metadata", "annotations", ANNOTATION + "metrics").isEmpty();
     }
 
-    /** Puts the annotations that hold parts of the status back to what they were. */
+    /** Restores the old values of the annotations that hold status fields. */
     static void keepStatus(ObjectNode object, ObjectNode old) {
-        for (String word : List.of("conditions", "current-metrics")) {
-            String before = Json.text(old, "metadata", "annotations", ANNOTATION + word);
+        for (String suffix : List.of("conditions", "current-metrics")) {
+            String before = Json.text(old, "metadata", "annotations", ANNOTATION + suffix);
             if (!before.isEmpty()) {
-                Json.ensureObject(object, "metadata", "annotations").put(ANNOTATION + word, before);
+                Json.ensureObject(object, "metadata", "annotations")
+                        .put(ANNOTATION + suffix, before);
             } else if (Json.objectAt(object, "metadata", "annotations") instanceof ObjectNode all) {
-                all.remove(ANNOTATION + word);
+                all.remove(ANNOTATION + suffix);
             }
         }
     }
 
-    private static void toAnnotation(ObjectNode object, String word, String[] path) {
+    private static void toAnnotation(ObjectNode object, String suffix, String[] path) {
         if (object.get(path[0]) instanceof ObjectNode part) {
             JsonNode value = part.remove(path[1]);
             if (value != null && !value.isEmpty()) {
-                annotate(object, word, value);
+                annotate(object, suffix, value);
             }
         }
     }
 
-    private static void annotate(ObjectNode object, String word, JsonNode value) {
+    private static void annotate(ObjectNode object, String suffix, JsonNode value) {
         Json.ensureObject(object, "metadata", "annotations")
-                .put(ANNOTATION + word, value.toString());
+                .put(ANNOTATION + suffix, value.toString());
     }
 
     @Override
@@ -112,22 +115,25 @@ record HpaV1Conversion() implements StorageConversion {
         ObjectNode stored = served.deepCopy();
         stored.put("apiVersion", "autoscaling/v2");
         if (stored.get("spec") instanceof ObjectNode spec) {
-            JsonNode wanted = spec.remove("targetCPUUtilizationPercentage");
+            JsonNode desired = spec.remove("targetCPUUtilizationPercentage");
             ArrayNode metrics = Json.array();
-            if (wanted != null) {
-                metrics.add(CpuUtilizationMetric.wanted(wanted.asInt()));
+            if (desired != null) {
+                metrics.add(CpuUtilizationMetric.spec(desired.asInt()));
             }
-            typed(stored, "metrics").forEach(metrics::add);
-            spec.set("metrics", metrics.isEmpty() ? metrics.add(CpuUtilizationMetric.usual()) : metrics);
+            parseAnnotation(stored, "metrics").forEach(metrics::add);
+            spec.set(
+                    "metrics",
+                    metrics.isEmpty() ? metrics.add(CpuUtilizationMetric.defaultSpec()) : metrics);
         }
         if (stored.get("status") instanceof ObjectNode status) {
             JsonNode measured = status.remove("currentCPUUtilizationPercentage");
             if (measured != null) {
-                status.putArray("currentMetrics").add(CpuUtilizationMetric.measured(measured.asInt()));
+                status.putArray("currentMetrics")
+                        .add(CpuUtilizationMetric.status(measured.asInt()));
             }
         }
-        KEPT.forEach((word, path) -> {
-            JsonNode value = typed(stored, word);
+        ANNOTATED_FIELDS.forEach((suffix, path) -> {
+            JsonNode value = parseAnnotation(stored, suffix);
             if (!value.isEmpty()) {
                 Json.ensureObject(stored, path[0]).set(path[1], value);
             }
@@ -135,23 +141,23 @@ record HpaV1Conversion() implements StorageConversion {
         return stored;
     }
 
-    /** What an annotation says, or nothing where that does not fit into the field. */
-    private static JsonNode typed(ObjectNode object, String word) {
-        JsonNode written = fromAnnotation(object, word);
+    /** Returns an annotation's value, or an empty value if it does not match the field's type. */
+    private static JsonNode parseAnnotation(ObjectNode object, String suffix) {
+        JsonNode written = fromAnnotation(object, suffix);
         try {
-            return written.isEmpty() ? written : HpaV1AnnotationReader.read(word, written);
+            return written.isEmpty() ? written : HpaV1AnnotationReader.read(suffix, written);
         } catch (IllegalArgumentException unfit) {
             return Json.array();
         }
     }
 
-    /** Takes the annotation off; one that is no JSON is dropped, as upstream drops it. */
-    private static JsonNode fromAnnotation(ObjectNode object, String word) {
+    /** Removes and parses the annotation. Invalid JSON is dropped, as upstream does. */
+    private static JsonNode fromAnnotation(ObjectNode object, String suffix) {
         ObjectNode annotations = Json.objectAt(object, "metadata", "annotations");
-        if (annotations == null || !annotations.has(ANNOTATION + word)) {
+        if (annotations == null || !annotations.has(ANNOTATION + suffix)) {
             return Json.array();
         }
-        String text = annotations.remove(ANNOTATION + word).asString("");
+        String text = annotations.remove(ANNOTATION + suffix).asString("");
         if (annotations.isEmpty()) {
             Json.ensureObject(object, "metadata").remove("annotations");
         }

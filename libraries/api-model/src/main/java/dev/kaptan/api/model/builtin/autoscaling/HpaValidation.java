@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What upstream asks of autoscalers of every version. */
+/** Validates HorizontalPodAutoscalers of any version as upstream does. */
 final class HpaValidation {
 
     private HpaValidation() {}
@@ -17,27 +17,30 @@ final class HpaValidation {
     static List<Cause> validate(ObjectNode autoscaler) {
         var errors = new FieldErrors();
         JsonNode spec = autoscaler.path("spec");
-        long fewest = spec.path("minReplicas").asLong(1);
-        long most = spec.path("maxReplicas").asLong(0);
-        if (fewest < 1) {
-            errors.invalid("spec.minReplicas", fewest, "must be greater than or equal to 1");
+        long minReplicas = spec.path("minReplicas").asLong(1);
+        long maxReplicas = spec.path("maxReplicas").asLong(0);
+        if (minReplicas < 1) {
+            errors.invalid("spec.minReplicas", minReplicas, "must be greater than or equal to 1");
         }
-        if (most < 1) {
-            errors.invalid("spec.maxReplicas", most, "must be greater than 0");
+        if (maxReplicas < 1) {
+            errors.invalid("spec.maxReplicas", maxReplicas, "must be greater than 0");
         }
-        if (most < fewest) {
+        if (maxReplicas < minReplicas) {
             errors.invalid(
-                    "spec.maxReplicas", most, "must be greater than or equal to `minReplicas`");
+                    "spec.maxReplicas",
+                    maxReplicas,
+                    "must be greater than or equal to `minReplicas`");
         }
-        ObjectReferenceValidation.named(spec.path("scaleTargetRef"), "spec.scaleTargetRef", errors);
-        version(spec.path("scaleTargetRef"), errors);
+        ObjectReferenceValidation.validateKindAndName(
+                spec.path("scaleTargetRef"), "spec.scaleTargetRef", errors);
+        validateApiVersion(spec.path("scaleTargetRef"), errors);
         HpaMetricValidation.validate(spec, errors);
         HpaBehaviorValidation.validate(spec.path("behavior"), errors);
         return errors.causes();
     }
 
-    /** Of what has a scale, only ReplicationControllers are in the core group. */
-    private static void version(JsonNode target, FieldErrors errors) {
+    /** ReplicationController is the only scalable kind in the core group. */
+    private static void validateApiVersion(JsonNode target, FieldErrors errors) {
         String path = "spec.scaleTargetRef.apiVersion";
         String version = target.path("apiVersion").asString("");
         int slash = version.indexOf('/');

@@ -1,4 +1,7 @@
-/** HorizontalPodAutoscalers in both versions: defaults, rules and conversion; it never scales. */
+/**
+ * Defaulting, validation and conversion of both HorizontalPodAutoscaler versions. This package does
+ * no scaling.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.autoscaling;
 

@@ -8,7 +8,10 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** What upstream asks of claims, and of the volumes that they are bound to. */
+/**
+ * Validates PersistentVolumeClaims and the fields that they share with PersistentVolumes, as
+ * upstream does.
+ */
 public final class PersistentVolumeClaimValidation {
 
     private static final List<String> ACCESS_MODES =
@@ -17,17 +20,17 @@ public final class PersistentVolumeClaimValidation {
     private PersistentVolumeClaimValidation() {}
 
     /**
-     * @param path of the claim's spec in its object
+     * @param path the field path of the claim's spec
      */
-    public static void spec(JsonNode spec, String path, FieldErrors errors) {
-        accessModes(spec.path("accessModes"), path + ".accessModes", errors);
-        size(
+    public static void validateSpec(JsonNode spec, String path, FieldErrors errors) {
+        validateAccessModes(spec.path("accessModes"), path + ".accessModes", errors);
+        validateSize(
                 Json.at(spec, "resources", "requests", "storage"),
                 path + ".resources[storage]",
                 errors);
     }
 
-    public static void accessModes(JsonNode modes, String path, FieldErrors errors) {
+    public static void validateAccessModes(JsonNode modes, String path, FieldErrors errors) {
         if (modes.isEmpty()) {
             errors.required(path, "at least 1 access mode is required");
             return;
@@ -45,8 +48,8 @@ public final class PersistentVolumeClaimValidation {
         }
     }
 
-    /** A size must be there and be more than nothing. */
-    public static void size(JsonNode size, String path, FieldErrors errors) {
+    /** Requires the size to be set and greater than zero. */
+    public static void validateSize(JsonNode size, String path, FieldErrors errors) {
         if (size.isMissingNode()) {
             errors.required(path);
         } else if (Quantity.parse(size.asString("")).signum() <= 0) {

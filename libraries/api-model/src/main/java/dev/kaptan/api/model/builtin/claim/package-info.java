@@ -1,4 +1,7 @@
-/** Rules of claims to volumes, wherever they stand; it never binds or provisions anything. */
+/**
+ * Validation of PersistentVolumeClaim specs, standalone or embedded. This package does no binding
+ * or provisioning.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.claim;
 

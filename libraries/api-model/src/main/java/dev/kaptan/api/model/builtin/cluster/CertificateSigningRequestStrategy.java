@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.builtin.cluster;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.kind.StrategySteps;
@@ -7,8 +9,6 @@ import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +25,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * CertificateSigningRequests, as upstream's registry/certificates treats them. Admission writes the
- * requester into the spec.
+ * The strategy for CertificateSigningRequests, after upstream's registry/certificates. Admission
+ * writes the requester into the spec.
  */
 public final class CertificateSigningRequestStrategy extends StatusStrategy {
 
-    private static final int SHORTEST_SECONDS = 600;
+    private static final int MIN_EXPIRATION_SECONDS = 600;
     private static final String LEGACY = "kubernetes.io/legacy-unknown";
     private static final String CERTIFICATE = "status.certificate";
 
@@ -60,21 +60,21 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
                     "signing",
                     "timestamping");
 
-    /** Reads what is to be signed, which the model cannot. */
+    /** Parses and validates a certificate request, which this module cannot do itself. */
     @FunctionalInterface
     public interface CsrValidator {
 
         /**
-         * What is wrong with a request; empty where nothing is.
+         * Returns the validation error, or an empty string if the request is valid.
          *
-         * @param pem as the client sent it
+         * @param pem the request as the client sent it
          */
-        String objection(byte[] pem);
+        String validate(byte[] pem);
     }
 
     private final CsrValidator check;
 
-    /** Looks at the type of the PEM block alone. */
+    /** Creates a strategy that checks only the type of the PEM block. */
     public CertificateSigningRequestStrategy() {
         this(pem ->
                 new String(pem, US_ASCII).contains("-----BEGIN CERTIFICATE REQUEST-----")
@@ -86,29 +86,29 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         this.check = check;
     }
 
-    /** Upstream takes any name that can stand in a path. */
+    /** Upstream accepts any name that is a valid path segment. */
     @Override
-    public List<String> nameObjections(String name) {
+    public List<String> validateName(String name) {
         return NameValidation.pathSegment(name);
     }
 
-    /** The spec never changes: the signer relies on what was approved. */
+    /** The spec is immutable, because the signer relies on the approved content. */
     @Override
     public void prepareForUpdate(ObjectNode request, ObjectNode old) {
         super.prepareForUpdate(request, old);
-        StrategySteps.keep(request, old, "spec");
+        StrategySteps.restoreField(request, old, "spec");
     }
 
-    /** A status update signs; it neither approves nor denies. */
+    /** A status update can set the certificate but cannot approve or deny the request. */
     @Override
     public void prepareForStatusUpdate(ObjectNode request, ObjectNode old) {
         super.prepareForStatusUpdate(request, old);
         ArrayNode conditions = Json.array();
         CsrConditionValidation.of(old).stream()
-                .filter(CsrConditionValidation::decides)
+                .filter(CsrConditionValidation::isApprovalDecision)
                 .forEach(conditions::add);
         CsrConditionValidation.of(request).stream()
-                .filter(each -> !CsrConditionValidation.decides(each))
+                .filter(each -> !CsrConditionValidation.isApprovalDecision(each))
                 .forEach(conditions::add);
         if (request.get("status") instanceof ObjectNode status) {
             status.remove("conditions");
@@ -118,9 +118,9 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         }
     }
 
-    /** Approvals change conditions and nothing else. */
+    /** The {@code approval} subresource changes only the conditions. */
     @Override
-    public @Nullable SubresourceStrategy part(String subresource) {
+    public @Nullable SubresourceStrategy subresourceStrategy(String subresource) {
         return subresource.equals("approval") ? new ApprovalStrategy() : null;
     }
 
@@ -129,9 +129,9 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         @Override
         public void prepare(ObjectNode request, ObjectNode old) {
             JsonNode conditions = Json.at(request, "status", "conditions");
-            StrategySteps.keep(request, old, "spec");
-            StrategySteps.keep(request, old, "metadata");
-            StrategySteps.keep(request, old, "status");
+            StrategySteps.restoreField(request, old, "spec");
+            StrategySteps.restoreField(request, old, "metadata");
+            StrategySteps.restoreField(request, old, "status");
             ObjectNode status = Json.ensureObject(request, "status");
             status.remove("conditions");
             if (!conditions.isMissingNode()) {
@@ -142,7 +142,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         @Override
         public List<Cause> validate(ObjectNode request, ObjectNode old) {
             var errors = new FieldErrors();
-            CsrConditionValidation.check(request, old, errors);
+            CsrConditionValidation.validate(request, old, errors);
             return errors.causes();
         }
     }
@@ -150,7 +150,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
     @Override
     public List<Cause> validateStatusUpdate(ObjectNode request, ObjectNode old) {
         var errors = new FieldErrors();
-        CsrConditionValidation.check(request, old, errors);
+        CsrConditionValidation.validate(request, old, errors);
         String before = Json.text(old, "status", "certificate");
         String after = Json.text(request, "status", "certificate");
         if (!after.equals(before)) {
@@ -186,9 +186,9 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         var errors = new FieldErrors();
         JsonNode spec = request.path("spec");
         String base64 = spec.path("request").asString("");
-        String objection = check.objection(Base64.getMimeDecoder().decode(base64));
-        if (!objection.isEmpty()) {
-            errors.invalid("spec.request", base64, objection);
+        String error = check.validate(Base64.getMimeDecoder().decode(base64));
+        if (!error.isEmpty()) {
+            errors.invalid("spec.request", base64, error);
         }
         checkUsages(spec.path("usages"), errors);
         String signer = spec.path("signerName").asString("");
@@ -198,10 +198,10 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
                     signer,
                     "the legacy signerName is not allowed via this API version");
         } else {
-            SignerNameValidation.check("spec.signerName", signer, errors);
+            SignerNameValidation.validate("spec.signerName", signer, errors);
         }
         if (spec.has("expirationSeconds")
-                && spec.path("expirationSeconds").asLong(0) < SHORTEST_SECONDS) {
+                && spec.path("expirationSeconds").asLong(0) < MIN_EXPIRATION_SECONDS) {
             errors.invalid(
                     "spec.expirationSeconds",
                     spec.path("expirationSeconds").asLong(0),

@@ -9,7 +9,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Rules of the conditions of a CertificateSigningRequest; those that decide never go away. */
+/**
+ * Validates the conditions of a CertificateSigningRequest. Approved, Denied and Failed conditions
+ * cannot be removed.
+ */
 final class CsrConditionValidation {
 
     private static final String APPROVED = "Approved";
@@ -24,8 +27,8 @@ final class CsrConditionValidation {
         return Json.objectsAt(request, "status", "conditions");
     }
 
-    /** Whether it is one that the subresource {@code approval} writes. */
-    static boolean decides(ObjectNode condition) {
+    /** Returns whether the condition is one that the {@code approval} subresource writes. */
+    static boolean isApprovalDecision(ObjectNode condition) {
         String type = type(condition);
         return type.equals(APPROVED) || type.equals(DENIED);
     }
@@ -35,13 +38,13 @@ final class CsrConditionValidation {
     }
 
     /**
-     * @param old what is stored; its faults are tolerated
+     * @param old the stored request, whose existing errors are tolerated
      */
-    static void check(ObjectNode request, ObjectNode old, FieldErrors errors) {
+    static void validate(ObjectNode request, ObjectNode old, FieldErrors errors) {
         var before = new FieldErrors();
-        check(of(old), before);
+        validate(of(old), before);
         if (before.isEmpty()) {
-            check(of(request), errors);
+            validate(of(request), errors);
         }
         for (String type : FINAL) {
             if (count(request, type) < count(old, type)) {
@@ -55,7 +58,7 @@ final class CsrConditionValidation {
         return of(request).stream().filter(each -> type(each).equals(type)).count();
     }
 
-    private static void check(List<ObjectNode> conditions, FieldErrors errors) {
+    private static void validate(List<ObjectNode> conditions, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < conditions.size(); i++) {
             String path = PATH + "[" + i + "]";
@@ -63,7 +66,7 @@ final class CsrConditionValidation {
             if (type.isEmpty()) {
                 errors.required(path + ".type");
             }
-            checkStatus(path + ".status", type, conditions.get(i), errors);
+            validateStatus(path + ".status", type, conditions.get(i), errors);
             if ((type.equals(APPROVED) && seen.contains(DENIED))
                     || (type.equals(DENIED) && seen.contains(APPROVED))) {
                 errors.invalid(
@@ -77,7 +80,7 @@ final class CsrConditionValidation {
         }
     }
 
-    private static void checkStatus(
+    private static void validateStatus(
             String path, String type, ObjectNode condition, FieldErrors errors) {
         String status = condition.path("status").asString("");
         List<String> allowed = FINAL.contains(type) ? List.of("True") : ANY_STATUS;

@@ -10,22 +10,25 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Leases; two holders must not overwrite each other, so updates always compare versions. */
+/**
+ * The strategy for Leases. Updates always compare the resourceVersion, so that two holders cannot
+ * overwrite each other.
+ */
 public final class LeaseStrategy implements KindStrategy {
 
-    /** Upstream's spec is there even when nobody writes it. */
+    /** As in upstream, the spec is always present, even if the client omits it. */
     @Override
     public void applyDefaults(ObjectNode lease) {
         Json.ensureObject(lease, "spec");
     }
 
     @Override
-    public boolean createsOnUpdate() {
+    public boolean allowsCreateOnUpdate() {
         return true;
     }
 
     @Override
-    public boolean updatesUnconditionally() {
+    public boolean allowsUnconditionalUpdate() {
         return false;
     }
 
@@ -37,7 +40,7 @@ public final class LeaseStrategy implements KindStrategy {
         if (duration <= 0) {
             errors.invalid("spec.leaseDurationSeconds", duration, "must be greater than 0");
         }
-        errors.negative("spec.leaseTransitions", spec.path("leaseTransitions").asLong(0));
+        errors.requireNonNegative("spec.leaseTransitions", spec.path("leaseTransitions").asLong(0));
         return errors.causes();
     }
 

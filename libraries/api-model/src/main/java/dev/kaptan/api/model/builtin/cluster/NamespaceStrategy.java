@@ -12,13 +12,16 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 
-/** Namespaces, whose finalizers are in the spec and change by the finalize subresource only. */
+/**
+ * The strategy for Namespaces. Their finalizers are in the spec and change only through the {@code
+ * finalize} subresource.
+ */
 public final class NamespaceStrategy implements KindStrategy {
 
     private static final String NAME_LABEL = "kubernetes.io/metadata.name";
     private static final String FINALIZER = "kubernetes";
 
-    /** Every namespace carries its name as a label, so that selectors can name it. */
+    /** Labels every namespace with its name, so that selectors can match it. */
     @Override
     public void applyDefaults(ObjectNode namespace) {
         String name = Json.text(namespace, "metadata", "name");
@@ -44,13 +47,13 @@ public final class NamespaceStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode namespace, ObjectNode old) {
-        StrategySteps.keep(namespace, old, "spec");
-        StrategySteps.keep(namespace, old, "status");
+        StrategySteps.restoreField(namespace, old, "spec");
+        StrategySteps.restoreField(namespace, old, "status");
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode namespace, ObjectNode old) {
-        StrategySteps.keep(namespace, old, "spec");
+        StrategySteps.restoreField(namespace, old, "spec");
         Json.ensureObject(namespace, "status");
     }
 
@@ -60,7 +63,7 @@ public final class NamespaceStrategy implements KindStrategy {
     }
 
     @Override
-    public List<String> nameObjections(String name) {
+    public List<String> validateName(String name) {
         return NameValidation.dnsLabel(name);
     }
 }

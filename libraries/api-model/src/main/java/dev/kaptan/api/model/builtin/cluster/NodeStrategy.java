@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Nodes, as upstream's registry/core/node treats them: they bring their status when they register.
+ * The strategy for Nodes, after upstream's registry/core/node. A Node keeps the status that it
+ * registers with.
  */
 public final class NodeStrategy implements KindStrategy {
 
-    private static final String MAY_CHANGE =
+    private static final String UPDATE_FORBIDDEN_MESSAGE =
             "node updates may only change labels, taints, or capacity";
 
     @Override
@@ -34,12 +35,12 @@ public final class NodeStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode node, ObjectNode old) {
-        StrategySteps.keep(node, old, "status");
+        StrategySteps.restoreField(node, old, "status");
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode node, ObjectNode old) {
-        StrategySteps.keep(node, old, "spec");
+        StrategySteps.restoreField(node, old, "spec");
     }
 
     @Override
@@ -48,15 +49,18 @@ public final class NodeStrategy implements KindStrategy {
         Set<String> seen = new HashSet<>();
         List<ObjectNode> taints = Json.objectsAt(node, "spec", "taints");
         for (int i = 0; i < taints.size(); i++) {
-            // Upstream names the place where taints were before they had a field.
-            taint(taints.get(i), "metadata.taints[" + i + "]", seen, errors);
+            // Upstream reports the legacy path that taints had before they became a field.
+            validateTaint(taints.get(i), "metadata.taints[" + i + "]", seen, errors);
         }
-        podRanges(node.path("spec"), errors);
+        validatePodCidrs(node.path("spec"), errors);
         return errors.causes();
     }
 
-    /** Of two fields that differ, the older one holds, as upstream converts them. */
-    private static void podRanges(JsonNode spec, FieldErrors errors) {
+    /**
+     * If {@code podCIDR} and {@code podCIDRs} differ, the older field wins, as in upstream's
+     * conversion.
+     */
+    private static void validatePodCidrs(JsonNode spec, FieldErrors errors) {
         String first = spec.path("podCIDR").asString("");
         JsonNode all = spec.path("podCIDRs");
         List<String> ranges =
@@ -67,7 +71,7 @@ public final class NodeStrategy implements KindStrategy {
         for (int i = 0; i < ranges.size(); i++) {
             Cidr range = Cidr.parse(ranges.get(i));
             if (range == null) {
-                errors.invalid("spec.podCIDRs[" + i + "]", ranges.get(i), Cidr.OBJECTION);
+                errors.invalid("spec.podCIDRs[" + i + "]", ranges.get(i), Cidr.INVALID_MESSAGE);
             } else if (!bits.add(range.bits())) {
                 errors.invalidValue(
                         "spec.podCIDRs",
@@ -77,7 +81,8 @@ public final class NodeStrategy implements KindStrategy {
         }
     }
 
-    private static void taint(ObjectNode taint, String path, Set<String> seen, FieldErrors errors) {
+    private static void validateTaint(
+            ObjectNode taint, String path, Set<String> seen, FieldErrors errors) {
         String key = taint.path("key").asString("");
         String value = taint.path("value").asString("");
         String effect = taint.path("effect").asString("");
@@ -100,7 +105,7 @@ public final class NodeStrategy implements KindStrategy {
         for (String field : List.of("podCIDR", "providerID")) {
             String before = Json.text(old, "spec", field);
             if (!before.isEmpty() && !before.equals(Json.text(node, "spec", field))) {
-                errors.forbidden("spec." + field, MAY_CHANGE);
+                errors.forbidden("spec." + field, UPDATE_FORBIDDEN_MESSAGE);
             }
         }
         return errors.causes();

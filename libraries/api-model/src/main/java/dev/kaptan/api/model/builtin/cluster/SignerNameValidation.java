@@ -6,17 +6,20 @@ import dev.kaptan.api.model.status.FieldErrors;
 import java.util.List;
 import java.util.function.Function;
 
-/** Names of signers: {@code example.com/name}, by upstream's {@code ValidateSignerName}. */
+/**
+ * Validates signer names such as {@code example.com/name}, like upstream's {@code
+ * ValidateSignerName}.
+ */
 final class SignerNameValidation {
 
-    /** A domain, a slash, a namespace, a dot and the name of a resource. */
-    private static final int LONGEST = 253 + 1 + 63 + 1 + 253;
+    /** The length of a domain, a slash, a namespace, a dot and a resource name. */
+    private static final int MAX_LENGTH = 253 + 1 + 63 + 1 + 253;
 
-    private static final int LONGEST_DOMAIN = 253;
+    private static final int MAX_DOMAIN_LENGTH = 253;
 
     private SignerNameValidation() {}
 
-    static void check(String path, String name, FieldErrors errors) {
+    static void validate(String path, String name, FieldErrors errors) {
         if (name.isEmpty()) {
             errors.required(path);
             return;
@@ -30,33 +33,33 @@ final class SignerNameValidation {
                             + " 'example.com/signer-name'");
             return;
         }
-        if (parts[0].length() > LONGEST_DOMAIN) {
-            errors.tooLong(path, LONGEST_DOMAIN);
+        if (parts[0].length() > MAX_DOMAIN_LENGTH) {
+            errors.tooLong(path, MAX_DOMAIN_LENGTH);
         }
-        labels(path, parts[0], NameValidation::dnsLabel, errors);
+        validateLabels(path, parts[0], NameValidation::dnsLabel, errors);
         if (!parts[0].contains(".")) {
             errors.invalid(
                     path,
                     parts[0],
                     "should be a domain with at least two segments separated by dots");
         }
-        labels(path, parts[1], NameValidation::dnsSubdomain, errors);
-        if (name.length() > LONGEST) {
-            errors.tooLong(path, LONGEST);
+        validateLabels(path, parts[1], NameValidation::dnsSubdomain, errors);
+        if (name.length() > MAX_LENGTH) {
+            errors.tooLong(path, MAX_LENGTH);
         }
     }
 
-    /** The first wrong label speaks for the others. */
-    private static void labels(
+    /** Reports only the first invalid label. */
+    private static void validateLabels(
             String path, String part, Function<String, List<String>> rule, FieldErrors errors) {
         for (String label : part.split("\\.", -1)) {
-            List<String> objections = rule.apply(label);
-            if (!objections.isEmpty()) {
-                objections.forEach(objection ->
+            List<String> messages = rule.apply(label);
+            if (!messages.isEmpty()) {
+                messages.forEach(message ->
                         errors.invalid(
                                 path,
                                 part,
-                                "validating label \"%s\": %s".formatted(label, objection)));
+                                "validating label \"%s\": %s".formatted(label, message)));
                 return;
             }
         }

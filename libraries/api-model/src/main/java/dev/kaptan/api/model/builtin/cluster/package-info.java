@@ -1,4 +1,7 @@
-/** Nodes, namespaces, leases and service accounts: defaults and rules; it never watches them. */
+/**
+ * Defaulting and validation of Nodes, Namespaces, Leases and ServiceAccounts. This package does not
+ * watch them.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.cluster;
 

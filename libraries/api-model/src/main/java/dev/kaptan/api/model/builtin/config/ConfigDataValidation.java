@@ -11,38 +11,38 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** What ConfigMaps and Secrets share: keys, size and immutability. */
+/** Validation shared by ConfigMaps and Secrets: keys, size and immutability. */
 final class ConfigDataValidation {
 
-    /** 1 MiB, upstream's limit of all values together. */
-    static final long MOST_BYTES = 1024 * 1024;
+    /** Upstream's limit on the total size of all values: 1 MiB. */
+    static final long MAX_BYTES = 1024 * 1024;
 
     private ConfigDataValidation() {}
 
-    /** Checks all keys and answers the size of all values in bytes. */
-    static long keys(JsonNode data, String path, FieldErrors errors) {
+    /** Validates all keys and returns the total size of the values in bytes. */
+    static long validateKeys(JsonNode data, String path, FieldErrors errors) {
         long size = 0;
         for (Map.Entry<String, JsonNode> entry : data.properties()) {
             String key = entry.getKey();
             errors.invalid(path + "[" + key + "]", key, NameValidation.configKey(key));
-            size += bytes(entry.getValue().asString(""), path);
+            size += sizeInBytes(entry.getValue().asString(""), path);
         }
         return size;
     }
 
-    private static long bytes(String value, String path) {
+    private static long sizeInBytes(String value, String path) {
         return path.equals("data") || path.equals("stringData")
                 ? value.getBytes(StandardCharsets.UTF_8).length
                 : decodedLength(value);
     }
 
-    /** How many bytes a base64 text stands for. */
+    /** Returns the decoded length of a base64 string in bytes. */
     static long decodedLength(String base64) {
         int padding = base64.endsWith("==") ? 2 : base64.endsWith("=") ? 1 : 0;
         return base64.length() / 4L * 3 - padding;
     }
 
-    static void immutable(
+    static void validateImmutable(
             ObjectNode object, ObjectNode old, List<String> fields, FieldErrors errors) {
         if (!old.path("immutable").asBoolean(false)) {
             return;
@@ -51,7 +51,7 @@ final class ConfigDataValidation {
             errors.forbidden("immutable", "field is immutable when `immutable` is set");
         }
         for (String field : fields) {
-            if (!SemanticEquality.of(object.get(field), old.get(field))) {
+            if (!SemanticEquality.isEqual(object.get(field), old.get(field))) {
                 errors.forbidden(field, "field is immutable when `immutable` is set");
             }
         }

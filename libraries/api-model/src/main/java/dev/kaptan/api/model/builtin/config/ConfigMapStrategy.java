@@ -8,22 +8,22 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** ConfigMaps, as upstream's registry/core/configmap treats them. */
+/** The strategy for ConfigMaps, after upstream's registry/core/configmap. */
 public final class ConfigMapStrategy implements KindStrategy {
 
     @Override
     public List<Cause> validateCreate(ObjectNode map) {
         var errors = new FieldErrors();
-        long size = ConfigDataValidation.keys(map.path("data"), "data", errors);
-        size += ConfigDataValidation.keys(map.path("binaryData"), "binaryData", errors);
+        long size = ConfigDataValidation.validateKeys(map.path("data"), "data", errors);
+        size += ConfigDataValidation.validateKeys(map.path("binaryData"), "binaryData", errors);
         for (String key : map.path("data").propertyNames()) {
             if (map.path("binaryData").has(key)) {
                 errors.invalid("data[" + key + "]", key, "duplicate of key present in binaryData");
             }
         }
-        if (size > ConfigDataValidation.MOST_BYTES) {
-            // Upstream's path of no name prints as this, and users search for the text.
-            errors.tooLong("[]", ConfigDataValidation.MOST_BYTES);
+        if (size > ConfigDataValidation.MAX_BYTES) {
+            // Upstream prints an unnamed field path this way, and users search for the message.
+            errors.tooLong("[]", ConfigDataValidation.MAX_BYTES);
         }
         return errors.causes();
     }
@@ -31,7 +31,7 @@ public final class ConfigMapStrategy implements KindStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode map, ObjectNode old) {
         var errors = new FieldErrors();
-        ConfigDataValidation.immutable(map, old, List.of("data", "binaryData"), errors);
+        ConfigDataValidation.validateImmutable(map, old, List.of("data", "binaryData"), errors);
         errors.addAll(validateCreate(map));
         return errors.causes();
     }

@@ -14,7 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** Secrets, as upstream's registry/core/secret treats them. */
+/** The strategy for Secrets, after upstream's registry/core/secret. */
 public final class SecretStrategy implements KindStrategy {
 
     private static final String ACCOUNT_NAME = "kubernetes.io/service-account.name";
@@ -42,19 +42,20 @@ public final class SecretStrategy implements KindStrategy {
             errors.invalid("data[" + key + "]", key, NameValidation.configKey(key));
             size += ConfigDataValidation.decodedLength(entry.getValue().asString(""));
         }
-        if (size > ConfigDataValidation.MOST_BYTES) {
-            errors.tooLong("data", ConfigDataValidation.MOST_BYTES);
+        if (size > ConfigDataValidation.MAX_BYTES) {
+            errors.tooLong("data", ConfigDataValidation.MAX_BYTES);
         }
-        type(secret, errors);
+        validateType(secret, errors);
         return errors.causes();
     }
 
-    private static void type(ObjectNode secret, FieldErrors errors) {
+    private static void validateType(ObjectNode secret, FieldErrors errors) {
         switch (secret.path("type").asString("")) {
-            case "kubernetes.io/service-account-token" -> account(secret, errors);
-            case "kubernetes.io/dockercfg" -> dockerConfig(secret, ".dockercfg", errors);
+            case "kubernetes.io/service-account-token" ->
+                    validateServiceAccountToken(secret, errors);
+            case "kubernetes.io/dockercfg" -> validateDockerConfig(secret, ".dockercfg", errors);
             case "kubernetes.io/dockerconfigjson" ->
-                    dockerConfig(secret, ".dockerconfigjson", errors);
+                    validateDockerConfig(secret, ".dockerconfigjson", errors);
             case "kubernetes.io/basic-auth" -> {
                 JsonNode data = secret.path("data");
                 if (!data.has("username") && !data.has("password")) {
@@ -62,29 +63,29 @@ public final class SecretStrategy implements KindStrategy {
                     errors.required("data[password]");
                 }
             }
-            case "kubernetes.io/ssh-auth" -> required(secret, "ssh-privatekey", errors);
+            case "kubernetes.io/ssh-auth" -> requireKey(secret, "ssh-privatekey", errors);
             case "kubernetes.io/tls" -> {
-                required(secret, "tls.crt", errors);
-                required(secret, "tls.key", errors);
+                requireKey(secret, "tls.crt", errors);
+                requireKey(secret, "tls.key", errors);
             }
             default -> {}
         }
     }
 
-    private static void required(ObjectNode secret, String key, FieldErrors errors) {
+    private static void requireKey(ObjectNode secret, String key, FieldErrors errors) {
         if (!secret.path("data").has(key)) {
             errors.required("data[" + key + "]");
         }
     }
 
-    private static void account(ObjectNode secret, FieldErrors errors) {
+    private static void validateServiceAccountToken(ObjectNode secret, FieldErrors errors) {
         if (Json.text(secret, "metadata", "annotations", ACCOUNT_NAME).isEmpty()) {
             errors.required("metadata.annotations[" + ACCOUNT_NAME + "]");
         }
     }
 
-    private static void dockerConfig(ObjectNode secret, String key, FieldErrors errors) {
-        required(secret, key, errors);
+    private static void validateDockerConfig(ObjectNode secret, String key, FieldErrors errors) {
+        requireKey(secret, key, errors);
         JsonNode value = secret.path("data").path(key);
         if (value.isString() && !isJson(value.asString())) {
             errors.invalid(
@@ -107,7 +108,7 @@ public final class SecretStrategy implements KindStrategy {
         if (!type.equals(old.path("type").asString(""))) {
             errors.immutable("type", type);
         }
-        ConfigDataValidation.immutable(secret, old, List.of("data"), errors);
+        ConfigDataValidation.validateImmutable(secret, old, List.of("data"), errors);
         errors.addAll(validateCreate(secret));
         return errors.causes();
     }

@@ -1,4 +1,7 @@
-/** ConfigMaps and Secrets: rules of keys, sizes and types; it never encrypts. */
+/**
+ * Validation of the keys, sizes and types of ConfigMaps and Secrets. This package does no
+ * encryption.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.config;
 

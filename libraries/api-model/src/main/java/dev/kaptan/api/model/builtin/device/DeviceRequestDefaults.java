@@ -5,22 +5,22 @@ import dev.kaptan.api.model.json.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Requests of devices, in claims and in their templates. */
+/** Applies defaults to the device requests of ResourceClaims and ResourceClaimTemplates. */
 final class DeviceRequestDefaults {
 
     private DeviceRequestDefaults() {}
 
-    /** A request for a number of devices that names none is for one. Changes {@code claimSpec}. */
+    /** Defaults the count of {@code ExactCount} requests to one. Modifies {@code claimSpec}. */
     static void applyDefaults(JsonNode claimSpec) {
         for (ObjectNode request : Json.objectsAt(claimSpec, "devices", "requests")) {
             if (request.get("exactly") instanceof ObjectNode exactly) {
-                count(exactly);
+                defaultCount(exactly);
             }
-            Json.objectsAt(request, "firstAvailable").forEach(DeviceRequestDefaults::count);
+            Json.objectsAt(request, "firstAvailable").forEach(DeviceRequestDefaults::defaultCount);
         }
     }
 
-    private static void count(ObjectNode request) {
+    private static void defaultCount(ObjectNode request) {
         if (request.path("allocationMode").asString("").equals("ExactCount")
                 && request.path("count").asLong(0) == 0) {
             request.put("count", 1);

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** ResourceClaims, as upstream's registry/resource/resourceclaim treats them. */
+/** The strategy for ResourceClaims, after upstream's registry/resource/resourceclaim. */
 public final class ResourceClaimStrategy extends StatusStrategy {
 
     @Override
@@ -19,13 +19,13 @@ public final class ResourceClaimStrategy extends StatusStrategy {
 
     @Override
     public List<Cause> validateCreate(ObjectNode claim) {
-        return ResourceClaimValidation.check(claim.path("spec"), "spec");
+        return ResourceClaimValidation.validate(claim.path("spec"), "spec");
     }
 
     @Override
     public List<Cause> validateUpdate(ObjectNode claim, ObjectNode old) {
         var errors = new FieldErrors();
-        if (!SemanticEquality.of(claim.path("spec"), old.path("spec"))) {
+        if (!SemanticEquality.isEqual(claim.path("spec"), old.path("spec"))) {
             errors.immutable("spec", claim.path("spec"));
         }
         return errors.causes();

@@ -12,7 +12,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** ResourceClaimTemplates, as upstream's registry/resource/resourceclaimtemplate treats them. */
+/**
+ * The strategy for ResourceClaimTemplates, after upstream's
+ * registry/resource/resourceclaimtemplate.
+ */
 public final class ResourceClaimTemplateStrategy implements KindStrategy {
 
     @Override
@@ -24,15 +27,16 @@ public final class ResourceClaimTemplateStrategy implements KindStrategy {
     public List<Cause> validateCreate(ObjectNode template) {
         var errors = new FieldErrors();
         JsonNode labels = Json.at(template, "spec", "metadata", "labels");
-        errors.addAll(ObjectMetaValidation.labels(labels, "spec.metadata.labels"));
-        errors.addAll(ResourceClaimValidation.check(Json.at(template, "spec", "spec"), "spec.spec"));
+        errors.addAll(ObjectMetaValidation.validateLabels(labels, "spec.metadata.labels"));
+        errors.addAll(
+                ResourceClaimValidation.validate(Json.at(template, "spec", "spec"), "spec.spec"));
         return errors.causes();
     }
 
     @Override
     public List<Cause> validateUpdate(ObjectNode template, ObjectNode old) {
         var errors = new FieldErrors();
-        if (!SemanticEquality.of(template.path("spec"), old.path("spec"))) {
+        if (!SemanticEquality.isEqual(template.path("spec"), old.path("spec"))) {
             errors.immutable("spec", template.path("spec"));
         }
         return errors.causes();

@@ -11,14 +11,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What upstream asks of the spec of a ResourceClaim. Expressions are not compiled. */
+/**
+ * Validates the spec of a ResourceClaim as upstream does, without compiling its CEL expressions.
+ */
 final class ResourceClaimValidation {
 
-    /** Upstream's limits. The scheduler's work grows with them. */
-    private static final int MOST = 32;
+    /** Upstream's limits, which bound the scheduler's work. */
+    private static final int MAX_ITEMS = 32;
 
-    private static final int MOST_ALTERNATIVES = 8;
-    private static final int MOST_TOLERATIONS = 16;
+    private static final int MAX_ALTERNATIVES = 8;
+    private static final int MAX_TOLERATIONS = 16;
 
     private final FieldErrors errors = new FieldErrors();
 
@@ -27,74 +29,74 @@ final class ResourceClaimValidation {
 
     private ResourceClaimValidation() {}
 
-    static List<Cause> check(JsonNode claimSpec, String path) {
+    static List<Cause> validate(JsonNode claimSpec, String path) {
         var rules = new ResourceClaimValidation();
-        rules.devices(claimSpec.path("devices"), path + ".devices");
+        rules.validateDevices(claimSpec.path("devices"), path + ".devices");
         return rules.errors.causes();
     }
 
-    private void atMost(int most, JsonNode holder, String list, String path) {
+    private void validateMaxItems(int max, JsonNode holder, String list, String path) {
         int size = holder.path(list).size();
-        if (size > most) {
-            errors.tooMany(path + "." + list, size, most);
+        if (size > max) {
+            errors.tooMany(path + "." + list, size, max);
         }
     }
 
-    private void devices(JsonNode devices, String path) {
-        atMost(MOST, devices, "requests", path);
-        atMost(MOST, devices, "constraints", path);
-        atMost(MOST, devices, "config", path);
+    private void validateDevices(JsonNode devices, String path) {
+        validateMaxItems(MAX_ITEMS, devices, "requests", path);
+        validateMaxItems(MAX_ITEMS, devices, "constraints", path);
+        validateMaxItems(MAX_ITEMS, devices, "config", path);
         List<ObjectNode> requests = Json.objectsAt(devices, "requests");
         for (int i = 0; i < requests.size(); i++) {
-            request(requests.get(i), path + ".requests[" + i + "]");
+            validateRequest(requests.get(i), path + ".requests[" + i + "]");
         }
         List<ObjectNode> constraints = Json.objectsAt(devices, "constraints");
         for (int i = 0; i < constraints.size(); i++) {
             ObjectNode constraint = constraints.get(i);
             String place = path + ".constraints[" + i + "]";
-            references(constraint.path("requests"), place + ".requests");
+            validateRequestReferences(constraint.path("requests"), place + ".requests");
             if (!constraint.has("matchAttribute") && !constraint.has("distinctAttribute")) {
                 errors.required(place + ".matchAttribute");
             }
         }
         List<ObjectNode> configurations = Json.objectsAt(devices, "config");
         for (int i = 0; i < configurations.size(); i++) {
-            references(
+            validateRequestReferences(
                     configurations.get(i).path("requests"), path + ".config[" + i + "].requests");
         }
     }
 
-    private void request(ObjectNode request, String path) {
+    private void validateRequest(ObjectNode request, String path) {
         String name = Json.text(request, "name");
-        named(name, name, path);
-        atMost(MOST_ALTERNATIVES, request, "firstAvailable", path);
+        validateUniqueName(name, name, path);
+        validateMaxItems(MAX_ALTERNATIVES, request, "firstAvailable", path);
         List<ObjectNode> alternatives = Json.objectsAt(request, "firstAvailable");
         boolean exactly = request.has("exactly");
         String one = "exactly one of `exactly` or `firstAvailable` is required";
         if (exactly && !alternatives.isEmpty()) {
             errors.invalidValue(path, "null", one + ", but multiple fields are set");
         } else if (exactly) {
-            count(request.path("exactly"), path + ".exactly");
+            validateCount(request.path("exactly"), path + ".exactly");
         } else if (alternatives.isEmpty()) {
             errors.required(path, one);
         }
         for (int i = 0; i < alternatives.size(); i++) {
             String place = path + ".firstAvailable[" + i + "]";
             String alternative = Json.text(alternatives.get(i), "name");
-            named(name + "/" + alternative, alternative, place);
-            count(alternatives.get(i), place);
+            validateUniqueName(name + "/" + alternative, alternative, place);
+            validateCount(alternatives.get(i), place);
         }
     }
 
-    private void named(String wholeName, String name, String path) {
+    private void validateUniqueName(String wholeName, String name, String path) {
         if (!names.add(wholeName)) {
             errors.duplicate(path + ".name", name);
         }
     }
 
-    private void count(JsonNode request, String path) {
-        atMost(MOST, request, "selectors", path);
-        atMost(MOST_TOLERATIONS, request, "tolerations", path);
+    private void validateCount(JsonNode request, String path) {
+        validateMaxItems(MAX_ITEMS, request, "selectors", path);
+        validateMaxItems(MAX_TOLERATIONS, request, "tolerations", path);
         long count = request.path("count").asLong(0);
         boolean all = request.path("allocationMode").asString("").equals("All");
         if (all && count != 0) {
@@ -105,7 +107,7 @@ final class ResourceClaimValidation {
         }
     }
 
-    private void references(JsonNode requests, String path) {
+    private void validateRequestReferences(JsonNode requests, String path) {
         var seen = new HashSet<String>();
         for (int i = 0; i < requests.size(); i++) {
             String name = requests.get(i).asString("");

@@ -1,4 +1,7 @@
-/** Claims of devices (KEP-4381): defaults and rules; it never allocates devices. */
+/**
+ * Defaulting and validation of ResourceClaims for Dynamic Resource Allocation (KEP-4381). This
+ * package does not allocate devices.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.device;
 

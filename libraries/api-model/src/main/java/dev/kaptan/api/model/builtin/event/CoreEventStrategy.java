@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Events of the core group, the shape that is stored. */
+/** The strategy for core Events, the storage version. */
 public final class CoreEventStrategy implements KindStrategy {
 
     @Override
@@ -24,30 +24,30 @@ public final class CoreEventStrategy implements KindStrategy {
         Json.ensureObject(event, "involvedObject");
     }
 
-    /** Events of old clients are named after objects of any kind. */
+    /** Legacy clients name Events after objects of any kind. */
     @Override
-    public List<String> nameObjections(String name) {
+    public List<String> validateName(String name) {
         return NameValidation.pathSegment(name);
     }
 
     @Override
-    public boolean createsOnUpdate() {
+    public boolean allowsCreateOnUpdate() {
         return true;
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode event) {
-        return namespaces(event, "involvedObject");
+        return validateNamespace(event, "involvedObject");
     }
 
     /**
-     * An event about a namespaced object lives beside it, unless it says when it happened; about
-     * any other, in default.
+     * An Event about a namespaced object must be in that object's namespace, unless it has an
+     * {@code eventTime}. Other Events belong in {@code default}.
      */
-    static List<Cause> namespaces(ObjectNode event, String about) {
+    static List<Cause> validateNamespace(ObjectNode event, String referenceField) {
         var errors = new FieldErrors();
         String own = Json.text(event, "metadata", "namespace");
-        String namespace = Json.text(event, about, "namespace");
+        String namespace = Json.text(event, referenceField, "namespace");
         boolean cluster = namespace.isEmpty();
         boolean timed = !event.path("eventTime").asString("").isEmpty();
         boolean fits =
@@ -55,7 +55,8 @@ public final class CoreEventStrategy implements KindStrategy {
                         ? List.of("default", "kube-system").contains(own)
                         : timed || own.equals(namespace);
         if (!fits) {
-            errors.invalid(about + ".namespace", namespace, "does not match event.namespace");
+            errors.invalid(
+                    referenceField + ".namespace", namespace, "does not match event.namespace");
         }
         return errors.causes();
     }

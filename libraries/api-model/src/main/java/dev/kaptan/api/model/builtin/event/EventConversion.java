@@ -9,10 +9,13 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The two shapes of an event: the same facts under other names. */
+/**
+ * Converts between {@code events.k8s.io} and core Events, which hold the same data under different
+ * field names.
+ */
 record EventConversion() implements StorageConversion {
 
-    private static final Map<String, String> CORE_OF_EVENTS =
+    private static final Map<String, String> EVENTS_TO_CORE =
             Map.of(
                     "regarding", "involvedObject",
                     "note", "message",
@@ -22,8 +25,8 @@ record EventConversion() implements StorageConversion {
                     "deprecatedLastTimestamp", "lastTimestamp",
                     "deprecatedCount", "count");
 
-    private static final Map<String, String> EVENTS_OF_CORE =
-            CORE_OF_EVENTS.entrySet().stream()
+    private static final Map<String, String> CORE_TO_EVENTS =
+            EVENTS_TO_CORE.entrySet().stream()
                     .collect(Collectors.toUnmodifiableMap(Map.Entry::getValue, Map.Entry::getKey));
 
     @Override
@@ -38,12 +41,12 @@ record EventConversion() implements StorageConversion {
 
     @Override
     public ObjectNode fromStored(ObjectNode stored) {
-        return renamed(stored, EVENTS_OF_CORE, "events.k8s.io/v1");
+        return renamed(stored, CORE_TO_EVENTS, "events.k8s.io/v1");
     }
 
     @Override
     public ObjectNode toStored(ObjectNode served) {
-        return renamed(served, CORE_OF_EVENTS, "v1");
+        return renamed(served, EVENTS_TO_CORE, "v1");
     }
 
     private static ObjectNode renamed(

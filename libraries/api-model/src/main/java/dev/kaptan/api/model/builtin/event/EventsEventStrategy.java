@@ -10,26 +10,26 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Events of events.k8s.io, which are stored in the core group's shape. */
+/** The strategy for {@code events.k8s.io} Events, which are stored as core Events. */
 public final class EventsEventStrategy implements KindStrategy {
 
-    private static final int LONGEST_NOTE = 1024;
-    private static final int LONGEST_NAME = 128;
+    private static final int MAX_NOTE_LENGTH = 1024;
+    private static final int MAX_NAME_LENGTH = 128;
 
     @Override
-    public StorageConversion storedForm() {
+    public StorageConversion storageConversion() {
         return new EventConversion();
     }
 
     @Override
-    public boolean createsOnUpdate() {
+    public boolean allowsCreateOnUpdate() {
         return true;
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode event) {
         var errors = new FieldErrors();
-        errors.addAll(CoreEventStrategy.namespaces(event, "regarding"));
+        errors.addAll(CoreEventStrategy.validateNamespace(event, "regarding"));
         if (event.path("eventTime").asString("").isEmpty()) {
             errors.required("eventTime");
         }
@@ -38,7 +38,7 @@ public final class EventsEventStrategy implements KindStrategy {
             String value = event.path(field).asString("");
             if (value.isEmpty()) {
                 errors.required(field);
-            } else if (value.length() > LONGEST_NAME) {
+            } else if (value.length() > MAX_NAME_LENGTH) {
                 errors.invalid(field, "", "can have at most 128 characters");
             }
         }
@@ -48,7 +48,7 @@ public final class EventsEventStrategy implements KindStrategy {
         if (!List.of("Normal", "Warning").contains(type)) {
             errors.invalid("type", "", "has invalid value: " + type);
         }
-        if (event.path("note").asString("").length() > LONGEST_NOTE) {
+        if (event.path("note").asString("").length() > MAX_NOTE_LENGTH) {
             errors.invalid("note", "", "can have at most 1024 characters");
         }
         return errors.causes();

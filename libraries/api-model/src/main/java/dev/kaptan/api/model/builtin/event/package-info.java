@@ -1,4 +1,7 @@
-/** Events in both of their shapes; it never records one. */
+/**
+ * Validation and conversion of core and {@code events.k8s.io} Events. This package does not record
+ * events.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.event;
 

@@ -12,56 +12,58 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What validating and mutating admission policies, and their bindings, have in common. Expressions
- * are checked where they compile.
+ * Validation shared by validating and mutating admission policies and their bindings. CEL
+ * expressions are validated elsewhere, when they are compiled.
  */
 final class AdmissionPolicyValidation {
 
-    private static final List<String> MUTABLE = List.of("*", "CONNECT", "CREATE", "UPDATE");
+    private static final List<String> MUTATING_OPERATIONS =
+            List.of("*", "CONNECT", "CREATE", "UPDATE");
 
     private AdmissionPolicyValidation() {}
 
-    /** The spec of a policy but for what it does. */
-    static void policy(JsonNode spec, FieldErrors errors) {
+    /** Validates the spec fields that both kinds of policy have. */
+    static void validatePolicy(JsonNode spec, FieldErrors errors) {
         if (spec.path("paramKind").isObject()) {
-            paramKind(spec.path("paramKind"), errors);
+            validateParamKind(spec.path("paramKind"), errors);
         }
         JsonNode match = spec.path("matchConstraints");
         if (!match.isObject()) {
             errors.required("spec.matchConstraints");
         } else {
-            match(match, "spec.matchConstraints", errors);
+            validateMatchResources(match, "spec.matchConstraints", errors);
             if (match.path("resourceRules").isEmpty()) {
                 errors.required("spec.matchConstraints.resourceRules");
             }
         }
-        AdmissionRuleValidation.conditions(
+        AdmissionRuleValidation.validateMatchConditions(
                 Json.objectsAt(spec, "matchConditions"), "spec.matchConditions", errors);
     }
 
-    /** The spec of a binding but for its actions. */
-    static void binding(JsonNode spec, FieldErrors errors) {
+    /** Validates a binding's spec, except for its actions. */
+    static void validateBinding(JsonNode spec, FieldErrors errors) {
         String policy = Json.text(spec, "policyName");
-        errors.name("spec.policyName", policy, NameValidation::dnsSubdomain);
+        errors.requireValidName("spec.policyName", policy, NameValidation::dnsSubdomain);
         if (spec.path("paramRef").isObject()) {
-            paramRef(spec.path("paramRef"), errors);
+            validateParamRef(spec.path("paramRef"), errors);
         }
-        match(spec.path("matchResources"), "spec.matchResources", errors);
+        validateMatchResources(spec.path("matchResources"), "spec.matchResources", errors);
     }
 
-    /** Deletions have no object that could be changed. */
-    static void mutable(JsonNode match, String path, FieldErrors errors) {
+    /** Rejects DELETE, which has no object to mutate. */
+    static void validateMutatingOperations(JsonNode match, String path, FieldErrors errors) {
         for (ObjectNode rule : Json.objectsAt(match, "resourceRules")) {
             for (JsonNode operation : rule.path("operations")) {
                 String text = operation.asString("");
-                if (!MUTABLE.contains(text)) {
-                    errors.notSupported(path + ".resourceRules.operations", text, MUTABLE);
+                if (!MUTATING_OPERATIONS.contains(text)) {
+                    errors.notSupported(
+                            path + ".resourceRules.operations", text, MUTATING_OPERATIONS);
                 }
             }
         }
     }
 
-    private static void paramKind(JsonNode kind, FieldErrors errors) {
+    private static void validateParamKind(JsonNode kind, FieldErrors errors) {
         String version = Json.text(kind, "apiVersion");
         String name = Json.text(kind, "kind");
         if (version.isEmpty()) {
@@ -86,7 +88,7 @@ final class AdmissionPolicyValidation {
         }
     }
 
-    private static void paramRef(JsonNode reference, FieldErrors errors) {
+    private static void validateParamRef(JsonNode reference, FieldErrors errors) {
         String path = "spec.paramRef";
         String name = Json.text(reference, "name");
         boolean selects = reference.path("selector").isObject();
@@ -94,7 +96,8 @@ final class AdmissionPolicyValidation {
             errors.invalid(path + ".name", name, NameValidation.pathSegment(name));
         }
         if (selects) {
-            LabelSelectorValidation.check(reference.path("selector"), path + ".selector", errors);
+            LabelSelectorValidation.validate(
+                    reference.path("selector"), path + ".selector", errors);
         }
         if (selects && !name.isEmpty()) {
             errors.forbidden(path + ".name", "name and selector are mutually exclusive");
@@ -107,14 +110,16 @@ final class AdmissionPolicyValidation {
         }
     }
 
-    private static void match(JsonNode match, String path, FieldErrors errors) {
-        LabelSelectorValidation.check(
+    private static void validateMatchResources(JsonNode match, String path, FieldErrors errors) {
+        LabelSelectorValidation.validate(
                 match.path("namespaceSelector"), path + ".namespaceSelector", errors);
-        LabelSelectorValidation.check(match.path("objectSelector"), path + ".labelSelector", errors);
+        LabelSelectorValidation.validate(
+                match.path("objectSelector"), path + ".labelSelector", errors);
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
             List<ObjectNode> rules = Json.objectsAt(match, list);
             for (int i = 0; i < rules.size(); i++) {
-                AdmissionRuleValidation.check(rules.get(i), path + "." + list + "[" + i + "].", errors);
+                AdmissionRuleValidation.validate(
+                        rules.get(i), path + "." + list + "[" + i + "].", errors);
             }
         }
     }

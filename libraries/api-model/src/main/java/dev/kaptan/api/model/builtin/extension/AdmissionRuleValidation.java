@@ -11,38 +11,39 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Rules of the operations and resources that a webhook or a policy is about. */
+/** Validates the operations and resources that a webhook or admission policy matches. */
 final class AdmissionRuleValidation {
 
     private static final List<String> OPERATIONS =
             List.of("*", "CONNECT", "CREATE", "DELETE", "UPDATE");
-    private static final int MOST_CONDITIONS = 64;
+    private static final int MAX_CONDITIONS = 64;
 
     private AdmissionRuleValidation() {}
 
     /**
-     * @param path of the rule, with a dot at its end
+     * @param path the field path of the rule, with a trailing dot
      */
-    static void check(ObjectNode rule, String path, FieldErrors errors) {
+    static void validate(ObjectNode rule, String path, FieldErrors errors) {
         JsonNode operations = rule.path("operations");
-        list(operations, path + "operations", "operations", errors);
+        validateWildcardList(operations, path + "operations", "operations", errors);
         for (int i = 0; i < operations.size(); i++) {
             String operation = operations.get(i).asString("");
             if (!OPERATIONS.contains(operation)) {
                 errors.notSupported(path + "operations[" + i + "]", operation, OPERATIONS);
             }
         }
-        list(rule.path("apiGroups"), path + "apiGroups", "API groups", errors);
+        validateWildcardList(rule.path("apiGroups"), path + "apiGroups", "API groups", errors);
         JsonNode versions = rule.path("apiVersions");
-        list(versions, path + "apiVersions", "API versions", errors);
+        validateWildcardList(versions, path + "apiVersions", "API versions", errors);
         requireEach(versions, path + "apiVersions", errors);
-        resources(rule.path("resources"), path + "resources", errors);
+        validateResources(rule.path("resources"), path + "resources", errors);
     }
 
-    /** Conditions of webhooks and policies but for their expressions. */
-    static void conditions(List<ObjectNode> conditions, String path, FieldErrors errors) {
-        if (conditions.size() > MOST_CONDITIONS) {
-            errors.tooMany(path, conditions.size(), MOST_CONDITIONS);
+    /** Validates the match conditions of webhooks and policies, except for their expressions. */
+    static void validateMatchConditions(
+            List<ObjectNode> conditions, String path, FieldErrors errors) {
+        if (conditions.size() > MAX_CONDITIONS) {
+            errors.tooMany(path, conditions.size(), MAX_CONDITIONS);
         }
         var names = new HashSet<String>();
         for (int i = 0; i < conditions.size(); i++) {
@@ -56,7 +57,8 @@ final class AdmissionRuleValidation {
         }
     }
 
-    private static void list(JsonNode values, String path, String what, FieldErrors errors) {
+    private static void validateWildcardList(
+            JsonNode values, String path, String what, FieldErrors errors) {
         if (values.isEmpty()) {
             errors.required(path);
         } else if (values.size() > 1 && has(values, "*")) {
@@ -64,8 +66,8 @@ final class AdmissionRuleValidation {
         }
     }
 
-    private static boolean has(JsonNode values, String wanted) {
-        return values.valueStream().anyMatch(value -> value.asString("").equals(wanted));
+    private static boolean has(JsonNode values, String desired) {
+        return values.valueStream().anyMatch(value -> value.asString("").equals(desired));
     }
 
     private static void requireEach(JsonNode values, String path, FieldErrors errors) {
@@ -76,7 +78,7 @@ final class AdmissionRuleValidation {
         }
     }
 
-    private static void resources(JsonNode resources, String path, FieldErrors errors) {
+    private static void validateResources(JsonNode resources, String path, FieldErrors errors) {
         if (resources.isEmpty()) {
             errors.required(path);
         }
@@ -88,17 +90,17 @@ final class AdmissionRuleValidation {
             String text = resources.get(i).asString("");
             int slash = text.indexOf('/');
             if (slash < 0) {
-                // As upstream, which only remembers the last one.
+                // Like upstream, considers only the last one.
                 plain = !text.equals("*");
                 continue;
             }
             String resource = text.substring(0, slash);
             String part = text.substring(slash + 1);
             if (wholes.contains(resource)) {
-                present(resource + "/*", text, path + "[" + i + "]", errors);
+                reportWildcardOverlap(resource + "/*", text, path + "[" + i + "]", errors);
             }
             if (parts.contains(part)) {
-                present("*/" + part, text, path + "[" + i + "]", errors);
+                reportWildcardOverlap("*/" + part, text, path + "[" + i + "]", errors);
             }
             if (part.equals("*")) {
                 wholes.add(resource);
@@ -119,7 +121,8 @@ final class AdmissionRuleValidation {
         }
     }
 
-    private static void present(String wildcard, String text, String path, FieldErrors errors) {
+    private static void reportWildcardOverlap(
+            String wildcard, String text, String path, FieldErrors errors) {
         errors.invalid(
                 path, text, "if '%s' is present, must not specify %s".formatted(wildcard, text));
     }

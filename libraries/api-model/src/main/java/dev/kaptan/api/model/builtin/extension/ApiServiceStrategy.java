@@ -15,46 +15,45 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * APIServices: a version of a group that this server answers itself, or a Service does. Those of
- * this server are available from their creation on.
+ * The strategy for APIServices. Each registers an API group version that either this server or a
+ * Service serves. Local APIServices are available from creation.
  */
 public final class ApiServiceStrategy extends StatusStrategy {
 
-    private static final int MOST_IMPORTANT_GROUP = 20_000;
-    private static final int MOST_IMPORTANT_VERSION = 1_000;
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_GROUP_PRIORITY = 20_000;
+    private static final int MAX_VERSION_PRIORITY = 1_000;
+    private static final int MAX_PORT = 65_535;
     private static final List<String> STATUSES = List.of("True", "False", "Unknown");
 
     /** The condition of every APIService without a Service. */
     public static final CrdCondition LOCAL =
-            new CrdCondition(
-                    "Available", true, "Local", "Local APIServices are always available");
+            new CrdCondition("Available", true, "Local", "Local APIServices are always available");
 
     @Override
     public void prepareForCreate(ObjectNode apiService) {
         super.prepareForCreate(apiService);
         if (!Json.at(apiService, "spec", "service").isObject()) {
             String now = Json.text(apiService, "metadata", "creationTimestamp");
-            LOCAL.putInto(apiService, Instant.parse(now));
+            LOCAL.setOn(apiService, Instant.parse(now));
         }
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode apiService, ObjectNode old) {
-        StrategySteps.keep(apiService, old, "spec");
+        StrategySteps.restoreField(apiService, old, "spec");
         for (String field : List.of("labels", "annotations", "finalizers", "ownerReferences")) {
-            StrategySteps.keepMetadata(apiService, old, field);
+            StrategySteps.restoreMetadataField(apiService, old, field);
         }
     }
 
     @Override
-    public boolean updatesUnconditionally() {
+    public boolean allowsUnconditionalUpdate() {
         return false;
     }
 
-    /** {@code v1.} is the name of the core group's. */
+    /** The core group's APIService is named {@code v1.}, with a trailing dot. */
     @Override
-    public List<String> nameObjections(String name) {
+    public List<String> validateName(String name) {
         return NameValidation.pathSegment(name);
     }
 
@@ -79,43 +78,43 @@ public final class ApiServiceStrategy extends StatusStrategy {
             errors.invalid("spec.group", group, NameValidation.dnsSubdomain(group));
         }
         errors.invalid("spec.version", version, NameValidation.dns1035Label(version));
-        priority(spec, "groupPriorityMinimum", MOST_IMPORTANT_GROUP, errors);
-        priority(spec, "versionPriority", MOST_IMPORTANT_VERSION, errors);
+        validatePriority(spec, "groupPriorityMinimum", MAX_GROUP_PRIORITY, errors);
+        validatePriority(spec, "versionPriority", MAX_VERSION_PRIORITY, errors);
         if (spec.path("service").isObject()) {
-            remote(spec, errors);
+            validateRemote(spec, errors);
         } else {
-            local(spec, errors);
+            validateLocal(spec, errors);
         }
         return errors.causes();
     }
 
-    private static void priority(JsonNode spec, String field, int most, FieldErrors errors) {
+    private static void validatePriority(JsonNode spec, String field, int max, FieldErrors errors) {
         long priority = spec.path(field).asLong(0);
-        if (priority <= 0 || priority > most) {
-            errors.invalid("spec." + field, priority, "must be positive and less than " + most);
+        if (priority <= 0 || priority > max) {
+            errors.invalid("spec." + field, priority, "must be positive and less than " + max);
         }
     }
 
-    private static void remote(JsonNode spec, FieldErrors errors) {
+    private static void validateRemote(JsonNode spec, FieldErrors errors) {
         for (String field : List.of("namespace", "name")) {
             if (Json.text(spec, "service", field).isEmpty()) {
                 errors.required("spec.service." + field);
             }
         }
         long port = Json.at(spec, "service", "port").asLong(0);
-        if (port < 1 || port > LAST_PORT) {
+        if (port < 1 || port > MAX_PORT) {
             errors.invalid(
                     "spec.service.port",
                     port,
                     "port is not valid: must be between 1 and 65535, inclusive");
         }
-        if (insecure(spec) && !Json.text(spec, "caBundle").isEmpty()) {
+        if (skipsTlsVerification(spec) && !Json.text(spec, "caBundle").isEmpty()) {
             errors.invalidValue(
                     "spec.insecureSkipTLSVerify", true, "may not be true if caBundle is present");
         }
     }
 
-    private static void local(JsonNode spec, FieldErrors errors) {
+    private static void validateLocal(JsonNode spec, FieldErrors errors) {
         String bundle = Json.text(spec, "caBundle");
         if (!bundle.isEmpty()) {
             errors.invalid(
@@ -123,7 +122,7 @@ public final class ApiServiceStrategy extends StatusStrategy {
                     Base64.getMimeDecoder().decode(bundle).length + " bytes",
                     "local APIServices may not have a caBundle");
         }
-        if (insecure(spec)) {
+        if (skipsTlsVerification(spec)) {
             errors.invalidValue(
                     "spec.insecureSkipTLSVerify",
                     true,
@@ -131,7 +130,7 @@ public final class ApiServiceStrategy extends StatusStrategy {
         }
     }
 
-    private static boolean insecure(JsonNode spec) {
+    private static boolean skipsTlsVerification(JsonNode spec) {
         return spec.path("insecureSkipTLSVerify").asBoolean(false);
     }
 

@@ -10,7 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
 /** A condition in the status of a CustomResourceDefinition. */
-public record CrdCondition(String type, boolean holds, String reason, String message) {
+public record CrdCondition(String type, boolean active, String reason, String message) {
 
     public static final String NAMES_ACCEPTED = "NamesAccepted";
     public static final String ESTABLISHED = "Established";
@@ -18,16 +18,16 @@ public record CrdCondition(String type, boolean holds, String reason, String mes
     public static final String NON_STRUCTURAL = "NonStructuralSchema";
     public static final String APPROVED = "KubernetesAPIApprovalPolicyConformant";
 
-    /** Whether the definition's condition of a type has the status True. */
-    public static boolean isTrue(ObjectNode definition, String type) {
-        return Json.objectsAt(definition, "status", "conditions").stream()
+    /** Returns whether the CRD's condition of the given type has the status True. */
+    public static boolean isTrue(ObjectNode crd, String type) {
+        return Json.objectsAt(crd, "status", "conditions").stream()
                 .filter(each -> each.path("type").asString("").equals(type))
                 .anyMatch(each -> each.path("status").asString("").equals("True"));
     }
 
-    /** Whether the definition has this very condition. */
-    public boolean isIn(ObjectNode definition) {
-        return Json.objectsAt(definition, "status", "conditions").stream().anyMatch(this::equals);
+    /** Returns whether the CRD has exactly this condition. */
+    public boolean isPresentIn(ObjectNode crd) {
+        return Json.objectsAt(crd, "status", "conditions").stream().anyMatch(this::equals);
     }
 
     private boolean equals(ObjectNode json) {
@@ -38,19 +38,16 @@ public record CrdCondition(String type, boolean holds, String reason, String mes
     }
 
     private String status() {
-        return holds ? "True" : "False";
+        return active ? "True" : "False";
     }
 
-    /**
-     * Sets the condition in a definition. The time of the last transition changes with the status
-     * only.
-     */
-    public void putInto(ObjectNode definition, Instant now) {
+    /** Sets the condition on a CRD. The last transition time changes only if the status changes. */
+    public void setOn(ObjectNode crd, Instant now) {
         ObjectNode json =
-                Json.objectsAt(definition, "status", "conditions").stream()
+                Json.objectsAt(crd, "status", "conditions").stream()
                         .filter(each -> each.path("type").asString("").equals(type))
                         .findFirst()
-                        .orElseGet(() -> added(definition));
+                        .orElseGet(() -> appendCondition(crd));
         if (!json.path("status").asString("").equals(status())) {
             json.put(
                     "lastTransitionTime",
@@ -62,17 +59,17 @@ public record CrdCondition(String type, boolean holds, String reason, String mes
         json.put("type", type);
     }
 
-    private static ObjectNode added(ObjectNode definition) {
-        ObjectNode status = Json.ensureObject(definition, "status");
+    private static ObjectNode appendCondition(ObjectNode crd) {
+        ObjectNode status = Json.ensureObject(crd, "status");
         return (status.get("conditions") instanceof ArrayNode conditions
                         ? conditions
                         : status.putArray("conditions"))
                 .addObject();
     }
 
-    /** Takes the condition of a type off a definition. */
-    public static void remove(ObjectNode definition, String type) {
-        if (Json.at(definition, "status", "conditions") instanceof ArrayNode conditions) {
+    /** Removes the condition of the given type from a CRD. */
+    public static void remove(ObjectNode crd, String type) {
+        if (Json.at(crd, "status", "conditions") instanceof ArrayNode conditions) {
             conditions.removeIf(each -> each.path("type").asString("").equals(type));
         }
     }

@@ -16,13 +16,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * CustomResourceDefinitions: the status records every version that objects were ever stored in, and
- * a definition that is deleted waits until its objects are gone.
+ * The strategy for CustomResourceDefinitions. The status records every version that objects were
+ * ever stored in, and deletion waits until all custom resources are gone.
  */
 public final class CrdStrategy extends SpecStatusStrategy {
 
-    /** Holds a definition until all its objects are deleted. */
-    public static final String CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
+    /** The finalizer that keeps a CRD until all its custom resources are deleted. */
+    public static final String CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
 
     private final CrdValidator rules;
 
@@ -31,63 +31,63 @@ public final class CrdStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public void applyDefaults(ObjectNode definition) {
-        rules.applyDefaults(definition);
+    public void applyDefaults(ObjectNode crd) {
+        rules.applyDefaults(crd);
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode definition) {
-        return rules.validateCreate(definition);
+    public List<Cause> validateCreate(ObjectNode crd) {
+        return rules.validateCreate(crd);
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode definition, ObjectNode old) {
-        return rules.validateUpdate(definition, old);
+    public List<Cause> validateUpdate(ObjectNode crd, ObjectNode old) {
+        return rules.validateUpdate(crd, old);
     }
 
     @Override
-    public List<String> warnings(ObjectNode definition, @Nullable ObjectNode old) {
-        return rules.warnings(definition, old);
+    public List<String> warnings(ObjectNode crd, @Nullable ObjectNode old) {
+        return rules.warnings(crd, old);
     }
 
     @Override
-    public void prepareForCreate(ObjectNode definition) {
-        super.prepareForCreate(definition);
-        ObjectNode status = definition.putObject("status");
+    public void prepareForCreate(ObjectNode crd) {
+        super.prepareForCreate(crd);
+        ObjectNode status = crd.putObject("status");
         status.putObject("acceptedNames").put("kind", "").put("plural", "");
         status.putArray("conditions");
         status.putArray("storedVersions");
-        rules.recordStorageVersion(definition);
+        rules.recordStorageVersion(crd);
     }
 
     @Override
-    public void prepareForUpdate(ObjectNode definition, ObjectNode old) {
-        super.prepareForUpdate(definition, old);
-        rules.recordStorageVersion(definition);
+    public void prepareForUpdate(ObjectNode crd, ObjectNode old) {
+        super.prepareForUpdate(crd, old);
+        rules.recordStorageVersion(crd);
     }
 
-    /** Metadata may change with the status: finalizers are taken off that way. */
+    /** A status update may change metadata, because finalizers are removed that way. */
     @Override
-    public void prepareForStatusUpdate(ObjectNode definition, ObjectNode old) {
-        StrategySteps.keep(definition, old, "spec");
+    public void prepareForStatusUpdate(ObjectNode crd, ObjectNode old) {
+        StrategySteps.restoreField(crd, old, "spec");
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode definition, ObjectNode old) {
-        return rules.validateStatusUpdate(definition);
+    public List<Cause> validateStatusUpdate(ObjectNode crd, ObjectNode old) {
+        return rules.validateStatusUpdate(crd);
     }
 
-    /** The generation counts changes of the spec only, and a deletion is none. */
+    /** Keeps the generation, which counts only spec changes. */
     @Override
-    public void prepareForDeletion(ObjectNode definition, ObjectNode old, Instant now) {
-        StrategySteps.keepMetadata(definition, old, "generation");
-        ObjectNode metadata = Json.ensureObject(definition, "metadata");
+    public void prepareForDeletion(ObjectNode crd, ObjectNode old, Instant now) {
+        StrategySteps.restoreMetadataField(crd, old, "generation");
+        ObjectNode metadata = Json.ensureObject(crd, "metadata");
         ArrayNode finalizers =
                 metadata.get("finalizers") instanceof ArrayNode known
                         ? known
                         : metadata.putArray("finalizers");
-        if (finalizers.valueStream().map(JsonNode::asString).noneMatch(CLEANUP::equals)) {
-            finalizers.add(CLEANUP);
+        if (finalizers.valueStream().map(JsonNode::asString).noneMatch(CLEANUP_FINALIZER::equals)) {
+            finalizers.add(CLEANUP_FINALIZER);
         }
         new CrdCondition(
                         CrdCondition.TERMINATING,
@@ -95,16 +95,16 @@ public final class CrdStrategy extends SpecStatusStrategy {
                         "InstanceDeletionPending",
                         "CustomResourceDefinition marked for deletion; CustomResource deletion will"
                                 + " begin soon")
-                .putInto(definition, now);
+                .setOn(crd, now);
     }
 
     @Override
-    public boolean qualifiesFinalizers() {
+    public boolean requiresQualifiedFinalizers() {
         return false;
     }
 
     @Override
-    public boolean updatesUnconditionally() {
+    public boolean allowsUnconditionalUpdate() {
         return false;
     }
 }

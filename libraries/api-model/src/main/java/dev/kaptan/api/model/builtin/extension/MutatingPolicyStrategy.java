@@ -10,21 +10,25 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** MutatingAdmissionPolicies; expressions are checked where they compile. */
+/**
+ * The strategy for MutatingAdmissionPolicies. CEL expressions are validated elsewhere, when they
+ * are compiled.
+ */
 public final class MutatingPolicyStrategy extends GenerationStrategy {
 
     @Override
     public List<Cause> validateCreate(ObjectNode policy) {
         var errors = new FieldErrors();
         JsonNode spec = policy.path("spec");
-        AdmissionPolicyValidation.policy(spec, errors);
-        AdmissionPolicyValidation.mutable(spec.path("matchConstraints"), "spec.matchConstraints", errors);
+        AdmissionPolicyValidation.validatePolicy(spec, errors);
+        AdmissionPolicyValidation.validateMutatingOperations(
+                spec.path("matchConstraints"), "spec.matchConstraints", errors);
         List<ObjectNode> mutations = Json.objectsAt(spec, "mutations");
         if (mutations.isEmpty()) {
             errors.required("spec.mutations", "mutations must contain at least one item");
         }
         for (int i = 0; i < mutations.size(); i++) {
-            mutation(mutations.get(i), "spec.mutations[" + i + "].", errors);
+            validateMutation(mutations.get(i), "spec.mutations[" + i + "].", errors);
         }
         if (Json.text(spec, "reinvocationPolicy").isEmpty()) {
             errors.required("spec.reinvocationPolicy");
@@ -37,23 +41,24 @@ public final class MutatingPolicyStrategy extends GenerationStrategy {
         return validateCreate(policy);
     }
 
-    private static void mutation(ObjectNode mutation, String path, FieldErrors errors) {
+    private static void validateMutation(ObjectNode mutation, String path, FieldErrors errors) {
         String type = Json.text(mutation, "patchType");
         switch (type) {
-            case "JSONPatch" -> one("jsonPatch", "applyConfiguration", mutation, path, errors);
+            case "JSONPatch" ->
+                    requireOnly("jsonPatch", "applyConfiguration", mutation, path, errors);
             case "ApplyConfiguration" ->
-                    one("applyConfiguration", "jsonPatch", mutation, path, errors);
+                    requireOnly("applyConfiguration", "jsonPatch", mutation, path, errors);
             default -> {
-                // The declaration of the kind refuses others.
+                // The kind's schema rejects other values.
             }
         }
     }
 
-    private static void one(
-            String wanted, String other, ObjectNode mutation, String path, FieldErrors errors) {
+    private static void requireOnly(
+            String required, String other, ObjectNode mutation, String path, FieldErrors errors) {
         String type = Json.text(mutation, "patchType");
-        if (!mutation.path(wanted).isObject()) {
-            errors.required(path + wanted, "must be specified when patchType is " + type);
+        if (!mutation.path(required).isObject()) {
+            errors.required(path + required, "must be specified when patchType is " + type);
         }
         if (mutation.path(other).isObject()) {
             errors.invalid(

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** Bindings of admission policies. */
+/** The strategy for the bindings of validating and mutating admission policies. */
 public final class PolicyBindingStrategy extends GenerationStrategy {
 
     private static final List<String> ACTIONS = List.of("Audit", "Deny", "Warn");
@@ -25,11 +25,12 @@ public final class PolicyBindingStrategy extends GenerationStrategy {
     public List<Cause> validateCreate(ObjectNode binding) {
         var errors = new FieldErrors();
         JsonNode spec = binding.path("spec");
-        AdmissionPolicyValidation.binding(spec, errors);
+        AdmissionPolicyValidation.validateBinding(spec, errors);
         if (mutating) {
-            AdmissionPolicyValidation.mutable(spec.path("matchResources"), "spec.matchResources", errors);
+            AdmissionPolicyValidation.validateMutatingOperations(
+                    spec.path("matchResources"), "spec.matchResources", errors);
         } else {
-            actions(spec.path("validationActions"), errors);
+            validateActions(spec.path("validationActions"), errors);
         }
         return errors.causes();
     }
@@ -39,7 +40,7 @@ public final class PolicyBindingStrategy extends GenerationStrategy {
         return validateCreate(binding);
     }
 
-    private static void actions(JsonNode actions, FieldErrors errors) {
+    private static void validateActions(JsonNode actions, FieldErrors errors) {
         String path = "spec.validationActions";
         var seen = new HashSet<String>();
         for (int i = 0; i < actions.size(); i++) {

@@ -12,10 +12,13 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** ValidatingAdmissionPolicies; expressions are checked where they compile. */
+/**
+ * The strategy for ValidatingAdmissionPolicies. CEL expressions are validated elsewhere, when they
+ * are compiled.
+ */
 public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
 
-    private static final int MOST_ANNOTATIONS = 20;
+    private static final int MAX_ANNOTATIONS = 20;
     private static final List<String> REASONS =
             List.of("Forbidden", "Invalid", "RequestEntityTooLarge", "Unauthorized");
 
@@ -23,7 +26,7 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
     public List<Cause> validateCreate(ObjectNode policy) {
         var errors = new FieldErrors();
         JsonNode spec = policy.path("spec");
-        AdmissionPolicyValidation.policy(spec, errors);
+        AdmissionPolicyValidation.validatePolicy(spec, errors);
         List<ObjectNode> validations = Json.objectsAt(spec, "validations");
         List<ObjectNode> annotations = Json.objectsAt(spec, "auditAnnotations");
         if (validations.isEmpty() && annotations.isEmpty()) {
@@ -32,9 +35,9 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
             errors.required("spec.auditAnnotations", detail);
         }
         for (int i = 0; i < validations.size(); i++) {
-            validation(validations.get(i), "spec.validations[" + i + "].", errors);
+            checkValidation(validations.get(i), "spec.validations[" + i + "].", errors);
         }
-        annotations(annotations, Json.text(policy, "metadata", "name"), errors);
+        checkAuditAnnotations(annotations, Json.text(policy, "metadata", "name"), errors);
         return errors.causes();
     }
 
@@ -43,7 +46,7 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
         return validateCreate(policy);
     }
 
-    private static void validation(ObjectNode validation, String path, FieldErrors errors) {
+    private static void checkValidation(ObjectNode validation, String path, FieldErrors errors) {
         String message = Json.text(validation, "message");
         if (!message.isEmpty() && message.isBlank()) {
             errors.invalid(path + "message", message, "message must be non-empty if specified");
@@ -56,13 +59,13 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
         }
     }
 
-    private static void annotations(
+    private static void checkAuditAnnotations(
             List<ObjectNode> annotations, String policy, FieldErrors errors) {
-        if (annotations.size() > MOST_ANNOTATIONS) {
+        if (annotations.size() > MAX_ANNOTATIONS) {
             errors.invalidValue(
                     "spec.auditAnnotations",
                     annotations,
-                    "must not have more than " + MOST_ANNOTATIONS + " auditAnnotations");
+                    "must not have more than " + MAX_ANNOTATIONS + " auditAnnotations");
         }
         var seen = new HashSet<String>();
         for (int i = 0; i < annotations.size(); i++) {

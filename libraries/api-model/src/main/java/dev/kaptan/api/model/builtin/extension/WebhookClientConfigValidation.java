@@ -9,40 +9,40 @@ import tools.jackson.databind.JsonNode;
 import java.net.URI;
 import java.util.List;
 
-/** Rules of where a webhook is: at a URL, or behind a Service. */
+/** Validates a webhook's {@code clientConfig}: a URL or a Service reference. */
 final class WebhookClientConfigValidation {
 
-    private static final String FORM = "; desired format: https://host[/path]";
+    private static final String FORMAT_HINT = "; desired format: https://host[/path]";
     private static final int HTTPS = 443;
 
     private WebhookClientConfigValidation() {}
 
-    static void check(JsonNode client, String path, FieldErrors errors) {
+    static void validate(JsonNode client, String path, FieldErrors errors) {
         JsonNode url = client.path("url");
         JsonNode service = client.path("service");
         if (url.isString() == service.isObject()) {
             errors.required(path, "exactly one of url or service is required");
         } else if (url.isString()) {
-            url(url.asString(), path + ".url", errors);
+            validateUrl(url.asString(), path + ".url", errors);
         } else {
-            service(service, path + ".service.", errors);
+            validateService(service, path + ".service.", errors);
         }
     }
 
-    private static void url(String text, String path, FieldErrors errors) {
+    private static void validateUrl(String text, String path, FieldErrors errors) {
         URI uri;
         try {
             uri = URI.create(text);
         } catch (IllegalArgumentException e) {
-            errors.required(path, "url must be a valid URL: " + e.getMessage() + FORM);
+            errors.required(path, "url must be a valid URL: " + e.getMessage() + FORMAT_HINT);
             return;
         }
         if (!"https".equals(uri.getScheme())) {
             String scheme = uri.getScheme() == null ? "" : uri.getScheme();
-            errors.invalid(path, scheme, "'https' is the only allowed URL scheme" + FORM);
+            errors.invalid(path, scheme, "'https' is the only allowed URL scheme" + FORMAT_HINT);
         }
         if (uri.getAuthority() == null) {
-            errors.invalid(path, "", "host must be specified" + FORM);
+            errors.invalid(path, "", "host must be specified" + FORMAT_HINT);
         }
         if (uri.getUserInfo() != null) {
             errors.invalid(path, uri.getUserInfo(), "user information is not permitted in the URL");
@@ -55,7 +55,7 @@ final class WebhookClientConfigValidation {
         }
     }
 
-    private static void service(JsonNode service, String path, FieldErrors errors) {
+    private static void validateService(JsonNode service, String path, FieldErrors errors) {
         if (Json.text(service, "name").isEmpty()) {
             errors.required(path + "name", "service name is required");
         }
@@ -67,10 +67,10 @@ final class WebhookClientConfigValidation {
         if (!wrong.isEmpty()) {
             errors.invalid(path + "port", port, "port is not valid: " + String.join(",", wrong));
         }
-        urlPath(Json.text(service, "path"), path + "path", errors);
+        validateUrlPath(Json.text(service, "path"), path + "path", errors);
     }
 
-    private static void urlPath(String text, String path, FieldErrors errors) {
+    private static void validateUrlPath(String text, String path, FieldErrors errors) {
         if (text.isEmpty() || text.equals("/")) {
             return;
         }

@@ -14,13 +14,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Mutating- and ValidatingWebhookConfigurations; expressions are checked where they compile. */
+/**
+ * The strategy for MutatingWebhookConfigurations and ValidatingWebhookConfigurations. CEL
+ * expressions are validated elsewhere, when they are compiled.
+ */
 public final class WebhookConfigurationStrategy extends GenerationStrategy {
 
-    private static final List<String> REVIEWS = List.of("v1", "v1beta1");
-    private static final List<String> HARMLESS = List.of("None", "NoneOnDryRun");
-    private static final int LONGEST_TIMEOUT = 30;
-    private static final int FEWEST_SEGMENTS = 3;
+    private static final List<String> REVIEW_VERSIONS = List.of("v1", "v1beta1");
+    private static final List<String> ALLOWED_SIDE_EFFECTS = List.of("None", "NoneOnDryRun");
+    private static final int MAX_TIMEOUT_SECONDS = 30;
+    private static final int MIN_NAME_SEGMENTS = 3;
 
     @Override
     public List<Cause> validateCreate(ObjectNode configuration) {
@@ -29,7 +32,7 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
         List<ObjectNode> webhooks = Json.objectsAt(configuration, "webhooks");
         for (int i = 0; i < webhooks.size(); i++) {
             String path = "webhooks[" + i + "].";
-            webhook(webhooks.get(i), path, errors);
+            validateWebhook(webhooks.get(i), path, errors);
             String name = Json.text(webhooks.get(i), "name");
             if (!name.isEmpty() && !names.add(name)) {
                 errors.duplicate(path + "name", name);
@@ -45,42 +48,44 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
                 : validateCreate(configuration);
     }
 
-    private static void webhook(ObjectNode webhook, String path, FieldErrors errors) {
-        name(Json.text(webhook, "name"), path + "name", errors);
+    private static void validateWebhook(ObjectNode webhook, String path, FieldErrors errors) {
+        validateName(Json.text(webhook, "name"), path + "name", errors);
         List<ObjectNode> rules = Json.objectsAt(webhook, "rules");
         for (int i = 0; i < rules.size(); i++) {
-            AdmissionRuleValidation.check(rules.get(i), path + "rules[" + i + "].", errors);
+            AdmissionRuleValidation.validate(rules.get(i), path + "rules[" + i + "].", errors);
         }
         String sideEffects = Json.text(webhook, "sideEffects");
         if (sideEffects.isEmpty()) {
             errors.required(path + "sideEffects", "must specify one of None, NoneOnDryRun");
         } else if (sideEffects.equals("Some") || sideEffects.equals("Unknown")) {
-            errors.notSupported(path + "sideEffects", sideEffects, HARMLESS);
+            errors.notSupported(path + "sideEffects", sideEffects, ALLOWED_SIDE_EFFECTS);
         }
         long timeout = webhook.path("timeoutSeconds").asLong(1);
-        if (timeout < 1 || timeout > LONGEST_TIMEOUT) {
+        if (timeout < 1 || timeout > MAX_TIMEOUT_SECONDS) {
             errors.invalid(
                     path + "timeoutSeconds",
                     timeout,
                     "the timeout value must be between 1 and 30 seconds");
         }
         for (String selector : List.of("namespaceSelector", "objectSelector")) {
-            LabelSelectorValidation.check(webhook.path(selector), path + selector, errors);
+            LabelSelectorValidation.validate(webhook.path(selector), path + selector, errors);
         }
-        WebhookClientConfigValidation.check(webhook.path("clientConfig"), path + "clientConfig", errors);
-        AdmissionRuleValidation.conditions(
+        WebhookClientConfigValidation.validate(
+                webhook.path("clientConfig"), path + "clientConfig", errors);
+        AdmissionRuleValidation.validateMatchConditions(
                 Json.objectsAt(webhook, "matchConditions"), path + "matchConditions", errors);
-        reviews(webhook.path("admissionReviewVersions"), path + "admissionReviewVersions", errors);
+        validateReviewVersions(
+                webhook.path("admissionReviewVersions"), path + "admissionReviewVersions", errors);
     }
 
     /** Upstream's {@code IsFullyQualifiedName}. */
-    private static void name(String name, String path, FieldErrors errors) {
+    private static void validateName(String name, String path, FieldErrors errors) {
         List<String> wrong = NameValidation.dnsSubdomain(name);
         if (name.isEmpty()) {
             errors.required(path);
         } else if (!wrong.isEmpty()) {
             errors.invalid(path, name, String.join(",", wrong));
-        } else if (name.split("\\.").length < FEWEST_SEGMENTS) {
+        } else if (name.split("\\.").length < MIN_NAME_SEGMENTS) {
             errors.invalid(
                     path,
                     name,
@@ -88,9 +93,9 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
         }
     }
 
-    private static void reviews(JsonNode versions, String path, FieldErrors errors) {
+    private static void validateReviewVersions(JsonNode versions, String path, FieldErrors errors) {
         if (versions.isEmpty()) {
-            errors.required(path, "must specify one of " + String.join(", ", REVIEWS));
+            errors.required(path, "must specify one of " + String.join(", ", REVIEW_VERSIONS));
             return;
         }
         Set<String> seen = new HashSet<>();
@@ -103,9 +108,11 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
                 errors.invalid(place, version, NameValidation.dns1035Label(version));
             }
         }
-        if (seen.stream().noneMatch(REVIEWS::contains)) {
+        if (seen.stream().noneMatch(REVIEW_VERSIONS::contains)) {
             errors.invalidValue(
-                    path, versions, "must include at least one of " + String.join(", ", REVIEWS));
+                    path,
+                    versions,
+                    "must include at least one of " + String.join(", ", REVIEW_VERSIONS));
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * What extends the API, as objects: definitions of kinds, extension servers and webhooks. It never
- * serves a kind and never calls anybody.
+ * Strategies for the kinds that extend the API: CRDs, APIServices and admission webhooks. This
+ * package neither serves kinds nor makes calls.
  */
 @NullMarked
 package dev.kaptan.api.model.builtin.extension;

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What upstream asks of the rules of a FlowSchema. */
+/** Validates the rules of a FlowSchema as upstream does. */
 final class FlowSchemaRuleValidation {
 
     private static final List<String> VERBS =
@@ -28,13 +28,14 @@ final class FlowSchemaRuleValidation {
 
     private FlowSchemaRuleValidation() {}
 
-    static void check(JsonNode rule, String path, FieldErrors errors) {
+    static void validate(JsonNode rule, String path, FieldErrors errors) {
         List<ObjectNode> subjects = Json.objectsAt(rule, "subjects");
         if (subjects.isEmpty()) {
             errors.required(path + ".subjects", "subjects must contain at least one value");
         }
         for (int i = 0; i < subjects.size(); i++) {
-            FlowSchemaSubjectValidation.check(subjects.get(i), path + ".subjects[" + i + "]", errors);
+            FlowSchemaSubjectValidation.validate(
+                    subjects.get(i), path + ".subjects[" + i + "]", errors);
         }
         List<ObjectNode> resources = Json.objectsAt(rule, "resourceRules");
         List<ObjectNode> others = Json.objectsAt(rule, "nonResourceRules");
@@ -43,22 +44,22 @@ final class FlowSchemaRuleValidation {
                     path, "at least one of resourceRules and nonResourceRules has to be non-empty");
         }
         for (int i = 0; i < resources.size(); i++) {
-            resourceRule(resources.get(i), path + ".resourceRules[" + i + "]", errors);
+            validateResourceRule(resources.get(i), path + ".resourceRules[" + i + "]", errors);
         }
         for (int i = 0; i < others.size(); i++) {
-            pathRule(others.get(i), path + ".nonResourceRules[" + i + "]", errors);
+            validateNonResourceRule(others.get(i), path + ".nonResourceRules[" + i + "]", errors);
         }
     }
 
-    private static void resourceRule(JsonNode rule, String path, FieldErrors errors) {
-        verbs(rule.path("verbs"), path + ".verbs", errors);
-        list(
+    private static void validateResourceRule(JsonNode rule, String path, FieldErrors errors) {
+        validateVerbs(rule.path("verbs"), path + ".verbs", errors);
+        validateWildcardList(
                 rule.path("apiGroups"),
                 path + ".apiGroups",
                 "resource rules must supply at least one api group",
                 "api groups",
                 errors);
-        list(
+        validateWildcardList(
                 rule.path("resources"),
                 path + ".resources",
                 "resource rules must supply at least one resource",
@@ -66,13 +67,13 @@ final class FlowSchemaRuleValidation {
                 errors);
         JsonNode namespaces = rule.path("namespaces");
         if (!namespaces.isEmpty() || !rule.path("clusterScope").asBoolean(false)) {
-            namespaces(namespaces, path + ".namespaces", errors);
+            validateNamespaces(namespaces, path + ".namespaces", errors);
         }
     }
 
-    private static void namespaces(JsonNode namespaces, String path, FieldErrors errors) {
+    private static void validateNamespaces(JsonNode namespaces, String path, FieldErrors errors) {
         boolean some =
-                list(
+                validateWildcardList(
                         namespaces,
                         path,
                         "resource rules that are not cluster scoped must supply at least one"
@@ -81,21 +82,21 @@ final class FlowSchemaRuleValidation {
                         errors);
         for (int i = 0; some && i < namespaces.size(); i++) {
             String namespace = namespaces.get(i).asString("");
-            for (String objection : NameValidation.dnsLabel(namespace)) {
+            for (String message : NameValidation.dnsLabel(namespace)) {
                 errors.invalid(
                         path + "[" + i + "]",
                         namespace,
-                        "each member of this list must be '*' or a DNS-1123 label; " + objection);
+                        "each member of this list must be '*' or a DNS-1123 label; " + message);
             }
         }
     }
 
-    private static void pathRule(JsonNode rule, String path, FieldErrors errors) {
-        verbs(rule.path("verbs"), path + ".verbs", errors);
+    private static void validateNonResourceRule(JsonNode rule, String path, FieldErrors errors) {
+        validateVerbs(rule.path("verbs"), path + ".verbs", errors);
         JsonNode urls = rule.path("nonResourceURLs");
         String place = path + ".nonResourceURLs";
         boolean some =
-                list(
+                validateWildcardList(
                         urls,
                         place,
                         "nonResourceURLs must contain at least one value",
@@ -103,14 +104,14 @@ final class FlowSchemaRuleValidation {
                         errors);
         for (int i = 0; some && i < urls.size(); i++) {
             String url = urls.get(i).asString("");
-            String objection = objection(url);
-            if (!objection.isEmpty()) {
-                errors.invalid(place + "[" + i + "]", url, objection);
+            String message = urlError(url);
+            if (!message.isEmpty()) {
+                errors.invalid(place + "[" + i + "]", url, message);
             }
         }
     }
 
-    private static String objection(String url) {
+    private static String urlError(String url) {
         if (url.isEmpty()) {
             return "must not be empty";
         }
@@ -128,15 +129,17 @@ final class FlowSchemaRuleValidation {
         return suffix ? "" : "wildcard can only do suffix matching";
     }
 
-    private static void verbs(JsonNode verbs, String path, FieldErrors errors) {
-        boolean some = list(verbs, path, "verbs must contain at least one value", "verbs", errors);
+    private static void validateVerbs(JsonNode verbs, String path, FieldErrors errors) {
+        boolean some =
+                validateWildcardList(
+                        verbs, path, "verbs must contain at least one value", "verbs", errors);
         if (some && !verbs.valueStream().allMatch(verb -> VERBS.contains(verb.asString("")))) {
             errors.notSupportedValue(path, verbs, VERBS);
         }
     }
 
-    /** Whether the list names single things, rather than nothing or everything. */
-    private static boolean list(
+    /** Returns whether the list has specific entries, rather than none or a wildcard. */
+    private static boolean validateWildcardList(
             JsonNode values, String path, String missing, String things, FieldErrors errors) {
         if (values.isEmpty()) {
             errors.required(path, missing);

@@ -10,17 +10,17 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** FlowSchemas, as upstream's registry/flowcontrol/flowschema treats them. */
+/** The strategy for FlowSchemas, after upstream's registry/flowcontrol/flowschema. */
 public final class FlowSchemaStrategy extends SpecStatusStrategy {
 
-    private static final long LAST_PRECEDENCE = 10_000;
+    private static final long MAX_PRECEDENCE = 10_000;
 
     @Override
     public List<Cause> validateCreate(ObjectNode schema) {
         var errors = new FieldErrors();
         JsonNode spec = schema.path("spec");
-        precedence(
-                spec.path("matchingPrecedence").asLong(LAST_PRECEDENCE),
+        validatePrecedence(
+                spec.path("matchingPrecedence").asLong(MAX_PRECEDENCE),
                 Json.text(schema, "metadata", "name"),
                 errors);
         if (Json.text(spec, "priorityLevelConfiguration", "name").isEmpty()) {
@@ -29,17 +29,17 @@ public final class FlowSchemaStrategy extends SpecStatusStrategy {
         }
         List<ObjectNode> rules = Json.objectsAt(spec, "rules");
         for (int i = 0; i < rules.size(); i++) {
-            FlowSchemaRuleValidation.check(rules.get(i), "spec.rules[" + i + "]", errors);
+            FlowSchemaRuleValidation.validate(rules.get(i), "spec.rules[" + i + "]", errors);
         }
         return errors.causes();
     }
 
-    private static void precedence(long precedence, String schema, FieldErrors errors) {
+    private static void validatePrecedence(long precedence, String schema, FieldErrors errors) {
         String path = "spec.matchingPrecedence";
         if (precedence <= 0) {
             errors.invalid(path, precedence, "must be a positive value");
-        } else if (precedence > LAST_PRECEDENCE) {
-            errors.invalid(path, precedence, "must not be greater than " + LAST_PRECEDENCE);
+        } else if (precedence > MAX_PRECEDENCE) {
+            errors.invalid(path, precedence, "must not be greater than " + MAX_PRECEDENCE);
         } else if (precedence == 1 && !schema.equals("exempt")) {
             errors.invalid(
                     path,

@@ -7,18 +7,18 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** What upstream asks of the subjects of a FlowSchema. */
+/** Validates the subjects of a FlowSchema as upstream does. */
 final class FlowSchemaSubjectValidation {
 
-    /** The kinds; each has a field of its name that says whom it means. */
+    /** The subject kinds. Each has a field of the same name that identifies the subject. */
     private static final List<String> KINDS = List.of("ServiceAccount", "User", "Group");
 
     private FlowSchemaSubjectValidation() {}
 
-    static void check(JsonNode subject, String path, FieldErrors errors) {
+    static void validate(JsonNode subject, String path, FieldErrors errors) {
         String kind = subject.path("kind").asString("");
         if (!KINDS.contains(kind)) {
-            return; // the schema says so
+            return; // schema validation reports this
         }
         for (String each : KINDS) {
             String field = Character.toLowerCase(each.charAt(0)) + each.substring(1);
@@ -33,11 +33,12 @@ final class FlowSchemaSubjectValidation {
             }
         }
         if (subject.has("serviceAccount") && kind.equals("ServiceAccount")) {
-            account(subject.path("serviceAccount"), path + ".serviceAccount", errors);
+            validateServiceAccount(
+                    subject.path("serviceAccount"), path + ".serviceAccount", errors);
         }
     }
 
-    private static void account(JsonNode account, String path, FieldErrors errors) {
+    private static void validateServiceAccount(JsonNode account, String path, FieldErrors errors) {
         String name = account.path("name").asString("");
         if (!name.isEmpty() && !name.equals("*")) {
             errors.invalid(path + ".name", name, NameValidation.dnsSubdomain(name));

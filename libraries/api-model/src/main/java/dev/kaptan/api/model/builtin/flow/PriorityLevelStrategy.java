@@ -10,15 +10,18 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Priority levels, as upstream's registry/flowcontrol/prioritylevelconfiguration treats them. */
+/**
+ * The strategy for PriorityLevelConfigurations, after upstream's
+ * registry/flowcontrol/prioritylevelconfiguration.
+ */
 public final class PriorityLevelStrategy extends SpecStatusStrategy {
 
     private static final String EXEMPT = "exempt";
 
-    /** Of the hash by which a flow gets its queues. */
+    /** The size of the hash that assigns a flow to its queues. */
     private static final int HASH_BITS = 60;
 
-    private static final long MOST_QUEUES = 10_000_000;
+    private static final long MAX_QUEUES = 10_000_000;
 
     @Override
     public List<Cause> validateCreate(ObjectNode level) {
@@ -35,22 +38,22 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
             if (spec.has("limited")) {
                 errors.forbidden("spec.limited", "must be nil if the type is not Limited");
             }
-            shares(spec.path(EXEMPT), "spec.exempt", errors);
+            validateShares(spec.path(EXEMPT), "spec.exempt", errors);
         } else if (type.equals("Limited")) {
             if (spec.has(EXEMPT)) {
                 errors.forbidden("spec.exempt", "must be nil if the type is Limited");
             }
-            limited(spec.path("limited"), errors);
+            validateLimited(spec.path("limited"), errors);
         }
         return errors.causes();
     }
 
-    private static void limited(JsonNode limited, FieldErrors errors) {
+    private static void validateLimited(JsonNode limited, FieldErrors errors) {
         if (limited.isMissingNode()) {
             errors.required("spec.limited", "must not be empty when type is Limited");
             return;
         }
-        shares(limited, "spec.limited", errors);
+        validateShares(limited, "spec.limited", errors);
         long borrowing = limited.path("borrowingLimitPercent").asLong(0);
         if (borrowing < 0) {
             errors.invalid(
@@ -58,10 +61,10 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
                     borrowing,
                     "if specified, must be a non-negative integer");
         }
-        response(limited.path("limitResponse"), "spec.limited.limitResponse", errors);
+        validateLimitResponse(limited.path("limitResponse"), "spec.limited.limitResponse", errors);
     }
 
-    private static void shares(JsonNode level, String path, FieldErrors errors) {
+    private static void validateShares(JsonNode level, String path, FieldErrors errors) {
         long shares = level.path("nominalConcurrencyShares").asLong(0);
         if (shares < 0) {
             errors.invalid(
@@ -74,7 +77,7 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
         }
     }
 
-    private static void response(JsonNode response, String path, FieldErrors errors) {
+    private static void validateLimitResponse(JsonNode response, String path, FieldErrors errors) {
         boolean queuing = response.has("queuing");
         if (!response.has("type")) {
             errors.notSupported(path + ".type", "", List.of("Queue", "Reject"));
@@ -86,17 +89,17 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
                     path + ".queuing",
                     "must not be empty if limited.limitResponse.type is Limited");
         } else if (queuing) {
-            queuing(response.path("queuing"), path + ".queuing", errors);
+            validateQueuing(response.path("queuing"), path + ".queuing", errors);
         }
     }
 
-    private static void queuing(JsonNode queuing, String path, FieldErrors errors) {
-        positive(queuing, path, "queueLengthLimit", errors);
-        long queues = positive(queuing, path, "queues", errors);
-        if (queues > MOST_QUEUES) {
-            errors.invalid(path + ".queues", queues, "must not be greater than " + MOST_QUEUES);
+    private static void validateQueuing(JsonNode queuing, String path, FieldErrors errors) {
+        requirePositive(queuing, path, "queueLengthLimit", errors);
+        long queues = requirePositive(queuing, path, "queues", errors);
+        if (queues > MAX_QUEUES) {
+            errors.invalid(path + ".queues", queues, "must not be greater than " + MAX_QUEUES);
         }
-        long hand = positive(queuing, path, "handSize", errors);
+        long hand = requirePositive(queuing, path, "handSize", errors);
         if (hand > queues) {
             errors.invalid(
                     path + ".handSize",
@@ -115,7 +118,8 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
         return Math.log(number) / Math.log(2);
     }
 
-    private static long positive(JsonNode queuing, String path, String field, FieldErrors errors) {
+    private static long requirePositive(
+            JsonNode queuing, String path, String field, FieldErrors errors) {
         long value = queuing.path(field).asLong(1);
         if (value <= 0) {
             errors.invalid(path + "." + field, value, "must be positive");

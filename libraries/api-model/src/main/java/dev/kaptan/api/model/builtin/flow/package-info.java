@@ -1,4 +1,7 @@
-/** FlowSchemas and priority levels (KEP-1040): their rules; it never queues a request. */
+/**
+ * Validation of FlowSchemas and PriorityLevelConfigurations (KEP-1040). This package does not queue
+ * requests.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.flow;
 

@@ -13,33 +13,34 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** IngressClasses, as upstream's registry/networking/ingressclass treats them. */
+/** The strategy for IngressClasses, after upstream's registry/networking/ingressclass. */
 public final class IngressClassStrategy extends GenerationStrategy {
 
     private static final String CONTROLLER = "spec.controller";
-    private static final int LONGEST_CONTROLLER = 250;
+    private static final int MAX_CONTROLLER_LENGTH = 250;
 
     @Override
     public List<Cause> validateCreate(ObjectNode ingressClass) {
         var errors = new FieldErrors();
         String controller = Json.text(ingressClass, "spec", "controller");
-        errors.name(CONTROLLER, controller, DomainNameValidation::prefixedPath);
-        if (controller.length() > LONGEST_CONTROLLER) {
-            errors.tooLong(CONTROLLER, LONGEST_CONTROLLER);
+        errors.requireValidName(CONTROLLER, controller, DomainNameValidation::prefixedPath);
+        if (controller.length() > MAX_CONTROLLER_LENGTH) {
+            errors.tooLong(CONTROLLER, MAX_CONTROLLER_LENGTH);
         }
         JsonNode parameters = Json.at(ingressClass, "spec", "parameters");
         if (!parameters.isMissingNode()) {
-            parameters(parameters, errors);
+            validateParameters(parameters, errors);
         }
         return errors.causes();
     }
 
-    private static void parameters(JsonNode parameters, FieldErrors errors) {
-        ObjectReferenceValidation.typed(parameters, "spec.parameters", errors);
+    private static void validateParameters(JsonNode parameters, FieldErrors errors) {
+        ObjectReferenceValidation.validateTyped(parameters, "spec.parameters", errors);
         boolean namespaced = parameters.path("scope").asString("").equals("Namespace");
         String namespace = parameters.path("namespace").asString("");
         if (namespaced && parameters.has("namespace")) {
-            errors.invalid("spec.parameters.namespace", namespace, NameValidation.dnsLabel(namespace));
+            errors.invalid(
+                    "spec.parameters.namespace", namespace, NameValidation.dnsLabel(namespace));
         } else if (namespaced) {
             errors.required(
                     "spec.parameters.namespace", "`parameters.scope` is set to 'Namespace'");

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Ingresses, as upstream's registry/networking/ingress treats them. */
+/** The strategy for Ingresses, after upstream's registry/networking/ingress. */
 public final class IngressStrategy extends SpecStatusStrategy {
 
     private static final List<String> PATH_TYPES =
@@ -34,15 +34,15 @@ public final class IngressStrategy extends SpecStatusStrategy {
                     "spec", spec, "either `defaultBackend` or `rules` must be specified");
         }
         if (spec.has("defaultBackend")) {
-            backend(spec.path("defaultBackend"), "spec.defaultBackend", errors);
+            validateBackend(spec.path("defaultBackend"), "spec.defaultBackend", errors);
         }
         List<ObjectNode> rules = Json.objectsAt(spec, "rules");
         for (int i = 0; i < rules.size(); i++) {
-            rule(rules.get(i), "spec.rules[" + i + "]", errors);
+            validateRule(rules.get(i), "spec.rules[" + i + "]", errors);
         }
         List<ObjectNode> certificates = Json.objectsAt(spec, "tls");
         for (int i = 0; i < certificates.size(); i++) {
-            certificate(certificates.get(i), "spec.tls[" + i + "]", errors);
+            validateTls(certificates.get(i), "spec.tls[" + i + "]", errors);
         }
         if (spec.has("ingressClassName")) {
             String name = spec.path("ingressClassName").asString("");
@@ -56,7 +56,7 @@ public final class IngressStrategy extends SpecStatusStrategy {
         return validateCreate(ingress);
     }
 
-    private static void certificate(ObjectNode tls, String path, FieldErrors errors) {
+    private static void validateTls(ObjectNode tls, String path, FieldErrors errors) {
         JsonNode hosts = tls.path("hosts");
         for (int i = 0; i < hosts.size(); i++) {
             String host = hosts.get(i).asString("");
@@ -68,7 +68,7 @@ public final class IngressStrategy extends SpecStatusStrategy {
         }
     }
 
-    private static void rule(ObjectNode rule, String path, FieldErrors errors) {
+    private static void validateRule(ObjectNode rule, String path, FieldErrors errors) {
         String host = rule.path("host").asString("");
         if (!host.isEmpty()) {
             errors.invalid(path + ".host", host, DomainNameValidation.host(host));
@@ -81,18 +81,18 @@ public final class IngressStrategy extends SpecStatusStrategy {
             errors.required(path + ".http.paths");
         }
         for (int i = 0; i < paths.size(); i++) {
-            path(paths.get(i), path + ".http.paths[" + i + "]", errors);
+            validatePath(paths.get(i), path + ".http.paths[" + i + "]", errors);
         }
     }
 
-    private static void path(ObjectNode entry, String place, FieldErrors errors) {
+    private static void validatePath(ObjectNode entry, String place, FieldErrors errors) {
         String type = entry.path("pathType").asString("");
         String path = entry.path("path").asString("");
         if (!entry.has("pathType")) {
             errors.required(place + ".pathType", "pathType must be specified");
             return;
         } else if (!PATH_TYPES.contains(type)) {
-            return; // the schema's enumeration says so
+            return; // the schema's enum validation reports this
         }
         boolean literal = type.equals("Exact") || type.equals("Prefix");
         if ((literal || !path.isEmpty()) && !path.startsWith("/")) {
@@ -105,10 +105,10 @@ public final class IngressStrategy extends SpecStatusStrategy {
                 }
             }
         }
-        backend(entry.path("backend"), place + ".backend", errors);
+        validateBackend(entry.path("backend"), place + ".backend", errors);
     }
 
-    private static void backend(JsonNode backend, String path, FieldErrors errors) {
+    private static void validateBackend(JsonNode backend, String path, FieldErrors errors) {
         if (backend.has("service") == backend.has("resource")) {
             if (backend.has("service")) {
                 errors.invalid(path, "", "cannot set both resource and service backends");
@@ -118,19 +118,20 @@ public final class IngressStrategy extends SpecStatusStrategy {
             return;
         }
         if (backend.has("resource")) {
-            ObjectReferenceValidation.typed(backend.path("resource"), path + ".resource", errors);
+            ObjectReferenceValidation.validateTyped(
+                    backend.path("resource"), path + ".resource", errors);
             return;
         }
         JsonNode service = backend.path("service");
         String name = service.path("name").asString("");
-        errors.name(path + ".service.name", name, NameValidation::dns1035Label);
-        port(service.path("port"), path, errors);
+        errors.requireValidName(path + ".service.name", name, NameValidation::dns1035Label);
+        validatePort(service.path("port"), path, errors);
     }
 
     /**
-     * @param path of the backend, at which upstream misses a port
+     * @param path the backend's field path, where upstream reports a missing port
      */
-    private static void port(JsonNode port, String path, FieldErrors errors) {
+    private static void validatePort(JsonNode port, String path, FieldErrors errors) {
         String place = path + ".service.port";
         long number = port.path("number").asLong(0);
         String name = port.path("name").asString("");

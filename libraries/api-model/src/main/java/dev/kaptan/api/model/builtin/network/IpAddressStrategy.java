@@ -12,14 +12,17 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** IPAddresses (KEP-1880), each of which is named by the address that its parent has. */
+/**
+ * The strategy for IPAddresses (KEP-1880). Each is named after the address that is allocated to its
+ * parent object.
+ */
 public final class IpAddressStrategy implements KindStrategy {
 
     private static final String PARENT = "spec.parentRef";
 
     @Override
-    public List<String> nameObjections(String name) {
-        return IpLiterals.valid(name) ? List.of() : List.of(IpLiterals.OBJECTION);
+    public List<String> validateName(String name) {
+        return IpLiterals.isValid(name) ? List.of() : List.of(IpLiterals.INVALID_MESSAGE);
     }
 
     @Override
@@ -35,7 +38,7 @@ public final class IpAddressStrategy implements KindStrategy {
     public List<Cause> validateUpdate(ObjectNode address, ObjectNode old) {
         var errors = new FieldErrors();
         JsonNode parent = Json.at(address, "spec", "parentRef");
-        if (!SemanticEquality.of(parent, Json.at(old, "spec", "parentRef"))) {
+        if (!SemanticEquality.isEqual(parent, Json.at(old, "spec", "parentRef"))) {
             errors.immutable(PARENT, parent);
         }
         return errors.causes();

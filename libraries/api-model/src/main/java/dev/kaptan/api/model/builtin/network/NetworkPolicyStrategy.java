@@ -14,14 +14,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** NetworkPolicies, as upstream's registry/networking/networkpolicy treats them. */
+/** The strategy for NetworkPolicies, after upstream's registry/networking/networkpolicy. */
 public final class NetworkPolicyStrategy extends GenerationStrategy {
 
     private static final List<String> TYPES = List.of("Egress", "Ingress");
 
     /**
-     * A policy that does not say is about traffic in, and out where it has rules for that. One
-     * without a spec closes its whole namespace.
+     * Defaults {@code policyTypes} to Ingress, plus Egress if there are egress rules. A policy
+     * without a spec isolates its whole namespace.
      */
     @Override
     public void applyDefaults(ObjectNode policy) {
@@ -38,9 +38,9 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
     public List<Cause> validateCreate(ObjectNode policy) {
         var errors = new FieldErrors();
         JsonNode spec = policy.path("spec");
-        LabelSelectorValidation.check(spec.path("podSelector"), "spec.podSelector", errors);
-        rules(spec, "ingress", "from", errors);
-        rules(spec, "egress", "to", errors);
+        LabelSelectorValidation.validate(spec.path("podSelector"), "spec.podSelector", errors);
+        validateRules(spec, "ingress", "from", errors);
+        validateRules(spec, "egress", "to", errors);
         JsonNode types = spec.path("policyTypes");
         if (types.size() > TYPES.size()) {
             errors.invalidValue(
@@ -60,34 +60,37 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
         return validateCreate(policy);
     }
 
-    private static void rules(JsonNode spec, String direction, String peers, FieldErrors errors) {
+    private static void validateRules(
+            JsonNode spec, String direction, String peers, FieldErrors errors) {
         List<ObjectNode> rules = Json.objectsAt(spec, direction);
         for (int i = 0; i < rules.size(); i++) {
             String path = "spec.%s[%d]".formatted(direction, i);
             List<ObjectNode> ports = Json.objectsAt(rules.get(i), "ports");
             for (int port = 0; port < ports.size(); port++) {
-                port(ports.get(port), path + ".ports[" + port + "]", errors);
+                validatePort(ports.get(port), path + ".ports[" + port + "]", errors);
             }
             List<ObjectNode> ends = Json.objectsAt(rules.get(i), peers);
             for (int peer = 0; peer < ends.size(); peer++) {
-                peer(ends.get(peer), "%s.%s[%d]".formatted(path, peers, peer), errors);
+                validatePeer(ends.get(peer), "%s.%s[%d]".formatted(path, peers, peer), errors);
             }
         }
     }
 
-    private static void port(ObjectNode rule, String path, FieldErrors errors) {
+    private static void validatePort(ObjectNode rule, String path, FieldErrors errors) {
         JsonNode port = rule.path("port");
         if (port.isNumber()) {
             NameValidation.portNumber(port.asLong())
                     .forEach(text -> errors.invalid(path + ".port", port.asLong(), text));
         } else if (port.isString()) {
-            errors.invalid(path + ".port", port.asString(), NameValidation.portName(port.asString()));
+            errors.invalid(
+                    path + ".port", port.asString(), NameValidation.portName(port.asString()));
         }
         if (!rule.has("endPort")) {
             return;
         }
         long end = rule.path("endPort").asLong(0);
-        NameValidation.portNumber(end).forEach(text -> errors.invalid(path + ".endPort", end, text));
+        NameValidation.portNumber(end)
+                .forEach(text -> errors.invalid(path + ".endPort", end, text));
         if (!port.isNumber()) {
             errors.invalid(
                     path + ".endPort",
@@ -100,13 +103,13 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
         }
     }
 
-    private static void block(JsonNode block, String path, FieldErrors errors) {
+    private static void validateIpBlock(JsonNode block, String path, FieldErrors errors) {
         String text = block.path("cidr").asString("");
         Cidr range = Cidr.parse(text);
         if (text.isEmpty()) {
             errors.required(path + ".cidr");
         } else if (range == null) {
-            errors.invalid(path + ".cidr", text, Cidr.OBJECTION);
+            errors.invalid(path + ".cidr", text, Cidr.INVALID_MESSAGE);
         }
         for (int i = 0; range != null && i < block.path("except").size(); i++) {
             String exception = block.path("except").get(i).asString("");
@@ -115,23 +118,23 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
                 errors.invalid(
                         path + ".except[" + i + "]",
                         exception,
-                        hole == null ? Cidr.OBJECTION : "must be a strict subset of `cidr`");
+                        hole == null ? Cidr.INVALID_MESSAGE : "must be a strict subset of `cidr`");
             }
         }
     }
 
-    private static void peer(ObjectNode peer, String path, FieldErrors errors) {
+    private static void validatePeer(ObjectNode peer, String path, FieldErrors errors) {
         boolean selects = peer.has("podSelector") || peer.has("namespaceSelector");
         if (peer.has("ipBlock")) {
             if (selects) {
                 errors.forbidden(path, "may not specify both ipBlock and another peer");
             }
-            block(peer.path("ipBlock"), path + ".ipBlock", errors);
+            validateIpBlock(peer.path("ipBlock"), path + ".ipBlock", errors);
         } else if (!selects) {
             errors.required(path, "must specify a peer");
         }
         for (String selector : List.of("podSelector", "namespaceSelector")) {
-            LabelSelectorValidation.check(peer.path(selector), path + "." + selector, errors);
+            LabelSelectorValidation.validate(peer.path(selector), path + "." + selector, errors);
         }
     }
 }

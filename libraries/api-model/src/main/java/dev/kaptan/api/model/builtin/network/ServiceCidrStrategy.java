@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Ranges of addresses of Services (KEP-1880), as upstream's registry/networking/servicecidr. */
+/** The strategy for ServiceCIDRs (KEP-1880), after upstream's registry/networking/servicecidr. */
 public final class ServiceCidrStrategy extends SpecStatusStrategy {
 
     private static final String PATH = "spec.cidrs";
@@ -26,8 +26,8 @@ public final class ServiceCidrStrategy extends SpecStatusStrategy {
         } else if (cidrs.size() > 2) {
             errors.invalidValue(PATH, cidrs, "may only hold up to 2 values");
         } else if (cidrs.size() == 2
-                && cidrs.valueStream().allMatch(cidr -> objection(cidr.asString("")).isEmpty())
-                && ipv6(cidrs.get(0)) == ipv6(cidrs.get(1))) {
+                && cidrs.valueStream().allMatch(cidr -> cidrError(cidr.asString("")).isEmpty())
+                && isIpv6(cidrs.get(0)) == isIpv6(cidrs.get(1))) {
             errors.invalidValue(
                     PATH,
                     cidrs,
@@ -36,7 +36,7 @@ public final class ServiceCidrStrategy extends SpecStatusStrategy {
         }
         for (int i = 0; i < Math.min(cidrs.size(), 2); i++) {
             String cidr = cidrs.get(i).asString("");
-            String objection = objection(cidr);
+            String objection = cidrError(cidr);
             if (!objection.isEmpty()) {
                 errors.invalid(PATH + "[" + i + "]", cidr, objection);
             }
@@ -44,21 +44,21 @@ public final class ServiceCidrStrategy extends SpecStatusStrategy {
         return errors.causes();
     }
 
-    private static boolean ipv6(JsonNode cidr) {
+    private static boolean isIpv6(JsonNode cidr) {
         return cidr.asString("").contains(":");
     }
 
-    private static String objection(String cidr) {
+    private static String cidrError(String cidr) {
         int slash = cidr.indexOf('/');
         String address = slash < 0 ? "" : cidr.substring(0, slash);
         String length = cidr.substring(slash + 1);
-        if (!IpLiterals.valid(address) || !length.matches("0|[1-9][0-9]{0,2}")) {
-            return Cidr.OBJECTION;
+        if (!IpLiterals.isValid(address) || !length.matches("0|[1-9][0-9]{0,2}")) {
+            return Cidr.INVALID_MESSAGE;
         }
         byte[] bytes = IpLiterals.parse(address).getAddress();
         int prefix = Integer.parseInt(length);
         if (prefix > bytes.length * Byte.SIZE) {
-            return Cidr.OBJECTION;
+            return Cidr.INVALID_MESSAGE;
         }
         for (int bit = prefix; bit < bytes.length * Byte.SIZE; bit++) {
             if ((bytes[bit / Byte.SIZE] >> 7 - bit % Byte.SIZE & 1) != 0) {
@@ -68,7 +68,7 @@ public final class ServiceCidrStrategy extends SpecStatusStrategy {
         return "";
     }
 
-    /** A range may become dual-stack; what it has stays. */
+    /** A ServiceCIDR may become dual-stack, but its existing CIDRs are immutable. */
     @Override
     public List<Cause> validateUpdate(ObjectNode range, ObjectNode old) {
         var errors = new FieldErrors();

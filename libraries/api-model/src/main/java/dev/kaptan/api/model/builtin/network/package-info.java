@@ -1,4 +1,7 @@
-/** Ingresses and network policies: defaults and rules; it never routes or filters anything. */
+/**
+ * Defaulting and validation of Ingresses and NetworkPolicies. This package neither routes nor
+ * filters traffic.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.network;
 

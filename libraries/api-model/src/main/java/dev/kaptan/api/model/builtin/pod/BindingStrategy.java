@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Bindings of pods to nodes. */
+/** The strategy for Bindings, which assign Pods to nodes. */
 public final class BindingStrategy implements KindStrategy {
 
     @Override

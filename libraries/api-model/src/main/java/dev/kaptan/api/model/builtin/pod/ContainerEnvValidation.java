@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What upstream asks of a container's environment. */
+/** Validates a container's environment variables as upstream does. */
 final class ContainerEnvValidation {
 
     private ContainerEnvValidation() {}
@@ -17,17 +17,17 @@ final class ContainerEnvValidation {
     static void validate(ObjectNode container, String path, FieldErrors errors) {
         List<ObjectNode> variables = Json.objectsAt(container, "env");
         for (int i = 0; i < variables.size(); i++) {
-            variable(variables.get(i), path + ".env[" + i + "]", errors);
+            validateVariable(variables.get(i), path + ".env[" + i + "]", errors);
         }
         List<ObjectNode> sources = Json.objectsAt(container, "envFrom");
         for (int i = 0; i < sources.size(); i++) {
-            from(sources.get(i), path + ".envFrom[" + i + "]", errors);
+            validateEnvFrom(sources.get(i), path + ".envFrom[" + i + "]", errors);
         }
     }
 
-    private static void variable(ObjectNode variable, String path, FieldErrors errors) {
+    private static void validateVariable(ObjectNode variable, String path, FieldErrors errors) {
         String name = variable.path("name").asString("");
-        errors.name(path + ".name", name, NameValidation::environmentVariable);
+        errors.requireValidName(path + ".name", name, NameValidation::environmentVariable);
         JsonNode source = variable.path("valueFrom");
         if (!source.isObject()) {
             return;
@@ -44,35 +44,36 @@ final class ContainerEnvValidation {
         } else if (source.size() > 1) {
             errors.invalid(place, "", "may not have more than one field specified at a time");
         }
-        source(source, place, errors);
+        validateValueFrom(source, place, errors);
     }
 
-    private static void source(JsonNode source, String path, FieldErrors errors) {
+    private static void validateValueFrom(JsonNode source, String path, FieldErrors errors) {
         JsonNode field = source.path("fieldRef");
         if (field.isObject()) {
-            DownwardApiValidation.field(
-                    field, DownwardApiValidation.FIELDS_OF_VARIABLES, path + ".fieldRef", errors);
+            DownwardApiValidation.validateFieldRef(
+                    field, DownwardApiValidation.ENV_FIELDS, path + ".fieldRef", errors);
         }
         for (String reference : List.of("configMapKeyRef", "secretKeyRef")) {
             JsonNode value = source.path(reference);
             if (value.isObject()) {
-                name(value, path + "." + reference, errors);
+                validateReferenceName(value, path + "." + reference, errors);
                 String key = value.path("key").asString("");
-                errors.name(path + "." + reference + ".key", key, NameValidation::configKey);
+                errors.requireValidName(
+                        path + "." + reference + ".key", key, NameValidation::configKey);
             }
         }
         if (source.path("resourceFieldRef").isObject()) {
-            DownwardApiValidation.resource(
+            DownwardApiValidation.validateResourceFieldRef(
                     source.path("resourceFieldRef"), false, path + ".resourceFieldRef", errors);
         }
     }
 
-    private static void name(JsonNode reference, String path, FieldErrors errors) {
+    private static void validateReferenceName(JsonNode reference, String path, FieldErrors errors) {
         String name = reference.path("name").asString("");
-        errors.name(path + ".name", name, NameValidation::dnsSubdomain);
+        errors.requireValidName(path + ".name", name, NameValidation::dnsSubdomain);
     }
 
-    private static void from(ObjectNode source, String path, FieldErrors errors) {
+    private static void validateEnvFrom(ObjectNode source, String path, FieldErrors errors) {
         String prefix = source.path("prefix").asString("");
         if (!prefix.isEmpty()) {
             errors.invalid(path + ".prefix", prefix, NameValidation.environmentVariable(prefix));
@@ -85,7 +86,7 @@ final class ContainerEnvValidation {
             errors.invalid(path, "", "may not have more than one field specified at a time");
         } else {
             String reference = map ? "configMapRef" : "secretRef";
-            name(source.path(reference), path + "." + reference, errors);
+            validateReferenceName(source.path(reference), path + "." + reference, errors);
         }
     }
 }

@@ -10,13 +10,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What upstream asks of a container's ports. */
+/** Validates a container's ports as upstream does. */
 final class ContainerPortValidation {
 
     private ContainerPortValidation() {}
 
     /**
-     * @param hostPorts host ports of the containers before this one; this one's are added
+     * @param hostPorts the host ports of the preceding containers, to which this container's are
+     *     added
      */
     static void validate(
             ObjectNode container,
@@ -28,13 +29,14 @@ final class ContainerPortValidation {
         List<ObjectNode> ports = Json.objectsAt(container, "ports");
         for (int i = 0; i < ports.size(); i++) {
             String place = path + "[" + i + "]";
-            name(ports.get(i), place, names, errors);
-            numbers(ports.get(i), place, hostNetwork, errors);
-            hostPort(ports.get(i), place, hostPorts, errors);
+            validateName(ports.get(i), place, names, errors);
+            validateNumbers(ports.get(i), place, hostNetwork, errors);
+            validateUniqueHostPort(ports.get(i), place, hostPorts, errors);
         }
     }
 
-    private static void name(ObjectNode port, String path, Set<String> names, FieldErrors errors) {
+    private static void validateName(
+            ObjectNode port, String path, Set<String> names, FieldErrors errors) {
         String name = port.path("name").asString("");
         if (name.isEmpty()) {
             return;
@@ -46,29 +48,29 @@ final class ContainerPortValidation {
         }
     }
 
-    private static void numbers(
+    private static void validateNumbers(
             ObjectNode port, String path, boolean hostNetwork, FieldErrors errors) {
-        long inside = port.path("containerPort").asLong(0);
-        if (inside == 0) {
+        long containerPort = port.path("containerPort").asLong(0);
+        if (containerPort == 0) {
             errors.required(path + ".containerPort");
         } else {
-            NameValidation.portNumber(inside)
-                    .forEach(text -> errors.invalid(path + ".containerPort", inside, text));
+            NameValidation.portNumber(containerPort)
+                    .forEach(text -> errors.invalid(path + ".containerPort", containerPort, text));
         }
-        long outside = port.path("hostPort").asLong(0);
-        if (outside != 0) {
-            NameValidation.portNumber(outside)
-                    .forEach(text -> errors.invalid(path + ".hostPort", outside, text));
+        long hostPort = port.path("hostPort").asLong(0);
+        if (hostPort != 0) {
+            NameValidation.portNumber(hostPort)
+                    .forEach(text -> errors.invalid(path + ".hostPort", hostPort, text));
         }
-        if (hostNetwork && outside != 0 && outside != inside) {
+        if (hostNetwork && hostPort != 0 && hostPort != containerPort) {
             errors.invalid(
                     path + ".containerPort",
-                    inside,
+                    containerPort,
                     "must match `hostPort` when `hostNetwork` is true");
         }
     }
 
-    private static void hostPort(
+    private static void validateUniqueHostPort(
             ObjectNode port, String path, Set<String> hostPorts, FieldErrors errors) {
         long number = port.path("hostPort").asLong(0);
         String key =

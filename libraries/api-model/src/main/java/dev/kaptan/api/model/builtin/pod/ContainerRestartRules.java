@@ -8,10 +8,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Restart policies of containers, and the rules that come before them (KEP-5307, KEP-5532). */
+/**
+ * Validates and evaluates container restart policies and the restart rules that override them
+ * (KEP-5307, KEP-5532).
+ */
 final class ContainerRestartRules {
-    private static final int MOST_RULES = 20;
-    private static final int MOST_CODES = 255;
+    private static final int MAX_RULES = 20;
+    private static final int MAX_EXIT_CODES = 255;
     private static final List<String> POLICIES = List.of("Always", "Never", "OnFailure");
     private static final String RESTART_ALL = "RestartAllContainers";
     private static final List<String> ACTIONS = List.of("Restart", RESTART_ALL);
@@ -30,15 +33,15 @@ final class ContainerRestartRules {
         if (!policy.isMissingNode() && !POLICIES.contains(policy.asString(""))) {
             errors.notSupported(path + ".restartPolicy", policy.asString(""), POLICIES);
         }
-        if (rules.size() > MOST_RULES) {
-            errors.tooMany(path + ".restartPolicyRules", rules.size(), MOST_RULES);
+        if (rules.size() > MAX_RULES) {
+            errors.tooMany(path + ".restartPolicyRules", rules.size(), MAX_RULES);
         }
         for (int i = 0; i < rules.size(); i++) {
-            rule(rules.get(i), path + ".restartPolicyRules[" + i + "]", errors);
+            validateRule(rules.get(i), path + ".restartPolicyRules[" + i + "]", errors);
         }
     }
 
-    private static void rule(ObjectNode rule, String path, FieldErrors errors) {
+    private static void validateRule(ObjectNode rule, String path, FieldErrors errors) {
         String action = rule.path("action").asString("");
         if (!ACTIONS.contains(action)) {
             errors.notSupported(path + ".action", action, ACTIONS);
@@ -52,12 +55,12 @@ final class ContainerRestartRules {
         if (!OPERATORS.contains(operator)) {
             errors.notSupported(path + ".exitCodes.operator", operator, OPERATORS);
         }
-        if (codes.path("values").size() > MOST_CODES) {
-            errors.tooMany(path + ".exitCodes.values", codes.path("values").size(), MOST_CODES);
+        if (codes.path("values").size() > MAX_EXIT_CODES) {
+            errors.tooMany(path + ".exitCodes.values", codes.path("values").size(), MAX_EXIT_CODES);
         }
     }
 
-    /** Whether an end of one container may have all others of the Pod begin anew. */
+    /** Returns whether the exit of one container can restart all containers of the Pod. */
     static boolean mayRestartAll(JsonNode spec) {
         return List.of("containers", "initContainers").stream()
                 .flatMap(list -> Json.objectsAt(spec, list).stream())
@@ -66,13 +69,13 @@ final class ContainerRestartRules {
     }
 
     /**
-     * Whether a container begins again after this end.
+     * Returns whether a container restarts after exiting with this code.
      *
-     * @param podPolicy counts where the container has none of its own
+     * @param podPolicy used if the container has no restart policy
      */
     static boolean restartsAfter(JsonNode container, String podPolicy, int exitCode) {
         for (ObjectNode rule : Json.objectsAt(container, "restartPolicyRules")) {
-            if (fits(rule.path("exitCodes"), exitCode)) {
+            if (matches(rule.path("exitCodes"), exitCode)) {
                 return true;
             }
         }
@@ -83,7 +86,7 @@ final class ContainerRestartRules {
         };
     }
 
-    private static boolean fits(JsonNode codes, int exitCode) {
+    private static boolean matches(JsonNode codes, int exitCode) {
         boolean listed = false;
         for (JsonNode code : codes.path("values")) {
             listed |= code.asInt() == exitCode;

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What upstream asks of one container. */
+/** Validates one container as upstream does. */
 final class ContainerValidation {
 
     private final ObjectNode container;
@@ -25,20 +25,21 @@ final class ContainerValidation {
     }
 
     /**
-     * @param names names of the containers before this one; this one's is added
-     * @param volumes names of the pod's volumes
+     * @param names the names of the preceding containers, to which this container's name is added
+     * @param volumes the names of the Pod's volumes
      */
     void validate(Set<String> names, Set<String> volumes) {
-        name(names);
-        image();
+        validateName(names);
+        validateImage();
         ContainerEnvValidation.validate(container, path, errors);
-        ResourceRequirementsValidation.validate(container.path("resources"), path + ".resources", errors);
-        mounts(volumes);
-        security();
+        ResourceRequirementsValidation.validate(
+                container.path("resources"), path + ".resources", errors);
+        validateMounts(volumes);
+        validateSecurityContext();
         ContainerRestartRules.validate(container, path, errors);
     }
 
-    private void name(Set<String> names) {
+    private void validateName(Set<String> names) {
         String name = container.path("name").asString("");
         List<String> wrong = NameValidation.dnsLabel(name);
         if (name.isEmpty()) {
@@ -50,21 +51,22 @@ final class ContainerValidation {
         }
     }
 
-    private void image() {
+    private void validateImage() {
         if (container.path("image").asString("").isEmpty()) {
             errors.required(path + ".image");
         }
     }
 
-    private void mounts(Set<String> volumes) {
+    private void validateMounts(Set<String> volumes) {
         Set<String> paths = new HashSet<>();
         List<ObjectNode> mounts = Json.objectsAt(container, "volumeMounts");
         for (int i = 0; i < mounts.size(); i++) {
-            mount(mounts.get(i), path + ".volumeMounts[" + i + "]", volumes, paths);
+            validateMount(mounts.get(i), path + ".volumeMounts[" + i + "]", volumes, paths);
         }
     }
 
-    private void mount(ObjectNode mount, String place, Set<String> volumes, Set<String> paths) {
+    private void validateMount(
+            ObjectNode mount, String place, Set<String> volumes, Set<String> paths) {
         String name = mount.path("name").asString("");
         String mountPath = mount.path("mountPath").asString("");
         if (name.isEmpty()) {
@@ -86,11 +88,11 @@ final class ContainerValidation {
                     expression,
                     "subPathExpr and subPath are mutually exclusive");
         }
-        PodVolumeValidation.relative(subPath, place + ".subPath", errors);
-        PodVolumeValidation.relative(expression, place + ".subPathExpr", errors);
+        PodVolumeValidation.validateRelativePath(subPath, place + ".subPath", errors);
+        PodVolumeValidation.validateRelativePath(expression, place + ".subPathExpr", errors);
     }
 
-    private void security() {
+    private void validateSecurityContext() {
         JsonNode context = container.path("securityContext");
         SecurityContextValidation.validate(context, path + ".securityContext", errors);
         boolean escalationDenied =
@@ -104,8 +106,8 @@ final class ContainerValidation {
         }
     }
 
-    /** Rules that depend on the list that the container is in. */
-    void validateRole(String list) {
+    /** Applies the rules that depend on whether this is a regular, init or ephemeral container. */
+    void validateForContainerType(String list) {
         boolean sidecar = container.path("restartPolicy").asString("").equals("Always");
         switch (list) {
             case "initContainers" -> {

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What upstream asks of the fields and resources of a Pod that its containers are told of. */
+/** Validates downward API references to Pod fields and resources as upstream does. */
 final class DownwardApiValidation {
 
-    static final Set<String> FIELDS_OF_VARIABLES =
+    static final Set<String> ENV_FIELDS =
             Set.of(
                     "metadata.name",
                     "metadata.namespace",
@@ -26,7 +26,7 @@ final class DownwardApiValidation {
                     "status.podIP",
                     "status.podIPs");
 
-    private static final Set<String> FIELDS_OF_FILES =
+    private static final Set<String> VOLUME_FIELDS =
             Set.of(
                     "metadata.annotations",
                     "metadata.labels",
@@ -34,7 +34,7 @@ final class DownwardApiValidation {
                     "metadata.namespace",
                     "metadata.uid");
 
-    /** Fields that upstream has a label for, though not every place offers them. */
+    /** Fields that upstream has a field label for, but does not allow in every context. */
     private static final Set<String> OTHER_LABELS =
             Set.of("spec.restartPolicy", "spec.schedulerName", "status.phase");
 
@@ -58,9 +58,11 @@ final class DownwardApiValidation {
     private DownwardApiValidation() {}
 
     /**
-     * @param allowed fields that the place offers; entries of labels and annotations always are
+     * @param allowed the fields allowed in this context; single labels and annotations are always
+     *     allowed
      */
-    static void field(JsonNode reference, Set<String> allowed, String path, FieldErrors errors) {
+    static void validateFieldRef(
+            JsonNode reference, Set<String> allowed, String path, FieldErrors errors) {
         String name = reference.path("fieldPath").asString("");
         Matcher entry = SUBSCRIPTED.matcher(name);
         if (name.isEmpty()) {
@@ -69,8 +71,8 @@ final class DownwardApiValidation {
             errors.invalid(path, entry.group(1), NameValidation.qualifiedName(entry.group(1)));
         } else if (!allowed.contains(name)) {
             boolean known =
-                    FIELDS_OF_VARIABLES.contains(name)
-                            || FIELDS_OF_FILES.contains(name)
+                    ENV_FIELDS.contains(name)
+                            || VOLUME_FIELDS.contains(name)
                             || OTHER_LABELS.contains(name);
             if (known) {
                 errors.notSupported(path + ".fieldPath", name, allowed);
@@ -84,12 +86,13 @@ final class DownwardApiValidation {
     }
 
     /**
-     * @param ofFile whether no container is meant without its name
+     * @param inVolume whether the reference is in a volume, where the container name is required
      */
-    static void resource(JsonNode reference, boolean ofFile, String path, FieldErrors errors) {
+    static void validateResourceFieldRef(
+            JsonNode reference, boolean inVolume, String path, FieldErrors errors) {
         String resource = reference.path("resource").asString("");
         boolean pages = resource.matches("(limits|requests)\\.hugepages-.*");
-        if (ofFile && reference.path("containerName").asString("").isEmpty()) {
+        if (inVolume && reference.path("containerName").asString("").isEmpty()) {
             errors.required(path + ".containerName");
         } else if (resource.isEmpty()) {
             errors.required(path + ".resource");
@@ -99,27 +102,27 @@ final class DownwardApiValidation {
         String divisor = reference.path("divisor").asString("0");
         switch (resource.substring(resource.indexOf('.') + 1)) {
             case "cpu" -> {
-                if (!divides(divisor, List.of("1m", "1"))) {
+                if (!isAllowedDivisor(divisor, List.of("1m", "1"))) {
                     errors.invalid(
                             path + ".divisor",
                             resource,
                             "only divisor's values 1m and 1 are supported with the cpu resource");
                 }
             }
-            case "memory" -> size(divisor, resource, "memory", path, errors);
+            case "memory" -> validateSizeDivisor(divisor, resource, "memory", path, errors);
             case "ephemeral-storage" ->
-                    size(divisor, resource, "local ephemeral storage", path, errors);
+                    validateSizeDivisor(divisor, resource, "local ephemeral storage", path, errors);
             default -> {
                 if (pages) {
-                    size(divisor, resource, "hugepages", path, errors);
+                    validateSizeDivisor(divisor, resource, "hugepages", path, errors);
                 }
             }
         }
     }
 
-    private static void size(
+    private static void validateSizeDivisor(
             String divisor, String resource, String name, String path, FieldErrors errors) {
-        if (!divides(divisor, SIZES)) {
+        if (!isAllowedDivisor(divisor, SIZES)) {
             errors.invalid(
                     path + ".divisor",
                     resource,
@@ -128,19 +131,19 @@ final class DownwardApiValidation {
         }
     }
 
-    private static boolean divides(String divisor, List<String> allowed) {
+    private static boolean isAllowedDivisor(String divisor, List<String> allowed) {
         Quantity stated = Quantity.parse(divisor.isEmpty() ? "0" : divisor);
         return stated.signum() == 0
                 || allowed.stream().anyMatch(each -> stated.compareTo(Quantity.parse(each)) == 0);
     }
 
-    /** A file of a volume. */
-    static void file(JsonNode file, String path, FieldErrors errors) {
+    /** Validates one file of a downward API volume. */
+    static void validateFile(JsonNode file, String path, FieldErrors errors) {
         String target = file.path("path").asString("");
         if (target.isEmpty()) {
             errors.required(path + ".path");
         } else {
-            PodVolumeValidation.target(target, path + ".path", errors);
+            PodVolumeValidation.validateTargetPath(target, path + ".path", errors);
         }
         boolean field = file.path("fieldRef").isObject();
         boolean resource = file.path("resourceFieldRef").isObject();
@@ -150,12 +153,13 @@ final class DownwardApiValidation {
                     "resource",
                     "fieldRef and resourceFieldRef can not be specified simultaneously");
         } else if (field) {
-            field(file.path("fieldRef"), FIELDS_OF_FILES, path + ".fieldRef", errors);
+            validateFieldRef(file.path("fieldRef"), VOLUME_FIELDS, path + ".fieldRef", errors);
         } else if (resource) {
-            resource(file.path("resourceFieldRef"), true, path + ".resourceFieldRef", errors);
+            validateResourceFieldRef(
+                    file.path("resourceFieldRef"), true, path + ".resourceFieldRef", errors);
         } else {
             errors.required(path, "one of fieldRef and resourceFieldRef is required");
         }
-        PodVolumeValidation.mode(file, "mode", path, errors);
+        PodVolumeValidation.validateMode(file, "mode", path, errors);
     }
 }

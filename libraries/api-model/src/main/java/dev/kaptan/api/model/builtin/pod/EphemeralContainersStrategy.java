@@ -12,7 +12,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** {@code pods/ephemeralcontainers}: containers join a Pod that runs, and never leave or change. */
+/**
+ * The strategy for {@code pods/ephemeralcontainers}. Containers can be added to a running Pod, but
+ * not changed or removed.
+ */
 final class EphemeralContainersStrategy implements SubresourceStrategy {
 
     private static final String LIST = "ephemeralContainers";
@@ -20,19 +23,19 @@ final class EphemeralContainersStrategy implements SubresourceStrategy {
     @Override
     public void prepare(ObjectNode pod, ObjectNode old) {
         JsonNode containers = Json.at(pod, "spec", LIST).deepCopy();
-        PodSubresourceStrategies.keepAll(pod, old);
+        PodSubresourceStrategies.resetToOld(pod, old);
         ObjectNode spec = Json.ensureObject(pod, "spec");
         spec.remove(LIST);
         if (!containers.isEmpty()) {
             spec.set(LIST, containers);
         }
-        StrategySteps.countGeneration(pod, old);
+        StrategySteps.bumpGenerationIfChanged(pod, old);
     }
 
     @Override
     public List<Cause> validate(ObjectNode pod, ObjectNode old) {
         var errors = new FieldErrors();
-        errors.addAll(PodSubresourceStrategies.newFaults(pod, old));
+        errors.addAll(PodSubresourceStrategies.newErrors(pod, old));
         List<ObjectNode> containers = Json.objectsAt(pod, "spec", LIST);
         for (ObjectNode before : Json.objectsAt(old, "spec", LIST)) {
             String name = Json.text(before, "name");
@@ -45,7 +48,7 @@ final class EphemeralContainersStrategy implements SubresourceStrategy {
                         "spec." + LIST,
                         "existing ephemeral containers \"%s\" may not be removed\n"
                                 .formatted(name));
-            } else if (!SemanticEquality.of(now.get(), before)) {
+            } else if (!SemanticEquality.isEqual(now.get(), before)) {
                 errors.forbidden(
                         "spec." + LIST,
                         "existing ephemeral containers \"%s\" may not be changed\n"

@@ -10,15 +10,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What upstream asks of the terms by which Pods and volumes select Nodes. */
+/** Validates the node selector terms of Pods and PersistentVolumes as upstream does. */
 public final class NodeSelectorValidation {
 
-    private static final String NO_OPERATOR = "not a valid selector operator";
+    private static final String INVALID_OPERATOR = "not a valid selector operator";
 
     private NodeSelectorValidation() {}
 
-    /** A selector without which its owner has no place. */
-    public static void required(JsonNode selector, String path, FieldErrors errors) {
+    /** Validates a required node selector. */
+    public static void validateRequired(JsonNode selector, String path, FieldErrors errors) {
         List<ObjectNode> terms = Json.objectsAt(selector, "nodeSelectorTerms");
         if (selector.isMissingNode()) {
             errors.required(path, "must specify required node constraints");
@@ -27,26 +27,26 @@ public final class NodeSelectorValidation {
                     path + ".nodeSelectorTerms", "must have at least one node selector term");
         }
         for (int i = 0; i < terms.size(); i++) {
-            term(terms.get(i), path + ".nodeSelectorTerms[" + i + "]", errors);
+            validateTerm(terms.get(i), path + ".nodeSelectorTerms[" + i + "]", errors);
         }
     }
 
-    static void term(JsonNode term, String path, FieldErrors errors) {
+    static void validateTerm(JsonNode term, String path, FieldErrors errors) {
         List<ObjectNode> expressions = Json.objectsAt(term, "matchExpressions");
         for (int i = 0; i < expressions.size(); i++) {
-            expression(expressions.get(i), path + ".matchExpressions[" + i + "]", errors);
+            validateExpression(expressions.get(i), path + ".matchExpressions[" + i + "]", errors);
         }
         List<ObjectNode> fields = Json.objectsAt(term, "matchFields");
         for (int i = 0; i < fields.size(); i++) {
-            field(fields.get(i), path + ".matchFields[" + i + "]", errors);
+            validateField(fields.get(i), path + ".matchFields[" + i + "]", errors);
         }
     }
 
-    private static void expression(JsonNode expression, String path, FieldErrors errors) {
+    private static void validateExpression(JsonNode expression, String path, FieldErrors errors) {
         String operator = expression.path("operator").asString("");
         switch (operator) {
             case "In", "NotIn", "Exists", "DoesNotExist" ->
-                    LabelSelectorValidation.countOfValues(expression, path, errors);
+                    LabelSelectorValidation.validateValueCount(expression, path, errors);
             case "Gt", "Lt" -> {
                 if (expression.path("values").size() != 1) {
                     errors.required(
@@ -54,18 +54,18 @@ public final class NodeSelectorValidation {
                             "must be specified single value when `operator` is 'Lt' or 'Gt'");
                 }
             }
-            default -> errors.invalid(path + ".operator", operator, NO_OPERATOR);
+            default -> errors.invalid(path + ".operator", operator, INVALID_OPERATOR);
         }
-        LabelSelectorValidation.values(expression, path, errors);
+        LabelSelectorValidation.validateValues(expression, path, errors);
         String key = expression.path("key").asString("");
         errors.invalid(path + ".key", key, NameValidation.qualifiedName(key));
     }
 
-    private static void field(JsonNode field, String path, FieldErrors errors) {
+    private static void validateField(JsonNode field, String path, FieldErrors errors) {
         String operator = field.path("operator").asString("");
         JsonNode values = field.path("values");
         if (!operator.equals("In") && !operator.equals("NotIn")) {
-            errors.invalid(path + ".operator", operator, NO_OPERATOR);
+            errors.invalid(path + ".operator", operator, INVALID_OPERATOR);
         } else if (values.size() != 1) {
             errors.required(
                     path + ".values",

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What upstream asks of new pods. */
+/** Validates new Pods as upstream does. */
 final class PodCreateValidation {
 
     private PodCreateValidation() {}
@@ -16,7 +16,7 @@ final class PodCreateValidation {
     static List<Cause> validateCreate(ObjectNode pod) {
         var errors = new FieldErrors();
         PodSpecValidation.validate(pod.path("spec"), "spec", errors);
-        images(pod, errors);
+        validateImages(pod, errors);
         if (!Json.at(pod, "spec", "ephemeralContainers").isEmpty()) {
             errors.forbidden("spec.ephemeralContainers", "cannot be set on create");
         }
@@ -28,8 +28,8 @@ final class PodCreateValidation {
         return errors.causes();
     }
 
-    /** Templates may have such images; no Pod comes of them. */
-    private static void images(ObjectNode pod, FieldErrors errors) {
+    /** Templates may contain image names with surrounding whitespace, but Pods may not. */
+    private static void validateImages(ObjectNode pod, FieldErrors errors) {
         for (String list : List.of("containers", "initContainers")) {
             List<ObjectNode> containers = Json.objectsAt(pod, "spec", list);
             for (int i = 0; i < containers.size(); i++) {

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
-/** Defaults of pod specs that depend on other fields. All methods change their argument. */
+/** Applies the Pod spec defaults that depend on other fields. All methods modify their argument. */
 public final class PodDefaults {
 
     private static final List<String> CONTAINER_LISTS =
@@ -16,20 +16,20 @@ public final class PodDefaults {
 
     private PodDefaults() {}
 
-    /** What holds for pods and for templates of pods. */
+    /** Applies the defaults shared by Pods and Pod templates. */
     public static void applyToTemplate(ObjectNode spec) {
         for (String list : CONTAINER_LISTS) {
-            Json.objectsAt(spec, list).forEach(PodDefaults::imagePullPolicy);
+            Json.objectsAt(spec, list).forEach(PodDefaults::defaultImagePullPolicy);
         }
         for (ObjectNode volume : Json.objectsAt(spec, "volumes")) {
             if (volume.size() == 1 && volume.has("name")) {
                 volume.putObject("emptyDir");
             }
         }
-        serviceAccount(spec);
+        syncServiceAccountFields(spec);
     }
 
-    /** What holds for pods only. */
+    /** Applies the template defaults and those that are specific to Pods. */
     static void applyToPod(ObjectNode spec) {
         applyToTemplate(spec);
         if (!spec.has("enableServiceLinks")) {
@@ -40,20 +40,20 @@ public final class PodDefaults {
             for (ObjectNode container : Json.objectsAt(spec, list)) {
                 requestsFromLimits(container);
                 if (hostNetwork) {
-                    Json.objectsAt(container, "ports").forEach(PodDefaults::hostPort);
+                    Json.objectsAt(container, "ports").forEach(PodDefaults::defaultHostPort);
                 }
             }
         }
     }
 
-    private static void imagePullPolicy(ObjectNode container) {
+    private static void defaultImagePullPolicy(ObjectNode container) {
         if (!container.has("imagePullPolicy")) {
             boolean latest = tag(container.path("image").asString("")).equals("latest");
             container.put("imagePullPolicy", latest ? "Always" : "IfNotPresent");
         }
     }
 
-    /** The tag of an image; {@code latest} where it has neither tag nor digest. */
+    /** Returns an image's tag, or {@code latest} if it has neither a tag nor a digest. */
     private static String tag(String image) {
         int digest = image.indexOf('@');
         String name = digest < 0 ? image : image.substring(0, digest);
@@ -64,13 +64,13 @@ public final class PodDefaults {
         return digest < 0 ? "latest" : "";
     }
 
-    /** The old name of the field and the new one always say the same. */
-    private static void serviceAccount(ObjectNode spec) {
+    /** Keeps {@code serviceAccountName} and the deprecated {@code serviceAccount} equal. */
+    private static void syncServiceAccountFields(ObjectNode spec) {
         String name = spec.path("serviceAccountName").asString("");
         String old = spec.path("serviceAccount").asString("");
-        String wanted = name.isEmpty() ? old : name;
-        if (!wanted.isEmpty()) {
-            spec.put("serviceAccountName", wanted).put("serviceAccount", wanted);
+        String desired = name.isEmpty() ? old : name;
+        if (!desired.isEmpty()) {
+            spec.put("serviceAccountName", desired).put("serviceAccount", desired);
         }
     }
 
@@ -84,7 +84,7 @@ public final class PodDefaults {
         }
     }
 
-    private static void hostPort(ObjectNode port) {
+    private static void defaultHostPort(ObjectNode port) {
         if (port.path("hostPort").asInt(0) == 0 && port.has("containerPort")) {
             port.set("hostPort", port.get("containerPort"));
         }

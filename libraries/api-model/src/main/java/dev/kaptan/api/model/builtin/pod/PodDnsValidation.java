@@ -11,12 +11,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What upstream asks of how a Pod resolves names: its DNS settings and its hosts file. */
+/** Validates a Pod's DNS settings and host aliases as upstream does. */
 final class PodDnsValidation {
 
-    private static final int MOST_SERVERS = 3;
-    private static final int MOST_SEARCHES = 32;
-    private static final int LONGEST_SEARCHES = 2048;
+    private static final int MAX_NAMESERVERS = 3;
+    private static final int MAX_SEARCHES = 32;
+    private static final int MAX_SEARCH_LIST_LENGTH = 2048;
 
     private PodDnsValidation() {}
 
@@ -33,34 +33,34 @@ final class PodDnsValidation {
                         "must provide at least one DNS nameserver when `dnsPolicy` is None");
             }
         }
-        if (servers.size() > MOST_SERVERS) {
+        if (servers.size() > MAX_NAMESERVERS) {
             errors.invalidValue(
                     place + ".nameservers", servers, "must not have more than 3 nameservers");
         }
         for (int i = 0; i < servers.size(); i++) {
-            address(servers.get(i).asString(""), place + ".nameservers[" + i + "]", errors);
+            validateAddress(servers.get(i).asString(""), place + ".nameservers[" + i + "]", errors);
         }
-        searches(config.path("searches"), place + ".searches", errors);
+        validateSearches(config.path("searches"), place + ".searches", errors);
         List<ObjectNode> options = Json.objectsAt(config, "options");
         for (int i = 0; i < options.size(); i++) {
             if (options.get(i).path("name").asString("").isEmpty()) {
                 errors.required(place + ".options[" + i + "]", "must not be empty");
             }
         }
-        aliases(Json.objectsAt(spec, "hostAliases"), path + ".hostAliases", errors);
+        validateHostAliases(Json.objectsAt(spec, "hostAliases"), path + ".hostAliases", errors);
     }
 
-    private static void searches(JsonNode searches, String path, FieldErrors errors) {
-        if (searches.size() > MOST_SEARCHES) {
+    private static void validateSearches(JsonNode searches, String path, FieldErrors errors) {
+        if (searches.size() > MAX_SEARCHES) {
             errors.invalidValue(path, searches, "must not have more than 32 search paths");
         }
         int length = searches.size() - 1;
         for (int i = 0; i < searches.size(); i++) {
             String domain = searches.get(i).asString("");
             length += domain.length();
-            errors.invalid(path + "[" + i + "]", domain, DomainNameValidation.searched(domain));
+            errors.invalid(path + "[" + i + "]", domain, DomainNameValidation.searchDomain(domain));
         }
-        if (length > LONGEST_SEARCHES) {
+        if (length > MAX_SEARCH_LIST_LENGTH) {
             errors.invalidValue(
                     path,
                     searches,
@@ -69,21 +69,23 @@ final class PodDnsValidation {
         }
     }
 
-    private static void aliases(List<ObjectNode> aliases, String path, FieldErrors errors) {
+    private static void validateHostAliases(
+            List<ObjectNode> aliases, String path, FieldErrors errors) {
         for (int i = 0; i < aliases.size(); i++) {
             String place = path + "[" + i + "]";
-            address(aliases.get(i).path("ip").asString(""), place + ".ip", errors);
+            validateAddress(aliases.get(i).path("ip").asString(""), place + ".ip", errors);
             JsonNode names = aliases.get(i).path("hostnames");
             for (int j = 0; j < names.size(); j++) {
                 String name = names.get(j).asString("");
-                errors.invalid(place + ".hostnames[" + j + "]", name, NameValidation.dnsSubdomain(name));
+                errors.invalid(
+                        place + ".hostnames[" + j + "]", name, NameValidation.dnsSubdomain(name));
             }
         }
     }
 
-    private static void address(String address, String path, FieldErrors errors) {
-        if (!IpLiterals.valid(address)) {
-            errors.invalid(path, address, IpLiterals.OBJECTION);
+    private static void validateAddress(String address, String path, FieldErrors errors) {
+        if (!IpLiterals.isValid(address)) {
+            errors.invalid(path, address, IpLiterals.INVALID_MESSAGE);
         }
     }
 }

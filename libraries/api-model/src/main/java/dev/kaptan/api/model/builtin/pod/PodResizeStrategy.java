@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * {@code pods/resize} (KEP-1287): CPU and memory of containers change while they run; so may the
- * policy that says whether a change restarts them.
+ * The strategy for {@code pods/resize} (KEP-1287), which changes the CPU, memory and resize policy
+ * of running containers.
  */
 final class PodResizeStrategy implements SubresourceStrategy {
 
@@ -25,34 +25,35 @@ final class PodResizeStrategy implements SubresourceStrategy {
 
     @Override
     public void prepare(ObjectNode pod, ObjectNode old) {
-        ObjectNode wanted = pod.deepCopy();
-        PodSubresourceStrategies.keepAll(pod, old);
+        ObjectNode desired = pod.deepCopy();
+        PodSubresourceStrategies.resetToOld(pod, old);
         for (String list : LISTS) {
             for (ObjectNode container : Json.objectsAt(pod, "spec", list)) {
                 if (list.equals("containers") || isSidecar(container)) {
-                    resize(container, Json.objectsAt(wanted, "spec", list));
+                    resize(container, Json.objectsAt(desired, "spec", list));
                 }
             }
         }
-        StrategySteps.countGeneration(pod, old);
+        StrategySteps.bumpGenerationIfChanged(pod, old);
     }
 
     private static boolean isSidecar(ObjectNode container) {
         return Json.text(container, "restartPolicy").equals("Always");
     }
 
-    private static void resize(ObjectNode container, List<ObjectNode> wanted) {
-        wanted.stream()
+    private static void resize(ObjectNode container, List<ObjectNode> desired) {
+        desired.stream()
                 .filter(each -> each.path("name").equals(container.path("name")))
                 .findFirst()
-                .ifPresent(
-                        each -> RESIZED.forEach(field -> StrategySteps.keep(container, each, field)));
+                .ifPresent(each ->
+                        RESIZED.forEach(
+                                field -> StrategySteps.restoreField(container, each, field)));
     }
 
     @Override
     public List<Cause> validate(ObjectNode pod, ObjectNode old) {
         var errors = new FieldErrors();
-        errors.addAll(PodSubresourceStrategies.newFaults(pod, old));
+        errors.addAll(PodSubresourceStrategies.newErrors(pod, old));
         if (!errors.causes().isEmpty()) {
             return errors.causes();
         }
@@ -80,7 +81,7 @@ final class PodResizeStrategy implements SubresourceStrategy {
         return errors.causes();
     }
 
-    /** Agents that can, show what a running container has. */
+    /** Kubelets that support resizing report the resources of running containers. */
     private static boolean nodeCanResize(ObjectNode pod) {
         return Json.objectsAt(pod, "status", "containerStatuses").stream()
                 .filter(status -> Json.at(status, "state", "running").isObject())
@@ -96,7 +97,7 @@ final class PodResizeStrategy implements SubresourceStrategy {
             for (String name : names) {
                 JsonNode value = now.path(part).path(name);
                 JsonNode earlier = before.path(part).path(name);
-                if (SemanticEquality.of(value, earlier)) {
+                if (SemanticEquality.isEqual(value, earlier)) {
                     continue;
                 }
                 if (!MUTABLE.contains(name)) {
@@ -107,7 +108,7 @@ final class PodResizeStrategy implements SubresourceStrategy {
                 }
             }
         }
-        if (!SemanticEquality.of(now.path("claims"), before.path("claims"))) {
+        if (!SemanticEquality.isEqual(now.path("claims"), before.path("claims"))) {
             errors.forbidden("spec", "only cpu and memory resources are mutable");
         }
     }

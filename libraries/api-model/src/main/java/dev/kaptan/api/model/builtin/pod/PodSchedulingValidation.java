@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 
-/** What upstream asks of tolerations, affinity and spreading. */
+/** Validates tolerations, affinity and topology spread constraints as upstream does. */
 final class PodSchedulingValidation {
 
     private PodSchedulingValidation() {}
@@ -20,21 +20,22 @@ final class PodSchedulingValidation {
     static void validate(JsonNode spec, String path, FieldErrors errors) {
         List<ObjectNode> tolerations = Json.objectsAt(spec, "tolerations");
         for (int i = 0; i < tolerations.size(); i++) {
-            toleration(tolerations.get(i), path + ".tolerations[" + i + "]", errors);
+            validateToleration(tolerations.get(i), path + ".tolerations[" + i + "]", errors);
         }
-        spreading(
+        validateTopologySpread(
                 Json.objectsAt(spec, "topologySpreadConstraints"),
                 path + ".topologySpreadConstraints",
                 errors);
-        gates(spec, path + ".schedulingGates", errors);
-        nodeAffinity(
+        validateSchedulingGates(spec, path + ".schedulingGates", errors);
+        validateNodeAffinity(
                 Json.at(spec, "affinity", "nodeAffinity"), path + ".affinity.nodeAffinity", errors);
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
-            podAffinity(Json.at(spec, "affinity", kind), path + ".affinity." + kind, errors);
+            validatePodAffinity(
+                    Json.at(spec, "affinity", kind), path + ".affinity." + kind, errors);
         }
     }
 
-    private static void toleration(ObjectNode toleration, String path, FieldErrors errors) {
+    private static void validateToleration(ObjectNode toleration, String path, FieldErrors errors) {
         String key = toleration.path("key").asString("");
         String operator = toleration.path("operator").asString("");
         if (!key.isEmpty()) {
@@ -62,7 +63,8 @@ final class PodSchedulingValidation {
         }
     }
 
-    private static void spreading(ObjectNode constraint, String path, FieldErrors errors) {
+    private static void validateTopologySpread(
+            ObjectNode constraint, String path, FieldErrors errors) {
         long skew = constraint.path("maxSkew").asLong(0);
         if (skew <= 0) {
             errors.invalid(path + ".maxSkew", skew, "must be greater than zero");
@@ -70,16 +72,17 @@ final class PodSchedulingValidation {
         if (constraint.path("topologyKey").asString("").isEmpty()) {
             errors.required(path + ".topologyKey", "can not be empty");
         }
-        domains(constraint, path + ".minDomains", errors);
-        labelKeys(constraint, path + ".matchLabelKeys", errors);
+        validateMinDomains(constraint, path + ".minDomains", errors);
+        validateMatchLabelKeys(constraint, path + ".matchLabelKeys", errors);
         if (constraint.path("whenUnsatisfiable").asString("").isEmpty()) {
             errors.notSupported(
                     path + ".whenUnsatisfiable", "", List.of("DoNotSchedule", "ScheduleAnyway"));
         }
-        LabelSelectorValidation.check(constraint.path("labelSelector"), path + ".labelSelector", errors);
+        LabelSelectorValidation.validate(
+                constraint.path("labelSelector"), path + ".labelSelector", errors);
     }
 
-    private static void domains(ObjectNode constraint, String path, FieldErrors errors) {
+    private static void validateMinDomains(ObjectNode constraint, String path, FieldErrors errors) {
         if (!constraint.has("minDomains")) {
             return;
         }
@@ -96,7 +99,8 @@ final class PodSchedulingValidation {
         }
     }
 
-    private static void labelKeys(ObjectNode constraint, String path, FieldErrors errors) {
+    private static void validateMatchLabelKeys(
+            ObjectNode constraint, String path, FieldErrors errors) {
         JsonNode keys = constraint.path("matchLabelKeys");
         if (!keys.isEmpty() && !constraint.has("labelSelector")) {
             errors.forbidden(path, "must not be specified when labelSelector is not set");
@@ -108,15 +112,19 @@ final class PodSchedulingValidation {
         }
     }
 
-    /** Two constraints for one key and one outcome are refused at the first of them. */
-    private static void spreading(List<ObjectNode> constraints, String path, FieldErrors errors) {
+    /**
+     * Two constraints with the same {@code topologyKey} and {@code whenUnsatisfiable} are reported
+     * at the first one.
+     */
+    private static void validateTopologySpread(
+            List<ObjectNode> constraints, String path, FieldErrors errors) {
         var last = new HashMap<String, Integer>();
         for (int i = 0; i < constraints.size(); i++) {
             last.put(pair(constraints.get(i)), i);
         }
         for (int i = 0; i < constraints.size(); i++) {
             String place = path + "[" + i + "]";
-            spreading(constraints.get(i), place, errors);
+            validateTopologySpread(constraints.get(i), place, errors);
             String pair = pair(constraints.get(i));
             if (last.getOrDefault(pair, i) > i) {
                 errors.duplicate(place + ".{topologyKey, whenUnsatisfiable}", pair);
@@ -131,7 +139,7 @@ final class PodSchedulingValidation {
                         constraint.path("whenUnsatisfiable").asString(""));
     }
 
-    private static void gates(JsonNode spec, String path, FieldErrors errors) {
+    private static void validateSchedulingGates(JsonNode spec, String path, FieldErrors errors) {
         var names = new HashSet<String>();
         List<ObjectNode> gates = Json.objectsAt(spec, "schedulingGates");
         for (int i = 0; i < gates.size(); i++) {
@@ -143,7 +151,7 @@ final class PodSchedulingValidation {
         }
     }
 
-    private static void topologyKey(JsonNode term, String path, FieldErrors errors) {
+    private static void validateTopologyKey(JsonNode term, String path, FieldErrors errors) {
         String key = term.path("topologyKey").asString("");
         if (key.isEmpty()) {
             errors.required(path + ".topologyKey", "can not be empty");
@@ -152,7 +160,7 @@ final class PodSchedulingValidation {
         }
     }
 
-    private static void nodeAffinity(JsonNode affinity, String path, FieldErrors errors) {
+    private static void validateNodeAffinity(JsonNode affinity, String path, FieldErrors errors) {
         JsonNode required = affinity.path("requiredDuringSchedulingIgnoredDuringExecution");
         String terms = path + ".requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
         if (required.isObject() && required.path("nodeSelectorTerms").isEmpty()) {
@@ -160,30 +168,30 @@ final class PodSchedulingValidation {
         }
         List<ObjectNode> stated = Json.objectsAt(required, "nodeSelectorTerms");
         for (int i = 0; i < stated.size(); i++) {
-            NodeSelectorValidation.term(stated.get(i), terms + "[" + i + "]", errors);
+            NodeSelectorValidation.validateTerm(stated.get(i), terms + "[" + i + "]", errors);
         }
         List<ObjectNode> preferred =
                 Json.objectsAt(affinity, "preferredDuringSchedulingIgnoredDuringExecution");
         for (int i = 0; i < preferred.size(); i++) {
             String place = path + ".preferredDuringSchedulingIgnoredDuringExecution[" + i + "]";
-            weight(preferred.get(i), place, errors);
-            NodeSelectorValidation.term(
+            validateWeight(preferred.get(i), place, errors);
+            NodeSelectorValidation.validateTerm(
                     preferred.get(i).path("preference"), place + ".preference", errors);
         }
     }
 
-    private static void weight(JsonNode term, String path, FieldErrors errors) {
+    private static void validateWeight(JsonNode term, String path, FieldErrors errors) {
         long weight = term.path("weight").asLong(0);
         if (weight < 1 || weight > 100) {
             errors.invalid(path + ".weight", weight, "must be in the range 1-100");
         }
     }
 
-    private static void podAffinity(JsonNode affinity, String path, FieldErrors errors) {
+    private static void validatePodAffinity(JsonNode affinity, String path, FieldErrors errors) {
         List<ObjectNode> required =
                 Json.objectsAt(affinity, "requiredDuringSchedulingIgnoredDuringExecution");
         for (int i = 0; i < required.size(); i++) {
-            podTerm(
+            validatePodAffinityTerm(
                     required.get(i),
                     path + ".requiredDuringSchedulingIgnoredDuringExecution[" + i + "]",
                     errors);
@@ -192,19 +200,20 @@ final class PodSchedulingValidation {
                 Json.objectsAt(affinity, "preferredDuringSchedulingIgnoredDuringExecution");
         for (int i = 0; i < preferred.size(); i++) {
             String place = path + ".preferredDuringSchedulingIgnoredDuringExecution[" + i + "]";
-            weight(preferred.get(i), place, errors);
-            podTerm(preferred.get(i).path("podAffinityTerm"), place + ".podAffinityTerm", errors);
+            validateWeight(preferred.get(i), place, errors);
+            validatePodAffinityTerm(
+                    preferred.get(i).path("podAffinityTerm"), place + ".podAffinityTerm", errors);
         }
     }
 
-    private static void podTerm(JsonNode term, String path, FieldErrors errors) {
+    private static void validatePodAffinityTerm(JsonNode term, String path, FieldErrors errors) {
         for (String selector : List.of("labelSelector", "namespaceSelector")) {
-            LabelSelectorValidation.check(term.path(selector), path + "." + selector, errors);
+            LabelSelectorValidation.validate(term.path(selector), path + "." + selector, errors);
         }
         for (JsonNode namespace : term.path("namespaces")) {
             String name = namespace.asString("");
             errors.invalid(path + ".namespace", name, NameValidation.dnsLabel(name));
         }
-        topologyKey(term, path, errors);
+        validateTopologyKey(term, path, errors);
     }
 }

@@ -12,14 +12,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What upstream asks of a pod's spec, in pods and in templates. */
+/** Validates the spec of a Pod or Pod template as upstream does. */
 final class PodSpecValidation {
 
     private static final List<String> LISTS =
             List.of("containers", "initContainers", "ephemeralContainers");
 
-    private static final long USUAL_GRACE_SECONDS = 30;
-    private static final long LONGEST_DEADLINE = Integer.MAX_VALUE;
+    private static final long DEFAULT_GRACE_SECONDS = 30;
+    private static final long MAX_DEADLINE_SECONDS = Integer.MAX_VALUE;
 
     private final JsonNode spec;
     private final String path;
@@ -33,24 +33,24 @@ final class PodSpecValidation {
 
     static void validate(JsonNode spec, String path, FieldErrors errors) {
         var rules = new PodSpecValidation(spec, path, errors);
-        rules.containers(PodVolumeValidation.validate(spec, path + ".volumes", errors));
-        rules.names();
+        rules.validateContainers(PodVolumeValidation.validate(spec, path + ".volumes", errors));
+        rules.validateNames();
         PodDnsValidation.validate(spec, path, errors);
-        rules.deadline();
-        rules.references();
+        rules.validateDeadline();
+        rules.validateReferences();
         SysctlValidation.validate(spec, path, errors);
         SecurityContextValidation.validate(
                 spec.path("securityContext"), path + ".securityContext", errors);
         PodSchedulingValidation.validate(spec, path, errors);
     }
 
-    private void containers(Set<String> volumes) {
+    private void validateContainers(Set<String> volumes) {
         if (spec.path("containers").isEmpty()) {
             errors.required(path + ".containers");
         }
-        long grace = spec.path("terminationGracePeriodSeconds").asLong(USUAL_GRACE_SECONDS);
+        long grace = spec.path("terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS);
         boolean hostNetwork = spec.path("hostNetwork").asBoolean(false);
-        Set<String> claimed = VolumeDeviceValidation.claimed(spec);
+        Set<String> claimed = VolumeDeviceValidation.claimBackedVolumes(spec);
         Set<String> names = new HashSet<>();
         Set<String> hostPorts = new HashSet<>();
         for (String list : LISTS) {
@@ -59,18 +59,18 @@ final class PodSpecValidation {
                 String place = "%s.%s[%d]".formatted(path, list, i);
                 var rules = new ContainerValidation(containers.get(i), place, errors);
                 rules.validate(names, volumes);
-                rules.validateRole(list);
+                rules.validateForContainerType(list);
                 VolumeDeviceValidation.validate(containers.get(i), place, volumes, claimed, errors);
-                ProbeValidation.sleep(containers.get(i), place, grace, errors);
+                ProbeValidation.validateSleepHooks(containers.get(i), place, grace, errors);
                 ContainerPortValidation.validate(
                         containers.get(i), place + ".ports", hostNetwork, hostPorts, errors);
             }
         }
-        targets();
+        validateTargetContainers();
     }
 
-    /** An ephemeral container may look at one of those that the Pod was created with. */
-    private void targets() {
+    /** An ephemeral container may target only a regular or init container. */
+    private void validateTargetContainers() {
         var names = new HashSet<String>();
         for (String list : List.of("containers", "initContainers")) {
             Json.objectsAt(spec, list).forEach(each -> names.add(each.path("name").asString("")));
@@ -86,13 +86,13 @@ final class PodSpecValidation {
         }
     }
 
-    private void names() {
-        subdomain("serviceAccountName");
-        subdomain("nodeName");
-        subdomain("priorityClassName");
-        subdomain("runtimeClassName");
-        label("hostname");
-        label("subdomain");
+    private void validateNames() {
+        validateSubdomain("serviceAccountName");
+        validateSubdomain("nodeName");
+        validateSubdomain("priorityClassName");
+        validateSubdomain("runtimeClassName");
+        validateDnsLabel("hostname");
+        validateDnsLabel("subdomain");
         String scheduler = spec.path("schedulerName").asString("");
         errors.invalid(
                 path + ".schedulerName",
@@ -100,24 +100,24 @@ final class PodSpecValidation {
                 scheduler.isEmpty() ? List.of() : NameValidation.dnsSubdomain(scheduler));
     }
 
-    private void subdomain(String field) {
+    private void validateSubdomain(String field) {
         String value = spec.path(field).asString("");
         if (!value.isEmpty()) {
             errors.invalid(path + "." + field, value, NameValidation.dnsSubdomain(value));
         }
     }
 
-    private void label(String field) {
+    private void validateDnsLabel(String field) {
         String value = spec.path(field).asString("");
         if (!value.isEmpty()) {
             errors.invalid(path + "." + field, value, NameValidation.dnsLabel(value));
         }
     }
 
-    private void deadline() {
+    private void validateDeadline() {
         if (spec.has("activeDeadlineSeconds")) {
             long value = spec.path("activeDeadlineSeconds").asLong(0);
-            if (value < 1 || value > LONGEST_DEADLINE) {
+            if (value < 1 || value > MAX_DEADLINE_SECONDS) {
                 errors.invalid(
                         path + ".activeDeadlineSeconds",
                         value,
@@ -126,8 +126,10 @@ final class PodSpecValidation {
         }
     }
 
-    private void references() {
-        errors.addAll(ObjectMetaValidation.labels(spec.path("nodeSelector"), path + ".nodeSelector"));
+    private void validateReferences() {
+        errors.addAll(
+                ObjectMetaValidation.validateLabels(
+                        spec.path("nodeSelector"), path + ".nodeSelector"));
         List<ObjectNode> gates = Json.objectsAt(spec, "readinessGates");
         for (int i = 0; i < gates.size(); i++) {
             String type = gates.get(i).path("conditionType").asString("");

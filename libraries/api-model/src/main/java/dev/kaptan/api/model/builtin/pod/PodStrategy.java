@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Pods, as upstream's registry/core/pod treats them. */
+/** The strategy for Pods, after upstream's registry/core/pod. */
 public final class PodStrategy implements KindStrategy {
 
     @Override
@@ -24,7 +24,7 @@ public final class PodStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode pod) {
-        StrategySteps.firstGeneration(pod);
+        StrategySteps.initGeneration(pod);
         ObjectNode status = pod.putObject("status");
         status.put("phase", "Pending").put("qosClass", QosClass.of(pod).text());
         if (!Json.at(pod, "spec", "schedulingGates").isEmpty()) {
@@ -39,15 +39,15 @@ public final class PodStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode pod, ObjectNode old) {
-        StrategySteps.keep(pod, old, "status");
-        StrategySteps.countGeneration(pod, old);
+        StrategySteps.restoreField(pod, old, "status");
+        StrategySteps.bumpGenerationIfChanged(pod, old);
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode pod, ObjectNode old) {
-        StrategySteps.keep(pod, old, "spec");
-        StrategySteps.keepMetadata(pod, old, "ownerReferences");
-        StrategySteps.keepMetadata(pod, old, "generation");
+        StrategySteps.restoreField(pod, old, "spec");
+        StrategySteps.restoreMetadataField(pod, old, "ownerReferences");
+        StrategySteps.restoreMetadataField(pod, old, "generation");
         ObjectNode status = Json.ensureObject(pod, "status");
         if (!status.has("qosClass") && Json.at(old, "status").has("qosClass")) {
             status.set("qosClass", Json.at(old, "status", "qosClass"));
@@ -55,7 +55,7 @@ public final class PodStrategy implements KindStrategy {
     }
 
     @Override
-    public @Nullable SubresourceStrategy part(String subresource) {
+    public @Nullable SubresourceStrategy subresourceStrategy(String subresource) {
         return PodSubresourceStrategies.of(subresource);
     }
 
@@ -74,7 +74,10 @@ public final class PodStrategy implements KindStrategy {
         return PodUpdateValidation.validateStatus(pod, old);
     }
 
-    /** Of creations only, as upstream: updates of pods are frequent and seldom made by people. */
+    /**
+     * Warns only on create, as upstream does, because Pod updates are frequent and rarely made by
+     * users.
+     */
     @Override
     public List<String> warnings(ObjectNode pod, @Nullable ObjectNode old) {
         return old == null ? PodWarnings.of(pod.path("spec"), "spec") : List.of();

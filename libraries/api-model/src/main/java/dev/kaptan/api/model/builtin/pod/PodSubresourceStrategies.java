@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The subresources through which parts of a running Pod change that its object itself keeps. */
+/** Strategies for the subresources that change Pod fields which a normal update cannot change. */
 final class PodSubresourceStrategies {
 
     private PodSubresourceStrategies() {}
@@ -25,24 +25,27 @@ final class PodSubresourceStrategies {
         };
     }
 
-    /** What is wrong with the spec and was not before: a Pod may be older than a rule. */
-    static List<Cause> newFaults(ObjectNode pod, ObjectNode old) {
-        List<Cause> now = faults(pod);
-        return now.isEmpty() ? now : ObjectValidation.without(now, faults(old));
+    /**
+     * Returns the spec errors that the old Pod did not have, because a Pod may predate a validation
+     * rule.
+     */
+    static List<Cause> newErrors(ObjectNode pod, ObjectNode old) {
+        List<Cause> now = specErrors(pod);
+        return now.isEmpty() ? now : ObjectValidation.without(now, specErrors(old));
     }
 
-    private static List<Cause> faults(ObjectNode pod) {
+    private static List<Cause> specErrors(ObjectNode pod) {
         var errors = new FieldErrors();
         PodSpecValidation.validate(pod.path("spec"), "spec", errors);
         return errors.causes();
     }
 
-    /** Puts everything back but what says which Pod is meant, in which version. */
-    static void keepAll(ObjectNode pod, ObjectNode old) {
+    /** Resets the Pod to its old state, except for the fields that identify it and its version. */
+    static void resetToOld(ObjectNode pod, ObjectNode old) {
         var version = pod.path("metadata").path("resourceVersion").deepCopy();
-        StrategySteps.keep(pod, old, "metadata");
-        StrategySteps.keep(pod, old, "spec");
-        StrategySteps.keep(pod, old, "status");
+        StrategySteps.restoreField(pod, old, "metadata");
+        StrategySteps.restoreField(pod, old, "spec");
+        StrategySteps.restoreField(pod, old, "status");
         if (version.isString() && pod.get("metadata") instanceof ObjectNode metadata) {
             metadata.set("resourceVersion", version);
         }

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** PodTemplate objects, which hold a template and nothing else. */
+/** The strategy for PodTemplate objects. */
 public final class PodTemplateStrategy implements KindStrategy {
 
     @Override
@@ -21,12 +21,12 @@ public final class PodTemplateStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        StrategySteps.firstGeneration(object);
+        StrategySteps.initGeneration(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        StrategySteps.countGeneration(object, old);
+        StrategySteps.bumpGenerationIfChanged(object, old);
     }
 
     @Override

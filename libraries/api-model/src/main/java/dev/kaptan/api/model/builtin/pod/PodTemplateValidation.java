@@ -8,15 +8,16 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** What upstream asks of templates of pods. */
+/** Validates Pod templates as upstream does. */
 public final class PodTemplateValidation {
 
     private PodTemplateValidation() {}
 
-    /** Rules of a template wherever it stands. */
+    /** Applies the rules common to all Pod templates. */
     public static void validate(JsonNode template, String path, FieldErrors errors) {
         errors.addAll(
-                ObjectMetaValidation.labels(Json.at(template, "metadata", "labels"), path + ".labels"));
+                ObjectMetaValidation.validateLabels(
+                        Json.at(template, "metadata", "labels"), path + ".labels"));
         PodSpecValidation.validate(template.path("spec"), path + ".spec", errors);
         if (!template.path("spec").path("ephemeralContainers").isEmpty()) {
             errors.forbidden(
@@ -25,8 +26,8 @@ public final class PodTemplateValidation {
         }
     }
 
-    /** Rules of the template of a kind that keeps its pods running. */
-    public static void validateOwned(JsonNode template, String path, FieldErrors errors) {
+    /** Validates the template of a workload that keeps its Pods running. */
+    public static void validateLongRunning(JsonNode template, String path, FieldErrors errors) {
         validate(template, path, errors);
         String policy = Json.text(template, "spec", "restartPolicy");
         if (!policy.equals("Always") && !policy.isEmpty()) {

@@ -12,22 +12,22 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.TreeSet;
 
-/** The allowed changes of an existing Pod, as in upstream. */
+/** Validates updates of an existing Pod as upstream does. */
 final class PodUpdateValidation {
 
-    private static final String MAY_CHANGE =
+    private static final String UPDATE_FORBIDDEN_MESSAGE =
             "pod updates may not change fields other than"
                 + " `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations`"
                 + " (only additions to existing tolerations),`spec.terminationGracePeriodSeconds`"
                 + " (allow it to be set to 1 if it was previously negative)";
 
-    private static final String MIRROR = "kubernetes.io/config.mirror";
+    private static final String MIRROR_POD_ANNOTATION = "kubernetes.io/config.mirror";
 
     private PodUpdateValidation() {}
 
     static List<Cause> validate(ObjectNode pod, ObjectNode old) {
         var errors = new FieldErrors();
-        mirror(pod, old, errors);
+        validateMirrorPodAnnotation(pod, old, errors);
         ObjectNode spec = Json.ensureObject(pod.deepCopy(), "spec");
         ObjectNode before = Json.ensureObject(old.deepCopy(), "spec");
         PodSpecValidation.validate(spec, "spec", errors);
@@ -37,32 +37,39 @@ final class PodUpdateValidation {
                 return errors.causes();
             }
         }
-        deadline(spec, before, errors);
-        tolerations(spec, before, errors);
-        gates(spec, before, errors);
-        takeOver(spec, before);
-        if (!SemanticEquality.of(spec, before)) {
+        validateDeadline(spec, before, errors);
+        validateTolerations(spec, before, errors);
+        validateSchedulingGates(spec, before, errors);
+        revertMutableFields(spec, before);
+        if (!SemanticEquality.isEqual(spec, before)) {
             errors.forbidden(
                     "spec",
-                    MAY_CHANGE + "\nchanged: " + String.join(", ", changed(spec, before)) + "\n");
+                    UPDATE_FORBIDDEN_MESSAGE
+                            + "\nchanged: "
+                            + String.join(", ", changedFields(spec, before))
+                            + "\n");
         }
         return errors.causes();
     }
 
-    /** No Pod becomes the mirror of a static one, or ceases to be it: nodes run no mirrors. */
-    private static void mirror(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        JsonNode now = Json.at(pod, "metadata", "annotations", MIRROR);
-        JsonNode before = Json.at(old, "metadata", "annotations", MIRROR);
+    /**
+     * The mirror Pod annotation cannot be added, changed or removed, because nodes do not run
+     * mirror Pods.
+     */
+    private static void validateMirrorPodAnnotation(
+            ObjectNode pod, ObjectNode old, FieldErrors errors) {
+        JsonNode now = Json.at(pod, "metadata", "annotations", MIRROR_POD_ANNOTATION);
+        JsonNode before = Json.at(old, "metadata", "annotations", MIRROR_POD_ANNOTATION);
         if (!now.equals(before)) {
             errors.forbidden(
-                    "metadata.annotations[" + MIRROR + "]",
+                    "metadata.annotations[" + MIRROR_POD_ANNOTATION + "]",
                     before.isMissingNode()
                             ? "may not add mirror pod annotation"
                             : "may not remove or update mirror pod annotation");
         }
     }
 
-    private static void deadline(JsonNode spec, JsonNode old, FieldErrors errors) {
+    private static void validateDeadline(JsonNode spec, JsonNode old, FieldErrors errors) {
         if (!old.has("activeDeadlineSeconds")) {
             return;
         }
@@ -80,10 +87,14 @@ final class PodUpdateValidation {
         }
     }
 
-    private static void tolerations(JsonNode spec, JsonNode old, FieldErrors errors) {
+    private static void validateTolerations(JsonNode spec, JsonNode old, FieldErrors errors) {
         List<ObjectNode> now = Json.objectsAt(spec, "tolerations");
         for (ObjectNode toleration : Json.objectsAt(old, "tolerations")) {
-            boolean kept = now.stream().anyMatch(each -> untimed(each).equals(untimed(toleration)));
+            boolean kept =
+                    now.stream()
+                            .anyMatch(each ->
+                                    withoutTolerationSeconds(each)
+                                            .equals(withoutTolerationSeconds(toleration)));
             if (!kept) {
                 errors.forbidden(
                         "spec.tolerations",
@@ -93,11 +104,11 @@ final class PodUpdateValidation {
         }
     }
 
-    private static ObjectNode untimed(ObjectNode toleration) {
+    private static ObjectNode withoutTolerationSeconds(ObjectNode toleration) {
         return toleration.deepCopy().without("tolerationSeconds");
     }
 
-    private static void gates(JsonNode spec, JsonNode old, FieldErrors errors) {
+    private static void validateSchedulingGates(JsonNode spec, JsonNode old, FieldErrors errors) {
         for (ObjectNode gate : Json.objectsAt(spec, "schedulingGates")) {
             if (!Json.objectsAt(old, "schedulingGates").contains(gate)) {
                 errors.forbidden(
@@ -108,8 +119,8 @@ final class PodUpdateValidation {
         }
     }
 
-    /** Makes {@code spec} equal to {@code old} where a change is allowed. */
-    private static void takeOver(ObjectNode spec, ObjectNode old) {
+    /** Copies the mutable fields from {@code old} to {@code spec}. */
+    private static void revertMutableFields(ObjectNode spec, ObjectNode old) {
         for (String list : List.of("containers", "initContainers")) {
             List<ObjectNode> containers = Json.objectsAt(spec, list);
             for (int i = 0; i < containers.size(); i++) {
@@ -134,17 +145,17 @@ final class PodUpdateValidation {
         }
     }
 
-    private static TreeSet<String> changed(ObjectNode spec, ObjectNode old) {
+    private static TreeSet<String> changedFields(ObjectNode spec, ObjectNode old) {
         var names = new TreeSet<String>();
         spec.propertyNames().forEach(names::add);
         old.propertyNames().forEach(names::add);
-        names.removeIf(name -> SemanticEquality.of(spec.path(name), old.path(name)));
+        names.removeIf(name -> SemanticEquality.isEqual(spec.path(name), old.path(name)));
         return names;
     }
 
     static List<Cause> validateStatus(ObjectNode pod, ObjectNode old) {
         var errors = new FieldErrors();
-        mirror(pod, old, errors);
+        validateMirrorPodAnnotation(pod, old, errors);
         String nominated = Json.text(pod, "status", "nominatedNodeName");
         if (!nominated.isEmpty()) {
             errors.invalid(
@@ -152,14 +163,14 @@ final class PodUpdateValidation {
         }
         String policy = Json.text(old, "spec", "restartPolicy");
         if (!policy.equals("Always") && !ContainerRestartRules.mayRestartAll(old.path("spec"))) {
-            restarts(pod, old, "containerStatuses", "containers", errors);
-            restarts(pod, old, "initContainerStatuses", "initContainers", errors);
+            validateStateTransitions(pod, old, "containerStatuses", "containers", errors);
+            validateStateTransitions(pod, old, "initContainerStatuses", "initContainers", errors);
         }
         return errors.causes();
     }
 
-    /** A container that ended for good stays ended. */
-    private static void restarts(
+    /** A terminated container that will not be restarted must stay terminated. */
+    private static void validateStateTransitions(
             ObjectNode pod, ObjectNode old, String list, String specs, FieldErrors errors) {
         String policy = Json.text(old, "spec", "restartPolicy");
         List<ObjectNode> statuses = Json.objectsAt(pod, "status", list);
@@ -169,7 +180,8 @@ final class PodUpdateValidation {
             boolean mayRestart =
                     Json.objectsAt(old, "spec", specs).stream()
                             .filter(each -> each.path("name").equals(before.path("name")))
-                            .anyMatch(each -> ContainerRestartRules.restartsAfter(each, policy, code));
+                            .anyMatch(each ->
+                                    ContainerRestartRules.restartsAfter(each, policy, code));
             for (int i = 0; ended.isObject() && !mayRestart && i < statuses.size(); i++) {
                 JsonNode now = statuses.get(i);
                 boolean same = now.path("name").equals(before.path("name"));

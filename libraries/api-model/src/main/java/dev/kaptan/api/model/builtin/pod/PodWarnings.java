@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What upstream warns of in pod specs that it takes. */
+/** Produces upstream's warnings for valid Pod specs. */
 public final class PodWarnings {
 
     private static final Map<String, String> DEPRECATED_NODE_LABELS =
@@ -27,33 +27,36 @@ public final class PodWarnings {
     private PodWarnings() {}
 
     /**
-     * @param path where the spec is, {@code spec} or {@code spec.template.spec}
+     * @param path the field path of the spec: {@code spec} or {@code spec.template.spec}
      */
     public static List<String> of(JsonNode spec, String path) {
         var found = new PodWarnings();
-        found.nodeLabels(spec.path("nodeSelector"), path + ".nodeSelector");
+        found.checkNodeLabels(spec.path("nodeSelector"), path + ".nodeSelector");
         for (String list : List.of("initContainers", "containers")) {
             List<ObjectNode> containers = Json.objectsAt(spec, list);
             for (int i = 0; i < containers.size(); i++) {
-                found.container(containers.get(i), "%s.%s[%d]".formatted(path, list, i));
+                found.checkContainer(containers.get(i), "%s.%s[%d]".formatted(path, list, i));
             }
         }
         return found.warnings;
     }
 
-    /** A name of a workload that is no DNS label makes pods with surprising host names. */
+    /**
+     * Warns if a workload's name is not a DNS label, because its Pods would get surprising
+     * hostnames.
+     */
     public static List<String> ofName(ObjectNode object) {
         String name = Json.text(object, "metadata", "name");
-        List<String> objections = NameValidation.dnsLabel(name);
-        return name.isEmpty() || objections.isEmpty()
+        List<String> errors = NameValidation.dnsLabel(name);
+        return name.isEmpty() || errors.isEmpty()
                 ? List.of()
                 : List.of(
                         "metadata.name: this is used in Pod names and hostnames, which can result"
                                 + " in surprising behavior; a DNS label is recommended: "
-                                + objections);
+                                + errors);
     }
 
-    private void nodeLabels(JsonNode selector, String path) {
+    private void checkNodeLabels(JsonNode selector, String path) {
         for (String label : selector.propertyNames()) {
             String instead = DEPRECATED_NODE_LABELS.get(label);
             if (instead != null) {
@@ -62,7 +65,7 @@ public final class PodWarnings {
         }
     }
 
-    private void container(ObjectNode container, String path) {
+    private void checkContainer(ObjectNode container, String path) {
         Set<String> names = new HashSet<>();
         List<ObjectNode> variables = Json.objectsAt(container, "env");
         for (int i = 0; i < variables.size(); i++) {
@@ -73,13 +76,14 @@ public final class PodWarnings {
                                 .formatted(path, i, name));
             }
         }
-        ports(Json.objectsAt(container, "ports"), path + ".ports");
+        checkPorts(Json.objectsAt(container, "ports"), path + ".ports");
         for (String list : List.of("limits", "requests")) {
-            memory(container.path("resources").path(list), path + ".resources." + list);
+            checkByteQuantities(
+                    container.path("resources").path(list), path + ".resources." + list);
         }
     }
 
-    private void ports(List<ObjectNode> ports, String path) {
+    private void checkPorts(List<ObjectNode> ports, String path) {
         Map<String, Integer> seen = new HashMap<>();
         for (int i = 0; i < ports.size(); i++) {
             ObjectNode port = ports.get(i);
@@ -94,10 +98,10 @@ public final class PodWarnings {
         }
     }
 
-    private void memory(JsonNode resources, String path) {
+    private void checkByteQuantities(JsonNode resources, String path) {
         for (String resource : List.of("memory", "ephemeral-storage")) {
             String text = resources.path(resource).asString("0");
-            if (!Quantity.parse(text).whole()) {
+            if (!Quantity.parse(text).isWhole()) {
                 warnings.add(
                         "%s[%s]: fractional byte value \"%s\" is invalid, must be an integer"
                                 .formatted(path, resource, text));

@@ -9,14 +9,14 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What upstream asks of probes and lifecycle hooks. */
+/** Validates probes and lifecycle hooks as upstream does. */
 final class ProbeValidation {
 
     private static final List<String> PROBE_HANDLERS =
             List.of("exec", "httpGet", "tcpSocket", "grpc");
     private static final List<String> HOOK_HANDLERS =
             List.of("exec", "httpGet", "tcpSocket", "sleep");
-    private static final List<String> TIMES =
+    private static final List<String> NON_NEGATIVE_FIELDS =
             List.of(
                     "initialDelaySeconds",
                     "timeoutSeconds",
@@ -30,23 +30,24 @@ final class ProbeValidation {
         for (String name : List.of("livenessProbe", "readinessProbe", "startupProbe")) {
             JsonNode probe = container.path(name);
             if (probe.isObject()) {
-                probe(probe, path + "." + name, !name.equals("readinessProbe"), errors);
+                validateProbe(probe, path + "." + name, !name.equals("readinessProbe"), errors);
             }
         }
         for (String name : List.of("postStart", "preStop")) {
             JsonNode hook = container.path("lifecycle").path(name);
             if (hook.isObject()) {
-                handler(hook, HOOK_HANDLERS, path + ".lifecycle." + name, errors);
+                validateHandler(hook, HOOK_HANDLERS, path + ".lifecycle." + name, errors);
             }
         }
     }
 
     /**
-     * A hook must not sleep longer than the Pod has to end.
+     * A hook must not sleep longer than the Pod's termination grace period.
      *
      * @param grace in seconds
      */
-    static void sleep(ObjectNode container, String path, long grace, FieldErrors errors) {
+    static void validateSleepHooks(
+            ObjectNode container, String path, long grace, FieldErrors errors) {
         for (String name : List.of("postStart", "preStop")) {
             JsonNode sleep = container.path("lifecycle").path(name).path("sleep");
             long seconds = sleep.path("seconds").asLong(0);
@@ -60,9 +61,11 @@ final class ProbeValidation {
         }
     }
 
-    private static void probe(JsonNode probe, String path, boolean once, FieldErrors errors) {
-        handler(probe, PROBE_HANDLERS, path, errors);
-        TIMES.forEach(time -> errors.negative(path + "." + time, probe.path(time).asLong(0)));
+    private static void validateProbe(
+            JsonNode probe, String path, boolean once, FieldErrors errors) {
+        validateHandler(probe, PROBE_HANDLERS, path, errors);
+        NON_NEGATIVE_FIELDS.forEach(
+                time -> errors.requireNonNegative(path + "." + time, probe.path(time).asLong(0)));
         long successes = probe.path("successThreshold").asLong(1);
         if (once && successes != 1) {
             errors.invalid(path + ".successThreshold", successes, "must be 1");
@@ -81,7 +84,7 @@ final class ProbeValidation {
         }
     }
 
-    private static void handler(
+    private static void validateHandler(
             JsonNode action, List<String> handlers, String path, FieldErrors errors) {
         var found = new ArrayList<>(handlers.stream().filter(action::has).toList());
         if (found.isEmpty()) {
@@ -103,18 +106,18 @@ final class ProbeValidation {
                 if (handler.path("path").asString("").isEmpty()) {
                     errors.required(place + ".path");
                 }
-                port(handler.path("port"), place + ".port", errors);
+                validatePort(handler.path("port"), place + ".port", errors);
                 for (JsonNode header : handler.path("httpHeaders")) {
                     String name = header.path("name").asString("");
                     errors.invalid(place + ".httpHeaders", name, NameValidation.httpHeader(name));
                 }
             }
-            case "tcpSocket", "grpc" -> port(handler.path("port"), place + ".port", errors);
+            case "tcpSocket", "grpc" -> validatePort(handler.path("port"), place + ".port", errors);
             default -> {}
         }
     }
 
-    private static void port(JsonNode port, String path, FieldErrors errors) {
+    private static void validatePort(JsonNode port, String path, FieldErrors errors) {
         if (port.isString()) {
             errors.invalid(path, port.asString(), NameValidation.portName(port.asString()));
         } else {

@@ -9,13 +9,16 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/">Quality of service</a>. */
+/**
+ * A Pod's <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/">quality of service
+ * class</a>.
+ */
 public enum QosClass {
     GUARANTEED("Guaranteed"),
     BURSTABLE("Burstable"),
     BEST_EFFORT("BestEffort");
 
-    private static final List<String> COUNTED = List.of("cpu", "memory");
+    private static final List<String> QOS_RESOURCES = List.of("cpu", "memory");
 
     private final String text;
 
@@ -23,33 +26,33 @@ public enum QosClass {
         this.text = text;
     }
 
-    /** The form in {@code status.qosClass}. */
+    /** Returns the value used in {@code status.qosClass}. */
     public String text() {
         return text;
     }
 
-    /** The class of a pod that has its defaults. */
+    /** Returns the QoS class of a defaulted Pod. */
     public static QosClass of(ObjectNode pod) {
         var containers = new ArrayList<>(Json.objectsAt(pod, "spec", "containers"));
         containers.addAll(Json.objectsAt(pod, "spec", "initContainers"));
-        boolean asksForNothing =
+        boolean bestEffort =
                 containers.stream()
-                        .allMatch(each -> none(each, "requests") && none(each, "limits"));
-        if (asksForNothing) {
+                        .allMatch(each -> hasNone(each, "requests") && hasNone(each, "limits"));
+        if (bestEffort) {
             return BEST_EFFORT;
         }
-        return containers.stream().allMatch(QosClass::guaranteed) ? GUARANTEED : BURSTABLE;
+        return containers.stream().allMatch(QosClass::isGuaranteed) ? GUARANTEED : BURSTABLE;
     }
 
-    private static boolean none(ObjectNode container, String list) {
+    private static boolean hasNone(ObjectNode container, String list) {
         JsonNode resources = Json.at(container, "resources", list);
-        return COUNTED.stream().allMatch(name -> amount(resources, name).signum() == 0);
+        return QOS_RESOURCES.stream().allMatch(name -> amount(resources, name).signum() == 0);
     }
 
-    private static boolean guaranteed(ObjectNode container) {
+    private static boolean isGuaranteed(ObjectNode container) {
         JsonNode limits = Json.at(container, "resources", "limits");
         JsonNode requests = Json.at(container, "resources", "requests");
-        return COUNTED.stream()
+        return QOS_RESOURCES.stream()
                 .allMatch(name ->
                         amount(limits, name).signum() > 0
                                 && amount(limits, name).compareTo(amount(requests, name)) == 0);

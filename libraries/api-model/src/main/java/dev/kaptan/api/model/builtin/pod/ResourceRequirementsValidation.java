@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 
-/** What upstream asks of requests and limits. */
+/** Validates resource requests and limits as upstream does. */
 public final class ResourceRequirementsValidation {
 
     private static final List<String> STANDARD = List.of("cpu", "ephemeral-storage", "memory");
@@ -19,8 +19,8 @@ public final class ResourceRequirementsValidation {
     private ResourceRequirementsValidation() {}
 
     static void validate(JsonNode resources, String path, FieldErrors errors) {
-        amounts(resources.path("limits"), path + ".limits", errors);
-        amounts(resources.path("requests"), path + ".requests", errors);
+        validateResourceList(resources.path("limits"), path + ".limits", errors);
+        validateResourceList(resources.path("requests"), path + ".requests", errors);
         for (Map.Entry<String, JsonNode> request : resources.path("requests").properties()) {
             Quantity amount = quantity(request.getValue());
             Quantity limit = quantity(resources.path("limits").path(request.getKey()));
@@ -34,11 +34,11 @@ public final class ResourceRequirementsValidation {
         }
     }
 
-    private static void amounts(JsonNode list, String path, FieldErrors errors) {
+    private static void validateResourceList(JsonNode list, String path, FieldErrors errors) {
         for (Map.Entry<String, JsonNode> entry : list.properties()) {
             String name = entry.getKey();
             String place = path + "[" + name + "]";
-            name(name, place, errors);
+            validateResourceName(name, place, errors);
             Quantity amount = quantity(entry.getValue());
             if (amount == null) {
                 errors.invalid(
@@ -52,8 +52,8 @@ public final class ResourceRequirementsValidation {
         }
     }
 
-    /** The name of a resource that a container asks for. */
-    public static void name(String name, String path, FieldErrors errors) {
+    /** Validates the name of a container resource. */
+    public static void validateResourceName(String name, String path, FieldErrors errors) {
         List<String> wrong = NameValidation.qualifiedName(name);
         errors.invalid(path, name, wrong);
         boolean standard = STANDARD.contains(name) || name.startsWith("hugepages-");

@@ -6,9 +6,9 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** What upstream asks of users, groups, and the names of seccomp and AppArmor profiles. */
+/** Validates user IDs, group IDs and seccomp and AppArmor profile names as upstream does. */
 final class SecurityContextValidation {
-    private static final int LONGEST = 4095;
+    private static final int MAX_PROFILE_LENGTH = 4095;
     private static final String LOCALHOST = "Localhost";
 
     private SecurityContextValidation() {}
@@ -18,51 +18,53 @@ final class SecurityContextValidation {
      */
     static void validate(JsonNode context, String path, FieldErrors errors) {
         for (String id : List.of("runAsUser", "runAsGroup", "fsGroup")) {
-            id(context.path(id), path + "." + id, errors);
+            validateId(context.path(id), path + "." + id, errors);
         }
         JsonNode groups = context.path("supplementalGroups");
         for (int i = 0; i < groups.size(); i++) {
-            id(groups.get(i), path + ".supplementalGroups[" + i + "]", errors);
+            validateId(groups.get(i), path + ".supplementalGroups[" + i + "]", errors);
         }
         JsonNode seccomp = context.path("seccompProfile");
         if (seccomp.isObject()) {
             String place = path + ".seccompProfile.localhostProfile";
-            requireOnlyWhereMeant(seccomp, place, "seccomp", errors);
-            PodVolumeValidation.relative(name(seccomp), place, errors);
+            validateLocalhostProfile(seccomp, place, "seccomp", errors);
+            PodVolumeValidation.validateRelativePath(localhostProfile(seccomp), place, errors);
         }
         JsonNode appArmor = context.path("appArmorProfile");
         if (appArmor.isObject()) {
             String place = path + ".appArmorProfile.localhostProfile";
-            requireOnlyWhereMeant(appArmor, place, "AppArmor", errors);
-            String name = name(appArmor);
+            validateLocalhostProfile(appArmor, place, "AppArmor", errors);
+            String name = localhostProfile(appArmor);
             if (!name.equals(name.strip())) {
                 errors.invalid(place, name, "must not be padded with whitespace");
             }
-            if (name.length() > LONGEST) {
-                errors.tooLong(place, LONGEST);
+            if (name.length() > MAX_PROFILE_LENGTH) {
+                errors.tooLong(place, MAX_PROFILE_LENGTH);
             }
         }
     }
 
-    private static void id(JsonNode id, String path, FieldErrors errors) {
+    private static void validateId(JsonNode id, String path, FieldErrors errors) {
         long value = id.asLong(0);
         if (value < 0 || value > Integer.MAX_VALUE) {
             errors.invalid(path, value, "must be between 0 and 2147483647, inclusive");
         }
     }
 
-    private static String name(JsonNode profile) {
+    private static String localhostProfile(JsonNode profile) {
         return profile.path("localhostProfile").asString("");
     }
 
-    private static void requireOnlyWhereMeant(
+    private static void validateLocalhostProfile(
             JsonNode profile, String place, String what, FieldErrors errors) {
-        boolean meant = profile.path("type").asString("").equals(LOCALHOST);
-        if (meant && name(profile).isEmpty()) {
+        boolean localhost = profile.path("type").asString("").equals(LOCALHOST);
+        if (localhost && localhostProfile(profile).isEmpty()) {
             errors.required(place, "must be set when " + what + " type is Localhost");
-        } else if (!meant && profile.has("localhostProfile")) {
+        } else if (!localhost && profile.has("localhostProfile")) {
             errors.invalid(
-                    place, name(profile), "can only be set when " + what + " type is Localhost");
+                    place,
+                    localhostProfile(profile),
+                    "can only be set when " + what + " type is Localhost");
         }
     }
 }

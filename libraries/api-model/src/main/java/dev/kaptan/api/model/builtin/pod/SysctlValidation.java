@@ -10,10 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What upstream asks of kernel parameters. */
+/** Validates a Pod's sysctls as upstream does. */
 final class SysctlValidation {
 
-    private static final int LONGEST = 253;
+    private static final int MAX_NAME_LENGTH = 253;
     private static final String SEGMENT = "[a-z0-9]([-_a-z0-9]*[a-z0-9])?";
     private static final Pattern NAME =
             Pattern.compile("^(" + SEGMENT + "[\\./])*" + SEGMENT + "$");
@@ -24,24 +24,26 @@ final class SysctlValidation {
         List<ObjectNode> sysctls = Json.objectsAt(spec, "securityContext", "sysctls");
         var names = new HashSet<String>();
         for (int i = 0; i < sysctls.size(); i++) {
-            String name = dotted(sysctls.get(i).path("name").asString(""));
+            String name = toDottedName(sysctls.get(i).path("name").asString(""));
             String place = "%s.securityContext.sysctls[%d].name".formatted(path, i);
             if (name.isEmpty()) {
                 errors.required(place);
-            } else if (name.length() > LONGEST || !NAME.matcher(name).matches()) {
+            } else if (name.length() > MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
                 errors.invalid(
                         place,
                         name,
                         "must have at most %d characters and match regex %s"
-                                .formatted(LONGEST, NAME));
+                                .formatted(MAX_NAME_LENGTH, NAME));
             } else if (!names.add(name)) {
                 errors.duplicate(place, name);
             }
         }
     }
 
-    /** With slashes between its parts a name may have dots within them. */
-    private static String dotted(String name) {
+    /**
+     * Converts a name to dot-separated form. Segments of a slash-separated name may contain dots.
+     */
+    private static String toDottedName(String name) {
         int dot = name.indexOf('.');
         int slash = name.indexOf('/');
         if (slash < 0 || dot >= 0 && dot < slash) {

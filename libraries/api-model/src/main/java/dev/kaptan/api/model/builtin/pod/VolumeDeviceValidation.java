@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What upstream asks of the volumes that containers see as block devices. */
+/** Validates a container's {@code volumeDevices} as upstream does. */
 final class VolumeDeviceValidation {
 
     private VolumeDeviceValidation() {}
 
-    /** Names of the volumes of a Pod's spec that may be block devices. */
-    static Set<String> claimed(JsonNode spec) {
+    /** Returns the names of the Pod's volumes that can be used as block devices. */
+    static Set<String> claimBackedVolumes(JsonNode spec) {
         return Json.objectsAt(spec, "volumes").stream()
                 .filter(each -> each.has("persistentVolumeClaim") || each.has("ephemeral"))
                 .map(each -> each.path("name").asString(""))
@@ -25,8 +25,8 @@ final class VolumeDeviceValidation {
     }
 
     /**
-     * @param volumes names of all volumes of the Pod
-     * @param claimed those of {@link #claimed}
+     * @param volumes the names of all of the Pod's volumes
+     * @param claimed the result of {@link #claimBackedVolumes}
      */
     static void validate(
             ObjectNode container,

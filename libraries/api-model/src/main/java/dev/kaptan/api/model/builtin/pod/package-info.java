@@ -1,4 +1,4 @@
-/** Pods and pod templates: defaults and rules; it never runs one. */
+/** Defaulting and validation of Pods and Pod templates. This package does not run Pods. */
 @NullMarked
 package dev.kaptan.api.model.builtin.pod;
 

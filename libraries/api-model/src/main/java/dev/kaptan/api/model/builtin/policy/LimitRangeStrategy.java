@@ -14,13 +14,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** LimitRanges, as upstream's registry/core/limitrange treats them. */
+/** The strategy for LimitRanges, after upstream's registry/core/limitrange. */
 public final class LimitRangeStrategy implements KindStrategy {
 
     private static final String CLAIM = "PersistentVolumeClaim";
     private static final List<String> TYPES = List.of("Container", CLAIM, "Pod");
 
-    /** Pairs of which the first must not exceed the second. */
+    /** Field pairs in which the first must not exceed the second. */
     private static final List<List<String>> ORDERED =
             List.of(
                     List.of("min", "max"),
@@ -31,23 +31,26 @@ public final class LimitRangeStrategy implements KindStrategy {
                     List.of("defaultRequest", "default"));
 
     @Override
-    public boolean namedByServer() {
+    public boolean generatesMissingName() {
         return true;
     }
 
-    /** A container's default limit is the maximum, its default request the limit or minimum. */
+    /**
+     * A container's default limit defaults to the maximum. Its default request defaults to that
+     * limit, or else to the minimum.
+     */
     @Override
     public void applyDefaults(ObjectNode range) {
         for (ObjectNode item : Json.objectsAt(range, "spec", "limits")) {
             if (item.path("type").asString("").equals("Container")) {
-                fill(item, "default", "max");
-                fill(item, "defaultRequest", "default");
-                fill(item, "defaultRequest", "min");
+                defaultFrom(item, "default", "max");
+                defaultFrom(item, "defaultRequest", "default");
+                defaultFrom(item, "defaultRequest", "min");
             }
         }
     }
 
-    private static void fill(ObjectNode item, String target, String source) {
+    private static void defaultFrom(ObjectNode item, String target, String source) {
         for (var entry : item.path(source).properties()) {
             ObjectNode values = Json.ensureObject(item, target);
             if (!values.has(entry.getKey())) {
@@ -64,16 +67,16 @@ public final class LimitRangeStrategy implements KindStrategy {
         for (int i = 0; i < items.size(); i++) {
             String path = "spec.limits[" + i + "]";
             String type = items.get(i).path("type").asString("");
-            type(type, path + ".type", errors);
+            validateType(type, path + ".type", errors);
             if (!types.add(type)) {
                 errors.duplicate(path + ".type", type);
             }
-            item(items.get(i), type, path, errors);
+            validateItem(items.get(i), type, path, errors);
         }
         return errors.causes();
     }
 
-    private static void type(String type, String path, FieldErrors errors) {
+    private static void validateType(String type, String path, FieldErrors errors) {
         List<String> wrong = NameValidation.qualifiedName(type);
         errors.invalid(path, type, wrong);
         if (wrong.isEmpty() && !type.contains("/") && !TYPES.contains(type)) {
@@ -81,7 +84,8 @@ public final class LimitRangeStrategy implements KindStrategy {
         }
     }
 
-    private static void item(ObjectNode item, String type, String path, FieldErrors errors) {
+    private static void validateItem(
+            ObjectNode item, String type, String path, FieldErrors errors) {
         if (type.equals("Pod")) {
             for (String field : List.of("default", "defaultRequest")) {
                 if (!item.path(field).isEmpty()) {

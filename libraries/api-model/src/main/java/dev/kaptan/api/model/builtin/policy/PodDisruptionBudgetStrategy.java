@@ -12,21 +12,21 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** PodDisruptionBudgets, as upstream's registry/policy/poddisruptionbudget treats them. */
+/** The strategy for PodDisruptionBudgets, after upstream's registry/policy/poddisruptionbudget. */
 public final class PodDisruptionBudgetStrategy extends SpecStatusStrategy {
 
     private static final List<String> COUNTS =
             List.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods");
 
-    /** Upstream's spec is there even when nobody writes it. */
+    /** As in upstream, the spec is always present, even if the client omits it. */
     @Override
     public void applyDefaults(ObjectNode budget) {
         Json.ensureObject(budget, "spec");
     }
 
-    /** Upstream asks for no more than a name that fits into a path. */
+    /** Upstream requires only that the name is a valid path segment. */
     @Override
-    public List<String> nameObjections(String name) {
+    public List<String> validateName(String name) {
         return NameValidation.pathSegment(name);
     }
 
@@ -45,15 +45,15 @@ public final class PodDisruptionBudgetStrategy extends SpecStatusStrategy {
             errors.invalidValue("spec", spec, "minAvailable and maxUnavailable cannot be both set");
         }
         for (String field : List.of("minAvailable", "maxUnavailable")) {
-            amount(spec.path(field), "spec." + field, errors);
+            validateIntOrPercent(spec.path(field), "spec." + field, errors);
         }
-        LabelSelectorValidation.check(spec.path("selector"), "spec.selector", errors);
+        LabelSelectorValidation.validate(spec.path("selector"), "spec.selector", errors);
         return errors.causes();
     }
 
-    private static void amount(JsonNode amount, String path, FieldErrors errors) {
+    private static void validateIntOrPercent(JsonNode amount, String path, FieldErrors errors) {
         if (amount.isNumber()) {
-            errors.negative(path, amount.asLong());
+            errors.requireNonNegative(path, amount.asLong());
         } else if (amount.isString()) {
             String text = amount.asString();
             if (!text.matches("[0-9]+%")) {
@@ -77,7 +77,8 @@ public final class PodDisruptionBudgetStrategy extends SpecStatusStrategy {
     public List<Cause> validateStatusUpdate(ObjectNode budget, ObjectNode old) {
         var errors = new FieldErrors();
         COUNTS.forEach(count ->
-                errors.negative("status." + count, Json.at(budget, "status", count).asLong(0)));
+                errors.requireNonNegative(
+                        "status." + count, Json.at(budget, "status", count).asLong(0)));
         return errors.causes();
     }
 }

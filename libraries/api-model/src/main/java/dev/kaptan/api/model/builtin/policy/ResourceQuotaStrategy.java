@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** ResourceQuotas, as upstream's registry/core/resourcequota treats them. */
+/** The strategy for ResourceQuotas, after upstream's registry/core/resourcequota. */
 public final class ResourceQuotaStrategy extends StatusStrategy {
 
     private static final List<String> SCOPES =
@@ -26,8 +26,9 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
                     "Terminating",
                     "VolumeAttributesClass");
 
-    /** Scopes that have values. */
-    private static final List<String> VALUED = List.of("PriorityClass", "VolumeAttributesClass");
+    /** Scopes whose selectors take values. */
+    private static final List<String> SCOPES_WITH_VALUES =
+            List.of("PriorityClass", "VolumeAttributesClass");
 
     @Override
     public List<Cause> validateCreate(ObjectNode quota) {
@@ -48,18 +49,20 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
         }
         for (ObjectNode expression :
                 Json.objectsAt(quota, "spec", "scopeSelector", "matchExpressions")) {
-            scope(expression, errors);
+            validateScopeExpression(expression, errors);
         }
         return errors.causes();
     }
 
-    /** Upstream's paths name no place in the list. */
-    private static void scope(ObjectNode expression, FieldErrors errors) {
+    /** Upstream's error paths omit the list index. */
+    private static void validateScopeExpression(ObjectNode expression, FieldErrors errors) {
         String path = "spec.scopeSelector.matchExpressions";
         String scope = expression.path("scopeName").asString("");
         String operator = expression.path("operator").asString("");
         JsonNode values = expression.path("values");
-        if (SCOPES.contains(scope) && !VALUED.contains(scope) && !operator.equals("Exists")) {
+        if (SCOPES.contains(scope)
+                && !SCOPES_WITH_VALUES.contains(scope)
+                && !operator.equals("Exists")) {
             errors.invalid(
                     path + ".operator",
                     operator,
@@ -89,7 +92,7 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(quota));
         JsonNode scopes = Json.at(quota, "spec", "scopes");
-        if (!SemanticEquality.of(scopes, Json.at(old, "spec", "scopes"))) {
+        if (!SemanticEquality.isEqual(scopes, Json.at(old, "spec", "scopes"))) {
             errors.immutable("spec.scopes", scopes.isMissingNode() ? "null" : scopes);
         }
         return errors.causes();

@@ -1,4 +1,7 @@
-/** What bounds others: quotas, limits, disruptions; defaults and rules, it never enforces them. */
+/**
+ * Defaulting and validation of ResourceQuotas, LimitRanges and PodDisruptionBudgets. This package
+ * does not enforce them.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.policy;
 

@@ -13,9 +13,9 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * RoleBindings and ClusterRoleBindings.
+ * The strategy for RoleBindings and ClusterRoleBindings.
  *
- * @param namespaced whether a binding may grant a Role
+ * @param namespaced true for RoleBindings, which may refer to a Role
  */
 public record RoleBindingStrategy(boolean namespaced) implements KindStrategy {
 
@@ -33,27 +33,27 @@ public record RoleBindingStrategy(boolean namespaced) implements KindStrategy {
     }
 
     @Override
-    public List<String> nameObjections(String name) {
+    public List<String> validateName(String name) {
         return NameValidation.pathSegment(name);
     }
 
     @Override
-    public boolean createsOnUpdate() {
+    public boolean allowsCreateOnUpdate() {
         return true;
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode binding) {
         var errors = new FieldErrors();
-        role(binding.path("roleRef"), errors);
+        validateRoleRef(binding.path("roleRef"), errors);
         List<ObjectNode> subjects = Json.objectsAt(binding, "subjects");
         for (int i = 0; i < subjects.size(); i++) {
-            subject(subjects.get(i), "subjects[" + i + "]", errors);
+            validateSubject(subjects.get(i), "subjects[" + i + "]", errors);
         }
         return errors.causes();
     }
 
-    private void role(JsonNode role, FieldErrors errors) {
+    private void validateRoleRef(JsonNode role, FieldErrors errors) {
         String group = role.path("apiGroup").asString("");
         if (!role.isMissingNode() && !group.equals(GROUP)) {
             errors.notSupported("roleRef.apiGroup", group, List.of(GROUP));
@@ -64,10 +64,10 @@ public record RoleBindingStrategy(boolean namespaced) implements KindStrategy {
             errors.notSupported("roleRef.kind", kind, kinds);
         }
         String name = role.path("name").asString("");
-        errors.name("roleRef.name", name, NameValidation::pathSegment);
+        errors.requireValidName("roleRef.name", name, NameValidation::pathSegment);
     }
 
-    private void subject(ObjectNode subject, String path, FieldErrors errors) {
+    private void validateSubject(ObjectNode subject, String path, FieldErrors errors) {
         String group = subject.path("apiGroup").asString("");
         String kind = subject.path("kind").asString("");
         String name = subject.path("name").asString("");
@@ -100,7 +100,7 @@ public record RoleBindingStrategy(boolean namespaced) implements KindStrategy {
     public List<Cause> validateUpdate(ObjectNode binding, ObjectNode old) {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(binding));
-        if (!SemanticEquality.of(binding.path("roleRef"), old.path("roleRef"))) {
+        if (!SemanticEquality.isEqual(binding.path("roleRef"), old.path("roleRef"))) {
             errors.invalidValue("roleRef", binding.path("roleRef"), "cannot change roleRef");
         }
         return errors.causes();

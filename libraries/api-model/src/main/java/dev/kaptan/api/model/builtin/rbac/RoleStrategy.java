@@ -13,19 +13,19 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Roles and ClusterRoles.
+ * The strategy for Roles and ClusterRoles.
  *
- * @param namespaced whether rules may not name URLs
+ * @param namespaced true for Roles, whose rules may not name non-resource URLs
  */
 public record RoleStrategy(boolean namespaced) implements KindStrategy {
 
     @Override
-    public List<String> nameObjections(String name) {
+    public List<String> validateName(String name) {
         return NameValidation.pathSegment(name);
     }
 
     @Override
-    public boolean createsOnUpdate() {
+    public boolean allowsCreateOnUpdate() {
         return true;
     }
 
@@ -34,13 +34,13 @@ public record RoleStrategy(boolean namespaced) implements KindStrategy {
         var errors = new FieldErrors();
         List<ObjectNode> rules = Json.objectsAt(role, "rules");
         for (int i = 0; i < rules.size(); i++) {
-            rule(rules.get(i), "rules[" + i + "]", errors);
+            validateRule(rules.get(i), "rules[" + i + "]", errors);
         }
-        aggregation(role.path("aggregationRule"), errors);
+        validateAggregationRule(role.path("aggregationRule"), errors);
         return errors.causes();
     }
 
-    private static void aggregation(JsonNode aggregation, FieldErrors errors) {
+    private static void validateAggregationRule(JsonNode aggregation, FieldErrors errors) {
         String path = "aggregationRule.clusterRoleSelectors";
         JsonNode selectors = aggregation.path("clusterRoleSelectors");
         if (aggregation.isObject() && selectors.isEmpty()) {
@@ -49,11 +49,11 @@ public record RoleStrategy(boolean namespaced) implements KindStrategy {
                     "at least one clusterRoleSelector required if aggregationRule is non-nil");
         }
         for (int i = 0; i < selectors.size(); i++) {
-            LabelSelectorValidation.check(selectors.get(i), path + "[" + i + "]", errors);
+            LabelSelectorValidation.validate(selectors.get(i), path + "[" + i + "]", errors);
         }
     }
 
-    private void rule(ObjectNode rule, String path, FieldErrors errors) {
+    private void validateRule(ObjectNode rule, String path, FieldErrors errors) {
         boolean urls = !rule.path("nonResourceURLs").isEmpty();
         boolean resources = !rule.path("resources").isEmpty();
         boolean groups = !rule.path("apiGroups").isEmpty();

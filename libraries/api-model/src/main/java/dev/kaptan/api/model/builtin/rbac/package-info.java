@@ -1,4 +1,6 @@
-/** Roles and bindings: defaults and validation; never authorizes requests. */
+/**
+ * Defaulting and validation of RBAC roles and bindings. This package does not authorize requests.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.rbac;
 

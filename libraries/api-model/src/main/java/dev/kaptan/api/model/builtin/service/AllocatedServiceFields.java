@@ -6,19 +6,19 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What the server once allocated for a service stays with it where an update does not name it. */
+/** Preserves a Service's allocated IPs and node ports when an update omits them. */
 final class AllocatedServiceFields {
 
     private AllocatedServiceFields() {}
 
-    /** Changes {@code spec}. */
+    /** Modifies {@code spec}. */
     static void carryOver(ObjectNode spec, ObjectNode old) {
         if (hasClusterIp(spec) && hasClusterIp(old)) {
             List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy")
                     .forEach(field -> inherit(spec, old, field));
         }
         if (hasNodePorts(spec) && hasNodePorts(old)) {
-            nodePorts(spec, old);
+            inheritNodePorts(spec, old);
             inherit(spec, old, "healthCheckNodePort");
         }
     }
@@ -38,11 +38,11 @@ final class AllocatedServiceFields {
         }
     }
 
-    private static void nodePorts(ObjectNode spec, ObjectNode old) {
+    private static void inheritNodePorts(ObjectNode spec, ObjectNode old) {
         for (ObjectNode port : Json.objectsAt(spec, "ports")) {
             if (port.path("nodePort").asInt(0) == 0) {
                 Json.objectsAt(old, "ports").stream()
-                        .filter(before -> same(port, before))
+                        .filter(before -> isSamePort(port, before))
                         .filter(before -> before.path("nodePort").asInt(0) > 0)
                         .findFirst()
                         .ifPresent(before -> port.set("nodePort", before.get("nodePort")));
@@ -50,7 +50,7 @@ final class AllocatedServiceFields {
         }
     }
 
-    private static boolean same(ObjectNode port, ObjectNode before) {
+    private static boolean isSamePort(ObjectNode port, ObjectNode before) {
         return port.path("port").equals(before.path("port"))
                 && port.path("protocol").equals(before.path("protocol"));
     }

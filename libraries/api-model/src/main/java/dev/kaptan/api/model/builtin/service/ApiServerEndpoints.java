@@ -5,15 +5,18 @@ import dev.kaptan.api.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The endpoints of the Service {@code default/kubernetes}, which the API servers write. A server
- * that listens on loopback has a loopback address there, which upstream's would refuse to publish.
+ * Identifies the endpoints of the {@code default/kubernetes} Service, which the API servers write.
+ * A server that listens on loopback publishes a loopback address there, which upstream would
+ * reject.
  */
 final class ApiServerEndpoints {
 
     private ApiServerEndpoints() {}
 
-    /** Whether they are, be it as Endpoints or as an EndpointSlice. */
-    static boolean are(ObjectNode endpoints) {
+    /**
+     * Returns whether an Endpoints or EndpointSlice object is that of {@code default/kubernetes}.
+     */
+    static boolean matches(ObjectNode endpoints) {
         return Json.text(endpoints, "metadata", "namespace").equals("default")
                 && Json.text(endpoints, "metadata", "name").equals("kubernetes");
     }

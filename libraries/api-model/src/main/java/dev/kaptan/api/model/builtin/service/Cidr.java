@@ -5,18 +5,21 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 
 /**
- * A range of addresses, such as {@code 10.0.0.0/8} (RFC 4632).
+ * An IP address range such as {@code 10.0.0.0/8} (RFC 4632).
  *
- * @param bits of the family's addresses, 32 or 128
- * @param prefix how many leading bits its addresses have in common
- * @param start these bits
+ * @param bits the address length, 32 or 128
+ * @param prefix the prefix length
+ * @param start the prefix bits
  */
 public record Cidr(int bits, int prefix, BigInteger start) {
 
-    public static final String OBJECTION =
+    public static final String INVALID_MESSAGE =
             "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)";
 
-    /** Null where the text is none. Leading zeros of decimals are let through, as upstream does. */
+    /**
+     * Parses a CIDR, or returns null if it is invalid. Like upstream, accepts leading zeros in
+     * decimal numbers.
+     */
     public static @Nullable Cidr parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0 || !text.substring(slash + 1).matches("[0-9]{1,3}")) {
@@ -26,8 +29,8 @@ public record Cidr(int bits, int prefix, BigInteger start) {
         String address =
                 stated.contains(":") ? stated : stated.replaceAll("(^|\\.)0+(?=[0-9])", "$1");
         int prefix = Integer.parseInt(text.substring(slash + 1));
-        int bits = IpLiterals.v4(address) ? 32 : 128;
-        if (!IpLiterals.valid(address) || prefix > bits) {
+        int bits = IpLiterals.isIpv4(address) ? 32 : 128;
+        if (!IpLiterals.isValid(address) || prefix > bits) {
             return null;
         }
         var number = new BigInteger(1, IpLiterals.parse(address).getAddress());
@@ -35,9 +38,9 @@ public record Cidr(int bits, int prefix, BigInteger start) {
     }
 
     /**
-     * Whether an address is within this range; never one of the other family.
+     * Returns whether an address is in this range, which is false for the other IP family.
      *
-     * @throws IllegalArgumentException where the text is no address
+     * @throws IllegalArgumentException if the text is not an IP address
      */
     public boolean contains(String ip) {
         byte[] address = IpLiterals.parse(ip).getAddress();
@@ -45,7 +48,7 @@ public record Cidr(int bits, int prefix, BigInteger start) {
                 && new BigInteger(1, address).shiftRight(bits - prefix).equals(start);
     }
 
-    /** Whether the other range is within this one and smaller. */
+    /** Returns whether the other range is a strict subset of this one. */
     public boolean strictlyContains(Cidr other) {
         return bits == other.bits
                 && prefix < other.prefix

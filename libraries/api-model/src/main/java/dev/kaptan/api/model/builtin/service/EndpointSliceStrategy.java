@@ -13,20 +13,20 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** EndpointSlices, as upstream's registry/discovery/endpointslice treats them. */
+/** The strategy for EndpointSlices, after upstream's registry/discovery/endpointslice. */
 public final class EndpointSliceStrategy implements KindStrategy {
 
-    private static final int MOST_ENDPOINTS = 1000;
-    private static final int MOST_ADDRESSES = 100;
+    private static final int MAX_ENDPOINTS = 1000;
+    private static final int MAX_ADDRESSES = 100;
 
     @Override
     public void prepareForCreate(ObjectNode slice) {
-        StrategySteps.firstGeneration(slice);
+        StrategySteps.initGeneration(slice);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode slice, ObjectNode old) {
-        StrategySteps.countGeneration(slice, old);
+        StrategySteps.bumpGenerationIfChanged(slice, old);
     }
 
     @Override
@@ -37,18 +37,18 @@ public final class EndpointSliceStrategy implements KindStrategy {
             errors.required("addressType");
         }
         List<ObjectNode> endpoints = Json.objectsAt(slice, "endpoints");
-        if (endpoints.size() > MOST_ENDPOINTS) {
+        if (endpoints.size() > MAX_ENDPOINTS) {
             errors.invalid("endpoints", endpoints.size(), "must have at most 1000 items");
         }
-        boolean ofServers = ApiServerEndpoints.are(slice);
+        boolean ofServers = ApiServerEndpoints.matches(slice);
         for (int i = 0; i < endpoints.size(); i++) {
             String path = "endpoints[" + i + "].addresses";
             JsonNode addresses = endpoints.get(i).path("addresses");
-            addresses(addresses, path, type, errors);
+            validateAddresses(addresses, path, type, errors);
             if (!ofServers && !type.equals("FQDN")) {
-                ordinary(addresses, path, errors);
+                rejectSpecialAddresses(addresses, path, errors);
             }
-            zones(Json.objectsAt(endpoints.get(i), "hints", "forZones"), i, errors);
+            validateZoneHints(Json.objectsAt(endpoints.get(i), "hints", "forZones"), i, errors);
         }
         List<ObjectNode> ports = Json.objectsAt(slice, "ports");
         var names = new HashSet<String>();
@@ -64,7 +64,8 @@ public final class EndpointSliceStrategy implements KindStrategy {
         return errors.causes();
     }
 
-    private static void zones(List<ObjectNode> zones, int endpoint, FieldErrors errors) {
+    private static void validateZoneHints(
+            List<ObjectNode> zones, int endpoint, FieldErrors errors) {
         var names = new HashSet<String>();
         for (int i = 0; i < zones.size(); i++) {
             String name = zones.get(i).path("name").asString("");
@@ -75,19 +76,19 @@ public final class EndpointSliceStrategy implements KindStrategy {
         }
     }
 
-    private static void addresses(
+    private static void validateAddresses(
             JsonNode addresses, String path, String type, FieldErrors errors) {
         if (addresses.isEmpty()) {
             errors.required(path, "must contain at least 1 address");
-        } else if (addresses.size() > MOST_ADDRESSES) {
+        } else if (addresses.size() > MAX_ADDRESSES) {
             errors.invalid(path, addresses.size(), "must have at most 100 items");
         }
         for (int i = 0; i < addresses.size(); i++) {
             String address = addresses.get(i).asString("");
             boolean fits =
                     switch (type) {
-                        case "IPv4" -> IpLiterals.v4(address);
-                        case "IPv6" -> IpLiterals.v6(address);
+                        case "IPv4" -> IpLiterals.isIpv4(address);
+                        case "IPv6" -> IpLiterals.isIpv6(address);
                         default -> NameValidation.dnsSubdomain(address).isEmpty();
                     };
             if (!fits) {
@@ -101,11 +102,13 @@ public final class EndpointSliceStrategy implements KindStrategy {
         }
     }
 
-    private static void ordinary(JsonNode addresses, String path, FieldErrors errors) {
+    private static void rejectSpecialAddresses(
+            JsonNode addresses, String path, FieldErrors errors) {
         for (int i = 0; i < addresses.size(); i++) {
             String address = addresses.get(i).asString("");
-            if (IpLiterals.valid(address)) {
-                errors.invalid(path + "[" + i + "]", address, IpLiterals.specialObjections(address));
+            if (IpLiterals.isValid(address)) {
+                errors.invalid(
+                        path + "[" + i + "]", address, IpLiterals.specialAddressErrors(address));
             }
         }
     }

@@ -10,32 +10,32 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Endpoints, the older form of EndpointSlices. */
+/** The strategy for Endpoints, the predecessor of EndpointSlices. */
 public final class EndpointsStrategy implements KindStrategy {
 
     @Override
-    public boolean createsOnUpdate() {
+    public boolean allowsCreateOnUpdate() {
         return true;
     }
 
     @Override
-    public String deprecation() {
+    public String deprecationWarning() {
         return "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice";
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode endpoints) {
         var errors = new FieldErrors();
-        boolean ofServers = ApiServerEndpoints.are(endpoints);
+        boolean apiServerEndpoints = ApiServerEndpoints.matches(endpoints);
         List<ObjectNode> subsets = Json.objectsAt(endpoints, "subsets");
         for (int i = 0; i < subsets.size(); i++) {
-            subset(subsets.get(i), "subsets[" + i + "]", ofServers, errors);
+            validateSubset(subsets.get(i), "subsets[" + i + "]", apiServerEndpoints, errors);
         }
         return errors.causes();
     }
 
-    private static void subset(
-            ObjectNode subset, String path, boolean ofServers, FieldErrors errors) {
+    private static void validateSubset(
+            ObjectNode subset, String path, boolean apiServerEndpoints, FieldErrors errors) {
         if (subset.path("addresses").isEmpty() && subset.path("notReadyAddresses").isEmpty()) {
             errors.required(path, "must specify `addresses` or `notReadyAddresses`");
         }
@@ -44,20 +44,21 @@ public final class EndpointsStrategy implements KindStrategy {
             for (int i = 0; i < addresses.size(); i++) {
                 String ip = addresses.get(i).path("ip").asString("");
                 String place = path + "." + list + "[" + i + "].ip";
-                if (!IpLiterals.valid(ip)) {
-                    errors.invalid(place, ip, IpLiterals.OBJECTION);
-                } else if (!ofServers) {
-                    errors.invalid(place, ip, IpLiterals.specialObjections(ip));
+                if (!IpLiterals.isValid(ip)) {
+                    errors.invalid(place, ip, IpLiterals.INVALID_MESSAGE);
+                } else if (!apiServerEndpoints) {
+                    errors.invalid(place, ip, IpLiterals.specialAddressErrors(ip));
                 }
             }
         }
         List<ObjectNode> ports = Json.objectsAt(subset, "ports");
         for (int i = 0; i < ports.size(); i++) {
-            port(ports.get(i), path + ".ports[" + i + "]", ports.size() > 1, errors);
+            validatePort(ports.get(i), path + ".ports[" + i + "]", ports.size() > 1, errors);
         }
     }
 
-    private static void port(ObjectNode port, String path, boolean named, FieldErrors errors) {
+    private static void validatePort(
+            ObjectNode port, String path, boolean named, FieldErrors errors) {
         String name = port.path("name").asString("");
         if (named && name.isEmpty()) {
             errors.required(path + ".name");
@@ -65,7 +66,8 @@ public final class EndpointsStrategy implements KindStrategy {
             errors.invalid(path + ".name", name, NameValidation.dnsLabel(name));
         }
         long number = port.path("port").asLong(0);
-        NameValidation.portNumber(number).forEach(text -> errors.invalid(path + ".port", number, text));
+        NameValidation.portNumber(number)
+                .forEach(text -> errors.invalid(path + ".port", number, text));
     }
 
     @Override

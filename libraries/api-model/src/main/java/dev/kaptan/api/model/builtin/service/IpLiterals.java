@@ -5,10 +5,10 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Literal addresses; never a name, so that nothing is looked up. */
+/** Parses and validates IP address literals. Hostnames are rejected, so no DNS lookup occurs. */
 public final class IpLiterals {
 
-    public static final String OBJECTION =
+    public static final String INVALID_MESSAGE =
             "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
 
     private static final String OCTET = "(0|[1-9][0-9]?|1[0-9]{2}|2[0-4][0-9]|25[0-5])";
@@ -16,17 +16,17 @@ public final class IpLiterals {
 
     private IpLiterals() {}
 
-    public static boolean valid(String text) {
-        return V4.matcher(text).matches() || v6(text);
+    public static boolean isValid(String text) {
+        return V4.matcher(text).matches() || isIpv6(text);
     }
 
     /**
-     * Reads a literal address.
+     * Parses an IP address literal.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException for any other text
      */
     public static InetAddress parse(String text) {
-        if (!valid(text)) {
+        if (!isValid(text)) {
             throw new IllegalArgumentException("no IP address: " + text);
         }
         try {
@@ -37,11 +37,11 @@ public final class IpLiterals {
     }
 
     /**
-     * Why no Service may lead to a valid address, or have it as an external one: empty where it
-     * may. Upstream's {@code ValidateEndpointIP}, which takes multicast addresses beyond the local
-     * link.
+     * Returns why a valid address cannot be a Service's endpoint or external IP, or an empty list
+     * if it can. Follows upstream's {@code ValidateEndpointIP}, which accepts multicast addresses
+     * that are not link-local.
      */
-    static List<String> specialObjections(String text) {
+    static List<String> specialAddressErrors(String text) {
         var address = parse(text);
         if (address.isAnyLocalAddress()) {
             return List.of("may not be unspecified (" + text + ")");
@@ -57,25 +57,25 @@ public final class IpLiterals {
                 : List.of();
     }
 
-    static boolean v4(String text) {
+    static boolean isIpv4(String text) {
         return V4.matcher(text).matches();
     }
 
-    static boolean v6(String text) {
+    static boolean isIpv6(String text) {
         if (!text.contains(":") || text.contains(":::")) {
             return false;
         }
         int gap = text.indexOf("::");
         if (gap < 0) {
-            return groups(text) == 8;
+            return countGroups(text) == 8;
         }
-        int before = groups(text.substring(0, gap));
-        int behind = groups(text.substring(gap + 2));
+        int before = countGroups(text.substring(0, gap));
+        int behind = countGroups(text.substring(gap + 2));
         return before >= 0 && behind >= 0 && before + behind < 8;
     }
 
-    /** How many 16-bit groups the text has, -1 where it is none. */
-    private static int groups(String text) {
+    /** Returns the number of 16-bit groups in the text, or -1 if it is malformed. */
+    private static int countGroups(String text) {
         if (text.isEmpty()) {
             return 0;
         }

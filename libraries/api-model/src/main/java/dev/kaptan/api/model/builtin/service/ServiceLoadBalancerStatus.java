@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The addresses that a load balancer has for a Service, as upstream's validation wants them. */
+/** Defaults and validates the load balancer addresses in a Service's status as upstream does. */
 final class ServiceLoadBalancerStatus {
 
     private static final String PATH = "status.loadBalancer.ingress";
@@ -21,23 +21,26 @@ final class ServiceLoadBalancerStatus {
         return Json.objectsAt(service, "status", "loadBalancer", "ingress");
     }
 
-    /** Balancers that do not say so leave packets as they are (KEP-1860). */
+    /**
+     * {@code ipMode} defaults to VIP: the load balancer does not rewrite the destination of packets
+     * (KEP-1860).
+     */
     static void applyDefaults(ObjectNode service) {
-        if (isBalanced(service)) {
+        if (isLoadBalancer(service)) {
             ingress(service).stream()
                     .filter(each -> !Json.text(each, "ip").isEmpty() && !each.has("ipMode"))
                     .forEach(each -> each.put("ipMode", "VIP"));
         }
     }
 
-    private static boolean isBalanced(ObjectNode service) {
+    private static boolean isLoadBalancer(ObjectNode service) {
         return Json.text(service, "spec", "type").equals("LoadBalancer");
     }
 
     static List<Cause> validate(ObjectNode service) {
         var errors = new FieldErrors();
         List<ObjectNode> all = ingress(service);
-        if (!all.isEmpty() && !isBalanced(service)) {
+        if (!all.isEmpty() && !isLoadBalancer(service)) {
             errors.forbidden(PATH, "may only be used when `spec.type` is 'LoadBalancer'");
             return errors.causes();
         }
@@ -49,8 +52,8 @@ final class ServiceLoadBalancerStatus {
 
     private static void validate(ObjectNode ingress, String path, FieldErrors errors) {
         String ip = Json.text(ingress, "ip");
-        if (!ip.isEmpty() && !IpLiterals.valid(ip)) {
-            errors.invalid(path + ".ip", ip, IpLiterals.OBJECTION);
+        if (!ip.isEmpty() && !IpLiterals.isValid(ip)) {
+            errors.invalid(path + ".ip", ip, IpLiterals.INVALID_MESSAGE);
         }
         String mode = Json.text(ingress, "ipMode");
         if (!mode.isEmpty() && ip.isEmpty()) {
@@ -61,7 +64,7 @@ final class ServiceLoadBalancerStatus {
         String host = Json.text(ingress, "hostname");
         if (!host.isEmpty()) {
             errors.invalid(path + ".hostname", host, NameValidation.dnsSubdomain(host));
-            if (IpLiterals.valid(host)) {
+            if (IpLiterals.isValid(host)) {
                 errors.invalid(path + ".hostname", host, "must be a DNS name, not an IP address");
             }
         }

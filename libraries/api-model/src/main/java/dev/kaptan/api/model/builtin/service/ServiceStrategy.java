@@ -12,29 +12,29 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Services, as upstream's registry/core/service treats them, but for the allocation of addresses.
+ * The strategy for Services, after upstream's registry/core/service, without address allocation.
  */
 public final class ServiceStrategy implements KindStrategy {
 
-    private static final int CLIENT_STICKS_SECONDS = 10_800;
+    private static final int DEFAULT_AFFINITY_SECONDS = 10_800;
 
     @Override
     public void applyDefaults(ObjectNode service) {
         if (!(service.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        Json.objectsAt(spec, "ports").forEach(ServiceStrategy::targetPort);
+        Json.objectsAt(spec, "ports").forEach(ServiceStrategy::defaultTargetPort);
         if (spec.path("sessionAffinity").asString("").equals("ClientIP")) {
             ObjectNode client = Json.ensureObject(spec, "sessionAffinityConfig", "clientIP");
             if (!client.has("timeoutSeconds")) {
-                client.put("timeoutSeconds", CLIENT_STICKS_SECONDS);
+                client.put("timeoutSeconds", DEFAULT_AFFINITY_SECONDS);
             }
         }
-        trafficPolicies(spec);
+        defaultTrafficPolicies(spec);
         ServiceLoadBalancerStatus.applyDefaults(service);
     }
 
-    private static void targetPort(ObjectNode port) {
+    private static void defaultTargetPort(ObjectNode port) {
         JsonNode target = port.path("targetPort");
         boolean unset = target.isMissingNode() || target.asString("").isEmpty();
         boolean zero = target.isNumber() && target.asInt() == 0;
@@ -43,7 +43,7 @@ public final class ServiceStrategy implements KindStrategy {
         }
     }
 
-    private static void trafficPolicies(ObjectNode spec) {
+    private static void defaultTrafficPolicies(ObjectNode spec) {
         String type = spec.path("type").asString("");
         boolean balanced = type.equals("LoadBalancer");
         boolean outside =
@@ -68,12 +68,12 @@ public final class ServiceStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode service, ObjectNode old) {
-        StrategySteps.keep(service, old, "status");
+        StrategySteps.restoreField(service, old, "status");
         ObjectNode before = Json.objectAt(old, "spec");
         if (service.get("spec") instanceof ObjectNode spec && before != null) {
             AllocatedServiceFields.carryOver(spec, before.deepCopy());
             ServiceTypeChange.dropFields(spec, before);
-            if (!ServiceTypeChange.isBalanced(spec)
+            if (!ServiceTypeChange.isLoadBalancer(spec)
                     && service.get("status") instanceof ObjectNode status) {
                 status.putObject("loadBalancer");
             }
@@ -82,11 +82,11 @@ public final class ServiceStrategy implements KindStrategy {
 
     @Override
     public void prepareForStatusUpdate(ObjectNode service, ObjectNode old) {
-        StrategySteps.keep(service, old, "spec");
+        StrategySteps.restoreField(service, old, "spec");
     }
 
     @Override
-    public List<String> nameObjections(String name) {
+    public List<String> validateName(String name) {
         return NameValidation.dns1035Label(name);
     }
 
@@ -106,7 +106,7 @@ public final class ServiceStrategy implements KindStrategy {
     }
 
     @Override
-    public boolean createsOnUpdate() {
+    public boolean allowsCreateOnUpdate() {
         return true;
     }
 }

@@ -8,21 +8,21 @@ import tools.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** What upstream asks of the fields that say how traffic comes to a Service. */
+/** Validates the traffic routing fields of a Service as upstream does. */
 final class ServiceTrafficValidation {
 
     private static final String BALANCER = "LoadBalancer";
     private static final String RANGES = "spec.LoadBalancerSourceRanges";
     private static final List<String> FAMILIES = List.of("IPv4", "IPv6");
-    private static final int LONGEST_AFFINITY_SECONDS = 86_400;
+    private static final int MAX_AFFINITY_SECONDS = 86_400;
     private static final List<String> DISTRIBUTIONS =
             List.of("PreferClose", "PreferSameNode", "PreferSameZone");
 
     private ServiceTrafficValidation() {}
 
     static void validate(JsonNode spec, FieldErrors errors) {
-        balancer(spec, errors);
-        affinity(spec, errors);
+        validateLoadBalancer(spec, errors);
+        validateSessionAffinity(spec, errors);
         var families = new HashSet<String>();
         JsonNode stated = spec.path("ipFamilies");
         for (int i = 0; i < stated.size(); i++) {
@@ -34,7 +34,7 @@ final class ServiceTrafficValidation {
             }
         }
         JsonNode policy = spec.path("externalTrafficPolicy");
-        if (!policy.isMissingNode() && !reachedFromOutside(spec)) {
+        if (!policy.isMissingNode() && !isExternallyAccessible(spec)) {
             errors.invalid(
                     "spec.externalTrafficPolicy",
                     policy.asString(""),
@@ -47,7 +47,7 @@ final class ServiceTrafficValidation {
         }
     }
 
-    private static boolean reachedFromOutside(JsonNode spec) {
+    private static boolean isExternallyAccessible(JsonNode spec) {
         return switch (spec.path("type").asString("")) {
             case BALANCER, "NodePort" -> true;
             case "ClusterIP" -> !spec.path("externalIPs").isEmpty();
@@ -55,7 +55,7 @@ final class ServiceTrafficValidation {
         };
     }
 
-    private static void balancer(JsonNode spec, FieldErrors errors) {
+    private static void validateLoadBalancer(JsonNode spec, FieldErrors errors) {
         JsonNode ranges = spec.path("loadBalancerSourceRanges");
         if (!spec.path("type").asString("").equals(BALANCER)) {
             String why = "may only be used when `type` is 'LoadBalancer'";
@@ -71,7 +71,7 @@ final class ServiceTrafficValidation {
         for (int i = 0; i < ranges.size(); i++) {
             String range = ranges.get(i).asString("");
             if (Cidr.parse(range.strip()) == null) {
-                errors.invalid(RANGES + "[" + i + "]", range, Cidr.OBJECTION);
+                errors.invalid(RANGES + "[" + i + "]", range, Cidr.INVALID_MESSAGE);
             }
         }
         if (spec.has("loadBalancerClass")) {
@@ -80,16 +80,16 @@ final class ServiceTrafficValidation {
         }
     }
 
-    private static void affinity(JsonNode spec, FieldErrors errors) {
+    private static void validateSessionAffinity(JsonNode spec, FieldErrors errors) {
         JsonNode seconds =
                 spec.path("sessionAffinityConfig").path("clientIP").path("timeoutSeconds");
         boolean sticks = spec.path("sessionAffinity").asString("").equals("ClientIP");
         long value = seconds.asLong(1);
-        if (sticks && (value <= 0 || value > LONGEST_AFFINITY_SECONDS)) {
+        if (sticks && (value <= 0 || value > MAX_AFFINITY_SECONDS)) {
             errors.invalid(
                     "spec.sessionAffinityConfig.clientIP.timeoutSeconds",
                     value,
-                    "must be greater than 0 and less than " + LONGEST_AFFINITY_SECONDS);
+                    "must be greater than 0 and less than " + MAX_AFFINITY_SECONDS);
         }
     }
 }

@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Drops what a service's new type does not have, so that the type alone can be changed. As in
- * upstream's {@code dropTypeDependentFields}, a value that the same update changes stays, and fails
- * validation.
+ * Drops the fields that a Service's new type does not support, so that an update needs to change
+ * only the type. As in upstream's {@code dropTypeDependentFields}, a field that the same update
+ * changes is kept and fails validation.
  */
 final class ServiceTypeChange {
     private static final String BALANCER = "LoadBalancer";
 
     private ServiceTypeChange() {}
 
-    /** Changes {@code spec}. */
+    /** Modifies {@code spec}. */
     static void dropFields(ObjectNode spec, ObjectNode old) {
         if (hasClusterIp(old) && !hasClusterIp(spec)) {
-            if (same(spec, old, "clusterIP") && same(spec, old, "clusterIPs")) {
+            if (isUnchanged(spec, old, "clusterIP") && isUnchanged(spec, old, "clusterIPs")) {
                 spec.remove(List.of("clusterIP", "clusterIPs"));
             }
             dropUnchanged(spec, old, "ipFamilies");
@@ -40,12 +40,12 @@ final class ServiceTypeChange {
             dropUnchanged(spec, old, "allocateLoadBalancerNodePorts");
             dropUnchanged(spec, old, "loadBalancerClass");
         }
-        if (hasOutsideTraffic(old) && !hasOutsideTraffic(spec)) {
+        if (isExternallyAccessible(old) && !isExternallyAccessible(spec)) {
             dropUnchanged(spec, old, "externalTrafficPolicy");
         }
     }
 
-    static boolean isBalanced(ObjectNode spec) {
+    static boolean isLoadBalancer(ObjectNode spec) {
         return type(spec).equals(BALANCER);
     }
 
@@ -58,16 +58,17 @@ final class ServiceTypeChange {
     }
 
     private static boolean hasNodePorts(ObjectNode spec) {
-        return isBalanced(spec) || type(spec).equals("NodePort");
+        return isLoadBalancer(spec) || type(spec).equals("NodePort");
     }
 
-    private static boolean hasOutsideTraffic(ObjectNode spec) {
+    private static boolean isExternallyAccessible(ObjectNode spec) {
         return hasNodePorts(spec)
                 || type(spec).equals("ClusterIP") && !spec.path("externalIPs").isEmpty();
     }
 
     private static boolean hasHealthCheckPort(ObjectNode spec) {
-        return isBalanced(spec) && spec.path("externalTrafficPolicy").asString("").equals("Local");
+        return isLoadBalancer(spec)
+                && spec.path("externalTrafficPolicy").asString("").equals("Local");
     }
 
     private static Set<Integer> nodePorts(ObjectNode spec) {
@@ -81,12 +82,12 @@ final class ServiceTypeChange {
         return ports;
     }
 
-    private static boolean same(ObjectNode spec, ObjectNode old, String field) {
+    private static boolean isUnchanged(ObjectNode spec, ObjectNode old, String field) {
         return spec.path(field).equals(old.path(field));
     }
 
     private static void dropUnchanged(ObjectNode spec, ObjectNode old, String field) {
-        if (same(spec, old, field)) {
+        if (isUnchanged(spec, old, field)) {
             spec.remove(field);
         }
     }

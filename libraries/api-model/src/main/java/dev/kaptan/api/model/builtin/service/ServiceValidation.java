@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What upstream asks of services. */
+/** Validates Services as upstream does. */
 final class ServiceValidation {
 
     private static final int KUBELET_PORT = 10_250;
@@ -36,16 +36,16 @@ final class ServiceValidation {
                     "may not be set to 'None' for " + type + " services");
         }
         if (external) {
-            externalName(spec, errors);
+            validateExternalName(spec, errors);
         }
-        errors.addAll(ObjectMetaValidation.labels(spec.path("selector"), "spec.selector"));
-        ports(spec, type, errors);
-        addresses(spec, errors);
+        errors.addAll(ObjectMetaValidation.validateLabels(spec.path("selector"), "spec.selector"));
+        validatePorts(spec, type, errors);
+        validateAddresses(spec, errors);
         ServiceTrafficValidation.validate(spec, errors);
         return errors.causes();
     }
 
-    private static void externalName(JsonNode spec, FieldErrors errors) {
+    private static void validateExternalName(JsonNode spec, FieldErrors errors) {
         String name = spec.path("externalName").asString("");
         if (name.isEmpty()) {
             errors.required("spec.externalName");
@@ -58,14 +58,14 @@ final class ServiceValidation {
         }
     }
 
-    private static void ports(JsonNode spec, String type, FieldErrors errors) {
+    private static void validatePorts(JsonNode spec, String type, FieldErrors errors) {
         List<ObjectNode> ports = Json.objectsAt(spec, "ports");
         Set<String> names = new HashSet<>();
         Set<String> numbers = new HashSet<>();
         for (int i = 0; i < ports.size(); i++) {
             String path = "spec.ports[" + i + "]";
-            name(ports.get(i), path + ".name", ports.size() > 1, names, errors);
-            number(ports.get(i), path, numbers, errors);
+            validatePortName(ports.get(i), path + ".name", ports.size() > 1, names, errors);
+            validatePortNumber(ports.get(i), path, numbers, errors);
             long port = ports.get(i).path("port").asLong(0);
             if (port == KUBELET_PORT && type.equals("LoadBalancer")) {
                 errors.invalid(
@@ -79,7 +79,7 @@ final class ServiceValidation {
         }
     }
 
-    private static void name(
+    private static void validatePortName(
             ObjectNode port, String path, boolean needed, Set<String> names, FieldErrors errors) {
         String name = port.path("name").asString("");
         if (name.isEmpty()) {
@@ -94,10 +94,11 @@ final class ServiceValidation {
         }
     }
 
-    private static void number(
+    private static void validatePortNumber(
             ObjectNode port, String path, Set<String> numbers, FieldErrors errors) {
         long number = port.path("port").asLong(0);
-        NameValidation.portNumber(number).forEach(text -> errors.invalid(path + ".port", number, text));
+        NameValidation.portNumber(number)
+                .forEach(text -> errors.invalid(path + ".port", number, text));
         JsonNode target = port.path("targetPort");
         if (port.has("appProtocol")) {
             String protocol = port.path("appProtocol").asString("");
@@ -115,11 +116,11 @@ final class ServiceValidation {
         }
     }
 
-    private static void addresses(JsonNode spec, FieldErrors errors) {
+    private static void validateAddresses(JsonNode spec, FieldErrors errors) {
         String first = spec.path("clusterIPs").path(0).asString("");
         String address = spec.path("clusterIP").asString(first);
-        if (!address.isEmpty() && !address.equals("None") && !IpLiterals.valid(address)) {
-            errors.invalid("spec.clusterIPs[0]", address, IpLiterals.OBJECTION);
+        if (!address.isEmpty() && !address.equals("None") && !IpLiterals.isValid(address)) {
+            errors.invalid("spec.clusterIPs[0]", address, IpLiterals.INVALID_MESSAGE);
         }
         if (!first.isEmpty() && !first.equals(address)) {
             errors.invalidValue(
@@ -130,10 +131,11 @@ final class ServiceValidation {
         JsonNode external = spec.path("externalIPs");
         for (int i = 0; i < external.size(); i++) {
             String ip = external.get(i).asString("");
-            if (!IpLiterals.valid(ip)) {
-                errors.invalid("spec.externalIPs[" + i + "]", ip, IpLiterals.OBJECTION);
+            if (!IpLiterals.isValid(ip)) {
+                errors.invalid("spec.externalIPs[" + i + "]", ip, IpLiterals.INVALID_MESSAGE);
             } else {
-                errors.invalid("spec.externalIPs[" + i + "]", ip, IpLiterals.specialObjections(ip));
+                errors.invalid(
+                        "spec.externalIPs[" + i + "]", ip, IpLiterals.specialAddressErrors(ip));
             }
         }
     }

@@ -1,4 +1,7 @@
-/** Services and endpoints: defaults and rules; it never allocates an address. */
+/**
+ * Defaulting and validation of Services, Endpoints and EndpointSlices. This package does not
+ * allocate addresses.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.service;
 

@@ -10,8 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * What a claim's volume is filled with. {@code dataSource} and its successor {@code dataSourceRef}
- * say the same, so that old and new drivers find it (KEP-1495).
+ * Keeps a PersistentVolumeClaim's {@code dataSource} and its successor {@code dataSourceRef} equal,
+ * so that both old and new drivers find the source (KEP-1495).
  */
 final class ClaimDataSources {
 
@@ -21,8 +21,8 @@ final class ClaimDataSources {
     private ClaimDataSources() {}
 
     /**
-     * Drops an old field that names something else than a claim or a snapshot, as upstream always
-     * did. Changes {@code spec}.
+     * Drops a {@code dataSource} that is neither a claim nor a snapshot, as upstream always has.
+     * Modifies {@code spec}.
      */
     static void dropUnknown(ObjectNode spec) {
         JsonNode source = spec.path(OLD);
@@ -38,7 +38,7 @@ final class ClaimDataSources {
         }
     }
 
-    /** Sets the field that is not there to the other one. Changes {@code spec}. */
+    /** Copies whichever field is set to the one that is missing. Modifies {@code spec}. */
     static void align(ObjectNode spec) {
         if (!Json.text(spec, NEW, "namespace").isEmpty()) {
             return; // the old field cannot name another namespace
@@ -53,12 +53,12 @@ final class ClaimDataSources {
         }
     }
 
-    static void check(JsonNode spec, FieldErrors errors) {
+    static void validate(JsonNode spec, FieldErrors errors) {
         boolean elsewhere = !Json.text(spec, NEW, "namespace").isEmpty();
         if (spec.has(OLD)
                 && spec.has(NEW)
                 && !elsewhere
-                && !SemanticEquality.of(spec.path(OLD), spec.path(NEW))) {
+                && !SemanticEquality.isEqual(spec.path(OLD), spec.path(NEW))) {
             errors.invalidValue("spec", "{}", "must match dataSourceRef");
         }
         for (String field : List.of(OLD, NEW)) {

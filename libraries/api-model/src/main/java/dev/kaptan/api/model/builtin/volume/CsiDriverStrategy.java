@@ -12,19 +12,19 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** CSIDrivers, as upstream's registry/storage/csidriver treats them. */
+/** The strategy for CSIDrivers, after upstream's registry/storage/csidriver. */
 public final class CsiDriverStrategy extends GenerationStrategy {
 
-    private static final int LONGEST_NAME = 63;
+    private static final int MAX_NAME_LENGTH = 63;
 
     /** In seconds. */
-    private static final long SHORTEST_TOKEN = 600;
+    private static final long MIN_TOKEN_EXPIRATION = 600;
 
     @Override
     public List<Cause> validateCreate(ObjectNode driver) {
         var errors = new FieldErrors();
-        if (Json.text(driver, "metadata", "name").length() > LONGEST_NAME) {
-            errors.tooLong("metadata.name", LONGEST_NAME);
+        if (Json.text(driver, "metadata", "name").length() > MAX_NAME_LENGTH) {
+            errors.tooLong("metadata.name", MAX_NAME_LENGTH);
         }
         for (JsonNode mode : Json.at(driver, "spec", "volumeLifecycleModes")) {
             if (!List.of("Ephemeral", "Persistent").contains(mode.asString(""))) {
@@ -34,11 +34,11 @@ public final class CsiDriverStrategy extends GenerationStrategy {
                         List.of("Ephemeral", "Persistent"));
             }
         }
-        tokens(Json.objectsAt(driver, "spec", "tokenRequests"), errors);
+        validateTokenRequests(Json.objectsAt(driver, "spec", "tokenRequests"), errors);
         return errors.causes();
     }
 
-    private static void tokens(List<ObjectNode> requests, FieldErrors errors) {
+    private static void validateTokenRequests(List<ObjectNode> requests, FieldErrors errors) {
         var audiences = new HashSet<String>();
         for (int i = 0; i < requests.size(); i++) {
             String path = "spec.tokenRequests[" + i + "]";
@@ -46,8 +46,8 @@ public final class CsiDriverStrategy extends GenerationStrategy {
             if (!audiences.add(audience)) {
                 errors.duplicate(path + ".audience", audience);
             }
-            long seconds = requests.get(i).path("expirationSeconds").asLong(SHORTEST_TOKEN);
-            if (seconds < SHORTEST_TOKEN) {
+            long seconds = requests.get(i).path("expirationSeconds").asLong(MIN_TOKEN_EXPIRATION);
+            if (seconds < MIN_TOKEN_EXPIRATION) {
                 errors.invalid(
                         path + ".expirationSeconds",
                         seconds,
@@ -62,7 +62,7 @@ public final class CsiDriverStrategy extends GenerationStrategy {
         errors.addAll(validateCreate(driver));
         for (String field : List.of("attachRequired", "volumeLifecycleModes")) {
             JsonNode value = Json.at(driver, "spec", field);
-            if (!SemanticEquality.of(value, Json.at(old, "spec", field))) {
+            if (!SemanticEquality.isEqual(value, Json.at(old, "spec", field))) {
                 errors.immutable("spec." + field, value);
             }
         }

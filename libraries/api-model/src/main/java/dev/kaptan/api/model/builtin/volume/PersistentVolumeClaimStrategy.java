@@ -13,7 +13,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** PersistentVolumeClaims, as upstream's registry/core/persistentvolumeclaim treats them. */
+/**
+ * The strategy for PersistentVolumeClaims, after upstream's registry/core/persistentvolumeclaim.
+ */
 public final class PersistentVolumeClaimStrategy extends StatusStrategy {
 
     @Override
@@ -32,7 +34,8 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         if (claim.get("spec") instanceof ObjectNode spec) {
             JsonNode before = old.path("spec");
             if (!before.has("dataSource") && !before.has("dataSourceRef")) {
-                ClaimDataSources.dropUnknown(spec); // the manifest of a creation may come again
+                // a client may resubmit the manifest that it created the claim with
+                ClaimDataSources.dropUnknown(spec);
             }
             ClaimDataSources.align(spec);
         }
@@ -42,12 +45,12 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
     public List<Cause> validateCreate(ObjectNode claim) {
         var errors = new FieldErrors();
         JsonNode spec = claim.path("spec");
-        PersistentVolumeClaimValidation.spec(spec, "spec", errors);
-        ClaimDataSources.check(spec, errors);
+        PersistentVolumeClaimValidation.validateSpec(spec, "spec", errors);
+        ClaimDataSources.validate(spec, errors);
         return errors.causes();
     }
 
-    private static JsonNode requested(ObjectNode claim) {
+    private static JsonNode requestedStorage(ObjectNode claim) {
         return Json.at(claim, "spec", "resources", "requests", "storage");
     }
 
@@ -56,13 +59,15 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(claim));
         boolean bound = Json.text(old, "status", "phase").equals("Bound");
-        if (!SemanticEquality.of(fixed(claim, old, bound), fixed(old, old, bound))) {
+        if (!SemanticEquality.isEqual(
+                immutableFields(claim, old, bound), immutableFields(old, old, bound))) {
             errors.forbidden(
                     "spec",
                     "spec is immutable after creation except resources.requests and"
                             + " volumeAttributesClassName for bound claims");
         } else if (bound
-                && shrinks(requested(claim), Json.at(old, "status", "capacity", "storage"))) {
+                && shrinks(
+                        requestedStorage(claim), Json.at(old, "status", "capacity", "storage"))) {
             errors.forbidden(
                     "spec.resources.requests.storage",
                     "field can not be less than status.capacity");
@@ -71,10 +76,10 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
     }
 
     /**
-     * What of a spec may not change: the binder sets the volume's name, once, and the class of a
-     * claim that was made before there was a default one (KEP-3333).
+     * Returns the immutable part of a spec. The binder may set the volume name once, and the
+     * storage class of a claim that predates the default class (KEP-3333).
      */
-    private static JsonNode fixed(ObjectNode claim, ObjectNode old, boolean bound) {
+    private static JsonNode immutableFields(ObjectNode claim, ObjectNode old, boolean bound) {
         ObjectNode spec = Json.object();
         if (claim.get("spec") instanceof ObjectNode all) {
             spec.setAll(all.deepCopy());
@@ -93,10 +98,10 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         return spec;
     }
 
-    private static boolean shrinks(JsonNode wanted, JsonNode capacity) {
-        return !wanted.isMissingNode()
+    private static boolean shrinks(JsonNode desired, JsonNode capacity) {
+        return !desired.isMissingNode()
                 && !capacity.isMissingNode()
-                && Quantity.parse(wanted.asString()).compareTo(Quantity.parse(capacity.asString()))
+                && Quantity.parse(desired.asString()).compareTo(Quantity.parse(capacity.asString()))
                         < 0;
     }
 }

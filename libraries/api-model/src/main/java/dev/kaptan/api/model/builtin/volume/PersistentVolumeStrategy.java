@@ -13,11 +13,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** PersistentVolumes, as upstream's registry/core/persistentvolume treats them. */
+/** The strategy for PersistentVolumes, after upstream's registry/core/persistentvolume. */
 public final class PersistentVolumeStrategy extends StatusStrategy {
 
-    /** Fields of the spec that are no volume source. */
-    private static final List<String> OF_EVERY_VOLUME =
+    /** The spec fields that are not volume sources. */
+    private static final List<String> COMMON_FIELDS =
             List.of(
                     "accessModes",
                     "capacity",
@@ -39,16 +39,17 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
     public List<Cause> validateCreate(ObjectNode volume) {
         var errors = new FieldErrors();
         JsonNode spec = volume.path("spec");
-        PersistentVolumeClaimValidation.accessModes(spec.path("accessModes"), "spec.accessModes", errors);
-        capacity(spec.path("capacity"), errors);
+        PersistentVolumeClaimValidation.validateAccessModes(
+                spec.path("accessModes"), "spec.accessModes", errors);
+        validateCapacity(spec.path("capacity"), errors);
         int sources = source(spec).size();
         if (sources == 0) {
             errors.required("spec", "must specify a volume type");
         } else if (sources > 1) {
             errors.forbidden("spec", "may not specify more than 1 volume type");
         }
-        nodes(spec, errors);
-        attributes(spec, errors);
+        validateNodeAffinity(spec, errors);
+        validateAttributesClass(spec, errors);
         if (Json.text(spec, "hostPath", "path").equals("/")
                 && Json.text(spec, "persistentVolumeReclaimPolicy").equals("Recycle")) {
             errors.forbidden(
@@ -58,12 +59,13 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
         return errors.causes();
     }
 
-    private static void capacity(JsonNode capacity, FieldErrors errors) {
+    private static void validateCapacity(JsonNode capacity, FieldErrors errors) {
         if (capacity.isEmpty()) {
             errors.required("spec.capacity");
         }
         if (capacity.has("storage") && capacity.size() == 1) {
-            PersistentVolumeClaimValidation.size(capacity.path("storage"), "spec.capacity[storage]", errors);
+            PersistentVolumeClaimValidation.validateSize(
+                    capacity.path("storage"), "spec.capacity[storage]", errors);
         } else {
             errors.notSupportedValue(
                     "spec.capacity",
@@ -72,9 +74,9 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
         }
     }
 
-    private static void nodes(JsonNode spec, FieldErrors errors) {
+    private static void validateNodeAffinity(JsonNode spec, FieldErrors errors) {
         if (spec.has("nodeAffinity")) {
-            NodeSelectorValidation.required(
+            NodeSelectorValidation.validateRequired(
                     Json.at(spec, "nodeAffinity", "required"),
                     "spec.nodeAffinity.required",
                     errors);
@@ -83,8 +85,8 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
         }
     }
 
-    /** Drivers alone know attributes classes (KEP-3751). */
-    private static void attributes(JsonNode spec, FieldErrors errors) {
+    /** Only CSI volumes support a VolumeAttributesClass (KEP-3751). */
+    private static void validateAttributesClass(JsonNode spec, FieldErrors errors) {
         if (!spec.has("volumeAttributesClassName")) {
             return;
         }
@@ -96,13 +98,13 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
         }
     }
 
-    /** Where a volume is, without what all volumes have. */
+    /** Returns the volume source: the spec without the fields common to all volumes. */
     static ObjectNode source(JsonNode spec) {
         ObjectNode source = Json.object();
         if (spec instanceof ObjectNode all) {
             source.setAll(all);
         }
-        return source.remove(OF_EVERY_VOLUME);
+        return source.remove(COMMON_FIELDS);
     }
 
     @Override
@@ -110,7 +112,7 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(volume));
         JsonNode before = old.path("spec");
-        if (!SemanticEquality.of(source(volume.path("spec")), source(before))) {
+        if (!SemanticEquality.isEqual(source(volume.path("spec")), source(before))) {
             errors.forbidden(
                     "spec.persistentvolumesource",
                     "spec.persistentvolumesource is immutable after creation");

@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** StorageClasses: their topologies must differ from each other. */
+/** The strategy for StorageClasses, whose allowed topologies must be distinct. */
 public final class StorageClassStrategy implements KindStrategy {
 
-    private static final KindStrategy FIXED =
+    private static final KindStrategy IMMUTABLE_FIELDS =
             new ImmutableFieldsStrategy(
                     List.of("provisioner", "parameters", "reclaimPolicy", "volumeBindingMode"));
 
@@ -27,7 +27,7 @@ public final class StorageClassStrategy implements KindStrategy {
         var errors = new FieldErrors();
         List<ObjectNode> topologies = Json.objectsAt(storageClass, "allowedTopologies");
         var seen = new HashSet<Map<String, Set<String>>>();
-        seen.add(Map.of()); // upstream takes one without expressions for a repetition
+        seen.add(Map.of()); // upstream reports a term without expressions as a duplicate
         for (int i = 0; i < topologies.size(); i++) {
             String path = "allowedTopologies[" + i + "].matchLabelExpressions";
             if (!seen.add(values(topologies.get(i), path, errors))) {
@@ -37,7 +37,7 @@ public final class StorageClassStrategy implements KindStrategy {
         return errors.causes();
     }
 
-    /** The values of each label, none of which may be repeated. */
+    /** Returns the values of each label and reports duplicates. */
     private static Map<String, Set<String>> values(
             ObjectNode topology, String path, FieldErrors errors) {
         var byKey = new HashMap<String, Set<String>>();
@@ -64,7 +64,7 @@ public final class StorageClassStrategy implements KindStrategy {
     public List<Cause> validateUpdate(ObjectNode storageClass, ObjectNode old) {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(storageClass));
-        errors.addAll(FIXED.validateUpdate(storageClass, old));
+        errors.addAll(IMMUTABLE_FIELDS.validateUpdate(storageClass, old));
         return errors.causes();
     }
 }

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** VolumeAttachments, as upstream's registry/storage/volumeattachment treats them. */
+/** The strategy for VolumeAttachments, after upstream's registry/storage/volumeattachment. */
 public final class VolumeAttachmentStrategy extends StatusStrategy {
 
     private static final String SOURCE = "spec.source";
@@ -35,16 +35,17 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
         if (named && inline) {
             errors.forbidden(SOURCE, ONE_SOURCE);
         } else if (named) {
-            volume(source.path("persistentVolumeName").asString(""), errors);
+            validateVolumeName(source.path("persistentVolumeName").asString(""), errors);
         } else if (inline) {
-            inline(source.path("inlineVolumeSpec"), SOURCE + ".inlineVolumeSpec", errors);
+            validateInlineVolume(
+                    source.path("inlineVolumeSpec"), SOURCE + ".inlineVolumeSpec", errors);
         } else {
             errors.required(SOURCE, ONE_SOURCE);
         }
         return errors.causes();
     }
 
-    private static void volume(String name, FieldErrors errors) {
+    private static void validateVolumeName(String name, FieldErrors errors) {
         String path = SOURCE + ".persistentVolumeName";
         if (name.isEmpty()) {
             errors.required(path, "must specify non empty persistentVolumeName");
@@ -52,8 +53,9 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
         errors.invalid(path, name, NameValidation.dnsSubdomain(name));
     }
 
-    private static void inline(JsonNode volume, String path, FieldErrors errors) {
-        PersistentVolumeClaimValidation.accessModes(volume.path("accessModes"), path + ".accessModes", errors);
+    private static void validateInlineVolume(JsonNode volume, String path, FieldErrors errors) {
+        PersistentVolumeClaimValidation.validateAccessModes(
+                volume.path("accessModes"), path + ".accessModes", errors);
         if (!volume.has("csi")) {
             errors.required(path + ".csi", "has to be specified in the context of inline volumes");
         }
@@ -65,7 +67,7 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode attachment, ObjectNode old) {
         var errors = new FieldErrors();
-        if (!SemanticEquality.of(attachment.path("spec"), old.path("spec"))) {
+        if (!SemanticEquality.isEqual(attachment.path("spec"), old.path("spec"))) {
             errors.immutable("spec", attachment.path("spec"));
         }
         return errors.causes();

@@ -1,4 +1,7 @@
-/** Volumes, claims and what makes them: defaults and rules; it never provisions anything. */
+/**
+ * Defaulting and validation of PersistentVolumes, their claims and other storage kinds. This
+ * package does no provisioning.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.volume;
 

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** ControllerRevisions, whose data never changes. */
+/** The strategy for ControllerRevisions, whose data is immutable. */
 public final class ControllerRevisionStrategy implements KindStrategy {
 
     @Override
@@ -20,7 +20,7 @@ public final class ControllerRevisionStrategy implements KindStrategy {
         if (data.isMissingNode()) {
             errors.required("data", "data is mandatory");
         }
-        errors.negative("revision", revision.path("revision").asLong(0));
+        errors.requireNonNegative("revision", revision.path("revision").asLong(0));
         return errors.causes();
     }
 
@@ -28,7 +28,7 @@ public final class ControllerRevisionStrategy implements KindStrategy {
     public List<Cause> validateUpdate(ObjectNode revision, ObjectNode old) {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(revision));
-        if (!SemanticEquality.of(revision.path("data"), old.path("data"))) {
+        if (!SemanticEquality.isEqual(revision.path("data"), old.path("data"))) {
             errors.immutable("data", revision.path("data"));
         }
         return errors.causes();

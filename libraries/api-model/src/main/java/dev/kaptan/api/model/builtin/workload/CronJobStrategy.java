@@ -12,11 +12,14 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
 
-/** CronJobs, as upstream's registry/batch/cronjob treats them. */
+/** The strategy for CronJobs, after upstream's registry/batch/cronjob. */
 public final class CronJobStrategy extends SpecStatusStrategy {
 
-    /** A Job's name is that of its CronJob, a hyphen and ten digits, and at most 63 long. */
-    private static final int LONGEST_NAME = 52;
+    /**
+     * A Job's name is its CronJob's name plus a hyphen and ten digits, and is limited to 63
+     * characters.
+     */
+    private static final int MAX_NAME_LENGTH = 52;
 
     private static final String JOB = "spec.jobTemplate.spec";
 
@@ -31,7 +34,7 @@ public final class CronJobStrategy extends SpecStatusStrategy {
     public List<Cause> validateCreate(ObjectNode cronJob) {
         var errors = new FieldErrors();
         String name = Json.text(cronJob, "metadata", "name");
-        if (name.length() > LONGEST_NAME) {
+        if (name.length() > MAX_NAME_LENGTH) {
             errors.invalid("metadata.name", name, "must be no more than 52 characters");
         }
         validate(cronJob.path("spec"), errors);
@@ -46,13 +49,13 @@ public final class CronJobStrategy extends SpecStatusStrategy {
     }
 
     private static void validate(JsonNode spec, FieldErrors errors) {
-        schedule(spec, errors);
+        validateSchedule(spec, errors);
         for (String count :
                 List.of(
                         "startingDeadlineSeconds",
                         "successfulJobsHistoryLimit",
                         "failedJobsHistoryLimit")) {
-            errors.negative("spec." + count, spec.path(count).asLong(0));
+            errors.requireNonNegative("spec." + count, spec.path(count).asLong(0));
         }
         JsonNode job = Json.at(spec, "jobTemplate", "spec");
         if (job.has("selector")) {
@@ -65,15 +68,15 @@ public final class CronJobStrategy extends SpecStatusStrategy {
         JobSpecValidation.validate(job, JOB, errors);
     }
 
-    private static void schedule(JsonNode spec, FieldErrors errors) {
+    private static void validateSchedule(JsonNode spec, FieldErrors errors) {
         String schedule = spec.path("schedule").asString("");
         if (schedule.isEmpty()) {
             errors.required("spec.schedule");
             return;
         }
-        String objection = CronScheduleValidation.objection(schedule);
-        if (!objection.isEmpty()) {
-            errors.invalid("spec.schedule", schedule, objection);
+        String error = CronScheduleValidation.validate(schedule);
+        if (!error.isEmpty()) {
+            errors.invalid("spec.schedule", schedule, error);
         }
         if (schedule.contains("TZ")) {
             errors.invalid(
@@ -82,11 +85,11 @@ public final class CronJobStrategy extends SpecStatusStrategy {
                     "cannot use TZ or CRON_TZ in schedule, use timeZone field instead");
         }
         if (spec.has("timeZone")) {
-            zone(spec.path("timeZone").asString(""), errors);
+            validateTimeZone(spec.path("timeZone").asString(""), errors);
         }
     }
 
-    private static void zone(String zone, FieldErrors errors) {
+    private static void validateTimeZone(String zone, FieldErrors errors) {
         if (zone.isEmpty()) {
             errors.invalid("spec.timeZone", zone, "timeZone must be nil or non-empty string");
         } else if (zone.equalsIgnoreCase("local")) {
@@ -95,12 +98,12 @@ public final class CronJobStrategy extends SpecStatusStrategy {
                     zone,
                     "timeZone must be an explicit time zone as defined in"
                             + " https://www.iana.org/time-zones");
-        } else if (!known(zone)) {
+        } else if (!isKnownZone(zone)) {
             errors.invalid("spec.timeZone", zone, "unknown time zone " + zone);
         }
     }
 
-    private static boolean known(String zone) {
+    private static boolean isKnownZone(String zone) {
         try {
             return ZoneId.getAvailableZoneIds().contains(ZoneId.of(zone).getId());
         } catch (DateTimeException e) {

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Whether a schedule can be read, in the words of the parser that upstream uses (robfig/cron). */
+/** Validates cron schedules, with the messages of the parser that upstream uses (robfig/cron). */
 final class CronScheduleValidation {
 
-    /** A field of the five, with the names that may stand for its numbers. */
+    /** One of the five cron fields, with its range and the names allowed for its values. */
     private record CronField(int first, int last, List<String> names) {
         int number(String text) {
             int named = names.indexOf(text.toLowerCase(Locale.ROOT));
-            return named >= 0 ? first + named : integer(text);
+            return named >= 0 ? first + named : parseInteger(text);
         }
     }
 
@@ -48,7 +48,7 @@ final class CronScheduleValidation {
                     "@hourly");
     private static final String EVERY = "@every ";
 
-    /** Repeated by {@code ++}, as {@code +} takes a piece of the stack for each part. */
+    /** Uses the possessive {@code ++}, because {@code +} consumes stack for each repetition. */
     private static final Pattern DURATION =
             Pattern.compile("[+-]?((\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))++|[+-]?0");
 
@@ -57,8 +57,8 @@ final class CronScheduleValidation {
 
     private CronScheduleValidation() {}
 
-    /** What is wrong with a schedule, empty where nothing is. */
-    static String objection(String schedule) {
+    /** Returns the schedule's error message, or an empty string if it is valid. */
+    static String validate(String schedule) {
         try {
             check(withoutZone(schedule));
             return "";
@@ -77,7 +77,7 @@ final class CronScheduleValidation {
 
     private static void check(String schedule) {
         if (schedule.startsWith("@")) {
-            descriptor(schedule);
+            checkDescriptor(schedule);
             return;
         }
         String[] fields = schedule.isBlank() ? new String[0] : schedule.strip().split("\\s+");
@@ -90,20 +90,20 @@ final class CronScheduleValidation {
             CronField field = FIELDS.get(i);
             Arrays.stream(fields[i].split(","))
                     .filter(range -> !range.isEmpty())
-                    .forEach(range -> range(range, field));
+                    .forEach(range -> checkRange(range, field));
         }
     }
 
-    private static void descriptor(String schedule) {
+    private static void checkDescriptor(String schedule) {
         if (schedule.startsWith(EVERY)) {
-            duration(schedule);
+            checkDuration(schedule);
         } else if (!DESCRIPTORS.contains(schedule)) {
             throw new MalformedScheduleException("unrecognized descriptor: " + schedule);
         }
     }
 
-    /** As Go reads durations. */
-    private static void duration(String schedule) {
+    /** Follows Go's duration syntax. */
+    private static void checkDuration(String schedule) {
         String text = schedule.substring(EVERY.length());
         if (DURATION.matcher(text).matches()) {
             return;
@@ -121,7 +121,7 @@ final class CronScheduleValidation {
                         .formatted(schedule, text));
     }
 
-    private static void range(String text, CronField field) {
+    private static void checkRange(String text, CronField field) {
         String[] stepped = text.split("/", -1);
         String[] ends = stepped[0].split("-", -1);
         boolean all = ends[0].equals("*") || ends[0].equals("?");
@@ -135,14 +135,14 @@ final class CronScheduleValidation {
         if (stepped.length > 2) {
             throw new MalformedScheduleException("too many slashes: " + text);
         }
-        int step = stepped.length == 2 ? integer(stepped[1]) : 1;
+        int step = stepped.length == 2 ? parseInteger(stepped[1]) : 1;
         if (stepped.length == 2 && ends.length == 1) {
             last = field.last();
         }
-        bounds(first, last, step, field, text);
+        checkBounds(first, last, step, field, text);
     }
 
-    private static void bounds(int first, int last, int step, CronField field, String text) {
+    private static void checkBounds(int first, int last, int step, CronField field, String text) {
         if (first < field.first()) {
             throw new MalformedScheduleException(
                     "beginning of range (%d) below minimum (%d): %s"
@@ -158,15 +158,17 @@ final class CronScheduleValidation {
                             .formatted(first, last, text));
         }
         if (step == 0) {
-            throw new MalformedScheduleException("step of range should be a positive number: " + text);
+            throw new MalformedScheduleException(
+                    "step of range should be a positive number: " + text);
         }
     }
 
-    private static int integer(String text) {
+    private static int parseInteger(String text) {
         try {
             int number = Integer.parseInt(text);
             if (number < 0) {
-                throw new MalformedScheduleException("negative number (%d) not allowed: %s".formatted(number, text));
+                throw new MalformedScheduleException(
+                        "negative number (%d) not allowed: %s".formatted(number, text));
             }
             return number;
         } catch (NumberFormatException e) {

@@ -8,12 +8,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** DaemonSets, as upstream's registry/apps/daemonset treats them. */
+/** The strategy for DaemonSets, after upstream's registry/apps/daemonset. */
 public final class DaemonSetStrategy extends WorkloadStrategy {
 
     private static final String ROLLING = "spec.updateStrategy.rollingUpdate";
 
-    /** Counts that a status always shows. */
+    /** The counters that are always present in the status. */
     private static final List<String> COUNTS =
             List.of(
                     "currentNumberScheduled",
@@ -22,7 +22,7 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
                     "numberReady");
 
     @Override
-    void ownDefaults(ObjectNode spec) {
+    void applyKindDefaults(ObjectNode spec) {
         ObjectNode strategy = Json.ensureObject(spec, "updateStrategy");
         if (strategy.path("type").asString("").equals("RollingUpdate")) {
             ObjectNode rolling = Json.ensureObject(strategy, "rollingUpdate");
@@ -43,10 +43,11 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void ownRules(ObjectNode set, FieldErrors errors) {
+    void validateKindFields(ObjectNode set, FieldErrors errors) {
         JsonNode spec = set.path("spec");
-        errors.negative("spec.minReadySeconds", spec.path("minReadySeconds").asLong(0));
-        errors.negative("spec.revisionHistoryLimit", spec.path("revisionHistoryLimit").asLong(0));
+        errors.requireNonNegative("spec.minReadySeconds", spec.path("minReadySeconds").asLong(0));
+        errors.requireNonNegative(
+                "spec.revisionHistoryLimit", spec.path("revisionHistoryLimit").asLong(0));
         if (!Json.text(spec, "updateStrategy", "type").equals("RollingUpdate")) {
             return;
         }
@@ -60,14 +61,15 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
         } else if (!unavailable.isZero() && !surge.isZero()) {
             errors.invalidValue(
                     ROLLING + ".maxSurge",
-                    surge.shown(),
+                    surge.format(),
                     "may not be set when maxUnavailable is non-zero");
         }
     }
 
     @Override
-    void statusRules(ObjectNode set, FieldErrors errors) {
+    void validateStatus(ObjectNode set, FieldErrors errors) {
         COUNTS.forEach(count ->
-                errors.negative("status." + count, Json.at(set, "status", count).asLong(0)));
+                errors.requireNonNegative(
+                        "status." + count, Json.at(set, "status", count).asLong(0)));
     }
 }

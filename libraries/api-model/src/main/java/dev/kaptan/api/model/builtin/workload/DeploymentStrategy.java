@@ -6,13 +6,13 @@ import dev.kaptan.api.model.status.FieldErrors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Deployments, as upstream's registry/apps/deployment treats them. */
+/** The strategy for Deployments, after upstream's registry/apps/deployment. */
 public final class DeploymentStrategy extends WorkloadStrategy {
 
     private static final String STRATEGY = "spec.strategy";
 
     @Override
-    void ownDefaults(ObjectNode spec) {
+    void applyKindDefaults(ObjectNode spec) {
         ObjectNode strategy = Json.ensureObject(spec, "strategy");
         if (strategy.path("type").asString("").equals("RollingUpdate")) {
             ObjectNode rolling = Json.ensureObject(strategy, "rollingUpdate");
@@ -25,15 +25,15 @@ public final class DeploymentStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void ownRules(ObjectNode deployment, FieldErrors errors) {
+    void validateKindFields(ObjectNode deployment, FieldErrors errors) {
         JsonNode spec = deployment.path("spec");
-        strategy(spec.path("strategy"), errors);
+        validateStrategy(spec.path("strategy"), errors);
         for (String field : new String[] {"minReadySeconds", "revisionHistoryLimit"}) {
-            errors.negative("spec." + field, spec.path(field).asLong(0));
+            errors.requireNonNegative("spec." + field, spec.path(field).asLong(0));
         }
         if (spec.has("progressDeadlineSeconds")) {
             long deadline = spec.path("progressDeadlineSeconds").asLong(0);
-            errors.negative("spec.progressDeadlineSeconds", deadline);
+            errors.requireNonNegative("spec.progressDeadlineSeconds", deadline);
             if (deadline <= spec.path("minReadySeconds").asLong(0)) {
                 errors.invalid(
                         "spec.progressDeadlineSeconds",
@@ -43,7 +43,7 @@ public final class DeploymentStrategy extends WorkloadStrategy {
         }
     }
 
-    private static void strategy(JsonNode strategy, FieldErrors errors) {
+    private static void validateStrategy(JsonNode strategy, FieldErrors errors) {
         JsonNode rolling = strategy.path("rollingUpdate");
         if (strategy.path("type").asString("").equals("Recreate")) {
             if (rolling.isObject()) {
@@ -60,7 +60,7 @@ public final class DeploymentStrategy extends WorkloadStrategy {
         if (unavailable.isZero() && surge.isZero()) {
             errors.invalidValue(
                     STRATEGY + ".rollingUpdate.maxUnavailable",
-                    unavailable.shown(),
+                    unavailable.format(),
                     "may not be 0 when `maxSurge` is 0");
         }
     }

@@ -4,7 +4,7 @@ import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
-/** A count, or a share such as {@code 25%}. */
+/** An integer or a percentage such as {@code 25%}. */
 record IntOrPercent(JsonNode value) {
 
     static IntOrPercent of(JsonNode value) {
@@ -15,13 +15,13 @@ record IntOrPercent(JsonNode value) {
         return value.isNumber() ? value.asLong() == 0 : value.asString("").equals("0%");
     }
 
-    String shown() {
+    String format() {
         return value.toString();
     }
 
-    void validate(String path, boolean atMostAll, FieldErrors errors) {
+    void validate(String path, boolean atMost100Percent, FieldErrors errors) {
         if (value.isNumber()) {
-            errors.negative(path, value.asLong());
+            errors.requireNonNegative(path, value.asLong());
             return;
         }
         String text = value.asString("");
@@ -31,7 +31,7 @@ record IntOrPercent(JsonNode value) {
                     text,
                     "a valid percent string must be a numeric string followed by an ending '%'"
                             + " (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')");
-        } else if (atMostAll && text.length() > 3 && !text.equals("100%")) {
+        } else if (atMost100Percent && text.length() > 3 && !text.equals("100%")) {
             errors.invalid(path, text, "must not be greater than 100%");
         }
     }

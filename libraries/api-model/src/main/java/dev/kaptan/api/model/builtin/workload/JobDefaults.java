@@ -4,14 +4,14 @@ import dev.kaptan.api.model.builtin.pod.PodDefaults;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** Defaults of the spec of a Job that depend on other fields. */
+/** Applies the Job spec defaults that depend on other fields. */
 final class JobDefaults {
 
-    private static final int USUAL_RETRIES = 6;
+    private static final int DEFAULT_BACKOFF_LIMIT = 6;
 
     private JobDefaults() {}
 
-    /** What holds for Jobs, but not for the templates of CronJobs. Changes {@code spec}. */
+    /** Applies the defaults for Jobs, which CronJob templates do not get. Modifies {@code spec}. */
     static void applyToJob(ObjectNode spec) {
         if (!spec.has("completions") && !spec.has("parallelism")) {
             spec.put("completions", 1);
@@ -21,21 +21,21 @@ final class JobDefaults {
         }
         if (!spec.has("backoffLimit")) {
             boolean counted = spec.has("backoffLimitPerIndex");
-            spec.put("backoffLimit", counted ? Integer.MAX_VALUE : USUAL_RETRIES);
+            spec.put("backoffLimit", counted ? Integer.MAX_VALUE : DEFAULT_BACKOFF_LIMIT);
         }
         if (!spec.has("podReplacementPolicy")) {
             boolean judged = spec.has("podFailurePolicy");
             spec.put("podReplacementPolicy", judged ? "Failed" : "TerminatingOrFailed");
         }
-        putMissing(spec, "suspend");
-        putMissing(spec, "manualSelector");
+        defaultToFalse(spec, "suspend");
+        defaultToFalse(spec, "manualSelector");
         if (!spec.has("completionMode")) {
             spec.put("completionMode", "NonIndexed");
         }
         applyToTemplate(spec);
     }
 
-    private static void putMissing(ObjectNode spec, String flag) {
+    private static void defaultToFalse(ObjectNode spec, String flag) {
         if (!spec.has(flag)) {
             spec.put(flag, false);
         }

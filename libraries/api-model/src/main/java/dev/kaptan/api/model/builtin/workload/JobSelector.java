@@ -11,7 +11,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The selector that a Job gets of the server, unless it says {@code manualSelector}. */
+/**
+ * Generates and validates a Job's selector, which the server sets unless {@code manualSelector} is
+ * true.
+ */
 final class JobSelector {
 
     private static final String UID = "batch.kubernetes.io/controller-uid";
@@ -19,13 +22,15 @@ final class JobSelector {
 
     private JobSelector() {}
 
-    private static boolean manual(ObjectNode job) {
+    private static boolean isManual(ObjectNode job) {
         return Json.at(job, "spec", "manualSelector").asBoolean(false);
     }
 
-    /** Labels the template with the Job's name and uid, and selects by uid. Changes {@code job}. */
+    /**
+     * Labels the template with the Job's name and UID, and selects by UID. Modifies {@code job}.
+     */
     static void generate(ObjectNode job) {
-        if (manual(job)) {
+        if (isManual(job)) {
             return;
         }
         ObjectNode labels = Json.ensureObject(job, "spec", "template", "metadata", "labels");
@@ -35,20 +40,22 @@ final class JobSelector {
                 .putIfAbsent(UID, generated.get(UID));
     }
 
-    /** The selector selects the Job's Pods, and is the server's unless the Job says otherwise. */
+    /**
+     * The selector must match the Job's Pods, and must be the generated one unless it is manual.
+     */
     static void validate(ObjectNode job, FieldErrors errors) {
         validate(job, true, errors);
     }
 
     /**
-     * As {@link #validate}, where an update changes the selector or what it selects. A Job that was
-     * stored before there was this check can so still lose its finalizers.
+     * Like {@link #validate}, but only if the update changes the selector or the template labels.
+     * This lets finalizers be removed from a Job that predates the check.
      */
     static void validateUpdate(ObjectNode job, ObjectNode old, FieldErrors errors) {
         JsonNode before = labels(old);
-        if (manual(job) != manual(old)
+        if (isManual(job) != isManual(old)
                 || !selector(job).equals(selector(old))
-                || !SemanticEquality.of(labels(job), before)) {
+                || !SemanticEquality.isEqual(labels(job), before)) {
             validate(job, before.has(UID) && before.has(NAME), errors);
         }
     }
@@ -56,13 +63,14 @@ final class JobSelector {
     private static void validate(ObjectNode job, boolean withPrefixed, FieldErrors errors) {
         if (selector(job).isMissingNode()) {
             errors.required("spec.selector");
-        } else if (!manual(job)) {
-            isGenerated(job, withPrefixed, errors);
+        } else if (!isManual(job)) {
+            validateGenerated(job, withPrefixed, errors);
         }
-        WorkloadSelectorValidation.selectsTemplate(job.path("spec"), errors);
+        WorkloadSelectorValidation.validateMatchesTemplate(job.path("spec"), errors);
     }
 
-    private static void isGenerated(ObjectNode job, boolean withPrefixed, FieldErrors errors) {
+    private static void validateGenerated(
+            ObjectNode job, boolean withPrefixed, FieldErrors errors) {
         ObjectNode expected = generatedLabels(job);
         if (!withPrefixed) {
             expected.remove(List.of(UID, NAME));
@@ -78,7 +86,7 @@ final class JobSelector {
             }
         }
         var malformed = new FieldErrors();
-        LabelSelectorValidation.check(selector(job), "spec.selector", malformed);
+        LabelSelectorValidation.validate(selector(job), "spec.selector", malformed);
         if (malformed.isEmpty() && !LabelSelector.of(selector(job)).matches(expected)) {
             errors.invalidValue("spec.selector", selector(job), "`selector` not auto-generated");
         }

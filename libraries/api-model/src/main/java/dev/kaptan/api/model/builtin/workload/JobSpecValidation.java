@@ -9,12 +9,12 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** What upstream asks of the spec of a Job, wherever it stands. */
+/** Validates a Job spec, standalone or embedded, as upstream does. */
 final class JobSpecValidation {
 
-    private static final long MOST_INDEXED_AT_ONCE = 100_000;
+    private static final long MAX_INDEXED_PARALLELISM = 100_000;
     private static final List<String> POLICIES = List.of("Never", "OnFailure");
-    private static final int LONGEST_CONTROLLER = 63;
+    private static final int MAX_MANAGED_BY_LENGTH = 63;
     private static final List<String> COUNTS =
             List.of(
                     "parallelism",
@@ -28,38 +28,42 @@ final class JobSpecValidation {
     private JobSpecValidation() {}
 
     static void validate(JsonNode spec, String path, FieldErrors errors) {
-        COUNTS.forEach(count -> errors.negative(path + "." + count, spec.path(count).asLong(0)));
+        COUNTS.forEach(
+                count -> errors.requireNonNegative(path + "." + count, spec.path(count).asLong(0)));
         if (spec.path("completionMode").asString("").equals("Indexed")) {
-            indexed(spec, path, errors);
+            validateIndexed(spec, path, errors);
         } else if (spec.has("backoffLimitPerIndex")) {
             errors.invalid(
                     path + ".backoffLimitPerIndex",
                     spec.path("backoffLimitPerIndex").asLong(0),
                     "requires indexed completion mode");
         }
-        failedIndexes(spec, path, errors);
-        replacement(spec, path + ".podReplacementPolicy", errors);
+        validateMaxFailedIndexes(spec, path, errors);
+        validateReplacementPolicy(spec, path + ".podReplacementPolicy", errors);
         PodFailurePolicyValidation.validate(spec, path, errors);
         JobSuccessPolicyValidation.validate(spec, path, errors);
-        managedBy(spec.path("managedBy"), path + ".managedBy", errors);
+        validateManagedBy(spec.path("managedBy"), path + ".managedBy", errors);
         PodTemplateValidation.validate(spec.path("template"), path + ".template", errors);
-        restartPolicy(spec, path + ".template.spec.restartPolicy", errors);
+        validateRestartPolicy(spec, path + ".template.spec.restartPolicy", errors);
     }
 
-    /** Pods that still end may yet be judged by a failure policy (KEP-3939). */
-    private static void replacement(JsonNode spec, String path, FieldErrors errors) {
+    /**
+     * A failure policy requires {@code Failed}, because it may still apply to terminating Pods
+     * (KEP-3939).
+     */
+    private static void validateReplacementPolicy(JsonNode spec, String path, FieldErrors errors) {
         String policy = spec.path("podReplacementPolicy").asString("Failed");
         if (spec.has("podFailurePolicy") && !policy.equals("Failed")) {
             errors.notSupported(path, policy, List.of("Failed"));
         }
     }
 
-    private static void indexed(JsonNode spec, String path, FieldErrors errors) {
+    private static void validateIndexed(JsonNode spec, String path, FieldErrors errors) {
         if (!spec.has("completions")) {
             errors.required(path + ".completions", "when completion mode is Indexed");
         }
         long parallelism = spec.path("parallelism").asLong(0);
-        if (parallelism > MOST_INDEXED_AT_ONCE) {
+        if (parallelism > MAX_INDEXED_PARALLELISM) {
             errors.invalid(
                     path + ".parallelism",
                     parallelism,
@@ -67,40 +71,40 @@ final class JobSpecValidation {
         }
     }
 
-    private static void failedIndexes(JsonNode spec, String path, FieldErrors errors) {
+    private static void validateMaxFailedIndexes(JsonNode spec, String path, FieldErrors errors) {
         if (!spec.has("maxFailedIndexes")) {
             return;
         }
-        long most = spec.path("maxFailedIndexes").asLong(0);
+        long max = spec.path("maxFailedIndexes").asLong(0);
         String place = path + ".maxFailedIndexes";
         if (!spec.path("completionMode").asString("NonIndexed").equals("Indexed")) {
-            errors.invalid(place, most, "requires indexed completion mode");
+            errors.invalid(place, max, "requires indexed completion mode");
             return;
         }
         if (!spec.has("backoffLimitPerIndex")) {
             errors.required(path + ".backoffLimitPerIndex", "when maxFailedIndexes is specified");
         }
-        if (spec.has("completions") && most > spec.path("completions").asLong(0)) {
-            errors.invalid(place, most, "must be less than or equal to completions");
+        if (spec.has("completions") && max > spec.path("completions").asLong(0)) {
+            errors.invalid(place, max, "must be less than or equal to completions");
         }
-        if (most > MOST_INDEXED_AT_ONCE) {
-            errors.invalid(place, most, "must be less than or equal to " + MOST_INDEXED_AT_ONCE);
+        if (max > MAX_INDEXED_PARALLELISM) {
+            errors.invalid(place, max, "must be less than or equal to " + MAX_INDEXED_PARALLELISM);
         }
     }
 
-    /** Another controller's name (KEP-4368). */
-    private static void managedBy(JsonNode controller, String path, FieldErrors errors) {
+    /** Validates the name of an external controller (KEP-4368). */
+    private static void validateManagedBy(JsonNode controller, String path, FieldErrors errors) {
         String name = controller.asString("");
         if (controller.isMissingNode()) {
             return;
         }
-        errors.name(path, name, DomainNameValidation::prefixedPath);
-        if (name.length() > LONGEST_CONTROLLER) {
-            errors.tooLong(path, LONGEST_CONTROLLER);
+        errors.requireValidName(path, name, DomainNameValidation::prefixedPath);
+        if (name.length() > MAX_MANAGED_BY_LENGTH) {
+            errors.tooLong(path, MAX_MANAGED_BY_LENGTH);
         }
     }
 
-    private static void restartPolicy(JsonNode spec, String path, FieldErrors errors) {
+    private static void validateRestartPolicy(JsonNode spec, String path, FieldErrors errors) {
         String policy = Json.text(spec, "template", "spec", "restartPolicy");
         if (policy.isEmpty() || policy.equals("Always")) {
             errors.required(path, "valid values: \"OnFailure\", \"Never\"");

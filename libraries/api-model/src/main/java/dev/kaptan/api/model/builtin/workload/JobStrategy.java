@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Jobs, as upstream's registry/batch/job treats them. */
+/** The strategy for Jobs, after upstream's registry/batch/job. */
 public final class JobStrategy extends SpecStatusStrategy {
 
     private static final List<String> IMMUTABLE =
@@ -35,8 +35,8 @@ public final class JobStrategy extends SpecStatusStrategy {
     }
 
     /**
-     * A Job without labels has those of its template. As upstream, both are one map until the Job
-     * is stored, so that the Job gets the labels which are generated for the template.
+     * A Job without labels gets those of its template. As in upstream, both share one map until the
+     * Job is stored, so the Job also gets the template's generated labels.
      */
     private static void shareLabels(ObjectNode job) {
         JsonNode labels = Json.at(job, "spec", "template", "metadata", "labels");
@@ -45,7 +45,9 @@ public final class JobStrategy extends SpecStatusStrategy {
         }
     }
 
-    /** The generated labels may be the first that the template has. */
+    /**
+     * Shares the labels again, because the template may have had none before they were generated.
+     */
     @Override
     public void canonicalize(ObjectNode job) {
         shareLabels(job);
@@ -65,12 +67,15 @@ public final class JobStrategy extends SpecStatusStrategy {
         var errors = new FieldErrors();
         JobSelector.validate(job, errors);
         JobSpecValidation.validate(job.path("spec"), "spec", errors);
-        hostNames(job, errors);
+        validateHostnames(job, errors);
         return errors.causes();
     }
 
-    /** Each Pod of an indexed Job has its index in its host name; the last one's is the longest. */
-    private static void hostNames(ObjectNode job, FieldErrors errors) {
+    /**
+     * The hostname of an indexed Job's Pod contains its index, so the last Pod has the longest
+     * hostname.
+     */
+    private static void validateHostnames(ObjectNode job, FieldErrors errors) {
         JsonNode spec = job.path("spec");
         long completions = spec.path("completions").asLong(0);
         if (!spec.path("completionMode").asString("").equals("Indexed") || completions <= 0) {
@@ -91,7 +96,7 @@ public final class JobStrategy extends SpecStatusStrategy {
         var errors = new FieldErrors();
         JobSelector.validateUpdate(job, old, errors);
         JobSpecValidation.validate(job.path("spec"), "spec", errors);
-        hostNames(job, errors);
+        validateHostnames(job, errors);
         var fixed = new ArrayList<>(IMMUTABLE);
         if (!scalesByCompletions(job)) {
             fixed.add("completions");
@@ -101,7 +106,7 @@ public final class JobStrategy extends SpecStatusStrategy {
         }
         for (String field : fixed) {
             JsonNode value = Json.at(job, "spec", field);
-            if (!SemanticEquality.of(value, Json.at(old, "spec", field))) {
+            if (!SemanticEquality.isEqual(value, Json.at(old, "spec", field))) {
                 errors.immutable("spec." + field, value.isMissingNode() ? "null" : value);
             }
         }
@@ -119,7 +124,7 @@ public final class JobStrategy extends SpecStatusStrategy {
     public List<Cause> validateStatusUpdate(ObjectNode job, ObjectNode old) {
         var errors = new FieldErrors();
         for (String count : List.of("active", "succeeded", "failed", "ready", "terminating")) {
-            errors.negative("status." + count, Json.at(job, "status", count).asLong(0));
+            errors.requireNonNegative("status." + count, Json.at(job, "status", count).asLong(0));
         }
         return errors.causes();
     }

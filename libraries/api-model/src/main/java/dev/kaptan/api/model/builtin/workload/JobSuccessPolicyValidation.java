@@ -8,15 +8,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** What upstream asks of when an indexed Job has succeeded early (KEP-3998). */
+/** Validates the success policy of an indexed Job as upstream does (KEP-3998). */
 final class JobSuccessPolicyValidation {
 
-    private static final int MOST_RULES = 20;
+    private static final int MAX_RULES = 20;
 
     private JobSuccessPolicyValidation() {}
 
     /**
-     * @param path of the Job's spec
+     * @param path the field path of the Job's spec
      */
     static void validate(JsonNode spec, String path, FieldErrors errors) {
         JsonNode policy = spec.path("successPolicy");
@@ -33,11 +33,11 @@ final class JobSuccessPolicyValidation {
             errors.required(
                     place + ".rules",
                     "at least one rules must be specified when the successPolicy is specified");
-        } else if (rules.size() > MOST_RULES) {
-            errors.tooMany(place + ".rules", rules.size(), MOST_RULES);
+        } else if (rules.size() > MAX_RULES) {
+            errors.tooMany(place + ".rules", rules.size(), MAX_RULES);
         }
         for (int i = 0; i < rules.size(); i++) {
-            rule(
+            validateRule(
                     rules.get(i),
                     spec.path("completions").asLong(0),
                     place + ".rules[" + i + "]",
@@ -45,7 +45,8 @@ final class JobSuccessPolicyValidation {
         }
     }
 
-    private static void rule(ObjectNode rule, long completions, String path, FieldErrors errors) {
+    private static void validateRule(
+            ObjectNode rule, long completions, String path, FieldErrors errors) {
         boolean listed = rule.has("succeededIndexes");
         if (!listed && !rule.has("succeededCount")) {
             errors.required(
@@ -56,7 +57,7 @@ final class JobSuccessPolicyValidation {
         if (listed) {
             String text = rule.path("succeededIndexes").asString("");
             try {
-                indexes = count(text, completions);
+                indexes = countIndexes(text, completions);
             } catch (IllegalArgumentException e) {
                 errors.invalid(
                         path + ".succeededIndexes",
@@ -66,7 +67,7 @@ final class JobSuccessPolicyValidation {
         }
         String place = path + ".succeededCount";
         long needed = rule.path("succeededCount").asLong(0);
-        errors.negative(place, needed);
+        errors.requireNonNegative(place, needed);
         if (rule.has("succeededCount") && needed > completions) {
             errors.invalid(
                     place,
@@ -83,20 +84,20 @@ final class JobSuccessPolicyValidation {
         }
     }
 
-    /** How many indexes a text like {@code 0,2-4} names. */
-    private static long count(String text, long completions) {
+    /** Returns the number of indexes in a list such as {@code 0,2-4}. */
+    private static long countIndexes(String text, long completions) {
         long count = 0;
         long last = -1;
         for (String interval : text.isEmpty() ? new String[0] : text.split(",", -1)) {
             String[] ends = interval.split("-", 2);
-            long first = index(ends[0], last, completions);
-            last = ends.length > 1 ? index(ends[1], first, completions) : first;
+            long first = parseIndex(ends[0], last, completions);
+            last = ends.length > 1 ? parseIndex(ends[1], first, completions) : first;
             count += last - first + 1;
         }
         return count;
     }
 
-    private static long index(String text, long previous, long completions) {
+    private static long parseIndex(String text, long previous, long completions) {
         if (!text.matches("[0-9]{1,9}")) {
             throw new IllegalArgumentException(
                     "cannot convert string to integer for index: \"" + text + "\"");

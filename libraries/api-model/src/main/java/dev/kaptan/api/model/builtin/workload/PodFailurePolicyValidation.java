@@ -11,11 +11,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What upstream asks of how a Job takes failures of its Pods (KEP-3329). */
+/** Validates a Job's Pod failure policy as upstream does (KEP-3329). */
 final class PodFailurePolicyValidation {
 
-    private static final int MOST_RULES = 20;
-    private static final int MOST_VALUES = 255;
+    private static final int MAX_RULES = 20;
+    private static final int MAX_VALUES = 255;
     private static final List<String> ACTIONS = List.of("Count", "FailIndex", "FailJob", "Ignore");
     private static final List<String> OPERATORS = List.of("In", "NotIn");
     private static final List<String> STATUSES = List.of("False", "True", "Unknown");
@@ -29,7 +29,7 @@ final class PodFailurePolicyValidation {
     }
 
     /**
-     * @param path of the Job's spec
+     * @param path the field path of the Job's spec
      */
     static void validate(JsonNode spec, String path, FieldErrors errors) {
         JsonNode pod = Json.at(spec, "template", "spec");
@@ -39,8 +39,8 @@ final class PodFailurePolicyValidation {
         }
         var policy = new PodFailurePolicyValidation(names, errors);
         List<ObjectNode> rules = Json.objectsAt(spec, "podFailurePolicy", "rules");
-        if (rules.size() > MOST_RULES) {
-            errors.tooMany(path + ".podFailurePolicy.rules", rules.size(), MOST_RULES);
+        if (rules.size() > MAX_RULES) {
+            errors.tooMany(path + ".podFailurePolicy.rules", rules.size(), MAX_RULES);
         }
         for (int i = 0; i < rules.size(); i++) {
             String place = path + ".podFailurePolicy.rules[" + i + "]";
@@ -51,35 +51,35 @@ final class PodFailurePolicyValidation {
                         "FailIndex",
                         "requires the backoffLimitPerIndex to be set");
             }
-            policy.rule(rules.get(i), place);
+            policy.validateRule(rules.get(i), place);
         }
     }
 
-    private void rule(ObjectNode rule, String path) {
-        oneOf(rule.path("action"), ACTIONS, path + ".action");
+    private void validateRule(ObjectNode rule, String path) {
+        requireOneOf(rule.path("action"), ACTIONS, path + ".action");
         boolean codes = rule.path("onExitCodes").isObject();
         List<ObjectNode> conditions = Json.objectsAt(rule, "onPodConditions");
         if (codes && !conditions.isEmpty()) {
-            errors.contradictory(
+            errors.invalidWithoutValue(
                     path, "specifying both OnExitCodes and OnPodConditions is not supported");
         } else if (!codes && conditions.isEmpty()) {
-            errors.contradictory(
+            errors.invalidWithoutValue(
                     path, "specifying one of OnExitCodes and OnPodConditions is required");
         }
         if (codes) {
-            codes(rule.path("onExitCodes"), path + ".onExitCodes");
+            validateExitCodes(rule.path("onExitCodes"), path + ".onExitCodes");
         }
         for (int i = 0; i < conditions.size(); i++) {
             String place = path + ".onPodConditions[" + i + "]";
             String type = conditions.get(i).path("type").asString("");
             errors.invalid(place + ".type", type, NameValidation.qualifiedName(type));
             if (conditions.get(i).has("status")) {
-                oneOf(conditions.get(i).path("status"), STATUSES, place + ".status");
+                requireOneOf(conditions.get(i).path("status"), STATUSES, place + ".status");
             }
         }
     }
 
-    private void oneOf(JsonNode value, List<String> supported, String path) {
+    private void requireOneOf(JsonNode value, List<String> supported, String path) {
         String text = value.asString("");
         if (text.isEmpty()) {
             errors.required(path, "valid values: [\"" + String.join("\" \"", supported) + "\"]");
@@ -88,8 +88,8 @@ final class PodFailurePolicyValidation {
         }
     }
 
-    private void codes(JsonNode codes, String path) {
-        oneOf(codes.path("operator"), OPERATORS, path + ".operator");
+    private void validateExitCodes(JsonNode codes, String path) {
+        requireOneOf(codes.path("operator"), OPERATORS, path + ".operator");
         String container = codes.path("containerName").asString("");
         if (codes.has("containerName") && !containers.contains(container)) {
             errors.invalid(
@@ -97,15 +97,15 @@ final class PodFailurePolicyValidation {
                     container,
                     "must be one of the container or initContainer names in the pod template");
         }
-        values(codes, path + ".values");
+        validateValues(codes, path + ".values");
     }
 
-    private void values(JsonNode codes, String path) {
+    private void validateValues(JsonNode codes, String path) {
         JsonNode values = codes.path("values");
         if (values.isEmpty()) {
             errors.invalidValue(path, "null", "at least one value is required");
-        } else if (values.size() > MOST_VALUES) {
-            errors.tooMany(path, values.size(), MOST_VALUES);
+        } else if (values.size() > MAX_VALUES) {
+            errors.tooMany(path, values.size(), MAX_VALUES);
         }
         boolean in = codes.path("operator").asString("").equals("In");
         boolean ordered = true;

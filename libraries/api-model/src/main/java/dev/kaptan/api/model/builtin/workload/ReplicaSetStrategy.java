@@ -5,7 +5,7 @@ import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** ReplicaSets, as upstream's registry/apps/replicaset treats them. */
+/** The strategy for ReplicaSets, after upstream's registry/apps/replicaset. */
 public final class ReplicaSetStrategy extends WorkloadStrategy {
 
     @Override
@@ -15,8 +15,8 @@ public final class ReplicaSetStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void ownRules(ObjectNode object, FieldErrors errors) {
-        errors.negative(
+    void validateKindFields(ObjectNode object, FieldErrors errors) {
+        errors.requireNonNegative(
                 "spec.minReadySeconds", Json.at(object, "spec", "minReadySeconds").asLong(0));
     }
 }

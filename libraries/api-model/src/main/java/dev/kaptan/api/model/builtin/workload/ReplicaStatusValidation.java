@@ -6,15 +6,16 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Rules of the counts in a status: none is negative, none exceeds all. */
+/** Validates the replica counts in a status: none may be negative or exceed the total. */
 final class ReplicaStatusValidation {
 
     private ReplicaStatusValidation() {}
 
     static void validate(JsonNode status, FieldErrors errors) {
         long all = status.path("replicas").asLong(0);
-        errors.negative("status.replicas", all);
-        errors.negative("status.observedGeneration", status.path("observedGeneration").asLong(0));
+        errors.requireNonNegative("status.replicas", all);
+        errors.requireNonNegative(
+                "status.observedGeneration", status.path("observedGeneration").asLong(0));
         for (String field :
                 List.of(
                         "updatedReplicas",
@@ -22,7 +23,7 @@ final class ReplicaStatusValidation {
                         "availableReplicas",
                         "fullyLabeledReplicas")) {
             long count = status.path(field).asLong(0);
-            errors.negative("status." + field, count);
+            errors.requireNonNegative("status." + field, count);
             if (count > all) {
                 errors.invalid("status." + field, count, "cannot be greater than status.replicas");
             }

@@ -7,11 +7,14 @@ import dev.kaptan.api.model.status.FieldErrors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ReplicationControllers, whose selector is a plain map and defaults to the template's labels. */
+/**
+ * The strategy for ReplicationControllers, whose selector is a plain map that defaults to the
+ * template's labels.
+ */
 public final class ReplicationControllerStrategy extends WorkloadStrategy {
 
     @Override
-    void ownDefaults(ObjectNode spec) {
+    void applyKindDefaults(ObjectNode spec) {
         JsonNode labels = Json.at(spec, "template", "metadata", "labels");
         if (spec.path("selector").isEmpty() && !labels.isEmpty()) {
             spec.set("selector", labels.deepCopy());
@@ -39,7 +42,7 @@ public final class ReplicationControllerStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void selectorRules(JsonNode spec, FieldErrors errors) {
+    void validateSelector(JsonNode spec, FieldErrors errors) {
         JsonNode selector = spec.path("selector");
         if (selector.isEmpty()) {
             errors.required("spec.selector");
@@ -55,7 +58,7 @@ public final class ReplicationControllerStrategy extends WorkloadStrategy {
     }
 
     @Override
-    boolean selectorImmutable() {
+    boolean isSelectorImmutable() {
         return false;
     }
 }

@@ -13,10 +13,10 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** StatefulSets, as upstream's registry/apps/statefulset treats them. */
+/** The strategy for StatefulSets, after upstream's registry/apps/statefulset. */
 public final class StatefulSetStrategy extends WorkloadStrategy {
 
-    private static final List<String> CHANGEABLE =
+    private static final List<String> MUTABLE_FIELDS =
             List.of(
                     "replicas",
                     "ordinals",
@@ -26,14 +26,14 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
                     "persistentVolumeClaimRetentionPolicy",
                     "minReadySeconds");
 
-    /** Pods take their host names from it. */
+    /** The name must be a DNS label, because Pod hostnames are derived from it. */
     @Override
-    public List<String> nameObjections(String name) {
+    public List<String> validateName(String name) {
         return NameValidation.dnsLabel(name);
     }
 
     @Override
-    void ownDefaults(ObjectNode spec) {
+    void applyKindDefaults(ObjectNode spec) {
         ObjectNode strategy = Json.ensureObject(spec, "updateStrategy");
         if (strategy.path("type").asString("").isEmpty()) {
             strategy.put("type", "RollingUpdate");
@@ -60,21 +60,22 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void ownRules(ObjectNode set, FieldErrors errors) {
+    void validateKindFields(ObjectNode set, FieldErrors errors) {
         JsonNode spec = set.path("spec");
-        errors.negative("spec.minReadySeconds", spec.path("minReadySeconds").asLong(0));
+        errors.requireNonNegative("spec.minReadySeconds", spec.path("minReadySeconds").asLong(0));
         String service = spec.path("serviceName").asString("");
         if (!service.isEmpty()) {
             errors.invalid("spec.serviceName", service, NameValidation.dnsLabel(service));
         }
         List<ObjectNode> claims = Json.objectsAt(spec, "volumeClaimTemplates");
         for (int i = 0; i < claims.size(); i++) {
-            PersistentVolumeClaimValidation.spec(
+            PersistentVolumeClaimValidation.validateSpec(
                     claims.get(i).path("spec"),
                     "spec.volumeClaimTemplates[" + i + "].spec",
                     errors);
         }
-        errors.negative("spec.ordinals.start", spec.path("ordinals").path("start").asLong(0));
+        errors.requireNonNegative(
+                "spec.ordinals.start", spec.path("ordinals").path("start").asLong(0));
         JsonNode strategy = spec.path("updateStrategy");
         JsonNode rolling = strategy.path("rollingUpdate");
         if (strategy.path("type").asString("").equals("OnDelete") && rolling.isObject()) {
@@ -83,12 +84,12 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
                     rolling,
                     "only allowed for updateStrategy 'RollingUpdate'");
         }
-        errors.negative(
+        errors.requireNonNegative(
                 "spec.updateStrategy.rollingUpdate.partition", rolling.path("partition").asLong(0));
     }
 
     @Override
-    List<String> ownWarnings(JsonNode spec) {
+    List<String> kindWarnings(JsonNode spec) {
         return spec.path("revisionHistoryLimit").asLong(0) < 0
                 ? List.of(
                         "spec.revisionHistoryLimit: a negative value retains all historical"
@@ -96,9 +97,11 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
                 : List.of();
     }
 
-    /** Each Pod has the volumes of its claims first, in place of others by the same name. */
+    /**
+     * Adds the volumes of the claim templates first, replacing template volumes with the same name.
+     */
     @Override
-    JsonNode template(JsonNode spec) {
+    JsonNode effectiveTemplate(JsonNode spec) {
         List<ObjectNode> claims = Json.objectsAt(spec, "volumeClaimTemplates");
         if (claims.isEmpty() || !(spec.path("template") instanceof ObjectNode stated)) {
             return spec.path("template");
@@ -124,8 +127,8 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void updateRules(ObjectNode set, ObjectNode old, FieldErrors errors) {
-        if (!SemanticEquality.of(fixed(set), fixed(old))) {
+    void validateKindUpdate(ObjectNode set, ObjectNode old, FieldErrors errors) {
+        if (!SemanticEquality.isEqual(immutableFields(set), immutableFields(old))) {
             errors.forbidden(
                     "spec",
                     "updates to statefulset spec for fields other than 'replicas', 'ordinals',"
@@ -135,17 +138,17 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
         }
     }
 
-    private static JsonNode fixed(ObjectNode set) {
+    private static JsonNode immutableFields(ObjectNode set) {
         ObjectNode spec = Json.object();
         if (set.get("spec") instanceof ObjectNode all) {
             spec.setAll(all);
         }
-        return spec.remove(CHANGEABLE);
+        return spec.remove(MUTABLE_FIELDS);
     }
 
-    /** The rule above covers the selector, in its own words. */
+    /** The update validation above already covers the selector, with its own message. */
     @Override
-    boolean selectorImmutable() {
+    boolean isSelectorImmutable() {
         return false;
     }
 }

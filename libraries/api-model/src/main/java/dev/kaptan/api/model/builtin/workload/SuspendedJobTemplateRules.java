@@ -8,20 +8,26 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * What may change in the template of a suspended Job: where its Pods run (KEP-2926) and the
- * resources of their containers (KEP-5440).
+ * Defines the mutable template fields of a suspended Job: scheduling directives (KEP-2926) and
+ * container resources (KEP-5440).
  */
 final class SuspendedJobTemplateRules {
 
     private SuspendedJobTemplateRules() {}
 
-    /** Whether the stored Job is at rest, and the update changes no other part of its template. */
+    /**
+     * Returns whether the stored Job is suspended and idle, and the update changes only mutable
+     * template fields.
+     */
     static boolean allowsChange(ObjectNode job, ObjectNode old) {
-        return isAtRest(old) && SemanticEquality.of(fixedPart(job), fixedPart(old));
+        return isIdle(old) && SemanticEquality.isEqual(immutableFields(job), immutableFields(old));
     }
 
-    /** A Job that has run is at rest when its controller has seen the wish and ended its Pods. */
-    private static boolean isAtRest(ObjectNode job) {
+    /**
+     * A Job that has started is idle once its controller has observed the suspension and terminated
+     * its Pods.
+     */
+    private static boolean isIdle(ObjectNode job) {
         boolean seen =
                 Json.objectsAt(job, "status", "conditions").stream()
                         .anyMatch(condition ->
@@ -32,7 +38,7 @@ final class SuspendedJobTemplateRules {
                 && Json.at(job, "status", "active").asLong(0) == 0;
     }
 
-    private static ObjectNode fixedPart(ObjectNode job) {
+    private static ObjectNode immutableFields(ObjectNode job) {
         ObjectNode stated = Json.objectAt(job, "spec", "template");
         ObjectNode template = stated == null ? Json.object() : stated.deepCopy();
         Json.ensureObject(template, "metadata").remove(List.of("labels", "annotations"));

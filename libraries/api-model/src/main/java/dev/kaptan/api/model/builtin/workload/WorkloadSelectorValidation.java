@@ -7,7 +7,7 @@ import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
-/** Rules of a LabelSelector object and of its match with the template. */
+/** Validates a workload's label selector and checks that it matches the Pod template. */
 final class WorkloadSelectorValidation {
 
     private static final String PATH = "spec.selector";
@@ -26,16 +26,17 @@ final class WorkloadSelectorValidation {
         if (empty) {
             errors.invalidValue(PATH, selector, "empty selector is invalid for deployment");
         }
-        selectsTemplate(spec, errors);
+        validateMatchesTemplate(spec, errors);
     }
 
     /**
-     * The selector is well formed and selects the template's labels; a missing one selects none.
+     * Requires a well-formed selector that matches the template's labels. A missing selector
+     * matches nothing.
      */
-    static void selectsTemplate(JsonNode spec, FieldErrors errors) {
+    static void validateMatchesTemplate(JsonNode spec, FieldErrors errors) {
         JsonNode selector = spec.path("selector");
         var wrong = new FieldErrors();
-        LabelSelectorValidation.check(selector, PATH, wrong);
+        LabelSelectorValidation.validate(selector, PATH, wrong);
         errors.addAll(wrong.causes());
         JsonNode labels = Json.at(spec, "template", "metadata", "labels");
         if (wrong.isEmpty()

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What kinds with a selector and a pod template have in common. */
+/** The base strategy for kinds that have a selector and a Pod template. */
 abstract class WorkloadStrategy extends SpecStatusStrategy {
 
     @Override
@@ -25,38 +25,38 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
         if (!(object.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        ownDefaults(spec);
+        applyKindDefaults(spec);
         if (spec.path("template").get("spec") instanceof ObjectNode template) {
             PodDefaults.applyToTemplate(template);
         }
     }
 
-    /** Defaults of the kind's own fields; changes {@code spec}. */
-    void ownDefaults(ObjectNode spec) {}
+    /** Defaults the kind-specific fields. Modifies {@code spec}. */
+    void applyKindDefaults(ObjectNode spec) {}
 
-    /** Rules of the kind's own fields. */
-    void ownRules(ObjectNode object, FieldErrors errors) {}
+    /** Validates the kind-specific fields. */
+    void validateKindFields(ObjectNode object, FieldErrors errors) {}
 
-    /** Rules about what may change, beside that of the selector. */
-    void updateRules(ObjectNode object, ObjectNode old, FieldErrors errors) {}
+    /** Validates kind-specific update restrictions other than the selector's. */
+    void validateKindUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {}
 
-    /** Warnings about the kind's own fields, which every write repeats. */
-    List<String> ownWarnings(JsonNode spec) {
+    /** Returns warnings about kind-specific fields, which are sent on every write. */
+    List<String> kindWarnings(JsonNode spec) {
         return List.of();
     }
 
-    /** Rules of the counts in the status. */
-    void statusRules(ObjectNode object, FieldErrors errors) {
+    /** Validates the counts in the status. */
+    void validateStatus(ObjectNode object, FieldErrors errors) {
         ReplicaStatusValidation.validate(object.path("status"), errors);
     }
 
-    /** The template as it is after the kind has added its own to it. */
-    JsonNode template(JsonNode spec) {
+    /** Returns the Pod template including the kind's own additions. */
+    JsonNode effectiveTemplate(JsonNode spec) {
         return spec.path("template");
     }
 
-    /** Rules of the selector, which must select the template's labels. */
-    void selectorRules(JsonNode spec, FieldErrors errors) {
+    /** Validates the selector, which must match the template's labels. */
+    void validateSelector(JsonNode spec, FieldErrors errors) {
         WorkloadSelectorValidation.validate(spec, errors);
     }
 
@@ -69,13 +69,14 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
 
     private void validate(ObjectNode object, FieldErrors errors) {
         JsonNode spec = object.path("spec");
-        errors.negative("spec.replicas", spec.path("replicas").asLong(0));
-        selectorRules(spec, errors);
-        ownRules(object, errors);
+        errors.requireNonNegative("spec.replicas", spec.path("replicas").asLong(0));
+        validateSelector(spec, errors);
+        validateKindFields(object, errors);
         if (spec.path("template").isMissingNode()) {
             errors.required("spec.template");
         } else {
-            PodTemplateValidation.validateOwned(template(spec), "spec.template", errors);
+            PodTemplateValidation.validateLongRunning(
+                    effectiveTemplate(spec), "spec.template", errors);
         }
     }
 
@@ -83,17 +84,17 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
     public final List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
         var errors = new FieldErrors();
         validate(object, errors);
-        if (selectorImmutable()) {
+        if (isSelectorImmutable()) {
             JsonNode selector = Json.at(object, "spec", "selector");
-            if (!SemanticEquality.of(selector, Json.at(old, "spec", "selector"))) {
+            if (!SemanticEquality.isEqual(selector, Json.at(old, "spec", "selector"))) {
                 errors.immutable("spec.selector", selector);
             }
         }
-        updateRules(object, old, errors);
+        validateKindUpdate(object, old, errors);
         return errors.causes();
     }
 
-    /** An update that changes no wishes repeats no warnings about the template. */
+    /** An update that does not change the spec does not repeat the template warnings. */
     @Override
     public final List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
         var warnings = new ArrayList<String>();
@@ -105,7 +106,7 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
                     PodWarnings.of(
                             Json.at(object, "spec", "template", "spec"), "spec.template.spec"));
         }
-        warnings.addAll(ownWarnings(object.path("spec")));
+        warnings.addAll(kindWarnings(object.path("spec")));
         return warnings;
     }
 
@@ -113,14 +114,14 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
         return Json.at(object, "metadata", "generation").asLong(0);
     }
 
-    boolean selectorImmutable() {
+    boolean isSelectorImmutable() {
         return true;
     }
 
     @Override
     public final List<Cause> validateStatusUpdate(ObjectNode object, ObjectNode old) {
         var errors = new FieldErrors();
-        statusRules(object, errors);
+        validateStatus(object, errors);
         return errors.causes();
     }
 }

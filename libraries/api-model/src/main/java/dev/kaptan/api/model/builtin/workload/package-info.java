@@ -1,4 +1,7 @@
-/** What owns pods through a template: defaults and rules; it never counts pods. */
+/**
+ * Defaulting and validation of the workload kinds, which create Pods from a template. This package
+ * does not count Pods.
+ */
 @NullMarked
 package dev.kaptan.api.model.builtin.workload;
 

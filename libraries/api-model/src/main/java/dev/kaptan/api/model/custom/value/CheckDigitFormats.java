@@ -2,7 +2,7 @@ package dev.kaptan.api.model.custom.value;
 
 import com.google.re2j.Pattern;
 
-/** Numbers of books and cards, which end with a check digit. */
+/** Checks the ISBN and credit card formats, which end with a check digit. */
 final class CheckDigitFormats {
 
     /** Visa, Mastercard, Discover, American Express, Diners Club and JCB. */

@@ -6,14 +6,17 @@ import com.google.re2j.Pattern;
 import java.util.Locale;
 import java.util.Set;
 
-/** Durations: what Go writes, and whatever has a number before a unit. */
+/**
+ * Checks the OpenAPI {@code duration} format: Go durations, and any text with a number followed by
+ * a unit.
+ */
 final class DurationFormat {
 
     private static final Set<String> UNITS =
             Set.of("ns", "us", "µs", "ms", "s", "m", "h", "hr", "d", "w", "wk");
 
-    /** Units of which the plural and other endings are taken as well. */
-    private static final Set<String> WORDS =
+    /** Units that are also accepted with a plural or other suffix. */
+    private static final Set<String> UNIT_PREFIXES =
             Set.of("nano", "micro", "milli", "sec", "min", "hour", "day", "week");
 
     private static final Pattern PART = Pattern.compile("\\d+\\s*([A-Za-zµ]+)");
@@ -27,7 +30,7 @@ final class DurationFormat {
         Matcher parts = PART.matcher(text);
         while (parts.find()) {
             String unit = parts.group(1).toLowerCase(Locale.ROOT);
-            if (UNITS.contains(unit) || WORDS.stream().anyMatch(unit::startsWith)) {
+            if (UNITS.contains(unit) || UNIT_PREFIXES.stream().anyMatch(unit::startsWith)) {
                 return true;
             }
         }

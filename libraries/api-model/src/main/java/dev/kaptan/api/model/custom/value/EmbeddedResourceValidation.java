@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Whole objects within an object ({@code x-kubernetes-embedded-resource}). */
+/** Prunes and validates embedded resources ({@code x-kubernetes-embedded-resource}). */
 public final class EmbeddedResourceValidation {
 
     private static final List<String> RESOURCE_FIELDS = List.of("apiVersion", "kind", "metadata");
 
-    private final SchemaFieldErrors faults = new SchemaFieldErrors();
+    private final SchemaFieldErrors fieldErrors = new SchemaFieldErrors();
 
     private EmbeddedResourceValidation() {}
 
@@ -29,7 +29,7 @@ public final class EmbeddedResourceValidation {
         return RESOURCE_FIELDS.contains(name);
     }
 
-    /** Removes unknown fields and nulls of metadata. */
+    /** Removes unknown fields and nulls from the metadata. */
     static void prune(JsonNode metadata, String path, List<String> found) {
         if (metadata instanceof ObjectNode object) {
             for (String unknown : UnknownFieldPruner.removeFrom(object, ObjectMetaSchema.SCHEMA)) {
@@ -38,53 +38,55 @@ public final class EmbeddedResourceValidation {
         }
     }
 
-    /** What is wrong with type and metadata of the objects within {@code value}. */
-    public static List<Cause> check(StructuralSchema schema, JsonNode value, String field) {
+    /** Validates the type and metadata fields of the resources embedded in {@code value}. */
+    public static List<Cause> validate(StructuralSchema schema, JsonNode value, String field) {
         var rules = new EmbeddedResourceValidation();
-        rules.value(schema, value, new KeyedFieldPath(field));
-        return rules.faults.causes();
+        rules.validateValue(schema, value, new KeyedFieldPath(field));
+        return rules.fieldErrors.causes();
     }
 
-    private void value(StructuralSchema schema, JsonNode value, KeyedFieldPath path) {
+    private void validateValue(StructuralSchema schema, JsonNode value, KeyedFieldPath path) {
         if (value instanceof ObjectNode object) {
             if (schema.embeddedResource()) {
-                resource(object, path);
+                validateResource(object, path);
             }
             for (Map.Entry<String, JsonNode> entry : object.properties()) {
                 StructuralSchema field = schema.field(entry.getKey());
                 if (field != null && entry.getValue().isContainer()) {
-                    value(field, entry.getValue(), path.of(schema, entry.getKey()));
+                    validateValue(field, entry.getValue(), path.of(schema, entry.getKey()));
                 }
             }
         } else if (value.isArray() && schema.items() != null) {
             for (int i = 0; i < value.size(); i++) {
                 if (value.get(i).isContainer()) {
-                    value(schema.items(), value.get(i), path.element(i));
+                    validateValue(schema.items(), value.get(i), path.element(i));
                 }
             }
         }
     }
 
-    private void resource(ObjectNode object, KeyedFieldPath path) {
-        apiVersion(object.path("apiVersion"), path.field("apiVersion").text());
-        kind(object.path("kind"), path.field("kind").text());
+    private void validateResource(ObjectNode object, KeyedFieldPath path) {
+        validateApiVersion(object.path("apiVersion"), path.field("apiVersion").text());
+        validateKind(object.path("kind"), path.field("kind").text());
         if (object.has("metadata")) {
-            metadata(object.get("metadata"), path);
+            validateMetadata(object.get("metadata"), path);
         }
     }
 
-    private void apiVersion(JsonNode value, String field) {
-        if (isText(value, field) && value.asString().chars().filter(c -> c == '/').count() > 1) {
-            faults.invalid(
+    private void validateApiVersion(JsonNode value, String field) {
+        if (requireString(value, field)
+                && value.asString().chars().filter(c -> c == '/').count() > 1) {
+            fieldErrors.invalid(
                     field, value.asString(), "unexpected GroupVersion string: " + value.asString());
         }
     }
 
-    private void kind(JsonNode value, String field) {
-        if (isText(value, field)) {
-            List<String> wrong = NameValidation.dns1035Label(value.asString().toLowerCase(Locale.ROOT));
+    private void validateKind(JsonNode value, String field) {
+        if (requireString(value, field)) {
+            List<String> wrong =
+                    NameValidation.dns1035Label(value.asString().toLowerCase(Locale.ROOT));
             if (!wrong.isEmpty()) {
-                faults.invalid(
+                fieldErrors.invalid(
                         field,
                         value.asString(),
                         "may have mixed case, but should otherwise match: "
@@ -93,28 +95,29 @@ public final class EmbeddedResourceValidation {
         }
     }
 
-    private boolean isText(JsonNode value, String field) {
+    private boolean requireString(JsonNode value, String field) {
         if (value.isMissingNode()) {
-            faults.required(field, "");
+            fieldErrors.required(field, "");
         } else if (!value.isString()) {
-            faults.invalidShown(field, ErrorValueFormatter.shown(value), "must be a string");
+            fieldErrors.invalidFormatted(
+                    field, ErrorValueFormatter.format(value), "must be a string");
         } else if (value.asString().isEmpty()) {
-            faults.invalid(field, "", "must not be empty");
+            fieldErrors.invalid(field, "", "must not be empty");
         } else {
             return true;
         }
         return false;
     }
 
-    private void metadata(JsonNode metadata, KeyedFieldPath path) {
+    private void validateMetadata(JsonNode metadata, KeyedFieldPath path) {
         ObjectNode resource = Json.object();
         resource.set("metadata", metadata.deepCopy());
         try {
             FieldTypeChecker.check(resource, ObjectMetaSchema.RESOURCE);
         } catch (TypeMismatchException e) {
-            faults.invalidShown(
+            fieldErrors.invalidFormatted(
                     path.field("metadata").text(),
-                    ErrorValueFormatter.shown(metadata),
+                    ErrorValueFormatter.format(metadata),
                     String.valueOf(e.getMessage()));
             return;
         }
@@ -127,7 +130,7 @@ public final class EmbeddedResourceValidation {
                 resource, checked.has("namespace"), NameValidation::pathSegment, errors);
         for (Cause cause : errors.causes()) {
             String field = path.field(cause.field()).text();
-            faults.addAll(List.of(new Cause(cause.reason(), cause.message(), field)));
+            fieldErrors.addAll(List.of(new Cause(cause.reason(), cause.message(), field)));
         }
     }
 }

@@ -5,12 +5,12 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 
 /**
- * Reports what is wrong at one place. Upstream's messages repeat the path, and a value that is a
- * default has a field of its own before it.
+ * Reports validation errors at one field path. Upstream's messages repeat the path, and errors in a
+ * default value are prefixed with the default's own field.
  *
- * @param prefix the field that the checked value stands in; empty for whole objects
+ * @param prefix the field that contains the validated value, or empty for a whole object
  */
-record ErrorLocation(SchemaFieldErrors faults, String prefix, FieldPath path) {
+record ErrorLocation(SchemaFieldErrors fieldErrors, String prefix, FieldPath path) {
 
     private String field() {
         String own = path.toString();
@@ -20,46 +20,47 @@ record ErrorLocation(SchemaFieldErrors faults, String prefix, FieldPath path) {
         return own.startsWith("[") ? prefix + own : prefix + "." + own;
     }
 
-    private String sentence(String text) {
+    private String message(String text) {
         return path + " in body " + text;
     }
 
-    void invalid(String shown, String text) {
-        invalidSentence(shown, sentence(text));
+    void invalid(String formatted, String text) {
+        invalidWithMessage(formatted, message(text));
     }
 
-    void invalidSentence(String shown, String sentence) {
-        faults.invalidShown(field(), shown, sentence);
+    void invalidWithMessage(String formatted, String sentence) {
+        fieldErrors.invalidFormatted(field(), formatted, sentence);
     }
 
     void wrongType(String expected, String found) {
         String text = "must be of type " + expected + ": " + ErrorValueFormatter.quoted(found);
-        faults.wrongType(field(), found, sentence(text));
+        fieldErrors.wrongType(field(), found, message(text));
     }
 
-    /** An error that upstream reports without a field. */
+    /** Adds an error that upstream reports without a field. */
     void composite(String text) {
-        faults.invalid(prefix.isEmpty() ? SchemaFieldErrors.NO_FIELD : prefix, "", text);
+        fieldErrors.invalid(prefix.isEmpty() ? SchemaFieldErrors.NO_FIELD : prefix, "", text);
     }
 
     void notSupported(JsonNode value, List<JsonNode> supported) {
-        faults.notSupported(
+        fieldErrors.notSupported(
                 field(),
                 value,
                 supported.stream()
-                        .map(each -> each.isString() ? each.asString() : ErrorValueFormatter.json(each))
+                        .map(each ->
+                                each.isString() ? each.asString() : ErrorValueFormatter.json(each))
                         .toList());
     }
 
     void required(String name) {
-        faults.required(new ErrorLocation(faults, prefix, path.field(name)).field(), "");
+        fieldErrors.required(new ErrorLocation(fieldErrors, prefix, path.field(name)).field(), "");
     }
 
-    void tooLong(long most) {
-        faults.tooLong(field(), most);
+    void tooLong(long max) {
+        fieldErrors.tooLong(field(), max);
     }
 
-    void tooMany(long found, long most) {
-        faults.tooMany(field(), found, most);
+    void tooMany(long found, long max) {
+        fieldErrors.tooMany(field(), found, max);
     }
 }

@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Values as upstream's error messages show them. */
+/** Formats values as upstream's error messages print them. */
 public final class ErrorValueFormatter {
 
     private static final int LAST_PLAIN_EXPONENT = 20;
@@ -14,9 +14,10 @@ public final class ErrorValueFormatter {
     private ErrorValueFormatter() {}
 
     /**
-     * The value in {@code Invalid value: ...}: scalars plainly, texts in quotes, others as JSON.
+     * Formats the value for {@code Invalid value: ...}: strings quoted, other scalars as they are,
+     * and everything else as JSON.
      */
-    public static String shown(JsonNode value) {
+    public static String format(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING -> quoted(value.asString());
             case NUMBER -> number(value, -4);
@@ -25,7 +26,7 @@ public final class ErrorValueFormatter {
         };
     }
 
-    /** A text in quotes with Go's escapes. */
+    /** Quotes a string with Go's escapes. */
     public static String quoted(String text) {
         var quoted = new StringBuilder("\"");
         text.codePoints().forEach(c -> escaped(c, quoted));
@@ -60,7 +61,7 @@ public final class ErrorValueFormatter {
         };
     }
 
-    /** Compact JSON with sorted keys, safe in HTML. */
+    /** Returns compact, HTML-safe JSON with sorted keys. */
     public static String json(JsonNode value) {
         var out = new StringBuilder();
         json(value, out);
@@ -118,7 +119,9 @@ public final class ErrorValueFormatter {
                 : number(value.doubleValue(), firstPlainExponent);
     }
 
-    /** The shortest text of a double, with an exponent where it is very large or small. */
+    /**
+     * Formats a double in its shortest form, with an exponent if it is very large or very small.
+     */
     public static String number(double value) {
         return number(value, -4);
     }

@@ -3,10 +3,10 @@ package dev.kaptan.api.model.custom.value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a value is, written only when something is wrong with it.
+ * The path of a value, rendered to a string only when an error is reported.
  *
- * @param step with the separator that stands before it: {@code .name}, {@code [key]}
- * @param index the place in a list, -1 for fields
+ * @param step the segment with its leading separator: {@code .name}, {@code [key]}
+ * @param index the list index, or -1 for fields
  */
 record FieldPath(@Nullable FieldPath parent, String step, int index) {
 
@@ -20,7 +20,7 @@ record FieldPath(@Nullable FieldPath parent, String step, int index) {
         return new FieldPath(this, "", at);
     }
 
-    /** {@code spec.ports[0].name}; empty at the root. */
+    /** Returns a path such as {@code spec.ports[0].name}, or an empty string for the root. */
     @Override
     public String toString() {
         var path = new StringBuilder();

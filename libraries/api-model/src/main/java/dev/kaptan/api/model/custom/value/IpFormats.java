@@ -1,6 +1,9 @@
 package dev.kaptan.api.model.custom.value;
 
-/** Addresses as Go's {@code net.ParseIP} and {@code net.ParseCIDR} take them: without zones. */
+/**
+ * Checks IP addresses and CIDRs like Go's {@code net.ParseIP} and {@code net.ParseCIDR}, which do
+ * not allow zones.
+ */
 final class IpFormats {
 
     private static final int GROUPS = 8;
@@ -20,9 +23,9 @@ final class IpFormats {
         return isDecimal(text.substring(slash + 1), longest);
     }
 
-    /** A number without leading zeros. */
-    private static boolean isDecimal(String text, int most) {
-        return text.matches("0|[1-9][0-9]{0,2}") && Integer.parseInt(text) <= most;
+    /** Accepts a decimal number without leading zeros. */
+    private static boolean isDecimal(String text, int max) {
+        return text.matches("0|[1-9][0-9]{0,2}") && Integer.parseInt(text) <= max;
     }
 
     private static boolean isV4(String text) {
@@ -37,16 +40,19 @@ final class IpFormats {
     private static boolean isV6(String text) {
         int gap = text.indexOf("::");
         if (gap < 0) {
-            return groups(text, true) == GROUPS;
+            return countGroups(text, true) == GROUPS;
         }
-        int before = gap == 0 ? 0 : groups(text.substring(0, gap), false);
+        int before = gap == 0 ? 0 : countGroups(text.substring(0, gap), false);
         String rest = text.substring(gap + 2);
-        int after = rest.isEmpty() ? 0 : groups(rest, true);
+        int after = rest.isEmpty() ? 0 : countGroups(rest, true);
         return before >= 0 && after >= 0 && before + after < GROUPS;
     }
 
-    /** How many groups of 16 bits stand there, -1 where one is none; an IPv4 address is two. */
-    private static int groups(String text, boolean last) {
+    /**
+     * Returns the number of 16-bit groups, or -1 if one is malformed. An IPv4 address counts as
+     * two.
+     */
+    private static int countGroups(String text, boolean last) {
         String[] parts = text.split(":", -1);
         int count = parts.length;
         for (int i = 0; i < parts.length; i++) {

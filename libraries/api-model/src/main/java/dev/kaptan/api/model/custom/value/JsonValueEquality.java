@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.Comparator;
 
-/** Equality of trees in which numbers are compared by value, so that 1 is 1.0. */
+/** Compares JSON trees with numbers compared by value, so that 1 equals 1.0. */
 final class JsonValueEquality {
 
     private static final Comparator<JsonNode> BY_VALUE =
@@ -17,7 +17,7 @@ final class JsonValueEquality {
 
     private JsonValueEquality() {}
 
-    static boolean of(JsonNode one, JsonNode other) {
+    static boolean isEqual(JsonNode one, JsonNode other) {
         return one.equals(BY_VALUE, other);
     }
 }

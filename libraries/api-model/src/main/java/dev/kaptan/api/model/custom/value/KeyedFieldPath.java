@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.custom.value;
 
-/** A path that tells keys of maps from fields: {@code spec.labels[a].b}. */
+/** A field path that distinguishes map keys from fields: {@code spec.labels[a].b}. */
 record KeyedFieldPath(String text) {
 
     KeyedFieldPath field(String name) {
@@ -11,7 +11,7 @@ record KeyedFieldPath(String text) {
         return new KeyedFieldPath(text + "[" + index + "]");
     }
 
-    /** The path of a field, which is a key where the schema does not declare it. */
+    /** Returns the path of a child, written as a map key if the schema does not declare it. */
     KeyedFieldPath of(StructuralSchema schema, String name) {
         return schema.properties().containsKey(name)
                 ? field(name)

@@ -7,7 +7,10 @@ import tools.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Finds what an element of a list was before: by its keys, by its place, or not at all. */
+/**
+ * Finds the previous value of a list element by its keys or its index, depending on the list type.
+ * Some list types allow no correlation.
+ */
 interface ListElementCorrelator {
 
     ListElementCorrelator NONE = (element, index) -> null;

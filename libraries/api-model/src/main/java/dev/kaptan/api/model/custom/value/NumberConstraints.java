@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The bounds of numbers. Upstream compares whole numbers with bounds whose fraction is cut off, and
- * this does the same.
+ * The numeric constraints of a schema. Like upstream, compares integers with bounds truncated to
+ * integers.
  */
 record NumberConstraints(
         @Nullable Double minimum,
@@ -15,7 +15,10 @@ record NumberConstraints(
         boolean exclusiveMaximum,
         @Nullable Double multipleOf) {
 
-    /** By how much a quotient may miss a whole number, because doubles have no 0.1. */
+    /**
+     * How far a quotient may be from an integer, because doubles cannot represent values such as
+     * 0.1 exactly.
+     */
     private static final double TOLERANCE = 1e-9;
 
     static NumberConstraints of(JsonNode json) {
@@ -33,34 +36,35 @@ record NumberConstraints(
     }
 
     /**
-     * @param type the one type that the schema names, else empty
+     * @param type the schema's single type, or empty
      */
-    void check(JsonNode value, String type, String format, ErrorLocation site) {
+    void validate(JsonNode value, String type, String format, ErrorLocation errorLocation) {
         boolean integer = GoNumber.isInteger(value);
         double number = value.doubleValue();
         if (!fits(integer, number, type, format)) {
-            site.composite(wrongRange("Checked", type, format, site));
+            errorLocation.composite(rangeMessage("Checked", type, format, errorLocation));
         }
         if (multipleOf != null) {
-            boolean exact = range("MultipleOf", multipleOf, type, format, site);
-            multiple(value, integer && exact, site);
+            boolean exact = validateRange("MultipleOf", multipleOf, type, format, errorLocation);
+            validateMultipleOf(value, integer && exact, errorLocation);
         }
         if (maximum != null) {
-            boolean exact = range("Maximum boundary", maximum, type, format, site);
+            boolean exact = validateRange("Maximum boundary", maximum, type, format, errorLocation);
             String than = exclusiveMaximum ? "less than " : "less than or equal to ";
-            bound(value, maximum, integer && exact, exclusiveMaximum, -1, than, site);
+            bound(value, maximum, integer && exact, exclusiveMaximum, -1, than, errorLocation);
         }
         if (minimum != null) {
-            boolean exact = range("Minimum boundary", minimum, type, format, site);
+            boolean exact = validateRange("Minimum boundary", minimum, type, format, errorLocation);
             String than = exclusiveMinimum ? "greater than " : "greater than or equal to ";
-            bound(value, minimum, integer && exact, exclusiveMinimum, 1, than, site);
+            bound(value, minimum, integer && exact, exclusiveMinimum, 1, than, errorLocation);
         }
     }
 
-    private static boolean range(String what, double bound, String type, String format, ErrorLocation site) {
+    private static boolean validateRange(
+            String what, double bound, String type, String format, ErrorLocation errorLocation) {
         boolean fits = fits(false, bound, type, format);
         if (!fits) {
-            site.composite(wrongRange(what, type, format, site));
+            errorLocation.composite(rangeMessage(what, type, format, errorLocation));
         }
         return fits;
     }
@@ -73,9 +77,11 @@ record NumberConstraints(
         return whole && (!format.equals("int32") || number == (int) number);
     }
 
-    private static String wrongRange(String what, String type, String format, ErrorLocation site) {
+    private static String rangeMessage(
+            String what, String type, String format, ErrorLocation errorLocation) {
         String shown = format.isEmpty() ? "(default format)" : "with format " + format;
-        return "%s value must be of type %s %s in %s".formatted(what, type, shown, site.path());
+        return "%s value must be of type %s %s in %s"
+                .formatted(what, type, shown, errorLocation.path());
     }
 
     /**
@@ -88,30 +94,34 @@ record NumberConstraints(
             boolean exclusive,
             int sign,
             String than,
-            ErrorLocation site) {
+            ErrorLocation errorLocation) {
         int order =
                 integer
                         ? Long.compare(value.longValue(), (long) bound)
                         : Double.compare(value.doubleValue() + 0.0, bound + 0.0);
         if (order * sign < 0 || exclusive && order == 0) {
-            String shown = integer ? Long.toString((long) bound) : ErrorValueFormatter.number(bound);
-            site.invalid(ErrorValueFormatter.shown(value), "should be " + than + shown);
+            String shown =
+                    integer ? Long.toString((long) bound) : ErrorValueFormatter.number(bound);
+            errorLocation.invalid(ErrorValueFormatter.format(value), "should be " + than + shown);
         }
     }
 
-    private void multiple(JsonNode value, boolean integer, ErrorLocation site) {
+    private void validateMultipleOf(JsonNode value, boolean integer, ErrorLocation errorLocation) {
         double factor = multipleOf == null ? 1 : multipleOf;
         if (integer ? (long) factor <= 0 : factor <= 0) {
-            String shown = integer ? Long.toString((long) factor) : ErrorValueFormatter.number(factor);
-            site.invalidSentence(
+            String shown =
+                    integer ? Long.toString((long) factor) : ErrorValueFormatter.number(factor);
+            errorLocation.invalidWithMessage(
                     shown,
                     "factor MultipleOf declared for %s must be positive: %s"
-                            .formatted(site.path(), shown));
+                            .formatted(errorLocation.path(), shown));
         } else if (integer
                 ? value.longValue() % (long) factor != 0
                 : !nearlyWhole(value.doubleValue() / factor)) {
-            String shown = integer ? Long.toString((long) factor) : ErrorValueFormatter.number(factor);
-            site.invalid(ErrorValueFormatter.shown(value), "should be a multiple of " + shown);
+            String shown =
+                    integer ? Long.toString((long) factor) : ErrorValueFormatter.number(factor);
+            errorLocation.invalid(
+                    ErrorValueFormatter.format(value), "should be a multiple of " + shown);
         }
     }
 

@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Objects;
 
-/** The metadata that every object has, whatever its schema says. */
+/** The schema of the metadata that every custom resource has, regardless of its CRD. */
 public final class ObjectMetaSchema {
 
     private static final ObjectNode OPEN_API =
@@ -66,7 +66,7 @@ public final class ObjectMetaSchema {
 
     private ObjectMetaSchema() {}
 
-    /** A schema of a custom kind with the fields that all kinds have. */
+    /** Returns a custom kind's schema extended with the fields that all kinds have. */
     public static Schema resource(ObjectNode openApi) {
         ObjectNode whole = openApi.deepCopy();
         ObjectNode properties = Json.ensureObject(whole.put("type", "object"), "properties");

@@ -4,7 +4,7 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
 /**
- * Regular expressions with the syntax and the linear time of Go's (<a
+ * Compiles regular expressions with Go's syntax and linear matching time (<a
  * href="https://github.com/google/re2/wiki/Syntax">RE2</a>).
  */
 public final class Re2Patterns {
@@ -12,7 +12,7 @@ public final class Re2Patterns {
     private Re2Patterns() {}
 
     /**
-     * @throws IllegalArgumentException with Go's words where the pattern is none, or too large
+     * @throws IllegalArgumentException with Go's message if the pattern is invalid or too large
      */
     public static Pattern compile(String pattern) {
         RegexSizeCheck.check(pattern);
@@ -24,8 +24,8 @@ public final class Re2Patterns {
     }
 
     /**
-     * An upper bound of the steps of a match, in which long programs weigh more: they may go many
-     * ways at once.
+     * Returns an upper bound on the steps of a match. Large programs cost more, because they can
+     * follow many branches in parallel.
      */
     static long steps(Pattern pattern, String text) {
         long size = pattern.programSize();

@@ -4,25 +4,25 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Measures a regular expression before it is compiled, because repetitions of repetitions make a
- * short text a program of any size. The syntax is read roughly: what is malformed is left to the
- * compiler.
+ * Estimates the size of a regular expression before it is compiled, because nested repetitions can
+ * expand a short pattern into an arbitrarily large program. Parsing is approximate and leaves
+ * syntax errors to the compiler.
  */
 final class RegexSizeCheck {
 
-    /** Go's limit of repetitions, of those within each other together. */
-    private static final long MOST_REPETITIONS = 1000;
+    /** Go's limit on the repetition count, with nested repetitions combined. */
+    private static final long MAX_REPETITIONS = 1000;
 
-    /** Go's limit of nesting. */
-    private static final int DEEPEST = 1000;
+    /** Go's limit on nesting depth. */
+    private static final int MAX_DEPTH = 1000;
 
-    /** Matching recurses through what may be empty, which a thread's stack has to hold. */
-    private static final long LARGEST = 5000;
+    /** Matching recurses through parts that can be empty, so the size must fit a thread's stack. */
+    private static final long MAX_SIZE = 5000;
 
-    /** How many characters of a class take as long to read as another instruction. */
+    /** The number of characters in a character class that cost as much as one instruction. */
     private static final int CLASS_CHARACTERS = 4;
 
-    /** What has been read of one group. */
+    /** The size accumulated so far for one group. */
     private static final class GroupSize {
         long size;
         long repetitions = 1;
@@ -47,7 +47,7 @@ final class RegexSizeCheck {
     }
 
     /**
-     * @throws IllegalArgumentException with Go's words where the pattern is too large
+     * @throws IllegalArgumentException with Go's message if the pattern is too large
      */
     static void check(String pattern) {
         new RegexSizeCheck(pattern).read();
@@ -68,16 +68,16 @@ final class RegexSizeCheck {
                 }
                 default -> groups.element().add(1, 1);
             }
-            if (groups.element().size > LARGEST) {
-                throw refused("expression too large", "");
+            if (groups.element().size > MAX_SIZE) {
+                throw parseError("expression too large", "");
             }
         }
     }
 
     private void open() {
         groups.push(new GroupSize());
-        if (groups.size() > DEEPEST) {
-            throw refused("expression nests too deeply", pattern);
+        if (groups.size() > MAX_DEPTH) {
+            throw parseError("expression nests too deeply", pattern);
         }
     }
 
@@ -97,7 +97,7 @@ final class RegexSizeCheck {
         groups.element().add(1 + (at - start) / CLASS_CHARACTERS, 1);
     }
 
-    /** {@code {2}}, {@code {2,}} or {@code {2,5}}; anything else stands for itself. */
+    /** Parses {@code {2}}, {@code {2,}} or {@code {2,5}}. Anything else is a literal. */
     private void repeat() {
         int end = pattern.indexOf('}', at);
         String text = end < 0 || end - at > 9 ? "" : pattern.substring(at, end);
@@ -110,15 +110,15 @@ final class RegexSizeCheck {
         long most = Long.parseLong(bounds[bounds.length - 1]);
         GroupSize group = groups.element();
         long repetitions = group.lastRepetitions * Math.max(1, most);
-        if (repetitions > MOST_REPETITIONS) {
-            throw refused("invalid repeat count", "{" + text + "}");
+        if (repetitions > MAX_REPETITIONS) {
+            throw parseError("invalid repeat count", "{" + text + "}");
         }
         long before = group.lastSize;
         group.size -= before;
         group.add((before + 1) * Math.max(1, most), repetitions);
     }
 
-    private static IllegalArgumentException refused(String reason, String part) {
+    private static IllegalArgumentException parseError(String reason, String part) {
         String shown = part.isEmpty() ? "" : ": `" + part + "`";
         return new IllegalArgumentException("error parsing regexp: " + reason + shown);
     }

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Collects what is wrong with a value, in the words of upstream's field errors. */
+/** Collects field errors from CRD and custom resource validation, with upstream's messages. */
 public final class SchemaFieldErrors {
 
-    /** What upstream prints for an error that belongs to no field. */
+    /** The field name that upstream prints for an error without a field. */
     public static final String NO_FIELD = "<nil>";
 
     private final List<Cause> causes = new ArrayList<>();
@@ -32,8 +32,8 @@ public final class SchemaFieldErrors {
         causes.addAll(more);
     }
 
-    /** Takes out what was added since the size was {@code size}. */
-    List<Cause> cutTo(int size) {
+    /** Removes and returns the errors after the first {@code size}. */
+    List<Cause> truncate(int size) {
         List<Cause> tail = causes.subList(size, causes.size());
         List<Cause> cut = List.copyOf(tail);
         tail.clear();
@@ -53,46 +53,59 @@ public final class SchemaFieldErrors {
     }
 
     public void invalid(String field, String value, String detail) {
-        add("FieldValueInvalid", field, "Invalid value: " + ErrorValueFormatter.quoted(value), detail);
+        add(
+                "FieldValueInvalid",
+                field,
+                "Invalid value: " + ErrorValueFormatter.quoted(value),
+                detail);
     }
 
     /**
-     * @param shown the value as the message prints it
+     * @param formatted the value, already formatted for the message
      */
-    public void invalidShown(String field, String shown, String detail) {
-        add("FieldValueInvalid", field, "Invalid value: " + shown, detail);
+    public void invalidFormatted(String field, String formatted, String detail) {
+        add("FieldValueInvalid", field, "Invalid value: " + formatted, detail);
     }
 
     public void wrongType(String field, String value, String detail) {
-        add("FieldValueTypeInvalid", field, "Invalid value: " + ErrorValueFormatter.quoted(value), detail);
+        add(
+                "FieldValueTypeInvalid",
+                field,
+                "Invalid value: " + ErrorValueFormatter.quoted(value),
+                detail);
     }
 
     /**
-     * @param supported in the order in which they are listed
+     * @param supported the supported values, in the order to list them
      */
     public void notSupported(String field, JsonNode value, List<String> supported) {
-        String known = String.join(", ", supported.stream().map(ErrorValueFormatter::quoted).toList());
+        String known =
+                String.join(", ", supported.stream().map(ErrorValueFormatter::quoted).toList());
         add(
                 "FieldValueNotSupported",
                 field,
-                "Unsupported value: " + ErrorValueFormatter.shown(value),
+                "Unsupported value: " + ErrorValueFormatter.format(value),
                 "supported values: " + known);
     }
 
     public void duplicate(String field, JsonNode value) {
-        add("FieldValueDuplicate", field, "Duplicate value: " + ErrorValueFormatter.shown(value), "");
+        add(
+                "FieldValueDuplicate",
+                field,
+                "Duplicate value: " + ErrorValueFormatter.format(value),
+                "");
     }
 
-    /** A text of more than {@code most} characters; upstream's message says bytes. */
-    void tooLong(String field, long most) {
-        add("FieldValueTooLong", field, "Too long", "may not be more than " + most + " bytes");
+    /** Reports a string of more than {@code max} characters. Upstream's message says bytes. */
+    void tooLong(String field, long max) {
+        add("FieldValueTooLong", field, "Too long", "may not be more than " + max + " bytes");
     }
 
-    public void tooMany(String field, long found, long most) {
+    public void tooMany(String field, long found, long max) {
         add(
                 "FieldValueTooMany",
                 field,
                 "Too many: " + found,
-                "must have at most " + most + " items");
+                "must have at most " + max + " items");
     }
 }

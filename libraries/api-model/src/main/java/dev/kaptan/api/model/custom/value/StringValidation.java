@@ -2,42 +2,54 @@ package dev.kaptan.api.model.custom.value;
 
 import com.google.re2j.Pattern;
 
-/** Length, pattern and format of a text. */
+/** Validates the length, pattern and format of a string. */
 final class StringValidation {
 
     private StringValidation() {}
 
-    static void check(ValueConstraints rules, String text, ErrorLocation site, ValidationBudget effort) {
-        plain(rules, text, site, effort);
+    static void validate(
+            ValueConstraints rules,
+            String text,
+            ErrorLocation errorLocation,
+            ValidationBudget validationBudget) {
+        validateLengthAndPattern(rules, text, errorLocation, validationBudget);
         String format = rules.format();
         if (!format.isEmpty() && !OpenApiFormats.matches(format, text)) {
-            site.wrongType(format, text);
+            errorLocation.wrongType(format, text);
         }
     }
 
-    /** Reports the first rule that is broken. */
-    private static void plain(ValueConstraints rules, String text, ErrorLocation site, ValidationBudget effort) {
-        Long longest = rules.maxLength();
-        Long shortest = rules.minLength();
-        if (longest != null && text.codePointCount(0, text.length()) > longest) {
-            site.tooLong(longest);
-        } else if (shortest != null && text.codePointCount(0, text.length()) < shortest) {
-            site.invalid(ErrorValueFormatter.quoted(text), "should be at least " + shortest + " chars long");
+    /** Reports only the first violated constraint. */
+    private static void validateLengthAndPattern(
+            ValueConstraints rules,
+            String text,
+            ErrorLocation errorLocation,
+            ValidationBudget validationBudget) {
+        Long maxLength = rules.maxLength();
+        Long minLength = rules.minLength();
+        if (maxLength != null && text.codePointCount(0, text.length()) > maxLength) {
+            errorLocation.tooLong(maxLength);
+        } else if (minLength != null && text.codePointCount(0, text.length()) < minLength) {
+            errorLocation.invalid(
+                    ErrorValueFormatter.quoted(text),
+                    "should be at least " + minLength + " chars long");
         } else {
-            pattern(rules.pattern(), text, site, effort);
+            validatePattern(rules.pattern(), text, errorLocation, validationBudget);
         }
     }
 
-    private static void pattern(
+    private static void validatePattern(
             @org.jspecify.annotations.Nullable Pattern pattern,
             String text,
-            ErrorLocation site,
-            ValidationBudget effort) {
+            ErrorLocation errorLocation,
+            ValidationBudget validationBudget) {
         if (pattern == null) {
             return;
         }
-        if (effort.spend(Re2Patterns.steps(pattern, text)) && !pattern.matcher(text).find()) {
-            site.invalid(ErrorValueFormatter.quoted(text), "should match '" + pattern.pattern() + "'");
+        if (validationBudget.spend(Re2Patterns.steps(pattern, text))
+                && !pattern.matcher(text).find()) {
+            errorLocation.invalid(
+                    ErrorValueFormatter.quoted(text), "should match '" + pattern.pattern() + "'");
         }
     }
 }

@@ -11,47 +11,47 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Map;
 
-/** Sets the defaults of a schema: for what is missing, and for nulls that are not allowed. */
+/** Applies a structural schema's defaults to missing fields and to nulls that are not allowed. */
 public final class StructuralDefaulting {
 
-    /** Defaults may make a small object large; what stores no object would take is refused. */
-    private static final long MOST_BYTES = 16 * 1024 * 1024;
+    /** Defaults can make a small object huge, so a result too large for any store is rejected. */
+    private static final long MAX_BYTES = 16 * 1024 * 1024;
 
-    private long left = MOST_BYTES;
+    private long remainingBytes = MAX_BYTES;
     private boolean changed;
 
     private StructuralDefaulting() {}
 
     /**
-     * Sets all defaults in {@code tree} itself.
+     * Applies all defaults to {@code tree} in place.
      *
-     * @return whether any was set
-     * @throws ApiException 413 where the defaults alone are larger than an object may be
+     * @return whether any default was applied
+     * @throws ApiException 413 if the defaults alone exceed the maximum object size
      */
     public static boolean apply(StructuralSchema schema, JsonNode tree) {
         var defaults = new StructuralDefaulting();
-        defaults.value(schema, tree);
+        defaults.applyToValue(schema, tree);
         return defaults.changed;
     }
 
-    private void value(@Nullable StructuralSchema schema, JsonNode value) {
+    private void applyToValue(@Nullable StructuralSchema schema, JsonNode value) {
         if (schema == null) {
             return;
         }
         if (value instanceof ObjectNode object) {
-            object(schema, object);
+            applyToObject(schema, object);
         } else if (value instanceof ArrayNode array && schema.items() != null) {
             StructuralSchema items = schema.items();
             for (int i = 0; i < array.size(); i++) {
                 if (replaces(items, array.get(i))) {
                     array.set(i, copy(items.defaultValue()));
                 }
-                value(items, array.get(i));
+                applyToValue(items, array.get(i));
             }
         }
     }
 
-    private void object(StructuralSchema schema, ObjectNode object) {
+    private void applyToObject(StructuralSchema schema, ObjectNode object) {
         for (Map.Entry<String, StructuralSchema> property : schema.properties().entrySet()) {
             StructuralSchema field = property.getValue();
             JsonNode value = object.get(property.getKey());
@@ -64,7 +64,7 @@ public final class StructuralDefaulting {
             if (field != null && replaces(field, entry.getValue())) {
                 entry.setValue(copy(field.defaultValue()));
             }
-            value(field, entry.getValue());
+            applyToValue(field, entry.getValue());
         }
     }
 
@@ -77,14 +77,14 @@ public final class StructuralDefaulting {
         if (value == null) {
             return JsonNodeFactory.instance.nullNode();
         }
-        left -= size(value);
-        if (left < 0) {
-            throw ApiException.requestEntityTooLarge(MOST_BYTES);
+        remainingBytes -= size(value);
+        if (remainingBytes < 0) {
+            throw ApiException.requestEntityTooLarge(MAX_BYTES);
         }
         return value.deepCopy();
     }
 
-    /** About as many bytes as the value has in JSON. */
+    /** Estimates the value's JSON size in bytes. */
     private static long size(JsonNode value) {
         if (!value.isContainer()) {
             return 8L + (value.isString() ? value.asString().length() : 0);

@@ -10,7 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/** Removes what a schema does not know. */
+/** Removes fields that a structural schema does not declare. */
 public final class StructuralPruning {
 
     private final List<String> found = new ArrayList<>();
@@ -18,30 +18,31 @@ public final class StructuralPruning {
     private StructuralPruning() {}
 
     /**
-     * Removes unknown fields and nulls that are not allowed from {@code tree} itself.
+     * Removes unknown fields and disallowed nulls from {@code tree} in place.
      *
      * @return the paths of unknown fields in alphabetical order
      */
-    public static List<String> clean(StructuralSchema schema, JsonNode tree) {
-        List<String> unknown = unknown(schema, tree);
+    public static List<String> prune(StructuralSchema schema, JsonNode tree) {
+        List<String> unknown = pruneUnknown(schema, tree);
         dropNulls(schema, tree);
         return unknown;
     }
 
     /**
-     * Removes unknown fields from {@code tree} itself.
+     * Removes unknown fields from {@code tree} in place.
      *
      * @return their paths in alphabetical order
      */
-    public static List<String> unknown(StructuralSchema schema, JsonNode tree) {
+    public static List<String> pruneUnknown(StructuralSchema schema, JsonNode tree) {
         var pruning = new StructuralPruning();
-        pruning.value(schema, tree, FieldPath.ROOT);
+        pruning.pruneValue(schema, tree, FieldPath.ROOT);
         pruning.found.sort(null);
         return List.copyOf(pruning.found);
     }
 
     /**
-     * Removes nulls of fields that may not be null and have no default from {@code tree} itself.
+     * Removes nulls from {@code tree} in place, for fields that are not nullable and have no
+     * default.
      */
     private static void dropNulls(@Nullable StructuralSchema schema, JsonNode tree) {
         if (schema == null) {
@@ -66,27 +67,27 @@ public final class StructuralPruning {
     }
 
     /**
-     * @param schema null where nothing is declared, by which all fields go
+     * @param schema null if nothing is declared, in which case all fields are removed
      */
-    private void value(@Nullable StructuralSchema schema, JsonNode value, FieldPath path) {
+    private void pruneValue(@Nullable StructuralSchema schema, JsonNode value, FieldPath path) {
         if (value instanceof ObjectNode object) {
-            object(schema, object, path);
+            pruneObject(schema, object, path);
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                elements(schema, value.get(i), path.element(i));
+                pruneElement(schema, value.get(i), path.element(i));
             }
         }
     }
 
-    /** An element of a list that keeps unknown fields keeps them as well. */
-    private void elements(@Nullable StructuralSchema schema, JsonNode element, FieldPath path) {
+    /** If a list preserves unknown fields, its elements do too. */
+    private void pruneElement(@Nullable StructuralSchema schema, JsonNode element, FieldPath path) {
         StructuralSchema items = schema == null ? null : schema.items();
         if (items != null || schema == null || !schema.preservesUnknownFields()) {
-            value(items, element, path);
+            pruneValue(items, element, path);
         }
     }
 
-    private void object(@Nullable StructuralSchema schema, ObjectNode object, FieldPath path) {
+    private void pruneObject(@Nullable StructuralSchema schema, ObjectNode object, FieldPath path) {
         Iterator<Map.Entry<String, JsonNode>> entries = object.properties().iterator();
         while (entries.hasNext()) {
             Map.Entry<String, JsonNode> entry = entries.next();
@@ -99,7 +100,7 @@ public final class StructuralPruning {
                     EmbeddedResourceValidation.prune(entry.getValue(), child.toString(), found);
                 }
             } else if (schema != null && (schema.field(name) != null || schema.open())) {
-                value(schema.field(name), entry.getValue(), child);
+                pruneValue(schema.field(name), entry.getValue(), child);
             } else if (schema == null || !schema.preservesUnknownFields()) {
                 found.add(child.toString());
                 entries.remove();

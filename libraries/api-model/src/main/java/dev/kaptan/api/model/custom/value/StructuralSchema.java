@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One place of a schema, ready for use: patterns are compiled, bounds are numbers.
+ * One compiled node of a structural schema, with its patterns and bounds parsed.
  *
- * @param type empty where the schema says none
- * @param defaultValue null where there is none
+ * @param type empty if the schema specifies none
+ * @param defaultValue null if there is none
  * @param properties the declared fields
- * @param open whether {@code additionalProperties} is there: fields that are not declared are kept
- * @param closed whether it is {@code false}, by which validation refuses such fields
- * @param values the schema of such fields; null where they may be anything
+ * @param open whether {@code additionalProperties} is present, so that undeclared fields are kept
+ * @param closed whether it is {@code false}, so that validation rejects undeclared fields
+ * @param values the schema of undeclared fields, or null if they are unrestricted
  * @param listType {@code set}, {@code map}, {@code atomic} or empty
- * @param rules what values have to fulfil beyond their type
+ * @param rules the constraints on values other than their type
  */
 public record StructuralSchema(
         String type,
@@ -38,13 +38,13 @@ public record StructuralSchema(
         List<String> listMapKeys,
         ValueConstraints rules) {
 
-    /** A schema that says nothing. */
+    /** A schema without constraints. */
     static final StructuralSchema ANYTHING = of(JsonNodeFactory.instance.objectNode());
 
     /**
-     * Reads a schema that has been accepted.
+     * Compiles a validated schema.
      *
-     * @throws IllegalArgumentException where a pattern cannot be read
+     * @throws IllegalArgumentException if a pattern is invalid
      */
     public static StructuralSchema of(JsonNode json) {
         JsonNode additional = json.path("additionalProperties");
@@ -62,7 +62,7 @@ public record StructuralSchema(
                 additional.isBoolean() && !additional.booleanValue(),
                 additional.isObject() ? of(additional) : null,
                 json.path("x-kubernetes-list-type").asString(""),
-                texts(json.path("x-kubernetes-list-map-keys")),
+                strings(json.path("x-kubernetes-list-map-keys")),
                 ValueConstraints.of(json));
     }
 
@@ -70,7 +70,7 @@ public record StructuralSchema(
         return json.path(name).asBoolean(false);
     }
 
-    static List<String> texts(JsonNode array) {
+    static List<String> strings(JsonNode array) {
         return array.valueStream().map(each -> each.asString("")).toList();
     }
 
@@ -83,13 +83,13 @@ public record StructuralSchema(
         return Collections.unmodifiableMap(properties);
     }
 
-    /** The schema of a field: that of its name, else that of all other fields. */
+    /** Returns the schema of a declared property, or else that of additional properties. */
     @Nullable StructuralSchema field(String name) {
         StructuralSchema property = properties.get(name);
         return property != null ? property : values;
     }
 
-    /** The types that a value may have; none where the schema does not say. */
+    /** Returns the allowed types, or an empty list if the schema specifies none. */
     List<String> types() {
         if (intOrString) {
             return List.of("integer", "string");
@@ -97,7 +97,10 @@ public record StructuralSchema(
         return type.isEmpty() ? List.of() : List.of(type);
     }
 
-    /** As the root of a resource, which always has {@code apiVersion}, {@code kind}, metadata. */
+    /**
+     * Returns this schema as a resource root, which always has {@code apiVersion}, {@code kind} and
+     * {@code metadata}.
+     */
     public StructuralSchema asResource() {
         return new StructuralSchema(
                 type,

@@ -4,7 +4,7 @@ import com.google.re2j.Pattern;
 
 import java.nio.charset.StandardCharsets;
 
-/** Addresses of the web and of people, as upstream's libraries take them. */
+/** Checks the URI, email and hostname formats as upstream's libraries do. */
 final class UriFormats {
 
     private static final Pattern BAD_ESCAPE = Pattern.compile("%([^0-9a-fA-F]|.[^0-9a-fA-F]|.?$)");
@@ -31,12 +31,12 @@ final class UriFormats {
                     "^(%1$s-?%1$s{0,62}|(%1$s(%2$s%1$s)?\\.)+%1$s(-?%1$s){1,62})$"
                             .formatted(SIGN, INNER));
 
-    private static final int LONGEST_HOST = 255;
-    private static final int LONGEST_LABEL = 63;
+    private static final int MAX_HOST_LENGTH = 255;
+    private static final int MAX_LABEL_LENGTH = 63;
 
     private UriFormats() {}
 
-    /** A URI with a scheme, or an absolute path, as a request line has it. */
+    /** Accepts a URI with a scheme or an absolute path, as in an HTTP request line. */
     static boolean isUri(String text) {
         boolean control = text.chars().anyMatch(c -> c < ' ' || c == 0x7f);
         if (text.isEmpty() || control || BAD_ESCAPE.matcher(text).find()) {
@@ -61,11 +61,11 @@ final class UriFormats {
     }
 
     static boolean isHostname(String text) {
-        if (!HOST.matcher(text).find() || bytes(text) > LONGEST_HOST) {
+        if (!HOST.matcher(text).find() || bytes(text) > MAX_HOST_LENGTH) {
             return false;
         }
         for (String label : text.split("\\.", -1)) {
-            if (bytes(label) > LONGEST_LABEL) {
+            if (bytes(label) > MAX_LABEL_LENGTH) {
                 return false;
             }
         }

@@ -1,27 +1,30 @@
 package dev.kaptan.api.model.custom.value;
 
 /**
- * Bounds the work of one check. A small schema and a small object can ask for a great many steps
- * together, and one object must not hold up all others. Not thread-safe.
+ * Limits the work of one validation. Even a small schema and a small object can need a huge number
+ * of steps, and one object must not delay all others. Not thread-safe.
  */
 final class ValidationBudget {
 
-    static final String TOO_MUCH =
+    static final String EXCEEDED_MESSAGE =
             "the object and its schema are too large to be checked: make the object smaller, or its"
                     + " schema simpler";
 
-    /** A second or so; an ordinary object takes some thousands. */
-    private static final long MOST_STEPS = 10_000_000;
+    /** About one second of work. A typical object takes a few thousand steps. */
+    private static final long MAX_STEPS = 10_000_000;
 
-    private long left = MOST_STEPS;
+    private long remaining = MAX_STEPS;
 
-    /** False where nothing is left, and what was asked for must not be done. */
+    /**
+     * Spends steps. Returns false if the budget is exhausted, in which case the caller must skip
+     * the work.
+     */
     boolean spend(long steps) {
-        left = steps > left ? -1 : left - steps;
-        return left >= 0;
+        remaining = steps > remaining ? -1 : remaining - steps;
+        return remaining >= 0;
     }
 
-    boolean exhausted() {
-        return left < 0;
+    boolean isExhausted() {
+        return remaining < 0;
     }
 }

@@ -9,9 +9,9 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 
 /**
- * What a schema asks of values beyond their structure. Bounds that are not there are null.
+ * A schema's constraints on values, other than their structure. Absent bounds are null.
  *
- * @param format empty where there is none, or none that is known
+ * @param format empty if it is absent or unknown
  */
 record ValueConstraints(
         String format,
@@ -36,7 +36,7 @@ record ValueConstraints(
         String format = json.path("format").asString("");
         return new ValueConstraints(
                 OpenApiFormats.isKnown(json.path("type").asString(""), format) ? format : "",
-                StructuralSchema.texts(json.path("required")),
+                StructuralSchema.strings(json.path("required")),
                 json.path("enum").valueStream().toList(),
                 NumberConstraints.of(json),
                 count(json, "minLength"),

@@ -4,17 +4,19 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Whether a value has the type that its schema names. */
+/** Validates that a value has the type that its schema specifies. */
 final class ValueTypeValidation {
 
     private ValueTypeValidation() {}
 
-    /** Whether a value has its type at first sight, as nearly all have. */
-    static boolean isPlain(StructuralSchema schema, JsonNode value) {
-        return !value.isNull() && !schema.intOrString() && name(value).equals(schema.type());
+    /**
+     * Fast path: returns whether the value has exactly the schema's type, as almost all values do.
+     */
+    static boolean hasExactType(StructuralSchema schema, JsonNode value) {
+        return !value.isNull() && !schema.intOrString() && typeName(value).equals(schema.type());
     }
 
-    static void check(StructuralSchema schema, JsonNode value, ErrorLocation site) {
+    static void validate(StructuralSchema schema, JsonNode value, ErrorLocation errorLocation) {
         List<String> types = schema.types();
         String format = schema.rules().format();
         if (types.isEmpty() && format.isEmpty()) {
@@ -22,11 +24,11 @@ final class ValueTypeValidation {
         }
         if (value.isNull()) {
             if (!types.isEmpty() && !schema.nullable()) {
-                site.wrongType(String.join(",", types), "null");
+                errorLocation.wrongType(String.join(",", types), "null");
             }
             return;
         }
-        String found = name(value);
+        String found = typeName(value);
         if (fits(types, found, value)) {
             return;
         }
@@ -34,9 +36,9 @@ final class ValueTypeValidation {
         boolean numeric = types.contains("number") || types.contains("integer");
         String own = format(value);
         if (!format.isEmpty() && !text && !own.equals(format)) {
-            site.wrongType(format, own);
+            errorLocation.wrongType(format, own);
         } else if (format.isEmpty() || numeric || !text) {
-            site.wrongType(String.join(",", types), found);
+            errorLocation.wrongType(String.join(",", types), found);
         }
     }
 
@@ -48,7 +50,7 @@ final class ValueTypeValidation {
                         && GoNumber.isWhole(value.doubleValue());
     }
 
-    private static String name(JsonNode value) {
+    private static String typeName(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING -> "string";
             case NUMBER -> GoNumber.isInteger(value) ? "integer" : "number";

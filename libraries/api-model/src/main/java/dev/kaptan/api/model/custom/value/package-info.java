@@ -1,6 +1,6 @@
 /**
- * Structural schemas of custom kinds and what they do with values: pruning, defaults and checks. It
- * never knows whole definitions.
+ * Pruning, defaulting and validation of custom resource values against structural schemas. This
+ * package does not handle whole CRDs.
  */
 @NullMarked
 package dev.kaptan.api.model.custom.value;

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.builtin.autoscaling;
 
-import dev.kaptan.api.model.SampleObjects;
-import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a client of {@code autoscaling/v1} reads and writes back loses nothing. */
+/** Tests that a read-modify-write by an {@code autoscaling/v1} client loses nothing. */
 class HpaV1ConversionTest {
 
     private static final String METRICS =
@@ -31,7 +31,7 @@ class HpaV1ConversionTest {
     private final HpaV1Conversion form = new HpaV1Conversion();
 
     @Test
-    void keepsInAnnotationsWhatHasNoField() {
+    void keepsV2OnlyFieldsInAnnotations() {
         ObjectNode stored = SampleObjects.defaulted(METRICS);
         ObjectNode served = form.fromStored(stored);
         assertThat(served.path("apiVersion").asString()).isEqualTo("autoscaling/v1");
@@ -61,9 +61,9 @@ class HpaV1ConversionTest {
               scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
             """;
 
-    /** So upstream writes them, and charts that were made for it. */
+    /** Upstream and existing charts write metrics in this format. */
     @Test
-    void readsMetricsInTheWordsOfV1() {
+    void readsMetricsInTheV1Format() {
         var memory =
                 "[{\"type\":\"Resource\",\"resource\":{\"name\":\"memory\",\"targetAverageUtilization\":75}}]";
         var served = SampleObjects.defaulted(OLD.formatted("metrics", memory, 60));
@@ -71,11 +71,11 @@ class HpaV1ConversionTest {
         assertThat(Json.text(metric, "resource", "name")).isEqualTo("memory");
         assertThat(Json.at(metric, "resource", "target", "averageUtilization").asInt())
                 .isEqualTo(75);
-        assertThat(SampleObjects.objections(served)).isEmpty();
+        assertThat(SampleObjects.validationErrors(served)).isEmpty();
     }
 
     @Test
-    void readsABehaviorWithCapitals() {
+    void readsCapitalizedBehaviorFields() {
         var slow =
                 "{\"ScaleDown\":{\"StabilizationWindowSeconds\":60,\"Policies\":[{\"Type\":\"Pods\",\"Value\":1,\"PeriodSeconds\":60}]}}";
         var stored = form.toStored(SampleObjects.defaulted(OLD.formatted("behavior", slow, 60)));
@@ -84,23 +84,25 @@ class HpaV1ConversionTest {
         assertThat(rules.path("policies").path(0).path("type").asString()).isEqualTo("Pods");
     }
 
-    /** Stored as they are, they would keep every client of v2 from reading the list. */
+    /** If stored unchanged, these values would stop every v2 client from decoding the list. */
     @ParameterizedTest
     @ValueSource(strings = {"[1]", "{}", "5", "[{\"type\":5}]", "nonsense"})
-    void dropsWhatIsNoListOfMetrics(String text) {
+    void dropsAnnotationsThatAreNotMetricLists(String text) {
         var stored = form.toStored(SampleObjects.defaulted(OLD.formatted("metrics", text, 60)));
         assertThat(Json.objectsAt(stored, "spec", "metrics")).hasSize(1);
         assertThat(Json.at(stored, "spec", "metrics").size()).isEqualTo(1);
     }
 
     @Test
-    void refusesAPercentageThatNoWorkloadCanReach() {
-        assertThat(SampleObjects.objections(SampleObjects.defaulted(OLD.formatted("metrics", "[]", -5))))
+    void rejectsAnUnreachablePercentage() {
+        assertThat(
+                        SampleObjects.validationErrors(
+                                SampleObjects.defaulted(OLD.formatted("metrics", "[]", -5))))
                 .contains("averageUtilization: Invalid value: -5: must be greater than 0");
     }
 
     @Test
-    void aimsAtEightyPercentWhereNothingIsSaid() {
+    void defaultsToEightyPercent() {
         ObjectNode served =
                 SampleObjects.defaulted(
                         "{apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata:"

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.builtin.extension;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.table.TableConverter;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Instant;
 
-/** Rows are answers of kube-apiserver 1.34.3. */
+/** The expected values are responses of kube-apiserver 1.34.3. */
 class ApiServiceTest {
 
     private static ObjectNode apiService(String name, String spec) {
@@ -54,13 +54,13 @@ class ApiServiceTest {
                     + " between 1 and 65535, inclusive;spec.insecureSkipTLSVerify: Invalid value:"
                     + " true: may not be true if caBundle is present",
             })
-    void saysWhatIsWrongInUpstreamsWords(String name, String spec, String objections) {
-        assertThat(SampleObjects.objections(apiService(name, spec)).replace("\n", ";"))
+    void reportsUpstreamsValidationMessages(String name, String spec, String objections) {
+        assertThat(SampleObjects.validationErrors(apiService(name, spec)).replace("\n", ";"))
                 .isEqualTo(objections == null ? "" : objections);
     }
 
     @Test
-    void isAvailableAtOnceWithoutAService() {
+    void isAvailableImmediatelyWithoutAService() {
         ObjectNode local =
                 apiService(
                         "v1.a.io",
@@ -90,6 +90,7 @@ class ApiServiceTest {
     }
 
     private static String cells(ObjectNode apiService) {
-        return TableConverter.cells(SampleObjects.kindOf(apiService), apiService, Instant.EPOCH).toString();
+        return TableConverter.cells(SampleObjects.kindOf(apiService), apiService, Instant.EPOCH)
+                .toString();
     }
 }

@@ -1,16 +1,16 @@
 package dev.kaptan.api.model.builtin.extension;
 
-import dev.kaptan.api.model.SampleObjects;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.SampleObjects;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The texts are those of upstream's {@code ValidateValidatingWebhookConfiguration}. */
+/** The expected messages come from upstream's {@code ValidateValidatingWebhookConfiguration}. */
 class WebhookConfigurationTest {
 
-    private static final String RIGHT =
+    private static final String VALID =
             """
             name: a.example.com, sideEffects: None, admissionReviewVersions: [v1],
             clientConfig: {url: "https://a"}, rules: [{operations: [CREATE], apiGroups: [""],
@@ -50,8 +50,8 @@ class WebhookConfigurationTest {
                     + " webhooks[0].rules[0].resources[1]: Invalid value: \"pods/log\": if 'pods/*'"
                     + " is present, must not specify pods/log",
             })
-    void saysWhatIsWrongInUpstreamsWords(String replaced, String by, String objections) {
-        String webhook = replaced == null ? RIGHT : RIGHT.replace(replaced, by.replace('~', '"'));
+    void reportsUpstreamsValidationMessages(String replaced, String by, String objections) {
+        String webhook = replaced == null ? VALID : VALID.replace(replaced, by.replace('~', '"'));
         for (String kind : new String[] {"Validating", "Mutating"}) {
             var configuration =
                     SampleObjects.defaulted(
@@ -62,7 +62,7 @@ class WebhookConfigurationTest {
                             webhooks: [{%s}]
                             """
                                     .formatted(kind, webhook.replace('\n', ' ')));
-            assertThat(SampleObjects.objections(configuration).replace("\n", ";"))
+            assertThat(SampleObjects.validationErrors(configuration).replace("\n", ";"))
                     .isEqualTo(objections == null ? "" : objections);
         }
     }

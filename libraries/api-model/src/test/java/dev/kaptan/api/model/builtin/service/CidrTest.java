@@ -15,7 +15,7 @@ class CidrTest {
         "2001:db8::/64, 10.96.0.1, false",
         "0.0.0.0/0, 10.96.0.1, true"
     })
-    void knowsItsAddresses(String range, String address, boolean contained) {
+    void containsOnlyAddressesInItsRange(String range, String address, boolean contained) {
         assertThat(Cidr.parse(range))
                 .satisfies(cidr -> assertThat(cidr.contains(address)).isEqualTo(contained));
     }

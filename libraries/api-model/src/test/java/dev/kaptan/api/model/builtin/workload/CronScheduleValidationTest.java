@@ -11,16 +11,18 @@ import java.nio.file.Path;
 class CronScheduleValidationTest {
 
     @Test
-    void readsAsManyPartsOfADurationAsThereAre() {
-        assertThat(CronScheduleValidation.objection("@every " + "1s".repeat(100_000))).isEmpty();
+    void parsesDurationsWithAnyNumberOfParts() {
+        assertThat(CronScheduleValidation.validate("@every " + "1s".repeat(100_000))).isEmpty();
     }
 
     @Test
-    void saysOfAScheduleWhatUpstreamsParserSays() throws IOException {
+    void reportsTheSameErrorsAsUpstreamsParser() throws IOException {
         for (String row : Files.readAllLines(Path.of("src/test/resources/truth/cron-syntax.tsv"))) {
             if (!row.startsWith("#")) {
                 String[] cells = row.split("\t", -1);
-                assertThat(CronScheduleValidation.objection(cells[0])).as(cells[0]).isEqualTo(cells[1]);
+                assertThat(CronScheduleValidation.validate(cells[0]))
+                        .as(cells[0])
+                        .isEqualTo(cells[1]);
             }
         }
     }

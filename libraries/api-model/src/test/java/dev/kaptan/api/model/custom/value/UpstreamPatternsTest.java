@@ -1,32 +1,34 @@
 package dev.kaptan.api.model.custom.value;
 
-import dev.kaptan.api.model.UpstreamFixtures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.re2j.Matcher;
 
+import dev.kaptan.api.model.UpstreamFixtures;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 import java.util.stream.Stream;
 
-/** What Go's regular expressions match, by which upstream checks the patterns of schemas. */
+/**
+ * Tests pattern matching against Go's regular expressions, which upstream uses for schema patterns.
+ */
 class UpstreamPatternsTest {
 
     @TestFactory
-    Stream<DynamicTest> matchesAsGo() {
+    Stream<DynamicTest> matchesLikeGo() {
         return UpstreamFixtures.rows("regex.tsv")
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 row.get(0) + " in " + row.get(1),
                                 () ->
-                                        assertThat(answer(row.get(0), row.get(1)))
+                                        assertThat(firstMatch(row.get(0), row.get(1)))
                                                 .isEqualTo(row.get(2))));
     }
 
-    /** The first match and its groups, written as in the table. */
-    private static String answer(String pattern, String text) {
+    /** Returns the first match and its groups in the fixture's format. */
+    private static String firstMatch(String pattern, String text) {
         Matcher matcher;
         try {
             matcher = Re2Patterns.compile(pattern).matcher(text);
@@ -36,12 +38,12 @@ class UpstreamPatternsTest {
         if (!matcher.find()) {
             return "no match";
         }
-        var answer = new StringBuilder("match");
+        var response = new StringBuilder("match");
         for (int group = 0; group <= matcher.groupCount(); group++) {
             String found = matcher.group(group);
-            answer.append(found == null ? " none" : " \"" + escaped(found) + "\"");
+            response.append(found == null ? " none" : " \"" + escaped(found) + "\"");
         }
-        return answer.toString();
+        return response.toString();
     }
 
     private static String escaped(String text) {
